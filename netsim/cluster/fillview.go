@@ -204,7 +204,8 @@ func (o *observer) viewMembers(v *View) {
 	}
 	for i := range w.changeRequests {
 		if r := &w.changeRequests[i]; !r.closed {
-			v.Changes = append(v.Changes, ChangeView{Verb: r.action.Verb(), Servers: r.ids, Taken: r.appended})
+			waits, _ := w.changeWait(w.leader(), r)
+			v.Changes = append(v.Changes, ChangeView{Verb: r.action.Verb(), Servers: r.ids, Taken: r.appended, Waits: waits, Voters: r.want.Voters})
 		}
 	}
 }

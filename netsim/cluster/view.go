@@ -99,6 +99,9 @@ type ChangeView struct {
 	Verb    string // of the action, such as "add"
 	Servers []raft.ID
 	Taken   bool // its entry is in the leader's log
+	Waits   ChangeWait
+	// Voters are those after the change. They are unknown, and nil, until there was a leader to ask.
+	Voters []raft.ID
 }
 
 // TimerView is the state of a timer.

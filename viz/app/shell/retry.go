@@ -12,6 +12,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/voice"
 	"raftarium/viz/internal/widget"
 )
 
@@ -37,12 +38,14 @@ func (m *model) retryTip() (t tip) {
 		t.next = menuItem{Label: "Play", Intent: playPause{}}
 	}
 	switch off := slices.Contains(m.view.Without, sessionTable); {
+	case m.player.World.LosesReply() && voice.IsBlocked(m.view):
+		return tip{} // no reply is in sight, and the sentence has the reason
 	case m.player.World.LosesReply():
 		t.title = "The next reply will be lost"
-		t.text = "The servers will carry out the operation, but its client will not hear of it."
+		t.text = "When the servers next carry out an operation, its client will not hear of it."
 		if !slices.ContainsFunc(m.view.Clients, func(c cluster.ClientView) bool { return c.Busy }) {
 			t.next = menuItem{Label: m.choices().FireLabel(), Intent: andPlay{pressCommand("fire")}}
-			t.text = "The servers will carry out an operation, but its client will not hear of it. Press " + t.next.Label + "."
+			t.text += " Press " + t.next.Label + "."
 		}
 	case l.Event < m.tips.since:
 		return tip{}

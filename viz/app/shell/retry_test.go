@@ -8,6 +8,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/voice"
 )
 
 // awaitTip lets ticks pass until a tip has a title, for at most 15 s of the user's time.
@@ -177,5 +178,21 @@ func TestTheTipOfARetriedSwapStatesItsResult(t *testing.T) {
 		if text := r.awaitTip("no harm"); !strings.Contains(text, "executed once, and "+want) || strings.Contains(text, "took effect") {
 			t.Errorf("after %s, the tip says %q", line, text)
 		}
+	}
+}
+
+func TestAnArmedLossLeavesABlockedClusterToTheSentence(t *testing.T) {
+	for _, fault := range []string{"crash s1 s2 s3", "pause all", "partition s1 s2 | s3 s4 | s5", "loss 100%"} {
+		r := open(t, laptop).lead()
+		r.perform(fault, "lose reply", "2s")
+		if r.tipNow().title != "" || r.sentenceNow().Next == voice.NoStep || r.sentenceNow().Next == voice.Fire {
+			t.Errorf("after %q, the tip is %q, and the sentence %q", fault, r.tipNow().text, r.sentenceNow().Text)
+		}
+		for _, remedy := range []string{"restart all", "resume all", "heal", "loss 0%"} {
+			r.perform(remedy)
+		}
+		r.perform("2s", "append c1 x A")
+		r.player.Playing = true
+		r.awaitTip("reply is lost")
 	}
 }

@@ -26,7 +26,12 @@ func (in *Instant) action(n *cluster.Note) fact {
 	switch n.Action {
 	case script.Fire{}.Verb():
 		return in.fire(n, plain)
+	case script.Add{}.Verb(), script.Promote{}.Verb(), script.Demote{}.Verb(), script.Remove{}.Verb():
+		return in.changeRequest(n, plain)
 	case script.Partition{}.Verb(), script.Isolate{}.Verb():
+		if moved := in.movedClients(n); len(moved) > 0 {
+			return in.newSide(moved, plain)
+		}
 		if l := in.Leader(); in.isCutOff(l) && !in.isBlocked() {
 			return in.cutOffLeader(l)
 		}
@@ -72,7 +77,7 @@ func (in *Instant) cutOffLeader(l *cluster.ServerView) fact {
 	reaches := compose("%v now %v %v.", id, r.verb(), reached)
 	wordings := []phrase{reaches}
 	if r.outgoing == r.twoWay {
-		wordings = slices.Insert(wordings, 0, compose("%v The others will miss its heartbeats.", reaches))
+		wordings = slices.Insert(wordings, 0, compose("%v The others miss its heartbeats.", reaches))
 	}
 	return say(major, actionTopic, wordings...).byMinority(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
 		l := in.Leader()
@@ -88,7 +93,7 @@ func (in *Instant) reachedServers(l *cluster.ServerView) phrase {
 	others := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return id == l.ID || !in.connected(l, in.Server(id)) })
 	switch {
 	case len(others) > mostNames || len(voters) != len(in.Servers):
-		return compose("only %v of %v servers", in.reach(l).twoWay, len(voters))
+		return compose("only %v of %v", in.reach(l).twoWay, in.total(voters))
 	case len(others) == 0:
 		return compose("no other server")
 	}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
@@ -25,20 +26,31 @@ var actionClaims = []claim{
 			was := p.action.before[m.server(1)]
 			return !was.Up && was.Term == 0 && was.Stored == 0 && p.server(m.server(1)).Up
 		}},
-	{name: "cut-off leader", pattern: `S# now LINKS(. The others will miss its heartbeats)?`, obstacle: true,
+	{name: "cut-off leader", pattern: `S# now LINKS(. The others miss its heartbeats)?`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			id := m.server(1)
 			othersMissIt := m[5] == "" || p.links(id, "reaches") == m.number(3)
-			return leading(p.server(id)) && running(p.server(id)) && p.isMinority(id, m, 2) && othersMissIt
+			return leading(p.server(id)) && running(p.server(id)) && p.isMinority(id, m, 2) && othersMissIt && !p.movedOnlyClients()
 		}},
 	{name: "cut-off leader with names", obstacle: true,
-		pattern: `S# now (reaches|hears from|has two-way links to) (no other server|only S\d[S\d, and]*)(. The others will miss its heartbeats)?`,
+		pattern: `S# now (reaches|hears from|has two-way links to) (no other server|only S\d[S\d, and]*)(. The others miss its heartbeats)?`,
 		holds: func(p *player, m match) bool {
 			id, named := m.server(1), append(serversIn(m[3]), m.server(1))
 			isRight := func(s *cluster.ServerView) bool { return p.connected(id, s) == slices.Contains(named, s.ID) }
 			othersMissIt := m[4] == "" || p.links(id, "reaches") == len(named)
 			counts := match{m[2], strconv.Itoa(len(named)), strconv.Itoa(len(p.view.Servers))}
-			return leading(p.server(id)) && p.count(isRight) == p.size() && p.isMinority(id, counts, 0) && othersMissIt
+			return leading(p.server(id)) && p.count(isRight) == p.size() && p.isMinority(id, counts, 0) && othersMissIt && !p.movedOnlyClients()
+		}},
+	{name: "moved clients", pattern: `(C\d[C\d, and]*) (?:is|are) now (?:on the side of SERVERS|cut off from all servers)`,
+		holds: func(p *player, m match) bool {
+			_, ok := did[script.Partition](p)
+			for _, client := range serversIn(strings.ReplaceAll(m[1], "C", "S")) {
+				for _, s := range p.view.Servers {
+					isCut := p.view.IsCut(script.Endpoint{Client: kv.ClientID(client)}, script.Endpoint{Server: s.ID})
+					ok = ok && isCut != slices.Contains(serversIn(m[2]), s.ID)
+				}
+			}
+			return ok
 		}},
 	{name: "pause", pattern: `S# is paused`,
 		holds: func(p *player, m match) bool { return p.server(m.server(1)).Paused }},
@@ -86,4 +98,14 @@ var actionClaims = []claim{
 			a, ok := did[script.Do](p)
 			return ok && a.Client == m.client(1) && p.view.Client(a.Client).Busy && p.view.Client(a.Client).Queued > 0
 		}},
+}
+
+// movedOnlyClients reports whether the last action is a partition that has changed links of clients, and no others.
+func (p *player) movedOnlyClients() bool {
+	_, ok := did[script.Partition](p)
+	amongServers := func(cuts []cluster.CutView) []cluster.CutView {
+		return slices.DeleteFunc(slices.Clone(cuts), func(c cluster.CutView) bool { return c.From.Client != 0 || c.To.Client != 0 })
+	}
+	before, now := p.action.cuts, p.view.Network.Cuts
+	return ok && !slices.Equal(before, now) && slices.Equal(amongServers(before), amongServers(now))
 }

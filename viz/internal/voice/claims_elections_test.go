@@ -18,6 +18,13 @@ func isUnchallenged(p *player, m match) bool {
 
 func doesNotLead(p *player, m match) bool { return !leading(p.server(m.server(1))) }
 
+// otherLeadersAre reports whether a list has exactly the leaders beside one.
+func (p *player) otherLeadersAre(id raft.ID, others []raft.ID) bool {
+	return !slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool {
+		return s.ID != id && leading(&s) != slices.Contains(others, s.ID)
+	})
+}
+
 var electionClaims = []claim{
 	{name: "pre-vote", pattern: `S#'s timer runs out. To lead term #, it must win a pre-vote, and then the election`,
 		happened: func(p *player, m match) bool { return p.isRecent(p.electionTimeout(m.server(1))) },
@@ -25,12 +32,12 @@ var electionClaims = []claim{
 			s := p.server(m.server(1))
 			return running(s) && !leading(s) && s.Raft.Term <= m.term(2) && !slices.Contains(p.view.Without, "pre-vote")
 		}},
-	{name: "candidacy", pattern: `S# asks the other servers for their votes in term #`,
+	{name: "candidacy", pattern: `S# asks the other UNIT for their votes in term #`,
 		holds: func(p *player, m match) bool {
 			s := p.server(m.server(1))
 			return running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2)
 		}},
-	{name: "timeout and candidacy", pattern: `S#'s timer runs out, so it asks the others for votes in term #`,
+	{name: "timeout and candidacy", pattern: `S#'s timer runs out, so it asks the other(?:s| voters) for votes in term #`,
 		happened: func(p *player, m match) bool { return p.isRecent(p.electionTimeout(m.server(1))) },
 		holds: func(p *player, m match) bool {
 			s := p.server(m.server(1))
@@ -66,15 +73,16 @@ var electionClaims = []claim{
 			countIsTrue := votes == m.number(3) && p.size() == m.number(4) && p.isMajority(votes)
 			return p.hasJustWon(id, m.term(2)) && (m[3] == "" || countIsTrue)
 		}},
-	{name: "win beside an old leader", pattern: `Two leaders: S# wins term #, (?:and S# does not know it|but S# still leads term #)`,
-		happened: func(p *player, m match) bool { return p.hasJustWon(m.server(1), m.term(2)) },
+	{name: "win beside an old leader", pattern: `COUNT leaders: S# wins term #, (?:and SERVERS (?:does|do) not know it|but SERVERS still leads? (?:term #|too))`,
+		happened: func(p *player, m match) bool { return p.hasJustWon(m.server(2), m.term(3)) },
 		holds: func(p *player, m match) bool {
-			if m[3] == "" {
-				return isUnchallenged(p, m) && p.leads(m.server(4), m.term(5))
+			named := serversIn(m[4] + m[5])
+			ok := isUnchallenged(p, m[1:]) && p.otherLeadersAre(m.server(2), named) && m.number(1) == len(named)+1
+			for _, id := range serversIn(m[4]) {
+				heard := delivered(p, m.server(2), id, func(a *raft.AppendEntries) bool { return a.Term == m.term(3) })
+				ok = ok && p.server(id).Raft.Term < m.term(3) && heard.ID < p.lastLeadership(id).won.ID
 			}
-			old := p.server(m.server(3))
-			heard := delivered(p, m.server(1), old.ID, func(a *raft.AppendEntries) bool { return a.Term == m.term(2) })
-			return isUnchallenged(p, m) && leading(old) && old.Raft.Term < m.term(2) && heard.ID < p.lastLeadership(old.ID).won.ID
+			return ok && (m[6] == "" || p.leads(named[0], m.term(6)))
 		}},
 	{name: "win just before a step-down", pattern: `Two leaders for a moment: S# wins term #, just before S# gives up term #`, holds: isUnchallenged,
 		happened: func(p *player, m match) bool {

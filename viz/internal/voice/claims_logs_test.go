@@ -1,6 +1,7 @@
 package voice_test
 
 import (
+	"cmp"
 	"slices"
 
 	"raftarium/netsim/cluster"
@@ -8,7 +9,7 @@ import (
 )
 
 var logClaims = []claim{
-	{name: "commit", pattern: `S# commits NOUN: # of # servers store it(?:, and # make a majority|. NOUN, from the earlier term #, commits with it)?`, count: 3,
+	{name: "commit", pattern: `S# commits NOUN: # of # UNIT store it(?:, and # make a majority|. (?:NOUN, from the earlier|An older entry, from) term #, commits with it)?`, count: 3,
 		happened: func(p *player, m match) bool {
 			leader, e := p.server(m.server(1)), p.subjectEntry(m[2])
 			if e == nil || leader.Raft.Commit < e.Index || e.Term != leader.Raft.Term {
@@ -19,10 +20,10 @@ var logClaims = []claim{
 				return s == leader || delivered(p, s.ID, leader.ID, acknowledges).ID != 0
 			})
 			isSmallestMajority := m[5] == "" || p.isMajority(m.number(5)) && !p.isMajority(m.number(5)-1)
-			olderCommitsToo := m[6] == "" || slices.ContainsFunc(p.entries, func(older raft.Entry) bool {
-				return namesEntry(m[6], &older) && older.Term == m.term(7) && older.Term < e.Term && p.committedIn[older.Index] == p.committedIn[e.Index]
+			olderCommitsToo := m[7] == "" || slices.ContainsFunc(p.entries, func(older raft.Entry) bool {
+				return namesEntry(cmp.Or(m[6], m[2]), &older) && older.Term == m.term(7) && older.Term < e.Term && p.committedIn[older.Index] == p.committedIn[e.Index]
 			})
-			return p.isMajority(acknowledged) && isSmallestMajority && olderCommitsToo
+			return p.isMajority(acknowledged) && isSmallestMajority && olderCommitsToo && m[2] != m[6]
 		},
 		holds: func(p *player, m match) bool {
 			e := p.subjectEntry(m[2])

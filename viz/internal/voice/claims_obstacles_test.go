@@ -19,13 +19,20 @@ func isStuck(p *player, id raft.ID, noun string, copies int) bool {
 	return leading(p.server(id)) && copies == p.count(func(s *cluster.ServerView) bool { return has(s, e) })
 }
 
+// ifResumed returns the result of a test for a view in which a paused server runs.
+func (p *player) ifResumed(s *cluster.ServerView, passes func() bool) bool {
+	s.Paused = false
+	defer func() { s.Paused = true }()
+	return passes()
+}
+
 var obstacleClaims = []claim{
 	{name: "cannot commit", pattern: `S# cannot commit NOUN: it LINKS(?:, which is no majority)?`, obstacle: true, count: 4,
 		holds: func(p *player, m match) bool {
 			return isStuck(p, m.server(1), m[2], m.number(4)) && p.isMinority(m.server(1), m, 3)
 		}},
 	{name: "cannot commit despite copies", obstacle: true, count: 3,
-		pattern: `S# cannot commit NOUN, which is in # of # logs: it (reaches|hears from|has two-way links to) only #(?: of \d+ servers)?`,
+		pattern: `S# cannot commit NOUN, which is in # of # logs: it (reaches|hears from|has two-way links to) only #(?: of \d+ UNIT)?`,
 		holds: func(p *player, m match) bool {
 			return isStuck(p, m.server(1), m[2], m.number(3)) && p.isMinority(m.server(1), match{m[5], m[6], m[4]}, 0)
 		}},
@@ -36,7 +43,15 @@ var obstacleClaims = []claim{
 	{name: "minority leader", pattern: `S# still leads term #, but it LINKS`, obstacle: true,
 		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.isMinority(m.server(1), m, 3) }},
 	{name: "paused leader", pattern: `S# leads term #, but it is paused and sends no heartbeats`, obstacle: true,
-		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.server(m.server(1)).Paused }},
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return leadsItsTerm(p, m) && s.Paused && p.ifResumed(s, func() bool { return p.hasQuorum(s) })
+		}},
+	{name: "paused minority leader", pattern: `S# is paused. Even if resumed, it LINKS(?:, which is no majority)?`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return leading(s) && s.Paused && p.ifResumed(s, func() bool { return p.isMinority(s.ID, m, 2) })
+		}},
 	{name: "leader without disks", pattern: `S# still leads term #, but too many disks are full`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			return leadsItsTerm(p, m) && p.lacksWorkingDisks(m.server(1), "are full")
@@ -77,7 +92,7 @@ var obstacleClaims = []claim{
 		}},
 	{name: "all down", pattern: `All servers are down`, obstacle: true,
 		holds: func(p *player, _ match) bool { return p.count(up) == 0 }},
-	{name: "no quorum", pattern: `No server leads, and none (reaches|has two-way links to) a majority(?:. Servers that are (up|paused): # of #)?`, obstacle: true,
+	{name: "no quorum", pattern: `No server leads, and none (reaches|has two-way links to) a majority(?:. (?:Servers|Voters) that are (up|paused): # of #)?`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			reaches := func(s *cluster.ServerView) bool { return running(s) && p.isMajority(p.links(s.ID, m[1])) }
 			counts := map[string]int{"up": p.count(up), "paused": p.count(up) - p.count(running)}
@@ -92,7 +107,7 @@ var obstacleClaims = []claim{
 			}
 			return p.hasNoLeader() && len(p.view.Config.Outgoing) > 0 && p.count(hasBoth) == 0
 		}},
-	{name: "rising terms", pattern: `With # of # servers up, no candidate gets a majority. Each timeout raises the term`, obstacle: true,
+	{name: "rising terms", pattern: `With # of # UNIT up, no candidate gets a majority(?:. Each timeout raises the term)?`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			p.termsRise = true // the player verifies both predictions
 			return p.hasNoLeader() && p.count(up) == m.number(1) && m.number(2) == p.size() && !p.isMajority(m.number(1))

@@ -20,6 +20,11 @@ var stateClaims = []claim{
 		holds: func(p *player, _ match) bool { return len(p.view.Servers) == 1 && p.hasNoLeader() }},
 	{name: "no leader", pattern: `No server leads. A server that hears no heartbeat until its timer runs out starts an election`,
 		holds: func(p *player, _ match) bool { return p.hasNoLeader() && p.count(p.hasQuorum) > 0 }},
+	{name: "no leader but a candidate", pattern: `No server leads, and S# is a candidate in term #`,
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return p.hasNoLeader() && running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2)
+		}},
 	{name: "leader", pattern: `S# leads term #`, holds: leadsItsTerm},
 	{name: "heartbeats", pattern: `S# leads term #. Its heartbeats restart the timers of the others`,
 		holds: func(p *player, m match) bool {
@@ -36,8 +41,11 @@ var stateClaims = []claim{
 			s := p.server(m.server(3))
 			return leadsItsTerm(p, m) && running(s) && !p.connected(m.server(1), s) && s.Raft.Term > m.term(2)
 		}},
-	{name: "two leaders", pattern: `S# leads term #, and S# still leads term #`,
-		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.leads(m.server(3), m.term(4)) }},
+	{name: "two leaders", pattern: `S# leads term #, and SERVERS still (?:leads term #|lead too)`,
+		holds: func(p *player, m match) bool {
+			named := serversIn(m[3])
+			return leadsItsTerm(p, m) && p.otherLeadersAre(m.server(1), named) && (m[4] == "" || p.leads(named[0], m.term(4)))
+		}},
 	{name: "done", pattern: `The clients are done: KEY is VALUE(?:, in the order of the log)?`,
 		holds: func(p *player, m match) bool {
 			return isIdle(p) && spells(m[2], p.valueOf(p.view.Leader().KV.Keys[0].Key)) && spells(m[1], p.view.Leader().KV.Keys[0].Key)

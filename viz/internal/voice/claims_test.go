@@ -38,7 +38,11 @@ var placeholders = strings.NewReplacer(
 	"NOUN", `([A-Z][a-z]?|"[^"]*"|C\d+'s [\w-]+|its [\w-]+|[Aa] no-op|[Aa] configuration)`,
 	"KEY", `([\pL\pN]+|"(?:[^"\\]|\\.)*")`,
 	"VALUE", `([A-Z][a-z]?|"(?:[^"\\]|\\.)*")`,
-	"LINKS", `(reaches|hears from|has two-way links to)(?: only)? (\d+) of (\d+) servers`,
+	"LINKS", `(reaches|hears from|has two-way links to)(?: only)? (\d+) of (\d+) (?:servers|voters)`,
+	"UNIT", `(?:servers|voters)`,
+	"SERVERS", `(S\d+(?:(?:, | and )S\d+)*)`,
+	"CHANGE", `(addition|promotion|demotion|removal)((?: of S\d+(?: and S\d+)?| of \d+ servers)?)`,
+	"ABSENT", `is (down|paused|cut off from it|cut off from the leader, S\d+)`,
 	"LOSS", `the network loses (every message|\d+% of all messages)`,
 	"DISKS", `too many disks (are full|take longer than an election timeout for a write|are too slow for an election)`,
 	". ", `\. `,
@@ -87,6 +91,7 @@ var quotedAction = claim{name: "quoted action", quoted: true, holds: func(p *pla
 
 // claimOf returns the claim of a sentence, or nil.
 func claimOf(p *player, text string) (*claim, match) {
+	text = changePrefix.ReplaceAllString(text, "")
 	for i, e := range expressions {
 		if m := e.FindStringSubmatch(text); m != nil {
 			return &claims[i], m
@@ -104,4 +109,14 @@ func did[A script.Action](p *player) (A, bool) {
 	return a, ok
 }
 
-var claims = slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, delayClaims, snapshotClaims, membershipClaims)
+var claims = slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, delayClaims, snapshotClaims, membershipClaims, waitClaims)
+
+var totalPattern = regexp.MustCompile(`\d of (\d+) servers|^Servers that|\. Servers that`)
+
+// checkTotals checks that a sentence counts "servers" only if it counts all on the stage.
+func (p *player) checkTotals() {
+	m := totalPattern.FindStringSubmatch(p.statement)
+	if m != nil && (p.size() != len(p.view.Servers) && m[1] == "" || m[1] != "" && match(m).number(1) != len(p.view.Servers)) {
+		p.fail("the stage has %d servers", len(p.view.Servers))
+	}
+}

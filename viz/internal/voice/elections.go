@@ -40,12 +40,18 @@ func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 			return s != nil && s.Up && s.Quorum && !in.hasLeaderSince(failed) && !in.isBlocked()
 		})
 	}
-	text := compose("%v asks the other servers for their votes in term %v.", id, term)
+	asked, askedBriefly := "the other servers", "the others"
+	if len(in.voters(s)) != len(in.Servers) { // it asks no learner
+		asked, askedBriefly = "the other voters", "the other voters"
+	}
+	text := compose("%v asks %v for their votes in term %v.", id, asked, term)
 	switch {
 	case n.Says == cluster.SaysPreVote: // the sentence stays during the election, because a pre-vote is too short to read it
 		text = compose("%v's timer runs out. To lead term %v, it must win a pre-vote, and then the election.", id, term)
+	case in.hasMissedItsRemoval(s):
+		text = compose("%v was removed, but does not know it. It asks for votes in term %v.", id, term)
 	case n.Because == cluster.BecauseNoLeader:
-		text = compose("%v's timer runs out, so it asks the others for votes in term %v.", id, term)
+		text = compose("%v's timer runs out, so it asks %v for votes in term %v.", id, askedBriefly, term)
 	}
 	r := major
 	if in.isCutOff(in.Leader()) { // the sentence about that leader has announced this election
@@ -121,15 +127,12 @@ func (in *Instant) win(i int) fact {
 	id, term := n.Server, n.Term
 	unchallenged := func(in *Instant) bool { return in.leadsUnchallenged(id, term) }
 	wins := compose("%v wins term %v", id, term)
-	if old := in.oldLeader(); old != nil && old.Raft.Term < term {
-		oldID, oldTerm := old.ID, old.Raft.Term
-		// A faulty leader may have heard of the new term and ignored it.
-		text := compose("Two leaders: %v, but %v still leads term %v.", wins, oldID, oldTerm)
-		if in.followsRaft() {
-			text = compose("Two leaders: %v, and %v does not know it.", wins, oldID)
-		}
-		return say(major, eventTopic(n), text).by(id).withTone(Warning).aboutTerm(term).while(func(in *Instant) bool {
-			return unchallenged(in) && leadsTerm(in.Server(oldID), oldTerm)
+	old := in.oldLeaders()
+	isEarlier := func(other raft.ID) bool { return in.Server(other).Raft.Term < term }
+	if len(old) > 0 && count(old, isEarlier) == len(old) {
+		stillLead := in.stillLead(old).text
+		return say(major, eventTopic(n), in.winBesideLeaders(wins, old)).by(id).withTone(Warning).aboutTerm(term).while(func(in *Instant) bool {
+			return unchallenged(in) && in.stillLead(in.oldLeaders()).text == stillLead
 		})
 	}
 	text := compose("%v.", wins)
@@ -141,6 +144,19 @@ func (in *Instant) win(i int) fact {
 		text = compose("%v with %v of %v votes.", wins, votes, voters)
 	}
 	return say(major, eventTopic(n), text, compose("%v.", wins)).by(id).aboutTerm(term).while(unchallenged)
+}
+
+// winBesideLeaders returns the sentence of a win while other servers lead earlier terms.
+func (in *Instant) winBesideLeaders(wins phrase, old []raft.ID) phrase {
+	leaders := compose("%v leaders: %v", openingNumber(len(old)+1), wins)
+	text := compose("%v, and %v do not know it.", leaders, list(old))
+	switch {
+	case !in.followsFigure2(): // a faulty leader may have heard of the new term and ignored it
+		text = compose("%v, but %v.", leaders, in.stillLead(old))
+	case len(old) == 1:
+		text = compose("%v, and %v does not know it.", leaders, old[0])
+	}
+	return text
 }
 
 // votes returns the votes with which a server has won, and the number of all voters. votes is 0 if

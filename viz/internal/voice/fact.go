@@ -21,6 +21,8 @@ type fact struct {
 	display  display
 	// lacksQuorum means that it says that its server reaches no majority.
 	lacksQuorum bool
+	// remedy is the step that ends the wait which it explains, or NoStep.
+	remedy Step
 	// precedesOverwrite means that the log of its server is about to change, which the user should watch.
 	precedesOverwrite bool
 	// followsOverwrite means that it ends the story of an entry that has lost against another one.
@@ -138,6 +140,9 @@ func quote(r rank, t topic, n *cluster.Note) fact {
 
 func (f *fact) isTrue(in *Instant) bool { return f.Text != "" && (f.holds == nil || f.holds(in)) }
 
+// isLike reports whether another fact has the same words and the same remedy.
+func (f *fact) isLike(other fact) bool { return f.Text == other.Text && f.remedy == other.remedy }
+
 // endsStoryOf reports whether a fact tells the outcome of the operation that another one is about.
 func (f *fact) endsStoryOf(other *fact) bool {
 	return (f.topic.kind == topicResult || f.topic.kind == topicExactlyOnce) && f.About == other.About
@@ -176,6 +181,11 @@ func (f fact) withDisplay(d display) fact {
 
 func (f fact) withTone(t Tone) fact {
 	f.Tone = t
+	return f
+}
+
+func (f fact) withRemedy(step Step) fact {
+	f.remedy = step
 	return f
 }
 

@@ -88,7 +88,13 @@ func (p *player) isMinority(id raft.ID, m match, from int) bool {
 			return true
 		}
 	}
-	return p.linksAre(id, m, from) && !p.isMajority(m.number(from+1))
+	if p.linksAre(id, m, from) && !p.isMajority(m.number(from+1)) {
+		return true
+	}
+	// A server that has missed a change counts the voters of its own configuration.
+	own := *p
+	own.view.Config = raft.Config{Voters: p.server(id).Raft.Config.Voters}
+	return own.linksAre(id, m, from) && !own.isMajority(m.number(from+1))
 }
 
 // isRecent reports whether an event may be the subject of the sentence.

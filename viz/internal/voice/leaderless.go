@@ -216,7 +216,8 @@ func (in *Instant) noQuorum() []phrase {
 	voters := in.Config.Voters
 	up, running := in.availableVoters()
 	if !isMajority(up, len(voters)) && in.campaignsInVain() {
-		return []phrase{compose("With %v of %v servers up, no candidate gets a majority. Each timeout raises the term.", up, len(voters))}
+		fails := compose("With %v of %v up, no candidate gets a majority.", up, in.total(voters))
+		return []phrase{compose("%v Each timeout raises the term.", fails), fails}
 	}
 	verb := "reaches"
 	for _, id := range voters {
@@ -224,9 +225,13 @@ func (in *Instant) noQuorum() []phrase {
 			verb = "has two-way links to"
 		}
 	}
-	tally := compose("Servers that are up: %v of %v.", up, len(voters))
+	counted := "Servers"
+	if len(voters) != len(in.Servers) {
+		counted = "Voters"
+	}
+	tally := compose("%v that are up: %v of %v.", counted, up, len(voters))
 	if isMajority(up, len(voters)) && !isMajority(running, len(voters)) {
-		tally = compose("Servers that are paused: %v of %v.", up-running, len(voters))
+		tally = compose("%v that are paused: %v of %v.", counted, up-running, len(voters))
 	}
 	noLeader := compose("No server leads, and none %v a majority.", verb)
 	return []phrase{compose("%v %v", noLeader, tally), noLeader}

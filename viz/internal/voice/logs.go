@@ -62,9 +62,13 @@ func (c commitment) fact(in *Instant) fact {
 	if !c.byMajority || !isMajority(copies, len(voters)) {
 		return describe(compose("%v at index %v.", commits, entry.index)).by(c.leader).about(entry)
 	}
-	stored := compose("%v: %v of %v servers store it", commits, copies, len(voters))
+	stored := compose("%v: %v of %v store it", commits, copies, in.total(voters))
 	reason := compose("%v, and %v make a majority.", stored, raft.Quorum(len(voters)))
-	if c.older.name != "" { // its own copies would not be enough (§5.4.2)
+	switch c.older.name { // its own copies would not be enough (§5.4.2)
+	case "":
+	case entry.name: // such as the first entry of a retried operation
+		reason = compose("%v. An older entry, from term %v, commits with it.", stored, c.older.term)
+	default:
 		reason = compose("%v. %v, from the earlier term %v, commits with it.", stored, c.older.capitalized(), c.older.term)
 	}
 	return describe(reason, compose("%v.", stored)).by(c.leader).about(entry).counting(copies, len(voters))
@@ -102,7 +106,11 @@ func (in *Instant) overwrite(n *cluster.Note, s *cluster.ServerView, before []ra
 	old := entryNoun(&before[i])
 	overwrites := compose("%v overwrites %v with the leader's entry", s.ID, old)
 	plain := compose("%v.", overwrites)
-	f := say(major, t, compose("%v. %v was never committed there.", overwrites, old.capitalized()), plain).withTone(Warning)
+	again := old.capitalized()
+	if old.subject.Client == 0 { // "A no-op was never committed" would speak of all no-ops
+		again.name = "The old one"
+	}
+	f := say(major, t, compose("%v. %v was never committed there.", overwrites, again), plain).withTone(Warning)
 	switch committed := in.committedTerm(before[i].Index); {
 	case committed == before[i].Term:
 		f = say(major, t, compose("%v, although it was committed.", overwrites)).withTone(Violated)

@@ -1,8 +1,6 @@
 package voice
 
 import (
-	"slices"
-
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
@@ -63,23 +61,4 @@ func (in *Instant) serverNews(i int, s *cluster.ServerView, before earlier) fact
 		return installedSnapshot(n)
 	}
 	return fact{}
-}
-
-// membershipChange returns the fact of a stage of a membership change. The note of the next stage can
-// come much later than the end of this one: the operator notices a new leader only when it asks again.
-func (in *Instant) membershipChange(n *cluster.Note) fact {
-	servers, lacksLeader := n.Named.Servers(), n.Server == raft.None
-	isPending := func(in *Instant) bool {
-		return slices.ContainsFunc(in.Changes, func(c cluster.ChangeView) bool {
-			return slices.ContainsFunc(c.Servers, func(id raft.ID) bool { return slices.Contains(servers, id) })
-		})
-	}
-	f := quote(major, membershipTopic, n)
-	if !isPending(in) {
-		return f
-	}
-	if cutOff := in.cutOffLearner(); slices.Contains(servers, cutOff.Subject.Server) { // the leader knows only that it lags
-		return cutOff
-	}
-	return f.while(func(in *Instant) bool { return isPending(in) && !(lacksLeader && in.Leader() != nil) })
 }

@@ -3,7 +3,6 @@ package voice
 import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 )
 
 // This file finds the reason why a leader does not commit; leaderless.go does so for elections. A
@@ -68,6 +67,8 @@ func (in *Instant) leaderObstacle(l *cluster.ServerView) obstacle {
 	switch {
 	case in.Playback != nil: // a recording does not show its links and disks
 		return obstacle{}
+	case l.Paused && in.lacksLinks(l):
+		return newObstacle(in.quorumRemedy(in.voters(l)), "%v", in.reach(l))
 	case l.Paused:
 		return newObstacle(Resume, "it is paused and sends no heartbeats")
 	case !l.Quorum && !in.losesEverything():
@@ -89,6 +90,15 @@ func (in *Instant) leaderObstacle(l *cluster.ServerView) obstacle {
 	return in.heartbeatObstacle(l)
 }
 
+// lacksLinks reports whether a server would have no majority even if it ran.
+func (in *Instant) lacksLinks(s *cluster.ServerView) bool {
+	r := in.reach(s)
+	return !isMajority(r.twoWay, r.voters)
+}
+
+// IsBlocked reports whether an obstacle keeps a cluster from committing entries.
+func IsBlocked(v *cluster.View) bool { return (&Instant{View: v}).isBlocked() }
+
 // isBlocked reports whether neither the leader nor an election can be expected to commit an entry.
 func (in *Instant) isBlocked() bool {
 	l := in.Leader()
@@ -105,33 +115,20 @@ func (in *Instant) presentObstacle() obstacle {
 
 // stall describes a leader that does not commit, or a cluster that does not elect one.
 func (in *Instant) stall() fact {
-	switch l, o := in.Leader(), in.presentObstacle(); {
+	l, o := in.Leader(), in.presentObstacle()
+	switch {
 	case !o.exists():
 		return fact{}
 	case l == nil:
-		return describe(o.wordings...)
+		return describe(in.namingTheChange(o.wordings...)...)
+	}
+	wordings := []phrase{compose("%v still leads term %v, but %v.", l.ID, l.Raft.Term, o.wordings[0])}
+	switch {
+	case l.Paused && in.lacksLinks(l):
+		paused := compose("%v is paused. Even if resumed, %v", l.ID, o.wordings[0])
+		wordings = []phrase{compose("%v, which is no majority.", paused), compose("%v.", paused)}
 	case l.Paused:
-		return describe(compose("%v leads term %v, but %v.", l.ID, l.Raft.Term, o.wordings[0])).by(l.ID)
-	default:
-		return describe(compose("%v still leads term %v, but %v.", l.ID, l.Raft.Term, o.wordings[0])).by(l.ID)
+		wordings = []phrase{compose("%v leads term %v, but %v.", l.ID, l.Raft.Term, o.wordings[0])}
 	}
-}
-
-// cutOffLearner describes a promotion that waits for a server which the leader does not reach.
-func (in *Instant) cutOffLearner() fact {
-	l := in.Leader()
-	if l == nil || len(in.Changes) == 0 || in.hasObstacle(l) {
-		return fact{}
-	}
-	c := &in.Changes[0] // a later change waits for this one
-	if c.Taken || c.Verb != (script.Promote{}).Verb() {
-		return fact{}
-	}
-	for _, id := range c.Servers {
-		if s := in.Server(id); isRunning(s) && !in.connected(l, s) {
-			f := say(major, membershipTopic, compose("%v is not promoted yet: it is cut off from the leader, %v.", id, l.ID))
-			return f.by(id).while(func(in *Instant) bool { return in.cutOffLearner().Text == f.Text })
-		}
-	}
-	return fact{}
+	return describe(in.namingTheChange(wordings...)...).by(l.ID)
 }

@@ -41,6 +41,7 @@ type player struct {
 	servers      map[raft.ID]cluster.Glance // after the last event
 	leaderships  []*leadership              // in the order of the elections
 	action       action                     // the last one
+	transfer     action                     // the last transfer of leadership
 	hadFastClock map[raft.ID]bool
 	lastCommit   netsim.Time
 	ownLatencies []script.Latency // the actions for single links that are in force
@@ -89,6 +90,7 @@ type action struct {
 	at     netsim.Time
 	text   string                     // the result of Session.Act
 	before map[raft.ID]cluster.Glance // the servers before it
+	cuts   []cluster.CutView          // before it
 	busy   []bool                     // the clients before it, by ID-1
 }
 
@@ -200,7 +202,7 @@ func (p *player) try(line string) bool {
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	done := action{Action: a, at: p.session.Now(), before: map[raft.ID]cluster.Glance{}}
+	done := action{Action: a, at: p.session.Now(), before: map[raft.ID]cluster.Glance{}, cuts: slices.Clone(p.view.Network.Cuts)}
 	for id, g := range p.servers {
 		done.before[id] = g
 	}
@@ -215,6 +217,9 @@ func (p *player) try(line string) bool {
 		p.ownLatencies = append(p.ownLatencies, l)
 	} else if ok && l.Range != p.view.Network.Latency {
 		p.ownLatencies = nil
+	}
+	if _, ok := a.(script.Transfer); ok {
+		p.transfer = done
 	}
 	p.action, p.statement, p.termsRise = done, "", false
 	p.timersRestart, p.splitTerm = false, 0
@@ -306,6 +311,8 @@ func (p *player) check() {
 	if p.claim.holds != nil && !p.claim.holds(p, p.match) {
 		p.fail("at %v, the state contradicts the claim %q", p.view.Now, p.claim.name)
 	}
+	p.checkTotals()
+	p.checkChangePrefix()
 	p.checkProposal(proposal)
 	if isNew || p.sentence.Subject != before.Subject {
 		p.checkMarks()

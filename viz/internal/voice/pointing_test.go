@@ -20,7 +20,7 @@ var (
 	// namePattern finds quoted texts, servers and letters. "A" is an article before a word.
 	namePattern = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|\bS\d+|^A [a-z]+|\. A [a-z]+|\b[A-Z][a-z]?\b`)
 	// shortWords begin a sentence, and look like the letters of Appends.
-	shortWords   = []string{"No", "It", "To"}
+	shortWords   = []string{"No", "It", "To", "An"}
 	indexPattern = regexp.MustCompile(`^[^"]*(?:"[^"]{1,6}")?[^"]* (?:at|from) index (\d+)[^"]*$`)
 )
 
@@ -106,8 +106,12 @@ var proposals = map[voice.Step]struct {
 	voice.Heal:      {"Press Heal", func(p *player) bool { return len(p.view.Network.Cuts) > 0 }},
 	voice.LoseReply: {"Press More, then Lose a reply", func(p *player) bool { return !p.session.LosesReply() && !p.hasNoLeader() }},
 	voice.Lesson:    {"Press Lessons for lesson 1", func(*player) bool { return true }},
-	voice.Restart:   {"Restart a server", func(p *player) bool { return p.count(up) < p.size() }},
-	voice.Resume:    {"Resume a server", func(p *player) bool { return p.count(func(s *cluster.ServerView) bool { return s.Paused }) > 0 }},
+	voice.Restart: {"Restart a server", func(p *player) bool {
+		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return !s.Up })
+	}},
+	voice.Resume: {"Resume a server", func(p *player) bool {
+		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return s.Paused })
+	}},
 	voice.RepairNetwork: {"Press More to", func(p *player) bool {
 		return p.view.Network.Loss >= netsim.Always/4 || p.view.Network.Reorder >= netsim.Always/2 || p.slowsDown(2*p.view.Network.MaxLatency)
 	}},
@@ -128,7 +132,7 @@ var remedies = map[voice.Step]string{
 func (p *player) followRemedy() (followed bool) {
 	obstacle := p.claim
 	for steps := 0; p.claim == obstacle && obstacle.obstacle && remedies[p.sentence.Next] != ""; steps++ {
-		lacksLinks := strings.Contains(obstacle.pattern, "LINKS") || strings.Contains(obstacle.pattern, "two-way") || strings.Contains(obstacle.pattern, "servers up")
+		lacksLinks := strings.Contains(obstacle.pattern, "LINKS") || strings.Contains(obstacle.pattern, "two-way") || strings.Contains(obstacle.pattern, "UNIT up")
 		mayNeedMore := (lacksLinks || obstacle.name == "wiped follower") && steps < 3
 		statement := p.statement
 		p.do(remedies[p.sentence.Next])

@@ -1,12 +1,9 @@
 package voice
 
 import (
-	"iter"
 	"slices"
 
-	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -37,52 +34,6 @@ type Controls struct {
 	Lesson    string // "Lessons for lesson 1", or "" if no lesson is due
 }
 
-// History summarises the last actions of a run.
-type History struct {
-	fired        bool
-	firedInCut   bool // Appends were fired after the last cut
-	healed       bool
-	lostReply    bool
-	singleOps    []script.Do // operations that an action gave to one client
-	hasFoundCut  bool
-	lastActionAt netsim.Time
-}
-
-// Summarise returns the history of a run from its actions, newest first.
-func Summarise(actions iter.Seq2[int, script.Step]) (h History) {
-	const most = 256 // each move of a slider is an action
-	n := 0
-	for _, step := range actions {
-		h.addEarlier(script.Final(step.Action))
-		if !script.Commentary(step.Action) {
-			h.lastActionAt = max(h.lastActionAt, step.At)
-		}
-		n++
-		if n == most {
-			break
-		}
-	}
-	return h
-}
-
-func (h *History) addEarlier(a script.Action) {
-	switch a := a.(type) {
-	case script.Fire:
-		h.fired = true
-	case script.Do:
-		h.singleOps = append(h.singleOps, a)
-	case script.Heal:
-		h.healed = true
-	case script.LoseReply:
-		h.lostReply = true
-	case script.Partition, script.Isolate, script.Bridge, script.Cut:
-		if !h.hasFoundCut {
-			h.firedInCut = h.fired
-		}
-		h.hasFoundCut = true
-	}
-}
-
 // rests reports whether the effects of the last action are over, so that the run has nothing new to
 // show until the user acts.
 func (in *Instant) rests() bool {
@@ -101,8 +52,9 @@ func (in *Instant) rests() bool {
 	}
 	old := in.oldLeader()
 	aboutToStepDown := old != nil && in.connected(l, old)
-	changes := len(in.Changes) > 0 && in.cutOffLearner().Text == ""
-	return !aboutToStepDown && !in.isServing() && !in.overwriteIsNear() && !changes
+	changes := len(in.Changes) > 0 && in.waitingChange().remedy == NoStep && in.oldEntries().remedy == NoStep
+	handsOver := l.Raft.Transferee != raft.None && in.transfer().remedy == NoStep
+	return !aboutToStepDown && !in.isServing() && !in.overwriteIsNear() && !changes && !handsOver
 }
 
 // hasJustBegun reports whether the operation of a client is still news.
@@ -138,9 +90,11 @@ func (in *Instant) nextStep(f *fact) Step {
 		return Fire
 	case stuck:
 		return in.remedy(f)
+	case f.remedy != NoStep:
+		return f.remedy
 	case in.isStalled() && in.hasWaitingClient(l):
 		return in.waitObstacle(l, in.waitingClient(l)).remedy
-	case cut && (h.firedInCut || in.hasBusyClient() || in.Active == 0 || in.cutOffLearner().Text != ""):
+	case cut && (h.firedInCut || in.hasBusyClient() || in.Active == 0):
 		return Heal
 	case in.cutOffCandidate().Text != "":
 		return Heal
@@ -158,35 +112,11 @@ func (in *Instant) nextStep(f *fact) Step {
 	return Fire
 }
 
-// remedy returns the step against the obstacle that a fact names, or else against that of the cluster.
-func (in *Instant) remedy(f *fact) Step {
-	if s := in.Server(f.Subject.Server); f.lacksQuorum && s != nil {
-		return in.quorumRemedy(in.voters(s))
-	}
-	return in.presentObstacle().remedy
-}
-
-// quorumRemedy returns a step without which some voters cannot have a connected majority.
-func (in *Instant) quorumRemedy(voters []raft.ID) Step {
-	return in.remedyAmong(voters, func(s *cluster.ServerView) bool { return s != nil })
-}
-
-// remedyAmong is quorumRemedy for a majority that must consist of usable servers.
-func (in *Instant) remedyAmong(voters []raft.ID, isUsable func(*cluster.ServerView) bool) Step {
-	lacksMajority := func(passes func(*cluster.ServerView) bool) bool {
-		return !isMajority(count(voters, func(id raft.ID) bool { return isUsable(in.Server(id)) && passes(in.Server(id)) }), len(voters))
-	}
-	switch {
-	case lacksMajority(isUsable):
-		return NoStep
-	case lacksMajority(func(s *cluster.ServerView) bool { return s.Up }):
-		return Restart
-	case lacksMajority(isRunning):
-		return Resume
-	case len(in.Network.Cuts) > 0:
-		return Heal
-	}
-	return NoStep
+// reasonComesFirst reports whether a piece of news must leave the proposal to the state after it, which
+// has the reason for that step.
+func (in *Instant) reasonComesFirst(f *fact) bool {
+	hasReason := f.rank == background || f.lacksQuorum || f.remedy != NoStep
+	return !hasReason && !in.Waits && (in.isBlocked() || in.isStalled() || in.state().remedy != NoStep)
 }
 
 // proposal returns the sentences that propose a step other than Play, the longest first.

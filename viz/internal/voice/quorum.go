@@ -48,6 +48,26 @@ func (in *Instant) oldLeader() *cluster.ServerView {
 	return nil
 }
 
+// oldLeaders returns all leaders beside the one of the highest term.
+func (in *Instant) oldLeaders() (ids []raft.ID) {
+	l := in.Leader()
+	for i := range in.Servers {
+		if s := &in.Servers[i]; s != l && leads(s) {
+			ids = append(ids, s.ID)
+		}
+	}
+	return ids
+}
+
+// total names a number of voters. They are "servers" only if the stage shows no others.
+func (in *Instant) total(voters []raft.ID) string {
+	onStage := count(voters, func(id raft.ID) bool { return in.Server(id) != nil })
+	if onStage == len(voters) && onStage == len(in.Servers) {
+		return fmt.Sprintf("%d servers", len(voters))
+	}
+	return fmt.Sprintf("%d voters", len(voters))
+}
+
 // voters returns the voters of a server's configuration. Joint consensus needs two majorities, so it
 // returns the old voters if the server lacks theirs.
 func (in *Instant) voters(s *cluster.ServerView) []raft.ID {
@@ -101,18 +121,19 @@ func (in *Instant) connected(s, other *cluster.ServerView) bool {
 	return isRunning(other) && in.linkWorks(s.ID, other.ID) && in.linkWorks(other.ID, s.ID)
 }
 
-// reach counts the running voters to which a server has links, including itself. Only twoWay counts
-// for a majority, because each request needs its reply.
+// reach counts the running voters to which a server has links, and itself, even if it is paused. Only
+// twoWay counts for a majority, because each request needs its reply.
 type reach struct {
 	outgoing, incoming, twoWay int
-	voters                     int // running or not
+	voters                     int    // running or not
+	total                      string // voters with its noun
 }
 
 func (in *Instant) reach(s *cluster.ServerView) reach {
 	voters := in.voters(s)
-	r := reach{voters: len(voters)}
+	r := reach{voters: len(voters), total: in.total(voters)}
 	for _, id := range voters {
-		if !isRunning(in.Server(id)) {
+		if id != s.ID && !isRunning(in.Server(id)) {
 			continue
 		}
 		sends, receives := in.linkWorks(s.ID, id), in.linkWorks(id, s.ID)
@@ -143,5 +164,5 @@ func (r reach) verb() string {
 
 // String returns a clause for a server without a majority: "it reaches only 2 of 5 servers".
 func (r reach) String() string {
-	return fmt.Sprintf("it %s only %d of %d servers", r.verb(), r.twoWay, r.voters)
+	return fmt.Sprintf("it %s only %d of %s", r.verb(), r.twoWay, r.total)
 }

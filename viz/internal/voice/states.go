@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
+	"raftarium/raft"
 )
 
 // state returns the most important fact about the state. There always is one. Obstacles come before
@@ -14,10 +15,10 @@ import (
 func (in *Instant) state() fact {
 	for _, source := range [...]func(*Instant) fact{
 		(*Instant).violation, (*Instant).neverCommits, (*Instant).cannotCommit,
-		(*Instant).splitVote, (*Instant).stall, (*Instant).cutOffLearner, (*Instant).slowCommit,
-		(*Instant).unexplainedWait, (*Instant).longWait, (*Instant).twoLeaders, (*Instant).noLeader,
+		(*Instant).splitVote, (*Instant).stall, (*Instant).transfer, (*Instant).waitingChange, (*Instant).slowCommit,
+		(*Instant).unexplainedWait, (*Instant).longWait, (*Instant).severalLeaders, (*Instant).noLeader,
 		(*Instant).conflict, (*Instant).ownOperation, (*Instant).replicating,
-		(*Instant).cutOffClient, (*Instant).cutOffCandidate,
+		(*Instant).cutOffClient, (*Instant).cutOffCandidate, (*Instant).oldEntries,
 		(*Instant).summary, (*Instant).workingLeader,
 	} {
 		f := source(in)
@@ -26,8 +27,7 @@ func (in *Instant) state() fact {
 		}
 		f.rank, f.topic = background, topic{}
 		if f.holds == nil {
-			sentence := f.Sentence
-			f.holds = func(in *Instant) bool { return source(in).Text == sentence.Text }
+			f.holds = func(in *Instant) bool { return f.isLike(source(in)) }
 		}
 		return f
 	}
@@ -47,7 +47,7 @@ var requirements = map[check.Property]string{
 	check.LeaderTruth:        "a leader must not overrate a follower's log",
 	check.ExactlyOnce:        "each operation must take effect only once",
 	check.Linearizability:    "the results must fit one order of the operations",
-	check.Progress:           "a healthy majority must answer its clients",
+	check.Progress:           "a healthy majority must commit entries and answer clients",
 }
 
 // violation names the newest violation, unless an earlier one has the same property.
@@ -60,14 +60,23 @@ func (in *Instant) violation() fact {
 		subject := story.Subject{Violation: i + 1}
 		text := compose("This run violates the property \u201c%v\u201d", string(v.Property))
 		texts := []phrase{compose("%v.", text)}
-		if must := requirements[v.Property]; must != "" {
-			texts = slices.Insert(texts, 0, compose("%v: %v.", text, must))
+		property, meaning := v.Property, in.meaning(v.Property)
+		if meaning != "" {
+			texts = slices.Insert(texts, 0, compose("%v: %v.", text, meaning))
 		}
 		f := say(urgent, topic{kind: topicViolation, subject: subject}, texts...)
 		f.at = v.At
-		return f.withTone(Violated).about(noun{subject: subject, link: "Its story"}).while(func(*Instant) bool { return true })
+		return f.withTone(Violated).about(noun{subject: subject, link: "Its story"}).while(func(in *Instant) bool { return in.meaning(property) == meaning })
 	}
 	return fact{}
+}
+
+// meaning explains the violation of a property, or returns "".
+func (in *Instant) meaning(violated check.Property) string {
+	if violated == check.Progress && slices.Contains(in.Without, noOp) && in.oldEntries().Text != "" {
+		return "without a no-op, the old entries wait for a client"
+	}
+	return requirements[violated]
 }
 
 // neverCommits describes the entry of a minority when the majority has no work left.
@@ -88,7 +97,7 @@ func (in *Instant) neverCommits() fact {
 	return describe(text).by(s.ID).about(entry)
 }
 
-// unexplainedWait is cutOffClient, unless twoLeaders or conflict is about this client's operation.
+// unexplainedWait is cutOffClient, unless severalLeaders or conflict is about this client's operation.
 // Those two then teach more, and the stage shows the cut.
 func (in *Instant) unexplainedWait() fact {
 	f := in.cutOffClient()
@@ -104,12 +113,21 @@ func (in *Instant) unexplainedWait() fact {
 	return fact{}
 }
 
-func (in *Instant) twoLeaders() fact {
-	l, old := in.Leader(), in.oldLeader()
-	if old == nil {
+// severalLeaders names all leaders, if there is more than one.
+func (in *Instant) severalLeaders() fact {
+	l, old := in.Leader(), in.oldLeaders()
+	if len(old) == 0 {
 		return fact{}
 	}
-	return describe(compose("%v leads term %v, and %v still leads term %v.", l.ID, l.Raft.Term, old.ID, old.Raft.Term)).by(old.ID).withTone(Warning)
+	return describe(compose("%v leads term %v, and %v.", l.ID, l.Raft.Term, in.stillLead(old))).by(old[0]).withTone(Warning)
+}
+
+// stillLead returns the clause for the old leaders.
+func (in *Instant) stillLead(old []raft.ID) phrase {
+	if len(old) == 1 {
+		return compose("%v still leads term %v", old[0], in.Server(old[0]).Raft.Term)
+	}
+	return compose("%v still lead too", list(old))
 }
 
 // cutOffCandidate describes a server of a minority whose term has passed that of an idle, working leader.
@@ -139,7 +157,24 @@ func (in *Instant) noLeader() fact {
 	case in.Stats.Messages == 0 && in.beforeFirstElection():
 		return in.opening().while((*Instant).beforeFirstElection)
 	}
+	if s := in.onlyCandidate(); s != nil { // it need not have timed out: a leader can hand over
+		return describe(compose("No server leads, and %v is a candidate in term %v.", s.ID, s.Raft.Term)).by(s.ID)
+	}
 	return describe(compose("No server leads. A server that hears no heartbeat until its timer runs out starts an election."))
+}
+
+// onlyCandidate returns the candidate that reaches a majority, or nil if there are none or several.
+func (in *Instant) onlyCandidate() (only *cluster.ServerView) {
+	for i := range in.Servers {
+		switch s := &in.Servers[i]; {
+		case !s.Quorum || s.Raft.Role != raft.Candidate:
+		case only != nil:
+			return nil
+		default:
+			only = s
+		}
+	}
+	return only
 }
 
 // opening introduces the cluster.
@@ -189,15 +224,16 @@ func (in *Instant) workingLeader() fact {
 		})
 	case !intact && len(l.Raft.Config.Outgoing) == 0:
 		r := in.reach(l)
-		return describe(compose("%v It %v %v of %v servers, which is a majority.", text, r.verb(), r.twoWay, r.voters), text).by(id)
+		return describe(compose("%v It %v %v of %v, which is a majority.", text, r.verb(), r.twoWay, r.total), text).by(id)
 	case intact && in.Network.Loss == 0 && len(in.Servers) > 1 && in.followsRaft() && in.heartbeatsAreInTime(l):
 		return describe(compose("%v Its heartbeats restart the timers of the others.", text), text).by(id)
 	}
 	return describe(text).by(id)
 }
 
-// The names of two rules.
+// The names of three rules.
 const (
+	noOp        = "leader-noop"
 	preVote     = "pre-vote"
 	checkQuorum = "check-quorum"
 )
@@ -208,7 +244,12 @@ var extensions = []string{preVote, "leader-stickiness", checkQuorum}
 
 // followsRaft reports whether the run follows the rules of Raft, so that a sentence may predict.
 func (in *Instant) followsRaft() bool {
-	lacksRule := slices.ContainsFunc(in.Without, func(rule string) bool { return !slices.Contains(extensions, rule) })
+	return in.followsFigure2() && !slices.Contains(in.Without, noOp)
+}
+
+// followsFigure2 is followsRaft for a run that may lack the no-op.
+func (in *Instant) followsFigure2() bool {
+	lacksRule := slices.ContainsFunc(in.Without, func(rule string) bool { return rule != noOp && !slices.Contains(extensions, rule) })
 	ownMachines := !in.Foreign && in.Playback == nil && in.Bug == ""
 	return ownMachines && !lacksRule && in.Verdict.Safety
 }

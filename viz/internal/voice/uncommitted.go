@@ -109,3 +109,30 @@ func (in *Instant) mayAcknowledge(leader *cluster.ServerView, id raft.ID, e *raf
 		return ok && m.From.Server == id && m.To.Server == leader.ID && reply.Success && reply.Index >= e.Index
 	})
 }
+
+// oldEntries describes an idle leader whose entries after its commit index are all from earlier terms.
+// Without the no-op, they wait for a client. After a restart of all servers, this looks like a loss of data.
+func (in *Instant) oldEntries() fact {
+	l := in.Leader()
+	if l == nil || l.Raft.Commit >= l.Raft.Last() || !in.lacksOwnEntry(l) || !in.followsFigure2() || in.hasObstacle(l) {
+		return fact{}
+	}
+	text := compose("The old entries wait until %v commits an entry of its own term %v", l.ID, l.Raft.Term)
+	return describe(compose("%v (section 5.4.2).", text), compose("%v.", text)).by(l.ID).withRemedy(in.ownTermRemedy(l))
+}
+
+// lacksOwnEntry reports whether a leader has no entry of its term, and no client is about to give it one.
+func (in *Instant) lacksOwnEntry(l *cluster.ServerView) bool {
+	return lastTerm(l) < l.Raft.Term && !in.hasWaitingClient(l) && !in.hasWorkload()
+}
+
+// ownTermRemedy returns the step that gives a leader an entry of its term, if it needs one.
+func (in *Instant) ownTermRemedy(l *cluster.ServerView) Step {
+	switch {
+	case !in.lacksOwnEntry(l) || in.Active == 0:
+		return NoStep
+	case slices.ContainsFunc(in.Clients[:in.Active], func(c cluster.ClientView) bool { return in.clientReaches(c.ID, l.ID) }):
+		return Fire
+	}
+	return Heal
+}

@@ -5,7 +5,8 @@
 //   - News comes from the fields of the narration's notes: "S4 wins term 2." See news.go, and the
 //     files for actions, elections, logs, operations and results.
 //   - The view gives facts about the state: "No server leads." They fill the time between news. See
-//     states.go, obstacles.go, heartbeats.go, leaderless.go, uncommitted.go and waits.go.
+//     states.go, obstacles.go, heartbeats.go, leaderless.go, uncommitted.go, waits.go, changes.go and
+//     transfers.go.
 //
 // A [Voice] queues the news, shows one fact at a time, and drops a fact for good as soon as its test
 // fails. The sources know nothing of this schedule, apart from a fact's rank and topic.
@@ -220,14 +221,13 @@ func (v *Voice) completed(in *Instant) Sentence {
 		return f.proposingPlay()
 	}
 	newsWaits := v.sentence.Next == NoStep && v.hasMajorNews()
-	reasonComesFirst := f.rank != background && !f.lacksQuorum && !in.Waits && (in.isBlocked() || in.isStalled())
-	if step == NoStep || newsWaits || reasonComesFirst || f.Tone == Violated {
+	if step == NoStep || newsWaits || f.Tone == Violated || in.reasonComesFirst(f) {
 		return f.Sentence
 	}
 	s, fits := f.Sentence, true
 	if (in.Invite || in.Waits) && f.rank != routine { // the routine of a workload would repeat it for ever
 		wordings := f.wordings
-		if f.rank != background { // news keeps its reason, and leaves the proposal to the state after it
+		if f.rank != background && f.remedy == NoStep { // news keeps its reason, and leaves the proposal to the state after it
 			wordings = wordings[:1]
 		}
 		s, fits = s.withProposal(wordings, in.proposal(step))

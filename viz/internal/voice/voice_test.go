@@ -150,7 +150,7 @@ func TestSentencesOfMembershipChanges(t *testing.T) {
 			"add s6; 1s; promote s6", "add s6; 1s; promote s6 joint", "demote s2", "remove s2", "remove s1", "add s6; remove s3",
 			"crash s1; add s6", "isolate s1; remove s2; 1s; heal", "remove s3; 3ms; crash s1",
 			"latency 30ms; timeout s3; 1ms; remove s2", "crash s1; remove s2; remove s3",
-			"add s6; 1s; isolate s6; 1s; promote s6",
+			"add s6; 1s; isolate s6; 1s; promote s6", "remove s3; 8ms; crash s1", "crash s2 s3; remove s4; 9s",
 		} {
 			p := newPlayer(t, fmt.Sprintf("seed %d\n%s", seed, []string{"", figure2}[seed%2]))
 			p.used = used
@@ -316,7 +316,7 @@ func TestSentencesOfADisturbedLeader(t *testing.T) {
 		{figure2, "clock s4 -90%", "S4 still leads term 1, but its clock is slow: its heartbeats are 500 ms apart."},
 		{figure2, "timeout s1 s2 s3 s5", "Four candidates split the votes of term 2, so none can win it. Random timeouts make ties rare."},
 		{figure2, "disk 400ms; append c1 x A", "S4's commit of A waits for slow disks: a majority must write it first."},
-		{figure2, "partition s4 s5 | s1 s2 s3", "S4 now reaches only S5. The others will miss its heartbeats."},
+		{figure2, "partition s4 s5 | s1 s2 s3", "S4 now reaches only S5. The others miss its heartbeats."},
 		{figure2, "add s6 s7; 1s; partition s6 s7; 1s; promote s6 s7 joint", "S6 is not promoted yet: it is cut off from the leader, S4. Press Heal."},
 		{"", partition + "get c1 x via s4", `C1's Get of x returns "".`},
 		{"", partition + "140ms; get c1 x via s4", "C1 gets no result for its Get from S4, and does not retry."},

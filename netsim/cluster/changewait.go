@@ -1,0 +1,106 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+)
+
+// ChangeWait is the reason for which a membership change has not ended.
+type ChangeWait uint8
+
+// The reasons.
+const (
+	WaitsForRetry    ChangeWait = iota // no obstacle is known, and the operator asks again
+	WaitsForLeader                     // there is none
+	WaitsForTransfer                   // the leader is handing over
+	WaitsForChange                     // an earlier change has not ended
+	WaitsForOwnTerm                    // the leader has not committed an entry of its term
+	WaitsForLearner                    // a server that it promotes does not reply, or has not caught up
+	WaitsForQuorum                     // too few of the new voters reply and store entries
+	WaitsForCommit                     // its entry is in the log
+)
+
+// changeObstacle returns the words of changeWait.
+func (w *World) changeObstacle(s *server, r *changeRequest) string {
+	_, text := w.changeWait(s, r)
+	return text
+}
+
+// changeWait returns the reason for which a leader, which may be nil, does not carry out a change now.
+func (w *World) changeWait(s *server, r *changeRequest) (_ ChangeWait, text string) {
+	if now := w.config(); len(r.want.Voters) > 0 && slices.Equal(now.Voters, r.want.Voters) && slices.Equal(now.Learners, r.want.Learners) {
+		return WaitsForCommit, appendedObstacle(s)
+	}
+	if s == nil {
+		return WaitsForLeader, "there is no leader"
+	}
+	if away := w.stoppedVoters(r); len(away) > 0 {
+		return WaitsForQuorum, lostQuorumReason(away, r.want.Voters)
+	}
+	st := &s.status
+	switch {
+	case st.Role != raft.Leader:
+		return WaitsForLeader, name(s.id) + " does not lead"
+	case st.Transferee != raft.None:
+		return WaitsForTransfer, name(s.id) + " is handing over to " + name(st.Transferee)
+	case st.ConfigIndex > st.Commit:
+		return WaitsForChange, "another change is not committed yet"
+	case len(st.Config.Outgoing) > 0:
+		return WaitsForChange, "another change is still in joint consensus"
+	}
+	var silent []raft.ID
+	for i := range st.Peers {
+		p := &st.Peers[i]
+		switch {
+		case p.Silent && slices.Contains(r.want.Voters, p.ID):
+			silent = append(silent, p.ID)
+		case r.addsVoters && r.names(p.ID) && st.Commit > 0 && !p.CaughtUp:
+			return WaitsForLearner, name(p.ID) + " has not caught up"
+		}
+	}
+	switch {
+	case slices.ContainsFunc(silent, r.names):
+		return WaitsForLearner, lostQuorumReason(silent, r.want.Voters)
+	case len(silent) > 0 && r.refusal == raft.NoQuorum:
+		return WaitsForQuorum, lostQuorumReason(silent, r.want.Voters)
+	case w.termAt(s, st.Commit) != st.Term: // without no-ops, this lasts until a client writes
+		return WaitsForOwnTerm, name(s.id) + " has not committed an entry of its current term"
+	case r.refusal != raft.NoQuorum:
+		return WaitsForRetry, name(s.id) + " has not accepted it"
+	}
+	hanging := slices.DeleteFunc(slices.Clone(r.want.Voters), func(id raft.ID) bool {
+		return !w.sim.Full(serverNode(id)) && !w.sim.WriteLasts(serverNode(id), 4*w.cfg.Timing.ElectionMax)
+	})
+	if len(hanging) > 0 {
+		return WaitsForQuorum, fmt.Sprintf("%s %s no write, and %s would vote", names(hanging), byCount(len(hanging), "completes", "complete"), names(r.want.Voters))
+	}
+	return WaitsForQuorum, name(s.id) + " has no recent replies from a majority of the new voters"
+}
+
+// appendedObstacle returns the reason for which a change in the log of a leader has not ended.
+// The leader is nil if there is none.
+func appendedObstacle(leader *server) string {
+	if leader == nil {
+		return "it is in the log, and there is no leader to complete it"
+	}
+	st := &leader.status
+	if st.ConfigIndex <= st.Commit && len(st.Config.Outgoing) > 0 {
+		return "its joint configuration is committed, but " + name(leader.id) + " has not appended the new one"
+	}
+	if st.ConfigIndex <= st.Commit {
+		return name(leader.id) + " has not reported its end"
+	}
+	var lacking []raft.ID
+	for i := range st.Peers {
+		if p := &st.Peers[i]; p.Match < st.ConfigIndex && votersOf(&st.Config)>>(p.ID-1)&1 != 0 {
+			lacking = append(lacking, p.ID)
+		}
+	}
+	text := "it is in the log and is not committed"
+	if len(lacking) > 0 {
+		text += "; " + names(lacking) + byCount(len(lacking), " has", " have") + " not acknowledged it"
+	}
+	return text
+}

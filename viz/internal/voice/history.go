@@ -1,0 +1,75 @@
+package voice
+
+import (
+	"iter"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// History summarises the last actions of a run.
+type History struct {
+	fired        bool
+	firedInCut   bool // Appends were fired after the last cut
+	healed       bool
+	lostReply    bool
+	singleOps    []script.Do // operations that an action gave to one client
+	hasFoundCut  bool
+	lastActionAt netsim.Time
+	transferee   raft.ID // the target of the last transfer of leadership
+	transferAt   netsim.Time
+	// partitions has the last two actions, newest first, as far as they are partitions.
+	partitions []script.Partition
+}
+
+// Summarise returns the history of a run from its actions, newest first.
+func Summarise(actions iter.Seq2[int, script.Step]) (h History) {
+	const most = 256 // each move of a slider is an action
+	n, later := 0, 0
+	for _, step := range actions {
+		h.addEarlier(script.Final(step.Action))
+		if !script.Commentary(step.Action) {
+			h.addRecent(step, later)
+			later++
+			h.lastActionAt = max(h.lastActionAt, step.At)
+		}
+		n++
+		if n == most {
+			break
+		}
+	}
+	return h
+}
+
+// addRecent records a step that matters only if little has happened since. later counts the actions after it.
+func (h *History) addRecent(step script.Step, later int) {
+	switch a := step.Action.(type) {
+	case script.Transfer:
+		if h.transferee == raft.None {
+			h.transferee, h.transferAt = a.To, step.At
+		}
+	case script.Partition:
+		if later < 2 && later == len(h.partitions) {
+			h.partitions = append(h.partitions, a)
+		}
+	}
+}
+
+func (h *History) addEarlier(a script.Action) {
+	switch a := a.(type) {
+	case script.Fire:
+		h.fired = true
+	case script.Do:
+		h.singleOps = append(h.singleOps, a)
+	case script.Heal:
+		h.healed = true
+	case script.LoseReply:
+		h.lostReply = true
+	case script.Partition, script.Isolate, script.Bridge, script.Cut:
+		if !h.hasFoundCut {
+			h.firedInCut = h.fired
+		}
+		h.hasFoundCut = true
+	}
+}

@@ -1,0 +1,50 @@
+package voice
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// transfer describes a transfer of leadership that cannot reach its target, or that the leader has
+// aborted since the last action.
+func (in *Instant) transfer() fact {
+	l := in.Leader()
+	if l == nil || in.Playback != nil {
+		return fact{}
+	}
+	if target := in.Server(l.Raft.Transferee); target != nil {
+		o := in.absence(l, target, compose("it"))
+		if !o.exists() {
+			return fact{}
+		}
+		return describe(compose("%v tries to hand over, but %v %v.", l.ID, target.ID, o.wordings[0])).by(l.ID).withRemedy(o.remedy)
+	}
+	target := in.Server(in.History.transferee)
+	userMovedOn := in.History.lastActionAt.Sub(in.History.transferAt) >= in.longestTimeout(l) // after the abort
+	if target == nil || target == l || userMovedOn || !in.hasLedSinceTransfer(l.ID) {
+		return fact{}
+	}
+	if o := in.absence(l, target, compose("it")); o.exists() {
+		return describe(compose("%v has aborted the transfer, and stays leader: %v %v.", l.ID, target.ID, o.wordings[0])).by(l.ID).withRemedy(o.remedy)
+	}
+	return describe(compose("%v has aborted the transfer, and stays leader: %v did not take over in time.", l.ID, target.ID)).by(l.ID)
+}
+
+// hasLedSinceTransfer reports whether a leader was recently asked for a transfer, and no server has won
+// an election since. Only an abort ends a transfer without a step-down.
+func (in *Instant) hasLedSinceTransfer(leader raft.ID) bool {
+	const maxNotes = 256
+	recent := in.Notes[max(len(in.Notes)-maxNotes, 0):]
+	for i := range slices.Backward(recent) {
+		switch n := &recent[i]; {
+		case n.Says == cluster.SaysWin || n.Says == cluster.SaysTransferRefused:
+			return false
+		case n.Action == script.Transfer{}.Verb():
+			return n.Named.Has(script.Endpoint{Server: leader})
+		}
+	}
+	return false
+}
