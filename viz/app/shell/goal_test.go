@@ -54,7 +54,7 @@ func (l *listener) note() {
 	l.lines = append(l.lines, spoken{at: l.now, virtual: l.view.Now.Duration(), text: now.Text, unproposed: now.Text, next: now.Next})
 }
 
-var copies = regexp.MustCompile(`\d+ of \d+ servers store`)
+var copies = regexp.MustCompile(`\d+ of \d+ (servers|voters) store`)
 
 func (l *listener) play(d time.Duration) {
 	for end := l.now + d; l.now < end; {

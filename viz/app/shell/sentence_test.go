@@ -409,7 +409,7 @@ var recordedClaims = func() (all []claim) {
 	add(`^S(\d+) commits .* at index (\d+)\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
 		return s.Raft.Role == raft.Leader && int(s.Raft.Commit) >= n[2]
 	})
-	add(`^S(\d+) commits .*: (\d+) of (\d+) servers store it, and (\d+) make a majority\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
+	add(`^S(\d+) commits .*: (\d+) of (\d+) (?:servers|voters) store it, and (\d+) make a majority\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
 		return s.Raft.Role == raft.Leader && n[3] == len(s.Raft.Config.Voters) && n[4] == n[3]/2+1 && n[4] <= n[2] && n[2] <= n[3]
 	})
 	add(`so S(\d+) went back to index (\d+) for it\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
