@@ -222,6 +222,11 @@ func (s *Shell) cardRoom(node string) cards.Room {
 		Stage:   a.stage.Intersect(widest).Inset(margin),
 		Widest:  widest.Inset(margin),
 	}
+	if a.narrow { // the stage is low, and the sentence matters more than margins
+		room.Stage.Y -= margin
+		room.Stage.H += 2 * margin
+		room.Rim = 10
+	}
 	if n := cmp.Or(s.tree.Find(node), s.tree.Find(s.selected.ID())); n != nil {
 		room.Subject = n.Rect
 	}

@@ -52,6 +52,7 @@ type In struct {
 const (
 	wideWidth    = 300
 	compactWidth = 400
+	leastWidth   = 240
 	padding      = 14
 	lineHeight   = 22
 )
@@ -66,9 +67,39 @@ type layout struct {
 
 // Draw draws the card, and returns its rectangle.
 func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
-	width, margin := c.Size(wideWidth), c.Size(widget.Gap)
+	width := c.Size(wideWidth)
 	if in.Compact {
 		width = compactWidth
+	}
+	card := p.arrange(c, v, in, width)
+	// A low card of full width may have no room above or below its subject, but a narrow one beside it.
+	beside := in.Room.widthBeside()
+	if in.Compact && !in.Room.suits(card.rect) && beside >= leastWidth {
+		narrower := p.arrange(c, v, in, min(beside, width))
+		if in.Room.suits(narrower.rect) {
+			card = narrower
+		}
+	}
+	c.Popover(card.rect, in.Room.Subject, ID, card.title)
+	first := len(c.Tree.Nodes)
+	for _, row := range card.rows {
+		row.Draw(widget.CutTop(&card.inner, row.Height))
+	}
+	p.firstControl = firstAction(c.Tree.Nodes[first:], c.Bindings)
+	return card.rect
+}
+
+// arranged is a card at its place.
+type arranged struct {
+	title       string
+	rows        []widget.Row
+	rect, inner draw.Rect // inner contains the rows
+}
+
+// arrange lays out the card at a width, and finds its place.
+func (p *Panel) arrange(c widget.Surface, v *cluster.View, in In, width float32) arranged {
+	margin := c.Size(widget.Gap)
+	if in.Compact {
 		margin = 4
 	}
 	l := &layout{In: in, c: c, view: v, width: min(width, in.Room.Widest.W) - 2*c.Size(padding)}
@@ -90,14 +121,8 @@ func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
 	}
 	_, height := widget.Heights(rows)
 	r := in.Room.Place(width, height+2*margin)
-	c.Popover(r, in.Room.Subject, ID, title)
-	first := len(c.Tree.Nodes)
 	inner := draw.Rect{X: r.X + c.Size(padding), Y: r.Y + margin, W: r.W - 2*c.Size(padding), H: height}
-	for _, row := range rows {
-		row.Draw(widget.CutTop(&inner, row.Height))
-	}
-	p.firstControl = firstAction(c.Tree.Nodes[first:], c.Bindings)
-	return r
+	return arranged{title, rows, r, inner}
 }
 
 // FirstControl returns the node of the last layout that gets the focus when a key opens the card.

@@ -8,6 +8,8 @@ type Room struct {
 	// Stage is the preferred area. Widest contains it, and also has the parts of the window that a card
 	// may cover if the stage has no room.
 	Stage, Widest draw.Rect
+	// Rim is the width of the subject's edge that a card may cover in order to stay on the stage.
+	Rim float32
 }
 
 // subjectGap is the distance between a card and its subject, in points.
@@ -34,6 +36,9 @@ func (room Room) Place(width, height float32) draw.Rect {
 				leastCovered = covered
 			}
 		}
+		if room.suits(best) {
+			break
+		}
 	}
 	return best
 }
@@ -55,4 +60,17 @@ func moveInto(r, area draw.Rect) draw.Rect {
 	r.X = max(min(r.X, area.X+area.W-r.W), area.X)
 	r.Y = max(min(r.Y, area.Y+area.H-r.H), area.Y)
 	return r
+}
+
+// suits reports whether a card lies on the stage, and leaves its subject visible.
+func (room Room) suits(card draw.Rect) bool {
+	const rounding = 0.5
+	onStage := !card.Empty() && card.Y >= room.Stage.Y-rounding && card.Y+card.H <= room.Stage.Y+room.Stage.H+rounding
+	return onStage && card.Intersect(room.Subject.Inset(room.Rim)).Empty()
+}
+
+// widthBeside returns the width of the stage on the larger side of the subject.
+func (room Room) widthBeside() float32 {
+	s, stage := room.Subject, room.Stage
+	return max(s.X-stage.X, stage.X+stage.W-s.X-s.W) - subjectGap
 }

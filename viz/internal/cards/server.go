@@ -18,7 +18,9 @@ type variable struct{ name, value string }
 // server returns the title and the rows of a server's card.
 func (l *layout) server(s *cluster.ServerView) (title string, rows []widget.Row) {
 	rows = l.variableRows(variables(s, l.view.Playback))
-	rows = append(rows, gapRow())
+	if !l.Compact {
+		rows = append(rows, gapRow())
+	}
 	perRow := 2
 	if l.Compact && l.fitInRow(l.Actions, 4) {
 		perRow = 4
