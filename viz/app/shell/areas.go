@@ -11,6 +11,7 @@ import (
 type areas struct {
 	whole, top, bar draw.Rect
 	headline        draw.Rect // the sentence
+	cardRest        draw.Rect // the part of a card that has no room there
 	stage, logs     draw.Rect // only the view of the cluster has logs
 	answer          draw.Rect // the answer to an exam question, in place of the stage
 	panel           draw.Rect // the controls under More

@@ -128,7 +128,7 @@ func TestBugReportsAreReproducible(t *testing.T) {
 		r := open(t, size)
 		r.Apply(openBug{aBug.Name})
 		r.tick(2)
-		if n := r.node("clue/text"); n.Label != bugreport.Text(&code, aBug.Name) || !r.areas.headline.Contains(n.Rect.Center()) {
+		if n := r.node("clue/text"); n.Label != bugreport.Text(&code, aBug.Name) || !r.areas.headline.Contains(n.Rect.Center()) && !r.areas.cardRest.Contains(n.Rect.Center()) {
 			t.Errorf("%v: the card %v says %q at %v", size, r.areas.headline, n.Label, n.Rect)
 		}
 		r.click("clue/close")

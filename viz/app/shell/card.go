@@ -17,18 +17,9 @@ import (
 // fillHeadline collects the contents of the area above the stage for this layout.
 func (s *Shell) fillHeadline() {
 	s.proposed = s.proposedNode()
-	card := s.cardNow()
-	card.Text = s.forDevice(card.Text)
-	card.More = slices.Clone(card.More)
-	for i := range card.More {
-		card.More[i] = s.forDevice(card.More[i])
-	}
+	card := s.onDevice(s.cardNow())
 	for i := range card.Buttons {
 		s.yieldHighlight(&card.Buttons[i])
-	}
-	if s.presenting {
-		card.Buttons = nil
-		card.Inline = ui.Button{}
 	}
 	s.headlineIn = headline.In{
 		Card:   card,
@@ -43,6 +34,20 @@ func (s *Shell) fillHeadline() {
 	if s.toast.speaks() {
 		s.headlineIn.Toast = headline.Toast{Text: s.toast.Text, Bad: s.toast.Bad}
 	}
+}
+
+// onDevice returns a card with the words for this screen. A presentation has no buttons there.
+func (s *Shell) onDevice(card headline.Card) headline.Card {
+	card.Text = s.forDevice(card.Text)
+	card.More = slices.Clone(card.More)
+	for i := range card.More {
+		card.More[i] = s.forDevice(card.More[i])
+	}
+	if s.presenting {
+		card.Buttons = nil
+		card.Inline = ui.Button{}
+	}
+	return card
 }
 
 var touchWords = strings.NewReplacer(
@@ -73,7 +78,7 @@ func (s *Shell) cardNow() headline.Card {
 		return s.clueCard()
 	case s.tipNow().title != "":
 		return s.tipCard()
-	case s.guide.Pauses() || s.guide.Active() && !narrow(s.size): // a phone has no room for the buttons
+	case s.showsStops():
 		return s.stopCard()
 	case s.invitesQuestions():
 		return plainCard("Your logs", exam.Invitation)

@@ -80,7 +80,14 @@ func (s *Shell) divideWindow(o *scene.Options) areas {
 	if s.outlook != nil {
 		n.answer = func(r draw.Rect) (answer, logs draw.Rect) { return s.outlook.Split(s.surface(), r, s.outlookIn()) }
 	}
-	return arrange(s.size, n)
+	s.cardParts[0] = s.headlineIn
+	a := arrange(s.size, n)
+	showsServers := !a.logs.Empty() || s.tab == tabKeys
+	tooLow := isLandscape(s.size) && s.showsStops() // to keep the room of a question free
+	if showsServers && !a.stage.Empty() && !tooLow {
+		return s.keepServersInPlace(a, n)
+	}
+	return a
 }
 
 // drawWindow draws the sentence, the view and the bars. Free play, lessons, presentations and embeds
@@ -88,7 +95,10 @@ func (s *Shell) divideWindow(o *scene.Options) areas {
 func (s *Shell) drawWindow(f frame) {
 	a := &s.areas
 	if s.place(&s.headline, a.headline) {
-		s.headline.Draw(s.surface(), a.headline, s.headlineIn)
+		s.headline.Draw(s.surface(), a.headline, s.cardParts[0])
+	}
+	if s.place(&s.cardRest, a.cardRest) {
+		s.cardRest.Draw(s.surface(), a.cardRest, s.cardParts[1])
 	}
 	if s.presenting {
 		f.Options.Hover = scene.Thing{} // the ring of a resting pointer looks like a role
@@ -119,7 +129,9 @@ func (s *Shell) drawWindow(f frame) {
 // drawLines draws the lines between the parts of the window.
 func (s *Shell) drawLines() {
 	a, col := &s.areas, s.ctx.Theme.Line
-	for _, r := range [...]draw.Rect{a.headline, a.timeline, a.panel, a.inspector, a.feed, a.bar} {
+	belowTop := a.headline
+	belowTop.W = a.whole.W // a divided card has only a part of the width
+	for _, r := range [...]draw.Rect{belowTop, a.timeline, a.panel, a.inspector, a.feed, a.bar} {
 		if r.Empty() {
 			continue
 		}

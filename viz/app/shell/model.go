@@ -46,6 +46,7 @@ type model struct {
 	enteredTab tab // the tab of the last tick
 	drawer     Drawer
 	headline   headline.Panel
+	cardRest   headline.Panel // the second part of a divided card
 	stage      stage.Panel
 	values     valuesPanel
 	charts     charts.Panel

@@ -90,6 +90,9 @@ func (s *Shell) remoteKeys(in *ui.Input) bool {
 	return used
 }
 
+// backToLecture is the remark of a slide after the lecturer's own action.
+const backToLecture = "Page Down returns to the lecture."
+
 // slideCaption returns the caption of a presentation. Where no stop describes the run, the sentence
 // does.
 func (m *model) slideCaption() guide.Caption {
@@ -100,7 +103,7 @@ func (m *model) slideCaption() guide.Caption {
 	if _, task := m.guide.Task(); task {
 		c.More = c.More[max(len(c.More)-1, 0):] // one hint at a time
 	} else if m.guide.Strayed() {
-		c.More = []string{"Page Down returns to the lecture."}
+		c.More = []string{backToLecture}
 	}
 	return c
 }

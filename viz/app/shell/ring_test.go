@@ -23,10 +23,15 @@ func (r *rig) serverPlaces() map[raft.ID]draw.Point {
 	return places
 }
 
-// division describes the islands, the clients beside them, and the area that a card above the stage leaves.
+// division describes the islands, and whether there are clients beside them. On a phone, the logs
+// of more than five servers have no room for a card, so it also describes the area that a card leaves.
 func (r *rig) division() string {
 	sides := r.stage.Geometry().Sides()
-	return fmt.Sprint(sides, sides != nil && len(slices.Concat(sides...)) < len(r.view.Servers)+len(r.view.Clients), r.areas.stage)
+	division := fmt.Sprint(sides, sides != nil && len(slices.Concat(sides...)) < len(r.view.Servers)+len(r.view.Clients))
+	if narrow(r.size) && len(r.view.Servers) > 5 {
+		division += fmt.Sprint(r.areas.stage)
+	}
+	return division
 }
 
 // checkClockwise checks that the servers of each island follow each other clockwise, as on the ring.

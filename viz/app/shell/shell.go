@@ -63,7 +63,9 @@ type Shell struct {
 	placed  []placed // the panels of the last layout, in the order of drawing
 	bound   widget.Bindings
 
-	headlineIn headline.In // of the last layout
+	headlineIn headline.In    // of the last layout
+	cardParts  [2]headline.In // its contents for the areas headline and cardRest
+	stopsRoom  stopsRoom
 
 	visible bool      // the focus ring is shown
 	under   string    // the node under the pointer

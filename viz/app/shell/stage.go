@@ -2,6 +2,7 @@ package shell
 
 import (
 	"iter"
+	"slices"
 	"time"
 
 	"raftarium/netsim"
@@ -22,11 +23,19 @@ func (s *Shell) drawStage(f frame, r draw.Rect) {
 		return
 	}
 	in := stage.In{Labels: s.labels(), Fade: s.settings.Speed.Lasting(lostShown), Recorded: s.player.Recording != nil}
-	in.Clients = s.player.Base.Config.Clients > 0
+	in.Clients = hasClients(s.player.Base)
 	if s.guide.Pauses() && !s.player.Playing { // at a stop, older losses would hide the subject
 		in.Fade = min(in.Fade, 25*time.Millisecond)
 	}
 	s.stage.Draw(s.surface(), f, r, in)
+}
+
+// hasClients reports whether a scenario has clients at its start, or adds some later.
+func hasClients(sc *script.Scenario) bool {
+	return sc.Config.Clients > 0 || slices.ContainsFunc(sc.Steps, func(st script.Step) bool {
+		clients, ok := script.Final(st.Action).(script.Clients)
+		return ok && clients.N > 0
+	})
 }
 
 // lastActionTime returns the time of the last action apart from commentary, or 0. Only a duplicate

@@ -10,6 +10,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// showsStops reports whether the stops speak in place of the sentence. If the run plays through them,
+// a phone has no room for their buttons.
+func (s *Shell) showsStops() bool { return s.guide.Pauses() || s.guide.Active() && !narrow(s.size) }
+
 // stopCard returns the card of a scenario with stops: the caption, the choices of a question, and
 // the way to the next stop.
 func (s *Shell) stopCard() headline.Card {
@@ -25,14 +29,23 @@ func (s *Shell) stopCard() headline.Card {
 	if now.Stop != guide.NoStop && !s.reading() && !s.presenting {
 		c.Title += " · " + s.stopCount(now.Stop)
 	}
-	for i, choice := range now.Choices {
-		number := strconv.Itoa(i + 1)
-		c.Options = append(c.Options, ui.Button{ID: s.on("choice/"+number, predict(i)), Label: script.Caption(choice.Text), Key: number, IconOnly: true})
+	c.Options = choiceButtons(now.Choices)
+	for i, option := range c.Options {
+		s.on(option.ID, predict(i))
 	}
 	if !s.reading() {
 		c.Buttons = append([]ui.Button{s.leaveButton()}, s.stopButtons(&now)...)
 	}
 	return c
+}
+
+// choiceButtons returns the buttons for the choices of a question, without their intents.
+func choiceButtons(choices []script.Choice) (buttons []ui.Button) {
+	for i, choice := range choices {
+		number := strconv.Itoa(i + 1)
+		buttons = append(buttons, ui.Button{ID: "choice/" + number, Label: script.Caption(choice.Text), Key: number, IconOnly: true})
+	}
+	return buttons
 }
 
 // reading reports whether the user only follows the stops. Their buttons then replace the actions in
@@ -43,8 +56,11 @@ func (s *Shell) reading() bool {
 	if task {
 		onlyReads = praise != ""
 	}
-	return s.guide.Pauses() && onlyReads && (s.guide.InLesson() || narrow(s.size))
+	return onlyReads && s.readsInBar()
 }
+
+// readsInBar reports whether the bar has the buttons of the stops while the user only follows them.
+func (s *Shell) readsInBar() bool { return s.guide.Pauses() && (s.guide.InLesson() || narrow(s.size)) }
 
 func (s *Shell) leaveButton() ui.Button {
 	b := closeButton(s.on("stops/leave", leaveStops{}))

@@ -18,6 +18,14 @@ type Caption struct {
 	Asked   int             // the stop of the question to which the caption replies
 }
 
+// The leads of captions that [Guide.Variants] lists too.
+const (
+	experimentLead = "Your experiment"
+	questionLead   = "Predict"
+	watchLead      = "Watch the run"
+	taskRulesLead  = "The task needs its own rules. Try again."
+)
+
 // Caption returns the caption at the playhead. The guide must be active.
 func (g *Guide) Caption() Caption {
 	setting, stop := g.owner.Setting(), g.Current()
@@ -37,7 +45,7 @@ func (g *Guide) Caption() Caption {
 		c.More = hints[:min(g.hints, len(hints))]
 	case g.Strayed():
 		// The notes do not describe this future, and one of them may have invited the action.
-		c.Lead = "Your experiment"
+		c.Lead = experimentLead
 		c.Text = g.owner.Sentence()
 	case stop == NoStop:
 		c.Text = cmp.Or(setting.File.Summary(), setting.Name)
@@ -65,7 +73,7 @@ func (g *Guide) taskLead(task int) (string, widget.Tone) {
 	}
 	switch {
 	case g.switchedRule(g.stops[task].Event, p.View.Events):
-		return "The task needs its own rules. Try again.", widget.Wrong
+		return taskRulesLead, widget.Wrong
 	case p.View.Now.Sub(acted) >= effectsWithin:
 		return "Not solved yet. Go on, or try again.", widget.Wrong
 	case g.Strayed() && !p.Playing:
@@ -88,31 +96,45 @@ func (g *Guide) describeStop(c *Caption) {
 			g.addReply(c, c.Stop-1)
 		}
 	case !passed:
-		c.Lead = "Predict"
+		c.Lead = questionLead
 		if g.ChoicesShown() {
 			c.Choices = question.Choices
 		}
 	case !g.explained(c.Stop):
 		g.addReply(c, c.Stop)
 	default:
-		c.Lead = "Watch the run"
+		c.Lead = watchLead
 		c.Stale = false
 		if choice != unanswered {
-			c.More = []string{"Your answer: " + script.Caption(question.Choices[choice].Text)}
+			c.More = []string{ownAnswer(question, choice)}
 		}
 	}
 }
 
+// ownAnswer repeats the user's choice while the run plays to its result.
+func ownAnswer(question *script.Ask, choice int) string {
+	return "Your answer: " + script.Caption(question.Choices[choice].Text)
+}
+
 // addReply adds the answer to a question, and the reply to the user's choice.
 func (g *Guide) addReply(c *Caption, asked int) {
+	choice, passed := g.answers[asked]
+	if !passed {
+		choice = unanswered
+	}
+	g.addReplyTo(c, asked, choice)
+}
+
+// addReplyTo adds the answer to a question, and the reply to a choice, which may be unanswered.
+func (g *Guide) addReplyTo(c *Caption, asked, choice int) {
 	choices := g.question(asked).Choices
 	right := choices[slices.IndexFunc(choices, func(c script.Choice) bool { return c.Right })]
 	c.Replies = true
 	c.Asked = asked
 	c.Tone = widget.Right
 	c.More = []string{script.Caption(right.Reply)}
-	switch choice, passed := g.answers[asked]; {
-	case !passed || choice == unanswered:
+	switch {
+	case choice == unanswered:
 		c.Lead = "Answer: " + script.Caption(right.Text)
 	case choices[choice].Right:
 		c.Lead = "Correct: " + script.Caption(right.Text)

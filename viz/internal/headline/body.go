@@ -1,6 +1,7 @@
 package headline
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -38,6 +39,10 @@ func (in *In) body(c widget.Surface, r draw.Rect, paint bool) float32 {
 	sentence := chipText{text: in.Text, chips: in.Chips}
 	hasToast := in.Toast.Text != ""
 	switch {
+	case in.part == withoutLead:
+	case in.part == leadOnly && !hasToast:
+		id = in.ID + "/lead"
+		ink = in.Tone.Color(c.Theme)
 	case hasToast && in.onlySentence():
 		id = "toast"
 		sentence = chipText{text: in.Toast.Text}
@@ -53,9 +58,9 @@ func (in *In) body(c widget.Surface, r draw.Rect, paint bool) float32 {
 		more()
 	}
 
-	size, from := k.big, r.Y
+	size, from := cmp.Or(in.size, k.big), r.Y
 	sentence.size = c.Size(size)
-	for size > k.small && sentence.height(r.W) > k.room {
+	for in.size == 0 && size > k.small && sentence.height(r.W) > k.room {
 		size = max(size-1, k.small)
 		sentence.size = c.Size(size)
 	}
@@ -83,7 +88,10 @@ func (in *In) body(c widget.Surface, r draw.Rect, paint bool) float32 {
 		more()
 	}
 	r.Y += in.options(c, r, paint)
-	return max(r.Y, from+k.room) - top
+	if in.size == 0 {
+		r.Y = max(r.Y, from+k.room)
+	}
+	return r.Y - top
 }
 
 // ink returns the colour of the card's text. If there is a lead, that has the colour of the tone.
@@ -112,21 +120,40 @@ const (
 
 // options returns the height of the numbered choices. With paint, it draws them.
 func (in *In) options(c widget.Surface, r draw.Rect, paint bool) (height float32) {
-	size, gap, columns := in.measures().body, float32(widget.Gap), min(len(in.Options), 4)
-	width := func() float32 { return (r.W+gap)/float32(columns) - gap }
-	high := func(o ui.Button) float32 {
-		return c.ParagraphHeight(width()-choiceMargin*size, o.Label, draw.Sans, size)
+	size, columns := in.measures().body, min(len(in.Options), 4)
+	hasThreeLines := func(o ui.Button) bool { return in.choiceHeight(c, o, choiceWidth(r, columns)) > 3*size }
+	for columns > 1 && slices.ContainsFunc(in.Options, hasThreeLines) {
+		columns /= 2
 	}
-	for columns > 1 && slices.ContainsFunc(in.Options, func(o ui.Button) bool { return high(o) > 3*size }) {
-		columns /= 2 // no choice needs more than two lines
+	// On a phone, the height matters more than the number of lines.
+	if in.Narrow && columns == 1 && in.optionGrid(c, r, 2, false) < in.optionGrid(c, r, 1, false) {
+		columns = 2
 	}
+	return in.optionGrid(c, r, columns, paint)
+}
+
+// choiceWidth returns the width of a choice in a row.
+func choiceWidth(row draw.Rect, columns int) float32 {
+	return (row.W+widget.Gap)/float32(columns) - widget.Gap
+}
+
+// choiceHeight returns the height of the text of a choice.
+func (in *In) choiceHeight(c widget.Surface, o ui.Button, width float32) float32 {
+	size := in.measures().body
+	return c.ParagraphHeight(width-choiceMargin*size, o.Label, draw.Sans, size)
+}
+
+// optionGrid returns the height of the choices in a number of columns. With paint, it draws them.
+func (in *In) optionGrid(c widget.Surface, r draw.Rect, columns int, paint bool) (height float32) {
+	size, gap, width := in.measures().body, float32(widget.Gap), choiceWidth(r, columns)
+	high := func(o ui.Button) float32 { return in.choiceHeight(c, o, width) }
 	for list := range slices.Chunk(in.Options, max(columns, 1)) {
 		h := float32(ui.TouchLeast)
 		for _, o := range list {
 			h = max(h, high(o)+0.5*size)
 		}
 		for i := 0; paint && i < len(list); i++ {
-			o, at := list[i], draw.Rect{X: r.X + float32(i)*(width()+gap), Y: r.Y + height, W: width(), H: h}
+			o, at := list[i], draw.Rect{X: r.X + float32(i)*(width+gap), Y: r.Y + height, W: width, H: h}
 			c.Button(at, o)
 			c.Text(draw.Point{X: at.X + size*choiceIndent/2, Y: at.Center().Y}, o.Key, draw.SansBold, size*1.15, draw.Center, 0, c.Theme.Accent)
 			w := min(at.W-choiceMargin*size, c.Width(draw.Sans, size, o.Label)+size/2) // right-to-left text stays beside its number

@@ -28,6 +28,9 @@ type In struct {
 	Low    bool    // a phone in landscape orientation
 	Hall   bool    // the text is for a lecture hall
 	Scale  float32 // at least 1
+
+	part part
+	size float32 // the font size of the text, or 0 if the measures determine it
 }
 
 // Card is a text with the buttons that belong to it.
@@ -59,10 +62,12 @@ func (p *Panel) ScrollTo(top float32) { p.top = top }
 // Draw draws the panel in r. If r is lower than [In.Height], the text scrolls.
 func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 	k := in.measures()
-	if in.Tone == widget.Violated {
-		c.List.Rect(r, 0, c.Theme.Danger.Fade(0.1))
+	in.drawGround(c, r)
+	if in.part == buttonsOnly {
+		in.drawNotice(c, in.drawButtons(c, widget.MiddleRow(r, c.ControlHeight(), k.margin)))
+		return
 	}
-	c.Add(ui.Node{ID: in.ID, Role: ui.RoleGroup, Label: in.Title, Rect: r})
+	fillsRoom := in.part == squeezed || k.largest > k.big && r.H > in.Height(c, r.W)
 	text := draw.Rect{X: r.X + k.margin, Y: r.Y + 2*k.gap, W: r.W - 2*k.margin, H: r.H - 2*k.gap}
 	buttonsHeight, footHeight := in.rowsBelow(c)
 	buttons := widget.CutBottom(&text, buttonsHeight)
@@ -72,6 +77,9 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 		beside := widget.CutRight(&text, in.widthBeside(c))
 		buttons = widget.MiddleRow(widget.CutTop(&beside, k.room+k.body), max(c.ControlHeight(), 38), 0)
 	}
+	if fillsRoom {
+		in.fitType(c, text)
+	}
 	height := in.body(c, text, false)
 	p.top = min(max(p.top, 0), max(height-text.H-1, 0))
 	if buttonsHeight > 0 && text.H < c.RowHeight() {
@@ -80,12 +88,7 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 	c.ScrollContent(draw.Rect{X: r.X, Y: text.Y - 2, W: text.W + 2*k.margin, H: text.H + 4}, height, p.top, func(top float32) {
 		in.body(c, draw.Rect{X: text.X, Y: top + 2, W: text.W}, true)
 	})
-	for _, b := range in.Buttons {
-		if w := c.ButtonWidth(b); w <= buttons.W+1 {
-			c.Button(widget.CutRight(&buttons, w), b)
-			widget.CutRight(&buttons, widget.Gap)
-		}
-	}
+	in.drawButtons(c, buttons)
 	if in.onlySentence() {
 		foot.W -= in.drawNote(c, foot)
 		foot.W -= in.links(c, foot, true)

@@ -9,18 +9,32 @@ import (
 type measures struct {
 	margin, gap float32
 	big, small  float32 // the range of the font size of the text
-	room        float32 // the height that the text fills before it shrinks
-	body        float32 // the font size of other paragraphs
-	foot        float32 // the height of the foot line
+	// largest and least replace that range if the text must fill a given room.
+	largest, least float32
+	room           float32 // the height that the text fills before it shrinks
+	body           float32 // the font size of other paragraphs
+	foot           float32 // the height of the foot line
 }
 
 func (in *In) measures() measures {
 	k := in.Scale
 	switch phone := in.Narrow && k == 1; {
-	case phone && in.onlySentence():
+	case in.part == withoutLead && in.Hall:
+		return measures{margin: 8 * k, gap: 3 * k, big: 16 * k, small: 14 * k, room: 44 * k, body: 13 * k}
+	case in.part == withoutLead && phone:
+		return measures{margin: 10, gap: 2, big: 15, small: 13, room: 42, body: 13}
+	case in.part == withoutLead:
+		return measures{margin: 14, gap: 4 * k, big: 18 * k, small: 16 * k, room: 49 * k, body: 15 * k}
+	case phone && in.onlySentence() && in.Low:
 		return measures{margin: 14, gap: 3, big: 16, small: 13, room: 44, body: 13, foot: 16}
+	case phone && in.onlySentence():
+		return measures{margin: 14, gap: 3, big: 16, small: 13, room: 55, body: 13, foot: 16}
+	case phone && in.part == squeezed:
+		return measures{margin: 14, gap: 2, small: 13, largest: 15, least: 12, body: 13}
 	case phone:
-		return measures{margin: 14, gap: 3, big: 15, small: 13, room: 62, body: 13, foot: 16}
+		return measures{margin: 14, gap: 3, big: 15, small: 13, largest: 19, least: 13, room: 62, body: 13, foot: 16}
+	case in.part == squeezed:
+		return measures{margin: 24, gap: 3 * k, small: 16 * k, largest: 21 * k, least: 14 * k, body: 15 * k}
 	case in.Hall:
 		return measures{margin: 16 * k, gap: 3 * k, big: 22 * k, small: 14 * k, room: 63 * k, body: 13 * k, foot: 14 * k}
 	case in.onlySentence():
@@ -32,18 +46,34 @@ func (in *In) measures() measures {
 // Margin returns the distance of the text from the sides of the window, in points.
 func (in *In) Margin() float32 { return in.measures().margin }
 
-// Height returns the height that the contents need at a width.
+// Height returns the height that the contents need at a width. A squeezed card needs
+// only the room of the main text in the smallest type.
 func (in *In) Height(c widget.Surface, width float32) float32 {
-	k := in.measures()
+	k, needed := in.measures(), *in
+	switch in.part {
+	case buttonsOnly:
+		return c.ControlHeight() + 2
+	case squeezed:
+		needed.size = k.least
+		needed.More = nil
+	}
 	buttons, foot := in.rowsBelow(c)
-	text := in.body(c, draw.Rect{W: width - 2*k.margin - in.widthBeside(c)}, false)
+	text := needed.body(c, draw.Rect{W: width - 2*k.margin - in.widthBeside(c)}, false)
 	return float32(int(2*k.gap + text + buttons + foot))
 }
 
-func (in *In) onlySentence() bool { return in.ID == SentenceID }
+// SentenceHeight returns the height of the panel with a sentence in place of the card.
+func (in *In) SentenceHeight() float32 {
+	sentence := *in
+	sentence.ID = SentenceID
+	k := sentence.measures()
+	return float32(int(2*k.gap + k.room + k.foot))
+}
+
+func (in *In) onlySentence() bool { return in.ID == SentenceID || in.part == leadOnly }
 
 // stacked reports whether the buttons are below the text, and not beside it.
-func (in *In) stacked() bool { return in.Narrow && !in.Low }
+func (in *In) stacked() bool { return in.Narrow && !in.Low || in.part == withoutLead }
 
 // widthBeside returns the width of the buttons at the right of the text.
 func (in *In) widthBeside(c widget.Surface) (width float32) {
@@ -61,6 +91,9 @@ func (in *In) widthBeside(c widget.Surface) (width float32) {
 func (in *In) rowsBelow(c widget.Surface) (buttons, foot float32) {
 	if in.stacked() && len(in.Buttons) > 0 {
 		buttons = c.ControlHeight() + 4
+	}
+	if in.part == withoutLead {
+		foot = 2 * in.measures().gap // the margin of its ground
 	}
 	if in.onlySentence() || in.Notice.ID != "" {
 		foot = in.measures().foot

@@ -42,7 +42,7 @@ type In struct {
 	Labels   bool          // time is so slow that the labels of messages are readable
 	Fade     time.Duration // the virtual time for which a lost message stays visible
 	Recorded bool          // the run is a recording
-	Clients  bool          // the run starts with clients, so their room stays free without them
+	Clients  bool          // the scenario has clients, so their room stays free without them
 }
 
 // Draw draws the cluster in r.

@@ -1,0 +1,268 @@
+package shell
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/tests/slow"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/cards"
+	"raftarium/viz/internal/disruption"
+	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/ui"
+)
+
+// screen is a window for which the servers must keep their places.
+type screen struct {
+	name       string
+	size       draw.Point
+	presenting bool
+}
+
+var stillScreens = []screen{{"laptop", laptop, false}, {"phone", handset, false}, {"projector", draw.Point{X: 1280, Y: 720}, true}}
+
+// placeWatcher checks that the cards above the stage neither move nor cover the servers.
+type placeWatcher struct {
+	*rig
+	// first has the first places of the servers, and the top of their area, for each partition.
+	first map[string]string
+	cards map[string]bool // the IDs of the cards so far
+}
+
+func watchPlaces(r *rig, on screen) *placeWatcher {
+	if on.presenting {
+		r.Apply(present{true})
+	}
+	r.Layout()
+	return &placeWatcher{rig: r, first: map[string]string{}, cards: map[string]bool{}}
+}
+
+// look checks the present layout.
+func (w *placeWatcher) look() {
+	w.t.Helper()
+	w.Layout()
+	card := &w.headlineIn.Card
+	w.cards[card.ID] = true
+	w.checkPlaces()
+	ids := []string{card.ID + "/text"}
+	if w.headlineIn.Toast.Text != "" && card.ID == headline.SentenceID {
+		ids = []string{"toast"}
+	}
+	for _, b := range slices.Concat(card.Options, card.Buttons) {
+		if b.Kind != ui.Link {
+			ids = append(ids, b.ID)
+		}
+	}
+	for _, id := range ids {
+		r := w.node(id).Rect
+		if !r.Intersect(w.areas.stage).Empty() || !r.Intersect(w.areas.logs).Empty() {
+			w.t.Fatalf("%s of %q at %v covers the stage %v or the logs %v", id, card.Text, r, w.areas.stage, w.areas.logs)
+		}
+	}
+}
+
+// checkPlaces compares the places of the servers with the first ones for the same servers and partition.
+// On a phone, a task may have its own places.
+func (w *placeWatcher) checkPlaces() {
+	w.t.Helper()
+	_, inTask := w.guide.Task()
+	situation := fmt.Sprint(w.tab, inTask && narrow(w.size))
+	places := fmt.Sprint(w.areas.stage.Y)
+	if w.tab == tabCluster {
+		w.endGlide()
+		situation += fmt.Sprint(w.division(), slices.Sorted(maps.Keys(w.serverPlaces())))
+		places += fmt.Sprint(w.serverPlaces())
+	}
+	if first, seen := w.first[situation]; seen && places != first {
+		w.t.Fatalf("the servers move from %s to %s for %q: %q", first, places, w.headlineIn.Lead, w.headlineIn.Text)
+	}
+	w.first[situation] = places
+}
+
+// playUntil plays, and looks at the layout several times a second.
+func (w *placeWatcher) playUntil(done func() bool) {
+	w.t.Helper()
+	for n := 0; !done(); n++ {
+		if n > 2000 {
+			w.t.Fatalf("the run does not get there: %q", w.headlineIn.Text)
+		}
+		for range 12 {
+			w.Elapse()
+		}
+		w.look()
+	}
+	w.look()
+}
+
+// pass lets virtual time pass, and looks at the layout on the way.
+func (w *placeWatcher) pass(d time.Duration) {
+	w.t.Helper()
+	const step = 100 * time.Millisecond
+	for ; d > 0; d -= step {
+		w.must(w.Pass(step))
+		w.look()
+	}
+}
+
+func TestNoCardOfTheFirstVisitMovesTheServers(t *testing.T) {
+	for _, on := range stillScreens {
+		for seed := range uint64(slow.Count(1, 8)) {
+			t.Run(fmt.Sprint(on.name, " seed ", 42+seed), func(t *testing.T) {
+				r := open(t, on.size)
+				r.Apply(newSeed{42 + seed})
+				r.player.Playing = true
+				w := watchPlaces(r, on)
+				for _, step := range []func(*model) intent{fire, partition, fire, heal, loseReply} {
+					w.playUntil(func() bool { return r.toast == nil && r.sentenceNow().Next != 0 || r.hasOffer() })
+					r.Apply(step(&r.model))
+					w.look()
+				}
+				r.Apply(fire(&r.model))
+				if on.presenting { // it has no tips
+					w.pass(time.Second)
+					return
+				}
+				w.playUntil(func() bool { return r.tipNow().shortNext != "" })
+				r.pressNodes("tip/next")
+				w.playUntil(func() bool { return r.player.Alarm })
+				r.pressNodes("tip/close")
+				w.look()
+			})
+		}
+	}
+}
+
+func TestNoOfferMovesTheServers(t *testing.T) {
+	for seed := range slow.Count(2, 12) {
+		for _, c := range problemFaults {
+			on := stillScreens[seed%2]
+			r := open(t, on.size)
+			r.Apply(newSeed{uint64(seed)})
+			w := watchPlaces(r.lead(), on)
+			named := strings.NewReplacer("L", names.Server(r.leader()), "F", names.Server(r.follower(seed)))
+			for _, line := range c.faults {
+				r.perform(named.Replace(line))
+				w.look()
+			}
+			if c.kind == disruption.DeafLeader {
+				r.perform(r.deafen()...)
+			}
+			r.passUntil(time.Second, r.hasOffer)
+			w.look()
+			checkLayout(t, r)
+			r.click("tip/next")
+			r.settle()
+			w.look()
+			w.pass(time.Second)
+			checkLayout(t, r)
+		}
+	}
+}
+
+func TestNoViolationMovesTheServers(t *testing.T) {
+	for _, on := range stillScreens {
+		for _, line := range []string{"without session-table; lose reply; fire 5", "reads index; without confirm-before-read; put c1 x 1; 200ms; partition L c1; 1s; put c2 x 2; 1s; get c1 x via L"} {
+			r := open(t, on.size).lead()
+			w := watchPlaces(r, on)
+			r.perform(strings.Split(strings.ReplaceAll(line, "L", serverWord(r.leader())), "; ")...)
+			r.tips = tips{}
+			r.player.Playing = true
+			w.playUntil(func() bool { return r.player.Alarm })
+			if !w.cards["violation"] {
+				t.Errorf("%s: %q shows only the cards %v", on.name, line, slices.Collect(maps.Keys(w.cards)))
+			}
+			checkLayout(t, r)
+		}
+	}
+}
+
+// followLesson goes through all stops with random answers. At the task, it asks for all hints and acts.
+func (w *placeWatcher) followLesson(rng *rand.Rand) {
+	w.t.Helper()
+	for !w.guide.TaskOpen() {
+		if w.player.AtQuestion() && w.guide.ChoicesShown() {
+			w.Apply(predict(rng.IntN(len(w.guide.Caption().Choices))))
+		} else if !w.guide.Next() {
+			w.t.Fatal("the lesson has no task")
+		}
+		w.look()
+		w.playUntil(func() bool { return !w.guide.OnTheWay() && !w.Arriving() })
+	}
+	for w.guide.HintDue() {
+		w.Apply(showHint{})
+		w.look()
+	}
+	act := func() {
+		s, verb := &w.view.Servers[rng.IntN(len(w.view.Servers))], "crash "
+		if !s.Up {
+			verb = "restart "
+		}
+		w.must(w.actLine(verb + serverWord(s.ID)))
+		w.look()
+	}
+	act()
+	w.pass(300 * time.Millisecond)
+	w.guide.JumpTo(0)
+	w.settle()
+	w.look()
+	act() // an experiment
+	w.pass(300 * time.Millisecond)
+}
+
+func TestNoCardOfALessonMovesTheServers(t *testing.T) {
+	for _, on := range stillScreens {
+		for seed := range uint64(slow.Count(1, 4)) {
+			r := open(t, on.size)
+			for i := range r.library.Lessons {
+				lesson := &r.library.Lessons[i]
+				t.Run(fmt.Sprint(on.name, " ", lesson.Name, " seed ", seed), func(t *testing.T) { checkLesson(t, on, lesson, seed+uint64(i)) })
+			}
+		}
+	}
+}
+
+func checkLesson(t *testing.T, on screen, lesson *scenarios.Scenario, seed uint64) {
+	r := open(t, on.size)
+	r.Apply(openListed{lesson, 1})
+	r.settle()
+	watchPlaces(r, on).followLesson(rand.New(rand.NewPCG(seed, 1)))
+}
+
+func TestOnAPhoneACardLeavesTheSentenceTheLogsAndItsSubjectVisible(t *testing.T) {
+	const rim = 10
+	for _, line := range []string{"heal", "crash s2", "partition s4 s5 c1", "isolate s1", "servers 3", "servers 7"} {
+		r := open(t, handset)
+		var servers int
+		if n, _ := fmt.Sscanf(line, "servers %d", &servers); n == 1 {
+			r.Apply(SetServers{servers})
+			line = "heal"
+		}
+		r.lead().perform(line, "1s")
+		r.endGlide()
+		var ids []string
+		for i := range r.view.Servers {
+			ids = append(ids, fmt.Sprint("server/", i+1))
+		}
+		for i := range r.view.Clients {
+			ids = append(ids, fmt.Sprint("client/", i+1))
+		}
+		for _, id := range ids {
+			r.tapOn(id)
+			card := r.node(cards.ID).Rect
+			for name, visible := range map[string]draw.Rect{"the sentence": r.areas.headline, "the logs": r.areas.logs, "its subject": r.node(id).Rect.Inset(rim)} {
+				if !card.Intersect(visible).Empty() {
+					t.Errorf("%d servers after %q: the card of %s at %v covers %s at %v", len(r.view.Servers), line, id, card, name, visible)
+				}
+			}
+			checkLayout(t, r)
+			r.tapOn(cards.CloseID)
+		}
+	}
+}
