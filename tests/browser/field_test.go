@@ -129,14 +129,14 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	}
 }
 
-// deskKeyboard checks that the canvas keeps the focus with a mouse and a keyboard.
+// deskKeyboard checks that the page's input has the focus only while a field is open.
 func deskKeyboard(t *testing.T, r *rig) {
 	r.leader()
 	_, err := Eval[bool](r.Page, watchFocus)
 	r.ok(err)
 	r.ok(r.Key("/"))
 	r.node("field")
-	if v := r.typed(); !v.Hidden || !v.Canvas {
+	if v := r.typed(); !v.Active {
 		t.Errorf("the input is %+v", v)
 	}
 	r.ok(r.Key("h", "e", "a", "l", "\x1b"))
@@ -145,10 +145,13 @@ func deskKeyboard(t *testing.T, r *rig) {
 		r.ok(err)
 		return v
 	})
+	if v := r.typed(); !v.Hidden || !v.Canvas {
+		t.Errorf("after Escape the input is %+v", v)
+	}
 	r.ok(r.Key("e"))
 	x, y := r.node("field").center()
 	r.ok(r.Click(x, y))
-	if v := r.typed(); !v.Hidden || !v.Canvas {
+	if v := r.typed(); !v.Active {
 		t.Errorf("the input is %+v", v)
 	}
 	r.ok(r.Key("3", "\r"))

@@ -45,11 +45,6 @@ func (p *Page) DoubleClick(x, y float64) error {
 	if _, err := run(p, chromedp.MouseClickXY(x, y)); err != nil {
 		return err
 	}
-	// Two clicks within one frame would count as one. After too many frames, they would be separate
-	// clicks.
-	if err := p.Frames(1); err != nil {
-		return err
-	}
 	return p.do(chromedp.MouseClickXY(x, y, chromedp.ClickCount(2)))
 }
 
@@ -107,16 +102,22 @@ func (p *Page) Tap(x, y float64) error {
 
 // Touch puts fingers down or moves them, with x and y for each. Without a place it lifts them.
 func (p *Page) Touch(typ input.DispatchTouchEventType, at ...float64) error {
+	if err := p.touch(typ, at...); err != nil {
+		return err
+	}
+	return p.Frames(settle)
+}
+
+// touch is Touch without waiting for a frame.
+func (p *Page) touch(typ input.DispatchTouchEventType, at ...float64) error {
 	ctx, stop := p.soon()
 	defer stop()
 	points := []*input.TouchPoint{}
 	for i := 0; i+1 < len(at); i += 2 {
 		points = append(points, &input.TouchPoint{X: at[i], Y: at[i+1], ID: new(float64(i / 2)), Force: new(1.0), RadiusX: new(1.0), RadiusY: new(1.0)})
 	}
-	if _, err := chromedp.Call(ctx, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: typ, TouchPoints: points}); err != nil {
-		return err
-	}
-	return p.Frames(settle)
+	_, err := chromedp.Call(ctx, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: typ, TouchPoints: points})
+	return err
 }
 
 // Drop drags a file from outside onto the page and drops it.

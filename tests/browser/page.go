@@ -28,6 +28,8 @@ type View struct {
 	Calm          bool    // the system prefers reduced motion
 	// Settings contains the saved settings of an earlier visit, as JSON. "" is a first visit.
 	Settings string
+	// Script runs before the page's own scripts.
+	Script string
 }
 
 // Visited contains the settings of a returning visitor.
@@ -131,7 +133,7 @@ func (p *Page) prepare(v View) error {
 	if v.Calm {
 		motion = "reduce"
 	}
-	before := atFirstFrame
+	before := atFirstFrame + v.Script
 	if v.Settings != "" {
 		text, err := json.Marshal(v.Settings)
 		if err != nil {

@@ -248,6 +248,7 @@ func (h *pageHost) opened(g *game) {
 		}))
 		h.host.Set("interrupted", js.FuncOf(func(js.Value, []js.Value) any {
 			h.ended = true
+			g.devices.interrupt(g)
 			return nil
 		}))
 	}

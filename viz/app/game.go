@@ -157,13 +157,8 @@ func (g *game) Update() error {
 		g.pacer.Suspend()
 	}
 	g.pacer.Tick()
-	early := g.devices.keys.takeEarly()
-	g.pressKeys(early)
-	if len(early) > 0 && g.shell.Layout() { // the click must find what these keys have left
-		g.fresh = true
-	}
 	g.stale = g.shell.Update(t)
-	g.pressKeys(g.devices.keys.take())
+	g.pressKeys(g.devices.strokes()...)
 	g.ticked = true
 	return nil
 }
@@ -175,7 +170,7 @@ type stroke struct {
 }
 
 // pressKeys handles strokes, one after another.
-func (g *game) pressKeys(strokes []stroke) {
+func (g *game) pressKeys(strokes ...stroke) {
 	for _, s := range strokes {
 		if g.shell.Stroke(s.keys, s.typed) {
 			g.fresh = true

@@ -6,71 +6,13 @@ import (
 	"strings"
 
 	"github.com/hajimehoshi/ebiten/v2"
-	"github.com/hajimehoshi/ebiten/v2/inpututil"
 
 	"raftarium/viz/app/shell"
-	"raftarium/viz/draw"
-	"raftarium/viz/ui"
 )
-
-// devices reads the mouse, touches, keys and dropped files. No other type reads them.
-type devices struct {
-	touches []ebiten.TouchID
-	gone    []ebiten.TouchID
-	fingers []ui.Finger
-	quick   quickTaps
-	keys    keyboard
-}
 
 // wheelStep is the distance, in points, that one notch of the wheel scrolls. The page also counts
 // in notches: see web/page/input.js.
 const wheelStep = 48
-
-func (d *devices) read(g *game) shell.Tick {
-	var t shell.Tick
-	t.Mouse = g.point(ebiten.CursorPosition())
-	t.MouseOver = t.Mouse.X >= 0 && t.Mouse.Y >= 0 && t.Mouse.X < g.size().X && t.Mouse.Y < g.size().Y
-	t.Left = ebiten.IsMouseButtonPressed(ebiten.MouseButtonLeft)
-	t.LeftPressed = inpututil.IsMouseButtonJustPressed(ebiten.MouseButtonLeft)
-	t.LeftRelease = inpututil.IsMouseButtonJustReleased(ebiten.MouseButtonLeft)
-	t.RightPressed = inpututil.IsMouseButtonJustPressed(ebiten.MouseButtonRight)
-	t.Interrupted = g.around.interrupted()
-	t.Shift = ebiten.IsKeyPressed(ebiten.KeyShift)
-	x, y := ebiten.Wheel()
-	if t.Shift && x == 0 { // most browsers do this themselves
-		x, y = y, 0
-	}
-	t.Wheel = draw.Point{X: float32(-x) * wheelStep, Y: float32(-y) * wheelStep}
-	d.readTouches(g)
-	t.Fingers = d.fingers
-	d.keys.read()
-	t.Files = droppedFiles()
-	return t
-}
-
-// point converts a position from Ebitengine to points.
-func (g *game) point(x, y int) draw.Point {
-	f := float32(1 / g.zoom)
-	if !hostScales {
-		f = float32(1 / g.scale)
-	}
-	return draw.Point{X: float32(x) * f, Y: float32(y) * f}
-}
-
-func (d *devices) readTouches(g *game) {
-	d.fingers = d.fingers[:0]
-	d.gone = inpututil.AppendJustReleasedTouchIDs(d.gone[:0])
-	d.touches = ebiten.AppendTouchIDs(d.touches[:0])
-	for _, id := range d.touches {
-		x, y := ebiten.TouchPosition(id)
-		d.fingers = append(d.fingers, ui.Finger{ID: int(id), At: g.point(x, y)})
-	}
-	for _, id := range d.gone {
-		x, y := inpututil.TouchPositionInPreviousTick(id)
-		d.fingers = append(d.fingers, ui.Finger{ID: int(id), At: g.point(x, y), End: true})
-	}
-	d.fingers = d.quick.fingers(d.fingers, float32(g.zoom))
-}
 
 // keyName returns the browser's code of a key without "Key" or "Digit". It returns "" for modifier
 // keys. With Ctrl, a letter has the name that the keyboard's layout gives it, because no character

@@ -11,62 +11,10 @@ import (
 	"raftarium/viz/ui"
 )
 
-// keyboard records the key events of the canvas. Ebitengine reports only the set of keys since the
-// last tick, which loses their order and a second press on a slow device.
-type keyboard struct {
-	strokes   []stroke // not yet handled
-	listening bool
-	clicked   bool // a button or a finger has gone down or up since the last tick
-	early     int  // the number of strokes before that
-}
-
-// read starts the recording in the first tick.
-func (b *keyboard) read() {
-	if b.listening {
-		return
-	}
-	b.listening = true
-	canvas := js.Global().Get("document").Call("querySelector", "canvas")
-	canvas.Call("addEventListener", "keydown", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		b.record(args[0])
-		return nil
-	}))
-	click := js.FuncOf(func(js.Value, []js.Value) any {
-		if !b.clicked {
-			b.clicked = true
-			b.early = len(b.strokes)
-		}
-		return nil
-	})
-	for _, name := range []string{"mousedown", "mouseup", "touchstart", "touchend"} {
-		canvas.Call("addEventListener", name, click, map[string]any{"passive": true})
-	}
-}
-
-// take removes and returns all strokes.
-func (b *keyboard) take() []stroke {
-	all := b.strokes
-	b.strokes = nil
-	b.early = 0
-	return all
-}
-
-// takeEarly removes and returns the strokes that came before the click of this tick.
-func (b *keyboard) takeEarly() []stroke {
-	early := b.strokes[:b.early]
-	b.strokes = b.strokes[b.early:]
-	b.early = 0
-	b.clicked = false
-	return early
-}
-
-func (b *keyboard) record(event js.Value) {
-	repeat := event.Get("repeat").Truthy()
-	if repeat && len(b.strokes) > 0 { // a held key must not make a slow frame slower
-		return
-	}
+// strokeOf returns the stroke of a keydown event. ok is false for a modifier or a dead key.
+func strokeOf(event js.Value) (s stroke, ok bool) {
 	key := event.Get("key").String()
-	s := stroke{typed: charactersOf(key)}
+	s.typed = charactersOf(key)
 	name := nameOf(event.Get("code").String(), key)
 	if name != "" {
 		altGraph := event.Call("getModifierState", "AltGraph").Truthy()
@@ -75,12 +23,10 @@ func (b *keyboard) record(event js.Value) {
 			Shift:  event.Get("shiftKey").Truthy(),
 			Ctrl:   !altGraph && (event.Get("ctrlKey").Truthy() || event.Get("metaKey").Truthy()),
 			Alt:    altGraph || event.Get("altKey").Truthy(),
-			Repeat: repeat,
+			Repeat: event.Get("repeat").Truthy(),
 		}}
 	}
-	if len(s.keys)+len(s.typed) > 0 {
-		b.strokes = append(b.strokes, s)
-	}
+	return s, len(s.keys)+len(s.typed) > 0
 }
 
 // charactersOf returns the text that the key of an event types: a character and its marks. It returns

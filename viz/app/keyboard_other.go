@@ -61,9 +61,6 @@ func (b *keyboard) take() []stroke {
 	return all
 }
 
-// takeEarly returns no strokes: Ebitengine does not report whether a key came before a click.
-func (*keyboard) takeEarly() []stroke { return nil }
-
 // quick reports whether a key that was just released was also pressed in this tick.
 func quick(k ebiten.Key) bool { return inpututil.IsKeyJustPressed(k) }
 

@@ -9,7 +9,7 @@ import (
 )
 
 // The page and the program exchange messages about the open text field, so that a phone shows its
-// keyboard: see web/page/field.js.
+// keyboard, and dead keys and input methods work: see web/page/field.js.
 
 // retellAfter is the maximum number of ticks from a tap until the layout contains the field that it
 // opens. A long press opens a menu and no field; after this time the page is told that there is no
@@ -23,6 +23,7 @@ func (h *pageHost) tellTyping(g *game) {
 		k := float32(g.scale)
 		b, err := json.Marshal(map[string]any{
 			"label": t.Label, "mode": t.Mode, "before": t.Before, "after": t.After, "selected": t.Selected,
+			"onButton": t.OnButton, "keysOnly": t.KeysOnly,
 			"rect": [4]float32{t.Rect.X * k, t.Rect.Y * k, t.Rect.W * k, t.Rect.H * k},
 		})
 		if err == nil { // always: every field can be encoded
@@ -37,6 +38,19 @@ func (h *pageHost) tellTyping(g *game) {
 		h.typing = text
 		h.call("field", text)
 	}
+}
+
+// showInput brings the layout and the page's field up to date after an input event. The next event
+// may come before the next frame, and the page must know which element gets it.
+func (g *game) showInput() {
+	if g.shell.Layout() {
+		g.fresh = true
+	}
+	h := g.around.(*pageHost)
+	if h.typing != "" && h.retell == 0 { // a click may have taken the focus from the page's field
+		h.retell = g.tick
+	}
+	h.tellTyping(g)
 }
 
 // takeTyping installs the functions that the page calls for text fields and for the keys that it
@@ -59,32 +73,45 @@ func (h *pageHost) takeTyping(g *game) {
 		if before, ok := argument(args); ok {
 			after, _ := argument(args[1:])
 			g.shell.Type(before, after)
+			h.retell = g.tick // the page's text is no longer the one that it was told
 		}
+		return nil
+	}))
+	h.host.Set("composed", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		text, _ := argument(args)
+		for _, r := range text {
+			g.pressKeys(stroke{typed: []rune{r}})
+		}
+		g.showInput()
 		return nil
 	}))
 	h.host.Set("pasted", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		if text, ok := argument(args); ok {
-			g.pressKeys(g.devices.keys.take()) // they came first
 			g.shell.Apply(shell.Paste{Text: text})
+			g.showInput()
 		}
 		return nil
 	}))
 	h.host.Set("enter", js.FuncOf(func(js.Value, []js.Value) any {
 		g.shell.Enter()
+		g.showInput()
 		return nil
 	}))
 	h.host.Set("shortcut", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		g.pressKeys(g.devices.keys.take()) // they came first
 		letter, ok := argument(args)
-		return ok && g.shell.Shortcut(letter)
+		used := ok && g.shell.Shortcut(letter)
+		g.showInput()
+		return used
 	}))
 	h.host.Set("tabbedIn", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		g.shell.TabInto(len(args) > 0 && args[0].Truthy())
-		h.mirror(g) // the next Tab depends on it
+		g.showInput()
+		h.mirror(g)
 		return nil
 	}))
 	h.host.Set("leave", js.FuncOf(func(js.Value, []js.Value) any {
 		g.shell.Leave()
+		g.showInput()
 		return nil
 	}))
 }

@@ -1,4 +1,4 @@
-// Input events. Ebitengine listens only to the canvas, and uses the wheel's distances directly.
+// Input events. The program listens only to the canvas, and uses the wheel's distances directly.
 // This script adds the end of presses outside the canvas, and converts the wheel to notches.
 //
 // The program sets on window.raftariumHost:
@@ -38,46 +38,15 @@
     for (const type of ['mousedown', 'mouseup']) canvas().dispatchEvent(new MouseEvent(type, { ...at, button: 2 }));
   }, true);
 
-  // ---- The keys
-
-  const down = new Map(); // the keys that were pressed on the canvas, code -> key
-
-  addEventListener('keydown', (event) => {
-    if (event.target !== canvas()) return;
-    // While the Command key is held, macOS does not report the release of other keys.
-    if (event.key === 'Meta') releaseKeys();
-    down.set(event.code, event.key);
-  }, true);
-  addEventListener('keyup', (event) => down.delete(event.code), true);
-
-  function releaseKeys() {
-    for (const [code, key] of [...down]) canvas().dispatchEvent(new KeyboardEvent('keyup', { code, key }));
-    down.clear();
-  }
-
   // ---- Interruptions by the system
 
   function interrupt() {
-    if (!canvas()) return;
     if (host.interrupted) host.interrupted();
-    releaseKeys();
-    const buttons = held;
     held = 0;
-    bits.forEach((bit, button) => {
-      if (buttons & bit) canvas().dispatchEvent(new MouseEvent('mouseup', { ...at, button }));
-    });
   }
   addEventListener('blur', (event) => { if (event.target === window) interrupt(); });
   document.addEventListener('visibilitychange', () => { if (document.hidden) interrupt(); });
-  addEventListener('touchcancel', (event) => {
-    if (!canvas()) return;
-    // Ebitengine does not listen to touchcancel. Safari has no constructor for TouchEvent.
-    const end = new Event('touchend', { cancelable: true });
-    end.targetTouches = event.targetTouches;
-    end.changedTouches = [];
-    canvas().dispatchEvent(end);
-    if (host.interrupted) host.interrupted();
-  }, { passive: true, capture: true });
+  addEventListener('touchcancel', interrupt, { passive: true, capture: true });
 
   // ---- The wheel
 

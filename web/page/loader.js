@@ -44,7 +44,7 @@
 //   hash, setHash, ...  the address: see address.js.
 //   copy, choose       the clipboard and the file dialog: see gesture.js.
 //   interrupted        set by the program: see input.js.
-//   field, textAt, ...  the keyboard of a phone: see field.js.
+//   field, textAt, ...  text fields: see field.js.
 'use strict';
 
 (() => {

@@ -210,6 +210,7 @@
     if (isTab(event)) heldTab = { back: event.shiftKey, inProgram: false };
     if (event.target !== canvas()) return;
     if (isTab(event)) {
+      window.raftarium.mirror?.(); // the stops depend on keys and clicks that no frame has shown yet
       const leave = escapes >= 2 || !stops[event.shiftKey ? 0 : 1];
       escapes = 0;
       heldTab.inProgram = !leave;

@@ -4,12 +4,14 @@ import (
 	"raftarium/kv"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/cards"
+	"raftarium/viz/internal/logeditor"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
-// A phone shows its keyboard only for a field of the page. The page therefore places its own input
-// element over the field of the canvas, and the user types into that.
+// A phone shows its keyboard only for a field of the page, and dead keys and input methods work only
+// there. The page therefore places its own input element over the field of the canvas, and the user
+// types into that.
 
 // Typing describes the open text field.
 type Typing struct {
@@ -21,6 +23,11 @@ type Typing struct {
 	Rect          draw.Rect
 	// Selected reports that the whole text is selected.
 	Selected bool
+	// OnButton reports that Tab has moved the focus from the field to a button of its dialog.
+	OnButton bool
+	// KeysOnly reports that there is no text to edit: the grid of the log editor takes each character as
+	// a key.
+	KeysOnly bool
 }
 
 // modeOf returns the keyboard for the field of a dialog, or "" if the dialog has no field.
@@ -64,6 +71,9 @@ func (s *Shell) setFocus(node string) {
 
 // Typing returns the text field of the last layout. ok is false if there is none.
 func (s *Shell) Typing() (t Typing, ok bool) {
+	if s.dialog == dialogLogs {
+		return s.typingInGrid()
+	}
 	f, n := s.openField(), s.tree.Find(s.focus)
 	if s.dialogHasField() {
 		n = s.tree.Find(fieldID)
@@ -72,7 +82,23 @@ func (s *Shell) Typing() (t Typing, ok bool) {
 		return t, false
 	}
 	at := f.Caret()
-	return Typing{Label: n.Label, Mode: s.fieldMode(), Before: f.Text[:at], After: f.Text[at:], Rect: n.Rect, Selected: f.Selected}, true
+	t = Typing{Label: n.Label, Mode: s.fieldMode(), Before: f.Text[:at], After: f.Text[at:], Rect: n.Rect, Selected: f.Selected}
+	t.OnButton = s.onDialogButton()
+	return t, true
+}
+
+// typingInGrid describes the cursor of the log editor. A touch screen has the editor's own keys.
+func (s *Shell) typingInGrid() (t Typing, ok bool) {
+	n := s.tree.Find(logeditor.CursorID)
+	if n == nil || s.touch || !s.inGrid() {
+		return t, false
+	}
+	return Typing{Label: n.Label + ", " + n.Value, Mode: "numeric", Rect: n.Rect, KeysOnly: true}, true
+}
+
+// onDialogButton reports whether the focus is on a button of a dialog that has a field.
+func (s *Shell) onDialogButton() bool {
+	return s.dialogHasField() && s.focus != "" && s.focus != fieldID
 }
 
 // TextAt returns the keyboard for the field that is at p or that a tap at p opens. It returns "" if
@@ -143,7 +169,7 @@ func (s *Shell) Leave() {
 
 // typing handles the keyboard while a text field is open.
 func (s *Shell) typing(f *widget.Field, in *ui.Input) {
-	onButton := s.dialogHasField() && s.focus != "" && s.focus != fieldID
+	onButton := s.onDialogButton()
 	if onButton && in.KeyPressed("Space") {
 		s.Press(s.focus, false)
 		return

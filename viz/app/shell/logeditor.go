@@ -3,6 +3,8 @@ package shell
 import (
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -124,7 +126,8 @@ func (s *Shell) editorKeys(in *ui.Input) {
 	if s.focus == "button/logs" { // the button that opened the editor
 		s.focus = ""
 	}
-	for _, r := range in.Runes {
+	// A Japanese input method types full-width digits and its own comma.
+	for _, r := range strings.ReplaceAll(norm.NFKC.String(string(in.Runes)), "、", ",") {
 		if r >= '0' && r <= '9' {
 			s.focus = ""
 		}

@@ -188,19 +188,33 @@ func (s *Shell) Update(t Tick) bool {
 		s.size = t.Size
 		s.dirty = true
 	}
+	s.step(&t)
+	s.sidebar.slideRest(s)
+	s.pinch(t.Fingers)
+	return s.Elapse()
+}
+
+// Point handles one event of the mouse or of a finger between two ticks, without advancing time. As
+// with [Shell.Stroke], each event acts on the result of the one before. Point ignores the size in t,
+// and reports whether a layout has changed the draw list.
+func (s *Shell) Point(t Tick) (changed bool) {
+	changed = s.dirty && s.Layout()
+	s.step(&t)
+	return changed
+}
+
+// step handles a new state of the devices.
+func (s *Shell) step(t *Tick) {
 	in := s.tracker.Step(t.Devices)
 	if in.Pressed || in.Menu {
 		s.touch = in.Touch
 	}
-	s.handle(&in, &t)
+	s.handle(&in, t)
 	if s.byMenu && s.menu == nil {
 		s.selected = scene.Thing{}
 		s.byMenu = false
 		s.dirty = true
 	}
-	s.sidebar.slideRest(s)
-	s.pinch(t.Fingers)
-	return s.Elapse()
 }
 
 // Elapse advances time by a tick without input, for a tick that a slow frame has dropped. A press

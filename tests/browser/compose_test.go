@@ -1,0 +1,91 @@
+//go:build slow
+
+package browser
+
+import (
+	"strings"
+	"testing"
+	"unicode/utf16"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+)
+
+// draft shows the unfinished text of an input method or of a dead key.
+func (r *rig) draft(text string) {
+	r.t.Helper()
+	ctx, stop := r.soon()
+	defer stop()
+	end := int64(len(utf16.Encode([]rune(text))))
+	_, err := chromedp.Call(ctx, input.ImeSetComposition, input.ImeSetCompositionParams{Text: text, SelectionStart: end, SelectionEnd: end})
+	r.ok(err)
+	r.ok(r.Frames(settle))
+}
+
+// compose shows the drafts one after another, and finishes the last one.
+func (r *rig) compose(drafts ...string) {
+	r.t.Helper()
+	last := len(drafts) - 1
+	for _, text := range drafts[:last] {
+		r.draft(text)
+	}
+	ctx, stop := r.soon()
+	defer stop()
+	_, err := chromedp.Call(ctx, input.InsertText, input.InsertTextParams{Text: drafts[last]})
+	r.ok(err)
+	r.ok(r.Frames(settle))
+}
+
+// holds waits until a field of the canvas has a text.
+func (r *rig) holds(id, text string) {
+	r.t.Helper()
+	r.until(id+" holds "+text, func() bool {
+		return strings.HasSuffix(r.node(id).Label, ", "+text)
+	})
+}
+
+func TestFieldsTakeComposedText(t *testing.T) {
+	r := open(t, wide, start(quiet))
+	r.leader()
+	r.part("the card of a client", func(t *testing.T, r *rig) {
+		r.click("client/1")
+		r.click("card/key")
+		r.ok(r.Key("c", "l"))
+		r.compose("´", "é")
+		r.ok(r.Key(kb.Tab))
+		r.draft("とう")
+		r.holds("card/value", "とう") // it replaces the proposed letter
+		r.compose("とうきょう", "東京")
+		r.ok(r.Key(kb.ArrowLeft))
+		r.compose("😀") // from a palette, without a draft
+		r.ok(r.Key(kb.Enter))
+		r.state("the client sends the Append", func(s State) bool { return s.Clients[0].Op == "append clé 東😀京" })
+	})
+	r.part("a cancelled draft, and one that a click ends", func(t *testing.T, r *rig) {
+		r.click("client/2")
+		r.ok(r.Key("a"))
+		r.draft("か")
+		r.draft("")
+		r.draft("な")
+		r.click("card/key")
+		r.compose("¨", "ü")
+		r.click("card/put")
+		r.state("the client sends the Put", func(s State) bool { return s.Clients[1].Op == "put ü aな" })
+	})
+	r.part("the action box", func(t *testing.T, r *rig) {
+		r.ok(r.Key("/", "put c3 f"))
+		r.compose("^", "ê")
+		r.ok(r.Key("te "))
+		r.compose("に", "日本")
+		r.ok(r.Key(kb.Enter))
+		r.state("the client sends the Put", func(s State) bool { return s.Clients[2].Op == "put fête 日本" })
+	})
+	r.part("the log editor", func(t *testing.T, r *rig) {
+		r.ok(r.Key("@", "-", "-", "-"))
+		r.compose("１", "１、１、２", "１、１、２")
+		r.ok(r.Key(kb.Enter, "1"))
+		r.click("dialog/ok")
+		r.state("the typed logs", func(s State) bool { return len(s.Servers) == 2 && s.Servers[0].Last == 3 && s.Servers[1].Last == 1 })
+	})
+}

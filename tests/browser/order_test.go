@@ -1,0 +1,110 @@
+//go:build slow
+
+package browser
+
+import (
+	"testing"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+)
+
+// holdFrames keeps all frames back until releaseFrames(), as in one long frame of a slow browser.
+const holdFrames = `(() => {
+	if (!window.releaseFrames) throw new Error('the page has no gate for its frames');
+	window.heldFrames = [];
+	return true;
+})()`
+
+// frameGate must run before the program, which keeps its own reference to requestAnimationFrame.
+const frameGate = `(() => {
+	const request = requestAnimationFrame.bind(window);
+	window.requestAnimationFrame = (run) => request((now) => window.heldFrames ? window.heldFrames.push(run) : run(now));
+	window.releaseFrames = () => {
+		window.heldFrames.forEach(request);
+		window.heldFrames = null;
+		return true;
+	};
+})();`
+
+// openGated opens a paused run whose frames the test can keep back.
+func openGated(t *testing.T, v View) *rig {
+	v.Script = frameGate
+	r := open(t, v, start(quiet))
+	r.leader()
+	return r
+}
+
+// inOneFrame performs real input events without a frame between them.
+func (r *rig) inOneFrame(events func()) {
+	r.t.Helper()
+	_, err := Eval[bool](r.Page, holdFrames)
+	r.ok(err)
+	events()
+	_, err = Eval[bool](r.Page, `releaseFrames()`)
+	r.ok(err)
+	r.ok(r.Frames(settle))
+}
+
+// send performs input without waiting for a frame.
+func (r *rig) send(events ...chromedp.Action[chromedp.Void]) {
+	r.t.Helper()
+	for _, e := range events {
+		_, err := run(r.Page, e)
+		r.ok(err)
+	}
+}
+
+func (r *rig) clickOn(id string) chromedp.Action[chromedp.Void] {
+	r.t.Helper()
+	x, y := r.node(id).center()
+	return chromedp.MouseClickXY(x, y)
+}
+
+func TestInputOfOneFrameActsInItsOrder(t *testing.T) {
+	r := openGated(t, wide)
+	r.part("key, Tab, value and Enter", func(t *testing.T, r *rig) {
+		r.click("client/1")
+		key := r.clickOn("card/key")
+		r.ok(r.Key(kb.Escape))
+		client := r.clickOn("client/1")
+		r.until("the card is closed", func() bool { return !r.has("card") })
+		r.inOneFrame(func() { r.send(client, key, chromedp.KeyEvent("city"+kb.Tab+"Romx"+kb.Backspace+"e"+kb.Enter)) })
+		r.state("the client sends the Append", func(s State) bool { return s.Clients[0].Op == "append city Rome" })
+	})
+	r.part("Tab in a card that no frame has shown", func(t *testing.T, r *rig) {
+		client := r.clickOn("client/2")
+		back := chromedp.KeyEvent(kb.Tab, chromedp.KeyModifiers(chromedp.ModifierShift))
+		r.inOneFrame(func() { r.send(client, back, chromedp.KeyEvent("k"+kb.Tab+"v"+kb.Enter)) })
+		r.state("the client sends the Append", func(s State) bool { return s.Clients[1].Op == "append k v" })
+	})
+	r.part("two clicks on one button", func(t *testing.T, r *rig) {
+		r.ok(r.Call("advance", "1s"))
+		play := r.clickOn("button/play")
+		r.inOneFrame(func() { r.send(play, play) })
+		if s, err := r.State(); err != nil || s.Playing {
+			t.Errorf("after Play and Pause, the run plays (%v)", err)
+		}
+	})
+	r.part("clicks on two buttons", func(t *testing.T, r *rig) {
+		partition, crash := r.clickOn("button/partition"), r.clickOn("button/crash")
+		leader := r.leader()
+		r.inOneFrame(func() { r.send(partition, crash) })
+		r.state("a partition and a crash", func(s State) bool { return len(s.Cuts) > 0 && !s.Servers[leader-1].Up })
+	})
+}
+
+func TestTapsOfOneFrameActInTheirOrder(t *testing.T) {
+	r := openGated(t, phone)
+	leader := r.leader()
+	buttons := []Node{r.node("button/partition"), r.node("button/crash")}
+	r.inOneFrame(func() {
+		for _, b := range buttons {
+			x, y := b.center()
+			r.ok(r.touch(input.DispatchTouchEventTypeTouchStart, x, y))
+			r.ok(r.touch(input.DispatchTouchEventTypeTouchEnd))
+		}
+	})
+	r.state("a partition and a crash", func(s State) bool { return len(s.Cuts) > 0 && !s.Servers[leader-1].Up })
+}

@@ -1,0 +1,174 @@
+package app
+
+import (
+	"slices"
+	"syscall/js"
+
+	"raftarium/viz/app/shell"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// devices listens to the canvas, and gives each key, button, touch and turn of the wheel to the shell
+// at once. Ebitengine reports only their sum since the last tick. In a slow frame, that would merge two
+// clicks, and lose the order of clicks and keys. A tick gets the positions and the held buttons.
+//
+// JavaScript calls the listeners between two ticks, on the same thread.
+type devices struct {
+	listening   bool
+	mouse       draw.Point // in points
+	left, shift bool       // these are held
+	fingers     []ui.Finger
+	stroked     bool // a key has acted since the last tick
+}
+
+// The values of MouseEvent.button.
+const (
+	leftButton  = 0
+	rightButton = 2
+)
+
+func (d *devices) read(g *game) shell.Tick {
+	if !d.listening {
+		d.listening = true
+		d.listen(g)
+	}
+	d.stroked = false
+	t := d.state(g)
+	t.Interrupted = g.around.interrupted()
+	t.Files = droppedFiles()
+	return t
+}
+
+// strokes returns none: each key has already acted.
+func (*devices) strokes() []stroke { return nil }
+
+// state returns the input of a tick in which nothing goes down or up.
+func (d *devices) state(g *game) shell.Tick {
+	t := shell.Tick{Shift: d.shift}
+	t.Mouse = d.mouse
+	t.MouseOver = d.mouse.X >= 0 && d.mouse.Y >= 0 && d.mouse.X < g.size().X && d.mouse.Y < g.size().Y
+	t.Left = d.left
+	t.Fingers = d.fingers
+	return t
+}
+
+func (d *devices) listen(g *game) {
+	canvas := js.Global().Get("document").Call("querySelector", "canvas")
+	for name, handle := range map[string]func(*game, js.Value){
+		"keydown":   d.keyDown,
+		"mousedown": d.mouseDown, "mousemove": d.mouseMove, "mouseup": d.mouseUp, "wheel": d.wheel,
+		"touchstart": d.touchStart, "touchmove": d.touchMove, "touchend": d.touchEnd,
+	} {
+		canvas.Call("addEventListener", name, js.FuncOf(func(_ js.Value, args []js.Value) any {
+			handle(g, args[0])
+			return nil
+		}), map[string]any{"passive": true})
+	}
+}
+
+// point gives an event to the shell.
+func (g *game) point(t shell.Tick) {
+	if g.shell.Point(t) {
+		g.fresh = true
+	}
+}
+
+// positionOf returns the position of a mouse event or a touch, in points.
+func (g *game) positionOf(event js.Value) draw.Point {
+	return draw.Point{X: float32(event.Get("clientX").Float() / g.zoom), Y: float32(event.Get("clientY").Float() / g.zoom)}
+}
+
+func (d *devices) keyDown(g *game, event js.Value) {
+	if d.stroked && event.Get("repeat").Truthy() { // a held key must not make a slow frame slower
+		return
+	}
+	if s, ok := strokeOf(event); ok {
+		d.stroked = true
+		g.pressKeys(s)
+		g.showInput()
+	}
+}
+
+func (d *devices) mouseMove(g *game, event js.Value) {
+	d.mouse = g.positionOf(event)
+	d.shift = event.Get("shiftKey").Truthy()
+}
+
+func (d *devices) mouseDown(g *game, event js.Value) {
+	d.mouseMove(g, event)
+	button := event.Get("button").Int()
+	d.left = d.left || button == leftButton
+	t := d.state(g)
+	t.LeftPressed = button == leftButton
+	t.RightPressed = button == rightButton
+	g.point(t)
+	g.showInput()
+}
+
+func (d *devices) mouseUp(g *game, event js.Value) {
+	d.mouseMove(g, event)
+	if !d.left || event.Get("button").Int() != leftButton {
+		return
+	}
+	d.left = false
+	t := d.state(g)
+	t.LeftRelease = true
+	g.point(t)
+	g.showInput()
+}
+
+func (d *devices) wheel(g *game, event js.Value) {
+	x, y := event.Get("deltaX").Float(), event.Get("deltaY").Float()
+	if d.shift && x == 0 { // most browsers do this themselves
+		x, y = y, 0
+	}
+	t := d.state(g)
+	t.Wheel = draw.Point{X: float32(x) * wheelStep, Y: float32(y) * wheelStep}
+	g.point(t)
+}
+
+// changedFingers returns the fingers that a touch event is about.
+func (g *game) changedFingers(event js.Value) (fingers []ui.Finger) {
+	touches := event.Get("changedTouches")
+	for i := range touches.Length() {
+		touch := touches.Index(i)
+		fingers = append(fingers, ui.Finger{ID: touch.Get("identifier").Int(), At: g.positionOf(touch)})
+	}
+	return fingers
+}
+
+func (d *devices) touchStart(g *game, event js.Value) {
+	d.fingers = append(d.fingers, g.changedFingers(event)...)
+	g.point(d.state(g))
+}
+
+func (d *devices) touchMove(g *game, event js.Value) { d.moveFingers(g.changedFingers(event), false) }
+
+func (d *devices) touchEnd(g *game, event js.Value) {
+	d.moveFingers(g.changedFingers(event), true)
+	g.point(d.state(g))
+	d.fingers = slices.DeleteFunc(d.fingers, func(f ui.Finger) bool { return f.End })
+	g.showInput()
+}
+
+// moveFingers updates those of the changed fingers that are down.
+func (d *devices) moveFingers(changed []ui.Finger, lifted bool) {
+	for _, f := range changed {
+		i := slices.IndexFunc(d.fingers, func(down ui.Finger) bool { return down.ID == f.ID })
+		if i >= 0 {
+			d.fingers[i].At = f.At
+			d.fingers[i].End = lifted
+		}
+	}
+}
+
+// interrupt ends all presses, so that none of them counts as a click.
+func (d *devices) interrupt(g *game) {
+	d.left = false
+	d.shift = false
+	d.fingers = nil
+	t := d.state(g)
+	t.Interrupted = true
+	g.point(t)
+}
