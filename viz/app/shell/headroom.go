@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"slices"
+
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/guide"
@@ -84,7 +86,7 @@ func (s *Shell) headroom(width float32) float32 {
 	case s.lesson != nil:
 		return max(room, s.heightOf(s.lessonCard(), ui.Node{}, width))
 	case s.showsStops():
-		return max(room, s.tallestStop(width), s.hintsRoom(width))
+		return max(room, s.tallestStop(width), s.taskRoom(width))
 	}
 	return room
 }
@@ -113,7 +115,7 @@ func (s *Shell) tallestStop(width float32) float32 {
 	}
 	for ; room.measured < len(stops); room.measured++ {
 		for _, v := range s.guide.Variants(room.measured) {
-			if !v.Acts || !narrow(s.size) { // see hintsRoom
+			if !v.Acts || !narrow(s.size) { // see taskRoom
 				room.height = max(room.height, s.variantHeight(&v, width))
 			}
 		}
@@ -121,22 +123,33 @@ func (s *Shell) tallestStop(width float32) float32 {
 	return room.height
 }
 
-// hintsRoom returns the height of the present task with its longest hint on a phone, and otherwise 0. A
-// phone cannot spare that room for a whole lesson, so its servers move once, when the task begins.
-func (s *Shell) hintsRoom(width float32) (height float32) {
-	_, inTask := s.guide.Task()
-	if !inTask || !narrow(s.size) {
+// taskRoom returns the height of a task with its longest hint on a phone, and otherwise 0. A phone
+// cannot spare that room for a whole lesson, so its servers move once: when the task begins, or when
+// the first client before it moves them anyway.
+func (s *Shell) taskRoom(width float32) float32 {
+	if !narrow(s.size) || !s.needsTaskRoom() {
+		return 0
+	}
+	from := max(s.guide.Current(), 0)
+	later := slices.IndexFunc(s.guide.Stops()[from:], func(stop lecture.Stop) bool { return stop.Task })
+	if later < 0 {
 		return 0
 	}
 	task := guide.Variant{Acts: true}
-	task.Stop = s.guide.Current()
+	task.Stop = from + later
 	task.Text = s.guide.Stops()[task.Stop].Text
-	height = s.variantHeight(&task, width)
+	height := s.variantHeight(&task, width)
 	for _, hint := range s.origin.file.Hints() {
 		task.More = []string{hint}
 		height = max(height, s.variantHeight(&task, width))
 	}
 	return height
+}
+
+// needsTaskRoom reports whether a task has begun, or a run without clients has got some.
+func (m *model) needsTaskRoom() bool {
+	_, inTask := m.guide.Task()
+	return inTask || m.player.Base.Config.Clients == 0 && len(m.view.Clients) > 0
 }
 
 // variantHeight returns the height of a stop's card with one of its captions.

@@ -69,11 +69,15 @@ func (w *placeWatcher) look() {
 }
 
 // checkPlaces compares the places of the servers with the first ones for the same servers and partition.
-// On a phone, a task may have its own places.
+// On a phone, they may move once, for a task or for the first client before it.
 func (w *placeWatcher) checkPlaces() {
 	w.t.Helper()
 	_, inTask := w.guide.Task()
-	situation := fmt.Sprint(w.tab, inTask && narrow(w.size))
+	situation := fmt.Sprint(w.tab)
+	if narrow(w.size) {
+		hasNewClients := w.player.Base.Config.Clients == 0 && len(w.view.Clients) > 0
+		situation += fmt.Sprint(inTask || hasNewClients)
+	}
 	places := fmt.Sprint(w.areas.stage.Y)
 	if w.tab == tabCluster {
 		w.endGlide()

@@ -23,16 +23,17 @@ func (s *Shell) drawStage(f frame, r draw.Rect) {
 		return
 	}
 	in := stage.In{Labels: s.labels(), Fade: s.settings.Speed.Lasting(lostShown), Recorded: s.player.Recording != nil}
-	in.Clients = hasClients(s.player.Base)
+	// A phone cannot keep room for clients that come later: its servers would be too small for their terms.
+	in.Clients = s.player.Base.Config.Clients > 0 || !s.areas.narrow && addsClients(s.player.Base)
 	if s.guide.Pauses() && !s.player.Playing { // at a stop, older losses would hide the subject
 		in.Fade = min(in.Fade, 25*time.Millisecond)
 	}
 	s.stage.Draw(s.surface(), f, r, in)
 }
 
-// hasClients reports whether a scenario has clients at its start, or adds some later.
-func hasClients(sc *script.Scenario) bool {
-	return sc.Config.Clients > 0 || slices.ContainsFunc(sc.Steps, func(st script.Step) bool {
+// addsClients reports whether a step of a scenario adds clients.
+func addsClients(sc *script.Scenario) bool {
+	return slices.ContainsFunc(sc.Steps, func(st script.Step) bool {
 		clients, ok := script.Final(st.Action).(script.Clients)
 		return ok && clients.N > 0
 	})
