@@ -2,6 +2,7 @@ package voice
 
 import (
 	"fmt"
+	"slices"
 	"time"
 	"unicode/utf8"
 
@@ -72,6 +73,7 @@ const (
 
 	topicElection
 	topicSplitVote
+	topicStepDown
 	topicMinority
 	topicStickiness
 
@@ -140,6 +142,14 @@ func (f *fact) isTrue(in *Instant) bool { return f.Text != "" && (f.holds == nil
 func (f *fact) endsStoryOf(other *fact) bool {
 	return (f.topic.kind == topicResult || f.topic.kind == topicExactlyOnce) && f.About == other.About
 }
+
+// repeatsInAStall reports whether a piece of news is one of the attempts that go on while nothing commits.
+func (f fact) repeatsInAStall() bool {
+	return f.rank < major || slices.Contains([]topicKind{topicElection, topicSplitVote, topicStepDown}, f.topic.kind)
+}
+
+// delaysAResult reports whether a piece of news is less important than a result that is about to arrive.
+func (f fact) delaysAResult() bool { return f.rank < major || f.topic.kind == topicCommit }
 
 // pointsAtLogs reports whether the user must find a cell of the logs to understand a piece of news.
 func (f *fact) pointsAtLogs() bool {
