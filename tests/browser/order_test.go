@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
@@ -62,6 +63,22 @@ func (r *rig) clickOn(id string) chromedp.Action[chromedp.Void] {
 	return chromedp.MouseClickXY(x, y)
 }
 
+// outsideRing returns a place in the lower right corner of the stage.
+func (r *rig) outsideRing() (x, y float64) {
+	stage := r.node("stage")
+	return stage.X + stage.W - 8, stage.Y + stage.H - 8
+}
+
+// awaitIsolation waits until the last action has isolated S1, and heals the network.
+func (r *rig) awaitIsolation() {
+	r.t.Helper()
+	r.state("a cut", func(s State) bool { return len(s.Cuts) > 0 })
+	if island := r.node("stage/side/1").Label; !strings.Contains(island, "1 of 5") {
+		r.t.Errorf("the island of S1 is %q", island)
+	}
+	r.ok(r.Call("do", "heal"))
+}
+
 func TestInputOfOneFrameActsInItsOrder(t *testing.T) {
 	r := openGated(t, wide)
 	r.part("key, Tab, value and Enter", func(t *testing.T, r *rig) {
@@ -87,6 +104,17 @@ func TestInputOfOneFrameActsInItsOrder(t *testing.T) {
 			t.Errorf("after Play and Pause, the run plays (%v)", err)
 		}
 	})
+	r.part("a drag takes the server under its press", func(t *testing.T, r *rig) {
+		x, y := r.node("server/1").center()
+		left := []chromedp.MouseOption{chromedp.ButtonLeft, chromedp.ClickCount(1)}
+		toX, toY := r.outsideRing()
+		r.inOneFrame(func() {
+			r.send(chromedp.MouseEvent(input.DispatchMouseEventTypeMousePressed, x, y, left...),
+				chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, toX, toY, chromedp.ButtonLeft))
+		})
+		r.send(chromedp.MouseEvent(input.DispatchMouseEventTypeMouseReleased, toX, toY, left...))
+		r.awaitIsolation()
+	})
 	r.part("clicks on two buttons", func(t *testing.T, r *rig) {
 		partition, crash := r.clickOn("button/partition"), r.clickOn("button/crash")
 		leader := r.leader()
@@ -98,6 +126,14 @@ func TestInputOfOneFrameActsInItsOrder(t *testing.T) {
 func TestTapsOfOneFrameActInTheirOrder(t *testing.T) {
 	r := openGated(t, phone)
 	leader := r.leader()
+	x, y := r.node("server/1").center()
+	toX, toY := r.outsideRing()
+	r.inOneFrame(func() { // a drag takes the server under its first touch
+		r.ok(r.touch(input.DispatchTouchEventTypeTouchStart, x, y))
+		r.ok(r.touch(input.DispatchTouchEventTypeTouchMove, toX, toY))
+		r.ok(r.touch(input.DispatchTouchEventTypeTouchEnd))
+	})
+	r.awaitIsolation()
 	buttons := []Node{r.node("button/partition"), r.node("button/crash")}
 	r.inOneFrame(func() {
 		for _, b := range buttons {
