@@ -54,9 +54,13 @@ func (lt *logTable) draw(area draw.Rect, scroll LogScroll) LogGrid {
 	return lt.LogGrid
 }
 
-// ticked reports whether the heading marks an index as committed in the cluster.
+// ticked reports whether the heading marks an index as committed in the cluster. During a question,
+// it marks only those that a solid cell already shows, because another tick may be the answer.
 func (lt *logTable) ticked(i raft.Index) bool {
-	return !lt.Options.Asking && (i <= lt.committed || lt.View.Ledger != nil && lt.View.Ledger.CommittedTerm(i) != 0)
+	if i <= lt.committed {
+		return true
+	}
+	return !lt.Options.Asking && lt.View.Ledger != nil && lt.View.Ledger.CommittedTerm(i) != 0
 }
 
 // heading draws the indexes with their ticks, and the names of the other columns.

@@ -110,12 +110,35 @@ func TestAnOverwriteIsPredictedOnlyIfItIsCertain(t *testing.T) {
 func TestAnOpenQuestionHidesTheKnowledgeOfTheCluster(t *testing.T) {
 	fr, _ := logsOf(twoLeaders(), Options{Asking: true}, laptopLogs)
 	for _, c := range fr.List.Cmds {
-		if c.Stroke == ui.Dark.Warning || c.Fill == ui.Dark.Warning || c.Stroke == ui.Dark.OK || c.Fill == ui.Dark.OK {
-			t.Errorf("a tick or a warning: %+v", c)
+		if c.Stroke == ui.Dark.Warning || c.Fill == ui.Dark.Warning {
+			t.Errorf("a warning: %+v", c)
 		}
 	}
 	if a, b := fr.Tree.Find("cell/5/7").Value, fr.Tree.Find("cell/3/7").Value; !strings.HasSuffix(a, "2, beyond its commit index") || !strings.HasSuffix(b, "1, beyond its commit index") {
 		t.Errorf("the cells say %q and %q", a, b)
+	}
+}
+
+func TestAnOpenQuestionKeepsOnlyTheTicksAboveSolidCells(t *testing.T) {
+	ticks := func(f *fake, asking bool) (n int) {
+		fr, _ := logsOf(f, Options{Asking: asking}, laptopLogs)
+		for _, node := range fr.Tree.Nodes {
+			if node.Value == "committed" {
+				n++
+			}
+		}
+		return n
+	}
+	f := twoLeaders()
+	all := ticks(f, false)
+	if got := ticks(f, true); got != all || all <= 2 {
+		t.Errorf("a question leaves %d of %d ticks that a server knows of", got, all)
+	}
+	for i := range f.v.Servers { // as after a restart
+		f.v.Servers[i].Raft.Commit = 2
+	}
+	if asked, answered := ticks(f, true), ticks(f, false); asked != 2 || answered != all {
+		t.Errorf("there are %d ticks during the question and %d after it, want 2 and %d", asked, answered, all)
 	}
 }
 
