@@ -39,7 +39,7 @@ func marksOf(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record) 
 // marksOutsideChains returns, as lines of a chain, the first event that each disabled rule would have
 // changed, and the last such event at the server of a violation. It returns nothing if the run is too
 // long. It is for violations whose chains have no mark: if an event is missing, no chain leads to it.
-func marksOutsideChains(code cluster.Code, sc *script.Scenario, v *check.Violation) (lines []string) {
+func marksOutsideChains(code cluster.Code, sc *script.Scenario, v *check.Violation) (lines []chainLine) {
 	if !disablesRule(sc) || v.Event > story.MarkReach {
 		return nil
 	}
@@ -48,7 +48,7 @@ func marksOutsideChains(code cluster.Code, sc *script.Scenario, v *check.Violati
 		return nil // cannot happen: the same run has already been made
 	}
 	all, first := story.Mark(sc.Config, found)
-	var lastAtServer []string
+	var lastAtServer []chainLine
 	observe := func(record *netsim.Record) {
 		if len(all[record.ID]) == 0 {
 			return
@@ -62,9 +62,11 @@ func marksOutsideChains(code cluster.Code, sc *script.Scenario, v *check.Violati
 		}
 		switch {
 		case len(first[r.ID]) > 0:
-			lines = append(lines, line+", the first difference in this run")
+			line.text += ", the first difference in this run"
+			lines = append(lines, line)
 		case atServer:
-			lastAtServer = []string{fmt.Sprintf("%s, the last difference at S%d", line, v.Server)}
+			line.text += fmt.Sprintf(", the last difference at S%d", v.Server)
+			lastAtServer = []chainLine{line}
 		}
 	}
 	s, err := cluster.Open(code, sc, cluster.Options{NoHistory: true, Trace: -1, Observe: observe})
@@ -76,12 +78,9 @@ func marksOutsideChains(code cluster.Code, sc *script.Scenario, v *check.Violati
 	return append(lines, lastAtServer...)
 }
 
-// marked reports whether a line of the chains has a mark. A client's value may look like a mark,
-// but it is before the event's number.
-func marked(chains ...[]string) bool {
-	return slices.ContainsFunc(slices.Concat(chains...), func(line string) bool {
-		return strings.HasPrefix(line[strings.LastIndexByte(line, ')')+1:], markBegins)
-	})
+// marked reports whether a line of the chains has a mark.
+func marked(chains ...[]chainLine) bool {
+	return slices.ContainsFunc(slices.Concat(chains...), func(line chainLine) bool { return line.marked })
 }
 
 // whatMarksSay explains the marks to the user.
@@ -95,14 +94,29 @@ func disablesRule(sc *script.Scenario) bool {
 	})
 }
 
-// markBegins is the beginning of a mark.
-const markBegins = " <- without "
+// chainLine is a line of a chain of causes. In JSON, it is its text.
+type chainLine struct {
+	text   string
+	at     netsim.Time // of its first event
+	marked bool        // it names a rule that would have changed the event
+}
+
+func (l chainLine) String() string { return l.text }
+
+// MarshalText returns the text.
+func (l chainLine) MarshalText() ([]byte, error) { return []byte(l.text), nil }
+
+// UnmarshalText reads a line that is only passed on, such as that of a shard.
+func (l *chainLine) UnmarshalText(text []byte) error {
+	*l = chainLine{text: string(text)}
+	return nil
+}
 
 // chainLines formats a chain of causes.
-func chainLines(records []netsim.Record, m story.Marks) (lines []string) {
+func chainLines(records []netsim.Record, m story.Marks) (lines []chainLine) {
 	causes, cut := story.Chain(records, m)
 	if cut {
-		lines = append(lines, "(earlier events are omitted)")
+		lines = append(lines, chainLine{text: "(earlier events are omitted)"})
 	}
 	for _, c := range causes {
 		first, last := &c.Records[0], &c.Records[len(c.Records)-1]
@@ -114,9 +128,9 @@ func chainLines(records []netsim.Record, m story.Marks) (lines []string) {
 			line += " (" + numbers(first) + ")"
 		}
 		if len(c.Without) > 0 {
-			line += markBegins + strings.Join(c.Without, ", ")
+			line += " <- without " + strings.Join(c.Without, ", ")
 		}
-		lines = append(lines, line)
+		lines = append(lines, chainLine{line, first.At, len(c.Without) > 0})
 	}
 	return lines
 }
@@ -130,7 +144,7 @@ func numbers(r *netsim.Record) string {
 }
 
 // sharedLines returns the length of the common beginning of two chains.
-func sharedLines(a, b []string) int {
+func sharedLines(a, b []chainLine) int {
 	n := 0
 	for n < len(a) && n < len(b) && a[n] == b[n] {
 		n++
