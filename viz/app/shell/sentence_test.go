@@ -49,7 +49,9 @@ func reachOf(v *cluster.View, id int) (n int) {
 	a := script.Endpoint{Server: raft.ID(id)}
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		if b := (script.Endpoint{Server: s.ID}); s.Up && !s.Paused && s.Standing == cluster.Voter && !v.IsCut(a, b) && !v.IsCut(b, a) {
+		b := script.Endpoint{Server: s.ID}
+		runs := s.Up && (!s.Paused || a == b) // a sentence about a paused server assumes that it is resumed
+		if runs && s.Standing == cluster.Voter && !v.IsCut(a, b) && !v.IsCut(b, a) {
 			n++
 		}
 	}
