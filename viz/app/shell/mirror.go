@@ -48,7 +48,11 @@ func (s *Shell) status() string {
 	if s.guide.Pauses() && !s.player.Playing {
 		praise, _ := s.guide.Task()
 		if c := s.guide.Caption(); s.guide.At(c.Stop) || praise != "" {
-			return strings.TrimPrefix(c.Lead+". ", ". ") + strings.Join(append([]string{c.Text}, c.More...), " ")
+			text := strings.Join(append([]string{c.Text}, c.More...), " ")
+			if c.Lead == "" {
+				return text
+			}
+			return c.Lead + ". " + text
 		}
 	}
 	if s.player.Playing && !s.guide.Pauses() { // single events follow each other too fast
