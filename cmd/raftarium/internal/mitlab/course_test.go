@@ -10,7 +10,6 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/tests/slow"
 )
 
@@ -92,12 +91,12 @@ func TestAFailureOfTheCourseGetsAShorterRun(t *testing.T) {
 }
 
 func TestFailuresAreAlikeByRuleAndLine(t *testing.T) {
-	finding := func(rule, section string, lines ...string) *tape.Finding {
-		return &tape.Finding{Rule: rule, Section: section, Lines: lines}
+	finding := func(rule, section string, lines ...string) *job.Finding {
+		return &job.Finding{Rule: rule, Section: section, Lines: job.ReadLines(lines)}
 	}
 	stack, vote := finding(job.Panic, "", "a.go:1", "from b.go:2"), finding(judge.OneVote, "§5.2", "a.go:1", "b.go:2 from c.go:3", "restarts")
 	for i, c := range []struct {
-		a, b *tape.Finding
+		a, b *job.Finding
 		want bool
 	}{
 		{stack, finding(job.Panic, "", "a.go:1", "from c.go:3"), true},

@@ -77,7 +77,7 @@ func (o *outcome) judgeGroups() {
 	var all judge.Verdict
 	shown := 0
 	for i, g := range groups {
-		v := judge.Check(g.events, !o.course && !o.service)
+		v := judge.Check(g.events, !o.course && !o.service, o.reported)
 		if o.service && !o.sharded {
 			v.CheckService(g.events)
 		}
@@ -106,14 +106,14 @@ func (o *outcome) judgeGroups() {
 		if name != "" {
 			line += fmt.Sprintf(", whose S1 the tester calls %q", name)
 		}
-		f.Finding.Lines = append(f.Finding.Lines, where+line)
+		f.Finding.Lines = append(f.Finding.Lines, job.Line{Text: where + line, NamesServer: name != ""})
 	}
 }
 
 // judgeShards judges the operations on all groups, up to the failure of the shown one. It returns the
 // group to show. The outcome gets only the warnings of this verdict.
 func (o *outcome) judgeShards(whole []tape.Event, groups []*group, shown int) int {
-	v := judge.Verdict{Place: len(whole), Facts: map[string]*tape.Event{}}
+	v := judge.Verdict{Place: len(whole)}
 	if o.Failure != nil {
 		v.Place = groups[shown].origins[o.Place-1] + 1
 	}
@@ -128,8 +128,9 @@ func (o *outcome) judgeShards(whole []tape.Event, groups []*group, shown int) in
 	for i, origin := range g.origins {
 		copies[&whole[origin]] = &g.events[i]
 	}
-	for line, e := range v.Facts {
-		v.Facts[line] = copies[e]
+	for i := range v.Failure.Finding.Lines {
+		line := &v.Failure.Finding.Lines[i]
+		line.Event = copies[line.Event]
 	}
 	v.Place, _ = slices.BinarySearch(g.origins, v.Place)
 	o.Verdict, o.events = v, g.events
@@ -137,11 +138,11 @@ func (o *outcome) judgeShards(whole []tape.Event, groups []*group, shown int) in
 }
 
 // unfinished reports whether a limit of virtual time, real time or events has ended a run.
-func unfinished(f *tape.Finding) bool {
-	return f.Rule == job.CourseTest && f.Text != courseFails || f.Rule == job.TimeLimit || f.Rule == job.EventLimit
+func unfinished(f *job.Finding) bool {
+	return f.Rule == job.CourseTest && !f.FromTest || f.Rule == job.TimeLimit || f.Rule == job.EventLimit
 }
 
 // failsBefore orders failures, which may be nil. At one instant, that of a server precedes that of the test.
-func failsBefore(a, b *tape.Event) bool {
+func failsBefore(a, b *judge.Failure) bool {
 	return a != nil && (b == nil || a.At < b.At || a.At == b.At && a.Server != tape.None && b.Server == tape.None)
 }

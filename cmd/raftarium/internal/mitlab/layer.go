@@ -105,13 +105,14 @@ func SkipReason(test string) string {
 // singleLayer returns the layer in which a run of the single server has failed, or "" if that is unknown.
 func (r *runner) singleLayer(o *outcome) string {
 	f := o.Failure.Finding
+	calls := positions(f.Lines)
+	beginsInLock := r.single != r.service.Package && len(calls) > 0 && path.Dir(calls[0].File) == r.single
 	switch {
 	case o.Layer != "":
 		return o.Layer
 	case f.Rule == job.CourseTest && r.testsLock(o.test):
 		return ""
-	case f.Rule != job.Progress && f.Rule != job.Deadlock && r.single != r.service.Package &&
-		path.Dir(sourceLine.FindString(strings.Join(f.Lines, " "))) == r.single:
+	case f.Rule != job.Progress && f.Rule != job.Deadlock && beginsInLock:
 		return judge.LockLayer
 	}
 	return judge.ServiceLayer
@@ -138,13 +139,13 @@ func (r *runner) failedLayer(o *outcome) string {
 	var layers []string
 	for _, line := range f.Lines {
 		// Raft's own sends wait for any stuck service.
-		blocks := strings.Contains(line, "has held a lock") || strings.Contains(line, job.Sending) && !r.onlyInRaft(line)
+		blocks := line.Kind == job.HeldLock || line.Sending && !r.onlyInRaft(line)
 		if f.Rule == job.Deadlock && !blocks {
 			continue
 		}
-		for _, site := range sourceLine.FindAllString(line, -1) {
+		for _, call := range line.Positions() {
 			layer := judge.ServiceLayer
-			if path.Dir(site) == r.Tree.Raft {
+			if path.Dir(call.File) == r.Tree.Raft {
 				layer = judge.RaftLayer
 			}
 			layers = union(layers, []string{layer})
@@ -163,20 +164,20 @@ func (o *outcome) mayBeMisled(layer string) bool {
 		return o.Failure.Server != tape.None || slices.ContainsFunc(o.events[:o.Place], func(e tape.Event) bool { return e.Kind == tape.Crash })
 	}
 	// Raft encodes the commands of the service, and trusts the index of its snapshots.
-	return strings.Contains(o.Failure.Finding.Text, "gob") || slices.ContainsFunc(o.events[:o.Place], func(e tape.Event) bool {
+	return o.Failure.Finding.AboutEncoding || slices.ContainsFunc(o.events[:o.Place], func(e tape.Event) bool {
 		return e.State != nil && e.State.Base > 0 || e.Message != nil && e.Message.RPC == tape.InstallSnapshot
 	})
 }
 
-// onlyInRaft reports whether all source lines in a text belong to the Raft.
-func (r *runner) onlyInRaft(text string) bool {
-	return !slices.ContainsFunc(sourceLine.FindAllString(text, -1), func(site string) bool { return path.Dir(site) != r.Tree.Raft })
+// onlyInRaft reports whether all source positions in a line belong to the Raft.
+func (r *runner) onlyInRaft(line job.Line) bool {
+	return !slices.ContainsFunc(line.Positions(), func(c job.Call) bool { return path.Dir(c.File) != r.Tree.Raft })
 }
 
 // withoutIdleRaft removes the goroutines that wait in Raft from the failure of a service.
-func (r *runner) withoutIdleRaft(lines []string) []string {
-	return slices.DeleteFunc(slices.Clone(lines), func(line string) bool {
-		return strings.Contains(line, " × ") && !strings.Contains(line, job.Sending) && r.onlyInRaft(line)
+func (r *runner) withoutIdleRaft(lines []job.Line) []job.Line {
+	return slices.DeleteFunc(slices.Clone(lines), func(line job.Line) bool {
+		return line.Kind == job.Goroutines && !line.Sending && r.onlyInRaft(line)
 	})
 }
 

@@ -1,14 +1,11 @@
 package mitlab
 
 import (
-	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/netsim/cluster/recording/tape"
 )
 
 // tail keeps the end of an output.
@@ -23,45 +20,52 @@ func (t *tail) Write(b []byte) (int, error) {
 }
 
 // death explains why a process has ended before its run.
-func (r *runner) death(output, status string) *tape.Finding {
+func (r *runner) death(output, status string) *job.Finding {
 	if _, report, ok := strings.Cut(output, "WARNING: DATA RACE\n"); ok {
-		f := &tape.Finding{Rule: job.Unsupported, Text: "The race detector reports a race outside your code."}
+		f := &job.Finding{Rule: job.Unsupported, Text: "The race detector reports a race outside your code."}
 		accesses := strings.Split(report, "\n\n")
 		for _, access := range accesses[:min(2, len(accesses))] {
 			kind, _, _ := strings.Cut(access, " at ")
-			site := r.files().Site(job.Stack(access), 2)
-			f.Lines = append(f.Lines, job.Evidence(strings.ToLower(kind), cmp.Or(site, "in the tester")))
-			if site != "" {
+			line := job.Line{Text: strings.ToLower(kind), Site: r.files().Site(job.Stack(access), 2)}
+			if len(line.Site) > 0 {
 				f.Rule, f.Text = job.DataRace, "Two goroutines use the same variable without synchronization, and one of them writes it."
+			} else {
+				line.Text += ": in the tester"
 			}
+			f.Lines = append(f.Lines, line)
 		}
 		return f
 	}
 	message, stack := crash(output)
 	if message == "" {
-		return &tape.Finding{Rule: job.Unsupported, Text: "The test program has ended early (" + status + ").", Lines: lastLines(output, 3)}
+		return &job.Finding{Rule: job.Unsupported, Text: "The test program has ended early (" + status + ").", Lines: job.ReadLines(lastLines(output, 3))}
 	}
-	f := &tape.Finding{Rule: job.Panic, Text: message}
+	f := &job.Finding{Rule: job.Panic}
+	f.AddMessage(message)
 	site := r.files().Site(job.Stack(stack), 4)
-	if site != "" {
-		f.Lines = strings.Split(strings.ReplaceAll(site, ") from ", ")\nfrom "), "\n")
+	for i, call := range site {
+		line := job.Line{Site: job.Site{call}}
+		if i > 0 {
+			line.Kind = job.Caller
+		}
+		f.Lines = append(f.Lines, line)
 	}
 	switch {
 	case strings.Contains(message, "out of memory") || strings.Contains(message, "cannot allocate"):
 		f.Rule = job.MemoryLimit
 	case strings.Contains(message, "synctest") || strings.Contains(message, "bubble"):
 		f.Rule, f.Text = job.Unsupported, "Virtual time does not support subtests, or goroutines that start in init ("+message+")."
-	case site == "":
+	case len(site) == 0:
 		return r.testerPanic(message, job.Stack(stack))
 	}
 	return f
 }
 
 // testerPanic explains a panic whose stack has none of the student's code.
-func (r *runner) testerPanic(message string, stack []job.Frame) *tape.Finding {
+func (r *runner) testerPanic(message string, stack []job.Frame) *job.Finding {
 	const mostLines = 4
-	var lines, courseLines []string // courseLines omits the probe
-	inProbe := false                // the innermost line is in the probe
+	var lines, courseLines []job.Line // courseLines omits the probe
+	inProbe := false                  // the innermost line is in the probe
 	for _, frame := range stack {
 		name, ok := strings.CutPrefix(frame.File, r.files().Root+"/")
 		if frame.Function == "panic" { // the calls so far are deferred ones, which run during the panic
@@ -70,7 +74,7 @@ func (r *runner) testerPanic(message string, stack []job.Frame) *tape.Finding {
 		if !ok {
 			continue
 		}
-		line := fmt.Sprintf("%s:%d", name, frame.Line)
+		line := job.Line{Site: job.Site{{File: name, Line: frame.Line}}}
 		lines = append(lines, line)
 		if !strings.HasPrefix(name, "labrpc/") {
 			courseLines = append(courseLines, line)
@@ -80,18 +84,20 @@ func (r *runner) testerPanic(message string, stack []job.Frame) *tape.Finding {
 	}
 	usesNil := strings.Contains(message, "nil pointer dereference")
 	if !usesNil || inProbe || len(courseLines) == 0 || r.CoursePackage == "" {
-		return &tape.Finding{Rule: job.Unsupported, Text: "The tester panics outside your code: " + message, Lines: lines[:min(len(lines), mostLines)]}
+		f := &job.Finding{Rule: job.Unsupported, Text: "The tester panics outside your code: ", Lines: lines[:min(len(lines), mostLines)]}
+		f.AddMessage(message)
+		return f
 	}
-	f := &tape.Finding{Rule: job.CourseTest, Text: "The test panics at a nil pointer, outside your code."}
+	f := &job.Finding{Rule: job.CourseTest, Text: "The test panics at a nil pointer, outside your code."}
 	for _, line := range courseLines[:min(len(courseLines), mostLines)] {
-		f.Lines = append(f.Lines, job.Evidence("in the test", line))
+		f.Lines = append(f.Lines, job.Line{Text: "in the test", Site: line.Site})
 	}
 	sites := r.Tree.ReturnOnlyNil(r.CoursePackage)
 	if len(sites) > 0 {
 		f.Text = "The test has used a nil, probably one that your code returned. A function of the skeleton does so until you write it."
 	}
 	for _, site := range sites {
-		f.Lines = append(f.Lines, job.Evidence("always returns nil", site))
+		f.Lines = append(f.Lines, job.Line{Text: "always returns nil", Site: job.Site{site}})
 	}
 	return f
 }

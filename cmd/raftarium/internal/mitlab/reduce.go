@@ -50,12 +50,15 @@ func (r *runner) examine(ctx context.Context, found *outcome) (*Failure, error) 
 // describe repeats a failing run, and writes its recording.
 func (r *runner) describe(ctx context.Context, o *outcome) (f *Failure, err error) {
 	f = &Failure{
-		Finding: *r.scrubber().finding(o.Failure.Finding), Test: o.test, Seed: o.config.Seed, At: o.Failure.At,
+		Test: o.test, Seed: o.config.Seed, At: o.Failure.At,
 		Replay: r.replayCommand(o.spec, o.rule()), Layer: r.failedLayer(o), Cause: o.Cause,
 	}
+	shown := *o.Failure.Finding
 	if f.Layer == judge.ServiceLayer {
-		f.Lines = r.withoutIdleRaft(f.Lines)
+		shown.Lines = r.withoutIdleRaft(shown.Lines)
 	}
+	f.Finding = *r.scrubber().finding(shown.Format())
+	f.namesServer = shown.UsesNames()
 	if o.rule() == job.CourseTest { // the test's message does not show whether it has missed a deadline
 		f.AddedLatency = o.addedLatency
 	}

@@ -3,7 +3,6 @@ package mitlab
 import (
 	"bytes"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -88,6 +87,8 @@ type Failure struct {
 	AddedLatency time.Duration `json:"added_latency_ns,omitempty"`
 	// Shorter is a shorter run that fails like this run of a course test.
 	Shorter *Failure `json:"shorter,omitempty"`
+
+	namesServer bool // the finding has a name like S1, which needs a legend
 }
 
 const (
@@ -243,7 +244,7 @@ func (f *Failure) write(b *bytes.Buffer, heading string, single bool) {
 		most = len(f.Lines)
 	}
 	writeFinding(b, &f.Finding, most)
-	if !single && regexp.MustCompile(`\bS\d`).MatchString(fmt.Sprint(f.Text, f.Lines)) {
+	if !single && f.namesServer {
 		b.WriteString("  S1 is your server 0, S2 is 1, and so on.\n")
 	}
 	if len(f.Tester) > 0 {

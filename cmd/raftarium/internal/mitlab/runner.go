@@ -46,6 +46,7 @@ type outcome struct {
 	spec
 	judge.Verdict
 	events       []tape.Event
+	reported     *job.Finding // the failure that ends the tape, or nil; the judge may find an earlier one
 	virtual      time.Duration
 	cpu          time.Duration
 	addedLatency time.Duration // the longest delay that the probe has added to a client's request
@@ -147,16 +148,23 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 	} else if n := len(o.events); n > 0 {
 		o.virtual = o.events[n-1].At
 	}
-	var f *tape.Finding
+	if end >= 0 && o.events[end].Kind == tape.Found {
+		o.reported, err = job.DecodeFinding(&o.events[end])
+		if err != nil {
+			return nil, err
+		}
+	}
+	var f *job.Finding
 	switch {
 	case end < 0 && limited.Err() != nil:
-		f = &tape.Finding{Rule: job.TimeLimit, Text: fmt.Sprintf("The run has not ended after %v of real time. --time allows more.", r.Time)}
+		f = &job.Finding{Rule: job.TimeLimit, Text: fmt.Sprintf("The run has not ended after %v of real time. --time allows more.", r.Time)}
 	case end < 0:
 		f = r.death(string(output), cmd.ProcessState.String())
-	case o.events[end].Kind == tape.Found && o.events[end].Finding.Rule == job.EndlessLoop && o.cpu < r.Time/30:
-		*o.events[end].Finding = tape.Finding{Rule: job.TimeLimit, Text: "The run has got almost no processor time. The machine is busy, or it was asleep."}
+	case o.reported != nil && o.reported.Rule == job.EndlessLoop && o.cpu < r.Time/30:
+		o.reported = &job.Finding{Rule: job.TimeLimit, Text: "The run has got almost no processor time. The machine is busy, or it was asleep."}
 	case o.events[end].N != 0:
-		f = &tape.Finding{Rule: job.CourseTest, Text: courseFails, Lines: testerMessages(string(output), o.events)}
+		f = &job.Finding{Rule: job.CourseTest, Text: "The test fails. Our checks have found no violation.", FromTest: true}
+		f.Lines = job.ReadLines(testerMessages(string(output), o.events))
 	}
 	if f != nil {
 		o.addFailure(f, string(output))
@@ -180,12 +188,14 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 const maxRecordedLine = 300
 
 // addFailure ends the tape with a failure. A panic belongs to the server of its goroutine.
-func (o *outcome) addFailure(f *tape.Finding, output string) {
-	e := tape.Event{Kind: tape.Found, At: o.virtual, Server: tape.None, Finding: f}
+func (o *outcome) addFailure(f *job.Finding, output string) {
+	e := tape.Event{Kind: tape.Found, At: o.virtual, Server: tape.None, Finding: new(tape.Finding)}
+	o.reported = f
 	_, stack := crash(output)
 	if member, ok := job.Labeled(stack); ok && f.Rule == job.Panic {
 		e.Server = member % tape.MaxServers
 		f.Text = job.Name(e.Server) + " panics: " + f.Text
+		f.NamesServer = true
 		if slices.ContainsFunc(o.events, isGroupRemark) {
 			o.events = append(o.events, tape.Event{Kind: tape.Remark, Server: tape.None, N: member / tape.MaxServers, Text: job.GroupRemark})
 		}

@@ -53,9 +53,8 @@ func (r *runner) save(o *outcome) (string, error) {
 	evidence := map[*tape.Event][]tape.Event{}
 	if o.Failure != nil {
 		for _, line := range o.Failure.Finding.Lines {
-			if e := o.Facts[line]; e != nil {
-				_, text, _ := strings.Cut(line, " ") // without the time
-				evidence[e] = append(evidence[e], tape.Event{Kind: tape.Evidence, At: e.At, Server: e.Server, Text: text})
+			if e := line.Event; e != nil {
+				evidence[e] = append(evidence[e], tape.Event{Kind: tape.Evidence, At: e.At, Server: e.Server, Text: line.Untimed()})
 			}
 		}
 	}
@@ -90,7 +89,7 @@ func (r *runner) save(o *outcome) (string, error) {
 				}
 			}
 		}
-		events = append(events, tape.Event{Kind: tape.Found, At: f.At, Server: f.Server, Text: r.property(f.Finding), Finding: clean.finding(f.Finding)})
+		events = append(events, tape.Event{Kind: tape.Found, At: f.At, Server: f.Server, Text: r.property(f.Finding), Finding: clean.finding(f.Finding.Format())})
 	}
 	name := filepath.Join(r.Out, fmt.Sprintf("%s-%d.rec.txt", o.test, o.config.Seed))
 	if err := cmp.Or(os.MkdirAll(r.Out, 0o777), os.WriteFile(name, recording.Encode(events), 0o666)); err != nil {
@@ -146,7 +145,7 @@ func (s *operationScrubber) cached(text string) string {
 const clientProgress = "client progress"
 
 // property returns the name of the violated property for the stage, or "" if the run was not judged.
-func (r *runner) property(f *tape.Finding) string {
+func (r *runner) property(f *job.Finding) string {
 	aboutClient := f.Section == job.ClientSection || r.single != ""
 	switch {
 	case status(f.Rule) == statusNotJudged:

@@ -28,7 +28,7 @@ func TestALimitEndsOnlyItsTest(t *testing.T) {
 		for i, rule := range c.rules {
 			o := &outcome{spec: s.spec(i, 1)}
 			if rule != "" {
-				o.Failure = &tape.Event{Kind: tape.Found, Server: tape.None, Finding: &tape.Finding{Rule: rule}}
+				o.Failure = &judge.Failure{Server: tape.None, Finding: &job.Finding{Rule: rule}}
 			}
 			if !s.add(i, o) {
 				break

@@ -99,7 +99,7 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 				t.Fatal("the bug is not found")
 			}
 			f := o.Failure.Finding
-			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(f.Lines, "\n"))
+			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(job.Texts(f.Lines), "\n"))
 			if f.Rule != c.rule || o.Cause != c.cause || !strings.Contains(fmt.Sprint(f), c.evidence) || r.failedLayer(o) != judge.ServiceLayer {
 				t.Errorf("rule %q, cause %q, layer %q", f.Rule, o.Cause, r.failedLayer(o))
 			}

@@ -2,14 +2,11 @@ package mitlab
 
 import (
 	"context"
-	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/netsim/cluster/recording/tape"
 )
 
 // A test of the course is a program, and has no steps to remove: without one of its faults, its own
@@ -79,19 +76,25 @@ func (r *runner) earliest(ctx context.Context, found *outcome, candidates []spec
 	return best, nil
 }
 
-var sourceLine = regexp.MustCompile(`\S+\.go:\d+`)
-
 // alike reports whether b has the rule of a, and names its decisive source line. That is the first
 // line of a stack, and the last fact about a rule of the paper.
-func alike(a, b *tape.Finding) bool {
+func alike(a, b *job.Finding) bool {
 	evidence := a.Lines
 	if a.Section != "" {
 		evidence = slices.Clone(evidence)
 		slices.Reverse(evidence)
 	}
-	line := sourceLine.FindString(strings.Join(evidence, "\n"))
-	if line == "" {
+	decisive := positions(evidence)
+	if len(decisive) == 0 {
 		return a.Rule == b.Rule && (a.Section != "" || a.Text == b.Text)
 	}
-	return a.Rule == b.Rule && slices.Contains(sourceLine.FindAllString(strings.Join(b.Lines, "\n"), -1), line)
+	return a.Rule == b.Rule && slices.Contains(positions(b.Lines), decisive[0])
+}
+
+// positions returns the source positions in some lines of evidence, in their order.
+func positions(lines []job.Line) (list []job.Call) {
+	for _, line := range lines {
+		list = append(list, line.Positions()...)
+	}
+	return list
 }

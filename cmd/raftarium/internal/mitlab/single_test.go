@@ -65,7 +65,7 @@ func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
 				t.Fatal("the bug is not found")
 			}
 			f := o.Failure.Finding
-			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(f.Lines, "\n"))
+			t.Logf("%s, seed %d: %s\n%s", o.test, o.config.Seed, f.Text, strings.Join(job.Texts(f.Lines), "\n"))
 			if f.Rule != c.rule || o.Cause != c.cause || !strings.Contains(fmt.Sprint(f), c.evidence) || r.failedLayer(o) != c.layer ||
 				strings.Contains(fmt.Sprint(f), "entry") || strings.Contains(fmt.Sprint(f), "last state") {
 				t.Errorf("rule %q, cause %q, layer %q", f.Rule, o.Cause, r.failedLayer(o))

@@ -74,7 +74,7 @@ func searched(t *testing.T, r *runner) (s *search, failed *outcome) {
 }
 
 // expectBlame checks that a finding names the marked line of a bug, if it has one.
-func expectBlame(t *testing.T, bug string, f *tape.Finding) {
+func expectBlame(t *testing.T, bug string, f *job.Finding) {
 	t.Helper()
 	for _, file := range must(filepath.Glob(smallLab + "/*raft/*.go")) {
 		for i, line := range strings.Split(string(must(os.ReadFile(file))), "\n") {
@@ -229,7 +229,7 @@ func TestBadHabitsAreOnlyWarnings(t *testing.T) {
 		if w := s.report.Warnings; failed != nil || len(w) != 1 || w[0].Rule != rule {
 			t.Fatalf("%s: failed %v, warnings %v", bug, failed != nil, w)
 		}
-		expectBlame(t, bug, &s.report.Warnings[0].Finding)
+		expectBlame(t, bug, &job.Finding{Lines: job.ReadLines(s.report.Warnings[0].Lines)})
 		if open := s.report.Warnings[0].Open; open != "raftarium lab --test persistence --servers 5 --seed 1 --open" {
 			t.Errorf("%s: the command is %q", bug, open)
 		}

@@ -12,7 +12,6 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/netsim/cluster/recording/tape"
 )
 
 // variant returns a runner for a package of another lab.
@@ -73,9 +72,9 @@ func TestAPanicNamesItsServerInEachFormat(t *testing.T) {
 		output := "panic: two\n\tlines\n\ngoroutine 7 " + fmt.Sprintf(head, job.Label(11)) + "\nmain.f()\n"
 		message, _ := crash(output)
 		var o outcome
-		o.addFailure(&tape.Finding{Rule: job.Panic, Text: message}, output)
-		if e := o.events[0]; e.Server != 11 || e.Finding.Text != "S12 panics: two lines" {
-			t.Errorf("%s: server %d, %+v", head, e.Server, e.Finding)
+		o.addFailure(&job.Finding{Rule: job.Panic, Text: message}, output)
+		if e := o.events[0]; e.Server != 11 || o.reported.Text != "S12 panics: two lines" || !o.reported.NamesServer {
+			t.Errorf("%s: server %d, %+v", head, e.Server, o.reported)
 		}
 	}
 }
@@ -98,7 +97,7 @@ func TestEachGroupIsChecked(t *testing.T) {
 	for bug, rule := range map[string]string{"minority": judge.CommitRule, "text-command": job.Panic} {
 		t.Setenv("BUG", bug)
 		_, o := searched(t, r)
-		if o == nil || o.rule() != rule || !slices.Contains(o.Failure.Finding.Lines, `in Raft group 2 of 3, whose S1 the tester calls "server-1-0"`) {
+		if o == nil || o.rule() != rule || !slices.Contains(job.Texts(o.Failure.Finding.Lines), `in Raft group 2 of 3, whose S1 the tester calls "server-1-0"`) {
 			t.Fatalf("%s: the second group does not fail with %q", bug, rule)
 		}
 		expectBlame(t, bug, o.Failure.Finding)

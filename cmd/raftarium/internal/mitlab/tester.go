@@ -88,11 +88,8 @@ func readTranscript(dir, output string, events []tape.Event) (t transcript, err 
 	var b bytes.Buffer
 	t.messages = testerMessages(output, events)
 	for _, e := range events {
-		switch {
-		case e.Kind == tape.Print:
+		if e.Kind == tape.Print {
 			fmt.Fprintln(&b, job.Time(e.At), e.Text)
-		case e.Kind == tape.Found && e.Finding.Rule == job.CourseTest && e.Finding.Text != courseFails:
-			t.messages = append(t.messages, e.Finding.Text)
 		}
 	}
 	t.output = append(b.Bytes(), strings.TrimPrefix(output, "=== RUN   "+build.EntryPoint+"\n")...)
@@ -107,8 +104,6 @@ func readTranscript(dir, output string, events []tape.Event) (t transcript, err 
 	return t, err
 }
 
-const courseFails = "The test fails. Our checks have found no violation."
-
 // saveTranscript writes the transcript of a run beside its recording, and adds it to the failure.
 func (r *runner) saveTranscript(o *outcome, f *Failure) (err error) {
 	write := func(ending string, data []byte) string {
@@ -116,8 +111,12 @@ func (r *runner) saveTranscript(o *outcome, f *Failure) (err error) {
 		err = cmp.Or(err, os.MkdirAll(r.Out, 0o777), os.WriteFile(name, data, 0o666))
 		return name
 	}
-	if found := o.Failure.Finding; found.Text != courseFails { // that finding has the messages
-		others := slices.DeleteFunc(slices.Clone(o.transcript.messages), func(line string) bool { return line == found.Text })
+	if found := o.Failure.Finding; !found.FromTest { // that finding has the messages
+		others := slices.Clone(o.transcript.messages)
+		// A violation can precede the end of a test that hangs, panics or exits.
+		if end := o.reported; end != nil && end != found && end.Rule == job.CourseTest && !end.FromTest {
+			others = append(others, end.Text)
+		}
 		f.Tester = r.scrubber().finding(&tape.Finding{Lines: others}).Lines
 	}
 	if len(o.transcript.output) > 0 {

@@ -85,13 +85,13 @@ func (t *Tree) IsSharded(pkg string) bool {
 
 // ReturnOnlyNil returns the sites of the student's functions in the test program of a package whose
 // result is a pointer, and whose only statement returns nil. The course's skeletons have such functions.
-func (t *Tree) ReturnOnlyNil(pkg string) (sites []string) {
+func (t *Tree) ReturnOnlyNil(pkg string) (sites []job.Call) {
 	for _, pkg := range t.closure(pkg) {
 		for _, f := range t.files(pkg) {
 			name := path.Join(pkg, filepath.Base(f.path))
 			for _, d := range f.ast.Decls {
 				if d, ok := d.(*ast.FuncDecl); ok && returnsOnlyNil(d) && !job.OfCourse(name) {
-					sites = append(sites, fmt.Sprintf("%s:%d (%s)", name, t.set.Position(d.Pos()).Line, d.Name.Name))
+					sites = append(sites, job.Call{File: name, Line: t.set.Position(d.Pos()).Line, Function: d.Name.Name})
 				}
 			}
 		}

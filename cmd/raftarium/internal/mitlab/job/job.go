@@ -131,9 +131,6 @@ const (
 	LatencyRemark  = "latency"     // the probe has delayed a client's request by N ms, and none by more
 )
 
-// Sending describes a goroutine that is blocked in a send.
-const Sending = "sending on a channel"
-
 // ApplySend is the text of a stall before a send on applyCh.
 const ApplySend = "send on applyCh"
 

@@ -32,10 +32,8 @@ func OfCourse(file string) bool {
 		file == "raft1/server.go" || file == "kvraft1/rsm/server.go" || strings.HasSuffix(name, "_test.go") || strings.HasPrefix(name, Prefix)
 }
 
-// Site describes the innermost calls in the student's own files, at most depth of them. It
-// returns "" if there are none.
-func (t Tree) Site(stack []Frame, depth int) string {
-	var calls []string
+// Site returns the innermost calls in the student's own files, at most depth of them.
+func (t Tree) Site(stack []Frame, depth int) (calls Site) {
 	for _, f := range stack {
 		n := len(t.Root) + 1
 		if len(calls) == depth || len(f.File) < n || !strings.EqualFold(f.File[:n], t.Root+"/") ||
@@ -47,13 +45,13 @@ func (t Tree) Site(stack []Frame, depth int) string {
 			name = name[i+2:]
 		}
 		name, _, _ = strings.Cut(strings.TrimPrefix(name, Prefix), ".func")
-		place := f.File[n:]
+		c := Call{File: f.File[n:], Function: name}
 		if f.Line > 1 { // an empty loop has no line
-			place += ":" + strconv.Itoa(f.Line)
+			c.Line = f.Line
 		}
-		calls = append(calls, place+" ("+name+")")
+		calls = append(calls, c)
 	}
-	return strings.Join(calls, " from ")
+	return calls
 }
 
 // Stack reads the calls of one goroutine from a dump of the runtime or of the race detector.
@@ -63,14 +61,6 @@ func Stack(dump string) (stack []Frame) {
 		stack = append(stack, Frame{m[1], m[2], line})
 	}
 	return stack
-}
-
-// Evidence returns a line of a finding: a statement, and its source location if that is known.
-func Evidence(statement, site string) string {
-	if site == "" {
-		return statement
-	}
-	return statement + ": " + site
 }
 
 // Label returns the profiler label for the goroutines of a server. The runtime prints it in the

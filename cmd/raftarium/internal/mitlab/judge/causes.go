@@ -29,7 +29,7 @@ func (j *judge) stall(e *tape.Event) {
 	}
 }
 
-func (j *judge) stallFact(s stall) string {
+func (j *judge) stallFact(s stall) *job.Line {
 	state, until := "", ""
 	if s.state != nil && s.state.Role >= 0 {
 		state = fmt.Sprintf("is %s in term %d, and ", roles[s.state.Role], s.state.Term)
@@ -37,14 +37,14 @@ func (j *judge) stallFact(s stall) string {
 	if s.end != nil {
 		until = " until " + job.Time(s.end.At)
 	}
-	return j.fact(s.start, s.start.Site, "%shas a goroutine that the test delays%s before a %s", state, until, s.start.Text)
+	return new(j.fact(s.start, s.start.Site, "%shas a goroutine that the test delays%s before a %s", state, until, s.start.Text))
 }
 
 // delay describes the delay that has led to a failure, if there is one: a goroutine was overtaken
 // on its way to applyCh or has just continued, or a late message has just arrived.
-func (j *judge) delay(failure *tape.Event) string {
+func (j *judge) delay(failure *tape.Event) *job.Line {
 	if failure.Server == tape.None {
-		return ""
+		return nil
 	}
 	for _, s := range j.stalled {
 		if e := s.start; failure.Kind == tape.Apply && e.Server == failure.Server && e.Text == job.ApplySend {
@@ -57,58 +57,58 @@ func (j *judge) delay(failure *tape.Event) string {
 	if e := j.servers[failure.Server].delivered; e != nil && e.At == failure.At {
 		return j.lateMessage(e)
 	}
-	return ""
+	return nil
 }
 
 // lateAfter is the usual interval between heartbeats.
 const lateAfter = 100 * time.Millisecond
 
-func (j *judge) lateMessage(delivery *tape.Event) string {
+func (j *judge) lateMessage(delivery *tape.Event) *job.Line {
 	sent := j.sent[delivery.N]
 	request := j.request(sent)
 	kind := leaderRPCs[request.RPC]
 	if st := j.servers[delivery.Server].state; kind != "" && request == sent.Message && st != nil && request.Term < st.Term {
-		return j.fact(delivery, "", "is in term %d, and gets an %s of the earlier term %d from %s", st.Term, kind, request.Term, name(sent))
+		return new(j.fact(delivery, "", "is in term %d, and gets an %s of the earlier term %d from %s", st.Term, kind, request.Term, name(sent)))
 	}
 	if kind == "" || request.Index < 0 || delivery.At-sent.At < lateAfter {
-		return ""
+		return nil
 	}
 	if request != sent.Message {
 		kind = "reply to an " + kind
 	}
-	return j.fact(delivery, "", "gets a late %s of term %d up to index %d, which %s has sent at %s",
-		kind, request.Term, last(request), name(sent), job.Time(sent.At))
+	return new(j.fact(delivery, "", "gets a late %s of term %d up to index %d, which %s has sent at %s",
+		kind, request.Term, last(request), name(sent), job.Time(sent.At)))
 }
 
 // restartCause describes a restart that may have led to a failure, if there is one.
-func (j *judge) restartCause(failure *tape.Event) string {
+func (j *judge) restartCause(failure *tape.Event) *job.Line {
 	rule := j.failure.Rule
 	if failure.Server == tape.None || !slices.Contains([]string{LogMatching, LeaderCompleteness, StateMachineSafety, ApplyOrder}, rule) {
-		return ""
+		return nil
 	}
 	s := &j.servers[failure.Server]
 	resumes := rule == ApplyOrder && s.oldState != nil && s.applies == 1 // the gap precedes its first apply after a restart
 	if resumes && s.bootApplied == failure.N-1 && s.oldLog.Base >= 0 && s.bootApplied > s.oldLog.Base {
-		return j.fact(s.boot, "", "restarts with lastApplied %d from its Persister. lastApplied is volatile (Figure 2): a crash erases the service's state, so it needs these entries again", s.bootApplied)
+		return new(j.fact(s.boot, "", "restarts with lastApplied %d from its Persister. lastApplied is volatile (Figure 2): a crash erases the service's state, so it needs these entries again", s.bootApplied))
 	}
 	if j.ordered && s.oldLog.Base > 0 && !s.restored && (rule == ApplyOrder || failure.Kind == tape.Found) {
-		return j.fact(s.boot, "", "restarts, and its service gets no snapshot, although its log was compacted up to index %d", s.oldLog.Base)
+		return new(j.fact(s.boot, "", "restarts, and its service gets no snapshot, although its log was compacted up to index %d", s.oldLog.Base))
 	}
-	if resumes && j.loss == "" {
-		return j.fact(s.boot, "", "restarts, and its service loses all entries that are not in a snapshot. lastApplied is volatile (Figure 2)")
+	if resumes && j.loss == nil {
+		return new(j.fact(s.boot, "", "restarts, and its service loses all entries that are not in a snapshot. lastApplied is volatile (Figure 2)"))
 	}
 	return j.loss
 }
 
-// addCause inserts a line, unless it is empty, into the failure, before the facts of the same or a later time.
-func (j *judge) addCause(line string) {
-	if line == "" {
+// addCause inserts a line, unless it is nil, into the failure, before the facts of the same or a later time.
+func (j *judge) addCause(line *job.Line) {
+	if line == nil {
 		return
 	}
 	f := j.failure
-	i := slices.IndexFunc(f.Lines, func(old string) bool { return j.facts[old] != nil && j.facts[old].At >= j.facts[line].At })
+	i := slices.IndexFunc(f.Lines, func(old job.Line) bool { return old.Kind == job.Fact && old.At >= line.At })
 	if i < 0 {
 		i = len(f.Lines)
 	}
-	f.Lines = slices.Insert(f.Lines, i, line)
+	f.Lines = slices.Insert(f.Lines, i, *line)
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -89,12 +90,12 @@ func TestTheWrongResultOfAPutGetsACause(t *testing.T) {
 		s := &session{events: []tape.Event{{Kind: tape.Boot, N: 1}}}
 		s.putIf("a", 0, 2, tape.OK)
 		c.rest(s)
-		v := Check(s.events, false)
+		v := Check(s.events, false, nil)
 		v.CheckService(s.events)
 		if v.Failure == nil {
 			t.Fatalf("%s: no failure", name)
 		}
-		lines := strings.Join(v.Failure.Finding.Lines, "\n")
+		lines := strings.Join(job.Texts(v.Failure.Finding.Lines), "\n")
 		if v.Cause != c.cause || slices.ContainsFunc(c.evidence, func(text string) bool { return !strings.Contains(lines, text) }) {
 			t.Errorf("%s: cause %q of\n%s", name, v.Cause, lines)
 		}
@@ -118,7 +119,7 @@ func TestAMissingEffectNeedsEvidence(t *testing.T) {
 		get := s.begin(tape.Get, "")
 		s.now += c.wait
 		s.end(get, c.value)
-		v := Check(s.events, false)
+		v := Check(s.events, false, nil)
 		v.CheckService(s.events)
 		if v.Failure == nil || v.Failure.Finding.Rule != Linearizability || v.Cause != c.cause {
 			t.Errorf("%s: cause %q of %+v", name, v.Cause, v.Failure)

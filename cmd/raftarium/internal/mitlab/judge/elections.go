@@ -12,15 +12,15 @@ import (
 
 func (j *judge) majority(set uint32) bool { return 2*bits.OnesCount32(set) > j.size }
 
-func (j *judge) voteFact(e *tape.Event) string {
+func (j *judge) voteFact(e *tape.Event) job.Line {
 	return j.fact(e, e.Site, "votes for %s in term %d", job.Name(e.Message.To), j.request(e).Term)
 }
 
-func (j *judge) leadFact(e *tape.Event) string {
+func (j *judge) leadFact(e *tape.Event) job.Line {
 	return j.fact(e, e.Site, "sends a request as leader of term %d", e.Message.Term)
 }
 
-func (j *judge) roleFact(e *tape.Event) string {
+func (j *judge) roleFact(e *tape.Event) job.Line {
 	return j.fact(e, e.State.RoleSite, "becomes %s in term %d", roles[e.State.Role], e.State.Term)
 }
 
@@ -57,19 +57,19 @@ func (j *judge) clears(e *tape.Event) {
 	}
 }
 
-func (j *judge) clearFact(e *tape.Event) string {
+func (j *judge) clearFact(e *tape.Event) job.Line {
 	return j.fact(e, e.State.VoteSite, "clears its vote without a new term")
 }
 
-func (j *judge) secondVote(first *tape.Event, firstFact, whom string, term int) {
-	e, lines := j.now, []string{firstFact}
+func (j *judge) secondVote(first *tape.Event, firstFact job.Line, whom string, term int) {
+	e, lines := j.now, []job.Line{firstFact}
 	if boot := j.servers[e.Server].boot; boot != nil && boot.At > first.At {
 		lines = append(lines, j.fact(boot, "", "restarts"))
 	}
 	if c := j.servers[e.Server].cleared; c != nil && c.State.Term == term {
 		lines = append(lines, j.clearFact(c))
 	}
-	slices.SortStableFunc(lines, func(a, b string) int { return cmp.Compare(j.facts[a].At, j.facts[b].At) })
+	slices.SortStableFunc(lines, func(a, b job.Line) int { return cmp.Compare(a.At, b.At) })
 	j.fail(OneVote, "§5.2", fmt.Sprintf("%s votes for %s in term %d, but it has already voted for %s in this term.",
 		name(e), job.Name(e.Message.To), term, whom), append(lines, j.voteFact(e))...)
 }
@@ -81,10 +81,11 @@ func (j *judge) leads(e *tape.Event) {
 	if first != nil && first.Server == e.Server {
 		return
 	}
-	var lines []string
+	var lines []job.Line
 	voters := j.received[ballot{e.Server, term}] | 1<<e.Server
 	if v := j.lastVote[e.Server]; v != nil && j.request(v).Term != term {
-		lines = append(lines, j.voteFact(v), "that is the last vote that "+name(e)+" has received")
+		text := fmt.Sprintf("that is the last vote that %s has received", name(e))
+		lines = append(lines, j.voteFact(v), job.Line{Text: text, NamesServer: true})
 	}
 	current := e.Message.Fresh && s.state != nil && s.state.Term == term
 	if current && s.state.Role == tape.Leader {
@@ -98,7 +99,7 @@ func (j *judge) leads(e *tape.Event) {
 			name(e), leaderRPCs[e.Message.RPC], term, roles[s.state.Role]), j.roleFact(s.role), j.leadFact(e))
 	case first != nil:
 		j.fail(ElectionSafety, "§5.2", fmt.Sprintf("%s and %s both act as leader of term %d.", name(first), name(e), term),
-			append([]string{j.leadFact(first)}, lines...)...)
+			append([]job.Line{j.leadFact(first)}, lines...)...)
 	case unelected:
 		j.fail(VoteMajority, "§5.2", fmt.Sprintf("%s acts as leader of term %d, but it has at most %d of %d votes in this term (%s).",
 			name(e), term, bits.OnesCount32(voters), j.size, names(voters)), lines...)
@@ -116,7 +117,7 @@ func (j *judge) complete(e *tape.Event, voters uint32) {
 		if own, _ := log.At(i); !known || c.by.State.Term >= term || own.Term == c.term {
 			continue
 		}
-		lines := []string{j.fact(c.by, c.by.State.CommitSite, "commits entry %d", i)}
+		lines := []job.Line{j.fact(c.by, c.by.State.CommitSite, "commits entry %d", i)}
 		for k := range tape.MaxServers {
 			if v := j.votes[ballot{k, term}]; v != nil && voters>>k&1 == 1 {
 				lines = append(lines, j.voteFact(v))

@@ -15,40 +15,43 @@ import (
 type explanation struct {
 	*history
 	cause, layer string
-	facts        []fact
+	facts        []job.Line
 	calls        []*tape.Event // of the operations that it names
 }
 
-type fact struct {
-	event *tape.Event
-	line  string
-}
-
+// add adds a fact, unless the explanation has it. The arguments are those of newFact.
 func (e *explanation) add(event *tape.Event, site, format string, args ...any) {
-	f := fact{event, job.Evidence(job.Time(event.At)+" "+fmt.Sprintf(format, args...), site)}
-	if !slices.Contains(e.facts, f) {
+	f := newFact(event, site, format, args...)
+	repeats := func(old job.Line) bool {
+		return old.Event == event && old.Text == f.Text && slices.Equal(old.Site, f.Site)
+	}
+	if !slices.ContainsFunc(e.facts, repeats) {
 		e.facts = append(e.facts, f)
 	}
 }
 
 // lines returns the facts by time. Within an instant, an apply precedes the reply that it causes.
-func (e *explanation) lines() (lines []string) {
-	slices.SortStableFunc(e.facts, func(a, b fact) int {
-		return cmp.Or(cmp.Compare(a.event.At, b.event.At), cmp.Compare(rank[a.event.Kind], rank[b.event.Kind]))
+func (e *explanation) lines() []job.Line {
+	return slices.SortedStableFunc(slices.Values(e.facts), func(a, b job.Line) int {
+		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(rank[a.Event.Kind], rank[b.Event.Kind]))
 	})
-	for _, f := range e.facts {
-		lines = append(lines, f.line)
-	}
-	return lines
 }
 
 var rank = map[tape.Kind]int{tape.Reply: 1}
 
-// place returns the file and line of a site's innermost call.
-func place(site string) string {
-	file, _, _ := strings.Cut(site, " (")
-	return cmp.Or(file, "unknown line")
+// place is a source position within the text of a fact.
+type place job.Call
+
+// placeOf returns the innermost call in the site of an event.
+func placeOf(e *tape.Event) place {
+	site := job.DecodeSite(e.Site)
+	if len(site) == 0 {
+		return place{}
+	}
+	return place(site[0])
 }
+
+func (p place) String() string { return cmp.Or(job.Call(p).Position(), "unknown line") }
 
 // story adds the tries of an operation that matter, and its result.
 func (e *explanation) story(op *operation) {
@@ -75,22 +78,22 @@ func (e *explanation) story(op *operation) {
 
 // try adds the request and the reply of a try. It compares the arguments with those of first, unless that is nil.
 func (e *explanation) try(t, first *try) {
-	server := e.name(t.request)
-	subject := fmt.Sprintf("%v (%s)", t, place(t.request.Site))
+	server, from := e.name(t.request), placeOf(t.request)
+	arguments := ""
 	if first != nil {
-		subject += ", with " + difference(first.request.Text, t.request.Text) + ","
+		arguments = ", with " + difference(first.request.Text, t.request.Text) + ","
 	}
 	switch {
 	case e.single && t.arrival != nil:
-		e.add(t.arrival, t.arrival.Site, "%s reaches %s", subject, server)
+		e.add(t.arrival, t.arrival.Site, "%v (%v)%s reaches %s", t, from, arguments, server)
 	case t.start != nil:
-		e.add(t.start, "", "%s reaches Start on %s (%s): entry %d", subject, server, place(t.start.Site), t.index())
+		e.add(t.start, "", "%v (%v)%s reaches Start on %s (%v): entry %d", t, from, arguments, server, placeOf(t.start), t.index())
 	case t.arrival == nil:
-		e.add(t.request, "", "%s has not reached %s", subject, server)
+		e.add(t.request, "", "%v (%v)%s has not reached %s", t, from, arguments, server)
 	case e.mayHaveEntry(t):
-		e.add(t.arrival, t.arrival.Site, "%s reaches %s", subject, server)
+		e.add(t.arrival, t.arrival.Site, "%v (%v)%s reaches %s", t, from, arguments, server)
 	default:
-		e.add(t.arrival, t.arrival.Site, "%s reaches %s, and gets no entry from Start", subject, server)
+		e.add(t.arrival, t.arrival.Site, "%v (%v)%s reaches %s, and gets no entry from Start", t, from, arguments, server)
 	}
 	if t.delivered && t.reply != nil {
 		e.add(t.reply, "", "%s replies to %v with {%s}", server, t, t.reply.Text)

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/check"
@@ -52,11 +53,18 @@ func UnreadFields(property string, unread []string) []string {
 	return slices.DeleteFunc(slices.Clone(neededFields[property]), func(name string) bool { return !slices.Contains(unread, name) })
 }
 
+// Failure is the finding that ends a run.
+type Failure struct {
+	At      time.Duration
+	Server  int // or tape.None
+	Finding *job.Finding
+}
+
 // Verdict is the result of a tape.
 type Verdict struct {
-	// Failure is the first violation or other failure, as an event of kind Found, or nil.
+	// Failure is the first violation or other failure, or nil.
 	// Place is the number of events before it.
-	Failure  *tape.Event
+	Failure  *Failure
 	Place    int
 	Warnings []tape.Finding
 	// For the failure of a service, Cause and Layer are set if they are known. Operations has the
@@ -64,8 +72,6 @@ type Verdict struct {
 	Cause, Layer string
 	Operations   []*tape.Event
 	Group        int // of a sharded service: the Raft group that has served the wrong result
-	// Facts has the event that a line of the failure describes.
-	Facts map[string]*tape.Event
 	// Judged has the properties that were checked in the whole run, and for which it had data.
 	Judged []string
 	Unread []string // fields of the Raft
@@ -114,15 +120,15 @@ type judge struct {
 	servers       [tape.MaxServers]server
 	sent          []*tape.Event
 	now           *tape.Event
-	failure       *tape.Finding
+	failure       *job.Finding
+	reported      *job.Finding // the failure that ends the tape, or nil
 	warnings      []tape.Finding
-	facts         map[string]*tape.Event
 	other         bool // the tape has RPCs between servers that are not understood
 	votable       bool // it has vote requests that are
 	unreadReplies bool // it has replies without a readable result
 	restarts      int
-	loss          string  // the fact of the last restart that has lost entries
-	stalled       []stall // those that have not ended
+	loss          *job.Line // the fact of the last restart that has lost entries, or nil
+	stalled       []stall   // those that have not ended
 
 	leaders  map[int]*tape.Event    // the first request of each term's leader
 	votes    map[ballot]*tape.Event // by voter
@@ -138,11 +144,11 @@ type judge struct {
 }
 
 // Check judges the events of a run. It removes unconfirmed values from their states. ours reports
-// that our own driver made the run.
-func Check(events []tape.Event, ours bool) Verdict {
-	v := Verdict{Unread: verify(events), Place: len(events), Facts: map[string]*tape.Event{}}
+// that our own driver made the run. If an event of kind Found is not a warning, reported is its finding.
+func Check(events []tape.Event, ours bool, reported *job.Finding) Verdict {
+	v := Verdict{Unread: verify(events), Place: len(events)}
 	j := &judge{
-		ordered: ours, facts: v.Facts, leaders: map[int]*tape.Event{}, votes: map[ballot]*tape.Event{}, received: map[ballot]uint32{},
+		ordered: ours, reported: reported, leaders: map[int]*tape.Event{}, votes: map[ballot]*tape.Event{}, received: map[ballot]uint32{},
 		entries: map[position]*stored{}, reached: map[ballot]int{}, committed: map[int]commitment{}, applies: map[int]*tape.Event{},
 	}
 	if slices.Contains(v.Unread, "log") {
@@ -162,7 +168,7 @@ func Check(events []tape.Event, ours bool) Verdict {
 			if j.failure != nil {
 				j.addCause(j.delay(e))
 				j.addCause(j.restartCause(e))
-				v.Failure, v.Place = &tape.Event{Kind: tape.Found, At: e.At, Server: e.Server, Finding: j.failure}, i+1
+				v.Failure, v.Place = &Failure{At: e.At, Server: e.Server, Finding: j.failure}, i+1
 			}
 		}
 	}
@@ -213,33 +219,46 @@ func (j *judge) step(e *tape.Event) {
 	case tape.Stall:
 		j.stall(e)
 	case tape.Found:
-		j.failure = e.Finding
-		if e.Finding.Rule == job.Progress && !j.single {
+		j.failure = j.reported
+		if j.failure.Rule == job.Progress && !j.single {
 			j.failure.Lines = append(j.failure.Lines, j.standstill()...)
-		} else if e.Finding.Rule == job.LogSize && j.servers[e.Server].log.Base >= 0 && j.servers[e.Server].state != nil {
+		} else if j.failure.Rule == job.LogSize && j.servers[e.Server].log.Base >= 0 && j.servers[e.Server].state != nil {
 			log := &j.servers[e.Server].log
-			j.addCause(j.fact(e, "", "has the entries %d to %d in its log", log.Base+1, log.Last()))
+			j.addCause(new(j.fact(e, "", "has the entries %d to %d in its log", log.Base+1, log.Last())))
 		}
 	}
 }
 
-func (j *judge) fail(rule, section, text string, lines ...string) {
+func (j *judge) fail(rule, section, text string, lines ...job.Line) {
 	if j.failure == nil {
-		j.failure = &tape.Finding{Rule: rule, Section: section, Text: text, Lines: lines}
+		j.failure = &job.Finding{Rule: rule, Section: section, Text: text, Lines: lines}
 	}
 }
 
-func (j *judge) warn(rule, text string, lines ...string) {
+func (j *judge) warn(rule, text string, lines ...job.Line) {
 	if !slices.ContainsFunc(j.warnings, func(f tape.Finding) bool { return f.Rule == rule }) {
-		j.warnings = append(j.warnings, tape.Finding{Rule: rule, Text: text, Lines: lines, Warning: true})
+		j.warnings = append(j.warnings, tape.Finding{Rule: rule, Text: text, Lines: job.Texts(lines), Warning: true})
 	}
 }
 
 // fact returns a line of evidence about the server of an event.
-func (j *judge) fact(e *tape.Event, site, format string, args ...any) string {
-	line := job.Evidence(job.Time(e.At)+" "+name(e)+" "+fmt.Sprintf(format, args...), site)
-	j.facts[line] = e
-	return line
+func (j *judge) fact(e *tape.Event, site, format string, args ...any) job.Line {
+	return newFact(e, site, "%s %s", name(e), fmt.Sprintf(format, args...))
+}
+
+// newFact returns a line of evidence about an event. site is from the tape, or "". The types of
+// args show whether the line names a server or a source position.
+func newFact(e *tape.Event, site, format string, args ...any) job.Line {
+	l := job.Line{Kind: job.Fact, At: e.At, Event: e, Site: job.DecodeSite(site), Text: fmt.Sprintf(format, args...)}
+	for _, arg := range args {
+		switch arg := arg.(type) {
+		case serverName:
+			l.NamesServer = true
+		case place:
+			l.Mentions = append(l.Mentions, job.Call(arg))
+		}
+	}
+	return l
 }
 
 var (
@@ -247,7 +266,10 @@ var (
 	leaderRPCs = map[tape.RPC]string{tape.AppendEntries: "AppendEntries", tape.InstallSnapshot: "InstallSnapshot"}
 )
 
-func name(e *tape.Event) string { return job.Name(e.Server) }
+// serverName is the name of a server on the stage.
+type serverName string
+
+func name(e *tape.Event) serverName { return serverName(job.Name(e.Server)) }
 
 func names(set uint32) string {
 	var list []string

@@ -63,7 +63,7 @@ func TestOnlyConfirmedFactsAccuse(t *testing.T) {
 		"a leader truncates":         {led(0).state(0, tape.Leader, ""), AppendOnly},
 	} {
 		got := ""
-		if v := Check(c.run.events, true); v.Failure != nil {
+		if v := Check(c.run.events, true, nil); v.Failure != nil {
 			got = v.Failure.Finding.Rule
 		}
 		if got != c.rule {
@@ -74,7 +74,7 @@ func TestOnlyConfirmedFactsAccuse(t *testing.T) {
 
 func TestAMisreadLogIsRemovedAndNotJudged(t *testing.T) {
 	r := newRun().state(0, tape.Leader, "a").replicate(0, 5)
-	v := Check(r.events, false)
+	v := Check(r.events, false, nil)
 	if !slices.Equal(v.Judged, []string{ElectionSafety}) || !slices.Equal(v.Unread, []string{"log"}) || r.events[3].State.Entries != nil {
 		t.Errorf("judged %v, unread %v, state %+v", v.Judged, v.Unread, r.events[3].State)
 	}

@@ -107,7 +107,7 @@ func (v *Verdict) checkLocks(events []tape.Event, h *history) {
 	case k.rival != nil:
 		v.Place = k.end
 		k = readLocks(events[:v.Place], readHistory(events[:v.Place]))
-		v.Failure = &tape.Event{Kind: tape.Found, At: k.rival.end.At, Server: tape.None, Finding: &tape.Finding{
+		v.Failure = &Failure{At: k.rival.end.At, Server: tape.None, Finding: &job.Finding{
 			Rule: MutualExclusion, Text: fmt.Sprintf("%v returns, but %s holds this lock.", k.rival, k.holder.owner()),
 		}}
 		v.explain(k.explainRival())

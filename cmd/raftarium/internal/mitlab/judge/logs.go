@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/bits"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -130,7 +131,7 @@ func (j *judge) commits(e *tape.Event, from int) {
 	for next, ok := log.At(own); ok && next.Term != st.Term; next, ok = log.At(own) {
 		own++
 	}
-	line := func() string { return j.fact(e, st.CommitSite, "raises commitIndex from %d to %d", from, st.Commit) }
+	line := func() job.Line { return j.fact(e, st.CommitSite, "raises commitIndex from %d to %d", from, st.Commit) }
 	set := j.holders(e, st.Commit)
 	if !j.majority(set &^ (1 << e.Server)) {
 		j.servers[e.Server].ownCommit = e
@@ -149,12 +150,12 @@ func (j *judge) commits(e *tape.Event, from int) {
 
 func (j *judge) apply(e *tape.Event) {
 	s := &j.servers[e.Server]
-	applyFact := func(e *tape.Event) string { return j.fact(e, e.Site, "applies index %d", e.N) }
+	applyFact := func(e *tape.Event) job.Line { return j.fact(e, e.Site, "applies index %d", e.N) }
 	switch first := j.applies[e.N]; {
 	case first == nil:
 		j.applies[e.N] = e
 	case first.Text != e.Text:
-		lines := []string{applyFact(first)}
+		lines := []job.Line{applyFact(first)}
 		if p := s.mismatch; p != nil {
 			lines = append(lines, j.fact(p, p.Site, "replies with success, but its entry %d does not match prevLogTerm", j.request(p).Index))
 		}

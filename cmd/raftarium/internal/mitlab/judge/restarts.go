@@ -26,10 +26,10 @@ func (j *judge) restarted(e *tape.Event) {
 	s.ownCommit = nil
 	logsKnown := st.Base >= 0 && s.oldLog.Base >= 0
 	if logsKnown && s.log.Last() < s.oldLog.Last() {
-		j.loss = j.fact(s.boot, "", "restarts with a log up to index %d, which reached index %d before its crash", s.log.Last(), s.oldLog.Last())
+		j.loss = new(j.fact(s.boot, "", "restarts with a log up to index %d, which reached index %d before its crash", s.log.Last(), s.oldLog.Last()))
 		if c := s.appliedCommit; c != nil && s.log.Last() < c.State.Commit && c.State.Commit <= s.oldLog.Last() {
 			j.fail(Persistence, section, fmt.Sprintf("%s restarts without entry %d, but as leader it has counted its own replica to commit this entry.", name(e), c.State.Commit),
-				j.fact(c, c.State.CommitSite, "commits entry %d", c.State.Commit), j.loss)
+				j.fact(c, c.State.CommitSite, "commits entry %d", c.State.Commit), *j.loss)
 		}
 	}
 	// A later leader may have replaced the entry in the last step before the crash.
@@ -39,7 +39,7 @@ func (j *judge) restarted(e *tape.Event) {
 	}
 }
 
-func (j *judge) promiseFact(p *tape.Event) string {
+func (j *judge) promiseFact(p *tape.Event) job.Line {
 	if p.Message.RPC == tape.RequestVote {
 		return j.voteFact(p)
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -84,7 +83,7 @@ func (v *Verdict) CheckService(events []tape.Event) {
 			d = cmp.Or(h.diagnoseLater(events, wrong), d)
 		}
 		wrong, v.Place = d.wrong, d.wrong.to+1
-		v.Failure = &tape.Event{Kind: tape.Found, At: wrong.result.At, Server: tape.None, Finding: &tape.Finding{Rule: d.rule, Section: job.ClientSection, Text: d.text}}
+		v.Failure = &Failure{At: wrong.result.At, Server: tape.None, Finding: &job.Finding{Rule: d.rule, Section: job.ClientSection, Text: d.text}}
 		if wrong.answered != nil {
 			v.Failure.Server, v.Group = wrong.answered.reply.Server, d.groups[wrong.answered.reply]
 		}
@@ -92,7 +91,7 @@ func (v *Verdict) CheckService(events []tape.Event) {
 	case h.groups != nil: // a clerk may wait for a group that is down, or for a shard
 	case v.Failure != nil:
 		for _, op := range h.operations {
-			if op.result == nil && strings.HasPrefix(v.Failure.Finding.Text, op.String()) {
+			if op.result == nil && op.is(v.Failure.Finding.Stuck) {
 				v.explain(h.explainWait(op, v.Failure))
 				break
 			}
@@ -136,9 +135,6 @@ func (h *history) doubt(first *operation) (list []*operation) {
 func (v *Verdict) explain(e *explanation) {
 	v.Failure.Finding.Lines = append(e.lines(), v.Failure.Finding.Lines...)
 	v.Cause, v.Layer, v.Operations = e.cause, e.layer, e.calls
-	for _, f := range e.facts {
-		v.Facts[f.line] = f.event
-	}
 }
 
 // firstWrong returns the first operation with a wrong result on any key, or nil.
@@ -168,6 +164,11 @@ func (h *history) firstWrong() (first *operation, decided bool) {
 	return first, decided
 }
 
+// is reports whether op has the client and the sequence number of other, which may be nil.
+func (op *operation) is(other *tape.Operation) bool {
+	return other != nil && other.Client == op.call.Op.Client && other.Seq == op.call.Op.Seq
+}
+
 // invalid reports whether an operation returns an error that the lab does not allow for it.
 func (op *operation) invalid() bool {
 	return op.returned(tape.Uninterpreted) || !op.writes() && (op.returned(tape.WrongVersion) || op.returned(tape.Maybe))
@@ -186,7 +187,7 @@ func (h *history) needlessMaybe(op *operation) bool {
 
 // Overdue describes the oldest operation that has not returned for a long time at the end of a run.
 // It judges nothing: a test of the course can make a clerk wait.
-func Overdue(events []tape.Event, end time.Duration) []string {
+func Overdue(events []tape.Event, end time.Duration) []job.Line {
 	const long = 20 * time.Second
 	h := readHistory(events)
 	list := slices.DeleteFunc(slices.Clone(h.operations), func(op *operation) bool { return op.result != nil || end-op.call.At < long })
@@ -199,15 +200,19 @@ func Overdue(events []tape.Event, end time.Duration) []string {
 		e.destination(op)
 	}
 	e.moves(op)
-	line := fmt.Sprintf("%s %v has not returned", job.Time(end), op)
+	last := job.Line{Kind: job.Fact, At: end, Text: fmt.Sprintf("%v has not returned", op)}
 	if len(list) > 1 {
-		line += fmt.Sprintf(", as the oldest of %d operations", len(list))
+		last.Text += fmt.Sprintf(", as the oldest of %d operations", len(list))
 	}
-	return append(e.lines(), line)
+	lines := e.lines()
+	for i := range lines {
+		lines[i].Event = nil // the recording must not show them as evidence of a violation
+	}
+	return append(lines, last)
 }
 
 // explainWait describes an operation that does not return.
-func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
+func (h *history) explainWait(op *operation, failure *Failure) *explanation {
 	const recently = 10 * time.Second
 	e := &explanation{history: h}
 	e.story(op)
@@ -235,7 +240,7 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 	case starved != nil:
 		l := starved.life
 		e.add(l.replicated, "", "%s still leads, and entry %d is committed, but its applyCh has got no index after %d", name(l.boot), starved.index(), l.last)
-		if last := l.applies[l.last]; last != nil && slices.ContainsFunc(failure.Finding.Lines, func(line string) bool { return strings.Contains(line, last.Site) }) {
+		if last := l.applies[l.last]; last != nil && namesSite(failure.Finding, job.DecodeSite(last.Site)) {
 			e.layer = ServiceLayer // Raft waits at its send
 		}
 	case h.lastApply != nil && failure.At-h.lastApply.At < recently:
@@ -249,12 +254,20 @@ func (h *history) explainWait(op *operation, failure *tape.Event) *explanation {
 		}
 	}
 	if e.layer != UnknownLayer { // the blocked goroutines explain the service, and the states explain Raft
-		failure.Finding.Lines = slices.DeleteFunc(failure.Finding.Lines, func(line string) bool { return strings.Contains(line, " × ") == (e.layer == RaftLayer) })
+		failure.Finding.Lines = slices.DeleteFunc(failure.Finding.Lines, func(l job.Line) bool {
+			explainsRaft := l.Kind != job.Goroutines
+			return explainsRaft != (e.layer == RaftLayer)
+		})
 	}
 	if e.layer != RaftLayer {
 		e.disorder(op.tries[len(op.tries)-1])
 	}
 	return e
+}
+
+// namesSite reports whether a line of a finding has the calls of a site.
+func namesSite(f *job.Finding, site job.Site) bool {
+	return slices.ContainsFunc(f.Lines, func(l job.Line) bool { return l.Site.Contains(site) })
 }
 
 // unreachedTries returns the last tries of an operation that all go to one server and have not
@@ -337,7 +350,7 @@ func (h *history) lateWaiter() []tape.Finding {
 			e := &explanation{history: h}
 			e.try(t, nil)
 			e.outcome(t)
-			return []tape.Finding{{Rule: "late waiter", Warning: true, Lines: e.lines(), Text: fmt.Sprintf(
+			return []tape.Finding{{Rule: "late waiter", Warning: true, Lines: job.Texts(e.lines()), Text: fmt.Sprintf(
 				"A handler misses its entry if that is applied directly after Start. %v needs a retry for this.", op)}}
 		}
 	}

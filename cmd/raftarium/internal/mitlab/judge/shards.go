@@ -68,9 +68,9 @@ func (d *diagnosis) hiddenWrongGroup() bool {
 }
 
 // name names the server of an event, with its group if the service is sharded.
-func (h *history) name(e *tape.Event) string {
+func (h *history) name(e *tape.Event) serverName {
 	if h.groups != nil {
-		return name(e) + " of " + h.groupName(e)
+		return name(e) + serverName(" of "+h.groupName(e))
 	}
 	return name(e)
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // standstill describes the running servers of a cluster without progress.
-func (j *judge) standstill() []string {
+func (j *judge) standstill() []job.Line {
 	lines := j.lastExchange()
 	for i := range min(j.size, tape.MaxServers) {
 		s := &j.servers[i]
@@ -35,15 +35,16 @@ func (j *judge) standstill() []string {
 				parts = append(parts, fmt.Sprint("nextIndex ", st.Next))
 			}
 		}
-		lines = append(lines, fmt.Sprintf("last state of %s: %s", job.Name(i), strings.Join(append(parts, fmt.Sprint("applied ", s.applied)), ", ")))
+		text := fmt.Sprintf("last state of %s: %s", job.Name(i), strings.Join(append(parts, fmt.Sprint("applied ", s.applied)), ", "))
+		lines = append(lines, job.Line{Text: text, NamesServer: true})
 	}
 	return lines
 }
 
 // lastExchange describes the last request with a reply that the network has not dropped.
-func (j *judge) lastExchange() (lines []string) {
+func (j *judge) lastExchange() (lines []job.Line) {
 	if len(j.sent) == 0 {
-		return append(lines, "no server has sent an RPC")
+		return append(lines, job.Line{Text: "no server has sent an RPC"})
 	}
 	// The messages of a server that is cut off say nothing about the majority.
 	for _, e := range slices.Backward(j.sent) {
@@ -56,5 +57,5 @@ func (j *judge) lastExchange() (lines []string) {
 			return lines
 		}
 	}
-	return append(lines, "no request has got a reply")
+	return append(lines, job.Line{Text: "no request has got a reply"})
 }

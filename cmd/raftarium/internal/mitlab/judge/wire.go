@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/bits"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -97,7 +98,7 @@ func (j *judge) shows(e *tape.Event) {
 	}
 }
 
-func (j *judge) sightFact(index int, s *sighting) string {
+func (j *judge) sightFact(index int, s *sighting) job.Line {
 	return j.fact(s.by, s.by.Site, "sends entry %d of term %d as leader of term %d", index, s.term, s.by.Message.Term)
 }
 

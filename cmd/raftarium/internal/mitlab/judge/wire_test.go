@@ -35,7 +35,7 @@ func TestRequestsShowBrokenLogsOnlyIfTheirIndexesAreConfirmed(t *testing.T) {
 				events = append(events, more...)
 			}
 			got := ""
-			if v := Check(events, false); v.Failure != nil {
+			if v := Check(events, false, nil); v.Failure != nil {
 				got = v.Failure.Finding.Rule
 			}
 			if index == 1 && got != c.rule || index == 0 && got != "" {

@@ -101,8 +101,11 @@ func stuck(op *operation) {
 	if task.Single {
 		reached = "its server"
 	}
-	f := tape.Finding{Rule: job.Progress, Section: job.ClientSection, Lines: heldLocks(stuckAfter/2, server),
+	f := job.Finding{Rule: job.Progress, Section: job.ClientSection, Lines: heldLocks(stuckAfter/2, server),
 		Text: fmt.Sprintf("%s has not returned for %v, although the clerk reaches %s.", call, stuckAfter, reached)}
+	if op != nil {
+		f.Stuck = &op.call
+	}
 	if len(f.Lines) > 0 {
 		f.Rule, f.Section = job.Deadlock, ""
 	}

@@ -26,7 +26,10 @@ func RegisterService(server, clerk any, pkg string) {
 }
 
 // ofService reports whether a site is in the package of the service, or in one below it.
-func (s site) ofService() bool { return strings.HasPrefix(s.String(), servicePackage+"/") }
+func (s site) ofService() bool {
+	calls := s.calls()
+	return len(calls) > 0 && strings.HasPrefix(calls[0].File, servicePackage+"/")
+}
 
 // clerk is a Clerk of the student. It is guarded by mu.
 type clerk struct {

@@ -257,7 +257,7 @@ func (d *driver) leaders(among []*node) (list []*node) {
 		}
 		if term == highest {
 			time.Sleep(time.Second) // their heartbeats give the judge better evidence
-			abort(tape.Finding{Rule: "election safety", Section: "§5.2", Text: fmt.Sprintf(
+			abort(job.Finding{Rule: "election safety", Section: "§5.2", NamesServer: true, Text: fmt.Sprintf(
 				"GetState of both %s and %s has reported a leader of term %d.", job.Name(d.leader), job.Name(n.id), term)})
 		}
 		list = append(list, n)

@@ -23,15 +23,16 @@ func Fatalln(a ...any) { exit("log.Fatal: " + fmt.Sprintln(a...)) }
 func exit(how string) {
 	running().gate(true)
 	how = strings.Join(strings.Fields(how[:min(len(how), maxLine)]), " ")
-	f := tape.Finding{Rule: job.CourseTest, Text: "The tester ends the process with " + how}
-	if at := caller(1).String(); at != "" || !task.Course {
-		f = tape.Finding{Rule: job.Exit, Text: "Your code ends the process with " + how, Lines: []string{at}}
+	f := job.Finding{Rule: job.CourseTest, Text: "The tester ends the process with "}
+	if at := caller(1).calls(); len(at) > 0 || !task.Course {
+		f = job.Finding{Rule: job.Exit, Text: "Your code ends the process with ", Lines: []job.Line{{Site: at}}}
 	}
+	f.AddMessage(how)
 	abort(f)
 }
 
 // abort ends the run with a failure, after the scheduler has recorded the current step.
-func abort(f tape.Finding) {
+func abort(f job.Finding) {
 	server := tape.None
 	if l := running(); l.visible() {
 		server = l.member

@@ -74,7 +74,7 @@ func (d *driver) expectProgress(agree bool) {
 			retry = now() + 2*time.Second
 		}
 	}
-	f, problem := tape.Finding{Rule: job.Progress, Section: "§5.2"}, "they have no leader"
+	f, problem := job.Finding{Rule: job.Progress, Section: "§5.2", NamesServer: true}, "they have no leader"
 	if led > began+time.Second { // before that, it may be a leader of an earlier term
 		group[max(slices.IndexFunc(group, lags), 0)].enter() // the failure belongs to this server
 		f.Section, problem = "§5.3", "no new command has reached the applyCh of "+
@@ -121,7 +121,7 @@ func (d *driver) expectSmallLogs() {
 		time.Sleep(2 * time.Second) // another goroutine may trim the log
 		if size := len(disk.ReadRaftState()); size > largestState {
 			n.enter()
-			abort(tape.Finding{Rule: job.LogSize, Section: "§7", Text: fmt.Sprintf(
+			abort(job.Finding{Rule: job.LogSize, Section: "§7", NamesServer: true, Text: fmt.Sprintf(
 				"The saved state of %s has %d bytes, although its service calls Snapshot every %d entries. The course allows %d bytes.",
 				job.Name(i), size, snapshotEvery, largestState)})
 		}

@@ -64,7 +64,7 @@ func guard() {
 			rule, lines = job.Unsupported, goroutines(false, tape.None)
 			text += " None of your code is running. Virtual time stops while a goroutine waits for a file, a socket, or a channel or timer in a package variable."
 		}
-		fail(tape.None, tape.Finding{Rule: rule, Text: text, Lines: lines})
+		fail(tape.None, job.Finding{Rule: rule, Text: text, Lines: lines})
 	}
 	began, moved, last := time.Now(), time.Now(), int64(0)
 	for range time.Tick(50 * time.Millisecond) {

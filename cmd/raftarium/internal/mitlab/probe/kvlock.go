@@ -109,7 +109,7 @@ func lockSite() string {
 	var calls [16]uintptr
 	n := runtime.Callers(2, calls[:])
 	outsideLock := func(f job.Frame) bool { return path.Base(path.Dir(f.File)) != "lock" }
-	return task.Tree.Site(slices.DeleteFunc(frames(calls[:n]), outsideLock), 1)
+	return task.Tree.Site(slices.DeleteFunc(frames(calls[:n]), outsideLock), 1).String()
 }
 
 // backoff returns the additional latency of a request. Many locks poll without a pause.
@@ -130,7 +130,7 @@ func patrolLocks() {
 			continue
 		}
 		c.record(job.LockHangs)
-		fail(tape.None, tape.Finding{Rule: job.Progress, Lines: goroutines(false, tape.None),
+		fail(tape.None, job.Finding{Rule: job.Progress, Lines: goroutines(false, tape.None),
 			Text: fmt.Sprintf("%s(%s) has not returned for %v, although no client holds the lock.", c.method, job.Quote(c.name), stuckAfter)})
 	}
 }

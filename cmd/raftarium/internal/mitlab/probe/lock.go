@@ -35,7 +35,7 @@ type claim struct {
 // longHold describes the longest time for which a line held a lock.
 type longHold struct {
 	time    time.Duration
-	waiters []string
+	waiters []job.Line
 }
 
 // locks has the data for reports. Its mutex is taken last.
@@ -126,12 +126,12 @@ func (m *RWMutex) noteLong(at string, d time.Duration) {
 	}
 }
 
-func (m *RWMutex) waiters() []string {
-	count := map[string]int{}
+func (m *RWMutex) waiters() []job.Line {
+	var lines []job.Line
 	for _, c := range m.queue {
-		count[job.Evidence("waiting for it", c.site.String())]++
+		lines = append(lines, job.Line{Text: "waiting for it", Site: c.site.calls()})
 	}
-	return counted(count)
+	return counted(lines)
 }
 
 func (m *RWMutex) heldBy(server int) bool {
@@ -142,7 +142,7 @@ func (m *RWMutex) heldBy(server int) bool {
 
 // heldLocks describes the locks of running servers that have had one holder for some time and
 // have waiters. Of those that the same line took, it describes one, preferably that of server.
-func heldLocks(least time.Duration, server int) (lines []string) {
+func heldLocks(least time.Duration, server int) (lines []job.Line) {
 	locks.Lock()
 	all := locks.contended
 	locks.Unlock()
@@ -153,7 +153,7 @@ func heldLocks(least time.Duration, server int) (lines []string) {
 		m.mu.Lock()
 		needed := slices.ContainsFunc(m.queue, func(c claim) bool { return c.life != nil && !c.life.dead.Load() })
 		for _, c := range m.holders {
-			if !needed || now()-c.since < least || seen[c.site] || c.site.String() == "" {
+			if !needed || now()-c.since < least || seen[c.site] || len(c.site.calls()) == 0 {
 				continue
 			}
 			seen[c.site] = true
@@ -161,7 +161,8 @@ func heldLocks(least time.Duration, server int) (lines []string) {
 			if c.life != nil {
 				who = job.Name(c.life.id)
 			}
-			lines = append(lines, fmt.Sprintf("%s has held a lock since %s: %v", who, job.Time(c.since), c.site))
+			text := fmt.Sprintf("%s has held a lock since %s", who, job.Time(c.since))
+			lines = append(lines, job.Line{Kind: job.HeldLock, Text: text, Site: c.site.calls(), NamesServer: c.life != nil})
 			lines = append(lines, m.waiters()...)
 		}
 		m.mu.Unlock()
@@ -178,7 +179,7 @@ func warnOfLocks() {
 	var lines []string
 	for _, at := range slices.Sorted(maps.Keys(locks.long)) {
 		h := locks.long[at]
-		lines = append(append(lines, fmt.Sprintf("held for up to %v: %s", h.time.Round(time.Millisecond), at)), h.waiters...)
+		lines = append(append(lines, fmt.Sprintf("held for up to %v: %s", h.time.Round(time.Millisecond), at)), job.Texts(h.waiters)...)
 	}
 	if len(lines) > 0 {
 		warn("lock held while waiting", "A goroutine holds a lock during an RPC, a sleep or a channel operation.", lines...)

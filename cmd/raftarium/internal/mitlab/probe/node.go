@@ -98,7 +98,7 @@ func startNode(id int, peers []*ClientEnd, disk reflect.Value) *node {
 		n.raft, _ = makeRaft.Call([]reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(id), disk, applyCh})[0].Interface().(labRaft)
 	})
 	if n.raft == nil {
-		abort(tape.Finding{Rule: job.Unsupported, Text: "The result of Make needs the methods GetState() (int, bool) and Start(any) (int, int, bool)."})
+		abort(job.Finding{Rule: job.Unsupported, Text: "The result of Make needs the methods GetState() (int, bool) and Start(any) (int, int, bool)."})
 	}
 	n.life, n.objects = peers[id].owner, []any{n.raft}
 	close(made)
@@ -138,13 +138,18 @@ func (n *node) install(m applyMsg) {
 		content = fmt.Sprintf("its %d bytes are not a snapshot that the service made", len(m.snapshot))
 	}
 	mu.Lock()
-	at := n.applySite.String()
+	at := n.applySite
 	mu.Unlock()
 	n.enter()
-	abort(tape.Finding{
-		Rule: "state machine safety", Section: "§7", Lines: []string{job.Evidence("sent on applyCh", at)},
+	abort(job.Finding{
+		Rule: "state machine safety", Section: "§7", Lines: sentOnApplyCh(at), NamesServer: true,
 		Text: fmt.Sprintf("%s applies a snapshot with SnapshotIndex %d, but %s.", job.Name(n.id), m.index, content),
 	})
+}
+
+// sentOnApplyCh returns the evidence for a wrong message on applyCh.
+func sentOnApplyCh(at site) []job.Line {
+	return []job.Line{{Text: "sent on applyCh", Site: at.calls()}}
 }
 
 func (n *node) execute(m applyMsg) {
@@ -171,7 +176,7 @@ func (n *node) execute(m applyMsg) {
 	mu.Unlock()
 	if known && r.index != m.index {
 		n.enter()
-		abort(tape.Finding{Rule: job.Contract, Lines: []string{job.Evidence("sent on applyCh", at.String())}, Text: fmt.Sprintf(
+		abort(job.Finding{Rule: job.Contract, Lines: sentOnApplyCh(at), NamesServer: true, Text: fmt.Sprintf(
 			"%s applies the command %d at index %d, but Start on %s has returned index %d for it.", job.Name(n.id), command, m.index, job.Name(r.server), r.index)})
 	}
 	if r, ok := n.raft.(snapshotter); ok && next && task.Snapshots && m.index%snapshotEvery == 0 {
@@ -186,6 +191,6 @@ func copyDisk(disk reflect.Value) reflect.Value {
 			return m.Call(nil)[0]
 		}
 	}
-	abort(tape.Finding{Rule: job.Unsupported, Text: "The Persister has no method Copy or Checkpoint. Restore the course's persister.go."})
+	abort(job.Finding{Rule: job.Unsupported, Text: "The Persister has no method Copy or Checkpoint. Restore the course's persister.go."})
 	return disk
 }

@@ -106,15 +106,20 @@ func finish(failed bool) {
 		time.Sleep(grace + 2*time.Second)
 		mu.Lock()
 		if lines := goroutines(false, tape.None); len(lines) > 0 && !slices.ContainsFunc(lives, func(l *life) bool { return !l.dead.Load() }) {
-			warn(job.Leak, fmt.Sprintf("These goroutines still exist %v after Kill.", grace), lines...)
+			warn(job.Leak, fmt.Sprintf("These goroutines still exist %v after Kill.", grace), job.Texts(lines)...)
 		}
 	}
 	quit()
 }
 
 // fail reports a failure and ends the process. The caller holds mu.
-func fail(server int, f tape.Finding) {
-	emit(tape.Event{Kind: tape.Found, Server: server, Finding: &f})
+func fail(server int, f job.Finding) {
+	e, err := f.Encode(server)
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+	emit(e)
 	quit()
 }
 
@@ -147,7 +152,7 @@ func emit(e tape.Event) {
 	unsaved = encoder.Append(unsaved, &e)
 	events++
 	if events == tape.MaxEvents/2 {
-		fail(tape.None, tape.Finding{Rule: job.EventLimit, Text: fmt.Sprintf("The run has more than %d events.", events)})
+		fail(tape.None, job.Finding{Rule: job.EventLimit, Text: fmt.Sprintf("The run has more than %d events.", events)})
 	}
 }
 
@@ -199,9 +204,9 @@ const courseLimit = 10 * time.Minute
 // deadlock reports a call that has not returned. A lock that is held for long proves nothing: it
 // may only serialize the retries to one peer. The caller holds mu.
 func deadlock(server int, call string) {
-	fail(server, tape.Finding{
+	fail(server, job.Finding{
 		Rule: job.Deadlock, Text: fmt.Sprintf("%s on %s has not returned for %v.", call, job.Name(server%tape.MaxServers), stuckAfter),
-		Lines: append(heldLocks(time.Second, server), goroutines(false, server)...),
+		Lines: append(heldLocks(time.Second, server), goroutines(false, server)...), NamesServer: true,
 	})
 }
 
@@ -221,6 +226,6 @@ func patrol() {
 	}
 	patrolClerks()
 	if now() > courseLimit {
-		fail(tape.None, tape.Finding{Rule: job.CourseTest, Text: "The test has not ended after 10 minutes of virtual time.", Lines: append(heldLocks(stuckAfter, tape.None), goroutines(false, tape.None)...)})
+		fail(tape.None, job.Finding{Rule: job.CourseTest, Text: "The test has not ended after 10 minutes of virtual time.", Lines: append(heldLocks(stuckAfter, tape.None), goroutines(false, tape.None)...)})
 	}
 }

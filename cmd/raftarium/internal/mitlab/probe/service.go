@@ -10,7 +10,6 @@ import (
 	"sync"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/netsim/cluster/recording/tape"
 )
 
 // Service is an object with RPC handlers.
@@ -49,7 +48,7 @@ func (s *Server) dispatch(method string, args reflect.Value) reflect.Value {
 	h, ok := s.handlers[method]
 	mu.Unlock()
 	if !ok {
-		abort(tape.Finding{Rule: job.Contract, Text: fmt.Sprintf(
+		abort(job.Finding{Rule: job.Contract, Text: fmt.Sprintf(
 			"The RPC %q has no handler. A handler is an exported method with an argument, a pointer to the reply, and no result.", method)})
 	}
 	if want := h.Type().In(0); want != args.Type() {
@@ -89,9 +88,9 @@ func transfer(from, to reflect.Value) (size int) {
 	}
 	size, err := known.(*stream).pass(from, to)
 	if err != nil {
-		abort(tape.Finding{
+		abort(job.Finding{
 			Rule: job.Contract, Text: fmt.Sprintf("An RPC cannot carry a %v: %v.", t, err),
-			Lines: []string{task.Tree.Site(job.Stack(string(debug.Stack())), 2)},
+			Lines: []job.Line{{Site: task.Tree.Site(job.Stack(string(debug.Stack())), 2)}},
 		})
 	}
 	return size
@@ -171,4 +170,4 @@ func (s *Server) Direct(method string, args, reply any, closed <-chan struct{}) 
 }
 
 // Refuse ends a run that cannot be judged.
-func Refuse(reason string) { abort(tape.Finding{Rule: job.Unsupported, Text: reason}) }
+func Refuse(reason string) { abort(job.Finding{Rule: job.Unsupported, Text: reason}) }

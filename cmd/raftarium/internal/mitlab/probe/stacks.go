@@ -1,8 +1,6 @@
 package probe
 
 import (
-	"fmt"
-	"maps"
 	"runtime"
 	"slices"
 	"strings"
@@ -12,12 +10,15 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
+// sending is the state of a goroutine that is blocked in a send.
+const sending = "sending on a channel"
+
 // goroutines lists the places of the goroutines in the student's code: the running ones, or the
 // blocked ones. It omits those that wait for a lock, which heldLocks lists. Unless server is None,
 // it also omits those of other servers.
-func goroutines(running bool, server int) (lines []string) {
+func goroutines(running bool, server int) []job.Line {
 	dump := make([]byte, 2<<20)
-	count := map[string]int{}
+	var lines []job.Line
 	for g := range strings.SplitSeq(string(dump[:runtime.Stack(dump, true)]), "\n\n") {
 		head, _, _ := strings.Cut(g, "\n")
 		if strings.Contains(head, "[runn") != running || !running && strings.Contains(g, "RWMutex).acquire(") ||
@@ -30,7 +31,7 @@ func goroutines(running bool, server int) (lines []string) {
 		state := "blocked"
 		for _, s := range [][2]string{
 			{"[runn", "running"}, {"life).gate(", "still looping"}, {"Loop).Turn(", "in a loop that never sleeps"},
-			{"ClientEnd).Call(", "in an RPC"}, {"[chan send", job.Sending}, {"[chan receive", "receiving from a channel"},
+			{"ClientEnd).Call(", "in an RPC"}, {"[chan send", sending}, {"[chan receive", "receiving from a channel"},
 			{"[select", "in a select"}, {"[sleep", "sleeping"}, {"[sync.Cond", "in Cond.Wait"}, {"[sync.WaitGroup", "in WaitGroup.Wait"},
 		} {
 			if strings.Contains(g, s[0]) {
@@ -38,16 +39,22 @@ func goroutines(running bool, server int) (lines []string) {
 				break
 			}
 		}
-		if site := task.Tree.Site(job.Stack(g), 2); site != "" {
-			count[job.Evidence(state, site)]++
+		if site := task.Tree.Site(job.Stack(g), 2); len(site) > 0 {
+			lines = append(lines, job.Line{Text: state, Site: site, Sending: state == sending})
 		}
 	}
-	return counted(count)
+	return counted(lines)
 }
 
-func counted(count map[string]int) (lines []string) {
-	for _, text := range slices.Sorted(maps.Keys(count)) {
-		lines = append(lines, fmt.Sprintf("%d × %s", count[text], text))
+// counted sorts the lines of single goroutines, and merges the equal ones.
+func counted(each []job.Line) (lines []job.Line) {
+	slices.SortFunc(each, func(a, b job.Line) int { return strings.Compare(a.String(), b.String()) })
+	for i, l := range each {
+		if i == 0 || l.Text != each[i-1].Text || !slices.Equal(l.Site, each[i-1].Site) {
+			l.Kind = job.Goroutines
+			lines = append(lines, l)
+		}
+		lines[len(lines)-1].Count++
 	}
 	return lines
 }
@@ -61,16 +68,28 @@ func caller(skip int) (s site) {
 	return s
 }
 
-var siteNames sync.Map
-
-func (s site) String() string {
-	if name, ok := siteNames.Load(s); ok {
-		return name.(string)
-	}
-	name := task.Tree.Site(frames(slices.Clone(s[:])), 2)
-	siteNames.Store(s, name)
-	return name
+// knownSite has the calls of a site in the student's files, and their text.
+type knownSite struct {
+	calls job.Site
+	text  string
 }
+
+// knownSites maps a site to its *knownSite.
+var knownSites sync.Map
+
+func (s site) resolve() *knownSite {
+	if known, ok := knownSites.Load(s); ok {
+		return known.(*knownSite)
+	}
+	calls := task.Tree.Site(frames(slices.Clone(s[:])), 2)
+	known := &knownSite{calls: calls, text: calls.String()}
+	knownSites.Store(s, known)
+	return known
+}
+
+func (s site) calls() job.Site { return s.resolve().calls }
+
+func (s site) String() string { return s.resolve().text }
 
 // frames returns the stack for the result of runtime.Callers.
 func frames(calls []uintptr) (stack []job.Frame) {
