@@ -27,15 +27,20 @@ func bugNote(p *Program) string {
 	return ", and\n\"bug:NAME\" selects a seeded bug"
 }
 
+// example returns a further line for the examples of a command, or "" if the program lacks the
+// header line that it needs.
+func (p *Program) example(header, line string) string {
+	if !p.offers(header) {
+		return ""
+	}
+	return "\n  " + line
+}
+
 // fit adapts the help of a command and its subcommands to the program. It inserts the program's
-// name, and removes the examples of missing features.
+// name, and replaces the name of a file that only this module has.
 func fit(cmd *cobra.Command, p *Program) {
 	var lines []string
 	for line := range strings.Lines(cmd.Example) {
-		if strings.Contains(line, "raftarium bug") && !p.offers("bug") ||
-			(strings.Contains(line, "raftarium rules") || strings.Contains(line, "--without")) && !p.offers("without") {
-			continue
-		}
 		if rest, ok := strings.CutPrefix(line, "  raftarium"); ok {
 			line = "  " + p.name() + rest
 		}

@@ -77,8 +77,8 @@ Kubernetes Indexed Job (JOB_COMPLETION_INDEX and JOB_COMPLETIONS) or a CI matrix
 
 The command ends with the status that 'raftarium run' gives the first run that
 failed: 3, 4 or 5; with 6 if none failed and some could not be decided, else 0.`,
-		Example: `  raftarium hunt --seeds 10000 --for 30s
-  raftarium hunt --without truncate-on-conflict --out small.raft
+		Example: `  raftarium hunt --seeds 10000 --for 30s` +
+			p.example("without", "raftarium hunt --without truncate-on-conflict --out small.raft") + `
   raftarium hunt --seeds 10000 --shard 2/8 --json > shard-2.jsonl
   raftarium hunt --merge shard-*.jsonl`,
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {

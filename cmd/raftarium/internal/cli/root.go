@@ -47,9 +47,9 @@ expectation.`,
   raftarium figure8.txt --at 1.5s    open a scenario, a second and a half into it
   raftarium web                      the same in a browser
   raftarium run --loss 5% --json     run without a picture, for scripts
-  raftarium hunt                     search random runs for violations
-  raftarium rules                    list the rules that can be switched off
-  raftarium bug                      seeded bugs, for you to find`,
+  raftarium hunt                     search random runs for violations` +
+			p.example("without", "raftarium rules                    list the rules that can be switched off") +
+			p.example("bug", "raftarium bug                      seeded bugs, for you to find"),
 		SilenceErrors:     true,
 		SilenceUsage:      true,
 		Args:              scenarioArg,

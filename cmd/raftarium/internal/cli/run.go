@@ -90,8 +90,8 @@ expects leaves the status at 0. SCENARIO may also be a name from the library.`,
   raftarium run figure-8 --at 1.6s --picture c.svg
   raftarium run lesson-6 --sheet s.html
   raftarium run failure.raft --until violation
-  raftarium run --reads lease --faults crash,partition,pause
-  raftarium run --without current-term-commit --faults crash,partition --json
+  raftarium run --reads lease --faults crash,partition,pause` +
+			p.example("without", "raftarium run --without current-term-commit --faults crash,partition --json") + `
   raftarium run --for 10s --trace events.jsonl --history clients.html`,
 		Args:              scenarioArg,
 		ValidArgsFunction: completeScenario,
