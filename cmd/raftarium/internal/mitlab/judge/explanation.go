@@ -3,7 +3,6 @@ package judge
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -81,7 +80,7 @@ func (e *explanation) try(t, first *try) {
 	server, from := e.name(t.request), placeOf(t.request)
 	arguments := ""
 	if first != nil {
-		arguments = ", with " + difference(first.request.Text, t.request.Text) + ","
+		arguments = ", with " + difference(first.arguments().fields, t.arguments().fields) + ","
 	}
 	switch {
 	case e.single && t.arrival != nil:
@@ -103,13 +102,12 @@ func (e *explanation) try(t, first *try) {
 }
 
 // difference describes the arguments of a retry.
-func difference(first, retry string) string {
-	if first == retry {
+func difference(first, retry []string) string {
+	if slices.Equal(first, retry) {
 		return "equal arguments"
 	}
-	only := func(a, b string) string {
-		others := strings.Split(b, job.FieldSeparator)
-		return strings.Join(slices.DeleteFunc(strings.Split(a, job.FieldSeparator), func(f string) bool { return slices.Contains(others, f) }), job.FieldSeparator)
+	only := func(a, b []string) string {
+		return strings.Join(slices.DeleteFunc(slices.Clone(a), func(f string) bool { return slices.Contains(b, f) }), job.FieldSeparator)
 	}
 	return fmt.Sprintf("{%s} instead of {%s}", only(retry, first), only(first, retry))
 }
@@ -124,34 +122,22 @@ func (e *explanation) arguments(op *operation) (twin bool) {
 	e.add(t.request, "", "%v has the arguments {%s}", t, t.request.Text)
 	other, o := e.twin(op, t)
 	if other != nil {
-		e.add(o.request, "", "%v sends the same identifiers {%s}", other, identifiers(t))
+		e.add(o.request, "", "%v sends the same identifiers {%s}", other, t.arguments().identifiers)
 	}
 	return other != nil
 }
 
 // twin returns the last earlier try of another operation with the identifiers of t, or nil.
 func (h *history) twin(op *operation, t *try) (*operation, *try) {
-	own := identifiers(t)
+	own := t.arguments().identifiers
 	for _, other := range slices.Backward(h.operations) {
 		for _, o := range slices.Backward(other.tries) {
-			if own != "" && other != op && o.arrival != nil && t.arrival != nil && o.arrival.At <= t.arrival.At && identifiers(o) == own {
+			if own != "" && other != op && o.arrival != nil && t.arrival != nil && o.arrival.At <= t.arrival.At && o.arguments().identifiers == own {
 				return other, o
 			}
 		}
 	}
 	return nil, nil
-}
-
-var (
-	// field matches a field in the text of a request.
-	field = regexp.MustCompile(`\w+: (…?"([^"\\]|\\.)*"|[^,]*)`)
-	// operand matches the fields that describe an operation, and do not identify it.
-	operand = regexp.MustCompile(`(?i)^(\w*(key|val|value|version|op|operation|type|kind|method|write|append): |\w+: "(get|put|append)"$)`)
-)
-
-// identifiers returns the fields by which a server can recognize the retries of a try.
-func identifiers(t *try) string {
-	return strings.Join(slices.DeleteFunc(field.FindAllString(t.request.Text, -1), operand.MatchString), job.FieldSeparator)
 }
 
 // result adds the end of an operation, if it has one.

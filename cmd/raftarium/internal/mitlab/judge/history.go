@@ -45,7 +45,9 @@ type try struct {
 	delivered                      bool        // its reply
 	nthArrival, nthStart           int         // its numbers within that life
 	// aside marks another RPC of a write's clerk, such as a read or an acknowledgement.
-	aside bool
+	aside  bool
+	answer answer     // of its reply; zero without one
+	parsed *arguments // nil until the first call of arguments
 }
 
 // life is a server from its start to its crash.
@@ -171,6 +173,7 @@ func (h *history) follow(op *operation, e *tape.Event, l *life) {
 		t.start, t.nthStart, l.started = e, l.starts, t
 	case tape.Reply:
 		t.reply = e
+		t.answer = readAnswer(e)
 		if h.single {
 			t.start = &tape.Event{Kind: tape.Propose, At: e.At, Text: t.request.Text, Op: &tape.Operation{Index: l.last + 1}}
 			h.apply(l, &tape.Event{Kind: tape.Apply, At: e.At, Text: t.start.Text, N: t.index()})
@@ -222,11 +225,6 @@ func (op *operation) String() string { return job.Describe(op.call.Op) }
 
 func (op *operation) writes() bool { return op.call.Op.Method != tape.Get }
 
-// sentBy reports whether a request has the key and the value of the operation.
-func (op *operation) sentBy(request *tape.Event) bool {
-	return strings.Contains(request.Text, job.Quote(op.call.Op.Key)) && strings.Contains(request.Text, job.Quote(op.call.Op.Value))
-}
-
 func (op *operation) returned(s tape.Status) bool {
 	return op.result != nil && op.result.Op.Status == s
 }
@@ -240,13 +238,8 @@ func (t *try) String() string {
 
 func (t *try) index() int { return t.start.Op.Index }
 
-// replied reports whether the reply to a try has an Err of the labs since 2025.
-func (t *try) replied(err string) bool {
-	return t.reply != nil && strings.Contains(t.reply.Text, job.Quote(err))
-}
-
 // refused reports whether the reply to a try says that its Put has had no effect.
-func (t *try) refused() bool { return t.replied("ErrVersion") || t.replied("ErrNoKey") }
+func (t *try) refused() bool { return t.answer.errVersion || t.answer.errNoKey }
 
 // mayHaveEntry reports whether the server of a try has appended an untraced entry during its handler.
 func (h *history) mayHaveEntry(t *try) bool {

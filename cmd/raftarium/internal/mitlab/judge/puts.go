@@ -2,7 +2,6 @@ package judge
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 
 	"raftarium/netsim/cluster/recording/tape"
@@ -40,29 +39,26 @@ func (d *diagnosis) misversioned() *operation {
 	})
 }
 
-// versionField matches the version in the text of a request.
-var versionField = regexp.MustCompile(`\bVersion: (\d+)`)
-
 // changedVersion finds a Put that succeeds only because its retry has another version.
 func (d *diagnosis) changedVersion() bool {
 	op := d.misversioned()
 	if op == nil || op.answered == nil || op.answered.refused() {
 		return false
 	}
-	first, last := versionField.FindStringSubmatch(op.tries[0].request.Text), versionField.FindStringSubmatch(op.answered.request.Text)
-	if first == nil || last == nil || first[1] == last[1] {
+	first, last := op.tries[0].arguments().version, op.answered.arguments().version
+	if first == "" || last == "" || first == last {
 		return false
 	}
-	d.cause, d.text = ChangedRetry, fmt.Sprintf("%v returned OK, but for a retry with version %s.", op, last[1])
+	d.cause, d.text = ChangedRetry, fmt.Sprintf("%v returned OK, but for a retry with version %s.", op, last)
 	d.story(op)
-	d.add(op.tries[0].request, "", "%v has version %s", op.tries[0], first[1])
+	d.add(op.tries[0].request, "", "%v has version %s", op.tries[0], first)
 	return true
 }
 
 // clerkSuccess finds a Put that returns OK, although the servers have rightly refused it.
 func (d *diagnosis) clerkSuccess() bool {
 	op := d.misversioned()
-	if op == nil || op.answered == nil || !op.answered.refused() || slices.ContainsFunc(op.tries, func(t *try) bool { return !t.aside && t.replied("OK") }) {
+	if op == nil || op.answered == nil || !op.answered.refused() || slices.ContainsFunc(op.tries, func(t *try) bool { return !t.aside && t.answer.ok }) {
 		return false
 	}
 	d.cause, d.text = ClerkSuccess, fmt.Sprintf("%v returned OK, but %s has refused it: the key had version %d.", op, d.name(op.answered.reply), d.versionAt(op))

@@ -19,7 +19,7 @@ type execution struct {
 
 // succeeded reports whether the Clerk or the server has confirmed the write.
 func (e *execution) succeeded() bool {
-	return e.op.returned(tape.OK) || e.entry != nil && e.entry.replied("OK")
+	return e.op.returned(tape.OK) || e.entry != nil && e.entry.answer.ok
 }
 
 // accepted returns the entries of an operation without those that a group has refused, unless it has no others.

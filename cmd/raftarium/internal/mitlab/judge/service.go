@@ -182,7 +182,7 @@ func (op *operation) findsMissingKey() bool {
 // needlessMaybe reports whether a Put returns ErrMaybe although its only try has got ErrVersion. With
 // shards, the tape lacks the tries to groups that have not started.
 func (h *history) needlessMaybe(op *operation) bool {
-	return h.groups == nil && op.returned(tape.Maybe) && len(op.tries) == 1 && op.answered != nil && op.answered.replied("ErrVersion")
+	return h.groups == nil && op.returned(tape.Maybe) && len(op.tries) == 1 && op.answered != nil && op.answered.answer.errVersion
 }
 
 // Overdue describes the oldest operation that has not returned for a long time at the end of a run.

@@ -49,15 +49,13 @@ func (t *try) indexIn(l *life) int {
 }
 
 // wrongGroup reports whether a group has refused a try, which it may do after the commit.
-func (t *try) wrongGroup() bool {
-	return t.reply != nil && strings.Contains(t.reply.Text, "WrongGroup")
-}
+func (t *try) wrongGroup() bool { return t.answer.errWrongGroup }
 
 // hiddenWrongGroup finds a write that returns OK, although its last group has refused it.
 func (d *diagnosis) hiddenWrongGroup() bool {
 	op := d.culprit(func(op *operation) bool {
 		return op.returned(tape.OK) && op.answered != nil && op.answered.wrongGroup() &&
-			!slices.ContainsFunc(op.tries, func(t *try) bool { return !t.aside && t.replied("OK") })
+			!slices.ContainsFunc(op.tries, func(t *try) bool { return !t.aside && t.answer.ok })
 	})
 	if op == nil {
 		return false
@@ -135,7 +133,7 @@ func (d *diagnosis) lostInMove() bool {
 // checksVersions reports whether a server has refused a Put for its version.
 func (h *history) checksVersions() bool {
 	return slices.ContainsFunc(h.operations, func(op *operation) bool {
-		return slices.ContainsFunc(op.tries, func(t *try) bool { return t.replied("ErrVersion") })
+		return slices.ContainsFunc(op.tries, func(t *try) bool { return t.answer.errVersion })
 	})
 }
 
