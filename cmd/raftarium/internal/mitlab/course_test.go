@@ -102,6 +102,7 @@ func TestFailuresAreAlikeByRuleAndLine(t *testing.T) {
 		{stack, finding(job.Panic, "", "a.go:1", "from c.go:3"), true},
 		{stack, finding(job.Panic, "", "a.go:10", "from b.go:2"), false},
 		{stack, vote, false},
+		{stack, &job.Finding{Rule: job.Panic, Lines: []job.Line{{Site: job.Site{{File: "a.go", Line: 1}}}}}, false},
 		{vote, finding(judge.OneVote, "§5.2", "b.go:2"), true},
 		{vote, finding(judge.OneVote, "§5.2", "a.go:1 from c.go:3"), false},
 	} {

@@ -105,8 +105,8 @@ func SkipReason(test string) string {
 // singleLayer returns the layer in which a run of the single server has failed, or "" if that is unknown.
 func (r *runner) singleLayer(o *outcome) string {
 	f := o.Failure.Finding
-	calls := positions(f.Lines)
-	beginsInLock := r.single != r.service.Package && len(calls) > 0 && path.Dir(calls[0].File) == r.single
+	named := positions(f.Lines)
+	beginsInLock := r.single != r.service.Package && len(named) > 0 && path.Dir(named[0].File) == r.single
 	switch {
 	case o.Layer != "":
 		return o.Layer
@@ -143,9 +143,9 @@ func (r *runner) failedLayer(o *outcome) string {
 		if f.Rule == job.Deadlock && !blocks {
 			continue
 		}
-		for _, call := range line.Positions() {
+		for _, p := range line.Positions() {
 			layer := judge.ServiceLayer
-			if path.Dir(call.File) == r.Tree.Raft {
+			if path.Dir(p.File) == r.Tree.Raft {
 				layer = judge.RaftLayer
 			}
 			layers = union(layers, []string{layer})
@@ -171,7 +171,7 @@ func (o *outcome) mayBeMisled(layer string) bool {
 
 // onlyInRaft reports whether all source positions in a line belong to the Raft.
 func (r *runner) onlyInRaft(line job.Line) bool {
-	return !slices.ContainsFunc(line.Positions(), func(c job.Call) bool { return path.Dir(c.File) != r.Tree.Raft })
+	return !slices.ContainsFunc(line.Positions(), func(p job.Position) bool { return path.Dir(p.File) != r.Tree.Raft })
 }
 
 // withoutIdleRaft removes the goroutines that wait in Raft from the failure of a service.

@@ -92,7 +92,7 @@ func alike(a, b *job.Finding) bool {
 }
 
 // positions returns the source positions in some lines of evidence, in their order.
-func positions(lines []job.Line) (list []job.Call) {
+func positions(lines []job.Line) (list []job.Position) {
 	for _, line := range lines {
 		list = append(list, line.Positions()...)
 	}

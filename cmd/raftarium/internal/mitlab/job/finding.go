@@ -109,12 +109,20 @@ func ReadLines(output []string) (lines []Line) {
 	return lines
 }
 
-// Positions returns the calls of a line whose line numbers are known, in the order of its text.
-// They have no function names.
-func (l Line) Positions() (list []Call) {
-	for _, c := range slices.Concat(l.Mentions, l.Site) {
+// Position is a source line that a line of evidence names.
+type Position struct {
+	File string
+	Line int
+	// Mentioned reports that it is in the text, and not in the site. The call of a clerk that
+	// begins a story is no evidence of the same failure as a goroutine that waits in this call.
+	Mentioned bool
+}
+
+// Positions returns the source lines that a line names, in the order of its text.
+func (l Line) Positions() (list []Position) {
+	for i, c := range slices.Concat(l.Mentions, l.Site) {
 		if c.Line > 0 {
-			list = append(list, Call{File: c.File, Line: c.Line})
+			list = append(list, Position{File: c.File, Line: c.Line, Mentioned: i < len(l.Mentions)})
 		}
 	}
 	return list
