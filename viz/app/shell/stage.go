@@ -2,6 +2,7 @@ package shell
 
 import (
 	"iter"
+	"slices"
 	"time"
 
 	"raftarium/netsim"
@@ -22,11 +23,20 @@ func (s *Shell) drawStage(f frame, r draw.Rect) {
 		return
 	}
 	in := stage.In{Labels: s.labels(), Fade: s.settings.Speed.Lasting(lostShown), Recorded: s.player.Recording != nil}
-	in.Clients = s.player.Base.Config.Clients > 0
+	// A phone cannot keep room for clients that come later: its servers would be too small for their terms.
+	in.Clients = s.player.Base.Config.Clients > 0 || !s.areas.narrow && addsClients(s.player.Base)
 	if s.guide.Pauses() && !s.player.Playing { // at a stop, older losses would hide the subject
 		in.Fade = min(in.Fade, 25*time.Millisecond)
 	}
 	s.stage.Draw(s.surface(), f, r, in)
+}
+
+// addsClients reports whether a step of a scenario adds clients.
+func addsClients(sc *script.Scenario) bool {
+	return slices.ContainsFunc(sc.Steps, func(st script.Step) bool {
+		clients, ok := script.Final(st.Action).(script.Clients)
+		return ok && clients.N > 0
+	})
 }
 
 // lastActionTime returns the time of the last action apart from commentary, or 0. Only a duplicate
