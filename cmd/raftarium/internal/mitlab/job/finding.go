@@ -143,6 +143,7 @@ func (l Line) Untimed() string {
 	return text
 }
 
+// String returns the line as a report shows it.
 func (l Line) String() string {
 	if l.Kind == Fact {
 		return Time(l.At) + " " + l.Untimed()

@@ -21,6 +21,7 @@ func (c Call) Position() string {
 	return c.File + ":" + strconv.Itoa(c.Line)
 }
 
+// String returns a text like "raft/log.go:12 (store)".
 func (c Call) String() string {
 	if c.Function == "" {
 		return c.Position()
