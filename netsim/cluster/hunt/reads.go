@@ -96,7 +96,7 @@ func (s *schedule) crowded() {
 	s.crowd = true
 	s.cfg.Sessions, s.cfg.Window, s.cfg.Uncommitted = 0, 1, 0
 	s.cfg.Workload = script.NoWorkload
-	s.add(0, script.Clients{N: readers + writers})
+	s.add(0, script.Clients{N: max(readers+writers, s.cfg.Clients)})
 }
 
 // usesOldAnswers reports whether a run of stories uses oldAnswers. Its draw is independent of the dice,

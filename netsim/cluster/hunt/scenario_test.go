@@ -58,6 +58,20 @@ func TestARunOfTheHuntFollowsFromItsSeedAndFitsIntoAFile(t *testing.T) {
 	}
 }
 
+func TestEverySizeOfAClusterGivesValidRuns(t *testing.T) {
+	code := ours()
+	o := hunt.Default(code)
+	for _, o.Servers = range []int{1, 2, 9, script.MaxServers} {
+		for _, o.Clients = range []int{0, 1, 21, script.MaxClients} {
+			for seed := range uint64(50) {
+				if err := hunt.Scenario(o, seed).Check(code.Known()); err != nil {
+					t.Fatalf("%d servers, %d clients, seed %d: %v", o.Servers, o.Clients, seed, err)
+				}
+			}
+		}
+	}
+}
+
 func TestEveryRunEndsWithAMajorityInOrder(t *testing.T) {
 	slow.Test(t, "makes many random runs")
 	for _, servers := range []int{1, 2, 3, 4, 5, 9} {
