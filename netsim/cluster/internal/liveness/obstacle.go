@@ -3,6 +3,7 @@ package liveness
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"raftarium/kv"
@@ -18,6 +19,9 @@ import (
 // clients, or returns "".
 func (m *Monitor) Obstacle(c *Cluster) string {
 	o := observe(c, &m.disks.times)
+	if !slices.ContainsFunc(c.Clients, func(client Client) bool { return client.Waited >= Bound }) {
+		return cmp.Or(o.majorityObstacle(), o.networkObstacle()) // nobody starves
+	}
 	return cmp.Or(o.majorityObstacle(), o.settingsObstacle())
 }
 
@@ -37,9 +41,14 @@ func (o *observation) majorityObstacle() string {
 // settingsObstacle names the property of the network or the setting that keeps a majority from
 // electing a lasting leader soon, or from serving every client.
 func (o *observation) settingsObstacle() string {
+	return cmp.Or(o.networkObstacle(), o.starvationObstacle())
+}
+
+// networkObstacle names lost messages, and timeouts that do not fit.
+func (o *observation) networkObstacle() string {
 	tight := o.timingObstacle()
 	if o.network.Loss == 0 {
-		return cmp.Or(tight, o.starvationObstacle())
+		return tight
 	}
 	return both(o.network.Loss.String()+" of messages are lost", tight)
 }
