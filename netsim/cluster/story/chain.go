@@ -6,6 +6,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 const (
@@ -38,6 +39,25 @@ func Mark(cfg script.Config, found []cluster.Difference) (all, first Marks) {
 		}
 	}
 	return all, first
+}
+
+// Suspects selects the events to show for a violation whose chains have no mark: if a disabled rule
+// prevents an event, no chain leads through its effect. marked has the events with a mark up to the
+// violation, in order. Suspects returns those in first, the last one at the server of the violation,
+// and the last one of all. An early difference is often harmless.
+func Suspects(marked []netsim.Record, first Marks, server raft.ID) (suspects []netsim.Record) {
+	lastAtServer := -1
+	for i := range marked {
+		if actor(&marked[i]) == server {
+			lastAtServer = i
+		}
+	}
+	for i, r := range marked {
+		if len(first[r.ID]) > 0 || i == lastAtServer || i == len(marked)-1 {
+			suspects = append(suspects, r)
+		}
+	}
+	return suspects
 }
 
 // Cause is an event in a chain of causes, or several equal events in a row.

@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -189,21 +190,17 @@ func (q *inquiry) finish(t *Teller) {
 	*q = inquiry{violation: *v}
 }
 
-// marksOutsideChains returns the first event that each disabled rule would have changed, and the last
-// such event at the server of the violation.
+// marksOutsideChains returns the causes for the Suspects of the violation.
 func (q *inquiry) marksOutsideChains(all, first Marks) (causes []Cause) {
-	var last netsim.EventID
-	for i := range q.recent {
-		r := &q.recent[i]
-		if len(all[r.ID]) > 0 && actor(r) == q.violation.Server {
-			last = max(last, r.ID)
+	var marked []netsim.Record
+	for _, id := range slices.Sorted(maps.Keys(all)) {
+		if r := q.slot(id); r.ID == id {
+			marked = append(marked, *r)
 		}
 	}
-	for i := range q.recent {
-		if id := q.recent[i].ID; len(first[id]) > 0 || id == last && last != 0 {
-			one, _ := Chain(q.recent[i:i+1], all)
-			causes = append(causes, one...)
-		}
+	for _, r := range Suspects(marked, first, q.violation.Server) {
+		one, _ := Chain([]netsim.Record{r}, all)
+		causes = append(causes, one...)
 	}
 	return causes
 }

@@ -10,7 +10,6 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
-	"raftarium/raft"
 )
 
 // marksOf returns the marks for the events of chains in the run of a scenario.
@@ -36,46 +35,38 @@ func marksOf(code cluster.Code, sc *script.Scenario, chains ...[]netsim.Record) 
 	return m
 }
 
-// marksOutsideChains returns, as lines of a chain, the first event that each disabled rule would have
-// changed, and the last such event at the server of a violation. It returns nothing if the run is too
-// long. It is for violations whose chains have no mark: if an event is missing, no chain leads to it.
-func marksOutsideChains(code cluster.Code, sc *script.Scenario, v *check.Violation) (lines []chainLine) {
+// withSuspects puts the story.Suspects of a violation before its chain of causes. It adds nothing if
+// the run is too long.
+func withSuspects(causes []chainLine, code cluster.Code, sc *script.Scenario, v *check.Violation) []chainLine {
 	if !disablesRule(sc) || v.Event > story.MarkReach {
-		return nil
+		return causes
 	}
 	found, err := cluster.FindDifferences(code, sc, v.Event, func(netsim.EventID) bool { return true })
 	if err != nil {
-		return nil // cannot happen: the same run has already been made
+		return causes // cannot happen: the same run has already been made
 	}
 	all, first := story.Mark(sc.Config, found)
-	var lastAtServer []chainLine
-	observe := func(record *netsim.Record) {
-		if len(all[record.ID]) == 0 {
-			return
-		}
-		r := *record
-		r.Cause = 0 // its causes are not needed
-		line := chainLines([]netsim.Record{r}, all)[0]
-		atServer := v.Server != raft.None && r.Node == netsim.NodeID(v.Server)
-		if atServer {
-			lastAtServer = nil
-		}
-		switch {
-		case len(first[r.ID]) > 0:
-			line.text += ", the first difference in this run"
-			lines = append(lines, line)
-		case atServer:
-			line.text += fmt.Sprintf(", the last difference at S%d", v.Server)
-			lastAtServer = []chainLine{line}
+	var records []netsim.Record
+	observe := func(r *netsim.Record) {
+		if len(all[r.ID]) > 0 {
+			records = append(records, *r)
 		}
 	}
 	s, err := cluster.Open(code, sc, cluster.Options{NoHistory: true, Trace: -1, Observe: observe})
-	if err != nil {
-		return nil
+	if err != nil || len(all) == 0 {
+		return causes
 	}
 	for s.Events() < v.Event && s.Step() {
 	}
-	return append(lines, lastAtServer...)
+	lines := []chainLine{{text: "(the first and the last events that a missing rule would have changed:)"}}
+	for _, r := range story.Suspects(records, first, v.Server) {
+		r.Cause = 0 // its causes are not needed
+		lines = append(lines, chainLines([]netsim.Record{r}, all)...)
+	}
+	if len(causes) > 0 {
+		lines = append(lines, chainLine{text: "(the chain of causes:)"})
+	}
+	return append(lines, causes...)
 }
 
 // marked reports whether a line of the chains has a mark.

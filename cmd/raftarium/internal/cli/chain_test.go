@@ -113,7 +113,7 @@ func TestAChainSaysWhereTheMissingRuleMattered(t *testing.T) {
 		},
 		"where nothing leads to": {
 			"servers 2\nclients 1\nseed 1\nlatency 1ms\nfor 3s\nwithout retry-election pre-vote\nat 0s timeout s1\nat 0s timeout s2\n",
-			[]string{"'s election timer runs out (event ", " <- without retry-election, the first difference in this run"},
+			[]string{"'s election timer runs out (event ", " <- without retry-election"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -166,6 +166,22 @@ at 290ms isolate s1
 at 300ms timeout s4
 `
 
+// A late heartbeat makes S2 delete an entry, which S1 then applies without a majority.
+func TestTheLastDifferenceIsMarkedAtAnyServer(t *testing.T) {
+	const run = "servers 3\nclients 3\nseed 4\nfor 6s\nfaults crash,partition,pause\nloss 5%\nduplicate 3%\nreorder 3%\nkeys 2\nwithout truncate-only-on-conflict\n"
+	sc, err := script.Parse(strings.NewReader(run), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	causes, _, err := causesOf(program().Code, sc)
+	isCause := func(l chainLine) bool {
+		return l.marked && strings.Contains(l.text, "S2 gets from S1") && strings.Contains(l.text, "(event 530,")
+	}
+	if err != nil || !slices.ContainsFunc(causes, isCause) {
+		t.Errorf("event 530 has no mark: %v %v", causes, err)
+	}
+}
+
 func TestTheStoryAndTheChainMarkTheServerOfTheViolation(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "forgotten-vote.txt")
 	if err := os.WriteFile(file, []byte(forgottenVote), 0o600); err != nil {
@@ -176,7 +192,7 @@ func TestTheStoryAndTheChainMarkTheServerOfTheViolation(t *testing.T) {
 	const event = `S2 gets from S1: AppendEntries .* term 3 \(event .*\)`
 	for _, want := range []string{
 		event + `\s+With keep-vote-within-term on, this event would have had another result`,
-		event + ` <- without keep-vote-within-term, the last difference at S2`,
+		event + ` <- without keep-vote-within-term(?s:.*)the chain of causes:`,
 	} {
 		if !regexp.MustCompile(want).MatchString(out.String()) {
 			t.Errorf("the output lacks %q:\n%s", want, &out)

@@ -242,6 +242,8 @@ func runHunt(ctx context.Context, p Program, o huntOptions, f *pflag.FlagSet, s 
 		if err := t.explain(ctx, p); err != nil {
 			return err
 		}
+	} else if t.undecided != nil && (!t.o.json || t.o.out != "") {
+		t.unwritten = t.keepUndecided()
 	}
 	err = errors.Join(t.finish(), t.unwritten, t.interrupted)
 	status := t.summary.Status

@@ -17,9 +17,10 @@ import (
 // mergedHunt is the combined result of several shards.
 type mergedHunt struct {
 	huntSummary
-	seen    map[uint64]bool
-	missing uint64
-	shards  int
+	seen      map[uint64]bool
+	undecided []uint64
+	missing   uint64
+	shards    int
 }
 
 // mergeHunts combines the JSON lines of shards, and ends with the same result as a single hunt.
@@ -115,6 +116,7 @@ func (m *mergedHunt) read(ctx context.Context, name string, s Streams) error {
 			case StatusOK:
 			case StatusLinearUnsure:
 				shown.Undecided++
+				m.undecided = append(m.undecided, *line.Seed)
 			default:
 				shown.Failed = append(shown.Failed, *line.Seed)
 			}
@@ -211,6 +213,9 @@ func (m *mergedHunt) conclude() error {
 // words returns the merged hunt as text for people.
 func (m *mergedHunt) words() string {
 	var b strings.Builder
+	for _, seed := range slices.Sorted(slices.Values(m.undecided)) {
+		b.WriteString(undecidedLine(seed, seedCommand(m.Hunt, seed)))
+	}
 	if f := m.Failure; f != nil {
 		fmt.Fprintf(&b, "seed %d violates %s: %s\nrun it again: %s\nsmall:\n", f.Seed, f.Property.InSentence(), f.Text, f.Replay)
 		for line := range strings.Lines(f.Scenario) {

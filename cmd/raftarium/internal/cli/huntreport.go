@@ -62,7 +62,7 @@ func (t *tracker) explain(ctx context.Context, p Program) error {
 	first, _ := r.First()
 	sc := r.Scenario
 	f := &huntFailure{
-		Seed: r.Seed, Property: first.Property, Properties: r.Properties(), Text: first.Text, Replay: t.replay(r.Seed),
+		Seed: r.Seed, Property: first.Property, Properties: r.Properties(), Text: first.Text, Replay: seedCommand(t.command, r.Seed),
 		Steps: len(sc.Steps), Short: r.Short, name: t.name,
 	}
 	small := hunt.Minimal{Scenario: sc, First: first, Runs: 1}
@@ -223,7 +223,7 @@ func causesOf(code cluster.Code, sc *script.Scenario) ([]chainLine, *againstJSON
 		against.Causes = others
 	}
 	if !marked(causes, others) {
-		causes = append(marksOutsideChains(code, sc, &list[0]), causes...)
+		causes = withSuspects(causes, code, sc, &list[0])
 	}
 	return causes, against, nil
 }

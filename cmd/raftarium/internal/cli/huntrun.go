@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"strings"
 	"sync"
 	"time"
@@ -28,6 +30,8 @@ type tracker struct {
 	summary huntSummary
 	lowest  *hunt.Trial // the lowest seed that failed
 	failure *huntFailure
+	// undecided is the lowest seed whose linearizability is unknown.
+	undecided *hunt.Trial
 	// unwritten is the error that prevented writing the small scenario. It is reported first.
 	unwritten error
 	// interrupted is the reason why the hunt ended before it tried all seeds.
@@ -197,17 +201,18 @@ func (t *tracker) take(r *hunt.Trial) error {
 			t.summary.Status = line.Status
 		}
 		line.Violations = violationLines(r.Verdict.Violations)
-		line.Replay = t.replay(r.Seed)
+		line.Replay = seedCommand(t.command, r.Seed)
 		if !t.o.json && t.o.keepGoing {
 			t.clear()
 			fmt.Fprintf(t.s.Out, "seed %d violates %s\n", r.Seed, propertyList(&r.Result))
 		}
 	case r.Verdict.Linearizable == check.Unknown && r.Verdict.Judges(check.Linearizability):
 		t.summary.Undecided++
-		line.Replay = t.replay(r.Seed)
+		t.undecided = cmp.Or(t.undecided, r)
+		line.Replay = seedCommand(t.command, r.Seed)
 		if !t.o.json {
 			t.clear()
-			fmt.Fprintf(t.s.Out, "seed %d leaves linearizability undecided: %s\n", r.Seed, line.Replay)
+			io.WriteString(t.s.Out, undecidedLine(r.Seed, line.Replay))
 		}
 	}
 	if t.o.json {
@@ -216,9 +221,9 @@ func (t *tracker) take(r *hunt.Trial) error {
 	return nil
 }
 
-// replay returns the command that tries a seed again.
-func (t *tracker) replay(seed uint64) string {
-	return fmt.Sprintf("%s --from %d --seeds 1", t.command, seed)
+// seedCommand returns the command that tries a seed of a hunt again.
+func seedCommand(hunt string, seed uint64) string {
+	return fmt.Sprintf("%s --from %d --seeds 1", hunt, seed)
 }
 
 // line prints a value as one line of JSON.

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -53,15 +55,22 @@ func TestTheHelpOfAHuntPromisesCrashesWhereThereAreSome(t *testing.T) {
 func TestHuntNamesAnUndecidedSeed(t *testing.T) {
 	for _, json := range []bool{false, true} {
 		var out strings.Builder
-		tr := tracker{o: huntOptions{json: json}, command: "raftarium hunt", s: Streams{Out: &out, Err: &out}}
+		tr := tracker{o: huntOptions{json: json, out: filepath.Join(t.TempDir(), "run.txt")}, command: "raftarium hunt", s: Streams{Out: &out, Err: &out}}
 		var trial hunt.Trial
 		trial.Seed = 13
+		trial.Scenario = hunt.Scenario(hunt.Default(program().Code), trial.Seed)
 		trial.Verdict = check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Unknown}
 		if err := tr.take(&trial); err != nil {
 			t.Fatal(err)
 		}
 		if !strings.Contains(out.String(), "raftarium hunt --from 13 --seeds 1") || tr.summary.Undecided != 1 {
 			t.Errorf("with JSON %v, %d seeds are undecided, and the output is %q", json, tr.summary.Undecided, &out)
+		}
+		if err := tr.keepUndecided(); err != nil {
+			t.Fatal(err)
+		}
+		if text, err := os.ReadFile(tr.o.out); err != nil || !strings.Contains(string(text), "seed 13\n") {
+			t.Errorf("the file has %q: %v", text, err)
 		}
 	}
 }

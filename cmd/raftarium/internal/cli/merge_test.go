@@ -21,7 +21,8 @@ func TestSeveralShardsInOneFileAreMerged(t *testing.T) {
 	merge := func(text string) (int, string, string) {
 		return command(t.Context(), program(), text, false, "hunt", "--merge", "-")
 	}
-	if status, stdout, stderr := merge(one + other); status != StatusUnsafe || !strings.Contains(stdout, "2 shards, 4 of 4 seeds tried, 2 failed, 1 undecided") {
+	if status, stdout, stderr := merge(one + other); status != StatusUnsafe || !strings.Contains(stdout, "2 shards, 4 of 4 seeds tried, 2 failed, 1 undecided") ||
+		!strings.Contains(stdout, "seed 3 leaves linearizability undecided: h --from 3 --seeds 1") {
 		t.Errorf("status %d\n%s%s", status, stdout, stderr)
 	}
 	if status, stdout, stderr := merge(one + lines); status != StatusFailed || !strings.Contains(stderr, "- has no summary at its end: the shard has not ended") {

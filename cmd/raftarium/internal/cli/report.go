@@ -197,9 +197,12 @@ func (r *runner) addCauses(ctx context.Context, rep *report) (err error) {
 			line.Against.Causes = chainLines(other, marks)
 		}
 		if i == 0 && r.o.explain && !r.interrupted && err == nil && !marked(line.Causes, chainLines(other, marks)) {
-			var first []chainLine
-			first, err = guarded(ctx, func(context.Context) ([]chainLine, error) { return marksOutsideChains(r.code, r.sc, &x), nil })
-			line.Causes = append(first, line.Causes...)
+			causes := line.Causes
+			var longer []chainLine
+			longer, err = guarded(ctx, func(context.Context) ([]chainLine, error) { return withSuspects(causes, r.code, r.sc, &x), nil })
+			if err == nil {
+				line.Causes = longer
+			}
 		}
 	}
 	return err
