@@ -62,7 +62,7 @@ func (w *World) changeWait(s *server, r *changeRequest) (_ ChangeWait, text stri
 	}
 	switch {
 	case slices.ContainsFunc(silent, r.names):
-		return WaitsForLearner, lostQuorumReason(silent, r.want.Voters)
+		return WaitsForLearner, silenceReason(slices.DeleteFunc(silent, func(id raft.ID) bool { return !r.names(id) }))
 	case len(silent) > 0 && r.refusal == raft.NoQuorum:
 		return WaitsForQuorum, lostQuorumReason(silent, r.want.Voters)
 	case w.termAt(s, st.Commit) != st.Term: // without no-ops, this lasts until a client writes

@@ -198,7 +198,12 @@ func (w *World) stoppedVoters(r *changeRequest) (stopped []raft.ID) {
 
 // lostQuorumReason is the reason for which a change would cost the quorum.
 func lostQuorumReason(silent, voters []raft.ID) string {
-	return fmt.Sprintf("%s %s not reply, and %s would vote", names(silent), byCount(len(silent), "does", "do"), names(voters))
+	return fmt.Sprintf("%s, and %s would vote", silenceReason(silent), names(voters))
+}
+
+// silenceReason says that some servers do not reply.
+func silenceReason(silent []raft.ID) string {
+	return fmt.Sprintf("%s %s not reply", names(silent), byCount(len(silent), "does", "do"))
 }
 
 // handleOperatorAnswer handles a node's answer to the operator.

@@ -93,7 +93,8 @@ func (in *Instant) reachedServers(l *cluster.ServerView) phrase {
 	others := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return id == l.ID || !in.connected(l, in.Server(id)) })
 	switch {
 	case len(others) > mostNames || len(voters) != len(in.Servers):
-		return compose("only %v of %v", in.reach(l).twoWay, in.total(voters))
+		r := in.reach(l)
+		return compose("only %v of %v", r.twoWay, r.total)
 	case len(others) == 0:
 		return compose("no other server")
 	}

@@ -98,6 +98,18 @@ func (in *Instant) waitingChange() (first fact) {
 	return first
 }
 
+// blockedPromotion makes news of a promotion that waits for its learner. The routine of a workload leaves
+// no time for a fact about the state.
+func (in *Instant) blockedPromotion() fact {
+	i := slices.IndexFunc(in.Changes, func(c cluster.ChangeView) bool { return c.Waits == cluster.WaitsForLearner })
+	if i < 0 || !in.hasWorkload() {
+		return fact{}
+	}
+	f := whileChangeWaits(in.changeWait(&in.Changes[i]), slices.Clone(in.Changes[i].Servers))
+	f.rank, f.topic = major, topic{kind: topicBlockedPromotion, server: f.Subject.Server}
+	return f
+}
+
 // changeWait describes the reason for which no leader has taken a change. It leaves the obstacles of
 // the leader itself to stall.
 func (in *Instant) changeWait(c *cluster.ChangeView) fact {

@@ -127,13 +127,17 @@ var waitClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return p.server(m.server(1)).Raft.Transferee == m.server(2) && p.isAbsent(m.server(2), m[3])
 		}},
-	{name: "aborted transfer", pattern: `S# has aborted the transfer, and stays leader: S# (?:ABSENT|did not take over in time)`, obstacle: true,
+	{name: "aborted transfer", pattern: `S# has aborted the transfer, and stays leader: S# (?:ABSENT|did not (take over|catch up) in time)`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			a, ok := p.transfer.Action.(script.Transfer)
 			timer := p.find(func(r *netsim.Record) bool {
 				return r.Kind == netsim.Timer && r.Node == netsim.NodeID(m.server(1)) && raft.TimerKey(r.Key) == raft.TimerTransfer
 			})
 			stays := p.leads(m.server(1), p.transfer.before[m.server(1)].Term)
+			asked := delivered(p, m.server(1), m.server(2), func(*raft.TimeoutNow) bool { return true })
+			if m[4] == "catch up" && asked.At > p.transfer.at {
+				return false
+			}
 			return ok && a.To == m.server(2) && stays && timer.At > p.transfer.at && (m[3] == "" || p.isAbsent(a.To, m[3]))
 		}},
 	{name: "old entries", pattern: `The old entries wait until S# commits an entry of its own term #(?: \(section 5.4.2\))?`, obstacle: true,

@@ -2,6 +2,7 @@ package voice_test
 
 import (
 	"slices"
+	"time"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -32,7 +33,7 @@ var obstacleClaims = []claim{
 			return isStuck(p, m.server(1), m[2], m.number(4)) && p.isMinority(m.server(1), m, 3)
 		}},
 	{name: "cannot commit despite copies", obstacle: true, count: 3,
-		pattern: `S# cannot commit NOUN, which is in # of # logs: it (reaches|hears from|has two-way links to) only #(?: of \d+ UNIT)?`,
+		pattern: `S# cannot commit NOUN, which is in # of # logs: it (reaches|hears from|has two-way links to) only #(?: of (?:the )?\d+ (?:old |new )?UNIT)?`,
 		holds: func(p *player, m match) bool {
 			return isStuck(p, m.server(1), m[2], m.number(3)) && p.isMinority(m.server(1), match{m[5], m[6], m[4]}, 0)
 		}},
@@ -117,6 +118,17 @@ var obstacleClaims = []claim{
 	{name: "no disks", pattern: `No server leads, and DISKS`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			return p.hasNoLeader() && p.count(func(s *cluster.ServerView) bool { return running(s) && !p.lacksWorkingDisks(s.ID, m[1]) }) == 0
+		}},
+	{name: "one slow disk", pattern: `No server leads, and S#'s disk is too slow for an election`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			canWin := func(s *cluster.ServerView) bool { return running(s) && !p.lacksWorkingDisks(s.ID, "are slow") }
+			if !p.hasNoLeader() || p.count(canWin) > 0 {
+				return false
+			}
+			s := p.server(m.server(1))
+			defer func(slow time.Duration) { s.DiskTime = slow }(s.DiskTime)
+			s.DiskTime = 0
+			return p.count(canWin) > 0
 		}},
 	{name: "logs behind", pattern: `No server leads. Each one that reaches a majority is too far behind to win`, obstacle: true,
 		holds: func(p *player, _ match) bool {

@@ -38,7 +38,7 @@ var placeholders = strings.NewReplacer(
 	"NOUN", `([A-Z][a-z]?|"[^"]*"|C\d+'s [\w-]+|its [\w-]+|[Aa] no-op|[Aa] configuration)`,
 	"KEY", `([\pL\pN]+|"(?:[^"\\]|\\.)*")`,
 	"VALUE", `([A-Z][a-z]?|"(?:[^"\\]|\\.)*")`,
-	"LINKS", `(reaches|hears from|has two-way links to)(?: only)? (\d+) of (\d+) (?:servers|voters)`,
+	"LINKS", `(reaches|hears from|has two-way links to)(?: only)? (\d+) of (?:the )?(\d+) (?:servers|(?:old |new )?voters)`,
 	"UNIT", `(?:servers|voters)`,
 	"SERVERS", `(S\d+(?:(?:, | and )S\d+)*)`,
 	"CHANGE", `(addition|promotion|demotion|removal)((?: of S\d+(?: and S\d+)?| of \d+ servers)?)`,
@@ -89,9 +89,13 @@ func serversIn(text string) (ids []raft.ID) {
 // quotedAction is the claim of a sentence that repeats the result of the last action.
 var quotedAction = claim{name: "quoted action", quoted: true, holds: func(p *player, _ match) bool { return p.statement == p.action.text+"." }}
 
+// onlyPausedLeaders may replace "No server leads" in each claim. hasNoLeader tells them apart.
+const onlyPausedLeaders = "No running server leads"
+
 // claimOf returns the claim of a sentence, or nil.
 func claimOf(p *player, text string) (*claim, match) {
 	text = changePrefix.ReplaceAllString(text, "")
+	text = strings.Replace(text, onlyPausedLeaders, "No server leads", 1)
 	for i, e := range expressions {
 		if m := e.FindStringSubmatch(text); m != nil {
 			return &claims[i], m

@@ -70,6 +70,7 @@ type topicKind uint8
 const (
 	topicAction topicKind = iota + 1
 	topicMembership
+	topicBlockedPromotion
 	topicEvent // a single event, which never counts as a repetition
 	topicViolation
 

@@ -45,7 +45,14 @@ func (p *player) leads(id raft.ID, term raft.Term) bool {
 	return leading(p.server(id)) && p.server(id).Raft.Term == term
 }
 
-func (p *player) hasNoLeader() bool { return p.count(leading) == 0 }
+func (p *player) hasNoLeader() bool {
+	if strings.Contains(p.statement, onlyPausedLeaders) {
+		return p.view.Leader() != nil && p.count(runsAndLeads) == 0
+	}
+	return p.count(leading) == 0
+}
+
+func runsAndLeads(s *cluster.ServerView) bool { return running(s) && leading(s) }
 
 func (p *player) sends(from, to raft.ID) bool {
 	return !p.view.IsCut(script.Endpoint{Server: from}, script.Endpoint{Server: to})
@@ -81,19 +88,20 @@ func (p *player) linksAre(id raft.ID, m match, from int) bool {
 
 // isMinority is linksAre for a count that is no majority. In joint consensus, it may count the old voters.
 func (p *player) isMinority(id raft.ID, m match, from int) bool {
-	if old := p.view.Config.Outgoing; len(old) > 0 {
-		before := *p
-		before.view.Config = raft.Config{Voters: old}
-		if before.isMinority(id, m, from) {
-			return true
-		}
-	}
-	if p.linksAre(id, m, from) && !p.isMajority(m.number(from+1)) {
-		return true
-	}
 	// A server that has missed a change counts the voters of its own configuration.
+	config := p.server(id).Raft.Config
+	if len(config.Voters) == 0 {
+		config = p.view.Config
+	}
+	old, fresh := strings.Contains(p.statement, "old voters"), strings.Contains(p.statement, "new voters")
+	if (old || fresh) != (len(config.Outgoing) > 0) {
+		return false
+	}
 	own := *p
-	own.view.Config = raft.Config{Voters: p.server(id).Raft.Config.Voters}
+	own.view.Config = raft.Config{Voters: config.Voters}
+	if old {
+		own.view.Config.Voters = config.Outgoing
+	}
 	return own.linksAre(id, m, from) && !own.isMajority(m.number(from+1))
 }
 

@@ -14,6 +14,42 @@ import (
 // failedTerms is the number of terms without a leader's entry after which elections keep failing.
 const failedTerms = 5
 
+// needsElection reports whether there is no leader, or only a paused one that the others have had time
+// to replace.
+func (in *Instant) needsElection() bool {
+	l := in.Leader()
+	if l == nil {
+		return true
+	}
+	if !l.Paused || in.Playback != nil {
+		return false
+	}
+	var hadTime, hasQuorum bool
+	for i := range in.Servers {
+		switch s := &in.Servers[i]; {
+		case !isRunning(s):
+		case leads(s):
+			return false
+		case s.Raft.ConfigIndex > l.Raft.ConfigIndex: // the view counts the voters of the paused leader
+			return false
+		case s.Standing == cluster.Voter || s.Standing == cluster.Leaving:
+			campaigns := s.Raft.Term > l.Raft.Term || len(s.Raft.PreVotes) > 0
+			hadTime = hadTime || campaigns || in.isQuietFor(in.longestTimeout(s))
+			hasQuorum = hasQuorum || s.Quorum
+		}
+	}
+	// If nobody would have a majority, the sentence about the leader's links names the obstacle of all.
+	return hadTime && (hasQuorum || !in.lacksLinks(l))
+}
+
+// nobodyLeads returns the start of a sentence about a cluster that needs an election.
+func (in *Instant) nobodyLeads() phrase {
+	if in.Leader() != nil {
+		return compose("No running server leads")
+	}
+	return compose("No server leads")
+}
+
 // electionObstacle returns the reason why no server can expect to win an election, as a sentence.
 func (in *Instant) electionObstacle() obstacle {
 	if in.Playback != nil {
@@ -33,32 +69,49 @@ func (in *Instant) electionObstacle() obstacle {
 		return obstacle{} // its own vote needs no message
 	}
 	if loss := in.lossObstacle(heavyLoss); loss.exists() {
-		return loss.withoutLeader()
+		return in.withoutLeader(loss)
 	}
 	slowest := slices.MinFunc(candidates, func(a, b *cluster.ServerView) int { return cmp.Compare(a.Clock, b.Clock) })
 	if roundTrip, timeout := in.Network.Latency.Min+in.Network.Latency.Max, in.longestTimeout(slowest); roundTrip > timeout && !in.Network.Uneven {
 		takes, within := milliseconds(roundTrip), milliseconds(timeout)
 		return obstacle{[]phrase{
-			compose("No server leads. A vote needs a round trip of about %v ms, but an election times out within %v ms.", takes, within),
-			compose("No server leads: a vote takes about %v ms, and an election at most %v ms.", takes, within),
+			compose("%v. A vote needs a round trip of about %v ms, but an election times out within %v ms.", in.nobodyLeads(), takes, within),
+			compose("%v: a vote takes about %v ms, and an election at most %v ms.", in.nobodyLeads(), takes, within),
 		}, RepairNetwork}
 	}
 	if !slices.ContainsFunc(candidates, in.hasQuickDisks) {
 		if !slices.ContainsFunc(candidates, func(s *cluster.ServerView) bool { return !in.fullDisks(s).exists() }) {
-			return in.fullDisks(candidates[0]).withoutLeader()
+			return in.withoutLeader(in.fullDisks(candidates[0]))
 		}
-		return obstacle{[]phrase{
-			compose("No server leads, and too many disks take longer than an election timeout for a write."),
-			compose("No server leads, and too many disks are too slow for an election."),
-		}, SpeedUpDisks}
+		return in.slowDisks(candidates)
 	}
 	if in.followsRaft() && !slices.ContainsFunc(candidates, in.hasElectableLog) {
-		return newObstacle(in.quorumRemedy(in.Config.Voters), "No server leads. Each one that reaches a majority is too far behind to win.")
+		return newObstacle(in.quorumRemedy(in.Config.Voters), "%v. Each one that reaches a majority is too far behind to win.", in.nobodyLeads())
 	}
 	if !slices.ContainsFunc(candidates, func(s *cluster.ServerView) bool { return !in.awaitsEarlierWrites(s) }) {
-		return earlierWrites().withoutLeader()
+		return in.withoutLeader(earlierWrites())
 	}
 	return in.timingObstacle(candidates)
+}
+
+// slowDisks returns the obstacle of candidates that all need the vote of a slow disk.
+func (in *Instant) slowDisks(candidates []*cluster.ServerView) obstacle {
+	var slow []raft.ID
+	for _, s := range candidates {
+		for _, id := range in.voters(s) {
+			voter := in.Server(id)
+			if in.connected(s, voter) && voter.DiskTime > in.longestTimeout(s) && !slices.Contains(slow, id) {
+				slow = append(slow, id)
+			}
+		}
+	}
+	if len(slow) == 1 {
+		return in.withoutLeader(newObstacle(SpeedUpDisks, "%v's disk is too slow for an election", slow[0]))
+	}
+	return obstacle{[]phrase{
+		compose("%v, and too many disks take longer than an election timeout for a write.", in.nobodyLeads()),
+		compose("%v, and too many disks are too slow for an election.", in.nobodyLeads()),
+	}, SpeedUpDisks}
 }
 
 // campaign compares the votes of a possible candidate with its timer.
@@ -96,7 +149,7 @@ func (in *Instant) timingObstacle(candidates []*cluster.ServerView) obstacle {
 		return restless
 	}
 	if loss := in.lossObstacle(notableLoss); loss.exists() {
-		return loss.withoutLeader()
+		return in.withoutLeader(loss)
 	}
 	return in.likelyTies(all)
 }
@@ -109,9 +162,9 @@ func (in *Instant) likelyTies(all []campaign) obstacle {
 	case hasWrongClock || len(all) < 2 || spread >= all[0].vote.steady()/2:
 		return obstacle{}
 	case spread == 0:
-		return newObstacle(NoStep, "all election timeouts are equal, so ties are likely").withoutLeader()
+		return in.withoutLeader(newObstacle(NoStep, "all election timeouts are equal, so ties are likely"))
 	}
-	return newObstacle(NoStep, "the election timeouts differ by only %v ms, so ties are likely", milliseconds(spread)).withoutLeader()
+	return in.withoutLeader(newObstacle(NoStep, "the election timeouts differ by only %v ms, so ties are likely", milliseconds(spread)))
 }
 
 // electionsKeepFailing reports whether there is no leader, although there was time for several elections.
@@ -120,7 +173,7 @@ func (in *Instant) electionsKeepFailing(candidates []*cluster.ServerView) bool {
 	for _, s := range candidates {
 		term, led = max(term, s.Raft.Term), max(led, lastTerm(s))
 	}
-	return in.Leader() == nil && (in.isStalled() || term >= led+failedTerms && in.isQuietFor(in.Timing.ElectionMax))
+	return in.needsElection() && (in.isStalled() || term >= led+failedTerms && in.isQuietFor(in.Timing.ElectionMax))
 }
 
 // lateVotes describes the quickest of some campaigns whose votes can come after the timeout. It names the
@@ -142,18 +195,18 @@ func (in *Instant) lateVotes(late []campaign, areAll bool) obstacle {
 	waits := compose("%v waits %v", who, in.timeouts(c.server))
 	if c.vote.needsDisks() {
 		return obstacle{[]phrase{
-			compose("No server leads. With two disk writes, a vote takes about %v ms, but %v.", takes, waits),
-			compose("No server leads: with two disk writes, %v takes about %v ms.", vote, takes),
+			compose("%v. With two disk writes, a vote takes about %v ms, but %v.", in.nobodyLeads(), takes, waits),
+			compose("%v: with two disk writes, %v takes about %v ms.", in.nobodyLeads(), vote, takes),
 		}, c.vote.remedy()}
 	}
 	return obstacle{[]phrase{
-		compose("No server leads. A vote needs about %v ms for its round trip, but %v.", takes, waits),
-		compose("No server leads: %v needs about %v ms for its round trip.", vote, takes),
+		compose("%v. A vote needs about %v ms for its round trip, but %v.", in.nobodyLeads(), takes, waits),
+		compose("%v: %v needs about %v ms for its round trip.", in.nobodyLeads(), vote, takes),
 	}, RepairNetwork}
 }
 
 func (in *Instant) queuedVotes() obstacle {
-	return newObstacle(NoStep, "the bandwidth of %v delays the votes", in.Network.Bandwidth).withoutLeader()
+	return in.withoutLeader(newObstacle(NoStep, "the bandwidth of %v delays the votes", in.Network.Bandwidth))
 }
 
 // timeouts returns the range of a server's election timeouts, in true time.
@@ -178,7 +231,7 @@ func (in *Instant) restlessCandidate(candidates []*cluster.ServerView) obstacle 
 }
 
 func (in *Instant) fastClock(s *cluster.ServerView) obstacle {
-	return newObstacle(NoStep, "No server leads, and %v's clock is fast: its timer runs out after only %v.", s.ID, in.timeouts(s))
+	return newObstacle(NoStep, "%v, and %v's clock is fast: its timer runs out after only %v.", in.nobodyLeads(), s.ID, in.timeouts(s))
 }
 
 // hasElectableLog reports whether the election restriction lets a connected majority vote for a
@@ -211,7 +264,7 @@ func (in *Instant) noQuorum() []phrase {
 		return []phrase{compose("All servers are down.")}
 	}
 	if len(in.Config.Outgoing) > 0 {
-		return []phrase{compose("No server leads, and none has a majority of both the old and the new voters.")}
+		return []phrase{compose("%v, and none has a majority of both the old and the new voters.", in.nobodyLeads())}
 	}
 	voters := in.Config.Voters
 	up, running := in.availableVoters()
@@ -230,10 +283,11 @@ func (in *Instant) noQuorum() []phrase {
 		counted = "Voters"
 	}
 	tally := compose("%v that are up: %v of %v.", counted, up, len(voters))
-	if isMajority(up, len(voters)) && !isMajority(running, len(voters)) {
+	leaderIsPaused := in.Leader() != nil && running < up
+	if isMajority(up, len(voters)) && (leaderIsPaused || !isMajority(running, len(voters))) {
 		tally = compose("%v that are paused: %v of %v.", counted, up-running, len(voters))
 	}
-	noLeader := compose("No server leads, and none %v a majority.", verb)
+	noLeader := compose("%v, and none %v a majority.", in.nobodyLeads(), verb)
 	return []phrase{compose("%v %v", noLeader, tally), noLeader}
 }
 

@@ -31,8 +31,8 @@ func newObstacle(remedy Step, format string, args ...any) obstacle {
 func (o obstacle) exists() bool { return o.wordings != nil }
 
 // withoutLeader turns a clause into the sentence for a cluster without a leader.
-func (o obstacle) withoutLeader() obstacle {
-	return newObstacle(o.remedy, "No server leads, and %v.", o.wordings[0])
+func (in *Instant) withoutLeader(o obstacle) obstacle {
+	return newObstacle(o.remedy, "%v, and %v.", in.nobodyLeads(), o.wordings[0])
 }
 
 // lossObstacle returns a loss of at least some share of the messages.
@@ -105,9 +105,19 @@ func (in *Instant) isBlocked() bool {
 	return (l == nil || in.hasObstacle(l)) && in.electionObstacle().exists()
 }
 
-// presentObstacle returns the obstacle of the leader, or else that of the elections.
+// awaitedLeader returns the leader on which the next commit depends, or nil. A paused leader is never
+// the reason for a lasting stall, because the others can replace it.
+func (in *Instant) awaitedLeader() *cluster.ServerView {
+	l := in.Leader()
+	if l != nil && in.needsElection() && (in.isStalled() || in.electionObstacle().exists()) {
+		return nil
+	}
+	return l
+}
+
+// presentObstacle returns the obstacle of the awaited leader, or else that of the elections.
 func (in *Instant) presentObstacle() obstacle {
-	if l := in.Leader(); l != nil {
+	if l := in.awaitedLeader(); l != nil {
 		return in.leaderObstacle(l)
 	}
 	return in.electionObstacle()
@@ -115,7 +125,7 @@ func (in *Instant) presentObstacle() obstacle {
 
 // stall describes a leader that does not commit, or a cluster that does not elect one.
 func (in *Instant) stall() fact {
-	l, o := in.Leader(), in.presentObstacle()
+	l, o := in.awaitedLeader(), in.presentObstacle()
 	switch {
 	case !o.exists():
 		return fact{}

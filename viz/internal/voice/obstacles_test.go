@@ -125,3 +125,28 @@ func TestEarlierWritesDelayACommit(t *testing.T) {
 		p.fail("the sentence must name the disks, and not propose quicker ones")
 	}
 }
+
+// S1 leads in each case, before the steps.
+func TestAStallNamesItsOwnObstacle(t *testing.T) {
+	for _, c := range []struct{ header, steps, want string }{
+		{"", "pause s1; disk all 1s", "No running server leads, and too many disks are too slow for an election. Press More"},
+		{figure2, "pause s1; disk all 1s", "No running server leads, and too many disks are too slow for an election. Press More"},
+		{figure2, "pause s1; latency 400ms", "No running server leads: a vote takes about 800 ms"},
+		{figure2, "pause s1; loss 100%", "No running server leads, and the network loses every message. Press More"},
+		{"", "pause s1; loss 100%", "No running server leads, and the network loses every message. Press More"},
+		{figure2, "pause s1; partition s4 s5 | s1 s2 s3", "none reaches a majority. Servers that are paused: 1 of 5. Press Heal."},
+		{figure2, "pause s1; isolate s1; disk all 1s", "too many disks are too slow for an election. Press More"},
+		{figure2, "pause s1; crash s4 s5", "none reaches a majority. Servers that are paused: 1 of 5. Resume a server."},
+		{figure2, "remove s4 s5 joint; crash s2 s3", "it reaches only 1 of the 3 new voters"},
+		{figure2, "remove s4 s5 joint; crash s3 s4 s5", "it reaches only 2 of the 5 old voters"},
+		{figure2, "crash s1 s5; disk s2 1s", "No server leads, and S2's disk is too slow for an election. Press More"},
+	} {
+		t.Run(c.steps, func(t *testing.T) {
+			p := newPlayer(t, c.header)
+			p.do("timeout s1; 1s; " + c.steps + "; fire 3 x; 3s")
+			if !strings.Contains(p.sentence.Text, c.want) {
+				p.fail("want %q", c.want)
+			}
+		})
+	}
+}

@@ -68,13 +68,18 @@ func (in *Instant) total(voters []raft.ID) string {
 	return fmt.Sprintf("%d voters", len(voters))
 }
 
+// configOf returns the configuration of a server, or that of the cluster if it has none yet.
+func (in *Instant) configOf(s *cluster.ServerView) *raft.Config {
+	if len(s.Raft.Config.Voters) == 0 {
+		return &in.Config
+	}
+	return &s.Raft.Config
+}
+
 // voters returns the voters of a server's configuration. Joint consensus needs two majorities, so it
 // returns the old voters if the server lacks theirs.
 func (in *Instant) voters(s *cluster.ServerView) []raft.ID {
-	c := &s.Raft.Config
-	if len(c.Voters) == 0 {
-		c = &in.Config
-	}
+	c := in.configOf(s)
 	connected := count(c.Outgoing, func(id raft.ID) bool { return in.connected(s, in.Server(id)) })
 	if len(c.Outgoing) > 0 && !isMajority(connected, len(c.Outgoing)) {
 		return c.Outgoing
@@ -132,6 +137,13 @@ type reach struct {
 func (in *Instant) reach(s *cluster.ServerView) reach {
 	voters := in.voters(s)
 	r := reach{voters: len(voters), total: in.total(voters)}
+	switch old := in.configOf(s).Outgoing; {
+	case len(old) == 0:
+	case slices.Equal(voters, old):
+		r.total = fmt.Sprintf("the %d old voters", len(voters))
+	default:
+		r.total = fmt.Sprintf("the %d new voters", len(voters))
+	}
 	for _, id := range voters {
 		if id != s.ID && !isRunning(in.Server(id)) {
 			continue

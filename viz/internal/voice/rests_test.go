@@ -151,6 +151,8 @@ func TestTheSentenceAtRest(t *testing.T) {
 		{figure2, "add s6; 1s; crash s6; 1s; promote s6", "S6 is not promoted yet: it is down. Restart a server."},
 		{figure2, "isolate s2; transfer s2", "S1 has aborted the transfer, and stays leader: S2 is cut off from it. Press Heal."},
 		{figure2, "transfer s2; crash s2", "S1 has aborted the transfer, and stays leader: S2 is down. Restart a server."},
+		{figure2, "disk s3 1s; fire 3 x from F; 100ms; transfer s3; 1s", "S3 did not catch up in time. Press Partition."},
+		{figure2, "disk s3 1m; fire 3 x from F; 100ms; transfer s3", "S3 did not catch up in time. Press Partition."},
 		{figure2, "crash s3 s4 s5; pause s1", "S1 is paused. Even if resumed, it reaches only 2 of 5 servers, which is no majority. Restart a server."},
 		{figure2, "partition s1 s2; pause s1; crash s4 s5", "it reaches only 2 of 5 servers, which is no majority. Restart a server."},
 		{figure2Only, "crash all; restart all", "commits an entry of its own term 2 (section 5.4.2). Press Fire 3 Appends."},
@@ -184,6 +186,35 @@ func TestOldEntriesLeadToFire(t *testing.T) {
 		p.do("500ms")
 		if p.count(lags) > 0 {
 			p.fail("the proposal has not helped")
+		}
+	}
+}
+
+func TestAPromotionThatIsGivenUpNamesOnlyItsLearner(t *testing.T) {
+	p := newPlayer(t, figure2)
+	p.do("timeout s1; 1s; add s6; 1s; isolate s6; 1s; promote s6; 11s")
+	if !p.said("Promoting S6 is given up after 10s: S6 does not reply.") {
+		p.fail("no sentence has the reason")
+	}
+}
+
+// In the second case, another action replaces the sentence of the promotion at once.
+func TestABlockedPromotionIsExplainedOnceUnderLoad(t *testing.T) {
+	for _, header := range []string{figure2, ""} {
+		for _, next := range []string{"900ms", "disk s6 3s; 900ms"} {
+			p := newPlayer(t, header)
+			p.invite = false // the routine of a workload has no proposals
+			p.do("1s; add s6; disk s6 2s; load append 1; 1s; promote s6")
+			isShown := next == "900ms" && p.claim.name == "lagging learner"
+			clear(p.used)
+			p.do(next)
+			told := p.used["lagging learner"]
+			if isShown {
+				told++
+			}
+			if told != 1 {
+				p.fail("%d sentences explain the wait, want 1", told)
+			}
 		}
 	}
 }

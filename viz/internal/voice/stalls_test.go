@@ -142,6 +142,17 @@ type stall struct {
 
 func (s stall) hasObstacle() bool { return 2*s.named >= s.ticks }
 
+// blamesAReplaceableLeader reports whether the sentence names a paused leader as the obstacle of a stall,
+// although another voter runs. If no voter has a majority, it may name the links of that leader.
+func (p *player) blamesAReplaceableLeader() bool {
+	l := p.view.Leader()
+	hasLaterVoters := func(s *cluster.ServerView) bool { return running(s) && s.Raft.ConfigIndex > l.Raft.ConfigIndex }
+	if l == nil || p.count(runsAndLeads) > 0 || p.count(hasLaterVoters) > 0 {
+		return false
+	}
+	return p.claim.name == "paused leader" && p.count(running) > 0 || p.claim.name == "paused minority leader" && p.count(p.hasQuorum) > 0
+}
+
 // watchStall plays on without actions. It reports whether clients wait all the time, and nothing commits.
 func (p *player) watchStall() (s stall, stalled bool) {
 	const lead, watched = 200, 100 // ticks; the first are longer than any caption of an action
@@ -164,6 +175,8 @@ func (p *player) watchStall() (s stall, stalled bool) {
 		isState := slices.ContainsFunc(stateClaims, func(c claim) bool { return c.name == p.claim.name })
 		isNews := !isState && p.view.Now.Sub(p.shownAt) <= 70*tick
 		switch {
+		case p.blamesAReplaceableLeader():
+			s.unrelated = p.statement
 		case p.claim.obstacle:
 			s.named++
 		case !p.claim.wait && !isNews:
@@ -181,6 +194,9 @@ func TestEachStallHasATrueSentence(t *testing.T) {
 			g := generator{r, []int{5, 3, 5, 4, 2, 5, 1, 9}[seed%8]}
 			p := newPlayerOf(t, g.header(seed), checksStalls)
 			p.play(600*time.Millisecond, 20*time.Millisecond)
+			if seed%5 == 4 {
+				p.try("pause leader")
+			}
 			for range 3 {
 				for range 1 + r.IntN(3) {
 					if line := g.action(); parses(line) {

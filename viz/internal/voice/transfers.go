@@ -30,7 +30,24 @@ func (in *Instant) transfer() fact {
 	if o := in.absence(l, target, compose("it")); o.exists() {
 		return describe(compose("%v has aborted the transfer, and stays leader: %v %v.", l.ID, target.ID, o.wordings[0])).by(l.ID).withRemedy(o.remedy)
 	}
-	return describe(compose("%v has aborted the transfer, and stays leader: %v did not take over in time.", l.ID, target.ID)).by(l.ID)
+	missed := "take over"
+	if in.wasNeverAsked(l, target) {
+		missed = "catch up"
+	}
+	return describe(compose("%v has aborted the transfer, and stays leader: %v did not %v in time.", l.ID, target.ID, missed)).by(l.ID)
+}
+
+// wasNeverAsked reports whether it is certain that a leader has sent no TimeoutNow to the connected target
+// of its transfer: that message would still be on its way, or would have raised the target's term. The
+// logs cannot tell, because the target may have caught up since.
+func (in *Instant) wasNeverAsked(l, target *cluster.ServerView) bool {
+	wouldArrive := in.Network.Loss == 0 && in.History.lastActionAt == in.History.transferAt
+	wouldCampaign := in.followsFigure2() && !target.DiskFull && target.Raft.Config.IsVoter(target.ID)
+	isOnItsWay := slices.ContainsFunc(in.InFlight, func(m cluster.MessageView) bool {
+		_, asks := m.Payload.(*raft.TimeoutNow)
+		return asks
+	})
+	return wouldArrive && wouldCampaign && !isOnItsWay && target.Raft.Term == l.Raft.Term
 }
 
 // hasLedSinceTransfer reports whether a leader was recently asked for a transfer, and no server has won

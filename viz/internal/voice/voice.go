@@ -329,6 +329,10 @@ func (v *Voice) update(in *Instant) {
 	if in.Stats.Appends > v.appends {
 		states = append(states, in.summary())
 	}
+	if f := in.blockedPromotion(); f.Text != "" {
+		v.told[f.topic] = v.told[f.topic] || f.Text == v.shown.Text // the sentence of its action can say the same
+		states = append(states, f)
+	}
 	for _, f := range states {
 		if f.Text == "" || v.told[f.topic] || v.isQueued(f.topic) {
 			continue

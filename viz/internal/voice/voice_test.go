@@ -94,7 +94,7 @@ func (p *player) hasWrongClock() bool {
 }
 
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
-var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "logs behind", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason"}
+var rareClaims = []string{"one slow disk", "win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "logs behind", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason"}
 
 func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0

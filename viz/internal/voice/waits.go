@@ -46,7 +46,7 @@ func (in *Instant) longWait() fact {
 	if !in.isStalled() {
 		return fact{}
 	}
-	l := in.Leader()
+	l := in.awaitedLeader()
 	c := in.waitingClient(l)
 	if c == nil {
 		if f := in.cutOffClient(); f.About != in.conflict().About { // the conflict of its entry teaches more
@@ -61,7 +61,10 @@ func (in *Instant) longWait() fact {
 	}
 	wait := compose("%v has waited over %v s for %v", client, int64((in.Now.Sub(since)-1)/time.Second), op.owned())
 	if l == nil {
-		return describe(compose("No server leads, and %v.", wait)).while(func(in *Instant) bool { return stillWaits(in) && in.Leader() == nil })
+		nobody := in.nobodyLeads()
+		return describe(compose("%v, and %v.", nobody, wait)).while(func(in *Instant) bool {
+			return stillWaits(in) && in.needsElection() && in.nobodyLeads().text == nobody.text
+		})
 	}
 	id, term := l.ID, l.Raft.Term
 	if o := in.waitObstacle(l, c); o.exists() {
