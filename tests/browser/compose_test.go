@@ -81,6 +81,16 @@ func TestFieldsTakeComposedText(t *testing.T) {
 		r.ok(r.Key(kb.Enter))
 		r.state("the client sends the Put", func(s State) bool { return s.Clients[2].Op == "put fête 日本" })
 	})
+	r.part("a selected part of the text", func(t *testing.T, r *rig) {
+		r.ok(r.Key("/", "put c4 k é1"))
+		for range 2 {
+			r.ok(r.do(chromedp.KeyEvent(kb.ArrowLeft, chromedp.KeyModifiers(input.ModifierShift))))
+		}
+		r.ok(r.Key("v2"))
+		r.holds("field", "put c4 k v2")
+		r.ok(r.Key(kb.Tab, kb.Tab, kb.Enter)) // Close
+		r.until("the dialog is closed", func() bool { return !r.has("field") })
+	})
 	r.part("the log editor", func(t *testing.T, r *rig) {
 		r.ok(r.Key("@", "-", "-", "-"))
 		r.compose("１", "１、１、２", "１、１、２")

@@ -3,6 +3,8 @@
 package browser
 
 import (
+	"math"
+
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 )
@@ -35,6 +37,18 @@ func (p *Page) Click(x, y float64) error {
 		return err
 	}
 	return p.do(chromedp.MouseClickXY(x, y))
+}
+
+// avoidDoubleClick waits before a click or a tap in the place of the last one, until the program takes
+// it as a separate one.
+func (p *Page) avoidDoubleClick(x, y float64) error {
+	const samePlace, frames = 16, 40
+	distance := math.Hypot(x-p.lastX, y-p.lastY)
+	p.lastX, p.lastY = x, y
+	if distance > samePlace {
+		return nil
+	}
+	return p.Frames(frames)
 }
 
 // DoubleClick clicks twice, fast enough for a double-click.

@@ -37,11 +37,12 @@ const Visited = `{"tourDone":true}`
 
 // Page is a tab with the program in it. Only one goroutine may use it.
 type Page struct {
-	ctx    context.Context
-	limit  time.Duration // see hanging
-	close  func()
-	scale  float64
-	script pagedomain.ScriptIdentifier // the script that runs before the page's own
+	ctx          context.Context
+	limit        time.Duration // see hanging
+	close        func()
+	scale        float64
+	script       pagedomain.ScriptIdentifier // the script that runs before the page's own
+	lastX, lastY float64                     // the place of the last click or tap: see avoidDoubleClick
 
 	mu       sync.Mutex // protects requests, which the connection's goroutine appends to
 	requests []string

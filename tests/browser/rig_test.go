@@ -180,6 +180,7 @@ func (n Node) center() (x, y float64) { return n.X + n.W/2, n.Y + n.H/2 }
 func (r *rig) click(id string) {
 	r.t.Helper()
 	x, y := r.node(id).center()
+	r.ok(r.avoidDoubleClick(x, y))
 	r.ok(r.Click(x, y))
 }
 
@@ -187,6 +188,7 @@ func (r *rig) click(id string) {
 func (r *rig) tap(id string) {
 	r.t.Helper()
 	x, y := r.node(id).center()
+	r.ok(r.avoidDoubleClick(x, y))
 	r.ok(r.Tap(x, y))
 }
 

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -138,6 +139,8 @@ type window struct {
 	home    string
 	id      string // the ID of the X window
 	command *exec.Cmd
+	// The place of the last press on a node.
+	lastX, lastY float64
 }
 
 // launch starts the program with the given arguments in its own directory.
@@ -325,5 +328,12 @@ func server(id int) string { return fmt.Sprintf("server/%d", id) }
 func (w *window) press(id string) {
 	w.t.Helper()
 	x, y := w.byID(id).center()
+	const samePlace, doubleClickTicks = 16, 30
+	if math.Hypot(x-w.lastX, y-w.lastY) <= samePlace {
+		now, err := w.read()
+		w.ok(err)
+		w.until("a click is a separate one", func(s state) bool { return s.Tick > now.Tick+doubleClickTicks })
+	}
+	w.lastX, w.lastY = x, y
 	w.click(x, y, "1", 1)
 }

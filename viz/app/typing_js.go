@@ -18,25 +18,30 @@ const retellAfter = 15
 
 // tellTyping tells the page about the open text field.
 func (h *pageHost) tellTyping(g *game) {
-	text := ""
+	message := ""
 	if t, ok := g.shell.Typing(); ok {
 		k := float32(g.scale)
+		text, at := t.Before+t.After, len(t.Before)
+		from, to := min(at, at+t.Extent), max(at, at+t.Extent)
+		if t.Selected {
+			from, to = 0, len(text)
+		}
 		b, err := json.Marshal(map[string]any{
-			"label": t.Label, "mode": t.Mode, "before": t.Before, "after": t.After, "selected": t.Selected,
+			"label": t.Label, "mode": t.Mode, "before": text[:from], "selection": text[from:to], "after": text[to:],
 			"onButton": t.OnButton, "keysOnly": t.KeysOnly,
 			"rect": [4]float32{t.Rect.X * k, t.Rect.Y * k, t.Rect.W * k, t.Rect.H * k},
 		})
 		if err == nil { // always: every field can be encoded
-			text = string(b)
+			message = string(b)
 		}
 	}
 	due := h.retell != 0 && g.tick >= h.retell
 	if due {
 		h.retell = 0
 	}
-	if text != h.typing || due {
-		h.typing = text
-		h.call("field", text)
+	if message != h.typing || due {
+		h.typing = message
+		h.call("field", message)
 	}
 }
 

@@ -170,6 +170,8 @@ type TextField struct {
 	Mono        bool
 	Disabled    bool
 	Selected    bool // the whole text is selected
+	// Extent selects a part of the text: so many bytes after the caret, or before it if negative.
+	Extent int
 }
 
 // TextField draws a text field and adds its node. A long text is shifted so that the caret is
@@ -199,8 +201,14 @@ func (c *Context) TextField(r draw.Rect, f TextField) {
 	if f.Disabled {
 		ink = t.Dim
 	}
-	if focused && f.Selected {
-		c.List.Rect(draw.Rect{X: x - 1, Y: y - size*0.7, W: text.Width(font, size, f.Text) + 2, H: size * 1.4}, 2, t.Accent.Fade(0.3))
+	anchor := min(max(caret+f.Extent, 0), len(f.Text))
+	from, to := min(caret, anchor), max(caret, anchor)
+	if f.Selected {
+		from, to = 0, len(f.Text)
+	}
+	if focused && from < to {
+		left, right := text.Width(font, size, f.Text[:from]), text.Width(font, size, f.Text[:to])
+		c.List.Rect(draw.Rect{X: x + left - 1, Y: y - size*0.7, W: right - left + 2, H: size * 1.4}, 2, t.Accent.Fade(0.3))
 	}
 	if f.Text == "" {
 		c.List.Text(draw.Point{X: inner.X, Y: y}, f.Placeholder, font, size, draw.Left, t.Dim)

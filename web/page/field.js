@@ -10,9 +10,9 @@
 //
 // window.raftariumHost provides, in addition to the functions in loader.js:
 //   field(json)        describes the open field as JSON text: {label, mode, before, after,
-//                      selected, onButton, keysOnly, rect: [x, y, w, h] in screen pixels}; "" for
-//                      none. before and after are the texts before and after the caret. selected
-//                      means that the whole text is selected. mode is the inputmode of HTML.
+//                      selection, onButton, keysOnly, rect: [x, y, w, h] in screen pixels}; "" for
+//                      none. before and after are the texts around the selection, which is
+//                      "" at a plain caret. mode is the inputmode of HTML.
 //                      onButton means that a button beside the field has the focus. keysOnly
 //                      means that the field has no text, and takes each character as a key.
 // The program sets:
@@ -81,12 +81,13 @@
     if (!composing || touched) show(field);
   };
 
-  function show({ before, after, selected }) {
-    const changed = input.value !== before + after;
-    if (changed) input.value = before + after;
-    const [start, end] = selected ? [0, input.value.length] : [before.length, before.length];
+  function show({ before, selection, after }) {
+    const text = before + selection + after;
+    const changed = input.value !== text;
+    if (changed) input.value = text;
+    const [start, end] = [before.length, before.length + selection.length];
     // While the text is the same, a phone knows the position of the caret better.
-    const decides = changed || selected || !touched;
+    const decides = changed || selection || !touched;
     if (decides && (input.selectionStart !== start || input.selectionEnd !== end)) input.setSelectionRange(start, end);
   }
 

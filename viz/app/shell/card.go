@@ -127,6 +127,7 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 	switch off := s.switchedOff(); {
 	case name == "":
 	case preset && (card == headline.SentenceID || card == tipID): // see rulesNote; a tip needs the room
+	case preset && narrow(s.size) && s.guide.TaskOpen(): // the state of the task needs the line
 	case len(off) == 1 && !preset:
 		add("rules/on", act{Action: script.With{Rules: off}}, "Turn "+off[0]+" on", "")
 	default:

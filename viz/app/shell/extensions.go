@@ -44,20 +44,24 @@ func (m *model) offerTip(p disruption.Problem) tip {
 	leader, server := names.Server(p.Leader), names.Server(p.Server)
 	deposed := fmt.Sprintf(" %s then saw a higher term and stepped down, although it had a majority.", leader)
 	const ignoring = "With the extensions pre-vote and leader stickiness, a server asks first, and those that hear a leader ignore it."
+	const asking = " With the extensions, a server asks first, and those that hear a leader ignore it."
 	t := tip{tone: widget.Wrong, next: menuItem{Label: "Replay with the extensions", Intent: withExtensions(p)}}
 	switch p.Kind {
 	case disruption.Returning:
 		t.title = "A returning server deposed " + leader
 		t.text = fmt.Sprintf("While it was cut off from %s, %s timed out and raised its term.", leader, server) + deposed
 		t.more = "With the extension pre-vote, a server raises its term only if a majority would vote for it."
+		t.brief = fmt.Sprintf("%s was cut off and raised its term. ", server) + t.more
 	case disruption.Removed:
 		t.title = "A removed server deposed " + leader
 		t.text = server + " got no heartbeats, so it timed out and raised its term." + deposed
 		t.more = ignoring
+		t.brief = server + " got no heartbeats and raised its term." + asking
 	case disruption.CutLink:
 		t.title = "A cut link deposed " + leader
 		t.text = fmt.Sprintf("%s could not hear %s, so it timed out and raised its term.", server, leader) + deposed
 		t.more = ignoring
+		t.brief = fmt.Sprintf("%s could not hear %s and raised its term.", server, leader) + asking
 	case disruption.DeafLeader:
 		if l := disruption.Blocker(m.view); l == nil || l.ID != p.Leader {
 			return tip{}
@@ -65,6 +69,7 @@ func (m *model) offerTip(p disruption.Problem) tip {
 		t.title = leader + " blocks the cluster"
 		t.text = leader + " gets replies from no majority, so it cannot commit. But its heartbeats still arrive, so the others elect no new leader."
 		t.more = "With the extension check-quorum, a leader steps down if it hears from no majority."
+		t.brief = leader + " cannot commit, but its heartbeats prevent an election. " + t.more
 	}
 	return t
 }

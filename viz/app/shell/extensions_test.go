@@ -88,6 +88,9 @@ func TestEachProblemOffersAReplayThatRemovesIt(t *testing.T) {
 			}
 			r.Layout()
 			checkLayout(t, r)
+			if told := r.headlineIn.Text + strings.Join(r.headlineIn.More, ""); !strings.Contains(told, "With the extension") {
+				t.Errorf("seed %d: the offer does not say what the extensions do: %q", seed, told)
+			}
 			faults, cuts := r.lines(), len(r.view.Network.Cuts)
 
 			r.click("tip/next")

@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"slices"
+
 	"raftarium/kv"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/cards"
@@ -23,6 +25,9 @@ type Typing struct {
 	Rect          draw.Rect
 	// Selected reports that the whole text is selected.
 	Selected bool
+	// Extent is the size of a selected part in bytes: at the start of After, or at the end of Before if
+	// it is negative.
+	Extent int
 	// OnButton reports that Tab has moved the focus from the field to a button of its dialog.
 	OnButton bool
 	// KeysOnly reports that there is no text to edit: the grid of the log editor takes each character as
@@ -83,6 +88,7 @@ func (s *Shell) Typing() (t Typing, ok bool) {
 	}
 	at := f.Caret()
 	t = Typing{Label: n.Label, Mode: s.fieldMode(), Before: f.Text[:at], After: f.Text[at:], Rect: n.Rect, Selected: f.Selected}
+	t.Extent = f.View(n.ID).Extent
 	t.OnButton = s.onDialogButton()
 	return t, true
 }
@@ -98,7 +104,13 @@ func (s *Shell) typingInGrid() (t Typing, ok bool) {
 
 // onDialogButton reports whether the focus is on a button of a dialog that has a field.
 func (s *Shell) onDialogButton() bool {
-	return s.dialogHasField() && s.focus != "" && s.focus != fieldID
+	if !s.dialogHasField() || s.focus == fieldID {
+		return false
+	}
+	// The focus may still be on the control that has opened the dialog.
+	dialog := slices.IndexFunc(s.tree.Nodes, func(n ui.Node) bool { return n.Role == ui.RoleDialog })
+	focused := slices.IndexFunc(s.tree.Nodes, func(n ui.Node) bool { return n.ID == s.focus })
+	return dialog >= 0 && focused > dialog
 }
 
 // TextAt returns the keyboard for the field that is at p or that a tap at p opens. It returns "" if
@@ -177,13 +189,17 @@ func (s *Shell) typing(f *widget.Field, in *ui.Input) {
 	if len(in.Runes) > 0 {
 		f.Insert(string(in.Runes))
 		s.dirty = true
+		if onButton { // Enter must submit the typed text
+			s.focus = fieldID
+			onButton = false
+		}
 	}
 	for _, k := range in.Keys {
 		s.dirty = true
 		switch k.Name {
 		case "Enter":
 			// A held Enter has opened the field, and must not submit it.
-			pressed := k.Repeat || onButton && s.browsing() && s.Press(s.focus, false)
+			pressed := k.Repeat || onButton && s.Press(s.focus, false)
 			if !pressed {
 				s.Enter()
 			}
@@ -196,7 +212,11 @@ func (s *Shell) typing(f *widget.Field, in *ui.Input) {
 			s.moveFocus(k.Shift)
 			return
 		default:
-			f.Key(k.Name)
+			if k.Shift {
+				f.ShiftKey(k.Name)
+			} else {
+				f.Key(k.Name)
+			}
 		}
 	}
 }

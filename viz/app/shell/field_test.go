@@ -78,3 +78,70 @@ func TestPhoneKeyboardInputArrives(t *testing.T) {
 		t.Errorf("the field holds %q with the caret at %d", r.field.Text, r.field.Caret())
 	}
 }
+
+func TestTabAndEnterFollowTheFocusInEachDialogWithAField(t *testing.T) {
+	for d, kind := range dialogKinds {
+		if kind.form == nil || kind.draw != nil {
+			continue
+		}
+		for _, opener := range []string{"", "button/more"} {
+			r := open(t, laptop).lead()
+			r.renamed = r.travel.Current()
+			r.focus = opener
+			r.Apply(showDialog{Dialog(d)})
+			r.tick(1)
+			r.Type("crash s1", "")
+			for _, step := range [][2]string{
+				{"Tab", "dialog/ok"}, {"Shift+Tab", fieldID}, {"Shift+Tab", "dialog/close"},
+				{"Tab", fieldID}, {"Tab", "dialog/ok"}, {"Tab", "dialog/close"},
+			} {
+				r.key(step[0])
+				if r.focus != step[1] {
+					t.Errorf("%s: %s leads to %q, want %q", kind.form.title, step[0], r.focus, step[1])
+				}
+			}
+			r.key("Enter")
+			r.did()
+			if r.dialog != noDialog {
+				t.Errorf("%s: Enter on Close leaves the dialog open", kind.form.title)
+			}
+		}
+	}
+}
+
+func TestEnterSubmitsTheTextThatWasJustTyped(t *testing.T) {
+	for _, focus := range []string{"button/more", "dialog/close", "dialog/ok"} {
+		r := open(t, laptop).lead()
+		r.Apply(showDialog{dialogCommand})
+		r.tick(1)
+		r.focus = focus
+		r.typeText("crash")
+		r.Type("crash s1", "")
+		r.key("Enter")
+		r.did("crash s1")
+	}
+}
+
+func TestShiftSelectsAPartOfAField(t *testing.T) {
+	for _, c := range []struct{ keys, want string }{
+		{"Shift+ArrowLeft Shift+ArrowLeft", "crash x"},
+		{"Shift+ArrowLeft Shift+ArrowLeft Shift+ArrowRight", "crash éx"},
+		{"Home Shift+ArrowRight Delete", "xrash é1"},
+		{"ArrowLeft Shift+Home Backspace", "x1"},
+		{"ArrowLeft ArrowLeft Shift+End", "crash x"},
+		{"Shift+ArrowLeft Shift+ArrowLeft ArrowRight", "crash é1x"},
+		{"Home Shift+End ArrowLeft", "xcrash é1"},
+		{"Shift+Backspace", "crash éx"},
+	} {
+		r := open(t, laptop)
+		r.Apply(showDialog{dialogCommand})
+		r.Type("crash é1", "")
+		for key := range strings.FieldsSeq(c.keys) {
+			r.key(key)
+		}
+		r.typeText("x")
+		if r.field.Text != c.want {
+			t.Errorf("%s and x give %q, want %q", c.keys, r.field.Text, c.want)
+		}
+	}
+}

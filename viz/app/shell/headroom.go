@@ -52,7 +52,7 @@ func (s *Shell) keepServersInPlace(grown areas, n *needs) areas {
 // The heights at which the logs are still legible, at scale 1.
 const (
 	logsHeading = 22
-	leastLogRow = 15
+	leastLogRow = 14.5
 )
 
 // divideAboveLogs leaves the first line of the card above the cluster, and puts the rest above the

@@ -270,3 +270,24 @@ func TestOnAPhoneACardLeavesTheSentenceTheLogsAndItsSubjectVisible(t *testing.T)
 		}
 	}
 }
+
+func TestAViolationBelowANoteDoesNotMoveTheServersOfAPhone(t *testing.T) {
+	r := open(t, handset)
+	r.OpenAddress("open=election-restriction&step=1", true)
+	r.settle()
+	before := r.areas.stage
+	for ticks := 0; !r.player.Alarm; ticks++ {
+		if ticks == 20_000 {
+			t.Fatal("the run has no violation")
+		}
+		if !r.player.Playing {
+			r.Apply(playPause{})
+		}
+		r.Elapse()
+	}
+	r.Layout()
+	checkLayout(t, r)
+	if r.areas.stage != before {
+		t.Errorf("the stage moves from %v to %v", before, r.areas.stage)
+	}
+}

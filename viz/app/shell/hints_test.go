@@ -12,6 +12,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/lecture"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -77,6 +78,11 @@ func (r *rig) canFollow(in instruction) bool {
 
 // Some labels exist only after earlier steps, so the test looks for them along a solution of the task.
 func TestEachLabelThatAHintNamesExists(t *testing.T) {
+	t.Run("stage", func(t *testing.T) { checkLabelsOfHints(t, false) })
+	t.Run("presentation", func(t *testing.T) { checkLabelsOfHints(t, true) })
+}
+
+func checkLabelsOfHints(t *testing.T, presenting bool) {
 	checked := 0
 	for _, sc := range scenarios.Library() {
 		missing := instructions(sc.Hints())
@@ -86,6 +92,7 @@ func TestEachLabelThatAHintNamesExists(t *testing.T) {
 		checked += len(missing)
 		r := open(t, laptop)
 		r.Apply(openListed{Scenario: &sc})
+		r.Apply(present{presenting})
 		r.Apply(toStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
 		r.settle()
 		text, err := os.ReadFile(filepath.Join("..", "..", "..", "tests", "scenarios", "testdata", sc.Name+".solution"))
@@ -109,5 +116,33 @@ func TestEachLabelThatAHintNamesExists(t *testing.T) {
 	}
 	if checked < 20 {
 		t.Errorf("the test found only %d instructions", checked)
+	}
+}
+
+func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
+	for _, sc := range scenarios.Library() {
+		if len(sc.Hints()) == 0 {
+			continue
+		}
+		r := open(t, handset)
+		r.Apply(openListed{Scenario: &sc})
+		r.Apply(toStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
+		r.settle()
+		r.must(r.Do("isolate s1"))
+		for _, hint := range sc.Hints() {
+			r.pressNodes("stops/hint")
+			r.tick(1)
+			r.find("caption/more/1", r.forDevice(hint))
+			for _, id := range []string{"caption/lead", "caption/text", "caption/more/1"} {
+				r.headline.ScrollTo(0)
+				r.Layout()
+				atTop := r.node(id).Rect
+				r.headline.ScrollTo(widget.ScrollEnd)
+				r.Layout()
+				if atEnd := r.node(id).Rect; atEnd != atTop {
+					t.Errorf("%s: with the hint %q, %s scrolls from %v to %v", sc.Name, hint, id, atTop, atEnd)
+				}
+			}
+		}
 	}
 }

@@ -277,7 +277,13 @@ func outside(r, area draw.Rect, margin float32) float32 {
 
 // nextStop returns the next node for Tab. "" is the stage, which comes between the last panel and
 // the first.
-func (s *Shell) nextStop(back bool) string { return ui.NextStop(&s.tree, s.focus, back) }
+func (s *Shell) nextStop(back bool) string {
+	from := s.focus
+	if s.dialogHasField() && !s.onDialogButton() {
+		from = fieldID
+	}
+	return ui.NextStop(&s.tree, from, back)
+}
 
 // panelKey handles a key while a control has the focus, or a dialog or menu is open.
 func (s *Shell) panelKey(k ui.Key) {

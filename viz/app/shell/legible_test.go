@@ -117,3 +117,13 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 		}
 	}
 }
+
+func TestLargeTypeNamesAWindowWithoutRoom(t *testing.T) {
+	for size, cramped := range map[draw.Point]bool{laptop: true, wide: false, handset: false} {
+		r := open(t, size)
+		r.key("W")
+		if r.toast.speaks() != cramped {
+			t.Errorf("%v: the toast is %+v", size, r.toast)
+		}
+	}
+}

@@ -63,12 +63,13 @@ type model struct {
 	askedAt playback.Playhead // the instant for which it holds
 
 	dialogs
-	focus  string // the node with the keyboard's focus; "" is the stage
-	menu   *menu
-	toast  *toast
-	phone  bool   // the last layout was that of a phone
-	saving string // the extension of a requested picture of the view
-	shot   bool   // a picture of the window was requested
+	focus   string // the node with the keyboard's focus; "" is the stage
+	menu    *menu
+	toast   *toast
+	phone   bool   // the last layout was that of a phone
+	cramped bool   // the window has no room for larger type
+	saving  string // the extension of a requested picture of the view
+	shot    bool   // a picture of the window was requested
 
 	shownBar shownBar
 	proposed string // the result of proposedNode for this layout

@@ -45,7 +45,7 @@ func (s *Shell) pointer(in *ui.Input) {
 			s.request(g.Move(s.input(in)))
 		}
 	case in.Click:
-		s.click(in)
+		s.clickOnce(in)
 	}
 	if in.Released {
 		s.drop()

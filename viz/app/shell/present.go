@@ -100,9 +100,7 @@ func (m *model) slideCaption() guide.Caption {
 		return guide.Caption{Stop: guide.NoStop, Caption: widget.Caption{Text: m.sentenceNow().Text}}
 	}
 	c := m.guide.Caption()
-	if _, task := m.guide.Task(); task {
-		c.More = c.More[max(len(c.More)-1, 0):] // one hint at a time
-	} else if m.guide.Strayed() {
+	if _, task := m.guide.Task(); !task && m.guide.Strayed() {
 		c.More = []string{backToLecture}
 	}
 	return c
@@ -146,13 +144,19 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 	} else if s.areas.narrow {
 		buttons = slices.Delete(buttons, 1, 2)
 	}
+	if s.guide.TaskOpen() && !s.guide.OnTheWay() {
+		stop := s.guide.Current()
+		buttons = append(buttons, ui.Button{ID: s.on("stops/again", toStop(stop)), Label: tryAgainLabel, Disabled: s.guide.At(stop)})
+	}
 	for _, b := range buttons {
 		c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 	}
 	clock, size := names.Clock(s.view.Now.Duration()), min(ui.SizeSmall*s.areas.scale, r.H*0.75)
 	if s.guide.Active() {
-		if stop := s.guide.Caption().Stop; stop != guide.NoStop {
-			clock += "   " + s.stopCount(stop)
+		stop := s.guide.Caption().Stop
+		counted := clock + "   " + s.stopCount(stop)
+		if stop != guide.NoStop && c.Width(draw.Sans, size, counted) <= r.W {
+			clock = counted
 		}
 	}
 	c.Label(draw.Point{X: widget.CutLeft(&r, 11*size).X, Y: r.Center().Y}, "clock", clock, draw.Sans, size, draw.Left, c.Theme.Dim, false)

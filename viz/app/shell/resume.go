@@ -1,6 +1,10 @@
 package shell
 
 import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/ui"
 )
@@ -36,6 +40,24 @@ func (m *model) awaitsPlay() bool {
 	}
 	praise, _ := m.guide.Task() // after a solved task, the next step is the next stop
 	return !m.timeIsBlocked() && !m.speaker.Waits(p) && praise == ""
+}
+
+// changesNothing reports whether an action finds no server or link to act on.
+func changesNothing(v *cluster.View, a script.Action) bool {
+	none := func(is func(cluster.ServerView) bool) bool { return !slices.ContainsFunc(v.Servers, is) }
+	switch a := a.(type) {
+	case script.Heal:
+		return len(v.Network.Cuts) == 0
+	case script.Restart:
+		return a.Servers.All && none(func(s cluster.ServerView) bool { return !s.Up })
+	case script.Crash:
+		return a.Servers.All && none(func(s cluster.ServerView) bool { return s.Up })
+	case script.Pause:
+		return a.Servers.All && none(func(s cluster.ServerView) bool { return s.Up && !s.Paused })
+	case script.Resume:
+		return a.Servers.All && none(func(s cluster.ServerView) bool { return s.Paused })
+	}
+	return false
 }
 
 // yieldHighlight takes the highlight from a button while Play or the card of a client has it.

@@ -102,3 +102,16 @@ func TestOnlyPlayIsHighlightedAfterAnActionInAPause(t *testing.T) {
 		t.Errorf("after time has passed, the highlighted controls are %q", got)
 	}
 }
+
+func TestAnActionWithoutAnEffectDoesNotProposePlay(t *testing.T) {
+	for _, lines := range [][]string{{"restart all"}, {"heal"}, {"resume all"}, {"crash all", "crash all"}, {"pause all", "pause all"}} {
+		r := open(t, laptop).lead()
+		for i, line := range lines {
+			r.must(r.Do(line))
+			r.tick(1)
+			if hasEffect := i < len(lines)-1; r.awaitsPlay() != hasEffect {
+				t.Errorf("after %q, the sentence is %q", lines[:i+1], r.sentenceNow().Text)
+			}
+		}
+	}
+}

@@ -171,7 +171,14 @@ func mouse(p draw.Point, left, pressed, released bool) Tick {
 
 func (r *rig) move(p draw.Point) { r.do(mouse(p, false, false, false)) }
 
+// clickAt makes a single click, however recent the last one is.
 func (r *rig) clickAt(p draw.Point) {
+	r.lastClick = pastClick{}
+	r.clickAgain(p)
+}
+
+// clickAgain clicks at once, which may complete a double click.
+func (r *rig) clickAgain(p draw.Point) {
 	r.move(p)
 	r.do(mouse(p, true, true, false))
 	r.do(mouse(p, false, false, true))
@@ -215,6 +222,7 @@ func (r *rig) drag(shift bool, points ...draw.Point) {
 
 // tap taps with a finger that is down for one tick.
 func (r *rig) tap(p draw.Point) {
+	r.lastClick = pastClick{}
 	r.do(Tick{Devices: ui.Devices{Fingers: []ui.Finger{{ID: 1, At: p}}}})
 	r.do(Tick{Devices: ui.Devices{Fingers: []ui.Finger{{ID: 1, At: p, End: true}}}})
 	r.tick(1)

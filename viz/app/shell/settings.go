@@ -151,7 +151,13 @@ func foldsOnly(folds string) string {
 // setLarge switches between large type, for a projector, and normal type.
 type setLarge struct{ On bool }
 
-func (i setLarge) apply(m *model) { m.settings.Large = i.On; m.remember() }
+func (i setLarge) apply(m *model) {
+	m.settings.Large = i.On
+	m.remember()
+	if i.On && m.cramped && !m.presenting {
+		m.say("The window is too small for larger type. Enlarge it, or start the presentation.", false)
+	}
+}
 
 // setTheme overrides the colours of the system.
 type setTheme struct{ Choice choice }

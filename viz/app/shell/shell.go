@@ -76,7 +76,8 @@ type Shell struct {
 	gesture widget.Gesture
 	shift   bool // the Shift key is held
 
-	beforeCard string // the node that gets the focus back when the card closes
+	lastClick  pastClick // the zero value after any later intent
+	beforeCard string    // the node that gets the focus back when the card closes
 }
 
 // Tick is the input of one tick.
@@ -156,6 +157,7 @@ func (s *Shell) KeepRun() { s.places.kept = s.travel }
 // Apply applies an intent, as a control does.
 func (s *Shell) Apply(i intent) {
 	i.apply(&s.model)
+	s.lastClick = pastClick{}
 	s.dirty = true
 }
 
@@ -186,6 +188,7 @@ func (s *Shell) Say(text string, bad bool) { s.say(text, bad); s.dirty = true }
 func (s *Shell) Update(t Tick) bool {
 	if t.Size != s.size {
 		s.size = t.Size
+		s.cramped = largestZoom(float64(t.Size.X), float64(t.Size.Y)) < visibleZoom
 		s.dirty = true
 	}
 	s.step(&t)
@@ -260,6 +263,14 @@ func (s *Shell) Zoom(w, h float64) float64 {
 	if !s.settings.Large || s.presenting {
 		return 1
 	}
+	return largestZoom(w, h)
+}
+
+// visibleZoom is the least magnification that a user notices.
+const visibleZoom = 1.1
+
+// largestZoom returns the magnification of large type for a window of the given size in points.
+func largestZoom(w, h float64) float64 {
 	fit := min(w/zoomWidth, h/zoomHeight)
 	switch size := (draw.Point{X: float32(w), Y: float32(h)}); {
 	case isLandscape(size):

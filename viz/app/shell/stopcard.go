@@ -21,6 +21,9 @@ func (s *Shell) stopCard() headline.Card {
 	if s.presenting {
 		now = s.slideCaption()
 	}
+	if s.guide.TaskOpen() && (s.presenting || narrow(s.size)) {
+		now.More = now.More[max(len(now.More)-1, 0):] // there is room for one hint
+	}
 	c := headline.Card{ID: "caption", Caption: now.Caption}
 	if _, task := s.guide.Task(); s.guide.Strayed() && !task { // the caption has the sentence
 		s.pointAt(&c, s.sentenceNow())
@@ -73,6 +76,9 @@ func (m *model) stopCount(stop int) string {
 	return strconv.Itoa(stop+1) + " of " + strconv.Itoa(len(m.guide.Stops()))
 }
 
+// tryAgainLabel is the label of the button that returns to the start of a task. Hints name it.
+const tryAgainLabel = "Try again"
+
 // stopButtons returns the buttons that move through the stops, the most important first.
 func (s *Shell) stopButtons(now *guide.Caption) []ui.Button {
 	next := ui.Button{ID: s.onFor("stops/next", nextStop{}, command("later")), Label: "Next", Kind: ui.Primary, Icon: draw.IconChevronRight, IconAfter: true}
@@ -102,7 +108,7 @@ func (s *Shell) stopButtons(now *guide.Caption) []ui.Button {
 		s.on(next.ID, showDialog{dialogLibrary})
 	}
 	if task && !s.guide.At(now.Stop) {
-		back.Label = "Try again"
+		back.Label = tryAgainLabel
 		s.on(back.ID, toStop(now.Stop))
 	}
 	if !task || praise != "" {

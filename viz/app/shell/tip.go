@@ -19,6 +19,7 @@ import (
 type tip struct {
 	title, text string
 	more        string // a remark for wide screens
+	brief       string // replaces text and more on a phone, unless it is ""
 	tone        widget.Tone
 	next, other menuItem // its buttons; each may be empty
 	lesson      menuItem // the way to the course, at the end of a story
@@ -158,6 +159,9 @@ func (s *Shell) tipCard() headline.Card {
 	}
 	if t.more != "" && wide {
 		c.More = []string{t.more}
+	}
+	if t.brief != "" && !wide {
+		c.Text = t.brief
 	}
 	return c
 }

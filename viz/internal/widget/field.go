@@ -18,6 +18,7 @@ type Field struct {
 	// Selected reports that the whole text is selected, so that typing replaces it.
 	Selected bool
 	after    int // bytes of Text after the caret
+	extent   int // bytes from the caret to the other end of a selected part; negative to the left
 }
 
 // Caret returns the position of the caret, in bytes from the start of the text.
@@ -25,13 +26,14 @@ func (f *Field) Caret() int { return max(len(f.Text)-f.after, 0) }
 
 // View returns the widget of the field, without a label.
 func (f *Field) View(id string) ui.TextField {
-	return ui.TextField{ID: id, Text: f.Text, Caret: f.Caret(), Error: f.Error, Selected: f.Selected}
+	return ui.TextField{ID: id, Text: f.Text, Caret: f.Caret(), Error: f.Error, Selected: f.Selected, Extent: f.extent}
 }
 
 // SelectAll selects the whole text.
 func (f *Field) SelectAll() {
 	f.Selected = f.Text != ""
 	f.after = 0
+	f.extent = 0
 }
 
 // Set replaces the text with the parts before and after the caret. It drops control characters, and
@@ -45,6 +47,7 @@ func (f *Field) Set(before, after string) {
 	}
 	f.after = len(after)
 	f.Selected = false
+	f.extent = 0
 }
 
 // Insert puts a text at the caret, or in the place of the selection.
@@ -58,33 +61,76 @@ func (f *Field) Insert(text string) {
 
 // Key applies a key that deletes text or moves the caret. Other keys have no effect.
 func (f *Field) Key(name string) {
-	before, after := f.unselected()
-	_, left := utf8.DecodeLastRuneInString(before)
-	_, right := utf8.DecodeRuneInString(after)
+	from, to := f.selection()
 	switch {
-	case name == "Backspace":
-		f.Set(before[:len(before)-left], after)
-	case name == "Delete":
-		f.Set(before, after[right:])
-	case name == "Home" || name == "ArrowLeft" && f.Selected:
-		f.moveCaret(0)
-	case name == "End":
-		f.moveCaret(len(f.Text))
-	case name == "ArrowLeft":
-		f.moveCaret(f.Caret() - left)
-	case name == "ArrowRight":
-		f.moveCaret(f.Caret() + right)
+	case name == "Backspace" && from == to:
+		f.Set(f.Text[:f.destination("ArrowLeft")], f.Text[to:])
+	case name == "Delete" && from == to:
+		f.Set(f.Text[:from], f.Text[f.destination("ArrowRight"):])
+	case name == "Backspace" || name == "Delete":
+		f.Set(f.unselected())
+	case name == "ArrowLeft" && from < to:
+		f.moveCaret(from)
+	case name == "ArrowRight" && from < to:
+		f.moveCaret(to)
+	case movesCaret(name):
+		f.moveCaret(f.destination(name))
 	}
+}
+
+// ShiftKey applies a key that is pressed with Shift. A move of the caret then changes the selection.
+func (f *Field) ShiftKey(name string) {
+	if !movesCaret(name) {
+		f.Key(name)
+		return
+	}
+	anchor := f.anchor()
+	f.moveCaret(f.destination(name))
+	f.extent = anchor - f.Caret()
+}
+
+func movesCaret(key string) bool {
+	return key == "Home" || key == "End" || key == "ArrowLeft" || key == "ArrowRight"
+}
+
+// destination returns the position to which a key moves the caret.
+func (f *Field) destination(key string) int {
+	at := f.Caret()
+	switch key {
+	case "Home":
+		return 0
+	case "ArrowLeft":
+		_, size := utf8.DecodeLastRuneInString(f.Text[:at])
+		return at - size
+	case "ArrowRight":
+		_, size := utf8.DecodeRuneInString(f.Text[at:])
+		return at + size
+	}
+	return len(f.Text)
 }
 
 func (f *Field) moveCaret(to int) { f.Set(f.Text[:to], f.Text[to:]) }
 
+// anchor returns the end of the selection that is not the caret. Without a selection, it is the caret.
+func (f *Field) anchor() int {
+	if f.Selected {
+		return 0
+	}
+	return min(max(f.Caret()+f.extent, 0), len(f.Text))
+}
+
+// selection returns the limits of the selection in bytes. Without one, both are the caret.
+func (f *Field) selection() (from, to int) {
+	if f.Selected {
+		return 0, len(f.Text)
+	}
+	return min(f.Caret(), f.anchor()), max(f.Caret(), f.anchor())
+}
+
 // unselected returns the text before and after the caret, without the selection.
 func (f *Field) unselected() (before, after string) {
-	if f.Selected {
-		return "", ""
-	}
-	return f.Text[:f.Caret()], f.Text[f.Caret():]
+	from, to := f.selection()
+	return f.Text[:from], f.Text[to:]
 }
 
 // typable returns the characters of a text that a field accepts, up to a limit in bytes.
