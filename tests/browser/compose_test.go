@@ -84,7 +84,7 @@ func TestFieldsTakeComposedText(t *testing.T) {
 	r.part("a selected part of the text", func(t *testing.T, r *rig) {
 		r.ok(r.Key("/", "put c4 k é1"))
 		for range 2 {
-			r.ok(r.do(chromedp.KeyEvent(kb.ArrowLeft, chromedp.KeyModifiers(input.ModifierShift))))
+			r.ok(r.do(chromedp.KeyEvent(kb.ArrowLeft, chromedp.KeyModifiers(chromedp.ModifierShift))))
 		}
 		r.ok(r.Key("v2"))
 		r.holds("field", "put c4 k v2")
