@@ -20,6 +20,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/slow"
+	"raftarium/viz/draw"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/voice"
 )
@@ -469,6 +470,7 @@ func TestAnOwnOperationShowsItsResultSoon(t *testing.T) {
 					l.Layout()
 					l.fill(fmt.Sprint("client/", client), "own", "v")
 					l.click("card/" + kind)
+					l.move(draw.Point{}) // a message under the pointer would slow time down
 					l.note()
 					took := l.untilSaid(fmt.Sprint("^C", client, results[kind]))
 					longest = max(longest, took)
