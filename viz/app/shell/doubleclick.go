@@ -47,6 +47,7 @@ func (s *Shell) clickOnce(in *ui.Input) {
 	distance := math.Hypot(float64(in.Start.X-last.at.X), float64(in.Start.Y-last.at.Y))
 	isDouble := s.tick < last.until && distance <= doubleClickPoints
 	if isDouble && target != last.target {
+		s.lastClick.until = s.tick + doubleClickTicks // a series of clicks may go on
 		return
 	}
 	s.click(in)

@@ -61,7 +61,10 @@ func TestOneClickTooManyOnNextDoesNotActInTheTask(t *testing.T) {
 		}
 		r.clickAgain(next)
 	}
-	r.clickAgain(next)
+	for range 5 { // the series is longer than a double click
+		r.clickAgain(next)
+		r.tick(doubleClickTicks / 2)
+	}
 	if r.guide.Strayed() {
 		t.Errorf("the click acts: %q", r.last())
 	}

@@ -12,6 +12,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/lecture"
+	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -144,5 +145,42 @@ func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+// openTask opens the task of a lesson.
+func openTask(t *testing.T, size draw.Point, address string) *rig {
+	r := open(t, size)
+	r.OpenAddress(address, true)
+	r.Apply(toStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
+	r.settle()
+	return r
+}
+
+func TestAPhoneStartsTheHintsAgainAfterTheLast(t *testing.T) {
+	r := openTask(t, handset, "open=lesson-4")
+	hints := r.origin.file.Hints()
+	for _, hint := range slices.Concat(hints, hints) {
+		r.click("stops/hint")
+		r.tick(1)
+		r.find("caption/more/1", r.forDevice(hint))
+	}
+}
+
+func TestAHintOfAPresentationKeepsTheAttempt(t *testing.T) {
+	r := openTask(t, laptop, "open=lesson-4&present=1")
+	r.must(r.Do("timeout s2"))
+	for _, hint := range r.origin.file.Hints() {
+		r.key("PageDown")
+		r.settle()
+		if !r.guide.Strayed() {
+			t.Fatalf("the hint %q has ended the attempt", hint)
+		}
+		r.find("caption/more/1", hint)
+	}
+	r.key("PageDown")
+	r.settle()
+	if r.guide.Strayed() {
+		t.Error("after the last hint, Page Down does not return to the lecture")
 	}
 }

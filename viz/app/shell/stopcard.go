@@ -118,7 +118,9 @@ func (s *Shell) stopButtons(now *guide.Caption) []ui.Button {
 	next.Kind = ui.Quiet
 	next.Icon = draw.NoIcon
 	if len(s.origin.file.Hints()) > 0 {
-		return []ui.Button{{ID: s.on("stops/hint", showHint{}), Label: "Hint", Disabled: !s.guide.HintDue()}, next, back}
+		repeats := narrow(s.size) && s.guide.TaskOpen() // a phone shows one hint at a time
+		hint := ui.Button{ID: s.on("stops/hint", showHint{}), Label: "Hint", Disabled: !s.guide.HintDue() && !repeats}
+		return []ui.Button{hint, next, back}
 	}
 	return []ui.Button{next, back}
 }

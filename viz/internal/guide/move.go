@@ -90,7 +90,7 @@ func (g *Guide) Pass(d time.Duration) bool {
 func (g *Guide) Next() bool {
 	presenting := g.owner.Setting().Presenting
 	praise, inTask := g.Task()
-	returns := g.Strayed() && (!inTask || presenting && praise == "")
+	returns := g.Strayed() && (!inTask || presenting && praise == "" && !g.HintDue())
 	switch next := g.Following(); {
 	case g.player.Seeking():
 	case g.OnTheWay():

@@ -45,8 +45,11 @@ func (g *Guide) passInTask(to netsim.Time) {
 // HintDue reports whether an open task has a hint that is not shown yet.
 func (g *Guide) HintDue() bool { return g.TaskOpen() && g.hints < len(g.owner.Setting().File.Hints()) }
 
-// ShowHint shows one more hint of the task.
+// ShowHint shows one more hint of the task. After the last one, it starts again.
 func (g *Guide) ShowHint() {
+	if g.hints >= len(g.owner.Setting().File.Hints()) {
+		g.hints = 0
+	}
 	g.hints++
 	g.owner.Hinted()
 }
