@@ -144,14 +144,13 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 	} else if s.areas.narrow {
 		buttons = slices.Delete(buttons, 1, 2)
 	}
-	if s.guide.TaskOpen() && !s.guide.OnTheWay() {
-		stop := s.guide.Current()
-		buttons = append(buttons, ui.Button{ID: s.on("stops/again", toStop(stop)), Label: tryAgainLabel, Disabled: s.guide.At(stop)})
-	}
 	for _, b := range buttons {
 		c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 	}
 	clock, size := names.Clock(s.view.Now.Duration()), min(ui.SizeSmall*s.areas.scale, r.H*0.75)
+	if s.guide.TaskOpen() && !s.guide.OnTheWay() {
+		s.drawTryAgain(&r, size)
+	}
 	if s.guide.Active() {
 		stop := s.guide.Caption().Stop
 		counted := clock + "   " + s.stopCount(stop)
@@ -169,4 +168,18 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 	if text != "" && c.Width(draw.Sans, size, text) < r.W {
 		c.Label(r.Center(), "present/note", text, draw.Sans, size, draw.Center, color, false)
 	}
+}
+
+// drawTryAgain cuts the button Try again from the right of a presentation's bar. Hints name it, so the
+// audience must be able to read its label, which has the given font size.
+func (s *Shell) drawTryAgain(bar *draw.Rect, size float32) {
+	c, stop := &s.ctx, s.guide.Current()
+	b := ui.Button{ID: s.on("stops/again", toStop(stop)), Label: tryAgainLabel, IconOnly: true, Disabled: s.guide.At(stop)}
+	r := widget.CutRight(bar, c.Width(draw.Sans, size, b.Label)+2*size)
+	c.Button(r, b)
+	ink := c.Theme.Text
+	if b.Disabled {
+		ink = c.Theme.Dim
+	}
+	c.List.Text(r.Center(), b.Label, draw.Sans, size, draw.Center, ink)
 }
