@@ -186,23 +186,18 @@ func (in *Instant) laggingLearner(l *cluster.ServerView, c *cluster.ChangeView) 
 		if s == nil || s.Standing != cluster.Learner {
 			continue
 		}
-		o := in.absence(l, s, compose("the leader, %v", l.ID))
-		switch {
-		case o.exists():
-		case s.DiskFull:
-			o = newObstacle(FreeDisks, "has a full disk")
-		case matchIndex(l, id) < l.Raft.Commit:
-			lagging = describe(compose("%v is not promoted yet: it must first catch up with the log of %v.", id, l.ID)).by(id)
-		}
-		if o.exists() {
+		if o := in.handicap(l, s, compose("the leader, %v", l.ID)); o.exists() {
 			return describe(compose("%v is not promoted yet: it %v.", id, o.wordings[0])).by(id).withRemedy(o.remedy)
+		}
+		if matchIndex(l, id) < l.Raft.Commit {
+			lagging = describe(compose("%v is not promoted yet: it must first catch up with the log of %v.", id, l.ID)).by(id)
 		}
 	}
 	return lagging
 }
 
-// absence returns the reason for which a server exchanges no messages with a leader, as a predicate.
-func (in *Instant) absence(l, s *cluster.ServerView, leaderName phrase) obstacle {
+// handicap returns the reason for which a server cannot store the entries of a leader, as a predicate.
+func (in *Instant) handicap(l, s *cluster.ServerView, leaderName phrase) obstacle {
 	switch {
 	case !s.Up:
 		return newObstacle(Restart, "is down")
@@ -210,6 +205,8 @@ func (in *Instant) absence(l, s *cluster.ServerView, leaderName phrase) obstacle
 		return newObstacle(Resume, "is paused")
 	case !in.connected(l, s):
 		return newObstacle(Heal, "is cut off from %v", leaderName)
+	case s.DiskFull:
+		return newObstacle(FreeDisks, "has a full disk")
 	}
 	return obstacle{}
 }

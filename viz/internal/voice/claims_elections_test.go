@@ -73,7 +73,7 @@ var electionClaims = []claim{
 			countIsTrue := votes == m.number(3) && p.size() == m.number(4) && p.isMajority(votes)
 			return p.hasJustWon(id, m.term(2)) && (m[3] == "" || countIsTrue)
 		}},
-	{name: "win beside an old leader", pattern: `COUNT leaders: S# wins term #, (?:and SERVERS (?:does|do) not know it|but SERVERS still leads? (?:term #|too))`,
+	{name: "win beside an old leader", pattern: `COUNT leaders: S# wins term #, (?:and SERVERS (?:does|do) not know it|but (?:the paused )?SERVERS still leads? (?:term #|too))`,
 		happened: func(p *player, m match) bool { return p.hasJustWon(m.server(2), m.term(3)) },
 		holds: func(p *player, m match) bool {
 			named := serversIn(m[4] + m[5])

@@ -127,7 +127,21 @@ var waitClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return p.server(m.server(1)).Raft.Transferee == m.server(2) && p.isAbsent(m.server(2), m[3])
 		}},
-	{name: "aborted transfer", pattern: `S# has aborted the transfer, and stays leader: S# (?:ABSENT|did not (take over|catch up) in time)`, obstacle: true,
+	{name: "transfer to a full disk", pattern: `S# tries to hand over, but S# has a full disk`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			return p.server(m.server(1)).Raft.Transferee == m.server(2) && p.server(m.server(2)).DiskFull
+		}},
+	{name: "slow transfer", pattern: `S# tries to hand over, but S# (must first catch up|has not taken over yet)(. Meanwhile, S# refuses new writes)?`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			l := p.server(m.server(1))
+			hasCaughtUp := func(r *raft.AppendEntriesReply) bool {
+				return r.Success && r.Term == l.Raft.Term && r.Index >= l.Raft.Last()
+			}
+			lags := delivered(p, m.server(2), l.ID, hasCaughtUp).ID == 0
+			refuses := m.server(5) == l.ID && !slices.Contains(p.view.Without, "no-proposals-in-transfer")
+			return l.Raft.Transferee == m.server(2) && !leading(p.server(m.server(2))) && (lags || m[3] != "must first catch up") && (m[4] == "" || refuses)
+		}},
+	{name: "aborted transfer", pattern: `S# has aborted the transfer, and stays leader: S# (?:ABSENT|did not (take over|catch up) in time|(has a full disk))`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			a, ok := p.transfer.Action.(script.Transfer)
 			timer := p.find(func(r *netsim.Record) bool {
@@ -135,7 +149,7 @@ var waitClaims = []claim{
 			})
 			stays := p.leads(m.server(1), p.transfer.before[m.server(1)].Term)
 			asked := delivered(p, m.server(1), m.server(2), func(*raft.TimeoutNow) bool { return true })
-			if m[4] == "catch up" && asked.At > p.transfer.at {
+			if m[4] == "catch up" && asked.At > p.transfer.at || m[5] != "" && !p.server(m.server(2)).DiskFull {
 				return false
 			}
 			return ok && a.To == m.server(2) && stays && timer.At > p.transfer.at && (m[3] == "" || p.isAbsent(a.To, m[3]))

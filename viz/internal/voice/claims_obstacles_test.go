@@ -1,12 +1,14 @@
 package voice_test
 
 import (
+	"regexp"
 	"slices"
 	"time"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/voice"
 )
 
 // isStuck checks a leader that cannot commit an entry, and the number of its copies. The player verifies
@@ -20,11 +22,21 @@ func isStuck(p *player, id raft.ID, noun string, copies int) bool {
 	return leading(p.server(id)) && copies == p.count(func(s *cluster.ServerView) bool { return has(s, e) })
 }
 
-// ifResumed returns the result of a test for a view in which a paused server runs.
-func (p *player) ifResumed(s *cluster.ServerView, passes func() bool) bool {
-	s.Paused = false
-	defer func() { s.Paused = true }()
-	return passes()
+var causePatterns = map[voice.Step]*regexp.Regexp{
+	voice.Restart: regexp.MustCompile(`(\d+)(?: of (\d+) \w+)? (?:is|are) down`),
+	voice.Resume:  regexp.MustCompile(`(\d+)(?: of (\d+) \w+)? (?:is|are) paused`),
+	voice.Heal:    regexp.MustCompile(`links are cut`),
+}
+
+// causesAre checks the causes of a missing majority.
+func (p *player) causesAre(text string) bool {
+	for step, want := range map[voice.Step]int{voice.Restart: p.size() - p.count(up), voice.Resume: p.count(up) - p.count(running)} {
+		m := match(causePatterns[step].FindStringSubmatch(text))
+		if m != nil && (m.number(1) != want || want == 0 || m[2] != "" && m.number(2) != p.size()) {
+			return false
+		}
+	}
+	return !causePatterns[voice.Heal].MatchString(text) || len(p.view.Network.Cuts) > 0 && p.isMajority(p.count(running))
 }
 
 var obstacleClaims = []claim{
@@ -44,24 +56,20 @@ var obstacleClaims = []claim{
 	{name: "minority leader", pattern: `S# still leads term #, but it LINKS`, obstacle: true,
 		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.isMinority(m.server(1), m, 3) }},
 	{name: "paused leader", pattern: `S# leads term #, but it is paused and sends no heartbeats`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			s := p.server(m.server(1))
-			return leadsItsTerm(p, m) && s.Paused && p.ifResumed(s, func() bool { return p.hasQuorum(s) })
-		}},
-	{name: "paused minority leader", pattern: `S# is paused. Even if resumed, it LINKS(?:, which is no majority)?`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			s := p.server(m.server(1))
-			return leading(s) && s.Paused && p.ifResumed(s, func() bool { return p.isMinority(s.ID, m, 2) })
-		}},
+		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.server(m.server(1)).Paused }},
 	{name: "leader without disks", pattern: `S# still leads term #, but too many disks are full`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			return leadsItsTerm(p, m) && p.lacksWorkingDisks(m.server(1), "are full")
 		}},
-	{name: "slow disks", pattern: `S#'s commit of NOUN waits for slow disks: a majority must write it first`, obstacle: true,
+	{name: "slow disks", pattern: `S#'s commit of NOUN waits for (?:slow disks|S#'s slow disk): a majority must write it first`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			e := p.subjectEntry(m[2])
 			written := p.count(func(s *cluster.ServerView) bool { return e != nil && has(s, e) && s.Durable >= e.Index })
 			slow := p.lacksWorkingDisks(m.server(1), "are slow") || p.lacksIdleDisks(m.server(1))
+			if m[3] != "" {
+				s := p.server(m.server(3))
+				slow = slow && e != nil && !(has(s, e) && s.Durable >= e.Index) && (p.slowsDown(s.DiskTime) || p.slowsDown(s.WriteLeft))
+			}
 			return e != nil && p.server(m.server(1)).Raft.Commit < e.Index && !p.isMajority(written) && slow
 		}},
 	{name: "late heartbeats", pattern: `S# still leads term #, but its heartbeats come too late for S#`, obstacle: true,
@@ -93,20 +101,20 @@ var obstacleClaims = []claim{
 		}},
 	{name: "all down", pattern: `All servers are down`, obstacle: true,
 		holds: func(p *player, _ match) bool { return p.count(up) == 0 }},
-	{name: "no quorum", pattern: `No server leads, and none (reaches|has two-way links to) a majority(?:. (?:Servers|Voters) that are (up|paused): # of #)?`, obstacle: true,
+	{name: "no quorum", obstacle: true,
+		pattern: `No (?:server|voter)( leads, and none)? (reaches|has two-way links to) a majority(?:: ((?:\d+(?: of \d+ UNIT)? (?:is|are) (?:down|paused)|links are cut|, | and )+))?`,
 		holds: func(p *player, m match) bool {
-			reaches := func(s *cluster.ServerView) bool { return running(s) && p.isMajority(p.links(s.ID, m[1])) }
-			counts := map[string]int{"up": p.count(up), "paused": p.count(up) - p.count(running)}
-			return p.hasNoLeader() && p.count(reaches) == 0 && (m[2] == "" || counts[m[2]] == m.number(3) && m.number(4) == p.size())
+			reaches := func(s *cluster.ServerView) bool { return running(s) && p.isMajority(p.links(s.ID, m[2])) }
+			return (m[1] == "" || p.hasNoLeader()) && p.count(reaches) == 0 && p.causesAre(m[3])
 		}},
-	{name: "no joint quorum", pattern: `No server leads, and none has a majority of both the old and the new voters`, obstacle: true,
-		holds: func(p *player, _ match) bool {
+	{name: "no joint quorum", pattern: `No (?:server|voter)( leads, and none)? has a majority of both the old and the new voters`, obstacle: true,
+		holds: func(p *player, m match) bool {
 			hasBoth := func(s *cluster.ServerView) bool {
 				old := p.view.Config.Outgoing
 				reached := slices.DeleteFunc(slices.Clone(old), func(id raft.ID) bool { return !p.connected(s.ID, p.server(id)) })
 				return p.hasQuorum(s) && 2*len(reached) > len(old)
 			}
-			return p.hasNoLeader() && len(p.view.Config.Outgoing) > 0 && p.count(hasBoth) == 0
+			return (m[1] == "" || p.hasNoLeader()) && len(p.view.Config.Outgoing) > 0 && p.count(hasBoth) == 0
 		}},
 	{name: "rising terms", pattern: `With # of # UNIT up, no candidate gets a majority(?:. Each timeout raises the term)?`, obstacle: true,
 		holds: func(p *player, m match) bool {

@@ -41,10 +41,11 @@ var stateClaims = []claim{
 			s := p.server(m.server(3))
 			return leadsItsTerm(p, m) && running(s) && !p.connected(m.server(1), s) && s.Raft.Term > m.term(2)
 		}},
-	{name: "two leaders", pattern: `S# leads term #, and SERVERS still (?:leads term #|lead too)`,
+	{name: "two leaders", pattern: `S# leads term #, and (the paused )?SERVERS still (?:leads term #|lead too)`,
 		holds: func(p *player, m match) bool {
-			named := serversIn(m[3])
-			return leadsItsTerm(p, m) && p.otherLeadersAre(m.server(1), named) && (m[4] == "" || p.leads(named[0], m.term(4)))
+			named := serversIn(m[4])
+			isTheOne := m[5] == "" || p.leads(named[0], m.term(5)) && p.server(named[0]).Paused == (m[3] != "")
+			return leadsItsTerm(p, m) && p.otherLeadersAre(m.server(1), named) && isTheOne
 		}},
 	{name: "done", pattern: `The clients are done: KEY is VALUE(?:, in the order of the log)?`,
 		holds: func(p *player, m match) bool {

@@ -115,12 +115,12 @@ func did[A script.Action](p *player) (A, bool) {
 
 var claims = slices.Concat(actionClaims, electionClaims, logClaims, operationClaims, resultClaims, stateClaims, obstacleClaims, delayClaims, snapshotClaims, membershipClaims, waitClaims)
 
-var totalPattern = regexp.MustCompile(`\d of (\d+) servers|^Servers that|\. Servers that`)
+var totalPattern = regexp.MustCompile(`\d of (\d+) servers`)
 
 // checkTotals checks that a sentence counts "servers" only if it counts all on the stage.
 func (p *player) checkTotals() {
 	m := totalPattern.FindStringSubmatch(p.statement)
-	if m != nil && (p.size() != len(p.view.Servers) && m[1] == "" || m[1] != "" && match(m).number(1) != len(p.view.Servers)) {
+	if m != nil && match(m).number(1) != len(p.view.Servers) {
 		p.fail("the stage has %d servers", len(p.view.Servers))
 	}
 }

@@ -71,6 +71,7 @@ const (
 	topicAction topicKind = iota + 1
 	topicMembership
 	topicBlockedPromotion
+	topicSlowTransfer
 	topicEvent // a single event, which never counts as a repetition
 	topicViolation
 

@@ -21,25 +21,27 @@ func (in *Instant) needsElection() bool {
 	if l == nil {
 		return true
 	}
-	if !l.Paused || in.Playback != nil {
+	if !l.Paused || in.Playback != nil || in.hasLaterVoters(l) {
 		return false
 	}
-	var hadTime, hasQuorum bool
+	hadTime := false
 	for i := range in.Servers {
 		switch s := &in.Servers[i]; {
 		case !isRunning(s):
 		case leads(s):
 			return false
-		case s.Raft.ConfigIndex > l.Raft.ConfigIndex: // the view counts the voters of the paused leader
-			return false
 		case s.Standing == cluster.Voter || s.Standing == cluster.Leaving:
 			campaigns := s.Raft.Term > l.Raft.Term || len(s.Raft.PreVotes) > 0
 			hadTime = hadTime || campaigns || in.isQuietFor(in.longestTimeout(s))
-			hasQuorum = hasQuorum || s.Quorum
 		}
 	}
-	// If nobody would have a majority, the sentence about the leader's links names the obstacle of all.
-	return hadTime && (hasQuorum || !in.lacksLinks(l))
+	return hadTime
+}
+
+// hasLaterVoters reports whether a running server has a later configuration than the leader. The view
+// counts the voters of the leader, so its majorities are then uncertain.
+func (in *Instant) hasLaterVoters(l *cluster.ServerView) bool {
+	return slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return isRunning(&s) && s.Raft.ConfigIndex > l.Raft.ConfigIndex })
 }
 
 // nobodyLeads returns the start of a sentence about a cluster that needs an election.
@@ -55,15 +57,9 @@ func (in *Instant) electionObstacle() obstacle {
 	if in.Playback != nil {
 		return obstacle{}
 	}
-	var candidates []*cluster.ServerView
-	for i := range in.Servers {
-		s := &in.Servers[i]
-		if mayLead := s.Standing == cluster.Voter || s.Standing == cluster.Leaving; mayLead && s.Quorum {
-			candidates = append(candidates, s)
-		}
-	}
+	candidates := in.possibleCandidates()
 	if len(candidates) == 0 {
-		return obstacle{in.noQuorum(), cmp.Or(in.quorumRemedy(in.Config.Voters), in.quorumRemedy(in.Config.Outgoing))}
+		return in.missingMajority()
 	}
 	if len(in.voters(candidates[0])) == 1 && in.hasQuickDisks(candidates[0]) {
 		return obstacle{} // its own vote needs no message
@@ -249,64 +245,4 @@ func lastTerm(s *cluster.ServerView) raft.Term {
 		return log[len(log)-1].Term
 	}
 	return s.Raft.Snapshot.Term
-}
-
-// availableVoters counts the voters that are up, and those of them that are not paused.
-func (in *Instant) availableVoters() (up, running int) {
-	up = count(in.Config.Voters, func(id raft.ID) bool { return in.Server(id) != nil && in.Server(id).Up })
-	running = count(in.Config.Voters, func(id raft.ID) bool { return isRunning(in.Server(id)) })
-	return up, running
-}
-
-// noQuorum is electionObstacle if no voter is connected to a majority.
-func (in *Instant) noQuorum() []phrase {
-	if !slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return s.Up }) {
-		return []phrase{compose("All servers are down.")}
-	}
-	if len(in.Config.Outgoing) > 0 {
-		return []phrase{compose("%v, and none has a majority of both the old and the new voters.", in.nobodyLeads())}
-	}
-	voters := in.Config.Voters
-	up, running := in.availableVoters()
-	if !isMajority(up, len(voters)) && in.campaignsInVain() {
-		fails := compose("With %v of %v up, no candidate gets a majority.", up, in.total(voters))
-		return []phrase{compose("%v Each timeout raises the term.", fails), fails}
-	}
-	verb := "reaches"
-	for _, id := range voters {
-		if s := in.Server(id); isRunning(s) && isMajority(in.reach(s).outgoing, len(voters)) {
-			verb = "has two-way links to"
-		}
-	}
-	counted := "Servers"
-	if len(voters) != len(in.Servers) {
-		counted = "Voters"
-	}
-	tally := compose("%v that are up: %v of %v.", counted, up, len(voters))
-	leaderIsPaused := in.Leader() != nil && running < up
-	if isMajority(up, len(voters)) && (leaderIsPaused || !isMajority(running, len(voters))) {
-		tally = compose("%v that are paused: %v of %v.", counted, up-running, len(voters))
-	}
-	noLeader := compose("%v, and none %v a majority.", in.nobodyLeads(), verb)
-	return []phrase{compose("%v %v", noLeader, tally), noLeader}
-}
-
-// campaignsInVain reports whether a voter starts a new term with each timeout, and no vote of a
-// crashed server can still help a candidate. With pre-vote, the terms would stay.
-func (in *Instant) campaignsInVain() bool {
-	isDown := func(id raft.ID) bool { return in.Server(id) == nil || !in.Server(id).Up }
-	campaigns := false
-	for i := range in.Servers {
-		s := &in.Servers[i]
-		keepsItsTerm := isRunning(s) && s.Standing != cluster.Voter && s.Election.Running
-		if keepsItsTerm || s.Up && slices.ContainsFunc(s.Raft.Votes, isDown) {
-			return false
-		}
-		campaigns = campaigns || isRunning(s) && s.Standing == cluster.Voter && s.Election.Running && !s.DiskFull
-	}
-	voteOnItsWay := slices.ContainsFunc(in.InFlight, func(m cluster.MessageView) bool {
-		_, isVote := m.Payload.(*raft.RequestVoteReply)
-		return isVote && isDown(m.From.Server)
-	})
-	return campaigns && !voteOnItsWay && in.followsRaft() && slices.Contains(in.Without, preVote)
 }

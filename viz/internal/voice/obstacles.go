@@ -67,8 +67,6 @@ func (in *Instant) leaderObstacle(l *cluster.ServerView) obstacle {
 	switch {
 	case in.Playback != nil: // a recording does not show its links and disks
 		return obstacle{}
-	case l.Paused && in.lacksLinks(l):
-		return newObstacle(in.quorumRemedy(in.voters(l)), "%v", in.reach(l))
 	case l.Paused:
 		return newObstacle(Resume, "it is paused and sends no heartbeats")
 	case !l.Quorum && !in.losesEverything():
@@ -90,12 +88,6 @@ func (in *Instant) leaderObstacle(l *cluster.ServerView) obstacle {
 	return in.heartbeatObstacle(l)
 }
 
-// lacksLinks reports whether a server would have no majority even if it ran.
-func (in *Instant) lacksLinks(s *cluster.ServerView) bool {
-	r := in.reach(s)
-	return !isMajority(r.twoWay, r.voters)
-}
-
 // IsBlocked reports whether an obstacle keeps a cluster from committing entries.
 func IsBlocked(v *cluster.View) bool { return (&Instant{View: v}).isBlocked() }
 
@@ -109,7 +101,8 @@ func (in *Instant) isBlocked() bool {
 // the reason for a lasting stall, because the others can replace it.
 func (in *Instant) awaitedLeader() *cluster.ServerView {
 	l := in.Leader()
-	if l != nil && in.needsElection() && (in.isStalled() || in.electionObstacle().exists()) {
+	isReplaceable := l != nil && in.needsElection() && (in.isStalled() || in.electionObstacle().exists())
+	if isReplaceable || in.leaderIsBesideThePoint() {
 		return nil
 	}
 	return l
@@ -132,13 +125,9 @@ func (in *Instant) stall() fact {
 	case l == nil:
 		return describe(in.namingTheChange(o.wordings...)...)
 	}
-	wordings := []phrase{compose("%v still leads term %v, but %v.", l.ID, l.Raft.Term, o.wordings[0])}
-	switch {
-	case l.Paused && in.lacksLinks(l):
-		paused := compose("%v is paused. Even if resumed, %v", l.ID, o.wordings[0])
-		wordings = []phrase{compose("%v, which is no majority.", paused), compose("%v.", paused)}
-	case l.Paused:
-		wordings = []phrase{compose("%v leads term %v, but %v.", l.ID, l.Raft.Term, o.wordings[0])}
+	text := compose("%v still leads term %v, but %v.", l.ID, l.Raft.Term, o.wordings[0])
+	if l.Paused {
+		text = compose("%v leads term %v, but %v.", l.ID, l.Raft.Term, o.wordings[0])
 	}
-	return describe(in.namingTheChange(wordings...)...).by(l.ID)
+	return describe(in.namingTheChange(text)...).by(l.ID)
 }

@@ -91,7 +91,7 @@ func TestDelaysAreNamedAsObstacles(t *testing.T) {
 		{figure2, "cut s1 -> c1; cut c1 s2; cut c1 s3; cut c1 s4; cut c1 s5", "C1 still waits. S1 leads term 1, but its link to C1 is cut. Press Heal."},
 		{figure2, "disk 1m; get c1 x via s1; 200ms; disk 1ms; latency c1 s1 1m", "S1's commit of C1's Get waits for slow disks"},
 		{figure2, "disk 1m; latency c1 s1 10s", "S1 leads term 1, but a commit takes about 60011 ms with the disk write. Press More to"},
-		{"", "latency 10ms; demote s2 joint; 15ms; crash s1 s2 s3", "none has a majority of both the old and the new voters. Restart a server."},
+		{"", "latency 10ms; demote s2 joint; 15ms; crash s1 s2 s3", " has a majority of both the old and the new voters. Restart a server."},
 		{"", "latency c1 s1 1m", "S1 leads term 1, but a round trip to C1 takes about 120000 ms. Press More"},
 	} {
 		t.Run(fmt.Sprintf("%.60s", c.steps), func(t *testing.T) {
@@ -131,12 +131,12 @@ func TestAStallNamesItsOwnObstacle(t *testing.T) {
 	for _, c := range []struct{ header, steps, want string }{
 		{"", "pause s1; disk all 1s", "No running server leads, and too many disks are too slow for an election. Press More"},
 		{figure2, "pause s1; disk all 1s", "No running server leads, and too many disks are too slow for an election. Press More"},
-		{figure2, "pause s1; latency 400ms", "No running server leads: a vote takes about 800 ms"},
+		{figure2, "pause s1; latency 400ms", "No running server leads: a vote takes about 800 ms, and an election at most 300 ms. Press More."},
 		{figure2, "pause s1; loss 100%", "No running server leads, and the network loses every message. Press More"},
 		{"", "pause s1; loss 100%", "No running server leads, and the network loses every message. Press More"},
-		{figure2, "pause s1; partition s4 s5 | s1 s2 s3", "none reaches a majority. Servers that are paused: 1 of 5. Press Heal."},
+		{figure2, "pause s1; partition s4 s5 | s1 s2 s3", "a majority: 1 of 5 servers is paused and links are cut. Press Heal."},
 		{figure2, "pause s1; isolate s1; disk all 1s", "too many disks are too slow for an election. Press More"},
-		{figure2, "pause s1; crash s4 s5", "none reaches a majority. Servers that are paused: 1 of 5. Resume a server."},
+		{figure2, "pause s1; crash s4 s5", "a majority: 2 of 5 servers are down and 1 is paused. Resume a server."},
 		{figure2, "remove s4 s5 joint; crash s2 s3", "it reaches only 1 of the 3 new voters"},
 		{figure2, "remove s4 s5 joint; crash s3 s4 s5", "it reaches only 2 of the 5 old voters"},
 		{figure2, "crash s1 s5; disk s2 1s", "No server leads, and S2's disk is too slow for an election. Press More"},

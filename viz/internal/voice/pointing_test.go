@@ -112,11 +112,11 @@ var proposals = map[voice.Step]struct {
 	voice.Resume: {"Resume a server", func(p *player) bool {
 		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return s.Paused })
 	}},
-	voice.RepairNetwork: {"Press More to", func(p *player) bool {
+	voice.RepairNetwork: {"Press More", func(p *player) bool {
 		return p.view.Network.Loss >= netsim.Always/4 || p.view.Network.Reorder >= netsim.Always/2 || p.slowsDown(2*p.view.Network.MaxLatency)
 	}},
 	voice.FreeDisks: {"Press / and enter free all", func(p *player) bool { return p.count(func(s *cluster.ServerView) bool { return s.DiskFull }) > 0 }},
-	voice.SpeedUpDisks: {"Press More to", func(p *player) bool {
+	voice.SpeedUpDisks: {"Press More", func(p *player) bool {
 		return p.count(func(s *cluster.ServerView) bool { return p.slowsDown(s.DiskTime) }) > 0
 	}},
 }
@@ -160,6 +160,8 @@ func (p *player) checkProposal(words string) {
 	switch {
 	case ok && !step.helps(p):
 		p.fail("the step %q is of no use", step.words)
+	case !p.fitsTheReason(p.sentence.Next):
+		p.fail("the step %q does nothing against the reason that the sentence gives", step.words)
 	case !p.invite || !ok:
 		if words != "" {
 			p.fail("the sentence must not propose a step")
@@ -169,4 +171,24 @@ func (p *player) checkProposal(words string) {
 	case !strings.HasPrefix(words, step.words):
 		p.fail("the sentence does not propose %q", step.words)
 	}
+}
+
+// fitsTheReason reports whether a step against a missing majority removes a cause that the sentence names,
+// or raises the count of the server that it is about.
+func (p *player) fitsTheReason(step voice.Step) bool {
+	cause := causePatterns[step]
+	countsLinks := slices.Contains([]string{"cannot commit", "cannot commit despite copies", "minority entry", "minority leader"}, p.claim.name)
+	switch {
+	case cause == nil || p.count(p.hasQuorum) > 0:
+		return true
+	case p.claim.name == "no quorum":
+		return cause.MatchString(p.statement)
+	case !countsLinks:
+		return true
+	}
+	id := p.match.server(1)
+	return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool {
+		hasLinks := p.sends(id, s.ID) && p.sends(s.ID, id)
+		return map[voice.Step]bool{voice.Restart: !s.Up && hasLinks, voice.Resume: s.Paused && hasLinks, voice.Heal: running(&s) && !hasLinks}[step]
+	})
 }

@@ -144,11 +144,11 @@ func (in *Instant) proposal(step Step) []string {
 	case Resume:
 		return []string{"Resume a server."}
 	case RepairNetwork:
-		return []string{"Press More to repair the network.", "Press More to change that."}
+		return []string{"Press More to repair the network.", "Press More to change that.", "Press More."}
 	case FreeDisks: // only the action line has it
 		return []string{"Press / and enter free all."}
 	case SpeedUpDisks:
-		return []string{"Press More to speed up the disks.", "Press More to change that."}
+		return []string{"Press More to speed up the disks.", "Press More to change that.", "Press More."}
 	}
 	return nil
 }

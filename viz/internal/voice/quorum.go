@@ -126,7 +126,7 @@ func (in *Instant) connected(s, other *cluster.ServerView) bool {
 	return isRunning(other) && in.linkWorks(s.ID, other.ID) && in.linkWorks(other.ID, s.ID)
 }
 
-// reach counts the running voters to which a server has links, and itself, even if it is paused. Only
+// reach counts the running voters to which a server has links, and itself. Only
 // twoWay counts for a majority, because each request needs its reply.
 type reach struct {
 	outgoing, incoming, twoWay int

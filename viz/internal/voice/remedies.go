@@ -11,10 +11,14 @@ import (
 
 // remedy returns the step against the obstacle that a fact names, or else against that of the cluster.
 func (in *Instant) remedy(f *fact) Step {
-	if s := in.Server(f.Subject.Server); f.lacksQuorum && s != nil {
+	switch s := in.Server(f.Subject.Server); {
+	case !f.lacksQuorum || s == nil:
+		return in.presentObstacle().remedy
+	case in.leaderIsBesideThePoint(): // the state after this fact has the reason for the step
+		return NoStep
+	default:
 		return in.quorumRemedy(in.voters(s))
 	}
-	return in.presentObstacle().remedy
 }
 
 // quorumRemedy returns a step that helps some voters to a connected majority.
@@ -49,13 +53,18 @@ func preferSufficient(first Step, suffices func(Step) bool) Step {
 
 // hasMajorityAfter reports whether a server would be connected to a majority of usable voters after a step.
 func (in *Instant) hasMajorityAfter(step Step, s *cluster.ServerView, voters []raft.ID, isUsable func(*cluster.ServerView) bool) bool {
+	return isMajority(in.connectedAfter(step, s, voters, isUsable), len(voters))
+}
+
+// connectedAfter counts the usable voters to which a server would be connected after a step.
+func (in *Instant) connectedAfter(step Step, s *cluster.ServerView, voters []raft.ID, isUsable func(*cluster.ServerView) bool) int {
 	runs := func(s *cluster.ServerView) bool {
 		return isUsable(s) && (isRunning(s) || step == Restart && !s.Up || step == Resume && s.Up)
 	}
 	isConnected := func(id raft.ID) bool {
-		return runs(in.Server(id)) && (step == Heal || in.linkWorks(s.ID, id) && in.linkWorks(id, s.ID))
+		return runs(s) && runs(in.Server(id)) && (step == Heal || in.linkWorks(s.ID, id) && in.linkWorks(id, s.ID))
 	}
-	return runs(s) && isMajority(count(voters, isConnected), len(voters))
+	return count(voters, isConnected)
 }
 
 // necessaryStep returns a step against the first reason for which usable voters have no majority.

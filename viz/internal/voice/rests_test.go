@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster"
+	"raftarium/raft"
 	"raftarium/tests/slow"
 	"raftarium/viz/internal/voice"
 )
@@ -153,8 +154,13 @@ func TestTheSentenceAtRest(t *testing.T) {
 		{figure2, "transfer s2; crash s2", "S1 has aborted the transfer, and stays leader: S2 is down. Restart a server."},
 		{figure2, "disk s3 1s; fire 3 x from F; 100ms; transfer s3; 1s", "S3 did not catch up in time. Press Partition."},
 		{figure2, "disk s3 1m; fire 3 x from F; 100ms; transfer s3", "S3 did not catch up in time. Press Partition."},
-		{figure2, "crash s3 s4 s5; pause s1", "S1 is paused. Even if resumed, it reaches only 2 of 5 servers, which is no majority. Restart a server."},
-		{figure2, "partition s1 s2; pause s1; crash s4 s5", "it reaches only 2 of 5 servers, which is no majority. Restart a server."},
+		{figure2, "crash s3 s4 s5; pause s1", "No server reaches a majority: 3 of 5 servers are down and 1 is paused. Restart a server."},
+		{figure2, "partition s1 s2; pause s1; crash s4 s5", ": 2 of 5 servers are down and 1 is paused. Restart a server."},
+		{figure2, "pause s1 s4; crash s2 s3", ": 2 of 5 servers are down and 2 are paused. Resume a server."},
+		{figure2, "isolate s1; crash s2 s3 s4; fire 3 x from F", "No server reaches a majority: 3 of 5 servers are down. Restart a server."},
+		{figure2, "pause s1; 1s", "and the paused S1 still leads term 1. Press Fire 3 Appends."},
+		{figure2, "crash s4 s5; disk s2 1m; append c1 x B", "S1's commit of B waits for S2's slow disk: a majority must write it first. Press More to change that."},
+		{figure2, "fill s3; append c1 x B; 100ms; transfer s3", "S1 has aborted the transfer, and stays leader: S3 has a full disk. Press / and enter free all."},
 		{figure2Only, "crash all; restart all", "commits an entry of its own term 2 (section 5.4.2). Press Fire 3 Appends."},
 		{figure2Only, "crash all; restart all; 2s", "without a no-op, the old entries wait for a client."},
 		{figure2Only, "crash s1; 1s; remove s1", "it must first commit an entry of its term. Press Fire 3 Appends."},
@@ -216,5 +222,23 @@ func TestABlockedPromotionIsExplainedOnceUnderLoad(t *testing.T) {
 				p.fail("%d sentences explain the wait, want 1", told)
 			}
 		}
+	}
+}
+
+// While a leader hands over, its clients wait. So the reason must not come only with the abort.
+func TestASlowTransferIsNamedWhileItLasts(t *testing.T) {
+	for seed := range slow.Count(12, 60) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			r, p := rand.New(rand.NewPCG(uint64(seed), 15)), start(t, seed)
+			p.live = r.IntN(2) == 0
+			target := fmt.Sprint("s", 2+r.IntN(4))
+			hindrance := []string{"disk %s 1s", "latency s1 %s 140ms", "fill %s", "crash %s", "pause %s", "isolate %s"}[seed%6]
+			p.playSteps(fmt.Sprintf(hindrance, target) + fmt.Sprintf("; fire 3 x from F; %dms; transfer %s", 25+r.IntN(20), target))
+			p.play(250*time.Millisecond, 0)
+			isOver := p.view.Leader() == nil || p.view.Leader().Raft.Transferee == raft.None
+			if !p.said("S1 tries to hand over, but") && !isOver {
+				p.fail("no sentence explains the wait")
+			}
+		})
 	}
 }

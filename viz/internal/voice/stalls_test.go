@@ -14,6 +14,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
 	"raftarium/tests/slow"
+	"raftarium/viz/internal/voice"
 )
 
 // The values of the generated settings and actions, from the least that is allowed to far above a timeout.
@@ -137,20 +138,27 @@ func TestTheGeneratorCoversTheLanguage(t *testing.T) {
 type stall struct {
 	ticks     int
 	named     int    // the sentence names an obstacle
+	lacksStep int    // it names an obstacle that has a remedy, but proposes none
 	unrelated string // a sentence that is neither about the wait nor recent news, or ""
+}
+
+// withoutRemedy names the claims of obstacles against which there may be no step.
+var withoutRemedy = []string{
+	"violation", "wiped follower", "bandwidth", "leader with a low bandwidth", "fast clock", "slow clock", "equal timeouts",
+	"rare heartbeats", "late heartbeats", "later term", "earlier writes", "leader with earlier writes", "slow disks", "slow transfer",
 }
 
 func (s stall) hasObstacle() bool { return 2*s.named >= s.ticks }
 
 // blamesAReplaceableLeader reports whether the sentence names a paused leader as the obstacle of a stall,
-// although another voter runs. If no voter has a majority, it may name the links of that leader.
+// although another voter runs.
 func (p *player) blamesAReplaceableLeader() bool {
 	l := p.view.Leader()
 	hasLaterVoters := func(s *cluster.ServerView) bool { return running(s) && s.Raft.ConfigIndex > l.Raft.ConfigIndex }
 	if l == nil || p.count(runsAndLeads) > 0 || p.count(hasLaterVoters) > 0 {
 		return false
 	}
-	return p.claim.name == "paused leader" && p.count(running) > 0 || p.claim.name == "paused minority leader" && p.count(p.hasQuorum) > 0
+	return p.claim.name == "paused leader" && p.count(running) > 0
 }
 
 // watchStall plays on without actions. It reports whether clients wait all the time, and nothing commits.
@@ -179,6 +187,9 @@ func (p *player) watchStall() (s stall, stalled bool) {
 			s.unrelated = p.statement
 		case p.claim.obstacle:
 			s.named++
+			if p.sentence.Next == voice.NoStep && !slices.Contains(withoutRemedy, p.claim.name) {
+				s.lacksStep++
+			}
 		case !p.claim.wait && !isNews:
 			s.unrelated = p.statement
 		}
@@ -217,6 +228,9 @@ func TestEachStallHasATrueSentence(t *testing.T) {
 					named++
 				} else {
 					t.Logf("no obstacle:\n%s", p.report())
+				}
+				if 2*s.lacksStep > s.ticks {
+					t.Errorf("the obstacle has no proposal:\n%s", p.report())
 				}
 				if s.unrelated != "" {
 					t.Errorf("%q is not about the stall:\n%s", s.unrelated, p.report())

@@ -14,7 +14,7 @@ import (
 // the facts that would hide them, such as "S1 leads term 2, and S4 still leads term 1."
 func (in *Instant) state() fact {
 	for _, source := range [...]func(*Instant) fact{
-		(*Instant).violation, (*Instant).neverCommits, (*Instant).cannotCommit,
+		(*Instant).violation, (*Instant).neverCommits, (*Instant).majorityBeforeLeader, (*Instant).cannotCommit,
 		(*Instant).splitVote, (*Instant).stall, (*Instant).transfer, (*Instant).waitingChange, (*Instant).slowCommit,
 		(*Instant).unexplainedWait, (*Instant).longWait, (*Instant).severalLeaders, (*Instant).noLeader,
 		(*Instant).conflict, (*Instant).ownOperation, (*Instant).replicating,
@@ -124,10 +124,14 @@ func (in *Instant) severalLeaders() fact {
 
 // stillLead returns the clause for the old leaders.
 func (in *Instant) stillLead(old []raft.ID) phrase {
-	if len(old) == 1 {
-		return compose("%v still leads term %v", old[0], in.Server(old[0]).Raft.Term)
+	if len(old) != 1 {
+		return compose("%v still lead too", list(old))
 	}
-	return compose("%v still lead too", list(old))
+	s := in.Server(old[0])
+	if s.Paused {
+		return compose("the paused %v still leads term %v", s.ID, s.Raft.Term)
+	}
+	return compose("%v still leads term %v", s.ID, s.Raft.Term)
 }
 
 // cutOffCandidate describes a server of a minority whose term has passed that of an idle, working leader.

@@ -8,26 +8,22 @@ import (
 	"raftarium/raft"
 )
 
-// transfer describes a transfer of leadership that cannot reach its target, or that the leader has
-// aborted since the last action.
+// transfer describes a transfer of leadership that waits, or that the leader has aborted since the last
+// action.
 func (in *Instant) transfer() fact {
 	l := in.Leader()
 	if l == nil || in.Playback != nil {
 		return fact{}
 	}
 	if target := in.Server(l.Raft.Transferee); target != nil {
-		o := in.absence(l, target, compose("it"))
-		if !o.exists() {
-			return fact{}
-		}
-		return describe(compose("%v tries to hand over, but %v %v.", l.ID, target.ID, o.wordings[0])).by(l.ID).withRemedy(o.remedy)
+		return in.waitingTransfer(l, target)
 	}
 	target := in.Server(in.History.transferee)
 	userMovedOn := in.History.lastActionAt.Sub(in.History.transferAt) >= in.longestTimeout(l) // after the abort
 	if target == nil || target == l || userMovedOn || !in.hasLedSinceTransfer(l.ID) {
 		return fact{}
 	}
-	if o := in.absence(l, target, compose("it")); o.exists() {
+	if o := in.handicap(l, target, compose("it")); o.exists() {
 		return describe(compose("%v has aborted the transfer, and stays leader: %v %v.", l.ID, target.ID, o.wordings[0])).by(l.ID).withRemedy(o.remedy)
 	}
 	missed := "take over"
@@ -35,6 +31,43 @@ func (in *Instant) transfer() fact {
 		missed = "catch up"
 	}
 	return describe(compose("%v has aborted the transfer, and stays leader: %v did not %v in time.", l.ID, target.ID, missed)).by(l.ID)
+}
+
+// waitingTransfer describes a transfer in progress, unless it may still be a quick one.
+func (in *Instant) waitingTransfer(l, target *cluster.ServerView) fact {
+	tries := compose("%v tries to hand over, but %v", l.ID, target.ID)
+	if o := in.handicap(l, target, compose("it")); o.exists() {
+		return describe(compose("%v %v.", tries, o.wordings[0])).by(l.ID).withRemedy(o.remedy)
+	}
+	if !in.transferLasts() {
+		return fact{}
+	}
+	text := compose("%v has not taken over yet.", tries)
+	if !in.followsFigure2() {
+		return describe(text).by(l.ID)
+	}
+	if max(target.Durable, matchIndex(l, target.ID)) < l.Raft.Last() {
+		text = compose("%v must first catch up.", tries)
+	}
+	return describe(compose("%v Meanwhile, %v refuses new writes.", text, l.ID), text).by(l.ID)
+}
+
+// transferLasts reports whether the last transfer has begun more than a heartbeat interval ago. With the
+// default latency, it would be over.
+func (in *Instant) transferLasts() bool {
+	return in.Now.Sub(in.History.transferAt) > in.Timing.Heartbeat
+}
+
+// slowTransfer makes news of a transfer that lasts. While clients wait, the sentence of the action would
+// not yield to a fact about the state.
+func (in *Instant) slowTransfer() fact {
+	l := in.Leader()
+	if l == nil || l.Raft.Transferee == raft.None || !in.transferLasts() || in.hasObstacle(l) {
+		return fact{}
+	}
+	f := in.transfer()
+	f.rank, f.topic = major, topic{kind: topicSlowTransfer, server: l.Raft.Transferee, term: l.Raft.Term}
+	return f.while(func(in *Instant) bool { return f.isLike(in.transfer()) })
 }
 
 // wasNeverAsked reports whether it is certain that a leader has sent no TimeoutNow to the connected target

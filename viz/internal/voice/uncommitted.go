@@ -19,12 +19,30 @@ func (in *Instant) slowCommit() fact {
 	if e == nil || in.hasQuickDisks(l) && !in.awaitsEarlierWrites(l) || !in.awaitsDisks(l, e) {
 		return fact{}
 	}
-	id, held, entry := l.ID, *e, entryNoun(e)
-	text := compose("%v's commit of %v waits for slow disks: a majority must write it first.", id, entry)
+	id, held, entry, disks := l.ID, *e, entryNoun(e), in.awaitedDisks(l, e)
+	text := compose("%v's commit of %v waits for %v: a majority must write it first.", id, entry, disks)
 	return say(major, topic{kind: topicSlowCommit, term: l.Raft.Term}, text).by(id).about(entry).while(func(in *Instant) bool {
 		s := in.Server(id)
-		return leads(s) && stores(s, &held) && in.awaitsDisks(s, &held)
+		return leads(s) && stores(s, &held) && in.awaitsDisks(s, &held) && in.awaitedDisks(s, &held).text == disks.text
 	})
+}
+
+// awaitedDisks names the slow disks that have yet to write an entry of a leader.
+func (in *Instant) awaitedDisks(l *cluster.ServerView, e *raft.Entry) phrase {
+	var slow []raft.ID
+	for _, id := range in.voters(l) {
+		voter := in.Server(id)
+		if !in.connected(l, voter) || voter.DiskFull || storesDurably(voter, e) {
+			continue
+		}
+		if voter.DiskTime > in.longestTimeout(l) || voter.WriteLeft > max(voter.DiskTime, in.Timing.Heartbeat) {
+			slow = append(slow, id)
+		}
+	}
+	if len(slow) == 1 {
+		return compose("%v's slow disk", slow[0])
+	}
+	return compose("slow disks")
 }
 
 // awaitsDisks reports whether no majority has written an entry, and each one has a slow or busy disk.

@@ -5,8 +5,8 @@
 //   - News comes from the fields of the narration's notes: "S4 wins term 2." See news.go, and the
 //     files for actions, elections, logs, operations and results.
 //   - The view gives facts about the state: "No server leads." They fill the time between news. See
-//     states.go, obstacles.go, heartbeats.go, leaderless.go, uncommitted.go, waits.go, changes.go and
-//     transfers.go.
+//     states.go, obstacles.go, heartbeats.go, leaderless.go, majority.go, uncommitted.go, waits.go,
+//     changes.go and transfers.go.
 //
 // A [Voice] queues the news, shows one fact at a time, and drops a fact for good as soon as its test
 // fails. The sources know nothing of this schedule, apart from a fact's rank and topic.
@@ -329,9 +329,11 @@ func (v *Voice) update(in *Instant) {
 	if in.Stats.Appends > v.appends {
 		states = append(states, in.summary())
 	}
-	if f := in.blockedPromotion(); f.Text != "" {
-		v.told[f.topic] = v.told[f.topic] || f.Text == v.shown.Text // the sentence of its action can say the same
-		states = append(states, f)
+	for _, f := range [...]fact{in.blockedPromotion(), in.slowTransfer()} {
+		if f.Text != "" {
+			v.told[f.topic] = v.told[f.topic] || f.Text == v.shown.Text // the shown sentence can say the same
+			states = append(states, f)
+		}
 	}
 	for _, f := range states {
 		if f.Text == "" || v.told[f.topic] || v.isQueued(f.topic) {

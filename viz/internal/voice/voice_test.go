@@ -288,9 +288,9 @@ func TestSentenceNamesTheObstacle(t *testing.T) {
 		{"", "crash s1; latency 400ms", "No server leads: a vote takes about 800 ms, and an election at most 300 ms. Press More to"},
 		{figure2, "latency 400ms", "No server leads: a vote takes about 800 ms, and an election at most 300 ms. Press More to"},
 		{figure2, deaf, "S1 cannot commit A, which is in 5 of 5 logs: it hears from only 1 of 5 servers. Press Heal."},
-		{"", "pause s2 s3 s4", "No server leads, and none reaches a majority. Servers that are paused: 3 of 5. Resume a server."},
+		{"", "pause s2 s3 s4", "No server leads, and none reaches a majority: 3 of 5 servers are paused. Resume a server."},
 		{figure2, "crash s1 s2 s3", "With 2 of 5 servers up, no candidate gets a majority. Each timeout raises the term. Restart a server."},
-		{"", "crash s1 s2 s3", "No server leads, and none reaches a majority. Servers that are up: 2 of 5. Restart a server."},
+		{"", "crash s1 s2 s3", "No server leads, and none reaches a majority: 3 of 5 servers are down. Restart a server."},
 		{figure2, "crash s4 s5; wipe s3; restart s3", "S1 still leads term 1, but it needs a follower that has lost acknowledged entries."},
 		{figure2, "fill s2 s3 s4", "S1 still leads term 1, but too many disks are full."},
 		{figure2, "fill s2 s3 s4; cut c1 s2", "S1 still leads term 1, but too many disks are full. Press / and enter free all."},
@@ -392,7 +392,7 @@ func TestMajoritiesOfEachClusterSize(t *testing.T) {
 						want = append(want, fmt.Sprintf("S1 cannot commit B: it reaches only %d of %d servers", side, servers))
 					default:
 						p.expectObstacle()
-						want = append(want, "S1 cannot commit B", fmt.Sprintf("Servers that are up: %d of %d. Restart a server.", side, servers))
+						want = append(want, "S1 cannot commit B", fmt.Sprintf("a majority: %d of %d servers ", servers-side, servers), " down. Restart a server.")
 					}
 					for _, text := range want {
 						if !p.said(text) {
