@@ -458,6 +458,10 @@ func (o *observer) changeStage(r *changeRequest, leader *server, at narration.St
 		c.Reason = w.changeObstacle(leader, r)
 	case narration.Impossible:
 		_, c.Reason = r.apply(w.config())
+	case narration.Completed:
+		if r.succeeded { // its leader may have stepped down, and left only an old leader that knows nothing of it
+			c.Config = &r.want
+		}
 	}
 	o.narrator.Change(&c, func(event netsim.EventID) bool {
 		return slices.ContainsFunc(w.changeRequests, func(open changeRequest) bool { return open.event == event && !open.closed })

@@ -1,6 +1,7 @@
 package voice_test
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 
@@ -181,7 +182,9 @@ var membershipClaims = []claim{
 		happened: func(p *player, m match) bool { return m[3] == "" || !leading(p.server(m.server(3))) }, holds: isPending},
 	{name: "completed change", pattern: change + `is done(?:: (.*?) votes?(?:, and .* learners?)?)?`, quoted: true,
 		holds: func(p *player, m match) bool {
-			return makes(&p.view.Config, m) && (m[3] == "" || slices.Equal(serversIn(m[3]), p.view.Config.Voters))
+			// The only leader can be a paused one of an earlier term, which knows nothing of the change.
+			newest := slices.MaxFunc(p.view.Servers, func(a, b cluster.ServerView) int { return cmp.Compare(a.Raft.Commit, b.Raft.Commit) })
+			return makes(&newest.Raft.Config, m) && (m[3] == "" || slices.Equal(serversIn(m[3]), newest.Raft.Config.Voters))
 		}},
 	{name: "removed candidate", pattern: `S# was removed, but does not know it. It asks for votes in term #`,
 		happened: func(p *player, m match) bool {

@@ -49,7 +49,7 @@ func (p *player) hasNoLeader() bool {
 	if strings.Contains(p.statement, onlyPausedLeaders) {
 		return p.view.Leader() != nil && p.count(runsAndLeads) == 0
 	}
-	return p.count(leading) == 0
+	return p.view.Leader() == nil
 }
 
 func runsAndLeads(s *cluster.ServerView) bool { return running(s) && leading(s) }

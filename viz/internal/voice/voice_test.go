@@ -151,6 +151,7 @@ func TestSentencesOfMembershipChanges(t *testing.T) {
 			"crash s1; add s6", "isolate s1; remove s2; 1s; heal", "remove s3; 3ms; crash s1",
 			"latency 30ms; timeout s3; 1ms; remove s2", "crash s1; remove s2; remove s3",
 			"add s6; 1s; isolate s6; 1s; promote s6", "remove s3; 8ms; crash s1", "crash s2 s3; remove s4; 9s",
+			"pause s1; 1s; demote leader", "isolate s1; 1s; remove leader",
 		} {
 			p := newPlayer(t, fmt.Sprintf("seed %d\n%s", seed, []string{"", figure2}[seed%2]))
 			p.used = used
