@@ -187,7 +187,10 @@ func (p *player) timeoutsAre(s *cluster.ServerView, text string) bool {
 // bandwidthDelays checks a bandwidth, and that it costs a notable part of a timeout: for the bytes of a
 // vote, or for a message of a server that is in flight. The ID 0 stands for any server.
 func (p *player) bandwidthDelays(rate string, id raft.ID) bool {
-	bandwidth, notable := p.session.Scenario().Config.Bandwidth, min(p.view.Timing.ElectionMin, kv.DefaultClientTiming.Timeout)/20
+	bandwidth, notable := p.session.Scenario().Config.Bandwidth, kv.DefaultClientTiming.Timeout/20
+	for i := range p.view.Servers {
+		notable = min(notable, p.shortestTimeout(&p.view.Servers[i])/20)
+	}
 	isDelayed := func(m cluster.MessageView) bool {
 		isOfServer := id == 0 || m.From.Server == id || m.To.Server == id
 		return isOfServer && m.Due.Sub(m.Sent) > p.latency(m.From, m.To).Min+notable

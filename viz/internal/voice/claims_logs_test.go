@@ -64,7 +64,7 @@ var logClaims = []claim{
 			e := p.server(m.server(1)).Raft.Entry(m.index(3))
 			return namesEntry(m[2], e) && p.isSuperseded(e)
 		}},
-	{name: "never commits", pattern: `NOUN can never commit at index #: the majority has committed another entry there`, obstacle: true,
+	{name: "never commits", pattern: `NOUN can never commit at index #: (?:the majority has committed another entry|another entry is committed) there`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			has := func(s *cluster.ServerView) bool {
 				e := s.Raft.Entry(m.index(2))

@@ -61,7 +61,7 @@ var obstacleClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return leadsItsTerm(p, m) && p.lacksWorkingDisks(m.server(1), "are full")
 		}},
-	{name: "slow disks", pattern: `S#'s commit of NOUN waits for (?:slow disks|S#'s slow disk): a majority must write it first`, obstacle: true,
+	{name: "slow disks", pattern: `S#'s commit of NOUN waits for (?:slow disks|S#'s slow disk)(?:: a majority must write it first)?`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			e := p.subjectEntry(m[2])
 			written := p.count(func(s *cluster.ServerView) bool { return e != nil && has(s, e) && s.Durable >= e.Index })

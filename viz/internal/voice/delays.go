@@ -95,8 +95,14 @@ func (in *Instant) majorityDelay(s *cluster.ServerView, own delay) delay {
 	if !isMajority(len(replies), len(voters)) {
 		return endless
 	}
+	// A queue can change the order of the replies, but not the time that the settings demand.
+	last := raft.Quorum(len(voters)) - 1
 	slices.SortStableFunc(replies, func(a, b delay) int { return cmp.Compare(a.total(), b.total()) })
-	return replies[raft.Quorum(len(voters))-1]
+	total := replies[last].total()
+	slices.SortStableFunc(replies, func(a, b delay) int { return cmp.Compare(a.steady(), b.steady()) })
+	d := replies[last]
+	d.queues = total - d.steady()
+	return d
 }
 
 // voteDelay returns the time from a server's timeout to the vote that completes its majority. The

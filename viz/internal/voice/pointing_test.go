@@ -90,6 +90,10 @@ func (p *player) checkSubject() {
 	var copies, voters int
 	if p.claim.count != 0 {
 		copies, voters = p.match.number(p.claim.count), p.size()
+		// An old leader that has missed a change counts its own voters.
+		if s := p.server(subject.Server); s != p.view.Leader() && leading(s) {
+			voters = len(s.Raft.Config.Voters)
+		}
 	}
 	if subject.Copies != copies || subject.Voters != voters || voters > 0 && (subject.Index == 0 || subject.Server == 0) {
 		p.fail("the subject %+v does not count %d of %d copies", subject, copies, voters)
@@ -173,9 +177,12 @@ func (p *player) checkProposal(words string) {
 	}
 }
 
-// fitsTheReason reports whether a step against a missing majority removes a cause that the sentence names,
-// or raises the count of the server that it is about.
+// fitsTheReason reports whether the sentence gives the reason for a step. A step against a missing majority
+// must remove a cause that it names, or raise the count of the server that it is about.
 func (p *player) fitsTheReason(step voice.Step) bool {
+	if p.claim.wait { // it gives no reason
+		return step == voice.NoStep
+	}
 	cause := causePatterns[step]
 	countsLinks := slices.Contains([]string{"cannot commit", "cannot commit despite copies", "minority entry", "minority leader"}, p.claim.name)
 	switch {

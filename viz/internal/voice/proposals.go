@@ -92,8 +92,8 @@ func (in *Instant) nextStep(f *fact) Step {
 		return in.remedy(f)
 	case f.remedy != NoStep:
 		return f.remedy
-	case in.isStalled() && in.hasWaitingClient(l):
-		return in.waitObstacle(l, in.waitingClient(l)).remedy
+	case in.isStalled() && in.hasWaitingClient(l) && !f.lacksQuorum: // the fact has no reason for a step
+		return NoStep
 	case cut && (h.firedInCut || in.hasBusyClient() || in.Active == 0):
 		return Heal
 	case in.cutOffCandidate().Text != "":

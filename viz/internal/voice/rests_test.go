@@ -159,7 +159,7 @@ func TestTheSentenceAtRest(t *testing.T) {
 		{figure2, "pause s1 s4; crash s2 s3", ": 2 of 5 servers are down and 2 are paused. Resume a server."},
 		{figure2, "isolate s1; crash s2 s3 s4; fire 3 x from F", "No server reaches a majority: 3 of 5 servers are down. Restart a server."},
 		{figure2, "pause s1; 1s", "and the paused S1 still leads term 1. Press Fire 3 Appends."},
-		{figure2, "crash s4 s5; disk s2 1m; append c1 x B", "S1's commit of B waits for S2's slow disk: a majority must write it first. Press More to change that."},
+		{figure2, "crash s4 s5; disk s2 1m; append c1 x B", "S1's commit of B waits for S2's slow disk. Press More to speed up the disks."},
 		{figure2, "fill s3; append c1 x B; 100ms; transfer s3", "S1 has aborted the transfer, and stays leader: S3 has a full disk. Press / and enter free all."},
 		{figure2Only, "crash all; restart all", "commits an entry of its own term 2 (section 5.4.2). Press Fire 3 Appends."},
 		{figure2Only, "crash all; restart all; 2s", "without a no-op, the old entries wait for a client."},

@@ -93,8 +93,10 @@ func (in *Instant) neverCommits() fact {
 		return fact{}
 	}
 	entry := entryNoun(e)
-	text := compose("%v can never commit at index %v: the majority has committed another entry there.", entry.capitalized(), e.Index)
-	return describe(text).by(s.ID).about(entry)
+	never := compose("%v can never commit at index %v", entry.capitalized(), e.Index)
+	return describe(
+		compose("%v: the majority has committed another entry there.", never),
+		compose("%v: another entry is committed there.", never)).by(s.ID).about(entry)
 }
 
 // unexplainedWait is cutOffClient, unless severalLeaders or conflict is about this client's operation.

@@ -20,10 +20,15 @@ func (in *Instant) slowCommit() fact {
 		return fact{}
 	}
 	id, held, entry, disks := l.ID, *e, entryNoun(e), in.awaitedDisks(l, e)
-	text := compose("%v's commit of %v waits for %v: a majority must write it first.", id, entry, disks)
-	return say(major, topic{kind: topicSlowCommit, term: l.Raft.Term}, text).by(id).about(entry).while(func(in *Instant) bool {
+	waits := compose("%v's commit of %v waits for %v", id, entry, disks)
+	f := say(major, topic{kind: topicSlowCommit, term: l.Raft.Term}, compose("%v: a majority must write it first.", waits), compose("%v.", waits))
+	if !in.hasQuickDisks(l) { // otherwise only earlier writes are slow
+		f.remedy = SpeedUpDisks
+	}
+	return f.by(id).about(entry).while(func(in *Instant) bool {
 		s := in.Server(id)
-		return leads(s) && stores(s, &held) && in.awaitsDisks(s, &held) && in.awaitedDisks(s, &held).text == disks.text
+		waits := leads(s) && stores(s, &held) && in.awaitsDisks(s, &held)
+		return waits && in.awaitedDisks(s, &held).text == disks.text && in.hasQuickDisks(s) == (f.remedy == NoStep)
 	})
 }
 

@@ -54,10 +54,10 @@ func (in *Instant) longWait() fact {
 		}
 		return fact{}
 	}
-	client, since, op := c.ID, c.Since, operationNoun(c.ID, c.Seq, c.Op)
+	client, seq, since, op := c.ID, c.Seq, c.Since, operationNoun(c.ID, c.Seq, c.Op)
 	stillWaits := func(in *Instant) bool {
 		c := in.Client(client)
-		return c != nil && c.Busy && c.Since == since
+		return c != nil && c.Busy && c.Seq == seq && c.Since == since
 	}
 	wait := compose("%v has waited over %v s for %v", client, int64((in.Now.Sub(since)-1)/time.Second), op.owned())
 	if l == nil {
@@ -69,7 +69,7 @@ func (in *Instant) longWait() fact {
 	id, term := l.ID, l.Raft.Term
 	if o := in.waitObstacle(l, c); o.exists() {
 		reason := compose("%v leads term %v, but %v.", id, term, o.wordings[0])
-		return describe(compose("%v still waits. %v", client, reason), reason).by(id)
+		return describe(compose("%v still waits. %v", client, reason), reason).by(id).withRemedy(o.remedy)
 	}
 	return describe(compose("%v leads term %v, but %v.", id, term, wait)).by(id).while(func(in *Instant) bool {
 		return stillWaits(in) && leadsTerm(in.Server(id), term)
