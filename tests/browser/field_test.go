@@ -105,14 +105,14 @@ func phoneKeyboard(t *testing.T, r *rig) {
 	}
 	r.ok(r.Key("3"))
 	r.tap("dialog/ok")
-	r.state("a run with the seed", func(s State) bool { return s.Seed == 73 })
+	r.state("a run with the seed", func(s State) bool { return s.Seed == 3 })
 	gone()
 
 	r.tap("button/seed")
 	r.until("the input has the focus", func() bool { return r.typed().Active })
 	r.ok(r.Key("9", kb.Escape))
 	gone()
-	if s, err := r.State(); err != nil || s.Seed != 73 {
+	if s, err := r.State(); err != nil || s.Seed != 3 {
 		t.Errorf("after Escape the seed is %d (%v)", s.Seed, err)
 	}
 	// A moving finger and a long press do not open the keyboard.
@@ -155,5 +155,5 @@ func deskKeyboard(t *testing.T, r *rig) {
 		t.Errorf("the input is %+v", v)
 	}
 	r.ok(r.Key("3", "\r"))
-	r.state("a run with the seed", func(s State) bool { return s.Seed == 73 })
+	r.state("a run with the seed", func(s State) bool { return s.Seed == 3 })
 }

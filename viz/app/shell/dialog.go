@@ -110,6 +110,7 @@ func (i showDialog) apply(m *model) {
 	m.field = widget.Field{}
 	if f := dialogKinds[i.Dialog].form; f != nil && f.initial != nil {
 		m.field.Text = f.initial(m)
+		m.field.SelectAll()
 	}
 }
 

@@ -145,3 +145,17 @@ func TestShiftSelectsAPartOfAField(t *testing.T) {
 		}
 	}
 }
+
+func TestTypingReplacesTheProposalOfEachDialog(t *testing.T) {
+	for d, kind := range dialogKinds {
+		if kind.form == nil {
+			continue
+		}
+		r := open(t, laptop)
+		r.Apply(showDialog{Dialog(d)})
+		r.typeText("7")
+		if r.field.Text != "7" {
+			t.Errorf("the dialog %q has the text %q", kind.form.title, r.field.Text)
+		}
+	}
+}

@@ -12,7 +12,7 @@ import (
 type form struct {
 	title, help, ok string
 	mode            string                     // the keyboard of a phone, as a value of HTML's inputmode
-	initial         func(*model) string        // the text at the start; nil is ""
+	initial         func(*model) string        // the selected text at the start; nil is ""
 	hints           func(text string) []string // lines below the field; may be nil
 	// submit acts on the text. It returns the problem with it, or "" to close the dialog.
 	submit func(m *model, text string) (problem string)

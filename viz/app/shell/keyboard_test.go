@@ -346,7 +346,7 @@ func TestASeedCanBeTyped(t *testing.T) {
 	r.key("Backspace")
 	r.typeText("7")
 	r.click("dialog/ok")
-	if r.view.Seed != 427 || r.view.Now != 0 || r.dialog != noDialog {
+	if r.view.Seed != 7 || r.view.Now != 0 || r.dialog != noDialog {
 		t.Errorf("seed %d at %v, dialog %d", r.view.Seed, r.view.Now, r.dialog)
 	}
 }
