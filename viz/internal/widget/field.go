@@ -5,6 +5,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/go-text/typesetting/segmenter"
+
 	"raftarium/viz/ui"
 )
 
@@ -95,18 +97,40 @@ func movesCaret(key string) bool {
 
 // destination returns the position to which a key moves the caret.
 func (f *Field) destination(key string) int {
-	at := f.Caret()
 	switch key {
 	case "Home":
 		return 0
 	case "ArrowLeft":
-		_, size := utf8.DecodeLastRuneInString(f.Text[:at])
-		return at - size
+		before, _ := boundariesAround(f.Text, f.Caret())
+		return before
 	case "ArrowRight":
-		_, size := utf8.DecodeRuneInString(f.Text[at:])
-		return at + size
+		_, after := boundariesAround(f.Text, f.Caret())
+		return after
 	}
 	return len(f.Text)
+}
+
+// boundariesAround returns the nearest boundaries of grapheme clusters before and after a position, or
+// else the ends of the text. A cluster is one character for a reader, such as a flag or a letter with
+// its accents. All positions are in bytes.
+func boundariesAround(text string, at int) (before, after int) {
+	for after < len(text) && after <= at {
+		if after < at {
+			before = after
+		}
+		after += firstClusterSize(text[after:])
+	}
+	return before, after
+}
+
+// firstClusterSize returns the size of the first grapheme cluster of a text, in bytes. The segmenter's
+// later clusters are unreliable: it splits an emoji with joiners that directly follows another emoji.
+func firstClusterSize(text string) int {
+	var s segmenter.Segmenter
+	s.Init([]rune(text))
+	clusters := s.GraphemeIterator()
+	clusters.Next()
+	return min(clusters.Grapheme().LengthInBytes, len(text)) // an invalid byte counts as three
 }
 
 func (f *Field) moveCaret(to int) { f.Set(f.Text[:to], f.Text[to:]) }
@@ -135,10 +159,9 @@ func (f *Field) unselected() (before, after string) {
 
 // typable returns the characters of a text that a field accepts, up to a limit in bytes.
 func typable(text string, limit int) string {
-	const joiners = "\u200c\u200d" // some scripts and emoji need them
 	var b strings.Builder
 	for _, r := range text {
-		if !unicode.IsGraphic(r) && !strings.ContainsRune(joiners, r) {
+		if !unicode.IsGraphic(r) && !combines(r) {
 			continue
 		}
 		if b.Len()+utf8.RuneLen(r) > limit {
@@ -147,4 +170,11 @@ func typable(text string, limit int) string {
 		b.WriteRune(r)
 	}
 	return b.String()
+}
+
+// combines reports whether an invisible character is a part of a combined one. Some scripts and emoji
+// need joiners, and tags spell the region of a flag such as Scotland's.
+func combines(r rune) bool {
+	const firstTag, lastTag = '\U000E0020', '\U000E007F'
+	return unicode.Is(unicode.Join_Control, r) || r >= firstTag && r <= lastTag
 }

@@ -1,6 +1,7 @@
 package widget
 
 import (
+	"math/rand/v2"
 	"strings"
 	"testing"
 )
@@ -44,5 +45,52 @@ func TestAFullFieldKeepsItsTextAndWholeCharacters(t *testing.T) {
 	f.Insert(strings.Repeat("é", FieldBytes))
 	if want := strings.Repeat("é", FieldBytes/2-1) + "z"; f.Text != want {
 		t.Errorf("the field holds %q", f.Text)
+	}
+}
+
+// characters are single characters for a reader, and stay so next to each other.
+var characters = []string{
+	"a", "é", "世",
+	"e\u0301",              // a letter with an accent
+	"\u1112\u1161\u11ab",   // a Hangul syllable from its letters
+	"\u0915\u093f",         // a Devanagari consonant with a vowel sign
+	"\U0001F1E9\U0001F1EA", // a flag
+	"\U0001F44D\U0001F3FD", // an emoji with a skin tone
+	"\U0001F469\u200d\U0001F469\u200d\U0001F467", // a family
+	"1\ufe0f\u20e3", // a keycap
+	"\U0001F3F4\U000E0067\U000E0062\U000E0073\U000E0063\U000E0074\U000E007F", // the flag of a region
+}
+
+func TestKeysTreatACombinedCharacterAsOne(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 200 {
+		var text []string
+		for range 6 {
+			text = append(text, characters[random.IntN(len(characters))])
+		}
+		at := 1 + random.IntN(len(text)-1)
+		part := func(from, to int) string { return strings.Join(text[from:to], "") }
+		end := len(text)
+		for keys, want := range map[string]string{
+			"ArrowLeft":               part(0, at-1) + "|" + part(at-1, end),
+			"ArrowRight":              part(0, at+1) + "|" + part(at+1, end),
+			"Backspace":               part(0, at-1) + "|" + part(at, end),
+			"Delete":                  part(0, at) + "|" + part(at+1, end),
+			"Shift+ArrowLeft Delete":  part(0, at-1) + "|" + part(at, end),
+			"Shift+ArrowRight Delete": part(0, at) + "|" + part(at+1, end),
+		} {
+			var f Field
+			f.Set(part(0, at), part(at, end))
+			for key := range strings.FieldsSeq(keys) {
+				if name, shift := strings.CutPrefix(key, "Shift+"); shift {
+					f.ShiftKey(name)
+				} else {
+					f.Key(name)
+				}
+			}
+			if got := f.Text[:f.Caret()] + "|" + f.Text[f.Caret():]; got != want {
+				t.Fatalf("%s after %d of %+q gives %+q, want %+q", keys, at, text, got, want)
+			}
+		}
 	}
 }
