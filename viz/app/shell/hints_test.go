@@ -13,6 +13,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -183,4 +184,57 @@ func TestAHintOfAPresentationKeepsTheAttempt(t *testing.T) {
 	if r.guide.Strayed() {
 		t.Error("after the last hint, Page Down does not return to the lecture")
 	}
+}
+
+// textSize returns the font size of the main text of the caption.
+func (r *rig) textSize() float32 {
+	r.t.Helper()
+	area := r.node("caption/text").Rect
+	for _, c := range r.list.Cmds {
+		if c.Op == draw.OpText && area.Inset(-1).Contains(c.Center) {
+			return c.Size
+		}
+	}
+	r.t.Fatal("the caption has no text")
+	return 0
+}
+
+func TestOnAPhoneAHintStaysVisibleAndKeepsTheSizeOfTheTask(t *testing.T) {
+	for _, sc := range scenarios.Library() {
+		if len(sc.Hints()) == 0 {
+			continue
+		}
+		r := openTask(t, handset, "open="+sc.Name)
+		size := r.textSize()
+		for i := range sc.Hints() {
+			r.pressNodes("stops/hint")
+			r.endGlide()
+			r.tick(1)
+			if got := r.textSize(); got != size {
+				t.Errorf("%s: hint %d changes the size of the task from %v to %v", sc.Name, i+1, size, got)
+			}
+			for _, id := range r.cardSubjects() {
+				r.pressNodes(id)
+				r.tick(1)
+				card := r.node(cards.ID).Rect
+				for _, part := range []string{"caption/text", hintID} {
+					if !card.Intersect(r.node(part).Rect).Empty() {
+						t.Errorf("%s: with hint %d, the card of %s covers %s", sc.Name, i+1, id, part)
+					}
+				}
+				r.tapOn(cards.CloseID)
+			}
+		}
+	}
+}
+
+// cardSubjects returns the nodes of all servers and clients.
+func (r *rig) cardSubjects() (ids []string) {
+	for _, s := range r.view.Servers {
+		ids = append(ids, fmt.Sprintf("server/%d", s.ID))
+	}
+	for _, c := range r.view.Clients {
+		ids = append(ids, fmt.Sprintf("client/%d", c.ID))
+	}
+	return ids
 }

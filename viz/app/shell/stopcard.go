@@ -14,6 +14,9 @@ import (
 // a phone has no room for their buttons.
 func (s *Shell) showsStops() bool { return s.guide.Pauses() || s.guide.Active() && !narrow(s.size) }
 
+// hintID is the node of the hint of an open task, where there is room for one only.
+const hintID = "caption/more/1"
+
 // stopCard returns the card of a scenario with stops: the caption, the choices of a question, and
 // the way to the next stop.
 func (s *Shell) stopCard() headline.Card {
@@ -25,6 +28,7 @@ func (s *Shell) stopCard() headline.Card {
 		now.More = now.More[max(len(now.More)-1, 0):] // there is room for one hint
 	}
 	c := headline.Card{ID: "caption", Caption: now.Caption}
+	c.Grows = s.guide.TaskOpen() && len(s.origin.file.Hints()) > 0
 	if _, task := s.guide.Task(); s.guide.Strayed() && !task { // the caption has the sentence
 		s.pointAt(&c, s.sentenceNow())
 	}

@@ -201,7 +201,8 @@ func (s *Shell) cardIn() cards.In {
 	return in
 }
 
-// cardRoom returns the places for the card of the selection, beside a node. They leave the logs visible.
+// cardRoom returns the places for the card of the selection, beside a node. They leave the logs visible,
+// unless a phone shows a hint: that names the button to press on the card.
 func (s *Shell) cardRoom(node string) cards.Room {
 	const margin = 6
 	a := &s.areas
@@ -209,12 +210,16 @@ func (s *Shell) cardRoom(node string) cards.Room {
 	if !isLandscape(s.size) { // such a phone is too low
 		widest.H -= a.bar.H
 	}
-	if logs := s.tree.Find("logs"); logs != nil { // the view of the service has logs too
-		if logs.Rect.X > a.stage.X+a.stage.W/4 {
-			widest.W = logs.Rect.X
-		} else {
-			widest.H = logs.Rect.Y
-		}
+	logs := s.tree.Find("logs") // the view of the service has logs too
+	hint := s.tree.Find(hintID)
+	switch {
+	case logs == nil:
+	case logs.Rect.X > a.stage.X+a.stage.W/4:
+		widest.W = logs.Rect.X
+	case hint != nil && a.narrow && s.guide.TaskOpen():
+		widget.CutTop(&widest, min(hint.Rect.Y+hint.Rect.H, a.stage.Y-margin))
+	default:
+		widest.H = logs.Rect.Y
 	}
 	centre := a.stage.Center()
 	room := cards.Room{

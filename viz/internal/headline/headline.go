@@ -42,6 +42,9 @@ type Card struct {
 	Inline  ui.Button     // a link after the text, if it has room
 	Chips   []Chip        // in the order of Text, without overlaps
 	Subject scene.Subject // the things that the stage marks while the text shows
+	// Grows means that further paragraphs may appear. The text then leaves the spare room to them, so
+	// that its size does not change.
+	Grows bool
 }
 
 // SentenceID is the ID of the card that has only the sentence.
@@ -67,7 +70,8 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 		in.drawNotice(c, in.drawButtons(c, widget.MiddleRow(r, c.ControlHeight(), k.margin)))
 		return
 	}
-	fillsRoom := in.part == squeezed || k.largest > k.big && r.H > in.Height(c, r.W)
+	mayEnlarge := k.largest > k.big && !in.Grows
+	fillsRoom := in.part == squeezed || mayEnlarge && r.H > in.Height(c, r.W)
 	text := draw.Rect{X: r.X + k.margin, Y: r.Y + 2*k.gap, W: r.W - 2*k.margin, H: r.H - 2*k.gap}
 	buttonsHeight, footHeight := in.rowsBelow(c)
 	buttons := widget.CutBottom(&text, buttonsHeight)
