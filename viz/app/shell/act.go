@@ -105,7 +105,7 @@ func (m *model) act(a script.Action, key string) error {
 	}
 	m.guide.ProtectStops()
 	future, waited := m.travel.Current(), m.speaker.Waits(m.player)
-	hasEffect := !changesNothing(m.view, a)
+	inVain := changesNothing(m.view, a)
 	perform := m.travel.Act
 	if m.guide.EndsScript(a) {
 		perform = m.travel.ActAlone
@@ -126,10 +126,8 @@ func (m *model) act(a script.Action, key string) error {
 		t.Undo += m.toast.Undo
 	}
 	m.toast = t
-	m.pause.acted = playback.Playhead{}
-	if hasEffect {
-		m.pause.acted = m.player.Playhead()
-	}
+	m.pause.acted = m.player.Playhead()
+	m.pause.actedInVain = inVain
 	m.followAction(a)
 	m.speaker.CancelWait()
 	if waited && !m.player.Alarm {

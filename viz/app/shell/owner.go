@@ -45,7 +45,10 @@ func (o owner) LimitChanged()    { o.m.story.Job().Invalidate() }
 
 func (o owner) Setting() guide.Setting {
 	m := o.m
-	return guide.Setting{File: &m.origin.file, Name: m.name, Listed: m.origin.listed, Presenting: m.presenting, Embedded: m.embedded}
+	return guide.Setting{
+		File: &m.origin.file, Name: m.name, Listed: m.origin.listed, Presenting: m.presenting, Embedded: m.embedded,
+		ActedInVain: m.pause.actedInVain && m.pause.acted == m.player.Playhead(),
+	}
 }
 
 func (o owner) Reached() {

@@ -17,6 +17,8 @@ type pause struct {
 	rewound *playback.Run
 	// acted is the instant of the last action.
 	acted playback.Playhead
+	// actedInVain reports that this action has changed nothing.
+	actedInVain bool
 }
 
 // resumeAfterRewind lets time run again if it stopped only as a side effect of a jump or of Undo.
@@ -35,7 +37,7 @@ func (m *model) timeIsBlocked() bool {
 // awaitsPlay reports whether the last action shows its effect only when the user presses Play.
 func (m *model) awaitsPlay() bool {
 	p := m.player
-	if p.Playing || p.Seeking() || m.pause.acted != p.Playhead() {
+	if p.Playing || p.Seeking() || m.pause.acted != p.Playhead() || m.pause.actedInVain {
 		return false
 	}
 	praise, _ := m.guide.Task() // after a solved task, the next step is the next stop
@@ -52,6 +54,17 @@ func changesNothing(v *cluster.View, a script.Action) bool {
 		return a.Servers.All && none(func(s cluster.ServerView) bool { return !s.Up })
 	case script.Crash:
 		return a.Servers.All && none(func(s cluster.ServerView) bool { return s.Up })
+	case script.Tear:
+		return a.Servers.All && none(func(s cluster.ServerView) bool { return s.Up })
+	case script.Timeout:
+		return a.Servers.All && none(func(s cluster.ServerView) bool { return !s.Paused && s.Election.Running })
+	case script.Fill:
+		return a.Servers.All && none(func(s cluster.ServerView) bool { return !s.DiskFull })
+	case script.Free:
+		return a.Servers.All && none(func(s cluster.ServerView) bool { return s.DiskFull })
+	case script.Promote:
+		noLearner := none(func(s cluster.ServerView) bool { return s.Standing == cluster.Learner })
+		return a.Servers.All && noLearner && len(v.Changes) == 0 // a pending change may bring one
 	case script.Pause:
 		return a.Servers.All && none(func(s cluster.ServerView) bool { return s.Up && !s.Paused })
 	case script.Resume:

@@ -76,7 +76,7 @@ func (g *Guide) taskLead(task int) (string, widget.Tone) {
 		return taskRulesLead, widget.Wrong
 	case p.View.Now.Sub(acted) >= effectsWithin:
 		return "Not solved yet. Go on, or try again.", widget.Wrong
-	case g.Strayed() && !p.Playing:
+	case g.Strayed() && !p.Playing && !g.owner.Setting().ActedInVain:
 		return "Your turn: press Play to see the effect", widget.Neutral
 	}
 	return "Your turn", widget.Neutral

@@ -27,6 +27,8 @@ type Setting struct {
 	Listed bool                // the library has the file
 	// Presenting is the mode for a lecture hall. An embedded presentation is a part of another page.
 	Presenting, Embedded bool
+	// ActedInVain means that the user has just acted, and that nothing has changed.
+	ActedInVain bool
 }
 
 // Owner is the part of the interface that depends on the stops. The guide calls it at once.
