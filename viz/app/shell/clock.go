@@ -114,7 +114,7 @@ func (m *model) sentenceIn() sentence.In {
 		Player:     p,
 		Foreign:    c.Raft.Name != ours || c.Server.Name != ours || c.Client.Name != ours,
 		Invite:     !m.scripted() && !m.presenting,
-		AwaitsPlay: m.awaitsPlay() && !m.presenting,
+		AwaitsPlay: m.proposesPlay(),
 		Hidden:     m.guide.Active() && !m.guide.Strayed() || m.lesson != nil || m.tipNow().title != "",
 		Controls:   m.proposedControls(),
 	}

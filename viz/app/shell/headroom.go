@@ -164,7 +164,7 @@ func (s *Shell) variantHeight(v *guide.Variant, width float32) float32 {
 		c.Buttons = widestStopButtons
 	}
 	if v.Acts && s.presenting {
-		c.More = []string{backToLecture} // or a hint
+		c.More = []string{s.backToLecture()} // or a hint
 	}
 	return s.heightOf(c, notice, width)
 }

@@ -67,6 +67,7 @@ type model struct {
 	menu    *menu
 	toast   *toast
 	phone   bool   // the last layout was that of a phone
+	touch   bool   // the last press was that of a finger
 	cramped bool   // the window has no room for larger type
 	saving  string // the extension of a requested picture of the view
 	shot    bool   // a picture of the window was requested

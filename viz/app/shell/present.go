@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"slices"
 
 	"raftarium/viz/draw"
@@ -90,8 +91,30 @@ func (s *Shell) remoteKeys(in *ui.Input) bool {
 	return used
 }
 
-// backToLecture is the remark of a slide after the lecturer's own action.
-const backToLecture = "Page Down returns to the lecture."
+// backToLecture returns the remark of a slide after the lecturer's own action.
+func (m *model) backToLecture() string {
+	if m.lacksKeys() {
+		return "Step back to return to the lecture." // an embed has no button for a step forward
+	}
+	return "Page Down returns to the lecture."
+}
+
+// backToAttempt returns the heading of a task whose attempt the lecturer has just left, or "".
+func (m *model) backToAttempt() string {
+	switch way := m.guide.WayToAttempt(); {
+	case way == guide.NoDirection:
+		return ""
+	case m.lacksKeys() && m.embedded: // it has no button for a step forward
+		return ""
+	case m.lacksKeys() && way == guide.Forward:
+		return "Step forward to return to your attempt."
+	case m.lacksKeys():
+		return "Step back to return to your attempt."
+	case way == guide.Forward:
+		return "Page Down returns to your attempt."
+	}
+	return "Page Up returns to your attempt."
+}
 
 // slideCaption returns the caption of a presentation. Where no stop describes the run, the sentence
 // does.
@@ -101,8 +124,9 @@ func (m *model) slideCaption() guide.Caption {
 	}
 	c := m.guide.Caption()
 	if _, task := m.guide.Task(); !task && m.guide.Strayed() {
-		c.More = []string{backToLecture}
+		c.More = []string{m.backToLecture()}
 	}
+	c.Lead = cmp.Or(m.backToAttempt(), c.Lead)
 	return c
 }
 
@@ -117,7 +141,7 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 		play.Label = "Pause"
 		play.Icon = draw.IconPause
 	}
-	if s.awaitsPlay() {
+	if s.awaitsPlay() || s.proposesPlay() {
 		play.Kind = ui.Primary
 	}
 	end := s.iconButton("present", draw.IconCross)

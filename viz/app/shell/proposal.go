@@ -24,9 +24,21 @@ func (m *model) fireLabel() string {
 	return m.choices().FireLabel()
 }
 
+// proposesPlay reports whether the sentence must propose Play. A presentation is silent about a pause
+// that the lecturer has chosen. If Auto waits there, Play is the only step that has a button.
+func (m *model) proposesPlay() bool {
+	if m.presenting {
+		return m.speaker.Waits(m.player)
+	}
+	return m.awaitsPlay()
+}
+
+// lacksKeys reports whether the user may have no keyboard.
+func (m *model) lacksKeys() bool { return m.phone || m.touch }
+
 // proposedControls returns the words with which the sentence names the controls.
 func (m *model) proposedControls() voice.Controls {
-	c := voice.Controls{Fire: m.fireLabel(), LoseReply: loseLabel}
+	c := voice.Controls{Fire: m.fireLabel(), LoseReply: loseLabel, NoKeys: m.lacksKeys()}
 	if m.shownBar.short {
 		c.LoseReply = "More, then " + loseLabel
 	}
@@ -61,6 +73,10 @@ func (m *model) proposedNode() string {
 		return command("tour").node
 	case voice.RepairNetwork, voice.SpeedUpDisks:
 		return command("more").node
+	case voice.FreeDisks:
+		if m.lacksKeys() {
+			return command("more").node
+		}
 	}
 	return ""
 }

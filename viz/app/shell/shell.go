@@ -51,7 +51,6 @@ type Shell struct {
 	whose   string // the parts of the code that are not raftarium's own: see customCode
 
 	size    draw.Point
-	touch   bool
 	dirty   bool // the picture may differ from the last layout
 	tick    uint64
 	lists   [2]draw.List

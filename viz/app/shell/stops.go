@@ -44,12 +44,12 @@ func (nextStop) apply(m *model) {
 }
 
 func (previousStop) apply(m *model) {
-	switch stop, before := m.guide.Preceding(), m.neighbour(-1); {
-	case m.player.Seeking():
-	case stop < 0 && m.presenting && before != nil:
+	switch before := m.neighbour(-1); {
+	case m.guide.Back():
+	case m.presenting && before != nil:
 		openListed{before, lastStep}.apply(m)
 	default:
-		m.guide.JumpTo(max(stop, 0))
+		m.guide.JumpTo(0)
 	}
 }
 

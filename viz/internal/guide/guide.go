@@ -71,6 +71,7 @@ type tour struct {
 	openQuestion  int         // the first question that is not in answers, or NoStop
 	choicesListed bool        // a presentation shows the choices of the open question
 	hints         int         // the number of hints that are shown
+	attempt       attempt     // at the current task
 
 	destination int           // the stop to which the run plays, or NoStop
 	pace        time.Duration // the least virtual time of a tick on the way there

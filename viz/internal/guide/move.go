@@ -10,6 +10,7 @@ import (
 // JumpTo jumps to a stop. A question there is open again.
 func (g *Guide) JumpTo(stop int) {
 	g.left = false
+	g.attempt = attempt{}
 	g.choicesListed = false
 	delete(g.answers, stop)
 	g.SkipQuestionsBefore(stop)
@@ -95,8 +96,10 @@ func (g *Guide) Next() bool {
 	case g.player.Seeking():
 	case g.OnTheWay():
 		g.JumpTo(g.destination)
+	case g.WayToAttempt() == Forward:
+		g.returnToAttempt()
 	case returns:
-		g.JumpTo(max(g.Current(), 0))
+		g.leaveAttempt(Backward)
 	case g.player.AtQuestion() && !presenting:
 		g.player.Refuses() // it asks for an answer
 	case g.player.AtQuestion() && !g.ChoicesShown():
@@ -113,8 +116,25 @@ func (g *Guide) Next() bool {
 	return true
 }
 
-// Preceding returns the stop before the playhead. The result is negative if there is none.
-func (g *Guide) Preceding() int {
+// Back takes a step back in the tour, usually to the stop before the playhead. It returns false if
+// there is no such stop.
+func (g *Guide) Back() bool {
+	switch stop := g.preceding(); {
+	case g.player.Seeking():
+	case g.WayToAttempt() == Backward:
+		g.returnToAttempt()
+	case stop < 0:
+		return false
+	case g.Strayed() && !g.OnTheWay():
+		g.leaveAttempt(Forward)
+	default:
+		g.JumpTo(stop)
+	}
+	return true
+}
+
+// preceding returns the stop before the playhead. The result is negative if there is none.
+func (g *Guide) preceding() int {
 	current := g.Current()
 	switch {
 	case g.OnTheWay():

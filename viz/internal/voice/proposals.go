@@ -32,6 +32,7 @@ type Controls struct {
 	Fire      string // "Fire 5 Appends"
 	LoseReply string // "Lose a reply" or "More, then Lose a reply"
 	Lesson    string // "Lessons for lesson 1", or "" if no lesson is due
+	NoKeys    bool   // the user may have no keyboard
 }
 
 // rests reports whether the effects of the last action are over, so that the run has nothing new to
@@ -146,6 +147,9 @@ func (in *Instant) proposal(step Step) []string {
 	case RepairNetwork:
 		return []string{"Press More to repair the network.", "Press More to change that."}
 	case FreeDisks: // only the action line has it
+		if in.Controls.NoKeys {
+			return []string{"Press More, then Type an action, and enter free all.", "Under More, type the action free all."}
+		}
 		return []string{"Press / and enter free all."}
 	case SpeedUpDisks:
 		return []string{"Press More to speed up the disks.", "Press More to change that."}

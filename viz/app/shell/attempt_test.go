@@ -1,0 +1,54 @@
+package shell
+
+import (
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestTheOppositeKeyOfARemoteReturnsToAnAttempt(t *testing.T) {
+	for away, back := range map[string]string{"PageDown": "PageUp", "PageUp": "PageDown"} {
+		r := openTask(t, laptop, "open=lesson-4&present=1")
+		press := func(key string) {
+			r.key(key)
+			r.settle()
+		}
+		task := r.guide.Current()
+		r.must(r.Do("timeout s2"))
+		r.must(r.Pass(time.Second))
+		attempt := r.player.Playhead()
+		for range r.origin.file.Hints() {
+			press("PageDown")
+		}
+		press(away)
+		if r.guide.Strayed() || !r.guide.At(task) {
+			t.Fatalf("%s does not lead to the start of the task", away)
+		}
+		r.find("caption/lead", strings.Replace(back, "Page", "Page ", 1)+" returns to your attempt")
+		press(back)
+		if got := r.player.Playhead(); got != attempt {
+			t.Fatalf("%s after %s leads to %v, want the attempt at %v", back, away, got.At, attempt.At)
+		}
+		press(away)
+		press(away)
+		if r.origin.file.Name == "lesson-4" && r.guide.Current() == task {
+			t.Errorf("a second %s does not leave the task", away)
+		}
+	}
+}
+
+func TestTryAgainGivesUpTheAttempt(t *testing.T) {
+	r := openTask(t, laptop, "open=lesson-4&present=1")
+	task := r.guide.Current()
+	r.must(r.Do("timeout s2"))
+	r.key("PageUp")
+	r.settle()
+	r.must(r.Do("timeout s3"))
+	r.pressNodes("stops/again")
+	r.settle()
+	r.key("PageDown")
+	r.settle()
+	if r.guide.Strayed() || !r.guide.At(task) {
+		t.Error("Page Down returns to an earlier attempt")
+	}
+}
