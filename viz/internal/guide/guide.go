@@ -27,6 +27,8 @@ type Setting struct {
 	Listed bool                // the library has the file
 	// Presenting is the mode for a lecture hall. An embedded presentation is a part of another page.
 	Presenting, Embedded bool
+	// ActedInVain means that the user has just acted, and that nothing has changed.
+	ActedInVain bool
 }
 
 // Owner is the part of the interface that depends on the stops. The guide calls it at once.
@@ -69,6 +71,7 @@ type tour struct {
 	openQuestion  int         // the first question that is not in answers, or NoStop
 	choicesListed bool        // a presentation shows the choices of the open question
 	hints         int         // the number of hints that are shown
+	attempt       attempt     // at the current task
 
 	destination int           // the stop to which the run plays, or NoStop
 	pace        time.Duration // the least virtual time of a tick on the way there
