@@ -213,8 +213,35 @@ func (st *stage) placeTag(g *Geometry, i int) (t tag) {
 // RestartID returns the ID of the button that restarts a crashed server.
 func RestartID(id raft.ID) string { return "restart/" + id.String()[1:] }
 
-// drawTag draws the tag of the i-th server. It omits a button whose hit area would overlap that of an
-// earlier one; the server's card still restarts it.
+// restartArea returns the hit area of the button Restart of the i-th server. It grows away from the disc,
+// so that a click on the server still opens its card. Without room for that, it is the button itself.
+func (st *stage) restartArea(g *Geometry, i int, button draw.Rect) draw.Rect {
+	hit := button
+	hit.W = max(hit.W, st.Options.hit())
+	hit.H = max(hit.H, st.Options.hit())
+	hit.X -= (hit.W - button.W) / 2
+	if hit.Y < g.servers[i].at.Y {
+		hit.Y -= hit.H - button.H
+	}
+	hit = centred(hit, hit.Center(), g.Area)
+	if g.coversAMiddle(hit) {
+		return button
+	}
+	return hit
+}
+
+// coversAMiddle reports whether a rectangle contains the middle of a server.
+func (g *Geometry) coversAMiddle(r draw.Rect) bool {
+	for i := range g.servers {
+		if r.Contains(g.servers[i].at) {
+			return true
+		}
+	}
+	return false
+}
+
+// drawTag draws the tag of the i-th server. It omits a button whose hit area would cover the middle of a
+// server or overlap that of an earlier button; the server's card still restarts it.
 func (st *stage) drawTag(g *Geometry, i int, tags []tag) {
 	th, s, t := st.theme, &st.View.Servers[i], &tags[i]
 	size := st.discText(discRadius(g, s))
@@ -225,14 +252,8 @@ func (st *stage) drawTag(g *Geometry, i int, tags []tag) {
 		}
 		return
 	}
-	// The hit area grows away from the disc, so that a click on the server still opens its card.
-	hit := t.rect
-	hit.W, hit.H = max(hit.W, st.Options.hit()), max(hit.H, st.Options.hit())
-	hit.X -= (hit.W - t.rect.W) / 2
-	if hit.Y < g.servers[i].at.Y {
-		hit.Y -= hit.H - t.rect.H
-	}
-	if hit = centred(hit, hit.Center(), g.Area); slices.ContainsFunc(tags[:i], func(o tag) bool { return !hit.Intersect(o.hit).Empty() }) {
+	hit := st.restartArea(g, i, t.rect)
+	if g.coversAMiddle(hit) || slices.ContainsFunc(tags[:i], func(o tag) bool { return !hit.Intersect(o.hit).Empty() }) {
 		return
 	}
 	t.hit = hit

@@ -214,7 +214,7 @@ func TestOnAPhoneAHintStaysVisibleAndKeepsTheSizeOfTheTask(t *testing.T) {
 				t.Errorf("%s: hint %d changes the size of the task from %v to %v", sc.Name, i+1, size, got)
 			}
 			for _, id := range r.cardSubjects() {
-				r.pressNodes(id)
+				r.tapOn(id)
 				r.tick(1)
 				card := r.node(cards.ID).Rect
 				for _, part := range []string{"caption/text", hintID} {
