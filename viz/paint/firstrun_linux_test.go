@@ -14,8 +14,9 @@ import (
 // BenchmarkFirstRun runs BenchmarkService as WebAssembly, each time in a new process of Node.js,
 // which has compiled nothing yet. It reports the median of each figure. Use -benchtime 5x.
 //
-// The three clocks differ most in the first frame. Up to four other threads of Node.js optimise
-// code beside it, and a frame does not wait for them unless they take its core.
+// The clocks differ most in the first frame. Up to four other threads of Node.js optimise code beside
+// it, and a frame does not wait for them unless they take its core. The last case shows their share:
+// it counts all threads, with the optimiser switched off.
 func BenchmarkFirstRun(b *testing.B) {
 	program := filepath.Join(b.TempDir(), "paint.wasm")
 	goCommand(b, "test", "-c", "-vet=off", "-o", program, ".")
@@ -27,6 +28,7 @@ func BenchmarkFirstRun(b *testing.B) {
 		{"main-thread", []string{"-r", "./testdata/mainthread.cjs"}},
 		{"real-time", []string{"-r", "./testdata/realtime.cjs"}},
 		{"all-threads", nil},
+		{"no-optimiser", []string{"--liftoff", "--no-wasm-tier-up", "--no-wasm-dynamic-tiering"}},
 	} {
 		b.Run(clock.name, func(b *testing.B) {
 			args := slices.Concat(clock.flags, []string{"-r", "./testdata/node.cjs", starter, program},
