@@ -54,6 +54,8 @@ func (w *World) changeWait(s *server, r *changeRequest) (_ ChangeWait, text stri
 	for i := range st.Peers {
 		p := &st.Peers[i]
 		switch {
+		case r.addsVoters && r.names(p.ID) && (p.Silent || !p.CaughtUp) && w.sim.Full(serverNode(p.ID)):
+			return WaitsForLearner, name(p.ID) + " has a full disk"
 		case p.Silent && slices.Contains(r.want.Voters, p.ID):
 			silent = append(silent, p.ID)
 		case r.addsVoters && r.names(p.ID) && st.Commit > 0 && !p.CaughtUp:

@@ -129,7 +129,12 @@ func planCut(w *World, a script.Cut) (effect, error) {
 
 func planMend(w *World, a script.Mend) (effect, error) {
 	return func() string {
+		from, to := nodeOf(a.From), nodeOf(a.To)
+		wasCut := w.sim.IsCut(from, to) || !a.OneWay && w.sim.IsCut(to, from)
 		setLink(w, a.From, a.To, a.OneWay, false)
+		if !wasCut {
+			return "The " + linkText(a.From, a.To, a.OneWay) + " is not cut"
+		}
 		return "The " + linkText(a.From, a.To, a.OneWay) + " is mended"
 	}, nil
 }

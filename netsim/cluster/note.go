@@ -19,7 +19,9 @@ type Note struct {
 	Because Reason
 	// Fault marks an action on servers, links or disks.
 	Fault bool
-	Text  string
+	// PreVote marks an ignored request as one for a pre-vote.
+	PreVote bool
+	Text    string
 	// Brief is Text without its reason or its details, or "" if it has no shorter form.
 	Brief string
 
@@ -151,7 +153,7 @@ func (s Endpoints) Clients() []kv.ClientID { return s.set.Clients() }
 func publicNote(n *narration.Note) Note {
 	return Note{
 		ID: n.ID, At: n.At, Kind: NoteKind(n.Kind), Says: Statement(n.Says.Public()), Because: Reason(n.Because.Public()), Fault: n.Fault,
-		Text: n.Text(), Brief: n.Brief(),
+		PreVote: n.PreVote, Text: n.Text(), Brief: n.Brief(),
 		Server: n.Server, Peer: n.Peer, Term: n.Term, Index: n.Index, Named: Endpoints{n.Named},
 		Client: n.Client, Try: n.Try, Seq: n.Seq, Op: n.Op,
 		Action: n.Action,

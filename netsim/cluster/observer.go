@@ -458,6 +458,10 @@ func (o *observer) changeStage(r *changeRequest, leader *server, at narration.St
 		c.Reason = w.changeObstacle(leader, r)
 	case narration.Impossible:
 		_, c.Reason = r.apply(w.config())
+	case narration.TimedOut:
+		if waits, _ := w.changeWait(w.leader(), r); waits != WaitsForCommit {
+			c.Index = 0 // the entry of an earlier attempt may be overwritten
+		}
 	case narration.Completed:
 		if r.succeeded { // its leader may have stepped down, and left only an old leader that knows nothing of it
 			c.Config = &r.want

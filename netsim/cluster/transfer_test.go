@@ -124,8 +124,8 @@ func TestStickyFollowerRejectsCandidates(t *testing.T) {
 	do(t, s, "timeout s5")
 	pass(s, 320)
 	leads(t, s, 1, 1)
-	tells(t, s, "S2 recently got a message from S1 as leader, and ignores the vote request of S5",
-		"S1 leads term 1 and ignores the vote request of S5")
+	tells(t, s, "S2 recently got a message from S1 as leader, and ignores the pre-vote request of S5",
+		"S1 leads term 1 and ignores the pre-vote request of S5")
 	s = led(t, "leader-stickiness")
 	do(t, s, "timeout s5")
 	pass(s, 350)

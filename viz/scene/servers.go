@@ -224,7 +224,7 @@ func (st *stage) restartArea(g *Geometry, i int, button draw.Rect) draw.Rect {
 		hit.Y -= hit.H - button.H
 	}
 	hit = centred(hit, hit.Center(), g.Area)
-	if g.coversAMiddle(hit) {
+	if g.coversAMiddle(hit.Inset(-g.Radius / 2)) {
 		return button
 	}
 	return hit

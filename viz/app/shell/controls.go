@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/stage"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -29,6 +30,7 @@ func (p *controlsPanel) draw(s *Shell, r draw.Rect) {
 	most := s.ctx.ScrollContent(r, p.height, p.top, func(top float32) {
 		col := column{s: s, x: r.X + 14, y: top + 4, w: r.W - 28}
 		s.addLoseButton(&col, true)
+		s.addProposedActionLine(&col)
 		for i := range shown {
 			sec, from := &shown[i], col.y
 			if col.heading(sec) {
@@ -128,6 +130,18 @@ func (s *Shell) fileControls(col *column) {
 	col.choices(s.button("save", "Save"), s.button("open", "Open"), s.button("time", "Go to"), s.button("futures", "Futures"))
 }
 
+// addProposedActionLine adds the button for the action line while the sentence proposes it, so that the
+// user finds it without scrolling.
+func (s *Shell) addProposedActionLine(col *column) {
+	line := s.button("command", "")
+	if s.proposed != line.ID {
+		return
+	}
+	col.y += widget.Gap
+	s.highlight(&line)
+	col.choices(line)
+}
+
 func (s *Shell) faultControls(col *column) {
 	col.note("select a server for more")
 	slice, lasso, oneway := s.button("slice", "Cut"), s.button("lasso", "Lasso"), s.button("oneway", "One way")
@@ -136,7 +150,11 @@ func (s *Shell) faultControls(col *column) {
 	oneway.Armed = s.stage.Tool() == stage.OneWay
 	restart := s.button("restart", "Restart all")
 	restart.Disabled = !slices.ContainsFunc(s.view.Servers, func(v cluster.ServerView) bool { return !v.Up })
-	col.choices(s.button("command", ""), s.button("undo", ""))
+	if line := s.button("command", ""); s.proposed == line.ID {
+		col.choices(s.button("undo", ""))
+	} else {
+		col.choices(line, s.button("undo", ""))
+	}
 	col.choices(slice, lasso, oneway)
 	col.choices(restart, s.button("drop", "Drop"), s.button("add", s.choices().AddLabel()))
 }

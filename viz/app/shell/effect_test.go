@@ -2,6 +2,7 @@ package shell
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -46,6 +47,68 @@ func TestATaskProposesPlayOnlyAfterAnActionWithAnEffect(t *testing.T) {
 		lead := r.guide.Caption().Lead
 		if strings.Contains(lead, "Play") != step.needsPlay || r.awaitsPlay() != step.needsPlay {
 			t.Errorf("after %q, the heading is %q, and the highlight of Play is %v", step.line, lead, r.awaitsPlay())
+		}
+	}
+}
+
+func TestOnlyAChangedLinkProposesPlay(t *testing.T) {
+	lines := []string{"cut s1 s2", "cut s1 -> s2", "cut s2 -> s1", "mend s1 s2", "mend s1 -> s2", "heal"}
+	for _, first := range lines {
+		for _, second := range lines {
+			r := open(t, laptop).lead()
+			r.must(r.Do(first))
+			before := len(r.view.Network.Cuts)
+			r.must(r.Do(second))
+			got, changed := r.sentenceNow(), len(r.view.Network.Cuts) != before
+			if (got.Next == voice.Play) != changed || !changed && strings.Contains(got.Text, "mended") {
+				t.Errorf("after %q and %q, the sentence is %q", first, second, got.Text)
+			}
+		}
+	}
+}
+
+func TestAHealWithoutACutSkipsNoStep(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.must(r.Do("heal"))
+	r.must(r.Pass(time.Second))
+	if got := r.sentenceNow(); got.Next != voice.Fire {
+		t.Errorf("the sentence is %q", got.Text)
+	}
+}
+
+func TestAnActionOnManyServersKeepsItsVerb(t *testing.T) {
+	for _, verb := range []string{"crash", "pause", "fill"} {
+		r := open(t, laptop)
+		r.Apply(SetServers{N: script.MaxServers})
+		r.lead()
+		r.must(r.Do(verb + " all"))
+		if got := r.sentenceNow().Text; !strings.Contains(got, verb) {
+			t.Errorf("after %s, the sentence is %q", verb, got)
+		}
+	}
+}
+
+func TestAPhoneShowsAProposedActionLineWithoutScrolling(t *testing.T) {
+	r := open(t, handset).lead()
+	r.perform("fill all", "fire 5")
+	r.must(r.Pass(2 * time.Second))
+	r.tick(1)
+	r.tapOn(command("more").node)
+	r.tick(1)
+	r.tapOn(command("command").node)
+	if r.dialog != dialogCommand {
+		t.Errorf("the action line is not open; the sentence is %q", r.sentenceNow().Text)
+	}
+}
+
+func TestTheSentenceKeepsJoiners(t *testing.T) {
+	const joined = "\U0001F469\u200d\U0001F4BB"
+	for value, want := range map[string]string{joined: joined, `\u200d`: `\\u200d`, "a\u200eb": `a\u200eb`} {
+		r := open(t, laptop).lead()
+		r.must(r.Do("append c1 x " + strconv.Quote(value)))
+		r.must(r.Pass(100 * time.Millisecond))
+		if got := r.sentenceNow().Text; !strings.Contains(got, want) {
+			t.Errorf("for %q, the sentence is %q", value, got)
 		}
 	}
 }

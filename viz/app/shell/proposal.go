@@ -73,8 +73,12 @@ func (m *model) proposedNode() string {
 		return command("tour").node
 	case voice.RepairNetwork, voice.SpeedUpDisks:
 		return command("more").node
-	case voice.FreeDisks:
-		if m.lacksKeys() {
+	case voice.FreeDisks, voice.ResetDisks, voice.ResetLinks:
+		switch {
+		case !m.lacksKeys():
+		case m.drawer == drawerMore:
+			return command("command").node
+		default:
 			return command("more").node
 		}
 	}

@@ -50,6 +50,10 @@ func changesNothing(v *cluster.View, a script.Action) bool {
 	switch a := a.(type) {
 	case script.Heal:
 		return len(v.Network.Cuts) == 0
+	case script.Cut:
+		return v.IsCut(a.From, a.To) && (a.OneWay || v.IsCut(a.To, a.From))
+	case script.Mend:
+		return !v.IsCut(a.From, a.To) && (a.OneWay || !v.IsCut(a.To, a.From))
 	case script.Restart:
 		return a.Servers.All && none(func(s cluster.ServerView) bool { return !s.Up })
 	case script.Crash:

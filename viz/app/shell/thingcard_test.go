@@ -395,7 +395,7 @@ func TestNoCardCutsItsState(t *testing.T) {
 func TestTheMiddleOfACrashedServerIsNoButton(t *testing.T) {
 	for _, size := range []draw.Point{handset, {X: 664, Y: 390}, {X: 320, Y: 568}, {X: 1366, Y: 657}} {
 		for _, servers := range []int{3, 5, 7, 9} {
-			for _, cut := range []string{"heal", "partition s1 s2", "isolate s3"} {
+			for _, cut := range []string{"heal", "partition s1 s2", "partition s1 s2 c1 | s3 c2", "isolate s3"} {
 				r := open(t, size)
 				r.Apply(SetServers{N: servers})
 				r.tapOn("server/1") // the stage now has the hit areas for a finger
@@ -405,8 +405,11 @@ func TestTheMiddleOfACrashedServerIsNoButton(t *testing.T) {
 				r.tick(1)
 				for _, s := range r.view.Servers {
 					id := fmt.Sprintf("server/%d", s.ID)
-					if hit := r.Tree().At(r.node(id).Rect.Center()); strings.HasPrefix(hit.ID, "restart/") {
-						t.Errorf("%v, %d servers, %s: the middle of %s is %s", size, servers, cut, id, hit.ID)
+					middle := r.node(id).Rect.Center()
+					for _, at := range []draw.Point{middle, {X: middle.X, Y: middle.Y + 3}, {X: middle.X, Y: middle.Y - 3}} {
+						if hit := r.Tree().At(at); strings.HasPrefix(hit.ID, "restart/") {
+							t.Errorf("%v, %d servers, %s: the middle of %s is %s", size, servers, cut, id, hit.ID)
+						}
 					}
 				}
 			}

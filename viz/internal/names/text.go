@@ -13,8 +13,15 @@ func Quoted(text string) string {
 	if utf8.RuneCountInString(text) > most {
 		text = string([]rune(text)[:most]) + "…"
 	}
-	return strconv.Quote(text)
+	return Quote(text)
 }
+
+// joiners undoes the escapes of the two joiners, which some scripts and emoji need. An escaped backslash
+// begins no escape.
+var joiners = strings.NewReplacer(`\\`, `\\`, `\u200c`, "\u200c", `\u200d`, "\u200d")
+
+// Quote returns a whole text in quotes, with escapes for its invisible characters apart from joiners.
+func Quote(text string) string { return joiners.Replace(strconv.Quote(text)) }
 
 // Printable returns the printable characters of a text, up to a limit in bytes.
 func Printable(text string, limit int) string {

@@ -19,6 +19,10 @@ func (in *Instant) action(n *cluster.Note) fact {
 	}
 	plain := quote(major, actionTopic, n)
 	servers := n.Named.Servers()
+	const mostNames = 9
+	if len(servers) > mostNames { // a shortened list of them would hide the verb
+		plain = say(major, actionTopic, append(plain.wordings, compose("The action \u201c%v\u201d applies to %v servers.", n.Action, len(servers)))...)
+	}
 	single := len(servers) == 1
 	if single {
 		plain = plain.by(servers[0])

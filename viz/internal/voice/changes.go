@@ -189,7 +189,10 @@ func (in *Instant) laggingLearner(l *cluster.ServerView, c *cluster.ChangeView) 
 		if o := in.handicap(l, s, compose("the leader, %v", l.ID)); o.exists() {
 			return describe(compose("%v is not promoted yet: it %v.", id, o.wordings[0])).by(id).withRemedy(o.remedy)
 		}
-		if matchIndex(l, id) < l.Raft.Commit {
+		switch lags := matchIndex(l, id) < l.Raft.Commit; {
+		case lags && in.hasSlowDisk(s):
+			return describe(compose("%v is not promoted yet: it must first catch up, and its disk is slow.", id)).by(id).withRemedy(SpeedUpDisks)
+		case lags:
 			lagging = describe(compose("%v is not promoted yet: it must first catch up with the log of %v.", id, l.ID)).by(id)
 		}
 	}
@@ -219,9 +222,17 @@ func (in *Instant) namingTheChange(wordings ...phrase) []phrase {
 	}
 	var longer []phrase
 	for _, wording := range wordings {
-		longer = append(longer, compose("The %v waits. %v", changeName(&in.Changes[0]), wording))
+		longer = append(longer, compose("The %v waits. %v", in.firstChange(), wording))
 	}
 	return append(longer, wordings...)
+}
+
+// firstChange names the oldest pending change. Its text is empty if there is none.
+func (in *Instant) firstChange() phrase {
+	if len(in.Changes) == 0 {
+		return phrase{}
+	}
+	return changeName(&in.Changes[0])
 }
 
 // hasMissedItsRemoval reports whether a server counts itself as a voter, although the leader has committed

@@ -23,7 +23,7 @@ func leadsWhileItWaits(p *player, m match) bool {
 
 // delayClaims cover the obstacles that are a matter of time, and the facts of a stall without an obstacle.
 var delayClaims = []claim{
-	{name: "latency", pattern: `No server leads(?:. A vote needs a round trip of|: a vote takes) about MS, (?:but an election times out within|and an election at most) MS`, obstacle: true,
+	{name: "latency", pattern: `No server leads(?:. A vote needs a round trip of|: a vote takes) about MS, (?:but an election times out within|and a timeout at most) MS`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			latency := p.view.Network.Latency
 			var longest time.Duration

@@ -35,13 +35,13 @@ var electionClaims = []claim{
 	{name: "candidacy", pattern: `S# asks the other UNIT for their votes in term #`,
 		holds: func(p *player, m match) bool {
 			s := p.server(m.server(1))
-			return running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2)
+			return running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2) && !s.DiskFull
 		}},
 	{name: "timeout and candidacy", pattern: `S#'s timer runs out, so it asks the other(?:s| voters) for votes in term #`,
 		happened: func(p *player, m match) bool { return p.isRecent(p.electionTimeout(m.server(1))) },
 		holds: func(p *player, m match) bool {
 			s := p.server(m.server(1))
-			return running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2)
+			return running(s) && s.Raft.Role == raft.Candidate && s.Raft.Term == m.term(2) && !s.DiskFull
 		}},
 	{name: "failed election", pattern: `S# got no majority of the votes in term #, so it tries again after its random timeout`,
 		happened: func(p *player, m match) bool {
@@ -50,11 +50,32 @@ var electionClaims = []claim{
 			forced := forcing && p.action.at == timeout.At && strings.Contains(p.action.text, "S"+m[1])
 			return p.isRecent(timeout) && !forced && p.lastLeadership(id).term != m.term(2)
 		},
-		holds: func(p *player, m match) bool { return p.server(m.server(1)).Up }},
-	{name: "split vote", pattern: `COUNT candidates split the votes of term #, so none can win it. Random timeouts make ties rare`,
+		// A candidate that stays in its term can still win it.
+		holds: func(p *player, m match) bool {
+			return p.server(m.server(1)).Up && p.server(m.server(1)).Raft.Term > m.term(2)
+		}},
+	{name: "pre-vote after an election", pattern: `S#'s timer ran out before it had a majority in term #, so it starts a pre-vote for term #`,
+		happened: func(p *player, m match) bool {
+			hasWon := p.lastLeadership(m.server(1)).term == m.term(2)
+			return p.isRecent(p.electionTimeout(m.server(1))) && slices.Contains(p.candidates[m.term(2)], m.server(1)) && !hasWon && m.term(3) == m.term(2)+1
+		}},
+	{name: "candidate with a full disk", pattern: `S# tries to become leader, but its disk is full(?:, so it cannot save a new term)?`,
+		holds: func(p *player, m match) bool { return p.server(m.server(1)).DiskFull && doesNotLead(p, m) }},
+	{name: "candidate with a slow disk", pattern: `S# tries to become leader, but (?:saving its vote takes MS, which is longer than its timeout|its disk is slow)`,
+		holds: func(p *player, m match) bool {
+			s := p.server(m.server(1))
+			return doesNotLead(p, m) && s.DiskTime > p.longestTimeout(s) && (m[2] == "" || span{s.DiskTime, s.DiskTime}.has(m.duration(2)))
+		}},
+	{name: "split vote", pattern: `COUNT candidates split the (?:available )?votes of term #(, so none can win it)?. Random timeouts make ties rare`,
 		happened: func(p *player, m match) bool {
 			p.splitTerm = m.term(2) // the player verifies the prediction
-			return m.number(1) > 1 && m.number(1) <= len(p.candidates[m.term(2)])
+			couldWin := func(id raft.ID) bool {
+				return p.isMajority(p.count(func(s *cluster.ServerView) bool {
+					return s.Raft.Term < m.term(2) || s.Raft.Term == m.term(2) && (s.Raft.Vote == raft.None || s.Raft.Vote == id)
+				}))
+			}
+			isFinal := !slices.ContainsFunc(p.candidates[m.term(2)], couldWin)
+			return m.number(1) > 1 && m.number(1) <= len(p.candidates[m.term(2)]) && (m[3] == "" || isFinal)
 		},
 		holds: func(p *player, m match) bool {
 			return !slices.ContainsFunc(p.leaderships, func(l *leadership) bool { return l.term == m.term(2) })
@@ -115,13 +136,13 @@ var electionClaims = []claim{
 			message, ok := l.ended.Payload.(raft.Message)
 			return ok && p.isRecent(l.ended) && l.term < m.term(2) && message.MessageTerm() == m.term(2)
 		}},
-	{name: "ignored vote request", pattern: `S# (?:leads term #|recently got a message from S# as leader|may have heard from a leader recently), and ignores the vote request of S#`,
+	{name: "ignored vote request", pattern: `S# (?:leads term #|recently got a message from S# as leader|may have heard from a leader recently), and ignores the (pre-)?vote request of S#`,
 		happened: func(p *player, m match) bool {
-			id, from := m.server(1), m.server(4)
+			id, from := m.server(1), m.server(5)
 			vote := delivered(p, from, id, func(*raft.RequestVote) bool { return true })
 			preVote := delivered(p, from, id, func(*raft.PreVote) bool { return true })
 			heard := m[3] == "" || delivered(p, m.server(3), id, func(*raft.AppendEntries) bool { return true }).ID != 0
-			return (p.isRecent(vote) || p.isRecent(preVote)) && heard && !slices.Contains(p.view.Without, "leader-stickiness")
+			return (m[4] == "" && p.isRecent(vote) || m[4] != "" && p.isRecent(preVote)) && heard && !slices.Contains(p.view.Without, "leader-stickiness")
 		},
 		holds: func(p *player, m match) bool { return m[2] == "" || p.leads(m.server(1), m.term(2)) }},
 }

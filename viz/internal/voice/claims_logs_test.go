@@ -72,7 +72,7 @@ var logClaims = []claim{
 			}
 			return p.count(has) > 0 && len(p.view.Network.Cuts) > 0
 		}},
-	{name: "append", pattern: `S# appends NOUN to its log at index #. To commit it, a majority must store it`,
+	{name: "append", pattern: `S# has appended NOUN to its log at index #. To commit it, a majority must store it`,
 		holds: func(p *player, m match) bool {
 			s := p.server(m.server(1))
 			e := s.Raft.Entry(m.index(3))

@@ -116,9 +116,12 @@ var waitClaims = []claim{
 		holds: func(p *player, m match) bool { return isPending(p, match{2: m[1]}) && p.isAbsent(m.server(1), m[2]) }},
 	{name: "learner without a disk", pattern: `S# is not promoted yet: it has a full disk`, obstacle: true,
 		holds: func(p *player, m match) bool { return isPending(p, match{2: m[1]}) && p.server(m.server(1)).DiskFull }},
-	{name: "lagging learner", pattern: `S# is not promoted yet: it must first catch up with the log of S#`,
+	{name: "lagging learner", pattern: `S# is not promoted yet: it must first catch up(?: with the log of S#|, and its disk is slow)`,
 		holds: func(p *player, m match) bool {
-			l := p.server(m.server(2))
+			l := p.view.Leader()
+			if m[2] == "" && !p.slowsDown(p.server(m.server(1)).DiskTime) || m[2] != "" && m.server(2) != l.ID {
+				return false
+			}
 			acknowledges := func(r *raft.AppendEntriesReply) bool {
 				return r.Success && r.Term == l.Raft.Term && r.Index >= l.Raft.Commit
 			}
@@ -132,15 +135,18 @@ var waitClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return p.server(m.server(1)).Raft.Transferee == m.server(2) && p.server(m.server(2)).DiskFull
 		}},
-	{name: "slow transfer", pattern: `S# tries to hand over, but S# (must first catch up|has not taken over yet)(. Meanwhile, S# refuses new writes)?`, obstacle: true,
+	{name: "slow transfer", pattern: `S# tries to hand over, but S# (must first catch up|has not taken over yet)(, and its disk is slow)?(. Meanwhile, S# refuses new writes)?`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			l := p.server(m.server(1))
 			hasCaughtUp := func(r *raft.AppendEntriesReply) bool {
 				return r.Success && r.Term == l.Raft.Term && r.Index >= l.Raft.Last()
 			}
 			lags := delivered(p, m.server(2), l.ID, hasCaughtUp).ID == 0
-			refuses := m.server(5) == l.ID && !slices.Contains(p.view.Without, "no-proposals-in-transfer")
-			return l.Raft.Transferee == m.server(2) && !leading(p.server(m.server(2))) && (lags || m[3] != "must first catch up") && (m[4] == "" || refuses)
+			if m[4] != "" && !p.slowsDown(p.server(m.server(2)).DiskTime) {
+				return false
+			}
+			refuses := m.server(6) == l.ID && !slices.Contains(p.view.Without, "no-proposals-in-transfer")
+			return l.Raft.Transferee == m.server(2) && !leading(p.server(m.server(2))) && (lags || m[3] != "must first catch up") && (m[5] == "" || refuses)
 		}},
 	{name: "aborted transfer", pattern: `S# has aborted the transfer, and stays leader: S# (?:ABSENT|did not (take over|catch up) in time|(has a full disk))`, obstacle: true,
 		holds: func(p *player, m match) bool {
@@ -171,7 +177,7 @@ var membershipClaims = []claim{
 		}},
 	{name: "appended change without a leader", pattern: change + `waits for a leader`, quoted: true,
 		holds: func(p *player, m match) bool { return (p.hasNoLeader() || p.view.Leader().Paused) && isPending(p, m) }},
-	{name: "change that is given up", pattern: change + `(?:is given up after 10s: .*|has timed out)`, quoted: true,
+	{name: "change that is given up", pattern: change + `(?:is given up after 10s: .*|has timed out(?:, but its entry may still commit)?)`, quoted: true,
 		happened: func(p *player, m match) bool { return !isPending(p, m) }},
 	{name: "change in the log", pattern: change + `is in the log of S# as entry #`, quoted: true,
 		holds: func(p *player, m match) bool {

@@ -133,6 +133,9 @@ func (in *Instant) hasLongQueue(s *cluster.ServerView) bool {
 	})
 }
 
+// hasSlowDisk reports whether a write takes a server longer than any of its election timeouts.
+func (in *Instant) hasSlowDisk(s *cluster.ServerView) bool { return s.DiskTime > in.longestTimeout(s) }
+
 // hasQuickDisks reports whether a connected majority completes a new write within an election timeout
 // of a server.
 func (in *Instant) hasQuickDisks(s *cluster.ServerView) bool {

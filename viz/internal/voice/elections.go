@@ -30,11 +30,18 @@ func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 			return in.campaigns(id, term) && in.reach(in.Server(id)) == r && !in.losesEverything()
 		})
 	}
+	if f := in.hamperedCampaign(s); f.Text != "" {
+		f.rank, f.topic = major, splitVoteTopic
+		return f.while(func(in *Instant) bool { return f.isLike(in.hamperedCampaign(in.Server(id))) })
+	}
 	// The next two facts stay until an election has a winner. If no election can have one, they would
 	// hide the obstacle for ever.
 	if n.Because == cluster.BecauseElectionFailed {
 		failed := term - 1
 		text := compose("%v got no majority of the votes in term %v, so it tries again after its random timeout.", id, failed)
+		if n.Says == cluster.SaysPreVote { // it stays in its term, so late votes still count
+			text = compose("%v's timer ran out before it had a majority in term %v, so it starts a pre-vote for term %v.", id, failed, term)
+		}
 		return say(major, splitVoteTopic, text).by(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
 			s := in.Server(id)
 			return s != nil && s.Up && s.Quorum && !in.hasLeaderSince(failed) && !in.isBlocked()
@@ -58,8 +65,36 @@ func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 		r = silent
 	}
 	return say(r, topic{kind: topicElection, term: term}, text).by(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
-		return in.campaigns(id, term) && !in.isBlocked()
+		return in.campaigns(id, term) && !in.isBlocked() && !in.Server(id).DiskFull
 	})
+}
+
+// hamperedCampaign describes a candidate whose own disk holds back its requests for votes. s may be nil.
+func (in *Instant) hamperedCampaign(s *cluster.ServerView) fact {
+	if !isRunning(s) || s.Raft.Role != raft.Candidate || !s.Quorum || !in.followsFigure2() {
+		return fact{}
+	}
+	isHampered := s.DiskFull || in.hasSlowDisk(s)
+	if !isHampered || in.isBlocked() { // the obstacle of all candidates says more
+		return fact{}
+	}
+	tries := compose("%v tries to become leader, but", s.ID)
+	if s.DiskFull {
+		return describe(compose("%v its disk is full, so it cannot save a new term.", tries), compose("%v its disk is full.", tries)).by(s.ID).withRemedy(FreeDisks)
+	}
+	return describe(
+		compose("%v saving its vote takes %v ms, which is longer than its timeout.", tries, milliseconds(s.DiskTime)),
+		compose("%v its disk is slow.", tries)).by(s.ID).withRemedy(SpeedUpDisks)
+}
+
+// hamperedCandidate is hamperedCampaign for the first such candidate.
+func (in *Instant) hamperedCandidate() fact {
+	for i := range in.Servers {
+		if f := in.hamperedCampaign(&in.Servers[i]); f.Text != "" {
+			return f
+		}
+	}
+	return fact{}
 }
 
 // splitVote describes an election whose candidates have divided the votes, so that none can win. It
@@ -80,16 +115,20 @@ func (in *Instant) splitVote() fact {
 		return fact{}
 	}
 	isOpen := func(in *Instant) bool { return !in.hasLeaderSince(term) && !in.electionObstacle().exists() }
-	if !isOpen(in) || slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.mayWin(&s, term) }) {
+	if !isOpen(in) || slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.mayWin(&s, term, false) }) {
 		return fact{}
 	}
 	text := compose("%v candidates split the votes of term %v, so none can win it. Random timeouts make ties rare.", openingNumber(candidates), term)
+	if slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.mayWin(&s, term, true) }) {
+		text = compose("%v candidates split the available votes of term %v. Random timeouts make ties rare.", openingNumber(candidates), term)
+	}
 	return say(major, splitVoteTopic, text).withTone(Warning).withDisplay(displayUntilFalse).aboutTerm(term).while(isOpen)
 }
 
 // mayWin reports whether a majority has voted for a server in a term, or may yet do so. A voter in a
-// later term counts, because its vote in this one is unknown.
-func (in *Instant) mayWin(s *cluster.ServerView, term raft.Term) bool {
+// later term counts, because its vote in this one is unknown. afterRepair also counts the voters that
+// it does not reach now.
+func (in *Instant) mayWin(s *cluster.ServerView, term raft.Term, afterRepair bool) bool {
 	voters := in.voters(s)
 	votes := count(voters, func(id raft.ID) bool {
 		voter := in.Server(id)
@@ -99,7 +138,7 @@ func (in *Instant) mayWin(s *cluster.ServerView, term raft.Term) bool {
 		case voter.Raft.Term == term && voter.Raft.Vote != raft.None:
 			return voter.Raft.Vote == s.ID
 		}
-		return in.connected(s, voter)
+		return afterRepair || in.connected(s, voter)
 	})
 	return isMajority(votes, len(voters))
 }
@@ -124,14 +163,14 @@ func (in *Instant) hasLeaderSince(term raft.Term) bool {
 // win returns the fact of the won election in the note at an index.
 func (in *Instant) win(i int) fact {
 	n := &in.Notes[i]
-	id, term := n.Server, n.Term
+	id, term, t := n.Server, n.Term, topic{kind: topicWin, event: n.ID, server: n.Server}
 	unchallenged := func(in *Instant) bool { return in.leadsUnchallenged(id, term) }
 	wins := compose("%v wins term %v", id, term)
 	old := in.oldLeaders()
 	isEarlier := func(other raft.ID) bool { return in.Server(other).Raft.Term < term }
 	if len(old) > 0 && count(old, isEarlier) == len(old) {
 		stillLead := in.stillLead(old).text
-		return say(major, eventTopic(n), in.winBesideLeaders(wins, old)).by(id).withTone(Warning).aboutTerm(term).while(func(in *Instant) bool {
+		return say(major, t, in.winBesideLeaders(wins, old)).by(id).withTone(Warning).aboutTerm(term).while(func(in *Instant) bool {
 			return unchallenged(in) && in.stillLead(in.oldLeaders()).text == stillLead
 		})
 	}
@@ -143,7 +182,7 @@ func (in *Instant) win(i int) fact {
 	} else if votes, voters := in.votes(n); votes > 0 {
 		text = compose("%v with %v of %v votes.", wins, votes, voters)
 	}
-	return say(major, eventTopic(n), text, compose("%v.", wins)).by(id).aboutTerm(term).while(unchallenged)
+	return say(major, t, text, compose("%v.", wins)).by(id).aboutTerm(term).while(unchallenged)
 }
 
 // winBesideLeaders returns the sentence of a win while other servers lead earlier terms.
@@ -245,11 +284,15 @@ func (in *Instant) stepDown(n *cluster.Note) fact {
 // ignoredVote returns the fact of a vote request that a server ignores because of leader stickiness.
 func ignoredVote(n *cluster.Note) fact {
 	id, term, wasLeader := n.Server, n.Term, n.Because == cluster.BecauseLeading
-	text := compose("%v may have heard from a leader recently, and ignores the vote request of %v.", id, n.Peer)
+	request := compose("the vote request of %v", n.Peer)
+	if n.PreVote {
+		request = compose("the pre-vote request of %v", n.Peer)
+	}
+	text := compose("%v may have heard from a leader recently, and ignores %v.", id, request)
 	if leader := n.Named.Servers(); len(leader) == 1 {
-		text = compose("%v recently got a message from %v as leader, and ignores the vote request of %v.", id, leader[0], n.Peer)
+		text = compose("%v recently got a message from %v as leader, and ignores %v.", id, leader[0], request)
 	} else if wasLeader {
-		text = compose("%v leads term %v, and ignores the vote request of %v.", id, term, n.Peer)
+		text = compose("%v leads term %v, and ignores %v.", id, term, request)
 	}
 	return say(minor, topic{kind: topicStickiness}, text).by(id).while(func(in *Instant) bool {
 		s := in.Server(id)

@@ -77,6 +77,7 @@ const (
 
 	topicElection
 	topicSplitVote
+	topicWin
 	topicStepDown
 	topicMinority
 	topicStickiness
@@ -152,7 +153,7 @@ func (f *fact) endsStoryOf(other *fact) bool {
 
 // repeatsInAStall reports whether a piece of news is one of the attempts that go on while nothing commits.
 func (f fact) repeatsInAStall() bool {
-	return f.rank < major || slices.Contains([]topicKind{topicElection, topicSplitVote, topicStepDown}, f.topic.kind)
+	return f.rank < major || slices.Contains([]topicKind{topicElection, topicSplitVote, topicWin, topicStepDown, topicOverwrite}, f.topic.kind)
 }
 
 // delaysAResult reports whether a piece of news is less important than a result that is about to arrive.

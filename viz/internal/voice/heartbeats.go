@@ -93,6 +93,7 @@ func (in *Instant) challenger(l *cluster.ServerView) *cluster.ServerView {
 	for _, id := range voters {
 		switch s := in.Server(id); {
 		case s == l || !in.connected(l, s):
+		case s.DiskFull: // it cannot save a new term, so no other server hears of that
 		case s.Raft.Term > l.Raft.Term:
 			return s
 		case in.heartbeatsAreLate(l, s):

@@ -12,7 +12,8 @@ import (
 type History struct {
 	fired        bool
 	firedInCut   bool // Appends were fired after the last cut
-	healed       bool
+	healed       bool // a cut was healed
+	hasFoundHeal bool
 	lostReply    bool
 	singleOps    []script.Do // operations that an action gave to one client
 	hasFoundCut  bool
@@ -63,7 +64,7 @@ func (h *History) addEarlier(a script.Action) {
 	case script.Do:
 		h.singleOps = append(h.singleOps, a)
 	case script.Heal:
-		h.healed = true
+		h.hasFoundHeal = true
 	case script.LoseReply:
 		h.lostReply = true
 	case script.Partition, script.Isolate, script.Bridge, script.Cut:
@@ -71,5 +72,6 @@ func (h *History) addEarlier(a script.Action) {
 			h.firedInCut = h.fired
 		}
 		h.hasFoundCut = true
+		h.healed = h.healed || h.hasFoundHeal
 	}
 }

@@ -72,7 +72,7 @@ func (in *Instant) electionObstacle() obstacle {
 		takes, within := milliseconds(roundTrip), milliseconds(timeout)
 		return obstacle{[]phrase{
 			compose("%v. A vote needs a round trip of about %v ms, but an election times out within %v ms.", in.nobodyLeads(), takes, within),
-			compose("%v: a vote takes about %v ms, and an election at most %v ms.", in.nobodyLeads(), takes, within),
+			compose("%v: a vote takes about %v ms, and a timeout at most %v ms.", in.nobodyLeads(), takes, within),
 		}, RepairNetwork}
 	}
 	if !slices.ContainsFunc(candidates, in.hasQuickDisks) {
@@ -131,7 +131,11 @@ func (in *Instant) timingObstacle(candidates []*cluster.ServerView) obstacle {
 			late = append(late, c)
 		}
 	}
-	hasChance := slices.ContainsFunc(all, func(c campaign) bool { return c.vote.total() <= c.longest })
+	timeouts := time.Duration(1)
+	if !slices.Contains(in.Without, preVote) { // a candidate counts late votes during its next pre-vote
+		timeouts = 2
+	}
+	hasChance := slices.ContainsFunc(all, func(c campaign) bool { return c.vote.total() <= timeouts*c.longest })
 	switch {
 	case len(all) == 0 || hasChance && !in.electionsKeepFailing(candidates):
 		return obstacle{}

@@ -2,7 +2,6 @@ package voice
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -12,6 +11,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
+	"raftarium/viz/internal/names"
 )
 
 // noun refers to an operation or a log entry in a sentence. It does not spell the operation, because
@@ -124,8 +124,8 @@ func valueText(value string) string { return quoted(value, longestValue) }
 // long text, because its end has the newest Appends.
 func quoted(s string, most int) string {
 	fits := func(q string) bool { return utf8.RuneCountInString(q) <= most }
-	if len(s) <= utf8.UTFMax*most && fits(strconv.Quote(s)) {
-		return strconv.Quote(s)
+	if len(s) <= utf8.UTFMax*most && fits(names.Quote(s)) {
+		return names.Quote(s)
 	}
 	for half := min(most/2, utf8.RuneCountInString(s)/2); ; half-- {
 		head, tail := 0, len(s)
@@ -134,7 +134,7 @@ func quoted(s string, most int) string {
 			_, last := utf8.DecodeLastRuneInString(s[:tail])
 			head, tail = head+first, tail-last
 		}
-		if q := strconv.Quote(s[:head] + "\u2026" + s[tail:]); fits(q) {
+		if q := names.Quote(s[:head] + "\u2026" + s[tail:]); fits(q) {
 			return q
 		}
 	}

@@ -80,7 +80,7 @@ func TestDelaysAreNamedAsObstacles(t *testing.T) {
 	for _, c := range []struct{ header, steps, want string }{
 		{figure2, "crash s1; clock s2 -90%; latency 400ms", "a vote for S3 needs about 800 ms for its round trip. Press More"},
 		{figure2, "crash s1; latency 400ms; latency s2 s3 5ms", "needs about 800 ms for its round trip. Press More"},
-		{"", "crash s1; " + slowLinks, "needs about 800 ms for its round trip. Press More"},
+		{"", "crash s1; " + slowLinks, "needs about 800 ms for its round trip. Press / and enter latency 5ms."},
 		{figure2, "disk 250ms; crash s1", "with two disk writes, a vote takes about 511 ms. Press More to speed up the disks."},
 		{"", "disk 250ms; crash s1", "with two disk writes, a vote takes about 511 ms. Press More to speed up the disks."},
 		{figure2, "disk 70ms; latency 100ms; crash s1", "with two disk writes, a vote takes about 340 ms. Press More to repair the network."},
@@ -92,7 +92,7 @@ func TestDelaysAreNamedAsObstacles(t *testing.T) {
 		{figure2, "disk 1m; get c1 x via s1; 200ms; disk 1ms; latency c1 s1 1m", "S1's commit of C1's Get waits for slow disks"},
 		{figure2, "disk 1m; latency c1 s1 10s", "S1 leads term 1, but a commit takes about 60011 ms with the disk write. Press More to"},
 		{"", "latency 10ms; demote s2 joint; 15ms; crash s1 s2 s3", " has a majority of both the old and the new voters. Restart a server."},
-		{"", "latency c1 s1 1m", "S1 leads term 1, but a round trip to C1 takes about 120000 ms. Press More"},
+		{"", "latency c1 s1 1m", "S1 leads term 1, but a round trip to C1 takes about 120000 ms. Press / and enter latency 5ms."},
 	} {
 		t.Run(fmt.Sprintf("%.60s", c.steps), func(t *testing.T) {
 			p := newPlayer(t, c.header)
@@ -129,17 +129,17 @@ func TestEarlierWritesDelayACommit(t *testing.T) {
 // S1 leads in each case, before the steps.
 func TestAStallNamesItsOwnObstacle(t *testing.T) {
 	for _, c := range []struct{ header, steps, want string }{
-		{"", "pause s1; disk all 1s", "No running server leads, and too many disks are too slow for an election. Press More"},
-		{figure2, "pause s1; disk all 1s", "No running server leads, and too many disks are too slow for an election. Press More"},
-		{figure2, "pause s1; latency 400ms", "No running server leads: a vote takes about 800 ms, and an election at most 300 ms. Press More."},
+		{"", "pause s1; disk all 1s", "No running server leads, and too many disks are too slow for an election. Press / and enter disk 1ms."},
+		{figure2, "pause s1; disk all 1s", "No running server leads, and too many disks are too slow for an election. Press / and enter disk 1ms."},
+		{figure2, "pause s1; latency 400ms", "No running server leads: a vote takes about 800 ms, and a timeout at most 300 ms. Press More."},
 		{figure2, "pause s1; loss 100%", "No running server leads, and the network loses every message. Press More"},
 		{"", "pause s1; loss 100%", "No running server leads, and the network loses every message. Press More"},
 		{figure2, "pause s1; partition s4 s5 | s1 s2 s3", "a majority: 1 of 5 servers is paused and links are cut. Press Heal."},
-		{figure2, "pause s1; isolate s1; disk all 1s", "too many disks are too slow for an election. Press More"},
+		{figure2, "pause s1; isolate s1; disk all 1s", "too many disks are too slow for an election. Press / and enter disk 1ms."},
 		{figure2, "pause s1; crash s4 s5", "a majority: 2 of 5 servers are down and 1 is paused. Resume a server."},
 		{figure2, "remove s4 s5 joint; crash s2 s3", "it reaches only 1 of the 3 new voters"},
 		{figure2, "remove s4 s5 joint; crash s3 s4 s5", "it reaches only 2 of the 5 old voters"},
-		{figure2, "crash s1 s5; disk s2 1s", "No server leads, and S2's disk is too slow for an election. Press More"},
+		{figure2, "crash s1 s5; disk s2 1s", "No server leads, and S2's disk is too slow for an election. Press / and enter disk 1ms."},
 	} {
 		t.Run(c.steps, func(t *testing.T) {
 			p := newPlayer(t, c.header)

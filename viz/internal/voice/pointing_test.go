@@ -119,16 +119,23 @@ var proposals = map[voice.Step]struct {
 	voice.RepairNetwork: {"Press More", func(p *player) bool {
 		return p.view.Network.Loss >= netsim.Always/4 || p.view.Network.Reorder >= netsim.Always/2 || p.slowsDown(2*p.view.Network.MaxLatency)
 	}},
-	voice.FreeDisks: {"Press / and enter free all", func(p *player) bool { return p.count(func(s *cluster.ServerView) bool { return s.DiskFull }) > 0 }},
-	voice.SpeedUpDisks: {"Press More", func(p *player) bool {
-		return p.count(func(s *cluster.ServerView) bool { return p.slowsDown(s.DiskTime) }) > 0
+	voice.FreeDisks: {"Press / and enter free all", func(p *player) bool {
+		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return s.DiskFull })
 	}},
+	voice.SpeedUpDisks: {"Press More", (*player).hasSlowDisk},
+	voice.ResetDisks:   {"Press / and enter disk 1ms", (*player).hasSlowDisk},
+	voice.ResetLinks:   {"Press / and enter latency", func(p *player) bool { return len(p.ownLatencies) > 0 && p.slowsDown(2*p.view.Network.MaxLatency) }},
+}
+
+func (p *player) hasSlowDisk() bool {
+	return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return p.slowsDown(s.DiskTime) })
 }
 
 // remedies has the actions of the steps against an obstacle.
 var remedies = map[voice.Step]string{
 	voice.Heal: "heal", voice.Restart: "restart all", voice.Resume: "resume all",
 	voice.RepairNetwork: "loss 0%; latency 9ms; latency 10ms", voice.FreeDisks: "free all", voice.SpeedUpDisks: "disk 1ms",
+	voice.ResetDisks: "disk 1ms", voice.ResetLinks: "latency 9ms; latency 10ms",
 }
 
 // followRemedy follows the proposals as long as the sentence names the same obstacle. One step must
@@ -166,6 +173,8 @@ func (p *player) checkProposal(words string) {
 		p.fail("the step %q is of no use", step.words)
 	case !p.fitsTheReason(p.sentence.Next):
 		p.fail("the step %q does nothing against the reason that the sentence gives", step.words)
+	case p.sentence.Next == voice.Fire && (p.claim.name == "slow transfer" || p.claim.name == "lagging learner"):
+		p.fail("the sentence proposes more writes for a server that must catch up")
 	case !p.invite || !ok:
 		if words != "" {
 			p.fail("the sentence must not propose a step")

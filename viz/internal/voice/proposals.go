@@ -2,7 +2,9 @@ package voice
 
 import (
 	"slices"
+	"time"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
@@ -10,7 +12,7 @@ import (
 // Step is an action that the sentence proposes to the user.
 type Step uint8
 
-// The steps. A first visit takes Fire, Partition, Fire, Heal, LoseReply and Lesson. The last five
+// The steps. A first visit takes Fire, Partition, Fire, Heal, LoseReply and Lesson. Those from Restart on
 // remove an obstacle.
 const (
 	NoStep Step = iota
@@ -25,6 +27,8 @@ const (
 	RepairNetwork // lower its loss or its latency
 	FreeDisks
 	SpeedUpDisks
+	ResetDisks // single disks are slow, which no slider shows
+	ResetLinks // likewise for single links
 )
 
 // Controls has the words for the controls whose label or place depends on the screen.
@@ -44,8 +48,10 @@ func (in *Instant) rests() bool {
 		return true
 	case l == nil:
 		return false
-	case in.hasWorkload(): // it never ends
-		return !in.hasObstacle(l) || !in.isAboutToBeReplaced(l)
+	case in.hasWorkload() && !in.hasObstacle(l): // it never ends
+		return !in.operatorIsBusy(l)
+	case in.hasWorkload():
+		return !in.isAboutToBeReplaced(l)
 	case slices.ContainsFunc(in.Clients, in.hasJustBegun):
 		return false
 	case in.hasObstacle(l):
@@ -53,9 +59,14 @@ func (in *Instant) rests() bool {
 	}
 	old := in.oldLeader()
 	aboutToStepDown := old != nil && in.connected(l, old)
+	return !aboutToStepDown && !in.isServing() && !in.overwriteIsNear() && !in.operatorIsBusy(l)
+}
+
+// operatorIsBusy reports whether a change of membership or a transfer goes on without the user's help.
+func (in *Instant) operatorIsBusy(l *cluster.ServerView) bool {
 	changes := len(in.Changes) > 0 && in.waitingChange().remedy == NoStep && in.oldEntries().remedy == NoStep
 	handsOver := l.Raft.Transferee != raft.None && in.transfer().remedy == NoStep
-	return !aboutToStepDown && !in.isServing() && !in.overwriteIsNear() && !changes && !handsOver
+	return changes || handsOver
 }
 
 // hasJustBegun reports whether the operation of a client is still news.
@@ -81,7 +92,11 @@ func (in *Instant) nextStep(f *fact) Step {
 	switch {
 	case in.AwaitsPlay:
 		return Play
-	case in.Playback != nil || !in.rests():
+	case in.Playback != nil:
+		return NoStep
+	case f.remedy != NoStep && !in.Waits && !in.isBlocked(): // the fact has its reason, even while the story goes on
+		return f.remedy
+	case !in.rests():
 		return NoStep
 	}
 	h, l := &in.History, in.Leader()
@@ -91,8 +106,6 @@ func (in *Instant) nextStep(f *fact) Step {
 		return Fire
 	case stuck:
 		return in.remedy(f)
-	case f.remedy != NoStep:
-		return f.remedy
 	case in.isStalled() && in.hasWaitingClient(l) && !f.lacksQuorum: // the fact has no reason for a step
 		return NoStep
 	case cut && (h.firedInCut || in.hasBusyClient() || in.Active == 0):
@@ -111,6 +124,19 @@ func (in *Instant) nextStep(f *fact) Step {
 		return Partition
 	}
 	return Fire
+}
+
+// withoutSlider replaces a step if its slider looks fine. Moving that slider would help too.
+func (in *Instant) withoutSlider(step Step) Step {
+	hasOwnDisk := func(s cluster.ServerView) bool { return s.DiskTime > in.Network.Disk }
+	slowerLink := func(l cluster.LinkView) bool { return l.Latency.Max > in.Network.Latency.Max }
+	switch {
+	case step == SpeedUpDisks && slices.ContainsFunc(in.Servers, hasOwnDisk):
+		return ResetDisks
+	case step == RepairNetwork && in.Network.Loss < notableLoss && slices.ContainsFunc(in.Network.Links, slowerLink):
+		return ResetLinks
+	}
+	return step
 }
 
 // reasonComesFirst reports whether a piece of news must leave the proposal to the state after it, which
@@ -146,15 +172,27 @@ func (in *Instant) proposal(step Step) []string {
 		return []string{"Resume a server."}
 	case RepairNetwork:
 		return []string{"Press More to repair the network.", "Press More to change that.", "Press More."}
-	case FreeDisks: // only the action line has it
-		if in.Controls.NoKeys {
-			return []string{"Press More, then Type an action, and enter free all.", "Under More, type the action free all."}
+	case FreeDisks:
+		return in.typing("free all")
+	case ResetDisks:
+		return in.typing("disk 1ms")
+	case ResetLinks:
+		if in.Network.Latency == netsim.Exactly(5*time.Millisecond) { // only another latency resets the links
+			return in.typing("latency 4ms")
 		}
-		return []string{"Press / and enter free all."}
+		return in.typing("latency 5ms")
 	case SpeedUpDisks:
 		return []string{"Press More to speed up the disks.", "Press More to change that.", "Press More."}
 	}
 	return nil
+}
+
+// typing returns the proposals for an action that only the action line has.
+func (in *Instant) typing(line string) []string {
+	if in.Controls.NoKeys {
+		return []string{"Press More, then Type an action, and enter " + line + ".", "Under More, type the action " + line + "."}
+	}
+	return []string{"Press / and enter " + line + "."}
 }
 
 // withProposal returns a sentence with the first proposal and the first wording that fit together.

@@ -159,7 +159,9 @@ func TestTheSentenceAtRest(t *testing.T) {
 		{figure2, "pause s1 s4; crash s2 s3", ": 2 of 5 servers are down and 2 are paused. Resume a server."},
 		{figure2, "isolate s1; crash s2 s3 s4; fire 3 x from F", "No server reaches a majority: 3 of 5 servers are down. Restart a server."},
 		{figure2, "pause s1; 1s", "and the paused S1 still leads term 1. Press Fire 3 Appends."},
-		{figure2, "crash s4 s5; disk s2 1m; append c1 x B", "S1's commit of B waits for S2's slow disk. Press More to speed up the disks."},
+		{figure2, "crash s4 s5; disk s2 1m; append c1 x B", "S1's commit of B waits for S2's slow disk: a majority must write it first. Press / and enter disk 1ms."},
+		{figure2, "fill s2; timeout s2", "S2 tries to become leader, but its disk is full. Press / and enter free all."},
+		{figure2, "add s6; 1s; crash s3 s4 s5; append c1 x B; 1s; promote s6", "The promotion of S6 waits. S1 cannot commit B: it reaches only 2 of 5 voters. Restart a server."},
 		{figure2, "fill s3; append c1 x B; 100ms; transfer s3", "S1 has aborted the transfer, and stays leader: S3 has a full disk. Press / and enter free all."},
 		{figure2Only, "crash all; restart all", "commits an entry of its own term 2 (section 5.4.2). Press Fire 3 Appends."},
 		{figure2Only, "crash all; restart all; 2s", "without a no-op, the old entries wait for a client."},
@@ -238,6 +240,34 @@ func TestASlowTransferIsNamedWhileItLasts(t *testing.T) {
 			isOver := p.view.Leader() == nil || p.view.Leader().Raft.Transferee == raft.None
 			if !p.said("S1 tries to hand over, but") && !isOver {
 				p.fail("no sentence explains the wait")
+			}
+		})
+	}
+}
+
+// S1 leads in each case, before the steps.
+func TestASentenceOnTheWay(t *testing.T) {
+	for _, c := range []struct{ header, steps, want, never string }{
+		{figure2, "fill s2; transfer s2", "S2 tries to become leader, but its disk is full", "asks the other"},
+		{figure2, "disk s2 400ms; transfer s2", "its disk is slow. Press / and enter disk 1ms.", "S2 asks the other"},
+		{figure2, "disk s2 400ms; load append 1; 300ms; transfer s2", "S1 has aborted the transfer", "S2 asks the other"},
+		{figure2, "add s6; disk s6 800ms; load append 1; 300ms; promote s6", "it must first catch up, and its disk is slow", "with the log of"},
+		{figure2, "pause s4 s5; timeout s2 s3; crash s1; restart s1", "split the available votes", "none can win"},
+		{"", "latency 120ms; 600ms; transfer s2", "so it starts a pre-vote for term 3", "got no majority"},
+		{"", "disk 200ms; crash s1", "S2's timer ran out", "a vote takes"},
+		{figure2, "crash s3 s4 s5; add s6; 9900ms", "Adding S6 has timed out, but its entry may still commit.", "timed out."},
+		{figure2, "add s6; 100ms; fill s6; append c1 x B; 1s; promote s6; 9900ms", "given up after 10s: S6 has a full disk.", "does not reply"},
+	} {
+		t.Run(c.steps, func(t *testing.T) {
+			p := newPlayer(t, c.header)
+			p.live = true
+			p.invite = !strings.Contains(c.steps, "load") // the routine of a workload has no proposals
+			p.do("timeout s1; 1s; append c1 x A; 1s")
+			p.protocol = nil
+			p.do(c.steps)
+			p.play(900*time.Millisecond, 0)
+			if !p.said(c.want) || p.said(c.never) {
+				p.fail("want %q, and never %q", c.want, c.never)
 			}
 		})
 	}

@@ -16,7 +16,7 @@ func (in *Instant) state() fact {
 	for _, source := range [...]func(*Instant) fact{
 		(*Instant).violation, (*Instant).neverCommits, (*Instant).majorityBeforeLeader, (*Instant).cannotCommit,
 		(*Instant).splitVote, (*Instant).stall, (*Instant).transfer, (*Instant).waitingChange, (*Instant).slowCommit,
-		(*Instant).unexplainedWait, (*Instant).longWait, (*Instant).severalLeaders, (*Instant).noLeader,
+		(*Instant).unexplainedWait, (*Instant).longWait, (*Instant).severalLeaders, (*Instant).hamperedCandidate, (*Instant).noLeader,
 		(*Instant).conflict, (*Instant).ownOperation, (*Instant).replicating,
 		(*Instant).cutOffClient, (*Instant).cutOffCandidate, (*Instant).oldEntries,
 		(*Instant).summary, (*Instant).workingLeader,
@@ -206,7 +206,7 @@ func (in *Instant) replicating() fact {
 		return fact{}
 	}
 	id, held, entry := l.ID, *e, entryNoun(e)
-	text := compose("%v appends %v to its log at index %v. To commit it, a majority must store it.", id, entry, e.Index)
+	text := compose("%v has appended %v to its log at index %v. To commit it, a majority must store it.", id, entry, e.Index)
 	return describe(text).by(id).about(entry).while(func(in *Instant) bool {
 		s := in.Server(id)
 		return leads(s) && stores(s, &held)

@@ -46,7 +46,10 @@ func (in *Instant) waitingTransfer(l, target *cluster.ServerView) fact {
 	if !in.followsFigure2() {
 		return describe(text).by(l.ID)
 	}
-	if max(target.Durable, matchIndex(l, target.ID)) < l.Raft.Last() {
+	switch lags := max(target.Durable, matchIndex(l, target.ID)) < l.Raft.Last(); {
+	case lags && in.hasSlowDisk(target):
+		text = compose("%v must first catch up, and its disk is slow.", tries)
+	case lags:
 		text = compose("%v must first catch up.", tries)
 	}
 	return describe(compose("%v Meanwhile, %v refuses new writes.", text, l.ID), text).by(l.ID)
@@ -58,15 +61,15 @@ func (in *Instant) transferLasts() bool {
 	return in.Now.Sub(in.History.transferAt) > in.Timing.Heartbeat
 }
 
-// slowTransfer makes news of a transfer that lasts. While clients wait, the sentence of the action would
+// slowTransfer makes news of a transfer that lasts, and of its abort. While clients wait, other news would
 // not yield to a fact about the state.
 func (in *Instant) slowTransfer() fact {
 	l := in.Leader()
-	if l == nil || l.Raft.Transferee == raft.None || !in.transferLasts() || in.hasObstacle(l) {
+	if l == nil || in.History.transferee == raft.None || !in.transferLasts() || in.hasObstacle(l) {
 		return fact{}
 	}
 	f := in.transfer()
-	f.rank, f.topic = major, topic{kind: topicSlowTransfer, server: l.Raft.Transferee, term: l.Raft.Term}
+	f.rank, f.topic = major, topic{kind: topicSlowTransfer, server: l.Raft.Transferee, term: l.Raft.Term} // the abort has no server
 	return f.while(func(in *Instant) bool { return f.isLike(in.transfer()) })
 }
 

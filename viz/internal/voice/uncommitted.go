@@ -75,20 +75,26 @@ func (in *Instant) cannotCommit() fact {
 		}
 		id, held, entry, r, copies, certain := s.ID, *e, entryNoun(e), in.reach(s), in.copies(s, e), in.followsRaft()
 		t := topic{kind: topicCannotCommit, server: id, term: s.Raft.Term}
-		f := say(major, t, compose("%v has %v in its log, but %v.", id, entry, r))
-		switch {
+		wordings := []phrase{compose("%v has %v in its log, but %v.", id, entry, r)}
+		switch cannot := compose("%v cannot commit %v", id, entry); {
 		case certain && copies == r.twoWay:
-			text := compose("%v cannot commit %v: %v", id, entry, r)
-			f = say(major, t, compose("%v, which is no majority.", text), compose("%v.", text)).counting(copies, r.voters)
+			wordings = []phrase{compose("%v: %v, which is no majority.", cannot, r), compose("%v: %v.", cannot, r)}
 		case certain:
-			f = say(major, t, compose("%v cannot commit %v, which is in %v of %v logs: %v.", id, entry, copies, r.voters, r),
-				compose("%v cannot commit %v, which is in %v of %v logs: it %v only %v.", id, entry, copies, r.voters, r.verb(), r.twoWay)).counting(copies, r.voters)
+			stored := compose("%v, which is in %v of %v logs", cannot, copies, r.voters)
+			wordings = []phrase{compose("%v: %v.", stored, r), compose("%v: it %v only %v.", stored, r.verb(), r.twoWay)}
+		}
+		f, change := say(major, t, wordings...), in.firstChange()
+		if s == in.Leader() {
+			f = say(major, t, in.namingTheChange(wordings...)...)
+		}
+		if certain {
+			f = f.counting(copies, r.voters)
 		}
 		return f.byMinority(id).withTone(Warning).about(entry).while(func(in *Instant) bool {
 			s := in.Server(id)
 			pending := leads(s) && stores(s, &held) && s.Raft.Commit < held.Index
 			sameCounts := pending && in.reach(s) == r && in.copies(s, &held) == copies
-			return sameCounts && certain == in.followsRaft() && in.lacksMajority(s, &held)
+			return sameCounts && certain == in.followsRaft() && in.firstChange().text == change.text && in.lacksMajority(s, &held)
 		})
 	}
 	return fact{}

@@ -224,18 +224,22 @@ func (v *Voice) completed(in *Instant) Sentence {
 	if step == NoStep || newsWaits || f.Tone == Violated || in.reasonComesFirst(f) {
 		return f.Sentence
 	}
-	s, fits := f.Sentence, true
-	if (in.Invite || in.Waits) && f.rank != routine { // the routine of a workload would repeat it for ever
-		wordings := f.wordings
-		if f.rank != background && f.remedy == NoStep { // news keeps its reason, and leaves the proposal to the state after it
-			wordings = wordings[:1]
+	if !in.Invite && !in.Waits || f.rank == routine { // the routine of a workload would repeat the words for ever
+		s := f.Sentence
+		s.Next = in.withoutSlider(step)
+		return s
+	}
+	wordings := f.wordings
+	if f.rank != background && f.remedy == NoStep { // news keeps its reason, and leaves the proposal to the state after it
+		wordings = wordings[:1]
+	}
+	for _, step := range [...]Step{in.withoutSlider(step), step} { // the words for a slider are shorter
+		if s, fits := f.Sentence.withProposal(wordings, in.proposal(step)); fits {
+			s.Next = step
+			return s
 		}
-		s, fits = s.withProposal(wordings, in.proposal(step))
 	}
-	if fits {
-		s.Next = step
-	}
-	return s
+	return f.Sentence
 }
 
 func (v *Voice) hasMajorNews() bool {

@@ -52,6 +52,7 @@ func randomActions(r *rand.Rand, servers int, step int) []string {
 		{"loss 100%"}, {"loss 10%"}, {"latency 400ms"}, {"latency 400ms..500ms"}, {"latency " + name(0) + " " + name(1) + " 400ms"},
 		{"clock leader -90%"}, {"clock " + name(0) + " +900%"}, {"timeout" + group(0, servers-1)}, {"get " + client + " x via " + name(0)},
 		{"fill" + group(0, (servers+1)/2)}, {"fill" + group(0, (servers+1)/2), "cut " + client + " " + name(0)}, {"disk 400ms"}, {"disk 400ms", "crash leader"},
+		{"fill " + name(0), "timeout " + name(0)}, {"disk " + name(0) + " 400ms", "transfer " + name(0)},
 		{"disk 250ms", "crash leader"}, {"disk 70ms", "latency 100ms"}, {"clock " + name(0) + " -90%", "latency 400ms"},
 		{"heal"}, {"heal"}, {"heal"}, {"restart all"}, {"resume all"}, {"loss 0%"}, {"latency 10ms"},
 	}
@@ -286,8 +287,8 @@ func TestSentenceNamesTheObstacle(t *testing.T) {
 		{"", "loss 100%", "No server leads, and the network loses every message."},
 		{figure2, "loss 100%", "S1 still leads term 1, but the network loses every message."},
 		{"", "crash s1; loss 95%", "No server leads, and the network loses 95% of all messages."},
-		{"", "crash s1; latency 400ms", "No server leads: a vote takes about 800 ms, and an election at most 300 ms. Press More to"},
-		{figure2, "latency 400ms", "No server leads: a vote takes about 800 ms, and an election at most 300 ms. Press More to"},
+		{"", "crash s1; latency 400ms", "No server leads: a vote takes about 800 ms, and a timeout at most 300 ms. Press More to"},
+		{figure2, "latency 400ms", "No server leads: a vote takes about 800 ms, and a timeout at most 300 ms. Press More to"},
 		{figure2, deaf, "S1 cannot commit A, which is in 5 of 5 logs: it hears from only 1 of 5 servers. Press Heal."},
 		{"", "pause s2 s3 s4", "No server leads, and none reaches a majority: 3 of 5 servers are paused. Resume a server."},
 		{figure2, "crash s1 s2 s3", "With 2 of 5 servers up, no candidate gets a majority. Each timeout raises the term. Restart a server."},

@@ -176,13 +176,16 @@ func (n *Narrator) votersFor(s Server, before []raft.ID) []raft.ID {
 	return slices.Compact(ids)
 }
 
-// noteSticky narrates that a server ignores a vote request because of leader stickiness.
-func (n *Narrator) noteSticky(s Server, from raft.ID) {
+// noteSticky narrates that a server ignores a vote request because of leader stickiness. The note
+// describes the request.
+func (n *Narrator) noteSticky(s Server, note Note) {
 	st := s.Status
 	if !st.Sticky {
 		return
 	}
-	note := Note{Says: SaysVoteIgnored, Server: s.ID, Peer: from, Term: st.Term}
+	note.Says = SaysVoteIgnored
+	note.Server = s.ID
+	note.Term = st.Term
 	switch {
 	case st.Role == raft.Leader:
 		note.Because = BecauseLeading

@@ -133,10 +133,10 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 	switch m := m.(type) {
 	case *raft.RequestVote:
 		if !m.Transfer {
-			n.noteSticky(s, from)
+			n.noteSticky(s, Note{Peer: from})
 		}
 	case *raft.PreVote:
-		n.noteSticky(s, from)
+		n.noteSticky(s, Note{Peer: from, PreVote: true})
 	case *raft.PreVoteReply:
 		if len(s.Status.PreVotes) > 0 && m.Asked == s.Status.Term {
 			n.noteVote(request{from, s.ID, true}, m.Asked, m.Granted)

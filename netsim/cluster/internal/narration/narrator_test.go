@@ -46,7 +46,7 @@ var statements = map[cluster.Statement]string{
 	cluster.SaysCandidacy:          `^SERVER .* asks for votes in term TERM$`,
 	cluster.SaysVote:               `^(SERVER receives the vote of PEER in term TERM|PEER would vote for SERVER in term NEXT)$`,
 	cluster.SaysVoteRefused:        `^PEER (has refused SERVER its vote in term TERM|would not vote for SERVER in term NEXT)\b`,
-	cluster.SaysVoteIgnored:        `^SERVER .* ignores the vote request of PEER$`,
+	cluster.SaysVoteIgnored:        `^SERVER .* ignores the (pre-)?vote request of PEER$`,
 	cluster.SaysWin:                `^SERVER wins term TERM `,
 	cluster.SaysLeaderStepsDown:    `^SERVER (steps down as leader .* term TERM$|has not heard from a majority|steps down[: ][^a])`,
 	cluster.SaysCandidateStepsDown: `^SERVER steps down (as candidate .*|and follows PEER, the leader of) term TERM$`,
@@ -99,6 +99,9 @@ func contradiction(n *cluster.Note, patterns map[string]*regexp.Regexp) string {
 		if words.MatchString(n.Text) != (n.Because == reason) {
 			return "Because"
 		}
+	}
+	if n.PreVote != strings.Contains(n.Text, "ignores the pre-vote request") {
+		return "PreVote"
 	}
 	if (n.Action != "") != (n.Kind == cluster.NoteAction) {
 		return "Action"

@@ -18,6 +18,7 @@ type Note struct {
 	Says    Statement
 	Because Reason
 	Fault   bool
+	PreVote bool
 
 	Server raft.ID
 	Peer   raft.ID

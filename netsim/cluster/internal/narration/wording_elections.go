@@ -85,14 +85,17 @@ func refusalClause(because Reason, voter *voterState) string {
 }
 
 func voteIgnoredText(n *Note) string {
+	request := "the vote request of " + n.peer()
+	if n.PreVote {
+		request = "the pre-vote request of " + n.peer()
+	}
 	switch n.Because {
 	case BecauseLeading:
-		return fmt.Sprintf("%s leads term %d and ignores the vote request of %s", n.server(), n.Term, n.peer())
+		return fmt.Sprintf("%s leads term %d and ignores %s", n.server(), n.Term, request)
 	case becauseLeaderHeard:
-		return fmt.Sprintf("%s recently got a message from %s as leader, and ignores the vote request of %s",
-			n.server(), words.Name(n.third), n.peer())
+		return fmt.Sprintf("%s recently got a message from %s as leader, and ignores %s", n.server(), words.Name(n.third), request)
 	}
-	return fmt.Sprintf("%s may have heard from a leader recently and ignores the vote request of %s", n.server(), n.peer())
+	return fmt.Sprintf("%s may have heard from a leader recently and ignores %s", n.server(), request)
 }
 
 func winBrief(n *Note) string { return n.server() + " wins term " + words.Digits(n.Term) }

@@ -12,6 +12,9 @@ var briefStages = map[Stage]string{
 }
 
 func changeBrief(n *Note) string {
+	if n.change.stage == TimedOut && n.change.entry != 0 {
+		return changeSubject(n) + " has timed out, but its entry may still commit"
+	}
 	if brief := briefStages[n.change.stage]; brief != "" {
 		return changeSubject(n) + " " + brief
 	}
