@@ -124,7 +124,7 @@ var directions = []struct {
 	{"viz/internal/playback", belowPanels("viz/internal/names")},
 	{"viz/internal/guide", panelMayImport("viz/internal/playback")},
 	{"viz/internal/sentence", belowPanels("viz/internal/playback", "viz/internal/voice")},
-	{"viz/internal/voice", belowPanels("viz/internal/voice/...")},
+	{"viz/internal/voice", belowPanels("viz/internal/voice/...", "viz/internal/names")},
 	{"viz/internal/face", nil},
 	{"viz/draw", []string{"viz/internal/face"}},
 	{"viz/text", []string{"viz/draw", "viz/internal/face"}},

@@ -214,20 +214,21 @@ func (st *stage) placeTag(g *Geometry, i int) (t tag) {
 func RestartID(id raft.ID) string { return "restart/" + id.String()[1:] }
 
 // restartArea returns the hit area of the button Restart of the i-th server. It grows away from the disc,
-// so that a click on the server still opens its card. Without room for that, it is the button itself.
-func (st *stage) restartArea(g *Geometry, i int, button draw.Rect) draw.Rect {
-	hit := button
-	hit.W = max(hit.W, st.Options.hit())
-	hit.H = max(hit.H, st.Options.hit())
-	hit.X -= (hit.W - button.W) / 2
-	if hit.Y < g.servers[i].at.Y {
-		hit.Y -= hit.H - button.H
+// so that a click on a server still opens its card. Without room for that, a mouse gets the button itself,
+// and a finger nothing.
+func (st *stage) restartArea(g *Geometry, i int, button draw.Rect) (_ draw.Rect, ok bool) {
+	spareW, spareH := max(st.Options.hit()-button.W, 0), max(st.Options.hit()-button.H, 0)
+	hit := draw.Rect{Y: button.Y, W: button.W + spareW, H: button.H + spareH}
+	if button.Y < g.servers[i].at.Y {
+		hit.Y -= spareH
 	}
-	hit = centred(hit, hit.Center(), g.Area)
-	if g.coversAMiddle(hit.Inset(-g.Radius / 2)) {
-		return button
+	for _, left := range [...]float32{spareW / 2, spareW, 0} {
+		hit.X = button.X - left
+		if inArea := centred(hit, hit.Center(), g.Area); !g.coversAMiddle(inArea.Inset(-g.Radius / 3)) {
+			return inArea, true
+		}
 	}
-	return hit
+	return button, !st.Options.Touch && !g.coversAMiddle(button)
 }
 
 // coversAMiddle reports whether a rectangle contains the middle of a server.
@@ -240,8 +241,8 @@ func (g *Geometry) coversAMiddle(r draw.Rect) bool {
 	return false
 }
 
-// drawTag draws the tag of the i-th server. It omits a button whose hit area would cover the middle of a
-// server or overlap that of an earlier button; the server's card still restarts it.
+// drawTag draws the tag of the i-th server. It omits a button whose hit area has no room, or would
+// overlap that of an earlier button; the server's card still restarts it.
 func (st *stage) drawTag(g *Geometry, i int, tags []tag) {
 	th, s, t := st.theme, &st.View.Servers[i], &tags[i]
 	size := st.discText(discRadius(g, s))
@@ -252,8 +253,8 @@ func (st *stage) drawTag(g *Geometry, i int, tags []tag) {
 		}
 		return
 	}
-	hit := st.restartArea(g, i, t.rect)
-	if g.coversAMiddle(hit) || slices.ContainsFunc(tags[:i], func(o tag) bool { return !hit.Intersect(o.hit).Empty() }) {
+	hit, ok := st.restartArea(g, i, t.rect)
+	if !ok || slices.ContainsFunc(tags[:i], func(o tag) bool { return !hit.Intersect(o.hit).Empty() }) {
 		return
 	}
 	t.hit = hit

@@ -76,7 +76,7 @@ var claims = func() (all []claim) {
 	add(`^S(\d+).* votes in term (\d+)\.$`, func(v view, n []int, _ []string) bool {
 		return v.Server(raft.ID(n[1])).Up && (v.Leader() == nil || int(v.Leader().Raft.Term) < n[2])
 	})
-	add(`got no majority of the votes in term (\d+)`, func(v view, n []int, _ []string) bool { return v.Leader() == nil || int(v.Leader().Raft.Term) < n[1] })
+	add(`(?:got no majority of the votes|before it had a majority) in term (\d+)`, func(v view, n []int, _ []string) bool { return v.Leader() == nil || int(v.Leader().Raft.Term) < n[1] })
 	add(`^S(\d+) commits ([A-Z][a-z]*): (\d+) of \d+ servers store it`, func(v view, n []int, w []string) bool {
 		for index := range int(v.Server(raft.ID(n[1])).Raft.Commit) {
 			stored := 0
@@ -91,7 +91,7 @@ var claims = func() (all []claim) {
 		}
 		return false
 	})
-	add(`^S(\d+) (?:has|appends) ([A-Z][a-z]*) (?:to its log )?at index (\d+)`, func(v view, n []int, w []string) bool { return letterAt(v, n[1], n[3]) == w[2] })
+	add(`^S(\d+) has (?:appended )?([A-Z][a-z]*) (?:to its log )?at index (\d+)`, func(v view, n []int, w []string) bool { return letterAt(v, n[1], n[3]) == w[2] })
 	add(`^S(\d+) cannot commit`, func(v view, n []int, _ []string) bool {
 		return leadsTerm(v, n[1], 0) && !v.Server(raft.ID(n[1])).Quorum && !slices.Contains(v.Without, "majority-to-commit")
 	})
