@@ -65,12 +65,19 @@ var obstacleClaims = []claim{
 		holds: func(p *player, m match) bool {
 			e := p.subjectEntry(m[2])
 			written := p.count(func(s *cluster.ServerView) bool { return e != nil && has(s, e) && s.Durable >= e.Index })
-			slow := p.lacksWorkingDisks(m.server(1), "are slow") || p.lacksIdleDisks(m.server(1))
+			slow := p.lacksWorkingDisks(m.server(1), "are slow")
 			if m[3] != "" {
 				s := p.server(m.server(3))
-				slow = slow && e != nil && !(has(s, e) && s.Durable >= e.Index) && (p.slowsDown(s.DiskTime) || p.slowsDown(s.WriteLeft))
+				slow = slow && e != nil && !(has(s, e) && s.Durable >= e.Index) && p.slowsDown(s.DiskTime)
 			}
 			return e != nil && p.server(m.server(1)).Raft.Commit < e.Index && !p.isMajority(written) && slow
+		}},
+	{name: "slow earlier writes", pattern: `S#'s commit of NOUN waits for writes that began while the disks were slow`, obstacle: true,
+		holds: func(p *player, m match) bool {
+			e := p.subjectEntry(m[2])
+			written := p.count(func(s *cluster.ServerView) bool { return e != nil && has(s, e) && s.Durable >= e.Index })
+			isPast := !p.lacksWorkingDisks(m.server(1), "are slow") && p.lacksIdleDisks(m.server(1))
+			return e != nil && p.server(m.server(1)).Raft.Commit < e.Index && !p.isMajority(written) && isPast
 		}},
 	{name: "late heartbeats", pattern: `S# still leads term #, but its heartbeats come too late for S#`, obstacle: true,
 		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.missesHeartbeats(p.server(m.server(3))) }},

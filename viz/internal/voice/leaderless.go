@@ -131,11 +131,7 @@ func (in *Instant) timingObstacle(candidates []*cluster.ServerView) obstacle {
 			late = append(late, c)
 		}
 	}
-	timeouts := time.Duration(1)
-	if !slices.Contains(in.Without, preVote) { // a candidate counts late votes during its next pre-vote
-		timeouts = 2
-	}
-	hasChance := slices.ContainsFunc(all, func(c campaign) bool { return c.vote.total() <= timeouts*c.longest })
+	hasChance := slices.ContainsFunc(all, in.hasChance)
 	switch {
 	case len(all) == 0 || hasChance && !in.electionsKeepFailing(candidates):
 		return obstacle{}
@@ -152,6 +148,13 @@ func (in *Instant) timingObstacle(candidates []*cluster.ServerView) obstacle {
 		return in.withoutLeader(loss)
 	}
 	return in.likelyTies(all)
+}
+
+// hasChance reports whether the votes of a campaign can be in time. A candidate also counts the votes that
+// arrive during its next pre-vote. That seldom suffices if the links alone are too slow.
+func (in *Instant) hasChance(c campaign) bool {
+	countsLateVotes := !slices.Contains(in.Without, preVote) && c.vote.latency <= c.longest
+	return c.vote.total() <= c.longest || countsLateVotes && c.vote.total() <= 2*c.longest
 }
 
 // likelyTies returns the obstacle of timeouts that are too close for one candidate to reach the others first.

@@ -134,7 +134,8 @@ func quoted(s string, most int) string {
 			_, last := utf8.DecodeLastRuneInString(s[:tail])
 			head, tail = head+first, tail-last
 		}
-		if q := names.Quote(s[:head] + "\u2026" + s[tail:]); fits(q) {
+		const joiner = "\u200d" // it must not bind the ellipsis
+		if q := names.Quote(strings.TrimSuffix(s[:head], joiner) + "\u2026" + strings.TrimPrefix(s[tail:], joiner)); fits(q) {
 			return q
 		}
 	}

@@ -89,7 +89,7 @@ func TestDelaysAreNamedAsObstacles(t *testing.T) {
 		{"bandwidth 1kbit\nelection 30ms..60ms\n", "put c2 y 1", "the bandwidth of 1kbit delays"},
 		{"election 150ms\n" + figure2, "crash s1; timeout s2 s3 s4 s5", "all election timeouts are equal, so ties are likely."},
 		{figure2, "cut s1 -> c1; cut c1 s2; cut c1 s3; cut c1 s4; cut c1 s5", "C1 still waits. S1 leads term 1, but its link to C1 is cut. Press Heal."},
-		{figure2, "disk 1m; get c1 x via s1; 200ms; disk 1ms; latency c1 s1 1m", "S1's commit of C1's Get waits for slow disks"},
+		{figure2, "disk 1m; get c1 x via s1; 200ms; disk 1ms; latency c1 s1 1m", "S1's commit of C1's Get waits for writes that began while the disks were slow."},
 		{figure2, "disk 1m; latency c1 s1 10s", "S1 leads term 1, but a commit takes about 60011 ms with the disk write. Press More to"},
 		{"", "latency 10ms; demote s2 joint; 15ms; crash s1 s2 s3", " has a majority of both the old and the new voters. Restart a server."},
 		{"", "latency c1 s1 1m", "S1 leads term 1, but a round trip to C1 takes about 120000 ms. Press / and enter latency 5ms."},
@@ -121,7 +121,7 @@ func TestEarlierWritesDelayACommit(t *testing.T) {
 	p := newPlayer(t, figure2)
 	p.do("1s; disk 20s; fire 3 x; 100ms; disk 200us; 100ms")
 	p.jump()
-	if !strings.Contains(p.sentence.Text, "waits for slow disks") || p.sentence.Next == voice.SpeedUpDisks {
+	if !strings.Contains(p.sentence.Text, "while the disks were slow") || p.sentence.Next == voice.SpeedUpDisks {
 		p.fail("the sentence must name the disks, and not propose quicker ones")
 	}
 }

@@ -254,6 +254,8 @@ func TestASentenceOnTheWay(t *testing.T) {
 		{figure2, "add s6; disk s6 800ms; load append 1; 300ms; promote s6", "it must first catch up, and its disk is slow", "with the log of"},
 		{figure2, "pause s4 s5; timeout s2 s3; crash s1; restart s1", "split the available votes", "none can win"},
 		{"", "latency 120ms; 600ms; transfer s2", "so it starts a pre-vote for term 3", "got no majority"},
+		{"", "latency s2 s3 200ms; latency s2 s4 200ms; latency s3 s4 200ms; crash s1 s5", "a vote needs about 400 ms for its round trip", "ties rare"},
+		{figure2, "disk s2 s3 s4 2s; append c1 x B; 100ms; disk 1ms", "waits for writes that began while the disks were slow", "Press More"},
 		{"", "disk 200ms; crash s1", "S2's timer ran out", "a vote takes"},
 		{figure2, "crash s3 s4 s5; add s6; 9900ms", "Adding S6 has timed out, but its entry may still commit.", "timed out."},
 		{figure2, "add s6; 100ms; fill s6; append c1 x B; 1s; promote s6; 9900ms", "given up after 10s: S6 has a full disk.", "does not reply"},

@@ -145,7 +145,7 @@ type stall struct {
 // withoutRemedy names the claims of obstacles against which there may be no step.
 var withoutRemedy = []string{
 	"violation", "wiped follower", "bandwidth", "leader with a low bandwidth", "fast clock", "slow clock", "equal timeouts",
-	"rare heartbeats", "late heartbeats", "later term", "earlier writes", "leader with earlier writes", "slow disks", "slow transfer",
+	"rare heartbeats", "late heartbeats", "later term", "earlier writes", "leader with earlier writes", "slow earlier writes", "slow transfer",
 }
 
 func (s stall) hasObstacle() bool { return 2*s.named >= s.ticks }

@@ -21,26 +21,30 @@ func (in *Instant) slowCommit() fact {
 	}
 	id, held, entry, disks := l.ID, *e, entryNoun(e), in.awaitedDisks(l, e)
 	waits := compose("%v's commit of %v waits for %v", id, entry, disks)
-	f := say(major, topic{kind: topicSlowCommit, term: l.Raft.Term}, compose("%v: a majority must write it first.", waits), compose("%v.", waits))
-	if !in.hasQuickDisks(l) { // otherwise only earlier writes are slow
-		f.remedy = SpeedUpDisks
+	t := topic{kind: topicSlowCommit, term: l.Raft.Term}
+	f := say(major, t, compose("%v: a majority must write it first.", waits), compose("%v.", waits)).withRemedy(SpeedUpDisks)
+	if in.hasQuickDisks(l) {
+		f = say(major, t, compose("%v.", waits))
 	}
 	return f.by(id).about(entry).while(func(in *Instant) bool {
 		s := in.Server(id)
 		waits := leads(s) && stores(s, &held) && in.awaitsDisks(s, &held)
-		return waits && in.awaitedDisks(s, &held).text == disks.text && in.hasQuickDisks(s) == (f.remedy == NoStep)
+		return waits && in.awaitedDisks(s, &held).text == disks.text
 	})
 }
 
-// awaitedDisks names the slow disks that have yet to write an entry of a leader.
+// awaitedDisks names the slow disks that have yet to write an entry of a leader, or else their earlier writes.
 func (in *Instant) awaitedDisks(l *cluster.ServerView, e *raft.Entry) phrase {
+	if in.hasQuickDisks(l) {
+		return compose("writes that began while the disks were slow")
+	}
 	var slow []raft.ID
 	for _, id := range in.voters(l) {
 		voter := in.Server(id)
 		if !in.connected(l, voter) || voter.DiskFull || storesDurably(voter, e) {
 			continue
 		}
-		if voter.DiskTime > in.longestTimeout(l) || voter.WriteLeft > max(voter.DiskTime, in.Timing.Heartbeat) {
+		if voter.DiskTime > in.longestTimeout(l) {
 			slow = append(slow, id)
 		}
 	}
