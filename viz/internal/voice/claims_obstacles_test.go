@@ -134,7 +134,7 @@ var obstacleClaims = []claim{
 		holds: func(p *player, m match) bool {
 			return p.hasNoLeader() && p.count(func(s *cluster.ServerView) bool { return running(s) && !p.lacksWorkingDisks(s.ID, m[1]) }) == 0
 		}},
-	{name: "one slow disk", pattern: `No server leads, and S#'s disk is too slow for an election`, obstacle: true,
+	{name: "one slow disk", pattern: `No server leads, and S#'s slow disk delays the elections`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			canWin := func(s *cluster.ServerView) bool { return running(s) && !p.lacksWorkingDisks(s.ID, "are slow") }
 			if !p.hasNoLeader() || p.count(canWin) > 0 {

@@ -44,7 +44,7 @@ var placeholders = strings.NewReplacer(
 	"CHANGE", `(addition|promotion|demotion|removal)((?: of S\d+(?: and S\d+)?| of \d+ servers)?)`,
 	"ABSENT", `is (down|paused|cut off from it|cut off from the leader, S\d+)`,
 	"LOSS", `the network loses (every message|\d+% of all messages)`,
-	"DISKS", `too many disks (are full|take longer than an election timeout for a write|are too slow for an election)`,
+	"DISKS", `too many (?:slow )?disks (are full|take longer than an election timeout for a write|delay the elections)`,
 	". ", `\. `,
 )
 

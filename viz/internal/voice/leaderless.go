@@ -90,7 +90,8 @@ func (in *Instant) electionObstacle() obstacle {
 	return in.timingObstacle(candidates)
 }
 
-// slowDisks returns the obstacle of candidates that all need the vote of a slow disk.
+// slowDisks returns the obstacle of candidates that all need the vote of a slow disk. It predicts no
+// failure: with pre-vote, late votes can still elect one of them.
 func (in *Instant) slowDisks(candidates []*cluster.ServerView) obstacle {
 	var slow []raft.ID
 	for _, s := range candidates {
@@ -102,11 +103,11 @@ func (in *Instant) slowDisks(candidates []*cluster.ServerView) obstacle {
 		}
 	}
 	if len(slow) == 1 {
-		return in.withoutLeader(newObstacle(SpeedUpDisks, "%v's disk is too slow for an election", slow[0]))
+		return in.withoutLeader(newObstacle(SpeedUpDisks, "%v's slow disk delays the elections", slow[0]))
 	}
 	return obstacle{[]phrase{
 		compose("%v, and too many disks take longer than an election timeout for a write.", in.nobodyLeads()),
-		compose("%v, and too many disks are too slow for an election.", in.nobodyLeads()),
+		compose("%v, and too many slow disks delay the elections.", in.nobodyLeads()),
 	}, SpeedUpDisks}
 }
 

@@ -29,8 +29,11 @@ func (in *Instant) leaderIsBesideThePoint() bool {
 		return false
 	}
 	return l.Paused || slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool {
+		if !leads(&s) || s.Paused {
+			return false
+		}
 		step := in.quorumRemedy(in.voters(&s))
-		return leads(&s) && !s.Paused && step != NoStep && in.connectedAfter(step, &s, in.voters(&s), exists) == in.reach(&s).twoWay
+		return step != NoStep && in.connectedAfter(step, &s, in.voters(&s), exists) == in.reach(&s).twoWay
 	})
 }
 

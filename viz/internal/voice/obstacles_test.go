@@ -38,14 +38,14 @@ func TestObstaclesOfElectionsFollowTheClocks(t *testing.T) {
 		"clock all -90%; disk 400ms":    "",
 		"clock all -50%; latency 400ms": "600 ms.",
 		"clock all +900%; latency 30ms": " 30 ms.",
-		"clock all +900%; disk 100ms":   "too many disks",
+		"clock all +900%; disk 100ms":   "slow disks delay",
 	} {
 		t.Run(steps, func(t *testing.T) {
 			p := newPlayer(t, "")
 			p.do("1s; crash leader; " + steps)
 			p.do("3s")
 			switch {
-			case obstacle == "" && (p.said("a vote takes") || p.said("A vote needs") || p.said("too many disks")):
+			case obstacle == "" && (p.said("a vote takes") || p.said("A vote needs") || p.said("too many disks") || p.said("slow disk")):
 				p.fail("a sentence names an obstacle, although the timeouts are long enough")
 			case !p.said(obstacle):
 				p.fail("no sentence has %q", obstacle)
@@ -129,17 +129,17 @@ func TestEarlierWritesDelayACommit(t *testing.T) {
 // S1 leads in each case, before the steps.
 func TestAStallNamesItsOwnObstacle(t *testing.T) {
 	for _, c := range []struct{ header, steps, want string }{
-		{"", "pause s1; disk all 1s", "No running server leads, and too many disks are too slow for an election. Press / and enter disk 1ms."},
-		{figure2, "pause s1; disk all 1s", "No running server leads, and too many disks are too slow for an election. Press / and enter disk 1ms."},
+		{"", "pause s1; disk all 1s", "No running server leads, and too many slow disks delay the elections. Press / and enter disk 1ms."},
+		{figure2, "pause s1; disk all 1s", "No running server leads, and too many slow disks delay the elections. Press / and enter disk 1ms."},
 		{figure2, "pause s1; latency 400ms", "No running server leads: a vote takes about 800 ms, and a timeout at most 300 ms. Press More."},
 		{figure2, "pause s1; loss 100%", "No running server leads, and the network loses every message. Press More"},
 		{"", "pause s1; loss 100%", "No running server leads, and the network loses every message. Press More"},
 		{figure2, "pause s1; partition s4 s5 | s1 s2 s3", "a majority: 1 of 5 servers is paused and links are cut. Press Heal."},
-		{figure2, "pause s1; isolate s1; disk all 1s", "too many disks are too slow for an election. Press / and enter disk 1ms."},
+		{figure2, "pause s1; isolate s1; disk all 1s", "too many slow disks delay the elections. Press / and enter disk 1ms."},
 		{figure2, "pause s1; crash s4 s5", "a majority: 2 of 5 servers are down and 1 is paused. Resume a server."},
 		{figure2, "remove s4 s5 joint; crash s2 s3", "it reaches only 1 of the 3 new voters"},
 		{figure2, "remove s4 s5 joint; crash s3 s4 s5", "it reaches only 2 of the 5 old voters"},
-		{figure2, "crash s1 s5; disk s2 1s", "No server leads, and S2's disk is too slow for an election. Press / and enter disk 1ms."},
+		{figure2, "crash s1 s5; disk s2 1s", "No server leads, and S2's slow disk delays the elections. Press / and enter disk 1ms."},
 	} {
 		t.Run(c.steps, func(t *testing.T) {
 			p := newPlayer(t, c.header)

@@ -256,6 +256,7 @@ func TestASentenceOnTheWay(t *testing.T) {
 		{"", "latency 120ms; 600ms; transfer s2", "so it starts a pre-vote for term 3", "got no majority"},
 		{"", "latency s2 s3 200ms; latency s2 s4 200ms; latency s3 s4 200ms; crash s1 s5", "a vote needs about 400 ms for its round trip", "ties rare"},
 		{figure2, "disk s2 s3 s4 2s; append c1 x B; 100ms; disk 1ms", "waits for writes that began while the disks were slow", "Press More"},
+		{"", "disk s2 s3 400ms; crash s1", "too many slow disks delay the elections", "too slow for"},
 		{"", "disk 200ms; crash s1", "S2's timer ran out", "a vote takes"},
 		{figure2, "crash s3 s4 s5; add s6; 9900ms", "Adding S6 has timed out, but its entry may still commit.", "timed out."},
 		{figure2, "add s6; 100ms; fill s6; append c1 x B; 1s; promote s6; 9900ms", "given up after 10s: S6 has a full disk.", "does not reply"},

@@ -297,7 +297,7 @@ func TestSentenceNamesTheObstacle(t *testing.T) {
 		{figure2, "fill s2 s3 s4", "S1 still leads term 1, but too many disks are full."},
 		{figure2, "fill s2 s3 s4; cut c1 s2", "S1 still leads term 1, but too many disks are full. Press / and enter free all."},
 		{"", "crash s1; fill s2 s3", "No server leads, and too many disks are full. Press / and enter free all."},
-		{figure2, "disk 400ms; crash s1", "too many disks are too slow for an election. Press More to speed up the disks."},
+		{figure2, "disk 400ms; crash s1", "too many slow disks delay the elections. Press More to speed up the disks."},
 		{"", "crash all", "All servers are down."},
 		{figure2, "isolate s5; put c2 y 1; 1s; crash s1 s2; heal; cut s3 s4", "No server leads. Each one that reaches a majority is too far behind to win."},
 	} {
