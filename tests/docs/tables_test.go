@@ -134,7 +134,9 @@ func rules(c *cluster.Code) string {
 var (
 	subcommandIn = regexp.MustCompile(`(?m)^  ([a-z]+) +(\S.*)$`)
 	flagIn       = regexp.MustCompile(`(?m)^ +(?:-(\w), )?--([\w-]+)(?: (\S+))? {2,}(\S.*)$`)
-	temporaryIn  = regexp.MustCompile(`"[^"]*(raftarium-grade-)[^"]*"`)
+	temporaryIn  = regexp.MustCompile(`\S*(raftarium-grade-)[^)]*`)
+	tooWideIn    = regexp.MustCompile(`(?m)^.{81,}$`)
+	wrappedIn    = regexp.MustCompile(`\n {13,}(\S)`) // the next row of a description
 	usageIn      = regexp.MustCompile(`(?m)^  (raftarium.*?)(?: \[flags\])?$`)
 )
 
@@ -150,35 +152,43 @@ func commands(t *testing.T) string {
 	var walk func(words []string, about string)
 	walk = func(words []string, about string) {
 		text := run(t, append(slices.Clone(words), "--help")...)
+		if wide := tooWideIn.FindString(text); wide != "" {
+			t.Errorf("the help of %q has a line of over 80 columns:\n%s", words, wide)
+		}
+		if len(words) == 0 {
+			for _, c := range subcommandIn.FindAllStringSubmatch(text, -1) {
+				walk([]string{c[1]}, c[2])
+			}
+			walk([]string{"version"}, "Print the version")
+			walk([]string{"completion"}, "Print a script with which your shell completes commands, flags and names")
+			return
+		}
 		_, usage, _ := strings.Cut(text, "\nUsage:\n")
+		usage = wrappedIn.ReplaceAllString(usage, " $1")
 		line := usageIn.FindStringSubmatch(usage)
 		if line == nil {
 			t.Fatalf("the help of %q has no usage:\n%s", words, text)
 		}
 		name := strings.Join(append([]string{"raftarium"}, words...), " ")
-		if len(words) > 0 {
-			fmt.Fprintf(&list, "| %s | %s |\n", code(line[1]), cell(about))
-		}
-		_, rest, _ := strings.Cut(usage, "\nFlags:\n")
-		rest, _, _ = strings.Cut(rest, "\nGlobal Flags:\n") // the parent lists them
+		fmt.Fprintf(&list, "| %s | %s |\n", code(line[1]), cell(about))
+		rest, _, _ := strings.Cut(usage, "\nShared flags:\n") // the parent lists them
+		rest, _, _ = strings.Cut(rest, "\nExamples:\n")
 		rows := ""
 		for _, f := range flagIn.FindAllStringSubmatch(rest, -1) {
-			if f[2] == "help" || len(words) == 1 && words[0] == "run" && set[f[2]] {
+			if len(words) == 1 && words[0] == "run" && set[f[2]] {
 				continue
 			}
 			// The folder for temporary files and the user differ between machines.
-			meaning := temporaryIn.ReplaceAllString(f[4], `"TMPDIR/${1}UID"`)
+			meaning := temporaryIn.ReplaceAllString(f[4], `TMPDIR/${1}UID`)
 			rows += fmt.Sprintf("| %s | %s |\n", code(strings.TrimSpace("--"+f[2]+" "+f[3])), cell(meaning))
 		}
 		if rows != "" {
 			fmt.Fprintf(&flags, "\n### %s\n\n| flag | meaning |\n|---|---|\n%s", name, rows)
 		}
-		if _, part, ok := strings.Cut(usage, "\nAvailable Commands:\n"); ok && (len(words) == 0 || words[0] != "completion") {
+		if _, part, ok := strings.Cut(usage, "\nCommands:\n"); ok && words[0] != "completion" {
 			part, _, _ = strings.Cut(part, "\n\n")
 			for _, c := range subcommandIn.FindAllStringSubmatch(part, -1) {
-				if c[1] != "help" {
-					walk(append(slices.Clone(words), c[1]), c[2])
-				}
+				walk(append(slices.Clone(words), c[1]), c[2])
 			}
 		}
 	}

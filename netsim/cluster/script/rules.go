@@ -78,7 +78,7 @@ func checkRules(rules, known []string, full bool) *Error {
 		twice := seen[r]
 		seen[r] = true
 		switch {
-		case !isRule(r):
+		case !isRule(r) && (full || Nearest(r, known) == ""):
 			return at(r, 1, "a rule has a name like election-restriction")
 		case twice:
 			return at(r, 2, "that rule is named already")
@@ -115,7 +115,7 @@ func (p *parser) rules(header bool) (rules []string, err *Error) {
 				none = true
 			case none:
 				return nil, p.fail(part, "`none` stands alone")
-			case !isRule(name):
+			case !isRule(strings.ReplaceAll(name, "_", "-")): // checkRules suggests the name with "-"
 				return nil, p.needs(part, "names of rules")
 			default:
 				rules = append(rules, name)

@@ -17,7 +17,7 @@ func newBug(p Program, s Streams) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "bug",
-		Short: "Find the bug: identify a disabled rule from a user's bug report",
+		Short: "Find a seeded bug from a user's report",
 		Long: `bug lists the seeded bugs. Each is a complete Raft and service with one rule
 switched off. You get a user's bug report and the smallest known scenario with the
 same bug. Run it, watch it and read its trace. The checkers report a violation before

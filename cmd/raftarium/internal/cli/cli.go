@@ -7,7 +7,6 @@
 package cli
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -162,12 +161,8 @@ func Main(ctx context.Context, p Program, args []string, s Streams) int {
 	}
 	// cobra does not report whether the help could be written.
 	var unwritten error
-	help := root.HelpFunc()
-	root.SetHelpFunc(func(cmd *cobra.Command, args []string) {
-		var text bytes.Buffer
-		cmd.SetOut(&text)
-		help(cmd, args)
-		_, unwritten = s.Out.Write(text.Bytes())
+	root.SetHelpFunc(func(cmd *cobra.Command, _ []string) {
+		_, unwritten = io.WriteString(s.Out, help(cmd))
 	})
 	cmd, err := root.ExecuteContextC(ctx)
 	if err = cmp.Or(err, unwritten); err == nil {

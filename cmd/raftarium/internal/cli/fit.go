@@ -19,12 +19,16 @@ func (p *Program) offers(header string) bool {
 	return true
 }
 
-// bugNote returns the sentence about seeded bugs for the help, or "" if the program has none.
-func bugNote(p *Program) string {
-	if !p.offers("bug") {
-		return ""
+// builtInNames returns the kinds of built-in scenarios, as part of a list in the help.
+func builtInNames(p *Program) string {
+	names := ""
+	if p.offers("without") {
+		names += "a name from 'raftarium scenarios', "
 	}
-	return ", and\n\"bug:NAME\" selects a seeded bug"
+	if p.offers("bug") {
+		names += "bug:NAME, "
+	}
+	return names
 }
 
 // example returns a further line for the examples of a command, or "" if the program lacks the

@@ -33,7 +33,7 @@ func newHistory(p Program, s Streams) *cobra.Command {
 	var o historyOptions
 	cmd := &cobra.Command{
 		Use:   "history FILE",
-		Short: "Decide whether a written history is linearizable, and why",
+		Short: "Decide whether a written history is linearizable",
 		Long: `history reads operations of clients from a file, a link, or "-" for standard
 input. It prints an order that explains them, or the results that contradict
 each other. A line is CLIENT START END OPERATION, and equal times of different

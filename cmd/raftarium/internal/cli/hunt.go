@@ -57,7 +57,7 @@ the end of each run a random majority is healed, and must serve within 2 s.`
 	}
 	cmd := &cobra.Command{
 		Use:   "hunt",
-		Short: "Search random runs for violations, and minimise the first failing run",
+		Short: "Search random runs for a failure, and reduce it",
 		Long: `hunt makes one long run for each seed, with ` + faults + `
 In every seventh run, the faults outside that majority last forever, and each
 client must be served.
@@ -109,17 +109,13 @@ failed: 3, 4 or 5; with 6 if none failed and some could not be decided, else 0.`
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.Uint64Var(&o.seeds, "seeds", defaultSeeds, "how many seeds to try")
-	f.Uint64Var(&o.from, "from", 1, "the first seed")
-	f.IntVar(&o.jobs, "jobs", 0, "how many runs to make at once; 0 is one for each core")
+	f.Uint64Var(&o.seeds, "seeds", defaultSeeds, "try `N` seeds")
+	f.Uint64Var(&o.from, "from", 1, "the first `seed`")
+	f.IntVar(&o.jobs, "jobs", 0, "make `N` runs at once; 0 is one for each core")
 	defaults := huntConfig(hunt.Default(p.Code))
 	for _, name := range huntSettings {
-		for _, h := range script.Headers() {
-			if h.Name == name && p.offers(name) {
-				v := &setting{text: defaults.Value(name), kind: placeholder(h), list: name == "without"}
-				o.settings[name] = v
-				f.Var(v, name, lowerFirst(strings.TrimSuffix(h.Help, ".")))
-			}
+		if p.offers(name) {
+			o.settings[name] = addSetting(f, name, defaults.Value(name))
 		}
 	}
 	f.Lookup("for").Usage = "how long the long run of each seed lasts; runs with lasting faults may need longer"
@@ -129,6 +125,10 @@ failed: 3, 4 or 5; with 6 if none failed and some could not be decided, else 0.`
 	f.StringVar(&o.shard, "shard", "", "try only the i-th of n parts of the seeds: `i/n`")
 	f.BoolVar(&o.json, "json", false, "print JSON lines: an object for each seed, and a summary")
 	f.BoolVar(&o.merge, "merge", false, "combine the --json output of shards")
+	GroupFlags(cmd, "Search", "seeds", "from", "keep-going", "minimise", "jobs")
+	GroupFlags(cmd, "Cluster", huntSettings...)
+	GroupFlags(cmd, "Output", "out", "json")
+	GroupFlags(cmd, "Several machines", "shard", "merge")
 	if p.offers("without") {
 		if err := cmd.RegisterFlagCompletionFunc("without", completeList(p.Code.RuleNames())); err != nil {
 			panic(err) // the flag is one of the above

@@ -37,7 +37,7 @@ func newPractice(p Program, s Streams) *cobra.Command {
 	var o practiceOptions
 	cmd := &cobra.Command{
 		Use:   "practice",
-		Short: "Generate exam questions about logs and histories, with a key",
+		Short: "Generate exam questions, with answers",
 		Long: `practice generates questions of three kinds: can Raft produce these logs, can
 this server be the next leader, can this entry still be lost? --histories adds a
 fourth: is this history linearizable? The key follows all sheets. It explains each

@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"math"
 	"path/filepath"
 	"runtime"
@@ -26,37 +28,20 @@ import (
 func newRoot(p Program, s Streams, asked string) *cobra.Command {
 	var o openOptions
 	root := &cobra.Command{
-		Use:   "raftarium [SCENARIO]",
-		Short: "An aquarium for Raft: break a cluster and watch every log",
-		Long: `raftarium runs a replicated key-value service (Put, Append, Get, exactly once) on
-real Raft servers and real clients in a simulated network. Partition it, crash it,
-flood it with concurrent Appends, and watch every log and commit index meanwhile.
-
-Without a command it opens the visualizer in a window, on a scenario if one is
-named. A scenario is a file of action lines; "-" reads it from standard input` + bugNote(&p) + `.
-A link, in double quotes, can stand for a scenario: it opens at its moment.
-
-A run depends only on its configuration, its seed and its actions: the
-same inputs give the same run, on every machine, byte for byte.
-
-Exit status: 0 success, 1 an environment error (no display, no toolchain,
-an address in use), 2 misuse; and of a run: 3 a safety or exactly-once violation,
-4 not linearizable, 5 no progress, 6 linearizability unknown, 7 a failed
-expectation.`,
-		Example: `  raftarium                          open the aquarium in a window
-  raftarium figure8.txt --at 1.5s    open a scenario, a second and a half into it
-  raftarium web                      the same in a browser
-  raftarium run --loss 5% --json     run without a picture, for scripts
-  raftarium hunt                     search random runs for violations` +
-			p.example("without", "raftarium rules                    list the rules that can be switched off") +
-			p.example("bug", "raftarium bug                      seeded bugs, for you to find"),
+		Use:               "raftarium [SCENARIO]",
+		Short:             "An aquarium for Raft: break a cluster and watch every log",
+		Long:              p.name() + " [SCENARIO] [--at TIME] opens a simulated Raft cluster in a window.",
 		SilenceErrors:     true,
 		SilenceUsage:      true,
-		Args:              scenarioArg,
+		Args:              rootArgs,
 		ValidArgsFunction: completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.scenario = first(args)
-			return suggestCommand(cmd.Root(), open(cmd.Context(), p, o, s), o.scenario)
+			err := open(cmd.Context(), p, o, s)
+			if errors.Is(err, fs.ErrNotExist) {
+				return cmp.Or(meantCommand(cmd, args), err)
+			}
+			return err
 		},
 	}
 	root.Flags().StringVar(&o.at, "at", "", atUsage)
@@ -86,6 +71,9 @@ func addAll(root *cobra.Command, p Program, s Streams) {
 	root.AddCommand(newRun(p, s), newHunt(p, s), newHistory(p, s))
 	if p.offers("without") {
 		root.AddCommand(newRules(p, s), newPractice(p, s), newSearch(p, s))
+		if !isFile(scenariosCommand) { // the user's own file opens as a scenario
+			root.AddCommand(newScenarios(p, s))
+		}
 	}
 	if p.offers("bug") {
 		root.AddCommand(newBug(p, s))
@@ -141,6 +129,15 @@ func parseAt(text string) (time.Duration, error) {
 		return 0, misusef("--at: %q is too late: a run is opened at %v at most", text, link.MaxAt)
 	}
 	return d, nil
+}
+
+// rootArgs accepts at most one scenario. Several words are more likely a mistyped command.
+func rootArgs(root *cobra.Command, args []string) error {
+	err := scenarioArg(root, args)
+	if err == nil || isFile(args[0]) {
+		return err
+	}
+	return cmp.Or(meantCommand(root, args), err)
 }
 
 // scenarioArg accepts at most one argument.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -20,27 +21,64 @@ type rulesOptions struct{ json bool }
 func newRules(p Program, s Streams) *cobra.Command {
 	var o rulesOptions
 	cmd := &cobra.Command{
-		Use:   "rules",
-		Short: "List the rules that can be switched off, and what each defends",
-		Long: `rules lists every rule of Raft and of the service that can be switched off with
---without. It shows the rule's kind, the property that it defends, its section in
-the paper or the dissertation, and the number of seeds that
-'raftarium hunt --without RULE' needs to find a violation. If that run violates
-another property first, the list names that property too.
+		Use:   "rules [NAME]",
+		Short: "List the rules of Raft that you can switch off",
+		Long: `rules lists every rule of Raft and of the service that --without can switch off,
+with its kind and its section in the paper or the dissertation. With a name, it
+also shows the property that this rule defends, and a command that shows the
+effect of switching it off.
 
 The kind is the worst effect of switching the rule off: safety (committed state can
-be lost or differ), liveness (progress can stop) or cost (more time or messages).`,
+be lost or differ), liveness (progress can stop) or cost (an optimisation, which
+saves time or messages).
+
+In a pipe or a file, the list is a table. Its column SEEDS has the number of seeds
+that 'raftarium hunt --without RULE' needs to find a violation.`,
 		Example: `  raftarium rules
-  raftarium rules --json
+  raftarium rules election-restriction
   raftarium run --without election-restriction --faults crash,partition`,
-		Args:              noArgs,
-		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE: func(*cobra.Command, []string) error {
-			return writeRules(s.Out, p.Code.Rules(), o)
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) > 1 {
+				return misusef("found %q, but %s takes one name, like election-restriction", args[1], cmd.CommandPath())
+			}
+			return nil
+		},
+		ValidArgsFunction: cobra.FixedCompletions(p.Code.RuleNames(), cobra.ShellCompDirectiveNoFileComp),
+		RunE: func(_ *cobra.Command, args []string) error {
+			rules := p.Code.Rules()
+			if len(args) > 0 {
+				rule, err := findRule(&p, args[0])
+				if err != nil {
+					return err
+				}
+				rules = []raft.Rule{rule}
+			}
+			switch {
+			case o.json:
+				return writeRulesJSON(s.Out, rules)
+			case len(args) > 0:
+				return writeRule(s.Out, &p, rules[0])
+			case IsTerminal(s.Out):
+				return writeRuleList(s.Out, rules)
+			}
+			return writeRuleTable(s.Out, rules)
 		},
 	}
-	cmd.Flags().BoolVar(&o.json, "json", false, "print a JSON array instead of a table")
+	cmd.Flags().BoolVar(&o.json, "json", false, "print a JSON array instead of text")
 	return cmd
+}
+
+// findRule returns the rule with a name, in upper or lower case.
+func findRule(p *Program, name string) (raft.Rule, error) {
+	for _, rule := range p.Code.Rules() {
+		if strings.EqualFold(rule.Name, name) {
+			return rule, nil
+		}
+	}
+	if near := script.Nearest(strings.ToLower(name), p.Code.RuleNames()); near != "" {
+		return raft.Rule{}, misusef("there is no rule %q; did you mean %s?", name, near)
+	}
+	return raft.Rule{}, misusef("there is no rule %q; `%s rules` lists them", name, p.name())
 }
 
 // ruleJSON is a rule in `rules --json`.
@@ -52,7 +90,7 @@ type ruleJSON struct {
 	Section string        `json:"section"`
 	Summary string        `json:"summary"`
 	// Seeds is the number of seeds that the hunt needs, with its default settings, to find a
-	// violation without the rule. It is 0 if that was not measured, as for rules of cost, or if no
+	// violation without the rule. It is 0 if that was not measured, as for optimisations, or if no
 	// violation was found.
 	Seeds uint64 `json:"seeds"`
 	// Violates contains the properties that this run violates, in order of their violation.
@@ -86,15 +124,52 @@ func seedsNeeded() map[string]measured {
 	return needed
 }
 
-func writeRules(w io.Writer, rules []raft.Rule, o rulesOptions) error {
+func writeRulesJSON(w io.Writer, rules []raft.Rule) error {
 	seeds := seedsNeeded()
-	if o.json {
-		list := make([]ruleJSON, len(rules))
-		for i, r := range rules {
-			list[i] = ruleJSON{r.Name, r.Kind, r.Layer, r.Defends, r.Section, r.Summary, seeds[r.Name].seeds, seeds[r.Name].violates}
-		}
-		return printJSON(w, list)
+	list := make([]ruleJSON, len(rules))
+	for i, r := range rules {
+		list[i] = ruleJSON{r.Name, r.Kind, r.Layer, r.Defends, r.Section, r.Summary, seeds[r.Name].seeds, seeds[r.Name].violates}
 	}
+	return printJSON(w, list)
+}
+
+// describeRule returns the name, the kind, the section and the summary of a rule.
+func describeRule(r raft.Rule) string {
+	return hanging(fmt.Sprintf("%s  %s  ", r.Name, r.Kind), r.Section, helpColumns) + hanging("    ", r.Summary, helpColumns)
+}
+
+// writeRule describes one rule, with a command that shows its effect.
+func writeRule(w io.Writer, p *Program, r raft.Rule) error {
+	text := describeRule(r) + fmt.Sprintf("  defends  %s\n", r.Defends)
+	needed := seedsNeeded()[r.Name]
+	switch {
+	case needed.seeds > 0:
+		text += fmt.Sprintf("  try      %s hunt --without %s --seeds %d\n", p.name(), r.Name, needed.seeds)
+		if needed.violates[0] != r.Defends {
+			text += fmt.Sprintf("           (it sees first: %s)\n", needed.violates[0])
+		}
+	case r.Kind == raft.Cost:
+		text += fmt.Sprintf("  try      %s run --without %s\n", p.name(), r.Name)
+	default:
+		text += fmt.Sprintf("  try      %s hunt --without %s\n", p.name(), r.Name)
+	}
+	_, err := io.WriteString(w, text)
+	return err
+}
+
+// writeRuleList lists the rules for a terminal, which the table would overflow.
+func writeRuleList(w io.Writer, rules []raft.Rule) error {
+	var b strings.Builder
+	for _, r := range rules {
+		b.WriteString(describeRule(r))
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// writeRuleTable lists the rules for scripts.
+func writeRuleTable(w io.Writer, rules []raft.Rule) error {
+	seeds := seedsNeeded()
 	columns := func(r raft.Rule) []string {
 		needed := "-"
 		if n := seeds[r.Name].seeds; n > 0 {

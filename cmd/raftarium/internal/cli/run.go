@@ -13,10 +13,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -42,128 +40,6 @@ type runOptions struct {
 	replay  string
 	program string // the name of the command
 }
-
-// setting is a flag that corresponds to a header line of a scenario. If the flag is repeated, lists
-// grow and other values are replaced.
-type setting struct {
-	text string
-	list bool
-	kind string
-}
-
-func (s *setting) String() string { return s.text }
-func (s *setting) Type() string   { return s.kind }
-func (s *setting) Set(text string) error {
-	if s.list && s.text != "" {
-		text = s.text + "," + text
-	}
-	s.text = text
-	return nil
-}
-
-func newRun(p Program, s Streams) *cobra.Command {
-	o := runOptions{settings: map[string]*setting{}}
-	cmd := &cobra.Command{
-		Use:   "run [SCENARIO]",
-		Short: "Run a simulation without the visualizer and check it",
-		Long: `run lets clients work on a cluster for a stretch of virtual time, with checkers
-watching every event, and prints the verdict. Unless told otherwise: 5 servers, 5
-clients that mix Put, Append and Get over 16 keys, 60 s, messages that travel for
-1 to 10 ms, no faults.
-
-With --faults or --loss everything is healed for the last fifth of the run, at
-least 2 s, and then a connected majority must commit something new within 2 s.
-
-A scenario file contains the settings and actions of a run. Flags override its
-settings. The exit status is 0 if all checks pass, 3 after a safety or
-exactly-once violation, 4 if the history is not linearizable, 5 if nothing was
-committed though it should have been, 6 if linearizability could not be decided,
-7 if an "expect" line fails in any future of the file. A violation that the file
-expects leaves the status at 0. SCENARIO may also be a name from the library.`,
-		Example: `  raftarium run
-  raftarium run --loss 5% --duplicate 1% --reorder 1% --faults crash,partition,pause --seed 42
-  raftarium run figure8.txt --explain
-  raftarium run figure8.txt --explain --about entry:2
-  raftarium run figure8.txt --at 2.1s --json
-  raftarium run figure8.txt --at 1s --about electable:s5
-  raftarium run practice:1 --about possible
-  raftarium run figure-8 --at 1.6s --picture c.svg
-  raftarium run lesson-6 --sheet s.html
-  raftarium run failure.raft --until violation
-  raftarium run --reads lease --faults crash,partition,pause` +
-			p.example("without", "raftarium run --without current-term-commit --faults crash,partition --json") + `
-  raftarium run --for 10s --trace events.jsonl --history clients.html`,
-		Args:              scenarioArg,
-		ValidArgsFunction: completeScenario,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			o.scenario, o.program = first(args), p.name()
-			o.replay = replayCommand(p.name(), cmd.Flags(), o)
-			return run(cmd.Context(), p, o, cmd.Flags().Changed, s)
-		},
-	}
-	f := cmd.Flags()
-	f.SortFlags = false
-	defaults := script.DefaultConfig()
-	for _, h := range script.Headers() {
-		if p.offers(h.Name) {
-			o.settings[h.Name] = addSetting(f, h, defaults.Value(h.Name))
-		}
-	}
-	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
-	f.BoolVar(&o.explain, "explain", false, "describe the events and the causes of a violation")
-	f.StringVar(&o.about, "about", "", "with --explain, describe only this `subject`: entry:4, operation:c1:3, term:5 or violation:1; with --at, answer electable:s3, safe:INDEX:TERM or committable:INDEX:TERM; for given logs, answer possible")
-	f.StringVar(&o.at, "at", "", "stop at this `time`, like 2.1s, and print the state")
-	f.StringVar(&o.until, "until", "", "stop at the first `violation` (violation:2 is the second) and print the state")
-	f.StringVar(&o.trace, "trace", "", "write every event to this `file`, one JSON object a line")
-	f.StringVar(&o.history, "history", "", "draw the history of client operations in this HTML `file`")
-	o.picture.addFlags(cmd, p.Pictures)
-
-	completeSettings(cmd, &p)
-	return cmd
-}
-
-// addSetting adds the flag that corresponds to a header line.
-func addSetting(f *pflag.FlagSet, h script.VerbInfo, def string) *setting {
-	v := &setting{text: def, kind: placeholder(h)}
-	help := lowerFirst(strings.TrimSuffix(h.Help, "."))
-	if h.Name == "for" {
-		help, _, _ = strings.Cut(help, ";") // a run without a picture must end
-	}
-	if h.Name == "without" || h.Name == "faults" {
-		v.list, v.text = true, ""
-	}
-	f.Var(v, h.Name, help)
-	return v
-}
-
-// completeSettings adds shell completions for the values of settings.
-func completeSettings(cmd *cobra.Command, p *Program) {
-	complete := func(flag string, words ...string) {
-		if err := cmd.RegisterFlagCompletionFunc(flag, completeList(words)); err != nil {
-			panic(err) // the flag exists: addSetting added it
-		}
-	}
-	if p.offers("without") {
-		complete("without", p.Code.RuleNames()...)
-	}
-	complete("faults", string(script.FaultCrash), string(script.FaultPartition), string(script.FaultPause))
-	complete("reads", kv.ReadsByLog.String(), kv.ReadsByIndex.String(), kv.ReadsByLease.String())
-	complete("workload", string(script.Mixed), string(script.Appends), string(script.NoWorkload))
-}
-
-// placeholder returns the name of a header line's value for the help.
-func placeholder(h script.VerbInfo) string {
-	_, value, _ := strings.Cut(h.Usage, " ")
-	switch h.Name {
-	case "without":
-		return "RULE,..."
-	case "servers", "clients", "seed", "keys":
-		return "N"
-	}
-	return value
-}
-
-func lowerFirst(s string) string { return strings.ToLower(s[:1]) + s[1:] }
 
 // replayCommand returns the command that repeats the run.
 func replayCommand(name string, f *pflag.FlagSet, o runOptions) string {

@@ -117,18 +117,18 @@ func waitForScenario(name string, p Program, s Streams, flags func(*script.Confi
 		if start.Scenario == "" {
 			built, ok := scenarios.Find(start.Open)
 			if !ok {
-				return nil, noScenario(start.Open)
+				return nil, noScenario(&p, start.Open)
 			}
 			r, shown = strings.NewReader(built.Text), built.File()
 		}
 	} else if isRecording(name) {
-		return nil, misusef("%s is a recording, which only the stage plays: open it with `%s %s`", name, p.name(), Quote(name))
+		return nil, misusef("%s is a recording, which only the visualizer plays: open it with `%s %s`", name, p.name(), Quote(name))
 	} else if name == "-" {
 		shown = "standard input"
 	} else {
 		f, file, err := openNamed(name)
 		if errors.Is(err, fs.ErrNotExist) {
-			return nil, noScenario(name)
+			return nil, noScenario(&p, name)
 		}
 		if _, wrong := errors.AsType[misuse](err); wrong {
 			return nil, err
@@ -194,23 +194,39 @@ func onDisk(name string) string {
 	return name
 }
 
+func isFile(name string) bool {
+	info, err := os.Stat(name)
+	return err == nil && !info.IsDir()
+}
+
 func isFolder(name string) bool {
 	info, err := os.Stat(name)
 	return err == nil && info.IsDir()
 }
 
 // noScenario returns the error for a name that is neither a file nor a built-in scenario.
-func noScenario(name string) error {
+func noScenario(p *Program, name string) error {
 	near := scenarios.Nearest(name, scenarios.All())
 	for i := range near {
 		near[i] = strconv.Quote(near[i] + words(strings.HasSuffix(name, ".txt"), ".txt", ""))
 	}
-	if len(near) > 0 {
-		return misusef("there is no scenario %q: %w; did you mean %s, which %s with the program?",
-			name, fs.ErrNotExist, strings.Join(near, " or "), words(len(near) == 1, "comes", "come"))
+	problem := fmt.Sprintf("there is no scenario %q", name)
+	switch {
+	case len(near) > 0:
+		problem += fmt.Sprintf("; did you mean %s, which %s with the program?", strings.Join(near, " or "), words(len(near) == 1, "comes", "come"))
+	case filepath.Ext(name) != "" || filepath.Base(name) != name || !p.offers("without"):
+		problem += ": no file has this name"
+	default:
+		problem += fmt.Sprintf("; `%s %s` lists them", p.name(), scenariosCommand)
 	}
-	return misusef("there is no scenario %q: %w", name, fs.ErrNotExist)
+	return misuse{missingScenario(problem)}
 }
+
+// missingScenario is an error message that counts as fs.ErrNotExist.
+type missingScenario string
+
+func (m missingScenario) Error() string { return string(m) }
+func (missingScenario) Unwrap() error   { return fs.ErrNotExist }
 
 // Expand replaces patterns such as shard-*.jsonl with the matching files, because not all shells do
 // that. The name of an existing file stays.

@@ -16,7 +16,7 @@ const mostMatches = 5
 func newSearch(p Program, s Streams) *cobra.Command {
 	return &cobra.Command{
 		Use:   "search [WORDS...]",
-		Short: "Find the answer to a question about Raft, and the scenario that shows it",
+		Short: "Answer a question about Raft",
 		Long: `search ranks the lessons, the scenarios and some frequent questions by your
 words, and prints the best five. Without words, it prints all these questions.`,
 		Example: `  raftarium search "why an odd number of nodes?"

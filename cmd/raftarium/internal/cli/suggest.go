@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"errors"
-	"io/fs"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -83,32 +81,45 @@ func unknownFlag(cmd *cobra.Command, name string) error {
 		meant = "`--" + header + "`"
 	}
 	if meant != "" {
-		return misusef("found --%s, but %s has no such flag; use %s", name, cmd.CommandPath(), meant)
+		return misusef("there is no flag --%s; use %s", script.Visible(name), meant)
 	}
 	if cmd.Name() == "hunt" && drawnBySeed(name) {
 		return misusef("found --%s, but %s chooses that setting randomly for each seed; `%s run` takes it", name, cmd.CommandPath(), cmd.Root().CommandPath())
 	}
-	names := flagNames(cmd)
-	if near := script.Nearest(name, names); near != "" {
-		return misusef("found --%s, but %s has no such flag; did you mean --%s?", name, cmd.CommandPath(), near)
+	if near := script.Nearest(name, flagNames(cmd)); near != "" {
+		return misusef("there is no flag --%s; did you mean --%s?", script.Visible(name), near)
 	}
-	return misusef("found --%s, but %s has no such flag; it has --%s", name, cmd.CommandPath(), strings.Join(names, " --"))
+	return misusef("there is no flag --%s", script.Visible(name))
 }
 
-// suggestCommand extends the error for a missing scenario, because the word may be a mistyped
-// command.
-func suggestCommand(root *cobra.Command, err error, word string) error {
-	if !errors.Is(err, fs.ErrNotExist) {
-		return err
+// meantCommand returns an error that names the command that the first argument resembles, or nil
+// if there is none. A subcommand such as "get" must match exactly, because these names are short.
+func meantCommand(root *cobra.Command, args []string) error {
+	word := first(args)
+	for _, parent := range root.Commands() {
+		if !parent.IsAvailableCommand() || !slices.Contains(commandNames(parent), word) {
+			continue
+		}
+		line := parent.CommandPath()
+		for _, arg := range args {
+			line += " " + Quote(arg)
+		}
+		return misusef("there is no command %q; did you mean `%s`?", word, script.Visible(line))
 	}
-	var names []string
-	for _, c := range root.Commands() {
-		names = append(names, c.Name())
+	if near := script.Nearest(word, commandNames(root)); near != "" {
+		return misusef("there is no command or scenario %q; did you mean `%s`?", word, near)
 	}
-	if near := script.Nearest(word, names); near != "" {
-		return misusef("%w; did you mean the command `%s %s`?", err, root.CommandPath(), near)
+	return nil
+}
+
+// commandNames lists the subcommands that the help of a command shows.
+func commandNames(cmd *cobra.Command) (names []string) {
+	for _, c := range cmd.Commands() {
+		if c.IsAvailableCommand() {
+			names = append(names, c.Name())
+		}
 	}
-	return err
+	return names
 }
 
 // strictNames makes the commands help and completion refuse unknown names. They belong to cobra,
@@ -140,12 +151,7 @@ func strictNames(root *cobra.Command) {
 
 // noCommand returns the error for a word that is not a subcommand.
 func noCommand(cmd *cobra.Command, word string) error {
-	var names []string
-	for _, c := range cmd.Commands() {
-		if c.IsAvailableCommand() {
-			names = append(names, c.Name())
-		}
-	}
+	names := commandNames(cmd)
 	switch near := script.Nearest(word, names); {
 	case len(names) == 0:
 		return misusef("found %q, but %s has no commands", word, cmd.CommandPath())

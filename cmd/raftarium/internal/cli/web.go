@@ -32,7 +32,7 @@ func addWeb(root *cobra.Command, p Program, s Streams) {
 	o := webOptions{}
 	cmd := &cobra.Command{
 		Use:   "web [SCENARIO | FOLDER]",
-		Short: "Open the aquarium in a browser, or write it as a web site",
+		Short: "Open the visualizer in a browser, or write it as a web site",
 		Long: `web builds this program as WebAssembly with the local Go toolchain (a release
 has that built in), serves it on loopback, prints the address and opens a browser.
 

@@ -40,7 +40,7 @@ func Command() *cobra.Command {
 	o := commandOptions{Options: Options{Limits: lab.DefaultLimits}}
 	cmd := &cobra.Command{
 		Use:   "grade DIR...",
-		Short: "Grade submissions: copies of the handout, or folders laid out like tests/exercises",
+		Short: "Grade submissions",
 		Long: `grade takes the student's files of each submission, builds each exercise with them,
 and runs its tests in a process of its own, bounded in time and memory, several at
 once. A submission is a copy of the handout, or a folder laid out like tests/exercises.
@@ -291,7 +291,7 @@ func writeFile(name string, write func(io.Writer) error) error {
 func TryCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "try DIR EXERCISE [ARGS...]",
-		Short: "Run the program of a submission's exercise, as its student would",
+		Short: "Run one submission as its student would",
 		Long: `try builds the program of an exercise with the files of a submission and runs it
 with the arguments that follow, as the student's own 'go run ./tests/exercises/...'
 does: a scenario to look at in the window, run, hunt, or check.`,

@@ -16,7 +16,7 @@ func Command() *cobra.Command {
 	var with []string
 	cmd := &cobra.Command{
 		Use:   "handout DIR",
-		Short: "Write the module that students are given",
+		Short: "Write the exercises for students",
 		Long: `handout writes a module for students into a new folder. It contains the contract, the
 simulation, the checkers, the visualizer and the exercises. It omits Raft and the
 key-value service, except for the reference solutions that --with selects. Its tests and

@@ -60,7 +60,7 @@ itself and any running member. Both commands are safe to repeat.`
 	member.Example = `  raftarium kv member remove 3
   raftarium serve --id 4 --data demo/s4 --cluster 1=127.0.0.1:7001,4=127.0.0.1:7004
   raftarium kv member add 127.0.0.1:7004`
-	cmd := group("kv", "Use the servers of \"serve\": put, append, get, cas, status",
+	cmd := group("kv", "Put, append and get on these servers",
 		withValueFiles(o.command("put KEY VALUE", "Set the value of a key", put), valueFile{"VALUE", "file"}),
 		o.command("append KEY VALUE", "Append to the value of a key", appendValue),
 		o.getCommand(),

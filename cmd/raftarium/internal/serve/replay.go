@@ -24,7 +24,7 @@ func ReplayCommand() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use:   "replay FOLDER...",
-		Short: `Check a run of "serve --record", and open it on the stage`,
+		Short: "Check and watch a recording of these servers",
 		Long: `replay merges the records of "raftarium serve --record" by causality, checks the
 run, and opens it in the window, or else in a browser. The servers may still run.
 

@@ -34,7 +34,7 @@ func Command() *cobra.Command {
 	var o serveOptions
 	cmd := &cobra.Command{
 		Use:   "serve",
-		Short: "Run the service for real, with processes, sockets and disks",
+		Short: "Start servers with real sockets and disks",
 		Long: `serve runs the Raft and the key-value service of the simulation as real servers.
 Use them with "raftarium kv" or with curl.
 

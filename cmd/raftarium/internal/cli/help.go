@@ -1,0 +1,129 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+)
+
+// helpColumns is the width of all help.
+const helpColumns = 80
+
+// statusesAnnotation is the key of a command's annotation with a table of its exit statuses.
+const statusesAnnotation = "exit statuses"
+
+// audiences groups the commands in the program's help. Other commands belong to the program of an
+// exercise or of a user, and come first.
+var audiences = []struct {
+	title    string
+	commands []string
+}{
+	{"Learn Raft", []string{"web", scenariosCommand, "search", "practice", "history", "bug"}},
+	{"Test a Raft", []string{"run", "hunt", "rules", "lab"}},
+	{"Teach a class", []string{"handout", "grade", "try"}},
+	{"Run the real service", []string{"serve", "kv", "replay"}},
+}
+
+// minorCommands share the last line of the program's help.
+var minorCommands = []string{"version", "completion"}
+
+// help returns the help of a command.
+func help(cmd *cobra.Command) string {
+	if !cmd.HasParent() {
+		return programHelp(cmd)
+	}
+	description := cmd.Long
+	if description == "" {
+		description = cmd.Short
+	}
+	usage := "  " + cmd.UseLine()
+	if cmd.HasAvailableSubCommands() {
+		usage += "\n  " + cmd.CommandPath() + " COMMAND"
+	}
+	sections := []string{
+		reflow(description),
+		section("Usage", usage),
+		section("Commands", commandRows(cmd, commandNames(cmd))),
+	}
+	sections = append(sections, flagSections(cmd)...)
+	sections = append(sections, section("Exit status", cmd.Annotations[statusesAnnotation]), section("Examples", cmd.Example))
+	sections = slices.DeleteFunc(sections, func(s string) bool { return s == "" })
+	return strings.Join(sections, "\n")
+}
+
+// programHelp returns the help of the root command, which fits on one screen.
+func programHelp(root *cobra.Command) string {
+	own := slices.DeleteFunc(commandNames(root), func(name string) bool { return slices.Contains(minorCommands, name) })
+	groups := ""
+	for _, audience := range audiences {
+		groups += section(audience.title, commandRows(root, audience.commands))
+		own = slices.DeleteFunc(own, func(name string) bool { return slices.Contains(audience.commands, name) })
+	}
+	last := "Also: " + strings.Join(minorCommands, ", ") + ", help COMMAND."
+	if len(own) == 0 {
+		last += " Start with: " + root.CommandPath() + " intro"
+	}
+	return reflow(root.Long) + "\n" + section("This program", commandRows(root, own)) + groups + last + "\n"
+}
+
+// commandRows lists those of the named subcommands that are available, in the given order.
+func commandRows(parent *cobra.Command, names []string) string {
+	const nameColumns = 10
+	var rows strings.Builder
+	for _, name := range names {
+		for _, c := range parent.Commands() {
+			if c.Name() == name && c.IsAvailableCommand() {
+				rows.WriteString(hanging(fmt.Sprintf("  %-*s ", nameColumns, name), c.Short, helpColumns))
+			}
+		}
+	}
+	return rows.String()
+}
+
+// section returns rows below their title, or "" if there are no rows.
+func section(title, rows string) string {
+	if rows == "" {
+		return ""
+	}
+	return title + ":\n" + strings.TrimRight(rows, "\n") + "\n"
+}
+
+// reflow wraps the paragraphs of a description. Indented lines are tables or commands, and stay.
+func reflow(text string) string {
+	var out strings.Builder
+	paragraph := ""
+	for line := range strings.Lines(strings.TrimRight(text, "\n") + "\n\n") {
+		if strings.TrimLeft(line, " \t\n") == line {
+			paragraph += line
+			continue
+		}
+		if paragraph != "" {
+			out.WriteString(hanging("", paragraph, helpColumns))
+			paragraph = ""
+		}
+		out.WriteString(line)
+	}
+	return strings.TrimSuffix(out.String(), "\n")
+}
+
+// hanging wraps a text after a label, and indents its further rows by the width of the label.
+func hanging(label, text string, columns int) string {
+	var out strings.Builder
+	row := label
+	empty := true
+	for _, word := range strings.Fields(text) {
+		if !empty && len([]rune(row+" "+word)) > columns {
+			out.WriteString(row + "\n")
+			row = strings.Repeat(" ", len([]rune(label)))
+			empty = true
+		}
+		if !empty {
+			row += " "
+		}
+		row += word
+		empty = false
+	}
+	return out.String() + row + "\n"
+}

@@ -1,0 +1,101 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/docs/scenarios"
+)
+
+const scenariosCommand = "scenarios"
+
+func newScenarios(p Program, s Streams) *cobra.Command {
+	return &cobra.Command{
+		Use:   scenariosCommand + " [TOPIC]",
+		Short: "List the lessons and scenarios",
+		Long: `scenarios lists the names of the built-in lessons and scenarios, by topic. With a
+topic, or with any other words, it lists the titles of those that match.`,
+		Example: `  raftarium scenarios
+  raftarium scenarios reads
+  raftarium scenarios figure 8`,
+		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+			var words []string
+			for _, topic := range topics(scenarios.Library()) {
+				words = append(words, strings.ToLower(topic))
+			}
+			return words, cobra.ShellCompDirectiveNoFileComp
+		},
+		RunE: func(_ *cobra.Command, args []string) error {
+			if len(args) > 0 {
+				return writeTitles(s.Out, strings.Join(args, " "))
+			}
+			return writeTopics(s.Out, &p)
+		},
+	}
+}
+
+// topics returns the topics of scenarios, in the order of their first use.
+func topics(library []scenarios.Scenario) (list []string) {
+	for _, sc := range library {
+		if !slices.Contains(list, sc.Topic()) {
+			list = append(list, sc.Topic())
+		}
+	}
+	return list
+}
+
+// withTopic returns the scenarios of a topic, which may be in upper or lower case.
+func withTopic(library []scenarios.Scenario, topic string) []scenarios.Scenario {
+	return slices.DeleteFunc(slices.Clone(library), func(sc scenarios.Scenario) bool { return !strings.EqualFold(sc.Topic(), topic) })
+}
+
+// writeTopics lists the names of the library by topic.
+func writeTopics(w io.Writer, p *Program) error {
+	library := scenarios.Library()
+	var rows [][2]string
+	for _, topic := range topics(library) {
+		var names []string
+		for _, sc := range withTopic(library, topic) {
+			names = append(names, sc.Name)
+		}
+		rows = append(rows, [2]string{topic, strings.Join(names, ", ")})
+	}
+	_, err := fmt.Fprintf(w, "%s\nOpen one: %s NAME. Titles: %[2]s %s TOPIC\n", twoColumns(rows), p.name(), scenariosCommand)
+	return err
+}
+
+// writeTitles lists the titles of the scenarios that have the query as their topic, or else of those
+// that contain its words.
+func writeTitles(w io.Writer, query string) error {
+	library := scenarios.Library()
+	found := withTopic(library, query)
+	if len(found) == 0 {
+		found = scenarios.Search(query, library)
+	}
+	if len(found) == 0 {
+		return misusef("no scenario matches %q; the topics are %s", query, strings.ToLower(strings.Join(topics(library), ", ")))
+	}
+	var rows [][2]string
+	for _, sc := range found {
+		rows = append(rows, [2]string{sc.Name, sc.Title})
+	}
+	_, err := io.WriteString(w, twoColumns(rows))
+	return err
+}
+
+// twoColumns formats rows of a label and a text, which it wraps.
+func twoColumns(rows [][2]string) string {
+	width := 0
+	for _, row := range rows {
+		width = max(width, len(row[0]))
+	}
+	var out strings.Builder
+	for _, row := range rows {
+		out.WriteString(hanging(fmt.Sprintf("%-*s  ", width, row[0]), row[1], helpColumns))
+	}
+	return out.String()
+}

@@ -1,0 +1,138 @@
+package cli
+
+import (
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster/script"
+)
+
+// runStatuses is the table of exit statuses in the help of run.
+const runStatuses = `  0 passed, or violated as expected   4 not linearizable
+  1 error of the environment          5 no progress
+  2 wrong usage                       6 linearizability unknown
+  3 safety or exactly once violated   7 an "expect" line failed`
+
+func newRun(p Program, s Streams) *cobra.Command {
+	o := runOptions{settings: map[string]*setting{}}
+	cmd := &cobra.Command{
+		Use:   "run [SCENARIO]",
+		Short: "Run one simulation and check it",
+		Long: `Run one simulation and check it. The same inputs always give the same run.
+
+SCENARIO is a file, ` + builtInNames(&p) + `a link in quotes, or - for standard input.
+Flags override its settings. With --faults or --loss, the last fifth of the run
+(at least 2 s) is left for recovery.`,
+		Annotations: map[string]string{statusesAnnotation: runStatuses},
+		Example: `  raftarium run --loss 5% --faults crash,partition --seed 42` +
+			p.example("without", "raftarium run election-restriction --explain") + `
+  raftarium run figure8.txt --explain --about entry:2
+  raftarium run figure8.txt --at 1.6s --picture c.svg
+  raftarium run lesson-6 --sheet s.html`,
+		Args:              scenarioArg,
+		ValidArgsFunction: completeScenario,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			o.scenario, o.program = first(args), p.name()
+			o.replay = replayCommand(p.name(), cmd.Flags(), o)
+			return run(cmd.Context(), p, o, cmd.Flags().Changed, s)
+		},
+	}
+	f := cmd.Flags()
+	f.SortFlags = false
+	defaults := script.DefaultConfig()
+	for _, h := range script.Headers() {
+		if p.offers(h.Name) {
+			o.settings[h.Name] = addSetting(f, h.Name, defaults.Value(h.Name))
+		}
+	}
+	f.BoolVar(&o.explain, "explain", false, "also print all events, and each violation's causes")
+	f.StringVar(&o.about, "about", "", "with --explain, describe only this `subject`: entry:4, operation:c1:3, term:5 or violation:1; "+
+		"with --at, answer electable:s3, safe:INDEX:TERM or committable:INDEX:TERM; for given logs, answer possible")
+	f.StringVar(&o.at, "at", "", "stop at this `time`, like 2.1s, and print the state")
+	f.StringVar(&o.until, "until", "", "stop at the first `violation` (violation:2 is the second) and print the state")
+	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
+	f.StringVar(&o.trace, "trace", "", "write all events to this `file`, as JSON lines")
+	f.StringVar(&o.history, "history", "", "draw the client operations in this HTML `file`")
+	o.picture.addFlags(cmd, p.Pictures)
+
+	GroupFlags(cmd, "Cluster", "servers", "clients", "seed", "for", "workload", "keys")
+	GroupFlags(cmd, "Faults", "faults", "loss", "duplicate", "reorder", "latency", "bandwidth", "disk", "without", "bug")
+	GroupFlags(cmd, "Raft and the service", "heartbeat", "election", "reads", "snapshot", "sessions", "window", "uncommitted")
+	GroupFlags(cmd, "Inspect", "explain", "about", "at", "until")
+	GroupFlags(cmd, "Output", "json", "trace", "history", "picture", "view", "theme", "sheet")
+	completeSettings(cmd, &p)
+	return cmd
+}
+
+// setting is a flag that corresponds to a header line of a scenario. If the flag is repeated, lists
+// grow and other values are replaced.
+type setting struct {
+	text string
+	list bool
+	kind string
+}
+
+func (s *setting) String() string { return s.text }
+func (s *setting) Type() string   { return s.kind }
+func (s *setting) Set(text string) error {
+	if s.list && s.text != "" {
+		text = s.text + "," + text
+	}
+	s.text = text
+	return nil
+}
+
+// settingHelp has the placeholder and the help of the flag for each header line. They are shorter
+// than those of the reference, so that most flags take one row.
+var settingHelp = map[string]struct{ placeholder, usage string }{
+	"servers":     {"N", "number of servers, 1 to 25"},
+	"clients":     {"N", "number of clients, 0 to 100"},
+	"seed":        {"N", "seed of all random numbers"},
+	"for":         {"DURATION", "length of the run"},
+	"workload":    {"KIND", "append, mixed or none"},
+	"keys":        {"N", "keys in the workload, 1 to 10000"},
+	"faults":      {"KIND,...", "crash, partition, pause, disk, clock, or none"},
+	"loss":        {"PERCENT", "messages that are lost"},
+	"duplicate":   {"PERCENT", "messages that arrive twice"},
+	"reorder":     {"PERCENT", "messages that are overtaken"},
+	"latency":     {"RANGE", "travel time of a message"},
+	"bandwidth":   {"RATE", "speed of each link between servers, like 10Mbit"},
+	"disk":        {"DURATION", "time of a durable write"},
+	"without":     {"RULE,...", "switch off these rules of Raft"},
+	"bug":         {"NAME", "run with this seeded bug"},
+	"heartbeat":   {"DURATION", "interval between heartbeats"},
+	"election":    {"RANGE", "election timeout"},
+	"reads":       {"KIND", "log, index or lease"},
+	"snapshot":    {"BYTES", "log size that triggers a snapshot, or none"},
+	"sessions":    {"KIND", "implicit, registered, or N to keep the N most recently used"},
+	"window":      {"N", "outstanding operations per client, 1 to 16"},
+	"uncommitted": {"BYTES", "uncommitted bytes at which a leader is busy"},
+}
+
+// addSetting adds the flag that corresponds to a header line, with its default value.
+func addSetting(f *pflag.FlagSet, name, value string) *setting {
+	help := settingHelp[name]
+	v := &setting{text: value, kind: help.placeholder}
+	if name == "without" || name == "faults" {
+		v.list = true
+		v.text = ""
+	}
+	f.Var(v, name, help.usage)
+	return v
+}
+
+// completeSettings adds shell completions for the values of settings.
+func completeSettings(cmd *cobra.Command, p *Program) {
+	complete := func(flag string, words ...string) {
+		if err := cmd.RegisterFlagCompletionFunc(flag, completeList(words)); err != nil {
+			panic(err) // the flag exists: addSetting added it
+		}
+	}
+	if p.offers("without") {
+		complete("without", p.Code.RuleNames()...)
+	}
+	complete("faults", string(script.FaultCrash), string(script.FaultPartition), string(script.FaultPause))
+	complete("reads", kv.ReadsByLog.String(), kv.ReadsByIndex.String(), kv.ReadsByLease.String())
+	complete("workload", string(script.Mixed), string(script.Appends), string(script.NoWorkload))
+}
