@@ -27,6 +27,9 @@ type Match struct {
 	Scenario *Scenario
 	// Question is nil if the query is not about one of the scenario's questions.
 	Question *Question
+	// Partial is set if only a small part of the query matches. If the first result is partial, the index
+	// has no direct answer, and the results are only the closest ones.
+	Partial bool
 }
 
 // document is a scenario alone, or a question with its scenario.
@@ -37,6 +40,8 @@ type document struct {
 	weights map[string]float64
 	// own is the part of weights that comes from the question.
 	own map[string]float64
+	// asked has the terms of the question's text.
+	asked []term
 }
 
 // The weights of the fields of a document.
@@ -78,6 +83,7 @@ func NewIndex(among []Scenario) *Index {
 	}
 	for _, q := range questions {
 		d := document{Match: Match{Question: &q}, own: map[string]float64{}}
+		d.asked, _, _ = termsOf(words(q.Text))
 		add(d.own, headingWeight, q.Text)
 		add(d.own, headingWeight, q.keywords)
 		add(d.own, answerWeight, q.Answer)
@@ -160,11 +166,16 @@ const (
 	synonymShare  = 0.85 // of the score of the word itself
 	pairShare     = 0.5
 	// questionBonus is the factor for a question, whose answer helps more than a title.
-	questionBonus = 1.15
+	questionBonus = 1.1
+	// sameQuestionBonus adds to it if the query has all terms of the question. So "term" finds "What is a
+	// term?" before the longer questions with this word.
+	sameQuestionBonus = 0.2
 	// allWordsBonus is the factor for a scenario that Search finds too.
 	allWordsBonus = 1.25
 	// leastShare is the part of the best score below which a result is noise.
 	leastShare = 0.45
+	// leastCoverage is the part of a query that a direct answer matches.
+	leastCoverage = 0.5
 )
 
 // Rank returns the scenarios and questions that fit a query, the best first, and each scenario once. It
@@ -190,12 +201,13 @@ func (x *Index) Rank(text string) []Match {
 			r.Question = nil
 		}
 		if r.Question != nil {
-			r.score *= questionBonus
+			r.score *= questionBonus + sameQuestionBonus*q.shareOf(d.asked)
 		}
 		if d.Scenario != nil && slices.Contains(allWords, *d.Scenario) {
 			r.score *= allWordsBonus
 			r.keep = true
 		}
+		r.Partial = !r.keep && x.coverage(q, d) < leastCoverage
 		onTopic = onTopic || q.isAbout(d)
 		best = max(best, r.score)
 		if d.Scenario != nil && strings.EqualFold(d.Scenario.Name, strings.TrimSpace(text)) {
@@ -235,8 +247,11 @@ func (x *Index) parse(text string) (q query) {
 	list = list[:min(len(list), maxQueryWords)]
 	known := stems(words(jargon))
 	q.hasJargon = slices.ContainsFunc(stems(list), func(s string) bool { return slices.Contains(known, s) })
-	// Every text is about Raft, so the word does not help to rank them.
-	list = slices.DeleteFunc(list, func(word string) bool { return word == "raft" })
+	// Every text is about Raft, so the word helps to rank them only if it stands alone.
+	others := slices.DeleteFunc(slices.Clone(list), func(word string) bool { return word == "raft" })
+	if hasTopic(others) {
+		list = others
+	}
 	for i, word := range list {
 		list[i] = x.correct(word, i == len(list)-1)
 	}
@@ -289,6 +304,50 @@ func (x *Index) score(q query, weights map[string]float64) (sum float64) {
 		sum += pairShare * value(pair)
 	}
 	return sum
+}
+
+// coverage returns the part of a query that a document matches, from 0 to 1. A rare word counts more than
+// a common one, and a word that no document has counts most: it is likely to be the subject of the query.
+// A passing mention in a note is only a part of a match.
+func (x *Index) coverage(q query, d document) float64 {
+	unknownRarity := math.Log(1 + float64(len(x.documents)))
+	var matched, total float64
+	for _, word := range q.single {
+		forms := word.forms()
+		for _, phrase := range q.phrases {
+			if phrase.start <= word.start && word.end <= phrase.end {
+				forms = append(forms, phrase.concepts...)
+			}
+		}
+		rarity, weight := unknownRarity, 0.0
+		for _, form := range forms {
+			if x.rarity[form] > 0 {
+				rarity = min(rarity, x.rarity[form])
+			}
+			weight = max(weight, d.weights[form])
+		}
+		matched += rarity * min(weight/answerWeight, 1)
+		total += rarity
+	}
+	if total == 0 { // the query is a phrase of stop words, such as "go through"
+		return 1
+	}
+	return matched / total
+}
+
+// shareOf returns the part of the terms that the query has too, from 0 to 1.
+func (q query) shareOf(terms []term) float64 {
+	var forms []string
+	for _, t := range slices.Concat(q.single, q.phrases) {
+		forms = append(forms, t.forms()...)
+	}
+	shared := 0
+	for _, t := range terms {
+		if slices.ContainsFunc(t.forms(), func(form string) bool { return slices.Contains(forms, form) }) {
+			shared++
+		}
+	}
+	return float64(shared) / float64(max(len(terms), 1))
 }
 
 // isAbout reports whether a query has enough in common with a document to be about its subject. One word

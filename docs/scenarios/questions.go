@@ -16,7 +16,10 @@ type Question struct {
 // Questions returns the questions in the order of the manual. The slice is the caller's.
 func Questions() []Question { return slices.Clone(questions) }
 
-var questions = []Question{
+var questions = slices.Concat(basicQuestions, furtherQuestions)
+
+// furtherQuestions assume the basic terms. Those without a scenario come last.
+var furtherQuestions = []Question{
 	{
 		Text: "What happens while a majority is down?",
 		Answer: "The cluster cannot elect a leader or commit new entries until a majority is back, " +
@@ -173,6 +176,20 @@ var questions = []Question{
 			"could let an old and a new majority decide independently.",
 		Scenario: "lesson-10",
 		keywords: "membership change, add or remove several servers at once, switch directly, two phases, Cold Cnew, disjoint majorities",
+	},
+	{
+		Text: "What happens to a leader that is not in the new configuration?",
+		Answer: "It leads until that configuration is committed, without counting itself towards the new majority, " +
+			"and then steps down.",
+		Scenario: "remove-leader",
+		keywords: "leader removes itself, removed leader, membership change",
+	},
+	{
+		Text: "Does Raft stay available during a partition?",
+		Answer: "Only a side with a majority does: Raft prefers consistency to availability, " +
+			"so the clients on any other side wait.",
+		Scenario: "partition",
+		keywords: "CAP theorem, CP, AP, availability, minority side",
 	},
 	{
 		Text: "What if applying an entry fails on one server?",

@@ -12,6 +12,8 @@ import (
 type term struct {
 	stem     string   // "" for a phrase
 	concepts []string // the lines of synonyms that have it
+	// start and end delimit its words in the text. The word at end is not part of it.
+	start, end int
 }
 
 // forms returns the concepts and the stem. The first is the most general.
@@ -55,13 +57,13 @@ func termsOf(words []string) (single, phrases []term, pairs []string) {
 	for i, word := range words {
 		for end := i + 2; end <= min(i+longestPhrase, len(words)); end++ {
 			if found := concepts()[strings.Join(stemmed[i:end], " ")]; found != nil {
-				phrases = append(phrases, term{concepts: found})
+				phrases = append(phrases, term{concepts: found, start: i, end: end})
 			}
 		}
 		if isStopWord()[word] {
 			continue
 		}
-		t := term{stemmed[i], concepts()[stemmed[i]]}
+		t := term{stem: stemmed[i], concepts: concepts()[stemmed[i]], start: i, end: i + 1}
 		if len(single) > 0 {
 			pairs = append(pairs, single[len(single)-1].forms()[0]+" "+t.forms()[0])
 		}

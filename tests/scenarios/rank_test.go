@@ -30,14 +30,14 @@ func TestEachQuestionFindsItsAnswerFirst(t *testing.T) {
 			t.Errorf("%q finds %q", q.Text, firstThree(x, q.Text))
 			continue
 		}
-		sentences := 1
-		if q.Scenario == "" {
-			sentences = 2
-		} else if matches[0].Scenario.Name != q.Scenario {
+		if matches[0].Partial {
+			t.Errorf("%q has no direct answer", q.Text)
+		}
+		if q.Scenario != "" && matches[0].Scenario.Name != q.Scenario {
 			t.Errorf("%q leads to %s", q.Text, matches[0].Scenario.Name)
 		}
-		if strings.Count(q.Answer+" ", ". ") != sentences {
-			t.Errorf("the answer to %q does not have %d sentences", q.Text, sentences)
+		if strings.Count(q.Answer+" ", ". ") > 2 {
+			t.Errorf("the answer to %q has more than two sentences", q.Text)
 		}
 	}
 }
@@ -65,6 +65,34 @@ func TestMostRewordingsFindTheirAnswer(t *testing.T) {
 	t.Logf("%d of %d find their answer", found, all)
 	if all == 0 || found*5 < all*4 {
 		t.Error("want four of five")
+	}
+}
+
+func TestAQueryWithAnotherSubjectHasNoDirectAnswer(t *testing.T) {
+	x := shipped.NewIndex(shipped.Library())
+	for _, known := range []string{"leader", "snapshot", "follower", "quorum", "cluster"} {
+		if matches := x.Rank(known); len(matches) == 0 || matches[0].Partial {
+			t.Errorf("%q has no direct answer", known)
+		}
+		for _, subject := range []string{"Grafana metrics", "TLS certificates", "Docker image"} {
+			query := subject + " for the " + known
+			if matches := x.Rank(query); len(matches) > 0 && !matches[0].Partial {
+				t.Errorf("%q has the direct answer %q", query, firstThree(x, query)[0])
+			}
+		}
+	}
+}
+
+func TestEachBasicTermFindsItsDefinition(t *testing.T) {
+	x := shipped.NewIndex(shipped.Library())
+	for _, term := range []string{
+		"Raft", "linearizable", "term", "majority", "heartbeat", "split vote", "replicated state machine",
+		"Election Safety", "Leader Append-Only", "Log Matching", "Leader Completeness", "State Machine Safety",
+	} {
+		matches := x.Rank("what is " + strings.ToLower(term))
+		if len(matches) == 0 || matches[0].Question == nil || !strings.Contains(matches[0].Question.Text, term) {
+			t.Errorf("%q finds %q", term, firstThree(x, term))
+		}
 	}
 }
 

@@ -20,6 +20,9 @@ func (l *Library) results(query string) Topic {
 	}
 	matches := l.index.Rank(query)
 	t := Topic{Title: plain.Plural(len(matches), "result", "results")}
+	if len(matches) > 0 && matches[0].Partial {
+		t.Title = "No direct answer. Closest:"
+	}
 	for i, m := range matches {
 		if m.Scenario != nil {
 			t.Scenarios = append(t.Scenarios, *m.Scenario)

@@ -42,6 +42,9 @@ func searchText(program, query string) string {
 	if len(matches) == 0 {
 		return fmt.Sprintf("No scenario or question fits these words. `%s search` lists the questions.\n", program)
 	}
+	if matches[0].Partial {
+		results = append(results, "No direct answer. Closest:\n")
+	}
 	for _, m := range matches[:min(len(matches), mostMatches)] {
 		if q := m.Question; q != nil {
 			results = append(results, resultText(program, q.Text, q.Answer, q.Scenario))

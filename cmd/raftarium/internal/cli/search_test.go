@@ -11,7 +11,8 @@ func TestSearchPrintsAnswersWithTheirScenarios(t *testing.T) {
 		"paxos":                       {"How does Raft differ from Paxos?\n", "outside the simulation"},
 		"torn":                        {"A torn write: ", "raftarium torn-write"},
 		"banana":                      {"No scenario or question fits"},
-		"":                            {"What happens while a majority is down?", "Byzantine"},
+		"":                            {"What is Raft?", "Byzantine"},
+		"leader metrics in Grafana":   {"No direct answer. Closest:\n\n", "watch it: "},
 	} {
 		status, out, stderr := command(t.Context(), program(), "", false, append([]string{"search"}, strings.Fields(query)...)...)
 		if status != 0 || !strings.HasPrefix(out, want[0]) || !strings.Contains(out, want[len(want)-1]) {
