@@ -25,7 +25,7 @@ func TestViewsInTheWindow(t *testing.T) {
 	w.press(w.saying("menu/", "Two futures"))
 	w.saying("pair/A/fact/", "S5, term 5")
 	w.press("pair/B/cell/2/2")
-	w.saying("story", "Story of entry 2")
+	w.saying("story", "Explanation of entry 2")
 
 	w.xdotool("type", "#")
 	w.press(w.saying("space/event/", "from S5 to S1 (down): vote for me in term 5"))

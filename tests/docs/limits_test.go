@@ -46,7 +46,7 @@ func limits() []limit {
 		limit{"heartbeat interval", "at least 100us", "heartbeat 100us", "heartbeat 99us"},
 		limit{"election timeout", "at least 100us", "election 100us..1ms", "election 99us..1ms"},
 		limit{"futures of a run", fmt.Sprint(script.MaxFutures), futures(script.MaxFutures, 0, 1), futures(script.MaxFutures+1, 0, 1)},
-		limit{"actions on the stage or in a file with futures, counted once for each future that has them", fmt.Sprint(script.MaxSteps),
+		limit{"actions in the visualizer or in a file with futures, counted once for each future that has them", fmt.Sprint(script.MaxSteps),
 			futures(200, script.MaxSteps/200, 1), futures(200, script.MaxSteps/200+1, 1)},
 		limit{"name of a future", fmt.Sprintf("%d characters", script.MaxName), futures(2, 0, script.MaxName), futures(2, 0, script.MaxName+1)},
 	)

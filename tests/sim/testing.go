@@ -94,7 +94,7 @@ func (c *TestCluster) finish() {
 		program, note = "PROGRAM", "\n  PROGRAM is a main package that passes your machines to command.Main: see docs/own-raft.md"
 	}
 	name := fmt.Sprintf("%.80s", unsafeInFileName.ReplaceAllString(c.t.Name(), "-"))
-	c.t.Logf("open this run on the stage:\n  %s%s", driver.Report(program, name, c.code, c.Scenario(), c.run.Final().Violations), note)
+	c.t.Logf("open this run in the visualizer:\n  %s%s", driver.Report(program, name, c.code, c.Scenario(), c.run.Final().Violations), note)
 }
 
 // Do performs an action line. See [Cluster.Do].

@@ -58,13 +58,13 @@ func (r *run) play() {
 func verdict(v check.Verdict) error {
 	switch {
 	case !v.Safety:
-		return errors.New("the judge saw safety violated")
+		return errors.New("the checkers found a violation of safety")
 	case !v.ExactlyOnce:
-		return errors.New("the judge saw an operation take effect not exactly once")
+		return errors.New("the checkers found an operation that did not take effect exactly once")
 	case v.Linearizable != check.Yes:
 		return fmt.Errorf("linearizable: %s", v.Linearizable)
 	case v.Progress == check.No:
-		return errors.New("the judge saw no progress where it was due")
+		return errors.New("the checkers found no progress where it was due")
 	}
 	return nil
 }
@@ -82,7 +82,7 @@ func (r *run) do(a script.Action) {
 // judged returns an error if the checkers have found a violation.
 func (r *run) judged() error {
 	if vs := r.s.Judge().Violations(); len(vs) > 0 {
-		return fmt.Errorf("the judge saw a violation of %s", vs[0].Property)
+		return fmt.Errorf("the checkers found a violation of %s", vs[0].Property)
 	}
 	return nil
 }

@@ -287,7 +287,7 @@ func (sv *service) legend(r draw.Rect, latest *cluster.ServerView, scrolls bool)
 		t.str("session: a client's last applied request → the saved reply")
 	}
 	line := t.end()
-	for _, more := range [...]string{"dashed: not applied yet", "select a piece for its story"} {
+	for _, more := range [...]string{"dashed: not applied yet", "select a piece to explain it"} {
 		if longer := t.str("  ·  ").str(more).end(); sv.width(longer, draw.Sans, sizeNote) <= r.W {
 			line = longer
 		}

@@ -246,7 +246,7 @@ func (m *merger) freeSlot() *slot {
 	}
 	switch len(m.slots) {
 	case script.MaxClients:
-		m.endTape(fmt.Sprintf("the stage shows at most %d clients", script.MaxClients))
+		m.endTape(fmt.Sprintf("the visualizer shows at most %d clients", script.MaxClients))
 	case maxSlots:
 		m.gap("the checkers reach their limit of %d clients", maxSlots)
 	}

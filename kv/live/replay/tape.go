@@ -71,7 +71,7 @@ func (w *writer) count(text string) {
 func (m *merger) dropInput() {
 	if !m.full {
 		m.events = m.events[:m.complete]
-		m.endTape("it reaches the size limit of the stage")
+		m.endTape("it reaches the size limit of the visualizer")
 	}
 }
 

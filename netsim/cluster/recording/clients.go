@@ -179,7 +179,7 @@ func (b *builder) call(id operationID, o *tape.Operation) {
 		b.clientSteps = append(b.clientSteps, []*clientStep{{}})
 	}
 	if op.Client > script.MaxClients || len(b.lastStep(op.Client).open) == script.MaxWindow {
-		b.playback.Unordered = fmt.Sprintf("Operations are missing: the stage shows %d clients, each with %d operations at once.", script.MaxClients, script.MaxWindow)
+		b.playback.Unordered = fmt.Sprintf("Operations are missing: the visualizer shows %d clients, each with %d operations at once.", script.MaxClients, script.MaxWindow)
 		return
 	}
 	if o.Method == tape.PutIf && b.playback.Unordered == "" {

@@ -63,7 +63,7 @@ var otherFormats = []struct{ prefix, found, want string }{
 	{`{"`, "JSON", jsonIsOutput},
 	{"{\n  \"", "JSON", jsonIsOutput},
 	{"[InternetShortcut]", "a saved link", "a link is no file: open it in a browser, or give its address in double quotes"},
-	{"raftarium recording ", "a recording", "only the stage plays it: open its file with `raftarium FILE`"},
+	{"raftarium recording ", "a recording", "only the visualizer plays it: open its file with `raftarium FILE`"},
 }
 
 const jsonIsOutput = "a scenario has lines like `at 1s crash leader`; reports and traces cannot be played"

@@ -109,7 +109,7 @@ func (o *operation) invoke(t *Teller, r *netsim.Record, c *cluster.ClientView, n
 		return
 	}
 	l := t.tell(r, Asked, now.Server, fmt.Sprintf("%s waits for %s, in try %d", words.Upper(o.client), narration.OpText(now.Op), now.Try))
-	l.Detail, o.since = "The story of the operation has the earlier steps.", -1
+	l.Detail, o.since = "The explanation of the operation has the earlier steps.", -1
 	if c.Seq == o.seq {
 		l.Detail, o.since = "It started at "+seconds(c.Since)+". "+l.Detail, c.Since
 	}

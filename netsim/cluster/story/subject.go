@@ -33,19 +33,19 @@ type Subject struct {
 	Event netsim.EventID
 }
 
-// Title returns the heading of the story, such as "Story of entry 4".
+// Title returns the heading of the story, such as "Explanation of entry 4".
 func (s Subject) Title() string {
 	switch {
 	case s.Violation != 0:
-		return fmt.Sprintf("Story of violation %d", s.Violation)
+		return fmt.Sprintf("Explanation of violation %d", s.Violation)
 	case s.Event != 0:
-		return fmt.Sprintf("Story of event %d", s.Event)
+		return fmt.Sprintf("Explanation of event %d", s.Event)
 	case s.Client != 0:
-		return fmt.Sprintf("Story of %s's request (number %d)", words.Upper(s.Client), s.Seq)
+		return fmt.Sprintf("Explanation of %s's request (number %d)", words.Upper(s.Client), s.Seq)
 	case s.Elected != 0:
-		return fmt.Sprintf("Story of term %d", s.Elected)
+		return fmt.Sprintf("Explanation of term %d", s.Elected)
 	}
-	return fmt.Sprintf("Story of entry %d", s.Index)
+	return fmt.Sprintf("Explanation of entry %d", s.Index)
 }
 
 // Before reports whether the story is certain to begin after the present of a session. The first

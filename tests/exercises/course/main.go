@@ -46,7 +46,7 @@ func check(e *lab.Exercise, code cluster.Code) *cobra.Command {
 		Long: fmt.Sprintf(`check runs the tests of exercise %d on your code, in virtual time and in a
 separate process. It prints the points of each test. For the first failed test, and for
 each one that --tests names, it also prints the reason, the seed, and how to see the run
-on the stage.
+in the visualizer.
 
 The exit status is 0 for full points, 1 for lost points or a forbidden import, and 2 for
 invalid arguments.`, e.Number),

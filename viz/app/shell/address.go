@@ -225,7 +225,7 @@ func (m *model) differs(l link.Start, back func()) {
 	const title = "The link describes a different run"
 	text := fmt.Sprintf("At %s, the link has the digest %s, but this program computes %s. "+
 		"The link comes from another version or from other code, or it was edited.\n\n"+
-		"The stage shows the run of this program, with the same actions and at the same time.",
+		"The visualizer shows the run of this program, with the same actions and at the same time.",
 		names.Clock(l.At), names.Printable(l.Digest, 16), m.shortDigest())
 	m.player.Playing = false
 	m.places.kept = m.travel

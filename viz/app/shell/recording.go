@@ -105,7 +105,7 @@ func describeRecording(c *ui.Context, rec *recording.Recording, r draw.Rect) flo
 		write(c.Theme.Dim, "Terms, roles and logs are inferred from your fields. They show the memory, not the Persister. S1 is your server 0.")
 	}
 	if unread := rec.Code.Playback.Unread; len(unread) > 0 {
-		write(c.Theme.Dim, "Not readable, and not judged: "+strings.Join(unread, ", ")+". The stage shows only their values in messages.")
+		write(c.Theme.Dim, "Not readable, and not judged: "+strings.Join(unread, ", ")+". The visualizer shows only their values in messages.")
 	}
 	for _, text := range rec.Remarks[:min(len(rec.Remarks), 16)] {
 		write(c.Theme.Dim, text)

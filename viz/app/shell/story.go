@@ -73,7 +73,7 @@ func (i storyIn) apply(m *model) {
 	switchFuture{i.Future}.apply(m)
 	showStory{i.About}.apply(m)
 	if other && i.About != (story.Subject{}) {
-		m.say("This story is in the other future, which is now the current one.", false)
+		m.say("This explanation belongs to the other future, which is now the current one.", false)
 	}
 }
 

@@ -64,5 +64,5 @@ func (l *layout) drawGestures(r draw.Rect) {
 		l.drawHint(&r, 0, "pinch, drag or tap")
 		return
 	}
-	l.drawHint(&r, 0, "wheel zooms · drag moves · click opens a story")
+	l.drawHint(&r, 0, "wheel zooms · drag moves · click explains")
 }

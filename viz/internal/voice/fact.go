@@ -230,6 +230,6 @@ func (f fact) counting(copies, voters int) fact {
 
 // aboutTerm links a fact to the story of an election.
 func (f fact) aboutTerm(t raft.Term) fact {
-	f.About, f.Link = story.Subject{Elected: t}, fmt.Sprintf("Story of term %d", t)
+	f.About, f.Link = story.Subject{Elected: t}, fmt.Sprintf("Explain term %d", t)
 	return f
 }

@@ -60,7 +60,7 @@ var kindNames = map[kv.Kind]string{
 
 // operationNoun names an Append by its letter, and any other operation by its client.
 func operationNoun(client kv.ClientID, seq uint64, op kv.Op) noun {
-	n := noun{kind: "request", subject: story.Subject{Client: client, Seq: seq}, link: "Its story"}
+	n := noun{kind: "request", subject: story.Subject{Client: client, Seq: seq}, link: "Explain"}
 	if kind, known := kindNames[op.Kind]; known {
 		n.kind = kind
 	}
@@ -70,7 +70,7 @@ func operationNoun(client kv.ClientID, seq uint64, op kv.Op) noun {
 		if !isToken(letter) {
 			n.name = `"` + letter + `"` // it would read as an index, a server or a word
 		}
-		n.link = "Story of " + n.name
+		n.link = "Explain " + n.name
 	}
 	return n
 }
@@ -87,7 +87,7 @@ func isToken(s string) bool {
 
 // entryNoun names a log entry.
 func entryNoun(e *raft.Entry) noun {
-	n := noun{name: "an entry", link: "Its story", subject: story.Subject{Index: e.Index, Term: e.Term}}
+	n := noun{name: "an entry", link: "Explain", subject: story.Subject{Index: e.Index, Term: e.Term}}
 	c, err := kv.DecodeCommand(e.Data)
 	fromClient := err == nil && c.Client != 0 && c.Client != cluster.GivenClient && c.Seq != 0
 	switch {

@@ -24,7 +24,7 @@ type Sentence struct {
 	Marks   []Mark        // in the order of Text, without overlaps; the caller must not change them
 	Subject Subject       // the things that the stage marks
 	About   story.Subject // the target of the link
-	Link    string        // a label such as "Story of C", or ""
+	Link    string        // a label such as "Explain C", or ""
 	// Next is the step that the stage highlights. If the Instant invites the user, Text ends with it.
 	Next Step
 }

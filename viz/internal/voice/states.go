@@ -66,7 +66,7 @@ func (in *Instant) violation() fact {
 		}
 		f := say(urgent, topic{kind: topicViolation, subject: subject}, texts...)
 		f.at = v.At
-		return f.withTone(Violated).about(noun{subject: subject, link: "Its story"}).while(func(in *Instant) bool { return in.meaning(property) == meaning })
+		return f.withTone(Violated).about(noun{subject: subject, link: "Explain"}).while(func(in *Instant) bool { return in.meaning(property) == meaning })
 	}
 	return fact{}
 }

@@ -51,7 +51,7 @@ func tellStory(ctx context.Context, code cluster.Code, sc *script.Scenario, abou
 	t := story.New(s, about, until)
 	for !t.Work(chunkEvents) {
 		if context.Cause(ctx) != nil {
-			return nil, fmt.Errorf("interrupted while the story of %s was told, at event %d of %d", about, t.At(), until)
+			return nil, fmt.Errorf("interrupted during the explanation of %s, at event %d of %d", about, t.At(), until)
 		}
 	}
 	lines := make([]storyLine, 0, len(t.Lines()))

@@ -104,7 +104,7 @@ func (o *practiceOptions) run(ctx context.Context, p Program, s Streams) error {
 func keyText(p Program, q *practice.Question) string {
 	text := q.Answer.Question + " " + decisionText(&q.Answer)
 	if q.Scenario != "" {
-		text += fmt.Sprintf("  On the stage: %s %s%d\n", p.name(), practicePrefix, q.Number)
+		text += fmt.Sprintf("  In the visualizer: %s %s%d\n", p.name(), practicePrefix, q.Number)
 	}
 	return text
 }

@@ -32,7 +32,7 @@ func isRecording(name string) bool {
 func recordedOpening(o Opening, violation int) (Opening, error) {
 	file := onDisk(o.Argument)
 	if info, err := os.Stat(file); err == nil && info.Size() > link.MaxScenario {
-		return o, misusef("%s is too large: the stage opens recordings of up to %d MB", o.Argument, link.MaxScenario>>20)
+		return o, misusef("%s is too large: the visualizer opens recordings of up to %d MB", o.Argument, link.MaxScenario>>20)
 	}
 	text, err := os.ReadFile(file)
 	if err != nil {

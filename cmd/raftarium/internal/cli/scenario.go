@@ -122,7 +122,7 @@ func waitForScenario(name string, p Program, s Streams, flags func(*script.Confi
 			r, shown = strings.NewReader(built.Text), built.File()
 		}
 	} else if isRecording(name) {
-		return nil, misusef("%s is a recording, which only the stage plays: open it with `%s %s`", name, p.name(), Quote(name))
+		return nil, misusef("%s is a recording, which only the visualizer plays: open it with `%s %s`", name, p.name(), Quote(name))
 	} else if name == "-" {
 		shown = "standard input"
 	} else {

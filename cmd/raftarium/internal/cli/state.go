@@ -29,7 +29,7 @@ func parseStop(o runOptions) (stop, error) {
 	case o.at != "" && o.until != "":
 		return stop{}, misusef("--at and --until both name the instant of the state: give one of the two")
 	case o.about != "" && !o.asks():
-		return stop{}, misusef("--about tells a story of the whole run: leave out --at and --until")
+		return stop{}, misusef("this --about explains the whole run: leave out --at and --until")
 	case o.until != "":
 		n, err := parseViolation("--until", o.until)
 		if n == 0 && err == nil {

@@ -53,7 +53,7 @@ A submission may also be a tree of the MIT 6.5840 labs, which gets the tests of
 Submissions run with your permissions.
 
 For each test that failed it says what was wrong in a sentence, with which seed, and
-the command that shows it on the stage.
+the command that shows it in the visualizer.
 
 It ends with status 0 if all submissions have all points, 1 if not, 2 for misuse.
 It is also misuse if no submission has exercises or a lab: grade then prints only an

@@ -48,7 +48,8 @@ func Command() *cobra.Command {
 		Short: "Test your Raft or service for the MIT 6.5840 labs in virtual time, and replay its failures",
 		Long: `lab runs your unmodified Raft for MIT 6.5840 (6.824) in virtual time, and checks it
 after every step. For a failure, it prints the broken rule, your own lines, and a
-command that opens the run on the stage. It writes nothing into your folders.
+command that opens the run in the visualizer. It writes nothing into your
+folders.
 
 In the folder of your key-value service, it tests the service and the Raft under
 it. It follows each operation from the Clerk to the log and back, and shows the
@@ -94,7 +95,7 @@ does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang
 	f.StringArrayVar(&o.fields, "field", nil, "a `mapping` for a field with an unusual name, like log=diary or success=Err:OK; repeat it for more")
 	f.BoolVar(&o.Race, "race", false, "detect data races; your structs are then not read")
 	f.BoolVar(&o.All, "all", false, "continue with the other tests after a failure")
-	f.BoolVar(&o.open, "open", false, "show the failing run on the stage, or the first run if none fails")
+	f.BoolVar(&o.open, "open", false, "show the failing run in the visualizer, or the first run if none fails")
 	f.StringVar(&o.Out, "out", "", "write the recording of that run into this `folder`, not into a temporary one")
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
 	f.IntVar(&o.Jobs, "jobs", 0, "the `number` of runs at once; 0 is one for each core")
