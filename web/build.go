@@ -186,7 +186,7 @@ func (g goCommand) build(ctx context.Context, o Options, cache string, logw io.W
 	}
 	defer unlock()
 	if _, err := os.Stat(place + ".wasm"); err != nil {
-		fmt.Fprintln(logw, "building the WebAssembly; the first time takes some 20 seconds")
+		fmt.Fprintln(logw, "building the WebAssembly; the first time takes about a minute")
 	}
 	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags=" + o.Tags, "-o", place + ".wasm"}
 	for _, pattern := range notInlined {

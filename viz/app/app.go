@@ -40,6 +40,8 @@ type Options struct {
 	// and the nodes of the interface are written to it as JSON, ten times a second. "" writes
 	// nothing.
 	State string
+	// Browse opens a web page on a desktop. If it is nil or fails, the window shows the address.
+	Browse func(address string) error
 	// Done closes the window when it is closed. If it is nil, only the user closes the window.
 	Done <-chan struct{}
 	// Width and Height are the size of the window in points, for tests and pictures. 0, 0 restores

@@ -108,6 +108,14 @@ func (h *pageHost) course() (library []scenarios.Scenario) {
 	return library
 }
 
+// Browse opens a web page in a new tab.
+func (h *pageHost) Browse(address string) error {
+	if _, ok := h.call("browse", address); !ok {
+		return errors.ErrUnsupported
+	}
+	return nil
+}
+
 // Save downloads a file.
 func (h *pageHost) Save(name, text string) (string, error) {
 	data := js.Global().Get("Uint8Array").New(len(text)) // a string would spoil the bytes of a picture

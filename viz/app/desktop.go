@@ -33,10 +33,11 @@ const (
 // desktopHost keeps settings in the configuration directory of the user, and writes files to the
 // working directory or to [Options].Dir.
 type desktopHost struct {
-	dir      string // the directory for files that Save writes
-	settings string // the settings file, "" if there is none
-	fixed    bool   // the caller chose the window's size, which is not saved
-	resized  int    // frames since the window's size changed
+	dir      string                     // the directory for files that Save writes
+	settings string                     // the settings file, "" if there is none
+	fixed    bool                       // the caller chose the window's size, which is not saved
+	browse   func(address string) error // see Options.Browse
+	resized  int                        // frames since the window's size changed
 
 	light   atomic.Bool // the system prefers light colours
 	focused bool
@@ -44,7 +45,7 @@ type desktopHost struct {
 }
 
 func newSurroundings(o *Options) *desktopHost {
-	h := &desktopHost{dir: o.Dir, fixed: o.Width > 0}
+	h := &desktopHost{dir: o.Dir, fixed: o.Width > 0, browse: o.Browse}
 	h.askSystem()
 	config, err := os.UserConfigDir()
 	if err != nil {
@@ -140,6 +141,14 @@ func (h *desktopHost) Address(s link.Start) string { return link.DefaultPage + "
 func (h *desktopHost) Copy(text string) error { return clipboard.WriteAll(text) }
 
 func (h *desktopHost) Clipboard() (string, error) { return clipboard.ReadAll() }
+
+// Browse opens a web page in the user's browser.
+func (h *desktopHost) Browse(address string) error {
+	if h.browse == nil {
+		return errors.ErrUnsupported
+	}
+	return h.browse(address)
+}
 
 // Fullscreen enters or leaves the full screen.
 func (h *desktopHost) Fullscreen(on bool) { ebiten.SetFullscreen(on) }

@@ -1,5 +1,5 @@
 
-// The clipboard and the file dialog, which a browser allows only after a click or a key.
+// The clipboard, the file dialog and new tabs, which a browser allows only after a click or a key.
 //
 // The program handles input in the next frame. That is soon enough for Chromium and Firefox. WebKit
 // allows a copy only during the input event, or in a timer that starts there and fires within a second.
@@ -7,6 +7,7 @@
 // window.raftariumHost provides:
 //   copy(text)         puts a text on the clipboard; returns a promise of whether it is there.
 //   choose(input)      opens the dialog of an input element for files.
+//   browse(address)    opens a web page in a new tab.
 (() => {
   'use strict';
   const host = window.raftariumHost;
@@ -80,4 +81,8 @@
       withGesture(() => input.click()); // an older browser
     }
   };
+
+  // ---- New tabs
+
+  host.browse = (address) => withGesture(() => window.open(address, '_blank', 'noopener,noreferrer'));
 })();

@@ -42,7 +42,7 @@
 //   store(key, value)  stores a text in this browser; returns false if the browser does not
 //                      allow it. load(key) returns the text, or null.
 //   hash, setHash, ...  the address: see address.js.
-//   copy, choose       the clipboard and the file dialog: see gesture.js.
+//   copy, choose, ...  the clipboard, the file dialog and new tabs: see gesture.js.
 //   interrupted        set by the program: see input.js.
 //   field, textAt, ...  text fields: see field.js.
 'use strict';

@@ -10,6 +10,7 @@ import (
 
 	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/viz/app"
+	"raftarium/web"
 )
 
 // stateVariable is the environment variable with the name of a file for tests that press the real
@@ -24,6 +25,7 @@ func Window(p Program) func(context.Context, bare.Opening) error {
 		err := app.Run(app.Options{
 			Code: p.Code, Scenario: o.Scenario, Name: o.Name, At: o.At, State: os.Getenv(stateVariable),
 			Address: o.Address, Done: ctx.Done(),
+			Browse: func(address string) error { return web.OpenBrowser(ctx, address) },
 		})
 		if errors.Is(err, app.ErrNoDisplay) {
 			return bare.Elsewhere(err, cmp.Or(p.Name, "raftarium"), o)

@@ -64,7 +64,7 @@ func (k *Known) rules() []string {
 
 // isRule reports whether a word has the form of a rule's name.
 func isRule(s string) bool {
-	return s != "" && strings.Trim(s, "abcdefghijklmnopqrstuvwxyz0123456789-") == "" && s[0] != '-'
+	return s != "" && strings.Trim(s, "abcdefghijklmnopqrstuvwxyz0123456789-_") == "" && s[0] != '-'
 }
 
 // checkRules checks names of rules. With full, its errors have no text, because the search for
@@ -78,7 +78,7 @@ func checkRules(rules, known []string, full bool) *Error {
 		twice := seen[r]
 		seen[r] = true
 		switch {
-		case !isRule(r) && (full || Nearest(r, known) == ""):
+		case !isRule(r):
 			return at(r, 1, "a rule has a name like election-restriction")
 		case twice:
 			return at(r, 2, "that rule is named already")
@@ -115,7 +115,7 @@ func (p *parser) rules(header bool) (rules []string, err *Error) {
 				none = true
 			case none:
 				return nil, p.fail(part, "`none` stands alone")
-			case !isRule(strings.ReplaceAll(name, "_", "-")): // checkRules suggests the name with "-"
+			case !isRule(name):
 				return nil, p.needs(part, "names of rules")
 			default:
 				rules = append(rules, name)

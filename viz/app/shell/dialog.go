@@ -72,6 +72,7 @@ type dialogs struct {
 	dialogFrame  widget.Dialog
 	field        widget.Field
 	titled, text string           // of dialogMessage
+	prose        bool             // text is for reading, and not an error with aligned columns
 	remedy       menuItem         // the button of dialogMessage; without an intent, it closes the dialog
 	renamed      *travel.Future   // of dialogRename
 	answer       bugreport.Answer // kept while other dialogs are open
@@ -119,6 +120,7 @@ func (m *model) showError(title, text string) {
 	m.dialog = dialogMessage
 	m.titled = title
 	m.text = text
+	m.prose = false
 	m.menu = nil
 	m.dialogFrame.Top = 0
 	m.remedy = menuItem{Label: "Close"}
@@ -142,11 +144,15 @@ func (s *Shell) drawMessage() {
 	a := &s.areas
 	c := &s.ctx
 	w := min(560, a.whole.W-16)
-	h := c.ParagraphHeight(w-36, s.text, draw.Mono, ui.SizeSmall)
+	font, size := draw.Mono, float32(ui.SizeSmall)
+	if s.prose {
+		font, size = draw.Sans, ui.SizeBody
+	}
+	h := c.ParagraphHeight(w-46, s.text, font, size)
 	in := c.Dialog(a.whole, "dialog", s.titled, w, h+c.ControlHeight()+110)
 	foot := widget.CutBottom(&in, c.ControlHeight())
 	s.dialogFrame.Content(s.surface(), in, h, func(top float32) {
-		c.Paragraph(draw.Rect{X: in.X, Y: top, W: in.W - 10, H: h}, s.text, draw.Mono, ui.SizeSmall, c.Theme.Text)
+		c.Paragraph(draw.Rect{X: in.X, Y: top, W: in.W - 10, H: h}, s.text, font, size, c.Theme.Text)
 	})
 	c.Add(ui.Node{ID: "dialog/text", Role: ui.RoleStatus, Label: s.text, Rect: in})
 	s.surface().SubmitButton(foot, s.remedy.Label)

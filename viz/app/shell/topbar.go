@@ -90,5 +90,5 @@ func (s *Shell) programItems() (items []menuItem) {
 	if s.tree.Find(viewsMenu) == nil {
 		items = append(items, saveItems...)
 	}
-	return append(items, s.item("frame", ""), s.item("keys", "All actions and keys"))
+	return append(items, s.item("frame", ""), s.item("keys", "All actions and keys"), paperItem, menuItem{Label: "About", Intent: showAbout{}})
 }

@@ -1,8 +1,10 @@
 package shell
 
 import (
+	"slices"
 	"strings"
 
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/internal/headline"
@@ -74,27 +76,12 @@ func (showVerdict) apply(m *model) {
 	}
 	v := &m.view.Verdict
 	var b strings.Builder
-	word := func(ok bool) string {
-		if ok {
-			return "yes"
-		}
-		return "no"
-	}
 	if name, preset := m.rulesName(); !preset {
 		b.WriteString("Rules off: " + strings.Join(m.view.Without, ", ") + "\n\n")
 	} else if name != "" {
 		b.WriteString("Rules: " + name + "\n\n")
 	}
-	b.WriteString("Safety: " + word(v.Safety) + "\n")
-	if v.Judges(check.ExactlyOnce) {
-		b.WriteString("Exactly once: " + word(v.ExactlyOnce) + "\n")
-	}
-	if v.Judges(check.Linearizability) {
-		b.WriteString("Linearizable: " + string(v.Linearizable) + "\n")
-	}
-	if v.Judges(check.Progress) {
-		b.WriteString("Progress: " + string(v.Progress) + "\n")
-	}
+	b.WriteString(verdictLines(m.view))
 	if v.Judged != nil {
 		b.WriteString("\nJudged here: " + check.List(v.Judged) + ", and the contract. The other properties are not, yet.\n")
 	}
@@ -108,4 +95,44 @@ func (showVerdict) apply(m *model) {
 	} else {
 		m.offer(title, text, "Go to the first violation", visit{event: v.Violations[0].Event})
 	}
+	m.prose = true
+}
+
+// verdictLines returns each line of the verdict with a sentence on its meaning.
+func verdictLines(view *cluster.View) string {
+	v := &view.Verdict
+	lines := []string{"Safety: " + yesOrNo(v.Safety) + "\nChecks that a term has at most one leader, and that no committed entry is lost or changed."}
+	if v.Judges(check.ExactlyOnce) {
+		lines = append(lines, "Exactly once: "+yesOrNo(v.ExactlyOnce)+"\nChecks that each write takes effect only once, even if its client retries it.")
+	}
+	if v.Judges(check.Linearizability) {
+		answer := string(v.Linearizable)
+		if v.Linearizable == check.Unknown {
+			answer = "not decided"
+		}
+		lines = append(lines, "Linearizable: "+answer+"\nChecks that clients get the results that a single copy of the store could give, so that no read is stale.")
+	}
+	if v.Judges(check.Progress) {
+		lines = append(lines, "Progress: "+progressAnswer(view)+"\nChecks that clients get their replies in time while a majority of the servers is up and connected.")
+	}
+	return strings.Join(lines, "\n\n") + "\n"
+}
+
+// progressAnswer words the verdict on progress. Without a verdict, it states whether a client waits,
+// because an idle cluster has nothing to prove.
+func progressAnswer(view *cluster.View) string {
+	if view.Verdict.Progress != check.Unknown {
+		return string(view.Verdict.Progress)
+	}
+	if slices.ContainsFunc(view.Clients, func(c cluster.ClientView) bool { return c.Busy }) {
+		return "not decided, because a client is waiting"
+	}
+	return "no client is waiting"
+}
+
+func yesOrNo(ok bool) string {
+	if ok {
+		return "yes"
+	}
+	return "no"
 }

@@ -35,7 +35,7 @@ Every command that takes a scenario also accepts bug:NAME.`,
   raftarium bug show perch
   raftarium run bug:perch --explain
   raftarium bug open perch
-  raftarium bug answer perch --property "log matching" --event 123 --rule batching`,
+  raftarium bug answer perch --property progress --event 123 --rule batching`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return unknownBugCommand(p, cmd, args[0])

@@ -33,7 +33,7 @@ chain of causes), and the missing rule (%d). Each incorrect part gets a hint.
 After a correct answer, or with --solution, it explains the bug and repeats the run
 with the rule on. The exit status is 0 if correct, 1 if not, 2 for misuse.`,
 			bug.PointsProperty, bug.PointsEvent, bug.PointsRule),
-		Example: `  raftarium bug answer perch --property "log matching" --event 123 --rule batching
+		Example: `  raftarium bug answer perch --property progress --event 123 --rule batching
   raftarium bug answer perch --event 120
   raftarium bug answer perch --solution`,
 		Args: oneBug(p), ValidArgsFunction: completeBug(p),

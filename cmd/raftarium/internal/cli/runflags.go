@@ -103,7 +103,7 @@ var settingHelp = map[string]struct{ placeholder, usage string }{
 	"bug":         {"NAME", "run with this seeded bug"},
 	"heartbeat":   {"DURATION", "interval between heartbeats"},
 	"election":    {"RANGE", "election timeout"},
-	"reads":       {"KIND", "log, index or lease"},
+	"reads":       {"KIND", "log (the default), index or lease"},
 	"snapshot":    {"BYTES", "log size that triggers a snapshot, or none"},
 	"sessions":    {"KIND", "implicit, registered, or N to keep the N most recently used"},
 	"window":      {"N", "outstanding operations per client, 1 to 16"},

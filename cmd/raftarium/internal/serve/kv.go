@@ -58,7 +58,7 @@ func KVCommand() *cobra.Command {
 server with a new ID and an empty folder, and add that one. Its --cluster names
 itself and any running member. Both commands are safe to repeat.`
 	member.Example = `  raftarium kv member remove 3
-  raftarium serve --id 4 --data demo/s4 --cluster 1=127.0.0.1:7001,4=127.0.0.1:7004
+  raftarium serve --id 4 --data s4 --cluster 1=127.0.0.1:7001,4=127.0.0.1:7004
   raftarium kv member add 127.0.0.1:7004`
 	cmd := group("kv", "Put, append and get on these servers",
 		withValueFiles(o.command("put KEY VALUE", "Set the value of a key", put), valueFile{"VALUE", "file"}),

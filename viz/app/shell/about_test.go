@@ -1,0 +1,69 @@
+package shell
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"raftarium/viz/draw"
+)
+
+// browsingHost records the pages that it is asked to show.
+type browsingHost struct {
+	Host
+	pages []string
+	err   error
+}
+
+func (h *browsingHost) Browse(address string) error {
+	h.pages = append(h.pages, address)
+	return h.err
+}
+
+func TestMainMenuLeadsToThePaper(t *testing.T) {
+	for _, size := range []draw.Point{{X: 1366, Y: 657}, {X: 390, Y: 664}} {
+		r := open(t, size)
+		host := &browsingHost{Host: r.Shell.host}
+		r.Shell.host = host
+		choose := func(label string) {
+			t.Helper()
+			r.click("menu/program")
+			item := r.find("menu/", label)
+			if item.Rect.Y+item.Rect.H > size.Y {
+				t.Errorf("%v: %q is below the screen", size, label)
+			}
+			r.click(item.ID)
+		}
+		choose("Read the Raft paper")
+		choose("About")
+		if !strings.Contains(r.node("dialog/text").Label, "consensus algorithm") {
+			t.Errorf("%v: About says %q", size, r.text)
+		}
+		r.click("dialog/ok")
+		if len(host.pages) != 2 || host.pages[0] != paperAddress || r.dialog != noDialog {
+			t.Errorf("%v: the browser shows %q, and dialog %d is open", size, host.pages, r.dialog)
+		}
+		host.err = errors.New("no browser")
+		choose("Read the Raft paper")
+		if !strings.Contains(r.node("dialog/text").Label, paperAddress) {
+			t.Errorf("%v: without a browser, the dialog says %q", size, r.text)
+		}
+	}
+}
+
+func TestVerdictExplainsItsLinesAndCallsNothingUnknown(t *testing.T) {
+	r := open(t, draw.Point{X: 1366, Y: 657}).lead()
+	r.click("verdict")
+	if got := strings.Count(r.text, "\nChecks that "); got != 4 || !strings.Contains(r.text, "Progress: no client is waiting") {
+		t.Errorf("an idle cluster has the verdict:\n%s", r.text)
+	}
+	r.key("Escape")
+	for _, line := range []string{"crash all", "put c1 x a"} {
+		r.must(r.Do(line))
+	}
+	r.tick(2)
+	r.click("verdict")
+	if !strings.Contains(r.text, "Progress: not decided, because a client is waiting") {
+		t.Errorf("a crashed cluster has the verdict:\n%s", r.text)
+	}
+}
