@@ -161,11 +161,11 @@ func oneOf(words []string, last string) string {
 }
 
 // Nearest returns the candidate that was most likely meant by word, or "" if none
-// is close. Up to a third of the letters may differ, rounded up, and "_" counts as "-".
+// is close. About a third of the letters may differ, two of five, and "_" counts as "-".
 // Of equally close ones it is the first.
 func Nearest(word string, candidates []string) string {
 	word = strings.ReplaceAll(word, "_", "-")
-	best, bestAt := "", max(1, (len(word)+2)/3)+1
+	best, bestAt := "", max(1, (len(word)+1)/3)+1
 	if len(word) > 64 { // too long for a typing mistake
 		return ""
 	}
