@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"go/parser"
 	"go/token"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -39,11 +38,7 @@ func (b *builder) build(ctx context.Context, folder, exercise string, headless b
 	}
 	files, err := lab.StudentFiles(folder)
 	if errors.Is(err, os.ErrNotExist) || err == nil && len(files) == 0 {
-		why := "nothing was handed in: there is no Go file in " + exercise
-		if name := misspelled(filepath.Dir(folder), exercise); name != "" && err != nil {
-			why = fmt.Sprintf("there is no folder %s: rename %q, because letter case counts", exercise, name)
-		}
-		return "", why, nil
+		return "", "nothing was handed in: there is no Go file in " + exercise, nil
 	}
 	if err != nil {
 		return "", err.Error(), nil
@@ -169,10 +164,7 @@ func (b *builder) refuse(files []string, exercise string) string {
 	for _, name := range files {
 		text, err := os.ReadFile(name)
 		if err != nil {
-			if e, ok := errors.AsType[*fs.PathError](err); ok {
-				err = e.Err // the path is private to the staff
-			}
-			return fmt.Sprintf("%s cannot be read: %v", filepath.Base(name), err)
+			return fmt.Sprintf("%s cannot be read: %v", filepath.Base(name), withoutPath(err))
 		}
 		text = withOwnImports(text)
 		given, err := os.ReadFile(filepath.Join(b.root, "tests", "exercises", exercise, filepath.Base(name)))

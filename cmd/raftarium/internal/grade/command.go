@@ -3,7 +3,6 @@ package grade
 import (
 	"bufio"
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -11,7 +10,6 @@ import (
 	"io"
 	"math"
 	"os"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,9 +19,8 @@ import (
 	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/netsim/cluster/script/plain"
-	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/lab"
-	"raftarium/web"
+	"raftarium/tests/exercises/syllabus"
 )
 
 // commandOptions contains the options of `raftarium grade`.
@@ -31,6 +28,8 @@ type commandOptions struct {
 	Options
 	json        bool
 	junit, html string
+	csv         string
+	gradescope  string
 	seedsFrom   string
 	memory      uint64 // in MB
 }
@@ -39,40 +38,39 @@ type commandOptions struct {
 func Command() *cobra.Command {
 	o := commandOptions{Options: Options{Limits: lab.DefaultLimits}}
 	cmd := &cobra.Command{
-		Use:   "grade DIR...",
-		Short: "Grade submissions: copies of the handout, or folders laid out like tests/exercises",
-		Long: `grade takes the student's files of each submission, builds each exercise with them,
-and runs its tests in a process of its own, bounded in time and memory, several at
-once. A submission is a copy of the handout, or a folder laid out like tests/exercises.
-One that does not compile, hangs, panics, exits, prints without end or eats memory
-loses the points of the tests concerned, and hurts nobody else. One without exercises
-gets a row that says "could not be graded", if another one can be graded.
+		Use:   "grade SUBMISSION...",
+		Short: "Grade students' submissions, and write a table of their points",
+		Long: `grade builds each exercise with the student's files, and runs its tests with
+limits for time and memory. For each failed test it prints the reason, the seed,
+and the command that shows the failure in the visualizer.
 
-A submission may also be a tree of the MIT 6.5840 labs, which gets the tests of
-'raftarium lab': the exercise lab, and lab-service if it has a key-value service.
-Submissions run with your permissions.
+A submission is one of these:
+  - a copy of the handout, or a folder laid out like tests/exercises
+  - a tree of the MIT 6.5840 labs, which gets the tests of 'raftarium lab'
+  - the Go files of one exercise, if --exercise names only this one
+  - a zip file with one of the above, or a folder with one such zip file
+So download/* names a whole class in an unpacked download of Moodle or Canvas.
 
-For each test that failed it says what was wrong in a sentence, with which seed, and
-the command that shows it on the stage.
+Code that does not compile, hangs or panics loses only its own points. A damaged
+archive, or a submission without exercises, "could not be graded": it has no
+points, not even 0. This is not a sandbox: the code runs with your permissions.
 
-It ends with status 0 if all submissions have all points, 1 if not, 2 for misuse.
-It is also misuse if no submission has exercises or a lab: grade then prints only an
-error, and neither JSON nor files.`,
-		Example: `  raftarium grade submissions/*
-  raftarium grade --exercise 01-election,02-replication alice
-  raftarium grade --seeds-from hidden.txt --json submissions/* > grades.json
-  raftarium grade --html grades.html --junit grades.xml submissions/*`,
+The exit status is 0 if all submissions have all points, 1 if not, and 2 for
+wrong use. It is also 2 if no submission has exercises or a lab. grade then
+prints only an error, and writes no file except that of --gradescope.`,
+		Example: `  raftarium grade --csv grades.csv download/*
+  raftarium grade --exercise 01-election,02-replication alice.zip
+  raftarium grade --seeds-from hidden.txt --json download/* > grades.json
+  raftarium grade --html grades.html --junit grades.xml download/*
+  raftarium grade --exercise 01-election --gradescope results.json submission`,
 		Args: func(_ *cobra.Command, args []string) error {
-			if err := checkDirs(args); err != nil {
-				return bare.Misuse(err)
-			}
-			if _, err := Names(args); err != nil {
+			if err := checkSubmissions(expandPatterns(args)); err != nil {
 				return bare.Misuse(err)
 			}
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			o.Dirs = args
+			o.Dirs = expandPatterns(args)
 			return o.run(cmd.Context(), cmd.OutOrStdout(), cmd.ErrOrStderr())
 		},
 	}
@@ -86,6 +84,8 @@ error, and neither JSON nor files.`,
 	f.Uint64Var(&o.memory, "memory", o.Limits.Memory>>20, "how many `MB` of memory an exercise may take")
 	f.StringVar(&o.Scenarios, "scenarios", lab.Scratch("raftarium-grade", ""), "write the scenarios of failures into this `folder`")
 	f.BoolVar(&o.json, "json", false, "print a JSON array, an object for each submission, instead of text")
+	f.StringVar(&o.csv, "csv", "", "write the points to this `file`, as a table for a spreadsheet")
+	f.StringVar(&o.gradescope, "gradescope", "", "write the results of one submission to this `file`, for Gradescope")
 	f.StringVar(&o.junit, "junit", "", "write the results to this `file`, as JUnit XML")
 	f.StringVar(&o.html, "html", "", "write the results to this `file`, as a page")
 	if err := cmd.RegisterFlagCompletionFunc("exercise", func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
@@ -97,27 +97,27 @@ error, and neither JSON nor files.`,
 }
 
 func exerciseNames() (names []string) {
-	for _, e := range catalog.All() {
+	for _, e := range syllabus.All() {
 		names = append(names, e.Name)
 	}
 	return names
 }
 
-// checkDirs checks that all arguments exist, and that at least one has something to grade. The
-// others get a row in the grades, so that one student cannot stop the grading of a class.
-func checkDirs(args []string) error {
+func isExercise(name string) bool { return slices.Contains(exerciseNames(), name) }
+
+// checkSubmissions checks that all arguments exist and differ. One that has nothing to grade gets a
+// row in the grades, so that one student cannot stop the grading of a class.
+func checkSubmissions(args []string) error {
 	if len(args) == 0 {
-		return fmt.Errorf("grade needs the folders of submissions, each a copy of the handout or laid out like tests/exercises")
+		return fmt.Errorf("grade needs the folders or zip files of submissions, as in: raftarium grade download/*")
 	}
-	for _, dir := range args {
-		if _, err := os.Lstat(dir); err != nil {
-			return fmt.Errorf("the submission %q: %w", dir, err)
+	for _, name := range args {
+		if _, err := os.Lstat(name); err != nil {
+			return fmt.Errorf("the submission %q: %w", name, err)
 		}
 	}
-	if slices.ContainsFunc(args, func(dir string) bool { return findLayout(dir).unusable == "" }) {
-		return nil
-	}
-	return fmt.Errorf("the submission %q %s", args[0], findLayout(args[0]).unusable)
+	_, _, err := submissionsOf(args)
+	return err
 }
 
 func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
@@ -160,6 +160,11 @@ func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
 	if err != nil {
 		return err
 	}
+	if !slices.ContainsFunc(all, func(s Submission) bool { return s.Unusable == "" }) {
+		// Gradescope needs a file in any case, and shows its reason to the student.
+		unwritten := o.gradescopeFile().save(all)
+		return bare.Misuse(errors.Join(fmt.Errorf("the submission %q %s: %s", all[0].Name, notGraded, all[0].Unusable), unwritten))
+	}
 	// If the disk is full, the notes are all alike, and there are as many as exercises in the
 	// class.
 	for i, note := range notes {
@@ -175,12 +180,7 @@ func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
 	// An error in one file must not prevent the others, because the grading is already done.
 	unwritten := []error{o.print(out, all)}
 	for _, file := range o.files() {
-		if file.name == "" {
-			continue
-		}
-		if err := writeFile(file.name, func(w io.Writer) error { return file.write(w, all) }); err != nil {
-			unwritten = append(unwritten, fmt.Errorf("%s: %w", file.flag, err))
-		}
+		unwritten = append(unwritten, file.save(all))
 	}
 	if err := errors.Join(unwritten...); err != nil {
 		return err
@@ -200,18 +200,43 @@ type outputFile struct {
 	write      func(io.Writer, []Submission) error
 }
 
+// save writes the file, if the user has requested it.
+func (f outputFile) save(all []Submission) error {
+	if f.name == "" {
+		return nil
+	}
+	if err := writeFile(f.name, func(w io.Writer) error { return f.write(w, all) }); err != nil {
+		return fmt.Errorf("%s: %w", f.flag, err)
+	}
+	return nil
+}
+
+func (o *commandOptions) gradescopeFile() outputFile {
+	return outputFile{"--gradescope", o.gradescope, WriteGradescope}
+}
+
 func (o *commandOptions) files() []outputFile {
-	return []outputFile{{"--junit", o.junit, WriteJUnit}, {"--html", o.html, WriteHTML}}
+	return []outputFile{{"--csv", o.csv, WriteCSV}, o.gradescopeFile(), {"--junit", o.junit, WriteJUnit}, {"--html", o.html, WriteHTML}}
 }
 
 // checkOutputs checks, before the grading, whether the grades can be written.
 func (o *commandOptions) checkOutputs() error {
 	var wrong []error
-	for _, file := range o.files() {
+	files := o.files()
+	for i, file := range files {
 		wrong = append(wrong, cli.CheckOut(file.flag, file.name, "the grades"))
+		// In "--csv download/*", the flag takes the first student's file.
+		if isArchive(file.name) || isGoFile(file.name) {
+			wrong = append(wrong, fmt.Errorf("%s: found %q, which looks like a submission: name the file for the grades first", file.flag, file.name))
+		}
+		for _, earlier := range files[:i] {
+			if cli.SameFile(earlier.name, file.name) {
+				wrong = append(wrong, fmt.Errorf("%s: found %q, but %s writes that file: name another one", file.flag, file.name, earlier.flag))
+			}
+		}
 	}
-	if cli.SameFile(o.junit, o.html) {
-		wrong = append(wrong, fmt.Errorf("--html: found %q, but --junit writes that file: name another one", o.html))
+	if paths, _, _ := submissionsOf(o.Dirs); o.gradescope != "" && len(paths) > 1 { // checkSubmissions has reported the error
+		wrong = append(wrong, fmt.Errorf("--gradescope: found %d submissions, but the file has the results of one: name only its folder", len(paths)))
 	}
 	if err := errors.Join(wrong...); err != nil {
 		return err
@@ -285,72 +310,4 @@ func writeFile(name string, write func(io.Writer) error) error {
 		return err
 	}
 	return f.Close()
-}
-
-// TryCommand returns the command `raftarium try`.
-func TryCommand() *cobra.Command {
-	return &cobra.Command{
-		Use:   "try DIR EXERCISE [ARGS...]",
-		Short: "Run the program of a submission's exercise, as its student would",
-		Long: `try builds the program of an exercise with the files of a submission and runs it
-with the arguments that follow, as the student's own 'go run ./tests/exercises/...'
-does: a scenario to look at in the window, run, hunt, or check.`,
-		Example: `  raftarium try submissions/alice 01-election
-  raftarium try submissions/alice 02-replication failure.raft --at 1.2s
-  raftarium try submissions/alice 02-replication check`,
-		DisableFlagParsing: true,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if len(args) > 0 && (args[0] == "--help" || args[0] == "-h") {
-				return cmd.Help()
-			}
-			if len(args) < 2 || !slices.Contains(exerciseNames(), args[1]) {
-				return bare.Misuse(fmt.Errorf("try needs the folder of a submission and an exercise, one of %s", strings.Join(exerciseNames(), ", ")))
-			}
-			if err := checkDirs(args[:1]); err != nil {
-				return bare.Misuse(err)
-			}
-			dir := cmp.Or(findLayout(args[0]).exercises, args[0])
-			return try(cmd.Context(), dir, args[1], args[2:])
-		},
-	}
-}
-
-func try(ctx context.Context, dir, exercise string, args []string) error {
-	source, err := web.FindSource()
-	if err != nil {
-		return err
-	}
-	temp, err := os.MkdirTemp("", "raftarium-try")
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(temp)
-	b := newBuilder(source, temp)
-	program, why, err := b.build(ctx, filepath.Join(dir, exercise), exercise, false)
-	if err != nil {
-		return err
-	}
-	if why != "" {
-		return fmt.Errorf("%s of %s: %s", exercise, dir, why)
-	}
-	if err := b.share(dir, exercise); err != nil {
-		return err
-	}
-	return bare.Instead(ctx, os.Stdin, program, args...)
-}
-
-// share sets the environment of a submission's program: the command that started it, and the files
-// for its page, which are the same as its own.
-func (b *builder) share(dir, exercise string) error {
-	files, err := lab.StudentFiles(filepath.Join(dir, exercise))
-	if err != nil {
-		return err
-	}
-	overlay, err := b.overlay(files, exercise)
-	if err != nil {
-		return err
-	}
-	return errors.Join(
-		os.Setenv(web.SourceVariable, b.root), os.Setenv(web.OverlayVariable, overlay),
-		os.Setenv(lab.CommandVariable, fmt.Sprintf("%s try %s %s", b.program, cli.Quote(dir), exercise)))
 }

@@ -1,5 +1,6 @@
 // Package grade grades submissions. A submission is a folder with the layout of tests/exercises, or
-// one that contains such a folder. Only the student's files are used.
+// one that contains such a folder. Zip files and loose Go files get this layout in a temporary
+// folder. Only the student's files are used.
 //
 // Each exercise of a submission is built in the place of the same exercise in this checkout. It
 // runs in its own process with limits for time and memory. The points of a submission do not
@@ -27,7 +28,7 @@ import (
 
 // Options configure a grading run.
 type Options struct {
-	Dirs []string // the submissions
+	Dirs []string // the submissions: folders, zip files or Go files
 	// Exercises are the names of the exercises to grade. Empty means all.
 	Exercises []string
 	// Seeds are the seeds for each test. nil selects the default seeds of the tests.
@@ -124,7 +125,7 @@ func newBuilder(source web.Source, temp string) builder {
 	return b
 }
 
-// Run grades submissions. The results are in the order of the folders, each with all tests in the
+// Run grades submissions. The results are in the order of the arguments, each with all tests in the
 // order of the exercises. An error means that nothing could be graded.
 func Run(ctx context.Context, o Options) ([]Submission, error) {
 	source, err := web.FindSource()
@@ -141,25 +142,26 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 		exercises = slices.DeleteFunc(exercises, func(e lab.Exercise) bool { return !slices.Contains(o.Exercises, e.Name) })
 	}
 	b := newBuilder(source, temp)
-	names, err := Names(o.Dirs)
+	paths, names, err := submissionsOf(o.Dirs)
 	if err != nil {
 		return nil, err
 	}
 
-	all := make([]Submission, len(o.Dirs))
+	all := make([]Submission, len(paths))
+	opener := b.newOpener(o.Exercises)
 	var tasks []task
-	for i, dir := range o.Dirs {
+	for i, path := range paths {
 		all[i] = Submission{Name: names[i], Exercises: []Exercise{}, Tests: []Test{}}
-		switch found := findLayout(dir); {
+		switch found := opener.open(ctx, path); {
 		case found.unusable != "":
 			all[i].Unusable = "it " + found.unusable
-		case found.lab:
-			for _, name := range labExercises(dir, o.Exercises) {
-				tasks = append(tasks, task{submission: &all[i], dir: dir, name: name})
+		case found.lab != "":
+			for _, name := range labExercises(found.lab, o.Exercises) {
+				tasks = append(tasks, task{submission: &all[i], path: path, dir: found.lab, name: name})
 			}
 		default:
 			for e := range exercises {
-				tasks = append(tasks, task{submission: &all[i], dir: found.exercises, name: exercises[e].Name, exercise: &exercises[e]})
+				tasks = append(tasks, task{submission: &all[i], path: path, dir: found.exercises, name: exercises[e].Name, exercise: &exercises[e]})
 			}
 		}
 	}
@@ -183,13 +185,14 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 // task is one exercise of one submission.
 type task struct {
 	submission *Submission
-	dir        string // the folder that contains the exercises, or the lab
+	path       string // the submission as the user has named it
+	dir        string // the folder that contains the exercises, or the lab; it may be temporary
 	name       string
 	exercise   *lab.Exercise // nil for a tree of the MIT labs
 
 	results   []lab.Result
 	failure   error    // the fault of this machine that has prevented all tests, or nil
-	notJudged []string // the tests of a lab that have reached a limit, or use unsupported code
+	notJudged []string // the tests of misplaced files, and those of a lab at a limit or with unsupported code
 	warnings  []string
 }
 
@@ -234,7 +237,7 @@ func (b *builder) grade(ctx context.Context, o Options, t *task) (err error) {
 	if t.exercise == nil {
 		t.results, err = b.courseLab(ctx, o, t, t.submission.Name)
 	} else {
-		t.results, err = b.exercise(ctx, o, t.dir, t.submission.Name, t.exercise)
+		t.results, err = b.exercise(ctx, o, t)
 	}
 	if t.results != nil || err == nil {
 		return err
@@ -313,7 +316,15 @@ func last(path []string, n int) string {
 
 // exercise grades one exercise of a submission. The results contain the faults of the submission.
 // An error together with results is the reason why their scenarios or pictures were not saved.
-func (b *builder) exercise(ctx context.Context, o Options, dir, name string, e *lab.Exercise) ([]lab.Result, error) {
+func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Result, error) {
+	dir, name, e := t.dir, t.submission.Name, t.exercise
+	if advice := misplaced(dir, e.Name); advice != "" {
+		results := e.Unplayed(advice)
+		for i := range results {
+			t.notJudged = append(t.notJudged, results[i].Name)
+		}
+		return results, nil
+	}
 	program, why, err := b.build(ctx, filepath.Join(dir, e.Name), e.Name, true)
 	if err != nil {
 		return nil, err
@@ -348,7 +359,7 @@ func (b *builder) exercise(ctx context.Context, o Options, dir, name string, e *
 	if err != nil {
 		return nil, err
 	}
-	abs, err := filepath.Abs(dir)
+	abs, err := filepath.Abs(t.path)
 	if err != nil {
 		return nil, err
 	}

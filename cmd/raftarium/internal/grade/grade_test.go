@@ -207,7 +207,7 @@ func TestLinksAreRefused(t *testing.T) {
 			}
 		}
 	}
-	if err := checkDirs([]string{folder, gone}); err != nil {
+	if err := checkSubmissions([]string{folder, gone}); err != nil {
 		t.Error(err)
 	}
 	// A folder that the staff names may be a link.

@@ -18,60 +18,150 @@ const (
 	maxFolders = 5000
 )
 
-// layout describes the contents of a submission. Exactly one field is set.
+// layout describes the contents of a submission. At most one field is set.
 type layout struct {
 	exercises string // the folder that contains the folders of the exercises
-	lab       bool   // it is a tree of the MIT labs, which may be broken
+	lab       string // the folder with a tree of the MIT labs, which may be broken
 	unusable  string // the reason why it has nothing to grade, as the rest of a sentence about it
 }
 
-// findLayout looks for the exercises in a submission, such as a clone of the handout, or for a lab.
+// findLayout looks for the exercises in a folder, such as a clone of the handout, or for a lab. If
+// it finds neither, it returns the zero layout.
 func findLayout(dir string) layout {
-	if info, err := os.Stat(dir); err != nil || !info.IsDir() {
-		return layout{unusable: "is not a folder; if it is an archive, unpack it"}
-	}
 	if hasExercises(dir) {
-		return layout{exercises: dir}
+		return unwrapped(dir)
 	}
 	if build.Contains(dir) {
-		return layout{lab: true}
+		return layout{lab: dir}
 	}
 	switch found := findFolders(dir, hasExercises); len(found) {
 	case 0:
-		names := exerciseNames()
-		reason := fmt.Sprintf("has none of the folders %s to %s, and no labrpc of the MIT labs", names[0], names[len(names)-1])
-		return layout{unusable: reason + advice(dir)}
+		return layout{}
 	case 1:
-		return layout{exercises: filepath.Join(dir, filepath.FromSlash(found[0]))}
+		return unwrapped(filepath.Join(dir, filepath.FromSlash(found[0])))
 	default:
-		return layout{unusable: fmt.Sprintf("has exercises in %d folders, such as %q and %q: name each as a submission of its own", len(found), found[0], found[1])}
+		return unusable("has exercises in %d folders, such as %q and %q: name each as a submission of its own", len(found), found[0], found[1])
 	}
 }
 
-func hasExercises(dir string) bool {
-	return slices.ContainsFunc(exerciseNames(), func(name string) bool {
-		_, err := os.Lstat(filepath.Join(dir, name)) // a later check reports links in detail
-		return err == nil
+// unwrapped returns the layout of a folder with exercises. Students also give the name of this
+// week's exercise to a folder around their work, as in 01-election/tests/exercises/01-election.
+func unwrapped(dir string) layout {
+	names := exercisesIn(dir)
+	folder := filepath.Join(dir, names[0])
+	if len(names) == 1 && isFolder(folder) && !hasLooseFiles(folder) {
+		if inner := findLayout(folder); inner.exercises != "" {
+			return inner
+		}
+	}
+	return layout{exercises: dir}
+}
+
+// exercisesIn returns the names of exercises in a folder. A later check reports links among them.
+func exercisesIn(dir string) []string {
+	return slices.DeleteFunc(exerciseNames(), func(name string) bool {
+		_, err := os.Lstat(filepath.Join(dir, name))
+		return err != nil
 	})
 }
+
+func hasExercises(dir string) bool { return len(exercisesIn(dir)) > 0 }
+
+// isFolder reports whether a path names a folder, and not a link to one.
+func isFolder(name string) bool {
+	info, err := os.Lstat(name)
+	return err == nil && info.IsDir()
+}
+
+// isIgnored reports whether a file or a folder is no part of a student's work. A zip file from macOS
+// repeats all folders below __MACOSX, and its files as ._NAME.
+func isIgnored(name string) bool { return strings.HasPrefix(name, ".") || name == "__MACOSX" }
 
 // archiveEndings are the endings of the names of usual archives.
 var archiveEndings = []string{".zip", ".tar", ".tgz", ".gz", ".bz2", ".xz", ".zst", ".7z", ".rar"}
 
+func isArchive(name string) bool {
+	return slices.Contains(archiveEndings, strings.ToLower(filepath.Ext(name)))
+}
+
+// archivesIn returns the names of the archives in a folder.
+func archivesIn(dir string) (names []string) {
+	entries, _ := os.ReadDir(dir) // a folder that cannot be read has none
+	for _, e := range entries {
+		if !e.IsDir() && isArchive(e.Name()) && !isIgnored(e.Name()) {
+			names = append(names, e.Name())
+		}
+	}
+	return names
+}
+
+func hasArchives(dir string) bool { return len(archivesIn(dir)) > 0 }
+
+// firstArchive returns the path of an archive in or below a folder, relative to it, or "".
+func firstArchive(dir string) string {
+	for _, folder := range append([]string{"."}, findFolders(dir, hasArchives)...) {
+		if names := archivesIn(filepath.Join(dir, filepath.FromSlash(folder))); len(names) > 0 {
+			return path.Join(folder, names[0])
+		}
+	}
+	return ""
+}
+
 // advice returns the rest of a sentence that says how a submission without exercises may get some, or "".
 func advice(dir string) string {
+	if rename := renaming(dir); rename != "" {
+		return "; " + rename
+	}
+	if name := firstArchive(dir); name != "" {
+		return fmt.Sprintf("; unpack the archive %q", name)
+	}
+	switch folders := looseFolders(dir); len(folders) {
+	case 0:
+		return ""
+	case 1:
+		return "; " + nameTheExercise
+	default:
+		return fmt.Sprintf("; it has Go files in %d other folders, such as %q and %q", len(folders), folders[0], folders[1])
+	}
+}
+
+// renaming returns the advice for a folder in or below dir that is an exercise in other letter case, or "".
+func renaming(dir string) string {
 	for _, folder := range append([]string{"."}, findFolders(dir, hasMisspelled)...) {
 		for _, exercise := range exerciseNames() {
 			if name := misspelled(filepath.Join(dir, filepath.FromSlash(folder)), exercise); name != "" {
-				return fmt.Sprintf("; rename %q to %s", path.Join(folder, name), exercise)
+				return fmt.Sprintf("rename %q to %s", path.Join(folder, name), exercise)
 			}
 		}
 	}
-	entries, _ := os.ReadDir(dir) // a folder that cannot be read gets no advice
-	for _, e := range entries {
-		if !e.IsDir() && slices.Contains(archiveEndings, strings.ToLower(filepath.Ext(e.Name()))) {
-			return fmt.Sprintf("; unpack the archive %q", e.Name())
+	return ""
+}
+
+// misplaced returns the advice for an exercise whose files seem to be in the wrong place, or "". The
+// student has handed in something, so 0 points would be a wrong grade.
+func misplaced(dir, exercise string) string {
+	folder := filepath.Join(dir, exercise)
+	if _, err := os.Lstat(folder); err != nil {
+		if name := misspelled(dir, exercise); name != "" {
+			return fmt.Sprintf("there is no folder %s: rename %q, because letter case counts", exercise, name)
 		}
+		for _, name := range archivesIn(dir) {
+			if strings.HasPrefix(strings.ToLower(name), exercise) {
+				return fmt.Sprintf("there is no folder %s: unpack the archive %q", exercise, name)
+			}
+		}
+		if hasLooseFiles(dir) {
+			return fmt.Sprintf("there is no folder %s, but there are Go files beside the other exercises: move them into their folder", exercise)
+		}
+	}
+	if !isFolder(folder) || hasLooseFiles(folder) {
+		return ""
+	}
+	if below := looseFolders(folder); len(below) > 0 {
+		return fmt.Sprintf("there is no Go file in %s itself: move the files of %q into it", exercise, below[0])
+	}
+	if name := firstArchive(folder); name != "" {
+		return fmt.Sprintf("there is no Go file in %s: unpack the archive %q", exercise, name)
 	}
 	return ""
 }
@@ -100,9 +190,7 @@ func findFolders(dir string, matches func(dir string) bool) (found []string) {
 		if err != nil || !d.IsDir() || name == "." {
 			return nil
 		}
-		// A zip file from macOS repeats all folders below __MACOSX.
-		base := path.Base(name)
-		if strings.HasPrefix(base, ".") || base == "__MACOSX" {
+		if isIgnored(path.Base(name)) {
 			return fs.SkipDir
 		}
 		visited++

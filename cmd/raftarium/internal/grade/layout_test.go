@@ -38,21 +38,21 @@ func TestAnUnusableSubmissionHasAReason(t *testing.T) {
 	for want, dir := range map[string]string{
 		"has none of the folders":            tree(t, "deep", "a/b/c/d/e/01-election", "election"),
 		`2 folders, such as "new" and "old"`: tree(t, "twice", "new/01-election", "old/01-election"),
-		"is not a folder":                    "layout.go",
+		"is not a folder":                    filepath.Join(files(t, "notes.txt"), "notes.txt"),
 	} {
-		if got := findLayout(dir); !strings.Contains(got.unusable, want) {
+		if got := open(t, dir); !strings.Contains(got.unusable, want) {
 			t.Errorf("%s: %+v, want %q", dir, got, want)
 		}
 	}
 }
 
 func TestAFolderWithAnArchiveGetsAdvice(t *testing.T) {
-	for name, isArchive := range map[string]bool{"work.zip": true, "work.tar.gz": true, "WORK.ZIP": true, "work.txt": false} {
+	for name, isArchive := range map[string]bool{"work.rar": true, "work.tar.gz": true, "WORK.7Z": true, "work.txt": false} {
 		dir := tree(t, "alice")
 		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o666); err != nil {
 			t.Fatal(err)
 		}
-		if got := findLayout(dir).unusable; strings.HasSuffix(got, `; unpack the archive "`+name+`"`) != isArchive {
+		if got := open(t, dir).unusable; strings.HasSuffix(got, `; unpack the archive "`+name+`"`) != isArchive {
 			t.Errorf("%s: %s", name, got)
 		}
 	}
@@ -65,14 +65,11 @@ func TestAFolderInOtherLetterCaseIsNamed(t *testing.T) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
-	folder := filepath.Join(tree(t, "bob", "00-hello", "01-Election"), "01-election")
-	want := `rename "01-Election"`
-	if _, err := os.Stat(folder); err == nil { // this file system ignores letter case
-		want = "there is no Go file"
-	}
-	_, why, err := new(builder).build(t.Context(), folder, "01-election", true)
-	if err != nil || !strings.Contains(why, want) {
-		t.Errorf("got %q and %v, want %q", why, err, want)
+	dir := tree(t, "bob", "00-hello", "01-Election")
+	_, err := os.Stat(filepath.Join(dir, "01-election"))
+	caseCounts := err != nil
+	if got := misplaced(dir, "01-election"); strings.Contains(got, `rename "01-Election"`) != caseCounts {
+		t.Errorf("the advice is %q", got)
 	}
 }
 

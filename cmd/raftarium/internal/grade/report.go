@@ -34,6 +34,19 @@ func (s *Submission) Score() string {
 	return score(s.Points, s.Of, s.NotGraded)
 }
 
+// whyNotGraded returns the first reason why some points could not be graded, or "" if all could.
+func (s *Submission) whyNotGraded() string {
+	if s.Unusable != "" {
+		return "The submission " + notGraded + ": " + s.Unusable
+	}
+	for i := range s.Tests {
+		if t := &s.Tests[i]; t.NotGraded > 0 {
+			return fmt.Sprintf("%d points %s. %s: %s", s.NotGraded, notGraded, t.Exercise, t.Reason)
+		}
+	}
+	return ""
+}
+
 // summary returns the row of the submission in the table at the end of the text.
 func (s *Submission) summary() string {
 	switch {

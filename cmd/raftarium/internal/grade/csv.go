@@ -1,0 +1,64 @@
+package grade
+
+import (
+	"io"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+)
+
+// WriteCSV writes one row for each submission. Points that could not be graded leave their cell and
+// the total empty, and the last column has the reason.
+func WriteCSV(w io.Writer, all []Submission) error {
+	var exercises []string
+	for i := range all {
+		for _, e := range all[i].Exercises {
+			exercises = append(exercises, e.Name)
+		}
+	}
+	slices.Sort(exercises)
+	exercises = slices.Compact(exercises)
+
+	// Without the byte order mark, Excel reads names in the code page of the system.
+	text := "\ufeff" + csvLine(slices.Concat([]string{"submission"}, exercises, []string{"total", "possible", "note"}))
+	for i := range all {
+		text += csvLine(all[i].csvRow(exercises))
+	}
+	_, err := io.WriteString(w, text)
+	return err
+}
+
+func csvLine(cells []string) string { return strings.Join(cells, ",") + "\r\n" }
+
+func (s *Submission) csvRow(exercises []string) []string {
+	points := make([]string, len(exercises))
+	for _, e := range s.Exercises {
+		if e.NotGraded == 0 {
+			points[slices.Index(exercises, e.Name)] = strconv.Itoa(e.Points)
+		}
+	}
+	total, possible, note := strconv.Itoa(s.Points), strconv.Itoa(s.Of), ""
+	if reason := s.whyNotGraded(); reason != "" {
+		total, possible, note = "", "", textCell(reason)
+	}
+	return slices.Concat([]string{textCell(s.Name)}, points, []string{total, possible, note})
+}
+
+// formulaStart matches text that a spreadsheet may take for a formula. In many countries, a
+// semicolon starts a new cell.
+var formulaStart = regexp.MustCompile(`(^|;)([\pZ"]*[-=+@－＝＋＠])`)
+
+// textCell returns a cell that a spreadsheet reads as one text. It always has quotes, which
+// encoding/csv omits around a semicolon.
+func textCell(text string) string {
+	text = strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) {
+			return ' '
+		}
+		return r
+	}, text)
+	text = formulaStart.ReplaceAllString(text, "$1'$2")
+	return `"` + strings.ReplaceAll(text, `"`, `""`) + `"`
+}

@@ -1,0 +1,78 @@
+package grade
+
+import (
+	"encoding/csv"
+	"errors"
+	"os"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"raftarium/tests/exercises/lab"
+)
+
+// class returns results of each kind: complete, with a failure, partly graded, and unusable.
+func class() []Submission {
+	hello := task{name: "00-hello", results: []lab.Result{{Name: "leads", What: "it leads", Points: 4, Of: 4, Passed: true}}}
+	failed := task{name: election, results: []lab.Result{{Name: "stays", What: "it stays", Of: 30, Reason: "S1 & S2 lead", Seed: 987654, Replay: "raftarium try"}}}
+	broken := task{name: election, results: []lab.Result{{Name: "stays", Of: 30, Reason: "the disk is full"}}, failure: errors.New("full")}
+	all := []Submission{{Name: `Müller, "Jo"`}, {Name: "=1+1"}, {Name: "dave.zip", Unusable: "it is empty"}}
+	all[0].add(&hello)
+	all[0].add(&failed)
+	all[1].add(&hello)
+	all[1].add(&broken)
+	return all
+}
+
+func expectSample(t *testing.T, got, sample string) {
+	t.Helper()
+	want, err := os.ReadFile("testdata/" + sample)
+	lf := strings.NewReplacer("\r\n", "\n") // Git may change the ends of lines
+	if err != nil || lf.Replace(got) != lf.Replace(string(want)) {
+		t.Errorf("this is not %s (%v):\n%s", sample, err, got)
+	}
+}
+
+func TestTheTableLeavesPointsEmptyThatCouldNotBeGraded(t *testing.T) {
+	var text strings.Builder
+	if err := WriteCSV(&text, class()); err != nil {
+		t.Fatal(err)
+	}
+	if strings.Count(text.String(), "\r\n") != 4 {
+		t.Errorf("the lines do not end with CR LF: %q", &text)
+	}
+	expectSample(t, text.String(), "grades.csv")
+}
+
+// Spreadsheets divide a line at commas, semicolons or tabs, depending on their settings.
+func TestNoTextBecomesAFormula(t *testing.T) {
+	text := rapid.StringOfN(rapid.RuneFrom([]rune("=+-@;,\"' \t\r\n1aü")), 1, 8, -1)
+	rapid.Check(t, func(t *rapid.T) {
+		var table strings.Builder
+		if err := WriteCSV(&table, []Submission{{Name: text.Draw(t, "name"), Unusable: text.Draw(t, "reason")}}); err != nil {
+			t.Fatal(err)
+		}
+		for _, separator := range ",;\t" {
+			r := csv.NewReader(strings.NewReader(table.String()))
+			r.Comma = separator
+			if separator != ',' {
+				r.LazyQuotes = true
+				r.FieldsPerRecord = -1
+			}
+			rows, err := r.ReadAll()
+			if err != nil || len(rows) != 2 {
+				t.Fatalf("%d rows, %v", len(rows), err)
+			}
+			cells := rows[1]
+			if separator != ',' { // some also ignore quotes that do not start a cell
+				cells = append(cells, strings.Split(table.String(), string(separator))[1:]...)
+			}
+			for _, cell := range cells {
+				if strings.IndexAny(strings.TrimLeft(cell, ` "`), "=+-@") == 0 {
+					t.Fatalf("the cell %q is a formula", cell)
+				}
+			}
+		}
+	})
+}

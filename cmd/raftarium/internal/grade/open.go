@@ -1,0 +1,134 @@
+package grade
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+// opener brings submissions of all forms into one of the two layouts that can be graded.
+type opener struct {
+	root string // the root folder of the source
+	temp string // the folder for unpacked and copied files, which the caller removes
+	// exercise is the exercise to which loose Go files belong, or "".
+	exercise string
+}
+
+// newOpener returns an opener for the exercises that the user has requested.
+func (b *builder) newOpener(requested []string) opener {
+	o := opener{root: b.root, temp: b.temp}
+	if len(requested) == 1 && isExercise(requested[0]) {
+		o.exercise = requested[0]
+	}
+	return o
+}
+
+func unusable(format string, args ...any) layout {
+	return layout{unusable: fmt.Sprintf(format, args...)}
+}
+
+// open returns the layout of a submission, which is a folder, a zip file or a Go file. If it could
+// mean two different sets of files, it is unusable, because a guess could give a wrong grade.
+func (o opener) open(ctx context.Context, name string) layout {
+	info, err := os.Stat(name)
+	switch {
+	case err != nil:
+		return unusable("cannot be read: %v", withoutPath(err))
+	case info.IsDir():
+		return o.openFolder(ctx, name)
+	case info.Mode().IsRegular() && isZip(name):
+		return o.openZip(ctx, name)
+	case isGoFile(name):
+		return o.openGoFile(name)
+	case isArchive(name):
+		return unusable("is an archive, but not a zip file: unpack it")
+	}
+	return unusable("is not a folder, a zip file or a Go file")
+}
+
+func (o opener) openFolder(ctx context.Context, dir string) layout {
+	found := findLayout(dir)
+	archives, loose := archivesIn(dir), looseFolders(dir)
+	// The search for a lab also looks above dir, where it may find the teacher's own.
+	foreignLab := found.lab != "" && len(archives) > 0 && len(loose) == 0
+	switch {
+	case found != (layout{}) && !foreignLab:
+		return found
+	case len(archives) > 1:
+		return unusable("has %d archives, such as %q and %q: name each as a submission of its own", len(archives), archives[0], archives[1])
+	case len(archives) == 1 && len(loose) > 0 && o.exercise != "":
+		return unusable("has both Go files and the archive %q: keep only one of them", archives[0])
+	case len(archives) == 0 || !isZip(archives[0]):
+		return o.openLoose(dir)
+	}
+	name := filepath.Join(dir, archives[0])
+	if info, err := os.Lstat(name); err != nil || !info.Mode().IsRegular() {
+		return unusable("has %q, which is not a regular file; links are not followed", archives[0])
+	}
+	found = o.openZip(ctx, name)
+	if found.unusable != "" {
+		return unusable("has the archive %q, which %s", archives[0], found.unusable)
+	}
+	return found
+}
+
+func (o opener) openZip(ctx context.Context, name string) layout {
+	own, err := os.MkdirTemp(o.temp, "zip")
+	if err != nil {
+		return unusable("cannot be unpacked: %v", err)
+	}
+	// The search for a lab also looks two folders up, and must find nothing there.
+	dir := filepath.Join(own, "unpacked")
+	var found layout
+	if err := unzip(ctx, name, dir); err != nil {
+		found = unusable("%v", err)
+	} else {
+		found = findLayout(dir)
+	}
+	if found == (layout{}) {
+		found = o.openLoose(dir)
+	}
+	if found.lab != "" {
+		return found
+	}
+	// Only the exercises stay, because the handouts of a large class would fill the disk.
+	defer os.RemoveAll(own)
+	if found.exercises == "" {
+		return found
+	}
+	kept := own + "-exercises"
+	if err := os.Rename(found.exercises, kept); err != nil {
+		return unusable("cannot be unpacked: %v", err)
+	}
+	return layout{exercises: kept}
+}
+
+// openLoose opens a folder that has neither folders of exercises nor a lab.
+func (o opener) openLoose(dir string) layout {
+	folders := looseFolders(dir)
+	if len(folders) != 1 || o.exercise == "" || renaming(dir) != "" {
+		names := exerciseNames()
+		return unusable("has none of the folders %s to %s, and no labrpc of the MIT labs%s", names[0], names[len(names)-1], advice(dir))
+	}
+	return o.copyLoose(looseFiles(filepath.Join(dir, filepath.FromSlash(folders[0]))))
+}
+
+func (o opener) openGoFile(name string) layout {
+	dir := filepath.Dir(name)
+	if student, _ := splitPlatformName(filepath.Base(name)); student != "" {
+		return o.copyLoose(platformFiles(dir, student))
+	}
+	for _, other := range looseFiles(dir) {
+		student, _ := splitPlatformName(other.name)
+		if student == "" && other.name != filepath.Base(name) {
+			return unusable("may belong together with %q: put the Go files of each student into a folder, and name that", other.name)
+		}
+	}
+	return o.copyLoose([]looseFile{{path: name, name: filepath.Base(name)}})
+}
+
+func isGoFile(name string) bool { return strings.HasSuffix(name, ".go") }
+
+func isZip(name string) bool { return strings.EqualFold(filepath.Ext(name), ".zip") }

@@ -1,0 +1,101 @@
+package grade
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// platformNames match the names of files in a download that has no folder for each student. The
+// first group identifies the student, and the second is the name of the uploaded file.
+var platformNames = []*regexp.Regexp{
+	regexp.MustCompile(`^(.+_\d+_assignsubmission_file)_(.+)$`),  // Moodle: Full Name_101_assignsubmission_file_node.go
+	regexp.MustCompile(`^([^_]+(?:_LATE|_late)?_\d+)_\d+_(.+)$`), // Canvas: lastfirst_LATE_101_2002_node.go
+}
+
+// repeatedUpload matches the number that Canvas adds to a name that it has seen before, as in node-1.go.
+var repeatedUpload = regexp.MustCompile(`(-\d+)+\.go$`)
+
+// splitPlatformName returns the student and the uploaded name of a file from a course platform. For
+// any other name, student is "".
+func splitPlatformName(name string) (student, uploaded string) {
+	for _, pattern := range platformNames {
+		if m := pattern.FindStringSubmatch(name); m != nil {
+			return m[1], m[2]
+		}
+	}
+	return "", name
+}
+
+// studentOf returns the path of a file from a course platform up to the end of the student's name,
+// or "" for any other path.
+func studentOf(name string) string {
+	student, _ := splitPlatformName(filepath.Base(name))
+	if info, err := os.Stat(name); student == "" || err != nil || info.IsDir() {
+		return ""
+	}
+	return filepath.Join(filepath.Dir(name), student)
+}
+
+// submissionsOf returns one path and one name for each submission among the arguments. The Go files
+// of one student on a course platform are one submission, and each archive is one. A student's
+// other files, such as a report, get a row only if the student has nothing else.
+func submissionsOf(args []string) (paths, names []string, err error) {
+	hasCode := map[string]bool{}
+	for _, arg := range args {
+		if isGoFile(arg) || isArchive(arg) {
+			hasCode[studentOf(arg)] = true
+		}
+	}
+	var named []string // the paths from which the names come
+	for _, arg := range args {
+		switch student := studentOf(arg); {
+		case student == "" || isArchive(arg):
+			paths = append(paths, arg)
+			named = append(named, arg)
+		case slices.Contains(named, student):
+		case isGoFile(arg) || !hasCode[student]:
+			paths = append(paths, arg)
+			named = append(named, student)
+		}
+	}
+	names, err = Names(named)
+	return paths, names, err
+}
+
+// platformFiles returns the Go files of a student in the download of a course platform.
+func platformFiles(dir, student string) (files []looseFile) {
+	entries, _ := os.ReadDir(dir) // the caller reports that there are no files
+	count := map[string]int{}
+	for _, e := range entries {
+		owner, uploaded := splitPlatformName(e.Name())
+		if owner == student && isGoFile(uploaded) {
+			files = append(files, looseFile{path: filepath.Join(dir, e.Name()), name: uploaded})
+			count[repeatedUpload.ReplaceAllString(uploaded, ".go")]++
+		}
+	}
+	for i := range files {
+		// In part-1.go and part-2.go, the numbers are the student's own.
+		if original := repeatedUpload.ReplaceAllString(files[i].name, ".go"); count[original] == 1 {
+			files[i].name = original
+		}
+	}
+	return files
+}
+
+// expandPatterns replaces an argument such as download/* with its matches, because the shells of
+// Windows do not. It keeps an argument that names a file, or has no match.
+func expandPatterns(args []string) (paths []string) {
+	for _, arg := range args {
+		_, err := os.Lstat(arg)
+		matches, _ := filepath.Glob(arg) // an invalid pattern has no matches
+		matches = slices.DeleteFunc(matches, func(name string) bool { return strings.HasPrefix(filepath.Base(name), ".") })
+		if err == nil || len(matches) == 0 {
+			matches = []string{arg}
+		}
+		paths = append(paths, matches...)
+	}
+	return paths
+}

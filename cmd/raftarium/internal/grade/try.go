@@ -1,0 +1,97 @@
+package grade
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/cmd/raftarium/command/bare"
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/tests/exercises/lab"
+	"raftarium/web"
+)
+
+// TryCommand returns the command `raftarium try`.
+func TryCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "try SUBMISSION EXERCISE [ARGS...]",
+		Short: "Run the program of a submission's exercise, as its student would",
+		Long: `try builds the program of an exercise with the files of a submission, and runs
+it like the student's own 'go run ./tests/exercises/...'. The further arguments
+go to this program: a scenario to show in the visualizer, run, hunt or check.
+
+The submission is a folder, a zip file or a Go file, as for 'raftarium grade'.`,
+		Example: `  raftarium try download/alice 01-election
+  raftarium try download/bob.zip 02-replication failure.raft --at 1.2s
+  raftarium try download/bob.zip 02-replication check`,
+		DisableFlagParsing: true,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) > 0 && (args[0] == "--help" || args[0] == "-h") {
+				return cmd.Help()
+			}
+			if len(args) < 2 || !isExercise(args[1]) {
+				return bare.Misuse(fmt.Errorf("try needs a submission and an exercise, one of %s", strings.Join(exerciseNames(), ", ")))
+			}
+			if err := checkSubmissions(args[:1]); err != nil {
+				return bare.Misuse(err)
+			}
+			return try(cmd.Context(), args[0], args[1], args[2:])
+		},
+	}
+}
+
+func try(ctx context.Context, submission, exercise string, args []string) error {
+	source, err := web.FindSource()
+	if err != nil {
+		return err
+	}
+	temp, err := os.MkdirTemp("", "raftarium-try")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(temp)
+	b := newBuilder(source, temp)
+	found := b.newOpener([]string{exercise}).open(ctx, submission)
+	switch {
+	case found.unusable != "":
+		return bare.Misuse(fmt.Errorf("the submission %q %s", submission, found.unusable))
+	case found.lab != "":
+		return fmt.Errorf("the submission %q is a tree of the MIT labs: test it with 'raftarium lab'", submission)
+	}
+	if advice := misplaced(found.exercises, exercise); advice != "" {
+		return fmt.Errorf("%s of %s: %s", exercise, submission, advice)
+	}
+	folder := filepath.Join(found.exercises, exercise)
+	program, why, err := b.build(ctx, folder, exercise, false)
+	if err != nil {
+		return err
+	}
+	if why != "" {
+		return fmt.Errorf("%s of %s: %s", exercise, submission, why)
+	}
+	if err := b.share(submission, folder, exercise); err != nil {
+		return err
+	}
+	return bare.Instead(ctx, os.Stdin, program, args...)
+}
+
+// share sets the environment of a submission's program: the command that started it, and the files
+// for its page, which are the same as its own.
+func (b *builder) share(submission, folder, exercise string) error {
+	files, err := lab.StudentFiles(folder)
+	if err != nil {
+		return err
+	}
+	overlay, err := b.overlay(files, exercise)
+	if err != nil {
+		return err
+	}
+	return errors.Join(
+		os.Setenv(web.SourceVariable, b.root), os.Setenv(web.OverlayVariable, overlay),
+		os.Setenv(lab.CommandVariable, fmt.Sprintf("%s try %s %s", b.program, cli.Quote(submission), exercise)))
+}
