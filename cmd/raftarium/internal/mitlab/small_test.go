@@ -164,9 +164,11 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 	causes := map[string]string{
 		"stale-acknowledgements": "late reply", "old-snapshot": "late InstallSnapshot", "stale-leader": "earlier term",
 		"term-after-unlock": "is leader in term", "parallel-apply": "the test delays", "erased-snapshot": "no snapshot",
+		"unrecorded-vote": "empty votedFor",
 	}
 	for _, c := range []struct{ bug, test, rule string }{
 		{"second-vote", "election", judge.OneVote},
+		{"unrecorded-vote", "election", judge.OneVote},
 		{"unsaved-vote", "persistence", judge.Persistence},
 		{"unsaved-log", "persistence", judge.Persistence},
 		{"old-term", "figure8", judge.CommitRule},
@@ -234,6 +236,16 @@ func TestBadHabitsAreOnlyWarnings(t *testing.T) {
 			t.Errorf("%s: the command is %q", bug, open)
 		}
 	}
+}
+
+// The field contradicts the messages, but it must stay readable.
+func TestAnUnrecordedVoteIsAWarningWithItsLine(t *testing.T) {
+	s, failed := searched(t, small(t, "unrecorded-vote", 1, "election"))
+	w := s.report.Warnings
+	if failed != nil || len(s.report.Unread) > 0 || len(w) != 1 || w[0].Rule != "unrecorded vote" {
+		t.Fatalf("failed %v, unread %v, warnings %v", failed != nil, s.report.Unread, w)
+	}
+	expectBlame(t, "unrecorded-vote", &job.Finding{Lines: job.ReadLines(w[0].Lines)})
 }
 
 func TestAnUnstableLeaderIsAWarning(t *testing.T) {

@@ -32,6 +32,11 @@ func (j *judge) grants(e *tape.Event, term int) {
 		return // such a reply does not count as a vote in this term
 	}
 	s.termPromise = e
+	if e.Message.Fresh && s.state != nil && s.state.Term == term && s.state.Vote == tape.None {
+		j.unrecorded[e] = true
+		j.warn("unrecorded vote", "A server grants a vote, but its votedFor stays empty. Another candidate of this term may then get a second vote (§5.2).",
+			j.voteFact(e), j.unrecordedFact(e))
+	}
 	first, won := j.votes[key], j.leaders[term]
 	switch {
 	case won != nil && won.Server == e.Server:
@@ -61,8 +66,15 @@ func (j *judge) clearFact(e *tape.Event) job.Line {
 	return j.fact(e, e.State.VoteSite, "clears its vote without a new term")
 }
 
+func (j *judge) unrecordedFact(e *tape.Event) job.Line {
+	return j.fact(e, "", "has an empty votedFor after this vote")
+}
+
 func (j *judge) secondVote(first *tape.Event, firstFact job.Line, whom string, term int) {
 	e, lines := j.now, []job.Line{firstFact}
+	if j.unrecorded[first] {
+		lines = append(lines, j.unrecordedFact(first))
+	}
 	if boot := j.servers[e.Server].boot; boot != nil && boot.At > first.At {
 		lines = append(lines, j.fact(boot, "", "restarts"))
 	}

@@ -134,6 +134,8 @@ type judge struct {
 	votes    map[ballot]*tape.Event // by voter
 	received map[ballot]uint32      // the set of voters, by candidate
 	lastVote [tape.MaxServers]*tape.Event
+	// unrecorded has the granted votes after which votedFor was empty.
+	unrecorded map[*tape.Event]bool
 
 	entries   map[position]*stored
 	reached   map[ballot]int // highest index of the requests that a server got in a term
@@ -150,6 +152,7 @@ func Check(events []tape.Event, ours bool, reported *job.Finding) Verdict {
 	j := &judge{
 		ordered: ours, reported: reported, leaders: map[int]*tape.Event{}, votes: map[ballot]*tape.Event{}, received: map[ballot]uint32{},
 		entries: map[position]*stored{}, reached: map[ballot]int{}, committed: map[int]commitment{}, applies: map[int]*tape.Event{},
+		unrecorded: map[*tape.Event]bool{},
 	}
 	if slices.Contains(v.Unread, "log") {
 		j.wire = newWire(events)

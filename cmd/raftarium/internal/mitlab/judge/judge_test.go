@@ -79,3 +79,39 @@ func TestAMisreadLogIsRemovedAndNotJudged(t *testing.T) {
 		t.Errorf("judged %v, unread %v, state %+v", v.Judged, v.Unread, r.events[3].State)
 	}
 }
+
+// voteWith is like vote, for a server whose field votedFor then has a value.
+func (r *run) voteWith(field, voter, candidate, term int) *run {
+	r.events = append(r.events, tape.Event{Kind: tape.Change, Server: voter, State: &tape.State{Term: term, Vote: field}})
+	return r.vote(tape.RequestVote, voter, candidate, term)
+}
+
+func TestAnUnrecordedVoteIsAWarningOnlyIfTheFieldIsConfirmed(t *testing.T) {
+	for name, c := range map[string]struct {
+		run          *run
+		read, warned bool
+	}{
+		"recorded votes":           {newRun().voteWith(0, 2, 0, 1).voteWith(1, 2, 1, 2), true, false},
+		"an unrecorded vote":       {newRun().voteWith(0, 2, 0, 1).voteWith(tape.None, 2, 1, 2), true, true},
+		"the same, before others":  {newRun().voteWith(tape.None, 2, 0, 1).voteWith(1, 2, 1, 2), true, true},
+		"a field that is not used": {newRun().voteWith(tape.None, 2, 0, 1).voteWith(tape.None, 2, 1, 2), false, false},
+		"numbers from 1":           {newRun().voteWith(1, 1, 0, 1).voteWith(tape.None, 1, 2, 2), false, false},
+	} {
+		v := Check(c.run.events, true, nil)
+		read := !slices.Contains(v.Unread, "votedFor")
+		warned := slices.ContainsFunc(v.Warnings, func(f tape.Finding) bool { return f.Rule == "unrecorded vote" })
+		if v.Failure != nil || read != c.read || warned != c.warned {
+			t.Errorf("%s: failure %+v, unread %v, warnings %v", name, v.Failure, v.Unread, v.Warnings)
+		}
+	}
+}
+
+func TestASecondVoteNamesTheUnrecordedFirstOne(t *testing.T) {
+	v := Check(newRun().voteWith(0, 2, 0, 1).voteWith(tape.None, 2, 0, 2).voteWith(tape.None, 2, 1, 2).events, true, nil)
+	if v.Failure == nil || v.Failure.Finding.Rule != OneVote {
+		t.Fatalf("the failure is %+v", v.Failure)
+	}
+	if lines := v.Failure.Finding.Lines; len(lines) != 3 || lines[1].Text != "S3 has an empty votedFor after this vote" {
+		t.Errorf("the lines are %v", lines)
+	}
+}

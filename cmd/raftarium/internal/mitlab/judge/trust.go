@@ -29,6 +29,15 @@ type trust struct {
 	log              [2]evidence // without a snapshot, and with one
 	commit, relative evidence    // commitIndex as it is, and counted from the snapshot
 	next             evidence
+	// unrecorded is the number of granted votes after which the field votedFor was empty.
+	unrecorded int
+}
+
+// voteHolds reports whether the field votedFor has the number of a server. Another convention shows
+// as a different number. An empty field does not contradict this if it has recorded other votes:
+// it is then the Raft's mistake, which the judge must see.
+func (t *trust) voteHolds() bool {
+	return t.vote.differ == 0 && (t.unrecorded == 0 || t.vote.agree > 0)
 }
 
 func gather(events []tape.Event) (t trust) {
@@ -49,11 +58,19 @@ func gather(events []tape.Event) (t trust) {
 			case m.Request == tape.None:
 				t.request(m, s, &logs[e.Server])
 			case m.RPC == tape.RequestVote && m.OK && sent[m.Request].Term == s.Term:
-				t.vote.add(s.Vote == m.To)
+				t.grant(m, s)
 			}
 		}
 	}
 	return t
+}
+
+func (t *trust) grant(m *tape.Message, s *tape.State) {
+	if s.Vote == tape.None {
+		t.unrecorded++
+	} else {
+		t.vote.add(s.Vote == m.To)
+	}
 }
 
 func (t *trust) request(m *tape.Message, s *tape.State, log *tape.Log) {
@@ -90,7 +107,7 @@ func verify(events []tape.Event) (unread []string) {
 		if t.term.differ > 0 || s.Term < 0 {
 			s.Term = tape.Unknown
 		}
-		if t.vote.differ > 0 || s.Term < 0 {
+		if !t.voteHolds() || s.Term < 0 {
 			s.Vote = tape.Unknown
 		}
 		if t.role.differ > t.role.agree || s.Term < 0 {
