@@ -1,8 +1,18 @@
 package grade
 
 import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"runtime"
 	"strings"
 	"testing"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/tests/slow"
+	"raftarium/web"
 )
 
 func TestGradescopeGetsScoresAndReasonsWithoutSeeds(t *testing.T) {
@@ -13,5 +23,60 @@ func TestGradescopeGetsScoresAndReasonsWithoutSeeds(t *testing.T) {
 			t.Fatal(err)
 		}
 		expectSample(t, text.String(), sample)
+	}
+}
+
+// manualScripts returns the scripts setup.sh and run_autograder of the manual, without the download
+// of Go. Their folder /autograder becomes dir, and their checkout is this one.
+func manualScripts(t *testing.T, dir string) (setup, run string) {
+	t.Helper()
+	source, err := web.FindSource()
+	if err != nil {
+		t.Fatal(err)
+	}
+	page, err := os.ReadFile(filepath.Join(source.Dir, "docs", "teaching.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, section, _ := strings.Cut(string(page), "### Gradescope")
+	section = regexp.MustCompile(`(?m)^curl .*$`).ReplaceAllString(section, "")
+	section = strings.NewReplacer("/autograder/source/raftarium", cli.Quote(source.Dir), "/autograder", cli.Quote(dir)).Replace(section)
+	scripts := regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1)
+	if len(scripts) != 2 || strings.Contains(scripts[0][1], "https:") {
+		t.Fatalf("the scripts are %q", scripts)
+	}
+	return scripts[0][1], scripts[1][1]
+}
+
+func TestTheGradescopeScriptsOfTheManualWork(t *testing.T) {
+	slow.Test(t, "builds the grader and two programs")
+	if runtime.GOOS == "windows" {
+		t.Skip("the scripts are for Linux")
+	}
+	dir := filepath.Dir(tree(t, "results"))
+	setup, run := manualScripts(t, dir)
+	bash := func(script string) {
+		t.Helper()
+		if out, err := exec.CommandContext(t.Context(), "bash", "-c", script).CombinedOutput(); err != nil {
+			t.Fatalf("%v\n%s", err, out)
+		}
+	}
+	bash(setup)
+	reference := zipFolder(t, filepath.Join(submit(t, "alice", map[string]int{election: 1}, nil), election))
+	for _, c := range []struct {
+		upload []byte
+		score  int
+		output string
+	}{
+		{reference, 30, "30 of 30 points"},
+		{reference[:100], 0, `could not be graded: it has the archive "work.zip", which is incomplete`},
+	} {
+		write(t, filepath.Join(dir, "submission", "work.zip"), c.upload)
+		bash(run)
+		text, err := os.ReadFile(filepath.Join(dir, "results", "results.json"))
+		var results gradescopeResults
+		if err != nil || json.Unmarshal(text, &results) != nil || results.Score != c.score || !strings.Contains(results.Output, c.output) {
+			t.Errorf("want %d points and %q, got %s (%v)", c.score, c.output, text, err)
+		}
 	}
 }
