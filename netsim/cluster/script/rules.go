@@ -64,7 +64,7 @@ func (k *Known) rules() []string {
 
 // isRule reports whether a word has the form of a rule's name.
 func isRule(s string) bool {
-	return s != "" && strings.Trim(s, "abcdefghijklmnopqrstuvwxyz0123456789-") == "" && s[0] != '-'
+	return s != "" && strings.Trim(s, "abcdefghijklmnopqrstuvwxyz0123456789-_") == "" && s[0] != '-'
 }
 
 // checkRules checks names of rules. With full, its errors have no text, because the search for

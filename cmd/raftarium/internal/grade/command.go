@@ -39,7 +39,7 @@ func Command() *cobra.Command {
 	o := commandOptions{Options: Options{Limits: lab.DefaultLimits}}
 	cmd := &cobra.Command{
 		Use:   "grade SUBMISSION...",
-		Short: "Grade students' submissions, and write a table of their points",
+		Short: "Grade submissions",
 		Long: `grade builds each exercise with the student's files, and runs its tests with
 limits for time and memory. For each failed test it prints the reason, the seed,
 and the command that shows the failure in the visualizer.

@@ -20,7 +20,7 @@ import (
 func TryCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "try SUBMISSION EXERCISE [ARGS...]",
-		Short: "Run the program of a submission's exercise, as its student would",
+		Short: "Run one submission as its student would",
 		Long: `try builds the program of an exercise with the files of a submission, and runs
 it like the student's own 'go run ./tests/exercises/...'. The further arguments
 go to this program: a scenario to show in the visualizer, run, hunt or check.
