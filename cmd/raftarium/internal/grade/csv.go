@@ -39,11 +39,16 @@ func (s *Submission) csvRow(exercises []string) []string {
 			points[slices.Index(exercises, e.Name)] = strconv.Itoa(e.Points)
 		}
 	}
-	total, possible, note := strconv.Itoa(s.Points), strconv.Itoa(s.Of), ""
+	row := append([]string{textCell(s.Name)}, points...)
 	if reason := s.whyNotGraded(); reason != "" {
-		total, possible, note = "", "", textCell(reason)
+		return append(row, "", "", textCell(reason))
 	}
-	return slices.Concat([]string{textCell(s.Name)}, points, []string{total, possible, note})
+	// A teacher wants to check the 0 for a compile error, which may come from a missing file.
+	note := ""
+	if i := slices.IndexFunc(s.Exercises, func(e Exercise) bool { return e.Reason != "" }); i >= 0 {
+		note = textCell(s.Exercises[i].Name + ": " + s.Exercises[i].Reason)
+	}
+	return append(row, strconv.Itoa(s.Points), strconv.Itoa(s.Of), note)
 }
 
 // formulaStart matches text that a spreadsheet may take for a formula. In many countries, a

@@ -12,16 +12,17 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// class returns results of each kind: complete, with a failure, partly graded, and unusable.
+// class returns results of each kind: with a failed test, partly graded, unusable, and not compiled.
 func class() []Submission {
 	hello := task{name: "00-hello", results: []lab.Result{{Name: "leads", What: "it leads", Points: 4, Of: 4, Passed: true}}}
 	failed := task{name: election, results: []lab.Result{{Name: "stays", What: "it stays", Of: 30, Reason: "S1 & S2 lead", Seed: 987654, Replay: "raftarium try"}}}
 	broken := task{name: election, results: []lab.Result{{Name: "stays", Of: 30, Reason: "the disk is full"}}, failure: errors.New("full")}
-	all := []Submission{{Name: `Müller, "Jo"`}, {Name: "=1+1"}, {Name: "dave.zip", Unusable: "it is empty"}}
+	all := []Submission{{Name: `Müller, "Jo"`}, {Name: "=1+1"}, {Name: "dave.zip", Unusable: "it is empty"}, {Name: "erin"}}
 	all[0].add(&hello)
 	all[0].add(&failed)
 	all[1].add(&hello)
 	all[1].add(&broken)
+	all[3].add(&task{name: election, results: []lab.Result{{Name: "stays", Of: 30, Reason: "it does not compile"}}})
 	return all
 }
 
@@ -39,7 +40,7 @@ func TestTheTableLeavesPointsEmptyThatCouldNotBeGraded(t *testing.T) {
 	if err := WriteCSV(&text, class()); err != nil {
 		t.Fatal(err)
 	}
-	if strings.Count(text.String(), "\r\n") != 4 {
+	if strings.Count(text.String(), "\r\n") != 5 {
 		t.Errorf("the lines do not end with CR LF: %q", &text)
 	}
 	expectSample(t, text.String(), "grades.csv")
