@@ -38,6 +38,7 @@ func (w *World) livenessCluster() *liveness.Cluster {
 		c.Leader = l.id
 		c.LeaderTerm = l.status.Term
 	}
+	var campaigners liveness.Set
 	for i := range w.servers {
 		s := &w.servers[i]
 		c.Term = max(c.Term, s.status.Term)
@@ -47,9 +48,13 @@ func (w *World) livenessCluster() *liveness.Cluster {
 		if s.up {
 			c.Voters |= votersOf(&s.status.Config)
 		}
+		if s.up && w.mayCampaignAsNonvoter(s) {
+			campaigners = campaigners.With(s.id)
+		}
 	}
 	c.Voters &= c.Present
 	c.Nonvoters = c.Present &^ c.Voters
+	c.Voters |= campaigners
 	if !on(rulename.OnlyVotersStand) {
 		c.Voters = c.Present
 	}
@@ -63,6 +68,21 @@ func (w *World) livenessCluster() *liveness.Cluster {
 	}
 	return c
 }
+
+// mayCampaignAsNonvoter reports whether a running server may start elections, although its
+// configuration gives it no vote. A former voter may do so until it knows that this configuration is
+// committed (dissertation 4.2.2). A restart erases that knowledge.
+func (w *World) mayCampaignAsNonvoter(s *server) bool {
+	return hasUncommittedConfig(&s.status) && w.wasVoter(s)
+}
+
+// wasVoter reports whether a server has been a voter, and is none by its own configuration.
+func (w *World) wasVoter(s *server) bool {
+	return w.everVoters&liveness.SetOf(s.id) != 0 && !s.status.Config.IsVoter(s.id)
+}
+
+// hasUncommittedConfig reports whether a server does not know that its configuration is committed.
+func hasUncommittedConfig(st *raft.Status) bool { return st.ConfigIndex > st.Commit }
 
 // votersOf returns the old and the new voters.
 func votersOf(c *raft.Config) liveness.Set {
@@ -81,7 +101,11 @@ func (w *World) upSet() liveness.Set {
 }
 
 // updateLiveness tells the judge which progress is required from now on.
-func (w *World) updateLiveness() { w.liveness.Update(w.livenessCluster(), w.judge) }
+func (w *World) updateLiveness() {
+	c := w.livenessCluster()
+	w.everVoters |= c.Present &^ c.Nonvoters
+	w.liveness.Update(c, w.judge)
+}
 
 // faultOf returns the kind of disturbance of an action that restarts the bounds.
 func faultOf(a script.Action) liveness.Fault {

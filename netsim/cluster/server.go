@@ -535,6 +535,7 @@ func (s *server) statusWithLog() *raft.Status {
 func (w *World) inspect(s *server) {
 	st := &s.status
 	role, term := st.Role, st.Term
+	hadUncommittedConfig := hasUncommittedConfig(st)
 	w.obs.inspecting(st)
 	st.NoLog = true // see statusWithLog
 	s.raft.Inspect(st)
@@ -544,6 +545,9 @@ func (w *World) inspect(s *server) {
 		if role == raft.Leader || st.Role == raft.Leader {
 			w.updateLiveness()
 		}
+	}
+	if hadUncommittedConfig && !hasUncommittedConfig(st) && w.wasVoter(s) {
+		w.updateLiveness() // it can no longer disturb the majority
 	}
 	w.obs.status(s)
 }

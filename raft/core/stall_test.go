@@ -234,3 +234,19 @@ func TestClustersWithSlowDisksKeepTheirPromisesUnderChaos(t *testing.T) {
 		t.Errorf("only %d leaders yielded", yields)
 	}
 }
+
+// The write of a snapshot hangs on S2. Its log is complete, but it could not even store its own vote.
+func TestTransferWithoutATargetAvoidsAHangingDisk(t *testing.T) {
+	b := newBench(3)
+	n := b.elect(1)
+	b.intervals(n, 1)
+	b.hang(2)
+	b.compact(b.nodes[1], 1)
+	b.intervals(n, 12)
+	h := b.transfer(n, raft.None)
+	if n.st.Transferee != 3 {
+		t.Fatalf("transferee %v, want s3", n.st.Transferee)
+	}
+	b.settle()
+	b.outcome(t, h, raft.Done, 3)
+}

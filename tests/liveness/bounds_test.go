@@ -17,10 +17,11 @@ import (
 
 func TestVerdictsNearTheBounds(t *testing.T) {
 	for name, progress := range map[string]check.Answer{
-		"outage-beside-a-slow-disk.txt":  check.Unknown,
-		"link-behind-a-slow-message.txt": check.Yes,
-		"many-dead-servers.txt":          check.Yes,
-		"takeover.txt":                   check.Yes,
+		"outage-beside-a-slow-disk.txt":   check.Unknown,
+		"link-behind-a-slow-message.txt":  check.Yes,
+		"dead-servers-and-slow-disks.txt": check.Yes,
+		"many-dead-servers.txt":           check.Yes,
+		"takeover.txt":                    check.Yes,
 	} {
 		t.Run(name, func(t *testing.T) {
 			sc := load(t, "bounds/"+name)

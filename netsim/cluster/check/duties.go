@@ -17,7 +17,8 @@ import (
 // promises nothing in the present network, or if faults keep restarting the bound.
 //
 // Leadership transfers and requested changes of membership must end too. They are watched, and
-// never violated, because a leader may have reasons to refuse them.
+// never violated, because a leader may have reasons to refuse them. So is the time without a leader
+// (leaderless.go).
 
 // Duties describes the progress that a cluster owes. The zero value requires nothing.
 type Duties struct {
@@ -37,11 +38,16 @@ type Duties struct {
 	// Slow means that a follower may need longer than Commit to catch up. While nothing is
 	// committed, each of its steps then restarts the bounds.
 	Slow bool
+	// Election is the longest time without a leader that allows the verdict Yes. It is 0 while a
+	// leader is connected to a majority.
+	Election time.Duration
 }
 
 // Require sets the duties of the cluster from now on.
 func (j *Judge) Require(d *Duties) {
 	p := &j.progress
+	p.leaderless.measure(j.now, &p.Duties)
+	p.Election = d.Election // a change of this bound alone does not affect the others
 	if *d == p.Duties {
 		return
 	}

@@ -55,6 +55,7 @@ type progress struct {
 	// pending is a duty that took unusually long at the last check. overdue is the first one that
 	// exceeded its bound without a violation.
 	pending, overdue lateDuty
+	leaderless       leaderless
 
 	nextClientCheckAt netsim.Time // time of the next check of clients.go, or never
 	longestWait       longWait    // the longest stall of a client beside a majority
@@ -252,10 +253,18 @@ func (j *Judge) progressSoFar() Answer {
 	case j.unjudged[propertyIndex(Progress)]:
 	case j.progress.stalled:
 		return No
-	case j.progress.moved && j.progress.longestWait.length == 0 && j.progress.pending.duty == "" && j.progress.overdue.duty == "" && !j.clientStalls():
+	case j.progress.moved && !j.hasUnusualDelay():
 		return Yes
 	}
 	return Unknown
+}
+
+// hasUnusualDelay reports whether a client, a duty or an election has taken too long for the verdict Yes.
+func (j *Judge) hasUnusualDelay() bool {
+	p := &j.progress
+	lateClient := p.longestWait.length > 0 || j.clientStalls()
+	lateMajority := p.pending.duty != "" || p.overdue.duty != ""
+	return lateClient || lateMajority || j.lateElection().duty != ""
 }
 
 // addOverdue adds a violation to a final verdict if a deadline expires with the end of the run.
@@ -300,7 +309,8 @@ func (j *Judge) FinalWith(e Ending) Verdict {
 		j.addStallAtEnd(&v, &e)
 	}
 	if v.Judges(Progress) && v.Progress == Unknown {
-		v.Stall = cmp.Or(j.longestWait(), j.progress.overdue.String(), j.progress.pending.String())
+		election := j.lateElection()
+		v.Stall = cmp.Or(j.longestWait(), j.progress.overdue.String(), j.progress.pending.String(), election.String())
 	}
 	if v.Progress == Yes && j.progress.Group != 0 && e.ChangeWaited > j.cfg.Bound {
 		late := lateDuty{duty: changeWaited, from: j.now.Add(-e.ChangeWaited), to: j.now, cause: e.ChangeObstacle}

@@ -3,6 +3,7 @@ package history
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -139,7 +140,39 @@ func (r *reader) addBetweenBars(o Op, text string) error {
 	if !closed {
 		return errQuote
 	}
-	return r.addOperation(o, words)
+	joined := slices.IndexFunc(words, hasInnerStrokes)
+	if joined < 0 {
+		return r.addOperation(o, words)
+	}
+	if r.addOperation(o, splitAtStrokes(words)) == nil {
+		return nil
+	}
+	if err := r.addOperation(o, words); err != nil {
+		return err
+	}
+	r.noteReading("%s in line %d is read with its strokes. If that is intended, put it in quotes.", quoteStart(words[joined].text), o.Line)
+	return nil
+}
+
+// innerStrokes is a piece of an operation's line between two words, as in "|--put x 1--ok--|". A single
+// hyphen is none, because it can be the sign of a number or a part of a value. A word processor
+// replaces two hyphens with a long dash.
+var innerStrokes = regexp.MustCompile(`[-–—−─_]{2,}|\b[–—─]`)
+
+func hasInnerStrokes(w word) bool { return !w.quoted && innerStrokes.MatchString(w.text) }
+
+// splitAtStrokes divides the words without quotes at the pieces of the line.
+func splitAtStrokes(words []word) (parts []word) {
+	for _, w := range words {
+		if !hasInnerStrokes(w) {
+			parts = append(parts, w)
+			continue
+		}
+		for part := range strings.FieldsSeq(innerStrokes.ReplaceAllString(w.text, " ")) {
+			parts = append(parts, word{text: part})
+		}
+	}
+	return parts
 }
 
 // skipRemark accepts text outside the bars only as a remark in parentheses at the end of a row.

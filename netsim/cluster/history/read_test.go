@@ -55,6 +55,8 @@ func TestTablesAsPeopleSaveThem(t *testing.T) {
 
 func TestDiagramsTakeTheirTimesFromTheColumns(t *testing.T) {
 	for text, want := range map[string]string{
+		"C1: |--put x 1--ok--| |--get x -> -1--|":              "C1 5 21 Put(x,1)\nC1 23 39 Get(x)=\"-1\"\n",
+		"C1: |-put x a--b-| |-put x \"a--ok\"-|":               "C1 5 18 Put(x,\"a--b\")\nC1 20 36 Put(x,\"a--ok\")\n",
 		"C1: |-Wx1-|  |--Rx2--|":                               "C1 5 11 Put(x,1)\nC1 14 22 Get(x)=2\n",
 		"|-Wx1-||Rx?|\n  ├─Get(x) -> 1─┤ (a retry)":            "C1 1 7 Put(x,1)\nC1 8 12 Get(x)=?\nC2 3 17 Get(x)=1\n",
 		"A: |-Wx1-...  |-Rx\"\"-|\nB:  [--cas(x,1,2)-->":       "A 4 - Put(x,1)\nA 15 22 Get(x)=\"\"\nB 5 - CAS(x,1,2)\n",

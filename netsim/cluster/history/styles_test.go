@@ -112,6 +112,11 @@ func onlyWrites(suffix string) func(plainOp) string {
 	}
 }
 
+// withStrokes replaces a part of each operation with strokes.
+func withStrokes(part, strokes string) func(plainOp) string {
+	return func(o plainOp) string { return strings.ReplaceAll(longCall(o), part, strokes) }
+}
+
 var (
 	plainTable   = tableRow("c%d %d %d %s")
 	plainDiagram = diagramRow("CN: ", "|", "-", "|")
@@ -130,6 +135,11 @@ var styles = []style{
 	{name: "diagram", exact: true, call: shortCall("x"), row: plainDiagram},
 	{name: "diagram of calls", exact: true, call: functionCall, row: diagramRow("", "[", "-", "]")},
 	{name: "box drawing", exact: true, call: longCall, row: diagramRow("Client N: ", "├", "─", "┤")},
+	{name: "strokes before ok", exact: true, call: onlyWrites("--ok"), row: plainDiagram},
+	{name: "a long dash before ok", exact: true, call: onlyWrites("—OK"), row: plainDiagram},
+	{name: "strokes between all words", exact: true, call: withStrokes(" ", "---"), row: plainDiagram},
+	{name: "strokes before a result", exact: true, call: withStrokes(" -> ", "--"), row: plainDiagram},
+	{name: "long arrows", exact: true, call: withStrokes(" -> ", "-->"), row: plainDiagram},
 	{name: "register", exact: true, keyless: true, call: registerCall, row: plainDiagram, initial: "initial %s\n"},
 	{name: "register in a table", exact: true, keyless: true, call: registerCall, row: plainTable, initial: "x = %s\n"},
 	{name: "declared without keys", exact: true, keyless: true, call: shortCall(""), row: plainDiagram, head: "keys none\n", initial: "initial %s\n"},
@@ -138,6 +148,7 @@ var styles = []style{
 	{name: "full stop after a write", call: onlyWrites("."), row: plainTable},
 	{name: "exclamation mark", call: onlyWrites("!"), row: plainTable},
 	{name: "remarks", call: onlyWrites(" (slow)"), row: plainTable},
+	{name: "unknown word after strokes", call: onlyWrites("--slow"), row: plainDiagram},
 	{name: "units", call: longCall, row: tableRow("c%d %dms %dms %s")},
 	{name: "numbered rows", call: longCall, row: tableRow("%[1]d c%[1]d %d %d %s")},
 	{name: "further column", call: longCall, row: tableRow("c%d 1 %d %d %s")},

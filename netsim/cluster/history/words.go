@@ -47,6 +47,10 @@ func split(line string) (words []word, closed bool) {
 		r := text[i]
 		twoPartArrow := strings.ContainsRune("-=–", r) && i+1 < len(text) && text[i+1] == '>'
 		switch {
+		case beginsLongArrow(text, i):
+			i += slices.Index(text[i:], '>')
+			words = append(words, word{text: arrow})
+			inWord = false
 		case twoPartArrow, strings.ContainsRune("→⇒⟶", r):
 			words = append(words, word{text: arrow})
 			inWord = false
@@ -73,6 +77,15 @@ func split(line string) (words []word, closed bool) {
 		}
 	}
 	return words, true
+}
+
+// beginsLongArrow reports whether an arrow with several hyphens, such as "-->", begins at index i.
+func beginsLongArrow(text []rune, i int) bool {
+	if i > 0 && text[i-1] == '-' {
+		return false
+	}
+	hyphens := slices.IndexFunc(text[i:], func(r rune) bool { return r != '-' })
+	return hyphens > 1 && text[i+hyphens] == '>'
 }
 
 // readQuoted returns the content of the quotes at the start of text, and their length with both quotes.

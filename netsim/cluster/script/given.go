@@ -188,7 +188,7 @@ func (g Given) check(n int) (header string, err *Error) {
 	}
 	err = &Error{Want: "these logs are impossible. " + c.String() + g.table(n, c.Cells), nth: 1}
 	if hint := g.digitsHint(); hint != "" {
-		err.Want += "\n " + hint
+		err.Want += "\n  " + hint
 	} else if term := g.betterTerm(n, c); term != 0 {
 		err.Want += "\n  " + termAdvice(term)
 	}

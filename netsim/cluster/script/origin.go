@@ -50,9 +50,6 @@ func (s *Scenario) Origin() (Origin, error) {
 			o.Reason += fmt.Sprintf(" The logs are possible if all current terms are %d.", free.Terms[0])
 		}
 	}
-	if o.Impossible {
-		o.Reason += g.digitsHint()
-	}
 	return s.withLeaders(o), nil
 }
 
@@ -100,14 +97,15 @@ func termAdvice(term raft.Term) string {
 	return fmt.Sprintf("The logs are possible if the current terms are %d: write a line like `term s1 %[1]d` for each server.", term)
 }
 
-// digitsHint returns a blank and a sentence if a log may be several terms without blanks, or "".
+// digitsHint returns a sentence if a log may be several terms without blanks, or "". A current term that
+// is as high as the entry's shows that the digits are one term.
 func (g Given) digitsHint() string {
 	for i, log := range g.Logs {
-		if len(log) != 1 {
+		if len(log) != 1 || g.Terms[raft.ID(i+1)] >= log[0] {
 			continue
 		}
 		if digits := strings.Split(fmt.Sprint(log[0]), ""); len(digits) > 1 && slices.IsSorted(digits) {
-			return fmt.Sprintf(" S%d has one entry, of term %d. For %d entries, write `log s%[1]d %[4]s`.", i+1, log[0], len(digits), strings.Join(digits, " "))
+			return fmt.Sprintf("S%d has one entry, of term %d. For %d entries, write `log s%[1]d %[4]s`.", i+1, log[0], len(digits), strings.Join(digits, " "))
 		}
 	}
 	return ""
@@ -134,11 +132,11 @@ func (s *Scenario) Warnings() []string {
 	facts := s.Source.readRows()
 	warnings = append(warnings, conflictWarnings(facts.conflict)...)
 	if o := g.origin(n, false); o.Impossible {
-		text := "Raft cannot produce these logs. " + o.Reason + g.digitsHint()
+		text := "Raft cannot produce these logs. " + o.Reason
 		if free := g.origin(n, true); free.Possible && free.Terms[0] <= MaxGivenTerm {
-			text = "Raft cannot produce these logs with these current terms. " + termAdvice(free.Terms[0]) + g.digitsHint()
+			text = "Raft cannot produce these logs with these current terms. " + termAdvice(free.Terms[0])
 		} else if !free.Impossible {
-			text = "Raft cannot produce these logs with these current terms. " + o.Reason + g.digitsHint()
+			text = "Raft cannot produce these logs with these current terms. " + o.Reason
 		}
 		warnings = append(warnings, text)
 	}

@@ -140,12 +140,14 @@ type rowFacts struct {
 	conflict string    // sentences on different commands in one entry, or ""
 	leaders  []raft.ID // the servers with this label
 	remarks  []string  // sentences on the reading of the rows
+
+	isPicture bool // the file has only rows
 }
 
 // readRows returns the facts of a picture, or of the rows among the header lines of a scenario.
 func (s Source) readRows() (facts rowFacts) {
 	if p, ok, _ := s.picture(); ok {
-		facts = rowFacts{conflict: p.Conflict, leaders: p.Leaders, remarks: p.Remarks}
+		facts = rowFacts{conflict: p.Conflict, leaders: p.Leaders, remarks: p.Remarks, isPicture: true}
 		if len(p.Down) > 0 {
 			facts.remarks = append(facts.remarks, fmt.Sprintf("The run begins with `%v`.", crashOf(p.Down)))
 		}
@@ -183,5 +185,10 @@ func (s Source) readRows() (facts rowFacts) {
 // rowRemarks returns the first hole in the given logs, or "", and sentences on the reading of their rows.
 func (s *Scenario) rowRemarks() (hole string, remarks []string) {
 	facts := s.Source.readRows()
-	return facts.hole, append(facts.remarks, s.Config.Given.leaderRemarks(facts.leaders)...)
+	remarks = append(facts.remarks, s.Config.Given.leaderRemarks(facts.leaders)...)
+	// A picture has its own notation for terms with several digits.
+	if hint := s.Config.Given.digitsHint(); hint != "" && !facts.isPicture {
+		remarks = append(remarks, hint)
+	}
+	return facts.hole, remarks
 }

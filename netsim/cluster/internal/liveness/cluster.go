@@ -42,7 +42,8 @@ type Cluster struct {
 	Present Set       // the servers on the network, which excludes former members
 	Voters  Set       // the servers that may vote or campaign
 	Term    raft.Term // the highest term
-	// Nonvoters are voters in no configuration, such as learners. With a seeded bug, they may campaign.
+	// Nonvoters are voters in no configuration, such as learners. They may still campaign, and are then
+	// in Voters too: with a seeded bug, or if they were voters and do not know that this has ended.
 	Nonvoters Set
 	// Leader leads the highest term that has a leader, LeaderTerm. It is None if no server leads.
 	Leader     raft.ID

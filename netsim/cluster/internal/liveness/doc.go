@@ -17,7 +17,12 @@
 //   - A stable leader (stableleader.go): it is linked to a majority. It needs no election, so it must
 //     commit even if the timing requirement does not hold. Example: the leader after "disk 700ms".
 //
-// Each fault restarts the bounds of a violation.
+// A former voter counts as a voter while it may campaign. It may do so until it knows that its
+// removal is committed, and so again after each restart.
+//
+// Each fault restarts the bounds of a violation. Without a rule of the kind cost, such as fast-backup,
+// the leader may need a round trip for each entry of a log that it repairs. Each such step restarts
+// the bounds too.
 //
 // # The bounds
 //
@@ -36,16 +41,51 @@
 // three requests to each server (2.25 s), and twelve round trips with their writes (0.25 s), which
 // is 5.5 s. If a server outside the majority has a slow disk, it may be a leader whose writes hang.
 // The bound then grows by the 13 election timeouts of a takeover, to 9.4 s. While the cluster keeps
-// its leader or keeps committing, 2 s replace the ten election timeouts, which gives 4.5 s.
+// its leader or keeps committing, 2 s replace the ten election timeouts, which gives 4.5 s. The reply
+// "expired" does not end a wait. A client has this bound only while all of these conditions hold:
 //
-// The usual bound (usual.go) is the longest wait of a client that still allows the verdict Yes. The
-// bounds above decide violations, so they must be generous. This one must be tight, and a wait between
-// the two is not judged. It is 4.5 s, and grows by about four times each delay of the quickest
-// majority that the client reaches, while this majority has a leader or can elect one. No fault
-// restarts it, and no fault outside this majority extends it. Only while the leader's writes hang, up
-// to 13 election timeouts (3.9 s) of a wait do not count.
+//   - It reaches the present leader, or else a healthy majority and every other server that could
+//     become leader. Servers do not forward requests.
+//   - If it must wait for an election, no other server can disturb the majority. Either they are cut
+//     off, or pre-vote, leader-stickiness and check-quorum are on.
+//   - Other clients cannot starve it. The setting "sessions" is unset or at least the number of
+//     clients, and the setting "uncommitted" is unset.
 //
 // The final bound (ending.go) applies to a stall that lasts to the end of the run, even without the
 // timing requirement. With "latency 200ms", no election succeeds, and a run of 2 s or more ends with
 // a violation that suggests longer timeouts.
+//
+// # The bounds for Yes
+//
+// The bounds above decide violations, so they must be generous. Those for the verdict Yes must be
+// tight, and a delay between the two is not judged. No fault restarts them, and time without a healthy,
+// connected majority pauses their count.
+//
+// The usual bound (usual.go) limits the wait of a client. It is 4.5 s: 2 s for timers (or four election
+// timeouts, if that is more), 2.25 s to find the leader, and 0.25 s for messages and writes. Only the
+// quickest majority that the client reaches can extend the last part:
+//
+//   - While the client reaches a leader that is as quick as this majority, the part covers two
+//     requests: one to register a session, and the operation. That is four times the sum of the client's
+//     latency, the servers' latency and the time of a write. So writes of 1 s give a bound of 8.4 s.
+//     Without a rule of the kind cost, each other operation adds a commit.
+//   - Without such a leader, the part is 14 times the majority's slowest message or write, which
+//     includes an election. A majority that is too slow for an election gets no extra time.
+//
+// While the leader's writes hang and a quicker majority exists, up to 13 election timeouts (3.9 s) of a
+// wait do not count. While the client has no client bound, for example because messages are lost, 2 s of
+// continuous waiting beside a majority rule out Yes, whatever the links and disks.
+//
+// Example: in tests/liveness/testdata/bounds/outage-beside-a-slow-disk.txt, a leader with a hanging
+// disk blocks three healthy servers for 44 s. The fifth server has a slow disk and could become leader,
+// so it extends the client bound, and there is no violation. It does not extend the usual bound, because
+// the three are a majority without it. So the run is not judged.
+//
+// The election bound (usual.go) limits the time in which a healthy, connected majority has no leader,
+// even if no client waits. It is ten election timeouts (3 s), and at least [Bound].
+//
+// At the end of a run, a client that has waited for 2 s rules out Yes, and so does a connected follower
+// that is over 2 s behind. A follower whose own link or disk is slower than the majority's may be further
+// behind, by the time that these need. A transfer of leadership that does not end rules out Yes too, and
+// so does a change of membership that is given up.
 package liveness

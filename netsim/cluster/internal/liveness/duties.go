@@ -29,6 +29,8 @@ func (m *Monitor) duties(o *observation, obstacle string) *check.Duties {
 		Group:  uint32(group),
 		Commit: o.commitBound(t, group),
 		Slow:   !m.majority.mustElect || m.majority.splitVoteTime > 0,
+
+		Election: o.electionBound(),
 	}
 	for id := range group.all() {
 		follower := o.replicationTiming(leader, id)

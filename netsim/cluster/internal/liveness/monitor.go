@@ -63,7 +63,7 @@ func (m *Monitor) Disturb(f Fault) { m.pendingFault = max(m.pendingFault, f) }
 func (m *Monitor) Written(n netsim.NodeID) bool { return m.disks.endWrite(raft.ID(n)) }
 
 // Update tells the judge which progress is required from now on. Call it after each action, each
-// change of a configuration, and whenever a server begins or ceases to lead.
+// change of a configuration or of Cluster.Voters, and whenever a server begins or ceases to lead.
 func (m *Monitor) Update(c *Cluster, j Judge) {
 	m.disks.update(c)
 	o := observe(c, &m.disks.times)

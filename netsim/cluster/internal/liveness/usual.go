@@ -11,7 +11,7 @@ import (
 )
 
 // This file sets the usual bound: the longest wait of a client that still allows the verdict Yes.
-// check/longwait.go checks it.
+// check/longwait.go checks it. It also sets the election bound, which check/leaderless.go checks.
 //
 // The client bound of access.go cannot serve for this. It must cover all that a correct Raft may do,
 // so it grows with the faults of any server that may lead. Such a fault would then excuse a stall
@@ -54,6 +54,18 @@ func (m *Monitor) setUsualBound(o *observation, c *Client, reached Set, a *check
 	if leaderHangs {
 		a.Takeover = takeoverTimeouts * quickest.longestTimeout()
 	}
+}
+
+// electionBound returns the longest time without a leader that allows the verdict Yes, or 0 if a
+// leader is linked to a majority. As in the usual bound, wrong clocks earn no time. Neither do slow
+// links and disks: an election that outlasts its timeout fails.
+func (o *observation) electionBound() time.Duration {
+	hasLeader := o.Leader != raft.None && o.isMajority(o.links.Of(o.Leader))
+	if hasLeader || o.Recorded {
+		return 0
+	}
+	withRightClocks := timing{Timing: o.Config.Timing}
+	return max(Bound, electionTimeouts*withRightClocks.longestTimeout())
 }
 
 // workOfLeader returns the time for the messages and writes with which a leader serves a client.

@@ -1,0 +1,54 @@
+package check
+
+import (
+	"cmp"
+	"time"
+
+	"raftarium/netsim"
+)
+
+// A majority that stays without a leader for longer than Duties.Election rules out the verdict Yes.
+// The waits of the clients cannot show this: a client may have no operation, or give each one up early.
+//
+// The time counts like the wait of a client (longwait.go). Faults do not restart it, and time without a
+// healthy, connected majority pauses it.
+
+// leaderless measures the periods without a leader.
+type leaderless struct {
+	meter   waitMeter // of the time since the last leader
+	longest longWait  // the longest period that has exceeded its bound
+}
+
+// measure adds the time up to now. The duties must have applied since the last call.
+func (l *leaderless) measure(now netsim.Time, d *Duties) {
+	hasLeader := d.Group != 0 && d.Election == 0
+	if hasLeader {
+		l.meter = waitMeter{start: now, measuredTo: now}
+		return
+	}
+	l.meter.measure(l.meter.start, now, &Access{Majority: d.Group, UsualBound: d.Election, Obstacle: d.Obstacle})
+	if d.Group != 0 && l.meter.used >= wholeBound {
+		l.longest.extend(0, l.meter.countedFrom, now, &l.meter)
+	}
+}
+
+// lateElection returns the longest period without a leader that rules out the verdict Yes, or the
+// zero value.
+func (j *Judge) lateElection() lateDuty {
+	l := j.progress.leaderless // a verdict must not change the judge
+	l.measure(j.now, &j.progress.Duties)
+	period := &l.longest
+	if period.length == 0 {
+		return lateDuty{}
+	}
+	usual := "an election usually needs less time"
+	if bound := period.meter.longestBound; bound <= period.length {
+		usual = "an election usually needs at most " + bound.Round(time.Millisecond).String()
+	}
+	return lateDuty{
+		duty:  "a healthy majority had no leader",
+		from:  period.from,
+		to:    period.from.Add(period.length),
+		cause: cmp.Or(period.obstacle, usual),
+	}
+}

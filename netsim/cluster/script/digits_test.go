@@ -1,0 +1,28 @@
+package script_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster/script"
+)
+
+func TestDigitsThatAreReadAsOneTermGetANote(t *testing.T) {
+	const note = "S1 has one entry, of term 112. For 3 entries, write `log s1 1 1 2`."
+	for text, want := range map[string]bool{
+		"log s1 112\nlog s2 11\nlog s3 1": true,
+		"servers 1\nlog s1 112":           true,
+		"log s1 1 1 2\nlog s2 1 1":        false,
+		"log s1 112\nterm s1 112":         false,
+		"S1: [112]\nS2: [112]":            false,
+	} {
+		sc, err := script.Parse(strings.NewReader(text), "logs")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if slices.Contains(sc.Remarks(), note) != want || slices.Contains(sc.Warnings(), note) != want {
+			t.Errorf("%s\nhas the remarks %q and the warnings %q", text, sc.Remarks(), sc.Warnings())
+		}
+	}
+}
