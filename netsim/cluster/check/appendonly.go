@@ -18,6 +18,6 @@ func (j *Judge) checkAppendOnly(id raft.ID, s *server, save *raft.Save, last int
 	}
 	if s.requested.len() < last || j.chain(&s.requested, last) != end {
 		j.fail(LeaderAppendOnly, id, "%v, which leads term %d, changed its own log from index %d on, where it ended at index %d",
-			id, term, save.From, last)
+			id, term, save.From, last).locate(save.From)
 	}
 }

@@ -22,7 +22,7 @@ func (j *Judge) checkLeaderComplete(id raft.ID, s *server, r *leadership) {
 	if at := min(r.committedBefore, j.committed.n); !j.hasCommitted(&s.requested, at) {
 		miss := j.firstMissing(&s.requested, at)
 		j.citeFirstApply(miss, j.fail(LeaderCompleteness, id, "%v leads term %d without the committed entry at index %d (applied first: %v)",
-			id, r.term, miss, j.appliedFirst(miss)))
+			id, r.term, miss, j.appliedFirst(miss)).locate(raft.Index(miss)))
 	}
 }
 
@@ -44,7 +44,7 @@ func (j *Judge) checkHighestLeader(at int) {
 			}
 			miss := j.firstMissing(&s.requested, at)
 			j.fail(LeaderCompleteness, r.leader, "the entry at index %d was committed (applied first: %v), but %v, which leads term %d, does not have it",
-				miss, j.appliedFirst(miss), r.leader, r.term).cite(r.since, "%v began to lead term %d", r.leader, r.term)
+				miss, j.appliedFirst(miss), r.leader, r.term).locate(raft.Index(miss)).cite(r.since, "%v began to lead term %d", r.leader, r.term)
 		}
 		return
 	}

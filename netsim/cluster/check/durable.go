@@ -39,7 +39,7 @@ func (j *Judge) checkAckIsDurable(id raft.ID, s *server, to raft.ID, m *raft.App
 		j.fail(AckDurable, id, "%v acknowledged entries in term %d, but its disk knows only term %d", id, m.Term, s.state.Term)
 	}
 	if m.Index > raft.Index(s.durable.len()) {
-		j.fail(AckDurable, id, "%v acknowledged index %d in term %d, but its durable log ends at index %d", id, m.Index, m.Term, s.durable.len())
+		j.fail(AckDurable, id, "%v acknowledged index %d in term %d, but its durable log ends at index %d", id, m.Index, m.Term, s.durable.len()).locate(m.Index)
 		return
 	}
 	if to < 1 || int(to) > len(j.servers) {
@@ -51,7 +51,7 @@ func (j *Judge) checkAckIsDurable(id raft.ID, s *server, to raft.ID, m *raft.App
 	}
 	at := int(m.Index)
 	if !j.matchesLeaderLog(l, at, &s.durable) {
-		j.fail(AckDurable, id, "%v acknowledged index %d to %v in term %d, but its log up to there is not that of the leader", id, at, to, m.Term)
+		j.fail(AckDurable, id, "%v acknowledged index %d to %v in term %d, but its log up to there is not that of the leader", id, at, to, m.Term).locate(m.Index)
 	}
 }
 
@@ -80,11 +80,11 @@ func (j *Judge) checkOnMajority(id raft.ID, at int) {
 	if c, ok := j.committable(id, at, set); !ok {
 		if own := &j.servers[id-1].requested; own.len() >= at && !j.hasCommitted(own, at) { // the entry itself may be on all disks
 			j.fail(AckDurable, id, "%v applied index %d (term %d), but the committed log up to there is complete on %s, fewer than a majority",
-				id, at, j.appliedFirst(at).term, c.countText(set))
+				id, at, j.appliedFirst(at).term, c.countText(set)).locate(raft.Index(at))
 			return
 		}
 		j.fail(AckDurable, id, "%v applied index %d (term %d), which is durable on %s, fewer than a majority",
-			id, at, j.appliedFirst(at).term, c.countText(set))
+			id, at, j.appliedFirst(at).term, c.countText(set)).locate(raft.Index(at))
 	}
 }
 
@@ -121,10 +121,10 @@ func (j *Judge) checkDiskKeepsCommitted(id raft.ID, s *server, term raft.Term, h
 	switch c, kept := j.survivesElections(held, set); {
 	case term >= j.latestCommitTerm(miss):
 		j.citeFirstApply(miss, j.fail(AckDurable, id, "%v %s the committed entry at index %d (applied first: %v) on its disk",
-			id, what, miss, j.appliedFirst(miss)))
+			id, what, miss, j.appliedFirst(miss)).locate(raft.Index(miss)))
 	case !kept:
 		j.citeFirstApply(miss, j.fail(AckDurable, id, "%v %s the committed entries from index %d on, on its disk, and index %d is left on %s, fewer than a majority",
-			id, what, miss, held, c.countText(set)))
+			id, what, miss, held, c.countText(set)).locate(raft.Index(miss)))
 	}
 }
 

@@ -357,7 +357,7 @@ func (j *Judge) Performed(id raft.ID, p *kv.Performed) {
 // checkPerformedOutOfOrder checks a performed command that is not the client's next one.
 func (j *Judge) checkPerformedOutOfOrder(id raft.ID, s *server, c *client, number uint32, p *kv.Performed) {
 	if number == 0 {
-		j.fail(ExactlyOnce, id, "%v performed, at index %d, a command of %v with sequence number %d, which it never sent", id, p.Index, p.Client, p.Seq)
+		j.fail(ExactlyOnce, id, "%v performed, at index %d, a command of %v with sequence number %d, which it never sent", id, p.Index, p.Client, p.Seq).locate(p.Index)
 		return
 	}
 	for int(p.Client) > len(s.performed) {
@@ -371,15 +371,15 @@ func (j *Judge) checkPerformedOutOfOrder(id raft.ID, s *server, c *client, numbe
 	op, latest := operationName{j, p.Client, number}, operationName{j, p.Client, done.max}
 	switch {
 	case p.Duplicate && !done.has(number) && !slices.Contains(c.abandoned, number):
-		j.fail(ExactlyOnce, id, "%v skipped %v at index %d as a duplicate, but it never performed it", id, op, p.Index)
+		j.fail(ExactlyOnce, id, "%v skipped %v at index %d as a duplicate, but it never performed it", id, op, p.Index).locate(p.Index)
 	case p.Duplicate:
 	case !done.has(number):
 		done.add(number, j.cfg.Window > 1)
 	case kind == kv.Get:
 	case number == done.max || j.cfg.Window > 1:
-		j.citeFirstCommand(op, j.fail(ExactlyOnce, id, "%v performed %v again at index %d", id, op, p.Index))
+		j.citeFirstCommand(op, j.fail(ExactlyOnce, id, "%v performed %v again at index %d", id, op, p.Index).locate(p.Index))
 	default:
-		j.citeFirstCommand(latest, j.fail(ExactlyOnce, id, "%v performed %v at index %d, after %v", id, op, p.Index, latest))
+		j.citeFirstCommand(latest, j.fail(ExactlyOnce, id, "%v performed %v at index %d, after %v", id, op, p.Index, latest).locate(p.Index))
 	}
 }
 

@@ -398,6 +398,14 @@ func (j *Judge) fail(p Property, id raft.ID, format string, args ...any) *Violat
 	return &j.violations[len(j.violations)-1]
 }
 
+// locate sets the index of a violation, which may be nil, and returns the violation.
+func (v *Violation) locate(index raft.Index) *Violation {
+	if v != nil {
+		v.Index = index
+	}
+	return v
+}
+
 // cite adds the earlier event that contradicts the violation.
 func (v *Violation) cite(m Moment, format string, args ...any) {
 	if v != nil {

@@ -50,9 +50,9 @@ func (j *Judge) checkMatchIndex(id raft.ID, s *server, term raft.Term, p *raft.P
 func (j *Judge) failMatchIndex(id raft.ID, term raft.Term, p *raft.PeerStatus, f *server) {
 	if p.Match > raft.Index(f.durable.len()) {
 		j.fail(LeaderTruth, id, "%v, leader of term %d, believes that %v has entries up to index %d, but its durable log ends at index %d",
-			id, term, p.ID, p.Match, f.durable.len())
+			id, term, p.ID, p.Match, f.durable.len()).locate(p.Match)
 		return
 	}
 	j.fail(LeaderTruth, id, "%v, leader of term %d, believes that the log of %v equals its own up to index %d, but it differs",
-		id, term, p.ID, p.Match)
+		id, term, p.ID, p.Match).locate(p.Match)
 }

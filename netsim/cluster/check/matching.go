@@ -36,7 +36,7 @@ func (j *Judge) checkLogMatching(id raft.ID, index int, term raft.Term, chain ui
 		if c.term == term {
 			if c.chain != chain {
 				j.fail(LogMatching, id, "%v has an entry of term %d at index %d, and its log up to there differs from another log with an entry of that term there",
-					id, term, index).cite(c.seen, "%v was the first to have an entry of term %d at index %d", c.by, term, index)
+					id, term, index).locate(raft.Index(index)).cite(c.seen, "%v was the first to have an entry of term %d at index %d", c.by, term, index)
 			}
 			return
 		}

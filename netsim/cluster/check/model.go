@@ -145,12 +145,12 @@ func (j *Judge) performOther(id raft.ID, e *raft.Entry) {
 	number := c.numberOf(cmd.Seq)
 	if number == 0 {
 		j.model.unknownEffect = true
-		j.fail(ExactlyOnce, id, "index %d holds a command of %v with sequence number %d, which it never sent", e.Index, cmd.Client, cmd.Seq)
+		j.fail(ExactlyOnce, id, "index %d holds a command of %v with sequence number %d, which it never sent", e.Index, cmd.Client, cmd.Seq).locate(e.Index)
 		return
 	}
 	if o := c.operationByNumber(number); o != nil && !j.equalsOp(o, &cmd.Op) {
 		j.model.unknownEffect = true
-		j.fail(ExactlyOnce, id, "index %d holds %q under sequence number %d of %v, which asked for %q", e.Index, cmd.Op, cmd.Seq, cmd.Client, j.opOf(o))
+		j.fail(ExactlyOnce, id, "index %d holds %q under sequence number %d of %v, which asked for %q", e.Index, cmd.Op, cmd.Seq, cmd.Client, j.opOf(o)).locate(e.Index)
 		return
 	}
 	if j.cfg.Sessions > 0 && !j.sessions.use(cmd.Session, e.Index) {

@@ -90,9 +90,9 @@ func (j *Judge) inSession(id raft.ID, p *kv.Performed) bool {
 	_, expired := slices.BinarySearch(j.sessions.expired, p.Index)
 	switch {
 	case expired && !p.Expired:
-		j.fail(ExactlyOnce, id, "%v performed, at index %d, a command of %v with sequence number %d, whose session had ended by then", id, p.Index, p.Client, p.Seq)
+		j.fail(ExactlyOnce, id, "%v performed, at index %d, a command of %v with sequence number %d, whose session had ended by then", id, p.Index, p.Client, p.Seq).locate(p.Index)
 	case !expired && p.Expired:
-		j.fail(ExactlyOnce, id, "%v skipped the command of %v with sequence number %d at index %d as one of a session that had ended, but it had not", id, p.Client, p.Seq, p.Index)
+		j.fail(ExactlyOnce, id, "%v skipped the command of %v with sequence number %d at index %d as one of a session that had ended, but it had not", id, p.Client, p.Seq, p.Index).locate(p.Index)
 	}
 	return !expired && !p.Expired
 }

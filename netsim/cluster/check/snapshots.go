@@ -47,7 +47,7 @@ func (j *Judge) CompactedEarlier(id raft.ID, index raft.Index, state []byte) {
 		j.snapshots = slices.Insert(j.snapshots, at, firstSnapshot{index, h, id, j.moment()})
 	case j.snapshots[at].hash != h:
 		first := &j.snapshots[at]
-		j.fail(StateMachineSafety, id, "the state of %v as of index %d is not that of the first server that made a snapshot there", id, index).
+		j.fail(StateMachineSafety, id, "the state of %v as of index %d is not that of the first server that made a snapshot there", id, index).locate(index).
 			cite(first.when, "%v was the first to make a snapshot of index %d", first.by, index)
 	}
 }
@@ -71,25 +71,25 @@ func (j *Judge) Installed(id raft.ID, snapshot *raft.Snapshot) {
 	}
 	i := snapshot.Index
 	if i < s.applied {
-		j.fail(StateMachineSafety, id, "%v went back from index %d, which it had applied, to a snapshot of index %d", id, s.applied, i)
+		j.fail(StateMachineSafety, id, "%v went back from index %d, which it had applied, to a snapshot of index %d", id, s.applied, i).locate(i)
 	}
 	s.applied = i
 	if i > raft.Index(j.committed.n) {
-		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d, but no server has applied more than index %d", id, i, j.committed.n)
+		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d, but no server has applied more than index %d", id, i, j.committed.n).locate(i)
 		return
 	}
 	if t := j.termAt(int(i), j.committedChain(int(i))); t != 0 && t != snapshot.Term {
-		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d in term %d, but the entry applied there is of term %d", id, i, snapshot.Term, t)
+		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d in term %d, but the entry applied there is of term %d", id, i, snapshot.Term, t).locate(i)
 	}
 	if !j.hasCommittedConfig(snapshot) {
-		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d that names the configuration %v, which is not the one that was committed there", id, i, &snapshot.Config)
+		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d that names the configuration %v, which is not the one that was committed there", id, i, &snapshot.Config).locate(i)
 	}
 	at, found := j.findSnapshot(i)
 	switch {
 	case !found:
-		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d, which no server made", id, i)
+		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d, which no server made", id, i).locate(i)
 	case j.snapshots[at].hash != hashBytes(snapshot.Data):
-		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d whose %s not the state that was made there", id, i, words.Plural(len(snapshot.Data), "byte is", "bytes are"))
+		j.fail(StateMachineSafety, id, "%v installs a snapshot of index %d whose %s not the state that was made there", id, i, words.Plural(len(snapshot.Data), "byte is", "bytes are")).locate(i)
 	}
 }
 
@@ -122,7 +122,7 @@ func (j *Judge) Restored(id raft.ID, st *kv.ServerStatus) {
 	}
 	if sum != j.storeDigests.get(int(s.applied)-1) {
 		j.fail(ExactlyOnce, id, "%v restored a snapshot of index %d with other values than performing each operation of the log up to there once gives",
-			id, s.applied)
+			id, s.applied).locate(s.applied)
 	}
 }
 

@@ -99,7 +99,7 @@ func (j *Judge) appliesKnown(s *server, e *raft.Entry) bool {
 // entries cannot be checked.
 func (j *Judge) appliesOther(id raft.ID, s *server, e *raft.Entry) bool {
 	if e.Index != s.applied+1 {
-		j.fail(StateMachineSafety, id, "%v applied index %d after index %d: every index is applied once and in order", id, e.Index, s.applied)
+		j.fail(StateMachineSafety, id, "%v applied index %d after index %d: every index is applied once and in order", id, e.Index, s.applied).locate(e.Index)
 	}
 	if e.Index == 0 || e.Index > raft.Index(j.committed.n)+1 {
 		j.diverged = true
@@ -117,7 +117,7 @@ func (j *Judge) appliesOther(id raft.ID, s *server, e *raft.Entry) bool {
 		if j.committed.get(at-1) != chain {
 			j.diverged = true
 			j.citeFirstApply(at, j.fail(StateMachineSafety, id, "%v applied an entry of term %d at index %d, which differs from the entry that was applied there first: %v",
-				id, e.Term, at, j.appliedFirst(at)))
+				id, e.Term, at, j.appliedFirst(at)).locate(e.Index))
 		}
 		return true
 	}

@@ -55,6 +55,9 @@ type Violation struct {
 	Event    netsim.EventID // event that revealed the violation
 	Server   raft.ID        // server that caused it, or None
 	Text     string         // one sentence with the servers, terms and indices
+	// Index is the place in the log that the violation concerns, or 0. The log of Server may end
+	// before it.
+	Index raft.Index
 	// Against is the earlier event that contradicts this one. Its Event is 0 if there is
 	// none, or if the judge has no record of it.
 	Against Against
