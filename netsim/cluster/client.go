@@ -301,6 +301,7 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 		}
 	}
 	withheld := false
+	var routed []*operation // the operations with "via" that have had a request in this step
 	for i := range out.Sends {
 		snd := &out.Sends[i]
 		if snd.Req == nil || snd.To == raft.None || int(snd.To) > len(w.servers) {
@@ -308,9 +309,15 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 		}
 		if o := c.recordRequest(snd.Req); o != nil {
 			o.timedOut = o.timedOut || timeout
-			if o.via != raft.None && !o.redirect(snd) {
-				withheld = true
-				continue
+			if o.via != raft.None {
+				if slices.Contains(routed, o) {
+					continue // a copy for another server is no retry
+				}
+				routed = append(routed, o)
+				if !o.redirect(snd) {
+					withheld = true
+					continue
+				}
 			}
 		}
 		w.obs.requested(c, snd)

@@ -26,6 +26,9 @@ type Code struct {
 	// Judged lists the properties that the judge checks in addition to the contract; nil means
 	// all. Use it for unfinished machines, as in the first exercises of a course.
 	Judged []check.Property
+	// AtLeastOnce declares that the service does not detect repeated requests. See
+	// [check.Judge.AtLeastOnce].
+	AtLeastOnce bool
 	// Playback is set for a recording.
 	Playback *Playback
 }

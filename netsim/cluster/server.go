@@ -63,6 +63,9 @@ func (w *World) start(s *server) {
 	if _, ok := s.raft.(raft.ConfigOnApply); ok {
 		w.judge.ConfigOnApply()
 	}
+	if w.code.AtLeastOnce {
+		w.judge.AtLeastOnce()
+	}
 	s.status = raft.Status{}
 	s.lastSave, s.durable, s.reportedSave = 0, 0, 0
 	s.lastBase, s.lastLog = s.disk.base(), s.disk.last()

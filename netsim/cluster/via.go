@@ -8,9 +8,10 @@ import (
 )
 
 // An operation with "via" has one request. The world enforces this, so that it works with every
-// client machine: it redirects the first request and withholds a retry. After a timeout or a
-// refusal, it ends the machine's call with a made-up reply. The judge never sees that result, so
-// the operation stays open in the history.
+// client machine: it redirects the first request and withholds a retry. If a machine sends a request
+// to several servers in one step, only the first copy counts. After a timeout or a refusal, the world
+// ends the machine's call with a made-up reply. The judge never sees that result, so the operation
+// stays open in the history.
 
 // route is the state of an operation with "via". It is zero for other operations.
 type route struct {

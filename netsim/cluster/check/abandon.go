@@ -39,5 +39,8 @@ func (j *Judge) isObsolete(e *raft.Entry) bool {
 	if j.cfg.Sessions > 0 {
 		j.sessions.use(cmd.Session, e.Index)
 	}
+	if cmd.Op.Kind != kv.Get {
+		j.skipWrite()
+	}
 	return true
 }

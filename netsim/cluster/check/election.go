@@ -72,6 +72,9 @@ func (j *Judge) committedUpToTerm(term raft.Term) int {
 	return j.committed.n
 }
 
+// Leaders returns the number of terms that have had a leader.
+func (j *Judge) Leaders() int { return len(j.leaderships) }
+
 func (j *Judge) findLeadership(term raft.Term) (int, bool) {
 	return slices.BinarySearchFunc(j.leaderships, term, func(r leadership, t raft.Term) int { return cmp.Compare(r.term, t) })
 }

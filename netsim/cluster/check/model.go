@@ -32,6 +32,8 @@ type model struct {
 	oldest   int
 	// readsWithoutLog is set once a Get may have no log entry.
 	readsWithoutLog bool
+	// atLeastOnce is set by AtLeastOnce.
+	atLeastOnce bool
 }
 
 // version is a former value of a key.
@@ -191,6 +193,7 @@ func (j *Judge) executeOnce(c *client, number uint32, kind kv.Kind, key int, tex
 		return
 	}
 	if c.executed.has(number) {
+		j.skipWrite()
 		if c.removeUnapplied(number) {
 			// It would take effect after a later operation of its client.
 			j.model.storesMayDiffer = true

@@ -14,6 +14,7 @@ type Result struct {
 	Events   uint64
 	Messages uint64
 	Digest   uint64 // see cluster.World.Digest
+	Leaders  int    // number of terms with a leader
 }
 
 // Failed reports whether a property was violated. Undecided linearizability is not a failure.
@@ -51,6 +52,6 @@ func Run(code cluster.Code, sc *script.Scenario) (Result, error) {
 	}
 	return Result{
 		Seed: sc.Config.Seed, Verdict: s.Final(), Events: uint64(s.Events()),
-		Messages: s.Stats().Messages, Digest: s.Digest(),
+		Messages: s.Stats().Messages, Digest: s.Digest(), Leaders: s.Judge().Leaders(),
 	}, nil
 }

@@ -5,10 +5,9 @@ import "raftarium/raft"
 // Node returns your Raft implementation to the simulation.
 //
 // This file is the skeleton. This exercise continues an earlier one. Replace this file with your
-// solution of 01-election, or with its reference solution:
+// solution of 01-election:
 //
 //	go run ./tests/exercises/02-replication start
-//	go run ./tests/exercises/02-replication start --from reference
 func Node() raft.Implementation {
 	return raft.Implementation{Name: "mine", New: func() raft.Machine { return skeleton{} }}
 }

@@ -5,10 +5,9 @@ import "raftarium/raft"
 // Node returns your Raft implementation to the simulation.
 //
 // This file is the skeleton. This exercise continues an earlier one. Replace this file with your
-// solution of 02-replication, or with its reference solution:
+// solution of 02-replication:
 //
 //	go run ./tests/exercises/03-persistence start
-//	go run ./tests/exercises/03-persistence start --from reference
 func Node() raft.Implementation {
 	return raft.Implementation{Name: "mine", New: func() raft.Machine { return skeleton{} }}
 }

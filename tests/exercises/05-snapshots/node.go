@@ -5,10 +5,9 @@ import "raftarium/raft"
 // Node returns your Raft implementation to the simulation.
 //
 // This file is the skeleton. This exercise continues an earlier one. Replace this file with your
-// solution of 04-backup, or with its reference solution:
+// solution of 04-backup:
 //
 //	go run ./tests/exercises/05-snapshots start
-//	go run ./tests/exercises/05-snapshots start --from reference
 func Node() raft.Implementation {
 	return raft.Implementation{Name: "mine", New: func() raft.Machine { return skeleton{} }}
 }

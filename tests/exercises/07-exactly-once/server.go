@@ -7,10 +7,9 @@ import (
 // Server returns your service to the simulation.
 //
 // This file is the skeleton. This exercise continues an earlier one. Replace this file with your
-// solution of 06-service, or with its reference solution:
+// solution of 06-service:
 //
 //	go run ./tests/exercises/07-exactly-once start
-//	go run ./tests/exercises/07-exactly-once start --from reference
 func Server() kv.ServerImplementation {
 	return kv.ServerImplementation{Name: "mine", New: func() kv.Server { return skeleton{} }}
 }

@@ -5,10 +5,9 @@ import "raftarium/raft"
 // Node returns your Raft implementation to the simulation.
 //
 // This file is the skeleton. This exercise continues an earlier one. Replace this file with your
-// solution of 05-snapshots, or with its reference solution:
+// solution of 05-snapshots:
 //
 //	go run ./tests/exercises/08-reads start
-//	go run ./tests/exercises/08-reads start --from reference
 func Node() raft.Implementation {
 	return raft.Implementation{Name: "mine", New: func() raft.Machine { return skeleton{} }}
 }

@@ -5,10 +5,9 @@ import "raftarium/raft"
 // Node returns your Raft implementation to the simulation.
 //
 // This file is the skeleton. This exercise continues an earlier one. Replace this file with your
-// solution of 08-reads, or with its reference solution:
+// solution of 08-reads:
 //
 //	go run ./tests/exercises/09-membership start
-//	go run ./tests/exercises/09-membership start --from reference
 func Node() raft.Implementation {
 	return raft.Implementation{Name: "mine", New: func() raft.Machine { return skeleton{} }}
 }

@@ -37,7 +37,7 @@ func TestThePlainServiceServesTheExercisesOnRaft(t *testing.T) {
 
 // Two clients may write the same text, and one client may write it twice.
 func TestThePlainServiceTellsWritesOfOneTextApart(t *testing.T) {
-	sc, err := script.Parse(strings.NewReader(`servers 1
+	playPlain(t, `servers 1
 clients 2
 workload none
 for 2s
@@ -47,7 +47,13 @@ at 1.4s append c2 x a
 at 1.6s put c1 x ""
 at 1.7s append c2 x b
 at 1.8s put c1 x ""
-`), "")
+`)
+}
+
+// playPlain runs a scenario with the plain service above the reference Raft. It fails the test at a violation.
+func playPlain(t *testing.T, text string) *cluster.Session {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,5 +66,33 @@ at 1.8s put c1 x ""
 	v := s.Final()
 	if len(v.Violations) > 0 || v.Linearizable != check.Yes {
 		t.Errorf("the verdict is %+v", v)
+	}
+	return s
+}
+
+func TestThePlainServiceSkipsAWriteThatItsClientGaveUp(t *testing.T) {
+	playPlain(t, `servers 1
+clients 1
+workload none
+for 2s
+at 400ms crash s1
+at 400ms put c1 x old via s1
+at 600ms restart s1
+at 1.2s put c1 x new
+at 1.4s resend c1 -> s1
+at 1.6s get c1 x
+`)
+}
+
+func TestViaTakesABroadcastForOneRequest(t *testing.T) {
+	s := playPlain(t, `servers 3
+clients 1
+workload none
+for 140ms
+at 10ms timeout s2
+at 100ms put c1 x a via s2
+`)
+	if st := s.Stats(); st.Puts != 1 {
+		t.Errorf("%d Puts have completed, want 1", st.Puts)
 	}
 }

@@ -5,7 +5,6 @@ package course
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/tests/exercises/lab"
-	"raftarium/tests/exercises/syllabus"
 )
 
 // Complete adds the missing components: the Raft below a service, or the service and the client
@@ -30,8 +29,7 @@ func held(e *lab.Exercise, code cluster.Code) cluster.Code {
 	if e.Partly {
 		code.Judged = e.Judged
 	}
-	code.Features = syllabus.Features(e.Number)
-	return code
+	return e.Taught(code)
 }
 
 // Options returns the options for a run of an exercise by `go test` in its folder. They correspond

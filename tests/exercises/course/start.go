@@ -27,14 +27,18 @@ type beginOptions struct {
 
 func begin(e *lab.Exercise) *cobra.Command {
 	var o beginOptions
+	from, orReference := "the `folder` to begin with", ""
+	if hasReference(e.Number) {
+		from += `, or "reference"`
+		orReference = "\n--from reference uses the reference solution of the previous exercise."
+	}
 	cmd := &cobra.Command{
 		// Other exercises may also start with an existing folder, but the help does not mention it.
 		Hidden: syllabus.Numbered(e.Number).Continues == "",
 		Use:    "start",
 		Short:  fmt.Sprintf("Begin exercise %d with your files from the previous exercise", e.Number),
-		Long: `start replaces the skeleton with your Go files from the previous exercise. With
---from reference, it uses the reference solution of that exercise, if your course
-provides it. --from also accepts any other folder.
+		Long: `start replaces the skeleton with your Go files from the previous exercise.
+--from names another folder.` + orReference + `
 
 start overwrites your own work only with --force.`,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -46,7 +50,7 @@ start overwrites your own work only with --force.`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE:              func(cmd *cobra.Command, _ []string) error { return start(e, o, cmd.OutOrStdout()) },
 	}
-	cmd.Flags().StringVar(&o.from, "from", "", "the `folder` to begin with, or \"reference\"; the default is your previous exercise")
+	cmd.Flags().StringVar(&o.from, "from", "", from+"; the default is your previous exercise")
 	cmd.Flags().BoolVar(&o.force, "force", false, "replace files that you have written")
 	return cmd
 }
@@ -77,6 +81,9 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 		files, err = folder(filepath.Join(filepath.Dir(to), entry.Continues))
 	default:
 		files, err = folder(o.from)
+	}
+	if errors.Is(err, errSkeleton) && hasReference(e.Number) {
+		return fmt.Errorf("%w, or begin with --from reference", err)
 	}
 	if err != nil {
 		return err
@@ -135,6 +142,15 @@ func onlySkeleton(files []string) error {
 	return nil
 }
 
+// hasReference reports whether the course provides the reference solution with which an exercise begins.
+func hasReference(number int) bool {
+	_, err := Reference(number)
+	return err == nil
+}
+
+// errSkeleton follows the name of a file that should contain a solution.
+var errSkeleton = errors.New("is still the skeleton: do that exercise first")
+
 // folder reads a student's Go files.
 func folder(dir string) (map[string][]byte, error) {
 	list, err := lab.StudentFiles(dir)
@@ -148,7 +164,7 @@ func folder(dir string) (map[string][]byte, error) {
 			return nil, err
 		}
 		if isSkeleton(name, text) {
-			return nil, fmt.Errorf("%s is still the skeleton: do that exercise first, or begin with --from reference", name)
+			return nil, fmt.Errorf("%s %w", name, errSkeleton)
 		}
 		files[filepath.Base(name)] = text
 	}

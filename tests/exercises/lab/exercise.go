@@ -11,6 +11,7 @@ package lab
 
 import (
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/exercises/syllabus"
@@ -35,6 +36,13 @@ func Listed(folder string, e Exercise) Exercise {
 	entry := syllabus.Named(folder)
 	e.Number, e.Name, e.Title = entry.Number(), folder, entry.Title
 	return e
+}
+
+// Taught returns the code with the features that the course has taught up to this exercise.
+func (e *Exercise) Taught(code cluster.Code) cluster.Code {
+	code.Features = syllabus.Features(e.Number)
+	code.AtLeastOnce = syllabus.Numbered(e.Number).AtLeastOnce
+	return code
 }
 
 // Test is a requirement for the machines of an exercise.

@@ -53,6 +53,7 @@ func (o *Options) seeds(t *Test) []uint64 {
 // Run runs the tests of the exercise on the given code, in this process. It calls begin before each
 // test and seed, and done with each result. Either may be nil.
 func (e *Exercise) Run(code cluster.Code, o Options, begin func(t *Test, seed uint64), done func(Result)) []Result {
+	code = e.Taught(code)
 	var all []Result
 	effort := totalEffort
 	for i := range e.Tests {

@@ -3,14 +3,14 @@
 // the service.
 //
 // The client sends its request to all servers and uses the first result. Every server replies after
-// it has applied the entry. It stores a hash of each written entry for ever, and ignores an entry
-// that it has already applied.
+// it has applied the entry. It performs a write only if the write is newer than all earlier commands
+// of its client.
 package plain
 
 import (
 	"encoding/binary"
 	"fmt"
-	"hash/fnv"
+	"maps"
 	"slices"
 	"strings"
 
@@ -31,8 +31,9 @@ type server struct {
 	handle  raft.Handle
 	reads   kv.Reads
 	keys    []kv.KeyValue // sorted by key; values are replaced, never written
-	written []uint64      // the sorted hashes of all entries that were applied as writes
 	asked   []get         // the open Gets without a log entry
+	// newest has the highest sequence number among the applied commands of each client.
+	newest map[kv.ClientID]uint64
 }
 
 type get struct {
@@ -47,7 +48,7 @@ type get struct {
 func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	switch ev := ev.(type) {
 	case *kv.ServerStart:
-		*s = server{id: ev.ID, limit: ev.LogLimit, reads: ev.Reads}
+		*s = server{id: ev.ID, limit: ev.LogLimit, reads: ev.Reads, newest: map[kv.ClientID]uint64{}}
 	case *kv.SetReads:
 		s.reads = ev.Reads
 	case *kv.ServerDeliver:
@@ -90,7 +91,9 @@ func (s *server) apply(e *raft.Entry, out *kv.ServerEffects) {
 	if e.Kind != raft.EntryCommand || err != nil {
 		return
 	}
-	again := c.Op.Kind != kv.Get && !s.first(e.Data)
+	// An older write is a repetition, or its client has given it up.
+	again := c.Op.Kind != kv.Get && c.Seq <= s.newest[c.Client]
+	s.newest[c.Client] = max(s.newest[c.Client], c.Seq)
 	out.Performed = append(out.Performed, kv.Performed{Index: e.Index, Client: c.Client, Seq: c.Seq, Kind: c.Op.Kind, Duplicate: again})
 	switch {
 	case again:
@@ -104,17 +107,6 @@ func (s *server) apply(e *raft.Entry, out *kv.ServerEffects) {
 		r.Value = s.value(c.Op.Key)
 	}
 	out.Reply(r)
-}
-
-// first records the hash of a write, and reports whether it is new.
-func (s *server) first(entry []byte) bool {
-	h := fnv.New64a()
-	h.Write(entry)
-	i, known := slices.BinarySearch(s.written, h.Sum64())
-	if !known {
-		s.written = slices.Insert(s.written, i, h.Sum64())
-	}
-	return !known
 }
 
 // show replies to the Gets whose index is applied.
@@ -147,16 +139,17 @@ func (s *server) set(key string, value []byte) {
 	s.keys[i].Value = value
 }
 
-// state encodes the state: the number of keys, the keys and values with length prefixes, and the
-// hashes of all writes.
+// state encodes the state: the number of keys, the keys and values with length prefixes, and each
+// client with its newest sequence number.
 func (s *server) state(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(len(s.keys)))
 	for _, kv := range s.keys {
 		b = append(binary.AppendUvarint(b, uint64(len(kv.Key))), kv.Key...)
 		b = append(binary.AppendUvarint(b, uint64(len(kv.Value))), kv.Value...)
 	}
-	for _, mark := range s.written {
-		b = binary.BigEndian.AppendUint64(b, mark)
+	for _, client := range slices.Sorted(maps.Keys(s.newest)) {
+		b = binary.BigEndian.AppendUint64(b, uint64(client))
+		b = binary.BigEndian.AppendUint64(b, s.newest[client])
 	}
 	return b
 }
@@ -175,16 +168,18 @@ func (s *server) restore(ev *kv.Restored, out *kv.ServerEffects) {
 		parts = append(parts, slices.Clip(b[size:size+int(n)]))
 		b = b[size+int(n):]
 	}
-	if head <= 0 || len(b)%8 != 0 {
+	if head <= 0 || len(b)%16 != 0 {
 		out.Refused = "the state ends in the middle of a field"
 		return
 	}
-	s.keys, s.written, s.applied, s.bytes = nil, nil, ev.Index, 0
+	s.keys, s.applied, s.bytes = nil, ev.Index, 0
+	s.newest = map[kv.ClientID]uint64{}
 	for i := 0; i < 2*int(keys); i += 2 {
 		s.keys = append(s.keys, kv.KeyValue{Key: string(parts[i]), Value: parts[i+1]})
 	}
-	for ; len(b) > 0; b = b[8:] {
-		s.written = append(s.written, binary.BigEndian.Uint64(b))
+	for ; len(b) > 0; b = b[16:] {
+		client := kv.ClientID(binary.BigEndian.Uint64(b))
+		s.newest[client] = binary.BigEndian.Uint64(b[8:])
 	}
 	s.show(out)
 }
@@ -192,7 +187,7 @@ func (s *server) restore(ev *kv.Restored, out *kv.ServerEffects) {
 // Clone returns an independent copy of the server.
 func (s *server) Clone() kv.Server {
 	c := *s
-	c.keys, c.asked, c.written = slices.Clone(s.keys), slices.Clone(s.asked), slices.Clone(s.written)
+	c.keys, c.asked, c.newest = slices.Clone(s.keys), slices.Clone(s.asked), maps.Clone(s.newest)
 	return &c
 }
 

@@ -36,6 +36,8 @@ type Entry struct {
 	Feature raft.Feature
 	// NoLog reports that a Raft of this exercise replicates no log, so that no service runs on it.
 	NoLog bool
+	// AtLeastOnce reports that a service of this exercise performs a repeated request again.
+	AtLeastOnce bool
 	// Skeletons contains the checksums of all released texts of a skeleton, by file. It lists only
 	// files that do not call themselves a skeleton. Do not change the map.
 	Skeletons map[string][]uint64
@@ -52,7 +54,7 @@ var table = []Entry{
 	{Name: "04-backup", Title: "Fast backup", Kind: Raft, Continues: "03-persistence", Part: "backup"},
 	{Name: "05-snapshots", Title: "Snapshots", Kind: Raft, Continues: "04-backup", Part: "snapshots", Feature: raft.NeedsSnapshots},
 	{
-		Name: "06-service", Title: "The key-value service", Kind: Service,
+		Name: "06-service", Title: "The key-value service", Kind: Service, AtLeastOnce: true,
 		Skeletons: map[string][]uint64{
 			"client.go": {0xb8cc3e969519f5ef, 0x5d2590b093b5e35},
 			"server.go": {0x77c11c5f6754ce4e, 0x949a4a0a26d880b6},

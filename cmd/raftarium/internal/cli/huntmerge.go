@@ -168,6 +168,7 @@ func (m *mergedHunt) add(name string, sum *huntSummary) error {
 	}
 	m.Tried += sum.Tried
 	m.Undecided += sum.Undecided
+	m.Leaderless += sum.Leaderless
 	m.Events += sum.Events
 	m.ShortRuns += sum.ShortRuns
 	m.WallSeconds = max(m.WallSeconds, sum.WallSeconds)
@@ -186,9 +187,7 @@ func (sum *huntSummary) has(seed uint64) bool {
 // conclude computes the final result from all shards.
 func (m *mergedHunt) conclude() error {
 	slices.Sort(m.Failed)
-	if m.Status == StatusOK && m.Undecided > 0 {
-		m.Status = StatusLinearUnsure
-	}
+	m.settleStatus()
 	for seed := range m.seen {
 		if m.shards > 0 && !m.has(seed) {
 			return fmt.Errorf("the files cover seeds %d to %d, but have a line for seed %d: they contain lines of another hunt, or they were edited", m.From, m.From+(m.Seeds-1), seed)
@@ -233,6 +232,8 @@ func (m *mergedHunt) words() string {
 	fmt.Fprintf(&b, "%s --from %d --seeds %d\n%s, %d of %s tried", m.Hunt, m.From, m.Seeds, count(uint64(m.shards), "shard"), m.Tried, count(m.Seeds, "seed"))
 	if n := len(m.Failed); n > 0 {
 		fmt.Fprintf(&b, ", %d failed", n)
+	} else if m.electedNoLeader() {
+		b.WriteString(", no leader was elected")
 	} else {
 		b.WriteString(", none failed")
 	}

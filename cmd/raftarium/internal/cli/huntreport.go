@@ -232,9 +232,7 @@ func causesOf(code cluster.Code, sc *script.Scenario) ([]chainLine, *againstJSON
 func (t *tracker) finish() error {
 	sum := &t.summary
 	sum.WallSeconds = time.Since(t.begun).Seconds()
-	if sum.Status == StatusOK && sum.Undecided > 0 {
-		sum.Status = StatusLinearUnsure
-	}
+	sum.settleStatus()
 	if t.o.json {
 		return t.line(sum)
 	}
@@ -319,6 +317,8 @@ func (sum *huntSummary) print(b *strings.Builder, length time.Duration) {
 	switch n := len(sum.Failed); {
 	case n > 0:
 		fmt.Fprintf(b, "%d failed", n)
+	case sum.electedNoLeader():
+		b.WriteString("no leader was elected, so there was nothing to check")
 	default:
 		b.WriteString("none failed")
 	}

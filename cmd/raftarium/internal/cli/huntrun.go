@@ -66,8 +66,25 @@ type huntSummary struct {
 	WallSeconds float64      `json:"wall_seconds"`
 	Status      int          `json:"status"`
 	Failure     *huntFailure `json:"failure,omitempty"`
+	// Leaderless is the number of seeds whose long run passed without any leader. That is possible only
+	// if progress is not checked.
+	Leaderless uint64 `json:"leaderless,omitempty"`
 	// UntriedBelow is the number of seeds below that of Failure for which a merge has no line.
 	UntriedBelow uint64 `json:"untried_below,omitempty"`
+}
+
+// electedNoLeader reports whether the runs have passed only because none of them had a leader.
+func (sum *huntSummary) electedNoLeader() bool { return sum.Tried > 0 && sum.Leaderless == sum.Tried }
+
+// settleStatus sets the exit status of a hunt in which no seed failed.
+func (sum *huntSummary) settleStatus() {
+	switch {
+	case sum.Status != StatusOK:
+	case sum.electedNoLeader():
+		sum.Status = StatusNoProgress
+	case sum.Undecided > 0:
+		sum.Status = StatusLinearUnsure
+	}
 }
 
 // size returns the number of seeds in this shard.
@@ -206,6 +223,8 @@ func (t *tracker) take(r *hunt.Trial) error {
 			t.clear()
 			fmt.Fprintf(t.s.Out, "seed %d violates %s\n", r.Seed, propertyList(&r.Result))
 		}
+	case r.Leaders == 0:
+		t.summary.Leaderless++
 	case r.Verdict.Linearizable == check.Unknown && r.Verdict.Judges(check.Linearizability):
 		t.summary.Undecided++
 		t.undecided = cmp.Or(t.undecided, r)

@@ -184,7 +184,7 @@ func choose(with []int) (c choice) {
 	for _, e := range syllabus.All() {
 		switch {
 		case !slices.Contains(with, e.Number()):
-		case e.Kind == syllabus.Service:
+		case e.Kind == syllabus.Service && !e.AtLeastOnce: // repeated writes would fail a correct Raft
 			c.Service = e.Name
 		case e.Kind == syllabus.Raft && !e.NoLog:
 			c.Raft = e.Name

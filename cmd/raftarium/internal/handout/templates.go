@@ -103,7 +103,7 @@ func Reference(number int) (map[string][]byte, error) {
 	dir := filepath.Join(filepath.Dir(lab.Folder(name)), "reference", name)
 	list, err := os.ReadDir(dir)
 	if err != nil {
-		return nil, fmt.Errorf("the reference for %s was not handed out", name)
+		return nil, fmt.Errorf("the reference for %s was not handed out: without --from, start copies your own solution", name)
 	}
 	files := map[string][]byte{}
 	for _, f := range list {

@@ -1,0 +1,175 @@
+package handout
+
+import (
+	"errors"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/reference"
+	"raftarium/tests/exercises/syllabus"
+	"raftarium/tests/slow"
+)
+
+// printedCommand matches a command of a README, without the explanation after it.
+var printedCommand = regexp.MustCompile(`(?m)^ *go run \./tests/exercises/(\S+) ((?:check|start|run|hunt)(?: \S+)*)`)
+
+// student works in a handout without references, where the plain service runs above each Raft.
+type student struct {
+	t   *testing.T
+	dir string // the handout
+	bin string // the programs of the exercises
+}
+
+// A student who follows the READMEs, and whose code is the reference solution, meets no failure.
+func TestTheReadmesWorkInAHandout(t *testing.T) {
+	slow.Test(t, "compiles the exercises of a handout, and hunts in each")
+	s := student{t: t, dir: write(t), bin: t.TempDir()}
+	s.build("01-election")
+	s.fails("01-election", cli.StatusNoProgress, "no leader was elected", "hunt", "--seeds", "2")
+
+	// One build has the solutions of all exercises. The skeletons return for the sake of `start`.
+	var names []string
+	skeletons := map[string]map[string][]byte{}
+	for _, e := range syllabus.All() {
+		names = append(names, e.Name)
+		if e.HasReference() {
+			skeletons[e.Name] = s.replace(e.Name, s.solution(e))
+		}
+	}
+	s.build(names...)
+	for name, files := range skeletons {
+		s.replace(name, files)
+	}
+	for _, args := range [][]string{{"start"}, {"start", "--help"}} {
+		if out, _ := s.run("02-replication", args...); !strings.Contains(out, "skeleton") || strings.Contains(out, "reference") {
+			t.Errorf("%v should name the skeleton, and no reference:\n%s", args, out)
+		}
+	}
+	for _, e := range syllabus.All() {
+		s.follow(e)
+	}
+}
+
+// follow runs the commands in the README of an exercise.
+func (s *student) follow(e syllabus.Entry) {
+	readme, err := os.ReadFile(filepath.Join(s.folder(e.Name), "README.md"))
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	commands := printedCommand.FindAllStringSubmatch(string(readme), -1)
+	if len(commands) < 2 {
+		s.t.Errorf("the README of %s has only the commands %q", e.Name, commands)
+	}
+	for _, command := range commands {
+		name, args := command[1], strings.Fields(command[2])
+		if args[0] == "check" && e.HasReference() {
+			s.replace(name, s.solution(e))
+		}
+		switch {
+		case e.Kind == syllabus.Bugs && len(args) == 1:
+			s.fails(name, 1, "nothing was answered", args...)
+		case e.Kind == syllabus.Bugs: // see TestTheHandoutChecksTheFormOfAnswers
+		case slices.Contains(args, "reference"):
+			s.fails(name, cli.StatusMisuse, "--force", args...) // the preceding start has replaced the skeleton
+			s.fails(name, cli.StatusFailed, "was not handed out", append(args, "--force")...)
+		case slices.Equal(args, []string{"hunt"}):
+			s.passes(name, "hunt", "--seeds", "20")
+		case args[len(args)-1] == "NAME":
+			s.passes(name, append(args[:len(args)-1], "deterministic")...)
+		default:
+			s.passes(name, args...)
+		}
+	}
+}
+
+// solution returns the files of a correct solution. A service has the student's own Raft below it.
+func (s *student) solution(e syllabus.Entry) map[string][]byte {
+	files, err := reference.Files(e.Number(), "main")
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	if e.Kind != syllabus.Service {
+		return files
+	}
+	below := s.solution(syllabus.Named("05-snapshots"))
+	for name, text := range below {
+		// Both halves of the reference have a file and a type for reads.
+		files["raft_"+name] = regexp.MustCompile(`\breads\b`).ReplaceAll(text, []byte("nodeReads"))
+	}
+	return files
+}
+
+func (s *student) folder(exercise string) string {
+	return filepath.Join(s.dir, "tests", "exercises", exercise)
+}
+
+// replace replaces the student's files of an exercise, and returns the former ones.
+func (s *student) replace(exercise string, files map[string][]byte) map[string][]byte {
+	names, err := lab.StudentFiles(s.folder(exercise))
+	former := map[string][]byte{}
+	for _, name := range names {
+		text, unread := os.ReadFile(name)
+		former[filepath.Base(name)] = text
+		err = errors.Join(err, unread, os.Remove(name))
+	}
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		err = errors.Join(err, os.WriteFile(filepath.Join(s.folder(exercise), name), files[name], 0o666))
+	}
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	return former
+}
+
+// build builds the programs of exercises from their present files.
+func (s *student) build(exercises ...string) {
+	args := []string{"build", "-ldflags=-s -w", "-o", s.bin}
+	for _, name := range exercises {
+		args = append(args, "./tests/exercises/"+name)
+	}
+	if out, err := goTool(s.t, s.dir, args...); err != nil {
+		s.t.Fatalf("go build: %v\n%s", err, out)
+	}
+}
+
+// run runs the program of an exercise, and returns its output and its exit status.
+func (s *student) run(exercise string, args ...string) (string, int) {
+	cmd := exec.CommandContext(s.t.Context(), filepath.Join(s.bin, exercise), args...)
+	cmd.Dir = s.dir
+	cmd.Env = append(os.Environ(), "TMPDIR="+s.t.TempDir())
+	out, err := cmd.CombinedOutput()
+	if cmd.ProcessState == nil {
+		s.t.Fatal(err)
+	}
+	return string(out), cmd.ProcessState.ExitCode()
+}
+
+func (s *student) passes(exercise string, args ...string) {
+	if out, status := s.run(exercise, args...); status != 0 {
+		s.t.Errorf("%s %s has status %d:\n%s", exercise, strings.Join(args, " "), status, out)
+	}
+}
+
+func (s *student) fails(exercise string, want int, says string, args ...string) {
+	if out, status := s.run(exercise, args...); status != want || !strings.Contains(out, says) {
+		s.t.Errorf("%s %s has status %d, want %d and %q:\n%s", exercise, strings.Join(args, " "), status, want, says, out)
+	}
+}
+
+// A service without sessions performs a retry again, and the tests would blame the student's Raft.
+func TestOnlyAServiceWithSessionsRunsAboveAStudentsRaft(t *testing.T) {
+	if got := choose([]int{2, 6}).Service; got != "" {
+		t.Errorf("with the references 2 and 6, the service is that of %s", got)
+	}
+	if got := choose([]int{6, 7}).Service; got != "07-exactly-once" {
+		t.Errorf("with the references 6 and 7, the service is that of %q", got)
+	}
+}
