@@ -119,6 +119,8 @@ var directions = []struct {
 	// A new package in viz/internal is a panel. It knows neither other panels, nor the player, nor the shell.
 	{"viz/internal", panelMayImport()},
 	{"viz/internal/names", []string{"raft", "kv", "netsim", "netsim/cluster/script"}},
+	{"viz/internal/rule", []string{"raft", "netsim/cluster"}},
+	{"viz/internal/tips", panelMayImport("viz/internal/disruption")},
 	{"viz/internal/widget", belowPanels("viz/internal/widget")},
 	{"viz/internal/storyjob", belowPanels()},
 	{"viz/internal/playback", belowPanels("viz/internal/names")},
@@ -139,7 +141,7 @@ var directions = []struct {
 // belowPanels returns the simulator and the packages that draw, with further packages.
 func belowPanels(more ...string) []string {
 	return append(more, "raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios",
-		"viz/draw", "viz/text", "viz/ui", "viz/scene", "viz/picture")
+		"viz/draw", "viz/text", "viz/ui", "viz/scene", "viz/picture", "viz/internal/rule")
 }
 
 // panelMayImport returns the packages that every panel may import, with further packages.

@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/ui"
 )
 
@@ -28,18 +29,6 @@ func (lt *logTable) conflict(s *cluster.ServerView) raft.Index {
 	return i
 }
 
-// harmlessRules lists the rules without which Raft still keeps its committed entries, and repairs logs.
-var harmlessRules = []string{
-	"pre-vote", "leader-stickiness", "check-quorum", "leader-noop", "batching", "gather-small-appends", "fast-backup",
-	"session-table", "confirm-before-read",
-}
-
-// trusted reports whether the guarantees of Raft hold for a run, so that a note may predict by them.
-func trusted(v *cluster.View) bool {
-	return len(v.Verdict.Violations) == 0 && v.Bug == "" && !v.Playback.Lab() &&
-		!slices.ContainsFunc(v.Without, func(rule string) bool { return !slices.Contains(harmlessRules, rule) })
-}
-
 const (
 	doomed      = "will be overwritten"
 	conflicting = "conflicts with a commit"
@@ -48,7 +37,7 @@ const (
 // fate describes the conflicting entries of a server. No leader repairs the log of a removed server,
 // and a faulty Raft may overwrite the committed entry instead.
 func (lt *logTable) fate(s *cluster.ServerView) string {
-	if trusted(lt.View) && s.Standing != cluster.Outside && s.Failed == "" {
+	if rule.GuaranteesHold(lt.View) && s.Standing != cluster.Outside && s.Failed == "" {
 		return doomed
 	}
 	return conflicting
@@ -84,7 +73,7 @@ func (lt *logTable) noteOf(s *cluster.ServerView, conflict raft.Index) logNote {
 	case !starred(s) || mine == nil || isCommitted(v, s, last):
 	case !s.Quorum:
 		return logNote{"waits for a majority", "no majority", true}
-	case mine.Term < s.Raft.Term && trusted(v): // section 5.4.2
+	case mine.Term < s.Raft.Term && rule.GuaranteesHold(v): // section 5.4.2
 		return logNote{long: t.begin().str("needs an entry of term ").num(uint64(s.Raft.Term)).str(" to commit").end()}
 	}
 	for i := min(lt.to, rowEnd(s)); i >= lt.from && !loaded(v); i-- {

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -92,7 +91,7 @@ func TestAnOverwriteIsPredictedOnlyIfItIsCertain(t *testing.T) {
 		"without pre-vote":   {func(f *fake) { f.v.Without = []string{"pre-vote"} }, doomed},
 		"without a rule":     {func(f *fake) { f.v.Without = []string{"election-restriction"} }, conflicting},
 		"a seeded bug":       {func(f *fake) { f.v.Bug = "smelt" }, conflicting},
-		"a violation":        {func(f *fake) { f.v.Verdict.Violations = []check.Violation{{}} }, conflicting},
+		"a violation":        {func(f *fake) { f.v.Verdict.Safety = false }, conflicting},
 		"a removed server":   {func(f *fake) { f.server(3).Standing = cluster.Outside }, conflicting},
 		"no commit in place": {func(f *fake) { f.v.Ledger = ledgerOf(log(firstBurst)) }, ""},
 	} {

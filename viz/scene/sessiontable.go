@@ -6,6 +6,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/ui"
 )
 
@@ -20,7 +21,7 @@ func sessionAt(s *cluster.ServerView, client kv.ClientID) *kv.Session {
 }
 
 // tableOff reports whether servers ignore their session tables.
-func (sv *service) tableOff() bool { return slices.Contains(sv.View.Without, "session-table") }
+func (sv *service) tableOff() bool { return rule.IsOff(sv.View, rule.SessionTable) }
 
 // sessionText returns the last request of a session and the saved reply: "#2 → ok". The result of a Get
 // is not saved, because its retry reads again.

@@ -84,7 +84,7 @@ func (undo) apply(m *model) {
 		m.travel.Undo()
 	}
 	m.acts++
-	m.tips = tips{}
+	m.tips.Close()
 	m.player.Jump(func() {}, playback.Arrival{})
 	text := "Undone. The action stays in another future"
 	if slices.Contains(m.travel.Futures(), old) {

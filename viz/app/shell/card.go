@@ -9,6 +9,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/tips"
 	"raftarium/viz/internal/voice"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -76,7 +77,7 @@ func (s *Shell) cardNow() headline.Card {
 		return s.lessonCard()
 	case s.clue:
 		return s.clueCard()
-	case s.tipNow().title != "":
+	case s.tipNow().Title != "":
 		return s.tipCard()
 	case s.showsStops():
 		return s.stopCard()
@@ -126,7 +127,7 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 	name, preset := s.rulesName()
 	switch off := s.switchedOff(); {
 	case name == "":
-	case preset && (card == headline.SentenceID || card == tipID): // see rulesNote; a tip needs the room
+	case preset && (card == headline.SentenceID || card == tips.ID): // see rulesNote; a tip needs the room
 	case preset && narrow(s.size) && s.guide.TaskOpen(): // the state of the task needs the line
 	case len(off) == 1 && !preset:
 		add("rules/on", act{Action: script.With{Rules: off}}, "Turn "+off[0]+" on", "")

@@ -115,7 +115,7 @@ func (m *model) sentenceIn() sentence.In {
 		Foreign:    c.Raft.Name != ours || c.Server.Name != ours || c.Client.Name != ours,
 		Invite:     !m.scripted() && !m.presenting,
 		AwaitsPlay: m.proposesPlay(),
-		Hidden:     m.guide.Active() && !m.guide.Strayed() || m.lesson != nil || m.tipNow().title != "",
+		Hidden:     m.guide.Active() && !m.guide.Strayed() || m.lesson != nil || m.tipNow().Title != "",
 		Controls:   m.proposedControls(),
 	}
 }

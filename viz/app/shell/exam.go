@@ -117,7 +117,7 @@ func (showDemo) apply(m *model) {
 	}
 	m.outlook = nil
 	m.acts++
-	m.tips = tips{}
+	m.tips.Close()
 	m.toast = nil
 	m.guide.ReplaceStops(demo.Stops)
 	m.guide.PlayDemo(guide.Demo{Title: demo.Title, Last: widget.Item{Label: "Return", Intent: endDemo{m.askedAt}}})

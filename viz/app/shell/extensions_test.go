@@ -15,13 +15,14 @@ import (
 	"raftarium/viz/internal/disruption"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/tips"
 	"raftarium/viz/internal/widget"
 )
 
 // offered returns the problem whose offer is open.
 func (r *rig) offered() (disruption.Problem, bool) {
-	i, ok := r.tipNow().next.Intent.(withExtensions)
-	return disruption.Problem(i), ok
+	i, ok := r.tipNow().Next.Intent.(tips.ReplayWithExtensions)
+	return i.Problem, ok
 }
 
 // passUntil lets time pass in steps of 20 ms, and reports whether done became true within a limit.
@@ -82,8 +83,8 @@ func TestEachProblemOffersAReplayThatRemovesIt(t *testing.T) {
 				r.perform(r.deafen()...)
 			}
 			r.passUntil(time.Second, r.hasOffer)
-			if p, _ := r.offered(); p.Kind != c.kind || r.tipNow().title != named.Replace(c.title) {
-				t.Errorf("seed %d, %q: the tip is %q, about %+v", seed, c.faults, r.tipNow().title, p)
+			if p, _ := r.offered(); p.Kind != c.kind || r.tipNow().Title != named.Replace(c.title) {
+				t.Errorf("seed %d, %q: the tip is %q, about %+v", seed, c.faults, r.tipNow().Title, p)
 				continue
 			}
 			r.Layout()
@@ -98,7 +99,7 @@ func TestEachProblemOffersAReplayThatRemovesIt(t *testing.T) {
 			if !r.player.Playing || len(r.view.Without) > 0 || len(r.travel.Futures()) != 2 {
 				t.Fatalf("seed %d, %q: the replay is without %v; it plays: %v", seed, c.faults, r.view.Without, r.player.Playing)
 			}
-			if !r.passUntil(2*time.Second, func() bool { return r.tipNow().tone == widget.Right }) {
+			if !r.passUntil(2*time.Second, func() bool { return r.tipNow().Tone == widget.Right }) {
 				t.Errorf("seed %d, %q: the replay has no result", seed, c.faults)
 				continue
 			}
@@ -124,7 +125,7 @@ func TestAProblemIsOfferedOnce(t *testing.T) {
 		term := r.server(leader).Raft.Term
 		r.perform("isolate "+serverWord(r.follower(0)), "1s", "heal", "1s")
 		if r.server(leader).Raft.Term == term || r.hasOffer() != (round == 0) {
-			t.Fatalf("round %d: the tip is %q", round, r.tipNow().title)
+			t.Fatalf("round %d: the tip is %q", round, r.tipNow().Title)
 		}
 	}
 }
@@ -159,7 +160,7 @@ func TestTheFirstVisitGetsNoOffer(t *testing.T) {
 			}
 			r.Apply(closeTip{}) // the tip of the lost reply would hide an offer
 			if r.passUntil(time.Duration(dice.Int64N(int64(2*time.Second))), r.hasOffer) {
-				t.Fatalf("seed %d: after %q, the tip says %q", seed, r.lines(), r.tipNow().text)
+				t.Fatalf("seed %d: after %q, the tip says %q", seed, r.lines(), r.tipNow().Text)
 			}
 		}
 	}
@@ -194,7 +195,7 @@ func TestEachOfferInRandomRunsHasATrueReason(t *testing.T) {
 				p, _ := r.offered()
 				seen[p.Kind]++
 				if wrong := refuteOffer(t, r.player.World.Scenario(), p); wrong != "" {
-					t.Errorf("seed %d: %s, but the tip says %q after %q", seed, wrong, r.tipNow().text, r.lines())
+					t.Errorf("seed %d: %s, but the tip says %q after %q", seed, wrong, r.tipNow().Text, r.lines())
 				}
 				r.Apply(closeTip{})
 			}

@@ -23,9 +23,7 @@ func (i switchFuture) apply(m *model) {
 		m.say(futuresHidden, false)
 		return
 	}
-	if m.tips.write != nil {
-		m.tips = tips{} // it describes the old future
-	}
+	m.tips.LeaveFuture()
 	name := m.travel.Name(i.to)
 	m.leave()
 	m.player.Jump(func() { m.enterFuture(i.to) }, playback.Arrival{Arrived: m.visited})

@@ -133,7 +133,7 @@ func TestNoCardOfTheFirstVisitMovesTheServers(t *testing.T) {
 					w.pass(time.Second)
 					return
 				}
-				w.playUntil(func() bool { return r.tipNow().shortNext != "" })
+				w.playUntil(func() bool { return r.tipNow().Title == "The retry did no harm" })
 				r.pressNodes("tip/next")
 				w.playUntil(func() bool { return r.player.Alarm })
 				r.pressNodes("tip/close")
@@ -176,7 +176,7 @@ func TestNoViolationMovesTheServers(t *testing.T) {
 			r := open(t, on.size).lead()
 			w := watchPlaces(r, on)
 			r.perform(strings.Split(strings.ReplaceAll(line, "L", serverWord(r.leader())), "; ")...)
-			r.tips = tips{}
+			r.tips.Close()
 			r.player.Playing = true
 			w.playUntil(func() bool { return r.player.Alarm })
 			if !w.cards["violation"] {

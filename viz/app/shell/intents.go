@@ -13,6 +13,7 @@ import (
 	"raftarium/viz/internal/library"
 	"raftarium/viz/internal/logeditor"
 	"raftarium/viz/internal/storypanel"
+	"raftarium/viz/internal/tips"
 	"raftarium/viz/internal/widget"
 )
 
@@ -119,6 +120,21 @@ func translate(i widget.Intent) intent {
 
 	case storypanel.Visit:
 		return visit{event: i.Event}
+
+	case tips.Close:
+		return closeTip{}
+	case tips.Fire:
+		return andPlay{pressCommand("fire")}
+	case tips.ShowValues:
+		return showTab{tabKeys}
+	case tips.CompareFutures:
+		return compareFutures{}
+	case tips.TimeOutWithout:
+		return andPlay{acts{[]script.Action{script.Without{Rules: i.Rules}, i.Timeout}, figure2Text}}
+	case tips.ReplayWithoutSessions:
+		return withoutSessions(i)
+	case tips.ReplayWithExtensions:
+		return withExtensions(i.Problem)
 	}
 	panic(fmt.Sprintf("shell: translate has no case for the intent %T", i))
 }

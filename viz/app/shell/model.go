@@ -107,8 +107,8 @@ func (back) apply(m *model) {
 		m.drawer = noDrawer
 	case m.toast.speaks():
 		m.toast = nil
-	case m.tipNow().title != "":
-		m.tips = tips{}
+	case m.tipNow().Title != "":
+		m.tips.Close()
 	case m.story.IsOpen():
 		m.story.Close()
 	case m.selected.Kind != scene.Nothing:

@@ -100,3 +100,14 @@ func loadIntent(w script.Workload) intent {
 	}
 	return act{Action: script.Load{Workload: w, Keys: len(keyNames)}}
 }
+
+// loseReply returns the intent that loses the next reply.
+func loseReply(m *model) intent {
+	switch {
+	case m.view.Active == 0:
+		return Say{noClients}
+	case m.player.World.LosesReply():
+		return Say{"The next reply will be lost already."}
+	}
+	return act{Action: script.LoseReply{}}
+}

@@ -1,7 +1,6 @@
 package shell
 
 import (
-	"raftarium/viz/internal/disruption"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/widget"
@@ -33,7 +32,7 @@ func (o owner) Jumped() {
 	m.pause.rewound = m.played
 	m.pause.acted = playback.Playhead{}
 	m.feed.ShowNewest()
-	m.problems.watcher = disruption.Watcher{}
+	m.tips.Jumped()
 }
 
 // The methods of guide.Owner.

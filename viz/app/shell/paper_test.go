@@ -12,6 +12,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/rule"
 	"raftarium/web/link"
 )
 
@@ -22,7 +23,7 @@ func (r *rig) wantPaper(when string) {
 	r.t.Helper()
 	r.settle()
 	off := slices.Sorted(slices.Values(r.view.Without))
-	if want := []string{checkQuorum, stickiness, preVote}; !slices.Equal(off, want) {
+	if want := []string{rule.CheckQuorum, rule.Stickiness, rule.PreVote}; !slices.Equal(off, want) {
 		r.t.Errorf("%s, the run is without %v, want %v", when, off, want)
 	}
 	if got := r.node("rules/off").Label; got != "Rules: "+paperName {
@@ -100,9 +101,9 @@ func TestFreePlaySwitchesOffOnlyTheRulesOfItsCode(t *testing.T) {
 		lacks, off []string
 		name       string
 	}{
-		{[]string{stickiness, checkQuorum}, []string{preVote}, paperName},
-		{[]string{preVote, stickiness, leaderNoop}, []string{checkQuorum}, "Figure 2"},
-		{[]string{preVote, stickiness, checkQuorum}, nil, ""},
+		{[]string{rule.Stickiness, rule.CheckQuorum}, []string{rule.PreVote}, paperName},
+		{[]string{rule.PreVote, rule.Stickiness, rule.NoOp}, []string{rule.CheckQuorum}, "Figure 2"},
+		{[]string{rule.PreVote, rule.Stickiness, rule.CheckQuorum}, nil, ""},
 	} {
 		code.Raft.Rules = slices.DeleteFunc(slices.Clone(before.Raft.Rules), func(r raft.Rule) bool { return slices.Contains(c.lacks, r.Name) })
 		r := open(t, laptop).lead()

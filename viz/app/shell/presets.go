@@ -2,38 +2,27 @@ package shell
 
 import (
 	"slices"
+	"strings"
 
+	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/script/plain"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
-)
-
-// The rules that make elections and logs differ from Figure 2 of the paper.
-const (
-	preVote     = "pre-vote"
-	stickiness  = "leader-stickiness"
-	checkQuorum = "check-quorum"
-	leaderNoop  = "leader-noop"
 )
 
 const figure2Text = "Figure 2 only: no pre-vote, stickiness, check-quorum or no-op"
 
 // extensions returns the rules against disruptive servers that the code can switch off.
-func (m *model) extensions() []string { return m.switchable(preVote, stickiness, checkQuorum) }
+func (m *model) extensions() []string {
+	return rule.Switchable(m.rules, rule.PreVote, rule.Stickiness, rule.CheckQuorum)
+}
 
 // beyondFigure2 returns the extensions and the no-op, as far as the code can switch them off.
-func (m *model) beyondFigure2() []string { return append(m.extensions(), m.switchable(leaderNoop)...) }
-
-// switchable returns those of the named rules that the code can switch off.
-func (m *model) switchable(names ...string) (rules []string) {
-	for _, name := range names {
-		if m.hasRule(name) {
-			rules = append(rules, name)
-		}
-	}
-	return rules
+func (m *model) beyondFigure2() []string {
+	return append(m.extensions(), rule.Switchable(m.rules, rule.NoOp)...)
 }
 
 // presetButton returns a button that leaves exactly the given rules off.
@@ -48,14 +37,9 @@ func (s *Shell) presetButton(id, label, text string, off []string) ui.Button {
 	return ui.Button{ID: s.on(id, acts{list, text}), Label: label, Value: text, Selected: list == nil}
 }
 
-// lacksExtensions reports whether all three extensions are off.
-func (m *model) lacksExtensions() bool {
-	return m.isOff(preVote) && m.isOff(stickiness) && m.isOff(checkQuorum)
-}
-
 // paperName returns the name of the Raft without the extensions.
 func (m *model) paperName() string {
-	if !m.hasRule(leaderNoop) { // the code does not tell whether it appends one
+	if !m.hasRule(rule.NoOp) { // the code does not tell whether it appends one
 		return "Figure 2"
 	}
 	return "Figure 2, with the no-op"
@@ -73,10 +57,10 @@ func (m *model) rulesName() (name string, preset bool) {
 		return plain.Plural(len(off), "rule", "rules") + " off", false
 	case len(others) == 0:
 		return m.paperName(), true
-	case slices.Equal(others, []string{leaderNoop}):
+	case slices.Equal(others, []string{rule.NoOp}):
 		return "Figure 2 only", true
 	}
-	others = except(others, []string{leaderNoop}) // Figure 2 does not have it
+	others = except(others, []string{rule.NoOp}) // Figure 2 does not have it
 	return "Figure 2, " + plain.Plural(len(others), "rule", "rules") + " off", false
 }
 
@@ -106,4 +90,24 @@ func (s *Shell) drawPresets(in *draw.Rect) {
 	if !s.areas.narrow { // a phone needs the room for the list
 		widget.CutTop(in, c.Paragraph(*in, about, draw.Sans, ui.SizeSmall, c.Theme.Dim)+8)
 	}
+}
+
+// nextReads returns the intent that selects the next method for Gets. A lease needs leader stickiness,
+// so it comes with the extensions.
+func nextReads(m *model) intent {
+	reads := script.Reads{By: m.choices().NextReads()}
+	if reads.By != kv.ReadsByLease || !m.isOff(rule.Stickiness) {
+		return act{Action: reads}
+	}
+	off := slices.DeleteFunc(m.extensions(), func(name string) bool { return !m.isOff(name) })
+	const text = "Gets by lease. A lease needs leader stickiness, so the extensions are now on: "
+	return announced{acts{[]script.Action{script.With{Rules: off}, reads}, text + strings.Join(off, ", ") + "."}}
+}
+
+// announced performs actions, and shows their text in the place of the sentence.
+type announced struct{ acts }
+
+func (i announced) apply(m *model) {
+	i.acts.apply(m)
+	m.toast.silent = false
 }

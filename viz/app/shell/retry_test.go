@@ -14,7 +14,7 @@ import (
 // awaitTip lets ticks pass until a tip has a title, for at most 15 s of the user's time.
 func (r *rig) awaitTip(title string) string {
 	r.t.Helper()
-	for i := 0; i < 15*TicksPerSecond && !strings.Contains(r.tipNow().title, title); i++ {
+	for i := 0; i < 15*TicksPerSecond && !strings.Contains(r.tipNow().Title, title); i++ {
 		r.Update(Tick{Size: r.size})
 	}
 	r.Layout()
@@ -76,7 +76,7 @@ func TestBothLastTipsOfALostReplyLeadToTheDueLesson(t *testing.T) {
 			checkLayout(t, r)
 			r.node("tip/next")
 			r.click("tip/lesson")
-			if title := r.stopsTitle(); !strings.HasPrefix(title, "Lesson 1 of") || r.tipNow().title != "" {
+			if title := r.stopsTitle(); !strings.HasPrefix(title, "Lesson 1 of") || r.tipNow().Title != "" {
 				t.Errorf("at %v, the tip opens %q", size, title)
 			}
 		}
@@ -89,7 +89,7 @@ func TestAnArmedLossLeavesOtherActionsToTheSentence(t *testing.T) {
 	r.find("tip/text", "Press "+r.node("tip/next").Label+".")
 	r.click("button/crash")
 	if r.cardNow().ID != headline.SentenceID {
-		t.Fatalf("the tip %q hides the crash", r.tipNow().title)
+		t.Fatalf("the tip %q hides the crash", r.tipNow().Title)
 	}
 	r.perform("1s", "append c1 x A")
 	r.player.Playing = true
@@ -105,7 +105,7 @@ func TestAnActionAfterTheLossBringsTheSentenceBack(t *testing.T) {
 	r.awaitTip("reply is lost")
 	r.click("button/crash")
 	if r.cardNow().ID != headline.SentenceID {
-		t.Fatalf("the tip %q hides the crash", r.tipNow().title)
+		t.Fatalf("the tip %q hides the crash", r.tipNow().Title)
 	}
 	r.perform("2s")
 	r.awaitTip("no harm")
@@ -185,8 +185,8 @@ func TestAnArmedLossLeavesABlockedClusterToTheSentence(t *testing.T) {
 	for _, fault := range []string{"crash s1 s2 s3", "pause all", "partition s1 s2 | s3 s4 | s5", "loss 100%"} {
 		r := open(t, laptop).lead()
 		r.perform(fault, "lose reply", "2s")
-		if r.tipNow().title != "" || r.sentenceNow().Next == voice.NoStep || r.sentenceNow().Next == voice.Fire {
-			t.Errorf("after %q, the tip is %q, and the sentence %q", fault, r.tipNow().text, r.sentenceNow().Text)
+		if r.tipNow().Title != "" || r.sentenceNow().Next == voice.NoStep || r.sentenceNow().Next == voice.Fire {
+			t.Errorf("after %q, the tip is %q, and the sentence %q", fault, r.tipNow().Text, r.sentenceNow().Text)
 		}
 		for _, remedy := range []string{"restart all", "resume all", "heal", "loss 0%"} {
 			r.perform(remedy)

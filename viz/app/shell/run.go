@@ -14,6 +14,7 @@ import (
 	"raftarium/viz/internal/inspector"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/stage"
+	"raftarium/viz/internal/tips"
 )
 
 // run is the open run with its state in the interface. Undo can bring back a run that another one
@@ -26,10 +27,8 @@ type run struct {
 
 	name   string
 	origin origin
-	tips   tips
+	tips   tips.Panel
 	acts   int // the number of the user's changes to actions and futures
-	// problems leads to the tips that offer the extensions.
-	problems problems
 	// lesson is the lesson of a rule that the run belongs to, or nil.
 	lesson *ruleLesson
 	// clue reports whether the card with the report of the run's bug is open.

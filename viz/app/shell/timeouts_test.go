@@ -66,7 +66,7 @@ func TestAfterTheCrashOfALeaderTheTipLastsAsLongAsStickiness(t *testing.T) {
 	}
 	r.must(r.Pass(r.server(3).Sticky.Left - 5*time.Millisecond))
 	r.perform("timeout s2")
-	if title := r.tipNow().title; title != "" {
+	if title := r.tipNow().Title; title != "" {
 		t.Errorf("the tip says %q", title)
 	}
 	if r.perform("100ms"); r.leader() != 2 {

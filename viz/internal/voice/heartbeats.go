@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/rule"
 )
 
 // This file compares the heartbeats of a leader with the timers of its followers. The heartbeats can be
@@ -103,7 +104,7 @@ func (in *Instant) challenger(l *cluster.ServerView) *cluster.ServerView {
 			}
 		}
 	}
-	if !slices.Contains(in.Without, preVote) && !isMajority(late, len(voters)) {
+	if !rule.IsOff(in.View, rule.PreVote) && !isMajority(late, len(voters)) {
 		return nil
 	}
 	return first

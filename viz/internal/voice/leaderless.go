@@ -7,6 +7,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/rule"
 )
 
 // This file finds the reason why no election has a winner.
@@ -154,7 +155,7 @@ func (in *Instant) timingObstacle(candidates []*cluster.ServerView) obstacle {
 // hasChance reports whether the votes of a campaign can be in time. A candidate also counts the votes that
 // arrive during its next pre-vote. That seldom suffices if the links alone are too slow.
 func (in *Instant) hasChance(c campaign) bool {
-	countsLateVotes := !slices.Contains(in.Without, preVote) && c.vote.latency <= c.longest
+	countsLateVotes := !rule.IsOff(in.View, rule.PreVote) && c.vote.latency <= c.longest
 	return c.vote.total() <= c.longest || countsLateVotes && c.vote.total() <= 2*c.longest
 }
 
@@ -227,7 +228,7 @@ func (in *Instant) timeouts(s *cluster.ServerView) phrase {
 func (in *Instant) restlessCandidate(candidates []*cluster.ServerView) obstacle {
 	for _, s := range candidates {
 		timesOutFirst := in.longestTimeout(s) < in.Timing.ElectionMin
-		if timesOutFirst && !s.DiskFull && slices.Contains(in.Without, preVote) {
+		if timesOutFirst && !s.DiskFull && rule.IsOff(in.View, rule.PreVote) {
 			return in.fastClock(s)
 		}
 	}

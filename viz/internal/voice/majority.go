@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/rule"
 )
 
 // This file describes a cluster in which no voter is connected to a majority.
@@ -158,5 +159,5 @@ func (in *Instant) campaignsInVain() bool {
 		_, isVote := m.Payload.(*raft.RequestVoteReply)
 		return isVote && isDown(m.From.Server)
 	})
-	return campaigns && !voteOnItsWay && in.followsRaft() && slices.Contains(in.Without, preVote)
+	return campaigns && !voteOnItsWay && in.followsRaft() && rule.IsOff(in.View, rule.PreVote)
 }

@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/rule"
 )
 
 // isMajority reports whether n of some voters are a majority. Exactly half are none.
@@ -34,7 +35,7 @@ func leadsTerm(s *cluster.ServerView, term raft.Term) bool { return leads(s) && 
 
 // ChecksQuorum reports whether a server is a leader that steps down if it hears from no majority.
 func ChecksQuorum(v *cluster.View, s *cluster.ServerView) bool {
-	return leads(s) && s.CheckQuorum.Running && !slices.Contains(v.Without, checkQuorum)
+	return leads(s) && s.CheckQuorum.Running && !rule.IsOff(v, rule.CheckQuorum)
 }
 
 // oldLeader returns a leader beside the one of the highest term, or nil.

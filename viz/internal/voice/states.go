@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
+	"raftarium/viz/internal/rule"
 )
 
 // state returns the most important fact about the state. There always is one. Obstacles come before
@@ -73,7 +74,7 @@ func (in *Instant) violation() fact {
 
 // meaning explains the violation of a property, or returns "".
 func (in *Instant) meaning(violated check.Property) string {
-	if violated == check.Progress && slices.Contains(in.Without, noOp) && in.oldEntries().Text != "" {
+	if violated == check.Progress && rule.IsOff(in.View, rule.NoOp) && in.oldEntries().Text != "" {
 		return "without a no-op, the old entries wait for a client"
 	}
 	return requirements[violated]
@@ -237,28 +238,14 @@ func (in *Instant) workingLeader() fact {
 	return describe(text).by(id)
 }
 
-// The names of three rules.
-const (
-	noOp        = "leader-noop"
-	preVote     = "pre-vote"
-	checkQuorum = "check-quorum"
-)
-
-// extensions are the rules that the dissertation adds to Figure 2 for availability. No reason or
-// prediction of a sentence depends on them.
-var extensions = []string{preVote, "leader-stickiness", checkQuorum}
-
-// followsRaft reports whether the run follows the rules of Raft, so that a sentence may predict.
-func (in *Instant) followsRaft() bool {
-	return in.followsFigure2() && !slices.Contains(in.Without, noOp)
-}
-
-// followsFigure2 is followsRaft for a run that may lack the no-op.
+// followsFigure2 reports whether a sentence may predict by Raft's guarantees. A recording does not show
+// all faults, and other machines may break any rule.
 func (in *Instant) followsFigure2() bool {
-	lacksRule := slices.ContainsFunc(in.Without, func(rule string) bool { return rule != noOp && !slices.Contains(extensions, rule) })
-	ownMachines := !in.Foreign && in.Playback == nil && in.Bug == ""
-	return ownMachines && !lacksRule && in.Verdict.Safety
+	return !in.Foreign && in.Playback == nil && rule.GuaranteesHold(in.View)
 }
+
+// followsRaft is followsFigure2 for a run with the no-op.
+func (in *Instant) followsRaft() bool { return in.followsFigure2() && !rule.IsOff(in.View, rule.NoOp) }
 
 func (in *Instant) hasWorkload() bool {
 	return in.Load.Workload != script.NoWorkload && in.Load.Workload != ""

@@ -1,0 +1,94 @@
+package shell
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/disruption"
+	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/tips"
+)
+
+// This file starts the futures that the tips offer.
+
+// withoutSessions starts a future in which the session table is off just before an event needs it.
+// Everything up to that event is the same run.
+type withoutSessions tips.ReplayWithoutSessions
+
+func (i withoutSessions) apply(m *model) {
+	m.leave()
+	m.player.JumpToEvent(i.Recognized-1, playback.Arrival{Arrived: func() {
+		if m.act(script.Without{Rules: []string{rule.SessionTable}}, "") == nil {
+			m.tips.FollowLostReply(i.Since)
+			m.player.Playing = true
+			m.toast = nil
+			m.nameFutures()
+		}
+		m.visited()
+	}})
+}
+
+// nameFutures names the future without the session table, and its parent if that has no name.
+func (m *model) nameFutures() {
+	f := m.travel.Current()
+	m.charts.CompareWith(f.Parent())
+	_ = m.travel.Rename(f, "without the session table") // both names are valid
+	if sc := m.travel.Scenario(); len(m.travel.Futures()) == 2 && sc.Futures[0].Name == "" {
+		_ = m.travel.Rename(f.Parent(), "with the session table")
+	}
+}
+
+// withExtensions starts a future in which the extensions are on just before a problem begins. It
+// repeats the later actions at their times.
+type withExtensions disruption.Problem
+
+func (i withExtensions) apply(m *model) {
+	p := disruption.Problem(i)
+	later := repeatedSteps(m.player.World.Scenario().Steps, &p)
+	m.leave()
+	m.player.JumpToEvent(p.Since, playback.Arrival{Arrived: func() {
+		m.startReplay(p, later)
+		m.visited()
+	}})
+}
+
+// repeatedSteps returns the steps of a run from the start of a problem to its end, for another future.
+func repeatedSteps(steps []script.Step, p *disruption.Problem) (later []script.Step) {
+	for _, st := range steps {
+		_, drops := script.Final(st.Action).(script.Drop) // its message has another number there
+		if st.Event >= p.Since && st.At <= p.At && !drops && !script.Commentary(script.Final(st.Action)) {
+			later = append(later, script.Step{At: st.At, Action: st.Action})
+		}
+	}
+	return later
+}
+
+// startReplay starts the future with the extensions at the playhead, and plays it.
+func (m *model) startReplay(p disruption.Problem, later []script.Step) {
+	on := script.Step{Action: script.With{Rules: m.extensions()}}
+	err := m.travel.Show(&cluster.Demo{Steps: append([]script.Step{on}, later...)})
+	m.player.Refresh()
+	if err != nil {
+		m.say(err.Error(), true)
+		return
+	}
+	m.acts++
+	m.toast = nil
+	_ = m.travel.Rename(m.travel.Current(), "with the extensions") // a second replay keeps its automatic name
+	m.charts.CompareWith(m.travel.Current().Parent())
+	m.tips.FollowReplay(m.view.Events, p)
+	m.speaker.CancelWait()
+	m.player.Playing = true
+	// A server may have been cut off for minutes. The last election timeout shows all that matters.
+	if start := p.At.Add(-m.view.Timing.ElectionMax); p.Kind != disruption.DeafLeader && start > m.view.Now {
+		m.player.JumpToTime(start, playback.Arrival{Plays: true})
+	}
+}
+
+// compareFutures closes the tip, and shows the futures with and without the session table.
+type compareFutures struct{}
+
+func (compareFutures) apply(m *model) {
+	closeTip{}.apply(m)
+	showTab{tabFutures}.apply(m)
+}

@@ -1,0 +1,41 @@
+// Package rule has the names of the rules that the interface knows, and decides whether a run keeps
+// Raft's guarantees.
+package rule
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// The names of rules.
+const (
+	PreVote      = "pre-vote"
+	Stickiness   = "leader-stickiness"
+	CheckQuorum  = "check-quorum"
+	NoOp         = "leader-noop"
+	SessionTable = "session-table"
+)
+
+// harmless lists the rules without which logs are still repaired, and clients get the right replies.
+var harmless = []string{PreVote, Stickiness, CheckQuorum, NoOp, "batching", "gather-small-appends", "fast-backup"}
+
+// IsOff reports whether a rule is switched off in a view.
+func IsOff(v *cluster.View, name string) bool { return slices.Contains(v.Without, name) }
+
+// Switchable returns those of the names that a code with these rules can switch off.
+func Switchable(rules []raft.Rule, names ...string) (found []string) {
+	for _, name := range names {
+		if slices.ContainsFunc(rules, func(r raft.Rule) bool { return r.Name == name }) {
+			found = append(found, name)
+		}
+	}
+	return found
+}
+
+// GuaranteesHold reports whether Raft's guarantees hold in a run, so that a text may predict by them.
+func GuaranteesHold(v *cluster.View) bool {
+	lacksRule := slices.ContainsFunc(v.Without, func(name string) bool { return !slices.Contains(harmless, name) })
+	return v.Verdict.Safety && v.Bug == "" && !v.Playback.Lab() && !lacksRule
+}

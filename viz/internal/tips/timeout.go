@@ -1,0 +1,42 @@
+package tips
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/widget"
+)
+
+// ignoredTip explains a timeout if so many voters ignore vote requests that the other running ones
+// are no majority. Otherwise it returns the zero Tip.
+func (in In) ignoredTip(a script.Timeout) Tip {
+	voters, asking := in.View.Config.Voters, a.Servers.IDs
+	willing, sticky := 0, 0
+	for _, id := range voters {
+		switch s := in.View.Server(id); {
+		case s == nil || !s.Up || s.Paused:
+		case !s.Raft.Sticky || slices.Contains(asking, id):
+			willing++
+		case in.View.Leader() == nil && s.Sticky.Left <= in.View.Network.Latency.Max:
+			willing++ // its stickiness may end before the request arrives
+		default:
+			sticky++
+		}
+	}
+	if len(asking) == 0 || sticky == 0 || willing >= raft.Quorum(len(voters)) {
+		return Tip{}
+	}
+	t := Tip{
+		Title: "Other servers ignore " + names.Servers(asking),
+		Text:  "A server ignores vote requests while it believes that a leader is alive. This rule, leader stickiness (§6), is not in Figure 2 of the paper.",
+	}
+	on := rule.Switchable(in.Rules, rule.PreVote, rule.Stickiness, rule.CheckQuorum, rule.NoOp)
+	on = slices.DeleteFunc(on, func(name string) bool { return rule.IsOff(in.View, name) })
+	if len(on) > 0 {
+		t.Next = widget.Item{Label: "Try it with Figure 2 only", Intent: TimeOutWithout{on, a}}
+	}
+	return t
+}
