@@ -274,6 +274,9 @@ func (d *driver) anyClient() kv.ClientID { return kv.ClientID(1 + d.below(d.cfg.
 // invoke starts an operation at the first idle client. With a server in via, that server gets the
 // only request. Otherwise the client finds the leader and retries.
 func (d *driver) invoke(op kv.Op, via raft.ID) {
+	if d.options.RetriedWrites && op.Kind != kv.Get {
+		via = raft.None
+	}
 	for i := range kv.ClientID(d.cfg.Clients) {
 		if !d.session.Busy(i + 1) {
 			d.act(script.Do{Client: i + 1, Op: op, Via: via})

@@ -1,6 +1,9 @@
 package hunt
 
 import (
+	"cmp"
+	"math"
+
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -43,12 +46,16 @@ func (r *Result) Properties() []check.Property {
 
 // Run runs a scenario to its end and judges it, as `raftarium run` does. It returns an error if
 // the scenario or the code is invalid.
-func Run(code cluster.Code, sc *script.Scenario) (Result, error) {
+func Run(code cluster.Code, sc *script.Scenario) (Result, error) { return runWithin(code, sc, 0) }
+
+// runWithin is like Run, but ends after a number of events, unless that is 0.
+func runWithin(code cluster.Code, sc *script.Scenario, events uint64) (Result, error) {
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {
 		return Result{}, err
 	}
-	for end := netsim.Time(sc.Config.For); !s.AdvanceTo(end); {
+	end, last := netsim.Time(sc.Config.For), netsim.EventID(cmp.Or(events, math.MaxInt64))
+	for s.Events() < last && !s.AdvanceWithin(end, last-s.Events()) {
 	}
 	return Result{
 		Seed: sc.Config.Seed, Verdict: s.Final(), Events: uint64(s.Events()),

@@ -33,6 +33,10 @@ type Options struct {
 	// ExactServers gives the short runs of [Try] exactly Servers servers. Otherwise they have three to
 	// five, and at most Servers.
 	ExactServers bool
+	// MaxEvents ends the long run of [Try] after this many events. 0 means no limit.
+	MaxEvents uint64
+	// RetriedWrites makes clients retry every write until it has a result. Otherwise they give some up.
+	RetriedWrites bool
 }
 
 func (o *Options) supports(f raft.Feature) bool { return slices.Contains(o.Features, f) }

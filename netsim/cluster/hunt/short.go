@@ -37,7 +37,7 @@ type Trial struct {
 // Try returns an error if the options or the code are invalid.
 func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 	long := Scenario(o, seed)
-	result, err := Run(code, long)
+	result, err := runWithin(code, long, o.MaxEvents)
 	if err != nil {
 		return Trial{}, err
 	}

@@ -18,7 +18,6 @@ const soon = 2 * time.Second
 // however. The client is idle before and after.
 func (r *Run) OlderTerm(client kv.ClientID) error {
 	return Steps(func(r *T) {
-		// A value must be written to a key only once: see package plain.
 		r.olderTerm(client, false)
 		r.olderTerm(client, true)
 	})(r)

@@ -61,6 +61,10 @@ type Test struct {
 	// Play performs the actions of the test and returns an error if a requirement is not met.
 	// [Steps] makes it from a scenario without error handling.
 	Play func(*Run) error
+
+	// consecutive means that the test always has Seeds seeds in a row. [Options.Seeds] selects only the
+	// first of them, so that a long list does not multiply an expensive test.
+	consecutive bool
 }
 
 // Settings returns the [Test.Config] for header lines of a scenario, such as "loss 5%". It panics

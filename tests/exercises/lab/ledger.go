@@ -6,12 +6,15 @@ import (
 	"slices"
 
 	"raftarium/kv"
-	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
 // ledger records the proposals of the services until the nodes have answered them.
-type ledger struct{ open []proposal }
+type ledger struct {
+	open []proposal
+	last [script.MaxServers + 1]raft.Index // the last applied index of each server
+}
 
 // proposal is a command that a service passed to a node.
 type proposal struct {
@@ -26,14 +29,6 @@ type proposal struct {
 	// other reports that a different command was applied at that index, before the proposal was
 	// accepted or in the same term.
 	other bool
-}
-
-// around wraps the services of the code so that the ledger records their proposals and the answers.
-// It is for a single run without clones.
-func (l *ledger) around(code cluster.Code) cluster.Code {
-	inner := code.Server.New
-	code.Server.New = func() kv.Server { return &bookkeeper{Server: inner(), ledger: l} }
-	return code
 }
 
 // Owed returns an error if a node has not answered a proposal that it should have answered by now.
@@ -52,65 +47,49 @@ func (r *Run) Owed() error {
 	return nil
 }
 
-// bookkeeper wraps a service and records its proposals and their answers.
-type bookkeeper struct {
-	kv.Server
-	ledger *ledger
-	id     raft.ID
-	last   raft.Index // the last applied index
-}
-
-// Step calls the service's Step and updates the ledger.
-func (b *bookkeeper) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
-	before := len(out.Proposals)
-	b.Server.Step(ev, out)
+// record updates the ledger with a step of a service.
+func (l *ledger) record(id raft.ID, ev kv.ServerEvent, out *kv.ServerEffects) error {
 	switch ev := ev.(type) {
 	case *kv.ServerStart:
 		// A crash removes the open proposals of the server.
-		b.id, b.last = ev.ID, 0
-		b.ledger.strike(func(p *proposal) bool { return p.server == b.id })
+		l.last[id] = 0
+		l.strike(func(p *proposal) bool { return p.server == id })
 	case *kv.Answered:
-		b.answered(&ev.Answer)
+		l.answered(id, &ev.Answer)
 	case *kv.Applied:
 		for i := range ev.Entries {
-			b.applied(&ev.Entries[i])
+			l.applied(id, &ev.Entries[i])
 		}
 	}
-	for _, p := range out.Proposals[before:] {
-		b.ledger.open = append(b.ledger.open, proposal{server: b.id, handle: p.Handle, data: p.Data})
+	for _, p := range out.Proposals {
+		l.open = append(l.open, proposal{server: id, handle: p.Handle, data: p.Data})
 	}
-}
-
-// Clone returns a clone that uses the same ledger.
-func (b *bookkeeper) Clone() kv.Server {
-	c := *b
-	c.Server = b.Server.Clone()
-	return &c
+	return nil
 }
 
 func (l *ledger) strike(which func(*proposal) bool) {
 	l.open = slices.DeleteFunc(l.open, func(p proposal) bool { return which(&p) })
 }
 
-func (b *bookkeeper) answered(a *raft.Answer) {
+func (l *ledger) answered(id raft.ID, a *raft.Answer) {
 	if a.Outcome != raft.Accepted {
-		b.ledger.strike(func(p *proposal) bool { return p.server == b.id && p.handle == a.Handle })
+		l.strike(func(p *proposal) bool { return p.server == id && p.handle == a.Handle })
 		return
 	}
-	for i := range b.ledger.open {
-		if p := &b.ledger.open[i]; p.server == b.id && p.handle == a.Handle {
-			p.accepted, p.index, p.term, p.other = true, a.Index, a.Term, a.Index <= b.last
+	for i := range l.open {
+		if p := &l.open[i]; p.server == id && p.handle == a.Handle {
+			p.accepted, p.index, p.term, p.other = true, a.Index, a.Term, a.Index <= l.last[id]
 		}
 	}
 }
 
-func (b *bookkeeper) applied(e *raft.Entry) {
-	b.last = e.Index
-	b.ledger.strike(func(p *proposal) bool {
-		return p.server == b.id && p.accepted && p.index == e.Index && p.term == e.Term && bytes.Equal(p.data, e.Data)
+func (l *ledger) applied(id raft.ID, e *raft.Entry) {
+	l.last[id] = e.Index
+	l.strike(func(p *proposal) bool {
+		return p.server == id && p.accepted && p.index == e.Index && p.term == e.Term && bytes.Equal(p.data, e.Data)
 	})
-	for i := range b.ledger.open {
-		if p := &b.ledger.open[i]; p.server == b.id && p.accepted && p.index == e.Index {
+	for i := range l.open {
+		if p := &l.open[i]; p.server == id && p.accepted && p.index == e.Index {
 			p.taken, p.other = e.Term, p.term == e.Term
 		}
 	}

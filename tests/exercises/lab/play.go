@@ -13,12 +13,14 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/exercises/internal/spy"
 	"raftarium/web/link"
 )
 
 // Options configure a run of an exercise.
 type Options struct {
-	// Seeds are the seeds for every test. nil selects the default seeds, from 1 on.
+	// Seeds are the seeds for every test. nil selects the default seeds, from 1 on. The test of [Hunt]
+	// runs only once, on the seeds from the largest of them on.
 	Seeds []uint64
 	// Only contains the names of the tests to run. Empty means all. Skip contains the names of
 	// tests to omit.
@@ -36,8 +38,12 @@ func (o *Options) runs(name string) bool {
 
 // seeds returns the seeds for a test.
 func (o *Options) seeds(t *Test) []uint64 {
+	first := uint64(1)
 	if len(o.Seeds) > 0 {
-		return o.Seeds
+		if !t.consecutive {
+			return o.Seeds
+		}
+		first = slices.Max(o.Seeds)
 	}
 	n := t.Seeds
 	if n == 0 {
@@ -45,7 +51,7 @@ func (o *Options) seeds(t *Test) []uint64 {
 	}
 	list := make([]uint64, n)
 	for i := range list {
-		list[i] = uint64(i + 1)
+		list[i] = max(first+uint64(i), 1) // 0 is no seed
 	}
 	return list
 }
@@ -124,6 +130,9 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 	}
 	if mayDependOnInspect(err) {
 		res.Reason = withMissingFields(res.Reason, code, sc)
+	}
+	if _, ok := errors.AsType[*spy.Failure](err); ok {
+		return &res // it happened outside the run
 	}
 	if !o.Whole {
 		whole := sc

@@ -10,18 +10,23 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/internal/driver"
 )
 
 // Run is a test in progress, on one seed.
 type Run struct {
 	*cluster.Session
-	Code   cluster.Code // the code under test
-	judged []check.Property
-	ledger ledger
-	seen   int // number of violations that were examined
-	words  int // number of messages between servers
-	view   cluster.View
+	Code     cluster.Code // the code under test
+	Tap      spy.Tap      // reports the steps of the machines to the test
+	exercise *Exercise
+	fault    error // the first error of a listener of Tap
+	traffic  traffic
+	judged   []check.Property
+	ledger   ledger
+	seen     int // number of violations that were examined
+	words    int // number of messages between servers
+	view     cluster.View
 }
 
 // violation is a violation of a property that the exercise checks.
@@ -41,10 +46,15 @@ func (t *Test) open(e *Exercise, code cluster.Code, seed uint64) (*Run, error) {
 	if t.Config != nil {
 		t.Config(&cfg)
 	}
-	r := &Run{Code: code, judged: append(slices.Clone(e.Judged), check.Contract)}
+	r := &Run{Code: code, exercise: e, judged: append(slices.Clone(e.Judged), check.Contract)}
 	if t.Ledger {
-		code = r.ledger.around(code)
+		r.Tap.Server = r.ledger.record
 	}
+	code = r.Tap.Around(code, func(err error) {
+		if r.fault == nil {
+			r.fault = r.Wrong("%w", err)
+		}
+	})
 	var err error
 	r.Session, err = cluster.Open(code, &script.Scenario{Config: cfg}, cluster.Options{
 		Trace: -1, Completions: true, VerifyMessages: true, Observe: r.observe,
@@ -52,9 +62,13 @@ func (t *Test) open(e *Exercise, code cluster.Code, seed uint64) (*Run, error) {
 	return r, err
 }
 
-// observe counts the messages that a server receives from another.
+// observe counts the messages that arrive.
 func (r *Run) observe(rec *netsim.Record) {
-	if rec.Kind == netsim.Delivery && rec.Node <= script.MaxServers && rec.Peer <= script.MaxServers {
+	if rec.Kind != netsim.Delivery {
+		return
+	}
+	r.traffic.count(rec)
+	if betweenServers(rec) {
 		r.words++
 	}
 }
@@ -62,8 +76,12 @@ func (r *Run) observe(rec *netsim.Record) {
 // Words returns the number of messages that servers have received from each other.
 func (r *Run) Words() int { return r.words }
 
-// checked returns an error for the first new violation of a property that the exercise checks.
+// checked returns an error for a step that breaks a rule of the test, for the first new violation of a
+// property that the exercise checks, or for a flood.
 func (r *Run) checked() error {
+	if r.fault != nil {
+		return r.fault
+	}
 	list := r.Judge().Violations()
 	for ; r.seen < len(list); r.seen++ {
 		if slices.Contains(r.judged, list[r.seen].Property) {
@@ -71,7 +89,7 @@ func (r *Run) checked() error {
 			return &violation{*v, r.noLeader(v)}
 		}
 	}
-	return nil
+	return r.traffic.flood
 }
 
 // noLeader returns a phrase if the violation is that a server sent messages of a leader without
@@ -172,6 +190,11 @@ func Names(ids ...raft.ID) string {
 		s += id.String()
 	}
 	return s
+}
+
+// continueIn replaces the session with one that has not begun.
+func (r *Run) continueIn(s *cluster.Session) {
+	r.Session, r.seen, r.fault, r.traffic = s, 0, nil, traffic{}
 }
 
 // driver returns the driver of the present session. The reduction of a failure replaces the session.

@@ -65,7 +65,7 @@ func (r *Run) instead(err error, sc *script.Scenario) string {
 	if openErr != nil {
 		return ""
 	}
-	r.Session, r.seen = s, 0
+	r.continueIn(s)
 	now := r.Wait(sc.Config.For)
 	if now == nil {
 		now = r.End()
@@ -107,7 +107,7 @@ func (r *Run) judge(err error, sc *script.Scenario) hunt.Judge {
 			return 0, 0, false
 		}
 		// The conditions of tests refer to r, so r must become the smaller run.
-		r.Session, r.seen = s, 0
+		r.continueIn(s)
 		at, wrong = fails(sc)
 		return at, uint64(r.Events()), wrong
 	}

@@ -41,6 +41,11 @@ func (t *T) Hint(format string, args ...any) *T {
 	return t.Explain(func(err error) error { return Hint(err, format, args...) })
 }
 
+// Rule returns a T whose errors, also violations, end with the rule that its steps test.
+func (t *T) Rule(rule string) *T {
+	return t.Explain(func(err error) error { return fmt.Errorf("%w%s", err, next(err.Error(), rule)) })
+}
+
 func (t *T) must(err error) {
 	if err != nil {
 		driver.Must(t.explain(err))

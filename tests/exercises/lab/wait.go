@@ -68,7 +68,9 @@ func (r *Run) Wrong(format string, args ...any) error {
 }
 
 // Wait advances the run by d.
-func (r *Run) Wait(d time.Duration) error { return r.driver().Poll(r.Now().Add(d), d, driver.Never) }
+func (r *Run) Wait(d time.Duration) error {
+	return r.driver().Poll(r.Now().Add(d), floodInterval, driver.Never)
+}
 
 // Until advances the run until ok returns true, but at most for d. what describes the expected
 // state: "a leader should be elected".

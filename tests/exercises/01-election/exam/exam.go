@@ -24,7 +24,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(oneLeader),
 			},
 			{
-				Name: "stays", Points: 3, Section: "§5.2", Config: servers(5),
+				Name: "stays", Points: 2, Section: "§5.2", Config: servers(5),
 				What: "a leader keeps its role and its term while its heartbeats arrive",
 				Play: lab.Steps(stays),
 			},
@@ -34,7 +34,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(quiet),
 			},
 			{
-				Name: "next-leader", Points: 3, Section: "§5.1, §5.2",
+				Name: "next-leader", Points: 2, Section: "§5.1, §5.2",
 				What: "a leader that is cut off is replaced in a later term, and steps down when it returns",
 				Play: lab.Steps(nextLeader),
 			},
@@ -44,7 +44,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(stepsDown),
 			},
 			{
-				Name: "no-majority", Points: 3, Section: "§5.2", Config: servers(5),
+				Name: "no-majority", Points: 2, Section: "§5.2", Config: servers(5),
 				What: "no leader is elected without a majority, and one is elected when a majority returns",
 				Play: lab.Steps(noMajority),
 			},
@@ -59,16 +59,37 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(splitVotes),
 			},
 			{
-				Name: "late-words", Points: 4, Section: "§5.1", Config: late, Seeds: 5,
+				Name: "late-words", Points: 2, Section: "§5.1", Config: late, Seeds: 5,
 				What: "votes and heartbeats of old terms, late and repeated, change nothing",
 				Play: lab.Steps(lateWords),
 			},
 			{
-				Name: "many-elections", Points: 3, Section: "§5.2", Config: servers(7),
+				Name: "many-elections", Points: 2, Section: "§5.2", Config: servers(7),
 				What: "seven servers, of which three at a time are cut off, always elect one leader",
 				Play: lab.Steps(manyElections(10)),
 			},
+			{
+				Name: "timer", Points: 1, Section: "§5.2", Config: narrow,
+				What: "an election timer is within its range, and restarts when the server grants a vote",
+				Play: lab.Steps(timer),
+			},
+			{
+				Name: "counts-once", Points: 1, Section: "§5.2", Config: exact(5), Seeds: 1,
+				What: "a candidate counts each vote once, although the network repeats it",
+				Play: lab.Steps(countsOnce),
+			},
+			{
+				Name: "knows-leader", Points: 1, Section: "§5.2", Config: exact(3), Seeds: 1,
+				What: "servers learn of a new leader at once, and forget it in the next term",
+				Play: lab.Steps(knowsLeader),
+			},
+			{
+				Name: "old-terms", Points: 1, Section: "§5.1", Seeds: 1,
+				What: "a request of an older term is refused, and changes nothing",
+				Play: lab.Steps(oldTerms),
+			},
 			lab.Sound(2, servers(5), "isolate s1", "heal", "isolate s2 s3", "heal"),
+			lab.Hunt(2, nil, oneLeader),
 		},
 	})
 	// The common causes of a failed election can show in every test.

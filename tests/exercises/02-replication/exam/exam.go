@@ -35,7 +35,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(oneCutOff),
 			},
 			{
-				Name: "no-majority", Points: 3, Section: "§5.3", Config: size(3, 1),
+				Name: "no-majority", Points: 2, Section: "§5.3", Config: size(3, 1),
 				What: "a leader commits nothing while it is cut off, and commits resume after the heal",
 				Play: lab.Steps(noMajority),
 			},
@@ -45,7 +45,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(nextLeader),
 			},
 			{
-				Name: "restriction", Points: 3, Section: "§5.4.1", Config: size(5, 1), Seeds: 5,
+				Name: "restriction", Points: 2, Section: "§5.4.1", Config: size(5, 1), Seeds: 5,
 				What: "a server that lacks a committed entry is not elected",
 				Play: lab.Steps(restriction),
 			},
@@ -55,7 +55,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(onlyOne),
 			},
 			{
-				Name: "rejoin", Points: 4, Section: "§5.3", Config: size(5, 2),
+				Name: "rejoin", Points: 3, Section: "§5.3", Config: size(5, 2),
 				What: "an old leader's uncommitted entries are replaced, and no longer count for a majority",
 				Play: lab.Steps(gives),
 			},
@@ -65,7 +65,7 @@ func Exercise() lab.Exercise {
 				Play: lost,
 			},
 			{
-				Name: "old-tail", Points: 3, Section: "§5.4.1", Config: size(3, 6),
+				Name: "old-tail", Points: 2, Section: "§5.4.1", Config: size(3, 6),
 				What: "a longer log that ends in an older term wins no election, and is overwritten",
 				Play: lab.Steps(oldTail),
 			},
@@ -80,11 +80,27 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(economy),
 			},
 			{
-				Name: "rough", Points: 4, Section: "§5.3", Config: rough, Seeds: 4,
+				Name: "rough", Points: 2, Section: "§5.3", Config: rough, Seeds: 4,
 				What: "all servers reach the same state although messages are lost, duplicated and delayed",
 				Play: lab.Steps(roughTimes),
 			},
+			{
+				Name: "answers", Points: 1, Section: "§5.3", Config: size(3, 1), Seeds: 1,
+				What: "a proposal is accepted only by a leader, and is lost when that leader steps down",
+				Play: lab.Steps(answers),
+			},
+			{
+				Name: "old-entries", Points: 1, Section: "§5.4.2", Config: stranding, Seeds: 1,
+				What: "a leader commits no entry of an earlier term by counting its copies",
+				Play: lab.Steps(oldEntries),
+			},
+			{
+				Name: "last-new-entry", Points: 1, Section: "Figure 2", Config: stranding, Seeds: 1,
+				What: "a follower commits no entry after the last one in the leader's message",
+				Play: lab.Steps(lastNewEntry),
+			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "isolate leader", "fire 3 x", "heal"),
+			lab.Hunt(3, size(3, 1), agreement),
 		},
 	})
 }

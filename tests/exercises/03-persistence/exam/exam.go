@@ -20,12 +20,12 @@ func Exercise() lab.Exercise {
 		Judged: lab.Raft,
 		Tests: []lab.Test{
 			{
-				Name: "all-crash", Points: 4, Section: "Figure 2", Config: size(3, 1),
+				Name: "all-crash", Points: 3, Section: "Figure 2", Config: size(3, 1),
 				What: "acknowledged operations survive a crash of all servers",
 				Play: lab.Steps(allCrash),
 			},
 			{
-				Name: "before-the-answer", Points: 5, Section: "§5.6", Config: slow,
+				Name: "before-the-answer", Points: 4, Section: "§5.6", Config: slow,
 				What: "a server saves its vote, also for itself, and its entries before it sends messages that depend on them",
 				Play: lab.Steps(beforeTheAnswer),
 			},
@@ -50,16 +50,22 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(torn),
 			},
 			{
-				Name: "figure-8", Points: 5, Section: "§5.4.2", Config: size(5, 3), Seeds: 4,
+				Name: "figure-8", Points: 4, Section: "§5.4.2", Config: size(5, 3), Seeds: 4,
 				What: "committed entries survive when leaders with partly replicated entries crash or are elected again",
 				Play: lab.Steps(figure8),
 			},
 			{
-				Name: "churn", Points: 5, Config: churning, Seeds: 4,
+				Name: "churn", Points: 3, Config: churning, Seeds: 4,
 				What: "the cluster recovers from crashes and partitions under load, on an unreliable network",
 				Play: lab.Steps(churn),
 			},
+			{
+				Name: "own-copy", Points: 2, Section: "§5.3", Config: patient, Seeds: 1,
+				What: "a leader counts its own copy of an entry only when it is durable",
+				Play: lab.Steps(ownCopy),
+			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "crash leader", "fire 3 x", "restart all"),
+			lab.Hunt(3, size(3, 1), allCrash),
 		},
 	})
 }

@@ -20,26 +20,42 @@ func Exercise() lab.Exercise {
 		Judged: lab.Raft,
 		Tests: []lab.Test{
 			{
-				Name: "one-long-term", Points: 6, Section: "§5.3", Config: many,
+				Name: "one-long-term", Points: 4, Section: "§5.3", Config: many,
 				What: "a follower's log with fifty conflicting entries is repaired in a few messages",
 				Play: lab.Steps(oneLongTerm),
 			},
 			{
-				Name: "short-log", Points: 5, Section: "§5.3", Config: many,
+				Name: "short-log", Points: 3, Section: "§5.3", Config: many,
 				What: "a follower that missed fifty entries is brought up to date in a few messages",
 				Play: lab.Steps(shortLog),
 			},
 			{
-				Name: "many-terms", Points: 6, Section: "§5.3", Config: many,
+				Name: "many-terms", Points: 4, Section: "§5.3", Config: many,
 				What: "a server that repeatedly leads and leaves uncommitted entries has its log repaired in a few messages each time",
 				Play: lab.Steps(manyTerms),
 			},
 			{
-				Name: "repeated-refusals", Points: 4, Section: "§5.3", Config: twice, Seeds: 4,
+				Name: "repeated-refusals", Points: 3, Section: "§5.3", Config: twice, Seeds: 4,
 				What: "late or duplicate refusals do not mislead the leader",
 				Play: lab.Steps(churn),
 			},
+			{
+				Name: "hints", Points: 3, Section: "§5.3", Seeds: 1,
+				What: "a refusal names the conflicting term and its first index, or the end of a short log",
+				Play: lab.Steps(hints),
+			},
+			{
+				Name: "next-index", Points: 1, Section: "§5.3", Seeds: 1,
+				What: "a leader continues at the index that follows from a refusal",
+				Play: lab.Steps(nextIndex),
+			},
+			{
+				Name: "late-refusal", Points: 1, Section: "§5.3", Seeds: 1,
+				What: "a late refusal does not move nextIndex back to entries that the follower has",
+				Play: lab.Steps(lateRefusal),
+			},
 			lab.Sound(2, func(c *script.Config) { c.Servers, c.Clients = 3, 6 }, "fire 6 x", "isolate leader", "fire 6 x", "heal"),
+			lab.Hunt(2, many, shortLog),
 		},
 	})
 }

@@ -22,36 +22,52 @@ func Exercise() lab.Exercise {
 		Judged: lab.Raft,
 		Tests: []lab.Test{
 			{
-				Name: "short-logs", Points: 5, Section: "§7", Config: size(3, 3),
+				Name: "short-logs", Points: 4, Section: "§7", Config: size(3, 3),
 				What: "a server discards the compacted part of its log",
 				Play: lab.Steps(shortLogs),
 			},
 			{
-				Name: "restart", Points: 5, Section: "§7", Config: size(3, 2),
+				Name: "restart", Points: 4, Section: "§7", Config: size(3, 2),
 				What: "a server restarts from its snapshot and the log after it",
 				Play: lab.Steps(restart),
 			},
 			{
-				Name: "install", Points: 6, Section: "Figure 13", Config: size(3, 2),
+				Name: "install", Points: 4, Section: "Figure 13", Config: size(3, 2),
 				What: "a follower gets a snapshot if it lacks entries that the leader has compacted",
 				Play: lab.Steps(install),
 			},
 			{
-				Name: "install-and-crash", Points: 4, Section: "Figure 13", Config: size(3, 2), Seeds: 4,
+				Name: "install-and-crash", Points: 3, Section: "Figure 13", Config: size(3, 2), Seeds: 4,
 				What: "a follower that crashes while it gets a snapshot has the old one or the new one, and its log with it",
 				Play: lab.Steps(installAndCrash),
 			},
 			{
-				Name: "old-snapshots", Points: 4, Section: "Figure 13", Config: late, Seeds: 4,
+				Name: "old-snapshots", Points: 3, Section: "Figure 13", Config: late, Seeds: 4,
 				What: "late or duplicate snapshots and appends do not return a server to an earlier state",
 				Play: lab.Steps(churn("isolate")),
 			},
 			{
-				Name: "churn", Points: 5, Config: late, Seeds: 4,
+				Name: "churn", Points: 3, Config: late, Seeds: 4,
 				What: "crashes under load, over a bad network, with snapshots all the time",
 				Play: lab.Steps(churn("crash")),
 			},
+			{
+				Name: "conflicting-log", Points: 3, Section: "Figure 13", Config: size(3, stranded+1),
+				What: "a follower discards a log that conflicts with a snapshot, also on its disk",
+				Play: lab.Steps(conflictingLog),
+			},
+			{
+				Name: "matching-log", Points: 1, Section: "Figure 13", Seeds: 1,
+				What: "a follower keeps the entries after a snapshot that matches its log",
+				Play: lab.Steps(matchingLog),
+			},
+			{
+				Name: "snapshot-terms", Points: 1, Section: "§5.1, Figure 13", Seeds: 1,
+				What: "a snapshot counts as a message from the leader, and is refused if its term is old",
+				Play: lab.Steps(snapshotTerms),
+			},
 			lab.Sound(2, size(3, 3), "load append 2", "isolate leader", "heal", "crash leader", "restart all"),
+			lab.Hunt(3, size(3, 2), shortLogs),
 		},
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/servicetest"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -22,38 +23,55 @@ func Exercise() lab.Exercise {
 		Judged: []check.Property{check.ExactlyOnce, check.Linearizability, check.StateMachineSafety, check.Progress},
 		Tests: []lab.Test{
 			{
-				Name: "put-append-get", Points: 5, Config: size(3, 1),
+				Name: "put-append-get", Points: 3, Config: size(3, 1),
 				What: "a client reads what it has put and appended",
 				Play: lab.Steps(putAppendGet),
 			},
 			{
-				Name: "many-clients", Points: 4, Config: busy, Section: "§8",
+				Name: "many-clients", Points: 3, Config: busy, Section: "§8",
 				What: "concurrent clients see one order of all operations",
 				Play: lab.Steps(func(r *lab.T) { work(r, 2*time.Second) }),
 			},
 			{
-				Name: "who-leads", Points: 3, Config: size(5, 3), Section: "§8",
+				Name: "who-leads", Points: 2, Config: size(5, 3), Section: "§8",
 				What: "a client finds the leader, and the next one when it is gone",
 				Play: lab.Steps(whoLeads),
 			},
 			{
-				Name: "not-before-commit", Points: 4, Config: size(3, 2), Section: "§8",
+				Name: "not-before-commit", Points: 3, Config: size(3, 2), Section: "§8",
 				What: "a leader that has no majority answers nobody",
 				Play: lab.Steps(notBeforeCommit),
 			},
 			{
-				Name: "another-entry", Points: 4, Config: size(3, 2), Section: "§8",
+				Name: "another-entry", Points: 3, Config: size(3, 2), Section: "§8",
 				What: "a client gets no success reply for an entry that another leader replaced",
 				Play: lab.Steps(anotherEntry),
 			},
 			{
-				Name: "snapshots", Points: 3, Config: compacting, Section: "§7",
+				Name: "snapshots", Points: 2, Config: compacting, Section: "§7",
 				What: "the service saves its state in snapshots and restores it from them",
 				Play: lab.Steps(snapshots),
 			},
-			lab.Course(3, "TestBasic", "the course's first test: one client, for three rounds"),
-			lab.Course(3, "TestOnePartition", "the course's test of progress in the majority, and none in the minority"),
+			lab.Course(2, "TestBasic", "the course's first test: one client, for three rounds"),
+			lab.Course(2, "TestOnePartition", "the course's test of progress in the majority, and none in the minority"),
+			servicetest.OneServer(3),
+			{
+				Name: "lost", Points: 1, Section: "§8", Config: size(3, 2), Seeds: 1,
+				What: "a server refuses a request whose entry was replaced",
+				Play: lab.Steps(lost),
+			},
+			{
+				Name: "performed", Points: 1, Section: "§8", Config: size(3, 1), Seeds: 1,
+				What: "a server reports each applied write in Performed",
+				Play: lab.Steps(performed),
+			},
+			{
+				Name: "log-limit", Points: 2, Section: "§7", Config: compacting, Seeds: 1,
+				What: "a server offers its state once for each LogLimit bytes, and knows the index of a restored state",
+				Play: lab.Steps(logLimit),
+			},
 			lab.Sound(1, busy, "load mixed 4", "load none"),
+			lab.Hunt(2, size(3, 1), putAppendGet),
 		},
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/servicetest"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -21,38 +22,50 @@ func Exercise() lab.Exercise {
 		Judged: []check.Property{check.ExactlyOnce, check.Linearizability, check.StateMachineSafety, check.Progress},
 		Tests: []lab.Test{
 			{
-				Name: "lost-answer", Points: 5, Config: size(3, 1), Section: "§8",
+				Name: "lost-answer", Points: 4, Config: size(3, 1), Section: "§8",
 				What: "an operation whose reply was lost is retried, and takes effect once",
 				Play: lab.Steps(lostAnswer),
 			},
 			{
-				Name: "doubled", Points: 3, Config: doubled, Section: "§8",
+				Name: "doubled", Points: 2, Config: doubled, Section: "§8",
 				What: "a request that the network duplicates takes effect once",
 				Play: lab.Steps(func(r *lab.T) { work(r, 2*time.Second) }),
 			},
 			{
-				Name: "two-leaders", Points: 4, Config: size(5, 3), Section: "§8", Seeds: 4,
+				Name: "two-leaders", Points: 3, Config: size(5, 3), Section: "§8", Seeds: 4,
 				What: "an operation that two leaders accept takes effect once",
 				Play: lab.Steps(twoLeaders),
 			},
 			{
-				Name: "after-a-crash", Points: 4, Config: size(3, 1), Section: "§8",
+				Name: "after-a-crash", Points: 3, Config: size(3, 1), Section: "§8",
 				What: "an operation that took effect before a crash is not repeated after it",
 				Play: lab.Steps(afterACrash),
 			},
 			{
-				Name: "in-snapshots", Points: 4, Config: compacting, Section: "§7, §8",
+				Name: "in-snapshots", Points: 3, Config: compacting, Section: "§7, §8",
 				What: "a server that starts from a snapshot recognizes retries of earlier operations",
 				Play: lab.Steps(inSnapshots),
 			},
 			{
-				Name: "churn", Points: 4, Config: churning, Seeds: 3,
+				Name: "churn", Points: 2, Config: churning, Seeds: 3,
 				What: "crashes, partitions, loss and snapshots together",
 				Play: lab.Steps(churn),
 			},
-			lab.Course(3, "TestUnreliableOneKey", "the course's test of clients that append to one key, unreliable"),
-			lab.Course(3, "TestPersistConcurrentUnreliable", "the course's test with crashes, several clients, unreliable"),
+			lab.Course(2, "TestUnreliableOneKey", "the course's test of clients that append to one key, unreliable"),
+			lab.Course(2, "TestPersistConcurrentUnreliable", "the course's test with crashes, several clients, unreliable"),
+			servicetest.OneServer(3),
+			{
+				Name: "old-requests", Points: 2, Section: "§8", Config: size(3, 1), Seeds: 1,
+				What: "a request that arrives again after later operations of its client has no effect",
+				Play: lab.Steps(oldRequests),
+			},
+			{
+				Name: "duplicate", Points: 1, Section: "§8", Config: size(3, 1), Seeds: 1,
+				What: "a server reports a repeated operation in Performed",
+				Play: lab.Steps(duplicate),
+			},
 			lab.Sound(1, size(5, 4), "load append 1", "loss 20%", "crash leader", "restart all"),
+			lab.Hunt(3, size(3, 1), oldRequests),
 		},
 	})
 }

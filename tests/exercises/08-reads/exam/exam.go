@@ -22,31 +22,52 @@ func Exercise() lab.Exercise {
 		Judged: judged,
 		Tests: []lab.Test{
 			{
-				Name: "no-entry", Points: 5, Config: size(3, 1), Section: "§8",
+				Name: "no-entry", Points: 4, Config: size(3, 1), Section: "§8",
 				What: "a Get is answered with the newest value, and leaves no entry in the log",
 				Play: lab.Steps(noEntry),
 			},
 			{
-				Name: "old-leader", Points: 6, Config: size(5, 2), Section: "§8",
+				Name: "old-leader", Points: 4, Config: size(5, 2), Section: "§8",
 				What: "a leader that was replaced, and does not know it, answers no Get",
 				Play: lab.Steps(oldLeader),
 			},
 			{
-				Name: "new-leader", Points: 5, Config: size(3, 3), Section: "§8", Seeds: 6,
+				Name: "new-leader", Points: 3, Config: size(3, 3), Section: "§8", Seeds: 6,
 				What: "a leader answers no Get before it has committed an entry of its term",
 				Play: lab.Steps(newLeader),
 			},
 			{
-				Name: "lost", Points: 3, Config: size(3, 1), Section: "§8",
+				Name: "lost", Points: 2, Config: size(3, 1), Section: "§8",
 				What: "a leader that steps down answers its pending reads with Lost",
 				Play: lab.Steps(lost),
 			},
 			{
-				Name: "churn", Points: 5, Config: churning, Seeds: 4,
+				Name: "churn", Points: 2, Config: churning, Seeds: 4,
 				What: "the clients' history is linearizable despite leader changes and lost messages",
 				Play: lab.Steps(churn),
 			},
+			{
+				Name: "own-term", Points: 2, Section: "§8", Config: exact,
+				What: "a new leader that a lagging follower confirms still waits for a commit in its term",
+				Play: lab.Steps(ownTerm),
+			},
+			{
+				Name: "confirms-again", Points: 2, Section: "dissertation 6.4", Config: exact,
+				What: "a reply confirms only the reads that arrived before its request was sent",
+				Play: lab.Steps(confirmsAgain),
+			},
+			{
+				Name: "old-round", Points: 1, Section: "dissertation 6.4", Config: exact, Seeds: 1,
+				What: "the refusal of a request of an earlier term does not repeat its Round",
+				Play: lab.Steps(oldRound),
+			},
+			{
+				Name: "answers", Points: 1, Section: "§8", Config: exact, Seeds: 1,
+				What: "a follower refuses a read, and so does a leader that steps down before it can confirm the read",
+				Play: lab.Steps(answers),
+			},
 			lab.Sound(1, size(5, 4), "load mixed 2", "isolate leader", "heal"),
+			lab.Hunt(3, size(3, 1), noEntry),
 		},
 	})
 }

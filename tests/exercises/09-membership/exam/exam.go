@@ -20,41 +20,72 @@ func Exercise() lab.Exercise {
 		Judged: lab.Raft,
 		Tests: []lab.Test{
 			{
-				Name: "learner", Points: 4, Config: size(3, 1), Section: "dissertation 4.2.1",
+				Name: "learner", Points: 3, Config: size(3, 1), Section: "dissertation 4.2.1",
 				What: "a new server receives the log, but has no vote yet",
 				Play: lab.Steps(learner),
 			},
 			{
-				Name: "promote", Points: 5, Config: size(3, 1), Section: "dissertation 4.1",
+				Name: "promote", Points: 3, Config: size(3, 1), Section: "dissertation 4.1",
 				What: "a learner that has caught up becomes a voter, and counts",
 				Play: lab.Steps(promote),
 			},
 			{
-				Name: "remove", Points: 4, Config: size(3, 1), Section: "dissertation 4.1",
+				Name: "remove", Points: 3, Config: size(3, 1), Section: "dissertation 4.1",
 				What: "a server that was removed does not count any more",
 				Play: lab.Steps(remove),
 			},
 			{
-				Name: "remove-leader", Points: 4, Config: size(3, 1), Section: "dissertation 4.2.2",
+				Name: "remove-leader", Points: 3, Config: size(3, 1), Section: "dissertation 4.2.2",
 				What: "a removed leader steps down when its removal is committed",
 				Play: lab.Steps(removeLeader),
 			},
 			{
-				Name: "one-at-a-time", Points: 4, Config: size(4, 2), Section: "dissertation 4.1", Seeds: 4,
+				Name: "one-at-a-time", Points: 3, Config: size(4, 2), Section: "dissertation 4.1", Seeds: 4,
 				What: "a change waits until the previous change and an entry of the leader's term are committed",
 				Play: lab.Steps(oneAtATime),
 			},
 			{
-				Name: "remembers", Points: 4, Config: compacting, Section: "dissertation 4.1",
+				Name: "remembers", Points: 2, Config: compacting, Section: "dissertation 4.1",
 				What: "a server recovers the configuration after a crash, from its log or its snapshot",
 				Play: lab.Steps(remembers),
 			},
 			{
-				Name: "churn", Points: 5, Config: churning, Seeds: 4,
+				Name: "churn", Points: 2, Config: churning, Seeds: 4,
 				What: "servers come and go under load, with crashes and partitions",
 				Play: lab.Steps(churn),
 			},
+			{
+				Name: "one-voter", Points: 2, Section: "dissertation 4.1", Config: size(3, 1), Seeds: 1,
+				What: "a request that changes more than one voter is invalid",
+				Play: lab.Steps(oneVoter),
+			},
+			{
+				Name: "new-voter", Points: 1, Section: "dissertation 4.2.1", Config: size(3, 1), Seeds: 1,
+				What: "only a learner that has caught up becomes a voter",
+				Play: lab.Steps(newVoter),
+			},
+			{
+				Name: "learners-elect", Points: 1, Section: "dissertation 4.2.1", Config: size(3, 1), Seeds: 1,
+				What: "the votes of learners elect no leader",
+				Play: lab.Steps(learnersElect),
+			},
+			{
+				Name: "answers", Points: 1, Section: "dissertation 4.1", Config: size(3, 1), Seeds: 1,
+				What: "a change is answered with NotLeader, Busy, or Accepted and then Done or Lost",
+				Play: lab.Steps(answers),
+			},
+			{
+				Name: "returns", Points: 1, Section: "dissertation 4.1", Config: size(3, 1), Seeds: 1,
+				What: "a server whose entry with a configuration is replaced returns to the earlier one",
+				Play: lab.Steps(returns),
+			},
+			{
+				Name: "in-snapshots", Points: 2, Section: "§7, dissertation 4.1", Config: compacting,
+				What: "a snapshot has the configuration at its index, and brings it to a follower",
+				Play: lab.Steps(inSnapshots),
+			},
 			lab.Sound(1, size(3, 2), "add s4", "load append 1", "promote s4", "remove s1"),
+			lab.Hunt(3, size(3, 1), addLearners),
 		},
 	})
 }

@@ -19,6 +19,9 @@ var seeds = flag.Int("seeds", slow.Count(1, 0), "the number of seeds for each te
 
 func options() lab.Options {
 	var o lab.Options
+	if !slow.On() {
+		o.Skip = []string{lab.HuntName} // it takes longer than all other tests together
+	}
 	for i := range *seeds {
 		o.Seeds = append(o.Seeds, uint64(i+1))
 	}

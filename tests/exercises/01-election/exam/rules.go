@@ -1,0 +1,112 @@
+package exam
+
+// The tests in this file each check one rule of the README.
+
+import (
+	"fmt"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// exact configures a cluster in which each message takes 5 ms.
+func exact(n int) func(*script.Config) { return lab.Settings(fmt.Sprint("servers ", n), "latency 5ms") }
+
+// narrow configures election timeouts that are almost equal, so that a test can predict them.
+var narrow = lab.Settings("servers 3", "latency 5ms", "election 200ms..210ms")
+
+// timer lets s2 grant a vote to a candidate that never learns of it.
+func timer(r *lab.T) {
+	timing := r.Config().Timing
+	r.Wait(lab.Millis(140))
+	for _, id := range r.Others() {
+		if e := r.Server(id).Election; e.Running && (e.Total < timing.ElectionMin || e.Total > timing.ElectionMax) {
+			r.Fatalf("the election timer of %v runs for %v: its Min and Max must be between Timing.ElectionMin and ElectionMax, here %v and %v",
+				id, e.Total.Round(lab.Millis(1)), timing.ElectionMin, timing.ElectionMax)
+		}
+	}
+	r.DoAll("cut s2 -> s1", "cut s3 -> s1")
+	r.Timeout(1)
+	r.Always(timing.ElectionMin-lab.Millis(10), func() error {
+		if r.Server(2).Raft.Role != raft.Follower {
+			return fmt.Errorf("s2 starts an election less than %v after s1 asked for its vote: a server that grants a vote restarts its election timer", timing.ElectionMin)
+		}
+		return nil
+	})
+	r.Do("heal")
+	r.Timeout(1)
+	r.Elected(soon)
+}
+
+// countsOnce repeats the only vote that a candidate of five gets.
+func countsOnce(r *lab.T) {
+	r.Do("partition s1 s2 | s3 s4 s5")
+	r.Timeout(1)
+	r.Wait(lab.Millis(20))
+	counting := r.Rule("A candidate counts the vote of each server once, because the network may repeat a reply")
+	for range 3 {
+		_, _ = r.Session.Do("resend s2 -> s1") // other tests report a server that does not reply
+		counting.Wait(lab.Millis(10))
+		if r.Server(1).Raft.Role == raft.Leader {
+			counting.Fatalf("s1 leads, but of five servers only s2 has voted for it")
+		}
+	}
+	r.Do("heal")
+	r.Elected(soon)
+}
+
+func knowsLeader(r *lab.T) {
+	r.Timeout(1)
+	r.Until(soon, "s1, the only candidate, should become leader", func() bool { return r.Leader() == 1 })
+	r.Hint("A new leader sends its first heartbeat at once, and a server that gets one records the sender as the leader").
+		Until(lab.Millis(15), "s2 and s3 should follow s1, which has just won", func() bool {
+			return r.Server(2).Raft.Leader == 1 && r.Server(3).Raft.Leader == 1
+		})
+	r.Wait(lab.Millis(20))
+	term := r.Server(2).Raft.Term
+	for _, c := range []struct {
+		what  string
+		event raft.Event
+	}{
+		{"gets a RequestVote of the next term", &raft.Deliver{From: 3, Msg: &raft.RequestVote{Term: term + 1}}},
+		{"starts an election", &raft.TimerFired{Key: raft.TimerElection}},
+	} {
+		p := r.Tap.Copy(2)
+		p.Step(c.event)
+		if st := p.Status(); st.Term > term && st.Leader != raft.None {
+			p.Fatalf("a follower of s1 in term %d %s, and reports %v as the leader of term %d: a server forgets the leader when its term changes", term, c.what, st.Leader, st.Term)
+		}
+	}
+}
+
+// oldTerms gives requests of term 6 to a follower that has not voted in term 7.
+func oldTerms(r *lab.T) {
+	oneLeader(r)
+	const term = 7
+	const rule = "a request of an older term changes nothing, and its reply refuses it with the newer term"
+	for _, request := range []raft.Message{&raft.RequestVote{Term: term - 1}, &raft.AppendEntries{Term: term - 1}} {
+		p := spy.Fresh(r.Code.Raft)
+		p.Deliver(2, &raft.AppendEntries{Term: term})
+		out := p.Deliver(3, request)
+		fail := func(does string) {
+			p.Fatalf("a follower of s2 in term %d gets %v of term %d from s3, and %s: %s", term, request.Kind(), term-1, does, rule)
+		}
+		votes, appends := spy.Sent[*raft.RequestVoteReply](out, 3), spy.Sent[*raft.AppendEntriesReply](out, 3)
+		switch st := p.Status(); {
+		case len(votes)+len(appends) == 0:
+			fail("sends no reply")
+		case len(votes) > 0 && votes[0].Granted:
+			fail("grants its vote")
+		case len(appends) > 0 && appends[0].Success:
+			fail("replies with Success")
+		case len(votes) > 0 && votes[0].Term != term, len(appends) > 0 && appends[0].Term != term:
+			fail("replies with another term than its own")
+		case st.Term != term || st.Leader != 2:
+			fail(fmt.Sprintf("then follows %v in term %d", st.Leader, st.Term))
+		case out.SetsTimer(raft.TimerElection):
+			fail("restarts its election timer")
+		}
+	}
+}

@@ -1,0 +1,112 @@
+package exam
+
+// The tests in this file each check one rule of the README.
+
+import (
+	"fmt"
+
+	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// idle waits until all servers have applied a first operation, and returns the leader.
+func idle(r *lab.T) raft.ID {
+	r.Appends(soon, 0, 1)
+	r.Everywhere(soon, "x", lab.Numbers(1))
+	r.Wait(lab.Millis(100))
+	return r.Elected(soon)
+}
+
+func answers(r *lab.T) {
+	leader := idle(r)
+	follower := r.Others(leader)[0]
+	propose := &raft.Propose{Proposals: []raft.Proposal{{Handle: spy.Handle, Data: []byte("command")}}}
+
+	p := r.Tap.Copy(follower)
+	if out := p.Step(propose); !out.Answered(spy.Handle, raft.NotLeader) {
+		p.Fatalf("a proposal to a follower gets %s: a server that does not lead answers NotLeader at once", out.Outcome(spy.Handle))
+	}
+
+	p = r.Tap.Copy(leader)
+	index, term := p.Status().Last()+1, p.Status().Term
+	out := p.Step(propose)
+	if !out.Answered(spy.Handle, raft.Accepted) {
+		p.Fatalf("a proposal to a leader gets %s: a leader answers Accepted at once", out.Outcome(spy.Handle))
+	}
+	if a := out.Answer(spy.Handle); a.Index != index || a.Term != term {
+		p.Fatalf("a leader of term %d appends a command at index %d, and answers with index %d and term %d: Accepted has the index and the term of the entry", term, index, a.Index, a.Term)
+	}
+	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost) {
+		p.Fatalf("a leader accepts a proposal and steps down before it applies the entry, and the proposal then gets %s: it needs a second answer, Lost", out.Outcome(spy.Handle))
+	}
+}
+
+// stranded is the number of entries that strand leaves. A leader that limits its messages needs several
+// for them.
+const stranded = 9
+
+var stranding = lab.Settings("servers 3", fmt.Sprint("clients ", stranded), "latency 10ms")
+
+// strand leaves uncommitted entries on a leader that reaches no other server, and returns it.
+func strand(r *lab.T) raft.ID {
+	old := idle(r)
+	last := r.Server(old).Raft.Last()
+	r.Do("isolate %v", old)
+	for c := range kv.ClientID(stranded) {
+		r.Do("append %v y %v. via %v", c+1, c+1, old)
+	}
+	r.Until(lab.Millis(100), fmt.Sprintf("%v, which leads, should accept its clients' requests", old), func() bool {
+		return r.Server(old).Raft.Last() >= last+stranded
+	})
+	r.Wait(lab.Millis(5)) // for the disk of a later exercise
+	return old
+}
+
+// oldEntries elects a leader again that has many uncommitted entries. If it sends them in several
+// messages, a majority has some of them before it has an entry of the new term.
+func oldEntries(r *lab.T) {
+	old := strand(r)
+	before := r.Server(old).Raft
+	last, commit := before.Last(), before.Commit
+	partner, third := r.Others(old)[0], r.Others(old)[1]
+	r.Tap.Node = func(id raft.ID, _ raft.Event, _ *raft.Effects) error {
+		st := r.Tap.Status(id)
+		if e := st.Entry(st.Commit); st.Role == raft.Leader && st.Commit > commit && e != nil && e.Term < st.Term {
+			return fmt.Errorf("%v leads term %d and has committed index %d, which is of term %d: by counting, a leader commits only entries of its own term, and with them all before (§5.4.2)", id, st.Term, e.Index, e.Term)
+		}
+		return nil
+	}
+	// The partner starts an election that it cannot win, and so deposes the leader.
+	r.Do("partition %v %v | %v", old, partner, third)
+	r.Do("cut %v -> %v", old, partner)
+	r.Timeout(partner)
+	r.Wait(lab.Millis(20))
+	r.Do("mend %v -> %v", old, partner)
+	r.Explain(r.Stands).Until(2*soon, fmt.Sprintf("%v, which has the longest log, should lead again and commit it", old), func() bool {
+		return r.Server(old).Raft.Commit >= last
+	})
+}
+
+// lastNewEntry gives a server with uncommitted entries a message that ends before them. A leader sends
+// such a message if it limits the number of entries, or if it has gone back too far.
+func lastNewEntry(r *lab.T) {
+	old := strand(r)
+	p := r.Tap.Copy(old)
+	st := p.Status()
+	end, last := st.Commit, st.Last()
+	previous, entry := st.Entry(end-1), st.Entry(end)
+	if previous == nil || entry == nil {
+		r.Fatalf("%v has committed index %d, but should have committed the first entry of its term and an operation", old, end)
+	}
+	m := &raft.AppendEntries{Term: st.Term + 1, PrevIndex: previous.Index, PrevTerm: previous.Term, Entries: []raft.Entry{*entry}, Commit: end + 2}
+	p.Deliver(r.Others(old)[0], m)
+	gets := fmt.Sprintf("a server with uncommitted entries at the indices %d to %d gets an AppendEntries of a new leader, with the matching entry %d and the commit index %d", end+1, last, end, m.Commit)
+	switch st := p.Status(); {
+	case st.Commit > end:
+		p.Fatalf("%s. It commits index %d, whose entry may differ from the leader's: a follower limits its commit index to the last entry in the message", gets, st.Commit)
+	case st.Last() < last:
+		p.Fatalf("%s. Its log then ends at index %d: a follower removes entries only if one conflicts with the leader's", gets, st.Last())
+	}
+}

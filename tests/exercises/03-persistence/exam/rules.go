@@ -1,0 +1,30 @@
+package exam
+
+// The tests in this file each check one rule of the README.
+
+import (
+	"fmt"
+
+	"raftarium/tests/exercises/lab"
+)
+
+// patient configures long election timeouts, so that a slow disk does not depose the leader.
+var patient = lab.Settings("servers 3", "clients 1", "election 600ms..900ms")
+
+// ownCopy gives the leader a slow disk and only one follower. A commit then needs the leader's copy.
+func ownCopy(r *lab.T) {
+	r.Ask(1, 2*soon, "put", "x a")
+	r.Everywhere(soon, "x", "a")
+	leader := r.Elected(soon)
+	follower := r.Others(leader)[0]
+	r.Do("isolate %v", r.Others(leader)[1])
+	r.Do("disk %v 200ms", leader)
+	r.Do("put c1 x b via %v", leader)
+	r.Rule("A leader counts its own copy of an entry only when Saved has reported it").Always(lab.Millis(190), func() error {
+		if r.Value(leader, "x") == "b" || r.Value(follower, "x") == "b" {
+			return fmt.Errorf("a Put is applied, but of three disks at most that of %v has it", follower)
+		}
+		return nil
+	})
+	r.Everywhere(soon, "x", "b", leader, follower)
+}

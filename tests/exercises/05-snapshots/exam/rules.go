@@ -1,0 +1,101 @@
+package exam
+
+// The tests in this file each check one rule of the README.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// stranded is the number of uncommitted entries on the old leader.
+const stranded = 12
+
+// conflictingLog sends a snapshot to an old leader whose uncommitted entries reach beyond it.
+func conflictingLog(r *lab.T) {
+	const writer = stranded + 1
+	r.Ask(writer, soon, "put", "x a")
+	old := r.Elected(soon)
+	others := r.Others(old)
+	last := r.Server(old).Raft.Last()
+	r.Do("isolate %v", old)
+	r.Do("cut c%d %v", writer, old)
+	for c := range kv.ClientID(stranded) {
+		r.Do("put %v y lost via %v", c+1, old)
+	}
+	r.Until(soon, fmt.Sprintf("%v, which leads, should accept its clients' requests", old), func() bool {
+		return r.Server(old).Raft.Last() >= last+stranded
+	})
+	// One large value makes the majority compact its short log.
+	r.Another(soon, old)
+	large := strings.Repeat("v", limit)
+	r.Ask(writer, soon, "put", "x "+large)
+	r.Until(soon, fmt.Sprintf("%s should compact their logs", lab.Names(others...)), func() bool {
+		return r.Server(others[0]).Raft.Snapshot.Index > last && r.Server(others[1]).Raft.Snapshot.Index > last
+	})
+	r = r.Rule("If a follower's entry at the last index of a snapshot has another term, the follower discards its whole log, also on its disk (Figure 13)")
+	r.Do("heal")
+	r.Until(soon, fmt.Sprintf("%v should get the snapshot", old), func() bool { return r.Value(old, "x") == large })
+	for _, when := range []string{"after it has installed a snapshot", "after it has installed a snapshot and restarted"} {
+		r.Wait(lab.Millis(5)) // for the disk
+		st := &r.Server(old).Raft
+		if e := st.Entry(st.Last()); e != nil && e.Term < st.Snapshot.Term {
+			r.Fatalf("%s that ends in term %d, %v still has entries of term %d, up to index %d", when, st.Snapshot.Term, old, e.Term, e.Index)
+		}
+		r.DoAll(fmt.Sprintf("crash %v", old), fmt.Sprintf("restart %v", old))
+	}
+	r.Ask(writer, soon, "put", "x b")
+	r.Alike(soon)
+}
+
+// snapshot returns a whole snapshot of a term that ends with an entry of term 1.
+func snapshot(term raft.Term, last raft.Index) *raft.InstallSnapshot {
+	state := []byte("state")
+	return &raft.InstallSnapshot{
+		Term: term, LastIndex: last, LastTerm: 1, Config: raft.Config{Voters: []raft.ID{1, 2, 3}},
+		Size: uint64(len(state)), Data: state,
+	}
+}
+
+// matchingLog delays a snapshot until the follower has acknowledged later entries.
+func matchingLog(r *lab.T) {
+	const gets = "a follower has acknowledged 6 entries, and then gets a late snapshot of the first 3"
+	const rule = "if its entry at the last index of a snapshot has the same term, a follower keeps the entries after it, because they may be committed (Figure 13)"
+	p := spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1, 1, 1)})
+	out := p.Deliver(2, snapshot(1, 3))
+	if replies := spy.Sent[*raft.AppendEntriesReply](out, 2); len(replies) == 0 || !replies[0].Success || replies[0].Index < 3 {
+		p.Fatalf("%s. It does not acknowledge index 3: the reply to a snapshot is an AppendEntriesReply with Success and the last index of the snapshot", gets)
+	}
+	if len(out.Saves) > 0 {
+		if s := out.Saves[len(out.Saves)-1]; s.From != 0 && int(s.From)+len(s.Entries) <= 6 {
+			p.Fatalf("%s. It removes index 6 from its disk: %s", gets, rule)
+		}
+	}
+	replies := spy.Sent[*raft.AppendEntriesReply](p.Deliver(2, &raft.AppendEntries{Term: 1, PrevIndex: 6, PrevTerm: 1}), 2)
+	if len(replies) == 0 || !replies[0].Success {
+		p.Fatalf("%s. It no longer has index 6: %s", gets, rule)
+	}
+}
+
+func snapshotTerms(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	out := p.Deliver(2, snapshot(3, 3))
+	if leader := p.Status().Leader; leader != 2 || !out.SetsTimer(raft.TimerElection) {
+		p.Fatalf("a server gets a snapshot from s2, but does not both record s2 as the leader and restart its election timer: InstallSnapshot is a message from the leader, like AppendEntries")
+	}
+	const gets = "a follower in term 3 gets a snapshot from the leader of term 2"
+	const rule = "a request of an older term changes nothing, and its reply refuses it with the newer term"
+	out = p.Deliver(3, snapshot(2, 5))
+	if slices.ContainsFunc(out.Applies, func(a raft.Apply) bool { return a.Snapshot != nil }) {
+		p.Fatalf("%s, and installs it: %s", gets, rule)
+	}
+	if !slices.ContainsFunc(out.Sends, func(s raft.Send) bool { return s.To == 3 && s.Msg.MessageTerm() == 3 }) {
+		p.Fatalf("%s, and sends no reply with its term: %s", gets, rule)
+	}
+}

@@ -1,0 +1,72 @@
+package exam
+
+// The tests in this file each check one rule of the README.
+
+import (
+	"fmt"
+
+	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/servicetest"
+	"raftarium/tests/exercises/lab"
+)
+
+// lost replaces the entry of a single request, and waits for the reply of its server.
+func lost(r *lab.T) {
+	r.Ask(2, soon, "put", "x a")
+	old := r.Elected(soon)
+	refused := false
+	r.Tap.Server = func(id raft.ID, _ kv.ServerEvent, out *kv.ServerEffects) error {
+		for _, reply := range out.Replies {
+			refused = refused || id == old && reply != nil && reply.Client == 1 && reply.Status != kv.OK
+		}
+		return nil
+	}
+	r.Do("partition %v c1 | %s c2", old, lab.Names(r.Others(old)...))
+	r.Do("get c1 x via %v", old)
+	r.Another(soon, old)
+	r.Ask(2, soon, "put", "x b")
+	r.Do("heal")
+	r.Hint("If the node answers Lost, or applies another entry at that index, the server replies Lost").
+		Until(soon, fmt.Sprintf("%v, whose entry for a request of c1 is replaced, should refuse that request", old), func() bool { return refused })
+}
+
+func performed(r *lab.T) {
+	servicetest.RequirePerformed(r, "Performed has an element for each applied command")
+	putAppendGet(r)
+}
+
+// logLimit compares the number of offered states with the size of the applied log. It allows twice the
+// exact number, because services count in slightly different ways.
+func logLimit(r *lab.T) {
+	limit := r.Config().Snapshot
+	bytes, offers := 0, 0
+	r.Tap.Server = func(id raft.ID, ev kv.ServerEvent, out *kv.ServerEffects) error {
+		if id != 1 {
+			return nil
+		}
+		if applied, ok := ev.(*kv.Applied); ok {
+			for i := range applied.Entries {
+				bytes += applied.Entries[i].Size()
+			}
+		}
+		offers += len(out.Compacts)
+		if offers > 2*bytes/limit+1 {
+			return fmt.Errorf("s1 has offered its state %d times for %d bytes of log: a server offers it after LogLimit bytes, here %d, and then counts from 0 again", offers, bytes, limit)
+		}
+		return nil
+	}
+	for i := range 40 {
+		r.Ask(1, soon, "put", fmt.Sprintf("x %d", i))
+	}
+	r.Everywhere(soon, "x", "39")
+	r.Wait(lab.Millis(20)) // for the disk
+	if offers == 0 {
+		r.Fatalf("s1 has not offered its state (Compacts) after %d bytes of log, though LogLimit is %d", bytes, limit)
+	}
+	r.DoAll("crash s1", "restart s1")
+	r.Wait(lab.Millis(1))
+	if s := r.Server(1); s.KV.Applied < s.Raft.Snapshot.Index {
+		r.Fatalf("s1 has restored the state at index %d, but reports the applied index %d: Restored also sets the applied index", s.Raft.Snapshot.Index, s.KV.Applied)
+	}
+}

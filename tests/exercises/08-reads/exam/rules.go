@@ -1,0 +1,120 @@
+package exam
+
+// The tests in this file each check one rule of the README.
+
+import (
+	"fmt"
+
+	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// exact configures a cluster in which each message takes 10 ms.
+var exact = lab.Settings("servers 3", "clients 3", "reads index", "latency 10ms")
+
+// idle waits until all servers have applied a first Put, and returns the leader.
+func idle(r *lab.T) raft.ID {
+	r.Ask(1, soon, "put", "x old")
+	r.Everywhere(soon, "x", "old")
+	r.Wait(lab.Millis(100))
+	return r.Elected(soon)
+}
+
+// forbidStaleReads makes the run fail if a node gets a read from now on, and allows it on a state without
+// the last operation of a client.
+func forbidStaleReads(r *lab.T, writer kv.ClientID, reader raft.ID, rule string) {
+	written := r.See().Clients[writer-1].Last.Index
+	later := map[raft.Handle]bool{}
+	r.Tap.Node = func(id raft.ID, ev raft.Event, out *raft.Effects) error {
+		if id != reader {
+			return nil
+		}
+		if read, ok := ev.(*raft.Read); ok {
+			later[read.Handle] = true
+		}
+		for _, a := range out.Answers {
+			if later[a.Handle] && a.Outcome == raft.Done && max(a.Index, r.Tap.Status(id).Commit) < written {
+				return fmt.Errorf("%v answers a read with index %d, but the Put at index %d had completed before the read arrived: %s", id, a.Index, written, rule)
+			}
+		}
+		return nil
+	}
+}
+
+// ownTerm elects a leader that does not know the last commit. Its only follower lacks that entry, so
+// the follower's refusal confirms the leader before anything is committed.
+func ownTerm(r *lab.T) {
+	old := idle(r)
+	next, lagging := r.Others(old)[0], r.Others(old)[1]
+	r.Do("crash %v", lagging)
+	r.Do("latency c1 %v 1ms", old)
+	r.Do("latency c3 %v 1ms", next)
+	r.Ask(1, soon, "put", "x new")
+	r.Do("isolate %v", old) // this also drops the messages with the new commit index
+	r.Do("restart %v", lagging)
+	forbidStaleReads(r, 1, next, "a leader must have committed an entry of its own term, because its commit index may be too low before that")
+	r.Until(2*soon, fmt.Sprintf("%v, which has the longer log, should lead", next), func() bool { return r.Leader() == next })
+	r.Do("get c3 x via %v", next)
+	r.Wait(lab.Millis(200))
+	r.Ask(2, soon, "get", "x")
+}
+
+// confirmsAgain lets the replies that confirm one read arrive after another read. Between the two reads,
+// a new leader has committed a Put. In the first round the leader has got the replies before, and in the
+// second the first read still waits for them.
+func confirmsAgain(r *lab.T) {
+	for round, repliesArrive := range []bool{true, false} {
+		old := idle(r)
+		others := r.Others(old)
+		if !repliesArrive {
+			r.Do("cut %v -> %v", others[0], old)
+			r.Do("cut %v -> %v", others[1], old)
+		}
+		r.Do("get c1 x via %v", old)
+		r.Wait(lab.Millis(100)) // longer than a heartbeat interval and a round trip
+		r.Do("partition %v c1 c3 | %s c2", old, lab.Names(others...))
+		r.Ask(2, soon, "put", fmt.Sprintf("x new%d", round))
+		forbidStaleReads(r, 2, old, "a read needs a majority of replies to messages that were sent after it arrived, so the confirmation of an earlier read does not count")
+		r.Do("get c3 x via %v", old)
+		r.Wait(lab.Millis(15))
+		r.Do("resend %v -> %v", others[0], old)
+		r.Wait(lab.Millis(50))
+		r.Tap.Node = nil
+		r.Do("heal")
+		r.Answered(soon)
+	}
+}
+
+func oldRound(r *lab.T) {
+	idle(r)
+	r.Ask(1, soon, "get", "x")
+	const round = 5
+	p := spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 3})
+	for _, reply := range spy.Sent[*raft.AppendEntriesReply](p.Deliver(2, &raft.AppendEntries{Term: 1, Round: round}), 2) {
+		if reply.Round == round {
+			p.Fatalf("a follower in term 3 refuses a late AppendEntries of term 1, and repeats its Round. The sender leads term 3 by now, and would take that for a confirmation: such a refusal has only the term")
+		}
+	}
+}
+
+func answers(r *lab.T) {
+	leader := idle(r)
+	follower := r.Others(leader)[0]
+	read := &raft.Read{Handle: spy.Handle}
+
+	p := r.Tap.Copy(follower)
+	if out := p.Step(read); !out.Answered(spy.Handle, raft.NotLeader, raft.Lost) {
+		p.Fatalf("a read at a follower gets %s: a server that does not lead answers NotLeader", out.Outcome(spy.Handle))
+	}
+
+	p = r.Tap.Copy(leader)
+	if out := p.Step(read); out.Answer(spy.Handle) != nil {
+		p.Fatalf("a read at a leader gets %s before any follower has replied: a leader first confirms its leadership with a majority", out.Outcome(spy.Handle))
+	}
+	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost, raft.NotLeader) {
+		p.Fatalf("a leader steps down before it has confirmed a read, and the read gets %s: the answer is Lost", out.Outcome(spy.Handle))
+	}
+}

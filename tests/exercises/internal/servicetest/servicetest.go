@@ -1,0 +1,60 @@
+// Package servicetest contains the checks that both exercises about the service use.
+package servicetest
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/tests/exercises/lab"
+)
+
+// soon is the time limit for operations that may need an election first.
+const soon = 2 * time.Second
+
+// OneServer returns the test of the rule that a client sends each request to one server.
+func OneServer(points int) lab.Test {
+	return lab.Test{
+		Name: "one-server", Points: points, Section: "§8", Seeds: 1, Config: lab.Settings("servers 3", "clients 2"),
+		What: "a client sends its request to one server at a time",
+		Play: lab.Steps(oneServer),
+	}
+}
+
+func oneServer(r *lab.T) {
+	r.Tap.Client = func(id kv.ClientID, _ kv.ClientEvent, out *kv.ClientEffects) error {
+		for _, s := range out.Sends {
+			if first := out.Sends[0].To; s.To != first {
+				return fmt.Errorf("%v sends its request to %v and %v at once: a client sends it to one server, and tries another only after a refusal or a timeout", id, first, s.To)
+			}
+		}
+		return nil
+	}
+	// Gets suit both exercises, because a repeated Get changes nothing.
+	r.Ask(1, soon, "get", "x")
+	r.Do("crash %v", r.Elected(soon))
+	r.Ask(1, soon, "get", "x")
+	r.Ask(2, soon, "get", "x")
+}
+
+// RequirePerformed makes the run fail if a server applies a write without an element in Performed. The
+// checkers judge the contents of the elements.
+func RequirePerformed(r *lab.T, rule string) {
+	r.Tap.Server = func(id raft.ID, ev kv.ServerEvent, out *kv.ServerEffects) error {
+		applied, ok := ev.(*kv.Applied)
+		if !ok {
+			return nil
+		}
+		for _, e := range applied.Entries {
+			c, err := kv.DecodeCommand(e.Data)
+			isWrite := e.Kind == raft.EntryCommand && err == nil && c.Op.Kind != kv.Get
+			reports := func(p kv.Performed) bool { return p.Client == c.Client && p.Seq == c.Seq }
+			if isWrite && !slices.ContainsFunc(out.Performed, reports) {
+				return fmt.Errorf("%v has applied index %d, which has operation %d of %v, but Performed does not report it: %s", id, e.Index, c.Seq, c.Client, rule)
+			}
+		}
+		return nil
+	}
+}

@@ -1,0 +1,159 @@
+package spy
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/tests/internal/driver"
+)
+
+// Probe is a node outside a run, to which a test gives single events. Its disk completes each write at
+// once. A test must give it only events that the contract and Figure 2 allow.
+type Probe struct {
+	id      raft.ID
+	machine raft.Machine
+}
+
+// Failure is the error of a probe. No scenario can repeat it, so its text describes the events.
+type Failure struct{ text string }
+
+// Error returns the description.
+func (f *Failure) Error() string { return f.text }
+
+// Copy returns a probe with a clone of a running node, which must have no write in progress.
+func (t *Tap) Copy(id raft.ID) *Probe { return &Probe{id, t.nodes[id].Clone()} }
+
+// Fresh returns a probe with a new node: s1 of three servers, with an empty disk.
+func Fresh(code raft.Implementation) *Probe {
+	p := &Probe{1, code.New()}
+	p.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming})
+	return p
+}
+
+// Fatalf ends the steps of a test with a [Failure].
+func (p *Probe) Fatalf(format string, args ...any) {
+	driver.Must(&Failure{fmt.Sprintf(format, args...)})
+}
+
+// Status returns the state of the node. It is valid until the next step.
+func (p *Probe) Status() *raft.Status { return status(p.machine) }
+
+// maxWrites limits the writes that one event may cause, one after another.
+const maxWrites = 100
+
+// Step gives the node an event, and then reports each of its writes as durable. It returns the effects
+// of all these steps, because a node may delay an effect until it gets Saved.
+func (p *Probe) Step(ev raft.Event) *Effects {
+	all := new(Effects)
+	for range maxWrites {
+		out := p.step(ev)
+		all.Saves = append(all.Saves, out.Saves...)
+		all.Timers = append(all.Timers, out.Timers...)
+		all.Applies = append(all.Applies, out.Applies...)
+		all.Answers = append(all.Answers, out.Answers...)
+		all.Sends = append(all.Sends, out.Sends...)
+		if !slices.ContainsFunc(out.Saves, func(s raft.Save) bool { return !s.Quiet }) {
+			break
+		}
+		ev = &raft.Saved{Seq: out.Saves[len(out.Saves)-1].Seq}
+	}
+	return all
+}
+
+func (p *Probe) step(ev raft.Event) *raft.Effects {
+	defer func() {
+		if cause := recover(); cause != nil {
+			var input any = ev
+			if d, ok := ev.(*raft.Deliver); ok {
+				input = d.Msg
+			}
+			p.Fatalf("%v panics at %T %+v: %v", p.id, input, input, cause)
+		}
+	}()
+	out := new(raft.Effects)
+	p.machine.Step(ev, out)
+	return out
+}
+
+// Deliver gives the node a message.
+func (p *Probe) Deliver(from raft.ID, m raft.Message) *Effects {
+	return p.Step(&raft.Deliver{From: from, Msg: m})
+}
+
+// Depose gives the node a heartbeat from the leader of the next term.
+func (p *Probe) Depose(by raft.ID) *Effects {
+	return p.Deliver(by, &raft.AppendEntries{Term: p.Status().Term + 1})
+}
+
+// Elect fires the election timer, and grants all requests for votes. It returns the messages that the
+// node sends as the new leader.
+func (p *Probe) Elect() *Effects {
+	leading := new(Effects)
+	sends := p.Step(&raft.TimerFired{Key: raft.TimerElection}).Sends
+	for i := 0; i < len(sends) && i < maxWrites; i++ {
+		switch m := sends[i].Msg.(type) {
+		case *raft.PreVote:
+			sends = append(sends, p.Deliver(sends[i].To, &raft.PreVoteReply{Term: m.Term, Asked: m.Term, Granted: true}).Sends...)
+		case *raft.RequestVote:
+			sends = append(sends, p.Deliver(sends[i].To, &raft.RequestVoteReply{Term: m.Term, Granted: true}).Sends...)
+		default:
+			leading.Sends = append(leading.Sends, sends[i])
+		}
+	}
+	return leading
+}
+
+// Effects has the effects of an event of a probe.
+type Effects struct{ raft.Effects }
+
+// SetsTimer reports whether the effects start a timer.
+func (e *Effects) SetsTimer(key raft.TimerKey) bool {
+	return slices.ContainsFunc(e.Timers, func(t raft.Timer) bool { return t.Key == key && !t.Cancel })
+}
+
+// Answer returns the last answer to a request, or nil.
+func (e *Effects) Answer(h raft.Handle) *raft.Answer {
+	for i := range slices.Backward(e.Answers) {
+		if e.Answers[i].Handle == h {
+			return &e.Answers[i]
+		}
+	}
+	return nil
+}
+
+// Outcome describes the last answer to a request: "busy", or "no answer".
+func (e *Effects) Outcome(h raft.Handle) string {
+	if a := e.Answer(h); a != nil {
+		return fmt.Sprintf("the answer %q", a.Outcome)
+	}
+	return "no answer"
+}
+
+// Answered reports whether the last answer to a request has one of the outcomes.
+func (e *Effects) Answered(h raft.Handle, outcomes ...raft.Outcome) bool {
+	a := e.Answer(h)
+	return a != nil && slices.Contains(outcomes, a.Outcome)
+}
+
+// Sent returns the messages of type M to a server.
+func Sent[M raft.Message](e *Effects, to raft.ID) (list []M) {
+	for _, s := range e.Sends {
+		if m, ok := s.Msg.(M); ok && s.To == to {
+			list = append(list, m)
+		}
+	}
+	return list
+}
+
+// Handle is a handle for the requests of a probe. No service reaches it.
+const Handle raft.Handle = 1 << 40
+
+// Log returns entries with the given terms, from index 1 on.
+func Log(terms ...raft.Term) []raft.Entry {
+	log := make([]raft.Entry, len(terms))
+	for i, term := range terms {
+		log[i] = raft.Entry{Term: term, Index: raft.Index(i + 1), Kind: raft.EntryNoOp}
+	}
+	return log
+}

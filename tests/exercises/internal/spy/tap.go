@@ -1,0 +1,99 @@
+// Package spy lets the tests of the exercises see single steps of a student's machines. A [Tap]
+// reports the steps of a run, and a [Probe] tries events on a node outside a run.
+package spy
+
+import (
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// Tap reports the steps of the machines of one run to its listeners. A listener is called directly
+// after a step. It must not use the run, or keep its arguments. It returns an error if the step breaks
+// a rule. A listener may be nil.
+type Tap struct {
+	Node   func(id raft.ID, ev raft.Event, out *raft.Effects) error
+	Server func(id raft.ID, ev kv.ServerEvent, out *kv.ServerEffects) error
+	Client func(id kv.ClientID, ev kv.ClientEvent, out *kv.ClientEffects) error
+
+	nodes map[raft.ID]raft.Machine // the latest node of each server
+	fault func(error)
+}
+
+// Around returns the code with machines that report to the tap. Their clones do not report. fault
+// receives the errors of the listeners.
+func (t *Tap) Around(code cluster.Code, fault func(error)) cluster.Code {
+	t.nodes, t.fault = map[raft.ID]raft.Machine{}, fault
+	newNode, newServer, newClient := code.Raft.New, code.Server.New, code.Client.New
+	code.Raft.New = func() raft.Machine { return &node{Machine: newNode(), tap: t} }
+	code.Server.New = func() kv.Server { return &server{Server: newServer(), tap: t} }
+	code.Client.New = func() kv.Client { return &client{Client: newClient(), tap: t} }
+	return code
+}
+
+// Status returns the present state of a node. A listener may call it.
+func (t *Tap) Status(id raft.ID) *raft.Status { return status(t.nodes[id]) }
+
+func status(m raft.Machine) *raft.Status {
+	var st raft.Status
+	m.Inspect(&st)
+	return &st
+}
+
+func (t *Tap) report(err error) {
+	if err != nil {
+		t.fault(err)
+	}
+}
+
+type node struct {
+	raft.Machine
+	tap *Tap
+	id  raft.ID
+}
+
+// Step performs a step and reports it.
+func (n *node) Step(ev raft.Event, out *raft.Effects) {
+	if start, ok := ev.(*raft.Start); ok {
+		n.id = start.ID
+		n.tap.nodes[n.id] = n.Machine
+	}
+	n.Machine.Step(ev, out)
+	if n.tap.Node != nil {
+		n.tap.report(n.tap.Node(n.id, ev, out))
+	}
+}
+
+type server struct {
+	kv.Server
+	tap *Tap
+	id  raft.ID
+}
+
+// Step performs a step and reports it.
+func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
+	if start, ok := ev.(*kv.ServerStart); ok {
+		s.id = start.ID
+	}
+	s.Server.Step(ev, out)
+	if s.tap.Server != nil {
+		s.tap.report(s.tap.Server(s.id, ev, out))
+	}
+}
+
+type client struct {
+	kv.Client
+	tap *Tap
+	id  kv.ClientID
+}
+
+// Step performs a step and reports it.
+func (c *client) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
+	if start, ok := ev.(*kv.ClientStart); ok {
+		c.id = start.ID
+	}
+	c.Client.Step(ev, out)
+	if c.tap.Client != nil {
+		c.tap.report(c.tap.Client(c.id, ev, out))
+	}
+}

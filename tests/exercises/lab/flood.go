@@ -1,0 +1,54 @@
+package lab
+
+import (
+	"fmt"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+)
+
+// A flood is a number of messages that grows without limit. It would keep a test busy until its time
+// limit, and look like an endless loop.
+const (
+	floodInterval = 10 * time.Millisecond
+	// floodMessages is the number of deliveries in one interval that makes a flood. Correct code has a
+	// few hundred.
+	floodMessages = 50_000
+)
+
+// traffic counts the deliveries of the present interval.
+type traffic struct {
+	since                   netsim.Time
+	ofClients, amongServers int
+	flood                   error
+}
+
+// count adds a delivery.
+func (t *traffic) count(rec *netsim.Record) {
+	if rec.At.Sub(t.since) >= floodInterval {
+		t.since, t.ofClients, t.amongServers = rec.At, 0, 0
+	}
+	if betweenServers(rec) {
+		t.amongServers++
+	} else {
+		t.ofClients++
+	}
+	switch {
+	case t.flood != nil:
+	case t.ofClients > floodMessages:
+		t.flood = fmt.Errorf("at %v, the clients flood the network: more than %d requests and replies arrive within %v. "+
+			"Does a client send a new request for every refusal? The network duplicates messages, so the requests then multiply. "+
+			"Retry only once for each try: after a refusal, set the timer to Timing.Backoff, and send when it fires",
+			rec.At, floodMessages, floodInterval)
+	case t.amongServers > floodMessages:
+		t.flood = fmt.Errorf("at %v, the servers flood the network: more than %d messages arrive within %v. "+
+			"Does a leader send again for every reply? With duplicates or several followers, the messages then multiply. "+
+			"Ignore a reply that does not answer the latest attempt",
+			rec.At, floodMessages, floodInterval)
+	}
+}
+
+func betweenServers(rec *netsim.Record) bool {
+	return rec.Node <= script.MaxServers && rec.Peer <= script.MaxServers
+}

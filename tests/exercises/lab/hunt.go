@@ -1,0 +1,65 @@
+package lab
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/hunt"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/exercises/syllabus"
+)
+
+// HuntName is the name of the test that [Hunt] returns.
+const HuntName = "hunt"
+
+const (
+	// huntSeeds is the number of seeds in the test. Each has one long run and 25 short ones.
+	huntSeeds = 8
+	// huntEvents ends a long run early. It bounds the time that code with many messages takes, because
+	// the test must not judge efficiency.
+	huntEvents = 100_000
+)
+
+// Hunt returns a test with a fixed set of the hunt's runs. It judges only safety, with the features
+// that the course has taught so far. Code that does nothing is safe, so the code must first pass works,
+// a short scenario about the subject of the exercise. config is the configuration of that scenario.
+func Hunt(points int, config func(*script.Config), works func(*T)) Test {
+	return Test{
+		Name: HuntName, Points: points, Config: config, Seeds: huntSeeds, consecutive: true,
+		What: "the code stays safe in about 200 random runs with all kinds of faults",
+		Play: func(r *Run) error {
+			if err := Steps(works)(r); err != nil {
+				return err
+			}
+			return r.hunt()
+		},
+	}
+}
+
+// hunt makes the runs of the seed. If one fails, r becomes a replay of it, so that the failure is
+// reduced and explained like that of any other test.
+func (r *Run) hunt() error {
+	r.judged = slices.DeleteFunc(r.judged, func(p check.Property) bool { return p == check.Progress })
+	code := r.Code
+	code.Judged = r.judged
+	o := hunt.Default(code)
+	// A student's table of rules must not add features.
+	o.Features, o.Spared, o.Leaseless = code.Features, nil, true
+	o.Upright, o.MaxEvents = r.exercise.Partly, huntEvents
+	// The exercises do not say what a service does with a write that its client has given up.
+	o.RetriedWrites = syllabus.Numbered(r.exercise.Number).Kind == syllabus.Service
+	trial, err := hunt.Try(code, o, r.Config().Seed)
+	if err != nil {
+		return unsound(RunsPart, "%v", err)
+	}
+	if !trial.Failed() {
+		return nil
+	}
+	replay, err := cluster.Open(code, trial.Scenario, cluster.Options{Trace: -1, Observe: r.observe})
+	if err != nil {
+		return err
+	}
+	r.continueIn(replay)
+	return r.Wait(trial.Scenario.Config.For)
+}
