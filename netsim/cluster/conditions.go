@@ -32,8 +32,8 @@ type Trigger struct {
 	cause netsim.EventID // the event after which the fact held
 }
 
-// scriptState is the state of the verbs note, ask, expect and when. Clones share the lists, so
-// their elements never change.
+// scriptState is the state of the verbs note, ask, hide, expect and when. Clones share the lists,
+// so their elements never change.
 type scriptState struct {
 	stops        []Stop
 	expectations []Expectation
@@ -41,11 +41,12 @@ type scriptState struct {
 	ready        []Trigger // the fact has held: these actions are the next events
 	triggered    []Trigger
 	cause        netsim.EventID // of the current action if a "when" triggered it, else 0
+	hidden       script.Parts
 }
 
 func (c *scriptState) clone() scriptState {
 	return scriptState{
-		stops: slices.Clip(c.stops), expectations: slices.Clip(c.expectations),
+		stops: slices.Clip(c.stops), expectations: slices.Clip(c.expectations), hidden: c.hidden,
 		armed: slices.Clip(c.armed), ready: slices.Clip(c.ready), triggered: slices.Clip(c.triggered),
 	}
 }

@@ -51,6 +51,8 @@ type View struct {
 	Ledger Ledger
 	// Service describes the commands that servers applied.
 	Service ServiceView
+	// Hidden has the parts of the visualizer that the latest "hide" names. The view itself is complete.
+	Hidden script.Parts
 }
 
 // ServerView is one server.

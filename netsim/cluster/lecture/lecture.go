@@ -24,6 +24,8 @@ type Stop struct {
 	// Failed describes an expectation that fails before the next stop, or is "". The text of the
 	// stop then describes another run.
 	Failed string
+	// Cue is the first "press" on the way to this stop, or nil. Its button belongs to the stop before.
+	Cue *Cue
 }
 
 // Stops returns the stops of a scenario.
@@ -120,8 +122,10 @@ func (o *Outline) finish() {
 		shared = sharedStops(all, o.passed[o.branches[future].Parent], o.shared)
 	}
 	failure, failedAt := firstFailure(s)
+	cues := cuesOf(s)
 	for i := shared; i < len(all); i++ {
 		stop, last := Stop{Stop: all[i], Future: future}, i == len(all)-1
+		stop.Cue = cueBefore(cues, all, i)
 		stop.Task = last && waits(s, stops) && stop.Ask == nil && !stop.Triggered
 		// The expectations at the note after a question prove its answer.
 		if last || failedAt < all[i+1].At || failedAt <= stop.At || stop.Ask != nil && failedAt == all[i+1].At {

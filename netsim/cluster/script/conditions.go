@@ -90,6 +90,9 @@ func (a When) check(run limits) *Error {
 		if err := a.Fact.check(run); err != nil {
 			return err
 		}
+		if _, press := a.Action.(Press); press {
+			return at("press", 1, pressAfterWhen)
+		}
 		inner, ok := a.Action.(When)
 		if !ok {
 			return check(a.Action, run)

@@ -62,32 +62,38 @@ func (s *standardizer) note() *Error {
 	return nil
 }
 
-// note reads the rest of the line, or a quoted text. A text that only begins with a quoted
-// word keeps its quotes.
 func (p *parser) note() (action, *Error) {
+	text, err := p.freeText("a text")
+	return Note{text}, err
+}
+
+// freeText reads the rest of the line, or a quoted text. A text that only begins with a quoted
+// word keeps its quotes.
+func (p *parser) freeText(what string) (string, *Error) {
 	p.blanks()
 	at := p.pos
 	if quoted(p.line[at:]) {
 		t := p.next()
 		if t.kind == tokEnd {
-			return nil, p.fail(t, "")
+			return "", p.fail(t, "")
 		}
 		if p.next().kind == tokEnd {
-			return Note{t.text}, nil
+			return t.text, nil
 		}
 		p.pos, p.err, p.comment = at, nil, 0
 	}
 	text := p.tail()
 	if text == "" {
-		return nil, p.needs(token{off: at}, "a text")
+		return "", p.needs(token{off: at}, what)
 	}
-	return Note{text}, nil
+	return text, nil
 }
 
-// Commentary reports whether an action only describes a run: a note, a question or an expectation.
+// Commentary reports whether an action only describes a run: a note, a question, an expectation,
+// or its presentation with [Hide] and [Press].
 func Commentary(a Action) bool {
 	switch a.(type) {
-	case Note, Ask, Expect:
+	case Note, Ask, Expect, Hide, Press:
 		return true
 	}
 	return false

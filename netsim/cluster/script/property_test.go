@@ -116,7 +116,16 @@ func (g generator) action(verb string) Action {
 	case "expect":
 		return Expect{g.fact()}
 	case "when":
-		return When{g.fact(), g.action(verbs[g.IntN(len(verbs))].Name)}
+		inner := verbs[g.IntN(len(verbs))].Name
+		if inner == "press" {
+			inner = "hide"
+		}
+		return When{g.fact(), g.action(inner)}
+	case "hide":
+		return Hide{Parts(g.IntN(int(allParts) + 1))}
+	case "press":
+		label := []rune(g.text())
+		return Press{string(label[:min(len(label), maxLabel-1)]) + "!"}
 	case "append":
 		return Do{Client: g.client(), Via: raft.ID(g.IntN(3)), Op: kv.Op{Kind: kv.Append, Key: g.text(), Value: g.text()}}
 	case "put":

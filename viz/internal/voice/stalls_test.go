@@ -93,6 +93,7 @@ func (g generator) actions() map[string]string {
 		"clock":   g.targets() + " " + g.pick(drifts...),
 		"without": g.rule(), "with": g.rule(),
 		"when": "leaders 1 crash leader", "expect": "leaders 1", "note": "Look", "ask": `"Why?" "A" "No." | right "B" "Yes."`,
+		"hide": "terms", "press": "Go on",
 	}
 }
 

@@ -1,0 +1,49 @@
+package lecture
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// Cue is an action that a "press" hands to the learner.
+type Cue struct {
+	Label  string         // of its button, through script.Caption
+	Action script.Action  // the first step after the "press" that is no commentary, or nil
+	Event  netsim.EventID // the number of events before the "press"
+}
+
+// cuesOf returns the cues that a session has passed, in their order.
+func cuesOf(s *cluster.Session) (cues []Cue) {
+	var following script.Action
+	for _, st := range s.Performed() { // the newest first
+		switch a := st.Action.(type) {
+		case script.Press:
+			cues = append(cues, Cue{Label: script.Caption(a.Label), Action: following, Event: st.Event})
+		case script.Note, script.Ask:
+			following = nil
+		default:
+			if !script.Commentary(script.Final(a)) {
+				following = a
+			}
+		}
+	}
+	slices.Reverse(cues)
+	return cues
+}
+
+// cueBefore returns the first cue between the i-th stop of a future and the stop before it, or nil.
+func cueBefore(cues []Cue, stops []cluster.Stop, i int) *Cue {
+	var from netsim.EventID
+	if i > 0 {
+		from = stops[i-1].Event
+	}
+	for k := range cues {
+		if cue := &cues[k]; cue.Event >= from && cue.Event < stops[i].Event {
+			return cue
+		}
+	}
+	return nil
+}

@@ -1,0 +1,154 @@
+package script
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+)
+
+// stagingVerbs are the actions that tell the visualizer how to present a lesson. They have no effect
+// on the cluster, and they are no stops.
+var stagingVerbs = []VerbInfo{
+	{
+		Name: "hide", Usage: "hide PART...|none",
+		Help:     "Hide roles, terms, logs or tools in a lesson, until the next `hide`.",
+		Examples: []string{"hide terms logs", "hide none"},
+		meant:    []string{"show", "reveal", "unhide"},
+		read:     (*parser).hide,
+	},
+	{
+		Name: "press", Usage: "press LABEL",
+		Help:     "Give the next action a button, which the learner presses at the stop before it.",
+		Examples: []string{"press Crash S1"},
+		meant:    []string{"button", "click"},
+		read:     (*parser).press,
+		standard: (*standardizer).note,
+	},
+}
+
+// Parts is a set of parts of the visualizer.
+type Parts uint8
+
+// The parts that a lesson can hide.
+const (
+	PartRoles Parts = 1 << iota // roles, timers, votes, heartbeats and the colours of terms
+	PartTerms                   // the numbers of terms
+	PartLogs                    // the logs; each server shows its value instead
+	PartTools                   // the controls that a learner does not need to follow the stops
+
+	allParts = PartRoles | PartTerms | PartLogs | PartTools
+)
+
+// partNames has the name of each part, in the order of the bits.
+var partNames = []string{"roles", "terms", "logs", "tools"}
+
+// Has reports whether the set has at least one of some parts.
+func (p Parts) Has(some Parts) bool { return p&some != 0 }
+
+// String returns the names of the parts, such as "terms logs", or "none".
+func (p Parts) String() string {
+	var list []string
+	for i, name := range partNames {
+		if p.Has(1 << i) {
+			list = append(list, name)
+		}
+	}
+	if list == nil {
+		return "none"
+	}
+	return strings.Join(list, " ")
+}
+
+// Hide replaces the set of parts that the visualizer hides: "hide terms logs", "hide none".
+type Hide struct{ Parts Parts }
+
+// Verb returns the first word of the action's line.
+func (Hide) Verb() string { return "hide" }
+
+// String returns the action's line.
+func (a Hide) String() string { return "hide " + a.Parts.String() }
+
+func (Hide) format() int { return 7 }
+
+func (a Hide) check(limits) *Error {
+	if a.Parts&^allParts != 0 {
+		return &Error{Want: "a lesson can hide only " + oneOf(partNames, "and")}
+	}
+	return nil
+}
+
+// hide reads the names of parts in any order, or "none".
+func (p *parser) hide() (action, *Error) {
+	var a Hide
+	none := false
+	t := p.next()
+	for ; t.kind != tokEnd; t = p.next() {
+		for _, word := range splitList(t) {
+			name := word.lower()
+			i := slices.Index(partNames, name)
+			switch {
+			case none || name == "none" && a.Parts != 0:
+				return nil, p.fail(word, "`none` stands alone")
+			case name == "none":
+				none = true
+			case i < 0:
+				return nil, p.fail(word, unknownPart(name))
+			default:
+				a.Parts |= 1 << i
+			}
+		}
+	}
+	if a.Parts == 0 && !none {
+		return nil, p.needs(t, "some of "+oneOf(partNames, "and")+", or `none`")
+	}
+	return a, nil
+}
+
+// unknownPart returns the error text for a word in the place of a part.
+func unknownPart(word string) string {
+	if near := Nearest(word, partNames); near != "" {
+		return "no part has that name; did you mean `" + near + "`?"
+	}
+	return "a lesson can hide " + oneOf(partNames, "and") + ", like `hide terms logs`; `hide none` shows all"
+}
+
+// Press hands the next action to the learner: "press Crash S1". At the stop before it, a button with
+// the label plays the run to the next stop.
+type Press struct{ Label string }
+
+// maxLabel is the length limit of a button's label, in characters. A phone has no room for more.
+const maxLabel = 30
+
+// Verb returns the first word of the action's line.
+func (Press) Verb() string { return "press" }
+
+// String returns the action's line, with quotes around the label if it reads back differently
+// without them.
+func (a Press) String() string {
+	if plainText(a.Label) {
+		return "press " + a.Label
+	}
+	return "press " + strconv.Quote(a.Label)
+}
+
+func (Press) format() int { return 7 }
+
+func (a Press) check(limits) *Error {
+	switch n := utf8.RuneCountInString(a.Label); {
+	case blank(a.Label):
+		return &Error{Want: "a button needs a label, like `press Crash S1`"}
+	case n > maxLabel:
+		return &Error{Found: fmt.Sprintf("a label of %d characters", n), Want: fmt.Sprintf("a button has room for %d, like `press Crash S1`", maxLabel), word: "press"}
+	}
+	return nil
+}
+
+// pressAfterWhen is the error text for "when ... press".
+const pressAfterWhen = "`press` cannot wait for a fact: write it on a line of its own, before the action"
+
+func (p *parser) press() (action, *Error) {
+	label, err := p.freeText("a label")
+	return Press{label}, err
+}

@@ -1,0 +1,63 @@
+package cluster_test
+
+import (
+	"fmt"
+	"os"
+	"reflect"
+	"regexp"
+	"slices"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// The file comes from the first release with format 7. Do not change it.
+func format7(t *testing.T) string {
+	t.Helper()
+	file, err := os.ReadFile("testdata/format7-hide-press.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(file)
+}
+
+func TestEachStopOfFormat7HasItsHiddenParts(t *testing.T) {
+	s := meets(t, format7(t))
+	var hidden []script.Parts
+	for _, stop := range s.Stops() {
+		hidden = append(hidden, stop.Hidden)
+	}
+	want := []script.Parts{script.PartTerms | script.PartLogs | script.PartTools, script.PartTools, 0}
+	if !slices.Equal(hidden, want) || s.Scenario().Format() != 7 || len(s.Skipped()) > 0 {
+		t.Errorf("hidden %v, format %d, skipped %v", hidden, s.Scenario().Format(), s.Skipped())
+	}
+}
+
+func TestHideAndPressChangeNeitherTheRunNorItsStops(t *testing.T) {
+	type outcome struct {
+		stats   cluster.Stats
+		servers []cluster.ServerView
+		stops   []string
+	}
+	play := func(file string, seed int) (o outcome) {
+		settings := fmt.Sprintf("seed %d\nloss 10%%\nreorder 10%%\nservers 3", seed)
+		s := toEnd(openText(t, regexp.MustCompile("servers 3").ReplaceAllLiteralString(file, settings)))
+		var v cluster.View
+		s.View(&v)
+		o.stats = v.Stats
+		o.stats.Events = 0 // like a note, each line is an event
+		o.servers = v.Servers
+		for _, stop := range s.Stops() {
+			o.stops = append(o.stops, fmt.Sprint(stop.At, stop.Text))
+		}
+		return o
+	}
+	staged := format7(t)
+	plain := regexp.MustCompile(`(?m)^at \S+ +(hide|press) .*$`).ReplaceAllString(staged, "")
+	for seed := range 10 {
+		if with, without := play(staged, seed), play(plain, seed); !reflect.DeepEqual(with, without) {
+			t.Errorf("seed %d: with the lines\n%+v\nwithout\n%+v", seed, with, without)
+		}
+	}
+}
