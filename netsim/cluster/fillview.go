@@ -117,7 +117,7 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 	if w.code.Playback.Lab() && s.up { // its recording says nothing about disks
 		v.Durable, v.Writing = s.lastLog, 0
 	}
-	v.Overwritten = o.overwritten[s.id-1]
+	v.Overwritten, v.LastOverwrite = o.overwritten[s.id-1], o.lastOverwrite[s.id-1]
 	v.Election, v.Heartbeat = viewTimer(w.sim, s, raft.TimerElection), viewTimer(w.sim, s, raft.TimerHeartbeat)
 	v.CheckQuorum, v.Transfer = viewTimer(w.sim, s, raft.TimerQuorum), viewTimer(w.sim, s, raft.TimerTransfer)
 	v.Sticky = viewTimer(w.sim, s, raft.TimerStickiness)

@@ -29,10 +29,11 @@ type observer struct {
 	lostReply   LostReply
 
 	// Data for views. service, lost and overwritten need Options.Narrate.
-	service     ServiceView
-	lost        []netsim.Flight                // recently lost messages, oldest first
-	overwritten [script.MaxServers]overwritten // by ID-1
-	duplicate   [script.MaxClients]uint64      // sequence number of the last suppressed duplicate, by ID-1
+	service       ServiceView
+	lost          []netsim.Flight                // recently lost messages, oldest first
+	overwritten   [script.MaxServers]overwritten // by ID-1
+	lastOverwrite [script.MaxServers]Overwrite   // by ID-1
+	duplicate     [script.MaxClients]uint64      // sequence number of the last suppressed duplicate, by ID-1
 
 	unevenLatency     bool // see NetworkView.Uneven
 	brokenAssumptions bool // see View.BrokenAssumptions
@@ -275,7 +276,11 @@ func (o *observer) storing(s *server, sv *raft.Save) {
 }
 
 func (o *observer) keepOverwritten(s *server, sv *raft.Save) {
-	o.overwritten[s.id-1] = o.overwritten[s.id-1].after(&s.disk, sv)
+	list, from := o.overwritten[s.id-1].after(&s.disk, sv)
+	o.overwritten[s.id-1] = list
+	if from > 0 {
+		o.lastOverwrite[s.id-1] = Overwrite{Event: o.w.event, From: from}
+	}
 }
 
 // writeTorn reports a crash during a write: see World.tearWrite.

@@ -5,8 +5,15 @@ import (
 	"cmp"
 	"slices"
 
+	"raftarium/netsim"
 	"raftarium/raft"
 )
+
+// Overwrite is a save that replaced or removed entries on a server's disk.
+type Overwrite struct {
+	Event netsim.EventID
+	From  raft.Index // of the first such entry
+}
 
 // overwritten has the entries that a server replaced or removed, by index. Clones share it, so a
 // change makes a new list.
@@ -15,16 +22,16 @@ type overwritten []raft.Entry
 // overwrittenKept bounds the list; it keeps the highest indices.
 const overwrittenKept = 1024
 
-// after returns the list after a save on a disk that does not have the save yet.
-func (o overwritten) after(d *disk, sv *raft.Save) overwritten {
-	own := false
+// after returns the list after a save on a disk that does not have the save yet, and the first
+// index that the save overwrites, or 0.
+func (o overwritten) after(d *disk, sv *raft.Save) (list overwritten, from raft.Index) {
 	for i := sv.From; i > 0 && i <= d.last(); i++ {
 		old, k := d.entry(i), int(i-sv.From)
 		if old == nil || k < len(sv.Entries) && sv.Entries[k].Term == old.Term && bytes.Equal(sv.Entries[k].Data, old.Data) {
 			continue
 		}
-		if !own {
-			o, own = slices.Clone(o), true
+		if from == 0 {
+			o, from = slices.Clone(o), i
 		}
 		if at, found := o.find(i); found {
 			o[at] = *old
@@ -36,7 +43,7 @@ func (o overwritten) after(d *disk, sv *raft.Save) overwritten {
 		at, _ := o.find(sv.Snapshot.Index + 1)
 		o = o[at:]
 	}
-	return o[max(len(o)-overwrittenKept, 0):]
+	return o[max(len(o)-overwrittenKept, 0):], from
 }
 
 func (o overwritten) find(index raft.Index) (at int, found bool) {

@@ -14,7 +14,7 @@ func TestOtherDataOverwritesAnEntryOfTheSameTerm(t *testing.T) {
 	var d disk
 	d.store(new(chunkPool), save("a"))
 	for data, want := range map[string]int{"a": 0, "b": 1} {
-		if got := overwritten(nil).after(&d, save(data)); len(got) != want {
+		if got, _ := overwritten(nil).after(&d, save(data)); len(got) != want {
 			t.Errorf("%q overwrites %v, want %d entries", data, got, want)
 		}
 	}

@@ -81,6 +81,8 @@ type ServerView struct {
 	// Overwritten has the entries that the server replaced or removed on its disk, by index: the
 	// latest one for each index after the snapshot. They are kept with Options.Narrate.
 	Overwritten []raft.Entry
+	// LastOverwrite is the save that added to Overwritten last, or zero.
+	LastOverwrite Overwrite
 	// Quorum means that this server is connected in both directions to a majority of its
 	// configuration, including itself if it votes. Crashed and paused servers are not connected.
 	Quorum bool

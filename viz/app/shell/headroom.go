@@ -7,6 +7,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/pointing"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -156,6 +157,9 @@ func (m *model) needsTaskRoom() bool {
 func (s *Shell) variantHeight(v *guide.Variant, width float32) float32 {
 	c := headline.Card{Caption: v.Caption.Caption, Options: choiceButtons(v.Choices)}
 	c.Title = s.stopsTitle() + " · " + s.stopCount(v.Stop)
+	for _, m := range pointing.Mentions(s.forDevice(c.Text)) { // the run may have each of them by then
+		c.Chips = append(c.Chips, headline.Chip{From: m.From, To: m.To, Shape: headline.Follower})
+	}
 	var notice ui.Node
 	if v.Acts && !s.presenting {
 		notice.ID = "past"

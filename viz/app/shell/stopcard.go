@@ -31,6 +31,8 @@ func (s *Shell) stopCard() headline.Card {
 	c.Grows = s.guide.TaskOpen() && len(s.origin.file.Hints()) > 0
 	if _, task := s.guide.Task(); s.guide.Strayed() && !task { // the caption has the sentence
 		s.pointAt(&c, s.sentenceNow())
+	} else {
+		s.pointByWords(&c, &now)
 	}
 	c.Title = s.stopsTitle()
 	if now.Stop != guide.NoStop && !s.reading() && !s.presenting {

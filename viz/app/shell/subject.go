@@ -5,7 +5,9 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/pointing"
 	"raftarium/viz/internal/voice"
 	"raftarium/viz/scene"
 )
@@ -31,6 +33,31 @@ func (s *Shell) pointAt(c *headline.Card, now voice.Sentence) {
 		case server != nil:
 			c.Chips = append(c.Chips, headline.Chip{From: mark.From, To: mark.To, Shape: shapeOf(server), Term: server.Raft.Term})
 		}
+	}
+}
+
+// pointByWords gives the card of a stop the chips and the subject that its words name.
+func (s *Shell) pointByWords(c *headline.Card, now *guide.Caption) {
+	if now.Kind == guide.Other || now.Kind == guide.Between {
+		return
+	}
+	c.Text = s.forDevice(c.Text)
+	for _, m := range pointing.Mentions(c.Text) {
+		if server := s.view.Server(m.Server); server != nil {
+			c.Chips = append(c.Chips, headline.Chip{From: m.From, To: m.To, Shape: shapeOf(server), Term: server.Raft.Term})
+		}
+	}
+	stops := s.player.World.Stops()
+	switch now.Kind {
+	case guide.Note:
+		c.Subject = pointing.AtNote(c.Text, s.view, stops)
+	case guide.Task:
+		c.Subject = pointing.AtNote(c.Text, s.view, stops)
+		if !s.guide.At(now.Stop) { // the ring would jump to a server that the user restarts
+			c.Subject.Server = raft.None
+		}
+	case guide.Watching:
+		c.Subject = pointing.AfterQuestion(c.Text, s.view, stops)
 	}
 }
 

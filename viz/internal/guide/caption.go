@@ -16,7 +16,21 @@ type Caption struct {
 	Stop    int             // NoStop before the first
 	Choices []script.Choice // of an open question
 	Asked   int             // the stop of the question to which the caption replies
+	Kind    Kind
 }
+
+// Kind is the source of a caption's text.
+type Kind uint8
+
+// The kinds of captions.
+const (
+	Other    Kind = iota
+	Note          // a note at its instant, a question with its reply, or the praise for a task
+	Task          // an open task
+	Question      // an open question
+	Watching      // a question whose result the run is about to show
+	Between       // the latest action of the script between two stops, or no text
+)
 
 // The leads of captions that [Guide.Variants] lists too.
 const (
@@ -38,10 +52,12 @@ func (g *Guide) Caption() Caption {
 	switch {
 	case inTask && praise != "":
 		c.Caption = widget.Caption{Lead: "Done", Tone: widget.Right, Text: praise}
+		c.Kind = Note
 	case inTask:
 		hints := setting.File.Hints()
 		c.Lead, c.Tone = g.taskLead(stop)
 		c.Text = g.stops[stop].Text
+		c.Kind = Task
 		c.More = hints[:min(g.hints, len(hints))]
 	case g.Strayed():
 		// The notes do not describe this future, and one of them may have invited the action.
@@ -56,6 +72,10 @@ func (g *Guide) Caption() Caption {
 	case g.stops[stop].Failed != "":
 		c.Caption = widget.Caption{Lead: "This run differs from its scenario", Tone: widget.Wrong, Text: g.stops[stop].Failed}
 		c.More = []string{"The notes of the scenario may be false with these settings or this code."}
+	case g.hasPassed(stop):
+		c.Text = g.latestAction(stop)
+		c.Stale = true
+		c.Kind = Between
 	default:
 		g.describeStop(&c)
 	}
@@ -89,6 +109,8 @@ func (g *Guide) describeStop(c *Caption) {
 	c.Stale = g.player.View.Now != stop.At
 	if c.Stale {
 		c.Lead = "At " + names.Clock(stop.At.Duration())
+	} else {
+		c.Kind = Note
 	}
 	switch choice, passed := g.answers[c.Stop]; {
 	case question == nil:
@@ -97,6 +119,7 @@ func (g *Guide) describeStop(c *Caption) {
 		}
 	case !passed:
 		c.Lead = questionLead
+		c.Kind = Question
 		if g.ChoicesShown() {
 			c.Choices = question.Choices
 		}
@@ -104,6 +127,7 @@ func (g *Guide) describeStop(c *Caption) {
 		g.addReply(c, c.Stop)
 	default:
 		c.Lead = watchLead
+		c.Kind = Watching
 		c.Stale = false
 		if choice != unanswered {
 			c.More = []string{ownAnswer(question, choice)}

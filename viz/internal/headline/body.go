@@ -36,7 +36,7 @@ func (in *In) body(c widget.Surface, r draw.Rect, paint bool) float32 {
 	}
 
 	id, ink := in.ID+"/text", in.ink(c.Theme)
-	sentence := chipText{text: in.Text, chips: in.Chips}
+	sentence := chipText{text: in.Text, chips: in.Chips, bySentence: !in.onlySentence()}
 	hasToast := in.Toast.Text != ""
 	switch {
 	case in.part == withoutLead:

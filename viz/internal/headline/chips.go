@@ -2,6 +2,7 @@ package headline
 
 import (
 	"slices"
+	"strings"
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -45,6 +46,8 @@ type chipText struct {
 	text  string
 	chips []Chip  // in the order of the text
 	size  float32 // the font size, in points
+	// bySentence breaks a text of two lines between its sentences, if both lines fit then.
+	bySentence bool
 }
 
 // span is the part text[from:to] of a chipText.
@@ -87,7 +90,7 @@ func (p chipText) wordEnd(from int) int {
 // lines for a text that must be drawn without chips: one with a word that is longer than a line, or with
 // a script that needs shaping.
 func (p chipText) wrap(lines []span, width float32) []span {
-	if len(p.chips) == 0 || len(text.Missing(p.text)) > 0 {
+	if len(p.chips) == 0 && !p.bySentence || len(text.Missing(p.text)) > 0 {
 		return nil
 	}
 	space := text.Advance(draw.SansBold, p.size, ' ')
@@ -106,7 +109,31 @@ func (p chipText) wrap(lines []span, width float32) []span {
 		}
 		from = word.to + 1
 	}
+	if p.bySentence && len(lines) == 2 {
+		p.breakBetweenSentences(lines, width)
+	}
 	return lines
+}
+
+// breakBetweenSentences moves the break of two lines to the end of a sentence. Of the ends at which both
+// lines fit, it takes the one nearest to the middle.
+func (p chipText) breakBetweenSentences(lines []span, width float32) {
+	for from := 0; from < len(p.text); {
+		end := p.wordEnd(from)
+		if end < len(p.text) && endsSentence(p.text[from:end]) {
+			first, second := span{0, end}, span{end + 1, len(p.text)}
+			if longer := max(p.width(first), p.width(second)); longer <= width {
+				lines[0], lines[1] = first, second
+				width = longer
+			}
+		}
+		from = end + 1
+	}
+}
+
+// endsSentence reports whether a word is the last of a sentence. An abbreviation such as "e.g." is not.
+func endsSentence(word string) bool {
+	return word != "" && strings.IndexAny(word, ".?!") == len(word)-1
 }
 
 // height returns the height of the paragraph at a width.

@@ -113,3 +113,18 @@ func TestChipsAreReadableInBothThemes(t *testing.T) {
 		}
 	}
 }
+
+func TestALongNoteBreaksBetweenSentencesIfBothLinesFit(t *testing.T) {
+	for _, c := range []struct{ note, widest, want string }{
+		{"One has won. It sends a heartbeat now.", "One has won. It sends a heartbeat", "One has won."},
+		{"Yes. One has won. It sends a heartbeat.", "Yes. One has won. It sends a heart", "Yes. One has won."},
+		{"Yes. It sends a heartbeat to all the others.", "Yes. It sends a heartbeat to all ", "Yes. It sends a heartbeat to all"},
+		{"A fault, e.g. a crash, is normal", "A fault, e.g. a crash, is ", "A fault, e.g. a crash, is"},
+	} {
+		p := chipText{text: c.note, size: 20, bySentence: true}
+		lines := p.wrap(nil, text.Width(draw.SansBold, p.size, c.widest)+1)
+		if len(lines) != 2 || c.note[:lines[0].to] != c.want || lines[1] != (span{lines[0].to + 1, len(c.note)}) {
+			t.Errorf("%q has the lines %v, want the first to be %q", c.note, lines, c.want)
+		}
+	}
+}

@@ -1,0 +1,98 @@
+package shell
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/tests/slow"
+	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/playback"
+	"raftarium/viz/scene"
+)
+
+// lessonAt returns a shell on a laptop that rests at a step of a lesson, from 1.
+func lessonAt(t *testing.T, lesson, step int) *rig {
+	t.Helper()
+	r := open(t, laptop)
+	r.OpenAddress(fmt.Sprintf("open=lesson-%d&step=%d", lesson, step), true)
+	r.settle()
+	return r
+}
+
+// chipNames returns the texts of the headline's chips.
+func (r *rig) chipNames() string {
+	var list []string
+	for _, chip := range r.headlineIn.Chips {
+		list = append(list, r.headlineIn.Text[chip.From:chip.To])
+	}
+	return strings.Join(list, " ")
+}
+
+func TestNoFrameBetweenTwoStopsShowsTheEarlierNote(t *testing.T) {
+	for lesson := 1; lesson <= slow.Count(2, 14); lesson++ {
+		r := lessonAt(t, lesson, 1)
+		r.Apply(setSpeed{playback.Fastest})
+		stops := r.guide.Stops()
+		for i, stop := range stops[:len(stops)-1] {
+			if stop.Ask != nil {
+				continue
+			}
+			r.Apply(toStop(i))
+			r.settle()
+			r.Apply(nextStop{})
+			for r.guide.OnTheWay() || r.Arriving() {
+				if c := r.guide.Caption(); r.guide.OnTheWay() && c.Text == stop.Text {
+					t.Fatalf("lesson %d shows %q at %v", lesson, c.Text, r.view.Now)
+				}
+				r.Update(Tick{Size: laptop})
+			}
+		}
+	}
+}
+
+func TestBetweenStopsTheHeadlineNamesTheLatestAction(t *testing.T) {
+	r := lessonAt(t, 6, 2)
+	for _, at := range []struct {
+		after time.Duration
+		text  string
+	}{{265 * time.Millisecond, ""}, {275 * time.Millisecond, "The link between S1 and S4 is cut."}, {300 * time.Millisecond, "S1 times out."}} {
+		r.goTo(netsim.Time(at.after))
+		r.settle()
+		if c := r.headlineIn.Card; c.Text != at.text || !c.Stale || c.Subject != (scene.Subject{}) {
+			t.Errorf("at %v, the headline is %+v, want %q", at.after, c, at.text)
+		}
+	}
+}
+
+func TestATaskStaysVisibleWhileTimePasses(t *testing.T) {
+	r := lessonAt(t, 6, 10)
+	task := r.headlineIn.Text
+	r.must(r.Do("timeout s2"))
+	r.must(r.Pass(100 * time.Millisecond))
+	r.settle()
+	if c := r.guide.Caption(); c.Kind != guide.Task || r.headlineIn.Text != task || r.subject().Index != 2 {
+		t.Errorf("the caption is %+v, with the subject %+v", c, r.subject())
+	}
+}
+
+func TestTheNotesOfTheCoursePoint(t *testing.T) {
+	for _, c := range []struct {
+		lesson, step int
+		chips        string
+		subject      scene.Subject
+	}{
+		{1, 3, "S1", scene.Subject{Server: 1, Index: 2, Copies: 1, Voters: 4}},
+		{6, 2, "S1 S5 S3 S4", scene.Subject{Server: 5, Index: 2}},    // the logs disagree
+		{6, 5, "S1 S5 S2 S3 S4", scene.Subject{Server: 5, Index: 2}}, // by its overwrite
+		{6, 6, "", scene.Subject{}},                                  // the overwrite is old now
+		{6, 7, "S1 S2 S3 S5", scene.Subject{}},                       // an open question
+	} {
+		r := lessonAt(t, c.lesson, c.step)
+		if r.chipNames() != c.chips || r.subject() != c.subject {
+			t.Errorf("%q has the chips %q and the subject %+v", r.headlineIn.Text, r.chipNames(), r.subject())
+		}
+	}
+}

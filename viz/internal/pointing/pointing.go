@@ -1,0 +1,156 @@
+// Package pointing finds the things at which the words of a note point.
+//
+// An author writes no syntax for this: "S2" names a server, and "entry 3" or "index 3" a column of the
+// logs. Each mark comes from the view, so a name that the run lacks marks nothing.
+package pointing
+
+import (
+	"bytes"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/scene"
+)
+
+var (
+	serverName = regexp.MustCompile(`\bS[1-9][0-9]?\b`)
+	// A fraction or a thousands separator, as in "entry 1,000", belongs to the number.
+	entryName = regexp.MustCompile(`(?i)\b(?:entry|index)[ \x{a0}]([0-9]+(?:[.,][0-9]+)*)\b`)
+)
+
+// Mention is the name of a server in a text.
+type Mention struct {
+	From, To int // the name is text[From:To]
+	Server   raft.ID
+}
+
+// Mentions returns the first mention of each server, in the order of the text.
+func Mentions(text string) []Mention {
+	var list []Mention
+	for _, at := range serverName.FindAllStringIndex(text, -1) {
+		number, _ := strconv.Atoi(text[at[0]+1 : at[1]]) // the pattern has only two digits
+		id := raft.ID(number)
+		repeated := slices.ContainsFunc(list, func(m Mention) bool { return m.Server == id })
+		if number <= script.MaxServers && !repeated {
+			list = append(list, Mention{at[0], at[1], id})
+		}
+	}
+	return list
+}
+
+// AtNote returns the subject of a note: the first running server that it names, and the first entry
+// that it names, or else the first one that was overwritten since the stop before. stops has the stops of
+// the run so far, of which the note is the last.
+func AtNote(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
+	index := namedEntry(text, v)
+	if index == 0 {
+		index = overwrittenSince(v, eventOf(stops, len(stops)-2))
+	}
+	subject := column(v, index)
+	for _, m := range Mentions(text) {
+		if s := v.Server(m.Server); s != nil && s.Up {
+			subject.Server = s.ID
+			break
+		}
+	}
+	return subject
+}
+
+// AfterQuestion returns the subject while the run shows the result of a question, which is the last of
+// the stops. The question describes an earlier instant, so an overwrite matters more than its words.
+func AfterQuestion(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
+	index := overwrittenSince(v, eventOf(stops, len(stops)-1))
+	if index == 0 {
+		index = namedEntry(text, v)
+	}
+	return column(v, index)
+}
+
+// eventOf returns the event of a stop, or 0 for a negative number.
+func eventOf(stops []cluster.Stop, stop int) netsim.EventID {
+	if stop < 0 {
+		return 0
+	}
+	return stops[stop].Event
+}
+
+// namedEntry returns the first index that a text names and a log has, or 0.
+func namedEntry(text string, v *cluster.View) raft.Index {
+	for _, match := range entryName.FindAllStringSubmatch(text, -1) {
+		number, err := strconv.ParseUint(match[1], 10, 64)
+		if err != nil {
+			continue
+		}
+		for i := range v.Servers {
+			if v.Servers[i].Raft.Entry(raft.Index(number)) != nil {
+				return raft.Index(number)
+			}
+		}
+	}
+	return 0
+}
+
+// overwrittenSince returns the lowest index from which a server has last overwritten its log, if that was
+// after an event, or 0.
+func overwrittenSince(v *cluster.View, event netsim.EventID) (lowest raft.Index) {
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		last := s.LastOverwrite
+		shows := last.Event > event && last.From >= s.Raft.FirstIndex()
+		if shows && (lowest == 0 || last.From < lowest) {
+			lowest = last.From
+		}
+	}
+	return lowest
+}
+
+// column returns the subject that frames an index, which may be 0. It counts the copies on disks if the
+// logs agree on the entry, and some lack it.
+func column(v *cluster.View, index raft.Index) scene.Subject {
+	plain := scene.Subject{Index: index}
+	if index == 0 || !allVote(v) {
+		return plain
+	}
+	var entry *raft.Entry
+	copies, lacking := 0, 0
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		e := s.Raft.Entry(index)
+		switch {
+		case index < s.Raft.FirstIndex(): // a snapshot does not show which entry it covers
+			return plain
+		case e == nil:
+			lacking++
+			continue
+		case entry != nil && (e.Term != entry.Term || !bytes.Equal(e.Data, entry.Data)):
+			return plain
+		}
+		entry = e
+		if index <= s.Durable {
+			copies++
+		}
+	}
+	if copies == 0 || lacking == 0 {
+		return plain
+	}
+	return scene.Subject{Index: index, Copies: copies, Voters: len(v.Servers)}
+}
+
+// allVote reports whether the servers of the view are the voters in each of their configurations. Only
+// then does a count of rows say something about a majority.
+func allVote(v *cluster.View) bool {
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		own := &s.Raft.Config
+		differs := len(own.Voters) > 0 && !slices.Equal(own.Voters, v.Config.Voters)
+		if s.Standing != cluster.Voter || differs || len(own.Outgoing) > 0 {
+			return false
+		}
+	}
+	return len(v.Servers) == len(v.Config.Voters)
+}
