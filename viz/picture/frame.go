@@ -27,10 +27,10 @@ const poster = `<!doctype html><style>body{margin:0;background:#%06x;font:17px/1
 
 // Frame returns an iframe element for a web page. It shows the sentence, a picture of the view and
 // a Play button. A click loads the address into the frame. title names the frame for screen readers.
-// Of the options, it reads Theme and Asking.
+// Of the options, it reads Theme, Asking and Hidden.
 func Frame(v *cluster.View, o scene.Options, title, sentence, address string) string {
 	theme := o.Theme
-	svg := Slide(v, scene.Options{Theme: theme, Asking: o.Asking}, "", frameWidth, posterHeight, 12).Inline(`aria-hidden="true"`)
+	svg := Slide(v, scene.Options{Theme: theme, Asking: o.Asking, Hidden: o.Hidden}, "", frameWidth, posterHeight, 12).Inline(`aria-hidden="true"`)
 	page := fmt.Sprintf(poster, theme.Background>>8, theme.Text>>8, theme.Accent>>8, theme.OnAccent>>8,
 		escape(address), Direction(sentence), escape(sentence), svg)
 	// Single quotes keep the many double quotes of the picture short.

@@ -56,7 +56,7 @@ const (
 func drawCluster(_ context.Context, s *Subject) (*Picture, error) {
 	var v cluster.View
 	s.Run.Session().View(&v)
-	o := scene.Options{Theme: s.Theme, Asking: s.Asking, Progress: scene.AboutProgress(s.Scenario.Source.Text)}
+	o := scene.Options{Theme: s.Theme, Asking: s.Asking, Hidden: v.Hidden, Progress: scene.AboutProgress(s.Scenario.Source.Text)}
 	return Slide(&v, o, s.Caption, Width, Height, slideText), nil
 }
 
@@ -77,7 +77,9 @@ func Slide(v *cluster.View, o scene.Options, caption string, w, h, size float32)
 	p, f, r := page(v, o, caption, w, h, size)
 	stage, logs := f.Options.Split(r, len(v.Servers))
 	f.Stage(stage)
-	f.Logs(logs, scene.LogScroll{Follow: true})
+	if !logs.Empty() {
+		f.Logs(logs, scene.LogScroll{Follow: true})
+	}
 	return p
 }
 

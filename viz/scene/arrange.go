@@ -24,6 +24,9 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options) {
 	if clientsHaveRoom && (o.Narrow || box.W < o.pt(420)) {
 		row := draw.Rect{X: box.X + o.pt(8), Y: box.Y + 3, W: box.W - o.pt(16), H: max(box.H*0.15, o.pt(24))}
 		g.shared = o.deal(shared, row, true)
+		if o.hidesTools() { // a cue has room beside the card
+			g.shared.rect.X = min(g.shared.rect.X, row.X+o.pt(6))
+		}
 		taken := max(g.shared.rect.H, min(row.H, o.pt(largest.Y))) + o.pt(8)
 		box.Y, box.H = box.Y+taken, max(box.H-taken, 0)
 	} else if clientsHaveRoom {
@@ -36,11 +39,19 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options) {
 		box.W = max(box.W-o.pt(4), 0)
 	}
 	most := max(0.115*min(g.Area.H, g.Area.W*0.75), o.pt(46))
+	if o.hidesLogs() {
+		most = max(most, g.closeUpRadius())
+		box = g.centreRing(box)
+	}
 	if len(g.sides) == 1 {
 		g.sides[0].rect = box
 		g.Radius = g.furnish(o, most)
 	} else {
 		g.arrangeIslands(o, box.Inset(1), most)
+	}
+	if o.hidesLogs() {
+		g.approachServers()
+		g.faceEachOther()
 	}
 	var servers, clients [raft.MaxServers + 1]int // the next place, by side
 	for i := range g.sides {
@@ -133,6 +144,10 @@ func (g *Geometry) arrangeIslands(o *Options, box draw.Rect, most float32) {
 			}
 		}
 	}
+	twins := others == 1 && g.sides[0].servers == g.sides[1].servers && g.sides[0].clients == g.sides[1].clients
+	if twins && o.hidesLogs() {
+		best.share = 0.5
+	}
 	divide(best.share, best.columns, best.left)
 }
 
@@ -146,7 +161,7 @@ func (g *Geometry) furnish(o *Options, most float32) float32 {
 		d.ring, d.head, d.deck = d.rect.Inset(pad), draw.Rect{}, deck{worth: 1}
 		if len(g.sides) == 1 { // only labels and buttons below the discs need room
 			d.ring.Y, d.ring.H = d.ring.Y-pad/2, d.ring.H+pad/4
-		} else if d.rect.H >= o.pt(56) {
+		} else if d.rect.H >= o.pt(56) && !o.hidesRoles() {
 			d.head = draw.Rect{X: d.ring.X + 2, Y: d.rect.Y + pad/2, W: d.ring.W - 2, H: o.pt(16) + pad/2}
 			d.ring.Y, d.ring.H = d.ring.Y+o.pt(17), d.ring.H-o.pt(17)
 		}

@@ -12,6 +12,7 @@ type canvas struct {
 	List    *draw.List
 	Tree    *ui.Tree
 	theme   *ui.Theme
+	plain   ui.Theme // the memory of theme while the roles are hidden
 
 	// Memory that successive frames reuse.
 	texts     texts

@@ -13,6 +13,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -65,6 +66,10 @@ type Options struct {
 	Key string
 	// Still keeps the columns of the logs as they are if the leader is selected.
 	Still bool
+	// Hidden has the parts that a lesson has not introduced yet. The drawing and the tree omit them.
+	Hidden script.Parts
+	// Cue is the button for the next action of a lesson.
+	Cue Cue
 }
 
 // Frame draws one picture. Set the exported fields and call the method of each part with its area.
@@ -99,6 +104,11 @@ func (f *Frame) memory() *Scratch {
 func (f *Frame) canvas() *canvas {
 	cv := &f.memory().canvas
 	cv.Options, cv.List, cv.Tree, cv.theme = f.Options, f.List, f.Tree, cmp.Or(f.Options.Theme, &ui.Dark)
+	if f.Options.hidesRoles() {
+		cv.plain = *cv.theme
+		cv.plain.OneTermColor = true
+		cv.theme = &cv.plain
+	}
 	return cv
 }
 

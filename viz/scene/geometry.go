@@ -86,6 +86,9 @@ func (g *Geometry) port(e script.Endpoint) (p draw.Point, clear float32, side in
 		if r := c.rect; c.side == noSide && g.shared.row {
 			return draw.Point{X: r.X + r.W/2, Y: r.Y + r.H + g.Radius*0.15}, 0, c.side, true
 		}
+		if c.side != noSide && g.sides[c.side].mirrored {
+			return draw.Point{X: c.rect.X - g.Radius*0.2, Y: c.rect.Center().Y}, 0, c.side, true
+		}
 		return draw.Point{X: c.rect.X + c.rect.W + g.Radius*0.2, Y: c.rect.Center().Y}, 0, c.side, true
 	}
 	return p, 0, noSide, false

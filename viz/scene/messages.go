@@ -71,12 +71,14 @@ func (st *stage) messages(g *Geometry) {
 	v := st.View
 	st.mem.spots, st.mem.beads = st.mem.spots[:0], st.mem.beads[:0]
 	for i := range slices.Backward(v.Lost) {
-		if m := &v.Lost[i]; st.lostLeft(m) > 0 {
+		if m := &v.Lost[i]; st.lostLeft(m) > 0 && st.showsMessage(m) {
 			st.lost(g, m)
 		}
 	}
 	for i := range v.InFlight {
-		st.inFlight(g, &v.InFlight[i])
+		if m := &v.InFlight[i]; st.showsMessage(m) {
+			st.inFlight(g, m)
+		}
 	}
 	for _, halo := range [...]bool{false, true} { // the subject lies above its neighbours
 		for i := range st.mem.beads {
@@ -102,9 +104,13 @@ func (st *stage) messageNodes(g *Geometry, behind bool) {
 			said.label = t.begin().str(messageType(at.m.Payload)).str(" from ").endpoint(at.m.From).str(" to ").endpoint(at.m.To).end()
 			said.value = messageWords(t, at.m)
 		}
+		name, contents := said.label, said.value
+		if st.Options.simplified() {
+			name, contents = st.simpleMessageWords(at.m)
+		}
 		st.addThing(ThingMessage(at.m.ID), ui.Node{
 			ID: said.id, Role: ui.RoleImage,
-			Label: said.label, Value: said.value, Rect: around(at.p, st.messageHit(g, at), g.Area),
+			Label: name, Value: contents, Rect: around(at.p, st.messageHit(g, at), g.Area),
 			Focusable: true, Selected: st.Options.Selected == ThingMessage(at.m.ID),
 		})
 	}
@@ -208,7 +214,9 @@ func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
 		st.beads(g, &w, &at, beads, r)
 	case st.routine(m) && !picked:
 		st.List.Circle(at.p, 3*u, color.Fade(0.5), 0, 0)
-		return
+		if !st.Options.simplified() { // a beginner needs its name
+			return
+		}
 	default:
 		st.trail(g, &w, at.head, color)
 		st.glyph(m, at.p, at.d, u, color)
@@ -219,7 +227,7 @@ func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
 	}
 	st.causeRing(me, at.p, max(r, 8*u)+5)
 	if picked || st.Options.Labels && len(st.View.InFlight) <= labelledMost && at.near >= g.Radius && !st.selfEvident(&at) {
-		if text, priority := st.messageLabel(st.View, m); text != "" {
+		if text, priority := st.shownLabel(m); text != "" {
 			if picked {
 				priority = 0
 			}

@@ -30,6 +30,8 @@ func (st *stage) disc(s *cluster.ServerView, c draw.Point, r float32) (name, dim
 	th, ring := st.theme, max(r*0.11, 2)
 	color := st.ink(th.Term(s.Raft.Term))
 	switch in := r - ring/2; {
+	case s.Up && st.Options.hidesRoles():
+		return st.plainDisc(c, r)
 	case !s.Up || s.Standing == cluster.Outside && s.Raft.Role == raft.Follower:
 		st.List.DashedCircle(c, in, th.Background, th.Down, ring*0.6, max(r*0.15, 3), max(r*0.12, 2))
 		return th.Dim, th.Dim
@@ -54,7 +56,11 @@ func (st *stage) disc(s *cluster.ServerView, c draw.Point, r float32) (name, dim
 func (st *stage) server(g *Geometry, s *cluster.ServerView, c draw.Point) {
 	th, r := st.theme, discRadius(g, s)
 	name, dim := st.disc(s, c, r)
-	st.inDisc(s, c, r, name, dim)
+	if st.Options.simplified() {
+		st.inSimpleDisc(s, c, r, name, dim)
+	} else {
+		st.inDisc(s, c, r, name, dim)
+	}
 
 	me, out := ThingServer(s.ID), r+max(r*0.1, 3)
 	if st.Options.Selected == me {
@@ -62,9 +68,11 @@ func (st *stage) server(g *Geometry, s *cluster.ServerView, c draw.Point) {
 	} else if st.Options.Hover == me {
 		st.List.Circle(c, out, 0, th.Text.Fade(0.35), 2)
 	}
-	if v := st.View.Verdict.Violations; len(v) > 0 && v[0].Server == s.ID {
+	switch v := st.View.Verdict.Violations; {
+	case st.Options.hidesRoles():
+	case len(v) > 0 && v[0].Server == s.ID:
 		st.List.Circle(c, out, 0, th.Danger, 3)
-	} else if !st.isCause(me) {
+	case !st.isCause(me):
 		st.subjectRing(g, s.ID, c, r)
 	}
 	st.causeRing(me, c, out)
@@ -150,6 +158,8 @@ type tag struct {
 func (st *stage) remark(g *Geometry, s *cluster.ServerView) (string, draw.Color) {
 	th, t, shown := st.theme, st.texts.begin(), st.showsRole(s, discRadius(g, s))
 	switch {
+	case st.Options.hidesRoles():
+		return "", 0
 	case s.Failed != "":
 		return "panic", th.Danger
 	case s.Up && s.Paused && shown:
@@ -196,7 +206,7 @@ func (st *stage) placeTag(g *Geometry, i int) (t tag) {
 	}
 	// The tag stays clear of the lowest text in the disc.
 	below := max(r*0.62, min(r, st.pt(16)), st.pt(7)) + high/2 + st.pt(1)
-	if st.showsRole(s, r) {
+	if st.showsRole(s, r) && !st.Options.simplified() {
 		below = st.pt(st.discText(r)*2.35) + high/2
 	}
 	t.rect = draw.Rect{W: st.width(t.text, font, st.discText(r)) + pad, H: high}
@@ -272,6 +282,9 @@ func (st *stage) drawTag(g *Geometry, i int, tags []tag) {
 
 // serverWords describes the state of a server: "leader, currentTerm 7, commitIndex 17, last index 19".
 func (st *stage) serverWords(s *cluster.ServerView) string {
+	if st.Options.simplified() {
+		return st.simpleServerWords(s)
+	}
 	t := st.texts.begin()
 	if t.str(role(s)); s.Up && s.Paused {
 		t.str(" ").str(s.Raft.Role.String())

@@ -21,6 +21,7 @@ type side struct {
 	rect, head, ring draw.Rect // the island, its heading and the area of its servers
 	formation        int
 	deck             deck
+	mirrored         bool // its clients are at the right of its servers
 }
 
 // findSides lists the sides, the servers and the clients. The largest side is first, but sides keep
@@ -160,7 +161,7 @@ func (st *stage) sideWords(d *side, preview bool) (heading, count string, ok boo
 // islandColors returns the colours of the heading and of the ground of a side. ok means that it can commit.
 func (st *stage) islandColors(ok bool) (heading, tint draw.Color) {
 	switch th := st.theme; {
-	case st.Options.Asking:
+	case st.Options.Asking || st.Options.hidesRoles():
 		return th.Dim, th.Dim
 	case ok:
 		return th.OK, th.OK.Mix(draw.RGB(0x3fb68b), 0.7)
@@ -198,6 +199,9 @@ func (st *stage) islands(g *Geometry, opacity float32) {
 		}
 		if st.Options.Asking {
 			continue
+		}
+		if st.Options.hidesRoles() {
+			heading = "cut off from the other servers"
 		}
 		size := min(14, max(d.head.H/st.pt(1.55), sizeNote))
 		if !d.head.Empty() {

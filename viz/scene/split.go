@@ -4,8 +4,11 @@ import "raftarium/viz/draw"
 
 // Split divides an area between the cluster and the logs of n servers. The logs are at the right,
 // or below the cluster if the area is narrow or upright. With LogsFirst, the cluster keeps only the
-// room that it needs to stay legible.
+// room that it needs to stay legible. Hidden logs get no room.
 func (o *Options) Split(area draw.Rect, n int) (cluster, logs draw.Rect) {
+	if o.hidesLogs() {
+		return area, draw.Rect{}
+	}
 	cluster, logs = area, area
 	if area.W >= area.H*1.2 && area.W >= o.pt(520) {
 		gap := o.pt(16)

@@ -41,6 +41,9 @@ func (f *Frame) Stage(area draw.Rect) *Geometry {
 		return g
 	}
 	st.List.Clip(area)
+	if st.Options.hidesLogs() {
+		st.Options.Type = st.Options.closeUpType(area)
+	}
 	first, cuts := len(st.List.Cmds), st.cutTable(st.View)
 	g.Area = area
 	g.arrange(st.View, cuts, &st.Options)
@@ -58,6 +61,7 @@ func (f *Frame) Stage(area draw.Rect) *Geometry {
 	for i := range g.servers {
 		tags[i] = st.placeTag(g, i)
 	}
+	cue := st.placeCue(g)
 	st.links(g, cuts)
 	st.messages(g)
 	st.messageNodes(g, true)
@@ -73,6 +77,7 @@ func (f *Frame) Stage(area draw.Rect) *Geometry {
 		st.drawTag(g, i, tags[:])
 	}
 	st.placeLabels(g)
+	st.drawCue(cue)
 	st.previewHeadings(g, preview)
 	if !rests {
 		uncover(st.List.Cmds[first:], func(c *draw.Cmd) draw.Rect {
@@ -114,7 +119,7 @@ func (st *stage) foot(area draw.Rect) {
 		return
 	}
 	line, short, color := st.Options.Hint, "", st.theme.Dim
-	if c := &st.View.Config; line == "" && inJoint(st.View) {
+	if c := &st.View.Config; line == "" && inJoint(st.View) && !st.Options.hidesRoles() {
 		short = st.texts.begin().str("C-old ").members(c.Outgoing, "S").str(", C-new ").members(c.Voters, "S").end()
 		line, color = st.texts.begin().str("Joint consensus: ").str(short).end(), st.theme.Text
 	}

@@ -16,6 +16,8 @@ type Theme struct {
 	OnAccent, OnTerm draw.Color
 	// Down is the colour of crashed servers.
 	Down draw.Color
+	// OneTermColor gives all terms the colour of the first, for a lesson that has not introduced them.
+	OneTermColor bool
 }
 
 // Dark is the palette for dark rooms.
@@ -46,6 +48,9 @@ var termColors = [8]draw.Color{
 func (t *Theme) Term(term raft.Term) draw.Color {
 	if term == 0 {
 		return t.Dim
+	}
+	if t.OneTermColor {
+		return termColors[0]
 	}
 	return termColors[(term-1)%8]
 }

@@ -7,6 +7,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/scene"
 )
 
 // act performs an action. A non-empty Group names a control: successive actions of the same
@@ -102,6 +103,16 @@ func (m *model) act(a script.Action, key string) error {
 	if m.player.AtQuestion() {
 		m.say(playback.ChooseFirst, true)
 		return errQuestion
+	}
+	if key == "" && m.guide.IsCued(a) {
+		m.setSelected(scene.Thing{})
+		m.toast = nil
+		m.guide.Next()
+		return nil
+	}
+	if m.onlyFollows() {
+		m.followHint().apply(m)
+		return errOnlyFollows
 	}
 	m.guide.ProtectStops()
 	future, waited := m.travel.Current(), m.speaker.Waits(m.player)

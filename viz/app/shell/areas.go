@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -57,6 +58,7 @@ type needs struct {
 	presenting bool
 	inspects   bool                        // the inspector has a subject of the user's choice
 	logsFirst  bool                        // the logs are the subject
+	hidden     script.Parts                // by a lesson
 	timeline   float32                     // the preferred height of the lanes
 	headline   func(width float32) float32 // its preferred height
 	// answer divides an area between the open answer and the logs. It is nil if there is no answer.
@@ -79,7 +81,7 @@ func arrange(size draw.Point, n *needs) areas {
 	switch {
 	case n.presenting:
 		a.bar = widget.CutBottom(&r, barRow)
-	case upright:
+	case upright && !n.hidden.Has(script.PartTools):
 		a.top = widget.CutTop(&r, topHeight)
 		a.bar = widget.CutBottom(&r, 2*barRow+4)
 	case a.narrow:
@@ -125,7 +127,7 @@ func arrange(size draw.Point, n *needs) areas {
 			r.W = r.W - 16
 			r.H = r.H - 4
 		}
-		o := scene.Options{Type: a.scale, Narrow: a.narrow, LogsFirst: n.logsFirst}
+		o := scene.Options{Type: a.scale, Narrow: a.narrow, LogsFirst: n.logsFirst, Hidden: n.hidden}
 		a.stage, a.logs = o.Split(r, n.servers)
 	}
 	return a

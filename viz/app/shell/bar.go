@@ -34,6 +34,9 @@ func (s *Shell) drawBar(f frame) {
 	}
 	var row draw.Rect
 	switch {
+	case s.hidesTools() && s.areas.narrow:
+		r = widget.MiddleRow(r, ui.TouchLeast, 8)
+		row = widget.CutLeft(&r, min(want, r.W))
 	case r.H > 2*barRow:
 		widget.CutTop(&r, 3)
 		row, r = widget.MiddleRow(widget.CutTop(&r, barRow), ui.TouchLeast, 8), widget.MiddleRow(r, ui.TouchLeast, 8)
@@ -67,7 +70,9 @@ func (s *Shell) drawBar(f frame) {
 		s.yieldHighlight(&b.Button)
 		c.Button(at, b.Button)
 	}
-	s.drawTransport(f, r)
+	if !s.hidesTools() {
+		s.drawTransport(f, r)
+	}
 	c.Type = 0
 }
 
@@ -88,7 +93,11 @@ func (s *Shell) actions(long bool) []slot {
 	if s.reading() {
 		now := s.guide.Caption()
 		way, count := s.stopButtons(&now), ui.Button{ID: stopCounter, Label: s.stopCount(now.Stop)}
-		return []slot{{way[0], 140}, {way[1], 112}, {count, 66}, {s.leaveButton(), 60}}
+		list := []slot{{way[0], 140}, {way[1], 112}, {count, 66}}
+		if s.hidesTools() { // the way out is at the top
+			return list
+		}
+		return append(list, slot{s.leaveButton(), 60})
 	}
 	fire, cut, crash := s.button("fire", s.choices().FireLabel()), s.button("partition", "Partition"), s.crashButton(long)
 	if s.view.Active == 0 {

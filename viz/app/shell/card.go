@@ -31,6 +31,10 @@ func (s *Shell) fillHeadline() {
 		Low:    isLandscape(s.size),
 		Hall:   s.presenting,
 		Scale:  stageScale(s.size, s.presenting),
+		Bare:   s.hidesTools(),
+	}
+	if card.ID == headline.SentenceID {
+		s.headlineIn.Offer = s.introLink()
 	}
 	if s.toast.speaks() {
 		s.headlineIn.Toast = headline.Toast{Text: s.toast.Text, Bad: s.toast.Bad}
@@ -113,7 +117,7 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 	add := func(id string, i intent, label, value string) {
 		list = append(list, ui.Button{ID: s.on(id, i), Label: label, Value: value, Kind: ui.Link})
 	}
-	if s.presenting {
+	if s.presenting || s.hidesTools() {
 		return list
 	}
 	if s.player.SeekIsLong() {

@@ -27,9 +27,13 @@ func (m *model) neighbour(by int) *scenarios.Scenario {
 }
 
 // continueCourse returns to the stops that the user has left, or else opens the lesson that is due.
+// Within a lesson, it lists the others.
 func continueCourse(m *model) intent {
-	if m.guide.Left() || m.guide.InLesson() {
+	switch {
+	case m.guide.Left() && m.lesson == nil: // the card of a rule would cover the stops
 		return resumeStops{}
+	case m.guide.InLesson():
+		return showDialog{dialogLibrary}
 	}
 	if l := m.library.DueLesson(&m.course); l != nil {
 		return openListed{l, savedStep}

@@ -33,7 +33,7 @@ func (m *model) showsDetails(phone bool) bool {
 // shownDrawer returns the drawer of this layout.
 func (s *Shell) shownDrawer() Drawer {
 	switch {
-	case s.presenting:
+	case s.presenting || s.hidesTools():
 		return noDrawer
 	case s.drawer == drawerMore:
 		return drawerMore

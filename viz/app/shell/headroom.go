@@ -101,22 +101,22 @@ type stopsRoom struct {
 
 // stopsLook has all that the height of the stops' cards depends on.
 type stopsLook struct {
-	first                   *lecture.Stop // identifies the list of stops
-	size                    draw.Point
-	width                   float32
-	presenting, touch, bars bool
+	first                         *lecture.Stop // identifies the list of stops
+	size                          draw.Point
+	width                         float32
+	presenting, touch, bars, bare bool
 }
 
 // tallestStop returns the height of the tallest card that the stops can show.
 func (s *Shell) tallestStop(width float32) float32 {
 	stops, room := s.guide.Stops(), &s.stopsRoom
-	look := stopsLook{&stops[0], s.size, width, s.presenting, s.ctx.Touch, s.readsInBar()}
+	look := stopsLook{&stops[0], s.size, width, s.presenting, s.ctx.Touch, s.readsInBar(), s.hidesTools()}
 	if look != room.stopsLook {
 		*room = stopsRoom{stopsLook: look}
 	}
 	for ; room.measured < len(stops); room.measured++ {
 		for _, v := range s.guide.Variants(room.measured) {
-			if !v.Acts || !narrow(s.size) { // see taskRoom
+			if !v.Acts || !narrow(s.size) && !look.bare { // see taskRoom; an action brings the tools back
 				room.height = max(room.height, s.variantHeight(&v, width))
 			}
 		}

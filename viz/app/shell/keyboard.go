@@ -212,7 +212,7 @@ func (s *Shell) stageKey(name string, repeat bool) bool {
 		return false
 	}
 	if !repeat || c.repeat {
-		s.Apply(c.intent(&s.model))
+		s.Apply(s.keyIntent(c))
 	}
 	return true
 }

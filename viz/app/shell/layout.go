@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -42,6 +43,8 @@ func (s *Shell) Layout() bool {
 	f.Options.Acted = s.lastActionTime()
 	f.Options.Still = !s.selectionOpensDetails()
 	f.Options.Causes = s.story.Causes(s.view)
+	f.Options.Hidden = s.hiddenParts()
+	f.Options.Cue = s.cue()
 	s.phone = f.Options.Narrow
 	f.Options.LogsFirst = s.logsFirst()
 	if !s.showsOutlook() {
@@ -73,7 +76,7 @@ func (s *Shell) Layout() bool {
 // divideWindow returns the areas for the contents of this layout.
 func (s *Shell) divideWindow(o *scene.Options) areas {
 	n := &needs{
-		servers: len(s.view.Servers), view: s.tab, drawer: s.shownDrawer(), presenting: s.presenting, logsFirst: o.LogsFirst,
+		servers: len(s.view.Servers), view: s.tab, drawer: s.shownDrawer(), presenting: s.presenting, logsFirst: o.LogsFirst, hidden: o.Hidden,
 		inspects: s.inspects() || s.player.Recording != nil, timeline: s.timeline.height(s, o),
 		headline: func(width float32) float32 { return s.headlineIn.Height(s.surface(), width) },
 	}
@@ -82,7 +85,7 @@ func (s *Shell) divideWindow(o *scene.Options) areas {
 	}
 	s.cardParts[0] = s.headlineIn
 	a := arrange(s.size, n)
-	showsServers := !a.logs.Empty() || s.tab == tabKeys
+	showsServers := !a.logs.Empty() || s.tab == tabKeys || o.Hidden.Has(script.PartLogs)
 	tooLow := isLandscape(s.size) && s.showsStops() // to keep the room of a question free
 	if showsServers && !a.stage.Empty() && !tooLow {
 		return s.keepServersInPlace(a, n)

@@ -49,11 +49,17 @@ func (s *Shell) status() string {
 		praise, _ := s.guide.Task()
 		if c := s.guide.Caption(); s.guide.At(c.Stop) || praise != "" {
 			text := strings.Join(append([]string{c.Text}, c.More...), " ")
+			if cue := s.guide.Cue(); cue != nil {
+				text += " Press " + cue.Label + "."
+			}
 			if c.Lead == "" {
 				return text
 			}
 			return c.Lead + ". " + text
 		}
+	}
+	if s.hiddenParts() != 0 { // the narration would speak of them
+		return ""
 	}
 	if s.player.Playing && !s.guide.Pauses() { // single events follow each other too fast
 		return s.sentenceNow().Text

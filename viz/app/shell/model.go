@@ -63,14 +63,15 @@ type model struct {
 	askedAt playback.Playhead // the instant for which it holds
 
 	dialogs
-	focus   string // the node with the keyboard's focus; "" is the stage
-	menu    *menu
-	toast   *toast
-	phone   bool   // the last layout was that of a phone
-	touch   bool   // the last press was that of a finger
-	cramped bool   // the window has no room for larger type
-	saving  string // the extension of a requested picture of the view
-	shot    bool   // a picture of the window was requested
+	focus    string // the node with the keyboard's focus; "" is the stage
+	menu     *menu
+	toast    *toast
+	phone    bool   // the last layout was that of a phone
+	touch    bool   // the last press was that of a finger
+	hasActed bool   // the user has acted in some run
+	cramped  bool   // the window has no room for larger type
+	saving   string // the extension of a requested picture of the view
+	shot     bool   // a picture of the window was requested
 
 	shownBar shownBar
 	proposed string // the result of proposedNode for this layout

@@ -69,7 +69,9 @@ func (s *Shell) point(in *ui.Input) {
 	if in.Over && (!in.Touch || in.Down) {
 		if n := s.tree.At(in.Pointer); n != nil {
 			id = n.ID
-			over = s.scratch.Thing(id)
+			if t := s.scratch.Thing(id); s.inspectable(t) {
+				over = t
+			}
 		} else if note := s.tree.Find(rulesID); note != nil && note.Rect.Contains(in.Pointer) && !in.Touch {
 			id = rulesID // it is no control, but has a tooltip
 		}
@@ -103,7 +105,7 @@ func (s *Shell) press(in *ui.Input) {
 		s.pressed = n.ID
 		s.used = true
 	}
-	if s.menu != nil {
+	if s.menu != nil || s.onlyFollows() && s.panelAt(in.Start) == any(&s.stage) {
 		return
 	}
 	switch p := s.panelAt(in.Start).(type) {
@@ -170,7 +172,7 @@ func (s *Shell) notePointer() {
 // openMenu opens the card or the menu of the thing under the pointer.
 func (s *Shell) openMenu(in *ui.Input) {
 	s.drop()
-	if s.dialog != noDialog {
+	if s.dialog != noDialog || s.onlyFollows() {
 		return
 	}
 	t, node := scene.Thing{}, ""

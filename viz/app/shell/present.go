@@ -3,6 +3,7 @@ package shell
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/guide"
@@ -165,6 +166,8 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 		if s.guide.HintDue() {
 			buttons = append(buttons, ui.Button{ID: s.on("stops/hint", showHint{}), Label: "Hint"})
 		}
+	} else if s.hidesTools() {
+		buttons = slices.DeleteFunc(buttons, func(b ui.Button) bool { return b.ID == play.ID })
 	} else if s.areas.narrow {
 		buttons = slices.Delete(buttons, 1, 2)
 	}
@@ -175,16 +178,19 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 	if s.guide.TaskOpen() && !s.guide.OnTheWay() {
 		s.drawTryAgain(&r, size)
 	}
+	if s.hidesTools() {
+		clock = ""
+	}
 	if s.guide.Active() {
 		stop := s.guide.Caption().Stop
-		counted := clock + "   " + s.stopCount(stop)
+		counted := strings.TrimSpace(clock + "   " + s.stopCount(stop))
 		if stop != guide.NoStop && c.Width(draw.Sans, size, counted) <= r.W {
 			clock = counted
 		}
 	}
 	c.Label(draw.Point{X: widget.CutLeft(&r, 11*size).X, Y: r.Center().Y}, "clock", clock, draw.Sans, size, draw.Left, c.Theme.Dim, false)
 	text, color := "", c.Theme.Dim
-	if broken := s.view.Verdict.Violations; len(broken) > 0 {
+	if broken := s.view.Verdict.Violations; len(broken) > 0 && !s.hidesTools() {
 		text, color = "Violated: "+string(broken[0].Property), c.Theme.Danger
 	} else if task && praise == "" {
 		text = s.forDevice("Click a server for its actions.")

@@ -52,6 +52,9 @@ func (s *Shell) intentOf(id string) intent {
 // pressThing returns the intent for a click on a thing on the stage or in the logs. It
 // never injects a fault.
 func (s *Shell) pressThing(t scene.Thing, node string) intent {
+	if !s.inspectable(t) {
+		return nil
+	}
 	switch t.Kind {
 	case scene.Server:
 		if s.armed() {

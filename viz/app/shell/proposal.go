@@ -43,7 +43,7 @@ func (m *model) proposedControls() voice.Controls {
 		c.LoseReply = "More, then " + loseLabel
 	}
 	if due := m.library.DueLesson(&m.course); due != nil && !m.embedded {
-		c.Lesson = "Lessons for lesson " + strconv.Itoa(m.library.LessonNumber(due.Name))
+		c.Lesson = "Lessons for " + m.library.LessonName(due)
 		if m.phone {
 			c.Lesson = "the menu at the top, then Lessons"
 		}

@@ -69,7 +69,9 @@ func (s *Shell) reading() bool {
 }
 
 // readsInBar reports whether the bar has the buttons of the stops while the user only follows them.
-func (s *Shell) readsInBar() bool { return s.guide.Pauses() && (s.guide.InLesson() || narrow(s.size)) }
+func (s *Shell) readsInBar() bool {
+	return s.guide.Pauses() && (s.guide.InLesson() || narrow(s.size) || s.hidesTools())
+}
 
 func (s *Shell) leaveButton() ui.Button {
 	b := closeButton(s.on("stops/leave", leaveStops{}))
@@ -97,6 +99,8 @@ func (s *Shell) stopButtons(now *guide.Caption) []ui.Button {
 	}
 	praise, task := s.guide.Task()
 	switch {
+	case s.showsCue() || s.guide.OnTheWay() && s.hidesTools(): // the highlight is in the cluster, or the run is the subject
+		next.Kind = back.Kind
 	case s.guide.OnTheWay():
 		next.Label = "Skip"
 		return []ui.Button{next, back}
@@ -107,6 +111,8 @@ func (s *Shell) stopButtons(now *guide.Caption) []ui.Button {
 	case s.guide.Following() != guide.NoStop:
 	case s.guide.Demo() != nil:
 		next.Label = s.guide.Demo().Last.Label
+	case s.inIntro():
+		next.Label = freePlay
 	case s.neighbour(1) != nil:
 		next.Label = "Next lesson"
 	default:

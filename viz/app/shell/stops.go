@@ -36,6 +36,8 @@ func (nextStop) apply(m *model) {
 	case m.guide.Next():
 	case m.guide.Demo() != nil:
 		m.perform(m.guide.Demo().Last.Intent)
+	case m.inIntro() && !m.embedded:
+		leaveForFreePlay{}.apply(m)
 	case m.neighbour(1) != nil:
 		openListed{Scenario: m.neighbour(1)}.apply(m)
 	default:

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/headline"
@@ -43,7 +44,11 @@ func (s *Shell) pointByWords(c *headline.Card, now *guide.Caption) {
 	}
 	c.Text = s.forDevice(c.Text)
 	for _, m := range pointing.Mentions(c.Text) {
-		if server := s.view.Server(m.Server); server != nil {
+		switch server := s.view.Server(m.Server); {
+		case server == nil:
+		case server.Up && s.hiddenParts().Has(script.PartRoles):
+			c.Chips = append(c.Chips, headline.Chip{From: m.From, To: m.To, Shape: headline.Follower})
+		default:
 			c.Chips = append(c.Chips, headline.Chip{From: m.From, To: m.To, Shape: shapeOf(server), Term: server.Raft.Term})
 		}
 	}

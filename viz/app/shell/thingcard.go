@@ -188,7 +188,7 @@ func (s *Shell) cardIn() cards.In {
 	in := cards.In{
 		Of:           s.selected,
 		OtherActions: len(s.otherActions(s.selected)) > 0,
-		Details:      !s.presenting,
+		Details:      !s.presenting && !s.hidesTools(),
 		Compact:      s.areas.narrow,
 		Room:         s.cardRoom(s.card.node),
 	}

@@ -22,6 +22,13 @@ func (s *Shell) drawTop(f frame) {
 	menu := ui.Button{ID: s.on("menu/program", buttonMenu("menu/program", "raftarium", (*Shell).programItems)), Label: "Menu", Icon: draw.IconMore, IconOnly: true, Kind: ui.Quiet}
 	s.highlight(&menu)
 	c.Button(widget.CutRight(&r, r.H), menu)
+	if s.hidesTools() {
+		skip := ui.Button{ID: s.on("stops/free", leaveForFreePlay{}), Label: "Skip to free play", Kind: ui.Link, Strong: true}
+		c.Button(widget.CutRight(&r, c.ButtonWidth(skip)), skip)
+		s.drawTitle(r)
+		c.Type = 0
+		return
+	}
 	if !s.areas.narrow {
 		share, lessons := s.button("link", "Share"), s.button("tour", "Lessons")
 		share.Kind = ui.Quiet
@@ -78,7 +85,7 @@ func (s *Shell) drawTitle(r draw.Rect) {
 
 // programItems lists the commands that do not change the run. A phone has no buttons for the first ones.
 func (s *Shell) programItems() (items []menuItem) {
-	if s.areas.narrow {
+	if s.areas.narrow || s.hidesTools() {
 		items = append(items, s.item("tour", "Lessons"), s.item("link", "Share"))
 	}
 	if s.tree.Find("speed") == nil {

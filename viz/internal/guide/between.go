@@ -20,8 +20,12 @@ func (g *Guide) hasPassed(stop int) bool {
 	return g.OnTheWay() || g.player.View.Now != g.stops[stop].At
 }
 
-// latestAction returns a sentence about the latest fault, timeout or request after a stop, or "".
+// latestAction returns a sentence about the latest fault, timeout or request after a stop, or "". Its words
+// could name hidden parts, so there is none while a part is hidden.
 func (g *Guide) latestAction(stop int) string {
+	if g.Hidden() != 0 {
+		return ""
+	}
 	past, _ := g.player.Notes()
 	for _, n := range slices.Backward(past) {
 		switch {

@@ -63,6 +63,8 @@ func (g *Guide) Caption() Caption {
 		// The notes do not describe this future, and one of them may have invited the action.
 		c.Lead = experimentLead
 		c.Text = g.owner.Sentence()
+	case g.Hidden() != 0 && g.OnTheWay() && g.question(stop) == nil: // a beginner watches the servers
+		c.Kind = Between
 	case stop == NoStop:
 		c.Text = cmp.Or(setting.File.Summary(), setting.Name)
 	case g.OnTheWay() && g.question(stop) == nil && !g.leadsTo(stop): // the last note is false here

@@ -63,6 +63,7 @@ type tour struct {
 	index    map[lecture.Key][]int // futures may have equal stops
 	futures  []*travel.Future      // by lecture.Stop.Future
 	asks     bool                  // the scenario has a question
+	staged   bool                  // it has a "hide" or a "press"
 	left     bool                  // the user has left the stops
 	demo     *Demo                 // nil unless the stops demonstrate an answer
 	previous *tour                 // the tour that the demonstration has replaced, or nil
@@ -118,6 +119,7 @@ func (g *Guide) FindStops(events int) bool {
 	for i := known; i < len(g.stops); i++ {
 		key := lecture.KeyOf(g.stops[i].Stop)
 		g.index[key] = append(g.index[key], i)
+		g.staged = g.staged || staged(g.stops[i])
 	}
 	g.conceal()
 	return len(g.stops) > known
@@ -156,8 +158,8 @@ func (g *Guide) firstIn(f *travel.Future) int {
 // Active reports whether the scenario has stops, and the user has not left them.
 func (g *Guide) Active() bool { return len(g.stops) > 0 && !g.left }
 
-// Left reports whether the user has left the stops.
-func (g *Guide) Left() bool { return g.left }
+// Left reports whether the scenario has stops, and the user has left them.
+func (g *Guide) Left() bool { return len(g.stops) > 0 && g.left }
 
 // Pauses reports whether the run pauses at each stop. A plain file with notes plays through them.
 func (g *Guide) Pauses() bool {
@@ -165,7 +167,7 @@ func (g *Guide) Pauses() bool {
 		return false
 	}
 	s := g.owner.Setting()
-	return s.Listed || s.File.Lesson() || s.Presenting || g.asks || g.demo != nil
+	return s.Listed || s.File.Lesson() || s.Presenting || g.asks || g.staged || g.demo != nil
 }
 
 // InLesson reports whether the scenario is a lesson that the user follows.

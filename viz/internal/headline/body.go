@@ -51,7 +51,7 @@ func (in *In) body(c widget.Surface, r draw.Rect, paint bool) float32 {
 		firstLine("toast", in.Toast.Text, draw.SansBold, in.Toast.ink(c.Theme))
 	case in.Lead != "":
 		firstLine(in.ID+"/lead", in.Lead, draw.SansBold, in.Tone.Color(c.Theme))
-	case !in.onlySentence():
+	case !in.onlySentence() && !in.Bare:
 		firstLine(in.ID+"/title", in.Title, draw.Sans, c.Theme.Dim)
 	}
 	if in.Replies { // a reply follows its verdict

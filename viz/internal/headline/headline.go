@@ -23,10 +23,12 @@ type In struct {
 	Links  []ui.Button // at the right of the foot line, or of the first line of a card
 	Notice ui.Node     // at the left of the foot line; its Value is a shorter text
 	Note   ui.Node     // a quiet text at the right of the foot line, below the sentence only
+	Offer  ui.Button   // a link in place of an absent notice, below the sentence only
 
 	Narrow bool    // the layout of a phone
 	Low    bool    // a phone in landscape orientation
 	Hall   bool    // the text is for a lecture hall
+	Bare   bool    // a card has no title, and its text takes that room
 	Scale  float32 // at least 1
 
 	part part
@@ -98,12 +100,34 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 		foot.W -= in.links(c, foot, true)
 	}
 	in.drawNotice(c, foot)
+	in.drawOffer(c, foot)
 }
+
+// drawOffer draws the offered link at the left of the foot line. Its target grows towards the text.
+func (in *In) drawOffer(c widget.Surface, foot draw.Rect) {
+	if in.Offer.ID == "" || in.Notice.ID != "" || !in.onlySentence() {
+		return
+	}
+	usual := c.Type
+	c.Type = offerType * in.Scale / ui.SizeBody
+	at := draw.Rect{X: foot.X - linkPadding, Y: foot.Center().Y - 10, W: c.ButtonWidth(in.Offer), H: 20}
+	c.Button(at, in.Offer)
+	c.Type = usual
+	target := &c.Tree.Find(in.Offer.ID).Rect
+	target.H = c.RowHeight()
+	target.Y = at.Y + at.H - target.H
+}
+
+// The measures of links, in points.
+const (
+	linkPadding = 11
+	offerType   = 15
+)
 
 // links returns the width of the links that have room at the right of a line. With paint, it draws
 // them.
 func (in *In) links(c widget.Surface, r draw.Rect, paint bool) (width float32) {
-	r.W += 11 // the padding of a link
+	r.W += linkPadding
 	for _, link := range in.Links {
 		w := c.ButtonWidth(link)
 		if width+w > r.W*0.65 {

@@ -31,12 +31,16 @@ func (in *In) measures() measures {
 		return measures{margin: 14, gap: 3, big: 16, small: 13, room: 55, body: 13, foot: 16}
 	case phone && in.part == squeezed:
 		return measures{margin: 14, gap: 2, small: 13, largest: 15, least: 12, body: 13}
+	case phone && in.Bare:
+		return measures{margin: 14, gap: 5, big: 17, small: 13, room: 94, body: 13, foot: 16}
 	case phone:
 		return measures{margin: 14, gap: 3, big: 15, small: 13, largest: 19, least: 13, room: 62, body: 13, foot: 16}
 	case in.part == squeezed:
 		return measures{margin: 24, gap: 3 * k, small: 16 * k, largest: 21 * k, least: 14 * k, body: 15 * k}
 	case in.Hall:
 		return measures{margin: 16 * k, gap: 3 * k, big: 22 * k, small: 14 * k, room: 63 * k, body: 13 * k, foot: 14 * k}
+	case in.Bare:
+		return measures{margin: 24, gap: 9 * k, big: 26 * k, small: 16 * k, room: 76 * k, body: 15 * k, foot: 16}
 	case in.onlySentence():
 		return measures{margin: 24, gap: 4 * k, big: 24 * k, small: 16 * k, room: 45 * k, body: 15 * k, foot: 16}
 	}

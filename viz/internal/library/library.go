@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
@@ -17,10 +18,11 @@ import (
 // Library has the scenarios that the user can open by name.
 type Library struct {
 	All     []scenarios.Scenario
-	Lessons []scenarios.Scenario // those of All that form the course, in order
+	Lessons []scenarios.Scenario // those of All that form the course, in order, without the introduction
 	Custom  bool                 // they come from a lecturer's folder
 
-	course   string // identifies a custom library in the saved progress
+	intro    *scenarios.Scenario // the introduction; nil in a custom library
+	course   string              // identifies a custom library in the saved progress
 	pictures thumbnails
 	index    *scenarios.Index // nil before the first search
 	query    string
@@ -42,11 +44,28 @@ func New(all []scenarios.Scenario, course string) Library {
 		l.All = scenarios.Library()
 	}
 	for i := range l.All {
-		if l.All[i].Lesson() {
-			l.Lessons = append(l.Lessons, l.All[i])
+		switch sc := &l.All[i]; {
+		case !l.Custom && sc.Name == scenarios.Intro:
+			l.intro = sc
+		case sc.Lesson():
+			l.Lessons = append(l.Lessons, *sc)
 		}
 	}
 	return l
+}
+
+// IsIntro reports whether a scenario is the introduction of the built-in course. A lecturer's file with
+// that name is an ordinary lesson.
+func (l *Library) IsIntro(sc *scenarios.Scenario) bool {
+	return l.intro != nil && sc.Name == l.intro.Name
+}
+
+// LessonName returns the name of a lesson of the course in a sentence: "lesson 3" or "the introduction".
+func (l *Library) LessonName(sc *scenarios.Scenario) string {
+	if l.IsIntro(sc) {
+		return "the introduction"
+	}
+	return "lesson " + strconv.Itoa(l.LessonNumber(sc.Name))
 }
 
 // LessonNumber returns the position of a lesson in the course, from 1. It is 0 for another name.
@@ -72,7 +91,7 @@ func (l *Library) Search(query string) []Topic {
 		return l.topics
 	}
 	if !l.Custom {
-		l.topics = []Topic{{Title: "The course", Scenarios: l.Lessons}}
+		l.topics = []Topic{{Title: "The course", Scenarios: append([]scenarios.Scenario{*l.intro}, l.Lessons...)}}
 	}
 	for _, sc := range l.All {
 		if sc.Lesson() && !l.Custom {

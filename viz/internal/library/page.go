@@ -65,10 +65,10 @@ func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
 // startButtons returns the buttons that continue the course, start a run, or return to an earlier one.
 func (p *page) startButtons() (list []ui.Button) {
 	if due := p.library.DueLesson(p.Progress); due != nil {
-		n := strconv.Itoa(p.library.LessonNumber(due.Name))
-		label := "Start lesson " + n
+		name := p.library.LessonName(due)
+		label := "Start " + name
 		if mark := p.Progress.Lessons[due.Name]; mark.Step > 1 {
-			label = "Continue lesson " + n + " at step " + strconv.Itoa(mark.Step)
+			label = "Continue " + name + " at step " + strconv.Itoa(mark.Step)
 		}
 		list = append(list, ui.Button{ID: p.c.On("library/continue", Continue{due}), Label: label, Kind: ui.Primary})
 	}

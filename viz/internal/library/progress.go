@@ -13,7 +13,7 @@ import (
 
 // Progress is the user's way through the lessons. The store has it as JSON.
 type Progress struct {
-	Last    string              `json:"last"` // the name of the last lesson that was open
+	Last    string              `json:"last"` // the name of the last numbered lesson that was open
 	Lessons map[string]Bookmark `json:"lessons"`
 }
 
@@ -99,19 +99,28 @@ func (l *Library) LoadProgress(store widget.Store) Progress {
 func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, stops []lecture.Stop, stop int, taskOpen bool) {
 	finished := stop+1 == len(stops) && !taskOpen
 	b := Bookmark{Step: stop + 1, Steps: len(stops), Text: checksum(stops[stop].Text), Done: finished || p.Lessons[lesson].Done}
-	if p.Last == lesson && p.Lessons[lesson] == b {
+	last := lesson
+	if l.intro != nil && lesson == l.intro.Name { // a look at it keeps the user's place in the course
+		last = p.Last
+	}
+	if p.Last == last && p.Lessons[lesson] == b {
 		return
 	}
 	p.merge(l.LoadProgress(store))
 	b.Done = b.Done || p.Lessons[lesson].Done
-	p.Last = lesson
+	p.Last = last
 	p.Lessons[lesson] = b
 	text, _ := json.Marshal(p) // it has only strings, numbers and booleans
 	store.Store(l.progressKey(), string(text))
 }
 
-// DueLesson returns the first unfinished lesson from the last open one on, or nil.
+// DueLesson returns the first unfinished lesson from the last open one on, or nil. The introduction
+// is due until it is done or a numbered lesson has begun.
 func (l *Library) DueLesson(p *Progress) *scenarios.Scenario {
+	begun := func(lesson scenarios.Scenario) bool { return p.Lessons[lesson.Name] != Bookmark{} }
+	if l.intro != nil && !p.Lessons[l.intro.Name].Done && !slices.ContainsFunc(l.Lessons, begun) {
+		return l.intro
+	}
 	from := max(l.LessonNumber(p.Last)-1, 0)
 	for i := range l.Lessons {
 		if lesson := &l.Lessons[(from+i)%len(l.Lessons)]; !p.Lessons[lesson.Name].Done {

@@ -60,14 +60,16 @@ func (p *page) drawTile(r draw.Rect, sc *scenarios.Scenario) {
 		IconOnly: true, Selected: sc.Name == p.Open,
 	}
 	state, mark := "", p.Progress.Lessons[sc.Name]
-	if n := p.library.LessonNumber(sc.Name); n > 0 {
+	if n := p.library.LessonNumber(sc.Name); n > 0 || p.library.IsIntro(sc) {
 		if mark.Done {
 			state = "done"
 		} else if mark.Step > 0 {
 			state = "step " + strconv.Itoa(mark.Step) + " of " + strconv.Itoa(mark.Steps)
 		}
 		b.ID = c.On("course/"+sc.Name, Continue{sc})
-		b.Label = strconv.Itoa(n) + ". " + b.Label
+		if n > 0 {
+			b.Label = strconv.Itoa(n) + ". " + b.Label
+		}
 		b.Value = cmp.Or(state, b.Value)
 	}
 	c.Button(r, b)

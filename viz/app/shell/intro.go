@@ -1,0 +1,31 @@
+package shell
+
+import (
+	"raftarium/viz/ui"
+)
+
+// inIntro reports whether the open run is the introduction of the built-in library.
+func (m *model) inIntro() bool {
+	return m.origin.listed && m.library.IsIntro(&m.origin.file)
+}
+
+// introID is the node of the link that offers the introduction.
+const introID = "sentence/intro"
+
+// introLink returns the link that offers the introduction to a new visitor of free play, or the zero Button.
+func (s *Shell) introLink() ui.Button {
+	s.hasActed = s.hasActed || s.acts > 0
+	due := s.library.DueLesson(&s.course)
+	if s.hasActed || s.scripted() || s.presenting || due == nil || !s.library.IsIntro(due) {
+		return ui.Button{}
+	}
+	return ui.Button{ID: s.on(introID, openListed{due, savedStep}), Label: "New to Raft? Start here", Kind: ui.Link, Strong: true}
+}
+
+// leaveForFreePlay ends a lesson with a new run of free play. Its first caption shows at once.
+type leaveForFreePlay struct{}
+
+func (leaveForFreePlay) apply(m *model) {
+	startFreePlay{}.apply(m)
+	m.toast = nil
+}

@@ -1,0 +1,92 @@
+package shell
+
+import (
+	"errors"
+	"slices"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/scene"
+)
+
+// This file carries out the lines "hide" and "press" of a lesson.
+
+// hiddenParts returns the parts that the lesson hides now. A user who opens a drawer or another view
+// by its key sees everything, including the controls that lead back.
+func (m *model) hiddenParts() script.Parts {
+	if m.tab != m.firstTab() || m.drawer != noDrawer {
+		return 0
+	}
+	return m.guide.Hidden()
+}
+
+// hidesTools reports whether the bars have only the controls that follow the stops.
+func (m *model) hidesTools() bool { return m.hiddenParts().Has(script.PartTools) }
+
+// onlyFollows reports whether the user can only follow the script. Without the roles, the effect of
+// another action would make no sense.
+func (m *model) onlyFollows() bool { return m.guide.Hidden().Has(script.PartRoles) }
+
+var errOnlyFollows = errors.New("this part of the lesson has no experiments: press Next, or leave the lesson")
+
+// followHint returns the answer to an action while the user can only follow the script.
+func (m *model) followHint() Say {
+	if cue := m.guide.Cue(); cue != nil {
+		return Say{"Experiments come later. For now, press " + cue.Label + "."}
+	}
+	return Say{"Experiments come later. For now, press Next."}
+}
+
+// cueID is the node of the button for a "press".
+const cueID = "stops/cue"
+
+// cue returns the button for the action that the lesson hands to the user, or the zero Cue.
+func (s *Shell) cue() scene.Cue {
+	if !s.showsCue() {
+		return scene.Cue{}
+	}
+	cue := s.guide.Cue()
+	button := scene.Cue{ID: s.onFor(cueID, nextStop{}, command("later")), Label: cue.Label, Focused: s.visible && s.focus == cueID}
+	if e := s.guide.CueSubject(cue); e.Server != raft.None {
+		button.Beside = scene.ThingServer(e.Server)
+	} else if e.Client != 0 {
+		button.Beside = scene.ThingClient(e.Client)
+	}
+	return button
+}
+
+// showsCue reports whether the cluster has the button of a "press".
+func (m *model) showsCue() bool { return m.tab == tabCluster && m.guide.Cue() != nil }
+
+// followingCommands are the commands that work while the user can only follow the script.
+var followingCommands = []string{
+	"earlier", "later", "library", "tour", "open", "save", "link", "frame", "shot", "present", "theme", "large", "motion", "keys", "back",
+}
+
+// keyIntent returns the intent of a command's key. Without the controls of time, their keys move
+// between the stops.
+func (m *model) keyIntent(c *Command) intent {
+	if m.hidesTools() || m.onlyFollows() {
+		entersNothing := c.ID == "actions" && m.selected.Kind == scene.Nothing && !m.armed()
+		switch {
+		case c.ID == "play" || c.ID == "step" || entersNothing:
+			return nextStop{}
+		case c.ID == "stepback":
+			return previousStop{}
+		}
+	}
+	i := c.intent(m)
+	switch i.(type) {
+	case act, operate: // it may be the action of the cue
+		return i
+	}
+	if m.onlyFollows() && !slices.Contains(followingCommands, c.ID) {
+		return m.followHint()
+	}
+	return i
+}
+
+// inspectable reports whether a click on a thing may open its card or Details.
+func (m *model) inspectable(t scene.Thing) bool {
+	return !m.onlyFollows() && (hasCard(t) || !m.hidesTools())
+}

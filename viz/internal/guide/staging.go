@@ -1,0 +1,119 @@
+package guide
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// staged reports whether a stop depends on a "hide" or a "press".
+func staged(s lecture.Stop) bool { return s.Hidden != 0 || s.Cue != nil }
+
+// Hidden returns the parts of the visualizer that the scenario hides at the playhead. An experiment and a
+// task hide nothing.
+func (g *Guide) Hidden() script.Parts {
+	if !g.staged || !g.Active() || g.Strayed() {
+		return 0
+	}
+	if _, inTask := g.Task(); inTask {
+		return 0
+	}
+	// A future may begin before its first "hide". The parts must not flash up in between.
+	switch {
+	case g.Current() != NoStop:
+		return g.player.View.Hidden
+	case g.OnTheWay():
+		return g.stops[g.destination].Hidden
+	}
+	return g.stops[g.Following()].Hidden
+}
+
+// Cue returns the action that the scenario hands to the user at the playhead, or nil. Its button does
+// the same as Next.
+func (g *Guide) Cue() *lecture.Cue {
+	if !g.staged || !g.Active() || g.Strayed() || g.OnTheWay() || g.player.AtQuestion() {
+		return nil
+	}
+	current, next := g.Current(), g.Following()
+	if !g.At(current) || g.stops[current].Task || next == NoStop {
+		return nil
+	}
+	cue := g.stops[next].Cue
+	if cue == nil || g.leadsTo(next) {
+		return cue
+	}
+	if fork := g.player.Travel.Parting(g.Future(next), g.player.Travel.Current()); cue.Event < fork.Events {
+		return nil // the way to the next stop begins after it
+	}
+	return cue
+}
+
+// IsCued reports whether an action of the user is that of the cue at the playhead. A request need not
+// name the same server, and "leader" equals the leader's name.
+func (g *Guide) IsCued(a script.Action) bool {
+	cue, v := g.Cue(), &g.player.View
+	if cue == nil || cue.Action == nil || a.Verb() != cue.Action.Verb() {
+		return false
+	}
+	if do, ok := a.(script.Do); ok {
+		cued := cue.Action.(script.Do) // it has the same verb
+		return do.Client == cued.Client && do.Op == cued.Op
+	}
+	if servers := serversOf(v, a); servers != nil {
+		return slices.Equal(servers, serversOf(v, cue.Action))
+	}
+	return a.String() == cue.Action.String()
+}
+
+// CueSubject returns the one server or client on which the action of a cue acts, or the zero Endpoint.
+func (g *Guide) CueSubject(cue *lecture.Cue) script.Endpoint {
+	switch a := cue.Action.(type) {
+	case script.Do:
+		return script.Endpoint{Client: a.Client}
+	case script.Expire:
+		return script.Endpoint{Client: a.Client}
+	case script.LoseReply:
+		return script.Endpoint{Client: a.Client}
+	}
+	if servers := serversOf(&g.player.View, cue.Action); len(servers) == 1 {
+		return script.Endpoint{Server: servers[0]}
+	}
+	return script.Endpoint{}
+}
+
+// serversOf returns the servers of an action that has no other arguments, or nil.
+func serversOf(v *cluster.View, a script.Action) []raft.ID {
+	var target script.Target
+	switch a := a.(type) {
+	case script.Crash:
+		target = a.Servers
+	case script.Restart:
+		target = a.Servers
+	case script.Pause:
+		target = a.Servers
+	case script.Resume:
+		target = a.Servers
+	case script.Timeout:
+		target = a.Servers
+	case script.Isolate:
+		target = a.Servers
+	case script.Wipe:
+		target = a.Servers
+	case script.Transfer:
+		return []raft.ID{a.To}
+	default:
+		return nil
+	}
+	var all []raft.ID
+	for i := range v.Servers {
+		all = append(all, v.Servers[i].ID)
+	}
+	leader := raft.None
+	if s := v.Leader(); s != nil {
+		leader = s.ID
+	}
+	return target.Resolve(all, leader)
+}
