@@ -40,13 +40,16 @@ var course = []lesson{
 }
 
 func eachLesson(t *testing.T, test func(*testing.T, shipped.Scenario, lesson)) {
-	for i, file := range shipped.Library()[:len(course)] {
+	for i, file := range shipped.Library()[1:][:len(course)] {
 		t.Run(file.Name, func(t *testing.T) { test(t, file, course[i]) })
 	}
 }
 
 func TestTheLibraryBeginsWithTheCourse(t *testing.T) {
-	library := shipped.Library()
+	intro, library := shipped.Library()[0], shipped.Library()[1:]
+	if intro.Name != shipped.Intro || !intro.Lesson() {
+		t.Errorf("the library begins with %s", intro.Name)
+	}
 	if n := len(library) - len(course); n < 24 {
 		t.Errorf("%d scenarios besides the course", n)
 	}

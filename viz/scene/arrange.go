@@ -39,7 +39,8 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options) {
 		box.W = max(box.W-o.pt(4), 0)
 	}
 	most := max(0.115*min(g.Area.H, g.Area.W*0.75), o.pt(46))
-	if o.hidesLogs() {
+	g.wide = o.hidesLogs()
+	if o.closeUp() {
 		most = max(most, g.closeUpRadius())
 		box = g.centreRing(box)
 	}
@@ -49,7 +50,7 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options) {
 	} else {
 		g.arrangeIslands(o, box.Inset(1), most)
 	}
-	if o.hidesLogs() {
+	if o.closeUp() {
 		g.approachServers()
 		g.faceEachOther()
 	}

@@ -2,20 +2,25 @@ package scene
 
 import "raftarium/viz/draw"
 
-// While a lesson hides the logs, the cluster has their room. This file enlarges it, and keeps its clients
-// near the servers.
+// While a lesson hides the logs or the tools, the cluster has more room. This file enlarges it, and keeps
+// its clients near the servers.
 
-// closeUpType returns the scale of the texts on a stage without logs.
+func (o *Options) closeUp() bool { return o.hidesLogs() || o.hidesTools() }
+
+// closeUpType returns the scale of the texts in a close-up.
 func (o *Options) closeUpType(area draw.Rect) float32 {
 	const most = 1.35
-	return o.pt(max(min(area.W/o.pt(800), area.H/o.pt(320), most), 1))
+	return o.pt(max(min(area.W/o.pt(600), area.H/o.pt(320), most), 1))
 }
 
-// closeUpRadius returns the largest radius of the servers on a stage without logs. A ring leaves room
-// for a button in its middle.
+// closeUpRadius returns the largest radius of the servers in a close-up. A ring leaves room for a
+// button in its middle.
 func (g *Geometry) closeUpRadius() float32 {
 	size := min(g.Area.H, g.Area.W*0.8)
-	if len(g.servers) <= 2 {
+	switch {
+	case !g.wide:
+		return 0.125 * size
+	case len(g.servers) <= 2:
 		return 0.225 * size
 	}
 	return 0.165 * size
@@ -55,4 +60,23 @@ func (g *Geometry) faceEachOther() {
 	for _, r := range [...]*draw.Rect{&d.ring, &d.deck.rect} {
 		r.X = 2*d.rect.Center().X - r.X - r.W
 	}
+}
+
+// fitInto moves the places of a geometry to the same parts of another area. A transition can then begin
+// there when the logs appear or disappear.
+func (g *Geometry) fitInto(area draw.Rect) {
+	if g.Area.Empty() {
+		return
+	}
+	moved := func(p draw.Point) draw.Point {
+		return draw.Point{X: area.X + (p.X-g.Area.X)*area.W/g.Area.W, Y: area.Y + (p.Y-g.Area.Y)*area.H/g.Area.H}
+	}
+	for i := range g.servers {
+		g.servers[i].at = moved(g.servers[i].at)
+	}
+	for i := range g.clients {
+		c := &g.clients[i]
+		c.rect = centred(c.rect, moved(c.rect.Center()), area)
+	}
+	g.Area = area
 }

@@ -46,7 +46,7 @@ func (gl *Glide) begin() {
 
 // copy takes the places of servers and clients from another geometry.
 func (g *Geometry) copy(of *Geometry) {
-	g.Area, g.Radius = of.Area, of.Radius
+	g.Area, g.Radius, g.wide = of.Area, of.Radius, of.wide
 	g.servers, g.clients = append(g.servers[:0], of.servers...), append(g.clients[:0], of.clients...)
 }
 
@@ -59,6 +59,10 @@ func (gl *Glide) move(g *Geometry) (done float32, rests bool) {
 	if !slices.EqualFunc(g.servers, gl.shown.servers, func(a, b serverPlace) bool { return a.id == b.id && a.side == b.side }) ||
 		!slices.EqualFunc(g.clients, gl.shown.clients, func(a, b clientPlace) bool { return a.side == b.side }) {
 		gl.begin()
+	}
+	if g.wide != gl.shown.wide {
+		gl.begin()
+		gl.from.fitInto(g.Area)
 	}
 	if gl.Instant || len(gl.from.servers) == 0 || g.Area.W != gl.from.Area.W {
 		gl.left = 0

@@ -146,8 +146,8 @@ func (st *stage) simpleServerWords(s *cluster.ServerView) string {
 	return t.end()
 }
 
-// showsMessage reports whether a message is visible. Without roles, only those that carry an operation
-// or its result are.
+// showsMessage reports whether a message is visible. Without roles, only requests, their results and
+// copies of entries are.
 func (st *stage) showsMessage(m *cluster.MessageView) bool {
 	if !st.Options.hidesRoles() {
 		return true
@@ -156,7 +156,7 @@ func (st *stage) showsMessage(m *cluster.MessageView) bool {
 	case *kv.Request, *kv.Reply:
 		return true
 	case *raft.AppendEntries:
-		return st.firstOperation(q) != nil
+		return len(q.Entries) > 0
 	}
 	return false
 }
@@ -187,10 +187,17 @@ func (st *stage) shownLabel(m *cluster.MessageView) (text string, priority uint8
 		if !st.Options.simplified() {
 			break
 		}
-		if e := st.firstOperation(q); e != nil {
+		switch e := st.firstOperation(q); {
+		case e != nil:
 			text = st.texts.begin().str("copy of ").str(st.cell(e)).end()
-		} else if len(q.Entries) == 0 {
+		case len(q.Entries) == 0:
 			text, priority = "heartbeat", 3
+		case st.Options.hidesLogs():
+			text = ""
+		}
+	case *raft.AppendEntriesReply:
+		if st.Options.simplified() && q.Success && !st.routine(m) {
+			text, priority = "stored", 1
 		}
 	}
 	return text, priority

@@ -107,7 +107,8 @@ func (st *stage) voteIsNews(s *cluster.ServerView) bool {
 	if chosen == nil || chosen == s || !chosen.Up || chosen.Raft.Term != s.Raft.Term {
 		return false
 	}
-	return chosen.Raft.Role == raft.Candidate || starred(chosen) && (s.Raft.Leader == raft.None || !commitsInTerm(&chosen.Raft))
+	recent := s.Raft.Leader == raft.None || !commitsInTerm(&chosen.Raft) && !st.Options.simplified()
+	return chosen.Raft.Role == raft.Candidate || starred(chosen) && recent
 }
 
 // commitsInTerm reports whether a leader has committed an entry of its term, or has none to commit.

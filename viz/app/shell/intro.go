@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
 
@@ -19,7 +20,10 @@ func (s *Shell) introLink() ui.Button {
 	if s.hasActed || s.scripted() || s.presenting || due == nil || !s.library.IsIntro(due) {
 		return ui.Button{}
 	}
-	return ui.Button{ID: s.on(introID, openListed{due, savedStep}), Label: "New to Raft? Start here", Kind: ui.Link, Strong: true}
+	return ui.Button{
+		ID: s.on(introID, openListed{due, savedStep}), Label: "New to Raft? Start here",
+		Kind: ui.Link, Strong: true, Icon: draw.IconChevronRight, IconAfter: true,
+	}
 }
 
 // leaveForFreePlay ends a lesson with a new run of free play. Its first caption shows at once.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"html"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,7 +40,7 @@ func pages(t *testing.T, text string) (front, back string) {
 }
 
 func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
-	for _, lesson := range scenarios.Library()[:14] {
+	for _, lesson := range scenarios.Library()[1:15] {
 		front, back := pages(t, lesson.Text)
 		front, back = html.UnescapeString(front), html.UnescapeString(back)
 		stops, err := lecture.Stops(code, parse(t, lesson.Text))
@@ -109,5 +110,19 @@ func TestTooManyStopsAndAnInterrupt(t *testing.T) {
 	cancel()
 	if _, err := New(ctx, code, parse(t, "for 2h\nat 1h note Late\n")); !errors.Is(err, context.Canceled) {
 		t.Errorf("error: %v", err)
+	}
+}
+
+func TestTheHandoutOfTheIntroductionRevealsItsPartsInSteps(t *testing.T) {
+	intro, _ := scenarios.Find(scenarios.Intro)
+	s, err := New(t.Context(), code, parse(t, intro.Text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for word, want := range map[string]int{"follower": 6, ">Logs<": 8, "term ": 12, ">commit<": 0, "Violation": 0} {
+		first := 1 + slices.IndexFunc(s.Front, func(p Panel) bool { return strings.Contains(string(p.Picture), word) })
+		if first != want {
+			t.Errorf("%q is first in picture %d, want %d", word, first, want)
+		}
 	}
 }

@@ -1,0 +1,282 @@
+package shell
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/playback"
+	"raftarium/viz/ui"
+	"raftarium/web/link"
+)
+
+// introAt opens the introduction at a stop, counted from 1.
+func introAt(t *testing.T, size draw.Point, step int) *rig {
+	t.Helper()
+	r := open(t, size)
+	r.OpenAddress(link.Start{Open: scenarios.Intro, Step: step}.Encode(), true)
+	r.restsAt(step - 1)
+	return r
+}
+
+// givesAway has the words and the IDs of nodes that belong to each part.
+var givesAway = map[script.Parts]*regexp.Regexp{
+	script.PartRoles: regexp.MustCompile(`(?i)leader|follower|candidate|vote|heartbeat|majority|minority|quorum|violat`),
+	script.PartTerms: regexp.MustCompile(`(?i)term|\bt\d`),
+	script.PartLogs:  regexp.MustCompile(`(?i)\blogs?\b|index|entry|^cell/`),
+	script.PartTools: regexp.MustCompile(`^(tab/|verdict|rules/|restart/|timeline|track|transport$|button/(details|play))|^commit$|Restart|Violat`),
+}
+
+// checkHidden checks that neither the picture nor the screen reader has a hidden part, outside the note.
+func (r *rig) checkHidden(when string) {
+	r.t.Helper()
+	var texts []string
+	for _, c := range r.List().Cmds {
+		if c.Op == draw.OpText && !r.areas.headline.Contains(c.Center) {
+			texts = append(texts, c.Text)
+		}
+	}
+	for _, n := range r.tree.Nodes {
+		if !strings.HasPrefix(n.ID, "caption") && !(r.presenting && n.ID == "transport") {
+			texts = append(texts, n.ID, n.Label, n.Value)
+		}
+	}
+	if r.guide.OnTheWay() {
+		texts = append(texts, r.status())
+	}
+	for part, words := range givesAway {
+		if i := slices.IndexFunc(texts, words.MatchString); i >= 0 && r.hiddenParts().Has(part) {
+			r.t.Fatalf("%s: %v are hidden, but there is %q", when, part, texts[i])
+		}
+	}
+}
+
+// checkCue checks that the button of a "press" has room for a finger, and covers no server or client.
+func (r *rig) checkCue(when string) {
+	r.t.Helper()
+	cue := r.node(cueID).Rect
+	if cue.H < ui.TouchLeast || cue.Intersect(r.areas.stage) != cue {
+		r.t.Errorf("%s: the button is at %v in %v", when, cue, r.areas.stage)
+	}
+	for _, n := range r.tree.Nodes {
+		isThing := strings.HasPrefix(n.ID, "server/") || strings.HasPrefix(n.ID, "client/")
+		if isThing && !n.Rect.Inset(n.Rect.H*0.15).Intersect(cue).Empty() {
+			r.t.Errorf("%s: the button covers %s", when, n.ID)
+		}
+	}
+}
+
+func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
+	cues := map[int]string{1: `Save "hello"`, 2: "Crash S1", 4: "Cut the network", 6: "Time out S1", 7: "Cut and save", 10: "Crash S1", 12: "Read the word"}
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size)
+		if slow.Count(0, 1) == 0 {
+			r.Apply(setSpeed{playback.Speed(7)}) // fewer frames
+		}
+		r.click(introID)
+		stops := r.guide.Stops()
+		for i, stop := range stops {
+			when := fmt.Sprintf("%v, stop %d", size, i+1)
+			for r.guide.OnTheWay() || r.Arriving() {
+				r.checkHidden(when)
+				if text := r.node("caption/text").Label; text != "" || !r.hidesTools() {
+					t.Fatalf("on the way to %s, the headline is %q and %v are hidden", when, text, r.hiddenParts())
+				}
+				r.tick(1)
+			}
+			r.restsAt(i)
+			r.endGlide()
+			r.checkHidden(when)
+			r.checkText(when)
+			r.find("caption/text", stop.Text)
+			want := "stops/next"
+			if label := cues[i+1]; label != "" {
+				want = r.find(cueID, label).ID
+				r.checkCue(when)
+				if !strings.HasSuffix(r.status(), "Press "+label+".") {
+					t.Errorf("%s: the screen reader says %q", when, r.status())
+				}
+			}
+			r.move(draw.Point{})
+			if got := r.highlighted(); !slices.Equal(got, []string{want}) {
+				t.Fatalf("%s: %q are highlighted, want %s", when, got, want)
+			}
+			if i == len(stops)-1 {
+				r.find(want, "Free play")
+			}
+			r.click(want)
+		}
+		if len(stops) != 13 || r.name != freePlay || r.toast != nil || r.tree.Find(introID) != nil || !r.course.Lessons[scenarios.Intro].Done {
+			t.Errorf("%v: after %d stops, the run is %q with the toast %v and the progress %+v", size, len(stops), r.name, r.toast, r.course)
+		}
+	}
+}
+
+func TestThePresentationOfTheIntroductionHidesTheSameParts(t *testing.T) {
+	r := open(t, projector)
+	r.OpenAddress("open=intro&present", true)
+	for i := range r.guide.Stops() {
+		r.Apply(toStop(i))
+		r.restsAt(i)
+		r.endGlide()
+		r.checkHidden(fmt.Sprint("stop ", i+1))
+		if r.guide.Cue() != nil {
+			r.checkCue(fmt.Sprint("stop ", i+1))
+		}
+	}
+}
+
+func TestEveryWayToDoTheCuedActionCountsAsNext(t *testing.T) {
+	for name, c := range map[string]struct {
+		step int
+		do   func(*rig)
+	}{
+		"Space":          {2, func(r *rig) { r.key("Space") }},
+		"Enter":          {2, func(r *rig) { r.key("Enter") }},
+		"the arrow":      {2, func(r *rig) { r.key("ArrowRight") }},
+		"Page Down":      {2, func(r *rig) { r.key("PageDown") }},
+		"the focus":      {2, func(r *rig) { r.focus = cueID; r.key("Enter") }},
+		"the key C":      {2, func(r *rig) { r.key("C") }},
+		"the keys 1, T":  {6, func(r *rig) { r.key("1"); r.key("T") }},
+		"the card":       {10, func(r *rig) { r.click("server/1"); r.click(r.find("card/", "Crash").ID) }},
+		"crash leader":   {10, func(r *rig) { r.must(r.Do("crash leader")) }},
+		"a Get, any way": {12, func(r *rig) { r.must(r.Do("get c1 x")) }},
+	} {
+		r := introAt(t, laptop, c.step)
+		futures := len(r.travel.Futures())
+		c.do(r)
+		if !r.guide.OnTheWay() || len(r.travel.Futures()) != futures || r.acts != 0 {
+			t.Errorf("%s: on the way %v, %d futures, toast %+v", name, r.guide.OnTheWay(), len(r.travel.Futures()), r.toast)
+		}
+	}
+}
+
+func TestWithoutRolesNoInputLeavesTheScript(t *testing.T) {
+	r := introAt(t, laptop, 5)
+	stays := func(input string) {
+		t.Helper()
+		if !r.guide.At(4) || r.guide.Strayed() || r.modal() || r.card != nil || r.armed() {
+			t.Fatalf("%s leaves the stop", input)
+		}
+		r.checkHidden(input)
+	}
+	for _, c := range commands {
+		movesOn := slices.Contains([]string{"play", "step", "stepback", "actions"}, c.ID)
+		if !movesOn && !slices.Contains(followingCommands, c.ID) {
+			r.key(c.Key)
+			stays("the key " + c.Key)
+		}
+	}
+	r.click("server/1")
+	r.click("client/2")
+	r.rightClick(r.position(2))
+	r.drag(false, r.position(1), r.areas.stage.Center(), r.position(2))
+	stays("the pointer")
+	if r.Do("heal") == nil {
+		t.Error("an action is accepted")
+	}
+}
+
+func TestAnExperimentShowsEverythingUntilTheWayBack(t *testing.T) {
+	r := introAt(t, laptop, 7)
+	r.must(r.Do("crash s2"))
+	r.tick(1)
+	r.node("logs")
+	r.node("tab/cluster")
+	r.find("server/1", "currentTerm 1")
+	r.click("stops/next")
+	r.restsAt(6)
+	if r.checkHidden("back at the stop"); r.hiddenParts() != script.PartTerms|script.PartLogs|script.PartTools {
+		t.Errorf("%v are hidden", r.hiddenParts())
+	}
+}
+
+func TestALinkKeepsHideAndPress(t *testing.T) {
+	const file = "servers 3\nworkload none\nat 0s hide logs tools\nat 1s note One\nat 1.1s press Stop it\nat 1.1s crash s2\nat 1.2s note Two\n"
+	r := open(t, laptop)
+	r.Apply(Open{"own.txt", file})
+	r.Apply(toStop(0))
+	r.restsAt(0)
+	again := open(t, handset)
+	again.OpenAddress(r.copied(), true)
+	again.restsAt(0)
+	again.checkHidden("the link")
+	again.tapOn(again.find(cueID, "Stop it").ID)
+	again.restsAt(1)
+	if again.server(2).Up || again.tree.Find("logs") != nil {
+		t.Error("S2 runs, or the logs show")
+	}
+}
+
+func TestTheLinkToTheIntroductionStaysUntilTheFirstAction(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size).lead()
+		r.find(introID, "New to Raft? Start here")
+		r.click("button/fire")
+		r.key("N") // a new run
+		if r.tick(1); r.tree.Find(introID) != nil {
+			t.Errorf("%v: the link stays", size)
+		}
+	}
+}
+
+func TestLessonsOpensTheIntroductionUntilTheCourseHasBegun(t *testing.T) {
+	host := new(memory)
+	lessons := func(want string, stop int) *rig {
+		t.Helper()
+		r := openWith(t, laptop, Options{Host: host})
+		r.click("button/tour")
+		if r.restsAt(stop); r.origin.file.Name != want {
+			t.Fatalf("Lessons opens %q, want %s", r.origin.file.Name, want)
+		}
+		return r
+	}
+	r := lessons(scenarios.Intro, 0)
+	r.Apply(toStop(3))
+	r.restsAt(3)
+	r.click("stops/free")
+	if r.name != freePlay || r.hiddenParts() != 0 {
+		t.Errorf("Skip to free play leads to %q", r.name)
+	}
+	r = lessons(scenarios.Intro, 3)
+	r.OpenAddress("open=lesson-5&step=2", false)
+	r.restsAt(1)
+	r.OpenAddress("open=intro", false)
+	r.restsAt(0)
+	r = lessons("lesson-5", 1)
+	r.find("caption", "Lesson 5 of 14")
+	r.key(">")
+	if first := r.find("course/", ""); first.Label != "Introduction" || r.node("course/lesson-1").Label[:2] != "1." {
+		t.Errorf("the library begins with %q", first.Label)
+	}
+}
+
+func TestALecturersFileNamedIntroKeepsItsNumber(t *testing.T) {
+	own := []scenarios.Scenario{scenarios.New("intro", quiz), scenarios.New("more", quiz+"\n")}
+	r := openWith(t, laptop, Options{Library: own})
+	if r.tree.Find(introID) != nil {
+		t.Error("free play offers the introduction")
+	}
+	r.click("button/tour")
+	r.find("caption", "Lesson 1 of 2")
+}
+
+func TestLessonsNeedsOneClickAfterWatchItBreak(t *testing.T) {
+	for _, closes := range []bool{false, true} {
+		r := watch(t, "election-restriction")
+		r.through()
+		if closes {
+			r.Apply(endLesson{})
+		}
+		r.click("button/tour")
+		if !r.guide.Active() || r.lesson != nil || r.headlineIn.ID != "caption" {
+			t.Errorf("closed %v: the run is %q, with the card %q", closes, r.name, r.headlineIn.ID)
+		}
+	}
+}
