@@ -118,6 +118,7 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 		v.Durable, v.Writing = s.lastLog, 0
 	}
 	v.Overwritten, v.LastOverwrite = o.overwritten[s.id-1], o.lastOverwrite[s.id-1]
+	v.Refusal = o.refusalOf(s)
 	v.Election, v.Heartbeat = viewTimer(w.sim, s, raft.TimerElection), viewTimer(w.sim, s, raft.TimerHeartbeat)
 	v.CheckQuorum, v.Transfer = viewTimer(w.sim, s, raft.TimerQuorum), viewTimer(w.sim, s, raft.TimerTransfer)
 	v.Sticky = viewTimer(w.sim, s, raft.TimerStickiness)

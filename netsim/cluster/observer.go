@@ -28,11 +28,12 @@ type observer struct {
 	completed   []Completion
 	lostReply   LostReply
 
-	// Data for views. service, lost and overwritten need Options.Narrate.
+	// Data for views. All but duplicate need Options.Narrate.
 	service       ServiceView
 	lost          []netsim.Flight                // recently lost messages, oldest first
 	overwritten   [script.MaxServers]overwritten // by ID-1
 	lastOverwrite [script.MaxServers]Overwrite   // by ID-1
+	refusals      [script.MaxServers]Refusal     // by ID-1
 	duplicate     [script.MaxClients]uint64      // sequence number of the last suppressed duplicate, by ID-1
 
 	unevenLatency     bool // see NetworkView.Uneven
@@ -144,6 +145,7 @@ func (o *observer) assumptionBroken() { o.brokenAssumptions = true }
 
 // restarting reports a server's disk before the current action starts it.
 func (o *observer) restarting(s *server) {
+	o.forgetRefusals(s.id)
 	o.action.Says, o.action.Term, o.action.Index = narration.SaysRestart, s.disk.state.Term, s.disk.last()
 }
 
@@ -235,6 +237,7 @@ func (o *observer) delivering(s *server, from raft.ID, m raft.Message) {
 func (o *observer) delivered(s *server, from raft.ID, m raft.Message) {
 	if o.narrator != nil {
 		o.narrator.Delivered(s.forNarration(), from, m)
+		o.keepRefusal(s, from, m)
 	}
 }
 

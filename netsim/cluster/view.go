@@ -83,6 +83,10 @@ type ServerView struct {
 	Overwritten []raft.Entry
 	// LastOverwrite is the save that added to Overwritten last, or zero.
 	LastOverwrite Overwrite
+	// Refusal is the last request that it has refused because of its log. It is zero after the server has
+	// accepted a request or changed its term, and after a crash of either server. It is kept with
+	// Options.Narrate.
+	Refusal Refusal
 	// Quorum means that this server is connected in both directions to a majority of its
 	// configuration, including itself if it votes. Crashed and paused servers are not connected.
 	Quorum bool

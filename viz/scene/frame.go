@@ -54,6 +54,8 @@ type Options struct {
 	Asking bool
 	// Whole narrows the cells so that short logs show from index 1.
 	Whole bool
+	// Lesson widens the cells of short logs, keeps the subject's column in view, and explains refusals.
+	Lesson bool
 	// LogsFirst gives the logs most of the room, because they are the subject: see [Options.Split].
 	LogsFirst bool
 	// Answer, if not nil, makes the logs those of an exam question. In place of the other columns, each

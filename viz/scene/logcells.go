@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"unicode/utf8"
 
 	"raftarium/kv"
@@ -84,7 +85,11 @@ func (lt *logTable) logCell(s *cluster.ServerView, i raft.Index, conflicts bool,
 	th, t, e := lt.theme, &lt.texts, s.Raft.Entry(i)
 	whole, old, repeat := lt.span(i, i, y), overwritten(s, i), repeatAt(lt.View, s, i)
 	r, label, ink := whole, lt.cellLabel(e), th.Text
-	if old != nil && (overwriteIsRecent(s) || i == lt.Options.Subject.Index) {
+	switch {
+	case old == nil:
+	case i == lt.wide:
+		r = lt.replacement(old, whole)
+	case overwriteIsRecent(s) || i == lt.Options.Subject.Index:
 		r = lt.shareCell(old, e, whole)
 	}
 	switch {
@@ -173,7 +178,7 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		font, size = draw.Sans, min(size, sizeBody)
 	}
 	if utf8.RuneCountInString(label) > 2 {
-		size = min(size, 15)
+		size = min(size, lt.largestLabel(r))
 	}
 	switch {
 	case room < lt.pt(10) || loaded(lt.View) && room < lt.pt(40): // few labels would fit
@@ -190,10 +195,13 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 			label = start
 			break
 		}
-		// A label without its end, or with only a few letters, would tell nothing.
+		// A few letters from the end of a label would tell nothing.
 		short := lt.fitCell(narrow, font, sizeNote, room)
 		if short != narrow.text && room < lt.pt(34) {
 			short = ""
+		}
+		if short == "" {
+			short = lt.firstLetter(e, room)
 		}
 		label = short
 	}
@@ -221,6 +229,34 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		lt.List.Line(ink.Fade(0.45), 1, draw.Point{X: x, Y: r.Y + lt.pt(3)}, draw.Point{X: x, Y: r.Y + r.H - lt.pt(3)})
 	}
 	lt.text(draw.Point{X: r.X + r.W - lt.pt(3), Y: c.Y}, term, draw.Sans, sizeNote, draw.Right, ink)
+}
+
+// largestLabel returns the largest font size of a command in a cell. Only a lesson has cells that are
+// wide enough for more than the usual size.
+func (lt *logTable) largestLabel(r draw.Rect) float32 {
+	if lt.Options.Lesson && r.W >= lt.pt(76) {
+		return 19
+	}
+	return 15
+}
+
+// firstLetter returns the first letter of the value that an entry writes, with an ellipsis if the value
+// goes on and both fit a width. It returns "" for another entry, and under load, whose values begin alike.
+func (lt *logTable) firstLetter(e *raft.Entry, w float32) string {
+	op := lt.decoded(e).command
+	value := strings.TrimSpace(headBytes(op.Value))
+	if op.Kind == kv.Get || value == "" || loaded(lt.View) {
+		return ""
+	}
+	_, n := utf8.DecodeRuneInString(value)
+	letter := value[:n]
+	if longer := lt.texts.begin().str(letter).str(text.Ellipsis).end(); n < len(value) && lt.width(longer, draw.Sans, sizeNote) <= w {
+		return longer
+	}
+	if lt.width(letter, draw.Sans, sizeNote) > w {
+		return ""
+	}
+	return letter
 }
 
 // startOfPut shortens the label of a Put at its end. It returns "" for another entry, if too little of

@@ -14,9 +14,9 @@ func (lt *logTable) frameColumn(area draw.Rect) {
 		return
 	}
 	width := min(lt.pt(2), max(lt.gap/2, 1.5))
-	rowGap := lt.row - lt.high
-	cellsEnd := lt.Cells.Y + lt.Cells.H - rowGap
-	frame := draw.Rect{X: lt.x(subject.Index) - lt.gap/2, Y: area.Y + width/2, W: lt.Pitch}
+	rowGap := lt.row - lt.high - lt.below
+	cellsEnd := lt.Cells.Y + lt.Cells.H - rowGap // with the marks below the last row
+	frame := draw.Rect{X: lt.x(subject.Index) - lt.gap/2, Y: area.Y + width/2, W: lt.x(subject.Index+1) - lt.x(subject.Index)}
 	frame.H = min(cellsEnd+min(rowGap, lt.pt(9))+width/2, area.Y+area.H-width/2) - frame.Y
 	count, size := lt.placeBadge(area, frame.Center().X, cellsEnd)
 	if lt.badge.Y > cellsEnd { // the frame ends behind the badge
@@ -42,7 +42,7 @@ func (lt *logTable) placeBadge(area draw.Rect, x, cellsEnd float32) (count strin
 		return "", 0
 	}
 	count = lt.texts.begin().num(uint64(subject.Copies)).str(" of ").num(uint64(subject.Voters)).end()
-	top := cellsEnd + min(lt.pt(7), max(lt.row-lt.high, lt.pt(4))/2)
+	top := cellsEnd + min(lt.pt(7), max(lt.row-lt.high-lt.below, lt.pt(4))/2)
 	room := area.Y + area.H - top
 	legendHasViolation := len(lt.View.Verdict.Violations) > 0
 	if room < lt.pt(17) || legendHasViolation {

@@ -2,7 +2,6 @@ package scene
 
 import (
 	"slices"
-	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -34,22 +33,13 @@ type LogGrid struct {
 // MaxFirst returns the largest useful value of LogScroll.First.
 func (g *LogGrid) MaxFirst() float32 { return max(float32(g.Last)-g.Columns, 0) }
 
-// AboutProgress reports whether the text of a scenario speaks of nextIndex or matchIndex, apart from
-// its comments.
-func AboutProgress(scenario string) bool {
-	for line := range strings.Lines(scenario) {
-		if !strings.HasPrefix(line, "#") && (strings.Contains(line, "nextIndex") || strings.Contains(line, "matchIndex")) {
-			return true
-		}
-	}
-	return false
-}
-
 // logLayout is the layout that all rows share.
 type logLayout struct {
 	LogGrid
 	left, right    float32
 	row, high, gap float32    // distance of rows, height of cells, space between cells
+	below          float32    // the part of a row that the marks of matchIndex and nextIndex need
+	wide           raft.Index // the column that has room for an overwritten entry and its successor, or 0
 	label          float32    // width of the widest label near the end of the logs
 	from, to       raft.Index // the visible indexes
 	shared         raft.Index // the entries up to this index are one cell
@@ -61,6 +51,7 @@ type logLayout struct {
 	seer    *cluster.ServerView // the leader whose matchIndex and nextIndex show, or nil
 	members bool                // columnState has the voters in place of the key's value
 	votes   voteColumn
+	reasons reasonColumn // of refusals, in place of columns
 }
 
 // logColumn is a column to the right of the cells. It is hidden if w is 0.
@@ -71,8 +62,6 @@ type logColumn struct {
 
 const (
 	columnCommit = iota
-	columnMatch
-	columnNext
 	columnState
 )
 
@@ -87,11 +76,17 @@ const (
 )
 
 // x returns the left edge of the cell of an index.
-func (l *logLayout) x(i raft.Index) float32 { return l.Cells.X + float32(i-l.from)*l.Pitch }
+func (l *logLayout) x(i raft.Index) float32 {
+	x := l.Cells.X + float32(i-l.from)*l.Pitch
+	if l.wide >= l.from && i > l.wide {
+		x += float32(int(l.Pitch * (1 + arrowRoom)))
+	}
+	return x
+}
 
 // span returns the rectangle of a range of indexes in the row at y.
 func (l *logLayout) span(from, to raft.Index, y float32) draw.Rect {
-	return draw.Rect{X: l.x(from), Y: y, W: float32(to+1-from)*l.Pitch - l.gap, H: l.high}
+	return draw.Rect{X: l.x(from), Y: y, W: l.x(to+1) - l.x(from) - l.gap, H: l.high}
 }
 
 func (l *logLayout) radius() float32 { return min(l.high*0.2, l.Pitch*0.13) }
@@ -132,8 +127,15 @@ func (lt *logTable) arrange(area draw.Rect, scroll LogScroll) {
 	if len(v.Verdict.Violations) > 0 && area.H-head-lt.pt(15)*n >= lt.pt(legendLine) {
 		foot = max(foot, lt.pt(legendLine))
 	}
-	lt.row = max(float32(int(min((area.H-head-foot)/n, lt.pt(78)))), lt.pt(14))
+	showsProgress, highest := lt.chooseSeer(), lt.pt(78)
+	if showsProgress {
+		highest += lt.pt(progressLabelled - 12)
+	}
+	lt.row = max(float32(int(min((area.H-head-foot)/n, highest))), lt.pt(14))
 	lt.high = lt.row - float32(int(min(max(lt.row*0.24-lt.pt(2), 2), lt.pt(16))))
+	if showsProgress {
+		lt.reserveProgress()
+	}
 	lt.Rows = min(max(int((area.H-head)/lt.row), 1), len(v.Servers))
 	lt.left, lt.right = area.X+lt.pt(10), area.X+area.W-lt.pt(10)
 	names := lt.pt(38)
@@ -150,6 +152,7 @@ func (lt *logTable) arrange(area draw.Rect, scroll LogScroll) {
 		return
 	}
 	lt.arrangeColumns(float32(lt.Last - base))
+	lt.placeReasons()
 	lt.arrangeCells(base, scroll)
 }
 
@@ -215,27 +218,18 @@ func votersDiffer(v *cluster.View) bool {
 func (lt *logTable) arrangeColumns(entries float32) {
 	v, o, c := lt.View, &lt.Options, &lt.columns
 	all := lt.right - lt.Cells.X
-	if s := v.Server(o.Selected.Server); o.Selected.Kind == Server && !o.Still && s != nil && starred(s) {
-		lt.seer = s
-	} else if o.Progress {
-		lt.seer = v.Leader()
-	}
 	commit, gap := lt.pt(45), lt.pt(7)
 	if lt.high >= lt.pt(stackedHigh) && all >= lt.pt(400) {
 		commit, gap = lt.pt(53), lt.pt(9)
 	}
 	c[columnCommit] = logColumn{w: commit, align: draw.Center}
-	if lt.seer != nil && len(lt.seer.Raft.Peers) > 0 && !v.Playback.Lacks("matchIndex") && !v.Playback.Lacks("nextIndex") {
-		c[columnMatch] = logColumn{w: commit * 0.85, align: draw.Center}
-		c[columnNext] = logColumn{w: max(commit*0.6, lt.width(lt.texts.begin().num(uint64(lt.Last+1)).end(), draw.SansBold, sizeNote)), align: draw.Center}
-	}
 	lt.members = votersDiffer(v) || lt.Key == "" && slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return !hasVote(&s) })
 	switch state := &c[columnState].w; {
 	case lt.members:
 		for i := range v.Servers {
 			*state = max(*state, commit, min(lt.width(lt.voters(&v.Servers[i]), draw.SansBold, 14), all*0.3))
 		}
-	case lt.Key != "" && !lt.paired && !v.Playback.Lab() && (c[columnMatch].w == 0 || all >= lt.pt(520)):
+	case lt.Key != "" && !lt.paired && !v.Playback.Lab():
 		*state = min(max(all*0.165, lt.pt(46)), lt.pt(140))
 	}
 	least := lt.pt(4 * pitchLetter)
@@ -258,10 +252,7 @@ func (lt *logTable) arrangeColumns(entries float32) {
 	if room() < leastWithState {
 		c[columnState].w = 0
 	}
-	if room() < least {
-		c[columnMatch].w, c[columnNext].w = 0, 0
-	}
-	lt.Cells.W = room()
+	lt.Cells.W = min(room(), all-lt.reasonsWidth(all, entries))
 	x := lt.Cells.X + lt.Cells.W + gap
 	for i := range c {
 		c[i].x = x
@@ -271,11 +262,26 @@ func (lt *logTable) arrangeColumns(entries float32) {
 	}
 }
 
-// subjectIsOverwritten reports whether the subject is an entry that its server has overwritten.
-func (lt *logTable) subjectIsOverwritten() bool {
+// needsSubject reports whether the subject's column must be in view, even if the ends of the logs are not.
+func (lt *logTable) needsSubject() bool {
 	subject := &lt.Options.Subject
 	s := lt.View.Server(subject.Server)
-	return s != nil && subject.Voters == 0 && overwritten(s, subject.Index) != nil
+	isOverwritten := s != nil && subject.Voters == 0 && overwritten(s, subject.Index) != nil
+	return isOverwritten || lt.Options.Lesson && subject.Index > 0
+}
+
+// widestPitch returns the distance of cells beyond which a lesson adds empty columns.
+func (lt *logTable) widestPitch() float32 { return max(lt.high*1.6, lt.pt(58)) }
+
+// lessonColumns returns the number of columns in which a lesson shows a number of entries in a width:
+// one or two more, unless the cells would be too wide for their height. The number grows in steps of
+// two, so that every other entry moves nothing.
+func (lt *logTable) lessonColumns(entries int, room float32) int {
+	columns := max(int(room/lt.widestPitch()), 3)
+	for columns <= entries {
+		columns += 2
+	}
+	return columns
 }
 
 // arrangeCells chooses the width of the cells and the visible indexes. Cells narrow in a few steps as
@@ -316,6 +322,9 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 			}
 		}
 	}
+	if lt.below > 0 { // nextIndex is often the one after the leader's log
+		needed = max(needed, entries+1)
+	}
 	wanted := 0 // columns, even at the expense of the labels
 	switch {
 	case loaded(v): // the width must not change with each entry
@@ -329,13 +338,22 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 	case int(lt.Last+1-conflict) <= int(room/lt.pt(pitchTerm)):
 		wanted = int(lt.Last + 1 - conflict)
 	}
-	columns := max(int(room/max(usual, lt.label+around)), 1)
+	// fitting returns the number of columns of a width, beside the extra room of a wide one.
+	var extra float32
+	fitting := func(width float32) int { return int(room/width - extra) }
+	if i := lt.overwrittenSubject(); i > 0 && room/(float32(max(wanted, 2))+1+arrowRoom) >= lt.pt(pitchTerm+2) {
+		lt.wide, extra = i, 1+arrowRoom
+	}
+	columns := max(fitting(max(usual, lt.label+around)), 1)
 	if needed > columns {
 		step := 1 + columns/3
-		columns = max(min(columns+(needed-columns+step-1)/step*step, int(room/max(least, commands+around))), columns)
+		columns = max(min(columns+(needed-columns+step-1)/step*step, fitting(max(least, commands+around))), columns)
+	}
+	if lt.Options.Lesson && lt.Options.Answer == nil && !loaded(v) {
+		columns = min(columns, lt.lessonColumns(max(entries, needed-1), room-extra*lt.widestPitch()))
 	}
 	columns = max(min(max(columns, wanted), int(room/lt.pt(2))), 1)
-	lt.Columns, lt.Pitch = float32(columns), room/float32(columns)
+	lt.Columns, lt.Pitch = float32(columns), room/(float32(columns)+extra)
 	lt.gap = float32(int(min(max(lt.Pitch*0.11, lt.pt(3)), lt.pt(7))))
 	if lt.dense = lt.Pitch < lt.pt(pitchTerm)-0.01; lt.dense {
 		lt.gap = 1
@@ -346,7 +364,7 @@ func (lt *logTable) arrangeCells(base raft.Index, scroll LogScroll) {
 	if !scroll.Follow {
 		lt.First = min(float32(int(max(scroll.First, 0)+0.5)), lt.First)
 	}
-	if scroll.Follow && lt.subjectIsOverwritten() {
+	if scroll.Follow && lt.needsSubject() {
 		lt.First = min(lt.First, float32(lt.Options.Subject.Index-1))
 	}
 	if scroll.Follow || lt.shared > 0 {

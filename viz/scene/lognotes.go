@@ -135,6 +135,9 @@ func (lt *logTable) rowNote(n logNote, from raft.Index, y float32) raft.Index {
 			ground.H *= 2
 		}
 		ground.X, ground.W = r.X-lt.gap/2-1, ground.W+2*indent+lt.gap
+		if from-1 == lt.Options.Subject.Index { // the frame ends before the note
+			ground.W = 0
+		}
 		ground.Y, ground.H = ground.Y-indent, ground.H+2*indent
 		lt.interruptFrame(ground.Intersect(draw.Rect{X: ground.X, Y: y, W: ground.W, H: lt.high}))
 		if lines[1] != "" {
@@ -159,6 +162,8 @@ const (
 	markStruck
 	markSkipped
 	markDoubled
+	markMatch
+	markNext
 	markHatched // last, because it comes and goes quickly
 )
 
@@ -172,6 +177,9 @@ func (lt *logTable) legend(r draw.Rect) {
 		cutLeft(&r, lt.Cells.X-r.X)
 	}
 	at := draw.Point{X: r.X, Y: r.Y + lt.pt(legendLine/2)}
+	if belowBadge := lt.badge.Y + lt.badge.H + 10*k; lt.underBadge(r) && belowBadge+8*k <= r.Y+r.H {
+		at.Y = belowBadge
+	}
 	// item writes a label, and returns the place of its mark.
 	item := func(label string, font draw.Font, ink draw.Color) (draw.Rect, bool) {
 		w := lt.width(label, font, sizeNote) + 18*k
@@ -204,7 +212,11 @@ func (lt *logTable) legend(r draw.Rect) {
 		}
 	}
 	labels := [...]string{"server knows it is committed", "not yet", "committed in the cluster", "no-op", conflicting, "overwritten",
-		"skipped duplicate", "applied twice", "not on disk yet"}
+		"skipped duplicate", "applied twice", "", "", "not on disk yet"}
+	if lt.seer != nil {
+		labels[8] = lt.texts.begin().str("matchIndex of ").server(lt.seer.ID).end()
+		labels[9] = "nextIndex"
+	}
 	if lt.marks&markSolid == 0 {
 		labels[1] = "not known to be committed"
 	}
@@ -214,11 +226,6 @@ func (lt *logTable) legend(r draw.Rect) {
 		}
 		if m, ok := item(label, draw.Sans, th.Dim); ok {
 			lt.legendMark(1<<i, m)
-		}
-	}
-	if lt.columns[columnMatch].w > 0 {
-		if m, ok := item(lt.texts.begin().str("matchIndex and nextIndex of ").server(lt.seer.ID).end(), draw.Sans, th.Dim); ok {
-			draw.Star(lt.List, m.Center(), 6*k, lt.ink(th.Term(lt.seer.Raft.Term)))
 		}
 	}
 }
@@ -247,6 +254,11 @@ func (lt *logTable) legendMark(mark logMarks, r draw.Rect) {
 		lt.List.Box(r, 2*k, 0, th.Dim, 1.5*k)
 	case markDoubled:
 		lt.List.Rect(r, 2*k, th.Danger)
+	case markMatch:
+		lt.List.Line(lt.progressInk(), 2*k, draw.Point{X: r.X, Y: c.Y}, c)
+		lt.List.Circle(draw.Point{X: c.X + 2*k, Y: c.Y}, 4*k, lt.progressInk(), 0, 0)
+	case markNext:
+		draw.ArrowHead(lt.List, c, draw.Point{Y: -1}, 10*k, lt.progressInk())
 	case markHatched:
 		lt.hatch(r, th.Text)
 		lt.List.Box(r, 2*k, 0, th.Dim.Fade(0.5), 1)

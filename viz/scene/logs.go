@@ -125,8 +125,8 @@ func (lt *logTable) heading(r draw.Rect) {
 }
 
 func (lt *logTable) columnTitle(c int, w float32) string {
-	if c != columnState {
-		return [...]string{"commit", "match", "next"}[c]
+	if c == columnCommit {
+		return "commit"
 	}
 	if lt.members {
 		return "voters"
@@ -184,8 +184,11 @@ func (lt *logTable) serverRow(s *cluster.ServerView, y float32) {
 			}
 		}
 	}
-	lt.rowNodes(s, name, note, &values, y)
+	why := lt.reasonOf(s)
+	lt.rowNodes(s, name, note, why, &values, y)
 	lt.logRow(s, conflict, note, y)
+	lt.progress(s, y)
+	lt.drawReason(why, y)
 	lt.vote(s, y)
 }
 
@@ -193,15 +196,6 @@ func (lt *logTable) serverRow(s *cluster.ServerView, y float32) {
 func (lt *logTable) columnValue(c int, s *cluster.ServerView) (text string, known bool) {
 	t := lt.texts.begin()
 	switch {
-	case c == columnMatch || c == columnNext:
-		k := slices.IndexFunc(lt.seer.Raft.Peers, func(p raft.PeerStatus) bool { return p.ID == s.ID })
-		if k < 0 {
-			return "", false
-		}
-		if c == columnMatch {
-			return t.num(uint64(lt.seer.Raft.Peers[k].Match)).end(), true
-		}
-		return t.num(uint64(lt.seer.Raft.Peers[k].Next)).end(), true
 	case c == columnState && lt.members && len(s.Raft.Config.Voters) > 0:
 		return lt.fitEnds(lt.voters(s), draw.SansBold, sizeNote, lt.columns[c].w), true
 	case !s.Up || c == columnState && lt.members:
@@ -227,7 +221,7 @@ func (lt *logTable) voters(s *cluster.ServerView) string {
 }
 
 // rowNodes adds a server's row and its heading to the tree. The heading has the values of the columns.
-func (lt *logTable) rowNodes(s *cluster.ServerView, name string, note logNote, values *[columnState + 1]string, y float32) {
+func (lt *logTable) rowNodes(s *cluster.ServerView, name string, note logNote, why reason, values *[columnState + 1]string, y float32) {
 	t, r := &lt.texts, draw.Rect{X: lt.left, Y: y, W: lt.right - lt.left, H: lt.row}
 	lt.Tree.Add(ui.Node{ID: t.begin().str("logs/").num(uint64(s.ID)).end(), Role: ui.RoleRow, Label: name, Rect: r})
 	id := t.begin().str("log/").num(uint64(s.ID)).end()
@@ -236,8 +230,8 @@ func (lt *logTable) rowNodes(s *cluster.ServerView, name string, note logNote, v
 		t.str(", commit index ").str(values[columnCommit])
 	}
 	t.str(", last index ").num(uint64(s.Raft.Last()))
-	if values[columnMatch] != "" {
-		t.str(", matchIndex ").str(values[columnMatch]).str(", nextIndex ").str(values[columnNext])
+	if p := lt.progressOf(s); p != nil {
+		t.str(", matchIndex ").num(uint64(p.Match)).str(", nextIndex ").num(uint64(p.Next))
 	}
 	if state := values[columnState]; state != "" && lt.members {
 		t.str(", voters ").str(state)
@@ -246,6 +240,9 @@ func (lt *logTable) rowNodes(s *cluster.ServerView, name string, note logNote, v
 	}
 	if note.long != "" {
 		t.str(", ").str(note.long)
+	}
+	if why.title != "" {
+		t.str(". ").str(why.title).str(": ").str(why.full)
 	}
 	r.W = lt.Cells.X - lt.left
 	lt.Tree.Add(ui.Node{ID: id, Role: ui.RoleRowHeader, Label: name, Value: t.end(), Rect: r})

@@ -66,6 +66,7 @@ func (s *Shell) drawLogs(f frame, r draw.Rect) {
 	if s.place(&s.logs, r) {
 		s.logs.Draw(f, r, logs.In{
 			Whole:    s.view.Now == 0 && !s.player.Base.Config.Given.IsZero(),
+			Lesson:   s.guide.Pauses(),
 			Progress: s.guide.Pauses() && scene.AboutProgress(s.origin.file.Text),
 		})
 	}

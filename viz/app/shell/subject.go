@@ -38,7 +38,11 @@ func (s *Shell) pointAt(c *headline.Card, now voice.Sentence) {
 
 // pointByWords gives the card of a stop the chips and the subject that its words name.
 func (s *Shell) pointByWords(c *headline.Card, now *guide.Caption) {
-	if now.Kind == guide.Other || now.Kind == guide.Between {
+	switch now.Kind {
+	case guide.Other:
+		return
+	case guide.Between:
+		c.Subject = pointing.BetweenStops(s.view)
 		return
 	}
 	c.Text = s.forDevice(c.Text)
@@ -74,10 +78,11 @@ func shapeOf(s *cluster.ServerView) headline.Shape {
 	return headline.Follower
 }
 
-// subject returns the things that the view of the cluster marks. A toast hides the sentence, and its
-// marks with it.
+// subject returns the things that the view of the cluster marks. A note also points at the logs beside
+// the service. A toast hides the sentence, and its marks with it.
 func (s *Shell) subject() scene.Subject {
-	if s.tab != tabCluster || s.headlineIn.Toast.Text != "" {
+	marks := s.tab == tabCluster || s.tab == tabKeys && s.guide.Pauses()
+	if !marks || s.headlineIn.Toast.Text != "" {
 		return scene.Subject{}
 	}
 	return s.headlineIn.Subject

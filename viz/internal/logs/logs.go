@@ -23,6 +23,7 @@ type Panel struct {
 // In has all that the panel may read beside the frame.
 type In struct {
 	Whole    bool // narrow the cells, so that short logs show from index 1
+	Lesson   bool // the run pauses at stops
 	Progress bool // show the leader's matchIndex and nextIndex
 }
 
@@ -31,6 +32,7 @@ func (p *Panel) Draw(f *scene.Frame, r draw.Rect, in In) {
 	own := *f
 	own.Options.Whole = own.Options.Whole || own.Options.LogsFirst || in.Whole
 	own.Options.Progress = own.Options.Progress || in.Progress
+	own.Options.Lesson = in.Lesson
 	p.grid = own.Logs(r, p.at)
 	p.servers = len(f.View.Servers)
 	p.at.First = p.grid.First

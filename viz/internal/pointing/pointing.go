@@ -6,6 +6,7 @@ package pointing
 
 import (
 	"bytes"
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -44,14 +45,13 @@ func Mentions(text string) []Mention {
 }
 
 // AtNote returns the subject of a note: the first running server that it names, and the first entry
-// that it names, or else the first one that was overwritten since the stop before. stops has the stops of
-// the run so far, of which the note is the last.
+// that it names, or else the first one that was overwritten since the stop before, or else the one about
+// which followers refuse. stops has the stops of the run so far, of which the note is the last.
 func AtNote(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
-	index := namedEntry(text, v)
-	if index == 0 {
-		index = overwrittenSince(v, eventOf(stops, len(stops)-2))
+	subject := column(v, cmp.Or(namedEntry(text, v), overwrittenSince(v, eventOf(stops, len(stops)-2))))
+	if subject.Index == 0 {
+		subject.Index = refusedEntry(text, v)
 	}
-	subject := column(v, index)
 	for _, m := range Mentions(text) {
 		if s := v.Server(m.Server); s != nil && s.Up {
 			subject.Server = s.ID
@@ -62,13 +62,36 @@ func AtNote(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
 }
 
 // AfterQuestion returns the subject while the run shows the result of a question, which is the last of
-// the stops. The question describes an earlier instant, so an overwrite matters more than its words.
+// the stops. The question describes an earlier instant, so a refusal or an overwrite matters more than
+// its words.
 func AfterQuestion(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
-	index := overwrittenSince(v, eventOf(stops, len(stops)-1))
-	if index == 0 {
-		index = namedEntry(text, v)
+	if index := refusedEntry(text, v); index > 0 {
+		return scene.Subject{Index: index}
 	}
-	return column(v, index)
+	return column(v, cmp.Or(overwrittenSince(v, eventOf(stops, len(stops)-1)), namedEntry(text, v)))
+}
+
+// BetweenStops returns the subject while no note shows.
+func BetweenStops(v *cluster.View) scene.Subject { return scene.Subject{Index: refusedEntry("", v)} }
+
+// refusedEntry returns the prevLogIndex that the first of the named servers refuses, or else the one
+// that all refusals share, or 0.
+func refusedEntry(text string, v *cluster.View) (shared raft.Index) {
+	for _, m := range Mentions(text) {
+		if s := v.Server(m.Server); s != nil && s.Refusal.PrevIndex > 0 {
+			return s.Refusal.PrevIndex
+		}
+	}
+	for i := range v.Servers {
+		switch index := v.Servers[i].Refusal.PrevIndex; {
+		case index == 0:
+		case shared != 0 && index != shared:
+			return 0
+		default:
+			shared = index
+		}
+	}
+	return shared
 }
 
 // eventOf returns the event of a stop, or 0 for a negative number.

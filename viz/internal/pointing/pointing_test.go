@@ -126,7 +126,7 @@ func TestMarksAreTrueInRandomRuns(t *testing.T) {
 				checkBadge(t, v, subject)
 				badges += min(subject.Voters, 1)
 			}
-			if index := AtNote("", v, stops).Index; index > 0 {
+			if index := overwrittenSince(v, stops[0].Event); index > 0 {
 				overwrites++
 				if !newlyLost[index] {
 					t.Errorf("seed %d, at %v: no disk has just lost its entry %d", seed+1, v.Now, index)

@@ -78,7 +78,7 @@ func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) (b Ballot) {
 		case id == s.ID:
 			v = grant("it is the candidate", "the candidate")
 		default:
-			v = voteOn(c.Log(id).End(), own, c.Without)
+			v = VoteOn(c.Log(id).End(), own, c.Without)
 		}
 		v.Server = id
 		b.Votes = append(b.Votes, v)
@@ -158,15 +158,15 @@ func (c *Cluster) BallotDoubt(id raft.ID) string {
 // CompareLogs applies the election restriction (§5.4.1) to the ends of two logs. off lists the rules
 // that are off.
 func CompareLogs(voter, candidate Position, off []string) (granted bool, reason string) {
-	v := voteOn(voter, candidate, off)
+	v := VoteOn(voter, candidate, off)
 	return v.Granted, v.Reason
 }
 
 func grant(reason, brief string) Vote  { return Vote{Granted: true, Reason: reason, Brief: brief} }
 func refuse(reason, brief string) Vote { return Vote{Reason: reason, Brief: brief} }
 
-// voteOn returns the result of CompareLogs as a vote without its server.
-func voteOn(voter, candidate Position, off []string) Vote {
+// VoteOn returns the result of CompareLogs as a vote without its server.
+func VoteOn(voter, candidate Position, off []string) Vote {
 	tie, briefTie := "its last entry has the same term", "same term, "
 	switch {
 	case slices.Contains(off, rulename.ElectionRestriction):
