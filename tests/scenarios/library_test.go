@@ -87,11 +87,16 @@ func TestEveryExpectationHoldsOnTwentySeeds(t *testing.T) {
 }
 
 func TestEveryExpectationWasFalseEarlier(t *testing.T) {
+	// The notes of the introduction say that these have not changed yet.
+	stillTrue := []string{"s2 log empty", "s3 log empty", "not s3 leads", "s2 electable"}
 	for _, file := range shipped.Library() {
 		for _, sc := range futures(t, file, 0) {
 			for _, e := range play(t, sc).Expectations() {
 				if e.Fact.Kind == script.FactLog && len(e.Fact.Terms) > 0 && slices.Equal(e.Fact.Terms, sc.Config.Given.Log(e.Fact.Server)) {
 					continue // it states that a given log has survived
+				}
+				if file.Name == shipped.Intro && slices.Contains(stillTrue, e.Fact.String()) {
+					continue
 				}
 				s := start(t, sc)
 				for ok, _ := s.Holds(e.Fact); ok; ok, _ = s.Holds(e.Fact) {

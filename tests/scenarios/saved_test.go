@@ -125,6 +125,8 @@ func plainSpaces(action script.Action) script.Action {
 	switch a := action.(type) {
 	case script.Note:
 		return script.Note{Text: plain(a.Text)}
+	case script.Press: // the quotes within a label are text too
+		return script.Press{Label: word.ReplaceAllString(plain(a.Label), "“$1”")}
 	case script.When:
 		return script.When{Fact: a.Fact, Action: plainSpaces(a.Action)}
 	case script.Ask:

@@ -14,7 +14,7 @@ import (
 // courseStops returns the stops of each lesson.
 func courseStops(t *testing.T) (lessons [][]lecture.Stop) {
 	t.Helper()
-	for _, file := range shipped.Library()[:len(course)] {
+	for _, file := range shipped.Library()[1:][:len(course)] {
 		sc, err := script.Parse(strings.NewReader(file.Text), file.File())
 		if err != nil {
 			t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 	"raftarium/viz/draw"
 )
 
-// This file has the forms of servers and messages while a lesson hides parts: see Options.Hidden.
+// This file has the forms of servers, messages and entries while a lesson hides parts: see Options.Hidden.
 
 func (o *Options) hidesRoles() bool { return o.Hidden.Has(script.PartRoles) }
 func (o *Options) hidesTerms() bool { return o.Hidden.Has(script.PartTerms) }
@@ -34,6 +34,14 @@ func (o *Options) shownRole(s *cluster.ServerView) string {
 		return ""
 	}
 	return roleWord(s)
+}
+
+// spokenRole returns the role of a server for a screen reader.
+func (o *Options) spokenRole(s *cluster.ServerView) string {
+	if o.shownRole(s) == "" {
+		return "running"
+	}
+	return role(s)
 }
 
 // storedValue returns a running server's value of the key that the logs would show, or "".
@@ -122,12 +130,7 @@ func (st *stage) inSimpleDisc(s *cluster.ServerView, c draw.Point, r float32, in
 // simpleServerWords describes a simplified server: "leader, stores hello".
 func (st *stage) simpleServerWords(s *cluster.ServerView) string {
 	o, value := &st.Options, st.storedValue(s)
-	t := st.texts.begin()
-	if role := o.shownRole(s); role != "" {
-		t.str(role)
-	} else {
-		t.str("running")
-	}
+	t := st.texts.begin().str(o.spokenRole(s))
 	if stands(s) && !o.hidesRoles() {
 		t.str(", ").num(uint64(len(granted(s)))).str(" of ").num(uint64(s.Raft.Quorum)).str(" ").str(voteKind(s))
 	}
@@ -210,4 +213,11 @@ func (st *stage) simpleMessageWords(m *cluster.MessageView) (name, contents stri
 		contents = st.texts.begin().str(contents).str(" (lost: ").str(lostWords(m)).str(")").end()
 	}
 	return st.texts.begin().str("Message from ").endpoint(m.From).str(" to ").endpoint(m.To).end(), contents
+}
+
+// labelAlone writes the label of an entry whose term is hidden.
+func (lt *logTable) labelAlone(r draw.Rect, label string, ink draw.Color) {
+	room := r.W - lt.pt(8)
+	size := lt.shrunk(label, draw.SansBold, min(max(r.H/lt.pt(1.6), sizeNote), lt.largestLabel(r)), room)
+	lt.text(r.Center(), lt.fit(label, draw.SansBold, size, room), draw.SansBold, size, draw.Center, ink)
 }

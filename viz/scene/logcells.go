@@ -117,7 +117,11 @@ func (lt *logTable) logCell(s *cluster.ServerView, i raft.Index, conflicts bool,
 	if e.Kind == raft.EntryConfig {
 		entry.text = t.configWords(e.Data)
 	}
-	switch t.begin().str(entry.text).str(", term ").num(uint64(e.Term)); {
+	t.begin().str(entry.text)
+	if !lt.Options.hidesTerms() {
+		t.str(", term ").num(uint64(e.Term))
+	}
+	switch {
 	case s.Up && i <= s.Raft.Commit:
 		t.str(", committed")
 	case lt.Options.Asking:
@@ -134,7 +138,10 @@ func (lt *logTable) logCell(s *cluster.ServerView, i raft.Index, conflicts bool,
 		t.str(", not on disk")
 	}
 	if old != nil {
-		t.str(", replaced ").str(lt.cell(old)).str(" of term ").num(uint64(old.Term))
+		t.str(", replaced ").str(lt.cell(old))
+		if !lt.Options.hidesTerms() {
+			t.str(" of term ").num(uint64(old.Term))
+		}
 	}
 	if repeat != nil {
 		t.str(", ").repeat(repeat)
@@ -155,7 +162,9 @@ func (lt *logTable) runs(s *cluster.ServerView, from, to, conflict raft.Index, y
 		}
 		r := lt.span(from, i, y)
 		ink := lt.cellBox(s, i, conflict > 0 && i >= conflict, r)
-		lt.firstFit(r.Inset(lt.pt(1)), draw.Sans, ink, lt.texts.begin().str("term ").num(uint64(term)).end(), lt.termText(term))
+		if !lt.Options.hidesTerms() {
+			lt.firstFit(r.Inset(lt.pt(1)), draw.Sans, ink, lt.texts.begin().str("term ").num(uint64(term)).end(), lt.termText(term))
+		}
 		from = i + 1
 	}
 }
@@ -163,6 +172,10 @@ func (lt *logTable) runs(s *cluster.ServerView, from, to, conflict raft.Index, y
 // cellTexts writes the label of an entry above its term, or beside it in a low cell. A cell without
 // room for both has only the term.
 func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw.Color) {
+	if lt.Options.hidesTerms() {
+		lt.labelAlone(r, label, ink)
+		return
+	}
 	term, room, c := lt.termText(e.Term), r.W-lt.pt(5), r.Center()
 	size := min(max(float32(int(min(r.H*0.42, r.W*0.55)/lt.pt(1))), sizeNote), 24)
 	stacked, word := r.H >= lt.pt(stackedHigh), lt.texts.begin().str("term ").str(term).end()
@@ -390,6 +403,9 @@ func (lt *logTable) struck(e *raft.Entry, r draw.Rect) {
 // the command. The term takes its place only if there is none, or if it does not fit.
 func (lt *logTable) struckPart(e *raft.Entry, r draw.Rect) {
 	ink, term := lt.struckInk(e), lt.termText(e.Term)
+	if lt.Options.hidesTerms() {
+		term = ""
+	}
 	if label := lt.cellLabel(e); label == "" {
 		lt.firstFit(r, draw.SansBold, ink, term)
 	} else {

@@ -222,7 +222,9 @@ func (lt *logTable) arrangeColumns(entries float32) {
 	if lt.high >= lt.pt(stackedHigh) && all >= lt.pt(400) {
 		commit, gap = lt.pt(53), lt.pt(9)
 	}
-	c[columnCommit] = logColumn{w: commit, align: draw.Center}
+	if !o.hidesTools() {
+		c[columnCommit] = logColumn{w: commit, align: draw.Center}
+	}
 	lt.members = votersDiffer(v) || lt.Key == "" && slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return !hasVote(&s) })
 	switch state := &c[columnState].w; {
 	case lt.members:

@@ -70,7 +70,7 @@ func (lt *logTable) noteOf(s *cluster.ServerView, conflict raft.Index) logNote {
 		return logNote{long: "the last known log on its disk"}
 	case !s.Up && v.Playback != nil:
 		return logNote{long: "this log was in its memory"}
-	case !starred(s) || mine == nil || isCommitted(v, s, last):
+	case !starred(s) || lt.Options.hidesRoles() || mine == nil || isCommitted(v, s, last):
 	case !s.Quorum:
 		return logNote{"waits for a majority", "no majority", true}
 	case mine.Term < s.Raft.Term && rule.GuaranteesHold(v): // section 5.4.2
@@ -186,7 +186,7 @@ func (lt *logTable) legend(r draw.Rect) {
 		lt.text(draw.Point{X: mark.X + 18*k, Y: at.Y}, label, font, sizeNote, draw.Left, ink)
 		return mark, true
 	}
-	if list := lt.View.Verdict.Violations; len(list) > 0 {
+	if list := lt.View.Verdict.Violations; len(list) > 0 && !lt.Options.hidesTools() {
 		line := lt.texts.begin().str("Violation: ").str(string(list[0].Property)).end()
 		for i := 1; i < min(len(list), 8); i++ {
 			name := string(list[i].Property)

@@ -42,7 +42,7 @@ type reason struct {
 // showsRefusals reports whether the logs explain refusals. They would answer an open question.
 func (lt *logTable) showsRefusals() bool {
 	o := &lt.Options
-	return o.Lesson && !o.Asking && o.Answer == nil
+	return o.Lesson && !o.Asking && o.Answer == nil && !o.hidesRoles()
 }
 
 // someRefuse reports whether a row has the reason of a refusal.
@@ -106,11 +106,16 @@ func (lt *logTable) reasonOf(s *cluster.ServerView) reason {
 		return lt.requestOf(s)
 	case r.PrevIndex == 0 && lt.Options.Subject.Index > 0 && lt.leads(r.From):
 		return reason{} // the election is over, and the cross would seem to be about the framed entry
+	case r.PrevIndex == 0 && lt.Options.hidesTerms():
+		title := t.begin().str("No vote for ").server(r.From).end()
+		return reason{title, t.begin().server(r.From).str("'s log is behind").end(), "log is behind", true}
 	case r.PrevIndex == 0:
 		return reason{t.begin().str("No vote for ").server(r.From).end(), r.Vote.Reason, r.Vote.Brief, true}
 	case r.OwnTerm == 0:
 		full := t.begin().str("It has no entry ").num(uint64(r.PrevIndex)).end()
 		return reason{refusedTitle, full, full[len("It has "):], true}
+	case lt.Options.hidesTerms():
+		return reason{refusedTitle, t.begin().str("Its entry ").num(uint64(r.PrevIndex)).str(" differs").end(), "entry differs", true}
 	}
 	full := t.begin().str("Its entry ").num(uint64(r.PrevIndex)).str(" has term ").num(uint64(r.OwnTerm)).str(", not ").num(uint64(r.PrevTerm)).end()
 	return reason{refusedTitle, full, t.begin().str("term ").num(uint64(r.OwnTerm)).str(", not ").num(uint64(r.PrevTerm)).end(), true}
@@ -134,7 +139,7 @@ func (lt *logTable) requestOf(leader *cluster.ServerView) reason {
 		}
 		only = s
 	}
-	if only == nil {
+	if only == nil || lt.Options.hidesTerms() {
 		return reason{}
 	}
 	t, index, term := &lt.texts, uint64(only.Refusal.PrevIndex), uint64(only.Refusal.PrevTerm)

@@ -166,7 +166,7 @@ func (lt *logTable) serverRow(s *cluster.ServerView, y float32) {
 	name, star := t.begin().server(s.ID).end(), lt.pt(size*0.4)
 	nameSize := lt.shrunk("S00"[:len(name)], draw.SansBold, size, lt.Cells.X-lt.left-2*star-lt.pt(8))
 	lt.text(draw.Point{X: lt.left, Y: middle}, name, draw.SansBold, nameSize, draw.Left, ink)
-	if starred(s) {
+	if starred(s) && !lt.Options.hidesRoles() {
 		draw.Star(lt.List, draw.Point{X: lt.left + lt.width(name, draw.SansBold, nameSize) + star + lt.pt(3), Y: middle}, star, lt.ink(th.Term(s.Raft.Term)))
 	}
 
@@ -225,7 +225,7 @@ func (lt *logTable) rowNodes(s *cluster.ServerView, name string, note logNote, w
 	t, r := &lt.texts, draw.Rect{X: lt.left, Y: y, W: lt.right - lt.left, H: lt.row}
 	lt.Tree.Add(ui.Node{ID: t.begin().str("logs/").num(uint64(s.ID)).end(), Role: ui.RoleRow, Label: name, Rect: r})
 	id := t.begin().str("log/").num(uint64(s.ID)).end()
-	t.begin().str(role(s))
+	t.begin().str(lt.Options.spokenRole(s))
 	if values[columnCommit] != "" {
 		t.str(", commit index ").str(values[columnCommit])
 	}

@@ -16,8 +16,11 @@ const introID = "sentence/intro"
 // introLink returns the link that offers the introduction to a new visitor of free play, or the zero Button.
 func (s *Shell) introLink() ui.Button {
 	s.hasActed = s.hasActed || s.acts > 0
+	if s.hasActed || s.scripted() || s.presenting {
+		return ui.Button{}
+	}
 	due := s.library.DueLesson(&s.course)
-	if s.hasActed || s.scripted() || s.presenting || due == nil || !s.library.IsIntro(due) {
+	if due == nil || !s.library.IsIntro(due) {
 		return ui.Button{}
 	}
 	return ui.Button{

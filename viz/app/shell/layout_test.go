@@ -286,7 +286,9 @@ func TestAllThatIsWrittenHasGlyphs(t *testing.T) {
 func TestTheFirstScreenIsCalm(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, wide} {
 		r := open(t, size).lead()
-		if got := r.controls(); len(got)+1 > 20 { // the verdict is a control too
+		got := r.controls()
+		delete(got, introID) // it goes with the first action
+		if len(got)+1 > 20 { // the verdict is a control too
 			t.Errorf("%v: %d controls: %v", size, len(got)+1, slices.Sorted(maps.Keys(got)))
 		}
 		if r.areas.logs.Empty() || r.logs.Grid().Rows != 5 || size != handset && r.stage.Geometry().Radius < 45 {

@@ -76,7 +76,7 @@ func TestBothLastTipsOfALostReplyLeadToTheDueLesson(t *testing.T) {
 			checkLayout(t, r)
 			r.node("tip/next")
 			r.click("tip/lesson")
-			if title := r.stopsTitle(); !strings.HasPrefix(title, "Lesson 1 of") || r.tipNow().Title != "" {
+			if title := r.stopsTitle(); title != "Introduction" || r.tipNow().Title != "" {
 				t.Errorf("at %v, the tip opens %q", size, title)
 			}
 		}

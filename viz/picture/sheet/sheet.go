@@ -122,7 +122,7 @@ func stopsOf(ctx context.Context, code cluster.Code, sc *script.Scenario) ([]lec
 func illustrate(v *cluster.View, header string, asking, progress bool) template.HTML {
 	paper := ui.Light
 	paper.Background = paper.Panel
-	f := scene.Frame{View: v, Options: scene.Options{Theme: &paper, Asking: asking, Hidden: v.Hidden, Progress: progress}}
+	f := scene.Frame{View: v, Options: scene.Options{Theme: &paper, Asking: asking, Hidden: v.Hidden, Lesson: v.Hidden != 0, Progress: progress}}
 	var words strings.Builder
 	for i := range v.Servers {
 		fmt.Fprintf(&words, "S%d: %s. ", v.Servers[i].ID, f.ServerWords(&v.Servers[i]))
