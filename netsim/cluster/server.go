@@ -63,6 +63,9 @@ func (w *World) start(s *server) {
 	if _, ok := s.raft.(raft.ConfigOnApply); ok {
 		w.judge.ConfigOnApply()
 	}
+	if w.code.AtLeastOnce {
+		w.judge.AtLeastOnce()
+	}
 	s.status = raft.Status{}
 	s.lastSave, s.durable, s.reportedSave = 0, 0, 0
 	s.lastBase, s.lastLog = s.disk.base(), s.disk.last()
@@ -535,6 +538,7 @@ func (s *server) statusWithLog() *raft.Status {
 func (w *World) inspect(s *server) {
 	st := &s.status
 	role, term := st.Role, st.Term
+	hadUncommittedConfig := hasUncommittedConfig(st)
 	w.obs.inspecting(st)
 	st.NoLog = true // see statusWithLog
 	s.raft.Inspect(st)
@@ -544,6 +548,9 @@ func (w *World) inspect(s *server) {
 		if role == raft.Leader || st.Role == raft.Leader {
 			w.updateLiveness()
 		}
+	}
+	if hadUncommittedConfig && !hasUncommittedConfig(st) && w.wasVoter(s) {
+		w.updateLiveness() // it can no longer disturb the majority
 	}
 	w.obs.status(s)
 }

@@ -17,7 +17,7 @@ func newBug(p Program, s Streams) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "bug",
-		Short: "Find the bug: identify a disabled rule from a user's bug report",
+		Short: "Find a seeded bug from a user's report",
 		Long: `bug lists the seeded bugs. Each is a complete Raft and service with one rule
 switched off. You get a user's bug report and the smallest known scenario with the
 same bug. Run it, watch it and read its trace. The checkers report a violation before
@@ -35,7 +35,7 @@ Every command that takes a scenario also accepts bug:NAME.`,
   raftarium bug show perch
   raftarium run bug:perch --explain
   raftarium bug open perch
-  raftarium bug answer perch --property "log matching" --event 123 --rule batching`,
+  raftarium bug answer perch --property progress --event 123 --rule batching`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return unknownBugCommand(p, cmd, args[0])

@@ -37,7 +37,7 @@ func newPractice(p Program, s Streams) *cobra.Command {
 	var o practiceOptions
 	cmd := &cobra.Command{
 		Use:   "practice",
-		Short: "Generate exam questions about logs and histories, with a key",
+		Short: "Generate exam questions, with answers",
 		Long: `practice generates questions of three kinds: can Raft produce these logs, can
 this server be the next leader, can this entry still be lost? --histories adds a
 fourth: is this history linearizable? The key follows all sheets. It explains each
@@ -104,7 +104,7 @@ func (o *practiceOptions) run(ctx context.Context, p Program, s Streams) error {
 func keyText(p Program, q *practice.Question) string {
 	text := q.Answer.Question + " " + decisionText(&q.Answer)
 	if q.Scenario != "" {
-		text += fmt.Sprintf("  On the stage: %s %s%d\n", p.name(), practicePrefix, q.Number)
+		text += fmt.Sprintf("  In the visualizer: %s %s%d\n", p.name(), practicePrefix, q.Number)
 	}
 	return text
 }

@@ -16,7 +16,7 @@ const mostMatches = 5
 func newSearch(p Program, s Streams) *cobra.Command {
 	return &cobra.Command{
 		Use:   "search [WORDS...]",
-		Short: "Find the answer to a question about Raft, and the scenario that shows it",
+		Short: "Answer a question about Raft",
 		Long: `search ranks the lessons, the scenarios and some frequent questions by your
 words, and prints the best five. Without words, it prints all these questions.`,
 		Example: `  raftarium search "why an odd number of nodes?"
@@ -41,6 +41,9 @@ func searchText(program, query string) string {
 	matches := scenarios.NewIndex(scenarios.Library()).Rank(query)
 	if len(matches) == 0 {
 		return fmt.Sprintf("No scenario or question fits these words. `%s search` lists the questions.\n", program)
+	}
+	if matches[0].Partial {
+		results = append(results, "No direct answer. Closest:\n")
 	}
 	for _, m := range matches[:min(len(matches), mostMatches)] {
 		if q := m.Question; q != nil {
