@@ -71,9 +71,9 @@ func (m *model) proposedNode() string {
 			return "menu/program"
 		}
 		return command("tour").node
-	case voice.RepairNetwork, voice.SpeedUpDisks:
+	case voice.RepairNetwork:
 		return command("more").node
-	case voice.FreeDisks, voice.ResetDisks, voice.ResetLinks:
+	case voice.FreeDisks:
 		switch {
 		case !m.lacksKeys():
 		case m.drawer == drawerMore:

@@ -6,7 +6,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/tips"
-	"raftarium/viz/internal/voice"
 	"raftarium/viz/internal/widget"
 )
 
@@ -24,7 +23,6 @@ func (m *model) tipsIn() tips.In {
 		Futures:     len(m.travel.Futures()),
 		Fire:        m.choices().FireLabel(),
 		Lesson:      m.lessonOffer(),
-		IsBlocked:   voice.IsBlocked,
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster"
+	"raftarium/viz/internal/diagnosis"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/voice"
 )
@@ -50,7 +51,8 @@ func (s *Speaker) situation(in In) situation {
 func (s *Speaker) instant(in In, notes []cluster.Note) *voice.Instant {
 	p := in.Player
 	return &voice.Instant{
-		View: &p.View, Notes: notes, Foreign: in.Foreign, Invite: in.Invite, Live: len(p.World.Ahead()) == 0, Waits: s.Waits(p),
+		Run:   diagnosis.Run{View: &p.View, Foreign: in.Foreign, LastActionAt: diagnosis.LastActionAt(p.World.Performed())},
+		Notes: notes, Invite: in.Invite, Live: len(p.World.Ahead()) == 0, Waits: s.Waits(p),
 		AwaitsPlay: in.AwaitsPlay, LosesReply: p.World.LosesReply(), Hidden: in.Hidden, History: voice.Summarise(p.World.Performed()), Controls: in.Controls,
 	}
 }

@@ -2,8 +2,8 @@ package sentence
 
 import (
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/diagnosis"
 	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/voice"
 )
 
 // Waits reports whether Auto holds time until the user acts or presses Play. The run is then paused.
@@ -16,7 +16,7 @@ func (s *Speaker) Waits(p *playback.Player) bool {
 func (s *Speaker) WaitAfter(p *playback.Player, a script.Action) {
 	switch a.(type) {
 	case script.Partition, script.Isolate:
-		checksQuorum := voice.ChecksQuorum(&p.View, p.View.Leader())
+		checksQuorum := diagnosis.ChecksQuorum(&p.View, p.View.Leader())
 		if p.Playing && !p.Seeking() && len(p.View.Network.Cuts) > 0 && checksQuorum {
 			p.Playing = false
 			s.waitsAt = p.Playhead()

@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/diagnosis"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
@@ -49,8 +50,9 @@ func (in In) retryTip(since netsim.EventID) (t Tip) {
 	if !in.Playing {
 		t.Next = widget.Item{Label: "Play", Intent: widget.Command("play")}
 	}
+	run := diagnosis.Run{View: in.View}
 	switch off := rule.IsOff(in.View, rule.SessionTable); {
-	case in.World.LosesReply() && in.IsBlocked(in.View):
+	case in.World.LosesReply() && run.IsBlocked():
 		return Tip{} // no reply is in sight, and the sentence has the reason
 	case in.World.LosesReply():
 		t.Title = "The next reply will be lost"

@@ -41,8 +41,6 @@ type In struct {
 	Futures     int
 	Fire        string      // the label of the button Fire
 	Lesson      widget.Item // opens the due lesson; the zero value if there is none
-	// IsBlocked reports whether an obstacle keeps a cluster from committing entries.
-	IsBlocked func(*cluster.View) bool
 }
 
 // Tip is the content of the card. The zero value means that there is none.

@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/diagnosis"
 )
 
 // action returns the fact of a user's or a scenario's action.
@@ -36,16 +37,16 @@ func (in *Instant) action(n *cluster.Note) fact {
 		if moved := in.movedClients(n); len(moved) > 0 {
 			return in.newSide(moved, plain)
 		}
-		if l := in.Leader(); in.isCutOff(l) && !in.isBlocked() {
+		if l := in.Leader(); in.isCutOff(l) && !in.IsBlocked() {
 			return in.cutOffLeader(l)
 		}
 	case script.Crash{}.Verb():
-		if single && in.followsRaft() {
+		if single && in.FollowsRaft() {
 			crashes := compose("%v crashes.", servers[0])
 			return say(major, actionTopic, compose("%v It keeps only its disk: its term, its vote and its log.", crashes), crashes).by(servers[0])
 		}
 	case script.Restart{}.Verb():
-		if single && n.Says == cluster.SaysRestart && in.followsRaft() {
+		if single && n.Says == cluster.SaysRestart && in.FollowsRaft() {
 			return restart(n, servers[0])
 		}
 	case script.Pause{}.Verb():
@@ -72,33 +73,35 @@ func (in *Instant) action(n *cluster.Note) fact {
 
 // isCutOff reports whether a leader, which may be nil, runs and has links to no majority.
 func (in *Instant) isCutOff(l *cluster.ServerView) bool {
-	return isRunning(l) && !l.Quorum && !in.losesEverything() && in.Playback == nil
+	return diagnosis.IsRunning(l) && !l.Quorum && !in.LosesEverything() && in.Playback == nil
 }
 
 // cutOffLeader tells the effect of a partition on the leader. It stays until another server leads.
 func (in *Instant) cutOffLeader(l *cluster.ServerView) fact {
-	id, r, reached := l.ID, in.reach(l), in.reachedServers(l)
-	reaches := compose("%v now %v %v.", id, r.verb(), reached)
+	id, r, reached := l.ID, in.Reach(l), in.reachedVoters(l)
+	reaches := compose("%v now %v %v.", id, reachVerb(r), in.namingReached(r, reached))
 	wordings := []phrase{reaches}
-	if r.outgoing == r.twoWay {
+	if r.Outgoing == r.TwoWay {
 		wordings = slices.Insert(wordings, 0, compose("%v The others miss its heartbeats.", reaches))
 	}
 	return say(major, actionTopic, wordings...).byMinority(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
 		l := in.Leader()
-		return in.isCutOff(l) && l.ID == id && in.reach(l) == r && in.reachedServers(l).text == reached.text
+		return in.isCutOff(l) && l.ID == id && in.Reach(l) == r && slices.Equal(in.reachedVoters(l), reached)
 	})
 }
 
-// reachedServers names the other servers to which a leader without a quorum is connected. It counts the
-// voters instead if they are many, or if there are other servers too.
-func (in *Instant) reachedServers(l *cluster.ServerView) phrase {
+// reachedVoters returns the other voters to which a leader is connected.
+func (in *Instant) reachedVoters(l *cluster.ServerView) []raft.ID {
+	return slices.DeleteFunc(slices.Clone(in.Voters(l)), func(id raft.ID) bool { return id == l.ID || !in.Connected(l, in.Server(id)) })
+}
+
+// namingReached names the other voters that a leader without a quorum reaches. It counts them instead
+// if they are many, or if there are other servers too.
+func (in *Instant) namingReached(r diagnosis.Reach, others []raft.ID) phrase {
 	const mostNames = 3
-	voters := in.voters(l)
-	others := slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return id == l.ID || !in.connected(l, in.Server(id)) })
 	switch {
-	case len(others) > mostNames || len(voters) != len(in.Servers):
-		r := in.reach(l)
-		return compose("only %v of %v", r.twoWay, r.total)
+	case len(others) > mostNames || r.Voters.Size != len(in.Servers):
+		return compose("only %v of %v", r.TwoWay, total(r.Voters))
 	case len(others) == 0:
 		return compose("no other server")
 	}
@@ -194,5 +197,5 @@ func beginning(c *cluster.ClientView) fact {
 	if op.letter != "" {
 		text = compose("%v asks to append %v to %v.", id, op, key)
 	}
-	return say(major, actionTopic, text).about(op).while(func(in *Instant) bool { return in.isOutstanding(id, seq) })
+	return say(major, actionTopic, text).about(op).stating(id, seq).while(func(in *Instant) bool { return in.isOutstanding(id, seq) })
 }

@@ -59,13 +59,6 @@ var electionClaims = []claim{
 			hasWon := p.lastLeadership(m.server(1)).term == m.term(2)
 			return p.isRecent(p.electionTimeout(m.server(1))) && slices.Contains(p.candidates[m.term(2)], m.server(1)) && !hasWon && m.term(3) == m.term(2)+1
 		}},
-	{name: "candidate with a full disk", pattern: `S# tries to become leader, but its disk is full(?:, so it cannot save a new term)?`,
-		holds: func(p *player, m match) bool { return p.server(m.server(1)).DiskFull && doesNotLead(p, m) }},
-	{name: "candidate with a slow disk", pattern: `S# tries to become leader, but (?:saving its vote takes MS, which is longer than its timeout|its disk is slow)`,
-		holds: func(p *player, m match) bool {
-			s := p.server(m.server(1))
-			return doesNotLead(p, m) && s.DiskTime > p.longestTimeout(s) && (m[2] == "" || span{s.DiskTime, s.DiskTime}.has(m.duration(2)))
-		}},
 	{name: "split vote", pattern: `COUNT candidates split the (?:available )?votes of term #(, so none can win it)?. Random timeouts make ties rare`,
 		happened: func(p *player, m match) bool {
 			p.splitTerm = m.term(2) // the player verifies the prediction

@@ -2,10 +2,8 @@ package voice_test
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 
-	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -38,128 +36,21 @@ func (p *player) namedChange(m match, from int) *cluster.ChangeView {
 	return nil
 }
 
-// changePrefix may precede the sentence about an obstacle.
-var changePrefix = regexp.MustCompile(placeholders.Replace(`^The CHANGE waits. `))
-
-func (p *player) checkChangePrefix() {
-	if m := changePrefix.FindStringSubmatch(p.statement); m != nil && p.namedChange(m, 1) == nil {
-		p.fail("no such change is pending")
-	}
-}
-
-// votersAfter returns the voters after a change.
-func (p *player) votersAfter(c *cluster.ChangeView) []raft.ID {
-	others := slices.DeleteFunc(slices.Clone(p.view.Config.Voters), func(id raft.ID) bool { return slices.Contains(c.Servers, id) })
-	if c.Verb == "promote" {
-		return append(others, c.Servers...)
-	}
-	return others
-}
-
-// isAbsent checks the reason for which a server exchanges no messages with the leader.
-func (p *player) isAbsent(id raft.ID, reason string) bool {
-	s, l := p.server(id), p.view.Leader()
-	switch reason {
-	case "down":
-		return !s.Up
-	case "paused":
-		return s.Paused
-	}
-	named := serversIn(reason)
-	return running(s) && !p.connected(l.ID, s) && (named == nil || named[0] == l.ID)
-}
-
-// waitsWith checks a leader and its change in the first three submatches.
-func waitsWith(p *player, m match) bool {
-	return leading(p.server(m.server(1))) && p.namedChange(m, 2) != nil
-}
-
-// hasOldEntriesOnly reports whether a leader has committed no entry of its term.
-func (p *player) hasOldEntriesOnly(id raft.ID) bool {
-	st := &p.server(id).Raft
-	return st.Entry(st.Commit) == nil || st.Entry(st.Commit).Term < st.Term
-}
-
-// waitClaims explain why a change, a transfer or an old entry waits.
+// waitClaims explain why a change or an old entry waits.
 var waitClaims = []claim{
 	{name: "requested change", pattern: `The operator asks for the CHANGE`,
 		happened: func(p *player, m match) bool { return p.namedChange(m, 1) != nil }},
 	{name: "change without a leader", pattern: `The CHANGE waits for a leader`,
 		holds: func(p *player, m match) bool { return p.hasNoLeader() && p.namedChange(m, 1) != nil }},
-	{name: "change without a quorum", pattern: `S# waits with the CHANGE: (?:only # of the # \w+ voters|no \w+ voter) repl(?:y|ies)`, obstacle: true,
+	{name: "waiting change", pattern: `S# waits with the CHANGE`,
 		holds: func(p *player, m match) bool {
-			if !waitsWith(p, m) {
-				return false
-			}
-			voters := p.votersAfter(p.namedChange(m, 2))
-			replies := len(slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return !p.connected(m.server(1), p.server(id)) }))
-			return replies == m.number(4) && (m[5] == "" || len(voters) == m.number(5)) && 2*replies <= len(voters)
+			c := p.namedChange(m, 2)
+			return leading(p.server(m.server(1))) && c != nil && !c.Taken
 		}},
-	{name: "change without disks", pattern: `S# waits with the CHANGE: too many disks are (full|too slow)`, obstacle: true,
+	{name: "cut-off learner", pattern: `S# is not promoted yet: it is cut off from the leader, S#`, obstacle: true,
 		holds: func(p *player, m match) bool {
-			if !waitsWith(p, m) {
-				return false
-			}
-			after := *p
-			after.view.Config = raft.Config{Voters: p.votersAfter(p.namedChange(m, 2))}
-			return after.lacksWorkingDisks(m.server(1), "are "+m[4])
-		}},
-	{name: "change after another one", pattern: `S# waits with the CHANGE: an earlier change is not complete`,
-		holds: func(p *player, m match) bool { return waitsWith(p, m) && !p.view.Settled }},
-	{name: "change during a transfer", pattern: `S# waits with the CHANGE: it is handing over to S#`,
-		holds: func(p *player, m match) bool {
-			return waitsWith(p, m) && p.server(m.server(1)).Raft.Transferee == m.server(4)
-		}},
-	{name: "change in a new term", pattern: `S# waits with the CHANGE: it must first commit an entry of its term`, obstacle: true,
-		holds: func(p *player, m match) bool { return waitsWith(p, m) && p.hasOldEntriesOnly(m.server(1)) }},
-	{name: "absent learner", pattern: `S# is not promoted yet: it ABSENT`, obstacle: true,
-		holds: func(p *player, m match) bool { return isPending(p, match{2: m[1]}) && p.isAbsent(m.server(1), m[2]) }},
-	{name: "learner without a disk", pattern: `S# is not promoted yet: it has a full disk`, obstacle: true,
-		holds: func(p *player, m match) bool { return isPending(p, match{2: m[1]}) && p.server(m.server(1)).DiskFull }},
-	{name: "lagging learner", pattern: `S# is not promoted yet: it must first catch up(?: with the log of S#|, and its disk is slow)`,
-		holds: func(p *player, m match) bool {
-			l := p.view.Leader()
-			if m[2] == "" && !p.slowsDown(p.server(m.server(1)).DiskTime) || m[2] != "" && m.server(2) != l.ID {
-				return false
-			}
-			acknowledges := func(r *raft.AppendEntriesReply) bool {
-				return r.Success && r.Term == l.Raft.Term && r.Index >= l.Raft.Commit
-			}
-			return isPending(p, match{2: m[1]}) && leading(l) && delivered(p, m.server(1), l.ID, acknowledges).ID == 0
-		}},
-	{name: "transfer that waits", pattern: `S# tries to hand over, but S# ABSENT`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			return p.server(m.server(1)).Raft.Transferee == m.server(2) && p.isAbsent(m.server(2), m[3])
-		}},
-	{name: "transfer to a full disk", pattern: `S# tries to hand over, but S# has a full disk`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			return p.server(m.server(1)).Raft.Transferee == m.server(2) && p.server(m.server(2)).DiskFull
-		}},
-	{name: "slow transfer", pattern: `S# tries to hand over, but S# (must first catch up|has not taken over yet)(, and its disk is slow)?(. Meanwhile, S# refuses new writes)?`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			l := p.server(m.server(1))
-			hasCaughtUp := func(r *raft.AppendEntriesReply) bool {
-				return r.Success && r.Term == l.Raft.Term && r.Index >= l.Raft.Last()
-			}
-			lags := delivered(p, m.server(2), l.ID, hasCaughtUp).ID == 0
-			if m[4] != "" && !p.slowsDown(p.server(m.server(2)).DiskTime) {
-				return false
-			}
-			refuses := m.server(6) == l.ID && !slices.Contains(p.view.Without, "no-proposals-in-transfer")
-			return l.Raft.Transferee == m.server(2) && !leading(p.server(m.server(2))) && (lags || m[3] != "must first catch up") && (m[5] == "" || refuses)
-		}},
-	{name: "aborted transfer", pattern: `S# has aborted the transfer, and stays leader: S# (?:ABSENT|did not (take over|catch up) in time|(has a full disk))`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			a, ok := p.transfer.Action.(script.Transfer)
-			timer := p.find(func(r *netsim.Record) bool {
-				return r.Kind == netsim.Timer && r.Node == netsim.NodeID(m.server(1)) && raft.TimerKey(r.Key) == raft.TimerTransfer
-			})
-			stays := p.leads(m.server(1), p.transfer.before[m.server(1)].Term)
-			asked := delivered(p, m.server(1), m.server(2), func(*raft.TimeoutNow) bool { return true })
-			if m[4] == "catch up" && asked.At > p.transfer.at || m[5] != "" && !p.server(m.server(2)).DiskFull {
-				return false
-			}
-			return ok && a.To == m.server(2) && stays && timer.At > p.transfer.at && (m[3] == "" || p.isAbsent(a.To, m[3]))
+			s := p.server(m.server(1))
+			return isPending(p, match{2: m[1]}) && leading(p.server(m.server(2))) && running(s) && !p.connected(m.server(2), s)
 		}},
 	{name: "old entries", pattern: `The old entries wait until S# commits an entry of its own term #(?: \(section 5.4.2\))?`, obstacle: true,
 		holds: func(p *player, m match) bool {

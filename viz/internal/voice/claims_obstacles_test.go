@@ -3,7 +3,6 @@ package voice_test
 import (
 	"regexp"
 	"slices"
-	"time"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -59,47 +58,11 @@ var obstacleClaims = []claim{
 		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.server(m.server(1)).Paused }},
 	{name: "leader without disks", pattern: `S# still leads term #, but too many disks are full`, obstacle: true,
 		holds: func(p *player, m match) bool {
-			return leadsItsTerm(p, m) && p.lacksWorkingDisks(m.server(1), "are full")
-		}},
-	{name: "slow disks", pattern: `S#'s commit of NOUN waits for (?:slow disks|S#'s slow disk)(?:: a majority must write it first)?`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			e := p.subjectEntry(m[2])
-			written := p.count(func(s *cluster.ServerView) bool { return e != nil && has(s, e) && s.Durable >= e.Index })
-			slow := p.lacksWorkingDisks(m.server(1), "are slow")
-			if m[3] != "" {
-				s := p.server(m.server(3))
-				slow = slow && e != nil && !(has(s, e) && s.Durable >= e.Index) && p.slowsDown(s.DiskTime)
-			}
-			return e != nil && p.server(m.server(1)).Raft.Commit < e.Index && !p.isMajority(written) && slow
-		}},
-	{name: "slow earlier writes", pattern: `S#'s commit of NOUN waits for writes that began while the disks were slow`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			e := p.subjectEntry(m[2])
-			written := p.count(func(s *cluster.ServerView) bool { return e != nil && has(s, e) && s.Durable >= e.Index })
-			isPast := !p.lacksWorkingDisks(m.server(1), "are slow") && p.lacksIdleDisks(m.server(1))
-			return e != nil && p.server(m.server(1)).Raft.Commit < e.Index && !p.isMajority(written) && isPast
-		}},
-	{name: "late heartbeats", pattern: `S# still leads term #, but its heartbeats come too late for S#`, obstacle: true,
-		holds: func(p *player, m match) bool { return leadsItsTerm(p, m) && p.missesHeartbeats(p.server(m.server(3))) }},
-	{name: "slow clock", pattern: `S# still leads term #, but its clock is slow: its heartbeats are # ms apart`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			interval := p.server(m.server(1)).Clock.True(p.view.Timing.Heartbeat)
-			waitsLess := func(s *cluster.ServerView) bool { return interval > s.Clock.True(p.view.Timing.ElectionMin) }
-			return leadsItsTerm(p, m) && interval.Milliseconds() == int64(m.number(3)) && p.count(waitsLess) > 0
+			return leadsItsTerm(p, m) && p.lacksRoom(m.server(1))
 		}},
 	{name: "later term", pattern: `S# still leads term #, but S# is already in term #`, obstacle: true,
 		holds: func(p *player, m match) bool {
 			return leadsItsTerm(p, m) && p.server(m.server(3)).Raft.Term == m.term(4) && m.term(4) > m.term(2)
-		}},
-	{name: "wiped follower", pattern: `S# still leads term #, but it needs a follower that has lost acknowledged entries`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			intact := p.count(func(s *cluster.ServerView) bool {
-				beyondItsLog := func(r *raft.AppendEntriesReply) bool {
-					return r.Success && r.Term == m.term(2) && r.Index > s.Raft.Last()
-				}
-				return p.connected(m.server(1), s) && delivered(p, s.ID, m.server(1), beyondItsLog).ID == 0
-			})
-			return leadsItsTerm(p, m) && !p.isMajority(intact)
 		}},
 	{name: "cut-off client", pattern: `C# still waits for the result of NOUN: it is cut off from the leader, S#`, obstacle: true,
 		holds: func(p *player, m match) bool {
@@ -130,26 +93,8 @@ var obstacleClaims = []claim{
 		}},
 	{name: "loss", pattern: `No server leads, and LOSS`, obstacle: true,
 		holds: func(p *player, m match) bool { return p.hasNoLeader() && p.lossIs(m[1]) }},
-	{name: "no disks", pattern: `No server leads, and DISKS`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			return p.hasNoLeader() && p.count(func(s *cluster.ServerView) bool { return running(s) && !p.lacksWorkingDisks(s.ID, m[1]) }) == 0
-		}},
-	{name: "one slow disk", pattern: `No server leads, and S#'s slow disk delays the elections`, obstacle: true,
-		holds: func(p *player, m match) bool {
-			canWin := func(s *cluster.ServerView) bool { return running(s) && !p.lacksWorkingDisks(s.ID, "are slow") }
-			if !p.hasNoLeader() || p.count(canWin) > 0 {
-				return false
-			}
-			s := p.server(m.server(1))
-			defer func(slow time.Duration) { s.DiskTime = slow }(s.DiskTime)
-			s.DiskTime = 0
-			return p.count(canWin) > 0
-		}},
-	{name: "logs behind", pattern: `No server leads. Each one that reaches a majority is too far behind to win`, obstacle: true,
+	{name: "no disks", pattern: `No server leads, and too many disks are full`, obstacle: true,
 		holds: func(p *player, _ match) bool {
-			canWin := func(s *cluster.ServerView) bool {
-				return running(s) && p.isMajority(p.count(func(voter *cluster.ServerView) bool { return p.connected(s.ID, voter) && !isBehind(s, voter) }))
-			}
-			return p.hasNoLeader() && p.count(p.hasQuorum) > 0 && p.count(canWin) == 0
+			return p.hasNoLeader() && p.count(func(s *cluster.ServerView) bool { return running(s) && !p.lacksRoom(s.ID) }) == 0
 		}},
 }

@@ -32,8 +32,6 @@ type claim struct {
 var placeholders = strings.NewReplacer(
 	"#", `(\d+)`,
 	"MS", `([\d.]+) ms`,
-	"TIMEOUTS", `((?:[\d.]+ to )?[\d.]+) ms`,
-	"RATE", `(\d[\d.]*[kMG]?bit)`,
 	"COUNT", `(`+strings.Join(numberWords[1:], "|")+`|1[3-9]|[2-9]\d)`,
 	"NOUN", `([A-Z][a-z]?|"[^"]*"|C\d+'s [\w-]+|its [\w-]+|[Aa] no-op|[Aa] configuration)`,
 	"KEY", `([\pL\pN]+|"(?:[^"\\]|\\.)*")`,
@@ -42,9 +40,7 @@ var placeholders = strings.NewReplacer(
 	"UNIT", `(?:servers|voters)`,
 	"SERVERS", `(S\d+(?:(?:, | and )S\d+)*)`,
 	"CHANGE", `(addition|promotion|demotion|removal)((?: of S\d+(?: and S\d+)?| of \d+ servers)?)`,
-	"ABSENT", `is (down|paused|cut off from it|cut off from the leader, S\d+)`,
 	"LOSS", `the network loses (every message|\d+% of all messages)`,
-	"DISKS", `too many (?:slow )?disks (are full|take longer than an election timeout for a write|delay the elections)`,
 	". ", `\. `,
 )
 
@@ -94,7 +90,6 @@ const onlyPausedLeaders = "No running server leads"
 
 // claimOf returns the claim of a sentence, or nil.
 func claimOf(p *player, text string) (*claim, match) {
-	text = changePrefix.ReplaceAllString(text, "")
 	text = strings.Replace(text, onlyPausedLeaders, "No server leads", 1)
 	for i, e := range expressions {
 		if m := e.FindStringSubmatch(text); m != nil {

@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/diagnosis"
 )
 
 // election returns the fact of the pre-vote or the candidacy in a note.
@@ -18,21 +19,20 @@ func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 	if n.Says == cluster.SaysPreVote {
 		term++
 	}
-	if r := in.reach(s); !s.Quorum && !isMajority(r.twoWay, r.voters) && in.Playback == nil {
+	if r := in.Reach(s); !s.Quorum && !diagnosis.IsMajority(r.TwoWay, r.Voters.Size) && in.Playback == nil {
 		if s.Standing == cluster.Outside {
 			return fact{} // it counts the voters of a configuration that has ended
 		}
 		rank := minor
-		if l := in.Leader(); (l == nil || in.isCutOff(l)) && !in.isBlocked() { // the election of the majority matters more
+		if l := in.Leader(); (l == nil || in.isCutOff(l)) && !in.IsBlocked() { // the election of the majority matters more
 			rank = silent
 		}
-		return say(rank, topic{kind: topicMinority}, compose("%v tries to become leader, but %v.", id, r)).byMinority(id).while(func(in *Instant) bool {
-			return in.campaigns(id, term) && in.reach(in.Server(id)) == r && !in.losesEverything()
+		return say(rank, topic{kind: topicMinority}, compose("%v tries to become leader, but %v.", id, reachesOnly(r))).byMinority(id).while(func(in *Instant) bool {
+			return in.campaigns(id, term) && in.Reach(in.Server(id)) == r && !in.LosesEverything()
 		})
 	}
-	if f := in.hamperedCampaign(s); f.Text != "" {
-		f.rank, f.topic = major, splitVoteTopic
-		return f.while(func(in *Instant) bool { return f.isLike(in.hamperedCampaign(in.Server(id))) })
+	if s.DiskFull || in.HasSlowDisk(s) {
+		return fact{} // it asks for no votes before it has saved its own
 	}
 	// The next two facts stay until an election has a winner. If no election can have one, they would
 	// hide the obstacle for ever.
@@ -44,11 +44,11 @@ func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 		}
 		return say(major, splitVoteTopic, text).by(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
 			s := in.Server(id)
-			return s != nil && s.Up && s.Quorum && !in.hasLeaderSince(failed) && !in.isBlocked()
+			return s != nil && s.Up && s.Quorum && !in.hasLeaderSince(failed) && !in.IsBlocked()
 		})
 	}
 	asked, askedBriefly := "the other servers", "the others"
-	if len(in.voters(s)) != len(in.Servers) { // it asks no learner
+	if len(in.Voters(s)) != len(in.Servers) { // it asks no learner
 		asked, askedBriefly = "the other voters", "the other voters"
 	}
 	text := compose("%v asks %v for their votes in term %v.", id, asked, term)
@@ -65,36 +65,8 @@ func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 		r = silent
 	}
 	return say(r, topic{kind: topicElection, term: term}, text).by(id).withDisplay(displayUntilFalse).while(func(in *Instant) bool {
-		return in.campaigns(id, term) && !in.isBlocked() && !in.Server(id).DiskFull
+		return in.campaigns(id, term) && !in.IsBlocked() && !in.Server(id).DiskFull
 	})
-}
-
-// hamperedCampaign describes a candidate whose own disk holds back its requests for votes. s may be nil.
-func (in *Instant) hamperedCampaign(s *cluster.ServerView) fact {
-	if !isRunning(s) || s.Raft.Role != raft.Candidate || !s.Quorum || !in.followsFigure2() {
-		return fact{}
-	}
-	isHampered := s.DiskFull || in.hasSlowDisk(s)
-	if !isHampered || in.isBlocked() { // the obstacle of all candidates says more
-		return fact{}
-	}
-	tries := compose("%v tries to become leader, but", s.ID)
-	if s.DiskFull {
-		return describe(compose("%v its disk is full, so it cannot save a new term.", tries), compose("%v its disk is full.", tries)).by(s.ID).withRemedy(FreeDisks)
-	}
-	return describe(
-		compose("%v saving its vote takes %v ms, which is longer than its timeout.", tries, milliseconds(s.DiskTime)),
-		compose("%v its disk is slow.", tries)).by(s.ID).withRemedy(SpeedUpDisks)
-}
-
-// hamperedCandidate is hamperedCampaign for the first such candidate.
-func (in *Instant) hamperedCandidate() fact {
-	for i := range in.Servers {
-		if f := in.hamperedCampaign(&in.Servers[i]); f.Text != "" {
-			return f
-		}
-	}
-	return fact{}
 }
 
 // splitVote describes an election whose candidates have divided the votes, so that none can win. It
@@ -111,26 +83,27 @@ func (in *Instant) splitVote() fact {
 			candidates++
 		}
 	}
-	if candidates < 2 || !in.followsRaft() || in.BrokenAssumptions || !in.Settled && len(in.Changes) > 0 || in.isStalled() {
+	if candidates < 2 || !in.FollowsRaft() || in.BrokenAssumptions || !in.Settled && len(in.Changes) > 0 || in.IsStalled() {
 		return fact{}
 	}
-	isOpen := func(in *Instant) bool { return !in.hasLeaderSince(term) && !in.electionObstacle().exists() }
+	isOpen := func(in *Instant) bool { return !in.hasLeaderSince(term) && !in.ElectionObstacle().Exists() }
 	if !isOpen(in) || slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.mayWin(&s, term, false) }) {
 		return fact{}
 	}
 	text := compose("%v candidates split the votes of term %v, so none can win it. Random timeouts make ties rare.", openingNumber(candidates), term)
-	if slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.mayWin(&s, term, true) }) {
+	winsAfterRepair := slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.mayWin(&s, term, true) })
+	if winsAfterRepair {
 		text = compose("%v candidates split the available votes of term %v. Random timeouts make ties rare.", openingNumber(candidates), term)
 	}
-	return say(major, splitVoteTopic, text).withTone(Warning).withDisplay(displayUntilFalse).aboutTerm(term).while(isOpen)
+	return say(major, splitVoteTopic, text).withTone(Warning).withDisplay(displayUntilFalse).aboutTerm(term).stating(term, candidates, winsAfterRepair).while(isOpen)
 }
 
 // mayWin reports whether a majority has voted for a server in a term, or may yet do so. A voter in a
 // later term counts, because its vote in this one is unknown. afterRepair also counts the voters that
 // it does not reach now.
 func (in *Instant) mayWin(s *cluster.ServerView, term raft.Term, afterRepair bool) bool {
-	voters := in.voters(s)
-	votes := count(voters, func(id raft.ID) bool {
+	voters := in.Voters(s)
+	votes := diagnosis.Count(voters, func(id raft.ID) bool {
 		voter := in.Server(id)
 		switch {
 		case voter == nil || voter.Raft.Term > term:
@@ -138,15 +111,15 @@ func (in *Instant) mayWin(s *cluster.ServerView, term raft.Term, afterRepair boo
 		case voter.Raft.Term == term && voter.Raft.Vote != raft.None:
 			return voter.Raft.Vote == s.ID
 		}
-		return afterRepair || in.connected(s, voter)
+		return afterRepair || in.Connected(s, voter)
 	})
-	return isMajority(votes, len(voters))
+	return diagnosis.IsMajority(votes, len(voters))
 }
 
 // campaigns reports whether a server asks for votes or pre-votes for a term that has no leader yet.
 func (in *Instant) campaigns(id raft.ID, term raft.Term) bool {
 	s := in.Server(id)
-	if s == nil || !isRunning(s) || in.hasLeaderSince(term) {
+	if s == nil || !diagnosis.IsRunning(s) || in.hasLeaderSince(term) {
 		return false
 	}
 	inPreVote := len(s.Raft.PreVotes) > 0 && s.Raft.Term+1 == term
@@ -166,12 +139,13 @@ func (in *Instant) win(i int) fact {
 	id, term, t := n.Server, n.Term, topic{kind: topicWin, event: n.ID, server: n.Server}
 	unchallenged := func(in *Instant) bool { return in.leadsUnchallenged(id, term) }
 	wins := compose("%v wins term %v", id, term)
-	old := in.oldLeaders()
+	old := in.OldLeaders()
 	isEarlier := func(other raft.ID) bool { return in.Server(other).Raft.Term < term }
-	if len(old) > 0 && count(old, isEarlier) == len(old) {
-		stillLead := in.stillLead(old).text
+	if len(old) > 0 && diagnosis.Count(old, isEarlier) == len(old) {
+		paused, oldTerm := in.Server(old[0]).Paused, in.Server(old[0]).Raft.Term
 		return say(major, t, in.winBesideLeaders(wins, old)).by(id).withTone(Warning).aboutTerm(term).while(func(in *Instant) bool {
-			return unchallenged(in) && in.stillLead(in.oldLeaders()).text == stillLead
+			first := in.Server(old[0])
+			return unchallenged(in) && slices.Equal(in.OldLeaders(), old) && first.Paused == paused && first.Raft.Term == oldTerm
 		})
 	}
 	text := compose("%v.", wins)
@@ -190,7 +164,7 @@ func (in *Instant) winBesideLeaders(wins phrase, old []raft.ID) phrase {
 	leaders := compose("%v leaders: %v", openingNumber(len(old)+1), wins)
 	text := compose("%v, and %v do not know it.", leaders, list(old))
 	switch {
-	case !in.followsFigure2(): // a faulty leader may have heard of the new term and ignored it
+	case !in.FollowsFigure2(): // a faulty leader may have heard of the new term and ignored it
 		text = compose("%v, but %v.", leaders, in.stillLead(old))
 	case len(old) == 1:
 		text = compose("%v, and %v does not know it.", leaders, old[0])
@@ -205,14 +179,14 @@ func (in *Instant) votes(win *cluster.Note) (votes, voters int) {
 	if len(s.Raft.Config.Outgoing) > 0 || len(in.Changes) > 0 {
 		return 0, 0
 	}
-	all := in.voters(s)
-	return count(all, func(id raft.ID) bool { return win.Named.Has(script.Endpoint{Server: id}) }), len(all)
+	all := in.Voters(s)
+	return diagnosis.Count(all, func(id raft.ID) bool { return win.Named.Has(script.Endpoint{Server: id}) }), len(all)
 }
 
 // leadsUnchallenged reports whether a server leads a term, and no other is about to replace it.
 func (in *Instant) leadsUnchallenged(id raft.ID, term raft.Term) bool {
 	s := in.Server(id)
-	if !leadsTerm(s, term) || !s.Quorum && in.Playback == nil { // a recording does not show its links
+	if !diagnosis.LeadsTerm(s, term) || !s.Quorum && in.Playback == nil { // a recording does not show its links
 		return false
 	}
 	for i := range in.Servers {
@@ -278,7 +252,7 @@ func (in *Instant) stepDown(n *cluster.Note) fact {
 	case cluster.BecauseNoQuorum:
 		f = say(major, t, compose("%v has not heard from a majority in time, so it steps down.", id))
 	}
-	return f.by(id).while(func(in *Instant) bool { return !leads(in.Server(id)) })
+	return f.by(id).while(func(in *Instant) bool { return !diagnosis.Leads(in.Server(id)) })
 }
 
 // ignoredVote returns the fact of a vote request that a server ignores because of leader stickiness.
@@ -296,6 +270,6 @@ func ignoredVote(n *cluster.Note) fact {
 	}
 	return say(minor, topic{kind: topicStickiness}, text).by(id).while(func(in *Instant) bool {
 		s := in.Server(id)
-		return s != nil && s.Up && s.Raft.Term == term && leads(s) == wasLeader
+		return s != nil && s.Up && s.Raft.Term == term && diagnosis.Leads(s) == wasLeader
 	})
 }

@@ -2,6 +2,7 @@ package voice
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"time"
 	"unicode/utf8"
@@ -19,6 +20,10 @@ type fact struct {
 	rank     rank
 	topic    topic
 	display  display
+	// source and values identify a fact about the state: its place in the list of state, and all on which
+	// its words depend.
+	source int
+	values []any
 	// lacksQuorum means that it says that its server reaches no majority.
 	lacksQuorum bool
 	// remedy is the step that ends the wait which it explains, or NoStep.
@@ -70,8 +75,6 @@ type topicKind uint8
 const (
 	topicAction topicKind = iota + 1
 	topicMembership
-	topicBlockedPromotion
-	topicSlowTransfer
 	topicEvent // a single event, which never counts as a repetition
 	topicViolation
 
@@ -85,7 +88,6 @@ const (
 	topicCommit
 	topicSilentCommit
 	topicCannotCommit
-	topicSlowCommit
 	topicAppendRefused
 	topicOverwrite
 	topicCompaction
@@ -143,8 +145,10 @@ func quote(r rank, t topic, n *cluster.Note) fact {
 
 func (f *fact) isTrue(in *Instant) bool { return f.Text != "" && (f.holds == nil || f.holds(in)) }
 
-// isLike reports whether another fact has the same words and the same remedy.
-func (f *fact) isLike(other fact) bool { return f.Text == other.Text && f.remedy == other.remedy }
+// isLike reports whether another fact from the same source has the same values and the same remedy.
+func (f *fact) isLike(other fact) bool {
+	return other.Text != "" && f.remedy == other.remedy && reflect.DeepEqual(f.values, other.values)
+}
 
 // endsStoryOf reports whether a fact tells the outcome of the operation that another one is about.
 func (f *fact) endsStoryOf(other *fact) bool {
@@ -174,6 +178,12 @@ func readingTime(text string) time.Duration {
 // is reused.
 func (f fact) while(holds func(*Instant) bool) fact {
 	f.holds = holds
+	return f
+}
+
+// stating sets the values on which the words of a fact depend. They must not point into a view.
+func (f fact) stating(values ...any) fact {
+	f.values = values
 	return f
 }
 

@@ -321,12 +321,9 @@ func isBehind(s, other *cluster.ServerView) bool {
 	return slices.Compare(end(s), end(other)) < 0
 }
 
-// lacksWorkingDisks reports whether a server is connected to no majority of disks of a sentence.
-func (p *player) lacksWorkingDisks(id raft.ID, problem string) bool {
-	return !p.isMajority(p.count(func(s *cluster.ServerView) bool {
-		slow := problem != "are full" && s.DiskTime > p.longestTimeout(p.server(id))
-		return p.connected(id, s) && !s.DiskFull && !slow
-	}))
+// lacksRoom reports whether a server is connected to no majority of disks with room.
+func (p *player) lacksRoom(id raft.ID) bool {
+	return !p.isMajority(p.count(func(s *cluster.ServerView) bool { return p.connected(id, s) && !s.DiskFull }))
 }
 
 // lossIs checks the share of lost messages in a sentence.

@@ -3,9 +3,7 @@ package voice
 import (
 	"iter"
 
-	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 )
 
 // History summarises the last actions of a run.
@@ -17,9 +15,6 @@ type History struct {
 	lostReply    bool
 	singleOps    []script.Do // operations that an action gave to one client
 	hasFoundCut  bool
-	lastActionAt netsim.Time
-	transferee   raft.ID // the target of the last transfer of leadership
-	transferAt   netsim.Time
 	// partitions has the last two actions, newest first, as far as they are partitions.
 	partitions []script.Partition
 }
@@ -30,10 +25,11 @@ func Summarise(actions iter.Seq2[int, script.Step]) (h History) {
 	n, later := 0, 0
 	for _, step := range actions {
 		h.addEarlier(script.Final(step.Action))
+		if a, ok := step.Action.(script.Partition); ok && later < 2 && later == len(h.partitions) {
+			h.partitions = append(h.partitions, a)
+		}
 		if !script.Commentary(step.Action) {
-			h.addRecent(step, later)
 			later++
-			h.lastActionAt = max(h.lastActionAt, step.At)
 		}
 		n++
 		if n == most {
@@ -41,20 +37,6 @@ func Summarise(actions iter.Seq2[int, script.Step]) (h History) {
 		}
 	}
 	return h
-}
-
-// addRecent records a step that matters only if little has happened since. later counts the actions after it.
-func (h *History) addRecent(step script.Step, later int) {
-	switch a := step.Action.(type) {
-	case script.Transfer:
-		if h.transferee == raft.None {
-			h.transferee, h.transferAt = a.To, step.At
-		}
-	case script.Partition:
-		if later < 2 && later == len(h.partitions) {
-			h.partitions = append(h.partitions, a)
-		}
-	}
 }
 
 func (h *History) addEarlier(a script.Action) {

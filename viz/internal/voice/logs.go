@@ -5,20 +5,21 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/diagnosis"
 )
 
 // commit returns the fact of the entry at a leader's commit index. Playing tells only the first commit
 // of a term after an action.
 func (in *Instant) commit(n *cluster.Note, s *cluster.ServerView, before earlier) fact {
 	e := s.Raft.Entry(n.Index)
-	if e == nil || !leadsTerm(s, n.Term) || s.Raft.Commit < n.Index {
+	if e == nil || !diagnosis.LeadsTerm(s, n.Term) || s.Raft.Commit < n.Index {
 		return fact{} // the view has moved on
 	}
 	// The commit of a configuration can change the voters, so the view must confirm the note's majority.
-	voters := slices.Clone(in.voters(s))
+	voters := slices.Clone(in.Voters(s))
 	c := commitment{leader: s.ID, term: n.Term, entry: *e, voters: voters}
-	acknowledged := count(voters, func(id raft.ID) bool { return hasAcknowledged(s, id, e) && storesDurably(in.Server(id), e) })
-	c.byMajority = n.Because == cluster.BecauseMajorityStored && len(voters) > 1 && isMajority(acknowledged, len(voters))
+	acknowledged := diagnosis.Count(voters, func(id raft.ID) bool { return hasAcknowledged(s, id, e) && storesDurably(in.Server(id), e) })
+	c.byMajority = n.Because == cluster.BecauseMajorityStored && len(voters) > 1 && diagnosis.IsMajority(acknowledged, len(voters))
 	for _, older := range before.uncommitted {
 		isNewlyCommitted := older.Index > before.committed && stores(s, &older)
 		if isNewlyCommitted && older.Kind == raft.EntryCommand && older.Term < e.Term {
@@ -30,13 +31,13 @@ func (in *Instant) commit(n *cluster.Note, s *cluster.ServerView, before earlier
 	switch isRetried := in.hasLostCopy(entryNoun(e)); {
 	case e.Kind == raft.EntryNoOp && c.older.name == "", isRetried: // the sentence of its result tells a retry
 		f.rank, f.topic = silent, topic{kind: topicSilentCommit}
-	case in.hasWorkload() || in.Playback != nil:
+	case in.HasWorkload() || in.Playback != nil:
 		f.rank = routine
 	}
 	f.renew = c.fact
 	return f.while(func(in *Instant) bool {
 		s := in.Server(c.leader)
-		return leadsTerm(s, c.term) && slices.Equal(in.voters(s), c.voters)
+		return diagnosis.LeadsTerm(s, c.term) && slices.Equal(in.Voters(s), c.voters)
 	})
 }
 
@@ -58,11 +59,11 @@ func (c commitment) fact(in *Instant) fact {
 	}
 	commits := compose("%v commits %v", c.leader, entry)
 	voters := c.voters
-	copies := count(voters, func(id raft.ID) bool { return storesDurably(in.Server(id), &c.entry) })
-	if !c.byMajority || !isMajority(copies, len(voters)) {
+	copies := diagnosis.Count(voters, func(id raft.ID) bool { return storesDurably(in.Server(id), &c.entry) })
+	if !c.byMajority || !diagnosis.IsMajority(copies, len(voters)) {
 		return describe(compose("%v at index %v.", commits, entry.index)).by(c.leader).about(entry)
 	}
-	stored := compose("%v: %v of %v store it", commits, copies, in.total(voters))
+	stored := compose("%v: %v of %v store it", commits, copies, total(in.Group(voters)))
 	reason := compose("%v, and %v make a majority.", stored, raft.Quorum(len(voters)))
 	switch c.older.name { // its own copies would not be enough (§5.4.2)
 	case "":
@@ -78,12 +79,12 @@ func (c commitment) fact(in *Instant) fact {
 // tense, because the leader repairs the follower's log within a round trip.
 func (in *Instant) refusedEntries(n *cluster.Note) fact {
 	leader, r := n.Server, minor
-	if in.hasBusyClient() && !in.hasWorkload() { // their commits matter more
+	if in.HasBusyClient() && !in.HasWorkload() { // their commits matter more
 		r = silent
 	}
 	text := compose("%v has refused an AppendEntries, so %v went back to index %v for it.", n.Peer, leader, n.Index)
 	return say(r, topic{kind: topicAppendRefused}, text).by(n.Peer).inColumn(noun{index: n.Index}).
-		while(func(in *Instant) bool { return leads(in.Server(leader)) })
+		while(func(in *Instant) bool { return diagnosis.Leads(in.Server(leader)) })
 }
 
 // overwrite returns the fact of the entries that a follower removes. before has its uncommitted
@@ -150,7 +151,7 @@ func (in *Instant) conflict() fact {
 	}
 	id, held, entry := s.ID, *e, entryNoun(e)
 	text := compose("%v has %v at index %v, but the cluster has committed another entry there.", id, entry, e.Index)
-	return describe(text).by(id).withTone(Warning).about(entry).
+	return describe(text).by(id).withTone(Warning).about(entry).stating(id, e.Index, e.Term).
 		while(func(in *Instant) bool { return stores(in.Server(id), &held) })
 }
 
@@ -173,7 +174,7 @@ func (in *Instant) conflictingEntry() (*cluster.ServerView, *raft.Entry) {
 func (in *Instant) overwriteIsNear() bool {
 	s, e := in.conflictingEntry()
 	l := in.Leader()
-	return e != nil && l != nil && l != s && !l.Paused && in.connected(l, s)
+	return e != nil && l != nil && l != s && !l.Paused && in.Connected(l, s)
 }
 
 // stores reports whether the log of a server has an entry. s may be nil.

@@ -22,7 +22,7 @@ func (in *Instant) news(i int, before earlier) fact {
 	case n.Client != 0:
 		f = in.operationNews(i)
 		// Auto cannot slow down for each of the many operations of a workload or a recording.
-		if f.rank == major && (in.hasWorkload() || in.Playback != nil) && !in.isSingle(n.Client, n.Op) {
+		if f.rank == major && (in.HasWorkload() || in.Playback != nil) && !in.isSingle(n.Client, n.Op) {
 			f.rank, f.topic = routine, topic{kind: topicWorkload}
 		}
 	case n.Says == cluster.SaysMembershipChange:

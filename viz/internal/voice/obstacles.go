@@ -1,133 +1,176 @@
 package voice
 
 import (
+	"slices"
+
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/internal/diagnosis"
 )
 
-// This file finds the reason why a leader does not commit; leaderless.go does so for elections. A
-// sentence states an obstacle as a fact, because a message in flight or a lucky timeout can still
-// overcome it. Only cannotCommit predicts.
+// This file words the obstacles that package diagnosis finds.
 
-// The shares of lost messages from which the loss counts as an obstacle.
-const (
-	heavyLoss   = netsim.Always / 2 // at once: three of four requests get no reply
-	notableLoss = netsim.Always / 4 // after a stall: almost half of them get none
-)
-
-func (in *Instant) losesEverything() bool { return in.Network.Loss >= netsim.Always }
-
-// obstacle is a reason why nothing commits, with the step that removes it. The zero value is none.
-type obstacle struct {
-	// wordings has a clause for the sentence about a leader, or whole sentences, the longest first.
-	wordings []phrase
-	remedy   Step // NoStep if no control helps
+// remedies has the step for each remedy.
+var remedies = [...]Step{
+	diagnosis.NoRemedy: NoStep, diagnosis.Restart: Restart, diagnosis.Resume: Resume, diagnosis.Heal: Heal,
+	diagnosis.RepairNetwork: RepairNetwork, diagnosis.FreeDisks: FreeDisks,
 }
 
-func newObstacle(remedy Step, format string, args ...any) obstacle {
-	return obstacle{[]phrase{compose(format, args...)}, remedy}
-}
-
-func (o obstacle) exists() bool { return o.wordings != nil }
-
-// withoutLeader turns a clause into the sentence for a cluster without a leader.
-func (in *Instant) withoutLeader(o obstacle) obstacle {
-	return newObstacle(o.remedy, "%v, and %v.", in.nobodyLeads(), o.wordings[0])
-}
-
-// lossObstacle returns a loss of at least some share of the messages.
-func (in *Instant) lossObstacle(least netsim.Ratio) obstacle {
-	switch {
-	case in.losesEverything():
-		return newObstacle(RepairNetwork, "the network loses every message")
-	case in.Network.Loss >= least:
-		return newObstacle(RepairNetwork, "the network loses %v of all messages", in.Network.Loss)
+// remedy returns the step against the obstacle that a fact names, or else against that of the cluster.
+func (in *Instant) remedy(f *fact) Step {
+	if s := in.Server(f.Subject.Server); f.lacksQuorum && s != nil {
+		return remedies[in.QuorumRemedy(in.Voters(s))]
 	}
-	return obstacle{}
-}
-
-// fullDisks returns the obstacle of a server with a quorum that lacks a majority of disks with room.
-func (in *Instant) fullDisks(s *cluster.ServerView) obstacle {
-	if in.connectedMajority(s, func(voter *cluster.ServerView) bool { return !voter.DiskFull }) {
-		return obstacle{}
-	}
-	return newObstacle(FreeDisks, "too many disks are full")
-}
-
-func earlierWrites() obstacle {
-	return newObstacle(NoStep, "too many disks are still busy with earlier writes")
-}
-
-// hasObstacle reports whether a leader cannot be expected to commit.
-func (in *Instant) hasObstacle(l *cluster.ServerView) bool { return in.leaderObstacle(l).exists() }
-
-// leaderObstacle returns the reason why a leader does not commit. Slow disks are none, because they
-// only delay its commits.
-func (in *Instant) leaderObstacle(l *cluster.ServerView) obstacle {
-	switch {
-	case in.Playback != nil: // a recording does not show its links and disks
-		return obstacle{}
-	case l.Paused:
-		return newObstacle(Resume, "it is paused and sends no heartbeats")
-	case !l.Quorum && !in.losesEverything():
-		return newObstacle(in.quorumRemedy(in.voters(l)), "%v", in.reach(l))
-	case in.Network.Loss >= heavyLoss:
-		return in.lossObstacle(heavyLoss)
-	}
-	// A leader never sends an entry again that the follower has acknowledged. After a wipe, that
-	// follower refuses all later entries until a new leader starts afresh.
-	keepsItsEntries := func(voter *cluster.ServerView) bool {
-		return voter == l || voter != nil && voter.Raft.Last() >= matchIndex(l, voter.ID)
-	}
-	if in.BrokenAssumptions && !in.connectedMajority(l, keepsItsEntries) {
-		return newObstacle(in.remedyAmong(in.voters(l), keepsItsEntries), "it needs a follower that has lost acknowledged entries")
-	}
-	if full := in.fullDisks(l); full.exists() {
-		return full
-	}
-	return in.heartbeatObstacle(l)
-}
-
-// IsBlocked reports whether an obstacle keeps a cluster from committing entries.
-func IsBlocked(v *cluster.View) bool { return (&Instant{View: v}).isBlocked() }
-
-// isBlocked reports whether neither the leader nor an election can be expected to commit an entry.
-func (in *Instant) isBlocked() bool {
-	l := in.Leader()
-	return (l == nil || in.hasObstacle(l)) && in.electionObstacle().exists()
-}
-
-// awaitedLeader returns the leader on which the next commit depends, or nil. A paused leader is never
-// the reason for a lasting stall, because the others can replace it.
-func (in *Instant) awaitedLeader() *cluster.ServerView {
-	l := in.Leader()
-	isReplaceable := l != nil && in.needsElection() && (in.isStalled() || in.electionObstacle().exists())
-	if isReplaceable || in.leaderIsBesideThePoint() {
-		return nil
-	}
-	return l
-}
-
-// presentObstacle returns the obstacle of the awaited leader, or else that of the elections.
-func (in *Instant) presentObstacle() obstacle {
-	if l := in.awaitedLeader(); l != nil {
-		return in.leaderObstacle(l)
-	}
-	return in.electionObstacle()
+	return remedies[in.Obstacle().Remedy]
 }
 
 // stall describes a leader that does not commit, or a cluster that does not elect one.
 func (in *Instant) stall() fact {
-	l, o := in.awaitedLeader(), in.presentObstacle()
-	switch {
-	case !o.exists():
+	switch o := in.Obstacle(); {
+	case !o.Exists():
 		return fact{}
-	case l == nil:
-		return describe(in.namingTheChange(o.wordings...)...)
+	case o.Leader == raft.None:
+		return describe(in.failingElections(o)...).stating(o, in.Leader() == nil, in.hasRunningLeader(), len(in.Servers), len(in.Config.Voters))
+	case o.Kind == diagnosis.PausedLeader:
+		return describe(compose("%v leads term %v, but it is paused and sends no heartbeats.", o.Leader, o.Term)).by(o.Leader).stating(o)
+	default:
+		return describe(compose("%v still leads term %v, but %v.", o.Leader, o.Term, clause(o))).by(o.Leader).stating(o)
 	}
-	text := compose("%v still leads term %v, but %v.", l.ID, l.Raft.Term, o.wordings[0])
-	if l.Paused {
-		text = compose("%v leads term %v, but %v.", l.ID, l.Raft.Term, o.wordings[0])
+}
+
+// clause words an obstacle as a part of a sentence.
+func clause(o diagnosis.Obstacle) phrase {
+	switch o.Kind {
+	case diagnosis.Loss:
+		if o.Loss >= netsim.Always {
+			return compose("the network loses every message")
+		}
+		return compose("the network loses %v of all messages", o.Loss)
+	case diagnosis.FullDisks:
+		return compose("too many disks are full")
+	case diagnosis.MinorityLeader:
+		return reachesOnly(o.Reach)
+	case diagnosis.SlowHeartbeats:
+		if o.Server != raft.None {
+			return compose("its heartbeats take at least %v ms to reach %v", o.Delay.Milliseconds(), o.Server)
+		}
+		return compose("its heartbeats take at least %v ms to arrive", o.Delay.Milliseconds())
+	case diagnosis.LaterTerm:
+		return compose("%v is already in term %v", o.Server, o.ServerTerm)
+	case diagnosis.EqualTimeouts:
+		return compose("all election timeouts are equal, so ties are likely")
 	}
-	return describe(in.namingTheChange(text)...).by(l.ID)
+	return phrase{}
+}
+
+// failingElections returns the sentences for an obstacle of elections, the longest first.
+func (in *Instant) failingElections(o diagnosis.Obstacle) (wordings []phrase) {
+	switch o.Kind {
+	case diagnosis.AllDown:
+		return []phrase{compose("All servers are down.")}
+	case diagnosis.NoJointMajority:
+		for _, nobody := range in.nobody() {
+			wordings = append(wordings, compose("%v has a majority of both the old and the new voters.", nobody))
+		}
+		return wordings
+	case diagnosis.NoMajority:
+		return in.missingMajority(o)
+	case diagnosis.RisingTerms:
+		fails := compose("With %v of %v up, no candidate gets a majority.", len(in.Config.Voters)-o.Down, total(in.Group(in.Config.Voters)))
+		return []phrase{compose("%v Each timeout raises the term.", fails), fails}
+	case diagnosis.SlowVotes:
+		takes, within := o.Delay.Milliseconds(), o.Timeout.Milliseconds()
+		return []phrase{
+			compose("%v. A vote needs a round trip of about %v ms, but an election times out within %v ms.", in.nobodyLeads(), takes, within),
+			compose("%v: a vote takes about %v ms, and a timeout at most %v ms.", in.nobodyLeads(), takes, within),
+		}
+	}
+	return []phrase{compose("%v, and %v.", in.nobodyLeads(), clause(o))}
+}
+
+// nobodyLeads returns the start of a sentence about a cluster that needs an election.
+func (in *Instant) nobodyLeads() phrase {
+	if in.Leader() != nil {
+		return compose("No running server leads")
+	}
+	return compose("No server leads")
+}
+
+// nobody returns the subjects for a sentence about all voters, the longest first.
+func (in *Instant) nobody() []phrase {
+	short := compose("No server")
+	if len(in.Config.Voters) != len(in.Servers) {
+		short = compose("No voter")
+	}
+	if in.hasRunningLeader() {
+		return []phrase{short}
+	}
+	return []phrase{compose("%v, and none", in.nobodyLeads()), short}
+}
+
+func (in *Instant) hasRunningLeader() bool {
+	return slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return diagnosis.Leads(&s) && !s.Paused })
+}
+
+// missingMajority returns the wordings of a missing majority, with its causes: "2 of 5 servers are down,
+// 1 is paused and links are cut."
+func (in *Instant) missingMajority(o diagnosis.Obstacle) (wordings []phrase) {
+	var causes []phrase
+	addVoters := func(n int, state string) {
+		are := "are"
+		if n == 1 {
+			are = "is"
+		}
+		switch {
+		case n == 0:
+		case causes == nil:
+			causes = append(causes, compose("%v of %v %v %v", n, total(in.Group(in.Config.Voters)), are, state))
+		default:
+			causes = append(causes, compose("%v %v %v", n, are, state))
+		}
+	}
+	addVoters(o.Down, "down")
+	addVoters(o.Paused, "paused")
+	if o.Cut {
+		causes = append(causes, compose("links are cut"))
+	}
+	verb := "reaches"
+	if o.OneWay {
+		verb = "has two-way links to"
+	}
+	var plain phrase
+	for _, nobody := range in.nobody() {
+		plain = compose("%v %v a majority.", nobody, verb)
+		if causes != nil {
+			wordings = append(wordings, compose("%v %v a majority: %v.", nobody, verb, list(causes)))
+		}
+	}
+	return append(wordings, plain)
+}
+
+// total names a number of voters: "5 servers".
+func total(g diagnosis.Group) phrase {
+	formats := [...]string{
+		diagnosis.AllServers: "%v servers", diagnosis.SomeServers: "%v voters",
+		diagnosis.OldVoters: "the %v old voters", diagnosis.NewVoters: "the %v new voters",
+	}
+	return compose(formats[g.Kind], g.Size)
+}
+
+// reachVerb returns the verb for which TwoWay is the true count. After one-way cuts, a leader may reach
+// every server and hear from none.
+func reachVerb(r diagnosis.Reach) string {
+	switch r.TwoWay {
+	case r.Outgoing:
+		return "reaches"
+	case r.Incoming:
+		return "hears from"
+	}
+	return "has two-way links to"
+}
+
+// reachesOnly returns a clause for a server without a majority: "it reaches only 2 of 5 servers".
+func reachesOnly(r diagnosis.Reach) phrase {
+	return compose("it %v only %v of %v", reachVerb(r), r.TwoWay, total(r.Voters))
 }

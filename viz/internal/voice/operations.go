@@ -6,6 +6,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
+	"raftarium/viz/internal/diagnosis"
 )
 
 // operationNews returns the fact of the note at an index, which is about a client's operation.
@@ -24,7 +25,7 @@ func (in *Instant) operationNews(i int) fact {
 		return in.result(n)
 	case cluster.SaysRead:
 		id := n.Server
-		return quote(routine, topic{kind: topicAnswer}, n).while(func(in *Instant) bool { return isRunning(in.Server(id)) })
+		return quote(routine, topic{kind: topicAnswer}, n).while(func(in *Instant) bool { return diagnosis.IsRunning(in.Server(id)) })
 	case cluster.SaysGivenUp:
 		op := operationNoun(n.Client, n.Seq, n.Op)
 		text := compose("%v gets no result for %v from %v, and does not retry.", n.Client, op.owned(), n.Server)
@@ -54,7 +55,7 @@ func (in *Instant) isOutstanding(client kv.ClientID, seq uint64) bool {
 
 // rankOfDetour returns the rank of a redirect or a timeout. In a burst there are too many to follow.
 func (in *Instant) rankOfDetour(client kv.ClientID, op kv.Op) rank {
-	if in.isSingle(client, op) || in.hasWorkload() {
+	if in.isSingle(client, op) || in.HasWorkload() {
 		return minor
 	}
 	return silent
@@ -68,7 +69,7 @@ func (in *Instant) redirect(n *cluster.Note) fact {
 	}
 	id, op := n.Server, operationNoun(n.Client, n.Seq, sent)
 	text := compose("%v is not the leader, so it redirects %v with %v to %v.", id, n.Client, op.owned(), n.Peer)
-	return say(in.rankOfDetour(n.Client, sent), topic{kind: topicRedirect}, text).by(id).about(op).while(func(in *Instant) bool { return !leads(in.Server(id)) })
+	return say(in.rankOfDetour(n.Client, sent), topic{kind: topicRedirect}, text).by(id).about(op).while(func(in *Instant) bool { return !diagnosis.Leads(in.Server(id)) })
 }
 
 // lostReply returns the fact of a reply that does not reach its client.

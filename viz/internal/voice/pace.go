@@ -8,6 +8,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/diagnosis"
 )
 
 // The rates of Auto, as virtual time per real time.
@@ -68,7 +69,7 @@ func (v *Voice) activityRate(in *Instant, hop time.Duration, hops float64, until
 		return startRate
 	case follows && electing && v.told[splitVoteTopic]:
 		return timerRate
-	case follows && hops > 0 && (electing || !in.hasWorkload()):
+	case follows && hops > 0 && (electing || !in.HasWorkload()):
 		return min(hop.Seconds()*hops, timerRate)
 	case hops > 0:
 		return repeatedRate
@@ -96,7 +97,7 @@ func (v *Voice) readingRate(in *Instant, hop, step time.Duration) float64 {
 	}
 	// The check of its quorum deposes an old leader. The user must see both leaders before that.
 	majorPending := majorQueued || v.shown.rank == major && unread
-	if old := in.oldLeader(); old != nil && ChecksQuorum(in.View, old) && majorPending {
+	if old := in.OldLeader(); old != nil && diagnosis.ChecksQuorum(in.View, old) && majorPending {
 		rate = min(rate, old.CheckQuorum.Left.Seconds()/2)
 	}
 	// The next step of a scenario would end the sentence about the last one.
@@ -157,7 +158,7 @@ func (in *Instant) traffic() (hop time.Duration, hops float64) {
 	case hops != operationHops:
 	case in.ownClient() != nil:
 		hops = ownHops
-	case in.hasBusyClient() && !slices.ContainsFunc(in.Clients, in.hasJustBegun):
+	case in.HasBusyClient() && !slices.ContainsFunc(in.Clients, in.hasJustBegun):
 		hops = retryHops
 	}
 	const shortest = 2 * time.Millisecond // slower than this, a recording would hardly move
@@ -167,11 +168,11 @@ func (in *Instant) traffic() (hop time.Duration, hops float64) {
 // hopsFor returns the hops per second for a message, or 0 for a heartbeat or a repetition.
 func (in *Instant) hopsFor(m *cluster.MessageView) float64 {
 	from, to := in.Server(m.From.Server), in.Server(m.To.Server)
-	arrives := func() bool { return (to == nil || isRunning(to)) && !in.isCut(m.From, m.To) }
+	arrives := func() bool { return (to == nil || diagnosis.IsRunning(to)) && !in.IsCut(m.From, m.To) }
 	follow := false
 	switch p := m.Payload.(type) {
 	case *kv.Request:
-		follow = p.Try <= 1 || leads(to) && to.Quorum && arrives()
+		follow = p.Try <= 1 || diagnosis.Leads(to) && to.Quorum && arrives()
 	case *kv.Reply:
 		c := in.Client(p.Client)
 		follow = p.Status == kv.OK || c != nil && c.Try == 1
@@ -181,7 +182,7 @@ func (in *Instant) hopsFor(m *cluster.MessageView) float64 {
 		}
 		follow = len(p.Entries) > 0 && arrives()
 	case *raft.AppendEntriesReply:
-		follow = leads(to) && to.Quorum && firstUncommittedCommand(to) != nil
+		follow = diagnosis.Leads(to) && to.Quorum && firstUncommittedCommand(to) != nil
 	case *raft.InstallSnapshot:
 		follow = arrives()
 	case *raft.PreVote, *raft.RequestVote, *raft.TimeoutNow:
@@ -189,7 +190,7 @@ func (in *Instant) hopsFor(m *cluster.MessageView) float64 {
 			return electionHops
 		}
 	case *raft.PreVoteReply, *raft.RequestVoteReply:
-		if to != nil && to.Quorum && !leads(to) {
+		if to != nil && to.Quorum && !diagnosis.Leads(to) {
 			return electionHops
 		}
 	}
@@ -205,6 +206,6 @@ func (in *Instant) awaitsTimer() bool {
 	if l == nil || !l.Quorum || in.hasWaitingClient(l) {
 		return true
 	}
-	old := in.oldLeader()
-	return old != nil && (ChecksQuorum(in.View, old) || in.connected(l, old))
+	old := in.OldLeader()
+	return old != nil && (diagnosis.ChecksQuorum(in.View, old) || in.Connected(l, old))
 }

@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
+	"raftarium/viz/internal/diagnosis"
 	"raftarium/viz/internal/voice"
 )
 
@@ -41,7 +42,6 @@ type player struct {
 	servers      map[raft.ID]cluster.Glance // after the last event
 	leaderships  []*leadership              // in the order of the elections
 	action       action                     // the last one
-	transfer     action                     // the last transfer of leadership
 	hadFastClock map[raft.ID]bool
 	lastCommit   netsim.Time
 	ownLatencies []script.Latency // the actions for single links that are in force
@@ -126,7 +126,8 @@ func (p *player) instant() *voice.Instant {
 	p.session.View(&p.view)
 	notes, _ := p.session.Notes(0)
 	return &voice.Instant{
-		View: &p.view, Notes: notes, Invite: p.invite, Live: p.live, LosesReply: p.session.LosesReply(), History: voice.Summarise(p.session.Performed()),
+		Run:   diagnosis.Run{View: &p.view, LastActionAt: diagnosis.LastActionAt(p.session.Performed())},
+		Notes: notes, Invite: p.invite, Live: p.live, LosesReply: p.session.LosesReply(), History: voice.Summarise(p.session.Performed()),
 		Controls: voice.Controls{Fire: "Fire 3 Appends", LoseReply: "More, then Lose a reply", Lesson: "Lessons for lesson 1"},
 	}
 }
@@ -217,9 +218,6 @@ func (p *player) try(line string) bool {
 		p.ownLatencies = append(p.ownLatencies, l)
 	} else if ok && l.Range != p.view.Network.Latency {
 		p.ownLatencies = nil
-	}
-	if _, ok := a.(script.Transfer); ok {
-		p.transfer = done
 	}
 	p.action, p.statement, p.termsRise = done, "", false
 	p.timersRestart, p.splitTerm = false, 0
@@ -312,7 +310,6 @@ func (p *player) check() {
 		p.fail("at %v, the state contradicts the claim %q", p.view.Now, p.claim.name)
 	}
 	p.checkTotals()
-	p.checkChangePrefix()
 	p.checkProposal(proposal)
 	if isNew || p.sentence.Subject != before.Subject {
 		p.checkMarks()

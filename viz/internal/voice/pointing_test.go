@@ -117,25 +117,17 @@ var proposals = map[voice.Step]struct {
 		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return s.Paused })
 	}},
 	voice.RepairNetwork: {"Press More", func(p *player) bool {
-		return p.view.Network.Loss >= netsim.Always/4 || p.view.Network.Reorder >= netsim.Always/2 || p.slowsDown(2*p.view.Network.MaxLatency)
+		return p.view.Network.Loss >= netsim.Always/2 || p.count(func(s *cluster.ServerView) bool { return 2*p.view.Network.Latency.Max > p.longestTimeout(s) }) > 0
 	}},
 	voice.FreeDisks: {"Press / and enter free all", func(p *player) bool {
 		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return s.DiskFull })
 	}},
-	voice.SpeedUpDisks: {"Press More", (*player).hasSlowDisk},
-	voice.ResetDisks:   {"Press / and enter disk 1ms", (*player).hasSlowDisk},
-	voice.ResetLinks:   {"Press / and enter latency", func(p *player) bool { return len(p.ownLatencies) > 0 && p.slowsDown(2*p.view.Network.MaxLatency) }},
-}
-
-func (p *player) hasSlowDisk() bool {
-	return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return p.slowsDown(s.DiskTime) })
 }
 
 // remedies has the actions of the steps against an obstacle.
 var remedies = map[voice.Step]string{
 	voice.Heal: "heal", voice.Restart: "restart all", voice.Resume: "resume all",
-	voice.RepairNetwork: "loss 0%; latency 9ms; latency 10ms", voice.FreeDisks: "free all", voice.SpeedUpDisks: "disk 1ms",
-	voice.ResetDisks: "disk 1ms", voice.ResetLinks: "latency 9ms; latency 10ms",
+	voice.RepairNetwork: "loss 0%; latency 9ms; latency 10ms", voice.FreeDisks: "free all",
 }
 
 // followRemedy follows the proposals as long as the sentence names the same obstacle. One step must
@@ -144,7 +136,7 @@ func (p *player) followRemedy() (followed bool) {
 	obstacle := p.claim
 	for steps := 0; p.claim == obstacle && obstacle.obstacle && remedies[p.sentence.Next] != ""; steps++ {
 		lacksLinks := strings.Contains(obstacle.pattern, "LINKS") || strings.Contains(obstacle.pattern, "two-way") || strings.Contains(obstacle.pattern, "UNIT up")
-		mayNeedMore := (lacksLinks || obstacle.name == "wiped follower") && steps < 3
+		mayNeedMore := lacksLinks && steps < 3
 		statement := p.statement
 		p.do(remedies[p.sentence.Next])
 		p.play(time.Second, 20*time.Millisecond)
@@ -173,8 +165,6 @@ func (p *player) checkProposal(words string) {
 		p.fail("the step %q is of no use", step.words)
 	case !p.fitsTheReason(p.sentence.Next):
 		p.fail("the step %q does nothing against the reason that the sentence gives", step.words)
-	case p.sentence.Next == voice.Fire && (p.claim.name == "slow transfer" || p.claim.name == "lagging learner"):
-		p.fail("the sentence proposes more writes for a server that must catch up")
 	case !p.invite || !ok:
 		if words != "" {
 			p.fail("the sentence must not propose a step")
@@ -187,24 +177,12 @@ func (p *player) checkProposal(words string) {
 }
 
 // fitsTheReason reports whether the sentence gives the reason for a step. A step against a missing majority
-// must remove a cause that it names, or raise the count of the server that it is about.
+// must remove one of the causes that it names.
 func (p *player) fitsTheReason(step voice.Step) bool {
 	if p.claim.wait { // it gives no reason
 		return step == voice.NoStep
 	}
 	cause := causePatterns[step]
-	countsLinks := slices.Contains([]string{"cannot commit", "cannot commit despite copies", "minority entry", "minority leader"}, p.claim.name)
-	switch {
-	case cause == nil || p.count(p.hasQuorum) > 0:
-		return true
-	case p.claim.name == "no quorum":
-		return cause.MatchString(p.statement)
-	case !countsLinks:
-		return true
-	}
-	id := p.match.server(1)
-	return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool {
-		hasLinks := p.sends(id, s.ID) && p.sends(s.ID, id)
-		return map[voice.Step]bool{voice.Restart: !s.Up && hasLinks, voice.Resume: s.Paused && hasLinks, voice.Heal: running(&s) && !hasLinks}[step]
-	})
+	namesCauses := p.claim.name == "no quorum" && p.match[3] != ""
+	return cause == nil || !namesCauses || cause.MatchString(p.statement)
 }

@@ -2,11 +2,10 @@ package voice
 
 import (
 	"slices"
-	"time"
 
-	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/diagnosis"
 )
 
 // Step is an action that the sentence proposes to the user.
@@ -26,9 +25,6 @@ const (
 	Resume
 	RepairNetwork // lower its loss or its latency
 	FreeDisks
-	SpeedUpDisks
-	ResetDisks // single disks are slow, which no slider shows
-	ResetLinks // likewise for single links
 )
 
 // Controls has the words for the controls whose label or place depends on the screen.
@@ -44,29 +40,28 @@ type Controls struct {
 func (in *Instant) rests() bool {
 	l := in.Leader()
 	switch {
-	case in.Waits || in.isBlocked() || in.isStalled():
+	case in.Waits || in.IsBlocked() || in.IsStalled():
 		return true
 	case l == nil:
 		return false
-	case in.hasWorkload() && !in.hasObstacle(l): // it never ends
+	case in.HasWorkload() && !in.HasObstacle(l): // it never ends
 		return !in.operatorIsBusy(l)
-	case in.hasWorkload():
+	case in.HasWorkload():
 		return !in.isAboutToBeReplaced(l)
 	case slices.ContainsFunc(in.Clients, in.hasJustBegun):
 		return false
-	case in.hasObstacle(l):
+	case in.HasObstacle(l):
 		return !in.isAboutToBeReplaced(l)
 	}
-	old := in.oldLeader()
-	aboutToStepDown := old != nil && in.connected(l, old)
+	old := in.OldLeader()
+	aboutToStepDown := old != nil && in.Connected(l, old)
 	return !aboutToStepDown && !in.isServing() && !in.overwriteIsNear() && !in.operatorIsBusy(l)
 }
 
 // operatorIsBusy reports whether a change of membership or a transfer goes on without the user's help.
 func (in *Instant) operatorIsBusy(l *cluster.ServerView) bool {
 	changes := len(in.Changes) > 0 && in.waitingChange().remedy == NoStep && in.oldEntries().remedy == NoStep
-	handsOver := l.Raft.Transferee != raft.None && in.transfer().remedy == NoStep
-	return changes || handsOver
+	return changes || l.Raft.Transferee != raft.None
 }
 
 // hasJustBegun reports whether the operation of a client is still news.
@@ -76,14 +71,14 @@ func (in *Instant) hasJustBegun(c cluster.ClientView) bool {
 
 // isAboutToBeReplaced reports whether a timer will end the leadership of a server that has an obstacle.
 func (in *Instant) isAboutToBeReplaced(l *cluster.ServerView) bool {
-	checksQuorum := ChecksQuorum(in.View, l) && !l.Quorum
-	return checksQuorum || l.Quorum && in.challenger(l) != nil || slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.awaitsElection(&s) })
+	checksQuorum := diagnosis.ChecksQuorum(in.View, l) && !l.Quorum
+	return checksQuorum || l.Quorum && in.Challenger(l) != nil || slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return in.awaitsElection(&s) })
 }
 
 // awaitsElection reports whether a server gets no heartbeats, and reaches a majority for an election.
 func (in *Instant) awaitsElection(s *cluster.ServerView) bool {
 	l := in.Leader()
-	getsHeartbeats := isRunning(l) && in.linkWorks(l.ID, s.ID)
+	getsHeartbeats := diagnosis.IsRunning(l) && in.LinkWorks(l.ID, s.ID)
 	return s.Quorum && s.Election.Running && !getsHeartbeats
 }
 
@@ -94,21 +89,21 @@ func (in *Instant) nextStep(f *fact) Step {
 		return Play
 	case in.Playback != nil:
 		return NoStep
-	case f.remedy != NoStep && !in.Waits && !in.isBlocked(): // the fact has its reason, even while the story goes on
+	case f.remedy != NoStep && !in.Waits && !in.IsBlocked(): // the fact has its reason, even while the story goes on
 		return f.remedy
 	case !in.rests():
 		return NoStep
 	}
 	h, l := &in.History, in.Leader()
-	stuck := l == nil || in.hasObstacle(l)
+	stuck := l == nil || in.HasObstacle(l)
 	switch cut := len(in.Network.Cuts) > 0; {
 	case in.Waits && in.Active > 0:
 		return Fire
 	case stuck:
 		return in.remedy(f)
-	case in.isStalled() && in.hasWaitingClient(l) && !f.lacksQuorum: // the fact has no reason for a step
+	case in.IsStalled() && in.hasWaitingClient(l) && !f.lacksQuorum: // the fact has no reason for a step
 		return NoStep
-	case cut && (h.firedInCut || in.hasBusyClient() || in.Active == 0):
+	case cut && (h.firedInCut || in.HasBusyClient() || in.Active == 0):
 		return Heal
 	case in.cutOffCandidate().Text != "":
 		return Heal
@@ -126,24 +121,11 @@ func (in *Instant) nextStep(f *fact) Step {
 	return Fire
 }
 
-// withoutSlider replaces a step if its slider looks fine. Moving that slider would help too.
-func (in *Instant) withoutSlider(step Step) Step {
-	hasOwnDisk := func(s cluster.ServerView) bool { return s.DiskTime > in.Network.Disk }
-	slowerLink := func(l cluster.LinkView) bool { return l.Latency.Max > in.Network.Latency.Max }
-	switch {
-	case step == SpeedUpDisks && slices.ContainsFunc(in.Servers, hasOwnDisk):
-		return ResetDisks
-	case step == RepairNetwork && in.Network.Loss < notableLoss && slices.ContainsFunc(in.Network.Links, slowerLink):
-		return ResetLinks
-	}
-	return step
-}
-
 // reasonComesFirst reports whether a piece of news must leave the proposal to the state after it, which
 // has the reason for that step.
 func (in *Instant) reasonComesFirst(f *fact) bool {
 	hasReason := f.rank == background || f.lacksQuorum || f.remedy != NoStep
-	return !hasReason && !in.Waits && (in.isBlocked() || in.isStalled() || in.state().remedy != NoStep)
+	return !hasReason && !in.Waits && (in.IsBlocked() || in.IsStalled() || in.state().remedy != NoStep)
 }
 
 // proposal returns the sentences that propose a step other than Play, the longest first.
@@ -173,26 +155,12 @@ func (in *Instant) proposal(step Step) []string {
 	case RepairNetwork:
 		return []string{"Press More to repair the network.", "Press More to change that.", "Press More."}
 	case FreeDisks:
-		return in.typing("free all")
-	case ResetDisks:
-		return in.typing("disk 1ms")
-	case ResetLinks:
-		if in.Network.Latency == netsim.Exactly(5*time.Millisecond) { // only another latency resets the links
-			return in.typing("latency 4ms")
+		if in.Controls.NoKeys {
+			return []string{"Press More, then Type an action, and enter free all.", "Under More, type the action free all."}
 		}
-		return in.typing("latency 5ms")
-	case SpeedUpDisks:
-		return []string{"Press More to speed up the disks.", "Press More to change that.", "Press More."}
+		return []string{"Press / and enter free all."}
 	}
 	return nil
-}
-
-// typing returns the proposals for an action that only the action line has.
-func (in *Instant) typing(line string) []string {
-	if in.Controls.NoKeys {
-		return []string{"Press More, then Type an action, and enter " + line + ".", "Under More, type the action " + line + "."}
-	}
-	return []string{"Press / and enter " + line + "."}
 }
 
 // withProposal returns a sentence with the first proposal and the first wording that fit together.

@@ -26,7 +26,7 @@ func (in *Instant) ownClient() *cluster.ClientView {
 
 // ownOperation describes the user's operation among those of a workload.
 func (in *Instant) ownOperation() fact {
-	if c := in.ownClient(); c != nil && in.hasWorkload() {
+	if c := in.ownClient(); c != nil && in.HasWorkload() {
 		return beginning(c)
 	}
 	return fact{}
@@ -61,7 +61,7 @@ func (in *Instant) singleResult(c *cluster.ClientView, op noun, t topic) fact {
 		return say(major, t, compose("%v's Get of %v returns %v.", c.ID, key, valueText(string(c.Last.Value))))
 	}
 	done := in.Service.Find(c.ID, c.Last.Seq)
-	if done == nil || !in.followsRaft() { // the reply may be wrong
+	if done == nil || !in.FollowsRaft() { // the reply may be wrong
 		return say(major, t, compose("%v is told that its %v of %v is done.", c.ID, op.kind, key))
 	}
 	op.index, op.term = done.Index, done.Term
@@ -74,7 +74,7 @@ func (in *Instant) singleResult(c *cluster.ClientView, op noun, t topic) fact {
 	appended := compose("%v has appended %v to %v", c.ID, value, key)
 	f := say(major, t, compose("%v.", appended))
 	name := c.LastOp.Key
-	if now, ok := in.valueAfter(name, done.Index); ok && !in.hasWorkload() && !in.hasBusyClient() {
+	if now, ok := in.valueAfter(name, done.Index); ok && !in.HasWorkload() && !in.HasBusyClient() {
 		f = say(major, t, compose("%v, which is now %v.", appended, valueText(now)), compose("%v.", appended)).while(func(in *Instant) bool {
 			still, ok := in.valueAfter(name, done.Index)
 			return ok && still == now
@@ -121,19 +121,20 @@ func (in *Instant) hasLostCopy(op noun) bool {
 // summary describes the value that concurrent Appends have made, when all clients are done.
 func (in *Instant) summary() fact {
 	l := in.Leader()
-	if l == nil || in.hasWorkload() || in.hasBusyClient() || in.hasObstacle(l) || !in.valueShowsLogOrder(l) {
+	if l == nil || in.HasWorkload() || in.HasBusyClient() || in.HasObstacle(l) || !in.valueShowsLogOrder(l) {
 		return fact{}
 	}
 	key, value := keyText(l.KV.Keys[0].Key), valueText(string(l.KV.Keys[0].Value))
 	f := say(major, summaryTopic,
 		compose("The clients are done: %v is %v, in the order of the log.", key, value),
 		compose("The clients are done: %v is %v.", key, value))
-	return f.withTone(Good).while(func(in *Instant) bool { return in.summary().Text == f.Text })
+	f = f.withTone(Good).stating(l.KV.Keys[0].Key, string(l.KV.Keys[0].Value))
+	return f.while(func(in *Instant) bool { return f.isLike(in.summary()) })
 }
 
 // valueShowsLogOrder reports whether a leader has applied its whole log, and several Appends alone
 // have made the value of its only key.
 func (in *Instant) valueShowsLogOrder(l *cluster.ServerView) bool {
 	onlyAppends := in.Stats.Appends > 1 && in.Stats.Puts+in.Stats.CompareAndSwaps == 0
-	return onlyAppends && len(l.KV.Keys) == 1 && in.followsRaft() && l.Raft.Applied == l.Raft.Last()
+	return onlyAppends && len(l.KV.Keys) == 1 && in.FollowsRaft() && l.Raft.Applied == l.Raft.Last()
 }

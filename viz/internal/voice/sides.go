@@ -14,7 +14,7 @@ import (
 // movedClients returns the clients that the partition of a note has moved, if it separates no further servers.
 func (in *Instant) movedClients(n *cluster.Note) (moved []kv.ClientID) {
 	// In a pause, the cuts of several actions have the same time, so only the actions tell them apart.
-	if last := in.History.partitions; len(last) == 2 && in.History.lastActionAt == n.At {
+	if last := in.History.partitions; len(last) == 2 && in.LastActionAt == n.At {
 		return in.movedBetween(last[1], last[0])
 	}
 	for _, c := range in.Network.Cuts {
@@ -33,12 +33,12 @@ func (in *Instant) movedClients(n *cluster.Note) (moved []kv.ClientID) {
 func (in *Instant) movedBetween(before, after script.Partition) (moved []kv.ClientID) {
 	keepsServers := func(e script.Endpoint) bool {
 		return !slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool {
-			wasTogether := groupOf(before, e) == groupOf(before, endpoint(&s))
-			return wasTogether != (groupOf(after, e) == groupOf(after, endpoint(&s)))
+			wasTogether := groupOf(before, e) == groupOf(before, script.Endpoint{Server: s.ID})
+			return wasTogether != (groupOf(after, e) == groupOf(after, script.Endpoint{Server: s.ID}))
 		})
 	}
 	for i := range in.Servers {
-		if !keepsServers(endpoint(&in.Servers[i])) {
+		if !keepsServers(script.Endpoint{Server: in.Servers[i].ID}) {
 			return nil
 		}
 	}
@@ -59,7 +59,7 @@ func groupOf(p script.Partition, e script.Endpoint) int {
 // side returns the servers to which a client has a link.
 func (in *Instant) side(c kv.ClientID) (servers []raft.ID) {
 	for i := range in.Servers {
-		if id := in.Servers[i].ID; in.clientReaches(c, id) {
+		if id := in.Servers[i].ID; in.ClientReaches(c, id) {
 			servers = append(servers, id)
 		}
 	}

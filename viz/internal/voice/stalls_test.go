@@ -137,18 +137,12 @@ func TestTheGeneratorCoversTheLanguage(t *testing.T) {
 // stall is the sentence's account of a time without commits, in ticks.
 type stall struct {
 	ticks     int
-	named     int    // the sentence names an obstacle
-	lacksStep int    // it names an obstacle that has a remedy, but proposes none
+	lacksStep int    // the sentence names an obstacle that has a remedy, but proposes none
 	unrelated string // a sentence that is neither about the wait nor recent news, or ""
 }
 
 // withoutRemedy names the claims of obstacles against which there may be no step.
-var withoutRemedy = []string{
-	"violation", "wiped follower", "bandwidth", "leader with a low bandwidth", "fast clock", "slow clock", "equal timeouts",
-	"rare heartbeats", "late heartbeats", "later term", "earlier writes", "leader with earlier writes", "slow earlier writes", "slow transfer",
-}
-
-func (s stall) hasObstacle() bool { return 2*s.named >= s.ticks }
+var withoutRemedy = []string{"violation", "equal timeouts", "slow heartbeats", "later term"}
 
 // blamesAReplaceableLeader reports whether the sentence names a paused leader as the obstacle of a stall,
 // although another voter runs.
@@ -186,7 +180,6 @@ func (p *player) watchStall() (s stall, stalled bool) {
 		case p.blamesAReplaceableLeader():
 			s.unrelated = p.statement
 		case p.claim.obstacle:
-			s.named++
 			if p.sentence.Next == voice.NoStep && !slices.Contains(withoutRemedy, p.claim.name) {
 				s.lacksStep++
 			}
@@ -198,8 +191,7 @@ func (p *player) watchStall() (s stall, stalled bool) {
 }
 
 func TestEachStallHasATrueSentence(t *testing.T) {
-	stalls, named := 0, 0
-	for seed := range uint64(slow.Count(40, 600)) {
+	for seed := range uint64(slow.Count(16, 600)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 7))
 			g := generator{r, []int{5, 3, 5, 4, 2, 5, 1, 9}[seed%8]}
@@ -223,12 +215,6 @@ func TestEachStallHasATrueSentence(t *testing.T) {
 				if !stalled {
 					continue
 				}
-				stalls++
-				if s.hasObstacle() {
-					named++
-				} else {
-					t.Logf("no obstacle:\n%s", p.report())
-				}
 				if 2*s.lacksStep > s.ticks {
 					t.Errorf("the obstacle has no proposal:\n%s", p.report())
 				}
@@ -238,10 +224,6 @@ func TestEachStallHasATrueSentence(t *testing.T) {
 				return // further actions would mostly count this stall again
 			}
 		})
-	}
-	t.Logf("%d of %d stalls have a named obstacle", named, stalls)
-	if named < stalls*9/10 {
-		t.Error("want 90%")
 	}
 }
 

@@ -5,19 +5,18 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
+	"raftarium/viz/internal/diagnosis"
 	"raftarium/viz/internal/rule"
 )
 
 // state returns the most important fact about the state. There always is one. Obstacles come before
 // the facts that would hide them, such as "S1 leads term 2, and S4 still leads term 1."
 func (in *Instant) state() fact {
-	for _, source := range [...]func(*Instant) fact{
-		(*Instant).violation, (*Instant).neverCommits, (*Instant).majorityBeforeLeader, (*Instant).cannotCommit,
-		(*Instant).splitVote, (*Instant).stall, (*Instant).transfer, (*Instant).waitingChange, (*Instant).slowCommit,
-		(*Instant).unexplainedWait, (*Instant).longWait, (*Instant).severalLeaders, (*Instant).hamperedCandidate, (*Instant).noLeader,
+	for i, source := range [...]func(*Instant) fact{
+		(*Instant).violation, (*Instant).neverCommits, (*Instant).cannotCommit, (*Instant).splitVote, (*Instant).stall,
+		(*Instant).waitingChange, (*Instant).unexplainedWait, (*Instant).longWait, (*Instant).severalLeaders, (*Instant).noLeader,
 		(*Instant).conflict, (*Instant).ownOperation, (*Instant).replicating,
 		(*Instant).cutOffClient, (*Instant).cutOffCandidate, (*Instant).oldEntries,
 		(*Instant).summary, (*Instant).workingLeader,
@@ -27,6 +26,7 @@ func (in *Instant) state() fact {
 			continue
 		}
 		f.rank, f.topic = background, topic{}
+		f.source = i
 		if f.holds == nil {
 			f.holds = func(in *Instant) bool { return f.isLike(source(in)) }
 		}
@@ -67,7 +67,7 @@ func (in *Instant) violation() fact {
 		}
 		f := say(urgent, topic{kind: topicViolation, subject: subject}, texts...)
 		f.at = v.At
-		return f.withTone(Violated).about(noun{subject: subject, link: "Its story"}).while(func(in *Instant) bool { return in.meaning(property) == meaning })
+		return f.withTone(Violated).about(noun{subject: subject, link: "Its story"}).stating(i).while(func(in *Instant) bool { return in.meaning(property) == meaning })
 	}
 	return fact{}
 }
@@ -84,12 +84,12 @@ func (in *Instant) meaning(violated check.Property) string {
 func (in *Instant) neverCommits() fact {
 	l := in.Leader()
 	// After a wipe, a leader can lack a committed entry, and commit another one at its index.
-	if !in.followsRaft() || in.BrokenAssumptions || l == nil || in.hasObstacle(l) {
+	if !in.FollowsRaft() || in.BrokenAssumptions || l == nil || in.HasObstacle(l) {
 		return fact{}
 	}
 	s, e := in.conflictingEntry()
-	cutOff := isRunning(s) && s != l && !in.connected(l, s)
-	majorityIsBusy := in.hasWaitingClient(l) && !in.hasWorkload() // a workload never ends
+	cutOff := diagnosis.IsRunning(s) && s != l && !in.Connected(l, s)
+	majorityIsBusy := in.hasWaitingClient(l) && !in.HasWorkload() // a workload never ends
 	if !cutOff || majorityIsBusy {
 		return fact{}
 	}
@@ -97,18 +97,18 @@ func (in *Instant) neverCommits() fact {
 	never := compose("%v can never commit at index %v", entry.capitalized(), e.Index)
 	return describe(
 		compose("%v: the majority has committed another entry there.", never),
-		compose("%v: another entry is committed there.", never)).by(s.ID).about(entry)
+		compose("%v: another entry is committed there.", never)).by(s.ID).about(entry).stating(s.ID, e.Index, e.Term)
 }
 
 // unexplainedWait is cutOffClient, unless severalLeaders or conflict is about this client's operation.
 // Those two then teach more, and the stage shows the cut.
 func (in *Instant) unexplainedWait() fact {
 	f := in.cutOffClient()
-	old := in.oldLeader()
+	old := in.OldLeader()
 	_, e := in.conflictingEntry()
 	switch {
 	case f.Text == "" || firstUncommittedCommand(in.Leader()) != nil: // the leader still has work
-	case isRunning(old) && in.hasWaitingClient(old) && firstUncommittedCommand(old) == nil: // the request is on its way
+	case diagnosis.IsRunning(old) && in.hasWaitingClient(old) && firstUncommittedCommand(old) == nil: // the request is on its way
 	case old == nil && e != nil && entryNoun(e).subject == f.About:
 	default:
 		return f
@@ -118,11 +118,12 @@ func (in *Instant) unexplainedWait() fact {
 
 // severalLeaders names all leaders, if there is more than one.
 func (in *Instant) severalLeaders() fact {
-	l, old := in.Leader(), in.oldLeaders()
+	l, old := in.Leader(), in.OldLeaders()
 	if len(old) == 0 {
 		return fact{}
 	}
-	return describe(compose("%v leads term %v, and %v.", l.ID, l.Raft.Term, in.stillLead(old))).by(old[0]).withTone(Warning)
+	text, first := compose("%v leads term %v, and %v.", l.ID, l.Raft.Term, in.stillLead(old)), in.Server(old[0])
+	return describe(text).by(first.ID).withTone(Warning).stating(l.ID, l.Raft.Term, old, first.Raft.Term, first.Paused)
 }
 
 // stillLead returns the clause for the old leaders.
@@ -140,15 +141,15 @@ func (in *Instant) stillLead(old []raft.ID) phrase {
 // cutOffCandidate describes a server of a minority whose term has passed that of an idle, working leader.
 func (in *Instant) cutOffCandidate() fact {
 	l := in.Leader()
-	if l == nil || in.Playback != nil || in.hasWorkload() || in.hasBusyClient() {
+	if l == nil || in.Playback != nil || in.HasWorkload() || in.HasBusyClient() {
 		return fact{}
 	}
 	for i := range in.Servers {
 		s := &in.Servers[i]
-		isAhead := isRunning(s) && l.Raft.Config.IsVoter(s.ID) && !s.Quorum && s.Raft.Term > l.Raft.Term
-		if isAhead && !in.linkWorks(l.ID, s.ID) && !in.linkWorks(s.ID, l.ID) && !in.hasObstacle(l) {
+		isAhead := diagnosis.IsRunning(s) && l.Raft.Config.IsVoter(s.ID) && !s.Quorum && s.Raft.Term > l.Raft.Term
+		if isAhead && !in.LinkWorks(l.ID, s.ID) && !in.LinkWorks(s.ID, l.ID) && !in.HasObstacle(l) {
 			text := compose("%v leads term %v, but %v is cut off from it, and is already in a later term.", l.ID, l.Raft.Term, s.ID)
-			return describe(text).by(s.ID)
+			return describe(text).by(s.ID).stating(l.ID, l.Raft.Term, s.ID)
 		}
 	}
 	return fact{}
@@ -162,10 +163,10 @@ func (in *Instant) noLeader() fact {
 	case in.Playback != nil:
 		return describe(compose("No server leads."))
 	case in.Stats.Messages == 0 && in.beforeFirstElection():
-		return in.opening().while((*Instant).beforeFirstElection)
+		return in.opening().stating(len(in.Servers)).while((*Instant).beforeFirstElection)
 	}
 	if s := in.onlyCandidate(); s != nil { // it need not have timed out: a leader can hand over
-		return describe(compose("No server leads, and %v is a candidate in term %v.", s.ID, s.Raft.Term)).by(s.ID)
+		return describe(compose("No server leads, and %v is a candidate in term %v.", s.ID, s.Raft.Term)).by(s.ID).stating(s.ID, s.Raft.Term)
 	}
 	return describe(compose("No server leads. A server that hears no heartbeat until its timer runs out starts an election."))
 }
@@ -199,7 +200,7 @@ func (in *Instant) beforeFirstElection() bool {
 // replicating describes the oldest operation that the leader has not committed.
 func (in *Instant) replicating() fact {
 	l := in.Leader()
-	if l == nil || !in.followsRaft() {
+	if l == nil || !in.FollowsRaft() {
 		return fact{}
 	}
 	e := firstUncommittedCommand(l)
@@ -208,60 +209,43 @@ func (in *Instant) replicating() fact {
 	}
 	id, held, entry := l.ID, *e, entryNoun(e)
 	text := compose("%v has appended %v to its log at index %v. To commit it, a majority must store it.", id, entry, e.Index)
-	return describe(text).by(id).about(entry).while(func(in *Instant) bool {
+	return describe(text).by(id).about(entry).stating(id, e.Index).while(func(in *Instant) bool {
 		s := in.Server(id)
-		return leads(s) && stores(s, &held)
+		return diagnosis.Leads(s) && stores(s, &held)
 	})
 }
 
 // workingLeader describes a leader without an obstacle.
 func (in *Instant) workingLeader() fact {
 	l := in.Leader()
-	if l == nil || in.hasObstacle(l) {
+	if l == nil || in.HasObstacle(l) {
 		return fact{}
 	}
 	id, term := l.ID, l.Raft.Term
 	text := compose("%v leads term %v.", id, term)
-	intact := len(in.Network.Cuts) == 0 && !slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return !isRunning(&s) })
+	intact := len(in.Network.Cuts) == 0 && !slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return !diagnosis.IsRunning(&s) })
 	switch {
-	case in.hasWorkload() || in.hasBusyClient() || in.Playback != nil:
-		return describe(text).by(id).withDisplay(displayAsFallback).while(func(in *Instant) bool {
+	case in.HasWorkload() || in.HasBusyClient() || in.Playback != nil:
+		return describe(text).by(id).withDisplay(displayAsFallback).stating(id, term).while(func(in *Instant) bool {
 			s := in.Server(id)
-			return s == in.Leader() && leadsTerm(s, term)
+			return s == in.Leader() && diagnosis.LeadsTerm(s, term)
 		})
 	case !intact && len(l.Raft.Config.Outgoing) == 0:
-		r := in.reach(l)
-		return describe(compose("%v It %v %v of %v, which is a majority.", text, r.verb(), r.twoWay, r.total), text).by(id)
-	case intact && in.Network.Loss == 0 && len(in.Servers) > 1 && in.followsRaft() && in.heartbeatsAreInTime(l):
-		return describe(compose("%v Its heartbeats restart the timers of the others.", text), text).by(id)
+		r := in.Reach(l)
+		return describe(compose("%v It %v %v of %v, which is a majority.", text, reachVerb(r), r.TwoWay, total(r.Voters)), text).by(id).stating(id, term, r)
+	case intact && in.Network.Loss == 0 && len(in.Servers) > 1 && in.FollowsRaft() && in.HeartbeatsAreInTime(l):
+		return describe(compose("%v Its heartbeats restart the timers of the others.", text), text).by(id).stating(id, term, intact)
 	}
-	return describe(text).by(id)
-}
-
-// followsFigure2 reports whether a sentence may predict by Raft's guarantees. A recording does not show
-// all faults, and other machines may break any rule.
-func (in *Instant) followsFigure2() bool {
-	return !in.Foreign && in.Playback == nil && rule.GuaranteesHold(in.View)
-}
-
-// followsRaft is followsFigure2 for a run with the no-op.
-func (in *Instant) followsRaft() bool { return in.followsFigure2() && !rule.IsOff(in.View, rule.NoOp) }
-
-func (in *Instant) hasWorkload() bool {
-	return in.Load.Workload != script.NoWorkload && in.Load.Workload != ""
-}
-
-func (in *Instant) hasBusyClient() bool {
-	return slices.ContainsFunc(in.Clients, func(c cluster.ClientView) bool { return c.Busy })
+	return describe(text).by(id).stating(id, term)
 }
 
 // hasWaitingClient reports whether a client that reaches a server waits for a result.
 func (in *Instant) hasWaitingClient(s *cluster.ServerView) bool {
-	return slices.ContainsFunc(in.Clients, func(c cluster.ClientView) bool { return c.Busy && in.clientReaches(c.ID, s.ID) })
+	return slices.ContainsFunc(in.Clients, func(c cluster.ClientView) bool { return c.Busy && in.ClientReaches(c.ID, s.ID) })
 }
 
 // isServing reports whether the leader has clients and can commit their operations.
 func (in *Instant) isServing() bool {
 	l := in.Leader()
-	return l != nil && in.hasWaitingClient(l) && !in.hasObstacle(l)
+	return l != nil && in.hasWaitingClient(l) && !in.HasObstacle(l)
 }

@@ -5,8 +5,8 @@
 //   - News comes from the fields of the narration's notes: "S4 wins term 2." See news.go, and the
 //     files for actions, elections, logs, operations and results.
 //   - The view gives facts about the state: "No server leads." They fill the time between news. See
-//     states.go, obstacles.go, heartbeats.go, leaderless.go, majority.go, uncommitted.go, waits.go,
-//     changes.go and transfers.go.
+//     states.go, uncommitted.go, waits.go, changes.go, and obstacles.go for the results of package
+//     diagnosis.
 //
 // A [Voice] queues the news, shows one fact at a time, and drops a fact for good as soon as its test
 // fails. The sources know nothing of this schedule, apart from a fact's rank and topic.
@@ -24,15 +24,14 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/diagnosis"
 )
 
 // Instant is a run at its playhead. A Voice does not keep it.
 type Instant struct {
-	*cluster.View
-	Notes []cluster.Note // the newest notes up to the playhead, oldest first
-	// Foreign means that the machines are not raftarium's own. They may break any rule.
-	Foreign bool
-	Invite  bool // the sentence may propose the user's next action
+	diagnosis.Run
+	Notes  []cluster.Note // the newest notes up to the playhead, oldest first
+	Invite bool           // the sentence may propose the user's next action
 	// Live means that no step of a scenario is ahead. The user then waits for the result of an action.
 	Live  bool
 	Waits bool // time waits for the user after a partition
@@ -92,7 +91,7 @@ func (v *Voice) Arrive(in *Instant) {
 	if news := v.topPriorityNews(in); news != nil {
 		current := arrivalPriority(in, news) >= in.Now
 		outranksState := chosen.display == displayAsFallback || chosen.Tone != Warning && news.rank > minor
-		hidesStall := in.isStalled() && news.repeatsInAStall()
+		hidesStall := in.IsStalled() && news.repeatsInAStall()
 		if current || outranksState && !hidesStall {
 			chosen = *news
 		}
@@ -139,7 +138,7 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 	v.unread -= real
 	v.update(in)
 	v.queue = slices.DeleteFunc(v.queue, func(f fact) bool { return f.rank == silent })
-	if in.isStalled() {
+	if in.IsStalled() {
 		v.queue = slices.DeleteFunc(v.queue, fact.repeatsInAStall)
 	}
 	if in.ownClient() != nil {
@@ -153,7 +152,7 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 	if next != nil && next.rank < major {
 		// A small fact must not delay the sentence about an overwrite, an obstacle or the end of a burst.
 		burstIsOver := next.topic == v.shown.topic && !eventIsNear
-		hidesObstacle := !next.lacksQuorum && in.isBlocked()
+		hidesObstacle := !next.lacksQuorum && in.IsBlocked()
 		if in.overwriteIsNear() || burstIsOver || hidesObstacle {
 			v.queue, next = v.queue[:0], nil
 		}
@@ -167,7 +166,7 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 	case v.yieldsToState(in, eventIsNear):
 		state := in.state()
 		mayReplace := state.display != displayAsFallback || v.shown.rank == background
-		isSame := state.Text == v.shown.Text && v.shown.rank == background
+		isSame := v.shown.rank == background && state.source == v.shown.source && state.isLike(v.shown)
 		if mayReplace && !isSame {
 			v.show(state)
 		}
@@ -177,7 +176,7 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 
 // yieldsToState reports whether a fact about the state may replace the shown fact, which is true.
 func (v *Voice) yieldsToState(in *Instant, eventIsNear bool) bool {
-	if in.isStalled() { // no event is near, and no fact explains the wait better than the state
+	if in.IsStalled() { // no event is near, and no fact explains the wait better than the state
 		return v.unread <= 0
 	}
 	f := &v.shown
@@ -188,7 +187,7 @@ func (v *Voice) yieldsToState(in *Instant, eventIsNear bool) bool {
 	var extra time.Duration
 	switch {
 	case f.rank < major:
-	case in.Invite && f.topic != actionTopic && !in.isBlocked() && v.completed(in).Next != NoStep:
+	case in.Invite && f.topic != actionTopic && !in.IsBlocked() && v.completed(in).Next != NoStep:
 		if v.sentence.Next == NoStep { // the proposal is new
 			return false
 		}
@@ -226,18 +225,16 @@ func (v *Voice) completed(in *Instant) Sentence {
 	}
 	if !in.Invite && !in.Waits || f.rank == routine { // the routine of a workload would repeat the words for ever
 		s := f.Sentence
-		s.Next = in.withoutSlider(step)
+		s.Next = step
 		return s
 	}
 	wordings := f.wordings
 	if f.rank != background && f.remedy == NoStep { // news keeps its reason, and leaves the proposal to the state after it
 		wordings = wordings[:1]
 	}
-	for _, step := range [...]Step{in.withoutSlider(step), step} { // the words for a slider are shorter
-		if s, fits := f.Sentence.withProposal(wordings, in.proposal(step)); fits {
-			s.Next = step
-			return s
-		}
+	if s, fits := f.Sentence.withProposal(wordings, in.proposal(step)); fits {
+		s.Next = step
+		return s
 	}
 	return f.Sentence
 }
@@ -329,15 +326,9 @@ func (v *Voice) update(in *Instant) {
 	arriving := v.lastEvent == 0
 	v.readNotes(in)
 	// These states have no note, but their beginning is news.
-	states := []fact{in.cannotCommit(), in.slowCommit(), in.splitVote(), in.violation()}
+	states := []fact{in.cannotCommit(), in.splitVote(), in.violation()}
 	if in.Stats.Appends > v.appends {
 		states = append(states, in.summary())
-	}
-	for _, f := range [...]fact{in.blockedPromotion(), in.slowTransfer()} {
-		if f.Text != "" {
-			v.told[f.topic] = v.told[f.topic] || f.Text == v.shown.Text // the shown sentence can say the same
-			states = append(states, f)
-		}
 	}
 	for _, f := range states {
 		if f.Text == "" || v.told[f.topic] || v.isQueued(f.topic) {

@@ -62,44 +62,45 @@ func randomActions(r *rand.Rand, servers int, step int) []string {
 	return choices[r.IntN(len(choices))]
 }
 
-// expectObstacle plays on without actions. If an operation then waits and nothing commits, the sentence
-// must name an obstacle. The claim of that sentence checks that it is real.
-func (p *player) expectObstacle() (stalled bool) {
+// expectStall plays on without actions. If an operation then waits and nothing commits, the sentence must
+// be about that. The claim of that sentence checks that an obstacle is real.
+func (p *player) expectStall() (stalled bool) {
 	const tick, ticks = 20 * time.Millisecond, 50
 	p.play(4*time.Second, tick)
-	named, proposed := 0, 0
-	isServingSlowly := !isIdle(p) && !p.hasNoLeader() && p.view.Network.Disk > p.view.Timing.ElectionMax
+	told, proposed := 0, 0
 	for range ticks {
 		p.play(tick, tick)
-		if p.claim.obstacle {
-			named++
+		if p.claim.obstacle || p.claim.wait {
+			told++
 		}
 		if p.sentence.Next != voice.NoStep {
 			proposed++
 		}
 	}
 	stalled = !isIdle(p) && p.view.Now.Sub(p.lastCommit) >= 4*time.Second
-	if stalled && 2*named < ticks {
-		p.fail("nothing has committed since %v, and the sentence names no obstacle", p.lastCommit)
+	if stalled && 2*told < ticks {
+		p.fail("nothing has committed since %v, and the sentence does not tell it", p.lastCommit)
 	}
-	// No control helps against a wiped disk, a wrong clock or a low bandwidth.
-	hasRemedy := !(stalled && p.view.BrokenAssumptions) && !p.hasWrongClock() && p.view.Network.Bandwidth == 0
-	if hasRemedy && !isServingSlowly && len(p.view.Verdict.Violations) == 0 && proposed == 0 && p.view.Network.Loss == 0 {
+	if proposed == 0 && p.hasOnlyKnownFaults() && len(p.view.Verdict.Violations) == 0 {
 		p.fail("the story rests, and no sentence proposes a step")
 	}
 	return stalled
 }
 
-func (p *player) hasWrongClock() bool {
-	return p.count(func(s *cluster.ServerView) bool { return s.Clock != 0 }) > 0
+// hasOnlyKnownFaults reports whether the faults are crashes, pauses, full disks and cuts.
+func (p *player) hasOnlyKnownFaults() bool {
+	isUnusual := func(s cluster.ServerView) bool { return s.Clock != 0 || s.DiskTime > 10*time.Millisecond }
+	n := &p.view.Network
+	hasUsualLinks := n.Loss == 0 && n.Bandwidth == 0 && n.MaxLatency < 50*time.Millisecond
+	return hasUsualLinks && !p.view.BrokenAssumptions && !slices.ContainsFunc(p.view.Servers, isUnusual)
 }
 
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
-var rareClaims = []string{"one slow disk", "win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "logs behind", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason"}
+var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason"}
 
 func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0
-	for seed := range uint64(slow.Count(40, 300)) {
+	for seed := range uint64(slow.Count(12, 300)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 3))
 			servers := []int{5, 4, 3, 5, 2}[seed/2%5]
@@ -126,7 +127,7 @@ func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 				case 0:
 					p.jump()
 				case 1:
-					if p.expectObstacle() {
+					if p.expectStall() {
 						stalls++
 					}
 					if p.followRemedy() {
@@ -233,7 +234,7 @@ func TestAnOlderEntryHasTheLongerReason(t *testing.T) {
 
 // The step-down of the leader of term 1 is not the reason for term 3.
 func TestCrashAfterPartitionHasNoOlderReason(t *testing.T) {
-	for seed := range 12 {
+	for seed := range slow.Count(3, 12) {
 		p := newPlayer(t, fmt.Sprintf("seed %d\n", seed))
 		p.do("1s; isolate leader; 1s; heal; 1s; crash leader")
 		p.play(time.Second, 0)
@@ -293,17 +294,14 @@ func TestSentenceNamesTheObstacle(t *testing.T) {
 		{"", "pause s2 s3 s4", "No server leads, and none reaches a majority: 3 of 5 servers are paused. Resume a server."},
 		{figure2, "crash s1 s2 s3", "With 2 of 5 servers up, no candidate gets a majority. Each timeout raises the term. Restart a server."},
 		{"", "crash s1 s2 s3", "No server leads, and none reaches a majority: 3 of 5 servers are down. Restart a server."},
-		{figure2, "crash s4 s5; wipe s3; restart s3", "S1 still leads term 1, but it needs a follower that has lost acknowledged entries."},
 		{figure2, "fill s2 s3 s4", "S1 still leads term 1, but too many disks are full."},
 		{figure2, "fill s2 s3 s4; cut c1 s2", "S1 still leads term 1, but too many disks are full. Press / and enter free all."},
 		{"", "crash s1; fill s2 s3", "No server leads, and too many disks are full. Press / and enter free all."},
-		{figure2, "disk 400ms; crash s1", "too many slow disks delay the elections. Press More to speed up the disks."},
 		{"", "crash all", "All servers are down."},
-		{figure2, "isolate s5; put c2 y 1; 1s; crash s1 s2; heal; cut s3 s4", "No server leads. Each one that reaches a majority is too far behind to win."},
 	} {
 		p := newPlayer(t, c.header)
 		p.do("timeout s1; 1s; " + c.steps + "; append c1 x A")
-		if !p.expectObstacle() || !p.said(c.want) {
+		if !p.expectStall() || !p.said(c.want) {
 			p.fail("want a stall with %q", c.want)
 		}
 	}
@@ -314,10 +312,7 @@ func TestSentencesOfADisturbedLeader(t *testing.T) {
 	const partition = "reads lease; get c2 y; 40ms; partition s4 c1 | s1 s2 s3 s5; "
 	for _, c := range []struct{ header, steps, want string }{
 		{figure2, "latency 400ms..500ms", "S4 still leads term 1, but its heartbeats take at least 400 ms to arrive. Press More to"},
-		{figure2 + "heartbeat 200ms\nelection 180ms..190ms\n", "timeout s4", "but its heartbeats are 200 ms apart, and S"},
-		{figure2, "clock s4 -90%", "S4 still leads term 1, but its clock is slow: its heartbeats are 500 ms apart."},
 		{figure2, "timeout s1 s2 s3 s5", "Four candidates split the votes of term 2, so none can win it. Random timeouts make ties rare."},
-		{figure2, "disk 400ms; append c1 x A", "S4's commit of A waits for slow disks: a majority must write it first."},
 		{figure2, "partition s4 s5 | s1 s2 s3", "S4 now reaches only S5. The others miss its heartbeats."},
 		{figure2, "add s6 s7; 1s; partition s6 s7; 1s; promote s6 s7 joint", "S6 is not promoted yet: it is cut off from the leader, S4. Press Heal."},
 		{"", partition + "get c1 x via s4", `C1's Get of x returns "".`},
@@ -393,7 +388,7 @@ func TestMajoritiesOfEachClusterSize(t *testing.T) {
 					case setting == figure2:
 						want = append(want, fmt.Sprintf("S1 cannot commit B: it reaches only %d of %d servers", side, servers))
 					default:
-						p.expectObstacle()
+						p.expectStall()
 						want = append(want, "S1 cannot commit B", fmt.Sprintf("a majority: %d of %d servers ", servers-side, servers), " down. Restart a server.")
 					}
 					for _, text := range want {

@@ -1,0 +1,140 @@
+package diagnosis
+
+import (
+	"cmp"
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/internal/rule"
+)
+
+// This file finds the reason why no election has a winner.
+
+// ElectionObstacle returns the reason why no server can expect to win an election.
+func (r *Run) ElectionObstacle() Obstacle {
+	if r.Playback != nil {
+		return Obstacle{}
+	}
+	candidates := r.possibleCandidates()
+	if len(candidates) == 0 {
+		return r.missingMajority()
+	}
+	slowest := slices.MinFunc(candidates, func(a, b *cluster.ServerView) int { return cmp.Compare(a.Clock, b.Clock) })
+	roundTrip, timeout := r.Network.Latency.Min+r.Network.Latency.Max, r.longestTimeout(slowest)
+	switch loss := r.lossObstacle(); {
+	case !slices.ContainsFunc(candidates, r.hasRoom):
+		return Obstacle{Kind: FullDisks, Remedy: FreeDisks}
+	case len(r.Voters(candidates[0])) == 1: // its own vote needs no message
+	case loss.Exists():
+		return loss
+	case roundTrip > timeout && !r.Network.Uneven:
+		return Obstacle{Kind: SlowVotes, Remedy: RepairNetwork, Delay: roundTrip, Timeout: timeout}
+	case len(candidates) > 1 && r.hasEqualTimeouts() && r.electionsKeepFailing(candidates):
+		return Obstacle{Kind: EqualTimeouts}
+	}
+	return Obstacle{}
+}
+
+func (r *Run) hasEqualTimeouts() bool {
+	hasWrongClock := slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return s.Clock != 0 })
+	return r.Timing.ElectionMin == r.Timing.ElectionMax && !hasWrongClock
+}
+
+// missingMajority is ElectionObstacle if there is no possible candidate.
+func (r *Run) missingMajority() Obstacle {
+	voters := r.Config.Voters
+	up := Count(voters, func(id raft.ID) bool { return isUp(r.Server(id)) })
+	running := Count(voters, func(id raft.ID) bool { return IsRunning(r.Server(id)) })
+	o := Obstacle{Remedy: cmp.Or(r.QuorumRemedy(voters), r.QuorumRemedy(r.Config.Outgoing))}
+	switch {
+	case !slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return s.Up }):
+		o.Kind = AllDown
+	case len(r.Config.Outgoing) > 0:
+		o.Kind = NoJointMajority
+	case r.Leader() == nil && !IsMajority(up, len(voters)) && r.campaignsInVain():
+		o.Kind = RisingTerms
+		o.Down = len(voters) - up
+	default:
+		o.Kind = NoMajority
+		o.Down = len(voters) - up
+		o.Paused = up - running
+		o.Cut = IsMajority(running, len(voters)) && len(r.Network.Cuts) > 0
+		o.OneWay = slices.ContainsFunc(voters, func(id raft.ID) bool {
+			s := r.Server(id)
+			return IsRunning(s) && IsMajority(r.Reach(s).Outgoing, len(voters))
+		})
+	}
+	return o
+}
+
+// possibleCandidates returns the voters that are connected to a majority.
+func (r *Run) possibleCandidates() (candidates []*cluster.ServerView) {
+	for i := range r.Servers {
+		s := &r.Servers[i]
+		if mayLead := s.Standing == cluster.Voter || s.Standing == cluster.Leaving; mayLead && s.Quorum {
+			candidates = append(candidates, s)
+		}
+	}
+	return candidates
+}
+
+// campaignsInVain reports whether a voter starts a new term with each timeout, and no vote of a
+// crashed server can still help a candidate. With pre-vote, the terms would stay.
+func (r *Run) campaignsInVain() bool {
+	isDown := func(id raft.ID) bool { return !isUp(r.Server(id)) }
+	campaigns := false
+	for i := range r.Servers {
+		s := &r.Servers[i]
+		keepsItsTerm := IsRunning(s) && s.Standing != cluster.Voter && s.Election.Running
+		if keepsItsTerm || s.Up && slices.ContainsFunc(s.Raft.Votes, isDown) {
+			return false
+		}
+		campaigns = campaigns || IsRunning(s) && s.Standing == cluster.Voter && s.Election.Running && !s.DiskFull
+	}
+	voteOnItsWay := slices.ContainsFunc(r.InFlight, func(m cluster.MessageView) bool {
+		_, isVote := m.Payload.(*raft.RequestVoteReply)
+		return isVote && isDown(m.From.Server)
+	})
+	return campaigns && !voteOnItsWay && r.FollowsRaft() && rule.IsOff(r.View, rule.PreVote)
+}
+
+// electionsKeepFailing reports whether there is no leader, although there was time for several elections.
+func (r *Run) electionsKeepFailing(candidates []*cluster.ServerView) bool {
+	const failedTerms = 5 // without a leader's entry
+	var term, led raft.Term
+	for _, s := range candidates {
+		term, led = max(term, s.Raft.Term), max(led, LastTerm(s))
+	}
+	return r.NeedsElection() && (r.IsStalled() || term >= led+failedTerms && r.isQuietFor(r.Timing.ElectionMax))
+}
+
+// NeedsElection reports whether there is no leader, or only a paused one that the others have had time
+// to replace.
+func (r *Run) NeedsElection() bool {
+	l := r.Leader()
+	if l == nil {
+		return true
+	}
+	if !l.Paused || r.Playback != nil || r.hasLaterVoters(l) {
+		return false
+	}
+	hadTime := false
+	for i := range r.Servers {
+		switch s := &r.Servers[i]; {
+		case !IsRunning(s):
+		case Leads(s):
+			return false
+		case s.Standing == cluster.Voter || s.Standing == cluster.Leaving:
+			campaigns := s.Raft.Term > l.Raft.Term || len(s.Raft.PreVotes) > 0
+			hadTime = hadTime || campaigns || r.isQuietFor(r.longestTimeout(s))
+		}
+	}
+	return hadTime
+}
+
+// hasLaterVoters reports whether a running server has a later configuration than the leader. The view
+// counts the voters of the leader, so its majorities are then uncertain.
+func (r *Run) hasLaterVoters(l *cluster.ServerView) bool {
+	return slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return IsRunning(&s) && s.Raft.ConfigIndex > l.Raft.ConfigIndex })
+}

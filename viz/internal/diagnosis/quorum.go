@@ -1,0 +1,163 @@
+package diagnosis
+
+import (
+	"cmp"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// IsMajority reports whether n of some voters are a majority. Exactly half are none.
+func IsMajority(n, voters int) bool { return n >= raft.Quorum(voters) }
+
+// Count returns the number of the servers that pass a test.
+func Count(ids []raft.ID, passes func(raft.ID) bool) (n int) {
+	for _, id := range ids {
+		if passes(id) {
+			n++
+		}
+	}
+	return n
+}
+
+func isUp(s *cluster.ServerView) bool { return s != nil && s.Up }
+
+// IsRunning reports whether a server is up and not paused. s may be nil.
+func IsRunning(s *cluster.ServerView) bool { return isUp(s) && !s.Paused }
+
+// Leads reports whether a server is a leader. s may be nil.
+func Leads(s *cluster.ServerView) bool { return isUp(s) && s.Raft.Role == raft.Leader }
+
+// LeadsTerm is Leads for one term.
+func LeadsTerm(s *cluster.ServerView, term raft.Term) bool { return Leads(s) && s.Raft.Term == term }
+
+// LastTerm returns the term of the last entry of a log, or that of its snapshot.
+func LastTerm(s *cluster.ServerView) raft.Term {
+	if log := s.Raft.Log; len(log) > 0 {
+		return log[len(log)-1].Term
+	}
+	return s.Raft.Snapshot.Term
+}
+
+// configOf returns the configuration of a server, or that of the cluster if it has none yet.
+func (r *Run) configOf(s *cluster.ServerView) *raft.Config {
+	if len(s.Raft.Config.Voters) == 0 {
+		return &r.Config
+	}
+	return &s.Raft.Config
+}
+
+// Voters returns the voters of a server's configuration. Joint consensus needs two majorities, so it
+// returns the old voters if the server lacks theirs.
+func (r *Run) Voters(s *cluster.ServerView) []raft.ID {
+	c := r.configOf(s)
+	connected := Count(c.Outgoing, func(id raft.ID) bool { return r.Connected(s, r.Server(id)) })
+	if len(c.Outgoing) > 0 && !IsMajority(connected, len(c.Outgoing)) {
+		return c.Outgoing
+	}
+	return c.Voters
+}
+
+// connectedMajority reports whether the voters that are connected to a server and pass a test are a
+// majority.
+func (r *Run) connectedMajority(s *cluster.ServerView, passes func(*cluster.ServerView) bool) bool {
+	voters := r.Voters(s)
+	n := Count(voters, func(id raft.ID) bool {
+		voter := r.Server(id)
+		return r.Connected(s, voter) && passes(voter)
+	})
+	return IsMajority(n, len(voters))
+}
+
+// compareEndpoints is the order of the links in a view.
+func compareEndpoints(a, b script.Endpoint) int {
+	return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.Server, b.Server))
+}
+
+// IsCut is View.IsCut with a binary search: a partition of a large run cuts thousands of links.
+func (r *Run) IsCut(from, to script.Endpoint) bool {
+	_, found := slices.BinarySearchFunc(r.Network.Cuts, from, func(c cluster.CutView, from script.Endpoint) int {
+		return cmp.Or(compareEndpoints(c.From, from), compareEndpoints(c.To, to))
+	})
+	return found
+}
+
+// LinkWorks reports whether the link from one server to another is not cut.
+func (r *Run) LinkWorks(from, to raft.ID) bool {
+	return !r.IsCut(script.Endpoint{Server: from}, script.Endpoint{Server: to})
+}
+
+// ClientReaches reports whether the link from a client to a server is not cut.
+func (r *Run) ClientReaches(c kv.ClientID, to raft.ID) bool {
+	return !r.IsCut(script.Endpoint{Client: c}, script.Endpoint{Server: to})
+}
+
+// Connected reports whether a server exchanges messages with another one, or with itself.
+func (r *Run) Connected(s, other *cluster.ServerView) bool {
+	return IsRunning(other) && r.LinkWorks(s.ID, other.ID) && r.LinkWorks(other.ID, s.ID)
+}
+
+// Group describes the voters of which a majority is needed.
+type Group struct {
+	Size int
+	Kind GroupKind
+}
+
+// GroupKind relates a group to the servers in the view.
+type GroupKind uint8
+
+// The kinds of groups. The last two occur in joint consensus.
+const (
+	AllServers  GroupKind = iota
+	SomeServers           // the view has other servers too, or lacks a voter
+	OldVoters
+	NewVoters
+)
+
+// Group describes the voters of one configuration.
+func (r *Run) Group(voters []raft.ID) Group {
+	inView := Count(voters, func(id raft.ID) bool { return r.Server(id) != nil })
+	if inView == len(voters) && inView == len(r.Servers) {
+		return Group{len(voters), AllServers}
+	}
+	return Group{len(voters), SomeServers}
+}
+
+// Reach counts the running voters to which a server has links, and itself. Only TwoWay counts for a
+// majority, because each request needs its reply.
+type Reach struct {
+	Outgoing, Incoming, TwoWay int
+	Voters                     Group // running or not
+}
+
+// Reach counts the links of a server.
+func (r *Run) Reach(s *cluster.ServerView) Reach {
+	voters := r.Voters(s)
+	reach := Reach{Voters: r.Group(voters)}
+	switch old := r.configOf(s).Outgoing; {
+	case len(old) == 0:
+	case slices.Equal(voters, old):
+		reach.Voters.Kind = OldVoters
+	default:
+		reach.Voters.Kind = NewVoters
+	}
+	for _, id := range voters {
+		if id != s.ID && !IsRunning(r.Server(id)) {
+			continue
+		}
+		sends, receives := r.LinkWorks(s.ID, id), r.LinkWorks(id, s.ID)
+		if sends {
+			reach.Outgoing++
+		}
+		if receives {
+			reach.Incoming++
+		}
+		if sends && receives {
+			reach.TwoWay++
+		}
+	}
+	return reach
+}
