@@ -67,7 +67,8 @@ func (in *Instant) violation() fact {
 		}
 		f := say(urgent, topic{kind: topicViolation, subject: subject}, texts...)
 		f.at = v.At
-		return f.withTone(Violated).about(noun{subject: subject, link: "Its story"}).stating(i).while(func(in *Instant) bool { return in.meaning(property) == meaning })
+		f = f.withTone(Violated).about(noun{subject: subject, link: "Explain"}).stating(i)
+		return f.while(func(in *Instant) bool { return in.meaning(property) == meaning })
 	}
 	return fact{}
 }
