@@ -19,7 +19,7 @@ type Geometry struct {
 	clients []clientPlace
 	sides   []side // one, unless the network is partitioned
 	shared  deck   // the clients that belong to no island
-	wide bool // the stage has the room of the hidden logs
+	wide    bool   // the stage has the room of the hidden logs
 }
 
 type serverPlace struct {

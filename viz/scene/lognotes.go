@@ -73,7 +73,7 @@ func (lt *logTable) noteOf(s *cluster.ServerView, conflict raft.Index) logNote {
 	case !starred(s) || lt.Options.hidesRoles() || mine == nil || isCommitted(v, s, last):
 	case !s.Quorum:
 		return logNote{"waits for a majority", "no majority", true}
-	case mine.Term < s.Raft.Term && rule.GuaranteesHold(v): // section 5.4.2
+	case mine.Term < s.Raft.Term && rule.GuaranteesHold(v) && !lt.Options.hidesTerms(): // section 5.4.2
 		return logNote{long: t.begin().str("needs an entry of term ").num(uint64(s.Raft.Term)).str(" to commit").end()}
 	}
 	for i := min(lt.to, rowEnd(s)); i >= lt.from && !loaded(v); i-- {

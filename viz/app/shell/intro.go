@@ -24,8 +24,17 @@ func (s *Shell) introLink() ui.Button {
 		return ui.Button{}
 	}
 	return ui.Button{
-		ID: s.on(introID, openListed{due, savedStep}), Label: "New to Raft? Start here",
+		ID: s.on(introID, openDue{}), Label: "New to Raft? Start here",
 		Kind: ui.Link, Strong: true, Icon: draw.IconChevronRight, IconAfter: true,
+	}
+}
+
+// openDue opens the lesson that is due.
+type openDue struct{}
+
+func (openDue) apply(m *model) {
+	if due := m.library.DueLesson(&m.course); due != nil {
+		openListed{due, savedStep}.apply(m)
 	}
 }
 
