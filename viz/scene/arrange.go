@@ -21,7 +21,8 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options) {
 	g.shared = deck{}
 	largest := cardForms[0].most
 	clientsHaveRoom := shared > 0 || len(g.sides) == 1 && o.Glide != nil && o.Glide.KeepClientRoom
-	if clientsHaveRoom && (o.Narrow || box.W < o.pt(420)) {
+	inRow := o.Narrow && !o.hidesLogs() || box.W < o.pt(420)
+	if clientsHaveRoom && inRow {
 		row := draw.Rect{X: box.X + o.pt(8), Y: box.Y + 3, W: box.W - o.pt(16), H: max(box.H*0.15, o.pt(24))}
 		g.shared = o.deal(shared, row, true)
 		if o.hidesTools() { // a cue has room beside the card
@@ -31,6 +32,9 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options) {
 		box.Y, box.H = box.Y+taken, max(box.H-taken, 0)
 	} else if clientsHaveRoom {
 		head := o.pt(54)
+		if o.closeUp() { // it has no heading
+			head = 0
+		}
 		cutLeft(&box, o.pt(15))
 		g.shared = o.deal(shared, draw.Rect{X: box.X, Y: box.Y + head, W: box.W * 0.3, H: box.H - head - o.pt(6)}, false)
 		cutLeft(&box, max(g.shared.rect.W, min(box.W*0.3, o.pt(largest.X)))+max(box.W*0.045, o.pt(12)))
@@ -129,6 +133,9 @@ func (g *Geometry) arrangeIslands(o *Options, box draw.Rect, most float32) {
 		}
 		// Among equals, an island's area follows its number of servers.
 		off := share - (float32(g.sides[0].servers)+0.3)/(float32(len(g.servers))+0.3*float32(len(g.sides)))
+		if o.closeUp() { // a cue needs room in the larger one
+			off *= 3
+		}
 		return worth * g.Radius * (1 - 0.1*off*off)
 	}
 	var best struct {
@@ -148,6 +155,7 @@ func (g *Geometry) arrangeIslands(o *Options, box draw.Rect, most float32) {
 	twins := others == 1 && g.sides[0].servers == g.sides[1].servers && g.sides[0].clients == g.sides[1].clients
 	if twins && o.hidesLogs() {
 		best.share = 0.5
+		best.left = box.W > box.H
 	}
 	divide(best.share, best.columns, best.left)
 }

@@ -13,6 +13,12 @@ func (o *Options) closeUpType(area draw.Rect) float32 {
 	return o.pt(max(min(area.W/o.pt(600), area.H/o.pt(320), most), 1))
 }
 
+// closeUpLogType returns the scale of the logs of n servers in a close-up.
+func (o *Options) closeUpLogType(area draw.Rect, n int) float32 {
+	const most = 1.25
+	return o.pt(max(min(area.W/o.pt(530), area.H/o.pt(90+85*float32(n)), most), 1))
+}
+
 // closeUpRadius returns the largest radius of the servers in a close-up. A ring leaves room for a
 // button in its middle.
 func (g *Geometry) closeUpRadius() float32 {

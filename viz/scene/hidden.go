@@ -164,6 +164,11 @@ func (st *stage) showsMessage(m *cluster.MessageView) bool {
 	return false
 }
 
+func isHeartbeat(m *cluster.MessageView) bool {
+	q, ok := m.Payload.(*raft.AppendEntries)
+	return ok && len(q.Entries) == 0
+}
+
 // firstOperation returns the first entry of a request that has a client's operation, or nil.
 func (st *stage) firstOperation(q *raft.AppendEntries) *raft.Entry {
 	for i := range q.Entries {

@@ -124,6 +124,9 @@ func (lt *logTable) arrange(area draw.Rect, scroll LogScroll) {
 		rowBeforeLegend = lt.pt(35)
 	}
 	foot := lt.pt(legendLine) * float32(min(max(int((area.H-head-rowBeforeLegend*n)/lt.pt(legendLine)), 0), 2))
+	if lt.Options.hidesTools() && lt.Options.Narrow {
+		foot = min(foot, lt.pt(legendLine))
+	}
 	if len(v.Verdict.Violations) > 0 && area.H-head-lt.pt(15)*n >= lt.pt(legendLine) {
 		foot = max(foot, lt.pt(legendLine))
 	}

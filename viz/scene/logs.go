@@ -30,6 +30,9 @@ func (f *Frame) Logs(area draw.Rect, scroll LogScroll) LogGrid {
 func (lt *logTable) draw(area draw.Rect, scroll LogScroll) LogGrid {
 	v := lt.View
 	lt.Tree.Add(ui.Node{ID: "logs", Role: ui.RoleGroup, Label: "Logs", Rect: area})
+	if lt.Options.hidesTools() {
+		lt.Options.Type = lt.Options.closeUpLogType(area, len(v.Servers))
+	}
 	if lt.arrange(area, scroll); lt.Rows == 0 {
 		return lt.LogGrid
 	}
@@ -276,7 +279,7 @@ func (lt *logTable) logRow(s *cluster.ServerView, conflict raft.Index, note logN
 	if last > lt.to { // the log continues
 		draw.Chevron(lt.List, draw.Point{X: lt.x(lt.to+1) + lt.pt(2), Y: y + lt.high/2}, lt.pt(4), draw.Point{X: 1}, th.Dim)
 	}
-	if i := s.Raft.Commit; s.Up && i > 0 && i >= lt.from-1 && i <= lt.to && last >= lt.from {
+	if i := s.Raft.Commit; s.Up && i > 0 && i >= lt.from-1 && i <= lt.to && last >= lt.from && !lt.Options.hidesTools() {
 		w, over := min(max(lt.gap-lt.pt(1.5), lt.pt(2)), lt.pt(4)), min(lt.pt(3), (lt.row-lt.high)/2-0.5)
 		lt.List.Rect(draw.Rect{X: lt.x(i+1) - (lt.gap+w)/2, Y: y - over, W: w, H: lt.high + 2*over}, w/2, th.Text)
 	}

@@ -212,11 +212,12 @@ func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
 	case len(beads) > 0:
 		st.trail(g, &w, at.tail, color)
 		st.beads(g, &w, &at, beads, r)
+	case st.Options.simplified() && isHeartbeat(m): // a beginner must notice it
+		st.trail(g, &w, at.head, color)
+		st.List.Circle(at.p, 4*u, color, 0, 0)
 	case st.routine(m) && !picked:
 		st.List.Circle(at.p, 3*u, color.Fade(0.5), 0, 0)
-		if !st.Options.simplified() { // a beginner needs its name
-			return
-		}
+		return
 	default:
 		st.trail(g, &w, at.head, color)
 		st.glyph(m, at.p, at.d, u, color)

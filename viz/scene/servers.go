@@ -108,7 +108,11 @@ func roleWord(s *cluster.ServerView) string {
 
 // showsRole reports whether a disc of radius r has room for the role.
 func (st *stage) showsRole(s *cluster.ServerView, r float32) bool {
-	return r >= st.pt(roomForRole) && st.width(roleWord(s), draw.Sans, st.discText(r)) <= 1.7*r
+	least := float32(roomForRole)
+	if st.Options.hidesTerms() { // the role takes the line of the term
+		least = roomForTerm
+	}
+	return r >= st.pt(least) && st.width(roleWord(s), draw.Sans, st.discText(r)) <= 1.7*r
 }
 
 // discText returns the font size of the role and the term in a disc of radius r, at scale 1.

@@ -22,6 +22,9 @@ func (o *Options) Split(area draw.Rect, n int) (cluster, logs draw.Rect) {
 	}
 	least := min(o.pt(22+17*float32(n)), area.H*0.5) // the logs matter more than the ring
 	height := max(min(o.pt(24+44*float32(n)), area.H*0.33), least)
+	if o.hidesTools() { // a beginner needs the word "term" in each cell
+		height = max(height, min(o.pt(48+42*float32(n)), area.H*0.4))
+	}
 	if o.LogsFirst {
 		height = max(height, min(o.pt(24+48*float32(n)), area.H*0.6, area.H-o.pt(leastClusterHeight)))
 	}

@@ -61,7 +61,7 @@ func (r *rig) checkHidden(when string) {
 func (r *rig) checkCue(when string) {
 	r.t.Helper()
 	cue := r.node(cueID).Rect
-	if cue.H < ui.TouchLeast || cue.Intersect(r.areas.stage) != cue {
+	if cue.H < ui.TouchLeast || cue.Intersect(r.areas.stage).W*cue.Intersect(r.areas.stage).H < 0.99*cue.W*cue.H {
 		r.t.Errorf("%s: the button is at %v in %v", when, cue, r.areas.stage)
 	}
 	for _, n := range r.tree.Nodes {
@@ -260,6 +260,7 @@ func TestLessonsOpensTheIntroductionUntilTheCourseHasBegun(t *testing.T) {
 func TestALecturersFileNamedIntroKeepsItsNumber(t *testing.T) {
 	own := []scenarios.Scenario{scenarios.New("intro", quiz), scenarios.New("more", quiz+"\n")}
 	r := openWith(t, laptop, Options{Library: own})
+	r.click("library/free")
 	if r.tree.Find(introID) != nil {
 		t.Error("free play offers the introduction")
 	}

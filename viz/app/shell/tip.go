@@ -66,7 +66,10 @@ func (m *model) lessonOffer() widget.Item {
 	if due == nil || m.embedded || m.scripted() {
 		return widget.Item{}
 	}
-	return widget.Item{Label: "Lesson " + strconv.Itoa(m.library.LessonNumber(due.Name)), Intent: openListed{due, savedStep}}
+	if m.library.IsIntro(due) {
+		return widget.Item{Label: "Intro", Intent: openDue{}}
+	}
+	return widget.Item{Label: "Lesson " + strconv.Itoa(m.library.LessonNumber(due.Name)), Intent: openDue{}}
 }
 
 // explainsAlarm reports whether the tip describes the violation that stopped the run.

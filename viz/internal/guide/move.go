@@ -64,7 +64,7 @@ func (g *Guide) Pass(d time.Duration) bool {
 	p, stop := g.player, g.destination
 	switch {
 	case g.OnTheWay():
-		d = max(d, g.pace)
+		d = max(d, g.leastPace())
 	case g.TaskOpen():
 		g.passInTask(p.View.Now.Add(d))
 		return true

@@ -2,11 +2,13 @@ package guide
 
 import (
 	"slices"
+	"time"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/playback"
 )
 
 // staged reports whether a stop depends on a "hide" or a "press".
@@ -29,6 +31,38 @@ func (g *Guide) Hidden() script.Parts {
 		return g.stops[g.destination].Hidden
 	}
 	return g.stops[g.Following()].Hidden
+}
+
+// leastPace returns the least virtual time of a tick on the way to a stop. While parts are hidden, no
+// caption tells what happens. So the run hurries through its waits, and leaves time to follow each message
+// that has an effect.
+func (g *Guide) leastPace() time.Duration {
+	const ticksPerHop = playback.TicksPerSecond / 2
+	v := &g.player.View
+	switch {
+	case g.Hidden() == 0:
+		return g.pace
+	case slices.ContainsFunc(v.InFlight, func(m cluster.MessageView) bool { return hasEffect(v, &m) }):
+		return min(g.pace, max(v.Network.MaxLatency/ticksPerHop, g.pace/4))
+	}
+	return g.pace * 2
+}
+
+// hasEffect reports whether a message is more than a heartbeat or an acknowledgement, and can arrive.
+func hasEffect(v *cluster.View, m *cluster.MessageView) bool {
+	if slices.ContainsFunc(v.Network.Cuts, func(c cluster.CutView) bool { return c.From == m.From && c.To == m.To }) {
+		return false
+	}
+	if to := v.Server(m.To.Server); to != nil && !to.Up && m.From.Client == 0 {
+		return false
+	}
+	switch q := m.Payload.(type) {
+	case *raft.AppendEntries:
+		return len(q.Entries) > 0
+	case *raft.AppendEntriesReply:
+		return !q.Success
+	}
+	return true
 }
 
 // Cue returns the action that the scenario hands to the user at the playhead, or nil. Its button does

@@ -96,17 +96,18 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 	})
 	in.drawButtons(c, buttons)
 	if in.onlySentence() {
+		widget.CutLeft(&foot, in.drawOffer(c, foot))
 		foot.W -= in.drawNote(c, foot)
 		foot.W -= in.links(c, foot, true)
 	}
 	in.drawNotice(c, foot)
-	in.drawOffer(c, foot)
 }
 
-// drawOffer draws the offered link at the left of the foot line. Its target grows towards the text.
-func (in *In) drawOffer(c widget.Surface, foot draw.Rect) {
-	if in.Offer.ID == "" || in.Notice.ID != "" || !in.onlySentence() {
-		return
+// drawOffer draws the offered link at the left of the foot line, and returns the width that it takes.
+// Its target grows towards the text.
+func (in *In) drawOffer(c widget.Surface, foot draw.Rect) (width float32) {
+	if in.Offer.ID == "" || in.Notice.ID != "" {
+		return 0
 	}
 	usual := c.Type
 	c.Type = offerType * in.Scale / ui.SizeBody
@@ -116,6 +117,7 @@ func (in *In) drawOffer(c widget.Surface, foot draw.Rect) {
 	target := &c.Tree.Find(in.Offer.ID).Rect
 	target.H = c.RowHeight()
 	target.Y = at.Y + at.H - target.H
+	return at.W - linkPadding
 }
 
 // The measures of links, in points.
@@ -148,13 +150,14 @@ func (in *In) links(c widget.Surface, r draw.Rect, paint bool) (width float32) {
 	return width
 }
 
-// drawNote draws the note at the right of a line, and returns its width. On a phone, the notice has
-// priority.
+// drawNote draws the note at the right of a line, and returns its width. On a phone, the notice and
+// the offer have priority.
 func (in *In) drawNote(c widget.Surface, r draw.Rect) (width float32) {
-	if in.Note.ID == "" || in.Narrow && in.Notice.ID != "" {
+	width = c.Width(draw.Sans, ui.SizeSmall, in.Note.Label)
+	if in.Note.ID == "" || in.Narrow && in.Notice.ID != "" || width > r.W {
 		return 0
 	}
-	at := widget.CutRight(&r, c.Width(draw.Sans, ui.SizeSmall, in.Note.Label))
+	at := widget.CutRight(&r, width)
 	c.Text(draw.Point{X: at.X, Y: at.Center().Y}, in.Note.Label, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
 	c.Add(ui.Node{ID: in.Note.ID, Role: ui.RoleText, Label: in.Note.Label, Rect: at})
 	return in.noteWidth(c)

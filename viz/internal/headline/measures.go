@@ -31,8 +31,10 @@ func (in *In) measures() measures {
 		return measures{margin: 14, gap: 3, big: 16, small: 13, room: 55, body: 13, foot: 16}
 	case phone && in.part == squeezed:
 		return measures{margin: 14, gap: 2, small: 13, largest: 15, least: 12, body: 13}
+	case phone && in.Bare && in.Low:
+		return measures{margin: 14, gap: 3, big: 17, small: 13, room: 50, body: 13, foot: 16}
 	case phone && in.Bare:
-		return measures{margin: 14, gap: 5, big: 17, small: 13, room: 74, body: 13, foot: 16}
+		return measures{margin: 14, gap: 5, big: 17, small: 13, room: 78, body: 13, foot: 16}
 	case phone:
 		return measures{margin: 14, gap: 3, big: 15, small: 13, largest: 19, least: 13, room: 62, body: 13, foot: 16}
 	case in.part == squeezed:
