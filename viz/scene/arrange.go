@@ -155,7 +155,7 @@ func (g *Geometry) arrangeIslands(o *Options, box draw.Rect, most float32) {
 	twins := others == 1 && g.sides[0].servers == g.sides[1].servers && g.sides[0].clients == g.sides[1].clients
 	if twins && o.hidesLogs() {
 		best.share = 0.5
-		best.left = box.W > box.H
+		best.left = best.left || box.W > 1.5*box.H
 	}
 	divide(best.share, best.columns, best.left)
 }

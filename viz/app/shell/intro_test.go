@@ -197,6 +197,21 @@ func TestAnExperimentShowsEverythingUntilTheWayBack(t *testing.T) {
 	}
 }
 
+func TestACueIsTheOnlyHighlightInAnyFileAndInAnEmbed(t *testing.T) {
+	own := open(t, laptop)
+	own.Apply(Open{"own.txt", "workload none\nat 1s note One\nat 1.1s press Stop it\nat 1.1s crash s2\nat 1.2s note Two\n"})
+	own.Apply(toStop(0))
+	own.restsAt(0)
+	embed := open(t, laptop)
+	embed.OpenAddress("open=intro&embed", true)
+	embed.restsAt(1)
+	for _, r := range []*rig{own, embed} {
+		if got := r.highlighted(); !slices.Equal(got, []string{cueID}) {
+			t.Errorf("%s: %q are highlighted", r.name, got)
+		}
+	}
+}
+
 func TestALinkKeepsHideAndPress(t *testing.T) {
 	const file = "servers 3\nworkload none\nat 0s hide logs tools\nat 1s note One\nat 1.1s press Stop it\nat 1.1s crash s2\nat 1.2s note Two\n"
 	r := open(t, laptop)

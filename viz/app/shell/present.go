@@ -151,7 +151,9 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 	praise, task := s.guide.Task()
 	if s.embedded {
 		play.IconOnly = false
-		play.Kind = ui.Primary
+		if !s.showsCue() {
+			play.Kind = ui.Primary
+		}
 		play.Key = ""
 		play.Disabled = s.player.AtQuestion()
 		if s.guide.Active() && !s.player.Playing && !s.guide.Strayed() && !task {

@@ -88,7 +88,7 @@ func (m *model) proposedNode() string {
 // highlight highlights a button if the sentence proposes it, and no task or card has its own step.
 func (s *Shell) highlight(b *ui.Button) {
 	_, task := s.guide.Task()
-	cardHasStep := slices.ContainsFunc(s.headlineIn.Buttons, func(b ui.Button) bool { return b.Kind == ui.Primary })
+	cardHasStep := s.showsCue() || slices.ContainsFunc(s.headlineIn.Buttons, func(b ui.Button) bool { return b.Kind == ui.Primary })
 	examHidesSentence := s.showsOutlook() || s.invitesQuestions()
 	if !task && !cardHasStep && !examHidesSentence && b.ID == s.proposed {
 		b.Kind = ui.Primary

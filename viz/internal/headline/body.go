@@ -10,10 +10,17 @@ import (
 	"raftarium/viz/ui"
 )
 
+// longestBareLine is the width of a bare card's text, at scale 1. Two lines are easier to read than one
+// across the whole window.
+const longestBareLine = 1100
+
 // body returns the height of the texts and choices at the width of r. With paint, it draws them from
 // the top of r.
 func (in *In) body(c widget.Surface, r draw.Rect, paint bool) float32 {
 	k, top := in.measures(), r.Y
+	if in.Bare && !in.Hall {
+		r.W = min(r.W, longestBareLine*in.Scale)
+	}
 	paragraph := func(id, text string, font draw.Font, size float32, color draw.Color) {
 		r.H = c.ParagraphHeight(r.W, text, font, size)
 		if paint {
