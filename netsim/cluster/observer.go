@@ -28,11 +28,13 @@ type observer struct {
 	completed   []Completion
 	lostReply   LostReply
 
-	// Data for views. service, lost and overwritten need Options.Narrate.
-	service     ServiceView
-	lost        []netsim.Flight                // recently lost messages, oldest first
-	overwritten [script.MaxServers]overwritten // by ID-1
-	duplicate   [script.MaxClients]uint64      // sequence number of the last suppressed duplicate, by ID-1
+	// Data for views. All but duplicate need Options.Narrate.
+	service       ServiceView
+	lost          []netsim.Flight                // recently lost messages, oldest first
+	overwritten   [script.MaxServers]overwritten // by ID-1
+	lastOverwrite [script.MaxServers]Overwrite   // by ID-1
+	refusals      [script.MaxServers]Refusal     // by ID-1
+	duplicate     [script.MaxClients]uint64      // sequence number of the last suppressed duplicate, by ID-1
 
 	unevenLatency     bool // see NetworkView.Uneven
 	brokenAssumptions bool // see View.BrokenAssumptions
@@ -143,6 +145,7 @@ func (o *observer) assumptionBroken() { o.brokenAssumptions = true }
 
 // restarting reports a server's disk before the current action starts it.
 func (o *observer) restarting(s *server) {
+	o.forgetRefusals(s.id)
 	o.action.Says, o.action.Term, o.action.Index = narration.SaysRestart, s.disk.state.Term, s.disk.last()
 }
 
@@ -234,6 +237,7 @@ func (o *observer) delivering(s *server, from raft.ID, m raft.Message) {
 func (o *observer) delivered(s *server, from raft.ID, m raft.Message) {
 	if o.narrator != nil {
 		o.narrator.Delivered(s.forNarration(), from, m)
+		o.keepRefusal(s, from, m)
 	}
 }
 
@@ -275,7 +279,11 @@ func (o *observer) storing(s *server, sv *raft.Save) {
 }
 
 func (o *observer) keepOverwritten(s *server, sv *raft.Save) {
-	o.overwritten[s.id-1] = o.overwritten[s.id-1].after(&s.disk, sv)
+	list, from := o.overwritten[s.id-1].after(&s.disk, sv)
+	o.overwritten[s.id-1] = list
+	if from > 0 {
+		o.lastOverwrite[s.id-1] = Overwrite{Event: o.w.event, From: from}
+	}
 }
 
 // writeTorn reports a crash during a write: see World.tearWrite.

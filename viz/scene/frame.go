@@ -13,6 +13,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -54,6 +55,8 @@ type Options struct {
 	Asking bool
 	// Whole narrows the cells so that short logs show from index 1.
 	Whole bool
+	// Lesson widens the cells of short logs, keeps the subject's column in view, and explains refusals.
+	Lesson bool
 	// LogsFirst gives the logs most of the room, because they are the subject: see [Options.Split].
 	LogsFirst bool
 	// Answer, if not nil, makes the logs those of an exam question. In place of the other columns, each
@@ -65,6 +68,10 @@ type Options struct {
 	Key string
 	// Still keeps the columns of the logs as they are if the leader is selected.
 	Still bool
+	// Hidden has the parts that a lesson has not introduced yet. The drawing and the tree omit them.
+	Hidden script.Parts
+	// Cue is the button for the next action of a lesson.
+	Cue Cue
 }
 
 // Frame draws one picture. Set the exported fields and call the method of each part with its area.
@@ -99,6 +106,11 @@ func (f *Frame) memory() *Scratch {
 func (f *Frame) canvas() *canvas {
 	cv := &f.memory().canvas
 	cv.Options, cv.List, cv.Tree, cv.theme = f.Options, f.List, f.Tree, cmp.Or(f.Options.Theme, &ui.Dark)
+	if f.Options.hidesRoles() {
+		cv.plain = *cv.theme
+		cv.plain.OneTermColor = true
+		cv.theme = &cv.plain
+	}
 	return cv
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 	"unicode/utf8"
 
 	"raftarium/kv"
@@ -84,7 +85,11 @@ func (lt *logTable) logCell(s *cluster.ServerView, i raft.Index, conflicts bool,
 	th, t, e := lt.theme, &lt.texts, s.Raft.Entry(i)
 	whole, old, repeat := lt.span(i, i, y), overwritten(s, i), repeatAt(lt.View, s, i)
 	r, label, ink := whole, lt.cellLabel(e), th.Text
-	if old != nil && (overwriteIsRecent(s) || i == lt.Options.Subject.Index) {
+	switch {
+	case old == nil:
+	case i == lt.wide:
+		r = lt.replacement(old, whole)
+	case overwriteIsRecent(s) || i == lt.Options.Subject.Index:
 		r = lt.shareCell(old, e, whole)
 	}
 	switch {
@@ -112,7 +117,11 @@ func (lt *logTable) logCell(s *cluster.ServerView, i raft.Index, conflicts bool,
 	if e.Kind == raft.EntryConfig {
 		entry.text = t.configWords(e.Data)
 	}
-	switch t.begin().str(entry.text).str(", term ").num(uint64(e.Term)); {
+	t.begin().str(entry.text)
+	if !lt.Options.hidesTerms() {
+		t.str(", term ").num(uint64(e.Term))
+	}
+	switch {
 	case s.Up && i <= s.Raft.Commit:
 		t.str(", committed")
 	case lt.Options.Asking:
@@ -129,7 +138,10 @@ func (lt *logTable) logCell(s *cluster.ServerView, i raft.Index, conflicts bool,
 		t.str(", not on disk")
 	}
 	if old != nil {
-		t.str(", replaced ").str(lt.cell(old)).str(" of term ").num(uint64(old.Term))
+		t.str(", replaced ").str(lt.cell(old))
+		if !lt.Options.hidesTerms() {
+			t.str(" of term ").num(uint64(old.Term))
+		}
 	}
 	if repeat != nil {
 		t.str(", ").repeat(repeat)
@@ -150,7 +162,9 @@ func (lt *logTable) runs(s *cluster.ServerView, from, to, conflict raft.Index, y
 		}
 		r := lt.span(from, i, y)
 		ink := lt.cellBox(s, i, conflict > 0 && i >= conflict, r)
-		lt.firstFit(r.Inset(lt.pt(1)), draw.Sans, ink, lt.texts.begin().str("term ").num(uint64(term)).end(), lt.termText(term))
+		if !lt.Options.hidesTerms() {
+			lt.firstFit(r.Inset(lt.pt(1)), draw.Sans, ink, lt.texts.begin().str("term ").num(uint64(term)).end(), lt.termText(term))
+		}
 		from = i + 1
 	}
 }
@@ -158,6 +172,10 @@ func (lt *logTable) runs(s *cluster.ServerView, from, to, conflict raft.Index, y
 // cellTexts writes the label of an entry above its term, or beside it in a low cell. A cell without
 // room for both has only the term.
 func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw.Color) {
+	if lt.Options.hidesTerms() {
+		lt.labelAlone(r, label, ink)
+		return
+	}
 	term, room, c := lt.termText(e.Term), r.W-lt.pt(5), r.Center()
 	size := min(max(float32(int(min(r.H*0.42, r.W*0.55)/lt.pt(1))), sizeNote), 24)
 	stacked, word := r.H >= lt.pt(stackedHigh), lt.texts.begin().str("term ").str(term).end()
@@ -173,7 +191,7 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		font, size = draw.Sans, min(size, sizeBody)
 	}
 	if utf8.RuneCountInString(label) > 2 {
-		size = min(size, 15)
+		size = min(size, lt.largestLabel(r))
 	}
 	switch {
 	case room < lt.pt(10) || loaded(lt.View) && room < lt.pt(40): // few labels would fit
@@ -190,10 +208,13 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 			label = start
 			break
 		}
-		// A label without its end, or with only a few letters, would tell nothing.
+		// A few letters from the end of a label would tell nothing.
 		short := lt.fitCell(narrow, font, sizeNote, room)
 		if short != narrow.text && room < lt.pt(34) {
 			short = ""
+		}
+		if short == "" {
+			short = lt.firstLetter(e, room)
 		}
 		label = short
 	}
@@ -221,6 +242,34 @@ func (lt *logTable) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw
 		lt.List.Line(ink.Fade(0.45), 1, draw.Point{X: x, Y: r.Y + lt.pt(3)}, draw.Point{X: x, Y: r.Y + r.H - lt.pt(3)})
 	}
 	lt.text(draw.Point{X: r.X + r.W - lt.pt(3), Y: c.Y}, term, draw.Sans, sizeNote, draw.Right, ink)
+}
+
+// largestLabel returns the largest font size of a command in a cell. Only a lesson has cells that are
+// wide enough for more than the usual size.
+func (lt *logTable) largestLabel(r draw.Rect) float32 {
+	if lt.Options.Lesson && r.W >= lt.pt(76) {
+		return 19
+	}
+	return 15
+}
+
+// firstLetter returns the first letter of the value that an entry writes, with an ellipsis if the value
+// goes on and both fit a width. It returns "" for another entry, and under load, whose values begin alike.
+func (lt *logTable) firstLetter(e *raft.Entry, w float32) string {
+	op := lt.decoded(e).command
+	value := strings.TrimSpace(headBytes(op.Value))
+	if op.Kind == kv.Get || value == "" || loaded(lt.View) {
+		return ""
+	}
+	_, n := utf8.DecodeRuneInString(value)
+	letter := value[:n]
+	if longer := lt.texts.begin().str(letter).str(text.Ellipsis).end(); n < len(value) && lt.width(longer, draw.Sans, sizeNote) <= w {
+		return longer
+	}
+	if lt.width(letter, draw.Sans, sizeNote) > w {
+		return ""
+	}
+	return letter
 }
 
 // startOfPut shortens the label of a Put at its end. It returns "" for another entry, if too little of
@@ -354,6 +403,9 @@ func (lt *logTable) struck(e *raft.Entry, r draw.Rect) {
 // the command. The term takes its place only if there is none, or if it does not fit.
 func (lt *logTable) struckPart(e *raft.Entry, r draw.Rect) {
 	ink, term := lt.struckInk(e), lt.termText(e.Term)
+	if lt.Options.hidesTerms() {
+		term = ""
+	}
 	if label := lt.cellLabel(e); label == "" {
 		lt.firstFit(r, draw.SansBold, ink, term)
 	} else {

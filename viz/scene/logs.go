@@ -30,6 +30,9 @@ func (f *Frame) Logs(area draw.Rect, scroll LogScroll) LogGrid {
 func (lt *logTable) draw(area draw.Rect, scroll LogScroll) LogGrid {
 	v := lt.View
 	lt.Tree.Add(ui.Node{ID: "logs", Role: ui.RoleGroup, Label: "Logs", Rect: area})
+	if lt.Options.hidesTools() {
+		lt.Options.Type = lt.Options.closeUpLogType(area, len(v.Servers))
+	}
 	if lt.arrange(area, scroll); lt.Rows == 0 {
 		return lt.LogGrid
 	}
@@ -125,8 +128,8 @@ func (lt *logTable) heading(r draw.Rect) {
 }
 
 func (lt *logTable) columnTitle(c int, w float32) string {
-	if c != columnState {
-		return [...]string{"commit", "match", "next"}[c]
+	if c == columnCommit {
+		return "commit"
 	}
 	if lt.members {
 		return "voters"
@@ -166,7 +169,7 @@ func (lt *logTable) serverRow(s *cluster.ServerView, y float32) {
 	name, star := t.begin().server(s.ID).end(), lt.pt(size*0.4)
 	nameSize := lt.shrunk("S00"[:len(name)], draw.SansBold, size, lt.Cells.X-lt.left-2*star-lt.pt(8))
 	lt.text(draw.Point{X: lt.left, Y: middle}, name, draw.SansBold, nameSize, draw.Left, ink)
-	if starred(s) {
+	if starred(s) && !lt.Options.hidesRoles() {
 		draw.Star(lt.List, draw.Point{X: lt.left + lt.width(name, draw.SansBold, nameSize) + star + lt.pt(3), Y: middle}, star, lt.ink(th.Term(s.Raft.Term)))
 	}
 
@@ -184,8 +187,11 @@ func (lt *logTable) serverRow(s *cluster.ServerView, y float32) {
 			}
 		}
 	}
-	lt.rowNodes(s, name, note, &values, y)
+	why := lt.reasonOf(s)
+	lt.rowNodes(s, name, note, why, &values, y)
 	lt.logRow(s, conflict, note, y)
+	lt.progress(s, y)
+	lt.drawReason(why, y)
 	lt.vote(s, y)
 }
 
@@ -193,15 +199,6 @@ func (lt *logTable) serverRow(s *cluster.ServerView, y float32) {
 func (lt *logTable) columnValue(c int, s *cluster.ServerView) (text string, known bool) {
 	t := lt.texts.begin()
 	switch {
-	case c == columnMatch || c == columnNext:
-		k := slices.IndexFunc(lt.seer.Raft.Peers, func(p raft.PeerStatus) bool { return p.ID == s.ID })
-		if k < 0 {
-			return "", false
-		}
-		if c == columnMatch {
-			return t.num(uint64(lt.seer.Raft.Peers[k].Match)).end(), true
-		}
-		return t.num(uint64(lt.seer.Raft.Peers[k].Next)).end(), true
 	case c == columnState && lt.members && len(s.Raft.Config.Voters) > 0:
 		return lt.fitEnds(lt.voters(s), draw.SansBold, sizeNote, lt.columns[c].w), true
 	case !s.Up || c == columnState && lt.members:
@@ -227,17 +224,17 @@ func (lt *logTable) voters(s *cluster.ServerView) string {
 }
 
 // rowNodes adds a server's row and its heading to the tree. The heading has the values of the columns.
-func (lt *logTable) rowNodes(s *cluster.ServerView, name string, note logNote, values *[columnState + 1]string, y float32) {
+func (lt *logTable) rowNodes(s *cluster.ServerView, name string, note logNote, why reason, values *[columnState + 1]string, y float32) {
 	t, r := &lt.texts, draw.Rect{X: lt.left, Y: y, W: lt.right - lt.left, H: lt.row}
 	lt.Tree.Add(ui.Node{ID: t.begin().str("logs/").num(uint64(s.ID)).end(), Role: ui.RoleRow, Label: name, Rect: r})
 	id := t.begin().str("log/").num(uint64(s.ID)).end()
-	t.begin().str(role(s))
+	t.begin().str(lt.Options.spokenRole(s))
 	if values[columnCommit] != "" {
 		t.str(", commit index ").str(values[columnCommit])
 	}
 	t.str(", last index ").num(uint64(s.Raft.Last()))
-	if values[columnMatch] != "" {
-		t.str(", matchIndex ").str(values[columnMatch]).str(", nextIndex ").str(values[columnNext])
+	if p := lt.progressOf(s); p != nil {
+		t.str(", matchIndex ").num(uint64(p.Match)).str(", nextIndex ").num(uint64(p.Next))
 	}
 	if state := values[columnState]; state != "" && lt.members {
 		t.str(", voters ").str(state)
@@ -246,6 +243,9 @@ func (lt *logTable) rowNodes(s *cluster.ServerView, name string, note logNote, v
 	}
 	if note.long != "" {
 		t.str(", ").str(note.long)
+	}
+	if why.title != "" {
+		t.str(". ").str(why.title).str(": ").str(why.full)
 	}
 	r.W = lt.Cells.X - lt.left
 	lt.Tree.Add(ui.Node{ID: id, Role: ui.RoleRowHeader, Label: name, Value: t.end(), Rect: r})
@@ -279,7 +279,7 @@ func (lt *logTable) logRow(s *cluster.ServerView, conflict raft.Index, note logN
 	if last > lt.to { // the log continues
 		draw.Chevron(lt.List, draw.Point{X: lt.x(lt.to+1) + lt.pt(2), Y: y + lt.high/2}, lt.pt(4), draw.Point{X: 1}, th.Dim)
 	}
-	if i := s.Raft.Commit; s.Up && i > 0 && i >= lt.from-1 && i <= lt.to && last >= lt.from {
+	if i := s.Raft.Commit; s.Up && i > 0 && i >= lt.from-1 && i <= lt.to && last >= lt.from && !lt.Options.hidesTools() {
 		w, over := min(max(lt.gap-lt.pt(1.5), lt.pt(2)), lt.pt(4)), min(lt.pt(3), (lt.row-lt.high)/2-0.5)
 		lt.List.Rect(draw.Rect{X: lt.x(i+1) - (lt.gap+w)/2, Y: y - over, W: w, H: lt.high + 2*over}, w/2, th.Text)
 	}

@@ -7,6 +7,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/pointing"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -100,22 +101,22 @@ type stopsRoom struct {
 
 // stopsLook has all that the height of the stops' cards depends on.
 type stopsLook struct {
-	first                   *lecture.Stop // identifies the list of stops
-	size                    draw.Point
-	width                   float32
-	presenting, touch, bars bool
+	first                         *lecture.Stop // identifies the list of stops
+	size                          draw.Point
+	width                         float32
+	presenting, touch, bars, bare bool
 }
 
 // tallestStop returns the height of the tallest card that the stops can show.
 func (s *Shell) tallestStop(width float32) float32 {
 	stops, room := s.guide.Stops(), &s.stopsRoom
-	look := stopsLook{&stops[0], s.size, width, s.presenting, s.ctx.Touch, s.readsInBar()}
+	look := stopsLook{&stops[0], s.size, width, s.presenting, s.ctx.Touch, s.readsInBar(), s.hidesTools()}
 	if look != room.stopsLook {
 		*room = stopsRoom{stopsLook: look}
 	}
 	for ; room.measured < len(stops); room.measured++ {
 		for _, v := range s.guide.Variants(room.measured) {
-			if !v.Acts || !narrow(s.size) { // see taskRoom
+			if !v.Acts || !narrow(s.size) && !look.bare { // see taskRoom; an action brings the tools back
 				room.height = max(room.height, s.variantHeight(&v, width))
 			}
 		}
@@ -156,6 +157,9 @@ func (m *model) needsTaskRoom() bool {
 func (s *Shell) variantHeight(v *guide.Variant, width float32) float32 {
 	c := headline.Card{Caption: v.Caption.Caption, Options: choiceButtons(v.Choices)}
 	c.Title = s.stopsTitle() + " · " + s.stopCount(v.Stop)
+	for _, m := range pointing.Mentions(s.forDevice(c.Text)) { // the run may have each of them by then
+		c.Chips = append(c.Chips, headline.Chip{From: m.From, To: m.To, Shape: headline.Follower})
+	}
 	var notice ui.Node
 	if v.Acts && !s.presenting {
 		notice.ID = "past"

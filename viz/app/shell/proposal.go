@@ -43,7 +43,7 @@ func (m *model) proposedControls() voice.Controls {
 		c.LoseReply = "More, then " + loseLabel
 	}
 	if due := m.library.DueLesson(&m.course); due != nil && !m.embedded {
-		c.Lesson = "Lessons for lesson " + strconv.Itoa(m.library.LessonNumber(due.Name))
+		c.Lesson = "Lessons for " + m.library.LessonName(due)
 		if m.phone {
 			c.Lesson = "the menu at the top, then Lessons"
 		}
@@ -71,9 +71,9 @@ func (m *model) proposedNode() string {
 			return "menu/program"
 		}
 		return command("tour").node
-	case voice.RepairNetwork, voice.SpeedUpDisks:
+	case voice.RepairNetwork:
 		return command("more").node
-	case voice.FreeDisks, voice.ResetDisks, voice.ResetLinks:
+	case voice.FreeDisks:
 		switch {
 		case !m.lacksKeys():
 		case m.drawer == drawerMore:
@@ -88,7 +88,7 @@ func (m *model) proposedNode() string {
 // highlight highlights a button if the sentence proposes it, and no task or card has its own step.
 func (s *Shell) highlight(b *ui.Button) {
 	_, task := s.guide.Task()
-	cardHasStep := slices.ContainsFunc(s.headlineIn.Buttons, func(b ui.Button) bool { return b.Kind == ui.Primary })
+	cardHasStep := s.showsCue() || slices.ContainsFunc(s.headlineIn.Buttons, func(b ui.Button) bool { return b.Kind == ui.Primary })
 	examHidesSentence := s.showsOutlook() || s.invitesQuestions()
 	if !task && !cardHasStep && !examHidesSentence && b.ID == s.proposed {
 		b.Kind = ui.Primary

@@ -4,8 +4,11 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/pointing"
 	"raftarium/viz/internal/voice"
 	"raftarium/viz/scene"
 )
@@ -34,6 +37,39 @@ func (s *Shell) pointAt(c *headline.Card, now voice.Sentence) {
 	}
 }
 
+// pointByWords gives the card of a stop the chips and the subject that its words name.
+func (s *Shell) pointByWords(c *headline.Card, now *guide.Caption) {
+	switch now.Kind {
+	case guide.Other:
+		return
+	case guide.Between:
+		c.Subject = pointing.BetweenStops(s.view)
+		return
+	}
+	c.Text = s.forDevice(c.Text)
+	for _, m := range pointing.Mentions(c.Text) {
+		switch server := s.view.Server(m.Server); {
+		case server == nil:
+		case server.Up && s.hiddenParts().Has(script.PartRoles):
+			c.Chips = append(c.Chips, headline.Chip{From: m.From, To: m.To, Shape: headline.Follower})
+		default:
+			c.Chips = append(c.Chips, headline.Chip{From: m.From, To: m.To, Shape: shapeOf(server), Term: server.Raft.Term})
+		}
+	}
+	stops := s.player.World.Stops()
+	switch now.Kind {
+	case guide.Note:
+		c.Subject = pointing.AtNote(c.Text, s.view, stops)
+	case guide.Task:
+		c.Subject = pointing.AtNote(c.Text, s.view, stops)
+		if !s.guide.At(now.Stop) { // the ring would jump to a server that the user restarts
+			c.Subject.Server = raft.None
+		}
+	case guide.Watching:
+		c.Subject = pointing.AfterQuestion(c.Text, s.view, stops)
+	}
+}
+
 // shapeOf returns the shape that a server has on the stage.
 func shapeOf(s *cluster.ServerView) headline.Shape {
 	switch {
@@ -47,10 +83,11 @@ func shapeOf(s *cluster.ServerView) headline.Shape {
 	return headline.Follower
 }
 
-// subject returns the things that the view of the cluster marks. A toast hides the sentence, and its
-// marks with it.
+// subject returns the things that the view of the cluster marks. A note also points at the logs beside
+// the service. A toast hides the sentence, and its marks with it.
 func (s *Shell) subject() scene.Subject {
-	if s.tab != tabCluster || s.headlineIn.Toast.Text != "" {
+	marks := s.tab == tabCluster || s.tab == tabKeys && s.guide.Pauses()
+	if !marks || s.headlineIn.Toast.Text != "" {
 		return scene.Subject{}
 	}
 	return s.headlineIn.Subject

@@ -6,7 +6,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/tips"
-	"raftarium/viz/internal/voice"
 	"raftarium/viz/internal/widget"
 )
 
@@ -24,7 +23,6 @@ func (m *model) tipsIn() tips.In {
 		Futures:     len(m.travel.Futures()),
 		Fire:        m.choices().FireLabel(),
 		Lesson:      m.lessonOffer(),
-		IsBlocked:   voice.IsBlocked,
 	}
 }
 
@@ -68,7 +66,10 @@ func (m *model) lessonOffer() widget.Item {
 	if due == nil || m.embedded || m.scripted() {
 		return widget.Item{}
 	}
-	return widget.Item{Label: "Lesson " + strconv.Itoa(m.library.LessonNumber(due.Name)), Intent: openListed{due, savedStep}}
+	if m.library.IsIntro(due) {
+		return widget.Item{Label: "Intro", Intent: openDue{}}
+	}
+	return widget.Item{Label: "Lesson " + strconv.Itoa(m.library.LessonNumber(due.Name)), Intent: openDue{}}
 }
 
 // explainsAlarm reports whether the tip describes the violation that stopped the run.
