@@ -3,8 +3,10 @@
 package live_test
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"io"
 	"log/slog"
 	"maps"
 	"slices"
@@ -23,7 +25,7 @@ import (
 func serveInProcess(t *testing.T, c live.ServerConfig) (stop func()) {
 	c.ElectionMin = 50 * time.Millisecond
 	c.ElectionMax = 400 * time.Millisecond
-	c.Logger = slog.New(slog.NewTextHandler(livetest.NewLog(t), nil))
+	c.Logger = cmp.Or(c.Logger, slog.New(slog.NewTextHandler(livetest.NewLog(t), nil)))
 	ctx, cancel := context.WithCancel(t.Context())
 	result := make(chan error)
 	go func() { result <- live.Serve(ctx, c) }()
@@ -82,4 +84,17 @@ func TestClientUsesEachOperationOfAServer(t *testing.T) {
 	if got := live.StoredCluster(first.Data, second.Data); !maps.Equal(got, map[raft.ID]string{2: addresses[2]}) {
 		t.Errorf("the folders have the members %v", got)
 	}
+}
+
+func TestServerWorksWhileItsLogIsBlocked(t *testing.T) {
+	unread, output := io.Pipe()
+	defer unread.Close()
+	address := livetest.Address(t)
+	serveInProcess(t, live.ServerConfig{
+		ID: 1, Cluster: map[raft.ID]string{1: address}, Data: t.TempDir(), Logger: slog.New(slog.NewTextHandler(output, nil)),
+	})
+	client, err := live.NewClient(live.ClientConfig{Cluster: []string{address}})
+	livetest.Must(t, err)
+	defer client.Close()
+	livetest.Must(t, client.Put(livetest.Context(t), "x", "a"))
 }

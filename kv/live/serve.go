@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"raftarium/kv/live/internal/driver"
+	"raftarium/kv/live/internal/logqueue"
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
 )
@@ -41,7 +42,8 @@ type ServerConfig struct {
 	Insecure bool
 	// Record keeps the inputs of the machines in the data folder, for a replay.
 	Record bool
-	// Logger receives the server's log. nil means [slog.Default].
+	// Logger receives the server's log. nil means [slog.Default]. The server never waits for it:
+	// if 1,024 records wait, it drops further ones, and logs their number later.
 	Logger *slog.Logger
 }
 
@@ -94,9 +96,11 @@ func Serve(ctx context.Context, c ServerConfig) error {
 	if err := c.Check(); err != nil {
 		return err
 	}
+	log, stopLog := logqueue.Start(cmp.Or(c.Logger, slog.Default()).With("server", c.ID.String()).Handler())
+	defer stopLog()
 	return driver.Run(ctx, driver.Config{
 		ID: c.ID, Cluster: maps.Clone(c.Cluster), Listen: c.Listen, Data: c.Data, Timing: c.timing(), Security: c.security(), Record: c.Record,
-		Log: cmp.Or(c.Logger, slog.Default()).With("server", c.ID.String()),
+		Log: slog.New(log),
 	})
 }
 

@@ -48,7 +48,7 @@ type Config struct {
 	Timing   raft.Timing
 	Security wire.Security
 	Record   bool
-	Log      *slog.Logger
+	Log      *slog.Logger // it must not block
 
 	// Tests use smaller limits, and inject faults.
 	sessions, minLog, maxStore int

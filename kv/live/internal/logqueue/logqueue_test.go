@@ -1,0 +1,76 @@
+package logqueue
+
+import (
+	"fmt"
+	"log/slog"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+// terminal collects lines. Its writes block until resume is closed.
+type terminal struct {
+	resume chan struct{}
+	lines  []string
+}
+
+func (o *terminal) Write(b []byte) (int, error) {
+	<-o.resume
+	_, withoutTime, _ := strings.Cut(strings.TrimSpace(string(b)), " ")
+	o.lines = append(o.lines, withoutTime)
+	return len(b), nil
+}
+
+// startBlocked returns a log whose output is blocked in its first line.
+func startBlocked() (log *slog.Logger, out *terminal, stop func()) {
+	out = &terminal{resume: make(chan struct{})}
+	h, stop := Start(slog.NewTextHandler(out, nil))
+	log = slog.New(h)
+	log.Info("first")
+	synctest.Wait()
+	return log, out, stop
+}
+
+func TestEachLineIsWrittenInOrderOrCounted(t *testing.T) {
+	for _, count := range []int{0, capacity, capacity + 1, 2 * capacity} {
+		synctest.Test(t, func(t *testing.T) {
+			log, out, stop := startBlocked()
+			want := []string{"level=INFO msg=first"}
+			for i := range count {
+				log.With("server", "s1").WithGroup("g").Info("waits", "n", i)
+				log.Debug("is not enabled")
+				if i < capacity {
+					want = append(want, fmt.Sprint("level=INFO msg=waits server=s1 g.n=", i))
+				}
+			}
+			if count > capacity {
+				want = append(want, fmt.Sprint(`level=WARN msg="dropped lines of this log, because its output was blocked" lines=`, count-capacity))
+			}
+			close(out.resume)
+			synctest.Wait()
+			log.Info("last")
+			stop()
+			want = append(want, "level=INFO msg=last")
+			if !slices.Equal(out.lines, want) {
+				t.Errorf("%d lines give %d, which end with %q", count, len(out.lines), out.lines[max(len(out.lines)-2, 0):])
+			}
+		})
+	}
+}
+
+func TestStopGivesUpOnABlockedOutput(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		log, out, stop := startBlocked()
+		log.Info("waits")
+		begun := time.Now()
+		stop()
+		waited := time.Since(begun)
+		close(out.resume)
+		synctest.Wait()
+		if waited != flushTimeout || len(out.lines) != 1 {
+			t.Errorf("stop took %v, and the output has %q", waited, out.lines)
+		}
+	})
+}
