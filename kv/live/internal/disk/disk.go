@@ -106,10 +106,10 @@ type Disk struct {
 
 // Open locks a data folder and verifies all its contents. It creates a missing folder.
 func Open(dir string) (*Disk, *Contents, error) {
-	if err := claim(dir); err != nil {
+	d := &Disk{dir: dir, lock: flock.New(filepath.Join(dir, lockName)), buffer: make([]byte, 0, bufferSize)}
+	if err := d.claim(); err != nil {
 		return nil, nil, err
 	}
-	d := &Disk{dir: dir, lock: flock.New(filepath.Join(dir, lockName)), buffer: make([]byte, 0, bufferSize)}
 	if ok, err := d.lock.TryLock(); err != nil {
 		return nil, nil, err
 	} else if !ok {
@@ -128,11 +128,12 @@ func Open(dir string) (*Disk, *Contents, error) {
 }
 
 // claim creates the folder, and refuses one with foreign files.
-func claim(dir string) error {
+func (d *Disk) claim() error {
+	dir := d.dir
 	if _, err := os.Stat(filepath.Join(dir, dbName)); err == nil {
 		return nil
 	}
-	if err := makeDir(filepath.Clean(dir)); err != nil {
+	if err := d.makeDir(filepath.Clean(dir)); err != nil {
 		return err
 	}
 	files, err := os.ReadDir(dir)
@@ -145,18 +146,21 @@ func claim(dir string) error {
 }
 
 // makeDir creates a folder and its parents durably.
-func makeDir(dir string) error {
+func (d *Disk) makeDir(dir string) error {
 	parent := filepath.Dir(dir)
 	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) || parent == dir {
 		return err
 	}
-	if err := makeDir(parent); err != nil {
+	if err := d.makeDir(parent); err != nil {
 		return err
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	return syncDir(parent)
+	if err := syncDir(parent); err != nil {
+		return d.writeError(err)
+	}
+	return nil
 }
 
 // rewrite replaces the database by a new one with the verified contents. After a killed
@@ -335,10 +339,18 @@ func (d *Disk) writeError(err error) error {
 		advice = "Its files were deleted, moved or replaced. Restart the server with the original files, or else replace it: see `raftarium kv member --help`"
 	case errors.Is(err, fs.ErrPermission):
 		advice = "Correct its permissions, then restart the server"
+	case cannotSync(err):
+		advice = "Its file system cannot make writes durable, as on some network shares. Use a folder on a local disk"
 	case lacksResources(err):
 		advice = "Raise the limits of open files and memory, then restart the server"
 	}
 	return fmt.Errorf("cannot write to the data folder %s: %w. %s", d.dir, err, advice)
+}
+
+// cannotSync reports whether an error means that the file system lacks an operation, such as the
+// sync of a folder.
+func cannotSync(err error) bool {
+	return errors.Is(err, syscall.EINVAL) || errors.Is(err, errors.ErrUnsupported)
 }
 
 // lacksResources reports whether an error is due to a limit of the process, and not to the disk.

@@ -183,3 +183,14 @@ func TestLimitOfOpenFilesIsNoDamage(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestFolderThatCannotBeSyncedNeedsAnotherFileSystem(t *testing.T) {
+	for code, advice := range map[syscall.Errno]string{
+		syscall.EINVAL:  "Use a folder on a local disk",
+		syscall.ENOTSUP: "Use a folder on a local disk",
+		syscall.ENOSPC:  "Free some space",
+	} {
+		d := &Disk{dir: "demo"}
+		livetest.WantError(t, d.writeError(errors.Join(nil, &fs.PathError{Op: "sync", Path: "demo", Err: code})), advice)
+	}
+}
