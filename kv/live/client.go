@@ -29,9 +29,9 @@ type ClientConfig struct {
 	TLS *tls.Config
 	// Insecure allows addresses other than loopback without TLS.
 	Insecure bool
-	// OnProgress, if set, is called several times a second while a server is receiving requests
-	// over a slow link. A program can extend its own deadline then. Endless retries do not
-	// count as progress. The function must not block, and must be safe for concurrent use.
+	// OnProgress, if set, is called several times a second while requests or results are crossing
+	// a slow link. A program can extend its own deadline then. Endless retries do not count as
+	// progress. The function must not block, and must be safe for concurrent use.
 	OnProgress func()
 }
 

@@ -10,7 +10,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"time"
 	"unicode/utf16"
 	"unicode/utf8"
 
@@ -70,14 +69,12 @@ func writeLine(out io.Writer, l line) error {
 func (o *kvOptions) exportCommand() *cobra.Command {
 	var prefix string
 	cmd := o.clientCommand("export", "Print all keys and values of one instant, as JSON Lines", func(cmd *cobra.Command, c *live.Client, _ []string) error {
-		ctx, cancel := context.WithCancelCause(cmd.Context())
+		ctx, cancel := o.progress.watch(cmd.Context(), o.timeout)
 		defer cancel(nil)
-		timeout := time.AfterFunc(o.timeout, func() { cancel(fmt.Errorf("no result within %v", o.timeout)) })
-		defer timeout.Stop()
 		out, count := bufio.NewWriter(cmd.OutOrStdout()), 0
 		err := c.Export(ctx, prefix, func(key, value string) error {
-			timeout.Stop() // a slow reader does not count
-			defer timeout.Reset(o.timeout)
+			o.progress.pause() // a slow reader does not count
+			defer o.progress.complete()
 			var l line
 			l.Key, l.KeyBase64 = forJSON(key)
 			l.Value, l.Base64 = forJSON(value)

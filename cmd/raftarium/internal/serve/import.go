@@ -62,9 +62,9 @@ func (o *kvOptions) importCommand() *cobra.Command {
 		}
 		return o.report(cmd.OutOrStdout(), r, err)
 	})
-	cmd.Long = `import checks the whole file, and then puts its keys. It leaves other keys alone.
-It is not atomic, and it is safe to repeat. It gives up after --timeout without
-progress. The file may be in UTF-8 or UTF-16, sorted, or indented by jq.`
+	cmd.Long = `import checks the whole file, and then puts its keys. It leaves other keys
+alone. It is not atomic, and it is safe to repeat. It gives up after --timeout
+without progress. The file may be in UTF-8 or UTF-16, sorted, or indented by jq.`
 	cmd.ValidArgsFunction = nil
 	return cmd
 }
@@ -93,25 +93,6 @@ func (f *repeatFinder) add(key string) {
 		f.older = f.newer
 		f.newer = map[uint64]bool{}
 	}
-}
-
-// progress is the time at which an import last advanced: a put succeeded, or a server received
-// more of one. It is safe for concurrent use.
-type progress struct{ last atomic.Pointer[time.Time] }
-
-func (p *progress) note() { p.last.Store(new(time.Now())) }
-
-// watch calls stop after a timeout without progress. It returns early if ctx ends.
-func (p *progress) watch(ctx context.Context, timeout time.Duration, stop func()) {
-	p.note()
-	for wait := timeout; wait > 0; wait = timeout - time.Since(*p.last.Load()) {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(wait):
-		}
-	}
-	stop()
 }
 
 // importer puts the keys of an export.
@@ -176,9 +157,8 @@ func (im *importer) put(batch map[string]string) error {
 		keys <- key
 	}
 	close(keys)
-	ctx, stop := context.WithCancelCause(im.ctx)
+	ctx, stop := im.progress.watch(im.ctx, im.timeout)
 	defer stop(nil)
-	go im.progress.watch(ctx, im.timeout, func() { stop(fmt.Errorf("no progress within %v", im.timeout)) })
 	var first atomic.Pointer[error]
 	var workers sync.WaitGroup
 	for range min(importWorkers, len(batch)) {
@@ -192,7 +172,7 @@ func (im *importer) put(batch map[string]string) error {
 					return
 				}
 				im.done.Add(1)
-				im.progress.note()
+				im.progress.complete()
 			}
 		})
 	}

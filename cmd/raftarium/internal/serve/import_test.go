@@ -274,7 +274,7 @@ func TestImportTimesOutOnlyWithoutProgress(t *testing.T) {
 					begun := time.Now()
 					err := im.run(strings.NewReader(export.String()))
 					overtime := time.Since(begun) - time.Duration(hangsAfter/rate)*time.Second
-					timedOut := err != nil && strings.Contains(err.Error(), "no progress within 5s") && overtime >= timeout && overtime <= timeout+time.Second
+					timedOut := err != nil && strings.Contains(err.Error(), " within 5s") && overtime >= timeout && overtime <= timeout+time.Second
 					if hangsAfter == total && err != nil || hangsAfter < total && !timedOut {
 						t.Errorf("%d bytes each at %d B/s, hanging after %d: %v, %v after the last byte", size, rate, hangsAfter, err, overtime)
 					}

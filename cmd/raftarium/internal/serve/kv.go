@@ -28,7 +28,7 @@ type kvOptions struct {
 	timeout  time.Duration
 	json     bool
 	raw      bool
-	progress progress // of an import
+	progress progress
 }
 
 // result is the output of a subcommand.
@@ -58,21 +58,23 @@ func KVCommand() *cobra.Command {
 server with a new ID and an empty folder, and add that one. Its --cluster names
 itself and any running member. Both commands are safe to repeat.`
 	member.Example = `  raftarium kv member remove 3
-  raftarium serve --id 4 --data demo/s4 --cluster 1=127.0.0.1:7001,4=127.0.0.1:7004
+  raftarium serve --id 4 --data demo/s4 \
+      --cluster 1=127.0.0.1:7001,4=127.0.0.1:7004
   raftarium kv member add 127.0.0.1:7004`
 	cmd := group("kv", "Use the servers of \"serve\": put, append, get, cas, status",
 		withValueFiles(o.command("put KEY VALUE", "Set the value of a key", put), valueFile{"VALUE", "file"}),
 		o.command("append KEY VALUE", "Append to the value of a key", appendValue),
 		o.getCommand(),
-		withValueFiles(o.command("cas KEY OLD NEW", "Set the value of a key to NEW if it is OLD; a missing key has the value \"\"", compareAndSwap),
+		withValueFiles(o.command("cas KEY OLD NEW", "Set a key to NEW if its value is OLD; a missing key has \"\"", compareAndSwap),
 			valueFile{"OLD", "old-file"}, valueFile{"NEW", "new-file"}),
 		o.command("delete KEY", "Delete a key; this equals a put of the empty value", deleteKey),
 		o.exportCommand(),
 		o.importCommand(),
-		o.command("status", "Show the role, term, commit index, store size and lag of each server", status),
+		o.command("status", "Show each server's role, term, commit index, store size and lag", status),
 		member)
-	cmd.Long = `kv is a client of the servers that "raftarium serve" runs. It finds the leader and
-retries until --timeout. A write that succeeds took effect exactly once.
+	cmd.Long = `kv is a client of the servers that "raftarium serve" runs. It finds the leader,
+and retries until it has made no progress for --timeout. A value on a slow link
+may take up to 10 minutes. A write that succeeds took effect exactly once.
 
 Exit status: 0 success, 1 the operation had no effect, 2 misuse, 9 the operation
 may have taken effect, 10 cas found another value.`
@@ -91,7 +93,7 @@ may have taken effect, 10 cas found another value.`
 	})
 	f := cmd.PersistentFlags()
 	o.register(f)
-	f.DurationVar(&o.timeout, "timeout", 5*time.Second, "give up after this `duration`")
+	f.DurationVar(&o.timeout, "timeout", 5*time.Second, "give up after this `duration` without progress")
 	f.BoolVar(&o.json, "json", false, "print the result as JSON")
 	return cmd
 }
@@ -114,8 +116,8 @@ func group(name, short string, commands ...*cobra.Command) *cobra.Command {
 // command returns a subcommand with one operation.
 func (o *kvOptions) command(use, short string, act action) *cobra.Command {
 	return o.clientCommand(use, short, func(cmd *cobra.Command, c *live.Client, args []string) error {
-		ctx, cancel := context.WithTimeoutCause(cmd.Context(), o.timeout, fmt.Errorf("no result within %v", o.timeout))
-		defer cancel()
+		ctx, cancel := o.progress.watch(cmd.Context(), o.timeout)
+		defer cancel(nil)
 		r, err := act(ctx, c, args)
 		return o.report(cmd.OutOrStdout(), r, err)
 	})

@@ -24,9 +24,10 @@ func ReplayCommand() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use:   "replay FOLDER...",
-		Short: `Check a run of "serve --record", and open it on the stage`,
+		Short: `Check a run of "serve --record", and open it in the visualizer`,
 		Long: `replay merges the records of "raftarium serve --record" by causality, checks the
-run, and opens it in the window, or else in a browser. The servers may still run.
+run, and opens it in the window, or else in a browser. The servers may still be
+running.
 
 Name the folder of --data, or the data folder of each server. The recording is
 written to replay.rec.txt in the first folder. It contains keys and values.

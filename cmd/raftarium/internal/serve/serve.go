@@ -39,11 +39,11 @@ func Command() *cobra.Command {
 Use them with "raftarium kv" or with curl.
 
 Without --id, it starts one process for each address of --cluster, with the data
-folders DATA/s1, DATA/s2 and so on. Kill one, and the others go on. Ctrl+C ends all.
-Without --cluster, a later start has the members that these folders know.
+folders DATA/s1, DATA/s2 and so on. Kill one, and the others go on. Ctrl+C ends
+all. Without --cluster, a later start has the members that these folders know.
 
-With --id, it runs that one server. The addresses belong to the servers 1, 2, 3 and
-so on; write 5=HOST:PORT for another ID. The first start needs all servers.
+With --id, it runs that one server. The addresses belong to the servers 1, 2, 3
+and so on; write 5=HOST:PORT for another ID. The first start needs all servers.
 An address other than loopback needs mutual TLS or --insecure.`,
 		Example: `  raftarium serve --data demo
   raftarium serve --data demo --record

@@ -112,7 +112,7 @@ func TestLockRecipeOfTheManual(t *testing.T) {
 			}))
 			defer front.Close()
 
-			script := exec.CommandContext(l.ctx, "sh", "-c", lockRecipe(t, front.Listener.Addr().String()))
+			script := exec.CommandContext(l.ctx, "sh", "-e", "-c", lockRecipe(t, front.Listener.Addr().String()))
 			script.Env = append(os.Environ(), "no_proxy=*")
 			output, err := script.Output()
 			must(t, err)
@@ -135,7 +135,7 @@ func TestLockRecipeOfTheManual(t *testing.T) {
 func TestLockRecipeTurnsToAnotherServer(t *testing.T) {
 	slow.Test(t, "runs a shell script with curl, which sleeps between its tries")
 	t.Parallel()
-	for before, request := range []string{"session", "put", "get", "release"} {
+	for before, request := range []string{"session", "put", "get", "end of the session", "release"} {
 		for _, executes := range []bool{false, true} {
 			t.Run(fmt.Sprintf("%s, executed %v", request, executes), func(t *testing.T) {
 				t.Parallel()
@@ -158,7 +158,7 @@ func TestLockRecipeTurnsToAnotherServer(t *testing.T) {
 				defer down.Close()
 
 				recipe := lockRecipe(t, failing.Listener.Addr().String(), down.Listener.Addr().String(), c.base.Cluster[1])
-				script := exec.CommandContext(c.ctx, "sh", "-c", recipe)
+				script := exec.CommandContext(c.ctx, "sh", "-e", "-c", recipe)
 				script.Env = append(os.Environ(), "no_proxy=*")
 				output, err := script.Output()
 				must(t, err)
@@ -168,5 +168,21 @@ func TestLockRecipeTurnsToAnotherServer(t *testing.T) {
 				c.want("lock", "")
 			})
 		}
+	}
+}
+
+func TestLockRecipeReleasesTheLockIfTheWorkFails(t *testing.T) {
+	slow.Test(t, "runs a shell script with curl")
+	t.Parallel()
+	c := startCluster(t, 1, Config{})
+	for work, status := range map[string]int{"(exit 7)": 7, "exit 3": 3, "kill $$": 1} {
+		recipe := strings.Replace(lockRecipe(t, c.base.Cluster[1]), "# do your work here", "; "+work, 1)
+		script := exec.CommandContext(c.ctx, "sh", "-e", "-c", recipe)
+		script.Env = append(os.Environ(), "no_proxy=*")
+		output, err := script.Output()
+		if string(output) != "I hold the lock\n" || script.ProcessState.ExitCode() != status {
+			t.Errorf("%s: the script prints %q, and ends with %v", work, output, err)
+		}
+		c.want("lock", "")
 	}
 }

@@ -23,9 +23,6 @@ var timing = kv.ClientTiming{Timeout: 500 * time.Millisecond, Backoff: 10 * time
 // retry would send a copy over the same slow links.
 const timePerByte = 2 * time.Microsecond
 
-// uploadTimeout is the time for which a call waits after a report that its request is still arriving.
-const uploadTimeout = 2 * time.Second
-
 // resendInterval is the least time between two tries on one connection, unless the first
 // was answered. TCP loses no request, and a copy would only burden a slow server or link.
 const resendInterval = 5 * time.Second
@@ -81,6 +78,7 @@ func newDriver() any {
 // times of the tries.
 type call struct {
 	*driver
+	ctx     context.Context // of the caller
 	client  *Client
 	request wire.Request
 	try     *kv.Request // the machine's last request
@@ -92,22 +90,9 @@ type call struct {
 	refusal, broken error // the last ones, for the message
 
 	// Client.mu guards these fields.
-	tries  int // that left
-	upload upload
-}
-
-// upload is the way of a call's last request to its server.
-type upload struct {
-	conn     *wire.Conn
-	position uint64    // among the requests on conn, from 1
-	advanced time.Time // of the last report that it is still on its way
-}
-
-// isUploading reports whether the request to the target only waits for a slow link.
-func (k *call) isUploading() bool {
-	k.client.mu.Lock()
-	defer k.client.mu.Unlock()
-	return k.target != nil && k.target.conn == k.upload.conn && time.Since(k.upload.advanced) < uploadTimeout
+	tries    int // that left
+	upload   upload
+	download download
 }
 
 // notify drops an event if too many wait. The call then times out and retries.
@@ -123,7 +108,7 @@ func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error
 	if err := r.Check(); err != nil {
 		return wire.Response{}, &Error{Status: wire.Invalid, Cause: err}
 	}
-	k := &call{driver: c.drivers.Get().(*driver), client: c, request: r}
+	k := &call{driver: c.drivers.Get().(*driver), ctx: ctx, client: c, request: r}
 	c.mu.Lock()
 	c.tag++
 	k.request.Tag, c.calls[c.tag] = c.tag, k
@@ -148,7 +133,7 @@ func (c *Client) Call(ctx context.Context, r wire.Request) (wire.Response, error
 		case <-c.ctx.Done():
 			return wire.Response{}, k.fail(kv.Lost, errClosed)
 		case <-k.timer.C:
-			if k.unanswered[k.target].conn != nil && k.isUploading() {
+			if k.unanswered[k.target].conn != nil && k.awaitsTransfer() {
 				k.timer.Reset(timing.Timeout)
 			} else {
 				k.retry(&kv.ClientTimerFired{})

@@ -149,6 +149,7 @@ func (c *Client) announce(e *endpoint, conn *wire.Conn, server raft.ID, err erro
 }
 
 func (c *Client) receive(e *endpoint, conn *wire.Conn) error {
+	watchSlowFrames(conn, func() { c.noteDownload(conn) })
 	for {
 		b, err := conn.Receive(wire.MaxClientFrame)
 		if err != nil {
@@ -169,25 +170,5 @@ func (c *Client) receive(e *endpoint, conn *wire.Conn) error {
 			c.learnMembers(*status, e.address)
 		}
 		c.mu.Unlock()
-	}
-}
-
-// maxProgressTries is the number of tries that count as progress of a call: one to a follower, one
-// to the leader, and one to its successor. Without a leader, the tries would never end.
-const maxProgressTries = 3
-
-// noteArrival tells the calls whose requests are still on their way that the connection works.
-func (c *Client) noteArrival(conn *wire.Conn, arrived uint64) {
-	progress := false
-	c.mu.Lock()
-	for _, k := range c.calls {
-		if u := &k.upload; u.conn == conn && u.position > arrived {
-			u.advanced = time.Now()
-			progress = progress || k.tries <= maxProgressTries
-		}
-	}
-	c.mu.Unlock()
-	if progress && c.OnProgress != nil {
-		c.OnProgress()
 	}
 }

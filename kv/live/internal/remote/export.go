@@ -51,6 +51,7 @@ func (c *Client) beginExport(ctx context.Context) (*wire.Conn, error) {
 			return nil, err
 		}
 		context.AfterFunc(ctx, conn.Close)
+		watchSlowFrames(conn, c.reportProgress)
 		r, err := exchange(conn, &wire.Request{Op: kv.Op{Kind: wire.Export}})
 		if err == nil && r.Status == kv.OK {
 			return conn, nil

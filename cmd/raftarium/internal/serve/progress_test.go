@@ -1,0 +1,54 @@
+//go:build !js
+
+package serve
+
+import (
+	"context"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+func TestCommandEndsOnlyWithoutProgressOrAtTheOverallLimit(t *testing.T) {
+	// each calls a function every 4 s for some time.
+	each := func(length time.Duration, f func(*progress)) func(*progress) {
+		return func(p *progress) {
+			for range length / (4 * time.Second) {
+				time.Sleep(4 * time.Second)
+				f(p)
+			}
+		}
+	}
+	slowReader := func(p *progress) {
+		p.pause()
+		time.Sleep(time.Hour)
+		p.complete()
+	}
+	const tooSlow = "a value takes more than 10m0s on this link, so it needs a longer --timeout"
+	for name, test := range map[string]struct {
+		timeout  time.Duration
+		transfer func(*progress)
+		ends     time.Duration
+		cause    string
+	}{
+		"no reply":           {5 * time.Second, func(*progress) {}, 5 * time.Second, "no result within 5s"},
+		"a value that stops": {5 * time.Second, each(time.Minute, (*progress).note), 65 * time.Second, "no progress within 5s"},
+		"an endless value":   {5 * time.Second, each(time.Hour, (*progress).note), 10 * time.Minute, tooSlow},
+		"many values":        {5 * time.Second, each(time.Hour, (*progress).complete), time.Hour + 5*time.Second, "no progress within 5s"},
+		"a slow reader":      {5 * time.Second, slowReader, time.Hour + 5*time.Second, "no progress within 5s"},
+		"a long timeout":     {time.Hour, func(*progress) {}, time.Hour, "no result within 1h0m0s"},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			p := new(progress)
+			begun := time.Now()
+			ctx, cancel := p.watch(t.Context(), test.timeout)
+			defer cancel(nil)
+			ended := make(chan time.Duration, 1)
+			context.AfterFunc(ctx, func() { ended <- time.Since(begun) })
+			test.transfer(p)
+			if got := <-ended; got != test.ends || context.Cause(ctx).Error() != test.cause {
+				t.Errorf("%s: after %v: %v", name, got, context.Cause(ctx))
+			}
+		})
+	}
+}

@@ -1,0 +1,119 @@
+//go:build !js
+
+package driver
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"raftarium/kv/live/internal/livetest"
+)
+
+// limitHost gives a host one slow link for each direction and each other host.
+func (c *virtualCluster) limitHost(host string, rate int) {
+	c.network.SetRoute(func(from, to string) livetest.Link {
+		if from == host || to == host {
+			return livetest.Link{Name: from + to, Rate: rate}
+		}
+		return livetest.Link{}
+	})
+}
+
+func TestSlowHTTPClientTransfersAValue(t *testing.T) {
+	t.Parallel()
+	runVirtual(t, 1, Config{}, func(t *testing.T, c *virtualCluster) {
+		c.limitHost(clientHost, 8*kbit)
+		value := strings.Repeat("v", 70_000) // it takes 70 s
+		if status, text := c.request(1, "PUT", "/kv/x", value); status != 204 {
+			t.Errorf("PUT: %d %s", status, text)
+		}
+		if status, text := c.request(1, "GET", "/kv/x", ""); status != 200 || text != value {
+			t.Errorf("GET: %d with %d bytes", status, len(text))
+		}
+		// The refusal comes first, and must outlast the upload.
+		if status, text := c.request(1, "PUT", "/kv/x", value, "Content-Encoding", "gzip"); status != 415 {
+			t.Errorf("refused PUT: %d %s", status, text)
+		}
+	})
+}
+
+func TestRequestThatIsTooSlowGets408(t *testing.T) {
+	t.Parallel()
+	for pause, limit := range map[time.Duration]time.Duration{40 * time.Second: silenceTimeout, 29 * time.Second: maxTransferTime} {
+		runVirtual(t, 1, Config{}, func(t *testing.T, c *virtualCluster) {
+			conn, err := c.network.Host(clientHost).Dial(c.ctx, virtualAddress(1))
+			must(t, err)
+			defer conn.Close()
+			begun := time.Now()
+			go func() {
+				_, err := io.WriteString(conn, "PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\n")
+				for ; err == nil; time.Sleep(pause) {
+					_, err = io.WriteString(conn, "v")
+				}
+			}()
+			response, err := http.ReadResponse(bufio.NewReader(conn), nil)
+			must(t, err)
+			if response.StatusCode != 408 || time.Since(begun) != limit {
+				t.Errorf("with pauses of %v: %s after %v", pause, response.Status, time.Since(begun))
+			}
+			c.want("x", "")
+		})
+	}
+}
+
+func TestSlowClientReceivesEachValueOnce(t *testing.T) {
+	t.Parallel()
+	runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
+		const host, seconds = "slow client", 12
+		value := strings.Repeat("v", seconds*8000)
+		must(t, c.put("x", value))
+		c.limitHost(host, 64*kbit)
+		c.Client = c.clientAt(host, virtualAddress(c.followers()[0]))
+		var reports atomic.Int64
+		c.OnProgress = func() { reports.Add(1) }
+		get := func() { c.want("x", value) }
+		export := func() { must(t, c.Export(c.ctx, "x", func(_, _ string) error { return nil })) }
+		// A copy of the first result would delay the next one.
+		for i, read := range []func(){get, get, export} {
+			reports.Store(0)
+			begun := time.Now()
+			read()
+			if took := time.Since(begun); took > (seconds+1)*time.Second || reports.Load() < 2*seconds {
+				t.Errorf("read %d takes %v, with %d reports of progress", i, took, reports.Load())
+			}
+		}
+	})
+}
+
+func TestFollowerWaitsWhileAValueCrossesItsLinkToTheLeader(t *testing.T) {
+	t.Parallel()
+	runVirtual(t, 3, Config{}, func(t *testing.T, c *virtualCluster) {
+		value := strings.Repeat("v", 96_000) // it takes 12 s
+		must(t, c.put("x", value))
+		time.Sleep(time.Second)
+		follower := c.followers()[0]
+		c.limit(bottlenecks["each link"], func(from, to string) int {
+			if from == virtualAddress(follower) || to == virtualAddress(follower) {
+				return 64 * kbit
+			}
+			return 0
+		})
+		small := make(chan string)
+		time.AfterFunc(time.Second, func() { small <- fmt.Sprint(c.request(follower, "GET", "/kv/ready", "")) })
+		if status, text := c.request(follower, "GET", "/kv/x", ""); status != 200 || text != value {
+			t.Errorf("GET: %d %.100s", status, text)
+		}
+		if got := <-small; got != fmt.Sprint(200, "1") {
+			t.Errorf("the GET behind it: %s", got)
+		}
+		if status, text := c.request(follower, "PUT", "/kv/y", value); status != 204 {
+			t.Errorf("PUT: %d %s", status, text)
+		}
+	})
+}

@@ -1,0 +1,123 @@
+package remote
+
+import (
+	"context"
+	"time"
+
+	"raftarium/kv/live/internal/wire"
+)
+
+// On a slow link, a large value outlasts any fixed timeout. A call advances while its request is still
+// arriving at the server, and while a slow response is arriving here. It then sends no copies, and its
+// caller may extend its deadline.
+
+const (
+	// transferTimeout is the time for which a call waits after the last sign that a value is on its way.
+	transferTimeout = 2 * time.Second
+	// slowFrame is the time after which an incomplete response counts as slow, and the least time
+	// between two reports of its progress.
+	slowFrame = 100 * time.Millisecond
+	// maxProgressTries is the number of tries whose upload counts as progress of a call: one to a
+	// follower, one to the leader, and one to its successor. Without a leader, the tries would never end.
+	maxProgressTries = 3
+)
+
+// upload is the way of a call's last request to its server.
+type upload struct {
+	conn     *wire.Conn
+	position uint64    // among the requests on conn, from 1
+	advanced time.Time // of the last report that it is still on its way
+}
+
+// download is a slow response from the target of a call. The call's own response is this one, or may
+// wait behind it.
+type download struct {
+	conn     *wire.Conn
+	advanced time.Time
+}
+
+type progressKey struct{}
+
+// WithProgress returns a context whose calls run f each time that they advance. f must not block.
+func WithProgress(ctx context.Context, f func()) context.Context {
+	return context.WithValue(ctx, progressKey{}, f)
+}
+
+// awaitsTransfer reports whether the try at the target only waits for a slow link.
+func (k *call) awaitsTransfer() bool {
+	k.client.mu.Lock()
+	defer k.client.mu.Unlock()
+	if k.target == nil {
+		return false
+	}
+	uploading := k.target.conn == k.upload.conn && time.Since(k.upload.advanced) < transferTimeout
+	downloading := k.target.conn == k.download.conn && time.Since(k.download.advanced) < transferTimeout
+	return uploading || downloading
+}
+
+// noteArrival tells the calls whose requests are still on their way that the connection works.
+func (c *Client) noteArrival(conn *wire.Conn, arrived uint64) {
+	c.noteProgress(func(k *call) bool {
+		u := &k.upload
+		if u.conn != conn || u.position <= arrived {
+			return false
+		}
+		u.advanced = time.Now()
+		return k.tries <= maxProgressTries
+	})
+}
+
+// noteDownload tells the calls that wait for a connection that a slow response is arriving on it.
+func (c *Client) noteDownload(conn *wire.Conn) {
+	c.noteProgress(func(k *call) bool {
+		if k.target == nil || k.target.conn != conn {
+			return false
+		}
+		k.download = download{conn, time.Now()}
+		return true
+	})
+}
+
+// noteProgress passes each call to update, under c.mu. It reports the progress of those for which update
+// returns true.
+func (c *Client) noteProgress(update func(*call) bool) {
+	var advanced []context.Context
+	c.mu.Lock()
+	for _, k := range c.calls {
+		if update(k) {
+			advanced = append(advanced, k.ctx)
+		}
+	}
+	c.mu.Unlock()
+	for _, ctx := range advanced {
+		if report, ok := ctx.Value(progressKey{}).(func()); ok {
+			report()
+		}
+	}
+	if len(advanced) > 0 {
+		c.reportProgress()
+	}
+}
+
+func (c *Client) reportProgress() {
+	if c.OnProgress != nil {
+		c.OnProgress()
+	}
+}
+
+// watchSlowFrames runs report several times a second while a slow frame arrives. Quick frames do not
+// count, because the responses to other calls would then keep a stuck call waiting.
+func watchSlowFrames(conn *wire.Conn, report func()) {
+	var frame uint64 // the number of the incomplete frame, from 1
+	var last time.Time
+	conn.OnProgress(func(int) {
+		switch {
+		case frame != conn.Received()+1:
+			frame = conn.Received() + 1
+			last = time.Now()
+		case time.Since(last) >= slowFrame:
+			last = time.Now()
+			report()
+		}
+	})
+}
