@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
+	"raftarium/tests/slow"
 )
 
 // logsOfFiveTerms returns the logs of five servers after leaders that each reached only some of them.
@@ -99,7 +100,8 @@ func checkVotes(t *testing.T, a *cluster.Answer, v *cluster.View) {
 
 func TestTheVotesForACandidateFollowFromThePresentLogs(t *testing.T) {
 	random, ballots := rand.New(rand.NewPCG(3, 1)), 0
-	for runs := 0; runs < 24; {
+	allRuns := slow.Count(6, 24)
+	for runs := 0; runs < allRuns; {
 		sc := &script.Scenario{Config: script.DefaultConfig()}
 		sc.Config.Workload = script.NoWorkload
 		sc.Config.Given = logsOfFiveTerms(random)
@@ -127,7 +129,7 @@ func TestTheVotesForACandidateFollowFromThePresentLogs(t *testing.T) {
 			}
 		}
 	}
-	if ballots < 150 {
+	if 4*ballots < 25*allRuns {
 		t.Errorf("only %d answers have votes", ballots)
 	}
 }

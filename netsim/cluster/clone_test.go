@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
 func rough(seed uint64) script.Config {
@@ -23,7 +24,7 @@ func rough(seed uint64) script.Config {
 
 // TestClonesGoOnAlikeAtTheSameTime detects mutable memory that clones share. Run it with -race.
 func TestClonesGoOnAlikeAtTheSameTime(t *testing.T) {
-	for seed := uint64(1); seed <= 4; seed++ {
+	for seed := uint64(1); seed <= uint64(slow.Count(1, 4)); seed++ {
 		opt := cluster.Options{Narrate: true, VerifyMessages: true, Completions: true}
 		s := open(t, rough(seed), opt)
 		var all []*cluster.Session

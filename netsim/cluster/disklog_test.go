@@ -13,7 +13,7 @@ import (
 // truncation on one disk must not change other disks, in the same world or in a clone.
 func TestDiskLogsAreIndependent(t *testing.T) {
 	equal := func(a, b raft.Entry) bool { return a.Term == b.Term && a.Index == b.Index }
-	for seed := range uint64(slow.Count(2, 8)) {
+	for seed := range uint64(slow.Count(1, 8)) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		logs, models := make([]diskLog, 6), make([][]raft.Entry, 6)
 		shelves := make([]*chunkPool, len(logs)) // one of three logs, at first

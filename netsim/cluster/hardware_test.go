@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 func TestATornDiskHoldsWholeRecordsOfTheWriteOnly(t *testing.T) {
@@ -136,7 +137,7 @@ func TestProgressIsDueOnlyWithDisksAndClocksThatAllowIt(t *testing.T) {
 func TestDiskAndClockFaultsAreSafeAndHeal(t *testing.T) {
 	for _, family := range []script.Fault{script.FaultDisk, script.FaultClock} {
 		verbs := map[string]int{}
-		for seed := range uint64(6) {
+		for seed := range uint64(slow.Count(2, 6)) {
 			cfg := config(func(c *script.Config) {
 				c.Seed, c.Faults, c.For = seed+1, []script.Fault{family, script.FaultCrash}, 20*time.Second
 			})

@@ -51,7 +51,7 @@ func TestAJournalMakesTheRunAgain(t *testing.T) {
 		"crash all", "restart all", "loss 0%", "latency 1ms..3ms", "note done",
 	}
 	// Perform each action after a random number of steps or a random time.
-	for seed := uint64(1); seed <= uint64(slow.Count(6, 30)); seed++ {
+	for seed := uint64(1); seed <= uint64(slow.Count(3, 30)); seed++ {
 		s := open(t, config(func(c *script.Config) {
 			c.Seed, c.For = seed, 10*time.Second
 			c.Reorder, c.Duplicate = netsim.Percent(10), netsim.Percent(10)
@@ -91,7 +91,7 @@ func TestAJournalMakesTheRunAgain(t *testing.T) {
 
 func TestAJournalKnowsTheOrderWithinAnInstant(t *testing.T) {
 	// Events for a paused server wait until it resumes, at the same instant or later.
-	for after := range 40 {
+	for after := range slow.Count(12, 40) {
 		s := open(t, config(func(c *script.Config) {
 			if after%2 == 1 {
 				c.Latency, c.Disk = netsim.Exactly(5*time.Millisecond), 0 // much happens at one instant

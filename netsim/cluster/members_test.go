@@ -9,6 +9,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
 // threeLedByS1 returns a cluster of three servers with one busy client.
@@ -77,7 +78,7 @@ func TestDemoteNeedsAVoterAndKeepsOne(t *testing.T) {
 }
 
 func TestTheJudgeAcceptsDemotionsDuringFaults(t *testing.T) {
-	const seeds = 20
+	seeds := slow.Count(5, 20)
 	demoted := 0
 	for seed := range uint64(seeds) {
 		random := rand.New(rand.NewPCG(seed, 0))

@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 var allReads = []kv.Reads{kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease}
@@ -19,7 +20,7 @@ var allReads = []kv.Reads{kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease}
 func TestEveryReadModeIsLinearizable(t *testing.T) {
 	for _, by := range allReads {
 		t.Run(by.String(), func(t *testing.T) {
-			for seed := uint64(1); seed <= 10; seed++ {
+			for seed := uint64(1); seed <= uint64(slow.Count(2, 10)); seed++ {
 				cfg := config(func(c *script.Config) {
 					c.Seed, c.Reads, c.Keys = seed, by, 3
 					c.Loss, c.Duplicate, c.Reorder = netsim.Percent(2), netsim.Percent(1), netsim.Percent(1)

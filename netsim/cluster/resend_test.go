@@ -9,6 +9,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
 func TestSampleOfFormat6ResendsOldMessages(t *testing.T) {
@@ -41,7 +42,7 @@ func TestResendOnAnUnusedLinkIsRefused(t *testing.T) {
 // A user can resend at any moment, also in a run that was restored from a checkpoint.
 func TestResendGivesTheSameRunInClonesAndSavedFiles(t *testing.T) {
 	ends := []script.Endpoint{{Server: 1}, {Server: 2}, {Server: 3}, {Client: 1}}
-	for seed := range uint64(5) {
+	for seed := range uint64(slow.Count(2, 5)) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		cfg := config(func(c *script.Config) { c.Seed, c.Servers, c.Clients, c.Snapshot = seed, 3, 2, 500 })
 		s := open(t, cfg, cluster.Options{VerifyMessages: true})

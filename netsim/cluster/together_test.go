@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
 // storm is a list of actions: partitions, crashes, pauses, changes of membership, transfers.
@@ -65,7 +66,8 @@ func storm(t *testing.T, seed uint64, until int) (steps []script.Step) {
 // goroutines. They share entries, chunks and messages. Each must end in the same state as a world
 // that was never cloned.
 func TestClonesThatRunAtTheSameTimeStayApart(t *testing.T) {
-	for seed := uint64(1); seed <= 6; seed++ {
+	// The first seed has snapshots and a missing rule. TestClonesGoOnAlikeAtTheSameTime has narration.
+	for _, seed := range []uint64{6, 5, 4, 3, 2, 1}[:slow.Count(1, 6)] {
 		cfg := config(func(c *script.Config) {
 			c.Seed, c.For, c.Clients = seed, 20*time.Second, 12
 			c.Loss, c.Duplicate, c.Reorder = netsim.Percent(3), netsim.Percent(3), netsim.Percent(3)

@@ -8,6 +8,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
 func TestOneViewShowsTheLogsOfManyClones(t *testing.T) {
@@ -16,7 +17,8 @@ func TestOneViewShowsTheLogsOfManyClones(t *testing.T) {
 			c.Clients, c.Snapshot, c.Faults = 30, snapshot, []script.Fault{script.FaultCrash, script.FaultPartition}
 		})
 		plain, s := open(t, cfg, cluster.Options{}), open(t, cfg, cluster.Options{})
-		clones, want := make([]*cluster.Session, 30), make([]cluster.View, 30)
+		count := slow.Count(8, 30)
+		clones, want := make([]*cluster.Session, count), make([]cluster.View, count)
 		for i := range clones {
 			clones[i] = s.Clone()
 			for _, each := range []*cluster.Session{plain, s, clones[i]} {

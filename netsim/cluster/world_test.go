@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 )
 
 func netTime(d time.Duration) netsim.Time { return netsim.Time(d) }
@@ -25,7 +26,7 @@ func TestAQuietClusterServesItsClients(t *testing.T) {
 }
 
 func TestFaultsDoNotBreakIt(t *testing.T) {
-	for seed := uint64(1); seed <= 20; seed++ {
+	for seed := uint64(1); seed <= uint64(slow.Count(4, 20)); seed++ {
 		s, v := run(t, config(func(c *script.Config) {
 			c.Seed = seed
 			c.Loss, c.Duplicate, c.Reorder = netsim.Percent(5), netsim.Percent(2), netsim.Percent(2)

@@ -25,7 +25,7 @@ func TestVerdictsNearTheBounds(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			sc := load(t, "bounds/"+name)
-			for seed := range uint64(slow.Count(3, 20)) {
+			for seed := range uint64(slow.Count(1, 20)) {
 				sc.Config.Seed = seed + 1
 				passes(t, builtin.Code(), sc, progress)
 			}
@@ -177,7 +177,7 @@ func (o *outage) run(t *testing.T) (v check.Verdict, waited bool) {
 }
 
 func TestFaultThatDoesNotShortenALongWaitNeverGivesYes(t *testing.T) {
-	runs, compared := slow.Count(30, 600), 0
+	runs, compared := slow.Count(6, 600), 0
 	for seed := range uint64(runs) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		o := drawOutage(r)
@@ -208,7 +208,7 @@ func TestFaultThatDoesNotShortenALongWaitNeverGivesYes(t *testing.T) {
 
 // The limit for Yes must leave a correct leader enough time for slow links and disks.
 func TestSlowButWorkingClusterGetsYes(t *testing.T) {
-	for seed := range uint64(slow.Count(10, 100)) {
+	for seed := range uint64(slow.Count(5, 100)) {
 		r := rand.New(rand.NewPCG(seed, 3))
 		disk := pick(r, "200us", "100ms", "700ms", "1500ms")
 		link := pick(r, "10ms", "40ms", "100ms")

@@ -193,7 +193,7 @@ func TestHarmlessFaultsDoNotTurnAStallIntoYes(t *testing.T) {
 		}
 		t.Run(name, func(t *testing.T) {
 			b := findBystanders(t, base)
-			for seed := range uint64(slow.Count(2, 20)) {
+			for seed := range uint64(slow.Count(1, 20)) {
 				sc := *base
 				sc.Steps, sc.Config.For = slices.Clone(base.Steps), base.Steps[len(base.Steps)-1].At.Duration()+6*time.Second
 				harmlessFaults(t, rand.New(rand.NewPCG(seed, uint64(len(name)))), &sc, &b)
@@ -253,7 +253,7 @@ func unevenRun(r *rand.Rand, snapshots bool) string {
 func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 	for name, code := range implementations() {
 		t.Run(name, func(t *testing.T) {
-			for seed := range uint64(slow.Count(8, 300)) {
+			for seed := range uint64(slow.Count(3, 300)) {
 				text := unevenRun(rand.New(rand.NewPCG(seed, 0)), name == "builtin")
 				v := play(t, code, parse(t, text)).Final()
 				if !v.OK() && !strings.Contains(v.Violations[0].Text, "longer ones help") {
@@ -265,7 +265,7 @@ func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 }
 
 func TestCorrectCodePassesOnSlowLinks(t *testing.T) {
-	for seed := range uint64(slow.Count(8, 300)) {
+	for seed := range uint64(slow.Count(2, 300)) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		text := "bandwidth " + pick(r, "1kbit", "5kbit", "20kbit", "100kbit") + "\nheartbeat " + pick(r, "5ms", "50ms", "50ms") + "\n" + unevenRun(r, true)
 		v := play(t, builtin.Code(), parse(t, text)).Final()
@@ -300,7 +300,7 @@ func TestOverdueDutyIsNotJudged(t *testing.T) {
 func TestStallsAreViolationsOnTwentySeeds(t *testing.T) {
 	for _, name := range []string{"crashed-slow-disk.txt", "follower-behind.txt", "joint-forever.txt", "stalled-transfer.txt"} {
 		sc := load(t, "stalls/"+name)
-		for sc.Config.Seed = 1; sc.Config.Seed <= uint64(slow.Count(3, 20)); sc.Config.Seed++ {
+		for sc.Config.Seed = 1; sc.Config.Seed <= uint64(slow.Count(1, 20)); sc.Config.Seed++ {
 			if v := firstViolation(t, builtin.Code(), sc); v.Progress != check.No || strings.Contains(v.Violations[0].Text, "timeouts") {
 				t.Errorf("%s, seed %d: got %+v", name, sc.Config.Seed, v)
 			}

@@ -68,7 +68,7 @@ func TestScenariosPassOnTwentySeeds(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			sc := load(t, "faults/"+name)
-			for sc.Config.Seed = 1; sc.Config.Seed <= 20; sc.Config.Seed++ {
+			for sc.Config.Seed = 1; sc.Config.Seed <= uint64(slow.Count(2, 20)); sc.Config.Seed++ {
 				passes(t, builtin.Code(), sc, progress)
 			}
 		})
@@ -136,7 +136,7 @@ func TestSplitVotesAreNoViolation(t *testing.T) {
 	const tight = "servers 4\nclients 1\nlatency 100ms..110ms\nelection 250ms..500ms\n"
 	for _, rest := range []string{"for 2.1s", "for 8s", "for 8s\nat 0s timeout s1\nat 2s transfer s2\nat 3s crash leader"} {
 		sc := parse(t, tight+rest)
-		for sc.Config.Seed = 1; sc.Config.Seed <= 30; sc.Config.Seed++ {
+		for sc.Config.Seed = 1; sc.Config.Seed <= uint64(slow.Count(8, 30)); sc.Config.Seed++ {
 			if v := play(t, builtin.Code(), sc).Final(); !v.OK() {
 				t.Errorf("%q, seed %d: %+v", rest, sc.Config.Seed, v.Violations)
 			}
@@ -157,7 +157,7 @@ func TestSplitVotesOfABareMajorityAreNoViolation(t *testing.T) {
 		"servers 15\nat 0s crash s1 s2 s3 s4 s5 s6 s7",
 	} {
 		sc := parse(t, "clients 1\nlatency 60ms\nfor 9s\n"+text)
-		for seed := range uint64(slow.Count(5, 50)) {
+		for seed := range uint64(slow.Count(2, 50)) {
 			sc.Config.Seed = seed + 1
 			if v := play(t, builtin.Code(), sc).Final(); !v.OK() {
 				t.Errorf("%q, seed %d: %+v", text, sc.Config.Seed, v.Violations)

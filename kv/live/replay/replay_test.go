@@ -14,9 +14,10 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
-var seeds = flag.Uint64("seeds", 3, "number of simulated runs")
+var seeds = flag.Uint64("seeds", uint64(slow.Count(1, 3)), "number of simulated runs")
 
 // staged merges the records, and plays the recording to its end.
 func (s *simulation) staged() (run *Run, end *cluster.Session, feed string) {
@@ -123,7 +124,8 @@ func TestDaysWithoutAStepAreShortened(t *testing.T) {
 }
 
 func TestDifferentClocksKeepTheElapsedTimes(t *testing.T) {
-	for _, ahead := range [][3]time.Duration{{5 * time.Minute, 0, 0}, {0, 30 * time.Second, 72 * time.Hour}} {
+	clocks := [][3]time.Duration{{0, 30 * time.Second, 72 * time.Hour}, {5 * time.Minute, 0, 0}}
+	for _, ahead := range clocks[:slow.Count(1, len(clocks))] {
 		s := (&simulation{t: t, limit: record.FileLimit, ahead: ahead}).begin(1)
 		for i := range s.hosts { // each is down for longer than the random skew
 			s.pass(500, nil)

@@ -117,7 +117,7 @@ func outcome(j *Judge) any {
 }
 
 func TestJudgeClonesAreIndependentOnRandomEvents(t *testing.T) {
-	for seed := range uint64(slow.Count(10, 50)) {
+	for seed := range uint64(slow.Count(3, 50)) {
 		r := rand.New(rand.NewPCG(seed, 9))
 		var past, future, other []func(j *Judge)
 		for range 600 {

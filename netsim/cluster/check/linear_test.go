@@ -84,7 +84,7 @@ func bare(j *Judge) *Judge {
 }
 
 func TestWitnessAndSearchAcceptLegalHistories(t *testing.T) {
-	for seed := range uint64(20) {
+	for seed := range uint64(slow.Count(5, 20)) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		j := register(r, 1+r.IntN(6), 1+r.IntN(4), 200, true, false)
 		wantOnly(t, j)
@@ -111,7 +111,7 @@ func TestSearchAcceptsOrdersOtherThanTheLogs(t *testing.T) {
 }
 
 func TestWitnessAndSearchRejectALie(t *testing.T) {
-	for seed := range uint64(slow.Count(5, 20)) {
+	for seed := range uint64(slow.Count(2, 20)) {
 		r := rand.New(rand.NewPCG(seed, 3))
 		j := register(r, 1+r.IntN(6), 1+r.IntN(4), 200, true, true)
 		if got := j.Quick().Linearizable; got != Unknown {

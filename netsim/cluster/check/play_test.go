@@ -60,8 +60,11 @@ func (p *play) ask(id raft.ID, st raft.HardState, from int, entries ...raft.Entr
 	p.seqs[id]++
 	p.j.Saving(id, &raft.Save{Seq: p.seqs[id], State: st, From: raft.Index(from), Entries: entries})
 	p.states[id] = st
-	if from > 0 && from <= len(p.logs[id])+1 {
-		p.logs[id] = append(slices.Clone(p.logs[id][:from-1]), entries...)
+	switch log := p.logs[id]; {
+	case from == len(log)+1:
+		p.logs[id] = append(log, entries...)
+	case from > 0 && from <= len(log):
+		p.logs[id] = append(slices.Clone(log[:from-1]), entries...) // messages may share the old entries
 	}
 	return p.seqs[id]
 }

@@ -367,7 +367,7 @@ var raftCases = []crime{
 		legal: func(p *play) {
 			p.save(3, raft.HardState{Term: 2}, 2, noop(2, 2))
 			p.crash(3)
-			p.logs[3] = p.logs[3][:1]
+			p.logs[3] = p.logs[3][:1:1]
 			p.start(3)
 		},
 	},

@@ -9,6 +9,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"raftarium/kv"
+	"raftarium/tests/slow"
 )
 
 // guessedSwaps returns a short history of one key with random results.
@@ -30,7 +31,7 @@ func guessedSwaps(r *rand.Rand) *Judge {
 
 func TestSearchesAgreeOnCompareAndSwap(t *testing.T) {
 	answers := map[Answer]int{}
-	for seed := range uint64(1500) {
+	for seed := range uint64(slow.Count(600, 1500)) {
 		j := guessedSwaps(rand.New(rand.NewPCG(seed, 3)))
 		h := keyHistory(j, "x")
 		found, _ := linearize(j.byKey()[0], finalSteps)

@@ -188,7 +188,7 @@ func outcomesOf(a *Answer) (list []string) {
 
 // The rule: no style changes an answer in silence.
 func TestNoStyleIsMisreadInSilence(t *testing.T) {
-	for seed := range uint64(slow.Count(30, 500)) {
+	for seed := range uint64(slow.Count(8, 500)) {
 		p, initial := examHistory(rand.New(rand.NewPCG(seed, 45)))
 		want := p.enumerate()
 		for _, s := range styles {
@@ -225,7 +225,7 @@ func TestAnUnknownValueAgreesWithTryingAllValues(t *testing.T) {
 	}
 	values = append(values, "9")
 	verdicts := map[check.Answer]int{}
-	for seed := range uint64(slow.Count(300, 3000)) {
+	for seed := range uint64(slow.Count(150, 3000)) {
 		r := rand.New(rand.NewPCG(seed, 46))
 		p := &plainHistory{initial: map[string]plainKey{}, ops: []plainOp{{start: r.IntN(3), end: 3, verb: "put", key: "x", value: "?"}}}
 		for client := 1; client < 4; client++ {

@@ -46,10 +46,12 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+		// The last steps of a reduction cost most, so a default run stops halfway.
+		goal := slow.Count(max(len(trial.Scenario.Steps)/2, mostSteps), mostSteps)
 		small, err := Minimize(code, trial.Scenario, check.Linearizability, DefaultEffort, func(m Minimal) bool {
-			return len(m.Scenario.Steps) > mostSteps
+			return len(m.Scenario.Steps) > goal
 		})
-		if err != nil || len(small.Scenario.Steps) > mostSteps {
+		if err != nil || len(small.Scenario.Steps) > goal {
 			t.Fatalf("seed %d: %v, with the steps\n%s", trial.Seed, err, lines(small.Scenario))
 		}
 		small.Scenario.Config.Without = nil
@@ -60,7 +62,7 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 }
 
 func TestShortRunsOfCorrectCodeFindNothingAndReplayFromAFile(t *testing.T) {
-	eachShortRun(t, Default(builtin.Code()), slow.Count(60, 1500), func(s *cluster.Session) {
+	eachShortRun(t, Default(builtin.Code()), slow.Count(12, 1500), func(s *cluster.Session) {
 		var file strings.Builder
 		if _, err := scenarioOf(s).WriteTo(&file); err != nil {
 			t.Fatal(err)
@@ -89,7 +91,7 @@ func TestShortRunsDoNotJudgeProgress(t *testing.T) {
 
 func TestShortRunsUseAllFeaturesWithinTheModel(t *testing.T) {
 	used := map[string]bool{}
-	eachShortRun(t, Default(builtin.Code()), 120, func(s *cluster.Session) {
+	eachShortRun(t, Default(builtin.Code()), slow.Count(50, 120), func(s *cluster.Session) {
 		cfg := s.Config()
 		used["reads "+cfg.Reads.String()] = true
 		used["snapshot"] = used["snapshot"] || cfg.Snapshot > 0
@@ -119,7 +121,7 @@ func TestShortRunsUseAllFeaturesWithinTheModel(t *testing.T) {
 func TestShortRunsKeepToTheFeaturesOfTheCode(t *testing.T) {
 	o := Default(builtin.Code())
 	o.Features, o.Spared, o.Upright = nil, nil, true
-	eachShortRun(t, o, 60, func(s *cluster.Session) {
+	eachShortRun(t, o, slow.Count(15, 60), func(s *cluster.Session) {
 		cfg := s.Config()
 		if cfg.Reads != kv.ReadsByLog || cfg.Snapshot != 0 || cfg.Sessions != 0 || cfg.Window > 1 {
 			t.Errorf("seed %d has the settings %+v", cfg.Seed, cfg)
@@ -132,7 +134,7 @@ func TestShortRunsKeepToTheFeaturesOfTheCode(t *testing.T) {
 		}
 	})
 	o.Features, o.Leaseless = []raft.Feature{raft.NeedsReads}, true
-	eachShortRun(t, o, 20, func(s *cluster.Session) {
+	eachShortRun(t, o, slow.Count(8, 20), func(s *cluster.Session) {
 		if s.Config().Reads == kv.ReadsByLease {
 			t.Errorf("seed %d has leases", s.Config().Seed)
 		}
@@ -143,7 +145,7 @@ func TestShortRunsHaveTheGivenServersClientsAndRules(t *testing.T) {
 	for _, size := range []struct{ servers, clients int }{{1, 1}, {2, 0}, {5, 2}, {script.MaxServers, 30}} {
 		o := Default(builtin.Code())
 		o.Servers, o.Clients, o.ExactServers, o.Without = size.servers, size.clients, true, []string{"batching"}
-		eachShortRun(t, o, slow.Count(8, 100), func(s *cluster.Session) {
+		eachShortRun(t, o, slow.Count(3, 100), func(s *cluster.Session) {
 			cfg := s.Config()
 			if cfg.Servers != o.Servers || cfg.Clients != o.Clients || !slices.Equal(cfg.Without, o.Without) {
 				t.Errorf("%+v: seed %d has the settings %+v", size, cfg.Seed, cfg)

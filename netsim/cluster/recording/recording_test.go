@@ -1,9 +1,11 @@
 package recording
 
 import (
+	"flag"
 	"os"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -14,7 +16,16 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/tests/slow"
 )
+
+// TestMain makes the default tests draw few inputs. The flag -rapid.checks overrides this.
+func TestMain(m *testing.M) {
+	if err := flag.Set("rapid.checks", strconv.Itoa(slow.Count(20, 100))); err != nil {
+		panic(err)
+	}
+	m.Run()
+}
 
 // anyRun draws the events of three servers that follow no rule of Raft.
 func anyRun(t *rapid.T) []tape.Event {

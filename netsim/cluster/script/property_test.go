@@ -12,6 +12,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // generator produces random values, often at the limits of their range.
@@ -267,7 +268,7 @@ func (g generator) config() Config {
 
 func TestEveryConfigurationReadsBackAsItPrints(t *testing.T) {
 	g := generator{rand.New(rand.NewPCG(2, 2))}
-	for range 1000 {
+	for range slow.Count(200, 1000) {
 		want := g.config()
 		// Each parsed value must replace the previous one.
 		got := g.config()

@@ -13,7 +13,7 @@ import (
 	"raftarium/tests/slow"
 )
 
-var seeds = flag.Int("seeds", slow.Count(2, 12), "number of random walks")
+var seeds = flag.Int("seeds", slow.Count(1, 12), "number of random walks")
 
 var walkScenarios = []string{
 	"for 0",

@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"raftarium/netsim"
+	"raftarium/tests/slow"
 )
 
 func TestADragIsWithinASecondAtOnceAndExactAtRest(t *testing.T) {
 	const events = 1200
 	r, exact := play(open(t, benchRun), 12*second), play(open(t, benchRun), 12*second)
 	random := rand.New(rand.NewPCG(1, 2))
-	for i := range 24 {
+	for i := range slow.Count(6, 24) {
 		to := netsim.Time(random.Int64N(int64(10 * second)))
 		r.near = nil
 		r.DragTo(to, events)

@@ -51,7 +51,7 @@ func TestRepliesAgreeWithTheLaterValue(t *testing.T) {
 			}
 			var mu sync.Mutex
 			replies := map[string]reply{}
-			end := time.Now().Add(30 * time.Second)
+			end := time.Now().Add(time.Duration(slow.Count(12, 30)) * time.Second)
 			var clients sync.WaitGroup
 			for client := range uint64(6) {
 				clients.Go(func() {

@@ -46,7 +46,8 @@ type gridPoint struct {
 	load
 }
 
-// runGrid runs a test for each combination. A default run has every eleventh one.
+// runGrid runs a test for each combination. A default run has every 53rd one, which is the first
+// of a small grid.
 func runGrid(t *testing.T, sizes []raft.ID, shapes []string, rates []int, loads []load, test func(*testing.T, *virtualCluster, gridPoint)) {
 	t.Parallel()
 	var points []gridPoint
@@ -59,7 +60,7 @@ func runGrid(t *testing.T, sizes []raft.ID, shapes []string, rates []int, loads 
 			}
 		}
 	}
-	for i := 0; i < len(points); i += slow.Count(11, 1) {
+	for i := 0; i < len(points); i += slow.Count(53, 1) {
 		p := points[i]
 		t.Run(fmt.Sprintf("%d servers, %s of %d kbit, %d x %d bytes", p.servers, p.shape, p.rate/kbit, p.puts, p.size), func(t *testing.T) {
 			runVirtual(t, p.servers, Config{}, func(t *testing.T, c *virtualCluster) { test(t, c, p) })
@@ -139,7 +140,7 @@ func TestEquallySlowLinksKeepTheLeader(t *testing.T) {
 	})
 }
 
-// An HTTP client gives up after 5 s, so an election would lose its value. The server also forwards
+// A server gives an HTTP write up after 5 s, so an election would lose its value. The server also forwards
 // copies, which share the slow links.
 func TestValueOfAnHTTPClientCommitsOnEquallySlowLinks(t *testing.T) {
 	rates := []int{1 * mbit, 256 * kbit, 3 * mbit, 5 * mbit}

@@ -138,7 +138,7 @@ at 4s cas c1 x old new
 `
 	headers := []string{"", "without pre-vote leader-stickiness check-quorum\n", "snapshot 300\nreads index\n", "sessions 1\n"}
 	seen, patterns := map[cluster.Statement]bool{}, map[string]*regexp.Regexp{}
-	for seed := range slow.Count(8, 60) {
+	for seed := range slow.Count(4, 60) {
 		for _, n := range narrate(t, fmt.Sprintf("seed %d\n%s%s", seed, headers[seed%len(headers)], common)) {
 			seen[n.Says] = true
 			if field := contradiction(&n, patterns); field != "" {
