@@ -14,7 +14,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // claims lists sentences of the narration that a message alone cannot prove: they describe another
@@ -67,7 +66,7 @@ var claims = []struct {
 // may be out of date on arrival.
 func TestTheNarrationClaimsNothingThatIsNotSo(t *testing.T) {
 	seen := make([]int, len(claims))
-	for seed := uint64(1); seed <= uint64(slow.Count(5, 10)); seed++ {
+	for seed := uint64(1); seed <= 10; seed++ {
 		s := open(t, config(func(c *script.Config) {
 			c.Seed, c.Clients, c.Keys = seed, 3, 2
 			c.Latency = netsim.Range{Min: time.Millisecond, Max: 40 * time.Millisecond}

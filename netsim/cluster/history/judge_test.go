@@ -14,7 +14,7 @@ import (
 func TestTheJudgeOfARunAgrees(t *testing.T) {
 	kinds := map[kv.Kind]Kind{kv.Get: Get, kv.Put: Put, kv.Append: Append, kv.CompareAndSwap: CAS}
 	answers := map[check.Answer]int{}
-	for seed := range uint64(slow.Count(400, 1000)) {
+	for seed := range uint64(slow.Count(600, 1000)) {
 		r := rand.New(rand.NewPCG(seed, 3))
 		value := func() string { return []string{"", "", "a", "b", "ab"}[r.IntN(5)] }
 		j, h := check.New(check.Config{Servers: 1, KeepHistory: true}), &History{Keys: []string{"x"}, initial: map[string]state{}}
