@@ -139,12 +139,12 @@ func TestFailuresNameTheirCause(t *testing.T) {
 		"a leader timed out":       func(c *TestCluster) { c.Crash(1, 2); c.Leader() },
 		"`expect s1 leads` failed": func(c *TestCluster) { c.Do("expect s1 leads") },
 	} {
-		contains(t, failure(t, steps), want, "\n  raftarium ")
+		contains(t, failure(t, steps), want, "\n  open     raftarium ", "\nthe test has failed, at ")
 	}
 	broken := Raft(raft.Implementation{New: func() raft.Machine { panic("my bug") }})
 	contains(t, failure(t, func(*TestCluster) {}, broken), "machine contract is violated", "my bug", "PROGRAM")
 	out := failure(t, func(c *TestCluster) { c.Client().Put("x", "a") }, Set("without", "majority-to-commit"))
-	if contains(t, out, "--at violation"); strings.Count(out, "is violated") != 1 {
+	if contains(t, out, "--at violation", "\nviolation of acknowledged means durable at 0.", "^^^ only 1 of 3", "^ majority-to-commit is off"); strings.Count(out, "is violated") != 1 {
 		t.Errorf("the violation must appear once: %s", out)
 	}
 }

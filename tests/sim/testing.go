@@ -89,12 +89,12 @@ func (c *TestCluster) finish() {
 	if !c.t.Failed() {
 		return
 	}
-	program, note := "raftarium", ""
+	program, hint := "raftarium", ""
 	if c.custom {
-		program, note = "PROGRAM", "\n  PROGRAM is a main package that passes your machines to command.Main: see docs/own-raft.md"
+		program, hint = "PROGRAM", "PROGRAM is a main package that passes your machines to command.Main: see docs/own-raft.md"
 	}
 	name := fmt.Sprintf("%.80s", unsafeInFileName.ReplaceAllString(c.t.Name(), "-"))
-	c.t.Logf("open this run in the visualizer:\n  %s%s", driver.Report(program, name, c.code, c.Scenario(), c.run.Final().Violations), note)
+	c.t.Logf("%s", driver.Report(program, name, hint, c.code, c.Scenario(), c.run.Final().Violations))
 }
 
 // Do performs an action line. See [Cluster.Do].

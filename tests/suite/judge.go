@@ -44,20 +44,20 @@ func (t *Test) Judge(to T, code cluster.Code, seed uint64, flags ...string) {
 			// The package of another Raft has its own names of tests, and no flags for seeds.
 			replay = strings.Join(append([]string{"go test", here(), "-run", "'^" + named.Name() + "$'", "-v"}, flags...), " ")
 		}
-		to.Errorf("%v\n  replay: %s\n  look:   %s", f, replay, f.look(code, by != ""))
+		to.Errorf("%v\n  replay: %s\n%s", f, replay, f.look(code, by != ""))
 	case err != nil:
 		to.Errorf("%s: %v", t.Name, err)
 	}
 }
 
-// look saves the scenario, and returns the command and the link that open it. foreign means that
+// look saves the scenario, and returns the report with the commands that open it. foreign means that
 // the command raftarium lacks the code.
 func (f *Failure) look(code cluster.Code, foreign bool) string {
-	program, note := "go run ./cmd/raftarium", ""
+	program, hint := "go run ./cmd/raftarium", ""
 	if foreign {
-		program, note = "PROGRAM", fmt.Sprintf("\n  PROGRAM is a raftarium that has the node %q inside", code.Raft.Name)
+		program, hint = "PROGRAM", fmt.Sprintf("PROGRAM is a raftarium that has the node %q inside", code.Raft.Name)
 	}
-	return driver.Report(program, f.Test.Name, code, f.Scenario, f.Violations) + note
+	return driver.Report(program, f.Test.Name, hint, code, f.Scenario, f.Violations)
 }
 
 // Store writes a scenario to a new temporary file and returns its name, which begins with name.

@@ -38,7 +38,7 @@ func TestAFailureNamesTheProgramThatOpensIt(t *testing.T) {
 		code.Raft.Name = node
 		var log errorLog
 		test.Judge(&log, code, 1)
-		for _, want := range []string{"look:   " + program, " --at violation\n", "`" + program + " web` runs: http", "&about=violation:1&", "-space-time.svg"} {
+		for _, want := range []string{"open     " + program, " --at violation\n", "`" + program + " web` runs: http", "&about=violation:1&", "-space-time.svg"} {
 			if !strings.Contains(log.String(), want) {
 				t.Errorf("%q is missing in\n%s", want, &log)
 			}

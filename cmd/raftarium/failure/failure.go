@@ -1,5 +1,5 @@
-// Package failure finds the moment before a violation, and makes the link that opens it. The
-// reports of run, hunt, grade and the tests share it.
+// Package failure finds the moment before a violation, and makes the link that opens it and the
+// report that explains it. The commands run, hunt and grade and the tests share it.
 package failure
 
 import (

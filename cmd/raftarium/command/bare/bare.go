@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster"
 )
 
@@ -49,7 +50,9 @@ func Main(p Program, more ...*cobra.Command) {
 	ctx, stop := interruptible()
 	status := cli.Main(ctx, cli.Program{
 		Code: p.Code, Window: p.Window, Pictures: p.Pictures, Name: p.Name, Package: p.Package, More: more,
-	}, os.Args[1:], cli.Streams{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Terminal: cli.IsTerminal(os.Stderr)})
+	}, os.Args[1:], cli.Streams{
+		In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Terminal: cli.IsTerminal(os.Stderr), Style: postmortem.StyleOf(os.Stdout),
+	})
 	stop()
 	exit(ctx, status)
 }

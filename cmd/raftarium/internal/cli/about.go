@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -85,6 +86,6 @@ func printStory(w io.Writer, about string, lines []storyLine) error {
 		}
 	}
 	b.WriteByte('\n')
-	_, err := io.WriteString(w, b.String())
+	_, err := io.WriteString(w, postmortem.Safe(b.String()))
 	return err
 }

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -61,13 +62,13 @@ func TestALongChainKeepsItsEnd(t *testing.T) {
 
 func TestSharedPrefixOfCausesIsPrintedOnce(t *testing.T) {
 	var b strings.Builder
-	r := &report{}
+	r := &report{explained: true}
 	for _, end := range []string{"d1", "d2"} {
 		causes := []chainLine{{text: " 1s  a"}, {text: " 2s  b"}, {text: " 3s  c", at: 3e9}, {text: " 4s  " + end}}
 		r.Verdict.Violations = append(r.Verdict.Violations, violationJSON{Text: end, Causes: causes})
 		r.verdict.Violations = append(r.verdict.Violations, check.Violation{})
 	}
-	if err := r.print(&b); err != nil {
+	if err := r.print(&b, postmortem.Style{}); err != nil {
 		t.Fatal(err)
 	}
 	if text := b.String(); strings.Count(text, "2s  b") != 1 || !strings.Contains(text, "(as above up to 3.000000s)\n") || !strings.Contains(text, "4s  d2") {

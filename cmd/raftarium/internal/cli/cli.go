@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 )
@@ -28,6 +29,8 @@ type Streams struct {
 	Out, Err io.Writer
 	// Terminal reports whether Err is a terminal.
 	Terminal bool
+	// Style describes Out.
+	Style postmortem.Style
 }
 
 // Program contains the parts of the program that the command uses.
@@ -175,7 +178,7 @@ func Main(ctx context.Context, p Program, args []string, s Streams) int {
 	// A violation is more important than an error while writing.
 	found, err := splitVerdict(err)
 	if err != nil {
-		fmt.Fprintln(s.Err, "raftarium:", err)
+		fmt.Fprintln(s.Err, "raftarium:", postmortem.Safe(err.Error()))
 	}
 	if found != nil {
 		return int(*found)

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster/script/plain"
 )
 
@@ -240,5 +241,5 @@ func (m *mergedHunt) words() string {
 		fmt.Fprintf(&b, ", %d undecided", m.Undecided)
 	}
 	b.WriteByte('\n')
-	return b.String()
+	return postmortem.Safe(b.String())
 }

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -51,8 +52,9 @@ type huntFailure struct {
 	Pictures []string `json:"pictures,omitempty"`
 
 	first       check.Violation
+	evidence    postmortem.Evidence
 	name        string // the name of the program
-	interrupted bool   // the link and the causes are missing
+	interrupted bool   // the link, the causes and the evidence are missing
 }
 
 // explain makes the scenario of the lowest failing seed smaller, writes it to a file, and finds the
@@ -82,10 +84,13 @@ func (t *tracker) explain(ctx context.Context, p Program) error {
 	f.Scenario = text.String()
 	f.File, t.unwritten = keepScenario(t.o.out, r.Seed, text.Bytes())
 	if f.File != "" {
-		f.Open = openCommand(t.name, f.File)
+		f.Open = openCommand(t.name, f.File, 1)
 	}
 	t.failure, t.summary.Failure = f, f
-	found, err := guarded(ctx, func(ctx context.Context) (diagnosis, error) { return diagnose(ctx, p.Code, small) })
+	found, err := guarded(ctx, func(ctx context.Context) (diagnosis, error) { return diagnose(ctx, p.Code, small, t.o.json) })
+	if err == nil && !t.o.json {
+		f.evidence, err = examine(ctx, t.s, postmortem.Subject{Code: p.Code, Scenario: small.Scenario, Violation: small.First})
+	}
 	if outOfMemory(err) {
 		t.interrupted = cmp.Or(t.interrupted, fmt.Errorf("stopped the analysis of seed %d: %w", r.Seed, err))
 	}
@@ -143,12 +148,17 @@ type diagnosis struct {
 	pictureErr error
 }
 
-func diagnose(ctx context.Context, code cluster.Code, m hunt.Minimal) (d diagnosis, err error) {
-	if start, n := failure.First(code, m.Scenario, m.First.Property); n > 0 {
+// diagnose replays a failing run. Only JSON has the chains of causes, because a person gets them from
+// `run --explain`.
+func diagnose(ctx context.Context, code cluster.Code, m hunt.Minimal, causes bool) (d diagnosis, err error) {
+	start, n := failure.First(code, m.Scenario, m.First.Property)
+	if n > 0 {
 		d.link = failure.Link(start)
 		d.pictures, d.pictureErr = failure.Draw(ctx, code, m.Scenario, n, start.Until)
 	}
-	d.causes, d.against, err = causesOf(code, m.Scenario)
+	if causes || n == 0 { // causesOf reports a run that does not fail again
+		d.causes, d.against, err = causesOf(code, m.Scenario)
+	}
 	return d, err
 }
 
@@ -239,7 +249,7 @@ func (t *tracker) finish() error {
 		return t.line(sum)
 	}
 	var b strings.Builder
-	t.failure.print(&b, t.without())
+	t.failure.print(&b, t.without(), t.s.Style)
 	sum.print(&b, t.h.For)
 	_, err := io.WriteString(t.s.Out, b.String())
 	return err
@@ -260,11 +270,11 @@ func (t *tracker) without() (list []string) {
 }
 
 // print writes the failure, if there is one.
-func (f *huntFailure) print(b *strings.Builder, without []string) {
+func (f *huntFailure) print(b *strings.Builder, without []string, style postmortem.Style) {
 	if f == nil {
 		return
 	}
-	say := func(format string, args ...any) { fmt.Fprintf(b, format+"\n", args...) }
+	say := func(format string, args ...any) { fmt.Fprintln(b, postmortem.Safe(fmt.Sprintf(format, args...))) }
 	say("seed %d violates %s", f.Seed, f.Property.InSentence())
 	if f.Short {
 		say("found by one of its short runs")
@@ -279,7 +289,6 @@ func (f *huntFailure) print(b *strings.Builder, without []string) {
 		}
 		say("and then %s", strings.Join(words, ", "))
 	}
-	say("run it again: %s", f.Replay)
 	say("")
 	if f.Tried > 1 {
 		say("small: %d of its %d steps are left after %s", f.StepsLeft, f.Steps, count(uint64(f.Tried), "run"))
@@ -289,27 +298,30 @@ func (f *huntFailure) print(b *strings.Builder, without []string) {
 	for line := range strings.Lines(f.Scenario) {
 		say("    %s", strings.TrimRight(line, "\n"))
 	}
-	say("")
-	say("violation of %s at %s: %s", f.Property.InSentence(), f.first.At, f.Text)
-	tellChain(say, f.Causes, nil)
-	f.Against.tell(say, f.Causes, nil)
-	if marked(f.Causes) || f.Against != nil && marked(f.Against.Causes) {
-		say(whatMarksSay)
-	}
-	say("")
-	if f.File != "" {
-		say("replay the small run: %s run %s --explain", f.name, Quote(f.File))
-		say("watch what happens:   %s", f.Open)
-	} else {
-		say("the small run could not be written to a file: copy it from this output")
-	}
-	if f.File != "" && !f.interrupted || f.Link != "" {
-		say("%s", failure.Offer(f.name, f.Link))
-	}
 	for _, file := range f.Pictures {
 		say("picture: %s", file)
 	}
-	say("")
+	b.WriteString(f.report().Format(style) + "\n")
+}
+
+// report returns the report of the reduced run.
+func (f *huntFailure) report() postmortem.Report {
+	r := postmortem.Of(&f.first)
+	r.Evidence = f.evidence
+	r.Closing = 2 // the summary
+	if f.File != "" && !f.interrupted || f.Link != "" {
+		r.Captured = append(r.Captured, failure.Offer(f.name, f.Link))
+	}
+	r.Captured = append(r.Captured, "run it again: "+f.Replay)
+	if f.File == "" {
+		r.Fields = []postmortem.Field{{Label: "no file", Text: "the small run could not be written: copy it from this output"}}
+		return r
+	}
+	r.Fields = []postmortem.Field{
+		postmortem.Command("open", f.Open),
+		postmortem.Command("explain", fmt.Sprintf("%s run %s --explain", f.name, Quote(f.File))),
+	}
+	return r
 }
 
 // print writes the summary of the hunt.

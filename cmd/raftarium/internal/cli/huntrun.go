@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
@@ -232,7 +233,7 @@ func (t *tracker) line(v any) error {
 	if err != nil {
 		return fmt.Errorf("writing JSON: %w", err)
 	}
-	_, err = fmt.Fprintf(t.s.Out, "%s\n", text)
+	_, err = fmt.Fprintln(t.s.Out, postmortem.Safe(string(text)))
 	return err
 }
 

@@ -48,7 +48,7 @@ func TestAHuntNamesNoFileThatItCouldNotWrite(t *testing.T) {
 	if status != StatusUnsafe || !strings.Contains(stderr, "cannot write the scenario") {
 		t.Fatalf("status %d, %s", status, stderr)
 	}
-	if strings.Contains(stdout, "replay the small run") || strings.Contains(stdout, "watch what") {
+	if strings.Contains(stdout, "  explain ") || strings.Contains(stdout, "  open ") {
 		t.Errorf("it says where there is nothing:\n%s", stdout)
 	}
 }

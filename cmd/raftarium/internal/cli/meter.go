@@ -10,6 +10,7 @@ import (
 	"unicode"
 
 	"raftarium/cmd/raftarium/internal/cli/tty"
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim"
 )
 
@@ -17,6 +18,7 @@ import (
 type meter struct {
 	w     io.Writer
 	on    bool
+	task  string // precedes the numbers
 	start time.Time
 	shown time.Time // the last update; zero while there is no line
 }
@@ -35,8 +37,8 @@ func (m *meter) show(now time.Time, at, end netsim.Time, events netsim.EventID) 
 		return
 	}
 	m.shown = now
-	ShowProgress(m.w, fmt.Sprintf("%s of %s, %d events, %.0f times real time",
-		at.Duration().Round(chunk), end, events, at.Duration().Seconds()/took.Seconds()))
+	ShowProgress(m.w, fmt.Sprintf("%s%s of %s, %d events, %.0f times real time",
+		m.task, at.Duration().Round(chunk), end, events, at.Duration().Seconds()/took.Seconds()))
 }
 
 // clear removes the line.
@@ -84,7 +86,8 @@ func fitRow(line string, width int) string {
 		if !unicode.IsPrint(r) {
 			r = '?'
 		}
-		if used += cells(r); used > width {
+		used += postmortem.Width(string(r))
+		if used > width {
 			return row.String()[:cmp.Or(part, row.Len())]
 		}
 		if r == ',' {
@@ -93,16 +96,4 @@ func fitRow(line string, width int) string {
 		row.WriteRune(r)
 	}
 	return row.String()
-}
-
-// cells returns the number of columns of a character. It may be too large: these ranges contain all
-// wide characters and some narrow ones.
-func cells(r rune) int {
-	switch {
-	case unicode.In(r, unicode.Mn, unicode.Me):
-		return 0
-	case r >= 0x1100 && r < 0x1160, r >= 0x2300:
-		return 2
-	}
-	return 1
 }

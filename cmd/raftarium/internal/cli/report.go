@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/cmd/raftarium/failure"
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -58,6 +58,8 @@ type report struct {
 	obstacle      string // to progress, at the end
 	replay        string
 	program       string
+	explained     bool // the text lists all violations, with their causes
+	evidence      postmortem.Evidence
 	verdict       check.Verdict
 	results       []cluster.Expectation // of the current future
 }
@@ -164,7 +166,7 @@ func (r *runner) report(v check.Verdict, wall time.Duration) *report {
 		Digest: fmt.Sprintf("%016x", r.session.Digest()), Interrupted: r.interrupted,
 		Bug:     cfg.Bug,
 		virtual: r.session.Now().Duration(), wall: wall, lost: st.Lost,
-		without: cfg.Without, replay: r.o.replay, verdict: v, results: r.session.Expectations(),
+		without: cfg.Without, replay: r.o.replay, explained: r.o.explain, verdict: v, results: r.session.Expectations(),
 	}
 	ended := st.Puts + st.Appends + st.Gets + st.CompareAndSwaps + st.Expired
 	if ended > 0 || len(r.session.Outstanding(nil)) > 0 { // nothing obstructs a run without operations
@@ -257,11 +259,8 @@ func statusOf(v *check.Verdict) int {
 	return StatusOK
 }
 
-// shownViolations is the maximum number of violations in the text for people.
-const shownViolations = 5
-
-// print writes the report for people.
-func (r *report) print(w io.Writer) error {
+// print writes the report for people. The failure comes last, where the cursor is.
+func (r *report) print(w io.Writer, style postmortem.Style) error {
 	var b strings.Builder
 	say := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
 
@@ -310,7 +309,7 @@ func (r *report) print(w io.Writer) error {
 	}
 	say("  safety        %s", words(v.Safety, kept, "VIOLATED"))
 	if v.Judges(check.ExactlyOnce) {
-		say("  exactly once  %s", words(v.ExactlyOnce, "kept: every operation took effect once", "VIOLATED"))
+		say("  exactly once  %s", words(v.ExactlyOnce, "kept: no operation took effect twice", "VIOLATED"))
 	}
 	if v.Judges(check.Linearizability) {
 		say("  linearizable  %s", map[check.Answer]string{
@@ -323,39 +322,49 @@ func (r *report) print(w io.Writer) error {
 			check.Unknown: "not judged: " + cmp.Or(v.Stall, r.obstacle, "no result was due before the run ended"),
 		}[v.Progress])
 	}
-	for i, x := range r.Verdict.Violations {
-		if i == 0 {
-			say("")
-		}
-		if i == shownViolations {
-			say("and %d more; the first ones matter (--json has all that were kept)", len(r.Verdict.Violations)-i)
-			break
-		}
-		say("%sviolation of %s at %s, in event %d: %s", words(x.Expected, "expected ", ""), x.Property.InSentence(), v.Violations[i].At, x.Event, x.Text)
-		var before violationJSON
-		if i > 0 {
-			before = r.Verdict.Violations[i-1]
-		}
-		tellChain(say, x.Causes, before.Causes)
-		x.Against.tell(say, x.Causes, before.Against)
-	}
-	if slices.ContainsFunc(r.Verdict.Violations, func(x violationJSON) bool {
-		return marked(x.Causes) || x.Against != nil && marked(x.Against.Causes)
-	}) {
-		say(whatMarksSay)
+	if r.explained {
+		r.tellViolations(say)
 	}
 	r.tell(say)
 	say("")
 	say("digest %s", r.Digest)
-	if r.Open != "" {
-		say("watch what happens: %s", r.Open)
-		say("%s", failure.Offer(r.program, r.Link))
-	}
-	if r.status() != StatusOK {
+	failure := ""
+	switch n := len(r.Verdict.Violations); {
+	case n > 0:
+		failure = r.failure().Format(style)
+		if n > 1 && !r.explained {
+			say("%d violations; the first %s follows, and --explain lists the others", n, words(r.shown() == 0, "one", "unexpected one"))
+		}
+	case r.status() != StatusOK:
 		say("run it again: %s", r.replay)
 	}
-	_, err := io.WriteString(w, b.String())
+	_, err := io.WriteString(w, postmortem.Safe(b.String())+failure)
 	return err
+}
+
+// explainedViolations is the number of violations whose causes the text has. The first ones matter.
+const explainedViolations = 5
+
+// tellViolations lists the violations with their chains of causes.
+func (r *report) tellViolations(say func(format string, args ...any)) {
+	var before violationJSON
+	hasMarks := false
+	for i, x := range r.Verdict.Violations {
+		if i == 0 {
+			say("")
+		}
+		say("%sviolation of %s at %s, in event %d: %s", words(x.Expected, "expected ", ""), x.Property.InSentence(), r.verdict.Violations[i].At, x.Event, x.Text)
+		if i >= explainedViolations && i != r.shown() {
+			continue
+		}
+		tellChain(say, x.Causes, before.Causes)
+		x.Against.tell(say, x.Causes, before.Against)
+		hasMarks = hasMarks || marked(x.Causes) || x.Against != nil && marked(x.Against.Causes)
+		before = x
+	}
+	if hasMarks {
+		say(whatMarksSay)
+	}
 }
 
 func words(ok bool, yes, no string) string {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -228,6 +229,6 @@ func printJSON(w io.Writer, v any) error {
 	if err != nil {
 		return fmt.Errorf("writing JSON: %w", err)
 	}
-	_, err = fmt.Fprintf(w, "%s\n", text)
+	_, err = fmt.Fprintln(w, postmortem.Safe(string(text)))
 	return err
 }

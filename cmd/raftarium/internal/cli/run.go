@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -192,7 +193,7 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 			rep.Story, err = guarded(ctx, func(ctx context.Context) ([]storyLine, error) { return tellStory(ctx, p.Code, sc, about, events) })
 		}
 		if err == nil {
-			err = rep.offer(ctx, p, o, sc, changed)
+			err = r.addFailure(ctx, p, rep, changed)
 		}
 		status, err = rep.status(), errors.Join(err, r.printReport(rep))
 	}
@@ -214,7 +215,7 @@ func (r *runner) printReport(rep *report) error {
 	if r.o.json {
 		return printJSON(r.s.Out, rep)
 	}
-	return cmp.Or(printStory(r.s.Out, r.o.about, rep.Story), rep.print(r.s.Out))
+	return cmp.Or(printStory(r.s.Out, r.o.about, rep.Story), rep.print(r.s.Out, r.s.Style))
 }
 
 // runner is a run in progress.
@@ -292,7 +293,11 @@ func (r *runner) narrate() {
 	var notes []cluster.Note
 	notes, r.told = r.session.Notes(r.told)
 	for i := range notes {
-		fmt.Fprintf(r.narration, "%s  %s\n", clock(notes[i].At), notes[i].Text)
+		at, rows := clock(notes[i].At), []string{postmortem.Safe(notes[i].Text)}
+		if r.s.Style.Terminal && !r.o.json {
+			rows = postmortem.Wrap(notes[i].Text, postmortem.Columns-len(at+"  "))
+		}
+		fmt.Fprintf(r.narration, "%s  %s\n", at, strings.Join(rows, "\n  "+strings.Repeat(" ", len(at))))
 	}
 }
 

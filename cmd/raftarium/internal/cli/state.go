@@ -8,6 +8,7 @@ import (
 	"text/tabwriter"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -74,7 +75,7 @@ func (r *runner) printState(ctx context.Context) (status int, err error) {
 	var skipped report
 	skipped.leaveOut(r.session.Skipped())
 	for _, line := range skipped.NotDone {
-		fmt.Fprintf(r.s.Err, "note: not done: %s\n", line)
+		fmt.Fprintf(r.s.Err, "note: not done: %s\n", postmortem.Safe(line))
 	}
 	var v cluster.View
 	shown := r.session
@@ -118,7 +119,7 @@ func (r *runner) printState(ctx context.Context) (status int, err error) {
 	if o.Answer != nil {
 		results.WriteString(o.Answer.text)
 	}
-	_, err = io.WriteString(r.s.Out, stateText(&st, v.Now)+results.String())
+	_, err = io.WriteString(r.s.Out, postmortem.Safe(stateText(&st, v.Now)+results.String()))
 	return status, err
 }
 

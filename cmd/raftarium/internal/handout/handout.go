@@ -25,7 +25,7 @@ import (
 var given = []string{
 	"raft/*", "kv/*", "kv/internal", "netsim", "viz", "web", "cmd/raftarium/command", "cmd/raftarium/command/bare", "cmd/raftarium/internal/cli",
 	"docs/scenarios", "tests/suite/*", "tests/exercises/*", "tests/exercises/lab", "tests/exercises/plain", "tests/exercises/course/*",
-	"tests/exercises/syllabus", "tests/internal/driver", "cmd/raftarium/failure",
+	"tests/exercises/syllabus", "tests/internal/driver", "cmd/raftarium/failure", "cmd/raftarium/internal/postmortem",
 }
 
 // rootFiles are the files of the root folder that are handed out.

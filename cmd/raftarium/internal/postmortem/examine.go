@@ -1,0 +1,155 @@
+package postmortem
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
+)
+
+const (
+	// MaxReplay is the number of events that a replay without a display of its progress may have.
+	// They take about 2 s. A count gives the same report on every machine, unlike a time limit.
+	MaxReplay = 1_000_000
+	// reach is the number of events before a failure among which the report looks for its causes.
+	reach = 1 << 15
+	// batch is the number of events between two readings of the narration, which keeps only a few
+	// thousand notes.
+	batch = 200
+)
+
+// Subject is a failure in a run.
+type Subject struct {
+	Code     cluster.Code
+	Scenario *script.Scenario
+	// Violation is the failure. If only a test has noticed the failure, Violation has only its time.
+	Violation check.Violation
+	// Width is the number of columns for the figure, or 0 for Columns.
+	Width int
+	// Progress, if set, is called during the replay, which may then have any length.
+	Progress func(now netsim.Time, events netsim.EventID)
+}
+
+// Examine replays a run up to its failure, and returns the evidence. The evidence is empty if the
+// replay is too long, if ctx ends, or if the run does not repeat.
+func Examine(ctx context.Context, s Subject) Evidence {
+	r := replay{Subject: s}
+	if !r.run(ctx) {
+		return Evidence{}
+	}
+	r.session.View(&r.view)
+	var e Evidence
+	width := cmp.Or(s.Width, Columns)
+	if s.Violation.Property == check.Linearizability && r.view.Playback == nil {
+		r.proof = findProof(r.session.Judge(), s.Violation.At)
+	}
+	if r.proof != nil {
+		e.Figure, e.Sentence = r.proof.bars(width), r.proof.reason
+	} else if r.view.Playback == nil || len(r.view.Playback.Unread) == 0 { // a recording may lack the logs
+		e.Figure = logs(&r.view, &s.Violation, width)
+	}
+	if r.view.Playback != nil { // the checkers of the recorded run have chosen its events
+		for _, n := range r.session.Evidence() {
+			e.Events = append(e.Events, Event{At: n.At, ID: n.ID, Text: n.Text})
+		}
+		return e
+	}
+	e.Events, e.Then = r.events()
+	return e
+}
+
+// replay is a run that has stopped at its failure.
+type replay struct {
+	Subject
+	session *cluster.Session
+	view    cluster.View
+	proof   *proof
+	// notes has the narration of the last events, and the earlier notes that a report may need.
+	notes    []cluster.Note
+	nextNote int
+	pruned   netsim.EventID // the event at which notes were last removed
+}
+
+// run replays the scenario, and reports whether it has reached the failure.
+func (r *replay) run(ctx context.Context) bool {
+	v := &r.Violation
+	if v.Event > MaxReplay && r.Progress == nil {
+		return false
+	}
+	var err error
+	r.session, err = cluster.Open(r.Code, r.Scenario, cluster.Options{
+		Narrate: true, Trace: int(min(cmp.Or(v.Event, reach)+1, reach)), Memory: -1, Compare: r.compared(),
+	})
+	if err != nil {
+		return false
+	}
+	for done := false; !done; {
+		if ctx.Err() != nil || r.session.Events() > MaxReplay && r.Progress == nil {
+			return false
+		}
+		done = r.advance()
+		r.keepNotes()
+		if r.Progress != nil {
+			r.Progress(r.session.Now(), r.session.Events())
+		}
+	}
+	// A machine that is not deterministic has another run each time. A stall lies between two events.
+	return v.Event == 0 || r.session.Events() == v.Event && (r.session.Now() <= v.At || r.stalled())
+}
+
+// advance performs one batch of events, and reports whether the replay has ended.
+func (r *replay) advance() (done bool) {
+	if r.Violation.Event == 0 {
+		return r.session.AdvanceWithin(r.Violation.At, batch)
+	}
+	for range batch {
+		if r.session.Events() >= r.Violation.Event || !r.session.Step() {
+			return true
+		}
+	}
+	return false
+}
+
+// stalled reports whether no single event shows the failure: it is a lack of events, or only a test or
+// the check at the end of the run has found it.
+func (r *replay) stalled() bool {
+	p := r.Violation.Property
+	return p == check.Progress || p == check.ChangeEnds || r.Violation.Event == 0 || r.session.Now() < r.Violation.At
+}
+
+// compared selects the events that are repeated with each disabled rule on. It returns nil for a
+// seeded bug, whose report must not depend on the solution.
+func (r *replay) compared() func(netsim.EventID) bool {
+	rules := len(r.Scenario.Config.Without)
+	for _, step := range r.Scenario.Steps {
+		if _, off := step.Action.(script.Without); off {
+			rules++
+		}
+	}
+	if rules == 0 || r.Scenario.Config.Bug != "" || r.Violation.Event == 0 {
+		return nil
+	}
+	last := netsim.EventID(story.MarkReach / rules) // each rule costs a clone in each event
+	return func(id netsim.EventID) bool { return id+last > r.Violation.Event }
+}
+
+// keepNotes reads the new notes. Of those beyond reach, only elections, faults and the contradicted
+// event stay.
+func (r *replay) keepNotes() {
+	var notes []cluster.Note
+	notes, r.nextNote = r.session.Notes(r.nextNote)
+	r.notes = append(r.notes, notes...)
+	now := r.session.Events()
+	if now < r.pruned+reach {
+		return
+	}
+	r.pruned = now
+	r.notes = slices.DeleteFunc(r.notes, func(n cluster.Note) bool {
+		return n.ID+reach < now && !n.Fault && n.Says != cluster.SaysWin && n.ID != r.Violation.Against.Event
+	})
+}

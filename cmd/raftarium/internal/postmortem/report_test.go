@@ -1,0 +1,113 @@
+package postmortem
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+	"unicode"
+	"unicode/utf8"
+
+	"pgregory.net/rapid"
+
+	"raftarium/netsim"
+)
+
+var ownColors = regexp.MustCompile("\x1b\\[(0|1|2|1;31|32|33|36)m")
+
+// anyText draws texts with control codes, wide characters and invalid bytes.
+func anyText() *rapid.Generator[string] {
+	parts := rapid.SampledFrom([]string{"\x1b[2J", "\x1b]0;title\a", "\r", "\n", "\t", "\x9b", "\u009b", "\x7f", "\u202e", "日本", " ", "word", strings.Repeat("x", 90)})
+	return rapid.Map(rapid.SliceOfN(parts, 0, 8), func(list []string) string { return strings.Join(list, "") })
+}
+
+func hasControlCode(text string) bool {
+	return !utf8.ValidString(text) || strings.ContainsFunc(text, func(r rune) bool { return r != '\n' && unicode.IsControl(r) || r == '\u202e' })
+}
+
+func TestNoTextOfAReportSendsControlCodes(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		text := func() string { return anyText().Draw(t, "text") }
+		r := Report{
+			Title: text(), Place: text(), Rule: text(), Text: text(), Details: []string{text()}, Captured: []string{text()},
+			Fields:   []Field{{Label: text(), Text: text()}, Command("open", text())},
+			Evidence: Evidence{Sentence: text(), Then: text(), Figure: []Line{{{text(), Wrong}}}, Events: []Event{{Text: text(), Remark: text()}}},
+		}
+		plain, colored := r.Format(Style{Terminal: true}), r.Format(Style{Terminal: true, Color: true})
+		for _, out := range []string{r.Format(Style{}), plain, ownColors.ReplaceAllString(colored, "")} {
+			if hasControlCode(out) {
+				t.Fatalf("%q", out)
+			}
+		}
+	})
+}
+
+func TestWrapKeepsAllWordsWithinTheWidth(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		text, width := anyText().Draw(t, "text"), rapid.IntRange(2, 80).Draw(t, "width")
+		rows := Wrap(text, width)
+		for _, row := range rows {
+			if row == "" || Width(row) > width {
+				t.Fatalf("row %q", row)
+			}
+		}
+		if got, want := strings.ReplaceAll(strings.Join(rows, ""), " ", ""), strings.ReplaceAll(oneLine(text), " ", ""); got != want {
+			t.Fatalf("got %q, want %q", got, want)
+		}
+	})
+}
+
+func TestSafeKeepsTheValueOfJSON(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		want := strings.ToValidUTF8(anyText().Draw(t, "text"), "\ufffd")
+		text, _ := json.Marshal(want)
+		var got string
+		if err := json.Unmarshal([]byte(Safe(string(text))), &got); err != nil || got != want {
+			t.Fatalf("got %q, %v", got, err)
+		}
+	})
+}
+
+func TestLessImportantEventsGiveWay(t *testing.T) {
+	r := Report{Title: "failure", Text: "text", Evidence: Evidence{Figure: make([]Line, 15)}}
+	for i, at := range []netsim.Time{3e9, 1e9, 2e9, 0} {
+		r.Events = append(r.Events, Event{At: at, Text: fmt.Sprint("rank ", i)})
+	}
+	const want = "\n  1.000s  rank 1\n  2.000s  rank 2\n  3.000s  rank 0\n"
+	if got := r.Format(Style{}); !strings.HasSuffix(got, "\n"+want) {
+		t.Errorf("got%s", got)
+	}
+}
+
+func TestMinorFieldsAndThenTheFigureGiveWayToRequiredEvents(t *testing.T) {
+	r := Report{Title: "failure", Text: "text", Fields: []Field{{Label: "reduced", Text: "by half", Minor: true}, Command("open", "it")}}
+	r.Figure = []Line{{{Text: "logs"}}}
+	for n := 1; n <= 18; n++ {
+		r.Events = append(r.Events, Event{Text: "fact", Required: true})
+		above, report, _ := strings.Cut(r.Format(Style{Terminal: true}), "\nfailure")
+		if strings.Count(report, "fact") != n || strings.Contains(above, "by half") != (n > 14) || strings.Contains(report, "logs") != (n <= 15) {
+			t.Errorf("%d events:\n%s\nfailure%s", n, above, report)
+		}
+	}
+}
+
+func TestTimesAreTruncated(t *testing.T) {
+	if got := Time(61_999_999_999); got != "61.999s" {
+		t.Error(got)
+	}
+}
+
+func TestFilesAreNoTerminals(t *testing.T) {
+	for _, name := range []string{os.DevNull, "report.go"} {
+		f, err := os.Open(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer f.Close()
+		if style := StyleOf(f); style != (Style{}) {
+			t.Errorf("%s: %+v", name, style)
+		}
+	}
+}

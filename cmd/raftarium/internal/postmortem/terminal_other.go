@@ -1,0 +1,17 @@
+//go:build !windows
+
+package postmortem
+
+import "os"
+
+// isTerminal reports whether f is a character device other than /dev/null.
+func isTerminal(f *os.File) bool {
+	info, err := f.Stat()
+	if err != nil || info.Mode()&os.ModeCharDevice == 0 {
+		return false
+	}
+	null, err := os.Stat(os.DevNull)
+	return err != nil || !os.SameFile(info, null)
+}
+
+func enableColors(*os.File) bool { return true }
