@@ -44,8 +44,8 @@ func (r *Report) Examine(code cluster.Code, sc *script.Scenario, v check.Violati
 	r.Evidence = string(text)
 }
 
-// Format returns the text of the report for a destination, which may be nil. Only a terminal gets
-// colours, and no destination gets the control characters of the texts.
+// Format returns the text of the report for a destination, which may be nil. An empty line precedes its
+// title. Only a terminal gets colours, and no destination gets the control characters of the texts.
 func (r *Report) Format(destination io.Writer) string {
 	full := postmortem.Report{
 		Title: r.Title, Place: r.Place, Text: r.Text, Captured: r.Captured, Closing: r.Closing,

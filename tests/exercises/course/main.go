@@ -3,7 +3,6 @@
 package course
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -133,17 +132,14 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 		fmt.Fprintf(diag, "note: %v\n", err) // the results are still valid
 	}
 	points, of := lab.Sum(results)
-	var text bytes.Buffer
 	if o.json {
-		enc := json.NewEncoder(&text)
+		enc := json.NewEncoder(w)
 		enc.SetIndent("", "  ")
-		if err := enc.Encode(results); err != nil {
-			return err
-		}
+		err = enc.Encode(results)
 	} else {
-		printResults(&text, e, results, len(o.lab.Only) > 0)
+		err = printResults(w, e, results, len(o.lab.Only) > 0)
 	}
-	if _, err := w.Write(text.Bytes()); err != nil {
+	if err != nil {
 		return err
 	}
 	if refused != "" {
@@ -155,26 +151,33 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 	return nil
 }
 
-// printResults writes the results and their sum. One mistake often fails all tests, so only the first
-// failure has its details, unless the student has selected the tests. The answers about seeded bugs
-// do not depend on each other, so all of them have details.
-func printResults(w io.Writer, e *lab.Exercise, results []lab.Result, selected bool) {
-	detailsOfAll := selected || syllabus.Named(e.Name).Kind == syllabus.Bugs
-	var failed []string
+// printResults writes a line for each result, the report of the first failure, and the sum. One mistake
+// often fails all tests, so the other failures have a report only if the student has selected the tests.
+// The answers about seeded bugs do not depend on each other, so each has its reason in the list.
+func printResults(w io.Writer, e *lab.Exercise, results []lab.Result, selected bool) error {
+	var failed []*lab.Result
 	for i := range results {
 		res := &results[i]
-		if detailsOfAll || len(failed) == 0 {
+		if syllabus.Named(e.Name).Kind == syllabus.Bugs {
 			lab.Print(w, res)
-		} else {
-			lab.PrintLine(w, res)
+			continue
 		}
+		lab.PrintLine(w, res)
 		if !res.Passed {
-			failed = append(failed, res.Name)
+			failed = append(failed, res)
 		}
 	}
-	if !detailsOfAll && len(failed) > 1 {
-		fmt.Fprintf(w, "Fix %s first. For the details of another failure: %s check --tests %s\n", failed[0], e.Command(), failed[1])
+	if !selected && len(failed) > 1 {
+		fmt.Fprintf(w, "Fix %s first. For the details of another failure, add --tests %s\n", failed[0].Name, failed[1].Name)
+		failed = failed[:1]
+	}
+	for _, res := range failed {
+		lab.PrintReport(w, res)
+	}
+	if len(failed) > 0 {
+		fmt.Fprintln(w)
 	}
 	points, of := lab.Sum(results)
-	fmt.Fprintf(w, "%d of %d points\n", points, of)
+	_, err := fmt.Fprintf(w, "%d of %d points\n", points, of)
+	return err
 }

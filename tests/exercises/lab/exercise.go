@@ -119,6 +119,8 @@ type Result struct {
 	Pictures failure.Pictures `json:"pictures,omitzero"`
 	// Drawn names the files of the pictures, one on each line.
 	Drawn string `json:"-"`
+
+	report *failure.Report // nil if the failure has no run
 }
 
 // Finding is an error of a test that judges something other than its own run. It may still give

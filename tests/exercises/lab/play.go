@@ -125,8 +125,8 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 	if mayDependOnInspect(err) {
 		res.Reason = withMissingFields(res.Reason, code, sc)
 	}
+	whole := sc
 	if !o.Whole {
-		whole := sc
 		if sc, at = r.smaller(err, sc, at, effort); sc != whole {
 			res.Small = r.instead(err, sc)
 		}
@@ -140,6 +140,7 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 	if _, unwritten := sc.WriteTo(&text); unwritten == nil {
 		res.Scenario, res.At = text.String(), strings.Replace(at.String(), "µ", "u", 1)
 		res.locate(code, sc, err)
+		res.report = r.explain(&res, err, failedRun{sc, at, sc != whole})
 	}
 	return &res
 }

@@ -21,33 +21,64 @@ func PrintLine(w io.Writer, res *Result) {
 	fmt.Fprintln(w)
 }
 
-// Print writes a result as text for people.
+// Print writes a result for a list: its line, and below it the reason of a failure and its commands.
 func Print(w io.Writer, res *Result) {
 	PrintLine(w, res)
 	if res.Passed {
 		return
 	}
+	const indent = "      "
+	report := failure.Report{Title: "reason", Text: res.Reason, Indent: len(indent)}
 	if res.Seed != 0 {
-		fmt.Fprintf(w, "      seed %d: ", res.Seed)
-	} else {
-		fmt.Fprint(w, "      ")
+		report.Title = fmt.Sprintf("seed %d", res.Seed)
 	}
-	fmt.Fprintln(w, strings.TrimSpace(res.Reason))
-	if res.Replay != "" {
-		fmt.Fprintf(w, "      see it: %s\n", res.Replay)
-		if offer := res.Offer(); offer != "" {
-			fmt.Fprintf(w, "      %s\n", offer)
-		}
-		if told := res.told(); told != "" {
-			fmt.Fprintf(w, "      have it told: %s\n", told)
-		}
-		for file := range strings.Lines(res.Drawn) {
-			fmt.Fprintf(w, "      picture: %s\n", strings.TrimSpace(file))
-		}
-		if res.Small != "" {
-			fmt.Fprintf(w, "      (that run was made small: there, %s)\n", res.Small)
+	if res.Small != "" {
+		report.Hint = "the run of these commands was made small: there, " + res.Small
+	}
+	res.addCommands(&report)
+	link, body, _ := strings.Cut("\n"+report.Format(w), "\n\n") // in a list, the reason comes first
+	for line := range strings.Lines(body + res.pictureLines() + link + "\n") {
+		if line != "\n" {
+			fmt.Fprint(w, indent+line)
 		}
 	}
+}
+
+// PrintReport writes the report of a failure on one screen: its logs, its decisive events and its
+// commands. It leaves room for the sum of the points after it.
+func PrintReport(w io.Writer, res *Result) {
+	report := res.bareReport()
+	if res.report != nil {
+		report = *res.report
+	}
+	report.Closing = 2
+	res.addCommands(&report)
+	fmt.Fprint(w, res.pictureLines()+report.Format(w))
+}
+
+// bareReport returns the report of a failure without a run.
+func (res *Result) bareReport() failure.Report {
+	report := failure.Report{Title: "FAIL " + res.Name, Text: res.Reason}
+	if res.Seed != 0 {
+		report.Place = fmt.Sprintf(", seed %d", res.Seed)
+	}
+	return report
+}
+
+// addCommands adds the commands and the link of a failure to its report.
+func (res *Result) addCommands(report *failure.Report) {
+	report.Open, report.Explain, report.Captured = res.Replay, res.told(), nil
+	if offer := res.Offer(); offer != "" {
+		report.Captured = append(report.Captured, offer)
+	}
+}
+
+// pictureLines names the files with the pictures of a failure.
+func (res *Result) pictureLines() (lines string) {
+	for file := range strings.Lines(res.Drawn) {
+		lines += "picture: " + strings.TrimSpace(file) + "\n"
+	}
+	return lines
 }
 
 // moment returns the value of --at that opens the failure.

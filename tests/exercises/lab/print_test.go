@@ -13,8 +13,8 @@ func TestAFailureIsPrintedWithTheCommandsThatShowIt(t *testing.T) {
 	})
 	const want = `FAIL   0/3   stays: the leader stays
       seed 2: it did not
-      see it: go run ./tests/exercises/01-election /tmp/stays-seed2.raft --at 1.5s
-      have it told: go run ./tests/exercises/01-election run /tmp/stays-seed2.raft --explain
+        open     go run ./tests/exercises/01-election /tmp/stays-seed2.raft --at 1.5s
+        explain  go run ./tests/exercises/01-election run /tmp/stays-seed2.raft --explain
 `
 	if b.String() != want {
 		t.Errorf("it prints\n%s\nand not\n%s", b.String(), want)

@@ -14,6 +14,7 @@ import (
 	"sync"
 	"time"
 
+	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim/cluster"
 )
 
@@ -25,6 +26,8 @@ type line struct {
 	Seed  uint64  `json:"seed,omitempty"`
 	Dies  string  `json:"dies,omitempty"` // the reason why the worker ends itself
 	Done  *Result `json:"done,omitempty"`
+	// Report belongs to Done, whose own JSON is the output of check --json.
+	Report *failure.Report `json:"report,omitempty"`
 }
 
 // Worker describes a process that runs a student's code. See [Supervise].
@@ -80,7 +83,7 @@ func (r *reporter) done(res Result) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.begun = time.Time{}
-	r.write(line{Done: &res})
+	r.write(line{Done: &res, Report: res.report})
 }
 
 // look is the interval between two checks of the worker's own limits.

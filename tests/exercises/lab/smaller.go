@@ -61,16 +61,7 @@ func (r *Run) instead(err error, sc *script.Scenario) string {
 	if !ok {
 		return ""
 	}
-	s, openErr := cluster.Open(r.Code, sc, cluster.Options{Trace: -1, Completions: true, VerifyMessages: true})
-	if openErr != nil {
-		return ""
-	}
-	r.Session, r.seen = s, 0
-	now := r.Wait(sc.Config.For)
-	if now == nil {
-		now = r.End()
-	}
-	if small, ok := errors.AsType[*violation](now); ok && small.Error() != v.Error() {
+	if small, ok := errors.AsType[*violation](r.repeat(sc, sc.Config.For)); ok && small.Error() != v.Error() {
 		return small.Error()
 	}
 	return ""

@@ -196,6 +196,7 @@ func (s *supervisor) once(ctx context.Context, n int) error {
 		case l.Dies != "":
 			why = l.Dies
 		case l.Done != nil:
+			l.Done.report = l.Report
 			if res, ok := s.sound(l.Done); ok {
 				s.results[res.Name] = res
 				s.tell(res)

@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -41,6 +42,34 @@ func (l *late) Error() string {
 	return fmt.Sprintf("%s; %s, %s%s", l.what, when, but, l.more)
 }
 
+// brief is Error without the time and the further information, which a report shows in other places.
+func (l *late) brief() string {
+	but := cmp.Or(l.but, "that is still not so")
+	if l.within == 0 {
+		return l.what + "; " + but
+	}
+	return fmt.Sprintf("%s; %v later, %s", l.what, l.within, but)
+}
+
+// hinted is an error with a question or a piece of advice.
+type hinted struct {
+	err  error
+	hint string
+}
+
+func (h *hinted) Error() string { return h.err.Error() + next(h.err.Error(), h.hint) }
+func (h *hinted) Unwrap() error { return h.err }
+
+// split returns the error without its hints, and all of them.
+func (h *hinted) split() (hints string, err error) {
+	inner, ok := h.err.(*hinted)
+	if !ok {
+		return h.hint, h.err
+	}
+	hints, err = inner.split()
+	return hints + next(hints, h.hint), err
+}
+
 // Hint adds a question or a piece of advice, as a separate sentence, to an error of a condition
 // that did not become true in time. It does not change other errors, such as violations, which have
 // their own reasons, or nil.
@@ -48,7 +77,7 @@ func Hint(err error, format string, args ...any) error {
 	if _, ok := errors.AsType[*late](err); !ok {
 		return err
 	}
-	return fmt.Errorf("%w%s", err, next(err.Error(), fmt.Sprintf(format, args...)))
+	return &hinted{err, fmt.Sprintf(format, args...)}
 }
 
 // next returns a sentence in the form in which it can follow a text.

@@ -422,7 +422,7 @@ func TestReportsHaveTheirDocumentedContent(t *testing.T) {
 		"junit": {junit.String(), `<testcase classname="alice.01-election" name="two">`},
 		"why":   {junit.String(), `message="s1 &amp; s2 lead"`},
 		"html":  {html.String(), "s1 &amp; s2 lead"},
-		"text":  {plain.String(), "01-election: 1 of 3 points\nFAIL   0/2   two: it <stays>\n      seed 7: s1 & s2 lead\n      see it: see it\n"},
+		"text":  {plain.String(), "01-election: 1 of 3 points\nFAIL   0/2   two: it <stays>\n      seed 7: s1 & s2 lead\n        open     see it\n"},
 	} {
 		if !strings.Contains(c.text, c.want) {
 			t.Errorf("%s lacks %q:\n%s", name, c.want, c.text)

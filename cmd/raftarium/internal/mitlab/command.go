@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path"
@@ -19,6 +20,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster/script"
 	exercise "raftarium/tests/exercises/lab"
 )
@@ -324,7 +326,8 @@ func (o *flags) execute(cmd *cobra.Command) error {
 		e.SetIndent("", "  ")
 		err = e.Encode(report)
 	} else {
-		_, err = cmd.OutOrStdout().Write(report.text())
+		out := cmd.OutOrStdout()
+		_, err = io.WriteString(out, report.text(cmd.Context(), postmortem.StyleOf(out)))
 	}
 	if err == nil && o.open && report.Recording != "" {
 		err = cli.ShowRecording(cmd, report.Recording, report.Status != 0)

@@ -9,6 +9,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster"
 	"raftarium/tests/slow"
 )
@@ -84,8 +85,8 @@ func TestAFailureOfTheCourseGetsAShorterRun(t *testing.T) {
 		}
 		long := s.report.Tests[0].Failure
 		if f := long.Shorter; f == nil || f.At >= long.At || f.Rule != long.Rule || f.Failed != replays || !strings.Contains(f.Replay, want) ||
-			!strings.Contains(string(s.report.text()), f.Open) {
-			t.Errorf("%s:\n%s", bug, s.report.text())
+			!strings.Contains(s.report.text(t.Context(), postmortem.Style{}), f.Open) {
+			t.Errorf("%s:\n%s", bug, s.report.text(t.Context(), postmortem.Style{}))
 		}
 	}
 }

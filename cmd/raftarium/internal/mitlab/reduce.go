@@ -57,7 +57,9 @@ func (r *runner) describe(ctx context.Context, o *outcome) (f *Failure, err erro
 	if f.Layer == judge.ServiceLayer {
 		shown.Lines = r.withoutIdleRaft(shown.Lines)
 	}
-	f.Finding = *r.scrubber().finding(shown.Format())
+	clean := r.scrubber()
+	f.Finding = *clean.finding(shown.Format())
+	f.facts, f.index = factsOf(&shown, clean), shown.Index
 	f.namesServer = shown.UsesNames()
 	if o.rule() == job.CourseTest { // the test's message does not show whether it has missed a deadline
 		f.AddedLatency = o.addedLatency

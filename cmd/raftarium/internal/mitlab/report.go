@@ -2,6 +2,7 @@ package mitlab
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script/plain"
 )
@@ -88,7 +90,9 @@ type Failure struct {
 	// Shorter is a shorter run that fails like this run of a course test.
 	Shorter *Failure `json:"shorter,omitempty"`
 
-	namesServer bool // the finding has a name like S1, which needs a legend
+	facts       []postmortem.Event // the first Lines
+	index       int                // see job.Finding
+	namesServer bool               // the finding has a name like S1, which needs a legend
 }
 
 const (
@@ -119,7 +123,7 @@ func reachesLimit(rule string) bool {
 const enoughSeeds = 20
 
 // text returns the report for a terminal. Failures come last, where the student looks first.
-func (r *Report) text() []byte {
+func (r *Report) text(ctx context.Context, style postmortem.Style) string {
 	b := new(bytes.Buffer)
 	tested := r.Package
 	if r.single() {
@@ -177,19 +181,24 @@ func (r *Report) text() []byte {
 			continue // it is harmless, and would distract from the failure
 		}
 		fmt.Fprintf(b, "\nwarning: %s\n", w.Rule)
-		if writeFinding(b, &w.Finding, 6); w.Rule != job.Leak && w.Rule != job.Unrepeatable { // the stage shows neither
-			fmt.Fprintf(b, "  open     %s\n", w.Open)
+		fmt.Fprintf(b, "  %s\n", w.Text)
+		for _, line := range firstLines(w.Lines, 6) {
+			fmt.Fprintf(b, "  %s\n", line)
 		}
-	}
-	for _, t := range r.Tests {
-		if t.Failure != nil {
-			t.Failure.write(b, strings.ToUpper(t.Result), r.single())
+		if w.Rule != job.Leak && w.Rule != job.Unrepeatable { // the stage shows neither
+			fmt.Fprintf(b, "  open     %s\n", w.Open)
 		}
 	}
 	if r.Status == 0 && r.Recording != "" {
 		fmt.Fprintf(b, "\nrecording: %s\n", r.Recording)
 	}
-	return b.Bytes()
+	text := postmortem.Safe(b.String())
+	for _, t := range r.Tests {
+		if t.Failure != nil {
+			text += t.Failure.format(ctx, strings.ToUpper(t.Result), r.single(), style)
+		}
+	}
+	return text
 }
 
 // writeNotJudged lists the properties that no run has checked, grouped by their reasons. It returns
@@ -220,63 +229,4 @@ func fieldAdvice(unread []string) string {
 		return "without your log, lab finds fewer bugs; " + advice + ", not if the log's first command has index 0"
 	}
 	return advice
-}
-
-func writeFinding(b *bytes.Buffer, f *tape.Finding, most int) {
-	fmt.Fprintf(b, "  %s\n", f.Text)
-	for i, line := range f.Lines {
-		if i == most {
-			fmt.Fprintf(b, "    and %d more, which --json lists\n", len(f.Lines)-i)
-			break
-		}
-		fmt.Fprintf(b, "    %s\n", line)
-	}
-}
-
-func (f *Failure) write(b *bytes.Buffer, heading string, single bool) {
-	fmt.Fprintf(b, "\n%s %s, seed %d, at %s: %s", heading, f.Test, f.Seed, job.Time(f.At), f.Rule)
-	if f.Section != "" {
-		fmt.Fprintf(b, " (%s)", f.Section)
-	}
-	b.WriteByte('\n')
-	most := 20
-	if f.Rule == job.CourseTest {
-		most = len(f.Lines)
-	}
-	writeFinding(b, &f.Finding, most)
-	if !single && f.namesServer {
-		b.WriteString("  S1 is your server 0, S2 is 1, and so on.\n")
-	}
-	if len(f.Tester) > 0 {
-		writeFinding(b, &tape.Finding{Text: "The course's test says:", Lines: f.Tester}, len(f.Tester))
-	}
-	b.WriteByte('\n')
-	if f.Layer != "" {
-		fmt.Fprintf(b, "  layer    %s\n", f.Layer)
-	}
-	if f.Cause != "" {
-		fmt.Fprintf(b, "  cause    %s\n", f.Cause)
-	}
-	if f.AddedLatency > 0 {
-		fmt.Fprintf(b, "  latency  lab has delayed the requests of clients by up to %v; if the test has missed a deadline, confirm it with go test\n", f.AddedLatency)
-	}
-	if f.Reduced != "" {
-		fmt.Fprintf(b, "  reduced  %s\n", f.Reduced)
-	}
-	if f.Replays > 0 {
-		fmt.Fprintf(b, "  fails    in %d of %d replays\n", f.Failed, f.Replays)
-	}
-	fmt.Fprintf(b, "  replay   %s\n", f.Replay)
-	if f.Open != "" {
-		fmt.Fprintf(b, "  open     %s\n", f.Open)
-	}
-	if f.Output != "" {
-		fmt.Fprintf(b, "  output   %s\n", f.Output)
-	}
-	for _, page := range f.Pages {
-		fmt.Fprintf(b, "  page     %s\n", page)
-	}
-	if f.Shorter != nil {
-		f.Shorter.write(b, "A shorter run fails alike:", single)
-	}
 }

@@ -9,6 +9,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 )
@@ -59,7 +60,7 @@ not judged: progress (no data in these runs)
 not judged in some or all runs: checks that need your nextIndex (not readable, or not confirmed by messages)
 without your log, lab finds fewer bugs; --field helps only if a field has an unusual name, not if the log's first command has index 0
 `
-	if text := string(r.text()); !strings.Contains(text, want) {
+	if text := r.text(t.Context(), postmortem.Style{}); !strings.Contains(text, want) {
 		t.Errorf("the report is:\n%s", text)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/tests/slow"
 )
 
@@ -34,7 +35,7 @@ func TestCorrectSingleServersPass(t *testing.T) {
 		{"kvsrv", "", judged + "\n"}, {"kvsrv", "acknowledges", judged + "\n"}, {lockPackage, "", judged + ", mutual exclusion\n"},
 	} {
 		if report := expectReport(t, smallSingle(t, c.pkg, c.variant), 0, c.want); len(report.Warnings)+len(report.Unread)+len(report.NotJudged) > 0 {
-			t.Errorf("%v:\n%s", c, report.text())
+			t.Errorf("%v:\n%s", c, report.text(t.Context(), postmortem.Style{}))
 		}
 	}
 }

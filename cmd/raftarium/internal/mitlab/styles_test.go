@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/cmd/raftarium/internal/postmortem"
 )
 
 // variant returns a runner for a package of another lab.
@@ -28,8 +30,9 @@ func expectReport(t *testing.T, r *runner, status int, texts ...string) *Report 
 	if err := s.conclude(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	text := string(s.report.text())
-	if missing := slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return strings.Contains(text, s) }); s.report.Status != status || len(missing) > 0 {
+	text := s.report.text(t.Context(), postmortem.Style{})
+	unwrapped := regexp.MustCompile(`\n {10,}`).ReplaceAllString(text, " ")
+	if missing := slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return strings.Contains(unwrapped, s) }); s.report.Status != status || len(missing) > 0 {
 		t.Fatalf("status %d, want %d and %q in:\n%s", s.report.Status, status, missing, text)
 	}
 	return s.report

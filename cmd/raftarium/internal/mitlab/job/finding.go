@@ -21,6 +21,8 @@ type Finding struct {
 	Text    string
 	Lines   []Line
 
+	// Index is the entry that is wrong in the log of the failure's server, or 0.
+	Index int
 	// Stuck is the operation of a clerk that has not returned, or nil.
 	Stuck *tape.Operation
 	// NamesServer reports that the finding uses the Name of a server, even if none of its lines does.

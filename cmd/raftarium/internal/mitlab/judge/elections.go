@@ -135,7 +135,7 @@ func (j *judge) complete(e *tape.Event, voters uint32) {
 				lines = append(lines, j.voteFact(v))
 			}
 		}
-		j.fail(LeaderCompleteness, "§5.4.1", fmt.Sprintf("%s leads term %d, but its log lacks the committed entry %d of term %d.", name(e), term, i, c.term),
+		j.failAt(i, LeaderCompleteness, "§5.4.1", fmt.Sprintf("%s leads term %d, but its log lacks the committed entry %d of term %d.", name(e), term, i, c.term),
 			append(lines, j.leadFact(e))...)
 		return
 	}

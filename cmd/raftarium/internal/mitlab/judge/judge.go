@@ -238,6 +238,14 @@ func (j *judge) fail(rule, section, text string, lines ...job.Line) {
 	}
 }
 
+// failAt is fail for an entry in the log of the present event's server.
+func (j *judge) failAt(index int, rule, section, text string, lines ...job.Line) {
+	if j.failure == nil {
+		j.fail(rule, section, text, lines...)
+		j.failure.Index = index
+	}
+}
+
 func (j *judge) warn(rule, text string, lines ...job.Line) {
 	if !slices.ContainsFunc(j.warnings, func(f tape.Finding) bool { return f.Rule == rule }) {
 		j.warnings = append(j.warnings, tape.Finding{Rule: rule, Text: text, Lines: job.Texts(lines), Warning: true})

@@ -38,7 +38,7 @@ func (j *judge) change(e *tape.Event) {
 	if p := s.logPromise; p != nil && !holdsLast(&s.log, j.request(p)) {
 		// Only a later leader may replace the entry.
 		if m := j.request(p); was != nil && was.Base >= 0 && st.Base >= 0 && st.Term == m.Term && s.leaderTerm == m.Term {
-			j.fail(Acknowledged, "§5.3", fmt.Sprintf(
+			j.failAt(last(m), Acknowledged, "§5.3", fmt.Sprintf(
 				"%s removes entry %d, but it has acknowledged this entry to the leader of its current term. The leader still counts this replica.", name(e), last(m)),
 				j.promiseFact(p), j.fact(e, st.LogSite, "changes its log, which then ends at index %d", s.log.Last()))
 		}
@@ -54,7 +54,7 @@ func (j *judge) change(e *tape.Event) {
 	if was != nil && elected != nil && elected.Server == e.Server && was.Term == st.Term &&
 		was.Role == tape.Leader && st.Role == tape.Leader && was.Base >= 0 && st.Base >= was.Base {
 		if kept := st.Base + st.Keep; kept < old.Last() {
-			j.fail(AppendOnly, "§5.3", fmt.Sprintf("%s leads term %d, but it removes or replaces its entry %d.", name(e), st.Term, kept+1),
+			j.failAt(kept+1, AppendOnly, "§5.3", fmt.Sprintf("%s leads term %d, but it removes or replaces its entry %d.", name(e), st.Term, kept+1),
 				j.fact(e, st.LogSite, "changes its log"))
 		}
 		if st.Commit > was.Commit && was.Commit >= 0 {
@@ -92,7 +92,7 @@ func (j *judge) store(e *tape.Event, index int) {
 	if first.by.Server == e.Server {
 		who = "The old and the new log of " + name(e) + " both have"
 	}
-	j.fail(LogMatching, "§5.3", fmt.Sprintf("%s an entry %d of term %d, but %s.", who, index, entry.Term, difference),
+	j.failAt(index, LogMatching, "§5.3", fmt.Sprintf("%s an entry %d of term %d, but %s.", who, index, entry.Term, difference),
 		j.fact(first.by, first.by.State.LogSite, "stores entry %d", index), j.fact(e, e.State.LogSite, "stores entry %d", index))
 }
 
@@ -138,11 +138,11 @@ func (j *judge) commits(e *tape.Event, from int) {
 	}
 	switch {
 	case !j.majority(set):
-		j.fail(CommitRule, "§5.3", fmt.Sprintf("%s commits entry %d, but it has reached only %d of %d servers (%s).",
+		j.failAt(st.Commit, CommitRule, "§5.3", fmt.Sprintf("%s commits entry %d, but it has reached only %d of %d servers (%s).",
 			name(e), st.Commit, bits.OnesCount32(set), j.size, names(set)), line())
 	case bits.OnesCount32(set) == j.size: // §5.4.2 allows this
 	case own > log.Last() || !j.majority(j.holders(e, own)):
-		j.fail(CommitRule, "§5.4.2, Figure 8", fmt.Sprintf(
+		j.failAt(st.Commit, CommitRule, "§5.4.2, Figure 8", fmt.Sprintf(
 			"%s leads term %d and commits entry %d of term %d, but no entry of term %[2]d is on a majority. Counting replicas does not commit an entry of an earlier term.",
 			name(e), st.Term, st.Commit, entry.Term), line())
 	}
@@ -162,7 +162,7 @@ func (j *judge) apply(e *tape.Event) {
 		if s.state != nil && s.state.Commit >= 0 {
 			lines = append(lines, j.fact(e, s.state.CommitSite, "has commitIndex %d", s.state.Commit))
 		}
-		j.fail(StateMachineSafety, "§5.4.3", fmt.Sprintf("%s applies the command %q at index %d, but %s has applied %q there.",
+		j.failAt(e.N, StateMachineSafety, "§5.4.3", fmt.Sprintf("%s applies the command %q at index %d, but %s has applied %q there.",
 			name(e), e.Text, e.N, name(first), first.Text), append(lines, applyFact(e))...)
 	}
 	// A service can ignore an index that it already has, and the testers up to 2021 do.

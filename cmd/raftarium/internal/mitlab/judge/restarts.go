@@ -28,13 +28,13 @@ func (j *judge) restarted(e *tape.Event) {
 	if logsKnown && s.log.Last() < s.oldLog.Last() {
 		j.loss = new(j.fact(s.boot, "", "restarts with a log up to index %d, which reached index %d before its crash", s.log.Last(), s.oldLog.Last()))
 		if c := s.appliedCommit; c != nil && s.log.Last() < c.State.Commit && c.State.Commit <= s.oldLog.Last() {
-			j.fail(Persistence, section, fmt.Sprintf("%s restarts without entry %d, but as leader it has counted its own replica to commit this entry.", name(e), c.State.Commit),
+			j.failAt(c.State.Commit, Persistence, section, fmt.Sprintf("%s restarts without entry %d, but as leader it has counted its own replica to commit this entry.", name(e), c.State.Commit),
 				j.fact(c, c.State.CommitSite, "commits entry %d", c.State.Commit), *j.loss)
 		}
 	}
 	// A later leader may have replaced the entry in the last step before the crash.
 	if p := s.logPromise; p != nil && st.Base >= 0 && holdsLast(&s.oldLog, j.request(p)) && !holdsLast(&s.log, j.request(p)) && !s.unsettled {
-		j.fail(Persistence, section, fmt.Sprintf("%s restarts without entry %d, but it has acknowledged this entry to the leader.", name(e), last(j.request(p))),
+		j.failAt(last(j.request(p)), Persistence, section, fmt.Sprintf("%s restarts without entry %d, but it has acknowledged this entry to the leader.", name(e), last(j.request(p))),
 			j.promiseFact(p), restart)
 	}
 }
