@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -175,5 +177,29 @@ func TestFailedTestSavesItsRun(t *testing.T) {
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
 	if err != nil || !s.Advance(sc.Config.For) || fmt.Sprint(s.Stats().Messages, s.AppendState(nil)) != state {
 		t.Errorf("the file has another run (error: %v):\n%s", err, text)
+	}
+}
+
+func TestReportFitsTheIndentationAndHasNoControlCodes(t *testing.T) {
+	const key, value = "k\x1b[2J\u009b", "v\a\r\x9b"
+	for want, steps := range map[string]func(*TestCluster){
+		"^^^ a retry of entry": func(c *TestCluster) {
+			ck := c.Client()
+			ck.Put(key, value)
+			c.Do("lose reply %v", ck)
+			ck.Append(key, value)
+		},
+		"down, term": func(c *TestCluster) { c.Crash(1, 2); c.Client().Put(key, value) },
+	} {
+		out := failure(t, steps, Set("without", "session-table"))
+		contains(t, out, want)
+		if !utf8.ValidString(out) || strings.ContainsFunc(out, func(r rune) bool { return r != '\n' && unicode.IsControl(r) }) {
+			t.Errorf("%q", out)
+		}
+		for line := range strings.Lines(out) {
+			if strings.HasPrefix(line, "  ") && !strings.Contains(line, ".raft") && len(line) > 72+len("\n") {
+				t.Errorf("too wide: %s", line)
+			}
+		}
 	}
 }

@@ -26,7 +26,7 @@ func TestOnlyTheFirstFailureHasDetails(t *testing.T) {
 		printResults(&b, &lab.Exercise{Name: c.exercise}, results, c.selected)
 		text := b.String()
 		complete := strings.Contains(text, "first reason") && strings.Contains(text, "FAIL   0/1   c") && strings.HasSuffix(text, "1 of 3 points\n")
-		offersDetails := strings.Contains(text, "check --tests c\n")
+		offersDetails := strings.Contains(text, "add --tests c\n")
 		if !complete || strings.Contains(text, "second reason") != c.all || offersDetails == c.all {
 			t.Errorf("%+v:\n%s", c, text)
 		}

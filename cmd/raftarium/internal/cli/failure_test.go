@@ -168,8 +168,9 @@ func TestReportShowsTheFirstUnexpectedViolation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	text := string(stale) + "at 3s heal\nat 4s without majority-to-commit\nat 4s isolate leader\nat 4s put c1 x A\nat 4.5s put c2 x B\nat 5s expect leaders 4\n"
-	out, diag := styled(t, onScreen, text, "run", "-", "--for", "6s")
+	text, _, _ := strings.Cut(string(stale), "\nfuture 2")
+	text += "\nat 1s heal\nat 2s without answer-after-commit\nat 2s put c2 x B\nat 3s expect leaders 4\n"
+	out, diag := styled(t, onScreen, text, "run", "-", "--for", "4s")
 	for _, want := range []string{"the first unexpected one follows", "\nviolation of acknowledged", "--at violation:2\n", `also     1 "expect" line has failed`} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in\n%s%s", want, out, diag)

@@ -2,6 +2,7 @@ package mitlab
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -321,19 +322,25 @@ func (o *flags) execute(cmd *cobra.Command) error {
 	} else if err != nil {
 		return err
 	}
-	if o.json {
-		e := json.NewEncoder(cmd.OutOrStdout())
-		e.SetIndent("", "  ")
-		err = e.Encode(report)
-	} else {
-		out := cmd.OutOrStdout()
-		_, err = io.WriteString(out, report.text(cmd.Context(), postmortem.StyleOf(out)))
-	}
+	err = o.print(cmd.Context(), cmd.OutOrStdout(), report)
 	if err == nil && o.open && report.Recording != "" {
 		err = cli.ShowRecording(cmd, report.Recording, report.Status != 0)
 	}
 	if report.Status != 0 {
 		return errors.Join(cli.Status(report.Status), err)
+	}
+	return err
+}
+
+// print writes a report as JSON or for people.
+func (o *flags) print(ctx context.Context, w io.Writer, report *Report) error {
+	if !o.json {
+		_, err := io.WriteString(w, report.text(ctx, postmortem.StyleOf(w)))
+		return err
+	}
+	text, err := json.MarshalIndent(report, "", "  ")
+	if err == nil {
+		_, err = fmt.Fprintln(w, postmortem.Safe(string(text)))
 	}
 	return err
 }

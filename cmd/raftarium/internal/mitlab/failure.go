@@ -98,7 +98,7 @@ func (f *Failure) evidence(ctx context.Context) postmortem.Evidence {
 		return e
 	}
 	rec, err := recording.Read(string(text), f.Recording)
-	if err != nil || rec.End.Events > postmortem.MaxReplay {
+	if err != nil {
 		return e
 	}
 	scenario := *rec.Scenario

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
@@ -212,4 +213,9 @@ func TestAnUnreadableLogIsJudgedByTheRequests(t *testing.T) {
 			t.Errorf("%s: %+v", c.bug, f)
 		}
 	}
+}
+
+func TestReportMarksTheEntryAndNumbersItsEvents(t *testing.T) {
+	expectReport(t, small(t, "minority", 1, "partitions"), cli.StatusUnsafe,
+		"\n     S2  [1]   leader, term 1\n         ^^^ only 2 of 5 servers store it\n", "s  #45  S2 raises commitIndex from 0 to 1: raft/replication.go:")
 }

@@ -50,7 +50,7 @@ func Examine(ctx context.Context, s Subject) Evidence {
 	}
 	if r.proof != nil {
 		e.Figure, e.Sentence = r.proof.bars(width), r.proof.reason
-	} else if r.view.Playback == nil || len(r.view.Playback.Unread) == 0 { // a recording may lack the logs
+	} else if !slices.ContainsFunc(shownFields, r.view.Playback.Lacks) {
 		e.Figure = logs(&r.view, &s.Violation, width)
 	}
 	if r.view.Playback != nil { // the checkers of the recorded run have chosen its events

@@ -21,6 +21,9 @@ const (
 	legend = "(terms; [ ] is up to the commitIndex)"
 )
 
+// shownFields are the fields that the grid needs. The recording of a lab may lack them.
+var shownFields = []string{"log", "commitIndex", "currentTerm", "role"}
+
 // grid shows a part of the servers' logs.
 type grid struct {
 	view      *cluster.View
@@ -192,12 +195,12 @@ func (g *grid) facts(s *cluster.ServerView) (facts []string) {
 	if g.violation.Property == check.ElectionSafety && st.Vote != raft.None && st.Vote != s.ID {
 		facts = append(facts, "voted for "+name(st.Vote))
 	}
+	if g.view.Playback != nil { // a recording has neither timers nor the votes of a candidate
+		return facts
+	}
 	voters := cmp.Or(len(st.Config.Voters), len(g.view.Servers))
 	if st.Role == raft.Candidate && len(st.Votes) > 0 {
 		facts = append(facts, fmt.Sprintf("%d of %d votes", len(st.Votes), voters))
-	}
-	if g.view.Playback != nil { // a recording has no timers
-		return facts
 	}
 	isVoter := s.Standing == cluster.Voter
 	if isVoter && !s.Quorum {
@@ -274,6 +277,8 @@ func (g *grid) remarks() []string {
 		return []string{"committed too early"}
 	case v.Property == check.AckDurable && s.Durable < v.Index:
 		return []string{"not on its disk"}
+	case leads(s) && v.Index <= s.Raft.Commit && entry.Term < s.Raft.Term:
+		return []string{"an entry of an earlier term"}
 	case leader != nil && leader.Raft.Entry(v.Index) != nil && leader.Raft.Entry(v.Index).Term != entry.Term:
 		return []string{fmt.Sprintf("the leader's entry has term %d", leader.Raft.Entry(v.Index).Term)}
 	}

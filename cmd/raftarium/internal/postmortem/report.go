@@ -103,14 +103,15 @@ func (r Report) Format(s Style) string {
 			lines = append(lines, Line{{Text: text}})
 		}
 	}
-	above := r.fit(s.width())
+	above := r.fit(s)
 	lines = append(append(lines, fieldLines(above, s.width())...), nil)
 	return s.join(append(lines, r.lines(s)...))
 }
 
-// fit removes the evidence for which a terminal has no room. Captured output has the same evidence.
-// It returns the fields that it has removed.
-func (r *Report) fit(width int) (above []Field) {
+// fit removes the evidence for which a terminal has no room, and returns the fields that it has
+// removed. In captured output, the length of a command has no effect, because it may contain a link.
+func (r *Report) fit(s Style) (above []Field) {
+	width := s.width()
 	all := r.Events
 	r.Events = nil
 	for _, e := range all {
@@ -118,7 +119,7 @@ func (r *Report) fit(width int) (above []Field) {
 			r.Events = append(r.Events, e)
 		}
 	}
-	if !r.fits(width, true) {
+	if !r.fits(width, s.Terminal) {
 		above = slices.DeleteFunc(slices.Clone(r.Fields), func(f Field) bool { return !f.Minor })
 		r.Fields = slices.DeleteFunc(slices.Clone(r.Fields), func(f Field) bool { return f.Minor })
 	}
@@ -130,7 +131,7 @@ func (r *Report) fit(width int) (above []Field) {
 			continue
 		}
 		r.Events = append(r.Events, e)
-		if !r.fits(width, len(r.Events) > minEvents) {
+		if !r.fits(width, s.Terminal && len(r.Events) > minEvents) {
 			r.Events = r.Events[:len(r.Events)-1]
 		}
 	}
@@ -228,8 +229,10 @@ func (r *Report) detailLines(s Style) (lines []Line) {
 			lines = append(lines, line)
 			continue
 		}
-		words := strings.TrimLeft(text, " ")
-		lines = append(lines, hang(Line{{Text: "  " + text[:len(text)-len(words)]}}, words, Plain, s.width())...)
+		indent := len(text) - len(strings.TrimLeft(text, " "))
+		for i, row := range Wrap(text, s.width()-indent-4) {
+			lines = append(lines, Line{spaces(2 + indent + 2*min(i, 1)), {Text: row}})
+		}
 	}
 	return lines
 }
