@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -139,12 +141,12 @@ func TestFailuresNameTheirCause(t *testing.T) {
 		"a leader timed out":       func(c *TestCluster) { c.Crash(1, 2); c.Leader() },
 		"`expect s1 leads` failed": func(c *TestCluster) { c.Do("expect s1 leads") },
 	} {
-		contains(t, failure(t, steps), want, "\n  raftarium ")
+		contains(t, failure(t, steps), want, "\n  open     raftarium ", "\nthe test has failed, at ")
 	}
 	broken := Raft(raft.Implementation{New: func() raft.Machine { panic("my bug") }})
 	contains(t, failure(t, func(*TestCluster) {}, broken), "machine contract is violated", "my bug", "PROGRAM")
 	out := failure(t, func(c *TestCluster) { c.Client().Put("x", "a") }, Set("without", "majority-to-commit"))
-	if contains(t, out, "--at violation"); strings.Count(out, "is violated") != 1 {
+	if contains(t, out, "--at violation", "\nviolation of acknowledged means durable at 0.", "^^^ only 1 of 3", "^ majority-to-commit is off"); strings.Count(out, "is violated") != 1 {
 		t.Errorf("the violation must appear once: %s", out)
 	}
 }
@@ -175,5 +177,29 @@ func TestFailedTestSavesItsRun(t *testing.T) {
 	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
 	if err != nil || !s.Advance(sc.Config.For) || fmt.Sprint(s.Stats().Messages, s.AppendState(nil)) != state {
 		t.Errorf("the file has another run (error: %v):\n%s", err, text)
+	}
+}
+
+func TestReportFitsTheIndentationAndHasNoControlCodes(t *testing.T) {
+	const key, value = "k\x1b[2J\u009b", "v\a\r\x9b"
+	for want, steps := range map[string]func(*TestCluster){
+		"^^^ a retry of entry": func(c *TestCluster) {
+			ck := c.Client()
+			ck.Put(key, value)
+			c.Do("lose reply %v", ck)
+			ck.Append(key, value)
+		},
+		"down, term": func(c *TestCluster) { c.Crash(1, 2); c.Client().Put(key, value) },
+	} {
+		out := failure(t, steps, Set("without", "session-table"))
+		contains(t, out, want)
+		if !utf8.ValidString(out) || strings.ContainsFunc(out, func(r rune) bool { return r != '\n' && unicode.IsControl(r) }) {
+			t.Errorf("%q", out)
+		}
+		for line := range strings.Lines(out) {
+			if strings.HasPrefix(line, "  ") && !strings.Contains(line, ".raft") && len(line) > 72+len("\n") {
+				t.Errorf("too wide: %s", line)
+			}
+		}
 	}
 }

@@ -4,14 +4,17 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/cmd/raftarium/internal/postmortem"
 )
 
 // variant returns a runner for a package of another lab.
@@ -28,8 +31,9 @@ func expectReport(t *testing.T, r *runner, status int, texts ...string) *Report 
 	if err := s.conclude(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	text := string(s.report.text())
-	if missing := slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return strings.Contains(text, s) }); s.report.Status != status || len(missing) > 0 {
+	text := s.report.text(t.Context(), postmortem.Style{})
+	unwrapped := regexp.MustCompile(`\n {10,}`).ReplaceAllString(text, " ")
+	if missing := slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return strings.Contains(unwrapped, s) }); s.report.Status != status || len(missing) > 0 {
 		t.Fatalf("status %d, want %d and %q in:\n%s", s.report.Status, status, missing, text)
 	}
 	return s.report
@@ -209,4 +213,9 @@ func TestAnUnreadableLogIsJudgedByTheRequests(t *testing.T) {
 			t.Errorf("%s: %+v", c.bug, f)
 		}
 	}
+}
+
+func TestReportMarksTheEntryAndNumbersItsEvents(t *testing.T) {
+	expectReport(t, small(t, "minority", 1, "partitions"), cli.StatusUnsafe,
+		"\n     S2  [1]   leader, term 1\n         ^^^ only 2 of 5 servers store it\n", "s  #45  S2 raises commitIndex from 0 to 1: raft/replication.go:")
 }
