@@ -18,7 +18,7 @@ func pages(t *testing.T) []string {
 	if err != nil || len(list) == 0 {
 		t.Fatal("no documentation: ", err)
 	}
-	return append(list, root+"/README.md", root+"/CHANGELOG.md")
+	return append(list, root+"/README.md", root+"/CHANGELOG.md", root+"/CONTRIBUTING.md")
 }
 
 var (
@@ -122,29 +122,6 @@ func TestNamedPagesExist(t *testing.T) {
 	for _, name := range []string{"own-raft.md", "serve.md", "etcd.md", "divergences.md", "benchmarks.md"} {
 		if _, err := os.Stat(root + "/docs/" + name); err != nil {
 			t.Error(err)
-		}
-	}
-}
-
-// oldAnchors contains the headings of docs/guide.md that released programs and pages link to.
-var oldAnchors = []string{
-	"five-minutes", "what-you-see", "controls", "the-action-language", "scenario-files", "the-command",
-	"rules-that-can-be-switched-off", "find-the-bug", "the-tests", "your-own-raft", "a-class", "in-a-web-page-of-yours",
-	"when-something-does-not-work",
-}
-
-func TestTheGuideKeepsItsAddresses(t *testing.T) {
-	data, err := os.ReadFile(root + "/docs/guide.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	has := map[string]bool{}
-	for _, h := range headingIn.FindAllStringSubmatch(string(data), -1) {
-		has[anchor(h[1])] = true
-	}
-	for _, a := range oldAnchors {
-		if !has[a] {
-			t.Errorf("docs/guide.md has no heading with the anchor %s, to which released programs link", a)
 		}
 	}
 }

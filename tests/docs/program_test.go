@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -53,9 +54,9 @@ func run(t *testing.T, args ...string) string {
 	return string(out)
 }
 
-// outputIn finds the quoted output of a command. The comment names the command, a part of
-// the output (parts are separated by empty lines) and the number of lines from its start.
-var outputIn = regexp.MustCompile(`(?s)<!-- begin output: (raftarium [^\n]*), part (\d+), (\d+) lines -->\n(.*?)<!-- end output -->`)
+// outputIn finds the quoted output of a command. The comment names the command, the first words of the
+// first quoted line, and the number of lines.
+var outputIn = regexp.MustCompile(`(?s)<!-- begin output: (raftarium [^\n]*), from "([^"\n]+)", (\d+) lines -->\n(.*?)<!-- end output -->`)
 
 func TestTheRunsOfTheReadmeFitOnAScreen(t *testing.T) {
 	const screen = 30 // lines of a terminal
@@ -84,14 +85,17 @@ func TestQuotedOutputIsThatOfTheProgram(t *testing.T) {
 		text := string(data)
 		for _, m := range outputIn.FindAllStringSubmatch(text, -1) {
 			found++
-			part, _ := strconv.Atoi(m[2])
 			count, _ := strconv.Atoi(m[3])
-			parts := strings.Split(run(t, strings.Fields(m[1])[1:]...), "\n\n")
-			if part < 1 || part > len(parts) {
-				t.Fatalf("%s: the output of %q has %d parts", page, m[1], len(parts))
+			lines := strings.Split(strings.TrimRight(run(t, strings.Fields(m[1])[1:]...), "\n"), "\n")
+			first := slices.IndexFunc(lines, func(line string) bool { return strings.HasPrefix(strings.TrimSpace(line), m[2]) })
+			if first < 0 || first+count > len(lines) {
+				t.Fatalf("%s: the output of %q has no %d lines that start with %q", page, m[1], count, m[2])
 			}
-			lines := strings.Split(strings.Trim(parts[part-1], "\n"), "\n")
-			want := "```\n$ " + m[1] + "\n...\n" + strings.Join(lines[:min(count, len(lines))], "\n") + "\n...\n```\n"
+			quoted := lines[first : first+count]
+			if first+count < len(lines) {
+				quoted = append(quoted, "...")
+			}
+			want := "```\n$ " + m[1] + "\n...\n" + strings.Join(quoted, "\n") + "\n```\n"
 			if m[4] != want && !*update {
 				t.Errorf("%s: the output of %q differs; renew it: go test ./tests/docs -update", page, m[1])
 			}

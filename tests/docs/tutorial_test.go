@@ -3,6 +3,7 @@ package docs
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -49,6 +50,19 @@ func (r reader) wait(d time.Duration) {
 		r.Fatal(err)
 	}
 	r.tick()
+}
+
+// watch lets the run play until it stops by itself.
+func (r reader) watch() {
+	r.Helper()
+	const minute = 60 * 60 // in ticks
+	for range minute {
+		r.tick()
+		if !r.State().Playing {
+			return
+		}
+	}
+	r.Fatal("the run does not stop")
 }
 
 func (r reader) leaders() (list []int) {
@@ -105,19 +119,29 @@ func TestTheStepsOfTheTutorialHaveTheirEffects(t *testing.T) {
 		t.Errorf("the checkers found %v", v.Violations)
 	}
 
-	r.press("button/rules")
-	r.press("watch/election-restriction")
-	for range 60 * 60 {
-		r.tick()
-	}
+	r.press("button/library")
+	r.press("library/search")
+	r.Type("No election restriction", "")
+	r.press("scenario/election-restriction")
+	r.watch()
+	r.press("stops/next")
+	r.watch()
 	if v := r.State().Verdict.Violations; len(v) == 0 || v[0].Property != check.LeaderCompleteness {
-		t.Fatalf("without the election restriction, the lesson ends with %v", v)
+		t.Fatalf("without the election restriction, time does not stop at leader completeness: %v", v)
 	}
-	r.press("lesson/switch")
-	for range 60 * 60 {
-		r.tick()
+	if !slices.Equal(r.leaders(), []int{5}) {
+		t.Errorf("the leaders at the violation are %v", r.leaders())
 	}
-	if v := r.State().Verdict; !v.Safety || len(v.Violations) > 0 {
-		t.Errorf("with the election restriction, the lesson ends with %v", v.Violations)
+	r.press("button/play")
+	r.watch()
+	if last := r.State().Servers[0].Last; last != 2 {
+		t.Errorf("S5 has not overwritten the entries of S1, whose log ends at %d", last)
+	}
+}
+
+func TestTheRunOfTheTutorialIsSafeWithTheRule(t *testing.T) {
+	out := run(t, "run", "election-restriction", "--without", "pre-vote,leader-stickiness", "--explain")
+	if n := strings.Count(out, "has refused S5 its vote"); n != 4 || !strings.Contains(out, "S2 wins term 5") || strings.Contains(out, "violation of") {
+		t.Errorf("%d servers refuse S5:\n%s", n, out)
 	}
 }
