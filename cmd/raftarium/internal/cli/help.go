@@ -6,10 +6,12 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+
+	"raftarium/cmd/raftarium/internal/postmortem"
 )
 
 // helpColumns is the width of all help.
-const helpColumns = 80
+const helpColumns = postmortem.Columns
 
 // statusesAnnotation is the key of a command's annotation with a table of its exit statuses.
 const statusesAnnotation = "exit statuses"
@@ -75,7 +77,7 @@ func commandRows(parent *cobra.Command, names []string) string {
 	for _, name := range names {
 		for _, c := range parent.Commands() {
 			if c.Name() == name && c.IsAvailableCommand() {
-				rows.WriteString(hanging(fmt.Sprintf("  %-*s ", nameColumns, name), c.Short, helpColumns))
+				rows.WriteString(hanging(fmt.Sprintf("  %-*s ", nameColumns, name), c.Short))
 			}
 		}
 	}
@@ -100,7 +102,7 @@ func reflow(text string) string {
 			continue
 		}
 		if paragraph != "" {
-			out.WriteString(hanging("", paragraph, helpColumns))
+			out.WriteString(hanging("", paragraph))
 			paragraph = ""
 		}
 		out.WriteString(line)
@@ -109,21 +111,8 @@ func reflow(text string) string {
 }
 
 // hanging wraps a text after a label, and indents its further rows by the width of the label.
-func hanging(label, text string, columns int) string {
-	var out strings.Builder
-	row := label
-	empty := true
-	for _, word := range strings.Fields(text) {
-		if !empty && len([]rune(row+" "+word)) > columns {
-			out.WriteString(row + "\n")
-			row = strings.Repeat(" ", len([]rune(label)))
-			empty = true
-		}
-		if !empty {
-			row += " "
-		}
-		row += word
-		empty = false
-	}
-	return out.String() + row + "\n"
+func hanging(label, text string) string {
+	indent := postmortem.Width(label)
+	rows := postmortem.Wrap(strings.Join(strings.Fields(text), " "), helpColumns-indent)
+	return label + strings.Join(rows, "\n"+strings.Repeat(" ", indent)) + "\n"
 }

@@ -224,8 +224,6 @@ func (t *tracker) take(r *hunt.Trial) error {
 			t.clear()
 			fmt.Fprintf(t.s.Out, "seed %d violates %s\n", r.Seed, propertyList(&r.Result))
 		}
-	case r.Leaders == 0:
-		t.summary.Leaderless++
 	case r.Verdict.Linearizable == check.Unknown && r.Verdict.Judges(check.Linearizability):
 		t.summary.Undecided++
 		t.undecided = cmp.Or(t.undecided, r)
@@ -234,6 +232,8 @@ func (t *tracker) take(r *hunt.Trial) error {
 			t.clear()
 			io.WriteString(t.s.Out, undecidedLine(r.Seed, line.Replay))
 		}
+	case r.Leaders == 0:
+		t.summary.Leaderless++
 	}
 	if t.o.json {
 		return t.line(line)

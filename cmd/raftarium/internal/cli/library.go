@@ -58,9 +58,16 @@ func writeTopics(w io.Writer, p *Program) error {
 	library := scenarios.Library()
 	var rows [][2]string
 	for _, topic := range topics(library) {
-		var names []string
+		var names, lessons []string
 		for _, sc := range withTopic(library, topic) {
-			names = append(names, sc.Name)
+			if strings.HasPrefix(sc.Name, "lesson-") {
+				lessons = append(lessons, sc.Name)
+			} else {
+				names = append(names, sc.Name)
+			}
+		}
+		if len(lessons) > 0 {
+			names = append(names, lessons[0]+" to "+lessons[len(lessons)-1])
 		}
 		rows = append(rows, [2]string{topic, strings.Join(names, ", ")})
 	}
@@ -95,7 +102,7 @@ func twoColumns(rows [][2]string) string {
 	}
 	var out strings.Builder
 	for _, row := range rows {
-		out.WriteString(hanging(fmt.Sprintf("%-*s  ", width, row[0]), row[1], helpColumns))
+		out.WriteString(hanging(fmt.Sprintf("%-*s  ", width, row[0]), row[1]))
 	}
 	return out.String()
 }

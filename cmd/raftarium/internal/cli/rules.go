@@ -136,7 +136,7 @@ func writeRulesJSON(w io.Writer, rules []raft.Rule) error {
 
 // describeRule returns the name, the kind, the section and the summary of a rule.
 func describeRule(r raft.Rule) string {
-	return hanging(fmt.Sprintf("%s  %s  ", r.Name, r.Kind), r.Section, helpColumns) + hanging("    ", r.Summary, helpColumns)
+	return hanging(fmt.Sprintf("%s  %s  ", r.Name, r.Kind), r.Section) + hanging("    ", r.Summary)
 }
 
 // writeRule describes one rule, with a command that shows its effect.

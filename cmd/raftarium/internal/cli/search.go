@@ -23,7 +23,11 @@ words, and prints the best five. Without words, it prints all these questions.`,
   raftarium search lastApplied`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(_ *cobra.Command, args []string) error {
-			_, err := io.WriteString(s.Out, searchText(p.name(), strings.TrimSpace(strings.Join(args, " "))))
+			text := searchText(p.name(), strings.TrimSpace(strings.Join(args, " ")))
+			if s.Style.Terminal {
+				text = wrapLines(text)
+			}
+			_, err := io.WriteString(s.Out, text)
 			return err
 		},
 	}
@@ -65,4 +69,14 @@ func resultText(program, heading, answer, scenario string) string {
 		return text + "  This lies outside the simulation, so no scenario shows it.\n"
 	}
 	return text + "  watch it: " + program + " " + scenario + "\n"
+}
+
+// wrapLines wraps each line of a text, and keeps its indentation.
+func wrapLines(text string) string {
+	var out strings.Builder
+	for line := range strings.Lines(text) {
+		words := strings.TrimLeft(line, " ")
+		out.WriteString(hanging(line[:len(line)-len(words)], words))
+	}
+	return out.String()
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -18,5 +19,18 @@ func TestSearchPrintsAnswersWithTheirScenarios(t *testing.T) {
 		if status != 0 || !strings.HasPrefix(out, want[0]) || !strings.Contains(out, want[len(want)-1]) {
 			t.Errorf("%q gives status %d and\n%s%s", query, status, out, stderr)
 		}
+	}
+}
+
+func TestWrappedAnswersFitATerminalAndKeepTheirWords(t *testing.T) {
+	text := searchText("raftarium", "")
+	wrapped := wrapLines(text)
+	for line := range strings.Lines(wrapped) {
+		if len([]rune(strings.TrimRight(line, "\n"))) > helpColumns {
+			t.Errorf("this line is too long: %q", line)
+		}
+	}
+	if !slices.Equal(strings.Fields(wrapped), strings.Fields(text)) {
+		t.Errorf("the words have changed:\n%s", wrapped)
 	}
 }

@@ -88,6 +88,9 @@ prints only an error, and writes no file except that of --gradescope.`,
 	f.StringVar(&o.gradescope, "gradescope", "", "write the results of one submission to this `file`, for Gradescope")
 	f.StringVar(&o.junit, "junit", "", "write the results to this `file`, as JUnit XML")
 	f.StringVar(&o.html, "html", "", "write the results to this `file`, as a page")
+	cli.GroupFlags(cmd, "Tests", "exercise", "seeds-from")
+	cli.GroupFlags(cmd, "Output", "csv", "gradescope", "html", "junit", "json", "scenarios")
+	cli.GroupFlags(cmd, "Limits", "jobs", "time", "patience", "memory")
 	if err := cmd.RegisterFlagCompletionFunc("exercise", func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 		return exerciseNames(), cobra.ShellCompDirectiveNoFileComp
 	}); err != nil {
