@@ -59,7 +59,7 @@ func run(t *testing.T, args ...string) string {
 var outputIn = regexp.MustCompile(`(?s)<!-- begin output: (raftarium [^\n]*), from "([^"\n]+)", (\d+) lines -->\n(.*?)<!-- end output -->`)
 
 func TestTheRunsOfTheReadmeFitOnAScreen(t *testing.T) {
-	const screen = 30 // lines of a terminal
+	const screen = 22 // lines of a terminal, without its prompt
 	data, err := os.ReadFile(root + "/README.md")
 	if err != nil {
 		t.Fatal(err)
@@ -69,7 +69,11 @@ func TestTheRunsOfTheReadmeFitOnAScreen(t *testing.T) {
 		t.Fatal("the README shows no run")
 	}
 	for _, c := range commands {
-		if n := strings.Count(run(t, strings.Fields(c[1])...), "\n"); n == 0 || n > screen {
+		out := run(t, strings.Fields(c[1])...)
+		if _, report, failed := strings.Cut(out, "\nviolation of "); failed {
+			out = report // the statistics above it may leave the screen
+		}
+		if n := strings.Count(out, "\n"); n == 0 || n > screen {
 			t.Errorf("%q prints %d lines", c[0], n)
 		}
 	}

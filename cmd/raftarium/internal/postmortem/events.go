@@ -147,8 +147,12 @@ func described(record *netsim.Record) Event {
 // contradicted returns the earlier event that the violation contradicts.
 func (r *replay) contradicted() Event {
 	a := &r.Violation.Against
-	if n := r.note(a.Event); n != nil {
-		agrees := n.Says == cluster.SaysCommit && r.Violation.Index != 0 || n.Says == cluster.SaysWin && r.Violation.Index == 0
+	index := r.Violation.Index
+	if repeat := repeatAt(&r.view, &r.Violation); repeat != nil {
+		index = repeat.First
+	}
+	if n := r.note(a.Event); n != nil { // the note of a commit names only the last of several entries
+		agrees := n.Says == cluster.SaysCommit && n.Index == index || n.Says == cluster.SaysWin && index == 0
 		if agrees || n.Says == cluster.SaysResult {
 			return noted(n)
 		}
