@@ -116,7 +116,7 @@ func TestActionErrorsHavePlaceCauseAndExample(t *testing.T) {
 		{"loss 99999999999%", "column 6: found \"99999999999%\", but no percentage here is more than 100%"},
 		{"loss 0.00001%", "column 6: found \"0.00001%\", but a percentage has a digit before its point and at most four after it"},
 		{"loss -1%", "column 6: found \"-1%\", but `loss` takes a percentage from 0% to 100%, like `loss 5%`"},
-		{"without no.rule", "column 9: found \"no.rule\", but `without` takes names of rules, like `without election-restriction`"},
+		{"without no*rule", "column 11: found \"*\", but `without` takes names of rules, like `without election-restriction`"},
 		{"without a,b a", "column 13: found \"a\", but that rule is named already"},
 		{"note", "column 5: found the end of the line, but `note` takes a text, like `note S1 cannot reach anybody`"},
 
