@@ -121,6 +121,27 @@ var basicQuestions = []Question{
 		keywords: "follower crashes, missing entries, lagging, repair the log",
 	},
 	{
+		Text: "What happens when a crashed server restarts?",
+		Answer: "It reads its term, its vote and its log from its disk, and starts as a follower. " +
+			"The leader then sends it the entries that it has missed.",
+		Scenario: "rolling-restart",
+		keywords: "crash recovery",
+	},
+	{
+		Text: "Does the log grow forever?",
+		Answer: "No. Each server saves its state machine as a snapshot from time to time, " +
+			"and deletes the entries that the snapshot covers.",
+		Scenario: "lesson-12",
+		keywords: "log compaction, size of the log, disk space",
+	},
+	{
+		Text: "Must the clocks of the servers be synchronized?",
+		Answer: "No: terms and indexes order the events, so a wrong clock can only cause or delay elections. " +
+			"Only reads under a lease need clocks that run at about the same rate.",
+		Scenario: "lease-broken",
+		keywords: "timestamps, timing assumption",
+	},
+	{
 		Text: "What if the leader commits an entry and crashes before the others know?",
 		Answer: "The entry is safe, because a majority stores it and only a server that has it can win an election. " +
 			"The new leader commits it again, together with the first entry of its own term.",

@@ -127,7 +127,7 @@ var furtherQuestions = []Question{
 		Answer: "It has the state machine with its session table, the index and the term of the last entry that it covers, " +
 			"and the membership at that index.",
 		Scenario: "lesson-12",
-		keywords: "log compaction, metadata, lastIncludedIndex, lastIncludedTerm, log grows forever",
+		keywords: "log compaction, metadata, lastIncludedIndex, lastIncludedTerm",
 	},
 	{
 		Text: "What happens if a client asks a follower, and how does it find the leader?",
@@ -168,7 +168,7 @@ var furtherQuestions = []Question{
 		Answer: "A leader with a lease answers reads alone for as long as no other can be elected, " +
 			"and with a slow clock it trusts the lease after that time has passed, so its reads can be stale.",
 		Scenario: "lease-broken",
-		keywords: "lease read, clock drift, synchronized time, timing assumption, pause, expire",
+		keywords: "lease read, clock drift, pause, expire",
 	},
 	{
 		Text: "Why is joint consensus necessary?",

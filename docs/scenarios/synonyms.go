@@ -2,7 +2,7 @@ package scenarios
 
 // stopWords carry no topic. The search ignores them, except within a phrase of synonyms.
 const stopWords = `a about actually after all also always am an and any anybody anyone anything are aren as at basically be because been being
-	but by can cannot come could couldn d did didn do does doesn doing don done during each either else ever every exactly explain for from get gets
+	between but by can cannot come could couldn d did didn do does doesn doing don done during each either else ever every exactly explain for from get gets
 	getting give given go goes going got had happen happened happens has hasn have having he her here his how i if in instead into is isn it its itself
 	just let like ll m make makes may me mean meaning means might much must my necessary need needed needs no nor not now of off ok okay on onto or our
 	out over please point possible purpose re really reason s shall she should shouldn simply so some somebody someone something still such t

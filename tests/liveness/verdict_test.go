@@ -3,10 +3,12 @@ package liveness
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"raftarium/docs/scenarios"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -229,5 +231,15 @@ func TestLostWriteAgreesWithTheRun(t *testing.T) {
 		if !strings.Contains(text, want) || strings.Contains(text, "no server") {
 			t.Errorf("want %q, and no claim that no server applied it:\n%s", want, text)
 		}
+	}
+}
+
+// A leader that has applied its whole log is not blamed for the entries in its log.
+func TestAStallAfterLostEntriesNamesTheLoss(t *testing.T) {
+	file, _ := scenarios.Find("election-restriction")
+	violations := play(t, builtin.Code(), parse(t, file.Text)).Final().Violations
+	i := slices.IndexFunc(violations, func(v check.Violation) bool { return v.Property == check.Progress })
+	if i < 0 || !strings.Contains(violations[i].Text, "its leader lacked some of the 5 committed entries") {
+		t.Errorf("the violations are %v", violations)
 	}
 }

@@ -2,6 +2,7 @@ package check
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"time"
@@ -159,19 +160,22 @@ func (j *Judge) setDeadline() {
 }
 
 // hasUncommitted reports whether the leader of the latest term has uncommitted entries in its log,
-// or has not applied all committed ones. A leader without followers sends no messages and
-// is known only by its status.
+// or has not applied all committed ones.
 func (j *Judge) hasUncommitted() bool {
-	var (
-		l    *server
-		last raft.Term
-	)
+	l := j.latestRunningLeader()
+	return l != nil && (l.requested.len() > j.committed.n || int(l.applied) < j.committed.n)
+}
+
+// latestRunningLeader returns the running server that has led the latest term, or nil. A leader without
+// followers sends no messages and is known only by its status.
+func (j *Judge) latestRunningLeader() (l *server) {
+	var last raft.Term
 	for i := range j.servers {
 		if s := &j.servers[i]; s.up && max(s.leaderTerm, s.statusLeaderTerm) > last {
 			l, last = s, max(s.leaderTerm, s.statusLeaderTerm)
 		}
 	}
-	return l != nil && (l.requested.len() > j.committed.n || int(l.applied) < j.committed.n)
+	return l
 }
 
 // recordNewLeader records a new leader. If operations are outstanding, this alone is no
@@ -236,9 +240,13 @@ func (j *Judge) stallViolation(now netsim.Time) Violation {
 		}
 	}
 	if j.progress.outstanding == 0 {
+		duty := "its leader did not commit and apply the entries in its log"
+		if l := j.latestRunningLeader(); l != nil && l.requested.len() < j.committed.n {
+			duty = fmt.Sprintf("its leader lacked some of the %d committed entries, and so could not apply them", j.committed.n)
+		}
 		return Violation{
 			Property: Progress, At: j.progress.commitDeadline, Event: j.event, Server: raft.None,
-			Text: "for " + j.progress.Commit.String() + ", while a majority was up and connected, its leader did not commit and apply the entries in its log",
+			Text: "for " + j.progress.Commit.String() + ", while a majority was up and connected, " + duty,
 		}
 	}
 	return Violation{

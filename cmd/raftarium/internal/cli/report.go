@@ -263,18 +263,26 @@ func statusOf(v *check.Verdict) int {
 func (r *report) print(w io.Writer, style postmortem.Style) error {
 	var b strings.Builder
 	say := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
+	// row writes a text after a label. Only a terminal wraps it, because scripts read these lines.
+	row := func(label, format string, args ...any) {
+		if style.Terminal {
+			b.WriteString(hanging(label, fmt.Sprintf(format, args...)))
+		} else {
+			say(label+format, args...)
+		}
+	}
 
-	say("%s and %s, seed %d: %s of virtual time in %s, %.0f times faster than real time",
+	row("", "%s and %s, seed %d: %s of virtual time in %s, %.0f times faster than real time",
 		count(uint64(r.Servers), "server"), count(uint64(r.Clients), "client"), r.Seed,
 		r.virtual, r.wall.Round(time.Millisecond), r.virtual.Seconds()/max(r.wall.Seconds(), 1e-9))
 	if r.Interrupted {
 		say("interrupted: the results cover only the completed part of the run")
 	}
 	if len(r.without) > 0 {
-		say("rules off: %s", strings.Join(r.without, ", "))
+		row("rules off: ", "%s", strings.Join(r.without, ", "))
 	}
 	if r.Bug != "" {
-		say("a Raft with a bug (%s): one rule is off, and your task is to identify it", r.Bug)
+		row("", "a Raft with a bug (%s): one rule is off, and your task is to identify it", r.Bug)
 	}
 	say("%s, %s (%d lost), %s, %s committed",
 		count(r.Events, "event"), count(r.Messages, "message"), r.lost, count(r.Elections, "election"), plain.Plural(r.Committed, "entry", "entries"))
@@ -282,7 +290,7 @@ func (r *report) print(w io.Writer, style postmortem.Style) error {
 	if r.Ops.CompareAndSwap > 0 {
 		swaps = fmt.Sprintf(", %d cas", r.Ops.CompareAndSwap)
 	}
-	say("%d put, %d append, %d get%s; %s, %d answered from the session table, %s skipped",
+	row("", "%d put, %d append, %d get%s; %s, %d answered from the session table, %s skipped",
 		r.Ops.Put, r.Ops.Append, r.Ops.Get, swaps, plain.Plural(r.Ops.Retries, "retry", "retries"), r.Ops.AnsweredFromSession,
 		plain.Plural(r.Ops.DuplicatesSuppressed, "duplicate entry", "duplicate entries"))
 	if r.Ops.Expired > 0 {
@@ -304,20 +312,20 @@ func (r *report) print(w io.Writer, style postmortem.Style) error {
 	say("")
 	v, kept := r.verdict, "kept: no committed entry was lost or differs"
 	if v.Judged != nil {
-		say("  judged here   %s, and the contract; the other properties are not, yet", check.List(v.Judged))
+		row("  judged here   ", "%s, and the contract; the other properties are not, yet", check.List(v.Judged))
 		kept = "kept, as far as it is judged"
 	}
-	say("  safety        %s", words(v.Safety, kept, "VIOLATED"))
+	row("  safety        ", "%s", words(v.Safety, kept, "VIOLATED"))
 	if v.Judges(check.ExactlyOnce) {
-		say("  exactly once  %s", words(v.ExactlyOnce, "kept: no operation took effect twice", "VIOLATED"))
+		row("  exactly once  ", "%s", words(v.ExactlyOnce, "kept: no operation took effect twice", "VIOLATED"))
 	}
 	if v.Judges(check.Linearizability) {
-		say("  linearizable  %s", map[check.Answer]string{
+		row("  linearizable  ", "%s", map[check.Answer]string{
 			check.Yes: "yes", check.No: "NO", check.Unknown: "unknown: the search ended at its limits",
 		}[v.Linearizable])
 	}
 	if v.Judges(check.Progress) {
-		say("  progress      %s", map[check.Answer]string{
+		row("  progress      ", "%s", map[check.Answer]string{
 			check.Yes: "yes", check.No: "NO: a connected majority stalled",
 			check.Unknown: "not judged: " + cmp.Or(v.Stall, r.obstacle, "no result was due before the run ended"),
 		}[v.Progress])

@@ -26,8 +26,8 @@ func newRules(p Program, s Streams) *cobra.Command {
 		Short: "List the rules of Raft that you can switch off",
 		Long: `rules lists every rule of Raft and of the service that --without can switch off,
 with its kind and its section in the paper or the dissertation. With a name, it
-also shows the property that this rule defends, and a command that shows the
-effect of switching it off.
+also shows the property that this rule defends, and a command that runs
+without it.
 
 The kind is the worst effect of switching the rule off: safety (committed state can
 be lost or differ), liveness (progress can stop) or cost (an optimisation, which
@@ -78,6 +78,12 @@ func findRule(p *Program, name string) (raft.Rule, error) {
 	}
 	if near := script.Nearest(strings.ToLower(name), p.Code.RuleNames()); near != "" {
 		return raft.Rule{}, misusef("there is no rule %q; did you mean %s?", name, near)
+	}
+	withWord := slices.DeleteFunc(slices.Clone(p.Code.RuleNames()), func(rule string) bool {
+		return !slices.Contains(strings.Split(rule, "-"), strings.ToLower(name))
+	})
+	if len(withWord) > 0 {
+		return raft.Rule{}, misusef("there is no rule %q; these have the word: %s", name, strings.Join(withWord, ", "))
 	}
 	return raft.Rule{}, misusef("there is no rule %q; `%s rules` lists them", name, p.name())
 }
@@ -150,7 +156,7 @@ func writeRule(w io.Writer, p *Program, r raft.Rule) error {
 			text += fmt.Sprintf("           (it sees first: %s)\n", needed.violates[0])
 		}
 	case r.Kind == raft.Cost:
-		text += fmt.Sprintf("  try      %s run --without %s\n", p.name(), r.Name)
+		text += fmt.Sprintf("  try      %s run --faults crash,partition --without %s\n", p.name(), r.Name)
 	default:
 		text += fmt.Sprintf("  try      %s hunt --without %s\n", p.name(), r.Name)
 	}

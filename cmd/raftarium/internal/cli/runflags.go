@@ -46,7 +46,7 @@ Flags override its settings. With --faults or --loss, the last fifth of the run
 			o.settings[h.Name] = addSetting(f, h.Name, defaults.Value(h.Name))
 		}
 	}
-	f.BoolVar(&o.explain, "explain", false, "also print all events, and each violation's causes")
+	f.BoolVar(&o.explain, "explain", false, "also narrate the run, and print each violation's causes")
 	f.StringVar(&o.about, "about", "", "with --explain, describe only this `subject`: entry:4, operation:c1:3, term:5 or violation:1; "+
 		"with --at, answer electable:s3, safe:INDEX:TERM or committable:INDEX:TERM; for given logs, answer possible")
 	f.StringVar(&o.at, "at", "", "stop at this `time`, like 2.1s, and print the state")

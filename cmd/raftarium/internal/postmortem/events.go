@@ -50,9 +50,7 @@ func (r *replay) events() (events []Event, then string) {
 		return list, then
 	}
 	list.add(r.event(r.Violation.Event), r.contradicted())
-	if record, ok := r.session.Trace(r.Violation.Event); ok && record.Kind == netsim.Written {
-		list.add(r.event(record.Cause)) // the server has decided earlier, and waited for its disk
-	}
+	list.add(r.event(r.beforeWrite(r.Violation.Event)))
 	if repeat := repeatAt(&r.view, &r.Violation); repeat != nil {
 		list.add(r.latest(1, func(n *cluster.Note) bool {
 			return n.Says == cluster.SaysReplyLost && n.Client == repeat.Client && n.Op == repeat.Op
@@ -63,6 +61,15 @@ func (r *replay) events() (events []Event, then string) {
 	}
 	list.add(r.latest(2, isFault)...)
 	return list, ""
+}
+
+// beforeWrite returns the event at which a server began to wait for its disk, if id is the end of that
+// write, and otherwise 0. The server has decided there, although its messages leave only now.
+func (r *replay) beforeWrite(id netsim.EventID) netsim.EventID {
+	if record, ok := r.session.Trace(id); ok && record.Kind == netsim.Written {
+		return record.Cause
+	}
+	return 0
 }
 
 // isFault reports whether a note tells of a fault. A forced timeout has the note of its election, and
@@ -108,7 +115,7 @@ func tellsEvent(n *cluster.Note) bool {
 
 func noted(n *cluster.Note) Event {
 	text := n.Text
-	if len(text) >= longNote {
+	if len(text) >= longNote && n.Says != cluster.SaysWin { // the votes explain a win
 		text = cmp.Or(n.Brief, text)
 	}
 	return Event{At: n.At, ID: n.ID, Text: strings.TrimSuffix(text, ".")}
@@ -157,7 +164,11 @@ func (r *replay) contradicted() Event {
 			return noted(n)
 		}
 	}
-	return Event{At: a.At, ID: a.Event, Text: a.Text}
+	text := a.Text
+	if decided := r.beforeWrite(a.Event); decided != 0 && r.Violation.Property == check.ElectionSafety {
+		text += fmt.Sprintf(" (decided at #%d, and saved now)", decided)
+	}
+	return Event{At: a.At, ID: a.Event, Text: text}
 }
 
 // retry returns the request that has put an operation into the log again.
