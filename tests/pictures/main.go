@@ -57,7 +57,7 @@ var shots = []shot{
 
 // The run of a first start with the effects of its buttons.
 const (
-	burst     = "servers 5\nclients 5\nseed 42\nlatency 8ms..16ms\nworkload none\nwithout pre-vote leader-stickiness check-quorum\nat 500ms fire 5 x from A\n"
+	burst     = "servers 5\nclients 5\nseed 53\nlatency 8ms..16ms\nworkload none\nwithout pre-vote leader-stickiness check-quorum\nat 500ms fire 5 x from A\n"
 	partition = "at 1s partition s4 s5 c1 | s1 s2 s3 c2 c3 c4 c5\nat 1s fire 5 x from F\n"
 )
 

@@ -104,14 +104,17 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	s.restore(l, f, back)
 }
 
-// startBareLink opens the run of an address that names an instant, but no run. Like a file, such an
-// address has all rules on, so that it keeps leading to the same events.
+// startBareLink opens the run of an address that names no run. It has the seed 42, so that the address
+// keeps leading to the same events. If it names an instant, all rules are on, as in a file.
 func (m *model) startBareLink(l link.Start) error {
-	namesInstant := l.At != 0 || l.Events != 0
-	if !namesInstant || !reflect.DeepEqual(m.player.Base, m.newFreePlay()) {
+	if !reflect.DeepEqual(m.player.Base, m.newFreePlay()) {
 		return nil
 	}
-	return m.start(initial(), freePlay)
+	sc := initial()
+	if l.At == 0 && l.Events == 0 {
+		sc.Config.Without = m.extensions()
+	}
+	return m.start(sc, freePlay)
 }
 
 // startLink opens the scenario that an address contains or names.

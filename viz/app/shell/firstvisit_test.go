@@ -9,6 +9,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/voice"
@@ -60,7 +62,7 @@ func visitPatiently(l *listener, hesitation time.Duration) firstVisit {
 	follow(voice.Partition, partition)
 	follow(voice.Fire, fire)
 	follow(voice.Heal, heal)
-	l.awaitProposal(voice.LoseReply)
+	l.awaitProposal(voice.Crash)
 	return v
 }
 
@@ -96,7 +98,7 @@ func (l *listener) expectInOrder(patterns ...string) {
 
 // With -v, the test prints the captions with their real and virtual times.
 func TestTheFirstVisit(t *testing.T) {
-	v := visitPatiently(listenToFreePlay(t, 42), time.Second)
+	v := visitPatiently(listenToFreePlay(t, freePlaySeed), time.Second)
 	t.Logf("%d captions, %d words, a leader after %v, a burst of %v:\n%v", len(v.lines), v.words(), v.leaderAfter.Round(time.Second/10), v.burst.Round(time.Second/10), v.listener)
 	if len(v.lines) > 15 || v.words() > 210 || v.leaderAfter > 8*time.Second || v.burst > 15*time.Second {
 		t.Error("want at most 15 captions and 210 words, a leader within 8 s, and a burst of at most 15 s")
@@ -111,11 +113,55 @@ func TestTheFirstVisit(t *testing.T) {
 			t.Errorf("%q stays for %v, which is too short to find the cell", s.text, shown)
 		}
 	}
-	v.expectInOrder("^Five servers keep copies", "^S4's timer runs out", `^S4 wins term 1 .* Press Fire 5 Appends\.$`,
-		"^Five clients append A", "^S4 commits [A-E]", `in the order of the log. Press Partition\.$`,
+	v.expectInOrder("^Raft keeps five copies", "^S4's timer runs out", `^S4 wins term 1 .* Press Fire 5 Appends\.$`,
+		"^Five clients append A", "^S4 commits [A-E] once 3 of 5 servers, a majority,", `in the order of the log. Press Partition\.$`,
 		"^S4 now reaches only S5", `^Two leaders: .* Press Fire 5 Appends\.$`,
-		"^Five clients append F", "^S4 cannot commit F", `commits [G-J]: 3 of 5 .* Press Heal\.$`,
-		"^The network heals", "^S4 hears of term 2", "^S4 overwrites F", `F takes effect once.* Press Lose a reply\.$`)
+		"^Five clients append F", "^S4 cannot commit F", `commits [G-J] once 3 of 5 .* Press Heal\.$`,
+		"^The network heals", "^S4 hears of term 2", "^S[45] overwrites F", `F takes effect once.* Press Crash leader\.$`)
+
+	v.press(command("crash").intent)
+	v.awaitProposal(voice.LoseReply)
+	t.Logf("with the crash:\n%v", v.listener)
+	v.expectInOrder("Press Crash leader", `^S\d crashes`, `^S\d wins term 3 .* Press Lose a reply\.$`)
+}
+
+func TestTheFirstElectionOfFreePlayHasOneCandidate(t *testing.T) {
+	r := open(t, laptop).lead()
+	var candidates []raft.ID
+	for _, n := range r.past() {
+		if n.Says == cluster.SaysCandidacy {
+			candidates = append(candidates, n.Server)
+		}
+	}
+	if len(candidates) != 1 {
+		t.Errorf("the candidates are %v", candidates)
+	}
+}
+
+func TestAnAddressWithoutARunKeepsItsSeed(t *testing.T) {
+	for fragment, want := range map[string]uint64{"": freePlaySeed, "at=1s": 42, "view=space-time": 42} {
+		r := open(t, laptop)
+		r.OpenAddress(fragment, true)
+		if r.view.Seed != want || r.dialog != noDialog {
+			t.Errorf("%q has the seed %d and the dialog %d, want the seed %d", fragment, r.view.Seed, r.dialog, want)
+		}
+	}
+}
+
+func TestCrashIsProposedOnlyOnceAndIfAMajorityRemains(t *testing.T) {
+	const visit = "fire 5 x; 1s; isolate leader; 1s; heal; 2s"
+	for steps, want := range map[string]voice.Step{
+		visit: voice.Crash,
+		visit + "; crash leader; 1s; restart all; 1s": voice.LoseReply,
+		visit + "; lose reply; fire 5 x; 1s":          voice.Lesson,
+		"pause s1 s2; 1s; cut s1 s2; heal; 2s":        voice.LoseReply,
+	} {
+		r := open(t, laptop).lead()
+		r.perform(strings.Split(steps, "; ")...)
+		if got := r.sentenceNow(); got.Next != want {
+			t.Errorf("after %q, the caption is %q, want step %d", steps, got.Text, want)
+		}
+	}
 }
 
 // Other seeds and other delays lead to other elections. A split vote has its own caption.
@@ -162,7 +208,7 @@ func (l *listener) expectProposal() string {
 
 // A hasty user clicks every 2 s, and stops after some clicks.
 func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
-	tour := []string{"button/fire", "button/partition", "button/fire", "button/heal", "button/lose"}
+	tour := []string{"button/fire", "button/partition", "button/fire", "button/heal", "button/crash"}
 	for seed := range uint64(slow.Count(2, 20)) {
 		for clicks := range tour {
 			t.Run(fmt.Sprint("seed ", 42+seed, " clicks ", clicks), func(t *testing.T) {
@@ -191,16 +237,16 @@ func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
 
 func TestTheProposalsLeadToTheFirstLesson(t *testing.T) {
 	for size, want := range map[draw.Point]string{
-		laptop:            "fire partition fire heal lose tour",
-		{X: 1000, Y: 700}: "fire partition fire heal more tour",
-		{X: 390, Y: 664}:  "fire partition fire heal more menu/program",
-		{X: 320, Y: 568}:  "fire partition fire heal more menu/program",
+		laptop:            "fire partition fire heal crash lose tour",
+		{X: 1000, Y: 700}: "fire partition fire heal crash more tour",
+		{X: 390, Y: 664}:  "fire partition fire heal crash more menu/program",
+		{X: 320, Y: 568}:  "fire partition fire heal crash more menu/program",
 	} {
 		l := &listener{rig: open(t, size)}
 		l.player.Playing = true
 		l.note()
 		var got []string
-		for range 5 {
+		for range 6 {
 			id := l.expectProposal()
 			got = append(got, strings.TrimPrefix(id, "button/"))
 			l.click(id)
@@ -246,7 +292,7 @@ func TestAnActionInAPauseProposesPlay(t *testing.T) {
 
 // Each result must stay long enough to be read, also while other clients are busy.
 func TestTheSentenceGivesTheResultOfAnOwnOperation(t *testing.T) {
-	l := listenToFreePlay(t, 42)
+	l := listenToFreePlay(t, freePlaySeed)
 	l.awaitProposal(voice.Fire)
 	for _, c := range []struct{ lines, want string }{
 		{"get c1 greeting", `C1's Get of greeting returns "".`},

@@ -40,21 +40,18 @@ func listenToSeed(t testing.TB, seed uint64) *listener {
 	return listen(t, sc)
 }
 
-// note records the sentence if it is new. A later proposal or a new count of copies continues a caption.
+// note records the sentence if it is new. A later proposal continues a caption.
 func (l *listener) note() {
 	now := l.sentenceNow()
 	if len(l.lines) > 0 {
 		last := &l.lines[len(l.lines)-1]
-		isSame := now.Text == last.text || strings.HasPrefix(copies.ReplaceAllString(now.Text, ""), copies.ReplaceAllString(last.unproposed, ""))
-		if isSame {
+		if now.Text == last.text || strings.HasPrefix(now.Text, last.unproposed) {
 			last.text, last.next = now.Text, now.Next
 			return
 		}
 	}
 	l.lines = append(l.lines, spoken{at: l.now, virtual: l.view.Now.Duration(), text: now.Text, unproposed: now.Text, next: now.Next})
 }
-
-var copies = regexp.MustCompile(`\d+ of \d+ (servers|voters) store`)
 
 func (l *listener) play(d time.Duration) {
 	for end := l.now + d; l.now < end; {

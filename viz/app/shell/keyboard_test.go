@@ -2,6 +2,7 @@ package shell
 
 import (
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -67,8 +68,8 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"!", nil, func(r *rig) bool { return r.dialog == noDialog && strings.Contains(r.toast.Text, "no seeded bugs") }},
 		{"@", nil, dialog(dialogLogs)},
 		{"E", nil, dialog(dialogSeed)},
-		{"N", nil, func(r *rig) bool { return r.view.Seed != 42 && r.view.Now == 0 }},
-		{"S", nil, func(r *rig) bool { return strings.Contains(r.host.saved, "seed 42") }},
+		{"N", nil, func(r *rig) bool { return r.view.Seed != freePlaySeed && r.view.Now == 0 }},
+		{"S", nil, func(r *rig) bool { return strings.Contains(r.host.saved, fmt.Sprintln("seed", freePlaySeed)) }},
 		{"<", nil, func(r *rig) bool { return r.toast != nil && strings.Contains(r.toast.Text, "Drop a scenario file") }},
 		{"/", nil, dialog(dialogCommand)},
 		{"Backspace", func(r *rig) { r.key("I") }, func(r *rig) bool { return r.last() == "" && r.view.Events == r.was-1 }},

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"raftarium/raft"
 	"raftarium/viz/internal/voice"
 	"raftarium/viz/ui"
 )
@@ -12,7 +13,7 @@ import (
 
 // shownBar describes the bar of the last layout. The zero value is that of a wide window.
 type shownBar struct {
-	short     bool // More has the button Lose a reply
+	short     bool // More has the button Lose a reply, and Crash does not name its target
 	shortFire bool // the button Fire has no room for its whole label
 }
 
@@ -38,8 +39,9 @@ func (m *model) lacksKeys() bool { return m.phone || m.touch }
 
 // proposedControls returns the words with which the sentence names the controls.
 func (m *model) proposedControls() voice.Controls {
-	c := voice.Controls{Fire: m.fireLabel(), LoseReply: loseLabel, NoKeys: m.lacksKeys()}
+	c := voice.Controls{Fire: m.fireLabel(), Crash: "Crash leader", LoseReply: loseLabel, NoKeys: m.lacksKeys()}
 	if m.shownBar.short {
+		c.Crash = "Crash"
 		c.LoseReply = "More, then " + loseLabel
 	}
 	if due := m.library.DueLesson(&m.course); due != nil && !m.embedded {
@@ -61,6 +63,10 @@ func (m *model) proposedNode() string {
 		return command("partition").node
 	case voice.Heal:
 		return command("heal").node
+	case voice.Crash:
+		if id := m.selected.Server; id == raft.None || id == m.choices().Leader() { // the button prefers the selection
+			return command("crash").node
+		}
 	case voice.LoseReply:
 		if m.shownBar.short && m.drawer != drawerMore {
 			return command("more").node

@@ -18,9 +18,13 @@ import (
 // freePlay is the name of a run that was not opened from a file.
 const freePlay = "Free play"
 
+// freePlaySeed makes the first examples clean: the first election has one candidate.
+const freePlaySeed = 53
+
 // newFreePlay returns the scenario of a first start. It runs the Raft of the paper, with the no-op.
 func (m *model) newFreePlay() *script.Scenario {
 	sc := initial()
+	sc.Config.Seed = freePlaySeed
 	sc.Config.Without = m.extensions()
 	return sc
 }

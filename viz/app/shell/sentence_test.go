@@ -71,13 +71,13 @@ var claims = func() (all []claim) {
 	add(`and S(\d+) does not know it`, func(v view, n []int, _ []string) bool { return leadsTerm(v, n[1], 0) })
 	add(`^S(\d+) (?:is not the leader|.*steps down)`, func(v view, n []int, _ []string) bool { return !leadsTerm(v, n[1], 0) })
 	add(`did not overlap: S(\d+)`, func(v view, n []int, _ []string) bool { return !leadsTerm(v, n[1], 0) })
-	add(`^No server leads|^All servers are down|They need a leader`, func(v view, _ []int, _ []string) bool { return v.Leader() == nil })
+	add(`^No server leads|^All servers are down|^Raft keeps`, func(v view, _ []int, _ []string) bool { return v.Leader() == nil })
 	add(`^S(\d+).* reaches (?:only )?(\d+) of`, func(v view, n []int, _ []string) bool { return reachOf(v, n[1]) == n[2] })
 	add(`^S(\d+).* votes in term (\d+)\.$`, func(v view, n []int, _ []string) bool {
 		return v.Server(raft.ID(n[1])).Up && (v.Leader() == nil || int(v.Leader().Raft.Term) < n[2])
 	})
 	add(`(?:got no majority of the votes|before it had a majority) in term (\d+)`, func(v view, n []int, _ []string) bool { return v.Leader() == nil || int(v.Leader().Raft.Term) < n[1] })
-	add(`^S(\d+) commits ([A-Z][a-z]*): (\d+) of \d+ servers store it`, func(v view, n []int, w []string) bool {
+	add(`^S(\d+) commits ([A-Z][a-z]*) once (\d+) of \d+ servers`, func(v view, n []int, w []string) bool {
 		for index := range int(v.Server(raft.ID(n[1])).Raft.Commit) {
 			stored := 0
 			for i := range v.Servers {
@@ -234,7 +234,7 @@ func TestCannotCommitIsATruePrediction(t *testing.T) {
 func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 	for _, c := range []struct{ header, actions, want string }{
 		{"", "append c1 x A", `^C1 asks to append A to x\.$`},
-		{"", "fire 1 x from A", `^S4 commits A: [345] of 5 servers store it, and 3 make a majority`},
+		{"", "fire 1 x from A", `^S4 commits A once 3 of 5 servers, a majority, have confirmed it`},
 		{"", "lose reply; append c4 x A", `^S4's reply for A is lost`},
 		{"", "lose reply; append c4 x A", `session table.* A takes effect once\.$`},
 		{"without session-table", "lose reply; append c4 x A", `^This run violates the property .exactly once.: each operation`},
@@ -282,7 +282,7 @@ func TestAScenarioTellsTheStepsOfAnOperation(t *testing.T) {
 	}
 	l := listen(t, sc)
 	l.untilSaid(`^S1 is not the leader, so it redirects C1 with A to S4\.$`)
-	l.untilSaid(`^S4 commits A: [345] of 5 servers store it, and 3 make a majority`)
+	l.untilSaid(`^S4 commits A once 3 of 5 servers, a majority, have confirmed it`)
 }
 
 func TestATrueSentenceStaysAndAPauseKeepsIt(t *testing.T) {
@@ -412,8 +412,8 @@ var recordedClaims = func() (all []claim) {
 	add(`^S(\d+) commits .* at index (\d+)\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
 		return s.Raft.Role == raft.Leader && int(s.Raft.Commit) >= n[2]
 	})
-	add(`^S(\d+) commits .*: (\d+) of (\d+) (?:servers|voters) store it, and (\d+) make a majority\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
-		return s.Raft.Role == raft.Leader && n[3] == len(s.Raft.Config.Voters) && n[4] == n[3]/2+1 && n[4] <= n[2] && n[2] <= n[3]
+	add(`^S(\d+) commits .* once (\d+) of (\d+) (?:servers|voters), a majority, have confirmed it\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
+		return s.Raft.Role == raft.Leader && n[3] == len(s.Raft.Config.Voters) && 2*n[2] > n[3] && n[2] <= n[3]
 	})
 	add(`so S(\d+) went back to index (\d+) for it\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
 		return s.Raft.Role == raft.Leader && n[2] <= int(s.Raft.Last())

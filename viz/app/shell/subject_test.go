@@ -37,7 +37,7 @@ func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
 		watch(16)
 		r.Apply(act{Action: script.Heal{}})
 		watch(10)
-		if !shapes[headline.Letter] || !shapes[headline.Leader] || !badges["2 of 5"] || len(badges) < 3 {
+		if !shapes[headline.Letter] || !shapes[headline.Leader] || !badges["2 of 5"] || !badges["3 of 5"] {
 			t.Errorf("%v: the chips have the shapes %v, and the badges are %v", size, shapes, badges)
 		}
 	}

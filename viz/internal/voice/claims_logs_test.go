@@ -4,34 +4,50 @@ import (
 	"cmp"
 	"slices"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
 
+// olderEntry has two submatches: a noun, which may be empty, and a term.
+const olderEntry = `(?:NOUN, from the earlier|An older entry, from) term #, commits with it`
+
+// commitsWith reports whether an entry of an earlier term was committed together with the subject.
+func (p *player) commitsWith(noun, olderNoun string, term raft.Term) bool {
+	e := p.subjectEntry(noun)
+	return e != nil && noun != olderNoun && slices.ContainsFunc(p.entries, func(older raft.Entry) bool {
+		isNamed := namesEntry(cmp.Or(olderNoun, noun), &older) && older.Term == term
+		return isNamed && term < e.Term && p.committedIn[older.Index] == p.committedIn[e.Index]
+	})
+}
+
+// confirms reports whether an event delivers a follower's confirmation of an entry to its leader.
+func confirms(r *netsim.Record, follower, leader raft.ID, e *raft.Entry) bool {
+	reply, ok := r.Payload.(*raft.AppendEntriesReply)
+	arrives := r.Kind == netsim.Delivery && r.Peer == netsim.NodeID(follower) && r.Node == netsim.NodeID(leader)
+	return ok && arrives && reply.Success && reply.Term == e.Term && reply.Index >= e.Index
+}
+
 var logClaims = []claim{
-	{name: "commit", pattern: `S# commits NOUN: # of # UNIT store it(?:, and # make a majority|. (?:NOUN, from the earlier|An older entry, from) term #, commits with it)?`, count: 3,
+	{name: "commit", pattern: `S# commits NOUN once # of # UNIT(?:, a majority,)? have confirmed it(?:. ` + olderEntry + `)?`, count: 3,
 		happened: func(p *player, m match) bool {
 			leader, e := p.server(m.server(1)), p.subjectEntry(m[2])
 			if e == nil || leader.Raft.Commit < e.Index || e.Term != leader.Raft.Term {
 				return false
 			}
-			acknowledged := p.count(func(s *cluster.ServerView) bool {
-				acknowledges := func(r *raft.AppendEntriesReply) bool { return r.Success && r.Term == e.Term && r.Index >= e.Index }
-				return s == leader || delivered(p, s.ID, leader.ID, acknowledges).ID != 0
-			})
-			isSmallestMajority := m[5] == "" || p.isMajority(m.number(5)) && !p.isMajority(m.number(5)-1)
-			olderCommitsToo := m[7] == "" || slices.ContainsFunc(p.entries, func(older raft.Entry) bool {
-				return namesEntry(cmp.Or(m[6], m[2]), &older) && older.Term == m.term(7) && older.Term < e.Term && p.committedIn[older.Index] == p.committedIn[e.Index]
-			})
-			return p.isMajority(acknowledged) && isSmallestMajority && olderCommitsToo && m[2] != m[6]
+			confirmations := 0 // of the followers, up to the commit
+			for _, id := range p.view.Config.Voters {
+				if slices.ContainsFunc(p.records, func(r netsim.Record) bool { return r.ID <= p.committedIn[e.Index] && confirms(&r, id, leader.ID, e) }) {
+					confirmations++
+				}
+			}
+			ownWrite := m.number(3) - confirmations // the leader counts itself once its disk has the entry
+			return (ownWrite == 0 || ownWrite == 1) && p.isMajority(m.number(3)) && (m[6] == "" || p.commitsWith(m[2], m[5], m.term(6)))
 		},
-		holds: func(p *player, m match) bool {
-			e := p.subjectEntry(m[2])
-			stored := p.count(func(s *cluster.ServerView) bool {
-				return has(s, e) && s.Durable >= e.Index || s.Raft.Snapshot.Index >= e.Index
-			})
-			return leading(p.server(m.server(1))) && stored == m.number(3) && p.isMajority(stored) && m.number(4) == p.size()
-		}},
+		holds: func(p *player, m match) bool { return leading(p.server(m.server(1))) && m.number(4) == p.size() }},
+	{name: "commit of an older entry", pattern: `S# commits NOUN. ` + olderEntry,
+		happened: func(p *player, m match) bool { return p.commitsWith(m[2], m[3], m.term(4)) },
+		holds:    func(p *player, m match) bool { return leading(p.server(m.server(1))) }},
 	{name: "commit without a reason", pattern: `S# commits NOUN at index #`,
 		holds: func(p *player, m match) bool {
 			s, e := p.server(m.server(1)), p.subjectEntry(m[2])

@@ -12,6 +12,7 @@ type History struct {
 	firedInCut   bool // Appends were fired after the last cut
 	healed       bool // a cut was healed
 	hasFoundHeal bool
+	crashed      bool // a server was crashed
 	lostReply    bool
 	singleOps    []script.Do // operations that an action gave to one client
 	hasFoundCut  bool
@@ -47,6 +48,8 @@ func (h *History) addEarlier(a script.Action) {
 		h.singleOps = append(h.singleOps, a)
 	case script.Heal:
 		h.hasFoundHeal = true
+	case script.Crash:
+		h.crashed = true
 	case script.LoseReply:
 		h.lostReply = true
 	case script.Partition, script.Isolate, script.Bridge, script.Cut:

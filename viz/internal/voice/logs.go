@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/diagnosis"
 )
@@ -18,8 +19,12 @@ func (in *Instant) commit(n *cluster.Note, s *cluster.ServerView, before earlier
 	// The commit of a configuration can change the voters, so the view must confirm the note's majority.
 	voters := slices.Clone(in.Voters(s))
 	c := commitment{leader: s.ID, term: n.Term, entry: *e, voters: voters}
-	acknowledged := diagnosis.Count(voters, func(id raft.ID) bool { return hasAcknowledged(s, id, e) && storesDurably(in.Server(id), e) })
-	c.byMajority = n.Because == cluster.BecauseMajorityStored && len(voters) > 1 && diagnosis.IsMajority(acknowledged, len(voters))
+	confirmed := diagnosis.Count(voters, func(id raft.ID) bool {
+		return n.Named.Has(script.Endpoint{Server: id}) && storesDurably(in.Server(id), e)
+	})
+	if n.Because == cluster.BecauseMajorityStored && len(voters) > 1 && diagnosis.IsMajority(confirmed, len(voters)) {
+		c.confirmed = confirmed
+	}
 	for _, older := range before.uncommitted {
 		isNewlyCommitted := older.Index > before.committed && stores(s, &older)
 		if isNewlyCommitted && older.Kind == raft.EntryCommand && older.Term < e.Term {
@@ -43,36 +48,42 @@ func (in *Instant) commit(n *cluster.Note, s *cluster.ServerView, before earlier
 
 // commitment is the commit of an entry.
 type commitment struct {
-	leader     raft.ID
-	term       raft.Term // of the leader
-	entry      raft.Entry
-	voters     []raft.ID // at the commit
-	byMajority bool      // the rule of Figure 2 explains it: the entry is from this term, and a majority stores it
-	older      noun      // a command of an earlier term that commits with it, or zero
+	leader raft.ID
+	term   raft.Term // of the leader
+	entry  raft.Entry
+	voters []raft.ID // at the commit
+	older  noun      // a command of an earlier term that commits with it, or zero
+	// confirmed counts the voters of which the leader knew at the commit that they store the entry,
+	// itself included. It is 0 unless the rule of Figure 2 explains the commit.
+	confirmed int
 }
 
-// fact describes a commit with the present number of copies, which grows while the user reads.
+// fact describes a commit with the confirmations that were enough for it. Soon all servers store the
+// entry, so a count of the copies would hide that a majority suffices.
 func (c commitment) fact(in *Instant) fact {
 	entry := entryNoun(&c.entry)
 	if c.entry.Kind == raft.EntryNoOp && c.entry.Term == c.term {
 		entry.name = "its no-op"
 	}
 	commits := compose("%v commits %v", c.leader, entry)
-	voters := c.voters
-	copies := diagnosis.Count(voters, func(id raft.ID) bool { return storesDurably(in.Server(id), &c.entry) })
-	if !c.byMajority || !diagnosis.IsMajority(copies, len(voters)) {
+	if c.confirmed == 0 {
 		return describe(compose("%v at index %v.", commits, entry.index)).by(c.leader).about(entry)
 	}
-	stored := compose("%v: %v of %v store it", commits, copies, total(in.Group(voters)))
-	reason := compose("%v, and %v make a majority.", stored, raft.Quorum(len(voters)))
-	switch c.older.name { // its own copies would not be enough (§5.4.2)
-	case "":
-	case entry.name: // such as the first entry of a retried operation
-		reason = compose("%v. An older entry, from term %v, commits with it.", stored, c.older.term)
-	default:
-		reason = compose("%v. %v, from the earlier term %v, commits with it.", stored, c.older.capitalized(), c.older.term)
+	once := compose("%v once %v of %v", commits, c.confirmed, total(in.Group(c.voters)))
+	wordings := []phrase{compose("%v, a majority, have confirmed it.", once), compose("%v have confirmed it.", once)}
+	if c.older.name != "" { // its own copies would not be enough (§5.4.2)
+		older := compose("%v, from the earlier term %v, commits with it.", c.older.capitalized(), c.older.term)
+		if c.older.name == entry.name { // such as the first entry of a retried operation
+			older = compose("An older entry, from term %v, commits with it.", c.older.term)
+		}
+		wordings = []phrase{compose("%v %v", wordings[1], older), compose("%v. %v", commits, older), wordings[1]}
 	}
-	return describe(reason, compose("%v.", stored)).by(c.leader).about(entry).counting(copies, len(voters))
+	f := describe(wordings...).by(c.leader).about(entry)
+	// The column's badge counts copies, so it must not contradict the cells above it.
+	if diagnosis.Count(c.voters, func(id raft.ID) bool { return storesDurably(in.Server(id), &c.entry) }) == c.confirmed {
+		f = f.counting(c.confirmed, len(c.voters))
+	}
+	return f
 }
 
 // refusedEntries returns the fact of a follower that has refused an AppendEntries. It is in the past

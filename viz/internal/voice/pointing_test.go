@@ -88,7 +88,11 @@ func (p *player) checkSubject() {
 		p.fail("no log has had the entry of the subject %+v", subject)
 	}
 	var copies, voters int
-	if p.claim.count != 0 {
+	// The badge of a commit goes when further servers store the entry.
+	stored := p.count(func(s *cluster.ServerView) bool {
+		return s.Raft.Snapshot.Index >= subject.Index || has(s, &raft.Entry{Index: subject.Index, Term: subject.Term}) && s.Durable >= subject.Index
+	})
+	if p.claim.count != 0 && (p.claim.name != "commit" || stored == p.match.number(p.claim.count)) {
 		copies, voters = p.match.number(p.claim.count), p.size()
 		// An old leader that has missed a change counts its own voters.
 		if s := p.server(subject.Server); s != p.view.Leader() && leading(s) {
@@ -108,6 +112,7 @@ var proposals = map[voice.Step]struct {
 	voice.Fire:      {"Press Fire 3 Appends", func(p *player) bool { return p.count(p.hasQuorum) > 0 && !p.hasNoLeader() }},
 	voice.Partition: {"Press Partition", func(p *player) bool { return len(p.view.Network.Cuts) == 0 && !p.hasNoLeader() }},
 	voice.Heal:      {"Press Heal", func(p *player) bool { return len(p.view.Network.Cuts) > 0 }},
+	voice.Crash:     {"Press Crash leader", func(p *player) bool { return !p.hasNoLeader() && p.isMajority(p.count(running)-1) }},
 	voice.LoseReply: {"Press More, then Lose a reply", func(p *player) bool { return !p.session.LosesReply() && !p.hasNoLeader() }},
 	voice.Lesson:    {"Press Lessons for lesson 1", func(*player) bool { return true }},
 	voice.Restart: {"Restart a server", func(p *player) bool {

@@ -11,13 +11,14 @@ import (
 // Step is an action that the sentence proposes to the user.
 type Step uint8
 
-// The steps. A first visit takes Fire, Partition, Fire, Heal, LoseReply and Lesson. Those from Restart on
-// remove an obstacle.
+// The steps. A first visit takes Fire, Partition, Fire, Heal, Crash, LoseReply and Lesson. Those from
+// Restart on remove an obstacle.
 const (
 	NoStep Step = iota
 	Fire
 	Partition
 	Heal
+	Crash // the leader
 	LoseReply
 	Lesson
 	Play
@@ -30,6 +31,7 @@ const (
 // Controls has the words for the controls whose label or place depends on the screen.
 type Controls struct {
 	Fire      string // "Fire 5 Appends"
+	Crash     string // "Crash leader" or "Crash"
 	LoseReply string // "Lose a reply" or "More, then Lose a reply"
 	Lesson    string // "Lessons for lesson 1", or "" if no lesson is due
 	NoKeys    bool   // the user may have no keyboard
@@ -111,6 +113,8 @@ func (in *Instant) nextStep(f *fact) Step {
 		return NoStep
 	case cut || in.LosesReply:
 		return Fire
+	case in.Invite && h.healed && !h.crashed && !h.lostReply && in.survivesCrash(l):
+		return Crash
 	case in.Invite && h.healed && !h.lostReply:
 		return LoseReply
 	case in.Invite && h.healed && in.Controls.Lesson != "":
@@ -119,6 +123,16 @@ func (in *Instant) nextStep(f *fact) Step {
 		return Partition
 	}
 	return Fire
+}
+
+// survivesCrash reports whether the other voters of a leader could elect a new one.
+func (in *Instant) survivesCrash(l *cluster.ServerView) bool {
+	voters := in.Voters(l)
+	others := diagnosis.Count(voters, func(id raft.ID) bool {
+		s := in.Server(id)
+		return id != l.ID && diagnosis.IsRunning(s) && !s.DiskFull
+	})
+	return diagnosis.IsMajority(others, len(voters))
 }
 
 // reasonComesFirst reports whether a piece of news must leave the proposal to the state after it, which
@@ -140,6 +154,8 @@ func (in *Instant) proposal(step Step) []string {
 		return []string{"Press Partition."}
 	case Heal:
 		return []string{"Press Heal."}
+	case Crash:
+		return []string{"Press " + in.Controls.Crash + "."}
 	case LoseReply:
 		return []string{"Press " + in.Controls.LoseReply + "."}
 	case Lesson:

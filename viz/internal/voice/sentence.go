@@ -50,6 +50,6 @@ type Subject struct {
 	Index     raft.Index // a column of the logs
 	Term      raft.Term  // of the entry in that column
 	// Copies is the number of the voters that store the entry, and Voters is the number of all: "3 of 5".
-	// Only a commit and an entry that cannot commit have them.
+	// Only an entry that cannot commit has them, and a commit whose sentence has the same numbers.
 	Copies, Voters int
 }

@@ -2,6 +2,7 @@ package voice
 
 import (
 	"slices"
+	"strings"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -191,7 +192,8 @@ func (in *Instant) opening() fact {
 	if len(in.Servers) == 1 {
 		return describe(compose("One server keeps a key-value store. It must first elect itself."))
 	}
-	return describe(compose("%v servers keep copies of one key-value store. They need a leader.", openingNumber(len(in.Servers))))
+	copies := strings.ToLower(openingNumber(len(in.Servers)))
+	return describe(compose("Raft keeps %v copies of one store in agreement, even when servers crash.", copies))
 }
 
 func (in *Instant) beforeFirstElection() bool {

@@ -96,7 +96,7 @@ func (p *player) hasOnlyKnownFaults() bool {
 }
 
 // rareClaims need a coincidence that the random runs do not have. Other tests cover most of them.
-var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason"}
+var rareClaims = []string{"win just before a step-down", "snapshot transfer", "fire of many", "start alone", "minority entry", "read", "cut-off leader", "removal", "unconfirmed result", "no joint quorum", "commit without a reason", "commit of an older entry"}
 
 func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0
@@ -227,7 +227,7 @@ func TestAnOlderEntryHasTheLongerReason(t *testing.T) {
 	p := newPlayer(t, "latency 10ms\n"+figure2)
 	p.do("timeout s1; 1s; append c1 x A; 25ms; crash s1; timeout s2")
 	p.play(100*time.Millisecond, 0)
-	if !p.said("S2 commits its no-op: 4 of 5 servers store it. A, from the earlier term 1, commits with it.") {
+	if !p.said("S2 commits its no-op once 3 of 5 servers have confirmed it. A, from the earlier term 1, commits with it.") {
 		p.fail("no sentence tells the commit of A")
 	}
 }
@@ -381,10 +381,10 @@ func TestMajoritiesOfEachClusterSize(t *testing.T) {
 					p.play(200*time.Millisecond, 0)
 					p.do("crash " + strings.Join(others, " ") + "; append c1 x B")
 					p.play(time.Second, 0)
-					want := []string{fmt.Sprintf("of %d servers store it, and %d make a majority", servers, servers/2+1)}
+					want := []string{fmt.Sprintf("once %d of %d servers, a majority,", servers/2+1, servers)}
 					switch {
 					case 2*side > servers:
-						want = append(want, fmt.Sprintf("S1 commits B: %d of %d", side, servers))
+						want = append(want, fmt.Sprintf("S1 commits B once %d of %d", servers/2+1, servers))
 					case setting == figure2:
 						want = append(want, fmt.Sprintf("S1 cannot commit B: it reaches only %d of %d servers", side, servers))
 					default:

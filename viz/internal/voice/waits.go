@@ -36,7 +36,7 @@ func (in *Instant) longWait() fact {
 	client, seq, since, op := c.ID, c.Seq, c.Since, operationNoun(c.ID, c.Seq, c.Op)
 	stillWaits := func(in *Instant) bool {
 		c := in.Client(client)
-		return c != nil && c.Busy && c.Seq == seq && c.Since == since && in.IsStalled()
+		return c != nil && c.Busy && c.Seq == seq && c.Since == since && in.IsStalled() && !in.Obstacle().Exists()
 	}
 	seconds := int64((in.Now.Sub(since) - 1) / time.Second)
 	wait := compose("%v has waited over %v s for %v", client, seconds, op.owned())
