@@ -21,6 +21,7 @@ func (o *observer) view(v *View) {
 	v.Load, v.Reads, v.Without, v.Bug = w.load, w.reads, w.without, w.cfg.Bug
 	v.Timing, v.BrokenAssumptions = w.cfg.Timing, o.brokenAssumptions
 	v.Stats = w.Stats()
+	v.Hidden = w.scriptState.hidden
 	v.Verdict = w.judge.Quick()
 	v.Ledger, v.Service = w.judge, o.service
 	v.Network = NetworkView{
@@ -117,7 +118,8 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 	if w.code.Playback.Lab() && s.up { // its recording says nothing about disks
 		v.Durable, v.Writing = s.lastLog, 0
 	}
-	v.Overwritten = o.overwritten[s.id-1]
+	v.Overwritten, v.LastOverwrite = o.overwritten[s.id-1], o.lastOverwrite[s.id-1]
+	v.Refusal = o.refusalOf(s)
 	v.Election, v.Heartbeat = viewTimer(w.sim, s, raft.TimerElection), viewTimer(w.sim, s, raft.TimerHeartbeat)
 	v.CheckQuorum, v.Transfer = viewTimer(w.sim, s, raft.TimerQuorum), viewTimer(w.sim, s, raft.TimerTransfer)
 	v.Sticky = viewTimer(w.sim, s, raft.TimerStickiness)

@@ -51,6 +51,8 @@ type View struct {
 	Ledger Ledger
 	// Service describes the commands that servers applied.
 	Service ServiceView
+	// Hidden has the parts of the visualizer that the latest "hide" names. The view itself is complete.
+	Hidden script.Parts
 }
 
 // ServerView is one server.
@@ -81,6 +83,12 @@ type ServerView struct {
 	// Overwritten has the entries that the server replaced or removed on its disk, by index: the
 	// latest one for each index after the snapshot. They are kept with Options.Narrate.
 	Overwritten []raft.Entry
+	// LastOverwrite is the save that added to Overwritten last, or zero.
+	LastOverwrite Overwrite
+	// Refusal is the last request that it has refused because of its log. It is zero after the server has
+	// accepted a request or changed its term, and after a crash of either server. It is kept with
+	// Options.Narrate.
+	Refusal Refusal
 	// Quorum means that this server is connected in both directions to a majority of its
 	// configuration, including itself if it votes. Crashed and paused servers are not connected.
 	Quorum bool

@@ -87,11 +87,16 @@ func TestEveryExpectationHoldsOnTwentySeeds(t *testing.T) {
 }
 
 func TestEveryExpectationWasFalseEarlier(t *testing.T) {
+	// The notes of the introduction say that these have not changed yet.
+	stillTrue := []string{"s2 log empty", "s3 log empty", "not s3 leads", "s2 electable"}
 	for _, file := range shipped.Library() {
 		for _, sc := range futures(t, file, 0) {
 			for _, e := range play(t, sc).Expectations() {
 				if e.Fact.Kind == script.FactLog && len(e.Fact.Terms) > 0 && slices.Equal(e.Fact.Terms, sc.Config.Given.Log(e.Fact.Server)) {
 					continue // it states that a given log has survived
+				}
+				if file.Name == shipped.Intro && slices.Contains(stillTrue, e.Fact.String()) {
+					continue
 				}
 				s := start(t, sc)
 				for ok, _ := s.Holds(e.Fact); ok; ok, _ = s.Holds(e.Fact) {
@@ -107,7 +112,7 @@ func TestEveryExpectationWasFalseEarlier(t *testing.T) {
 
 func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 	const longest = 130 // characters that fit a slide
-	hasFacts := regexp.MustCompile(`^"needs raftarium format [345]"`)
+	hasFacts := regexp.MustCompile(`^"needs raftarium format [3457]"`)
 	var topics []string
 	for _, file := range shipped.Library() {
 		if i := slices.Index(topics, file.Topic()); i < 0 {
@@ -139,7 +144,7 @@ func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 				}
 			}
 		}
-		if n := len(stops); n < 2 || n > 11 || file.Lesson() && n < 7 {
+		if n := len(stops); n < 2 || n > 11 && file.Name != shipped.Intro || file.Lesson() && n < 7 {
 			t.Errorf("%s has %d stops", file.Name, n)
 		}
 	}

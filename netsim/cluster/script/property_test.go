@@ -12,6 +12,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 )
 
 // generator produces random values, often at the limits of their range.
@@ -116,7 +117,16 @@ func (g generator) action(verb string) Action {
 	case "expect":
 		return Expect{g.fact()}
 	case "when":
-		return When{g.fact(), g.action(verbs[g.IntN(len(verbs))].Name)}
+		inner := verbs[g.IntN(len(verbs))].Name
+		if inner == "press" {
+			inner = "hide"
+		}
+		return When{g.fact(), g.action(inner)}
+	case "hide":
+		return Hide{Parts(g.IntN(int(allParts) + 1))}
+	case "press":
+		label := []rune(g.text())
+		return Press{string(label[:min(len(label), maxLabel-1)]) + "!"}
 	case "append":
 		return Do{Client: g.client(), Via: raft.ID(g.IntN(3)), Op: kv.Op{Kind: kv.Append, Key: g.text(), Value: g.text()}}
 	case "put":
@@ -267,7 +277,7 @@ func (g generator) config() Config {
 
 func TestEveryConfigurationReadsBackAsItPrints(t *testing.T) {
 	g := generator{rand.New(rand.NewPCG(2, 2))}
-	for range 1000 {
+	for range slow.Count(200, 1000) {
 		want := g.config()
 		// Each parsed value must replace the previous one.
 		got := g.config()

@@ -61,6 +61,10 @@ type Test struct {
 	// Play performs the actions of the test and returns an error if a requirement is not met.
 	// [Steps] makes it from a scenario without error handling.
 	Play func(*Run) error
+
+	// consecutive means that the test always has Seeds seeds in a row. [Options.Seeds] selects only the
+	// first of them, so that a long list does not multiply an expensive test.
+	consecutive bool
 }
 
 // Settings returns the [Test.Config] for header lines of a scenario, such as "loss 5%". It panics
@@ -119,6 +123,8 @@ type Result struct {
 	Pictures failure.Pictures `json:"pictures,omitzero"`
 	// Drawn names the files of the pictures, one on each line.
 	Drawn string `json:"-"`
+
+	report *failure.Report // nil if the failure has no run
 }
 
 // Finding is an error of a test that judges something other than its own run. It may still give

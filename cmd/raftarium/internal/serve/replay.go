@@ -26,7 +26,8 @@ func ReplayCommand() *cobra.Command {
 		Use:   "replay FOLDER...",
 		Short: "Check and watch a recording of these servers",
 		Long: `replay merges the records of "raftarium serve --record" by causality, checks the
-run, and opens it in the window, or else in a browser. The servers may still run.
+run, and opens it in the window, or else in a browser. The servers may still be
+running.
 
 Name the folder of --data, or the data folder of each server. The recording is
 written to replay.rec.txt in the first folder. It contains keys and values.
