@@ -399,10 +399,17 @@ func (lt *logTable) struck(e *raft.Entry, r draw.Rect) {
 	lt.strike(e, r, ink)
 }
 
-// struckPart draws an overwritten entry in a part of a cell. The part has room for one text, which is
-// the command. The term takes its place only if there is none, or if it does not fit.
+// struckPart draws an overwritten entry in a part of a cell, which has room for one text.
 func (lt *logTable) struckPart(e *raft.Entry, r draw.Rect) {
-	ink, term := lt.struckInk(e), lt.termText(e.Term)
+	ink := lt.struckInk(e)
+	lt.commandOrTerm(e, r, ink)
+	lt.strike(e, r, ink)
+}
+
+// commandOrTerm writes the command of an entry. The term takes its place only if there is none, or if it
+// does not fit.
+func (lt *logTable) commandOrTerm(e *raft.Entry, r draw.Rect, ink draw.Color) {
+	term := lt.termText(e.Term)
 	if lt.Options.hidesTerms() {
 		term = ""
 	}
@@ -411,7 +418,6 @@ func (lt *logTable) struckPart(e *raft.Entry, r draw.Rect) {
 	} else {
 		lt.firstFit(r, draw.SansBold, ink, label, lt.narrowLabel(e).text, term)
 	}
-	lt.strike(e, r, ink)
 }
 
 func (lt *logTable) struckInk(e *raft.Entry) draw.Color {

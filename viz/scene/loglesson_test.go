@@ -91,6 +91,17 @@ func TestARefusalShowsItsComparison(t *testing.T) {
 	}
 }
 
+func TestARefusedVoteNamesTheOwnerOfTheLaterLog(t *testing.T) {
+	f := equalLogs("1:x+=a 3:x+=b")
+	refusal := &f.server(2).Refusal
+	refusal.From = 3
+	refusal.Vote.Reason = "its log ends in a later term (3 > 1)"
+	fr, _ := logsOf(f, Options{Lesson: true, LogsFirst: true}, laptopLogs)
+	if row := strings.Join(textsInRow(fr, 2), " "); !strings.Contains(row, "No vote for S3 S2's log ends in a later term") {
+		t.Errorf("the row says %q", row)
+	}
+}
+
 func TestNextIndexIsATriangleBelowItsCell(t *testing.T) {
 	for next := raft.Index(1); next <= 4; next++ {
 		f := equalLogs("1:x+=a 1:x+=b 3:x+=c 3:x+=d")

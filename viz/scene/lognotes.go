@@ -64,6 +64,9 @@ func (lt *logTable) noteOf(s *cluster.ServerView, conflict raft.Index) logNote {
 		return logNote{long: short}
 	case lt.Options.Asking:
 		return logNote{}
+	case conflict > 0 && lt.Options.Lesson && lt.Options.Subject.Index > last:
+		// Without its index, the note would seem to be about the framed entry.
+		return logNote{long: t.begin().str("entry ").num(uint64(conflict)).str(" ").str(lt.fate(s)).end(), warns: true}
 	case conflict > 0:
 		return logNote{lt.fate(s), "conflict", true}
 	case !s.Up && v.Playback.Real():

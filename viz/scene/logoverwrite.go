@@ -34,7 +34,11 @@ func (lt *logTable) replacement(old *raft.Entry, r draw.Rect) draw.Rect {
 	corner := lt.radius() / 2
 	from, to := draw.Point{X: part.X + corner, Y: part.Y + part.H - corner}, draw.Point{X: part.X + part.W - corner, Y: part.Y + corner}
 	lt.List.Line(th.Danger.Fade(0.75), stroke*0.75, from, to) // below the texts, which must stay legible
-	lt.cellTexts(part, old, lt.cellLabel(old), th.Text)
+	if label := lt.cellLabel(old); label != "" && part.W < lt.pt(pitchLetter)-lt.gap { // room for one text
+		lt.commandOrTerm(old, part, th.Text)
+	} else {
+		lt.cellTexts(part, old, label, th.Text)
+	}
 	lt.marks |= markStruck
 
 	middle, y := r.Center().X, r.Center().Y

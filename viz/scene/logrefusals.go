@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"strings"
+
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -110,7 +112,8 @@ func (lt *logTable) reasonOf(s *cluster.ServerView) reason {
 		title := t.begin().str("No vote for ").server(r.From).end()
 		return reason{title, t.begin().server(r.From).str("'s log is behind").end(), "log is behind", true}
 	case r.PrevIndex == 0:
-		return reason{t.begin().str("No vote for ").server(r.From).end(), r.Vote.Reason, r.Vote.Brief, true}
+		title := t.begin().str("No vote for ").server(r.From).end()
+		return reason{title, lt.withVoter(s.ID, r.Vote.Reason), r.Vote.Brief, true}
 	case r.OwnTerm == 0:
 		full := t.begin().str("It has no entry ").num(uint64(r.PrevIndex)).end()
 		return reason{refusedTitle, full, full[len("It has "):], true}
@@ -119,6 +122,16 @@ func (lt *logTable) reasonOf(s *cluster.ServerView) reason {
 	}
 	full := t.begin().str("Its entry ").num(uint64(r.PrevIndex)).str(" has term ").num(uint64(r.OwnTerm)).str(", not ").num(uint64(r.PrevTerm)).end()
 	return reason{refusedTitle, full, t.begin().str("term ").num(uint64(r.OwnTerm)).str(", not ").num(uint64(r.PrevTerm)).end(), true}
+}
+
+// withVoter replaces the "its" at the start of a reason with the voter's name. Below "No vote for S7",
+// the pronoun would seem to mean S7.
+func (lt *logTable) withVoter(voter raft.ID, reason string) string {
+	rest, found := strings.CutPrefix(reason, "its ")
+	if !found {
+		return reason
+	}
+	return lt.texts.begin().server(voter).str("'s ").str(rest).end()
 }
 
 func (lt *logTable) leads(id raft.ID) bool {

@@ -21,6 +21,9 @@ const paperName = "Figure 2, with the no-op"
 // wantPaper checks that exactly the extensions are off, and that the screen names this setting.
 func (r *rig) wantPaper(when string) {
 	r.t.Helper()
+	if narrow(r.size) { // until the first action, the link to the introduction has the room of the name
+		r.hasActed, r.dirty = true, true
+	}
 	r.settle()
 	off := slices.Sorted(slices.Values(r.view.Without))
 	if want := []string{rule.CheckQuorum, rule.Stickiness, rule.PreVote}; !slices.Equal(off, want) {

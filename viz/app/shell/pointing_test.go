@@ -8,6 +8,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/tests/slow"
+	"raftarium/viz/draw"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/scene"
@@ -87,12 +88,47 @@ func TestTheNotesOfTheCoursePoint(t *testing.T) {
 		{1, 3, "S1", scene.Subject{Server: 1, Index: 2, Copies: 1, Voters: 4}},
 		{6, 2, "S1 S5 S3 S4", scene.Subject{Server: 5, Index: 2}},    // the logs disagree
 		{6, 5, "S1 S5 S2 S3 S4", scene.Subject{Server: 5, Index: 2}}, // by its overwrite
-		{6, 6, "", scene.Subject{}},                                  // the overwrite is old now
+		{6, 6, "", scene.Subject{Index: 2}},                          // by its words
+		{3, 8, "", scene.Subject{}},                                  // the overwrite is old now
 		{6, 7, "S1 S2 S3 S5", scene.Subject{}},                       // an open question
 	} {
 		r := lessonAt(t, c.lesson, c.step)
 		if r.chipNames() != c.chips || r.subject() != c.subject {
 			t.Errorf("%q has the chips %q and the subject %+v", r.headlineIn.Text, r.chipNames(), r.subject())
+		}
+	}
+}
+
+func TestEveryLessonBeginsWithTheRaftOfFigure2(t *testing.T) {
+	for lesson := 1; lesson <= 14; lesson++ {
+		label := lessonAt(t, lesson, 1).node(rulesID).Label
+		if !strings.HasPrefix(label, "Figure 2") || strings.Contains(label, "off") {
+			t.Errorf("lesson %d has the label %q", lesson, label)
+		}
+	}
+}
+
+func TestAConflictBesideTheFrameNamesItsOwnEntry(t *testing.T) {
+	r := lessonAt(t, 6, 9)
+	texts := strings.Join(r.textsIn(r.areas.whole), " ")
+	if r.subject().Index != 3 || !strings.Contains(texts, "entry 2 will be overwritten") {
+		t.Errorf("with entry %d in the frame, the screen says %q", r.subject().Index, texts)
+	}
+}
+
+func TestTheUsersOwnCellKeepsItsLetterAfterTwoBursts(t *testing.T) {
+	for _, size := range []draw.Point{laptop, {X: 1440, Y: 900}, {X: 1920, Y: 1080}} {
+		r := open(t, size).lead()
+		r.perform("put c1 name Alice", "300ms")
+		for range 2 {
+			r.Apply(pressCommand("fire"))
+			r.perform("500ms")
+		}
+		r.settle()
+		cell := r.node("cell/1/2")
+		texts := strings.Join(r.textsIn(cell.Rect), " ")
+		if !strings.Contains(cell.Value, "Alice") || !strings.Contains(texts, "A") {
+			t.Errorf("at %v, the cell of %s shows %q", size, cell.Value, texts)
 		}
 	}
 }

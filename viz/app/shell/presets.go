@@ -61,6 +61,13 @@ func (m *model) rulesName() (name string, preset bool) {
 		return "Figure 2 only", true
 	}
 	others = except(others, []string{rule.NoOp}) // Figure 2 does not have it
+	others = slices.DeleteFunc(others, func(name string) bool {
+		// A lesson omits optimisations to match the paper. Those that the user has switched off count.
+		return rule.IsOptimisation(name) && slices.Contains(m.player.Base.Config.Without, name)
+	})
+	if len(others) == 0 {
+		return "Figure 2", false
+	}
 	return "Figure 2, " + plain.Plural(len(others), "rule", "rules") + " off", false
 }
 

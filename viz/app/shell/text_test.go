@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"unicode/utf8"
 
 	"raftarium/viz/draw"
 	"raftarium/viz/text"
@@ -42,7 +43,7 @@ func textFaults(l *draw.List, window draw.Rect, scrolls ...draw.Rect) (faults []
 			continue
 		case c.Size < 11.99:
 			faults = append(faults, fmt.Sprintf("%q has %v pixels", c.Text, c.Size))
-		case strings.HasSuffix(c.Text, text.Ellipsis) && len(c.Text) > len(text.Ellipsis) && c.Center.Y > topHeight: // a title may be long
+		case isShortened(c.Text) && c.Center.Y > topHeight: // a title may be long
 			faults = append(faults, fmt.Sprintf("%q is shortened", c.Text))
 		case shown.W < box.W-1 || shown.H < box.H-1 && !scrolled:
 			faults = append(faults, fmt.Sprintf("%q at %v is cut by %v", c.Text, box, clip))
@@ -55,6 +56,13 @@ func textFaults(l *draw.List, window draw.Rect, scrolls ...draw.Rect) (faults []
 		seen = append(seen, writing{c.Text, shown})
 	}
 	return faults
+}
+
+// isShortened reports whether a text ends in an ellipsis. A single letter before it does not count, because
+// a narrow cell shows the first letter of its value on purpose.
+func isShortened(s string) bool {
+	start, found := strings.CutSuffix(s, text.Ellipsis)
+	return found && utf8.RuneCountInString(start) > 1
 }
 
 func TestTextFaultsAreFound(t *testing.T) {

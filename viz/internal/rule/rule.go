@@ -18,18 +18,25 @@ const (
 	SessionTable = "session-table"
 )
 
+// optimisations lists the rules that only save messages, and that Figure 2 of the paper does not require.
+var optimisations = []string{"batching", "gather-small-appends", "fast-backup"}
+
 // harmless lists the rules without which logs are still repaired, and clients get the right replies.
-var harmless = []string{PreVote, Stickiness, CheckQuorum, NoOp, "batching", "gather-small-appends", "fast-backup"}
+var harmless = append([]string{PreVote, Stickiness, CheckQuorum, NoOp}, optimisations...)
+
+// IsOptimisation reports whether a rule only saves messages, so that a Raft without it still follows Figure 2.
+func IsOptimisation(name string) bool { return slices.Contains(optimisations, name) }
 
 // IsOff reports whether a rule is switched off in a view.
 func IsOff(v *cluster.View, name string) bool { return slices.Contains(v.Without, name) }
 
 // Switchable returns those of the names that a code with these rules can switch off.
-func Switchable(rules []raft.Rule, names ...string) (found []string) {
-	for _, name := range names {
-		if slices.ContainsFunc(rules, func(r raft.Rule) bool { return r.Name == name }) {
-			found = append(found, name)
-		}
+func Switchable(rules []raft.Rule, names ...string) []string {
+	found := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		return !slices.ContainsFunc(rules, func(r raft.Rule) bool { return r.Name == name })
+	})
+	if len(found) == 0 {
+		return nil
 	}
 	return found
 }
