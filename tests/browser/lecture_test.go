@@ -3,6 +3,8 @@
 package browser
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -33,7 +35,7 @@ func TestAFirstVisitLeadsToALesson(t *testing.T) {
 	r := open(t, first, "")
 	r.tap("menu/program")
 	r.tap(r.saying("menu/", "Lessons"))
-	r.step("#open=lesson-1&step=1")
+	r.step("#open=intro&step=1")
 	r.js(`location.hash = 'open=lesson-4&step=3'`)
 	r.node("choice/1")
 	r.tap("choice/1")
@@ -44,6 +46,40 @@ func TestAFirstVisitLeadsToALesson(t *testing.T) {
 	r.saying("library/continue", "lesson 4 at step 4")
 	r.tap("library/continue")
 	r.step("#open=lesson-4&step=4")
+}
+
+func TestTheIntroductionByKeyboardAndScreenReader(t *testing.T) {
+	first := wide
+	first.Settings = ""
+	r := open(t, first, "")
+	r.press("sentence/intro")
+	for i, want := range []string{
+		`give it a word to keep. Press Save "hello".`,
+		"Go on, crash it. Press Crash S1.",
+		"One server is not enough.",
+		"Press Cut the network.",
+		"S1 says cat, and S2 says dog.",
+		"Press Time out S1.",
+		"Press Cut and save.",
+		"One of three is too few",
+		"two of three is a majority",
+		"as the cut heals. Press Crash S1.",
+		"no server votes for a log behind its own",
+		"Press Read the word.",
+		"Still hello!",
+	} {
+		r.step(fmt.Sprintf("#open=intro&step=%d", i+1))
+		r.until("the announcement "+want, func() bool {
+			return strings.Contains(r.js(`(raftarium.mirror(), document.getElementById('status').textContent)`), want)
+		})
+		const withoutRoles = 5 // stops
+		mirror := r.js(`[...document.querySelectorAll('[data-id]')].map((e) => e.getAttribute('aria-label') + e.textContent).join(' ')`)
+		if namesRoles := strings.Contains(mirror, "follower") || strings.Contains(mirror, "leader"); namesRoles != (i >= withoutRoles) {
+			t.Errorf("at stop %d, the screen reader gets %q", i+1, mirror)
+		}
+		r.ok(r.Key(kb.Enter))
+	}
+	r.saying("button/library", "Free play")
 }
 
 func TestALectureByRemoteControl(t *testing.T) {
