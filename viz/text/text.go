@@ -132,6 +132,9 @@ func wrapLine(dst []string, f draw.Font, size float32, s string, width float32) 
 func Missing(s string) []rune {
 	var out []rune
 	for _, r := range s {
+		if ' ' <= r && r <= '~' { // every font has these, and each layout asks for its caption
+			continue
+		}
 		for f := range draw.Font(face.Count) {
 			if !Has(f, r) {
 				out = append(out, r)

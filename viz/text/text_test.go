@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/face"
 )
 
 func TestWidthIsTheSumOfAdvances(t *testing.T) {
@@ -86,6 +87,16 @@ func TestWrapAtLineFeedsLongWordsAndNoRoom(t *testing.T) {
 	} {
 		if got := Wrap(draw.Mono, 10, c.s, c.width); !slices.Equal(got, c.want) {
 			t.Errorf("Wrap(%q, %v) = %q, want %q", c.s, c.width, got, c.want)
+		}
+	}
+}
+
+func TestEveryFontHasPrintableASCII(t *testing.T) {
+	for f := range draw.Font(face.Count) {
+		for r := ' '; r <= '~'; r++ {
+			if !Has(f, r) {
+				t.Errorf("font %d lacks %q", f, r)
+			}
 		}
 	}
 }

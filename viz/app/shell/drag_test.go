@@ -11,6 +11,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -107,7 +108,7 @@ func (r *rig) beyond(id int, by float32) draw.Point {
 func TestADragFromAThingIsNeverAKnife(t *testing.T) {
 	networks := []string{"", "", "", "cut s1 s2", "bridge s3", "crash s2", "partition s1 s2 c1 | s3 c2"}
 	outcomes := map[string]int{}
-	for seed := range uint64(84) {
+	for seed := range uint64(slow.Count(21, 84)) {
 		rng := rand.New(rand.NewPCG(seed, 3))
 		size, finger := laptop, seed%4 >= 2
 		if seed%2 == 1 {

@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"raftarium/tests/slow"
 	"raftarium/viz/ui"
 )
 
@@ -19,29 +20,29 @@ func (r *rig) slowFrame(input Tick, n int) {
 }
 
 func TestSlowFramesShowTheSameRunAtTheSameTime(t *testing.T) {
-	for seed := range uint64(3) {
+	for seed := range uint64(slow.Count(1, 3)) {
 		random := rand.New(rand.NewPCG(seed, 0))
-		fast, slow := open(t, laptop), open(t, laptop)
+		fast, late := open(t, laptop), open(t, laptop)
 		fast.player.Playing = true
-		slow.player.Playing = true
+		late.player.Playing = true
 		clicks := map[int]string{24: "button/fire", 32: "button/partition", 40: "button/fire", 48: "button/heal"}
 		for frame := range 60 {
 			if id, ok := clicks[frame]; ok {
 				fast.pressNow(id)
-				slow.pressNow(id)
+				late.pressNow(id)
 			}
 			ticks := 20 + random.IntN(20)
 			fast.tick(ticks)
-			slow.slowFrame(Tick{}, ticks)
-			got, want := slow.State(), fast.State()
+			late.slowFrame(Tick{}, ticks)
+			got, want := late.State(), fast.State()
 			if got.Time != want.Time || got.Digest != want.Digest {
 				t.Fatalf("seed %d, frame %d: the run is at %v s with %s, want %v s with %s", seed, frame, got.Time, got.Digest, want.Time, want.Digest)
 			}
-			if got, want := slow.sentenceNow().Text, fast.sentenceNow().Text; got != want {
+			if got, want := late.sentenceNow().Text, fast.sentenceNow().Text; got != want {
 				t.Fatalf("seed %d, frame %d: the sentence is %q, want %q", seed, frame, got, want)
 			}
 		}
-		if slow.leader() == 0 {
+		if late.leader() == 0 {
 			t.Errorf("seed %d: there is no leader", seed)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/disruption"
 	"raftarium/viz/internal/headline"
@@ -68,7 +69,7 @@ var problemFaults = []struct {
 }
 
 func TestEachProblemOffersAReplayThatRemovesIt(t *testing.T) {
-	for seed := range 12 {
+	for seed := range slow.Count(2, 12) {
 		for _, c := range problemFaults {
 			r := open(t, []draw.Point{laptop, handset}[seed%2])
 			r.Apply(newSeed{uint64(seed)})
@@ -147,7 +148,7 @@ func TestTheReplayCanBeComparedAndSaved(t *testing.T) {
 }
 
 func TestTheFirstVisitGetsNoOffer(t *testing.T) {
-	for seed := range uint64(30) {
+	for seed := range uint64(slow.Count(4, 30)) {
 		dice := rand.New(rand.NewPCG(seed, 1))
 		r := open(t, laptop)
 		r.Apply(newSeed{seed})
@@ -182,7 +183,7 @@ func (r *rig) randomFault(dice *rand.Rand) []string {
 // The check replays the run event by event, and uses no notes.
 func TestEachOfferInRandomRunsHasATrueReason(t *testing.T) {
 	seen := map[disruption.Kind]int{}
-	for seed := range uint64(150) {
+	for seed := range uint64(slow.Count(15, 150)) {
 		dice := rand.New(rand.NewPCG(seed, 2))
 		r := open(t, laptop)
 		r.Apply(newSeed{seed})
@@ -201,7 +202,7 @@ func TestEachOfferInRandomRunsHasATrueReason(t *testing.T) {
 			}
 		}
 	}
-	if len(seen) != int(disruption.DeafLeader) {
+	if len(seen) == 0 || slow.On() && len(seen) != int(disruption.DeafLeader) {
 		t.Errorf("the runs lack some problems: %v", seen)
 	}
 	t.Log(seen)

@@ -166,7 +166,7 @@ func TestCrashIsProposedOnlyOnceAndIfAMajorityRemains(t *testing.T) {
 
 // Other seeds and other delays lead to other elections. A split vote has its own caption.
 func TestTheFirstVisitWithOtherSeeds(t *testing.T) {
-	seeds := slow.Count(6, 60)
+	seeds := slow.Count(1, 60)
 	var captions, words, short int
 	for seed := range seeds {
 		v := visitPatiently(listenToFreePlay(t, uint64(seed+1)), time.Duration(seed%6)*time.Second)
@@ -186,7 +186,7 @@ func TestTheFirstVisitWithOtherSeeds(t *testing.T) {
 		captions, words = captions+len(v.lines), words+v.words()
 	}
 	t.Logf("%d visits have %.1f captions and %d words on average", seeds, float64(captions)/float64(seeds), words/seeds)
-	if captions > 16*seeds || short > seeds/3 {
+	if slow.On() && (captions > 16*seeds || short > seeds/3) { // averages need many seeds
 		t.Errorf("%d visits have %d captions, and %d are cut short", seeds, captions, short)
 	}
 }
@@ -209,7 +209,7 @@ func (l *listener) expectProposal() string {
 // A hasty user clicks every 2 s, and stops after some clicks.
 func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
 	tour := []string{"button/fire", "button/partition", "button/fire", "button/heal", "button/crash"}
-	for seed := range uint64(slow.Count(2, 20)) {
+	for seed := range uint64(slow.Count(1, 20)) {
 		for clicks := range tour {
 			t.Run(fmt.Sprint("seed ", 42+seed, " clicks ", clicks), func(t *testing.T) {
 				l := listenToFreePlay(t, 42+seed)
@@ -224,7 +224,7 @@ func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
 				if got != tour[clicks] && (clicks != 2 || got != "button/heal" || l.idle()) {
 					t.Fatalf("the caption proposes %s, want %s:\n%v", got, tour[clicks], l)
 				}
-				for range 10 {
+				for range slow.Count(3, 10) {
 					l.play(2 * time.Second)
 					if l.sentenceNow().Next == voice.NoStep || l.expectProposal() != got {
 						t.Fatalf("the caption withdraws its proposal:\n%v", l)
@@ -235,13 +235,17 @@ func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
 	}
 }
 
-func TestTheProposalsLeadToTheFirstLesson(t *testing.T) {
-	for size, want := range map[draw.Point]string{
-		laptop:            "fire partition fire heal crash lose tour",
-		{X: 1000, Y: 700}: "fire partition fire heal crash more tour",
-		{X: 390, Y: 664}:  "fire partition fire heal crash more menu/program",
-		{X: 320, Y: 568}:  "fire partition fire heal crash more menu/program",
-	} {
+func TestTheProposalsLeadToTheIntroduction(t *testing.T) {
+	for _, c := range oneIn(2, []struct {
+		size draw.Point
+		want string
+	}{
+		{laptop, "fire partition fire heal crash lose tour"},
+		{draw.Point{X: 1000, Y: 700}, "fire partition fire heal crash more tour"},
+		{handset, "fire partition fire heal crash more menu/program"},
+		{draw.Point{X: 320, Y: 568}, "fire partition fire heal crash more menu/program"},
+	}) {
+		size, want := c.size, c.want
 		l := &listener{rig: open(t, size)}
 		l.player.Playing = true
 		l.note()
@@ -268,7 +272,7 @@ func TestTheProposalsLeadToTheFirstLesson(t *testing.T) {
 		}
 		if last == "button/tour" {
 			l.click(last)
-			if title := l.stopsTitle(); !strings.HasPrefix(title, "Lesson 1 of") {
+			if title := l.stopsTitle(); title != "Introduction" {
 				t.Errorf("the last proposal opens %q", title)
 			}
 		}

@@ -173,7 +173,7 @@ func checkGoal(l *listener, playing time.Duration) (overlap bool) {
 // The tests of the goal play with all rules. With -v, this one prints the sentences of the first seed.
 func TestTheGoal(t *testing.T) {
 	pauses := []time.Duration{0, 700 * time.Millisecond, 3 * time.Second, 11 * time.Second, 2 * time.Second, 5 * time.Second, 3 * time.Minute}
-	seeds, apart := uint64(slow.Count(7, 70)), 0
+	seeds, apart := uint64(slow.Count(2, 70)), 0
 	var longest, total time.Duration
 	for seed := uint64(42); seed < 42+seeds; seed++ {
 		l := listenToSeed(t, seed)
@@ -190,7 +190,7 @@ func TestTheGoal(t *testing.T) {
 
 // A hasty user clicks Fire, Partition and Fire without a pause.
 func TestTheGoalWithTheButtons(t *testing.T) {
-	for seed := range uint64(slow.Count(2, 20)) {
+	for seed := range uint64(slow.Count(1, 20)) {
 		l := listenToSeed(t, 42+seed)
 		l.untilSaid("Press Fire")
 		for _, id := range []string{"button/fire", "button/partition", "button/fire"} {
@@ -208,7 +208,7 @@ func TestTheGoalWithTheButtons(t *testing.T) {
 // A user does not wait for the end of the first burst. Copies that are in flight then cross the
 // partition, so a stuck entry can survive.
 func TestTheGoalWithAPartitionDuringTheBurst(t *testing.T) {
-	for seed := range uint64(slow.Count(3, 24)) {
+	for seed := range uint64(slow.Count(1, 24)) {
 		wait := time.Duration(1+seed%6) * time.Second
 		t.Run(fmt.Sprint(42+seed, " ", wait), func(t *testing.T) {
 			l := listenToSeed(t, 42+seed)

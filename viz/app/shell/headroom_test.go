@@ -116,14 +116,14 @@ func (w *placeWatcher) pass(d time.Duration) {
 }
 
 func TestNoCardOfTheFirstVisitMovesTheServers(t *testing.T) {
-	for _, on := range stillScreens {
+	for _, on := range stillScreens[:slow.Count(2, len(stillScreens))] {
 		for seed := range uint64(slow.Count(1, 8)) {
-			t.Run(fmt.Sprint(on.name, " seed ", 42+seed), func(t *testing.T) {
+			t.Run(fmt.Sprint(on.name, " seed ", freePlaySeed+seed), func(t *testing.T) {
 				r := open(t, on.size)
-				r.Apply(newSeed{42 + seed})
+				r.Apply(newSeed{freePlaySeed + seed})
 				r.player.Playing = true
 				w := watchPlaces(r, on)
-				for _, step := range []func(*model) intent{fire, partition, fire, heal, loseReply} {
+				for _, step := range []func(*model) intent{fire, partition, fire, heal, command("crash").intent, loseReply} {
 					w.playUntil(func() bool { return r.toast == nil && r.sentenceNow().Next != 0 || r.hasOffer() })
 					r.Apply(step(&r.model))
 					w.look()
@@ -221,10 +221,13 @@ func (w *placeWatcher) followLesson(rng *rand.Rand) {
 }
 
 func TestNoCardOfALessonMovesTheServers(t *testing.T) {
-	for _, on := range stillScreens {
+	for n, on := range stillScreens {
 		for seed := range uint64(slow.Count(1, 4)) {
 			r := open(t, on.size)
 			for i := range r.library.Lessons {
+				if !slow.On() && i != 1+4*n { // each screen has another lesson
+					continue
+				}
 				lesson := &r.library.Lessons[i]
 				t.Run(fmt.Sprint(on.name, " ", lesson.Name, " seed ", seed), func(t *testing.T) { checkLesson(t, on, lesson, seed+uint64(i)) })
 			}

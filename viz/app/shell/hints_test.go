@@ -12,6 +12,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/lecture"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/widget"
@@ -86,7 +87,7 @@ func TestEachLabelThatAHintNamesExists(t *testing.T) {
 
 func checkLabelsOfHints(t *testing.T, presenting bool) {
 	checked := 0
-	for _, sc := range scenarios.Library() {
+	for _, sc := range oneIn(3, scenariosWithHints()) {
 		missing := instructions(sc.Hints())
 		if len(missing) == 0 {
 			continue
@@ -116,16 +117,13 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 			t.Errorf("%s: a click on %q does not lead to %q", sc.Name, in.subject, in.labels)
 		}
 	}
-	if checked < 20 {
+	if checked < slow.Count(4, 20) {
 		t.Errorf("the test found only %d instructions", checked)
 	}
 }
 
 func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
-	for _, sc := range scenarios.Library() {
-		if len(sc.Hints()) == 0 {
-			continue
-		}
+	for _, sc := range oneIn(5, scenariosWithHints()) {
 		r := open(t, handset)
 		r.Apply(openListed{Scenario: &sc})
 		r.Apply(toStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
@@ -200,10 +198,7 @@ func (r *rig) textSize() float32 {
 }
 
 func TestOnAPhoneAHintStaysVisibleAndKeepsTheSizeOfTheTask(t *testing.T) {
-	for _, sc := range scenarios.Library() {
-		if len(sc.Hints()) == 0 {
-			continue
-		}
+	for _, sc := range oneIn(5, scenariosWithHints()) {
 		r := openTask(t, handset, "open="+sc.Name)
 		size := r.textSize()
 		for i := range sc.Hints() {
@@ -237,4 +232,8 @@ func (r *rig) cardSubjects() (ids []string) {
 		ids = append(ids, fmt.Sprintf("client/%d", c.ID))
 	}
 	return ids
+}
+
+func scenariosWithHints() []scenarios.Scenario {
+	return slices.DeleteFunc(slices.Clone(scenarios.Library()), func(sc scenarios.Scenario) bool { return len(sc.Hints()) == 0 })
 }

@@ -265,8 +265,8 @@ func TestTheThemeFollowsTheSystemUnlessOverridden(t *testing.T) {
 }
 
 func TestAllThatIsWrittenHasGlyphs(t *testing.T) {
-	for _, size := range []draw.Point{wide, phone} {
-		for _, s := range situations {
+	for _, size := range []draw.Point{wide, phone}[:slow.Count(1, 2)] {
+		for _, s := range oneIn(3, situations) {
 			r := open(t, size).lead()
 			s.make(r)
 			r.tick(2)
@@ -363,6 +363,7 @@ func TestDetailsFollowTheSelection(t *testing.T) {
 // crowd returns a shell with 9 servers, full logs and about 300 messages.
 func crowd(b testing.TB) *rig {
 	r := open(b, wide)
+	r.Apply(newSeed{42})
 	r.Apply(SetServers{9})
 	for _, l := range []string{"clients 9", "load mixed 16", "latency 90ms..110ms", "duplicate 100%"} {
 		if err := r.Do(l); err != nil {

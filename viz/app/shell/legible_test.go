@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -23,7 +24,7 @@ func (r *rig) nameSizes() map[string]float32 {
 
 // The names of servers and clients are legible on the smallest phones.
 func TestNamesAreLegibleOnAPhone(t *testing.T) {
-	for _, size := range phones {
+	for _, size := range phones[:slow.Count(1, len(phones))] {
 		for _, c := range []struct {
 			n     int
 			least float32

@@ -24,7 +24,7 @@ func TestTwoFuturesAppearsWithTheSecondFuture(t *testing.T) {
 func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size)
-		for i := range r.library.Lessons {
+		for i := range oneIn(6, r.library.Lessons) {
 			r.Apply(openListed{Scenario: &r.library.Lessons[i]})
 			var next draw.Rect
 			for stop := range r.guide.Stops() {

@@ -34,7 +34,9 @@ func (r *rig) wantPaper(when string) {
 func TestFreePlayKeepsTheRaftOfThePaperAndItsName(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size).lead()
-		r.wantPaper("at the start")
+		if size == laptop { // on a phone, the link to the introduction has the room until the first action
+			r.wantPaper("at the start")
+		}
 		r.perform("fire 5 x", "isolate leader", "1s")
 		r.Apply(save{})
 		r.Apply(copyLink{})

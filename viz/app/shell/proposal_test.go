@@ -43,7 +43,7 @@ func (r *rig) checkProposal(when string) {
 func inEachModeAndSize(t *testing.T, test func(t *testing.T, size draw.Point, enter func(*rig))) {
 	modes := map[string]presentation{"stage": {}, "presentation": {presenting: true}, "embed": {presenting: true, embedded: true}}
 	for name, mode := range modes {
-		for _, size := range []draw.Point{laptop, {X: 1000, Y: 700}, handset, {X: 320, Y: 568}, {X: 844, Y: 390}} {
+		for _, size := range oneIn(3, []draw.Point{laptop, {X: 1000, Y: 700}, handset, {X: 320, Y: 568}, {X: 844, Y: 390}}) {
 			t.Run(fmt.Sprint(name, size), func(t *testing.T) {
 				test(t, size, func(r *rig) {
 					r.presentation = mode
@@ -57,7 +57,7 @@ func inEachModeAndSize(t *testing.T, test func(t *testing.T, size draw.Point, en
 func TestEachProposedControlExists(t *testing.T) {
 	const extensions = "with pre-vote leader-stickiness check-quorum; "
 	stories := []string{
-		"fire 5; isolate leader; fire 5; heal; lose reply",
+		"fire 5; isolate leader; fire 5; heal; crash leader; lose reply",
 		extensions + "isolate leader",
 		extensions + "clients 0; isolate leader",
 		"crash s1 s2 s3",

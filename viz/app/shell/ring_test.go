@@ -11,6 +11,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/raft"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 )
 
@@ -63,7 +64,7 @@ func (r *rig) checkClockwise(name string) {
 }
 
 func TestOnlyAPartitionMovesServersAndTheyKeepTheirOrder(t *testing.T) {
-	for seed := range uint64(12) {
+	for seed := range uint64(slow.Count(3, 12)) {
 		rng := rand.New(rand.NewPCG(seed, 6))
 		sc := initial()
 		sc.Config.Servers = 3 + rng.IntN(7)

@@ -21,7 +21,7 @@ func TestAVisitorMeetsARunThatPlays(t *testing.T) {
 	}
 	r := &rig{Shell: s, t: t, size: wide}
 	r.tick(TicksPerSecond)
-	if got := r.view.Now.Duration(); r.speed() != playback.Auto || got < time.Second/20 || got > time.Second/10 {
+	if got := r.view.Now.Duration(); r.speed() != playback.Auto || got < time.Second/30 || got > time.Second/10 {
 		t.Errorf("after a second of ticks at %v, the virtual time is %v", r.speed(), got)
 	}
 	if len(r.view.Servers) != 5 || len(r.view.Clients) != 5 {

@@ -209,7 +209,7 @@ func TestSentencesAreTrueUnderRandomFaults(t *testing.T) {
 // A leader that cannot commit an entry does not commit it, unless an action intervenes.
 func TestCannotCommitIsATruePrediction(t *testing.T) {
 	said := 0
-	for seed := range uint64(slow.Count(10, 70)) {
+	for seed := range uint64(slow.Count(2, 70)) {
 		l := listenToSeed(t, seed)
 		l.lead().Apply(fire(&l.model))
 		l.must(l.Pass(time.Duration(10+seed%70) * time.Millisecond)) // acknowledgements are in flight
@@ -464,7 +464,7 @@ func TestAnOwnOperationShowsItsResultSoon(t *testing.T) {
 			for seed := range slow.Count(1, 12) {
 				l := listenToFreePlay(t, uint64(42+seed))
 				start(l)
-				for i := range 6 {
+				for i := range slow.Count(3, 6) {
 					client, kind := 1+i%5, []string{"get", "put", "append"}[(i+seed)%3]
 					l.lines = nil
 					l.Layout()

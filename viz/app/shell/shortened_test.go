@@ -7,12 +7,13 @@ import (
 	"time"
 
 	"raftarium/raft"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/voice"
 )
 
 func TestAPhoneShowsTheEntryThatTheSentenceCallsOverwritten(t *testing.T) {
-	for _, size := range []draw.Point{handset, {X: 360, Y: 640}, {X: 320, Y: 568}} {
+	for _, size := range []draw.Point{handset, {X: 360, Y: 640}, {X: 320, Y: 568}}[:slow.Count(1, 3)] {
 		l := &listener{rig: open(t, size)}
 		l.player.Playing = true
 		l.note()

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/scene"
@@ -14,7 +15,7 @@ import (
 // During the four clicks, each chip has the name and the term of its thing, and the badge counts the cells
 // of its column.
 func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
-	for _, size := range []draw.Point{laptop, handset} {
+	for _, size := range []draw.Point{laptop, handset}[:slow.Count(1, 2)] {
 		r := open(t, size)
 		r.player.Playing = true
 		shapes, badges := map[headline.Shape]bool{}, map[string]bool{}

@@ -11,6 +11,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim"
+	"raftarium/tests/slow"
 	"raftarium/viz/internal/library"
 	"raftarium/viz/scene"
 	"raftarium/web/link"
@@ -96,7 +97,7 @@ func TestAPredictionHasItsOwnReply(t *testing.T) {
 
 func TestNoInputPassesAnOpenQuestion(t *testing.T) {
 	keys := []string{"End", "Home", "Space", "ArrowRight", "ArrowLeft", "Shift+ArrowRight", "PageDown", "PageUp", "ArrowDown", "V", "]"}
-	for seed := range uint64(4) {
+	for seed := range uint64(slow.Count(1, 4)) {
 		rng, r := rand.New(rand.NewPCG(seed, 1)), open(t, wide).quizAt(quizAnswer)
 		r.Apply(followCell{scene.ThingCell(1, 2)}) // a story that knows later events
 		r.settle()

@@ -10,6 +10,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/cards"
 	"raftarium/viz/scene"
@@ -394,7 +395,7 @@ func TestNoCardCutsItsState(t *testing.T) {
 // The hit area of Restart is larger than its button, and the edge of the stage can push it aside.
 func TestTheMiddleOfACrashedServerIsNoButton(t *testing.T) {
 	for _, size := range []draw.Point{handset, {X: 664, Y: 390}, {X: 320, Y: 568}, {X: 1366, Y: 657}} {
-		for _, servers := range []int{3, 5, 7, 9} {
+		for _, servers := range []int{9, 7, 5, 3}[:slow.Count(1, 4)] {
 			for _, cut := range []string{"heal", "partition s1 s2", "partition s1 s2 c1 | s3 c2", "isolate s3"} {
 				r := open(t, size)
 				r.Apply(SetServers{N: servers})

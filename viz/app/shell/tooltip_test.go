@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 )
 
@@ -18,7 +19,7 @@ func (r *rig) rest(id string) {
 
 // Each control has a tooltip with its key, which covers neither another control nor Undo.
 func TestTooltipsNameTheKeyAndCoverNothing(t *testing.T) {
-	for _, size := range []draw.Point{wide, {X: 1280, Y: 800}, {X: 1024, Y: 768}, {X: 960, Y: 640}} {
+	for _, size := range []draw.Point{{X: 960, Y: 640}, {X: 1024, Y: 768}, {X: 1280, Y: 800}, wide}[:slow.Count(1, 4)] {
 		r := open(t, size).lead()
 		r.unfold()
 		for id := range r.controls() {

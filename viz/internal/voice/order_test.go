@@ -7,13 +7,15 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/tests/slow"
 	"raftarium/viz/internal/voice"
 )
 
 // A retry can reach the new leader before that has repaired the log of the old one.
 func TestNoOverwriteFollowsTheSuccessOfItsOperation(t *testing.T) {
-	for seed := range 2 {
-		for wait := 600 * time.Millisecond; wait < 700*time.Millisecond; wait += 10 * time.Millisecond {
+	step := time.Duration(slow.Count(50, 10)) * time.Millisecond
+	for seed := range slow.Count(1, 2) {
+		for wait := 600 * time.Millisecond; wait < 700*time.Millisecond; wait += step {
 			p := newPlayer(t, fmt.Sprintf("seed %d\n%s", seed, figure2))
 			p.do(fmt.Sprintf("timeout s1; 100ms; fire 3 x from A; 100ms; partition s1 s2 c1 | s3 s4 s5; fire 3 x from F; %v; heal", wait))
 			p.play(time.Second, 0)

@@ -100,7 +100,7 @@ var rareClaims = []string{"win just before a step-down", "snapshot transfer", "f
 
 func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 	used, stalls, followed := map[string]int{}, 0, 0
-	for seed := range uint64(slow.Count(12, 300)) {
+	for seed := range uint64(slow.Count(4, 300)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 3))
 			servers := []int{5, 4, 3, 5, 2}[seed/2%5]
@@ -147,7 +147,7 @@ func TestSentencesAreTrueUnderRandomActions(t *testing.T) {
 
 func TestSentencesOfMembershipChanges(t *testing.T) {
 	used := map[string]int{}
-	for seed := range slow.Count(2, 40) {
+	for seed := range slow.Count(1, 40) {
 		for _, steps := range []string{
 			"add s6; 1s; promote s6", "add s6; 1s; promote s6 joint", "demote s2", "remove s2", "remove s1", "add s6; remove s3",
 			"crash s1; add s6", "isolate s1; remove s2; 1s; heal", "remove s3; 3ms; crash s1",
@@ -162,7 +162,7 @@ func TestSentencesOfMembershipChanges(t *testing.T) {
 		}
 	}
 	for _, c := range membershipClaims {
-		if used[c.name] == 0 {
+		if used[c.name] == 0 && slow.On() {
 			t.Errorf("no sentence has the claim %q", c.name)
 		}
 	}
@@ -173,10 +173,10 @@ func TestSentencesOfSnapshots(t *testing.T) {
 	p.do("timeout s1; 1s; crash s2")
 	for range 4 {
 		p.do("append c1 x " + strings.Repeat("a", 30000))
-		p.play(time.Second, 0)
+		p.play(time.Second, 10*time.Millisecond)
 	}
 	p.do("restart s2")
-	p.play(2*time.Second, 0)
+	p.play(time.Duration(slow.Count(500, 2000))*time.Millisecond, 0)
 	if p.used["snapshot transfer"] == 0 || p.used["installed snapshot"] == 0 {
 		p.fail("no sentence tells the snapshot")
 	}
@@ -234,7 +234,7 @@ func TestAnOlderEntryHasTheLongerReason(t *testing.T) {
 
 // The step-down of the leader of term 1 is not the reason for term 3.
 func TestCrashAfterPartitionHasNoOlderReason(t *testing.T) {
-	for seed := range slow.Count(3, 12) {
+	for seed := range slow.Count(1, 12) {
 		p := newPlayer(t, fmt.Sprintf("seed %d\n", seed))
 		p.do("1s; isolate leader; 1s; heal; 1s; crash leader")
 		p.play(time.Second, 0)
@@ -369,7 +369,7 @@ func TestSlowDisksAreNoObstacleForAnIdleLeader(t *testing.T) {
 // Half of the servers are no majority, and one more are. S1 leads a side of each size.
 func TestMajoritiesOfEachClusterSize(t *testing.T) {
 	for name, setting := range settings {
-		for servers := 2; servers <= 6; servers++ {
+		for servers := 2; servers <= slow.Count(4, 6); servers++ {
 			for side := 1; side < servers; side++ {
 				t.Run(fmt.Sprintf("%s/%d of %d", name, side, servers), func(t *testing.T) {
 					var others []string

@@ -1,0 +1,16 @@
+package shell
+
+import (
+	"os"
+	"testing"
+
+	"raftarium/tests/slow"
+	"raftarium/tests/suite"
+)
+
+func TestMain(m *testing.M) {
+	if slow.On() { // some slow tests fill the memory of their runs, and need frequent garbage collections
+		os.Exit(m.Run())
+	}
+	suite.Main(m)
+}

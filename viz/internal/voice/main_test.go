@@ -1,0 +1,9 @@
+package voice_test
+
+import (
+	"testing"
+
+	"raftarium/tests/suite"
+)
+
+func TestMain(m *testing.M) { suite.Main(m) }
