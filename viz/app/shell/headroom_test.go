@@ -116,7 +116,7 @@ func (w *placeWatcher) pass(d time.Duration) {
 }
 
 func TestNoCardOfTheFirstVisitMovesTheServers(t *testing.T) {
-	for _, on := range stillScreens[:slow.Count(2, len(stillScreens))] {
+	for _, on := range stillScreens[:slow.Count(1, len(stillScreens))] {
 		for seed := range uint64(slow.Count(1, 8)) {
 			t.Run(fmt.Sprint(on.name, " seed ", freePlaySeed+seed), func(t *testing.T) {
 				r := open(t, on.size)

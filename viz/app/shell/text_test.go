@@ -7,6 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/text"
 )
@@ -93,8 +94,8 @@ func (r *rig) checkText(when string) {
 }
 
 func TestNoTextOverlapsOrIsCut(t *testing.T) {
-	for _, size := range []draw.Point{laptop, handset, {X: 1920, Y: 1080}} {
-		for _, n := range []int{3, 5, 9} {
+	for _, size := range []draw.Point{laptop, handset, {X: 1920, Y: 1080}}[:slow.Count(2, 3)] {
+		for _, n := range []int{5, 3, 9}[:slow.Count(1, 3)] {
 			r := open(t, size)
 			r.Apply(SetServers{n})
 			r.lead()
@@ -107,7 +108,7 @@ func TestNoTextOverlapsOrIsCut(t *testing.T) {
 			}
 		}
 		r := open(t, size)
-		for i := range r.library.Lessons {
+		for i := range oneIn(6, r.library.Lessons) {
 			r.Apply(openListed{Scenario: &r.library.Lessons[i]})
 			for stop := range r.guide.Stops() {
 				r.Apply(toStop(stop))
