@@ -129,6 +129,9 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 		add("modified", findBugs{}, "Bug "+s.view.Bug, "find the first wrong event, and the missing rule")
 	}
 	name, preset := s.rulesName()
+	if name != "" && preset && narrow(s.size) && s.showsStops() { // the verdict on an answer needs the line
+		name = figure2Name
+	}
 	switch off := s.switchedOff(); {
 	case name == "":
 	case preset && (card == headline.SentenceID || card == tips.ID): // see rulesNote; a tip needs the room

@@ -25,6 +25,9 @@ func (m *model) beyondFigure2() []string {
 	return append(m.extensions(), rule.Switchable(m.rules, rule.NoOp)...)
 }
 
+// figure2Name is the name of the Raft without the extensions, whether or not it has the no-op.
+const figure2Name = "Figure 2"
+
 // presetButton returns a button that leaves exactly the given rules off.
 func (s *Shell) presetButton(id, label, text string, off []string) ui.Button {
 	var list []script.Action
@@ -40,7 +43,7 @@ func (s *Shell) presetButton(id, label, text string, off []string) ui.Button {
 // paperName returns the name of the Raft without the extensions.
 func (m *model) paperName() string {
 	if !m.hasRule(rule.NoOp) { // the code does not tell whether it appends one
-		return "Figure 2"
+		return figure2Name
 	}
 	return "Figure 2, with the no-op"
 }
@@ -66,7 +69,7 @@ func (m *model) rulesName() (name string, preset bool) {
 		return rule.IsOptimisation(name) && slices.Contains(m.player.Base.Config.Without, name)
 	})
 	if len(others) == 0 {
-		return "Figure 2", false
+		return figure2Name, false
 	}
 	return "Figure 2, " + plain.Plural(len(others), "rule", "rules") + " off", false
 }
