@@ -34,7 +34,8 @@ func (lt *logTable) replacement(old *raft.Entry, r draw.Rect) draw.Rect {
 	corner := lt.radius() / 2
 	from, to := draw.Point{X: part.X + corner, Y: part.Y + part.H - corner}, draw.Point{X: part.X + part.W - corner, Y: part.Y + corner}
 	lt.List.Line(th.Danger.Fade(0.75), stroke*0.75, from, to) // below the texts, which must stay legible
-	if label := lt.cellLabel(old); label != "" && part.W < lt.pt(pitchLetter)-lt.gap { // room for one text
+	label := lt.cellLabel(old)
+	if label != "" && part.W < lt.pt(pitchLetter)-lt.gap { // room for one text
 		lt.commandOrTerm(old, part, th.Text)
 	} else {
 		lt.cellTexts(part, old, label, th.Text)
