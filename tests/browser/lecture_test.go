@@ -61,7 +61,7 @@ func TestTheIntroductionByKeyboardAndScreenReader(t *testing.T) {
 		"S1 says cat, and S2 says dog.",
 		"Press Time out S1.",
 		"Press Cut and save.",
-		"One of three is too few",
+		"One log of three is too few",
 		"two of three is a majority",
 		"as the cut heals. Press Crash S1.",
 		"no server votes for a log behind its own",

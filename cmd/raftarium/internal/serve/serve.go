@@ -11,10 +11,12 @@ import (
 	"io"
 	"log/slog"
 	"os"
+	"os/signal"
 	"runtime"
 	"runtime/debug"
 	"runtime/metrics"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -56,6 +58,7 @@ An address other than loopback needs mutual TLS or --insecure.`,
 			if err != nil {
 				return cli.Misuse(err)
 			}
+			signal.Ignore(syscall.SIGPIPE) // a log collector that ends must not end the servers
 			if o.id == "" {
 				return supervise(cmd, c, ids)
 			}

@@ -164,3 +164,31 @@ func TestClassroomExercise(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestServersOutliveTheReaderOfTheirOutput(t *testing.T) {
+	slow.Test(t, "runs servers")
+	reader, writer, err := os.Pipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer writer.Close()
+	reader.Close()
+	cluster := freeCluster(t)
+	parent := exec.CommandContext(t.Context(), os.Args[0], "serve", "--data", t.TempDir(), "--cluster", cluster, "--election", "100ms..200ms")
+	parent.Stdout, parent.Stderr = writer, writer
+	parent.Cancel = func() error { return parent.Process.Signal(os.Interrupt) }
+	if err := parent.Start(); err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	go func() {
+		defer cancel()
+		parent.Wait()
+	}()
+	var out strings.Builder
+	if status := execute(ctx, []string{"kv", "--cluster", cluster, "--timeout", "2m", "put", "x", "a"}, &out, &out); status != 0 {
+		t.Errorf("status %d: %s", status, &out)
+	}
+	parent.Cancel()
+	<-ctx.Done() // the servers have left their folders
+}
