@@ -71,7 +71,7 @@ var claims = func() (all []claim) {
 	add(`and S(\d+) does not know it`, func(v view, n []int, _ []string) bool { return leadsTerm(v, n[1], 0) })
 	add(`^S(\d+) (?:is not the leader|.*steps down)`, func(v view, n []int, _ []string) bool { return !leadsTerm(v, n[1], 0) })
 	add(`did not overlap: S(\d+)`, func(v view, n []int, _ []string) bool { return !leadsTerm(v, n[1], 0) })
-	add(`^No server leads|^All servers are down|^Raft keeps`, func(v view, _ []int, _ []string) bool { return v.Leader() == nil })
+	add(`^No server leads|^All servers are down|They need a leader|^Raft keeps`, func(v view, _ []int, _ []string) bool { return v.Leader() == nil })
 	add(`^S(\d+).* reaches (?:only )?(\d+) of`, func(v view, n []int, _ []string) bool { return reachOf(v, n[1]) == n[2] })
 	add(`^S(\d+).* votes in term (\d+)\.$`, func(v view, n []int, _ []string) bool {
 		return v.Server(raft.ID(n[1])).Up && (v.Leader() == nil || int(v.Leader().Raft.Term) < n[2])

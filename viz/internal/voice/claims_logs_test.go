@@ -10,7 +10,7 @@ import (
 )
 
 // olderEntry has two submatches: a noun, which may be empty, and a term.
-const olderEntry = `(?:NOUN, from the earlier|An older entry, from) term #, commits with it`
+const olderEntry = `(?:An older entry|NOUN), from term #, commits with it`
 
 // commitsWith reports whether an entry of an earlier term was committed together with the subject.
 func (p *player) commitsWith(noun, olderNoun string, term raft.Term) bool {

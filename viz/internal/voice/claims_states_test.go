@@ -15,7 +15,9 @@ func isIdle(p *player) bool {
 }
 
 var stateClaims = []claim{
-	{name: "start", pattern: `Raft keeps (\w+) copies of one store in agreement, even when servers crash`,
+	{name: "start", pattern: `COUNT servers keep copies of one key-value store. They need a leader`,
+		holds: func(p *player, m match) bool { return m.number(1) == len(p.view.Servers) && p.hasNoLeader() }},
+	{name: "start of free play", pattern: `Raft keeps (\w+) copies of one store in agreement, even when servers crash`,
 		holds: func(p *player, m match) bool { return strings.EqualFold(m[1], numberWords[len(p.view.Servers)]) }},
 	{name: "start alone", pattern: `One server keeps a key-value store. It must first elect itself`,
 		holds: func(p *player, _ match) bool { return len(p.view.Servers) == 1 && p.hasNoLeader() }},

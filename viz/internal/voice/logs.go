@@ -72,7 +72,7 @@ func (c commitment) fact(in *Instant) fact {
 	once := compose("%v once %v of %v", commits, c.confirmed, total(in.Group(c.voters)))
 	wordings := []phrase{compose("%v, a majority, have confirmed it.", once), compose("%v have confirmed it.", once)}
 	if c.older.name != "" { // its own copies would not be enough (§5.4.2)
-		older := compose("%v, from the earlier term %v, commits with it.", c.older.capitalized(), c.older.term)
+		older := compose("%v, from term %v, commits with it.", c.older.capitalized(), c.older.term)
 		if c.older.name == entry.name { // such as the first entry of a retried operation
 			older = compose("An older entry, from term %v, commits with it.", c.older.term)
 		}

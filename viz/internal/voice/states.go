@@ -187,13 +187,16 @@ func (in *Instant) onlyCandidate() (only *cluster.ServerView) {
 	return only
 }
 
-// opening introduces the cluster.
+// opening introduces the cluster. In free play it says what Raft does, unless the run lacks a rule for that.
 func (in *Instant) opening() fact {
 	if len(in.Servers) == 1 {
 		return describe(compose("One server keeps a key-value store. It must first elect itself."))
 	}
-	copies := strings.ToLower(openingNumber(len(in.Servers)))
-	return describe(compose("Raft keeps %v copies of one store in agreement, even when servers crash.", copies))
+	number := openingNumber(len(in.Servers))
+	if in.Invite && rule.GuaranteesHold(in.View) {
+		return describe(compose("Raft keeps %v copies of one store in agreement, even when servers crash.", strings.ToLower(number)))
+	}
+	return describe(compose("%v servers keep copies of one key-value store. They need a leader.", number))
 }
 
 func (in *Instant) beforeFirstElection() bool {

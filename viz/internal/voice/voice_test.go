@@ -168,6 +168,25 @@ func TestSentencesOfMembershipChanges(t *testing.T) {
 	}
 }
 
+func TestOnlyFreePlayWithRaftsGuaranteesSaysWhatRaftDoes(t *testing.T) {
+	for _, c := range []struct {
+		header string
+		invite bool
+		want   string
+	}{
+		{figure2, true, "Raft keeps five copies"},
+		{figure2, false, "Five servers keep copies"},
+		{"without election-restriction\n", true, "Five servers keep copies"},
+	} {
+		p := newPlayer(t, c.header)
+		p.invite = c.invite
+		p.jump()
+		if !strings.HasPrefix(p.sentence.Text, c.want) {
+			p.fail("want %q", c.want)
+		}
+	}
+}
+
 func TestSentencesOfSnapshots(t *testing.T) {
 	p := newPlayer(t, "snapshot 3000\nbandwidth 50Mbit\n"+figure2)
 	p.do("timeout s1; 1s; crash s2")
@@ -227,7 +246,7 @@ func TestAnOlderEntryHasTheLongerReason(t *testing.T) {
 	p := newPlayer(t, "latency 10ms\n"+figure2)
 	p.do("timeout s1; 1s; append c1 x A; 25ms; crash s1; timeout s2")
 	p.play(100*time.Millisecond, 0)
-	if !p.said("S2 commits its no-op once 3 of 5 servers have confirmed it. A, from the earlier term 1, commits with it.") {
+	if !p.said("S2 commits its no-op once 3 of 5 servers have confirmed it. A, from term 1, commits with it.") {
 		p.fail("no sentence tells the commit of A")
 	}
 }
