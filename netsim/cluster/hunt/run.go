@@ -2,7 +2,6 @@ package hunt
 
 import (
 	"cmp"
-	"math"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -48,13 +47,16 @@ func (r *Result) Properties() []check.Property {
 // the scenario or the code is invalid.
 func Run(code cluster.Code, sc *script.Scenario) (Result, error) { return runWithin(code, sc, 0) }
 
+// unlimited is more events than any run has.
+const unlimited = 1 << 62
+
 // runWithin is like Run, but ends after a number of events, unless that is 0.
 func runWithin(code cluster.Code, sc *script.Scenario, events uint64) (Result, error) {
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 	if err != nil {
 		return Result{}, err
 	}
-	end, last := netsim.Time(sc.Config.For), netsim.EventID(cmp.Or(events, math.MaxInt64))
+	end, last := netsim.Time(sc.Config.For), netsim.EventID(cmp.Or(events, unlimited))
 	for s.Events() < last && !s.AdvanceWithin(end, last-s.Events()) {
 	}
 	return Result{
