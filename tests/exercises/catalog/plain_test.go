@@ -19,10 +19,8 @@ import (
 func TestThePlainServiceServesTheExercisesOnRaft(t *testing.T) {
 	slow.Test(t, "runs several exercises")
 	code := cluster.Code{Raft: node.Node(), Server: plain.Server(), Client: plain.Client()}
-	o := lab.Options{Seeds: []uint64{1}}
-	if slow.On() {
-		o.Seeds = nil // the seeds that students use
-	}
+	// The test of the handout's READMEs runs all seeds, and the hunt.
+	o := lab.Options{Seeds: []uint64{1}, Skip: []string{lab.HuntName}}
 	for _, e := range All() {
 		if kind := syllabus.Named(e.Name).Kind; kind == syllabus.Service || kind == syllabus.Bugs {
 			continue // the Raft is given, or there is none

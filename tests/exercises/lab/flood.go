@@ -34,18 +34,19 @@ func (t *traffic) count(rec *netsim.Record) {
 	} else {
 		t.ofClients++
 	}
+	at := rec.At.Duration().Round(time.Millisecond)
 	switch {
 	case t.flood != nil:
 	case t.ofClients > floodMessages:
 		t.flood = fmt.Errorf("at %v, the clients flood the network: more than %d requests and replies arrive within %v. "+
 			"Does a client send a new request for every refusal? The network duplicates messages, so the requests then multiply. "+
 			"Retry only once for each try: after a refusal, set the timer to Timing.Backoff, and send when it fires",
-			rec.At, floodMessages, floodInterval)
+			at, floodMessages, floodInterval)
 	case t.amongServers > floodMessages:
 		t.flood = fmt.Errorf("at %v, the servers flood the network: more than %d messages arrive within %v. "+
 			"Does a leader send again for every reply? With duplicates or several followers, the messages then multiply. "+
 			"Ignore a reply that does not answer the latest attempt",
-			rec.At, floodMessages, floodInterval)
+			at, floodMessages, floodInterval)
 	}
 }
 

@@ -93,7 +93,7 @@ func next(text, sentence string) string {
 
 // Wrong returns an error that describes a fault at the present time.
 func (r *Run) Wrong(format string, args ...any) error {
-	return fmt.Errorf("at %v, %w", r.Now(), fmt.Errorf(format, args...))
+	return fmt.Errorf("at %v, %w", r.Now().Duration().Round(time.Millisecond), fmt.Errorf(format, args...))
 }
 
 // Wait advances the run by d.

@@ -29,7 +29,7 @@ const least = 5
 // Each wrong solution loses points in the intended tests, with a reason that names the mistake, and
 // in no others.
 func TestWrongSolutionsLosePointsWhereTheyShould(t *testing.T) {
-	slow.Test(t, "compiles and runs 130 wrong solutions")
+	slow.Test(t, "compiles and runs all wrong solutions")
 	b := newBuilder(t)
 	for _, e := range catalog.All() {
 		if syllabus.Named(e.Name).Kind == syllabus.Bugs {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"raftarium/tests/exercises/lab"
+	"raftarium/tests/slow"
 	"raftarium/web"
 )
 
@@ -205,7 +206,8 @@ func TestDamageNeverChangesTheGradedCode(t *testing.T) {
 	const name = "01-election/node.go"
 	good := zipFolder(t, files(t, name))
 	o := opener{temp: t.TempDir()}
-	for i := range good {
+	stride := slow.Count(17, 1)
+	for i := 0; i < len(good); i += stride {
 		data := slices.Clone(good)
 		data[i] ^= 1 << (i % 8)
 		found := o.open(t.Context(), write(t, filepath.Join(o.temp, "work.zip"), data))

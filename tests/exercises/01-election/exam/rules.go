@@ -29,9 +29,12 @@ func timer(r *lab.T) {
 	}
 	r.DoAll("cut s2 -> s1", "cut s3 -> s1")
 	r.Timeout(1)
+	voted := false
 	r.Always(timing.ElectionMin-lab.Millis(10), func() error {
-		if r.Server(2).Raft.Role != raft.Follower {
-			return fmt.Errorf("s2 starts an election less than %v after s1 asked for its vote: a server that grants a vote restarts its election timer", timing.ElectionMin)
+		s2 := &r.Server(2).Raft
+		voted = voted || s2.Vote == 1
+		if voted && s2.Role != raft.Follower {
+			return fmt.Errorf("s2 starts an election less than %v after it voted for s1: a server that grants a vote restarts its election timer", timing.ElectionMin)
 		}
 		return nil
 	})

@@ -20,7 +20,7 @@ func Exercise() lab.Exercise {
 		Judged: lab.Logs, Partly: true,
 		Tests: []lab.Test{
 			{
-				Name: "agreement", Points: 3, Section: "§5.3", Config: size(3, 1),
+				Name: "agreement", Points: 2, Section: "§5.3", Config: size(3, 1),
 				What: "every server applies a client's Appends, in order",
 				Play: lab.Steps(agreement),
 			},
@@ -98,6 +98,11 @@ func Exercise() lab.Exercise {
 				Name: "last-new-entry", Points: 1, Section: "Figure 2", Config: stranding, Seeds: 1,
 				What: "a follower commits no entry after the last one in the leader's message",
 				Play: lab.Steps(lastNewEntry),
+			},
+			{
+				Name: "alone", Points: 1, Section: "§5.3", Config: size(1, 1), Seeds: 1,
+				What: "a single server is a majority of its cluster, and commits its entries",
+				Play: lab.Steps(alone),
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "isolate leader", "fire 3 x", "heal"),
 			lab.Hunt(3, size(3, 1), agreement),

@@ -110,3 +110,8 @@ func lastNewEntry(r *lab.T) {
 		p.Fatalf("%s. Its log then ends at index %d: a follower removes entries only if one conflicts with the leader's", gets, st.Last())
 	}
 }
+
+func alone(r *lab.T) {
+	r.Rule("A single server is a majority by itself and gets no replies, so it counts votes when it starts an election, and copies when it appends an entry").
+		Appends(soon, 0, 2)
+}

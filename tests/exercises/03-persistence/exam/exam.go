@@ -60,9 +60,14 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(churn),
 			},
 			{
-				Name: "own-copy", Points: 2, Section: "§5.3", Config: patient, Seeds: 1,
+				Name: "own-copy", Points: 1, Section: "§5.3", Config: patient, Seeds: 1,
 				What: "a leader counts its own copy of an entry only when it is durable",
 				Play: lab.Steps(ownCopy),
+			},
+			{
+				Name: "alone", Points: 1, Section: "§5.3", Config: size(1, 1), Seeds: 1,
+				What: "a single server commits an entry when it is durable",
+				Play: lab.Steps(alone),
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "crash leader", "fire 3 x", "restart all"),
 			lab.Hunt(3, size(3, 1), allCrash),

@@ -28,3 +28,10 @@ func ownCopy(r *lab.T) {
 	})
 	r.Everywhere(soon, "x", "b", leader, follower)
 }
+
+func alone(r *lab.T) {
+	counting := r.Rule("A single server is a majority by itself and gets no replies, so it counts its vote and its copies when Saved reports them")
+	counting.Appends(soon, 0, 2)
+	r.DoAll("crash s1", "restart s1")
+	counting.Everywhere(soon, "x", lab.Numbers(2))
+}

@@ -69,8 +69,8 @@ var many = lab.Settings("servers 3", fmt.Sprint("clients ", waiters+1), "latency
 
 var twice = lab.Settings("servers 5", "clients 5", "keys 2", "latency 1ms..30ms", "duplicate 30%", "reorder 30%", "loss 5%")
 
-// caughtUp is the time limit for the repair of a follower's log after its return: the wait for a
-// heartbeat, a few round trips, and the disk. One entry per round trip would take five times as
+// caughtUp is the time limit for finding the point at which a follower's log differs, after its return:
+// the wait for a heartbeat and a few round trips. One entry per round trip would take several times as
 // long.
 const caughtUp = 150 * time.Millisecond
 
@@ -122,26 +122,37 @@ func elsewhere(r *lab.T, out raft.ID, c kv.ClientID, n int) {
 	})
 }
 
-// evenWithin waits until a follower's log equals the leader's, and checks the time that this took.
+// evenWithin waits until a follower's log equals the leader's. It limits only the time until the
+// follower gets the first entry that it lacks, because a leader may send few entries in a message.
 func evenWithin(r *lab.T, id raft.ID) {
 	start := r.Now()
-	even := func() bool {
-		l := r.Leader()
-		if l == raft.None || l == id {
-			return false
-		}
-		a, b := r.Server(l).Raft, r.Server(id).Raft
-		if a.Last() != b.Last() {
-			return false
-		}
-		e, f := a.Entry(a.Last()), b.Entry(b.Last())
-		return e != nil && f != nil && e.Term == f.Term
-	}
-	r.Explain(r.Stands).Until(soon, fmt.Sprintf("the log of %v should be the leader's", id), even)
+	shared := sharedUpTo(r, id)
+	what := fmt.Sprintf("the log of %v should be the leader's", id)
+	r.Explain(r.Stands).Until(soon, what, func() bool { return sharedUpTo(r, id) > shared })
 	// The time starts with the follower's return and includes the wait for a heartbeat.
 	if took := r.Now().Sub(start); took > caughtUp {
-		r.Fatalf("the log of %v has become the leader's only %v after %v could be heard again, more than %v: a round trip takes 10ms, so the leader tried many indices one after another", id, took, id, caughtUp)
+		r.Fatalf("%v gets the first entry that it lacks only %v after its return, which is more than %v: a round trip takes 10ms, so the leader tried many indices one after another", id, took, caughtUp)
 	}
+	r.Explain(r.Stands).Until(soon, what, func() bool {
+		last := sharedUpTo(r, id)
+		return last > 0 && last == r.Server(id).Raft.Last() && last == r.Server(r.Leader()).Raft.Last()
+	})
+}
+
+// sharedUpTo returns the last index at which a follower has the leader's entry. It is 0 if no other
+// server leads.
+func sharedUpTo(r *lab.T, id raft.ID) raft.Index {
+	l := r.Leader()
+	if l == raft.None || l == id {
+		return 0
+	}
+	leader, follower := r.Server(l).Raft, r.Server(id).Raft
+	for i := min(leader.Last(), follower.Last()); i > 0; i-- {
+		if e, f := leader.Entry(i), follower.Entry(i); e != nil && f != nil && e.Term == f.Term {
+			return i
+		}
+	}
+	return 0
 }
 
 func shortLog(r *lab.T) {

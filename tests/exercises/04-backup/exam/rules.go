@@ -74,7 +74,7 @@ func hints(r *lab.T) {
 }
 
 // leaderLog is the log of the leader in these tests, before its election.
-var leaderLog = terms{1, 1, 2, 2, 2, 4, 4, 4, 4, 4}
+var leaderLog = terms{1, 1, 2, 2, 2, 3, 5, 5, 5, 5}
 
 // elected returns a new leader with leaderLog, and its first attempt for s2.
 func elected(r *lab.T) (*spy.Probe, *raft.AppendEntries) {
@@ -107,7 +107,8 @@ func nextIndex(r *lab.T) {
 		rule string
 	}{
 		{terms{1, 1, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2}, 6, "a leader that has entries of that term continues after the last of them"},
-		{terms{1, 1, 2, 2, 2, 3, 3, 3, 3, 3, 3, 3}, 6, "a leader without entries of that term continues at ConflictIndex"},
+		{terms{1, 1, 2, 2, 2, 3, 3, 3, 3, 3, 3, 3}, 7, "a leader that has entries of that term continues after the last of them"},
+		{terms{1, 1, 2, 2, 2, 3, 4, 4, 4, 4, 4, 4}, 7, "a leader without entries of that term continues at ConflictIndex"},
 		{terms{1, 1, 2}, 4, "if the follower's log is too short, a leader continues at ConflictIndex"},
 	} {
 		p, first := elected(r)

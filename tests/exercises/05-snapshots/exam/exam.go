@@ -22,7 +22,7 @@ func Exercise() lab.Exercise {
 		Judged: lab.Raft,
 		Tests: []lab.Test{
 			{
-				Name: "short-logs", Points: 4, Section: "§7", Config: size(3, 3),
+				Name: "short-logs", Points: 3, Section: "§7", Config: size(3, 3),
 				What: "a server discards the compacted part of its log",
 				Play: lab.Steps(shortLogs),
 			},
@@ -65,6 +65,11 @@ func Exercise() lab.Exercise {
 				Name: "snapshot-terms", Points: 1, Section: "§5.1, Figure 13", Seeds: 1,
 				What: "a snapshot counts as a message from the leader, and is refused if its term is old",
 				Play: lab.Steps(snapshotTerms),
+			},
+			{
+				Name: "older-state", Points: 1, Section: "Figure 13", Seeds: 1,
+				What: "a server with a snapshot ignores an older one, also after a restart",
+				Play: lab.Steps(olderState),
 			},
 			lab.Sound(2, size(3, 3), "load append 2", "isolate leader", "heal", "crash leader", "restart all"),
 			lab.Hunt(3, size(3, 2), shortLogs),

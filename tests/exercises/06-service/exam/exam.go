@@ -28,7 +28,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(putAppendGet),
 			},
 			{
-				Name: "many-clients", Points: 3, Config: busy, Section: "§8",
+				Name: "many-clients", Points: 2, Config: busy, Section: "§8",
 				What: "concurrent clients see one order of all operations",
 				Play: lab.Steps(func(r *lab.T) { work(r, 2*time.Second) }),
 			},
@@ -66,9 +66,19 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(performed),
 			},
 			{
-				Name: "log-limit", Points: 2, Section: "§7", Config: compacting, Seeds: 1,
+				Name: "log-limit", Points: 1, Section: "§7", Config: compacting, Seeds: 1,
 				What: "a server offers its state once for each LogLimit bytes, and knows the index of a restored state",
 				Play: lab.Steps(logLimit),
+			},
+			{
+				Name: "own-result", Points: 1, Section: "§8", Config: size(3, concurrent), Seeds: 1,
+				What: "a server replies with the result to each of several waiting requests",
+				Play: lab.Steps(ownResult),
+			},
+			{
+				Name: "late-reply", Points: 1, Section: "§8", Config: size(3, 2), Seeds: 1,
+				What: "a client ignores a reply to an earlier operation",
+				Play: lab.Steps(lateReply),
 			},
 			lab.Sound(1, busy, "load mixed 4", "load none"),
 			lab.Hunt(2, size(3, 1), putAppendGet),

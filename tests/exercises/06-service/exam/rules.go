@@ -70,3 +70,53 @@ func logLimit(r *lab.T) {
 		r.Fatalf("s1 has restored the state at index %d, but reports the applied index %d: Restored also sets the applied index", s.Raft.Snapshot.Index, s.KV.Applied)
 	}
 }
+
+// concurrent is the number of requests that wait together in ownResult.
+const concurrent = 8
+
+// ownResult sends requests to a stable leader, which applies the first ones while later ones wait. The
+// last client has a higher sequence number than the others.
+func ownResult(r *lab.T) {
+	r.Ask(concurrent, soon, "put", "x a")
+	r.Ask(concurrent, soon, "get", "x")
+	r.Do("latency 2ms")
+	r.Wait(lab.Millis(100))
+	leader := r.Elected(soon)
+	replied := map[kv.ClientID]bool{}
+	r.Tap.Server = func(id raft.ID, _ kv.ServerEvent, out *kv.ServerEffects) error {
+		for _, reply := range out.Replies {
+			if reply == nil || id != leader {
+				continue
+			}
+			if reply.Status != kv.OK {
+				return fmt.Errorf("%v leads all the time, but refuses a request of %v: a request waits until its own index is applied, and is lost only if another entry is there", id, reply.Client)
+			}
+			replied[reply.Client] = true
+		}
+		return nil
+	}
+	for c := range kv.ClientID(concurrent) {
+		r.Do("get %v x via %v", c+1, leader)
+		r.Wait(lab.Millis(1))
+	}
+	r.Hint("A server keeps each request until its index is applied, whatever other clients ask").
+		Until(lab.Millis(300), fmt.Sprintf("%v should reply to each of the %d clients", leader, concurrent), func() bool { return len(replied) == concurrent })
+}
+
+// lateReply repeats the reply to a Get: first while its client is idle, and then during its next Get.
+func lateReply(r *lab.T) {
+	r.Ask(2, soon, "put", "x old")
+	r.Ask(1, soon, "get", "x")
+	leader := r.Elected(soon)
+	ignoring := r.Rule("A client reports each operation once, and ignores a reply with the sequence number of an earlier one")
+	ignoring.Do("resend %v -> c1", leader)
+	ignoring.Wait(lab.Millis(20))
+	r.Ask(2, soon, "put", "x new")
+	r.Do("latency 10ms")
+	r.Do("get c1 x")
+	ignoring.Do("resend %v -> c1", leader)
+	ignoring.Answered(soon)
+	if value := r.See().Clients[0].Last.Value; string(value) != "new" {
+		ignoring.Fatalf("c1 reads %q at x, though c2 had put \"new\" before this Get began", value)
+	}
+}

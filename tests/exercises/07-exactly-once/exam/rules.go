@@ -7,8 +7,10 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// oldRequests lets the network repeat all requests of a client, twice.
+// oldRequests lets the network repeat all requests of a client, twice. The first is a Get, which a
+// service may perform again, but which must not lower the client's sequence number.
 func oldRequests(r *lab.T) {
+	r.Ask(1, soon, "get", "x")
 	r.Appends(soon, 0, 4)
 	r.Ask(1, soon, "get", "x")
 	leader := r.Elected(soon)

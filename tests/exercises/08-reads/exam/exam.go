@@ -22,12 +22,12 @@ func Exercise() lab.Exercise {
 		Judged: judged,
 		Tests: []lab.Test{
 			{
-				Name: "no-entry", Points: 4, Config: size(3, 1), Section: "§8",
+				Name: "no-entry", Points: 3, Config: size(3, 1), Section: "§8",
 				What: "a Get is answered with the newest value, and leaves no entry in the log",
 				Play: lab.Steps(noEntry),
 			},
 			{
-				Name: "old-leader", Points: 4, Config: size(5, 2), Section: "§8",
+				Name: "old-leader", Points: 3, Config: size(5, 2), Section: "§8",
 				What: "a leader that was replaced, and does not know it, answers no Get",
 				Play: lab.Steps(oldLeader),
 			},
@@ -65,6 +65,16 @@ func Exercise() lab.Exercise {
 				Name: "answers", Points: 1, Section: "§8", Config: exact, Seeds: 1,
 				What: "a follower refuses a read, and so does a leader that steps down before it can confirm the read",
 				Play: lab.Steps(answers),
+			},
+			{
+				Name: "confirmed", Points: 1, Section: "dissertation 6.4", Config: exact, Seeds: 1,
+				What: "a leader answers a read when a majority has confirmed it",
+				Play: lab.Steps(confirmed),
+			},
+			{
+				Name: "alone", Points: 1, Section: "dissertation 6.4", Config: size(1, 1), Seeds: 1,
+				What: "a single server confirms a read by itself",
+				Play: lab.Steps(confirmed),
 			},
 			lab.Sound(1, size(5, 4), "load mixed 2", "isolate leader", "heal"),
 			lab.Hunt(3, size(3, 1), noEntry),

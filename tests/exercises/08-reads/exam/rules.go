@@ -4,6 +4,7 @@ package exam
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/kv"
 	"raftarium/raft"
@@ -117,4 +118,17 @@ func answers(r *lab.T) {
 	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost, raft.NotLeader) {
 		p.Fatalf("a leader steps down before it has confirmed a read, and the read gets %s: the answer is Lost", out.Outcome(spy.Handle))
 	}
+}
+
+// confirmed sends a single request, so that neither a retry nor a commit can release the read.
+func confirmed(r *lab.T) {
+	leader := idle(r)
+	done := false
+	r.Tap.Node = func(_ raft.ID, _ raft.Event, out *raft.Effects) error {
+		done = done || slices.ContainsFunc(out.Answers, func(a raft.Answer) bool { return a.Outcome == raft.Done })
+		return nil
+	}
+	r.Do("get c1 x via %v", leader)
+	r.Hint("A leader answers Done when a majority, including itself, has confirmed the read. It checks that when the read arrives, and after each reply").
+		Until(4*r.Config().Timing.Heartbeat, fmt.Sprintf("%v should answer the read of c1", leader), func() bool { return done })
 }

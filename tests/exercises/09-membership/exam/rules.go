@@ -118,9 +118,8 @@ func answers(r *lab.T) {
 	}
 }
 
-// promoting returns a copy of the leader that has appended the promotion of s4, which no other server has.
-func promoting(r *lab.T, leader raft.ID) *spy.Probe {
-	p := r.Tap.Copy(leader)
+// appendPromotion lets the copy of a leader append the promotion of s4, which no other server gets.
+func appendPromotion(p *spy.Probe) {
 	out := p.Step(change(ids(1, 2, 3, 4), ids(5)))
 	if !accepted(out) {
 		p.Fatalf("a request to promote a learner that has caught up gets %s: the leader answers Accepted", out.Outcome(spy.Handle))
@@ -128,7 +127,6 @@ func promoting(r *lab.T, leader raft.ID) *spy.Probe {
 	if c := p.Status().Config; !slices.Equal(c.Voters, ids(1, 2, 3, 4)) {
 		p.Fatalf("a leader has appended the promotion of s4, but has the voters %v: a server uses the latest configuration in its log, committed or not", c.Voters)
 	}
-	return p
 }
 
 // returns lets the next leader replace an uncommitted configuration.
@@ -137,7 +135,8 @@ func returns(r *lab.T) {
 	leader := r.Elected(soon)
 	before := r.Server(leader).Raft
 	last, term := before.Last(), before.Term
-	p := promoting(r, leader)
+	p := r.Tap.Copy(leader)
+	appendPromotion(p)
 	replacement := raft.Entry{Term: term + 1, Index: last + 1, Kind: raft.EntryNoOp}
 	p.Deliver(leader%3+1, &raft.AppendEntries{Term: term + 1, PrevIndex: last, PrevTerm: term, Entries: []raft.Entry{replacement}})
 	if c := p.Status().Config; !slices.Equal(c.Voters, ids(1, 2, 3)) {
@@ -172,10 +171,17 @@ func inSnapshots(r *lab.T) {
 	}
 	r.Wait(lab.Millis(300))
 	leader = r.Elected(soon)
-	p := promoting(r, leader)
-	for _, s := range p.Step(&raft.Compact{Index: r.Server(leader).KV.Applied, State: []byte("state")}).Saves {
+	p := r.Tap.Copy(leader)
+	appendPromotion(p)
+	compact := &raft.Compact{Index: r.Server(leader).KV.Applied, State: []byte("state")}
+	for _, s := range p.Step(compact).Saves {
 		if s.Snapshot != nil && !slices.Equal(s.Snapshot.Config.Voters, ids(1, 2, 3)) {
 			p.Fatalf("a leader compacts its log up to an index before the uncommitted promotion of s4, and saves the voters %v in the snapshot: a snapshot has the configuration at its own index", s.Snapshot.Config.Voters)
 		}
 	}
+
+	// The first entry after a snapshot may be a configuration.
+	p = r.Tap.Copy(leader)
+	p.Step(compact)
+	appendPromotion(p)
 }

@@ -2,8 +2,11 @@ package spy
 
 import (
 	"fmt"
+	"reflect"
+	"runtime"
 	"slices"
 
+	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/tests/internal/driver"
 )
@@ -25,9 +28,12 @@ func (f *Failure) Error() string { return f.text }
 func (t *Tap) Copy(id raft.ID) *Probe { return &Probe{id, t.nodes[id].Clone()} }
 
 // Fresh returns a probe with a new node: s1 of three servers, with an empty disk.
-func Fresh(code raft.Implementation) *Probe {
+func Fresh(code raft.Implementation) *Probe { return Restarted(code, raft.HardState{}, nil) }
+
+// Restarted is like [Fresh], but the disk has a term, a vote and a snapshot.
+func Restarted(code raft.Implementation, state raft.HardState, snapshot *raft.Snapshot) *Probe {
 	p := &Probe{1, code.New()}
-	p.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming})
+	p.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming, State: state, Snapshot: snapshot})
 	return p
 }
 
@@ -64,16 +70,40 @@ func (p *Probe) Step(ev raft.Event) *Effects {
 func (p *Probe) step(ev raft.Event) *raft.Effects {
 	defer func() {
 		if cause := recover(); cause != nil {
-			var input any = ev
-			if d, ok := ev.(*raft.Deliver); ok {
-				input = d.Msg
-			}
-			p.Fatalf("%v panics at %T %+v: %v", p.id, input, input, cause)
+			p.Fatalf("a server panics at %s: %v%s", describe(ev), cause, placeOfPanic())
 		}
 	}()
 	out := new(raft.Effects)
 	p.machine.Step(ev, out)
 	return out
+}
+
+// describe returns the type and the fields of an event, or of its message.
+func describe(ev raft.Event) string {
+	var input any = ev
+	if d, ok := ev.(*raft.Deliver); ok {
+		input = d.Msg
+	}
+	value := reflect.ValueOf(input).Elem()
+	return fmt.Sprintf("%s%+v", value.Type().Name(), value)
+}
+
+// placeOfPanic returns the position of a panic in the node's source: " (node.go:12, in (*node).stand)".
+// Call it from the function that recovers, while the stack is still that of the panic.
+func placeOfPanic() string {
+	var callers [64]uintptr
+	frames := runtime.CallersFrames(callers[:runtime.Callers(0, callers[:])])
+	panicking := false
+	for {
+		f, more := frames.Next()
+		if panicking && cluster.OfMachine(f.Function) {
+			return fmt.Sprintf(" (%s)", cluster.Place(f.Function, f.File, f.Line))
+		}
+		if !more {
+			return ""
+		}
+		panicking = panicking || f.Function == "runtime.gopanic"
+	}
 }
 
 // Deliver gives the node a message.

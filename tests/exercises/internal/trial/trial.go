@@ -17,10 +17,14 @@ import (
 
 var seeds = flag.Int("seeds", slow.Count(1, 0), "the number of seeds for each test of an exercise; 0 uses the students' default")
 
+// longTests run only with the slow tests, because they take longer than all others together.
+var longTests = []string{"churn", "deterministic", "TestBasic", "TestUnreliableOneKey", "TestPersistConcurrentUnreliable"}
+
 func options() lab.Options {
-	var o lab.Options
+	// The tests of the grader and of the handout run each exercise's hunt on the reference solution.
+	o := lab.Options{Skip: []string{lab.HuntName}}
 	if !slow.On() {
-		o.Skip = []string{lab.HuntName} // it takes longer than all other tests together
+		o.Skip = append(o.Skip, longTests...)
 	}
 	for i := range *seeds {
 		o.Seeds = append(o.Seeds, uint64(i+1))

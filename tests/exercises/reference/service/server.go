@@ -111,6 +111,11 @@ func (s *server) apply(e *raft.Entry, out *kv.ServerEffects) {
 		}
 	}
 	s.waiting = slices.DeleteFunc(s.waiting, func(r request) bool {
+		// A single server without a disk applies a command before it answers Accepted.
+		if r.index == 0 && r.client == c.Client && r.seq == c.Seq {
+			out.Reply(kv.Reply{Client: r.client, Seq: r.seq, Value: value, Index: e.Index})
+			return true
+		}
 		if r.index == 0 || r.index > e.Index {
 			return false
 		}
