@@ -34,6 +34,9 @@ func (r *Run) explain(res *Result, err error, shown failedRun) *failure.Report {
 		hint, bare = h.split()
 		text = strings.Replace(text, h.Error(), bare.Error(), 1)
 	}
+	if timed, ok := errors.AsType[*timedError](err); ok { // the title has the time
+		text = strings.Replace(text, timed.Error(), timed.err.Error(), 1)
+	}
 	if whole := violationOf(err); whole != nil {
 		found := whole
 		if shown.reduced {
@@ -42,7 +45,8 @@ func (r *Run) explain(res *Result, err error, shown failedRun) *failure.Report {
 		if found == nil {
 			return &report
 		}
-		v, hint = found.Violation, strings.TrimPrefix(found.more, ". ")
+		v = found.Violation
+		hint = strings.TrimPrefix(found.more+next(found.more, hint), ". ")
 		text = strings.Replace(text, whole.Error(), fmt.Sprintf("%s is violated: %s", v.Property, v.Text), 1)
 	} else if whole, ok := errors.AsType[*late](err); ok {
 		short := *whole

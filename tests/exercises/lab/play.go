@@ -125,6 +125,9 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 	if f, ok := errors.AsType[*courseFailure](err); ok {
 		sc, at = f.Scenario, f.Scenario.Config.For
 	}
+	if timed, ok := errors.AsType[*timedError](err); ok {
+		at = timed.at // the run continues for a moment after a listener of Tap has found a fault
+	}
 	if v, ok := errors.AsType[*violation](err); ok {
 		at = v.At.Duration()
 	}

@@ -43,7 +43,7 @@ func (t *T) Hint(format string, args ...any) *T {
 
 // Rule returns a T whose errors, also violations, end with the rule that its steps test.
 func (t *T) Rule(rule string) *T {
-	return t.Explain(func(err error) error { return fmt.Errorf("%w%s", err, next(err.Error(), rule)) })
+	return t.Explain(func(err error) error { return &hinted{err, rule} })
 }
 
 func (t *T) must(err error) {

@@ -93,8 +93,22 @@ func next(text, sentence string) string {
 
 // Wrong returns an error that describes a fault at the present time.
 func (r *Run) Wrong(format string, args ...any) error {
-	return fmt.Errorf("at %v, %w", r.Now().Duration().Round(time.Millisecond), fmt.Errorf(format, args...))
+	return &timedError{r.Now().Duration(), fmt.Errorf(format, args...)}
 }
+
+// timedError is a fault that a test has found at a certain time.
+type timedError struct {
+	at  time.Duration
+	err error
+}
+
+// Error returns the fault with its time.
+func (e *timedError) Error() string {
+	return fmt.Sprintf("at %v, %v", e.at.Round(time.Millisecond), e.err)
+}
+
+// Unwrap returns the fault.
+func (e *timedError) Unwrap() error { return e.err }
 
 // Wait advances the run by d.
 func (r *Run) Wait(d time.Duration) error {

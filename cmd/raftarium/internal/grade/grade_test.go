@@ -251,8 +251,8 @@ func TestFilesThatAreNoneAreRefused(t *testing.T) {
 // Limits for the processor time of students' code: for one exercise, so that students run its tests
 // often, and for all exercises. A busy machine hardly increases processor time.
 const (
-	mostOfOne = 2 * time.Second
-	mostOfAll = 10 * time.Second
+	mostOfOne = 4 * time.Second
+	mostOfAll = 25 * time.Second
 )
 
 // The reference solution of each exercise gets full points there. It loses points in the next

@@ -121,6 +121,13 @@ func readDirectory(f *os.File) (*zip.Reader, error) {
 	return archive, nil
 }
 
+// parentOf returns the folder of a clean name, or "". path.Dir would clean the name again for each of
+// its folders, which takes seconds for a deep one.
+func parentOf(name string) string {
+	folder, _ := path.Split(name)
+	return strings.TrimSuffix(folder, "/")
+}
+
 // checkEntries returns the entries to unpack. The declared sizes are reliable, because package zip
 // returns an error instead of a further byte.
 func checkEntries(files []*zip.File) ([]zipEntry, error) {
@@ -145,7 +152,7 @@ func checkEntries(files []*zip.File) ([]zipEntry, error) {
 		if slices.ContainsFunc(strings.Split(e.name, "/"), isIgnored) {
 			continue
 		}
-		for name := e.name; name != "." && !names[name]; name = path.Dir(name) {
+		for name := e.name; name != "" && !names[name]; name = parentOf(name) {
 			names[name] = true
 			if len(names) > maxEntries {
 				return nil, errTooMany

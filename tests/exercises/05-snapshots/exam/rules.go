@@ -107,19 +107,16 @@ func olderState(r *lab.T) {
 	restarted := spy.Restarted(r.Code.Raft, raft.HardState{Term: 1}, &raft.Snapshot{
 		Index: 5, Term: 1, Config: raft.Config{Voters: []raft.ID{1, 2, 3}}, Data: []byte("state"),
 	})
-	for _, c := range []struct {
-		did   string
-		probe *spy.Probe
-	}{{"installed", installed}, {"restarted from", restarted}} {
-		p := c.probe
-		has := fmt.Sprintf("a server has %s a snapshot up to index 5", c.did)
+	installed.Situation = "after it has installed a snapshot up to index 5"
+	restarted.Situation = "after it has restarted from a snapshot up to index 5"
+	for _, p := range []*spy.Probe{installed, restarted} {
 		out := p.Deliver(2, snapshot(1, 3))
 		if slices.ContainsFunc(out.Applies, func(a raft.Apply) bool { return a.Snapshot != nil && a.Snapshot.Index < 5 }) {
-			p.Fatalf("%s, and then installs a late one up to index 3: it ignores a snapshot that is older than the applied state. Does a snapshot raise both the commit index and the applied index?", has)
+			p.Fatalf("a server installs a late one up to index 3: it ignores a snapshot that is older than the applied state. Does a snapshot raise both the commit index and the applied index?")
 		}
 	}
 	installed.Step(&raft.Compact{Index: 3, State: []byte("state")})
 	if index := installed.Status().Snapshot.Index; index != 5 {
-		installed.Fatalf("a server has installed a snapshot up to index 5, and then gets a late Compact of index 3. Its snapshot then ends at index %d: it ignores a Compact that its snapshot already covers", index)
+		installed.Fatalf("a server gets a late Compact of index 3, and its snapshot then ends at index %d: it ignores a Compact that its snapshot already covers", index)
 	}
 }

@@ -79,9 +79,10 @@ const concurrent = 8
 func ownResult(r *lab.T) {
 	r.Ask(concurrent, soon, "put", "x a")
 	r.Ask(concurrent, soon, "get", "x")
-	r.Do("latency 2ms")
+	r.Do("latency 1ms")
 	r.Wait(lab.Millis(100))
 	leader := r.Elected(soon)
+	r.Do("disk %v 3ms", leader) // some requests then still wait for their index
 	replied := map[kv.ClientID]bool{}
 	r.Tap.Server = func(id raft.ID, _ kv.ServerEvent, out *kv.ServerEffects) error {
 		for _, reply := range out.Replies {
@@ -97,7 +98,7 @@ func ownResult(r *lab.T) {
 	}
 	for c := range kv.ClientID(concurrent) {
 		r.Do("get %v x via %v", c+1, leader)
-		r.Wait(lab.Millis(1))
+		r.Wait(lab.Millis(2))
 	}
 	r.Hint("A server keeps each request until its index is applied, whatever other clients ask").
 		Until(lab.Millis(300), fmt.Sprintf("%v should reply to each of the %d clients", leader, concurrent), func() bool { return len(replied) == concurrent })

@@ -183,5 +183,6 @@ func inSnapshots(r *lab.T) {
 	// The first entry after a snapshot may be a configuration.
 	p = r.Tap.Copy(leader)
 	p.Step(compact)
+	p.Situation = "after it has compacted its whole log"
 	appendPromotion(p)
 }

@@ -14,7 +14,9 @@ import (
 // Probe is a node outside a run, to which a test gives single events. Its disk completes each write at
 // once. A test must give it only events that the contract and Figure 2 allow.
 type Probe struct {
-	id      raft.ID
+	// Situation describes the earlier events, such as "after a restart". It begins each failure.
+	Situation string
+
 	machine raft.Machine
 }
 
@@ -25,21 +27,25 @@ type Failure struct{ text string }
 func (f *Failure) Error() string { return f.text }
 
 // Copy returns a probe with a clone of a running node, which must have no write in progress.
-func (t *Tap) Copy(id raft.ID) *Probe { return &Probe{id, t.nodes[id].Clone()} }
+func (t *Tap) Copy(id raft.ID) *Probe { return &Probe{machine: t.nodes[id].Clone()} }
 
 // Fresh returns a probe with a new node: s1 of three servers, with an empty disk.
 func Fresh(code raft.Implementation) *Probe { return Restarted(code, raft.HardState{}, nil) }
 
 // Restarted is like [Fresh], but the disk has a term, a vote and a snapshot.
 func Restarted(code raft.Implementation, state raft.HardState, snapshot *raft.Snapshot) *Probe {
-	p := &Probe{1, code.New()}
+	p := &Probe{machine: code.New()}
 	p.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming, State: state, Snapshot: snapshot})
 	return p
 }
 
 // Fatalf ends the steps of a test with a [Failure].
 func (p *Probe) Fatalf(format string, args ...any) {
-	driver.Must(&Failure{fmt.Sprintf(format, args...)})
+	text := fmt.Sprintf(format, args...)
+	if p.Situation != "" {
+		text = p.Situation + ", " + text
+	}
+	driver.Must(&Failure{text})
 }
 
 // Status returns the state of the node. It is valid until the next step.
