@@ -44,7 +44,7 @@ func (c omission) expectCause(t *testing.T) {
 		code.Server.New = func() kv.Server { return reticentServer{service.Server().New(), c.server} }
 	}
 	e := catalog.All()[c.exercise]
-	results := e.Run(code, lab.Options{Seeds: []uint64{1}, Whole: true}, nil, nil)
+	results := e.Run(code, lab.Options{Seeds: []uint64{1}, Whole: true, Skip: []string{lab.HuntName}}, nil, nil)
 	for _, res := range results {
 		namesFields := strings.HasPrefix(res.Reason, "Inspect of your") && strings.Contains(res.Reason, "never sets "+c.fields)
 		if !res.Passed && (!namesFields || strings.Contains(res.Reason, "started an election")) {

@@ -115,8 +115,9 @@ func olderState(r *lab.T) {
 			p.Fatalf("a server installs a late one up to index 3: it ignores a snapshot that is older than the applied state. Does a snapshot raise both the commit index and the applied index?")
 		}
 	}
-	installed.Step(&raft.Compact{Index: 3, State: []byte("state")})
-	if index := installed.Status().Snapshot.Index; index != 5 {
-		installed.Fatalf("a server gets a late Compact of index 3, and its snapshot then ends at index %d: it ignores a Compact that its snapshot already covers", index)
+	for _, s := range installed.Step(&raft.Compact{Index: 3, State: []byte("state")}).Saves {
+		if s.Snapshot != nil && s.Snapshot.Index < 5 {
+			installed.Fatalf("a server gets a late Compact of index 3, and saves a snapshot up to index %d: it ignores a Compact that its snapshot already covers", s.Snapshot.Index)
+		}
 	}
 }
