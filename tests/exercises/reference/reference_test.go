@@ -17,12 +17,13 @@ func code() cluster.Code {
 	return cluster.Code{Raft: node.Node(), Server: service.Server(), Client: service.Client()}
 }
 
-// The reference solution must pass the hunt, because students use it.
+// The reference solution must pass the hunt, because students use it. The test of the handout's READMEs
+// also hunts the reference of each exercise.
 func TestTheReferenceStandsTheHunt(t *testing.T) {
 	slow.Test(t, "hunts many seeds")
 	o := hunt.Default(code())
 	o.Features = []raft.Feature{raft.NeedsSnapshots, raft.NeedsReads, raft.NeedsMembership}
-	for seed := range uint64(slow.Count(20, 60)) {
+	for seed := range uint64(20) {
 		res, err := hunt.Run(code(), hunt.Scenario(o, seed+1))
 		if err != nil {
 			t.Fatal(err)
