@@ -5,7 +5,9 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"unicode/utf8"
 
+	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/text"
 )
@@ -42,7 +44,7 @@ func textFaults(l *draw.List, window draw.Rect, scrolls ...draw.Rect) (faults []
 			continue
 		case c.Size < 11.99:
 			faults = append(faults, fmt.Sprintf("%q has %v pixels", c.Text, c.Size))
-		case strings.HasSuffix(c.Text, text.Ellipsis) && len(c.Text) > len(text.Ellipsis) && c.Center.Y > topHeight: // a title may be long
+		case isShortened(c.Text) && c.Center.Y > topHeight: // a title may be long
 			faults = append(faults, fmt.Sprintf("%q is shortened", c.Text))
 		case shown.W < box.W-1 || shown.H < box.H-1 && !scrolled:
 			faults = append(faults, fmt.Sprintf("%q at %v is cut by %v", c.Text, box, clip))
@@ -55,6 +57,13 @@ func textFaults(l *draw.List, window draw.Rect, scrolls ...draw.Rect) (faults []
 		seen = append(seen, writing{c.Text, shown})
 	}
 	return faults
+}
+
+// isShortened reports whether a text ends in an ellipsis. A single letter before it does not count, because
+// a narrow cell shows the first letter of its value on purpose.
+func isShortened(s string) bool {
+	start, found := strings.CutSuffix(s, text.Ellipsis)
+	return found && utf8.RuneCountInString(start) > 1
 }
 
 func TestTextFaultsAreFound(t *testing.T) {
@@ -85,8 +94,8 @@ func (r *rig) checkText(when string) {
 }
 
 func TestNoTextOverlapsOrIsCut(t *testing.T) {
-	for _, size := range []draw.Point{laptop, handset, {X: 1920, Y: 1080}} {
-		for _, n := range []int{3, 5, 9} {
+	for _, size := range []draw.Point{laptop, handset, {X: 1920, Y: 1080}}[:slow.Count(2, 3)] {
+		for _, n := range []int{5, 3, 9}[:slow.Count(1, 3)] {
 			r := open(t, size)
 			r.Apply(SetServers{n})
 			r.lead()
@@ -99,7 +108,7 @@ func TestNoTextOverlapsOrIsCut(t *testing.T) {
 			}
 		}
 		r := open(t, size)
-		for i := range r.library.Lessons {
+		for i := range oneIn(6, r.library.Lessons) {
 			r.Apply(openListed{Scenario: &r.library.Lessons[i]})
 			for stop := range r.guide.Stops() {
 				r.Apply(toStop(stop))
