@@ -99,3 +99,25 @@ func snapshotTerms(r *lab.T) {
 		p.Fatalf("%s, and sends no reply with its term: %s", gets, rule)
 	}
 }
+
+// olderState gives an older snapshot to a server that has applied nothing since its own snapshot.
+func olderState(r *lab.T) {
+	installed := spy.Fresh(r.Code.Raft)
+	installed.Deliver(2, snapshot(1, 5))
+	restarted := spy.Restarted(r.Code.Raft, raft.HardState{Term: 1}, &raft.Snapshot{
+		Index: 5, Term: 1, Config: raft.Config{Voters: []raft.ID{1, 2, 3}}, Data: []byte("state"),
+	})
+	installed.Situation = "after it has installed a snapshot up to index 5"
+	restarted.Situation = "after it has restarted from a snapshot up to index 5"
+	for _, p := range []*spy.Probe{installed, restarted} {
+		out := p.Deliver(2, snapshot(1, 3))
+		if slices.ContainsFunc(out.Applies, func(a raft.Apply) bool { return a.Snapshot != nil && a.Snapshot.Index < 5 }) {
+			p.Fatalf("a server installs a late one up to index 3: it ignores a snapshot that is older than the applied state. Does a snapshot raise both the commit index and the applied index?")
+		}
+	}
+	for _, s := range installed.Step(&raft.Compact{Index: 3, State: []byte("state")}).Saves {
+		if s.Snapshot != nil && s.Snapshot.Index < 5 {
+			installed.Fatalf("a server gets a late Compact of index 3, and saves a snapshot up to index %d: it ignores a Compact that its snapshot already covers", s.Snapshot.Index)
+		}
+	}
+}
