@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -58,6 +59,17 @@ func (lt *logTable) placeBadge(area draw.Rect, x, cellsEnd float32) (count strin
 	badge := draw.Rect{W: max(lt.width(count, draw.SansBold, size)+padding, lt.Pitch+padding/2), H: height}
 	lt.badge = centred(badge, draw.Point{X: x, Y: top + height/2}, area)
 	return count, size
+}
+
+// countsAnotherEntry reports whether the badge of a column counts the copies of another entry than the
+// committed one. A tick above it would suggest that these copies were enough.
+func (lt *logTable) countsAnotherEntry(i raft.Index) bool {
+	subject, v := &lt.Options.Subject, lt.View
+	if subject.Index != i || subject.Voters == 0 || v.Ledger == nil || v.Server(subject.Server) == nil {
+		return false
+	}
+	e := v.Server(subject.Server).Raft.Entry(i)
+	return e != nil && e.Term != v.Ledger.CommittedTerm(i)
 }
 
 // underBadge reports whether the badge covers a part of r. A text there is left out, so that no other

@@ -60,6 +60,9 @@ func (lt *logTable) draw(area draw.Rect, scroll LogScroll) LogGrid {
 // ticked reports whether the heading marks an index as committed in the cluster. During a question,
 // it marks only those that a solid cell already shows, because another tick may be the answer.
 func (lt *logTable) ticked(i raft.Index) bool {
+	if lt.countsAnotherEntry(i) {
+		return false
+	}
 	if i <= lt.committed {
 		return true
 	}

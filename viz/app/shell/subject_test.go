@@ -25,7 +25,12 @@ func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
 				if i%20 == 0 {
 					r.Layout()
 					r.checkChips(shapes)
-					badges[r.checkBadge()] = true
+					badge := r.checkBadge()
+					badges[badge] = true
+					heading := r.tree.Find(fmt.Sprint("index/", r.subject().Index))
+					if badge == "2 of 5" && heading != nil && heading.Value == "committed" {
+						t.Fatalf("%v: the column of two copies has a tick", size)
+					}
 				}
 			}
 		}

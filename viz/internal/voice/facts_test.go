@@ -310,17 +310,6 @@ func (p *player) wroteOnce(op *cluster.Execution) bool {
 	return writes == 1
 }
 
-// isBehind reports whether the log of a server is less up to date than that of another one.
-func isBehind(s, other *cluster.ServerView) bool {
-	end := func(s *cluster.ServerView) []uint64 {
-		if e := s.Raft.Entry(s.Raft.Last()); e != nil {
-			return []uint64{uint64(e.Term), uint64(e.Index)}
-		}
-		return nil
-	}
-	return slices.Compare(end(s), end(other)) < 0
-}
-
 // lacksRoom reports whether a server is connected to no majority of disks with room.
 func (p *player) lacksRoom(id raft.ID) bool {
 	return !p.isMajority(p.count(func(s *cluster.ServerView) bool { return p.connected(id, s) && !s.DiskFull }))

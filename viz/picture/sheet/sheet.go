@@ -19,6 +19,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/pointing"
 	"raftarium/viz/picture"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -73,7 +74,11 @@ func New(ctx context.Context, code cluster.Code, sc *script.Scenario) (*Sheet, e
 			return nil, err
 		}
 		run.Session().View(&view)
-		p := Panel{Stop: stop, Picture: illustrate(&view, file.View(), stop.Ask != nil || stop.Task || i < first, scene.AboutProgress(sc.Source.Text))}
+		options := scene.Options{Asking: stop.Ask != nil || stop.Task || i < first, Progress: scene.AboutProgress(sc.Source.Text)}
+		if stop.Ask == nil {
+			options.Subject = pointing.AtNote(stop.Text, &view, run.Session().Stops())
+		}
+		p := Panel{Stop: stop, Picture: illustrate(&view, file.View(), options)}
 		if stop.Ask != nil {
 			questions++
 			p.Number = questions
@@ -119,10 +124,13 @@ func stopsOf(ctx context.Context, code cluster.Code, sc *script.Scenario) ([]lec
 
 // illustrate returns the picture of a stop, on white paper, with a text for screen readers. header is
 // the view that the scenario names, or "".
-func illustrate(v *cluster.View, header string, asking, progress bool) template.HTML {
+func illustrate(v *cluster.View, header string, options scene.Options) template.HTML {
 	paper := ui.Light
 	paper.Background = paper.Panel
-	f := scene.Frame{View: v, Options: scene.Options{Theme: &paper, Asking: asking, Hidden: v.Hidden, Lesson: v.Hidden != 0, Progress: progress}}
+	options.Theme = &paper
+	options.Hidden = v.Hidden
+	options.Lesson = v.Hidden != 0
+	f := scene.Frame{View: v, Options: options}
 	var words strings.Builder
 	for i := range v.Servers {
 		fmt.Fprintf(&words, "S%d: %s. ", v.Servers[i].ID, f.ServerWords(&v.Servers[i]))

@@ -126,3 +126,16 @@ func TestTheHandoutOfTheIntroductionRevealsItsPartsInSteps(t *testing.T) {
 		}
 	}
 }
+
+func TestANoteFramesItsEntryAndAQuestionDoesNot(t *testing.T) {
+	const run = "servers 3\nworkload none\nfor 1s\nat 0s timeout s1\nat 100ms isolate s3\nat 110ms put c1 x a via s1\n"
+	for stop, counts := range map[string]bool{
+		"note Entry 2 is committed.":                             true,
+		`ask "Is entry 2 safe?" right "Yes" "So." | "No" "Why?"`: false,
+	} {
+		front, _ := pages(t, run+"at 200ms "+stop+"\n")
+		if strings.Contains(front, ">2 of 3<") != counts {
+			t.Errorf("%s: the picture counts the copies: %v", stop, !counts)
+		}
+	}
+}
