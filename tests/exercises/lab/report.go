@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"runtime"
+	"runtime/debug"
 	"runtime/metrics"
 	"slices"
 	"strconv"
@@ -49,6 +50,9 @@ func (w *Worker) Run(e *Exercise, code cluster.Code, o Options) error {
 		return fmt.Errorf("the report of the tests: %w", err)
 	}
 	defer f.Close()
+	if w.Memory > 0 { // garbage must not decide a grade
+		debug.SetMemoryLimit(int64(w.Memory / 2))
+	}
 	r := reporter{enc: json.NewEncoder(f), token: w.Token}
 	stop := make(chan struct{})
 	defer close(stop)

@@ -115,6 +115,20 @@ func TestEveryKindOfHostileSubmissionHurtsOnlyItself(t *testing.T) {
 	})
 }
 
+// The memory limit counts what a solution keeps, and not what the collector has yet to free.
+func TestGarbageCostsNoPoints(t *testing.T) {
+	slow.Test(t, "builds a program")
+	wasteful := "var kept, waste = make([]byte, 100<<20), []byte(nil)\n\n" + stand + "\twaste = make([]byte, len(kept)>>10)\n"
+	dir := submit(t, "wasteful", map[string]int{"01-election": 1}, replace(t, "election.go", stand, wasteful))
+	s := grade(t, Options{
+		Dirs: []string{dir}, Exercises: []string{"01-election"},
+		Limits: lab.Limits{Memory: 300 << 20, Time: 2 * time.Minute, Patience: time.Minute, Start: time.Minute},
+	})[0]
+	if s.Points != s.Of || s.Of == 0 {
+		t.Errorf("it has %d of %d points: %+v", s.Points, s.Of, s.Tests)
+	}
+}
+
 // hurtOnlyThemselves grades hostile submissions together with an honest one.
 func hurtOnlyThemselves(t *testing.T, list []hostile) {
 	t.Helper()

@@ -86,7 +86,7 @@ func TestAnUnusableSubmissionGetsItsOwnRow(t *testing.T) {
 		t.Error("the status is 0")
 	}
 	for _, want := range []string{
-		"alice, could not be graded\n\n      it has none of the folders",
+		"alice, could not be graded\n\n      it has no folder 01-election",
 		"bob, 0 of 30 points",
 		"   -/-    alice (could not be graded)\n   0/30   bob\n",
 	} {

@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -109,6 +110,9 @@ func (o opener) openZip(ctx context.Context, name string) layout {
 func (o opener) openLoose(dir string) layout {
 	folders := looseFolders(dir)
 	if len(folders) != 1 || o.exercise == "" || renaming(dir) != "" {
+		if o.exercise != "" {
+			return unusable("has no folder %s%s", o.exercise, cmp.Or(advice(dir), ", and no Go files"))
+		}
 		names := exerciseNames()
 		return unusable("has none of the folders %s to %s, and no labrpc of the MIT labs%s", names[0], names[len(names)-1], advice(dir))
 	}

@@ -169,7 +169,7 @@ func TestABadZipFileHasAReason(t *testing.T) {
 		{zipped(t, "alice/work.zip"), `unpack the archive "alice/work.zip"`},
 		{zipped(t, "new/node.go", "old/node.go"), "Go files in 2 other folders"},
 		{zipped(t, "new/01-election/node.go", "old/01-election/node.go"), "exercises in 2 folders"},
-		{zipped(t, "__MACOSX/._node.go", "report.pdf"), "has none of the folders"},
+		{zipped(t, "__MACOSX/._node.go", "report.pdf"), "has no folder 01-election, and no Go files"},
 	} {
 		o := opener{temp: t.TempDir(), exercise: election}
 		got := o.open(t.Context(), write(t, filepath.Join(t.TempDir(), "work.zip"), c.data))

@@ -55,7 +55,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(onlyOne),
 			},
 			{
-				Name: "rejoin", Points: 3, Section: "§5.3", Config: size(5, 2),
+				Name: "rejoin", Points: 2, Section: "§5.3", Config: size(5, 2),
 				What: "an old leader's uncommitted entries are replaced, and no longer count for a majority",
 				Play: lab.Steps(gives),
 			},
@@ -103,6 +103,11 @@ func Exercise() lab.Exercise {
 				Name: "alone", Points: 1, Section: "§5.3", Config: size(1, 1), Seeds: 1,
 				What: "a single server is a majority of its cluster, and commits its entries",
 				Play: lab.Steps(alone),
+			},
+			{
+				Name: "half", Points: 1, Section: "§5.3", Config: size(4, 1), Seeds: 1,
+				What: "a leader of four servers commits nothing with only one follower",
+				Play: lab.Steps(half),
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "isolate leader", "fire 3 x", "heal"),
 			lab.Hunt(3, size(3, 1), agreement),
@@ -320,5 +325,5 @@ func roughTimes(r *lab.T) {
 		r.Do("heal")
 	}
 	r.Settle(soon)
-	r.Alike(soon)
+	r.Alike(10 * soon) // a leader may go back only one entry with each heartbeat
 }

@@ -115,3 +115,16 @@ func alone(r *lab.T) {
 	r.Rule("A single server is a majority by itself and gets no replies, so it counts votes when it starts an election, and copies when it appends an entry").
 		Appends(soon, 0, 2)
 }
+
+func half(r *lab.T) {
+	leader := idle(r)
+	commit, others := r.Server(leader).Raft.Commit, r.Others(leader)
+	r.Do("isolate %v %v", others[0], others[1])
+	r.Do("append c1 x 1. via %v", leader)
+	r.Rule("A majority is more than half of all servers").Always(lab.Millis(100), func() error {
+		if now := r.Server(leader).Raft.Commit; now > commit {
+			return fmt.Errorf("%v reaches only %v, and has committed index %d: two of four servers are no majority", leader, others[2], now)
+		}
+		return nil
+	})
+}

@@ -65,7 +65,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(ownCopy),
 			},
 			{
-				Name: "alone", Points: 1, Section: "§5.3", Config: size(1, 1), Seeds: 1,
+				Name: "alone", Points: 1, Section: "§5.3", Config: size(1, 2), Seeds: 1,
 				What: "a single server commits an entry when it is durable",
 				Play: lab.Steps(alone),
 			},

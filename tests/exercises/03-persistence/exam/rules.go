@@ -26,6 +26,7 @@ func ownCopy(r *lab.T) {
 		}
 		return nil
 	})
+	r.Do("disk %v 1ms", leader) // a server that saves more often than it must can then catch up
 	r.Everywhere(soon, "x", "b", leader, follower)
 }
 
@@ -34,4 +35,12 @@ func alone(r *lab.T) {
 	counting.Appends(soon, 0, 2)
 	r.DoAll("crash s1", "restart s1")
 	counting.Everywhere(soon, "x", lab.Numbers(2))
+
+	// The second entry arrives during the write of the first. The checkers notice an early commit.
+	r.Do("disk 20ms")
+	r.Do("latency 1ms")
+	r.Do("put c1 y a")
+	r.Wait(lab.Millis(10))
+	r.Do("put c2 y b")
+	r.Rule("Saved reports only the saves up to its number, and an entry of a later save does not count yet").Answered(soon)
 }
