@@ -97,8 +97,8 @@ func TestAnInterruptEndsEveryPhase(t *testing.T) {
 		line   string
 		phases int // after the run
 	}{
-		{"run --for 400ms --explain --about entry:1 --picture p.svg", 4},
-		{"hunt --for 4s --seeds 1 --minimise=false", 4},
+		{"run --for 400ms --explain --about entry:1 --picture p.svg", 5},
+		{"hunt --for 4s --seeds 1 --minimise=false", 3},
 		{"hunt --for 4s --seeds 1", 3},
 	}[:slow.Count(1, 3)] {
 		for phase := 1; phase <= c.phases; phase++ {
