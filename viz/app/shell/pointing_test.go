@@ -59,7 +59,11 @@ func TestBetweenStopsTheHeadlineNamesTheLatestAction(t *testing.T) {
 	for _, at := range []struct {
 		after time.Duration
 		text  string
-	}{{265 * time.Millisecond, ""}, {275 * time.Millisecond, "The link between S1 and S4 is cut."}, {300 * time.Millisecond, "S1 times out."}} {
+	}{
+		{265 * time.Millisecond, r.guide.Stops()[1].Text}, // nothing has happened since this note
+		{275 * time.Millisecond, "The link between S1 and S4 is cut."},
+		{300 * time.Millisecond, "S1 times out."},
+	} {
 		r.goTo(netsim.Time(at.after))
 		r.settle()
 		if c := r.headlineIn.Card; c.Text != at.text || !c.Stale || c.Subject != (scene.Subject{}) {

@@ -17,7 +17,8 @@ func (g *Guide) hasPassed(stop int) bool {
 	if questionStays || !g.Pauses() || stop == len(g.stops)-1 {
 		return false
 	}
-	return g.OnTheWay() || g.player.View.Now != g.stops[stop].At
+	v, s := &g.player.View, &g.stops[stop]
+	return g.OnTheWay() || v.Now != s.At && v.Events != s.Event // time alone changes nothing
 }
 
 // latestAction returns a sentence about the latest fault, timeout or request after a stop, or "". Its words
