@@ -229,7 +229,7 @@ func lastEntry(s *cluster.Session, id raft.ID) script.Fact {
 // Hunts have messages in flight, unsaved entries, snapshots and changes of membership.
 func TestAnswersInHunts(t *testing.T) {
 	counts := tally{}
-	for seed := range uint64(slow.Count(1, 20)) {
+	for seed := range uint64(slow.Count(1, 40)) {
 		o := hunt.Default(code)
 		o.Servers, o.Clients = 3+2*int(seed%2), 2
 		sc := hunt.Scenario(o, seed+1)
