@@ -14,6 +14,7 @@ import (
 // order lists the library, one topic a line. It omits figure8, a variant of figure-8.
 const order = `
 	intro lesson-1 lesson-2 lesson-3 lesson-4 lesson-5 lesson-6 lesson-7 lesson-8 lesson-9 lesson-10 lesson-11 lesson-12 lesson-13 lesson-14
+	puzzle-1 puzzle-2 puzzle-3 puzzle-4 puzzle-5 puzzle-6 puzzle-7 puzzle-8 puzzle-9 puzzle-10 puzzle-11 puzzle-12
 	figure-8 figure8-futures figure-7 lagging-snapshot
 	election split-vote election-restriction persistent-vote term-and-vote
 	partition two-leaders one-way-partition broken-link partitioned-change
@@ -27,8 +28,8 @@ const order = `
 // Intro is the name of the introduction. It is a lesson without a number, before lesson 1.
 const Intro = "intro"
 
-// Library returns the introduction, the lessons, and then the other scenarios by topic. The slice is the
-// caller's.
+// Library returns the introduction, the lessons, the puzzles, and then the other scenarios by topic. The
+// slice is the caller's.
 func Library() (list []Scenario) {
 	for name := range strings.FieldsSeq(order) {
 		if s, ok := Find(name); ok {

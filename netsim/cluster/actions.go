@@ -24,7 +24,7 @@ type verb struct {
 // effect carries out an action and returns a sentence that describes it.
 type effect func() string
 
-var verbs = slices.Concat(serverVerbs, linkVerbs, messageVerbs, diskVerbs, assumptionVerbs, memberVerbs, clientVerbs, readVerbs, ruleVerbs, noteVerbs, conditionVerbs)
+var verbs = slices.Concat(serverVerbs, linkVerbs, messageVerbs, diskVerbs, assumptionVerbs, memberVerbs, clientVerbs, readVerbs, ruleVerbs, noteVerbs, taskVerbs, conditionVerbs)
 
 // harmless returns the verb for an action that does not disturb the cluster.
 func harmless[A script.Action](plan func(*World, A) (effect, error)) verb {
@@ -66,14 +66,8 @@ func (w *World) Act(a script.Action) (string, error) {
 	}
 	// The messages in flight must not depend on the steps in which time advanced.
 	w.sim.AdvanceTo(w.sim.Now())
-	v, ids := verbOf(a), w.serverIDs()
-	if v.allowsFormerMembers {
-		ids = w.allServerIDs()
-	}
-	if err := script.Check(a, ids, w.activeClients, w.rules); err != nil {
-		return "", err
-	}
-	do, err := v.plan(w, a)
+	v := verbOf(a)
+	do, err := w.planAction(v, a)
 	if err != nil {
 		return "", err
 	}
@@ -98,6 +92,24 @@ func (w *World) Act(a script.Action) (string, error) {
 		w.checkTriggers()
 	}
 	return text, nil
+}
+
+// Accepts reports whether an action fits the run now. It has no effect on the run.
+func (w *World) Accepts(a script.Action) bool {
+	_, err := w.planAction(verbOf(a), a)
+	return err == nil && w.Full() == nil
+}
+
+// planAction checks an action, and returns its effect.
+func (w *World) planAction(v verb, a script.Action) (effect, error) {
+	ids := w.serverIDs()
+	if v.allowsFormerMembers {
+		ids = w.allServerIDs()
+	}
+	if err := script.Check(a, ids, w.activeClients, w.rules); err != nil {
+		return nil, err
+	}
+	return v.plan(w, a)
 }
 
 // precondition returns "" if an action can be done to a server, and otherwise the reason, as a

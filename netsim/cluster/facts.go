@@ -27,7 +27,8 @@ func (w *World) Holds(f script.Fact) (ok bool, actual string) {
 	return violates(list, f.Property) != f.Not, violationsText(list)
 }
 
-// factHolds evaluates a fact. It is cheap enough for every event.
+// factHolds evaluates a fact. It is cheap enough for every event, except that "copies" and "twice" read
+// all logs, and "applied" all stores.
 func (w *World) factHolds(f *script.Fact) bool {
 	var is bool
 	switch f.Kind {
@@ -56,6 +57,30 @@ func (w *World) factHolds(f *script.Fact) bool {
 		is = string(w.committedValue(f.Key)) == f.Value
 	case script.FactViolation:
 		is = violates(w.judge.Violations(), f.Property)
+	case script.FactDone:
+		is = w.hasResult(w.clientOfFact(f))
+	case script.FactGot:
+		c := w.clientOfFact(f)
+		is = w.hasResult(c) && c.lastOp.Kind == kv.Get && string(c.last.Value) == f.Value
+	case script.FactUnanswered:
+		is = !w.Busy(f.Client) && w.clientOfFact(f).lacksResult()
+	case script.FactTerm:
+		is = w.serverOfFact(f).currentTerm() >= raft.Term(f.N)
+	case script.FactLeadersInTerm:
+		is = w.mostLeadersOfATerm() >= f.N
+	case script.FactStores:
+		last, termAt := w.logOf(w.serverOfFact(f))
+		is = raft.Index(f.N) <= last && termAt(raft.Index(f.N)) == f.Term
+	case script.FactCommitted:
+		is = w.judge.CommittedTerm(raft.Index(f.N)) == f.Term
+	case script.FactCopies:
+		logs, _ := w.writesOf(f.Value)
+		is = logs == f.N
+	case script.FactTwice:
+		_, repeating := w.writesOf(f.Value)
+		is = repeating > 0
+	case script.FactApplied:
+		is = len(w.serversWithValue(f.Key, f.Value)) > 0
 	}
 	return is != f.Not
 }
@@ -104,16 +129,21 @@ func (w *World) hasLog(s *server, terms []raft.Term) bool {
 // logOf returns the log of a server: in memory or, if it is down, on disk. A snapshot stands for
 // the committed entries that it covers.
 func (w *World) logOf(s *server) (last raft.Index, termAt func(raft.Index) raft.Term) {
-	last, entry := s.disk.last(), s.disk.entry
-	if st := new(raft.Status); s.up && callMachine("Inspect", func() { s.raft.Inspect(st) }) == "" {
-		last, entry = st.Last(), st.Entry
-	}
+	last, entry := entriesOf(s)
 	return last, func(i raft.Index) raft.Term {
 		if e := entry(i); e != nil {
 			return e.Term
 		}
 		return w.judge.CommittedTerm(i)
 	}
+}
+
+// entriesOf is like logOf, for whole entries. Those that a snapshot covers are nil.
+func entriesOf(s *server) (last raft.Index, entry func(raft.Index) *raft.Entry) {
+	if st := new(raft.Status); s.up && callMachine("Inspect", func() { s.raft.Inspect(st) }) == "" {
+		return st.Last(), st.Entry
+	}
+	return s.disk.last(), s.disk.entry
 }
 
 // newestStore locates the store that has applied all committed entries. The judge's model cannot
@@ -159,8 +189,20 @@ const maxShownInFact = 60
 // stateText describes the part of the state that a fact is about.
 func (w *World) stateText(f *script.Fact) string {
 	switch f.Kind {
-	case script.FactLeaders:
+	case script.FactLeaders, script.FactLeadersInTerm:
 		return w.leadersText()
+	case script.FactDone, script.FactGot, script.FactUnanswered:
+		return w.resultText(w.clientOfFact(f))
+	case script.FactCommitted:
+		if term := w.judge.CommittedTerm(raft.Index(f.N)); term != 0 {
+			return fmt.Sprintf("the committed entry %d is from term %d", f.N, term)
+		}
+		return fmt.Sprintf("no entry %d is committed", f.N)
+	case script.FactCopies, script.FactTwice:
+		logs, repeating := w.writesOf(f.Value)
+		return fmt.Sprintf("the write is in %d of the logs, and more than once in %d", logs, repeating)
+	case script.FactApplied:
+		return actionText("%s has that value", "%s have that value", w.serversWithValue(f.Key, f.Value), "no running server has that value")
 	case script.FactElectable:
 		return w.proofCluster().Ballot(f.Server).Text
 	case script.FactSafe:
@@ -169,7 +211,7 @@ func (w *World) stateText(f *script.Fact) string {
 			return "safety is not proved: " + text
 		}
 		return text
-	case script.FactLog:
+	case script.FactLog, script.FactStores:
 		return w.logText(w.serverOfFact(f))
 	case script.FactWaits:
 		if w.Busy(f.Client) {

@@ -226,7 +226,7 @@ func (o *observer) viewClient(c *client, v *ClientView) {
 	if v.Failed = c.failed; v.Failed == "" {
 		v.Failed = callMachine("Inspect", func() { c.m.Inspect(&v.ClientStatus) })
 	}
-	v.GaveUp, v.TimedOut = c.gaveUp && c.completedAtGiveUp == c.completed, now.timedOut
+	v.GaveUp, v.TimedOut = c.lacksResult(), now.timedOut
 	c.showRoutes(&v.ClientStatus)
 	v.Since, v.Queued, v.Completed = now.since, len(c.queue), c.completed
 	v.Last, v.LastOp, v.Swallowed = c.last, c.lastOp, c.completed > 0 && o.duplicate[c.id-1] == c.last.Seq

@@ -31,6 +31,17 @@ func (w *World) Glance(id raft.ID) Glance {
 // Cuts returns the directed links that are cut. The list is read-only and valid until the next event.
 func (w *World) Cuts() []netsim.Cut { return w.sim.Cuts() }
 
+// Isolated reports whether all links between a server and the other servers are cut.
+func (w *World) Isolated(id raft.ID) bool {
+	for _, other := range w.serverIDs() {
+		a, b := serverNode(id), serverNode(other)
+		if other != id && !(w.sim.IsCut(a, b) && w.sim.IsCut(b, a)) {
+			return false
+		}
+	}
+	return true
+}
+
 // InFlight appends the messages in flight to buf, by increasing number.
 func (w *World) InFlight(buf []netsim.Flight) []netsim.Flight { return w.sim.InFlight(buf) }
 

@@ -2,10 +2,11 @@
 //
 // It plays the scenario, because the run decides when a "when" triggers and whether an "expect"
 // holds. The stops of the first future come first, then those of each further future after its
-// fork.
+// fork. The last stop of a future may be a [Task] in turns, whose moves this package offers and plays.
 package lecture
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -19,8 +20,13 @@ type Stop struct {
 	cluster.Stop
 	// Future is an index in [script.Scenario.Branches].
 	Future int
-	// Task marks the last note of a future in which a "when ... note" waits for the student.
+	// Task marks the last note of a future in which a "when ... note" waits for the student, or
+	// which has Turns.
 	Task bool
+	// Turns has the moves of a task in turns, and is nil for any other stop.
+	Turns *Task
+	// Mistake describes wrong lines of a task in turns for their author, or is "". It is also in Failed.
+	Mistake string
 	// Failed describes an expectation that fails before the next stop, or is "". The text of the
 	// stop then describes another run.
 	Failed string
@@ -131,9 +137,23 @@ func (o *Outline) finish() {
 		if last || failedAt < all[i+1].At || failedAt <= stop.At || stop.Ask != nil && failedAt == all[i+1].At {
 			stop.Failed = failure
 		}
+		if last {
+			o.addTurns(&stop, all[:shared])
+		}
 		o.Stops = append(o.Stops, stop)
 	}
 	o.passed, o.session = append(o.passed, all), nil
+}
+
+// addTurns gives the last stop of a future its task in turns, if it has one.
+func (o *Outline) addTurns(stop *Stop, inherited []cluster.Stop) {
+	var fork netsim.EventID
+	if len(inherited) > 0 {
+		fork = inherited[len(inherited)-1].Event
+	}
+	stop.Turns, stop.Mistake = taskOf(o.session, o.header.Config, fork)
+	stop.Task = stop.Task || stop.Turns != nil
+	stop.Failed = cmp.Or(stop.Failed, stop.Mistake)
 }
 
 // sharedStops counts the stops that a future inherits from its parent. Only so many steps with a

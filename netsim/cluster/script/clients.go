@@ -410,7 +410,14 @@ func (p *parser) via() (raft.ID, *Error) {
 		return raft.None, nil
 	}
 	t := p.next()
+	if p.inMove && t.lower() == "leader" {
+		p.viaLeader = true
+		return raft.None, p.finish()
+	}
 	if name := t.lower(); !isName(name) || name[0] != 's' {
+		if p.inMove {
+			return raft.None, p.fail(t, "`via` takes `leader` or one server, like "+moveExample)
+		}
 		return raft.None, p.fail(t, "`via` takes one server, like `via s1`")
 	}
 	e, err := p.endpoint(t, "a server")

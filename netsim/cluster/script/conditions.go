@@ -93,6 +93,9 @@ func (a When) check(run limits) *Error {
 		if _, press := a.Action.(Press); press {
 			return at("press", 1, pressAfterWhen)
 		}
+		if TaskLine(a.Action) {
+			return at(a.Action.Verb(), 1, "a line of a task cannot wait for a fact: write it without `when`, like `move timeout`")
+		}
 		inner, ok := a.Action.(When)
 		if !ok {
 			return check(a.Action, run)

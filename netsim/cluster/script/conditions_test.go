@@ -17,6 +17,11 @@ func (g generator) fact() Fact {
 		{Kind: FactLeaders, N: g.number(0, MaxServers)}, {Kind: FactLeads, Server: id}, {Kind: FactLog, Server: id, Terms: terms},
 		{Kind: FactCommits, Server: id, N: g.number(0, maxIndex-1)}, {Kind: FactWaits, Client: g.client()},
 		{Kind: FactValue, Key: g.text(), Value: g.text()}, {Kind: FactViolation, Property: properties[g.IntN(len(properties))]},
+		{Kind: FactDone, Client: g.client()}, {Kind: FactUnanswered, Client: g.client()}, {Kind: FactGot, Client: g.client(), Value: g.text()},
+		{Kind: FactTerm, Server: id, N: g.number(0, 1000)}, {Kind: FactLeadersInTerm, N: g.number(0, MaxServers)},
+		{Kind: FactStores, Server: id, N: g.number(1, 1000), Term: 2}, {Kind: FactCommitted, N: g.number(1, 1000), Term: 3},
+		{Kind: FactCopies, Value: g.text(), N: g.number(0, MaxServers)}, {Kind: FactTwice, Value: g.text()},
+		{Kind: FactApplied, Key: g.text(), Value: g.text()},
 	}
 	f := all[g.IntN(len(all))]
 	f.Not = g.IntN(2) == 0

@@ -24,6 +24,17 @@ const (
 	FactViolation FactKind = "violation" // Property has been violated
 	FactElectable FactKind = "electable" // the present logs give Server enough votes in a new term
 	FactSafe      FactKind = "safe"      // it is proved that the entry of Term at index N cannot be lost
+
+	FactDone          FactKind = "done"            // Client is idle, and has the result of its last operation
+	FactGot           FactKind = "got"             // likewise, and this was a Get of Value
+	FactUnanswered    FactKind = "unanswered"      // Client is idle, and its last request with "via" got no result
+	FactTerm          FactKind = "term"            // the term of Server is at least N
+	FactLeadersInTerm FactKind = "leaders-in-term" // at least N servers lead the same term
+	FactStores        FactKind = "stores"          // Server has the entry of Term at index N
+	FactCommitted     FactKind = "committed"       // the entry of Term is the first that was committed at index N
+	FactCopies        FactKind = "copies"          // exactly N logs have a write of Value
+	FactTwice         FactKind = "twice"           // some log has several writes of Value
+	FactApplied       FactKind = "applied"         // Key has Value in the store of some running server
 )
 
 // Fact is a statement about a run at one instant, such as "s5 leads" or "not leaders 2".
@@ -50,16 +61,23 @@ var properties = []string{
 	"linearizability", "progress", "a change of membership comes to its end", "machine contract",
 }
 
-const factForms = "a fact is like `leaders 1`, `s1 leads`, `s1 log 1 1 2`, `s1 commits 3`, `s1 electable`, `safe 3 2`, `c1 waits`, `value x ab` or `violation \"log matching\"`"
+const factForms = "a fact is like `leaders 1`, `s1 leads`, `s1 log 1 1 2`, `s1 commits 3`, `s1 electable`, `safe 3 2`, `c1 waits`, `c1 done`, `c1 got ab`, `value x ab` or `violation \"log matching\"`"
 
-const safeForm = "`safe` takes the index and the term of an entry, both from 1, like `safe 3 2`"
+// entryForm returns the error text for a fact that names an entry.
+func (f Fact) entryForm() string {
+	example := Fact{Kind: f.Kind, Server: 1, N: 3, Term: 2}
+	return fmt.Sprintf("`%s` takes the index and the term of an entry, both from 1, like `%v`", f.Kind, example)
+}
 
 // format returns the first scenario format that has the fact.
 func (f Fact) format() int {
-	if f.Kind == FactElectable || f.Kind == FactSafe {
+	switch f.Kind {
+	case FactLeaders, FactLeads, FactLog, FactCommits, FactWaits, FactValue, FactViolation:
+		return 3
+	case FactElectable, FactSafe:
 		return 4
 	}
-	return 3
+	return 8
 }
 
 // String returns the words of the fact in a line.
@@ -73,9 +91,9 @@ func (f Fact) String() string {
 	}
 	words = append(words, string(f.Kind))
 	switch f.Kind {
-	case FactLeaders, FactCommits:
+	case FactLeaders, FactLeadersInTerm, FactCommits, FactTerm:
 		words = append(words, strconv.Itoa(f.N))
-	case FactSafe:
+	case FactSafe, FactStores, FactCommitted:
 		words = append(words, strconv.Itoa(f.N), fmt.Sprint(f.Term))
 	case FactLog:
 		for _, term := range f.Terms {
@@ -84,7 +102,11 @@ func (f Fact) String() string {
 		if len(f.Terms) == 0 {
 			words = append(words, "empty")
 		}
-	case FactValue:
+	case FactGot, FactTwice:
+		words = append(words, word(f.Value))
+	case FactCopies:
+		words = append(words, word(f.Value), strconv.Itoa(f.N))
+	case FactValue, FactApplied:
 		words = append(words, word(f.Key), word(f.Value))
 	case FactViolation:
 		words = append(words, word(f.Property))
@@ -95,9 +117,9 @@ func (f Fact) String() string {
 // subject returns the server or client of the fact, if its kind has one.
 func (f Fact) subject() (Endpoint, bool) {
 	switch f.Kind {
-	case FactLeads, FactLog, FactCommits, FactElectable:
+	case FactLeads, FactLog, FactCommits, FactElectable, FactTerm, FactStores:
 		return Endpoint{Server: f.Server}, true
-	case FactWaits:
+	case FactWaits, FactDone, FactGot, FactUnanswered:
 		return Endpoint{Client: f.Client}, true
 	}
 	return Endpoint{}, false
@@ -105,16 +127,20 @@ func (f Fact) subject() (Endpoint, bool) {
 
 func (f Fact) check(run limits) *Error {
 	switch f.Kind {
-	case FactLeads, FactWaits, FactValue, FactElectable:
-	case FactSafe:
+	case FactLeads, FactWaits, FactValue, FactElectable, FactDone, FactGot, FactUnanswered, FactTwice, FactApplied:
+	case FactSafe, FactStores, FactCommitted:
 		if f.N < 1 || f.N > maxIndex {
-			return at(strconv.Itoa(f.N), 1, safeForm)
+			return at(strconv.Itoa(f.N), 1, "%s", f.entryForm())
 		}
 		if f.Term < 1 || f.Term > maxIndex {
-			return at(fmt.Sprint(f.Term), 1, safeForm)
+			return at(fmt.Sprint(f.Term), 1, "%s", f.entryForm())
 		}
-	case FactLeaders:
-		return checkCount("leaders", f.N, 0, MaxServers)
+	case FactLeaders, FactLeadersInTerm, FactCopies:
+		return checkCount(string(f.Kind), f.N, 0, MaxServers)
+	case FactTerm:
+		if f.N < 0 || f.N > maxIndex {
+			return at(strconv.Itoa(f.N), 1, "a term is a number from 0 to %d", maxIndex)
+		}
 	case FactCommits:
 		if f.N < 0 || f.N > maxIndex {
 			return at(strconv.Itoa(f.N), 1, "an index is a number from 0 to %d", maxIndex)
@@ -166,21 +192,29 @@ func (p *parser) fact() (f Fact, err *Error) {
 		return f, p.fail(keyword, factForms)
 	}
 	switch f.Kind {
-	case FactLeads, FactWaits, FactElectable:
-	case FactSafe:
-		if f.N, err = p.factNumber(maxIndex, safeForm); err == nil {
+	case FactLeads, FactWaits, FactElectable, FactDone, FactUnanswered:
+	case FactSafe, FactStores, FactCommitted:
+		if f.N, err = p.factNumber(maxIndex, f.entryForm()); err == nil {
 			var term int
-			term, err = p.factNumber(maxIndex, safeForm)
+			term, err = p.factNumber(maxIndex, f.entryForm())
 			f.Term = raft.Term(term)
 		}
-	case FactLeaders:
-		f.N, err = p.factNumber(MaxServers, fmt.Sprintf("`leaders` takes a number from 0 to %d, like `leaders 1`", MaxServers))
+	case FactLeaders, FactLeadersInTerm:
+		f.N, err = p.factNumber(MaxServers, fmt.Sprintf("`%s` takes a number from 0 to %d, like `%[1]s 1`", f.Kind, MaxServers))
+	case FactTerm:
+		f.N, err = p.factNumber(maxIndex, "`term` takes a number, like `s1 term 3`")
+	case FactGot, FactTwice:
+		f.Value, err = p.text("a value after `" + string(f.Kind) + "`")
+	case FactCopies:
+		if f.Value, err = p.text("a value after `copies`"); err == nil {
+			f.N, err = p.factNumber(MaxServers, "`copies` takes a value and a number of logs, like `copies paid 2`")
+		}
 	case FactCommits:
 		f.N, err = p.factNumber(maxIndex, "`commits` takes the index of an entry, like `s1 commits 3`")
 	case FactLog:
 		f.Terms, err = p.terms()
-	case FactValue:
-		const what = "a key and a value after `value`"
+	case FactValue, FactApplied:
+		what := "a key and a value after `" + string(f.Kind) + "`"
 		if f.Key, err = p.text(what); err == nil {
 			f.Value, err = p.text(what)
 		}
@@ -265,27 +299,12 @@ func (p *parser) property() (string, *Error) {
 
 // fact rewrites a fact, and leaves the pieces from the next verb on.
 func (s *standardizer) fact() *Error {
-	for len(s.list) > 0 && s.list[0].is("not", "value") {
-		p := s.list[0]
-		s.word(p.text, p.at)
-		s.list = s.list[1:]
-		if p.text == "not" {
-			continue
-		}
-		rest := s.from(p.end)
-		for range 2 { // the key and the value
-			if rest = trimmed(rest); len(rest) > 0 {
-				end := s.textEnd(rest)
-				s.oneText(rest[:end])
-				rest = rest[end:]
-			}
-		}
-		s.list = s.appendPieces(nil, rest)
-		return nil
-	}
 	end := slices.IndexFunc(s.list, func(p piece) bool { return p.is("then", "->", "=>") || lookup(verbs, p.text) != nil })
 	if end < 0 {
 		end = len(s.list)
+	}
+	if keyword := slices.IndexFunc(s.list[:end], func(p piece) bool { return textsOfFact(p.text) > 0 }); keyword >= 0 {
+		end = keyword
 	}
 	after := s.list[end:]
 	s.list = s.list[:end]
@@ -299,5 +318,34 @@ func (s *standardizer) fact() *Error {
 		}
 	}
 	s.list = after
+	if len(after) > 0 && textsOfFact(after[0].text) > 0 {
+		s.factTexts()
+	}
 	return nil
+}
+
+// textsOfFact returns the number of arguments after a keyword if a key or a value is among them, and else 0.
+func textsOfFact(keyword string) int {
+	switch FactKind(keyword) {
+	case FactValue, FactApplied, FactCopies:
+		return 2
+	case FactGot, FactTwice:
+		return 1
+	}
+	return 0
+}
+
+// factTexts copies the keyword of a fact, and its arguments as they were typed.
+func (s *standardizer) factTexts() {
+	keyword := s.list[0]
+	s.word(keyword.text, keyword.at)
+	rest := s.from(keyword.end)
+	for range textsOfFact(keyword.text) {
+		if rest = trimmed(rest); len(rest) > 0 {
+			end := s.textEnd(rest)
+			s.oneText(rest[:end])
+			rest = rest[end:]
+		}
+	}
+	s.list = s.appendPieces(nil, rest)
 }

@@ -90,23 +90,23 @@ func (p *parser) freeText(what string) (string, *Error) {
 }
 
 // Commentary reports whether an action only describes a run: a note, a question, an expectation,
-// or its presentation with [Hide] and [Press].
+// its presentation with [Hide] and [Press], or a line of a task in turns.
 func Commentary(a Action) bool {
 	switch a.(type) {
 	case Note, Ask, Expect, Hide, Press:
 		return true
 	}
-	return false
+	return TaskLine(a)
 }
 
 // Concealed returns the line of an action without the parts that give an answer away: the choices
-// of a question, and the fact and action of a [When].
+// of a question, the fact and action of a [When], and the ends and the solution of a task.
 func Concealed(a Action) string {
 	switch a := a.(type) {
 	case Ask:
 		return "ask " + strconv.Quote(a.Question)
-	case When:
-		return "when ..."
+	case When, Goal, DeadEnd, Solution:
+		return a.Verb() + " ..."
 	}
 	return a.String()
 }

@@ -87,6 +87,9 @@ type parser struct {
 	verb  *VerbInfo // the current verb or header, for errors
 	whens int       // number of "when" so far
 
+	inMove    bool // the action is that of a [Move]
+	viaLeader bool // it ends with "via leader"
+
 	subject raft.ID // of a header line that each server can have
 
 	timeAt, eventAt token // of a step

@@ -56,6 +56,11 @@ func (g generator) text() string {
 	return b.String()
 }
 
+// label returns the label of a move.
+func (g generator) label() string {
+	return "A" + strings.NewReplacer(",", "", ";", "").Replace(g.text()) + "!"
+}
+
 func (g generator) ids() []raft.ID {
 	ids := FirstServers(MaxServers)
 	g.Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
@@ -118,10 +123,28 @@ func (g generator) action(verb string) Action {
 		return Expect{g.fact()}
 	case "when":
 		inner := verbs[g.IntN(len(verbs))].Name
-		if inner == "press" {
+		if inner == "press" || lookup(taskVerbs, inner) != nil {
 			inner = "hide"
 		}
 		return When{g.fact(), g.action(inner)}
+	case "move":
+		if joint {
+			return Move{Standard: standardMoves[g.IntN(len(standardMoves)):]}
+		}
+		if g.IntN(2) == 0 {
+			return Move{Label: g.label(), Action: Do{Client: g.client(), Op: kv.Op{Kind: kv.Put, Key: g.text(), Value: g.text()}}, ViaLeader: true}
+		}
+		return Move{Label: g.label(), Action: g.action([]string{"get", "cut", "partition", "lose", "timeout"}[g.IntN(5)])}
+	case "turn":
+		return Turn{min(g.duration(shortestTurn), longestTurn)}
+	case "goal":
+		return Goal{[]Fact{g.fact(), g.fact()}, g.text() + "!"}
+	case "deadend":
+		return DeadEnd{[]Fact{g.fact()}, g.text() + "!"}
+	case "solution":
+		return Solution{[]string{g.label(), g.label()}}
+	case "flaw":
+		return Flaw{g.text() + "!", "!" + g.text()}
 	case "hide":
 		return Hide{Parts(g.IntN(int(allParts) + 1))}
 	case "press":

@@ -26,7 +26,7 @@ var verbs []VerbInfo
 
 // The parser of "when" reads the table, so an initializer would be a cycle.
 func init() {
-	verbs = byName(serverVerbs, linkVerbs, messageVerbs, diskVerbs, assumptionVerbs, memberVerbs, clientVerbs, readVerbs, ruleVerbs, noteVerbs, stagingVerbs, conditionVerbs)
+	verbs = byName(serverVerbs, linkVerbs, messageVerbs, diskVerbs, assumptionVerbs, memberVerbs, clientVerbs, readVerbs, ruleVerbs, noteVerbs, stagingVerbs, taskVerbs, conditionVerbs)
 }
 
 func byName(subjects ...[]VerbInfo) []VerbInfo {

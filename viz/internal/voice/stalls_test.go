@@ -94,6 +94,7 @@ func (g generator) actions() map[string]string {
 		"without": g.rule(), "with": g.rule(),
 		"when": "leaders 1 crash leader", "expect": "leaders 1", "note": "Look", "ask": `"Why?" "A" "No." | right "B" "Yes."`,
 		"hide": "terms", "press": "Go on",
+		"move": "timeout", "turn": "1s", "goal": `leaders 2 "Two."`, "deadend": `leaders 0 "None."`, "solution": "Wait", "flaw": `"A." "B."`,
 	}
 }
 

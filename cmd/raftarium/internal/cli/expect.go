@@ -17,6 +17,7 @@ import (
 type outcomes struct {
 	Expectations []expectationJSON `json:"expectations,omitempty"`
 	Whens        []whenJSON        `json:"whens,omitempty"`
+	Solutions    []solutionJSON    `json:"solutions,omitempty"`
 	// Elsewhere has the worst unexpected violation of each future other than the current one.
 	Elsewhere []elsewhereJSON `json:"other_violations,omitempty"`
 
@@ -105,7 +106,7 @@ func (r *runner) checkFutures(ctx context.Context, o *outcomes, fixed bool, heap
 	return nil
 }
 
-// lectureStep reports whether a step has expect, when, ask or via.
+// lectureStep reports whether a step has expect, when, ask or via, or belongs to a task.
 func lectureStep(st script.Step) bool {
 	switch a := st.Action.(type) {
 	case script.Expect, script.When, script.Ask:
@@ -113,7 +114,7 @@ func lectureStep(st script.Step) bool {
 	case script.Do:
 		return a.Via != 0
 	}
-	return false
+	return isTaskStep(st)
 }
 
 // add adds the results of one future. If it has ended, its remaining expectations fail.
@@ -211,6 +212,9 @@ func (o *outcomes) tell(say func(format string, args ...any)) {
 		} else if w.Error != "" {
 			lines = append(lines, "not done: "+line+": "+w.Error)
 		}
+	}
+	for i := range o.Solutions {
+		lines = append(lines, o.Solutions[i].lines()...)
 	}
 	for _, x := range o.Elsewhere {
 		lines = append(lines, fmt.Sprintf("%sviolation of %s at %gs: %s", inFuture(x.Future), x.Property.InSentence(), x.Seconds, x.Text))

@@ -1,0 +1,198 @@
+package lecture
+
+import (
+	"slices"
+	"strings"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Move is one choice of the player in a [Task]. Its fields are read-only.
+type Move struct {
+	Name  string          // in a list of moves: "Cut off S1"
+	Label string          // beside its server or client: "Cut off"
+	Place script.Endpoint // zero if it belongs to no server or client
+	// Actions begins with a "press" of the name, which marks the move in the journal.
+	Actions []script.Action
+
+	needs condition
+}
+
+// condition is the state in which a move is offered, if the world accepts its actions.
+type condition uint8
+
+const (
+	always condition = iota
+	connected
+	cutOff
+	leading
+	notLeading
+)
+
+// addMoves adds the moves of one line, for all servers that may exist.
+func (t *Task) addMoves(line script.Move) {
+	for _, name := range line.Standard {
+		t.addStandard(name)
+	}
+
+	label := script.Caption(line.Label)
+	do, isOperation := line.Action.(script.Do)
+	switch {
+	case line.ViaLeader:
+		for _, id := range script.FirstServers(script.MaxServers) {
+			do.Via = id
+			t.add(Move{Name: label + " at " + serverName(id), Label: label, Place: script.Endpoint{Server: id}, needs: leading}, do)
+		}
+	case isOperation:
+		t.add(Move{Name: label, Label: label, Place: script.Endpoint{Client: do.Client}}, do)
+	case line.Action != nil:
+		t.add(Move{Name: label, Label: label}, line.Action)
+	}
+}
+
+func (t *Task) addStandard(name string) {
+	add := func(m Move, actions ...script.Action) {
+		if t.named[m.Name] == nil {
+			t.add(m, actions...)
+		}
+	}
+	switch name {
+	case "heal":
+		add(Move{Name: "Heal the network", Label: "Heal the network"}, script.Heal{})
+	case "wait":
+		add(Move{Name: "Wait", Label: "Wait"})
+	}
+
+	for _, id := range script.FirstServers(script.MaxServers) {
+		server := script.Target{IDs: []raft.ID{id}}
+		at := func(label string, needs condition) Move {
+			return Move{Name: label + " " + serverName(id), Label: label, Place: script.Endpoint{Server: id}, needs: needs}
+		}
+		switch name {
+		case "isolate":
+			add(at("Cut off", connected), script.Heal{}, script.Isolate{Servers: server})
+			add(at("Reconnect", cutOff), script.Heal{})
+		case "timeout":
+			add(at("Time out", notLeading), script.Timeout{Servers: server})
+		case "crash":
+			add(at("Crash", always), script.Crash{Servers: server})
+		case "restart":
+			add(at("Restart", always), script.Restart{Servers: server})
+		case "wipe":
+			m := at("Wipe disk", always)
+			m.Name = "Wipe " + serverName(id)
+			add(m, script.Wipe{Servers: server})
+		case "promote":
+			add(at("Promote", always), script.Promote{Servers: server})
+		case "transfer":
+			m := at("Transfer here", notLeading)
+			m.Name = "Transfer to " + serverName(id)
+			add(m, script.Transfer{To: id})
+		}
+	}
+}
+
+// add adds a move, or further actions to the move with its name.
+func (t *Task) add(m Move, actions ...script.Action) {
+	known := t.named[m.Name]
+	if known == nil {
+		known = &m
+		known.Actions = []script.Action{script.Press{Label: m.Name}}
+		t.moves = append(t.moves, known)
+		t.named[m.Name] = known
+	}
+	known.Actions = append(known.Actions, actions...)
+}
+
+func serverName(id raft.ID) string { return strings.ToUpper(id.String()) }
+
+// Find returns the move with a name, or nil. It ignores letter case, blanks and quotes.
+func Find(moves []*Move, name string) *Move {
+	for _, m := range moves {
+		if m.Name == name {
+			return m
+		}
+	}
+	for _, m := range moves {
+		if strings.EqualFold(bare(m.Name), bare(name)) {
+			return m
+		}
+	}
+	return nil
+}
+
+func bare(name string) string {
+	return strings.Join(strings.Fields(strings.Trim(name, `"“”„«» `)), "")
+}
+
+// Offered returns the moves that are possible after the played ones, in the order of the task's lines.
+func (t *Task) Offered(s *cluster.Session, played []*Move) (list []*Move) {
+	if len(played) >= script.MaxMoves {
+		return nil
+	}
+	refused := func(a script.Action) bool { return !s.Accepts(a) }
+	for _, m := range t.moves {
+		if m.fitsServer(s) && !m.isSpent(s, played) && !slices.ContainsFunc(m.Actions, refused) {
+			list = append(list, m)
+		}
+	}
+	return list
+}
+
+// fitsServer reports whether the server of a move, if it has one, is in the state that the move needs.
+func (m *Move) fitsServer(s *cluster.Session) bool {
+	id := m.Place.Server
+	if id == raft.None {
+		return true
+	}
+	server := s.Glance(id)
+	if server.Away {
+		return false
+	}
+	switch m.needs {
+	case connected:
+		return !s.Isolated(id)
+	case cutOff:
+		return s.Isolated(id)
+	case leading:
+		return server.Up && server.Role == raft.Leader
+	case notLeading:
+		return server.Up && server.Role != raft.Leader
+	}
+	return true
+}
+
+// isSpent reports whether a move is an operation that was played, or would change nothing.
+func (m *Move) isSpent(s *cluster.Session, played []*Move) bool {
+	if slices.ContainsFunc(m.Actions, isOperation) {
+		return slices.ContainsFunc(played, func(earlier *Move) bool { return earlier.Label == m.Label })
+	}
+	switch last := m.Actions[len(m.Actions)-1]; {
+	case last == script.Action(script.Heal{}):
+		return len(s.Cuts()) == 0
+	case last.Verb() == script.LoseReply{}.Verb():
+		return s.LosesReply()
+	case changesLinks(last):
+		for _, earlier := range slices.Backward(played) {
+			if slices.ContainsFunc(earlier.Actions, changesLinks) {
+				return earlier == m
+			}
+		}
+	}
+	return false
+}
+
+func isOperation(a script.Action) bool {
+	_, is := a.(script.Do)
+	return is
+}
+
+func changesLinks(a script.Action) bool {
+	switch a.(type) {
+	case script.Heal, script.Isolate, script.Partition, script.Cut, script.Mend, script.Bridge:
+		return true
+	}
+	return false
+}

@@ -1,0 +1,166 @@
+package lecture
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// defaultTurn is longer than a client's timeout, so a single request ends within its turn.
+const defaultTurn = 200 * time.Millisecond
+
+// Task is a task in turns. After each move, the cluster runs for a fixed time, so the same moves always
+// give the same result. Its fields are read-only.
+type Task struct {
+	Turn     time.Duration
+	Solution []string // the names of its moves
+	// Flaw describes the rules that a puzzle switches off. It is zero for another task.
+	Flaw  script.Flaw
+	Rules []string
+
+	moves    []*Move
+	named    map[string]*Move
+	goals    []script.Goal
+	deadEnds []script.DeadEnd
+	note     cluster.Stop
+	setup    *script.Scenario // up to the note
+}
+
+// IsPuzzle reports whether the task has a flaw.
+func (t *Task) IsPuzzle() bool { return t.Flaw != script.Flaw{} }
+
+// Start returns a new session at the start of the task, with narration if narrate is set.
+func (t *Task) Start(code cluster.Code, narrate bool) (*cluster.Session, error) {
+	s, err := cluster.Open(code, t.setup, cluster.Options{Trace: -1, Narrate: narrate})
+	if err != nil {
+		return nil, err
+	}
+	for s.Events() < t.note.Event && s.Step() {
+	}
+	return s, nil
+}
+
+// taskOf returns the task in turns at the last stop of a finished future, or nil. Lines up to the event
+// inherited belong to its parent. mistake describes a wrong task for its author, or is "".
+func taskOf(s *cluster.Session, config script.Config, inherited netsim.EventID) (t *Task, mistake string) {
+	stops := s.Stops()
+	t = &Task{Turn: defaultTurn, named: map[string]*Move{}, note: stops[len(stops)-1], setup: &script.Scenario{Config: config}}
+	found := false
+	for _, st := range s.Scenario().Steps {
+		if st.Event < t.note.Event {
+			t.setup.Steps = append(t.setup.Steps, st)
+		}
+		atNote := st.At == t.note.At && st.Event < t.note.Event
+		switch {
+		case atNote:
+			t.read(st.Action)
+			found = found || script.TaskLine(st.Action)
+		case script.TaskLine(st.Action) && st.Event >= inherited:
+			return nil, "`" + st.Action.Verb() + "` at " + st.At.Duration().String() + " belongs to no task: " + taskOrder
+		}
+	}
+	if !found {
+		return nil, ""
+	}
+	if mistake := t.mistake(); mistake != "" {
+		return nil, "The task at " + t.note.At.Duration().String() + " " + mistake + "."
+	}
+	return t, ""
+}
+
+const taskOrder = "the lines of a task stand before the last note of a future, and have its time."
+
+// read adds one line to the task.
+func (t *Task) read(a script.Action) {
+	switch a := a.(type) {
+	case script.Move:
+		t.addMoves(a)
+	case script.Turn:
+		t.Turn = a.Length
+	case script.Goal:
+		t.goals = append(t.goals, a)
+	case script.DeadEnd:
+		t.deadEnds = append(t.deadEnds, a)
+	case script.Solution:
+		t.Solution = a.Moves
+	case script.Flaw:
+		t.Flaw = a
+	case script.Without:
+		t.Rules = slices.Compact(slices.Sorted(slices.Values(slices.Concat(t.Rules, a.Rules))))
+	}
+}
+
+// mistake returns the end of a sentence about a part that the task lacks, or "".
+func (t *Task) mistake() string {
+	at := "`at " + t.note.At.Duration().String()
+	switch {
+	case t.note.Ask != nil || t.note.Triggered:
+		return "must end with a note, like " + at + " note Make S2 the leader.`"
+	case len(t.moves) == 0:
+		return "needs moves, like " + at + " move isolate timeout`"
+	case len(t.goals) == 0:
+		return "needs a goal, like " + at + " goal s2 leads \"S2 has won.\"`"
+	case len(t.Solution) == 0:
+		return "needs a solution, like " + at + " solution Cut off S1, Time out S2`"
+	case t.IsPuzzle() && len(t.Rules) == 0:
+		return "has a flaw, so it must switch the rule off at that time, like " + at + " without session-table`"
+	case len(t.setup.Config.Faults) > 0:
+		return "cannot have random faults: write `faults none`"
+	}
+	return ""
+}
+
+// Won returns the first goal whose facts hold, or nil.
+func (t *Task) Won(s *cluster.Session) *script.Goal {
+	for i := range t.goals {
+		if allHold(s, t.goals[i].Facts) {
+			return &t.goals[i]
+		}
+	}
+	return nil
+}
+
+// Missing names a fact of the first goal that does not hold, with the actual state, or returns "".
+func (t *Task) Missing(s *cluster.Session) string {
+	for _, f := range t.goals[0].Facts {
+		if holds, actual := s.Holds(f); !holds {
+			return "`" + f.String() + "`, but " + actual
+		}
+	}
+	return ""
+}
+
+// DeadEnd returns the text of the first dead end whose facts hold, or "". A goal has precedence, so call
+// Won first.
+func (t *Task) DeadEnd(s *cluster.Session) string {
+	for _, end := range t.deadEnds {
+		if allHold(s, end.Facts) {
+			return script.Caption(end.Text)
+		}
+	}
+	return ""
+}
+
+func allHold(s *cluster.Session, facts []script.Fact) bool {
+	for _, f := range facts {
+		if holds, _ := s.Holds(f); !holds {
+			return false
+		}
+	}
+	return true
+}
+
+// Play performs a move, and runs the session to the end of its turn, also through violations.
+func (t *Task) Play(s *cluster.Session, m *Move) error {
+	for _, a := range m.Actions {
+		if _, err := s.Act(a); err != nil {
+			return err
+		}
+	}
+	for end := s.Now().Add(t.Turn); !s.AdvanceTo(end); {
+	}
+	return s.Full()
+}

@@ -1,0 +1,204 @@
+package script
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"raftarium/raft"
+)
+
+// standardMoves has the names of the moves that need no label. All but "wait" are verbs.
+var standardMoves = []string{"isolate", "heal", "timeout", "crash", "restart", "wipe", "promote", "transfer", "wait"}
+
+// maxMoveLabel is the length limit of a move's label, in characters. With " at S25", it fits a [Press].
+const maxMoveLabel = maxLabel - len(" at S25")
+
+const moveExample = "`move \"C1 pays\" put c1 x paid via leader`"
+
+// Move offers moves in a task in turns. It names standard moves, as in "move isolate timeout", or has a
+// label and an action:
+//
+//	move "C1 pays" put c1 x paid via leader
+//
+// Several lines with the same label form one move.
+type Move struct {
+	Standard []string // nil for a move with a label
+	Label    string
+	Action   Action
+	// ViaLeader offers the operation at each server that acts as the leader.
+	ViaLeader bool
+}
+
+// Verb returns the first word of the action's line.
+func (Move) Verb() string { return "move" }
+
+// String returns the action's line.
+func (a Move) String() string {
+	if a.Action == nil {
+		return "move " + strings.Join(a.Standard, " ")
+	}
+	line := "move " + strconv.Quote(a.Label) + " " + a.Action.String()
+	if a.ViaLeader {
+		line += " via leader"
+	}
+	return line
+}
+
+func (Move) format() int { return 8 }
+
+func (a Move) check(run limits) *Error {
+	if a.Action == nil {
+		return checkStandardMoves(a.Standard)
+	}
+	if err := checkMoveLabel(a.Label); err != nil {
+		return err
+	}
+	if !isMove(a.Action.Verb()) {
+		return at(a.Action.Verb(), 1, noMove)
+	}
+	if do, isOperation := a.Action.(Do); a.ViaLeader && (!isOperation || do.Via != raft.None) {
+		return &Error{Want: "`via leader` belongs to an operation, like " + moveExample}
+	}
+	return check(a.Action, run)
+}
+
+const noMove = "a move is a fault, a repair or an operation, like " + moveExample
+
+// isMove reports whether a verb can be the action of a move.
+func isMove(verb string) bool {
+	switch verb {
+	case "note", "ask", "expect", "when", "hide", "press", "with", "without", "clients", "drop":
+		return false
+	case "move", "turn", "goal", "deadend", "solution", "flaw":
+		return false
+	}
+	return true
+}
+
+func checkStandardMoves(names []string) *Error {
+	if len(names) == 0 {
+		return &Error{Want: unknownMove("")}
+	}
+	for _, name := range names {
+		if !slices.Contains(standardMoves, name) {
+			return at(name, 1, "%s", unknownMove(name))
+		}
+	}
+	return nil
+}
+
+func unknownMove(word string) string {
+	if near := Nearest(word, standardMoves); near != "" {
+		return "no standard move has that name; did you mean `move " + near + "`?"
+	}
+	return "the standard moves are " + oneOf(standardMoves, "and") + "; any other needs a label, like " + moveExample
+}
+
+func checkMoveLabel(label string) *Error {
+	switch n := utf8.RuneCountInString(label); {
+	case blank(label):
+		return &Error{Want: "a move needs a label, like " + moveExample}
+	case n > maxMoveLabel:
+		return at(label, 1, "a label has at most %d characters, like %s", maxMoveLabel, moveExample)
+	case strings.ContainsAny(label, moveSeparators):
+		return at(label, 1, "a label has no comma or semicolon, like %s", moveExample)
+	}
+	return nil
+}
+
+// move reads the names of standard moves, or a label and an action.
+func (p *parser) move() (action, *Error) {
+	t := p.next()
+	switch t.kind {
+	case tokEnd:
+		return nil, p.needs(t, "standard moves, or a label and an action")
+	case tokQuoted:
+		return p.labelledMove(t.text)
+	}
+
+	var a Move
+	for ; t.kind != tokEnd; t = p.next() {
+		for _, name := range splitList(t) {
+			a.Standard = append(a.Standard, strings.ToLower(name.text))
+		}
+	}
+	return a, nil
+}
+
+func (p *parser) labelledMove(label string) (action, *Error) {
+	ahead := p.lexer
+	if verb := ahead.next(); !isMove(verb.lower()) {
+		return nil, p.fail(verb, noMove)
+	}
+
+	start := p.start
+	p.inMove = true
+	inner, err := p.action()
+	p.start = start
+	return Move{Label: label, Action: inner, ViaLeader: p.viaLeader}, err
+}
+
+// move copies the label of a move, and rewrites its action.
+func (s *standardizer) move() *Error {
+	if len(s.list) == 0 {
+		return nil
+	}
+	rest := s.from(s.list[0].at)
+	if closing[rest[0].r] == "" {
+		return s.words()
+	}
+	end := s.textEnd(rest)
+	s.oneText(rest[:end])
+	s.list = s.appendPieces(nil, rest[end:])
+	s.pass(":", "=", ",", ";")
+	if len(s.list) > 0 && !isMove(s.list[0].text) {
+		return s.statement(nil) // the parser refuses it
+	}
+	return s.statement(verbs)
+}
+
+// MaxMoves is the limit of moves in an attempt at a task, and in its solution.
+const MaxMoves = 99
+
+// moveSeparators are the characters between the moves of a solution.
+const moveSeparators = ",;"
+
+// Solution lists moves that win a task in turns, by their names: "solution Cut off S1, Time out S2".
+type Solution struct{ Moves []string }
+
+// Verb returns the first word of the action's line.
+func (Solution) Verb() string { return "solution" }
+
+// String returns the action's line.
+func (a Solution) String() string {
+	list := strings.Join(a.Moves, ", ")
+	if plainText(list) {
+		return "solution " + list
+	}
+	return "solution " + strconv.Quote(list)
+}
+
+func (Solution) format() int { return 8 }
+
+func (a Solution) check(limits) *Error {
+	isNoName := func(name string) bool { return blank(name) || strings.ContainsAny(name, moveSeparators) }
+	if len(a.Moves) == 0 || len(a.Moves) > MaxMoves || slices.ContainsFunc(a.Moves, isNoName) {
+		const example = "`solution Cut off S1, Time out S2`"
+		return &Error{Want: fmt.Sprintf("a solution has 1 to %d moves with commas between them, like %s", MaxMoves, example), word: "solution"}
+	}
+	return nil
+}
+
+func (p *parser) solution() (action, *Error) {
+	list, err := p.freeText("the names of moves")
+	var a Solution
+	for name := range strings.FieldsFuncSeq(list, func(r rune) bool { return strings.ContainsRune(moveSeparators, r) }) {
+		if !blank(name) {
+			a.Moves = append(a.Moves, strings.TrimFunc(name, isGap))
+		}
+	}
+	return a, err
+}
