@@ -156,7 +156,7 @@ func (z puzzle) checkWin(t *testing.T, p position) {
 		t.Fatalf("%v wins after the dead end %q", p, p.deadEnd)
 	}
 
-	s, err := z.Start(code, true)
+	s, err := z.Start(code, cluster.Options{Trace: -1, Narrate: true}, false)
 	for i := 0; err == nil && i < len(p.played); i++ {
 		err = z.Play(s, p.played[i])
 	}

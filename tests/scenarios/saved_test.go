@@ -127,6 +127,17 @@ func plainSpaces(action script.Action) script.Action {
 		return script.Note{Text: plain(a.Text)}
 	case script.Press: // the quotes within a label are text too
 		return script.Press{Label: word.ReplaceAllString(plain(a.Label), "“$1”")}
+	case script.Move:
+		a.Label = plain(a.Label)
+		return a
+	case script.Goal:
+		return script.Goal{Facts: a.Facts, Text: plain(a.Text)}
+	case script.DeadEnd:
+		return script.DeadEnd{Facts: a.Facts, Text: plain(a.Text)}
+	case script.Flaw:
+		return script.Flaw{Text: plain(a.Text), Rule: plain(a.Rule)}
+	case script.Solution:
+		return script.Solution{Moves: strings.Split(plain(strings.Join(a.Moves, ",")), ",")}
 	case script.When:
 		return script.When{Fact: a.Fact, Action: plainSpaces(a.Action)}
 	case script.Ask:

@@ -49,10 +49,7 @@ type position struct {
 // firstPosition returns the start of a task, on real Raft if real is set.
 func firstPosition(t testing.TB, task *lecture.Task, real bool) position {
 	t.Helper()
-	s, err := task.Start(code, false)
-	if err == nil && real {
-		_, err = s.Act(script.With{Rules: task.Rules})
-	}
+	s, err := task.Start(code, cluster.Options{Trace: -1}, real)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -42,6 +42,12 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options) {
 		cutLeft(&box, o.pt(4))
 		box.W = max(box.W-o.pt(4), 0)
 	}
+	if o.ButtonRoom > 0 {
+		g.wide = false
+		g.arrangeRows(o, box.Inset(2))
+		g.placeClients()
+		return
+	}
 	most := max(0.115*min(g.Area.H, g.Area.W*0.75), o.pt(46))
 	g.wide = o.hidesLogs()
 	if o.closeUp() {
@@ -58,7 +64,7 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options) {
 		g.approachServers()
 		g.faceEachOther()
 	}
-	var servers, clients [raft.MaxServers + 1]int // the next place, by side
+	var servers [raft.MaxServers + 1]int // the next place, by side
 	for i := range g.sides {
 		servers[i] = g.firstPlace(i)
 	}
@@ -70,6 +76,12 @@ func (g *Geometry) arrange(v *cluster.View, cuts *cutTable, o *Options) {
 		p.home = p.at
 		servers[p.side]++
 	}
+	g.placeClients()
+}
+
+// placeClients gives each client its card in the deck of its side.
+func (g *Geometry) placeClients() {
+	var clients [raft.MaxServers + 1]int // the next place, by side
 	for i := range g.clients {
 		c, d := &g.clients[i], &g.shared
 		if c.side != noSide {
@@ -261,6 +273,7 @@ type deck struct {
 	columns    int
 	row        bool    // it is above the servers, and not beside them
 	worth      float32 // of the form of its cards
+	buttons    float32 // the free height below each card
 }
 
 // cardForms are the sizes of cards, from two lines of text down to a name.

@@ -32,7 +32,7 @@ func letterOf(op *kv.Op) string {
 // clientHeading draws the heading of the column of clients that belong to no island.
 func (st *stage) clientHeading(g *Geometry) {
 	d := &g.shared
-	if d.n == 0 || d.row || st.Options.closeUp() {
+	if d.n == 0 || d.row || st.Options.closeUp() || st.Options.InTurns {
 		return
 	}
 	key, same, reach := "", !loaded(st.View), true

@@ -72,6 +72,10 @@ type Options struct {
 	Hidden script.Parts
 	// Cue is the button for the next action of a lesson.
 	Cue Cue
+	// InTurns omits the marks of violations, because only the goal of a task in turns counts.
+	InTurns bool
+	// ButtonRoom is the height that stays free below each server: see [Geometry.ButtonArea].
+	ButtonRoom float32
 }
 
 // Frame draws one picture. Set the exported fields and call the method of each part with its area.

@@ -27,6 +27,8 @@ type serverPlace struct {
 	at   draw.Point
 	home draw.Point // its resting place, which differs from at during a glide or a drag
 	side int        // its position in Geometry.sides
+
+	buttons draw.Rect // see Options.ButtonRoom
 }
 
 type clientPlace struct {

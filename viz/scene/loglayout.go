@@ -127,7 +127,7 @@ func (lt *logTable) arrange(area draw.Rect, scroll LogScroll) {
 	if lt.Options.hidesTools() && lt.Options.Narrow {
 		foot = min(foot, lt.pt(legendLine))
 	}
-	if len(v.Verdict.Violations) > 0 && area.H-head-lt.pt(15)*n >= lt.pt(legendLine) {
+	if len(v.Verdict.Violations) > 0 && !lt.Options.InTurns && area.H-head-lt.pt(15)*n >= lt.pt(legendLine) {
 		foot = max(foot, lt.pt(legendLine))
 	}
 	showsProgress, highest := lt.chooseSeer(), lt.pt(78)

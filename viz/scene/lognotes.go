@@ -189,7 +189,7 @@ func (lt *logTable) legend(r draw.Rect) {
 		lt.text(draw.Point{X: mark.X + 18*k, Y: at.Y}, label, font, sizeNote, draw.Left, ink)
 		return mark, true
 	}
-	if list := lt.View.Verdict.Violations; len(list) > 0 && !lt.Options.hidesTools() {
+	if list := lt.View.Verdict.Violations; len(list) > 0 && !lt.Options.hidesTools() && !lt.Options.InTurns {
 		line := lt.texts.begin().str("Violation: ").str(string(list[0].Property)).end()
 		for i := 1; i < min(len(list), 8); i++ {
 			name := string(list[i].Property)

@@ -69,7 +69,7 @@ func (st *stage) server(g *Geometry, s *cluster.ServerView, c draw.Point) {
 		st.List.Circle(c, out, 0, th.Text.Fade(0.35), 2)
 	}
 	switch v := st.View.Verdict.Violations; {
-	case st.Options.hidesRoles():
+	case st.Options.hidesRoles() || st.Options.InTurns:
 	case len(v) > 0 && v[0].Server == s.ID:
 		st.List.Circle(c, out, 0, th.Danger, 3)
 	case !st.isCause(me):

@@ -41,7 +41,7 @@ func (f *Frame) Stage(area draw.Rect) *Geometry {
 		return g
 	}
 	st.List.Clip(area)
-	if st.Options.closeUp() {
+	if st.Options.closeUp() && !st.Options.InTurns {
 		st.Options.Type = st.Options.closeUpType(area)
 	}
 	first, cuts := len(st.List.Cmds), st.cutTable(st.View)

@@ -1,6 +1,8 @@
 package ui
 
 import (
+	"cmp"
+
 	"raftarium/viz/draw"
 	"raftarium/viz/text"
 )
@@ -10,17 +12,19 @@ type kind uint8
 
 // The kinds of button.
 const (
-	normal  kind = iota
-	Primary      // the recommended next step: filled with the accent colour
-	Danger       // cuts links or destroys something
-	Quiet        // no background until the pointer is on it
-	Link         // like Quiet, in the accent colour: Undo in a toast
+	normal   kind = iota
+	Primary       // the recommended next step: filled with the accent colour
+	Danger        // cuts links or destroys something
+	Quiet         // no background until the pointer is on it
+	Link          // like Quiet, in the accent colour: Undo in a toast
+	Outlined      // one of several equal next steps
 )
 
 // Button describes a button. Only ID and Label are required.
 type Button struct {
 	ID    string // the ID of its node: "button/crash"
 	Label string // its effect; with IconOnly, only screen readers use it
+	Name  string // replaces Label for screen readers, if the place of the button completes its label
 	Value string // its state for screen readers: "1/20 of real time"
 	Key   string // the keyboard shortcut, drawn as a key cap at the right
 	Icon  draw.Icon
@@ -58,6 +62,8 @@ func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 		ink = t.OnAccent
 	case Danger:
 		line, ink = t.Danger, t.Danger
+	case Outlined:
+		line, ink = t.Accent, t.Accent
 	case Quiet:
 		fill, line = 0, 0
 	case Link:
@@ -135,7 +141,7 @@ func (c *Context) Button(r draw.Rect, b Button) {
 	}
 	c.buttonLabel(r, b, ink)
 	c.ring(b.ID, r, buttonRadius)
-	c.Add(Node{ID: b.ID, Role: RoleButton, Label: b.Label, Value: b.Value, Rect: r,
+	c.Add(Node{ID: b.ID, Role: RoleButton, Label: cmp.Or(b.Name, b.Label), Value: b.Value, Rect: r,
 		Focusable: !b.Disabled, Disabled: b.Disabled, Selected: b.Selected || b.Armed, Key: b.Key})
 }
 

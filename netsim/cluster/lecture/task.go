@@ -32,15 +32,18 @@ type Task struct {
 // IsPuzzle reports whether the task has a flaw.
 func (t *Task) IsPuzzle() bool { return t.Flaw != script.Flaw{} }
 
-// Start returns a new session at the start of the task, with narration if narrate is set.
-func (t *Task) Start(code cluster.Code, narrate bool) (*cluster.Session, error) {
-	s, err := cluster.Open(code, t.setup, cluster.Options{Trace: -1, Narrate: narrate})
+// Start returns a new session at the start of the task, on real Raft if real is set.
+func (t *Task) Start(code cluster.Code, opt cluster.Options, real bool) (*cluster.Session, error) {
+	s, err := cluster.Open(code, t.setup, opt)
 	if err != nil {
 		return nil, err
 	}
 	for s.Events() < t.note.Event && s.Step() {
 	}
-	return s, nil
+	if real {
+		_, err = s.Act(script.With{Rules: t.Rules})
+	}
+	return s, err
 }
 
 // taskOf returns the task in turns at the last stop of a finished future, or nil. Lines up to the event

@@ -63,6 +63,10 @@ func (i acts) apply(m *model) {
 type undo struct{}
 
 func (undo) apply(m *model) {
+	if m.inTurns() {
+		m.guide.UndoMove()
+		return
+	}
 	actions := 1
 	if t := m.toast; t != nil && t.swap != nil {
 		m.player.Halt()
@@ -112,6 +116,9 @@ func (m *model) act(a script.Action, key string) error {
 	}
 	if m.onlyFollows() {
 		m.followHint().apply(m)
+		if m.inTurns() {
+			return errOnlyMoves
+		}
 		return errOnlyFollows
 	}
 	m.guide.ProtectStops()

@@ -45,8 +45,13 @@ func (copyLink) apply(m *model) {
 			"Save as a file", save{})
 		return
 	}
+	m.copyAddress(host, address, "Copied the link to "+names.Clock(m.view.Now.Duration())+".")
+}
+
+// copyAddress puts a link on the clipboard, and then says success.
+func (m *model) copyAddress(host Linker, address, success string) {
 	m.copyText(host, address, copyReport{
-		success: "Copied the link to " + names.Clock(m.view.Now.Duration()) + ".",
+		success: success,
 		failure: "The link was not copied",
 		remedy:  menuItem{Label: "Save the link as a file", Intent: saveText{"raftarium-link.url", "[InternetShortcut]\nURL=" + address + "\n"}},
 	})

@@ -70,6 +70,9 @@ func (m *model) tick() bool {
 	changed = m.guide.FindStops(p.Budget) || changed
 	changed = p.JudgeEnd() || changed
 	changed = m.story.Work(m.travel, p.Budget) || changed
+	if m.inTurns() && !m.blank {
+		return m.guide.TickTurn() || changed
+	}
 	if !p.Playing || m.blank {
 		return changed
 	}

@@ -5,6 +5,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/widget"
 )
 
 // saveProgress stores the current stop of a lesson.
@@ -13,7 +14,9 @@ func (m *model) saveProgress() {
 		return
 	}
 	if stop := m.guide.Current(); stop != guide.NoStop {
-		m.library.SaveProgress(m.host, &m.course, m.origin.file.Name, m.guide.Stops(), stop, m.guide.TaskOpen())
+		stops := m.guide.Stops()
+		moves, solved := m.guide.Solved()
+		m.library.SaveProgress(m.host, &m.course, m.origin.file.Name, stops, stop, stops[stop].Task && !solved, moves)
 	}
 }
 
@@ -24,6 +27,25 @@ func (m *model) neighbour(by int) *scenarios.Scenario {
 		return nil
 	}
 	return &m.library.Lessons[n+by-1]
+}
+
+// onward returns the way past the current stop. After the last stop of an embedded page, it has no intent.
+func (m *model) onward() widget.Item {
+	switch next, puzzle := m.guide.Following(), m.puzzleNumber(); {
+	case next != guide.NoStop:
+		return widget.Item{Label: "Next", Intent: onGuide(func(g *guide.Guide) { g.PlayTo(next) })}
+	case m.embedded:
+		return widget.Item{}
+	case m.inIntro():
+		return widget.Item{Label: "Break Raft", Intent: openListed{Scenario: &m.library.Puzzles[0]}}
+	case puzzle > 0 && puzzle < len(m.library.Puzzles):
+		return widget.Item{Label: "Next puzzle", Intent: openListed{Scenario: &m.library.Puzzles[puzzle]}}
+	case puzzle > 0:
+		return widget.Item{Label: "All the rules", Intent: showDialog{dialogPuzzleRules}}
+	case m.neighbour(1) != nil:
+		return widget.Item{Label: "Next lesson", Intent: openListed{Scenario: m.neighbour(1)}}
+	}
+	return widget.Item{Label: "Library", Intent: showDialog{dialogLibrary}}
 }
 
 // continueCourse returns to the stops that the user has left, or else opens the lesson that is due.

@@ -32,6 +32,7 @@ const (
 	dialogSearch
 	dialogPractice
 	dialogLogs
+	dialogPuzzleRules
 )
 
 // dialogKind is an entry of the table of dialogs. A dialog has a form, its own drawing, or both.
@@ -63,6 +64,8 @@ func init() {
 		dialogLibrary:  {draw: (*Shell).drawLibrary},
 		dialogSearch:   {draw: (*Shell).drawLibrary, form: &searchForm},
 		dialogLogs:     {draw: (*Shell).drawEditor, grows: true},
+
+		dialogPuzzleRules: {draw: (*Shell).drawPuzzleRules},
 	}
 }
 

@@ -132,7 +132,7 @@ func (s *Shell) taskRoom(width float32) float32 {
 		return 0
 	}
 	from := max(s.guide.Current(), 0)
-	later := slices.IndexFunc(s.guide.Stops()[from:], func(stop lecture.Stop) bool { return stop.Task })
+	later := slices.IndexFunc(s.guide.Stops()[from:], func(stop lecture.Stop) bool { return stop.Task && stop.Turns == nil })
 	if later < 0 {
 		return 0
 	}

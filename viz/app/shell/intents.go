@@ -10,10 +10,12 @@ import (
 	"raftarium/viz/internal/choices"
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/feed"
+	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/library"
 	"raftarium/viz/internal/logeditor"
 	"raftarium/viz/internal/storypanel"
 	"raftarium/viz/internal/tips"
+	"raftarium/viz/internal/turns"
 	"raftarium/viz/internal/widget"
 )
 
@@ -106,6 +108,10 @@ func translate(i widget.Intent) intent {
 		return nextQuestion{}
 	case library.FreePlay:
 		return closing{startFreePlay{}}
+	case library.OpenPaper:
+		return openPaper{}
+	case library.OpenExercises:
+		return openPaper{}
 	case library.ChooseFile:
 		return closing{chooseFile{}}
 
@@ -135,6 +141,23 @@ func translate(i widget.Intent) intent {
 		return withoutSessions(i)
 	case tips.ReplayWithExtensions:
 		return withExtensions(i.Problem)
+
+	case turns.Play:
+		return onGuide(func(g *guide.Guide) { g.Move(i.Move) })
+	case turns.FinishTurn:
+		return onGuide((*guide.Guide).FinishTurn)
+	case turns.Undo:
+		return undo{}
+	case turns.StartAgain:
+		return onGuide((*guide.Guide).StartAgain)
+	case turns.Back:
+		return previousStop{}
+	case turns.Hint:
+		return showHint{}
+	case turns.PlaySolution:
+		return onGuide((*guide.Guide).PlaySolution)
+	case turns.PlayOnRealRaft:
+		return onGuide((*guide.Guide).PlayOnRealRaft)
 	}
 	panic(fmt.Sprintf("shell: translate has no case for the intent %T", i))
 }

@@ -50,15 +50,21 @@ func (s *Shell) Layout() bool {
 	if !s.showsOutlook() {
 		s.outlook = nil // it must not return when the playhead does
 	}
-	s.fillHeadline()
-	f.Options.Subject = s.subject()
-	*a = s.divideWindow(&f.Options)
+	if s.inTurns() {
+		*a = areas{whole: draw.Rect{W: s.size.X, H: s.size.Y}, narrow: s.phone, scale: stageScale(s.size, s.presenting)}
+	} else {
+		s.fillHeadline()
+		f.Options.Subject = s.subject()
+		*a = s.divideWindow(&f.Options)
+	}
 	s.list.Rect(a.whole, 0, c.Theme.Background)
 	switch {
 	case s.browsing():
 	case s.blank:
 		c.List.Rect(a.whole, 0, draw.RGB(0))
 		c.Add(ui.Node{ID: s.on("present/blank", present{true}), Role: ui.RoleButton, Label: "Show the presentation", Rect: a.whole, Focusable: true})
+	case s.inTurns():
+		s.drawTurns(&f)
 	default:
 		s.drawWindow(&f)
 	}

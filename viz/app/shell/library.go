@@ -56,7 +56,7 @@ func (i openListed) apply(m *model) {
 	m.drawer = noDrawer
 	m.tab = m.firstTab()
 	replacesActions := m.toast.swap != nil && m.toast.swap.acts > 0
-	if !replacesActions || m.presenting || i.Lesson() {
+	if !replacesActions || m.presenting || m.guide.InLesson() {
 		m.toast = nil
 	}
 	m.enterAt(i.step)

@@ -37,6 +37,8 @@ func (s *Shell) status() string {
 	switch {
 	case s.player.Seeking() || s.player.Dragging:
 		return "" // one announcement follows, on arrival
+	case s.inTurns():
+		return s.turnsIn().Status()
 	case s.player.Alarm:
 		v := s.player.Violation()
 		return "Violated: " + string(v.Property) + ". " + v.Text

@@ -17,6 +17,7 @@ import (
 	"raftarium/viz/internal/sentence"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/internal/storypanel"
+	"raftarium/viz/internal/turns"
 	"raftarium/viz/scene"
 )
 
@@ -58,6 +59,7 @@ type model struct {
 	about      recordingPanel
 	sidebar    controlsPanel
 	cards      cards.Panel
+	turns      turns.Panel
 
 	outlook *exam.Outlook     // the open answer to an exam question, or nil
 	askedAt playback.Playhead // the instant for which it holds

@@ -54,9 +54,21 @@ func (o owner) Reached() {
 	o.m.pause = pause{} // the stop holds time now
 	o.m.headline.ScrollTo(0)
 	o.m.saveProgress()
+	if o.m.inTurns() { // its screen has no card and no tool
+		o.m.selection = selection{}
+		o.m.stage.Cancel()
+	}
 }
 
 func (o owner) Answered() {
 	o.m.toast = nil
 	o.m.headline.ScrollTo(0)
+}
+
+func (o owner) Moved(err error) {
+	o.m.acts++
+	o.m.toast = nil
+	if err != nil {
+		o.m.say(err.Error(), true)
+	}
 }

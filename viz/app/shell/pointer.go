@@ -136,6 +136,8 @@ func (s *Shell) click(in *ui.Input) {
 	s.dirty = true
 	n := s.tree.At(in.Start)
 	switch {
+	case s.finishesTurn(in.Start):
+		s.guide.FinishTurn()
 	case s.card != nil:
 		s.clickWithCard(n)
 	case n == nil && s.menu != nil:

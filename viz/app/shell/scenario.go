@@ -176,7 +176,7 @@ func (m *model) describe(name, text string) {
 	if i := slices.IndexFunc(m.library.All, func(s scenarios.Scenario) bool { return s.Text == text }); i >= 0 {
 		own, err := script.Parse(strings.NewReader(text), name)
 		m.origin = origin{m.library.All[i], true, err != nil || !reflect.DeepEqual(own.Config, m.player.Base.Config)} // flags may change it
-	} else if file := scenarios.New(name, m.player.Base.Source.Text); file.Lesson() || m.guide.Asks() || len(file.Hints()) > 0 { // the decoded text
+	} else if file := scenarios.New(name, m.player.Base.Source.Text); file.Lesson() || m.guide.Asks() || m.guide.HasTurns() || len(file.Hints()) > 0 { // the decoded text
 		m.origin.file = file
 	}
 	if t := m.firstTab(); t != tabCluster {

@@ -20,7 +20,7 @@ const mostShelved = 5
 
 // shelve keeps the open run if the user has changed it.
 func (m *model) shelve() {
-	if m.acts == 0 {
+	if m.acts == 0 || m.inTurns() && m.isBuiltIn() && !m.guide.TaskOpen() { // the progress has a solved task
 		return
 	}
 	s, err := shelved{Start: m.inRun().link}, error(nil)

@@ -76,6 +76,7 @@ type Shell struct {
 	shift   bool // the Shift key is held
 
 	lastClick  pastClick // the zero value after any later intent
+	lostFocus  bool      // the control with the focus has disappeared in a task in turns
 	beforeCard string    // the node that gets the focus back when the card closes
 }
 

@@ -14,23 +14,26 @@ import (
 // hiddenParts returns the parts that the lesson hides now. A user who opens a drawer or another view
 // by its key sees everything, including the controls that lead back.
 func (m *model) hiddenParts() script.Parts {
-	if m.tab != m.firstTab() || m.drawer != noDrawer {
+	if !m.inTurns() && (m.tab != m.firstTab() || m.drawer != noDrawer) {
 		return 0
 	}
 	return m.guide.Hidden()
 }
 
 // hidesTools reports whether the bars have only the controls that follow the stops.
-func (m *model) hidesTools() bool { return m.hiddenParts().Has(script.PartTools) }
+func (m *model) hidesTools() bool { return m.inTurns() || m.hiddenParts().Has(script.PartTools) }
 
-// onlyFollows reports whether the user can only follow the script. Without the roles, the effect of
-// another action would make no sense.
-func (m *model) onlyFollows() bool { return m.guide.Hidden().Has(script.PartRoles) }
+// onlyFollows reports whether the user can only follow the script, or play the moves of a task. Without the
+// roles, the effect of another action would make no sense.
+func (m *model) onlyFollows() bool { return m.inTurns() || m.guide.Hidden().Has(script.PartRoles) }
 
 var errOnlyFollows = errors.New("this part of the lesson has no experiments: press Next, or leave the lesson")
 
 // followHint returns the answer to an action while the user can only follow the script.
 func (m *model) followHint() Say {
+	if m.inTurns() {
+		return Say{"Only the moves of this task work here. Tab and the arrow keys reach their buttons."}
+	}
 	if cue := m.guide.Cue(); cue != nil {
 		return Say{"Experiments come later. For now, press " + cue.Label + "."}
 	}
@@ -68,8 +71,13 @@ var followingCommands = []string{
 func (m *model) keyIntent(c *Command) intent {
 	if m.hidesTools() || m.onlyFollows() {
 		entersNothing := c.ID == "actions" && m.selected.Kind == scene.Nothing && !m.armed()
+		forward := c.ID == "play" || c.ID == "step" || entersNothing
 		switch {
-		case c.ID == "play" || c.ID == "step" || entersNothing:
+		case m.inTurns() && c.ID == "undo":
+			return undo{}
+		case m.inTurns() && forward:
+			return pageKey(true)(m)
+		case forward:
 			return nextStop{}
 		case c.ID == "stepback":
 			return previousStop{}

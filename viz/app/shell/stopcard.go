@@ -111,13 +111,10 @@ func (s *Shell) stopButtons(now *guide.Caption) []ui.Button {
 	case s.guide.Following() != guide.NoStop:
 	case s.guide.Demo() != nil:
 		next.Label = s.guide.Demo().Last.Label
-	case s.inIntro():
-		next.Label = freePlay
-	case s.neighbour(1) != nil:
-		next.Label = "Next lesson"
 	default:
-		next.Label = "Library"
-		s.on(next.ID, showDialog{dialogLibrary})
+		onward := s.onward()
+		next.Label = onward.Label
+		s.surface().On(next.ID, onward.Intent)
 	}
 	if task && !s.guide.At(now.Stop) {
 		back.Label = tryAgainLabel

@@ -36,10 +36,8 @@ func (nextStop) apply(m *model) {
 	case m.guide.Next():
 	case m.guide.Demo() != nil:
 		m.perform(m.guide.Demo().Last.Intent)
-	case m.inIntro() && !m.embedded:
-		leaveForFreePlay{}.apply(m)
-	case m.neighbour(1) != nil:
-		openListed{Scenario: m.neighbour(1)}.apply(m)
+	case !m.embedded && (m.inIntro() || m.puzzleNumber() > 0 || m.neighbour(1) != nil):
+		m.perform(m.onward().Intent)
 	default:
 		m.say("This is the last stop.", false)
 	}
@@ -61,6 +59,8 @@ func pageKey(forward bool) func(*model) intent {
 		// A second press must not skip a task.
 		atTask := m.guide.TaskOpen() && !m.guide.OnTheWay() && !m.presenting
 		switch {
+		case forward && m.inTurns() && m.guide.Turns().Running():
+			return nextStop{}
 		case forward && atTask:
 			return Say{"This is a task. Solve it, or press Skip."}
 		case m.guide.Active() && forward:

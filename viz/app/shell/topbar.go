@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -24,7 +25,14 @@ func (s *Shell) drawTop(f frame) {
 	c.Button(widget.CutRight(&r, r.H), menu)
 	if s.hidesTools() {
 		skip := ui.Button{ID: s.on("stops/free", leaveForFreePlay{}), Label: "Skip to free play", Kind: ui.Link, Strong: true}
+		if s.guide.HasTurns() || s.guide.Following() == guide.NoStop {
+			skip.Label = freePlay
+		}
 		c.Button(widget.CutRight(&r, c.ButtonWidth(skip)), skip)
+		if s.puzzleNumber() > 0 && !s.areas.narrow {
+			dots := widget.CutRight(&r, s.library.DotsWidth()+24)
+			s.library.DrawDots(s.surface(), dots, &s.course, s.origin.file.Name)
+		}
 		s.drawTitle(r)
 		c.Type = 0
 		return
@@ -73,10 +81,10 @@ func (s *Shell) drawTop(f frame) {
 // title opens the library.
 func (s *Shell) drawTitle(r draw.Rect) {
 	c := &s.ctx
-	if s.whose != "" || r.W > 2.4*titleLeast {
+	if s.whose != "" || r.W > 2.4*titleLeast && !(s.areas.narrow && s.guide.HasTurns()) {
 		widget.CutLeft(&r, s.drawName(r.X, r.X+max(r.W-c.ControlHeight()-12, ui.TouchLeast), r.Y+r.H/2)-r.X)
 	}
-	title := ui.Button{ID: command("library").node, Label: s.name, Value: "opens the library", Icon: draw.IconChevronDown, IconAfter: true, Kind: ui.Quiet, Strong: true}
+	title := ui.Button{ID: command("library").node, Label: s.title(), Value: "opens the library", Icon: draw.IconChevronDown, IconAfter: true, Kind: ui.Quiet, Strong: true}
 	title.IconOnly = r.W < titleLeast*0.7
 	if r.W >= c.ControlHeight() {
 		c.Button(widget.CutLeft(&r, c.ButtonWidth(title)+1), title)
@@ -88,7 +96,7 @@ func (s *Shell) programItems() (items []menuItem) {
 	if s.areas.narrow || s.hidesTools() {
 		items = append(items, s.item("tour", "Lessons"), s.item("link", "Share"))
 	}
-	if s.tree.Find("speed") == nil {
+	if s.tree.Find("speed") == nil && !s.inTurns() {
 		items = append(items, menuItem{Label: "Speed: " + s.settings.Speed.String(), Intent: speedMenu()})
 	}
 	large := s.item("large", "Large type")

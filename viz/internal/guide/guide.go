@@ -45,6 +45,8 @@ type Owner interface {
 	Answered()
 	// Hinted reports that the caption has one more hint.
 	Hinted()
+	// Moved reports that the attempt at a task in turns has changed, or the error of a move.
+	Moved(err error)
 	// LimitChanged reports that another part of the run is now hidden.
 	LimitChanged()
 }
@@ -53,6 +55,7 @@ type Owner interface {
 type Guide struct {
 	player *playback.Player
 	owner  Owner
+	code   cluster.Code
 	tour
 }
 
@@ -64,6 +67,7 @@ type tour struct {
 	futures  []*travel.Future      // by lecture.Stop.Future
 	asks     bool                  // the scenario has a question
 	staged   bool                  // it has a "hide" or a "press"
+	hasTurns bool                  // it has a task in turns
 	left     bool                  // the user has left the stops
 	demo     *Demo                 // nil unless the stops demonstrate an answer
 	previous *tour                 // the tour that the demonstration has replaced, or nil
@@ -73,6 +77,7 @@ type tour struct {
 	choicesListed bool        // a presentation shows the choices of the open question
 	hints         int         // the number of hints that are shown
 	attempt       attempt     // at the current task
+	turns         turnState
 
 	destination int           // the stop to which the run plays, or NoStop
 	pace        time.Duration // the least virtual time of a tick on the way there
@@ -100,6 +105,7 @@ func (g *Guide) Begin(code cluster.Code) {
 	g.outline = lecture.NewOutline(code, g.player.Base)
 	g.outline.Memory = travel.Memory()
 	g.futures = g.player.Travel.Futures()
+	g.code = code
 	g.asks = asks
 	if asks { // the timeline must not show an answer in the meantime
 		g.FindStops(playback.MaxEvents)
@@ -120,6 +126,8 @@ func (g *Guide) FindStops(events int) bool {
 		key := lecture.KeyOf(g.stops[i].Stop)
 		g.index[key] = append(g.index[key], i)
 		g.staged = g.staged || staged(g.stops[i])
+		g.hasTurns = g.hasTurns || g.stops[i].Turns != nil
+		g.turns.at = playback.Playhead{}
 	}
 	g.conceal()
 	return len(g.stops) > known
@@ -167,12 +175,12 @@ func (g *Guide) Pauses() bool {
 		return false
 	}
 	s := g.owner.Setting()
-	return s.Listed || s.File.Lesson() || s.Presenting || g.asks || g.staged || g.demo != nil
+	return s.Listed || s.File.Lesson() || s.Presenting || g.asks || g.staged || g.hasTurns || g.demo != nil
 }
 
-// InLesson reports whether the scenario is a lesson that the user follows.
+// InLesson reports whether the scenario is a lesson or a puzzle that the user follows.
 func (g *Guide) InLesson() bool {
-	return g.Active() && g.demo == nil && g.owner.Setting().File.Lesson()
+	return g.Active() && g.demo == nil && (g.hasTurns || g.owner.Setting().File.Lesson())
 }
 
 // Strayed reports whether the current future is one that the stops do not describe.
@@ -189,3 +197,6 @@ func (g *Guide) ExplainsViolations() bool {
 	follows := g.Active() && !g.Strayed()
 	return follows && (g.InLesson() || g.owner.Setting().Presenting || g.OnTheWay())
 }
+
+// HasTurns reports whether the scenario has a task in turns.
+func (g *Guide) HasTurns() bool { return g.hasTurns }

@@ -45,6 +45,7 @@ func (*quietOwner) Sentence() string         { return "" }
 func (*quietOwner) Departed()                {}
 func (*quietOwner) Reached()                 {}
 func (*quietOwner) Answered()                {}
+func (*quietOwner) Moved(error)              {}
 func (*quietOwner) Hinted()                  {}
 func (*quietOwner) LimitChanged()            {}
 func (*quietOwner) Jumped()                  {}

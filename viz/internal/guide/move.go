@@ -89,6 +89,9 @@ func (g *Guide) Pass(d time.Duration) bool {
 // skips the rest of the way. A presentation first shows the choices of a question and the hints of
 // a task. Next returns false if no step is left.
 func (g *Guide) Next() bool {
+	if a := g.Turns(); a != nil && g.nextInTurns(a) {
+		return true
+	}
 	presenting := g.owner.Setting().Presenting
 	praise, inTask := g.Task()
 	returns := g.Strayed() && (!inTask || presenting && praise == "" && !g.HintDue())
@@ -121,6 +124,8 @@ func (g *Guide) Next() bool {
 func (g *Guide) Back() bool {
 	switch stop := g.preceding(); {
 	case g.player.Seeking():
+	case g.Turns() != nil && g.Strayed():
+		g.UndoMove()
 	case g.WayToAttempt() == Backward:
 		g.returnToAttempt()
 	case stop < 0:

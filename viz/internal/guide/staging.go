@@ -15,8 +15,11 @@ import (
 func staged(s lecture.Stop) bool { return s.Hidden != 0 || s.Cue != nil }
 
 // Hidden returns the parts of the visualizer that the scenario hides at the playhead. An experiment and a
-// task hide nothing.
+// task hide nothing, except that a task in turns may hide the tools.
 func (g *Guide) Hidden() script.Parts {
+	if g.Turns() != nil {
+		return g.player.View.Hidden & script.PartTools
+	}
 	if !g.staged || !g.Active() || g.Strayed() {
 		return 0
 	}
@@ -42,7 +45,7 @@ func (g *Guide) leastPace() time.Duration {
 	switch {
 	case g.Hidden() == 0:
 		return g.pace
-	case slices.ContainsFunc(v.InFlight, func(m cluster.MessageView) bool { return hasEffect(v, &m) }):
+	case g.showsEffect():
 		return min(g.pace, max(v.Network.MaxLatency/ticksPerHop, g.pace/4))
 	}
 	return g.pace * 2

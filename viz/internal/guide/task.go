@@ -19,6 +19,13 @@ func (g *Guide) Task() (praise string, ok bool) {
 	if stop == NoStop || !g.stops[stop].Task || g.stops[stop].Failed != "" {
 		return "", false
 	}
+	if g.stops[stop].Turns != nil {
+		a := g.Turns()
+		if a != nil && a.Over() {
+			praise = g.stops[stop].Text // its own screen has the result
+		}
+		return praise, a != nil
+	}
 	i := slices.IndexFunc(later, func(s cluster.Stop) bool { return s.Triggered })
 	if i < 0 || g.switchedRule(g.stops[stop].Event, later[i].Event) {
 		return "", true
@@ -51,13 +58,14 @@ func (g *Guide) ShowHint() {
 		g.hints = 0
 	}
 	g.hints++
+	g.turns.freshHint = true
 	g.owner.Hinted()
 }
 
 // ProtectStops makes the next action start a future if it could move or trigger a stop of this one.
 func (g *Guide) ProtectStops() {
 	p := g.player
-	if g.firstIn(p.Travel.Current()) != NoStop && len(p.World.Waiting()) > 0 {
+	if g.firstIn(p.Travel.Current()) != NoStop && (len(p.World.Waiting()) > 0 || g.hasTurns) {
 		p.Travel.Extend(p.View.Now + 1)
 	}
 }

@@ -22,6 +22,7 @@ func (g *Guide) Variants(stop int) []Variant {
 		}
 	}
 	switch question := g.question(stop); {
+	case g.stops[stop].Turns != nil: // it has its own screen
 	case g.stops[stop].Task:
 		task := plain
 		task.Lead = taskRulesLead

@@ -14,6 +14,10 @@ type (
 	Practice struct{}
 	// FreePlay starts the run of a first start.
 	FreePlay struct{}
+	// OpenPaper opens the Raft paper.
+	OpenPaper struct{}
+	// OpenExercises opens the description of the exercises.
+	OpenExercises struct{}
 	// ChooseFile asks for a scenario file.
 	ChooseFile struct{}
 )

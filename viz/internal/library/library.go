@@ -13,12 +13,14 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
 )
 
 // Library has the scenarios that the user can open by name.
 type Library struct {
 	All     []scenarios.Scenario
 	Lessons []scenarios.Scenario // those of All that form the course, in order, without the introduction
+	Puzzles []scenarios.Scenario // the built-in ones, in order
 	Custom  bool                 // they come from a lecturer's folder
 
 	intro    *scenarios.Scenario // the introduction; nil in a custom library
@@ -32,6 +34,8 @@ type Library struct {
 // Topic is a group of scenarios in the library.
 type Topic struct {
 	Title     string
+	About     string      // a few words after the title
+	Link      widget.Item // after these, if it has a label
 	Scenarios []scenarios.Scenario
 	Answers   []scenarios.Match // only in the results of a search
 }
@@ -47,6 +51,8 @@ func New(all []scenarios.Scenario, course string) Library {
 		switch sc := &l.All[i]; {
 		case !l.Custom && sc.Name == scenarios.Intro:
 			l.intro = sc
+		case !l.Custom && sc.Topic() == scenarios.Puzzles:
+			l.Puzzles = append(l.Puzzles, *sc)
 		case sc.Lesson():
 			l.Lessons = append(l.Lessons, *sc)
 		}
@@ -78,7 +84,7 @@ func (l *Library) LessonNumber(name string) int {
 func (l *Library) ComputePictures(code cluster.Code) bool { return l.pictures.work(code) }
 
 // Search returns the scenarios that match a query. Without one, neighbours with the same topic form
-// a group, and the built-in lessons come first.
+// a group, and the built-in introduction, puzzles and lessons come first.
 func (l *Library) Search(query string) []Topic {
 	query = strings.TrimSpace(query)
 	if l.topics != nil && query == l.query {
@@ -91,10 +97,14 @@ func (l *Library) Search(query string) []Topic {
 		return l.topics
 	}
 	if !l.Custom {
-		l.topics = []Topic{{Title: "The course", Scenarios: append([]scenarios.Scenario{*l.intro}, l.Lessons...)}}
+		l.topics = []Topic{
+			{Title: "Start here", Scenarios: []scenarios.Scenario{*l.intro}},
+			{Title: scenarios.Puzzles, About: "Each puzzle lacks one rule.", Scenarios: l.Puzzles},
+			{Title: "The course", About: "It goes with", Link: widget.Item{Label: "the Raft paper", Intent: OpenPaper{}}, Scenarios: l.Lessons},
+		}
 	}
 	for _, sc := range l.All {
-		if sc.Lesson() && !l.Custom {
+		if !l.Custom && (sc.Lesson() || sc.Topic() == scenarios.Puzzles) {
 			continue
 		}
 		if title := cmp.Or(sc.Topic(), "Scenarios"); len(l.topics) == 0 || !strings.EqualFold(l.topics[len(l.topics)-1].Title, title) {

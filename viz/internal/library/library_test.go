@@ -29,8 +29,8 @@ func TestThePageContinuesAtTheSavedStep(t *testing.T) {
 	l, store := New(nil, ""), widgettest.Store{}
 	stops := make([]lecture.Stop, 3)
 	first, second := l.LoadProgress(store), l.LoadProgress(store) // two windows
-	l.SaveProgress(store, &first, l.Lessons[0].Name, stops, 2, false)
-	l.SaveProgress(store, &second, l.Lessons[1].Name, stops, 2, true)
+	l.SaveProgress(store, &first, l.Lessons[0].Name, stops, 2, false, 0)
+	l.SaveProgress(store, &second, l.Lessons[1].Name, stops, 2, true, 0)
 	s := show(t, &l, store)
 	if got := s.Node("library/continue").Label; got != "Continue lesson 2 at step 3" {
 		t.Errorf("the button says %q", got)

@@ -20,8 +20,7 @@ type Progress struct {
 // merge adds the bookmarks that another window or tab may have stored. A lesson stays done.
 func (p *Progress) merge(stored Progress) {
 	for name, b := range stored.Lessons {
-		b.Done = b.Done || p.Lessons[name].Done
-		p.Lessons[name] = b
+		p.Lessons[name] = b.keeping(p.Lessons[name])
 	}
 }
 
@@ -32,6 +31,17 @@ type Bookmark struct {
 	// Text is the checksum of the step's text. It finds the step after the lesson was edited.
 	Text uint32 `json:"text"`
 	Done bool   `json:"done,omitempty"`
+	// Moves is the fewest moves with which the user has solved its task in turns, or 0.
+	Moves int `json:"moves,omitempty"`
+}
+
+// keeping returns b with the achievements of an earlier bookmark.
+func (b Bookmark) keeping(earlier Bookmark) Bookmark {
+	b.Done = b.Done || earlier.Done
+	if earlier.Moves > 0 && (b.Moves == 0 || earlier.Moves < b.Moves) {
+		b.Moves = earlier.Moves
+	}
+	return b
 }
 
 // Resume returns the stop at which a lesson continues. A reworded stop keeps its place. A lesson
@@ -95,19 +105,24 @@ func (l *Library) LoadProgress(store widget.Store) Progress {
 }
 
 // SaveProgress records in p and in the store that the user is at a stop of a lesson. The lesson is
-// done at its last stop, unless that is an open task. It then stays done.
-func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, stops []lecture.Stop, stop int, taskOpen bool) {
+// done at its last stop, unless that is an open task. It then stays done. moves is the length of the
+// attempt at a task in turns, or 0.
+func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, stops []lecture.Stop, stop int, taskOpen bool, moves int) {
 	finished := stop+1 == len(stops) && !taskOpen
-	b := Bookmark{Step: stop + 1, Steps: len(stops), Text: checksum(stops[stop].Text), Done: finished || p.Lessons[lesson].Done}
+	b := Bookmark{Step: stop + 1, Steps: len(stops), Text: checksum(stops[stop].Text), Done: finished}
+	if finished {
+		b.Moves = moves
+	}
+	b = b.keeping(p.Lessons[lesson])
 	last := lesson
-	if l.intro != nil && lesson == l.intro.Name { // a look at it keeps the user's place in the course
+	if l.LessonNumber(lesson) == 0 { // the introduction or a puzzle keeps the user's place in the course
 		last = p.Last
 	}
 	if p.Last == last && p.Lessons[lesson] == b {
 		return
 	}
 	p.merge(l.LoadProgress(store))
-	b.Done = b.Done || p.Lessons[lesson].Done
+	b = b.keeping(p.Lessons[lesson])
 	p.Last = last
 	p.Lessons[lesson] = b
 	text, _ := json.Marshal(p) // it has only strings, numbers and booleans

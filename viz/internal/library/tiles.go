@@ -25,7 +25,7 @@ func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 	const maxSummaryHeight = 72
 	columns := max(int((width+tileGap)/(minTileWidth+tileGap)), 1)
 	w := (width+tileGap)/float32(columns) - tileGap
-	rows := []widget.Row{p.headingRow(strconv.Itoa(number), t.Title)}
+	rows := []widget.Row{p.topicHeading(number, t)}
 	if len(t.Scenarios) == 0 && len(t.Answers) == 0 {
 		return append(rows, p.noMatchRow(width))
 	}
@@ -42,6 +42,24 @@ func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 		}})
 	}
 	return rows
+}
+
+// topicHeading returns the heading of a topic, with its remark and its link.
+func (p *page) topicHeading(number int, t *Topic) widget.Row {
+	c, id := p.c, strconv.Itoa(number)
+	title := p.headingRow(id, t.Title)
+	if t.About == "" {
+		return title
+	}
+	return widget.Row{Height: title.Height + 4, Draw: func(r draw.Rect) {
+		title.Draw(r)
+		at := draw.Point{X: r.X + c.Width(draw.SansBold, 15, t.Title) + tileGap, Y: r.Y + 25}
+		about := c.Label(at, "library/about/"+id, t.About, draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim, false)
+		if t.Link.Label != "" {
+			link := c.Link("library/link/"+id, t.Link)
+			c.Button(draw.Rect{X: about.X + about.W - widget.Gap, Y: at.Y - c.ControlHeight()/2, W: c.ButtonWidth(link), H: c.ControlHeight()}, link)
+		}
+	}}
 }
 
 // headingRow returns the heading of a part of the library.
@@ -71,6 +89,13 @@ func (p *page) drawTile(r draw.Rect, sc *scenarios.Scenario) {
 			b.Label = strconv.Itoa(n) + ". " + b.Label
 		}
 		b.Value = cmp.Or(state, b.Value)
+	}
+	if n := p.library.PuzzleNumber(sc.Name); n > 0 {
+		b.Label = strconv.Itoa(n) + ". " + b.Label
+	}
+	if mark.Moves > 0 && !sc.Lesson() {
+		state = "solved in " + strconv.Itoa(mark.Moves)
+		b.Value = state
 	}
 	c.Button(r, b)
 	picture := widget.CutTop(&r, pictureHeight).Inset(2)

@@ -54,7 +54,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	p.glide.KeepClientRoom = in.Clients
 	f.Options.Glide = &p.glide
 	f.Options.Hint = p.hint(in)
-	f.Options.Live = f.View.Playback == nil && !f.Options.Asking && !f.Options.Hidden.Has(script.PartTools|script.PartRoles)
+	f.Options.Live = f.View.Playback == nil && !f.Options.Asking && !f.Options.InTurns && !f.Options.Hidden.Has(script.PartTools|script.PartRoles)
 	f.Options.Labels = in.Labels
 	f.Options.Fade = in.Fade
 	for i := range f.View.Servers {

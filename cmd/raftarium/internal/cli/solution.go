@@ -96,14 +96,9 @@ func judgeSolution(code cluster.Code, task *lecture.Task) (solutionJSON, error) 
 }
 
 func playSolution(code cluster.Code, task *lecture.Task, real bool) (result solutionJSON, err error) {
-	s, err := task.Start(code, true)
+	s, err := task.Start(code, cluster.Options{Trace: -1, Narrate: true}, real)
 	if err != nil {
 		return result, err
-	}
-	for _, a := range task.ReplayActions(task.Solution, real) {
-		if _, err := s.Act(a); err != nil {
-			return result, err
-		}
 	}
 
 	var played []*lecture.Move

@@ -1,0 +1,73 @@
+package shell
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"raftarium/docs/scenarios"
+	"raftarium/viz/internal/turns"
+	"raftarium/viz/internal/widget"
+	"raftarium/web/link"
+)
+
+// isBuiltIn reports whether the open run is a file of our own library.
+func (m *model) isBuiltIn() bool { return m.origin.listed && !m.library.Custom }
+
+// puzzleNumber returns the number of the open run among the built-in puzzles, or 0.
+func (m *model) puzzleNumber() int {
+	if !m.origin.listed {
+		return 0
+	}
+	return m.library.PuzzleNumber(m.origin.file.Name)
+}
+
+// title returns the name of the run for the top bar.
+func (m *model) title() string {
+	if n := m.puzzleNumber(); n > 0 {
+		return "Puzzle " + strconv.Itoa(n) + ": " + m.name
+	}
+	return m.name
+}
+
+// addPuzzleLinks adds the source, the lesson and the address of a finished puzzle.
+func (m *model) addPuzzleLinks(in *turns.In) {
+	var sections []string
+	for _, rule := range m.rules {
+		if slices.Contains(in.Task.Rules, rule.Name) && rule.Section != "" {
+			sections = append(sections, rule.Section)
+		}
+	}
+	if sections != nil {
+		in.Source = "Source: " + strings.Join(sections, ", ")
+	}
+	if m.embedded {
+		return
+	}
+
+	name, _ := scenarios.LessonFor(in.Task.Rules[0])
+	if n := m.library.LessonNumber(name); n > 0 && !m.library.Custom {
+		in.Lesson = widget.Item{Label: "More in lesson " + strconv.Itoa(n), Intent: openListed{Scenario: &m.library.Lessons[n-1]}}
+	}
+	if host, ok := m.host.(Linker); ok {
+		in.Share = widget.Item{Label: "Share this puzzle", Intent: sharePuzzle{host}}
+	}
+}
+
+// sharePuzzle copies the address of the open puzzle, without the attempt.
+type sharePuzzle struct{ host Linker }
+
+func (i sharePuzzle) apply(m *model) {
+	l := link.Start{Open: m.origin.file.Name}
+	if !m.origin.listed {
+		text, err := written(m.guide.WithoutAttempts())
+		if err != nil {
+			m.say("The puzzle cannot be written: "+err.Error(), true)
+			return
+		}
+		l = link.Start{Name: m.name, Scenario: m.sourceFile().Annotate(text, false)}
+	}
+	m.copyAddress(i.host, i.host.Address(l), "Copied the link to this puzzle, without your moves.")
+}
+
+func (s *Shell) drawPuzzleRules() { s.library.DrawPuzzleRules(s.surface(), &s.dialogFrame, &s.course) }

@@ -1,0 +1,101 @@
+package shell
+
+import (
+	"errors"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/turns"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+)
+
+// This file connects a task in turns with its panel.
+
+// inTurns reports whether the playhead is in a task in turns, where only its moves change the run.
+func (m *model) inTurns() bool { return m.guide.Turns() != nil }
+
+var errOnlyMoves = errors.New("this task has its own moves: press one of their buttons, or leave the lesson")
+
+// onGuide is an intent that calls a method of the open run's guide.
+type onGuide func(*guide.Guide)
+
+func (call onGuide) apply(m *model) { call(m.guide) }
+
+// turnsIn returns the input of the panel.
+func (s *Shell) turnsIn() *turns.In {
+	stop := s.guide.Current()
+	in := &turns.In{
+		Attempt: s.guide.Turns(), Text: s.guide.Stops()[stop].Text, Effects: s.guide.Effects(), Servers: len(s.view.Servers),
+		HintDue: s.guide.HintDue(), Shortest: s.isBuiltIn(), Onward: s.onward(), First: stop == 0,
+		Narrow: narrow(s.size), LogsFirst: s.logsFirst(), Scale: stageScale(s.size, false),
+	}
+	in.Hints, in.FreshHint = s.guide.Hints()
+	if s.toast.speaks() {
+		in.Toast = s.toast.Text
+	}
+	if in.Task.IsPuzzle() && in.Over() {
+		s.addPuzzleLinks(in)
+	}
+	switch {
+	case s.embedded:
+	case s.presenting:
+		in.Scale = max(in.Scale, stageScale(s.size, true)*0.8) // the moves need room too
+		in.Exit = widget.Item{Label: "End the presentation", Intent: present{}}
+	case !in.Task.IsPuzzle():
+		in.Exit = widget.Item{Label: "Leave", Intent: leaveStops{}}
+	}
+	return in
+}
+
+// drawTurns draws the window for a task in turns.
+func (s *Shell) drawTurns(f frame) {
+	in, a, r := s.turnsIn(), &s.areas, s.areas.whole
+	in.Grid = f.ButtonGrid()
+	if !s.presenting {
+		a.top = widget.CutTop(&r, topHeight)
+	}
+	parts := s.turns.Divide(s.surface(), r, in)
+	a.headline = parts.Heading
+	a.stage = parts.Stage
+	a.logs = parts.Logs
+	a.bar = parts.Bar
+
+	in.DrawHeading(s.surface(), a.headline)
+	f.Options.Type = in.Scale
+	f.Options.InTurns = true
+	f.Options.ButtonRoom = parts.ButtonRoom
+	f.Options.Causes = in.Damage(s.view)
+	f.Options.Selected = scene.Thing{}
+	s.drawStage(f, a.stage)
+	s.drawLogs(f, a.logs)
+	f.Options.Type = 0
+	s.place(&s.turns, parts.List)
+	s.turns.Draw(s.surface(), &parts, s.stage.Geometry(), in)
+	if !s.presenting {
+		s.drawTop(f)
+	}
+	s.drawLines()
+	s.ctx.Ring()
+	s.keepFocusInTurns(in)
+}
+
+// keepFocusInTurns gives the focus to the next control when its own has disappeared with a move.
+func (s *Shell) keepFocusInTurns(in *turns.In) {
+	if s.modal() {
+		return
+	}
+	s.lostFocus = s.lostFocus || s.focus != "" && s.tree.Find(s.focus) == nil
+	if s.lostFocus && !in.Running() {
+		s.lostFocus = false
+		s.focus = in.NextFocus()
+		s.dirty = true
+	}
+}
+
+// finishesTurn reports whether a click at a point finishes the turn that is playing.
+func (s *Shell) finishesTurn(at draw.Point) bool {
+	attempt := s.guide.Turns()
+	inBars := s.areas.top.Contains(at) || s.areas.bar.Contains(at)
+	return attempt != nil && attempt.Running() && !s.modal() && !inBars
+}

@@ -1,0 +1,107 @@
+package library
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"raftarium/docs/scenarios"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// PuzzleNumber returns the position of a built-in puzzle, from 1. It is 0 for another name.
+func (l *Library) PuzzleNumber(name string) int {
+	return 1 + slices.IndexFunc(l.Puzzles, func(s scenarios.Scenario) bool { return s.Name == name })
+}
+
+// solvedText returns a text such as "3 of 12 solved".
+func (l *Library) solvedText(p *Progress) string {
+	solved := 0
+	for i := range l.Puzzles {
+		if p.Lessons[l.Puzzles[i].Name].Done {
+			solved++
+		}
+	}
+	return fmt.Sprintf("%d of %d solved", solved, len(l.Puzzles))
+}
+
+// dotPitch is the distance of the dots of two puzzles, in points.
+const dotPitch = 22
+
+// DotsWidth returns the width that DrawDots needs.
+func (l *Library) DotsWidth() float32 { return dotPitch * float32(len(l.Puzzles)) }
+
+// DrawDots draws a dot for each puzzle. Those of solved puzzles are filled, and the open one has a ring.
+func (l *Library) DrawDots(c widget.Surface, r draw.Rect, p *Progress, open string) {
+	c.Add(ui.Node{ID: "puzzles/progress", Role: ui.RoleText, Label: "Puzzles: " + l.solvedText(p), Rect: r})
+	for i := range l.Puzzles {
+		name, at := l.Puzzles[i].Name, widget.CutLeft(&r, dotPitch).Center()
+		drawDot(c, at, p.Lessons[name].Done)
+		if name == open {
+			c.List.Circle(at, 9, 0, c.Theme.Accent, 2)
+		}
+	}
+}
+
+func drawDot(c widget.Surface, at draw.Point, solved bool) {
+	if solved {
+		c.List.Circle(at, 6, c.Theme.OK, 0, 0)
+	} else {
+		c.List.Circle(at, 5.5, 0, c.Theme.Dim, 1.25)
+	}
+}
+
+// DrawPuzzleRules draws the dialog after the last puzzle: each rule, with the damage that it prevents.
+func (l *Library) DrawPuzzleRules(c widget.Surface, d *widget.Dialog, p *Progress) {
+	const padding, widest = 46, 1060
+	width := min(widest, d.Window.W-16)
+	var rows []widget.Row
+	for i := range l.Puzzles {
+		rows = append(rows, ruleRow(c, i+1, &l.Puzzles[i], p, width-padding))
+	}
+	heights, total := widget.Heights(rows)
+	title := "The rules of Raft: " + l.solvedText(p)
+	r := c.Dialog(d.Window, "dialog", title, width, min(total+c.ControlHeight()+110, d.Window.H-16))
+
+	foot := widget.CutBottom(&r, c.ControlHeight())
+	widget.CutBottom(&r, 10)
+	d.List(c, r, "puzzles/rules", "Rules", heights, func(i int, r draw.Rect) { rows[i].Draw(r) })
+	for _, b := range []ui.Button{
+		{ID: c.On("puzzles/course", Continue{&l.Lessons[0]}), Label: "Take the course", Kind: ui.Primary},
+		{ID: c.On("puzzles/exercises", OpenExercises{}), Label: "Write your own Raft"},
+	} {
+		c.Button(widget.CutLeft(&foot, c.ButtonWidth(b)), b)
+		widget.CutLeft(&foot, widget.Gap)
+	}
+}
+
+// ruleRow returns the rule of a puzzle beside its damage, or above it in a narrow row.
+func ruleRow(c widget.Surface, number int, puzzle *scenarios.Scenario, p *Progress, width float32) widget.Row {
+	const size, spacing, leastColumn = 14, 14, 400
+	rule, damage := strconv.Itoa(number)+". "+puzzle.Teaches(), "Without it: "+puzzle.Summary()
+	width -= dotPitch
+	beside := width >= 2*leastColumn
+	if beside {
+		width /= 2
+	}
+	ruleHeight, damageHeight := c.ParagraphHeight(width, rule, draw.SansBold, size), c.ParagraphHeight(width, damage, draw.Sans, size)
+	height := ruleHeight + damageHeight
+	if beside {
+		height = max(ruleHeight, damageHeight)
+	}
+
+	return widget.Row{Height: height + spacing, Draw: func(r draw.Rect) {
+		c.Add(ui.Node{ID: "puzzles/rule/" + strconv.Itoa(number), Role: ui.RoleText, Label: rule, Value: damage, Rect: r})
+		drawDot(c, draw.Point{X: widget.CutLeft(&r, dotPitch).X + 7, Y: r.Y + size*0.7}, p.Lessons[puzzle.Name].Done)
+		r.W = width
+		c.Paragraph(r, rule, draw.SansBold, size, c.Theme.Text)
+		if beside {
+			r.X += width + widget.Gap
+		} else {
+			r.Y += ruleHeight
+		}
+		c.Paragraph(r, damage, draw.Sans, size, c.Theme.Dim)
+	}}
+}

@@ -1,0 +1,70 @@
+package turns
+
+import (
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/scene"
+)
+
+// Damage returns the servers, clients and cells that show the damage of a won puzzle.
+func (in *In) Damage(v *cluster.View) (things []scene.Thing) {
+	if !in.BrokeRaft() {
+		return nil
+	}
+	for _, f := range in.Goal.Facts {
+		if f.Kind == script.FactGot && !f.Not {
+			things = append(things, scene.ThingClient(f.Client))
+		}
+	}
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		if sharesLeadership(v, s) {
+			things = append(things, scene.ThingServer(s.ID))
+		}
+		for _, e := range s.Raft.Log {
+			if repeatsWrite(v, e) || appliedDiffers(v, s, e) || replacesPromise(v, s, e) {
+				things = append(things, scene.ThingCell(s.ID, e.Index))
+			}
+		}
+	}
+	return things
+}
+
+// sharesLeadership reports whether a server and another one lead the same term.
+func sharesLeadership(v *cluster.View, s *cluster.ServerView) bool {
+	leads := func(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
+	return leads(s) && slices.ContainsFunc(v.Servers, func(other cluster.ServerView) bool {
+		return other.ID != s.ID && leads(&other) && other.Raft.Term == s.Raft.Term
+	})
+}
+
+// repeatsWrite reports whether an entry is a retry that took effect again.
+func repeatsWrite(v *cluster.View, e raft.Entry) bool {
+	return slices.ContainsFunc(v.Service.Executions, func(x *cluster.Execution) bool {
+		return x.Index == e.Index && x.Term == e.Term && x.First != 0 && !x.Skipped
+	})
+}
+
+// appliedDiffers reports whether a server has applied an entry, and another server a different one there.
+func appliedDiffers(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
+	return e.Index <= s.Raft.Applied && slices.ContainsFunc(v.Servers, func(other cluster.ServerView) bool {
+		theirs := other.Raft.Entry(e.Index)
+		return theirs != nil && e.Index <= other.Raft.Applied && theirs.Term != e.Term
+	})
+}
+
+// replacesPromise reports whether an entry has the place of a committed one, or of a write that a client
+// believes to be done.
+func replacesPromise(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
+	committedOther := func(x *cluster.Execution) bool { return x.Index == e.Index && x.Term != e.Term }
+	wasConfirmed := func(old raft.Entry) bool {
+		command, err := kv.DecodeCommand(old.Data)
+		c := v.Client(command.Client)
+		return old.Index == e.Index && err == nil && c != nil && c.Completed > 0 && c.Last.Seq == command.Seq
+	}
+	return slices.ContainsFunc(v.Service.Executions, committedOther) || slices.ContainsFunc(s.Overwritten, wasConfirmed)
+}

@@ -1,0 +1,134 @@
+package turns
+
+import (
+	"fmt"
+	"strings"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// heading is the goal with the flaw, or the result with its explanation.
+type heading struct {
+	title, text string
+	good        bool // the title reports a success
+	warns       bool // the text is the flaw
+}
+
+func (in *In) heading() heading {
+	switch {
+	case in.Real && in.Running():
+		return heading{title: "The same moves on real Raft", text: "The missing rule is back."}
+	case in.Real && in.Goal != nil:
+		return heading{title: "These moves reach the goal on real Raft too.", text: "So they do not depend on the flaw."}
+	case in.Real:
+		return heading{title: "Real Raft holds.", text: in.ruleText(), good: true}
+	case in.Goal != nil:
+		return heading{title: in.praise(), text: script.Caption(in.Goal.Text), good: in.Replay == nil}
+	case in.Task.IsPuzzle():
+		return heading{title: in.Text, text: "The flaw: " + script.Caption(in.Task.Flaw.Text), warns: true}
+	}
+	return heading{title: in.Text, text: "Choose a move. The cluster then runs for a moment, and waits for you."}
+}
+
+func (in *In) ruleText() string {
+	text := script.Caption(in.Task.Flaw.Rule)
+	if in.Source != "" {
+		text += " (" + in.Source + ")"
+	}
+	return text
+}
+
+// praise compares the number of moves with that of the solution.
+func (in *In) praise() string {
+	moves, known := plain.Plural(len(in.Moves), "move", "moves"), len(in.Task.Solution)
+	success := "Solved in "
+	if in.Task.IsPuzzle() {
+		success = "You broke it in "
+	}
+	switch {
+	case in.Replay != nil:
+		return "That is a solution in " + moves + ". Now try it yourself."
+	case len(in.Moves) > known:
+		return fmt.Sprintf("%s%s. It can be done in %d.", success, moves, known)
+	case in.Shortest:
+		return success + moves + ", the fewest possible."
+	}
+	return success + moves + "."
+}
+
+// headingType returns the font sizes of a heading, before the scale. A long title is smaller.
+func (in *In) headingType(c widget.Surface, h heading, width float32) (title, text float32) {
+	switch {
+	case in.Narrow:
+		return 15, ui.SizeBody
+	case c.Width(draw.SansBold, 22, h.title) > width:
+		return 17, 15
+	}
+	return 22, 15
+}
+
+// headingHeight returns the height of the heading in a window of a width. A wide one always has room for
+// two lines of text, so that the result does not move the servers.
+func (in *In) headingHeight(c widget.Surface, width float32) float32 {
+	h := in.heading()
+	width -= 2 * in.margin()
+	title, text := in.headingType(c, h, width)
+	height := c.ParagraphHeight(width, h.title, draw.SansBold, title) + c.ParagraphHeight(width, h.text, draw.Sans, text) + c.Size(10)
+	if in.Narrow {
+		return height
+	}
+	return max(height, c.Size(82))
+}
+
+// DrawHeading draws the goal or the result.
+func (in *In) DrawHeading(c widget.Surface, r draw.Rect) {
+	defer in.scaled(c)()
+	defer c.Unclip(c.Clip(r))
+	h := in.heading()
+	titleColor, textColor := c.Theme.Text, c.Theme.Text
+	if h.good {
+		titleColor = c.Theme.OK
+		c.List.Rect(r, 0, c.Theme.OK.Fade(0.08))
+	}
+	if h.warns {
+		textColor = c.Theme.Warning
+	}
+	if in.Toast != "" {
+		h.text = in.Toast
+		textColor = c.Theme.Accent
+	}
+
+	r = widget.MiddleRow(r, r.H, in.margin())
+	title, text := in.headingType(c, h, r.W)
+	titleHeight := c.ParagraphHeight(r.W, h.title, draw.SansBold, title)
+	widget.CutTop(&r, (r.H-titleHeight-c.ParagraphHeight(r.W, h.text, draw.Sans, text))/2)
+	c.Paragraph(r, h.title, draw.SansBold, title, titleColor)
+	c.Add(ui.Node{ID: "task/title", Role: ui.RoleHeading, Label: h.title, Rect: widget.CutTop(&r, titleHeight)})
+	c.Paragraph(r, h.text, draw.Sans, text, textColor)
+	c.Add(ui.Node{ID: "task/text", Role: ui.RoleText, Label: h.text, Rect: r})
+}
+
+// Status returns the sentences that a screen reader announces now.
+func (in *In) Status() string {
+	h := in.heading()
+	switch {
+	case in.Toast != "":
+		return in.Toast
+	case in.FreshHint && !in.Over():
+		return "Hint: " + in.Hints[len(in.Hints)-1]
+	case len(in.Moves) == 0:
+		return h.title + " " + h.text
+	case in.InTurn:
+		return ""
+	}
+	last := len(in.Moves) - 1
+	parts := []string{fmt.Sprintf("Move %d: %s.", last+1, in.Moves[last].Name), in.Effects[last], in.DeadEnd}
+	if in.Over() {
+		parts = append(parts, h.title, h.text)
+	}
+	return strings.Join(strings.Fields(strings.Join(parts, " ")), " ")
+}

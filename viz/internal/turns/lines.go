@@ -1,0 +1,44 @@
+package turns
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// pitch returns the distance of two lines of buttons.
+func pitch(c widget.Surface) float32 { return c.ControlHeight() + 4 }
+
+func lineWidth(c widget.Surface, line []ui.Button) float32 {
+	width := widget.Gap * float32(len(line)-1)
+	for _, b := range line {
+		width += buttonWidth(c, b)
+	}
+	return width
+}
+
+func buttonWidth(c widget.Surface, b ui.Button) float32 {
+	return max(c.ButtonWidth(b)+1, ui.TouchLeast)
+}
+
+// wrap divides buttons into lines of a width. Each line has at least one.
+func wrap(c widget.Surface, list []ui.Button, width float32) (lines [][]ui.Button) {
+	for len(list) > 0 {
+		n := 1
+		for n < len(list) && lineWidth(c, list[:n+1]) <= width {
+			n++
+		}
+		lines = append(lines, list[:n])
+		list = list[n:]
+	}
+	return lines
+}
+
+// drawLine cuts buttons from the left of a row. They shrink if the row is too short.
+func drawLine(c widget.Surface, row *draw.Rect, line []ui.Button) {
+	share := min(row.W/lineWidth(c, line), 1)
+	for _, b := range line {
+		c.Button(widget.CutLeft(row, buttonWidth(c, b)*share), b)
+		widget.CutLeft(row, widget.Gap*share)
+	}
+}
