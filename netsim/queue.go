@@ -170,6 +170,20 @@ func (q *queue) pop() {
 	q.first[q.from] = lastRef
 }
 
+// takeUntil removes the items that are due by t, and returns the live ones in order.
+func (q *queue) takeUntil(t Time) []item {
+	var items []item
+	for r := q.least(); r.at <= t && *r != lastRef; r = q.least() {
+		i := r.place()
+		if q.slab[i].live {
+			items = append(items, q.slab[i])
+		}
+		q.pop()
+		q.release(i)
+	}
+	return items
+}
+
 // popHeap removes the first reference of the heap.
 func (q *queue) popHeap() {
 	h := q.heap

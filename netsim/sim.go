@@ -273,15 +273,31 @@ func (s *Sim) Pause(n NodeID) { s.nodes[n].paused = true }
 func (s *Sim) Paused(n NodeID) bool { return s.nodes[n].paused }
 
 // Resume ends a pause. The events that waited happen now, in the order in which they
-// became due.
+// became due, and before the node's other messages and timers of this instant. Otherwise a
+// read could overtake the timer that has ended a lease.
 func (s *Sim) Resume(n NodeID) {
 	nd := &s.nodes[n]
+	if len(nd.held) > 0 {
+		s.holdDue(n)
+	}
 	nd.paused = false
 	for _, it := range nd.held {
 		it.at = s.now
 		s.queue.push(it)
 	}
 	nd.held = nil
+}
+
+// holdDue moves the due messages and timers of a paused node from the queue to the end of
+// its held items. All other items keep their order.
+func (s *Sim) holdDue(n NodeID) {
+	for _, it := range s.queue.takeUntil(s.now) {
+		if it.node == n && s.waits(&it) {
+			s.nodes[n].held = append(s.nodes[n].held, it)
+		} else {
+			s.queue.push(it)
+		}
+	}
 }
 
 // Next executes the next event, if it is due by limit, and advances the time to it. It
