@@ -27,7 +27,7 @@ var (
 		Summary: "After a refusal by a follower, a client asks the leader that the follower names.",
 	})
 	giveUpExpired = table.Add(raft.Rule{
-		Name: "give-up-expired", Kind: raft.Safety, Site: "kv/client/client.go:expired",
+		Name: "give-up-expired", Kind: raft.Safety, Site: "kv/client/register.go:expired",
 		Defends: "exactly once", Section: "dissertation §6.3", Needs: raft.NeedsSessions,
 		Summary: "A client reports that the effect of an operation with an expired session is unknown, and never retries it in a new session.",
 	})

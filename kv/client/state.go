@@ -9,38 +9,49 @@ import (
 	"raftarium/raft"
 )
 
+// start resets the machine.
+func (c *machine) start(ev *kv.ClientStart) {
+	*c = machine{
+		id:      ev.ID,
+		timing:  ev.Timing,
+		rules:   table.Without(ev.Without),
+		servers: newServerList(ev.Servers, ev.ID),
+		calls:   newWindow(ev.Window),
+		session: session{required: ev.Sessions, nonce: ev.Nonce},
+	}
+}
+
 // Clone returns a machine with the same state and behavior. See [kv.Client].
 func (c *machine) Clone() kv.Client {
 	d := *c
-	d.otherCalls = slices.Clone(c.otherCalls)
+	d.calls = slices.Clone(c.calls)
 	return &d
 }
 
-// AppendState appends a canonical encoding of the state: the fields in their order,
-// numbers as varints, lists and strings after their length.
+// AppendState appends a canonical encoding of the state: numbers as varints,
+// lists and strings after their length.
 func (c *machine) AppendState(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(c.id))
-	b = appendIDs(b, c.servers)
+	b = appendIDs(b, c.servers.ids)
 	b = binary.AppendVarint(b, int64(c.timing.Timeout))
 	b = binary.AppendVarint(b, int64(c.timing.Backoff))
-	b = append(c.rules.AppendState(b), boolByte(c.needsSession))
+	b = append(c.rules.AppendState(b), boolByte(c.session.required))
 	b = binary.AppendUvarint(b, c.seq)
-	b = binary.AppendUvarint(b, uint64(c.leaderPos))
-	b = c.firstCall.appendState(b)
-	b = binary.AppendUvarint(b, uint64(len(c.otherCalls)))
-	for i := range c.otherCalls {
-		b = c.otherCalls[i].appendState(b)
+	b = binary.AppendUvarint(b, uint64(c.servers.leaderPos))
+	b = binary.AppendUvarint(b, uint64(len(c.calls)))
+	for i := range c.calls {
+		b = c.calls[i].appendState(b)
 	}
-	if c.needsSession {
-		b = appendString(b, c.nonce)
-		b = binary.AppendUvarint(b, uint64(c.session))
-		b = c.registration.appendState(b)
+	if c.session.required {
+		b = appendString(b, c.session.nonce)
+		b = binary.AppendUvarint(b, uint64(c.session.id))
+		b = c.session.registration.appendState(b)
 	}
 	return b
 }
 
 func (k *call) appendState(b []byte) []byte {
-	b = append(b, boolByte(k.outstanding), boolByte(k.backingOff), boolByte(k.leaderBusy), byte(k.op.Kind))
+	b = append(b, boolByte(k.outstanding), boolByte(k.backoff.active), boolByte(k.backoff.leaderBusy), byte(k.op.Kind))
 	b = appendString(b, k.op.Key)
 	b = appendString(b, k.op.Value)
 	if k.op.Kind == kv.CompareAndSwap {
@@ -51,7 +62,7 @@ func (k *call) appendState(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(k.try))
 	b = binary.AppendUvarint(b, uint64(k.receiver))
 	b = binary.AppendUvarint(b, uint64(k.redirects))
-	b = binary.AppendUvarint(b, uint64(k.busyRefusals))
+	b = binary.AppendUvarint(b, uint64(k.backoff.busyRefusals))
 	return appendIDs(b, k.failedServers)
 }
 
@@ -78,17 +89,17 @@ func boolByte(v bool) byte {
 // Inspect overwrites *st. See [kv.Client].
 func (c *machine) Inspect(st *kv.ClientStatus) {
 	list := st.Outstanding[:0]
-	for key := range len(c.otherCalls) + 1 {
-		if k := c.callOfTimer(key); k.outstanding {
+	for i := range c.calls {
+		if k := &c.calls[i]; k.outstanding {
 			list = append(list, k.status())
 		}
 	}
 	slices.SortFunc(list, func(a, b kv.Outstanding) int { return cmp.Compare(a.Seq, b.Seq) })
-	*st = kv.ClientStatus{ID: c.id, Session: c.session, Window: len(c.otherCalls) + 1, Outstanding: list, CompareAndSwap: true}
-	if c.registration.outstanding {
-		st.Registration = c.registration.status()
+	*st = kv.ClientStatus{ID: c.id, Session: c.session.id, Window: len(c.calls), Outstanding: list, CompareAndSwap: true}
+	if c.session.registration.outstanding {
+		st.Registration = c.session.registration.status()
 	}
-	now := c.firstCall.status() // without an outstanding operation, the last one
+	now := c.calls[0].status() // without an outstanding operation, the last one
 	if len(list) > 0 {
 		now = list[0]
 	}
@@ -98,7 +109,7 @@ func (c *machine) Inspect(st *kv.ClientStatus) {
 
 func (k *call) status() kv.Outstanding {
 	st := kv.Outstanding{
-		Op: k.op, Seq: k.seq, Try: k.try, Server: k.receiver, Session: k.session, Resting: k.backingOff, Refused: k.leaderBusy,
+		Op: k.op, Seq: k.seq, Try: k.try, Server: k.receiver, Session: k.session, Resting: k.backoff.active, Refused: k.backoff.leaderBusy,
 	}
 	if k.outstanding && k.try == 0 {
 		st.Server = raft.None

@@ -35,75 +35,51 @@ type decodedCommand struct {
 	session    raft.Index
 	lowest     uint64
 	key, value []byte
-	old        []byte // of a CompareAndSwap; otherwise undefined
+	old        []byte // of a CompareAndSwap
 }
 
-// decode decodes b into c. It accepts the same input as kv.DecodeCommand, but does not
-// allocate. If it returns false, the content of c is undefined.
-func (c *decodedCommand) decode(b []byte) bool { return c.decodeShort(b) || c.decodeAny(b) }
-
-// decodeShort decodes the most common commands: a client below 128, a sequence number of at
-// most two bytes, and a short key and value. Each server decodes each command, so this
-// saves time. It may change c and return false.
-func (c *decodedCommand) decodeShort(b []byte) bool {
-	if len(b) < 6 || b[0]|b[2] >= 0x80 {
-		return false
-	}
-	seq, n := uint64(b[1]), 2
-	if seq >= 0x80 {
-		seq, n = seq&0x7f|uint64(b[2])<<7, 3
-		if b[2] == 0 {
-			return false
-		}
-	}
-	kind, key := kv.Kind(b[n]), n+2
-	value := key + int(b[n+1]) + 1
-	if value > len(b) || kind-kv.Get > kv.Expire-kv.Get || int(b[value-1]) != len(b)-value || len(b) >= 0x80 {
-		return false
-	}
-	c.client, c.seq, c.kind, c.session, c.lowest = kv.ClientID(b[0]), seq, kind, 0, 0
-	c.key, c.value = b[key:value-1:value-1], b[value:len(b):len(b)]
-	return true
-}
-
-// decodeAny decodes all commands.
-func (c *decodedCommand) decodeAny(b []byte) bool {
+// decodeCommand accepts the same input as kv.DecodeCommand, but copies nothing. If ok is
+// false, c is undefined.
+func decodeCommand(b []byte) (c decodedCommand, ok bool) {
 	client, b, ok := varint.Number(b)
 	if !ok || client > 1<<32-1 {
-		return false
+		return c, false
 	}
 	c.client = kv.ClientID(client)
-	if c.seq, b, ok = varint.Number(b); !ok || len(b) == 0 {
-		return false
+	c.seq, b, ok = varint.Number(b)
+	if !ok || len(b) == 0 {
+		return c, false
 	}
-	c.session, c.lowest = 0, 0
-	c.kind, b = kv.Kind(b[0]), b[1:]
+
+	c.kind = kv.Kind(b[0] &^ kv.InSession)
+	inSession := b[0]&kv.InSession != 0
+	b = b[1:]
 	if c.kind < kv.Get || c.kind > kv.CompareAndSwap {
-		if b, ok = c.decodeSession(b); !ok {
-			return false
-		}
+		return c, false
 	}
-	if c.key, b, ok = varint.Bytes(b); !ok {
-		return false
+	if inSession {
+		c.session, c.lowest, b, ok = decodeSession(b)
 	}
-	if c.value, b, ok = varint.Bytes(b); ok && c.kind == kv.CompareAndSwap {
+
+	if ok {
+		c.key, b, ok = varint.Bytes(b)
+	}
+	if ok {
+		c.value, b, ok = varint.Bytes(b)
+	}
+	if ok && c.kind == kv.CompareAndSwap {
 		c.old, b, ok = varint.Bytes(b)
 	}
-	return ok && len(b) == 0
+	return c, ok && len(b) == 0
 }
 
-// decodeSession reads the session and the lowest outstanding number, which follow the kind
-// of some commands.
-func (c *decodedCommand) decodeSession(b []byte) (rest []byte, ok bool) {
-	c.kind -= kv.InSession // turns an invalid kind into another invalid one
-	if c.kind < kv.Get || c.kind > kv.CompareAndSwap {
-		return b, false
-	}
-	session, b, ok := varint.Number(b)
+// decodeSession reads the session and the lowest outstanding number. A command omits them
+// if both are 0.
+func decodeSession(b []byte) (session raft.Index, lowest uint64, rest []byte, ok bool) {
+	id, b, ok := varint.Number(b)
 	if !ok {
-		return b, false
+		return 0, 0, b, false
 	}
-	c.session = raft.Index(session)
-	c.lowest, b, ok = varint.Number(b)
-	return b, ok && session|c.lowest != 0
+	lowest, rest, ok = varint.Number(b)
+	return raft.Index(id), lowest, rest, ok && (id != 0 || lowest != 0)
 }

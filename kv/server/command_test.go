@@ -6,7 +6,7 @@ import (
 	"raftarium/kv"
 )
 
-// FuzzDecodedCommand compares decodedCommand.decode with kv.DecodeCommand.
+// FuzzDecodedCommand compares decodeCommand with kv.DecodeCommand.
 func FuzzDecodedCommand(f *testing.F) {
 	for _, c := range []kv.Command{
 		{Client: 1, Seq: 1, Op: kv.Op{Kind: kv.Get, Key: "x"}},
@@ -24,8 +24,8 @@ func FuzzDecodedCommand(f *testing.F) {
 	f.Add([]byte("\x01\x01\x02\x01x\x01yz"))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		want, err := kv.DecodeCommand(b)
-		var c decodedCommand
-		if ok := c.decode(b); ok != (err == nil) {
+		c, ok := decodeCommand(b)
+		if ok != (err == nil) {
 			t.Fatalf("%x: decode says %v, DecodeCommand says %v", b, ok, err)
 		} else if !ok {
 			return

@@ -110,7 +110,7 @@ func (s *machine) serveRead(q *reader, out *kv.ServerEffects) {
 	if q.lease {
 		by = kv.ReadsByLease
 	}
-	out.Reply(kv.Reply{Client: q.client, Seq: q.seq, Value: s.store.get([]byte(q.key)), Index: s.applied, By: by})
+	out.Reply(kv.Reply{Client: q.client, Seq: q.seq, Value: s.store.Get([]byte(q.key)), Index: s.applied, By: by})
 }
 
 // appendState appends nothing if the mode is ReadsByLog and no Get waits.

@@ -27,23 +27,22 @@ func (s *machine) handleSessionRequest(req *kv.Request, out *kv.ServerEffects) (
 	return true
 }
 
-// handleSessionCommand opens, ends or uses the session of a committed command. It reports whether
-// that completes the command: it is a Register or an Expire, or its session has ended.
-func (s *machine) handleSessionCommand(c *decodedCommand, index raft.Index, res *result) (complete bool) {
-	var ended session
-	switch {
-	case s.sessions.limit == 0:
-		return c.kind == kv.Expire // without registered sessions, none can end
-	case c.kind == kv.Register:
-		res.session, ended = s.sessions.register(c.client, string(c.value), index)
-	case c.kind == kv.Expire:
-		ended = s.sessions.expire(c.session)
-	default:
-		res.expired = !s.sessions.markUsed(s.rules, byEntry, c.client, c.session, index)
-		return res.expired
+// isSessionCommand reports whether a command opens or ends a session.
+func (t *sessions) isSessionCommand(kind kv.Kind) bool {
+	return kind == kv.Expire || (kind == kv.Register && t.registered())
+}
+
+// executeSessionCommand executes a committed Register or Expire.
+func (s *machine) executeSessionCommand(c *decodedCommand, index raft.Index) result {
+	if !s.sessions.registered() {
+		return result{} // no session can end
 	}
-	res.ended, res.endedOf = raft.Index(ended.key), ended.client
-	return true
+	if c.kind == kv.Expire {
+		ended := s.sessions.expire(c.session)
+		return result{ended: raft.Index(ended.key), endedOf: ended.client}
+	}
+	id, ended := s.sessions.register(c.client, string(c.value), index)
+	return result{session: id, ended: raft.Index(ended.key), endedOf: ended.client}
 }
 
 // register returns the session for the registration at index: the existing one if the
@@ -51,7 +50,7 @@ func (s *machine) handleSessionCommand(c *decodedCommand, index raft.Index, res 
 // table has no room for it, register removes and returns the least recently used session.
 func (t *sessions) register(client kv.ClientID, nonce string, index raft.Index) (id raft.Index, ended session) {
 	for i := range t.list {
-		if s := &t.list[i]; s.client == client && s.nonce == nonce && (nonce != "" || s.seq == 0) {
+		if s := &t.list[i]; s.client == client && s.nonce == nonce && (nonce != "" || s.last.seq == 0) {
 			s.lastUsed = index
 			return raft.Index(s.key), ended
 		}

@@ -32,7 +32,7 @@ var (
 		Summary: "A Get is a log entry like any other operation, so that a leader that was deposed without its knowledge cannot return stale data.",
 	})
 	checkAppliedEntry = table.Add(raft.Rule{
-		Name: "check-applied-entry", Kind: raft.Safety, Site: "kv/server/waiters.go:isOwnEntry",
+		Name: "check-applied-entry", Kind: raft.Safety, Site: "kv/server/server.go:trustsIndexAlone",
 		Defends: "acknowledged means durable", Section: "§8; dissertation §6.3",
 		Summary: "A server confirms a request only if the entry applied at its index is the one proposed for it, and gives the request up when it loses its leadership.",
 	})

@@ -1,15 +1,22 @@
-// Package server implements the replicated key-value service on top of a consensus node.
+// Package server implements the replicated key-value service on top of a consensus node
+// (section 8; dissertation 6.3).
 //
 // server.go follows a request: the check for a duplicate, the proposal, the execution of the
 // committed entry, and the reply. session.go has the session table, which makes each write
-// take effect exactly once, and store.go has the keys and values.
+// take effect exactly once. The other files add to this:
+//
+//   - waiters.go: the lists of requests without a reply
+//   - read.go: Gets without a log entry
+//   - window.go: clients with several outstanding operations
+//   - register.go: sessions that clients register, and that can expire
+//   - snapshot.go, checkpoint.go: a start from a saved state instead of the whole log
 package server
 
 import (
 	"cmp"
-	"slices"
 
 	"raftarium/kv"
+	"raftarium/kv/server/internal/store"
 	"raftarium/raft"
 )
 
@@ -24,20 +31,21 @@ func New() kv.Server { return new(machine) }
 // machine is the service's part of a server.
 type machine struct {
 	id           raft.ID
-	rules        raft.RuleSet
-	rulesChanged bool // since the start
+	rules        raft.RuleSet // each is on, unless a user switches it off to see what breaks
+	rulesChanged bool         // since the start
 
-	// The state that results from the log:
+	// The state that results from the log. Followers have it too.
 	applied  raft.Index
-	store    store
+	store    store.Store
 	sessions sessions
 	logSize  logSize
 
-	// The requests without a reply. An operation is in at most one of the three lists.
-	proposed   []waiter // without an answer from the consensus node, by increasing handle
-	waiting    []waiter // with an entry in the log, by increasing index
+	// The requests without a reply. Only this server knows them, and a crash loses them. An
+	// operation is in at most one of the three lists.
+	proposed   waiters // without an answer from the consensus node, by increasing handle
+	waiting    waiters // with an entry in the log, by increasing index
 	reads      pendingReads
-	lastHandle raft.Handle
+	lastHandle raft.Handle // a handle connects a proposal with the node's answer
 
 	commands commandBuffer
 }
@@ -52,7 +60,9 @@ func (s *machine) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	case *kv.Answered:
 		s.answered(&ev.Answer, out)
 	case *kv.Applied:
-		s.apply(ev.Entries, out)
+		for i := range ev.Entries {
+			s.apply(&ev.Entries[i], out)
+		}
 		if len(s.reads.list) > 0 {
 			s.serveReads(out)
 		}
@@ -65,60 +75,47 @@ func (s *machine) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	case *kv.SetReads:
 		s.setReads(ev.Reads, out)
 	case *kv.SetRules:
-		rules := table.Without(ev.Without)
-		s.rulesChanged = s.rulesChanged || rules != s.rules
-		s.rules = rules
+		s.setRules(ev.Without)
 	}
 }
 
-// start resets the machine.
-func (s *machine) start(ev *kv.ServerStart) {
-	*s = machine{
-		id: ev.ID, rules: table.Without(ev.Without), logSize: logSize{limit: max(ev.LogLimit, 0)},
-		reads: pendingReads{mode: ev.Reads}, sessions: sessions{limit: max(ev.Sessions, 0)},
-	}
-}
+// Step 1: propose the operation, unless it is a duplicate.
 
-// request handles a client's request. It answers a duplicate from the session table, and
-// proposes any other operation, unless that is already in progress.
+// request handles a client's request. If the reply to a write was lost, the retry finds the
+// write in the session table, and gets the first result without a new log entry. Even a
+// follower can give this reply, because its table has only committed operations.
 func (s *machine) request(req *kv.Request, out *kv.ServerEffects) {
 	op := &req.Op
 	if op.Kind == kv.Get && !s.rules.On(readsThroughLog) {
-		out.Reply(kv.Reply{Client: req.Client, Seq: req.Seq, Value: s.store.get([]byte(op.Key))})
+		out.Reply(kv.Reply{Client: req.Client, Seq: req.Seq, Value: s.store.Get([]byte(op.Key))})
 		return
 	}
-	if s.sessions.limit > 0 && s.handleSessionRequest(req, out) {
+	if s.sessions.registered() && s.handleSessionRequest(req, out) {
 		return
 	}
-	switch state, first := s.sessions.lookUp(s.rules, req.Client, req.Session, req.Seq); {
-	case state == opStale:
+
+	state, first := s.sessions.lookUp(s.rules, req.Client, req.Session, req.Seq)
+	if state == opStale {
 		return // a delayed duplicate: the client has already received its reply
-	case state == opRepeated && op.Kind != kv.Get:
+	}
+	if state == opRepeated && op.Kind != kv.Get {
 		swapped := s.repeatedResult(first, op.Kind, []byte(op.Key), []byte(op.Old))
 		out.Reply(kv.Reply{Client: req.Client, Seq: req.Seq, Index: first.index, Duplicate: true, Swapped: swapped})
 		return
 	}
+
 	if !s.supersede(req) {
-		return
+		return // this server already works on the operation, or on the client's next one
 	}
 	if op.Kind == kv.Get && s.reads.mode != kv.ReadsByLog {
 		s.read(req, out)
-	} else {
-		s.propose(req, out)
+		return
 	}
+	s.propose(req, out)
 }
 
-// repeatedResult returns Reply.Swapped for a duplicate of a write. The first execution may
-// have changed the value, so a second comparison can have another result.
-func (s *machine) repeatedResult(first savedResult, kind kv.Kind, key, old []byte) (swapped bool) {
-	if kind == kv.CompareAndSwap && !s.rules.On(keepSwapResult) {
-		return s.store.equals(key, old)
-	}
-	return first.swapped
-}
-
-// propose asks the consensus node to append the request's command to the log. The request
-// then waits for the node's answer, and for its entry: see waiters.go.
+// propose asks the consensus node to append the request's command to the log. The command
+// includes the client and the sequence number, so that all servers learn them.
 func (s *machine) propose(req *kv.Request, out *kv.ServerEffects) {
 	s.lastHandle++
 	s.proposed = append(s.proposed, waiter{
@@ -127,95 +124,165 @@ func (s *machine) propose(req *kv.Request, out *kv.ServerEffects) {
 	out.Proposals = append(out.Proposals, raft.Proposal{Handle: s.lastHandle, Data: s.commands.encode(&req.Command)})
 }
 
-// apply executes committed entries and replies to the requests that waited for them.
-func (s *machine) apply(entries []raft.Entry, out *kv.ServerEffects) {
-	var decoded decodedCommand
-	var res result
-	waiting := s.waiting
-	for i := range entries {
-		e := &entries[i]
-		s.applied = e.Index
-		var c *decodedCommand
-		// All servers skip an entry that they cannot decode.
-		if e.Kind == raft.EntryCommand && decoded.decode(e.Data) {
-			c, res = &decoded, result{}
-			s.execute(c, e.Index, &res)
-			res.report(c, e.Index, out)
-		}
-		for ; len(waiting) > 0 && waiting[0].index <= e.Index; waiting = waiting[1:] {
-			if w := &waiting[0]; s.isOwnEntry(w, e, c) {
-				res.reply(w, e.Index, out)
-			} else {
-				out.Reply(w.lostReply())
-			}
-		}
-		if c != nil && len(s.proposed) > 0 {
-			s.replyToProposed(c, e.Index, &res, out)
-		}
-	}
-	s.waiting = slices.Delete(s.waiting, 0, len(s.waiting)-len(waiting))
-}
+// Step 2: wait for the commit.
 
-// execute executes a command, unless the session table shows that it has already taken
-// effect. A repeated Get is executed again: it changes nothing, and its earlier result is
-// not kept. res must be zero.
-func (s *machine) execute(c *decodedCommand, index raft.Index, res *result) {
-	if s.handleSessionCommand(c, index, res) {
+// answered handles the node's answer to a proposal. A leader accepts it, and the request
+// then waits for the entry at its index. Any other node refuses it, and names the leader if
+// it knows one.
+//
+// A leader that is deposed before the commit answers a second time, with Lost. The next
+// leader may commit the entry or overwrite it, so the client must retry.
+func (s *machine) answered(a *raft.Answer, out *kv.ServerEffects) {
+	if len(s.reads.list) > 0 && s.readAnswered(a, out) {
 		return
 	}
-	if s.rules.On(dedupAtApply) {
-		switch state, first := s.sessions.lookUp(s.rules, c.client, c.session, c.seq); {
-		case state == opStale:
-			res.duplicate, res.stale = true, true
-			return
-		case state == opRepeated && c.kind != kv.Get:
-			res.duplicate, res.swapped = true, s.repeatedResult(first, c.kind, c.key, c.old)
-			return
+
+	if i := s.proposed.find(a.Handle); i >= 0 {
+		w := s.proposed.take(i)
+		if a.Outcome == raft.Accepted {
+			s.accepted(w, a, out)
+		} else {
+			out.Reply(w.refusal(a))
+		}
+		return
+	}
+
+	if a.Outcome == raft.Lost && !s.trustsIndexAlone() {
+		if i := s.waiting.find(a.Handle); i >= 0 {
+			w := s.waiting.take(i)
+			out.Reply(w.lostReply())
 		}
 	}
-	switch c.kind {
-	case kv.Get:
-		res.value = s.store.get(c.key)
-	case kv.Put:
-		s.store.put(c.key, c.value)
-	case kv.Append:
-		s.store.append(c.key, c.value)
-	case kv.CompareAndSwap:
-		if res.swapped = s.store.equals(c.key, c.old); res.swapped {
-			s.store.put(c.key, c.value)
-		}
-	}
-	s.sessions.record(s.rules, c, savedResult{seq: c.seq, index: index, swapped: res.swapped})
 }
+
+// Step 3: execute the committed entry, unless it is a duplicate.
 
 // result is the result of executing a command.
 type result struct {
-	value     []byte     // of a Get
-	swapped   bool       // of a CompareAndSwap
-	session   raft.Index // of a Register
-	duplicate bool       // the operation had already taken effect
-	stale     bool       // in addition, the client no longer waits for it
-	expired   bool       // the session does not exist
-	// ended is the session that an Expire ended, or that a Register ended to make room.
-	// endedOf is its client.
-	ended   raft.Index
-	endedOf kv.ClientID
+	value     []byte // of a Get
+	swapped   bool   // of a CompareAndSwap
+	duplicate bool   // the operation had already taken effect
+	stale     bool   // in addition, the client no longer waits for it
+
+	// Only with registered sessions:
+	expired bool        // the command's session does not exist
+	endedOf kv.ClientID // the client of ended
+	ended   raft.Index  // the session that an Expire ended, or a Register to make room
+	session raft.Index  // the session that a Register opened
 }
 
-// reply replies to w with the result of the entry at index.
-func (r *result) reply(w *waiter, index raft.Index, out *kv.ServerEffects) {
-	if r.expired {
-		out.Reply(kv.Reply{Client: w.client, Seq: w.seq, Status: kv.Expired})
-	} else if !r.stale {
-		reply := out.NewReply()
-		reply.Client, reply.Seq, reply.Value, reply.Swapped = w.client, w.seq, r.value, r.swapped
-		reply.Index, reply.Duplicate = cmp.Or(r.session, index), r.duplicate
+// apply executes a committed entry. Every server does so, in the order of the log, but only
+// one at which the request waits replies.
+func (s *machine) apply(e *raft.Entry, out *kv.ServerEffects) {
+	s.applied = e.Index
+	c, ok := decodeCommand(e.Data)
+	if e.Kind != raft.EntryCommand || !ok {
+		s.skipEntry(e.Index, out) // for example the no-op of a new leader
+		return
+	}
+
+	res := s.execute(&c, e.Index)
+	res.report(&c, e.Index, out)
+	if len(s.waiting) > 0 {
+		s.replyToWaiting(e, &c, res, out)
+	}
+	if len(s.proposed) > 0 {
+		s.replyToProposed(e, &c, res, out)
 	}
 }
 
-// report tells the driver the effect of the command at index, for checkers and for display.
-func (r *result) report(c *decodedCommand, index raft.Index, out *kv.ServerEffects) {
-	p := out.NewPerformed()
-	p.Index, p.Client, p.Seq, p.Kind = index, c.client, c.seq, c.kind
-	p.Duplicate, p.Expired, p.Swapped, p.Ended, p.EndedOf = r.duplicate, r.expired, r.swapped, r.ended, r.endedOf
+// execute executes a command, unless the session table shows that it has already taken
+// effect.
+//
+// The check in request is not enough, because the log can contain an operation twice. For
+// example, a leader replicates an Append and crashes. The retry reaches the new leader before
+// that has applied the entry, so it appends a second one. Both commit, and every server
+// skips the second one here.
+//
+// A repeated Get is executed again: it changes nothing, and its earlier result is not kept.
+func (s *machine) execute(c *decodedCommand, index raft.Index) result {
+	if s.sessions.isSessionCommand(c.kind) {
+		return s.executeSessionCommand(c, index)
+	}
+	if s.sessions.registered() && !s.sessions.markUsed(s.rules, byEntry, c.client, c.session, index) {
+		return result{expired: true}
+	}
+
+	if s.rules.On(dedupAtApply) {
+		state, first := s.sessions.lookUp(s.rules, c.client, c.session, c.seq)
+		if state == opStale {
+			return result{duplicate: true, stale: true}
+		}
+		if state == opRepeated && c.kind != kv.Get {
+			return result{duplicate: true, swapped: s.repeatedResult(first, c.kind, c.key, c.old)}
+		}
+	}
+
+	var value []byte
+	var swapped bool
+	switch c.kind {
+	case kv.Get:
+		value = s.store.Get(c.key)
+	case kv.Put:
+		s.store.Put(c.key, c.value)
+	case kv.Append:
+		s.store.Append(c.key, c.value)
+	case kv.CompareAndSwap:
+		swapped = s.store.Equals(c.key, c.old)
+		if swapped {
+			s.store.Put(c.key, c.value)
+		}
+	}
+	s.sessions.record(s.rules, c, savedResult{seq: c.seq, index: index, swapped: swapped})
+	return result{value: value, swapped: swapped}
+}
+
+// repeatedResult returns Reply.Swapped for a duplicate of a write. The first execution may
+// have changed the value, so a second comparison can have another result.
+func (s *machine) repeatedResult(first savedResult, kind kv.Kind, key, old []byte) (swapped bool) {
+	if kind == kv.CompareAndSwap && !s.rules.On(keepSwapResult) {
+		return s.store.Equals(key, old)
+	}
+	return first.swapped
+}
+
+// Step 4: reply.
+
+// replyToWaiting replies to the requests that waited for the index of e, which contains c.
+// After a change of the leader, another entry may have taken a request's place. Its client
+// then gets no result, and retries.
+func (s *machine) replyToWaiting(e *raft.Entry, c *decodedCommand, res result, out *kv.ServerEffects) {
+	for s.waiting.anyUpTo(e.Index) {
+		w := s.waiting.take(0)
+		sameEntry := w.index == e.Index && w.term == e.Term
+		sameOperation := w.client == c.client && w.seq == c.seq
+		if (sameEntry && sameOperation) || s.trustsIndexAlone() {
+			w.reply(res, e.Index, out)
+		} else {
+			out.Reply(w.lostReply())
+		}
+	}
+}
+
+// trustsIndexAlone is false for a correct server. Otherwise a request keeps waiting after the
+// loss of the leadership, and any entry at its index confirms it.
+func (s *machine) trustsIndexAlone() bool { return !s.rules.On(checkAppliedEntry) }
+
+// reply sends the result of the entry at index to the client of w.
+func (w *waiter) reply(res result, index raft.Index, out *kv.ServerEffects) {
+	if res.stale {
+		return
+	}
+	reply := out.NewReply()
+	reply.Client = w.client
+	reply.Seq = w.seq
+	if res.expired {
+		reply.Status = kv.Expired
+		return
+	}
+	reply.Status = kv.OK
+	reply.Value = res.value
+	reply.Swapped = res.swapped
+	reply.Duplicate = res.duplicate
+	reply.Index = cmp.Or(res.session, index)
 }

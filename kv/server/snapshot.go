@@ -9,6 +9,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/kv/internal/varint"
+	"raftarium/kv/server/internal/store"
 	"raftarium/raft"
 )
 
@@ -80,7 +81,7 @@ func (s *machine) appendSnapshot(b []byte) []byte {
 	}
 	b = append(b, table.format())
 	encoded := table.appendState(nil)
-	b = append(s.store.appendState(b, len(encoded)+checksumSize), encoded...)
+	b = append(s.store.AppendTo(b, len(encoded)+checksumSize), encoded...)
 	return binary.LittleEndian.AppendUint32(b, crc32.ChecksumIEEE(b[at:]))
 }
 
@@ -89,7 +90,7 @@ func (t *sessions) format() byte {
 	format := byte(shortSessions)
 	for i := range t.list {
 		switch s := &t.list[i]; {
-		case s.swapped || slices.ContainsFunc(s.kept, func(a savedResult) bool { return a.swapped }):
+		case s.last.swapped || slices.ContainsFunc(s.kept, func(a savedResult) bool { return a.swapped }):
 			return swapSessions
 		case s.nonce != "":
 			format = nonceSessions
@@ -107,8 +108,8 @@ func (t *sessions) appendState(b []byte) []byte {
 	for i := range t.list {
 		s := &t.list[i]
 		b = binary.AppendUvarint(b, s.key)
-		b = binary.AppendUvarint(b, s.seq)
-		b = binary.AppendUvarint(b, uint64(s.index))
+		b = binary.AppendUvarint(b, s.last.seq)
+		b = binary.AppendUvarint(b, uint64(s.last.index))
 		if format == shortSessions {
 			continue
 		}
@@ -127,7 +128,7 @@ func (t *sessions) appendState(b []byte) []byte {
 			for _, a := range s.kept {
 				b = a.appendSwapped(b)
 			}
-			b = s.appendSwapped(b)
+			b = s.last.appendSwapped(b)
 		}
 	}
 	return b
@@ -144,76 +145,32 @@ func (a savedResult) appendSwapped(b []byte) []byte {
 // readSnapshot decodes the result of appendSnapshot. For all other input, it returns an
 // error that states the fault. The result may share the memory of b and does not write to
 // it.
-func readSnapshot(b []byte) (store, sessions, error) {
+func readSnapshot(b []byte) (store.Store, sessions, error) {
 	if len(b) <= checksumSize {
-		return store{}, sessions{}, fmt.Errorf("snapshot: %d bytes are too few to be one", len(b))
+		return store.Store{}, sessions{}, fmt.Errorf("snapshot: %d bytes are too few to be one", len(b))
 	}
 	body := b[:len(b)-checksumSize]
 	if got, want := crc32.ChecksumIEEE(body), binary.LittleEndian.Uint32(b[len(body):]); got != want {
-		return store{}, sessions{}, fmt.Errorf("snapshot: the checksum of its %d bytes is %08x, it says %08x: it is damaged", len(body), got, want)
+		return store.Store{}, sessions{}, fmt.Errorf("snapshot: the checksum of its %d bytes is %08x, it says %08x: it is damaged", len(body), got, want)
 	}
 	if body[0] < shortSessions || body[0] > swapSessions {
-		return store{}, sessions{}, fmt.Errorf("snapshot: it is of format %d, this server reads formats %d to %d", body[0], shortSessions, swapSessions)
+		return store.Store{}, sessions{}, fmt.Errorf("snapshot: it is of format %d, this server reads formats %d to %d", body[0], shortSessions, swapSessions)
 	}
-	st, rest, err := readStore(body[1:])
+	st, rest, err := store.Decode(body[1:])
 	if err != nil {
-		return store{}, sessions{}, err
+		return store.Store{}, sessions{}, fmt.Errorf("snapshot: %w", err)
 	}
 	ss, rest, err := readSessions(rest, body[0])
 	if err != nil {
-		return store{}, sessions{}, err
+		return store.Store{}, sessions{}, err
 	}
 	if body[0] != ss.format() {
-		return store{}, sessions{}, errors.New("snapshot: its sessions are written in full, though they fit the short form")
+		return store.Store{}, sessions{}, errors.New("snapshot: its sessions are written in full, though they fit the short form")
 	}
 	if len(rest) > 0 {
-		return store{}, sessions{}, fmt.Errorf("snapshot: unread bytes: %d", len(rest))
+		return store.Store{}, sessions{}, fmt.Errorf("snapshot: unread bytes: %d", len(rest))
 	}
 	return st, ss, nil
-}
-
-// readCount reads the number of elements that follow. Each takes at least least bytes.
-func readCount(b []byte, of string, least uint64) (uint64, []byte, error) {
-	n, b, ok := varint.Number(b)
-	if !ok {
-		return 0, b, fmt.Errorf("snapshot: the number of %s is not a canonical number", of)
-	}
-	if n > uint64(len(b))/least {
-		return 0, b, fmt.Errorf("snapshot: %d %s are more than %d bytes can hold", n, of, len(b))
-	}
-	return n, b, nil
-}
-
-// readStore decodes the result of store.appendState.
-func readStore(b []byte) (s store, rest []byte, err error) {
-	n, b, err := readCount(b, "keys", 2)
-	if err != nil {
-		return s, b, err
-	}
-	entries := b
-	var previous []byte
-	for i := range n {
-		key, more, ok := varint.Bytes(b)
-		if !ok {
-			return s, b, fmt.Errorf("snapshot: key %d of %d is cut short", i+1, n)
-		}
-		value, more, ok := varint.Bytes(more)
-		if !ok {
-			return s, b, fmt.Errorf("snapshot: the value of key %q is cut short", key)
-		}
-		s.size += entrySize(key, value)
-		if i > 0 && string(key) <= string(previous) {
-			return s, b, fmt.Errorf("snapshot: key %q follows %q: keys must be in increasing order", key, previous)
-		}
-		b, previous = more, key
-		if n <= maxRecent {
-			s.recent, s.order = append(s.recent, recentKey{key: string(key), value: value}), append(s.order, int32(i))
-		}
-	}
-	if n > maxRecent {
-		s.tree.add(entries[:len(entries)-len(b)])
-	}
-	return s, b, nil
 }
 
 // readSessions decodes the result of sessions.appendState.
@@ -222,9 +179,9 @@ func readSessions(b []byte, format byte) (t sessions, rest []byte, err error) {
 	if full {
 		fields = 7
 	}
-	n, b, err := readCount(b, "sessions", uint64(fields))
+	n, b, err := varint.Count(b, "sessions", fields)
 	if err != nil {
-		return t, b, err
+		return t, b, fmt.Errorf("snapshot: %w", err)
 	}
 	t.list = make([]session, n)
 	for i := range t.list {
@@ -242,7 +199,11 @@ func readSessions(b []byte, format byte) (t sessions, rest []byte, err error) {
 			return t, b, errors.New("snapshot: a session's client does not fit into 32 bits")
 		}
 		s := session{
-			key: f[0], client: kv.ClientID(f[3]), savedResult: savedResult{seq: f[1], index: raft.Index(f[2])}, lastUsed: raft.Index(f[4]), lowest: f[5],
+			key:      f[0],
+			client:   kv.ClientID(f[3]),
+			last:     savedResult{seq: f[1], index: raft.Index(f[2])},
+			lastUsed: raft.Index(f[4]),
+			window:   window{lowest: f[5]},
 		}
 		if i > 0 && s.key <= t.list[i-1].key {
 			return t, b, fmt.Errorf("snapshot: session %d follows session %d: sessions must be in increasing order", s.key, t.list[i-1].key)
@@ -277,7 +238,7 @@ func readSwapped(b []byte, s *session) (rest []byte, err error) {
 	for i := range s.kept {
 		s.kept[i].swapped = b[i] == 1
 	}
-	s.swapped = b[n] == 1
+	s.last.swapped = b[n] == 1
 	return b[n+1:], nil
 }
 
@@ -297,8 +258,8 @@ func readKept(b []byte, n uint64, s *session) (kept []savedResult, rest []byte, 
 			return nil, b, fmt.Errorf("snapshot: an answer of session %d is not two canonical numbers", s.key)
 		}
 		a.index = raft.Index(index)
-		if a.seq < s.lowest || a.seq >= s.seq || len(kept) > 0 && a.seq <= kept[len(kept)-1].seq {
-			return nil, b, fmt.Errorf("snapshot: answer %d of session %d is out of order: the numbers must increase, and be at least %d and below %d", a.seq, s.key, s.lowest, s.seq)
+		if a.seq < s.lowest || a.seq >= s.last.seq || len(kept) > 0 && a.seq <= kept[len(kept)-1].seq {
+			return nil, b, fmt.Errorf("snapshot: answer %d of session %d is out of order: the numbers must increase, and be at least %d and below %d", a.seq, s.key, s.lowest, s.last.seq)
 		}
 		kept = append(kept, a)
 	}

@@ -169,8 +169,8 @@ func TestADamagedSnapshotIsRefusedWithAReason(t *testing.T) {
 func FuzzSnapshot(f *testing.F) {
 	m := New().(*machine)
 	f.Add(m.appendSnapshot(nil), false)
-	m.store.put([]byte("x"), []byte("abc"))
-	m.store.put([]byte("y"), nil)
+	m.store.Put([]byte("x"), []byte("abc"))
+	m.store.Put([]byte("y"), nil)
 	m.sessions.record(raft.RuleSet{}, &decodedCommand{client: 3, seq: 300}, savedResult{seq: 300, index: 400})
 	f.Add(m.appendSnapshot(nil), false)
 	for _, seq := range []uint64{7, 9, 8, 12} {
@@ -195,7 +195,7 @@ func FuzzSnapshot(f *testing.F) {
 		got := again.appendSnapshot(nil)
 		// Only keys with empty values, which released servers wrote, may be missing.
 		keys, _ := binary.Uvarint(b[1:])
-		if int(keys) == len(st.inspect(nil)) && !bytes.Equal(got, b) {
+		if int(keys) == len(st.Inspect(nil)) && !bytes.Equal(got, b) {
 			t.Errorf("%x is written as %x", b, got)
 		}
 		if _, _, err := readSnapshot(got); err != nil {

@@ -5,12 +5,28 @@ import (
 	"slices"
 
 	"raftarium/kv"
+	"raftarium/raft"
 )
+
+// start resets the machine.
+func (s *machine) start(ev *kv.ServerStart) {
+	*s = machine{
+		id: ev.ID, rules: table.Without(ev.Without), logSize: logSize{limit: max(ev.LogLimit, 0)},
+		reads: pendingReads{mode: ev.Reads}, sessions: sessions{limit: max(ev.Sessions, 0)},
+	}
+}
+
+// setRules switches the named rules off, and all others on.
+func (s *machine) setRules(without []string) {
+	rules := table.Without(without)
+	s.rulesChanged = s.rulesChanged || rules != s.rules
+	s.rules = rules
+}
 
 // Clone returns a machine with the same state and behavior. See [kv.Server].
 func (s *machine) Clone() kv.Server {
 	c := *s
-	c.store = s.store.clone()
+	c.store = s.store.Clone()
 	c.sessions = s.sessions.clone()
 	c.proposed = slices.Clone(s.proposed)
 	c.waiting = slices.Clone(s.waiting)
@@ -25,7 +41,7 @@ func (s *machine) AppendState(b []byte) []byte {
 	b = binary.AppendUvarint(b, uint64(s.id))
 	b = s.rules.AppendState(b)
 	b = binary.AppendUvarint(b, uint64(s.applied))
-	b = s.store.appendState(b, 0)
+	b = s.store.AppendTo(b, 0)
 	b = s.sessions.appendState(binary.AppendUvarint(b, uint64(s.sessions.limit)))
 	b = binary.AppendUvarint(b, uint64(s.lastHandle))
 	b = appendWaiters(b, s.proposed)
@@ -61,7 +77,7 @@ func (s *machine) Inspect(st *kv.ServerStatus) {
 	st.Reset()
 	st.Applied, st.ReusesSessions, st.CompareAndSwap = s.applied, true, true
 	st.LogBytes, st.LogLimit = s.logSize.bytes, s.logSize.limit
-	st.Keys = s.store.inspect(st.Keys)
+	st.Keys = s.store.Inspect(st.Keys)
 	st.Sessions, st.SessionLimit = s.sessions.inspect(st.Sessions), s.sessions.limit
 	for i := range s.waiting {
 		w := &s.waiting[i]
@@ -74,12 +90,45 @@ func (s *machine) Inspect(st *kv.ServerStatus) {
 	}
 }
 
-// ValueSize returns the length of a key's value in a server of this package. A driver can
-// use it to limit values.
-func ValueSize(server kv.Server, key string) int {
-	return len(server.(*machine).store.get([]byte(key)))
+func (t *sessions) clone() sessions {
+	c := sessions{limit: t.limit, changedByRequest: t.changedByRequest, list: slices.Clone(t.list)}
+	for i := range c.list {
+		c.list[i].kept = slices.Clone(c.list[i].kept)
+	}
+	return c
 }
 
-// StoreSize returns the bytes of all keys and values in a server of this package. A key
-// with the empty value does not count.
-func StoreSize(server kv.Server) int { return server.(*machine).store.size }
+// inspect appends the sessions to a list. It reuses the memory of old elements after its
+// end.
+func (t *sessions) inspect(to []kv.Session) []kv.Session {
+	for i := range t.list {
+		s := &t.list[i]
+		var kept []uint64
+		if n := len(to); n < cap(to) {
+			kept = to[:n+1][n].Kept[:0]
+		}
+		for _, a := range s.kept {
+			kept = append(kept, a.seq)
+		}
+		one := kv.Session{Client: s.client, Seq: s.last.seq, Used: s.lastUsed, Lowest: s.lowest, Kept: kept}
+		if t.limit > 0 {
+			one.ID = raft.Index(s.key)
+		}
+		to = append(to, one)
+	}
+	return to
+}
+
+// report tells the driver the effect of the command at index, for checkers and for display.
+func (r *result) report(c *decodedCommand, index raft.Index, out *kv.ServerEffects) {
+	p := out.NewPerformed()
+	p.Index = index
+	p.Client = c.client
+	p.Seq = c.seq
+	p.Kind = c.kind
+	p.Duplicate = r.duplicate
+	p.Expired = r.expired
+	p.Swapped = r.swapped
+	p.Ended = r.ended
+	p.EndedOf = r.endedOf
+}

@@ -22,48 +22,39 @@ type waiter struct {
 	term   raft.Term
 }
 
-// answered handles the node's answer to a proposal. It ignores answers to requests that
-// were superseded or already have a reply.
-func (s *machine) answered(a *raft.Answer, out *kv.ServerEffects) {
-	if len(s.reads.list) > 0 && s.readAnswered(a, out) {
-		return
-	}
-	if i := indexOfHandle(s.proposed, a.Handle); i >= 0 {
-		w := s.proposed[i]
-		remove(&s.proposed, i)
-		switch a.Outcome {
-		case raft.Accepted:
-			w.index, w.term = a.Index, a.Term
-			s.accepted(w, out)
-		case raft.NotLeader:
-			out.Reply(w.notLeaderReply(a.Leader))
-		case raft.Busy:
-			r := w.notLeaderReply(a.Leader)
-			if a.Leader == raft.None { // otherwise a leadership transfer is in progress
-				r.Status = kv.Busy
-			}
-			out.Reply(r)
-		default:
-			out.Reply(w.lostReply())
-		}
-		return
-	}
-	if i := indexOfHandle(s.waiting, a.Handle); i >= 0 && a.Outcome == raft.Lost {
-		if w := s.waiting[i]; !s.isOwnEntry(&w, nil, nil) {
-			remove(&s.waiting, i)
-			out.Reply(w.lostReply())
+// waiters is an ordered list of requests.
+type waiters []waiter
+
+// find returns the position of the waiter with a handle, or -1.
+func (l waiters) find(h raft.Handle) int {
+	for i := range l {
+		if l[i].handle == h {
+			return i
 		}
 	}
+	return -1
 }
 
+// take removes and returns the waiter at position i.
+func (l *waiters) take(i int) waiter {
+	w := (*l)[i]
+	*l = slices.Delete(*l, i, i+1)
+	return w
+}
+
+// anyUpTo reports whether the first request waits for this index or a lower one.
+func (l waiters) anyUpTo(index raft.Index) bool { return len(l) > 0 && l[0].index <= index }
+
 // accepted lets a request wait until the entry at its index is applied.
-func (s *machine) accepted(w waiter, out *kv.ServerEffects) {
+func (s *machine) accepted(w waiter, a *raft.Answer, out *kv.ServerEffects) {
+	w.index = a.Index
+	w.term = a.Term
 	if !s.rules.On(answerAfterCommit) {
 		r := kv.Reply{Client: w.client, Seq: w.seq, Index: w.index}
 		if w.kind == kv.Get {
-			r.Value = s.store.get([]byte(w.key))
+			r.Value = s.store.Get([]byte(w.key))
 		}
-		r.Swapped = w.kind == kv.CompareAndSwap && s.store.equals([]byte(w.key), []byte(w.old))
+		r.Swapped = w.kind == kv.CompareAndSwap && s.store.Equals([]byte(w.key), []byte(w.old))
 		out.Reply(r)
 		return
 	}
@@ -80,23 +71,27 @@ func (s *machine) accepted(w waiter, out *kv.ServerEffects) {
 	s.waiting = slices.Insert(s.waiting, i, w)
 }
 
-// isOwnEntry reports whether the applied entry e is the one that w waits for. c is the
-// command in e, or nil. e is nil if the leadership was lost.
-func (s *machine) isOwnEntry(w *waiter, e *raft.Entry, c *decodedCommand) bool {
-	if !s.rules.On(checkAppliedEntry) {
-		return true
+// skipEntry handles an applied entry without a valid command. A request that waited for its
+// index has lost its place in the log.
+func (s *machine) skipEntry(index raft.Index, out *kv.ServerEffects) {
+	for s.waiting.anyUpTo(index) {
+		w := s.waiting.take(0)
+		if s.trustsIndexAlone() {
+			w.reply(result{}, index, out)
+		} else {
+			out.Reply(w.lostReply())
+		}
 	}
-	return c != nil && e.Index == w.index && e.Term == w.term && c.client == w.client && c.seq == w.seq
 }
 
 // replyToProposed replies to a request whose operation was applied before the node answered
 // its proposal. This happens if the entry came from another leader, or if the node
 // reports in this order.
-func (s *machine) replyToProposed(c *decodedCommand, at raft.Index, res *result, out *kv.ServerEffects) {
+func (s *machine) replyToProposed(e *raft.Entry, c *decodedCommand, res result, out *kv.ServerEffects) {
 	for i := range s.proposed {
 		if w := &s.proposed[i]; w.client == c.client && w.seq == c.seq {
-			res.reply(w, at, out)
-			remove(&s.proposed, i)
+			w.reply(res, e.Index, out)
+			s.proposed.take(i)
 			return
 		}
 	}
@@ -111,13 +106,13 @@ func (s *machine) supersede(req *kv.Request) bool {
 	if req.Lowest != 0 {
 		return s.supersedeInWindow(req)
 	}
-	for _, list := range [...]*[]waiter{&s.proposed, &s.waiting} {
+	for _, list := range [...]*waiters{&s.proposed, &s.waiting} {
 		for i := range *list {
 			if w := &(*list)[i]; w.client == req.Client {
 				if w.seq >= req.Seq {
 					return false
 				}
-				remove(list, i)
+				list.take(i)
 				return true
 			}
 		}
@@ -125,25 +120,19 @@ func (s *machine) supersede(req *kv.Request) bool {
 	return true
 }
 
-// notLeaderReply returns the reply that this server does not accept w's request.
-func (w *waiter) notLeaderReply(leader raft.ID) kv.Reply {
-	return kv.Reply{Client: w.client, Seq: w.seq, Status: kv.NotLeader, Leader: leader}
+// refusal returns the reply to a request whose proposal the node has not accepted.
+func (w *waiter) refusal(a *raft.Answer) kv.Reply {
+	switch {
+	case a.Outcome == raft.Busy && a.Leader == raft.None:
+		return kv.Reply{Client: w.client, Seq: w.seq, Status: kv.Busy}
+	case a.Outcome == raft.Busy, a.Outcome == raft.NotLeader:
+		// A Busy node names a server while it transfers its leadership there.
+		return kv.Reply{Client: w.client, Seq: w.seq, Status: kv.NotLeader, Leader: a.Leader}
+	}
+	return w.lostReply()
 }
 
 // lostReply returns the reply that w's entry may have been overwritten.
 func (w *waiter) lostReply() kv.Reply {
 	return kv.Reply{Client: w.client, Seq: w.seq, Status: kv.Lost}
 }
-
-// indexOfHandle returns the position of the waiter with a handle, or -1.
-func indexOfHandle(list []waiter, h raft.Handle) int {
-	for i := range list {
-		if list[i].handle == h {
-			return i
-		}
-	}
-	return -1
-}
-
-// remove removes element i and keeps the order.
-func remove(list *[]waiter, i int) { *list = slices.Delete(*list, i, i+1) }

@@ -1,7 +1,11 @@
 // Package varint decodes the numbers and strings of the service.
 package varint
 
-import "encoding/binary"
+import (
+	"encoding/binary"
+	"fmt"
+)
+
 
 // Number reads an unsigned varint. It accepts only the shortest encoding.
 func Number(b []byte) (v uint64, rest []byte, ok bool) {
@@ -22,4 +26,17 @@ func Bytes(b []byte) (s, rest []byte, ok bool) {
 		return nil, b, false
 	}
 	return b[:n:n], b[n:], true
+}
+
+// Count reads the number of elements that follow. Each takes at least minSize bytes. An
+// error calls them by their name, such as "keys".
+func Count(b []byte, name string, minSize int) (n uint64, rest []byte, err error) {
+	n, rest, ok := Number(b)
+	if !ok {
+		return 0, b, fmt.Errorf("the number of %s is not a canonical number", name)
+	}
+	if n > uint64(len(rest)/minSize) {
+		return 0, b, fmt.Errorf("%d %s are more than %d bytes can hold", n, name, len(rest))
+	}
+	return n, rest, nil
 }

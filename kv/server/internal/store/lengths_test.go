@@ -1,4 +1,4 @@
-package server
+package store
 
 import (
 	"bytes"
@@ -26,21 +26,21 @@ func TestTreeKeepsKeysAndValuesOfEachLength(t *testing.T) {
 	for i, n := range all {
 		key := (fmt.Sprintf("%04d", i) + strings.Repeat("k", n.key))[:n.key]
 		value := bytes.Repeat([]byte{byte(i)}, n.value) // some bytes look like lengths
-		m.store.put([]byte(key), value)
+		m.store.Put([]byte(key), value)
 		m.model[key] = string(value)
 		keys = append(keys, key)
 	}
 	for i := range maxRecent { // moves the last keys into the tree too
 		key := fmt.Sprint("later", i)
-		m.store.put([]byte(key), []byte("v"))
+		m.store.Put([]byte(key), []byte("v"))
 		m.model[key] = "v"
 	}
 	m.check(t)
 	for i, key := range keys {
-		if got := m.store.get([]byte(key)); string(got) != m.model[key] {
+		if got := m.store.Get([]byte(key)); string(got) != m.model[key] {
 			t.Fatalf("%+v: got %d bytes", all[i], len(got))
 		}
-		m.store.append([]byte(key), []byte("!"))
+		m.store.Append([]byte(key), []byte("!"))
 		m.model[key] += "!"
 	}
 	m.check(t)

@@ -1,0 +1,162 @@
+package store
+
+import (
+	"bytes"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func userKey(n int) []byte { return fmt.Appendf(nil, "/users/%d/profile/settings", n) }
+
+func TestSmallValuesDoNotKeepTheirChunks(t *testing.T) {
+	const keys = 10 * maxRecent
+	const chunkSize = 4096
+	var s Store
+	before := liveHeap()
+	for i := range keys {
+		s.Put(userKey(i), make([]byte, chunkSize)[:1])
+	}
+	if held := liveHeap() - before; held > keys*chunkSize/4 || len(s.Get(userKey(0))) != 1 {
+		t.Errorf("%d values of one byte hold %d bytes", keys, held)
+	}
+}
+
+func TestTreeHasValuesOfAllSizes(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 1))
+	var tr tree
+	model := map[string]string{}
+	for i := range 100 {
+		var cells []entry
+		for range 1 + random.IntN(100) {
+			size := []int{1, 50, 50, 50, blockSize, 3 * blockSize}[random.IntN(6)]
+			cells = append(cells, entry{key: string(userKey(random.IntN(500))), value: bytes.Repeat([]byte{byte(i)}, random.IntN(size))})
+		}
+		if i%7 == 3 {
+			cells = append(cells, entry{key: "", value: []byte{byte(i)}}, entry{key: strings.Repeat("k", 200)})
+		}
+		slices.SortFunc(cells, func(a, b entry) int { return strings.Compare(a.key, b.key) })
+		cells = slices.CompactFunc(cells, func(a, b entry) bool { return a.key == b.key })
+		for _, c := range cells {
+			model[c.key] = string(c.value)
+		}
+		tr.merge(cells)
+		var got, want []byte
+		tr.each(func(key, value []byte) { got = appendEntry(got, key, value) })
+		for _, key := range slices.Sorted(maps.Keys(model)) {
+			if want = appendEntry(want, key, []byte(model[key])); string(tr.get(key)) != model[key] {
+				t.Fatalf("step %d: %s has a wrong value", i, key)
+			}
+		}
+		if !bytes.Equal(got, want) {
+			t.Fatalf("step %d: the entries differ", i)
+		}
+		tr.blocks.Scan(func(first string, block []byte) bool {
+			if key, _, rest := firstEntry(block); string(key) != first || len(block) > blockSize && len(rest) > 0 {
+				t.Fatalf("step %d: the block of %s begins with %s and has %d bytes", i, first, key, len(block))
+			}
+			return true
+		})
+		if i%20 == 19 {
+			tr = tree{}
+			tr.add(got)
+		}
+	}
+}
+
+// The numbers of keys and the sizes of values lie around each limit of the encoding.
+func TestStoreEqualsAMapAtEachBoundary(t *testing.T) {
+	sizes := []int{0, 0, 1, 0x7f, 0x80, minShared, blockSize - 40, blockSize}
+	for _, keys := range []int{0, 1, maxRecent - 1, maxRecent, maxRecent + 1, 2*maxRecent + 1} {
+		random := rand.New(rand.NewPCG(uint64(keys), 1))
+		s, model := new(Store), map[string]string{}
+		check := func(when string) {
+			got, size := map[string]string{}, 0
+			for _, e := range s.Inspect(nil) {
+				got[e.Key] = string(e.Value)
+			}
+			for key, value := range model {
+				if size += entrySize([]byte(key), []byte(value)); got[key] != value || string(s.Get([]byte(key))) != value {
+					t.Fatalf("%d keys, %s: %s has a wrong value", keys, when, key)
+				}
+			}
+			clone := s.Clone()
+			if s.Size() != size || clone.Size() != size || len(got) > len(model) {
+				t.Fatalf("%d keys, %s: %d keys of %d bytes, want %d bytes", keys, when, len(got), s.Size(), size)
+			}
+		}
+		for round := range 3 {
+			for _, n := range random.Perm(keys) {
+				key, value := userKey(n), strings.Repeat(string(rune('a'+round)), sizes[random.IntN(len(sizes))]+random.IntN(2)*random.IntN(20))
+				if random.IntN(3) == 0 {
+					s.Append(key, []byte(value))
+					value = model[string(key)] + value
+				} else {
+					s.Put(key, []byte(value))
+				}
+				model[string(key)] = value
+			}
+			check("after writes")
+			*s = restored(t, s.AppendTo(nil, 0))
+			check("after a restore")
+		}
+	}
+}
+
+func TestEmptyValuesFreeTheirKeys(t *testing.T) {
+	const keys, size = 8 * maxRecent, 2000
+	s := new(Store)
+	before := liveHeap()
+	for _, value := range [][]byte{make([]byte, size), nil} {
+		for i := range keys {
+			s.Put(userKey(i), value)
+		}
+	}
+	if held := liveHeap() - before; held > keys*size/20 || s.Size() != 0 || len(s.Inspect(nil)) > maxRecent {
+		t.Errorf("%d deleted keys hold %d bytes, and the size is %d", keys, held, s.Size())
+	}
+}
+
+func TestLargeStoreNeedsLittleMoreThanItsSize(t *testing.T) {
+	const keys, size = 50_000, 100
+	var s Store
+	value := make([]byte, size)
+	before := liveHeap()
+	for i := range keys {
+		key := userKey(i * 7919 % keys)
+		s.Put(key, value[len(key):])
+	}
+	if held := liveHeap() - before; held > keys*size*7/5 || s.Get(userKey(0)) == nil {
+		t.Errorf("%d entries of %d bytes hold %d bytes", keys, size, held)
+	}
+}
+
+func BenchmarkMillionKeys(b *testing.B) {
+	s, value := new(Store), make([]byte, 70)
+	random := rand.New(rand.NewPCG(1, 1))
+	insert := func() { s.Put(userKey(random.IntN(1e9)), value) }
+	for range 1_000_000 {
+		insert()
+	}
+	for _, op := range []struct {
+		name string
+		run  func()
+	}{{"snapshot", func() { s.AppendTo(nil, 0) }}, {"clone", func() { s.Clone() }}, {"insert", insert}} {
+		b.Run(op.name, func(b *testing.B) {
+			for b.Loop() {
+				op.run()
+			}
+		})
+	}
+}
+
+func liveHeap() int {
+	var m runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&m)
+	return int(m.HeapAlloc)
+}
