@@ -21,9 +21,9 @@ func declaresKeyless(line string) bool {
 }
 
 // readWithOrWithoutKeys reads the lines with keys if it can, and otherwise without.
-func readWithOrWithoutKeys(all []string) (*History, reading, error) {
-	withKeys := reading{widths: plainWidths}
-	withoutKeys := reading{widths: plainWidths, keyless: true}
+func readWithOrWithoutKeys(all []string, opLimit int) (*History, reading, error) {
+	withKeys := reading{opLimit: opLimit, widths: plainWidths}
+	withoutKeys := reading{opLimit: opLimit, widths: plainWidths, keyless: true}
 	if slices.ContainsFunc(all, func(line string) bool { return len(line) <= maxLine && declaresKeyless(line) }) {
 		withoutKeys.declared = true
 		h, err := withoutKeys.read(all)

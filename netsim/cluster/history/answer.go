@@ -80,7 +80,11 @@ func (h *History) checkWithin(limit budget) *Answer {
 	case check.No:
 		a.refute(key, limit)
 	default:
-		a.Reason = "Too many operations on " + valueName(key) + " overlap. The search reached its limit before it found an order or a contradiction."
+		a.Reason = "Too many operations on " + valueName(key) + " overlap."
+		if len(h.Ops) > maxOps {
+			a.Reason = "The history is too long, or too many operations on " + valueName(key) + " overlap."
+		}
+		a.Reason += " The search reached its limit before it found an order or a contradiction."
 	}
 	a.addNotes(limit)
 	return a
@@ -207,6 +211,7 @@ func (a *Answer) listOutcomes(limit budget) {
 // would cause contradictions that the history does not have.
 func (a *Answer) refute(key string, limit budget) {
 	ops, index := a.opsOn(key)
+	ops = a.firstContradiction(key, ops, limit)
 	a.Minimal = true
 	remaining := limit
 	last := 0 // in ops, the last operation of the proof
@@ -215,7 +220,7 @@ func (a *Answer) refute(key string, limit budget) {
 			continue
 		}
 		ops[i].Asked = true
-		s, complete := a.searchKey(key, ops, firstOrder, &remaining)
+		s, complete := a.searchKey(key, upToLastResult(ops), firstOrder, &remaining)
 		if s.found || !complete {
 			ops[i].Asked = false
 			a.Minimal = a.Minimal && complete
@@ -223,9 +228,11 @@ func (a *Answer) refute(key string, limit budget) {
 			last = max(last, i)
 		}
 	}
-	a.Reason, a.anomaly = a.explain(key, a.Proof)
+	// The explainer has no budget, so it gets only the end of a very long proof.
+	a.Reason, a.anomaly = a.explain(key, a.Proof[max(len(a.Proof)-maxOps, 0):])
 
 	// The other Gets change nothing, and only enlarge the search for the results of the last operation.
+	ops = upToLastResult(ops)
 	ops[last].Asked = true
 	for i := range ops {
 		if ops[i].Kind == Get && ops[i].Asked && i != last {
@@ -240,4 +247,34 @@ func (a *Answer) refute(key string, limit budget) {
 		a.Reason = "No order of the writes explains these results together."
 	}
 	a.Reason = strings.TrimSpace(a.Reason)
+}
+
+// firstContradiction shortens operations that have no order. It finds by bisection how many of the
+// first results already contradict each other, and replaces the later ones with "?".
+func (h *History) firstContradiction(key string, ops []Op, remaining budget) []Op {
+	withResults := func(n int) []Op {
+		shorter := slices.Clone(ops)
+		for i := n; i < len(shorter); i++ {
+			if shorter[i].hasStatedResult() {
+				shorter[i].Asked = true
+			}
+		}
+		return upToLastResult(shorter)
+	}
+	return withResults(sort.Search(len(ops), func(n int) bool {
+		s, complete := h.searchKey(key, withResults(n), firstOrder, &remaining)
+		return complete && !s.found
+	}))
+}
+
+// upToLastResult omits the operations that start after the last stated result has returned. They
+// cannot affect any result, but they multiply the orders. ops must be in the order of their starts.
+func upToLastResult(ops []Op) []Op {
+	end := -Never
+	for i := range ops {
+		if ops[i].hasStatedResult() {
+			end = max(end, ops[i].End)
+		}
+	}
+	return ops[:sort.Search(len(ops), func(i int) bool { return ops[i].Start > end })]
 }

@@ -16,10 +16,14 @@ import (
 // MaxText is the size limit of a history's file, in bytes.
 const MaxText = 128 << 10
 
+// MaxLongText replaces MaxText for [ReadLong].
+const MaxLongText = 4 << 20
+
 // The limits of the operations in a history, and of the bytes in a line.
 const (
-	maxOps  = 256
-	maxLine = 2000
+	maxOps     = 256
+	maxLongOps = 10_000 // for ReadLong
+	maxLine    = 2000
 )
 
 const bothForms = "`c1 0 4 put x 1` (client, start, end, operation) or `C1: |-Wx1-|`"
@@ -67,12 +71,17 @@ func Is(text string) bool {
 
 // Read reads a history as a table or as a diagram. The text may be in any encoding that package plain
 // knows. An error names its line. If the text has a second meaning, the notes of the answer say so.
-func Read(text string) (*History, error) {
-	if len(text) > MaxText {
-		return nil, fmt.Errorf("a history has at most %d kB", MaxText>>10)
+func Read(text string) (*History, error) { return readWithin(text, MaxText, maxOps) }
+
+// ReadLong is like [Read], but accepts 10,000 operations instead of 256. That is too many for a picture.
+func ReadLong(text string) (*History, error) { return readWithin(text, MaxLongText, maxLongOps) }
+
+func readWithin(text string, byteLimit, opLimit int) (*History, error) {
+	if len(text) > byteLimit {
+		return nil, fmt.Errorf("a history has at most %d kB", byteLimit>>10)
 	}
 	all := lines(text)
-	h, how, err := readWithOrWithoutKeys(all)
+	h, how, err := readWithOrWithoutKeys(all, opLimit)
 	if err != nil {
 		return nil, err
 	}
@@ -90,6 +99,7 @@ type reading struct {
 	dropsPunctuation bool // at the ends of unquoted keys and values
 	assignsBelow     bool // a line such as "x = 0" is the initial state even below the operations
 	widths           widths
+	opLimit          int // the maximum number of operations
 }
 
 // read returns the history in the lines.
@@ -130,8 +140,8 @@ func (how reading) readOperations(all []string) (*History, error) {
 		if err := r.readLine(i+1, line); err != nil {
 			return nil, fmt.Errorf("line %d: %w", i+1, err)
 		}
-		if len(r.Ops) > maxOps {
-			return nil, fmt.Errorf("line %d: a history has at most %d operations", i+1, maxOps)
+		if len(r.Ops) > how.opLimit {
+			return nil, fmt.Errorf("line %d: a history has at most %d operations", i+1, how.opLimit)
 		}
 		// Text between operations may be a damaged operation, or the title of a second history.
 		continues := before > 0 && len(r.Ops) > before
@@ -196,12 +206,13 @@ func (h *History) listClientsAndKeys() {
 	taken := func(name string) bool {
 		return slices.ContainsFunc(h.Ops, func(o Op) bool { return strings.EqualFold(o.Client, name) })
 	}
+	n := 1 // all lower numbers are taken
 	for i := range h.Ops {
 		o := &h.Ops[i]
 		if o.Client == "" && i > 0 && h.Ops[i-1].Line == o.Line {
 			o.Client = h.Ops[i-1].Client
 		}
-		for n := 1; o.Client == ""; n++ {
+		for ; o.Client == ""; n++ {
 			if name := fmt.Sprint("C", n); !taken(name) {
 				o.Client = name
 			}

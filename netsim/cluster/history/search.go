@@ -5,25 +5,6 @@ import (
 	"strings"
 )
 
-// opSet is a set of operations, by their index in a search.
-type opSet [maxOps / 64]uint64
-
-func (s opSet) has(i int) bool { return s[i/64]>>(i%64)&1 != 0 }
-
-func (s opSet) with(i int) opSet {
-	s[i/64] |= 1 << (i % 64)
-	return s
-}
-
-func (s opSet) contains(t opSet) bool {
-	for i := range s {
-		if t[i]&^s[i] != 0 {
-			return false
-		}
-	}
-	return true
-}
-
 // node stands for all prefixes of a linearization that have the same operations and lead to the same
 // state. They have the same continuations, so the search visits only one of them.
 type node struct {
@@ -90,6 +71,11 @@ const finalValue = -1
 // searchKey searches for a linearization of operations on a key. It reports whether the search reached
 // its goal within the budget, from which it subtracts its work.
 func (h *History) searchKey(key string, ops []Op, goal searchGoal, remaining *budget) (s *search, complete bool) {
+	*remaining -= budget(len(ops) * len(ops) / 8) // for relateOperations
+	if *remaining < 0 {
+		return &search{results: make([][]string, len(ops))}, false
+	}
+
 	s = &search{
 		ops:          ops,
 		versioned:    h.versioned(key),
@@ -115,24 +101,21 @@ func (h *History) searchKey(key string, ops []Op, goal searchGoal, remaining *bu
 
 // relateOperations computes required, predecessors and overwrites.
 func (s *search) relateOperations() {
+	n := len(s.ops)
+	s.required = setOf(n, func(i int) bool { return !s.ops[i].Pending() })
 	for i := range s.ops {
 		o := &s.ops[i]
-		if !o.Pending() {
-			s.required = s.required.with(i)
+		s.predecessors[i] = setOf(n, func(k int) bool { return s.ops[k].precedes(o) })
+		if o.Kind != Get {
+			continue
 		}
-		for k := range s.ops {
+		s.overwrites[i] = setOf(n, func(k int) bool {
 			other := &s.ops[k]
-			if other.precedes(o) {
-				s.predecessors[i] = s.predecessors[i].with(k)
-			}
 			replacesValue := other.Kind != Get && other.Kind != Append
 			fitsResult := other.writesUnknown || strings.HasPrefix(o.Result, other.Value)
-			if replacesValue && fitsResult && !o.precedes(other) {
-				s.overwrites[i] = s.overwrites[i].with(k)
-			}
-		}
+			return replacesValue && fitsResult && !o.precedes(other)
+		})
 	}
-	*s.budget -= budget(len(s.ops) * len(s.ops) / 8)
 }
 
 // visit reports whether a linearization that begins with a node explains all results.

@@ -127,7 +127,11 @@ func (o *historyOptions) read(ctx context.Context, s Streams) (*history.History,
 			return nil, err
 		}
 	}
-	h, err := history.Read(text)
+	h, err := history.ReadLong(text)
+	if err == nil && o.picture.file != "" {
+		name += " with --picture"
+		h, err = history.Read(text)
+	}
 	if err != nil {
 		return nil, misusef("%s: %w", name, err)
 	}
@@ -157,7 +161,7 @@ func (o *historyOptions) text(s Streams) (text, name string, err error) {
 		defer f.Close()
 		in, name = f, o.file
 	}
-	data, err := io.ReadAll(io.LimitReader(in, history.MaxText+1))
+	data, err := io.ReadAll(io.LimitReader(in, history.MaxLongText+1))
 	return string(data), name, err
 }
 

@@ -1,0 +1,48 @@
+package history
+
+import "encoding/binary"
+
+// opSet is a set of operations, with one bit for each index in a search. It is a string, so that
+// it can be part of a map's key. It consists of whole words, of which the last one is not zero.
+type opSet string
+
+// wordSize is the size of a word of an opSet, in bytes.
+const wordSize = 8
+
+// setOf returns the set of the members among n operations.
+func setOf(n int, member func(i int) bool) opSet {
+	var bits []byte
+	for i := range n {
+		if member(i) {
+			bits = setBit(bits, i)
+		}
+	}
+	return opSet(bits)
+}
+
+func setBit(bits []byte, i int) []byte {
+	for len(bits) <= i/8 {
+		bits = binary.LittleEndian.AppendUint64(bits, 0)
+	}
+	bits[i/8] |= 1 << (i % 8)
+	return bits
+}
+
+func (s opSet) has(i int) bool { return i/8 < len(s) && s[i/8]>>(i%8)&1 != 0 }
+
+func (s opSet) with(i int) opSet { return opSet(setBit([]byte(s), i)) }
+
+// contains starts with the latest operations, because a search lacks those most often.
+func (s opSet) contains(t opSet) bool {
+	if len(t) > len(s) {
+		return false
+	}
+	for at := len(t) - wordSize; at >= 0; at -= wordSize {
+		if t.word(at)&^s.word(at) != 0 {
+			return false
+		}
+	}
+	return true
+}
+
+func (s opSet) word(at int) uint64 { return binary.LittleEndian.Uint64([]byte(s[at : at+wordSize])) }
