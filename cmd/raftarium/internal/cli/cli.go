@@ -18,6 +18,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/cmd/raftarium/internal/cli/tty"
 	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -178,7 +179,8 @@ func Main(ctx context.Context, p Program, args []string, s Streams) int {
 	// A violation is more important than an error while writing.
 	found, err := splitVerdict(err)
 	if err != nil {
-		fmt.Fprintln(s.Err, "raftarium:", postmortem.Safe(err.Error()))
+		message := "raftarium: " + postmortem.Safe(err.Error())
+		fmt.Fprintln(s.Err, wrapLines(message, tty.SizeOf(s.Err).Columns))
 	}
 	if found != nil {
 		return int(*found)

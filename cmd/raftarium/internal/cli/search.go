@@ -1,12 +1,14 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"raftarium/cmd/raftarium/internal/cli/tty"
 	"raftarium/docs/scenarios"
 )
 
@@ -18,14 +20,21 @@ func newSearch(p Program, s Streams) *cobra.Command {
 		Use:   "search [WORDS...]",
 		Short: "Answer a question about Raft",
 		Long: `search ranks the lessons, the scenarios and some frequent questions by your
-words, and prints the best five. Without words, it prints all these questions.`,
+words, and prints the best five, or as many as fit the terminal. Without words,
+it prints all these questions.`,
 		Example: `  raftarium search "why an odd number of nodes?"
   raftarium search lastApplied`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(_ *cobra.Command, args []string) error {
-			text := searchText(p.name(), strings.TrimSpace(strings.Join(args, " ")))
+			query := strings.TrimSpace(strings.Join(args, " "))
+			heading, results := searchResults(p.name(), query)
+			text := heading + strings.Join(results, "\n")
 			if s.Style.Terminal {
-				text = wrapLines(text)
+				size := tty.SizeOf(s.Out)
+				if query == "" {
+					size.Rows = 0 // the list of all questions may scroll
+				}
+				text = fitResults(heading, results, size)
 			}
 			_, err := io.WriteString(s.Out, text)
 			return err
@@ -33,21 +42,20 @@ words, and prints the best five. Without words, it prints all these questions.`,
 	}
 }
 
-// searchText returns the results for a query, or all questions for "".
-func searchText(program, query string) string {
-	var results []string
+// searchResults returns the results for a query, or all questions for "".
+func searchResults(program, query string) (heading string, results []string) {
 	if query == "" {
 		for _, q := range scenarios.Questions() {
 			results = append(results, resultText(program, q.Text, q.Answer, q.Scenario))
 		}
-		return strings.Join(results, "\n")
+		return heading, results
 	}
 	matches := scenarios.NewIndex(scenarios.Library()).Rank(query)
 	if len(matches) == 0 {
-		return fmt.Sprintf("No scenario or question fits these words. `%s search` lists the questions.\n", program)
+		return fmt.Sprintf("No scenario or question fits these words. `%s search` lists the questions.\n", program), nil
 	}
 	if matches[0].Partial {
-		results = append(results, "No direct answer. Closest:\n")
+		heading = "No direct answer. Closest:\n\n"
 	}
 	for _, m := range matches[:min(len(matches), mostMatches)] {
 		if q := m.Question; q != nil {
@@ -56,7 +64,7 @@ func searchText(program, query string) string {
 			results = append(results, resultText(program, m.Scenario.Title, m.Scenario.Teaches(), m.Scenario.Name))
 		}
 	}
-	return strings.Join(results, "\n")
+	return heading, results
 }
 
 // resultText formats one result. The answer and the scenario may be "".
@@ -71,12 +79,18 @@ func resultText(program, heading, answer, scenario string) string {
 	return text + "  watch it: " + program + " " + scenario + "\n"
 }
 
-// wrapLines wraps each line of a text, and keeps its indentation.
-func wrapLines(text string) string {
-	var out strings.Builder
-	for line := range strings.Lines(text) {
-		words := strings.TrimLeft(line, " ")
-		out.WriteString(hanging(line[:len(line)-len(words)], words))
+// promptRows is the room for the typed command and the next prompt.
+const promptRows = 2
+
+// fitResults drops the last results until the text fits a terminal, so that the best one stays
+// in view. It never drops that one.
+func fitResults(heading string, results []string, size tty.Size) string {
+	columns := min(cmp.Or(size.Columns, helpColumns), helpColumns)
+	for n := len(results); ; n-- {
+		text := wrapLines(heading+strings.Join(results[:n], "\n"), columns)
+		fits := size.Rows == 0 || strings.Count(text, "\n")+promptRows <= size.Rows
+		if fits || n <= 1 {
+			return text
+		}
 	}
-	return out.String()
 }

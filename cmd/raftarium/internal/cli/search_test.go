@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftarium/cmd/raftarium/internal/cli/tty"
 )
 
 func TestSearchPrintsAnswersWithTheirScenarios(t *testing.T) {
@@ -23,8 +25,9 @@ func TestSearchPrintsAnswersWithTheirScenarios(t *testing.T) {
 }
 
 func TestWrappedAnswersFitATerminalAndKeepTheirWords(t *testing.T) {
-	text := searchText("raftarium", "")
-	wrapped := wrapLines(text)
+	_, results := searchResults("raftarium", "")
+	text := strings.Join(results, "\n")
+	wrapped := wrapLines(text, helpColumns)
 	for line := range strings.Lines(wrapped) {
 		if len([]rune(strings.TrimRight(line, "\n"))) > helpColumns {
 			t.Errorf("this line is too long: %q", line)
@@ -32,5 +35,18 @@ func TestWrappedAnswersFitATerminalAndKeepTheirWords(t *testing.T) {
 	}
 	if !slices.Equal(strings.Fields(wrapped), strings.Fields(text)) {
 		t.Errorf("the words have changed:\n%s", wrapped)
+	}
+}
+
+func TestTheBestAnswerStaysOnTheScreen(t *testing.T) {
+	for _, query := range []string{"what is a term", "leader metrics in Grafana"} {
+		heading, results := searchResults("raftarium", query)
+		for rows := 16; rows < 40; rows++ {
+			text := fitResults(heading, results, tty.Size{Columns: 60, Rows: rows})
+			best := wrapLines(heading+results[0], 60)
+			if !strings.HasPrefix(text, best) || strings.Count(text, "\n") >= rows {
+				t.Errorf("%q: want the best answer within %d rows, got\n%s", query, rows, text)
+			}
+		}
 	}
 }

@@ -2,6 +2,7 @@
 package tty
 
 import (
+	"io"
 	"os"
 	"runtime"
 
@@ -17,4 +18,20 @@ func Columns(f *os.File) (width int, ok bool) {
 	}
 	width, _, err := term.GetSize(int(f.Fd()))
 	return width, err == nil
+}
+
+// Size is the size of a terminal, in characters. A field is 0 if it is unknown.
+type Size struct{ Columns, Rows int }
+
+// SizeOf returns the size of the terminal w, or the zero Size if w is none.
+func SizeOf(w io.Writer) Size {
+	f, ok := w.(*os.File)
+	if !ok {
+		return Size{}
+	}
+	columns, rows, err := term.GetSize(int(f.Fd()))
+	if err != nil {
+		return Size{}
+	}
+	return Size{columns, rows}
 }

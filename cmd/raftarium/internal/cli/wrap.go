@@ -1,0 +1,32 @@
+package cli
+
+import (
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/postmortem"
+)
+
+// wrapLines breaks the long lines of a text between words, and keeps their indentation. A longer
+// word, such as a path, stays whole so that it can be copied. With 0 columns, nothing changes.
+func wrapLines(text string, columns int) string {
+	if columns == 0 {
+		return text
+	}
+	var rows []string
+	for line := range strings.SplitSeq(text, "\n") {
+		content := strings.TrimLeft(line, " ")
+		indent := line[:len(line)-len(content)]
+		words := strings.Split(content, " ")
+		row := indent + words[0]
+		for _, word := range words[1:] {
+			if postmortem.Width(row+" "+word) > columns {
+				rows = append(rows, row)
+				row = indent + word
+			} else {
+				row += " " + word
+			}
+		}
+		rows = append(rows, row)
+	}
+	return strings.Join(rows, "\n")
+}
