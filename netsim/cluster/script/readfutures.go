@@ -92,10 +92,12 @@ func startsWithUnit(text string) bool {
 }
 
 func (f *file) readFormat(p *parser, t token) *Error {
-	switch version := strings.TrimPrefix(strings.ToLower(t.text), formatWords); {
+	version := strings.TrimPrefix(strings.ToLower(t.text), formatWords)
+	number, overflow := strconv.Atoi(version)
+	switch {
 	case !digits(version) || version[0] == '0':
 		return p.fail(t, "a format has a number, like "+formatLine)
-	case len(version) > 1 || version[0]-'0' > newestFormat:
+	case overflow != nil || number > newestFormat:
 		return p.fail(t, fmt.Sprintf("this raftarium reads formats 1 to %d: open the file with a newer version", newestFormat))
 	case f.format2 || f.stepsAt != 0:
 		return p.fail(t, "a file names its format once, in the first line")
