@@ -9,8 +9,7 @@ import (
 	"time"
 )
 
-// maxValueTime is the overall limit for the transfer of one value, unless --timeout is longer. It
-// admits the largest value at 14 kbit/s.
+// maxValueTime is the overall limit for the transfer of one value, unless --timeout is longer.
 const maxValueTime = 10 * time.Minute
 
 // progress ends a command that no longer advances. It is safe for concurrent use.

@@ -22,7 +22,7 @@ const (
 	operationTimeout = 5 * time.Second
 	// silenceTimeout is the time for which an HTTP client may send or read nothing.
 	silenceTimeout = 30 * time.Second
-	// maxTransferTime is the overall limit of each transfer. It admits the largest value at 14 kbit/s.
+	// maxTransferTime is the overall limit of each transfer.
 	maxTransferTime = 10 * time.Minute
 	// writeSize is the number of bytes that a client must read within silenceTimeout.
 	writeSize = 16 << 10
