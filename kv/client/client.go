@@ -1,5 +1,5 @@
-// Package client implements the client of the key-value service (section 8; dissertation
-// 6.2 and 6.3). A driver, simulated or real, carries its messages and runs its timers.
+// Package client implements the client of the key-value service. A driver, simulated or
+// real, carries its messages and runs its timers. See section 8, and dissertation 6.2 and 6.3.
 //
 // client.go follows an operation. The client sends it to the server that it supposes to be
 // the leader, gets a reply or times out, and tries another server until it has a result.

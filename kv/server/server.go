@@ -1,5 +1,5 @@
-// Package server implements the replicated key-value service on top of a consensus node
-// (section 8; dissertation 6.3).
+// Package server implements the replicated key-value service on top of a consensus node.
+// See section 8, and dissertation 6.3.
 //
 // server.go follows a request: the check for a duplicate, the proposal, the execution of the
 // committed entry, and the reply. session.go has the session table, which makes each write

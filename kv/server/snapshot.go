@@ -258,7 +258,7 @@ func readKept(b []byte, n uint64, s *session) (kept []savedResult, rest []byte, 
 			return nil, b, fmt.Errorf("snapshot: an answer of session %d is not two canonical numbers", s.key)
 		}
 		a.index = raft.Index(index)
-		if a.seq < s.lowest || a.seq >= s.last.seq || len(kept) > 0 && a.seq <= kept[len(kept)-1].seq {
+		if a.seq < s.lowest || a.seq >= s.last.seq || (len(kept) > 0 && a.seq <= kept[len(kept)-1].seq) {
 			return nil, b, fmt.Errorf("snapshot: answer %d of session %d is out of order: the numbers must increase, and be at least %d and below %d", a.seq, s.key, s.lowest, s.last.seq)
 		}
 		kept = append(kept, a)
