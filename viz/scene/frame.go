@@ -64,6 +64,8 @@ type Options struct {
 	Answer *cluster.Answer
 	// Progress shows the leader's matchIndex and nextIndex in the logs, as a selected leader does.
 	Progress bool
+	// Sessions adds each server's session table to the logs, if the run has one client.
+	Sessions bool
 	// Key is the key whose value the logs show. If it is "", they choose one.
 	Key string
 	// Still keeps the columns of the logs as they are if the leader is selected.

@@ -47,7 +47,7 @@ type logLayout struct {
 	dense          bool       // cells are too narrow for text, and merge into runs
 	underlined     bool       // a line replaces the ticks
 
-	columns [columnState + 1]logColumn
+	columns [columnSession + 1]logColumn
 	seer    *cluster.ServerView // the leader whose matchIndex and nextIndex show, or nil
 	members bool                // columnState has the voters in place of the key's value
 	votes   voteColumn
@@ -63,6 +63,7 @@ type logColumn struct {
 const (
 	columnCommit = iota
 	columnState
+	columnSession
 )
 
 const (
@@ -136,6 +137,11 @@ func (lt *logTable) arrange(area draw.Rect, scroll LogScroll) {
 	}
 	lt.row = max(float32(int(min((area.H-head-foot)/n, highest))), lt.pt(14))
 	lt.high = lt.row - float32(int(min(max(lt.row*0.24-lt.pt(2), 2), lt.pt(16))))
+	if !lt.beside.Empty() {
+		lt.row = lt.beside.H
+		lt.high = min(lt.high, float32(int(lt.row*0.86)))
+		head = lt.beside.Center().Y - lt.high/2 - area.Y
+	}
 	if showsProgress {
 		lt.reserveProgress()
 	}
@@ -238,6 +244,12 @@ func (lt *logTable) arrangeColumns(entries float32) {
 		*state = min(max(all*0.165, lt.pt(46)), lt.pt(140))
 	}
 	least := lt.pt(4 * pitchLetter)
+	if lt.showsSessions() {
+		c[columnSession] = logColumn{w: lt.width(sessionTitle, draw.SansBold, sizeNote) + 2*gap, align: draw.Center}
+		if all < lt.pt(400) { // the bar in each row shows the commit index too
+			c[columnCommit].w = 0
+		}
+	}
 	if o.Whole && entries <= wholeMost {
 		least = max(least, entries*lt.pt(pitchTerm))
 	}

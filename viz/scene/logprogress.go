@@ -12,8 +12,13 @@ import (
 // AboutProgress reports whether the text of a scenario speaks of nextIndex or matchIndex, apart from
 // its comments.
 func AboutProgress(scenario string) bool {
+	return mentions(scenario, "nextIndex") || mentions(scenario, "matchIndex")
+}
+
+// mentions reports whether a line of a scenario that is no comment contains a phrase.
+func mentions(scenario, phrase string) bool {
 	for line := range strings.Lines(scenario) {
-		if !strings.HasPrefix(line, "#") && (strings.Contains(line, "nextIndex") || strings.Contains(line, "matchIndex")) {
+		if !strings.HasPrefix(line, "#") && strings.Contains(line, phrase) {
 			return true
 		}
 	}

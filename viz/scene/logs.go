@@ -14,6 +14,7 @@ type logTable struct {
 	*canvas
 	View *cluster.View
 	logLayout
+	beside    draw.Rect  // the first row of a table with which the rows align, or empty
 	committed raft.Index // the highest commit index of a running server
 	marks     logMarks   // in use so far
 	frame     draw.Rect  // of the subject's column, or empty
@@ -134,6 +135,9 @@ func (lt *logTable) columnTitle(c int, w float32) string {
 	if c == columnCommit {
 		return "commit"
 	}
+	if c == columnSession {
+		return sessionTitle
+	}
 	if lt.members {
 		return "voters"
 	}
@@ -178,8 +182,8 @@ func (lt *logTable) serverRow(s *cluster.ServerView, y float32) {
 
 	conflict := lt.conflict(s)
 	note := lt.noteOf(s, conflict)
-	var values [len(lt.columns)]string
-	for c, column := range lt.columns {
+	var values [columnState + 1]string
+	for c, column := range lt.columns[:len(values)] {
 		if column.w > 0 {
 			text, known := lt.columnValue(c, s)
 			if known {
@@ -196,6 +200,7 @@ func (lt *logTable) serverRow(s *cluster.ServerView, y float32) {
 	lt.progress(s, y)
 	lt.drawReason(why, y)
 	lt.vote(s, y)
+	lt.session(s, y)
 }
 
 // columnValue returns the text of a server in a column. known is false for a placeholder.

@@ -45,6 +45,10 @@ const (
 // table. It adds the logs if they have room. top is the scroll position in points. Service returns the
 // largest useful one.
 func (f *Frame) Service(area draw.Rect, top float32) (hidden float32) {
+	own := *f
+	own.Options.Sessions = false // the table has them
+	f = &own
+
 	v, o, logs := f.View, &f.Options, area
 	n, clients := float32(len(v.Servers)), float32(len(v.Clients))
 	spare, least := area.H-o.pt(titleHeight+clientHeight+32+22*n), o.pt(22+17*n)
@@ -55,23 +59,44 @@ func (f *Frame) Service(area draw.Rect, top float32) (hidden float32) {
 	case v.Playback.Lab() || loaded(v):
 	case w >= o.pt(310):
 		area = cutLeft(&logs, area.W-w)
-		f.Logs(logs, LogScroll{Follow: true})
+		hidden, firstRow := f.serviceTable(area, top)
+		f.logsBeside(logs, firstRow)
+		return hidden
 	case spare >= least:
 		logs.H = min(max(least, spare*0.7), o.pt(60+44*n))
 		area.H -= logs.H
 		logs.Y += area.H
 		f.Logs(logs, LogScroll{Follow: true})
 	}
+	hidden, _ = f.serviceTable(area, top)
+	return hidden
+}
+
+// logsBeside draws the logs with each server at the height of its row in a table.
+func (f *Frame) logsBeside(area, firstRow draw.Rect) {
+	lt := f.logTable()
+	lt.beside = firstRow
+	aboveHeading := max(firstRow.Y-lt.pt(titleHeight+4)-area.Y, 0)
+	area.Y += aboveHeading
+	area.H -= aboveHeading
+	lt.draw(area, LogScroll{Follow: true})
+}
+
+// serviceTable draws the values and the sessions. It returns the largest useful scroll position, and
+// the first server's row before any scrolling.
+func (f *Frame) serviceTable(area draw.Rect, top float32) (hidden float32, firstRow draw.Rect) {
+	v, o := f.View, &f.Options
+	n, clients := float32(len(v.Servers)), float32(len(v.Clients))
 	sv := f.service(area)
 	sv.Tree.Add(ui.Node{ID: "keys", Role: ui.RoleGroup, Label: "Values and sessions", Rect: area, Focusable: true})
 	if v.Playback.Lab() {
 		f.plotter().plotHeading(&area, "keys/unobserved", "The recording does not have your values and sessions",
 			"Histories shows the results that your clerks got. A log entry shows your command.", sv.theme.Dim)
-		return 0
+		return 0, draw.Rect{}
 	}
 	latest := mostApplied(v)
 	if latest == nil || area.Empty() {
-		return 0
+		return 0, draw.Rect{}
 	}
 	if len(latest.KV.Keys) <= 1 { // a small table grows
 		sv.Options.Type = max(min(area.W/(160+max(sessionLeast*clients/0.59, 300)), area.H/(90+40*n), o.pt(1.3)), o.pt(1))
@@ -108,7 +133,7 @@ func (f *Frame) Service(area draw.Rect, top float32) (hidden float32) {
 		r.Y += r.H + sv.pt(bandGap)
 	}
 	sv.thumb(sv.clip, top, table.H+hidden)
-	return hidden
+	return hidden, draw.Rect{X: table.X, Y: table.Y + sv.headHeight(sv.bands[0]), W: table.W, H: row}
 }
 
 // arrange distributes keys and clients over bands of width w. It returns their height without the rows.

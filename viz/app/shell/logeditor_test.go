@@ -184,7 +184,7 @@ func TestPastedLogsOpenInTheClusterWithAllSafetyRules(t *testing.T) {
 			}
 		},
 		"a scenario without a rule": func(r *rig) { r.OpenAddress("open=election-restriction", true) },
-		"a lesson in Service":       func(r *rig) { r.OpenAddress("open=lesson-8", true) },
+		"a lesson in Service":       func(r *rig) { r.OpenAddress("open=lock", true) },
 		"another view":              func(r *rig) { r.Apply(showTab{tabSpace}) },
 	} {
 		r := open(t, editorWindow)

@@ -68,6 +68,7 @@ func (s *Shell) drawLogs(f frame, r draw.Rect) {
 			Whole:    s.view.Now == 0 && !s.player.Base.Config.Given.IsZero(),
 			Lesson:   s.guide.Pauses(),
 			Progress: s.guide.Pauses() && scene.AboutProgress(s.origin.file.Text),
+			Sessions: scene.AboutSessions(s.origin.file.Text),
 		})
 	}
 }

@@ -190,6 +190,12 @@ func TestLesson8ShowsASkippedEntryInTheServiceView(t *testing.T) {
 		r := open(t, size)
 		r.Apply(openListed{&file, 6})
 		r.settle()
+		r.wantValues("session/2/1", "#2 → ok")
+		if r.tab != tabCluster {
+			t.Errorf("the lesson opens in view %d, want the cluster", r.tab)
+		}
+		r.Apply(showTab{tabKeys})
+		r.settle()
 		r.wantValues("cell/2/2", "committed", "cell/2/3", "skipped: a duplicate of entry 2", "piece/2/2", "entry 2")
 		if r.tree.Find("piece/2/3") != nil {
 			t.Error("the skipped entry has a piece")
@@ -281,5 +287,20 @@ func TestALeaderDoesNotKnowOfAMajorityAtOnce(t *testing.T) {
 	}
 	if got := r.node("index/3").Value; got != "" {
 		t.Errorf("index 3 is %s before the leader knows of a majority", got)
+	}
+}
+
+func TestServiceAlignsEachServerWithItsLog(t *testing.T) {
+	for servers := 1; servers <= 9; servers++ {
+		r := open(t, laptop)
+		r.Apply(SetServers{N: servers})
+		r.lead().Apply(showTab{tabKeys})
+		r.perform("append c1 x A", "500ms")
+		for id := 1; id <= servers; id++ {
+			want := r.node(fmt.Sprint("server/", id)).Rect.Center().Y
+			if got := r.node(fmt.Sprint("cell/", id, "/1")).Rect.Center().Y; max(got-want, want-got) > 2 {
+				t.Errorf("the log of S%d of %d is at height %v, want %v", id, servers, got, want)
+			}
+		}
 	}
 }

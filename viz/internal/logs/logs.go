@@ -25,6 +25,7 @@ type In struct {
 	Whole    bool // narrow the cells, so that short logs show from index 1
 	Lesson   bool // the run pauses at stops
 	Progress bool // show the leader's matchIndex and nextIndex
+	Sessions bool // show the session tables
 }
 
 // Draw draws the logs in r.
@@ -32,6 +33,7 @@ func (p *Panel) Draw(f *scene.Frame, r draw.Rect, in In) {
 	own := *f
 	own.Options.Whole = own.Options.Whole || own.Options.LogsFirst || in.Whole
 	own.Options.Progress = own.Options.Progress || in.Progress
+	own.Options.Sessions = in.Sessions
 	own.Options.Lesson = in.Lesson
 	p.grid = own.Logs(r, p.at)
 	p.servers = len(f.View.Servers)

@@ -75,6 +75,7 @@ func New(ctx context.Context, code cluster.Code, sc *script.Scenario) (*Sheet, e
 		}
 		run.Session().View(&view)
 		options := scene.Options{Asking: stop.Ask != nil || stop.Task || i < first, Progress: scene.AboutProgress(sc.Source.Text)}
+		options.Sessions = scene.AboutSessions(sc.Source.Text)
 		if stop.Ask == nil {
 			options.Subject = pointing.AtNote(stop.Text, &view, run.Session().Stops())
 		}
