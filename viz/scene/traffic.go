@@ -88,14 +88,48 @@ func (t *Timeline) Replayable(w Window) bool { return t.eventsIn(w) <= chart.Mos
 // Legible returns a window around the present of a view in which single messages can be told apart.
 // width is that of the view, in points at scale 1.
 func (t *Timeline) Legible(v *cluster.View, width float32) Window {
+	return t.legibleAround(v, v.Now, width)
+}
+
+// Opening returns the first window of the space-time view. It is that of Legible, unless the last
+// election or commit is before it: then it shows that event, and not only heartbeats.
+func (t *Timeline) Opening(v *cluster.View, width float32) Window {
+	present := t.Legible(v, width)
+	last := t.LastChange(v.Now)
+	if last == 0 || last >= present.From+present.Length()/4 {
+		return present
+	}
+	const widest = 400 // more width magnifies the event, and adds no heartbeats
+	return t.legibleAround(v, last, min(width, widest))
+}
+
+// LastChange returns the time of the last change of a role or a term, or of the last commit, up to now.
+// It is 0 if there is none.
+func (t *Timeline) LastChange(now netsim.Time) (last netsim.Time) {
+	for _, lane := range t.lanes {
+		for _, s := range lane.spans {
+			if s.from <= now {
+				last = max(last, s.from)
+			}
+		}
+	}
+	for _, c := range t.commits {
+		if c.at <= now {
+			last = max(last, c.at)
+		}
+	}
+	return last
+}
+
+func (t *Timeline) legibleAround(v *cluster.View, at netsim.Time, width float32) Window {
 	const pointsPerLatency, pointsPerEvent = 26, 3
 	length := max(netsim.Time(float64(v.Network.Latency.Max)*float64(width)/pointsPerLatency), 50*shortestWindow)
 	const fewEvents = 24
-	for length < netsim.Time(time.Second/2) && t.eventsIn(Window{v.Now - length/2, v.Now + length/2}) < fewEvents {
+	for length < netsim.Time(time.Second/2) && t.eventsIn(Window{at - length/2, at + length/2}) < fewEvents {
 		length *= 2
 	}
 	for {
-		w := Window{v.Now - length*3/5, v.Now + length*2/5}.Within(t.observed)
+		w := Window{at - length*3/5, at + length*2/5}.Within(t.observed)
 		if length = length * 3 / 4; float32(t.eventsIn(w)) <= width/pointsPerEvent || length < 20*shortestWindow {
 			return w
 		}

@@ -15,8 +15,9 @@ import (
 
 // spaceTime is the state of the space-time view.
 type spaceTime struct {
-	tape chart.Tape
-	in   scene.SpaceTime
+	tape      chart.Tape
+	in        scene.SpaceTime
+	looksBack bool // the window has opened before the playhead, and does not follow it yet
 
 	rows     scene.Rows  // the places that the lanes move to
 	lanes    int         // their number; 0 places them anew
@@ -47,7 +48,13 @@ func (p *Panel) drawSpaceTime(l *layout, r draw.Rect) {
 	in, end, view := &p.space.in, l.Run.End(), l.frame.View
 	in.Outline = l.Outline
 	if p.window == (scene.Window{}) {
-		p.window = in.Outline.Legible(view, r.W/l.frame.Options.Type)
+		p.window = in.Outline.Opening(view, r.W/l.frame.Options.Type)
+		p.followed = view.Now
+		p.space.looksBack = p.window.To < view.Now
+	}
+	// A window that has opened on a past event stays while the run only adds heartbeats.
+	p.space.looksBack = p.space.looksBack && l.Playing && p.window.Contains(in.Outline.LastChange(view.Now))
+	if p.space.looksBack {
 		p.followed = view.Now
 	}
 	p.followPlayhead(l)
