@@ -153,8 +153,8 @@ func accessibilityTree(t *testing.T, r *rig) {
 	if t.Failed() {
 		t.Log(all.String())
 	}
-	r.drawer("button/more", "fold/faults")
-	expanded, err := Eval[string](r.Page, `document.querySelector('[data-id="fold/faults"]').getAttribute('aria-expanded')`)
+	r.drawer("button/more", "fold/network")
+	expanded, err := Eval[string](r.Page, `document.querySelector('[data-id="fold/network"]').getAttribute('aria-expanded')`)
 	if err != nil || expanded != "true" {
 		t.Errorf("an open section says aria-expanded=%q, %v", expanded, err)
 	}

@@ -244,7 +244,7 @@ func (r *rig) drawer(button, node string) {
 func (r *rig) more(section string) {
 	r.t.Helper()
 	r.drawer("button/more", "panel")
-	for _, name := range []string{"run", "faults", "clients", "network"} {
+	for _, name := range []string{"network", "faults", "clients", "run"} {
 		r.node("fold/" + name)
 		open := r.js(`document.querySelector('[data-id="fold/`+name+`"]').getAttribute('aria-expanded')`) == "true"
 		if open != (name == section) {

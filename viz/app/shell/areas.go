@@ -3,6 +3,7 @@ package shell
 import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/welcome"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
@@ -11,6 +12,7 @@ import (
 // shown.
 type areas struct {
 	whole, top, bar draw.Rect
+	offer           draw.Rect // of the introduction
 	headline        draw.Rect // the sentence
 	cardRest        draw.Rect // the part of a card that has no room there
 	stage, logs     draw.Rect // only the view of the cluster has logs
@@ -56,6 +58,7 @@ type needs struct {
 	view       tab
 	drawer     Drawer
 	presenting bool
+	offer      bool                        // of the introduction
 	inspects   bool                        // the inspector has a subject of the user's choice
 	logsFirst  bool                        // the logs are the subject
 	hidden     script.Parts                // by a lesson
@@ -90,6 +93,9 @@ func arrange(size draw.Point, n *needs) areas {
 	default:
 		a.top = widget.CutTop(&r, topHeight)
 		a.bar = widget.CutBottom(&r, barHeight)
+	}
+	if n.offer {
+		a.offer = widget.CutTop(&r, welcome.Height)
 	}
 	var side draw.Rect
 	if n.drawer != noDrawer && !upright {

@@ -128,20 +128,6 @@ func (s *Shell) loseButton() ui.Button {
 	return b
 }
 
-// addLoseButton adds the button for which a short bar has no room to More. While the sentence proposes
-// it, it is at the top, where the user finds it without scrolling.
-func (s *Shell) addLoseButton(col *column, atTop bool) {
-	lose := s.loseButton()
-	if s.areas.bar.W >= fullBar || atTop != (s.proposed == lose.ID) {
-		return
-	}
-	if atTop {
-		col.y += widget.Gap
-		s.highlight(&lose)
-	}
-	col.choices(lose)
-}
-
 // crashButton returns the button that crashes or restarts the selected server, or crashes the leader.
 func (s *Shell) crashButton(long bool) ui.Button {
 	b, v := s.button("crash", "Crash"), s.view.Server(s.choices().Server())

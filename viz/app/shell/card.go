@@ -33,9 +33,6 @@ func (s *Shell) fillHeadline() {
 		Scale:  stageScale(s.size, s.presenting),
 		Bare:   s.hidesTools(),
 	}
-	if card.ID == headline.SentenceID {
-		s.headlineIn.Offer = s.introLink()
-	}
 	if s.toast.speaks() {
 		s.headlineIn.Toast = headline.Toast{Text: s.toast.Text, Bad: s.toast.Bad}
 	}

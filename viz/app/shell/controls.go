@@ -8,68 +8,45 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/more"
 	"raftarium/viz/internal/stage"
-	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
-// controlsPanel has the buttons and sliders under More.
+// controlsPanel is the panel More, with the slider that the user holds.
 type controlsPanel struct {
-	top      float32 // the scroll position
-	height   float32 // of the contents
-	unfolded string  // the section that was just unfolded
-	held     *heldSlider
+	more.Panel
+	held *heldSlider
 }
 
 func (p *controlsPanel) draw(s *Shell, r draw.Rect) {
-	s.ctx.Panel(r, "panel", "More")
-	before, shown := p.height, sections[:]
+	if p.Draw(s.surface(), r, s.moreIn()) {
+		s.dirty = true
+	}
+}
+
+// moreIn returns the controls under More. Those that most visitors want come first.
+func (s *Shell) moreIn() more.In {
 	if s.player.Recording != nil { // it has no actions
-		shown = []section{{"file", "This recording", "fold/file", (*Shell).fileControls}}
+		return more.In{Sections: []more.Section{s.section("file", "This recording", "", s.fileRows())}}
 	}
-	most := s.ctx.ScrollContent(r, p.height, p.top, func(top float32) {
-		col := column{s: s, x: r.X + 14, y: top + 4, w: r.W - 28}
-		s.addLoseButton(&col, true)
-		s.addProposedActionLine(&col)
-		for i := range shown {
-			sec, from := &shown[i], col.y
-			if col.heading(sec) {
-				sec.controls(s, &col)
-			}
-			if p.unfolded == sec.id {
-				// Scroll as much as possible of the newly unfolded section into view.
-				p.top = max(p.top, min(col.y-top-r.H+12, from-top))
-				p.unfolded = ""
-				s.dirty = true
-			}
-		}
-		p.height = col.y - top + 8
-	})
-	s.dirty = s.dirty || p.height != before
-	if !s.dirty {
-		p.top = min(max(p.top, 0), most)
+	return more.In{
+		First: slices.Concat(s.proposedRows(), s.sliderRows("servers", "clients"), s.algorithmRows()),
+		Sections: []more.Section{
+			s.section("network", "Network", "", s.sliderRows("latency", "jitter", "loss", "duplicate", "reorder", "disk")),
+			s.section("faults", "Faults", "cut links, undo", s.faultRows()),
+			s.section("clients", "Clients", "load, key, reads", s.clientRows()),
+			s.section("run", "This run", "reset, seed, save", s.runRows()),
+			s.section("settings", "Settings of a new run", "", s.sliderRows("election", "spread", "snapshot", "sessions", "window", "uncommitted")),
+		},
 	}
 }
 
-func (p *controlsPanel) Scroll(by draw.Point) { p.top += by.Y }
-
-// section is a part of the controls that can be folded.
-type section struct {
-	id, title string
-	node      string // the ID of its heading's node
-	controls  func(*Shell, *column)
+func (s *Shell) section(id, title, note string, rows []more.Row) more.Section {
+	return more.Section{ID: s.on(foldNode(id), fold{id}), Title: title, Note: note, Folded: s.settings.folded(id), Rows: rows}
 }
 
-// sections are in the order of the panel.
-var sections = [...]section{
-	{"run", "This run", "fold/run", (*Shell).runControls},
-	{"faults", "Faults", "fold/faults", (*Shell).faultControls},
-	{"clients", "Clients", "fold/clients", (*Shell).clientControls},
-	{"network", "Network", "fold/network", func(_ *Shell, c *column) { c.sliders("latency", "jitter", "loss", "duplicate", "reorder", "disk") }},
-	{"settings", "Settings of a new run", "fold/settings", func(_ *Shell, c *column) {
-		c.sliders("election", "spread", "snapshot", "sessions", "window", "uncommitted")
-	}},
-}
+func foldNode(section string) string { return "fold/" + section }
 
 // fold folds a section of the controls away, or unfolds it.
 type fold struct{ Section string }
@@ -79,92 +56,137 @@ func (i fold) apply(m *model) {
 	m.settings.fold(i.Section, folded)
 	m.remember()
 	if !folded {
-		m.sidebar.unfolded = i.Section // the next layout scrolls to it if it is below the window's edge
+		m.sidebar.Reveal(foldNode(i.Section))
 	}
 }
 
-func readsLabel(by kv.Reads) string {
-	switch by {
-	case kv.ReadsByIndex:
-		return "Gets by index"
-	case kv.ReadsByLease:
-		return "Gets by lease"
-	}
-	return "Gets by log"
+func buttonRow(label string, buttons ...ui.Button) more.Row {
+	return more.Row{Label: label, Buttons: buttons}
 }
 
-func loadName(w script.Workload) string {
-	switch w {
-	case script.Appends:
-		return "Append load"
-	case script.Mixed:
-		return "Mixed load"
+func (s *Shell) sliderRows(ids ...string) []more.Row {
+	rows := make([]more.Row, len(ids))
+	for i, id := range ids {
+		sl := slider(id)
+		v := sl.now(&s.model)
+		if h := s.sidebar.held; h != nil && h.id == id {
+			v = h.value
+		}
+		rows[i].Slider = ui.Slider{ID: sl.node, Label: sl.Label, Value: sl.text(v), Max: float64(len(sl.stops) - 1), Now: sl.place(v)}
 	}
-	return "No load"
+	return rows
+}
+
+// loseButtons returns the button that loses a reply, unless the bar has it.
+func (s *Shell) loseButtons() []ui.Button {
+	if s.areas.bar.W >= fullBar {
+		return nil
+	}
+	return []ui.Button{s.loseButton()}
+}
+
+// proposedRows returns the button that the caption proposes, so that the user finds it at the top.
+func (s *Shell) proposedRows() []more.Row {
+	for _, b := range append(s.loseButtons(), s.button("command", "")) {
+		if b.ID == s.proposed {
+			s.highlight(&b)
+			return []more.Row{buttonRow("", b)}
+		}
+	}
+	return nil
+}
+
+// unproposedRow returns a row without the button that proposedRows has.
+func (s *Shell) unproposedRow(buttons ...ui.Button) more.Row {
+	return more.Row{Buttons: slices.DeleteFunc(buttons, func(b ui.Button) bool { return b.ID == s.proposed })}
+}
+
+func (s *Shell) algorithmRows() []more.Row {
+	rules := s.button("rules", "Rules")
+	rules.Selected = s.modified()
+	if !s.offers(command("bugs")) {
+		return []more.Row{buttonRow("", rules)}
+	}
+	return []more.Row{buttonRow("", rules, s.button("bugs", ""))}
+}
+
+func (s *Shell) faultRows() []more.Row {
+	tool := func(id, label string, t stage.Tool) ui.Button {
+		b := s.button(id, label)
+		b.Armed = s.stage.Tool() == t
+		return b
+	}
+	restart := s.button("restart", "Restart all")
+	restart.Disabled = !slices.ContainsFunc(s.view.Servers, func(v cluster.ServerView) bool { return !v.Up })
+	actions := s.unproposedRow(s.button("command", ""))
+	actions.Buttons = append(actions.Buttons, s.button("undo", ""))
+	return []more.Row{
+		buttonRow("", tool("slice", "Cut links", stage.Slice), tool("oneway", "Cut one way", stage.OneWay)),
+		buttonRow("", tool("lasso", "Isolate a group", stage.Lasso), s.button("drop", "Drop a message")),
+		buttonRow("", restart, s.button("add", s.choices().AddLabel())),
+		actions,
+	}
 }
 
 var workloads = [...]script.Workload{script.NoWorkload, script.Appends, script.Mixed}
 
 func loadNode(w script.Workload) string { return "load/" + string(w) }
 
-func (s *Shell) runControls(col *column) {
-	col.choices(s.button("rewind", "Reset"), s.button("dice", "New seed"), s.button("seed", "Seed "+strconv.FormatUint(s.view.Seed, 10)))
-	col.sliders("servers", "clients")
-	row := make([]ui.Button, 0, len(workloads))
+func loadName(w script.Workload) string {
+	switch w {
+	case script.Appends:
+		return "Appends"
+	case script.Mixed:
+		return "Mixed"
+	}
+	return "None"
+}
+
+func readsLabel(by kv.Reads) string {
+	switch by {
+	case kv.ReadsByIndex:
+		return "By read index"
+	case kv.ReadsByLease:
+		return "Under a lease"
+	}
+	return "Through the log"
+}
+
+func (s *Shell) clientRows() []more.Row {
+	load := more.Row{Label: "Load"}
 	for _, w := range workloads {
-		id := s.onFor(loadNode(w), loadIntent(w), command("load"))
-		row = append(row, ui.Button{ID: id, Label: loadName(w), Selected: s.view.Load.Workload == w, Disabled: s.view.Active == 0})
+		load.Buttons = append(load.Buttons, ui.Button{
+			ID: s.onFor(loadNode(w), loadIntent(w), command("load")), Label: loadName(w), Value: "continuous load",
+			Selected: s.view.Load.Workload == w, Disabled: s.view.Active == 0,
+		})
 	}
-	col.choices(row...)
-	rules := s.button("rules", "Rules")
-	rules.Selected = s.modified()
-	row = append(row[:0], rules, s.button("logs", "Edit logs"))
-	if s.offers(command("bugs")) {
-		row = append(row, s.button("bugs", ""))
+	rows := []more.Row{
+		s.unproposedRow(s.loseButtons()...),
+		load,
+		s.settingRow("Key", "key", s.keyName()),
+		s.settingRow("Reads", "reads", readsLabel(s.view.Reads)),
 	}
-	col.choices(row...)
-	s.fileControls(col)
+	return append(rows, s.sliderRows("fire")...)
 }
 
-func (s *Shell) fileControls(col *column) {
-	col.choices(s.button("save", "Save"), s.button("open", "Open"), s.button("time", "Go to"), s.button("futures", "Futures"))
+// settingRow returns a label and a button with the value of a setting, which a command changes.
+func (s *Shell) settingRow(label, id, value string) more.Row {
+	b := s.button(id, value)
+	b.Value = command(id).Label
+	b.Icon = draw.IconChevronRight
+	b.IconAfter = true
+	return buttonRow(label, b)
 }
 
-// addProposedActionLine adds the button for the action line while the sentence proposes it, so that the
-// user finds it without scrolling.
-func (s *Shell) addProposedActionLine(col *column) {
-	line := s.button("command", "")
-	if s.proposed != line.ID {
-		return
+func (s *Shell) runRows() []more.Row {
+	seed := s.settingRow("Seed", "seed", strconv.FormatUint(s.view.Seed, 10))
+	seed.Buttons = append(seed.Buttons, s.button("dice", "New seed"))
+	return append([]more.Row{buttonRow("Start", s.button("rewind", "Reset"), s.button("logs", "Edit logs")), seed}, s.fileRows()...)
+}
+
+func (s *Shell) fileRows() []more.Row {
+	return []more.Row{
+		buttonRow("File", s.button("save", "Save"), s.button("open", "Open")),
+		buttonRow("Time", s.button("time", "Go to"), s.button("futures", "Futures")),
 	}
-	col.y += widget.Gap
-	s.highlight(&line)
-	col.choices(line)
-}
-
-func (s *Shell) faultControls(col *column) {
-	col.note("select a server for more")
-	slice, lasso, oneway := s.button("slice", "Cut"), s.button("lasso", "Lasso"), s.button("oneway", "One way")
-	slice.Armed = s.stage.Tool() == stage.Slice
-	lasso.Armed = s.stage.Tool() == stage.Lasso
-	oneway.Armed = s.stage.Tool() == stage.OneWay
-	restart := s.button("restart", "Restart all")
-	restart.Disabled = !slices.ContainsFunc(s.view.Servers, func(v cluster.ServerView) bool { return !v.Up })
-	if line := s.button("command", ""); s.proposed == line.ID {
-		col.choices(s.button("undo", ""))
-	} else {
-		col.choices(line, s.button("undo", ""))
-	}
-	col.choices(slice, lasso, oneway)
-	col.choices(restart, s.button("drop", "Drop"), s.button("add", s.choices().AddLabel()))
-}
-
-func (s *Shell) clientControls(col *column) {
-	col.note("select a client for more")
-	s.addLoseButton(col, false)
-	reads := s.button("reads", readsLabel(s.view.Reads))
-	reads.Selected = s.view.Reads != kv.ReadsByLog
-	reads.Value = "the way of a Get"
-	col.choices(s.button("key", "Key "+s.keyName()), reads)
-	col.sliders("fire")
 }

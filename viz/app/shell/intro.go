@@ -2,7 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/ui"
+	"raftarium/viz/internal/welcome"
 )
 
 // inIntro reports whether the open run is the introduction of the built-in library.
@@ -10,23 +10,39 @@ func (m *model) inIntro() bool {
 	return m.origin.listed && m.library.IsIntro(&m.origin.file)
 }
 
-// introID is the node of the link that offers the introduction.
-const introID = "sentence/intro"
+// The buttons of the offer of the introduction.
+const (
+	introID      = "sentence/intro"
+	closeOfferID = "welcome/close"
+)
 
-// introLink returns the link that offers the introduction to a new visitor of free play, or the zero Button.
-func (s *Shell) introLink() ui.Button {
-	s.hasActed = s.hasActed || s.acts > 0
-	if s.hasActed || s.scripted() || s.presenting {
-		return ui.Button{}
+// offerKey is the host's key that has a value once the offer of the introduction has ended.
+const offerKey = "welcomed"
+
+// offersIntro reports whether the window has the strip that offers the introduction to a new visitor.
+// On a phone, a drawer or another view needs its room.
+func (s *Shell) offersIntro() bool {
+	needsRoom := narrow(s.size) && (s.drawer != noDrawer || s.tab != tabCluster)
+	if s.welcomed || s.scripted() || s.presenting || needsRoom {
+		return false
 	}
 	due := s.library.DueLesson(&s.course)
-	if due == nil || !s.library.IsIntro(due) {
-		return ui.Button{}
+	return due != nil && s.library.IsIntro(due) && len(s.course.Lessons) == 0
+}
+
+func (s *Shell) drawOffer(r draw.Rect) {
+	if !r.Empty() {
+		in := welcome.In{Start: s.on(introID, openDue{}), Close: s.on(closeOfferID, closeOffer{}), Narrow: s.areas.narrow}
+		welcome.Draw(s.surface(), r, in)
 	}
-	return ui.Button{
-		ID: s.on(introID, openDue{}), Label: "New to Raft? Start here",
-		Kind: ui.Link, Strong: true, Icon: draw.IconChevronRight, IconAfter: true,
-	}
+}
+
+// closeOffer ends the offer of the introduction, also for later visits.
+type closeOffer struct{}
+
+func (closeOffer) apply(m *model) {
+	m.welcomed = true
+	m.host.Store(offerKey, "yes")
 }
 
 // openDue opens the lesson that is due.

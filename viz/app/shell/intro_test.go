@@ -229,14 +229,25 @@ func TestALinkKeepsHideAndPress(t *testing.T) {
 	}
 }
 
-func TestTheLinkToTheIntroductionStaysUntilTheFirstAction(t *testing.T) {
+func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		r := open(t, size).lead()
-		r.find(introID, "New to Raft? Start here")
-		r.click("button/fire")
-		r.key("N") // a new run
-		if r.tick(1); r.tree.Find(introID) != nil {
-			t.Errorf("%v: the link stays", size)
+		for _, end := range []string{closeOfferID, introID} {
+			r := open(t, size).lead()
+			r.click("button/fire")
+			r.key("N") // a new run
+			r.find("welcome/text", "Raft keeps")
+
+			r.click(end)
+			r.settle()
+			for r.guide.OnTheWay() {
+				r.tick(1)
+			}
+			r.Apply(startFreePlay{})
+			r.settle()
+			nextVisit := openWith(t, size, Options{Host: r.host})
+			if r.tree.Find(introID) != nil || nextVisit.tree.Find(introID) != nil {
+				t.Errorf("%v: the offer stays after a click on %s", size, end)
+			}
 		}
 	}
 }

@@ -77,7 +77,7 @@ func (s *Shell) Layout() bool {
 func (s *Shell) divideWindow(o *scene.Options) areas {
 	n := &needs{
 		servers: len(s.view.Servers), view: s.tab, drawer: s.shownDrawer(), presenting: s.presenting, logsFirst: o.LogsFirst, hidden: o.Hidden,
-		inspects: s.inspects() || s.player.Recording != nil, timeline: s.timeline.height(s, o),
+		inspects: s.inspects() || s.player.Recording != nil, timeline: s.timeline.height(s, o), offer: s.offersIntro(),
 		headline: func(width float32) float32 { return s.headlineIn.Height(s.surface(), width) },
 	}
 	if s.outlook != nil {
@@ -97,6 +97,7 @@ func (s *Shell) divideWindow(o *scene.Options) areas {
 // differ only in their bars and in the scale.
 func (s *Shell) drawWindow(f frame) {
 	a := &s.areas
+	s.drawOffer(a.offer)
 	if s.place(&s.headline, a.headline) {
 		s.headline.Draw(s.surface(), a.headline, s.cardParts[0])
 	}

@@ -287,7 +287,8 @@ func TestTheFirstScreenIsCalm(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, wide} {
 		r := open(t, size).lead()
 		got := r.controls()
-		delete(got, introID) // it goes with the first action
+		delete(got, introID) // only a first visit has the offer
+		delete(got, closeOfferID)
 		if len(got)+1 > 20 { // the verdict is a control too
 			t.Errorf("%v: %d controls: %v", size, len(got)+1, slices.Sorted(maps.Keys(got)))
 		}

@@ -135,13 +135,12 @@ func TestALearnerIsNotOfferedToLead(t *testing.T) {
 	}
 }
 
-// The shell does not name the verb demote: it comes from the table of verbs.
-func TestTheTableOfVerbsFillsTheMenuAndTheHints(t *testing.T) {
+func TestARareVerbIsInTheMenuAndTheHints(t *testing.T) {
 	r := open(t, wide).lead()
 	r.rightClick(r.position(2))
 	r.click("card/other")
 	r.click(r.find("menu/", "More actions").ID)
-	r.click(r.find("menu/", "demote").ID)
+	r.click(r.find("menu/", "Make it a learner").ID)
 	r.did("demote s2")
 	r.key("/")
 	r.typeText("dem")

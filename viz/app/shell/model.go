@@ -68,7 +68,7 @@ type model struct {
 	toast    *toast
 	phone    bool   // the last layout was that of a phone
 	touch    bool   // the last press was that of a finger
-	hasActed bool   // the user has acted in some run
+	welcomed bool   // the user has closed the offer of the introduction
 	cramped  bool   // the window has no room for larger type
 	saving   string // the extension of a requested picture of the view
 	shot     bool   // a picture of the window was requested

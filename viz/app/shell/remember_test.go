@@ -21,8 +21,9 @@ func settingValues() map[string][]any {
 		speeds = append(speeds, s)
 	}
 	folds := []any{""}
+	sections := []string{"network", "faults", "clients", "run", "settings"}
 	for i := range sections {
-		folds = append(folds, "-"+sections[i].id, "+"+sections[i].id, "-"+sections[i].id+" +"+sections[(i+1)%len(sections)].id)
+		folds = append(folds, "-"+sections[i], "+"+sections[i], "-"+sections[i]+" +"+sections[(i+1)%len(sections)])
 	}
 	return map[string][]any{
 		"Theme": {system, dark, light}, "Motion": {system, full, reduced}, "TourDone": {false, true}, "Large": {false, true},

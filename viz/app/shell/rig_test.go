@@ -293,7 +293,7 @@ func (r *rig) settle() {
 
 // unfold opens More with all its sliders.
 func (r *rig) unfold() *rig {
-	r.settings.Folds, r.drawer, r.dirty = "-faults +settings", drawerMore, true
+	r.settings.Folds, r.drawer, r.dirty = "+run +clients +settings", drawerMore, true
 	r.tick(3)
 	return r
 }
@@ -320,13 +320,13 @@ func (r *rig) allUp() bool {
 // more opens More and scrolls a control into view. It returns the control's ID.
 func (r *rig) more(id string) string {
 	r.t.Helper()
-	r.settings.Folds, r.drawer, r.sidebar.top, r.dirty = "+settings", drawerMore, 0, true
+	r.settings.Folds, r.drawer, r.sidebar.Top, r.dirty = "+run +faults +clients +settings", drawerMore, 0, true
 	r.tick(3)
 	for range 100 {
 		if n := r.tree.Find(id); n != nil && n.Rect.H >= 24 && n.Rect.Y+n.Rect.H < r.areas.panel.Y+r.areas.panel.H-0.5 {
 			return id
 		}
-		r.sidebar.top, r.dirty = r.sidebar.top+20, true
+		r.sidebar.Top, r.dirty = r.sidebar.Top+20, true
 		r.tick(1)
 	}
 	r.t.Fatalf("More has no %s", id)

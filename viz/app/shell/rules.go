@@ -3,6 +3,7 @@ package shell
 import (
 	"slices"
 
+	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -56,18 +57,13 @@ func (s *Shell) drawRules() {
 	width := min(c.Size(680), a.whole.W-16) - 36 - 18
 	// The height of a row depends on its text: on a phone, some take four lines and some two.
 	rows := s.ruleRows()
-	about := make([]string, len(rows))
 	high := make([]float32, len(rows))
 	height := float32(0)
 	for i := range rows {
 		if rule := rows[i].rule; rule == nil {
 			high[i] = s.ruleHeadHeight(width, &rows[i], i)
 		} else {
-			about[i] = rule.Layer + " \u00b7 defends " + rule.Defends + " \u00b7 " + rule.Section + "\n" + rule.Summary
-			high[i] = c.RowHeight() + c.ParagraphHeight(width, about[i], draw.Sans, ui.SizeSmall) + 14
-			if _, ok := s.lessonOf(rule.Name); ok {
-				high[i] += c.ControlHeight() + 4
-			}
+			high[i] = s.ruleHeight(width, rule)
 		}
 		height += high[i]
 	}
@@ -86,7 +82,7 @@ func (s *Shell) drawRules() {
 		if rows[i].rule == nil {
 			s.drawRuleHead(r, &rows[i], i)
 		} else {
-			s.drawRule(r, rows[i].rule, about[i])
+			s.drawRule(r, width, rows[i].rule)
 		}
 	})
 }
@@ -114,18 +110,73 @@ func (s *Shell) drawRuleHead(r draw.Rect, row *ruleRow, i int) {
 	c.Paragraph(draw.Rect{X: r.X, Y: r.Y + c.Size(22), W: r.W - 8}, row.about, draw.Sans, ui.SizeSmall, c.Theme.Dim)
 }
 
-// drawRule draws a rule's switch, its description and the button of its lesson.
-func (s *Shell) drawRule(r draw.Rect, rule *raft.Rule, about string) {
+// The measures of a rule's row, in points.
+const (
+	ruleType       = 15 // the font size of its sentence
+	ruleSwitchRoom = 52
+	rulePadding    = 10
+)
+
+func ruleDetails(rule *raft.Rule) string {
+	return rule.Name + " · " + rule.Layer + " · defends " + rule.Defends + " · " + rule.Section
+}
+
+// ruleSentenceHeight returns the height of a rule's sentence, with its switch.
+func (s *Shell) ruleSentenceHeight(width float32, rule *raft.Rule) float32 {
 	c := &s.ctx
-	on := !s.isOff(rule.Name)
-	y := r.Y + c.RowHeight()
-	c.Switch(draw.Rect{X: r.X, Y: r.Y, W: r.W - 4, H: c.RowHeight()}, ui.Switch{ID: s.on("rule/"+rule.Name, s.switchRule(rule.Name)), Label: rule.Name, On: on})
-	y += c.Paragraph(draw.Rect{X: r.X, Y: y, W: r.W - 8}, about, draw.Sans, ui.SizeSmall, c.Theme.Dim) + 4
-	if _, ok := s.lessonOf(rule.Name); ok {
-		b := watchButton(rule.Name)
-		s.on(b.ID, watchRule{rule.Name})
-		c.Button(draw.Rect{X: r.X, Y: y, W: c.ButtonWidth(b), H: c.ControlHeight()}, b)
+	return max(c.ParagraphHeight(width-c.Size(ruleSwitchRoom), rule.Summary, draw.Sans, ruleType), c.RowHeight())
+}
+
+func (s *Shell) ruleHeight(width float32, rule *raft.Rule) float32 {
+	c := &s.ctx
+	height := s.ruleSentenceHeight(width, rule) + c.ParagraphHeight(width, ruleDetails(rule), draw.Sans, ui.SizeSmall)
+	if len(s.ruleButtons(rule.Name)) > 0 {
+		height += widget.Gap + c.ControlHeight()
 	}
+	return height + 2*rulePadding
+}
+
+// drawRule draws a rule's sentence with its switch, and below them its name and its buttons. width is
+// the one that ruleHeight got.
+func (s *Shell) drawRule(r draw.Rect, width float32, rule *raft.Rule) {
+	c := &s.ctx
+	r.W = width
+	c.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: r.W, H: 1}, 0, c.Theme.Line)
+	widget.CutTop(&r, rulePadding)
+
+	sentence := widget.CutTop(&r, s.ruleSentenceHeight(width, rule))
+	id := s.on("rule/"+rule.Name, s.switchRule(rule.Name))
+	c.Switch(sentence, ui.Switch{ID: id, On: !s.isOff(rule.Name)})
+	if n := s.tree.Find(id); n != nil { // the switch cannot wrap its label
+		n.Label = rule.Summary + " (" + rule.Name + ")"
+	}
+	sentence.W -= c.Size(ruleSwitchRoom)
+	c.Paragraph(sentence, rule.Summary, draw.Sans, ruleType, c.Theme.Text)
+	widget.CutTop(&r, c.Paragraph(r, ruleDetails(rule), draw.Sans, ui.SizeSmall, c.Theme.Dim)+widget.Gap)
+
+	r.H = c.ControlHeight()
+	for _, b := range s.ruleButtons(rule.Name) {
+		c.Button(widget.CutLeft(&r, c.ButtonWidth(b)), b)
+		widget.CutLeft(&r, widget.Gap)
+	}
+}
+
+// ruleButtons returns the buttons for a rule's lesson and for its puzzle, if the library has it.
+func (s *Shell) ruleButtons(rule string) (buttons []ui.Button) {
+	if _, ok := s.lessonOf(rule); ok {
+		watch := watchButton(rule)
+		s.on(watch.ID, watchRule{rule})
+		buttons = append(buttons, watch)
+	}
+	name, ok := scenarios.PuzzleFor(rule)
+	if !ok {
+		return buttons
+	}
+	if puzzle, err := s.library.Find(name); err == nil {
+		id := s.on("rules/puzzle/"+rule, openListed{puzzle, savedStep})
+		buttons = append(buttons, ui.Button{ID: id, Label: "Break it yourself", Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true})
+	}
+	return buttons
 }
 
 // watchButton returns the button that starts the lesson of a rule.

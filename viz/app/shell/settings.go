@@ -129,7 +129,7 @@ func (s *Settings) folded(id string) bool {
 			return word[0] == '-'
 		}
 	}
-	return id == "settings"
+	return id != "network" && id != "file"
 }
 
 func (s *Settings) fold(id string, folded bool) {

@@ -110,6 +110,7 @@ func New(o Options) (*Shell, error) {
 	s.settings = parseSettings(o.Host.Load(settingsKey))
 	s.library = library.New(o.Library, o.Course)
 	s.course = s.library.LoadProgress(o.Host)
+	s.welcomed = o.Host.Load(offerKey) != ""
 	s.quiz = exam.NewPractice(o.Host)
 	s.lessonOf = o.Lesson
 	if s.lessonOf == nil {

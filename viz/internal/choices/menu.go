@@ -2,7 +2,6 @@ package choices
 
 import (
 	"slices"
-	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
@@ -40,20 +39,22 @@ func do(label, command string, a script.Action) widget.Item {
 	return widget.Item{Label: label, Command: command, Intent: a}
 }
 
-// ActionLines lists the verbs of the action language that need only a server, and that the menu of
-// the server does not have.
-func (in In) ActionLines(id raft.ID) (items []widget.Item) {
-	listed := map[string]bool{}
-	for _, item := range in.serverItems(id) {
-		if a, ok := item.Intent.(script.Action); ok {
-			listed[a.String()] = true
-		}
+// ActionLines lists the rare actions that apply to a server now, and that its menu does not have.
+func (in In) ActionLines(id raft.ID) []widget.Item {
+	s := in.View.Server(id)
+	if s == nil {
+		return nil
 	}
-	for _, v := range script.Verbs() {
-		a, err := script.ParseAction(v.Name + " " + id.String())
-		if err == nil && strings.Contains(v.Usage, "SERVER") && !listed[a.String()] {
-			items = append(items, do(a.String(), "", a))
-		}
+	items := []widget.Item{do("Fill its disk, so that writes wait", "", script.Fill{Servers: Only(id)})}
+	if s.DiskFull {
+		items[0] = do("Make room on its disk", "", script.Free{Servers: Only(id)})
+	}
+	if s.Up && s.Writing > 0 {
+		items = append(items, do("Crash it in the middle of its write", "", script.Tear{Servers: Only(id)}))
+	}
+	items = append(items, do("Crash it and erase its disk", "", script.Wipe{Servers: Only(id)}))
+	if voters := in.View.Config.Voters; len(voters) > 1 && slices.Contains(voters, id) {
+		items = append(items, do("Make it a learner, without a vote", "", script.Demote{Servers: Only(id)}))
 	}
 	return items
 }

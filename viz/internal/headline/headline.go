@@ -23,7 +23,6 @@ type In struct {
 	Links  []ui.Button // at the right of the foot line, or of the first line of a card
 	Notice ui.Node     // at the left of the foot line; its Value is a shorter text
 	Note   ui.Node     // a quiet text at the right of the foot line, below the sentence only
-	Offer  ui.Button   // a link in place of an absent notice, below the sentence only
 
 	Narrow bool    // the layout of a phone
 	Low    bool    // a phone in landscape orientation
@@ -96,35 +95,14 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 	})
 	in.drawButtons(c, buttons)
 	if in.onlySentence() {
-		widget.CutLeft(&foot, in.drawOffer(c, foot))
 		foot.W -= in.drawNote(c, foot)
 		foot.W -= in.links(c, foot, true)
 	}
 	in.drawNotice(c, foot)
 }
 
-// drawOffer draws the offered link at the left of the foot line, and returns the width that it takes.
-// Its target grows towards the text.
-func (in *In) drawOffer(c widget.Surface, foot draw.Rect) (width float32) {
-	if in.Offer.ID == "" || in.Notice.ID != "" {
-		return 0
-	}
-	usual := c.Type
-	c.Type = offerType * in.Scale / ui.SizeBody
-	at := draw.Rect{X: foot.X - linkPadding, Y: foot.Center().Y - 10, W: c.ButtonWidth(in.Offer), H: 20}
-	c.Button(at, in.Offer)
-	c.Type = usual
-	target := &c.Tree.Find(in.Offer.ID).Rect
-	target.H = c.RowHeight()
-	target.Y = at.Y + at.H - target.H
-	return at.W - linkPadding
-}
-
-// The measures of links, in points.
-const (
-	linkPadding = 11
-	offerType   = 15
-)
+// linkPadding is the space beside the text of a link, in points.
+const linkPadding = 11
 
 // links returns the width of the links that have room at the right of a line. With paint, it draws
 // them.
@@ -150,8 +128,8 @@ func (in *In) links(c widget.Surface, r draw.Rect, paint bool) (width float32) {
 	return width
 }
 
-// drawNote draws the note at the right of a line, and returns its width. On a phone, the notice and
-// the offer have priority.
+// drawNote draws the note at the right of a line, and returns its width. On a phone, the notice
+// has priority.
 func (in *In) drawNote(c widget.Surface, r draw.Rect) (width float32) {
 	width = c.Width(draw.Sans, ui.SizeSmall, in.Note.Label)
 	if in.Note.ID == "" || in.Narrow && in.Notice.ID != "" || width > r.W {
