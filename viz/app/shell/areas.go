@@ -94,9 +94,6 @@ func arrange(size draw.Point, n *needs) areas {
 		a.top = widget.CutTop(&r, topHeight)
 		a.bar = widget.CutBottom(&r, barHeight)
 	}
-	if n.offer {
-		a.offer = widget.CutTop(&r, welcome.Height)
-	}
 	var side draw.Rect
 	if n.drawer != noDrawer && !upright {
 		side = widget.CutRight(&r, min(sideWidth, r.W*0.45))
@@ -104,7 +101,14 @@ func arrange(size draw.Point, n *needs) areas {
 			a.timeline = widget.CutBottom(&r, min(n.timeline, r.H*0.25))
 		}
 	}
+	if n.offer && !a.narrow {
+		a.offer = widget.CutTop(&r, welcome.Height)
+	}
 	a.headline = widget.CutTop(&r, min(n.headline(r.W), r.H*0.5))
+	if n.offer && a.narrow { // the servers have no room to spare
+		caption := a.headline
+		a.offer = widget.CutBottom(&caption, welcome.LineHeight)
+	}
 	if n.drawer != noDrawer && upright { // in the place of the logs
 		side = widget.CutBottom(&r, r.H*0.55)
 		if n.drawer != drawerMore && !n.inspects {

@@ -33,6 +33,9 @@ func (s *Shell) fillHeadline() {
 		Scale:  stageScale(s.size, s.presenting),
 		Bare:   s.hidesTools(),
 	}
+	if narrow(s.size) && s.offersIntro() {
+		s.headlineIn.Note = ui.Node{} // the offer has its room
+	}
 	if s.toast.speaks() {
 		s.headlineIn.Toast = headline.Toast{Text: s.toast.Text, Bad: s.toast.Bad}
 	}

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/welcome"
 )
 
@@ -20,9 +21,11 @@ const (
 const offerKey = "welcomed"
 
 // offersIntro reports whether the window has the strip that offers the introduction to a new visitor.
-// On a phone, a drawer or another view needs its room.
+// On a phone, it is the foot line of the caption, and yields to a card, a notice or a link.
 func (s *Shell) offersIntro() bool {
-	needsRoom := narrow(s.size) && (s.drawer != noDrawer || s.tab != tabCluster)
+	in := &s.headlineIn
+	footIsFree := in.ID == headline.SentenceID && in.Notice.ID == "" && len(in.Links) == 0
+	needsRoom := narrow(s.size) && !footIsFree
 	if s.welcomed || s.scripted() || s.presenting || needsRoom {
 		return false
 	}

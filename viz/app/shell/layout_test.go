@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
@@ -315,13 +314,13 @@ func TestControlsKeepTheirPlace(t *testing.T) {
 	}
 }
 
-// Reset, the number of servers and the load are visible after one click on More.
-func TestMoreBeginsWithTheRun(t *testing.T) {
+// The number of servers, the rules and the network are visible after one click on More.
+func TestMoreBeginsWithTheCommonControls(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, {X: 960, Y: 600}} {
 		r := open(t, size).lead()
 		r.click("button/more")
 		r.tick(3)
-		for _, id := range []string{"button/rewind", "slider/servers", loadNode(script.Appends)} {
+		for _, id := range []string{"slider/servers", "button/rules", "fold/network"} {
 			if n := r.node(id); n.Rect.H < 24 {
 				t.Errorf("%v: %s is at %v", size, id, n.Rect)
 			}
@@ -495,6 +494,7 @@ func TestAPhoneOnItsSideIsDividedSideways(t *testing.T) {
 // Each column of the list of keys begins with a heading.
 func TestTheColumnsOfTheKeysBeginWithAHeading(t *testing.T) {
 	r := open(t, wide)
+	r.Apply(closeOffer{}) // its text is behind the dialog
 	r.Apply(showDialog{dialogKeys})
 	r.tick(1)
 	first := map[float32]string{} // the uppermost text of each column

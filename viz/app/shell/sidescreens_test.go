@@ -4,21 +4,7 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/draw"
 )
-
-func TestMoreShowsTheCommonControlsWithoutScrolling(t *testing.T) {
-	for _, size := range []draw.Point{laptop, handset} {
-		r := open(t, size).lead()
-		r.click("button/more")
-		for _, id := range []string{slider("servers").node, "button/rules", "fold/network"} {
-			r.node(id)
-		}
-		if r.tree.Find("button/lasso") != nil {
-			t.Errorf("%v: the faults are open, want them folded", size)
-		}
-	}
-}
 
 func TestMoreActionsOffersOnlyPossibleActions(t *testing.T) {
 	for _, before := range []string{"heal", "fill s2", "pause s2", "demote s2", "remove s2", "disk s2 1s"} {

@@ -7,10 +7,18 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Height is the height of the strip, in points.
-const Height = 44
+// The heights of the strip, in points. On a phone it is a line, and its targets extend above it.
+const (
+	Height     = 44
+	LineHeight = 20
+)
 
-const sentence = "Raft keeps servers in agreement, even when some of them crash."
+// sentences say what Raft is, from the longest.
+var sentences = [...]string{
+	"Raft keeps servers in agreement, even when some of them crash.",
+	"Raft keeps servers in agreement.",
+	"Raft makes servers agree.",
+}
 
 // In has the contents of the strip.
 type In struct {
@@ -25,23 +33,32 @@ func Draw(c widget.Surface, r draw.Rect, in In) {
 	margin, size := float32(24), float32(15)
 	if in.Narrow {
 		start.Label = "Start here"
-		margin, size = 12, ui.SizeSmall
+		margin, size = 14, ui.SizeBody
 	}
 	widget.CutLeft(&r, margin)
 	end := widget.CutRight(&r, Height)
 	width := c.ButtonWidth(start) + widget.Gap
 
-	text := widget.CutLeft(&r, min(c.Width(draw.Sans, size, sentence)+margin, r.W-width))
-	text = widget.MiddleRow(text, c.ParagraphHeight(text.W, sentence, draw.Sans, size), 0)
-	c.Paragraph(text, sentence, draw.Sans, size, c.Theme.Text)
-	c.Add(ui.Node{ID: "welcome/text", Role: ui.RoleText, Label: sentence, Rect: text})
-
-	target := widget.CutLeft(&r, width)
-	button := widget.MiddleRow(target, 32, 0)
-	c.Button(button, start)
-	c.List.Box(button, 6, 0, c.Theme.Accent, 1.5)
-	if n := c.Tree.Find(in.Start); n != nil { // a finger needs the whole height
-		n.Rect = target
+	for _, sentence := range sentences {
+		if w := c.Width(draw.Sans, size, sentence) + margin; w <= r.W-width {
+			text := widget.CutLeft(&r, w)
+			c.Text(draw.Point{X: text.X, Y: text.Center().Y}, sentence, draw.Sans, size, draw.Left, 0, c.Theme.Text)
+			c.Add(ui.Node{ID: "welcome/text", Role: ui.RoleText, Label: sentence, Rect: text})
+			break
+		}
 	}
-	c.Button(end, ui.Button{ID: in.Close, Label: "Close the offer", Icon: draw.IconCross, IconOnly: true, Kind: ui.Link})
+
+	face := drawButton(c, widget.CutLeft(&r, width), start)
+	c.List.Box(face, 6, 0, c.Theme.Accent, 1.5)
+	drawButton(c, end, ui.Button{ID: in.Close, Label: "Close the offer", Icon: draw.IconCross, IconOnly: true, Kind: ui.Link})
+}
+
+// drawButton draws a button with a target that is high enough for a finger, and returns its visible part.
+func drawButton(c widget.Surface, r draw.Rect, b ui.Button) draw.Rect {
+	face := widget.MiddleRow(r, min(r.H, 32), 0)
+	c.Button(face, b)
+	if n := c.Tree.Find(b.ID); n != nil {
+		n.Rect = draw.Rect{X: r.X, Y: r.Y + r.H - Height, W: r.W, H: Height}
+	}
+	return face
 }
