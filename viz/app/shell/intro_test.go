@@ -234,7 +234,10 @@ func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
 		for _, end := range []string{closeOfferID, introID} {
 			r := open(t, size).lead()
 			r.click("button/fire")
-			r.key("N") // a new run
+			r.key("N")                                                 // a new run
+			for i := 0; r.toast != nil && i < 60*TicksPerSecond; i++ { // on a phone, its Undo has the line
+				r.tick(1)
+			}
 			r.find("welcome/text", "Raft keeps")
 
 			r.click(end)

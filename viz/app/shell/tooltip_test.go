@@ -21,6 +21,8 @@ func (r *rig) rest(id string) {
 func TestTooltipsNameTheKeyAndCoverNothing(t *testing.T) {
 	for _, size := range []draw.Point{{X: 960, Y: 640}, {X: 1024, Y: 768}, {X: 1280, Y: 800}, wide}[:slow.Count(1, 4)] {
 		r := open(t, size).lead()
+		r.pressNodes(closeOfferID) // the tooltips of the top bar have no other place
+		r.tick(1)
 		r.unfold()
 		for id := range r.controls() {
 			kind, name, _ := strings.Cut(id, "/")
