@@ -50,6 +50,9 @@ func Draw(c widget.Surface, r draw.Rect, in In) {
 
 	face := drawButton(c, widget.CutLeft(&r, width), start)
 	c.List.Box(face, 6, 0, c.Theme.Accent, 1.5)
+	if !in.Narrow { // a drawer shortens the strip, and must not move the button
+		end.X = r.X
+	}
 	drawButton(c, end, ui.Button{ID: in.Close, Label: "Close the offer", Icon: draw.IconCross, IconOnly: true, Kind: ui.Link})
 }
 
