@@ -97,10 +97,15 @@ func (s *Shell) divideWindow(o *scene.Options) areas {
 // differ only in their bars and in the scale.
 func (s *Shell) drawWindow(f frame) {
 	a := &s.areas
+	if !a.narrow { // Tab follows the order of drawing
+		s.drawOffer(a.offer)
+	}
 	if s.place(&s.headline, a.headline) {
 		s.headline.Draw(s.surface(), a.headline, s.cardParts[0])
 	}
-	s.drawOffer(a.offer)
+	if a.narrow {
+		s.drawOffer(a.offer)
+	}
 	if s.place(&s.cardRest, a.cardRest) {
 		s.cardRest.Draw(s.surface(), a.cardRest, s.cardParts[1])
 	}
