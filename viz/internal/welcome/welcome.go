@@ -1,0 +1,67 @@
+// Package welcome draws the strip that tells a new visitor what Raft is, and offers the introduction.
+package welcome
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// The heights of the strip, in points. On a phone it is a line, and its targets extend above it.
+const (
+	Height     = 44
+	LineHeight = 20
+)
+
+// sentences say what Raft is, from the longest.
+var sentences = [...]string{
+	"Raft keeps servers in agreement, even when some of them crash.",
+	"Raft keeps servers in agreement.",
+	"Raft makes servers agree.",
+}
+
+// In has the contents of the strip.
+type In struct {
+	Start, Close string // the IDs of the buttons, which the shell binds
+	Narrow       bool   // the layout of a phone
+}
+
+// Draw draws the strip in r.
+func Draw(c widget.Surface, r draw.Rect, in In) {
+	c.List.Rect(r, 0, c.Theme.Panel.Mix(c.Theme.Accent, 0.12))
+	start := ui.Button{ID: in.Start, Label: "New to Raft? Start here", Strong: true, Centered: true}
+	margin, size := float32(24), float32(15)
+	if in.Narrow {
+		start.Label = "Start here"
+		margin, size = 14, ui.SizeBody
+	}
+	widget.CutLeft(&r, margin)
+	end := widget.CutRight(&r, Height)
+	width := c.ButtonWidth(start) + widget.Gap
+
+	for _, sentence := range sentences {
+		if w := c.Width(draw.Sans, size, sentence) + margin; w <= r.W-width {
+			text := widget.CutLeft(&r, w)
+			c.Text(draw.Point{X: text.X, Y: text.Center().Y}, sentence, draw.Sans, size, draw.Left, 0, c.Theme.Text)
+			c.Add(ui.Node{ID: "welcome/text", Role: ui.RoleText, Label: sentence, Rect: text})
+			break
+		}
+	}
+
+	face := drawButton(c, widget.CutLeft(&r, width), start)
+	c.List.Box(face, 6, 0, c.Theme.Accent, 1.5)
+	if !in.Narrow { // a drawer shortens the strip, and must not move the button
+		end.X = r.X
+	}
+	drawButton(c, end, ui.Button{ID: in.Close, Label: "Close the offer", Icon: draw.IconCross, IconOnly: true, Kind: ui.Link})
+}
+
+// drawButton draws a button with a target that is high enough for a finger, and returns its visible part.
+func drawButton(c widget.Surface, r draw.Rect, b ui.Button) draw.Rect {
+	face := widget.MiddleRow(r, min(r.H, 32), 0)
+	c.Button(face, b)
+	if n := c.Tree.Find(b.ID); n != nil {
+		n.Rect = draw.Rect{X: r.X, Y: r.Y + r.H - Height, W: r.W, H: Height}
+	}
+	return face
+}
