@@ -35,6 +35,22 @@ func TestFirefox(t *testing.T) {
 	w.env = append(w.env, "MOZ_DISABLE_NONLOCAL_CONNECTIONS=1", "MOZ_CRASHREPORTER_DISABLE=1")
 	w.launch(program, "--no-remote", "--profile", profile, w.url+"/#"+pausedRun(t))
 	fireShareAndReopen(w)
+	openLessonAndGoBack(w)
+}
+
+// openLessonAndGoBack leaves a paused run for a lesson, and presses the browser's Back and Forward.
+func openLessonAndGoBack(w *window) {
+	before := w.until("a paused run", func(r report) bool { return !r.State.Playing }).State
+	inLesson := func(r report) bool { return r.node("stops/count").ID != "" }
+	w.click("button/library")
+	w.until("the library", func(r report) bool { return r.node("scenario/lesson-1").ID != "" })
+	w.click("scenario/lesson-1")
+	w.until("the lesson", inLesson)
+
+	w.xdotool("key", "alt+Left")
+	w.until("the run before the lesson", func(r report) bool { return r.Page == "?shared" && r.State.Digest == before.Digest })
+	w.xdotool("key", "alt+Right")
+	w.until("the lesson again", inLesson)
 }
 
 // WebKitGTK has the engine of Safari. MiniBrowser is the browser that comes with it.

@@ -116,6 +116,9 @@ func (h *pageHost) Browse(address string) error {
 	return nil
 }
 
+// Manual returns the address of the manual's folder, or "" if the site has none.
+func (h *pageHost) Manual() string { return h.text("manual") }
+
 // Save downloads a file.
 func (h *pageHost) Save(name, text string) (string, error) {
 	data := js.Global().Get("Uint8Array").New(len(text)) // a string would spoil the bytes of a picture

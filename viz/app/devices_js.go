@@ -124,8 +124,17 @@ func (d *devices) wheel(g *game, event js.Value) {
 		x, y = y, 0
 	}
 	t := d.state(g)
+	framed := event.Get("framed").Truthy() // see web/page/input.js
+	if framed {
+		g.point(t) // a new highlight under the pointer must not count as scrolling
+		g.fresh = g.shell.Layout() || g.fresh
+	}
 	t.Wheel = draw.Point{X: float32(x) * wheelStep, Y: float32(y) * wheelStep}
 	g.point(t)
+	if framed && g.shell.Layout() {
+		g.fresh = true
+		event.Set("used", true)
+	}
 }
 
 // changedFingers returns the fingers that a touch event is about.

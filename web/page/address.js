@@ -15,6 +15,7 @@
 //   keepHash(text)     keeps a later position of the same run. The address gets it only
 //                      when the user leaves the page, for example to copy the address.
 //   address()          returns the address before its "#".
+//   manual()           returns the address of the manual's folder, or "".
 //   presenting()       reports whether the address selects the presentation mode.
 // The program sets:
 //   navigated(text)    receives hash() after Back, Forward or an edit. Without it, the page
@@ -22,7 +23,7 @@
 (() => {
   'use strict';
   const host = window.raftariumHost;
-  const { start } = document.currentScript.dataset;
+  const { start, manual } = document.currentScript.dataset;
   const shown = () => location.hash.slice(1);
 
   // ---- The position of a playing run
@@ -105,6 +106,7 @@
 
   host.hash = () => (hasPlayedOn() ? position.later : shown()) || start || '';
   host.address = () => location.href.split('#')[0];
+  host.manual = () => manual || '';
   host.presenting = () => /(^|&)present(=1)?(&|$)/.test(pending === null ? host.hash() : pending);
 
   // popstate comes at once, before the program can write its own address again.

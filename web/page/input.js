@@ -52,11 +52,17 @@
 
   let told = null; // the converted event, on its way to the canvas
 
+  // In a frame, the wheel scrolls the surrounding page, unless the program marks the event as used. It
+  // then keeps the wheel for a moment, so that the page does not jump at the end of a list.
+  const framed = window.parent !== window;
+  const keepMillis = 400;
+  let lastUsed = -Infinity;
+  if (framed) document.documentElement.style.overscrollBehavior = 'auto';
+
   addEventListener('wheel', (event) => {
     if (event === told || event.target !== canvas()) return;
     event.stopImmediatePropagation();
     if (event.ctrlKey) return; // the browser's zoom
-    event.preventDefault();
     const { deltaMode } = event; // Firefox uses lines if this is read before the deltas
     const notches = (delta, wheelDelta) => {
       if (deltaMode === WheelEvent.DOM_DELTA_LINE) return delta / 3;
@@ -71,6 +77,9 @@
       clientX: event.clientX, clientY: event.clientY, shiftKey: event.shiftKey, cancelable: true,
       deltaX: notches(event.deltaX, event.wheelDeltaX), deltaY: notches(event.deltaY, event.wheelDeltaY),
     });
+    told.framed = framed;
     canvas().dispatchEvent(told);
+    if (told.used) lastUsed = event.timeStamp;
+    if (!framed || event.timeStamp - lastUsed < keepMillis) event.preventDefault();
   }, { passive: false, capture: true });
 })();

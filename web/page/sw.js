@@ -43,15 +43,29 @@ self.addEventListener('activate', (event) => {
     .then(() => self.clients.claim()));
 });
 
+// hostTimeout is the time, in milliseconds, after which the cache answers for a silent host.
+const hostTimeout = 2500;
+
+// hostOrCache returns the host's answer, or the cached copy if the host fails or is silent.
+async function hostOrCache(request, key) {
+  const copy = await kept(key);
+  const answer = fetch(request, { cache: 'no-cache' });
+  if (!copy) return answer;
+  return Promise.race([
+    answer.then((response) => (response.status >= 500 ? copy : response), () => copy),
+    new Promise((resolve) => setTimeout(resolve, hostTimeout, copy)),
+  ]);
+}
+
 self.addEventListener('fetch', (event) => {
   const request = event.request;
   if (request.method !== 'GET') return;
   if (request.mode === 'navigate') {
     const url = new URL(request.url);
     url.hash = url.search = '';
+    url.pathname = url.pathname.replace(/\/index\.html$/, '/');
     if (!urls.has(url.href)) return;
-    event.respondWith(fetch(request, { cache: 'no-cache' })
-      .catch(() => kept(url.href).then((copy) => copy || Response.error())));
+    event.respondWith(hostOrCache(request, url.href));
   } else if (urls.has(request.url)) {
     event.respondWith(kept(request).then((copy) => copy || fetch(request)));
   }

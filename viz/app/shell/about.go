@@ -1,5 +1,7 @@
 package shell
 
+import "raftarium/web/link"
+
 // paperAddress is the extended version of the Raft paper, to which all section numbers refer.
 const paperAddress = "https://raft.github.io/raft.pdf"
 
@@ -34,4 +36,23 @@ func (openPaper) apply(m *model) {
 		return
 	}
 	m.showError("The Raft paper", "No browser can be opened from here. The paper is at\n\n"+paperAddress)
+}
+
+// manualAddress returns the address of the manual's folder, or "" if the host has none.
+func (m *model) manualAddress() string {
+	if h, ok := m.host.(interface{ Manual() string }); ok {
+		return h.Manual()
+	}
+	return ""
+}
+
+// openManual opens a page of the manual, such as "exercises.html", or else says where it is.
+type openManual struct{ page string }
+
+func (i openManual) apply(m *model) {
+	folder := m.manualAddress()
+	if h, ok := m.host.(browser); ok && folder != "" && h.Browse(folder+i.page) == nil {
+		return
+	}
+	m.showError("The manual", "The manual is part of the web site. Run \"raftarium web\", and open\n\n"+link.DefaultPage+"manual/"+i.page)
 }

@@ -56,6 +56,7 @@ func (copyLink) apply(m *model) {
 // program starts. On an error, the shell shows the cause and keeps its run.
 func (s *Shell) OpenAddress(fragment string, first bool) {
 	s.dirty = true
+	s.places.needsEntry = false // the address has its entry
 	l, err := link.Parse(fragment)
 	if err == nil && l == (link.Start{}) {
 		return
@@ -75,7 +76,11 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	if !first {
 		s.player.Halt()
 	}
+	if err == nil && s.returnTo(l) {
+		return
+	}
 	old := s.run
+	left := leftRun{old, s.places}
 	// At the start there is no run to lose, so a valid scenario opens despite other errors.
 	hasRun := l.Scenario != "" || l.Open != ""
 	if hasRun && (err == nil || first) {
@@ -96,6 +101,8 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	back := func() { s.replace(old) }
 	if first || s.travel == old.travel {
 		back = nil
+	} else if left.places.told != l {
+		s.keepLeft(left)
 	}
 	f := s.travel.Current()
 	if l.Scenario == "" && l.Step > 0 && l.Step <= len(s.guide.Stops()) {
@@ -173,7 +180,8 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 	m.guide.SkipQuestionsBefore(l.Step - 1)
 	m.guide.SkipQuestionsTo(f, at, netsim.EventID(l.Events))
 	if l.Events == 0 && at >= m.view.Now { // an address with only a time plays from there
-		m.player.Playing = true
+		onlyLogs := !m.player.Base.Config.Given.IsZero() && len(m.player.Base.Steps) == 0
+		m.player.Playing = !onlyLogs || at > 0 || l.Play // the first election would overwrite the logs
 		m.player.Preview()
 		m.show(l)
 		if at > 0 {

@@ -37,7 +37,7 @@ func (i openBug) apply(m *model) {
 		m.say("There is no seeded bug "+i.name+".", true)
 		return
 	}
-	Open{Name: "bug:" + b.Name, Text: b.Scenario}.apply(m)
+	m.inNewEntry(func() { Open{Name: "bug:" + b.Name, Text: b.Scenario}.apply(m) })
 	m.drawer = drawerIfWide
 	m.tab = tabCluster
 }

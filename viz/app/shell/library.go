@@ -47,7 +47,7 @@ const (
 
 func (i openListed) apply(m *model) {
 	before := m.travel
-	Open{Name: i.File(), Text: i.Text}.apply(m)
+	m.inNewEntry(func() { Open{Name: i.File(), Text: i.Text}.apply(m) })
 	if m.travel == before {
 		return
 	}
@@ -81,7 +81,7 @@ func (m *model) enterAt(step int) {
 type startFreePlay struct{}
 
 func (startFreePlay) apply(m *model) {
-	m.restart(m.newFreePlay(), freePlay, "A new run with five servers.", "")
+	m.inNewEntry(func() { m.restart(m.newFreePlay(), freePlay, "A new run with five servers.", "") })
 	m.player.Playing = true
 }
 

@@ -40,7 +40,9 @@ type model struct {
 	library library.Library
 	course  library.Progress
 	places  places
-	shelf   []shelved // the newest first
+	// leftRuns has the runs for Back and Forward, the newest last.
+	leftRuns []leftRun
+	shelf    []shelved // the newest first
 
 	tab        tab
 	enteredTab tab // the tab of the last tick

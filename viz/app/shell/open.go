@@ -74,7 +74,7 @@ func (m *model) take(f File) {
 		openHistory{text: f.Text}.apply(m)
 		return
 	}
-	Open{f.Name, f.Text}.apply(m)
+	m.inNewEntry(func() { Open{f.Name, f.Text}.apply(m) })
 }
 
 // takeChosen opens the file that the user chose in the dialog of the host.

@@ -14,6 +14,9 @@ type places struct {
 	list []place
 	at   int         // index of the present entry
 	kept *travel.Run // the host does not receive this run before an action in it
+	told link.Start  // the last address that the host received
+	// needsEntry reports that the user has opened the run, and that it has no entry yet.
+	needsEntry bool
 }
 
 // place is a state of the interface that an address restores.
@@ -103,11 +106,16 @@ func (r *run) shortDigest() string { return fmt.Sprintf("%08x", r.view.Digest>>3
 // tell updates the address. During a jump the host keeps the old one, so that a reload repeats the
 // jump of a link.
 func (m *model) tell() {
-	moving := m.player.Seeking() || m.player.Dragging
-	withheld := m.places.kept == m.travel && m.acts == 0
-	if !moving && !withheld && !m.browsing() {
+	if m.hasAddress() && !m.browsing() {
 		m.record(m.here(), false)
 	}
+}
+
+// hasAddress reports whether the host may receive the present place.
+func (m *model) hasAddress() bool {
+	moving := m.player.Seeking() || m.player.Dragging
+	withheld := m.places.kept == m.travel && m.acts == 0
+	return !moving && !withheld
 }
 
 // leave pauses the run, and records the place to which Back returns.
@@ -121,6 +129,8 @@ func (m *model) visited() { m.record(m.here(), true) }
 
 func (m *model) record(here place, visit bool) {
 	p := &m.places
+	visit = (visit || p.needsEntry) && !m.embedded
+	p.needsEntry = false
 	playedOn := false
 	switch {
 	case len(p.list) == 0:
@@ -140,6 +150,7 @@ func (m *model) record(here place, visit bool) {
 	if !ok || err != nil || m.player.Recording != nil { // a recording is too long for an address
 		return
 	}
+	p.told = l
 	if keeper, ok := host.(PositionKeeper); ok && playedOn {
 		keeper.KeepPosition(l)
 		return

@@ -37,7 +37,9 @@ func (m *model) shelve() {
 
 func (s shelved) apply(m *model) {
 	m.player.Halt()
-	if err := m.startLink(s.Start); err != nil {
+	var err error
+	m.inNewEntry(func() { err = m.startLink(s.Start) })
+	if err != nil {
 		m.showError("The run was not opened", err.Error())
 		return
 	}

@@ -239,7 +239,7 @@ func (s *Shell) Elapse() bool {
 	if theme := s.themeNow(); s.ctx.Theme != theme {
 		s.dirty = true
 	}
-	if s.tick%tellEvery == 0 {
+	if s.tick%tellEvery == 0 || s.places.needsEntry {
 		s.tell()
 		s.saveProgress()
 	}

@@ -97,5 +97,9 @@ func (s *Shell) programItems() (items []menuItem) {
 	if s.tree.Find(viewsMenu) == nil {
 		items = append(items, saveItems...)
 	}
-	return append(items, s.item("frame", ""), s.item("keys", "All actions and keys"), paperItem, menuItem{Label: "About", Intent: showAbout{}})
+	items = append(items, s.item("frame", ""), s.item("keys", "All actions and keys"), paperItem, menuItem{Label: "About", Intent: showAbout{}})
+	if s.manualAddress() != "" {
+		items = append(items, menuItem{Label: "Manual", Intent: openManual{"index.html"}})
+	}
+	return items
 }

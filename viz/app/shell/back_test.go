@@ -1,0 +1,56 @@
+package shell
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+)
+
+func TestBackAndForwardReturnToEachOpenedRun(t *testing.T) {
+	for seed := range uint64(4) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		r := open(t, wide).lead()
+		r.must(r.Do("crash s2"))
+		r.player.Playing = false
+		want := []place{r.here()}
+		for _, i := range random.Perm(len(r.library.All))[:3] {
+			r.Apply(SetTour{On: true})
+			r.Apply(openListed{Scenario: &r.library.All[i]})
+			r.settle()
+			r.key("PageDown")
+			r.settle()
+			r.player.Playing = false
+			r.tick(tellEvery)
+			want = append(want, r.here())
+		}
+		history := slices.Clone(r.host.history)
+		if len(history) != len(want) {
+			t.Fatalf("seed %d: got %d entries, want %d", seed, len(history), len(want))
+		}
+
+		for _, i := range []int{2, 1, 0, 1, 3, 0} {
+			r.OpenAddress(history[i].Encode(), false)
+			r.tick(tellEvery)
+			if got := r.here(); got != want[i] {
+				t.Errorf("seed %d: entry %d leads to %+v, want %+v", seed, i, got, want[i])
+			}
+		}
+		r.Apply(rewind{})
+		r.tick(tellEvery)
+		if got := len(r.host.history); got != len(want) {
+			t.Errorf("seed %d: got %d entries after Back and a restart, want %d", seed, got, len(want))
+		}
+	}
+}
+
+func TestAnEmbeddedPageAddsNoEntry(t *testing.T) {
+	r := open(t, wide)
+	r.OpenAddress("open=lesson-1&embed=1", true)
+	r.tick(tellEvery)
+	r.Apply(openListed{Scenario: r.neighbour(1)})
+	r.settle()
+	r.tick(tellEvery)
+	if got := len(r.host.history); got != 1 {
+		t.Errorf("got %d entries, want 1", got)
+	}
+}
