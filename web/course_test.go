@@ -25,3 +25,13 @@ func TestACourseIsPartOfThePageAndOfItsBuild(t *testing.T) {
 		t.Error("a browser would keep its offline copy of another course")
 	}
 }
+
+func TestThePageHasAPlaceForTheNameOfACourse(t *testing.T) {
+	site, err := assemble(parts{}, Quick.compress)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := site.WithCourseName("week-1"); err != nil {
+		t.Error(err)
+	}
+}

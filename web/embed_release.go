@@ -26,7 +26,7 @@ func Embedded() (*Site, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the page built into this release: %w", err)
 	}
-	s, err := Load(expanded{sub})
+	s, err := loadSite(expanded{sub}, false) // the program makes the manual from its source
 	if err != nil {
 		return nil, fmt.Errorf("the page built into this release: %w", err)
 	}

@@ -194,7 +194,7 @@ func readManifest(dir fs.FS, name string) (m manifest, found bool, err error) {
 		return m, true, fmt.Errorf("its %s is damaged (%w): name a new or an empty directory", name, err)
 	}
 	for _, f := range m.Files {
-		if !fs.ValidPath(f.Name) || strings.Contains(f.Name, "/") || f.Name == "." {
+		if !fs.ValidPath(f.Name) || strings.Contains(strings.TrimPrefix(f.Name, manualFolder), "/") || f.Name == "." {
 			return m, true, fmt.Errorf("its %s is damaged: it names %q", name, f.Name)
 		}
 	}
@@ -204,6 +204,11 @@ func readManifest(dir fs.FS, name string) (m manifest, found bool, err error) {
 // replace writes a temporary file and renames it to name. The temporary name is random, because
 // another process may write the same file.
 func replace(root *os.Root, name string, data []byte) error {
+	if inManual(name) {
+		if err := root.MkdirAll(path.Dir(name), 0o755); err != nil {
+			return err
+		}
+	}
 	temp := fmt.Sprintf("%s.%08x.tmp", name, rand.Uint32())
 	if err := root.WriteFile(temp, data, 0o644); err != nil {
 		if gone := root.Remove(temp); !errors.Is(gone, fs.ErrNotExist) {
@@ -218,7 +223,9 @@ func replace(root *os.Root, name string, data []byte) error {
 }
 
 // Load reads a site that [Site.Write] wrote.
-func Load(dir fs.FS) (*Site, error) {
+func Load(dir fs.FS) (*Site, error) { return loadSite(dir, true) }
+
+func loadSite(dir fs.FS, withManual bool) (*Site, error) {
 	m, found, err := readManifest(dir, manifestName)
 	if err != nil {
 		return nil, fmt.Errorf("the site cannot be used: %w", err)
@@ -228,6 +235,9 @@ func Load(dir fs.FS) (*Site, error) {
 	}
 	s := &Site{Build: m.Build}
 	for _, mf := range m.Files {
+		if inManual(mf.Name) && !withManual {
+			continue
+		}
 		f := &File{Name: mf.Name, Fixed: mf.Fixed}
 		if f.Data, err = fs.ReadFile(dir, path.Clean(mf.Name)); err != nil {
 			return nil, fmt.Errorf("the site is not complete: %w", err)

@@ -54,8 +54,12 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	name := strings.TrimPrefix(r.URL.Path, "/")
-	if name == "" {
-		name = indexName
+	if name+"/" == manualFolder {
+		http.Redirect(w, r, manualFolder, http.StatusFound)
+		return
+	}
+	if name == "" || name == manualFolder {
+		name += indexName
 	}
 	f := s.Find(name)
 	if f == nil {

@@ -167,7 +167,7 @@ func (s *Site) withText(before, value, after, what string) (*Site, error) {
 	}
 	next := &Site{Build: digest([]byte(s.Build), []byte(value)), Files: make([]*File, len(s.Files))}
 	for i, f := range s.Files {
-		if f.Fixed {
+		if f.Fixed || inManual(f.Name) {
 			same := *f // finish changes the copy, while s may be in use by a server
 			next.Files[i] = &same
 			continue
@@ -250,6 +250,8 @@ func mimeType(name string) string {
 	switch path.Ext(name) {
 	case ".html":
 		return "text/html; charset=utf-8"
+	case ".css":
+		return "text/css; charset=utf-8"
 	case ".js":
 		return "text/javascript; charset=utf-8"
 	case ".wasm":

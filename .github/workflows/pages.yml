@@ -49,7 +49,7 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: '1.26'
-      - run: go run ./cmd/raftarium web --out site --url "$URL"
+      - run: go run ./cmd/raftarium web --out site --url "$URL" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_SHA"
         env:
           URL: ${{ needs.address.outputs.url }}
       - uses: actions/upload-pages-artifact@v5

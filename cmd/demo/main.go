@@ -14,6 +14,7 @@ import (
 	"os/signal"
 	"syscall"
 
+	"raftarium/cmd/internal/manual"
 	"raftarium/web"
 )
 
@@ -51,7 +52,19 @@ func main() {
 }
 
 func buildPage(ctx context.Context, log io.Writer) (*web.Site, error) {
-	return web.Build(ctx, web.Options{Package: "./cmd/raftarium", Tags: "viz", Effort: web.Quick, Log: log})
+	site, err := web.Build(ctx, web.Options{Package: "./cmd/raftarium", Tags: "viz", Effort: web.Quick, Log: log})
+	if err != nil {
+		return nil, err
+	}
+	source, err := web.FindSource()
+	if err != nil {
+		return nil, err
+	}
+	files, err := manual.Build(os.DirFS(source.Dir), manual.Options{})
+	if err != nil {
+		return nil, err
+	}
+	return site.WithManual(files)
 }
 
 // run serves the page until ctx ends, and returns the exit status.

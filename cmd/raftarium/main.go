@@ -8,7 +8,9 @@ package main
 
 import (
 	"raftarium"
+	"raftarium/cmd/internal/manual"
 	"raftarium/cmd/raftarium/command"
+	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/grade"
 	"raftarium/cmd/raftarium/internal/handout"
 	"raftarium/cmd/raftarium/internal/mitlab"
@@ -18,6 +20,9 @@ import (
 
 func main() {
 	web.Carry(raftarium.Source)
+	cli.Manual = func(o cli.ManualOptions) (map[string][]byte, error) {
+		return manual.Build(raftarium.Source, manual.Options(o))
+	}
 	command.Main(command.Program{Code: ourCode(), Package: "./cmd/raftarium"}, mitlab.Command(), grade.Command(), grade.TryCommand(), handout.Command(),
 		serve.Command(), serve.KVCommand(), serve.ReplayCommand())
 }

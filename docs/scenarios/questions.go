@@ -4,8 +4,10 @@ import "slices"
 
 // Question is a question about Raft that learners often ask.
 type Question struct {
-	Text   string
-	Answer string
+	// Subject is the heading above the question in the manual.
+	Subject string
+	Text    string
+	Answer  string
 	// Scenario names the scenario that shows the answer. It is "" for a question outside the model of
 	// the simulation.
 	Scenario string
@@ -13,7 +15,20 @@ type Question struct {
 	keywords string // further words for the search; synonyms.go has those that are not specific to it
 }
 
-// Questions returns the questions in the order of the manual. The slice is the caller's.
+// The subjects of the questions.
+const (
+	aboutBasics      = "Basics"
+	aboutElections   = "Elections and terms"
+	aboutMajorities  = "Majorities and cluster size"
+	aboutReplication = "Logs and commitment"
+	aboutCrashes     = "Crashes, disks and snapshots"
+	aboutSafety      = "The five safety properties"
+	aboutPartitions  = "Partitions"
+	aboutClients     = "Clients and reads"
+	aboutMembership  = "Membership changes"
+)
+
+// Questions returns the questions with the basic ones first. The slice is the caller's.
 func Questions() []Question { return slices.Clone(questions) }
 
 var questions = slices.Concat(basicQuestions, furtherQuestions)
@@ -21,190 +36,242 @@ var questions = slices.Concat(basicQuestions, furtherQuestions)
 // furtherQuestions assume the basic terms. Those without a scenario come last.
 var furtherQuestions = []Question{
 	{
-		Text: "What happens while a majority is down?",
+		Subject: aboutMajorities,
+		Text:    "What happens while a majority is down?",
 		Answer: "The cluster cannot elect a leader or commit new entries until a majority is back, " +
 			"but it loses no committed entry if the disks survive.",
 		Scenario: "lesson-1",
 		keywords: "quorum loss, lose the quorum, unavailable, most servers crash, two of three fail, three of five, only one left, minority, progress",
 	},
 	{
-		Text: "What happens when the leader crashes?",
+		Subject: aboutElections,
+		Text:    "What happens when the leader crashes?",
 		Answer: "Its heartbeats stop, so a follower times out and starts an election, " +
 			"and a connected majority elects a new leader whose log has every committed entry.",
 		Scenario: "election",
 		keywords: "leader dies, fails, goes down, failover, who takes over, detect the failure",
 	},
 	{
+		Subject:  aboutMajorities,
 		Text:     "Why do clusters have an odd number of servers?",
 		Answer:   "An even number is safe too, but tolerates no more failures than one server fewer: four servers need three for a majority.",
 		Scenario: "four-servers",
 		keywords: "even, cluster size, how many servers, 2f+1, three or five, two, four, six, seven, recommended, fault tolerance",
 	},
 	{
-		Text: "Why are timeouts random, and what if they are too short?",
+		Subject: aboutElections,
+		Text:    "Why are timeouts random, and what if they are too short?",
 		Answer: "Random timeouts make repeated split votes unlikely, and a timeout that is not well above a round trip " +
 			"causes needless or failing elections.",
 		Scenario: "lesson-2",
 		keywords: "election timeout, same fixed timeout, candidates at the same time, tie, choose the value, range, 150 300 ms, heartbeat interval, latency",
 	},
 	{
-		Text: "Which server can win an election?",
+		Subject: aboutElections,
+		Text:    "Which server can win an election?",
 		Answer: "A candidate can win if its log is at least as up to date as the logs of a majority: " +
 			"the term of the last entry counts first, and then the length.",
 		Scenario: "lesson-5",
 		keywords: "become leader, eligible, longest log, stale log, missing committed entries, grant or refuse a vote, compare, lastLogIndex",
 	},
 	{
-		Text: "When do the term and votedFor change?",
+		Subject: aboutElections,
+		Text:    "When do the term and votedFor change?",
 		Answer: "A candidate raises its term and votes for itself, a server that sees a later term adopts it and clears votedFor, " +
 			"and a server votes for at most one candidate in a term.",
 		Scenario: "term-and-vote",
 		keywords: "currentTerm, term number, increment, update, reset the vote, null, higher term, vote again",
 	},
 	{
+		Subject:  aboutPartitions,
 		Text:     "Can a partition lead to two leaders?",
 		Answer:   "Yes, but only in different terms, and the old leader cannot commit new entries, because a majority has left its term.",
 		Scenario: "lesson-3",
 		keywords: "split brain, both sides, at the same time, minority, believes that it leads, heals",
 	},
 	{
+		Subject:  aboutPartitions,
 		Text:     "The term of an isolated server grows. What happens when it returns?",
 		Answer:   "Its later term makes the leader step down and causes a needless election, unless pre-vote has kept the term from growing.",
 		Scenario: "lesson-13",
 		keywords: "partitioned follower rejoins, higher term, keeps timing out, increments forever, disrupts, candidate",
 	},
 	{
-		Text: "What if only the link between the leader and one follower fails?",
+		Subject: aboutPartitions,
+		Text:    "What if only the link between the leader and one follower fails?",
 		Answer: "The leader can still commit with the others, but the follower times out and its later term deposes the leader, " +
 			"unless pre-vote and leader stickiness prevent this.",
 		Scenario: "broken-link",
 		keywords: "partial partition, cannot reach the leader, reaches the others, single connection, leadership flaps",
 	},
 	{
-		Text: "What are prevLogIndex, nextIndex and matchIndex?",
+		Subject: aboutReplication,
+		Text:    "What are prevLogIndex, nextIndex and matchIndex?",
 		Answer: "prevLogIndex is the index before the entries of an AppendEntries, nextIndex is the next entry that the leader will send " +
 			"to a follower, and matchIndex is the last entry that it knows to match there.",
 		Scenario: "lesson-11",
 		keywords: "prevLogTerm, previous index, consistency check, leader tracks the progress of each follower, fields, arrays, decrement",
 	},
 	{
-		Text: "What is the difference between committed and applied?",
+		Subject: aboutReplication,
+		Text:    "What is the difference between committed and applied?",
 		Answer: "A committed entry is final in the log of the cluster, and each server applies it to its own state machine later, " +
 			"in the order of the log.",
 		Scenario: "lesson-11",
 		keywords: "commitIndex, lastApplied, execute",
 	},
 	{
-		Text: "When does a follower delete entries, and what do late messages do?",
+		Subject: aboutReplication,
+		Text:    "When does a follower delete entries, and what do late messages do?",
 		Answer: "Apart from snapshots, a follower deletes an entry and all after it only if the leader sends another term for its index, " +
 			"so a late message with matching entries deletes nothing.",
 		Scenario: "lesson-4",
 		keywords: "truncate the log, conflict, overwrite uncommitted entries, extra entries, old AppendEntries, delayed, out of order, duplicate RPC",
 	},
 	{
-		Text: "Why can a leader not commit an old entry by counting its copies, and what is the no-op for?",
+		Subject: aboutReplication,
+		Text:    "Why can a leader not commit an old entry by counting its copies, and what is the no-op for?",
 		Answer: "A server with a later last term can still win and overwrite that entry, so a leader commits it only together with " +
 			"an entry of its own term, such as the no-op.",
 		Scenario: "lesson-6",
 		keywords: "Figure 8, previous term, current term, replicated on a majority, new leader appends an empty entry, section 5.4.2",
 	},
 	{
-		Text: "Which state is saved, and when?",
+		Subject: aboutCrashes,
+		Text:    "Which state is saved, and when?",
 		Answer: "A server saves currentTerm, votedFor and its log on stable storage before it sends any message that depends on them, " +
 			"such as a RequestVote, a vote or an acknowledgement of entries.",
 		Scenario: "lesson-7",
 		keywords: "persistent, volatile, write to disk, fsync, survive a crash, variables",
 	},
 	{
-		Text: "Why is commitIndex not saved, and does a restart apply entries twice?",
+		Subject: aboutCrashes,
+		Text:    "Why is commitIndex not saved, and does a restart apply entries twice?",
 		Answer: "A leader finds the commit index again, and a restarted server applies its log to a state machine that starts empty " +
 			"or from a snapshot, so each entry counts once.",
 		Scenario: "lesson-7",
 		keywords: "volatile, lastApplied, replay the log, reapply, reset to zero, rebuild, after a crash",
 	},
 	{
-		Text: "What does a snapshot contain?",
+		Subject: aboutCrashes,
+		Text:    "What does a snapshot contain?",
 		Answer: "It has the state machine with its session table, the index and the term of the last entry that it covers, " +
 			"and the membership at that index.",
 		Scenario: "lesson-12",
 		keywords: "log compaction, metadata, lastIncludedIndex, lastIncludedTerm",
 	},
 	{
-		Text: "What happens if a client asks a follower, and how does it find the leader?",
+		Subject: aboutClients,
+		Text:    "What happens if a client asks a follower, and how does it find the leader?",
 		Answer: "The follower refuses and names the leader that it last heard from, " +
 			"and a client that gets no hint or no reply tries another server.",
 		Scenario: "find-leader",
 		keywords: "redirect, forward, send a request or write to the wrong server, not the leader, know which server is the leader, address",
 	},
 	{
-		Text: "Is a retried request applied twice?",
+		Subject: aboutClients,
+		Text:    "Is a retried request applied twice?",
 		Answer: "Raft can commit it twice, so the service records each client's sequence number and result, " +
 			"and answers the duplicate without executing it again.",
 		Scenario: "lesson-8",
 		keywords: "exactly once, idempotent, duplicates, deduplication, client resends a command, lost reply, serial number, request ID",
 	},
 	{
+		Subject:  aboutClients,
 		Text:     "My write timed out. Can it still take effect?",
 		Answer:   "Yes, its entry may be committed already, be committed later, or be overwritten, and a timeout does not tell which.",
 		Scenario: "late-write",
 		keywords: "client gave up, no reply from the leader, error, failed request succeeds anyway, unknown outcome, command lost, put returned a timeout, value is there",
 	},
 	{
-		Text: "May the leader answer a read from its own state?",
+		Subject: aboutClients,
+		Text:    "May the leader answer a read from its own state?",
 		Answer: "Only if it has committed an entry of its own term, has applied all committed entries, " +
 			"and either holds a lease or has had a majority confirm its leadership in heartbeats sent after the read arrived.",
 		Scenario: "lesson-9",
 		keywords: "local read, read-only query, without the log, bypass, directly, ReadIndex, stale, linearizable, heartbeat round",
 	},
 	{
-		Text: "May a client read from a follower?",
+		Subject: aboutClients,
+		Text:    "May a client read from a follower?",
 		Answer: "The value may be stale, unless the follower first gets a read index from the leader " +
 			"and applies its log up to that index.",
 		Scenario: "follower-read",
 		keywords: "followers serve reads, read replica, scale reads, spread the load, any server, consistent",
 	},
 	{
-		Text: "Why do leases depend on clocks?",
+		Subject: aboutClients,
+		Text:    "Why do leases depend on clocks?",
 		Answer: "A leader with a lease answers reads alone for as long as no other can be elected, " +
 			"and with a slow clock it trusts the lease after that time has passed, so its reads can be stale.",
 		Scenario: "lease-broken",
 		keywords: "lease read, clock drift, pause, expire",
 	},
 	{
-		Text: "Why is joint consensus necessary?",
+		Subject: aboutMembership,
+		Text:    "Why is joint consensus necessary?",
 		Answer: "Servers adopt a new configuration at different times, so a direct change of several members " +
 			"could let an old and a new majority decide independently.",
 		Scenario: "lesson-10",
 		keywords: "membership change, add or remove several servers at once, switch directly, two phases, Cold Cnew, disjoint majorities",
 	},
 	{
-		Text: "What happens to a leader that is not in the new configuration?",
+		Subject: aboutMembership,
+		Text:    "What happens to a leader that is not in the new configuration?",
 		Answer: "It leads until that configuration is committed, without counting itself towards the new majority, " +
 			"and then steps down.",
 		Scenario: "remove-leader",
 		keywords: "leader removes itself, removed leader, membership change",
 	},
 	{
-		Text: "Does Raft stay available during a partition?",
+		Subject: aboutPartitions,
+		Text:    "Does Raft stay available during a partition?",
 		Answer: "Only a side with a majority does: Raft prefers consistency to availability, " +
 			"so the clients on any other side wait.",
 		Scenario: "partition",
 		keywords: "CAP theorem, CP, AP, availability, minority side",
 	},
 	{
-		Text: "What if applying an entry fails on one server?",
+		Subject: aboutMajorities,
+		Text:    "Does the majority shrink when servers fail?",
+		Answer: "No, a cluster of five always needs three, because a server cannot tell a crash from a partition. " +
+			"Only a change of membership alters that number, and it needs a majority itself.",
+		Scenario: "lesson-1",
+		keywords: "remaining, alive",
+	},
+	{
+		Subject: aboutElections,
+		Text:    "Can I choose the leader?",
+		Answer: "Yes, with a leadership transfer, an extension: the leader brings your server up to date and tells it to start an election at once. " +
+			"It still needs a majority, and a later election can replace it.",
+		Scenario: "rolling-restart",
+		keywords: "preferred, priority, force",
+	},
+	{
+		Subject: aboutMajorities,
+		Text:    "How many servers make sense?",
+		Answer: "Usually three, which tolerate one failure, or five, which tolerate two. " +
+			"More servers do not make writes faster, because the leader sends every entry to each of them.",
+		Scenario: "four-servers",
+		keywords: "production",
+	},
+	{
+		Subject: aboutCrashes,
+		Text:    "What if applying an entry fails on one server?",
 		Answer: "Raft assumes a deterministic state machine, so an error that follows from the command and the state is the same result on every server. " +
 			"After a local failure, such as a full disk, the server must retry or stop, because skipping a committed entry would make its state differ.",
 		keywords: "state machine returns an error, apply throws, cannot execute a committed command, invalid command, roll back, nondeterministic, diverge",
 	},
 	{
-		Text: "Does Raft tolerate Byzantine faults?",
+		Subject: aboutBasics,
+		Text:    "Does Raft tolerate Byzantine faults?",
 		Answer: "No, Raft assumes that servers follow the protocol and fail only by stopping, so one server that lies can break its safety. " +
 			"Protocols such as PBFT tolerate f such servers, and need 3f+1 servers to do so.",
 		keywords: "malicious, trust, security, fake messages, arbitrary behaviour, blockchain",
 	},
 	{
-		Text: "How does Raft differ from Paxos?",
+		Subject: aboutBasics,
+		Text:    "How does Raft differ from Paxos?",
 		Answer: "Raft and Multi-Paxos both let a leader replicate a log to a majority, and they tolerate the same failures. " +
 			"Raft elects only a server that has all committed entries and allows no holes in a log, " +
 			"while Paxos lets any server lead, which then learns the missing entries from a majority.",

@@ -10,18 +10,27 @@ import (
 )
 
 func scenarioLink(name string) string {
-	if name == "" {
-		return "none"
-	}
 	return fmt.Sprintf("[%s](scenarios/%[1]s.txt)", name)
 }
 
-func questionTable() string {
-	table := "| question | answer | scenario |\n|---|---|---|\n"
+// questionSections returns a section for each subject, in the order of their first questions.
+func questionSections() (text string) {
+	var subjects []string
+	sections := map[string]string{}
 	for _, q := range scenarios.Questions() {
-		table += fmt.Sprintf("| %s | %s | %s |\n", cell(q.Text), cell(q.Answer), scenarioLink(q.Scenario))
+		if sections[q.Subject] == "" {
+			subjects = append(subjects, q.Subject)
+		}
+		sections[q.Subject] += fmt.Sprintf("### %s\n\n%s\n", q.Text, q.Answer)
+		if q.Scenario != "" {
+			sections[q.Subject] += "Watch it in " + scenarioLink(q.Scenario) + ".\n"
+		}
+		sections[q.Subject] += "\n"
 	}
-	return table
+	for _, subject := range subjects {
+		text += "## " + subject + "\n\n" + sections[subject]
+	}
+	return text
 }
 
 func lessonTable(t *testing.T) string {
@@ -45,7 +54,7 @@ func TestThePageOfQuestionsIsCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	text := string(data)
-	for name, table := range map[string]string{"questions": questionTable(), "lessons": lessonTable(t)} {
+	for name, table := range map[string]string{"questions": questionSections(), "lessons": lessonTable(t)} {
 		begin, end := "<!-- begin "+name+" -->\n", "<!-- end "+name+" -->"
 		before, rest, _ := strings.Cut(text, begin)
 		_, after, found := strings.Cut(rest, end)

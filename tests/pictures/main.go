@@ -34,7 +34,8 @@ type shot struct {
 	// that many violations.
 	until      time.Duration
 	violations int
-	press      string // the node that is clicked before the picture
+	press      string // the node that is clicked before the picture, or ""
+	key        string // the character that is typed before the picture, or ""
 	// address replaces scenario and until. It must open a paused run.
 	address string
 }
@@ -53,12 +54,22 @@ var shots = []shot{
 	{name: "burst-narrow-light", steps: burst, until: 555 * time.Millisecond, press: "tab/cluster"},
 	{name: "partition-wide-dark", steps: burst + partition, until: 1500 * time.Millisecond, press: "tab/cluster"},
 	{name: "details-wide-light", steps: burst + "at 555ms crash leader\n", until: 900 * time.Millisecond, press: "button/details"},
+	{name: "healed-wide-light", steps: burst + partition + "at 1.5s heal\n", until: 2500 * time.Millisecond, press: "tab/cluster"},
+	{name: "answer-wide-light", address: link.Start{Scenario: examLogs, About: "safe:2:2"}.Encode()},
+	{name: "editor-wide-light", address: link.Start{Scenario: examLogs}.Encode(), key: "@"},
+	{name: "written-wide-light", address: link.Start{History: examHistory}.Encode()},
 }
 
 // The run of a first start with the effects of its buttons.
 const (
 	burst     = "servers 5\nclients 5\nseed 53\nlatency 8ms..16ms\nworkload none\nwithout pre-vote leader-stickiness check-quorum\nat 500ms fire 5 x from A\n"
 	partition = "at 1s partition s4 s5 c1 | s1 s2 s3 c2 c3 c4 c5\nat 1s fire 5 x from F\n"
+)
+
+// The examples of docs/exams.md.
+const (
+	examLogs    = "S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3\n"
+	examHistory = "initial x 0\nc1 0 4 put x 1\nc2 1 - append x 2\nc3 5 6 get x -> ?\n"
 )
 
 var sizes = map[string]browser.View{
@@ -143,8 +154,16 @@ func take(b *browser.Browser, url string, v browser.View, s shot) ([]byte, error
 	if err != nil {
 		return nil, err
 	}
-	if pressed, err := browser.Eval[bool](p, fmt.Sprintf(`raftarium.press(%q)`, s.press)); err != nil || !pressed {
-		return nil, fmt.Errorf("%s cannot be pressed: %w", s.press, err)
+	if s.key != "" {
+		const typeKey = `document.querySelector('canvas').dispatchEvent(new KeyboardEvent('keydown', {key: %q}))`
+		if _, err := browser.Eval[bool](p, fmt.Sprintf(typeKey, s.key)); err != nil {
+			return nil, err
+		}
+	}
+	if s.press != "" {
+		if pressed, err := browser.Eval[bool](p, fmt.Sprintf(`raftarium.press(%q)`, s.press)); err != nil || !pressed {
+			return nil, fmt.Errorf("%s cannot be pressed: %w", s.press, err)
+		}
 	}
 	// Highlights of new things fade within a second.
 	if err := p.Frames(20); err != nil {

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -16,6 +17,8 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/text/unicode/norm"
 
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/script"
 	"raftarium/web"
 	"raftarium/web/link"
 )
@@ -26,6 +29,7 @@ type webOptions struct {
 	noOpen    bool
 	addr, out string
 	url       string
+	source    string
 }
 
 func addWeb(root *cobra.Command, p Program, s Streams) {
@@ -61,6 +65,9 @@ the order of their names, in place of the built-in scenarios.`,
 			if o.out == "" && o.url != "" {
 				return misusef("--url is the address of a static site: add --out, as in --out public")
 			}
+			if _, err := web.ParseURL(o.source); o.source != "" && err != nil {
+				return misusef("--source: %w", err)
+			}
 			return runWeb(cmd.Context(), p, o, s)
 		},
 	}
@@ -70,6 +77,7 @@ the order of their names, in place of the built-in scenarios.`,
 	f.StringVar(&o.addr, "addr", web.DefaultAddr, "serve at this `address`; port 0 takes any that is free, and 0.0.0.0:8777 serves other machines too")
 	f.StringVar(&o.out, "out", "", "write a static site into this `directory` instead of serving")
 	f.StringVar(&o.url, "url", "", "with --out: the `address` at which you publish the site, for the picture in previews of links")
+	f.StringVar(&o.source, "source", "", "the `address` of the source files, for the links of the manual")
 	root.AddCommand(cmd)
 }
 
@@ -115,6 +123,9 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 			return err
 		}
 		site, err := makeSite(ctx, p, address, course, courseName, web.Thorough, s)
+		if err == nil {
+			site, err = withManual(ctx, site, p, ManualOptions{Repository: o.source, OwnCourse: len(course) > 0})
+		}
 		if err == nil && published != nil {
 			site, err = site.WithURL(published)
 		}
@@ -138,6 +149,9 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 	}
 	defer ln.Close()
 	site, err := makeSite(ctx, p, address, course, courseName, web.Quick, s)
+	if err == nil {
+		site, err = withManual(ctx, site, p, ManualOptions{Repository: o.source, OwnCourse: len(course) > 0})
+	}
 	if err != nil {
 		return err
 	}
@@ -192,6 +206,29 @@ func makeSite(ctx context.Context, p Program, start string, course []web.Scenari
 		return nil, err
 	}
 	return withPoster(ctx, site, p, start, s)
+}
+
+// withManual adds the manual to a site, if this program has one. The pages of lessons need graphics.
+func withManual(ctx context.Context, site *web.Site, p Program, o ManualOptions) (*web.Site, error) {
+	if Manual == nil {
+		return site, nil
+	}
+	if p.Pictures.Sheet != nil {
+		o.Sheet = func(lesson scenarios.Scenario) ([]byte, error) {
+			sc, err := script.Parse(strings.NewReader(lesson.Text), lesson.File())
+			if err != nil {
+				return nil, err
+			}
+			var b bytes.Buffer
+			_, err = p.Pictures.Sheet(ctx, &b, Drawing{Code: p.Code, Scenario: sc})
+			return b.Bytes(), err
+		}
+	}
+	files, err := Manual(o)
+	if err != nil {
+		return nil, err
+	}
+	return site.WithManual(files)
 }
 
 // withPoster adds a picture of the first screen to a site, if this build has graphics. The site

@@ -1,0 +1,109 @@
+package manual
+
+import (
+	"cmp"
+	"io/fs"
+	"path"
+	"regexp"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+
+	"raftarium/docs/scenarios"
+	"raftarium/web/link"
+)
+
+// rewriteLink gives a link its address on the site, or replaces it with its text.
+func (b *builder) rewriteLink(n *ast.Link, file string) {
+	if address := b.resolve(string(n.Destination), file); address != "" {
+		n.Destination = []byte(address)
+		return
+	}
+	parent := n.Parent()
+	for n.HasChildren() {
+		parent.InsertBefore(parent, n, n.FirstChild())
+	}
+	parent.RemoveChild(parent, n)
+}
+
+// resolve returns the address on the site for a link in a file, or "" if there is none.
+func (b *builder) resolve(destination, file string) string {
+	target, anchor, hasAnchor := strings.Cut(destination, "#")
+	if target == "" || strings.Contains(target, ":") {
+		return destination
+	}
+	if hasAnchor {
+		anchor = "#" + anchor
+	}
+	target = path.Join(path.Dir(file), target)
+
+	if name := cmp.Or(pageName(target), pageName(target+"/README.md")); name != "" {
+		return name + anchor
+	}
+	if s, ok := scenarios.Find(path.Base(target)); ok && path.Dir(target) == "docs/scenarios" {
+		return b.runAddress(s)
+	}
+	if b.Repository == "" {
+		return ""
+	}
+	return strings.TrimSuffix(b.Repository, "/") + "/" + target + anchor
+}
+
+// addPicture copies a picture to the site. It drops pictures of other hosts, and the README's
+// animation, which is larger than the rest of the manual.
+func (b *builder) addPicture(n *ast.Image, file string) error {
+	target := string(n.Destination)
+	if strings.Contains(target, ":") || path.Ext(target) == ".gif" {
+		n.Parent().RemoveChild(n.Parent(), n)
+		return nil
+	}
+	data, err := fs.ReadFile(b.source, path.Join(path.Dir(file), target))
+	if err != nil {
+		return err
+	}
+	b.files[path.Base(target)] = data
+	n.Destination = []byte(path.Base(target))
+
+	// On a phone, a tap shows the picture at its full size.
+	enlarge := ast.NewLink()
+	enlarge.Destination = n.Destination
+	n.Parent().ReplaceChild(n.Parent(), n, enlarge)
+	enlarge.AppendChild(enlarge, n)
+	return nil
+}
+
+// runCommand matches a command that may name a built-in scenario, with the rest of its line.
+var runCommand = regexp.MustCompile(`raftarium (?:run|web) ([\w-]+)( .*)?\n`)
+
+// linkScenarios adds a link below a block that prints a scenario or a history, or that runs a
+// built-in scenario with its own rules.
+func (b *builder) linkScenarios(n *ast.FencedCodeBlock, source []byte) {
+	code := string(n.Lines().Value(source))
+	switch string(n.Language(source)) {
+	case "raftarium":
+		linkBelow(n, "Open in the visualizer", visualizer(link.Start{Scenario: code}))
+	case "history":
+		linkBelow(n, "Open in the visualizer", visualizer(link.Start{History: code}))
+	default:
+		linked := map[string]bool{}
+		for _, match := range runCommand.FindAllStringSubmatch(code, -1) {
+			s, builtIn := scenarios.Find(match[1])
+			changesRules := strings.Contains(match[2], "--without")
+			if builtIn && !changesRules && !linked[s.Name] {
+				linked[s.Name] = true
+				linkBelow(n, "Open "+s.Name+" in the visualizer", b.runAddress(s))
+			}
+		}
+	}
+}
+
+func linkBelow(block ast.Node, label, address string) {
+	a := ast.NewLink()
+	a.Destination = []byte(address)
+	a.SetAttributeString("class", []byte("run"))
+	a.AppendChild(a, ast.NewString([]byte(label)))
+
+	p := ast.NewParagraph()
+	p.AppendChild(p, a)
+	block.Parent().InsertAfter(block.Parent(), block, p)
+}

@@ -1,0 +1,14 @@
+package cli
+
+import "raftarium/docs/scenarios"
+
+// Manual returns the files of the manual for `web`. It is nil in all programs but ours, so that they
+// need no Markdown parser.
+var Manual func(ManualOptions) (map[string][]byte, error)
+
+// ManualOptions has the fields of the options of package manual.
+type ManualOptions struct {
+	Repository string
+	OwnCourse  bool
+	Sheet      func(scenarios.Scenario) ([]byte, error)
+}
