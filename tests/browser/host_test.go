@@ -52,9 +52,19 @@ type plainHost struct {
 	now atomic.Pointer[version]
 	// wasm is the content type of the program.
 	wasm string
+	// failing makes the host answer with the status 503, and silent makes it hold each request.
+	failing, silent atomic.Bool
 }
 
 func (h *plainHost) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if h.silent.Load() {
+		<-r.Context().Done()
+		return
+	}
+	if h.failing.Load() {
+		http.Error(w, "maintenance", http.StatusServiceUnavailable)
+		return
+	}
 	name := strings.TrimPrefix(r.URL.Path, "/")
 	if name == "" {
 		name = "index.html"
@@ -114,6 +124,12 @@ func updateOffline(t *testing.T, r *rig) {
 	if got != after {
 		t.Errorf("after the update the page is of build %s, want %s", got, after)
 	}
+	host.failing.Store(true)
+	r.ok(r.Go(srv.URL + "/index.html"))
+	host.silent.Store(true)
+	r.ok(r.Go(srv.URL + "/?silent"))
+	host.silent.Store(false)
+	srv.CloseClientConnections()
 	srv.Close()
 	if err := r.Go(srv.URL + "/"); err != nil {
 		t.Fatalf("without a network: %v", err)

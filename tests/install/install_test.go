@@ -37,6 +37,9 @@ func (r *rig) site() {
 	r.t.Helper()
 	dir := r.path("site")
 	r.raftarium(0, "web", "--out", dir, "--url", "https://example.org/raft")
+	if _, err := os.Stat(filepath.Join(dir, "manual", "tutorial.html")); err != nil {
+		r.t.Errorf("the site lacks the manual: %v", err)
+	}
 	page, err := os.ReadFile(filepath.Join(dir, "index.html"))
 	r.ok(err)
 	if !strings.Contains(string(page), `<img alt="" src="data:`) {

@@ -47,7 +47,7 @@ func TestAnEmbeddedPageAddsNoEntry(t *testing.T) {
 	r := open(t, wide)
 	r.OpenAddress("open=lesson-1&embed=1", true)
 	r.tick(tellEvery)
-	r.Apply(openListed{Scenario: r.neighbour(1)})
+	r.Apply(openListed{Scenario: &r.library.All[0]})
 	r.settle()
 	r.tick(tellEvery)
 	if got := len(r.host.history); got != 1 {
