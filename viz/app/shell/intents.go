@@ -111,7 +111,7 @@ func translate(i widget.Intent) intent {
 	case library.OpenPaper:
 		return openPaper{}
 	case library.OpenExercises:
-		return openPaper{}
+		return openManual{"exercises.html"}
 	case library.ChooseFile:
 		return closing{chooseFile{}}
 
