@@ -99,6 +99,9 @@ func (st *stage) card(c *cluster.ClientView, p *clientPlace) {
 	id, op := operationOf(c)
 	name, letter := t.begin().client(c.ID).end(), letterOf(op)
 	state, short, color := st.clientState(c, p)
+	if st.Options.InTurns && st.isCause(ThingClient(c.ID)) {
+		color = th.Danger
+	}
 	tall, wide := r.H >= st.pt(39), r.W >= st.pt(100)
 	pad, mid := st.pt(4), r.Center().Y
 	if tall && wide {

@@ -12,7 +12,8 @@ import (
 // arrangeRows places the servers in box, and the clients at their left.
 func (g *Geometry) arrangeRows(o *Options, box draw.Rect) {
 	rows := max(len(g.sides), 2)
-	gap, head, tag := o.pt(14), o.pt(14), o.pt(16)
+	gap := o.pt(14)
+	head, tag := o.pt(22), o.pt(16) // above and below a disc
 	height := (box.H - gap*float32(rows-1)) / float32(rows)
 	row := func(i int) draw.Rect {
 		return draw.Rect{X: box.X, Y: box.Y + float32(i)*(height+gap), W: box.W, H: height}

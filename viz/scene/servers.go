@@ -173,6 +173,9 @@ func (st *stage) remark(g *Geometry, s *cluster.ServerView) (string, draw.Color)
 	case !s.Up:
 		return "", 0
 	case starred(s) && !s.Quorum && !st.Options.Asking:
+		if st.Options.hidesTools() { // the word of the introduction
+			return "no majority", th.Warning
+		}
 		return "no quorum", th.Warning
 	case len(g.servers) > bentMost && g.Radius < st.pt(roomForTerm) && (asking(s) || stands(s)):
 		return "", 0 // a count would be wider than several discs

@@ -34,12 +34,14 @@ func (m *model) title() string {
 func (m *model) addPuzzleLinks(in *turns.In) {
 	var sections []string
 	for _, rule := range m.rules {
-		if slices.Contains(in.Task.Rules, rule.Name) && rule.Section != "" {
-			sections = append(sections, rule.Section)
+		inPaper, _, _ := strings.Cut(rule.Section, "dissertation")
+		inPaper = strings.TrimRight(inPaper, "; ")
+		if slices.Contains(in.Task.Rules, rule.Name) && inPaper != "" {
+			sections = append(sections, inPaper)
 		}
 	}
 	if sections != nil {
-		in.Source = "Source: " + strings.Join(sections, ", ")
+		in.Source = "Raft paper " + strings.Join(sections, ", ")
 	}
 	if m.embedded {
 		return

@@ -77,7 +77,7 @@ func (in *In) headingHeight(c widget.Surface, width float32) float32 {
 	h := in.heading()
 	width -= 2 * in.margin()
 	title, text := in.headingType(c, h, width)
-	height := c.ParagraphHeight(width, h.title, draw.SansBold, title) + c.ParagraphHeight(width, h.text, draw.Sans, text) + c.Size(10)
+	height := c.ParagraphHeight(width, h.title, draw.SansBold, title) + c.ParagraphHeight(width, h.text, draw.Sans, text) + c.Size(12)
 	if in.Narrow {
 		return height
 	}
@@ -88,6 +88,7 @@ func (in *In) headingHeight(c widget.Surface, width float32) float32 {
 func (in *In) DrawHeading(c widget.Surface, r draw.Rect) {
 	defer in.scaled(c)()
 	defer c.Unclip(c.Clip(r))
+	widget.CutBottom(&r, c.Size(4))
 	h := in.heading()
 	titleColor, textColor := c.Theme.Text, c.Theme.Text
 	if h.good {

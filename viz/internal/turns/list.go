@@ -63,10 +63,13 @@ func (in *In) entries(th *ui.Theme) (list []entry) {
 		number := strconv.Itoa(i + 1)
 		hints = append(hints, entry{"task/hint/" + number, "Hint " + number, hint, th.Accent})
 	}
-	if in.Narrow && !in.FreshHint { // a phone shows only the end of the list
-		return slices.Concat(hints, list)
+	switch {
+	case !in.Narrow:
+		return slices.Concat(list, hints)
+	case in.FreshHint: // a phone has room for one entry
+		return hints[len(hints)-1:]
 	}
-	return slices.Concat(list, hints)
+	return slices.Concat(hints, list)
 }
 
 // drawList draws the played moves and the hints. It scrolls to each new entry.
@@ -74,6 +77,9 @@ func (p *Panel) drawList(c widget.Surface, r draw.Rect, in *In) {
 	list := in.entries(c.Theme)
 	if !in.Narrow || len(list) == 0 {
 		in.drawListHeading(c, widget.CutTop(&r, 1.4*lineHeight(c)))
+	}
+	if len(list) == 0 && in.Replay == nil && r.H >= lineHeight(c) {
+		c.Text(draw.Point{X: r.X, Y: r.Y + lineHeight(c)/2}, "Each button with a blue outline is a move.", draw.Sans, listType, draw.Left, r.W, c.Theme.Dim)
 	}
 	if len(list) == 0 || r.Empty() {
 		return

@@ -87,7 +87,7 @@ func (p *Panel) Divide(c widget.Surface, r draw.Rect, in *In) (a Areas) {
 // divideUpright stacks the cluster, the logs, the list and the tray.
 func (p *Panel) divideUpright(c widget.Surface, r draw.Rect, in *In, a *Areas) {
 	a.tray = widget.CutBottom(&r, p.room.trayHeight(c, in, r.W-2*in.margin()))
-	a.List = widget.CutBottom(&r, max(r.H*0.17, 3*lineHeight(c)))
+	a.List = widget.CutBottom(&r, max(r.H*0.17, 3.3*lineHeight(c)))
 	a.Logs = widget.CutBottom(&r, min(in.logsHeight(26, 28), r.H*0.46))
 	a.Stage = r
 	a.tray = widget.MiddleRow(a.tray, a.tray.H, in.margin())
@@ -109,7 +109,7 @@ func (p *Panel) divideWide(c widget.Surface, r draw.Rect, in *In, a *Areas) {
 	widget.CutLeft(&a.Stage, 8)
 	widget.CutLeft(&r, 8)
 	widget.CutRight(&r, 8)
-	a.Logs = widget.CutTop(&r, min(in.logsHeight(56, 52), r.H*0.6))
+	a.Logs = widget.CutTop(&r, min(in.logsHeight(64, 60), r.H*0.6))
 	a.List = widget.MiddleRow(r, r.H-8, 10)
 }
 
