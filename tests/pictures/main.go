@@ -55,7 +55,7 @@ var shots = []shot{
 	{name: "partition-wide-dark", steps: burst + partition, until: 1500 * time.Millisecond, press: "tab/cluster"},
 	{name: "details-wide-light", steps: burst + "at 555ms crash leader\n", until: 900 * time.Millisecond, press: "button/details"},
 	{name: "healed-wide-light", steps: burst + partition + "at 1.5s heal\n", until: 2500 * time.Millisecond, press: "tab/cluster"},
-	{name: "answer-wide-light", address: link.Start{Scenario: examLogs, About: "safe:2:2"}.Encode()},
+	{name: "answer-wide-light", address: link.Start{Scenario: examLogs}.Encode(), press: "cell/1/2"},
 	{name: "editor-wide-light", address: link.Start{Scenario: examLogs}.Encode(), key: "@"},
 	{name: "written-wide-light", address: link.Start{History: examHistory}.Encode()},
 }
