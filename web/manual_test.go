@@ -8,7 +8,7 @@ import (
 )
 
 func TestAManualIsWrittenReplacedAndServed(t *testing.T) {
-	site, err := assemble(parts{}, Quick.compress)
+	site, err := assemble(parts{wasm: []byte("wasm"), exec: []byte("exec")}, Quick.compress)
 	if err != nil {
 		t.Fatal(err)
 	}
