@@ -43,8 +43,8 @@ func openLessonAndGoBack(w *window) {
 	before := w.until("a paused run", func(r report) bool { return !r.State.Playing }).State
 	inLesson := func(r report) bool { return r.node("stops/count").ID != "" }
 	w.click("button/library")
-	w.until("the library", func(r report) bool { return r.node("scenario/lesson-1").ID != "" })
-	w.click("scenario/lesson-1")
+	w.until("the library", func(r report) bool { return r.node("course/lesson-1").ID != "" })
+	w.click("course/lesson-1")
 	w.until("the lesson", inLesson)
 
 	w.xdotool("key", "alt+Left")
