@@ -143,8 +143,8 @@ func (c *machine) endCall(k *call, from raft.ID, out *kv.ClientEffects) {
 
 // handleRefusal handles a reply without a result: the server does not lead (NotLeader), has
 // lost its leadership since it proposed the operation (Lost), or is overloaded (Busy). If
-// the reply names the leader, the client retries there at once. Otherwise it backs off: it
-// waits briefly, for example for an election to end, and retries in timerFired.
+// NotLeader names the leader, the client usually retries there at once. Otherwise it backs
+// off: it waits briefly, for example for an election to end, and retries in timerFired.
 func (c *machine) handleRefusal(k *call, from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
 	outdated := from != k.receiver || k.backoff.active
 	if outdated {

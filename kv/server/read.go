@@ -54,10 +54,10 @@ func (s *machine) setReads(by kv.Reads, out *kv.ServerEffects) {
 	})
 }
 
-// supersede does the same as machine.supersede for pending Gets. A repeated Get that
+// admit does the same as machine.admit for pending Gets. A repeated Get that
 // already has an index starts again: if that leader was deposed, its log may never reach
 // the index.
-func (r *pendingReads) supersede(req *kv.Request) bool {
+func (r *pendingReads) admit(req *kv.Request) bool {
 	if slices.ContainsFunc(r.list, func(q reader) bool {
 		return q.client == req.Client && (q.seq == req.Seq && !q.confirmed || q.seq > req.Seq && req.Lowest == 0)
 	}) {

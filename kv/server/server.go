@@ -83,7 +83,8 @@ func (s *machine) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 
 // request handles a client's request. If the reply to a write was lost, the retry finds the
 // write in the session table, and gets the first result without a new log entry. Even a
-// follower can give this reply, because its table has only committed operations.
+// follower can give this reply, because its table has only committed operations. A leader that
+// has not applied the write yet may log it again, and execute then skips that entry.
 func (s *machine) request(req *kv.Request, out *kv.ServerEffects) {
 	op := &req.Op
 	if op.Kind == kv.Get && !s.rules.On(readsThroughLog) {
@@ -104,7 +105,7 @@ func (s *machine) request(req *kv.Request, out *kv.ServerEffects) {
 		return
 	}
 
-	if !s.supersede(req) {
+	if !s.admit(req) {
 		return // this server already works on the operation, or on the client's next one
 	}
 	if op.Kind == kv.Get && s.reads.mode != kv.ReadsByLog {
@@ -130,7 +131,7 @@ func (s *machine) propose(req *kv.Request, out *kv.ServerEffects) {
 // then waits for the entry at its index. Any other node refuses it, and names the leader if
 // it knows one.
 //
-// A leader that is deposed before the commit answers a second time, with Lost. The next
+// If the node is deposed before the commit, it answers a second time, with Lost. The next
 // leader may commit the entry or overwrite it, so the client must retry.
 func (s *machine) answered(a *raft.Answer, out *kv.ServerEffects) {
 	if len(s.reads.list) > 0 && s.readAnswered(a, out) {

@@ -14,7 +14,8 @@ import (
 //
 // A client numbers its operations, and starts the next one only when it has a result. So the
 // table needs only the last operation of each client. If that is number 7, then 8 is new, 7 is
-// a retry, and 6 is an old copy for which nobody waits.
+// a retry, and 6 is an old copy for which nobody waits. A client with a window, which is an
+// extension, has several operations in the table.
 //
 // Like the store, the table results from the committed log, and is part of each snapshot. A
 // new leader or a restarted server therefore recognizes the same duplicates.
@@ -40,7 +41,7 @@ type session struct {
 }
 
 // savedResult records an operation that took effect. It does not keep the value of a Get: a
-// repeated Get is executed again while its client waits.
+// repeated Get is executed again.
 type savedResult struct {
 	seq     uint64
 	index   raft.Index // its log entry

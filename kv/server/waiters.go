@@ -97,10 +97,10 @@ func (s *machine) replyToProposed(e *raft.Entry, c *decodedCommand, res result, 
 	}
 }
 
-// supersede drops older requests of the client, which it no longer waits for. It returns
+// admit drops older requests of the client, which it no longer waits for. It returns
 // false if this request or a newer one is already in progress.
-func (s *machine) supersede(req *kv.Request) bool {
-	if len(s.reads.list) > 0 && !s.reads.supersede(req) {
+func (s *machine) admit(req *kv.Request) bool {
+	if len(s.reads.list) > 0 && !s.reads.admit(req) {
 		return false
 	}
 	if req.Lowest != 0 {

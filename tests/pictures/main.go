@@ -34,13 +34,15 @@ type shot struct {
 	// that many violations.
 	until      time.Duration
 	violations int
-	press      string // the node that is clicked before the picture, or ""
-	key        string // the character that is typed before the picture, or ""
+	press      string   // the node that is clicked before the picture, or ""
+	key        string   // the character that is typed before the picture, or ""
+	moves      []string // the nodes of moves that are played before the picture
 	// address replaces scenario and until. It must open a paused run.
 	address string
 }
 
 var shots = []shot{
+	{name: "puzzle-wide-light", address: "open=puzzle-2&step=3", moves: []string{"move/cut-off-s1", "move/time-out-s2", "move/c1-pays-at-s2", "move/c2-reads-at-s1"}},
 	{name: "library-wide-dark", address: "open=lesson-6&step=4", press: "button/library"},
 	{name: "question-wide-dark", address: "open=lesson-6&step=4", press: "tab/cluster"},
 	{name: "present-wide-light", address: "open=lesson-6&step=4&present=1", press: "button/later"},
@@ -153,6 +155,15 @@ func take(b *browser.Browser, url string, v browser.View, s shot) ([]byte, error
 	}
 	if err != nil {
 		return nil, err
+	}
+	for _, move := range s.moves {
+		const playTurn = `raftarium.press(%q) && raftarium.press('button/later')`
+		if played, err := browser.Eval[bool](p, fmt.Sprintf(playTurn, move)); err != nil || !played {
+			return nil, fmt.Errorf("%s cannot be played: %w", move, err)
+		}
+		if err := p.Frames(3); err != nil {
+			return nil, err
+		}
 	}
 	if s.key != "" {
 		const typeKey = `document.querySelector('canvas').dispatchEvent(new KeyboardEvent('keydown', {key: %q}))`

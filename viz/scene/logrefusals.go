@@ -84,7 +84,8 @@ func (lt *logTable) reasonsWidth(all, entries float32) float32 {
 func (lt *logTable) placeReasons() {
 	x := lt.Cells.X + lt.Cells.W + lt.pt(6)
 	fits := lt.right-x >= lt.pt(reasonsLeast) && !lt.Options.Narrow
-	if !fits || lt.members || !lt.someRefuse() {
+	inPuzzle := lt.Options.InTurns && lt.Options.hidesTools() // its list of moves has the reason
+	if !fits || inPuzzle || lt.members || !lt.someRefuse() {
 		return
 	}
 	clear(lt.columns[:])

@@ -37,8 +37,8 @@ func (g *Geometry) arrangeRows(o *Options, box draw.Rect) {
 			placed[p.side]++
 		case i < upper:
 			p.buttons = cellOf(row(0), i, upper)
-		default: // clockwise, as on the ring
-			p.buttons = cellOf(row(1), len(g.servers)-1-i, len(g.servers)-upper)
+		default:
+			p.buttons = cellOf(row(1), i-upper, len(g.servers)-upper)
 		}
 		g.Radius = min(g.Radius, p.buttons.W*0.3)
 	}

@@ -26,6 +26,7 @@ type Attempt struct {
 	DeadEnd string       // its text, or ""
 	Offered []*Move      // to the player
 	Next    *Move        // of the replay; nil if none is left, or the next one is not possible
+	Blocked string       // says that the next move of the replay is not possible, or is ""
 }
 
 // Running reports whether the attempt goes on without the player.
@@ -68,8 +69,19 @@ func (t *Task) Attempt(s *cluster.Session) *Attempt {
 		a.DeadEnd = t.DeadEnd(s)
 	case len(a.Moves) < len(a.Replay):
 		a.Next = Find(t.Offered(s, a.Moves), a.Replay[len(a.Moves)])
+		if a.Next == nil {
+			a.Blocked = impossibleText(s, Find(t.moves, a.Replay[len(a.Moves)]))
+		}
 	}
 	return a
+}
+
+// impossibleText returns the sentence for a move that is not offered. m is nil for an unknown one.
+func impossibleText(s *cluster.Session, m *Move) string {
+	if m != nil && m.needs == leading && !m.fitsServer(s) {
+		return "Not possible: " + serverName(m.Place.Server) + " is no leader."
+	}
+	return "This move is no longer possible."
 }
 
 // readAttempt finds the moves in the steps after the note, or returns nil.

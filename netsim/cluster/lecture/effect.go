@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 // mostSentences is the length limit of an effect. The last sentences have the result, so they stay.
@@ -18,6 +19,8 @@ const mostSentences = 5
 // Narrate is like Play, for a session with narration. It sums up the turn in short sentences. effect is ""
 // if the turn had no election, commit, result or change of the network.
 func (t *Task) Narrate(s *cluster.Session, m *Move) (effect string, err error) {
+	var start cluster.View
+	s.View(&start)
 	_, told := s.Notes(0)
 	if err := t.Play(s, m); err != nil {
 		return "", err
@@ -33,7 +36,25 @@ func (t *Task) Narrate(s *cluster.Session, m *Move) (effect string, err error) {
 			sentences = append(sentences, sentence+".")
 		}
 	}
+	if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.Says == cluster.SaysCommit }) {
+		sentences = append(sentences, caughtUp(&start, &end)...)
+	}
 	return strings.Join(sentences[max(len(sentences)-mostSentences, 0):], " "), nil
+}
+
+// caughtUp returns a sentence about the followers whose logs have grown in a turn, if there are any.
+func caughtUp(start, end *cluster.View) []string {
+	var ids []raft.ID
+	for i := range end.Servers {
+		s := &end.Servers[i]
+		if before := start.Server(s.ID); before != nil && s.Raft.Role == raft.Follower && s.Raft.Last() > before.Raft.Last() {
+			ids = append(ids, s.ID)
+		}
+	}
+	if ids == nil {
+		return nil
+	}
+	return []string{words.ByCount(len(ids), "The log of ", "The logs of ") + words.Names(ids) + words.ByCount(len(ids), " grows.", " grow.")}
 }
 
 // effectOf returns the sentence for a note, or "" if it is minor or the later notes supersede it.
@@ -44,7 +65,7 @@ func effectOf(n *cluster.Note, later []cluster.Note, end *cluster.View) string {
 	server, client := words.Name(n.Server), words.Upper(n.Client)
 	switch n.Says {
 	case cluster.SaysPreVote, cluster.SaysCandidacy:
-		return failedElection(n, later)
+		return failedElection(n, later, end)
 	case cluster.SaysWin, cluster.SaysSnapshotInstalled:
 		return n.Text
 	case cluster.SaysCommit, cluster.SaysMembershipChange:
@@ -54,6 +75,8 @@ func effectOf(n *cluster.Note, later []cluster.Note, end *cluster.View) string {
 			return fmt.Sprintf("%s hears of term %d, and no longer leads", server, n.Term)
 		}
 		return server + " no longer leads"
+	case cluster.SaysCandidateStepsDown:
+		return server + " becomes a follower"
 	case cluster.SaysEntriesRemoved:
 		return fmt.Sprintf("%s loses its entry %d", server, n.Index)
 	case cluster.SaysReplyLost:
@@ -100,7 +123,9 @@ func actionEffect(n *cluster.Note, later []cluster.Note) string {
 			return words.Name(servers[0]) + " reaches no other server"
 		}
 		return n.Text
-	case script.Partition{}.Verb(), script.Cut{}.Verb(), script.LoseReply{}.Verb(), script.Wipe{}.Verb():
+	case script.Partition{}.Verb():
+		return "No message crosses the cut"
+	case script.Cut{}.Verb(), script.LoseReply{}.Verb(), script.Wipe{}.Verb():
 		return n.Text
 	case script.Restart{}.Verb():
 		if len(servers) == 1 {
@@ -112,7 +137,7 @@ func actionEffect(n *cluster.Note, later []cluster.Note) string {
 
 // failedElection describes a request for votes, with its first refusal. It returns "" if the server wins
 // or asks again.
-func failedElection(n *cluster.Note, later []cluster.Note) string {
+func failedElection(n *cluster.Note, later []cluster.Note, end *cluster.View) string {
 	refusal := ""
 	for i := range later {
 		switch next := &later[i]; {
@@ -120,11 +145,20 @@ func failedElection(n *cluster.Note, later []cluster.Note) string {
 		case next.Says == cluster.SaysWin || next.Says == cluster.SaysCandidacy || next.Says == cluster.SaysPreVote:
 			return ""
 		case next.Says == cluster.SaysVoteRefused || next.Says == cluster.SaysVoteIgnored:
-			refusal = cmp.Or(refusal, ". "+next.Text)
+			refusal = cmp.Or(refusal, ". "+refusalText(next, end.Server(next.Peer)))
 		}
 	}
 	if n.Says == cluster.SaysPreVote {
 		return words.Name(n.Server) + " has too few pre-votes" + refusal
 	}
 	return fmt.Sprintf("%s has too few votes in term %d%s", words.Name(n.Server), n.Term, refusal)
+}
+
+// refusalText describes a refused or ignored request for a vote. peer is the note's peer at the end of the
+// turn, or nil.
+func refusalText(n *cluster.Note, peer *cluster.ServerView) string {
+	if n.Says == cluster.SaysVoteRefused && peer != nil && peer.Refusal.Vote.Reason != "" && peer.Refusal.From == n.Server {
+		return fmt.Sprintf("%s refuses, because %s's log is behind its own", words.Name(n.Peer), words.Name(n.Server))
+	}
+	return n.Text
 }

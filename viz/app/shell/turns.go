@@ -59,6 +59,7 @@ func (s *Shell) drawTurns(f frame) {
 	a.headline = parts.Heading
 	a.stage = parts.Stage
 	a.logs = parts.Logs
+	a.feed = parts.List
 	a.bar = parts.Bar
 
 	in.DrawHeading(s.surface(), a.headline)

@@ -45,9 +45,9 @@ func (in *In) entries(th *ui.Theme) (list []entry) {
 		list[last].color = th.Text
 	}
 
-	if played := len(in.Moves); in.Over() && in.Goal == nil && played < len(in.Replay) {
+	if played := len(in.Moves); in.Blocked != "" {
 		blocked := move(played, in.Replay[played])
-		blocked.text = "This move is no longer possible."
+		blocked.text = in.Blocked
 		blocked.color = th.Text
 		list = append(list, blocked)
 	}
@@ -86,16 +86,16 @@ func (p *Panel) drawList(c widget.Surface, r draw.Rect, in *In) {
 	}
 
 	const scrollBar = 10
-	nameWidth := func(e entry) float32 {
-		width := c.Width(draw.SansBold, listType, e.name) + c.Size(10)
-		if !in.Narrow {
-			width = max(width, c.Size(128))
-		}
-		return min(width, r.W/2)
+	var nameWidth float32
+	if !in.Narrow {
+		nameWidth = c.Size(116)
+	}
+	for _, e := range list {
+		nameWidth = min(max(nameWidth, c.Width(draw.SansBold, listType, e.name)+c.Size(10)), r.W/2)
 	}
 	heights := make([]float32, len(list))
 	for i, e := range list {
-		heights[i] = max(c.ParagraphHeight(r.W-scrollBar-nameWidth(e), e.text, draw.Sans, listType), lineHeight(c)) + c.Size(3)
+		heights[i] = max(c.ParagraphHeight(r.W-scrollBar-nameWidth, e.text, draw.Sans, listType), lineHeight(c)) + c.Size(3)
 	}
 	if now := (listed{len(list), list[len(list)-1], r.H}); now != p.listed {
 		p.listed = now
@@ -108,7 +108,7 @@ func (p *Panel) drawList(c widget.Surface, r draw.Rect, in *In) {
 		e := list[i]
 		c.Add(ui.Node{ID: e.id, Role: ui.RoleText, Label: e.name, Value: e.text, Rect: row})
 		row.W = width
-		name := widget.CutLeft(&row, nameWidth(e))
+		name := widget.CutLeft(&row, nameWidth)
 		c.Text(draw.Point{X: name.X, Y: name.Y + lineHeight(c)/2}, e.name, draw.SansBold, listType, draw.Left, name.W, c.Theme.Text)
 		c.Paragraph(row, e.text, draw.Sans, listType, e.color)
 	})

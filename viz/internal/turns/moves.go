@@ -102,7 +102,7 @@ func (b *buttonRoom) belowServers(c widget.Surface, in *In, stage draw.Point) fl
 
 // drawBelowServers draws each move at its server or client, and returns the buttons that have no place.
 func (in *In) drawBelowServers(c widget.Surface, stage draw.Rect, places *scene.Geometry) (unplaced []ui.Button) {
-	c.Add(ui.Node{ID: "moves", Role: ui.RoleGroup, Label: "Moves", Rect: draw.Rect{X: stage.X, Y: stage.Y, W: 1, H: 1}})
+	c.Add(ui.Node{ID: "moves", Role: ui.RoleGroup, Label: "Moves", Rect: stage})
 	for _, g := range in.groups() {
 		area := places.ButtonArea(g.place)
 		lines := wrap(c, g.buttons(c, true), area.W)

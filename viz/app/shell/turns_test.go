@@ -1,0 +1,256 @@
+package shell
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/tests/slow"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/turns"
+)
+
+// openTurns opens the task of a file in the library.
+func openTurns(t *testing.T, size draw.Point, name string) *rig {
+	t.Helper()
+	r := open(t, size)
+	r.OpenAddress("open="+name+"&step=99", true)
+	r.tick(2)
+	if !r.inTurns() {
+		t.Fatalf("%s does not end with a task in turns", name)
+	}
+	return r
+}
+
+// awaitTurn lets ticks pass until the task waits for the player, and returns their number.
+func (r *rig) awaitTurn() (ticks int) {
+	r.t.Helper()
+	for ; r.guide.Turns().Running(); ticks++ {
+		if r.Elapse(); ticks > 60*TicksPerSecond {
+			r.t.Fatal("the turn does not end")
+		}
+	}
+	for range tellEvery { // the servers glide to their places, and the address follows
+		r.Elapse()
+	}
+	r.tick(2)
+	return ticks
+}
+
+func (r *rig) playMoves(names ...string) {
+	r.t.Helper()
+	for _, name := range names {
+		r.click(turns.MoveID(name))
+		r.awaitTurn()
+	}
+}
+
+func (r *rig) wantTaskTitle(want string) {
+	r.t.Helper()
+	if got := r.node("task/title").Label; !strings.Contains(got, want) {
+		r.t.Fatalf("the title is %q, want %q", got, want)
+	}
+}
+
+// checkMoveButtons checks that a click reaches each offered move, and that no text is cut or covered.
+func (r *rig) checkMoveButtons(when string) {
+	r.t.Helper()
+	for _, m := range r.guide.Turns().Offered {
+		n := r.node(turns.MoveID(m.Name))
+		if r.tree.At(n.Rect.Center()) != n || n.Label != m.Name || n.Rect.H < r.ctx.ControlHeight() {
+			r.t.Errorf("%s: %s has the button %+v, or is covered", when, m.Name, n)
+		}
+	}
+	r.checkText(when)
+}
+
+func TestEachTaskInTurnsIsSolvedByClicks(t *testing.T) {
+	sizes := []draw.Point{handset, laptop, {X: 900, Y: 640}, {X: 820, Y: 1100}}
+	for _, file := range scenarios.Library() {
+		for _, size := range sizes[:slow.Count(2, len(sizes))] {
+			if !strings.Contains(file.Text, " solution ") {
+				continue
+			}
+			t.Run(fmt.Sprint(file.Name, size), func(t *testing.T) {
+				r := openTurns(t, size, file.Name)
+				task := r.guide.Turns().Task
+				for _, name := range task.Solution {
+					r.checkMoveButtons("before " + name)
+					r.click(turns.MoveID(name))
+					if ticks := r.awaitTurn(); ticks > 7*TicksPerSecond/2 {
+						t.Errorf("%s takes %d ticks", name, ticks)
+					}
+				}
+				r.wantTaskTitle("the fewest possible")
+				r.checkText("after the win")
+				if mark := r.library.LoadProgress(r.host).Lessons[file.Name]; !mark.Done || mark.Moves != len(task.Solution) {
+					t.Errorf("the progress is %+v, want done in %d moves", mark, len(task.Solution))
+				}
+				if !task.IsPuzzle() {
+					return
+				}
+				if len(r.turnsIn().Damage(r.view)) == 0 {
+					t.Error("the win marks nothing")
+				}
+				r.click("task/real")
+				r.awaitTurn()
+				r.wantTaskTitle("Real Raft holds")
+				r.checkText("on real Raft")
+				r.node("task/lesson")
+			})
+		}
+	}
+}
+
+// However a player mixes moves, Undo, impatience and reloads, the run equals that of the remaining moves.
+func TestAnAttemptDependsOnlyOnItsMoves(t *testing.T) {
+	for seed := range slow.Count(6, 36) {
+		random := rand.New(rand.NewPCG(uint64(seed), 0))
+		r := openTurns(t, laptop, fmt.Sprint("puzzle-", 12-seed%12))
+		var want []string
+		for range 14 {
+			switch offered, choice := r.guide.Turns().Offered, random.IntN(8); {
+			case choice == 0:
+				r.tell()
+				address := r.host.history[len(r.host.history)-1].Encode()
+				r = open(t, laptop)
+				r.OpenAddress(address, true)
+			case choice <= 2:
+				r.Shortcut("Z")
+				want = want[:max(len(want)-1, 0)]
+			case len(offered) > 0:
+				want = append(want, offered[random.IntN(len(offered))].Name)
+				r.click(turns.MoveID(want[len(want)-1]))
+			default:
+				r.clickAt(r.areas.headline.Center())
+			}
+			r.tick(1 + random.IntN(4))
+			if random.IntN(2) == 0 {
+				r.awaitTurn()
+			}
+			if futures := len(r.travel.Futures()); futures != 1+min(len(want), 1) || r.dialog != noDialog {
+				t.Fatalf("seed %d, after %q: %d futures, dialog %q", seed, want, futures, r.text)
+			}
+		}
+		r.awaitTurn()
+
+		task := r.guide.Turns().Task
+		s, err := task.Start(code, cluster.Options{}, false)
+		r.must(err)
+		var played []*lecture.Move
+		for _, name := range want {
+			played = append(played, lecture.Find(task.Offered(s, played), name))
+			r.must(task.Play(s, played[len(played)-1]))
+		}
+		if !slices.Equal(r.guide.Turns().Moves, played) || r.player.World.Digest() != s.Digest() {
+			t.Errorf("seed %d: the run is not that of %q, but has %q", seed, want, r.lines())
+		}
+	}
+}
+
+func TestOnlyOwnMovesSolveAPuzzle(t *testing.T) {
+	r := openTurns(t, laptop, "puzzle-1")
+	for range 3 {
+		r.click("stops/hint")
+	}
+	r.awaitTurn()
+	r.wantTaskTitle("That is a solution")
+	r.click("stops/back")
+	if err := r.actLine("put c1 x $$"); err == nil {
+		t.Error("the task accepts an action that is no move")
+	}
+
+	r.Apply(leaveStops{})
+	r.must(r.actLine("put c1 x $$"))
+	r.Pass(r.guide.Stops()[2].Turns.Turn)
+	r.Apply(resumeStops{})
+	r.tick(tellEvery)
+	if r.inTurns() || r.course.Lessons["puzzle-1"].Done {
+		t.Errorf("in turns: %v, progress %+v; want an unsolved experiment", r.inTurns(), r.course.Lessons["puzzle-1"])
+	}
+}
+
+func TestTheProgressKeepsTheFewestMoves(t *testing.T) {
+	r := openTurns(t, laptop, "puzzle-2")
+	short := r.guide.Turns().Task.Solution
+	long := append([]string{"Cut off S3"}, short...)
+	for i, moves := range [][]string{long, short, long} {
+		r.playMoves(moves...)
+		if got, want := r.course.Lessons["puzzle-2"].Moves, []int{5, 4, 4}[i]; got != want {
+			t.Errorf("after attempt %d, the progress has %d moves, want %d", i+1, got, want)
+		}
+		r.click("stops/back")
+	}
+}
+
+func TestAPuzzleByKeyboardAndScreenReader(t *testing.T) {
+	r := openTurns(t, laptop, "puzzle-1")
+	choose := func(id, announced string) {
+		t.Helper()
+		for i := 0; r.focus != id; i++ {
+			if i == 100 {
+				t.Fatalf("the keyboard does not reach %s", id)
+			}
+			r.key([]string{"Tab", "ArrowRight", "ArrowRight", "ArrowRight"}[i%4])
+		}
+		r.key("Enter")
+		r.awaitTurn()
+		if !strings.Contains(r.status(), announced) {
+			t.Errorf("after %s, the status is %q, want %q", id, r.status(), announced)
+		}
+	}
+	choose("move/c1-pays", "will not send the payment again")
+	if r.focus != "task/undo" {
+		t.Errorf("at a dead end, %q has the focus", r.focus)
+	}
+	choose("task/undo", "Make the bill show")
+	choose("move/lose-the-next-reply", "The next reply will be lost")
+	choose("move/c1-pays", "You broke it in 2 moves")
+}
+
+func TestARemoteControlPresentsTheLastPuzzle(t *testing.T) {
+	r := openTurns(t, laptop, "puzzle-12")
+	r.Apply(present{true})
+	for _, title := range []string{"Get cat committed", "Get cat committed", "That is a solution", "Real Raft holds"} {
+		r.key("PageDown")
+		r.awaitTurn()
+		r.wantTaskTitle(title)
+		r.checkMoveButtons(title)
+	}
+	r.key("PageDown")
+	r.node("puzzles/rule/12")
+	r.click("puzzles/course")
+	if r.origin.file.Name != "lesson-1" {
+		t.Errorf("the rules lead to %q, want lesson-1", r.origin.file.Name)
+	}
+}
+
+func TestASharedPuzzleIsUnsolved(t *testing.T) {
+	own, err := os.ReadFile("../../../netsim/cluster/testdata/format8-turns.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, builtIn := range []bool{true, false} {
+		r := openTurns(t, laptop, "puzzle-2")
+		if !builtIn {
+			r.Apply(Open{"own.txt", string(own)})
+			r.Apply(toStop(1))
+			r.tick(2)
+		}
+		r.playMoves(r.guide.Turns().Task.Solution...)
+		r.click("task/share")
+		_, address, _ := strings.Cut(r.host.copied, "#")
+		other := open(t, laptop)
+		other.OpenAddress(address, true)
+		other.tick(2)
+		if !other.guide.At(0) || len(other.travel.Futures()) != 1 || other.name != r.name || builtIn && address != "open=puzzle-2" {
+			t.Errorf("%s opens %q at stop %d, want the start of %q", address, other.name, other.guide.Current(), r.name)
+		}
+	}
+}
