@@ -2,16 +2,14 @@ package scenarios
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	shipped "raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 	"raftarium/tests/slow"
 )
 
@@ -118,63 +116,126 @@ func TestTheRunProvesEachAnswer(t *testing.T) {
 	})
 }
 
-// attempts reads a file of attempts at a task. Blank lines separate them. Each line has a delay
-// and an action, such as "+300ms crash s1".
-func attempts(t *testing.T, name string) []string {
-	t.Helper()
-	text, err := os.ReadFile(filepath.Join("testdata", name))
-	if err != nil {
-		t.Fatal(err)
-	}
-	list := strings.Split(strings.ReplaceAll(string(text), "\r", ""), "\n\n")
-	if len(list) < 2 {
-		t.Fatalf("%s needs two attempts", name)
-	}
-	return list
+// praises has, for each lesson, the claims of its goal's text. They do not use the facts of the goal.
+var praises = map[string]func(w *win) bool{
+	"lesson-1": func(w *win) bool { return w.knowsCommitted("e") && w.logsWith("e", 1) == 3 },
+	"lesson-2": func(w *win) bool {
+		leader := w.Leader().Raft
+		return leader.Term == 4 && leader.Log[0].Term == 1 && leader.Log[1].Term == 4
+	},
+	"lesson-3": func(w *win) bool {
+		terms := w.termsOfLeaders()
+		return len(terms) == 2 && terms[0] != terms[1]
+	},
+	"lesson-4": func(w *win) bool { return w.Server(1).Raft.Log[11].Term > 8 && w.logsWith("z", 1) == 0 },
+	"lesson-5": func(w *win) bool { return w.Leader().ID == 4 },
+	"lesson-6": func(w *win) bool {
+		leader := w.Leader().Raft
+		return w.knowsCommitted("a") && leader.Entry(leader.Commit).Term == leader.Term
+	},
+	"lesson-7": func(w *win) bool { return w.Leader().ID == 5 && valuesIn(w.Leader().Raft.Log)[1] == "paid" },
+	"lesson-8": func(w *win) bool {
+		leader := w.Leader()
+		return w.logsWith("c", 2) >= 2 && leader.Raft.Applied >= 4 && string(leader.KV.Keys[0].Value) == "abc"
+	},
+	"lesson-9": func(w *win) bool {
+		readLast := strings.HasPrefix(w.moves[len(w.moves)-1], "C1 reads")
+		return readLast && w.Clients[1].Completed == 1 && string(w.Clients[0].Last.Value) == "old"
+	},
+	"lesson-10": func(w *win) bool { return w.Leader().ID == 4 && slices.Contains(w.moves, "Promote S4") },
+	"lesson-11": func(w *win) bool { return w.Server(3).Raft.Applied >= 4 && w.Server(3).Raft.Log[3].Term == 3 },
+	"lesson-12": func(w *win) bool {
+		s3 := w.Server(3).Raft
+		return s3.Applied == w.Leader().Raft.Applied && s3.Entry(2) == nil
+	},
+	"lesson-13": func(w *win) bool { return w.Leader().ID != 1 },
+	"lesson-14": func(w *win) bool {
+		return slices.Equal(w.termsOfLeaders(), []raft.Term{1, 1}) && slices.Contains(w.moves, "Wipe the disk of S2")
+	},
 }
 
-// attempt performs an attempt at the task, which is the last step of a lesson.
-func attempt(t *testing.T, file shipped.Scenario, seed int, lines string) *cluster.Session {
-	t.Helper()
-	all := futures(t, file, seed)
-	sc := all[len(all)-1]
-	s := start(t, sc)
-	wait(s, time.Duration(sc.Steps[len(sc.Steps)-1].At))
-	for line := range strings.Lines(lines) {
-		delay, action, _ := strings.Cut(strings.TrimSpace(line), " ")
-		d, err := time.ParseDuration(delay)
-		if err != nil {
-			t.Fatal(err)
+// knowsCommitted reports whether some server has a write of a value within its commit index.
+func (w *win) knowsCommitted(value string) bool {
+	return slices.ContainsFunc(w.Servers, func(s cluster.ServerView) bool {
+		return slices.Contains(valuesIn(s.Raft.Log[:s.Raft.Commit]), value)
+	})
+}
+
+// logsWith counts the logs that have at least n writes of a value.
+func (w *win) logsWith(value string, n int) (logs int) {
+	for _, s := range w.Servers {
+		writes := slices.DeleteFunc(valuesIn(s.Raft.Log), func(v string) bool { return v != value })
+		if len(writes) >= n {
+			logs++
 		}
-		wait(s, d)
-		if _, err := s.Do(action); err != nil {
-			t.Errorf("%s: %v", action, err)
+	}
+	return logs
+}
+
+func (w *win) termsOfLeaders() (terms []raft.Term) {
+	for _, s := range w.Servers {
+		if s.Up && s.Raft.Role == raft.Leader {
+			terms = append(terms, s.Raft.Term)
 		}
 	}
-	wait(s, 3*time.Second)
-	return s
+	return terms
 }
 
-func praised(s *cluster.Session) bool {
-	return slices.ContainsFunc(s.Stops(), func(stop cluster.Stop) bool { return stop.Triggered })
+// checkAttempt checks all that the player of a lesson is told at a position.
+func checkAttempt(t *testing.T, name string, p position) {
+	t.Helper()
+	const mostButtons = 13
+	if n := len(p.offered()); n > mostButtons {
+		t.Fatalf("%v offers %d moves, want at most %d", p, n, mostButtons)
+	}
+	breaksRaft := name == "lesson-9" || name == "lesson-14"
+	if violations := p.Judge().Violations(); len(violations) > 0 && !breaksRaft {
+		t.Fatalf("%v violates %v", p, violations)
+	}
+	if !p.won {
+		return
+	}
+
+	if len(p.played) < len(p.task.Solution) {
+		t.Fatalf("%v wins, and is shorter than the solution", p)
+	}
+	if p.deadEnd != "" {
+		t.Fatalf("%v wins after the dead end %q", p, p.deadEnd)
+	}
+	w := win{moves: p.names()}
+	p.View(&w.View)
+	if !praises[name](&w) {
+		t.Fatalf("%v wins, but this is false: %s", p, p.task.Won(p.Session).Text)
+	}
 }
 
-func TestOnlySolutionsCompleteATask(t *testing.T) {
+func TestTheSolutionOfEachLessonWins(t *testing.T) {
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
-		for seed := range slow.Count(1, 21) {
-			for kind, want := range map[string]bool{".solution": true, ".miss": false} {
-				for _, lines := range attempts(t, file.Name+kind) {
-					if got := praised(attempt(t, file, seed, lines)); got != want {
-						t.Errorf("seed %d: complete is %v after\n%s", seed, got, lines)
-					}
-				}
-			}
-			s := attempt(t, file, seed, "")
-			wait(s, 10*time.Second)
-			if v := s.Judge().Violations(); praised(s) || len(v) > 0 {
-				t.Errorf("seed %d, without an action: complete is %v, violations: %v", seed, praised(s), v)
-			}
+		task := taskIn(t, file)
+		end := firstPosition(t, task, false).follow(t, task.Solution)
+		if !end.won {
+			t.Fatalf("%v does not win: it needs %s", end, task.Missing(end.Session))
 		}
+		checkAttempt(t, file.Name, end)
+		if task.IsPuzzle() {
+			t.Errorf("the task has the flaw %q, want none", task.Flaw.Text)
+		}
+	})
+}
+
+// The quick search shows that no solution is shorter. The slow one also checks all shortest wins.
+func TestAllShortAttemptsAtTheLessons(t *testing.T) {
+	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
+		task := taskIn(t, file)
+		depth := slow.Count(len(task.Solution)-1, len(task.Solution))
+		firstPosition(t, task, false).search(t, depth, func(p position) { checkAttempt(t, file.Name, p) })
+	})
+}
+
+func TestLongAttemptsAtTheLessons(t *testing.T) {
+	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
+		first := firstPosition(t, taskIn(t, file), false)
+		first.wander(t, slow.Count(3, 30), func(p position) { checkAttempt(t, file.Name, p) })
 	})
 }
 
