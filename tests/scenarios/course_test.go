@@ -223,11 +223,11 @@ func TestTheSolutionOfEachLessonWins(t *testing.T) {
 	})
 }
 
-// The quick search shows that no solution is shorter. The slow one also checks all shortest wins.
+// The search is deep enough to show that no solution is shorter.
 func TestAllShortAttemptsAtTheLessons(t *testing.T) {
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		task := taskIn(t, file)
-		depth := slow.Count(len(task.Solution)-1, len(task.Solution))
+		depth := max(len(task.Solution)-1, slow.Count(0, 3))
 		firstPosition(t, task, false).search(t, depth, func(p position) { checkAttempt(t, file.Name, p) })
 	})
 }
@@ -235,7 +235,7 @@ func TestAllShortAttemptsAtTheLessons(t *testing.T) {
 func TestLongAttemptsAtTheLessons(t *testing.T) {
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		first := firstPosition(t, taskIn(t, file), false)
-		first.wander(t, slow.Count(3, 30), func(p position) { checkAttempt(t, file.Name, p) })
+		first.wander(t, slow.Count(3, 100), func(p position) { checkAttempt(t, file.Name, p) })
 	})
 }
 
