@@ -41,10 +41,10 @@ func TestFirefox(t *testing.T) {
 // openLessonAndGoBack leaves a paused run for a lesson, and presses the browser's Back and Forward.
 func openLessonAndGoBack(w *window) {
 	before := w.until("a paused run", func(r report) bool { return !r.State.Playing }).State
-	inLesson := func(r report) bool { return r.node("stops/count").ID != "" }
+	inLesson := func(r report) bool { return r.node("stops/free").ID != "" }
 	w.click("button/library")
-	w.until("the library", func(r report) bool { return r.node("scenario/lesson-1").ID != "" })
-	w.click("scenario/lesson-1")
+	w.until("the library", func(r report) bool { return r.node("course/intro").ID != "" })
+	w.click("course/intro")
 	w.until("the lesson", inLesson)
 
 	w.xdotool("key", "alt+Left")

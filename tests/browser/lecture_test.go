@@ -79,7 +79,7 @@ func TestTheIntroductionByKeyboardAndScreenReader(t *testing.T) {
 		}
 		r.ok(r.Key(kb.Enter))
 	}
-	r.saying("button/library", "Free play")
+	r.saying("button/library", "Puzzle 1")
 }
 
 func TestALectureByRemoteControl(t *testing.T) {

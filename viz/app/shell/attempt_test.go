@@ -8,7 +8,7 @@ import (
 
 func TestTheOppositeKeyOfARemoteReturnsToAnAttempt(t *testing.T) {
 	for away, back := range map[string]string{"PageDown": "PageUp", "PageUp": "PageDown"} {
-		r := openTask(t, laptop, "open=lesson-4&present=1")
+		r := openTask(t, laptop, "open=timed-4&present=1")
 		press := func(key string) {
 			r.key(key)
 			r.settle()
@@ -31,14 +31,14 @@ func TestTheOppositeKeyOfARemoteReturnsToAnAttempt(t *testing.T) {
 		}
 		press(away)
 		press(away)
-		if r.origin.file.Name == "lesson-4" && r.guide.Current() == task {
+		if r.origin.file.Name == "timed-4" && r.guide.Current() == task {
 			t.Errorf("a second %s does not leave the task", away)
 		}
 	}
 }
 
 func TestTryAgainGivesUpTheAttempt(t *testing.T) {
-	r := openTask(t, laptop, "open=lesson-4&present=1")
+	r := openTask(t, laptop, "open=timed-4&present=1")
 	task := r.guide.Current()
 	r.must(r.Do("timeout s2"))
 	r.key("PageUp")

@@ -1,8 +1,6 @@
 package shell
 
 import (
-	"os"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
@@ -12,6 +10,7 @@ import (
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/turns"
 )
 
 var projector = draw.Point{X: 1280, Y: 720}
@@ -25,9 +24,11 @@ func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
 			r.OpenAddress("open="+sc.Name, true)
 			for i, stop := range r.guide.Stops() {
 				r.restsAt(i)
-				r.find("caption/text", stop.Text)
 				if stop.Task {
-					r.solve(i)
+					r.find("task/title", stop.Text)
+					r.solveInTurns()
+				} else {
+					r.find("caption/text", stop.Text)
 				}
 				if stop.Ask == nil {
 					r.click("stops/next")
@@ -46,19 +47,31 @@ func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
 					}
 				}
 			}
-			if r.course.Lessons[sc.Name].Done != sc.Lesson() {
+			if r.course.Lessons[sc.Name].Done != (sc.Lesson() || sc.Topic() == scenarios.Puzzles) {
 				t.Errorf("the progress is %+v", r.course)
 			}
 		})
 	}
 }
 
-// solve completes a task with each of its solutions.
+// solveInTurns clicks the moves of the open task's solution.
+func (r *rig) solveInTurns() {
+	r.t.Helper()
+	for _, name := range r.guide.Turns().Task.Solution {
+		r.endGlide()
+		r.click(turns.MoveID(name))
+		r.Apply(turns.FinishTurn{})
+		r.playOn()
+	}
+	r.tick(tellEvery)
+	r.find("task/title", "the fewest possible")
+}
+
+// solve completes a task without moves with each of its solutions.
 func (r *rig) solve(task int) {
 	r.t.Helper()
-	text, err := os.ReadFile(filepath.Join("..", "..", "..", "tests", "scenarios", "testdata", r.origin.file.Name+".solution"))
-	r.must(err)
-	for solution := range strings.SplitSeq(strings.TrimSpace(string(text)), "\n\n") {
+	text := readTestdata(r.t, r.origin.file.Name+".solution")
+	for solution := range strings.SplitSeq(strings.TrimSpace(text), "\n\n") {
 		r.Apply(toStop(task))
 		r.restsAt(task)
 		for line := range strings.Lines(solution) {
@@ -83,7 +96,7 @@ func (r *rig) solve(task int) {
 
 func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 	slow.Test(t, "draws each stop of each lesson")
-	for _, sc := range scenarios.Library() {
+	for _, sc := range append(timedLessons(t), scenarios.Library()...) {
 		r := open(t, projector)
 		r.Apply(present{true})
 		r.Apply(openListed{Scenario: &sc})
@@ -111,6 +124,22 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 			}
 		}
 	}
+}
+
+// scrollToTile turns the wheel in the library until the middle of a tile is visible, and returns its ID.
+func (r *rig) scrollToTile(id string) string {
+	r.t.Helper()
+	wheel := mouse(r.areas.whole.Center(), false, false, false)
+	wheel.Wheel.Y = 200
+	for range 50 {
+		if n := r.Tree().Find(id); n != nil && !n.Rect.Empty() && r.areas.whole.Inset(20).Contains(n.Rect.Center()) {
+			return id
+		}
+		r.do(wheel)
+		r.tick(1)
+	}
+	r.t.Fatalf("the library does not scroll to %s", id)
+	return ""
 }
 
 func TestTheLibraryPausesTheRunAndSearchesItsScenarios(t *testing.T) {

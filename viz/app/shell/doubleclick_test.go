@@ -51,8 +51,7 @@ func TestQuickClicksOnAnUnchangedControlCount(t *testing.T) {
 }
 
 func TestOneClickTooManyOnNextDoesNotActInTheTask(t *testing.T) {
-	r := open(t, laptop)
-	r.OpenAddress("open=lesson-1&step=10", true)
+	r := openTimed(t, laptop, "open=timed-9&step=8")
 	r.settle()
 	next := r.node("stops/next").Rect.Center()
 	for clicks := 0; r.tree.Find("button/fire") == nil; clicks++ {

@@ -38,7 +38,7 @@ func TestOnlyAnActionWithAnEffectProposesPlay(t *testing.T) {
 }
 
 func TestATaskProposesPlayOnlyAfterAnActionWithAnEffect(t *testing.T) {
-	r := openTask(t, laptop, "open=lesson-4")
+	r := openTask(t, laptop, "open=timed-4")
 	for _, step := range []struct {
 		line      string
 		needsPlay bool

@@ -90,7 +90,7 @@ func TestOpeningScenariosKeepsTheUsersRun(t *testing.T) {
 	digest := r.view.Digest
 	for _, id := range []string{"scenario/figure-8", "course/lesson-2", "earlier/0"} {
 		r.click("button/library")
-		r.click(id)
+		r.click(r.scrollToTile(id))
 	}
 	if r.settle(); r.view.Digest != digest || len(r.travel.Futures()) != 3 || r.player.Playing {
 		t.Errorf("%s is at %v, with %d futures", r.name, r.view.Now, len(r.travel.Futures()))
@@ -100,7 +100,7 @@ func TestOpeningScenariosKeepsTheUsersRun(t *testing.T) {
 func TestTheFutureOfFigure8WithoutItsRule(t *testing.T) {
 	r := open(t, wide)
 	r.click("button/library")
-	r.click("scenario/figure8-futures")
+	r.click(r.scrollToTile("scenario/figure8-futures"))
 	r.details().key("ArrowUp")
 	r.tick(5)
 	r.key("End")

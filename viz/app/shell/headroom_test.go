@@ -48,6 +48,9 @@ func watchPlaces(r *rig, on screen) *placeWatcher {
 func (w *placeWatcher) look() {
 	w.t.Helper()
 	w.Layout()
+	if w.inTurns() { // it has its own screen, without cards
+		return
+	}
 	card := &w.headlineIn.Card
 	w.cards[card.ID] = true
 	w.checkPlaces()
@@ -211,8 +214,10 @@ func (w *placeWatcher) followLesson(rng *rand.Rand) {
 		w.must(w.actLine(verb + serverWord(s.ID)))
 		w.look()
 	}
-	act()
-	w.pass(300 * time.Millisecond)
+	if !w.inTurns() {
+		act()
+		w.pass(300 * time.Millisecond)
+	}
 	w.guide.JumpTo(0)
 	w.settle()
 	w.look()
@@ -223,12 +228,12 @@ func (w *placeWatcher) followLesson(rng *rand.Rand) {
 func TestNoCardOfALessonMovesTheServers(t *testing.T) {
 	for n, on := range stillScreens {
 		for seed := range uint64(slow.Count(1, 4)) {
-			r := open(t, on.size)
-			for i := range r.library.Lessons {
-				if !slow.On() && i != 1+4*n { // each screen has another lesson
+			lessons := slices.Concat(open(t, on.size).library.Lessons, timedLessons(t))
+			for i := range lessons {
+				if !slow.On() && i != 1+4*n && i != len(lessons)-1 { // each screen has another lesson, and a timed one
 					continue
 				}
-				lesson := &r.library.Lessons[i]
+				lesson := &lessons[i]
 				t.Run(fmt.Sprint(on.name, " ", lesson.Name, " seed ", seed), func(t *testing.T) { checkLesson(t, on, lesson, seed+uint64(i)) })
 			}
 		}

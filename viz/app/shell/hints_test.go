@@ -2,17 +2,13 @@ package shell
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/lecture"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/widget"
@@ -87,7 +83,7 @@ func TestEachLabelThatAHintNamesExists(t *testing.T) {
 
 func checkLabelsOfHints(t *testing.T, presenting bool) {
 	checked := 0
-	for _, sc := range oneIn(3, scenariosWithHints()) {
+	for _, sc := range timedLessons(t) {
 		missing := instructions(sc.Hints())
 		if len(missing) == 0 {
 			continue
@@ -98,9 +94,7 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 		r.Apply(present{presenting})
 		r.Apply(toStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
 		r.settle()
-		text, err := os.ReadFile(filepath.Join("..", "..", "..", "tests", "scenarios", "testdata", sc.Name+".solution"))
-		r.must(err)
-		solution, _, _ := strings.Cut(strings.TrimSpace(string(text)), "\n\n")
+		solution, _, _ := strings.Cut(strings.TrimSpace(readTestdata(t, sc.Name+".solution")), "\n\n")
 		for line := range strings.Lines(solution) {
 			if strings.HasPrefix(line, "#") {
 				continue
@@ -117,13 +111,13 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 			t.Errorf("%s: a click on %q does not lead to %q", sc.Name, in.subject, in.labels)
 		}
 	}
-	if checked < slow.Count(4, 20) {
+	if checked < 6 {
 		t.Errorf("the test found only %d instructions", checked)
 	}
 }
 
 func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
-	for _, sc := range oneIn(5, scenariosWithHints()) {
+	for _, sc := range timedLessons(t) {
 		r := open(t, handset)
 		r.Apply(openListed{Scenario: &sc})
 		r.Apply(toStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
@@ -147,17 +141,8 @@ func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
 	}
 }
 
-// openTask opens the task of a lesson.
-func openTask(t *testing.T, size draw.Point, address string) *rig {
-	r := open(t, size)
-	r.OpenAddress(address, true)
-	r.Apply(toStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
-	r.settle()
-	return r
-}
-
 func TestAPhoneStartsTheHintsAgainAfterTheLast(t *testing.T) {
-	r := openTask(t, handset, "open=lesson-4")
+	r := openTask(t, handset, "open=timed-4")
 	hints := r.origin.file.Hints()
 	for _, hint := range slices.Concat(hints, hints) {
 		r.click("stops/hint")
@@ -167,7 +152,7 @@ func TestAPhoneStartsTheHintsAgainAfterTheLast(t *testing.T) {
 }
 
 func TestAHintOfAPresentationKeepsTheAttempt(t *testing.T) {
-	r := openTask(t, laptop, "open=lesson-4&present=1")
+	r := openTask(t, laptop, "open=timed-4&present=1")
 	r.must(r.Do("timeout s2"))
 	for _, hint := range r.origin.file.Hints() {
 		r.key("PageDown")
@@ -198,7 +183,7 @@ func (r *rig) textSize() float32 {
 }
 
 func TestOnAPhoneAHintStaysVisibleAndKeepsTheSizeOfTheTask(t *testing.T) {
-	for _, sc := range oneIn(5, scenariosWithHints()) {
+	for _, sc := range timedLessons(t) {
 		r := openTask(t, handset, "open="+sc.Name)
 		size := r.textSize()
 		for i := range sc.Hints() {
@@ -234,6 +219,16 @@ func (r *rig) cardSubjects() (ids []string) {
 	return ids
 }
 
-func scenariosWithHints() []scenarios.Scenario {
-	return slices.DeleteFunc(slices.Clone(scenarios.Library()), func(sc scenarios.Scenario) bool { return len(sc.Hints()) == 0 })
+func TestEachLabelInAHintOfTheCourseIsAMoveOfItsSolution(t *testing.T) {
+	r := open(t, laptop)
+	for _, lesson := range r.library.Lessons {
+		r.Apply(openListed{&lesson, lastStep})
+		r.settle()
+		r.solveInTurns()
+		for _, quoted := range quotedLabel.FindAllStringSubmatch(strings.Join(lesson.Hints(), " "), -1) {
+			if !slices.ContainsFunc(r.guide.Turns().Moves, func(m *lecture.Move) bool { return m.Label == quoted[1] }) {
+				t.Errorf("%s: no button of the solution has the label %s", lesson.Name, quoted[0])
+			}
+		}
+	}
 }

@@ -108,11 +108,12 @@ func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 				t.Fatalf("%s: %q are highlighted, want %s", when, got, want)
 			}
 			if i == len(stops)-1 {
-				r.find(want, "Free play")
+				r.find(want, "Break Raft")
+				r.node("stops/free")
 			}
 			r.click(want)
 		}
-		if len(stops) != 13 || r.name != freePlay || r.toast != nil || r.tree.Find(introID) != nil || !r.course.Lessons[scenarios.Intro].Done {
+		if len(stops) != 13 || r.puzzleNumber() != 1 || r.toast != nil || r.tree.Find(introID) != nil || !r.course.Lessons[scenarios.Intro].Done {
 			t.Errorf("%v: after %d stops, the run is %q with the toast %v and the progress %+v", size, len(stops), r.name, r.toast, r.course)
 		}
 	}

@@ -35,7 +35,9 @@ func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 						t.Errorf("%v, lesson %d, stop %d: %s", size, i+1, stop+1, n.ID)
 					}
 				}
-				next = r.node("stops/next").Rect
+				if !r.inTurns() { // no question follows a task
+					next = r.node("stops/next").Rect
+				}
 			}
 		}
 	}
@@ -43,12 +45,12 @@ func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 
 func TestTasksOnAPhoneShowLogsAndNameTouchGestures(t *testing.T) {
 	r := open(t, handset)
-	for _, lesson := range r.library.Lessons {
+	for _, lesson := range append(timedLessons(t), r.library.Lessons...) {
 		r.Apply(openListed{&lesson, lastStep})
 		r.settle()
 		for range lesson.Hints() {
 			r.tapOn("stops/hint")
-			if lesson.Name == "lesson-9" { // its task is about clients
+			if strings.HasSuffix(lesson.Name, "-9") { // its task is about clients
 				r.node("client/2")
 			} else {
 				r.find("cell/", "")

@@ -73,12 +73,12 @@ func TestBetweenStopsTheHeadlineNamesTheLatestAction(t *testing.T) {
 }
 
 func TestATaskStaysVisibleWhileTimePasses(t *testing.T) {
-	r := lessonAt(t, 6, 10)
+	r := openTask(t, laptop, "open=timed-4")
 	task := r.headlineIn.Text
 	r.must(r.Do("timeout s2"))
 	r.must(r.Pass(100 * time.Millisecond))
 	r.settle()
-	if c := r.guide.Caption(); c.Kind != guide.Task || r.headlineIn.Text != task || r.subject().Index != 2 {
+	if c := r.guide.Caption(); c.Kind != guide.Task || r.headlineIn.Text != task || r.subject().Index != 12 {
 		t.Errorf("the caption is %+v, with the subject %+v", c, r.subject())
 	}
 }
@@ -93,13 +93,24 @@ func TestTheNotesOfTheCoursePoint(t *testing.T) {
 		{6, 2, "S1 S5 S3 S4", scene.Subject{Server: 5, Index: 2}},    // the logs disagree
 		{6, 5, "S1 S5 S2 S3 S4", scene.Subject{Server: 5, Index: 2}}, // by its overwrite
 		{6, 6, "", scene.Subject{Index: 2}},                          // by its words
-		{3, 8, "", scene.Subject{}},                                  // the overwrite is old now
 		{6, 7, "S1 S2 S3 S5", scene.Subject{}},                       // an open question
 	} {
 		r := lessonAt(t, c.lesson, c.step)
 		if r.chipNames() != c.chips || r.subject() != c.subject {
 			t.Errorf("%q has the chips %q and the subject %+v", r.headlineIn.Text, r.chipNames(), r.subject())
 		}
+	}
+}
+
+func TestAnOldOverwriteIsNoSubject(t *testing.T) {
+	r := lessonAt(t, 3, 7)
+	if r.subject() == (scene.Subject{}) {
+		t.Error("the note after the overwrite has no subject")
+	}
+	r.Apply(toStop(7))
+	r.settle()
+	if got := r.subject(); got != (scene.Subject{}) {
+		t.Errorf("the next note has the subject %+v, want none", got)
 	}
 }
 

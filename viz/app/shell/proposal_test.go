@@ -91,7 +91,7 @@ func TestEachProposedControlExists(t *testing.T) {
 
 func TestTheWayBackToALectureExists(t *testing.T) {
 	inEachModeAndSize(t, func(t *testing.T, size draw.Point, enter func(*rig)) {
-		r := openTask(t, size, "open=lesson-4")
+		r := openTask(t, size, "open=timed-4")
 		enter(r)
 		r.must(r.Do("timeout s2"))
 		r.checkProposal("in an attempt")

@@ -65,7 +65,7 @@ func TestFigure8OpensFromTheTitleAndShowsItsCauses(t *testing.T) {
 	r := open(t, wide)
 	r.click("button/library")
 	checkLayout(t, r)
-	r.click(r.find("scenario/", "").ID)
+	r.click(r.scrollToTile("scenario/figure-8"))
 	if got := r.node("button/library").Label; !strings.HasPrefix(got, "Figure 8") {
 		t.Fatalf("the title is %q", got)
 	}
