@@ -31,7 +31,7 @@ func (in *In) heading() heading {
 	case in.Task.IsPuzzle():
 		return heading{title: in.Text, text: "The flaw: " + script.Caption(in.Task.Flaw.Text), warns: true}
 	}
-	return heading{title: in.Text, text: "Choose a move. The cluster then runs for a moment, and waits for you."}
+	return heading{title: in.Text, text: "After each move, the cluster runs briefly and waits."}
 }
 
 func (in *In) ruleText() string {
