@@ -48,12 +48,12 @@ func watchPlaces(r *rig, on screen) *placeWatcher {
 func (w *placeWatcher) look() {
 	w.t.Helper()
 	w.Layout()
-	if w.inTurns() { // it has its own screen, without cards
-		return
-	}
 	card := &w.headlineIn.Card
 	w.cards[card.ID] = true
 	w.checkPlaces()
+	if w.inTurns() { // it has no cards
+		return
+	}
 	ids := []string{card.ID + "/text"}
 	if w.headlineIn.Toast.Text != "" && card.ID == headline.SentenceID {
 		ids = []string{"toast"}
@@ -86,6 +86,9 @@ func (w *placeWatcher) checkPlaces() {
 		w.endGlide()
 		situation += fmt.Sprint(w.division(), slices.Sorted(maps.Keys(w.serverPlaces())))
 		places += fmt.Sprint(w.serverPlaces())
+	}
+	if w.inTurns() { // it has its own layout, and may begin during the glide
+		return
 	}
 	if first, seen := w.first[situation]; seen && places != first {
 		w.t.Fatalf("the servers move from %s to %s for %q: %q", first, places, w.headlineIn.Lead, w.headlineIn.Text)

@@ -282,7 +282,7 @@ func TestLessonsOpensTheIntroductionUntilTheCourseHasBegun(t *testing.T) {
 	r = lessons("lesson-5", 1)
 	r.find("caption", "Lesson 5 of 14")
 	r.key(">")
-	if first := r.find("course/", ""); first.Label != "Introduction" || r.node("course/lesson-1").Label[:2] != "1." {
+	if first := r.find("course/", ""); first.Label != "Introduction" || r.node(r.scrollToTile("course/lesson-1")).Label[:2] != "1." {
 		t.Errorf("the library begins with %q", first.Label)
 	}
 }

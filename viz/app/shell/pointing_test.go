@@ -93,24 +93,13 @@ func TestTheNotesOfTheCoursePoint(t *testing.T) {
 		{6, 2, "S1 S5 S3 S4", scene.Subject{Server: 5, Index: 2}},    // the logs disagree
 		{6, 5, "S1 S5 S2 S3 S4", scene.Subject{Server: 5, Index: 2}}, // by its overwrite
 		{6, 6, "", scene.Subject{Index: 2}},                          // by its words
+		{4, 7, "S1 S4 S5 S1", scene.Subject{Server: 1}},              // the overwrite is old now
 		{6, 7, "S1 S2 S3 S5", scene.Subject{}},                       // an open question
 	} {
 		r := lessonAt(t, c.lesson, c.step)
 		if r.chipNames() != c.chips || r.subject() != c.subject {
 			t.Errorf("%q has the chips %q and the subject %+v", r.headlineIn.Text, r.chipNames(), r.subject())
 		}
-	}
-}
-
-func TestAnOldOverwriteIsNoSubject(t *testing.T) {
-	r := lessonAt(t, 3, 7)
-	if r.subject() == (scene.Subject{}) {
-		t.Error("the note after the overwrite has no subject")
-	}
-	r.Apply(toStop(7))
-	r.settle()
-	if got := r.subject(); got != (scene.Subject{}) {
-		t.Errorf("the next note has the subject %+v, want none", got)
 	}
 }
 
