@@ -28,6 +28,22 @@ func (w *World) Glance(id raft.ID) Glance {
 	return g
 }
 
+// EarliestTimeout returns the time at which a server's election timer has run for the minimum election
+// timeout, by the server's clock. A forced timeout before it breaks the assumption of leases. Without
+// a running timer, the result is the present time.
+func (w *World) EarliestTimeout(id raft.ID) netsim.Time {
+	if w.Glance(id).Away {
+		return w.Now()
+	}
+	node := serverNode(id)
+	left, total, running := w.sim.TimerLeft(node, int(raft.TimerElection))
+	if !running {
+		return w.Now()
+	}
+	started := w.Now() - netsim.Time(total-left)
+	return started.Add(w.sim.Clock(node).True(w.cfg.Timing.ElectionMin))
+}
+
 // Cuts returns the directed links that are cut. The list is read-only and valid until the next event.
 func (w *World) Cuts() []netsim.Cut { return w.sim.Cuts() }
 

@@ -120,8 +120,7 @@ func find(code cluster.Code, rule raft.Rule, seeds uint64) (best string, err err
 	o := hunt.Default(code)
 	o.Without = []string{rule.Name}
 	for seed := uint64(1); seed <= seeds && tried < tries; seed++ {
-		sc := hunt.Scenario(o, seed)
-		r, err := hunt.Run(code, sc)
+		r, err := hunt.Try(code, o, seed)
 		if err != nil {
 			return "", err
 		}
@@ -130,7 +129,7 @@ func find(code cluster.Code, rule raft.Rule, seeds uint64) (best string, err err
 		}
 		// A run that also fails with the rule on, because of a fast clock for example, is not a
 		// lesson about the rule.
-		if m, err := hunt.Minimize(code, sc, check.Property(rule.Defends), effort, func(m hunt.Minimal) bool { return true }); err == nil {
+		if m, err := hunt.Minimize(code, r.Scenario, check.Property(rule.Defends), effort, func(m hunt.Minimal) bool { return true }); err == nil {
 			text, err := write(m.Scenario)
 			if err != nil {
 				return "", err

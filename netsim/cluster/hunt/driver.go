@@ -25,15 +25,16 @@ const (
 const tick = netsim.Time(100 * time.Microsecond)
 
 // driver makes a short run. It watches each event, and acts with ordinary actions, so that the journal
-// of the session replays the run. It knows nothing about rules or bugs: see moves.go and moments.go.
+// of the session replays the run. It knows nothing about rules or bugs: see subjects.go, moves.go and
+// moments.go.
 type driver struct {
 	*dice
 	options *Options
 	session *cluster.Session
 	cfg     script.Config
-	plain   bool // the run has a perfect network, all rules, and one fault at a time
+	subject *subject
 
-	deck      []move // the moves of this run; each occurs as often as its weight says
+	deck      []move // the moves of this run
 	reactions [moments][]reaction
 
 	agenda        []plannedMove // by time
@@ -65,8 +66,8 @@ func driveShortRun(code cluster.Code, o *Options, seed uint64) (*cluster.Session
 // settings, deck and reactions, but each has its own sequence of moves.
 func driveVariant(code cluster.Code, o *Options, seed, variant uint64, events netsim.EventID) (*cluster.Session, error) {
 	d := &driver{dice: &dice{seed: seed, stream: 1}, options: o, reactionsLeft: maxReactions}
-	d.plain = d.once(2)
-	d.cfg = shortSettings(d.dice, o, d.plain)
+	d.subject = subjectOf(o, seed)
+	d.drawSettings()
 	observe := func(r *netsim.Record) { d.event = *r }
 	var err error
 	d.session, err = cluster.Open(code, &script.Scenario{Config: d.cfg}, cluster.Options{Trace: -1, Observe: observe})
@@ -74,35 +75,24 @@ func driveVariant(code cluster.Code, o *Options, seed, variant uint64, events ne
 		return nil, err
 	}
 	d.glances = make([]cluster.Glance, min(d.cfg.Servers+extraServers, script.MaxServers))
-	d.drawDeck()
+	d.deck = d.subject.drawMoves(d.dice)
 	d.drawReactions()
-	if !d.plain {
-		d.roughen()
+	if d.subject.prepare != nil {
+		d.subject.prepare(d)
 	}
 	d.stream += variant
 	d.run(events)
 	return d.session, nil
 }
 
-// roughen starts a run that is not plain: it may switch off rules, lose messages and add a workload.
-func (d *driver) roughen() {
-	if rules := sparedRules(d.dice, d.options, d.leases()); len(rules) > 0 {
-		d.act(script.Without{Rules: rules})
-	}
-	if d.once(4) {
-		d.act(script.Loss{Ratio: netsim.Percent(2 + d.below(20))})
-	}
-	if d.once(5) {
-		d.act(script.Load{Workload: pick(d.dice, script.Mixed, script.Appends)})
-	}
-}
-
 func (d *driver) leases() bool { return d.cfg.Reads == kv.ReadsByLease }
 
 // run makes the moves, and lets time pass between them, up to a limit of events.
 func (d *driver) run(events netsim.EventID) {
-	d.timeOut(d.anyServer())
+	first := d.anyServer()
+	timeOut(d, first)
 	d.waitForNextMove()
+	d.nextMove += ticks(d.timeoutDelay(first))
 	for moves := 0; d.session.Events() < events && !d.violated(); {
 		at := d.nextMove
 		planned := len(d.agenda) > 0 && d.agenda[0].at <= at
@@ -124,7 +114,7 @@ func (d *driver) run(events netsim.EventID) {
 			next := d.agenda[0]
 			d.agenda = d.agenda[1:]
 			next.move(d, next.server)
-			if d.plain {
+			if d.subject.repairs == beforeNextMove {
 				d.nextMove = max(d.nextMove, d.repairedAt)
 			}
 			continue
@@ -143,7 +133,8 @@ func (d *driver) violated() bool { return len(d.session.Judge().Violations()) > 
 // act performs an action now. The session refuses one that does not fit, such as the crash of a
 // server that is down. That leaves the run unchanged, and spares the moves from checking.
 func (d *driver) act(a script.Action) {
-	if d.violated() {
+	unsupported := d.options.Upright && script.Crashes(a)
+	if unsupported || d.violated() {
 		return
 	}
 	if _, err := d.session.Act(a); err == nil {
@@ -166,7 +157,7 @@ func (d *driver) after(delay time.Duration, m move, server raft.ID) {
 func (d *driver) waitForNextMove() {
 	d.lastMove = d.session.Events()
 	from := d.nextTick()
-	if d.plain { // overlapping faults leave a small cluster without a leader for most of the run
+	if d.subject.repairs == beforeNextMove {
 		from = max(from, d.repairedAt)
 	}
 	d.nextMove = from + ticks(d.delay())
@@ -174,6 +165,9 @@ func (d *driver) waitForNextMove() {
 
 // delay draws the time of a few messages, of some heartbeats, or of an election.
 func (d *driver) delay() time.Duration {
+	if d.subject.slow && d.once(2) {
+		return d.between(0, d.cfg.Timing.ElectionMax)
+	}
 	oneWay := d.cfg.Latency.Max + d.cfg.Disk
 	switch d.below(6) {
 	case 0:

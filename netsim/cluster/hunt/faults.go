@@ -45,10 +45,7 @@ func (s *schedule) faults() {
 	case 0: // one kind alone, undisturbed
 		some, pace = []family{pick(s.dice, families...)}, 400*time.Millisecond
 	case 1, 2:
-		s.tellStories()
-		return
-	case 3:
-		if s.leases() {
+		if !s.leases() { // stories force timeouts
 			s.tellStories()
 			return
 		}

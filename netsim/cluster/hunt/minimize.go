@@ -35,11 +35,12 @@ type Minimal struct {
 // runs in between, and stops when it returns false.
 //
 // A stall gains no [cluster.World.Obstacle] on the way. Default timeouts on slow links, for example,
-// would stall correct code too.
+// would stall correct code too. For the same reason, a run with leases gains no early timeout.
 //
 // An error means that the run as it is given does not violate the property first.
 func Minimize(code cluster.Code, sc *script.Scenario, property check.Property, effort Effort, tell func(Minimal) bool) (Minimal, error) {
 	var original *string // the obstacle of the first run, which is the given one
+	givenBreaksLeases := breaksLeases(code, sc)
 	m, ok := minimize(sc, func(sc *script.Scenario) (check.Violation, uint64, bool) {
 		s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 		if err != nil {
@@ -50,6 +51,9 @@ func Minimize(code cluster.Code, sc *script.Scenario, property check.Property, e
 			obstacle := s.Obstacle()
 			original = cmp.Or(original, &obstacle)
 			ok = obstacle == "" || obstacle == *original
+		}
+		if ok && !givenBreaksLeases {
+			ok = !breaksLeases(code, sc)
 		}
 		return first, uint64(s.Events()), ok
 	}, effort, tell)

@@ -65,24 +65,22 @@ func (d *driver) drawReactions() {
 	for m := range moments {
 		switch {
 		case m.rare() && !d.once(4):
-			add(m, (*driver).resendBothWays, 100)
+			add(m, resendBothWays, 100)
 		case d.once(12):
-			add(m, pick[move](d.dice, (*driver).resendTo, (*driver).resendFrom), pick(d.dice, 20, 50, 100))
+			add(m, pick[move](d.dice, resendTo, resendFrom), pick(d.dice, 20, 50, 100))
 		}
 	}
 	// A run shows a stale read only if a client writes at a new leader, and another one then reads.
-	if !d.once(4) {
-		add(elected, (*driver).write, 100)
-		add(acknowledgedWrite, (*driver).readAtOldestLeader, 100)
+	if d.leases() || !d.once(4) {
+		add(elected, write, 100)
+		add(acknowledgedWrite, readAtOldestLeader, 100)
 	}
-	if d.plain {
-		return
+
+	faults := []move{isolate, atOldestLeader(isolate), pick(d.dice, d.deck...), restartAtOnce}
+	if d.subject.repairs != byMove { // otherwise all servers would soon be down
+		faults = append(faults, crash, tear)
 	}
-	faults := []move{(*driver).isolate, atOldestLeader((*driver).isolate), pick(d.dice, d.deck...)}
-	if !d.options.Upright {
-		faults = append(faults, (*driver).crash, (*driver).tear, (*driver).restartAtOnce)
-	}
-	for range d.below(4) {
+	for range d.below(d.subject.reactiveFaults + 1) {
 		m := pick(d.dice, elected, elected, committed, gotWrite, moment(d.below(int(moments))), moment(d.below(int(moments))))
 		add(m, pick(d.dice, faults...), pick(d.dice, 30, 60, 100))
 	}

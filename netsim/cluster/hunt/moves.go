@@ -1,7 +1,9 @@
 package hunt
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"raftarium/kv"
@@ -10,59 +12,18 @@ import (
 	"raftarium/raft"
 )
 
-// move performs a few actions around one server. Most faults also plan their own repair.
+// move performs a few actions around one server. It does nothing if the code or the state of the
+// cluster does not allow them.
 type move func(d *driver, id raft.ID)
 
 // extraServers is the number of servers that can join a short run.
 const extraServers = 2
 
-// drawDeck chooses the moves of a run and their weights.
-func (d *driver) drawDeck() {
-	add := func(m move, weights ...int) {
-		for range pick(d.dice, weights...) {
-			d.deck = append(d.deck, m)
-		}
-	}
-	add((*driver).write, 1, 2, 4)
-	add((*driver).read, 1, 2, 4)
-	add((*driver).transfer, 0, 2, 6)
-	add((*driver).depose, 0, 3, 6)
-	add((*driver).isolate, 0, 2, 4)
-	add((*driver).cut, 0, 0, 2)
-	add((*driver).timeOut, 0, 1, 3)
-	add((*driver).writeMany, 0, 0, 2)
-	if !d.options.Upright {
-		add((*driver).crash, 0, 0, 2)
-		add((*driver).restartAtOnce, 0, 0, 3)
-	}
-	if d.plain {
+// repairLater plans the action that ends a fault, unless the subject leaves that to its moves.
+func (d *driver) repairLater(repair script.Action) {
+	if d.subject.repairs == byMove {
 		return
 	}
-	add((*driver).partition, 0, 0, 2)
-	add((*driver).pause, 0, 0, 1)
-	add((*driver).slowDisk, 0, 0, 1)
-	add((*driver).slowLink, 0, 0, 1)
-	add((*driver).loseReply, 0, 0, 2)
-	if !d.options.Upright {
-		add((*driver).tear, 0, 0, 2)
-	}
-	if d.options.supports(raft.NeedsCompareAndSwap) {
-		add((*driver).swap, 0, 0, 4)
-	}
-	if d.cfg.Snapshot > 0 {
-		add((*driver).leaveBehind, 0, 4, 8)
-	}
-	if d.cfg.Sessions > 0 {
-		add((*driver).expire, 0, 1)
-	}
-	if d.options.supports(raft.NeedsMembership) && !d.leases() && d.once(2) {
-		add((*driver).changeMembers, 2, 6)
-		add((*driver).changeWhileIsolated, 0, 4, 8)
-	}
-}
-
-// repairLater plans the action that ends a fault.
-func (d *driver) repairLater(repair script.Action) {
 	duration := d.delay() + d.delay()
 	if d.once(4) { // long enough for an election
 		duration += 2 * d.cfg.Timing.ElectionMin
@@ -71,28 +32,53 @@ func (d *driver) repairLater(repair script.Action) {
 	d.after(duration, func(d *driver, _ raft.ID) { d.act(repair) }, raft.None)
 }
 
+// repairAll starts all servers and heals the network.
+func repairAll(d *driver, _ raft.ID) {
+	for i, g := range d.glances {
+		server := only(raft.ID(i + 1))
+		switch {
+		case g.Paused:
+			d.act(script.Resume{Servers: server})
+		case !g.Up && !g.Away:
+			d.act(script.Restart{Servers: server})
+		}
+	}
+	if len(d.session.Cuts()) > 0 {
+		d.act(script.Heal{})
+	}
+}
+
 // Old messages.
 
 // resendTo repeats the messages that a server got from the other servers, or from a client.
-func (d *driver) resendTo(id raft.ID) {
+func resendTo(d *driver, id raft.ID) {
 	for _, peer := range d.peers(id) {
 		d.resend(peer, endpoint(id))
 	}
 }
 
 // resendFrom repeats the messages that a server sent to the other servers, or to a client.
-func (d *driver) resendFrom(id raft.ID) {
+func resendFrom(d *driver, id raft.ID) {
 	for _, peer := range d.peers(id) {
 		d.resend(endpoint(id), peer)
 	}
 }
 
 // resendBothWays repeats the messages on some links of a server, in both directions.
-func (d *driver) resendBothWays(id raft.ID) {
+func resendBothWays(d *driver, id raft.ID) {
 	for _, peer := range d.peers(id) {
 		d.resend(peer, endpoint(id))
 		d.resend(endpoint(id), peer)
 	}
+}
+
+// resendWithoutLeader repeats the messages to a follower while the leader is cut off, so that the
+// leader cannot correct their effect.
+func resendWithoutLeader(d *driver, _ raft.ID) {
+	leader := d.newestLeader()
+	d.separate(leader)
+	follower := d.otherServer(leader)
+	d.resend(endpoint(d.otherServer(follower)), endpoint(follower))
 }
 
 func (d *driver) resend(from, to script.Endpoint) {
@@ -117,17 +103,49 @@ func (d *driver) peers(id raft.ID) []script.Endpoint {
 
 // Elections.
 
-// timeOut lets a server start an election. A lease assumes that no timer expires early, so a run with
-// leases waits for its timeouts.
-func (d *driver) timeOut(id raft.ID) {
-	if !d.leases() {
+// timeOut lets a server start an election. A lease assumes that no timer expires before the minimum
+// election timeout, so with leases the move waits for that time.
+func timeOut(d *driver, id raft.ID) {
+	if wait := d.timeoutDelay(id); wait > 0 {
+		d.after(wait, timeOutIfAllowed, id)
+		return
+	}
+	d.act(script.Timeout{Servers: only(id)})
+}
+
+func timeOutIfAllowed(d *driver, id raft.ID) {
+	if d.timeoutDelay(id) <= 0 {
 		d.act(script.Timeout{Servers: only(id)})
+	}
+}
+
+// timeoutDelay returns the time until a server may time out.
+func (d *driver) timeoutDelay(id raft.ID) time.Duration {
+	if !d.leases() {
+		return 0
+	}
+	return d.session.EarliestTimeout(id).Sub(d.session.Now())
+}
+
+// campaign lets a follower start an election that reaches only a bare majority.
+func campaign(d *driver, id raft.ID) {
+	if d.glances[id-1].Role == raft.Leader {
+		id = d.otherServer(id)
+	}
+	var minority []raft.ID
+	for range d.cfg.Servers - raft.Quorum(d.cfg.Servers) {
+		minority = append(minority, d.otherServer(id))
+	}
+	d.separate(minority...)
+	timeOut(d, id)
+	if d.once(2) { // it may have missed a term
+		d.after(0, timeOut, id)
 	}
 }
 
 // transfer hands the leadership over, often to a former leader: only a server that leads twice can
 // mistake the replies of its first term.
-func (d *driver) transfer(id raft.ID) {
+func transfer(d *driver, id raft.ID) {
 	if len(d.leaders) > 0 && d.once(2) {
 		id = pick(d.dice, d.leaders...)
 	}
@@ -139,23 +157,23 @@ func (d *driver) transfer(id raft.ID) {
 
 // depose replaces the leader without its knowledge: it is isolated just after it has asked its
 // successor to take over. An election by timeouts would leave it little time before it resigns.
-func (d *driver) depose(id raft.ID) {
+func depose(d *driver, id raft.ID) {
 	leader := d.newestLeader()
 	before := d.session.Events()
-	d.transfer(id)
+	transfer(d, id)
 	if d.session.Events() > before {
-		d.after(d.cfg.Latency.Max, (*driver).isolate, leader)
+		d.after(d.cfg.Latency.Max, isolate, leader)
 	}
 }
 
 // Faults of the network.
 
-func (d *driver) isolate(id raft.ID) {
+func isolate(d *driver, id raft.ID) {
 	d.act(script.Isolate{Servers: only(id)})
 	d.repairLater(script.Heal{})
 }
 
-func (d *driver) cut(id raft.ID) {
+func cut(d *driver, id raft.ID) {
 	from, to := endpoint(id), endpoint(d.otherServer(id))
 	if d.once(2) {
 		from, to = to, from
@@ -164,67 +182,101 @@ func (d *driver) cut(id raft.ID) {
 	d.repairLater(script.Mend{From: from, To: to})
 }
 
-// partition separates a server and one other from the rest.
-func (d *driver) partition(id raft.ID) {
-	d.act(script.Partition{Groups: [][]script.Endpoint{{endpoint(id), endpoint(d.otherServer(id))}}})
-	d.repairLater(script.Heal{})
+// split divides the network in one of several ways.
+func split(d *driver, id raft.ID) {
+	switch d.below(5) {
+	case 0:
+		cut(d, id)
+	case 1:
+		d.act(script.Bridge{Server: d.otherServer(id)})
+		d.repairLater(script.Heal{})
+	case 2:
+		d.separate(id, d.otherServer(id))
+	default:
+		d.separate(id)
+	}
+}
+
+// separate cuts some servers off from the rest, and mends all other links between servers.
+func (d *driver) separate(ids ...raft.ID) {
+	var group []script.Endpoint
+	for _, id := range ids {
+		if !slices.Contains(group, endpoint(id)) {
+			group = append(group, endpoint(id))
+		}
+	}
+	if len(group) > 0 {
+		d.act(script.Partition{Groups: [][]script.Endpoint{group}})
+		d.repairLater(script.Heal{})
+	}
 }
 
 // leaveBehind isolates a follower while the log grows, so that it needs one snapshot after another.
-func (d *driver) leaveBehind(id raft.ID) {
+func leaveBehind(d *driver, id raft.ID) {
 	if id == d.newestLeader() {
 		id = d.otherServer(id)
 	}
 	d.act(script.Isolate{Servers: only(id)})
 	var elapsed time.Duration
 	for range 1 + d.below(4) {
-		d.after(elapsed, (*driver).writeMany, id)
+		d.after(elapsed, writeMany, id)
 		elapsed += d.between(0, 2*d.cfg.Timing.Heartbeat)
 	}
 	d.after(elapsed, func(d *driver, _ raft.ID) { d.act(script.Heal{}) }, id)
 }
 
-func (d *driver) slowLink(id raft.ID) {
+func slowLink(d *driver, id raft.ID) {
 	from, to := endpoint(id), endpoint(d.otherServer(id))
 	d.act(script.Latency{From: from, To: to, Range: netsim.Exactly(d.cfg.Latency.Max + d.delay())})
 	d.repairLater(script.Latency{From: from, To: to, Range: d.cfg.Latency})
 }
 
-func (d *driver) loseReply(raft.ID) { d.act(script.LoseReply{}) }
+func loseReply(d *driver, _ raft.ID) { d.act(script.LoseReply{}) }
 
 // Faults of servers.
 
-func (d *driver) crash(id raft.ID) {
+func crash(d *driver, id raft.ID) {
 	d.act(script.Crash{Servers: only(id)})
 	d.repairLater(script.Restart{Servers: only(id)})
 }
 
-func (d *driver) restartAtOnce(id raft.ID) {
+func restartAtOnce(d *driver, id raft.ID) {
 	d.act(script.Crash{Servers: only(id)})
 	d.act(script.Restart{Servers: only(id)})
 }
 
-func (d *driver) tear(id raft.ID) {
+// restartAll leaves the cluster with nothing but its disks.
+func restartAll(d *driver, _ raft.ID) {
+	if !d.options.Upright {
+		d.act(script.Crash{Servers: all})
+		d.act(script.Restart{Servers: all})
+	}
+}
+
+func tear(d *driver, id raft.ID) {
 	d.act(script.Tear{Servers: only(id)})
 	d.repairLater(script.Restart{Servers: only(id)})
 }
 
-func (d *driver) pause(id raft.ID) {
+func pause(d *driver, id raft.ID) {
 	d.act(script.Pause{Servers: only(id)})
 	d.repairLater(script.Resume{Servers: only(id)})
 }
 
-func (d *driver) slowDisk(id raft.ID) {
+func slowDisk(d *driver, id raft.ID) {
 	d.act(script.SlowDisk{Servers: only(id), Write: d.delay()})
 	d.repairLater(script.SlowDisk{Servers: only(id), Write: d.cfg.Disk})
 }
 
 // Changes of membership.
 
-// changeMembers adds, promotes or removes servers.
-func (d *driver) changeMembers(id raft.ID) {
+// changeMembers adds, promotes, demotes or removes servers.
+func changeMembers(d *driver, id raft.ID) {
+	if !d.options.supports(raft.NeedsMembership) || d.leases() {
+		return
+	}
 	newcomer := raft.ID(d.cfg.Servers + 1 + d.below(extraServers))
-	switch d.below(7) {
+	switch d.below(9) {
 	case 0:
 		d.act(script.Add{Servers: only(newcomer)})
 	case 1:
@@ -234,6 +286,9 @@ func (d *driver) changeMembers(id raft.ID) {
 		d.act(script.Promote{Servers: only(newcomer)})
 	case 3, 4:
 		d.remove(id)
+	case 5, 6:
+		d.act(script.Demote{Servers: only(id), Joint: d.once(4), Force: !d.once(4)})
+		d.repairLater(script.Promote{Servers: only(id)})
 	default:
 		d.remove(id, d.otherServer(id))
 	}
@@ -244,18 +299,18 @@ func (d *driver) remove(ids ...raft.ID) {
 	d.act(script.Remove{Servers: only(ids...), Joint: d.once(4), Force: !d.once(4)})
 	for _, id := range ids {
 		d.repairLater(script.Add{Servers: only(id)})
-		d.after(d.repairedAt.Sub(d.session.Now()), (*driver).promote, id)
+		d.after(d.repairedAt.Sub(d.session.Now()), promote, id)
 	}
 }
 
-func (d *driver) promote(id raft.ID) { d.act(script.Promote{Servers: only(id)}) }
+func promote(d *driver, id raft.ID) { d.act(script.Promote{Servers: only(id)}) }
 
 // changeWhileIsolated asks a leader for changes that the other servers do not learn of.
-func (d *driver) changeWhileIsolated(raft.ID) {
+func changeWhileIsolated(d *driver, _ raft.ID) {
 	leader := d.newestLeader()
-	d.isolate(leader)
+	isolate(d, leader)
 	for range 1 + d.below(3) {
-		d.changeMembers(d.otherServer(leader))
+		changeMembers(d, d.otherServer(leader))
 	}
 }
 
@@ -285,7 +340,7 @@ func (d *driver) invoke(op kv.Op, via raft.ID) {
 	}
 }
 
-func (d *driver) write(id raft.ID) {
+func write(d *driver, id raft.ID) {
 	op := kv.Op{Kind: pick(d.dice, kv.Put, kv.Append), Key: shortKey, Value: d.newValue()}
 	if d.glances[id-1].Role != raft.Leader {
 		id = raft.None
@@ -294,24 +349,51 @@ func (d *driver) write(id raft.ID) {
 }
 
 // writeMany fills the log, so that servers make snapshots and followers fall behind.
-func (d *driver) writeMany(raft.ID) { d.act(script.Fire{N: d.cfg.Clients, Key: shortKey}) }
+func writeMany(d *driver, _ raft.ID) { d.act(script.Fire{N: d.cfg.Clients, Key: shortKey}) }
 
-func (d *driver) read(id raft.ID) {
+func read(d *driver, id raft.ID) {
 	if d.glances[id-1].Role != raft.Leader {
 		id = raft.None
 	}
 	d.invoke(kv.Op{Kind: kv.Get, Key: shortKey}, id)
 }
 
-func (d *driver) readAtOldestLeader(raft.ID) { d.read(d.oldestLeader()) }
+func readAtOldestLeader(d *driver, _ raft.ID) { read(d, d.oldestLeader()) }
 
-// swap takes or releases a lock.
-func (d *driver) swap(raft.ID) {
+// writeLarge writes a value that alone causes a snapshot.
+func writeLarge(d *driver, _ raft.ID) {
+	value := d.newValue() + strings.Repeat("a", d.cfg.Snapshot)
+	d.invoke(kv.Op{Kind: kv.Put, Key: shortKey, Value: value}, raft.None)
+}
+
+// fillWindow lets an idle client start as many writes as it may have in flight.
+func fillWindow(d *driver, _ raft.ID) {
+	client := d.anyClient()
+	if d.session.Busy(client) {
+		return
+	}
+	for range d.cfg.Window {
+		op := kv.Op{Kind: kv.Append, Key: shortKey, Value: d.newValue()}
+		if d.options.supports(raft.NeedsCompareAndSwap) && d.once(2) {
+			op = d.lockOperation()
+		}
+		d.act(script.Do{Client: client, Op: op})
+	}
+}
+
+func swap(d *driver, _ raft.ID) {
+	if d.options.supports(raft.NeedsCompareAndSwap) {
+		d.invoke(d.lockOperation(), raft.None)
+	}
+}
+
+// lockOperation draws a compare-and-swap that takes or releases a lock.
+func (d *driver) lockOperation() kv.Op {
 	op := kv.Op{Kind: kv.CompareAndSwap, Key: "lock", Value: "held"}
 	if d.once(2) {
 		op.Old, op.Value = op.Value, op.Old
 	}
-	d.invoke(op, raft.None)
+	return op
 }
 
-func (d *driver) expire(raft.ID) { d.act(script.Expire{Client: d.anyClient()}) }
+func expire(d *driver, _ raft.ID) { d.act(script.Expire{Client: d.anyClient()}) }

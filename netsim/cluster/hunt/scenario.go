@@ -41,6 +41,27 @@ type Options struct {
 
 func (o *Options) supports(f raft.Feature) bool { return slices.Contains(o.Features, f) }
 
+func (o *Options) hasLeases() bool { return o.supports(raft.NeedsReads) && !o.Leaseless }
+
+// restrict resets the settings that the code does not support.
+func (o *Options) restrict(cfg *script.Config) {
+	if !o.supports(raft.NeedsSnapshots) {
+		cfg.Snapshot = 0
+	}
+	if !o.supports(raft.NeedsSessions) {
+		cfg.Window, cfg.Sessions = 1, 0
+	}
+	if !o.supports(raft.NeedsLimits) {
+		cfg.Uncommitted = 0
+	}
+	if !o.supports(raft.NeedsReads) {
+		cfg.Reads = kv.ReadsByLog
+	}
+	if o.Leaseless && cfg.Reads == kv.ReadsByLease {
+		cfg.Reads = kv.ReadsByIndex
+	}
+}
+
 // Default returns the default options for an implementation.
 func Default(code cluster.Code) Options {
 	d := script.DefaultConfig()
@@ -147,21 +168,7 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 		cfg.Uncommitted = 20 + 20*d.below(3)
 	}
 	cfg.Reads = pick(d, kv.ReadsByLog, kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease)
-	if !o.supports(raft.NeedsSnapshots) {
-		cfg.Snapshot = 0
-	}
-	if !o.supports(raft.NeedsSessions) {
-		cfg.Window, cfg.Sessions = 1, 0
-	}
-	if !o.supports(raft.NeedsLimits) {
-		cfg.Uncommitted = 0
-	}
-	if !o.supports(raft.NeedsReads) {
-		cfg.Reads = kv.ReadsByLog
-	}
-	if o.Leaseless && cfg.Reads == kv.ReadsByLease {
-		cfg.Reads = kv.ReadsByIndex
-	}
+	o.restrict(&cfg)
 	if drawsSlowLinks(&o, seed) {
 		s := schedule{dice: d, cfg: cfg}
 		s.slowLinks()
@@ -227,7 +234,6 @@ type schedule struct {
 	steps []script.Step
 	// spared lists the rules that are off until the recovery, and spareable the candidates.
 	spared, spareable []string
-	crowd             bool // the run has extra clients until the recovery
 	changing          bool // the run changes the membership
 	fixed             bool // the code does not support membership changes
 }
@@ -333,9 +339,6 @@ func (s *schedule) recovery(haunted bool) {
 		script.Latency{Range: netsim.Range{Min: time.Millisecond, Max: 5 * time.Millisecond}},
 		script.Disk{Write: s.cfg.Disk}, script.Free{Servers: all}, script.Clock{Servers: all},
 		script.Resume{Servers: all}, script.Restart{Servers: all},
-	}
-	if s.crowd {
-		actions = append(actions, script.Clients{N: s.cfg.Clients}, script.Load{Workload: script.Mixed})
 	}
 	if len(s.spared) > 0 {
 		actions = append(actions, script.With{Rules: s.spared})

@@ -2,16 +2,10 @@ package hunt
 
 import (
 	"fmt"
-	"slices"
-	"time"
 
-	"raftarium/kv"
-	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
-	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 )
 
 // ShortRuns is the number of short runs of each seed. Together they take about as long as its long run.
@@ -33,7 +27,7 @@ type Trial struct {
 }
 
 // Try makes the runs of a seed until one fails, as `raftarium hunt` does: first the long run of
-// [Scenario], and then [ShortRuns] short ones with old messages. Only the long run judges progress.
+// [Scenario], and then [ShortRuns] short ones, each on one subject. Only the long run judges progress.
 // Try returns an error if the options or the code are invalid.
 func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 	long := Scenario(o, seed)
@@ -110,57 +104,4 @@ func scenarioOf(s *cluster.Session) *script.Scenario {
 		sc.Steps[i].Event = 0 // the driver acts before all events of an instant, as a plain step does
 	}
 	return sc
-}
-
-// shortSettings draws the configuration of a short run. A plain run has three servers and a perfect
-// network, because each further source of disorder makes an exact sequence of events less likely.
-func shortSettings(d *dice, o *Options, plain bool) script.Config {
-	const ms = time.Millisecond
-	cfg := script.DefaultConfig()
-	cfg.Seed, cfg.Clients, cfg.Without = d.seed, o.Clients, slices.Clone(o.Without)
-	cfg.Workload, cfg.Keys, cfg.For = script.NoWorkload, 1, 0
-	cfg.Servers = 3
-	cfg.Latency = netsim.Exactly(pick(d, ms, ms, 5*ms))
-	cfg.Disk = pick(d, 0, 200*time.Microsecond)
-	if !plain {
-		cfg.Servers = pick(d, 3, 3, 4, 5)
-		cfg.Latency.Max += pick(d, 0, 0, 4*ms, 20*ms)
-		cfg.Disk = pick(d, cfg.Disk, 2*ms)
-		if d.once(4) {
-			cfg.Reorder = netsim.Percent(5 + d.below(25))
-		}
-	}
-	cfg.Servers = min(cfg.Servers, o.Servers)
-	if o.ExactServers {
-		cfg.Servers = o.Servers
-	}
-	if o.supports(raft.NeedsReads) {
-		cfg.Reads = pick(d, kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByIndex, kv.ReadsByLease, kv.ReadsByLease)
-	}
-	if o.Leaseless && cfg.Reads == kv.ReadsByLease {
-		cfg.Reads = kv.ReadsByIndex
-	}
-	if o.supports(raft.NeedsSnapshots) && d.once(2) {
-		cfg.Snapshot = pick(d, script.MinSnapshot, script.MinSnapshot, 200)
-	}
-	if o.supports(raft.NeedsSessions) && d.once(3) {
-		cfg.Sessions = 1 + d.below(o.Clients)
-	}
-	if o.supports(raft.NeedsSessions) && d.once(4) {
-		cfg.Window = 2 + d.below(3)
-	}
-	return cfg
-}
-
-// sparedRules draws rules of the kind Cost that a short run switches off.
-func sparedRules(d *dice, o *Options, leases bool) (rules []string) {
-	withoutExtensions := d.once(2)
-	for _, rule := range o.Spared {
-		drawn := d.once(4) || withoutExtensions && slices.Contains(later, rule)
-		neededByLeases := leases && rule == rulename.LeaderStickiness
-		if drawn && !neededByLeases && !slices.Contains(o.Without, rule) {
-			rules = append(rules, rule)
-		}
-	}
-	return rules
 }

@@ -1,0 +1,124 @@
+package hunt
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/rulename"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// drawSettings draws the configuration of a short run. Unless its subject needs more, it has three
+// servers and a perfect network, because disorder makes an exact sequence of events less likely.
+func (d *driver) drawSettings() {
+	d.cfg = script.DefaultConfig()
+	d.cfg.Seed = d.seed
+	d.cfg.Servers = 3
+	d.cfg.Clients = d.options.Clients
+	d.cfg.Without = slices.Clone(d.options.Without)
+	d.cfg.Workload = script.NoWorkload
+	d.cfg.Keys = 1
+	d.cfg.For = 0
+	d.cfg.Latency = netsim.Exactly(pick(d.dice, time.Millisecond, time.Millisecond, 5*time.Millisecond))
+	d.cfg.Disk = pick(d.dice, 0, 200*time.Microsecond, 2*time.Millisecond)
+	d.cfg.Reads = pick(d.dice, kv.ReadsByLog, kv.ReadsByIndex)
+	if d.once(4) {
+		d.cfg.Snapshot = script.MinSnapshot
+	}
+
+	d.subject.configure(d)
+
+	d.options.restrict(&d.cfg)
+	if d.options.ExactServers || d.cfg.Servers > d.options.Servers {
+		d.cfg.Servers = d.options.Servers
+	}
+}
+
+func threeOrFiveServers(d *driver) { d.cfg.Servers = pick(d.dice, 3, 3, 5) }
+
+func threeToFiveServers(d *driver) { d.cfg.Servers = pick(d.dice, 3, 4, 4, 5) }
+
+func readByIndex(d *driver) {
+	d.cfg.Reads = pick(d.dice, kv.ReadsByIndex, kv.ReadsByIndex, kv.ReadsByIndex, kv.ReadsByLease)
+	d.cfg.Disk = pick(d.dice, 0, 200*time.Microsecond)
+}
+
+// readByLease makes elections quick, so that one can end while a lease that is too long still runs.
+func readByLease(d *driver) {
+	d.cfg.Reads = kv.ReadsByLease
+	d.cfg.Latency = netsim.Exactly(time.Millisecond)
+	d.cfg.Disk = 200 * time.Microsecond
+	d.cfg.Timing.ElectionMax = pick(d.dice, d.cfg.Timing.ElectionMax, 200*time.Millisecond)
+}
+
+func snapshotOften(d *driver) {
+	d.cfg.Snapshot = pick(d.dice, script.MinSnapshot, script.MinSnapshot, 200)
+	reorderMessages(d)
+}
+
+func reorderMessages(d *driver) {
+	d.cfg.Latency.Max += pick(d.dice, 0, 0, 4*time.Millisecond, 20*time.Millisecond)
+	if d.once(4) {
+		d.cfg.Reorder = netsim.Percent(5 + d.below(25))
+	}
+}
+
+// smallSessions draws limits that a few operations reach.
+func smallSessions(d *driver) {
+	d.cfg.Snapshot = pick(d.dice, 0, script.MinSnapshot, script.MinSnapshot)
+	d.cfg.Window = 1 + d.below(4)
+	if d.once(3) {
+		d.cfg.Sessions = 1 + d.below(d.cfg.Clients)
+	}
+}
+
+func mixSettings(d *driver) {
+	threeToFiveServers(d)
+	reorderMessages(d)
+	smallSessions(d)
+	d.cfg.Reads = pick(d.dice, kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease)
+}
+
+// The following settings are actions, so that [Minimize] can remove them.
+
+// spareRules switches some rules of the kind Cost off, most often those that make elections rare.
+func spareRules(d *driver) {
+	var rules []string
+	withoutExtensions := !d.once(4)
+	for _, rule := range d.options.Spared {
+		drawn := d.once(3) || (withoutExtensions && slices.Contains(later, rule))
+		neededByLeases := d.leases() && rule == rulename.LeaderStickiness
+		if drawn && !neededByLeases && !slices.Contains(d.options.Without, rule) {
+			rules = append(rules, rule)
+		}
+	}
+	if len(rules) > 0 {
+		d.act(script.Without{Rules: rules})
+	}
+}
+
+// roughen may switch rules off, lose messages and add a workload.
+func roughen(d *driver) {
+	spareRules(d)
+	if d.once(4) {
+		d.act(script.Loss{Ratio: netsim.Percent(2 + d.below(20))})
+	}
+	if d.once(4) {
+		d.act(script.Load{Workload: pick(d.dice, script.Mixed, script.Appends)})
+	}
+}
+
+// driftClocks lets the clocks of some runs differ as much as leases allow: with errors of 4.7 %, none
+// runs 10 % faster than another.
+func driftClocks(d *driver) {
+	if d.once(2) {
+		return
+	}
+	most := netsim.Drift(netsim.Percent(47) / 10)
+	for id := range raft.ID(d.cfg.Servers) {
+		d.act(script.Clock{Servers: only(id + 1), Drift: pick(d.dice, -most, most)})
+	}
+}
