@@ -37,9 +37,11 @@ type driver struct {
 	deck      []move // the moves of this run
 	reactions [moments][]reaction
 
-	agenda        []plannedMove // by time
-	nextMove      netsim.Time   // time of the next move from the deck
-	repairedAt    netsim.Time   // time of the last planned repair
+	agenda        []plannedMove   // by time
+	nextMove      netsim.Time     // time of the next move from the deck
+	repairedAt    netsim.Time     // time of the last planned repair
+	quietUntil    netsim.Time     // the deck has no turn before this time
+	openRepairs   []script.Action // see repairAll
 	lastMove      netsim.EventID
 	reactionsLeft int
 	resends       []netsim.EventID // their copies cause no reactions
@@ -91,8 +93,8 @@ func (d *driver) leases() bool { return d.cfg.Reads == kv.ReadsByLease }
 func (d *driver) run(events netsim.EventID) {
 	first := d.anyServer()
 	timeOut(d, first)
+	d.quietUntil = ticks(d.timeoutDelay(first))
 	d.waitForNextMove()
-	d.nextMove += ticks(d.timeoutDelay(first))
 	for moves := 0; d.session.Events() < events && !d.violated(); {
 		at := d.nextMove
 		planned := len(d.agenda) > 0 && d.agenda[0].at <= at
@@ -101,7 +103,7 @@ func (d *driver) run(events netsim.EventID) {
 		}
 		if d.session.World.Step(at - 1) {
 			d.watch()
-			if d.session.Events() > d.lastMove+eventsPerMove {
+			if !d.subject.slow && d.session.Events() > d.lastMove+eventsPerMove {
 				d.nextMove = min(d.nextMove, d.nextTick())
 			}
 			continue
@@ -156,7 +158,7 @@ func (d *driver) after(delay time.Duration, m move, server raft.ID) {
 
 func (d *driver) waitForNextMove() {
 	d.lastMove = d.session.Events()
-	from := d.nextTick()
+	from := max(d.nextTick(), d.quietUntil)
 	if d.subject.repairs == beforeNextMove {
 		from = max(from, d.repairedAt)
 	}

@@ -62,8 +62,10 @@ func (d *driver) drawReactions() {
 		}
 		d.reactions[m] = append(d.reactions[m], reaction{mv, percent})
 	}
+	resends := d.below(100) < d.subject.resendPercent
 	for m := range moments {
 		switch {
+		case !resends:
 		case m.rare() && !d.once(4):
 			add(m, resendBothWays, 100)
 		case d.once(12):
@@ -75,8 +77,11 @@ func (d *driver) drawReactions() {
 		add(elected, write, 100)
 		add(acknowledgedWrite, readAtOldestLeader, 100)
 	}
+	if d.leases() { // a leader may start its lease only with the first read
+		add(elected, read, 100)
+	}
 
-	faults := []move{isolate, atOldestLeader(isolate), pick(d.dice, d.deck...), restartAtOnce}
+	faults := []move{isolate, isolate, atOldestLeader(isolate), pick(d.dice, d.deck...), restartAtOnce}
 	if d.subject.repairs != byMove { // otherwise all servers would soon be down
 		faults = append(faults, crash, tear)
 	}

@@ -19,9 +19,13 @@ type move func(d *driver, id raft.ID)
 // extraServers is the number of servers that can join a short run.
 const extraServers = 2
 
-// repairLater plans the action that ends a fault, unless the subject leaves that to its moves.
+// repairLater plans the action that ends a fault, or leaves it to repairAll.
 func (d *driver) repairLater(repair script.Action) {
 	if d.subject.repairs == byMove {
+		same := func(a script.Action) bool { return a.String() == repair.String() }
+		if !slices.ContainsFunc(d.openRepairs, same) {
+			d.openRepairs = append(d.openRepairs, repair)
+		}
 		return
 	}
 	duration := d.delay() + d.delay()
@@ -32,20 +36,12 @@ func (d *driver) repairLater(repair script.Action) {
 	d.after(duration, func(d *driver, _ raft.ID) { d.act(repair) }, raft.None)
 }
 
-// repairAll starts all servers and heals the network.
+// repairAll ends the faults that do not end by themselves.
 func repairAll(d *driver, _ raft.ID) {
-	for i, g := range d.glances {
-		server := only(raft.ID(i + 1))
-		switch {
-		case g.Paused:
-			d.act(script.Resume{Servers: server})
-		case !g.Up && !g.Away:
-			d.act(script.Restart{Servers: server})
-		}
+	for _, repair := range d.openRepairs {
+		d.act(repair)
 	}
-	if len(d.session.Cuts()) > 0 {
-		d.act(script.Heal{})
-	}
+	d.openRepairs = nil
 }
 
 // Old messages.
@@ -72,13 +68,15 @@ func resendBothWays(d *driver, id raft.ID) {
 	}
 }
 
+// resendOneLink repeats the messages that a server got from one other server.
+func resendOneLink(d *driver, id raft.ID) { d.resend(endpoint(d.otherServer(id)), endpoint(id)) }
+
 // resendWithoutLeader repeats the messages to a follower while the leader is cut off, so that the
 // leader cannot correct their effect.
 func resendWithoutLeader(d *driver, _ raft.ID) {
 	leader := d.newestLeader()
 	d.separate(leader)
-	follower := d.otherServer(leader)
-	d.resend(endpoint(d.otherServer(follower)), endpoint(follower))
+	resendOneLink(d, d.otherServer(leader))
 }
 
 func (d *driver) resend(from, to script.Endpoint) {
@@ -125,6 +123,17 @@ func (d *driver) timeoutDelay(id raft.ID) time.Duration {
 		return 0
 	}
 	return d.session.EarliestTimeout(id).Sub(d.session.Now())
+}
+
+// replaceLeader cuts the leader off, and lets a follower time out as early as it may. Another random
+// move comes in between, and the next one only after the election.
+func replaceLeader(d *driver, _ raft.ID) {
+	leader := d.newestLeader()
+	d.separate(leader)
+	successor := d.otherServer(leader)
+	d.after(0, pick(d.dice, d.deck...), d.otherServer(successor))
+	d.after(0, timeOut, successor)
+	d.quietUntil = d.nextTick() + ticks(d.timeoutDelay(successor))
 }
 
 // campaign lets a follower start an election that reaches only a bare majority.
@@ -225,10 +234,14 @@ func leaveBehind(d *driver, id raft.ID) {
 	d.after(elapsed, func(d *driver, _ raft.ID) { d.act(script.Heal{}) }, id)
 }
 
-func slowLink(d *driver, id raft.ID) {
-	from, to := endpoint(id), endpoint(d.otherServer(id))
-	d.act(script.Latency{From: from, To: to, Range: netsim.Exactly(d.cfg.Latency.Max + d.delay())})
-	d.repairLater(script.Latency{From: from, To: to, Range: d.cfg.Latency})
+// slowLinks delays the messages on most links of a server.
+func slowLinks(d *driver, id raft.ID) {
+	extra := pick(d.dice, d.delay(), d.between(0, d.cfg.Timing.Heartbeat))
+	slow := netsim.Exactly(d.cfg.Latency.Max + extra)
+	for _, peer := range d.peers(id) {
+		d.act(script.Latency{From: endpoint(id), To: peer, Range: slow})
+		d.repairLater(script.Latency{From: endpoint(id), To: peer, Range: d.cfg.Latency})
+	}
 }
 
 func loseReply(d *driver, _ raft.ID) { d.act(script.LoseReply{}) }

@@ -21,6 +21,8 @@ type subject struct {
 	// twice is twice as likely.
 	moves, extras []move
 	repairs       repairPolicy
+	// resendPercent is the percentage of runs that react to some moments with old messages.
+	resendPercent int
 	// reactiveFaults is the highest number of moments at which a fault strikes, such as each election.
 	reactiveFaults int
 	// slow spaces the moves by about a timeout instead of a few messages.
@@ -40,12 +42,13 @@ const (
 // also prints the time that each rule takes.
 var subjects = []subject{
 	{
-		name:      "leaders",
-		share:     5,
-		configure: readByIndex,
-		moves:     []move{write, read, transfer, transfer, depose, depose},
-		extras:    []move{isolate, isolate, timeOut, timeOut, cut, writeMany, crash, restartAtOnce},
-		repairs:   beforeNextMove,
+		name:          "leaders",
+		share:         5,
+		configure:     readByIndex,
+		moves:         []move{write, read, transfer, transfer, depose, depose},
+		extras:        []move{isolate, isolate, timeOut, timeOut, cut, writeMany, crash, restartAtOnce},
+		repairs:       beforeNextMove,
+		resendPercent: 100,
 	},
 	{
 		name:           "logs",
@@ -56,17 +59,19 @@ var subjects = []subject{
 		extras:         []move{repairAll, restartAtOnce, resendBothWays, writeMany, read, transfer},
 		repairs:        byMove,
 		reactiveFaults: 3,
+		resendPercent:  25,
 	},
 	{
-		name:      "leases",
-		share:     8,
-		applies:   (*Options).hasLeases,
-		configure: readByLease,
-		prepare:   driftClocks,
-		moves:     []move{split, split, split, repairAll, resendBothWays, resendWithoutLeader, timeOut},
-		extras:    []move{transfer, transfer, restartAtOnce, restartAtOnce, pause, read},
-		repairs:   byMove,
-		slow:      true,
+		name:          "leases",
+		share:         8,
+		applies:       (*Options).hasLeases,
+		configure:     readByLease,
+		prepare:       driftClocks,
+		moves:         []move{split, split, split, repairAll, transfer, resendWithoutLeader, resendWithoutLeader, replaceLeader},
+		extras:        []move{transfer, timeOut, resendOneLink, restartAtOnce, restartAtOnce, resendBothWays, slowLinks, slowLinks, pause},
+		repairs:       byMove,
+		slow:          true,
+		resendPercent: 15,
 	},
 	{
 		name:           "snapshots",
@@ -77,6 +82,7 @@ var subjects = []subject{
 		moves:          []move{leaveBehind, writeLarge, writeMany, cut, resendBothWays},
 		extras:         []move{timeOut, isolate, changeMembers, restartAtOnce, slowDisk, tear, transfer},
 		reactiveFaults: 1,
+		resendPercent:  75,
 	},
 	{
 		name:           "membership",
@@ -87,14 +93,16 @@ var subjects = []subject{
 		moves:          []move{changeMembers, changeWhileIsolated, campaign, timeOut, split},
 		extras:         []move{write, read, restartAtOnce, resendBothWays, transfer},
 		reactiveFaults: 2,
+		resendPercent:  25,
 	},
 	{
-		name:      "sessions",
-		share:     2,
-		applies:   func(o *Options) bool { return o.Clients > 0 },
-		configure: smallSessions,
-		moves:     []move{fillWindow, fillWindow, loseReply, writeLarge, restartAll},
-		extras:    []move{swap, read, expire, resendBothWays, isolate, transfer, timeOut},
+		name:          "sessions",
+		share:         2,
+		applies:       func(o *Options) bool { return o.Clients > 0 },
+		configure:     smallSessions,
+		moves:         []move{fillWindow, fillWindow, loseReply, writeLarge, restartAll},
+		extras:        []move{swap, read, expire, resendBothWays, isolate, transfer, timeOut},
+		resendPercent: 50,
 	},
 	{
 		// This one finds the bugs between two subjects.
@@ -104,10 +112,11 @@ var subjects = []subject{
 		prepare:   roughen,
 		moves:     []move{write, read, timeOut, isolate},
 		extras: []move{
-			transfer, depose, cut, split, slowLink, loseReply, leaveBehind, crash, tear, restartAtOnce, restartAll,
+			transfer, depose, cut, split, slowLinks, loseReply, leaveBehind, crash, tear, restartAtOnce, restartAll,
 			pause, slowDisk, writeMany, swap, expire, changeMembers,
 		},
 		reactiveFaults: 3,
+		resendPercent:  75,
 	},
 }
 
