@@ -131,7 +131,8 @@ func replaceLeader(d *driver, _ raft.ID) {
 	leader := d.newestLeader()
 	d.separate(leader)
 	successor := d.otherServer(leader)
-	d.after(0, pick(d.dice, d.deck...), d.otherServer(successor))
+	disturbance := pick[move](d.dice, restartAtOnce, resendOneLink, pick(d.dice, d.deck...))
+	d.after(d.between(0, d.cfg.Timing.Heartbeat), disturbance, d.otherServer(successor))
 	d.after(0, timeOut, successor)
 	d.quietUntil = d.nextTick() + ticks(d.timeoutDelay(successor))
 }
