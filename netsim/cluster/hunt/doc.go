@@ -4,8 +4,9 @@
 // make progress, while the other servers are down, paused or cut off. In every seventh run, all
 // faults outside that majority last forever, and each client must be served.
 //
-// [Try] adds short runs to this long one. In them, a driver watches the cluster and resends old
-// messages at moments such as an election. A finding of the driver is an ordinary scenario.
+// [Try] adds short runs to this long one. Each has one subject, with a few kinds of moves. A driver
+// makes them, watches the cluster, and resends old messages at moments such as an election. A finding
+// of the driver is an ordinary scenario.
 //
 // [Minimize] reduces a failing run to fewer faults, servers and clients, less time and a simpler
 // network. The same property must still be violated first.

@@ -62,7 +62,7 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 }
 
 func TestShortRunsOfCorrectCodeFindNothingAndReplayFromAFile(t *testing.T) {
-	eachShortRun(t, Default(builtin.Code()), slow.Count(12, 1500), func(s *cluster.Session) {
+	eachShortRun(t, Default(builtin.Code()), slow.Count(ShortRuns, 1500), func(s *cluster.Session) {
 		var file strings.Builder
 		if _, err := scenarioOf(s).WriteTo(&file); err != nil {
 			t.Fatal(err)
@@ -93,6 +93,7 @@ func TestShortRunsUseAllFeaturesWithinTheModel(t *testing.T) {
 	used := map[string]bool{}
 	eachShortRun(t, Default(builtin.Code()), slow.Count(50, 120), func(s *cluster.Session) {
 		cfg := s.Config()
+		leases := cfg.Reads == kv.ReadsByLease
 		used["reads "+cfg.Reads.String()] = true
 		used["snapshot"] = used["snapshot"] || cfg.Snapshot > 0
 		used["sessions"] = used["sessions"] || cfg.Sessions > 0
@@ -101,16 +102,25 @@ func TestShortRunsUseAllFeaturesWithinTheModel(t *testing.T) {
 			if resend, ok := step.Action.(script.Resend); ok && resend.From.Client != 0 {
 				used["resend of a client"] = true
 			}
-			line := step.Action.String()
-			breaksLeases := step.Action.Verb() == "timeout" || strings.Contains(line, "leader-stickiness")
-			if cfg.Reads == kv.ReadsByLease && breaksLeases {
+			if line := step.Action.String(); leases && strings.Contains(line, "leader-stickiness") {
 				t.Errorf("seed %d has leases and %q", cfg.Seed, line)
 			}
+			if leases {
+				used[step.Action.Verb()+" with leases"] = true
+			}
+			if do, ok := step.Action.(script.Do); ok && len(do.Op.Value) > script.MinSnapshot {
+				used["a large write"] = true
+			}
+			used[step.Action.String()] = true
+		}
+		if breaksLeases(builtin.Code(), scenarioOf(s)) {
+			t.Errorf("seed %d has leases and an early timeout", cfg.Seed)
 		}
 	})
 	for _, want := range []string{
 		"reads log", "reads index", "reads lease", "snapshot", "sessions", "resend", "resend of a client",
-		"timeout", "transfer", "crash", "tear", "cas", "add", "promote", "remove",
+		"timeout", "transfer", "crash", "tear", "cas", "add", "promote", "demote", "remove",
+		"timeout with leases", "clock with leases", "a large write", "crash all",
 	} {
 		if !used[want] {
 			t.Errorf("no run has %s", want)
@@ -127,14 +137,14 @@ func TestShortRunsKeepToTheFeaturesOfTheCode(t *testing.T) {
 			t.Errorf("seed %d has the settings %+v", cfg.Seed, cfg)
 		}
 		for _, step := range s.Scenario().Steps {
-			forbidden := []string{"cas", "add", "promote", "remove", "expire", "without"}
+			forbidden := []string{"cas", "add", "promote", "demote", "remove", "expire", "without"}
 			if script.Crashes(step.Action) || slices.Contains(forbidden, step.Action.Verb()) {
 				t.Errorf("seed %d has %q", cfg.Seed, step.Action)
 			}
 		}
 	})
 	o.Features, o.Leaseless = []raft.Feature{raft.NeedsReads}, true
-	eachShortRun(t, o, slow.Count(8, 20), func(s *cluster.Session) {
+	eachShortRun(t, o, slow.Count(15, 30), func(s *cluster.Session) {
 		if s.Config().Reads == kv.ReadsByLease {
 			t.Errorf("seed %d has leases", s.Config().Seed)
 		}
@@ -145,7 +155,7 @@ func TestShortRunsHaveTheGivenServersClientsAndRules(t *testing.T) {
 	for _, size := range []struct{ servers, clients int }{{1, 1}, {2, 0}, {5, 2}, {script.MaxServers, 30}} {
 		o := Default(builtin.Code())
 		o.Servers, o.Clients, o.ExactServers, o.Without = size.servers, size.clients, true, []string{"batching"}
-		eachShortRun(t, o, slow.Count(3, 100), func(s *cluster.Session) {
+		eachShortRun(t, o, slow.Count(ShortRuns, 100), func(s *cluster.Session) {
 			cfg := s.Config()
 			if cfg.Servers != o.Servers || cfg.Clients != o.Clients || !slices.Equal(cfg.Without, o.Without) {
 				t.Errorf("%+v: seed %d has the settings %+v", size, cfg.Seed, cfg)

@@ -63,8 +63,9 @@ In every seventh run, the faults outside that majority last forever, and each
 client must be served.
 
 Each seed also has ` + strconv.Itoa(hunt.ShortRuns) + ` short runs of three to five servers, or of the number that
---servers gives. They resend old messages at critical moments, for example after
-an election. They do not judge progress.
+--servers gives. Each has one subject, such as leases or snapshots, and few kinds of
+faults. Many resend old messages at critical moments, for example after an election.
+They do not judge progress.
 
 It stops at the lowest seed with a violation, and minimises that run (fewer faults,
 servers and clients, less time, a simpler network). It writes the result as a
@@ -76,7 +77,8 @@ Kubernetes Indexed Job (JOB_COMPLETION_INDEX and JOB_COMPLETIONS) or a CI matrix
 (CI_NODE_INDEX and CI_NODE_TOTAL). hunt --merge combines their JSON lines.
 
 The command ends with the status that 'raftarium run' gives the first run that
-failed: 3, 4 or 5; with 6 if none failed and some could not be decided, else 0.`,
+failed: 3, 4 or 5. If none failed, it ends with 5 if no long run had a leader, with
+6 if some runs could not be decided, and otherwise with 0.`,
 		Example: `  raftarium hunt --seeds 10000 --for 30s` +
 			p.example("without", "raftarium hunt --without truncate-on-conflict --out small.raft") + `
   raftarium hunt --seeds 10000 --shard 2/8 --json > shard-2.jsonl
