@@ -91,7 +91,7 @@ func TestShortRunsDoNotJudgeProgress(t *testing.T) {
 
 func TestShortRunsUseAllFeaturesWithinTheModel(t *testing.T) {
 	used := map[string]bool{}
-	eachShortRun(t, Default(builtin.Code()), slow.Count(50, 120), func(s *cluster.Session) {
+	eachShortRun(t, Default(builtin.Code()), slow.Count(100, 250), func(s *cluster.Session) {
 		cfg := s.Config()
 		leases := cfg.Reads == kv.ReadsByLease
 		used["reads "+cfg.Reads.String()] = true
