@@ -179,15 +179,14 @@ func (m *maker) find(e catalog.Entry) (string, *bug.Solution, error) {
 func (m *maker) findAmong(e catalog.Entry, o hunt.Options, seeds uint64) (best string, solved *bug.Solution, err error) {
 	tried, why := 0, errors.New("no seed shows it")
 	for seed := uint64(firstSeed); seed < firstSeed+seeds && tried < m.tries; seed++ {
-		sc := hunt.Scenario(o, seed)
-		r, err := hunt.Run(m.code, sc)
+		r, err := hunt.Try(m.code, o, seed)
 		if err != nil {
 			return "", nil, err
 		}
 		if v, ok := r.First(); !ok || v.Property != e.Property {
 			continue
 		}
-		small, err := hunt.Minimize(m.code, sc, e.Property, hunt.Effort(m.effort), func(hunt.Minimal) bool { return true })
+		small, err := hunt.Minimize(m.code, r.Scenario, e.Property, hunt.Effort(m.effort), func(hunt.Minimal) bool { return true })
 		if err != nil {
 			continue
 		}
