@@ -94,7 +94,6 @@ var shownByAnother = map[string]string{
 	"append-consistency-check": "acknowledged means durable", // entries after a gap are acknowledged
 	"adopt-at-once":            "acknowledged means durable", // the server counts votes by the old configuration
 	"both-majorities":          "acknowledged means durable", // the leader commits with one of the two
-	"keep-vote-within-term":    "acknowledged means durable", // the disk loses a vote that was granted
 	"expire-through-log":       "state machine safety",       // the snapshots of the servers differ
 	// Two majorities without a common server usually elect leaders in different terms.
 	"joint-consensus":      "leader completeness",
