@@ -25,20 +25,23 @@ const (
 const tick = netsim.Time(100 * time.Microsecond)
 
 // driver makes a short run. It watches each event, and acts with ordinary actions, so that the journal
-// of the session replays the run. It knows nothing about rules or bugs: see moves.go and moments.go.
+// of the session replays the run. It knows nothing about rules or bugs: see subjects.go, moves.go and
+// moments.go.
 type driver struct {
 	*dice
 	options *Options
 	session *cluster.Session
 	cfg     script.Config
-	plain   bool // the run has a perfect network, all rules, and one fault at a time
+	subject *subject
 
-	deck      []move // the moves of this run; each occurs as often as its weight says
+	deck      []move // the moves of this run
 	reactions [moments][]reaction
 
-	agenda        []plannedMove // by time
-	nextMove      netsim.Time   // time of the next move from the deck
-	repairedAt    netsim.Time   // time of the last planned repair
+	agenda        []plannedMove   // by time
+	nextMove      netsim.Time     // time of the next move from the deck
+	repairedAt    netsim.Time     // time of the last planned repair
+	quietUntil    netsim.Time     // the deck has no turn before this time
+	openRepairs   []script.Action // see repairAll
 	lastMove      netsim.EventID
 	reactionsLeft int
 	resends       []netsim.EventID // their copies cause no reactions
@@ -65,8 +68,8 @@ func driveShortRun(code cluster.Code, o *Options, seed uint64) (*cluster.Session
 // settings, deck and reactions, but each has its own sequence of moves.
 func driveVariant(code cluster.Code, o *Options, seed, variant uint64, events netsim.EventID) (*cluster.Session, error) {
 	d := &driver{dice: &dice{seed: seed, stream: 1}, options: o, reactionsLeft: maxReactions}
-	d.plain = d.once(2)
-	d.cfg = shortSettings(d.dice, o, d.plain)
+	d.subject = subjectOf(o, seed)
+	d.drawSettings()
 	observe := func(r *netsim.Record) { d.event = *r }
 	var err error
 	d.session, err = cluster.Open(code, &script.Scenario{Config: d.cfg}, cluster.Options{Trace: -1, Observe: observe})
@@ -74,34 +77,23 @@ func driveVariant(code cluster.Code, o *Options, seed, variant uint64, events ne
 		return nil, err
 	}
 	d.glances = make([]cluster.Glance, min(d.cfg.Servers+extraServers, script.MaxServers))
-	d.drawDeck()
+	d.deck = d.subject.drawMoves(d.dice)
 	d.drawReactions()
-	if !d.plain {
-		d.roughen()
+	if d.subject.prepare != nil {
+		d.subject.prepare(d)
 	}
 	d.stream += variant
 	d.run(events)
 	return d.session, nil
 }
 
-// roughen starts a run that is not plain: it may switch off rules, lose messages and add a workload.
-func (d *driver) roughen() {
-	if rules := sparedRules(d.dice, d.options, d.leases()); len(rules) > 0 {
-		d.act(script.Without{Rules: rules})
-	}
-	if d.once(4) {
-		d.act(script.Loss{Ratio: netsim.Percent(2 + d.below(20))})
-	}
-	if d.once(5) {
-		d.act(script.Load{Workload: pick(d.dice, script.Mixed, script.Appends)})
-	}
-}
-
 func (d *driver) leases() bool { return d.cfg.Reads == kv.ReadsByLease }
 
 // run makes the moves, and lets time pass between them, up to a limit of events.
 func (d *driver) run(events netsim.EventID) {
-	d.timeOut(d.anyServer())
+	first := d.anyServer()
+	timeOut(d, first)
+	d.quietUntil = ticks(d.timeoutDelay(first))
 	d.waitForNextMove()
 	for moves := 0; d.session.Events() < events && !d.violated(); {
 		at := d.nextMove
@@ -111,7 +103,7 @@ func (d *driver) run(events netsim.EventID) {
 		}
 		if d.session.World.Step(at - 1) {
 			d.watch()
-			if d.session.Events() > d.lastMove+eventsPerMove {
+			if !d.subject.slow && d.session.Events() > d.lastMove+eventsPerMove {
 				d.nextMove = min(d.nextMove, d.nextTick())
 			}
 			continue
@@ -124,7 +116,7 @@ func (d *driver) run(events netsim.EventID) {
 			next := d.agenda[0]
 			d.agenda = d.agenda[1:]
 			next.move(d, next.server)
-			if d.plain {
+			if d.subject.repairs == beforeNextMove {
 				d.nextMove = max(d.nextMove, d.repairedAt)
 			}
 			continue
@@ -143,7 +135,8 @@ func (d *driver) violated() bool { return len(d.session.Judge().Violations()) > 
 // act performs an action now. The session refuses one that does not fit, such as the crash of a
 // server that is down. That leaves the run unchanged, and spares the moves from checking.
 func (d *driver) act(a script.Action) {
-	if d.violated() {
+	unsupported := d.options.Upright && script.Crashes(a)
+	if unsupported || d.violated() {
 		return
 	}
 	if _, err := d.session.Act(a); err == nil {
@@ -165,8 +158,8 @@ func (d *driver) after(delay time.Duration, m move, server raft.ID) {
 
 func (d *driver) waitForNextMove() {
 	d.lastMove = d.session.Events()
-	from := d.nextTick()
-	if d.plain { // overlapping faults leave a small cluster without a leader for most of the run
+	from := max(d.nextTick(), d.quietUntil)
+	if d.subject.repairs == beforeNextMove {
 		from = max(from, d.repairedAt)
 	}
 	d.nextMove = from + ticks(d.delay())
@@ -174,6 +167,9 @@ func (d *driver) waitForNextMove() {
 
 // delay draws the time of a few messages, of some heartbeats, or of an election.
 func (d *driver) delay() time.Duration {
+	if d.subject.slow && d.once(2) {
+		return d.between(0, d.cfg.Timing.ElectionMax)
+	}
 	oneWay := d.cfg.Latency.Max + d.cfg.Disk
 	switch d.below(6) {
 	case 0:
