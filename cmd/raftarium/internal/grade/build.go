@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"go/parser"
+	"go/scanner"
 	"go/token"
 	"os"
 	"path/filepath"
@@ -84,7 +85,7 @@ func (b *builder) build(ctx context.Context, folder, exercise string, headless b
 			return "", "", context.Cause(ctx)
 		case limited.Err() != nil:
 			return "", "", fmt.Errorf("building it took longer than %v", b.patience)
-		case !blames(said.String(), exercise, files):
+		case !blames(said.String(), exercise, files) || !b.skeletonCompiles(limited, exercise, tags):
 			if advice := gotool.Advice(said.String()); advice != "" {
 				return "", "", errors.New("building it failed: " + advice)
 			}
@@ -94,6 +95,14 @@ func (b *builder) build(ctx context.Context, folder, exercise string, headless b
 		return "", "it does not compile: " + compilerSays(strings.ReplaceAll(said.String(), b.root+string(filepath.Separator), ""), exercise), nil
 	}
 	return out.Name(), "", nil
+}
+
+// skeletonCompiles reports whether an exercise compiles with our own files. If it does not, this
+// machine has a fault, whatever file the error names.
+func (b *builder) skeletonCompiles(ctx context.Context, exercise, tags string) bool {
+	// -export compiles like build, but does not link.
+	cmd, err := gotool.Command(ctx, b.root, buildSettings, "list", "-export", "-buildvcs=false", tags, "./tests/exercises/"+exercise)
+	return err == nil && cmd.Run() == nil
 }
 
 // blames reports whether the go command names a file of an exercise in its errors. That is a
@@ -158,6 +167,21 @@ func irregular(folder, exercise string) string {
 	return ""
 }
 
+const unchanged = "nothing was done: the skeleton is unchanged"
+
+// tokens returns the tokens of a Go file without its comments, which differ between handouts.
+func tokens(text []byte) (list []string) {
+	var s scanner.Scanner
+	s.Init(token.NewFileSet().AddFile("", -1, len(text)), text, nil, 0)
+	for {
+		_, kind, literal := s.Scan()
+		if kind == token.EOF {
+			return list
+		}
+		list = append(list, kind.String()+literal)
+	}
+}
+
 // refuse returns the reason why files are not built at all, "" if they are.
 func (b *builder) refuse(files []string, exercise string) string {
 	same := true
@@ -168,7 +192,7 @@ func (b *builder) refuse(files []string, exercise string) string {
 		}
 		text = withOwnImports(text)
 		given, err := os.ReadFile(filepath.Join(b.root, "tests", "exercises", exercise, filepath.Base(name)))
-		same = same && err == nil && bytes.Equal(given, text)
+		same = same && err == nil && slices.Equal(tokens(given), tokens(text))
 		f, _ := parser.ParseFile(token.NewFileSet(), name, text, parser.SkipObjectResolution)
 		if f == nil {
 			continue // the compiler reports the error
@@ -184,7 +208,7 @@ func (b *builder) refuse(files []string, exercise string) string {
 		if edited := checkout.Edited(b.root, exercise); len(edited) > 0 {
 			return fmt.Sprintf("the files are the same as in this checkout, in which %s was edited: grade from a clean one", strings.Join(edited, ", "))
 		}
-		return "nothing was done: the skeleton is unchanged"
+		return unchanged
 	}
 	return ""
 }

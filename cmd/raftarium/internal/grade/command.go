@@ -31,6 +31,7 @@ type commandOptions struct {
 	csv         string
 	gradescope  string
 	seedsFrom   string
+	timeGiven   bool
 	memory      uint64 // in MB
 }
 
@@ -71,6 +72,7 @@ prints only an error, and writes no file except that of --gradescope.`,
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Dirs = expandPatterns(args)
+			o.timeGiven = cmd.Flags().Changed("time")
 			return o.run(cmd.Context(), cmd.OutOrStdout(), cmd.ErrOrStderr())
 		},
 	}
@@ -79,7 +81,7 @@ prints only an error, and writes no file except that of --gradescope.`,
 	f.StringSliceVar(&o.Exercises, "exercise", nil, "grade only the exercises of these `names`")
 	f.StringVar(&o.seedsFrom, "seeds-from", "", "play every test on the seeds of this `file`, one a line, instead of those that students know")
 	f.IntVar(&o.Jobs, "jobs", 0, "how many exercises to run at once; 0 is one for each core")
-	f.DurationVar(&o.Limits.Time, "time", o.Limits.Time, "how long the tests of an exercise may take in all")
+	f.DurationVar(&o.Limits.Time, "time", o.Limits.Time, "how long the tests of an exercise may take in all; the default grows by 10s with each seed of --seeds-from")
 	f.DurationVar(&o.Limits.Patience, "patience", o.Limits.Patience, "how long one test may take on one seed")
 	f.Uint64Var(&o.memory, "memory", o.Limits.Memory>>20, "how many `MB` of memory an exercise may take")
 	f.StringVar(&o.Scenarios, "scenarios", lab.Scratch("raftarium-grade", ""), "write the scenarios of failures into this `folder`")
@@ -141,6 +143,9 @@ func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
 		if o.Seeds, err = readSeeds(o.seedsFrom); err != nil {
 			return bare.Misuse(err)
 		}
+	}
+	if !o.timeGiven {
+		o.Limits.Time = lab.DefaultTime(len(o.Seeds))
 	}
 	if err := o.checkOutputs(); err != nil {
 		return bare.Misuse(err)

@@ -40,15 +40,31 @@ func (s *Submission) csvRow(exercises []string) []string {
 		}
 	}
 	row := append([]string{textCell(s.Name)}, points...)
+	notes := s.limitNotes()
 	if reason := s.whyNotGraded(); reason != "" {
-		return append(row, "", "", textCell(reason))
+		return append(row, "", "", textCell(strings.Join(append(notes, reason), ". ")))
 	}
 	// A teacher wants to check the 0 for a compile error, which may come from a missing file.
-	note := ""
 	if i := slices.IndexFunc(s.Exercises, func(e Exercise) bool { return e.Reason != "" }); i >= 0 {
-		note = textCell(s.Exercises[i].Name + ": " + s.Exercises[i].Reason)
+		notes = append(notes, s.Exercises[i].Name+": "+s.Exercises[i].Reason)
+	}
+	note := ""
+	if len(notes) > 0 {
+		note = textCell(strings.Join(notes, ". "))
 	}
 	return append(row, strconv.Itoa(s.Points), strconv.Itoa(s.Of), note)
+}
+
+// limitNotes names the limits that have cost points, because another machine may give more points.
+func (s *Submission) limitNotes() (notes []string) {
+	for i := range s.Tests {
+		t := &s.Tests[i]
+		note := t.Exercise + ": a " + t.Limit + " limit has cost points"
+		if t.Limit != "" && !slices.Contains(notes, note) {
+			notes = append(notes, note)
+		}
+	}
+	return notes
 }
 
 // formulaStart matches text that a spreadsheet may take for a formula. In many countries, a

@@ -161,7 +161,7 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 			}
 		default:
 			for e := range exercises {
-				tasks = append(tasks, task{submission: &all[i], path: path, dir: found.exercises, name: exercises[e].Name, exercise: &exercises[e]})
+				tasks = append(tasks, task{submission: &all[i], path: path, dir: found.exercises, stray: found.stray, name: exercises[e].Name, exercise: &exercises[e]})
 			}
 		}
 	}
@@ -187,6 +187,7 @@ type task struct {
 	submission *Submission
 	path       string // the submission as the user has named it
 	dir        string // the folder that contains the exercises, or the lab; it may be temporary
+	stray      string // see layout
 	name       string
 	exercise   *lab.Exercise // nil for a tree of the MIT labs
 
@@ -319,17 +320,16 @@ func last(path []string, n int) string {
 func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Result, error) {
 	dir, name, e := t.dir, t.submission.Name, t.exercise
 	if advice := misplaced(dir, e.Name); advice != "" {
-		results := e.Unplayed(advice)
-		for i := range results {
-			t.notJudged = append(t.notJudged, results[i].Name)
-		}
-		return results, nil
+		return t.notGradedFor(advice), nil
 	}
 	program, why, err := b.build(ctx, filepath.Join(dir, e.Name), e.Name, true)
 	if err != nil {
 		return nil, err
 	}
 	if why != "" {
+		if advice := t.doubt(why); advice != "" {
+			return t.notGradedFor(advice), nil
+		}
 		return e.Unplayed(why), nil
 	}
 	defer os.Remove(program)

@@ -18,11 +18,12 @@ const (
 	maxFolders = 5000
 )
 
-// layout describes the contents of a submission. At most one field is set.
+// layout describes the contents of a submission. At most one of the first three fields is set.
 type layout struct {
 	exercises string // the folder that contains the folders of the exercises
 	lab       string // the folder with a tree of the MIT labs, which may be broken
 	unusable  string // the reason why it has nothing to grade, as the rest of a sentence about it
+	stray     string // the name of a file with a solution outside the folders of the exercises
 }
 
 // findLayout looks for the exercises in a folder, such as a clone of the handout, or for a lab. If

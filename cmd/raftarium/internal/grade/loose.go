@@ -61,6 +61,9 @@ func (o opener) copyLoose(files []looseFile) layout {
 		return unusable("cannot be copied: %v", err)
 	}
 	for _, f := range files {
+		if lab.Given(originalName(f.name)) {
+			continue
+		}
 		if err := f.copyTo(folder); err != nil {
 			return unusable("has the file %q, which cannot be used: %v", f.name, withoutPath(err))
 		}

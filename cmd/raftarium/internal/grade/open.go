@@ -38,7 +38,11 @@ func (o opener) open(ctx context.Context, name string) layout {
 	case err != nil:
 		return unusable("cannot be read: %v", withoutPath(err))
 	case info.IsDir():
-		return o.openFolder(ctx, name)
+		found := o.openFolder(ctx, name)
+		if found.exercises != "" && (isBelow(found.exercises, name) || hasArchives(name)) {
+			found.stray = cmp.Or(found.stray, straySolution(name, found.exercises))
+		}
+		return found
 	case info.Mode().IsRegular() && isZip(name):
 		return o.openZip(ctx, name)
 	case isGoFile(name):
@@ -87,6 +91,9 @@ func (o opener) openZip(ctx context.Context, name string) layout {
 		found = unusable("%v", err)
 	} else {
 		found = findLayout(dir)
+		if found.exercises != "" {
+			found.stray = straySolution(dir, found.exercises)
+		}
 	}
 	if found == (layout{}) {
 		found = o.openLoose(dir)
@@ -103,7 +110,7 @@ func (o opener) openZip(ctx context.Context, name string) layout {
 	if err := os.Rename(found.exercises, kept); err != nil {
 		return unusable("cannot be unpacked: %v", err)
 	}
-	return layout{exercises: kept}
+	return layout{exercises: kept, stray: found.stray}
 }
 
 // openLoose opens a folder that has neither folders of exercises nor a lab.

@@ -15,8 +15,12 @@ var platformNames = []*regexp.Regexp{
 	regexp.MustCompile(`^([^_]+(?:_LATE|_late)?_\d+)_\d+_(.+)$`), // Canvas: lastfirst_LATE_101_2002_node.go
 }
 
-// repeatedUpload matches the number that Canvas adds to a name that it has seen before, as in node-1.go.
-var repeatedUpload = regexp.MustCompile(`(-\d+)+\.go$`)
+// repeatedUpload matches the number or the UUID that Canvas adds to a name that it has seen before,
+// as in node-1.go.
+var repeatedUpload = regexp.MustCompile(`(-[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}|-\d+)+\.go$`)
+
+// originalName returns the name of a file before a repeated upload.
+func originalName(name string) string { return repeatedUpload.ReplaceAllString(name, ".go") }
 
 // splitPlatformName returns the student and the uploaded name of a file from a course platform. For
 // any other name, student is "".
@@ -73,12 +77,12 @@ func platformFiles(dir, student string) (files []looseFile) {
 		owner, uploaded := splitPlatformName(e.Name())
 		if owner == student && isGoFile(uploaded) {
 			files = append(files, looseFile{path: filepath.Join(dir, e.Name()), name: uploaded})
-			count[repeatedUpload.ReplaceAllString(uploaded, ".go")]++
+			count[originalName(uploaded)]++
 		}
 	}
 	for i := range files {
 		// In part-1.go and part-2.go, the numbers are the student's own.
-		if original := repeatedUpload.ReplaceAllString(files[i].name, ".go"); count[original] == 1 {
+		if original := originalName(files[i].name); count[original] == 1 {
 			files[i].name = original
 		}
 	}

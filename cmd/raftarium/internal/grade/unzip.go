@@ -149,7 +149,7 @@ func checkEntries(files []*zip.File) ([]zipEntry, error) {
 		if err := e.check(); err != nil {
 			return nil, err
 		}
-		if slices.ContainsFunc(strings.Split(e.name, "/"), isIgnored) {
+		if e.ignored() {
 			continue
 		}
 		for name := e.name; name != "" && !names[name]; name = parentOf(name) {
@@ -180,12 +180,17 @@ func newZipEntry(f *zip.File) zipEntry {
 	return zipEntry{file: f, name: strings.Join(parts, "/"), folder: f.Mode().IsDir() || strings.HasSuffix(name, "/")}
 }
 
+// ignored reports whether an entry is never unpacked, such as an editor's lock .#node.go.
+func (e zipEntry) ignored() bool { return slices.ContainsFunc(strings.Split(e.name, "/"), isIgnored) }
+
 // check refuses an entry that is unsafe or unreadable.
 func (e zipEntry) check() error {
 	hasDrive := strings.Index(e.name, ":/") == 1
 	switch mode := e.file.Mode(); {
 	case hasDrive || !filepath.IsLocal(filepath.FromSlash(e.name)):
 		return fmt.Errorf("has the path %q, which leaves its folder", e.name)
+	case e.ignored():
+		return nil
 	case mode&fs.ModeSymlink != 0:
 		return fmt.Errorf("has the link %q, and links are not followed", e.name)
 	case e.folder:

@@ -1,0 +1,67 @@
+package grade
+
+import (
+	"archive/zip"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftarium/tests/exercises/lab"
+)
+
+func TestAnErrorThatTheSkeletonHasTooGivesNoGrade(t *testing.T) {
+	brokenGo(t, "tests/exercises/01-election/main.go:5:2: module cache not found")
+	dir := submit(t, "alice", map[string]int{election: 1}, nil)
+	if all, err := Run(t.Context(), Options{Dirs: []string{dir}, Exercises: []string{election}}); err == nil {
+		t.Errorf("got %+v, want an error", all[0].Exercises)
+	}
+}
+
+func TestRenamedUploadsAndLocksAreLeftOut(t *testing.T) {
+	const uuid = "-12345678-9abc-4def-8123-456789abcdef"
+	canvas := files(t, "lee_1_2_node"+uuid+".go", "lee_1_3_main"+uuid+".go")
+	lock := zip.FileHeader{Name: election + "/.#node.go"}
+	lock.SetMode(fs.ModeSymlink | 0o777)
+	locked := write(t, filepath.Join(t.TempDir(), "a.zip"), zipOf(t, lock, zip.FileHeader{Name: election + "/node.go"}))
+	for name, want := range map[string]string{
+		filepath.Join(canvas, "lee_1_2_node"+uuid+".go"): "node.go",
+		files(t, "node-1.go", "exercise_test-1.go"):      "node-1.go",
+		locked: "node.go",
+	} {
+		if got := graded(t, open(t, name, election), election); got != want {
+			t.Errorf("%s: got %q, want %q", name, got, want)
+		}
+	}
+}
+
+func TestASkeletonWithOtherCommentsGetsZeroUnlessASolutionIsBesideIt(t *testing.T) {
+	skeleton, err := os.ReadFile("../../../../tests/exercises/01-election/node.go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	write(t, filepath.Join(dir, "course", election, "node.go"), []byte(strings.ReplaceAll(string(skeleton), "// ", "// old ")))
+	for _, want := range []int{0, 30} {
+		archive := write(t, filepath.Join(t.TempDir(), "a.zip"), zipFolder(t, dir))
+		all, _ := noted(t, Options{Dirs: []string{dir, archive}, Exercises: []string{election}})
+		for _, s := range all {
+			if e := s.Exercises[0]; e.NotGraded != want || !strings.Contains(e.Reason, "skeleton is unchanged") {
+				t.Errorf("%s: got %+v, want an unchanged skeleton and %d points not graded", s.Name, e, want)
+			}
+		}
+		write(t, filepath.Join(dir, "node.go"), []byte("package main\nfunc Node() {}\n"))
+	}
+}
+
+func TestTheNoteNamesEachLimitOnce(t *testing.T) {
+	var s Submission
+	for _, limit := range []string{"", "time", "time", "memory"} {
+		s.Tests = append(s.Tests, Test{Exercise: "e", Result: lab.Result{Limit: limit}})
+	}
+	const want = `"e: a time limit has cost points. e: a memory limit has cost points"`
+	if row := s.csvRow(nil); row[len(row)-1] != want {
+		t.Errorf("got %q, want the note %s", row, want)
+	}
+}
