@@ -97,7 +97,8 @@ type ServerEffects struct {
 	// Performed reports the effect of each applied command.
 	Performed []Performed
 	// Compacts go to the consensus node. They contain the state at the last applied
-	// index. Equal states have equal encodings on all servers.
+	// index, or at another index that this step has applied. Equal states have equal
+	// encodings on all servers.
 	Compacts []raft.Compact
 	// Refused is the reason why the server refused the State of a Restored event, or
 	// empty. The server then keeps its previous state.

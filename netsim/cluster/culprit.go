@@ -46,21 +46,34 @@ func Place(function, file string, line int) string {
 // recovers, while the stack is still that of the panic.
 func panicText(with any) string {
 	text := fmt.Sprintf("panic: %v", with)
+	if places := PanicPlaces(); places != "" {
+		return fmt.Sprintf("%s (%s)%s", text, places, belowZeroHint(with))
+	}
+	return text
+}
+
+// maxPanicFrames is the number of a machine's frames that the text of a panic shows.
+const maxPanicFrames = 8
+
+// PanicPlaces returns the frames of a machine that panics, the innermost first, or "" if the panic
+// is not in a machine. Call it from the function that recovers.
+func PanicPlaces() string {
 	var pcs [64]uintptr
 	frames := runtime.CallersFrames(pcs[:runtime.Callers(0, pcs[:])])
-	for inside := false; ; {
+	var places []string
+	panicking := false
+	for len(places) < maxPanicFrames {
 		f, more := frames.Next()
-		if inside && strings.HasPrefix(f.Function, worldMethodPrefix) {
-			return text // the panic is not in a machine
+		inDriver := strings.HasPrefix(f.Function, worldMethodPrefix) || strings.HasPrefix(f.Function, module+"/tests/exercises/internal/spy.")
+		if !more || (panicking && inDriver) {
+			break
 		}
-		if inside && OfMachine(f.Function) {
-			return fmt.Sprintf("%s (%s)%s", text, Place(f.Function, f.File, f.Line), belowZeroHint(with))
+		if panicking && OfMachine(f.Function) {
+			places = append(places, Place(f.Function, f.File, f.Line))
 		}
-		inside = inside || f.Function == "runtime.gopanic"
-		if !more {
-			return text
-		}
+		panicking = panicking || f.Function == "runtime.gopanic"
 	}
+	return strings.Join(places, "; from ")
 }
 
 // belowZeroHint explains a panic with an index close to the largest number: an unsigned index fell

@@ -75,12 +75,25 @@ func chunkLimitOf(limit int) int {
 }
 
 // queueCompactions reports a service's snapshots to the judge and queues them for its node.
-func (w *World) queueCompactions(s *server, out *kv.ServerEffects) {
+func (w *World) queueCompactions(s *server, ev kv.ServerEvent, out *kv.ServerEffects) {
 	for i := range out.Compacts {
 		c := &out.Compacts[i]
-		w.judge.Compacted(s.id, c.Index, c.State)
+		if appliesIndex(ev, c.Index) { // a service may compact in the middle of a batch
+			w.judge.CompactedEarlier(s.id, c.Index, c.State)
+		} else {
+			w.judge.Compacted(s.id, c.Index, c.State)
+		}
 	}
 	w.compacts = append(w.compacts, out.Compacts...)
+}
+
+// appliesIndex reports whether an event passes the entry at an index to the service.
+func appliesIndex(ev kv.ServerEvent, index raft.Index) bool {
+	applied, ok := ev.(*kv.Applied)
+	if !ok || len(applied.Entries) == 0 {
+		return false
+	}
+	return applied.Entries[0].Index <= index && index <= applied.Entries[len(applied.Entries)-1].Index
 }
 
 // installSnapshot passes a snapshot to the service, at a start or after a transfer from the leader.

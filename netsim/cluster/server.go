@@ -481,7 +481,7 @@ func (w *World) stepServer(s *server, ev kv.ServerEvent) {
 		w.obs.performed(s, p)
 	}
 	if len(out.Compacts) > 0 || out.Refused != "" {
-		w.queueCompactions(s, out)
+		w.queueCompactions(s, ev, out)
 		if out.Refused != "" {
 			w.stop(s, check.StateMachineSafety, "cannot restore its state: "+out.Refused)
 			return

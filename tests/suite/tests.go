@@ -30,6 +30,8 @@ type Test struct {
 	Least time.Duration
 
 	play func(*run)
+	// Opened, if set, receives the session before the test begins. It must not change it.
+	Opened func(*cluster.Session)
 }
 
 // Tests returns the twelve tests of the service, in the order of the course.
@@ -179,6 +181,9 @@ func (t *Test) run(code cluster.Code, seed uint64) (Result, []part, error) {
 	s, err := cluster.Open(code, &script.Scenario{Config: cfg}, cluster.Options{Trace: -1, Completions: true, Observe: r.seen.observe})
 	if err != nil {
 		return Result{}, nil, err
+	}
+	if t.Opened != nil {
+		t.Opened(s)
 	}
 	r.s = driver.Run{Session: s, Check: r.judged, Completed: r.returned}
 	if err := driver.Catch(r.play); err != nil {

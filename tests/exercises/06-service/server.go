@@ -26,7 +26,8 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	case *kv.ServerStart:
 		*s = server{id: ev.ID}
 	case *kv.ServerDeliver:
-		// A client's request: propose its command, with a new handle.
+		// A client's request: propose its command, with a new handle. The data must be
+		// ev.Req.Command.AppendTo(nil), because the checkers read the log with kv.DecodeCommand.
 	case *kv.Answered:
 		// The node's answer to a proposal: accepted at an index, or refused.
 	case *kv.Applied:

@@ -10,6 +10,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -26,7 +27,7 @@ import (
 func Main(e lab.Exercise, code cluster.Code) {
 	code = Complete(code)
 	on := held(&e, code)
-	bare.Main(bare.Program{Code: on, Name: e.Command(), Window: window(&e, on)}, check(&e, code), begin(&e))
+	bare.Main(bare.Program{Code: on, Name: e.Command(), Window: window(&e, on)}, check(&e, code), debugCommand(&e, code), begin(&e))
 }
 
 // checkOptions contains the flags of `check`.
@@ -45,7 +46,7 @@ func check(e *lab.Exercise, code cluster.Code) *cobra.Command {
 		Long: fmt.Sprintf(`check runs the tests of exercise %d on your code, in virtual time and in a
 separate process. It prints the points of each test. For the first failed test, and for
 each one that --tests names, it also prints the reason, the seed, and how to see the run
-in the visualizer.
+in the visualizer. With --tests, it also shows what your code has printed.
 
 The exit status is 0 for full points, 1 for lost points or a forbidden import, and 2 for
 invalid arguments.`, e.Number),
@@ -64,7 +65,7 @@ invalid arguments.`, e.Number),
 				o.lab.Seeds = append(o.lab.Seeds, uint64(s))
 			}
 			if err := known(e, o.lab.Only); err != nil {
-				return bare.Misuse(err)
+				return bare.Misuse(fmt.Errorf("--tests: %w", err))
 			}
 			if o.worker.Report != "" {
 				return o.worker.Run(e, code, o.lab)
@@ -102,7 +103,7 @@ next:
 				continue next
 			}
 		}
-		return fmt.Errorf("--tests: exercise %d has no test %q; it has %s", e.Number, name, strings.Join(all, ", "))
+		return fmt.Errorf("exercise %d has no test %q; it has %s", e.Number, name, strings.Join(all, ", "))
 	}
 	return nil
 }
@@ -123,12 +124,14 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 	if !o.json {
 		fmt.Fprintf(w, "exercise %d: %s\n", e.Number, e.Title)
 	}
-	results, err := lab.Supervise(ctx, e, lab.Process{Program: self, Args: []string{"check"}}, o.lab)
+	printed := false
+	results, err := lab.Supervise(ctx, e, lab.Process{Program: self, Args: []string{"check"}, Printed: func() { printed = true }}, o.lab)
 	if err != nil {
 		return err
 	}
 	show := func(file string) string { return e.Command() + " " + bare.Quote(file) }
-	if err := lab.Keep(filepath.Join(lab.Scratch("raftarium-check", dir), e.Name), show, results); err != nil {
+	scratch := filepath.Join(lab.Scratch("raftarium-check", dir), e.Name)
+	if err := lab.Keep(scratch, show, results); err != nil {
 		fmt.Fprintf(diag, "note: %v\n", err) // the results are still valid
 	}
 	points, of := lab.Sum(results)
@@ -137,7 +140,11 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 		enc.SetIndent("", "  ")
 		err = enc.Encode(results)
 	} else {
-		err = printResults(w, e, results, len(o.lab.Only) > 0)
+		var prints func(*lab.Result) string
+		if printed {
+			prints = func(res *lab.Result) string { return printsOf(ctx, self, scratch, e, &o.lab, res) }
+		}
+		err = printResults(w, e, results, len(o.lab.Only) > 0, prints)
 	}
 	if err != nil {
 		return err
@@ -154,7 +161,8 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 // printResults writes a line for each result, the report of the first failure, and the sum. One mistake
 // often fails all tests, so the other failures have a report only if the student has selected the tests.
 // The answers about seeded bugs do not depend on each other, so each has its reason in the list.
-func printResults(w io.Writer, e *lab.Exercise, results []lab.Result, selected bool) error {
+// prints returns the text about the prints of a test, and is nil if the code has printed nothing.
+func printResults(w io.Writer, e *lab.Exercise, results []lab.Result, selected bool, prints func(*lab.Result) string) error {
 	var failed []*lab.Result
 	for i := range results {
 		res := &results[i]
@@ -165,17 +173,35 @@ func printResults(w io.Writer, e *lab.Exercise, results []lab.Result, selected b
 		lab.PrintLine(w, res)
 		if !res.Passed {
 			failed = append(failed, res)
+		} else if selected && prints != nil {
+			fmt.Fprint(w, prints(res))
 		}
+	}
+	// A directed test names the mistake, and the others show its consequences.
+	if i := slices.IndexFunc(failed, func(res *lab.Result) bool { return res.Directed }); i > 0 {
+		failed = slices.Concat(failed[i:i+1], failed[:i], failed[i+1:])
 	}
 	if !selected && len(failed) > 1 {
 		fmt.Fprintf(w, "Fix %s first. For the details of another failure, add --tests %s\n", failed[0].Name, failed[1].Name)
 		failed = failed[:1]
 	}
 	for _, res := range failed {
-		lab.PrintReport(w, res)
+		above := ""
+		if selected && prints != nil {
+			above = prints(res)
+		}
+		fmt.Fprint(w, above)
+		lab.PrintReportBelow(w, res, strings.Count(above, "\n"))
 	}
 	if len(failed) > 0 {
 		fmt.Fprintln(w)
+	}
+	if prints != nil && !selected {
+		example := &results[0]
+		if len(failed) > 0 {
+			example = failed[0]
+		}
+		fmt.Fprintf(w, "Your code printed something. To see it, add --tests %s\n", example.Name)
 	}
 	points, of := lab.Sum(results)
 	_, err := fmt.Fprintf(w, "%d of %d points\n", points, of)

@@ -23,7 +23,7 @@ func TestOnlyTheFirstFailureHasDetails(t *testing.T) {
 		{"10-find-the-bug", false, true},
 	} {
 		var b strings.Builder
-		printResults(&b, &lab.Exercise{Name: c.exercise}, results, c.selected)
+		printResults(&b, &lab.Exercise{Name: c.exercise}, results, c.selected, nil)
 		text := b.String()
 		complete := strings.Contains(text, "first reason") && strings.Contains(text, "FAIL   0/1   c") && strings.HasSuffix(text, "1 of 3 points\n")
 		offersDetails := strings.Contains(text, "add --tests c\n")

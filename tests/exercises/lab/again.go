@@ -12,6 +12,10 @@ import (
 // soon is the time limit for operations that may need an election first.
 const soon = 2 * time.Second
 
+// CatchUp is the time limit for the repair of long logs. Figure 2 allows a leader to go back, or to
+// send, only one entry with each heartbeat.
+const CatchUp = time.Minute
+
 // OlderTerm makes servers leader that have an uncommitted entry of an earlier term. In the first
 // case only the leader has the entry, in the second its followers have it too. The leader must not
 // commit the entry by counting replicas (§5.4.2). It must commit it soon without a new request,
@@ -185,7 +189,7 @@ func (r *T) strand(old, held raft.ID, most []raft.ID, late bool) {
 
 // level waits until servers have the whole log of a leader and all of it is committed.
 func (r *T) level(ids []raft.ID) {
-	r.Explain(r.explainUncommitted).Until(soon, fmt.Sprintf("%s should come to hold, and commit, all of the log of a leader", Names(ids...)), func() bool {
+	r.Explain(r.explainUncommitted).Until(CatchUp, fmt.Sprintf("%s should come to hold, and commit, all of the log of a leader", Names(ids...)), func() bool {
 		l := r.followed()
 		if l == raft.None {
 			return false
@@ -206,6 +210,9 @@ func (r *T) lead(id raft.ID) {
 			r.Timeout(id)
 		}
 		r.Wait(Millis(60))
+	}
+	if r.Leader() != id {
+		r.Campaign(id)
 	}
 	r.Explain(r.explainUncommitted).Until(soon, fmt.Sprintf("%v, a candidate with all committed entries, should win and commit its whole log", id), func() bool {
 		s := &r.Server(id).Raft

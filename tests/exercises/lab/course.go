@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"raftarium/netsim/cluster"
 	"raftarium/tests/suite"
 )
 
@@ -13,18 +14,23 @@ import (
 func Course(points int, name, what string) Test {
 	return Test{
 		Name: name, What: what, Points: points, Seeds: 1,
-		Play: func(r *Run) error {
-			t, ok := suite.Named(name)
-			if !ok {
-				return fmt.Errorf("package suite has no test %s", name)
-			}
-			_, err := t.Run(r.Code, r.Config().Seed)
-			if f, ok := errors.AsType[*suite.Failure](err); ok {
-				return &courseFailure{f}
-			}
-			return err
-		},
+		course: true,
+		Play:   func(r *Run) error { return playCourse(name, r.Code, r.Config().Seed, nil) },
 	}
+}
+
+// playCourse runs a test of package suite. opened receives its session, and may be nil.
+func playCourse(name string, code cluster.Code, seed uint64, opened func(*cluster.Session)) error {
+	t, ok := suite.Named(name)
+	if !ok {
+		return fmt.Errorf("package suite has no test %s", name)
+	}
+	t.Opened = opened
+	_, err := t.Run(code, seed)
+	if f, ok := errors.AsType[*suite.Failure](err); ok {
+		return &courseFailure{f}
+	}
+	return err
 }
 
 // courseFailure is a failure that has its own run.

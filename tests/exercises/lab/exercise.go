@@ -65,6 +65,8 @@ type Test struct {
 	// consecutive means that the test always has Seeds seeds in a row. [Options.Seeds] selects only the
 	// first of them, so that a long list does not multiply an expensive test.
 	consecutive bool
+	// course means that the test is one of package suite, which opens its own session.
+	course bool
 }
 
 // Settings returns the [Test.Config] for header lines of a scenario, such as "loss 5%". It panics
@@ -102,6 +104,10 @@ type Result struct {
 	Passed bool `json:"passed"`
 	// Reason is the reason of a failure, as a sentence.
 	Reason string `json:"reason,omitempty"`
+	// Directed reports that the test saw a single step break a rule, and not only a later consequence.
+	Directed bool `json:"directed,omitempty"`
+	// Limit is "time" or "memory" if that limit has cost the points, and otherwise "".
+	Limit string `json:"limit,omitempty"`
 	// Seed is the lowest seed with a failure.
 	Seed uint64 `json:"seed,omitempty"`
 	// Replay is the command that shows the failure in the visualizer.

@@ -29,7 +29,7 @@ func Hunt(points int, config func(*script.Config), works func(*T)) Test {
 		Name: HuntName, Points: points, Config: config, Seeds: huntSeeds, consecutive: true,
 		What: "the code stays safe in about 200 random runs with all kinds of faults",
 		Play: func(r *Run) error {
-			if err := Steps(works)(r); err != nil {
+			if err := Steps(works)(r); err != nil || r.marked {
 				return err
 			}
 			return r.hunt()

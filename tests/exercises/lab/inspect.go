@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
 )
 
 // The tests see the state of a machine only through Inspect. If a student has not extended it, a
@@ -88,20 +89,22 @@ func performsWrite(ev kv.ServerEvent, out *kv.ServerEffects) bool {
 type fieldAudit[Event, Out, Status any] struct {
 	fields   []statusField[Event, Out, Status]
 	due, set map[string]bool
+	misleads bool // a node has a dummy entry, or a server its own encoding
 }
 
 func newAudit[Event, Out, Status any](fields []statusField[Event, Out, Status]) *fieldAudit[Event, Out, Status] {
 	return &fieldAudit[Event, Out, Status]{fields: fields, due: map[string]bool{}, set: map[string]bool{}}
 }
 
-// record adds a step that a machine has just performed.
-func (a *fieldAudit[Event, Out, Status]) record(ev Event, out *Out, inspect func(*Status)) {
+// record adds a step that a machine has just performed, and returns its status.
+func (a *fieldAudit[Event, Out, Status]) record(ev Event, out *Out, inspect func(*Status)) *Status {
 	var st Status
 	inspect(&st)
 	for _, f := range a.fields {
 		a.set[f.name] = a.set[f.name] || f.set(&st)
 		a.due[f.name] = a.due[f.name] || f.due(ev, out)
 	}
+	return &st
 }
 
 // missing returns the names of the fields that were due, but never set. A field that is only
@@ -130,30 +133,41 @@ type (
 // Step performs a step and records it.
 func (n auditedNode) Step(ev raft.Event, out *raft.Effects) {
 	n.Machine.Step(ev, out)
-	n.audit.record(ev, out, n.Inspect)
+	st := n.audit.record(ev, out, n.Inspect)
+	if len(st.Log) > 0 && st.Log[0].Index == 0 && st.Log[0].Term == 0 {
+		n.audit.misleads = true
+	}
 }
 
 // Step performs a step and records it.
 func (s auditedServer) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	s.Server.Step(ev, out)
 	s.audit.record(ev, out, s.Inspect)
+	if spy.CheckEncoding(out) != nil {
+		s.audit.misleads = true
+	}
 }
 
 // missingFields repeats a run, and returns the fields that Inspect leaves out in the nodes and in the
-// servers of the service.
-func missingFields(code cluster.Code, sc *script.Scenario) (ofNode, ofServer []string) {
+// servers of the service. misled is another reason why the tests misread the run, or "".
+func missingFields(code cluster.Code, sc *script.Scenario) (ofNode, ofServer []string, misled string) {
 	nodes, servers := newAudit(nodeFields), newAudit(serverFields)
 	newNode, newServer := code.Raft.New, code.Server.New
 	code.Raft.New = func() raft.Machine { return auditedNode{newNode(), nodes} }
 	code.Server.New = func() kv.Server { return auditedServer{newServer(), servers} }
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1, NoHistory: true})
 	if err != nil {
-		return nil, nil
+		return nil, nil, ""
 	}
 	end := s.Now().Add(sc.Config.For)
 	for !s.AdvanceTo(end) {
 	}
-	return nodes.missing(), servers.missing()
+	if nodes.misleads {
+		misled = "Inspect of your node begins st.Log with an entry of index 0 and term 0, so the tests misread all indices: st.Log has only real entries, without a dummy"
+	} else if servers.misleads {
+		misled = spy.ErrEncoding.Error()
+	}
+	return nodes.missing(), servers.missing(), misled
 }
 
 // mayDependOnInspect reports whether an incomplete Inspect can cause the error of a test. The checkers
@@ -168,7 +182,10 @@ func mayDependOnInspect(err error) bool {
 
 // withMissingFields returns the reason of a failure, after the fields that Inspect has left out in its run.
 func withMissingFields(reason string, code cluster.Code, sc *script.Scenario) string {
-	ofNode, ofServer := missingFields(code, sc)
+	ofNode, ofServer, misled := missingFields(code, sc)
+	if misled != "" {
+		return misled
+	}
 	machine, fields := "node", ofNode
 	if len(fields) == 0 {
 		machine, fields = "service's server", ofServer

@@ -36,6 +36,9 @@ func (o *Options) runs(name string) bool {
 	return !slices.Contains(o.Skip, name) && (len(o.Only) == 0 || slices.Contains(o.Only, name))
 }
 
+// FirstSeed returns the seed of the first run of a test.
+func (o *Options) FirstSeed(t *Test) uint64 { return o.seeds(t)[0] }
+
 // seeds returns the seeds for a test.
 func (o *Options) seeds(t *Test) []uint64 {
 	first := uint64(1)
@@ -105,6 +108,8 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 		reason += next(reason, Forbidden(o.Sources))
 	}
 	res := t.failed(seed, reason)
+	_, probed := errors.AsType[*spy.Failure](err)
+	res.Directed = probed || errors.Is(err, r.fault)
 	if e.Partly { // the link must count violations as the program of the exercise does
 		code.Judged = e.Judged
 	}
@@ -134,7 +139,7 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 	if mayDependOnInspect(err) {
 		res.Reason = withMissingFields(res.Reason, code, sc)
 	}
-	if _, ok := errors.AsType[*spy.Failure](err); ok {
+	if probed {
 		return &res // it happened outside the run
 	}
 	whole := sc

@@ -46,12 +46,15 @@ func Print(w io.Writer, res *Result) {
 
 // PrintReport writes the report of a failure on one screen: its logs, its decisive events and its
 // commands. It leaves room for the sum of the points after it.
-func PrintReport(w io.Writer, res *Result) {
+func PrintReport(w io.Writer, res *Result) { PrintReportBelow(w, res, 0) }
+
+// PrintReportBelow is like [PrintReport], and also leaves room for some rows above the report.
+func PrintReportBelow(w io.Writer, res *Result, rows int) {
 	report := res.bareReport()
 	if res.report != nil {
 		report = *res.report
 	}
-	report.Closing = 2
+	report.Closing = 2 + rows
 	res.addCommands(&report)
 	fmt.Fprint(w, res.pictureLines()+report.Format(w))
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"log"
 	"os"
 	"runtime"
 	"runtime/debug"
@@ -25,7 +26,8 @@ type line struct {
 	Token string  `json:"token"`
 	Begin string  `json:"begin,omitempty"`
 	Seed  uint64  `json:"seed,omitempty"`
-	Dies  string  `json:"dies,omitempty"` // the reason why the worker ends itself
+	Dies  string  `json:"dies,omitempty"`  // the reason why the worker ends itself
+	Limit string  `json:"limit,omitempty"` // belongs to Dies
 	Done  *Result `json:"done,omitempty"`
 	// Report belongs to Done, whose own JSON is the output of check --json.
 	Report *failure.Report `json:"report,omitempty"`
@@ -57,9 +59,21 @@ func (w *Worker) Run(e *Exercise, code cluster.Code, o Options) error {
 	stop := make(chan struct{})
 	defer close(stop)
 	go w.watch(&r, stop)
-	e.Run(code, o, r.begin, r.done)
+	started := time.Now()
+	begin := func(t *Test, seed uint64) {
+		if time.Since(started) > printTime {
+			os.Stdout = nil // a write then fails without a system call
+			log.SetOutput(io.Discard)
+		}
+		r.begin(t, seed)
+	}
+	e.Run(code, o, begin, r.done)
 	return r.err
 }
+
+// printTime is the time after which a worker discards prints, so that they do not use up its time
+// limit. The supervisor only notes that there are some.
+const printTime = 5 * time.Second
 
 type reporter struct {
 	mu    sync.Mutex
@@ -106,9 +120,9 @@ func (w *Worker) watch(r *reporter, stop <-chan struct{}) {
 		r.mu.Lock()
 		switch {
 		case w.Memory > 0 && memory() > w.Memory:
-			w.die(r, w.tooMuch())
+			w.die(r, memoryLimit, w.tooMuch())
 		case w.Patience > 0 && !r.begun.IsZero() && time.Since(r.begun) > w.Patience:
-			w.die(r, fmt.Sprintf("it did not come to an end within %v by the clock: does a Step loop, or block, for ever?%s", w.Patience, lastSeen(stacks())))
+			w.die(r, timeLimit, fmt.Sprintf("it did not come to an end within %v by the clock: does a Step loop, or block, for ever?%s", w.Patience, lastSeen(stacks())))
 		}
 		r.mu.Unlock()
 	}
@@ -177,7 +191,7 @@ func init() {
 				continue
 			}
 			if f, err := os.OpenFile(w.Report, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600); err == nil {
-				w.die(&reporter{enc: json.NewEncoder(f), token: w.Token}, w.tooMuch())
+				w.die(&reporter{enc: json.NewEncoder(f), token: w.Token}, memoryLimit, w.tooMuch())
 			}
 			os.Exit(3)
 		}
@@ -192,8 +206,8 @@ func argument(flag string) string {
 	return ""
 }
 
-func (w *Worker) die(r *reporter, why string) {
-	r.write(line{Dies: why})
+func (w *Worker) die(r *reporter, limit, why string) {
+	r.write(line{Dies: why, Limit: limit})
 	os.Exit(3)
 }
 

@@ -27,6 +27,7 @@ type Run struct {
 	seen     int // number of violations that were examined
 	words    int // number of messages between servers
 	view     cluster.View
+	marked   bool // the run only collects prints
 }
 
 // violation is a violation of a property that the exercise checks.

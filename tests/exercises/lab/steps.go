@@ -120,3 +120,12 @@ func (t *T) OlderTerm(client kv.ClientID) { t.must(t.Run.OlderTerm(client)) }
 
 // LeadAgain tests a second leadership of one server. See [Run.LeadAgain].
 func (t *T) LeadAgain(late bool) { t.must(t.Run.LeadAgain(late)) }
+
+// Campaign fires the election timer of a server, for a test that needs the server in a later term.
+func (t *T) Campaign(id raft.ID) {
+	term := t.Server(id).Raft.Term
+	t.Timeout(id)
+	if t.Server(id).Raft.Term <= term {
+		t.Fatalf("the test cannot prepare its situation: it fired the election timer of %v, but %v is still in term %d. When TimerElection fires, a server increments its term at once (exercise 1)", id, id, term)
+	}
+}

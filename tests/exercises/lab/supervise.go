@@ -34,6 +34,18 @@ const minStart = 30 * time.Second
 // and 100 MB.
 var DefaultLimits = Limits{Memory: 512 << 20, Time: 2 * time.Minute, Patience: 20 * time.Second}
 
+// The values of [Result.Limit].
+const (
+	timeLimit   = "time"
+	memoryLimit = "memory"
+)
+
+// DefaultTime returns the default of Limits.Time for a number of given seeds.
+func DefaultTime(seeds int) time.Duration {
+	const perSeed = 10 * time.Second
+	return DefaultLimits.Time + time.Duration(seeds)*perSeed
+}
+
 // Process describes the process in which [Supervise] runs a student's exercise.
 type Process struct {
 	// Program is the executable. Args are the arguments that make it a worker; the flags of the
@@ -44,6 +56,8 @@ type Process struct {
 	Limits  Limits // zero values select those of DefaultLimits
 	// Told is called with each result. It may be nil.
 	Told func(Result)
+	// Printed is called for each process whose code has printed something. It may be nil.
+	Printed func()
 	// Ended is called with the state of each ended process, which includes its resource usage. It
 	// may be nil.
 	Ended func(*os.ProcessState)
@@ -73,7 +87,7 @@ func Supervise(ctx context.Context, e *Exercise, p Process, o Options) ([]Result
 		p.Limits.Memory = DefaultLimits.Memory
 	}
 	if p.Limits.Time == 0 {
-		p.Limits.Time = DefaultLimits.Time
+		p.Limits.Time = DefaultTime(len(o.Seeds))
 	}
 	if p.Limits.Patience == 0 {
 		p.Limits.Patience = DefaultLimits.Patience
@@ -109,6 +123,7 @@ func Supervise(ctx context.Context, e *Exercise, p Process, o Options) ([]Result
 		res, ok := s.results[t.Name]
 		if !ok {
 			res = t.failed(0, "it was not run, because the tests before it ended the process: "+s.lastDeath)
+			res.Limit = s.lastLimit
 		}
 		all = append(all, res)
 	}
@@ -128,7 +143,8 @@ type supervisor struct {
 	dir       string
 	results   map[string]Result
 	lastDeath string
-	hopeless  bool // a new process would also hang before its tests
+	lastLimit string // the limit that ended the last process, or ""
+	hopeless  bool   // a new process would also hang before its tests
 }
 
 // left returns the names of the tests without a result.
@@ -188,6 +204,7 @@ func (s *supervisor) once(ctx context.Context, n int) error {
 		s.Ended(cmd.ProcessState)
 	}
 
+	s.lastLimit = ""
 	begun, why := line{}, ""
 	readErr := readReport(report, token, func(l *line) {
 		switch {
@@ -195,6 +212,7 @@ func (s *supervisor) once(ctx context.Context, n int) error {
 			begun = *l
 		case l.Dies != "":
 			why = l.Dies
+			s.lastLimit = l.Limit
 		case l.Done != nil:
 			l.Done.report = l.Report
 			if res, ok := s.sound(l.Done); ok {
@@ -207,6 +225,10 @@ func (s *supervisor) once(ctx context.Context, n int) error {
 	if readErr != nil && !errors.Is(readErr, os.ErrNotExist) {
 		return readErr
 	}
+	crashed := err != nil && why == "" // the output is then that of the runtime
+	if s.Printed != nil && out.head.Len() > 0 && !crashed {
+		s.Printed()
+	}
 	left := s.left()
 	if len(left) == 0 {
 		return nil
@@ -217,14 +239,19 @@ func (s *supervisor) once(ctx context.Context, n int) error {
 		prefix = "" // the worker has described its own limit
 	case errors.Is(context.Cause(ctx), errNoBeginning):
 		s.hopeless = true
+		s.lastLimit = timeLimit
 		prefix = ""
 		why = fmt.Sprintf("it did not begin with the tests within %v by the clock: does an init function, or the value of a package variable, loop or block for ever?", s.Limits.Start)
 	case errors.Is(context.Cause(ctx), errTooLong):
+		s.lastLimit = timeLimit
 		why = fmt.Sprintf("the tests of the exercise took longer than %v in all", s.Limits.Time)
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	default:
 		why = ending(err, out.text())
+		if why == outOfMemory {
+			s.lastLimit = memoryLimit
+		}
 	}
 	s.lastDeath = why
 	name := left[0]
@@ -235,6 +262,7 @@ func (s *supervisor) once(ctx context.Context, n int) error {
 		return nil
 	}
 	res := s.test(name).failed(begun.Seed, prefix+why)
+	res.Limit = s.lastLimit
 	s.results[name] = res
 	s.tell(res)
 	return nil
@@ -267,6 +295,8 @@ func (s *supervisor) test(name string) *Test {
 	return nil
 }
 
+const outOfMemory = "it ran out of memory"
+
 // ending describes the unexpected end of a process, with its last output.
 func ending(err error, output string) string {
 	why := "it exited with status 0, before the tests were done: a machine must not call os.Exit"
@@ -276,8 +306,8 @@ func ending(err error, output string) string {
 	for _, known := range []struct{ text, means string }{
 		{"stack overflow", "endless recursion used up the stack"},
 		{"stack exceeds", "endless recursion used up the stack"},
-		{"out of memory", "it ran out of memory"},
-		{"cannot allocate memory", "it ran out of memory"},
+		{"out of memory", outOfMemory},
+		{"cannot allocate memory", outOfMemory},
 		{"all goroutines are asleep", "it blocked for ever: a machine has no channels and no locks"},
 		{"concurrent map", "two goroutines wrote to one map: a machine starts no goroutine"},
 	} {

@@ -57,7 +57,7 @@ var table = []Entry{
 		Name: "06-service", Title: "The key-value service", Kind: Service, AtLeastOnce: true,
 		Skeletons: map[string][]uint64{
 			"client.go": {0xb8cc3e969519f5ef, 0x5d2590b093b5e35},
-			"server.go": {0x77c11c5f6754ce4e, 0x949a4a0a26d880b6},
+			"server.go": {0x77c11c5f6754ce4e, 0x949a4a0a26d880b6, 0x8ea701dc230c4806},
 		},
 	},
 	{Name: "07-exactly-once", Title: "Exactly once", Kind: Service, Continues: "06-service", Part: "sessions"},

@@ -99,7 +99,7 @@ func (k *task) grade(t *testing.T, program string) {
 		if found := unreadable.FindString(res.Reason); found != "" {
 			t.Errorf("%s: %s has %q in its reason: %s", where, res.Name, found, res.Reason)
 		}
-		if strings.HasPrefix(res.Reason, "Inspect of your") { // all of them have the reference's Inspect
+		if strings.Contains(res.Reason, "never sets st.") { // all of them set the fields that the reference sets
 			t.Errorf("%s: %s blames Inspect: %s", where, res.Name, res.Reason)
 		}
 		i := slices.IndexFunc(s.Loses, func(l Loss) bool { return l.Test == res.Name })
@@ -165,8 +165,8 @@ func (b *builder) add(e *lab.Exercise, s *Solution) {
 		b.t.Error(err)
 		return
 	}
-	if len(s.Loses) == 0 || s.Why == "" || len(s.Edits) == 0 {
-		b.t.Errorf("%s.txt, %s: it changes nothing, loses nothing, or does not say what the student thinks", e.Name, s.Name)
+	if len(s.Loses)+len(s.Keeps) == 0 || s.Why == "" || len(s.Edits) == 0 {
+		b.t.Errorf("%s.txt, %s: it changes nothing, names no test, or does not say what the student thinks", e.Name, s.Name)
 	}
 	k := task{exercise: *e, solution: s}
 	folder := filepath.Join(b.temp, e.Name, s.Name)

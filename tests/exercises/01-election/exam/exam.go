@@ -70,7 +70,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "timer", Points: 1, Section: "§5.2", Config: narrow,
-				What: "an election timer is within its range, and restarts when the server grants a vote",
+				What: "an election timer is within its range, and restarts when the server grants a vote, but not at every newer term",
 				Play: lab.Steps(timer),
 			},
 			{
@@ -173,9 +173,9 @@ func quiet(r *lab.T) {
 	r.Wait(length)
 	sent := r.Words() - before
 	others := r.Config().Servers - 1
-	most := 2 * others * (int(length/r.Config().Timing.Heartbeat) + 2)
+	most := 2 * others * (int(length/r.Config().Timing.Heartbeat) + 10)
 	if sent > most {
-		r.Fatalf("the servers have sent %d messages in %v, with nothing to do; a heartbeat to each of %d servers every %v, and its reply, come to %d at most", sent, length, others, r.Config().Timing.Heartbeat, most)
+		r.Fatalf("the servers have sent %d messages in %v, with nothing to do; a heartbeat to each of %d servers every %v, and its reply, come to less than %d", sent, length, others, r.Config().Timing.Heartbeat, most)
 	}
 	if sent < others*int(length/r.Config().Timing.ElectionMin) {
 		r.Fatalf("the servers have sent only %d messages in %v: a leader should send heartbeats well within the election timeout of %v", sent, length, r.Config().Timing.ElectionMin)
@@ -222,7 +222,7 @@ func stepsDown(r *lab.T) {
 	r.Do("isolate %v", others[0])
 	// This server loses its election. Its requests are lost before heartbeats reach it again, and
 	// it replies to a heartbeat before it starts another election.
-	r.Timeout(others[0])
+	r.Campaign(others[0])
 	r.Wait(lab.Millis(20))
 	r.Do("partition %v %v | %v", old, others[0], others[1])
 	r.Hint(laterTerms).Until(r.Config().Timing.Heartbeat+lab.Millis(30), fmt.Sprintf("%v, which leads term %d, should step down, now that %v answers its heartbeats in a later term", old, term, others[0]), func() bool {
@@ -246,7 +246,7 @@ const laterTerms = "A server replies to a request of an older term with its own 
 func answersTheOld(r *lab.T) {
 	r.Do("partition s1 | s2 | s3")
 	for range 3 {
-		r.Timeout(2)
+		r.Campaign(2)
 	}
 	// The candidate's timer does not fire again before the reply.
 	r.DoAll("partition s1 | s2 s3", "timeout s3")

@@ -41,6 +41,25 @@ func timer(r *lab.T) {
 	r.Do("heal")
 	r.Timeout(1)
 	r.Elected(soon)
+	keepsTimer(r)
+}
+
+// keepsTimer gives a follower messages that must not delay its election. With logs, such a delay lets
+// candidates that cannot win hold back the only server that can.
+func keepsTimer(r *lab.T) {
+	const rule = "a follower restarts it only when it grants a vote or hears from the leader of its term"
+	p := spy.Fresh(r.Code.Raft)
+	p.Step(&raft.TimerFired{Key: raft.TimerElection})
+	p.Deliver(2, &raft.AppendEntries{Term: 1})
+	out := p.Deliver(3, &raft.RequestVote{Term: 1})
+	replies := spy.Sent[*raft.RequestVoteReply](out, 3)
+	granted := len(replies) > 0 && replies[0].Granted
+	if !granted && out.SetsTimer(raft.TimerElection) {
+		p.Fatalf("a follower does not grant a vote, but restarts its election timer: %s", rule)
+	}
+	if p.Deliver(3, &raft.RequestVoteReply{Term: 2}).SetsTimer(raft.TimerElection) {
+		p.Fatalf("a follower learns of a newer term from a late RequestVoteReply, and restarts its election timer: %s", rule)
+	}
 }
 
 // countsOnce repeats the only vote that a candidate of five gets.

@@ -96,7 +96,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "last-new-entry", Points: 1, Section: "Figure 2", Config: stranding, Seeds: 1,
-				What: "a follower commits no entry after the last one in the leader's message",
+				What: "a follower neither commits nor removes entries after the last one in the leader's message",
 				Play: lab.Steps(lastNewEntry),
 			},
 			{
@@ -106,7 +106,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "half", Points: 1, Section: "§5.3", Config: size(4, 1), Seeds: 1,
-				What: "a leader of four servers commits nothing with only one follower",
+				What: "a leader of four servers commits nothing until two followers have acknowledged it",
 				Play: lab.Steps(half),
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "isolate leader", "fire 3 x", "heal"),
@@ -261,6 +261,7 @@ func gives(r *lab.T) {
 	for _, late := range []bool{false, true} {
 		r.LeadAgain(late)
 	}
+	forgetsMatch(r)
 }
 
 // lost checks the answers to commands whose entries are replaced, as in rejoin, and to other
@@ -306,9 +307,9 @@ func economy(r *lab.T) {
 	sent := r.Words() - before
 	beats := int(r.Now().Sub(start)/r.Config().Timing.Heartbeat) + 1
 	// Each operation needs an append to two followers with its reply, perhaps a second one that
-	// reports the commit index, and heartbeats.
-	if most := operations*(4+4) + beats*4; sent > most {
-		r.Fatalf("the servers have sent %d messages for %d operations, one after another; %d are enough, heartbeats included", sent, operations, most)
+	// reports the commit index, and heartbeats. The README allows more than twice as many.
+	if most := operations*20 + beats*4; sent > most {
+		r.Fatalf("the servers have sent %d messages for %d operations, one after another; the limit is %d: 20 for each operation, and the heartbeats. Does the leader send again for every reply?", sent, operations, most)
 	}
 }
 
@@ -324,6 +325,6 @@ func roughTimes(r *lab.T) {
 		r.Wait(lab.Millis(400))
 		r.Do("heal")
 	}
-	r.Settle(soon)
-	r.Alike(10 * soon) // a leader may go back only one entry with each heartbeat
+	r.Settle(lab.CatchUp)
+	r.Alike(lab.CatchUp)
 }

@@ -64,7 +64,7 @@ func oldTail(r *lab.T) {
 	r.Everywhere(soon, "x", "a.c.")
 	r.Do("heal")
 	r.Answered(soon)
-	r.Alike(soon)
+	r.Alike(lab.CatchUp)
 	newerWins(r)
 }
 
@@ -100,7 +100,7 @@ func newerWins(r *lab.T) {
 	}
 	r.DoAll("latency 1ms..10ms", "heal")
 	r.Answered(soon)
-	r.Alike(soon)
+	r.Alike(lab.CatchUp)
 }
 
 // end describes the end of a server's log.

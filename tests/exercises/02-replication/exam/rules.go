@@ -109,6 +109,14 @@ func lastNewEntry(r *lab.T) {
 	case st.Last() < last:
 		p.Fatalf("%s. Its log then ends at index %d: a follower removes entries only if one conflicts with the leader's", gets, st.Last())
 	}
+
+	p = spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1), Commit: 3})
+	before := p.Status().Commit
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1), Commit: 4})
+	if now := p.Status().Commit; now < before {
+		p.Fatalf("a follower with the commit index %d gets the entries 1 and 2 again, with the commit index 4. It lowers its commit index to %d: a commit index never decreases, even if the minimum of Figure 2 is lower", before, now)
+	}
 }
 
 func alone(r *lab.T) {
@@ -119,6 +127,7 @@ func alone(r *lab.T) {
 func half(r *lab.T) {
 	leader := idle(r)
 	commit, others := r.Server(leader).Raft.Commit, r.Others(leader)
+	matchFromReply(r.Tap.Copy(leader), others)
 	r.Do("isolate %v %v", others[0], others[1])
 	r.Do("append c1 x 1. via %v", leader)
 	r.Rule("A majority is more than half of all servers").Always(lab.Millis(100), func() error {

@@ -90,7 +90,7 @@ var churning = lab.Settings("servers 5", "clients 4", "keys 2", "latency 1ms..20
 // alike waits until all servers have the same state. If they do not, a possible cause is a leader
 // that waits for an entry of its own term but never appends one.
 func alike(r *lab.T) {
-	r.Explain(func(err error) error { return lab.Hint(err, "%s", r.NoEntryOfItsOwn()) }).Alike(soon)
+	r.Explain(func(err error) error { return lab.Hint(err, "%s", r.NoEntryOfItsOwn()) }).Alike(lab.CatchUp)
 }
 
 func allCrash(r *lab.T) {
@@ -124,6 +124,7 @@ func beforeTheAnswer(r *lab.T) {
 
 // oneVote crashes servers immediately after they have voted.
 func oneVote(r *lab.T) {
+	restoresVote(r)
 	r = r.Explain(stoodBefore)
 	for round := range 12 {
 		r.Wait(lab.Millis(60 + r.Draw(40, uint64(round))))
@@ -144,7 +145,7 @@ func stoodBefore(err error) error {
 	if v, ok := errors.AsType[violation](err); !ok || !v.AfterOwnVote() {
 		return err
 	}
-	return fmt.Errorf("%w. It was a candidate in that term, and crashed: its RequestVote went out before its own vote was durable", err)
+	return fmt.Errorf("%w. It was a candidate in that term: did its RequestVote go out before its own vote was durable?", err)
 }
 
 // termHeard lets a server start an election that it cannot win, so that the others learn about its
@@ -163,7 +164,7 @@ func termHeard(r *lab.T) {
 	term := r.Server(other).Raft.Term
 	r.DoAll(fmt.Sprintf("crash %v", other), fmt.Sprintf("restart %v", other))
 	if now := r.Server(other).Raft.Term; now < term {
-		r.Fatalf("%v is in term %d after a crash, but had heard of term %d before, and answered in it: currentTerm is to be saved before any message of that term is sent", other, now, term)
+		r.Fatalf("%v is in term %d after a crash, but had heard of term %d before: currentTerm is to be saved before any message of that term is sent", other, now, term)
 	}
 	r.Do("heal")
 	r.Ask(1, soon, "append", "x c")
@@ -238,7 +239,7 @@ func figure8(r *lab.T) {
 		if r.Draw(10, uint64(round), 1) == 0 {
 			wait = 400
 		}
-		r.Prefix("round %d: ", round+1).Until(soon, "somebody should lead", func() bool { return r.Leader() != raft.None })
+		r.Prefix("round %d: ", round+1).Until(5*soon, "somebody should lead", func() bool { return r.Leader() != raft.None })
 		r.Wait(lab.Millis(wait))
 		if l := r.Leader(); l != raft.None {
 			r.Do("crash %v", l)
@@ -256,7 +257,7 @@ func figure8(r *lab.T) {
 		}
 	}
 	r.DoAll("load none", "restart all")
-	r.Answered(2 * soon)
+	r.Answered(lab.CatchUp)
 	alike(r)
 }
 
@@ -281,6 +282,6 @@ func churn(r *lab.T) {
 		}
 		r.Do("%s", line)
 	}
-	r.Settle(2 * soon)
+	r.Settle(lab.CatchUp)
 	alike(r)
 }

@@ -5,6 +5,8 @@ package exam
 import (
 	"fmt"
 
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -43,4 +45,13 @@ func alone(r *lab.T) {
 	r.Wait(lab.Millis(10))
 	r.Do("put c2 y b")
 	r.Rule("Saved reports only the saves up to its number, and an entry of a later save does not count yet").Answered(soon)
+}
+
+func restoresVote(r *lab.T) {
+	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 5, Vote: 2}, nil)
+	for _, reply := range spy.Sent[*raft.RequestVoteReply](p.Deliver(3, &raft.RequestVote{Term: 5}), 3) {
+		if reply.Granted {
+			p.Fatalf("a server starts from a disk with a vote for s2 in term 5, and then votes for s3 in term 5. Does it restore both the term and the vote from Start.State?")
+		}
+	}
 }

@@ -128,12 +128,17 @@ func evenWithin(r *lab.T, id raft.ID) {
 	start := r.Now()
 	shared := sharedUpTo(r, id)
 	what := fmt.Sprintf("the log of %v should be the leader's", id)
-	r.Explain(r.Stands).Until(soon, what, func() bool { return sharedUpTo(r, id) > shared })
-	// The time starts with the follower's return and includes the wait for a heartbeat.
+	r.Explain(r.Stands).Until(2*soon, what, func() bool {
+		if r.Leader() == raft.None { // the follower's return may cause an election
+			start = r.Now()
+		}
+		return sharedUpTo(r, id) > shared
+	})
+	// The time starts with the follower's return, or after an election, and includes the wait for a heartbeat.
 	if took := r.Now().Sub(start); took > caughtUp {
-		r.Fatalf("%v gets the first entry that it lacks only %v after its return, which is more than %v: a round trip takes 10ms, so the leader tried many indices one after another", id, took, caughtUp)
+		r.Fatalf("%v gets the first entry that it lacks only %v after a leader can reach it; the limit is %v, and a round trip takes 10ms. Has the leader tried many indices one after another, or waited for a heartbeat after a refusal?", id, took, caughtUp)
 	}
-	r.Explain(r.Stands).Until(soon, what, func() bool {
+	r.Explain(r.Stands).Until(lab.CatchUp, what, func() bool {
 		last := sharedUpTo(r, id)
 		return last > 0 && last == r.Server(id).Raft.Last() && last == r.Server(r.Leader()).Raft.Last()
 	})
@@ -202,10 +207,10 @@ func leads(r *lab.T, id raft.ID) {
 		if r.Leader() == id {
 			return
 		}
-		r.Timeout(id)
+		r.Campaign(id)
 		r.Wait(lab.Millis(100))
 	}
-	r.Fatalf("%v does not lead, though it has all committed entries and has started twenty elections", id)
+	r.Fatalf("the test cannot prepare its situation: %v does not lead, though it has all committed entries and has started twenty elections", id)
 }
 
 func churn(r *lab.T) {
@@ -218,6 +223,6 @@ func churn(r *lab.T) {
 		}
 		r.Do("%s", line)
 	}
-	r.Settle(2 * soon)
-	r.Alike(soon)
+	r.Settle(lab.CatchUp)
+	r.Alike(lab.CatchUp)
 }

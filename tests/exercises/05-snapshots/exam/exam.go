@@ -63,7 +63,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "snapshot-terms", Points: 1, Section: "§5.1, Figure 13", Seeds: 1,
-				What: "a snapshot counts as a message from the leader, and is refused if its term is old",
+				What: "a snapshot has the term of its last entry, counts as a message from the leader, and is refused if its term is old",
 				Play: lab.Steps(snapshotTerms),
 			},
 			{
@@ -111,12 +111,12 @@ func shortLogs(r *lab.T) {
 		r.Wait(lab.Millis(120))
 		expectShortLogs(r)
 	}
-	r.Alike(soon)
+	r.Alike(lab.CatchUp)
 }
 
 func restart(r *lab.T) {
 	puts(r, 40)
-	r.Alike(soon)
+	r.Alike(lab.CatchUp)
 	for round := range 3 {
 		r.DoAll("crash all", "restart all")
 		for id := range raft.ID(3) {
@@ -142,7 +142,7 @@ func install(r *lab.T) {
 	r.Do("heal")
 	r.Prefix("after the heal, when %v lacks entries that the leader has compacted: ", out).
 		Everywhere(soon, "x", "value-number-59")
-	r.Alike(soon)
+	r.Alike(lab.CatchUp)
 }
 
 func installAndCrash(r *lab.T) {
@@ -158,7 +158,7 @@ func installAndCrash(r *lab.T) {
 		r.Do("restart %v", out)
 	}
 	r.Everywhere(soon, "x", "value-number-39")
-	r.Alike(soon)
+	r.Alike(lab.CatchUp)
 }
 
 // churn disturbs one server at a time, under load.
@@ -175,7 +175,7 @@ func churn(verb string) func(*lab.T) {
 			}
 			r.Do("%s", undo)
 		}
-		r.Settle(2 * soon)
-		r.Alike(soon)
+		r.Settle(lab.CatchUp)
+		r.Alike(lab.CatchUp)
 	}
 }

@@ -98,6 +98,14 @@ func snapshotTerms(r *lab.T) {
 	if !slices.ContainsFunc(out.Sends, func(s raft.Send) bool { return s.To == 3 && s.Msg.MessageTerm() == 3 }) {
 		p.Fatalf("%s, and sends no reply with its term: %s", gets, rule)
 	}
+
+	p = spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 2, 3), Commit: 3})
+	for _, s := range p.Step(&raft.Compact{Index: 2, State: []byte("state")}).Saves {
+		if s.Snapshot != nil && s.Snapshot.Index == 2 && s.Snapshot.Term != 2 {
+			p.Fatalf("a server in term 3 compacts its log up to an entry of term 2, and saves a snapshot with the term %d: a snapshot has the term of its last entry", s.Snapshot.Term)
+		}
+	}
 }
 
 // olderState gives an older snapshot to a server that has applied nothing since its own snapshot.

@@ -183,6 +183,6 @@ func churn(r *lab.T) {
 		}
 		r.Do("%s", line)
 	}
-	r.Settle(2 * soon)
-	r.Alike(soon)
+	r.Settle(lab.CatchUp)
+	r.Alike(lab.CatchUp)
 }

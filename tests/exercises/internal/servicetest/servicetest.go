@@ -8,6 +8,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -43,6 +44,9 @@ func oneServer(r *lab.T) {
 // checkers judge the contents of the elements.
 func RequirePerformed(r *lab.T, rule string) {
 	r.Tap.Server = func(id raft.ID, ev kv.ServerEvent, out *kv.ServerEffects) error {
+		if err := spy.CheckEncoding(out); err != nil {
+			return err
+		}
 		applied, ok := ev.(*kv.Applied)
 		if !ok {
 			return nil

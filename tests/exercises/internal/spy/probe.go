@@ -3,7 +3,6 @@ package spy
 import (
 	"fmt"
 	"reflect"
-	"runtime"
 	"slices"
 
 	"raftarium/netsim/cluster"
@@ -17,6 +16,7 @@ type Probe struct {
 	// Situation describes the earlier events, such as "after a restart". It begins each failure.
 	Situation string
 
+	id      raft.ID
 	machine raft.Machine
 }
 
@@ -27,14 +27,21 @@ type Failure struct{ text string }
 func (f *Failure) Error() string { return f.text }
 
 // Copy returns a probe with a clone of a running node, which must have no write in progress.
-func (t *Tap) Copy(id raft.ID) *Probe { return &Probe{machine: t.nodes[id].Clone()} }
+func (t *Tap) Copy(id raft.ID) *Probe { return &Probe{id: id, machine: t.nodes[id].Clone()} }
 
 // Fresh returns a probe with a new node: s1 of three servers, with an empty disk.
 func Fresh(code raft.Implementation) *Probe { return Restarted(code, raft.HardState{}, nil) }
 
+// FreshOfFive is like [Fresh], with five servers.
+func FreshOfFive(code raft.Implementation) *Probe {
+	p := &Probe{id: 1, machine: code.New()}
+	p.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3, 4, 5}, Timing: raft.DefaultTiming})
+	return p
+}
+
 // Restarted is like [Fresh], but the disk has a term, a vote and a snapshot.
 func Restarted(code raft.Implementation, state raft.HardState, snapshot *raft.Snapshot) *Probe {
-	p := &Probe{machine: code.New()}
+	p := &Probe{id: 1, machine: code.New()}
 	p.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming, State: state, Snapshot: snapshot})
 	return p
 }
@@ -76,10 +83,11 @@ func (p *Probe) Step(ev raft.Event) *Effects {
 func (p *Probe) step(ev raft.Event) *raft.Effects {
 	defer func() {
 		if cause := recover(); cause != nil {
-			p.Fatalf("a server panics at %s: %v%s", describe(ev), cause, placeOfPanic())
+			p.Fatalf("a server panics at %s: %v (%s)", describe(ev), cause, cluster.PanicPlaces())
 		}
 	}()
 	out := new(raft.Effects)
+	defer announce(p.id, true)()
 	p.machine.Step(ev, out)
 	return out
 }
@@ -92,24 +100,6 @@ func describe(ev raft.Event) string {
 	}
 	value := reflect.ValueOf(input).Elem()
 	return fmt.Sprintf("%s%+v", value.Type().Name(), value)
-}
-
-// placeOfPanic returns the position of a panic in the node's source: " (node.go:12, in (*node).stand)".
-// Call it from the function that recovers, while the stack is still that of the panic.
-func placeOfPanic() string {
-	var callers [64]uintptr
-	frames := runtime.CallersFrames(callers[:runtime.Callers(0, callers[:])])
-	panicking := false
-	for {
-		f, more := frames.Next()
-		if panicking && cluster.OfMachine(f.Function) {
-			return fmt.Sprintf(" (%s)", cluster.Place(f.Function, f.File, f.Line))
-		}
-		if !more {
-			return ""
-		}
-		panicking = panicking || f.Function == "runtime.gopanic"
-	}
 }
 
 // Deliver gives the node a message.

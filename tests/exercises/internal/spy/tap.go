@@ -3,6 +3,8 @@
 package spy
 
 import (
+	"fmt"
+
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -46,6 +48,19 @@ func (t *Tap) report(err error) {
 	}
 }
 
+// OnStep, if set, is called before each step of a tapped machine or a probe, and its result after the
+// step. It labels the output of the process, so it is global like that output.
+var OnStep func(machine string, probe bool) (done func())
+
+func announce[ID fmt.Stringer](id ID, probe bool) (done func()) {
+	if OnStep == nil {
+		return nothing
+	}
+	return OnStep(id.String(), probe)
+}
+
+func nothing() {}
+
 type node struct {
 	raft.Machine
 	tap *Tap
@@ -58,6 +73,7 @@ func (n *node) Step(ev raft.Event, out *raft.Effects) {
 		n.id = start.ID
 		n.tap.nodes[n.id] = n.Machine
 	}
+	defer announce(n.id, false)()
 	n.Machine.Step(ev, out)
 	if n.tap.Node != nil {
 		n.tap.report(n.tap.Node(n.id, ev, out))
@@ -75,6 +91,7 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	if start, ok := ev.(*kv.ServerStart); ok {
 		s.id = start.ID
 	}
+	defer announce(s.id, false)()
 	s.Server.Step(ev, out)
 	if s.tap.Server != nil {
 		s.tap.report(s.tap.Server(s.id, ev, out))
@@ -92,6 +109,7 @@ func (c *client) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 	if start, ok := ev.(*kv.ClientStart); ok {
 		c.id = start.ID
 	}
+	defer announce(c.id, false)()
 	c.Client.Step(ev, out)
 	if c.tap.Client != nil {
 		c.tap.report(c.tap.Client(c.id, ev, out))

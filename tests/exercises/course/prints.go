@@ -1,0 +1,61 @@
+//go:build !js || !viz
+
+package course
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/tests/exercises/internal/prints"
+	"raftarium/tests/exercises/lab"
+)
+
+// shownPrints is the number of printed lines above a report.
+const shownPrints = 5
+
+// printsOf repeats the run of a result in a new process of the program, so that collecting the prints
+// cannot change the points. It writes them to a file in dir, and returns the text for the screen.
+func printsOf(ctx context.Context, program, dir string, e *lab.Exercise, o *lab.Options, res *lab.Result) string {
+	test := &e.Tests[slices.IndexFunc(e.Tests, func(t lab.Test) bool { return t.Name == res.Name })]
+	seed := cmp.Or(res.Seed, o.FirstSeed(test))
+	args := []string{"debug", res.Name, "--marks", "--seed", fmt.Sprint(seed)}
+	if res.Scenario != "" { // the report describes this run, which may be a reduced one
+		args = append(args, "--replay-until", res.At)
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, lab.DefaultLimits.Patience)
+	defer cancel()
+	var output prints.Collector
+	cmd := exec.CommandContext(ctx, program, append(args, "--"+lab.FlagMemory, fmt.Sprint(lab.DefaultLimits.Memory), "--"+lab.FlagReport, os.DevNull)...)
+	cmd.Stdin = strings.NewReader(res.Scenario)
+	cmd.Stdout = &output
+	cmd.Stderr = &output
+	cmd.WaitDelay = time.Second
+	if err := cmd.Run(); cmd.ProcessState == nil { // the result already describes any other failure
+		return fmt.Sprintf("The prints could not be collected: %v\n", err)
+	}
+	if output.Total == 0 {
+		return fmt.Sprintf("No Step printed anything in this run of %s, seed %d.\n", res.Name, seed)
+	}
+
+	file := filepath.Join(dir, fmt.Sprintf("%s-seed%d.txt", res.Name, seed))
+	err := os.MkdirAll(dir, 0o777)
+	if err == nil {
+		err = os.WriteFile(file, []byte(strings.Join(output.Lines, "\n")+"\n"), 0o666)
+	}
+	where := fmt.Sprintf("all %d are in\n  %s", output.Total, file)
+	if err != nil {
+		where = fmt.Sprintf("they could not be saved: %v", err)
+	} else if len(output.Lines) < output.Total {
+		where = fmt.Sprintf("the last %d MB of %d lines are in\n  %s", prints.MaxBytes>>20, output.Total, file)
+	}
+	last := output.Lines[max(0, len(output.Lines)-shownPrints):]
+	return fmt.Sprintf("The last printed lines of %s; %s\n  %s\n", res.Name, where, strings.Join(last, "\n  "))
+}

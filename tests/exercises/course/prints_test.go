@@ -1,0 +1,68 @@
+package course
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/prints"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// printing is a node that prints an incomplete line when it starts.
+type printing struct {
+	raft.Machine
+	w io.Writer
+}
+
+func (p printing) Step(ev raft.Event, out *raft.Effects) {
+	if _, ok := ev.(*raft.Start); ok {
+		fmt.Fprint(p.w, "start")
+	}
+	p.Machine.Step(ev, out)
+}
+
+func TestEachPrintAppearsOnceWithItsTimeAndServer(t *testing.T) {
+	var output prints.Collector
+	code := Complete(cluster.Code{})
+	code.Raft.New = func() raft.Machine { return printing{Raft().New(), &output} }
+	test := lab.Sound(1, nil, "crash s2", "restart s2")
+	twoRunsWithClones := test.Play
+	test.Play = func(r *lab.Run) error {
+		spy.Fresh(r.Code.Raft)
+		return twoRunsWithClones(r)
+	}
+	e := lab.Exercise{Tests: []lab.Test{test}}
+	if err := e.RunOnce(code, lab.Once{Test: test.Name, Seed: 1, Marks: &output}); err != nil {
+		t.Fatal(err)
+	}
+	want := []string{"0.000s  S1  start", "0.000s  S2  start", "0.000s  S3  start", "0.000s  S1* start", "0.500s  S2  start"}
+	if !slices.Equal(output.Lines, want) {
+		t.Errorf("got %q, want %q", output.Lines, want)
+	}
+}
+
+func TestOnlyTheLastPrintsAreKept(t *testing.T) {
+	var output prints.Collector
+	prints.Mark(&output, "S1")
+	fmt.Fprintln(&output, strings.Repeat("x", prints.MaxBytes)+"\nlast")
+	if text := strings.Join(output.Lines, "\n"); len(text) > prints.MaxBytes || !strings.HasSuffix(text, "S1 last") {
+		t.Errorf("got %d bytes, want at most %d that end with the last line", len(text), prints.MaxBytes)
+	}
+}
+
+func TestADirectedFailureComesFirst(t *testing.T) {
+	results := []lab.Result{{Name: "a", Reason: "waits"}, {Name: "b", Reason: "rule", Directed: true}}
+	var b strings.Builder
+	printResults(&b, &lab.Exercise{Name: "02-replication"}, results, false, func(*lab.Result) string { return "" })
+	for _, want := range []string{"Fix b first", "FAIL b: rule", "To see it, add --tests b\n"} {
+		if !strings.Contains(b.String(), want) {
+			t.Errorf("want %q in:\n%s", want, &b)
+		}
+	}
+}
