@@ -109,7 +109,7 @@ func sound(r *Run, trouble []string) error {
 				return cloneDiffers(r)
 			}
 		}
-		if i%3 == 1 {
+		if i%3 == 1 && !r.marked { // a server that restarts in a clone would print twice
 			before := r.AppendState(nil)
 			clone = r.Clone()
 			if !bytes.Equal(clone.AppendState(nil), before) {

@@ -125,6 +125,7 @@ func (t *T) LeadAgain(late bool) { t.must(t.Run.LeadAgain(late)) }
 func (t *T) Campaign(id raft.ID) {
 	term := t.Server(id).Raft.Term
 	t.Timeout(id)
+	t.Wait(time.Millisecond) // the timer fires in an event of its own
 	if t.Server(id).Raft.Term <= term {
 		t.Fatalf("the test cannot prepare its situation: it fired the election timer of %v, but %v is still in term %d. When TimerElection fires, a server increments its term at once (exercise 1)", id, id, term)
 	}
