@@ -90,7 +90,12 @@ var churning = lab.Settings("servers 5", "clients 4", "keys 2", "latency 1ms..20
 // alike waits until all servers have the same state. If they do not, a possible cause is a leader
 // that waits for an entry of its own term but never appends one.
 func alike(r *lab.T) {
-	r.Explain(func(err error) error { return lab.Hint(err, "%s", r.NoEntryOfItsOwn()) }).Alike(lab.CatchUp)
+	r.Explain(func(err error) error {
+		if cause := r.NoEntryOfItsOwn(); cause != "" {
+			return fmt.Errorf("%w. %s", err, cause)
+		}
+		return err
+	}).Alike(lab.CatchUp)
 }
 
 func allCrash(r *lab.T) {

@@ -128,7 +128,7 @@ func evenWithin(r *lab.T, id raft.ID) {
 	start := r.Now()
 	shared := sharedUpTo(r, id)
 	what := fmt.Sprintf("the log of %v should be the leader's", id)
-	r.Explain(r.Stands).Until(2*soon, what, func() bool {
+	r.Explain(r.Stands).Until(soon, what, func() bool {
 		if r.Leader() == raft.None { // the follower's return may cause an election
 			start = r.Now()
 		}
