@@ -191,7 +191,11 @@ func printResults(w io.Writer, e *lab.Exercise, results []lab.Result, selected b
 			above = prints(res)
 		}
 		fmt.Fprint(w, above)
-		lab.PrintReportBelow(w, res, strings.Count(above, "\n"))
+		rows := strings.Count(above, "\n")
+		if rows > 0 {
+			rows += 2 // the two commands of a report usually wrap
+		}
+		lab.PrintReportBelow(w, res, rows)
 	}
 	if len(failed) > 0 {
 		fmt.Fprintln(w)

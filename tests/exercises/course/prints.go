@@ -17,8 +17,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// shownPrints is the number of printed lines above a report.
-const shownPrints = 5
+// shownPrints is the number of printed lines above a report. More would not fit on 24 rows.
+const shownPrints = 3
 
 // printsOf repeats the run of a result in a new process of the program, so that collecting the prints
 // cannot change the points. It writes them to a file in dir, and returns the text for the screen.
