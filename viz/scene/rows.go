@@ -33,12 +33,12 @@ func (g *Geometry) arrangeRows(o *Options, box draw.Rect) {
 		p := &g.servers[i]
 		switch d := &g.sides[p.side]; {
 		case len(g.sides) > 1:
-			p.buttons = cellOf(d.ring, placed[p.side], d.servers)
+			p.buttons = partOfRow(d.ring, placed[p.side], d.servers)
 			placed[p.side]++
 		case i < upper:
-			p.buttons = cellOf(row(0), i, upper)
+			p.buttons = partOfRow(row(0), i, upper)
 		default:
-			p.buttons = cellOf(row(1), i-upper, len(g.servers)-upper)
+			p.buttons = partOfRow(row(1), i-upper, len(g.servers)-upper)
 		}
 		g.Radius = min(g.Radius, p.buttons.W*0.3)
 	}
@@ -63,8 +63,8 @@ func (d *side) placeInRow(o *Options, row draw.Rect) {
 	}
 }
 
-// cellOf returns the i-th of n equal parts of a row.
-func cellOf(row draw.Rect, i, n int) draw.Rect {
+// partOfRow returns the i-th of n equal parts of a row.
+func partOfRow(row draw.Rect, i, n int) draw.Rect {
 	row.W /= float32(n)
 	row.X += float32(i) * row.W
 	return row
