@@ -59,7 +59,6 @@ func (s *Shell) drawTurns(f frame) {
 	a.headline = parts.Heading
 	a.stage = parts.Stage
 	a.logs = parts.Logs
-	a.feed = parts.List
 	a.bar = parts.Bar
 
 	in.DrawHeading(s.surface(), a.headline)
@@ -77,6 +76,7 @@ func (s *Shell) drawTurns(f frame) {
 		s.drawTop(f)
 	}
 	s.drawLines()
+	a.feed = parts.List // the event log of this screen, which has no lines around it
 	s.ctx.Ring()
 	s.keepFocusInTurns(in)
 }

@@ -88,7 +88,7 @@ func (p *Panel) Divide(c widget.Surface, r draw.Rect, in *In) (a Areas) {
 func (p *Panel) divideUpright(c widget.Surface, r draw.Rect, in *In, a *Areas) {
 	a.tray = widget.CutBottom(&r, p.room.trayHeight(c, in, r.W-2*in.margin()))
 	a.List = widget.CutBottom(&r, max(r.H*0.17, 3.3*lineHeight(c)))
-	a.Logs = widget.CutBottom(&r, min(in.logsHeight(26, 28), r.H*0.46))
+	a.Logs = widget.CutBottom(&r, min(in.logsHeight(26, 28), r.H*0.48))
 	a.Stage = r
 	a.tray = widget.MiddleRow(a.tray, a.tray.H, in.margin())
 	a.List = widget.MiddleRow(a.List, a.List.H, in.margin())
