@@ -9,9 +9,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/turns"
 )
 
 var projector = draw.Point{X: 1280, Y: 720}
@@ -58,14 +56,9 @@ func TestEveryScenarioPlaysToItsEndWithEachChoice(t *testing.T) {
 // solveInTurns clicks the moves of the open task's solution.
 func (r *rig) solveInTurns() {
 	r.t.Helper()
-	for _, name := range r.guide.Turns().Task.Solution {
-		r.endGlide()
-		r.click(turns.MoveID(name))
-		r.Apply(onGuide((*guide.Guide).FinishTurn))
-		r.playOn()
-	}
-	r.tick(tellEvery)
-	r.find("task/title", "the fewest possible")
+	r.endGlide()
+	r.playMoves(r.guide.Turns().Task.Solution...)
+	r.wantTaskTitle("the fewest possible")
 }
 
 // solve completes a task without moves with each of its solutions.

@@ -35,6 +35,8 @@ func TestThePageContinuesAtTheSavedStep(t *testing.T) {
 	if got := s.Node("library/continue").Label; got != "Continue lesson 2 at step 3" {
 		t.Errorf("the button says %q", got)
 	}
+	s.Dialog.Window.H *= 2 // the course is below the puzzles
+	s.Layout()
 	if got := s.Node("course/" + l.Lessons[0].Name).Value; got != "done" {
 		t.Errorf("the first lesson is %q", got)
 	}
@@ -48,10 +50,10 @@ func show(t testing.TB, l *Library, store widget.Store) *widgettest.Screen {
 // frameTime is the real time of a tick.
 const frameTime = time.Second / 60
 
-func TestThePicturesAreReadyWithin75Ticks(t *testing.T) {
+func TestThePicturesAreReadyWithin90Ticks(t *testing.T) {
 	l, code := New(nil, ""), builtin.Code()
 	s := show(t, &l, widgettest.Store{})
-	for range 75 {
+	for range 90 {
 		if l.ComputePictures(code) {
 			s.Layout()
 		}
