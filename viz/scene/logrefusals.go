@@ -60,7 +60,7 @@ func (lt *logTable) someRefuse() bool {
 // reasonsWidth returns the room that a lesson keeps beside a number of entries, out of a width.
 func (lt *logTable) reasonsWidth(all, entries float32) float32 {
 	o := &lt.Options
-	if !o.Lesson || o.Narrow || lt.paired {
+	if !o.Lesson || o.Narrow || o.inPuzzle() || lt.paired {
 		return 0
 	}
 	if lt.overwrittenSubject() > 0 && !lt.someRefuse() { // the cells move anyway, and need the room
@@ -84,8 +84,7 @@ func (lt *logTable) reasonsWidth(all, entries float32) float32 {
 func (lt *logTable) placeReasons() {
 	x := lt.Cells.X + lt.Cells.W + lt.pt(6)
 	fits := lt.right-x >= lt.pt(reasonsLeast) && !lt.Options.Narrow
-	inPuzzle := lt.Options.InTurns && lt.Options.hidesTools() // its list of moves has the reason
-	if !fits || inPuzzle || lt.members || !lt.someRefuse() {
+	if !fits || lt.Options.inPuzzle() || lt.members || !lt.someRefuse() {
 		return
 	}
 	clear(lt.columns[:])
@@ -221,3 +220,6 @@ func (lt *logTable) drawReason(r reason, y float32) {
 		at.Y += step
 	}
 }
+
+// inPuzzle reports whether a task in turns is for beginners. Its list of moves explains the refusals.
+func (o *Options) inPuzzle() bool { return o.InTurns && o.hidesTools() }

@@ -52,7 +52,8 @@ func (t *Tree) outline() outline {
 // holder returns the innermost of the holders that contains the middle of node i, or -1.
 func (t *Tree) holder(holders []int, i int) int {
 	n := &t.Nodes[i]
-	if n.Role == RoleDialog || n.Role == RoleMenu {
+	// The moves of a task lie on the cluster, but Tab must reach them as a panel of their own.
+	if n.Role == RoleDialog || n.Role == RoleMenu || n.ID == "moves" {
 		return -1
 	}
 	if n.Fold && i > 0 && t.Nodes[i-1].Role == RoleHeading {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 )
 
-
 // Number reads an unsigned varint. It accepts only the shortest encoding.
 func Number(b []byte) (v uint64, rest []byte, ok bool) {
 	if len(b) > 0 && b[0] < 0x80 {

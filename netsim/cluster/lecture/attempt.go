@@ -33,7 +33,7 @@ type Attempt struct {
 func (a *Attempt) Running() bool { return a.InTurn || a.Next != nil }
 
 // Over reports whether the attempt has reached a goal, or the end of its replay.
-func (a *Attempt) Over() bool { return a.Goal != nil || a.Replay != nil && !a.Running() }
+func (a *Attempt) Over() bool { return a.Goal != nil || (a.Replay != nil && !a.Running()) }
 
 // BrokeRaft reports whether the attempt has won a puzzle.
 func (a *Attempt) BrokeRaft() bool { return a.Goal != nil && a.Task.IsPuzzle() && !a.Real }
@@ -55,7 +55,7 @@ func (t *Task) Attempt(s *cluster.Session) *Attempt {
 	}
 	if len(a.Moves) > 0 {
 		next, pending := s.NextAt()
-		a.InTurn = s.Now() < a.End || pending && next <= a.End
+		a.InTurn = s.Now() < a.End || (pending && next <= a.End)
 		if a.InTurn {
 			return a
 		}

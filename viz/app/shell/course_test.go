@@ -100,20 +100,16 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 				r.Apply(nextStop{}) // it lists the choices
 				r.restsAt(i)
 			}
-			heading, smallest := float32(36), float32(20)
-			if r.inTurns() { // the moves need room too
-				heading, smallest = 26, 16
-			}
 			sentence := ""
 			for _, c := range r.List().Cmds {
-				least := heading
+				least := float32(36)
 				if len(c.Text) == len("S1") && c.Text[0] == 'S' { // a chip has a smaller type within its rim
 					least = 30
 				}
 				if c.Op == draw.OpText && c.Size >= least && r.areas.headline.Contains(c.Center) {
 					sentence += c.Text + " "
 				}
-				if c.Op == draw.OpText && c.Size < smallest && c.Text != r.node("clock").Label {
+				if c.Op == draw.OpText && c.Size < 20 && c.Text != r.node("clock").Label {
 					t.Errorf("%s, step %d: %q has the size %v", sc.Name, i+1, c.Text, c.Size)
 				}
 			}

@@ -20,7 +20,10 @@ const mostShelved = 5
 
 // shelve keeps the open run if the user has changed it.
 func (m *model) shelve() {
-	if m.acts == 0 || m.inTurns() && m.isBuiltIn() && !m.guide.TaskOpen() { // the progress has a solved task
+	if m.acts == 0 {
+		return
+	}
+	if m.inTurns() && m.isBuiltIn() && !m.guide.TaskOpen() { // the progress has a finished task
 		return
 	}
 	s, err := shelved{Start: m.inRun().link}, error(nil)

@@ -81,7 +81,8 @@ func (s *Shell) drawTop(f frame) {
 // title opens the library.
 func (s *Shell) drawTitle(r draw.Rect) {
 	c := &s.ctx
-	if s.whose != "" || r.W > 2.4*titleLeast && !(s.areas.narrow && s.guide.HasTurns()) {
+	titleNeedsRoom := r.W <= 2.4*titleLeast || (s.areas.narrow && s.guide.HasTurns())
+	if s.whose != "" || !titleNeedsRoom {
 		widget.CutLeft(&r, s.drawName(r.X, r.X+max(r.W-c.ControlHeight()-12, ui.TouchLeast), r.Y+r.H/2)-r.X)
 	}
 	title := ui.Button{ID: command("library").node, Label: s.title(), Value: "opens the library", Icon: draw.IconChevronDown, IconAfter: true, Kind: ui.Quiet, Strong: true}

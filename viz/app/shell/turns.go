@@ -40,7 +40,8 @@ func (s *Shell) turnsIn() *turns.In {
 	switch {
 	case s.embedded:
 	case s.presenting:
-		in.Scale = max(in.Scale, stageScale(s.size, true)*0.8) // the moves need room too
+		in.Scale = s.areas.scale
+		in.Hall = true
 		in.Exit = widget.Item{Label: "End the presentation", Intent: present{}}
 	case !in.Task.IsPuzzle():
 		in.Exit = widget.Item{Label: "Leave", Intent: leaveStops{}}
@@ -50,7 +51,8 @@ func (s *Shell) turnsIn() *turns.In {
 
 // drawTurns draws the window for a task in turns.
 func (s *Shell) drawTurns(f frame) {
-	in, a, r := s.turnsIn(), &s.areas, s.areas.whole
+	a, r := &s.areas, s.areas.whole
+	in := s.turnsIn()
 	in.Grid = f.ButtonGrid()
 	if !s.presenting {
 		a.top = widget.CutTop(&r, topHeight)
@@ -86,7 +88,9 @@ func (s *Shell) keepFocusInTurns(in *turns.In) {
 	if s.modal() {
 		return
 	}
-	s.lostFocus = s.lostFocus || s.focus != "" && s.tree.Find(s.focus) == nil
+	if n := s.tree.Find(s.focus); s.focus != "" && (n == nil || n.Disabled) {
+		s.lostFocus = true
+	}
 	if s.lostFocus && !in.Running() {
 		s.lostFocus = false
 		s.focus = in.NextFocus()

@@ -65,7 +65,7 @@ func (in *In) headingType(c widget.Surface, h heading, width float32) (title, te
 	switch {
 	case in.Narrow:
 		return 15, ui.SizeBody
-	case c.Width(draw.SansBold, 22, h.title) > width:
+	case !in.Hall && c.Width(draw.SansBold, 22, h.title) > width:
 		return 17, 15
 	}
 	return 22, 15

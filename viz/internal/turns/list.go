@@ -87,7 +87,7 @@ func (p *Panel) drawList(c widget.Surface, r draw.Rect, in *In) {
 
 	const scrollBar = 10
 	var nameWidth float32
-	if !in.Narrow {
+	if !in.Narrow && !in.Hall {
 		nameWidth = c.Size(116)
 	}
 	for _, e := range list {

@@ -39,6 +39,7 @@ type In struct {
 	First                       bool // no stop precedes the task
 
 	Narrow    bool // the layout of a phone
+	Hall      bool // the text is for a lecture hall
 	LogsFirst bool
 	Scale     float32
 }
@@ -63,8 +64,12 @@ func (in *In) margin() float32 {
 // scaled sets the size of the type, and returns the function that restores it.
 func (in *In) scaled(c widget.Surface) (restore func()) {
 	usual := c.Type
-	c.Type = 1
-	if !in.Narrow {
+	switch {
+	case in.Narrow:
+		c.Type = 1
+	case in.Hall: // its scale is large already
+		c.Type = in.Scale
+	default:
 		c.Type = in.Scale * 15 / ui.SizeBody
 	}
 	return func() { c.Type = usual }
@@ -76,7 +81,7 @@ func (p *Panel) Divide(c widget.Surface, r draw.Rect, in *In) (a Areas) {
 	p.room.resetFor(in.Task, r, c.Touch)
 	a.Bar = widget.CutBottom(&r, in.barHeight(c))
 	a.Heading = widget.CutTop(&r, min(in.headingHeight(c, r.W), r.H/2))
-	if r.W < r.H || in.Narrow && r.W < 1.5*r.H {
+	if r.W < r.H || (in.Narrow && r.W < 1.5*r.H) {
 		p.divideUpright(c, r, in, &a)
 	} else {
 		p.divideWide(c, r, in, &a)
@@ -97,7 +102,7 @@ func (p *Panel) divideUpright(c widget.Surface, r draw.Rect, in *In, a *Areas) {
 // divideWide puts the cluster at the left of the logs and the list.
 func (p *Panel) divideWide(c widget.Surface, r draw.Rect, in *In, a *Areas) {
 	share := float32(0.58)
-	if in.LogsFirst || in.Narrow {
+	if in.LogsFirst || in.Narrow || in.Hall {
 		share = 0.5
 	}
 	a.ButtonRoom = p.room.belowServers(c, in, draw.Point{X: r.W * share, Y: r.H})

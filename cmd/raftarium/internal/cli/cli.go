@@ -96,7 +96,7 @@ const (
 	StatusNotLinear    = 4
 	StatusNoProgress   = 5
 	StatusLinearUnsure = 6
-	StatusExpectation  = 7  // an "expect" of the scenario failed
+	StatusExpectation  = 7  // an "expect" or a "solution" of the scenario failed
 	StatusCourseTest   = 8  // of lab: a test of the course failed, and no check did
 	StatusMaybe        = 9  // of kv: the operation may have taken effect
 	StatusMismatch     = 10 // of kv cas: the key has another value

@@ -12,7 +12,7 @@ import (
 const runStatuses = `  0 passed, or violated as expected   4 not linearizable
   1 error of the environment          5 no progress
   2 wrong usage                       6 linearizability unknown
-  3 safety or exactly once violated   7 an "expect" line failed`
+  3 safety or exactly once violated   7 an "expect" or "solution" line failed`
 
 func newRun(p Program, s Streams) *cobra.Command {
 	o := runOptions{settings: map[string]*setting{}}
