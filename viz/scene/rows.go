@@ -1,6 +1,9 @@
 package scene
 
 import (
+	"cmp"
+	"slices"
+
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -27,18 +30,24 @@ func (g *Geometry) arrangeRows(o *Options, box draw.Rect) {
 		}
 	}
 
+	// The servers run clockwise, as on the ring. On an island they keep their order from left to right.
 	upper := max(len(g.servers)/2, 1)
-	var placed [raft.MaxServers]int // by side
+	fromLeft := make([]*serverPlace, len(g.servers))
 	for i := range g.servers {
 		p := &g.servers[i]
-		switch d := &g.sides[p.side]; {
-		case len(g.sides) > 1:
+		if i < upper {
+			p.buttons = partOfRow(row(0), i, upper)
+		} else {
+			p.buttons = partOfRow(row(1), len(g.servers)-1-i, len(g.servers)-upper)
+		}
+		fromLeft[i] = p
+	}
+	slices.SortStableFunc(fromLeft, func(a, b *serverPlace) int { return cmp.Compare(a.buttons.Center().X, b.buttons.Center().X) })
+	var placed [raft.MaxServers]int // by side
+	for _, p := range fromLeft {
+		if d := &g.sides[p.side]; len(g.sides) > 1 {
 			p.buttons = partOfRow(d.ring, placed[p.side], d.servers)
 			placed[p.side]++
-		case i < upper:
-			p.buttons = partOfRow(row(0), i, upper)
-		default:
-			p.buttons = partOfRow(row(1), i-upper, len(g.servers)-upper)
 		}
 		g.Radius = min(g.Radius, p.buttons.W*0.3)
 	}

@@ -17,8 +17,11 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// shownPrints is the number of printed lines above a report. More would not fit on 24 rows.
-const shownPrints = 3
+// The numbers of printed lines on the screen. More would not fit on 24 rows.
+const (
+	printsAboveReport = 3
+	printsAlone       = 15
+)
 
 // printsOf repeats the run of a result in a new process of the program, so that collecting the prints
 // cannot change the points. It writes them to a file in dir, and returns the text for the screen.
@@ -56,6 +59,10 @@ func printsOf(ctx context.Context, program, dir string, e *lab.Exercise, o *lab.
 	} else if len(output.Lines) < output.Total {
 		where = fmt.Sprintf("the last %d MB of %d lines are in\n  %s", prints.MaxBytes>>20, output.Total, file)
 	}
-	last := output.Lines[max(0, len(output.Lines)-shownPrints):]
+	shown := printsAboveReport
+	if res.Passed {
+		shown = printsAlone
+	}
+	last := output.Lines[max(0, len(output.Lines)-shown):]
 	return fmt.Sprintf("The last printed lines of %s; %s\n  %s\n", res.Name, where, strings.Join(last, "\n  "))
 }

@@ -145,7 +145,8 @@ func (s *Shell) drawWindow(f frame) {
 func (s *Shell) drawLines() {
 	a, col := &s.areas, s.ctx.Theme.Line
 	belowTop := a.headline
-	belowTop.W = a.whole.W // a divided card has only a part of the width
+	belowTop.Y = a.top.Y + a.top.H // above the offer
+	belowTop.W = a.whole.W         // a divided card has only a part of the width
 	for _, r := range [...]draw.Rect{belowTop, a.timeline, a.panel, a.inspector, a.feed, a.bar} {
 		if r.Empty() {
 			continue

@@ -18,6 +18,8 @@ type solutionJSON struct {
 	Moves  []moveJSON `json:"moves"` // those that could be played
 	Wins   bool       `json:"wins"`
 	Text   string     `json:"text"` // of the goal, or else the reason for the failure
+
+	realRaftHolds bool
 }
 
 type moveJSON struct {
@@ -88,6 +90,7 @@ func judgeSolution(code cluster.Code, task *lecture.Task) (solutionJSON, error) 
 		return result, err
 	}
 	onRealRaft, err := playSolution(code, task, true)
+	result.realRaftHolds = !onRealRaft.Wins
 	if onRealRaft.Wins {
 		result.Wins = false
 		result.Text = "The solution also wins with " + strings.Join(task.Rules, " and ") + " on, so the goal does not depend on the flaw."
@@ -144,11 +147,15 @@ func moveNames(moves []*lecture.Move) string {
 
 // lines returns the moves of a solution and its result.
 func (s *solutionJSON) lines() (lines []string) {
+	if len(s.Moves) > 0 {
+		lines = append(lines, "the solution, which is no part of the verdict above:")
+	}
 	for i, m := range s.Moves {
 		lines = append(lines, fmt.Sprintf("  %d %s%s", i+1, m.Name, words(m.Effect == "", "", ": "+m.Effect)))
 	}
 	if s.Wins {
-		return append(lines, fmt.Sprintf("  ✓ %sthe solution wins in %s: %s", inFuture(s.Future), count(uint64(len(s.Moves)), "move"), s.Text))
+		result := count(uint64(len(s.Moves)), "move") + words(s.realRaftHolds, ", and fails on real Raft", "")
+		return append(lines, fmt.Sprintf("  ✓ %sthe solution wins in %s: %s", inFuture(s.Future), result, s.Text))
 	}
 	place := words(s.Line == 0, "", fmt.Sprintf(" (line %d)", s.Line))
 	return append(lines, fmt.Sprintf("  ✗ %sthe task FAILED%s: %s", inFuture(s.Future), place, s.Text))

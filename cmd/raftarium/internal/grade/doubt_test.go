@@ -26,8 +26,9 @@ func TestRenamedUploadsAndLocksAreLeftOut(t *testing.T) {
 	lock.SetMode(fs.ModeSymlink | 0o777)
 	locked := write(t, filepath.Join(t.TempDir(), "a.zip"), zipOf(t, lock, zip.FileHeader{Name: election + "/node.go"}))
 	for name, want := range map[string]string{
-		filepath.Join(canvas, "lee_1_2_node"+uuid+".go"): "node.go",
-		files(t, "node-1.go", "exercise_test-1.go"):      "node-1.go",
+		filepath.Join(canvas, "lee_1_2_node"+uuid+".go"):                       "node.go",
+		files(t, "node-1.go", "exercise_test-1.go"):                            "node-1.go",
+		files(t, "node.go", "main (1).go", "main - Copy.go", "main copy 2.go"): "node.go",
 		locked: "node.go",
 	} {
 		if got := graded(t, open(t, name, election), election); got != want {

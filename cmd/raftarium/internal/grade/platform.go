@@ -16,8 +16,8 @@ var platformNames = []*regexp.Regexp{
 }
 
 // repeatedUpload matches the number or the UUID that Canvas adds to a name that it has seen before,
-// as in node-1.go.
-var repeatedUpload = regexp.MustCompile(`(-[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}|-\d+)+\.go$`)
+// as in node-1.go, and the mark of a copy from a browser or a file manager, as in "node (1).go".
+var repeatedUpload = regexp.MustCompile(`(-[[:xdigit:]]{8}(-[[:xdigit:]]{4}){3}-[[:xdigit:]]{12}|-\d+| ?\(\d+\)| \d+|( -)? [Cc]opy)+\.go$`)
 
 // originalName returns the name of a file before a repeated upload.
 func originalName(name string) string { return repeatedUpload.ReplaceAllString(name, ".go") }
