@@ -34,6 +34,8 @@ func Draw(c widget.Surface, r draw.Rect, in In) {
 	if in.Narrow {
 		start.Label = "Start here"
 		margin, size = 14, ui.SizeBody
+	} else { // on a phone, the strip is a part of the caption
+		c.Add(ui.Node{ID: "welcome", Role: ui.RoleGroup, Label: "Welcome", Rect: r})
 	}
 	widget.CutLeft(&r, margin)
 	end := widget.CutRight(&r, Height)
