@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -46,14 +47,17 @@ func TestMistakesAreReportedBeforeTheBuild(t *testing.T) {
 }
 
 // The first start is quick only if it compiles nothing of the simulation or the interface natively.
-func TestDemoLinksOnlyPackageWeb(t *testing.T) {
+func TestDemoLinksOnlyThePageAndTheManual(t *testing.T) {
+	manual := []string{ // with the small packages that the list of scenarios needs
+		"cmd/internal/manual", "docs/scenarios", "netsim/cluster/script/plain", "netsim/cluster/internal/words", "raft", "kv", "kv/internal/varint",
+	}
 	out, err := exec.CommandContext(t.Context(), "go", "list", "-deps", ".").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
 	for p := range strings.FieldsSeq(string(out)) {
 		own, ours := strings.CutPrefix(p, gotool.Module()+"/")
-		if ours && own != "cmd/demo" && !strings.HasPrefix(own, "web") {
+		if ours && own != "cmd/demo" && !strings.HasPrefix(own, "web") && !slices.Contains(manual, own) {
 			t.Errorf("demo links %s", p)
 		}
 	}

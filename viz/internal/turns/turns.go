@@ -101,8 +101,9 @@ func (p *Panel) divideUpright(c widget.Surface, r draw.Rect, in *In, a *Areas) {
 
 // divideWide puts the cluster at the left of the logs and the list.
 func (p *Panel) divideWide(c widget.Surface, r draw.Rect, in *In, a *Areas) {
-	share := float32(0.58)
-	if in.LogsFirst || in.Narrow || in.Hall {
+	const leastLogsWidth = 480 // at scale 1
+	share := min(max(1-leastLogsWidth*in.Scale/r.W, 0.5), 0.58)
+	if in.LogsFirst {
 		share = 0.5
 	}
 	a.ButtonRoom = p.room.belowServers(c, in, draw.Point{X: r.W * share, Y: r.H})
