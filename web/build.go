@@ -211,7 +211,7 @@ func (g goCommand) build(ctx context.Context, o Options, cache string, logw io.W
 }
 
 // notInlined lists large packages that take little of the time of a run or a frame. Without
-// inlining in them, the compressed page is about 7 % smaller.
+// inlining in them, the compressed page is about 8 % smaller.
 var notInlined = []string{
 	"go/...", "text/...", "net/...", "log/...", "regexp/...", "encoding/gob", "encoding/json", "math/big", "archive/zip",
 	"golang.org/x/text/...", "github.com/hajimehoshi/ebiten/v2/internal/shader...",
@@ -222,4 +222,8 @@ var notInlined = []string{
 	moduleName + "/web/...", moduleName + "/netsim/cluster/chart", moduleName + "/netsim/cluster/travel", moduleName + "/viz/ui",
 	moduleName + "/tests/...", "html", "image/png", "github.com/anishathalye/porcupine", "github.com/tidwall/btree",
 	"github.com/hajimehoshi/ebiten/v2", "github.com/hajimehoshi/ebiten/v2/internal/png", "github.com/hajimehoshi/ebiten/v2/internal/ui",
+	"github.com/hajimehoshi/ebiten/v2/internal/gamepad...", "github.com/hajimehoshi/ebiten/v2/internal/vmprotocol",
+	"github.com/go-text/...", "golang.org/x/image/font/sfnt", "reflect", "os/...", "syscall", "internal/poll", "bufio", "context",
+	"path/...", "io/fs", "compress/...", "encoding/csv", "encoding/base32", "image/draw", "fmt",
+	moduleName + "/docs/scenarios", moduleName + "/netsim/cluster/bug", moduleName + "/cmd/...",
 }
