@@ -96,6 +96,11 @@ func (t *Timeline) Legible(v *cluster.View, width float32) Window {
 func (t *Timeline) Opening(v *cluster.View, width float32) Window {
 	present := t.Legible(v, width)
 	last := t.LastChange(v.Now)
+	for i := range v.Clients {
+		if v.Clients[i].Busy { // its operation is the news
+			return present
+		}
+	}
 	if last == 0 || last >= present.From+present.Length()/4 {
 		return present
 	}
