@@ -100,8 +100,7 @@ func (r *rig) write(name string, text []byte) {
 	r.ok(os.WriteFile(name, text, 0o644))
 }
 
-// copy copies the files of the checkout to a folder, without git's own and without the pictures of
-// the docs.
+// copy copies the files of the checkout to a folder, without git's own.
 func (r *rig) copy(dir string) {
 	r.t.Helper()
 	r.ok(fs.WalkDir(os.DirFS(top), ".", func(name string, d fs.DirEntry, err error) error {
@@ -109,7 +108,7 @@ func (r *rig) copy(dir string) {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && (hidden || name == "docs/pictures"):
+		case d.IsDir() && hidden:
 			return fs.SkipDir
 		case hidden || !d.Type().IsRegular():
 			return nil
