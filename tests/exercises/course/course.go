@@ -3,9 +3,17 @@
 package course
 
 import (
+	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/plain"
 )
+
+// Service returns the service and the client above a student's Raft. Every handout has them, so a
+// seed gives the same run for the student and for the grader.
+func Service() (kv.ServerImplementation, kv.ClientImplementation) {
+	return plain.Server(), plain.Client()
+}
 
 // Complete adds the missing components: the Raft below a service, or the service and the client
 // above a Raft.

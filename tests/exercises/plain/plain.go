@@ -1,6 +1,5 @@
-// Package plain contains a minimal service and client for running a Raft, for courses that hand out
-// neither of their own. They make the log visible, and are not a solution of the exercises about
-// the service.
+// Package plain contains the minimal service and client that run above a student's Raft. They make
+// the log visible, and are not a solution of the exercises about the service.
 //
 // The client sends its request to all servers and uses the first result. Every server replies after
 // it has applied the entry. It performs a write only if the write is newer than all earlier commands

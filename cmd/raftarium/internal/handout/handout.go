@@ -88,7 +88,7 @@ func Write(root, dir string, with []int) error {
 			w.write(path.Join("tests/exercises/reference", syllabus.Numbered(n).Name, name), text)
 		}
 	}
-	w.template("tests/exercises/course/parts.go", partsFile, choose(with))
+	w.template("tests/exercises/course/parts.go", partsFile, latestRaft(with))
 	w.template("tests/exercises/course/reference.go", referenceFile, nil)
 	readme, err := os.ReadFile(filepath.Join(root, "tests", "exercises", "README.md"))
 	if err != nil {
@@ -177,19 +177,13 @@ func (w *writer) template(name string, t *template.Template, data any) {
 	w.write(name, text.Bytes())
 }
 
-// choice selects the reference solutions that replace missing parts of a student's program.
-type choice struct{ Raft, Service string } // folders of exercises, "" for none
-
-// choose selects the latest Raft and the latest service among the exercises with these numbers.
-func choose(with []int) (c choice) {
+// latestRaft returns the folder of the last exercise among these numbers whose reference solution can
+// run below a service, or "" if there is none.
+func latestRaft(with []int) (folder string) {
 	for _, e := range syllabus.All() {
-		switch {
-		case !slices.Contains(with, e.Number()):
-		case e.Kind == syllabus.Service && !e.AtLeastOnce: // repeated writes would fail a correct Raft
-			c.Service = e.Name
-		case e.Kind == syllabus.Raft && !e.NoLog:
-			c.Raft = e.Name
+		if slices.Contains(with, e.Number()) && e.Kind == syllabus.Raft && !e.NoLog {
+			folder = e.Name
 		}
 	}
-	return c
+	return folder
 }

@@ -2,6 +2,7 @@ package handout
 
 import (
 	"bytes"
+	"encoding/json"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -304,6 +305,22 @@ func TestOnlyTheReferencesThatAreNamedAreHandedOut(t *testing.T) {
 				t.Errorf("%s has %s", name, fn)
 			}
 		}
+	}
+}
+
+// grade builds a submission in the checkout. A seed must give the same run there as for the student.
+func TestASeedGivesTheSameRunInAHandoutAndInTheCheckout(t *testing.T) {
+	slow.Test(t, "compiles an exercise twice")
+	digest := func(dir string) string {
+		out, err := goTool(t, dir, "run", "-tags=headless", "./tests/exercises/00-hello", "run", "--servers", "1", "--for", "2s", "--json")
+		var run struct{ Digest string }
+		if err != nil || json.Unmarshal([]byte(out), &run) != nil || run.Digest == "" {
+			t.Fatalf("the run in %s has no digest: %v\n%s", dir, err, out)
+		}
+		return run.Digest
+	}
+	if got, want := digest(write(t, 2, 7)), digest(root); got != want {
+		t.Errorf("the digest is %s in a handout, want %s as in the checkout", got, want)
 	}
 }
 

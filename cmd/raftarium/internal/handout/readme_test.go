@@ -163,13 +163,3 @@ func (s *student) fails(exercise string, want int, says string, args ...string) 
 		s.t.Errorf("%s %s has status %d, want %d and %q:\n%s", exercise, strings.Join(args, " "), status, want, says, out)
 	}
 }
-
-// A service without sessions performs a retry again, and the tests would blame the student's Raft.
-func TestOnlyAServiceWithSessionsRunsAboveAStudentsRaft(t *testing.T) {
-	if got := choose([]int{2, 6}).Service; got != "" {
-		t.Errorf("with the references 2 and 6, the service is that of %s", got)
-	}
-	if got := choose([]int{6, 7}).Service; got != "07-exactly-once" {
-		t.Errorf("with the references 6 and 7, the service is that of %q", got)
-	}
-}

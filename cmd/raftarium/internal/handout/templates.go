@@ -35,18 +35,12 @@ func TestExercise(t *testing.T) {
 var partsFile = template.Must(template.New("parts").Funcs(names).Parse(`package course
 
 import (
-	"{{module}}/kv"
 	"{{module}}/raft"
-{{- if .Service}}
-	service "{{module}}/tests/exercises/reference/{{.Service}}"
-{{- else}}
-	service "{{module}}/tests/exercises/plain"
-{{- end}}
-{{- if .Raft}}
-	node "{{module}}/tests/exercises/reference/{{.Raft}}"
+{{- if .}}
+	node "{{module}}/tests/exercises/reference/{{.}}"
 {{- end}}
 )
-{{if .Raft}}
+{{if .}}
 // Raft returns the Raft below a student's service.
 func Raft() raft.Implementation { return node.Node() }
 {{else}}
@@ -71,11 +65,7 @@ func (missing) AppendState(b []byte) []byte { return b }
 
 // Inspect reports an empty state.
 func (missing) Inspect(st *raft.Status) { st.Reset() }
-{{end}}
-// Service returns the service and the client above a student's Raft.
-func Service() (kv.ServerImplementation, kv.ClientImplementation) {
-	return service.Server(), service.Client()
-}
+{{end -}}
 `))
 
 var referenceFile = template.Must(template.New("reference").Funcs(names).Parse(`//go:build !js || !viz

@@ -17,8 +17,8 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/plain"
 	"raftarium/tests/exercises/reference/node"
-	"raftarium/tests/exercises/reference/service"
 )
 
 // solutions contains the wrong solutions by exercise and name: "01-election/no-timer".
@@ -39,12 +39,12 @@ func run(args []string) error {
 	if !ok {
 		return fmt.Errorf("there is no solution %s of %s in this program", args[1], args[0])
 	}
-	// The reference solution provides the missing parts.
+	// The missing parts are those of course.Complete.
 	if code.Raft.New == nil {
 		code.Raft = node.Node()
 	}
 	if code.Server.New == nil {
-		code.Server, code.Client = service.Server(), service.Client()
+		code.Server, code.Client = plain.Server(), plain.Client()
 	}
 	var w lab.Worker
 	var tests string
