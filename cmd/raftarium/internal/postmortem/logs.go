@@ -171,7 +171,7 @@ func role(s *cluster.ServerView) string {
 	state := s.Raft.Role.String()
 	switch {
 	case s.Failed != "":
-		state = "stopped"
+		return "stopped" // its state is unknown
 	case !s.Up:
 		state = "down"
 	case s.Paused:
@@ -182,6 +182,9 @@ func role(s *cluster.ServerView) string {
 
 // facts returns further facts about a server, the most important first.
 func (g *grid) facts(s *cluster.ServerView) (facts []string) {
+	if s.Failed != "" {
+		return nil
+	}
 	st := &s.Raft
 	if st.Snapshot.Index >= g.from {
 		facts = append(facts, fmt.Sprintf("snapshot (s) up to %d", st.Snapshot.Index))
