@@ -2,9 +2,12 @@ package grade
 
 import (
 	"fmt"
+	"go/parser"
+	"go/token"
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 
 	"raftarium/tests/exercises/lab"
 )
@@ -15,11 +18,21 @@ func (t *task) doubt(why string) string {
 	if why == unchanged && t.stray != "" {
 		return fmt.Sprintf("the skeleton is unchanged, but %q is outside the exercises: move it into its folder", t.stray)
 	}
+	if other := otherFolder(t.dir, t.name); other != "" {
+		return fmt.Sprintf("%s, but %q may have the solution: keep only one of the two folders", why, other)
+	}
+	if other := otherUpload(t.path); other != "" {
+		return fmt.Sprintf("%s, but the student has also uploaded %q: put the files into one folder", why, other)
+	}
+
 	names := map[string]string{} // by the original name
 	for _, f := range looseFiles(filepath.Join(t.dir, t.name)) {
 		original := originalName(f.name)
 		if lab.Given(original) {
 			return fmt.Sprintf("%q seems to be a copy of the given %s: remove it", f.name, original)
+		}
+		if f.isExam() {
+			return fmt.Sprintf("%q is a part of the given exam: remove it", f.name)
 		}
 		if other := names[original]; other != "" {
 			return fmt.Sprintf("%q and %q may be two versions of one file, and %s", other, f.name, why)
@@ -27,6 +40,47 @@ func (t *task) doubt(why string) string {
 		names[original] = f.name
 	}
 	return ""
+}
+
+// otherFolder returns the name of a second folder for an exercise, such as "01-election (1)", or "".
+func otherFolder(dir, exercise string) string {
+	entries, _ := os.ReadDir(dir) // a folder that cannot be read has none
+	for _, e := range entries {
+		similar := e.Name() != exercise && strings.Contains(strings.ToLower(e.Name()), exercise)
+		if similar && e.IsDir() && hasLooseFiles(filepath.Join(dir, e.Name())) {
+			return e.Name()
+		}
+	}
+	return ""
+}
+
+// otherUpload returns the name of a file on a course platform that has code of the same student, but
+// belongs to another submission. It returns "" if there is none.
+func otherUpload(path string) string {
+	student, _ := splitPlatformName(filepath.Base(path))
+	if student == "" {
+		return ""
+	}
+	entries, _ := os.ReadDir(filepath.Dir(path)) // a folder that cannot be read has none
+	for _, e := range entries {
+		name := e.Name()
+		owner, _ := splitPlatformName(name)
+		separate := isArchive(name) || (isGoFile(name) && isArchive(path))
+		if owner == student && separate && name != filepath.Base(path) {
+			return name
+		}
+	}
+	return ""
+}
+
+// isExam reports whether the file belongs to the tests of an exercise.
+func (f looseFile) isExam() bool {
+	info, err := os.Lstat(f.path)
+	if err != nil || !info.Mode().IsRegular() || info.Size() > maxSource {
+		return false
+	}
+	file, err := parser.ParseFile(token.NewFileSet(), f.path, nil, parser.PackageClauseOnly)
+	return err == nil && file.Name.Name == "exam"
 }
 
 // notGradedFor returns the results of an exercise whose points are neither reached nor lost.

@@ -56,6 +56,28 @@ func TestASkeletonWithOtherCommentsGetsZeroUnlessASolutionIsBesideIt(t *testing.
 	}
 }
 
+func TestAFailedBuildGivesNoGradeIfTheSolutionMayBeElsewhere(t *testing.T) {
+	copied := files(t, election+"/node.go", election+" (1)/node.go")
+	withExam := files(t, election+"/node.go")
+	write(t, filepath.Join(withExam, election, "rules.go"), []byte("package exam\n"))
+	alone := files(t, election+"/node.go", "02-replication/node.go")
+	canvas := files(t, "ida_1_2_node.go", "ida_1_3_rest.zip", "lee_2_4_node.go", "lee_2_5_log.go", "lee_2_6_report.pdf")
+
+	for _, c := range []struct{ dir, upload, want string }{
+		{copied, "", `"01-election (1)" may have the solution`},
+		{withExam, "", `"rules.go" is a part of the given exam`},
+		{alone, "ida_1_2_node.go", `also uploaded "ida_1_3_rest.zip"`},
+		{alone, "ida_1_3_rest.zip", `also uploaded "ida_1_2_node.go"`},
+		{alone, "lee_2_4_node.go", ""},
+	} {
+		k := task{path: filepath.Join(canvas, c.upload), dir: c.dir, name: election}
+		got := k.doubt("it does not compile")
+		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
+			t.Errorf("got the advice %q, want %q", got, c.want)
+		}
+	}
+}
+
 func TestTheNoteNamesEachLimitOnce(t *testing.T) {
 	var s Submission
 	for _, limit := range []string{"", "time", "time", "memory"} {

@@ -118,7 +118,7 @@ func (o opener) openLoose(dir string) layout {
 	folders := looseFolders(dir)
 	if len(folders) != 1 || o.exercise == "" || renaming(dir) != "" {
 		if o.exercise != "" {
-			return unusable("has no folder %s%s", o.exercise, cmp.Or(advice(dir), ", and no Go files"))
+			return unusable("has no folder %s%s", o.exercise, cmp.Or(advice(dir), ", and no Go files except main.go and tests, which do not count"))
 		}
 		names := exerciseNames()
 		return unusable("has none of the folders %s to %s, and no labrpc of the MIT labs%s", names[0], names[len(names)-1], advice(dir))
