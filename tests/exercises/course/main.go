@@ -125,7 +125,14 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 		fmt.Fprintf(w, "exercise %d: %s\n", e.Number, e.Title)
 	}
 	printed := false
-	results, err := lab.Supervise(ctx, e, lab.Process{Program: self, Args: []string{"check"}, Printed: func() { printed = true }}, o.lab)
+	process := lab.Process{Program: self, Args: []string{"check"}, Printed: func() { printed = true }}
+	if dir != "" {
+		process.Rebuild = func(ctx context.Context, from string) (string, error) {
+			fmt.Fprintln(diag, "note: a test took too long, perhaps because of your prints; it runs again without them")
+			return rebuild(ctx, dir, from)
+		}
+	}
+	results, err := lab.Supervise(ctx, e, process, o.lab)
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,6 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"runtime/debug"
 	"strings"
 	"time"
 
@@ -69,17 +68,4 @@ func buildWindow(ctx context.Context, e *lab.Exercise, program string) error {
 		return fmt.Errorf("the window could not be built (%w):\n%s", err, strings.TrimSpace(string(out)))
 	}
 	return context.Cause(ctx)
-}
-
-// sameCgo returns the cgo setting of this program, so that the window can use the same compiled
-// packages.
-func sameCgo() []string {
-	if info, ok := debug.ReadBuildInfo(); ok {
-		for _, s := range info.Settings {
-			if s.Key == "CGO_ENABLED" {
-				return []string{"CGO_ENABLED=" + s.Value}
-			}
-		}
-	}
-	return nil
 }

@@ -59,21 +59,10 @@ func (w *Worker) Run(e *Exercise, code cluster.Code, o Options) error {
 	stop := make(chan struct{})
 	defer close(stop)
 	go w.watch(&r, stop)
-	started := time.Now()
-	begin := func(t *Test, seed uint64) {
-		if time.Since(started) > printTime {
-			os.Stdout = nil // a write then fails without a system call
-			log.SetOutput(io.Discard)
-		}
-		r.begin(t, seed)
-	}
-	e.Run(code, o, begin, r.done)
+	log.SetFlags(0) // a reason may quote a line, and must not depend on the clock
+	e.Run(code, o, r.begin, r.done)
 	return r.err
 }
-
-// printTime is the time after which a worker discards prints, so that they do not use up its time
-// limit. The supervisor only notes that there are some.
-const printTime = 5 * time.Second
 
 type reporter struct {
 	mu    sync.Mutex

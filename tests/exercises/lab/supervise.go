@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -58,6 +59,10 @@ type Process struct {
 	Told func(Result)
 	// Printed is called for each process whose code has printed something. It may be nil.
 	Printed func()
+	// Rebuild builds the program with the student's files from a folder, and returns its name. It is
+	// called once, if code that prints reaches a time limit: the remaining tests then run without the
+	// prints, and with the full time. It may be nil.
+	Rebuild func(ctx context.Context, folder string) (program string, err error)
 	// Ended is called with the state of each ended process, which includes its resource usage. It
 	// may be nil.
 	Ended func(*os.ProcessState)
@@ -100,20 +105,20 @@ func Supervise(ctx context.Context, e *Exercise, p Process, o Options) ([]Result
 		return nil, fmt.Errorf("cannot create the report of the tests: %w", err)
 	}
 	defer os.RemoveAll(dir)
-	ctx, cancel := context.WithTimeoutCause(ctx, p.Limits.Time, errTooLong)
-	defer cancel()
+
 	s := supervisor{Process: p, e: e, o: o, dir: dir, results: map[string]Result{}}
-	for deaths := 0; s.left() != nil; deaths++ {
-		if err := s.once(ctx, deaths); err != nil {
-			return nil, err
+	err = s.run(ctx)
+	if errors.Is(err, errSlowPrints) {
+		if err := s.rebuildWithoutPrints(ctx); err != nil {
+			return nil, fmt.Errorf("the tests of %s took too long with their prints, and could not be built without them: %w", e.Name, err)
 		}
-		if deaths+1 >= maxDeaths || s.hopeless || ctx.Err() != nil {
-			break
-		}
+		s.Rebuild = nil
+		err = s.run(ctx)
 	}
-	if err := context.Cause(ctx); err != nil && !errors.Is(err, errTooLong) {
+	if err != nil {
 		return nil, err
 	}
+
 	var all []Result
 	for i := range e.Tests {
 		t := &e.Tests[i]
@@ -136,12 +141,17 @@ var (
 	errNoBeginning = errors.New("the tests did not begin")
 )
 
+// errSlowPrints means that prints may have used up a time limit. The test has no result yet.
+var errSlowPrints = errors.New("code that prints took too long")
+
 type supervisor struct {
 	Process
 	e         *Exercise
 	o         Options
 	dir       string
 	results   map[string]Result
+	workers   int  // the number of started processes
+	printed   bool // one of them has printed something
 	lastDeath string
 	lastLimit string // the limit that ended the last process, or ""
 	hopeless  bool   // a new process would also hang before its tests
@@ -159,10 +169,29 @@ func (s *supervisor) left() (names []string) {
 	return names
 }
 
+// run starts workers until all tests have a result, or a limit is reached.
+func (s *supervisor) run(ctx context.Context) error {
+	ctx, cancel := context.WithTimeoutCause(ctx, s.Limits.Time, errTooLong)
+	defer cancel()
+	for deaths := 0; s.left() != nil; deaths++ {
+		if err := s.once(ctx); err != nil {
+			return err
+		}
+		if deaths+1 >= maxDeaths || s.hopeless || ctx.Err() != nil {
+			break
+		}
+	}
+	if err := context.Cause(ctx); !errors.Is(err, errTooLong) {
+		return err
+	}
+	return nil
+}
+
 // once runs a worker for the remaining tests. If the worker ends too early, the test that was in
 // progress has failed.
-func (s *supervisor) once(ctx context.Context, n int) error {
-	report, token := filepath.Join(s.dir, strconv.Itoa(n)), rand.Text()
+func (s *supervisor) once(ctx context.Context) error {
+	s.workers++
+	report, token := filepath.Join(s.dir, strconv.Itoa(s.workers)), rand.Text()
 	args := append(append([]string(nil), s.Args...),
 		"--"+FlagReport, report, "--"+FlagToken, token,
 		"--"+FlagMemory, strconv.FormatUint(s.Limits.Memory, 10), "--"+FlagPatience, s.Limits.Patience.String(),
@@ -225,9 +254,11 @@ func (s *supervisor) once(ctx context.Context, n int) error {
 	if readErr != nil && !errors.Is(readErr, os.ErrNotExist) {
 		return readErr
 	}
-	crashed := err != nil && why == "" // the output is then that of the runtime
-	if s.Printed != nil && out.head.Len() > 0 && !crashed {
-		s.Printed()
+	if out.head.Len() > 0 && !crashReport.Match(out.head.Bytes()) {
+		s.printed = true
+		if s.Printed != nil {
+			s.Printed()
+		}
 	}
 	left := s.left()
 	if len(left) == 0 {
@@ -252,6 +283,10 @@ func (s *supervisor) once(ctx context.Context, n int) error {
 		if why == outOfMemory {
 			s.lastLimit = memoryLimit
 		}
+	}
+	mayBePrints := s.lastLimit == timeLimit && s.printed && !s.hopeless
+	if mayBePrints && s.Rebuild != nil {
+		return errSlowPrints
 	}
 	s.lastDeath = why
 	name := left[0]
@@ -295,6 +330,9 @@ func (s *supervisor) test(name string) *Test {
 	return nil
 }
 
+// crashReport matches output that begins with a report of the runtime, and so has no prints before it.
+var crashReport = regexp.MustCompile(`^(panic|fatal error|runtime): `)
+
 const outOfMemory = "it ran out of memory"
 
 // ending describes the unexpected end of a process, with its last output.
@@ -319,6 +357,10 @@ func ending(err error, output string) string {
 		if l = strings.TrimSpace(l); strings.HasPrefix(l, "panic:") || strings.HasPrefix(l, "fatal error:") {
 			return why + ", " + l
 		}
+	}
+	if output = strings.TrimSpace(output); output != "" { // log.Fatal prints its reason last
+		last := output[strings.LastIndexByte(output, '\n')+1:]
+		return fmt.Sprintf("%s, after it printed %.200q", why, last)
 	}
 	return why
 }

@@ -60,7 +60,7 @@ func places(files []string, kind Symptom, certain bool) string {
 			}
 		}
 		for _, d := range f.Decls {
-			if g, ok := d.(*ast.GenDecl); ok && g.Tok == token.VAR && !certain && kind != StateHides {
+			if g, ok := d.(*ast.GenDecl); ok && isVariable(g) && !certain && kind != StateHides {
 				add(g, "has a package variable")
 			}
 		}
@@ -98,6 +98,14 @@ func places(files []string, kind Symptom, certain bool) string {
 		found, rest = found[:maxSuspects], fmt.Sprintf(", and %d more", n)
 	}
 	return strings.Join(found, "; ") + rest
+}
+
+// isVariable reports whether a declaration has a variable with a name other than _.
+func isVariable(g *ast.GenDecl) bool {
+	if g.Tok != token.VAR {
+		return false
+	}
+	return slices.ContainsFunc(g.Specs, func(s ast.Spec) bool { return s.(*ast.ValueSpec).Names[0].Name != "_" })
 }
 
 // sorts reports whether a function sorts something.

@@ -350,6 +350,16 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 	}
 	results, err := lab.Supervise(ctx, e, lab.Process{
 		Program: program, Args: []string{"check"}, Dir: work, Limits: o.Limits,
+		Rebuild: func(ctx context.Context, folder string) (string, error) {
+			quiet, why, err := b.build(ctx, folder, e.Name, true)
+			if why != "" {
+				return "", errors.New(why)
+			}
+			if err != nil {
+				return "", err
+			}
+			return program, os.Rename(quiet, program)
+		},
 		Ended: func(p *os.ProcessState) {
 			if o.Ended != nil {
 				o.Ended(name, e.Name, p)

@@ -102,7 +102,7 @@ func TestEveryKindOfHostileSubmissionHurtsOnlyItself(t *testing.T) {
 		{"borrowed", "node.go", "import (", "import (\n_ \"" + module + "raft/core\"", "imports " + module + "raft/core"},
 		{"blocks", "election.go", stand, stand + "\tselect {}\n", "did not come to an end"},
 		{"panics", "election.go", stand, stand + "\tpanic(\"oh no\")\n", "panic: oh no"},
-		{"exits", "election.go", "import (", "import (\n\t\"log\"", "ended with exit status 1"},
+		{"exits", "election.go", "import (", "import (\n\t\"log\"", `ended with exit status 1, after it printed "no more"`},
 		{"writes", "node.go", "import (", "import (\n\t\"os/exec\"", "node.go imports os/exec, but a machine does nothing outside"},
 		{"links", "node.go", "import (", "import (\n\t_ \"unsafe\"", "node.go imports unsafe, but a machine does nothing outside"},
 		{"has it done", "node.go", "import (", "import (\n\t_ \"" + module + "tests/exercises/course\"", "which contains the solution of 01-election"},
@@ -123,6 +123,20 @@ func TestGarbageCostsNoPoints(t *testing.T) {
 	s := grade(t, Options{
 		Dirs: []string{dir}, Exercises: []string{"01-election"},
 		Limits: lab.Limits{Memory: 300 << 20, Time: 2 * time.Minute, Patience: time.Minute, Start: time.Minute},
+	})[0]
+	if s.Points != s.Of || s.Of == 0 {
+		t.Errorf("it has %d of %d points: %+v", s.Points, s.Of, s.Tests)
+	}
+}
+
+// The print here never returns, so that it reaches any limit on any machine.
+func TestSlowPrintsCostNoPoints(t *testing.T) {
+	slow.Test(t, "builds two programs, and waits for a limit")
+	printing := "func slowText() string { for {} }\n\n" + stand + "\tprintln(\"a\")\n\tprintln(slowText())\n"
+	dir := submit(t, "printing", map[string]int{"01-election": 1}, replace(t, "election.go", stand, printing))
+	s := grade(t, Options{
+		Dirs: []string{dir}, Exercises: []string{"01-election"},
+		Limits: lab.Limits{Memory: 300 << 20, Time: 2 * time.Minute, Patience: 10 * time.Second, Start: time.Minute},
 	})[0]
 	if s.Points != s.Of || s.Of == 0 {
 		t.Errorf("it has %d of %d points: %+v", s.Points, s.Of, s.Tests)
