@@ -78,7 +78,7 @@ func (c *machine) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 func (c *machine) invoke(op kv.Op, out *kv.ClientEffects) {
 	k := c.freeCall()
 	if k == nil {
-		return
+		return // a driver must wait for a result before it invokes more
 	}
 	c.registerIfNeeded(out)
 
@@ -107,7 +107,7 @@ func (c *machine) send(k *call, out *kv.ClientEffects) {
 	req.Op = k.op
 	req.Try = k.try
 	req.Session = k.session
-	req.Lowest = c.lowestOutstanding(k)
+	req.Lowest = c.lowestOutstanding(k) // 0 without a window
 }
 
 // Step 2: get a reply, or time out.
@@ -146,6 +146,7 @@ func (c *machine) endCall(k *call, from raft.ID, out *kv.ClientEffects) {
 // NotLeader names the leader, the client usually retries there at once. Otherwise it backs
 // off: it waits briefly, for example for an election to end, and retries in timerFired.
 func (c *machine) handleRefusal(k *call, from raft.ID, r *kv.Reply, out *kv.ClientEffects) {
+	// A late or duplicated refusal must not cause a second retry.
 	outdated := from != k.receiver || k.backoff.active
 	if outdated {
 		return

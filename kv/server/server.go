@@ -87,7 +87,7 @@ func (s *machine) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 // has not applied the write yet may log it again, and execute then skips that entry.
 func (s *machine) request(req *kv.Request, out *kv.ServerEffects) {
 	op := &req.Op
-	if op.Kind == kv.Get && !s.rules.On(readsThroughLog) {
+	if op.Kind == kv.Get && !s.rules.On(readsThroughLog) { // a fault on purpose: the value may be stale
 		out.Reply(kv.Reply{Client: req.Client, Seq: req.Seq, Value: s.store.Get([]byte(op.Key))})
 		return
 	}
@@ -101,7 +101,7 @@ func (s *machine) request(req *kv.Request, out *kv.ServerEffects) {
 	}
 	if state == opRepeated && op.Kind != kv.Get {
 		swapped := s.repeatedResult(first, op.Kind, []byte(op.Key), []byte(op.Old))
-		out.Reply(kv.Reply{Client: req.Client, Seq: req.Seq, Index: first.index, Duplicate: true, Swapped: swapped})
+		out.Reply(kv.Reply{Client: req.Client, Seq: req.Seq, Status: kv.OK, Index: first.index, Duplicate: true, Swapped: swapped})
 		return
 	}
 
@@ -109,7 +109,7 @@ func (s *machine) request(req *kv.Request, out *kv.ServerEffects) {
 		return // this server already works on the operation, or on the client's next one
 	}
 	if op.Kind == kv.Get && s.reads.mode != kv.ReadsByLog {
-		s.read(req, out)
+		s.read(req, out) // an optional, safe way without a log entry
 		return
 	}
 	s.propose(req, out)
@@ -187,7 +187,7 @@ func (s *machine) apply(e *raft.Entry, out *kv.ServerEffects) {
 	if len(s.waiting) > 0 {
 		s.replyToWaiting(e, &c, res, out)
 	}
-	if len(s.proposed) > 0 {
+	if len(s.proposed) > 0 { // rare: a retry is still being proposed when its first entry commits
 		s.replyToProposed(e, &c, res, out)
 	}
 }
@@ -238,8 +238,8 @@ func (s *machine) execute(c *decodedCommand, index raft.Index) result {
 	return result{value: value, swapped: swapped}
 }
 
-// repeatedResult returns Reply.Swapped for a duplicate of a write. The first execution may
-// have changed the value, so a second comparison can have another result.
+// repeatedResult returns Reply.Swapped for a duplicate of a write: the result of the first
+// execution. Comparing again would be wrong, because that execution may have changed the value.
 func (s *machine) repeatedResult(first savedResult, kind kv.Kind, key, old []byte) (swapped bool) {
 	if kind == kv.CompareAndSwap && !s.rules.On(keepSwapResult) {
 		return s.store.Equals(key, old)
