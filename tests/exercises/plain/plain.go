@@ -40,7 +40,9 @@ type get struct {
 	client kv.ClientID
 	seq    uint64
 	key    string
-	at     raft.Index // 0 until the node has provided the index
+
+	confirmed bool       // the node has provided at
+	at        raft.Index // must be applied before the reply
 }
 
 // Step handles one event.
@@ -63,7 +65,8 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 		switch {
 		case i < 0:
 		case ev.Answer.Outcome == raft.Done:
-			s.asked[i].at = max(ev.Answer.Index, 1)
+			s.asked[i].confirmed = true
+			s.asked[i].at = ev.Answer.Index
 			s.show(out)
 		default:
 			s.asked = slices.Delete(s.asked, i, i+1)
@@ -111,7 +114,7 @@ func (s *server) apply(e *raft.Entry, out *kv.ServerEffects) {
 // show replies to the Gets whose index is applied.
 func (s *server) show(out *kv.ServerEffects) {
 	s.asked = slices.DeleteFunc(s.asked, func(g get) bool {
-		if g.at == 0 || g.at > s.applied {
+		if !g.confirmed || g.at > s.applied {
 			return false
 		}
 		out.Reply(kv.Reply{Client: g.client, Seq: g.seq, Value: s.value(g.key), Index: s.applied, By: kv.ReadsByIndex})
