@@ -11,6 +11,9 @@ func Number(b []byte) (v uint64, rest []byte, ok bool) {
 	if len(b) > 0 && b[0] < 0x80 {
 		return uint64(b[0]), b[1:], true
 	}
+	if len(b) > 1 && b[1] > 0 && b[1] < 0x80 { // most sequence numbers take two bytes
+		return uint64(b[0]&0x7f) | uint64(b[1])<<7, b[2:], true
+	}
 	v, n := binary.Uvarint(b)
 	if n <= 0 || b[n-1] == 0 {
 		return 0, b, false
@@ -20,6 +23,10 @@ func Number(b []byte) (v uint64, rest []byte, ok bool) {
 
 // Bytes reads a length and as many bytes. The result shares the memory of b.
 func Bytes(b []byte) (s, rest []byte, ok bool) {
+	if len(b) > 0 && int(b[0]) < min(0x80, len(b)) { // most lengths take one byte
+		end := 1 + int(b[0])
+		return b[1:end:end], b[end:], true
+	}
 	n, b, ok := Number(b)
 	if !ok || n > uint64(len(b)) {
 		return nil, b, false

@@ -212,3 +212,31 @@ func restored(t *testing.T, encoded []byte) Store {
 	}
 	return s
 }
+
+// The keys differ before and after the eighth byte, and in the zeros that pad a prefix.
+func TestKeysWithEqualPrefixesKeepTheirOrder(t *testing.T) {
+	for seed := range uint64(20) {
+		r := rand.New(rand.NewPCG(seed, 2))
+		m := modelled{model: map[string]string{}}
+		for range 300 {
+			key := make([]byte, r.IntN(11))
+			for i := max(len(key)-3, 0); i < len(key); i++ {
+				key[i] = []byte{0, 1, 0xff}[r.IntN(3)]
+			}
+			m.store.Append(key, []byte("x"))
+			m.model[string(key)] += "x"
+		}
+		m.check(t)
+
+		decoded, _, err := Decode(m.store.AppendTo(nil, 0))
+		if err != nil {
+			t.Fatal(err)
+		}
+		clone := decoded.Clone()
+		for key, want := range m.model {
+			if got := clone.Get([]byte(key)); string(got) != want {
+				t.Fatalf("seed %d: the clone of the decoded store has %q at %q, want %q", seed, got, key, want)
+			}
+		}
+	}
+}

@@ -1,0 +1,51 @@
+package varint
+
+import (
+	"bytes"
+	"encoding/binary"
+	"testing"
+)
+
+// eachInput visits all prefixes of all pairs of bytes, followed by enough data for short lengths.
+func eachInput(visit func(b []byte)) {
+	b := bytes.Repeat([]byte{1}, 300)
+	for pair := range 1 << 16 {
+		binary.BigEndian.PutUint16(b, uint16(pair))
+		for _, length := range []int{0, 1, 2, 3, len(b)} {
+			visit(b[:length])
+		}
+	}
+}
+
+func TestNumberAcceptsExactlyTheShortestEncodings(t *testing.T) {
+	eachInput(func(b []byte) {
+		want, size := binary.Uvarint(b)
+		shortest := size == binary.PutUvarint(make([]byte, binary.MaxVarintLen64), want)
+
+		got, rest, ok := Number(b)
+		if ok != shortest {
+			t.Fatalf("Number(%.3x) reports %v, want %v", b, ok, shortest)
+		}
+		if ok && (got != want || len(rest) != len(b)-size) {
+			t.Fatalf("Number(%.3x) reads %d from %d bytes, want %d from %d", b, got, len(b)-len(rest), want, size)
+		}
+	})
+}
+
+func TestBytesReadsALengthAndAsManyBytes(t *testing.T) {
+	eachInput(func(b []byte) {
+		length, data, valid := Number(b)
+		complete := valid && length <= uint64(len(data))
+
+		got, rest, ok := Bytes(b)
+		if ok != complete {
+			t.Fatalf("Bytes(%.3x) of %d bytes reports %v, want %v", b, len(b), ok, complete)
+		}
+		if !ok {
+			return
+		}
+		if !bytes.Equal(got, data[:length]) || len(rest) != len(data)-len(got) || cap(got) != len(got) {
+			t.Fatalf("Bytes(%.3x) gives %d bytes with capacity %d, want %d", b, len(got), cap(got), length)
+		}
+	})
+}
