@@ -1,7 +1,6 @@
 package hunt
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -34,12 +33,13 @@ type Minimal struct {
 // replayed from a file. If tell is not nil, Minimize calls it for each smaller run and every few
 // runs in between, and stops when it returns false.
 //
-// A stall gains no [cluster.World.Obstacle] on the way. Default timeouts on slow links, for example,
-// would stall correct code too. For the same reason, a run with leases gains no early timeout.
+// Minimize avoids failures that correct code has too. A stall gains no [cluster.World.Obstacle], such
+// as default timeouts on slow links. If the run passes with the rules that its header switches off,
+// so does a reduced stall. A run with leases gains no early timeout.
 //
 // An error means that the run as it is given does not violate the property first.
 func Minimize(code cluster.Code, sc *script.Scenario, property check.Property, effort Effort, tell func(Minimal) bool) (Minimal, error) {
-	var original *string // the obstacle of the first run, which is the given one
+	var stalls *stallFilter // made from the first run, which is the given one
 	givenBreaksLeases := breaksLeases(code, sc)
 	m, ok := minimize(sc, func(sc *script.Scenario) (check.Violation, uint64, bool) {
 		s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
@@ -47,15 +47,23 @@ func Minimize(code cluster.Code, sc *script.Scenario, property check.Property, e
 			return check.Violation{}, 0, false // a simplification went too far
 		}
 		first, ok := firstViolation(s)
-		if ok = ok && first.Property == property; ok && property == check.Progress {
-			obstacle := s.Obstacle()
-			original = cmp.Or(original, &obstacle)
-			ok = obstacle == "" || obstacle == *original
+		events := uint64(s.Events())
+		if !ok || first.Property != property {
+			return first, events, false
 		}
-		if ok && !givenBreaksLeases {
-			ok = !breaksLeases(code, sc)
+		if !givenBreaksLeases && breaksLeases(code, sc) {
+			return first, events, false
 		}
-		return first, uint64(s.Events()), ok
+
+		if !isStall(property) {
+			return first, events, true
+		}
+		if stalls == nil {
+			stalls = newStallFilter(code, sc, s)
+			return first, events, true
+		}
+		ok, controlEvents := stalls.accepts(sc, s)
+		return first, events + controlEvents, ok
 	}, effort, tell)
 	if !ok {
 		return m, fmt.Errorf("the run of seed %d does not violate %s first", sc.Config.Seed, property)
