@@ -45,21 +45,21 @@ const defaultSeeds = 1000
 
 func newHunt(p Program, s Streams) *cobra.Command {
 	o := huntOptions{settings: map[string]*setting{}}
-	faults := `every kind of fault at
-once: partitions, crashes, pauses, torn writes, slow and full disks, clocks that
-drift, messages that are lost, duplicated, reordered or late. At the end of each run
+	faults := `a random mix of
+faults: partitions, crashes, pauses, torn writes, slow and full disks, clocks that
+drift, messages that are lost, duplicated, reordered or late. At the end of this run
 a random majority is healed, and must serve within 2 s.`
 	if hunt.Default(p.Code).Upright {
-		faults = `many faults at
-once: partitions, pauses, clocks that drift, messages that are lost, duplicated,
+		faults = `a random mix of
+faults: partitions, pauses, clocks that drift, messages that are lost, duplicated,
 reordered or late. No server crashes, because durability is not checked here. At
-the end of each run a random majority is healed, and must serve within 2 s.`
+the end of this run a random majority is healed, and must serve within 2 s.`
 	}
 	cmd := &cobra.Command{
 		Use:   "hunt",
 		Short: "Search random runs for a failure, and reduce it",
 		Long: `hunt makes one long run for each seed, with ` + faults + `
-In every seventh run, the faults outside that majority last forever, and each
+In every seventh long run, the faults outside that majority last forever, and each
 client must be served.
 
 Each seed also has ` + strconv.Itoa(hunt.ShortRuns) + ` short runs of three to five servers, or of the number that

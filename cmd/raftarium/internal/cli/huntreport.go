@@ -283,16 +283,12 @@ func (f *huntFailure) print(b *strings.Builder, without []string, style postmort
 	if others := slices.DeleteFunc(slices.Clone(f.Properties), func(p check.Property) bool { return p == f.Property }); len(others) > 0 {
 		words := make([]string, len(others))
 		for i, p := range others {
-			words[i] = string(p)
+			words[i] = p.InSentence()
 		}
-		say("and then %s", strings.Join(words, ", "))
+		say("later, the whole run also violates %s", strings.Join(words, ", "))
 	}
 	say("")
-	if f.Tried > 1 {
-		say("small: %d of its %d steps are left after %s", f.StepsLeft, f.Steps, count(uint64(f.Tried), "run"))
-	} else {
-		say("the whole scenario, not reduced:")
-	}
+	say("%s", f.scenarioHeading())
 	for line := range strings.Lines(f.Scenario) {
 		say("    %s", strings.TrimRight(line, "\n"))
 	}
@@ -300,6 +296,20 @@ func (f *huntFailure) print(b *strings.Builder, without []string, style postmort
 		say("picture: %s", file)
 	}
 	b.WriteString(f.report().Format(style) + "\n")
+}
+
+// scenarioHeading says how far the scenario is reduced.
+func (f *huntFailure) scenarioHeading() string {
+	runs := count(uint64(f.Tried), "run")
+	switch {
+	case f.Tried <= 1:
+		return "the whole scenario, not reduced:"
+	case f.StepsLeft == 0:
+		return fmt.Sprintf("small: it fails without any steps, with only these settings (found in %s)", runs)
+	case f.StepsLeft == 1:
+		return fmt.Sprintf("small: 1 of its %d steps is left after %s", f.Steps, runs)
+	}
+	return fmt.Sprintf("small: %d of its %d steps are left after %s", f.StepsLeft, f.Steps, runs)
 }
 
 // report returns the report of the reduced run.
