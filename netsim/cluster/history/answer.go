@@ -78,8 +78,15 @@ func (h *History) checkWithin(limit budget) *Answer {
 		a.spreadPoints()
 		a.listOutcomes(limit)
 	case check.No:
-		a.refute(key, limit)
+		ops, _ := h.opsOn(key)
+		a.refute(key, ops, limit)
+		if !a.Minimal {
+			a.refuteOneGet(key, limit)
+		}
 	default:
+		if a.refuteOneGet(key, limit) || a.refutePrefix(key, limit) {
+			break
+		}
 		a.Reason = "Too many operations on " + valueName(key) + " overlap."
 		if len(h.Ops) > maxOps {
 			a.Reason = "The history is too long, or too many operations on " + valueName(key) + " overlap."
@@ -208,9 +215,12 @@ func (a *Answer) listOutcomes(limit budget) {
 
 // refute reduces the results on a key to a minimal contradiction, and explains it. It replaces each
 // result with "?", and restores it only if an order then exists. All writes stay, because a missing write
-// would cause contradictions that the history does not have.
-func (a *Answer) refute(key string, limit budget) {
-	ops, index := a.opsOn(key)
+// would cause contradictions that the history does not have. ops is a prefix of the operations on the
+// key, in which some results may be "?" already. It must have no order.
+func (a *Answer) refute(key string, ops []Op, limit budget) {
+	a.Linearizable = check.No
+	a.Proof = nil
+	_, index := a.opsOn(key)
 	ops = a.firstContradiction(key, ops, limit)
 	a.Minimal = true
 	remaining := limit
@@ -228,7 +238,7 @@ func (a *Answer) refute(key string, limit budget) {
 			last = max(last, i)
 		}
 	}
-	// The explainer has no budget, so it gets only the end of a very long proof.
+	// The explainer compares pairs of results, so it gets only the end of a very long proof.
 	a.Reason, a.anomaly = a.explain(key, a.Proof[max(len(a.Proof)-maxOps, 0):])
 
 	// The other Gets change nothing, and only enlarge the search for the results of the last operation.
@@ -252,19 +262,21 @@ func (a *Answer) refute(key string, limit budget) {
 // firstContradiction shortens operations that have no order. It finds by bisection how many of the
 // first results already contradict each other, and replaces the later ones with "?".
 func (h *History) firstContradiction(key string, ops []Op, remaining budget) []Op {
-	withResults := func(n int) []Op {
-		shorter := slices.Clone(ops)
-		for i := n; i < len(shorter); i++ {
-			if shorter[i].hasStatedResult() {
-				shorter[i].Asked = true
-			}
-		}
-		return upToLastResult(shorter)
-	}
-	return withResults(sort.Search(len(ops), func(n int) bool {
-		s, complete := h.searchKey(key, withResults(n), firstOrder, &remaining)
+	return withFirstResults(ops, sort.Search(len(ops), func(n int) bool {
+		s, complete := h.searchKey(key, withFirstResults(ops, n), firstOrder, &remaining)
 		return complete && !s.found
 	}))
+}
+
+// withFirstResults returns a copy in which only the first n operations keep their results.
+func withFirstResults(ops []Op, n int) []Op {
+	shorter := slices.Clone(ops)
+	for i := n; i < len(shorter); i++ {
+		if shorter[i].hasStatedResult() {
+			shorter[i].Asked = true
+		}
+	}
+	return upToLastResult(shorter)
 }
 
 // upToLastResult omits the operations that start after the last stated result has returned. They

@@ -254,9 +254,12 @@ func (h *History) name(i int) string { return h.nameAs(i, (*Op).String) }
 // nameAs is like name, with a given form of the operation. It adds the start if that form is ambiguous.
 func (h *History) nameAs(i int, form func(*Op) string) string {
 	o := &h.Ops[i]
-	name := o.Client + "'s " + form(o)
+	text := form(o)
+	name := o.Client + "'s " + text
 	for k := range h.Ops {
-		if k != i && h.Ops[k].Client == o.Client && form(&h.Ops[k]) == form(o) {
+		other := &h.Ops[k]
+		similar := other.Client == o.Client && other.Key == o.Key && other.Value == o.Value // cheaper than form
+		if k != i && similar && form(other) == text {
 			return name + " from " + h.timeText(o.Start)
 		}
 	}

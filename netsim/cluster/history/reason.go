@@ -26,13 +26,66 @@ const initialWrite = -1
 type chain []int
 
 // explainer finds the argument that a teacher would give against some results. The search has already
-// decided the answer, so an explainer may fail. It knows only Put and Append, and needs values that
-// identify their writes.
+// decided the answer or given up, so an explainer may find no argument, but never a wrong one. It knows
+// only Put and Append, and needs values that identify their writes.
 type explainer struct {
 	*History
 	writes []int
 	gets   []int
 	chains map[int]chain // of each Get whose value has exactly one chain
+
+	puts, appends map[string][]int // the writes, by their values
+	appendLengths []int            // the distinct lengths of the appended values
+	remaining     budget
+}
+
+// explainerBudget allows a few comparisons of 5,000 Gets with 5,000 writes each.
+const explainerBudget budget = 100_000_000
+
+// newExplainer returns nil if the key has writes that an explainer does not know.
+func (h *History) newExplainer(key string) *explainer {
+	e := &explainer{
+		History:   h,
+		chains:    map[int]chain{},
+		puts:      map[string][]int{},
+		appends:   map[string][]int{},
+		remaining: explainerBudget,
+	}
+	for i := range h.Ops {
+		o := &h.Ops[i]
+		if o.Key != key || o.Kind == Get {
+			continue
+		}
+		leavesNoTrace := o.Kind == Append && o.Value == ""
+		if o.isConditional() || o.writesUnknown || leavesNoTrace {
+			return nil
+		}
+
+		e.writes = append(e.writes, i)
+		if o.Kind == Put {
+			e.puts[o.Value] = append(e.puts[o.Value], i)
+			continue
+		}
+		e.appends[o.Value] = append(e.appends[o.Value], i)
+		if !slices.Contains(e.appendLengths, len(o.Value)) {
+			e.appendLengths = append(e.appendLengths, len(o.Value))
+		}
+	}
+	return e
+}
+
+// refutesAlone reports whether there is an argument against the result of a Get that needs no other result.
+func (e *explainer) refutesAlone(get int) bool {
+	chains, complete := e.findChains(get, false)
+	if !complete || len(chains) > 1 {
+		return false
+	}
+	if len(chains) == 0 {
+		return true
+	}
+	e.chains[get] = chains[0]
+	text, _ := e.explainChain(get)
+	return text != ""
 }
 
 // explain returns the argument against results on a key, or "" if it knows none.
@@ -40,17 +93,11 @@ func (h *History) explain(key string, results []int) (string, anomaly) {
 	if version, found := h.versionUsedTwice(results); found {
 		return fmt.Sprintf("Only one Put can succeed with version %d, because it raises the version.", version), otherAnomaly
 	}
-	e := explainer{History: h, gets: results, chains: map[int]chain{}}
-	for i, o := range h.Ops {
-		if o.Key != key || o.Kind == Get {
-			continue
-		}
-		leavesNoTrace := o.Kind == Append && o.Value == ""
-		if o.isConditional() || o.writesUnknown || leavesNoTrace {
-			return "", otherAnomaly
-		}
-		e.writes = append(e.writes, i)
+	e := h.newExplainer(key)
+	if e == nil {
+		return "", otherAnomaly
 	}
+	e.gets = results
 	for _, get := range results {
 		chains, complete := e.findChains(get, false)
 		if complete && len(chains) == 1 {
@@ -90,7 +137,7 @@ func (h *History) versionUsedTwice(ops []int) (version int, found bool) {
 const maxChainSteps = 2000
 
 // findChains returns up to two chains that give the value of a Get, which suffices to tell whether one is
-// unique. With repeat, they may use an Append several times. complete is false at maxChainSteps.
+// unique. With repeat, they may use an Append several times. complete is false at a limit of work.
 func (e *explainer) findChains(get int, repeat bool) (chains []chain, complete bool) {
 	steps := maxChainSteps
 	// The last write of c has the value part, which must be the next part of the result.
@@ -104,21 +151,30 @@ func (e *explainer) findChains(get int, repeat bool) (chains []chain, complete b
 		if rest == "" {
 			chains = append(chains, slices.Clone(c))
 		}
-		for _, w := range e.writes {
-			available := repeat || !slices.Contains(c, w)
-			if steps > 0 && e.Ops[w].Kind == Append && available {
-				extend(append(c, w), e.Ops[w].Value, rest)
+		for _, length := range e.appendLengths {
+			e.remaining -= budget(length)
+			if length > len(rest) {
+				continue
+			}
+			for _, w := range e.appends[rest[:length]] {
+				if steps <= 0 || e.remaining < 0 || len(chains) == 2 {
+					return
+				}
+				e.remaining -= budget(len(c))
+				if repeat || !slices.Contains(c, w) {
+					extend(append(c, w), e.Ops[w].Value, rest)
+				}
 			}
 		}
 	}
 	o := &e.Ops[get]
 	extend(chain{initialWrite}, e.initial[o.Key].value, o.Result)
-	for _, w := range e.writes {
-		if e.Ops[w].Kind == Put {
+	for length := range len(o.Result) + 1 {
+		for _, w := range e.puts[o.Result[:length]] {
 			extend(chain{w}, e.Ops[w].Value, o.Result)
 		}
 	}
-	return chains, steps > 0
+	return chains, steps > 0 && e.remaining >= 0
 }
 
 // explainImpossibleValue returns the argument against a Get whose value has no chain, or "".
@@ -140,7 +196,7 @@ func (e *explainer) explainImpossibleValue(get int) (string, anomaly) {
 // explainChain returns the contradiction between the chain of a Get and the order of other operations, or "".
 func (e *explainer) explainChain(get int) (string, anomaly) {
 	c := e.chains[get]
-	if c == nil {
+	if c == nil || e.remaining < 0 {
 		return "", otherAnomaly
 	}
 	// The writes of the chain must take effect in its order, and before the Get.
@@ -152,15 +208,19 @@ func (e *explainer) explainChain(get int) (string, anomaly) {
 			return fmt.Sprintf("%s returned before %s began, so it cannot see that write.", e.name(get), e.name(w)), otherAnomaly
 		}
 		for _, later := range c[k+1:] {
-			if why := e.whyBefore(later, w, get); why != "" {
-				return fmt.Sprintf("%s But %s has these writes in the opposite order.", why, e.name(get)), wrongOrder
+			if why := e.whyBefore(later, w, get); why.exists() {
+				return fmt.Sprintf("%s But %s has these writes in the opposite order.", e.sentence(why), e.name(get)), wrongOrder
 			}
 		}
 	}
 	// No other write may take effect between the start of the chain and the Get.
 	for _, w := range e.writes {
 		beforeGet := e.whyBefore(w, get, get)
-		if beforeGet == "" || slices.Contains(c, w) {
+		if !beforeGet.exists() {
+			continue
+		}
+		e.remaining -= budget(len(c))
+		if slices.Contains(c, w) {
 			continue
 		}
 		kind := staleRead
@@ -168,39 +228,63 @@ func (e *explainer) explainChain(get int) (string, anomaly) {
 			kind = staleAfterNewer
 		}
 		if c[0] == initialWrite {
-			return beforeGet + " So the later Get must see this write, but its value lacks it.", kind
+			return e.sentence(beforeGet) + " So the later Get must see this write, but its value lacks it.", kind
 		}
-		if afterPut := e.whyBefore(c[0], w, get); afterPut != "" {
-			return fmt.Sprintf("%s %s So %s takes effect between %s and this Get, but the Get's value lacks it.", afterPut, beforeGet, e.name(w), e.name(c[0])), kind
+		if afterPut := e.whyBefore(c[0], w, get); afterPut.exists() {
+			return fmt.Sprintf("%s %s So %s takes effect between %s and this Get, but the Get's value lacks it.",
+				e.sentence(afterPut), e.sentence(beforeGet), e.name(w), e.name(c[0])), kind
 		}
 	}
 	return "", otherAnomaly
 }
 
-// whyBefore returns the reason why write a takes effect before operation b, or "". It does not use the
+// precedence is a reason why one operation takes effect before another: the format of a sentence, and
+// the operations that it names. An explainer discards most reasons, and a name costs a pass over the history.
+type precedence struct {
+	format string
+	ops    [3]int
+}
+
+func (p precedence) exists() bool { return p.format != "" }
+
+func (e *explainer) sentence(p precedence) string {
+	var names []any
+	for _, i := range p.ops[:strings.Count(p.format, "%s")] {
+		names = append(names, e.name(i))
+	}
+	return fmt.Sprintf(p.format, names...)
+}
+
+// whyBefore returns the reason why write a takes effect before operation b, if it finds one. It does not use the
 // result of the disputed Get, because the argument would be circular.
-func (e *explainer) whyBefore(a, b, disputed int) string {
+func (e *explainer) whyBefore(a, b, disputed int) precedence {
+	e.remaining--
 	if e.Ops[a].precedes(&e.Ops[b]) {
-		return fmt.Sprintf("%s returned before %s began.", e.name(a), e.name(b))
+		return precedence{"%s returned before %s began.", [3]int{a, b}}
 	}
 	for _, get := range e.gets {
+		if e.remaining < 0 {
+			break
+		}
 		if get == disputed {
 			continue
 		}
-		placeOfA := slices.Index(e.chains[get], a)
-		placeOfB := slices.Index(e.chains[get], b)
+		c := e.chains[get]
+		e.remaining -= budget(4 + len(c))
+		placeOfA := slices.Index(c, a)
+		placeOfB := slices.Index(c, b)
 		sawA := placeOfA >= 0
 		sawB := placeOfB >= 0
 		switch {
 		case sawA && e.Ops[get].precedes(&e.Ops[b]):
-			return fmt.Sprintf("%s saw %s, and returned before %s began.", e.name(get), e.name(a), e.name(b))
+			return precedence{"%s saw %s, and returned before %s began.", [3]int{get, a, b}}
 		case sawA && placeOfB > placeOfA:
-			return fmt.Sprintf("%s shows %s before %s.", e.name(get), e.name(a), e.name(b))
+			return precedence{"%s shows %s before %s.", [3]int{get, a, b}}
 		case !sawA && sawB && e.Ops[a].precedes(&e.Ops[get]):
-			return fmt.Sprintf("%s began after %s had returned, so %s is the later of these writes.", e.name(get), e.name(a), e.name(b))
+			return precedence{"%s began after %s had returned, so %s would have to be the later of these writes.", [3]int{get, a, b}}
 		}
 	}
-	return ""
+	return precedence{}
 }
 
 // observedOrder is evidence for the order of two writes: the first Get saw one, and a later Get the other.
@@ -236,6 +320,10 @@ func (e *explainer) explainOppositeOrders() string {
 	}
 	orders := e.observedOrders()
 	for i, a := range orders {
+		e.remaining -= budget(len(orders) - i)
+		if e.remaining < 0 {
+			break
+		}
 		for _, b := range orders[i+1:] {
 			if a.firstWrite == b.laterWrite && a.laterWrite == b.firstWrite {
 				return "The readers need opposite orders of the writes. " + because(a) + " But " + because(b)

@@ -201,6 +201,11 @@ func TestAnswersAgreeWithAPlainEnumeration(t *testing.T) {
 			fail("the outcomes are %v, want %v", got, want)
 		}
 		counts[fmt.Sprint(a.Linearizable, " ", a.anomaly)]++
+		if part := (&Answer{History: a.History}); part.refuteOneGet("x", fullBudget) {
+			if wrong := p.checkProof(part.Proof); wrong != "" {
+				fail("the single result %v is no proof: %s", part.Proof, wrong)
+			}
+		}
 		if a.Linearizable == check.No {
 			if wrong := p.checkProof(a.Proof); wrong != "" || !a.Minimal || !strings.Contains(a.Reason, "can return only") {
 				fail("the proof %v is wrong: %s", a.Proof, wrong)

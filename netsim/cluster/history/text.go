@@ -30,6 +30,9 @@ func (a *Answer) Verdict() string {
 	return "It is unknown whether this history is linearizable."
 }
 
+// mostResults is the number of results that an explanation lists of a long proof.
+const mostResults = 8
+
 // Explanation returns the paragraphs that follow the verdict. The items of a list begin with two spaces.
 // It names about so many values of each list of outcomes.
 func (a *Answer) Explanation(most int) (lines []string) {
@@ -70,7 +73,13 @@ func (a *Answer) Explanation(most int) (lines []string) {
 	case a.Order != nil:
 		add("This order explains all results:")
 	}
-	for _, i := range a.Proof {
+	shown := a.Proof
+	if len(shown) > mostResults+1 {
+		// The last results complete the contradiction.
+		shown = shown[len(shown)-mostResults:]
+		add("  %d earlier results, and", len(a.Proof)-mostResults)
+	}
+	for _, i := range shown {
 		o := &a.Ops[i]
 		add("  %s's %s, from %s to %v", o.Client, o, a.timeText(o.Start), o.End)
 	}
