@@ -219,10 +219,18 @@ func (e *explainer) explainChain(get int) (string, anomaly) {
 		if !beforeGet.exists() {
 			continue
 		}
+		var afterPut precedence
+		if c[0] != initialWrite {
+			afterPut = e.whyBefore(c[0], w, get)
+			if !afterPut.exists() {
+				continue
+			}
+		}
 		e.remaining -= budget(len(c))
 		if slices.Contains(c, w) {
 			continue
 		}
+
 		kind := staleRead
 		if !e.Ops[w].precedes(&e.Ops[get]) {
 			kind = staleAfterNewer
@@ -230,10 +238,8 @@ func (e *explainer) explainChain(get int) (string, anomaly) {
 		if c[0] == initialWrite {
 			return e.sentence(beforeGet) + " So the later Get must see this write, but its value lacks it.", kind
 		}
-		if afterPut := e.whyBefore(c[0], w, get); afterPut.exists() {
-			return fmt.Sprintf("%s %s So %s takes effect between %s and this Get, but the Get's value lacks it.",
-				e.sentence(afterPut), e.sentence(beforeGet), e.name(w), e.name(c[0])), kind
-		}
+		return fmt.Sprintf("%s %s So %s takes effect between %s and this Get, but the Get's value lacks it.",
+			e.sentence(afterPut), e.sentence(beforeGet), e.name(w), e.name(c[0])), kind
 	}
 	return "", otherAnomaly
 }
