@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftarium/cmd/raftarium/internal/cli/tty"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/history"
 	"raftarium/web/link"
@@ -92,11 +93,14 @@ func (o *historyOptions) run(ctx context.Context, p Program, s Streams) error {
 	if err != nil {
 		return err
 	}
-	a := h.Check()
+	a, err := await(ctx, func() (*history.Answer, error) { return h.Check(), nil })
+	if err != nil {
+		return fmt.Errorf("%w while checking the history", err)
+	}
 	if o.json {
 		err = printJSON(s.Out, describeHistory(a))
 	} else {
-		_, err = io.WriteString(s.Out, historyText(a))
+		_, err = io.WriteString(s.Out, wrapLines(historyText(a), tty.SizeOf(s.Out).Columns))
 	}
 	if o.picture.file != "" {
 		err = errors.Join(err, o.draw(ctx, p, s, a))
