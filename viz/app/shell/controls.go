@@ -33,7 +33,7 @@ func (s *Shell) moreIn() more.In {
 	return more.In{
 		First: slices.Concat(s.proposedRows(), s.sliderRows("servers", "clients"), s.algorithmRows()),
 		Sections: []more.Section{
-			s.section("network", "Network", "", s.sliderRows("latency", "jitter", "loss", "duplicate", "reorder", "disk")),
+			s.section("network", "Network and disks", "", s.sliderRows("latency", "jitter", "loss", "duplicate", "reorder", "disk")),
 			s.section("faults", "Faults", "cut links, undo", s.faultRows()),
 			s.section("clients", "Clients", "load, key, reads", s.clientRows()),
 			s.section("run", "This run", "reset, seed, save", s.runRows()),

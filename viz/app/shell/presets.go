@@ -96,10 +96,12 @@ func (s *Shell) drawPresets(in *draw.Rect) {
 		c.Button(widget.CutLeft(&row, c.ButtonWidth(b)), b)
 		widget.CutLeft(&row, widget.Gap)
 	}
-	const about = "Figure 2 has neither the no-op nor the extensions: pre-vote, leader stickiness and check-quorum."
-	if !s.areas.narrow { // a phone needs the room for the list
-		widget.CutTop(in, c.Paragraph(*in, about, draw.Sans, ui.SizeSmall, c.Theme.Dim)+8)
+	about := "These presets switch several rules at once. Figure 2 is the basic Raft of the paper. It lacks the no-op, " +
+		"a new leader's empty entry, and the extensions: pre-vote, leader stickiness and check-quorum."
+	if s.areas.narrow { // a phone needs the room for the list
+		about = "Presets. Figure 2 is the paper's basic Raft."
 	}
+	widget.CutTop(in, c.Paragraph(*in, about, draw.Sans, ui.SizeSmall, c.Theme.Dim)+8)
 }
 
 // nextReads returns the intent that selects the next method for Gets. A lease needs leader stickiness,

@@ -131,6 +131,8 @@ func (p *Panel) drawSpaceTools(l *layout, r draw.Rect) {
 	if p.space.in.Cone.Of == 0 {
 		if p.plot.Coarse {
 			l.drawHint(&r, 0, "zoom in for all messages")
+		} else {
+			l.drawEntryLegend(&r)
 		}
 		l.drawGestures(r)
 		return

@@ -58,6 +58,20 @@ func (l *layout) drawHint(r *draw.Rect, sample draw.Color, text string) {
 	}
 }
 
+// drawEntryLegend explains the numbered boxes on the lanes of Space-time, at the left of r if it has room.
+func (l *layout) drawEntryLegend(r *draw.Rect) {
+	const text, sampleRoom = "stores entry 3", 24
+	c := l.c
+	if r.W < sampleRoom+c.Width(draw.Sans, ui.SizeSmall, text)+24 {
+		return
+	}
+	box := widget.MiddleRow(widget.CutLeft(r, sampleRoom), 17, 0)
+	box.W = 17
+	c.List.Box(box, 4, c.Theme.Background, c.Theme.Dim, 1.75)
+	c.Text(box.Center(), "3", draw.SansBold, ui.SizeSmall, draw.Center, 0, c.Theme.Text)
+	l.drawHint(r, 0, text)
+}
+
 // drawGestures names the gestures of a plot.
 func (l *layout) drawGestures(r draw.Rect) {
 	if l.c.Touch {

@@ -106,10 +106,10 @@ func (in In) serverItems(id raft.ID) []widget.Item {
 		items = append(items, do("Isolate "+names.Server(id), "isolate", script.Isolate{Servers: Only(id)}))
 	}
 	if len(in.View.Servers) > 2 {
-		items = append(items, do("Leave it as the only bridge", "bridge", script.Bridge{Server: id}))
+		items = append(items, do("Make it the only link between two halves", "bridge", script.Bridge{Server: id}))
 	}
 	if len(in.View.Servers) > 1 {
-		items = append(items, widget.Item{Command: "oneway", Label: "Cut one way from " + names.Server(id)})
+		items = append(items, widget.Item{Command: "oneway", Label: "Cut its messages to one server…"})
 	}
 	items = append(items, in.memberItems(s)...)
 	return append(items, widget.Item{Label: "More actions…", Intent: OpenActionLines{id}})
