@@ -106,6 +106,7 @@ func (s *Shell) drawWindow(f frame) {
 	if !a.narrow { // Tab follows the order of drawing
 		s.drawOffer(a.offer)
 	}
+	s.cardParts[0].AboveOffer = a.narrow && !a.offer.Empty()
 	if s.place(&s.headline, a.headline) {
 		s.headline.Draw(s.surface(), a.headline, s.cardParts[0])
 	}

@@ -30,6 +30,9 @@ type In struct {
 	Bare   bool    // a card has no title, and its text takes that room
 	Scale  float32 // at least 1
 
+	// AboveOffer means that the offer of the introduction covers the foot line.
+	AboveOffer bool
+
 	part part
 	size float32 // the font size of the text, or 0 if the measures determine it
 }
@@ -78,6 +81,9 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 	buttons := widget.CutBottom(&text, buttonsHeight)
 	buttons = widget.CutTop(&buttons, c.ControlHeight())
 	foot := widget.CutBottom(&text, footHeight)
+	if in.AboveOffer { // the offer is higher than the foot line
+		text.Y -= 2 * k.gap
+	}
 	if !in.stacked() {
 		beside := widget.CutRight(&text, in.widthBeside(c))
 		buttons = widget.MiddleRow(widget.CutTop(&beside, k.room+k.body), max(c.ControlHeight(), 38), 0)
