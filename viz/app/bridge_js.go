@@ -37,6 +37,9 @@ type pageHost struct {
 	copy   pageCopy
 	ended  bool // the page has reported the end of all presses
 
+	title string // of the page, without the name of a run
+	named string // the name of the run in the title
+
 	nextMirror uint64 // the tick of the next version of the mirror, extra ticks included
 }
 
@@ -147,6 +150,23 @@ func fragment(s link.Start) (text string, whole bool) {
 func (h *pageHost) SetAddress(s link.Start, visit bool) {
 	text, whole := fragment(s)
 	h.call("setHash", text, visit && whole)
+}
+
+// NameRun puts the name of the run before the title of the page, for its tab and the browser's history.
+func (h *pageHost) NameRun(name string) {
+	if name == h.named {
+		return
+	}
+	document := js.Global().Get("document")
+	if h.named == "" {
+		h.title = document.Get("title").String()
+	}
+	h.named = name
+	if name == "" {
+		document.Set("title", h.title)
+		return
+	}
+	document.Set("title", name+" · "+h.title)
 }
 
 // KeepPosition keeps a later position for a reload, without a change of the address.

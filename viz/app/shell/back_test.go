@@ -4,6 +4,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"raftarium/web/link"
 )
 
 func TestBackAndForwardReturnToEachOpenedRun(t *testing.T) {
@@ -52,5 +54,33 @@ func TestAnEmbeddedPageAddsNoEntry(t *testing.T) {
 	r.tick(tellEvery)
 	if got := len(r.host.history); got != 1 {
 		t.Errorf("got %d entries, want 1", got)
+	}
+}
+
+// titledHistory is a host that records the title of each entry in the browser's history.
+type titledHistory struct {
+	memory
+	titles []string
+}
+
+func (h *titledHistory) Address(link.Start) string { return "" }
+
+func (h *titledHistory) Copy(string) error { return nil }
+
+func (h *titledHistory) SetAddress(_ link.Start, visit bool) {
+	if visit {
+		h.titles = append(h.titles, h.titles[len(h.titles)-1])
+	}
+}
+
+func (h *titledHistory) NameRun(name string) { h.titles[len(h.titles)-1] = name }
+
+func TestEachEntryOfTheHistoryHasTheNameOfItsRun(t *testing.T) {
+	host := &titledHistory{titles: []string{""}}
+	r := openWith(t, laptop, Options{Host: host}).lead()
+	r.click(introID)
+	r.tick(2 * tellEvery)
+	if want := []string{"", "Introduction"}; !slices.Equal(host.titles, want) {
+		t.Errorf("the entries have the names %q, want %q", host.titles, want)
 	}
 }

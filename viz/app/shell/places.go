@@ -108,6 +108,20 @@ func (r *run) shortDigest() string { return fmt.Sprintf("%08x", r.view.Digest>>3
 func (m *model) tell() {
 	if m.hasAddress() && !m.browsing() {
 		m.record(m.here(), false)
+		m.nameEntry()
+	}
+}
+
+// nameEntry gives the host the name of the run, or "" in free play. A browser applies a title to the
+// present entry of its history, so the run must have its entry first.
+func (m *model) nameEntry() {
+	host, ok := m.host.(interface{ NameRun(string) })
+	switch {
+	case !ok:
+	case m.name == freePlay:
+		host.NameRun("")
+	default:
+		host.NameRun(m.name)
 	}
 }
 
