@@ -48,9 +48,15 @@ func (b *builder) addPages() error {
 				if err != nil {
 					return fmt.Errorf("%s: %w", file, err)
 				}
+				if file == "README.md" { // its heading is only the name of the program
+					p.Title = "Overview and installation"
+				}
 				b.pages[pageName(file)] = p
 				g.Entries = append(g.Entries, entry{p.Title, pageName(file)})
 			}
+		}
+		if strings.HasPrefix(a.patterns, "tests/exercises/") {
+			b.linkInOrder(g.Entries)
 		}
 		groups = append(groups, g)
 	}
@@ -60,10 +66,21 @@ func (b *builder) addPages() error {
 		if err != nil {
 			return err
 		}
+		b.linkInOrder(lessons)
 		groups = slices.Insert(groups, 1, group{"Read the lessons", lessons})
 	}
 	b.pages["index.html"] = page{Title: "Manual", Groups: groups}
 	return nil
+}
+
+// linkInOrder ends each page of a course with a link to the next one.
+func (b *builder) linkInOrder(course []entry) {
+	for i := 1; i < len(course); i++ {
+		name := course[i-1].Address
+		p := b.pages[name]
+		p.Next = &course[i]
+		b.pages[name] = p
+	}
 }
 
 // addLessons adds a page for each lesson, with the sections of its handout.

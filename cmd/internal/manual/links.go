@@ -81,6 +81,9 @@ func (b *builder) linkScenarios(n *ast.FencedCodeBlock, source []byte) {
 	code := string(n.Lines().Value(source))
 	switch string(n.Language(source)) {
 	case "raftarium":
+		if strings.HasPrefix(code, "S1:") { // the clients' entries would bury the given logs
+			code = "workload none\n" + code
+		}
 		linkBelow(n, "Open in the visualizer", visualizer(link.Start{Scenario: code}))
 	case "history":
 		linkBelow(n, "Open in the visualizer", visualizer(link.Start{History: code}))

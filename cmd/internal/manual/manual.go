@@ -38,6 +38,7 @@ type page struct {
 	Sections []entry // the headings of a long page
 	Groups   []group // the list of pages
 	Run      string  // the address of a lesson in the visualizer
+	Next     *entry  // the next lesson or exercise
 }
 
 // entry is a link in a list.

@@ -79,6 +79,38 @@ func opens(fragment string, o Options) bool {
 	return err == nil
 }
 
+func TestLessonsAndExercisesLeadToTheNextOne(t *testing.T) {
+	sheet := func(scenarios.Scenario) ([]byte, error) { return []byte("</style>"), nil }
+	files, err := Build(raftarium.Source, Options{Sheet: sheet})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, next := range map[string]string{"intro.html": "lesson-1.html", "01-election.html": "02-replication.html"} {
+		if !strings.Contains(string(files[name]), `rel="next" href="`+next+`"`) {
+			t.Errorf("%s does not lead to %s", name, next)
+		}
+	}
+}
+
+func TestTheLogsOfAnExamOpenWithIdleClients(t *testing.T) {
+	files, err := Build(raftarium.Source, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	first := regexp.MustCompile(`href="\.\./#([^"]*)"`).FindSubmatch(files["exams.html"])
+	start, err := link.Parse(html.UnescapeString(string(first[1])))
+	if err != nil {
+		t.Fatal(err)
+	}
+	sc, err := script.Parse(strings.NewReader(start.Scenario), "the link")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if logs, load := len(sc.Config.Given.Logs), sc.Config.Workload; logs != 5 || load != script.NoWorkload {
+		t.Errorf("the example has %d logs and the workload %q, want 5 and none", logs, load)
+	}
+}
+
 func TestEveryPageHasAnAudience(t *testing.T) {
 	files, _ := fs.Glob(raftarium.Source, "docs/*.md")
 	for _, file := range files {
