@@ -59,7 +59,7 @@ func TestAnEmbeddedPageAddsNoEntry(t *testing.T) {
 
 // titledHistory is a host that records the title of each entry in the browser's history.
 type titledHistory struct {
-	memory
+	Host
 	titles []string
 }
 
@@ -76,8 +76,9 @@ func (h *titledHistory) SetAddress(_ link.Start, visit bool) {
 func (h *titledHistory) NameRun(name string) { h.titles[len(h.titles)-1] = name }
 
 func TestEachEntryOfTheHistoryHasTheNameOfItsRun(t *testing.T) {
-	host := &titledHistory{titles: []string{""}}
-	r := openWith(t, laptop, Options{Host: host}).lead()
+	r := open(t, laptop).lead()
+	host := &titledHistory{Host: r.host, titles: []string{""}}
+	r.model.host = host
 	r.click(introID)
 	r.tick(2 * tellEvery)
 	if want := []string{"", "Introduction"}; !slices.Equal(host.titles, want) {
