@@ -65,7 +65,7 @@ func Decode(b []byte) (s Store, rest []byte, err error) {
 
 		s.size += entrySize(key, value)
 		if n <= maxRecent {
-			s.recent = append(s.recent, entry{key: string(key), prefix: prefixOf(key), value: value})
+			s.insert(len(s.recent), &entry{key: string(key), value: value})
 		}
 	}
 	if n > maxRecent {

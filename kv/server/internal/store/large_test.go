@@ -31,16 +31,16 @@ func TestTreeHasValuesOfAllSizes(t *testing.T) {
 	var tr tree
 	model := map[string]string{}
 	for i := range 100 {
-		var cells []entry
+		var cells []*entry
 		for range 1 + random.IntN(100) {
 			size := []int{1, 50, 50, 50, blockSize, 3 * blockSize}[random.IntN(6)]
-			cells = append(cells, entry{key: string(userKey(random.IntN(500))), value: bytes.Repeat([]byte{byte(i)}, random.IntN(size))})
+			cells = append(cells, &entry{key: string(userKey(random.IntN(500))), value: bytes.Repeat([]byte{byte(i)}, random.IntN(size))})
 		}
 		if i%7 == 3 {
-			cells = append(cells, entry{key: "", value: []byte{byte(i)}}, entry{key: strings.Repeat("k", 200)})
+			cells = append(cells, &entry{key: "", value: []byte{byte(i)}}, &entry{key: strings.Repeat("k", 200)})
 		}
-		slices.SortFunc(cells, func(a, b entry) int { return strings.Compare(a.key, b.key) })
-		cells = slices.CompactFunc(cells, func(a, b entry) bool { return a.key == b.key })
+		slices.SortFunc(cells, func(a, b *entry) int { return strings.Compare(a.key, b.key) })
+		cells = slices.CompactFunc(cells, func(a, b *entry) bool { return a.key == b.key })
 		for _, c := range cells {
 			model[c.key] = string(c.value)
 		}

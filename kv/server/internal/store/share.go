@@ -29,7 +29,7 @@ func (t *sharedValue) appended(n int, value []byte) []byte {
 // on, both stores extend long values in shared memory.
 func (s *Store) Share() Store {
 	for i := range s.recent {
-		if c := &s.recent[i]; c.shared == nil && len(c.value) > minShared {
+		if c := s.recent[i]; c.shared == nil && len(c.value) > minShared {
 			c.shared = &sharedValue{c.value}
 		}
 	}

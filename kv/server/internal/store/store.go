@@ -4,6 +4,7 @@ package store
 import (
 	"bytes"
 	"slices"
+	"sort"
 
 	"raftarium/kv"
 )
@@ -14,13 +15,14 @@ import (
 // A store keeps the values that it gets, and returns them without a copy, so both are
 // immutable. It writes only to spare capacity that it has allocated itself.
 //
-// The last written keys are in a sorted list, which is all that a simulation usually needs.
-// The others are in a tree that clones share. So a real server can clone a million keys for
-// a snapshot without missing a heartbeat.
+// The last written keys are in a map, which is all that a simulation usually needs. The
+// others are in a tree that clones share. So a real server can clone a million keys for a
+// snapshot without missing a heartbeat.
 type Store struct {
 	size   int
-	recent []entry // by increasing key; at most maxRecent
-	tree   tree    // a recent key overrides its entry here
+	recent []*entry          // by increasing key; at most maxRecent
+	byKey  map[string]*entry // the same entries
+	tree   tree              // a recent key overrides its entry here
 }
 
 // maxRecent limits the number of entries that Clone copies.
@@ -33,15 +35,14 @@ const minGrowth = 32
 // entry is a recently written key with its value.
 type entry struct {
 	key    string
-	prefix uint64 // see prefixOf
 	value  []byte
 	shared *sharedValue // see Share; usually nil
 }
 
 // Get returns the value of key.
 func (s *Store) Get(key []byte) []byte {
-	if at, found := s.find(key); found {
-		return slices.Clip(s.recent[at].value)
+	if e := s.byKey[string(key)]; e != nil {
+		return slices.Clip(e.value)
 	}
 	return s.tree.get(string(key))
 }
@@ -86,12 +87,14 @@ func (s *Store) Size() int { return s.size }
 
 // Clone returns an independent store with the same content.
 func (s *Store) Clone() Store {
-	recent := make([]entry, len(s.recent))
+	c := Store{size: s.size, tree: s.tree.clone()}
+	c.recent = make([]*entry, 0, len(s.recent))
+	c.byKey = make(map[string]*entry, len(s.recent))
 	for i, e := range s.recent {
 		// Without spare capacity, the clone copies a value when it first appends to it.
-		recent[i] = entry{key: e.key, prefix: e.prefix, value: slices.Clip(e.value)}
+		c.insert(i, &entry{key: e.key, value: slices.Clip(e.value)})
 	}
-	return Store{size: s.size, recent: recent, tree: s.tree.clone()}
+	return c
 }
 
 // entrySize returns the part of Size that a key and its value take.
@@ -102,60 +105,35 @@ func entrySize(key, value []byte) int {
 	return len(key) + len(value)
 }
 
-// find returns the position that key has in recent, or would have.
-func (s *Store) find(key []byte) (at int, found bool) {
-	prefix := prefixOf(key)
-	low, high := 0, len(s.recent)
-	for low < high {
-		middle := (low + high) / 2
-		e := &s.recent[middle]
-		before := e.prefix < prefix
-		if e.prefix == prefix {
-			if e.key == string(key) {
-				return middle, true
-			}
-			before = e.key < string(key)
-		}
-
-		if before {
-			low = middle + 1
-		} else {
-			high = middle
-		}
-	}
-	return low, false
-}
-
-// prefixOf returns the first eight bytes of key as a number. Keys with different prefixes have
-// the order of these. Comparing numbers instead of strings saves 2 % of a default run.
-func prefixOf(key []byte) uint64 {
-	var prefix uint64
-	for i, c := range key[:min(len(key), 8)] {
-		prefix |= uint64(c) << (56 - 8*i)
-	}
-	return prefix
-}
-
 // forWriting returns the recent entry of key. It adds one if there is none.
 func (s *Store) forWriting(key []byte) *entry {
-	at, found := s.find(key)
-	if found {
-		return &s.recent[at]
+	if e := s.byKey[string(key)]; e != nil {
+		return e
 	}
 
 	if len(s.recent) == maxRecent {
 		s.flush()
-		at = 0
 	}
 	name := string(key)
-	s.recent = slices.Insert(s.recent, at, entry{key: name, prefix: prefixOf(key), value: s.tree.get(name)})
-	return &s.recent[at]
+	e := &entry{key: name, value: s.tree.get(name)}
+	s.insert(sort.Search(len(s.recent), func(i int) bool { return s.recent[i].key > name }), e)
+	return e
+}
+
+// insert adds a recent entry at a position of the list.
+func (s *Store) insert(at int, e *entry) {
+	if s.byKey == nil {
+		s.byKey = map[string]*entry{}
+	}
+	s.byKey[e.key] = e
+	s.recent = slices.Insert(s.recent, at, e)
 }
 
 // flush moves all recent keys into the tree. It copies their values, because a small value must
 // not keep a chunk of the log or a whole snapshot in memory.
 func (s *Store) flush() {
-	s.tree.merge(slices.DeleteFunc(s.recent, func(e entry) bool { return len(e.value) == 0 }))
+	s.tree.merge(slices.DeleteFunc(s.recent, func(e *entry) bool { return len(e.value) == 0 }))
+	clear(s.byKey)
 	clear(s.recent)
 	s.recent = s.recent[:0]
 }
@@ -167,7 +145,7 @@ func (s *Store) each(visitTree func(key, value []byte), visitRecent func(*entry)
 	recent := s.recent
 	nextRecent := func() {
 		if len(recent[0].value) > 0 {
-			visitRecent(&recent[0])
+			visitRecent(recent[0])
 		}
 		recent = recent[1:]
 	}

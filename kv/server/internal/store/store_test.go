@@ -213,7 +213,7 @@ func restored(t *testing.T, encoded []byte) Store {
 	return s
 }
 
-// The keys differ before and after the eighth byte, and in the zeros that pad a prefix.
+// Many keys differ only in their last bytes, or in their number of zeros.
 func TestKeysWithEqualPrefixesKeepTheirOrder(t *testing.T) {
 	for seed := range uint64(20) {
 		r := rand.New(rand.NewPCG(seed, 2))

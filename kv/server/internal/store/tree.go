@@ -72,17 +72,17 @@ func (t *tree) get(key string) []byte {
 }
 
 // merge copies entries into the tree. They must be in increasing order of keys.
-func (t *tree) merge(recent []entry) {
+func (t *tree) merge(recent []*entry) {
 	var merged []byte
 	for len(recent) > 0 {
-		c := &recent[0]
+		c := recent[0]
 		first, block := t.floor(c.key)
 		if len(block) > blockSize && first != c.key {
 			block = nil // a large entry is not copied for its neighbor
 		}
 		// The keys up to the block's last key share one copy of it.
 		for merged = merged[:0]; len(recent) > 0; recent = recent[1:] {
-			c = &recent[0]
+			c = recent[0]
 			before, rest := seek(block, c.key)
 			if len(rest) == 0 && len(merged) > 0 {
 				break
