@@ -46,8 +46,6 @@ type machine struct {
 	waiting    waiters // with an entry in the log, by increasing index
 	reads      pendingReads
 	lastHandle raft.Handle // a handle connects a proposal with the node's answer
-
-	commands commandBuffer
 }
 
 // Step handles one event. See [kv.Server].
@@ -122,7 +120,7 @@ func (s *machine) propose(req *kv.Request, out *kv.ServerEffects) {
 	s.proposed = append(s.proposed, waiter{
 		handle: s.lastHandle, client: req.Client, seq: req.Seq, kind: req.Op.Kind, key: req.Op.Key, old: req.Op.Old,
 	})
-	out.Proposals = append(out.Proposals, raft.Proposal{Handle: s.lastHandle, Data: s.commands.encode(&req.Command)})
+	out.Proposals = append(out.Proposals, raft.Proposal{Handle: s.lastHandle, Data: encodeCommand(&req.Command)})
 }
 
 // Step 2: wait for the commit.
@@ -182,13 +180,13 @@ func (s *machine) apply(e *raft.Entry, out *kv.ServerEffects) {
 		return
 	}
 
-	res := s.execute(&c, e.Index)
-	res.report(&c, e.Index, out)
+	res := s.execute(c, e.Index)
+	res.report(c, e.Index, out)
 	if len(s.waiting) > 0 {
-		s.replyToWaiting(e, &c, res, out)
+		s.replyToWaiting(e, c, res, out)
 	}
 	if len(s.proposed) > 0 { // rare: a retry is still being proposed when its first entry commits
-		s.replyToProposed(e, &c, res, out)
+		s.replyToProposed(e, c, res, out)
 	}
 }
 

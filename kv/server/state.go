@@ -31,7 +31,6 @@ func (s *machine) Clone() kv.Server {
 	c.proposed = slices.Clone(s.proposed)
 	c.waiting = slices.Clone(s.waiting)
 	c.reads.list = slices.Clone(s.reads.list)
-	c.commands = nil // only the original may write to its spare capacity
 	return &c
 }
 
