@@ -40,7 +40,7 @@ func (s *Submission) csvRow(exercises []string) []string {
 		}
 	}
 	row := append([]string{textCell(s.Name)}, points...)
-	notes := s.limitNotes()
+	notes := append(s.limitNotes(), s.Warnings...)
 	if reason := s.whyNotGraded(); reason != "" {
 		return append(row, "", "", textCell(strings.Join(append(notes, reason), ". ")))
 	}

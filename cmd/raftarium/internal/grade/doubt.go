@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"cmp"
 	"fmt"
 	"go/parser"
 	"go/token"
@@ -19,7 +20,10 @@ func (t *task) doubt(why string) string {
 		return fmt.Sprintf("the skeleton is unchanged, but %q is outside the exercises: move it into its folder", t.stray)
 	}
 	if other := otherFolder(t.dir, t.name); other != "" {
-		return fmt.Sprintf("%s, but %q may have the solution: keep only one of the two folders", why, other)
+		return copyAdvice(why, other)
+	}
+	if hasSolution(filepath.Join(t.dir, t.name, "main.go")) {
+		return "the submission " + solutionInMain
 	}
 	if other := otherUpload(t.path); other != "" {
 		return fmt.Sprintf("%s, but the student has also uploaded %q: put the files into one folder", why, other)
@@ -40,6 +44,29 @@ func (t *task) doubt(why string) string {
 		names[original] = f.name
 	}
 	return ""
+}
+
+// solutionInMain is the advice for a submission whose code is in the given file.
+const solutionInMain = "has a solution in main.go, which the grader replaces: move it into another file"
+
+// besideOtherCopy returns the final results of an exercise that was tested. If it has lost points, the
+// student may have worked in another copy. Without any points that is likely, so there is no grade.
+// Otherwise the copy is probably a backup, and gets only a warning.
+func (t *task) besideOtherCopy(results []lab.Result) []lab.Result {
+	other := cmp.Or(otherFolder(t.dir, t.name), t.stray)
+	points, of := lab.Sum(results)
+	if other == "" || points == of {
+		return results
+	}
+	if points == 0 {
+		return t.notGradedFor(copyAdvice("no test passes", other))
+	}
+	t.warnings = append(t.warnings, copyAdvice(t.name+" has lost points", other))
+	return results
+}
+
+func copyAdvice(problem, other string) string {
+	return fmt.Sprintf("%s, but %q may have the solution: keep only one copy, in the folder of the exercise", problem, other)
 }
 
 // otherFolder returns the name of a second folder for an exercise, such as "01-election (1)", or "".
@@ -94,6 +121,16 @@ func (t *task) notGradedFor(reason string) []lab.Result {
 
 var declaresSolution = regexp.MustCompile(`(?m)^(func (Node|Server|Client)\(\)|var answers )`)
 
+// hasSolution reports whether a file declares the machines or the answers of an exercise.
+func hasSolution(path string) bool {
+	info, err := os.Lstat(path)
+	if err != nil || !info.Mode().IsRegular() || info.Size() > maxSource {
+		return false
+	}
+	text, err := os.ReadFile(path)
+	return err == nil && declaresSolution.Match(text)
+}
+
 // straySolution returns the name of a file with a solution in root, or in a folder on the way from
 // there to the exercises, or "".
 func straySolution(root, exercises string) string {
@@ -102,11 +139,7 @@ func straySolution(root, exercises string) string {
 		files = append(files, looseFiles(dir)...)
 	}
 	for _, f := range files {
-		info, err := os.Lstat(f.path)
-		if err != nil || !info.Mode().IsRegular() || info.Size() > maxSource {
-			continue
-		}
-		if text, err := os.ReadFile(f.path); err == nil && declaresSolution.Match(text) {
+		if hasSolution(f.path) {
 			return f.name
 		}
 	}

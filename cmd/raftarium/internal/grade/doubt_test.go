@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"raftarium/tests/exercises/lab"
+	"raftarium/tests/slow"
 )
 
 func TestAnErrorThatTheSkeletonHasTooGivesNoGrade(t *testing.T) {
@@ -74,6 +75,45 @@ func TestAFailedBuildGivesNoGradeIfTheSolutionMayBeElsewhere(t *testing.T) {
 		got := k.doubt("it does not compile")
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("got the advice %q, want %q", got, c.want)
+		}
+	}
+}
+
+func TestLostPointsBesideAnotherCopyAreNeverSilent(t *testing.T) {
+	slow.Test(t, "builds six programs")
+	const lateMistake = "\tif n.term > 3 {\n\t\tpanic(0)\n\t}\n"
+	for _, place := range []string{"node.go", election + " (1)/node.go"} {
+		for _, c := range []struct {
+			mistake       string
+			graded, noted bool
+		}{
+			{mistake: "", graded: true},
+			{mistake: lateMistake, graded: true, noted: true},
+			{mistake: "\tpanic(0)\n", noted: true},
+		} {
+			dir := submit(t, "ann", map[string]int{election: 1}, replace(t, "election.go", stand, stand+c.mistake))
+			write(t, filepath.Join(dir, place), []byte("package main\nfunc Node() {}\n"))
+			all, _ := noted(t, Options{Dirs: []string{dir}, Exercises: []string{election}})
+			row := all[0].csvRow([]string{election})
+			graded := row[1] != ""
+			noted := strings.Contains(row[len(row)-1], "may have the solution")
+			if graded != c.graded || noted != c.noted {
+				t.Errorf("with %s, got the row %q, want %+v", place, row, c)
+			}
+		}
+	}
+}
+
+func TestASolutionInMainGoGetsNoGrade(t *testing.T) {
+	solution := []byte("package main\nfunc Node() {}\n")
+	upload := write(t, filepath.Join(t.TempDir(), "ann_7_71_main.go"), solution)
+	folder := t.TempDir()
+	write(t, filepath.Join(folder, election, "main.go"), solution)
+
+	all, _ := noted(t, Options{Dirs: []string{upload, folder}, Exercises: []string{election}})
+	for _, s := range all {
+		if reason := s.whyNotGraded(); !strings.Contains(reason, "main.go") {
+			t.Errorf("%s: got the reason %q, want one that names main.go", s.Name, reason)
 		}
 	}
 }

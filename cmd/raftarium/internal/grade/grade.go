@@ -64,7 +64,7 @@ type Submission struct {
 	// Exercises contains the points of each exercise, in the order of Tests.
 	Exercises []Exercise `json:"exercises"`
 	Tests     []Test     `json:"tests"`
-	// Warnings are findings about a lab that cost no points.
+	// Warnings are findings that cost no points: about a lab, or about a second copy of an exercise.
 	Warnings []string `json:"warnings,omitempty"`
 }
 
@@ -369,6 +369,7 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 	if err != nil {
 		return nil, err
 	}
+	results = t.besideOtherCopy(results)
 	abs, err := filepath.Abs(t.path)
 	if err != nil {
 		return nil, err

@@ -61,6 +61,9 @@ func (o opener) copyLoose(files []looseFile) layout {
 		return unusable("cannot be copied: %v", err)
 	}
 	for _, f := range files {
+		if originalName(f.name) == "main.go" && hasSolution(f.path) {
+			return unusable(solutionInMain)
+		}
 		if lab.Given(originalName(f.name)) {
 			continue
 		}
