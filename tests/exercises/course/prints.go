@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"raftarium/tests/exercises/internal/prints"
 	"raftarium/tests/exercises/lab"
@@ -28,6 +29,9 @@ const (
 func printsOf(ctx context.Context, program, dir string, e *lab.Exercise, o *lab.Options, res *lab.Result) string {
 	test := &e.Tests[slices.IndexFunc(e.Tests, func(t lab.Test) bool { return t.Name == res.Name })]
 	seed := cmp.Or(res.Seed, o.FirstSeed(test))
+	if res.Name == lab.HuntName && !res.Passed && res.Scenario == "" { // any of its runs may have failed
+		return fmt.Sprintf("The failing run is unknown. For the prints of all runs up to it, use\n  %s debug %s --seed %d\n", e.Command(), res.Name, seed)
+	}
 	args := []string{"debug", res.Name, "--marks", "--seed", fmt.Sprint(seed)}
 	if res.Scenario != "" { // the report describes this run, which may be a reduced one
 		args = append(args, "--replay-until", res.At)
@@ -63,6 +67,18 @@ func printsOf(ctx context.Context, program, dir string, e *lab.Exercise, o *lab.
 	if res.Passed {
 		shown = printsAlone
 	}
-	last := output.Lines[max(0, len(output.Lines)-shown):]
-	return fmt.Sprintf("The last printed lines of %s; %s\n  %s\n", res.Name, where, strings.Join(last, "\n  "))
+	return fmt.Sprintf("The last printed lines of %s; %s\n%s", res.Name, where, lastRows(output.Lines, shown))
+}
+
+// lastRows returns the last n lines, indented. It shortens each to one row of 80 columns, because a
+// printed struct would fill the screen.
+func lastRows(lines []string, n int) (rows string) {
+	const width = 78
+	for _, line := range lines[max(0, len(lines)-n):] {
+		if utf8.RuneCountInString(line) > width {
+			line = fmt.Sprintf("%.*s…", width-1, line)
+		}
+		rows += "  " + line + "\n"
+	}
+	return rows
 }

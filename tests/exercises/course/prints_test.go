@@ -56,6 +56,23 @@ func TestOnlyTheLastPrintsAreKept(t *testing.T) {
 	}
 }
 
+func TestEachShownPrintTakesOneRow(t *testing.T) {
+	fits := strings.Repeat("ä", 78)
+	want := "  " + fits + "\n  " + strings.Repeat("ä", 77) + "…\n"
+	if got := lastRows([]string{"first", fits, fits + "b"}, 2); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestAHuntWithoutASavedRunShowsNoPrintsOfAnotherRun(t *testing.T) {
+	e := lab.Exercise{Name: "01-election", Tests: []lab.Test{{Name: lab.HuntName}}}
+	hung := lab.Result{Name: lab.HuntName, Seed: 3, Limit: "time"}
+	const want = "01-election debug hunt --seed 3\n"
+	if got := printsOf(t.Context(), "", t.TempDir(), &e, &lab.Options{}, &hung); !strings.HasSuffix(got, want) {
+		t.Errorf("got %q, want the command %q", got, want)
+	}
+}
+
 func TestADirectedFailureComesFirst(t *testing.T) {
 	results := []lab.Result{{Name: "a", Reason: "waits"}, {Name: "b", Reason: "rule", Directed: true}}
 	var b strings.Builder
