@@ -26,7 +26,8 @@ func OfMachine(function string) bool {
 	switch path := name[:slash+1+dot]; path {
 	case "main":
 		return true
-	case module + "/raft", module + "/kv", module + "/netsim", module + "/netsim/cluster", module + "/tests/exercises/lab":
+	case module + "/raft", module + "/kv", module + "/netsim", module + "/netsim/cluster",
+		module + "/tests/exercises/lab", module + "/tests/exercises/internal/prints":
 		return false
 	default:
 		// Only paths outside the standard library start with a host name.

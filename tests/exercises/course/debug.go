@@ -5,7 +5,6 @@ package course
 import (
 	"errors"
 	"fmt"
-	"log"
 	"os"
 
 	"github.com/spf13/cobra"
@@ -43,7 +42,6 @@ that a breakpoint in your code hits. It does not replay a failure.`,
 			o.Test = args[0]
 			if marks {
 				o.Marks = os.Stdout
-				log.SetFlags(0) // each line gets the virtual time instead
 			}
 			if cmd.Flags().Changed("replay-until") {
 				if o.Scenario, err = script.Parse(cmd.InOrStdin(), ""); err != nil {

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log"
 	"os"
 	"path/filepath"
 	"slices"
@@ -18,6 +19,7 @@ import (
 
 	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/netsim/cluster"
+	"raftarium/tests/exercises/internal/prints"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -25,6 +27,7 @@ import (
 // Main is the program of an exercise: a complete raftarium that runs the given code. The additional
 // command `check` runs the tests of the exercise.
 func Main(e lab.Exercise, code cluster.Code) {
+	prints.PanicOnFatal(log.Default())
 	code = Complete(code)
 	on := held(&e, code)
 	bare.Main(bare.Program{Code: on, Name: e.Command(), Window: window(&e, on)}, check(&e, code), debugCommand(&e, code), begin(&e))

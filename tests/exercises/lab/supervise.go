@@ -80,9 +80,9 @@ const (
 	FlagSources  = "sources"
 )
 
-// maxDeaths is the number of tests that may end the process before the remaining tests are
-// abandoned.
-const maxDeaths = 3
+// maxLimitsReached is the number of tests that may reach a limit before the remaining tests are
+// abandoned. Any other end of the process takes little time, and costs only its own test.
+const maxLimitsReached = 3
 
 // Supervise runs the tests of an exercise in a separate process. If a test ends the process, a new
 // process runs the remaining tests. There is a result for every test that the options select,
@@ -173,11 +173,16 @@ func (s *supervisor) left() (names []string) {
 func (s *supervisor) run(ctx context.Context) error {
 	ctx, cancel := context.WithTimeoutCause(ctx, s.Limits.Time, errTooLong)
 	defer cancel()
-	for deaths := 0; s.left() != nil; deaths++ {
+	limitsReached := 0
+	for range len(s.left()) { // each worker finishes or fails at least one test
 		if err := s.once(ctx); err != nil {
 			return err
 		}
-		if deaths+1 >= maxDeaths || s.hopeless || ctx.Err() != nil {
+		if s.lastLimit != "" {
+			limitsReached++
+		}
+		abandoned := limitsReached == maxLimitsReached || s.hopeless || ctx.Err() != nil
+		if abandoned || s.left() == nil {
 			break
 		}
 	}
@@ -358,7 +363,7 @@ func ending(err error, output string) string {
 			return why + ", " + l
 		}
 	}
-	if output = strings.TrimSpace(output); output != "" { // log.Fatal prints its reason last
+	if output = strings.TrimSpace(output); output != "" { // the Fatal of a student's own logger prints its reason last
 		last := output[strings.LastIndexByte(output, '\n')+1:]
 		return fmt.Sprintf("%s, after it printed %.200q", why, last)
 	}

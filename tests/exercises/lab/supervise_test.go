@@ -46,6 +46,27 @@ func TestASlowStartIsNoTestThatHangs(t *testing.T) {
 	}
 }
 
+func TestAnExitCostsOnlyItsOwnTest(t *testing.T) {
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("GORACE", "atexit_sleep_ms=0")
+	var e Exercise
+	for name := range strings.FieldsSeq("a b c d e") {
+		e.Tests = append(e.Tests, Test{Name: name, Points: 1})
+	}
+
+	processes := 0
+	p := Process{Program: self, Args: []string{"begin"}, Ended: func(*os.ProcessState) { processes++ }}
+	if _, err := Supervise(t.Context(), &e, p, Options{}); err != nil {
+		t.Fatal(err)
+	}
+	if processes != len(e.Tests) {
+		t.Errorf("got %d processes, want one for each of the %d tests", processes, len(e.Tests))
+	}
+}
+
 // A result from a process counts only if it is plausible.
 func TestAReportIsNotBelievedBlindly(t *testing.T) {
 	s := supervisor{e: &Exercise{Tests: []Test{{Name: "one", What: "it leads", Section: "§5.2", Points: 3}}}}

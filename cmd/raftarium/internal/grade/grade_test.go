@@ -102,7 +102,7 @@ func TestEveryKindOfHostileSubmissionHurtsOnlyItself(t *testing.T) {
 		{"borrowed", "node.go", "import (", "import (\n_ \"" + module + "raft/core\"", "imports " + module + "raft/core"},
 		{"blocks", "election.go", stand, stand + "\tselect {}\n", "did not come to an end"},
 		{"panics", "election.go", stand, stand + "\tpanic(\"oh no\")\n", "panic: oh no"},
-		{"exits", "election.go", "import (", "import (\n\t\"log\"", `ended with exit status 1, after it printed "no more"`},
+		{"exits", "election.go", "import (", "import (\n\t\"log\"", "panic: log.Fatal: no more (election.go:"},
 		{"writes", "node.go", "import (", "import (\n\t\"os/exec\"", "node.go imports os/exec, but a machine does nothing outside"},
 		{"links", "node.go", "import (", "import (\n\t_ \"unsafe\"", "node.go imports unsafe, but a machine does nothing outside"},
 		{"has it done", "node.go", "import (", "import (\n\t_ \"" + module + "tests/exercises/course\"", "which contains the solution of 01-election"},
