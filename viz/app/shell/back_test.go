@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/netsim/cluster/lesson"
 	"raftarium/web/link"
 )
 
@@ -41,6 +42,32 @@ func TestBackAndForwardReturnToEachOpenedRun(t *testing.T) {
 		r.tick(tellEvery)
 		if got := len(r.host.history); got != len(want) {
 			t.Errorf("seed %d: got %d entries after Back and a restart, want %d", seed, got, len(want))
+		}
+	}
+}
+
+func TestBackReturnsFromRunsOutsideTheLibrary(t *testing.T) {
+	for name, intents := range map[string][]intent{
+		"a rule":     {watchRule{"election-restriction"}, switchLesson{}},
+		"given logs": {Paste{"S1: 1 2\nS2: 1\nS3: 1\n"}, startFromLogs{}},
+	} {
+		r := openWith(t, wide, Options{Lesson: lesson.For}).lead()
+		r.player.Playing = false
+		r.tick(tellEvery)
+		want := r.here()
+		for _, i := range intents {
+			r.Apply(i)
+			r.tick(tellEvery)
+		}
+		if got := len(r.host.history); got != 2 {
+			t.Errorf("%s: got %d entries, want 2", name, got)
+			continue
+		}
+
+		r.OpenAddress(r.host.history[0].Encode(), false)
+		r.tick(tellEvery)
+		if got := r.here(); got != want {
+			t.Errorf("%s: Back leads to %+v, want %+v", name, got, want)
 		}
 	}
 }

@@ -150,7 +150,7 @@ type stageQuestion struct{}
 
 func (stageQuestion) apply(m *model) {
 	before, title := m.travel, m.quiz.Title()
-	Open{Name: title, Text: m.quiz.Logs.Scenario}.apply(m)
+	m.inNewEntry(func() { Open{Name: title, Text: m.quiz.Logs.Scenario}.apply(m) })
 	if m.travel == before {
 		return
 	}

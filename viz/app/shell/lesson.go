@@ -63,7 +63,7 @@ func (i watchRule) apply(m *model) {
 		}
 	}
 	l.from = max(l.from-netsim.Time(lessonLead), 0)
-	m.teach(l, true)
+	m.inNewEntry(func() { m.teach(l, true) })
 }
 
 // breaks returns the first violation of a scenario. ok is false if there is none.

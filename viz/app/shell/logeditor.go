@@ -65,7 +65,7 @@ func (startFromLogs) apply(m *model) {
 	c.Faults = nil
 	c.Workload = script.NoWorkload
 	mark(sc, "servers")
-	m.restart(sc, freePlay, "A new run from your logs.", "")
+	m.inNewEntry(func() { m.restart(sc, freePlay, "A new run from your logs.", "") })
 	m.toast.silent = !m.toast.Bad // the sentence names the questions
 	m.dialog = noDialog
 	m.drawer = noDrawer
@@ -109,7 +109,7 @@ func (showOrigin) apply(m *model) {
 		return
 	}
 	before := m.travel
-	m.restart(a.Demo.Scenario, a.Demo.Title, a.Demo.Title+".", "")
+	m.inNewEntry(func() { m.restart(a.Demo.Scenario, a.Demo.Title, a.Demo.Title+".", "") })
 	if m.travel == before {
 		return
 	}
