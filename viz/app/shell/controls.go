@@ -121,6 +121,7 @@ func (s *Shell) faultRows() []more.Row {
 	actions := s.unproposedRow(s.button("command", ""))
 	actions.Buttons = append(actions.Buttons, s.button("undo", ""))
 	return []more.Row{
+		s.unproposedRow(s.loseButtons()...),
 		buttonRow("", tool("slice", "Cut links", stage.Slice), tool("oneway", "Cut one way", stage.OneWay)),
 		buttonRow("", tool("lasso", "Isolate a group", stage.Lasso), s.button("drop", "Drop a message")),
 		buttonRow("", restart, s.button("add", s.choices().AddLabel())),
@@ -161,7 +162,6 @@ func (s *Shell) clientRows() []more.Row {
 		})
 	}
 	rows := []more.Row{
-		s.unproposedRow(s.loseButtons()...),
 		load,
 		s.settingRow("Key", "key", s.keyName()),
 		s.settingRow("Reads", "reads", readsLabel(s.view.Reads)),
