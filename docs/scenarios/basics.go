@@ -62,7 +62,6 @@ var basicQuestions = []Question{
 		Subject:  aboutMajorities,
 		Text:     "Can a cluster have only one server?",
 		Answer:   "Yes, a single server is its own majority, so it elects itself and commits alone, but the service stops when it fails.",
-		Scenario: "lesson-1",
 		keywords: "single node, minimum cluster size, smallest",
 	},
 	{

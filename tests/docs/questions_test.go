@@ -3,14 +3,36 @@ package docs
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
 )
 
 func scenarioLink(name string) string {
 	return fmt.Sprintf("[%s](scenarios/%[1]s.txt)", name)
+}
+
+// invitation returns the sentence that leads from an answer to its scenario. A run without a rule of
+// safety seems to contradict the answer, so the sentence names that rule.
+func invitation(name string) string {
+	file, _ := scenarios.Find(name)
+	sc, err := script.Parse(strings.NewReader(file.Text), name)
+	if err != nil {
+		panic(err)
+	}
+	code := builtin.Code()
+	for _, rule := range code.Rules() {
+		broken := rule.Kind == raft.Safety && slices.Contains(sc.Config.Without, rule.Name)
+		if broken && !file.Lesson() {
+			return fmt.Sprintf("Watch what goes wrong without the rule `%s` in %s.\n", rule.Name, scenarioLink(name))
+		}
+	}
+	return "Watch it in " + scenarioLink(name) + ".\n"
 }
 
 // questionSections returns a section for each subject, in the order of their first questions.
@@ -23,7 +45,7 @@ func questionSections() (text string) {
 		}
 		sections[q.Subject] += fmt.Sprintf("### %s\n\n%s\n", q.Text, q.Answer)
 		if q.Scenario != "" {
-			sections[q.Subject] += "Watch it in " + scenarioLink(q.Scenario) + ".\n"
+			sections[q.Subject] += invitation(q.Scenario)
 		}
 		sections[q.Subject] += "\n"
 	}

@@ -101,7 +101,11 @@ func (b *builder) addLessons() (lessons []entry, err error) {
 
 		name := s.Name + ".html"
 		b.pages[name] = page{Title: s.Heading(), Body: template.HTML(body), Run: b.runAddress(s)}
-		lessons = append(lessons, entry{s.Heading(), name})
+		title := s.Heading()
+		if number, numbered := strings.CutPrefix(s.Name, "lesson-"); numbered {
+			title = "Lesson " + number + ": " + title
+		}
+		lessons = append(lessons, entry{title, name})
 	}
 	return lessons, nil
 }
