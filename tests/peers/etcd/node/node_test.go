@@ -14,6 +14,7 @@ import (
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/builtin"
 )
 
 func open(t testing.TB, code cluster.Code, sc *script.Scenario) *cluster.Session {
@@ -169,6 +170,15 @@ func TestOldMajorityCommitsAChange(t *testing.T) {
 	code.Raft.New = func() raft.Machine { return struct{ raft.Machine }{new(node)} } // hides ConfigOnApply
 	if got := finding(t, code, "old-majority"); len(got) != 1 || !strings.Contains(got[0].Text, "durable on 2 of 4 servers") {
 		t.Errorf("got %v, want one commit by 2 of 4 servers", got)
+	}
+}
+
+func TestRemovingOneOfTwoVotersCanStall(t *testing.T) {
+	if got := finding(t, Code(), "two-voters"); len(got) != 1 || got[0].Property != check.Progress {
+		t.Errorf("got %v, want one stall", got)
+	}
+	if got := finding(t, builtin.Code(), "two-voters"); len(got) > 0 {
+		t.Errorf("got %v with the paper's rule, want no violation", got)
 	}
 }
 
