@@ -8,9 +8,12 @@ var offline = []string{
 	"TLS handshake timeout", "reading http",
 }
 
-// Advice returns an explanation if the go command failed because it could not download a module. It
-// returns "" for all other failures.
+// Advice returns an explanation if the go command failed because it could not download a module, or
+// has no folder for its caches. It returns "" for all other failures.
 func Advice(output string) string {
+	if strings.Contains(output, "GOMODCACHE ()") || strings.Contains(output, "nor $HOME are defined") {
+		return "the go command has no folder for its caches: set HOME to a folder that it can write to"
+	}
 	for line := range strings.Lines(output) {
 		failed := strings.HasSuffix(strings.TrimSpace(line), "module lookup disabled by GOPROXY=off")
 		for _, sign := range offline {

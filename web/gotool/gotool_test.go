@@ -138,6 +138,17 @@ func TestOnlyAFailedDownloadGetsTheAdviceToConnect(t *testing.T) {
 	}
 }
 
+func TestAMissingHomeIsNamed(t *testing.T) {
+	for _, output := range []string{
+		"go: overlay contains a replacement for node.go. Files beneath GOMODCACHE () must not be replaced.\n",
+		"build cache is required, but could not be located: GOCACHE is not defined and neither $XDG_CACHE_HOME nor $HOME are defined\n",
+	} {
+		if got := Advice(output); !strings.Contains(got, "set HOME") {
+			t.Errorf("got %q for %q, want the advice to set HOME", got, output)
+		}
+	}
+}
+
 func TestTheModuleIsTheOneInGoMod(t *testing.T) {
 	if got, want := Module(), Name(filepath.Join("..", "..")); got == "" || got != want {
 		t.Errorf("the module is %q, but go.mod says %q", got, want)
