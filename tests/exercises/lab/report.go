@@ -9,7 +9,6 @@ import (
 	"os"
 	"runtime"
 	"runtime/debug"
-	"runtime/metrics"
 	"slices"
 	"strconv"
 	"strings"
@@ -98,6 +97,7 @@ const look = 10 * time.Millisecond
 
 // watch ends the process if it exceeds its limits.
 func (w *Worker) watch(r *reporter, stop <-chan struct{}) {
+	gauge := newMemoryGauge()
 	tick := time.NewTicker(look)
 	defer tick.Stop()
 	for {
@@ -108,8 +108,8 @@ func (w *Worker) watch(r *reporter, stop <-chan struct{}) {
 		}
 		r.mu.Lock()
 		switch {
-		case w.Memory > 0 && memory() > w.Memory:
-			w.die(r, memoryLimit, w.tooMuch())
+		case w.Memory > 0 && gauge.read() > w.Memory:
+			w.die(r, memoryLimit, tooMuchMemory(w.Memory))
 		case w.Patience > 0 && !r.begun.IsZero() && time.Since(r.begun) > w.Patience:
 			w.die(r, timeLimit, fmt.Sprintf("it did not come to an end within %v by the clock: does a Step loop, or block, for ever?%s", w.Patience, lastSeen(stacks())))
 		}
@@ -153,38 +153,6 @@ func cutLast(s, sep string) (before, after string, found bool) {
 		return s[:i], s[i+len(sep):], true
 	}
 	return s, "", false
-}
-
-// memory returns the memory that this process has obtained from the operating system, in bytes.
-func memory() uint64 {
-	sample := []metrics.Sample{{Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"}}
-	metrics.Read(sample)
-	return sample[0].Value.Uint64() - sample[1].Value.Uint64()
-}
-
-func (w *Worker) tooMuch() string {
-	return fmt.Sprintf("it took more than %d MB of memory", w.Memory>>20)
-}
-
-// The memory of a worker is watched before the student's package variables are initialised, because
-// this package is initialised first.
-func init() {
-	w := Worker{Report: argument(FlagReport), Token: argument(FlagToken)}
-	var err error
-	if w.Memory, err = strconv.ParseUint(argument(FlagMemory), 10, 64); err != nil || w.Report == "" {
-		return // this process is not a worker
-	}
-	go func() {
-		for range time.Tick(look) {
-			if memory() <= w.Memory {
-				continue
-			}
-			if f, err := os.OpenFile(w.Report, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600); err == nil {
-				w.die(&reporter{enc: json.NewEncoder(f), token: w.Token}, memoryLimit, w.tooMuch())
-			}
-			os.Exit(3)
-		}
-	}()
 }
 
 // argument returns the value of a flag in the form that a supervisor uses, or "".

@@ -273,6 +273,10 @@ func (s *supervisor) once(ctx context.Context) error {
 	switch {
 	case why != "":
 		prefix = "" // the worker has described its own limit
+	case cmd.ProcessState.ExitCode() == statusMemory:
+		s.lastLimit = memoryLimit
+		prefix = ""
+		why = tooMuchMemory(s.Limits.Memory)
 	case errors.Is(context.Cause(ctx), errNoBeginning):
 		s.hopeless = true
 		s.lastLimit = timeLimit

@@ -1,0 +1,36 @@
+package lab
+
+import (
+	"os"
+	"strings"
+	"testing"
+)
+
+func TestMeasuringTheMemoryAllocatesNone(t *testing.T) {
+	gauge := newMemoryGauge()
+	if got := testing.AllocsPerRun(100, func() { gauge.read() }); got != 0 {
+		t.Errorf("got %v allocations, want none", got)
+	}
+}
+
+func TestThreeWorkersAtTheMemoryLimitEndAnExercise(t *testing.T) {
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := Exercise{Tests: []Test{{Name: "a"}, {Name: "b"}, {Name: "c"}, {Name: "d"}}}
+	p := Process{Program: self, Args: []string{"hang"}, Limits: Limits{Memory: 1 << 20}}
+	results, err := Supervise(t.Context(), &e, p, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, res := range results {
+		if res.Limit != memoryLimit || !strings.HasSuffix(res.Reason, "more than 1 MB of memory") {
+			t.Errorf("got %+v, want the memory limit", res)
+		}
+		if abandoned := strings.HasPrefix(res.Reason, "it was not run"); abandoned != (res.Name == "d") {
+			t.Errorf("%s: got %q, want only d not run", res.Name, res.Reason)
+		}
+	}
+}
