@@ -3,8 +3,11 @@
 package course
 
 import (
+	"log"
+
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
+	"raftarium/tests/exercises/internal/prints"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/plain"
 )
@@ -41,8 +44,9 @@ func held(e *lab.Exercise, code cluster.Code) cluster.Code {
 }
 
 // Options returns the options for a run of an exercise by `go test` in its folder. They correspond
-// to those of `check`.
+// to those of `check`. As in `check`, log.Fatal panics from then on, so that it fails only one test.
 func Options() lab.Options {
+	prints.PanicOnFatal(log.Default())
 	files, err := lab.StudentFiles(".")
 	if err != nil {
 		return lab.Options{} // an error here only omits a hint
