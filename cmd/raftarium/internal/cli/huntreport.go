@@ -285,7 +285,11 @@ func (f *huntFailure) print(b *strings.Builder, without []string, style postmort
 		for i, p := range others {
 			words[i] = p.InSentence()
 		}
-		say("later, the whole run also violates %s", strings.Join(words, ", "))
+		later := "later, the whole run also violates " + strings.Join(words, ", ") + "\n"
+		if style.Terminal {
+			later = wrapLines(later, postmortem.Columns)
+		}
+		b.WriteString(later)
 	}
 	say("")
 	say("%s", f.scenarioHeading())
