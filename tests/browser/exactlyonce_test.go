@@ -18,7 +18,7 @@ func TestALostReplyOnAFirstVisit(t *testing.T) {
 			start, press := time.Now(), r.click
 			if v.Touch {
 				press = r.tap
-				r.more("clients")
+				r.more("faults")
 			}
 			press("button/lose")
 			press(r.saying("tip/next", "Fire 5 Appends"))
