@@ -129,6 +129,9 @@ var directions = []struct {
 	{"viz/internal/guide", panelMayImport("viz/internal/playback")},
 	{"viz/internal/sentence", belowPanels("viz/internal/playback", "viz/internal/voice", "viz/internal/diagnosis")},
 	{"viz/internal/voice", belowPanels("viz/internal/voice/...", "viz/internal/names", "viz/internal/diagnosis")},
+	// These parts of the shell have their own state, and no way back to it.
+	{"viz/internal/settings", panelMayImport("viz/internal/playback")},
+	{"viz/internal/window", panelMayImport("viz/internal/headline", "viz/internal/welcome")},
 	{"viz/internal/face", nil},
 	{"viz/draw", []string{"viz/internal/face"}},
 	{"viz/text", []string{"viz/draw", "viz/internal/face"}},

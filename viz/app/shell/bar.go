@@ -8,9 +8,6 @@ import (
 	"raftarium/viz/ui"
 )
 
-// barType is the scale of the texts in the bars of a wide window.
-const barType = 15.0 / ui.SizeBody
-
 // fullBar is the width from which the bar has all actions, with their long labels.
 const fullBar = 1220
 
@@ -25,7 +22,7 @@ type slot struct {
 
 // drawBar draws the actions and the time controls. A phone has a row for each.
 func (s *Shell) drawBar(f frame) {
-	c, r := &s.ctx, s.areas.bar
+	c, r := &s.ctx, s.areas.Bar
 	c.List.Rect(r, 0, c.Theme.Panel)
 	s.shownBar = shownBar{short: r.W < fullBar}
 	list, want := s.actions(r.W >= fullBar), float32(-widget.Gap)
@@ -34,13 +31,13 @@ func (s *Shell) drawBar(f frame) {
 	}
 	var row draw.Rect
 	switch {
-	case s.hidesTools() && s.areas.narrow:
+	case s.hidesTools() && s.areas.Narrow:
 		r = widget.MiddleRow(r, ui.TouchLeast, 8)
 		row = widget.CutLeft(&r, min(want, r.W))
-	case r.H > 2*barRow:
+	case r.H > 2*widget.BarRow:
 		widget.CutTop(&r, 3)
-		row, r = widget.MiddleRow(widget.CutTop(&r, barRow), ui.TouchLeast, 8), widget.MiddleRow(r, ui.TouchLeast, 8)
-	case s.areas.narrow:
+		row, r = widget.MiddleRow(widget.CutTop(&r, widget.BarRow), ui.TouchLeast, 8), widget.MiddleRow(r, ui.TouchLeast, 8)
+	case s.areas.Narrow:
 		r = widget.MiddleRow(r, ui.TouchLeast, 8)
 		row = widget.CutLeft(&r, min(want, r.W*0.55))
 	default:
@@ -51,7 +48,7 @@ func (s *Shell) drawBar(f frame) {
 	c.Add(ui.Node{ID: "bar", Role: ui.RoleGroup, Label: "Actions", Rect: row})
 	gaps := widget.Gap * float32(len(list)-1)
 	stretch := (row.W - gaps) / (want - gaps)
-	c.Type = min(barType, barType*stretch)
+	c.Type = min(widget.BarType, widget.BarType*stretch)
 	c.Type = max(c.Type, 1)
 	for _, b := range list {
 		at := widget.CutLeft(&row, b.width*stretch)

@@ -128,12 +128,12 @@ func TestBugReportsAreReproducible(t *testing.T) {
 		r := open(t, size)
 		r.Apply(openBug{aBug.Name})
 		r.tick(2)
-		if n := r.node("clue/text"); n.Label != bugreport.Text(&code, aBug.Name) || !r.areas.headline.Contains(n.Rect.Center()) && !r.areas.cardRest.Contains(n.Rect.Center()) {
-			t.Errorf("%v: the card %v says %q at %v", size, r.areas.headline, n.Label, n.Rect)
+		if n := r.node("clue/text"); n.Label != bugreport.Text(&code, aBug.Name) || !r.areas.Headline.Contains(n.Rect.Center()) && !r.areas.CardRest.Contains(n.Rect.Center()) {
+			t.Errorf("%v: the card %v says %q at %v", size, r.areas.Headline, n.Label, n.Rect)
 		}
 		r.click("clue/close")
 		r.tick(2)
-		if r.Tree().Find("clue/text") != nil || r.areas.logs.Empty() {
+		if r.Tree().Find("clue/text") != nil || r.areas.Logs.Empty() {
 			t.Errorf("%v: the card cannot be closed", size)
 		}
 		r.click("answer/banner")

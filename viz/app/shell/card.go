@@ -12,6 +12,7 @@ import (
 	"raftarium/viz/internal/tips"
 	"raftarium/viz/internal/voice"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/ui"
 )
 
@@ -27,13 +28,13 @@ func (s *Shell) fillHeadline() {
 		Links:  s.links(s.headlineIn.Links[:0], card.ID),
 		Notice: s.notice(),
 		Note:   s.rulesNote(),
-		Narrow: narrow(s.size),
-		Low:    isLandscape(s.size),
+		Narrow: window.Narrow(s.size),
+		Low:    window.Landscape(s.size),
 		Hall:   s.presenting,
-		Scale:  stageScale(s.size, s.presenting),
+		Scale:  window.Scale(s.size, s.presenting),
 		Bare:   s.hidesTools(),
 	}
-	if narrow(s.size) && s.offersIntro() {
+	if window.Narrow(s.size) && s.offersIntro() {
 		s.headlineIn.Note = ui.Node{} // the offer has its room
 	}
 	if s.toast.speaks() {
@@ -101,7 +102,7 @@ func (s *Shell) sentenceCard() headline.Card {
 	now := s.sentenceNow()
 	c := headline.Card{ID: headline.SentenceID, Caption: widget.Caption{Title: "Now", Text: now.Text, Tone: sentenceTones[now.Tone]}}
 	s.pointAt(&c, now)
-	if now.Link != "" && !narrow(s.size) && s.acts > 0 {
+	if now.Link != "" && !window.Narrow(s.size) && s.acts > 0 {
 		c.Inline = ui.Button{ID: s.on("sentence/story", showStory{now.About}), Label: now.Link, Kind: ui.Link}
 	}
 	return c
@@ -129,13 +130,13 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 		add("modified", findBugs{}, "Bug "+s.view.Bug, "find the first wrong event, and the missing rule")
 	}
 	name, preset := s.rulesName()
-	if name != "" && preset && narrow(s.size) && s.showsStops() { // the verdict on an answer needs the line
+	if name != "" && preset && window.Narrow(s.size) && s.showsStops() { // the verdict on an answer needs the line
 		name = figure2Name
 	}
 	switch off := s.switchedOff(); {
 	case name == "":
 	case preset && (card == headline.SentenceID || card == tips.ID): // see rulesNote; a tip needs the room
-	case preset && narrow(s.size) && s.guide.TaskOpen(): // the state of the task needs the line
+	case preset && window.Narrow(s.size) && s.guide.TaskOpen(): // the state of the task needs the line
 	case len(off) == 1 && !preset:
 		add("rules/on", act{Action: script.With{Rules: off}}, "Turn "+off[0]+" on", "")
 	default:

@@ -12,7 +12,7 @@ import (
 func (r *rig) written(words string) draw.Point {
 	r.t.Helper()
 	i := slices.IndexFunc(r.list.Cmds, func(c draw.Cmd) bool {
-		return c.Op == draw.OpText && r.areas.stage.Contains(c.Center) && strings.Contains(c.Text, words)
+		return c.Op == draw.OpText && r.areas.Stage.Contains(c.Center) && strings.Contains(c.Text, words)
 	})
 	if i < 0 {
 		r.t.Fatalf("the stage lacks %q", words)

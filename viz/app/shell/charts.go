@@ -72,7 +72,7 @@ func (s *Shell) updateCharts() {
 
 // pinch passes the fingers on a plot to the charts. No node receives a pinch.
 func (s *Shell) pinch(fingers []ui.Finger) {
-	onStage := len(fingers) > 0 && s.dialog == noDialog && s.areas.stage.Contains(fingers[0].At)
+	onStage := len(fingers) > 0 && s.dialog == noDialog && s.areas.Stage.Contains(fingers[0].At)
 	if !onStage || !s.timed() {
 		fingers = nil
 	}

@@ -186,7 +186,7 @@ func TestPresentedViewsHaveLargeText(t *testing.T) {
 		for _, key := range []string{"#", "$", "%"} {
 			texts := 0
 			for _, c := range r.shows(key).list.Cmds {
-				if c.Op == draw.OpText && r.areas.stage.Contains(c.Center) {
+				if c.Op == draw.OpText && r.areas.Stage.Contains(c.Center) {
 					if texts++; c.Size < 20 {
 						t.Errorf("%s: %q has %v points", key, c.Text, c.Size)
 					}

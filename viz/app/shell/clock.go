@@ -45,7 +45,7 @@ func (i setSpeed) apply(m *model) {
 	if i.Speed != playback.Auto {
 		m.speaker.Resume(m.player)
 	}
-	m.remember()
+	m.settings.Save(m.host)
 }
 
 // speed returns the speed of virtual time. Time passes more slowly while the pointer is on a

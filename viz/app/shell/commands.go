@@ -122,9 +122,9 @@ func init() {
 		{"actions", "Actions of the selection", "Enter", groupView, enter, false, ""},
 		{"earlier", "Previous stop, or earlier entries", "PageUp", groupView, pageKey(false), true, ""},
 		{"later", "Next stop, or later entries", "PageDown", groupView, pageKey(true), true, ""},
-		{"theme", "Dark or light", ",", groupView, func(m *model) intent { return setTheme{next(m.settings.Theme, system, dark, light)} }, false, ""},
+		{"theme", "Dark or light", ",", groupView, always(changeSettings((*Settings).NextTheme)), false, ""},
 		{"large", "Large type, for a projector", "W", groupView, func(m *model) intent { return setLarge{!m.settings.Large} }, false, ""},
-		{"motion", "Reduced motion", ".", groupView, func(m *model) intent { return setMotion{next(m.settings.Motion, system, reduced, full)} }, false, ""},
+		{"motion", "Reduced motion", ".", groupView, always(changeSettings((*Settings).NextMotion)), false, ""},
 		{"tour", "Continue the course", "J", groupView, continueCourse, false, ""},
 		{"present", "Present", "F2", groupView, func(m *model) intent { return present{!m.presenting} }, false, ""},
 		{"shot", "Picture of the window", "F12", groupView, always(screenshot{}), false, ""},
@@ -242,7 +242,7 @@ func (s *Shell) button(id, label string) ui.Button {
 		label = cmd.Label
 	}
 	b := ui.Button{ID: cmd.node, Label: label}
-	if !s.areas.narrow {
+	if !s.areas.Narrow {
 		b.Key = keyCap(cmd.Key)
 	}
 	return b

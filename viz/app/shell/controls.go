@@ -43,7 +43,7 @@ func (s *Shell) moreIn() more.In {
 }
 
 func (s *Shell) section(id, title, note string, rows []more.Row) more.Section {
-	return more.Section{ID: s.on(foldNode(id), fold{id}), Title: title, Note: note, Folded: s.settings.folded(id), Rows: rows}
+	return more.Section{ID: s.on(foldNode(id), fold{id}), Title: title, Note: note, Folded: s.settings.Folded(id), Rows: rows}
 }
 
 func foldNode(section string) string { return "fold/" + section }
@@ -52,10 +52,9 @@ func foldNode(section string) string { return "fold/" + section }
 type fold struct{ Section string }
 
 func (i fold) apply(m *model) {
-	folded := !m.settings.folded(i.Section)
-	m.settings.fold(i.Section, folded)
-	m.remember()
-	if !folded {
+	m.settings.ToggleFold(i.Section)
+	m.settings.Save(m.host)
+	if !m.settings.Folded(i.Section) {
 		m.sidebar.Reveal(foldNode(i.Section))
 	}
 }
@@ -79,7 +78,7 @@ func (s *Shell) sliderRows(ids ...string) []more.Row {
 
 // loseButtons returns the button that loses a reply, unless the bar has it.
 func (s *Shell) loseButtons() []ui.Button {
-	if s.areas.bar.W >= fullBar {
+	if s.areas.Bar.W >= fullBar {
 		return nil
 	}
 	return []ui.Button{s.loseButton()}

@@ -106,7 +106,7 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 				if len(c.Text) == len("S1") && c.Text[0] == 'S' { // a chip has a smaller type within its rim
 					least = 30
 				}
-				if c.Op == draw.OpText && c.Size >= least && r.areas.headline.Contains(c.Center) {
+				if c.Op == draw.OpText && c.Size >= least && r.areas.Headline.Contains(c.Center) {
 					sentence += c.Text + " "
 				}
 				if c.Op == draw.OpText && c.Size < 20 && c.Text != r.node("clock").Label {
@@ -123,10 +123,10 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 // scrollToTile turns the wheel in the library until the middle of a tile is visible, and returns its ID.
 func (r *rig) scrollToTile(id string) string {
 	r.t.Helper()
-	wheel := mouse(r.areas.whole.Center(), false, false, false)
+	wheel := mouse(r.areas.Whole.Center(), false, false, false)
 	wheel.Wheel.Y = 200
 	for range 50 {
-		if n := r.Tree().Find(id); n != nil && !n.Rect.Empty() && r.areas.whole.Inset(20).Contains(n.Rect.Center()) {
+		if n := r.Tree().Find(id); n != nil && !n.Rect.Empty() && r.areas.Whole.Inset(20).Contains(n.Rect.Center()) {
 			return id
 		}
 		r.do(wheel)

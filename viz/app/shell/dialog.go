@@ -86,15 +86,15 @@ type dialogs struct {
 
 // drawDialog draws the open dialog, which receives all input.
 func (s *Shell) drawDialog() {
-	if s.dialog == noDialog || !s.place(&s.dialogFrame, s.areas.whole) {
+	if s.dialog == noDialog || !s.place(&s.dialogFrame, s.areas.Whole) {
 		return
 	}
-	s.dialogFrame.Window = s.areas.whole
+	s.dialogFrame.Window = s.areas.Whole
 	s.on("dialog/close", showDialog{})
 	s.on("dialog/backdrop", showDialog{})
 	k := &dialogKinds[s.dialog]
-	if k.grows && s.presenting && !s.areas.narrow {
-		s.ctx.Type = s.areas.scale
+	if k.grows && s.presenting && !s.areas.Narrow {
+		s.ctx.Type = s.areas.Scale
 	}
 	if k.draw == nil {
 		s.drawField(k.form)
@@ -146,13 +146,13 @@ func (i closing) apply(m *model) {
 func (s *Shell) drawMessage() {
 	a := &s.areas
 	c := &s.ctx
-	w := min(560, a.whole.W-16)
+	w := min(560, a.Whole.W-16)
 	font, size := draw.Mono, float32(ui.SizeSmall)
 	if s.prose {
 		font, size = draw.Sans, ui.SizeBody
 	}
 	h := c.ParagraphHeight(w-46, s.text, font, size)
-	in := c.Dialog(a.whole, "dialog", s.titled, w, h+c.ControlHeight()+110)
+	in := c.Dialog(a.Whole, "dialog", s.titled, w, h+c.ControlHeight()+110)
 	foot := widget.CutBottom(&in, c.ControlHeight())
 	s.dialogFrame.Content(s.surface(), in, h, func(top float32) {
 		c.Paragraph(draw.Rect{X: in.X, Y: top, W: in.W - 10, H: h}, s.text, font, size, c.Theme.Text)

@@ -141,7 +141,7 @@ func TestADragFromAThingIsNeverAKnife(t *testing.T) {
 		h := r.grip(start, finger)
 		h.moveTo(draw.Point{X: start.X + 10, Y: start.Y})
 		for range 3 {
-			h.moveTo(within(r.areas.stage))
+			h.moveTo(within(r.areas.Stage))
 		}
 		preview := r.islandHeadings()
 		cancelled := seed%9 == 0

@@ -5,6 +5,7 @@ import (
 	"raftarium/viz/internal/feed"
 	"raftarium/viz/internal/inspector"
 	"raftarium/viz/internal/storypanel"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/ui"
 )
 
@@ -37,7 +38,7 @@ func (s *Shell) shownDrawer() Drawer {
 		return noDrawer
 	case s.drawer == drawerMore:
 		return drawerMore
-	case s.showsDetails(narrow(s.size)):
+	case s.showsDetails(window.Narrow(s.size)):
 		return drawerDetails
 	}
 	return noDrawer
@@ -61,22 +62,22 @@ func (i showDrawer) apply(m *model) {
 // drawDrawer draws the panels of the open drawer.
 func (s *Shell) drawDrawer(f frame) {
 	a := &s.areas
-	if s.place(&s.timeline, a.timeline) {
-		s.timeline.draw(s, f, a.timeline)
+	if s.place(&s.timeline, a.Timeline) {
+		s.timeline.draw(s, f, a.Timeline)
 		s.markWindow()
 	}
-	if s.place(&s.sidebar, a.panel) {
-		s.sidebar.draw(s, a.panel)
+	if s.place(&s.sidebar, a.Panel) {
+		s.sidebar.draw(s, a.Panel)
 	}
 	switch {
 	case s.story.IsOpen():
-		s.drawStory(f, a.inspector)
+		s.drawStory(f, a.Inspector)
 	case s.player.Recording != nil && !s.inspects():
-		s.drawRecording(a.inspector)
+		s.drawRecording(a.Inspector)
 	default:
-		s.drawInspector(f, a.inspector)
+		s.drawInspector(f, a.Inspector)
 	}
-	s.drawFeed(f, a.feed)
+	s.drawFeed(f, a.Feed)
 }
 
 func (s *Shell) drawStory(f frame, r draw.Rect) {

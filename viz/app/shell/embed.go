@@ -25,7 +25,7 @@ func (copyFrame) apply(m *model) {
 	l.View = ""
 	l.About = ""
 	l.Select = ""
-	frame := picture.Frame(m.view, scene.Options{Theme: m.themeNow(), Asking: m.player.AtQuestion(), Hidden: m.hiddenParts()}, m.name, m.slideCaption().Text, host.Address(l))
+	frame := picture.Frame(m.view, scene.Options{Theme: m.settings.Palette(m.host), Asking: m.player.AtQuestion(), Hidden: m.hiddenParts()}, m.name, m.slideCaption().Text, host.Address(l))
 	m.copyText(host, frame, copyReport{
 		success: "Copied an iframe. Paste it into the HTML of your page.",
 		failure: "The frame was not copied",

@@ -9,6 +9,7 @@ import (
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/scene"
 )
 
@@ -77,17 +78,17 @@ func (closeOutlook) apply(m *model) { m.outlook = nil }
 // drawOutlook draws the answer, and the logs beside it.
 func (s *Shell) drawOutlook(f frame) {
 	a := &s.areas
-	if s.place(s.outlook, a.answer) {
-		s.outlook.Draw(s.surface(), a.answer, s.outlookIn())
+	if s.place(s.outlook, a.Answer) {
+		s.outlook.Draw(s.surface(), a.Answer, s.outlookIn())
 	}
 	own := *f
 	s.outlook.Mark(&own.Options)
-	s.drawLogs(&own, a.logs)
+	s.drawLogs(&own, a.Logs)
 	s.outlook.OfferServers(s.surface(), s.view)
 }
 
 func (s *Shell) outlookIn() exam.In {
-	return exam.In{View: s.view, Window: s.size, Narrow: narrow(s.size), Scale: stageScale(s.size, s.presenting)}
+	return exam.In{View: s.view, Window: s.size, Narrow: window.Narrow(s.size), Scale: window.Scale(s.size, s.presenting)}
 }
 
 // invitesQuestions reports whether the sentence names the questions about given logs. It does so until
@@ -143,7 +144,7 @@ func (nextQuestion) apply(m *model) {
 	showDialog{dialogPractice}.apply(m)
 }
 
-func (s *Shell) drawPractice() { s.quiz.Draw(s.surface(), &s.dialogFrame, narrow(s.size)) }
+func (s *Shell) drawPractice() { s.quiz.Draw(s.surface(), &s.dialogFrame, window.Narrow(s.size)) }
 
 // stageQuestion opens the run of the practice question.
 type stageQuestion struct{}

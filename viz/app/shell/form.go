@@ -45,7 +45,7 @@ func (d *dialogs) dialogHasField() bool { return dialogKinds[d.dialog].form != n
 func (s *Shell) drawField(f *form) {
 	title, help, ok := f.title, f.help, f.ok
 	c := &s.ctx
-	w := min(520, s.areas.whole.W-16)
+	w := min(520, s.areas.Whole.W-16)
 	helpH := c.ParagraphHeight(w-36, help, draw.Sans, ui.SizeBody)
 	errH := float32(0)
 	if s.field.Error != "" {
@@ -58,7 +58,7 @@ func (s *Shell) drawField(f *form) {
 	if c.Touch {
 		rise = 0.1 // a phone's keyboard covers the lower part
 	}
-	in := c.DialogAt(s.areas.whole, rise, "dialog", title, w, helpH+errH+2*c.ControlHeight()+110)
+	in := c.DialogAt(s.areas.Whole, rise, "dialog", title, w, helpH+errH+2*c.ControlHeight()+110)
 	c.Paragraph(in, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
 	y := in.Y + helpH + 8
 	if s.focus == "" {

@@ -100,8 +100,8 @@ func (s *Shell) drawFutures() {
 	c, all := &s.ctx, s.travel.Futures()
 	const help = "An action in the past starts a new future and keeps the old one."
 	row := 2*c.ControlHeight() + 10
-	helpH := c.ParagraphHeight(min(560, s.areas.whole.W-16)-36, help, draw.Sans, ui.SizeBody)
-	in := c.Dialog(s.areas.whole, "dialog", "Futures", 560, helpH+row*float32(len(all))+90)
+	helpH := c.ParagraphHeight(min(560, s.areas.Whole.W-16)-36, help, draw.Sans, ui.SizeBody)
+	in := c.Dialog(s.areas.Whole, "dialog", "Futures", 560, helpH+row*float32(len(all))+90)
 	c.Paragraph(widget.CutTop(&in, helpH+8), help, draw.Sans, ui.SizeBody, c.Theme.Dim)
 	s.dialogFrame.List(s.surface(), in, "futures", "Futures", slices.Repeat([]float32{row}, len(all)), func(i int, r draw.Rect) {
 		f, n := all[i], strconv.Itoa(i+1)

@@ -43,7 +43,7 @@ func TestALineAcrossOneLinkCutsIt(t *testing.T) {
 
 func TestALineAcrossNothingSaysSo(t *testing.T) {
 	r := open(t, wide)
-	p := draw.Point{X: r.areas.stage.X + 8, Y: r.areas.stage.Y + r.areas.stage.H - 40}
+	p := draw.Point{X: r.areas.Stage.X + 8, Y: r.areas.Stage.Y + r.areas.Stage.H - 40}
 	r.drag(false, p, draw.Point{X: p.X, Y: p.Y - 60})
 	r.did()
 	if r.toast == nil || !strings.Contains(r.toast.Text, "crosses no link") {
@@ -146,7 +146,7 @@ func TestEveryThingHasAMenuAndEveryEntryWorks(t *testing.T) {
 		for i := range n {
 			r := open(t, wide).lead()
 			thing := thingOf(r, kind)
-			r.Apply(showMenu{menu{Of: thing, At: r.areas.stage.Center()}})
+			r.Apply(showMenu{menu{Of: thing, At: r.areas.Stage.Center()}})
 			r.tick(1)
 			it := r.items(thing)[i]
 			before := len(r.lines())
@@ -345,7 +345,7 @@ func TestTheLogsCanBeDraggedAndFollowTheirEndAgain(t *testing.T) {
 		t.Fatalf("the logs are at %v of %v", r.logs.Grid().First, r.logs.Grid().Last)
 	}
 	end := r.logs.Grid().First
-	c := r.areas.logs.Center()
+	c := r.areas.Logs.Center()
 	r.drag(false, c, draw.Point{X: c.X + 100, Y: c.Y}, draw.Point{X: c.X + 300, Y: c.Y})
 	if r.logs.Position().Follow || r.logs.Grid().First >= end {
 		t.Errorf("after a drag the logs are at %v, follow %v", r.logs.Grid().First, r.logs.Position().Follow)
@@ -364,7 +364,7 @@ func TestTheWheelBringsTheServersIntoViewThatHaveNoRoom(t *testing.T) {
 		t.Fatalf("all %d rows have room", r.logs.Grid().Rows)
 	}
 	wheel := func(y float32) {
-		m := mouse(r.areas.logs.Center(), false, false, false)
+		m := mouse(r.areas.Logs.Center(), false, false, false)
 		m.Wheel = draw.Point{Y: y}
 		r.do(m)
 		r.tick(1)

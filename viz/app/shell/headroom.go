@@ -8,77 +8,13 @@ import (
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/pointing"
-	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/ui"
 )
 
 // The room above the stage does not depend on the card that is there now, because a change of it
 // moves and scales the servers. Free play has the room of the sentence, and a lesson that of its
 // tallest card. A taller card takes the rest from the logs.
-
-// keepServersInPlace returns the areas with a constant room above the stage. If the window is too
-// small for that, it returns grown, in which the whole card is above the stage.
-func (s *Shell) keepServersInPlace(grown areas, n *needs) areas {
-	room := s.headroom(grown.headline.W)
-	n.headline = func(float32) float32 { return room }
-	a := arrange(s.size, n)
-	switch {
-	case grown.headline.H <= a.headline.H:
-		return a
-	case s.headlineIn.ID == headline.SentenceID:
-		return grown
-	}
-	logsBeside := !a.logs.Empty() && a.logs.X > a.stage.X
-	if s.showsStops() && !logsBeside { // the logs have already given room
-		squeezed := s.headlineIn.Squeezed()
-		if squeezed.Height(s.surface(), a.headline.W) <= a.headline.H {
-			s.cardParts[0] = squeezed
-			return a
-		}
-	}
-	divide := s.divideBelowLogs
-	if logsBeside {
-		divide = s.divideAboveLogs
-	}
-	parts := divide(&a)
-	firstFits := parts[0].Height(s.surface(), a.headline.W) <= a.headline.H
-	logsAreLegible := a.logs.H >= a.scale*(logsHeading+leastLogRow*float32(len(s.view.Servers)))
-	if !firstFits || !logsAreLegible || !parts[1].ButtonsFit(s.surface(), a.logs.W) {
-		return grown
-	}
-	s.cardParts = parts
-	return a
-}
-
-// The heights at which the logs are still legible, at scale 1.
-const (
-	logsHeading = 22
-	leastLogRow = 14.5
-)
-
-// divideAboveLogs leaves the first line of the card above the cluster, and puts the rest above the
-// logs, which are beside it.
-func (s *Shell) divideAboveLogs(a *areas) [2]headline.In {
-	lead, rest := s.headlineIn.DivideAtLead()
-	column := a.logs
-	column.Y = a.headline.Y + widget.Gap
-	column.H += a.logs.Y - column.Y
-	a.cardRest = widget.CutTop(&column, rest.Height(s.surface(), column.W))
-	widget.CutTop(&column, max(widget.Gap, a.logs.Y-column.Y))
-	a.logs = column
-	a.headline.W = column.X - a.headline.X
-	return [2]headline.In{lead, rest}
-}
-
-// divideBelowLogs leaves the texts of the card above the cluster, and puts its buttons below the logs,
-// next to the bar.
-func (s *Shell) divideBelowLogs(a *areas) [2]headline.In {
-	text, buttons := s.headlineIn.DivideAtButtons()
-	if len(buttons.Buttons) > 0 || buttons.Notice.ID != "" {
-		a.cardRest = widget.CutBottom(&a.logs, buttons.Height(s.surface(), a.logs.W))
-	}
-	return [2]headline.In{text, buttons}
-}
 
 // headroom returns the height of the room above the stage.
 func (s *Shell) headroom(width float32) float32 {
@@ -116,7 +52,7 @@ func (s *Shell) tallestStop(width float32) float32 {
 	}
 	for ; room.measured < len(stops); room.measured++ {
 		for _, v := range s.guide.Variants(room.measured) {
-			if !v.Acts || !narrow(s.size) && !look.bare { // see taskRoom; an action brings the tools back
+			if !v.Acts || !window.Narrow(s.size) && !look.bare { // see taskRoom; an action brings the tools back
 				room.height = max(room.height, s.variantHeight(&v, width))
 			}
 		}
@@ -128,7 +64,7 @@ func (s *Shell) tallestStop(width float32) float32 {
 // cannot spare that room for a whole lesson, so its servers move once: when the task begins, or when
 // the first client before it moves them anyway.
 func (s *Shell) taskRoom(width float32) float32 {
-	if !narrow(s.size) || !s.needsTaskRoom() {
+	if !window.Narrow(s.size) || !s.needsTaskRoom() {
 		return 0
 	}
 	from := max(s.guide.Current(), 0)

@@ -16,6 +16,7 @@ import (
 	"raftarium/viz/internal/disruption"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/ui"
 )
 
@@ -65,8 +66,8 @@ func (w *placeWatcher) look() {
 	}
 	for _, id := range ids {
 		r := w.node(id).Rect
-		if !r.Intersect(w.areas.stage).Empty() || !r.Intersect(w.areas.logs).Empty() {
-			w.t.Fatalf("%s of %q at %v covers the stage %v or the logs %v", id, card.Text, r, w.areas.stage, w.areas.logs)
+		if !r.Intersect(w.areas.Stage).Empty() || !r.Intersect(w.areas.Logs).Empty() {
+			w.t.Fatalf("%s of %q at %v covers the stage %v or the logs %v", id, card.Text, r, w.areas.Stage, w.areas.Logs)
 		}
 	}
 }
@@ -77,11 +78,11 @@ func (w *placeWatcher) checkPlaces() {
 	w.t.Helper()
 	_, inTask := w.guide.Task()
 	situation := fmt.Sprint(w.tab)
-	if narrow(w.size) {
+	if window.Narrow(w.size) {
 		hasNewClients := w.player.Base.Config.Clients == 0 && len(w.view.Clients) > 0
 		situation += fmt.Sprint(inTask || hasNewClients)
 	}
-	places := fmt.Sprint(w.areas.stage.Y)
+	places := fmt.Sprint(w.areas.Stage.Y)
 	if w.tab == tabCluster {
 		w.endGlide()
 		situation += fmt.Sprint(w.division(), slices.Sorted(maps.Keys(w.serverPlaces())))
@@ -271,7 +272,7 @@ func TestOnAPhoneACardLeavesTheSentenceTheLogsAndItsSubjectVisible(t *testing.T)
 		for _, id := range ids {
 			r.tapOn(id)
 			card := r.node(cards.ID).Rect
-			for name, visible := range map[string]draw.Rect{"the sentence": r.areas.headline, "the logs": r.areas.logs, "its subject": r.node(id).Rect.Inset(rim)} {
+			for name, visible := range map[string]draw.Rect{"the sentence": r.areas.Headline, "the logs": r.areas.Logs, "its subject": r.node(id).Rect.Inset(rim)} {
 				if !card.Intersect(visible).Empty() {
 					t.Errorf("%d servers after %q: the card of %s at %v covers %s at %v", len(r.view.Servers), line, id, card, name, visible)
 				}
@@ -286,7 +287,7 @@ func TestAViolationBelowANoteDoesNotMoveTheServersOfAPhone(t *testing.T) {
 	r := open(t, handset)
 	r.OpenAddress("open=election-restriction&step=1", true)
 	r.settle()
-	before := r.areas.stage
+	before := r.areas.Stage
 	for ticks := 0; !r.player.Alarm; ticks++ {
 		if ticks == 20_000 {
 			t.Fatal("the run has no violation")
@@ -298,7 +299,7 @@ func TestAViolationBelowANoteDoesNotMoveTheServersOfAPhone(t *testing.T) {
 	}
 	r.Layout()
 	checkLayout(t, r)
-	if r.areas.stage != before {
-		t.Errorf("the stage moves from %v to %v", before, r.areas.stage)
+	if r.areas.Stage != before {
+		t.Errorf("the stage moves from %v to %v", before, r.areas.Stage)
 	}
 }

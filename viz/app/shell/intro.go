@@ -4,6 +4,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/welcome"
+	"raftarium/viz/internal/window"
 )
 
 // inIntro reports whether the open run is the introduction of the built-in library.
@@ -25,7 +26,7 @@ const offerKey = "welcomed"
 func (s *Shell) offersIntro() bool {
 	in := &s.headlineIn
 	footIsFree := in.ID == headline.SentenceID && in.Notice.ID == "" && len(in.Links) == 0
-	needsRoom := narrow(s.size) && !footIsFree
+	needsRoom := window.Narrow(s.size) && !footIsFree
 	if s.welcomed || s.scripted() || s.presenting || needsRoom {
 		return false
 	}
@@ -35,7 +36,7 @@ func (s *Shell) offersIntro() bool {
 
 func (s *Shell) drawOffer(r draw.Rect) {
 	if !r.Empty() {
-		in := welcome.In{Start: s.on(introID, openDue{}), Close: s.on(closeOfferID, closeOffer{}), Narrow: s.areas.narrow}
+		in := welcome.In{Start: s.on(introID, openDue{}), Close: s.on(closeOfferID, closeOffer{}), Narrow: s.areas.Narrow}
 		welcome.Draw(s.surface(), r, in)
 	}
 }

@@ -38,7 +38,7 @@ func (r *rig) checkHidden(when string) {
 	r.t.Helper()
 	var texts []string
 	for _, c := range r.List().Cmds {
-		if c.Op == draw.OpText && !r.areas.headline.Contains(c.Center) {
+		if c.Op == draw.OpText && !r.areas.Headline.Contains(c.Center) {
 			texts = append(texts, c.Text)
 		}
 	}
@@ -61,8 +61,8 @@ func (r *rig) checkHidden(when string) {
 func (r *rig) checkCue(when string) {
 	r.t.Helper()
 	cue := r.node(cueID).Rect
-	if cue.H < ui.TouchLeast || cue.Intersect(r.areas.stage).W*cue.Intersect(r.areas.stage).H < 0.99*cue.W*cue.H {
-		r.t.Errorf("%s: the button is at %v in %v", when, cue, r.areas.stage)
+	if cue.H < ui.TouchLeast || cue.Intersect(r.areas.Stage).W*cue.Intersect(r.areas.Stage).H < 0.99*cue.W*cue.H {
+		r.t.Errorf("%s: the button is at %v in %v", when, cue, r.areas.Stage)
 	}
 	for _, n := range r.tree.Nodes {
 		isThing := strings.HasPrefix(n.ID, "server/") || strings.HasPrefix(n.ID, "client/")
@@ -177,7 +177,7 @@ func TestWithoutRolesNoInputLeavesTheScript(t *testing.T) {
 	r.click("server/1")
 	r.click("client/2")
 	r.rightClick(r.position(2))
-	r.drag(false, r.position(1), r.areas.stage.Center(), r.position(2))
+	r.drag(false, r.position(1), r.areas.Stage.Center(), r.position(2))
 	stays("the pointer")
 	if r.Do("heal") == nil {
 		t.Error("an action is accepted")

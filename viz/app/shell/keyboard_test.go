@@ -10,6 +10,7 @@ import (
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/settings"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/scene"
 	"raftarium/viz/text"
@@ -87,14 +88,14 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"End", func(r *rig) { r.key("Home") }, func(r *rig) bool { return r.view.Now == 1e9 }},
 		{"PageUp", longLogs, func(r *rig) bool { return !r.logs.Position().Follow }},
 		{"PageDown", func(r *rig) { longLogs(r); r.key("PageUp"); r.key("PageUp") }, func(r *rig) bool { return r.logs.Grid().First == new(r.logs.Grid()).MaxFirst()-8 }},
-		{",", nil, func(r *rig) bool { return r.settings.Theme == dark }},
+		{",", nil, func(r *rig) bool { return r.settings.Theme == settings.Dark }},
 		{"W", nil, func(r *rig) bool { return r.settings.Large && r.Zoom(1920, 1080) > 1.5 }},
-		{".", nil, func(r *rig) bool { return r.settings.Motion == reduced }},
+		{".", nil, func(r *rig) bool { return r.settings.Motion == settings.Reduced }},
 		{"J", nil, func(r *rig) bool { return r.guide.InLesson() }},
 		{"&", nil, func(r *rig) bool { return strings.HasPrefix(r.host.copied, "<iframe") }},
 		{"|", nil, func(r *rig) bool { return strings.HasPrefix(r.last(), "partition ") }},
-		{"_", nil, func(r *rig) bool { return r.areas.inspector.Empty() }}, // the selection has opened it
-		{"~", nil, func(r *rig) bool { return !r.areas.panel.Empty() }},
+		{"_", nil, func(r *rig) bool { return r.areas.Inspector.Empty() }}, // the selection has opened it
+		{"~", nil, func(r *rig) bool { return !r.areas.Panel.Empty() }},
 		{"F2", nil, func(r *rig) bool { return r.presenting }},
 		{"F12", nil, func(r *rig) bool { return r.TakeScreenshot() && !r.TakeScreenshot() }},
 		{"?", nil, dialog(dialogKeys)},

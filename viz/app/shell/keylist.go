@@ -14,7 +14,7 @@ func (s *Shell) drawKeys() {
 		row = ui.TouchLeast
 	}
 	columns := 2
-	if a.narrow {
+	if a.Narrow {
 		columns = 1
 	}
 	var rows []*Command
@@ -25,10 +25,10 @@ func (s *Shell) drawKeys() {
 	}
 	per := keyRows(rows, columns)
 	if !c.Touch { // closer rows are better than two columns that scroll
-		row = min(max((a.whole.H-110)/float32(per+1), 20), row)
+		row = min(max((a.Whole.H-110)/float32(per+1), 20), row)
 	}
 	height := float32(per+1) * row
-	in := c.Dialog(a.whole, "dialog", "All actions and their keys", 760, height+90)
+	in := c.Dialog(a.Whole, "dialog", "All actions and their keys", 760, height+90)
 	s.dialogFrame.Content(s.surface(), in, height, func(top float32) {
 		w := (in.W - 12 - float32(columns-1)*32) / float32(columns)
 		x, y, n, group := in.X, top, 0, ""

@@ -3,7 +3,7 @@ package shell
 import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -24,20 +24,20 @@ func (s *Shell) Layout() bool {
 	clear(s.bound)
 	s.scratch.Begin()
 	c, a := &s.ctx, &s.areas
-	c.Theme = s.themeNow()
+	c.Theme = s.settings.Palette(s.host)
 	c.Hover = s.under
 	c.Focus = s.focus
 	c.Pressed = s.pressed
 	c.FocusVisible = s.visible
-	c.ReducedMotion = s.calm()
+	c.ReducedMotion = s.settings.ReducesMotion(s.host)
 	c.Tick = s.tick
 	c.Begin(s.list, &s.tree)
 
 	f := scene.Frame{View: s.view, List: s.list, Tree: &s.tree, Scratch: &s.scratch, Options: scene.Options{
 		Theme: c.Theme, Selected: s.selected, Hover: s.hover, HoverID: s.under, Whole: s.guide.Pauses(), Asking: s.player.AtQuestion(),
 	}}
-	c.Touch = narrow(s.size) || s.touch
-	f.Options.Narrow = narrow(s.size)
+	c.Touch = window.Narrow(s.size) || s.touch
+	f.Options.Narrow = window.Narrow(s.size)
 	f.Options.Touch = c.Touch
 	f.Options.Key = s.ownKey()
 	f.Options.Acted = s.lastActionTime()
@@ -51,18 +51,18 @@ func (s *Shell) Layout() bool {
 		s.outlook = nil // it must not return when the playhead does
 	}
 	if s.inTurns() {
-		*a = areas{whole: draw.Rect{W: s.size.X, H: s.size.Y}, narrow: s.phone, scale: stageScale(s.size, s.presenting)}
+		*a = window.Bare(s.size, s.presenting)
 	} else {
 		s.fillHeadline()
 		f.Options.Subject = s.subject()
 		*a = s.divideWindow(&f.Options)
 	}
-	s.list.Rect(a.whole, 0, c.Theme.Background)
+	s.list.Rect(a.Whole, 0, c.Theme.Background)
 	switch {
 	case s.browsing():
 	case s.blank:
-		c.List.Rect(a.whole, 0, draw.RGB(0))
-		c.Add(ui.Node{ID: s.on("present/blank", present{true}), Role: ui.RoleButton, Label: "Show the presentation", Rect: a.whole, Focusable: true})
+		c.List.Rect(a.Whole, 0, draw.RGB(0))
+		c.Add(ui.Node{ID: s.on("present/blank", present{true}), Role: ui.RoleButton, Label: "Show the presentation", Rect: a.Whole, Focusable: true})
 	case s.inTurns():
 		s.drawTurns(&f)
 	default:
@@ -80,83 +80,79 @@ func (s *Shell) Layout() bool {
 }
 
 // divideWindow returns the areas for the contents of this layout.
-func (s *Shell) divideWindow(o *scene.Options) areas {
-	n := &needs{
-		servers: len(s.view.Servers), view: s.tab, drawer: s.shownDrawer(), presenting: s.presenting, logsFirst: o.LogsFirst, hidden: o.Hidden,
-		inspects: s.inspects() || s.player.Recording != nil, timeline: s.timeline.height(s, o), offer: s.offersIntro(),
-		headline: func(width float32) float32 { return s.headlineIn.Height(s.surface(), width) },
+func (s *Shell) divideWindow(o *scene.Options) window.Areas {
+	c, drawer := s.surface(), s.shownDrawer()
+	n := &window.Needs{
+		Size:       s.size,
+		Servers:    len(s.view.Servers),
+		Cluster:    s.tab == tabCluster,
+		More:       drawer == drawerMore,
+		Details:    drawer == drawerDetails,
+		Presenting: s.presenting,
+		Offer:      s.offersIntro(),
+		Inspects:   s.inspects() || s.player.Recording != nil,
+		LogsFirst:  o.LogsFirst,
+		Hidden:     o.Hidden,
+		Timeline:   s.timeline.height(s, o),
+		Card:       &s.headlineIn,
 	}
-	if s.outlook != nil {
-		n.answer = func(r draw.Rect) (answer, logs draw.Rect) { return s.outlook.Split(s.surface(), r, s.outlookIn()) }
+	if outlook := s.outlook; outlook != nil {
+		in := s.outlookIn()
+		n.Answer = func(r draw.Rect) (answer, logs draw.Rect) { return outlook.Split(c, r, in) }
 	}
 	s.cardParts[0] = s.headlineIn
-	a := arrange(s.size, n)
-	showsServers := !a.logs.Empty() || s.tab == tabKeys || o.Hidden.Has(script.PartLogs)
-	tooLow := isLandscape(s.size) && s.showsStops() // to keep the room of a question free
-	if showsServers && !a.stage.Empty() && !tooLow {
-		return s.keepServersInPlace(a, n)
+	a := window.Divide(c, n)
+
+	showsServers := !a.Logs.Empty() || s.tab == tabKeys || o.Hidden.Has(script.PartLogs)
+	tooLow := window.Landscape(s.size) && s.showsStops() // to keep the room of a question free
+	if !showsServers || a.Stage.Empty() || tooLow {
+		return a
 	}
-	return a
+	room := window.Headroom{Height: s.headroom(a.Headline.W), MaySqueeze: s.showsStops()}
+	return window.KeepServersInPlace(c, n, a, room, &s.cardParts)
 }
 
 // drawWindow draws the sentence, the view and the bars. Free play, lessons, presentations and embeds
 // differ only in their bars and in the scale.
 func (s *Shell) drawWindow(f frame) {
 	a := &s.areas
-	if !a.narrow { // Tab follows the order of drawing
-		s.drawOffer(a.offer)
+	if !a.Narrow { // Tab follows the order of drawing
+		s.drawOffer(a.Offer)
 	}
-	s.cardParts[0].AboveOffer = a.narrow && !a.offer.Empty()
-	if s.place(&s.headline, a.headline) {
-		s.headline.Draw(s.surface(), a.headline, s.cardParts[0])
+	s.cardParts[0].AboveOffer = a.Narrow && !a.Offer.Empty()
+	if s.place(&s.headline, a.Headline) {
+		s.headline.Draw(s.surface(), a.Headline, s.cardParts[0])
 	}
-	if a.narrow {
-		s.drawOffer(a.offer)
+	if a.Narrow {
+		s.drawOffer(a.Offer)
 	}
-	if s.place(&s.cardRest, a.cardRest) {
-		s.cardRest.Draw(s.surface(), a.cardRest, s.cardParts[1])
+	if s.place(&s.cardRest, a.CardRest) {
+		s.cardRest.Draw(s.surface(), a.CardRest, s.cardParts[1])
 	}
 	if s.presenting {
 		f.Options.Hover = scene.Thing{} // the ring of a resting pointer looks like a role
 	}
 	if s.tab < tabSpace {
-		f.Options.Type = a.scale
+		f.Options.Type = a.Scale
 	}
 	if s.outlook != nil {
 		s.drawOutlook(f)
 	} else {
-		s.drawView(f, a.stage)
-		s.drawLogs(f, a.logs)
+		s.drawView(f, a.Stage)
+		s.drawLogs(f, a.Logs)
 	}
 	f.Options.Type = 0
 	if s.presenting {
-		s.drawSlideBar(a.bar)
+		s.drawSlideBar(a.Bar)
 	} else {
 		s.drawDrawer(f)
 		s.drawBar(f)
 		s.drawTop(f)
-		s.drawLines()
+		a.DrawLines(s.surface())
 	}
 	s.drawCard()
 	s.ctx.Ring()
 	s.drawTooltip()
-}
-
-// drawLines draws the lines between the parts of the window.
-func (s *Shell) drawLines() {
-	a, col := &s.areas, s.ctx.Theme.Line
-	belowTop := a.headline
-	belowTop.Y = a.top.Y + a.top.H // above the offer
-	belowTop.W = a.whole.W         // a divided card has only a part of the width
-	for _, r := range [...]draw.Rect{belowTop, a.timeline, a.panel, a.inspector, a.feed, a.bar} {
-		if r.Empty() {
-			continue
-		}
-		s.list.Rect(widget.CutTop(&r, 1), 0, col)
-		if r.X > 0 {
-			s.list.Rect(widget.CutLeft(&r, 1), 0, col)
-		}
-	}
 }
 
 // same reports whether two lists draw the same picture.

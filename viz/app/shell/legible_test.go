@@ -15,7 +15,7 @@ import (
 func (r *rig) nameSizes() map[string]float32 {
 	out := map[string]float32{}
 	for i := range r.list.Cmds {
-		if c := &r.list.Cmds[i]; c.Op == draw.OpText && c.Font == draw.SansBold && r.areas.stage.Contains(c.Center) && len(c.Text) <= 3 {
+		if c := &r.list.Cmds[i]; c.Op == draw.OpText && c.Font == draw.SansBold && r.areas.Stage.Contains(c.Center) && len(c.Text) <= 3 {
 			out[c.Text] = c.Size
 		}
 	}
@@ -90,13 +90,13 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 					_ = r.Do("without pre-vote")
 				}
 				if d != noDrawer {
-					if !r.areas.narrow {
+					if !r.areas.Narrow {
 						continue
 					}
 					r.Apply(showDrawer{d})
 				}
 				r.tick(4)
-				usual, drawer, name := r.controls(), r.areas.panel, r.nameSizes()["S1"]
+				usual, drawer, name := r.controls(), r.areas.Panel, r.nameSizes()["S1"]
 				r.large(c.window)
 				if z := r.Zoom(float64(c.window.X), float64(c.window.Y)); z < c.least {
 					t.Errorf("%v: large type enlarges by %v, want %v", c.window, z, c.least)
@@ -106,7 +106,7 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 				}
 				now := r.controls()
 				for id, was := range usual {
-					if r.areas.narrow && drawer.Contains(was.Center()) {
+					if r.areas.Narrow && drawer.Contains(was.Center()) {
 						continue // it can be scrolled into view
 					}
 					if now[id].H < 16 && id != "button/lose" { // a short bar has it under More

@@ -113,7 +113,7 @@ func (i SetTour) apply(m *model) {
 }
 
 func (s *Shell) drawLibrary() {
-	in := library.In{Progress: &s.course, RunName: s.name, Field: ui.TextField{Text: s.field.Text}, Narrow: s.areas.narrow}
+	in := library.In{Progress: &s.course, RunName: s.name, Field: ui.TextField{Text: s.field.Text}, Narrow: s.areas.Narrow}
 	if s.origin.listed {
 		in.Open = s.origin.file.Name
 	}

@@ -26,7 +26,7 @@ func TestLogsThatAreTheSubjectGetMoreRoomThanTheCluster(t *testing.T) {
 		"pasted logs": func(r *rig) { r.paste(figure7Logs) },
 	} {
 		screens(t, prepare, func(r *rig) {
-			logs, stage := r.areas.logs, r.areas.stage
+			logs, stage := r.areas.Logs, r.areas.Stage
 			if logs.W*logs.H < 1.3*stage.W*stage.H {
 				r.t.Errorf("%s: the logs have %v, and the cluster %v", name, logs, stage)
 			}

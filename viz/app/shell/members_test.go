@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/raft"
+	"raftarium/viz/internal/settings"
 	"raftarium/viz/scene"
 )
 
@@ -52,7 +53,7 @@ func (r *rig) labels6() string {
 
 func TestReducedMotionPutsServersAtOnceWhereTheyBelong(t *testing.T) {
 	r := open(t, wide).lead()
-	r.Apply(setMotion{reduced})
+	r.Apply(changeSettings(func(s *Settings) { s.Motion = settings.Reduced }))
 	r.key("+")
 	if r.node("server/6"); r.stage.Tick() {
 		t.Error("the servers glide")

@@ -140,23 +140,23 @@ func (s *Shell) drawMenu() {
 		r := s.cardRoom(s.menu.Of.ID()).Place(c.MenuSize(m))
 		at = draw.Point{X: r.X, Y: r.Y}
 	} else if s.menu.Centered {
-		at = s.areas.stage.Center()
+		at = s.areas.Stage.Center()
 		if n := s.tree.Find(s.menu.Of.ID()); n != nil && s.menu.Of.Kind != scene.Nothing {
 			at = draw.Point{X: n.Rect.X + n.Rect.W, Y: n.Rect.Y}
 		} else if n := s.tree.Find(s.menu.button); n != nil && s.menu.button != "" {
 			at = (draw.Point{X: n.Rect.X, Y: n.Rect.Y + n.Rect.H})
-			if s.areas.bar.Contains(n.Rect.Center()) {
+			if s.areas.Bar.Contains(n.Rect.Center()) {
 				_, h := c.MenuSize(m)
 				at.Y = n.Rect.Y - h
 			}
 		}
 	}
-	r := c.Menu(s.areas.whole.Inset(6), at, m)
+	r := c.Menu(s.areas.Whole.Inset(6), at, m)
 	// The action line of the current entry is shown below the menu, so that users learn the action
 	// language.
 	for i := range items {
 		if id := m.Items[i].ID; items[i].Line != "" && (id == s.under || id == s.focus) {
-			c.Tooltip(s.areas.whole, r, items[i].Line, "")
+			c.Tooltip(s.areas.Whole, r, items[i].Line, "")
 		}
 	}
 }

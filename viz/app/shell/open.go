@@ -90,7 +90,7 @@ func (s *Shell) takeChosen() {
 // drawOpen lists the scenario files of the folder.
 func (s *Shell) drawOpen() {
 	c, a := &s.ctx, &s.areas
-	width, list := min(560, a.whole.W-16), s.openable.names
+	width, list := min(560, a.Whole.W-16), s.openable.names
 	help := "Scenario files in " + s.openable.folder + ". You can also drop a file on the window."
 	if len(list) == 0 {
 		help = "There is no scenario file in " + s.openable.folder + ". Save writes one. You can also drop a file on the window."
@@ -101,7 +101,7 @@ func (s *Shell) drawOpen() {
 		high[i] = c.ControlHeight() + 4
 	}
 	height := float32(len(list)) * (c.ControlHeight() + 4)
-	in := c.Dialog(a.whole, "dialog", "Open a scenario", width, min(helpH+height+90, a.whole.H-40))
+	in := c.Dialog(a.Whole, "dialog", "Open a scenario", width, min(helpH+height+90, a.Whole.H-40))
 	c.Paragraph(in, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
 	c.Add(ui.Node{ID: "files/help", Role: ui.RoleText, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: helpH}})
 	widget.CutTop(&in, helpH+8)

@@ -41,7 +41,7 @@ func on(t *testing.T, size draw.Point, h Host) *rig {
 	t.Helper()
 	r := open(t, size).lead()
 	r.Shell.host = h
-	if r.areas.narrow {
+	if r.areas.Narrow {
 		r.Apply(showDrawer{drawerMore})
 	}
 	r.tick(2)

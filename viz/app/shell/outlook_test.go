@@ -172,7 +172,7 @@ func TestAnAnswerClosesWhenItMayBecomeFalseOrTheStageIsNeeded(t *testing.T) {
 		r.tick(1)
 		next(r)
 		r.tick(1)
-		if r.tree.Find("outlook/answer") != nil || r.tree.Find("outlook/vote/1") != nil || r.areas.stage.Empty() {
+		if r.tree.Find("outlook/answer") != nil || r.tree.Find("outlook/vote/1") != nil || r.areas.Stage.Empty() {
 			t.Errorf("the answer stays after %s", name)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/window"
 	"raftarium/web/link"
 )
 
@@ -21,7 +22,7 @@ const paperName = "Figure 2, with the no-op"
 // wantPaper checks that exactly the extensions are off, and that the screen names this setting.
 func (r *rig) wantPaper(when string) {
 	r.t.Helper()
-	if narrow(r.size) { // the offer of the introduction has the room of the name
+	if window.Narrow(r.size) { // the offer of the introduction has the room of the name
 		r.welcomed, r.dirty = true, true
 	}
 	r.settle()

@@ -144,7 +144,7 @@ func (s *Shell) click(in *ui.Input) {
 		s.menu = nil
 	case n == nil:
 		s.focus = ""
-		if s.areas.stage.Contains(in.Start) {
+		if s.areas.Stage.Contains(in.Start) {
 			s.Apply(Select{})
 		}
 	case n.Disabled:
@@ -185,7 +185,7 @@ func (s *Shell) openMenu(in *ui.Input) {
 			return
 		}
 	}
-	if t.Kind == scene.Nothing && !s.areas.stage.Contains(in.Pointer) {
+	if t.Kind == scene.Nothing && !s.areas.Stage.Contains(in.Pointer) {
 		return
 	}
 	s.focus = ""

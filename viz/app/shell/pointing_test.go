@@ -114,7 +114,7 @@ func TestEveryLessonBeginsWithTheRaftOfFigure2(t *testing.T) {
 
 func TestAConflictBesideTheFrameNamesItsOwnEntry(t *testing.T) {
 	r := lessonAt(t, 6, 9)
-	texts := strings.Join(r.textsIn(r.areas.whole), " ")
+	texts := strings.Join(r.textsIn(r.areas.Whole), " ")
 	if r.subject().Index != 3 || !strings.Contains(texts, "entry 2 will be overwritten") {
 		t.Errorf("with entry %d in the frame, the screen says %q", r.subject().Index, texts)
 	}

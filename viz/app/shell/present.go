@@ -170,13 +170,13 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 		}
 	} else if s.hidesTools() {
 		buttons = slices.DeleteFunc(buttons, func(b ui.Button) bool { return b.ID == play.ID })
-	} else if s.areas.narrow {
+	} else if s.areas.Narrow {
 		buttons = slices.Delete(buttons, 1, 2)
 	}
 	for _, b := range buttons {
 		c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 	}
-	clock, size := names.Clock(s.view.Now.Duration()), min(ui.SizeSmall*s.areas.scale, r.H*0.75)
+	clock, size := names.Clock(s.view.Now.Duration()), min(ui.SizeSmall*s.areas.Scale, r.H*0.75)
 	if s.guide.TaskOpen() && !s.guide.OnTheWay() {
 		s.drawTryAgain(&r, size)
 	}

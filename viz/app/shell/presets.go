@@ -98,7 +98,7 @@ func (s *Shell) drawPresets(in *draw.Rect) {
 	}
 	about := "These presets switch several rules at once. Figure 2 is the basic Raft of the paper. It lacks the no-op, " +
 		"a new leader's empty entry, and the extensions: pre-vote, leader stickiness and check-quorum."
-	if s.areas.narrow { // a phone needs the room for the list
+	if s.areas.Narrow { // a phone needs the room for the list
 		about = "Presets. Figure 2 is the paper's basic Raft."
 	}
 	widget.CutTop(in, c.Paragraph(*in, about, draw.Sans, ui.SizeSmall, c.Theme.Dim)+8)

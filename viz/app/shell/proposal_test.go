@@ -10,6 +10,7 @@ import (
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/voice"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/ui"
 )
 
@@ -47,7 +48,7 @@ func inEachModeAndSize(t *testing.T, test func(t *testing.T, size draw.Point, en
 			t.Run(fmt.Sprint(name, size), func(t *testing.T) {
 				test(t, size, func(r *rig) {
 					r.presentation = mode
-					r.touch = narrow(size)
+					r.touch = window.Narrow(size)
 				})
 			})
 		}

@@ -1,16 +1,15 @@
 package shell
 
 import (
-	"encoding/json"
 	"fmt"
 	"reflect"
-	"strings"
 	"testing"
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/settings"
 )
 
 // settingValues returns test values for each field of Settings, by name. It returns all values of a
@@ -26,7 +25,7 @@ func settingValues() map[string][]any {
 		folds = append(folds, "-"+sections[i], "+"+sections[i], "-"+sections[i]+" +"+sections[(i+1)%len(sections)])
 	}
 	return map[string][]any{
-		"Theme": {system, dark, light}, "Motion": {system, full, reduced}, "TourDone": {false, true}, "Large": {false, true},
+		"Theme": {settings.System, settings.Dark, settings.Light}, "Motion": {settings.System, settings.Full, settings.Reduced}, "TourDone": {false, true}, "Large": {false, true},
 		"Speed": speeds, "Folds": folds, "Width": {0, 200, 1440, 16384}, "Height": {0, 200, 900, 16384},
 	}
 }
@@ -40,7 +39,7 @@ func TestEverySettingSurvivesARestart(t *testing.T) {
 			t.Errorf("the setting %s is not tested", field)
 		}
 		for _, v := range values[field] {
-			want := defaultSettings()
+			want := settings.Default()
 			if field == "Width" || field == "Height" { // they are valid only together
 				if v != 0 {
 					want.Width, want.Height = 640, 480
@@ -48,14 +47,14 @@ func TestEverySettingSurvivesARestart(t *testing.T) {
 			}
 			reflect.ValueOf(&want).Elem().Field(i).Set(reflect.ValueOf(v))
 			host := new(memory)
-			host.Store(settingsKey, want.Encode())
+			host.Store(settings.Key, want.Encode())
 			r := openWith(t, wide, Options{Host: host})
 			if got := r.Settings(); got != want {
 				t.Errorf("%s %v: the next start has %+v, want %+v", field, v, got, want)
 			}
 			// The shell writes all settings when one changes.
-			r.remember()
-			if got := parseSettings(host.Load(settingsKey)); got != want {
+			r.settings.Save(r.host)
+			if got := settings.Parse(host.Load(settings.Key)); got != want {
 				t.Errorf("%s %v: the start after that has %+v, want %+v", field, v, got, want)
 			}
 		}
@@ -80,31 +79,6 @@ func TestEveryControlOfASettingIsRemembered(t *testing.T) {
 		}
 		if len(seen) != c.values {
 			t.Errorf("%s has %d values, want %d", c.command, len(seen), c.values)
-		}
-	}
-}
-
-// A field that another version lacks keeps its default, and so do values out of range.
-func TestSettingsOfAnotherVersion(t *testing.T) {
-	var all map[string]any
-	if err := json.Unmarshal([]byte(Settings{Theme: dark, Motion: full, Large: true, Speed: 3, Folds: "-run", Width: 800, Height: 600, TourDone: true}.Encode()), &all); err != nil {
-		t.Fatal(err)
-	}
-	for name := range all {
-		one := map[string]any{name: all[name]}
-		text, err := json.Marshal(one)
-		if err != nil {
-			t.Fatal(err)
-		}
-		got := parseSettings(string(text))
-		if name == "width" || name == "height" { // one alone is invalid
-			if got != defaultSettings() {
-				t.Errorf("%s alone gives %+v", text, got)
-			}
-			continue
-		}
-		if got == defaultSettings() || len(strings.Split(got.Encode(), ",")) < 4 {
-			t.Errorf("%s is lost: %+v", text, got)
 		}
 	}
 }

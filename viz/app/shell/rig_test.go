@@ -323,7 +323,7 @@ func (r *rig) more(id string) string {
 	r.settings.Folds, r.drawer, r.sidebar.Top, r.dirty = "+run +faults +clients +settings", drawerMore, 0, true
 	r.tick(3)
 	for range 100 {
-		if n := r.tree.Find(id); n != nil && n.Rect.H >= 24 && n.Rect.Y+n.Rect.H < r.areas.panel.Y+r.areas.panel.H-0.5 {
+		if n := r.tree.Find(id); n != nil && n.Rect.H >= 24 && n.Rect.Y+n.Rect.H < r.areas.Panel.Y+r.areas.Panel.H-0.5 {
 			return id
 		}
 		r.sidebar.Top, r.dirty = r.sidebar.Top+20, true

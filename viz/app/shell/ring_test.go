@@ -13,6 +13,7 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/window"
 )
 
 // serverPlaces returns the middle of each server.
@@ -29,8 +30,8 @@ func (r *rig) serverPlaces() map[raft.ID]draw.Point {
 func (r *rig) division() string {
 	sides := r.stage.Geometry().Sides()
 	division := fmt.Sprint(sides, sides != nil && len(slices.Concat(sides...)) < len(r.view.Servers)+len(r.view.Clients))
-	if narrow(r.size) && len(r.view.Servers) > 5 {
-		division += fmt.Sprint(r.areas.stage)
+	if window.Narrow(r.size) && len(r.view.Servers) > 5 {
+		division += fmt.Sprint(r.areas.Stage)
 	}
 	return division
 }

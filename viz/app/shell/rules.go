@@ -54,7 +54,7 @@ func (m *model) ruleRows() []ruleRow {
 func (s *Shell) drawRules() {
 	c := &s.ctx
 	a := &s.areas
-	width := min(c.Size(680), a.whole.W-16) - 36 - 18
+	width := min(c.Size(680), a.Whole.W-16) - 36 - 18
 	// The height of a row depends on its text: on a phone, some take four lines and some two.
 	rows := s.ruleRows()
 	high := make([]float32, len(rows))
@@ -71,7 +71,7 @@ func (s *Shell) drawRules() {
 	if s.view.Bug != "" {
 		help = "This is a Raft with a bug (" + s.view.Bug + "): one of these rules is off, and its switch does not show it. Switches show only what you switch yourself, and none of them mends the bug."
 	}
-	in := c.Dialog(a.whole, "dialog", "Rules of the algorithm", c.Size(680), min(height+c.Size(140), a.whole.H-40))
+	in := c.Dialog(a.Whole, "dialog", "Rules of the algorithm", c.Size(680), min(height+c.Size(140), a.Whole.H-40))
 	helpH := c.Paragraph(in, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
 	if s.view.Bug != "" {
 		c.Add(ui.Node{ID: "rules/bug", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: in.X, Y: in.Y, W: in.W, H: helpH}})

@@ -11,6 +11,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/settings"
 	"raftarium/viz/scene"
 )
 
@@ -31,24 +32,12 @@ func TestAVisitorMeetsARunThatPlays(t *testing.T) {
 
 func TestSettingsAreRemembered(t *testing.T) {
 	r := open(t, wide)
-	r.Apply(setTheme{light})
-	r.Apply(setMotion{reduced})
+	r.Apply(changeSettings(func(s *Settings) { s.Theme = settings.Light }))
+	r.Apply(changeSettings(func(s *Settings) { s.Motion = settings.Reduced }))
 	r.Apply(setSpeed{9})
 	r.SetWindow(800, 600)
 	want := r.settings
 	if got := openWith(t, wide, Options{Host: r.host}).settings; got != want {
-		t.Errorf("got %+v, want %+v", got, want)
-	}
-}
-
-func TestBadSettingsAreDefaults(t *testing.T) {
-	for _, text := range []string{"", "{", "[]", `{"speed":"fast"}`, "\x00"} {
-		if got := parseSettings(text); got != defaultSettings() {
-			t.Errorf("%q gives %+v", text, got)
-		}
-	}
-	got := parseSettings(`{"theme":"pink","motion":"wild","speed":99,"width":1,"height":100000}`)
-	if want := (Settings{Theme: system, Motion: system, Speed: playback.Fastest}); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }

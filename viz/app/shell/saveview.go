@@ -48,7 +48,7 @@ func (s *Shell) savePicture() {
 // viewPicture draws the contents of the view without its controls, in a size that does not depend on
 // the window. It returns nil if the view is empty.
 func (s *Shell) viewPicture() *picture.Picture {
-	o := scene.Options{Theme: s.themeNow(), Asking: s.player.AtQuestion(), LogsFirst: s.logsFirst()}
+	o := scene.Options{Theme: s.settings.Palette(s.host), Asking: s.player.AtQuestion(), LogsFirst: s.logsFirst()}
 	switch s.tab {
 	case tabCluster:
 		return picture.Slide(s.view, o, "", picture.Width, picture.Height, 16)

@@ -370,20 +370,6 @@ func TestAutoPlaysOnAfterAPartitionUnderFigure2(t *testing.T) {
 	}
 }
 
-// Earlier versions stored 1/20 even if the user never chose a speed.
-func TestStoredSpeeds(t *testing.T) {
-	for text, want := range map[string]playback.Speed{
-		`{}`: playback.Auto, `{"speed":5}`: playback.Auto, `{"speed":5,"fixedSpeed":true}`: playback.InitialSpeed, `{"speed":9}`: 9, `{"speed":0}`: playback.Slowest, `{"speed":-1}`: playback.Slowest,
-	} {
-		if got := parseSettings(text).Speed; got != want {
-			t.Errorf("%s has the speed %v, want %v", text, got, want)
-		}
-	}
-	if text := defaultSettings().Encode(); !strings.Contains(text, `"speed":5`) {
-		t.Errorf("an earlier version does not read its default from %s", text)
-	}
-}
-
 // A recording has seconds without events, and its program may break any rule.
 func TestAutoPlaysARecording(t *testing.T) {
 	l := listenToSeed(t, 42)

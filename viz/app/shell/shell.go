@@ -12,7 +12,9 @@ import (
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/library"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/settings"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -58,12 +60,12 @@ type Shell struct {
 	tree    ui.Tree
 	ctx     ui.Context
 	scratch scene.Scratch
-	areas   areas
+	areas   window.Areas
 	placed  []placed // the panels of the last layout, in the order of drawing
 	bound   widget.Bindings
 
-	headlineIn headline.In    // of the last layout
-	cardParts  [2]headline.In // its contents for the areas headline and cardRest
+	headlineIn headline.In      // of the last layout
+	cardParts  window.CardParts // its contents, divided among two areas
 	stopsRoom  stopsRoom
 
 	visible bool      // the focus ring is shown
@@ -108,7 +110,7 @@ func New(o Options) (*Shell, error) {
 	if s.whose != "" { // a slow device must not put our own Clone in doubt
 		s.realTime = o.Clock
 	}
-	s.settings = parseSettings(o.Host.Load(settingsKey))
+	s.settings = settings.Load(o.Host)
 	s.library = library.New(o.Library, o.Course)
 	s.course = s.library.LoadProgress(o.Host)
 	s.welcomed = o.Host.Load(offerKey) != ""
@@ -170,7 +172,7 @@ func (s *Shell) SetWindow(w, h int) {
 	if s.settings.Width != w || s.settings.Height != h {
 		s.settings.Width = w
 		s.settings.Height = h
-		s.remember()
+		s.settings.Save(s.host)
 	}
 }
 
@@ -189,7 +191,7 @@ func (s *Shell) Say(text string, bad bool) { s.say(text, bad); s.dirty = true }
 func (s *Shell) Update(t Tick) bool {
 	if t.Size != s.size {
 		s.size = t.Size
-		s.cramped = largestZoom(float64(t.Size.X), float64(t.Size.Y)) < visibleZoom
+		s.cramped = window.Cramped(t.Size)
 		s.dirty = true
 	}
 	s.step(&t)
@@ -238,7 +240,7 @@ func (s *Shell) Elapse() bool {
 	if s.openField() != nil && s.tick%30 == 0 {
 		s.dirty = true // the caret blinks
 	}
-	if theme := s.themeNow(); s.ctx.Theme != theme {
+	if theme := s.settings.Palette(s.host); s.ctx.Theme != theme {
 		s.dirty = true
 	}
 	if s.tick%tellEvery == 0 || s.places.needsEntry {
@@ -248,49 +250,13 @@ func (s *Shell) Elapse() bool {
 	return s.dirty
 }
 
-// Large type magnifies the interface by at most mostZoom. It leaves the layout at least the
-// following sizes, in points, so that all controls have room.
-const (
-	mostZoom   = 1.6
-	zoomWidth  = 960
-	zoomHeight = 640
-	zoomNarrow = 300 // the width of a window with the layout of a phone
-	zoomLow    = 340 // the height of a phone in landscape orientation, and half its width
-)
-
 // Zoom returns the magnification for a window of the given size in points. It is at least 1. The
 // caller must divide the size in [Tick] by it.
 func (s *Shell) Zoom(w, h float64) float64 {
 	if !s.settings.Large || s.presenting {
 		return 1
 	}
-	return largestZoom(w, h)
-}
-
-// visibleZoom is the least magnification that a user notices.
-const visibleZoom = 1.1
-
-// largestZoom returns the magnification of large type for a window of the given size in points.
-func largestZoom(w, h float64) float64 {
-	fit := min(w/zoomWidth, h/zoomHeight)
-	switch size := (draw.Point{X: float32(w), Y: float32(h)}); {
-	case isLandscape(size):
-		fit = min(w/(2*zoomLow), h/zoomLow)
-	case narrow(size):
-		fit = w / zoomNarrow
-	}
-	return min(max(fit, 1), mostZoom)
-}
-
-// calm reports whether motion is reduced.
-func (s *Shell) calm() bool {
-	switch s.settings.Motion {
-	case full:
-		return false
-	case reduced:
-		return true
-	}
-	return s.host.ReducedMotion()
+	return window.Zoom(w, h)
 }
 
 // List returns the draw list of the last layout.

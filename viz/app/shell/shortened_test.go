@@ -78,7 +78,7 @@ func TestARequestAlongTheCardsKeepsItsLetter(t *testing.T) {
 	r.perform("fire 5 x from A")
 	for _, letter := range strings.Split("ABCDE", "") {
 		n := 0
-		for _, text := range r.textsIn(r.areas.stage) {
+		for _, text := range r.textsIn(r.areas.Stage) {
 			if text == letter {
 				n++
 			}

@@ -7,12 +7,15 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/ui"
 )
 
 // showsStops reports whether the stops speak in place of the sentence. If the run plays through them,
 // a phone has no room for their buttons.
-func (s *Shell) showsStops() bool { return s.guide.Pauses() || s.guide.Active() && !narrow(s.size) }
+func (s *Shell) showsStops() bool {
+	return s.guide.Pauses() || s.guide.Active() && !window.Narrow(s.size)
+}
 
 // hintID is the node of the hint of an open task, where there is room for one only.
 const hintID = "caption/more/1"
@@ -24,7 +27,7 @@ func (s *Shell) stopCard() headline.Card {
 	if s.presenting {
 		now = s.slideCaption()
 	}
-	if s.guide.TaskOpen() && (s.presenting || narrow(s.size)) {
+	if s.guide.TaskOpen() && (s.presenting || window.Narrow(s.size)) {
 		now.More = now.More[max(len(now.More)-1, 0):] // there is room for one hint
 	}
 	c := headline.Card{ID: "caption", Caption: now.Caption}
@@ -70,7 +73,7 @@ func (s *Shell) reading() bool {
 
 // readsInBar reports whether the bar has the buttons of the stops while the user only follows them.
 func (s *Shell) readsInBar() bool {
-	return s.guide.Pauses() && (s.guide.InLesson() || narrow(s.size) || s.hidesTools())
+	return s.guide.Pauses() && (s.guide.InLesson() || window.Narrow(s.size) || s.hidesTools())
 }
 
 func (s *Shell) leaveButton() ui.Button {
@@ -127,7 +130,7 @@ func (s *Shell) stopButtons(now *guide.Caption) []ui.Button {
 	next.Kind = ui.Quiet
 	next.Icon = draw.NoIcon
 	if len(s.origin.file.Hints()) > 0 {
-		repeats := narrow(s.size) && s.guide.TaskOpen() // a phone shows one hint at a time
+		repeats := window.Narrow(s.size) && s.guide.TaskOpen() // a phone shows one hint at a time
 		hint := ui.Button{ID: s.on("stops/hint", showHint{}), Label: "Hint", Disabled: !s.guide.HintDue() && !repeats}
 		return []ui.Button{hint, next, back}
 	}

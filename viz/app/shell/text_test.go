@@ -9,6 +9,8 @@ import (
 
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/settings"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/text"
 )
 
@@ -20,14 +22,14 @@ type writing struct {
 
 // textFaults returns the texts of a list that are too small, shortened, cut or written over each
 // other. A text may leave the top or the bottom of an area in scrolls.
-func textFaults(l *draw.List, window draw.Rect, scrolls ...draw.Rect) (faults []string) {
+func textFaults(l *draw.List, whole draw.Rect, scrolls ...draw.Rect) (faults []string) {
 	var seen []writing
-	clip := window
+	clip := whole
 	for i := range l.Cmds {
 		c := &l.Cmds[i]
 		if c.Op == draw.OpClip {
 			if clip = c.Rect; clip.Empty() {
-				clip = window
+				clip = whole
 			}
 		}
 		if c.Op != draw.OpText || strings.TrimSpace(c.Text) == "" {
@@ -44,7 +46,7 @@ func textFaults(l *draw.List, window draw.Rect, scrolls ...draw.Rect) (faults []
 			continue
 		case c.Size < 11.99:
 			faults = append(faults, fmt.Sprintf("%q has %v pixels", c.Text, c.Size))
-		case isShortened(c.Text) && c.Center.Y > topHeight: // a title may be long
+		case isShortened(c.Text) && c.Center.Y > window.TopHeight: // a title may be long
 			faults = append(faults, fmt.Sprintf("%q is shortened", c.Text))
 		case shown.W < box.W-1 || shown.H < box.H-1 && !scrolled:
 			faults = append(faults, fmt.Sprintf("%q at %v is cut by %v", c.Text, box, clip))
@@ -67,7 +69,7 @@ func isShortened(s string) bool {
 }
 
 func TestTextFaultsAreFound(t *testing.T) {
-	window := draw.Rect{W: 200, H: 200}
+	whole := draw.Rect{W: 200, H: 200}
 	for want, add := range map[string]func(*draw.List){
 		"overlap":   func(l *draw.List) { l.Text(draw.Point{X: 60, Y: 104}, "term 2", draw.Sans, 13, draw.Center, 0xff) },
 		"is cut":    func(l *draw.List) { l.Text(draw.Point{X: 190, Y: 50}, "term 2", draw.Sans, 13, draw.Left, 0xff) },
@@ -77,7 +79,7 @@ func TestTextFaultsAreFound(t *testing.T) {
 		l := new(draw.List)
 		l.Text(draw.Point{X: 50, Y: 100}, "leader", draw.Sans, 13, draw.Left, 0xff)
 		add(l)
-		if got := textFaults(l, window); len(got) != 1 || !strings.Contains(got[0], want) {
+		if got := textFaults(l, whole); len(got) != 1 || !strings.Contains(got[0], want) {
 			t.Errorf("want one fault with %q, got %q", want, got)
 		}
 	}
@@ -86,9 +88,9 @@ func TestTextFaultsAreFound(t *testing.T) {
 // checkText lets servers reach their places, and reports the faults of all texts.
 func (r *rig) checkText(when string) {
 	r.t.Helper()
-	r.settings.Motion, r.dirty = reduced, true
+	r.settings.Motion, r.dirty = settings.Reduced, true
 	r.settle()
-	for _, fault := range textFaults(r.list, r.areas.whole, r.areas.inspector, r.areas.feed, r.areas.panel) {
+	for _, fault := range textFaults(r.list, r.areas.Whole, r.areas.Inspector, r.areas.Feed, r.areas.Panel) {
 		r.t.Errorf("%vx%v, %s: %s", r.size.X, r.size.Y, when, fault)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -160,8 +161,8 @@ func (s *Shell) drawCard() {
 	}
 	c := &s.ctx
 	c.Focus = s.focus
-	if !s.areas.narrow {
-		c.Type = min(barType*s.areas.scale, largestCard)
+	if !s.areas.Narrow {
+		c.Type = min(widget.BarType*s.areas.Scale, largestCard)
 	}
 	s.place(&s.cards, s.cards.Draw(s.surface(), s.view, s.cardIn()))
 	c.Type = 0
@@ -189,7 +190,7 @@ func (s *Shell) cardIn() cards.In {
 		Of:           s.selected,
 		OtherActions: len(s.otherActions(s.selected)) > 0,
 		Details:      !s.presenting && !s.hidesTools(),
-		Compact:      s.areas.narrow,
+		Compact:      s.areas.Narrow,
 		Room:         s.cardRoom(s.card.node),
 	}
 	if s.player.Recording == nil {
@@ -206,28 +207,28 @@ func (s *Shell) cardIn() cards.In {
 func (s *Shell) cardRoom(node string) cards.Room {
 	const margin = 6
 	a := &s.areas
-	widest := a.whole
-	if !isLandscape(s.size) { // such a phone is too low
-		widest.H -= a.bar.H
+	widest := a.Whole
+	if !window.Landscape(s.size) { // such a phone is too low
+		widest.H -= a.Bar.H
 	}
 	logs := s.tree.Find("logs") // the view of the service has logs too
 	hint := s.tree.Find(hintID)
 	switch {
 	case logs == nil:
-	case logs.Rect.X > a.stage.X+a.stage.W/4:
+	case logs.Rect.X > a.Stage.X+a.Stage.W/4:
 		widest.W = logs.Rect.X
-	case hint != nil && a.narrow && s.guide.TaskOpen():
-		widget.CutTop(&widest, min(hint.Rect.Y+hint.Rect.H, a.stage.Y-margin))
+	case hint != nil && a.Narrow && s.guide.TaskOpen():
+		widget.CutTop(&widest, min(hint.Rect.Y+hint.Rect.H, a.Stage.Y-margin))
 	default:
 		widest.H = logs.Rect.Y
 	}
-	centre := a.stage.Center()
+	centre := a.Stage.Center()
 	room := cards.Room{
 		Subject: draw.Rect{X: centre.X, Y: centre.Y},
-		Stage:   a.stage.Intersect(widest).Inset(margin),
+		Stage:   a.Stage.Intersect(widest).Inset(margin),
 		Widest:  widest.Inset(margin),
 	}
-	if a.narrow { // the stage is low, and the sentence matters more than margins
+	if a.Narrow { // the stage is low, and the sentence matters more than margins
 		room.Stage.Y -= margin
 		room.Stage.H += 2 * margin
 		room.Rim = 10

@@ -321,7 +321,7 @@ func TestTabMovesInReadingOrder(t *testing.T) {
 				}
 			}
 			r.TabInto(false)
-			if first := r.node(r.focus); r.focus != stops[0] || !r.areas.top.Contains(first.Rect.Center()) {
+			if first := r.node(r.focus); r.focus != stops[0] || !r.areas.Top.Contains(first.Rect.Center()) {
 				t.Errorf("%v: Tab enters at %s", size, r.focus)
 			}
 			r.TabInto(true)

@@ -7,6 +7,7 @@ import (
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/tips"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/window"
 )
 
 // tipsIn returns the input of the tips.
@@ -36,7 +37,7 @@ func (m *model) tipNow() tips.Tip {
 
 // tipCard returns the card of the tip.
 func (s *Shell) tipCard() headline.Card {
-	caption, buttons := s.tipNow().Card(s.surface(), tips.Room{Width: s.size.X, Narrow: narrow(s.size)})
+	caption, buttons := s.tipNow().Card(s.surface(), tips.Room{Width: s.size.X, Narrow: window.Narrow(s.size)})
 	return headline.Card{ID: tips.ID, Caption: caption, Buttons: buttons}
 }
 

@@ -63,11 +63,7 @@ func (s *Shell) drawTooltip() {
 	if n == nil || text == "" {
 		return
 	}
-	room, keep := a.whole, []draw.Rect{a.top, a.headline.Inset(-4)}
-	room.H -= a.bar.H + a.timeline.H
-	if a.panel.W < room.W {
-		room.W -= a.panel.W
-	}
+	room, keep := a.TooltipRoom(), []draw.Rect{a.Top, a.Headline.Inset(-4)}
 	s.tip = c.TooltipClear(room, n.Rect, draw.Rect{}, keep, text, key)
 }
 

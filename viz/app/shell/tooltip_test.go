@@ -50,7 +50,7 @@ func TestTooltipsNameTheKeyAndCoverNothing(t *testing.T) {
 			}
 			others := r.controls()
 			for other, rect := range others {
-				if over := r.tip.Intersect(rect); over.W > 0 && over.H > 0 && !r.areas.stage.Contains(rect.Center()) {
+				if over := r.tip.Intersect(rect); over.W > 0 && over.H > 0 && !r.areas.Stage.Contains(rect.Center()) {
 					t.Errorf("%v: the tooltip of %s covers %s", size, id, other)
 				}
 			}

@@ -12,12 +12,12 @@ const titleLeast = 100
 
 // drawTop draws the bar at the top: the title, the views, the verdict and the program's menu.
 func (s *Shell) drawTop(f frame) {
-	c, top := &s.ctx, s.areas.top
+	c, top := &s.ctx, s.areas.Top
 	c.Panel(top, "top", "Run, views and verdict")
 	r := widget.MiddleRow(top, c.ControlHeight(), 4)
-	if !s.areas.narrow {
+	if !s.areas.Narrow {
 		r = widget.MiddleRow(top, c.ControlHeight(), 24)
-		c.Type = barType
+		c.Type = widget.BarType
 		r.W += 8
 	}
 	menu := ui.Button{ID: s.on("menu/program", buttonMenu("menu/program", "raftarium", (*Shell).programItems)), Label: "Menu", Icon: draw.IconMore, IconOnly: true, Kind: ui.Quiet}
@@ -29,7 +29,7 @@ func (s *Shell) drawTop(f frame) {
 			skip.Label = freePlay
 		}
 		c.Button(widget.CutRight(&r, c.ButtonWidth(skip)), skip)
-		if s.puzzleNumber() > 0 && !s.areas.narrow {
+		if s.puzzleNumber() > 0 && !s.areas.Narrow {
 			dots := widget.CutRight(&r, s.library.DotsWidth()+24)
 			s.library.DrawDots(s.surface(), dots, &s.course, s.origin.file.Name)
 		}
@@ -37,7 +37,7 @@ func (s *Shell) drawTop(f frame) {
 		c.Type = 0
 		return
 	}
-	if !s.areas.narrow {
+	if !s.areas.Narrow {
 		share, lessons := s.button("link", "Share"), s.button("tour", "Lessons")
 		share.Kind = ui.Quiet
 		lessons.Kind = ui.Link
@@ -48,7 +48,7 @@ func (s *Shell) drawTop(f frame) {
 			c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 		}
 	}
-	if s.settings.Large && !s.areas.narrow { // the way back to normal type
+	if s.settings.Large && !s.areas.Narrow { // the way back to normal type
 		b := s.button("large", "Aa")
 		b.Key = ""
 		b.Value = "large type"
@@ -62,7 +62,7 @@ func (s *Shell) drawTop(f frame) {
 	if s.showsWritten() { // the verdict of the run would seem to be about the history
 		pill = func(draw.Rect) {}
 	}
-	if tabs, w := s.viewTabs(); !s.areas.narrow && r.W-w-150 >= titleLeast {
+	if tabs, w := s.viewTabs(); !s.areas.Narrow && r.W-w-150 >= titleLeast {
 		s.drawTitle(widget.CutLeft(&r, min((top.W-w)/2+50-r.X, r.W-w-150)))
 		c.Tabs(widget.CutLeft(&r, w), "tab/"+views[s.tab].name, tabs...)
 		pill(r)
@@ -81,7 +81,7 @@ func (s *Shell) drawTop(f frame) {
 // title opens the library.
 func (s *Shell) drawTitle(r draw.Rect) {
 	c := &s.ctx
-	titleNeedsRoom := r.W <= 2.4*titleLeast || (s.areas.narrow && s.guide.HasTurns())
+	titleNeedsRoom := r.W <= 2.4*titleLeast || (s.areas.Narrow && s.guide.HasTurns())
 	if s.whose != "" || !titleNeedsRoom {
 		widget.CutLeft(&r, s.drawName(r.X, r.X+max(r.W-c.ControlHeight()-12, ui.TouchLeast), r.Y+r.H/2)-r.X)
 	}
@@ -94,7 +94,7 @@ func (s *Shell) drawTitle(r draw.Rect) {
 
 // programItems lists the commands that do not change the run. A phone has no buttons for the first ones.
 func (s *Shell) programItems() (items []menuItem) {
-	if s.areas.narrow || s.hidesTools() {
+	if s.areas.Narrow || s.hidesTools() {
 		items = append(items, s.item("tour", "Lessons"), s.item("link", "Share"))
 	}
 	if s.tree.Find("speed") == nil && !s.inTurns() {

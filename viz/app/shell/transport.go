@@ -22,7 +22,7 @@ func (s *Shell) drawTransport(f frame, r draw.Rect) {
 	details.Centered = true
 	details.Strong = true
 	details.Selected = s.shownDrawer() == drawerDetails
-	if s.areas.narrow {
+	if s.areas.Narrow {
 		details.IconOnly = true
 		details.Icon = draw.IconChevronUp
 		width = r.H

@@ -7,6 +7,7 @@ import (
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/turns"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/scene"
 )
 
@@ -28,7 +29,7 @@ func (s *Shell) turnsIn() *turns.In {
 	in := &turns.In{
 		Attempt: s.guide.Turns(), Text: s.guide.Stops()[stop].Text, Effects: s.guide.Effects(), Servers: len(s.view.Servers),
 		HintDue: s.guide.HintDue(), Shortest: s.isBuiltIn(), Onward: s.onward(), First: stop == 0,
-		Narrow: narrow(s.size), LogsFirst: s.logsFirst(), Scale: stageScale(s.size, false),
+		Narrow: window.Narrow(s.size), LogsFirst: s.logsFirst(), Scale: window.Scale(s.size, false),
 	}
 	in.Hints, in.FreshHint = s.guide.Hints()
 	if s.toast.speaks() {
@@ -40,7 +41,7 @@ func (s *Shell) turnsIn() *turns.In {
 	switch {
 	case s.embedded:
 	case s.presenting:
-		in.Scale = s.areas.scale
+		in.Scale = s.areas.Scale
 		in.Hall = true
 		in.Exit = widget.Item{Label: "End the presentation", Intent: present{}}
 	case !in.Task.IsPuzzle():
@@ -51,34 +52,34 @@ func (s *Shell) turnsIn() *turns.In {
 
 // drawTurns draws the window for a task in turns.
 func (s *Shell) drawTurns(f frame) {
-	a, r := &s.areas, s.areas.whole
+	a, r := &s.areas, s.areas.Whole
 	in := s.turnsIn()
 	in.Grid = f.ButtonGrid()
 	if !s.presenting {
-		a.top = widget.CutTop(&r, topHeight)
+		a.Top = widget.CutTop(&r, window.TopHeight)
 	}
 	parts := s.turns.Divide(s.surface(), r, in)
-	a.headline = parts.Heading
-	a.stage = parts.Stage
-	a.logs = parts.Logs
-	a.bar = parts.Bar
+	a.Headline = parts.Heading
+	a.Stage = parts.Stage
+	a.Logs = parts.Logs
+	a.Bar = parts.Bar
 
-	in.DrawHeading(s.surface(), a.headline)
+	in.DrawHeading(s.surface(), a.Headline)
 	f.Options.Type = in.Scale
 	f.Options.InTurns = true
 	f.Options.ButtonRoom = parts.ButtonRoom
 	f.Options.Causes = in.Damage(s.view)
 	f.Options.Selected = scene.Thing{}
-	s.drawStage(f, a.stage)
-	s.drawLogs(f, a.logs)
+	s.drawStage(f, a.Stage)
+	s.drawLogs(f, a.Logs)
 	f.Options.Type = 0
 	s.place(&s.turns, parts.List)
 	s.turns.Draw(s.surface(), &parts, s.stage.Geometry(), in)
 	if !s.presenting {
 		s.drawTop(f)
 	}
-	s.drawLines()
-	a.feed = parts.List // the event log of this screen, which has no lines around it
+	a.DrawLines(s.surface())
+	a.Feed = parts.List // the event log of this screen, which has no lines around it
 	s.ctx.Ring()
 	s.keepFocusInTurns(in)
 }
@@ -101,6 +102,6 @@ func (s *Shell) keepFocusInTurns(in *turns.In) {
 // finishesTurn reports whether a click at a point finishes the turn that is playing.
 func (s *Shell) finishesTurn(at draw.Point) bool {
 	attempt := s.guide.Turns()
-	inBars := s.areas.top.Contains(at) || s.areas.bar.Contains(at)
+	inBars := s.areas.Top.Contains(at) || s.areas.Bar.Contains(at)
 	return attempt != nil && attempt.Running() && !s.modal() && !inBars
 }

@@ -128,7 +128,7 @@ func TestAnAttemptDependsOnlyOnItsMoves(t *testing.T) {
 				want = append(want, offered[random.IntN(len(offered))].Name)
 				r.click(turns.MoveID(want[len(want)-1]))
 			default:
-				r.clickAt(r.areas.headline.Center())
+				r.clickAt(r.areas.Headline.Center())
 			}
 			r.tick(1 + random.IntN(4))
 			if random.IntN(2) == 0 {

@@ -10,6 +10,7 @@ import (
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/window"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -40,7 +41,7 @@ func (s *Shell) alarmCard() headline.Card {
 			in = tabHistories
 		}
 		c.Buttons = append(c.Buttons, why)
-		if !isLandscape(s.size) {
+		if !window.Landscape(s.size) {
 			c.Buttons = append(c.Buttons, s.causesButton("violation/", s.player.AlarmIndex+1, in))
 		}
 	}

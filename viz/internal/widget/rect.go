@@ -1,9 +1,18 @@
 package widget
 
-import "raftarium/viz/draw"
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
 
 // Gap is the space between two buttons of a row, in points.
 const Gap = 6
+
+// BarRow is the height of a row of the bar at the bottom, in points. A phone has two.
+const BarRow = 48
+
+// BarType is the scale of the texts in the bars of a wide window.
+const BarType = 15.0 / ui.SizeBody
 
 // CutTop cuts a strip of height h from the top of r and returns it.
 func CutTop(r *draw.Rect, h float32) draw.Rect {
