@@ -120,7 +120,9 @@ var directions = []struct {
 	// A new package in viz/internal is a panel. It knows neither other panels, nor the player, nor the shell.
 	{"viz/internal", panelMayImport()},
 	{"viz/internal/names", []string{"raft", "kv", "netsim", "netsim/cluster/script"}},
-	{"viz/internal/rule", []string{"raft", "netsim/cluster"}},
+	{"viz/internal/rule", []string{"raft", "netsim/cluster", "netsim/cluster/script", "netsim/cluster/script/plain"}},
+	{"viz/internal/about", panelMayImport("web/link")},
+	{"viz/internal/prompt", panelMayImport("web/link")},
 	{"viz/internal/tips", panelMayImport("viz/internal/disruption", "viz/internal/diagnosis")},
 	{"viz/internal/diagnosis", []string{"raft", "kv", "netsim", "netsim/cluster", "netsim/cluster/script", "viz/internal/rule"}},
 	{"viz/internal/widget", belowPanels("viz/internal/widget")},

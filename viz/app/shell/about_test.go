@@ -37,16 +37,16 @@ func TestMainMenuLeadsToThePaper(t *testing.T) {
 		choose("Read the Raft paper")
 		choose("About")
 		if !strings.Contains(r.node("dialog/text").Label, "consensus algorithm") {
-			t.Errorf("%v: About says %q", size, r.text)
+			t.Errorf("%v: About says %q", size, r.message.Text)
 		}
 		r.click("dialog/ok")
-		if len(host.pages) != 2 || host.pages[0] != paperAddress || r.dialog != noDialog {
+		if len(host.pages) != 2 || host.pages[0] != "https://raft.github.io/raft.pdf" || r.dialog != noDialog {
 			t.Errorf("%v: the browser shows %q, and dialog %d is open", size, host.pages, r.dialog)
 		}
 		host.err = errors.New("no browser")
 		choose("Read the Raft paper")
-		if !strings.Contains(r.node("dialog/text").Label, paperAddress) {
-			t.Errorf("%v: without a browser, the dialog says %q", size, r.text)
+		if !strings.Contains(r.node("dialog/text").Label, "https://raft.github.io/raft.pdf") {
+			t.Errorf("%v: without a browser, the dialog says %q", size, r.message.Text)
 		}
 	}
 }
@@ -54,8 +54,8 @@ func TestMainMenuLeadsToThePaper(t *testing.T) {
 func TestVerdictExplainsItsLinesAndCallsNothingUnknown(t *testing.T) {
 	r := open(t, draw.Point{X: 1366, Y: 657}).lead()
 	r.click("verdict")
-	if got := strings.Count(r.text, "\nChecks that "); got != 4 || !strings.Contains(r.text, "Progress: no client is waiting") {
-		t.Errorf("an idle cluster has the verdict:\n%s", r.text)
+	if got := strings.Count(r.message.Text, "\nChecks that "); got != 4 || !strings.Contains(r.message.Text, "Progress: no client is waiting") {
+		t.Errorf("an idle cluster has the verdict:\n%s", r.message.Text)
 	}
 	r.key("Escape")
 	for _, line := range []string{"crash all", "put c1 x a"} {
@@ -63,7 +63,7 @@ func TestVerdictExplainsItsLinesAndCallsNothingUnknown(t *testing.T) {
 	}
 	r.tick(2)
 	r.click("verdict")
-	if !strings.Contains(r.text, "Progress: not decided, because a client is waiting") {
-		t.Errorf("a crashed cluster has the verdict:\n%s", r.text)
+	if !strings.Contains(r.message.Text, "Progress: not decided, because a client is waiting") {
+		t.Errorf("a crashed cluster has the verdict:\n%s", r.message.Text)
 	}
 }

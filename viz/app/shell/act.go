@@ -169,31 +169,3 @@ func (m *model) actLine(line string) error {
 	}
 	return err
 }
-
-var actionForm = form{
-	title: "Type an action", help: "As in a scenario file: crash leader, partition s1 s2 | s3 s4 s5, latency s1 s2 80ms.", ok: "Do it",
-	mode: "text", hints: usages,
-	submit: func(m *model, text string) string {
-		if text == "" {
-			return ""
-		}
-		return problem(m.actLine(text))
-	},
-}
-
-// usages returns the syntax of the verbs that begin like a typed line.
-func usages(line string) []string {
-	word, _, whole := strings.Cut(strings.ToLower(strings.TrimLeft(line, " ")), " ")
-	var found []string
-	help := ""
-	for _, v := range script.Verbs() {
-		completes := !whole && strings.HasPrefix(v.Name, word)
-		if word != "" && (v.Name == word || completes) {
-			found, help = append(found, v.Usage), v.Help
-		}
-	}
-	if len(found) == 1 {
-		found = append(found, help)
-	}
-	return found
-}

@@ -15,6 +15,7 @@ import (
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/scene"
 	"raftarium/web/link"
 )
@@ -40,9 +41,9 @@ func (copyLink) apply(m *model) {
 	}
 	address := host.Address(l)
 	if len(address) >= link.MaxLink {
-		m.offer("The link is too long", fmt.Sprintf("It has %d characters, and chats and mail cut links after %d. "+
+		offer("The link is too long", fmt.Sprintf("It has %d characters, and chats and mail cut links after %d. "+
 			"Send the run as a file instead. To reach this moment, press : and type #%d.", len(address), link.MaxLink, l.Events),
-			"Save as a file", save{})
+			"Save as a file", save{}).apply(m)
 		return
 	}
 	m.copyAddress(host, address, "Copied the link to "+names.Clock(m.view.Now.Duration())+".")
@@ -124,7 +125,7 @@ func (m *model) startBareLink(l link.Start) error {
 	}
 	sc := initial()
 	if l.At == 0 && l.Events == 0 {
-		sc.Config.Without = m.extensions()
+		sc.Config.Without = rule.Extensions(m.rules)
 	}
 	return m.start(sc, freePlay)
 }
@@ -249,7 +250,7 @@ func (m *model) differs(l link.Start, back func()) {
 		m.showError(title, text)
 		return
 	}
-	m.offer(title, text, "Back to the run before", &leaveLink{back})
+	offer(title, text, "Back to the run before", &leaveLink{back}).apply(m)
 }
 
 // leaveLink returns to the run that was open before a link.

@@ -37,7 +37,7 @@ func TestALinkRestoresTheMoment(t *testing.T) {
 	other.OpenAddress(r.copied(), true)
 	other.settle()
 	if got, want := other.here().link, r.here().link; got != want || other.Futures() != r.Futures() || want.About == "" {
-		t.Errorf("got %+v %s\nwant %+v %s\n%s", got, other.Futures(), want, r.Futures(), other.text)
+		t.Errorf("got %+v %s\nwant %+v %s\n%s", got, other.Futures(), want, r.Futures(), other.message.Text)
 	}
 }
 
@@ -49,8 +49,8 @@ func TestABadLinkKeepsTheRun(t *testing.T) {
 		r := open(t, wide).lead()
 		before := r.travel
 		r.OpenAddress(fragment, false)
-		if r.settle(); r.travel != before || r.view.Now != 1e9 || !strings.Contains(r.text, cause) {
-			t.Errorf("%s: at %v, the message is %q", cause, r.view.Now, r.text)
+		if r.settle(); r.travel != before || r.view.Now != 1e9 || !strings.Contains(r.message.Text, cause) {
+			t.Errorf("%s: at %v, the message is %q", cause, r.view.Now, r.message.Text)
 		}
 	}
 }
@@ -71,8 +71,8 @@ func TestLinkOfAnotherVersionOpensAtItsTime(t *testing.T) {
 			if got := r.here().link; got.At != want.At || got.View != want.View || got.Select != want.Select || got.View == "" || got.Select == "" {
 				t.Errorf("got %+v\nwant %+v", got, want)
 			}
-			if !strings.Contains(r.text, "another version") {
-				t.Errorf("the message is %q", r.text)
+			if !strings.Contains(r.message.Text, "another version") {
+				t.Errorf("the message is %q", r.message.Text)
 			}
 			if r.click("dialog/ok"); (r.travel == before) == first {
 				t.Errorf("first address: %v, back at the run before: %[1]v", first)
@@ -137,7 +137,7 @@ func TestAHundredActionsFitALink(t *testing.T) {
 			r.key(string("CCIIBZHHRALUYTD"[rng.IntN(15)]))
 		}
 		if r.copied() == "" || len(r.travel.Futures()) < 3 {
-			t.Errorf("seed %d, %d futures: %s", seed, len(r.travel.Futures()), r.text)
+			t.Errorf("seed %d, %d futures: %s", seed, len(r.travel.Futures()), r.message.Text)
 		}
 		t.Logf("%d futures, %d characters", len(r.travel.Futures()), len(r.host.copied))
 	}

@@ -75,7 +75,7 @@ func (s *Shell) drawBar(f frame) {
 
 // actions returns the buttons at the left of the bar.
 func (s *Shell) actions(long bool) []slot {
-	more := slot{s.button("more", "More"), 72}
+	more := slot{s.commands.Button("more", "More"), 72}
 	more.Selected = s.drawer == drawerMore
 	if s.player.Recording != nil {
 		end := ui.Button{ID: s.on("recording/failure", toRecordingEnd{}), Label: "Go to the end"}
@@ -96,7 +96,7 @@ func (s *Shell) actions(long bool) []slot {
 		}
 		return append(list, slot{s.leaveButton(), 60})
 	}
-	fire, cut, crash := s.button("fire", s.choices().FireLabel()), s.button("partition", "Partition"), s.crashButton(long)
+	fire, cut, crash := s.commands.Button("fire", s.choices().FireLabel()), s.commands.Button("partition", "Partition"), s.crashButton(long)
 	if s.view.Active == 0 {
 		fire.Label = "No clients"
 		fire.Value = noClients
@@ -104,7 +104,7 @@ func (s *Shell) actions(long bool) []slot {
 	}
 	cut.Disabled = len(s.view.Servers) < 2
 	if len(s.view.Network.Cuts) > 0 {
-		cut = s.button("heal", "Heal")
+		cut = s.commands.Button("heal", "Heal")
 	}
 	list := []slot{{fire, 150}, {cut, 96}, {crash, 88}, more}
 	if long {
@@ -120,14 +120,14 @@ func (s *Shell) actions(long bool) []slot {
 const loseLabel = "Lose a reply"
 
 func (s *Shell) loseButton() ui.Button {
-	b := s.button("lose", loseLabel)
+	b := s.commands.Button("lose", loseLabel)
 	b.Disabled = s.view.Active == 0
 	return b
 }
 
 // crashButton returns the button that crashes or restarts the selected server, or crashes the leader.
 func (s *Shell) crashButton(long bool) ui.Button {
-	b, v := s.button("crash", "Crash"), s.view.Server(s.choices().Server())
+	b, v := s.commands.Button("crash", "Crash"), s.view.Server(s.choices().Server())
 	switch {
 	case v == nil:
 		b.Disabled = true

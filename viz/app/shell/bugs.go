@@ -3,6 +3,7 @@ package shell
 import (
 	"raftarium/viz/internal/bugreport"
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/rulelist"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -59,7 +60,7 @@ func (s *Shell) clueCard() headline.Card {
 	return headline.Card{
 		ID:      "clue",
 		Caption: widget.Caption{Title: title, Lead: title, Tone: widget.Wrong, Text: bugreport.Text(&s.code, s.view.Bug)},
-		Buttons: []ui.Button{closeButton(s.on("clue/close", closeClue{}))},
+		Buttons: []ui.Button{widget.CloseButton(s.on("clue/close", closeClue{}))},
 	}
 }
 
@@ -69,13 +70,8 @@ func (s *Shell) drawBugs() {
 
 func (s *Shell) drawAnswer() {
 	var groups []bugreport.RuleGroup
-	for _, row := range s.ruleRows() {
-		if row.rule == nil {
-			groups = append(groups, bugreport.RuleGroup{Heading: row.name})
-			continue
-		}
-		last := &groups[len(groups)-1]
-		last.Rules = append(last.Rules, row.rule)
+	for _, g := range rulelist.Groups(s.rules) {
+		groups = append(groups, bugreport.RuleGroup{Heading: g.Name, Rules: g.Rules})
 	}
 	s.answer.Draw(s.surface(), &s.dialogFrame, bugreport.AnswerIn{Rules: groups})
 }

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/draw"
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/tips"
 	"raftarium/viz/internal/voice"
 	"raftarium/viz/internal/widget"
@@ -108,11 +108,6 @@ func (s *Shell) sentenceCard() headline.Card {
 	return c
 }
 
-// closeButton returns the button that closes a card.
-func closeButton(id string) ui.Button {
-	return ui.Button{ID: id, Label: "Close", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
-}
-
 // links appends the links of the headline's foot line, from the right. card is the ID of its card.
 func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 	add := func(id string, i intent, label, value string) {
@@ -129,11 +124,11 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 		add("answer/banner", openAnswer{}, "Answer", "")
 		add("modified", findBugs{}, "Bug "+s.view.Bug, "find the first wrong event, and the missing rule")
 	}
-	name, preset := s.rulesName()
+	name, preset := s.switches().Name()
 	if name != "" && preset && window.Narrow(s.size) && s.showsStops() { // the verdict on an answer needs the line
-		name = figure2Name
+		name = rule.Figure2
 	}
-	switch off := s.switchedOff(); {
+	switch off := s.switches().OffByUser(); {
 	case name == "":
 	case preset && (card == headline.SentenceID || card == tips.ID): // see rulesNote; a tip needs the room
 	case preset && window.Narrow(s.size) && s.guide.TaskOpen(): // the state of the task needs the line
@@ -154,7 +149,7 @@ const rulesID = "rules/off"
 // rulesNote returns the name of a preset without some rules, or the zero Node. It is no link, because
 // the first screen has enough controls.
 func (s *Shell) rulesNote() ui.Node {
-	name, preset := s.rulesName()
+	name, preset := s.switches().Name()
 	if name == "" || !preset || s.presenting {
 		return ui.Node{}
 	}

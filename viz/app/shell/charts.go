@@ -36,7 +36,7 @@ func (s *Shell) chartsIn() charts.In {
 		Story:       s.story.About(),
 		StoryBudget: p.Budget,
 		Filter:      charts.Filter{Label: filter.String(), Passes: filter.PassesEvent, Client: filter.Client()},
-		Zoom:        [...]ui.Button{whole, s.iconButton("zoomin", draw.IconPlus), s.iconButton("zoomout", draw.IconMinus)},
+		Zoom:        [...]ui.Button{whole, s.commands.IconButton("zoomin", draw.IconPlus), s.commands.IconButton("zoomout", draw.IconMinus)},
 		Fade:        s.settings.Speed.Lasting(lostShown),
 	}
 	if in.View == charts.SpaceTime {

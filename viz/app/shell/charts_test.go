@@ -167,7 +167,7 @@ func TestNoViewShowsEventsAfterAQuestion(t *testing.T) {
 			r.tick(1)
 		}
 		if rigs[i] = r; !r.player.AtQuestion() {
-			t.Fatalf("there is no question: %s", r.text)
+			t.Fatalf("there is no question: %s", r.message.Text)
 		}
 	}
 	for _, key := range []string{"#", "}", "0", "$", "%"} {

@@ -1,17 +1,14 @@
 package shell
 
 import (
-	"cmp"
-
 	"raftarium/kv"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/draw"
 	"raftarium/viz/internal/choices"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
-	"raftarium/viz/ui"
 )
 
 // Command is an action that has a key, a button and a menu entry. The table of commands is the only
@@ -29,7 +26,7 @@ type Command struct {
 }
 
 const (
-	groupTime    = "Time"
+	groupTime    = widget.TimeGroup
 	groupFutures = "Futures"
 	groupFaults  = "Faults"
 	groupClients = "Clients"
@@ -198,15 +195,16 @@ func command(id string) *Command {
 	return nil
 }
 
-// offers reports whether a command is useful on this platform and for this code.
-func (s *Shell) offers(c *Command) bool {
-	switch c.ID {
-	case "shot":
-		return s.desktop
-	case "bugs":
-		return len(s.code.Bugs) > 0
+// offeredCommands returns the commands that are useful on a platform and for a code.
+func offeredCommands(desktop bool, code *cluster.Code) widget.Commands {
+	var offered widget.Commands
+	for _, c := range commands {
+		useless := (c.ID == "shot" && !desktop) || (c.ID == "bugs" && len(code.Bugs) == 0)
+		if !useless {
+			offered.All = append(offered.All, widget.CommandInfo{ID: c.ID, Label: c.Label, Key: c.Key, Group: c.Group, Node: c.node})
+		}
 	}
-	return true
+	return offered
 }
 
 // byNode finds the command of a button.
@@ -233,35 +231,4 @@ func byKey(key string) *Command {
 func Commands() []Command { return append([]Command(nil), commands...) }
 
 // KeyCap returns the name of the command's key, or "" if it has none.
-func (c *Command) KeyCap() string { return keyCap(c.Key) }
-
-// button returns the button of a command. If label is "", the button has the command's label.
-func (s *Shell) button(id, label string) ui.Button {
-	cmd := command(id)
-	if label == "" {
-		label = cmd.Label
-	}
-	b := ui.Button{ID: cmd.node, Label: label}
-	if !s.areas.Narrow {
-		b.Key = keyCap(cmd.Key)
-	}
-	return b
-}
-
-// iconButton returns the button of a command with an icon in place of the label.
-func (s *Shell) iconButton(id string, icon draw.Icon) ui.Button {
-	b := s.button(id, "")
-	b.Icon = icon
-	b.IconOnly = true
-	b.Kind = ui.Quiet
-	return b
-}
-
-// keyCaps has the texts of the keys whose names are too long for a button.
-var keyCaps = map[string]string{
-	"ArrowLeft": "←", "ArrowUp": "↑", "ArrowRight": "→", "ArrowDown": "↓",
-	"Shift+ArrowLeft": "Shift ←", "Shift+ArrowRight": "Shift →", "Shift+Home": "Shift Home", "Escape": "Esc",
-}
-
-// keyCap returns the text for a key on a button.
-func keyCap(key string) string { return cmp.Or(keyCaps[key], key) }
+func (c *Command) KeyCap() string { return widget.KeyCap(c.Key) }

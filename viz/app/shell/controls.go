@@ -86,7 +86,7 @@ func (s *Shell) loseButtons() []ui.Button {
 
 // proposedRows returns the button that the caption proposes, so that the user finds it at the top.
 func (s *Shell) proposedRows() []more.Row {
-	for _, b := range append(s.loseButtons(), s.button("command", "")) {
+	for _, b := range append(s.loseButtons(), s.commands.Button("command", "")) {
 		if b.ID == s.proposed {
 			s.highlight(&b)
 			return []more.Row{buttonRow("", b)}
@@ -101,29 +101,29 @@ func (s *Shell) unproposedRow(buttons ...ui.Button) more.Row {
 }
 
 func (s *Shell) algorithmRows() []more.Row {
-	rules := s.button("rules", "Rules")
-	rules.Selected = s.modified()
-	if !s.offers(command("bugs")) {
+	rules := s.commands.Button("rules", "Rules")
+	rules.Selected = s.switches().Modified()
+	if s.commands.Find("bugs") == nil {
 		return []more.Row{buttonRow("", rules)}
 	}
-	return []more.Row{buttonRow("", rules, s.button("bugs", ""))}
+	return []more.Row{buttonRow("", rules, s.commands.Button("bugs", ""))}
 }
 
 func (s *Shell) faultRows() []more.Row {
 	tool := func(id, label string, t stage.Tool) ui.Button {
-		b := s.button(id, label)
+		b := s.commands.Button(id, label)
 		b.Armed = s.stage.Tool() == t
 		return b
 	}
-	restart := s.button("restart", "Restart all")
+	restart := s.commands.Button("restart", "Restart all")
 	restart.Disabled = !slices.ContainsFunc(s.view.Servers, func(v cluster.ServerView) bool { return !v.Up })
-	actions := s.unproposedRow(s.button("command", ""))
-	actions.Buttons = append(actions.Buttons, s.button("undo", ""))
+	actions := s.unproposedRow(s.commands.Button("command", ""))
+	actions.Buttons = append(actions.Buttons, s.commands.Button("undo", ""))
 	return []more.Row{
 		s.unproposedRow(s.loseButtons()...),
 		buttonRow("", tool("slice", "Cut links", stage.Slice), tool("oneway", "Cut one way", stage.OneWay)),
-		buttonRow("", tool("lasso", "Isolate a group", stage.Lasso), s.button("drop", "Drop a message")),
-		buttonRow("", restart, s.button("add", s.choices().AddLabel())),
+		buttonRow("", tool("lasso", "Isolate a group", stage.Lasso), s.commands.Button("drop", "Drop a message")),
+		buttonRow("", restart, s.commands.Button("add", s.choices().AddLabel())),
 		actions,
 	}
 }
@@ -156,7 +156,7 @@ func (s *Shell) clientRows() []more.Row {
 	load := more.Row{Label: "Load"}
 	for _, w := range workloads {
 		load.Buttons = append(load.Buttons, ui.Button{
-			ID: s.onFor(loadNode(w), loadIntent(w), command("load")), Label: loadName(w), Value: "continuous load",
+			ID: s.surface().OnFor(loadNode(w), loadIntent(w), "load"), Label: loadName(w), Value: "continuous load",
 			Selected: s.view.Load.Workload == w, Disabled: s.view.Active == 0,
 		})
 	}
@@ -170,7 +170,7 @@ func (s *Shell) clientRows() []more.Row {
 
 // settingRow returns a label and a button with the value of a setting, which a command changes.
 func (s *Shell) settingRow(label, id, value string) more.Row {
-	b := s.button(id, value)
+	b := s.commands.Button(id, value)
 	b.Value = command(id).Label
 	b.Icon = draw.IconChevronRight
 	b.IconAfter = true
@@ -179,13 +179,13 @@ func (s *Shell) settingRow(label, id, value string) more.Row {
 
 func (s *Shell) runRows() []more.Row {
 	seed := s.settingRow("Seed", "seed", strconv.FormatUint(s.view.Seed, 10))
-	seed.Buttons = append(seed.Buttons, s.button("dice", "New seed"))
-	return append([]more.Row{buttonRow("Start", s.button("rewind", "Reset"), s.button("logs", "Edit logs")), seed}, s.fileRows()...)
+	seed.Buttons = append(seed.Buttons, s.commands.Button("dice", "New seed"))
+	return append([]more.Row{buttonRow("Start", s.commands.Button("rewind", "Reset"), s.commands.Button("logs", "Edit logs")), seed}, s.fileRows()...)
 }
 
 func (s *Shell) fileRows() []more.Row {
 	return []more.Row{
-		buttonRow("File", s.button("save", "Save"), s.button("open", "Open")),
-		buttonRow("Time", s.button("time", "Go to"), s.button("futures", "Futures")),
+		buttonRow("File", s.commands.Button("save", "Save"), s.commands.Button("open", "Open")),
+		buttonRow("Time", s.commands.Button("time", "Go to"), s.commands.Button("futures", "Futures")),
 	}
 }

@@ -31,7 +31,7 @@ func (i CopyEnded) apply(m *model) {
 	switch {
 	case report == nil:
 	case i.Err != nil:
-		m.offer(report.failure, i.Err.Error(), report.remedy.Label, report.remedy.Intent)
+		offer(report.failure, i.Err.Error(), report.remedy.Label, report.remedy.Intent).apply(m)
 	default:
 		m.say(report.success, false)
 	}

@@ -2,12 +2,12 @@ package shell
 
 import (
 	"raftarium/netsim/cluster/travel"
-	"raftarium/viz/draw"
 	"raftarium/viz/internal/bugreport"
 	"raftarium/viz/internal/exam"
+	"raftarium/viz/internal/filelist"
+	"raftarium/viz/internal/keylist"
 	"raftarium/viz/internal/logeditor"
 	"raftarium/viz/internal/widget"
-	"raftarium/viz/ui"
 )
 
 // Dialog is an element that covers the window and receives all input.
@@ -71,17 +71,15 @@ func init() {
 
 // dialogs is the state of the open dialog.
 type dialogs struct {
-	dialog       Dialog
-	dialogFrame  widget.Dialog
-	field        widget.Field
-	titled, text string           // of dialogMessage
-	prose        bool             // text is for reading, and not an error with aligned columns
-	remedy       menuItem         // the button of dialogMessage; without an intent, it closes the dialog
-	renamed      *travel.Future   // of dialogRename
-	answer       bugreport.Answer // kept while other dialogs are open
-	quiz         exam.Practice    // of dialogPractice; kept
-	openable     openable
-	editor       logeditor.Editor
+	dialog      Dialog
+	dialogFrame widget.Dialog
+	field       widget.Field
+	message     widget.Message   // of dialogMessage
+	renamed     *travel.Future   // of dialogRename
+	answer      bugreport.Answer // kept while other dialogs are open
+	quiz        exam.Practice    // of dialogPractice; kept
+	files       filelist.Panel   // of dialogOpen
+	editor      logeditor.Editor
 }
 
 // drawDialog draws the open dialog, which receives all input.
@@ -97,7 +95,7 @@ func (s *Shell) drawDialog() {
 		s.ctx.Type = s.areas.Scale
 	}
 	if k.draw == nil {
-		s.drawField(k.form)
+		k.form.prompt.Draw(s.surface(), &s.dialogFrame, &s.field, s.focus == "")
 	} else {
 		k.draw(s)
 	}
@@ -118,22 +116,27 @@ func (i showDialog) apply(m *model) {
 	}
 }
 
-// showError shows an error in a dialog, because it is too long for a toast.
-func (m *model) showError(title, text string) {
-	m.dialog = dialogMessage
-	m.titled = title
-	m.text = text
-	m.prose = false
-	m.menu = nil
-	m.dialogFrame.Top = 0
-	m.remedy = menuItem{Label: "Close"}
+// offer returns a message with a button that applies a remedy.
+func offer(title, text, label string, remedy widget.Intent) showMessage {
+	return showMessage{Title: title, Text: text, Remedy: widget.Item{Label: label, Intent: remedy}}
 }
 
-// offer is like showError, with a button that applies a remedy.
-func (m *model) offer(title, text, label string, remedy intent) {
-	m.showError(title, text)
-	m.remedy = menuItem{Label: label, Intent: closing{remedy}}
+// showMessage opens a dialog with a text.
+type showMessage widget.Message
+
+func (i showMessage) apply(m *model) {
+	m.dialog = dialogMessage
+	m.message = widget.Message(i)
+	m.menu = nil
+	m.dialogFrame.Top = 0
 }
+
+// showError shows an error in a dialog, because it is too long for a toast.
+func (m *model) showError(title, text string) { showMessage{Title: title, Text: text}.apply(m) }
+
+func (s *Shell) drawMessage() { s.message.Draw(s.surface(), &s.dialogFrame) }
+
+func (s *Shell) drawKeys() { keylist.Draw(s.surface(), &s.dialogFrame, s.commands.All, s.areas.Narrow) }
 
 // closing closes the dialog and applies an intent.
 type closing struct{ intent }
@@ -141,27 +144,4 @@ type closing struct{ intent }
 func (i closing) apply(m *model) {
 	m.dialog = noDialog
 	i.intent.apply(m)
-}
-
-func (s *Shell) drawMessage() {
-	a := &s.areas
-	c := &s.ctx
-	w := min(560, a.Whole.W-16)
-	font, size := draw.Mono, float32(ui.SizeSmall)
-	if s.prose {
-		font, size = draw.Sans, ui.SizeBody
-	}
-	h := c.ParagraphHeight(w-46, s.text, font, size)
-	in := c.Dialog(a.Whole, "dialog", s.titled, w, h+c.ControlHeight()+110)
-	foot := widget.CutBottom(&in, c.ControlHeight())
-	s.dialogFrame.Content(s.surface(), in, h, func(top float32) {
-		c.Paragraph(draw.Rect{X: in.X, Y: top, W: in.W - 10, H: h}, s.text, font, size, c.Theme.Text)
-	})
-	c.Add(ui.Node{ID: "dialog/text", Role: ui.RoleStatus, Label: s.text, Rect: in})
-	s.surface().SubmitButton(foot, s.remedy.Label)
-	if s.remedy.Intent != nil {
-		s.on("dialog/ok", s.remedy.Intent)
-		b := ui.Button{ID: s.on("dialog/cancel", showDialog{}), Label: "Close", Kind: ui.Quiet}
-		c.Button(widget.CutLeft(&foot, c.ButtonWidth(b)), b)
-	}
 }

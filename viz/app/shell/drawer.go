@@ -92,7 +92,7 @@ func (s *Shell) drawStory(f frame, r draw.Rect) {
 }
 
 func (s *Shell) drawRecording(r draw.Rect) {
-	if s.place(&s.about, r) && s.about.draw(&s.ctx, r, s.player.Recording) {
+	if s.place(&s.recorded, r) && s.recorded.Draw(s.surface(), r, s.player.Recording) {
 		s.dirty = true
 	}
 }

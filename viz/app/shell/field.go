@@ -1,12 +1,11 @@
 package shell
 
 import (
-	"slices"
-
 	"raftarium/kv"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/logeditor"
+	"raftarium/viz/internal/prompt"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -103,15 +102,7 @@ func (s *Shell) typingInGrid() (t Typing, ok bool) {
 }
 
 // onDialogButton reports whether the focus is on a button of a dialog that has a field.
-func (s *Shell) onDialogButton() bool {
-	if !s.dialogHasField() || s.focus == fieldID {
-		return false
-	}
-	// The focus may still be on the control that has opened the dialog.
-	dialog := slices.IndexFunc(s.tree.Nodes, func(n ui.Node) bool { return n.Role == ui.RoleDialog })
-	focused := slices.IndexFunc(s.tree.Nodes, func(n ui.Node) bool { return n.ID == s.focus })
-	return dialog >= 0 && focused > dialog
-}
+func (s *Shell) onDialogButton() bool { return s.dialogHasField() && prompt.IsButton(&s.tree, s.focus) }
 
 // TextAt returns the keyboard for the field that is at p or that a tap at p opens. It returns "" if
 // there is none.
@@ -130,8 +121,10 @@ func (s *Shell) TextAt(p draw.Point) string {
 	if m, ok := i.(fromMenu); ok {
 		i = m.intent
 	}
-	if c, ok := i.(fromDialog); ok {
-		i = c.intent(&s.model)
+	if c, ok := i.(closing); ok {
+		if id, ok := c.intent.(pressCommand); ok {
+			i = command(string(id)).intent(&s.model)
+		}
 	}
 	if _, ok := i.(renameFuture); ok {
 		return renameForm.mode

@@ -97,13 +97,13 @@ func TestTabAndEnterFollowTheFocusInEachDialogWithAField(t *testing.T) {
 			} {
 				r.key(step[0])
 				if r.focus != step[1] {
-					t.Errorf("%s: %s leads to %q, want %q", kind.form.title, step[0], r.focus, step[1])
+					t.Errorf("%s: %s leads to %q, want %q", kind.form.prompt.Title, step[0], r.focus, step[1])
 				}
 			}
 			r.key("Enter")
 			r.did()
 			if r.dialog != noDialog {
-				t.Errorf("%s: Enter on Close leaves the dialog open", kind.form.title)
+				t.Errorf("%s: Enter on Close leaves the dialog open", kind.form.prompt.Title)
 			}
 		}
 	}
@@ -155,7 +155,7 @@ func TestTypingReplacesTheProposalOfEachDialog(t *testing.T) {
 		r.Apply(showDialog{Dialog(d)})
 		r.typeText("7")
 		if r.field.Text != "7" {
-			t.Errorf("the dialog %q has the text %q", kind.form.title, r.field.Text)
+			t.Errorf("dialog %d has the text %q", d, r.field.Text)
 		}
 	}
 }

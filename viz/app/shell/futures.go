@@ -2,14 +2,10 @@ package shell
 
 import (
 	"slices"
-	"strconv"
 
 	"raftarium/netsim/cluster/travel"
-	"raftarium/viz/draw"
-	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/futurelist"
 	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/widget"
-	"raftarium/viz/ui"
 )
 
 // switchFuture makes a future the current one, at the same time.
@@ -62,19 +58,6 @@ func (i renameFuture) apply(m *model) {
 	m.renamed = i.future
 }
 
-var renameForm = form{
-	title: "Name of the future", help: "Without a name, a future is called after its difference from the current one.", ok: "Rename",
-	mode: "text",
-	submit: func(m *model, text string) string {
-		err := m.travel.Rename(m.renamed, text)
-		if err == nil {
-			m.acts++
-			m.dialog = dialogFutures
-		}
-		return problem(err)
-	},
-}
-
 // deleteFuture deletes a future. It asks first, because nothing brings the future back.
 type deleteFuture struct {
 	future *travel.Future
@@ -83,7 +66,7 @@ type deleteFuture struct {
 
 func (i deleteFuture) apply(m *model) {
 	if !i.sure {
-		m.offer("Delete this future?", m.travel.Name(i.future)+"\n\nUndo does not bring it back. The other futures stay.", "Delete", deleteFuture{i.future, true})
+		offer("Delete this future?", m.travel.Name(i.future)+"\n\nUndo does not bring it back. The other futures stay.", "Delete", deleteFuture{i.future, true}).apply(m)
 		return
 	}
 	if err := m.player.DeleteFuture(i.future); err != nil {
@@ -95,32 +78,7 @@ func (i deleteFuture) apply(m *model) {
 	m.say("The future is deleted.", false)
 }
 
-// drawFutures lists all futures.
-func (s *Shell) drawFutures() {
-	c, all := &s.ctx, s.travel.Futures()
-	const help = "An action in the past starts a new future and keeps the old one."
-	row := 2*c.ControlHeight() + 10
-	helpH := c.ParagraphHeight(min(560, s.areas.Whole.W-16)-36, help, draw.Sans, ui.SizeBody)
-	in := c.Dialog(s.areas.Whole, "dialog", "Futures", 560, helpH+row*float32(len(all))+90)
-	c.Paragraph(widget.CutTop(&in, helpH+8), help, draw.Sans, ui.SizeBody, c.Theme.Dim)
-	s.dialogFrame.List(s.surface(), in, "futures", "Futures", slices.Repeat([]float32{row}, len(all)), func(i int, r draw.Rect) {
-		f, n := all[i], strconv.Itoa(i+1)
-		name, current := s.travel.Name(f), f == s.travel.Current()
-		about := "current"
-		if !current {
-			about = "from " + names.Clock(s.travel.Parting(f, s.travel.Current()).At.Duration())
-		}
-		c.Button(widget.CutTop(&r, c.ControlHeight()), ui.Button{ID: s.on("switch/"+n, closing{switchFuture{f}}), Label: n + "  " + name, Value: about, Selected: current})
-		r.H = c.ControlHeight()
-		for _, b := range [...]ui.Button{
-			{ID: s.on("delete/"+n, deleteFuture{future: f}), Label: "Delete", Value: name, Kind: ui.Link, Disabled: len(all) == 1},
-			{ID: s.on("rename/"+n, renameFuture{f}), Label: "Rename", Value: name, Kind: ui.Link},
-		} {
-			c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
-		}
-		c.Text(draw.Point{X: r.X + 11, Y: r.Y + r.H/2}, about, draw.Sans, ui.SizeSmall, draw.Left, r.W-11, c.Theme.Dim)
-	})
-}
+func (s *Shell) drawFutures() { futurelist.Draw(s.surface(), &s.dialogFrame, s.travel) }
 
 // listFutures returns the intent that opens the list of futures.
 func listFutures(m *model) intent {

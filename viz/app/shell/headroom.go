@@ -8,6 +8,7 @@ import (
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/pointing"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/internal/window"
 	"raftarium/viz/ui"
 )
@@ -110,7 +111,7 @@ func (s *Shell) variantHeight(v *guide.Variant, width float32) float32 {
 }
 
 // widestStopButtons stands for the buttons on the card of any stop.
-var widestStopButtons = []ui.Button{closeButton(""), {Label: "Next lesson", Icon: draw.IconChevronRight}, {Label: "Look again"}}
+var widestStopButtons = []ui.Button{widget.CloseButton(""), {Label: "Next lesson", Icon: draw.IconChevronRight}, {Label: "Look again"}}
 
 // heightOf returns the height of a card above the stage, without a toast and links.
 func (s *Shell) heightOf(c headline.Card, notice ui.Node, width float32) float32 {

@@ -4,18 +4,25 @@ import (
 	"fmt"
 
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/about"
 	"raftarium/viz/internal/bugreport"
 	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/charts"
 	"raftarium/viz/internal/choices"
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/feed"
+	"raftarium/viz/internal/filelist"
+	"raftarium/viz/internal/futurelist"
 	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/keylist"
 	"raftarium/viz/internal/library"
 	"raftarium/viz/internal/logeditor"
+	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/rulelist"
 	"raftarium/viz/internal/storypanel"
 	"raftarium/viz/internal/tips"
 	"raftarium/viz/internal/turns"
+	"raftarium/viz/internal/verdict"
 	"raftarium/viz/internal/widget"
 )
 
@@ -43,6 +50,10 @@ func translate(i widget.Intent) intent {
 		return showDialog{dialogFilter}
 	case widget.CloseDialog:
 		return showDialog{}
+	case widget.Closing:
+		return closing{translate(i.Intent)}
+	case widget.Message:
+		return showMessage(i)
 	case widget.Submit:
 		return submit{}
 
@@ -108,7 +119,7 @@ func translate(i widget.Intent) intent {
 		return nextQuestion{}
 	case library.FreePlay:
 		return closing{startFreePlay{}}
-	case library.OpenPaper:
+	case library.OpenPaper, about.ReadPaper:
 		return openPaper{}
 	case library.OpenExercises:
 		return openManual{"exercises.html"}
@@ -136,7 +147,7 @@ func translate(i widget.Intent) intent {
 	case tips.CompareFutures:
 		return compareFutures{}
 	case tips.TimeOutWithout:
-		return andPlay{acts{[]script.Action{script.Without{Rules: i.Rules}, i.Timeout}, figure2Text}}
+		return andPlay{acts{[]script.Action{script.Without{Rules: i.Rules}, i.Timeout}, rule.Figure2Only}}
 	case tips.ReplayWithoutSessions:
 		return withoutSessions(i)
 	case tips.ReplayWithExtensions:
@@ -158,6 +169,29 @@ func translate(i widget.Intent) intent {
 		return onGuide((*guide.Guide).PlaySolution)
 	case turns.PlayOnRealRaft:
 		return onGuide((*guide.Guide).PlayOnRealRaft)
+
+	case keylist.Perform:
+		return closing{pressCommand(i.Command.ID)}
+
+	case rulelist.Watch:
+		return watchRule{i.Rule}
+	case rulelist.OpenPuzzle:
+		return openListed{i.Puzzle, savedStep}
+	case rulelist.Preset:
+		return acts(i)
+
+	case verdict.Visit:
+		return visit{event: i.Event}
+
+	case futurelist.Switch:
+		return closing{switchFuture{i.Future}}
+	case futurelist.Rename:
+		return renameFuture{i.Future}
+	case futurelist.Delete:
+		return deleteFuture{future: i.Future}
+
+	case filelist.Open:
+		return openFile(i)
 	}
 	panic(fmt.Sprintf("shell: translate has no case for the intent %T", i))
 }

@@ -168,15 +168,7 @@ func (s *Shell) key(k ui.Key) {
 		s.panelKey(k)
 		return
 	}
-	s.stageKey(keyName(k), k.Repeat)
-}
-
-// keyName returns the name of a key in the table of commands.
-func keyName(k ui.Key) string {
-	if k.Shift && (strings.HasPrefix(k.Name, "Arrow") || k.Name == "Home") {
-		return "Shift+" + k.Name
-	}
-	return k.Name
+	s.stageKey(widget.KeyName(k), k.Repeat)
 }
 
 // stageKey handles a key while the stage has the focus. It reports whether the key has a meaning.
@@ -219,7 +211,7 @@ func (s *Shell) stageKey(name string, repeat bool) bool {
 
 // menuKey presses the menu entry that shows a key. It reports whether there is one.
 func (s *Shell) menuKey(name string) bool {
-	i := slices.IndexFunc(s.tree.Nodes, func(n ui.Node) bool { return n.Role == ui.RoleMenuItem && n.Key == keyCap(name) })
+	i := slices.IndexFunc(s.tree.Nodes, func(n ui.Node) bool { return n.Role == ui.RoleMenuItem && n.Key == widget.KeyCap(name) })
 	return i >= 0 && s.Press(s.tree.Nodes[i].ID, false)
 }
 

@@ -10,8 +10,10 @@ import (
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/settings"
 	"raftarium/viz/internal/stage"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
@@ -153,7 +155,7 @@ func TestKeysAreUniqueAndCanBeDrawn(t *testing.T) {
 			t.Errorf("%s has the key %q, which is none or taken", c.ID, c.Key)
 		}
 		seen[c.Key] = true
-		if m := text.Missing(keyCap(c.Key) + c.Label); len(m) > 0 {
+		if m := text.Missing(widget.KeyCap(c.Key) + c.Label); len(m) > 0 {
 			t.Errorf("%s: no glyph for %q", c.ID, m)
 		}
 		if command(c.ID) != c {
@@ -301,7 +303,7 @@ func TestADialogKeepsTheKeyboard(t *testing.T) {
 	r.focus = "rule/one-vote-per-term"
 	r.key("Space")
 	r.did("without one-vote-per-term")
-	if !r.isOff("one-vote-per-term") || r.Tree().Find("rules/on") == nil {
+	if !rule.IsOff(r.view, "one-vote-per-term") || r.Tree().Find("rules/on") == nil {
 		t.Error("no link turns the rule on again")
 	}
 	r.key("C")

@@ -46,6 +46,7 @@ func (s *Shell) Layout() bool {
 	f.Options.Hidden = s.hiddenParts()
 	f.Options.Cue = s.cue()
 	s.phone = f.Options.Narrow
+	s.commands.HideKeys = s.phone
 	f.Options.LogsFirst = s.logsFirst()
 	if !s.showsOutlook() {
 		s.outlook = nil // it must not return when the playhead does

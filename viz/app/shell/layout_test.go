@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster"
-	"raftarium/raft"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/settings"
@@ -504,32 +503,6 @@ func TestTheColumnsOfTheKeysBeginWithAHeading(t *testing.T) {
 	if len(first) != 2 || !groups[first[0]] || !groups[first[1]] {
 		t.Errorf("the columns begin with %v", first)
 	}
-}
-
-// The list of rules is grouped by kind.
-func TestTheListOfRulesHasHeadings(t *testing.T) {
-	r := open(t, wide)
-	rows := r.ruleRows()
-	rules, kind := 0, raft.RuleKind("")
-	for i := range rows {
-		if rows[i].rule == nil {
-			kind = raft.RuleKind(strings.ToLower(rows[i].name))
-			if i+1 == len(rows) || rows[i+1].rule == nil {
-				t.Errorf("nothing stands below %s", rows[i].name)
-			}
-			continue
-		}
-		rules++
-		if rows[i].rule.Kind != kind {
-			t.Errorf("%s is of the kind %s and stands among %s", rows[i].rule.Name, rows[i].rule.Kind, kind)
-		}
-	}
-	if rules != len(r.rules) {
-		t.Errorf("%d of %d rules are listed", rules, len(r.rules))
-	}
-	r.Apply(showDialog{dialogRules})
-	r.tick(1)
-	r.node("rules/Safety")
 }
 
 // isContent reports whether a button is a line of a scrollable text, and no control.

@@ -158,7 +158,7 @@ func (s *Shell) lessonCard() headline.Card {
 	r := &s.lesson.rule
 	c := headline.Card{
 		ID: "lesson", Caption: widget.Caption{Title: "Lesson about a rule", Lead: r.Name, More: []string{r.Summary + " It defends " + r.Defends + " (" + r.Section + ")."}},
-		Buttons: []ui.Button{closeButton(s.on("lesson/end", endLesson{})), s.lessonSwitch("lesson/switch")},
+		Buttons: []ui.Button{widget.CloseButton(s.on("lesson/end", endLesson{})), s.lessonSwitch("lesson/switch")},
 	}
 	var held bool
 	c.Text, held = s.lessonState()

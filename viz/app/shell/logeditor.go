@@ -10,6 +10,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/logeditor"
+	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -82,9 +83,9 @@ func (m *model) settingsForLogs() script.Config {
 		return m.newFreePlay().Config
 	}
 	c := m.configuration()
-	for _, rule := range m.rules {
-		if rule.Kind == raft.Safety {
-			c.Without = except(c.Without, []string{rule.Name})
+	for _, r := range m.rules {
+		if r.Kind == raft.Safety {
+			c.Without = rule.Except(c.Without, []string{r.Name})
 		}
 	}
 	return c

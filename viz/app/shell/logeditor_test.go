@@ -85,7 +85,7 @@ func TestGivenLogsWorkInFuturesViewsAndLinks(t *testing.T) {
 	other.OpenAddress(fragment, true)
 	other.settle()
 	if other.view.Digest != r.view.Digest || len(other.player.Base.Futures) != 2 || other.player.Base.Config.Given.IsZero() {
-		t.Errorf("the link opens another run, with %d futures: %s", len(other.player.Base.Futures), other.text)
+		t.Errorf("the link opens another run, with %d futures: %s", len(other.player.Base.Futures), other.message.Text)
 	}
 }
 

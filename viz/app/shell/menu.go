@@ -129,7 +129,7 @@ func (s *Shell) drawMenu() {
 	}
 	m := ui.Menu{ID: "menu", Label: cmp.Or(s.menu.title, thingName(s.menu.Of))}
 	for i := range items {
-		key := keyCap(items[i].Key)
+		key := widget.KeyCap(items[i].Key)
 		if c.Touch {
 			key = ""
 		}

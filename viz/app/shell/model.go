@@ -14,6 +14,7 @@ import (
 	"raftarium/viz/internal/library"
 	"raftarium/viz/internal/logs"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/recorded"
 	"raftarium/viz/internal/sentence"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/internal/storypanel"
@@ -58,7 +59,7 @@ type model struct {
 	inspector  inspector.Panel
 	story      storypanel.Panel
 	feed       feed.Panel
-	about      recordingPanel
+	recorded   recorded.Panel
 	sidebar    controlsPanel
 	cards      cards.Panel
 	turns      turns.Panel

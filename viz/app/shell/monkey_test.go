@@ -33,7 +33,7 @@ func TestAMonkeyBreaksNothing(t *testing.T) {
 		again := open(t, size)
 		again.do(Tick{Files: []File{{Name: "again", Text: string(b)}}})
 		if again.dialog != noDialog {
-			t.Fatalf("seed %d: the run cannot be read back: %s", seed, again.text)
+			t.Fatalf("seed %d: the run cannot be read back: %s", seed, again.message.Text)
 		}
 		again.must(again.SeekEvent(float64(events)))
 		if again.view.Digest != digest {
@@ -90,6 +90,6 @@ func TestALongScenarioOpens(t *testing.T) {
 	r.goTo(2e9)
 	r.tick(1)
 	if r.dialog != noDialog || len(r.lines()) != 2000 {
-		t.Errorf("%d steps were done: %s", len(r.lines()), r.text)
+		t.Errorf("%d steps were done: %s", len(r.lines()), r.message.Text)
 	}
 }

@@ -72,8 +72,8 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 		r.tick(1)
 		checkLayout(t, r)
 		press("file/1")
-		if r.dialog != dialogMessage || !strings.Contains(r.titled, "gone.txt") || !strings.Contains(r.text, "no such file") {
-			t.Errorf("%v: a missing file shows %q: %q", size, r.titled, r.text)
+		if r.dialog != dialogMessage || !strings.Contains(r.message.Title, "gone.txt") || !strings.Contains(r.message.Text, "no such file") {
+			t.Errorf("%v: a missing file shows %q: %q", size, r.message.Title, r.message.Text)
 		}
 		press("dialog/close")
 		r.tick(1)
@@ -81,7 +81,7 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 		r.tick(1)
 		press("file/0")
 		if r.dialog != noDialog || r.name != "new.txt" || len(r.view.Servers) != 3 || r.view.Seed != 7 {
-			t.Errorf("%v: the run is %q with seed %d, dialog %d: %s", size, r.name, r.view.Seed, r.dialog, r.text)
+			t.Errorf("%v: the run is %q with seed %d, dialog %d: %s", size, r.name, r.view.Seed, r.dialog, r.message.Text)
 		}
 	}
 }
@@ -110,8 +110,8 @@ func TestOpenAsksTheBrowser(t *testing.T) {
 	}
 	h.chosen = []File{{Name: "bad.txt", Text: "servers 4\nat 1s fly s1\n"}}
 	r.tick(1)
-	if r.name != "mine.txt" || r.dialog != dialogMessage || !strings.Contains(r.titled, "bad.txt") {
-		t.Errorf("a bad file shows dialog %d %q", r.dialog, r.titled)
+	if r.name != "mine.txt" || r.dialog != dialogMessage || !strings.Contains(r.message.Title, "bad.txt") {
+		t.Errorf("a bad file shows dialog %d %q", r.dialog, r.message.Title)
 	}
 }
 

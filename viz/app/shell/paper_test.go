@@ -113,7 +113,7 @@ func TestFreePlaySwitchesOffOnlyTheRulesOfItsCode(t *testing.T) {
 	} {
 		code.Raft.Rules = slices.DeleteFunc(slices.Clone(before.Raft.Rules), func(r raft.Rule) bool { return slices.Contains(c.lacks, r.Name) })
 		r := open(t, laptop).lead()
-		if name, _ := r.rulesName(); name != c.name || !slices.Equal(r.view.Without, c.off) {
+		if name, _ := r.switches().Name(); name != c.name || !slices.Equal(r.view.Without, c.off) {
 			t.Errorf("code without %v: %q is without %v", c.lacks, name, r.view.Without)
 		}
 	}

@@ -136,7 +136,7 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 	c := &s.ctx
 	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Presentation", Rect: r})
 	r = widget.MiddleRow(r, c.ControlHeight(), s.headlineIn.Margin())
-	play := s.iconButton("play", draw.IconPlay)
+	play := s.commands.IconButton("play", draw.IconPlay)
 	play.Label = "Play"
 	if s.player.Playing {
 		play.Label = "Pause"
@@ -145,9 +145,9 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 	if s.awaitsPlay() || s.proposesPlay() {
 		play.Kind = ui.Primary
 	}
-	end := s.iconButton("present", draw.IconCross)
+	end := s.commands.IconButton("present", draw.IconCross)
 	end.Label = "End the presentation"
-	buttons := []ui.Button{end, s.iconButton("theme", draw.IconTheme), s.iconButton("later", draw.IconStep), play, s.iconButton("earlier", draw.IconStepBack)}
+	buttons := []ui.Button{end, s.commands.IconButton("theme", draw.IconTheme), s.commands.IconButton("later", draw.IconStep), play, s.commands.IconButton("earlier", draw.IconStepBack)}
 	praise, task := s.guide.Task()
 	if s.embedded {
 		play.IconOnly = false

@@ -1,7 +1,6 @@
 package shell
 
 import (
-	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -28,12 +27,6 @@ func (s *Shell) Press(id string, _ bool) bool {
 
 // on makes a press on a node apply an intent, until the next layout. It returns the node's ID.
 func (s *Shell) on(id string, i intent) string { return s.surface().On(id, i) }
-
-// onFor is like on, for one of several nodes that share a command.
-func (s *Shell) onFor(id string, i intent, c *Command) string {
-	s.bound[id] = widget.Binding{Intent: i, Command: c.ID}
-	return id
-}
 
 // intentOf returns the intent for a press on a node, or nil.
 func (s *Shell) intentOf(id string) intent {
@@ -76,7 +69,7 @@ func (s *Shell) pressThing(t scene.Thing, node string) intent {
 // hidden returns the intent of a button that is in a menu, a card or a folded section, or nil. Programs press
 // such buttons by their IDs.
 func (s *Shell) hidden(id string) intent {
-	if c := byNode(id); c != nil && s.offers(c) {
+	if c := byNode(id); c != nil && s.commands.Find(c.ID) != nil {
 		return c.intent(&s.model)
 	}
 	if id == "dialog/close" && s.showsOutlook() {

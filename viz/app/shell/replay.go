@@ -65,7 +65,7 @@ func repeatedSteps(steps []script.Step, p *disruption.Problem) (later []script.S
 
 // startReplay starts the future with the extensions at the playhead, and plays it.
 func (m *model) startReplay(p disruption.Problem, later []script.Step) {
-	on := script.Step{Action: script.With{Rules: m.extensions()}}
+	on := script.Step{Action: script.With{Rules: rule.Extensions(m.rules)}}
 	err := m.travel.Show(&cluster.Demo{Steps: append([]script.Step{on}, later...)})
 	m.player.Refresh()
 	if err != nil {

@@ -2,7 +2,6 @@ package shell
 
 import (
 	"cmp"
-	"strconv"
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/script/plain"
@@ -92,18 +91,4 @@ func (m *model) restart(sc *script.Scenario, name, text, line string) {
 	if old.travel.End().At > 0 || old.acts > 0 || !old.played.Base.Config.Given.IsZero() {
 		m.toast.swap = &old
 	}
-}
-
-var seedForm = form{
-	title: "Seed", help: "The seed determines all random draws. The same seed gives the same run.", ok: "Start a new run",
-	mode:    "numeric",
-	initial: func(m *model) string { return strconv.FormatUint(m.view.Seed, 10) },
-	submit: func(m *model, text string) string {
-		seed, err := strconv.ParseUint(text, 10, 64)
-		if err != nil {
-			return "A seed is a whole number from 0 to 18446744073709551615."
-		}
-		newSeed{seed}.apply(m)
-		return ""
-	},
 }

@@ -56,7 +56,7 @@ func TestASavedRunIsTheSameRun(t *testing.T) {
 	other := open(t, wide)
 	other.do(Tick{Files: []File{{Name: "run.txt", Text: r.host.saved}}})
 	if other.name != "run.txt" || other.dialog != noDialog {
-		t.Fatalf("the run is %q, dialog %q", other.name, other.text)
+		t.Fatalf("the run is %q, dialog %q", other.name, other.message.Text)
 	}
 	other.goTo(now)
 	if other.view.Digest != digest {
@@ -119,8 +119,8 @@ func TestAFileThatIsNoScenarioIsRefusedAndTheRunStays(t *testing.T) {
 	} {
 		r.do(Tick{Files: []File{f}})
 		r.tick(1)
-		if r.player.World != world || r.dialog != dialogMessage || !strings.Contains(r.titled, f.Name) || r.text == "" {
-			t.Errorf("%s: dialog %d %q says %q", f.Name, r.dialog, r.titled, r.text)
+		if r.player.World != world || r.dialog != dialogMessage || !strings.Contains(r.message.Title, f.Name) || r.message.Text == "" {
+			t.Errorf("%s: dialog %d %q says %q", f.Name, r.dialog, r.message.Title, r.message.Text)
 		}
 		r.click("dialog/ok")
 		if r.dialog != noDialog {
@@ -179,8 +179,8 @@ func TestAViolationStopsTimeAndNamesTheProperty(t *testing.T) {
 	r.click("violation/close")
 	r.find("rules/off", "1 rule off")
 	r.click("verdict")
-	if r.dialog != dialogMessage || !strings.Contains(r.text, "election safety") {
-		t.Errorf("the verdict opens %q", r.text)
+	if r.dialog != dialogMessage || !strings.Contains(r.message.Text, "election safety") {
+		t.Errorf("the verdict opens %q", r.message.Text)
 	}
 	r.key("Escape")
 	// The user can continue after the end.

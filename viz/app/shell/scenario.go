@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/rule"
 )
 
 // freePlay is the name of a run that was not opened from a file.
@@ -25,7 +26,7 @@ const freePlaySeed = 53
 func (m *model) newFreePlay() *script.Scenario {
 	sc := initial()
 	sc.Config.Seed = freePlaySeed
-	sc.Config.Without = m.extensions()
+	sc.Config.Without = rule.Extensions(m.rules)
 	return sc
 }
 

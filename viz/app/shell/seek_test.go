@@ -98,20 +98,7 @@ func TestNotableEventsAreTheSameInBothDirections(t *testing.T) {
 	}
 }
 
-func TestInstantsAreReadAsPeopleTypeThem(t *testing.T) {
-	for text, want := range map[string]visit{
-		"2.1s": {at: 2.1e9}, "2.1": {at: 2.1e9}, " 2,1 S": {at: 2.1e9}, "1:30.5": {at: 90.5e9}, "0:01.755": {at: 1.755e9},
-		"1:00:00": {at: 3600e9}, "750 ms": {at: 750e6}, "2 min": {at: 120e9}, "0": {}, "#1820": {event: 1820}, "Event 7": {event: 7},
-	} {
-		if got, err := parseInstant(text); err != nil || got != want {
-			t.Errorf("%q is %+v, %v", text, got, err)
-		}
-	}
-	for _, text := range []string{"", "soon", "-1s", "#", "#1.5", "1,500ms", "25h", "1e99"} {
-		if _, err := parseInstant(text); err == nil {
-			t.Errorf("%q is accepted", text)
-		}
-	}
+func TestGoToATimeMovesThePlayhead(t *testing.T) {
 	r := eventful(t, wide)
 	r.click(r.more("button/time"))
 	r.typeText("1.25")

@@ -48,9 +48,10 @@ type Options struct {
 // Shell is the program without its window. Only one goroutine may use it.
 type Shell struct {
 	model
-	tracker ui.Tracker
-	desktop bool
-	whose   string // the parts of the code that are not raftarium's own: see customCode
+	tracker  ui.Tracker
+	desktop  bool
+	commands widget.Commands // for the panels
+	whose    string          // the parts of the code that are not raftarium's own: see customCode
 
 	size    draw.Point
 	dirty   bool // the picture may differ from the last layout
@@ -104,6 +105,7 @@ type File struct {
 func New(o Options) (*Shell, error) {
 	s := &Shell{desktop: o.Desktop, dirty: true, bound: widget.Bindings{}}
 	s.code = o.Code
+	s.commands = offeredCommands(o.Desktop, &o.Code)
 	s.rules = o.Code.Rules()
 	s.host = o.Host
 	s.whose = customCode(&o.Code)

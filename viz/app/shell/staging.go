@@ -49,7 +49,7 @@ func (s *Shell) cue() scene.Cue {
 		return scene.Cue{}
 	}
 	cue := s.guide.Cue()
-	button := scene.Cue{ID: s.onFor(cueID, nextStop{}, command("later")), Label: cue.Label, Focused: s.visible && s.focus == cueID}
+	button := scene.Cue{ID: s.surface().OnFor(cueID, nextStop{}, "later"), Label: cue.Label, Focused: s.visible && s.focus == cueID}
 	if e := s.guide.CueSubject(cue); e.Server != raft.None {
 		button.Beside = scene.ThingServer(e.Server)
 	} else if e.Client != 0 {

@@ -7,6 +7,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/internal/window"
 	"raftarium/viz/ui"
 )
@@ -77,7 +78,7 @@ func (s *Shell) readsInBar() bool {
 }
 
 func (s *Shell) leaveButton() ui.Button {
-	b := closeButton(s.on("stops/leave", leaveStops{}))
+	b := widget.CloseButton(s.on("stops/leave", leaveStops{}))
 	b.Label = "Leave"
 	b.Value = "keeps the run"
 	return b
@@ -92,8 +93,8 @@ const tryAgainLabel = "Try again"
 
 // stopButtons returns the buttons that move through the stops, the most important first.
 func (s *Shell) stopButtons(now *guide.Caption) []ui.Button {
-	next := ui.Button{ID: s.onFor("stops/next", nextStop{}, command("later")), Label: "Next", Kind: ui.Primary, Icon: draw.IconChevronRight, IconAfter: true}
-	back := ui.Button{ID: s.onFor("stops/back", previousStop{}, command("earlier")), Label: "Back"}
+	next := ui.Button{ID: s.surface().OnFor("stops/next", nextStop{}, "later"), Label: "Next", Kind: ui.Primary, Icon: draw.IconChevronRight, IconAfter: true}
+	back := ui.Button{ID: s.surface().OnFor("stops/back", previousStop{}, "earlier"), Label: "Back"}
 	back.Disabled = now.Stop == guide.NoStop || now.Stop == 0 && s.guide.At(0)
 	if now.Replies {
 		back.Label = "Look again"

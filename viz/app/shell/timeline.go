@@ -63,7 +63,7 @@ func (p *timelinePanel) draw(s *Shell, f frame, r draw.Rect) {
 	c, others, current := &s.ctx, s.others(), s.travel.Current()
 	c.Panel(r, "time", "Timeline")
 	if len(others) > 0 {
-		b := s.iconButton("futures", draw.IconBranch)
+		b := s.commands.IconButton("futures", draw.IconBranch)
 		b.Value = plain.Plural(len(s.travel.Futures()), "future", "futures")
 		side, w := widget.CutRight(&r, c.ControlHeight()+6), c.ControlHeight()
 		c.Button(draw.Rect{X: side.X, Y: side.Y + max(side.H-w-6, 0), W: w, H: min(w, side.H)}, b)
@@ -139,7 +139,7 @@ func (p *timelinePanel) grab(s *Shell, in *ui.Input, n *ui.Node) widget.Gesture 
 
 // key gives the focused slider the keys of time. PageUp and PageDown move by a tenth of the run.
 func (p *timelinePanel) key(s *Shell, n *ui.Node, k ui.Key) bool {
-	switch c := byKey(keyName(k)); {
+	switch c := byKey(widget.KeyName(k)); {
 	case n.Role != ui.RoleSlider:
 		return false
 	case k.Name == "PageUp":

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/rule"
 )
 
 func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
@@ -35,7 +36,7 @@ func TestPresetsSetExactlyTheirRules(t *testing.T) {
 	r := open(t, handset).lead()
 	r.must(r.Do("without pre-vote batching"))
 	r.key("M")
-	if r.click("preset/figure2"); !slices.Equal(r.view.Without, r.beyondFigure2()) || !r.node("preset/figure2").Selected {
+	if r.click("preset/figure2"); !slices.Equal(r.view.Without, rule.BeyondFigure2(r.rules)) || !r.node("preset/figure2").Selected {
 		t.Errorf("off: %v", r.view.Without)
 	}
 	if r.click("preset/all"); len(r.view.Without) > 0 {
@@ -45,11 +46,11 @@ func TestPresetsSetExactlyTheirRules(t *testing.T) {
 
 func TestTheSlidersSetElectionTimeoutsAndKeepThePreset(t *testing.T) {
 	r := open(t, wide)
-	r.must(r.Do("without " + strings.Join(r.beyondFigure2(), " ")))
+	r.must(r.Do("without " + strings.Join(rule.BeyondFigure2(r.rules), " ")))
 	r.Apply(slider("spread").set(&r.model, 0))
 	for _, v := range slider("election").stops {
 		r.Apply(slider("election").set(&r.model, v))
-		if got := r.server(1).Election.Total; got != time.Duration(v) || !slices.Equal(r.view.Without, r.beyondFigure2()) {
+		if got := r.server(1).Election.Total; got != time.Duration(v) || !slices.Equal(r.view.Without, rule.BeyondFigure2(r.rules)) {
 			t.Errorf("%v: the timer runs for %v, without %v", time.Duration(v), got, r.view.Without)
 		}
 	}

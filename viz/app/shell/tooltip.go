@@ -5,6 +5,7 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
 
@@ -27,7 +28,7 @@ func (s *Shell) tooltip(node string) (text, key string) {
 		return "Thick: leader. Thin: follower. Gap: crashed. Red: cut off. Tick: commit. Diamond: action or violation.", ""
 	}
 	if cmd := cmp.Or(byNode(node), command(s.bound[node].Command)); cmd != nil {
-		return cmd.Label, keyCap(cmd.Key)
+		return cmd.Label, widget.KeyCap(cmd.Key)
 	}
 	return "", ""
 }

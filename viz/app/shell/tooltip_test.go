@@ -6,6 +6,7 @@ import (
 
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 )
 
 // rest moves the pointer to a control and waits for its tooltip.
@@ -44,7 +45,7 @@ func TestTooltipsNameTheKeyAndCoverNothing(t *testing.T) {
 				continue
 			}
 			if cmd := command(name); kind == "button" {
-				if key := keyCap(cmd.Key); !r.drawnIn(r.tip, key) || !r.drawnIn(r.tip, cmd.Label) {
+				if key := widget.KeyCap(cmd.Key); !r.drawnIn(r.tip, key) || !r.drawnIn(r.tip, cmd.Label) {
 					t.Errorf("%v: the tooltip of %s names neither %q nor its key %s", size, id, cmd.Label, key)
 				}
 			}

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/about"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -38,7 +39,7 @@ func (s *Shell) drawTop(f frame) {
 		return
 	}
 	if !s.areas.Narrow {
-		share, lessons := s.button("link", "Share"), s.button("tour", "Lessons")
+		share, lessons := s.commands.Button("link", "Share"), s.commands.Button("tour", "Lessons")
 		share.Kind = ui.Quiet
 		lessons.Kind = ui.Link
 		s.highlight(&lessons)
@@ -49,7 +50,7 @@ func (s *Shell) drawTop(f frame) {
 		}
 	}
 	if s.settings.Large && !s.areas.Narrow { // the way back to normal type
-		b := s.button("large", "Aa")
+		b := s.commands.Button("large", "Aa")
 		b.Key = ""
 		b.Value = "large type"
 		b.Selected = true
@@ -67,7 +68,7 @@ func (s *Shell) drawTop(f frame) {
 		c.Tabs(widget.CutLeft(&r, w), "tab/"+views[s.tab].name, tabs...)
 		pill(r)
 	} else {
-		b := ui.Button{ID: s.onFor(viewsMenu, listViews(nil), command("views")), Label: views[s.tab].label, Value: "view", Kind: ui.Quiet, Icon: draw.IconChevronDown, IconAfter: true}
+		b := ui.Button{ID: s.surface().OnFor(viewsMenu, listViews(nil), "views"), Label: views[s.tab].label, Value: "view", Kind: ui.Quiet, Icon: draw.IconChevronDown, IconAfter: true}
 		pill(widget.CutRight(&r, min(max(r.W-2*titleLeast-20, ui.TouchLeast), 150)))
 		at := widget.CutRight(&r, min(c.ButtonWidth(b), r.W-ui.TouchLeast))
 		s.drawTitle(r)
@@ -106,8 +107,8 @@ func (s *Shell) programItems() (items []menuItem) {
 	if s.tree.Find(viewsMenu) == nil {
 		items = append(items, saveItems...)
 	}
-	items = append(items, s.item("frame", ""), s.item("keys", "All actions and keys"), paperItem, menuItem{Label: "About", Intent: showAbout{}})
-	if s.manualAddress() != "" {
+	items = append(items, s.item("frame", ""), s.item("keys", "All actions and keys"), menuItem{Label: about.PaperItem.Label, Intent: openPaper{}}, menuItem{Label: "About", Intent: showMessage(about.Program)})
+	if about.HasManual(s.host) {
 		items = append(items, menuItem{Label: "Manual", Intent: openManual{"index.html"}})
 	}
 	return items

@@ -12,12 +12,12 @@ import (
 func (s *Shell) drawTransport(f frame, r draw.Rect) {
 	c := &s.ctx
 	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Time", Rect: r})
-	step := s.iconButton("step", draw.IconStep)
+	step := s.commands.IconButton("step", draw.IconStep)
 	step.Disabled = s.player.Full()
-	c.Button(widget.CutLeft(&r, r.H), s.iconButton("stepback", draw.IconStepBack))
+	c.Button(widget.CutLeft(&r, r.H), s.commands.IconButton("stepback", draw.IconStepBack))
 	s.drawPlay(widget.CutLeft(&r, r.H))
 	c.Button(widget.CutLeft(&r, r.H), step)
-	details, width := s.button("details", "Details"), float32(88)
+	details, width := s.commands.Button("details", "Details"), float32(88)
 	details.Key = ""
 	details.Centered = true
 	details.Strong = true
@@ -50,7 +50,7 @@ func (s *Shell) drawTransport(f frame, r draw.Rect) {
 
 // drawPlay draws the round button that starts and stops time.
 func (s *Shell) drawPlay(r draw.Rect) {
-	c, b, icon := &s.ctx, s.iconButton("play", draw.NoIcon), draw.IconPlay
+	c, b, icon := &s.ctx, s.commands.IconButton("play", draw.NoIcon), draw.IconPlay
 	b.Label = "Play"
 	b.Disabled = s.player.Full() || s.player.AtQuestion()
 	if s.player.Playing || s.player.SeekIsLong() {

@@ -135,7 +135,7 @@ func TestAnAttemptDependsOnlyOnItsMoves(t *testing.T) {
 				r.awaitTurn()
 			}
 			if futures := len(r.travel.Futures()); futures != 1+min(len(want), 1) || r.dialog != noDialog {
-				t.Fatalf("seed %d, after %q: %d futures, dialog %q", seed, want, futures, r.text)
+				t.Fatalf("seed %d, after %q: %d futures, dialog %q", seed, want, futures, r.message.Text)
 			}
 		}
 		r.awaitTurn()

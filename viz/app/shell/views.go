@@ -79,7 +79,7 @@ func (m *model) offered(t tab) bool {
 func (s *Shell) viewTabs() (tabs []ui.Tab, width float32) {
 	for i, v := range views {
 		if t, cmd := tab(i), command(v.command); s.offered(t) {
-			tabs = append(tabs, ui.Tab{ID: s.onFor("tab/"+v.name, showTab{t}, cmd), Label: v.label, Key: cmd.Key})
+			tabs = append(tabs, ui.Tab{ID: s.surface().OnFor("tab/"+v.name, showTab{t}, cmd.ID), Label: v.label, Key: cmd.Key})
 		}
 		width += s.ctx.Width(draw.SansBold, ui.SizeBody, v.label) + 28
 	}

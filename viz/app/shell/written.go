@@ -68,7 +68,7 @@ func (copyHistoryLink) apply(m *model) {
 	}
 	address := host.Address(m.here().link)
 	if len(address) >= link.MaxLink {
-		m.offer("The link is too long", "Chats and mail would cut it. Send the history as a file instead.", "Save as a file", file)
+		offer("The link is too long", "Chats and mail would cut it. Send the history as a file instead.", "Save as a file", file).apply(m)
 		return
 	}
 	m.copyText(host, address, copyReport{

@@ -40,8 +40,8 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 
 func TestADroppedHistoryOpensOrNamesItsMistake(t *testing.T) {
 	r := open(t, draw.Point{X: 1280, Y: 720})
-	if r.take(File{Name: "h.txt", Text: "c1 0 4 put x 1\nc2 6 5 get x -> 1\n"}); r.dialog != dialogMessage || !strings.Contains(r.text, "line 2: the end 5") {
-		t.Errorf("dialog %d: %s", r.dialog, r.text)
+	if r.take(File{Name: "h.txt", Text: "c1 0 4 put x 1\nc2 6 5 get x -> 1\n"}); r.dialog != dialogMessage || !strings.Contains(r.message.Text, "line 2: the end 5") {
+		t.Errorf("dialog %d: %s", r.dialog, r.message.Text)
 	}
 	r.take(File{Name: "h.txt", Text: "c1 0 4 put x 1\r\nc2 3 6 get x -> ?\r\n"})
 	r.dirty = true

@@ -11,6 +11,27 @@ type Dialog struct {
 	Top    float32   // the scroll position
 }
 
+// The measures of a dialog, in points.
+const (
+	// DialogPadding is the part of a dialog's width that its contents do not get.
+	DialogPadding = 36
+	// DialogChrome is the height that a dialog needs beside its contents, for its title and margins.
+	DialogChrome = 90
+	// DialogChromeWithFoot is DialogChrome with the space above a row of buttons.
+	DialogChromeWithFoot = 110
+	// ParagraphGap is the space below a dialog's introduction.
+	ParagraphGap = 8
+
+	dialogMargins     = 16 // between a dialog and both sides of the window
+	tallDialogMargins = 40 // above and below a dialog with a long list
+)
+
+// Width returns the width of a dialog that wants a given one.
+func (d *Dialog) Width(want float32) float32 { return min(want, d.Window.W-dialogMargins) }
+
+// ListHeight returns the height of a dialog with a list that wants a given one.
+func (d *Dialog) ListHeight(want float32) float32 { return min(want, d.Window.H-tallDialogMargins) }
+
 // Scroll implements [Scroller].
 func (d *Dialog) Scroll(by draw.Point) { d.Top += by.Y }
 

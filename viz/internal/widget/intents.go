@@ -8,6 +8,7 @@ import (
 // Intent is a request of the user. It is nil for no request, or one of these:
 //
 //   - a value of a type from the file intents.go of this package or of a panel
+//   - a [Message]
 //   - a script.Action, which the shell performs
 //   - a func(), with which a panel changes its own state
 //
@@ -28,6 +29,8 @@ type (
 	OpenFilter struct{}
 	// CloseDialog closes the open dialog.
 	CloseDialog struct{}
+	// Closing closes the open dialog, and then applies an intent.
+	Closing struct{ Intent Intent }
 	// Submit submits the text field of the open dialog, if there is one, and closes the dialog.
 	Submit struct{}
 )

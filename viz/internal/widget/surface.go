@@ -37,6 +37,12 @@ func (c Surface) On(id string, i Intent) string {
 	return id
 }
 
+// OnFor is like On, for one of several nodes that share the command with the given ID.
+func (c Surface) OnFor(id string, i Intent, command string) string {
+	c.Bindings[id] = Binding{Intent: i, Command: command}
+	return id
+}
+
 // Item is a labelled intent: an entry of a menu, or a button that a panel receives from the shell.
 type Item struct {
 	Label  string
@@ -50,4 +56,9 @@ type Item struct {
 // Link returns a button that leads from a panel to further information.
 func (c Surface) Link(id string, to Item) ui.Button {
 	return ui.Button{ID: c.On(id, to.Intent), Label: to.Label, Kind: ui.Link, Icon: draw.IconChevronRight, IconAfter: true}
+}
+
+// CloseButton returns the button that closes a card.
+func CloseButton(id string) ui.Button {
+	return ui.Button{ID: id, Label: "Close", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
 }

@@ -1,0 +1,4 @@
+package about
+
+// ReadPaper opens the Raft paper.
+type ReadPaper struct{}

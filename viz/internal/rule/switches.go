@@ -1,0 +1,102 @@
+package rule
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
+	"raftarium/raft"
+)
+
+// Figure2 is the name of the Raft without the extensions, whether or not it has the no-op.
+const Figure2 = "Figure 2"
+
+// Figure2Only describes the preset without the extensions and the no-op.
+const Figure2Only = "Figure 2 only: no pre-vote, stickiness, check-quorum or no-op"
+
+// Extensions returns the rules against disruptive servers that a code with these rules can switch off.
+func Extensions(rules []raft.Rule) []string {
+	return Switchable(rules, PreVote, Stickiness, CheckQuorum)
+}
+
+// BeyondFigure2 returns the extensions and the no-op, as far as a code with these rules can switch them off.
+func BeyondFigure2(rules []raft.Rule) []string {
+	return append(Extensions(rules), Switchable(rules, NoOp)...)
+}
+
+// Except returns the names of a list that another list lacks.
+func Except(list, other []string) []string {
+	return slices.DeleteFunc(slices.Clone(list), func(name string) bool { return slices.Contains(other, name) })
+}
+
+// Switches is the state of the rules in a run.
+type Switches struct {
+	Rules []raft.Rule // those that the code can switch off
+	View  *cluster.View
+	Base  *script.Scenario // the run without the user's actions
+}
+
+// PaperName returns the name of the Raft without the extensions.
+func (s Switches) PaperName() string {
+	if !slices.ContainsFunc(s.Rules, func(r raft.Rule) bool { return r.Name == NoOp }) {
+		return Figure2 // the code does not tell whether it appends one
+	}
+	return "Figure 2, with the no-op"
+}
+
+// Name returns the name for the rules that are off, or "" if all are on. preset reports that they are
+// those of a preset.
+func (s Switches) Name() (name string, preset bool) {
+	off := s.View.Without
+	if len(off) == 0 {
+		return "", true
+	}
+	extensions := Extensions(s.Rules)
+	hasExtensions := len(extensions) == 0 || len(Except(extensions, off)) > 0
+	if hasExtensions {
+		return countOff(off), false
+	}
+
+	others := Except(off, extensions)
+	if len(others) == 0 {
+		return s.PaperName(), true
+	}
+	if slices.Equal(others, []string{NoOp}) {
+		return "Figure 2 only", true
+	}
+	others = slices.DeleteFunc(others, s.isOffToMatchFigure2)
+	if len(others) == 0 {
+		return Figure2, false
+	}
+	return Figure2 + ", " + countOff(others), false
+}
+
+// isOffToMatchFigure2 reports whether a rule that is off makes no difference from Figure 2. A lesson omits
+// optimisations to match the paper, but those that the user has switched off count.
+func (s Switches) isOffToMatchFigure2(name string) bool {
+	omitted := IsOptimisation(name) && slices.Contains(s.Base.Config.Without, name)
+	return name == NoOp || omitted
+}
+
+func countOff(off []string) string { return plain.Plural(len(off), "rule", "rules") + " off" }
+
+// Modified reports whether the run's code has a seeded bug, or other rules than a preset.
+func (s Switches) Modified() bool {
+	_, preset := s.Name()
+	return !preset || s.View.Bug != ""
+}
+
+// OffByUser returns the rules that the user has switched off, and not the scenario.
+func (s Switches) OffByUser() []string {
+	off := Except(s.View.Without, s.Base.Config.Without)
+	for i := range s.Base.Steps {
+		if len(off) == 0 {
+			break
+		}
+		if without, ok := s.Base.Steps[i].Action.(script.Without); ok {
+			off = Except(off, without.Rules)
+		}
+	}
+	return off
+}

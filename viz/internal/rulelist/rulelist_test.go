@@ -1,0 +1,65 @@
+package rulelist
+
+import (
+	"errors"
+	"reflect"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/widget/widgettest"
+)
+
+func TestEachRuleStandsBelowTheHeadingOfItsKind(t *testing.T) {
+	code := builtin.Code()
+	rules := append(code.Rules(), raft.Rule{Name: "new", Kind: "unheard-of"})
+	listed := 0
+	for _, g := range Groups(rules) {
+		if len(g.Rules) == 0 {
+			t.Errorf("nothing stands below %s", g.Name)
+		}
+		for _, r := range g.Rules {
+			listed++
+			want := string(r.Kind)
+			if r.Name == "new" {
+				want = "others"
+			}
+			if strings.ToLower(g.Name) != want {
+				t.Errorf("%s stands below %s, want %s", r.Name, g.Name, want)
+			}
+		}
+	}
+	if listed != len(rules) {
+		t.Errorf("got %d rules, want %d", listed, len(rules))
+	}
+}
+
+type emptyLibrary struct{}
+
+func (emptyLibrary) Find(string) (*scenarios.Scenario, error) { return nil, errors.New("not found") }
+
+func TestASwitchAndAPresetChangeOnlyWhatDiffers(t *testing.T) {
+	code := builtin.Code()
+	first := Groups(code.Rules())[0].Rules[0].Name
+	in := &In{
+		Switches: rule.Switches{Rules: code.Rules(), View: &cluster.View{Without: []string{first}}},
+		Library:  emptyLibrary{},
+		Lesson:   func(string) (string, bool) { return "", false },
+	}
+	s := widgettest.New(t, nil, func(s *widgettest.Screen) { Draw(s.Surface, s.Dialog, in) })
+	s.Node("rules/Safety")
+
+	on := script.With{Rules: []string{first}}
+	if got := s.Press("rule/" + first); !reflect.DeepEqual(got, on) {
+		t.Errorf("the switch gives %v, want %v", got, on)
+	}
+	want := []script.Action{on, script.Without{Rules: rule.BeyondFigure2(code.Rules())}}
+	if got := s.Press("preset/figure2").(Preset).Actions; !reflect.DeepEqual(got, want) {
+		t.Errorf("the preset gives %v, want %v", got, want)
+	}
+}
