@@ -134,6 +134,8 @@ var directions = []struct {
 	// These parts of the shell have their own state, and no way back to it.
 	{"viz/internal/settings", panelMayImport("viz/internal/playback")},
 	{"viz/internal/window", panelMayImport("viz/internal/headline", "viz/internal/welcome")},
+	{"viz/internal/operations", panelMayImport("viz/internal/choices")},
+	{"viz/internal/more", panelMayImport("viz/internal/setup", "viz/internal/operations")},
 	{"viz/internal/face", nil},
 	{"viz/draw", []string{"viz/internal/face"}},
 	{"viz/text", []string{"viz/draw", "viz/internal/face"}},

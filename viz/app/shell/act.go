@@ -22,18 +22,6 @@ func (i act) apply(m *model) {
 	_ = m.act(i.Action, i.Group) // the toast reports an error
 }
 
-// operate starts operations of clients. After a rewind it also lets time run, because the user sees
-// no effect until the requests travel.
-type operate struct{ Action script.Action }
-
-func (i operate) apply(m *model) {
-	m.card = nil
-	err := m.act(i.Action, "") // the toast reports an error
-	if err == nil {
-		m.resumeAfterRewind()
-	}
-}
-
 // acts performs several actions as one.
 type acts struct {
 	Actions []script.Action

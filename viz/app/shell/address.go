@@ -16,6 +16,7 @@ import (
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/scene"
 	"raftarium/web/link"
 )
@@ -120,10 +121,10 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 // startBareLink opens the run of an address that names no run. It has the seed 42, so that the address
 // keeps leading to the same events. If it names an instant, all rules are on, as in a file.
 func (m *model) startBareLink(l link.Start) error {
-	if !reflect.DeepEqual(m.player.Base, m.newFreePlay()) {
+	if !reflect.DeepEqual(m.player.Base, setup.FreePlay(m.rules)) {
 		return nil
 	}
-	sc := initial()
+	sc := setup.Initial()
 	if l.At == 0 && l.Events == 0 {
 		sc.Config.Without = rule.Extensions(m.rules)
 	}

@@ -4,6 +4,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/operations"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -99,7 +100,7 @@ func (s *Shell) actions(long bool) []slot {
 	fire, cut, crash := s.commands.Button("fire", s.choices().FireLabel()), s.commands.Button("partition", "Partition"), s.crashButton(long)
 	if s.view.Active == 0 {
 		fire.Label = "No clients"
-		fire.Value = noClients
+		fire.Value = operations.NoClients
 		fire.Disabled = true
 	}
 	cut.Disabled = len(s.view.Servers) < 2
@@ -111,7 +112,7 @@ func (s *Shell) actions(long bool) []slot {
 		list = []slot{{fire, 150}, {cut, 108}, {crash, 130}, {s.loseButton(), 128}, more}
 	}
 	for i := range list {
-		s.highlight(&list[i].Button)
+		widget.Highlight(&list[i].Button, s.highlightedID())
 	}
 	return list
 }

@@ -58,7 +58,7 @@ func TestABugIsShownWithoutItsRule(t *testing.T) {
 	if err != nil || strings.Contains(text, rule) || !strings.Contains(text, "bug perch") {
 		t.Errorf("the run is saved as\n%s%v", text, err)
 	}
-	if off := r.configuration(); off.Bug != "perch" || slices.Contains(off.Without, rule) {
+	if off := r.setup().Configuration(); off.Bug != "perch" || slices.Contains(off.Without, rule) {
 		t.Errorf("again it would be %q without %v", off.Bug, off.Without)
 	}
 }

@@ -79,16 +79,6 @@ func (s *Shell) pinch(fingers []ui.Finger) {
 	s.request(s.charts.Pinch(fingers))
 }
 
-// markWindow frames the window of the view on the timeline.
-func (s *Shell) markWindow() {
-	scale, plot := &s.timeline.scale, s.charts.Plot()
-	if !s.timed() || plot.Area.Empty() {
-		return
-	}
-	from, to := scale.X(min(plot.From, scale.End)), scale.X(min(plot.To, scale.End))
-	s.list.Box(draw.Rect{X: from - 2, Y: scale.Strip.Y - 2, W: to - from + 4, H: scale.Strip.H + 4}, 3, 0, s.ctx.Theme.Accent, 1.5)
-}
-
 // pressPlot opens the story of the element at the pointer. A press beside all elements closes it.
 type pressPlot struct{}
 

@@ -1,11 +1,11 @@
 package shell
 
 import (
-	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/choices"
+	"raftarium/viz/internal/operations"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -81,13 +81,13 @@ func init() {
 		{"heal", "Heal the network", "H", groupFaults, always(act{Action: script.Heal{}}), false, ""},
 		{"restart", "Restart all", "R", groupFaults, always(act{Action: script.Restart{Servers: script.Target{All: true}}}), false, ""},
 
-		{"fire", "Fire Appends", "A", groupClients, fire, false, ""},
-		{"lose", "Lose the next reply", "-", groupClients, loseReply, false, ""},
-		{"append", "Append a value", "L", groupClients, operation(kv.Append), false, ""},
-		{"put", "Put a value", "U", groupClients, operation(kv.Put), false, ""},
-		{"get", "Get the value", "Y", groupClients, operation(kv.Get), false, ""},
+		{"fire", "Fire Appends", "A", groupClients, operation(operations.In.Fire), false, ""},
+		{"lose", "Lose the next reply", "-", groupClients, operation(operations.In.LoseReply), false, ""},
+		{"append", "Append a value", "L", groupClients, operation(operations.In.Append), false, ""},
+		{"put", "Put a value", "U", groupClients, operation(operations.In.Put), false, ""},
+		{"get", "Get the value", "Y", groupClients, operation(operations.In.Get), false, ""},
 		{"key", "Key to write to", "K", groupClients, always(nextKey{}), false, ""},
-		{"load", "Continuous load", "O", groupClients, func(m *model) intent { return loadIntent(nextLoad(m.view.Load.Workload)) }, false, ""},
+		{"load", "Continuous load", "O", groupClients, operation(operations.In.NextLoad), false, ""},
 		{"reads", "Get by log, index or lease", "Q", groupClients, nextReads, false, ""},
 
 		{"library", "Library", ">", groupRun, always(showDialog{dialogLibrary}), false, ""},
@@ -131,9 +131,6 @@ func init() {
 	// The node names are made once, so that a frame allocates none.
 	for i := range commands {
 		commands[i].node = "button/" + commands[i].ID
-	}
-	for i := range sliders {
-		sliders[i].node = "slider/" + sliders[i].ID
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -114,7 +115,7 @@ func TestADragFromAThingIsNeverAKnife(t *testing.T) {
 		if seed%2 == 1 {
 			size = handset
 		}
-		sc := initial()
+		sc := setup.Initial()
 		sc.Config.Servers = []int{3, 5, 5, 7}[rng.IntN(4)]
 		r := openWith(t, size, Options{Scenario: sc}).lead()
 		r.Apply(fire(&r.model)) // messages pass over servers and clients

@@ -63,12 +63,12 @@ func (i showDrawer) apply(m *model) {
 func (s *Shell) drawDrawer(f frame) {
 	a := &s.areas
 	if s.place(&s.timeline, a.Timeline) {
-		s.timeline.draw(s, f, a.Timeline)
-		s.markWindow()
+		s.timeline.DrawLanes(s.surface(), f, a.Timeline)
+		if plot := s.charts.Plot(); s.timed() && !plot.Area.Empty() {
+			s.timeline.MarkWindow(s.surface(), plot.From, plot.To)
+		}
 	}
-	if s.place(&s.sidebar, a.Panel) {
-		s.sidebar.draw(s, a.Panel)
-	}
+	s.drawMore(a.Panel)
 	switch {
 	case s.story.IsOpen():
 		s.drawStory(f, a.Inspector)

@@ -9,13 +9,14 @@ import (
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/setup"
 )
 
 // small opens a busy run with a low memory limit.
 func small(t *testing.T, size draw.Point) *rig {
 	t.Helper()
 	r := open(t, size)
-	sc := initial()
+	sc := setup.Initial()
 	sc.Config.Workload = "mixed"
 	sc.Config.Latency.Min, sc.Config.Latency.Max = time.Millisecond, time.Millisecond
 	r.must(r.startWith(sc, freePlay, cluster.Options{Memory: 3 << 20}))

@@ -13,6 +13,7 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/voice"
 )
 
@@ -98,7 +99,7 @@ func (l *listener) expectInOrder(patterns ...string) {
 
 // With -v, the test prints the captions with their real and virtual times.
 func TestTheFirstVisit(t *testing.T) {
-	v := visitPatiently(listenToFreePlay(t, freePlaySeed), time.Second)
+	v := visitPatiently(listenToFreePlay(t, setup.FreePlaySeed), time.Second)
 	t.Logf("%d captions, %d words, a leader after %v, a burst of %v:\n%v", len(v.lines), v.words(), v.leaderAfter.Round(time.Second/10), v.burst.Round(time.Second/10), v.listener)
 	if len(v.lines) > 15 || v.words() > 210 || v.leaderAfter > 8*time.Second || v.burst > 15*time.Second {
 		t.Error("want at most 15 captions and 210 words, a leader within 8 s, and a burst of at most 15 s")
@@ -139,7 +140,7 @@ func TestTheFirstElectionOfFreePlayHasOneCandidate(t *testing.T) {
 }
 
 func TestAnAddressWithoutARunKeepsItsSeed(t *testing.T) {
-	for fragment, want := range map[string]uint64{"": freePlaySeed, "at=1s": 42, "view=space-time": 42} {
+	for fragment, want := range map[string]uint64{"": setup.FreePlaySeed, "at=1s": 42, "view=space-time": 42} {
 		r := open(t, laptop)
 		r.OpenAddress(fragment, true)
 		if r.view.Seed != want || r.dialog != noDialog {
@@ -296,7 +297,7 @@ func TestAnActionInAPauseProposesPlay(t *testing.T) {
 
 // Each result must stay long enough to be read, also while other clients are busy.
 func TestTheSentenceGivesTheResultOfAnOwnOperation(t *testing.T) {
-	l := listenToFreePlay(t, freePlaySeed)
+	l := listenToFreePlay(t, setup.FreePlaySeed)
 	l.awaitProposal(voice.Fire)
 	for _, c := range []struct{ lines, want string }{
 		{"get c1 greeting", `C1's Get of greeting returns "".`},

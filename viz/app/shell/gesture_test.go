@@ -2,6 +2,7 @@ package shell
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -150,7 +151,7 @@ func TestEveryThingHasAMenuAndEveryEntryWorks(t *testing.T) {
 			r.tick(1)
 			it := r.items(thing)[i]
 			before := len(r.lines())
-			r.click("menu/" + number(int64(i)))
+			r.click("menu/" + strconv.Itoa(i))
 			if it.Line != "" && len(r.lines()) != before+1 {
 				t.Errorf("kind %d: %s did not perform %q: %+v", kind, it.Label, it.Line, r.toast)
 			}
@@ -284,7 +285,7 @@ func TestSlidersOfHeaderLines(t *testing.T) {
 // The menu of a client with a registered session can end the session.
 func TestTheMenuOfAClientEndsItsSession(t *testing.T) {
 	r := open(t, wide)
-	r.Apply(setHeader{"sessions", 4, func(c *script.Config) *int { return &c.Sessions }})
+	r.slide("sessions", 4)
 	r.lead()
 	has := func() bool {
 		return slices.ContainsFunc(r.items(scene.Thing{Kind: scene.Client, Client: 1}), func(i menuItem) bool { return i.Line == "expire c1" })

@@ -9,6 +9,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/slow"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/voice"
 )
 
@@ -35,7 +36,7 @@ func listen(t testing.TB, sc *script.Scenario) *listener {
 }
 
 func listenToSeed(t testing.TB, seed uint64) *listener {
-	sc := initial()
+	sc := setup.Initial()
 	sc.Config.Seed = seed
 	return listen(t, sc)
 }

@@ -16,6 +16,7 @@ import (
 	"raftarium/viz/internal/disruption"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/window"
 	"raftarium/viz/ui"
 )
@@ -125,9 +126,9 @@ func (w *placeWatcher) pass(d time.Duration) {
 func TestNoCardOfTheFirstVisitMovesTheServers(t *testing.T) {
 	for _, on := range stillScreens[:slow.Count(1, len(stillScreens))] {
 		for seed := range uint64(slow.Count(1, 8)) {
-			t.Run(fmt.Sprint(on.name, " seed ", freePlaySeed+seed), func(t *testing.T) {
+			t.Run(fmt.Sprint(on.name, " seed ", setup.FreePlaySeed+seed), func(t *testing.T) {
 				r := open(t, on.size)
-				r.Apply(newSeed{freePlaySeed + seed})
+				r.Apply(newSeed{setup.FreePlaySeed + seed})
 				r.player.Playing = true
 				w := watchPlaces(r, on)
 				for _, step := range []func(*model) intent{fire, partition, fire, heal, command("crash").intent, loseReply} {

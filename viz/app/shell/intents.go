@@ -17,9 +17,13 @@ import (
 	"raftarium/viz/internal/keylist"
 	"raftarium/viz/internal/library"
 	"raftarium/viz/internal/logeditor"
+	"raftarium/viz/internal/more"
+	"raftarium/viz/internal/operations"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/rulelist"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/storypanel"
+	"raftarium/viz/internal/timeline"
 	"raftarium/viz/internal/tips"
 	"raftarium/viz/internal/turns"
 	"raftarium/viz/internal/verdict"
@@ -192,6 +196,30 @@ func translate(i widget.Intent) intent {
 
 	case filelist.Open:
 		return openFile(i)
+
+	case setup.Change:
+		return changeSetup(i)
+
+	case more.Move:
+		return moveSlider(i)
+	case more.Set:
+		return act(i)
+	case more.SetAppends:
+		return setFire(i)
+	case more.Fold:
+		return fold(i)
+
+	case operations.Start:
+		return operate(i)
+
+	case timeline.BeginDrag:
+		return beginDrag{}
+	case timeline.EndDrag:
+		return endDrag{}
+	case timeline.Scrub:
+		return scrub(i)
+	case timeline.Switch:
+		return switchFuture{i.Future}
 	}
 	panic(fmt.Sprintf("shell: translate has no case for the intent %T", i))
 }

@@ -286,7 +286,10 @@ func (s *Shell) panelKey(k ui.Key) {
 		if s.menu != nil {
 			return // the first key highlights the first entry
 		}
-	} else if p, ok := s.panelAt(n.Rect.Center()).(control); ok && p.key(s, n, k) || s.scrollPanel(n, k.Name) {
+	} else if p := s.panelAt(n.Rect.Center()); widget.ScrollByKey(p, n, k) {
+		return
+	} else if i := widget.KeyIntent(p, n, k); i != nil {
+		s.request(i)
 		return
 	}
 	defer s.follow()
@@ -309,26 +312,4 @@ func (s *Shell) panelKey(k ui.Key) {
 		}
 		s.Press(n.ID, false)
 	}
-}
-
-// scrollPanel scrolls the focused panel by a key. It reports whether the key scrolls.
-func (s *Shell) scrollPanel(n *ui.Node, key string) bool {
-	rows := 0
-	switch key {
-	case "ArrowUp":
-		rows = -1
-	case "ArrowDown":
-		rows = 1
-	case "PageUp":
-		rows = -6
-	case "PageDown":
-		rows = 6
-	}
-	p, ok := s.panelAt(n.Rect.Center()).(widget.Scroller)
-	isPanel := n.Role == ui.RoleGroup || n.Role == ui.RoleTable
-	if !ok || rows == 0 || !isPanel {
-		return false
-	}
-	p.Scroll(draw.Point{Y: widget.ScrollRow * float32(rows)})
-	return true
 }

@@ -12,6 +12,7 @@ import (
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/settings"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -64,15 +65,15 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"L", nil, line("append c1 x A")},
 		{"U", nil, line("put c1 x A")},
 		{"Y", nil, line("get c1 x")},
-		{"K", nil, func(r *rig) bool { return r.keyName() == "y" }},
+		{"K", nil, func(r *rig) bool { return r.operations.Key() == "y" }},
 		{"O", nil, line("load append 3")},
 		{"Q", nil, line("reads index")},
 		{"M", nil, dialog(dialogRules)},
 		{"!", nil, func(r *rig) bool { return r.dialog == noDialog && strings.Contains(r.toast.Text, "no seeded bugs") }},
 		{"@", nil, dialog(dialogLogs)},
 		{"E", nil, dialog(dialogSeed)},
-		{"N", nil, func(r *rig) bool { return r.view.Seed != freePlaySeed && r.view.Now == 0 }},
-		{"S", nil, func(r *rig) bool { return strings.Contains(r.host.saved, fmt.Sprintln("seed", freePlaySeed)) }},
+		{"N", nil, func(r *rig) bool { return r.view.Seed != setup.FreePlaySeed && r.view.Now == 0 }},
+		{"S", nil, func(r *rig) bool { return strings.Contains(r.host.saved, fmt.Sprintln("seed", setup.FreePlaySeed)) }},
 		{"<", nil, func(r *rig) bool { return r.toast != nil && strings.Contains(r.toast.Text, "Drop a scenario file") }},
 		{"/", nil, dialog(dialogCommand)},
 		{"Backspace", func(r *rig) { r.key("I") }, func(r *rig) bool { return r.last() == "" && r.view.Events == r.was-1 }},

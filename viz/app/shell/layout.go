@@ -51,6 +51,7 @@ func (s *Shell) Layout() bool {
 	if !s.showsOutlook() {
 		s.outlook = nil // it must not return when the playhead does
 	}
+	s.timeline.Show(s.timelineIn())
 	if s.inTurns() {
 		*a = window.Bare(s.size, s.presenting)
 	} else {
@@ -94,7 +95,7 @@ func (s *Shell) divideWindow(o *scene.Options) window.Areas {
 		Inspects:   s.inspects() || s.player.Recording != nil,
 		LogsFirst:  o.LogsFirst,
 		Hidden:     o.Hidden,
-		Timeline:   s.timeline.height(s, o),
+		Timeline:   s.timeline.Height(o),
 		Card:       &s.headlineIn,
 	}
 	if outlook := s.outlook; outlook != nil {

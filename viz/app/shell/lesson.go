@@ -12,6 +12,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -83,7 +84,7 @@ func breaks(code cluster.Code, sc *script.Scenario) (check.Violation, bool) {
 
 // teach opens the scenario of a lesson with its rule off or on, and lets time pass.
 func (m *model) teach(l *ruleLesson, off bool) {
-	sc, text := clone(l.sc), "Without "+l.rule.Name+"."
+	sc, text := setup.Clone(l.sc), "Without "+l.rule.Name+"."
 	if !off {
 		sc.Config.Without = slices.DeleteFunc(sc.Config.Without, func(name string) bool { return name == l.rule.Name })
 		text = "The same scenario with " + l.rule.Name + "."

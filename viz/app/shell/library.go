@@ -10,6 +10,7 @@ import (
 	"raftarium/viz/internal/library"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -81,7 +82,7 @@ func (m *model) enterAt(step int) {
 type startFreePlay struct{}
 
 func (startFreePlay) apply(m *model) {
-	m.inNewEntry(func() { m.restart(m.newFreePlay(), freePlay, "A new run with five servers.", "") })
+	m.inNewEntry(func() { m.restart(setup.FreePlay(m.rules), freePlay, "A new run with five servers.", "") })
 	m.player.Playing = true
 }
 

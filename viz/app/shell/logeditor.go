@@ -7,10 +7,8 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/logeditor"
-	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -58,14 +56,7 @@ func (startFromLogs) apply(m *model) {
 	if !m.editor.Valid() {
 		return
 	}
-	sc := &script.Scenario{Config: m.settingsForLogs()}
-	c := &sc.Config
-	c.Servers = len(m.editor.Logs)
-	c.Given = m.editor.Complete()
-	c.For = 0
-	c.Faults = nil
-	c.Workload = script.NoWorkload
-	mark(sc, "servers")
+	sc := m.setup().WithLogs(m.editor.Complete(), len(m.editor.Logs), m.rules)
 	m.inNewEntry(func() { m.restart(sc, freePlay, "A new run from your logs.", "") })
 	m.toast.silent = !m.toast.Bad // the sentence names the questions
 	m.dialog = noDialog
@@ -73,22 +64,6 @@ func (startFromLogs) apply(m *model) {
 	m.tab = tabCluster
 	m.player.Playing = false
 	m.warnOfLogs()
-}
-
-// settingsForLogs returns the configuration for a run from the draft. Free play keeps the user's
-// settings, but the answers about logs need all safety rules. The settings of a file serve only its own
-// steps: with the election timeout of Figure 8, for example, no election would start for an hour.
-func (m *model) settingsForLogs() script.Config {
-	if m.name != freePlay || m.view.Bug != "" {
-		return m.newFreePlay().Config
-	}
-	c := m.configuration()
-	for _, r := range m.rules {
-		if r.Kind == raft.Safety {
-			c.Without = rule.Except(c.Without, []string{r.Name})
-		}
-	}
-	return c
 }
 
 // warnOfLogs shows the warnings on the given logs of the run.

@@ -13,11 +13,14 @@ import (
 	"raftarium/viz/internal/inspector"
 	"raftarium/viz/internal/library"
 	"raftarium/viz/internal/logs"
+	"raftarium/viz/internal/more"
+	"raftarium/viz/internal/operations"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/recorded"
 	"raftarium/viz/internal/sentence"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/internal/storypanel"
+	"raftarium/viz/internal/timeline"
 	"raftarium/viz/internal/turns"
 	"raftarium/viz/scene"
 )
@@ -37,7 +40,7 @@ type model struct {
 	pause   pause
 	run
 	selection
-	operations
+	operations operations.Choice
 	presentation
 	library library.Library
 	course  library.Progress
@@ -55,12 +58,12 @@ type model struct {
 	values     valuesPanel
 	charts     charts.Panel
 	logs       logs.Panel
-	timeline   timelinePanel
+	timeline   timeline.Panel
 	inspector  inspector.Panel
 	story      storypanel.Panel
 	feed       feed.Panel
 	recorded   recorded.Panel
-	sidebar    controlsPanel
+	sidebar    more.Panel
 	cards      cards.Panel
 	turns      turns.Panel
 

@@ -2,12 +2,14 @@ package shell
 
 import (
 	"math/rand/v2"
+	"strconv"
 	"testing"
 	"time"
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/ui"
 )
 
@@ -77,9 +79,9 @@ func monkey(r *rig, rng *rand.Rand) {
 
 // A very long scenario can be opened and saved without a loss.
 func TestALongScenarioOpens(t *testing.T) {
-	sc := initial()
+	sc := setup.Initial()
 	for i := range 2000 {
-		sc.Steps = append(sc.Steps, script.Step{At: 1e9, Action: script.Note{Text: "line " + number(int64(i))}})
+		sc.Steps = append(sc.Steps, script.Step{At: 1e9, Action: script.Note{Text: "line " + strconv.Itoa(i)}})
 	}
 	var b writer
 	if _, err := sc.WriteTo(&b); err != nil {

@@ -6,25 +6,16 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
-	"raftarium/viz/ui"
 )
 
 // frame is the scene's frame, with which the parts of the scene are drawn.
 type frame = *scene.Frame
 
 // placed is a panel with its area in the last layout. The panel receives the input in this area if
-// it is a control, a widget.Grabber, a widget.Scroller or a widget.Wheeler.
+// it is a widget.Grabber, a widget.KeyHandler, a widget.Scroller or a widget.Wheeler.
 type placed struct {
 	panel any
 	area  draw.Rect
-}
-
-// control is a part of the shell itself that takes drags and keys: the timeline, or the sliders.
-type control interface {
-	// grab returns the gesture that a press starts. n is the node under the pointer, or nil.
-	grab(s *Shell, in *ui.Input, n *ui.Node) widget.Gesture
-	// key handles a key while n has the focus, and reports whether the key has a meaning for n.
-	key(s *Shell, n *ui.Node, k ui.Key) bool
 }
 
 // place directs the input in an area to a panel. It reports whether the panel is visible, and the

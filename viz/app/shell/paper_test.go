@@ -13,6 +13,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/window"
 	"raftarium/web/link"
 )
@@ -52,7 +53,7 @@ func TestFreePlayKeepsTheRaftOfThePaperAndItsName(t *testing.T) {
 		if linked.view.Digest != r.view.Digest || linked.dialog != noDialog {
 			t.Errorf("the link leads to another run")
 		}
-		reopened := openWith(t, size, Options{Scenario: initial()})
+		reopened := openWith(t, size, Options{Scenario: setup.Initial()})
 		reopened.Apply(Open{"saved.txt", r.host.saved})
 		reopened.goTo(r.view.Now)
 		reopened.wantPaper("in a saved file")
@@ -80,7 +81,7 @@ func TestTheNameOfTheRulesHasATooltip(t *testing.T) {
 }
 
 func TestFilesAndAddressesHaveAllRules(t *testing.T) {
-	before := openWith(t, wide, Options{Scenario: initial()})
+	before := openWith(t, wide, Options{Scenario: setup.Initial()})
 	before.goTo(2e9)
 	bare := open(t, wide)
 	bare.OpenAddress("at=2s&event="+names.Event(before.view.Events), true)
@@ -169,7 +170,7 @@ func TestOnlyTheButtonForLeasesSwitchesTheExtensionsOn(t *testing.T) {
 // In both settings, an entry of a cut-off leader gets its prediction, and the exam questions get
 // answers that their demonstrations confirm.
 func TestPredictionsAndAnswersHoldInBothSettings(t *testing.T) {
-	for _, o := range []Options{{}, {Scenario: initial()}} {
+	for _, o := range []Options{{}, {Scenario: setup.Initial()}} {
 		r := openWith(t, wide, o).lead()
 		old := r.leader()
 		r.perform("isolate leader", "append c1 x A via "+serverWord(old), "2s")

@@ -9,11 +9,12 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/choices"
+	"raftarium/viz/internal/setup"
 )
 
 // clusterOf returns a shell with a new run.
 func clusterOf(t *testing.T, servers int, seed uint64) *rig {
-	sc := initial()
+	sc := setup.Initial()
 	sc.Config.Servers, sc.Config.Seed = servers, seed
 	return openWith(t, wide, Options{Scenario: sc})
 }

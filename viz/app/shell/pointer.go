@@ -109,13 +109,12 @@ func (s *Shell) press(in *ui.Input) {
 		return
 	}
 	switch p := s.panelAt(in.Start).(type) {
-	case control:
-		s.gesture = p.grab(s, in, n)
 	case widget.Grabber:
 		s.gesture = p.Grab(s.input(in), n)
 	case widget.Scroller:
 		s.gesture = widget.Scrolling(p, in.Start)
 	}
+	s.perform(s.gesture.First)
 	if s.gesture.Holds {
 		s.tracker.Hold()
 	}
@@ -126,6 +125,7 @@ func (s *Shell) drop() {
 	if s.gesture.End != nil {
 		s.gesture.End()
 	}
+	s.perform(s.gesture.Last)
 	s.gesture = widget.Gesture{}
 	s.pressed = ""
 	s.dirty = true

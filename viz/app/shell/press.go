@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"raftarium/viz/internal/more"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -75,10 +76,8 @@ func (s *Shell) hidden(id string) intent {
 	if id == "dialog/close" && s.showsOutlook() {
 		return closeOutlook{}
 	}
-	for _, w := range workloads {
-		if id == loadNode(w) {
-			return loadIntent(w)
-		}
+	if load := more.LoadOf(id); load != nil {
+		return act{Action: load}
 	}
 	for i := range views {
 		if id == "tab/"+views[i].name {

@@ -91,12 +91,14 @@ func (m *model) proposedNode() string {
 	return ""
 }
 
-// highlight highlights a button if the sentence proposes it, and no task or card has its own step.
-func (s *Shell) highlight(b *ui.Button) {
+// highlightedID returns the ID of the button that the sentence proposes. It returns "" while a task or a
+// card has its own step.
+func (s *Shell) highlightedID() string {
 	_, task := s.guide.Task()
 	cardHasStep := s.showsCue() || slices.ContainsFunc(s.headlineIn.Buttons, func(b ui.Button) bool { return b.Kind == ui.Primary })
 	examHidesSentence := s.showsOutlook() || s.invitesQuestions()
-	if !task && !cardHasStep && !examHidesSentence && b.ID == s.proposed {
-		b.Kind = ui.Primary
+	if task || cardHasStep || examHidesSentence {
+		return ""
 	}
+	return s.proposed
 }

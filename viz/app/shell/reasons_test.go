@@ -8,6 +8,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/scene"
 )
 
@@ -47,7 +48,7 @@ func TestTheCardOfAViolationExplainsAndCloses(t *testing.T) {
 
 // One click turns a rule on again. Several rules are counted.
 func TestRulesThatAreOffHaveALink(t *testing.T) {
-	r := openWith(t, handset, Options{Scenario: initial()})
+	r := openWith(t, handset, Options{Scenario: setup.Initial()})
 	r.perform("without session-table")
 	r.click("rules/on")
 	r.did("without session-table", "with session-table")

@@ -3,11 +3,13 @@ package shell
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"testing"
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/more"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/settings"
 )
@@ -97,13 +99,12 @@ func TestTheAddressFollowsEveryChange(t *testing.T) {
 		"a drawn line":    func(r *rig) { r.drag(false, draw.Point{X: 520, Y: 130}, draw.Point{X: 420, Y: 800}) },
 		"a held slider":   func(r *rig) { r.click(r.more("slider/loss")) },
 	}
-	for i := range sliders {
-		sl := &sliders[i]
+	for _, sl := range more.Sliders {
 		if sl.ID == "speed" || sl.ID == "fire" { // they are not part of the run
 			continue
 		}
-		for _, end := range []int64{sl.stops[0], sl.stops[len(sl.stops)-1]} {
-			changes[fmt.Sprint("slider ", sl.ID, " ", end)] = func(r *rig) { r.Apply(sl.set(&r.model, end)) }
+		for _, end := range []int64{slices.Min(sl.Stops()), slices.Max(sl.Stops())} {
+			changes[fmt.Sprint("slider ", sl.ID, " ", end)] = func(r *rig) { r.slide(sl.ID, end) }
 		}
 	}
 	for _, v := range script.Verbs() {

@@ -1,10 +1,8 @@
 package shell
 
 import (
-	"cmp"
-
 	"raftarium/netsim/cluster/script"
-	"raftarium/netsim/cluster/script/plain"
+	"raftarium/viz/internal/setup"
 )
 
 // rewind restarts the run without the user's actions.
@@ -12,7 +10,7 @@ type rewind struct{}
 
 func (rewind) apply(m *model) {
 	l, clue := m.lesson, m.clue
-	m.restart(m.player.Base, m.name, "The same run starts again, without your actions.", seedLine(m.player.Base))
+	m.restart(m.player.Base, m.name, "The same run starts again, without your actions.", setup.SeedLine(m.player.Base))
 	m.clue = m.clue && clue
 	if l != nil {
 		m.beginLesson(l)
@@ -22,55 +20,20 @@ func (rewind) apply(m *model) {
 // newSeed restarts the run with another seed.
 type newSeed struct{ Seed uint64 }
 
-func (i newSeed) apply(m *model) {
-	sc := clone(m.player.Base)
-	sc.Config.Seed = i.Seed
-	mark(sc, "seed")
-	m.restart(sc, m.name, "A new run: "+seedLine(sc)+".", seedLine(sc))
-}
+func (i newSeed) apply(m *model) { m.perform(m.setup().WithSeed(i.Seed)) }
 
 // SetServers starts a new run with N servers.
 type SetServers struct{ N int }
 
-func (i SetServers) apply(m *model) {
-	if i.N == len(m.view.Servers) { // servers may have joined or left since the start
-		return
-	}
-	// Steps of a scenario may name servers that no longer exist. The new run therefore keeps only
-	// the present configuration.
-	sc := &script.Scenario{Config: m.configuration(), Set: map[string]bool{}}
-	sc.Config.Servers = i.N
-	sc.Config.Given = script.Given{}
-	mark(sc, "servers")
-	m.restart(sc, freePlay, "A new run with "+plain.Plural(i.N, "server", "servers")+".", "servers "+sc.Config.Value("servers"))
-}
+func (i SetServers) apply(m *model) { m.perform(m.setup().WithServers(i.N)) }
 
-// setHeader starts a new run with another number in a header line. 0 omits the line.
-type setHeader struct {
-	Line  string // its first word
-	N     int
-	field func(*script.Config) *int
-}
+// changeSetup starts a run with other settings.
+type changeSetup setup.Change
 
-func (i setHeader) apply(m *model) {
-	// The steps of the scenario are still valid, so the new run keeps them.
-	sc := clone(m.player.Base)
-	n := i.field(&sc.Config)
-	if *n == i.N {
-		return
-	}
-	*n = i.N
-	mark(sc, i.Line)
-	line := i.Line + " " + cmp.Or(sc.Config.Value(i.Line), headerNone[i.Line])
-	m.restart(sc, m.name, "A new run: "+line+".", line)
-}
+func (i changeSetup) apply(m *model) { m.restart(i.Scenario, i.Name, i.Text, i.Line) }
 
-// seedLine returns the header line with the seed. It distinguishes the run from others with the
-// same configuration.
-func seedLine(sc *script.Scenario) string { return "seed " + sc.Config.Value("seed") }
-
-// headerNone contains the word for 0 in the header lines that are omitted by default.
-var headerNone = map[string]string{"snapshot": "none", "sessions": "implicit", "window": "1", "uncommitted": "default"}
+// setup returns the run as the source of new ones.
+func (r *run) setup() setup.Run { return setup.Run{Name: r.name, Base: r.played.Base, View: r.view} }
 
 // restart starts sc and offers to return to the old run. line is the changed header line, or "" if
 // more than one line changed.

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -13,6 +14,7 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 	"raftarium/web/link"
@@ -264,7 +266,7 @@ func (r *rig) position(id int) draw.Point {
 }
 
 func fourServers(without ...string) *script.Scenario {
-	sc := initial()
+	sc := setup.Initial()
 	sc.Config.Servers, sc.Config.Without = 4, without
 	return sc
 }
@@ -356,6 +358,14 @@ func (r *rig) pressNodes(ids ...string) {
 
 // partition returns the intent of the button Partition.
 func partition(m *model) intent { return command("partition").intent(m) }
+
+// fire returns the intent of the button Fire.
+func fire(m *model) intent { return command("fire").intent(m) }
+
+// loseReply returns the intent of the button Lose a reply.
+func loseReply(m *model) intent { return command("lose").intent(m) }
+
+func number(v int64) string { return strconv.FormatInt(v, 10) }
 
 // tickTime is the real time of a tick.
 const tickTime = time.Second / TicksPerSecond

@@ -13,6 +13,7 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/window"
 )
 
@@ -67,7 +68,7 @@ func (r *rig) checkClockwise(name string) {
 func TestOnlyAPartitionMovesServersAndTheyKeepTheirOrder(t *testing.T) {
 	for seed := range uint64(slow.Count(3, 12)) {
 		rng := rand.New(rand.NewPCG(seed, 6))
-		sc := initial()
+		sc := setup.Initial()
 		sc.Config.Servers = 3 + rng.IntN(7)
 		r := openWith(t, []draw.Point{laptop, handset, {X: 844, Y: 390}}[seed%3], Options{Scenario: sc}).lead()
 		server := func() int { return 1 + rng.IntN(sc.Config.Servers) }
@@ -126,7 +127,7 @@ func TestTheLabelsOfAnElectionDoNotPileUpOnAPhone(t *testing.T) {
 	labelled := 0
 	for seed := range uint64(5) {
 		r := open(t, handset)
-		sc := r.newFreePlay()
+		sc := setup.FreePlay(r.rules)
 		sc.Config.Seed += seed
 		r.must(r.start(sc, freePlay))
 		r.player.Playing = false

@@ -9,9 +9,11 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/more"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/settings"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/scene"
 )
 
@@ -283,7 +285,7 @@ func TestTheMirrorAndTheStateAreJSON(t *testing.T) {
 }
 
 func TestInvalidScenarioFallsBackToTheInitialRun(t *testing.T) {
-	sc := initial()
+	sc := setup.Initial()
 	sc.Config.Servers = 26
 	r := openWith(t, wide, Options{Scenario: sc, Name: "big.txt"})
 	if r.dialog != dialogMessage || len(r.view.Servers) != 5 {
@@ -344,7 +346,7 @@ func TestClientsThatLeftAreAskedForNothing(t *testing.T) {
 			t.Errorf("the menu of a client that left offers %q", item.Line)
 		}
 	}
-	if got := r.configuration().Clients; got != 2 {
+	if got := r.setup().Configuration().Clients; got != 2 {
 		t.Errorf("a new run would have %d clients, want 2", got)
 	}
 }
@@ -380,12 +382,11 @@ func TestAGetFromACellNamesTheClientThatAsks(t *testing.T) {
 func TestTheSnapshotSliderStartsARunThatCompacts(t *testing.T) {
 	r := open(t, wide).lead()
 	before := r.view.Seed
-	s := slider("snapshot")
-	if got := s.text(s.now(&r.model)); got != "never" {
-		t.Errorf("it stands at %q", got)
+	if got := more.FindSlider("snapshot").Value(r.sliderRun()); got != 0 {
+		t.Errorf("it stands at %d", got)
 	}
-	r.Apply(s.set(&r.model, 500))
-	if r.view.Now != 0 || r.view.Seed != before || r.player.World.Config().Snapshot != 500 || s.text(500) != "at 500 B" || s.text(2000) != "at 2 kB" {
+	r.slide("snapshot", 500)
+	if r.view.Now != 0 || r.view.Seed != before || r.player.World.Config().Snapshot != 500 {
 		t.Fatalf("at %v, seed %d, limit %d", r.view.Now, r.view.Seed, r.player.World.Config().Snapshot)
 	}
 	_ = r.Do("load append 1")
@@ -397,7 +398,7 @@ func TestTheSnapshotSliderStartsARunThatCompacts(t *testing.T) {
 		t.Errorf("the run is saved as %q, %v", text, err)
 	}
 	r.Apply(undo{}) // the toast belongs to the load
-	r.Apply(s.set(&r.model, 0))
+	r.slide("snapshot", 0)
 	if r.player.World.Config().Snapshot != 0 {
 		t.Error("it cannot be switched off")
 	}

@@ -2,83 +2,19 @@ package shell
 
 import (
 	"cmp"
-	"maps"
 	"reflect"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"raftarium/docs/scenarios"
-	"raftarium/netsim"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/setup"
 )
 
 // freePlay is the name of a run that was not opened from a file.
-const freePlay = "Free play"
-
-// freePlaySeed makes the first examples clean: the first election has one candidate.
-const freePlaySeed = 53
-
-// newFreePlay returns the scenario of a first start. It runs the Raft of the paper, with the no-op.
-func (m *model) newFreePlay() *script.Scenario {
-	sc := initial()
-	sc.Config.Seed = freePlaySeed
-	sc.Config.Without = rule.Extensions(m.rules)
-	return sc
-}
-
-// initial returns the scenario of free play with all rules: five servers and five clients. The links
-// are so slow that the eye can follow every message at the initial speed.
-func initial() *script.Scenario {
-	c := script.DefaultConfig()
-	c.Seed = 42
-	c.Latency = netsim.Range{Min: 8 * time.Millisecond, Max: 16 * time.Millisecond}
-	c.For = 0
-	c.Workload = script.NoWorkload
-	c.Keys = 3
-	return &script.Scenario{Config: c, Set: map[string]bool{}}
-}
-
-// clone copies a scenario so that its configuration can be changed.
-func clone(sc *script.Scenario) *script.Scenario {
-	out := *sc
-	out.Config.Without = slices.Clone(sc.Config.Without)
-	out.Config.Faults = slices.Clone(sc.Config.Faults)
-	out.Steps = slices.Clone(sc.Steps)
-	out.Set = maps.Clone(sc.Set)
-	return &out
-}
-
-// mark records that the user set a header line.
-func mark(sc *script.Scenario, header string) {
-	if sc.Set == nil {
-		sc.Set = map[string]bool{}
-	}
-	sc.Set[header] = true
-}
-
-// configuration returns the present configuration of the run: the initial one with the current
-// values of the sliders and switches.
-func (m *model) configuration() script.Config {
-	c := clone(m.player.Base).Config
-	n := &m.view.Network
-	c.Latency = n.Latency
-	c.Loss = n.Loss
-	c.Duplicate = n.Duplicate
-	c.Reorder = n.Reorder
-	c.Disk = n.Disk
-	c.Clients = m.view.Active
-	c.Workload = m.view.Load.Workload
-	if m.view.Load.Keys > 0 {
-		c.Keys = m.view.Load.Keys
-	}
-	c.Reads = m.view.Reads
-	c.Without = slices.Clone(m.view.Without)
-	return c
-}
+const freePlay = setup.FreePlayName
 
 // scenarioText returns the run so far as a scenario file for a link.
 func (m *model) scenarioText() (string, error) {

@@ -39,7 +39,7 @@ func (s *selection) inDetails() scene.Thing {
 
 // choices returns the input for the targets of commands and the entries of menus.
 func (m *model) choices() choices.In {
-	return choices.In{View: m.view, Selected: m.selected, Hover: m.hover, FirstServers: m.player.Base.Config.Servers, Appends: m.fireN}
+	return choices.In{View: m.view, Selected: m.selected, Hover: m.hover, FirstServers: m.player.Base.Config.Servers, Appends: m.operations.Appends}
 }
 
 // Select selects a thing for the inspector. The zero value clears the selection.

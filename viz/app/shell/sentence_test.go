@@ -22,6 +22,7 @@ import (
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/voice"
 )
 
@@ -179,7 +180,7 @@ func TestSentencesAreTrueUnderRandomFaults(t *testing.T) {
 	slow.Test(t, "plays long runs frame by frame")
 	used := make([]int, len(claims))
 	for seed := range uint64(slow.Count(8, 60)) {
-		r, sc := rand.New(rand.NewPCG(seed, 39)), initial()
+		r, sc := rand.New(rand.NewPCG(seed, 39)), setup.Initial()
 		sc.Config.Seed, sc.Config.Servers = seed, []int{3, 5, 5, 4, 9}[seed%5]
 		if rules := code.Rules(); seed%3 == 2 {
 			sc.Config.Without = []string{rules[r.IntN(len(rules))].Name, "majority-to-commit"}[:1+seed%2]
@@ -248,7 +249,7 @@ func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 		{"", "add s6", `^Adding S6 is done`},
 		{"snapshot 200", "crash s1; load append; 20s; restart s1", `^S1 installs a snapshot`},
 	} {
-		sc := initial()
+		sc := setup.Initial()
 		if c.header != "" {
 			parsed, err := script.Parse(strings.NewReader(c.header), "header")
 			if err != nil {
@@ -272,7 +273,7 @@ func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 
 // Nobody waits for the result of a scenario's operation, so its steps are told.
 func TestAScenarioTellsTheStepsOfAnOperation(t *testing.T) {
-	sc := initial()
+	sc := setup.Initial()
 	for _, line := range []string{"at 500ms append c1 x A", "at 2s heal"} {
 		step, err := script.ParseStep(line)
 		if err != nil {

@@ -11,8 +11,10 @@ import (
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/library"
+	"raftarium/viz/internal/operations"
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/settings"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/internal/window"
 	"raftarium/viz/scene"
@@ -22,7 +24,7 @@ import (
 // Options configure a [Shell].
 type Options struct {
 	Code cluster.Code
-	// Scenario is the run to open. If it is nil, the run of a first start opens: see newFreePlay.
+	// Scenario is the run to open. If it is nil, the run of a first start opens: see setup.FreePlay.
 	Scenario *script.Scenario
 	// Name is the name of the run. "" is the name of a run that comes from no file.
 	Name string
@@ -123,17 +125,17 @@ func New(o Options) (*Shell, error) {
 	}
 	s.player = playback.NewPlayer(owner{&s.model}, cmp.Or(o.Budget, 4000))
 	s.player.Playing = true
-	s.fireN = 5
+	s.operations = operations.FirstChoice()
 	name := titleOf(o.Name, o.Scenario)
 	sc := o.Scenario
 	if sc == nil {
-		sc = s.newFreePlay()
+		sc = setup.FreePlay(s.rules)
 	}
 	if err := s.start(sc, name); err != nil {
 		if o.Scenario == nil {
 			return nil, err
 		}
-		if err2 := s.start(s.newFreePlay(), freePlay); err2 != nil {
+		if err2 := s.start(setup.FreePlay(s.rules), freePlay); err2 != nil {
 			return nil, err2
 		}
 		s.showError(cmp.Or(o.Name, "The run")+" was not opened", err.Error())
@@ -197,7 +199,7 @@ func (s *Shell) Update(t Tick) bool {
 		s.dirty = true
 	}
 	s.step(&t)
-	s.sidebar.slideRest(s)
+	s.request(s.sidebar.Tick(s.player.Playing || s.player.Seeking()))
 	s.pinch(t.Fingers)
 	return s.Elapse()
 }

@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/more"
 )
 
 // held is a slider that the mouse holds.
@@ -59,11 +60,11 @@ func TestADragOfASliderIsOneAction(t *testing.T) {
 	h = r.hold("slider/loss", 0.1)
 	h.to(0.3, 3)
 	r.did()
-	h.to(1, restTicks+2)
+	h.to(1, more.RestTicks+2)
 	if r.view.Network.Loss != netsim.Percent(100) {
 		t.Errorf("where the hand rests the loss is %v", r.view.Network.Loss)
 	}
-	h.to(1, restTicks+2)
+	h.to(1, more.RestTicks+2)
 	h.release(1)
 	r.did("loss 100%")
 	r.click("toast/undo")
@@ -78,8 +79,8 @@ func TestADragOfASliderIsOneAction(t *testing.T) {
 
 	// A slider that performs no action follows the pointer at once.
 	h = r.hold("slider/fire", 1)
-	if r.fireN != 9 {
-		t.Errorf("while its slider is held at the end, %d are fired", r.fireN)
+	if r.operations.Appends != 9 {
+		t.Errorf("while its slider is held at the end, %d are fired", r.operations.Appends)
 	}
 	h.release(1)
 }
@@ -120,30 +121,16 @@ func TestControlsForANewRunShowTheirLine(t *testing.T) {
 	}
 }
 
-func TestSlidersFindTheirStops(t *testing.T) {
-	for i := range sliders {
-		s := &sliders[i]
-		for j, v := range s.stops {
-			if s.place(v) != float64(j) || s.at(float64(j)) != v {
-				t.Errorf("%s: the stop %d is not at its place", s.ID, v)
-			}
-			if j > 0 && (s.stops[j-1] >= v || s.step(v, -1) != s.stops[j-1] || s.step(s.stops[j-1], 1) != v) {
-				t.Errorf("%s: the stops around %d are out of order", s.ID, v)
-			}
-		}
-		between := (s.stops[0] + s.stops[1]) / 2
-		if between != s.stops[0] && (s.step(between, 1) != s.stops[1] || s.step(between, -1) != s.stops[0]) {
-			t.Errorf("%s: a value between two stops does not step to them", s.ID)
-		}
-	}
-}
+// slide moves a slider to a value.
+func (r *rig) slide(id string, value int64) { r.request(more.FindSlider(id).MoveTo(value)) }
 
 func TestEveryStopOfEverySliderIsAccepted(t *testing.T) {
-	for i := range sliders {
-		sl, r := &sliders[i], open(t, wide)
-		for _, v := range sl.stops {
-			if r.Apply(sl.set(&r.model, v)); sl.now(&r.model) != v {
-				t.Errorf("%s does not move to %s: %+v", sl.ID, sl.text(v), r.toast)
+	for _, sl := range more.Sliders {
+		r := open(t, wide)
+		for _, v := range sl.Stops() {
+			r.slide(sl.ID, v)
+			if got := sl.Value(r.sliderRun()); got != v {
+				t.Errorf("%s moves to %d, want %d: %+v", sl.ID, got, v, r.toast)
 			}
 		}
 	}

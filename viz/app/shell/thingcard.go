@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/cards"
+	"raftarium/viz/internal/operations"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/internal/window"
 	"raftarium/viz/scene"
@@ -38,7 +39,7 @@ func (i openCard) apply(m *model) {
 	m.setSelected(i.Of)
 	m.quiet = !inDetails
 	m.card = &thingCard{node: cmp.Or(i.Node, i.Of.ID())}
-	m.cards.Fill(i.Of.Client, m.proposedKey(i.Of.Client), m.freeTokens(1))
+	m.cards.Fill(i.Of.Client, m.proposedKey(i.Of.Client), operations.FreeTokens(m.player.World, 1))
 }
 
 // proposedKey returns the key for the card of a client: that of its outstanding or last operation, or
@@ -51,7 +52,7 @@ func (m *model) proposedKey(id kv.ClientID) string {
 	if client := m.view.Client(id); client != nil {
 		last = client.Op.Key
 	}
-	return cmp.Or(last, own, m.logs.Grid().Key, m.keyName())
+	return cmp.Or(last, own, m.logs.Grid().Key, m.operations.Key())
 }
 
 // closeCard closes the card. The selection ends with it, unless Details shows it.

@@ -7,11 +7,13 @@ import (
 	"time"
 
 	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/more"
 	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/setup"
 )
 
 func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {
-	r := openWith(t, laptop, Options{Scenario: initial()}).lead()
+	r := openWith(t, laptop, Options{Scenario: setup.Initial()}).lead()
 	r.key(number(int64(r.leader())))
 	r.key("T")
 	r.find("toast", "no election timer")
@@ -47,9 +49,9 @@ func TestPresetsSetExactlyTheirRules(t *testing.T) {
 func TestTheSlidersSetElectionTimeoutsAndKeepThePreset(t *testing.T) {
 	r := open(t, wide)
 	r.must(r.Do("without " + strings.Join(rule.BeyondFigure2(r.rules), " ")))
-	r.Apply(slider("spread").set(&r.model, 0))
-	for _, v := range slider("election").stops {
-		r.Apply(slider("election").set(&r.model, v))
+	r.slide("spread", 0)
+	for _, v := range more.FindSlider("election").Stops() {
+		r.slide("election", v)
 		if got := r.server(1).Election.Total; got != time.Duration(v) || !slices.Equal(r.view.Without, rule.BeyondFigure2(r.rules)) {
 			t.Errorf("%v: the timer runs for %v, without %v", time.Duration(v), got, r.view.Without)
 		}

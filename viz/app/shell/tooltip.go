@@ -5,6 +5,7 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/more"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
@@ -15,7 +16,7 @@ const tooltipDelay = 24
 
 // tooltip returns the text and the key that explain a control, "" for none.
 func (s *Shell) tooltip(node string) (text, key string) {
-	if sl := sliderOf(s.tree.Find(node)); sl != nil {
+	if sl := more.SliderOf(s.tree.Find(node)); sl != nil {
 		return sl.Label + ": " + sl.Help, ""
 	}
 	if s.isNoOp(s.scratch.Thing(node)) {

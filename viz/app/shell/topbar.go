@@ -22,7 +22,7 @@ func (s *Shell) drawTop(f frame) {
 		r.W += 8
 	}
 	menu := ui.Button{ID: s.on("menu/program", buttonMenu("menu/program", "raftarium", (*Shell).programItems)), Label: "Menu", Icon: draw.IconMore, IconOnly: true, Kind: ui.Quiet}
-	s.highlight(&menu)
+	widget.Highlight(&menu, s.highlightedID())
 	c.Button(widget.CutRight(&r, r.H), menu)
 	if s.hidesTools() {
 		skip := ui.Button{ID: s.on("stops/free", leaveForFreePlay{}), Label: "Skip to free play", Kind: ui.Link, Strong: true}
@@ -42,7 +42,7 @@ func (s *Shell) drawTop(f frame) {
 		share, lessons := s.commands.Button("link", "Share"), s.commands.Button("tour", "Lessons")
 		share.Kind = ui.Quiet
 		lessons.Kind = ui.Link
-		s.highlight(&lessons)
+		widget.Highlight(&lessons, s.highlightedID())
 		for _, b := range [...]ui.Button{share, lessons} {
 			b.Key = ""
 			b.Strong = true

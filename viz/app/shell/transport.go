@@ -43,8 +43,7 @@ func (s *Shell) drawTransport(f frame, r draw.Rect) {
 		c.Label(draw.Point{X: at.X + 2, Y: at.Center().Y}, s.on("clock", showDialog{dialogTime}), names.ShortClock(s.view.Now.Duration()), draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim, false)
 	}
 	if s.place(&s.timeline, r) { // the track shares the gestures of the lanes
-		lanes, end := s.shownLanes()
-		s.timeline.track = f.Track(r, lanes, end)
+		s.timeline.DrawTrack(f, r)
 	}
 }
 

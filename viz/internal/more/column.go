@@ -6,8 +6,27 @@ import (
 	"raftarium/viz/ui"
 )
 
-// labelWidth is the room for the label of a row, in points.
-const labelWidth = 68
+// The measures of a row, in points.
+const (
+	labelWidth   = 68
+	valueWidth   = 60 // of a slider
+	headingBleed = 6  // a heading's button extends beyond the column on both sides
+)
+
+// section is a group of rows that can be folded.
+type section struct {
+	name  string // in the settings, and in the ID of its heading
+	title string
+	note  string // names the contents, at the right of the title
+	rows  []row
+}
+
+// row is a slider, or else buttons with an optional label.
+type row struct {
+	slider  ui.Slider
+	label   string
+	buttons []ui.Button
+}
 
 // column places controls below each other.
 type column struct {
@@ -15,41 +34,42 @@ type column struct {
 	x, y, w float32
 }
 
-func (col *column) section(s *Section) {
+func (col *column) section(s *section, folded bool) {
 	c := col.c
 	col.y += widget.Gap
 	c.List.Rect(draw.Rect{X: col.x, Y: col.y, W: col.w, H: 1}, 0, c.Theme.Line)
 
-	heading := ui.Button{ID: s.ID, Label: s.Title, Value: "open", Icon: draw.IconChevronDown, Selected: !s.Folded}
-	if s.Folded {
+	id := c.On("fold/"+s.name, Fold{s.name})
+	heading := ui.Button{ID: id, Label: s.title, Value: "open", Icon: draw.IconChevronDown, Selected: !folded}
+	if folded {
 		heading.Value = "folded"
 		heading.Icon = draw.IconChevronRight
 	}
-	r := draw.Rect{X: col.x - 6, Y: col.y + widget.Gap, W: col.w + 12, H: c.RowHeight()}
+	r := draw.Rect{X: col.x - headingBleed, Y: col.y + widget.Gap, W: col.w + 2*headingBleed, H: c.RowHeight()}
 	c.FoldHeading(r, draw.Point{X: col.x, Y: r.Center().Y}, heading)
-	c.Text(draw.Point{X: col.x + col.w, Y: r.Center().Y}, s.Note, draw.Sans, ui.SizeSmall, draw.Right, 0, c.Theme.Dim)
+	c.Text(draw.Point{X: col.x + col.w, Y: r.Center().Y}, s.note, draw.Sans, ui.SizeSmall, draw.Right, 0, c.Theme.Dim)
 	col.y = r.Y + r.H
 
-	if !s.Folded {
-		col.rows(s.Rows)
+	if !folded {
+		col.rows(s.rows)
 	}
 }
 
-func (col *column) rows(rows []Row) {
+func (col *column) rows(rows []row) {
 	c := col.c
 	for _, row := range rows {
 		switch {
-		case row.Slider.ID != "":
-			row.Slider.LabelWidth = c.Size(labelWidth)
-			row.Slider.ValueWidth = c.Size(60)
-			c.Slider(draw.Rect{X: col.x, Y: col.y, W: col.w, H: c.RowHeight()}, row.Slider)
+		case row.slider.ID != "":
+			row.slider.LabelWidth = c.Size(labelWidth)
+			row.slider.ValueWidth = c.Size(valueWidth)
+			c.Slider(draw.Rect{X: col.x, Y: col.y, W: col.w, H: c.RowHeight()}, row.slider)
 			col.y += c.RowHeight()
-		case row.Label != "":
+		case row.label != "":
 			at := draw.Point{X: col.x, Y: col.y + (widget.Gap+c.ControlHeight())/2}
-			c.Text(at, row.Label, draw.Sans, ui.SizeBody, draw.Left, 0, c.Theme.Dim)
-			col.buttons(c.Size(labelWidth), row.Buttons)
-		case len(row.Buttons) > 0:
-			col.buttons(0, row.Buttons)
+			c.Text(at, row.label, draw.Sans, ui.SizeBody, draw.Left, 0, c.Theme.Dim)
+			col.buttons(c.Size(labelWidth), row.buttons)
+		case len(row.buttons) > 0:
+			col.buttons(0, row.buttons)
 		}
 	}
 }

@@ -29,6 +29,12 @@ type Grabber interface {
 	Grab(in Input, n *ui.Node) Gesture
 }
 
+// KeyHandler is a panel whose nodes give keys another meaning.
+type KeyHandler interface {
+	// Key returns the intent of a key while n has the focus, or nil if the key has no meaning for n.
+	Key(n *ui.Node, k ui.Key) Intent
+}
+
 // Gesture is a press in progress. The zero Gesture has no effect.
 type Gesture struct {
 	// Move receives each tick of a drag, including the release. It may return nil.
@@ -37,6 +43,8 @@ type Gesture struct {
 	Holds bool
 	// End runs when the press ends or is cancelled. It may be nil.
 	End func()
+	// First is applied when the press starts, and Last when it ends or is cancelled. Both may be nil.
+	First, Last Intent
 }
 
 // Scrolling returns the gesture that drags the contents of a panel up and down.
@@ -46,6 +54,33 @@ func Scrolling(p Scroller, from draw.Point) Gesture {
 		from = in.Pointer
 		return nil
 	}}
+}
+
+// KeyIntent returns the intent of a key for the focused node n of a panel, or nil.
+func KeyIntent(panel any, n *ui.Node, k ui.Key) Intent {
+	if p, ok := panel.(KeyHandler); ok {
+		return p.Key(n, k)
+	}
+	return nil
+}
+
+// pageRows is the number of rows by which PageUp and PageDown scroll.
+const pageRows = 6
+
+// keyRows has the rows by which each key scrolls down.
+var keyRows = map[string]float32{"ArrowUp": -1, "ArrowDown": 1, "PageUp": -pageRows, "PageDown": pageRows}
+
+// ScrollByKey scrolls a panel that has the focus as a whole, on the node n. It reports whether the key
+// scrolls.
+func ScrollByKey(panel any, n *ui.Node, k ui.Key) bool {
+	p, scrolls := panel.(Scroller)
+	rows := keyRows[k.Name]
+	isPanel := n.Role == ui.RoleGroup || n.Role == ui.RoleTable
+	if !scrolls || rows == 0 || !isPanel {
+		return false
+	}
+	p.Scroll(draw.Point{Y: ScrollRow * rows})
+	return true
 }
 
 // IsControl reports whether a node is a button or another control. n may be nil.

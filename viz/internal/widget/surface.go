@@ -8,6 +8,7 @@
 //   - Each type in its file intents.go is a request to the shell: see [Intent].
 //
 // A panel receives the wheel and drags in its area if it is a [Scroller], a [Wheeler] or a [Grabber].
+// It receives the keys of its focused node if it is a [KeyHandler].
 package widget
 
 import (
@@ -61,4 +62,11 @@ func (c Surface) Link(id string, to Item) ui.Button {
 // CloseButton returns the button that closes a card.
 func CloseButton(id string) ui.Button {
 	return ui.Button{ID: id, Label: "Close", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
+}
+
+// Highlight makes a button the primary one if it has the given ID.
+func Highlight(b *ui.Button, id string) {
+	if b.ID == id {
+		b.Kind = ui.Primary
+	}
 }

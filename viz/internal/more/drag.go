@@ -1,0 +1,83 @@
+package more
+
+import (
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// A drag of a slider is one action with the value at the release. While time passes, a slider that
+// is held in one place takes effect earlier. That is a separate action, because the run continues
+// with the new value.
+
+// heldSlider is a held slider whose value has not taken effect.
+type heldSlider struct {
+	slider *Slider
+	value  int64
+	rest   int // ticks since its last move
+}
+
+// RestTicks is the delay, in ticks, before the value of a held slider takes effect.
+const RestTicks = 15
+
+// Grab implements [widget.Grabber]. It starts the drag of a slider, or else scrolls the panel.
+func (p *Panel) Grab(in widget.Input, n *ui.Node) widget.Gesture {
+	s := SliderOf(n)
+	if s == nil || n.Disabled {
+		return widget.Scrolling(p, in.Start)
+	}
+	track := *n
+	move := func(in widget.Input) widget.Intent {
+		return p.hold(s, s.nearest(ui.SliderValue(&track, in.Pointer.X)), in.Released)
+	}
+	return widget.Gesture{Holds: true, Move: move, End: func() { p.held = nil }}
+}
+
+// hold moves a slider to a value. It returns the move if that takes effect now.
+func (p *Panel) hold(s *Slider, value int64, released bool) widget.Intent {
+	if s.effect == atOnce {
+		return s.MoveTo(value)
+	}
+	if p.held == nil || p.held.value != value {
+		p.held = &heldSlider{slider: s, value: value}
+	}
+	switch {
+	case !released:
+		return nil
+	case s.effect == atRelease: // the change itself compares the value with the scenario
+		return Move(func(r Run) widget.Intent { return s.change(r, value) })
+	}
+	return s.MoveTo(value)
+}
+
+// Tick counts the ticks for which a slider is held in one place while time passes. It returns the move
+// that is due, or nil.
+func (p *Panel) Tick(timePasses bool) widget.Intent {
+	h := p.held
+	if h == nil || !timePasses {
+		return nil
+	}
+	h.rest++
+	if h.rest != RestTicks || h.slider.effect != atRest {
+		return nil
+	}
+	return h.slider.MoveTo(h.value)
+}
+
+// Key implements [widget.KeyHandler]. It moves the focused slider.
+func (p *Panel) Key(n *ui.Node, k ui.Key) widget.Intent {
+	s := SliderOf(n)
+	if s == nil {
+		return nil
+	}
+	switch k.Name {
+	case "ArrowLeft":
+		return s.moveBy(-1)
+	case "ArrowRight":
+		return s.moveBy(1)
+	case "Home":
+		return s.MoveTo(s.stops[0])
+	case "End":
+		return s.MoveTo(s.stops[len(s.stops)-1])
+	}
+	return nil
+}

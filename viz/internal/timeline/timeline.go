@@ -1,0 +1,172 @@
+// Package timeline is the panel that shows the whole run, and moves the playhead in it. In Details, it has
+// a lane for each server and a strip for each other future. In the bar, it is a single track.
+package timeline
+
+import (
+	"slices"
+	"strconv"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script/plain"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// Panel has the contents and the scales of the last layout.
+type Panel struct {
+	in           In
+	lanes, track scene.TimeStrip
+}
+
+// Outlines has the summary of each future.
+type Outlines interface {
+	Timeline(*travel.Future) *scene.Timeline
+}
+
+// In has the contents of the panel.
+type In struct {
+	Run      *travel.Run
+	View     *cluster.View
+	Outlines Outlines
+	Commands *widget.Commands
+	InLesson bool // a lesson hides the events after the playhead
+	Conceals bool // a question hides the other futures
+}
+
+// mostStrips is the maximum number of strips. The dialog lists all futures.
+const mostStrips = 3
+
+// The measures of the panel, in points.
+const (
+	leastLanes   = ui.TouchLeast + 6 // the height that the lanes keep beside strips
+	buttonMargin = 6
+)
+
+// Show sets the contents for a layout, and for the input after it.
+func (p *Panel) Show(in In) { p.in = in }
+
+// Height returns the preferred height of the lanes and the strips.
+func (p *Panel) Height(o *scene.Options) float32 {
+	return o.TimelineHeight(len(p.in.View.Servers)) + float32(len(p.in.others()))*o.FutureHeight()
+}
+
+// others returns the futures that have a strip: the neighbours of the current one.
+func (in *In) others() []*travel.Future {
+	all := in.Run.Futures()
+	if len(all) == 1 || in.Conceals {
+		return nil
+	}
+	current := slices.Index(all, in.Run.Current())
+	from := max(min(current-mostStrips/2-1, len(all)-mostStrips-1), 0)
+	to := min(from+mostStrips+1, len(all))
+	return slices.Concat(all[from:current], all[current+1:to])
+}
+
+// outline returns the visible part of the current future.
+func (in *In) outline() *scene.Timeline {
+	whole := in.Outlines.Timeline(in.Run.Current())
+	if in.InLesson {
+		return whole.Until(in.View.Events, in.View.Now)
+	}
+	if question, ok := in.Run.Horizon(); ok {
+		return whole.Until(question.Events, question.At)
+	}
+	return whole
+}
+
+// end returns the end of the scale.
+func (in *In) end() netsim.Time {
+	end := in.Run.Current().Until()
+	for _, other := range in.others() {
+		end = max(end, other.Until())
+	}
+	return end
+}
+
+// DrawTrack draws the track of the bar.
+func (p *Panel) DrawTrack(f *scene.Frame, r draw.Rect) {
+	p.track = f.Track(r, p.in.outline(), p.in.end())
+}
+
+// Track returns the scale of the track in the last layout.
+func (p *Panel) Track() *scene.TimeStrip { return &p.track }
+
+// DrawLanes draws the lanes, and as many strips as have room below them.
+func (p *Panel) DrawLanes(c widget.Surface, f *scene.Frame, r draw.Rect) {
+	c.Panel(r, "time", "Timeline")
+	others := p.in.others()
+	if len(others) > 0 {
+		p.drawListButton(c, widget.CutRight(&r, c.ControlHeight()+buttonMargin))
+	}
+
+	stripHeight := f.Options.FutureHeight()
+	fitting := int(max(r.H-leastLanes, 0) / stripHeight)
+	others = others[:min(len(others), fitting)]
+	strips := widget.CutBottom(&r, stripHeight*float32(len(others)))
+
+	p.lanes = f.Timeline(r, p.in.outline(), p.in.end())
+	if question, ok := p.in.Run.Horizon(); ok {
+		p.drawConcealed(c, question.At)
+	}
+	for _, other := range others {
+		p.drawStrip(c, f, widget.CutTop(&strips, stripHeight), other)
+	}
+}
+
+// drawListButton draws the button that lists all futures, at the foot of r.
+func (p *Panel) drawListButton(c widget.Surface, r draw.Rect) {
+	b := p.in.Commands.IconButton("futures", draw.IconBranch)
+	b.Value = plain.Plural(len(p.in.Run.Futures()), "future", "futures")
+	side := c.ControlHeight()
+	c.Button(draw.Rect{X: r.X, Y: r.Y + max(r.H-side-buttonMargin, 0), W: side, H: min(side, r.H)}, b)
+}
+
+func (p *Panel) drawStrip(c widget.Surface, f *scene.Frame, r draw.Rect, other *travel.Future) {
+	run := p.in.Run
+	name, number := run.Name(other), slices.Index(run.Futures(), other)+1
+	id := c.On("future/"+strconv.Itoa(number), Switch{other})
+	if c.Hover == id {
+		c.List.Rect(r, 0, c.Theme.Raised)
+	}
+	f.Future(r, &p.lanes, p.in.Outlines.Timeline(other), run.Parting(run.Current(), other).At, name)
+
+	n := ui.Node{ID: id, Role: ui.RoleButton, Label: name, Value: "another future", Rect: r, Focusable: true}
+	if c.Touch { // too low for a finger, which has the button
+		n.Role = ui.RoleImage
+		n.Focusable = false
+	}
+	c.Add(n)
+}
+
+// drawConcealed marks the part of the lanes after a question.
+func (p *Panel) drawConcealed(c widget.Surface, from netsim.Time) {
+	const (
+		text          = "hidden until you have chosen"
+		margin        = 6
+		radius        = 4
+		dash, dashGap = 3, 5
+	)
+	r := p.lanes.Strip
+	widget.CutLeft(&r, p.lanes.X(from)-r.X+margin)
+	if c.Width(draw.Sans, ui.SizeBody, text) < r.W {
+		c.List.DashedBox(r, radius, 0, c.Theme.Line, 1, dash, dashGap)
+		c.Text(r.Center(), text, draw.Sans, ui.SizeBody, draw.Center, 0, c.Theme.Dim)
+	}
+}
+
+// MarkWindow frames the range of time that the view shows, on the lanes.
+func (p *Panel) MarkWindow(c widget.Surface, from, to netsim.Time) {
+	const (
+		margin = 2
+		radius = 3
+		stroke = 1.5
+	)
+	lanes := &p.lanes
+	left, right := lanes.X(min(from, lanes.End)), lanes.X(min(to, lanes.End))
+	frame := draw.Rect{X: left - margin, Y: lanes.Strip.Y - margin, W: right - left + 2*margin, H: lanes.Strip.H + 2*margin}
+	c.List.Box(frame, radius, 0, c.Theme.Accent, stroke)
+}
