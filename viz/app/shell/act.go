@@ -7,6 +7,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/scene"
 )
 
@@ -119,7 +120,7 @@ func (m *model) act(a script.Action, key string) error {
 	text, err := perform(a)
 	m.player.Refresh()
 	if err != nil {
-		m.toast = &toast{Text: err.Error(), Line: a.String(), Bad: true, left: toastTicks}
+		m.toast = newToast(popup.Toast{Text: err.Error(), Line: a.String(), Bad: true})
 		return err
 	}
 	m.acts++
@@ -127,8 +128,8 @@ func (m *model) act(a script.Action, key string) error {
 	if _, task := m.guide.Task(); m.travel.Current() != future && !task && !m.guide.Pauses() {
 		text = "New future: " + text
 	}
-	t := &toast{Text: text, Line: a.String(), left: toastTicks, key: key, Undo: 1, silent: true}
-	if key != "" && m.toast != nil && m.toast.key == key {
+	t := newToast(popup.Toast{Text: text, Line: a.String(), Group: key, Undo: 1, Silent: true})
+	if key != "" && m.toast != nil && m.toast.Group == key {
 		t.Undo += m.toast.Undo
 	}
 	m.toast = t

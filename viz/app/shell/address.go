@@ -17,6 +17,7 @@ import (
 	"raftarium/viz/internal/playback"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/setup"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/web/link"
 )
@@ -55,7 +56,7 @@ func (m *model) copyAddress(host Linker, address, success string) {
 	m.copyText(host, address, copyReport{
 		success: success,
 		failure: "The link was not copied",
-		remedy:  menuItem{Label: "Save the link as a file", Intent: saveText{"raftarium-link.url", "[InternetShortcut]\nURL=" + address + "\n"}},
+		remedy:  widget.Item{Label: "Save the link as a file", Intent: saveText{"raftarium-link.url", "[InternetShortcut]\nURL=" + address + "\n"}},
 	})
 }
 

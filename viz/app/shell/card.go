@@ -1,7 +1,6 @@
 package shell
 
 import (
-	"slices"
 	"strconv"
 	"strings"
 
@@ -10,16 +9,16 @@ import (
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/tips"
-	"raftarium/viz/internal/voice"
-	"raftarium/viz/internal/widget"
 	"raftarium/viz/internal/window"
+	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
 // fillHeadline collects the contents of the area above the stage for this layout.
 func (s *Shell) fillHeadline() {
-	s.proposed = s.proposedNode()
-	card := s.onDevice(s.cardNow())
+	s.captionIn = s.captionState()
+	s.proposed = s.proposedNode(s.captionIn.Sentence.Next)
+	card := s.captionIn.OnDevice(s.cardNow())
 	for i := range card.Buttons {
 		s.yieldHighlight(&card.Buttons[i])
 	}
@@ -42,33 +41,6 @@ func (s *Shell) fillHeadline() {
 	}
 }
 
-// onDevice returns a card with the words for this screen. A presentation has no buttons there.
-func (s *Shell) onDevice(card headline.Card) headline.Card {
-	card.Text = s.forDevice(card.Text)
-	card.More = slices.Clone(card.More)
-	for i := range card.More {
-		card.More[i] = s.forDevice(card.More[i])
-	}
-	if s.presenting {
-		card.Buttons = nil
-		card.Inline = ui.Button{}
-	}
-	return card
-}
-
-var touchWords = strings.NewReplacer(
-	"right-click", "long-press", "Right-click", "Long-press", "double-click", "double-tap", "Double-click", "Double-tap",
-	"Click ", "Tap ", " click ", " tap ",
-)
-
-// forDevice replaces the gestures of a mouse in a caption with those of a finger, on a touch screen.
-func (s *Shell) forDevice(text string) string {
-	if s.ctx.Touch {
-		return touchWords.Replace(text)
-	}
-	return text
-}
-
 // cardNow returns the open card with the highest priority, or else the sentence.
 func (s *Shell) cardNow() headline.Card {
 	switch {
@@ -84,28 +56,12 @@ func (s *Shell) cardNow() headline.Card {
 		return s.clueCard()
 	case s.tipNow().Title != "":
 		return s.tipCard()
-	case s.showsStops():
-		return s.stopCard()
+	case s.captionIn.ShowsStops():
+		return s.captionIn.StopCard(s.surface())
 	case s.invitesQuestions():
 		return plainCard("Your logs", exam.Invitation)
 	}
-	return s.sentenceCard()
-}
-
-// sentenceTones has the tone of a caption for each tone of the sentence.
-var sentenceTones = [...]widget.Tone{
-	voice.Neutral: widget.Neutral, voice.Good: widget.Right, voice.Warning: widget.Wrong, voice.Violated: widget.Violated,
-}
-
-// sentenceCard returns the card that has only the sentence.
-func (s *Shell) sentenceCard() headline.Card {
-	now := s.sentenceNow()
-	c := headline.Card{ID: headline.SentenceID, Caption: widget.Caption{Title: "Now", Text: now.Text, Tone: sentenceTones[now.Tone]}}
-	s.pointAt(&c, now)
-	if now.Link != "" && !window.Narrow(s.size) && s.acts > 0 {
-		c.Inline = ui.Button{ID: s.on("sentence/story", showStory{now.About}), Label: now.Link, Kind: ui.Link}
-	}
-	return c
+	return s.captionIn.SentenceCard(s.surface(), s.acts > 0)
 }
 
 // links appends the links of the headline's foot line, from the right. card is the ID of its card.
@@ -125,7 +81,7 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 		add("modified", findBugs{}, "Bug "+s.view.Bug, "find the first wrong event, and the missing rule")
 	}
 	name, preset := s.switches().Name()
-	if name != "" && preset && window.Narrow(s.size) && s.showsStops() { // the verdict on an answer needs the line
+	if name != "" && preset && window.Narrow(s.size) && s.captionIn.ShowsStops() { // the verdict on an answer needs the line
 		name = rule.Figure2
 	}
 	switch off := s.switches().OffByUser(); {
@@ -169,4 +125,14 @@ func (s *Shell) notice() ui.Node {
 		return ui.Node{ID: "past", Label: "You are in the past. An action here starts another future.", Value: "An action here starts another future."}
 	}
 	return ui.Node{ID: "past", Label: "You are in the past. An action here starts a second future.", Value: "An action here starts a second future."}
+}
+
+// subject returns the things that the view of the cluster marks. A note also points at the logs beside
+// the service. A toast hides the sentence, and its marks with it.
+func (s *Shell) subject() scene.Subject {
+	marks := s.tab == tabCluster || s.tab == tabKeys && s.guide.Pauses()
+	if !marks || s.headlineIn.Toast.Text != "" {
+		return scene.Subject{}
+	}
+	return s.headlineIn.Subject
 }

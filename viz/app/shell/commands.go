@@ -6,6 +6,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/choices"
 	"raftarium/viz/internal/operations"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -110,7 +111,7 @@ func init() {
 		{"spacetime", "Space-time view", "#", groupView, toggleTab(tabSpace), false, ""},
 		{"histories", "Histories view", "$", groupView, toggleTab(tabHistories), false, ""},
 		{"compare", "Two futures side by side", "%", groupView, toggleTab(tabFutures), false, ""},
-		{"views", "Choose or save a view", ";", groupView, listViews, false, ""},
+		{"views", "Choose or save a view", ";", groupView, always(viewsMenu()), false, ""},
 		{"zoomout", "Zoom out", "(", groupView, zoom(2), true, ""},
 		{"zoomin", "Zoom in", ")", groupView, zoom(0.5), true, ""},
 		{"whole", "Zoom to the whole run", "0", groupView, onWindow(wholeRun), false, ""},
@@ -170,7 +171,7 @@ func enter(m *model) intent {
 	if m.armed() {
 		return finish{}
 	}
-	return actionsOf("", menu{Of: m.selected, Centered: true})
+	return actionsOf("", popup.Menu{Of: m.selected, Centered: true})
 }
 
 // afterSeed returns the next seed of a pseudo-random sequence, so that successive seeds are

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/bar"
 	"raftarium/viz/internal/more"
 	"raftarium/viz/internal/stage"
 )
@@ -22,7 +23,7 @@ func (s *Shell) drawMore(r draw.Rect) {
 		Folds:         &s.settings,
 		Recorded:      s.player.Recording != nil,
 		ModifiedRules: s.switches().Modified(),
-		LoseReply:     s.areas.Bar.W < fullBar,
+		LoseReply:     bar.IsShort(s.areas.Bar),
 		Proposed:      s.proposed,
 		Highlighted:   s.highlightedID(),
 		Armed:         toolCommands[s.stage.Tool()],

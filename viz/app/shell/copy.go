@@ -1,6 +1,10 @@
 package shell
 
-import "errors"
+import (
+	"errors"
+
+	"raftarium/viz/internal/widget"
+)
 
 // ErrCopyPending is the result of a [Linker] that learns only later whether a copy has succeeded.
 // The host then applies [CopyEnded].
@@ -12,8 +16,8 @@ type CopyEnded struct{ Err error }
 // copyReport contains the messages for both results of a copy.
 type copyReport struct {
 	success string
-	failure string   // the title of the dialog
-	remedy  menuItem // its button
+	failure string      // the title of the dialog
+	remedy  widget.Item // its button
 }
 
 // copyText puts a text on the clipboard, and reports the result as soon as it is known.

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/picture"
 	"raftarium/viz/scene"
 )
@@ -25,10 +26,11 @@ func (copyFrame) apply(m *model) {
 	l.View = ""
 	l.About = ""
 	l.Select = ""
-	frame := picture.Frame(m.view, scene.Options{Theme: m.settings.Palette(m.host), Asking: m.player.AtQuestion(), Hidden: m.hiddenParts()}, m.name, m.slideCaption().Text, host.Address(l))
+	state := m.captionState()
+	frame := picture.Frame(m.view, scene.Options{Theme: m.settings.Palette(m.host), Asking: m.player.AtQuestion(), Hidden: m.hiddenParts()}, m.name, state.SlideCaption().Text, host.Address(l))
 	m.copyText(host, frame, copyReport{
 		success: "Copied an iframe. Paste it into the HTML of your page.",
 		failure: "The frame was not copied",
-		remedy:  menuItem{Label: "Save it as a file", Intent: saveText{"raftarium-frame.html", frame + "\n"}},
+		remedy:  widget.Item{Label: "Save it as a file", Intent: saveText{"raftarium-frame.html", frame + "\n"}},
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/scene"
 )
 
@@ -40,7 +41,7 @@ func TestAPhoneIsToldOfAFieldBeforeItOpens(t *testing.T) {
 	}
 
 	// While a menu is open, a tap beside it closes it and does nothing else.
-	r.Apply(showMenu{menu{Of: scene.ThingServer(1), At: draw.Point{X: 10, Y: 60}}})
+	r.Apply(showMenu{menu{Menu: popup.Menu{Of: scene.ThingServer(1), At: draw.Point{X: 10, Y: 60}}}})
 	r.tick(1)
 	if got := at("button/seed"); got != "" {
 		t.Errorf("behind a menu is the keyboard %q", got)

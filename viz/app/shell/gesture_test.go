@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -112,7 +113,7 @@ func TestMenuOffersValidActionsWithTheirLines(t *testing.T) {
 		t.Fatalf("the menu is %+v", r.menu)
 	}
 	var labels []string
-	for _, it := range r.menu.list(r.Shell) {
+	for _, it := range r.menuItems(r.menu.list(r.Shell)) {
 		labels = append(labels, it.Label+"="+it.Line)
 		if it.Line != "" {
 			if _, err := script.ParseAction(it.Line); err != nil {
@@ -147,7 +148,7 @@ func TestEveryThingHasAMenuAndEveryEntryWorks(t *testing.T) {
 		for i := range n {
 			r := open(t, wide).lead()
 			thing := thingOf(r, kind)
-			r.Apply(showMenu{menu{Of: thing, At: r.areas.Stage.Center()}})
+			r.Apply(showMenu{menu{Menu: popup.Menu{Of: thing, At: r.areas.Stage.Center()}}})
 			r.tick(1)
 			it := r.items(thing)[i]
 			before := len(r.lines())
@@ -288,7 +289,7 @@ func TestTheMenuOfAClientEndsItsSession(t *testing.T) {
 	r.slide("sessions", 4)
 	r.lead()
 	has := func() bool {
-		return slices.ContainsFunc(r.items(scene.Thing{Kind: scene.Client, Client: 1}), func(i menuItem) bool { return i.Line == "expire c1" })
+		return slices.ContainsFunc(r.items(scene.Thing{Kind: scene.Client, Client: 1}), func(i popup.Entry) bool { return i.Line == "expire c1" })
 	}
 	if has() {
 		t.Error("there is no session, and the menu offers to end it")

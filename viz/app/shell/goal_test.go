@@ -246,7 +246,7 @@ func TestTheHighlightedButtonHelps(t *testing.T) {
 			l.play(tickTime)
 		}
 		l.until("a proposal", func() bool { return l.sentenceNow().Next != voice.NoStep })
-		if got := l.proposedNode(); got != want {
+		if got := l.proposedNode(l.sentenceNow().Next); got != want {
 			t.Errorf("after %s, the bar recommends %q, want %q", actions, got, want)
 		}
 	}

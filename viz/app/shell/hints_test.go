@@ -10,6 +10,7 @@ import (
 
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/caption"
 	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -126,7 +127,7 @@ func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
 		for _, hint := range sc.Hints() {
 			r.pressNodes("stops/hint")
 			r.tick(1)
-			r.find("caption/more/1", r.forDevice(hint))
+			r.find("caption/more/1", r.captionIn.ForDevice(hint))
 			for _, id := range []string{"caption/lead", "caption/text", "caption/more/1"} {
 				r.headline.ScrollTo(0)
 				r.Layout()
@@ -147,7 +148,7 @@ func TestAPhoneStartsTheHintsAgainAfterTheLast(t *testing.T) {
 	for _, hint := range slices.Concat(hints, hints) {
 		r.click("stops/hint")
 		r.tick(1)
-		r.find("caption/more/1", r.forDevice(hint))
+		r.find("caption/more/1", r.captionIn.ForDevice(hint))
 	}
 }
 
@@ -197,7 +198,7 @@ func TestOnAPhoneAHintStaysVisibleAndKeepsTheSizeOfTheTask(t *testing.T) {
 				r.tapOn(id)
 				r.tick(1)
 				card := r.node(cards.ID).Rect
-				for _, part := range []string{"caption/text", hintID} {
+				for _, part := range []string{"caption/text", caption.HintID} {
 					if !card.Intersect(r.node(part).Rect).Empty() {
 						t.Errorf("%s: with hint %d, the card of %s covers %s", sc.Name, i+1, id, part)
 					}

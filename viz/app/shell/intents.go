@@ -5,7 +5,9 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/about"
+	"raftarium/viz/internal/bar"
 	"raftarium/viz/internal/bugreport"
+	"raftarium/viz/internal/caption"
 	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/charts"
 	"raftarium/viz/internal/choices"
@@ -19,12 +21,15 @@ import (
 	"raftarium/viz/internal/logeditor"
 	"raftarium/viz/internal/more"
 	"raftarium/viz/internal/operations"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/rulelesson"
 	"raftarium/viz/internal/rulelist"
 	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/storypanel"
 	"raftarium/viz/internal/timeline"
 	"raftarium/viz/internal/tips"
+	"raftarium/viz/internal/topbar"
 	"raftarium/viz/internal/turns"
 	"raftarium/viz/internal/verdict"
 	"raftarium/viz/internal/widget"
@@ -92,7 +97,7 @@ func translate(i widget.Intent) intent {
 	case charts.SkipQuestions:
 		return leaveStops{}
 	case charts.OpenMenu:
-		return buttonMenu(i.Button, i.Title, func(s *Shell) []menuItem { return s.menuItems(i.Items()) })
+		return buttonMenu(i.Button, i.Title, func(*Shell) []widget.Item { return i.Items() })
 
 	case choices.Freeze:
 		return freeze{i.Message}
@@ -220,6 +225,45 @@ func translate(i widget.Intent) intent {
 		return scrub(i)
 	case timeline.Switch:
 		return switchFuture{i.Future}
+
+	case popup.Choose:
+		return fromMenu{translate(i.Intent)}
+
+	case topbar.OpenMenu:
+		return buttonMenu(topbar.MenuID, ours, (*Shell).programItems)
+	case topbar.ListViews:
+		return viewsMenu()
+	case topbar.ShowView:
+		return showTab{tab(i)}
+	case topbar.ShowVerdict:
+		return showVerdict{}
+	case topbar.FreePlay:
+		return leaveForFreePlay{}
+
+	case bar.ListSpeeds:
+		return speedMenu()
+	case bar.AskTime:
+		return showDialog{dialogTime}
+	case bar.GoToEnd:
+		return toRecordingEnd{}
+
+	case caption.Next:
+		return nextStop{}
+	case caption.Previous:
+		return previousStop{}
+	case caption.GoToStop:
+		return toStop(i)
+	case caption.Predict:
+		return predict(i)
+	case caption.Hint:
+		return showHint{}
+	case caption.Leave:
+		return leaveStops{}
+
+	case rulelesson.Switch:
+		return switchLesson{}
+	case rulelesson.Close:
+		return endLesson{}
 	}
 	panic(fmt.Sprintf("shell: translate has no case for the intent %T", i))
 }

@@ -9,6 +9,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/cards"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -307,7 +308,7 @@ func (s *Shell) panelKey(k ui.Key) {
 			return
 		}
 		if t := s.scratch.Thing(n.ID); t.Kind != scene.Nothing && k.Name == "Enter" {
-			s.Apply(actionsOf(n.ID, menu{Of: t, Centered: true}))
+			s.Apply(actionsOf(n.ID, popup.Menu{Of: t, Centered: true}))
 			return
 		}
 		s.Press(n.ID, false)

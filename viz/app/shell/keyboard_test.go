@@ -10,6 +10,7 @@ import (
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/settings"
 	"raftarium/viz/internal/setup"
@@ -80,7 +81,7 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"#", nil, func(r *rig) bool { return r.tab == tabSpace }},
 		{"$", nil, func(r *rig) bool { return r.tab == tabHistories }},
 		{"%", nil, func(r *rig) bool { return r.tab == tabFutures }},
-		{";", nil, func(r *rig) bool { return r.menu != nil && r.menu.title == "Views" }},
+		{";", nil, func(r *rig) bool { return r.menu != nil && r.menu.Title == "Views" }},
 		{"(", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:300ms:700ms" }},
 		{")", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:450ms:550ms" }},
 		{"{", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:350ms:550ms" }},
@@ -471,7 +472,7 @@ func TestTheKeyThatOpensTheActionBoxIsNotAKeyWithinIt(t *testing.T) {
 // In a menu, Space presses only a highlighted entry, and the keys beside the entries work.
 func TestKeysInAMenu(t *testing.T) {
 	r := open(t, wide).lead()
-	r.Apply(showMenu{menu{Of: server2(), Centered: true}})
+	r.Apply(showMenu{menu{Menu: popup.Menu{Of: server2(), Centered: true}}})
 	r.tick(1)
 	r.key("Space")
 	r.key("Enter")
@@ -482,7 +483,7 @@ func TestKeysInAMenu(t *testing.T) {
 	if r.menu != nil {
 		t.Error("the menu stays open")
 	}
-	r.Apply(showMenu{menu{Of: server2(), Centered: true}})
+	r.Apply(showMenu{menu{Menu: popup.Menu{Of: server2(), Centered: true}}})
 	r.tick(1)
 	r.key("ArrowDown")
 	r.key("Space")

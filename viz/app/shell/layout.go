@@ -106,12 +106,11 @@ func (s *Shell) divideWindow(o *scene.Options) window.Areas {
 	a := window.Divide(c, n)
 
 	showsServers := !a.Logs.Empty() || s.tab == tabKeys || o.Hidden.Has(script.PartLogs)
-	tooLow := window.Landscape(s.size) && s.showsStops() // to keep the room of a question free
+	tooLow := window.Landscape(s.size) && s.captionIn.ShowsStops() // to keep the room of a question free
 	if !showsServers || a.Stage.Empty() || tooLow {
 		return a
 	}
-	room := window.Headroom{Height: s.headroom(a.Headline.W), MaySqueeze: s.showsStops()}
-	return window.KeepServersInPlace(c, n, a, room, &s.cardParts)
+	return window.KeepServersInPlace(c, n, a, s.headroom(a.Headline.W), &s.cardParts)
 }
 
 // drawWindow draws the sentence, the view and the bars. Free play, lessons, presentations and embeds
@@ -145,7 +144,7 @@ func (s *Shell) drawWindow(f frame) {
 	}
 	f.Options.Type = 0
 	if s.presenting {
-		s.drawSlideBar(a.Bar)
+		s.drawBar(f)
 	} else {
 		s.drawDrawer(f)
 		s.drawBar(f)

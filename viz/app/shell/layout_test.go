@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/settings"
 	"raftarium/viz/scene"
 	"raftarium/viz/text"
@@ -187,7 +188,7 @@ var phones = []draw.Point{phone, {X: 360, Y: 640}, {X: 568, Y: 320}, {X: 844, Y:
 func TestAFingerCanHitEveryControlOfAPhone(t *testing.T) {
 	slow.Test(t, "lays out each situation")
 	more := append(situations[:len(situations):len(situations)], staging{"a closed violation", func(r *rig) { violated(r); r.Apply(hideAlarm{}) }},
-		staging{"a menu", func(r *rig) { r.Apply(showMenu{menu{Of: server2(), Centered: true}}) }},
+		staging{"a menu", func(r *rig) { r.Apply(showMenu{menu{Menu: popup.Menu{Of: server2(), Centered: true}}}) }},
 		staging{"a bug", func(r *rig) { r.Apply(Open{Name: "bug.txt", Text: aBug.Scenario}) }},
 		staging{"an answer", func(r *rig) {
 			r.Apply(Open{Name: "bug.txt", Text: aBug.Scenario})

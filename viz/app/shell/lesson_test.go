@@ -13,6 +13,7 @@ import (
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/widget"
 )
 
 // watch opens the lesson of a rule with its button.
@@ -26,7 +27,7 @@ func watch(t *testing.T, rule string) *rig {
 		r.Apply(watchRule{rule})
 	}
 	r.tick(1)
-	if r.lesson == nil || r.lesson.rule.Name != rule || r.dialog != noDialog {
+	if r.lesson == nil || r.lesson.Rule.Name != rule || r.dialog != noDialog {
 		t.Fatalf("lesson %+v, dialog %v, toast %+v", r.lesson, r.dialog, r.toast)
 	}
 	return r
@@ -42,14 +43,14 @@ func (r *rig) through() {
 		}
 		r.tick(1)
 	}
-	r.t.Fatalf("the lesson has no end; it is at %v of %v", r.view.Now, r.lesson.end)
+	r.t.Fatalf("the lesson has no end; it is at %v of %v", r.view.Now, r.lesson.End)
 }
 
 func TestALessonBreaksWithoutItsRuleAndHoldsWithIt(t *testing.T) {
 	slow.Test(t, "plays lessons frame by frame")
 	for _, rule := range lesson.Names() {
 		r := watch(t, rule)
-		if !r.lessonOff() {
+		if !r.lesson.IsOff(r.view) {
 			t.Errorf("%s is on", rule)
 		}
 		r.through()
@@ -57,10 +58,10 @@ func TestALessonBreaksWithoutItsRuleAndHoldsWithIt(t *testing.T) {
 			t.Errorf("without %s nothing breaks", rule)
 		}
 		// Another property may be violated a moment earlier.
-		if all, err := hunt.Run(code, r.lesson.sc); err != nil || !slices.Contains(all.Properties(), check.Property(r.lesson.rule.Defends)) {
-			t.Errorf("without %s: %v (%v), want %s", rule, all.Properties(), err, r.lesson.rule.Defends)
+		if all, err := hunt.Run(code, r.lesson.Scenario); err != nil || !slices.Contains(all.Properties(), check.Property(r.lesson.Rule.Defends)) {
+			t.Errorf("without %s: %v (%v), want %s", rule, all.Properties(), err, r.lesson.Rule.Defends)
 		}
-		if text, _ := r.lessonState(); !strings.HasPrefix(text, "It broke") {
+		if text := r.lessonCard().Text; !strings.HasPrefix(text, "It broke") {
 			t.Errorf("without %s the card says %q", rule, text)
 		}
 		// A phone reports the violation too, even one that is found only at the end.
@@ -72,12 +73,12 @@ func TestALessonBreaksWithoutItsRuleAndHoldsWithIt(t *testing.T) {
 		r.tick(2)
 		r.Apply(setSpeed{playback.Slowest})
 		r.click("lesson/switch")
-		if r.lesson == nil || r.lessonOff() || !r.player.Playing || r.player.Alarm {
-			t.Fatalf("%s: lesson %+v, off %v, playing %v", rule, r.lesson, r.lessonOff(), r.player.Playing)
+		if r.lesson == nil || r.lesson.IsOff(r.view) || !r.player.Playing || r.player.Alarm {
+			t.Fatalf("%s: lesson %+v, off %v, playing %v", rule, r.lesson, r.lesson.IsOff(r.view), r.player.Playing)
 		}
 		r.through()
-		if text, held := r.lessonState(); !held || r.player.Alarm {
-			t.Errorf("with %s the card says %q", rule, text)
+		if card := r.lessonCard(); card.Tone != widget.Right || r.player.Alarm {
+			t.Errorf("with %s the card says %q", rule, card.Text)
 		}
 	}
 }
@@ -94,7 +95,7 @@ func TestALessonBeginsSoonBeforeSomethingBreaks(t *testing.T) {
 func TestALessonCanBeClosedAndSeenFromTheStart(t *testing.T) {
 	r := watch(t, "election-restriction")
 	r.key("Shift+Home")
-	if r.lesson == nil || r.view.Now > r.lesson.from || !r.lessonOff() {
+	if r.lesson == nil || r.view.Now > r.lesson.From || !r.lesson.IsOff(r.view) {
 		t.Errorf("at %v, lesson %+v", r.view.Now, r.lesson)
 	}
 	r.through()

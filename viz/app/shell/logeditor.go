@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/logeditor"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -58,7 +59,7 @@ func (startFromLogs) apply(m *model) {
 	}
 	sc := m.setup().WithLogs(m.editor.Complete(), len(m.editor.Logs), m.rules)
 	m.inNewEntry(func() { m.restart(sc, freePlay, "A new run from your logs.", "") })
-	m.toast.silent = !m.toast.Bad // the sentence names the questions
+	m.toast.Silent = !m.toast.Bad // the sentence names the questions
 	m.dialog = noDialog
 	m.drawer = noDrawer
 	m.tab = tabCluster
@@ -70,11 +71,11 @@ func (startFromLogs) apply(m *model) {
 func (m *model) warnOfLogs() {
 	if warnings := m.player.Base.Warnings(); len(warnings) > 0 {
 		if m.toast == nil { // an existing one may offer Undo
-			m.toast = &toast{left: toastTicks}
+			m.toast = newToast(popup.Toast{})
 		}
 		m.toast.Text = strings.Join(warnings, " ")
 		m.toast.Bad = true
-		m.toast.silent = false
+		m.toast.Silent = false
 	}
 }
 
@@ -92,7 +93,7 @@ func (showOrigin) apply(m *model) {
 	m.dialog = noDialog
 	m.drawer = noDrawer
 	m.player.Playing = false
-	m.toast.silent = true
+	m.toast.Silent = true
 	m.guide.PlayDemo(guide.Demo{Title: a.Demo.Title, Last: widget.Item{Label: "Edit logs", Intent: editLogs{}}})
 }
 

@@ -10,6 +10,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/netsim"
 	"raftarium/tests/slow"
+	"raftarium/viz/internal/popup"
 )
 
 // openAt opens a scenario of the library at a time.
@@ -77,10 +78,10 @@ func TestTheTipOfACellExplainsOnlyANoOp(t *testing.T) {
 	r.tick(1)
 	for cell, explained := range map[string]bool{"cell/2/1": true, "cell/2/2": false} {
 		r.move(r.node(cell).Rect.Center())
-		for range tooltipDelay + 1 {
+		for range popup.TooltipDelay + 1 {
 			r.move(r.node(cell).Rect.Center())
 		}
-		if tip := strings.Join(r.textsIn(r.tip), " "); strings.HasSuffix(tip, noOpTip) != explained {
+		if tip := strings.Join(r.textsIn(r.tip.Area), " "); strings.HasSuffix(tip, popup.NoOpTip) != explained {
 			t.Errorf("%s has the tip %q", cell, tip)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/raft"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/settings"
 	"raftarium/viz/scene"
 )
@@ -118,7 +119,7 @@ func TestTheServersSliderCountsThoseThatJoined(t *testing.T) {
 func TestALearnerIsNotOfferedToLead(t *testing.T) {
 	r := open(t, wide).lead()
 	offered := func(id raft.ID) bool {
-		return slices.ContainsFunc(r.items(scene.ThingServer(id)), func(i menuItem) bool { return strings.HasPrefix(i.Line, "transfer ") })
+		return slices.ContainsFunc(r.items(scene.ThingServer(id)), func(i popup.Entry) bool { return strings.HasPrefix(i.Line, "transfer ") })
 	}
 	if err := r.Do("add s6"); err != nil {
 		t.Fatal(err)

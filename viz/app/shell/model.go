@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/bar"
 	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/charts"
 	"raftarium/viz/internal/exam"
@@ -64,6 +65,7 @@ type model struct {
 	feed       feed.Panel
 	recorded   recorded.Panel
 	sidebar    more.Panel
+	bar        bar.Panel
 	cards      cards.Panel
 	turns      turns.Panel
 
@@ -81,7 +83,6 @@ type model struct {
 	saving   string // the extension of a requested picture of the view
 	shot     bool   // a picture of the window was requested
 
-	shownBar shownBar
 	proposed string // the result of proposedNode for this layout
 
 	copying *copyReport // the copy whose result is not known yet, or nil

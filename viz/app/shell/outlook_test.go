@@ -12,7 +12,6 @@ import (
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/widget"
-	"raftarium/viz/ui"
 )
 
 // toLastStop presses Next until the last stop, and returns its caption.
@@ -226,10 +225,8 @@ func TestTheInvitationLeadsToAnAnswerWithOneHighlightedButton(t *testing.T) {
 		if got := r.node("outlook/reason").Label; got != "S5 gets 4 of 5 votes and needs 3." || r.card != nil {
 			r.t.Errorf("the answer is %q", got)
 		}
-		for _, b := range r.actions(true) {
-			if b.Kind == ui.Primary {
-				r.t.Errorf("%s competes with Show me", b.ID)
-			}
+		if id := r.highlightedID(); id != "" {
+			r.t.Errorf("%s competes with Show me", id)
 		}
 	})
 }

@@ -12,6 +12,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/window"
@@ -70,10 +71,10 @@ func TestFreePlayKeepsTheRaftOfThePaperAndItsName(t *testing.T) {
 func TestTheNameOfTheRulesHasATooltip(t *testing.T) {
 	r := open(t, laptop)
 	at := r.node("rules/off").Rect.Center()
-	for range tooltipDelay + 2 {
+	for range popup.TooltipDelay + 2 {
 		r.move(at)
 	}
-	if text := strings.Join(r.textsIn(r.tip), " "); !strings.Contains(text, "Figure 2 of the Raft paper") {
+	if text := strings.Join(r.textsIn(r.tip.Area), " "); !strings.Contains(text, "Figure 2 of the Raft paper") {
 		t.Errorf("the tooltip says %q", text)
 	}
 	r.clickAt(at)

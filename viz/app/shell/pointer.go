@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -81,13 +82,9 @@ func (s *Shell) point(in *ui.Input) {
 	}
 	s.ctx.Pointer = in.Pointer
 	s.charts.Point(in.Pointer, s.touch)
-	// If the pointer moves from one control to the next, the new tooltip appears without a delay.
-	if text, _ := s.tooltip(id); id != s.under && (text == "" || s.rested < tooltipDelay) {
-		s.rested = 0
-	}
-	if id != s.under && s.used {
-		s.used = false
-		s.rested = 0
+	if id != s.under {
+		text, _ := s.tooltip(id)
+		s.tip.Enter(text != "")
 	}
 	if id != s.under || over != s.hover {
 		s.under = id
@@ -103,7 +100,7 @@ func (s *Shell) press(in *ui.Input) {
 	n := s.tree.At(in.Start)
 	if n != nil {
 		s.pressed = n.ID
-		s.used = true
+		s.tip.Use()
 	}
 	if s.menu != nil || s.onlyFollows() && s.panelAt(in.Start) == any(&s.stage) {
 		return
@@ -189,6 +186,6 @@ func (s *Shell) openMenu(in *ui.Input) {
 		return
 	}
 	s.focus = ""
-	s.Apply(actionsOf(node, menu{Of: t, At: in.Pointer}))
+	s.Apply(actionsOf(node, popup.Menu{Of: t, At: in.Pointer}))
 	s.notePointer()
 }

@@ -79,8 +79,8 @@ func (s *Shell) hidden(id string) intent {
 	if load := more.LoadOf(id); load != nil {
 		return act{Action: load}
 	}
-	for i := range views {
-		if id == "tab/"+views[i].name {
+	for i, v := range viewTabs {
+		if id == v.Node {
 			return showTab{tab(i)}
 		}
 	}

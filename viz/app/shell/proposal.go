@@ -2,28 +2,15 @@ package shell
 
 import (
 	"slices"
-	"strconv"
 
 	"raftarium/raft"
+	"raftarium/viz/internal/operations"
+	"raftarium/viz/internal/topbar"
 	"raftarium/viz/internal/voice"
 	"raftarium/viz/ui"
 )
 
 // This file connects the step that the sentence proposes with the controls on the screen.
-
-// shownBar describes the bar of the last layout. The zero value is that of a wide window.
-type shownBar struct {
-	short     bool // More has the button Lose a reply, and Crash does not name its target
-	shortFire bool // the button Fire has no room for its whole label
-}
-
-// fireLabel returns the label of the button Fire.
-func (m *model) fireLabel() string {
-	if m.shownBar.shortFire {
-		return "Fire " + strconv.Itoa(m.choices().Firing())
-	}
-	return m.choices().FireLabel()
-}
 
 // proposesPlay reports whether the sentence must propose Play. A presentation is silent about a pause
 // that the lecturer has chosen. If Auto waits there, Play is the only step that has a button.
@@ -39,10 +26,10 @@ func (m *model) lacksKeys() bool { return m.phone || m.touch }
 
 // proposedControls returns the words with which the sentence names the controls.
 func (m *model) proposedControls() voice.Controls {
-	c := voice.Controls{Fire: m.fireLabel(), Crash: "Crash leader", LoseReply: loseLabel, NoKeys: m.lacksKeys()}
-	if m.shownBar.short {
+	c := voice.Controls{Fire: m.bar.FireLabel(m.choices()), Crash: "Crash leader", LoseReply: operations.LoseLabel, NoKeys: m.lacksKeys()}
+	if m.bar.Short() {
 		c.Crash = "Crash"
-		c.LoseReply = "More, then " + loseLabel
+		c.LoseReply = "More, then " + operations.LoseLabel
 	}
 	if due := m.library.DueLesson(&m.course); due != nil && !m.embedded {
 		c.Lesson = "Lessons for " + m.library.LessonName(due)
@@ -55,8 +42,8 @@ func (m *model) proposedControls() voice.Controls {
 
 // proposedNode returns the ID of the control for the step that the sentence proposes, or "". Play
 // highlights itself, and the card of a server has its own buttons.
-func (m *model) proposedNode() string {
-	switch m.sentenceNow().Next {
+func (m *model) proposedNode(next voice.Step) string {
+	switch next {
 	case voice.Fire:
 		return command("fire").node
 	case voice.Partition:
@@ -68,13 +55,13 @@ func (m *model) proposedNode() string {
 			return command("crash").node
 		}
 	case voice.LoseReply:
-		if m.shownBar.short && m.drawer != drawerMore {
+		if m.bar.Short() && m.drawer != drawerMore {
 			return command("more").node
 		}
 		return command("lose").node
 	case voice.Lesson:
 		if m.phone {
-			return "menu/program"
+			return topbar.MenuID
 		}
 		return command("tour").node
 	case voice.RepairNetwork:

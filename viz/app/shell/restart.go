@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/setup"
 )
 
@@ -50,7 +51,7 @@ func (m *model) restart(sc *script.Scenario, name, text, line string) {
 		m.origin = old.origin
 		m.origin.modified = old.origin.modified || sc != old.played.Base
 	}
-	m.toast = &toast{Text: text, Line: line, left: toastTicks}
+	m.toast = newToast(popup.Toast{Text: text, Line: line})
 	if old.travel.End().At > 0 || old.acts > 0 || !old.played.Base.Config.Given.IsZero() {
 		m.toast.swap = &old
 	}

@@ -37,5 +37,5 @@ type announced struct{ acts }
 
 func (i announced) apply(m *model) {
 	i.acts.apply(m)
-	m.toast.silent = false
+	m.toast.Silent = false
 }

@@ -15,6 +15,7 @@ import (
 	"raftarium/viz/internal/guide"
 	"raftarium/viz/internal/inspector"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/rulelesson"
 	"raftarium/viz/internal/stage"
 	"raftarium/viz/internal/tips"
 )
@@ -32,7 +33,7 @@ type run struct {
 	tips   tips.Panel
 	acts   int // the number of the user's changes to actions and futures
 	// lesson is the lesson of a rule that the run belongs to, or nil.
-	lesson *ruleLesson
+	lesson *rulelesson.Lesson
 	// clue reports whether the card with the report of the run's bug is open.
 	clue bool
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/picture"
 	"raftarium/viz/scene"
 )
@@ -18,7 +19,10 @@ func (i saveView) apply(m *model) {
 }
 
 // saveItems are the menu entries that save the view.
-var saveItems = []menuItem{{Label: "Save this view as PNG", Intent: saveView(".png")}, {Label: "Save this view as SVG", Intent: saveView(".svg")}}
+var saveItems = []widget.Item{
+	{Label: "Save this view as PNG", Intent: saveView(".png")},
+	{Label: "Save this view as SVG", Intent: saveView(".svg")},
+}
 
 // savePicture gives the user the requested picture.
 func (s *Shell) savePicture() {

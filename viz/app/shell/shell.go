@@ -8,13 +8,16 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/caption"
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/headline"
 	"raftarium/viz/internal/library"
 	"raftarium/viz/internal/operations"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/settings"
 	"raftarium/viz/internal/setup"
+	"raftarium/viz/internal/topbar"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/internal/window"
 	"raftarium/viz/scene"
@@ -53,7 +56,7 @@ type Shell struct {
 	tracker  ui.Tracker
 	desktop  bool
 	commands widget.Commands // for the panels
-	whose    string          // the parts of the code that are not raftarium's own: see customCode
+	whose    topbar.Code
 
 	size    draw.Point
 	dirty   bool // the picture may differ from the last layout
@@ -69,14 +72,13 @@ type Shell struct {
 
 	headlineIn headline.In      // of the last layout
 	cardParts  window.CardParts // its contents, divided among two areas
-	stopsRoom  stopsRoom
+	captionIn  caption.In       // the state from which it was made
+	stopsRoom  caption.Room
 
-	visible bool      // the focus ring is shown
-	under   string    // the node under the pointer
-	used    bool      // it was pressed since the pointer reached it, so it needs no tooltip
-	rested  int       // ticks since the pointer reached it, up to tooltipDelay
-	tip     draw.Rect // the tooltip of the last layout
-	pressed string    // the node that is held down
+	visible bool   // the focus ring is shown
+	under   string // the node under the pointer
+	tip     popup.Tooltip
+	pressed string // the node that is held down
 	gesture widget.Gesture
 	shift   bool // the Shift key is held
 
@@ -110,8 +112,8 @@ func New(o Options) (*Shell, error) {
 	s.commands = offeredCommands(o.Desktop, &o.Code)
 	s.rules = o.Code.Rules()
 	s.host = o.Host
-	s.whose = customCode(&o.Code)
-	if s.whose != "" { // a slow device must not put our own Clone in doubt
+	s.whose = topbar.CodeOf(&o.Code)
+	if s.whose.IsCustom() { // a slow device must not put our own Clone in doubt
 		s.realTime = o.Clock
 	}
 	s.settings = settings.Load(o.Host)
@@ -232,8 +234,9 @@ func (s *Shell) step(t *Tick) {
 // layout. One layout may follow several ticks.
 func (s *Shell) Elapse() bool {
 	s.tick++
-	s.countHover()
-	s.dirty = s.dirty || s.toast != nil && s.toast.left == toastTicks/2+1 // its text ends
+	if s.tip.Tick() && s.under != "" {
+		s.dirty = true
+	}
 	if s.model.tick() {
 		s.dirty = true
 	}

@@ -6,8 +6,10 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/caption"
 	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/operations"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/internal/window"
 	"raftarium/viz/scene"
@@ -97,8 +99,8 @@ type cardMenu struct{}
 
 func (cardMenu) apply(m *model) {
 	t := m.selected
-	list := func(s *Shell) []menuItem { return s.menuItems(s.otherActions(t)) }
-	fromCard{showMenu{menu{Of: t, Centered: true, list: list}}}.apply(m)
+	list := func(s *Shell) []widget.Item { return s.otherActions(t) }
+	fromCard{showMenu{menu{popup.Menu{Of: t, Centered: true}, list}}}.apply(m)
 }
 
 // otherActions returns the actions on a server or a client that its card has no button for.
@@ -213,7 +215,7 @@ func (s *Shell) cardRoom(node string) cards.Room {
 		widest.H -= a.Bar.H
 	}
 	logs := s.tree.Find("logs") // the view of the service has logs too
-	hint := s.tree.Find(hintID)
+	hint := s.tree.Find(caption.HintID)
 	switch {
 	case logs == nil:
 	case logs.Rect.X > a.Stage.X+a.Stage.W/4:

@@ -45,7 +45,7 @@ func (s *Shell) tipCard() headline.Card {
 func (m *model) followAction(a script.Action) {
 	if line := m.tips.FollowAction(m.tipsIn(), a); line != "" {
 		m.toast.Text = line
-		m.toast.silent = false
+		m.toast.Silent = false
 	}
 	if _, losesReply := a.(script.LoseReply); losesReply && m.phone {
 		m.drawer = noDrawer // the tip refers to the logs

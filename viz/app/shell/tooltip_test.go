@@ -6,6 +6,7 @@ import (
 
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/popup"
 	"raftarium/viz/internal/widget"
 )
 
@@ -13,7 +14,7 @@ import (
 func (r *rig) rest(id string) {
 	r.t.Helper()
 	r.move(r.node(id).Rect.Center())
-	for range tooltipDelay + 1 {
+	for range popup.TooltipDelay + 1 {
 		r.do(mouse(r.node(id).Rect.Center(), false, false, false))
 	}
 }
@@ -40,18 +41,18 @@ func TestTooltipsNameTheKeyAndCoverNothing(t *testing.T) {
 				continue // the toast has moved this tab into the menu
 			}
 			r.rest(id)
-			if r.tip.Empty() {
+			if r.tip.Area.Empty() {
 				t.Errorf("%v: %s has no tooltip", size, id)
 				continue
 			}
 			if cmd := command(name); kind == "button" {
-				if key := widget.KeyCap(cmd.Key); !r.drawnIn(r.tip, key) || !r.drawnIn(r.tip, cmd.Label) {
+				if key := widget.KeyCap(cmd.Key); !r.drawnIn(r.tip.Area, key) || !r.drawnIn(r.tip.Area, cmd.Label) {
 					t.Errorf("%v: the tooltip of %s names neither %q nor its key %s", size, id, cmd.Label, key)
 				}
 			}
 			others := r.controls()
 			for other, rect := range others {
-				if over := r.tip.Intersect(rect); over.W > 0 && over.H > 0 && !r.areas.Stage.Contains(rect.Center()) {
+				if over := r.tip.Area.Intersect(rect); over.W > 0 && over.H > 0 && !r.areas.Stage.Contains(rect.Center()) {
 					t.Errorf("%v: the tooltip of %s covers %s", size, id, other)
 				}
 			}
@@ -75,26 +76,26 @@ func TestATooltipWaitsForThePointerToRest(t *testing.T) {
 	r := open(t, wide).lead()
 	r.move(r.node("button/crash").Rect.Center())
 	r.tick(1)
-	if !r.tip.Empty() {
+	if !r.tip.Area.Empty() {
 		t.Error("the tooltip does not wait")
 	}
 	r.rest("button/crash")
-	first := r.tip
+	first := r.tip.Area
 	r.move(r.node("button/lose").Rect.Center())
 	r.do(mouse(r.node("button/lose").Rect.Center(), false, false, false))
-	if first.Empty() || r.tip.Empty() {
-		t.Errorf("the tooltips are %v and %v", first, r.tip)
+	if first.Empty() || r.tip.Area.Empty() {
+		t.Errorf("the tooltips are %v and %v", first, r.tip.Area)
 	}
 }
 
 func TestAClickedButtonHasNoTooltipUntilThePointerReturns(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.click("button/fire")
-	if r.rest("button/fire"); !r.tip.Empty() {
+	if r.rest("button/fire"); !r.tip.Area.Empty() {
 		t.Error("the tooltip covers the effect of the click")
 	}
 	r.rest("button/lose")
-	if r.rest("button/fire"); r.tip.Empty() {
+	if r.rest("button/fire"); r.tip.Area.Empty() {
 		t.Error("the tooltip does not return")
 	}
 }

@@ -17,7 +17,7 @@ func (s *Shell) alarmCard() headline.Card {
 	c.Buttons = []ui.Button{widget.CloseButton(s.on("violation/close", hideAlarm{}))}
 	why := ui.Button{ID: s.on("violation/why", showStory{story.Subject{Violation: s.player.AlarmIndex + 1}}), Label: "Show the causes", Kind: ui.Primary}
 	if s.lesson != nil {
-		c.Buttons = append(c.Buttons, s.lessonSwitch("lesson/switch"))
+		c.Buttons = append(c.Buttons, s.lesson.SwitchButton(s.surface(), s.view))
 		why.Label = "Causes"
 		why.Kind = ui.Link
 	}

@@ -10,8 +10,9 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/charts"
+	"raftarium/viz/internal/topbar"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
-	"raftarium/viz/ui"
 )
 
 // tab selects the contents of the stage: it is an index in views.
@@ -67,38 +68,36 @@ func toggleTab(t tab) func(*model) intent {
 	}
 }
 
-// viewsMenu is the button that replaces the tabs in a narrow window.
-const viewsMenu = "views/more"
-
-// offered reports whether a view has a tab. Two futures appears with the second future.
-func (m *model) offered(t tab) bool {
-	return t != tabFutures || m.tab == t || len(m.travel.Futures()) > 1 && !m.guide.Conceals()
-}
-
-// viewTabs returns the tabs, and a width that has room for all views.
-func (s *Shell) viewTabs() (tabs []ui.Tab, width float32) {
-	for i, v := range views {
-		if t, cmd := tab(i), command(v.command); s.offered(t) {
-			tabs = append(tabs, ui.Tab{ID: s.surface().OnFor("tab/"+v.name, showTab{t}, cmd.ID), Label: v.label, Key: cmd.Key})
-		}
-		width += s.ctx.Width(draw.SansBold, ui.SizeBody, v.label) + 28
+// viewTabs has the tab of each view.
+var viewTabs = func() (tabs []topbar.View) {
+	for _, v := range views {
+		tabs = append(tabs, topbar.View{Node: "tab/" + v.name, Label: v.label, Command: v.command})
 	}
-	return tabs, width
+	return tabs
+}()
+
+// offeredViews returns the number of views that have a tab. The last one, Two futures, appears with the
+// second future.
+func (m *model) offeredViews() int {
+	showsOthers := len(m.travel.Futures()) > 1 && !m.guide.Conceals()
+	if showsOthers || m.tab == tabFutures {
+		return len(views)
+	}
+	return len(views) - 1
 }
 
-// listViews returns the intent that opens the menu of views and pictures.
-func listViews(*model) intent {
-	return showMenu{menu{Centered: true, title: "Views", button: viewsMenu, list: func(s *Shell) (items []menuItem) {
-		for i, v := range views {
-			if item := (menuItem{Label: v.label, Intent: showTab{tab(i)}, Chosen: s.tab == tab(i)}); s.offered(tab(i)) {
-				if tab(i) >= tabSpace { // the first two share a key
-					item.Key = command(v.command).Key
-				}
-				items = append(items, item)
+// viewsMenu returns the intent that opens the menu of views and pictures.
+func viewsMenu() intent {
+	return buttonMenu(topbar.ViewsID, "Views", func(s *Shell) (items []widget.Item) {
+		for t := range tab(s.offeredViews()) {
+			item := widget.Item{Label: views[t].label, Intent: showTab{t}, Chosen: s.tab == t}
+			if t >= tabSpace { // the first two share a key
+				item.Command = views[t].command
 			}
+			items = append(items, item)
 		}
 		return append(items, saveItems...)
-	}}}
+	})
 }
 
 // showTab selects the contents of the stage.

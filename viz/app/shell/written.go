@@ -74,7 +74,7 @@ func (copyHistoryLink) apply(m *model) {
 	m.copyText(host, address, copyReport{
 		success: "Copied the link to the history.",
 		failure: "The link was not copied",
-		remedy:  menuItem{Label: "Save as a file", Intent: file},
+		remedy:  widget.Item{Label: "Save as a file", Intent: file},
 	})
 }
 

@@ -1,0 +1,11 @@
+package bar
+
+// The intents of the bar. Most of its buttons are commands.
+type (
+	// ListSpeeds opens the menu of speeds.
+	ListSpeeds struct{}
+	// AskTime opens the dialog that goes to a time.
+	AskTime struct{}
+	// GoToEnd goes to the last instant of a recording.
+	GoToEnd struct{}
+)

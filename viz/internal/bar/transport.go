@@ -1,0 +1,101 @@
+package bar
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// SpeedID is the node of the button that opens the menu of speeds.
+const SpeedID = "speed"
+
+// The measures of the controls of time, in points.
+const (
+	detailsWidth = 88
+	speedWidth   = 98
+	speedRoom    = 280 // with less free room, the track has no speed beside it
+	clockPadding = 10
+	clockInset   = 2
+	playInset    = 2 // of its circle, and the width and distance of the ring around it
+	playIcon     = 16
+)
+
+// drawTransport fills r with the controls of time and with Details. It returns the room for the track.
+func (in *In) drawTransport(c widget.Surface, r draw.Rect) draw.Rect {
+	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Time", Rect: r})
+	step := in.Commands.IconButton("step", draw.IconStep)
+	step.Disabled = in.Full
+	c.Button(widget.CutLeft(&r, r.H), in.Commands.IconButton("stepback", draw.IconStepBack))
+	in.drawPlay(c, widget.CutLeft(&r, r.H))
+	c.Button(widget.CutLeft(&r, r.H), step)
+
+	in.drawDetails(c, &r)
+	if r.W >= speedRoom {
+		speed := ui.Button{ID: c.On(SpeedID, ListSpeeds{}), Label: in.Speed, Value: "speed", Kind: ui.Quiet, Icon: draw.IconChevronDown, IconAfter: true}
+		c.Button(widget.CutLeft(&r, speedWidth), speed)
+	}
+	in.drawClock(c, &r)
+	return r
+}
+
+// drawPlay draws the round button that starts and stops time.
+func (in *In) drawPlay(c widget.Surface, r draw.Rect) {
+	b := in.Commands.IconButton("play", draw.NoIcon)
+	b.Label = "Play"
+	b.Disabled = in.Full || in.Stops.AtQuestion
+	icon := draw.IconPlay
+	if in.Playing || in.Computing {
+		b.Label = "Pause"
+		icon = draw.IconPause
+	}
+	c.Button(r, b)
+
+	fill, ink := c.Theme.Text, c.Theme.Panel
+	switch {
+	case b.Disabled:
+		fill = c.Theme.Down
+	case in.AwaitsPlay && !in.CardHasStep:
+		fill = c.Theme.Accent
+		ink = c.Theme.OnAccent
+		c.List.Circle(r.Center(), r.H/2+playInset, 0, fill, playInset) // colour alone is no mark
+	}
+	c.List.Circle(r.Center(), r.H/2-playInset, fill, 0, 0)
+	icon.Draw(c.List, r.Center(), playIcon, ink)
+}
+
+// drawDetails cuts the button Details from the right of r. It is a group of its own, because the arrow
+// keys do not pass the track.
+func (in *In) drawDetails(c widget.Surface, r *draw.Rect) {
+	b := in.Commands.Button("details", "Details")
+	b.Key = ""
+	b.Centered = true
+	b.Strong = true
+	b.Selected = in.DetailsOpen
+	width := float32(detailsWidth)
+	if in.Stops.Narrow {
+		width = r.H
+		b.IconOnly = true
+		b.Icon = draw.IconChevronUp
+		if in.DetailsOpen {
+			b.Icon = draw.IconChevronDown
+		}
+	}
+
+	at := widget.CutRight(r, width)
+	c.Tree.Find("transport").Rect.W -= width
+	c.Add(ui.Node{ID: "drawer", Role: ui.RoleGroup, Label: "Details", Rect: at})
+	c.Button(at, b)
+}
+
+// drawClock cuts the clock from the right of r, if the track keeps room for a finger.
+func (in *In) drawClock(c widget.Surface, r *draw.Rect) {
+	width := c.Width(draw.Sans, ui.SizeBody, "00.00 s") + clockPadding
+	if r.W-width < ui.TouchLeast {
+		return
+	}
+	box := widget.CutRight(r, width)
+	at := draw.Point{X: box.X + clockInset, Y: box.Center().Y}
+	now := names.ShortClock(in.Targets.View.Now.Duration())
+	c.Label(at, c.On("clock", AskTime{}), now, draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim, false)
+}
