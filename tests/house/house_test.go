@@ -140,6 +140,7 @@ var directions = []struct {
 	{"viz/internal/caption", panelMayImport("viz/internal/guide", "viz/internal/headline", "viz/internal/pointing", "viz/internal/voice")},
 	{"viz/internal/bar", panelMayImport("viz/internal/caption", "viz/internal/choices", "viz/internal/operations")},
 	{"viz/internal/rulelesson", panelMayImport("viz/internal/headline", "viz/internal/setup")},
+	{"viz/internal/address", panelMayImport("viz/internal/playback", "viz/internal/guide", "viz/internal/setup", "web/link")},
 	{"viz/internal/face", nil},
 	{"viz/draw", []string{"viz/internal/face"}},
 	{"viz/text", []string{"viz/draw", "viz/internal/face"}},

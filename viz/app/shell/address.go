@@ -1,7 +1,6 @@
 package shell
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"reflect"
@@ -12,71 +11,32 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/internal/address"
 	"raftarium/viz/internal/guide"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/web/link"
 )
 
-// copyLink copies the link to the present moment.
-type copyLink struct{}
-
-func (copyLink) apply(m *model) {
-	if m.showsWritten() {
-		copyHistoryLink{}.apply(m)
-		return
-	}
-	host, ok := m.host.(Linker)
-	if !ok {
-		save{}.apply(m)
-		return
-	}
-	l, err := m.withRun(m.here().link)
-	l.Play = false
-	if err != nil {
-		m.say("The run cannot be written: "+err.Error(), true)
-		return
-	}
-	address := host.Address(l)
-	if len(address) >= link.MaxLink {
-		offer("The link is too long", fmt.Sprintf("It has %d characters, and chats and mail cut links after %d. "+
-			"Send the run as a file instead. To reach this moment, press : and type #%d.", len(address), link.MaxLink, l.Events),
-			"Save as a file", save{}).apply(m)
-		return
-	}
-	m.copyAddress(host, address, "Copied the link to "+names.Clock(m.view.Now.Duration())+".")
-}
-
-// copyAddress puts a link on the clipboard, and then says success.
-func (m *model) copyAddress(host Linker, address, success string) {
-	m.copyText(host, address, copyReport{
-		success: success,
-		failure: "The link was not copied",
-		remedy:  widget.Item{Label: "Save the link as a file", Intent: saveText{"raftarium-link.url", "[InternetShortcut]\nURL=" + address + "\n"}},
-	})
-}
-
 // OpenAddress opens the part of an address after the "#". first marks the address with which the
 // program starts. On an error, the shell shows the cause and keeps its run.
 func (s *Shell) OpenAddress(fragment string, first bool) {
 	s.dirty = true
-	s.places.needsEntry = false // the address has its entry
+	s.history.SetPending(false) // the address has its entry
 	l, err := link.Parse(fragment)
 	if err == nil && l == (link.Start{}) {
 		return
 	}
 	if err == nil && l.History != "" {
-		s.known(l)
+		s.history.Enter(l, s.travel)
 		openHistory{l.History, true}.apply(&s.model)
 		return
 	}
 	if err == nil {
 		s.charts.CloseWritten()
-		if f := s.known(l); f != nil {
+		if f := s.history.Enter(l, s.travel); f != nil {
 			s.restore(l, f, nil)
 			return
 		}
@@ -88,14 +48,15 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 		return
 	}
 	old := s.run
-	left := leftRun{old, s.places}
+	left := s.history.Snapshot(old, old.travel)
 	// At the start there is no run to lose, so a valid scenario opens despite other errors.
 	hasRun := l.Scenario != "" || l.Open != ""
 	if hasRun && (err == nil || first) {
 		err = errors.Join(err, s.startLink(l))
 	}
-	if first && !hasRun && err == nil {
-		err = s.startBareLink(l)
+	isBare := first && !hasRun && err == nil
+	if isBare && reflect.DeepEqual(s.player.Base, setup.FreePlay(s.rules)) {
+		err = s.start(address.Bare(l, s.rules), freePlay)
 	}
 	if err != nil {
 		title := "The run was not opened"
@@ -109,8 +70,8 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	back := func() { s.replace(old) }
 	if first || s.travel == old.travel {
 		back = nil
-	} else if left.places.told != l {
-		s.keepLeft(left)
+	} else if !left.IsAt(l) {
+		s.history.Keep(left)
 	}
 	f := s.travel.Current()
 	if l.Scenario == "" && l.Step > 0 && l.Step <= len(s.guide.Stops()) {
@@ -119,32 +80,13 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	s.restore(l, f, back)
 }
 
-// startBareLink opens the run of an address that names no run. It has the seed 42, so that the address
-// keeps leading to the same events. If it names an instant, all rules are on, as in a file.
-func (m *model) startBareLink(l link.Start) error {
-	if !reflect.DeepEqual(m.player.Base, setup.FreePlay(m.rules)) {
-		return nil
-	}
-	sc := setup.Initial()
-	if l.At == 0 && l.Events == 0 {
-		sc.Config.Without = rule.Extensions(m.rules)
-	}
-	return m.start(sc, freePlay)
-}
-
 // startLink opens the scenario that an address contains or names.
 func (m *model) startLink(l link.Start) error {
-	text, name, from := l.Scenario, names.Printable(l.Name, maxField), origin{}
-	if l.Open != "" {
-		file, err := m.library.Find(l.Open)
-		if err == nil {
-			from = origin{file: *file, listed: true, modified: text != ""}
-			text = cmp.Or(text, file.Text)
-			name = file.Heading()
-		} else if text == "" {
-			return err
-		}
+	target, err := address.Resolve(l, &m.library)
+	if err != nil {
+		return err
 	}
+	text, name := target.Text, target.Name
 	if recording.Is(text) {
 		return m.startRecording(text, name)
 	}
@@ -156,8 +98,8 @@ func (m *model) startLink(l link.Start) error {
 		return fmt.Errorf("the address holds a scenario that cannot be opened:\n%w", err)
 	}
 	m.describe(name, text)
-	if from.listed {
-		m.origin = from
+	if target.File != nil {
+		m.origin = origin{file: *target.File, listed: true, modified: target.Modified}
 	}
 	if m.origin.listed {
 		m.player.Preview()
@@ -197,11 +139,10 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 		}
 		return
 	}
-	matches := func() bool { return l.Digest == "" || l.Digest == m.shortDigest() }
 	arrived := func() {
 		m.travel.Extend(netsim.Time(l.Until))
 		m.show(l)
-		if !matches() {
+		if !address.Matches(l, m.view) {
 			m.differs(l, back)
 		}
 	}
@@ -217,7 +158,7 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 	}
 	moment := travel.Moment{Events: netsim.EventID(l.Events), At: at}
 	m.player.JumpTo(playback.Playhead{Future: f, At: moment}, playback.Arrival{Plays: l.Play, Cancelled: back, Arrived: func() {
-		if m.view.Now == at && matches() {
+		if m.view.Now == at && address.Matches(l, m.view) {
 			arrived()
 		} else {
 			toTime() // the event number belongs to another run
@@ -241,21 +182,11 @@ func (m *model) show(l link.Start) {
 
 // differs reports a link whose run is not the one that this program computes.
 func (m *model) differs(l link.Start, back func()) {
-	const title = "The link describes a different run"
-	text := fmt.Sprintf("At %s, the link has the digest %s, but this program computes %s. "+
-		"The link comes from another version or from other code, or it was edited.\n\n"+
-		"The visualizer shows the run of this program, with the same actions and at the same time.",
-		names.Clock(l.At), names.Printable(l.Digest, 16), m.shortDigest())
 	m.player.Playing = false
-	m.places.kept = m.travel
-	if back == nil {
-		m.showError(title, text)
-		return
+	m.history.Withhold(m.travel)
+	message := address.Mismatch(l, m.view)
+	if back != nil {
+		message.Remedy = widget.Item{Label: "Back to the run before", Intent: back}
 	}
-	offer(title, text, "Back to the run before", &leaveLink{back}).apply(m)
+	m.perform(message)
 }
-
-// leaveLink returns to the run that was open before a link.
-type leaveLink struct{ back func() }
-
-func (i leaveLink) apply(*model) { i.back() }

@@ -36,7 +36,7 @@ func TestALinkRestoresTheMoment(t *testing.T) {
 	other.player.Playing = true
 	other.OpenAddress(r.copied(), true)
 	other.settle()
-	if got, want := other.here().link, r.here().link; got != want || other.Futures() != r.Futures() || want.About == "" {
+	if got, want := other.here(), r.here(); got != want || other.Futures() != r.Futures() || want.About == "" {
 		t.Errorf("got %+v %s\nwant %+v %s\n%s", got, other.Futures(), want, r.Futures(), other.message.Text)
 	}
 }
@@ -68,7 +68,7 @@ func TestLinkOfAnotherVersionOpensAtItsTime(t *testing.T) {
 			before := r.travel
 			r.OpenAddress(foreign.Encode(), first)
 			r.settle()
-			if got := r.here().link; got.At != want.At || got.View != want.View || got.Select != want.Select || got.View == "" || got.Select == "" {
+			if got := r.here(); got.At != want.At || got.View != want.View || got.Select != want.Select || got.View == "" || got.Select == "" {
 				t.Errorf("got %+v\nwant %+v", got, want)
 			}
 			if !strings.Contains(r.message.Text, "another version") {

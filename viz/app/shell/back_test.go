@@ -6,8 +6,18 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster/lesson"
+	"raftarium/netsim/cluster/travel"
 	"raftarium/web/link"
 )
+
+// place is all that Back must restore.
+type place struct {
+	future *travel.Future
+	acts   int
+	link   link.Start
+}
+
+func (r *rig) placeNow() place { return place{r.travel.Current(), r.acts, r.here()} }
 
 func TestBackAndForwardReturnToEachOpenedRun(t *testing.T) {
 	for seed := range uint64(4) {
@@ -15,7 +25,7 @@ func TestBackAndForwardReturnToEachOpenedRun(t *testing.T) {
 		r := open(t, wide).lead()
 		r.must(r.Do("crash s2"))
 		r.player.Playing = false
-		want := []place{r.here()}
+		want := []place{r.placeNow()}
 		for _, i := range random.Perm(len(r.library.All))[:3] {
 			r.Apply(SetTour{On: true})
 			r.Apply(openListed{Scenario: &r.library.All[i]})
@@ -24,7 +34,7 @@ func TestBackAndForwardReturnToEachOpenedRun(t *testing.T) {
 			r.settle()
 			r.player.Playing = false
 			r.tick(tellEvery)
-			want = append(want, r.here())
+			want = append(want, r.placeNow())
 		}
 		history := slices.Clone(r.host.history)
 		if len(history) != len(want) {
@@ -34,7 +44,7 @@ func TestBackAndForwardReturnToEachOpenedRun(t *testing.T) {
 		for _, i := range []int{2, 1, 0, 1, 3, 0} {
 			r.OpenAddress(history[i].Encode(), false)
 			r.tick(tellEvery)
-			if got := r.here(); got != want[i] {
+			if got := r.placeNow(); got != want[i] {
 				t.Errorf("seed %d: entry %d leads to %+v, want %+v", seed, i, got, want[i])
 			}
 		}
@@ -54,7 +64,7 @@ func TestBackReturnsFromRunsOutsideTheLibrary(t *testing.T) {
 		r := openWith(t, wide, Options{Lesson: lesson.For}).lead()
 		r.player.Playing = false
 		r.tick(tellEvery)
-		want := r.here()
+		want := r.placeNow()
 		for _, i := range intents {
 			r.Apply(i)
 			r.tick(tellEvery)
@@ -66,7 +76,7 @@ func TestBackReturnsFromRunsOutsideTheLibrary(t *testing.T) {
 
 		r.OpenAddress(r.host.history[0].Encode(), false)
 		r.tick(tellEvery)
-		if got := r.here(); got != want {
+		if got := r.placeNow(); got != want {
 			t.Errorf("%s: Back leads to %+v, want %+v", name, got, want)
 		}
 	}

@@ -54,7 +54,7 @@ func TestABugIsShownWithoutItsRule(t *testing.T) {
 	}
 	r.key("Escape")
 	r.tick(1)
-	text, err := r.scenarioText()
+	text, err := r.linked().Text()
 	if err != nil || strings.Contains(text, rule) || !strings.Contains(text, "bug perch") {
 		t.Errorf("the run is saved as\n%s%v", text, err)
 	}

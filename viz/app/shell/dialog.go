@@ -116,11 +116,6 @@ func (i showDialog) apply(m *model) {
 	}
 }
 
-// offer returns a message with a button that applies a remedy.
-func offer(title, text, label string, remedy widget.Intent) showMessage {
-	return showMessage{Title: title, Text: text, Remedy: widget.Item{Label: label, Intent: remedy}}
-}
-
 // showMessage opens a dialog with a text.
 type showMessage widget.Message
 

@@ -12,10 +12,9 @@
 //
 //   - the model and its run: model.go and run.go, with owner.go for the calls from the player
 //   - the input: pointer.go, keyboard.go and commands.go, with intents.go for the intents of panels
-//   - the layout: layout.go and areas.go; card.go, stage.go, charts.go and drawer.go fill the panels
-//   - the bars, the timeline and the controls under More
-//   - the dialogs: dialog.go
-//   - links, files and new runs: address.go, places.go, scenario.go and restart.go
+//   - the layout: layout.go, and a file for each panel that fills its input, such as bar.go or drawer.go
+//   - the table of dialogs: dialog.go, with form.go for those that take a text
+//   - the opening of links, files and new runs: address.go, scenario.go and restart.go
 //
 // Every change of the cluster is a script.Action that goes through travel.Run.Act.
 package shell

@@ -6,6 +6,7 @@ import (
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/futurelist"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/widget"
 )
 
 // switchFuture makes a future the current one, at the same time.
@@ -66,7 +67,11 @@ type deleteFuture struct {
 
 func (i deleteFuture) apply(m *model) {
 	if !i.sure {
-		offer("Delete this future?", m.travel.Name(i.future)+"\n\nUndo does not bring it back. The other futures stay.", "Delete", deleteFuture{i.future, true}).apply(m)
+		showMessage{
+			Title:  "Delete this future?",
+			Text:   m.travel.Name(i.future) + "\n\nUndo does not bring it back. The other futures stay.",
+			Remedy: widget.Item{Label: "Delete", Intent: deleteFuture{i.future, true}},
+		}.apply(m)
 		return
 	}
 	if err := m.player.DeleteFuture(i.future); err != nil {

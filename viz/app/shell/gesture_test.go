@@ -277,7 +277,7 @@ func TestSlidersOfHeaderLines(t *testing.T) {
 		if text := r.toast.Text; !strings.Contains(text, line) {
 			t.Errorf("%s: the toast says %q", id, text)
 		}
-		if text, err := r.scenarioText(); err != nil || !strings.Contains(text, "\n"+line+"\n") {
+		if text, err := r.linked().Text(); err != nil || !strings.Contains(text, "\n"+line+"\n") {
 			t.Errorf("%s: the run is saved as\n%s (%v)", id, text, err)
 		}
 	}

@@ -1,6 +1,6 @@
 package shell
 
-import "raftarium/web/link"
+import "raftarium/viz/internal/address"
 
 // Host is the platform: a browser's page or a desktop. Every method may do nothing.
 type Host interface {
@@ -17,19 +17,7 @@ type Host interface {
 }
 
 // Linker is a [Host] with links and a clipboard.
-type Linker interface {
-	// SetAddress receives the run and the position after each change. With visit, the position is a
-	// new entry in the browser's history; otherwise it replaces the present entry.
-	SetAddress(s link.Start, visit bool)
-	// Address returns the complete link.
-	Address(s link.Start) string
-	// Copy puts a text on the clipboard. It may return [ErrCopyPending].
-	Copy(text string) error
-}
+type Linker = address.Linker
 
-// PositionKeeper is a [Linker] whose address must not change as time passes, because a browser may
-// add each address to its history.
-type PositionKeeper interface {
-	// KeepPosition is called in place of SetAddress if the run has only played on.
-	KeepPosition(s link.Start)
-}
+// PositionKeeper is a [Linker] whose address must not change as time passes.
+type PositionKeeper = address.PositionKeeper

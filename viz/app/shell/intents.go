@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/about"
+	"raftarium/viz/internal/address"
 	"raftarium/viz/internal/bar"
 	"raftarium/viz/internal/bugreport"
 	"raftarium/viz/internal/caption"
@@ -264,6 +265,13 @@ func translate(i widget.Intent) intent {
 		return switchLesson{}
 	case rulelesson.Close:
 		return endLesson{}
+
+	case address.Save:
+		return saveText(i)
+	case address.Copy:
+		return copyText(i)
+	case address.Fail:
+		return fail(i)
 	}
 	panic(fmt.Sprintf("shell: translate has no case for the intent %T", i))
 }

@@ -123,7 +123,7 @@ func (s *Shell) drawLibrary() {
 	}
 	for _, run := range s.shelf {
 		label := cmp.Or(run.Name, freePlay) + " at " + names.Clock(run.At)
-		in.Earlier = append(in.Earlier, library.EarlierRun{Item: widget.Item{Label: label, Intent: closing{run}}, About: run.about})
+		in.Earlier = append(in.Earlier, library.EarlierRun{Item: widget.Item{Label: label, Intent: closing{shelved(run)}}, About: run.Summary})
 	}
 	s.library.Draw(s.surface(), &s.dialogFrame, in)
 }

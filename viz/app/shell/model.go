@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/address"
 	"raftarium/viz/internal/bar"
 	"raftarium/viz/internal/cards"
 	"raftarium/viz/internal/charts"
@@ -45,10 +46,8 @@ type model struct {
 	presentation
 	library library.Library
 	course  library.Progress
-	places  places
-	// leftRuns has the runs for Back and Forward, the newest last.
-	leftRuns []leftRun
-	shelf    []shelved // the newest first
+	history address.History[run]
+	shelf   address.Shelf
 
 	tab        tab
 	enteredTab tab // the tab of the last tick
@@ -85,7 +84,7 @@ type model struct {
 
 	proposed string // the result of proposedNode for this layout
 
-	copying *copyReport // the copy whose result is not known yet, or nil
+	copying *copyText // the copy whose result is not known yet, or nil
 }
 
 // intent is a request of the user. Devices, the tree of roles, the page and tests all produce

@@ -1,6 +1,9 @@
 package shell
 
-import "raftarium/viz/internal/filelist"
+import (
+	"raftarium/viz/internal/address"
+	"raftarium/viz/internal/filelist"
+)
 
 // Chooser is a [Host] with its own file dialog, such as a browser.
 type Chooser interface {
@@ -56,7 +59,7 @@ func (m *model) take(f File) {
 		m.showError(f.Name+" was not opened", f.Err.Error())
 		return
 	}
-	if isHistory(f.Text) {
+	if address.IsHistory(f.Text) {
 		openHistory{text: f.Text}.apply(m)
 		return
 	}

@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/address"
 	"raftarium/viz/ui"
 )
 
@@ -21,7 +22,7 @@ func (i Paste) apply(m *model) {
 	if !editing && (m.dialog != noDialog || m.presenting) {
 		return
 	}
-	if !editing && isHistory(i.Text) {
+	if !editing && address.IsHistory(i.Text) {
 		openHistory{text: i.Text}.apply(m)
 		return
 	}

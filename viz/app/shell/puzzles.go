@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"raftarium/docs/scenarios"
+	"raftarium/viz/internal/address"
 	"raftarium/viz/internal/turns"
 	"raftarium/viz/internal/widget"
 	"raftarium/web/link"
@@ -62,14 +63,14 @@ type sharePuzzle struct{ host Linker }
 func (i sharePuzzle) apply(m *model) {
 	l := link.Start{Open: m.origin.file.Name}
 	if !m.origin.listed {
-		text, err := written(m.guide.WithoutAttempts())
+		text, err := m.linked().Annotated(m.guide.WithoutAttempts(), false)
 		if err != nil {
 			m.say("The puzzle cannot be written: "+err.Error(), true)
 			return
 		}
-		l = link.Start{Name: m.name, Scenario: m.sourceFile().Annotate(text, false)}
+		l = link.Start{Name: m.name, Scenario: text}
 	}
-	m.copyAddress(i.host, i.host.Address(l), "Copied the link to this puzzle, without your moves.")
+	m.perform(address.CopyAddress(i.host.Address(l), "Copied the link to this puzzle, without your moves."))
 }
 
 func (s *Shell) drawPuzzleRules() { s.library.DrawPuzzleRules(s.surface(), &s.dialogFrame, &s.course) }

@@ -1,8 +1,6 @@
 package shell
 
 import (
-	"slices"
-
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording"
@@ -54,8 +52,7 @@ func (m *model) newRun(played *playback.Run, name string) run {
 func (m *model) replace(r run) {
 	m.shelve()
 	m.run = r
-	m.places = places{needsEntry: m.places.needsEntry}
-	m.leftRuns = slices.DeleteFunc(m.leftRuns, func(left leftRun) bool { return left.run.travel == r.travel })
+	m.history.Begin(r.travel)
 	m.selection = selection{}
 	m.menu = nil
 	m.stage = stage.Panel{}

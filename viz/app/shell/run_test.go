@@ -394,7 +394,7 @@ func TestTheSnapshotSliderStartsARunThatCompacts(t *testing.T) {
 	if l := r.server(r.leader()); l == nil || l.Raft.Snapshot.Index == 0 {
 		t.Error("after three seconds of load the leader has no snapshot")
 	}
-	if text, err := r.scenarioText(); err != nil || !strings.Contains(text, "snapshot 500\n") {
+	if text, err := r.linked().Text(); err != nil || !strings.Contains(text, "snapshot 500\n") {
 		t.Errorf("the run is saved as %q, %v", text, err)
 	}
 	r.Apply(undo{}) // the toast belongs to the load

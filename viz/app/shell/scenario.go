@@ -1,10 +1,8 @@
 package shell
 
 import (
-	"cmp"
 	"reflect"
 	"slices"
-	"strconv"
 	"strings"
 
 	"raftarium/docs/scenarios"
@@ -15,64 +13,6 @@ import (
 
 // freePlay is the name of a run that was not opened from a file.
 const freePlay = setup.FreePlayName
-
-// scenarioText returns the run so far as a scenario file for a link.
-func (m *model) scenarioText() (string, error) {
-	if m.player.Recording != nil {
-		return m.player.Base.Source.Text, nil
-	}
-	text, err := written(m.travel.Scenario())
-	if err != nil || m.origin.listed && !m.library.Custom { // the name in the link leads to the header
-		return text, err
-	}
-	return m.sourceFile().Annotate(text, false), nil
-}
-
-// sourceFile returns the file that has the title and the hints of the run.
-func (m *model) sourceFile() *scenarios.Scenario {
-	return &scenarios.Scenario{Text: cmp.Or(m.origin.file.Text, m.player.Base.Source.Text)}
-}
-
-func written(sc *script.Scenario) (string, error) {
-	var b strings.Builder
-	if _, err := sc.WriteTo(&b); err != nil {
-		return "", err
-	}
-	return b.String(), nil
-}
-
-// save saves the run as a scenario file.
-type save struct{}
-
-func (save) apply(m *model) {
-	if m.player.Recording != nil {
-		saveText{"raftarium.rec.txt", m.player.Base.Source.Text}.apply(m)
-		return
-	}
-	text, err := written(m.travel.Saved())
-	if err != nil {
-		m.say("The run cannot be saved: "+err.Error(), true)
-		return
-	}
-	saveText{m.fileName(), m.sourceFile().Annotate(text, true)}.apply(m)
-}
-
-// saveText gives a file to the user.
-type saveText struct{ name, text string }
-
-func (i saveText) apply(m *model) {
-	where, err := m.host.Save(i.name, i.text)
-	if err != nil {
-		m.say("The run was not saved: "+err.Error(), true)
-		return
-	}
-	m.say("Saved as "+where, false)
-}
-
-// fileName returns the name of the file for a saved run.
-func (m *model) fileName() string {
-	return "raftarium-" + strconv.FormatUint(m.view.Seed, 10) + ".txt"
-}
 
 // Open opens the run of a scenario file.
 type Open struct{ Name, Text string }

@@ -161,7 +161,7 @@ func (s *Shell) Complain(title, text string) { s.showError(title, text); s.dirty
 
 // KeepRun makes the host keep its stored run until there is an action in the present one. The
 // stored run could not be opened, but the user may still repair it.
-func (s *Shell) KeepRun() { s.places.kept = s.travel }
+func (s *Shell) KeepRun() { s.history.Withhold(s.travel) }
 
 // Apply applies an intent, as a control does.
 func (s *Shell) Apply(i intent) {
@@ -250,7 +250,7 @@ func (s *Shell) Elapse() bool {
 	if theme := s.settings.Palette(s.host); s.ctx.Theme != theme {
 		s.dirty = true
 	}
-	if s.tick%tellEvery == 0 || s.places.needsEntry {
+	if s.tick%tellEvery == 0 || s.history.Pending() {
 		s.tell()
 		s.saveProgress()
 	}

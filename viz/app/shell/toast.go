@@ -21,3 +21,8 @@ func (m *model) say(text string, bad bool) { m.toast = newToast(popup.Toast{Text
 type Say struct{ Text string }
 
 func (i Say) apply(m *model) { m.say(i.Text, false) }
+
+// fail shows an error as a toast.
+type fail struct{ Text string }
+
+func (i fail) apply(m *model) { m.say(i.Text, true) }

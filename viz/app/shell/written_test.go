@@ -33,7 +33,7 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 			t.Errorf("%s opens with %q", address, got)
 		}
 	}
-	if r.click("written/close"); r.showsWritten() || r.here().link.History != "" {
+	if r.click("written/close"); r.showsWritten() || r.here().History != "" {
 		t.Error("the history stays")
 	}
 }

@@ -1,0 +1,84 @@
+package address
+
+import (
+	"fmt"
+
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/picture"
+	"raftarium/viz/scene"
+	"raftarium/web/link"
+)
+
+const (
+	tooLong   = "The link is too long"
+	notCopied = "The link was not copied"
+	saveLabel = "Save as a file"
+)
+
+// CopyAddress returns the intent that copies an address, and then says success.
+func CopyAddress(address, success string) Copy {
+	shortcut := Save{"raftarium-link.url", "[InternetShortcut]\nURL=" + address + "\n"}
+	return Copy{Text: address, Success: success, Failure: notCopied, Remedy: widget.Item{Label: "Save the link as a file", Intent: shortcut}}
+}
+
+// Share returns the intent that copies the link to a place in the run, or to a written history. Without a
+// host for links, it saves a file.
+func (r Run) Share(host any, l link.Start) widget.Intent {
+	linker, hasLinks := host.(Linker)
+	if l.History != "" {
+		return shareHistory(linker, l)
+	}
+	if !hasLinks {
+		return r.Save()
+	}
+	l, err := r.Complete(l)
+	if err != nil {
+		return Fail{"The run cannot be written: " + err.Error()}
+	}
+
+	l.Play = false
+	address := linker.Address(l)
+	if len(address) < link.MaxLink {
+		return CopyAddress(address, "Copied the link to "+names.Clock(r.View.Now.Duration())+".")
+	}
+	text := fmt.Sprintf("It has %d characters, and chats and mail cut links after %d. "+
+		"Send the run as a file instead. To reach this moment, press : and type #%d.", len(address), link.MaxLink, l.Events)
+	return widget.Message{Title: tooLong, Text: text, Remedy: widget.Item{Label: saveLabel, Intent: widget.Command("save")}}
+}
+
+// shareHistory is Share for a written history. linker may be nil.
+func shareHistory(linker Linker, l link.Start) widget.Intent {
+	file := Save{"raftarium-history.txt", l.History}
+	if linker == nil {
+		return file
+	}
+	address, remedy := linker.Address(l), widget.Item{Label: saveLabel, Intent: file}
+	if len(address) >= link.MaxLink {
+		return widget.Message{Title: tooLong, Text: "Chats and mail would cut it. Send the history as a file instead.", Remedy: remedy}
+	}
+	return Copy{Text: address, Success: "Copied the link to the history.", Failure: notCopied, Remedy: remedy}
+}
+
+// Embed returns the intent that copies HTML which shows the playhead in another web page. The look
+// and the caption are those of the poster.
+func (r Run) Embed(host any, look scene.Options, caption string) widget.Intent {
+	linker, hasLinks := host.(Linker)
+	if !hasLinks {
+		return Fail{"This program has no page that a frame could load."}
+	}
+	l, err := r.Complete(r.Position())
+	if err != nil {
+		return Fail{"The run cannot be written: " + err.Error()}
+	}
+
+	l.Embed = true
+	l.Play = true
+	frame := picture.Frame(&r.View, look, r.Name, caption, linker.Address(l))
+	return Copy{
+		Text:    frame,
+		Success: "Copied an iframe. Paste it into the HTML of your page.",
+		Failure: "The frame was not copied",
+		Remedy:  widget.Item{Label: "Save it as a file", Intent: Save{"raftarium-frame.html", frame + "\n"}},
+	}
+}
