@@ -129,6 +129,21 @@ var directions = []struct {
 	{"viz/internal/guide", panelMayImport("viz/internal/playback")},
 	{"viz/internal/sentence", belowPanels("viz/internal/playback", "viz/internal/voice", "viz/internal/diagnosis")},
 	{"viz/internal/voice", belowPanels("viz/internal/voice/...", "viz/internal/names", "viz/internal/diagnosis")},
+	{"viz/internal/known", []string{"raft", "kv", "netsim", "netsim/cluster"}},
+	// A new package in viz/scene/internal is a view. It knows no other view, and not package scene.
+	{"viz/scene", append(sceneBase(), "viz/scene/internal/...")},
+	{"viz/scene/internal", viewMayImport()},
+	{"viz/scene/internal/pair", append(viewMayImport(), "viz/scene/internal/stage", "viz/scene/internal/logs")},
+	{"viz/scene/internal/scenetest", append(viewMayImport(), "viz/scene")},
+	{"viz/scene/internal/plane", []string{"viz/draw"}},
+	{"viz/scene/internal/thing", sceneBase()},
+	{"viz/scene/internal/facts", sceneBase()},
+	{"viz/scene/internal/words", sceneBase("facts")},
+	{"viz/scene/internal/hidden", sceneBase("words")},
+	{"viz/scene/internal/canvas", sceneBase("plane", "thing", "facts", "words")},
+	{"viz/scene/internal/pieces", sceneBase("plane", "thing", "facts", "words", "canvas")},
+	{"viz/scene/internal/plot", sceneBase("plane", "thing", "canvas")},
+	{"viz/scene/internal/outline", sceneBase("plot")},
 	{"viz/internal/face", nil},
 	{"viz/draw", []string{"viz/internal/face"}},
 	{"viz/text", []string{"viz/draw", "viz/internal/face"}},
@@ -140,10 +155,24 @@ var directions = []struct {
 	{"tests", []string{"..."}},
 }
 
+// sceneBase returns the simulator and the packages that draw, with some packages of viz/scene/internal.
+func sceneBase(internal ...string) []string {
+	allowed := []string{"raft", "kv", "netsim", "netsim/cluster/...", "viz/draw", "viz/text", "viz/ui", "viz/internal/rule", "viz/internal/known"}
+	for _, name := range internal {
+		allowed = append(allowed, "viz/scene/internal/"+name)
+	}
+	return allowed
+}
+
+// viewMayImport returns the packages that every view may import.
+func viewMayImport() []string {
+	return sceneBase("plane", "thing", "facts", "words", "hidden", "canvas", "pieces", "plot", "outline")
+}
+
 // belowPanels returns the simulator and the packages that draw, with further packages.
 func belowPanels(more ...string) []string {
 	return append(more, "raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios",
-		"viz/draw", "viz/text", "viz/ui", "viz/scene", "viz/picture", "viz/internal/rule")
+		"viz/draw", "viz/text", "viz/ui", "viz/scene", "viz/picture", "viz/internal/rule", "viz/internal/known")
 }
 
 // panelMayImport returns the packages that every panel may import, with further packages.

@@ -1,6 +1,7 @@
-// Package scene turns a view of a cluster (cluster.View) into a drawing (draw.List) and a tree of
-// roles (ui.Tree): the stage with servers, links, messages and clients, the log grid, the service, the
-// inspector, the narration, the timeline and the verdict.
+// Package scene turns a view of a cluster (cluster.View) into a drawing (draw.List) and a tree of roles (ui.Tree).
+//
+// Each view is a package in the folder internal, such as stage, logs or inspector. This package gives each its
+// inputs, and has no drawing of its own.
 //
 // All output is a function of a view, an area, options and a theme. There is no input, no state, no
 // clock and no window, so that all of it is tested without a display. A [Scratch] keeps memory and
@@ -9,79 +10,20 @@ package scene
 
 import (
 	"cmp"
-	"time"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/inspector"
+	"raftarium/viz/scene/internal/service"
+	"raftarium/viz/scene/internal/stage"
 	"raftarium/viz/ui"
 )
 
-// Options configure all parts of the scene.
-type Options struct {
-	// Theme is the palette; nil is ui.Dark.
-	Theme *ui.Theme
-	// Type is the scale of all text and of the shapes that depend on it. 0 is 1.
-	Type float32
-	// Narrow selects the layout of a phone. Touch enlarges hit areas from 24 to 44 points.
-	Narrow, Touch bool
-	// Selected is the thing in the inspector, which has a ring. Hover is the thing under the
-	// pointer, which is highlighted.
-	Selected, Hover Thing
-	// HoverID is the ID of the node under the pointer. It highlights a button.
-	HoverID string
-	// Event is the last event of the selected thing: the event of a server or client, the loss of a
-	// message, or the event that added a log entry. It is zero if there is none.
-	Event netsim.Record
-	// Labels writes the contents of messages beside them, where there is room. Switch it off if
-	// time passes too fast for reading.
-	Labels bool
-	// Fade is the virtual time for which a lost message stays visible; 0 is 300 ms.
-	Fade time.Duration
-	// Glide moves servers and clients to new places. If it is nil, they are at their places at once.
-	Glide *Glide
-	// Hint is a line at the foot of the stage, or "".
-	Hint string
-	// Live adds the button Restart and the hint between islands. A picture or a recording has neither.
-	Live bool
-	// Causes are the servers, clients, messages and cells that led to a violation. Each has a mark.
-	Causes []Thing
-	// Subject has the things that the sentence, or an answer, is about.
-	Subject Subject
-	// Acted is the time of the last action. It ends the story of an earlier duplicate.
-	Acted netsim.Time
-	// Asking omits the remarks on quorums and logs, which would answer an open question.
-	Asking bool
-	// Whole narrows the cells so that short logs show from index 1.
-	Whole bool
-	// Lesson widens the cells of short logs, keeps the subject's column in view, and explains refusals.
-	Lesson bool
-	// LogsFirst gives the logs most of the room, because they are the subject: see [Options.Split].
-	LogsFirst bool
-	// Answer, if not nil, makes the logs those of an exam question. In place of the other columns, each
-	// row has its server's vote for the answer's candidate, if there is one.
-	Answer *cluster.Answer
-	// Progress shows the leader's matchIndex and nextIndex in the logs, as a selected leader does.
-	Progress bool
-	// Sessions adds each server's session table to the logs, if the run has one client.
-	Sessions bool
-	// Key is the key whose value the logs show. If it is "", they choose one.
-	Key string
-	// Still keeps the columns of the logs as they are if the leader is selected.
-	Still bool
-	// Hidden has the parts that a lesson has not introduced yet. The drawing and the tree omit them.
-	Hidden script.Parts
-	// Cue is the button for the next action of a lesson.
-	Cue Cue
-	// InTurns omits the marks of violations, because only the goal of a task in turns counts.
-	InTurns bool
-	// ButtonRoom is the height that stays free below each server: see [Geometry.ButtonArea].
-	ButtonRoom float32
-}
-
 // Frame draws one picture. Set the exported fields and call the method of each part with its area.
-// The methods append to List and Tree. Each part has its own type, with the data that it needs.
+// The methods append to List and Tree.
 type Frame struct {
 	View    *cluster.View
 	Options Options
@@ -94,9 +36,24 @@ type Frame struct {
 // Scratch is memory that successive frames share. The zero Scratch is ready for use. It must not be
 // copied.
 type Scratch struct {
-	canvas
-	stage     stageMemory
-	inspector inspectorRows
+	canvas    canvas.Canvas
+	plain     ui.Theme // the theme while the roles are hidden
+	stage     stage.Memory
+	service   service.Memory
+	inspector inspector.Memory
+}
+
+// Begin forgets the things and instants of the last frame. Call it before each layout.
+func (s *Scratch) Begin() { s.canvas.ForgetNodes() }
+
+// Thing returns the thing of a node that was drawn since Begin, or the zero Thing.
+func (s *Scratch) Thing(nodeID string) Thing { return s.canvas.ThingOf(nodeID) }
+
+// Instant returns the target of a link that was drawn since Begin. event is 0 if only the time is
+// known. ok is false if the node is no link to an instant.
+func (s *Scratch) Instant(nodeID string) (event netsim.EventID, at netsim.Time, ok bool) {
+	to, ok := s.canvas.InstantOf(nodeID)
+	return to.Event, to.At, ok
 }
 
 func (f *Frame) memory() *Scratch {
@@ -106,27 +63,32 @@ func (f *Frame) memory() *Scratch {
 	return f.Scratch
 }
 
-// canvas returns the canvas of the Scratch, directed at this frame.
+// canvas returns the canvas of the Scratch, directed at this frame. It undoes a scale that the last view chose.
 //
 //go:noinline
-func (f *Frame) canvas() *canvas {
-	cv := &f.memory().canvas
-	cv.Options, cv.List, cv.Tree, cv.theme = f.Options, f.List, f.Tree, cmp.Or(f.Options.Theme, &ui.Dark)
-	if f.Options.hidesRoles() {
-		cv.plain = *cv.theme
-		cv.plain.OneTermColor = true
-		cv.theme = &cv.plain
+func (f *Frame) canvas() *canvas.Canvas {
+	o := &f.Options
+	s := f.memory()
+	cv := &s.canvas
+	cv.Style = o.style()
+	cv.Marks = canvas.Marks{Selected: o.Selected, Hover: o.Hover, Causes: o.Causes}
+	cv.List = f.List
+	cv.Tree = f.Tree
+	cv.Theme = cmp.Or(o.Theme, &ui.Dark)
+	if o.hidden().Roles() {
+		s.plain = *cv.Theme
+		s.plain.OneTermColor = true
+		cv.Theme = &s.plain
 	}
 	return cv
 }
 
-func (f *Frame) stage() *stage         { return &stage{f.canvas().pointAt(f.View), f.View, &f.memory().stage} }
-func (f *Frame) inspector() *inspector { return &inspector{f.canvas(), f.View, &f.memory().inspector} }
-func (f *Frame) logTable() *logTable {
-	return &logTable{canvas: f.canvas().pointAt(f.View), View: f.View}
+// duplicate returns the retry that a session table has just met, or nil. Under load, there are too many to read
+// unless time passes slowly.
+func (f *Frame) duplicate() *cluster.DuplicateView {
+	tooFast := facts.UnderLoad(f.View) && !f.Options.Labels
+	if tooFast || f.Options.Asking {
+		return nil
+	}
+	return facts.RecentDuplicate(f.View, f.Options.Acted)
 }
-func (f *Frame) plotter() *plotter     { return &plotter{f.canvas(), f.View.Now} }
-func (f *Frame) timeChart() *timeChart { return &timeChart{f.canvas(), f.View.Now, f.View.Servers} }
-func (f *Frame) feed() *feed           { return &feed{f.canvas(), f.View.Now, f.View.Events, f.View.Bug != ""} }
-
-func (f *Frame) service(area draw.Rect) *service { return f.stage().service(area, sizeBody, sizeNote) }

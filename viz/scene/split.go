@@ -1,41 +1,61 @@
 package scene
 
-import "raftarium/viz/draw"
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/plane"
+)
 
 // Split divides an area between the cluster and the logs of n servers. The logs are at the right,
 // or below the cluster if the area is narrow or upright. With LogsFirst, the cluster keeps only the
 // room that it needs to stay legible. Hidden logs get no room.
 func (o *Options) Split(area draw.Rect, n int) (cluster, logs draw.Rect) {
-	if o.hidesLogs() {
+	const minAspect, minWidth = 1.2, 520 // of an area with the logs at the right
+	if o.hidden().Logs() {
 		return area, draw.Rect{}
 	}
+	style := o.style()
 	cluster, logs = area, area
-	if area.W >= area.H*1.2 && area.W >= o.pt(520) {
-		gap := o.pt(16)
-		width := (area.W - gap) * 0.505
-		if o.LogsFirst {
-			width = min(width, max(area.W*0.34, o.pt(leastClusterWidth)))
-		}
-		cluster.W = float32(int(width))
-		logs.X, logs.W = area.X+cluster.W+gap, area.W-cluster.W-gap
+	if area.W >= area.H*minAspect && area.W >= style.Pt(minWidth) {
+		gap := style.Pt(16)
+		cluster.W = o.clusterWidth(area.W, gap)
+		logs.X = area.X + cluster.W + gap
+		logs.W = area.W - cluster.W - gap
 		return cluster, logs
 	}
-	least := min(o.pt(22+17*float32(n)), area.H*0.5) // the logs matter more than the ring
-	height := max(min(o.pt(24+44*float32(n)), area.H*0.33), least)
-	if o.hidesTools() { // a beginner needs the word "term" in each cell
-		height = max(height, min(o.pt(48+42*float32(n)), area.H*0.4))
-	}
-	if o.LogsFirst {
-		height = max(height, min(o.pt(24+48*float32(n)), area.H*0.6, area.H-o.pt(leastClusterHeight)))
-	}
-	logs.H = float32(int(height))
+	logs.H = o.logsHeight(area.H, n)
 	cluster.H = area.H - logs.H
 	logs.Y += cluster.H
 	return cluster, logs
 }
 
-// The room that LogsFirst leaves for the cluster, at scale 1.
-const (
-	leastClusterWidth  = 270
-	leastClusterHeight = 170
-)
+// clusterWidth returns the cluster's part of a width that it shares with a gap and the logs.
+func (o *Options) clusterWidth(all, gap float32) float32 {
+	const usualShare, smallShare, legible = 0.505, 0.34, 270
+	style := o.style()
+	w := (all - gap) * usualShare
+	if o.LogsFirst {
+		w = min(w, max(all*smallShare, style.Pt(legible)))
+	}
+	return plane.Whole(w)
+}
+
+// logsHeight returns the part of a height that the logs of n servers get below the cluster.
+func (o *Options) logsHeight(all float32, n int) float32 {
+	const legibleCluster = 170
+	style := o.style()
+	// table returns the height of logs with a heading and rows at scale 1, up to a share of all.
+	table := func(heading, row, maxShare float32) float32 {
+		return min(style.Pt(heading+row*float32(n)), all*maxShare)
+	}
+
+	least := table(22, 17, 0.5) // the logs matter more than the ring
+	usual := table(24, 44, 0.33)
+	h := max(least, usual)
+	if o.hidden().Tools() { // a beginner needs the word "term" in each cell
+		h = max(h, table(48, 42, 0.4))
+	}
+	if o.LogsFirst {
+		h = max(h, min(table(24, 48, 0.6), all-style.Pt(legibleCluster)))
+	}
+	return plane.Whole(h)
+}

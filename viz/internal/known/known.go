@@ -1,0 +1,68 @@
+// Package known says which facts of a run are known. A simulation knows all of them. A recording of real
+// servers lacks some, and that of a lab lacks more. Views ask here, and not where the run came from.
+package known
+
+import (
+	"cmp"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// Internals reports whether the view has the whole state of the machines, such as their timers and counters.
+func Internals(v *cluster.View) bool { return v.Playback == nil }
+
+// AllProperties reports whether the verdict is about the properties of package check. A recording has
+// properties of its own.
+func AllProperties(v *cluster.View) bool { return v.Playback == nil }
+
+// Commands reports whether the data of all log entries are commands of a service. A recording may have
+// only a text in their place.
+func Commands(v *cluster.View) bool { return v.Playback == nil }
+
+// Disks reports whether the view has the contents of the disks.
+func Disks(v *cluster.View) bool { return !v.Playback.Lab() }
+
+// Service reports whether the view has the values and the session tables of the servers.
+func Service(v *cluster.View) bool { return !v.Playback.Lab() }
+
+// MessageFields reports whether messages have all their fields.
+func MessageFields(v *cluster.View) bool { return !v.Playback.Lab() }
+
+// TimerNames reports whether the event of a server's timer says which timer it is.
+func TimerNames(v *cluster.View) bool { return !v.Playback.Lab() }
+
+// ExactState reports whether the state of a server is the one that it reports. That of a lab is inferred
+// from the names of its fields.
+func ExactState(v *cluster.View) bool { return !v.Playback.Lab() }
+
+// WholeRun reports whether the view covers each server at all times. Real servers may be missing from the
+// records, and the actions of such a run only mark the ends of records.
+func WholeRun(v *cluster.View) bool { return !v.Playback.Real() }
+
+// Field reports whether the view has a field of Figure 2, such as "commitIndex".
+func Field(v *cluster.View, name string) bool { return !v.Playback.Lacks(name) }
+
+// OwnText returns the recorded program's own text for a *kv.Request, or for the address of an entry's data.
+// It is "" if there is none.
+func OwnText(v *cluster.View, of any) string {
+	if v.Playback == nil {
+		return ""
+	}
+	return v.Playback.Texts[of]
+}
+
+// Outcome returns the part of an operation's result that only a recording has, such as " (version 3)", or "".
+func Outcome(v *cluster.View, c kv.ClientID, seq uint64) string { return v.Playback.Outcome(c, seq) }
+
+// Absence returns the word for a server that is down at a time: "crashed", "stopped" or "not recorded".
+func Absence(v *cluster.View, id raft.ID, at netsim.Time) string {
+	return cmp.Or(v.Playback.Absence(id, at), "crashed")
+}
+
+// Start returns the verb for a server that comes up at a time: "starts" or "restarts".
+func Start(v *cluster.View, id raft.ID, at netsim.Time) string {
+	return v.Playback.Transition(id, at, true)
+}

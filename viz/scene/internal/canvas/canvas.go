@@ -1,0 +1,80 @@
+// Package canvas draws the texts, shapes and marks that all views share, and collects their nodes.
+package canvas
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/ui"
+)
+
+// Canvas is the target of a view. Its owner sets the first fields before each view. The rest is memory that
+// successive frames reuse. A Canvas must not be copied.
+type Canvas struct {
+	Style
+	Marks
+	Theme *ui.Theme
+	List  *draw.List
+	Tree  *ui.Tree
+
+	Texts   words.Builder
+	Entries facts.Entries
+	Lines   []string // of the last text that was wrapped
+
+	taken    []draw.Rect
+	pointed  []facts.OpID // the highlighted operations
+	things   []thingNode
+	instants []instantNode
+}
+
+// Style has the properties of the screen.
+type Style struct {
+	// Type is the scale of all text and of the shapes that depend on it. 0 is 1.
+	Type float32
+	// Narrow selects the layout of a phone. Touch enlarges hit areas.
+	Narrow, Touch bool
+}
+
+// Pt scales a length by Type.
+//
+//go:noinline
+func (s *Style) Pt(x float32) float32 {
+	if s.Type > 0 {
+		return x * s.Type
+	}
+	return x
+}
+
+// The minimum side of a hit area, in points.
+const (
+	MouseHit = 24
+	touchHit = 44
+)
+
+// Hit returns the minimum side of a hit area, in points.
+func (s *Style) Hit() float32 {
+	if s.Touch {
+		return touchHit
+	}
+	return MouseHit
+}
+
+// Ink returns the colour of a term for thin shapes. On a light background it darkens bright
+// colours, so that a yellow ring is visible. Filled shapes use the original colour.
+func (cv *Canvas) Ink(c draw.Color) draw.Color {
+	const (
+		lightBackground = 0.5
+		brightColor     = 0.48
+		alpha           = 0xff
+	)
+	if luma(cv.Theme.Background) < lightBackground {
+		return c
+	}
+	dark := cv.Theme.Text&^alpha | c&alpha
+	return c.Mix(dark, max(luma(c)-brightColor, 0)*0.75)
+}
+
+// luma returns the brightness of a colour, from 0 to 1.
+func luma(c draw.Color) float32 {
+	return (0.2126*float32(c>>24) + 0.7152*float32(c>>16&0xff) + 0.0722*float32(c>>8&0xff)) / 255
+}

@@ -1,0 +1,50 @@
+package canvas
+
+import (
+	"slices"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/thing"
+)
+
+// Marks has the things that every view marks.
+type Marks struct {
+	// Selected is the thing in the inspector, and Hover the thing under the pointer.
+	Selected, Hover thing.Thing
+	// Causes are the things that led to a violation.
+	Causes []thing.Thing
+}
+
+// Picked reports whether a thing is selected or under the pointer.
+func (m *Marks) Picked(t thing.Thing) bool { return m.Selected == t || m.Hover == t }
+
+// IsCause reports whether a thing is a cause of a violation.
+func (m *Marks) IsCause(t thing.Thing) bool {
+	return len(m.Causes) > 0 && slices.Contains(m.Causes, t)
+}
+
+// CauseRing marks a round thing if it is a cause.
+func (cv *Canvas) CauseRing(t thing.Thing, c draw.Point, r float32) {
+	if cv.IsCause(t) {
+		cv.List.Circle(c, r, 0, cv.Theme.Danger, 2.5)
+		cv.CauseBadge(plane.Polar(c, r, 0.16), max(r*0.24, cv.Pt(8)))
+	}
+}
+
+// CauseBox marks a rectangular thing if it is a cause.
+func (cv *Canvas) CauseBox(t thing.Thing, r draw.Rect, radius float32) {
+	if cv.IsCause(t) {
+		cv.List.Box(r.Inset(-1.5), radius+1.5, 0, cv.Theme.Danger, 2.5)
+		cv.CauseBadge(draw.Point{X: r.X + 2, Y: r.Y + 2}, min(cv.Pt(8), r.H/2))
+	}
+}
+
+// CauseBadge draws a red diamond, the sign of a violation, with an exclamation mark.
+func (cv *Canvas) CauseBadge(p draw.Point, r float32) {
+	th := cv.Theme
+	cv.UprightDiamond(p, r+2, th.Background)
+	cv.UprightDiamond(p, r, th.Danger)
+	cv.List.Line(th.Background, r*0.24, draw.Point{X: p.X, Y: p.Y - r*0.52}, draw.Point{X: p.X, Y: p.Y + r*0.12})
+	cv.List.Circle(draw.Point{X: p.X, Y: p.Y + r*0.4}, r*0.14, th.Background, 0, 0)
+}

@@ -1,0 +1,83 @@
+package canvas
+
+import (
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/thing"
+	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/ui"
+)
+
+// thingNode is a node of the tree that stands for a thing.
+type thingNode struct {
+	id    string
+	thing thing.Thing
+}
+
+// Instant is the target of a link to a moment of the run.
+type Instant struct {
+	Event netsim.EventID // 0 if only the time is known
+	At    netsim.Time
+}
+
+// instantNode is a node of the tree that links to an instant.
+type instantNode struct {
+	id string
+	to Instant
+}
+
+// ForgetNodes forgets the things and instants of the last frame.
+func (cv *Canvas) ForgetNodes() {
+	cv.things = cv.things[:0]
+	cv.instants = cv.instants[:0]
+}
+
+// AddThing adds the node of a thing to the tree.
+func (cv *Canvas) AddThing(t thing.Thing, n ui.Node) {
+	if cv.IsCause(t) {
+		n.Value = cv.Texts.Begin().Str(n.Value).Str(", a cause of the violation").End()
+	}
+	cv.things = append(cv.things, thingNode{n.ID, t})
+	cv.Tree.Add(n)
+}
+
+// ThingOf returns the thing of a node, or the zero Thing.
+func (cv *Canvas) ThingOf(nodeID string) thing.Thing {
+	for i := range cv.things {
+		if cv.things[i].id == nodeID {
+			return cv.things[i].thing
+		}
+	}
+	return thing.Thing{}
+}
+
+// AddClient adds a client to the tree, with its state in words.
+func (cv *Canvas) AddClient(c *cluster.ClientView, r draw.Rect) {
+	t := &cv.Texts
+	me := thing.OfClient(c.ID)
+	cv.AddThing(me, ui.Node{
+		ID:    t.Begin().Str("client/").Num(uint64(c.ID)).End(),
+		Label: t.Begin().Str("Client ").Client(c.ID).End(),
+		Value: words.ClientState(t, c),
+		Role:  ui.RoleImage, Rect: r, Focusable: true, Selected: cv.Selected == me,
+	})
+}
+
+// AddInstant adds a node to the tree as a button that links to an instant.
+func (cv *Canvas) AddInstant(to Instant, n ui.Node) {
+	cv.instants = append(cv.instants, instantNode{n.ID, to})
+	n.Role = ui.RoleButton
+	n.Focusable = true
+	cv.Tree.Add(n)
+}
+
+// InstantOf returns the target of a link. ok is false if the node is no link to an instant.
+func (cv *Canvas) InstantOf(nodeID string) (to Instant, ok bool) {
+	for _, n := range cv.instants {
+		if n.id == nodeID {
+			return n.to, true
+		}
+	}
+	return Instant{}, false
+}

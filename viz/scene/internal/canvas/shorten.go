@@ -1,0 +1,65 @@
+package canvas
+
+import (
+	"unicode/utf8"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/text"
+)
+
+// Fit shortens s to the width w. It cuts after a word if possible and adds an ellipsis.
+func (cv *Canvas) Fit(s string, font draw.Font, size, w float32) string {
+	size = cv.Pt(size)
+	if n, _ := text.Fit(font, size, s, w); n == len(s) {
+		return s
+	}
+	n, _ := text.Fit(font, size, s, w-text.Advance(font, size, '…'))
+	if n == 0 {
+		return ""
+	}
+	return cv.Texts.Begin().Str(s[:text.WordEnd(s, n)]).Str(text.Ellipsis).End()
+}
+
+// FitEnds shortens s to the width w by cutting its middle, because similar names usually differ at
+// the end.
+func (cv *Canvas) FitEnds(s string, font draw.Font, size, w float32) string {
+	if cv.Width(s, font, size) <= w {
+		return s
+	}
+	if short := cv.CutMiddle(s, font, size, w); short != "" {
+		return short
+	}
+	return cv.Fit(s, font, size, w)
+}
+
+// CutMiddle shortens a text that is wider than w. It returns "" if there is no room for both ends.
+func (cv *Canvas) CutMiddle(s string, font draw.Font, size, w float32) string {
+	const keptBytes = 4
+	end := words.LastBytes(s, keptBytes)
+	begin, _ := text.Fit(font, cv.Pt(size), s, w-cv.Width(end, font, size)-text.Advance(font, cv.Pt(size), '…'))
+	if begin == 0 || begin+len(end) >= len(s) {
+		return ""
+	}
+	return cv.Texts.Begin().Str(s[:begin]).Str(text.Ellipsis).Str(end).End()
+}
+
+// ValueEnd returns the longest end of a value that fits into w. Appends change the end.
+func (cv *Canvas) ValueEnd(value []byte, font draw.Font, w float32) string {
+	size := cv.Pt(Small)
+	ellipsis := text.Advance(font, size, '…')
+	var used float32
+	kept := len(value) // the start of the longest end that has room beside the ellipsis
+	for from := len(value); from > 0; {
+		r, n := utf8.DecodeLastRune(value[:from])
+		used += text.Advance(font, size, r)
+		if used > w {
+			return cv.Texts.Begin().Str(text.Ellipsis).Bytes(value[words.WordStart(value, kept):]).End()
+		}
+		from -= n
+		if used+ellipsis <= w {
+			kept = from
+		}
+	}
+	return cv.Texts.Begin().Bytes(value).End()
+}

@@ -1,0 +1,76 @@
+package canvas
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/text"
+)
+
+// The font sizes at scale 1. No text has less than 12 pixels.
+const (
+	Body  = 13
+	Small = 12
+)
+
+// Text draws one line at p. size is at scale 1.
+func (cv *Canvas) Text(p draw.Point, s string, font draw.Font, size float32, align draw.Align, c draw.Color) {
+	if s != "" {
+		cv.List.Text(p, s, font, cv.Pt(size), align, c)
+	}
+}
+
+// Width returns the width of s in points. size is at scale 1.
+func (cv *Canvas) Width(s string, font draw.Font, size float32) float32 {
+	return text.Width(font, cv.Pt(size), s)
+}
+
+// TextRect returns the rectangle of a line of text, anchored as in List.Text.
+func (cv *Canvas) TextRect(p draw.Point, w, size float32, align draw.Align) draw.Rect {
+	h := cv.Pt(size) * 1.25
+	switch align {
+	case draw.Center:
+		p.X -= w / 2
+	case draw.Right:
+		p.X -= w
+	}
+	return draw.Rect{X: p.X, Y: p.Y - h/2, W: w, H: h}
+}
+
+// Shrunk returns the largest font size from size down to 12 at which s is at most w wide.
+func (cv *Canvas) Shrunk(s string, font draw.Font, size, w float32) float32 {
+	if wide := cv.Width(s, font, size); wide > w {
+		return max(float32(int(size*w/wide)), Small)
+	}
+	return size
+}
+
+// FirstFit writes the first of the texts that fits into r, in the smallest font size.
+func (cv *Canvas) FirstFit(r draw.Rect, font draw.Font, ink draw.Color, texts ...string) {
+	for _, s := range texts {
+		if cv.Width(s, font, Small) <= r.W-cv.Pt(2) {
+			cv.Text(r.Center(), s, font, Small, draw.Center, ink)
+			return
+		}
+	}
+}
+
+// Wrapped writes a text in at most so many lines at the top of r, and returns its height. With the
+// colour 0, it only measures.
+func (cv *Canvas) Wrapped(r draw.Rect, s string, font draw.Font, size float32, maxLines int, c draw.Color) float32 {
+	const leading = 1.32
+	if s == "" {
+		return 0
+	}
+	cv.Lines = text.AppendWrap(cv.Lines[:0], font, cv.Pt(size), s, max(r.W, 1))
+	if len(cv.Lines) > maxLines {
+		rest := cv.Lines[maxLines-1] + " " + cv.Lines[maxLines]
+		cv.Lines = append(cv.Lines[:maxLines-1], cv.Fit(rest, font, size, r.W))
+	}
+
+	height := cv.Pt(size * leading)
+	if c != 0 {
+		for i, line := range cv.Lines {
+			cv.Text(draw.Point{X: r.X, Y: r.Y + height*(float32(i)+0.5)}, line, font, size, draw.Left, c)
+		}
+	}
+	return height * float32(len(cv.Lines))
+}

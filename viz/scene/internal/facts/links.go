@@ -1,0 +1,48 @@
+package facts
+
+import (
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// CutTable contains a number for each directed link between servers: 0 if it is not cut, or 1 plus
+// its position in NetworkView.Cuts.
+type CutTable [raft.MaxServers + 1][raft.MaxServers + 1]int32
+
+// Fill replaces the contents of the table with the cuts of a view.
+func (t *CutTable) Fill(v *cluster.View) {
+	*t = CutTable{}
+	isServer := func(id raft.ID) bool { return id != raft.None && id <= raft.MaxServers }
+	for i := range v.Network.Cuts {
+		c := &v.Network.Cuts[i]
+		if isServer(c.From.Server) && isServer(c.To.Server) {
+			t[c.From.Server][c.To.Server] = int32(i + 1)
+		}
+	}
+}
+
+// Cut reports whether the link from a to b is cut.
+func (t *CutTable) Cut(a, b raft.ID) bool { return t[a][b] != 0 }
+
+// CutEitherWay reports whether at least one direction between two servers is cut.
+func (t *CutTable) CutEitherWay(a, b raft.ID) bool { return t[a][b] != 0 || t[b][a] != 0 }
+
+// CutBothWays reports whether both directions between two servers are cut.
+func (t *CutTable) CutBothWays(a, b raft.ID) bool { return t[a][b] != 0 && t[b][a] != 0 }
+
+// Since returns the time of the later cut between two servers, whose link is cut both ways.
+func (t *CutTable) Since(v *cluster.View, a, b raft.ID) netsim.Time {
+	return max(v.Network.Cuts[t[a][b]-1].Since, v.Network.Cuts[t[b][a]-1].Since)
+}
+
+// EndpointOf returns the server or the client of a network node. Servers have the numbers of their
+// IDs. Clients have the numbers after the largest possible server ID.
+func EndpointOf(n netsim.NodeID) script.Endpoint {
+	if n <= script.MaxServers {
+		return script.Endpoint{Server: raft.ID(n)}
+	}
+	return script.Endpoint{Client: kv.ClientID(n - script.MaxServers)}
+}

@@ -1,0 +1,68 @@
+package facts
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/viz/internal/rule"
+)
+
+// SessionAt returns a client's newest session on a server, or nil.
+func SessionAt(s *cluster.ServerView, client kv.ClientID) *kv.Session {
+	for i := len(s.KV.Sessions) - 1; i >= 0; i-- {
+		if s.KV.Sessions[i].Client == client {
+			return &s.KV.Sessions[i]
+		}
+	}
+	return nil
+}
+
+// SessionsOff reports whether servers ignore their session tables.
+func SessionsOff(v *cluster.View) bool { return rule.IsOff(v, rule.SessionTable) }
+
+// duplicateShown is the virtual time for which a duplicate stays in the picture.
+const duplicateShown = time.Second
+
+// RecentDuplicate returns the duplicate to show, or nil. It is gone after the next action, and once its
+// client's next operation has begun or, under load, has taken effect. acted is the time of the last action.
+func RecentDuplicate(v *cluster.View, acted netsim.Time) *cluster.DuplicateView {
+	d := &v.Service.Duplicate
+	if d.Of == nil || acted > d.At || v.Now.Sub(d.At) > duplicateShown {
+		return nil
+	}
+	s := v.Server(d.Server)
+	if s == nil || s.KV.Applied < d.Of.Index {
+		return nil
+	}
+
+	c := v.Client(d.Of.Client)
+	nextHasBegun := c != nil && c.Busy && c.Seq > d.Of.Seq && c.Since > d.At
+	if nextHasBegun && !UnderLoad(v) {
+		return nil
+	}
+	session := SessionAt(s, d.Of.Client)
+	nextTookEffect := session != nil && session.Seq > d.Of.Seq && !slices.Contains(session.Kept, d.Of.Seq)
+	if nextTookEffect && v.Now > d.At {
+		return nil
+	}
+	return d
+}
+
+// Request returns an applied operation, or nil if it is forgotten. Its client remembers it longer than
+// the list of executions does, if the client is idle.
+func Request(v *cluster.View, id OpID) *kv.Op {
+	switch c := v.Client(id.Client); {
+	case c == nil:
+	case c.Busy && c.Seq == id.Seq:
+		return &c.Op
+	case c.Completed > 0 && c.Last.Seq == id.Seq:
+		return &c.LastOp
+	}
+	if x := v.Service.Find(id.Client, id.Seq); x != nil {
+		return &x.Op
+	}
+	return nil
+}

@@ -1,0 +1,100 @@
+package facts
+
+import (
+	"slices"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// ValueAt returns a server's value for a key. The keys are sorted.
+func ValueAt(s *cluster.ServerView, key string) (value []byte, ok bool) {
+	i, ok := findKey(s, key)
+	if !ok {
+		return nil, false
+	}
+	return s.KV.Keys[i].Value, true
+}
+
+// findKey returns the position of a key in a server's store, and whether it is there.
+func findKey(s *cluster.ServerView, key string) (int, bool) {
+	return slices.BinarySearchFunc(s.KV.Keys, key, func(e kv.KeyValue, k string) int { return strings.Compare(e.Key, k) })
+}
+
+// KeyInColumn returns the k-th key of the table. The table begins with x, the key of the buttons,
+// because the keys of a load would push it out of view.
+func KeyInColumn(s *cluster.ServerView, k int) *kv.KeyValue {
+	if first, ok := findKey(s, "x"); ok {
+		k = (first + k) % len(s.KV.Keys)
+	}
+	return &s.KV.Keys[k]
+}
+
+// buttonKey is the key that the buttons of the visualizer write.
+const buttonKey = "x"
+
+// RecentEntries is the number of entries at the end of a log that decide on the key in use.
+const RecentEntries = 16
+
+// KeyInUse returns the key of the latest command in a server's log, or "" if there is none to show. Under
+// load it returns a key that does not change.
+func KeyInUse(v *cluster.View, entries *Entries, s *cluster.ServerView) string {
+	if !UnderLoad(v) {
+		if key := retriedKey(v); key != "" {
+			return key
+		}
+		if key, found := lastKey(entries, &s.Raft); found {
+			return key
+		}
+	}
+	if latest := MostApplied(v); len(latest.KV.Keys) > 0 {
+		return KeyInColumn(latest, 0).Key
+	}
+	if len(v.Clients) == 0 {
+		return ""
+	}
+	return buttonKey
+}
+
+// retriedKey returns the key of the latest operation if that was a retry, which may have needed no entry.
+// Otherwise it returns "".
+func retriedKey(v *cluster.View) string {
+	d := &v.Service.Duplicate
+	if d.Of == nil || slices.ContainsFunc(v.Clients, func(c cluster.ClientView) bool { return c.Since > d.At }) {
+		return ""
+	}
+	return d.Of.Op.Key
+}
+
+// lastKey returns the key of the last command among the recent entries. A given entry has the key "".
+func lastKey(entries *Entries, r *raft.Status) (key string, found bool) {
+	for i := r.Last(); i >= r.FirstIndex() && i+RecentEntries > r.Last(); i-- {
+		e := entries.Decode(r.Entry(i))
+		if e.ID.Client == cluster.GivenClient {
+			return "", true
+		}
+		if e.ID.Client != 0 && e.Op.Key != "" {
+			return e.Op.Key, true
+		}
+	}
+	return "", false
+}
+
+// WasReplaced reports whether the last known write to a key, up to an index, replaced its value. Such a
+// value is shortened at its end. Otherwise the end has the newest Appends. An index of 0 is no limit.
+func WasReplaced(v *cluster.View, key string, index raft.Index) bool {
+	list := v.Service.Executions
+	if index > 0 {
+		list = UpTo(list, index)
+	}
+	for _, x := range slices.Backward(list) {
+		replaces := x.Op.Kind == kv.Put || x.Swapped
+		writes := replaces || x.Op.Kind == kv.Append
+		if writes && x.Op.Key == key && !x.Skipped {
+			return replaces && !UnderLoad(v) // the values of a load differ at the end
+		}
+	}
+	return false
+}

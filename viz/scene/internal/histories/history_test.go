@@ -1,0 +1,61 @@
+package histories_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// historyOf draws the history of the key x.
+func historyOf(j *check.Judge) *scene.Frame {
+	in := scene.History{Key: j.KeyHistory("x"), End: 1e9, Window: scene.Window{To: 1e9}}
+	for !in.Key.Work(1 << 20) {
+	}
+	f := scene.Frame{View: new(cluster.View), List: new(draw.List), Tree: new(ui.Tree)}
+	f.Histories(draw.Rect{W: 360, H: 500}, &in, new(scene.Plot))
+	return &f
+}
+
+func TestHistoriesSayWhenTheCheckerGivesUp(t *testing.T) {
+	j, result := check.New(check.Config{Servers: 3, KeepHistory: true}), ""
+	for c := kv.ClientID(1); c <= 16; c++ {
+		j.Invoked(c, kv.Op{Kind: kv.Append, Key: "x", Value: fmt.Sprint(c, " ")})
+		result = fmt.Sprint(c, " ") + result
+	}
+	j.Invoked(17, kv.Op{Kind: kv.Get, Key: "x"})
+	j.Returned(17, &kv.Result{Value: []byte(result)})
+	f := historyOf(j)
+	if n := f.Tree.Find("history/finding"); !strings.Contains(n.Label, "gave up") {
+		t.Errorf("the heading is %q", n.Label)
+	}
+	if n := f.Tree.Find("history/operation/17"); n == nil || strings.Contains(n.Value, "order") || strings.Contains(n.Value, "contradiction") {
+		t.Errorf("the Get is %+v", n)
+	}
+}
+
+// Within one instant, the order of the events decides whether two operations overlap.
+func TestAProofJoinsNoOperationsThatOverlap(t *testing.T) {
+	shapes := func(overlap bool) int {
+		j := check.New(check.Config{Servers: 3, KeepHistory: true})
+		j.Invoked(1, kv.Op{Kind: kv.Append, Key: "x", Value: "a"})
+		if !overlap {
+			j.Returned(1, new(kv.Result))
+		}
+		j.Invoked(2, kv.Op{Kind: kv.Get, Key: "x"})
+		if overlap {
+			j.Returned(1, new(kv.Result))
+		}
+		j.Returned(2, &kv.Result{Value: []byte("aa")})
+		return len(historyOf(j).List.Cmds)
+	}
+	if n := shapes(false) - shapes(true); n != 1 {
+		t.Errorf("a precedence adds %d shapes, want one line", n)
+	}
+}

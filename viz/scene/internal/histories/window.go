@@ -1,0 +1,68 @@
+package histories
+
+import (
+	"slices"
+	"sort"
+
+	"raftarium/netsim"
+	"raftarium/viz/scene/internal/plot"
+)
+
+// Fitted returns a window with the proof or, without one, with a few operations around a time. width
+// is that of the view, in points at scale 1.
+func (h *History) Fitted(now netsim.Time, width float32) plot.Window {
+	chosen := h.Key.Proof
+	if chosen == nil {
+		chosen = h.callsAround(now, width)
+	}
+	first, last := h.End, netsim.Time(0)
+	for _, i := range chosen {
+		from, to := h.Key.Calls[i].Interval()
+		first = min(first, from)
+		last = max(last, min(to, h.known()))
+	}
+	return plot.Around(min(first, last), max(first, last))
+}
+
+// callsAround returns as many operations as a width has room for. Two thirds of them begin before now.
+func (h *History) callsAround(now netsim.Time, width float32) (chosen []int) {
+	const pointsPerCall, fewest = 90, 3
+	calls := h.Key.Calls
+	n := max(int(width/pointsPerCall), fewest)
+	begun := sort.Search(len(calls), func(i int) bool {
+		from, _ := calls[i].Interval()
+		return from > now
+	})
+	first := max(min(begun-n*2/3, len(calls)-n), 0)
+	for i := first; i < min(first+n, len(calls)); i++ {
+		chosen = append(chosen, i)
+	}
+	if len(calls) > 2*n {
+		return h.nearest(chosen, now, width)
+	}
+	return chosen
+}
+
+// nearest drops the operations farthest from a time, until half of the bars are more than a stroke.
+func (h *History) nearest(chosen []int, now netsim.Time, width float32) []int {
+	const fewest, leastWidth = 4, 20
+	var lengths []netsim.Time
+	for _, i := range chosen {
+		from, to := h.Key.Calls[i].Interval()
+		lengths = append(lengths, min(to, h.known())-from)
+	}
+	slices.Sort(lengths)
+	for len(chosen) > fewest {
+		first, _ := h.Key.Calls[chosen[0]].Interval()
+		last, _ := h.Key.Calls[chosen[len(chosen)-1]].Interval()
+		switch {
+		case float32(lengths[len(lengths)/2])*width >= float32(last-first)*leastWidth:
+			return chosen
+		case now-first > last-now:
+			chosen = chosen[1:]
+		default:
+			chosen = chosen[:len(chosen)-1]
+		}
+	}
+	return chosen
+}

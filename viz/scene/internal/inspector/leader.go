@@ -1,0 +1,75 @@
+package inspector
+
+import (
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+)
+
+// This file has the rows about a leader: its followers, its uncommitted entries and its reads.
+
+func (ins *inspector) followersSection(s *cluster.ServerView) {
+	ins.section(ins.Texts.Begin().Str("FOLLOWERS AS ").Server(s.ID).Str(" SEES THEM").End())
+	for i := range s.Raft.Peers {
+		ins.followerRow(s, &s.Raft.Peers[i])
+	}
+}
+
+func (ins *inspector) followerRow(s *cluster.ServerView, p *raft.PeerStatus) {
+	t, th := &ins.Texts, ins.Theme
+	name := t.Begin().Server(p.ID).End()
+	follower := ins.View.Server(p.ID)
+	t.Begin().Str("matchIndex ").Num(uint64(p.Match)).Str(" · nextIndex ").Num(uint64(p.Next))
+	switch {
+	case follower != nil && !follower.Up:
+		ins.addIn(name, t.Str(" · down").End(), th.Dim)
+	case ins.cuts.CutBothWays(s.ID, p.ID):
+		since := ins.cuts.Since(ins.View, s.ID, p.ID)
+		ins.addIn(name, t.Str(" · cut for ").Duration(ins.View.Now.Sub(since)).End(), th.Danger)
+		ins.linkRow(0, since)
+	case p.State == raft.PeerProbe:
+		ins.addIn(name, t.Str(" · probing, one at a time").End(), th.Warning)
+	case p.InFlight > 0:
+		ins.add(name, t.Str(" · ").Num(uint64(p.InFlight)).Str(" of ").Num(uint64(s.Raft.Window)).Str(" in flight").End())
+	default:
+		ins.add(name, t.End())
+	}
+
+	if p.State == raft.PeerSnapshot {
+		t.Begin().Str("snapshot ≤ ").Num(uint64(p.Snapshot.Index)).Str(" · ").Percent(p.Sent, p.Snapshot.Size)
+		ins.addIn("sending", t.End(), th.Warning)
+	}
+}
+
+// uncommittedRow adds the size of a leader's uncommitted entries, if it is at least an eighth of
+// the limit.
+func (ins *inspector) uncommittedRow(s *cluster.ServerView) {
+	n, limit := s.Raft.Uncommitted, s.Raft.UncommittedLimit
+	if limit == 0 || n < limit/8 {
+		return
+	}
+	color := draw.Color(0)
+	if n >= limit/4*3 {
+		color = ins.Theme.Warning
+	}
+	ins.addIn("uncommitted", ins.Texts.Begin().Num(uint64(n)).Str(" of ").Num(uint64(limit)).Str(" bytes").End(), color)
+}
+
+// readRows adds the rows about a leader's lease, and about the reads that wait until it has confirmed its
+// leadership (section 8).
+func (ins *inspector) readRows(s *cluster.ServerView) {
+	t, th := &ins.Texts, ins.Theme
+	if !s.Up || s.Raft.Role != raft.Leader {
+		return
+	}
+	switch {
+	case s.Lease.Running:
+		ins.timerRow("lease", s.Lease)
+	case ins.View.Reads == kv.ReadsByLease:
+		ins.addIn("lease", "none: a Get asks a majority", th.Dim)
+	}
+	if n := s.Raft.Reads; n > 0 {
+		ins.addIn("reads", t.Begin().Plural(n, "waits", "wait").Str(" for a majority").End(), th.Warning)
+	}
+}

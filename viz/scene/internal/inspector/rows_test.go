@@ -1,0 +1,144 @@
+package inspector_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/scenetest"
+	"raftarium/viz/ui"
+)
+
+// rowsOf returns the values of the inspector's rows about a thing, by their labels.
+func rowsOf(f *scenetest.Cluster, of scene.Thing) map[string]string {
+	fr := f.Frame(scene.Options{Selected: of})
+	fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
+	rows := map[string]string{}
+	for _, n := range fr.Tree.Nodes {
+		rows[n.Label] = n.Value
+	}
+	return rows
+}
+
+func TestEntriesWithDifferentCommandsAreNotTheSame(t *testing.T) {
+	for other, want := range map[string]string{"1:x=a": "the same", "1:x=b": "same term, other command"} {
+		f := scenetest.EmptyView(2, 0)
+		f.Log(1, scenetest.Log("1:x=a"), 0)
+		f.Log(2, scenetest.Log(other), 0)
+		if got := rowsOf(f, scene.ThingCell(1, 1))["S2"]; got != want {
+			t.Errorf("%s: got %q, want %q", other, got, want)
+		}
+	}
+}
+
+func TestAJointCandidateNeedsTwoMajorities(t *testing.T) {
+	f := scenetest.EmptyView(5, 0)
+	r := &f.Server(4).Raft
+	r.Role = raft.Candidate
+	r.Config = raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}, Outgoing: []raft.ID{1, 2, 3}}
+	if got, want := rowsOf(f, scene.ThingServer(4))["needed"], "2 of 3 and 3 of 5"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// A crashed server forgets its commit index, and other servers learn it later than the cluster
+// commits. The entry is still committed.
+func TestAnEntryThatOthersKnowAsCommittedIsNotCalledUncommitted(t *testing.T) {
+	f := scenetest.PartitionView()
+	for cell, want := range map[scene.Thing]string{
+		scene.ThingCell(5, 12): "committed, unknown here",
+		scene.ThingCell(4, 15): "not committed",
+		scene.ThingCell(1, 19): "not committed",
+	} {
+		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: cell}}
+		fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
+		var said []string
+		for _, x := range scenetest.TextsOf(fr.List) {
+			said = append(said, x.Text)
+		}
+		if !slices.Contains(said, want) {
+			t.Errorf("%s: %q is not in %q", cell.ID(), want, said)
+		}
+	}
+}
+
+func TestReadsWithoutTheLogAreExplained(t *testing.T) {
+	f := scenetest.PartitionView()
+	f.View.Reads = kv.ReadsByLease
+	leader := f.Server(2)
+	leader.Raft.Lease, leader.Raft.Reads = true, 2
+	leader.Lease = cluster.TimerView{Running: true, Left: 82 * time.Millisecond, Total: 135 * time.Millisecond}
+	leader.KV.Reading = []kv.Reader{{Client: 3, Seq: 7, Key: "y"}, {Client: 4, Seq: 8, Key: "z", Confirmed: true, Index: 20}}
+	f.View.InFlight = nil
+	f.Send("s2", "s1", 45, &raft.AppendEntries{Term: 7, Round: 12})
+	f.Send("s2", "c3", 45, &kv.Reply{Client: 3, Seq: 7, Value: []byte("v"), Index: 19, By: kv.ReadsByLease})
+	f.Send("s2", "c4", 45, &kv.Reply{Client: 4, Seq: 8, Value: []byte("v"), Index: 20, By: kv.ReadsByIndex})
+	wants := func(of scene.Thing, want ...string) {
+		t.Helper()
+		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: of}}
+		fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
+		got := strings.Join(strings.Fields(scenetest.SaidIn(fr.List)), " ")
+		for _, w := range want {
+			if !strings.Contains(got, w) {
+				t.Errorf("%s: nothing says %q in %q", of.ID(), w, got)
+			}
+		}
+	}
+	wants(scene.ThingServer(2), "lease 82 ms of 135 ms", "2 wait for a majority", "PENDING GETS",
+		"C3 #7 get y, until a majority answers", "C4 #8 get z, until index 20 is applied")
+	wants(scene.ThingMessage(f.View.InFlight[0].ID), "12: a reply confirms that S2 leads")
+	wants(scene.ThingMessage(f.View.InFlight[1].ID), "as of index 19, under a lease")
+	wants(scene.ThingMessage(f.View.InFlight[2].ID), "as of index 20, confirmed by a majority")
+	wants(scene.Thing{}, "without the log, by lease")
+	if words := spoken(f, 1); !strings.Contains(words, ", read as of index 19, under a lease") {
+		t.Errorf("the answer says %q", words)
+	}
+	leader.Lease = cluster.TimerView{}
+	wants(scene.ThingServer(2), "none: a Get asks a majority")
+	f.View.Reads, leader.Raft.Reads, leader.KV.Reading = kv.ReadsByLog, 0, nil
+	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: scene.ThingServer(2)}}
+	fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
+	if got := scenetest.SaidIn(fr.List); strings.Contains(got, "lease") || strings.Contains(got, "GETS") {
+		t.Errorf("by the log, the leader says %q", got)
+	}
+}
+
+func TestSnapshotsAreExplained(t *testing.T) {
+	f := scenetest.FoldedView()
+	for _, tc := range []struct {
+		of   scene.Thing
+		want []string
+	}{
+		{scene.ThingServer(2), []string{"through 8 (term 4)", "320 bytes", "510 of 1000 bytes", "snapshot ≤ 8 · 40 %"}},
+		{scene.ThingServer(4), []string{"snapshot through 8", "128 of", "last index 5"}},
+		{scene.ThingCell(4, 5), []string{"in its snapshot"}},
+		{scene.ThingMessage(f.View.InFlight[0].ID), []string{"InstallSnapshot", "entries 1 to 8", "128 to 192 of 320"}},
+		{scene.ThingMessage(f.View.InFlight[1].ID), []string{"InstallSnapshot reply", "128 bytes"}},
+	} {
+		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: tc.of}}
+		fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
+		got := strings.Join(strings.Fields(scenetest.SaidIn(fr.List)), " ")
+		for _, want := range tc.want {
+			if !strings.Contains(got, want) {
+				t.Errorf("%s: nothing says %q in %q", tc.of.ID(), want, got)
+			}
+		}
+	}
+	if got := spoken(f, 0); got != "term 7, snapshot up to 8 of term 4, bytes 128 to 192 of 320" {
+		t.Errorf("the chunk says %q", got)
+	}
+	if got := spoken(f, 1); got != "term 7, has 128 bytes of the snapshot up to 8" {
+		t.Errorf("its answer says %q", got)
+	}
+}
+
+// spoken returns the stage's words for the i-th message in flight.
+func spoken(f *scenetest.Cluster, i int) string {
+	return f.Staged(scene.Options{}).Tree.Find(scene.ThingMessage(f.View.InFlight[i].ID).ID()).Value
+}

@@ -1,0 +1,107 @@
+package inspector
+
+import (
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+)
+
+// This file has the sections about the service on a server: the requests that wait, and the sessions.
+
+// waitingSection lists the requests that wait for their log entry.
+func (ins *inspector) waitingSection(s *cluster.ServerView) {
+	t, list := &ins.Texts, s.KV.Waiting
+	if len(list) == 0 {
+		return
+	}
+	ins.section("WAITING FOR THEIR INDEX")
+	for i := range min(len(list), maxListed) {
+		w := &list[i]
+		name := t.Begin().Client(w.Client).Str(" #").Num(w.Seq).End()
+		ins.add(name, t.Begin().Str("index ").Num(uint64(w.Index)).Str(", term ").Num(uint64(w.Term)).End())
+	}
+	ins.more(len(list))
+}
+
+// readersSection lists the Gets that wait for an answer and have no log entry.
+func (ins *inspector) readersSection(s *cluster.ServerView) {
+	t, list := &ins.Texts, s.KV.Reading
+	if len(list) == 0 {
+		return
+	}
+	ins.section("PENDING GETS")
+	for i := range min(len(list), maxListed) {
+		r := &list[i]
+		name := t.Begin().Client(r.Client).Str(" #").Num(r.Seq).End()
+		t.Begin().Str("get ").Str(r.Key)
+		if r.Confirmed {
+			t.Str(", until index ").Num(uint64(r.Index)).Str(" is applied")
+		} else {
+			t.Str(", until a majority answers")
+		}
+		ins.add(name, t.End())
+	}
+	ins.more(len(list))
+}
+
+// sessionsSection lists the client sessions on a server.
+func (ins *inspector) sessionsSection(s *cluster.ServerView) {
+	list := s.KV.Sessions
+	if !s.Up || len(list) == 0 {
+		return
+	}
+	t := ins.Texts.Begin().Str("SESSIONS")
+	if s.KV.SessionLimit > 0 {
+		t.Str(" · ").Num(uint64(len(list))).Str(" OF ").Num(uint64(s.KV.SessionLimit))
+	}
+	ins.section(t.End())
+
+	endsNext := -1
+	if len(list) == s.KV.SessionLimit {
+		endsNext = leastRecentlyUsed(list)
+	}
+	for i := range min(len(list), maxListed) {
+		ins.sessionRow(&list[i], i == endsNext)
+	}
+	ins.more(len(list))
+}
+
+func leastRecentlyUsed(list []kv.Session) (oldest int) {
+	for i := range list {
+		if list[i].Used < list[oldest].Used {
+			oldest = i
+		}
+	}
+	return oldest
+}
+
+func (ins *inspector) sessionRow(s *kv.Session, endsNext bool) {
+	t := ins.Texts.Begin().Client(s.Client)
+	if s.ID != 0 {
+		t.Str(" · ").Num(uint64(s.ID))
+	}
+	label := t.End()
+
+	t.Begin()
+	switch {
+	case s.Seq == 0:
+		t.Str("nothing done yet")
+	case s.Lowest == 0:
+		t.Str("done up to #").Num(s.Seq)
+	default:
+		t.Str("done below #").Num(s.Lowest)
+		for _, seq := range s.Kept {
+			t.Str(", #").Num(seq)
+		}
+		if s.Seq >= s.Lowest {
+			t.Str(", #").Num(s.Seq)
+		}
+	}
+	if s.Used != 0 {
+		t.Str(" · used by ").Num(uint64(s.Used))
+	}
+	if endsNext {
+		ins.addIn(label, t.Str(" · ends next").End(), ins.Theme.Warning)
+	} else {
+		ins.add(label, t.End())
+	}
+}

@@ -1,0 +1,154 @@
+package logs
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/thing"
+	"raftarium/viz/ui"
+)
+
+// cell draws the entry that a server has at an index.
+func (lt *table) cell(s *cluster.ServerView, i raft.Index, conflicts bool, y float32) {
+	e := s.Raft.Entry(i)
+	whole := lt.span(i, i, y)
+	r := lt.besideOverwritten(s, i, whole)
+	if repeat := facts.RepeatAt(lt.View, s, i); repeat != nil {
+		lt.repeatedCell(e, repeat, r)
+	} else {
+		ink := lt.cellBox(s, i, conflicts, r)
+		lt.cellTexts(r, e, lt.cellLabel(e), ink)
+	}
+
+	me := thing.OfCell(s.ID, i)
+	lt.CauseBox(me, whole, lt.radius())
+	if lt.Picked(me) || lt.Highlighted(lt.Entries.Decode(e).ID) {
+		lt.List.Box(whole.Inset(-1), lt.radius()+1, 0, lt.Theme.Text, lt.Pt(2)) // the accent colour resembles the colour of a term
+	}
+
+	t := &lt.Texts
+	lt.AddThing(me, ui.Node{
+		ID:    t.Begin().Str("cell/").Num(uint64(s.ID)).Str("/").Num(uint64(i)).End(),
+		Label: t.Begin().Str("Entry ").Num(uint64(i)).Str(" of ").Server(s.ID).End(),
+		Value: lt.cellWords(s, i, conflicts),
+		Role:  ui.RoleImage, Rect: whole, Focusable: true, Selected: lt.Selected == me,
+	})
+}
+
+// stroke returns the width of a cell's outline.
+func (lt *table) stroke() float32 { return min(lt.Pt(2), max(lt.height/16, 1)) }
+
+// cellBox draws the shape of one or more entries, and returns the colour for their text.
+func (lt *table) cellBox(s *cluster.ServerView, i raft.Index, conflicts bool, r draw.Rect) (ink draw.Color) {
+	th := lt.Theme
+	color := th.Term(s.Raft.Entry(i).Term)
+	radius := lt.radius()
+	stroke := lt.stroke()
+	edge := r.Inset(min(stroke, r.W/2) / 2)
+	solid := s.Up && i <= s.Raft.Commit
+	switch {
+	case solid:
+		lt.List.Rect(r, radius, color)
+		lt.marks |= markSolid
+		ink = th.OnTerm
+	case s.Up:
+		lt.List.DashedBox(edge, radius, th.Panel.Mix(color, 0.1), lt.Ink(color), stroke, lt.Pt(4), lt.Pt(3))
+		lt.marks |= markDashed
+		ink = th.Text
+	default:
+		lt.List.DashedBox(edge, radius, 0, th.Background.Mix(lt.Ink(color), 0.6), stroke, lt.Pt(4), lt.Pt(3))
+		lt.marks |= markDashed
+		ink = th.Dim
+	}
+
+	if i > s.Durable {
+		lines := color.Mix(th.Text, 0.3)
+		if solid {
+			lines = th.OnTerm
+		}
+		lt.hatch(r.Inset(stroke), lines)
+		lt.marks |= markHatched
+	}
+	if conflicts {
+		lt.List.Box(r.Inset(-stroke/3), radius+1, 0, th.Warning, stroke)
+		lt.marks |= markConflict
+	}
+	return ink
+}
+
+// hatch marks an entry that is not on disk yet.
+func (lt *table) hatch(r draw.Rect, c draw.Color) {
+	step := lt.Pt(8)
+	for d := step / 2; d < r.W+r.H; d += step { // d is the distance from the top left corner, along the edges
+		from := draw.Point{X: r.X + max(d-r.H, 0), Y: r.Y + min(d, r.H)}
+		to := draw.Point{X: r.X + min(d, r.W), Y: r.Y + max(d-r.W, 0)}
+		lt.List.Line(c.Fade(0.4), lt.Pt(1), from, to)
+	}
+}
+
+// repeatedCell draws an entry that repeats an earlier one. With room, it points to the first.
+func (lt *table) repeatedCell(e *raft.Entry, repeat *cluster.Execution, r draw.Rect) {
+	th := lt.Theme
+	ink := th.Text
+	if repeat.Skipped {
+		lt.List.Box(r.Inset(lt.Pt(1)), lt.radius(), th.Panel, lt.Ink(th.Term(e.Term)), lt.Pt(2))
+		lt.marks |= markSkipped
+	} else {
+		lt.List.Rect(r, lt.radius(), th.Danger)
+		lt.marks |= markDoubled
+		ink = th.OnAccent
+	}
+
+	label := lt.cellLabel(e)
+	long := lt.Texts.Begin().Str(label).Str(" ←").Num(uint64(repeat.First)).End()
+	if r.H >= lt.Pt(stackedHeight) && lt.Width(long, draw.SansBold, canvas.Small) < r.W-lt.Pt(8) {
+		label = long
+	}
+	lt.cellTexts(r, e, label, ink)
+}
+
+// cellWords describes a server's entry for a screen reader.
+func (lt *table) cellWords(s *cluster.ServerView, i raft.Index, conflicts bool) string {
+	t := &lt.Texts
+	e := s.Raft.Entry(i)
+	command := lt.Entries.Text(e)
+	if e.Kind == raft.EntryConfig {
+		command = t.Configuration(e.Data)
+	}
+	t.Begin().Str(command)
+	if !lt.in.Hidden.Terms() {
+		t.Str(", term ").Num(uint64(e.Term))
+	}
+	t.Str(", ").Str(lt.commitState(s, i))
+	if conflicts {
+		t.Str(", ").Str(lt.fate(s))
+	}
+	if i > s.Durable {
+		t.Str(", not on disk")
+	}
+
+	if old := facts.Overwritten(s, i); old != nil {
+		t.Str(", replaced ").Str(lt.Entries.Text(old))
+		if !lt.in.Hidden.Terms() {
+			t.Str(" of term ").Num(uint64(old.Term))
+		}
+	}
+	if repeat := facts.RepeatAt(lt.View, s, i); repeat != nil {
+		t.Str(", ").Repeat(repeat)
+	}
+	return t.End()
+}
+
+func (lt *table) commitState(s *cluster.ServerView, i raft.Index) string {
+	switch {
+	case s.Up && i <= s.Raft.Commit:
+		return "committed"
+	case lt.in.Asking:
+		return "beyond its commit index"
+	case facts.IsCommitted(lt.View, s, i):
+		return "committed, but beyond its commit index"
+	}
+	return "not committed"
+}

@@ -1,0 +1,144 @@
+package logs
+
+import (
+	"strconv"
+	"unicode/utf8"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/plane"
+)
+
+// This file places the label and the term in a cell. label.go chooses and shortens the label.
+
+// styledText is a text with its font, and its font size at scale 1.
+type styledText struct {
+	text string
+	font draw.Font
+	size float32
+}
+
+func (lt *table) termNumber(term raft.Term) string {
+	if term < 100 { // strconv has these texts ready
+		return strconv.Itoa(int(term))
+	}
+	return lt.Texts.Begin().Num(uint64(term)).End()
+}
+
+func (lt *table) termWord(term raft.Term) string {
+	return lt.Texts.Begin().Str("term ").Num(uint64(term)).End()
+}
+
+// cellTexts writes the label of an entry above its term, or beside it in a low cell. A cell without
+// room for both has only the term.
+func (lt *table) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw.Color) {
+	if lt.in.Hidden.Terms() {
+		lt.labelAlone(r, label, ink)
+		return
+	}
+	stacked := r.H >= lt.Pt(stackedHeight)
+	room := r.W - lt.Pt(5)
+	term := lt.termNumber(e.Term)
+	spelled := false
+	if word := lt.termWord(e.Term); label != "" && lt.termWordFits(word, stacked, room) {
+		term = word
+		spelled = true
+	}
+	if !stacked {
+		room = room - lt.Width(term, draw.Sans, canvas.Small) - lt.Pt(2)
+	}
+	shown := lt.fitLabel(e, lt.styleLabel(r, e, label, stacked), room)
+
+	switch {
+	case stacked && lt.Entries.Decode(e).ID.Client == cluster.GivenClient: // its term is all that it has
+		lt.Text(r.Center(), term, draw.SansBold, lt.Shrunk(term, draw.SansBold, shown.size, r.W-lt.Pt(4)), draw.Center, ink)
+	case shown.text == "" && stacked && spelled: // a bare number would read as a value
+		lt.Text(r.Center(), term, draw.Sans, canvas.Small, draw.Center, ink)
+	case shown.text == "":
+		lt.termAlone(r, e.Term, shown.size, ink)
+	case stacked:
+		lt.labelAboveTerm(r, shown, room, term, ink)
+	default:
+		lt.labelBesideTerm(r, shown, room, term, spelled, ink)
+	}
+}
+
+// termWordFits reports whether a cell has room for "term 3" in place of "3".
+func (lt *table) termWordFits(word string, stacked bool, room float32) bool {
+	const minLabel, space = 36, 12
+	w := lt.Width(word, draw.Sans, canvas.Small)
+	if stacked {
+		return w <= room
+	}
+	return max(lt.label, lt.Pt(minLabel))+w+lt.Pt(space) <= room
+}
+
+// styleLabel gives a label the largest font size that suits its cell.
+func (lt *table) styleLabel(r draw.Rect, e *raft.Entry, label string, stacked bool) styledText {
+	const (
+		largestStacked = 24
+		largestLow     = 16
+		maxLetters     = 2 // a label of this length may have the largest size
+	)
+	s := styledText{text: label, font: draw.SansBold}
+	if stacked {
+		s.size = plane.Clamp(plane.Whole(min(r.H*0.42, r.W*0.55)/lt.Pt(1)), canvas.Small, largestStacked)
+	} else {
+		s.size = plane.Clamp(plane.Whole(r.H/lt.Pt(1.4)), canvas.Small, largestLow)
+	}
+	if e.Kind == raft.EntryNoOp || e.Kind == raft.EntryConfig {
+		s.font = draw.Sans
+		s.size = min(s.size, canvas.Body)
+	}
+	if utf8.RuneCountInString(label) > maxLetters {
+		s.size = min(s.size, lt.largestLabel(r))
+	}
+	return s
+}
+
+// largestLabel returns the largest font size of a command in a cell. Only a lesson has cells that are
+// wide enough for more than the usual size.
+func (lt *table) largestLabel(r draw.Rect) float32 {
+	const wideCell, usual, large = 76, 15, 19
+	if lt.in.Lesson && r.W >= lt.Pt(wideCell) {
+		return large
+	}
+	return usual
+}
+
+// labelAlone writes the label of an entry whose term is hidden.
+func (lt *table) labelAlone(r draw.Rect, label string, ink draw.Color) {
+	room := r.W - lt.Pt(8)
+	size := lt.Shrunk(label, draw.SansBold, min(max(r.H/lt.Pt(1.6), canvas.Small), lt.largestLabel(r)), room)
+	lt.Text(r.Center(), lt.Fit(label, draw.SansBold, size, room), draw.SansBold, size, draw.Center, ink)
+}
+
+// termAlone writes the number of a term into a cell without a label, if it stays clear of its neighbours.
+func (lt *table) termAlone(r draw.Rect, term raft.Term, size float32, ink draw.Color) {
+	const largest = 20
+	number := lt.termNumber(term)
+	if lt.Width(number, draw.Sans, canvas.Small) <= r.W+lt.gap-1 {
+		lt.Text(r.Center(), number, draw.Sans, lt.Shrunk(number, draw.Sans, min(size, largest), r.W-lt.Pt(4)), draw.Center, ink)
+	}
+}
+
+func (lt *table) labelAboveTerm(r draw.Rect, label styledText, room float32, term string, ink draw.Color) {
+	x := r.Center().X
+	size := lt.Shrunk(label.text, label.font, label.size, room-lt.Pt(2))
+	lt.Text(draw.Point{X: x, Y: r.Y + (r.H-lt.Pt(13))*0.48}, label.text, label.font, size, draw.Center, ink)
+	lt.Text(draw.Point{X: x, Y: r.Y + r.H - max(r.H*0.23, lt.Pt(9))}, term, draw.Sans, canvas.Small, draw.Center, ink)
+}
+
+// labelBesideTerm writes a label into the room at the left of a low cell. spelled means that term has the word "term".
+func (lt *table) labelBesideTerm(r draw.Rect, label styledText, room float32, term string, spelled bool, ink draw.Color) {
+	y := r.Center().Y
+	size := lt.Shrunk(label.text, label.font, label.size, room-lt.Pt(2))
+	lt.Text(draw.Point{X: r.X + lt.Pt(2) + room/2, Y: y}, label.text, label.font, size, draw.Center, ink)
+	if !spelled && utf8.RuneCountInString(label.text) > 1 { // a bare number would read as a part of the label
+		x := r.X + r.W - lt.Width(term, draw.Sans, canvas.Small) - lt.Pt(4.5)
+		lt.List.Line(ink.Fade(0.45), 1, draw.Point{X: x, Y: r.Y + lt.Pt(3)}, draw.Point{X: x, Y: r.Y + r.H - lt.Pt(3)})
+	}
+	lt.Text(draw.Point{X: r.X + r.W - lt.Pt(3), Y: y}, term, draw.Sans, canvas.Small, draw.Right, ink)
+}

@@ -1,0 +1,228 @@
+package logs
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/known"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/words"
+)
+
+// This file has the columns to the right of the cells. A new column needs a kind, and a case in columnWidth,
+// columnTitle and columnValue.
+
+// columnKind identifies a column. The kinds are in order from left to right.
+type columnKind int
+
+const (
+	columnCommit columnKind = iota
+	columnState             // the value of the key, or the voters
+	columnSession
+	columnCount
+)
+
+// column is the place of a column. It is hidden if w is 0.
+type column struct {
+	x, w  float32
+	align draw.Align
+}
+
+// roomyColumns is the width of the cells and columns together, at scale 1, from which columns are generous.
+const roomyColumns = 400
+
+// arrangeColumns places the columns at the right, and gives the remaining width to the cells. A whole
+// log of a number of entries matters more than the value.
+func (lt *table) arrangeColumns(entries float32) {
+	all := lt.right - lt.Cells.X
+	usual, gap := lt.columnSizes(all)
+	lt.members = lt.showsVoters()
+	for kind := range columnCount {
+		lt.columns[kind] = column{w: lt.columnWidth(kind, all, usual, gap), align: draw.Center}
+	}
+	lt.columns[columnState].align = draw.Left
+
+	if lt.besideColumns(all, gap) < lt.minCellsWidth(entries) {
+		lt.columns[columnState].w = 0
+	}
+	lt.Cells.W = min(lt.besideColumns(all, gap), all-lt.reasonsWidth(all, entries))
+
+	x := lt.Cells.X + lt.Cells.W + gap
+	for kind := range lt.columns {
+		c := &lt.columns[kind]
+		c.x = x
+		if c.w > 0 {
+			x += c.w + gap
+		}
+	}
+}
+
+// columnSizes returns the width of a column with a number, and the gap before each column.
+func (lt *table) columnSizes(all float32) (usual, gap float32) {
+	if lt.stacked() && all >= lt.Pt(roomyColumns) {
+		return lt.Pt(53), lt.Pt(9)
+	}
+	return lt.Pt(45), lt.Pt(7)
+}
+
+// columnWidth returns the width of a column, or 0 to hide it. all is the width of the cells and columns together.
+func (lt *table) columnWidth(kind columnKind, all, usual, gap float32) float32 {
+	switch kind {
+	case columnCommit:
+		// It yields to the sessions, because the bar in each row shows the commit index too.
+		crowded := lt.showsSessions() && all < lt.Pt(roomyColumns)
+		if !lt.in.Hidden.Tools() && !crowded {
+			return usual
+		}
+	case columnState:
+		return lt.stateWidth(all, usual)
+	case columnSession:
+		if lt.showsSessions() {
+			return lt.Width(SessionTitle, draw.SansBold, canvas.Small) + 2*gap
+		}
+	}
+	return 0
+}
+
+func (lt *table) stateWidth(all, usual float32) (w float32) {
+	const (
+		votersShare = 0.3
+		valueShare  = 0.165
+		minValue    = 46
+		maxValue    = 140
+	)
+	switch {
+	case lt.members:
+		for i := range lt.View.Servers {
+			voters := lt.Width(lt.voters(&lt.View.Servers[i]), draw.SansBold, largeHeading)
+			w = max(w, usual, min(voters, all*votersShare))
+		}
+	case lt.Key != "" && !lt.in.Pair.Paired && known.Service(lt.View): // two futures have a table of their values
+		w = plane.Clamp(all*valueShare, lt.Pt(minValue), lt.Pt(maxValue))
+	}
+	return w
+}
+
+// besideColumns returns the part of a width that the columns leave.
+func (lt *table) besideColumns(all, gap float32) float32 {
+	for _, c := range lt.columns {
+		if c.w > 0 {
+			all -= c.w + gap
+		}
+	}
+	return all
+}
+
+// minCellsWidth returns the width that the cells need before columnState gets room.
+func (lt *table) minCellsWidth(entries float32) float32 {
+	const minCells, pitchCommand = 4, pitchLetter + 8
+	w := lt.Pt(minCells * pitchLetter)
+	if entries > maxWholeLog {
+		return w
+	}
+	if lt.in.Whole {
+		w = max(w, entries*lt.Pt(pitchTerm))
+	}
+	if lt.in.LogsFirst && !lt.members { // the commands matter more than the value
+		w = max(w, entries*lt.Pt(pitchCommand))
+	}
+	return w
+}
+
+// columnTitle returns the heading of a column.
+func (lt *table) columnTitle(kind columnKind) string {
+	switch kind {
+	case columnCommit:
+		return "commit"
+	case columnSession:
+		return SessionTitle
+	}
+	if lt.members {
+		return "voters"
+	}
+	w := lt.columns[kind].w
+	if long := lt.Texts.Begin().Str("value of ").Str(lt.Key).End(); lt.Width(long, draw.SansBold, lt.headSize()) <= w {
+		return long
+	}
+	return lt.FitEnds(lt.Key, draw.SansBold, lt.headSize(), w)
+}
+
+// columnValue is the text of a server in a column.
+type columnValue struct {
+	text        string
+	placeholder bool   // the value is empty or unknown
+	spoken      string // its name for a screen reader, such as "commit index"
+}
+
+// columnValue returns the value of a server in a column. The sessions draw their own cells, and have none.
+func (lt *table) columnValue(kind columnKind, s *cluster.ServerView) columnValue {
+	switch kind {
+	case columnCommit:
+		return lt.commitValue(s)
+	case columnState:
+		if lt.members {
+			return lt.votersValue(s)
+		}
+		return lt.keyValue(s)
+	}
+	return columnValue{}
+}
+
+// noValue is the placeholder of a server that is down, or that has no configuration.
+var noValue = columnValue{text: "–", placeholder: true}
+
+func (lt *table) commitValue(s *cluster.ServerView) columnValue {
+	switch {
+	case !s.Up:
+		return noValue
+	case !known.Field(lt.View, "commitIndex") || !known.Field(lt.View, "log"):
+		return columnValue{text: "?", placeholder: true}
+	}
+	return columnValue{text: lt.Texts.Begin().Num(uint64(s.Raft.Commit)).End(), spoken: "commit index"}
+}
+
+func (lt *table) keyValue(s *cluster.ServerView) columnValue {
+	if !s.Up {
+		return noValue
+	}
+	value, _ := facts.ValueAt(s, lt.Key)
+	if len(value) == 0 {
+		return columnValue{text: `""`, placeholder: true}
+	}
+
+	w := lt.columns[columnState].w
+	spoken := lt.Texts.Begin().Str(lt.Key).Str(" is").End()
+	hasWords := slices.Contains(value[:min(len(value), words.MaxHead)], ' ')
+	if hasWords && facts.WasReplaced(lt.View, lt.Key, s.KV.Applied) { // its last word would pass for the value
+		return columnValue{text: lt.Fit(words.Head(value), draw.SansBold, canvas.Small, w), spoken: spoken}
+	}
+	return columnValue{text: lt.ValueEnd(value, draw.SansBold, w), spoken: spoken}
+}
+
+// drawColumns writes a server's values into its row, whose middle is at y, and returns them.
+func (lt *table) drawColumns(s *cluster.ServerView, y, size float32, ink draw.Color) (values [columnCount]columnValue) {
+	for kind := range columnCount {
+		c := lt.columns[kind]
+		if c.w == 0 {
+			continue
+		}
+		values[kind] = lt.columnValue(kind, s)
+		if values[kind].placeholder {
+			lt.columnText(c, y, values[kind].text, draw.Sans, size, lt.Theme.Dim)
+		} else {
+			lt.columnText(c, y, values[kind].text, draw.SansBold, size, ink)
+		}
+	}
+	return values
+}
+
+func (lt *table) columnText(c column, y float32, s string, font draw.Font, size float32, ink draw.Color) {
+	at := draw.Point{X: c.x, Y: y}
+	if c.align == draw.Center {
+		at.X += c.w / 2
+	}
+	lt.Text(at, s, font, lt.Shrunk(s, font, size, c.w), c.align, ink)
+}

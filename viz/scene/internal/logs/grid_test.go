@@ -1,0 +1,103 @@
+package logs_test
+
+import (
+	"fmt"
+	"testing"
+
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/scenetest"
+	"raftarium/viz/text"
+	"raftarium/viz/ui"
+)
+
+func TestLogGridFollowsAndScrolls(t *testing.T) {
+	f := scenetest.PartitionView()
+	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
+	area := draw.Rect{W: 700, H: 213}
+	g := fr.Logs(area, scene.LogScroll{Follow: true})
+	if g.Last != 19 {
+		t.Fatalf("last is %d, want 19", g.Last)
+	}
+	if fr.Tree.Find("cell/2/19") == nil || fr.Tree.Find("cell/2/1") != nil {
+		t.Error("following does not show the end only")
+	}
+	fr.Tree.Reset()
+	g = fr.Logs(area, scene.LogScroll{First: 2})
+	if fr.Tree.Find("cell/2/3") == nil || fr.Tree.Find("cell/2/2") != nil || g.First != 2 {
+		t.Error("scrolled by two cells, the first cell is not 3")
+	}
+	n := fr.Tree.Find("cell/2/3")
+	if n.Rect.X != g.Cells.X {
+		t.Errorf("the first cell begins at %v, want %v", n.Rect.X, g.Cells.X)
+	}
+	g = fr.Logs(area, scene.LogScroll{First: 1e6})
+	if g.First != g.MaxFirst() {
+		t.Errorf("scrolled too far: %v of %v", g.First, g.MaxFirst())
+	}
+}
+
+func TestLogCostDoesNotGrowWithTheLog(t *testing.T) {
+	f := scenetest.New(5, 0, 0)
+	long := make([]raft.Entry, 100_000)
+	for i := range long {
+		long[i] = raft.Entry{Index: raft.Index(i + 1), Term: 1, Kind: raft.EntryNoOp}
+	}
+	f.Log(1, long, 0)
+	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
+	fr.Logs(draw.Rect{W: 1440, H: 213}, scene.LogScroll{Follow: true})
+	if n := len(fr.List.Cmds); n > 500 {
+		t.Errorf("%d commands for a screen of cells", n)
+	}
+}
+
+// The text of a cell does not touch the bar at the commit index.
+func TestTheTextOfACellIsClearOfTheBars(t *testing.T) {
+	f := scenetest.PartitionView()
+	for _, w := range []float32{390, 728, 1044, 1204, 1684} {
+		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Narrow: w < 600}}
+		g := fr.Logs(draw.Rect{W: w, H: 216}, scene.LogScroll{Follow: true})
+		var said, bars []draw.Rect
+		for i := range fr.List.Cmds {
+			switch c := &fr.List.Cmds[i]; {
+			case c.Op == draw.OpText && c.Align == draw.Center && c.Center.X > g.Cells.X && c.Center.Y > g.Cells.Y && c.Center.Y < g.Cells.Y+g.Cells.H:
+				half := text.Width(c.Font, c.Size, c.Text) / 2
+				said = append(said, draw.Rect{X: c.Center.X - half, Y: c.Center.Y - c.Size/2, W: 2 * half, H: c.Size})
+			case c.Op == draw.OpRect && c.Rect.W < 5 && c.Rect.H > 8 && c.Rect.Y > g.Cells.Y-5 && c.Rect.Y < g.Cells.Y+g.Cells.H:
+				bars = append(bars, c.Rect)
+			}
+		}
+		if len(said) < 5 || len(bars) < 2 {
+			t.Fatalf("%v wide: %d texts and %d bars", w, len(said), len(bars))
+		}
+		for _, s := range said {
+			for _, b := range bars {
+				if !s.Intersect(b).Empty() {
+					t.Errorf("%v wide: the text at %v runs under the bar at %v", w, s, b)
+				}
+			}
+		}
+	}
+}
+
+// If not all rows have room, the leader's row is visible.
+func TestTheLeadersRowIsAlwaysShown(t *testing.T) {
+	for _, leader := range []int{1, 2, 12, 25} {
+		f := scenetest.EmptyView(25, 3)
+		f.Lead(leader, 2)
+		for top := 0; top <= 25; top++ {
+			fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
+			g := fr.Logs(draw.Rect{W: 800, H: 200}, scene.LogScroll{FirstRow: top})
+			seen := map[string]int{}
+			for _, c := range fr.List.Cmds {
+				if c.Op == draw.OpText && c.Text[0] == 'S' && c.Center.X < g.Cells.X && c.Center.Y > g.Cells.Y {
+					seen[c.Text]++
+				}
+			}
+			if len(seen) != g.Rows || g.Rows >= 25 || seen[fmt.Sprint("S", leader)] != 1 {
+				t.Fatalf("S%d leads, from row %d on: of %d rows are shown %v", leader, top, g.Rows, seen)
+			}
+		}
+	}
+}

@@ -1,0 +1,152 @@
+package logs
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/text"
+)
+
+// cellLabel returns the command in a cell. An Append to the key in use has only its value. A given
+// entry has no label, as in Figure 7.
+func (lt *table) cellLabel(e *raft.Entry) string {
+	d := lt.Entries.Decode(e)
+	if d.ID.Client == cluster.GivenClient {
+		return ""
+	}
+	if lt.writesKeyInUse(&d, kv.Append) {
+		return d.Text[d.ValueAt:]
+	}
+	return d.Text
+}
+
+// writesKeyInUse reports whether an entry has an operation of a kind on the key that the table shows.
+func (lt *table) writesKeyInUse(d *facts.Entry, kind kv.Kind) bool {
+	return lt.Key != "" && d.Op.Kind == kind && d.Op.Key == lt.Key
+}
+
+// narrowLabel returns the label of a cell that has no room for cellLabel. A Put to the key in use
+// loses its key too.
+func (lt *table) narrowLabel(e *raft.Entry) facts.Label {
+	switch d := lt.Entries.Decode(e); {
+	case lt.writesKeyInUse(&d, kv.Append):
+		return facts.Label{Text: d.Text[d.ValueAt:]}
+	case lt.writesKeyInUse(&d, kv.Put):
+		const sign = len("=")
+		return facts.Label{Text: d.Text[d.ValueAt-sign:], ValueAt: sign}
+	case d.Op.Kind == kv.Append || d.Op.Kind == kv.Put:
+		return d.Label
+	default:
+		return facts.Label{Text: d.Text}
+	}
+}
+
+// fitLabel returns the form of an entry's label that fits into a width. Its text is "" if none does.
+func (lt *table) fitLabel(e *raft.Entry, label styledText, room float32) styledText {
+	const (
+		minRoom          = 10
+		minRoomUnderLoad = 40 // few labels would fit into less
+	)
+	least := lt.Pt(minRoom)
+	if facts.UnderLoad(lt.View) {
+		least = lt.Pt(minRoomUnderLoad)
+	}
+	switch {
+	case room < least:
+		label.text = ""
+	case label.text == "" || lt.Width(label.text, label.font, canvas.Small) <= room:
+	case e.Kind == raft.EntryNoOp:
+		label.text = "·"
+		label.font = draw.SansBold
+		lt.marks |= markNoOp
+	case e.Kind == raft.EntryConfig && room >= lt.Width("config", label.font, canvas.Small):
+		label.text = "config"
+	default:
+		return styledText{text: lt.shortLabel(e, room), font: draw.Sans, size: canvas.Small}
+	}
+	return label
+}
+
+// shortLabel shortens the label of an entry to a width, in the smallest font.
+func (lt *table) shortLabel(e *raft.Entry, w float32) string {
+	const minCutLabel = 34 // a few letters from the end of a label would tell nothing
+	narrow := lt.narrowLabel(e)
+	if start := lt.startOfPut(e, narrow, w); start != "" {
+		return start
+	}
+	short := lt.endOfValue(narrow, w)
+	tellsEnough := short == narrow.Text || w >= lt.Pt(minCutLabel)
+	if short != "" && tellsEnough {
+		return short
+	}
+	return lt.firstLetter(e, w)
+}
+
+// minValueBytes is the length of the shortest part of a value that is worth showing.
+const minValueBytes = 2
+
+// startOfPut shortens the label of a Put at its end. It returns "" for another entry, if too little of
+// the value remains, and under load, whose values differ at the end.
+func (lt *table) startOfPut(e *raft.Entry, label facts.Label, w float32) string {
+	op := lt.Entries.Decode(e).Op
+	if op.Kind != kv.Put || facts.UnderLoad(lt.View) {
+		return ""
+	}
+	value := words.Head(op.Value)
+	start := lt.Fit(lt.Texts.Begin().Str(label.Text[:label.ValueAt]).Str(value).End(), draw.Sans, canvas.Small, w)
+	if len(start) < label.ValueAt+minValueBytes+len(text.Ellipsis) {
+		return ""
+	}
+	return start
+}
+
+// endOfValue shortens a label to the width w. It cuts the start of an operation's value, because successive
+// appended values differ at the end. It returns "" if the end does not fit.
+func (lt *table) endOfValue(label facts.Label, w float32) string {
+	s := label.Text
+	if lt.Width(s, draw.Sans, canvas.Small) <= w {
+		return s
+	}
+	if label.ValueAt > 0 {
+		operator := s[:label.ValueAt]
+		room := w - lt.Width(operator, draw.Sans, canvas.Small) - text.Advance(draw.Sans, lt.Pt(canvas.Small), '…')
+		from := len(s)
+		for from > label.ValueAt {
+			_, n := utf8.DecodeLastRuneInString(s[:from])
+			if lt.Width(s[from-n:], draw.Sans, canvas.Small) > room {
+				break
+			}
+			from -= n
+		}
+		if len(s)-from >= minValueBytes {
+			return lt.Texts.Begin().Str(operator).Str(text.Ellipsis).Str(s[from:]).End()
+		}
+	}
+	return lt.CutMiddle(s, draw.Sans, canvas.Small, w)
+}
+
+// firstLetter returns the first letter of the value that an entry writes, with an ellipsis if the value
+// goes on and both fit a width. It returns "" for another entry, and under load, whose values begin alike.
+func (lt *table) firstLetter(e *raft.Entry, w float32) string {
+	op := lt.Entries.Decode(e).Op
+	value := strings.TrimSpace(words.Head(op.Value))
+	if op.Kind == kv.Get || value == "" || facts.UnderLoad(lt.View) {
+		return ""
+	}
+	_, n := utf8.DecodeRuneInString(value)
+	letter := value[:n]
+	if longer := lt.Texts.Begin().Str(letter).Str(text.Ellipsis).End(); n < len(value) && lt.Width(longer, draw.Sans, canvas.Small) <= w {
+		return longer
+	}
+	if lt.Width(letter, draw.Sans, canvas.Small) > w {
+		return ""
+	}
+	return letter
+}

@@ -1,0 +1,32 @@
+package logs
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+)
+
+// Cells stay readable. If a value is too long for its cell, its end is visible, because values
+// differ there.
+func TestCellsKeepTheOperationAndTheEndOfItsValue(t *testing.T) {
+	lt := table{Canvas: &canvas.Canvas{Style: canvas.Style{Type: 11.0 / canvas.Small}}}
+	for _, c := range []struct {
+		op   string
+		w    float32
+		want string
+	}{
+		{"x+=3.18", 60, "x+=3.18"},
+		{"x+=1.203456", 52, "x+=…456"},
+		{"x=a long value", 44, "x=…lue"},
+		{"averylongkey+=1.2", 60, "aver…=1.2"},
+		{"get averylongname41", 60, "get …me41"},
+	} {
+		got := lt.endOfValue(facts.Label{Text: c.op, ValueAt: strings.IndexByte(c.op, '=') + 1}, c.w)
+		if got != c.want || lt.Width(got, draw.Sans, canvas.Small) > c.w {
+			t.Errorf("endOfValue(%q, %v) = %q, want %q", c.op, c.w, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,232 @@
+package logs
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/plane"
+)
+
+// layout is the layout that all rows share.
+type layout struct {
+	Grid
+	left, right float32
+	row         float32 // the distance of two rows
+	height      float32 // of a cell
+	gap         float32 // between two cells of a row
+	below       float32 // the part of a row that the marks of matchIndex and nextIndex need
+	label       float32 // the width of the widest label near the end of the logs
+
+	from, to   raft.Index // the visible indexes
+	shared     raft.Index // the entries up to this index are one cell
+	wide       raft.Index // the column that has room for an overwritten entry and its successor, or 0
+	dense      bool       // cells are too narrow for text, and merge into runs
+	underlined bool       // a line replaces the ticks
+
+	columns [columnCount]column
+	leader  *cluster.ServerView // the leader whose matchIndex and nextIndex show, or nil
+	members bool                // columnState has the voters in place of the key's value
+	votes   voteColumn
+	reasons reasonColumn // of refusals, in place of columns
+}
+
+// The sizes of the table, at scale 1.
+const (
+	minTableWidth = 140
+	sideMargin    = 10
+
+	minHeading = 19
+	maxHeading = 36
+
+	minRow = 14
+	maxRow = 78
+
+	stackedHeight  = 32 // the minimum height of a cell with its term below its label
+	twoLinesHeight = 28 // the minimum height of a cell with an overwritten entry above its successor
+)
+
+// maxWholeLog is the length of the longest log to which In.Whole applies.
+const maxWholeLog = 16
+
+// x returns the left edge of the cell of an index.
+func (l *layout) x(i raft.Index) float32 {
+	x := l.Cells.X + float32(i-l.from)*l.Pitch
+	if l.wide >= l.from && i > l.wide {
+		x += float32(int(l.Pitch * (1 + arrowRoom)))
+	}
+	return x
+}
+
+// span returns the rectangle of a range of indexes in the row at y.
+func (l *layout) span(from, to raft.Index, y float32) draw.Rect {
+	return draw.Rect{X: l.x(from), Y: y, W: l.x(to+1) - l.x(from) - l.gap, H: l.height}
+}
+
+func (l *layout) radius() float32 { return min(l.height*0.2, l.Pitch*0.13) }
+
+// stacked reports whether the cells are high enough for a term below a label.
+func (lt *table) stacked() bool { return lt.height >= lt.Pt(stackedHeight) }
+
+// closeUpType returns the scale of the logs while a lesson hides the tools, and so leaves them more room.
+func (lt *table) closeUpType(area draw.Rect) float32 {
+	const (
+		usualWidth = 530
+		usualFrame = 90 // the heading and the legend
+		usualRow   = 85
+		maxScale   = 1.25
+	)
+	usualHeight := usualFrame + usualRow*float32(len(lt.View.Servers))
+	return lt.Pt(max(min(area.W/lt.Pt(usualWidth), area.H/lt.Pt(usualHeight), maxScale), 1))
+}
+
+// arrange computes the layout. Rows is 0 if nothing has room.
+func (lt *table) arrange(area draw.Rect) {
+	longest := lt.measureLogs()
+	heading := lt.headingHeight(area)
+	lt.Pitch = 1
+	tooSmall := area.W < lt.Pt(minTableWidth) || area.H < heading+lt.Pt(minRow)
+	if longest == nil || tooSmall {
+		return
+	}
+
+	lt.arrangeRows(area, heading)
+	lt.Key = lt.in.Key
+	if lt.Key == "" {
+		lt.Key = facts.KeyInUse(lt.View, &lt.Entries, longest)
+	}
+
+	base := lt.base()
+	if lt.in.Answer != nil {
+		lt.arrangeAnswer(base)
+		return
+	}
+	lt.arrangeColumns(float32(lt.Last - base))
+	lt.placeReasons()
+	lt.arrangeCells(base, lt.in.Scroll)
+}
+
+// measureLogs finds the last index to show and the highest commit index. It returns the server with the longest
+// log, or nil if there is no server.
+func (lt *table) measureLogs() (longest *cluster.ServerView) {
+	lt.Last = lt.in.Pair.Last
+	lt.shared = min(lt.in.Pair.Shared, max(lt.Last, 1)-1) // the last entry keeps its own cell
+	for i := range lt.View.Servers {
+		s := &lt.View.Servers[i]
+		if longest == nil || s.Raft.Last() > longest.Raft.Last() {
+			longest = s
+		}
+		lt.Last = max(lt.Last, facts.LastShownIndex(s), s.Raft.Incoming.Index)
+		if s.Up {
+			lt.committed = max(lt.committed, s.Raft.Commit)
+		}
+	}
+	return longest
+}
+
+// rowsHeight returns the height of all rows, if each has a height at scale 1.
+func (lt *table) rowsHeight(each float32) float32 { return lt.Pt(each) * float32(len(lt.View.Servers)) }
+
+// headingHeight gives the heading a quarter of the room that legible rows leave.
+func (lt *table) headingHeight(area draw.Rect) float32 {
+	const legibleRow = 22
+	spare := area.H - lt.rowsHeight(legibleRow)
+	return plane.Clamp(spare/4, lt.Pt(minHeading), lt.Pt(maxHeading))
+}
+
+// legendHeight returns the part of a height that the legend gets. The rows come first, except that they become
+// lower for the name of a violation.
+func (lt *table) legendHeight(room float32) float32 {
+	const (
+		usualRow        = 27
+		subjectRow      = 35 // high enough for an overwritten entry above its successor
+		rowForViolation = 15
+	)
+	rows := lt.rowsHeight(usualRow)
+	if lt.in.LogsFirst && lt.in.Answer == nil {
+		rows = lt.rowsHeight(subjectRow)
+	}
+	maxLines := 2
+	if lt.in.Hidden.Tools() && lt.Narrow {
+		maxLines = 1
+	}
+
+	line := lt.Pt(legendLine)
+	lines := min(max(int((room-rows)/line), 0), maxLines)
+	hasViolation := len(lt.View.Verdict.Violations) > 0 && !lt.in.InTurns
+	if hasViolation && room-lt.rowsHeight(rowForViolation) >= line {
+		lines = max(lines, 1)
+	}
+	return line * float32(lines)
+}
+
+// arrangeRows sets the height and the number of the rows, and the left and top edges of the cells.
+func (lt *table) arrangeRows(area draw.Rect, heading float32) {
+	servers := len(lt.View.Servers)
+	showsProgress := lt.chooseLeader()
+	highest := lt.Pt(maxRow)
+	if showsProgress {
+		highest += lt.Pt(progressExtra)
+	}
+	room := area.H - heading
+	room -= lt.legendHeight(room)
+	lt.row = max(plane.Whole(min(room/float32(servers), highest)), lt.Pt(minRow))
+	lt.height = lt.row - lt.rowGap()
+
+	if beside := lt.in.Beside; !beside.Empty() {
+		const cellShare = 0.86 // of a row
+		lt.row = beside.H
+		lt.height = min(lt.height, plane.Whole(lt.row*cellShare))
+		heading = beside.Center().Y - lt.height/2 - area.Y
+	}
+	if showsProgress {
+		lt.reserveProgress()
+	}
+
+	lt.Rows = min(max(int((area.H-heading)/lt.row), 1), servers)
+	lt.left = area.X + lt.Pt(sideMargin)
+	lt.right = area.X + area.W - lt.Pt(sideMargin)
+	lt.Cells = draw.Rect{
+		X: plane.Whole(lt.left + lt.namesWidth(area)),
+		Y: plane.Whole(area.Y + heading),
+		H: lt.row * float32(lt.Rows),
+	}
+}
+
+// rowGap returns the space between the cells of two rows. It grows with the rows.
+func (lt *table) rowGap() float32 {
+	const share, minGap, maxGap = 0.24, 2, 16
+	return plane.Whole(plane.Clamp(lt.row*share-lt.Pt(2), minGap, lt.Pt(maxGap)))
+}
+
+// namesWidth returns the width of the column with the servers' names and the leader's star.
+func (lt *table) namesWidth(area draw.Rect) float32 {
+	const (
+		usual     = 38
+		twoDigits = 44
+		large     = 52
+		wideTable = 480
+	)
+	servers := lt.View.Servers
+	switch {
+	case area.W >= lt.Pt(wideTable) && lt.stacked():
+		return lt.Pt(large)
+	case servers[len(servers)-1].ID > 9:
+		return lt.Pt(twoDigits)
+	}
+	return lt.Pt(usual)
+}
+
+// base returns the number of entries at the start that need no column: those that two futures share,
+// or else those in all snapshots. Their last ones keep a column, which stands for all.
+func (lt *table) base() raft.Index {
+	const snapshotColumns = 2
+	if lt.shared > 0 {
+		return lt.shared - 1
+	}
+	folded := lt.Last
+	for i := range lt.View.Servers {
+		folded = min(folded, lt.View.Servers[i].Raft.FirstIndex()-1)
+	}
+	return max(folded, snapshotColumns) - snapshotColumns
+}

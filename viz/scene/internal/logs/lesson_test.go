@@ -1,0 +1,143 @@
+package logs_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/scenetest"
+)
+
+// cellOf returns the rectangle of a server's entry, or an empty one.
+func cellOf(fr *scene.Frame, id int, i raft.Index) draw.Rect {
+	if n := fr.Tree.Find(fmt.Sprintf("cell/%d/%d", id, i)); n != nil {
+		return n.Rect
+	}
+	return draw.Rect{}
+}
+
+// equalLogs returns three servers with the same entries.
+func equalLogs(entries string) *scenetest.Cluster {
+	f := scenetest.New(3, 1, 0)
+	for id := 1; id <= 3; id++ {
+		f.Log(id, scenetest.Log(entries), 0)
+	}
+	return f
+}
+
+func TestAFramedOverwriteGetsTwoCells(t *testing.T) {
+	for seed := range uint64(200) {
+		rng := rand.New(rand.NewPCG(seed, 1))
+		last := 2 + rng.IntN(30)
+		index := raft.Index(last - rng.IntN(2))
+		f := equalLogs(strings.Repeat("3:x+=N ", last))
+		f.Server(2).Overwritten = scenetest.Log(strings.Repeat("2:x+=Q ", last))[index-1 : index]
+		area, o := laptopLogs, scene.Options{Subject: scene.Subject{Index: index}, Lesson: rng.IntN(2) == 0}
+		if rng.IntN(2) == 0 {
+			area, o.Narrow = phoneLogs, true
+		}
+		fr, grid := logsOf(f, o, area)
+		wide, before := cellOf(fr, 2, index), cellOf(fr, 2, index-1)
+		if index > 1 && (wide.W < 2*before.W || before.X+before.W > wide.X) || !slices.Contains(textsInRow(fr, 2), "Q") {
+			t.Fatalf("seed %d: the cell %v follows %v, in the row %q", seed, wide, before, textsInRow(fr, 2))
+		}
+		if end := cellOf(fr, 1, raft.Index(last)); end.Empty() || end.X+end.W > grid.Cells.X+grid.Cells.W {
+			t.Fatalf("seed %d: the last cell is %v in %v", seed, end, grid.Cells)
+		}
+		o.Subject.Index = 0
+		if fr, grid = logsOf(f, o, area); cellOf(fr, 2, index).W > grid.Pitch {
+			t.Fatalf("seed %d: the column is wide without its frame", seed)
+		}
+	}
+}
+
+func TestALessonHasAtMostTwoEmptyColumns(t *testing.T) {
+	for entries := 2; entries <= 9; entries++ {
+		f := equalLogs(strings.Repeat("1:x+=a ", entries))
+		if _, grid := logsOf(f, scene.Options{Lesson: true, Whole: true}, laptopLogs); int(grid.Columns) > entries+2 || int(grid.Columns) < entries {
+			t.Errorf("%d entries have %v columns", entries, grid.Columns)
+		}
+	}
+}
+
+func TestARefusalShowsItsComparison(t *testing.T) {
+	f := equalLogs("1:x+=a 1:x+=b 3:x+=c")
+	f.Lead(1, 4, 2, 3)
+	lesson := scene.Options{Lesson: true, LogsFirst: true}
+	_, calm := logsOf(f, lesson, laptopLogs)
+	row := func(o scene.Options, id int) string {
+		fr, grid := logsOf(f, o, laptopLogs)
+		if o.Lesson && !o.Narrow && grid != calm {
+			t.Errorf("a refusal moves the cells from %+v to %+v", calm, grid)
+		}
+		return strings.ReplaceAll(strings.Join(textsInRow(fr, id), " "), "\u00a0", " ")
+	}
+	f.Server(3).Refusal = cluster.Refusal{From: 1, Term: 4, PrevIndex: 3, PrevTerm: 3, OwnTerm: 2}
+	if got := row(lesson, 1) + " " + row(lesson, 3); !strings.Contains(got, "Sent to S3 prevLogIndex 3, prevLogTerm 3") || !strings.Contains(got, "Its entry 3 has term 2, not 3") {
+		t.Errorf("the rows say %q", got)
+	}
+	for _, o := range []scene.Options{{}, {Lesson: true, LogsFirst: true, Asking: true}, {Lesson: true, Narrow: true}} {
+		if got := row(o, 3); strings.Contains(got, "Refused") {
+			t.Errorf("with %+v, the row says %q", o, got)
+		}
+	}
+	f.Server(2).Refusal = cluster.Refusal{From: 1, Term: 4, PrevIndex: 10, PrevTerm: 3}
+	if got := row(lesson, 1) + " " + row(lesson, 2); strings.Contains(got, "Sent") || !strings.Contains(got, "It has no entry 10") {
+		t.Errorf("with two refusals, the rows say %q", got)
+	}
+}
+
+func TestARefusedVoteNamesTheOwnerOfTheLaterLog(t *testing.T) {
+	f := equalLogs("1:x+=a 3:x+=b")
+	refusal := &f.Server(2).Refusal
+	refusal.From = 3
+	refusal.Vote.Reason = "its log ends in a later term (3 > 1)"
+	fr, _ := logsOf(f, scene.Options{Lesson: true, LogsFirst: true}, laptopLogs)
+	if row := strings.Join(textsInRow(fr, 2), " "); !strings.Contains(row, "No vote for S3 S2's log ends in a later term") {
+		t.Errorf("the row says %q", row)
+	}
+}
+
+func TestNextIndexIsATriangleBelowItsCell(t *testing.T) {
+	for next := raft.Index(1); next <= 4; next++ {
+		f := equalLogs("1:x+=a 1:x+=b 3:x+=c 3:x+=d")
+		f.Lead(1, 4, 2, 3)
+		f.Server(1).Raft.Peers = []raft.PeerStatus{{ID: 2, Match: 2, Next: next}}
+		fr, _ := logsOf(f, scene.Options{Progress: true}, laptopLogs)
+		below := func(i raft.Index) draw.Rect {
+			r := cellOf(fr, 2, i)
+			return draw.Rect{X: r.X, Y: r.Y + r.H, W: r.W, H: cellOf(fr, 3, i).Y - r.Y - r.H}
+		}
+		var triangle, dot bool
+		for i := range fr.List.Cmds {
+			c := &fr.List.Cmds[i]
+			triangle = triangle || c.Op == draw.OpPolygon && below(next).Contains(fr.List.Points(c)[0])
+			dot = dot || c.Op == draw.OpCircle && below(2).Contains(c.Center)
+		}
+		row := textsInRow(fr, 2)
+		if !triangle || !dot || !slices.Contains(row, "match 2") || !slices.Contains(row, fmt.Sprint("next ", next)) {
+			t.Errorf("nextIndex %d: triangle %v, dot %v, texts %q", next, triangle, dot, row)
+		}
+	}
+}
+
+func TestANarrowCellKeepsTheFirstLetterOfItsValue(t *testing.T) {
+	for _, area := range []draw.Rect{laptopLogs, phoneLogs} {
+		f := equalLogs("1:no-op 1:name=Zoe" + strings.Repeat(" 1:x+=A", 10))
+		fr, _ := logsOf(f, scene.Options{}, area)
+		if cellOf(fr, 1, 2).Empty() {
+			fr = &scene.Frame{View: fr.View, List: new(draw.List), Tree: fr.Tree}
+			fr.Tree.Reset()
+			fr.Logs(area, scene.LogScroll{})
+		}
+		if row := textsInRow(fr, 1); !slices.ContainsFunc(row, func(s string) bool { return strings.Contains(s, "Z") }) {
+			t.Errorf("in %v, the row has %q", area, row)
+		}
+	}
+}

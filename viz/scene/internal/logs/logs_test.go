@@ -1,0 +1,319 @@
+package logs_test
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/scenetest"
+	"raftarium/viz/ui"
+)
+
+// The notes about a conflict.
+const (
+	doomed      = "will be overwritten"
+	conflicting = "conflicts with a commit"
+)
+
+// scaled returns a length at the scale of some options.
+func scaled(o scene.Options, x float32) float32 { return x * cmp.Or(o.Type, 1) }
+
+var laptopLogs, phoneLogs = draw.Rect{X: 690, Y: 110, W: 660, H: 480}, draw.Rect{Y: 400, W: 390, H: 140}
+
+const firstBurst = "1:no-op 1:x+=D 1:x+=A 1:x+=B 1:x+=C 1:x+=E"
+
+// twoLeaders returns a partition after two bursts. S4 and S3 have F, which cannot commit.
+func twoLeaders() *scenetest.Cluster {
+	f := scenetest.New(5, 5, 0)
+	won, lost := scenetest.Log(firstBurst+" 2:no-op 2:x+=G 2:x+=H 2:x+=I 2:x+=J"), scenetest.Log(firstBurst+" 1:x+=F")
+	f.View.Ledger = scenetest.Agreed(won[:10])
+	f.Log(1, won, 10)
+	f.Log(2, won, 8)
+	f.Log(3, lost, 6)
+	f.Log(4, lost, 6)
+	f.Log(5, won, 0)
+	f.Lead(4, 1, 3)
+	f.Lead(1, 2, 2, 5)
+	return f
+}
+
+func logsOf(f *scenetest.Cluster, o scene.Options, area draw.Rect) (*scene.Frame, scene.LogGrid) {
+	fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: o}
+	return fr, fr.Logs(area, scene.LogScroll{Follow: true})
+}
+
+// textsInRow returns the texts in the row of a server, in the order of drawing.
+func textsInRow(fr *scene.Frame, id int) (all []string) {
+	for _, p := range scenetest.TextsOf(fr.List) {
+		if fr.Tree.Find(fmt.Sprint("logs/", id)).Rect.Contains(p.Rect.Center()) {
+			all = append(all, p.Text)
+		}
+	}
+	return all
+}
+
+func TestCellsAreSolidUpToTheirServersCommitIndex(t *testing.T) {
+	f := twoLeaders()
+	f.Server(3).Up = false
+	fr, _ := logsOf(f, scene.Options{}, laptopLogs)
+	for _, s := range f.View.Servers {
+		for _, e := range s.Raft.Log {
+			cell := fr.Tree.Find(scene.ThingCell(s.ID, e.Index).ID())
+			solid := slices.ContainsFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Rect == cell.Rect && c.Fill == ui.Dark.Term(e.Term) })
+			if solid != (s.Up && e.Index <= s.Raft.Commit) {
+				t.Errorf("%s: solid: %v, commit index %d", cell.ID, solid, s.Raft.Commit)
+			}
+		}
+	}
+	for i := 1; i <= 11; i++ {
+		if got := fr.Tree.Find(fmt.Sprint("index/", i)).Value; (got == "committed") != (i <= 10) {
+			t.Errorf("index %d is %q", i, got)
+		}
+	}
+	for id, want := range map[int][]string{1: {"S1", "10", "DABCEGHI"}, 2: {"S2", "8", "DABCEG"}, 3: {"S3", "–", "–"}, 5: {"S5", "0", `""`}} {
+		if got := textsInRow(fr, id)[:3]; !slices.Equal(got, want) {
+			t.Errorf("the columns are %q, want %q", got, want)
+		}
+	}
+}
+
+func TestAnOverwriteIsPredictedOnlyIfItIsCertain(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*scenetest.Cluster)
+		want   string
+	}{
+		"correct Raft":       {func(*scenetest.Cluster) {}, doomed},
+		"without pre-vote":   {func(f *scenetest.Cluster) { f.View.Without = []string{"pre-vote"} }, doomed},
+		"without a rule":     {func(f *scenetest.Cluster) { f.View.Without = []string{"election-restriction"} }, conflicting},
+		"a seeded bug":       {func(f *scenetest.Cluster) { f.View.Bug = "smelt" }, conflicting},
+		"a violation":        {func(f *scenetest.Cluster) { f.View.Verdict.Safety = false }, conflicting},
+		"a removed server":   {func(f *scenetest.Cluster) { f.Server(3).Standing = cluster.Outside }, conflicting},
+		"no commit in place": {func(f *scenetest.Cluster) { f.View.Ledger = scenetest.Agreed(scenetest.Log(firstBurst)) }, ""},
+	} {
+		f := twoLeaders()
+		c.change(f)
+		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
+		for _, note := range []string{doomed, conflicting} {
+			if got := textsInRow(fr, 3); strings.Contains(strings.Join(got, " "), note) != (note == c.want) {
+				t.Errorf("%s: the row has %q, want the note %q", name, got, c.want)
+			}
+		}
+	}
+}
+
+func TestAnOpenQuestionHidesTheKnowledgeOfTheCluster(t *testing.T) {
+	fr, _ := logsOf(twoLeaders(), scene.Options{Asking: true}, laptopLogs)
+	for _, c := range fr.List.Cmds {
+		if c.Stroke == ui.Dark.Warning || c.Fill == ui.Dark.Warning {
+			t.Errorf("a warning: %+v", c)
+		}
+	}
+	if a, b := fr.Tree.Find("cell/5/7").Value, fr.Tree.Find("cell/3/7").Value; !strings.HasSuffix(a, "2, beyond its commit index") || !strings.HasSuffix(b, "1, beyond its commit index") {
+		t.Errorf("the cells say %q and %q", a, b)
+	}
+}
+
+func TestAnOpenQuestionKeepsOnlyTheTicksAboveSolidCells(t *testing.T) {
+	ticks := func(f *scenetest.Cluster, asking bool) (n int) {
+		fr, _ := logsOf(f, scene.Options{Asking: asking}, laptopLogs)
+		for _, node := range fr.Tree.Nodes {
+			if node.Value == "committed" {
+				n++
+			}
+		}
+		return n
+	}
+	f := twoLeaders()
+	all := ticks(f, false)
+	if got := ticks(f, true); got != all || all <= 2 {
+		t.Errorf("a question leaves %d of %d ticks that a server knows of", got, all)
+	}
+	for i := range f.View.Servers { // as after a restart
+		f.View.Servers[i].Raft.Commit = 2
+	}
+	if asked, answered := ticks(f, true), ticks(f, false); asked != 2 || answered != all {
+		t.Errorf("there are %d ticks during the question and %d after it, want 2 and %d", asked, answered, all)
+	}
+}
+
+func TestLettersFitAPhoneAndALaptop(t *testing.T) {
+	burst := scenetest.New(5, 5, 0)
+	burst.Log(1, scenetest.Log(firstBurst), 6)
+	for _, c := range []struct {
+		f       *scenetest.Cluster
+		area    draw.Rect
+		letters string
+	}{{burst, phoneLogs, "DABCE"}, {twoLeaders(), laptopLogs, "DABCEGHIJ"}} {
+		fr, g := logsOf(c.f, scene.Options{}, c.area)
+		row := textsInRow(fr, 1)
+		for _, letter := range strings.Split(c.letters, "") {
+			if !slices.Contains(row, letter) || g.First > 0 || g.Rows != 5 || row[1] != fmt.Sprint(c.f.Server(1).Raft.Commit) {
+				t.Fatalf("%v: %d rows from %v on, and the first has %q", c.area, g.Rows, g.First, row)
+			}
+		}
+	}
+}
+
+func TestAConflictStaysInView(t *testing.T) {
+	for more, want := range map[int]string{12: "F", 60: "‹ ends at 7, entry 7 " + doomed} {
+		f := twoLeaders()
+		long := scenetest.Log(firstBurst + strings.Repeat(" 2:x+=G", more))
+		f.View.Ledger = scenetest.Agreed(long)
+		f.Log(1, long, len(long))
+		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
+		if got := textsInRow(fr, 3); !slices.Contains(got, want) || fr.Tree.Find(fmt.Sprint("cell/1/", len(long))) == nil {
+			t.Errorf("%d entries later, the row has %q", more, got)
+		}
+	}
+}
+
+func TestMatchAndNextShowOnRequest(t *testing.T) {
+	f := twoLeaders()
+	f.Server(1).Raft.Peers = []raft.PeerStatus{{ID: 3, Match: 0, Next: 7}}
+	f.Server(4).Raft.Peers = []raft.PeerStatus{{ID: 3, Match: 7, Next: 8}}
+	for want, o := range map[string]scene.Options{
+		"last index 7, x is":        {Selected: scene.ThingServer(2)},
+		"matchIndex 0, nextIndex 7": {Progress: true},
+		"matchIndex 7, nextIndex 8": {Selected: scene.ThingServer(4)},
+	} {
+		if fr, _ := logsOf(f, o, laptopLogs); !strings.Contains(fr.Tree.Find("log/3").Value, want) {
+			t.Errorf("the row says %q, want %q", fr.Tree.Find("log/3").Value, want)
+		}
+	}
+	if scene.AboutProgress("# keywords: nextIndex\nservers 3\n") || !scene.AboutProgress("at 1s note S1 lowers nextIndex") {
+		t.Error("AboutProgress reads comments, or misses a note")
+	}
+}
+
+func TestOverwrittenEntriesShowForAWhile(t *testing.T) {
+	for more, shown := range map[int]bool{0: true, 10: false} {
+		f := scenetest.New(1, 1, 0)
+		f.Log(1, scenetest.Log("5:x+=a 8:x+=b"+strings.Repeat(" 8:x+=c", more)), 2)
+		f.Server(1).Overwritten = scenetest.Log("5:x+=a 6:x+=y 7:x+=z") // the first was restored
+		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
+		if row := textsInRow(fr, 1); slices.Contains(row, "y") != shown || slices.Contains(row, "z") != shown {
+			t.Errorf("%d entries later, the row has %q", more, row)
+		}
+		if got := fr.Tree.Find("cell/1/2").Value; got != "x+=b, term 8, committed, replaced x+=y of term 6" {
+			t.Errorf("the second cell says %q", got)
+		}
+	}
+}
+
+func TestTheLegendHasOnlyTheMarksInUse(t *testing.T) {
+	f := twoLeaders()
+	for _, hatched := range []bool{false, true} {
+		if hatched {
+			f.Server(1).Durable--
+		}
+		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
+		if said := scenetest.SaidIn(fr.List); strings.Contains(said, "not on disk") != hatched || !strings.Contains(said, conflicting) || strings.Contains(said, "duplicate") {
+			t.Errorf("hatched: %v, texts:\n%s", hatched, said)
+		}
+	}
+}
+
+func TestTheVotersReplaceTheValueWhileTheyDiffer(t *testing.T) {
+	f := twoLeaders()
+	for i := range f.View.Servers {
+		f.View.Servers[i].Raft.Config.Voters = []raft.ID{1, 2, 3}
+	}
+	if fr, _ := logsOf(f, scene.Options{}, laptopLogs); textsInRow(fr, 3)[2] != "DABCE" {
+		t.Errorf("with equal voters, the row has %q", textsInRow(fr, 3))
+	}
+	f.Server(1).Raft.Config = raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}, Outgoing: []raft.ID{1, 2, 3}}
+	if fr, _ := logsOf(f, scene.Options{}, laptopLogs); textsInRow(fr, 1)[2] != "1–3 & 1–5" || textsInRow(fr, 3)[2] != "1–3" {
+		t.Errorf("the rows have %q and %q", textsInRow(fr, 1), textsInRow(fr, 3))
+	}
+}
+
+func TestLogsUnderLoadShowTheFollowersToo(t *testing.T) {
+	f := scenetest.New(9, 40, 0)
+	f.View.Load.Workload, f.View.Active = script.Mixed, 40
+	all := scenetest.Log(strings.Repeat("1:x+=1.1 ", 500))
+	f.Log(1, all, 470)
+	f.Log(2, all[:460], 455)
+	if fr, g := logsOf(f, scene.Options{}, laptopLogs); g.First >= 455 || !slices.Contains(textsInRow(fr, 2), "455") || len(fr.List.Cmds) > 200 {
+		t.Errorf("the view starts after %v, with %d commands", g.First, len(fr.List.Cmds))
+	}
+}
+
+func TestARecordingWithoutCommitIndexesClaimsNone(t *testing.T) {
+	f := twoLeaders()
+	f.View.Playback = &cluster.Playback{Unread: []string{"commitIndex"}}
+	if fr, _ := logsOf(f, scene.Options{}, laptopLogs); textsInRow(fr, 5)[1] != "?" || strings.Contains(scenetest.SaidIn(fr.List), "value of") {
+		t.Errorf("texts:\n%s", scenetest.SaidIn(fr.List))
+	}
+}
+
+func TestFigure7FitsEveryArea(t *testing.T) {
+	f := scenetest.EmptyView(7, 0)
+	f.Log(7, scenetest.Log(strings.Repeat("3:x=long ", 12)), 0)
+	f.Lead(1, 8)
+	for _, area := range []draw.Rect{laptopLogs, phoneLogs, {W: 360, H: 125}, {W: 510, H: 390}} {
+		if fr, g := logsOf(f, scene.Options{Whole: true, Progress: true}, area); g.Rows != 7 || fr.Tree.Find("cell/7/1") == nil || fr.Tree.Find("cell/7/12") == nil {
+			t.Errorf("%v has %d rows and %v columns", area, g.Rows, g.Columns)
+		}
+	}
+}
+
+func TestLogsAndServiceAreLegible(t *testing.T) {
+	views := map[string]*scenetest.Cluster{"two leaders": twoLeaders(), "snapshots": scenetest.FoldedView(), "25 servers": scenetest.EmptyView(25, 100)}
+	for _, s := range scenetest.Standard {
+		views[s.Name] = s.View()
+	}
+	for name, f := range views {
+		for _, o := range []scene.Options{{}, {Whole: true, Progress: true}, {Type: 1.6, Whole: true}} {
+			for _, r := range []draw.Rect{laptopLogs, phoneLogs, {W: 510, H: 390}, {W: 340, H: 125}, {W: 1330, H: 480}, {W: 390, H: 440}} {
+				r.W, r.H = scaled(o, r.W), scaled(o, r.H)
+				fr, _ := logsOf(f, o, r)
+				checkLegible(t, fmt.Sprint("logs of ", name, r), fr, r)
+				if fr.List.Reset(); r.H > scaled(o, 400) && fr.Service(r, 0) == 0 {
+					checkLegible(t, fmt.Sprint("service of ", name, r), fr, r)
+				}
+			}
+		}
+	}
+}
+
+func checkLegible(t *testing.T, name string, fr *scene.Frame, r draw.Rect) {
+	t.Helper()
+	for _, c := range fr.List.Cmds {
+		if c.Op == draw.OpText && c.Size < scaled(fr.Options, 12)-0.01 {
+			t.Errorf("%s: %q has size %v", name, c.Text, c.Size)
+		}
+	}
+	all := scenetest.TextsOf(fr.List)
+	for i, a := range all {
+		if !plane.Inside(a.Rect, r) {
+			t.Errorf("%s: %q is outside", name, a.Text)
+		}
+		for _, b := range all[:i] {
+			if over := a.Rect.Intersect(b.Rect); over.W > 0.5 && over.H > 0.5 {
+				t.Errorf("%s: %q covers %q", name, a.Text, b.Text)
+			}
+		}
+	}
+}
+
+func TestALeaderSaysWhyItCannotCommit(t *testing.T) {
+	for want, term := range map[string]raft.Term{"waits for a majority": 1, "needs an entry of term 3 to commit": 3} {
+		f := scenetest.New(3, 0, 0)
+		f.Log(1, scenetest.Log("1:no-op 1:x+=A"), 1)
+		f.Lead(1, term)
+		f.Server(1).Quorum = term > 1
+		for _, asking := range []bool{false, true} {
+			if fr, _ := logsOf(f, scene.Options{Asking: asking}, laptopLogs); slices.Contains(textsInRow(fr, 1), want) == asking {
+				t.Errorf("asking: %v, the row has %q", asking, textsInRow(fr, 1))
+			}
+		}
+	}
+}

@@ -1,0 +1,135 @@
+package logs
+
+import (
+	"sort"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/internal/known"
+	"raftarium/viz/internal/rule"
+	"raftarium/viz/scene/internal/facts"
+)
+
+// This file chooses the remark after the end of a log. notetext.go writes it.
+
+// conflict returns the first index at which a log has another entry than the committed one, or 0.
+// All later entries of that log conflict too (section 5.3).
+func (lt *table) conflict(s *cluster.ServerView) raft.Index {
+	ledger, r := lt.View.Ledger, &s.Raft
+	if ledger == nil || lt.in.Asking || r.Last() < r.FirstIndex() {
+		return 0
+	}
+	first := r.FirstIndex()
+	i := first + raft.Index(sort.Search(int(r.Last()+1-first), func(k int) bool {
+		return ledger.CommittedTerm(first+raft.Index(k)) != r.Entry(first+raft.Index(k)).Term
+	}))
+	if i > r.Last() || ledger.CommittedTerm(i) == 0 {
+		return 0
+	}
+	return i
+}
+
+const (
+	doomed      = "will be overwritten"
+	conflicting = "conflicts with a commit"
+)
+
+// fate describes the conflicting entries of a server. No leader repairs the log of a removed server,
+// and a faulty Raft may overwrite the committed entry instead.
+func (lt *table) fate(s *cluster.ServerView) string {
+	if rule.GuaranteesHold(lt.View) && s.Standing != cluster.Outside && s.Failed == "" {
+		return doomed
+	}
+	return conflicting
+}
+
+// note is a remark after the end of a log. short replaces long if that has no room.
+type note struct {
+	long, short string
+	warns       bool
+}
+
+// noteOf returns the most important remark about a server's log, or the zero note. conflict is the first index
+// with another entry than the committed one, or 0.
+func (lt *table) noteOf(s *cluster.ServerView, conflict raft.Index) note {
+	last := s.Raft.Last()
+	hasEntries := last > 0 && last >= s.Raft.FirstIndex()
+	endsBeforeView := last < lt.from && s.Raft.Incoming.Index < lt.from
+	switch {
+	case !known.Field(lt.View, "log"):
+		return note{long: "the recording lacks this log"}
+	case hasEntries && endsBeforeView:
+		return lt.endNote(s, conflict)
+	case lt.in.Asking:
+		return note{}
+	case conflict > 0:
+		return lt.conflictNote(s, conflict)
+	case !s.Up && !known.Disks(lt.View):
+		return note{long: "this log was in its memory"}
+	case !s.Up && !known.WholeRun(lt.View):
+		return note{long: "the last known log on its disk"}
+	}
+
+	if n := lt.commitNote(s); n.long != "" {
+		return n
+	}
+	if n := lt.repeatNote(s); n.long != "" {
+		return n
+	}
+	if s.Standing == cluster.Learner && !facts.Promoted(s) {
+		return note{long: "learner"}
+	}
+	return note{}
+}
+
+// endNote is about a log that ends before the visible indexes.
+func (lt *table) endNote(s *cluster.ServerView, conflict raft.Index) note {
+	t := &lt.Texts
+	end := t.Begin().Str("‹ ends at ").Num(uint64(s.Raft.Last())).End()
+	if conflict == 0 {
+		return note{long: end}
+	}
+	return note{long: t.Str(", entry ").Num(uint64(conflict)).Str(" ").Str(lt.fate(s)).End(), short: end, warns: true}
+}
+
+func (lt *table) conflictNote(s *cluster.ServerView, conflict raft.Index) note {
+	if lt.in.Lesson && lt.in.Subject.Index > s.Raft.Last() {
+		// Without its index, the note would seem to be about the framed entry.
+		return note{long: lt.Texts.Begin().Str("entry ").Num(uint64(conflict)).Str(" ").Str(lt.fate(s)).End(), warns: true}
+	}
+	return note{long: lt.fate(s), short: "conflict", warns: true}
+}
+
+// commitNote says why a leader cannot commit its last entry.
+func (lt *table) commitNote(s *cluster.ServerView) note {
+	last := s.Raft.Entry(s.Raft.Last())
+	if !facts.Leads(s) || lt.in.Hidden.Roles() || last == nil || facts.IsCommitted(lt.View, s, s.Raft.Last()) {
+		return note{}
+	}
+	switch {
+	case !s.Quorum:
+		return note{long: "waits for a majority", short: "no majority", warns: true}
+	case last.Term < s.Raft.Term && rule.GuaranteesHold(lt.View) && !lt.in.Hidden.Terms(): // section 5.4.2
+		return note{long: lt.Texts.Begin().Str("needs an entry of term ").Num(uint64(s.Raft.Term)).Str(" to commit").End()}
+	}
+	return note{}
+}
+
+// repeatNote is about the last visible entry that repeats an earlier one.
+func (lt *table) repeatNote(s *cluster.ServerView) note {
+	if facts.UnderLoad(lt.View) {
+		return note{}
+	}
+	for i := min(lt.to, facts.LastShownIndex(s)); i >= lt.from; i-- {
+		x := facts.RepeatAt(lt.View, s, i)
+		if x == nil {
+			continue
+		}
+		long := lt.Texts.Begin().Str("entry ").Num(uint64(i)).Str(" is ").Repeat(x).End()
+		if x.Doubled() {
+			return note{long: long, short: "applied twice", warns: true}
+		}
+		return note{long: long, short: "duplicate"}
+	}
+	return note{}
+}

@@ -1,0 +1,158 @@
+package logs
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/thing"
+)
+
+// This file draws the entries that a server had, and no longer has.
+
+// overwriteIsRecent reports whether a row still shows its overwritten entries. They disappear when
+// the log has grown well beyond them.
+func overwriteIsRecent(s *cluster.ServerView) bool {
+	const entries = 8
+	return len(s.Overwritten) > 0 && s.Raft.Last() < s.Overwritten[len(s.Overwritten)-1].Index+entries
+}
+
+// besideOverwritten draws the entry that a server had at an index into a part of the cell r, if it is of
+// interest. It returns the room of the present entry.
+func (lt *table) besideOverwritten(s *cluster.ServerView, i raft.Index, r draw.Rect) draw.Rect {
+	switch old := facts.Overwritten(s, i); {
+	case old == nil:
+	case i == lt.wide:
+		return lt.replacement(old, r)
+	case overwriteIsRecent(s) || i == lt.in.Subject.Index:
+		return lt.shareCell(old, s.Raft.Entry(i), r)
+	}
+	return r
+}
+
+// arrowRoom is the room of the arrow in a wide column, as a part of the pitch.
+const arrowRoom = 0.3
+
+// overwrittenSubject returns the subject's index if a server has replaced its entry there, and otherwise 0.
+func (lt *table) overwrittenSubject() raft.Index {
+	i := lt.in.Subject.Index
+	if lt.in.Pair.Paired || lt.in.Answer != nil || facts.UnderLoad(lt.View) {
+		return 0
+	}
+	for k := range lt.View.Servers {
+		if s := &lt.View.Servers[k]; facts.Overwritten(s, i) != nil && s.Raft.Entry(i) != nil {
+			return i
+		}
+	}
+	return 0
+}
+
+// replacement draws an overwritten entry at full size and an arrow in a cell of the wide column. It
+// returns the room of the successor.
+func (lt *table) replacement(old *raft.Entry, r draw.Rect) draw.Rect {
+	th := lt.Theme
+	stroke := lt.stroke()
+	part := r
+	part.W = lt.Pitch - lt.gap
+	lt.List.Box(part.Inset(stroke/2), lt.radius(), th.Panel.Mix(th.Term(old.Term), 0.14), th.Danger, stroke)
+
+	corner := lt.radius() / 2
+	from := draw.Point{X: part.X + corner, Y: part.Y + part.H - corner}
+	to := draw.Point{X: part.X + part.W - corner, Y: part.Y + corner}
+	lt.List.Line(th.Danger.Fade(0.75), stroke*0.75, from, to) // below the texts, which must stay legible
+	label := lt.cellLabel(old)
+	if label != "" && part.W < lt.Pt(pitchLetter)-lt.gap { // room for one text
+		lt.commandOrTerm(old, part, th.Text)
+	} else {
+		lt.cellTexts(part, old, label, th.Text)
+	}
+	lt.marks |= markStruck
+
+	c := r.Center()
+	half := (r.W/2 - part.W) * 0.72
+	draw.Arrow(lt.List, draw.Point{X: c.X - half, Y: c.Y}, draw.Point{X: c.X + half, Y: c.Y}, stroke, min(half*1.2, lt.Pt(10)), th.Text)
+	part.X = r.X + r.W - part.W
+	return part
+}
+
+// shareCell draws an overwritten entry above or beside its successor in the cell r, if both have room. In the
+// subject's column, or beside a no-op, the successor needs room only for its term. It returns the rest of
+// the cell.
+func (lt *table) shareCell(old, successor *raft.Entry, r draw.Rect) draw.Rect {
+	const widthForBoth, widthForTerm = 30, 24
+	least := lt.Pt(widthForBoth)
+	if old.Index == lt.in.Subject.Index || successor.Kind == raft.EntryNoOp {
+		least = lt.Pt(widthForTerm)
+	}
+
+	part := r
+	switch {
+	case r.H >= lt.Pt(twoLinesHeight):
+		gap := lt.Pt(1)
+		part.H = max(lt.Pt(minRow), r.H*0.33)
+		r.Y = r.Y + part.H + gap
+		r.H = r.H - part.H - gap
+	case r.W >= least:
+		gap := lt.Pt(2)
+		part.W = min(lt.struckWidth(old), max(r.W/2, lt.Pt(pitchTerm))) - gap
+		r.W -= part.W + gap
+		part.X += r.W + gap
+	default:
+		return r
+	}
+	ink := lt.struckInk(old)
+	lt.commandOrTerm(old, part, ink)
+	lt.strike(old, part, ink)
+	return r
+}
+
+// struckWidth returns the width that an overwritten entry takes beside its successor.
+func (lt *table) struckWidth(e *raft.Entry) float32 {
+	const minLabel, maxLabel, padding = 8, 40, 8
+	w := lt.Width(lt.narrowLabel(e).Text, draw.SansBold, canvas.Small)
+	return plane.Clamp(w, lt.Pt(minLabel), lt.Pt(maxLabel)) + lt.Pt(padding)
+}
+
+// truncated draws the overwritten entries from an index on, which have no successor: faint and struck through.
+func (lt *table) truncated(s *cluster.ServerView, from raft.Index, y float32) {
+	for i := from; i <= min(lt.to, facts.LastShownIndex(s)); i++ {
+		old := facts.Overwritten(s, i)
+		if old == nil {
+			continue
+		}
+		r := lt.span(i, i, y)
+		ink := lt.struckInk(old)
+		lt.cellTexts(r, old, lt.cellLabel(old), ink)
+		lt.strike(old, r, ink)
+		lt.CauseBox(thing.OfCell(s.ID, i), r, lt.radius())
+	}
+}
+
+// commandOrTerm writes the command of an entry. The term takes its place only if there is none, or if it
+// does not fit.
+func (lt *table) commandOrTerm(e *raft.Entry, r draw.Rect, ink draw.Color) {
+	term := lt.termNumber(e.Term)
+	if lt.in.Hidden.Terms() {
+		term = ""
+	}
+	if label := lt.cellLabel(e); label == "" {
+		lt.FirstFit(r, draw.SansBold, ink, term)
+	} else {
+		lt.FirstFit(r, draw.SansBold, ink, label, lt.narrowLabel(e).Text, term)
+	}
+}
+
+func (lt *table) struckInk(e *raft.Entry) draw.Color {
+	return lt.Theme.Readable(lt.Ink(lt.Theme.Term(e.Term)).Mix(lt.Theme.Dim, 0.4), lt.Theme.Background)
+}
+
+// strike draws the outline of an overwritten entry, and the line through it.
+func (lt *table) strike(e *raft.Entry, r draw.Rect, ink draw.Color) {
+	middle := r.Center().Y
+	rise := min(r.H, r.W) * 0.25
+	lt.List.Box(r.Inset(0.5), min(lt.radius(), r.H/4), 0, lt.Ink(lt.Theme.Term(e.Term)).Fade(0.45), 1)
+	lt.List.Line(ink.Fade(0.8), lt.Pt(1), draw.Point{X: r.X + 2, Y: middle + rise}, draw.Point{X: r.X + r.W - 2, Y: middle - rise})
+	lt.marks |= markStruck
+}

@@ -1,0 +1,114 @@
+package logs
+
+import (
+	"strings"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// In a lesson, the reasons of refusals take the place of the columns beside the cells. They never take
+// room from the cells, because a refusal often lasts for one round trip only. This file has their wording, and
+// refusalcolumn.go their layout.
+
+const refusedTitle = "Refused"
+
+// reason is the text of a row about a refusal.
+type reason struct {
+	title       string
+	full, brief string
+	refuses     bool // the row is that of the server that refuses
+}
+
+// showsRefusals reports whether the logs explain refusals. They would answer an open question.
+func (lt *table) showsRefusals() bool {
+	return lt.in.Lesson && !lt.in.Asking && lt.in.Answer == nil && !lt.in.Hidden.Roles()
+}
+
+// someRefuse reports whether a row has the reason of a refusal.
+func (lt *table) someRefuse() bool {
+	for i := range lt.View.Servers {
+		if lt.reasonOf(&lt.View.Servers[i]).refuses {
+			return true
+		}
+	}
+	return false
+}
+
+// reasonOf returns the text for a server's row, or the zero reason.
+func (lt *table) reasonOf(s *cluster.ServerView) reason {
+	switch {
+	case !lt.showsRefusals():
+		return reason{}
+	case s.Refusal.From == raft.None:
+		return lt.requestOf(s)
+	case s.Refusal.PrevIndex == 0:
+		return lt.refusedVote(s)
+	}
+	return lt.refusedEntries(&s.Refusal)
+}
+
+func (lt *table) refusedVote(s *cluster.ServerView) reason {
+	r, t := &s.Refusal, &lt.Texts
+	if lt.in.Subject.Index > 0 && lt.leads(r.From) {
+		return reason{} // the election is over, and the cross would seem to be about the framed entry
+	}
+	title := t.Begin().Str("No vote for ").Server(r.From).End()
+	if lt.in.Hidden.Terms() {
+		return reason{title: title, full: t.Begin().Server(r.From).Str("'s log is behind").End(), brief: "log is behind", refuses: true}
+	}
+	return reason{title: title, full: lt.withVoter(s.ID, r.Vote.Reason), brief: r.Vote.Brief, refuses: true}
+}
+
+func (lt *table) refusedEntries(r *cluster.Refusal) reason {
+	t := &lt.Texts
+	why := reason{title: refusedTitle, refuses: true}
+	switch {
+	case r.OwnTerm == 0:
+		why.brief = t.Begin().Str("no entry ").Num(uint64(r.PrevIndex)).End()
+		why.full = t.Begin().Str("It has ").Str(why.brief).End()
+	case lt.in.Hidden.Terms():
+		why.brief = "entry differs"
+		why.full = t.Begin().Str("Its entry ").Num(uint64(r.PrevIndex)).Str(" differs").End()
+	default:
+		why.brief = t.Begin().Str("term ").Num(uint64(r.OwnTerm)).Str(", not ").Num(uint64(r.PrevTerm)).End()
+		why.full = t.Begin().Str("Its entry ").Num(uint64(r.PrevIndex)).Str(" has ").Str(why.brief).End()
+	}
+	return why
+}
+
+// withVoter replaces the "its" at the start of a reason with the voter's name. Below "No vote for S7",
+// the pronoun would seem to mean S7.
+func (lt *table) withVoter(voter raft.ID, reason string) string {
+	rest, found := strings.CutPrefix(reason, "its ")
+	if !found {
+		return reason
+	}
+	return lt.Texts.Begin().Server(voter).Str("'s ").Str(rest).End()
+}
+
+// requestOf returns the two numbers of a leader's AppendEntries, if exactly one follower refuses.
+func (lt *table) requestOf(leader *cluster.ServerView) reason {
+	var only *cluster.ServerView
+	for i := range lt.View.Servers {
+		s := &lt.View.Servers[i]
+		if r := &s.Refusal; r.From != leader.ID || r.Term != leader.Raft.Term || r.PrevIndex == 0 {
+			continue
+		}
+		if only != nil {
+			return reason{}
+		}
+		only = s
+	}
+	if only == nil || lt.in.Hidden.Terms() {
+		return reason{}
+	}
+	t := &lt.Texts
+	index := uint64(only.Refusal.PrevIndex)
+	term := uint64(only.Refusal.PrevTerm)
+	return reason{
+		title: t.Begin().Str("Sent to ").Server(only.ID).End(),
+		full:  t.Begin().Str("prevLogIndex\u00a0").Num(index).Str(", prevLogTerm\u00a0").Num(term).End(),
+		brief: t.Begin().Str("index ").Num(index).Str(", term ").Num(term).End(),
+	}
+}

@@ -1,0 +1,174 @@
+package logs
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/ui"
+)
+
+// serverRows draws the visible rows and their scroll bar. The leader stays visible if not all rows have room:
+// it replaces the row nearest to its place.
+func (lt *table) serverRows(area draw.Rect) {
+	servers := lt.View.Servers
+	top := min(max(lt.in.Scroll.FirstRow, 0), len(servers)-lt.Rows)
+	rows := servers[top : top+lt.Rows]
+	leader := lt.View.Leader()
+	for i := range rows {
+		s := &rows[i]
+		if leader != nil && len(rows) > 1 {
+			leaderAbove := i == 0 && leader.ID < s.ID
+			leaderBelow := i == len(rows)-1 && leader.ID > s.ID
+			if leaderAbove || leaderBelow {
+				s = leader
+			}
+		}
+		lt.serverRow(s, lt.Cells.Y+lt.row*float32(i))
+	}
+	track := draw.Rect{X: area.X, Y: lt.Cells.Y, W: area.W, H: lt.Cells.H}
+	lt.ScrollThumb(track, lt.row*float32(top), lt.row*float32(len(servers)))
+}
+
+// serverRow draws the name of a server, its log, and its other columns.
+func (lt *table) serverRow(s *cluster.ServerView, y float32) {
+	middle := y + lt.height/2
+	size := lt.rowSize()
+	ink := lt.Theme.Text
+	if !s.Up {
+		ink = lt.Theme.Dim
+	}
+	name := lt.serverName(s, middle, size, ink)
+	values := lt.drawColumns(s, middle, size, ink)
+
+	conflict := lt.conflict(s)
+	note := lt.noteOf(s, conflict)
+	why := lt.reasonOf(s)
+	lt.rowNodes(s, name, lt.rowWords(s, &values, note, why), y)
+
+	lt.log(s, conflict, note, y)
+	lt.progress(s, y)
+	lt.drawReason(why, y)
+	lt.vote(s, y)
+	lt.session(s, y)
+}
+
+// rowSize returns the font size of the name and the columns of a row.
+func (lt *table) rowSize() float32 {
+	const lowCell, heightPerPoint, largest = 17, 2.6, 19
+	if lt.height < lt.Pt(lowCell) {
+		return canvas.Small
+	}
+	return plane.Clamp(plane.Whole(lt.height/lt.Pt(heightPerPoint)), canvas.Body, largest)
+}
+
+// serverName writes the name of a server at the height y, with a star for a leader, and returns it.
+func (lt *table) serverName(s *cluster.ServerView, y, size float32, ink draw.Color) string {
+	name := lt.Texts.Begin().Server(s.ID).End()
+	star := lt.Pt(size * 0.4)
+	widest := "S00"[:len(name)] // so that all names of a length have one size
+	size = lt.Shrunk(widest, draw.SansBold, size, lt.Cells.X-lt.left-2*star-lt.Pt(8))
+	lt.Text(draw.Point{X: lt.left, Y: y}, name, draw.SansBold, size, draw.Left, ink)
+	if facts.Leads(s) && !lt.in.Hidden.Roles() {
+		at := draw.Point{X: lt.left + lt.Width(name, draw.SansBold, size) + star + lt.Pt(3), Y: y}
+		draw.Star(lt.List, at, star, lt.Ink(lt.Theme.Term(s.Raft.Term)))
+	}
+	return name
+}
+
+// rowWords describes a row for a screen reader. The indexes come first, and then the further columns.
+func (lt *table) rowWords(s *cluster.ServerView, values *[columnCount]columnValue, note note, why reason) string {
+	t := lt.Texts.Begin().Str(lt.in.Hidden.SpokenRole(s))
+	speak := func(v columnValue) {
+		if v.spoken != "" && v.text != "" {
+			t.Str(", ").Str(v.spoken).Str(" ").Str(v.text)
+		}
+	}
+	speak(values[columnCommit])
+	t.Str(", last index ").Num(uint64(s.Raft.Last()))
+	if p := lt.progressOf(s); p != nil {
+		t.Str(", matchIndex ").Num(uint64(p.Match)).Str(", nextIndex ").Num(uint64(p.Next))
+	}
+	for kind := range columnCount {
+		if kind != columnCommit {
+			speak(values[kind])
+		}
+	}
+
+	if note.long != "" {
+		t.Str(", ").Str(note.long)
+	}
+	if why.title != "" {
+		t.Str(". ").Str(why.title).Str(": ").Str(why.full)
+	}
+	return t.End()
+}
+
+// rowNodes adds a server's row and its heading to the tree.
+func (lt *table) rowNodes(s *cluster.ServerView, name, description string, y float32) {
+	t := &lt.Texts
+	r := draw.Rect{X: lt.left, Y: y, W: lt.right - lt.left, H: lt.row}
+	lt.Tree.Add(ui.Node{ID: t.Begin().Str("logs/").Num(uint64(s.ID)).End(), Role: ui.RoleRow, Label: name, Rect: r})
+	r.W = lt.Cells.X - lt.left
+	lt.Tree.Add(ui.Node{ID: t.Begin().Str("log/").Num(uint64(s.ID)).End(), Role: ui.RoleRowHeader, Label: name, Value: description, Rect: r})
+}
+
+// log draws the visible part of a log: its snapshot, its entries, a note, empty slots and its commit index.
+// conflict is the first index with another entry than the committed one, or 0.
+func (lt *table) log(s *cluster.ServerView, conflict raft.Index, note note, y float32) {
+	from := max(lt.from, lt.shared+1)
+	if lt.shared > 0 {
+		lt.sharedBlock(s, y)
+	}
+	lt.snapshotBlock(s, from, y)
+	lt.incomingBlock(s, from, y)
+
+	first := max(from, s.Raft.FirstIndex())
+	last := min(lt.to, s.Raft.Last())
+	afterSnapshots := max(from, s.Raft.Incoming.Index+1)
+	if lt.dense {
+		lt.runs(s, first, last, conflict, y)
+	} else {
+		for i := first; i <= last; i++ {
+			lt.cell(s, i, conflict > 0 && i >= conflict, y)
+		}
+		lt.truncated(s, max(afterSnapshots, s.Raft.Last()+1), y)
+	}
+
+	free := max(afterSnapshots, facts.LastShownIndex(s)+1)
+	free += lt.drawNote(note, free, y)
+	lt.emptySlots(free, y)
+	if s.Raft.Last() > lt.to { // the log continues
+		at := draw.Point{X: lt.x(lt.to+1) + lt.Pt(2), Y: y + lt.height/2}
+		draw.Chevron(lt.List, at, lt.Pt(4), draw.Point{X: 1}, lt.Theme.Dim)
+	}
+	lt.commitBar(s, y)
+}
+
+// commitBar draws a bar after the entry at a server's commit index.
+func (lt *table) commitBar(s *cluster.ServerView, y float32) {
+	i := s.Raft.Commit
+	inView := i >= lt.from-1 && i <= lt.to && s.Raft.Last() >= lt.from
+	if !s.Up || i == 0 || !inView || lt.in.Hidden.Tools() {
+		return
+	}
+	w := plane.Clamp(lt.gap-lt.Pt(1.5), lt.Pt(2), lt.Pt(4))
+	overhang := min(lt.Pt(3), (lt.row-lt.height)/2-0.5)
+	lt.List.Rect(draw.Rect{X: lt.x(i+1) - (lt.gap+w)/2, Y: y - overhang, W: w, H: lt.height + 2*overhang}, w/2, lt.Theme.Text)
+}
+
+// emptySlots draws the places for entries from an index on. The logs of an exam question have none.
+func (lt *table) emptySlots(from raft.Index, y float32) {
+	color := lt.Theme.Background.Mix(lt.Theme.Line, 0.3)
+	switch {
+	case from > lt.to || lt.in.Answer != nil:
+	case lt.dense:
+		lt.List.Rect(lt.span(from, lt.to, y), lt.radius(), color)
+	default:
+		for i := from; i <= lt.to; i++ {
+			lt.List.Rect(lt.span(i, i, y), lt.radius(), color)
+		}
+	}
+}

@@ -1,0 +1,51 @@
+package logs
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/ui"
+)
+
+// SessionTitle is the heading of the column of sessions.
+const SessionTitle = "session table"
+
+// showsSessions reports whether the logs have a column of sessions. It has room for one client.
+func (lt *table) showsSessions() bool { return lt.in.Sessions && len(lt.View.Clients) == 1 }
+
+// session draws the session table of a server in its row at y. It is green while it stops a retry.
+func (lt *table) session(s *cluster.ServerView, y float32) {
+	const maxHeight = 34
+	c := lt.columns[columnSession]
+	if c.w == 0 {
+		return
+	}
+	th, t := lt.Theme, &lt.Texts
+	client := lt.View.Clients[0].ID
+	height := min(lt.height, lt.Pt(maxHeight))
+	cell := draw.Rect{X: c.x, Y: y + (lt.height-height)/2, W: c.w, H: height}
+
+	label := "empty"
+	fill, ink := draw.Color(0), th.Dim
+	switch session := facts.SessionAt(s, client); {
+	case !s.Up:
+		label = "–"
+	case facts.SessionsOff(lt.View):
+		label = "off"
+	case session != nil:
+		label = words.Session(t, lt.View, session)
+		fill, ink = th.Raised, th.Text
+		if d := lt.in.Duplicate; d != nil && d.Server == s.ID && !d.Of.Doubled() {
+			fill, ink = th.OK, th.OnAccent
+		}
+	}
+
+	lt.List.Box(cell, lt.Pt(5), fill, th.Line, 1)
+	lt.columnText(c, cell.Center().Y, label, draw.SansBold, lt.headSize(), ink)
+	lt.Tree.Add(ui.Node{
+		ID:    t.Begin().Str("session/").Num(uint64(s.ID)).Str("/").Num(uint64(client)).End(),
+		Label: t.Begin().Str("Session of ").Client(client).Str(" on ").Server(s.ID).End(),
+		Role:  ui.RoleText, Value: label, Rect: cell,
+	})
+}

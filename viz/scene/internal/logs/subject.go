@@ -1,0 +1,94 @@
+package logs
+
+import (
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/ui"
+)
+
+// frameColumn draws the frame of the subject's column, and its badge. Call it before the heading and
+// the rows, which lie above the frame.
+func (lt *table) frameColumn(area draw.Rect) {
+	i := lt.in.Subject.Index
+	visible := i >= lt.from && i <= lt.to && i > lt.shared
+	if !visible || lt.dense {
+		return
+	}
+	th := lt.Theme
+	stroke := min(lt.Pt(2), max(lt.gap/2, 1.5))
+	rowGap := lt.row - lt.height - lt.below
+	cellsEnd := lt.Cells.Y + lt.Cells.H - rowGap // with the marks below the last row
+	frame := draw.Rect{X: lt.x(i) - lt.gap/2, Y: area.Y + stroke/2, W: lt.x(i+1) - lt.x(i)}
+	frame.H = min(cellsEnd+min(rowGap, lt.Pt(9))+stroke/2, area.Y+area.H-stroke/2) - frame.Y
+
+	count, size := lt.placeBadge(area, frame.Center().X, cellsEnd)
+	if lt.badge.Y > cellsEnd { // the frame ends behind the badge
+		frame.H = lt.badge.Y + lt.badge.H*0.8 - frame.Y
+	}
+	lt.frame = frame
+	lt.List.Box(frame, lt.radius()+lt.gap/2, th.Accent.Fade(0.09), th.Accent, stroke)
+	if count == "" {
+		return
+	}
+
+	lt.List.Rect(lt.badge, lt.badge.H/2, th.Accent)
+	lt.Text(lt.badge.Center(), count, draw.SansBold, size, draw.Center, th.OnAccent)
+	label := lt.Texts.Begin().Str("Copies of entry ").Num(uint64(i)).End()
+	lt.Tree.Add(ui.Node{ID: "logs/copies", Role: ui.RoleText, Label: label, Value: count, Rect: lt.badge})
+}
+
+// placeBadge sets the badge of the column whose middle is at x, and returns its text, or "", and its font
+// size. The badge is below the cells, which end at cellsEnd. Without room there, it takes the place of the
+// index in the heading.
+func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string, size float32) {
+	const minHeight, usualHeight, largeHeight = 17, 18, 24
+	subject := &lt.in.Subject
+	if subject.Voters == 0 {
+		return "", 0
+	}
+	count = lt.Texts.Begin().Num(uint64(subject.Copies)).Str(" of ").Num(uint64(subject.Voters)).End()
+
+	top := cellsEnd + min(lt.Pt(7), max(lt.row-lt.height-lt.below, lt.Pt(4))/2)
+	room := area.Y + area.H - top
+	legendHasViolation := len(lt.View.Verdict.Violations) > 0
+	if room < lt.Pt(minHeight) || legendHasViolation {
+		top = area.Y
+		room = lt.Cells.Y - area.Y - lt.Pt(2)
+	}
+
+	size = canvas.Small
+	padding := lt.Pt(8)
+	height := min(room, lt.Pt(usualHeight))
+	if lt.stacked() && room >= lt.Pt(largeHeight) {
+		size = 15
+		padding = lt.Pt(32)
+		height = lt.Pt(largeHeight)
+	}
+	badge := draw.Rect{W: max(lt.Width(count, draw.SansBold, size)+padding, lt.Pitch+padding/2), H: height}
+	lt.badge = plane.Centred(badge, draw.Point{X: x, Y: top + height/2}, area)
+	return count, size
+}
+
+// countsAnotherEntry reports whether the badge of a column counts the copies of another entry than the
+// committed one. A tick above it would suggest that these copies were enough.
+func (lt *table) countsAnotherEntry(i raft.Index) bool {
+	subject, v := &lt.in.Subject, lt.View
+	if subject.Index != i || subject.Voters == 0 || v.Ledger == nil || v.Server(subject.Server) == nil {
+		return false
+	}
+	e := v.Server(subject.Server).Raft.Entry(i)
+	return e != nil && e.Term != v.Ledger.CommittedTerm(i)
+}
+
+// underBadge reports whether the badge covers a part of r. A text there is left out, so that no other
+// text moves.
+func (lt *table) underBadge(r draw.Rect) bool { return plane.Overlap(lt.badge, r) }
+
+// interruptFrame removes the frame of the column behind a note in r, so that it strikes no word through.
+func (lt *table) interruptFrame(r draw.Rect) {
+	if plane.Overlap(lt.frame, r) {
+		lt.List.Rect(r, 0, lt.Theme.Background)
+	}
+}

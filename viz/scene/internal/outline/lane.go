@@ -1,0 +1,90 @@
+package outline
+
+import (
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// Lane is the history of one server.
+type Lane struct {
+	Spans []Span
+	won   netsim.Time // time of its last election as leader
+}
+
+// Span is the time during which the state of a server did not change. It ends where the next begins.
+type Span struct {
+	From netsim.Time
+	Term raft.Term
+	Role Role
+	Cut  bool // no group with a majority reaches the server
+}
+
+// Role is the state of a server in a span.
+type Role uint8
+
+// The roles. Those of a running server come first.
+const (
+	Follower Role = iota
+	Candidate
+	Leader
+	Paused
+	Down
+	Away // it is no member, and does not run
+)
+
+// Runs reports whether a server with this role takes steps.
+func (r Role) Runs() bool { return r < Paused }
+
+// RoleOf returns the role of a server.
+func RoleOf(g *cluster.Glance) Role {
+	switch {
+	case g.Away:
+		return Away
+	case !g.Up:
+		return Down
+	case g.Paused:
+		return Paused
+	case g.Role == raft.Leader:
+		return Leader
+	case g.Role == raft.Candidate:
+		return Candidate
+	}
+	return Follower
+}
+
+func roleOfServer(s *cluster.ServerView) Role {
+	away := !s.Up && s.Standing == cluster.Outside
+	return RoleOf(&cluster.Glance{Away: away, Up: s.Up, Paused: s.Paused, Role: s.Raft.Role})
+}
+
+// End returns the end of the i-th span. The last one ends with the run, at the time end.
+func (l *Lane) End(i int, end netsim.Time) netsim.Time {
+	if i+1 < len(l.Spans) {
+		return l.Spans[i+1].From
+	}
+	return end
+}
+
+// last returns the present span. A server without history is no member.
+func (l *Lane) last() Span {
+	if len(l.Spans) == 0 {
+		return Span{Role: Away}
+	}
+	return l.Spans[len(l.Spans)-1]
+}
+
+// add starts a new span if the state of the server changed.
+func (l *Lane) add(s Span) {
+	if old := l.last(); len(l.Spans) > 0 && old.Term == s.Term && old.Role == s.Role && old.Cut == s.Cut {
+		return
+	}
+	if n := len(l.Spans); n > 0 && l.Spans[n-1].From == s.From {
+		l.Spans[n-1] = s
+		return
+	}
+	l.Spans = append(l.Spans, s)
+	if len(l.Spans) > maxSpans {
+		l.Spans = thin(l.Spans, s.From, spanTime)
+	}
+}

@@ -1,0 +1,207 @@
+// Package outline keeps a summary of a whole run: the roles of the servers, the commits, the violations and
+// the amount of traffic. The timeline and the space-time view draw it.
+package outline
+
+import (
+	"cmp"
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// Timeline records what each server did during a run: its roles, terms, crashes and partitions, the
+// commits and the violations. Call Add with each note in order, and Observe with the views in
+// between. Notes and views of earlier events change nothing, so that a run can return to its past.
+// The size is limited for a run of any length, because short intervals are merged. The zero Timeline
+// is empty.
+type Timeline struct {
+	lanes      []Lane // of the server with ID i+1 at index i
+	commits    []Commit
+	traffic    traffic
+	actions    []netsim.Time
+	violations []netsim.Time
+	terms      int
+	highest    raft.Term
+	acted      netsim.Time    // time of the last action
+	observed   netsim.Time    // time of the last view
+	events     netsim.EventID // number of events up to the last view
+}
+
+// Commit is an advance of the highest commit index, on the lane of a leader.
+type Commit struct {
+	At     netsim.Time
+	Leader raft.ID
+}
+
+// The maximum number of each kind in a Timeline.
+const (
+	maxSpans      = 600 // for each server
+	maxMarks      = 600
+	maxViolations = 64
+)
+
+// Reset empties the Timeline for a new run.
+func (t *Timeline) Reset() { *t = Timeline{} }
+
+// End returns the time of the last view.
+func (t *Timeline) End() netsim.Time { return t.observed }
+
+// Lanes returns the lane of the server with ID i+1 at index i. Like the other lists, it is read-only.
+func Lanes(t *Timeline) []Lane { return t.lanes }
+
+// Commits returns the commits in order of time.
+func Commits(t *Timeline) []Commit { return t.commits }
+
+// Actions returns the times of the actions.
+func Actions(t *Timeline) []netsim.Time { return t.actions }
+
+// Violations returns the times of the violations.
+func Violations(t *Timeline) []netsim.Time { return t.violations }
+
+// Terms returns the number of terms that had an election.
+func Terms(t *Timeline) int { return t.terms }
+
+// Until returns a copy of the Timeline that ends after a number of events, at a time.
+func (t *Timeline) Until(events netsim.EventID, at netsim.Time) *Timeline {
+	c := &Timeline{
+		lanes:      slices.Clone(t.lanes),
+		commits:    cloneUntil(t.commits, at, commitTime),
+		traffic:    t.traffic.until(at),
+		actions:    cloneUntil(t.actions, at-1, itself), // the futures differ in the action at this time
+		violations: cloneUntil(t.violations, at, itself),
+		acted:      min(t.acted, at),
+		observed:   min(t.observed, at),
+		events:     min(t.events, events),
+	}
+	for i := range c.lanes {
+		l := &c.lanes[i]
+		l.Spans = cloneUntil(l.Spans, at, spanTime)
+		l.won = min(l.won, at)
+		c.highest = max(c.highest, l.last().Term)
+	}
+	c.terms = min(t.terms, int(c.highest))
+	return c
+}
+
+// Add adds one note.
+func (t *Timeline) Add(n cluster.Note) {
+	if n.ID <= t.events {
+		return // known from the first time that the run was here
+	}
+	switch n.Kind {
+	case cluster.NoteElection, cluster.NoteLeader:
+		if n.Term > t.highest {
+			t.highest = n.Term
+			t.terms++
+		}
+		if l := t.lane(n.Server); l != nil && n.Kind == cluster.NoteLeader {
+			l.won = n.At
+			l.add(Span{From: n.At, Term: n.Term, Role: Leader, Cut: l.last().Cut})
+		}
+	case cluster.NoteStepDown:
+		if l := t.lane(n.Server); l != nil && l.last().Role == Leader {
+			l.add(Span{From: n.At, Term: n.Term, Role: Follower, Cut: l.last().Cut})
+		}
+	case cluster.NoteAction:
+		t.acted = n.At
+		t.actions = append(t.actions, n.At)
+		if len(t.actions) > maxMarks {
+			t.actions = thin(t.actions, n.At, itself)
+		}
+	case cluster.NoteCommit:
+		t.commits = append(t.commits, Commit{n.At, n.Server})
+		if len(t.commits) > maxMarks {
+			t.commits = thin(t.commits, n.At, commitTime)
+		}
+	case cluster.NoteViolation:
+		if len(t.violations) < maxViolations {
+			t.violations = append(t.violations, n.At)
+		}
+	}
+}
+
+// lane returns the lane of a server, or nil for [raft.None].
+func (t *Timeline) lane(id raft.ID) *Lane {
+	if id == raft.None {
+		return nil
+	}
+	for len(t.lanes) < int(id) {
+		t.lanes = append(t.lanes, Lane{})
+	}
+	return &t.lanes[id-1]
+}
+
+// Observe records the state of the servers in a view.
+func (t *Timeline) Observe(v *cluster.View) {
+	if v.Events < t.events {
+		return // the run is in its past
+	}
+	for i := range v.Servers {
+		t.observeServer(v, &v.Servers[i])
+	}
+	t.traffic.observe(v)
+	t.observed = v.Now
+	t.events = v.Events
+}
+
+func (t *Timeline) observeServer(v *cluster.View, s *cluster.ServerView) {
+	l := t.lane(s.ID)
+	old := l.last()
+	state := Span{From: v.Now, Term: s.Raft.Term, Role: roleOfServer(s)}
+	state.Cut = s.Up && len(v.Network.Cuts) > 0 && !s.InQuorum
+
+	startsOrStops := state.Role != old.Role && !(state.Role.Runs() && old.Role.Runs())
+	byFault := startsOrStops || state.Cut != old.Cut
+	switch {
+	case len(l.Spans) == 0:
+		state.From = t.observed
+	case state.Role == Leader && old.Role != Leader:
+		state.From = max(l.won, old.From)
+	case byFault && t.acted > t.observed:
+		// An action is exact about the time of its effect, even if the views are far apart.
+		state.From = max(t.acted, old.From)
+	case byFault:
+		state.From = max(v.Now, old.From)
+	}
+	l.add(state)
+}
+
+// LastChange returns the time of the last change of a role or a term, or of the last commit, up to now.
+// It is 0 if there is none.
+func (t *Timeline) LastChange(now netsim.Time) (last netsim.Time) {
+	for _, lane := range t.lanes {
+		for _, s := range lane.Spans {
+			if s.From <= now {
+				last = max(last, s.From)
+			}
+		}
+	}
+	for _, c := range t.commits {
+		if c.At <= now {
+			last = max(last, c.At)
+		}
+	}
+	return last
+}
+
+// Leadership is the time in which a server led a term.
+type Leadership struct {
+	From, To netsim.Time
+	Term     raft.Term
+}
+
+// Leaderships returns the leaderships after a time, by term, so that a higher term covers a lower one.
+func Leaderships(t *Timeline, from netsim.Time) (list []Leadership) {
+	for i := range t.lanes {
+		l := &t.lanes[i]
+		for k, s := range l.Spans {
+			if end := l.End(k, t.observed); s.Role == Leader && end > from {
+				list = append(list, Leadership{From: max(s.From, from), To: end, Term: s.Term})
+			}
+		}
+	}
+	slices.SortFunc(list, func(a, b Leadership) int { return cmp.Compare(a.Term, b.Term) })
+	return list
+}

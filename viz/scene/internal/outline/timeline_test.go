@@ -1,0 +1,49 @@
+package outline_test
+
+import (
+	"testing"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/outline"
+	"raftarium/viz/scene/internal/scenetest"
+)
+
+func TestTheTimelineOfALongRunStaysSmall(t *testing.T) {
+	var tl scene.Timeline
+	f := scenetest.New(3, 0, 0)
+	for i := range 5000 {
+		at, id := 20*scenetest.Ms*(1+2*netsim.Time(i)), netsim.EventID(10*i)
+		f.View.Now, f.View.Events = at, id+1
+		f.View.Network.Cuts = nil
+		f.Server(2).Up = true
+		tl.Add(cluster.Note{ID: id + 1, At: at, Kind: cluster.NoteCommit, Server: 1})
+		tl.Observe(&f.View)
+		tl.Add(cluster.Note{ID: id + 2, At: at, Kind: cluster.NoteAction})
+		tl.Add(cluster.Note{ID: id + 3, At: at + scenetest.Ms, Kind: cluster.NoteLeader, Term: raft.Term(i + 1), Server: 1})
+		tl.Add(cluster.Note{ID: id + 3, At: at + scenetest.Ms, Kind: cluster.NoteViolation})
+		f.Cut(at, []int{1}, []int{2})
+		f.Server(2).Up = i%3 > 0
+		f.View.Now, f.View.Events = at+scenetest.Ms, id+4
+		tl.Observe(&f.View)
+	}
+	if len(outline.Commits(&tl)) > outline.MaxMarks || len(outline.Actions(&tl)) > outline.MaxMarks || len(outline.Violations(&tl)) > outline.MaxViolations {
+		t.Errorf("%d commits, %d actions, %d violations", len(outline.Commits(&tl)), len(outline.Actions(&tl)), len(outline.Violations(&tl)))
+	}
+	for i := range outline.Lanes(&tl) {
+		spans := outline.Lanes(&tl)[i].Spans
+		if len(spans) > outline.MaxSpans {
+			t.Errorf("S%d has %d spans", i+1, len(spans))
+		}
+		for k := 1; k < len(spans); k++ {
+			if spans[k].From <= spans[k-1].From {
+				t.Fatalf("S%d: spans %d and %d are out of order: %+v", i+1, k-1, k, spans[k-1:k+1])
+			}
+		}
+	}
+	if outline.Terms(&tl) != 5000 {
+		t.Errorf("%d terms", outline.Terms(&tl))
+	}
+}

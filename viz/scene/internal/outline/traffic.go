@@ -1,0 +1,96 @@
+package outline
+
+import (
+	"slices"
+	"sort"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/viz/scene/internal/plot"
+)
+
+// traffic has the counters of a run at some instants. They show a range that has too many events to
+// replay.
+type traffic struct {
+	samples []Sample // read-only up to their length: copies of a Timeline share them
+	clients int      // the highest ID of a client
+}
+
+// Sample has the counters at an instant.
+type Sample struct {
+	At                     netsim.Time
+	Events, Messages, Lost uint64
+	Done                   []uint32 // completed operations, by the ID of the client minus 1
+}
+
+// Samples are at least sampleTime or sampleEvents apart. A run has at most maxSamples.
+const (
+	sampleTime   = netsim.Time(100 * time.Millisecond)
+	sampleEvents = 512
+	maxSamples   = 4096
+)
+
+func (t *traffic) observe(v *cluster.View) {
+	t.clients = max(t.clients, v.Active)
+	var last Sample
+	if n := len(t.samples); n > 0 {
+		last = t.samples[n-1]
+		if v.Now-last.At < sampleTime && uint64(v.Events)-last.Events < sampleEvents {
+			return
+		}
+	}
+
+	s := Sample{At: v.Now, Events: uint64(v.Events), Messages: v.Stats.Messages, Lost: v.Stats.Lost, Done: make([]uint32, t.clients)}
+	copy(s.Done, last.Done)
+	for i := range v.Clients {
+		if c := &v.Clients[i]; c.ID > 0 && uint64(c.ID) <= uint64(t.clients) {
+			s.Done[c.ID-1] = uint32(c.Completed)
+		}
+	}
+	t.samples = append(t.samples, s)
+	if len(t.samples) > maxSamples {
+		t.samples = thin(slices.Clone(t.samples), v.Now, sampleAt)
+	}
+}
+
+// count returns the number of samples up to a time.
+func (t *traffic) count(at netsim.Time) int {
+	return sort.Search(len(t.samples), func(i int) bool { return t.samples[i].At > at })
+}
+
+// until returns a copy that ends at a time.
+func (t *traffic) until(at netsim.Time) traffic {
+	c := traffic{samples: slices.Clip(t.samples[:t.count(at)])}
+	if n := len(c.samples); n > 0 {
+		c.clients = len(c.samples[n-1].Done)
+	}
+	return c
+}
+
+// SamplesUntil returns the samples up to a time.
+func SamplesUntil(t *Timeline, at netsim.Time) []Sample {
+	return t.traffic.samples[:t.traffic.count(at)]
+}
+
+// Clients returns the highest ID of a client.
+func Clients(t *Timeline) int { return t.traffic.clients }
+
+// eventsAt estimates the number of events up to a time, between the samples before and after it.
+func (t *Timeline) eventsAt(at netsim.Time) int {
+	samples := t.traffic.samples
+	n := t.traffic.count(at)
+	if n == 0 {
+		return 0
+	}
+	before := samples[n-1]
+	after := Sample{At: t.observed, Events: uint64(t.events)}
+	if n < len(samples) {
+		after = samples[n]
+	}
+	part := min(float64(at-before.At)/float64(max(after.At-before.At, 1)), 1)
+	return int(before.Events) + int((float64(after.Events)-float64(before.Events))*part)
+}
+
+// EventsIn estimates the number of events in a window.
+func EventsIn(t *Timeline, w plot.Window) int { return t.eventsAt(w.To) - t.eventsAt(w.From) }

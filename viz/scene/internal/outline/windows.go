@@ -1,0 +1,77 @@
+package outline
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/chart"
+	"raftarium/netsim/cluster/story"
+	"raftarium/viz/scene/internal/plot"
+)
+
+// Replayable reports whether a window has so few events that the space-time view shows single ones.
+func (t *Timeline) Replayable(w plot.Window) bool { return EventsIn(t, w) <= chart.MostEvents*2/3 }
+
+// Legible returns a window around the present of a view in which single messages can be told apart.
+// width is that of the view, in points at scale 1.
+func (t *Timeline) Legible(v *cluster.View, width float32) plot.Window {
+	return t.legibleAround(v, v.Now, width)
+}
+
+// Opening returns the first window of the space-time view. It is that of Legible, unless the last
+// election or commit is before it: then it shows that event, and not only heartbeats.
+func (t *Timeline) Opening(v *cluster.View, width float32) plot.Window {
+	present := t.Legible(v, width)
+	last := t.LastChange(v.Now)
+	for i := range v.Clients {
+		if v.Clients[i].Busy { // its operation is the news
+			return present
+		}
+	}
+	if last == 0 || last >= present.From+present.Length()/4 {
+		return present
+	}
+	const widest = 400 // more width magnifies the event, and adds no heartbeats
+	return t.legibleAround(v, last, min(width, widest))
+}
+
+// legibleAround widens a window until it has some events, and then narrows it until they have room.
+func (t *Timeline) legibleAround(v *cluster.View, at netsim.Time, width float32) plot.Window {
+	const (
+		pointsPerLatency = 26
+		pointsPerEvent   = 3
+		fewEvents        = 24
+		shortestStart    = 50 * plot.ShortestWindow
+		shortest         = 20 * plot.ShortestWindow
+		longestIdle      = netsim.Time(time.Second / 2)
+	)
+	length := max(netsim.Time(float64(v.Network.Latency.Max)*float64(width)/pointsPerLatency), shortestStart)
+	for length < longestIdle && EventsIn(t, plot.Window{From: at - length/2, To: at + length/2}) < fewEvents {
+		length *= 2
+	}
+	for {
+		w := plot.Window{From: at - length*3/5, To: at + length*2/5}.Within(t.observed)
+		length = length * 3 / 4
+		if float32(EventsIn(t, w)) <= width/pointsPerEvent || length < shortest {
+			return w
+		}
+	}
+}
+
+// ChainWindow returns a window for the story of a violation. It has the last causes and, if they are
+// near enough, the contradicted event and the effects of a missing rule.
+func (t *Timeline) ChainWindow(lines []story.Line) plot.Window {
+	const lastCauses = 8
+	end := lines[len(lines)-1].At
+	w := plot.Around(end, end)
+	for i, l := range slices.Backward(lines) {
+		isLastCause := i >= len(lines)-lastCauses && l.Event > 1
+		matters := isLastCause || l.Kind == story.Departed || l.Contradicted
+		if wider := plot.Around(l.At, end); matters && t.Replayable(wider) {
+			w = wider
+		}
+	}
+	return w
+}

@@ -1,0 +1,99 @@
+package pair
+
+import (
+	"strconv"
+
+	"raftarium/netsim/cluster/chart"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/ui"
+)
+
+// namesWidth is the width of the column with the names of the facts, at scale 1.
+const namesWidth = 70
+
+// differences draws the table of the facts that differ now, and moves r below it.
+func (d *pairPlot) differences(r *draw.Rect) {
+	if d.in.Compared.Events == 0 {
+		d.sentence(r, "pair/now", "Comparing…", draw.SansBold, d.Theme.Dim)
+		return
+	}
+	title := d.Texts.Begin().Str("Differences at ").Clock(d.in.Compared.At).Str(" s").End()
+	d.sentence(r, "pair/now", title, draw.SansBold, d.Theme.Text)
+	if len(d.in.Differences) == 0 {
+		d.sentence(r, "pair/equal", "None in leader, terms, commits, values or operations.", draw.Sans, d.Theme.Dim)
+		return
+	}
+
+	d.addVisible("pair/table", ui.RoleTable, title, draw.Rect{X: r.X, Y: r.Y, W: r.W, H: d.clip.H + d.in.Top})
+	r.H = d.Pt(22)
+	d.addVisible("pair/head", ui.RoleRow, "Futures", *r)
+	d.addVisible("pair/head/fact", ui.RoleColumnHeader, "Fact", d.nameCell(*r))
+	for side, letter := range pairLetters {
+		cell := d.valueCell(*r, side)
+		d.badge(side, draw.Point{X: cell.X, Y: r.Y + d.Pt(9)})
+		d.addVisible("pair/head/"+letter, ui.RoleColumnHeader, d.in.Names[side], cell)
+	}
+	r.Y += r.H
+
+	for i := range d.in.Differences {
+		diff := &d.in.Differences[i]
+		r.H = d.difference(diff, *r)
+		d.differenceNodes(diff, "fact/"+strconv.Itoa(i+1), *r)
+		r.Y += r.H
+	}
+}
+
+func (d *pairPlot) nameCell(row draw.Rect) draw.Rect {
+	row.W = d.Pt(namesWidth)
+	return row
+}
+
+func (d *pairPlot) valueCell(row draw.Rect, side int) draw.Rect {
+	names := d.Pt(namesWidth)
+	each := (row.W - names) / 2
+	return draw.Rect{X: row.X + names + each*float32(side), Y: row.Y, W: each - 6, H: row.H}
+}
+
+// addVisible adds the visible part of a node to the tree.
+func (d *pairPlot) addVisible(id string, role ui.Role, label string, r draw.Rect) {
+	if visible := r.Intersect(d.clip); !visible.Empty() {
+		d.Tree.Add(ui.Node{ID: id, Role: role, Label: label, Rect: visible})
+	}
+}
+
+// difference draws one fact at the top of a row, and returns the height of that.
+func (d *pairPlot) difference(diff *chart.Difference, row draw.Rect) (height float32) {
+	const padding, nameLines, valueLines = 6, 2, 4
+	th := d.Theme
+	d.List.Rect(draw.Rect{X: row.X, Y: row.Y, W: row.W, H: 1}, 0, th.Line)
+	row.Y += padding
+	name := d.nameCell(row)
+	name.W -= 4
+	height = d.Wrapped(name, diff.What, draw.Sans, canvas.Small, nameLines, th.Dim)
+	for side, v := range diff.Values {
+		color := th.Text
+		switch {
+		case v.About.Violation != 0:
+			color = th.Danger
+		case v.Term != 0:
+			color = th.Readable(th.Term(v.Term), th.Panel)
+		}
+		height = max(height, d.Wrapped(d.valueCell(row, side), v.Text, draw.Sans, canvas.Small, valueLines, color))
+	}
+	return height + 2*padding
+}
+
+func (d *pairPlot) differenceNodes(diff *chart.Difference, id string, row draw.Rect) {
+	if !plane.Overlap(row, d.clip) { // a screen reader needs no scrolling
+		corner := draw.Rect{X: d.clip.X, Y: d.clip.Y + d.clip.H - 1, W: 1, H: 1}
+		values := "A: " + diff.Values[0].Text + ", B: " + diff.Values[1].Text
+		d.Tree.Add(ui.Node{ID: "pair/" + id, Role: ui.RoleText, Label: diff.What, Value: values, Rect: corner})
+	}
+	d.addVisible("pair/row/"+id, ui.RoleRow, diff.What, row)
+	d.addVisible("pair/"+id, ui.RoleRowHeader, diff.What, d.nameCell(row))
+	for side, v := range diff.Values {
+		d.node(side, v.About, ui.Node{ID: id, Label: diff.What, Value: v.Text, Rect: d.valueCell(row, side)})
+	}
+}

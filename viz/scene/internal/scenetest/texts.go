@@ -1,0 +1,96 @@
+package scenetest
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/text"
+)
+
+// Placed is a text of a list with its rectangle and the current clip rectangle.
+type Placed struct {
+	Text string
+	Rect draw.Rect
+	Clip draw.Rect
+}
+
+// TextsOf returns the texts of a drawing.
+func TextsOf(l *draw.List) []Placed {
+	var out []Placed
+	clip := draw.Rect{}
+	for i := range l.Cmds {
+		c := &l.Cmds[i]
+		switch c.Op {
+		case draw.OpClip:
+			clip = c.Rect
+		case draw.OpText:
+			w := text.Width(c.Font, c.Size, c.Text)
+			r := draw.Rect{X: c.Center.X, Y: c.Center.Y - c.Size*0.45, W: w, H: c.Size * 0.9}
+			switch c.Align {
+			case draw.Center:
+				r.X -= w / 2
+			case draw.Right:
+				r.X -= w
+			}
+			out = append(out, Placed{c.Text, r, clip})
+		}
+	}
+	return out
+}
+
+// Written returns the texts of a frame.
+// Written returns the texts of a frame.
+func Written(fr *scene.Frame) (all []string) {
+	for _, p := range TextsOf(fr.List) {
+		all = append(all, p.Text)
+	}
+	return all
+}
+
+// Wrote reports whether a frame has a text.
+// Wrote reports whether a frame contains a text.
+func Wrote(fr *scene.Frame, text string) bool {
+	return slices.ContainsFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Text == text })
+}
+
+// Count returns the number of times that a frame has a text.
+// Count returns how often a frame contains a text.
+func Count(fr *scene.Frame, text string) int {
+	return len(slices.DeleteFunc(Written(fr), func(s string) bool { return s != text }))
+}
+
+// SaidIn joins the texts of a drawing.
+// SaidIn returns all texts of a picture in one string.
+func SaidIn(l *draw.List) string {
+	var words []string
+	for _, p := range TextsOf(l) {
+		words = append(words, p.Text)
+	}
+	return strings.Join(words, "\n")
+}
+
+// CheckTexts reports texts that are too small, leave the area or overlap.
+func CheckTexts(t *testing.T, name string, fr *scene.Frame, area draw.Rect) {
+	t.Helper()
+	for _, c := range fr.List.Cmds {
+		if c.Op == draw.OpText && c.Size < 12*cmp.Or(fr.Options.Type, 1)-0.01 {
+			t.Errorf("%s: %q has size %v", name, c.Text, c.Size)
+		}
+	}
+	all := TextsOf(fr.List)
+	for i, a := range all {
+		if !plane.Inside(a.Rect, area) {
+			t.Errorf("%s: %q at %v is outside", name, a.Text, a.Rect)
+		}
+		for _, b := range all[:i] {
+			if !a.Rect.Intersect(b.Rect).Empty() {
+				t.Errorf("%s: %q at %v covers %q", name, a.Text, a.Rect, b.Text)
+			}
+		}
+	}
+}

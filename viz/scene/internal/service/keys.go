@@ -1,0 +1,88 @@
+package service
+
+import (
+	"bytes"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/thing"
+	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/ui"
+)
+
+// key draws the column of the k-th key. r is its first row.
+func (sv *service) key(latest *cluster.ServerView, k int, r draw.Rect) {
+	head := draw.Rect{X: r.X, Y: r.Y - sv.Pt(titleHeight), W: r.W, H: sv.Pt(titleHeight)}
+	for i := range sv.View.Servers {
+		if s := &sv.View.Servers[i]; !s.Up {
+			sv.note(rowAt(r, i), words.Role(s))
+		}
+	}
+	if len(latest.KV.Keys) == 0 {
+		sv.note(head, "no keys")
+		return
+	}
+
+	want := facts.KeyInColumn(latest, k)
+	writes := sv.SetKey(want.Key)
+	differing := 0
+	for i := range sv.View.Servers {
+		s := &sv.View.Servers[i]
+		if !s.Up {
+			continue
+		}
+		cell := rowAt(r, i)
+		cell.Y += 2
+		cell.H -= 3
+		value, ok := facts.ValueAt(s, want.Key)
+		if !ok || !bytes.Equal(value, want.Value) {
+			differing++
+			sv.markDifference(s, latest, writes, cell)
+		}
+		if pieces := sv.Value("piece/", s, value, latest.KV.Applied, cell); pieces == 0 && len(value) == 0 {
+			sv.note(cell, `""`)
+		}
+	}
+	sv.keyHeading(want, differing, head)
+}
+
+// markDifference outlines the cell of a value that differs from the latest one, unless a missing piece explains that.
+func (sv *service) markDifference(s, latest *cluster.ServerView, writes []*cluster.Execution, cell draw.Rect) {
+	th := sv.Theme
+	switch {
+	case s.KV.Applied == latest.KV.Applied: // equal logs must give equal values
+		sv.List.Box(cell.Inset(-1), 4, th.Danger.Fade(0.14), th.Danger, 1.5)
+	case len(facts.UpTo(writes, s.KV.Applied)) == len(writes):
+		sv.List.DashedBox(cell.Inset(-1), 4, 0, th.Warning, 1, 3, 3)
+	}
+}
+
+// keyHeading writes a key with its latest value, or with the size of that.
+func (sv *service) keyHeading(latest *kv.KeyValue, differing int, r draw.Rect) {
+	const (
+		spokenBytes = 24
+		maxBytes    = 100 // pieces show longer values better
+		nameShare   = 0.6
+	)
+	t := &sv.Texts
+	value := latest.Value
+	t.Begin().Plural(len(value), "byte", "bytes").Str(", ends in ").Bytes(value[max(len(value)-spokenBytes, 0):])
+	if differing > 0 {
+		t.Str(", differs on ").Plural(differing, "server", "servers")
+	}
+	description := t.End()
+	sv.AddNode(thing.Thing{}, ui.Node{ID: t.Begin().Str("key/").Str(latest.Key).End(), Label: latest.Key, Value: description, Rect: r})
+
+	name := sv.FitEnds(latest.Key, draw.SansBold, canvas.Body, r.W*nameShare)
+	sv.Text(draw.Point{X: r.X, Y: r.Center().Y}, name, draw.SansBold, canvas.Body, draw.Left, sv.Theme.Text)
+	plane.CutLeft(&r, sv.Width(name, draw.SansBold, canvas.Body)+sv.Pt(5))
+	whole := t.Begin().Str(`= "`).Bytes(value[:min(len(value), maxBytes)]).Str(`"`).End()
+	if len(value) > maxBytes || sv.Width(whole, draw.Sans, canvas.Small) > r.W {
+		whole = t.Begin().Str("· ").Plural(len(value), "byte", "bytes").End()
+	}
+	sv.note(r, whole)
+}

@@ -1,0 +1,165 @@
+package stage
+
+import (
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/plane"
+)
+
+// arranger computes a Geometry.
+type arranger struct {
+	*Geometry
+	canvas.Style
+	in *In
+}
+
+// arrange places the servers and clients in an area.
+func (st *stage) arrange(g *Geometry, area draw.Rect) {
+	st.mem.cuts.Fill(st.View)
+	g.Area = area
+	shared := g.findSides(st.View, &st.mem.cuts, st.in.Glide)
+
+	a := arranger{Geometry: g, Style: st.Style, in: &st.in}
+	box := area
+	if box.H >= a.Pt(roomForFoot) {
+		box.H -= a.Pt(footMargin)
+	}
+	box = a.arrangeSharedClients(box, shared)
+	if a.in.ButtonRoom > 0 {
+		a.arrangeRows(box.Inset(2))
+	} else {
+		a.arrangeServers(box)
+	}
+	g.placeClients()
+}
+
+// arrangeSharedClients deals the cards of the n clients that belong to no island, and returns the rest of box. They
+// get the room of the largest cards, so that a further client does not move the servers.
+func (a *arranger) arrangeSharedClients(box draw.Rect, n int) draw.Rect {
+	const widthForColumn = 420
+	a.shared = deck{}
+	keepsRoom := !a.partitioned() && a.in.Glide != nil && a.in.Glide.KeepClientRoom
+	phoneWithLogs := a.Narrow && !a.in.Hidden.Logs()
+	switch {
+	case n == 0 && !keepsRoom:
+		plane.CutLeft(&box, a.Pt(4))
+		box.W = max(box.W-a.Pt(4), 0)
+		return box
+	case phoneWithLogs || box.W < a.Pt(widthForColumn):
+		return a.clientRow(box, n)
+	}
+	return a.clientColumn(box, n)
+}
+
+// clientRow deals n cards at the top of box, and returns the rest.
+func (a *arranger) clientRow(box draw.Rect, n int) draw.Rect {
+	const share, minHeight = 0.15, 24
+	row := draw.Rect{X: box.X + a.Pt(8), Y: box.Y + 3, W: box.W - a.Pt(16), H: max(box.H*share, a.Pt(minHeight))}
+	a.shared = a.deal(n, row, true)
+	if a.in.Hidden.Tools() { // a cue has room beside the card
+		a.shared.rect.X = min(a.shared.rect.X, row.X+a.Pt(6))
+	}
+
+	reserved := min(row.H, a.Pt(cardForms[0].most.Y))
+	taken := max(a.shared.rect.H, reserved) + a.Pt(8)
+	box.Y += taken
+	box.H = max(box.H-taken, 0)
+	return box
+}
+
+// clientColumn deals n cards at the left of box, and returns the rest.
+func (a *arranger) clientColumn(box draw.Rect, n int) draw.Rect {
+	const share, headingHeight = 0.3, 54
+	var heading float32
+	if !a.in.closeUp() {
+		heading = a.Pt(headingHeight)
+	}
+	plane.CutLeft(&box, a.Pt(15))
+	column := draw.Rect{X: box.X, Y: box.Y + heading, W: box.W * share, H: box.H - heading - a.Pt(6)}
+	a.shared = a.deal(n, column, false)
+
+	reserved := min(column.W, a.Pt(cardForms[0].most.X))
+	gap := max(box.W*0.045, a.Pt(12))
+	plane.CutLeft(&box, max(a.shared.rect.W, reserved)+gap)
+	return box
+}
+
+// arrangeServers places the servers in box, on a ring or on islands.
+func (a *arranger) arrangeServers(box draw.Rect) {
+	const radiusShare, usualRadius = 0.115, 46
+	a.wide = a.in.Hidden.Logs()
+	maxRadius := max(radiusShare*min(a.Area.H, a.Area.W*0.75), a.Pt(usualRadius))
+	if a.in.closeUp() {
+		maxRadius = max(maxRadius, a.closeUpRadius())
+		box = a.centreRing(box)
+	}
+
+	if a.partitioned() {
+		a.arrangeIslands(box.Inset(1), maxRadius)
+	} else {
+		a.sides[0].rect = box
+		a.Radius = a.furnish(maxRadius)
+	}
+	if a.in.closeUp() {
+		a.approachServers()
+		a.faceEachOther()
+	}
+	a.placeServers()
+}
+
+// placeServers gives each server its place in the formation of its side.
+func (g *Geometry) placeServers() {
+	var next [raft.MaxServers + 1]int // by side
+	for i := range g.sides {
+		next[i] = g.firstPlace(i)
+	}
+	for i := range g.servers {
+		p := &g.servers[i]
+		d := &g.sides[p.side]
+		unit := formations[d.servers][d.formation][next[p.side]%d.servers]
+		span := spanOf(d.servers, d.ring, g.Radius)
+		p.at = draw.Point{X: d.ring.Center().X + unit.X*span.X, Y: d.ring.Center().Y + unit.Y*span.Y}
+		p.home = p.at
+		next[p.side]++
+	}
+}
+
+// placeClients gives each client its card in the deck of its side.
+func (g *Geometry) placeClients() {
+	var next [raft.MaxServers + 1]int // by side, after noSide
+	for i := range g.clients {
+		c := &g.clients[i]
+		c.rect, c.counted = g.deckOf(c.side).card(next[c.side-noSide])
+		next[c.side-noSide]++
+	}
+}
+
+// firstPlace returns the place of a side's first server in its formation. It turns an island so that
+// its servers lie as they do on the ring, and their ways there do not cross. Two servers stay in the
+// order of their names.
+func (g *Geometry) firstPlace(side int) (best int) {
+	d := &g.sides[side]
+	if !g.partitioned() || d.servers < 3 {
+		return 0
+	}
+	ring := formations[len(g.servers)][asRing]
+	island := formations[d.servers][d.formation]
+	var leastWay float32
+	for first := range island {
+		place := first
+		way := float32(0)
+		for i := range g.servers {
+			if g.servers[i].side == side {
+				step := plane.Distance(ring[i], island[place%len(island)])
+				way += step * step
+				place++
+			}
+		}
+		const rounding = 1e-4 // of two equal ways, the first wins on every machine
+		if first == 0 || way < leastWay-rounding {
+			best, leastWay = first, way
+		}
+	}
+	return best
+}

@@ -1,0 +1,110 @@
+package stage
+
+import (
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/plane"
+)
+
+// The formations of a side's servers. Both run clockwise from the top, so that each server keeps its neighbours.
+const (
+	asRing = iota
+	asRows // two staggered rows, for flat islands
+)
+
+// formations has the places of each number of servers in a square of side 1 around the origin. Two servers form a
+// row or a column.
+var formations = func() (all [raft.MaxServers + 1][2][]draw.Point) {
+	all[1] = [2][]draw.Point{{{}}, {{}}}
+	all[2] = [2][]draw.Point{{{X: -0.5}, {X: 0.5}}, {{Y: -0.5}, {Y: 0.5}}}
+	for n := 3; n < len(all); n++ {
+		all[n][asRing] = ring(n)
+		all[n][asRows] = staggeredRows(n)
+	}
+	return all
+}()
+
+// ring places n points on a circle, and stretches them to fill the square.
+func ring(n int) []draw.Point {
+	points := make([]draw.Point, n)
+	var right, bottom float32
+	for i := range points {
+		points[i] = plane.Polar(draw.Point{}, 1, float64(i)/float64(n))
+		right = max(right, points[i].X)
+		bottom = max(bottom, points[i].Y)
+	}
+	for i, p := range points {
+		points[i] = draw.Point{X: p.X / right / 2, Y: (p.Y+1)/(bottom+1) - 0.5}
+	}
+	return points
+}
+
+// staggeredRows places n points in n columns. The upper row has the even columns, and the lower row returns on
+// the odd ones.
+func staggeredRows(n int) []draw.Point {
+	points := make([]draw.Point, n)
+	for i := range points {
+		column := 2 * i
+		if column >= n {
+			column = 2*(n-i) - 1
+		}
+		points[i] = draw.Point{X: float32(column)/float32(n-1) - 0.5, Y: float32(column%2) - 0.5}
+	}
+	return points
+}
+
+// spanOf returns the width and the height over which the middles of n servers of radius r spread. In a large
+// box, they stay near each other.
+func spanOf(n int, box draw.Rect, r float32) draw.Point {
+	const maxAspect = 0.85
+	widest := r * (1.4 + 1.7*float32(n))
+	return draw.Point{X: plane.Clamp(box.W-2*r, 0, widest), Y: plane.Clamp(box.H-2*r, 0, widest*maxAspect)}
+}
+
+// fit returns the largest radius, up to maxRadius, at which a formation in box leaves room for messages
+// between neighbours.
+func (a *arranger) fit(formation []draw.Point, box draw.Rect, maxRadius float32) float32 {
+	const bisections = 8
+	fits := func(r float32) bool { return keepApart(formation, spanOf(len(formation), box, r), a.minDistance(r)) }
+	low := float32(1)
+	high := max(min(maxRadius, box.W/2, box.H/2), 1)
+	if fits(high) {
+		return high
+	}
+	for range bisections {
+		if r := (low + high) / 2; fits(r) {
+			low = r
+		} else {
+			high = r
+		}
+	}
+	return low
+}
+
+// minDistance returns the least distance between the middles of servers of radius r. Small and numerous servers
+// are closer together, so that their names stay legible.
+func (a *arranger) minDistance(r float32) float32 {
+	const touching, maxGap = 2.1, 1.1 // in radii
+	gap := min(5.5/float32(len(a.servers)), maxGap)
+	size := min(0.3+r/a.Pt(64), 1)
+	return r * (touching + gap*size)
+}
+
+// keepApart reports whether the places of a formation keep a distance when they spread over a span.
+func keepApart(formation []draw.Point, span draw.Point, distance float32) bool {
+	n := len(formation)
+	for i, p := range formation {
+		// The nearest servers are the next two, and the one opposite in the other row.
+		for _, k := range [...]int{i + 1, i + 2, n - 1 - i, n - i} {
+			if k <= i || k >= n {
+				continue
+			}
+			x := (p.X - formation[k].X) * span.X
+			y := (p.Y - formation[k].Y) * span.Y
+			if x*x+y*y < distance*distance {
+				return false
+			}
+		}
+	}
+	return true
+}

@@ -1,0 +1,158 @@
+package stage
+
+import (
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/thing"
+)
+
+// The sizes of a card, at scale 1.
+const (
+	tallCard  = 39  // the height from which it has two lines
+	wideCard  = 100 // the width from which it has more than a name
+	cardTitle = 14  // the font size of the name in a tall card
+)
+
+// card draws the card of a client, and adds its node.
+func (st *stage) card(c *cluster.ClientView, p *clientPlace) {
+	th := st.Theme
+	me := thing.OfClient(c.ID)
+	op, _ := facts.OperationOf(c)
+	stroke, width := th.Line, float32(1.25)
+	switch {
+	case st.Selected == me:
+		stroke, width = th.Text, 2
+	case c.Busy && c.TimedOut:
+		stroke = th.Warning
+	case st.Hover == me:
+		stroke = th.Dim
+	case st.weightOf(op) == letterStressed:
+		stroke, width = th.Accent, 2
+	}
+
+	radius := min(st.Pt(10), p.rect.H/4)
+	st.List.Box(p.rect, radius, th.Panel, stroke, width)
+	st.cardContents(c, p)
+	st.Highlight(op, p.rect, radius)
+	st.CauseBox(me, p.rect, radius)
+	st.AddClient(c, p.rect)
+}
+
+// cardContents draws the letter of a client's Append, its name, its operation and its state, as far as they
+// have room.
+func (st *stage) cardContents(c *cluster.ClientView, p *clientPlace) {
+	r := p.rect
+	tall := r.H >= st.Pt(tallCard)
+	wide := r.W >= st.Pt(wideCard)
+	pad := st.Pt(4)
+	if tall && wide {
+		pad = r.W * 0.07
+	}
+	r.X += pad
+	r.W = r.W - pad - st.Pt(4)
+
+	_, op := facts.OperationOf(c)
+	if radius := st.cardLetter(c, r); radius > 0 {
+		plane.CutLeft(&r, 2*radius+pad*0.8)
+		op = nil // the letter stands for it
+	} else if wide {
+		plane.CutLeft(&r, st.Pt(3))
+	}
+
+	state := st.clientState(c, p)
+	if st.in.InTurns && st.IsCause(thing.OfClient(c.ID)) {
+		state.color = st.Theme.Danger
+	}
+	switch {
+	case !wide:
+		st.narrowCard(c, r, state.color)
+	case tall:
+		st.tallCard(c, op, r, state)
+	default:
+		st.flatCard(c, op, r, state)
+	}
+}
+
+// cardLetter draws the letter of a client's Append at the left of r. It returns the radius of its bead, or 0 if
+// there is no letter or no room.
+func (st *stage) cardLetter(c *cluster.ClientView, r draw.Rect) (radius float32) {
+	const minRadius, maxRadius = 8, 14
+	th := st.Theme
+	id, op := facts.OperationOf(c)
+	radius = min(r.H*0.4, st.Pt(maxRadius), r.W*0.2)
+	if letterOf(op) == "" || radius < st.Pt(minRadius) {
+		return 0
+	}
+	b := bead{at: draw.Point{X: r.X + radius, Y: r.Center().Y}, letter: letterOf(op), fill: th.Text, ink: th.Background}
+	switch weight := st.weightOf(id); {
+	case weight == letterStressed: // the card has the mark
+	case c.Busy:
+		st.emphasize(&b, weight)
+	default:
+		b.fill, b.ink = th.Raised, th.Dim
+	}
+	st.drawBead(&b, radius)
+	return radius
+}
+
+// narrowCard writes only the name of a client, in the colour of its state.
+func (st *stage) narrowCard(c *cluster.ClientView, r draw.Rect, color draw.Color) {
+	if c.Busy && color == st.Theme.Dim {
+		color = st.Theme.Text
+	}
+	name := st.fitting(r.W+st.Pt(6), draw.SansBold, canvas.Small, st.Texts.Begin().Client(c.ID).End())
+	st.Text(r.Center(), name, draw.SansBold, canvas.Small, draw.Center, color)
+}
+
+// tallCard writes the name and the operation, which may be nil, above the state.
+func (st *stage) tallCard(c *cluster.ClientView, op *kv.Op, r draw.Rect, state clientState) {
+	middle := r.Center().Y
+	shown := st.fitting(r.W, draw.Sans, canvas.Body, state.long, state.short)
+	st.Text(draw.Point{X: r.X, Y: middle + st.Pt(9)}, shown, draw.Sans, canvas.Body, draw.Left, state.color)
+
+	y := middle - st.Pt(8.5)
+	st.cardName(c, &r, y, cardTitle)
+	st.Text(draw.Point{X: r.X, Y: y}, st.cardOperation(op, besides(c), r.W), draw.Sans, canvas.Small, draw.Left, st.Theme.Text)
+}
+
+// flatCard writes the name, and after it an outstanding operation or else the state.
+func (st *stage) flatCard(c *cluster.ClientView, op *kv.Op, r draw.Rect, state clientState) {
+	y := r.Center().Y
+	st.cardName(c, &r, y, canvas.Small)
+	line := st.cardOperation(op, 0, r.W)
+	color := st.Theme.Text
+	if line == "" || !c.Busy || c.TimedOut {
+		line = st.fitting(r.W, draw.Sans, canvas.Small, state.long, state.short)
+		color = state.color
+	}
+	st.Text(draw.Point{X: r.X, Y: y}, line, draw.Sans, canvas.Small, draw.Left, color)
+}
+
+// cardName writes the name of a client at the height y, and takes its room from r.
+func (st *stage) cardName(c *cluster.ClientView, r *draw.Rect, y, size float32) {
+	name := st.Texts.Begin().Client(c.ID).End()
+	st.Text(draw.Point{X: r.X, Y: y}, name, draw.SansBold, size, draw.Left, st.Theme.Text)
+	plane.CutLeft(r, st.Width(name, draw.SansBold, size)+st.Pt(6))
+}
+
+// cardOperation returns an operation, which may be nil, with the number of further ones. It is "" if that is wider than w.
+func (st *stage) cardOperation(op *kv.Op, more int, w float32) string {
+	t := st.Texts.Begin()
+	if op != nil {
+		t.ShortOp(op).Str(" ")
+	}
+	if more > 0 {
+		t.Str("+").Num(uint64(more))
+	}
+	return st.fitting(w, draw.Sans, canvas.Small, strings.TrimSpace(t.End()))
+}
+
+// besides returns the number of operations that are outstanding or queued in addition to the
+// displayed one.
+func besides(c *cluster.ClientView) int { return c.Queued + max(len(c.Outstanding)-1, 0) }

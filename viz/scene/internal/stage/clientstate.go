@@ -1,0 +1,105 @@
+package stage
+
+import (
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/known"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/words"
+)
+
+// clientState is the state of a client on its card. short replaces long if that is "" or has no room.
+type clientState struct {
+	long, short string
+	color       draw.Color
+}
+
+// clientState returns the state of a client. A redirect is normal, so only a timeout or an unknown result has
+// the colour of a warning.
+func (st *stage) clientState(c *cluster.ClientView, p *clientPlace) clientState {
+	th := st.Theme
+	hasNoResult := c.Busy || c.Completed == 0
+	switch {
+	case c.Busy && c.TimedOut:
+		try := st.Texts.Begin().Str("try ").Num(uint64(c.Try)).End()
+		return st.prefixed("timeout, ", try, th.Warning)
+	case p.cutOff && hasNoResult:
+		return clientState{short: "cut off", color: th.Dim}
+	case c.Registration.Seq != 0:
+		return clientState{short: "registers", color: th.Dim}
+	case c.Busy:
+		return st.waitingState(c)
+	case c.GaveUp:
+		return clientState{short: "no result", color: th.Warning}
+	case c.Last.Expired:
+		return clientState{short: "expired", color: th.Warning}
+	case c.Completed == 0:
+		return clientState{short: "idle", color: th.Dim}
+	}
+	return st.resultState(c, p)
+}
+
+// prefixed returns a state whose long form has a prefix.
+func (st *stage) prefixed(prefix, short string, color draw.Color) clientState {
+	return clientState{long: st.Texts.Begin().Str(prefix).Str(short).End(), short: short, color: color}
+}
+
+func (st *stage) waitingState(c *cluster.ClientView) clientState {
+	state := clientState{short: "waits", color: st.Theme.Dim}
+	switch {
+	case c.Resting && c.Refused:
+		state.long = "leader is busy"
+		state.short = "backs off"
+	case c.Resting || c.Server == raft.None:
+	case st.requests(c):
+		state.short = st.Texts.Begin().Str("asks ").Server(c.Server).End()
+	default:
+		state.long = st.Texts.Begin().Str("waits for ").Server(c.Server).End()
+	}
+	return state
+}
+
+// requests reports whether a request of a client is in flight.
+func (st *stage) requests(c *cluster.ClientView) bool {
+	for i := range st.View.InFlight {
+		if st.View.InFlight[i].From.Client == c.ID {
+			return true
+		}
+	}
+	return false
+}
+
+// resultState returns the result of a client's last operation.
+func (st *stage) resultState(c *cluster.ClientView, p *clientPlace) clientState {
+	th := st.Theme
+	outcome := known.Outcome(st.View, c.ID, c.Last.Seq)
+	switch {
+	case c.LastOp.Kind == kv.Get:
+		return st.prefixed(readPrefix, st.valueRead(c, p), th.OK)
+	case c.LastOp.Kind == kv.CompareAndSwap:
+		return clientState{short: cluster.SwapResult(c.Last.Swapped), color: th.Text}
+	case outcome != "":
+		long := st.Texts.Begin().Str("returns").Str(outcome).End()
+		return clientState{long: long, short: strings.TrimLeft(outcome, ": "), color: th.Text}
+	case c.Swallowed:
+		return clientState{long: "applied once", short: "once", color: th.OK}
+	}
+	return clientState{short: "done", color: th.OK}
+}
+
+const readPrefix = "reads "
+
+// valueRead returns the part of a Get's result that tells most: the start of a Put's value, or else the newest Appends.
+func (st *stage) valueRead(c *cluster.ClientView, p *clientPlace) string {
+	const newestBytes, minRoom = 7, 80
+	if len(c.Last.Value) == 0 || !facts.WasReplaced(st.View, c.LastOp.Key, c.Last.Index) {
+		return words.ShortValue(c.Last.Value, newestBytes)
+	}
+	room := max(p.rect.W*0.93-st.Pt(8), st.Pt(minRoom)) - st.Width(readPrefix, draw.Sans, canvas.Body)
+	return st.Fit(words.Head(c.Last.Value), draw.Sans, canvas.Body, room)
+}

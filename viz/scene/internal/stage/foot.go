@@ -1,0 +1,49 @@
+package stage
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/pieces"
+	"raftarium/viz/ui"
+)
+
+// roomForFoot is the height, at scale 1, from which the stage has a margin for its foot line.
+const roomForFoot = 160
+
+// footMargin is the room below the ring or the islands, at scale 1. With their padding, it holds the
+// foot line or a duplicate. It is there without them too, so that they do not move the servers.
+const footMargin = 16
+
+// foot draws the hint, a recent duplicate, or the configurations of joint consensus.
+func (st *stage) foot(area draw.Rect) {
+	const lineHeight, duplicateWidth = 18, 300
+	row := draw.Rect{X: area.X + st.Pt(6), Y: area.Y + area.H - st.Pt(lineHeight), W: area.W - st.Pt(12), H: st.Pt(lineHeight)}
+	showsDuplicate := st.in.Duplicate != nil && st.in.Hint == "" && !facts.UnderLoad(st.View)
+	if showsDuplicate && area.H >= st.Pt(roomForFoot) && row.W >= st.Pt(duplicateWidth) {
+		row.Y -= st.Pt(4)
+		row.H = st.Pt(21)
+		values := pieces.Painter{Canvas: st.Canvas, View: st.View, Memory: &st.mem.pieces, Clip: row}
+		values.Duplicate(st.in.Duplicate, row)
+		st.Take(row)
+		return
+	}
+
+	line, short := st.in.Hint, ""
+	color := st.Theme.Dim
+	if c := &st.View.Config; line == "" && inJoint(st.View) && !st.in.Hidden.Roles() {
+		short = st.Texts.Begin().Str("C-old ").Members(c.Outgoing, "S").Str(", C-new ").Members(c.Voters, "S").End()
+		line = st.Texts.Begin().Str("Joint consensus: ").Str(short).End()
+		color = st.Theme.Text
+	}
+	const minLines = 4 // of a stage with a foot line
+	if line == "" || area.H < minLines*row.H {
+		return
+	}
+
+	shown := st.fitting(row.W, draw.Sans, canvas.Small, line, short, st.Fit(line, draw.Sans, canvas.Small, row.W))
+	ground := draw.Rect{X: area.X, Y: row.Y, W: st.Width(shown, draw.Sans, canvas.Small) + st.Pt(12), H: row.H}
+	st.List.Rect(ground, st.Pt(4), st.Theme.Background) // it hides the shore of an island
+	st.caption(row, draw.Sans, canvas.Small, color, shown)
+	st.Tree.Add(ui.Node{ID: "stage/foot", Role: ui.RoleText, Label: "Note", Value: line, Rect: row})
+}

@@ -1,0 +1,159 @@
+package stage
+
+import (
+	"math"
+	"math/bits"
+
+	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/thing"
+)
+
+// Geometry contains the places of all things on a stage. Gestures use it to find their targets.
+type Geometry struct {
+	Area    draw.Rect
+	Radius  float32 // of a server's disc
+	servers []serverPlace
+	clients []clientPlace
+	sides   []side // one, unless the network is partitioned
+	shared  deck   // the clients that belong to no island
+	wide    bool   // the stage has the room of the hidden logs
+}
+
+type serverPlace struct {
+	id   raft.ID
+	at   draw.Point
+	home draw.Point // its resting place, which differs from at during a glide or a drag
+	side int        // its position in Geometry.sides
+
+	buttons draw.Rect // see In.ButtonRoom
+}
+
+type clientPlace struct {
+	id       kv.ClientID
+	rect     draw.Rect
+	side     int       // its position in Geometry.sides, or noSide
+	to, from serverSet // the sets of servers to and from which its links are cut
+	cutOff   bool      // it reaches no server
+	counted  bool      // it has no room, and rect is that of the count of such clients
+}
+
+// noSide is the side of a client that reaches several sides or none, or of any client without a partition.
+const noSide = -1
+
+// serverSet is a set of servers, with one bit for each ID.
+type serverSet uint32
+
+func setOf(id raft.ID) serverSet { return 1 << id }
+
+func (s serverSet) has(id raft.ID) bool { return s&setOf(id) != 0 }
+
+func (s serverSet) subsetOf(other serverSet) bool { return s&^other == 0 }
+
+// first returns the lowest ID.
+func (s serverSet) first() raft.ID { return raft.ID(bits.TrailingZeros32(uint32(s))) }
+
+// ServerPos returns the middle of a server.
+func (g *Geometry) ServerPos(id raft.ID) (p draw.Point, ok bool) {
+	if s := g.server(id); s != nil {
+		return s.at, true
+	}
+	return draw.Point{}, false
+}
+
+// server returns the place of a server, or nil.
+func (g *Geometry) server(id raft.ID) *serverPlace {
+	// IDs usually run from 1 without a gap, so the index is usually known.
+	if i := int(id) - 1; i >= 0 && i < len(g.servers) && g.servers[i].id == id {
+		return &g.servers[i]
+	}
+	for i := range g.servers {
+		if g.servers[i].id == id {
+			return &g.servers[i]
+		}
+	}
+	return nil
+}
+
+// client returns the place of a client, or nil.
+func (g *Geometry) client(id kv.ClientID) *clientPlace {
+	if i := int(id) - 1; i >= 0 && i < len(g.clients) && g.clients[i].id == id {
+		return &g.clients[i]
+	}
+	for i := range g.clients {
+		if g.clients[i].id == id {
+			return &g.clients[i]
+		}
+	}
+	return nil
+}
+
+// partitioned reports whether the servers are on islands.
+func (g *Geometry) partitioned() bool { return len(g.sides) > 1 }
+
+// deckOf returns the cards of the clients on a side, which may be noSide.
+func (g *Geometry) deckOf(side int) *deck {
+	if side == noSide {
+		return &g.shared
+	}
+	return &g.sides[side].deck
+}
+
+// inRow reports whether a client's card is in the row above the servers.
+func (g *Geometry) inRow(c *clientPlace) bool { return c.side == noSide && g.shared.row }
+
+// nearest returns the distance from p to the middle of the nearest server.
+func (g *Geometry) nearest(p draw.Point) float32 {
+	least := float32(math.MaxFloat32)
+	for i := range g.servers {
+		x := g.servers[i].at.X - p.X
+		y := g.servers[i].at.Y - p.Y
+		least = min(least, x*x+y*y)
+	}
+	return float32(math.Sqrt(float64(least)))
+}
+
+// covers reports whether r overlaps the disc of a server other than except.
+func (g *Geometry) covers(r draw.Rect, except raft.ID) bool {
+	for i := range g.servers {
+		s := &g.servers[i]
+		x := max(r.X-s.at.X, s.at.X-r.X-r.W, 0)
+		y := max(r.Y-s.at.Y, s.at.Y-r.Y-r.H, 0)
+		if s.id != except && x*x+y*y < g.Radius*g.Radius {
+			return true
+		}
+	}
+	return false
+}
+
+// coversAMiddle reports whether a rectangle contains the middle of a server.
+func (g *Geometry) coversAMiddle(r draw.Rect) bool {
+	for i := range g.servers {
+		if r.Contains(g.servers[i].at) {
+			return true
+		}
+	}
+	return false
+}
+
+// boundsOf returns the rectangle of a server or a client, or an empty one.
+func (g *Geometry) boundsOf(t thing.Thing) draw.Rect {
+	if s := g.server(t.Server); t.Kind == thing.Server && s != nil {
+		return plane.Around(s.at, 2*g.Radius, g.Area)
+	}
+	if c := g.client(t.Client); t.Kind == thing.Client && c != nil {
+		return c.rect
+	}
+	return draw.Rect{}
+}
+
+// middle returns the mean position of the servers.
+func (g *Geometry) middle() (p draw.Point) {
+	for _, s := range g.servers {
+		p.X += s.at.X / float32(len(g.servers))
+		p.Y += s.at.Y / float32(len(g.servers))
+	}
+	return p
+}

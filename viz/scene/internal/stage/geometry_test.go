@@ -1,0 +1,138 @@
+package stage_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/tests/slow"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/scenetest"
+)
+
+func TestFirstServerIsAtTheTopAndTheyGoClockwise(t *testing.T) {
+	f := scenetest.New(5, 5, 0)
+	g := scenetest.Arrange(&f.View, scenetest.StageArea, scene.Options{})
+	p1, _ := g.ServerPos(1)
+	p2, _ := g.ServerPos(2)
+	p5, _ := g.ServerPos(5)
+	for i := 2; i <= 5; i++ {
+		if p, _ := g.ServerPos(raft.ID(i)); p.Y <= p1.Y {
+			t.Errorf("S%d is not below S1", i)
+		}
+	}
+	if p2.X <= p1.X || p5.X >= p1.X {
+		t.Error("they do not go clockwise")
+	}
+	if _, ok := g.ServerPos(6); ok {
+		t.Error("S6 has a place")
+	}
+}
+
+func TestALassoEnclosesServers(t *testing.T) {
+	f := scenetest.New(5, 0, 0)
+	g := scenetest.Arrange(&f.View, scenetest.StageArea, scene.Options{})
+	p, _ := g.ServerPos(4)
+	q, _ := g.ServerPos(3)
+	loop := []draw.Point{{X: p.X - 60, Y: p.Y - 60}, {X: q.X + 60, Y: q.Y - 60}, {X: q.X + 60, Y: q.Y + 60}, {X: p.X - 60, Y: p.Y + 60}}
+	if got := g.Enclosed(loop); !slices.Equal(got, []raft.ID{3, 4}) {
+		t.Errorf("the loop encloses %v, want S3 and S4", got)
+	}
+	if got := g.Enclosed(loop[:2]); len(got) > 0 {
+		t.Errorf("a line encloses %v", got)
+	}
+}
+
+func TestEveryClusterHasRoomOnEveryStage(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for _, sizes := range [][]int{{1}, {2}, {3}, {4}, {5}, {7}, {9}, {25}, {1, 1}, {2, 1}, {3, 2}, {1, 4}, {2, 2, 1}, {1, 1, 1, 1, 1}, {5, 4}, {3, 3, 3}, {13, 12}, slices.Repeat([]int{1}, 9)} {
+		for _, area := range []draw.Rect{scenetest.Laptop, scenetest.Details, scenetest.OnPhone, scenetest.InLesson, {W: 670, H: 370}, {W: 950, H: 830}, {W: 630, H: 520}} {
+			for _, clients := range [][2]int{{0, 0}, {3, 3}, {5, 0}, {5, 2}, {9, 0}, {100, 0}} {
+				if random.IntN(slow.Count(5, 1)) > 0 {
+					continue
+				}
+				f := scenetest.Divided(clients[0], clients[1], sizes...)
+				n := len(f.View.Servers)
+				f.Server(1 + random.IntN(n)).Up = false
+				f.Lead(1+random.IntN(n), 12)
+				s := f.Server(1 + random.IntN(n))
+				s.Raft.Role, s.Raft.Votes = raft.Candidate, []raft.ID{s.ID}
+				for range 12 {
+					a, b := fmt.Sprint("s", 1+random.IntN(n)), fmt.Sprint("s", 1+random.IntN(n))
+					f.Send(a, b, random.IntN(101), &raft.AppendEntries{Term: 1, Entries: scenetest.Log("1:x+=A 1:x+=Wm 1:no-op")})
+					f.Send(b, a, random.IntN(101), &raft.RequestVote{Term: 1})
+					f.Send("c1", a, random.IntN(101), &kv.Request{Command: kv.Command{Op: scenetest.AppendOp("x", "W")}})
+				}
+				fr := f.Frame(scene.Options{Narrow: area.W < 400, Labels: true, Live: true, Type: map[float32]float32{950: 1.4, 630: 1.6}[area.W]})
+				g, name := fr.Stage(area), fmt.Sprint(sizes, clients, area)
+				scenetest.CheckTexts(t, name, fr, area)
+				for i, p := range g.Servers() {
+					if disc := plane.Around(p.At, 2*g.Radius-1, area.Inset(-99)); !plane.Inside(disc, p.Island) {
+						t.Errorf("%s: %v leaves its island", name, p.Server)
+					}
+					for _, q := range g.Servers()[:i] {
+						if plane.Distance(p.At, q.At) < 2*g.Radius {
+							t.Errorf("%s: %v touches %v", name, p.Server, q.Server)
+						}
+					}
+					if !f.View.Servers[i].Up && fr.Tree.Find(scene.RestartID(p.Server)) == nil {
+						t.Errorf("%s: %v has no button", name, p.Server)
+					}
+				}
+				for _, c := range g.Clients() {
+					if offIsland := !c.Island.Empty() && !plane.Inside(c.Card, c.Island.Inset(-1)); !c.Card.Empty() && (g.Covers(c.Card) || offIsland) {
+						t.Errorf("%s: %v is misplaced at %v", name, c.Client, c.Card)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestFiveServersAreLargeOnALaptop(t *testing.T) {
+	for _, sizes := range [][]int{{5}, {3, 2}, {4, 1}, {2, 2, 1}, {3, 1, 1}} {
+		for _, shared := range []int{0, 4, 5} {
+			for _, area := range []draw.Rect{scenetest.Laptop, {W: 660, H: 465}} {
+				fr := scenetest.Divided(5, shared, sizes...).Frame(scene.Options{})
+				if g := fr.Stage(area); g.Radius < 45 || scenetest.Count(fr, "follower") != 5 || scenetest.Count(fr, "term 1") != 5 {
+					t.Errorf("%v with %d shared clients in %v: radius %v, texts %v", sizes, shared, area, g.Radius, scenetest.Written(fr))
+				}
+			}
+		}
+	}
+}
+
+func TestMessagesPassAroundServers(t *testing.T) {
+	for _, sizes := range [][]int{{5}, {3, 2}} {
+		g := scenetest.Arrange(&scenetest.Divided(5, 0, sizes...).View, scenetest.Laptop, scene.Options{})
+		for _, c := range g.Clients() {
+			for _, s := range g.Servers() {
+				_, length, at := g.Path(c.Endpoint, s.Endpoint)
+				for d := float32(0); d < length-2; d += 2 {
+					if p := at(d); g.Nearest(p) < g.Radius || !scenetest.Laptop.Contains(p) || plane.Distance(p, at(d+2)) > 6 {
+						t.Fatalf("%v: the path from %v to %v passes %v", sizes, c.Client, s.Server, p)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestASliceCrossesLinks(t *testing.T) {
+	g := scenetest.Arrange(&scenetest.New(5, 0, 0).View, scenetest.StageArea, scene.Options{})
+	p, _ := g.ServerPos(2)
+	got := g.CrossedLinks([]draw.Point{{X: p.X - 10, Y: 0}, {X: p.X - 10, Y: 999}})
+	if want := [][2]raft.ID{{1, 2}, {2, 3}, {2, 4}, {2, 5}}; !slices.Equal(got, want) {
+		t.Errorf("a line through S2 crosses %v, want %v", got, want)
+	}
+	for _, none := range [][]draw.Point{nil, {{X: 300, Y: 300}}, {{X: 240, Y: 50}, {X: 250, Y: 60}}} {
+		if got := g.CrossedLinks(none); len(got) > 0 {
+			t.Errorf("%v crosses %v", none, got)
+		}
+	}
+}

@@ -1,0 +1,138 @@
+package stage
+
+import (
+	"slices"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/thing"
+)
+
+// Glide moves servers and clients to their new places when the sides or the members
+// change. It belongs to the caller, which passes it to each Draw.
+// The zero Glide is ready for use.
+type Glide struct {
+	// Instant omits the transitions, for reduced motion.
+	Instant bool
+	// KeepClientRoom leaves the room of the clients free while there are none, so that the ring stays still.
+	KeepClientRoom bool
+
+	from, shown Geometry // the places at the start of the transition, and in the last frame
+	left        int      // ticks until the transition ends
+	held        thing.Thing
+	at          draw.Point // of the held thing
+}
+
+// glideTicks is the duration of a transition, at 60 ticks per second.
+const glideTicks = 26
+
+// Tick advances the transition. It reports whether the picture changes.
+func (gl *Glide) Tick() bool {
+	moves := gl.left > 0
+	gl.left = max(gl.left-1, 0)
+	return moves
+}
+
+// Hold shows a server or a client at a point, during a drag. Hold of the zero Thing releases it.
+func (gl *Glide) Hold(t thing.Thing, at draw.Point) {
+	if t != gl.held && t.Kind == thing.Nothing {
+		gl.begin()
+	}
+	gl.held, gl.at = t, at
+}
+
+func (gl *Glide) begin() {
+	gl.from.copy(&gl.shown)
+	gl.left = glideTicks
+}
+
+// copy takes the places of servers and clients from another geometry.
+func (g *Geometry) copy(of *Geometry) {
+	g.Area = of.Area
+	g.Radius = of.Radius
+	g.wide = of.wide
+	g.servers = append(g.servers[:0], of.servers...)
+	g.clients = append(g.clients[:0], of.clients...)
+}
+
+// move replaces the final places in g with the present ones. It returns the completed part of the
+// transition, from 0 to 1, and whether all things are at their places. gl may be nil.
+func (gl *Glide) move(g *Geometry) (done float32, rests bool) {
+	if gl == nil {
+		return 1, true
+	}
+	gl.noticeChange(g)
+	done = 1 - float32(gl.left)/glideTicks
+	done *= done * (3 - 2*done) // it starts and ends slowly
+	gliding := gl.left > 0
+	if gliding {
+		g.Radius += (gl.from.Radius - g.Radius) * (1 - done)
+	}
+
+	for i := range g.servers {
+		s := &g.servers[i]
+		switch old := gl.from.server(s.id); {
+		case gl.held == thing.OfServer(s.id):
+			s.at = plane.Around(gl.at, 2*g.Radius, g.Area).Center()
+		case old != nil && gliding:
+			s.at = plane.Around(plane.Mix(old.at, s.at, done), 2*g.Radius, g.Area).Center()
+		}
+	}
+	for i := range g.clients {
+		c := &g.clients[i]
+		switch old := gl.from.client(c.id); {
+		case gl.held == thing.OfClient(c.id):
+			c.rect = plane.Centred(c.rect, gl.at, g.Area)
+		case old != nil && gliding:
+			c.rect = plane.Centred(c.rect, plane.Mix(old.rect.Center(), c.rect.Center(), done), g.Area)
+		}
+	}
+	gl.shown.copy(g)
+	return done, !gliding && gl.held.Kind == thing.Nothing
+}
+
+// noticeChange begins a transition if g has other sides or members than the last frame. A window that changes
+// its width ends the transition.
+func (gl *Glide) noticeChange(g *Geometry) {
+	sameServers := slices.EqualFunc(g.servers, gl.shown.servers, func(a, b serverPlace) bool { return a.id == b.id && a.side == b.side })
+	sameClients := slices.EqualFunc(g.clients, gl.shown.clients, func(a, b clientPlace) bool { return a.side == b.side })
+	if !sameServers || !sameClients {
+		gl.begin()
+	}
+	if g.wide != gl.shown.wide {
+		gl.begin()
+		gl.from.fitInto(g.Area)
+	}
+	if gl.Instant || len(gl.from.servers) == 0 || g.Area.W != gl.from.Area.W {
+		gl.left = 0
+	}
+}
+
+// fitInto moves the places of a geometry to the same parts of another area. A transition can then begin
+// there when the logs appear or disappear.
+func (g *Geometry) fitInto(area draw.Rect) {
+	if g.Area.Empty() {
+		return
+	}
+	moved := func(p draw.Point) draw.Point {
+		return draw.Point{X: area.X + (p.X-g.Area.X)*area.W/g.Area.W, Y: area.Y + (p.Y-g.Area.Y)*area.H/g.Area.H}
+	}
+	for i := range g.servers {
+		g.servers[i].at = moved(g.servers[i].at)
+	}
+	for i := range g.clients {
+		c := &g.clients[i]
+		c.rect = plane.Centred(c.rect, moved(c.rect.Center()), area)
+	}
+	g.Area = area
+}
+
+// formerSide returns the side of a server in the last frame, or 0.
+func (gl *Glide) formerSide(p *serverPlace) int {
+	if gl != nil {
+		if old := gl.shown.server(p.id); old != nil {
+			return old.side
+		}
+	}
+	return 0
+}

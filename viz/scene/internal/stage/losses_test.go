@@ -1,0 +1,133 @@
+package stage_test
+
+import (
+	"slices"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/scenetest"
+	"raftarium/viz/scene/internal/stage"
+	"raftarium/viz/ui"
+)
+
+// lostStage draws a stage of five servers with lost messages.
+func lostStage(o scene.Options, lose func(f *scenetest.Cluster)) (*scene.Frame, *stage.Geometry, []stage.Spot) {
+	f := scenetest.New(5, 2, 1000*scenetest.Ms)
+	lose(f)
+	fr := f.Frame(o)
+	g, mem := drawStage(fr, scenetest.StageArea)
+	return fr, g, mem.Spots()
+}
+
+func TestACutIsABarAndNoCross(t *testing.T) {
+	fr, g, _ := lostStage(scenetest.Options(&ui.Dark, scene.Thing{}), func(f *scenetest.Cluster) {
+		f.View.Network.Cuts = append(f.View.Network.Cuts, cluster.CutView{From: scenetest.Endpoint("s2"), To: scenetest.Endpoint("s5")})
+	})
+	d, _, _ := g.Path(scenetest.Endpoint("s2"), scenetest.Endpoint("s5"))
+	bars := 0
+	for i := range fr.List.Cmds {
+		c := &fr.List.Cmds[i]
+		if c.Op != draw.OpLine || c.Stroke != ui.Dark.Danger || c.Dash > 0 {
+			continue
+		}
+		pts := fr.List.Points(c)
+		e := plane.Direction(pts[0], pts[len(pts)-1])
+		if across := e.X*d.X + e.Y*d.Y; across < -0.01 || across > 0.01 {
+			t.Errorf("a mark of a cut is not across its link: %v", pts)
+		}
+		bars++
+	}
+	if bars != 1 {
+		t.Errorf("%d bars, want 1", bars)
+	}
+}
+
+func TestACrossIsNeverHalfBehindAServer(t *testing.T) {
+	for done := 0; done <= 100; done += 5 {
+		for _, to := range []string{"s1", "s3", "c1"} {
+			_, g, spots := lostStage(scenetest.Options(&ui.Dark, scene.Thing{}), func(f *scenetest.Cluster) {
+				f.Lose("s2", to, done, 10, "loss", &raft.AppendEntries{Term: 1})
+			})
+			near := g.Nearest(spots[0].At)
+			if least := g.Radius + 6*g.Unit(); near < least {
+				t.Errorf("lost at %d %% on its way to %s, its cross is %v from a server's middle, not %v", done, to, near, least)
+			}
+		}
+	}
+}
+
+func TestOfLossesAtOnePlaceTheLastIsShown(t *testing.T) {
+	fr, _, spots := lostStage(scenetest.Options(&ui.Dark, scene.Thing{}), func(f *scenetest.Cluster) {
+		for age := 50; age > 0; age -= 10 {
+			f.Server(3).Up = false
+			f.Lose("s2", "s3", 100, age, "down", &raft.AppendEntries{Term: 1})
+		}
+		f.Lose("s2", "s3", 40, 30, "loss", &raft.AppendEntries{Term: 1}) // at another place
+		f.Lose("s3", "s1", 60, 20, "loss", &raft.AppendEntries{Term: 1}) // on another link
+	})
+	var ages []int64
+	for _, s := range spots {
+		ages = append(ages, int64(fr.View.Now-s.Message.LostAt)/int64(scenetest.Ms))
+	}
+	if !slices.Equal(ages, []int64{20, 30, 10}) {
+		t.Errorf("losses of %v ms ago are shown, want 20, 30 and 10", ages)
+	}
+	first := fr.View.Lost[0].ID
+	fr, _, spots = lostStage(scenetest.Options(&ui.Dark, scene.ThingMessage(first)), func(f *scenetest.Cluster) {
+		f.Lose("s2", "s3", 100, 20, "loss", &raft.AppendEntries{Term: 1})
+		f.Lose("s2", "s3", 100, 10, "loss", &raft.AppendEntries{Term: 1})
+	})
+	if len(spots) != 2 || fr.Tree.Find(scene.ThingMessage(first).ID()) == nil {
+		t.Error("a newer loss hides the one that is selected")
+	}
+}
+
+func TestFewLossesAreCalledLost(t *testing.T) {
+	for n := 1; n <= 6; n++ {
+		fr, _, _ := lostStage(scenetest.Options(&ui.Dark, scene.Thing{}), func(f *scenetest.Cluster) {
+			for i := range n {
+				f.Lose("s2", "s5", 10+14*i, 200, "loss", &raft.AppendEntries{Term: 1})
+			}
+		})
+		want, words := min(n, 4), 0
+		for i := range fr.List.Cmds {
+			c := &fr.List.Cmds[i]
+			if c.Op == draw.OpText && c.Text == "lost" {
+				words++
+				if alpha := c.Fill & 0xff; alpha > 140 { // a third of its time is left, as for its cross
+					t.Errorf("a loss of 200 ms ago is still written with %d of 255", alpha)
+				}
+			}
+		}
+		if words != want {
+			t.Errorf("%d losses: %d are called lost, want %d", n, words, want)
+		}
+	}
+}
+
+func TestLabelsSideBySideCanBeToldApart(t *testing.T) {
+	scenetest.Each(t, func(t *testing.T, p *scenetest.Shot, f *scenetest.Cluster) {
+		_, mem := drawStage(f.Frame(p.Frame.Options), p.Areas["stage"])
+		said := map[string]bool{}
+		for _, l := range mem.Labels() {
+			said[l] = true
+		}
+		var labels []draw.Rect
+		for _, a := range scenetest.TextsOf(&p.List) {
+			if said[a.Text] && plane.Inside(a.Rect, p.Areas["stage"]) && a.Clip == p.Areas["stage"] {
+				labels = append(labels, a.Rect)
+			}
+		}
+		for i, a := range labels {
+			for _, b := range labels[:i] {
+				if a.Y < b.Y+b.H && b.Y < a.Y+a.H && a.X < b.X+b.W+4 && b.X < a.X+a.W+4 {
+					t.Errorf("labels at %v and %v run together", a, b)
+				}
+			}
+		}
+	})
+}

@@ -1,0 +1,124 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/words"
+)
+
+// majority says whether a side has a majority.
+type majority struct {
+	heading string // "Minority: 2 of 5"
+	count   string // "2 of 5"
+	commits bool   // the side can commit
+}
+
+// majorityOf counts the voters on a side, by the configuration in its most up-to-date log: during a membership
+// change, the sides may know different ones (section 6). The view knows nothing about the links of a side in a
+// preview, so only its count decides.
+func (st *stage) majorityOf(d *side, preview bool) majority {
+	config := &st.newestLog(d).Config
+	if len(config.Voters) == 0 {
+		config = &st.View.Config
+	}
+	voters := st.tally(d, config.Voters)
+	connected := preview || st.hasQuorum(d)
+	m := majority{commits: connected && voters.majority()}
+
+	t := st.Texts.Begin()
+	verdict := "No majority: "
+	switch {
+	case len(config.Outgoing) > 0:
+		old := st.tally(d, config.Outgoing)
+		old.write(t.Str("C-old ")).Str(", C-new ")
+		m.commits = m.commits && old.majority()
+		verdict = "No quorum: "
+		if m.commits {
+			verdict = "Both majorities: "
+		}
+	case m.commits:
+		verdict = "Majority: "
+	case voters.majority(): // cuts within the side
+		verdict = "No quorum: "
+	case 2*voters.here < voters.all:
+		verdict = "Minority: "
+	}
+	m.count = voters.write(t).End()
+	m.heading = t.Begin().Str(verdict).Str(m.count).End()
+	return m
+}
+
+// hasQuorum reports whether a server of a side reaches a quorum.
+func (st *stage) hasQuorum(d *side) bool {
+	for i := range st.View.Servers {
+		if s := &st.View.Servers[i]; d.set.has(s.ID) && s.Quorum {
+			return true
+		}
+	}
+	return false
+}
+
+// newestLog returns the server with the most up-to-date log on a side (section 5.4.1).
+func (st *stage) newestLog(d *side) (newest *raft.Status) {
+	for i := range st.View.Servers {
+		s := &st.View.Servers[i]
+		if !d.set.has(s.ID) {
+			continue
+		}
+		if newest == nil || compareLogs(&s.Raft, newest) > 0 {
+			newest = &s.Raft
+		}
+	}
+	return newest
+}
+
+func compareLogs(a, b *raft.Status) int {
+	return cmp.Or(cmp.Compare(lastTerm(a), lastTerm(b)), cmp.Compare(a.Last(), b.Last()))
+}
+
+func lastTerm(r *raft.Status) raft.Term {
+	if e := r.Entry(r.Last()); e != nil {
+		return e.Term
+	}
+	return r.Snapshot.Term
+}
+
+// tally counts the voters of a configuration: all, those on a side, and those of them that run.
+type tally struct{ all, here, up int }
+
+func (c tally) majority() bool { return c.up >= raft.Quorum(c.all) }
+
+// write writes "2 of 5", or "2 of 5 up" if the side has voters that do not run.
+func (c tally) write(t *words.Builder) *words.Builder {
+	t.Num(uint64(c.up)).Str(" of ").Num(uint64(c.all))
+	if c.up < c.here {
+		t.Str(" up")
+	}
+	return t
+}
+
+// tally counts voters on a side. Without a list of voters, it counts all servers with a vote.
+func (st *stage) tally(d *side, voters []raft.ID) (c tally) {
+	for i := range st.View.Servers {
+		s := &st.View.Servers[i]
+		votes := slices.Contains(voters, s.ID)
+		if len(voters) == 0 {
+			votes = facts.HasVote(s)
+		}
+		if !votes {
+			continue
+		}
+		c.all++
+		if d.set.has(s.ID) {
+			c.here++
+			if s.Up && !s.Paused {
+				c.up++
+			}
+		}
+	}
+	c.all = max(c.all, len(voters)) // a voter may have left the stage
+	return c
+}

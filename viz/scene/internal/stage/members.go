@@ -1,0 +1,38 @@
+package stage
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/viz/scene/internal/facts"
+)
+
+// The stage shows the membership (section 6; dissertation, chapter 4). Learners and servers outside
+// the cluster have smaller discs. In joint consensus, a server of only one configuration has a tag.
+
+// nonVoterScale is the relative size of the disc of a server without a vote.
+const nonVoterScale = 0.8
+
+// inJoint reports whether the cluster is in joint consensus.
+func inJoint(v *cluster.View) bool { return len(v.Config.Outgoing) > 0 }
+
+// standingLabel returns the label for a server's membership, or "" for a normal voter.
+func (st *stage) standingLabel(s *cluster.ServerView) string {
+	switch {
+	case !s.Up:
+		return ""
+	case facts.Promoted(s):
+		if old := s.Raft.Config.Outgoing; len(old) > 0 && !slices.Contains(old, s.ID) {
+			return "C-new only"
+		}
+	case s.Standing == cluster.Learner:
+		return "learner"
+	case s.Standing == cluster.Outside:
+		return "not a member"
+	case s.Standing == cluster.Leaving:
+		return "C-old only"
+	case inJoint(st.View) && !slices.Contains(st.View.Config.Outgoing, s.ID):
+		return "C-new only"
+	}
+	return ""
+}

@@ -1,0 +1,42 @@
+package stage_test
+
+import (
+	"testing"
+
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/scenetest"
+)
+
+func TestMembershipRolesAreLabelled(t *testing.T) {
+	f := scenetest.JointView()
+	p := scenetest.Take(&f.View, 1440, 900, scenetest.Options(nil, scene.ThingServer(9)), new(scene.Scratch))
+	for id, want := range map[string]string{
+		"server/1": "C-old only, leader, currentTerm 1, commitIndex 3, last index 4",
+		"server/3": "not a member, follower, currentTerm 1, commitIndex 3, last index 4",
+		"server/7": "C-new only, follower, currentTerm 1, commitIndex 3, last index 4",
+		"server/9": "learner, follower, currentTerm 1, commitIndex 3, last index 4",
+		"cell/4/3": "configuration of S1 S2 S4–S6 +S9, term 1, committed",
+		"cell/4/4": "configuration of S1 S2 S4–S6 & S4–S8 +S9, term 1, not committed",
+	} {
+		if n := p.Tree.Find(id); n == nil || n.Value != want {
+			t.Errorf("%s says %+v, want %q", id, n, want)
+		}
+	}
+	said := map[string]bool{}
+	for _, x := range scenetest.TextsOf(&p.List) {
+		said[x.Text] = true
+	}
+	for _, want := range []string{"5 voters +1", "5&5 voters +1", "learner: no vote yet", "S1 S2 S4–S6 & S4–S8 +S9", "entry 4, not committed"} {
+		if !said[want] {
+			t.Errorf("nothing says %q", want)
+		}
+	}
+}
+
+func TestTheStageShowsJointConsensus(t *testing.T) {
+	fr := scenetest.JointView().Staged(scene.Options{})
+	if !scenetest.Wrote(fr, "Joint consensus: C-old S1 S2 S4–S6, C-new S4–S8") || scenetest.Count(fr, "C-old only") != 2 || scenetest.Count(fr, "C-new only") != 2 ||
+		scenetest.Count(fr, "learner") != 1 || scenetest.Count(fr, "not a member") != 1 {
+		t.Errorf("texts: %q", scenetest.Written(fr))
+	}
+}

@@ -1,0 +1,108 @@
+package stage_test
+
+import (
+	"fmt"
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/scenetest"
+	"raftarium/viz/ui"
+)
+
+func TestEachSideStatesItsCount(t *testing.T) {
+	for want, change := range map[string]func(f *scenetest.Cluster){
+		"Minority: 2 of 5":       func(*scenetest.Cluster) {},
+		"Majority: 3 of 5":       func(*scenetest.Cluster) {},
+		"No majority: 2 of 5 up": func(f *scenetest.Cluster) { f.Server(4).Up = false },
+		"No majority: 2 of 4":    func(f *scenetest.Cluster) { f.Server(4).Standing = cluster.Learner },
+		"Minority: 1 of 5":       func(f *scenetest.Cluster) { f.Cut(0, []int{5}, []int{2, 4}) },
+		"No quorum: C-old 1 of 3, C-new 3 of 5": func(f *scenetest.Cluster) {
+			f.View.Config = raft.Config{Outgoing: []raft.ID{1, 2, 3}, Voters: []raft.ID{1, 2, 3, 4, 5}}
+		},
+	} {
+		f := scenetest.Split(5, []int{1, 3}, []int{2, 4, 5})
+		if change(f); !scenetest.Wrote(f.Staged(scene.Options{}), want) {
+			t.Errorf("the stage does not say %q", want)
+		}
+	}
+}
+
+func TestClientsStandOnTheirSide(t *testing.T) {
+	fr := scenetest.Divided(4, 1, 2, 3).Frame(scene.Options{})
+	g := fr.Stage(scenetest.Laptop)
+	if got := fmt.Sprint(g.Sides()); got != "[[s3 s4 s5 c1 c3] [s1 s2 c2]]" {
+		t.Errorf("the sides are %s", got)
+	}
+	for id, want := range map[string]int{"client/1": 0, "client/2": 1, "client/4": -1, "server/1": 1} {
+		if got := g.SideAt(fr.Tree.Find(id).Rect.Center()); got != want {
+			t.Errorf("%s is on side %d, want %d", id, got, want)
+		}
+	}
+	if !scenetest.Wrote(fr, "reach all sides") {
+		t.Errorf("nothing explains the place of C4: %q", scenetest.Written(fr))
+	}
+}
+
+func TestABridgeIsNoPartition(t *testing.T) {
+	f := scenetest.New(5, 0, 1000*scenetest.Ms)
+	f.Cut(900*scenetest.Ms, []int{1, 2}, []int{4, 5})
+	fr := f.Frame(scene.Options{})
+	g, lines := fr.Stage(scenetest.Laptop), 0
+	for _, c := range fr.List.Cmds {
+		if c.Op == draw.OpLine && c.Dash > 0 && c.Stroke == ui.Dark.Danger {
+			lines++
+		}
+	}
+	if g.Sides() != nil || lines != 4 {
+		t.Errorf("the sides are %v, and %d links are red", g.Sides(), lines)
+	}
+}
+
+func TestAMessageToTheOtherSideEndsAtTheShore(t *testing.T) {
+	f := scenetest.Divided(2, 0, 3, 2)
+	f.Lose("s1", "s4", 50, 10, "cut", &raft.AppendEntries{Term: 1})
+	f.Lose("s4", "s2", 10, 10, "cut", &raft.AppendEntries{Term: 1})
+	f.Lose("c1", "s3", 50, 10, "cut", &kv.Request{})
+	f.Send("s3", "s5", 90, &raft.AppendEntries{Term: 1})
+	_, mem := drawStage(f.Frame(scene.Options{}), scenetest.Laptop)
+	for _, spot := range mem.Spots() {
+		if island := spot.Sender.Island; !island.Contains(spot.At) || island.Inset(20).Contains(spot.At) {
+			t.Errorf("the message from %v ends at %v, off the shore of %v", spot.Message.From, spot.At, island)
+		}
+	}
+	if n := len(mem.Spots()); n != 4 {
+		t.Errorf("%d messages are drawn", n)
+	}
+}
+
+func TestThingsGlideToTheirIslands(t *testing.T) {
+	whole, parted := scenetest.Divided(5, 0, 5), scenetest.Divided(5, 0, 2, 3)
+	place := func(fr *scene.Frame) draw.Point { return fr.Tree.Find("server/1").Rect.Center() }
+	from, to := place(whole.Staged(scene.Options{})), place(parted.Staged(scene.Options{}))
+	var glide scene.Glide
+	whole.Staged(scene.Options{Glide: &glide})
+	last := from
+	for moves := true; moves; moves = glide.Tick() {
+		fr := parted.Staged(scene.Options{Glide: &glide})
+		scenetest.CheckTexts(t, "gliding", fr, scenetest.Laptop)
+		if step := plane.Distance(last, place(fr)); step > plane.Distance(from, to)/10 {
+			t.Errorf("S1 jumps by %v", step)
+		}
+		last = place(fr)
+	}
+	if last != to {
+		t.Errorf("S1 rests at %v, want %v", last, to)
+	}
+	// The side of S1 becomes the larger one, and keeps its place.
+	if g := scenetest.Divided(0, 0, 3, 2).Frame(scene.Options{Glide: &glide}).Stage(scenetest.Laptop); g.Servers()[0].Side != 1 {
+		t.Error("the islands change places")
+	}
+	if glide.Instant = true; place(whole.Staged(scene.Options{Glide: &glide})) != from || glide.Tick() {
+		t.Error("S1 glides with reduced motion")
+	}
+}

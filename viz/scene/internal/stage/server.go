@@ -1,0 +1,205 @@
+package stage
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/known"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/thing"
+	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/ui"
+)
+
+// The radii, at scale 1, from which a disc has room for a part.
+const (
+	roomForRole  = 37
+	roomForVotes = 26
+	roomForTerm  = 18
+)
+
+// discRadius returns the radius of a server's disc.
+func discRadius(g *Geometry, s *cluster.ServerView) float32 {
+	if !facts.HasVote(s) && !facts.Promoted(s) && s.Raft.Role != raft.Leader {
+		return g.Radius * nonVoterScale
+	}
+	return g.Radius
+}
+
+// server draws a server with its middle at c, and adds its node.
+func (st *stage) server(g *Geometry, s *cluster.ServerView, c draw.Point) {
+	r := discRadius(g, s)
+	name, dim := st.disc(s, c, r)
+	if st.in.simplified() {
+		st.inSimpleDisc(s, c, r, name, dim)
+	} else {
+		st.inDisc(s, c, r, name, dim)
+	}
+	st.rings(g, s, c, r)
+
+	me := thing.OfServer(s.ID)
+	st.AddThing(me, ui.Node{
+		ID:    st.Texts.Begin().Str("server/").Num(uint64(s.ID)).End(),
+		Label: st.Texts.Begin().Str("Server ").Server(s.ID).End(),
+		Value: st.serverWords(s),
+		Rect:  plane.Around(c, max(2*r, st.Hit()), g.Area),
+		Role:  ui.RoleImage, Focusable: true, Selected: st.Selected == me,
+	})
+}
+
+// rings draws the marks around a disc of radius r: of the user, of a violation, and of the subject.
+func (st *stage) rings(g *Geometry, s *cluster.ServerView, c draw.Point, r float32) {
+	th := st.Theme
+	me := thing.OfServer(s.ID)
+	outside := r + max(r*0.1, 3)
+	switch me {
+	case st.Selected:
+		st.List.Circle(c, outside, 0, th.Text, 2) // the accent colour resembles the colour of a term
+	case st.Hover:
+		st.List.Circle(c, outside, 0, th.Text.Fade(0.35), 2)
+	}
+	switch violations := st.View.Verdict.Violations; {
+	case st.in.Hidden.Roles() || st.in.InTurns:
+	case len(violations) > 0 && violations[0].Server == s.ID:
+		st.List.Circle(c, outside, 0, th.Danger, 3)
+	case !st.IsCause(me):
+		st.subjectRing(g, s.ID, c, r)
+	}
+	st.CauseRing(me, c, outside)
+}
+
+// subjectRing draws the ring of the subject around a server, unless it has the ring of the user.
+func (st *stage) subjectRing(g *Geometry, id raft.ID, c draw.Point, r float32) {
+	if st.in.Subject.Server != id || st.Picked(thing.OfServer(id)) {
+		return
+	}
+	st.List.Clip(draw.Rect{}) // the highest server has no room for the ring
+	st.List.Circle(c, r+st.subjectGap(r), 0, st.Theme.Accent, max(r*0.05, 2))
+	st.List.Clip(g.Area)
+}
+
+// disc draws the shape of a server's role. It returns the colours of its name and of other texts.
+func (st *stage) disc(s *cluster.ServerView, c draw.Point, r float32) (name, dim draw.Color) {
+	th := st.Theme
+	color := st.Ink(th.Term(s.Raft.Term))
+	ring := max(r*0.11, 2)
+	inner := r - ring/2
+	idleOutsider := s.Standing == cluster.Outside && s.Raft.Role == raft.Follower
+	switch {
+	case s.Up && st.in.Hidden.Roles():
+		rim := max(r*0.03, 2)
+		st.List.Circle(c, r-rim/2, th.Panel, th.Text, rim)
+	case !s.Up || idleOutsider:
+		st.List.DashedCircle(c, inner, th.Background, th.Down, ring*0.6, max(r*0.15, 3), max(r*0.12, 2))
+		return th.Dim, th.Dim
+	case s.Raft.Role == raft.Leader:
+		st.List.Circle(c, r, th.Term(s.Raft.Term), 0, 0)
+		return th.OnTerm, th.OnTerm
+	case facts.InPreVote(s):
+		dash := r * 0.09
+		st.List.DashedCircle(c, inner, th.Panel, color.Fade(0.4), ring*0.5, dash, dash)
+		st.timer(s, c, inner, ring*0.5, color, dash, dash)
+	case s.Raft.Role == raft.Candidate:
+		dash := max(r*0.17, 3)
+		gap := max(r*0.13, 2)
+		st.List.DashedCircle(c, inner, th.Panel, color.Fade(0.4), ring, dash, gap)
+		st.timer(s, c, inner, ring, color, dash, gap)
+	case !s.Election.Running: // a learner, or a recording without timers
+		st.List.Circle(c, inner, th.Panel, color, ring*0.5)
+	default:
+		st.List.Circle(c, inner, th.Panel, th.Line, ring)
+		st.timer(s, c, inner, ring, color, 0, 0)
+	}
+	return th.Text, th.Dim
+}
+
+// timer draws the election timer of a server as an arc that shrinks towards 12 o'clock.
+func (st *stage) timer(s *cluster.ServerView, c draw.Point, r, w float32, color draw.Color, dash, gap float32) {
+	if !s.Election.Running || s.Election.Total <= 0 {
+		return
+	}
+	left := float32(min(max(float64(s.Election.Left)/float64(s.Election.Total), 0), 1))
+	if left == 0 {
+		return
+	}
+	if s.Paused {
+		color = color.Fade(0.5)
+	}
+	st.List.DashedArc(c, r, 0, left, color, w, dash, gap)
+}
+
+// roleWord returns the word in the disc of a server.
+func roleWord(s *cluster.ServerView) string {
+	if s.Up && !s.Paused && s.Raft.Role == raft.Follower && s.Standing == cluster.Learner && !facts.Promoted(s) {
+		return "learner"
+	}
+	return words.Role(s)
+}
+
+// showsRole reports whether a disc of radius r has room for the role.
+func (st *stage) showsRole(s *cluster.ServerView, r float32) bool {
+	least := float32(roomForRole)
+	if st.in.Hidden.Terms() { // the role takes the line of the term
+		least = roomForTerm
+	}
+	return r >= st.Pt(least) && st.Width(roleWord(s), draw.Sans, st.discText(r)) <= 1.7*r
+}
+
+// discText returns the font size of the role and the term in a disc of radius r, at scale 1.
+func (st *stage) discText(r float32) float32 { return max(r*0.265/st.Pt(1), canvas.Small) }
+
+// inDisc draws the name of a server, its role, its term and its votes, as far as they have room.
+func (st *stage) inDisc(s *cluster.ServerView, c draw.Point, r float32, ink, dim draw.Color) {
+	const usualName = 15 // small discs give more of their room to the name, up to this font size
+	size := max(r*0.45/st.Pt(1), min(r*0.6/st.Pt(1), usualName), canvas.Small)
+	small := st.discText(r)
+	at := c // of the name
+	switch {
+	case r < st.Pt(roomForTerm):
+	case st.showsRole(s, r):
+		at.Y -= st.Pt(size*0.5 + small*0.3)
+		font := draw.Sans
+		if facts.Leads(s) {
+			font = draw.SansBold
+		}
+		st.Text(draw.Point{X: c.X, Y: c.Y + st.Pt(small*0.5)}, roleWord(s), font, small, draw.Center, ink)
+		st.term(s, draw.Point{X: c.X, Y: c.Y + st.Pt(small*1.72)}, 1.35*r, small, dim)
+	default:
+		at.Y -= st.Pt(size * 0.5)
+		st.term(s, draw.Point{X: c.X, Y: c.Y + st.Pt(small*0.62)}, 1.5*r, small, dim)
+	}
+	if collectsVotes(s) && r >= st.Pt(roomForVotes) {
+		st.voteDots(draw.Point{X: c.X, Y: c.Y - r*0.66}, r, s)
+	}
+
+	name := st.Texts.Begin().Server(s.ID).End()
+	name = st.fitting(1.8*r, draw.SansBold, size, name, name[len("S"):])
+	if facts.Leads(s) {
+		at = st.starBefore(at, st.Width(name, draw.SansBold, size), size, r, ink)
+	}
+	st.Text(at, name, draw.SansBold, size, draw.Center, ink)
+}
+
+// term writes the term of a server around a point, in a form that is at most w wide.
+func (st *stage) term(s *cluster.ServerView, at draw.Point, w, size float32, color draw.Color) {
+	if !known.Field(st.View, "currentTerm") {
+		return
+	}
+	long := st.Texts.Begin().Str("term ").Num(uint64(s.Raft.Term)).End()
+	short := st.Texts.Begin().Str("t").Num(uint64(s.Raft.Term)).End()
+	st.Text(at, st.fitting(w, draw.Sans, size, long, short), draw.Sans, size, draw.Center, color)
+}
+
+// starBefore draws a leader's star before a name of width w, if both fit into a disc of radius r. It returns
+// the new middle of the name.
+func (st *stage) starBefore(at draw.Point, w, size, r float32, ink draw.Color) draw.Point {
+	const maxLine = 1.45 // in radii
+	star := st.Pt(size * 0.36)
+	if w+2.6*star < maxLine*r {
+		draw.Star(st.List, draw.Point{X: at.X - w/2 - 0.3*star, Y: at.Y}, star, ink)
+		at.X += 1.3 * star
+	}
+	return at
+}

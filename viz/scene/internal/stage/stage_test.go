@@ -1,0 +1,192 @@
+package stage_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/scenetest"
+	"raftarium/viz/scene/internal/stage"
+	"raftarium/viz/ui"
+)
+
+// drawStage draws the stage of a frame directly, and returns its memory too.
+func drawStage(fr *scene.Frame, area draw.Rect) (*stage.Geometry, *stage.Memory) {
+	o := &fr.Options
+	cv := canvas.Canvas{
+		Style: canvas.Style{Narrow: o.Narrow, Touch: o.Touch},
+		Marks: canvas.Marks{Selected: o.Selected},
+		Theme: &ui.Dark, List: fr.List, Tree: fr.Tree,
+	}
+	mem := new(stage.Memory)
+	return stage.Draw(&cv, fr.View, area, stage.In{Labels: o.Labels, Live: o.Live}, mem), mem
+}
+
+func TestStandardScenesAreLegibleAndTheirServersCanBeClicked(t *testing.T) {
+	for _, s := range scenetest.Standard {
+		for _, area := range []draw.Rect{scenetest.Laptop, scenetest.Details, scenetest.OnPhone, scenetest.InLesson} {
+			f := s.View().Frame(scene.Options{Labels: true, Live: true, Narrow: area.W < 400})
+			g := f.Stage(area)
+			scenetest.CheckTexts(t, fmt.Sprint(s.Name, area), f, area)
+			for _, p := range g.Servers() {
+				if n := f.Tree.At(p.At); len(g.Servers()) <= 9 && (n == nil || f.Scratch.Thing(n.ID) != scene.ThingServer(p.Server)) {
+					t.Errorf("%s in %v: a click on %v hits %v", s.Name, area, p.Server, n)
+				}
+			}
+		}
+	}
+}
+
+func TestTheStageForgetsTheLossesOfAHealedLink(t *testing.T) {
+	v := scenetest.EmptyView(3, 0)
+	v.Lose("s1", "s2", 50, 0, "cut", &raft.AppendEntries{Term: 1})
+	for _, cut := range []bool{false, true} {
+		if cut {
+			v.Cut(0, []int{1}, []int{2})
+		}
+		f := v.Staged(scene.Options{})
+		if shown := f.Tree.Find(scene.ThingMessage(v.View.Lost[0].ID).ID()) != nil; shown != cut {
+			t.Errorf("cut: %v, loss shown: %v", cut, shown)
+		}
+	}
+}
+
+func TestThumbnailsStayInsideAndHaveNoText(t *testing.T) {
+	r := draw.Rect{X: 40, Y: 30, W: 260, H: 100}
+	for _, s := range scenetest.Standard {
+		var l draw.List
+		v, discs := &s.View().View, 0
+		scene.Thumbnail(&l, &ui.Light, v, r)
+		for _, c := range l.Cmds {
+			if c.Op == draw.OpCircle && r.Inset(c.Radius).Contains(c.Center) {
+				discs++
+			}
+			if c.Op == draw.OpText || c.Op == draw.OpClip || c.Op == draw.OpRect && !plane.Inside(c.Rect, r) ||
+				slices.ContainsFunc(l.Points(&c), func(p draw.Point) bool { return !r.Contains(p) }) {
+				t.Errorf("%s: %+v", s.Name, c)
+			}
+		}
+		if discs < len(v.Servers) {
+			t.Errorf("%s: %d discs for %d servers", s.Name, discs, len(v.Servers))
+		}
+	}
+}
+
+func TestAnOpenQuestionHidesRemarksOnMajorities(t *testing.T) {
+	for _, asking := range []bool{false, true} {
+		v := scenetest.PartitionView()
+		v.Lead(4, 1)
+		v.Server(4).Quorum = false
+		v.Log(4, scenetest.Log("1:no-op 1:x+=A"), 1)
+		v.View.Ledger = scenetest.Agreed(scenetest.Log("1:no-op"))
+		for _, id := range []int{1, 2, 3, 5} {
+			v.Log(id, scenetest.Log("1:no-op"), 1)
+		}
+		f := v.Staged(scene.Options{Labels: true, Asking: asking})
+		f.Logs(draw.Rect{W: 1230, H: 520}, scene.LogScroll{Follow: true})
+		all := fmt.Sprint(scenetest.TextsOf(f.List), f.Tree.Nodes)
+		for _, remark := range []string{"quorum", "Majority", "Minority", "majority"} {
+			if strings.Contains(all, remark) == asking {
+				t.Errorf("asking: %v, but the remark %q disagrees", asking, remark)
+			}
+		}
+	}
+}
+
+func TestOnlyALiveStageHasControls(t *testing.T) {
+	for _, live := range []bool{false, true} {
+		f := scenetest.PartitionView().Staged(scene.Options{Live: live})
+		if button := f.Tree.Find("restart/5") != nil; button != live || scenetest.Wrote(f, "Drag a server or a client to the other side") != live {
+			t.Errorf("live: %v, button: %v, texts %q", live, button, scenetest.Written(f))
+		}
+	}
+}
+
+func TestARecordingWithoutTermsShowsNone(t *testing.T) {
+	f := scenetest.EmptyView(3, 0)
+	f.View.Playback = &cluster.Playback{Unread: []string{"currentTerm"}}
+	if fr := f.Staged(scene.Options{}); scenetest.Wrote(fr, "term 0") || scenetest.Count(fr, "follower") != 3 {
+		t.Errorf("texts: %q", scenetest.Written(fr))
+	}
+}
+
+func TestRoleShapes(t *testing.T) {
+	f := scenetest.PartitionView()
+	p := scenetest.Take(&f.View, 1440, 900, scenetest.Options(&ui.Dark, scene.Thing{}), new(scene.Scratch))
+	g := scenetest.Arrange(&f.View, p.Areas["stage"], p.Frame.Options)
+	count := func(id raft.ID, is func(c *draw.Cmd) bool) (n int) {
+		at, _ := g.ServerPos(id)
+		for i := range p.List.Cmds {
+			if c := &p.List.Cmds[i]; c.Center == at && is(c) {
+				n++
+			}
+		}
+		return n
+	}
+	if n := count(2, func(c *draw.Cmd) bool { return c.Op == draw.OpCircle && c.Fill == ui.Dark.Term(7) }); n != 1 {
+		t.Errorf("the leader's disc is filled %d times in its term's colour, want once", n)
+	}
+	arcs := func(c *draw.Cmd) bool { return c.Op == draw.OpArc && c.Stroke == ui.Dark.Term(7) }
+	if n := count(2, arcs); n != 0 {
+		t.Errorf("the leader has %d election timers", n)
+	}
+	if n := count(1, arcs); n != 1 {
+		t.Errorf("a follower has %d election timers, want 1", n)
+	}
+	if n := count(5, func(c *draw.Cmd) bool { return c.Dash > 0 && c.Stroke == ui.Dark.Down }); n != 1 {
+		t.Errorf("what is crashed has %d grey dashed rings, want 1", n)
+	}
+	want := float32(f.Server(1).Election.Left) / float32(f.Server(1).Election.Total)
+	at, _ := g.ServerPos(1)
+	for i := range p.List.Cmds {
+		if c := &p.List.Cmds[i]; c.Center == at && arcs(c) && (c.From != 0 || c.To < want-0.001 || c.To > want+0.001) {
+			t.Errorf("the timer runs from %v to %v, want 0 to %v", c.From, c.To, want)
+		}
+	}
+}
+
+func TestHitAreas(t *testing.T) {
+	scenetest.Each(t, func(t *testing.T, p *scenetest.Shot, f *scenetest.Cluster) {
+		for _, touch := range []bool{false, true} {
+			o := p.Frame.Options
+			o.Touch = touch
+			p := scenetest.Take(&f.View, p.W, p.H, o, new(scene.Scratch))
+			g, mem := drawStage(f.Frame(p.Frame.Options), p.Areas["stage"])
+			for _, n := range p.Tree.Nodes {
+				least := float32(24)
+				kind := p.Frame.Scratch.Thing(n.ID).Kind
+				if touch && kind != scene.Message {
+					least = 44
+				}
+				if (kind == scene.Message || kind == scene.Server || kind == scene.Link) && (n.Rect.W < least || n.Rect.H < least) {
+					t.Errorf("touch %v: %s is only %v by %v", touch, n.ID, n.Rect.W, n.Rect.H)
+				}
+			}
+			for _, spot := range mem.Spots() {
+				m, at := spot.Message, spot.At
+				if g.Nearest(at) < g.Radius {
+					continue // it is behind a server
+				}
+				if n := p.Tree.At(at); n == nil || p.Frame.Scratch.Thing(n.ID).Kind != scene.Message {
+					t.Errorf("touch %v: at message %d lies %v", touch, m.ID, n)
+				}
+			}
+			if len(f.View.InFlight) > stage.MaxLettered {
+				continue // a crowd has messages everywhere
+			}
+			for _, s := range f.View.Servers {
+				at, _ := g.ServerPos(s.ID)
+				if n := p.Tree.At(at); n == nil || p.Frame.Scratch.Thing(n.ID).Kind != scene.Server || len(f.View.Servers) < 10 && n.ID != scene.ThingServer(s.ID).ID() {
+					t.Errorf("touch %v: at server %v lies %v", touch, s.ID, n)
+				}
+			}
+		}
+	})
+}

@@ -1,0 +1,130 @@
+package stage
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/ui"
+)
+
+// thumbnail is a stage without text.
+type thumbnail struct{ *stage }
+
+// thumbnailColumns is the maximum number of entries in a row of a thumbnail.
+const thumbnailColumns = 12
+
+// Thumbnail draws a small picture of a view into r, on the theme's background: roles, cuts, votes
+// and logs. It has no text and does not change the clip rectangle.
+func Thumbnail(list *draw.List, theme *ui.Theme, v *cluster.View, r draw.Rect) {
+	const fullHeight = 330 // at which it has the scale of the stage
+	r = r.Inset(r.H * 0.06)
+	if r.Empty() || len(v.Servers) == 0 {
+		return
+	}
+	servers := *v
+	servers.Clients = nil
+	cv := canvas.Canvas{Style: canvas.Style{Type: r.H / fullHeight}, Theme: theme, List: list}
+	var mem Memory
+	tn := thumbnail{&stage{Canvas: &cv, View: &servers, mem: &mem}}
+
+	g := &mem.geometry
+	tn.arrange(g, tn.logsAtRight(r))
+	if g.partitioned() {
+		for i := range g.sides {
+			tn.island(&g.sides[i], tn.majorityOf(&g.sides[i], false).commits, 1)
+		}
+	}
+	tn.arrows(g)
+	for i, p := range g.servers {
+		s := v.Servers[i]
+		s.Election = cluster.TimerView{Running: true, Left: 1, Total: 1} // a whole ring shows the term
+		ink, _ := tn.disc(&s, p.at, discRadius(g, &s))
+		if facts.Leads(&s) {
+			draw.Star(list, p.at, g.Radius*0.62, ink)
+		}
+	}
+	if len(v.Verdict.Violations) > 0 {
+		tn.CauseBadge(draw.Point{X: r.X + r.H*0.1, Y: r.Y + r.H*0.1}, r.H*0.09)
+	}
+}
+
+// logsAtRight draws the ends of the logs into a part of r, unless they are empty. It returns the room of the servers.
+func (tn thumbnail) logsAtRight(r draw.Rect) draw.Rect {
+	const snapshotColumns = 2
+	first := tn.View.Servers[0].Raft.FirstIndex()
+	var last raft.Index
+	for i := range tn.View.Servers {
+		first = min(first, tn.View.Servers[i].Raft.FirstIndex())
+		last = max(last, tn.View.Servers[i].Raft.Last())
+	}
+	if last == 0 {
+		return r
+	}
+	first = max(first, snapshotColumns+1) - snapshotColumns
+	first = max(first, last+1-min(last, thumbnailColumns))
+
+	servers := r
+	servers.W = min(r.W*0.46, r.H*1.3)
+	gap := r.W * 0.05
+	w := min(r.W-servers.W-gap, float32(last+1-first)*r.H*0.2)
+	servers.X += (r.W - servers.W - gap - w) / 2
+	tn.cells(draw.Rect{X: servers.X + servers.W + gap, Y: r.Y, W: w, H: r.H}, first, last)
+	return servers
+}
+
+// cells draws a range of the logs. A cell is solid up to its server's commit index.
+func (tn thumbnail) cells(area draw.Rect, from, to raft.Index) {
+	th := tn.Theme
+	n := float32(len(tn.View.Servers))
+	height := max(plane.Whole(min(area.H/n, area.H*0.16)), 1)
+	width := max(plane.Whole(area.W/float32(to+1-from)), 1)
+	gap := min(2, height/4, width/4)
+	top := area.Y + (area.H-n*height)/2
+	for k := range tn.View.Servers {
+		s := &tn.View.Servers[k].Raft
+		for i := from; i <= s.Last(); i++ {
+			r := draw.Rect{X: area.X + float32(i-from)*width, Y: top + float32(k)*height, W: width - gap, H: height - gap}
+			switch e := s.Entry(i); {
+			case e == nil: // part of a snapshot
+				tn.List.Rect(r, 1.5, th.Down)
+			case i <= s.Commit:
+				tn.List.Rect(r, 1.5, th.Term(e.Term))
+			default:
+				tn.List.DashedBox(r.Inset(0.5), 1.5, th.Term(e.Term).Fade(0.15), tn.Ink(th.Term(e.Term)), 1.25, 3, 1.5)
+			}
+		}
+	}
+}
+
+// arrows draws the cuts that no island shows, and an arrow from each candidate to its voters and for each
+// message between servers.
+func (tn thumbnail) arrows(g *Geometry) {
+	th, v := tn.Theme, tn.View
+	var sends [raft.MaxServers + 1][raft.MaxServers + 1]bool
+	for i := range v.InFlight {
+		sends[v.InFlight[i].From.Server][v.InFlight[i].To.Server] = true
+	}
+	for i, from := range g.servers {
+		for _, to := range g.servers {
+			if from.id == to.id || from.side != to.side {
+				continue
+			}
+			s := &v.Servers[i]
+			hasItsVote := s.Up && s.Raft.Role == raft.Candidate && slices.Contains(s.Raft.Votes, to.id)
+			p := plane.Toward(from.at, to.at, g.Radius*1.1)
+			q := plane.Toward(to.at, from.at, g.Radius*1.1)
+			switch {
+			case tn.mem.cuts.Cut(from.id, to.id):
+				tn.List.Line(th.Danger, 1, p, plane.Mix(p, q, 0.5))
+				tn.Cross(plane.Mix(p, q, 0.5), g.Radius*0.28, th.Danger)
+			case sends[from.id][to.id] || hasItsVote:
+				draw.Arrow(tn.List, p, q, 1.25, g.Radius*0.55, tn.Ink(th.Term(s.Raft.Term)))
+			}
+		}
+	}
+}

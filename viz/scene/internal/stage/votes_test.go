@@ -1,0 +1,36 @@
+package stage_test
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/scenetest"
+)
+
+func TestAJointCandidateCountsBothListsOfItsOwnLog(t *testing.T) {
+	v := scenetest.EmptyView(5, 0)
+	s := v.Server(4)
+	s.Standing, s.Raft.Config = cluster.Learner, raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}, Outgoing: []raft.ID{1, 2, 3}}
+	s.Raft.Role, s.Raft.Votes = raft.Candidate, []raft.ID{1, 4, 5}
+	const want = "old 1/3, new 3/5"
+	f := v.Staged(scene.Options{})
+	for _, text := range []string{f.ServerWords(s), strings.Join(scenetest.Written(f), "|")} {
+		if !strings.Contains(text, want) || strings.Contains(text, "learner") {
+			t.Errorf("got %q, want %q", text, want)
+		}
+	}
+}
+
+func TestVotersAreMarkedUntilTheLeaderCommits(t *testing.T) {
+	v := scenetest.EmptyView(3, 0)
+	leader, voter := &v.Server(1).Raft, &v.Server(2).Raft
+	leader.Role, leader.Term, leader.Vote, voter.Term, voter.Vote, voter.Leader = raft.Leader, 2, 1, 2, 1, 1
+	for commit, want := range []int{1, 1, 0} {
+		if v.Log(1, scenetest.Log("1:no-op 2:no-op 2:x=1"), commit); scenetest.Count(v.Staged(scene.Options{}), "voted for S1") != want {
+			t.Errorf("commit index %d: %q", commit, scenetest.Written(v.Staged(scene.Options{})))
+		}
+	}
+}

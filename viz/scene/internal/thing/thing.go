@@ -1,0 +1,68 @@
+// Package thing identifies the parts of a picture that a user can select, or that a caption can be about.
+package thing
+
+import (
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Kind is the kind of a Thing.
+type Kind uint8
+
+// The kinds of things that can be selected.
+const (
+	Nothing Kind = iota
+	Server
+	Client
+	Message
+	Link // one end of a link: that of From
+	Cell
+	Operation // a piece of a value, or a session
+)
+
+// Thing identifies a thing on the stage or in the logs. The zero Thing is nothing. Things are
+// comparable with ==.
+type Thing struct {
+	Kind     Kind
+	Server   raft.ID         // set for a Server or Cell
+	Client   kv.ClientID     // set for a Client or Operation
+	Seq      uint64          // set for an Operation
+	Message  netsim.EventID  // set for a Message
+	Index    raft.Index      // set for a Cell
+	From, To script.Endpoint // set for a Link
+}
+
+// OfServer returns the Thing of a server.
+func OfServer(id raft.ID) Thing { return Thing{Kind: Server, Server: id} }
+
+// OfClient returns the Thing of a client.
+func OfClient(id kv.ClientID) Thing { return Thing{Kind: Client, Client: id} }
+
+// OfMessage returns the Thing of a message.
+func OfMessage(id netsim.EventID) Thing { return Thing{Kind: Message, Message: id} }
+
+// OfCell returns the Thing of a cell in the log grid.
+func OfCell(id raft.ID, i raft.Index) Thing { return Thing{Kind: Cell, Server: id, Index: i} }
+
+// OfOperation returns the Thing of a client's operation.
+func OfOperation(id kv.ClientID, seq uint64) Thing {
+	return Thing{Kind: Operation, Client: id, Seq: seq}
+}
+
+// OfLink returns the Thing of the end at from of the link between from and to.
+func OfLink(from, to script.Endpoint) Thing { return Thing{Kind: Link, From: from, To: to} }
+
+// Subject has the things that a caption or an answer is about. Each has a quiet mark in the accent
+// colour, which moves nothing. A zero field marks nothing.
+type Subject struct {
+	// Server has a ring.
+	Server raft.ID
+	// Operation is a Thing of that kind. Its letter stands out.
+	Operation Thing
+	// Index is the column of the logs that has a frame.
+	Index raft.Index
+	// Copies and Voters are the numbers in the column's badge: "3 of 5". Without Voters there is no badge.
+	Copies, Voters int
+}

@@ -1,0 +1,69 @@
+package timeline
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/outline"
+)
+
+// FutureHeight is the height of the strip of a future, at scale 1.
+const FutureHeight = 18
+
+// DrawFuture draws another future as one strip on the scale s, from the time at which it parts from the current
+// one. The strip shows leaders, commits and violations.
+func DrawFuture(cv *canvas.Canvas, area draw.Rect, s *TimeStrip, run *outline.Timeline, from netsim.Time, name string) {
+	th := cv.Theme
+	tc := timeChart{Canvas: cv, run: run, strip: *s}
+	left := s.X(from)
+	right := s.X(max(run.End(), from))
+	top := area.Y - 2 // of the line to the future above
+	y := area.Y + area.H/2 - 1
+	thick := cv.Pt(8)
+	mark := cv.Pt(6)
+	if above := tc.futureName(area, y, left, right, name); above {
+		thick = cv.Pt(4)
+		mark = cv.Pt(3.5)
+		y = area.Y + area.H - cv.Pt(3)
+		top = y - thick/2
+	}
+
+	cv.List.Rect(draw.Rect{X: left - 0.5, Y: top, W: 1, H: y - top}, 0, th.Dim)
+	cv.List.Rect(draw.Rect{X: left, Y: y - 0.5, W: max(right-left, 4), H: 1}, 0, th.Dim)
+	for _, l := range outline.Leaderships(run, from) {
+		r := draw.Rect{X: s.X(l.From), Y: y - thick/2, W: max(s.X(l.To)-s.X(l.From), 1), H: thick}
+		cv.List.Rect(r, 1.5, th.Term(l.Term).Mix(th.Panel, 0.2))
+	}
+
+	ticks := spacer{distance: cv.Pt(commitDistance), last: left - cv.Pt(commitDistance)} // none is before the strip
+	for _, c := range outline.Commits(run) {
+		if x := s.X(c.At); ticks.admit(x) {
+			cv.List.Rect(draw.Rect{X: x - 0.6, Y: y - thick*0.6, W: 1.2, H: thick * 1.2}, 0, th.Text)
+		}
+	}
+	violations := outline.Violations(run)
+	shared, _ := slices.BinarySearch(violations, from)
+	tc.diamonds(violations[shared:], y, mark, cv.Pt(violationDistance), th.Danger)
+}
+
+// futureName writes the name of a strip before it or after it. Without room there, it writes the
+// name at the top of the area and returns true.
+func (tc *timeChart) futureName(area draw.Rect, mid, left, right float32, name string) (above bool) {
+	gap := tc.Pt(10)
+	name = tc.FitEnds(name, draw.Sans, canvas.Small, area.W-2*gap)
+	w := tc.Width(name, draw.Sans, canvas.Small)
+	at := draw.Point{Y: mid}
+	switch {
+	case left-gap-w >= area.X+gap:
+		at.X = left - gap - w
+	case right+gap+w <= area.X+area.W:
+		at.X = right + gap
+	default:
+		at = draw.Point{X: min(left, area.X+area.W-gap-w), Y: area.Y + area.H - tc.Pt(12.5)}
+		above = true
+	}
+	tc.Text(at, name, draw.Sans, canvas.Small, draw.Left, tc.Theme.Dim)
+	return above
+}

@@ -1,0 +1,63 @@
+package timeline
+
+import (
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/outline"
+)
+
+// TimeStrip describes the layout of the timeline.
+type TimeStrip struct {
+	Strip draw.Rect   // the area of the lanes
+	End   netsim.Time // the time at the right edge; the left edge is 0
+	lane  float32     // the height of a server's lane
+}
+
+// X returns the position of a time.
+func (s *TimeStrip) X(at netsim.Time) float32 {
+	return s.Strip.X + s.Strip.W*float32(float64(at)/float64(max(s.End, 1)))
+}
+
+// TimeAt returns the time at x, within the strip.
+func (s *TimeStrip) TimeAt(x float32) netsim.Time {
+	if s.Strip.W <= 0 {
+		return 0
+	}
+	return netsim.Time(min(max(float64((x-s.Strip.X)/s.Strip.W), 0), 1) * float64(s.End))
+}
+
+// Snap returns the time of the first violation whose diamond is at x, or else the time at x.
+func (s *TimeStrip) Snap(t *outline.Timeline, x float32) netsim.Time {
+	const reach = 6
+	for _, at := range outline.Violations(t) {
+		if d := s.X(at) - x; max(d, -d) <= reach {
+			return at
+		}
+	}
+	return s.TimeAt(x)
+}
+
+// mid returns the middle of the lane in a row.
+func (s *TimeStrip) mid(row int) float32 { return s.Strip.Y + s.lane*(float32(row)+0.5) }
+
+// roundEnd returns a round time at or after the end of a run, so that the scale changes rarely.
+func roundEnd(end netsim.Time) netsim.Time {
+	round := 2 * time.Second
+	for round < end.Duration() {
+		round = rounder(round)
+	}
+	return netsim.Time(round)
+}
+
+// rounder returns the round length after d: the sequence is 2, 3, 4, 6, 8, 10, 15, 20, 30 and so on.
+func rounder(d time.Duration) time.Duration {
+	for unit := time.Second; ; unit *= 10 {
+		for _, n := range [...]time.Duration{2, 3, 4, 6, 8, 10, 15} {
+			if n*unit > d {
+				return n * unit
+			}
+		}
+	}
+}

@@ -1,0 +1,69 @@
+package words
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// Role returns the role of a server as one word: "leader", "follower", "candidate", "crashed",
+// "paused" or "stopped". A server is stopped if its machine broke its contract.
+func Role(s *cluster.ServerView) string {
+	switch {
+	case s.Failed != "":
+		return "stopped"
+	case !s.Up:
+		if s.Absence != "" {
+			return s.Absence
+		}
+		return "crashed"
+	case s.Paused:
+		return "paused"
+	}
+	return s.Raft.Role.String()
+}
+
+// Members writes a list of servers in short form, with a prefix before each number: "S1–S3 S5".
+func (t *Builder) Members(ids []raft.ID, prefix string) *Builder {
+	for i := 0; i < len(ids); {
+		j := i
+		for j+1 < len(ids) && ids[j+1] == ids[j]+1 {
+			j++
+		}
+		if i > 0 {
+			t.Str(" ")
+		}
+		t.Str(prefix).Num(uint64(ids[i]))
+		if j > i {
+			if j == i+1 {
+				t.Str(" ")
+			} else {
+				t.Str("–")
+			}
+			t.Str(prefix).Num(uint64(ids[j]))
+		}
+		i = j + 1
+	}
+	return t
+}
+
+// Config writes a configuration in short form: "S1–S3 +S4". In joint consensus it writes both:
+// "S1–S5 & S1–S3".
+func (t *Builder) Config(c *raft.Config, prefix string) *Builder {
+	if len(c.Outgoing) > 0 {
+		t.Members(c.Outgoing, prefix).Str(" & ")
+	}
+	t.Members(c.Voters, prefix)
+	if len(c.Learners) > 0 {
+		t.Str(" +").Members(c.Learners, prefix)
+	}
+	return t
+}
+
+// Configuration lists the members of a configuration: "configuration of S1–S3 +S4".
+func (t *Builder) Configuration(data []byte) string {
+	c, err := raft.DecodeConfig(data)
+	if err != nil {
+		return "an invalid configuration"
+	}
+	return t.Begin().Str("configuration of ").Config(&c, "S").End()
+}

@@ -1,0 +1,49 @@
+package words
+
+import (
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/viz/scene/internal/facts"
+)
+
+// Repeat writes the outcome of a repeated entry: "skipped: a duplicate of entry 3".
+func (t *Builder) Repeat(x *cluster.Execution) *Builder {
+	if x.Skipped {
+		t.Str("skipped")
+	} else {
+		t.Str("not skipped")
+	}
+	return t.Str(": a duplicate of entry ").Num(uint64(x.First))
+}
+
+// Session returns the last request of a session and the saved reply: "#2 → ok". The result of a Get is not
+// saved, because its retry reads again. session may be nil.
+func Session(t *Builder, v *cluster.View, session *kv.Session) string {
+	switch {
+	case session == nil:
+		return "–"
+	case session.Seq == 0:
+		return "new"
+	}
+	return SavedReply(t, v, facts.OpID{Client: session.Client, Seq: session.Seq})
+}
+
+// SavedReply returns the number of an applied request, and its saved reply if the request is known.
+func SavedReply(t *Builder, v *cluster.View, id facts.OpID) string {
+	const longNumber = 100 // it leaves no room for the arrow
+	t.Begin().Str("#").Num(id.Seq)
+	switch op := facts.Request(v, id); {
+	case op == nil:
+	case op.Kind == kv.Get:
+		t.Str(" get")
+	case op.Kind == kv.CompareAndSwap:
+		if x := v.Service.Find(id.Client, id.Seq); x != nil && !v.ComparesAgain(op) {
+			t.Str(" → ").Str(cluster.SwapResult(x.Swapped))
+		}
+	case id.Seq < longNumber:
+		t.Str(" → ok")
+	default:
+		t.Str(" ok")
+	}
+	return t.End()
+}

@@ -1,0 +1,114 @@
+package written
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster/history"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/plane"
+)
+
+// The heights of the axis and of a row, at scale 1.
+const (
+	writtenAxis = 24
+	writtenRow  = 46
+)
+
+// writtenPlot is the layout of a WrittenHistory.
+type writtenPlot struct {
+	*canvas.Canvas
+	WrittenHistory
+	area       draw.Rect
+	times      []history.Time // the starts and the ends, in order
+	left, slot float32        // the place of the first time, and the distance to the next
+	bars       []writtenBar   // of each operation
+	owners     []string       // of each row
+}
+
+type writtenBar struct {
+	row           int
+	from, to      float32
+	label         string
+	labelX, until float32 // until is the right edge of the bar or its label
+}
+
+// overlaps reports whether two bars, with their labels, need different rows.
+func (b *writtenBar) overlaps(c *writtenBar) bool {
+	return min(b.from, b.labelX) < c.until && min(c.from, c.labelX) < b.until
+}
+
+func layOut(cv *canvas.Canvas, area draw.Rect, in WrittenHistory) *writtenPlot {
+	p := &writtenPlot{Canvas: cv, WrittenHistory: in, area: area, bars: make([]writtenBar, len(in.Ops))}
+	var names float32
+	for _, o := range in.Ops {
+		p.times = append(p.times, o.Start, o.End)
+		names = max(names, min(p.Width(o.Client, draw.SansBold, canvas.Body), p.maxNameWidth()))
+	}
+	slices.Sort(p.times)
+	p.times = slices.Compact(p.times)
+
+	p.left = area.X + names + p.Pt(18)
+	right := area.X + area.W - p.Pt(12)
+	p.slot = (right - p.left) / float32(max(len(p.times)-1, 1))
+	for i := range in.Ops {
+		p.placeBar(i, right)
+	}
+	for _, client := range in.Clients {
+		p.assignRows(client)
+	}
+	return p
+}
+
+func (p *writtenPlot) maxNameWidth() float32 { return p.area.W / 5 }
+
+// placeBar sets the horizontal place of an operation and of its label, which ends before right.
+func (p *writtenPlot) placeBar(i int, right float32) {
+	o, b := &p.Ops[i], &p.bars[i]
+	b.from = p.x(o.Start)
+	b.to = p.x(o.End)
+	b.label = p.Fit(o.String(), draw.Sans, canvas.Body, right-p.left)
+	w := p.Width(b.label, draw.Sans, canvas.Body)
+	b.labelX = plane.Clamp((b.from+b.to-w)/2, p.left, right-w)
+	b.until = max(b.to, b.labelX+w) + p.Pt(4)
+}
+
+// assignRows adds the rows of a client. It gets a further row where its bars or their labels would overlap.
+func (p *writtenPlot) assignRows(client string) {
+	var rows [][]*writtenBar
+	for i := range p.Ops {
+		if p.Ops[i].Client != client {
+			continue
+		}
+		b := &p.bars[i]
+		row := slices.IndexFunc(rows, func(row []*writtenBar) bool { return !slices.ContainsFunc(row, b.overlaps) })
+		if row < 0 {
+			row = len(rows)
+			rows = append(rows, nil)
+		}
+		rows[row] = append(rows[row], b)
+		b.row = len(p.owners) + row
+	}
+	for range rows {
+		p.owners = append(p.owners, client)
+	}
+}
+
+// x returns the place of a time between the first start and the last end.
+func (p *writtenPlot) x(t history.Time) float32 {
+	i, exact := slices.BinarySearch(p.times, t)
+	switch {
+	case exact:
+		return p.left + p.slot*float32(i)
+	case i == len(p.times) || p.times[i] == history.Never:
+		return p.left + p.slot*(float32(i)-0.5)
+	}
+	return p.left + p.slot*(float32(i)-float32(p.times[i]-t)/float32(p.times[i]-p.times[i-1]))
+}
+
+// y returns the middle of the bars in a row.
+func (p *writtenPlot) y(row int) float32 {
+	return p.area.Y + p.Pt(writtenAxis+writtenRow*float32(row+1)-14)
+}
+
+func (p *writtenPlot) height() float32 { return p.Pt(writtenAxis + writtenRow*float32(len(p.owners))) }

@@ -1,0 +1,116 @@
+// Package written draws the diagram of a history that a person wrote down.
+package written
+
+import (
+	"slices"
+	"strconv"
+
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/history"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/ui"
+)
+
+// WrittenHistory is the input of the diagram of a history that a person wrote down. Such a history has no
+// clock, so the diagram gives all its times equal distances.
+type WrittenHistory struct {
+	*history.Answer
+	// Asking hides the answer.
+	Asking bool
+}
+
+// VerdictColor returns the colour of the answer.
+func (in WrittenHistory) VerdictColor(th *ui.Theme) draw.Color {
+	switch {
+	case in.Linearizable == check.No:
+		return th.Danger
+	case in.Decided():
+		return th.OK
+	}
+	return th.Warning
+}
+
+// Height returns the height of the diagram at a width.
+func Height(cv *canvas.Canvas, width float32, in WrittenHistory) float32 {
+	return layOut(cv, draw.Rect{W: width}, in).height()
+}
+
+// Draw draws the operations as bars, with the points of their order or with the results that contradict
+// each other.
+func Draw(cv *canvas.Canvas, area draw.Rect, in WrittenHistory) {
+	p := layOut(cv, area, in)
+	p.axis()
+	p.names()
+	for i := range p.bars {
+		p.bar(i)
+	}
+	if !in.Asking {
+		p.order()
+	}
+}
+
+func (p *writtenPlot) axis() {
+	taken := p.area.X
+	for _, t := range p.times {
+		if t == history.Never {
+			break
+		}
+		at := draw.Point{X: p.x(t), Y: p.area.Y + p.Pt(10)}
+		label := t.String()
+		p.List.Rect(draw.Rect{X: at.X - 0.5, Y: p.area.Y + p.Pt(writtenAxis-4), W: 1, H: p.height() - p.Pt(writtenAxis-4)}, 0, p.Theme.Line)
+		if half := p.Width(label, draw.Sans, canvas.Small)/2 + 2; at.X-half >= taken && at.X+half <= p.area.X+p.area.W {
+			p.Text(at, label, draw.Sans, canvas.Small, draw.Center, p.Theme.Dim)
+			taken = at.X + half
+		}
+	}
+}
+
+// names writes the name of each client beside its first row.
+func (p *writtenPlot) names() {
+	for row, client := range p.owners {
+		if row == 0 || client != p.owners[row-1] {
+			name := p.Fit(client, draw.SansBold, canvas.Body, p.maxNameWidth()+1)
+			p.Text(draw.Point{X: p.area.X, Y: p.y(row)}, name, draw.SansBold, canvas.Body, draw.Left, p.Theme.Text)
+		}
+	}
+}
+
+func (p *writtenPlot) bar(i int) {
+	o := &p.Ops[i]
+	b := &p.bars[i]
+	th := p.Theme
+	r := draw.Rect{X: b.from - 1, Y: p.y(b.row) - p.Pt(6), W: b.to - b.from + 2, H: p.Pt(12)}
+	fill := th.Raised.Mix(th.Dim, 0.18)
+	line := th.Dim
+	ink := th.Text
+	words := "from " + o.Start.String() + " to " + o.End.String()
+	switch {
+	case !p.Asking && slices.Contains(p.Proof, i):
+		fill = th.Background.Mix(th.Danger, 0.2)
+		line = th.Danger
+		ink = th.Danger
+		words += ", part of the contradiction"
+	case o.Kind == history.Get:
+		fill = th.Background
+	}
+	if o.Pending() {
+		words = "from " + o.Start.String() + ", without a reply"
+		p.List.DashedBox(r, 3, fill, line, 1.25, 5, 3)
+	} else {
+		p.List.Box(r, min(3, r.W/2), fill, line, 1.25)
+	}
+	p.Text(draw.Point{X: b.labelX, Y: r.Y - p.Pt(13)}, b.label, draw.Sans, canvas.Body, draw.Left, ink)
+	p.Tree.Add(ui.Node{ID: "written/operation/" + strconv.Itoa(i+1), Role: ui.RoleImage, Label: o.Client + ": " + o.String(), Value: words, Rect: r})
+}
+
+// order draws the numbered points at which the operations take effect.
+func (p *writtenPlot) order() {
+	for n, s := range p.Order {
+		at := draw.Point{X: p.x(s.Point), Y: p.y(p.bars[s.Op].row)}
+		rank := strconv.Itoa(n + 1)
+		r := p.TextRect(at, p.Width(rank, draw.SansBold, canvas.Small)+p.Pt(11), canvas.Small+2, draw.Center)
+		p.List.Rect(r, r.H/2, p.Theme.Accent)
+		p.Text(at, rank, draw.SansBold, canvas.Small, draw.Center, p.Theme.OnAccent)
+	}
+}

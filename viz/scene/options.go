@@ -1,0 +1,102 @@
+package scene
+
+import (
+	"strings"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/hidden"
+	"raftarium/viz/scene/internal/logs"
+	"raftarium/viz/ui"
+)
+
+// Options configure all parts of the scene.
+type Options struct {
+	// Theme is the palette; nil is ui.Dark.
+	Theme *ui.Theme
+	// Type is the scale of all text and of the shapes that depend on it. 0 is 1.
+	Type float32
+	// Narrow selects the layout of a phone. Touch enlarges hit areas from 24 to 44 points.
+	Narrow, Touch bool
+	// Selected is the thing in the inspector, which has a ring. Hover is the thing under the
+	// pointer, which is highlighted.
+	Selected, Hover Thing
+	// HoverID is the ID of the node under the pointer. It highlights a button.
+	HoverID string
+	// Event is the last event of the selected thing: the event of a server or client, the loss of a
+	// message, or the event that added a log entry. It is zero if there is none.
+	Event netsim.Record
+	// Labels writes the contents of messages beside them, where there is room. Switch it off if
+	// time passes too fast for reading.
+	Labels bool
+	// Fade is the virtual time for which a lost message stays visible; 0 is 300 ms.
+	Fade time.Duration
+	// Glide moves servers and clients to new places. If it is nil, they are at their places at once.
+	Glide *Glide
+	// Hint is a line at the foot of the stage, or "".
+	Hint string
+	// Live adds the button Restart and the hint between islands. A picture or a recording has neither.
+	Live bool
+	// Causes are the servers, clients, messages and cells that led to a violation. Each has a mark.
+	Causes []Thing
+	// Subject has the things that the sentence, or an answer, is about.
+	Subject Subject
+	// Acted is the time of the last action. It ends the story of an earlier duplicate.
+	Acted netsim.Time
+	// Asking omits the remarks on quorums and logs, which would answer an open question.
+	Asking bool
+	// Whole narrows the cells so that short logs show from index 1.
+	Whole bool
+	// Lesson widens the cells of short logs, keeps the subject's column in view, and explains refusals.
+	Lesson bool
+	// LogsFirst gives the logs most of the room, because they are the subject: see [Options.Split].
+	LogsFirst bool
+	// Answer, if not nil, makes the logs those of an exam question. In place of the other columns, each
+	// row has its server's vote for the answer's candidate, if there is one.
+	Answer *cluster.Answer
+	// Progress shows the leader's matchIndex and nextIndex in the logs, as a selected leader does.
+	Progress bool
+	// Sessions adds each server's session table to the logs, if the run has one client.
+	Sessions bool
+	// Key is the key whose value the logs show. If it is "", they choose one.
+	Key string
+	// Still keeps the columns of the logs as they are if the leader is selected.
+	Still bool
+	// Hidden has the parts that a lesson has not introduced yet. The drawing and the tree omit them.
+	Hidden script.Parts
+	// Cue is the button for the next action of a lesson.
+	Cue Cue
+	// InTurns omits the marks of violations, because only the goal of a task in turns counts.
+	InTurns bool
+	// ButtonRoom is the height that stays free below each server: see [Geometry.ButtonArea].
+	ButtonRoom float32
+}
+
+func (o *Options) style() canvas.Style {
+	return canvas.Style{Type: o.Type, Narrow: o.Narrow, Touch: o.Touch}
+}
+
+func (o *Options) hidden() hidden.Parts { return hidden.Parts(o.Hidden) }
+
+// AboutProgress reports whether the text of a scenario speaks of nextIndex or matchIndex, apart from
+// its comments.
+func AboutProgress(scenario string) bool {
+	return mentions(scenario, "nextIndex") || mentions(scenario, "matchIndex")
+}
+
+// AboutSessions reports whether the text of a scenario speaks of the session table, apart from its
+// comments. See Options.Sessions.
+func AboutSessions(scenario string) bool { return mentions(scenario, logs.SessionTitle) }
+
+// mentions reports whether a line of a scenario that is no comment contains a phrase.
+func mentions(scenario, phrase string) bool {
+	for line := range strings.Lines(scenario) {
+		if !strings.HasPrefix(line, "#") && strings.Contains(line, phrase) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,77 @@
+package scene
+
+import (
+	"raftarium/netsim"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/histories"
+	"raftarium/viz/scene/internal/outline"
+	"raftarium/viz/scene/internal/pair"
+	"raftarium/viz/scene/internal/plot"
+	"raftarium/viz/scene/internal/spacetime"
+	"raftarium/viz/scene/internal/written"
+)
+
+// Window is the range of time that a view shows.
+type Window = plot.Window
+
+// Plot describes the layout of a view of a whole run. Reuse it for the next frame.
+type Plot = plot.Plot
+
+// Target is an element of a plot with a story.
+type Target = plot.Target
+
+// SpaceTime is the input of the space-time view.
+type SpaceTime = spacetime.SpaceTime
+
+// Rows has the places of the lanes of the space-time view.
+type Rows = outline.Rows
+
+// History is the input of the histories view. Reuse it for the next frame.
+type History = histories.History
+
+// WrittenHistory is the input of the diagram of a history that a person wrote down.
+type WrittenHistory = written.WrittenHistory
+
+// Futures is the input of the view of two futures. Reuse it for the next frame; do not copy it.
+type Futures = pair.Futures
+
+// HallType is the value of Options.Type at which all text in the views of a whole run has at least 20
+// points.
+const HallType = plot.HallType
+
+// ConeShade is the opacity of the shade on the causal past and future, in the colour of text.
+const ConeShade = spacetime.ConeShade
+
+// Around returns a window with two times and a margin.
+func Around(from, to netsim.Time) Window { return plot.Around(from, to) }
+
+// SpaceTime draws servers and clients as lanes along the time, and messages as arrows between them.
+// The cost of a frame does not grow with the window: a long one has less detail.
+func (f *Frame) SpaceTime(area draw.Rect, in *SpaceTime, p *Plot) {
+	spacetime.Draw(f.canvas(), f.View, area, in, p)
+}
+
+// Histories draws the operations on a key as bars, with their linearization or with the operations
+// that contradict each other.
+func (f *Frame) Histories(area draw.Rect, in *History, p *Plot) {
+	histories.Draw(f.canvas(), f.View, area, in, p)
+}
+
+// Written draws the operations as bars, with the points of their order or with the results that contradict
+// each other.
+func (f *Frame) Written(area draw.Rect, in WrittenHistory) { written.Draw(f.canvas(), area, in) }
+
+// WrittenHeight returns the height of [Frame.Written] at a width.
+func (f *Frame) WrittenHeight(width float32, in WrittenHistory) float32 {
+	return written.Height(f.canvas(), width, in)
+}
+
+// Futures draws two futures at one time, the first event that differs, and their differences.
+func (f *Frame) Futures(area draw.Rect, in *Futures, p *Plot) {
+	pair.Draw(f.canvas(), area, in, len(f.View.Servers), f.Options.Fade, p)
+}
+
+// NoFutures draws the reason why the view of two futures is empty.
+func (f *Frame) NoFutures(area draw.Rect, title, detail string) {
+	pair.DrawNone(f.canvas(), area, title, detail)
+}

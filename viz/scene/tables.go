@@ -1,0 +1,69 @@
+package scene
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/inspector"
+	"raftarium/viz/scene/internal/logs"
+	"raftarium/viz/scene/internal/service"
+)
+
+// LogScroll selects the visible part of the logs.
+type LogScroll = logs.Scroll
+
+// LogGrid describes the layout of the logs, for scrolling and dragging.
+type LogGrid = logs.Grid
+
+func (f *Frame) logsIn(scroll LogScroll) logs.In {
+	o := &f.Options
+	return logs.In{
+		Scroll:    scroll,
+		Hidden:    o.hidden(),
+		Subject:   o.Subject,
+		Key:       o.Key,
+		Answer:    o.Answer,
+		Duplicate: f.duplicate(),
+		Asking:    o.Asking,
+		Whole:     o.Whole,
+		Lesson:    o.Lesson,
+		LogsFirst: o.LogsFirst,
+		InTurns:   o.InTurns,
+		Progress:  o.Progress,
+		Still:     o.Still,
+		Sessions:  o.Sessions,
+	}
+}
+
+// Logs draws the logs of all servers below each other, aligned by index. A row shows the knowledge of
+// its server, and the heading that of the cluster. The cost depends on the number of visible cells,
+// not on the length of the logs.
+func (f *Frame) Logs(area draw.Rect, scroll LogScroll) LogGrid {
+	return logs.Draw(f.canvas(), f.View, area, f.logsIn(scroll))
+}
+
+// Service draws the state of the service on each server: the applied index, the values, and the session
+// table. It adds the logs if they have room. top is the scroll position in points. Service returns the
+// largest useful one.
+func (f *Frame) Service(area draw.Rect, top float32) (hidden float32) {
+	tableIn := service.In{Top: top, Duplicate: f.duplicate(), Asking: f.Options.Asking}
+	logsIn := f.logsIn(LogScroll{Follow: true})
+	logsIn.Sessions = false // the table has them
+
+	style := f.Options.style()
+	tableArea, logsArea, beside := service.Split(style, f.View, area)
+	if !beside && logsArea.H > 0 {
+		logs.Draw(f.canvas(), f.View, logsArea, logsIn)
+	}
+	table := service.Draw(f.canvas(), f.View, tableArea, tableIn, &f.memory().service)
+	if beside {
+		logsIn.Beside = table.FirstRow
+		logs.Draw(f.canvas(), f.View, service.AlignLogs(style, logsArea, table.FirstRow), logsIn)
+	}
+	return table.Hidden
+}
+
+// Inspector describes the selected thing, or the cluster if nothing is selected. top is the scroll
+// position in points; it is limited to the end of the content. Inspector returns the height of the
+// whole content.
+func (f *Frame) Inspector(area draw.Rect, top float32) (height float32) {
+	return inspector.Draw(f.canvas(), f.View, area, inspector.In{Top: top, Event: f.Options.Event}, &f.memory().inspector)
+}
