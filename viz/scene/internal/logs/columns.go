@@ -48,6 +48,9 @@ func (lt *table) arrangeColumns(entries float32) {
 	if lt.besideColumns(all, gap) < lt.minCellsWidth(entries) {
 		lt.columns[columnState].w = 0
 	}
+	if lt.besideColumns(all, gap) < lt.Pt(pitchTerm) { // not even one cell has room
+		clear(lt.columns[:])
+	}
 	lt.Cells.W = min(lt.besideColumns(all, gap), all-lt.reasonsWidth(all, entries))
 
 	x := lt.Cells.X + lt.Cells.W + gap

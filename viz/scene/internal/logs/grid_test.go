@@ -101,3 +101,16 @@ func TestTheLeadersRowIsAlwaysShown(t *testing.T) {
 		}
 	}
 }
+
+// Cells without a positive pitch would let the heading search for its step for ever.
+func TestTheColumnsLeaveRoomForACellAtEveryWidth(t *testing.T) {
+	f := scenetest.EmptyView(3, 1)
+	for w := float32(0); w < 500; w += 3 {
+		for _, scale := range []float32{1, 1.7} {
+			grid := f.Frame(scene.Options{Sessions: true, Type: scale}).Logs(draw.Rect{W: w, H: 300}, scene.LogScroll{Follow: true})
+			if grid.Pitch <= 0 {
+				t.Fatalf("width %v, scale %v: got a pitch of %v, want a positive one", w, scale, grid.Pitch)
+			}
+		}
+	}
+}
