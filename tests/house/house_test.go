@@ -122,7 +122,7 @@ var directions = []struct {
 	{"viz/internal/names", []string{"raft", "kv", "netsim", "netsim/cluster/script"}},
 	{"viz/internal/rule", []string{"raft", "netsim/cluster"}},
 	{"viz/internal/tips", panelMayImport("viz/internal/disruption", "viz/internal/diagnosis")},
-	{"viz/internal/diagnosis", []string{"raft", "kv", "netsim", "netsim/cluster", "netsim/cluster/script", "viz/internal/rule"}},
+	{"viz/internal/diagnosis", []string{"raft", "kv", "netsim", "netsim/cluster", "netsim/cluster/script", "viz/internal/rule", "viz/internal/known"}},
 	{"viz/internal/widget", belowPanels("viz/internal/widget")},
 	{"viz/internal/storyjob", belowPanels()},
 	{"viz/internal/playback", belowPanels("viz/internal/names")},

@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -90,7 +91,7 @@ func tooLong(field, text string, limit int) string {
 // Sends reports whether a client can start operations. One that has left cannot, and a recording has
 // no actions.
 func Sends(v *cluster.View, client kv.ClientID) bool {
-	return v.Playback == nil && int(client) <= v.Active
+	return known.Actions(v) && int(client) <= v.Active
 }
 
 // client returns the title and the rows of a client's card.
@@ -131,7 +132,7 @@ func (l *layout) fieldRow(p *Panel) widget.Row {
 // statusRow returns the line with the error of a field, or else with the state of the client.
 func (l *layout) statusRow(p *Panel, client *cluster.ClientView) widget.Row {
 	c := l.c
-	text, color := status(client, l.view.Playback, c.Theme)
+	text, color := status(client, l.view, c.Theme)
 	if p.problem() != "" {
 		text = p.problem()
 		color = c.Theme.Danger
@@ -142,9 +143,8 @@ func (l *layout) statusRow(p *Panel, client *cluster.ClientView) widget.Row {
 	}}
 }
 
-// status describes the outstanding operation of a client, or else its last result. recorded is nil
-// unless the run is a recording.
-func status(c *cluster.ClientView, recorded *cluster.Playback, theme *ui.Theme) (text string, color draw.Color) {
+// status describes the outstanding operation of a client, or else its last result.
+func status(c *cluster.ClientView, view *cluster.View, theme *ui.Theme) (text string, color draw.Color) {
 	switch {
 	case c.Busy:
 		return "Waiting: " + operationText(c.Op), theme.Text
@@ -156,7 +156,7 @@ func status(c *cluster.ClientView, recorded *cluster.Playback, theme *ui.Theme) 
 		return "Session expired: " + operationText(c.LastOp), theme.Warning
 	}
 	text = "Last result: " + operationText(c.LastOp)
-	outcome := recorded.Outcome(c.ID, c.Last.Seq)
+	outcome := known.Outcome(view, c.ID, c.Last.Seq)
 	switch {
 	case c.LastOp.Kind == kv.Get:
 		return text + " → " + names.Quoted(string(c.Last.Value)) + outcome, theme.OK

@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -17,7 +18,7 @@ type variable struct{ name, value string }
 
 // server returns the title and the rows of a server's card.
 func (l *layout) server(s *cluster.ServerView) (title string, rows []widget.Row) {
-	rows = l.variableRows(variables(s, l.view.Playback))
+	rows = l.variableRows(variables(s, l.view))
 	if !l.Compact {
 		rows = append(rows, gapRow())
 	}
@@ -68,9 +69,8 @@ func role(s *cluster.ServerView) string {
 	return s.Raft.Role.String()
 }
 
-// variables returns the state of a server. recorded is nil unless the run is a recording, which may
-// lack some variables.
-func variables(s *cluster.ServerView, recorded *cluster.Playback) []variable {
+// variables returns the state of a server. A recording may lack some variables.
+func variables(s *cluster.ServerView, view *cluster.View) []variable {
 	term := variable{"currentTerm", strconv.FormatUint(uint64(s.Raft.Term), 10)}
 	vote := variable{"votedFor", "none"}
 	commit := variable{"commitIndex", strconv.FormatUint(uint64(s.Raft.Commit), 10)}
@@ -82,14 +82,14 @@ func variables(s *cluster.ServerView, recorded *cluster.Playback) []variable {
 		commit.value = "lost"
 		applied.value = "lost"
 	}
-	if recorded == nil {
+	if known.Internals(view) {
 		return []variable{term, vote, commit, applied}
 	}
-	known := []variable{term, vote}
-	if s.Up && !recorded.Lacks("log") {
-		known = append(known, commit)
+	recorded := []variable{term, vote}
+	if s.Up && known.Field(view, "log") {
+		recorded = append(recorded, commit)
 	}
-	return slices.DeleteFunc(known, func(v variable) bool { return recorded.Lacks(v.name) })
+	return slices.DeleteFunc(recorded, func(v variable) bool { return !known.Field(view, v.name) })
 }
 
 // variableRows returns rows of two variables each. The columns are equal if their texts allow it. In a

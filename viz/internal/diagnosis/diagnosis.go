@@ -15,6 +15,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/rule"
 )
 
@@ -126,7 +127,7 @@ func (r *Run) IsBlocked() bool {
 // FollowsFigure2 reports whether a text may predict by Raft's guarantees. A recording does not show all
 // faults, and other machines may break any rule.
 func (r *Run) FollowsFigure2() bool {
-	return !r.Foreign && r.Playback == nil && rule.GuaranteesHold(r.View)
+	return !r.Foreign && known.Faults(r.View) && rule.GuaranteesHold(r.View)
 }
 
 // FollowsRaft is FollowsFigure2 for a run with the no-op.

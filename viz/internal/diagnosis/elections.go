@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/rule"
 )
 
@@ -13,7 +14,7 @@ import (
 
 // ElectionObstacle returns the reason why no server can expect to win an election.
 func (r *Run) ElectionObstacle() Obstacle {
-	if r.Playback != nil {
+	if !known.Faults(r.View) {
 		return Obstacle{}
 	}
 	candidates := r.possibleCandidates()
@@ -116,7 +117,7 @@ func (r *Run) NeedsElection() bool {
 	if l == nil {
 		return true
 	}
-	if !l.Paused || r.Playback != nil || r.hasLaterVoters(l) {
+	if !l.Paused || !known.Faults(r.View) || r.hasLaterVoters(l) {
 		return false
 	}
 	hadTime := false

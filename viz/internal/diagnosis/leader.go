@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/rule"
 )
 
@@ -17,7 +18,7 @@ func (r *Run) HasObstacle(l *cluster.ServerView) bool { return r.LeaderObstacle(
 // LeaderObstacle returns the reason why a leader does not commit.
 func (r *Run) LeaderObstacle(l *cluster.ServerView) (o Obstacle) {
 	switch loss := r.lossObstacle(); {
-	case r.Playback != nil: // a recording does not show its links and disks
+	case !known.Faults(r.View):
 	case l.Paused:
 		o = Obstacle{Kind: PausedLeader, Remedy: Resume}
 	case !l.Quorum && !r.LosesEverything():

@@ -8,13 +8,14 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/known"
 )
 
 // IsStalled reports whether clients wait, and neither they nor the user have begun anything for long.
 func (r *Run) IsStalled() bool {
 	long := r.stallTime()
 	isRecent := func(c cluster.ClientView) bool { return c.Busy && r.Now.Sub(c.Since) <= long }
-	return r.Playback == nil && r.isQuietFor(long) && r.HasBusyClient() && !slices.ContainsFunc(r.Clients, isRecent)
+	return known.Faults(r.View) && r.isQuietFor(long) && r.HasBusyClient() && !slices.ContainsFunc(r.Clients, isRecent)
 }
 
 // stallTime returns the time after which a wait is a stall: three election timeouts, and at least a second.

@@ -14,6 +14,12 @@ import (
 // Internals reports whether the view has the whole state of the machines, such as their timers and counters.
 func Internals(v *cluster.View) bool { return v.Playback == nil }
 
+// Faults reports whether the view has the causes of delays and losses: cut links, slow disks and a lossy network.
+func Faults(v *cluster.View) bool { return v.Playback == nil }
+
+// Actions reports whether the operations and faults of the run come from actions, to which the user can add.
+func Actions(v *cluster.View) bool { return v.Playback == nil }
+
 // AllProperties reports whether the verdict is about the properties of package check. A recording has
 // properties of its own.
 func AllProperties(v *cluster.View) bool { return v.Playback == nil }

@@ -4,6 +4,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -28,7 +29,7 @@ func (p *Panel) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 	case p.lasso || t.Kind == scene.Nothing:
 		p.stroke = append(p.stroke[:0], in.Start)
 		return widget.Gesture{Move: p.extendStroke, End: func() { p.stroke = nil }}
-	case t.Kind == scene.Message || p.view.Playback != nil:
+	case t.Kind == scene.Message || !known.Actions(p.view):
 		return widget.Gesture{}
 	default:
 		return p.carry(t, p.tree.Find(t.ID()).Rect.Center())

@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -54,7 +55,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	p.glide.KeepClientRoom = in.Clients
 	f.Options.Glide = &p.glide
 	f.Options.Hint = p.hint(in)
-	f.Options.Live = f.View.Playback == nil && !f.Options.Asking && !f.Options.InTurns && !f.Options.Hidden.Has(script.PartTools|script.PartRoles)
+	f.Options.Live = known.Actions(f.View) && !f.Options.Asking && !f.Options.InTurns && !f.Options.Hidden.Has(script.PartTools|script.PartRoles)
 	f.Options.Labels = in.Labels
 	f.Options.Fade = in.Fade
 	for i := range f.View.Servers {
@@ -94,7 +95,7 @@ func (p *Panel) hint(in In) string {
 		return "Drag from empty ground, or choose servers and press Enter"
 	case p.tool == Lasso:
 		return "Draw around servers, or choose them and press Enter"
-	case p.view.Playback.Real():
+	case !known.WholeRun(p.view):
 		return "From the records of the servers"
 	case in.Recorded:
 		return "Inferred from your fields"

@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/diagnosis"
+	"raftarium/viz/internal/known"
 )
 
 // action returns the fact of a user's or a scenario's action.
@@ -73,7 +74,7 @@ func (in *Instant) action(n *cluster.Note) fact {
 
 // isCutOff reports whether a leader, which may be nil, runs and has links to no majority.
 func (in *Instant) isCutOff(l *cluster.ServerView) bool {
-	return diagnosis.IsRunning(l) && !l.Quorum && !in.LosesEverything() && in.Playback == nil
+	return diagnosis.IsRunning(l) && !l.Quorum && !in.LosesEverything() && known.Faults(in.View)
 }
 
 // cutOffLeader tells the effect of a partition on the leader. It stays until another server leads.

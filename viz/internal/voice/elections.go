@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/diagnosis"
+	"raftarium/viz/internal/known"
 )
 
 // election returns the fact of the pre-vote or the candidacy in a note.
@@ -19,7 +20,7 @@ func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 	if n.Says == cluster.SaysPreVote {
 		term++
 	}
-	if r := in.Reach(s); !s.Quorum && !diagnosis.IsMajority(r.TwoWay, r.Voters.Size) && in.Playback == nil {
+	if r := in.Reach(s); !s.Quorum && !diagnosis.IsMajority(r.TwoWay, r.Voters.Size) && known.Faults(in.View) {
 		if s.Standing == cluster.Outside {
 			return fact{} // it counts the voters of a configuration that has ended
 		}
@@ -186,7 +187,10 @@ func (in *Instant) votes(win *cluster.Note) (votes, voters int) {
 // leadsUnchallenged reports whether a server leads a term, and no other is about to replace it.
 func (in *Instant) leadsUnchallenged(id raft.ID, term raft.Term) bool {
 	s := in.Server(id)
-	if !diagnosis.LeadsTerm(s, term) || !s.Quorum && in.Playback == nil { // a recording does not show its links
+	if !diagnosis.LeadsTerm(s, term) {
+		return false
+	}
+	if !s.Quorum && known.Faults(in.View) {
 		return false
 	}
 	for i := range in.Servers {

@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/diagnosis"
+	"raftarium/viz/internal/known"
 )
 
 // commit returns the fact of the entry at a leader's commit index. Playing tells only the first commit
@@ -36,7 +37,7 @@ func (in *Instant) commit(n *cluster.Note, s *cluster.ServerView, before earlier
 	switch isRetried := in.hasLostCopy(entryNoun(e)); {
 	case e.Kind == raft.EntryNoOp && c.older.name == "", isRetried: // the sentence of its result tells a retry
 		f.rank, f.topic = silent, topic{kind: topicSilentCommit}
-	case in.HasWorkload() || in.Playback != nil:
+	case in.HasWorkload() || !known.Actions(in.View):
 		f.rank = routine
 	}
 	f.renew = c.fact

@@ -3,6 +3,7 @@ package voice
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/known"
 )
 
 // earlier is the state before a note. It is zero at an arrival.
@@ -22,7 +23,7 @@ func (in *Instant) news(i int, before earlier) fact {
 	case n.Client != 0:
 		f = in.operationNews(i)
 		// Auto cannot slow down for each of the many operations of a workload or a recording.
-		if f.rank == major && (in.HasWorkload() || in.Playback != nil) && !in.isSingle(n.Client, n.Op) {
+		if f.rank == major && (in.HasWorkload() || !known.Actions(in.View)) && !in.isSingle(n.Client, n.Op) {
 			f.rank, f.topic = routine, topic{kind: topicWorkload}
 		}
 	case n.Says == cluster.SaysMembershipChange:

@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/viz/internal/diagnosis"
+	"raftarium/viz/internal/known"
 )
 
 // operationNews returns the fact of the note at an index, which is about a client's operation.
@@ -86,7 +87,7 @@ func (in *Instant) lostReply(n *cluster.Note) fact {
 // retry returns the fact of the request at an index, if it follows a timeout.
 func (in *Instant) retry(i int) fact {
 	n := &in.Notes[i]
-	if n.Try < 2 || in.Playback != nil || !in.isOutstanding(n.Client, n.Seq) {
+	if n.Try < 2 || !known.Internals(in.View) || !in.isOutstanding(n.Client, n.Seq) {
 		return fact{}
 	}
 	previous := in.unansweredTry(i)

@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/diagnosis"
+	"raftarium/viz/internal/known"
 )
 
 // The rates of Auto, as virtual time per real time.
@@ -65,7 +66,7 @@ func (v *Voice) activityRate(in *Instant, hop time.Duration, hops float64, until
 	follows := v.pace.sinceNews < followTime
 	electing := hops == electionHops
 	switch {
-	case follows && in.Stats.Messages == 0 && in.Playback == nil:
+	case follows && in.Stats.Messages == 0 && known.Internals(in.View):
 		return startRate
 	case follows && electing && v.told[splitVoteTopic]:
 		return timerRate

@@ -6,6 +6,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/diagnosis"
+	"raftarium/viz/internal/known"
 )
 
 // Step is an action that the sentence proposes to the user.
@@ -89,7 +90,7 @@ func (in *Instant) nextStep(f *fact) Step {
 	switch {
 	case in.AwaitsPlay:
 		return Play
-	case in.Playback != nil:
+	case !known.Actions(in.View):
 		return NoStep
 	case f.remedy != NoStep && !in.Waits && !in.IsBlocked(): // the fact has its reason, even while the story goes on
 		return f.remedy

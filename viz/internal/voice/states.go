@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
 	"raftarium/viz/internal/diagnosis"
+	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/rule"
 )
 
@@ -143,7 +144,7 @@ func (in *Instant) stillLead(old []raft.ID) phrase {
 // cutOffCandidate describes a server of a minority whose term has passed that of an idle, working leader.
 func (in *Instant) cutOffCandidate() fact {
 	l := in.Leader()
-	if l == nil || in.Playback != nil || in.HasWorkload() || in.HasBusyClient() {
+	if l == nil || !known.Faults(in.View) || in.HasWorkload() || in.HasBusyClient() {
 		return fact{}
 	}
 	for i := range in.Servers {
@@ -162,7 +163,7 @@ func (in *Instant) noLeader() fact {
 	switch {
 	case in.Leader() != nil:
 		return fact{}
-	case in.Playback != nil:
+	case !known.Faults(in.View):
 		return describe(compose("No server leads."))
 	case in.Stats.Messages == 0 && in.beforeFirstElection():
 		return in.opening().stating(len(in.Servers)).while((*Instant).beforeFirstElection)
@@ -231,7 +232,7 @@ func (in *Instant) workingLeader() fact {
 	text := compose("%v leads term %v.", id, term)
 	intact := len(in.Network.Cuts) == 0 && !slices.ContainsFunc(in.Servers, func(s cluster.ServerView) bool { return !diagnosis.IsRunning(&s) })
 	switch {
-	case in.HasWorkload() || in.HasBusyClient() || in.Playback != nil:
+	case in.HasWorkload() || in.HasBusyClient() || !known.Actions(in.View):
 		return describe(text).by(id).withDisplay(displayAsFallback).stating(id, term).while(func(in *Instant) bool {
 			s := in.Server(id)
 			return s == in.Leader() && diagnosis.LeadsTerm(s, term)

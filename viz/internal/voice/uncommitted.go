@@ -6,6 +6,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/diagnosis"
+	"raftarium/viz/internal/known"
 )
 
 // This file describes an entry that its leader does not commit.
@@ -62,7 +63,7 @@ func (in *Instant) isOnItsWay(leader *cluster.ServerView, e *raft.Entry) bool {
 // those whose acknowledgement of an entry has arrived or may still arrive.
 func (in *Instant) lacksMajority(leader *cluster.ServerView, e *raft.Entry) bool {
 	changesVoters := leader.Raft.ConfigIndex > leader.Raft.Commit
-	if leader.Quorum || leader.Paused || changesVoters || in.Playback != nil || in.LosesEverything() {
+	if leader.Quorum || leader.Paused || changesVoters || !known.Faults(in.View) || in.LosesEverything() {
 		return false
 	}
 	voters := in.Voters(leader)
