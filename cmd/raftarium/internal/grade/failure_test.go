@@ -53,6 +53,9 @@ func brokenGo(t *testing.T, says string) {
 // noted grades submissions and collects the notes.
 func noted(t *testing.T, o Options) (all []Submission, notes []string) {
 	t.Helper()
+	if o.Scenarios == "" {
+		o.Scenarios = t.TempDir()
+	}
 	o.Noted = func(submission, exercise string, err error) {
 		notes = append(notes, submission+", "+exercise+": "+err.Error())
 	}
