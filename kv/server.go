@@ -142,8 +142,15 @@ func (e *ServerEffects) NewPerformed() *Performed {
 	}
 	e.Performed = e.Performed[:n+1]
 	p := &e.Performed[n]
-	p.Index, p.Client, p.Seq, p.Kind = 0, 0, 0, 0
-	p.Duplicate, p.Expired, p.Swapped, p.Ended, p.EndedOf = false, false, false, 0, 0
+	p.Index = 0
+	p.Client = 0
+	p.Seq = 0
+	p.Kind = 0
+	p.Duplicate = false
+	p.Expired = false
+	p.Swapped = false
+	p.Ended = 0
+	p.EndedOf = 0
 	return p
 }
 

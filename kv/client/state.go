@@ -103,8 +103,13 @@ func (c *machine) Inspect(st *kv.ClientStatus) {
 	if len(list) > 0 {
 		now = list[0]
 	}
-	st.Busy, st.Op, st.Seq, st.Try = len(list) > 0, now.Op, now.Seq, now.Try
-	st.Server, st.Resting, st.Refused = now.Server, now.Resting, now.Refused
+	st.Busy = len(list) > 0
+	st.Op = now.Op
+	st.Seq = now.Seq
+	st.Try = now.Try
+	st.Server = now.Server
+	st.Resting = now.Resting
+	st.Refused = now.Refused
 }
 
 func (k *call) status() kv.Outstanding {

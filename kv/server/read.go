@@ -59,7 +59,9 @@ func (s *machine) setReads(by kv.Reads, out *kv.ServerEffects) {
 // the index.
 func (r *pendingReads) admit(req *kv.Request) bool {
 	if slices.ContainsFunc(r.list, func(q reader) bool {
-		return q.client == req.Client && (q.seq == req.Seq && !q.confirmed || q.seq > req.Seq && req.Lowest == 0)
+		inProgress := q.seq == req.Seq && !q.confirmed
+		outdated := q.seq > req.Seq && req.Lowest == 0 // without a window, a newer Get replaces this one
+		return q.client == req.Client && (inProgress || outdated)
 	}) {
 		return false
 	}
@@ -89,7 +91,9 @@ func (s *machine) readAnswered(a *raft.Answer, out *kv.ServerEffects) bool {
 		s.serveRead(q, out)
 		r.list = slices.Delete(r.list, i, i+1)
 	default:
-		q.confirmed, q.lease, q.index = true, a.Lease, a.Index
+		q.confirmed = true
+		q.lease = a.Lease
+		q.index = a.Index
 	}
 	return true
 }

@@ -52,7 +52,9 @@ func (s *machine) restore(ev *kv.Restored, out *kv.ServerEffects) {
 		return
 	}
 	ss.limit = s.sessions.limit
-	s.store, s.sessions, s.applied = st, ss, ev.Index
+	s.store = st
+	s.sessions = ss
+	s.applied = ev.Index
 	s.logSize.bytes = 0
 	// Only the session table knows the result of requests whose entry the snapshot
 	// covers. Their clients retry and then receive the reply.

@@ -74,7 +74,9 @@ func appendWaiters(b []byte, list []waiter) []byte {
 // Inspect overwrites *st. See [kv.Server].
 func (s *machine) Inspect(st *kv.ServerStatus) {
 	st.Reset()
-	st.Applied, st.ReusesSessions, st.CompareAndSwap = s.applied, true, true
+	st.Applied = s.applied
+	st.ReusesSessions = true
+	st.CompareAndSwap = true
 	st.LogBytes, st.LogLimit = s.logSize.bytes, s.logSize.limit
 	st.Keys = s.store.Inspect(st.Keys)
 	st.Sessions, st.SessionLimit = s.sessions.inspect(st.Sessions), s.sessions.limit

@@ -104,7 +104,7 @@ func (s *machine) admit(req *kv.Request) bool {
 		return false
 	}
 	if req.Lowest != 0 {
-		return s.supersedeInWindow(req)
+		return s.admitInWindow(req)
 	}
 	for _, list := range [...]*waiters{&s.proposed, &s.waiting} {
 		for i := range *list {

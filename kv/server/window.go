@@ -61,8 +61,8 @@ func findResult(kept []savedResult, seq uint64) (at int, found bool) {
 	return slices.BinarySearchFunc(kept, seq, func(a savedResult, seq uint64) int { return cmp.Compare(a.seq, seq) })
 }
 
-// supersedeInWindow implements admit for a client with several outstanding operations.
-func (s *machine) supersedeInWindow(req *kv.Request) bool {
+// admitInWindow implements admit for a client with several outstanding operations.
+func (s *machine) admitInWindow(req *kv.Request) bool {
 	for _, list := range [...]*waiters{&s.proposed, &s.waiting} {
 		for i := 0; i < len(*list); i++ {
 			switch w := &(*list)[i]; {
