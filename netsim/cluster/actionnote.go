@@ -11,38 +11,14 @@ func actionNote(a script.Action) narration.Note {
 	note := narration.Note{Action: a.Verb()}
 	if _, trigger := a.(script.When); trigger || script.Commentary(a) {
 		note.Says = narration.SaysCommentary
+		return note
 	}
-	for _, e := range operands(a) {
+	switch a.(type) {
+	case script.Do, script.Resend:
+		return note // their servers only get messages, which have their own events
+	}
+	for _, e := range script.EndpointsOf(a) {
 		note.Named.Add(e)
 	}
 	return note
-}
-
-// operands returns the servers and clients that an action names outside a script.Target.
-func operands(a script.Action) (list []script.Endpoint) {
-	switch a := a.(type) {
-	case script.Partition:
-		for _, group := range a.Groups {
-			list = append(list, group...)
-		}
-	case script.Cut:
-		list = append(list, a.From, a.To)
-	case script.Mend:
-		list = append(list, a.From, a.To)
-	case script.Latency:
-		list = append(list, a.From, a.To)
-	case script.Bridge:
-		list = append(list, script.Endpoint{Server: a.Server})
-	case script.Transfer:
-		list = append(list, script.Endpoint{Server: a.To})
-	case script.Forget:
-		list = append(list, script.Endpoint{Server: a.Server})
-	case script.Corrupt:
-		list = append(list, script.Endpoint{Server: a.Follower})
-	case script.Expire:
-		list = append(list, script.Endpoint{Client: a.Client})
-	case script.LoseReply:
-		list = append(list, script.Endpoint{Client: a.Client})
-	}
-	return list
 }

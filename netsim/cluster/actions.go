@@ -1,11 +1,13 @@
 package cluster
 
 import (
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/liveness"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
@@ -15,14 +17,20 @@ import (
 type verb struct {
 	actionType reflect.Type
 	// plan checks the preconditions of an action and returns its effect. It changes nothing.
-	// With an error, the effect is not called.
+	// With an error other than errNoEffect, the effect is not called.
 	plan                func(*World, script.Action) (effect, error)
-	disturbs            bool // the cluster gets time to recover before progress is required again
-	allowsFormerMembers bool // the action may name servers that have left the cluster
+	disturbs            bool           // the cluster gets time to recover before progress is required again
+	disturbance         liveness.Fault // the kind, if it disturbs
+	allowsFormerMembers bool           // the action may name servers that have left the cluster
 }
 
 // effect carries out an action and returns a sentence that describes it.
 type effect func() string
+
+// errNoEffect is the result of a plan that finds no server or link to act on, such as that of
+// "restart all" while all servers run. It is no refusal: the run takes the action, and the effect
+// returns a sentence that says so.
+var errNoEffect = errors.New("the action has no effect")
 
 var verbs = slices.Concat(serverVerbs, linkVerbs, messageVerbs, diskVerbs, assumptionVerbs, memberVerbs, clientVerbs, readVerbs, ruleVerbs, noteVerbs, taskVerbs, conditionVerbs)
 
@@ -38,6 +46,15 @@ func harmless[A script.Action](plan func(*World, A) (effect, error)) verb {
 func fault[A script.Action](plan func(*World, A) (effect, error)) verb {
 	v := harmless(plan)
 	v.disturbs = true
+	v.disturbance = liveness.Disruption
+	return v
+}
+
+// degradation returns the verb for a fault that only stops servers, cuts links or changes the speed
+// of disks. The checkers then expect a leader that keeps its majority to stay.
+func degradation[A script.Action](plan func(*World, A) (effect, error)) verb {
+	v := fault(plan)
+	v.disturbance = liveness.Degradation
 	return v
 }
 
@@ -68,7 +85,7 @@ func (w *World) Act(a script.Action) (string, error) {
 	w.sim.AdvanceTo(w.sim.Now())
 	v := verbOf(a)
 	do, err := w.planAction(v, a)
-	if err != nil {
+	if isRefusal(err) {
 		return "", err
 	}
 	a = unpinned(a)
@@ -78,7 +95,7 @@ func (w *World) Act(a script.Action) (string, error) {
 	text := do()
 	w.obs.acted(text, v.disturbs)
 	if v.disturbs {
-		w.liveness.Disturb(faultOf(a))
+		w.liveness.Disturb(v.disturbance)
 	}
 	w.updateLiveness()
 	w.finishChanges()
@@ -97,8 +114,18 @@ func (w *World) Act(a script.Action) (string, error) {
 // Accepts reports whether an action fits the run now. It has no effect on the run.
 func (w *World) Accepts(a script.Action) bool {
 	_, err := w.planAction(verbOf(a), a)
-	return err == nil && w.Full() == nil
+	return !isRefusal(err) && w.Full() == nil
 }
+
+// Ignores reports whether an action would find no server or link to act on now, such as "heal"
+// without a cut. [World.Act] takes such an action. Ignores has no effect on the run.
+func (w *World) Ignores(a script.Action) bool {
+	_, err := w.planAction(verbOf(a), a)
+	return errors.Is(err, errNoEffect)
+}
+
+// isRefusal reports whether the result of a plan forbids the action.
+func isRefusal(err error) bool { return err != nil && !errors.Is(err, errNoEffect) }
 
 // planAction checks an action, and returns its effect.
 func (w *World) planAction(v verb, a script.Action) (effect, error) {
@@ -127,7 +154,7 @@ func require(holds bool, reason string) string {
 }
 
 // targets returns the servers of an action. "all" skips servers that fail the precondition; a
-// named server that fails it is an error.
+// named server that fails it is an error. If no server is left, the error is errNoEffect.
 func (w *World) targets(t script.Target, fits precondition) ([]raft.ID, error) {
 	leader := raft.None
 	if l := w.leader(); l != nil {
@@ -149,7 +176,15 @@ func (w *World) targets(t script.Target, fits precondition) ([]raft.ID, error) {
 			return nil, fmt.Errorf("%s %s", id, why)
 		}
 	}
-	return ids, nil
+	return ids, noEffectIf(len(ids) == 0)
+}
+
+// noEffectIf returns errNoEffect if a condition holds, and otherwise nil.
+func noEffectIf(condition bool) error {
+	if condition {
+		return errNoEffect
+	}
+	return nil
 }
 
 // each calls do for each server of the current action.

@@ -8,7 +8,7 @@ import (
 )
 
 // diskVerbs are the actions on the disks of servers.
-var diskVerbs = []verb{fault(planDisk), fault(planSlowDisk), fault(planTear), fault(planFill), fault(planFree)}
+var diskVerbs = []verb{degradation(planDisk), degradation(planSlowDisk), fault(planTear), fault(planFill), fault(planFree)}
 
 func planDisk(w *World, a script.Disk) (effect, error) {
 	return func() string {

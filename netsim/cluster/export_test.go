@@ -1,6 +1,17 @@
 package cluster
 
-import "raftarium/netsim/cluster/internal/narration"
+import (
+	"raftarium/netsim/cluster/internal/liveness"
+	"raftarium/netsim/cluster/internal/narration"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Disturbance returns the kind of fault that the table of verbs gives an action, or 0 if it is harmless.
+func Disturbance(a script.Action) liveness.Fault { return verbOf(a).disturbance }
+
+// Node returns the Raft node of a server, or nil while it is down. Each start makes a new one.
+func Node(w *World, id raft.ID) raft.Machine { return w.servers[id-1].raft }
 
 // Size is the estimate of a run's memory.
 func Size(w *World) int { return w.size() }

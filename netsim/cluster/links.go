@@ -12,7 +12,7 @@ import (
 
 // linkVerbs are the actions that cut and restore links.
 var linkVerbs = []verb{
-	fault(planPartition), fault(planIsolate), fault(planBridge), fault(planCut), fault(planMend), fault(planHeal),
+	fault(planPartition), degradation(planIsolate), fault(planBridge), degradation(planCut), fault(planMend), fault(planHeal),
 }
 
 func planPartition(w *World, a script.Partition) (effect, error) {
@@ -121,22 +121,24 @@ func bridge(w *World, id raft.ID) {
 }
 
 func planCut(w *World, a script.Cut) (effect, error) {
+	from, to := nodeOf(a.From), nodeOf(a.To)
+	wasCut := w.sim.IsCut(from, to) && (a.OneWay || w.sim.IsCut(to, from))
 	return func() string {
 		setLink(w, a.From, a.To, a.OneWay, true)
 		return "The " + linkText(a.From, a.To, a.OneWay) + " is cut"
-	}, nil
+	}, noEffectIf(wasCut)
 }
 
 func planMend(w *World, a script.Mend) (effect, error) {
+	from, to := nodeOf(a.From), nodeOf(a.To)
+	wasCut := w.sim.IsCut(from, to) || (!a.OneWay && w.sim.IsCut(to, from))
 	return func() string {
-		from, to := nodeOf(a.From), nodeOf(a.To)
-		wasCut := w.sim.IsCut(from, to) || !a.OneWay && w.sim.IsCut(to, from)
 		setLink(w, a.From, a.To, a.OneWay, false)
 		if !wasCut {
 			return "The " + linkText(a.From, a.To, a.OneWay) + " is not cut"
 		}
 		return "The " + linkText(a.From, a.To, a.OneWay) + " is mended"
-	}, nil
+	}, noEffectIf(!wasCut)
 }
 
 func setLink(w *World, from, to script.Endpoint, oneWay, cut bool) {
@@ -147,14 +149,15 @@ func setLink(w *World, from, to script.Endpoint, oneWay, cut bool) {
 }
 
 func planHeal(w *World, _ script.Heal) (effect, error) {
+	cuts := w.sim.Cuts()
 	return func() string {
-		if len(w.sim.Cuts()) == 0 {
+		if len(cuts) == 0 {
 			return "No link is cut"
 		}
-		for _, c := range w.sim.Cuts() {
+		for _, c := range cuts {
 			w.obs.actsOnLink(c.From, c.To)
 		}
 		w.sim.MendAll()
 		return "The network heals"
-	}, nil
+	}, noEffectIf(len(cuts) == 0)
 }

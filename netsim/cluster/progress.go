@@ -5,7 +5,6 @@ import (
 
 	"raftarium/netsim/cluster/internal/liveness"
 	"raftarium/netsim/cluster/internal/rulename"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
@@ -105,15 +104,6 @@ func (w *World) updateLiveness() {
 	c := w.livenessCluster()
 	w.everVoters |= c.Present &^ c.Nonvoters
 	w.liveness.Update(c, w.judge)
-}
-
-// faultOf returns the kind of disturbance of an action that restarts the bounds.
-func faultOf(a script.Action) liveness.Fault {
-	switch a.(type) {
-	case script.Crash, script.Cut, script.Isolate, script.Disk, script.SlowDisk:
-		return liveness.Degradation
-	}
-	return liveness.Disruption
 }
 
 // Obstacle names a present fault or setting that can keep a correct cluster from serving its

@@ -11,7 +11,7 @@ import (
 
 // serverVerbs are the actions on the processes, timers and clocks of servers.
 var serverVerbs = []verb{
-	fault(planCrash), fault(planRestart).withFormerMembers(), fault(planPause), fault(planResume),
+	degradation(planCrash), fault(planRestart).withFormerMembers(), fault(planPause), fault(planResume),
 	fault(planTimeout), fault(planTransfer), fault(planClock),
 }
 

@@ -190,9 +190,6 @@ func isOperation(a script.Action) bool {
 }
 
 func changesLinks(a script.Action) bool {
-	switch a.(type) {
-	case script.Heal, script.Isolate, script.Partition, script.Cut, script.Mend, script.Bridge:
-		return true
-	}
-	return false
+	traits := script.TraitsOf(a)
+	return traits.Cuts || traits.Mends
 }

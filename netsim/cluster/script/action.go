@@ -66,6 +66,7 @@ var anyRun = limits{servers: FirstServers(MaxServers), clients: MaxClients, open
 // aimed is implemented by actions that have servers as their target.
 type aimed interface {
 	action
+	worded
 	target() Target
 	// aim returns the same action on other servers.
 	aim(at Target) action

@@ -15,7 +15,7 @@ var assumptionVerbs = []VerbInfo{
 		Examples: []string{"wipe s2", "wipe leader"},
 		meant:    []string{"erase", "amnesia"},
 		read:     onServers(Wipe{}),
-		crashes:  true,
+		traits:   Traits{Crashes: true},
 	},
 	{
 		Name: "forget", Usage: "forget SERVER N",
@@ -23,7 +23,7 @@ var assumptionVerbs = []VerbInfo{
 		Examples: []string{"forget s2 1"},
 		meant:    []string{"truncate"},
 		read:     (*parser).forget,
-		crashes:  true,
+		traits:   Traits{Crashes: true},
 	},
 	{
 		Name: "corrupt", Usage: "corrupt SERVER nextIndex|matchIndex INDEX",
@@ -45,6 +45,8 @@ func (Wipe) Verb() string { return "wipe" }
 func (a Wipe) String() string { return "wipe " + a.Servers.String() }
 
 func (Wipe) format() int { return 4 }
+
+func (a Wipe) clause() (string, string) { return a.Servers.subject(), "been wiped" }
 
 func (a Wipe) check(run limits) *Error { return checkTarget(a.Servers, run) }
 

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"raftarium/kv"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 
@@ -112,6 +113,14 @@ func (a Do) format() int {
 	return 1
 }
 
+func (a Do) clause() (string, string) {
+	participle := "sent " + string(words.Escape(Visible).AppendOperation(nil, &a.Op))
+	if a.Via != raft.None {
+		participle += " via " + a.Via.String()
+	}
+	return words.Upper(a.Client), participle
+}
+
 func (a Do) check(run limits) *Error {
 	if a.Op.Kind != kv.Get && !a.Op.Kind.Writes() {
 		return &Error{Want: "an operation is one of get, put, append and cas, not " + a.Op.Kind.String()}
@@ -173,6 +182,8 @@ func (a Fire) format() int {
 	}
 	return 1
 }
+
+func (Fire) clause() (string, string) { return "the clients", "appended" }
 
 func (a Fire) check(run limits) *Error {
 	if a.N < 1 {
@@ -308,6 +319,8 @@ func (Expire) Verb() string { return "expire" }
 
 // String returns the action's line.
 func (a Expire) String() string { return "expire " + a.Client.String() }
+
+func (a Expire) clause() (string, string) { return words.Upper(a.Client), "lost its session" }
 
 func (a Expire) check(run limits) *Error { return checkEndpoint(Endpoint{Client: a.Client}, 1, run) }
 

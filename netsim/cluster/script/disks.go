@@ -17,7 +17,7 @@ var diskVerbs = []VerbInfo{
 		Examples: []string{"tear s1", "tear leader"},
 		meant:    []string{"torn", "rip"},
 		read:     onServers(Tear{}),
-		crashes:  true,
+		traits:   Traits{Crashes: true},
 	},
 	{
 		Name: "fill", Usage: "fill SERVER... | leader | all",
@@ -61,6 +61,8 @@ func (a SlowDisk) String() string {
 	return "disk " + a.Servers.String() + " " + durationString(a.Write)
 }
 
+func (a SlowDisk) clause() (string, string) { return lineClause(a) }
+
 func (a SlowDisk) check(run limits) *Error {
 	if err := checkTarget(a.Servers, run); err != nil {
 		return err
@@ -87,6 +89,8 @@ func (Tear) Verb() string { return "tear" }
 // String returns the action's line.
 func (a Tear) String() string { return "tear " + a.Servers.String() }
 
+func (a Tear) clause() (string, string) { return lineClause(a) }
+
 func (a Tear) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Tear) target() Target { return a.Servers }
@@ -103,6 +107,8 @@ func (Fill) Verb() string { return "fill" }
 // String returns the action's line.
 func (a Fill) String() string { return "fill " + a.Servers.String() }
 
+func (a Fill) clause() (string, string) { return lineClause(a) }
+
 func (a Fill) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Fill) target() Target { return a.Servers }
@@ -117,6 +123,8 @@ func (Free) Verb() string { return "free" }
 
 // String returns the action's line.
 func (a Free) String() string { return "free " + a.Servers.String() }
+
+func (a Free) clause() (string, string) { return lineClause(a) }
 
 func (a Free) check(run limits) *Error { return checkTarget(a.Servers, run) }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 
@@ -15,6 +16,7 @@ var linkVerbs = []VerbInfo{
 		Examples: []string{"partition s1 s2 | s3 s4 s5", "partition s1"},
 		meant:    []string{"split", "slice"},
 		read:     (*parser).partition,
+		traits:   Traits{Cuts: true, Mends: true},
 		standard: (*standardizer).groups,
 	},
 	{
@@ -23,12 +25,14 @@ var linkVerbs = []VerbInfo{
 		Examples: []string{"isolate s1 s2", "isolate leader"},
 		meant:    []string{"disconnect"},
 		read:     onServers(Isolate{}),
+		traits:   Traits{Cuts: true},
 	},
 	{
 		Name: "bridge", Usage: "bridge SERVER",
 		Help:     "Split the other servers into two halves that are joined through this one only.",
 		Examples: []string{"bridge s3"},
 		read:     (*parser).bridge,
+		traits:   Traits{Cuts: true, Mends: true},
 	},
 	{
 		Name: "cut", Usage: "cut FROM [->] TO",
@@ -36,6 +40,7 @@ var linkVerbs = []VerbInfo{
 		Examples: []string{"cut s1 s2", "cut s1 -> s2", "cut c1 s2"},
 		meant:    []string{"break", "sever", "unlink"},
 		read:     (*parser).cut,
+		traits:   Traits{Cuts: true},
 	},
 	{
 		Name: "mend", Usage: "mend FROM [->] TO",
@@ -43,6 +48,7 @@ var linkVerbs = []VerbInfo{
 		Examples: []string{"mend s1 s2", "mend s1 -> s2"},
 		meant:    []string{"connect", "reconnect", "join", "uncut"},
 		read:     (*parser).mend,
+		traits:   Traits{Mends: true},
 	},
 	{
 		Name: "heal", Usage: "heal",
@@ -50,6 +56,7 @@ var linkVerbs = []VerbInfo{
 		Examples: []string{"heal"},
 		meant:    []string{"repair", "fix", "unite"},
 		read:     func(*parser) (action, *Error) { return Heal{}, nil },
+		traits:   Traits{Mends: true},
 	},
 }
 
@@ -76,6 +83,8 @@ func (a Partition) String() string {
 	}
 	return b.String()
 }
+
+func (Partition) clause() (string, string) { return "the network", "been partitioned" }
 
 func (a Partition) check(run limits) *Error {
 	if len(a.Groups) == 0 {
@@ -146,6 +155,8 @@ func (Isolate) Verb() string { return "isolate" }
 // String returns the action's line.
 func (a Isolate) String() string { return "isolate " + a.Servers.String() }
 
+func (a Isolate) clause() (string, string) { return a.Servers.subject(), "been cut off" }
+
 func (a Isolate) check(run limits) *Error {
 	if a.Servers.All {
 		return at("all", 1, "at least one server must stay outside the isolated group; `partition s1 | s2 | s3` separates them all")
@@ -166,6 +177,8 @@ func (Bridge) Verb() string { return "bridge" }
 
 // String returns the action's line.
 func (a Bridge) String() string { return "bridge " + a.Server.String() }
+
+func (a Bridge) clause() (string, string) { return words.Name(a.Server), "been the only bridge" }
 
 func (a Bridge) check(run limits) *Error {
 	if len(run.servers) < 3 {
@@ -199,6 +212,8 @@ func (Cut) Verb() string { return "cut" }
 // String returns the action's line.
 func (a Cut) String() string { return "cut " + linkString(a.From, a.To, a.OneWay) }
 
+func (a Cut) clause() (string, string) { return linkSubject(a.From, a.To, a.OneWay), "been cut" }
+
 func (a Cut) check(run limits) *Error { return checkLink(a.From, a.To, run) }
 
 func (a Cut) ends() []Endpoint { return []Endpoint{a.From, a.To} }
@@ -220,6 +235,8 @@ func (Mend) Verb() string { return "mend" }
 // String returns the action's line.
 func (a Mend) String() string { return "mend " + linkString(a.From, a.To, a.OneWay) }
 
+func (a Mend) clause() (string, string) { return linkSubject(a.From, a.To, a.OneWay), "healed" }
+
 func (a Mend) check(run limits) *Error { return checkLink(a.From, a.To, run) }
 
 func (a Mend) ends() []Endpoint { return []Endpoint{a.From, a.To} }
@@ -237,6 +254,8 @@ func (Heal) Verb() string { return "heal" }
 
 // String returns the action's line.
 func (Heal) String() string { return "heal" }
+
+func (Heal) clause() (string, string) { return "the network", "healed" }
 
 func (Heal) check(limits) *Error { return nil }
 

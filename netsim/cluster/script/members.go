@@ -50,6 +50,8 @@ func (Add) Verb() string { return "add" }
 // String returns the action's line.
 func (a Add) String() string { return "add " + a.Servers.String() + joint(a.Joint) }
 
+func (a Add) clause() (string, string) { return a.Servers.subject(), "been added" }
+
 func (a Add) check(limits) *Error {
 	if a.Servers.Leader || a.Servers.All {
 		return at(a.Servers.String(), 1, "a new server needs an ID: name it, like `add s6`")
@@ -89,6 +91,8 @@ func (a Promote) String() string {
 	return "promote " + a.Servers.String() + joint(a.Joint) + force(a.Force)
 }
 
+func (a Promote) clause() (string, string) { return a.Servers.subject(), "been promoted" }
+
 func (a Promote) check(limits) *Error {
 	if a.Servers.Leader {
 		return at("leader", 1, "a leader votes already: name a learner, like `promote s6`, or write `promote all`")
@@ -120,6 +124,8 @@ func (a Demote) String() string {
 	return "demote " + a.Servers.String() + joint(a.Joint) + force(a.Force)
 }
 
+func (a Demote) clause() (string, string) { return a.Servers.subject(), "been demoted" }
+
 func (a Demote) check(limits) *Error {
 	if a.Servers.All {
 		return at("all", 1, "one voter must remain: name the servers to demote, like `demote s1 s2`")
@@ -150,6 +156,8 @@ func (Remove) Verb() string { return "remove" }
 func (a Remove) String() string {
 	return "remove " + a.Servers.String() + joint(a.Joint) + force(a.Force)
 }
+
+func (a Remove) clause() (string, string) { return a.Servers.subject(), "been removed" }
 
 func (a Remove) check(limits) *Error {
 	if a.Servers.All {

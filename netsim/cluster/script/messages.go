@@ -5,6 +5,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/words"
 )
 
 // messageVerbs are the actions on messages and on the quality of links.
@@ -85,6 +86,8 @@ func (a Drop) format() int {
 	}
 	return 1
 }
+
+func (a Drop) clause() (string, string) { return "message " + words.Digits(a.Message), "been lost" }
 
 func (a Drop) check(limits) *Error {
 	if a.Message == 0 {

@@ -109,14 +109,13 @@ func (g generator) groups() (groups [][]Endpoint) {
 	return groups
 }
 
-// action returns a random action with a verb, or nil for an unknown verb.
+// action returns a random action with a verb. Only verbs whose arguments have special ranges, or depend
+// on each other, need a case here.
 func (g generator) action(verb string) Action {
 	from, to := g.link()
 	named := Target{IDs: g.ids()}
 	joint := g.IntN(2) == 0
 	switch verb {
-	case "add":
-		return Add{named, joint}
 	case "ask":
 		return g.ask()
 	case "expect":
@@ -158,37 +157,14 @@ func (g generator) action(verb string) Action {
 		return Do{Client: g.client(), Via: raft.ID(g.IntN(3)), Op: kv.Op{Kind: kv.Get, Key: g.text()}}
 	case "cas":
 		return Do{Client: g.client(), Via: raft.ID(g.IntN(3)), Op: kv.Op{Kind: kv.CompareAndSwap, Key: g.text(), Old: g.text(), Value: g.text()}}
-	case "bridge":
-		return Bridge{named.IDs[0]}
 	case "clients":
 		return Clients{g.number(0, MaxClients)}
 	case "clock":
 		return Clock{g.target(), netsim.Drift(g.number(int(netsim.MinDrift), int(netsim.MaxDrift)))}
-	case "crash":
-		return Crash{g.target()}
-	case "cut":
-		return Cut{from, to, joint}
-	case "disk":
-		if joint {
-			return Disk{g.duration(0)}
-		}
-		return SlowDisk{g.target(), g.duration(0)}
 	case "drop":
 		return Drop{netsim.EventID(1 + g.Uint64()>>g.IntN(64)&^(1<<63)), g.Uint32() >> g.IntN(64)}
-	case "duplicate":
-		return Duplicate{g.ratio()}
-	case "expire":
-		return Expire{g.client()}
-	case "fill":
-		return Fill{g.target()}
 	case "fire":
 		return Fire{g.number(1, MaxClients), g.text(), Token(g.number(0, 1000))}
-	case "free":
-		return Free{g.target()}
-	case "heal":
-		return Heal{}
-	case "isolate":
-		return Isolate{named}
 	case "latency":
 		if joint {
 			return Latency{Range: g.interval(0)}
@@ -198,53 +174,66 @@ func (g generator) action(verb string) Action {
 		return Load{workloads[g.IntN(len(workloads))], g.number(0, MaxKeys)}
 	case "lose":
 		return LoseReply{kv.ClientID(g.IntN(2)) * g.client()}
-	case "loss":
-		return Loss{g.ratio()}
-	case "mend":
-		return Mend{from, to, joint}
-	case "note":
-		return Note{g.text()}
-	case "partition":
-		return Partition{g.groups()}
-	case "pause":
-		return Pause{g.target()}
-	case "demote":
-		return Demote{named, joint, g.IntN(2) == 0}
-	case "promote":
-		return Promote{named, joint, g.IntN(2) == 0}
 	case "reads":
 		return Reads{kv.Reads(g.IntN(3))}
-	case "resend":
-		return Resend{from, to}
-	case "remove":
-		return Remove{named, joint, g.IntN(2) == 0}
 	case "reorder":
 		if joint {
 			return Reorder{Ratio: g.ratio()}
 		}
 		return Reorder{g.ratio(), g.interval(0)}
-	case "restart":
-		return Restart{named}
-	case "resume":
-		return Resume{g.target()}
-	case "wipe":
-		return Wipe{g.target()}
 	case "forget":
 		return Forget{named.IDs[0], g.number(1, maxIndex)}
 	case "corrupt":
 		return Corrupt{named.IDs[0], joint, raft.Index(g.number(1, maxIndex))}
-	case "tear":
-		return Tear{g.target()}
-	case "timeout":
-		return Timeout{g.target()}
-	case "transfer":
-		return Transfer{named.IDs[0]}
-	case "with":
-		return With{g.rules()}
-	case "without":
-		return Without{g.rules()}
 	}
-	return nil
+	return g.variation(lookup(verbs, verb))
+}
+
+// variation returns an example of a verb with random arguments that fit a run.
+func (g generator) variation(verb *VerbInfo) Action {
+	example, err := ParseAction(verb.Examples[g.IntN(len(verb.Examples))])
+	if err != nil {
+		panic(err)
+	}
+	const tries = 1000
+	for range tries {
+		v := reflect.New(reflect.TypeOf(example)).Elem()
+		for i := range v.NumField() {
+			v.Field(i).Set(reflect.ValueOf(g.argument(reflect.ValueOf(example).Field(i).Interface())))
+		}
+		if a := v.Interface().(Action); check(a, anyRun) == nil {
+			return a
+		}
+	}
+	panic("no random arguments fit the verb " + verb.Name)
+}
+
+// argument returns a random value of the type of an example, or else the example.
+func (g generator) argument(example any) any {
+	switch example.(type) {
+	case Target:
+		return g.target()
+	case raft.ID:
+		return g.ids()[0]
+	case kv.ClientID:
+		return g.client()
+	case Endpoint:
+		_, to := g.link()
+		return to
+	case [][]Endpoint:
+		return g.groups()
+	case bool:
+		return g.IntN(2) == 0
+	case string:
+		return g.text()
+	case []string:
+		return g.rules()
+	case time.Duration:
+		return g.duration(0)
+	case netsim.Ratio:
+		return g.ratio()
+	}
+	return example
 }
 
 func TestEveryActionReadsBackAsItPrints(t *testing.T) {
@@ -252,9 +241,6 @@ func TestEveryActionReadsBackAsItPrints(t *testing.T) {
 	for _, verb := range Verbs() {
 		for range 300 {
 			s := Step{At: netsim.Time(g.duration(0)), Action: g.action(verb.Name)}
-			if s.Action == nil {
-				t.Fatalf("no values are generated for the verb %s", verb.Name)
-			}
 			if g.IntN(2) == 0 {
 				s.Event = netsim.EventID(g.number(1, 1<<40))
 			}

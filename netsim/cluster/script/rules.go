@@ -3,6 +3,8 @@ package script
 import (
 	"slices"
 	"strings"
+
+	"raftarium/netsim/cluster/internal/words"
 )
 
 // ruleVerbs are the actions on rules of the algorithm.
@@ -38,6 +40,8 @@ func (Without) Verb() string { return "without" }
 // String returns the action's line.
 func (a Without) String() string { return "without " + strings.Join(a.Rules, " ") }
 
+func (a Without) clause() (string, string) { return words.List(a.Rules), "been off" }
+
 func (a Without) check(run limits) *Error { return checkRules(a.Rules, run.rules, run.full) }
 
 // With enables rules again: "with election-restriction".
@@ -48,6 +52,8 @@ func (With) Verb() string { return "with" }
 
 // String returns the action's line.
 func (a With) String() string { return "with " + strings.Join(a.Rules, " ") }
+
+func (a With) clause() (string, string) { return words.List(a.Rules), "been on" }
 
 func (a With) check(run limits) *Error { return checkRules(a.Rules, run.rules, run.full) }
 

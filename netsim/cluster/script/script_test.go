@@ -14,7 +14,7 @@ import (
 func server(id raft.ID) Endpoint     { return Endpoint{Server: id} }
 func client(id kv.ClientID) Endpoint { return Endpoint{Client: id} }
 
-// Each action in its canonical line, and as people may write it.
+// Actions in their canonical lines, and as people may write them.
 var actions = []struct {
 	line   string
 	action Action

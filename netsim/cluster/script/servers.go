@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/internal/words"
 	"raftarium/raft"
 )
 
@@ -16,7 +17,7 @@ var serverVerbs = []VerbInfo{
 		Examples: []string{"crash s1", "crash leader", "crash all"},
 		meant:    []string{"kill", "stop", "down", "fail"},
 		read:     onServers(Crash{}),
-		crashes:  true,
+		traits:   Traits{Crashes: true},
 	},
 	{
 		Name: "restart", Usage: "restart SERVER... | all",
@@ -24,7 +25,7 @@ var serverVerbs = []VerbInfo{
 		Examples: []string{"restart s1", "restart all"},
 		meant:    []string{"start", "up", "boot", "recover", "revive"},
 		read:     onServers(Restart{}),
-		crashes:  true,
+		traits:   Traits{Restarts: true},
 	},
 	{
 		Name: "pause", Usage: "pause SERVER... | leader | all",
@@ -73,6 +74,8 @@ func (Crash) Verb() string { return "crash" }
 // String returns the action's line.
 func (a Crash) String() string { return "crash " + a.Servers.String() }
 
+func (a Crash) clause() (string, string) { return a.Servers.subject(), "crashed" }
+
 func (a Crash) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Crash) target() Target { return a.Servers }
@@ -88,6 +91,8 @@ func (Restart) Verb() string { return "restart" }
 
 // String returns the action's line.
 func (a Restart) String() string { return "restart " + a.Servers.String() }
+
+func (a Restart) clause() (string, string) { return a.Servers.subject(), "restarted" }
 
 func (a Restart) check(run limits) *Error {
 	if a.Servers.Leader {
@@ -109,6 +114,8 @@ func (Pause) Verb() string { return "pause" }
 // String returns the action's line.
 func (a Pause) String() string { return "pause " + a.Servers.String() }
 
+func (a Pause) clause() (string, string) { return a.Servers.subject(), "paused" }
+
 func (a Pause) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Pause) target() Target { return a.Servers }
@@ -123,6 +130,8 @@ func (Resume) Verb() string { return "resume" }
 
 // String returns the action's line.
 func (a Resume) String() string { return "resume " + a.Servers.String() }
+
+func (a Resume) clause() (string, string) { return a.Servers.subject(), "resumed" }
 
 func (a Resume) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
@@ -140,6 +149,8 @@ func (Timeout) Verb() string { return "timeout" }
 // String returns the action's line.
 func (a Timeout) String() string { return "timeout " + a.Servers.String() }
 
+func (a Timeout) clause() (string, string) { return a.Servers.subject(), "timed out" }
+
 func (a Timeout) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Timeout) target() Target { return a.Servers }
@@ -154,6 +165,8 @@ func (Transfer) Verb() string { return "transfer" }
 
 // String returns the action's line.
 func (a Transfer) String() string { return "transfer " + a.To.String() }
+
+func (a Transfer) clause() (string, string) { return words.Name(a.To), "been asked to lead" }
 
 func (a Transfer) check(run limits) *Error {
 	if len(run.servers) < 2 {
@@ -186,6 +199,8 @@ func (Clock) Verb() string { return "clock" }
 
 // String returns the action's line.
 func (a Clock) String() string { return "clock " + a.Servers.String() + " " + a.Drift.String() }
+
+func (a Clock) clause() (string, string) { return lineClause(a) }
 
 func (a Clock) check(run limits) *Error {
 	if a.Drift < netsim.MinDrift || a.Drift > netsim.MaxDrift {

@@ -12,8 +12,8 @@ type VerbInfo struct {
 	Help     string   // one sentence
 	Examples []string // lines that parse; at least one
 
-	meant   []string // other words for it, which errors correct
-	crashes bool     // it crashes or restarts servers
+	meant  []string // other words for it, which errors correct
+	traits Traits   // of all its actions
 	// read reads the arguments of an action. It is nil for a header line.
 	read func(*parser) (action, *Error)
 	// standard rewrites the arguments in their standard form. It is nil for arguments that
@@ -92,12 +92,6 @@ func Verbs() []VerbInfo { return cloneInfos(verbs) }
 // Headers returns a copy of the table of header lines, in the order of a saved scenario. It omits
 // the lines of [Given], which have no flags.
 func Headers() []VerbInfo { return cloneInfos(settings) }
-
-// Crashes reports whether an action crashes or restarts servers.
-func Crashes(a Action) bool {
-	v := lookup(verbs, Final(a).Verb())
-	return v != nil && v.crashes
-}
 
 // HeaderMeant returns the name of the header line for a synonym, such as "for" for "duration".
 // It returns "" if there is none.

@@ -6,10 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/netsim/cluster/internal/narration"
-	"raftarium/netsim/cluster/internal/words"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 )
 
 // Rename sets the name of a future. An empty name restores the automatic one.
@@ -102,7 +99,7 @@ func (r *Run) firstExtra(steps, others []script.Step) *script.Step {
 
 // whatIf returns the name for a step that "had" or "had not" happened. It points into steps.
 func whatIf(st *script.Step, steps []script.Step, had string) string {
-	subject, participle := clause(st.Action)
+	subject, participle := script.Clause(st.Action)
 	if p, ok := st.Action.(script.Partition); ok {
 		if before := partitionBefore(st, steps); before != nil {
 			subject, participle = changeOfSides(before, p)
@@ -113,83 +110,4 @@ func whatIf(st *script.Step, steps []script.Step, had string) string {
 		name = append(name[:script.MaxName-1], '…')
 	}
 	return string(name)
-}
-
-// clause returns the subject and the past participle that describe an action.
-func clause(a script.Action) (subject, participle string) {
-	switch a := a.(type) {
-	case script.Crash:
-		return targetName(a.Servers), "crashed"
-	case script.Restart:
-		return targetName(a.Servers), "restarted"
-	case script.Pause:
-		return targetName(a.Servers), "paused"
-	case script.Resume:
-		return targetName(a.Servers), "resumed"
-	case script.Timeout:
-		return targetName(a.Servers), "timed out"
-	case script.Isolate:
-		return targetName(a.Servers), "been cut off"
-	case script.Wipe:
-		return targetName(a.Servers), "been wiped"
-	case script.Add:
-		return targetName(a.Servers), "been added"
-	case script.Promote:
-		return targetName(a.Servers), "been promoted"
-	case script.Demote:
-		return targetName(a.Servers), "been demoted"
-	case script.Remove:
-		return targetName(a.Servers), "been removed"
-	case script.Bridge:
-		return words.Name(a.Server), "been the only bridge"
-	case script.Transfer:
-		return words.Name(a.To), "been asked to lead"
-	case script.Expire:
-		return words.Upper(a.Client), "lost its session"
-	case script.Partition:
-		return "the network", "been partitioned"
-	case script.Heal:
-		return "the network", "healed"
-	case script.Cut:
-		return linkName(a.From, a.To, a.OneWay), "been cut"
-	case script.Mend:
-		return linkName(a.From, a.To, a.OneWay), "healed"
-	case script.Drop:
-		return "message " + words.Digits(a.Message), "been lost"
-	case script.Without:
-		return words.List(a.Rules), "been off"
-	case script.With:
-		return words.List(a.Rules), "been on"
-	case script.Do:
-		participle = "sent " + narration.OpText(a.Op)
-		if a.Via != raft.None {
-			participle += " via " + a.Via.String()
-		}
-		return words.Upper(a.Client), participle
-	case script.Fire:
-		return "the clients", "appended"
-	}
-	return `"` + script.Concealed(a) + `"`, "happened"
-}
-
-// targetName names the servers of an action: "the leader and S2".
-func targetName(t script.Target) string {
-	if t.All {
-		return "all servers"
-	}
-	var list []string
-	if t.Leader {
-		list = append(list, "the leader")
-	}
-	for _, id := range t.IDs {
-		list = append(list, words.Name(id))
-	}
-	return words.List(list)
-}
-
-func linkName(from, to script.Endpoint, oneWay bool) string {
-	if oneWay {
-		return "the link " + words.Upper(from) + " -> " + words.Upper(to)
-	}
-	return "the link " + words.Upper(from) + " " + words.Upper(to)
 }

@@ -123,7 +123,7 @@ func (m *model) act(a script.Action, key string) error {
 	}
 	m.guide.ProtectStops()
 	future, waited := m.travel.Current(), m.speaker.Waits(m.player)
-	inVain := changesNothing(m.view, a)
+	inVain := changesNothing(m.travel.Session(), m.view, a)
 	perform := m.travel.Act
 	if m.guide.EndsScript(a) {
 		perform = m.travel.ActAlone

@@ -1,8 +1,6 @@
 package shell
 
 import (
-	"slices"
-
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/playback"
@@ -45,36 +43,11 @@ func (m *model) awaitsPlay() bool {
 }
 
 // changesNothing reports whether an action finds no server or link to act on.
-func changesNothing(v *cluster.View, a script.Action) bool {
-	none := func(is func(cluster.ServerView) bool) bool { return !slices.ContainsFunc(v.Servers, is) }
-	switch a := a.(type) {
-	case script.Heal:
-		return len(v.Network.Cuts) == 0
-	case script.Cut:
-		return v.IsCut(a.From, a.To) && (a.OneWay || v.IsCut(a.To, a.From))
-	case script.Mend:
-		return !v.IsCut(a.From, a.To) && (a.OneWay || !v.IsCut(a.To, a.From))
-	case script.Restart:
-		return a.Servers.All && none(func(s cluster.ServerView) bool { return !s.Up })
-	case script.Crash:
-		return a.Servers.All && none(func(s cluster.ServerView) bool { return s.Up })
-	case script.Tear:
-		return a.Servers.All && none(func(s cluster.ServerView) bool { return s.Up })
-	case script.Timeout:
-		return a.Servers.All && none(func(s cluster.ServerView) bool { return !s.Paused && s.Election.Running })
-	case script.Fill:
-		return a.Servers.All && none(func(s cluster.ServerView) bool { return !s.DiskFull })
-	case script.Free:
-		return a.Servers.All && none(func(s cluster.ServerView) bool { return s.DiskFull })
-	case script.Promote:
-		noLearner := none(func(s cluster.ServerView) bool { return s.Standing == cluster.Learner })
-		return a.Servers.All && noLearner && len(v.Changes) == 0 // a pending change may bring one
-	case script.Pause:
-		return a.Servers.All && none(func(s cluster.ServerView) bool { return s.Up && !s.Paused })
-	case script.Resume:
-		return a.Servers.All && none(func(s cluster.ServerView) bool { return s.Paused })
+func changesNothing(s *cluster.Session, v *cluster.View, a script.Action) bool {
+	if _, promotes := a.(script.Promote); promotes && len(v.Changes) > 0 {
+		return false // a pending change may bring a learner
 	}
-	return false
+	return s.Ignores(a)
 }
 
 // yieldHighlight takes the highlight from a button while Play or the card of a client has it.

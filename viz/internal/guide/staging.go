@@ -123,26 +123,13 @@ func (g *Guide) CueSubject(cue *lecture.Cue) script.Endpoint {
 
 // serversOf returns the servers of an action that has no other arguments, or nil.
 func serversOf(v *cluster.View, a script.Action) []raft.ID {
-	var target script.Target
-	switch a := a.(type) {
-	case script.Crash:
-		target = a.Servers
-	case script.Restart:
-		target = a.Servers
-	case script.Pause:
-		target = a.Servers
-	case script.Resume:
-		target = a.Servers
-	case script.Timeout:
-		target = a.Servers
-	case script.Isolate:
-		target = a.Servers
-	case script.Wipe:
-		target = a.Servers
-	case script.Transfer:
-		return []raft.ID{a.To}
-	default:
-		return nil
+	switch a.(type) {
+	case script.Tear, script.Fill, script.Free, script.Bridge:
+		return nil // their cues are not shown at a server
+	}
+	target := script.ServersOf(a)
+	if !target.All && !target.Leader {
+		return target.IDs
 	}
 	var all []raft.ID
 	for i := range v.Servers {

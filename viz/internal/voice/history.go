@@ -48,11 +48,20 @@ func (h *History) addEarlier(a script.Action) {
 		h.singleOps = append(h.singleOps, a)
 	case script.Heal:
 		h.hasFoundHeal = true
-	case script.Crash:
-		h.crashed = true
 	case script.LoseReply:
 		h.lostReply = true
-	case script.Partition, script.Isolate, script.Bridge, script.Cut:
+	case script.Tear, script.Wipe, script.Forget:
+		// They damage the disk, so the user has yet to see a plain crash.
+	default:
+		h.addEarlierFault(script.TraitsOf(a))
+	}
+}
+
+func (h *History) addEarlierFault(traits script.Traits) {
+	if traits.Crashes {
+		h.crashed = true
+	}
+	if traits.Cuts {
 		if !h.hasFoundCut {
 			h.firedInCut = h.fired
 		}

@@ -70,7 +70,7 @@ func (g generator) settings() map[string]string {
 // otherSettings are those that settings leaves out. A bug is a rule that is off.
 var otherSettings = []string{"servers", "clients", "seed", "for", "faults", "bug"}
 
-// actions returns arguments for each verb.
+// actions returns arguments for the verbs whose examples do not vary enough.
 func (g generator) actions() map[string]string {
 	link := g.endpoint() + g.pick(" ", " -> ") + g.server()
 	value := g.pick("v", strings.Repeat("v", 250), strings.Repeat("v", 5000))
@@ -84,7 +84,7 @@ func (g generator) actions() map[string]string {
 		"corrupt": g.server() + g.pick(" nextIndex 1", " matchIndex 1", " matchIndex 5"),
 		"add":     fmt.Sprint("s", g.servers+1), "promote": "all" + g.pick("", " joint", " force"), "demote": member, "remove": member,
 		"partition": g.group() + g.pick("", " "+g.client()), "isolate": g.pick("leader", g.group()), "bridge": g.server(),
-		"cut": g.pick(link, g.server()+" -> "+g.client()), "mend": link, "heal": "",
+		"cut": g.pick(link, g.server()+" -> "+g.client()), "mend": link,
 		"lose": "reply", "drop": fmt.Sprint(1 + g.IntN(300)), "resend": g.endpoint() + " -> " + g.server(),
 		"latency": g.pick("", g.endpoint()+" "+g.server()+" ") + g.pick(latencies...),
 		"loss":    g.pick(percentages...), "duplicate": g.pick(percentages...),
@@ -92,9 +92,7 @@ func (g generator) actions() map[string]string {
 		"disk":    g.pick("", g.targets()+" ") + g.pick(diskTimes...), "fill": g.targets(), "free": "all",
 		"clock":   g.targets() + " " + g.pick(drifts...),
 		"without": g.rule(), "with": g.rule(),
-		"when": "leaders 1 crash leader", "expect": "leaders 1", "note": "Look", "ask": `"Why?" "A" "No." | right "B" "Yes."`,
-		"hide": "terms", "press": "Go on",
-		"move": "timeout", "turn": "1s", "goal": `leaders 2 "Two."`, "deadend": `leaders 0 "None."`, "solution": "Wait", "flaw": `"A." "B."`,
+		"when": "leaders 1 crash leader", "expect": "leaders 1",
 	}
 }
 
@@ -118,17 +116,18 @@ func (g generator) header(seed uint64) string {
 
 func (g generator) action() string {
 	arguments := g.actions()
-	verb := g.pick(g.pick(timingVerbs...), g.pick(slices.Sorted(maps.Keys(arguments))...))
-	return verb + " " + arguments[verb]
+	lines := map[string]string{}
+	for _, verb := range script.Verbs() {
+		lines[verb.Name] = verb.Examples[0]
+	}
+	for verb := range arguments {
+		lines[verb] = verb + " " + arguments[verb]
+	}
+	return lines[g.pick(g.pick(timingVerbs...), g.pick(slices.Sorted(maps.Keys(lines))...))]
 }
 
-func TestTheGeneratorCoversTheLanguage(t *testing.T) {
+func TestTheGeneratorCoversTheSettings(t *testing.T) {
 	g := generator{rand.New(rand.NewPCG(1, 1)), 5}
-	for _, verb := range script.Verbs() {
-		if _, ok := g.actions()[verb.Name]; !ok {
-			t.Errorf("it lacks the action %q", verb.Name)
-		}
-	}
 	for _, setting := range script.Headers() {
 		if _, ok := g.settings()[setting.Name]; !ok && !slices.Contains(otherSettings, setting.Name) {
 			t.Errorf("it lacks the setting %q", setting.Name)
