@@ -9,7 +9,6 @@ import (
 	"image"
 	"image/color"
 	"image/gif"
-	"os"
 	"slices"
 	"time"
 
@@ -38,11 +37,11 @@ func (host) Save(string, string) (string, error) { return "", errors.ErrUnsuppor
 func (host) Dark() bool                          { return true }
 func (host) ReducedMotion() bool                 { return false }
 
-// animate presses Fire, Partition, Fire and Heal on the first screen, and writes the run as a GIF image.
-func animate(path string) error {
+// animate presses Fire, Partition, Fire and Heal on the first screen, and returns the run as a GIF file.
+func animate() ([]byte, error) {
 	s, err := shell.New(shell.Options{Code: builtin.Code(), Host: host{}})
 	if err != nil {
-		return err
+		return nil, err
 	}
 	var frames []*image.RGBA
 	var delays []int
@@ -62,7 +61,7 @@ func animate(path string) error {
 		}
 	}
 	if err := s.Pass(500 * time.Millisecond); err != nil { // the first election
-		return err
+		return nil, err
 	}
 	play(0, 1)
 	for _, click := range []struct {
@@ -70,23 +69,22 @@ func animate(path string) error {
 		waiting, seconds int
 	}{{"fire", 0, 2}, {"partition", 0, 3}, {"fire", 1, 3}, {"heal", 0, 2}} {
 		if !s.Press("button/"+click.button, false) {
-			return fmt.Errorf("%s cannot be pressed", click.button)
+			return nil, fmt.Errorf("%s cannot be pressed", click.button)
 		}
 		play(click.waiting, click.seconds)
 	}
 	delays[len(delays)-1] = lastDelay
 	if len(frames) >= mostFrames {
-		return errors.New("the animation does not reach its end")
+		return nil, errors.New("the animation does not reach its end")
 	}
 	var file bytes.Buffer
 	if err := gif.EncodeAll(&file, &gif.GIF{Image: differences(frames), Delay: delays}); err != nil {
-		return err
+		return nil, err
 	}
 	if file.Len() > animationBytes {
-		return fmt.Errorf("%s has %d bytes; the limit is %d", path, file.Len(), animationBytes)
+		return nil, fmt.Errorf("%s has %d bytes; the limit is %d", animation, file.Len(), animationBytes)
 	}
-	fmt.Printf("%s.gif %d kB\n", animation, (file.Len()+999)/1000)
-	return os.WriteFile(path, file.Bytes(), 0o644)
+	return file.Bytes(), nil
 }
 
 // differences returns the frames with one palette. Pixels that do not change are transparent.

@@ -6,6 +6,9 @@
 //
 //	go run -tags slow ./tests/pictures [-out docs/pictures] [NAME...]
 //
+// Without names, it takes all pictures, and writes those that visibly changed. With names, or their
+// beginnings, it takes and writes only these.
+//
 // The name first-minute is the animation of the README, which needs no browser.
 package main
 
@@ -93,14 +96,32 @@ func main() {
 	}
 }
 
+// run takes the pictures whose names begin with one of only, or all pictures if only is empty.
 func run(out string, only []string) error {
+	if err := checkNames(only); err != nil {
+		return err
+	}
 	if err := os.MkdirAll(out, 0o755); err != nil {
 		return err
 	}
-	if len(only) == 0 || slices.Contains(only, animation) {
-		if err := animate(filepath.Join(out, animation+".gif")); err != nil || len(only) == 1 {
+	named := len(only) > 0
+	wanted := func(name string) bool {
+		return !named || slices.ContainsFunc(only, func(o string) bool { return strings.HasPrefix(name, o) })
+	}
+
+	if wanted(animation) {
+		data, err := animate()
+		if err != nil {
 			return err
 		}
+		if err := save(filepath.Join(out, animation+".gif"), data, named); err != nil {
+			return err
+		}
+	}
+
+	chosen := slices.DeleteFunc(slices.Clone(shots), func(s shot) bool { return !wanted(s.name) })
+	if len(chosen) == 0 {
+		return nil
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	defer stop()
@@ -109,36 +130,55 @@ func run(out string, only []string) error {
 		return err
 	}
 	defer b.Close()
-	for _, s := range shots {
-		if len(only) > 0 && !slices.ContainsFunc(only, func(o string) bool { return strings.HasPrefix(s.name, o) }) {
-			continue
-		}
-		// Each picture has its own server, and therefore its own settings.
-		base, err := browser.Serve(ctx)
-		if err != nil {
-			return err
-		}
-		file, _ := scenarios.Find(s.scenario)
-		words := strings.Split(s.name, "-")
-		v := sizes[words[len(words)-2]]
-		v.Light = words[len(words)-1] == "light"
-		v.Calm = true // without animations, which a picture could interrupt
-		data, err := take(b, base+"#"+cmp.Or(s.address, link.Start{Scenario: cmp.Or(s.steps, file.Text)}.Encode()), v, s)
+	for _, s := range chosen {
+		data, err := render(ctx, b, s)
 		if err == nil {
-			data, err = small(data)
-		}
-		if err == nil {
-			err = os.WriteFile(filepath.Join(out, s.name+".png"), data, 0o644)
+			err = save(filepath.Join(out, s.name+".png"), data, named)
 		}
 		if err == nil && s.name == preview && out == docsPictures {
-			err = os.WriteFile(filepath.Join("web", "page", "preview.png"), data, 0o644)
+			err = save(filepath.Join("web", "page", "preview.png"), data, named)
 		}
 		if err != nil {
 			return fmt.Errorf("%s: %w", s.name, err)
 		}
-		fmt.Printf("%s.png %d kB\n", s.name, (len(data)+999)/1000)
 	}
 	return nil
+}
+
+// checkNames returns an error if no picture begins with one of the names.
+func checkNames(names []string) error {
+	all := []string{animation}
+	for _, s := range shots {
+		all = append(all, s.name)
+	}
+	for _, name := range names {
+		if !slices.ContainsFunc(all, func(known string) bool { return strings.HasPrefix(known, name) }) {
+			return fmt.Errorf("no picture has the name %q; there are %s", name, strings.Join(all, ", "))
+		}
+	}
+	return nil
+}
+
+// render returns a picture as a PNG file.
+func render(ctx context.Context, b *browser.Browser, s shot) ([]byte, error) {
+	// Each picture has its own server, and therefore its own settings.
+	base, err := browser.Serve(ctx)
+	if err != nil {
+		return nil, err
+	}
+	file, _ := scenarios.Find(s.scenario)
+	address := cmp.Or(s.address, link.Start{Scenario: cmp.Or(s.steps, file.Text)}.Encode())
+
+	words := strings.Split(s.name, "-")
+	v := sizes[words[len(words)-2]]
+	v.Light = words[len(words)-1] == "light"
+	v.Calm = true // without animations, which a picture could interrupt
+
+	data, err := take(b, base+"#"+address, v, s)
+	if err != nil {
+		return nil, err
+	}
+	return small(data)
 }
 
 // take plays a scenario to the time of the shot and takes the picture.

@@ -1,0 +1,93 @@
+//go:build slow
+
+package main
+
+import (
+	"bytes"
+	"image"
+	"image/draw"
+	"image/gif"
+	"image/png"
+	"slices"
+)
+
+// Two renderings of the same picture differ slightly at the edges of shapes, and so do their palettes.
+// The mean colour of a small block hides this noise, but shows a changed letter.
+const (
+	blockSize    = 4 // in pixels
+	visibleShift = 8 // of a block's mean, in one channel of 0 to 255
+)
+
+// looksTheSame reports whether two PNG files, or two GIF files, have no visible difference. A file that
+// cannot be decoded differs from all others.
+func looksTheSame(old, fresh []byte) bool {
+	if bytes.Equal(old, fresh) {
+		return true
+	}
+	if bytes.HasPrefix(fresh, []byte("GIF")) {
+		return sameAnimation(old, fresh)
+	}
+	a, errOld := png.Decode(bytes.NewReader(old))
+	b, errFresh := png.Decode(bytes.NewReader(fresh))
+	if errOld != nil || errFresh != nil {
+		return false
+	}
+	return sameImage(paintOver(nil, a), paintOver(nil, b))
+}
+
+func sameAnimation(old, fresh []byte) bool {
+	a, errOld := gif.DecodeAll(bytes.NewReader(old))
+	b, errFresh := gif.DecodeAll(bytes.NewReader(fresh))
+	if errOld != nil || errFresh != nil || !slices.Equal(a.Delay, b.Delay) {
+		return false
+	}
+
+	var screenA, screenB *image.RGBA
+	for i := range a.Image {
+		screenA = paintOver(screenA, a.Image[i])
+		screenB = paintOver(screenB, b.Image[i])
+		if !sameImage(screenA, screenB) {
+			return false
+		}
+	}
+	return true
+}
+
+// paintOver draws a frame on a screen, or on a new one if that is nil, and returns the screen.
+func paintOver(screen *image.RGBA, frame image.Image) *image.RGBA {
+	if screen == nil {
+		screen = image.NewRGBA(frame.Bounds())
+	}
+	draw.Draw(screen, frame.Bounds(), frame, frame.Bounds().Min, draw.Over)
+	return screen
+}
+
+func sameImage(a, b *image.RGBA) bool {
+	if a.Rect != b.Rect {
+		return false
+	}
+	for y := a.Rect.Min.Y; y < a.Rect.Max.Y; y += blockSize {
+		for x := a.Rect.Min.X; x < a.Rect.Max.X; x += blockSize {
+			block := image.Rect(x, y, x+blockSize, y+blockSize).Intersect(a.Rect)
+			if meanShift(a, b, block) >= visibleShift {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// meanShift returns the largest difference between the mean colours of a block in two images.
+func meanShift(a, b *image.RGBA, block image.Rectangle) int {
+	var sums [3]int
+	for y := block.Min.Y; y < block.Max.Y; y++ {
+		for x := block.Min.X; x < block.Max.X; x++ {
+			pixel := a.PixOffset(x, y)
+			for channel := range sums {
+				sums[channel] += int(a.Pix[pixel+channel]) - int(b.Pix[pixel+channel])
+			}
+		}
+	}
+	largest := max(slices.Max(sums[:]), -slices.Min(sums[:]))
+	return largest / (block.Dx() * block.Dy())
+}

@@ -1,0 +1,24 @@
+//go:build slow
+
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+// save writes a picture, unless the file looks the same already. Each new version of a picture stays in
+// the history for ever. With force, it writes the picture in any case.
+func save(path string, data []byte, force bool) error {
+	old, err := os.ReadFile(path)
+	if err == nil && !force && looksTheSame(old, data) {
+		fmt.Printf("%s looks the same\n", filepath.Base(path))
+		return nil
+	}
+	if err := os.WriteFile(path, data, 0o644); err != nil {
+		return err
+	}
+	fmt.Printf("%s written, %d kB\n", filepath.Base(path), (len(data)+999)/1000)
+	return nil
+}
