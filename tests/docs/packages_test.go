@@ -48,12 +48,25 @@ var productRoots = []string{
 	"tests/exercises/plain", "tests/exercises/reference/node", "tests/exercises/reference/service",
 }
 
+const forUsersHead = `
+## Packages for users
+
+Programs outside this module may import these packages. A later release keeps their exported names, and the values of
+their string constants; [.ci/api](../.ci/api) checks this list. To start, read about the [Go API](go-api.md) or
+[your own Raft](own-raft.md). All other packages can change in any release, even if Go lets you import them.
+
+`
+
+// notForUsers are the folders of the product that Go lets others import, but that serve only the program.
+var notForUsers = []string{"viz/app/shell", "viz/scene", "tests/exercises/reference"}
+
 // laterExercise matches the exercises after the first, which all have the same structure.
 var laterExercise = regexp.MustCompile(`^tests/exercises/0[1-9]-`)
 
 // goPackage is a folder with Go files.
 type goPackage struct {
 	synopsis string
+	command  bool     // it is a package main
 	imports  []string // folders of this module, without the imports of tests
 }
 
@@ -92,6 +105,9 @@ func readPackages(t *testing.T) map[string]*goPackage {
 			packages[folder] = &goPackage{}
 		}
 		p := packages[folder]
+		if file.Name.Name == "main" {
+			p.command = true
+		}
 		if p.synopsis == "" {
 			p.synopsis = new(doc.Package).Synopsis(file.Doc.Text())
 			if sentence, beforeList := strings.CutSuffix(p.synopsis, ":"); beforeList {
@@ -148,11 +164,44 @@ func drawMap(t *testing.T, packages map[string]*goPackage) string {
 
 	var b strings.Builder
 	b.WriteString(packageMapHead)
+	b.WriteString(listForUsers(packages, product))
 	for i, purpose := range purposes {
 		fmt.Fprintf(&b, "\n## %s\n\n| package | purpose |\n|---|---|\n%s", purpose.title, strings.Join(rows[i], ""))
 	}
 	b.WriteString("\nThe exercises 1 to 9 have the same two packages as exercise 0.\n")
 	return b.String()
+}
+
+// listForUsers returns the section with the packages whose API stays compatible. Each purpose begins a line.
+func listForUsers(packages map[string]*goPackage, product map[string]bool) string {
+	const width = 110
+	var lines []string
+	for section := range purposes {
+		line := ""
+		for _, folder := range slices.Sorted(maps.Keys(packages)) {
+			if purposeOf(folder) != section || packages[folder].command || !isForUsers(folder, product) {
+				continue
+			}
+			if len(line)+len(folder) > width {
+				lines = append(lines, line)
+				line = ""
+			}
+			line = strings.TrimSpace(line + "  " + folder)
+		}
+		if line != "" {
+			lines = append(lines, line)
+		}
+	}
+	return forUsersHead + "```\n" + strings.Join(lines, "\n") + "\n```\n"
+}
+
+func isForUsers(folder string, product map[string]bool) bool {
+	within := func(parent string) bool { return strings.HasPrefix(folder+"/", parent+"/") }
+	if within("tests") && !product[folder] {
+		return false
+	}
+	internal := slices.Contains(strings.Split(folder, "/"), "internal")
+	return !internal && !slices.ContainsFunc(notForUsers, within)
 }
 
 // purposeOf returns the position of a package's section in purposes.
