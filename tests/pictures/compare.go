@@ -12,10 +12,15 @@ import (
 )
 
 // Two renderings of the same picture differ slightly at the edges of shapes, and so do their palettes.
-// The mean colour of a small block hides this noise, but shows a changed letter.
+// The mean colour of a small block hides this noise, but shows a changed letter. A shift is a change of
+// this mean, in one channel of 0 to 255.
 const (
-	blockSize    = 4 // in pixels
-	visibleShift = 8 // of a block's mean, in one channel of 0 to 255
+	blockSize = 4 // in pixels
+	// A strong shift is visible in a single block. Another palette alone causes up to 15.
+	strongShift = 16
+	// A faint shift is visible if it covers an area. Another palette causes it in up to 0.3% of the blocks.
+	faintShift   = 4
+	faintPercent = 1
 )
 
 // looksTheSame reports whether two PNG files, or two GIF files, have no visible difference. A file that
@@ -66,15 +71,22 @@ func sameImage(a, b *image.RGBA) bool {
 	if a.Rect != b.Rect {
 		return false
 	}
+
+	blocks, faint := 0, 0
 	for y := a.Rect.Min.Y; y < a.Rect.Max.Y; y += blockSize {
 		for x := a.Rect.Min.X; x < a.Rect.Max.X; x += blockSize {
 			block := image.Rect(x, y, x+blockSize, y+blockSize).Intersect(a.Rect)
-			if meanShift(a, b, block) >= visibleShift {
+			shift := meanShift(a, b, block)
+			if shift >= strongShift {
 				return false
 			}
+			if shift >= faintShift {
+				faint++
+			}
+			blocks++
 		}
 	}
-	return true
+	return 100*faint < faintPercent*blocks
 }
 
 // meanShift returns the largest difference between the mean colours of a block in two images.
