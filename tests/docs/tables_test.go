@@ -19,10 +19,10 @@ import (
 
 var update = flag.Bool("update", false, "write the tables of the reference from the program")
 
-const (
-	root      = "../.."
-	reference = root + "/docs/reference.md"
-)
+const root = "../.."
+
+// referencePages lists the pages in docs that have generated tables.
+var referencePages = []string{"scenarios.md", "keys.md", "commands.md", "json.md", "rules.md"}
 
 // tables returns the generated parts of the reference, by the name in their "begin" and
 // "end" comments.
@@ -183,7 +183,7 @@ func commands(t *testing.T) string {
 			rows += fmt.Sprintf("| %s | %s |\n", code(strings.TrimSpace("--"+f[2]+" "+f[3])), cell(meaning))
 		}
 		if rows != "" {
-			fmt.Fprintf(&flags, "\n### %s\n\n| flag | meaning |\n|---|---|\n%s", name, rows)
+			fmt.Fprintf(&flags, "\n## %s\n\n| flag | meaning |\n|---|---|\n%s", name, rows)
 		}
 		if _, part, ok := strings.Cut(usage, "\nCommands:\n"); ok && words[0] != "completion" {
 			part, _, _ = strings.Cut(part, "\n\n")
@@ -197,39 +197,49 @@ func commands(t *testing.T) string {
 }
 
 func TestTheTablesOfTheReferenceAreThoseOfTheProgram(t *testing.T) {
-	data, err := os.ReadFile(reference)
-	if err != nil {
-		t.Fatal(err)
-	}
-	text := string(data)
-	replace := func(name string, make func(old string) string) {
-		begin, end := "<!-- begin "+name+" -->\n", "<!-- end "+name+" -->"
-		before, rest, ok := strings.Cut(text, begin)
-		got, after, ok2 := strings.Cut(rest, end)
-		if !ok || !ok2 {
-			t.Fatalf("the reference has no place for the table %q", name)
-		}
-		want := make(got)
-		if got != want && !*update {
-			t.Errorf("the table %q differs from the program; renew it: go test ./tests/docs -update", name)
-		}
-		text = before + begin + want + end + after
-	}
 	for name, want := range tables(t) {
-		replace(name, func(string) string { return want })
+		renewTable(t, name, func(string) string { return want })
 	}
 	for _, d := range described(t) {
-		replace(d.name, func(old string) string {
+		renewTable(t, d.name, func(old string) string {
 			table, missing := describe(old, d.head, d.rows)
 			for _, row := range missing {
-				t.Errorf("the table %q does not explain %s: write its meaning in docs/reference.md", d.name, row)
+				t.Errorf("the table %q does not explain %s: write its meaning there", d.name, row)
 			}
 			return table
 		})
 	}
-	if *update && text != string(data) {
-		if err := os.WriteFile(reference, []byte(text), 0o644); err != nil {
+}
+
+// renewTable finds the page that has a table, and compares the table with the result of generate.
+// With -update, it writes that result into the page.
+func renewTable(t *testing.T, name string, generate func(old string) string) {
+	t.Helper()
+	begin, end := "<!-- begin "+name+" -->\n", "<!-- end "+name+" -->"
+	for _, page := range referencePages {
+		file := root + "/docs/" + page
+		data, err := os.ReadFile(file)
+		if err != nil {
 			t.Fatal(err)
 		}
+		before, rest, _ := strings.Cut(string(data), begin)
+		got, after, found := strings.Cut(rest, end)
+		if !found {
+			continue
+		}
+
+		want := generate(got)
+		if got == want {
+			return
+		}
+		if !*update {
+			t.Errorf("the table %q in docs/%s differs from the program; renew it: go test ./tests/docs -update", name, page)
+			return
+		}
+		if err := os.WriteFile(file, []byte(before+begin+want+end+after), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		return
 	}
+	t.Errorf("none of %v has a place for the table %q", referencePages, name)
 }

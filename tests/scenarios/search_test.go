@@ -70,7 +70,7 @@ func page(t *testing.T, name string) string {
 
 // The reference lists all subcommands except help, because tests/docs writes it from the program.
 func TestNoScenarioHasTheNameOfASubcommand(t *testing.T) {
-	rows := regexp.MustCompile("(?m)^\\| `raftarium ([a-z-]+)").FindAllStringSubmatch(page(t, "reference.md")+"\n| `raftarium help", -1)
+	rows := regexp.MustCompile("(?m)^\\| `raftarium ([a-z-]+)").FindAllStringSubmatch(page(t, "commands.md")+"\n| `raftarium help", -1)
 	if len(rows) < 10 {
 		t.Fatalf("the reference has only the subcommands %v", rows)
 	}
@@ -82,10 +82,10 @@ func TestNoScenarioHasTheNameOfASubcommand(t *testing.T) {
 }
 
 func TestTheReferenceLinksEveryScenario(t *testing.T) {
-	text := page(t, "reference.md")
+	text := page(t, "scenarios.md")
 	for _, s := range shipped.All() {
 		if !strings.Contains(text, "(scenarios/"+s.File()+")") {
-			t.Errorf("docs/reference.md lacks %s", s.Name)
+			t.Errorf("docs/scenarios.md lacks %s", s.Name)
 		}
 	}
 }

@@ -19,7 +19,7 @@ var audiences = []struct{ title, patterns string }{
 	{"Teach", "docs/teaching.md docs/exams.md docs/puzzles.md"},
 	{"Test an implementation", "docs/own-raft.md docs/go-api.md docs/hunting.md docs/etcd.md"},
 	{"Run it for real", "docs/serve.md docs/benchmarks.md"},
-	{"Look something up", "README.md docs/reference.md docs/divergences.md CHANGELOG.md"},
+	{"Look something up", "README.md docs/reference.md docs/scenarios.md docs/keys.md docs/commands.md docs/json.md docs/rules.md docs/page.md docs/divergences.md CHANGELOG.md"},
 	{"Contribute", "CONTRIBUTING.md docs/design.md docs/packages.md docs/testing.md"},
 }
 
