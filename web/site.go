@@ -124,7 +124,7 @@ func assemble(p parts, compress compressor) (*Site, error) {
 	var worker bytes.Buffer
 	err = workerTemplate.Execute(&worker, map[string]string{
 		"Build": quoteJS(build),
-		"Files": quoteJS([]string{"./", wasm.Name, loader.Name, exec.Name}),
+		"Files": quoteJS([]string{indexName, wasm.Name, loader.Name, exec.Name}),
 	})
 	if err != nil {
 		return nil, fmt.Errorf("making the service worker: %w", err)

@@ -67,7 +67,7 @@ func TestTheServiceWorkerKnowsTheFilesOfItsBuild(t *testing.T) {
 	}
 	m := regexp.MustCompile(`const files = (.*);`).FindStringSubmatch(text)
 	var files []string
-	if m == nil || json.Unmarshal([]byte(m[1]), &files) != nil || files[0] != "./" {
+	if m == nil || json.Unmarshal([]byte(m[1]), &files) != nil || files[0] != "index.html" {
 		t.Errorf("no list of files in:\n%s", text)
 	}
 	if !strings.Contains(text, s.Build) {

@@ -12,6 +12,7 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"sync"
 	"syscall"
 
 	"raftarium/cmd/internal/manual"
@@ -51,20 +52,28 @@ func main() {
 	os.Exit(status)
 }
 
+// buildPage makes the manual while the go command builds the page, so that the manual does not delay the start.
 func buildPage(ctx context.Context, log io.Writer) (*web.Site, error) {
+	manualFiles := sync.OnceValues(buildManual)
+	go manualFiles()
+
 	site, err := web.Build(ctx, web.Options{Package: "./cmd/raftarium", Tags: "viz", Effort: web.Quick, Log: log})
 	if err != nil {
 		return nil, err
 	}
-	source, err := web.FindSource()
-	if err != nil {
-		return nil, err
-	}
-	files, err := manual.Build(os.DirFS(source.Dir), manual.Options{})
+	files, err := manualFiles()
 	if err != nil {
 		return nil, err
 	}
 	return site.WithManual(files)
+}
+
+func buildManual() (map[string][]byte, error) {
+	source, err := web.FindSource()
+	if err != nil {
+		return nil, err
+	}
+	return manual.Build(os.DirFS(source.Dir), manual.Options{})
 }
 
 // run serves the page until ctx ends, and returns the exit status.

@@ -49,7 +49,8 @@ func TestMistakesAreReportedBeforeTheBuild(t *testing.T) {
 // The first start is quick only if it compiles nothing of the simulation or the interface natively.
 func TestDemoLinksOnlyThePageAndTheManual(t *testing.T) {
 	manual := []string{ // with the small packages that the list of scenarios needs
-		"cmd/internal/manual", "docs/scenarios", "netsim/cluster/script/plain", "netsim/cluster/internal/words", "raft", "kv", "kv/internal/varint",
+		"cmd/internal/manual", "cmd/internal/article",
+		"docs/scenarios", "netsim/cluster/script/plain", "netsim/cluster/internal/words", "raft", "kv", "kv/internal/varint",
 	}
 	out, err := exec.CommandContext(t.Context(), "go", "list", "-deps", ".").Output()
 	if err != nil {

@@ -28,8 +28,9 @@ func TestScreenReadersAndTheKeyboard(t *testing.T) {
 	r.part("the rules of axe-core", accessibilityRules)
 }
 
-// accessibilityRules checks the page with axe-core.
-func accessibilityRules(t *testing.T, r *rig) {
+// axeLoader returns a function that loads axe-core into a page.
+func axeLoader(t *testing.T) func(*rig) {
+	t.Helper()
 	file := os.Getenv("RAFTARIUM_AXE")
 	if file == "" {
 		if os.Getenv("RAFTARIUM_REQUIRE_AXE") == "1" {
@@ -41,10 +42,15 @@ func accessibilityRules(t *testing.T, r *rig) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	load := func(r *rig) {
+	return func(r *rig) {
 		_, err := Eval[bool](r.Page, string(script)+"; true")
 		r.ok(err)
 	}
+}
+
+// accessibilityRules checks the page with axe-core.
+func accessibilityRules(t *testing.T, r *rig) {
+	load := axeLoader(t)
 	load(r)
 	r.axe("a wide window")
 	x, y := r.node("server/1").center()
@@ -99,7 +105,7 @@ type violation struct {
 // axe fails the test for each rule that the page violates.
 func (r *rig) axe(where string) {
 	r.t.Helper()
-	text, err := Eval[string](r.Page, `raftarium.mirror(), axe.run(document).then((found) => JSON.stringify(found.violations))`)
+	text, err := Eval[string](r.Page, `window.raftarium?.mirror(), axe.run(document).then((found) => JSON.stringify(found.violations))`)
 	r.ok(err)
 	var found []violation
 	r.ok(json.Unmarshal([]byte(text), &found))

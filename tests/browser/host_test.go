@@ -52,6 +52,8 @@ type plainHost struct {
 	now atomic.Pointer[version]
 	// wasm is the content type of the program.
 	wasm string
+	// refusesFolder serves the page only as index.html, and redirects only at the address of its folder.
+	refusesFolder, redirects bool
 	// failing makes the host answer with the status 503, and silent makes it hold each request.
 	failing, silent atomic.Bool
 }
@@ -66,6 +68,14 @@ func (h *plainHost) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	name := strings.TrimPrefix(r.URL.Path, "/")
+	if name == "index.html" && h.redirects {
+		http.Redirect(w, r, "/", http.StatusPermanentRedirect)
+		return
+	}
+	if name == "" && h.refusesFolder {
+		http.Error(w, "AccessDenied", http.StatusForbidden)
+		return
+	}
 	if name == "" {
 		name = "index.html"
 	}
@@ -99,6 +109,7 @@ func TestHostsAndBrowsersOfOthers(t *testing.T) {
 	r := open(t, desk, "")
 	r.part("any content type starts the program", anyContentType)
 	r.part("an update replaces the offline copy as a whole", updateOffline)
+	r.part("the offline copy works with either address of the page", offlineAtEitherAddress)
 	r.ok(r.Go(r.base))
 	r.part("an old browser is told what it needs", oldBrowser)
 }
@@ -136,6 +147,24 @@ func updateOffline(t *testing.T, r *rig) {
 	}
 	if got, err := Eval[string](r.Page, `document.querySelector('script[data-build]').dataset.build`); err != nil || got != after {
 		t.Errorf("without a network the page is of build %s, %v, want %s", got, err, after)
+	}
+}
+
+func offlineAtEitherAddress(t *testing.T, r *rig) {
+	files, _ := twoVersions(t)
+	for name, host := range map[string]*plainHost{"refuses the folder": {refusesFolder: true}, "redirects index.html": {redirects: true}} {
+		host.wasm = "application/wasm"
+		host.now.Store(&files)
+		srv := httptest.NewServer(host)
+		t.Cleanup(srv.Close)
+		r.ok(r.Go(srv.URL + "/index.html"))
+		_, err := Eval[string](r.Page, fmt.Sprintf(keptBuild, buildOf(t, files)))
+		r.ok(err)
+
+		host.failing.Store(true)
+		if err := r.Go(srv.URL + "/index.html?offline"); err != nil {
+			t.Errorf("after a visit to a host that %s: %v", name, err)
+		}
 	}
 }
 

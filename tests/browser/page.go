@@ -88,6 +88,19 @@ const leaving = 20 * time.Second
 
 // Open opens an address in its own tab and waits until the program is ready.
 func (b *Browser) Open(url string, v View) (*Page, error) {
+	p, err := b.emptyPage(v)
+	if err != nil {
+		return nil, err
+	}
+	if err := p.Go(url); err != nil {
+		p.Close()
+		return nil, err
+	}
+	return p, nil
+}
+
+// emptyPage returns a tab that has the view, and has loaded nothing.
+func (b *Browser) emptyPage(v View) (*Page, error) {
 	tab, err := b.take()
 	if err != nil {
 		return nil, err
@@ -107,11 +120,7 @@ func (b *Browser) Open(url string, v View) (*Page, error) {
 			b.leave(tab)
 		}
 	}
-	err = p.prepare(v)
-	if err == nil {
-		err = p.Go(url)
-	}
-	if err != nil {
+	if err := p.prepare(v); err != nil {
 		p.Close()
 		return nil, err
 	}

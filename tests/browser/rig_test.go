@@ -65,7 +65,8 @@ func open(t *testing.T, v View, fragment string) *rig {
 	return openIn(t, quick, v, fragment)
 }
 
-func openIn(t *testing.T, in *shared, v View, fragment string) *rig {
+// needBrowser skips the test on a machine without Chromium.
+func needBrowser(t *testing.T) {
 	t.Helper()
 	required := os.Getenv("RAFTARIUM_REQUIRE_BROWSER") == "1"
 	if err := Find(); err != nil {
@@ -74,6 +75,11 @@ func openIn(t *testing.T, in *shared, v View, fragment string) *rig {
 		}
 		t.Skipf("%v (RAFTARIUM_REQUIRE_BROWSER=1 makes that an error)", err)
 	}
+}
+
+func openIn(t *testing.T, in *shared, v View, fragment string) *rig {
+	t.Helper()
+	needBrowser(t)
 	base, err := Serve(t.Context())
 	if err != nil {
 		t.Fatal(err)

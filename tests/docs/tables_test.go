@@ -41,7 +41,6 @@ func code(s string) string { return "`" + cell(s) + "`" }
 
 func keys() string {
 	var b strings.Builder
-	b.WriteString("| key | action |\n|---|---|\n")
 	group := ""
 	for _, c := range shell.Commands() {
 		if c.Key == "" {
@@ -49,7 +48,7 @@ func keys() string {
 		}
 		if c.Group != group {
 			group = c.Group
-			fmt.Fprintf(&b, "| **%s** | |\n", group)
+			fmt.Fprintf(&b, "\n## %s\n\n| key | action |\n|---|---|\n", group)
 		}
 		fmt.Fprintf(&b, "| %s | %s |\n", code(c.KeyCap()), cell(c.Label))
 	}
@@ -116,17 +115,23 @@ func examples(v *script.VerbInfo) string {
 	return strings.Join(list, ", ")
 }
 
+// layerTitles has the heading for the rules of each layer.
+var layerTitles = map[string]string{"raft": "Raft", "kv server": "The server", "kv client": "The client"}
+
 func rules(c *cluster.Code) string {
 	var b strings.Builder
-	b.WriteString("| rule | meaning | kind | layer | defends | source | lesson | code |\n|---|---|---|---|---|---|---|---|\n")
+	layer := ""
 	for _, r := range c.Rules() {
-		scenario := ""
-		if _, ok := lesson.For(r.Name); ok {
-			scenario = "[scenario](../netsim/cluster/lesson/" + r.Name + ".txt)"
+		if r.Layer != layer {
+			layer = r.Layer
+			fmt.Fprintf(&b, "\n## %s\n\n| rule | meaning | defends | see |\n|---|---|---|---|\n", layerTitles[layer])
 		}
 		file, function, _ := strings.Cut(r.Site, ":")
-		fmt.Fprintf(&b, "| %s | %s | %s | %s | %s | %s | %s | [%s](../%s) |\n",
-			code(r.Name), cell(r.Summary), r.Kind, r.Layer, cell(r.Defends), cell(r.Section), scenario, function, file)
+		sources := fmt.Sprintf("%s; [%s](../%s)", cell(r.Section), function, file)
+		if _, ok := lesson.For(r.Name); ok {
+			sources += "; [scenario](../netsim/cluster/lesson/" + r.Name + ".txt)"
+		}
+		fmt.Fprintf(&b, "| %s | %s | %s: %s | %s |\n", code(r.Name), cell(r.Summary), r.Kind, cell(r.Defends), sources)
 	}
 	return b.String()
 }

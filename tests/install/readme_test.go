@@ -86,7 +86,8 @@ func TestTheReadmeOfAReleaseNeedsNoCheckout(t *testing.T) {
 				t.Errorf("%q: the README says %q", c.address, word)
 			}
 		}
-		opening, _, _ := strings.Cut(readme, "[Raft](")
+		_, opening, _ := strings.Cut(readme, "<!-- begin page -->")
+		opening, _, _ = strings.Cut(opening, "<!-- begin start -->")
 		if c.page == "" && strings.Contains(opening, "https:") {
 			t.Errorf("%q: the README opens with a link to an unknown page:\n%s", c.address, opening)
 		}

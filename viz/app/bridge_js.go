@@ -120,7 +120,7 @@ func (h *pageHost) Browse(address string) error {
 }
 
 // Manual returns the address of the manual's folder, or "" if the site has none.
-func (h *pageHost) Manual() string { return h.text("manual") }
+func (h *pageHost) Manual() string { return h.text("manual", "") }
 
 // Save downloads a file.
 func (h *pageHost) Save(name, text string) (string, error) {

@@ -15,7 +15,8 @@
 //   keepHash(text)     keeps a later position of the same run. The address gets it only
 //                      when the user leaves the page, for example to copy the address.
 //   address()          returns the address before its "#".
-//   manual()           returns the address of the manual's folder, or "".
+//   manual(page)       returns the address of a page of the manual, by default the first, or
+//                      "" if the site has none. The page "" is the manual's folder.
 //   presenting()       reports whether the address selects the presentation mode.
 // The program sets:
 //   navigated(text)    receives hash() after Back, Forward or an edit. Without it, the page
@@ -106,7 +107,7 @@
 
   host.hash = () => (hasPlayedOn() ? position.later : shown()) || start || '';
   host.address = () => location.href.split('#')[0];
-  host.manual = () => manual || '';
+  host.manual = (page = 'index.html') => (manual ? manual + page : '');
   host.presenting = () => /(^|&)present(=1)?(&|$)/.test(pending === null ? host.hash() : pending);
 
   // popstate comes at once, before the program can write its own address again.

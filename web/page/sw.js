@@ -5,13 +5,14 @@
 //
 // A host may allow browsers to cache the page for some time. The worker therefore requests the page
 // past the browser's own cache. A page from there could belong to an older build, whose files no
-// longer exist.
+// longer exist. It names the page index.html, because hosts such as S3 refuse the address of a folder.
 'use strict';
 
 const build = {{.Build}};
 const files = {{.Files}};
 const prefix = 'raftarium ' + self.registration.scope + ' ';
-const urls = new Set(files.map((name) => new URL(name, self.registration.scope).href));
+const urlOf = (name) => new URL(name, self.registration.scope).href;
+const urls = new Set(files.map(urlOf));
 const [page, ...parts] = files;
 const [program, ...scripts] = parts;
 
@@ -21,14 +22,15 @@ const kept = (key) => caches.open(prefix + build).then((cache) => cache.match(ke
 // another build. The browser then tries again at the next visit.
 async function fill() {
   const answer = await fetch(page, { cache: 'reload' });
-  const text = await answer.clone().text();
+  const text = await answer.text();
   if (!answer.ok || !parts.every((name) => text.includes(name))) throw new Error('the page is not that of build ' + build);
   const code = await requestProgram(program);
   if (!code.ok) throw new Error(`the host answered ${code.status} to ${program}`);
   const cache = await caches.open(prefix + build);
   await cache.addAll(scripts);
   await cache.put(program, code); // it may be a gzip stream, which the loader recognises
-  await cache.put(page, answer);
+  // Some hosts redirect index.html to its folder, and a browser refuses to show a cached redirect.
+  await cache.put(page, new Response(text, { headers: answer.headers }));
 }
 
 self.addEventListener('install', (event) => {
@@ -63,9 +65,8 @@ self.addEventListener('fetch', (event) => {
   if (request.mode === 'navigate') {
     const url = new URL(request.url);
     url.hash = url.search = '';
-    url.pathname = url.pathname.replace(/\/index\.html$/, '/');
-    if (!urls.has(url.href)) return;
-    event.respondWith(hostOrCache(request, url.href));
+    const key = url.href === self.registration.scope ? urlOf(page) : url.href;
+    if (urls.has(key)) event.respondWith(hostOrCache(request, key));
   } else if (urls.has(request.url)) {
     event.respondWith(kept(request).then((copy) => copy || fetch(request)));
   }

@@ -1,111 +1,125 @@
 package manual
 
 import (
+	"cmp"
 	"fmt"
-	"html/template"
-	"io/fs"
 	"path"
 	"slices"
 	"strings"
-
-	"raftarium/docs/scenarios"
 )
 
-// audiences lists the Markdown files of the manual, as patterns.
-var audiences = []struct{ title, patterns string }{
-	{"Learn Raft", "docs/tutorial.md docs/stage.md docs/puzzles.md docs/questions.md"},
-	{"Write your own Raft", "tests/exercises/README.md tests/exercises/[0-9]*/README.md"},
-	{"Debug an MIT 6.5840 lab", "docs/labs.md docs/troubleshooting.md"},
-	{"Teach", "docs/teaching.md docs/exams.md docs/puzzles.md"},
-	{"Test an implementation", "docs/own-raft.md docs/go-api.md docs/hunting.md docs/etcd.md"},
-	{"Run it for real", "docs/serve.md docs/benchmarks.md"},
-	{"Look something up", "README.md docs/reference.md docs/scenarios.md docs/keys.md docs/commands.md docs/json.md docs/rules.md docs/page.md docs/divergences.md CHANGELOG.md"},
-	{"Contribute", "CONTRIBUTING.md docs/design.md docs/packages.md docs/testing.md"},
+// document is a Markdown file of the manual.
+type document struct {
+	file, description string
 }
+
+// audiences lists all documents, in the order of the manual.
+var audiences = []struct {
+	title     string
+	long      bool
+	documents []document
+}{
+	{title: "Learn Raft", documents: []document{
+		{"README.md", "What raftarium does, and how to get the command."},
+		{"docs/tutorial.md", "Break a cluster and find the cause, in ten minutes."},
+		{"docs/stage.md", "Read the screen, inject faults and go back in time."},
+		{"docs/puzzles.md", "One rule is missing: cause the damage in a few moves."},
+		{"docs/questions.md", "Short answers, each with a run that shows it."},
+	}},
+	{title: "Teach", documents: []document{
+		{"docs/teaching.md", "A plan for a week, lectures, handouts and grading."},
+		{"docs/exams.md", "Check and generate questions on logs and histories."},
+	}},
+	{title: "Write your own Raft", long: true, documents: []document{
+		{"tests/exercises/README.md", "How to work on an exercise, and how to debug it."},
+		{"tests/exercises/00-hello/README.md", "Run the tests, and meet the tools."},
+		{"tests/exercises/01-election/README.md", "Terms, votes and heartbeats."},
+		{"tests/exercises/02-replication/README.md", "Append entries, repair logs and commit."},
+		{"tests/exercises/03-persistence/README.md", "Keep the term, the vote and the log through a crash."},
+		{"tests/exercises/04-backup/README.md", "Repair a long conflict in few round trips."},
+		{"tests/exercises/05-snapshots/README.md", "Compact the log, and send snapshots to followers."},
+		{"tests/exercises/06-service/README.md", "A server and a client on top of Raft."},
+		{"tests/exercises/07-exactly-once/README.md", "Let a retried operation take effect once."},
+		{"tests/exercises/08-reads/README.md", "Answer a Get without a log entry."},
+		{"tests/exercises/09-membership/README.md", "Add and remove servers while the cluster runs."},
+		{"tests/exercises/10-find-the-bug/README.md", "Trace a user's report to the missing rule."},
+	}},
+	{title: "Debug an MIT 6.5840 lab", documents: []document{
+		{"docs/labs.md", "Test your unmodified code, and watch its failures."},
+	}},
+	{title: "Test an implementation", documents: []document{
+		{"docs/own-raft.md", "Put your code into the simulation and the visualizer."},
+		{"docs/go-api.md", "Drive a simulated cluster from a Go test."},
+		{"docs/hunting.md", "Read a failure, and search random runs for one."},
+		{"docs/etcd.md", "Run etcd's library under the same checkers."},
+	}},
+	{title: "Run it for real", documents: []document{
+		{"docs/serve.md", "The same Raft with sockets, disks and an HTTP API."},
+		{"docs/benchmarks.md", "Measured figures, each with its command."},
+	}},
+	{title: "Look something up", documents: []document{
+		{"docs/reference.md", "The index of the next six pages."},
+		{"docs/scenarios.md", "The settings, actions and facts of a scenario file."},
+		{"docs/keys.md", "The keyboard shortcuts of the visualizer."},
+		{"docs/commands.md", "All commands and flags, and the exit statuses."},
+		{"docs/json.md", "The fields of each JSON output."},
+		{"docs/rules.md", "The rules that you can switch off."},
+		{"docs/page.md", "Addresses, the JavaScript API and static sites."},
+		{"docs/troubleshooting.md", "Error messages, with their causes and remedies."},
+		{"docs/divergences.md", "Where our Raft differs from the paper, and why."},
+		{"CHANGELOG.md", "What each version brings."},
+	}},
+	{title: "Contribute", documents: []document{
+		{"CONTRIBUTING.md", "Report a bug, run the tests and add a feature."},
+		{"docs/design.md", "One Append on its way through all packages."},
+		{"docs/packages.md", "The purpose of each Go package."},
+		{"docs/testing.md", "What the tests cover, and how to publish."},
+	}},
+}
+
+// titles has the titles of the pages whose heading does not name their subject.
+var titles = map[string]string{"README.md": "Overview and installation"}
 
 // pageName returns the name of the page for a file, or "" if the manual does not have it.
 func pageName(file string) string {
 	for _, a := range audiences {
-		for pattern := range strings.FieldsSeq(a.patterns) {
-			if matches, _ := path.Match(pattern, file); matches {
-				stem := strings.TrimSuffix(strings.TrimSuffix(file, ".md"), "/README")
-				return strings.ToLower(path.Base(stem)) + ".html"
-			}
+		if slices.ContainsFunc(a.documents, func(d document) bool { return d.file == file }) {
+			stem := strings.TrimSuffix(strings.TrimSuffix(file, ".md"), "/README")
+			return strings.ToLower(path.Base(stem)) + ".html"
 		}
 	}
 	return ""
 }
 
-// addPages adds all pages and their list.
-func (b *builder) addPages() error {
-	var groups []group
+// addGroups makes the pages of all documents and lessons. A teacher's own course comes first.
+func (b *builder) addGroups() error {
 	for _, a := range audiences {
-		g := group{Title: a.title}
-		for pattern := range strings.FieldsSeq(a.patterns) {
-			files, _ := fs.Glob(b.source, pattern) // the patterns are valid
-			for _, file := range files {
-				p, err := b.convert(file)
-				if err != nil {
-					return fmt.Errorf("%s: %w", file, err)
-				}
-				if file == "README.md" { // its heading is only the name of the program
-					p.Title = "Overview and installation"
-				}
-				b.pages[pageName(file)] = p
-				g.Entries = append(g.Entries, entry{p.Title, pageName(file)})
+		g := group{Title: a.title, Long: a.long}
+		for _, d := range a.documents {
+			p, err := b.convert(d.file)
+			if err != nil {
+				return fmt.Errorf("%s: %w", d.file, err)
 			}
+			p.Title = cmp.Or(titles[d.file], p.Title)
+			p.Description = d.description
+			g.Pages = append(g.Pages, p)
 		}
-		if strings.HasPrefix(a.patterns, "tests/exercises/") {
-			b.linkInOrder(g.Entries)
-		}
-		groups = append(groups, g)
+		b.groups = append(b.groups, g)
+	}
+	if b.Article == nil {
+		return nil
 	}
 
-	if b.Sheet != nil {
-		lessons, err := b.addLessons()
-		if err != nil {
-			return err
-		}
-		b.linkInOrder(lessons)
-		groups = slices.Insert(groups, 1, group{"Read the lessons", lessons})
+	lessons, err := b.builtInLessons()
+	if err != nil {
+		return err
 	}
-	b.pages["index.html"] = page{Title: "Manual", Groups: groups}
+	course, err := b.courseLessons()
+	if err != nil {
+		return err
+	}
+	b.groups = slices.Insert(b.groups, 1, group{Title: "Read the lessons", Pages: lessons, Long: true})
+	b.groups = slices.Insert(b.groups, 0, group{Title: "Course: " + b.CourseName, Pages: course})
+	b.groups = slices.DeleteFunc(b.groups, func(g group) bool { return len(g.Pages) == 0 })
 	return nil
-}
-
-// linkInOrder ends each page of a course with a link to the next one.
-func (b *builder) linkInOrder(course []entry) {
-	for i := 1; i < len(course); i++ {
-		name := course[i-1].Address
-		p := b.pages[name]
-		p.Next = &course[i]
-		b.pages[name] = p
-	}
-}
-
-// addLessons adds a page for each lesson, with the sections of its handout.
-func (b *builder) addLessons() (lessons []entry, err error) {
-	for _, s := range scenarios.Library() {
-		if !s.Lesson() {
-			continue
-		}
-		sheet, err := b.Sheet(s)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", s.File(), err)
-		}
-		_, body, found := strings.Cut(string(sheet), "</style>")
-		if !found {
-			return nil, fmt.Errorf("the handout of %s has no style sheet before its sections", s.File())
-		}
-		body = strings.TrimSuffix(strings.TrimSpace(body), "</html>")
-
-		name := s.Name + ".html"
-		b.pages[name] = page{Title: s.Heading(), Body: template.HTML(body), Run: b.runAddress(s)}
-		title := s.Heading()
-		if number, numbered := strings.CutPrefix(s.Name, "lesson-"); numbered {
-			title = "Lesson " + number + ": " + title
-		}
-		lessons = append(lessons, entry{title, name})
-	}
-	return lessons, nil
 }

@@ -1,10 +1,14 @@
 package manual
 
 import (
+	"bytes"
 	"cmp"
+	"encoding/binary"
+	"fmt"
 	"io/fs"
 	"path"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
@@ -12,6 +16,9 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/web/link"
 )
+
+// visualizerLink is the destination of a link to the visualizer, in the Markdown that this package writes.
+const visualizerLink = "visualizer:"
 
 // rewriteLink gives a link its address on the site, or replaces it with its text.
 func (b *builder) rewriteLink(n *ast.Link, file string) {
@@ -28,6 +35,9 @@ func (b *builder) rewriteLink(n *ast.Link, file string) {
 
 // resolve returns the address on the site for a link in a file, or "" if there is none.
 func (b *builder) resolve(destination, file string) string {
+	if destination == visualizerLink {
+		return visualizerPage
+	}
 	target, anchor, hasAnchor := strings.Cut(destination, "#")
 	if target == "" || strings.Contains(target, ":") {
 		return destination
@@ -41,12 +51,12 @@ func (b *builder) resolve(destination, file string) string {
 		return name + anchor
 	}
 	if s, ok := scenarios.Find(path.Base(target)); ok && path.Dir(target) == "docs/scenarios" {
-		return b.runAddress(s)
+		return visualizer(b.builtIn(s))
 	}
-	if b.Repository == "" {
+	if b.Source == "" {
 		return ""
 	}
-	return strings.TrimSuffix(b.Repository, "/") + "/" + target + anchor
+	return strings.TrimSuffix(b.Source, "/") + "/" + target + anchor
 }
 
 // addPicture copies a picture to the site. It drops pictures of other hosts, and the README's
@@ -57,12 +67,13 @@ func (b *builder) addPicture(n *ast.Image, file string) error {
 		n.Parent().RemoveChild(n.Parent(), n)
 		return nil
 	}
-	data, err := fs.ReadFile(b.source, path.Join(path.Dir(file), target))
+	p, err := b.copyPicture(path.Join(path.Dir(file), target))
 	if err != nil {
 		return err
 	}
-	b.files[path.Base(target)] = data
-	n.Destination = []byte(path.Base(target))
+	n.Destination = []byte(p.Name)
+	n.SetAttributeString("width", []byte(strconv.Itoa(p.Width)))
+	n.SetAttributeString("height", []byte(strconv.Itoa(p.Height)))
 
 	// On a phone, a tap shows the picture at its full size.
 	enlarge := ast.NewLink()
@@ -70,6 +81,28 @@ func (b *builder) addPicture(n *ast.Image, file string) error {
 	n.Parent().ReplaceChild(n.Parent(), n, enlarge)
 	enlarge.AppendChild(enlarge, n)
 	return nil
+}
+
+// picture is a PNG file of the site. A page states its size, so that the text does not move when it arrives.
+type picture struct {
+	Name          string
+	Width, Height int
+}
+
+// copyPicture adds a PNG file of the source to the site. It reads the size from the file's header, because
+// package image/png would add to the first build of cmd/demo.
+func (b *builder) copyPicture(file string) (picture, error) {
+	data, err := fs.ReadFile(b.source, file)
+	if err != nil {
+		return picture{}, err
+	}
+	_, header, _ := bytes.Cut(data, []byte("IHDR"))
+	if len(header) < 8 {
+		return picture{}, fmt.Errorf("%s is not a PNG file", file)
+	}
+	p := picture{Name: path.Base(file), Width: int(binary.BigEndian.Uint32(header)), Height: int(binary.BigEndian.Uint32(header[4:]))}
+	b.files[p.Name] = data
+	return p, nil
 }
 
 // runCommand matches a command that may name a built-in scenario, with the rest of its line.
@@ -94,7 +127,7 @@ func (b *builder) linkScenarios(n *ast.FencedCodeBlock, source []byte) {
 			changesRules := strings.Contains(match[2], "--without")
 			if builtIn && !changesRules && !linked[s.Name] {
 				linked[s.Name] = true
-				linkBelow(n, "Open "+s.Name+" in the visualizer", b.runAddress(s))
+				linkBelow(n, "Open "+s.Name+" in the visualizer", visualizer(b.builtIn(s)))
 			}
 		}
 	}

@@ -1,86 +1,177 @@
-// Package manual turns the Markdown files of the manual into the HTML pages of the site.
+// Package manual turns the Markdown files of the manual, and the lessons, into the HTML pages of the site.
 //
 // Only our two programs may import it, so that other modules do not need its Markdown parser.
 package manual
 
 import (
 	"bytes"
-	_ "embed"
+	"embed"
 	"fmt"
 	"html/template"
 	"io/fs"
+	"strings"
 
+	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
 	"raftarium/web/link"
 )
 
 // Options describes the site around the manual.
 type Options struct {
-	// Repository is the address below which a browser finds the source files. Without it, links to
-	// them become plain text.
-	Repository string
-	// OwnCourse reports that the visualizer lacks the built-in scenarios, so links must contain them.
-	OwnCourse bool
-	// Sheet returns the HTML handout of a lesson. If it is nil, lessons have no pages.
-	Sheet func(scenarios.Scenario) ([]byte, error)
+	// Source is the address below which a browser finds the source files. Without it, links to them
+	// become plain text.
+	Source string
+	// Course has the files of a teacher's own course, which replace the library of the visualizer.
+	Course     []scenarios.Scenario
+	CourseName string
+	// Article returns the stops of a lesson, or nil if it gets no page. If Article is nil, no lesson gets one.
+	Article func(scenarios.Scenario) ([]article.Stop, error)
 }
 
-//go:embed page.html
-var pageText string
+// theme has the templates, and the files in assets.
+//
+//go:embed *.html *.css *.js
+var theme embed.FS
 
-//go:embed style.css
-var style []byte
+// assets lists the files that every page loads.
+var assets = []string{"style.css", "page.js", "search.js"}
 
-// page is the input of the template.
+const (
+	frontPage      = "index.html"
+	visualizerPage = "../index.html" // hosts such as S3 refuse the address of a folder
+)
+
+// page is a page of the manual.
 type page struct {
-	Title    string
-	Body     template.HTML
-	Sections []entry // the headings of a long page
-	Groups   []group // the list of pages
-	Run      string  // the address of a lesson in the visualizer
-	Next     *entry  // the next lesson or exercise
+	Name        string // of its file
+	Title       string
+	Description string // one line, for the front page
+	Body        template.HTML
+	Sections    []*section // the first one has the title
+
+	Previous, Next *page
 }
 
-// entry is a link in a list.
-type entry struct{ Title, Address string }
+// section is a heading with the text up to the next one.
+type section struct {
+	Level         int
+	Title, Anchor string
+	Lines         []string // paragraphs, rows of tables and lines of code, for the search
+}
 
 // group lists the pages for one audience.
 type group struct {
-	Title   string
-	Entries []entry
+	Title string
+	Pages []*page
+	Long  bool // the list of pages folds it, unless it has the open page
+}
+
+// layout is the input of the template of a page.
+type layout struct {
+	*page
+	Groups     []group
+	Repository string
 }
 
 type builder struct {
 	Options
-	source fs.FS
-	pages  map[string]page
-	files  map[string][]byte
+	source    fs.FS
+	templates *template.Template
+	groups    []group
+	files     map[string][]byte
 }
 
 // Build returns the files of the site's folder "manual" by their names. source has go.mod at its top.
 func Build(source fs.FS, o Options) (map[string][]byte, error) {
-	b := builder{Options: o, source: source, pages: map[string]page{}, files: map[string][]byte{"style.css": style}}
-	if err := b.addPages(); err != nil {
+	b := builder{Options: o, source: source, files: map[string][]byte{}}
+	b.templates = template.Must(template.ParseFS(theme, "*.html"))
+	if err := b.build(); err != nil {
 		return nil, fmt.Errorf("making the manual: %w", err)
-	}
-
-	layout := template.Must(template.New("page").Parse(pageText))
-	for name, p := range b.pages {
-		var out bytes.Buffer
-		if err := layout.Execute(&out, p); err != nil {
-			return nil, fmt.Errorf("making %s of the manual: %w", name, err)
-		}
-		b.files[name] = out.Bytes()
 	}
 	return b.files, nil
 }
 
-// runAddress returns the address that opens a built-in scenario in the visualizer.
-func (b *builder) runAddress(s scenarios.Scenario) string {
-	if b.OwnCourse {
-		return visualizer(link.Start{Scenario: s.Text, Name: s.File()})
+func (b *builder) build() (err error) {
+	for _, name := range assets {
+		if b.files[name], err = theme.ReadFile(name); err != nil {
+			return err
+		}
 	}
-	return visualizer(link.Start{Open: s.Name})
+	if err := b.addGroups(); err != nil {
+		return err
+	}
+	front, err := b.makeFrontPage()
+	if err != nil {
+		return err
+	}
+
+	pages := []*page{front}
+	for _, g := range b.groups {
+		pages = append(pages, g.Pages...)
+	}
+	for i := 1; i < len(pages); i++ {
+		pages[i-1].Next = pages[i]
+		pages[i].Previous = pages[i-1]
+	}
+	if b.files[indexName], err = searchIndex(pages[1:]); err != nil {
+		return err
+	}
+
+	repository := parseSource(b.Source).home
+	for _, p := range pages {
+		var out bytes.Buffer
+		if err := b.templates.ExecuteTemplate(&out, "page.html", layout{p, b.groups, repository}); err != nil {
+			return fmt.Errorf("%s: %w", p.Name, err)
+		}
+		b.files[p.Name] = out.Bytes()
+	}
+	return nil
 }
 
-func visualizer(start link.Start) string { return "../#" + start.Encode() }
+// makeFrontPage returns the page that introduces raftarium and lists all other pages.
+func (b *builder) makeFrontPage() (*page, error) {
+	light, err := b.copyPicture("docs/pictures/healed-wide-light.png")
+	if err != nil {
+		return nil, err
+	}
+	dark, err := b.copyPicture("docs/pictures/partition-wide-dark.png")
+	if err != nil {
+		return nil, err
+	}
+
+	p := &page{
+		Name:        frontPage,
+		Title:       "Manual",
+		Description: "raftarium runs a key-value store on Raft in a simulated network, and shows every message and log while you break it.",
+	}
+	p.Body, err = b.render("front.html", map[string]any{"Description": p.Description, "Light": light, "Dark": dark, "Groups": b.groups})
+	return p, err
+}
+
+// render executes the template of a page's body.
+func (b *builder) render(name string, data any) (template.HTML, error) {
+	var body strings.Builder
+	err := b.templates.ExecuteTemplate(&body, name, data)
+	return template.HTML(body.String()), err
+}
+
+// Has reports whether the page with this name is in the group.
+func (g group) Has(name string) bool {
+	for _, p := range g.Pages {
+		if p.Name == name {
+			return true
+		}
+	}
+	return false
+}
+
+// builtIn returns the start of a built-in scenario. The library of a teacher's course lacks it, so the
+// address then contains it.
+func (b *builder) builtIn(s scenarios.Scenario) link.Start {
+	if len(b.Course) > 0 {
+		return link.Start{Scenario: s.Text, Name: s.File()}
+	}
+	return link.Start{Open: s.Name}
+}
+
+func visualizer(start link.Start) string { return visualizerPage + "#" + start.Encode() }

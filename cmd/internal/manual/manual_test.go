@@ -1,11 +1,13 @@
 package manual
 
 import (
+	"encoding/json"
 	"html"
 	"io/fs"
 	"os"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,17 +17,36 @@ import (
 	"raftarium/web/link"
 )
 
-const repository = "https://example.org/blob/main/"
+const sourceAddress = "https://example.org/blob/main/"
 
-var reference = regexp.MustCompile(`<(\w+) [^>]*?(?:href|src)="([^"]*)"`)
+var reference = regexp.MustCompile(`<(\w+) [^>]*?(?:href|src|srcset)="([^"]*)"`)
+
+func build(t *testing.T, o Options) map[string][]byte {
+	t.Helper()
+	files, err := Build(raftarium.Source, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files
+}
+
+// wantInOrder fails the test unless a page has the texts in this order.
+func wantInOrder(t *testing.T, files map[string][]byte, name string, texts ...string) {
+	t.Helper()
+	rest := string(files[name])
+	for _, text := range texts {
+		var found bool
+		if _, rest, found = strings.Cut(rest, text); !found {
+			t.Errorf("%s lacks %q at its place in %q", name, text, texts)
+			return
+		}
+	}
+}
 
 func TestNoLinkIsDead(t *testing.T) {
-	sheet := func(scenarios.Scenario) ([]byte, error) { return []byte("</style><p>A note</p></html>"), nil }
-	for _, o := range []Options{{}, {Repository: repository, OwnCourse: true, Sheet: sheet}} {
-		files, err := Build(raftarium.Source, o)
-		if err != nil {
-			t.Fatal(err)
-		}
+	course := []scenarios.Scenario{scenarios.New("own #1?", "")}
+	for _, o := range []Options{{}, {Source: sourceAddress, Course: course, Article: sampleArticle}} {
+		files := build(t, o)
 		for name, data := range files {
 			if path.Ext(name) != ".html" {
 				continue
@@ -35,16 +56,16 @@ func TestNoLinkIsDead(t *testing.T) {
 				if strings.HasPrefix(address, "#") {
 					address = name + address
 				}
-				loadsExternal := match[1] != "a" && strings.Contains(address, "//")
+				loadsExternal := match[1] != "a" && strings.Contains(address, "//") && !strings.HasPrefix(address, "data:")
 				if loadsExternal || !leadsSomewhere(address, files, o) {
 					t.Errorf("%s refers to %s, which the site lacks", name, address)
 				}
 			}
 		}
-		if got := strings.Contains(string(files["design.html"]), `viz/app/game.go"`); got != (o.Repository != "") {
-			t.Errorf("with the repository %q, a source file is a link: %v", o.Repository, got)
+		if got := strings.Contains(string(files["design.html"]), `viz/app/game.go"`); got != (o.Source != "") {
+			t.Errorf("with the repository %q, a source file is a link: %v", o.Source, got)
 		}
-		if got := strings.Count(string(files["questions.html"]), `href="../#`); got < len(scenarios.Questions()) {
+		if got := strings.Count(string(files["questions.html"]), `href="../index.html#`); got < len(scenarios.Questions()) {
 			t.Errorf("the questions and lessons have %d links to the visualizer, want at least %d", got, len(scenarios.Questions()))
 		}
 	}
@@ -52,14 +73,14 @@ func TestNoLinkIsDead(t *testing.T) {
 
 func leadsSomewhere(address string, files map[string][]byte, o Options) bool {
 	target, anchor, _ := strings.Cut(address, "#")
-	if file, ok := strings.CutPrefix(target, repository); ok {
+	if file, ok := strings.CutPrefix(target, sourceAddress); ok {
 		_, err := os.Stat("../../../" + file)
 		return err == nil
 	}
 	switch {
 	case strings.Contains(target, ":"):
 		return true
-	case target == "../":
+	case target == "../index.html":
 		return opens(anchor, o)
 	case anchor == "":
 		return files[target] != nil
@@ -71,7 +92,10 @@ func opens(fragment string, o Options) bool {
 	start, err := link.Parse(fragment)
 	if start.Open != "" {
 		_, found := scenarios.Find(start.Open)
-		return found && !o.OwnCourse
+		if len(o.Course) > 0 {
+			return start.Open == o.Course[0].Name
+		}
+		return found
 	}
 	if start.Scenario != "" {
 		_, err = script.Parse(strings.NewReader(start.Scenario), "the link")
@@ -79,25 +103,88 @@ func opens(fragment string, o Options) bool {
 	return err == nil
 }
 
-func TestLessonsAndExercisesLeadToTheNextOne(t *testing.T) {
-	sheet := func(scenarios.Scenario) ([]byte, error) { return []byte("</style>"), nil }
-	files, err := Build(raftarium.Source, Options{Sheet: sheet})
-	if err != nil {
+func TestEveryPageListsAllPagesAndLeadsToTheNext(t *testing.T) {
+	files := build(t, Options{Article: sampleArticle})
+	var pages []string
+	nextLink := regexp.MustCompile(`rel="next" href="([^"]*)"`)
+	for name := "index.html"; ; {
+		pages = append(pages, name)
+		match := nextLink.FindSubmatch(files[name])
+		if match == nil || len(pages) > len(files) {
+			break
+		}
+		next := string(match[1])
+		wantInOrder(t, files, next, `aria-label="On this page"`, `rel="prev" href="`+name+`"`)
+		name = next
+	}
+
+	var list []string
+	for _, name := range pages {
+		list = append(list, `<a href="`+name+`"`)
+	}
+	for name := range files {
+		if path.Ext(name) != ".html" {
+			continue
+		}
+		if !slices.Contains(pages, name) {
+			t.Errorf("the links to the next page never reach %s", name)
+		}
+		wantInOrder(t, files, name, append(list, "<main")...)
+	}
+
+	described := regexp.MustCompile(`</a> <span dir="auto">[^<]+</span>`).FindAll(files["index.html"], -1)
+	if len(described) != len(pages)-1 {
+		t.Errorf("the front page describes %d pages, want %d", len(described), len(pages)-1)
+	}
+	wantInOrder(t, files, "intro.html", `rel="next" href="lesson-1.html"`)
+	wantInOrder(t, files, "01-election.html", `rel="next" href="02-replication.html"`)
+}
+
+func TestTheIndexHasEachHeadingAndTheRowsOfTables(t *testing.T) {
+	files := build(t, Options{Article: sampleArticle})
+	_, text, _ := strings.Cut(string(files[indexName]), " = ")
+	var entries []indexEntry
+	if err := json.Unmarshal([]byte(text), &entries); err != nil {
 		t.Fatal(err)
 	}
-	for name, next := range map[string]string{"intro.html": "lesson-1.html", "01-election.html": "02-replication.html"} {
-		if !strings.Contains(string(files[name]), `rel="next" href="`+next+`"`) {
-			t.Errorf("%s does not lead to %s", name, next)
+	lines := map[string]string{}
+	for _, e := range entries {
+		lines[e.File+"#"+e.Anchor] = strings.Join(e.Lines, "\n")
+	}
+
+	headings := 0
+	heading := regexp.MustCompile(`<h\d id="([^"]*)"`)
+	for name, data := range files {
+		for _, match := range heading.FindAllSubmatch(data, -1) {
+			headings++
+			if _, found := lines[name+"#"+string(match[1])]; !found {
+				t.Errorf("the index lacks %s#%s", name, match[1])
+			}
 		}
+	}
+	if len(entries) != headings {
+		t.Errorf("the index has %d sections, want %d", len(entries), headings)
+	}
+	if got := lines["commands.html#raftarium-grade"]; !strings.Contains(got, "\n--seeds-from FILE · ") {
+		t.Errorf("the flags of grade are %q, want a line for --seeds-from", got)
+	}
+	if got := lines["lesson-1.html#question-1"]; got != "Who wins?\nAfterwards" {
+		t.Errorf("a question has the lines %q, want them without its answer", got)
+	}
+}
+
+func TestCodeIsEscapedAndKeepsItsText(t *testing.T) {
+	const code = "if a < b { // \"x\"\n\tf(\"<i> // y\") }\n"
+	want := `<span class="keyword">if</span> a &lt; b { <span class="comment">// &#34;x&#34;</span>` + "\n\t" +
+		`f(<span class="string">&#34;&lt;i&gt; // y&#34;</span>) }` + "\n"
+	if got := highlight(code, "go"); got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
 func TestTheLogsOfAnExamOpenWithIdleClients(t *testing.T) {
-	files, err := Build(raftarium.Source, Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	first := regexp.MustCompile(`href="\.\./#([^"]*)"`).FindSubmatch(files["exams.html"])
+	files := build(t, Options{})
+	first := regexp.MustCompile(`href="\.\./index\.html#([^"]*)"`).FindSubmatch(files["exams.html"])
 	start, err := link.Parse(html.UnescapeString(string(first[1])))
 	if err != nil {
 		t.Fatal(err)
@@ -113,7 +200,8 @@ func TestTheLogsOfAnExamOpenWithIdleClients(t *testing.T) {
 
 func TestEveryPageHasAnAudience(t *testing.T) {
 	files, _ := fs.Glob(raftarium.Source, "docs/*.md")
-	for _, file := range files {
+	exercises, _ := fs.Glob(raftarium.Source, "tests/exercises/[0-9]*/README.md")
+	for _, file := range append(files, exercises...) {
 		if pageName(file) == "" {
 			t.Errorf("%s is missing from audiences", file)
 		}

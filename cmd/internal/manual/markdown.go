@@ -1,7 +1,7 @@
 package manual
 
 import (
-	"cmp"
+	"errors"
 	"fmt"
 	"html/template"
 	"io/fs"
@@ -11,58 +11,123 @@ import (
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/extension"
+	extensionast "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/util"
+)
+
+// markdown allows HTML, because the files are our own, and fold their hints with it.
+var markdown = goldmark.New(
+	goldmark.WithExtensions(extension.Table),
+	goldmark.WithRendererOptions(html.WithUnsafe(), renderer.WithNodeRenderers(util.Prioritized(codeRenderer{}, 0))),
 )
 
 // convert makes the page of a Markdown file.
-func (b *builder) convert(file string) (p page, err error) {
-	source, err := fs.ReadFile(b.source, file)
+func (b *builder) convert(file string) (*page, error) {
+	source, err := b.read(file)
 	if err != nil {
-		return p, err
+		return nil, err
 	}
-	// The files are our own, and fold their hints with HTML.
-	markdown := goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithRendererOptions(html.WithUnsafe()))
 	document := markdown.Parser().Parse(text.NewReader(source))
+	if _, titled := document.FirstChild().(*ast.Heading); !titled {
+		return nil, errors.New("the file must begin with a heading")
+	}
+	nodes := descendants(document)
+	sections := outline(nodes, source)
 
-	used := anchors{}
-	for _, node := range descendants(document) {
+	for _, node := range nodes {
 		switch n := node.(type) {
-		case *ast.Heading:
-			title := plainText(n, source)
-			anchor := used.add(title)
-			n.SetAttributeString("id", []byte(anchor))
-			p.Title = cmp.Or(p.Title, title)
-			if n.Level == 2 {
-				p.Sections = append(p.Sections, entry{title, "#" + anchor})
-			}
 		case *ast.Link:
 			b.rewriteLink(n, file)
 		case *ast.Image:
-			err = b.addPicture(n, file)
+			if err := b.addPicture(n, file); err != nil {
+				return nil, err
+			}
 		case *ast.FencedCodeBlock:
 			b.linkScenarios(n, source)
-		}
-		if err != nil {
-			return p, err
 		}
 	}
 
 	var body strings.Builder
-	err = markdown.Renderer().Render(&body, source, document)
-	p.Body = template.HTML(focusable.Replace(body.String()))
-	return p, err
+	if err := markdown.Renderer().Render(&body, source, document); err != nil {
+		return nil, err
+	}
+	p := &page{Name: pageName(file), Title: sections[0].Title, Sections: sections}
+	p.Body = template.HTML(wrapTables.Replace(body.String()))
+	return p, nil
 }
 
-// focusable lets the keyboard scroll wide blocks.
-var focusable = strings.NewReplacer("<pre>", `<pre tabindex="0">`, "<table>", `<table tabindex="0">`)
+// read returns the Markdown of a page.
+func (b *builder) read(file string) ([]byte, error) {
+	source, err := fs.ReadFile(b.source, file)
+	if err != nil || file != "README.md" {
+		return source, err
+	}
+	readme, err := b.readmeForSite(string(source))
+	return []byte(readme), err
+}
+
+// summary matches the title of a folded hint.
+var summary = regexp.MustCompile(`<summary>(.*)</summary>`)
+
+// outline returns the sections of a document, gives its headings their anchors, and prepares its tables.
+// The first node is a heading.
+func outline(nodes []ast.Node, source []byte) (sections []*section) {
+	used := anchors{}
+	addLines := func(lines ...string) {
+		current := sections[len(sections)-1]
+		for _, line := range lines {
+			if line = strings.Join(strings.Fields(line), " "); line != "" {
+				current.Lines = append(current.Lines, line)
+			}
+		}
+	}
+
+	for _, node := range nodes {
+		switch n := node.(type) {
+		case *ast.Heading:
+			title := plainText(n, source)
+			anchor := used.add(title)
+			linkToItself(n, anchor)
+			sections = append(sections, &section{Level: n.Level, Title: title, Anchor: anchor})
+		case *ast.Paragraph, *ast.TextBlock:
+			if _, isPicture := n.FirstChild().(*ast.Image); !isPicture {
+				addLines(plainText(n, source))
+			}
+		case *extensionast.Table:
+			addLines(prepareTable(n, source)...)
+		case *ast.FencedCodeBlock:
+			addLines(strings.Split(string(n.Lines().Value(source)), "\n")...)
+		case *ast.HTMLBlock:
+			if match := summary.FindSubmatch(n.Lines().Value(source)); match != nil {
+				addLines(string(match[1]))
+			}
+		}
+	}
+	return sections
+}
+
+// linkToItself gives a heading its anchor, and makes its text a link there, which a reader can copy.
+func linkToItself(heading *ast.Heading, anchor string) {
+	heading.SetAttributeString("id", []byte(anchor))
+	a := ast.NewLink()
+	a.Destination = []byte("#" + anchor)
+	for heading.HasChildren() {
+		a.AppendChild(a, heading.FirstChild())
+	}
+	heading.AppendChild(heading, a)
+}
 
 // descendants returns the nodes below n in reading order, so that the caller can change the tree.
 func descendants(n ast.Node) (all []ast.Node) {
-	for child := n.FirstChild(); child != nil; child = child.NextSibling() {
-		all = append(all, child)
-		all = append(all, descendants(child)...)
-	}
+	_ = ast.Walk(n, func(child ast.Node, entering bool) (ast.WalkStatus, error) { // it returns only our errors
+		if entering && child != n {
+			all = append(all, child)
+		}
+		return ast.WalkContinue, nil
+	})
 	return all
 }
 
@@ -71,6 +136,9 @@ func plainText(n ast.Node, source []byte) string {
 	for _, child := range descendants(n) {
 		if t, ok := child.(*ast.Text); ok {
 			b.Write(t.Value(source))
+			if t.SoftLineBreak() {
+				b.WriteByte(' ')
+			}
 		}
 	}
 	return b.String()

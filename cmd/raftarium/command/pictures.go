@@ -20,7 +20,7 @@ import (
 const pngScale = 2
 
 func pictures() cli.Pictures {
-	p := cli.Pictures{Picture: writePicture, Sheet: writeSheet, FirstScreen: writeFirstScreen}
+	p := cli.Pictures{Picture: writePicture, Sheet: writeSheet, Article: drawArticle, FirstScreen: writeFirstScreen}
 	for _, v := range picture.Views() {
 		p.Views = append(p.Views, v.Name)
 	}

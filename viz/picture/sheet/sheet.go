@@ -3,25 +3,18 @@
 package sheet
 
 import (
+	"cmp"
 	"context"
 	_ "embed"
-	"errors"
-	"fmt"
 	"html/template"
 	"io"
 	"path/filepath"
-	"slices"
-	"strings"
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
-	"raftarium/netsim/cluster/travel"
-	"raftarium/viz/draw"
-	"raftarium/viz/internal/pointing"
 	"raftarium/viz/picture"
-	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -50,109 +43,79 @@ type Panel struct {
 	// Number counts the questions from 1. Setting is a note on the back that introduces the question.
 	Number  int
 	Setting string
+	// Moves describes the moves of a task in turns.
+	Moves []string
 }
 
 // New plays a scenario and draws its stops.
 func New(ctx context.Context, code cluster.Code, sc *script.Scenario) (*Sheet, error) {
-	stops, err := stopsOf(ctx, code, sc)
-	if err != nil {
-		return nil, err
-	}
-	run, err := travel.Open(code, sc, travel.Options{})
-	if err != nil {
-		return nil, err
-	}
 	file := scenarios.New(filepath.Base(sc.Source.Name), sc.Source.Text)
 	s := &Sheet{Title: file.Title}
-	futures, questions := run.Futures(), 0
-	first := slices.IndexFunc(stops, func(s lecture.Stop) bool { return s.Ask != nil })
-	var view cluster.View
-	for i, stop := range stops {
-		run.Switch(futures[stop.Future])
-		run.SeekEvent(stop.Event)
-		if err := picture.Finish(ctx, run); err != nil {
-			return nil, err
-		}
-		run.Session().View(&view)
-		options := scene.Options{Asking: stop.Ask != nil || stop.Task || i < first, Progress: scene.AboutProgress(sc.Source.Text)}
-		options.Sessions = scene.AboutSessions(sc.Source.Text)
-		if stop.Ask == nil {
-			options.Subject = pointing.AtNote(stop.Text, &view, run.Session().Stops())
-		}
-		p := Panel{Stop: stop, Picture: illustrate(&view, file.View(), options)}
-		if stop.Ask != nil {
+	questions := 0
+	var earlier []lecture.Stop
+	err := Walk(ctx, code, sc, func(m *Moment) {
+		p := Panel{Stop: m.Stop, Picture: illustrate(m)}
+		if m.Ask != nil {
 			questions++
 			p.Number = questions
-			// The note directly after a question is its answer.
-			if questions > 1 && stops[i-1].Ask == nil && stops[i-2].Ask == nil && stops[i-1].Future == stop.Future {
-				p.Setting = stops[i-1].Text
-			}
 		}
-		if stop.Task {
+		if m.Ask != nil && questions > 1 {
+			p.Setting = settingOf(m.Stop, earlier)
+		}
+		if m.Turns != nil {
+			p.Moves = m.Turns.DescribeMoves(m.View)
+		}
+		if m.Task {
 			s.Hints = file.Hints()
 		}
-		if questions == 0 || stop.Ask != nil || stop.Task {
+
+		if questions == 0 || m.Ask != nil || m.Task {
 			s.Front = append(s.Front, p)
 		}
-		if questions > 0 && !stop.Task {
+		if questions > 0 && !m.Task {
 			s.Back = append(s.Back, p)
 		}
-		if s.Failed == "" {
-			s.Failed = stop.Failed
-		}
+		s.Failed = cmp.Or(s.Failed, m.Failed)
+		earlier = append(earlier, m.Stop)
+	})
+	if err != nil {
+		return nil, err
 	}
 	return s, nil
 }
 
-func stopsOf(ctx context.Context, code cluster.Code, sc *script.Scenario) ([]lecture.Stop, error) {
-	o := lecture.NewOutline(code, sc)
-	o.Memory = travel.Memory()
-	for !o.Work(10_000) {
-		if err := context.Cause(ctx); err != nil {
-			return nil, err
-		}
+// settingOf returns the note that introduces a question after the first one, or "". The note directly
+// after a question is its answer, and introduces nothing.
+func settingOf(question lecture.Stop, earlier []lecture.Stop) string {
+	last := len(earlier) - 1
+	twoNotes := earlier[last].Ask == nil && earlier[last-1].Ask == nil
+	if !twoNotes || earlier[last].Future != question.Future {
+		return ""
 	}
-	switch n := len(o.Stops); {
-	case o.Err != nil:
-		return nil, o.Err
-	case n == 0:
-		return nil, errors.New("the run has no stops: add a line like `at 1s note S1 leads` to its scenario")
-	case n > MaxStops:
-		return nil, fmt.Errorf("the run has %d stops, but a sheet has room for %d: split the scenario", n, MaxStops)
-	}
-	return o.Stops, nil
+	return earlier[last].Text
 }
 
-// illustrate returns the picture of a stop, on white paper, with a text for screen readers. header is
-// the view that the scenario names, or "".
-func illustrate(v *cluster.View, header string, options scene.Options) template.HTML {
-	paper := ui.Light
-	paper.Background = paper.Panel
-	options.Theme = &paper
-	options.Hidden = v.Hidden
-	options.Lesson = v.Hidden != 0
-	f := scene.Frame{View: v, Options: options}
-	var words strings.Builder
-	for i := range v.Servers {
-		fmt.Fprintf(&words, "S%d: %s. ", v.Servers[i].ID, f.ServerWords(&v.Servers[i]))
-	}
+// illustrate returns the picture of a stop, on white paper, with a text for screen readers.
+func illustrate(m *Moment) template.HTML {
 	const width, height, size = 1070, 400, 16
-	p := &picture.Picture{Width: width, Height: height, Background: paper.Background}
-	if header == "service" {
-		f.List = &p.List
-		f.Tree = new(ui.Tree)
-		f.Options.Labels = true
-		f.Options.Type, f.Options.Whole = size/12.0, true
-		f.Service(draw.Rect{W: width, H: height}, 0)
-	} else {
-		p = picture.Slide(v, f.Options, "", width, height, size)
+	label := template.HTMLEscapeString(m.Description())
+	return template.HTML(m.Draw(ui.Light, width, height, size).Inline(`role="img" aria-label="` + label + `"`))
+}
+
+// tasksInTurns returns the tasks that have a solution.
+func (s *Sheet) tasksInTurns() (tasks []*lecture.Task) {
+	for i := range s.Front {
+		if task := s.Front[i].Turns; task != nil {
+			tasks = append(tasks, task)
+		}
 	}
-	return template.HTML(p.Inline(`role="img" aria-label="` + template.HTMLEscapeString(words.String()) + `"`))
+	return tasks
 }
 
 // WriteHTML writes the sheet as a document that needs no other file.
 func (s *Sheet) WriteHTML(w io.Writer) error {
-	t, err := template.New("sheet").Funcs(template.FuncMap{"dir": picture.Direction}).Parse(layout)
+	functions := template.FuncMap{"dir": picture.Direction, "caption": script.Caption, "tasksInTurns": s.tasksInTurns}
+	t, err := template.New("sheet").Funcs(functions).Parse(layout)
 	if err != nil {
 		return err
 	}

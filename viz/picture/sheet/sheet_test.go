@@ -139,3 +139,29 @@ func TestANoteFramesItsEntryAndAQuestionDoesNot(t *testing.T) {
 		}
 	}
 }
+
+func TestAPuzzleStatesItsFlawAndItsMovesAndKeepsItsSolutionOnTheBack(t *testing.T) {
+	const puzzle = `servers 3
+workload none
+at 1s without one-vote-per-term
+at 1s flaw "Servers vote <twice>." "Servers vote once."
+at 1s move isolate crash restart wait
+at 1s move "C1 pays" put c1 x 1 via leader
+at 1s goal leaders 0 "Done."
+at 1s solution Crash S2, Wait
+at 1s note Break it.
+`
+	front, back := pages(t, puzzle)
+	moves := "<ul><li>Cut off S1, S2 or S3, which heals an earlier cut</li><li>Reconnect S1, S2 or S3</li><li>Crash S1, S2 or S3</li>" +
+		"<li>Restart S1, S2 or S3</li><li>Wait</li><li>C1 pays at a leader</li></ul>"
+	for _, want := range []string{"Servers vote &lt;twice&gt;.", moves} {
+		if !strings.Contains(front, want) {
+			t.Errorf("the front lacks %q", want)
+		}
+	}
+	for _, secret := range []string{"<li>Crash S2</li><li>Wait</li>", "Servers vote once."} {
+		if strings.Contains(front, secret) || !strings.Contains(back, secret) {
+			t.Errorf("%q is not on the back alone", secret)
+		}
+	}
+}

@@ -40,6 +40,9 @@ func readCourse(ctx context.Context, folder string, p Program, s Streams) ([]web
 		}
 		taken[strings.ToLower(name)] = file
 		sc, err := checkedScenario(ctx, file, p, s)
+		if err == nil {
+			err = checkTasks(ctx, p.Code, sc, file)
+		}
 		if _, mistake := errors.AsType[misuse](err); mistake {
 			wrong = append(wrong, err)
 			continue
@@ -60,6 +63,26 @@ func readCourse(ctx context.Context, folder string, p Program, s Streams) ([]web
 		wrong = append(wrong[:shownFiles], fmt.Errorf("and errors in %s", count(uint64(more), "more file")))
 	}
 	return course, errors.Join(wrong...)
+}
+
+// checkTasks returns a misuse if a task in turns of the file fails in `run`.
+func checkTasks(ctx context.Context, code cluster.Code, sc *script.Scenario, file string) error {
+	r := runner{code: code, sc: sc}
+	var o outcomes
+	if err := r.checkSolutions(ctx, &o); err != nil {
+		return fmt.Errorf("checking %s: %w", file, err)
+	}
+	for _, solution := range o.Solutions {
+		if solution.Wins {
+			continue
+		}
+		place := script.Visible(file)
+		if solution.Line > 0 {
+			place += fmt.Sprintf(":%d", solution.Line)
+		}
+		return misusef("%s: %sthe task fails: %s", place, inFuture(solution.Future), solution.Text)
+	}
+	return nil
 }
 
 // checkedEvents limits the events that are played for each file, so that the page starts soon.

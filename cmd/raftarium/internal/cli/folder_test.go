@@ -61,3 +61,23 @@ func TestAFolderWarnsOfAFailedExpectation(t *testing.T) {
 		t.Errorf("%d files, %v: %s", len(course), err, got)
 	}
 }
+
+func TestAFolderIsRefusedIfATaskFailsInRun(t *testing.T) {
+	const start = "servers 3\nworkload none\nelection 1h..2h\nfor 1s\n"
+	const lines = "at 1s move timeout\nat 1s goal s2 leads \"Won.\"\n"
+	const note = "at 1s note Elect S2.\n"
+	for text, want := range map[string]string{
+		start + lines + "at 1s solution Time out S2\n" + note: "",
+		start + lines + "at 1s solution Time out S1\n" + note: "a.txt:7: the task fails",
+		start + lines + "at 1s solution Crash S1\n" + note:    "a.txt:7: the task fails",
+		start + lines + note: "needs a solution",
+		start + note + lines + "at 1s solution Time out S2\n": "the task fails",
+	} {
+		dir := folderWith(t, map[string]string{"a.txt": text})
+		status, _, _ := command(t.Context(), program(), "", false, "run", filepath.Join(dir, "a.txt"))
+		_, err := readCourse(t.Context(), dir, program(), Streams{})
+		if failsInRun := status == StatusExpectation; failsInRun != (err != nil) || !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("run has the status %d and web the error %v, want %q for:\n%s", status, err, want, text)
+		}
+	}
+}

@@ -1,6 +1,9 @@
 package cli
 
-import "raftarium/docs/scenarios"
+import (
+	"raftarium/cmd/internal/article"
+	"raftarium/docs/scenarios"
+)
 
 // Manual returns the files of the manual for `web`. It is nil in all programs but ours, so that they
 // need no Markdown parser.
@@ -8,7 +11,8 @@ var Manual func(ManualOptions) (map[string][]byte, error)
 
 // ManualOptions has the fields of the options of package manual.
 type ManualOptions struct {
-	Repository string
-	OwnCourse  bool
-	Sheet      func(scenarios.Scenario) ([]byte, error)
+	Source     string
+	Course     []scenarios.Scenario
+	CourseName string
+	Article    func(scenarios.Scenario) ([]article.Stop, error)
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"raftarium/cmd/internal/article"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/history"
@@ -27,6 +28,8 @@ type Pictures struct {
 	Views []string
 	// Picture and Sheet write the contents of a file, and return a warning or "".
 	Picture, Sheet func(context.Context, io.Writer, Drawing) (warning string, err error)
+	// Article returns the stops of a lesson for its page in the manual.
+	Article func(context.Context, Drawing) ([]article.Stop, error)
 	// FirstScreen writes the SVG image that the page shows while it loads.
 	FirstScreen func(context.Context, io.Writer, Screen) error
 }

@@ -3,7 +3,6 @@
 package cli
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -17,7 +16,9 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/text/unicode/norm"
 
+	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/web"
 	"raftarium/web/link"
@@ -46,12 +47,14 @@ That needs no toolchain and no server to look at again, and works offline once i
 was loaded.
 
 A FOLDER is a course of your own: the library shows its scenario files, in
-the order of their names, in place of the built-in scenarios.`,
+the order of their names, in place of the built-in scenarios. Each file with
+notes or questions also gets a page in the manual.`,
 		Example: `  raftarium web
   raftarium web figure8.txt --at 1.5s
   raftarium web --no-open --addr 127.0.0.1:9000
   raftarium web --out public
-  raftarium web my-course --out public`,
+  raftarium web my-course --out public
+  raftarium web --out public --source https://example.org/raftarium/blob/main`,
 		Args:              scenarioArg,
 		ValidArgsFunction: completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -77,7 +80,7 @@ the order of their names, in place of the built-in scenarios.`,
 	f.StringVar(&o.addr, "addr", web.DefaultAddr, "serve at this `address`; port 0 takes any that is free, and 0.0.0.0:8777 serves other machines too")
 	f.StringVar(&o.out, "out", "", "write a static site into this `directory` instead of serving")
 	f.StringVar(&o.url, "url", "", "with --out: the `address` at which you publish the site, for the picture in previews of links")
-	f.StringVar(&o.source, "source", "", "the `address` of the source files, for the links of the manual")
+	f.StringVar(&o.source, "source", "", "the `address` of the source files, for the manual's links and its installation commands")
 	root.AddCommand(cmd)
 }
 
@@ -110,6 +113,10 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 		return misusef("%s is too long for a page, which takes %d MB", sc.Source.Name, link.MaxScenario>>20)
 	}
 	address := cmp.Or(run.Address, start.Encode())
+	manual := ManualOptions{Source: o.source, CourseName: courseName}
+	for _, file := range course {
+		manual.Course = append(manual.Course, scenarios.New(file.Name, file.Text))
+	}
 
 	if o.out != "" {
 		var published *url.URL
@@ -124,7 +131,7 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 		}
 		site, err := makeSite(ctx, p, address, course, courseName, web.Thorough, s)
 		if err == nil {
-			site, err = withManual(ctx, site, p, ManualOptions{Repository: o.source, OwnCourse: len(course) > 0})
+			site, err = withManual(ctx, site, p, manual, s)
 		}
 		if err == nil && published != nil {
 			site, err = site.WithURL(published)
@@ -150,7 +157,7 @@ func runWeb(ctx context.Context, p Program, o webOptions, s Streams) error {
 	defer ln.Close()
 	site, err := makeSite(ctx, p, address, course, courseName, web.Quick, s)
 	if err == nil {
-		site, err = withManual(ctx, site, p, ManualOptions{Repository: o.source, OwnCourse: len(course) > 0})
+		site, err = withManual(ctx, site, p, manual, s)
 	}
 	if err != nil {
 		return err
@@ -209,26 +216,38 @@ func makeSite(ctx context.Context, p Program, start string, course []web.Scenari
 }
 
 // withManual adds the manual to a site, if this program has one. The pages of lessons need graphics.
-func withManual(ctx context.Context, site *web.Site, p Program, o ManualOptions) (*web.Site, error) {
+func withManual(ctx context.Context, site *web.Site, p Program, o ManualOptions, s Streams) (*web.Site, error) {
 	if Manual == nil {
 		return site, nil
 	}
-	if p.Pictures.Sheet != nil {
-		o.Sheet = func(lesson scenarios.Scenario) ([]byte, error) {
-			sc, err := script.Parse(strings.NewReader(lesson.Text), lesson.File())
-			if err != nil {
-				return nil, err
-			}
-			var b bytes.Buffer
-			_, err = p.Pictures.Sheet(ctx, &b, Drawing{Code: p.Code, Scenario: sc})
-			return b.Bytes(), err
-		}
+	if p.Pictures.Article != nil {
+		o.Article = func(lesson scenarios.Scenario) ([]article.Stop, error) { return articleOf(ctx, p, lesson, s) }
 	}
 	files, err := Manual(o)
 	if err != nil {
 		return nil, err
 	}
 	return site.WithManual(files)
+}
+
+// articleOf returns the stops for the page of a lesson, or nil if it gets no page. The visualizer can open
+// a lesson that is too long for a page, so a failure to draw it only causes a note.
+func articleOf(ctx context.Context, p Program, lesson scenarios.Scenario, s Streams) ([]article.Stop, error) {
+	sc, err := script.Parse(strings.NewReader(lesson.Text), lesson.File())
+	if err != nil {
+		return nil, err
+	}
+	if hasStops, _ := lecture.Has(sc); !hasStops {
+		return nil, nil
+	}
+	stops, err := guarded(ctx, func(ctx context.Context) ([]article.Stop, error) {
+		return p.Pictures.Article(ctx, Drawing{Code: p.Code, Scenario: sc})
+	})
+	if err != nil && ctx.Err() == nil {
+		fmt.Fprintf(s.Err, "note: %s gets no page in the manual: %v\n", script.Visible(lesson.Name), err)
+		return nil, nil
+	}
+	return stops, err
 }
 
 // withPoster adds a picture of the first screen to a site, if this build has graphics. The site

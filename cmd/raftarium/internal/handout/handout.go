@@ -27,6 +27,7 @@ var given = []string{
 	"docs/scenarios", "tests/suite/*", "tests/exercises/*", "tests/exercises/lab", "tests/exercises/plain", "tests/exercises/course/*",
 	"tests/exercises/internal/spy", "tests/exercises/internal/prints", "tests/exercises/internal/servicetest",
 	"tests/exercises/syllabus", "tests/internal/driver", "cmd/raftarium/failure", "cmd/raftarium/internal/postmortem",
+	"cmd/internal/article",
 }
 
 // rootFiles are the files of the root folder that are handed out.

@@ -1,0 +1,38 @@
+// Package article describes a lesson for its page in the manual. It has only data, so that the manual
+// needs neither the simulation nor the graphics.
+package article
+
+// Stop is a note, a question or a task. An article has all stops of a lesson, in their order.
+type Stop struct {
+	Text      string
+	Direction string   // of the text: "ltr" or "rtl"
+	Choices   []Choice // of a question
+	Task      *Task
+	// Rewinds reports that the stop is the first one of a further future.
+	Rewinds bool
+	// Failed reports that an expectation fails, so the text may not match the picture.
+	Failed bool
+	// Figure is nil if it would repeat the previous one.
+	Figure *Figure
+}
+
+// Choice is an answer to a question, with its explanation.
+type Choice struct {
+	Text, Reply string
+	Right       bool
+}
+
+// Task has the details of a task in turns. It is zero for another task.
+type Task struct {
+	Flaw, Rule      string // of a puzzle: the fault, and the rule of real Raft
+	Moves, Solution []string
+}
+
+// Figure is the picture of a stop, for a laptop and for a phone.
+type Figure struct {
+	Description  string // for screen readers
+	Wide, Narrow Image
+}
+
+// Image has an svg element for each theme.
+type Image struct{ Light, Dark string }

@@ -1,0 +1,49 @@
+package manual
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/docs/scenarios"
+)
+
+// sampleArticle gives the same stops to each lesson, except to one that is called "empty".
+func sampleArticle(s scenarios.Scenario) ([]article.Stop, error) {
+	if s.Name == "empty" {
+		return nil, nil
+	}
+	image := article.Image{Light: "<svg></svg>", Dark: "<svg></svg>"}
+	figure := &article.Figure{Description: "S1: leader.", Wide: image, Narrow: image}
+	return []article.Stop{
+		{Text: "At <first>", Figure: figure},
+		{Text: "Who wins?", Choices: []article.Choice{{Text: "S1", Reply: "Too old."}, {Text: "S2", Reply: "Up to date.", Right: true}}},
+		{Text: "Afterwards", Figure: figure},
+		{Text: "Break it.", Task: &article.Task{Flaw: "Two votes.", Rule: "One vote.", Moves: []string{"Wait"}, Solution: []string{"Crash S1"}}},
+	}, nil
+}
+
+func TestALessonHasItsOwnOrderAndFoldsItsAnswers(t *testing.T) {
+	files := build(t, Options{Article: sampleArticle})
+	wantInOrder(t, files, "lesson-3.html", "<main",
+		"At &lt;first&gt;", `href="../index.html#open=lesson-3&amp;step=1"`, "<svg>",
+		"Who wins?", "<details>", "Wrong: S1", "Too old.", "Right: S2", "Up to date.", "</details>",
+		"Afterwards", `href="../index.html#open=lesson-3&amp;step=3"`, "<svg>",
+		"Break it.", "Two votes.", "Wait", "step=4", "<details>", "Crash S1", "One vote.", "</details>")
+}
+
+func TestEachLessonOfACourseHasAPageOfItsOwn(t *testing.T) {
+	o := Options{CourseName: "<mine>", Article: sampleArticle}
+	for _, name := range []string{"index", "lesson-1", "Week 1", "week#1", "выборы", "empty"} {
+		o.Course = append(o.Course, scenarios.New(name, "# <b>"+name))
+	}
+	files := build(t, o)
+
+	for name, file := range map[string]string{"index": "index", "lesson-1": "lesson-1", "Week 1": "week-1", "week#1": "week-1-", "выборы": "выборы"} {
+		wantInOrder(t, files, "course-"+file+".html", "Course: &lt;mine&gt;", "<h1", "&lt;b&gt;"+name, "index.html#open=")
+	}
+	wantInOrder(t, files, "lesson-1.html", "<h1", "Lesson 1", "index.html#s=")
+	if strings.Contains(string(files["index.html"]), "course-empty") {
+		t.Error("the front page lists a file without stops")
+	}
+}

@@ -1,0 +1,83 @@
+// Small aids for a page of the manual. The page also works without them.
+(() => {
+  'use strict';
+  const all = (selector) => [...document.querySelectorAll(selector)];
+
+  // keepInView scrolls a list, and never the page, until one of its links is visible.
+  function keepInView(link) {
+    const list = link.closest('.list');
+    const room = list.getBoundingClientRect();
+    const place = link.getBoundingClientRect();
+    if (place.top < room.top || place.bottom > room.bottom) list.scrollTop += place.top - room.top - room.height / 2;
+  }
+
+  // ---- The list of pages keeps its position from one page to the next
+
+  const pages = document.querySelector('#pages .list');
+  try {
+    pages.scrollTop = Number(sessionStorage.getItem('raftarium.manual'));
+    addEventListener('pagehide', () => sessionStorage.setItem('raftarium.manual', pages.scrollTop));
+  } catch {
+    // Storage is forbidden. The list then starts at its top.
+  }
+  keepInView(pages.querySelector('[aria-current]'));
+
+  // ---- On a phone, one list is open at a time, and a click elsewhere or on a link closes it
+
+  const folds = all('.fold');
+  addEventListener('click', (event) => {
+    const inList = event.target.closest('.list') && !event.target.closest('a');
+    if (inList) return;
+    for (const fold of folds) {
+      if (!fold.contains(event.target)) fold.open = false;
+    }
+  });
+  addEventListener('keydown', (event) => {
+    if (event.key === 'Escape') folds.forEach((fold) => { fold.open = false; });
+  });
+  for (const fold of folds) {
+    fold.addEventListener('toggle', () => {
+      const current = fold.parentElement.querySelector('[aria-current]');
+      if (fold.open && current) keepInView(current);
+    });
+  }
+
+  // ---- The contents mark the section that is being read
+
+  const links = all('#outline a');
+  const headings = links.map((link) => document.getElementById(decodeURIComponent(link.hash.slice(1))));
+  const readingLine = 130; // pixels from the top of the window
+
+  function markSection() {
+    const passed = headings.filter((heading) => heading.getBoundingClientRect().top < readingLine).length;
+    const current = links[Math.max(passed - 1, 0)];
+    if (!current || current.hasAttribute('aria-current')) return;
+    links.forEach((link) => link.removeAttribute('aria-current'));
+    current.setAttribute('aria-current', 'location');
+    keepInView(current);
+  }
+  addEventListener('scroll', markSection, { passive: true });
+  markSection();
+
+  // ---- A button copies a block of code. Browsers allow that only with HTTPS or on localhost.
+
+  function addCopyButton(block) {
+    const button = document.createElement('button');
+    button.textContent = 'Copy';
+    button.addEventListener('click', async () => {
+      const copied = navigator.clipboard.writeText(block.querySelector('code').textContent);
+      button.textContent = await copied.then(() => 'Copied', () => 'Not copied');
+      setTimeout(() => { button.textContent = 'Copy'; }, 2000);
+    });
+    block.append(button);
+  }
+  if (navigator.clipboard) all('.code').forEach(addCopyButton);
+
+  // ---- Paper cannot unfold an answer
+
+  addEventListener('beforeprint', () => {
+    const folded = all('main details:not([open])');
+    folded.forEach((details) => { details.open = true; });
+    addEventListener('afterprint', () => folded.forEach((details) => { details.open = false; }), { once: true });
+  });
+})();

@@ -1,0 +1,54 @@
+//go:build !js && !headless
+
+package command
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+)
+
+func TestAnArticleRepeatsNoPicture(t *testing.T) {
+	const lesson = `"needs raftarium format 3"
+servers 3
+latency 1ms
+election 1h..2h
+workload none
+future 1
+at 0s     timeout s1
+at 20ms   put c1 x a via s1
+at 140ms  note drawn, as the first stop
+at 141ms  ask "the same state" right "Yes" "So." | "No" "Why?"
+at 141ms  note the same state again
+at 141ms  note drawn, with a frame around entry 2
+at 142ms  cut s1 s2
+at 142ms  ask "drawn, with a cut" right "Yes" "So." | "No" "Why?"
+at 143ms  get c1 x via s1
+at 143ms  note drawn, with a request
+future 2 from 1 at 142ms
+at 142ms  note drawn, in another future
+`
+	sc, err := script.Parse(strings.NewReader(lesson), "lesson.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	stops, err := drawArticle(t.Context(), cli.Drawing{Code: builtin.Code(), Scenario: sc})
+	if err != nil || len(stops) != 7 {
+		t.Fatalf("got %d stops and the error %v, want 7 stops", len(stops), err)
+	}
+	for i, stop := range stops {
+		if got, want := stop.Figure != nil, strings.HasPrefix(stop.Text, "drawn"); got != want {
+			t.Errorf("%q has a picture: %v, want %v", stop.Text, got, want)
+		}
+		if want := i == len(stops)-1; stop.Rewinds != want {
+			t.Errorf("%q goes back in time: %v, want %v", stop.Text, stop.Rewinds, want)
+		}
+	}
+	if got, want := stops[1].Choices[0], (article.Choice{Text: "Yes", Reply: "So.", Right: true}); got != want {
+		t.Errorf("the first choice is %+v, want %+v", got, want)
+	}
+}
