@@ -51,6 +51,9 @@ func (s *Scenario) Topic() string {
 // Lesson reports whether the topic is Course.
 func (s *Scenario) Lesson() bool { return s.Topic() == Course }
 
+// Keywords returns the further words for a search, separated by commas, or "" if the header has none.
+func (s *Scenario) Keywords() string { return s.first(keyWords) }
+
 // Teaches returns the sentence that a student should remember, or "" if the header has none.
 func (s *Scenario) Teaches() string { return s.first(keyTeaches) }
 

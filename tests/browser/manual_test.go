@@ -161,6 +161,8 @@ func searchTheManual(t *testing.T, r *rig) {
 
 	r.search("exit status", "commands.html#exit-status")
 	r.search("How do I install?", "readme.html#installation")
+	r.search("split brain", "lesson-3.html#title")
+	r.search("gradescope zebra", "teaching.html#gradescope")
 	r.search("election-restriction", "rules.html#raft")
 	r.search("--seeds-from", "commands.html#raftarium-grade")
 	got := r.js(`document.querySelector('[role=search] li a').textContent`)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"html/template"
 	"regexp"
+	"slices"
 	"strings"
 
 	"raftarium/cmd/internal/article"
@@ -90,9 +91,7 @@ func (b *builder) lessonPage(s scenarios.Scenario, title string, start link.Star
 	l := lesson{Title: title, Summary: s.Summary(), Teaches: s.Teaches(), Address: visualizer(start), Hints: s.Hints()}
 	used := anchors{}
 	current := &section{Level: 1, Title: title, Anchor: "title"}
-	if l.Teaches != "" {
-		current.Lines = []string{l.Teaches}
-	}
+	current.Lines = slices.DeleteFunc([]string{l.Teaches, s.Keywords()}, func(line string) bool { return line == "" })
 	p := &page{Title: title, Description: cmp.Or(l.Summary, l.Teaches, stops[0].Text), Sections: []*section{current}}
 	questions := 0
 	for i, original := range stops {

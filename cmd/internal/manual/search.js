@@ -59,12 +59,13 @@
     return (2 * countWords(query, section.heading) + countWords(query, section.page) / 2) / query.words.length;
   }
 
-  // find returns the sections that match, the best first. Equal ones keep the order of the manual.
-  function find(query) {
+  // find returns the sections with at least so many words of the query, the best first. Equal ones keep the
+  // order of the manual.
+  function find(query, least) {
     const results = [];
     for (const section of window.manualIndex) {
       const lines = section.lines || [];
-      if (!hasAllWords(query, [section.page, section.heading, ...lines].join('\n'))) continue;
+      if (countWords(query, [section.page, section.heading, ...lines].join('\n')) < least) continue;
       const line = best(lines, (text) => lineScore(query, text));
       const inHeading = countWords(query, section.heading) > 0;
       if (line === undefined && !inHeading) continue;
@@ -139,14 +140,17 @@
       return;
     }
     const query = parse(field.value);
-    const results = query.words.length > 0 ? find(query) : [];
+    const complete = query.words.length > 0 ? find(query, query.words.length) : [];
+    const isPartial = complete.length === 0 && query.words.length > 1;
+    const results = isPartial ? find(query, Math.ceil(query.words.length / 2)) : complete;
     list.replaceChildren(...results.slice(0, mostResults).map((result) => resultItem(query, result)));
-    status.textContent = describeCount(results.length);
+    status.textContent = describeCount(results.length, isPartial);
     panel.scrollTop = 0;
   }
 
-  function describeCount(count) {
-    if (count === 0) return 'No section has all of these words.';
+  function describeCount(count, isPartial) {
+    if (count === 0) return 'No section matches.';
+    if (isPartial) return 'No section has all of these words. These have some:';
     if (count > mostResults) return `The best ${mostResults} of ${count} results`;
     return count === 1 ? '1 result' : `${count} results`;
   }

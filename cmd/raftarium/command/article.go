@@ -119,9 +119,9 @@ func drawFigure(m *sheet.Moment) *article.Figure {
 	}
 
 	m.Options.Lesson = true
-	wide := drawImage(m, 770, max(340, logs+60))
+	wide := drawImage(m, 770, max(320, logs+190))
 	m.Options.Narrow = true
-	narrow := drawImage(m, 356, 290+logs)
+	narrow := drawImage(m, 356, 320+logs)
 	return &article.Figure{Description: m.Description(), Wide: wide, Narrow: narrow}
 }
 
