@@ -93,8 +93,8 @@ func (r *rig) read(name string) {
 	r.ok(err)
 }
 
-// holds waits until a JavaScript expression is true, also across a navigation.
-func (r *rig) holds(expression string) {
+// untilTrue waits until a JavaScript expression is true, also across a navigation.
+func (r *rig) untilTrue(expression string) {
 	r.t.Helper()
 	var err error
 	for range looks {
@@ -121,11 +121,20 @@ func (r *rig) tapElement(selector string) {
 	r.ok(err)
 }
 
-// search types a query, and waits for its first result.
-func (r *rig) search(query, address string) {
+// typeQuery goes to the search field with its key, and types a query.
+func (r *rig) typeQuery(query string) {
 	r.t.Helper()
-	r.ok(r.Key(kb.Escape, "/", query))
-	r.holds(`document.querySelector('[role=search] li a')?.getAttribute('href').replace(/\?.*#/, '#') === '` + address + `'`)
+	r.ok(r.Key(kb.Escape, "/"))
+	r.untilTrue(`document.activeElement.matches('[role=search] input')`)
+	r.js(`document.activeElement.select()`) // unlike a keyboard, chromedp types a key that the page has handled
+	r.ok(r.Key(query))
+}
+
+// searchManual types a query, and waits for its first result.
+func (r *rig) searchManual(query, address string) {
+	r.t.Helper()
+	r.typeQuery(query)
+	r.untilTrue(`document.querySelector('[role=search] li a')?.getAttribute('href').replace(/\?.*#/, '#') === '` + address + `'`)
 }
 
 // eachPage opens all pages, and fails the test for each text that a JavaScript expression lists there.
@@ -159,27 +168,27 @@ func searchTheManual(t *testing.T, r *rig) {
 		t.Error("the page loads the index before the first search")
 	}
 
-	r.search("exit status", "commands.html#exit-status")
-	r.search("How do I install?", "readme.html#installation")
-	r.search("split brain", "lesson-3.html#title")
-	r.search("gradescope zebra", "teaching.html#gradescope")
-	r.search("election-restriction", "rules.html#raft")
-	r.search("--seeds-from", "commands.html#raftarium-grade")
+	r.searchManual("exit status", "commands.html#exit-status")
+	r.searchManual("How do I install?", "readme.html#installation")
+	r.searchManual("split brain", "lesson-3.html#title")
+	r.searchManual("gradescope zebra", "teaching.html#gradescope")
+	r.searchManual("election-restriction", "rules.html#raft")
+	r.searchManual("--seeds-from", "commands.html#raftarium-grade")
 	got := r.js(`document.querySelector('[role=search] li a').textContent`)
 	if want := "Commands › raftarium grade --seeds-from FILE"; !strings.HasPrefix(got, want) {
 		t.Errorf("the first result is %q, want %q at its start", got, want)
 	}
 
-	r.ok(r.Key(kb.Escape, "/", "<b>(["))
-	r.holds(`document.querySelector('[role=search] [role=status]').textContent.startsWith('No section')`)
+	r.typeQuery("<b>([")
+	r.untilTrue(`document.querySelector('[role=search] [role=status]').textContent.startsWith('No section')`)
 
 	// A late row of a long table must come into view.
-	r.search("give-up-transfer", "rules.html#raft")
+	r.searchManual("give-up-transfer", "rules.html#raft")
 	r.ok(r.Key(kb.ArrowDown))
 	_, err := run(r.Page, chromedp.KeyEvent(kb.Enter))
 	r.ok(err)
-	r.holds(`document.querySelector('tr.found')?.cells[0].textContent === 'give-up-transfer'`)
-	r.holds(`(({top, bottom}) => top > 0 && bottom < innerHeight)(document.querySelector('.found').getBoundingClientRect())`)
+	r.untilTrue(`document.querySelector('tr.found')?.cells[0].textContent === 'give-up-transfer'`)
+	r.untilTrue(`(({top, bottom}) => top > 0 && bottom < innerHeight)(document.querySelector('.found').getBoundingClientRect())`)
 
 	for _, address := range r.Requests() {
 		if !strings.HasPrefix(address, r.base) && !strings.HasPrefix(address, "data:") {
@@ -195,7 +204,7 @@ func printTheManual(_ *testing.T, r *rig) {
 	})
 	r.ok(err)
 	r.eachPage(cutOff("html, pre, .table", paperReader))
-	r.holds(`!document.querySelector('header').checkVisibility() && !document.querySelector('#pages').checkVisibility()`)
+	r.untilTrue(`!document.querySelector('header').checkVisibility() && !document.querySelector('#pages').checkVisibility()`)
 }
 
 func readOnAPhone(_ *testing.T, r *rig) {
@@ -209,13 +218,13 @@ func foldTheLists(t *testing.T, r *rig) {
 		t.Error("the list of pages is open at the start")
 	}
 	r.tapElement("#pages summary")
-	r.holds(listShows)
+	r.untilTrue(listShows)
 	r.tapElement(`#pages a[href="exams.html"]`)
-	r.holds(`location.pathname.endsWith('/exams.html') && document.readyState === 'complete'`)
+	r.untilTrue(`location.pathname.endsWith('/exams.html') && document.readyState === 'complete'`)
 
 	r.tapElement("#outline summary")
 	r.tapElement(`#outline a[href="#practice"]`)
-	r.holds(`location.hash === '#practice' && !document.querySelector('#outline a').checkVisibility()`)
+	r.untilTrue(`location.hash === '#practice' && !document.querySelector('#outline a').checkVisibility()`)
 }
 
 func openAPicture(t *testing.T, r *rig) {
@@ -231,7 +240,7 @@ func openAPicture(t *testing.T, r *rig) {
 	const stop = `.stop:has(.figure[href$="step=3"])`
 	note := r.js(`document.querySelector('` + stop + ` p').textContent`)
 	r.tapElement(stop + " .figure")
-	r.holds(`location.pathname === '/index.html'`)
+	r.untilTrue(`location.pathname === '/index.html'`)
 	r.ok(r.Ready())
 	r.until("the note "+note, func() bool {
 		nodes, err := r.Nodes()
@@ -248,7 +257,7 @@ func manualAccessibility(t *testing.T, r *rig) {
 		r.js(`document.querySelectorAll('main details').forEach((details) => { details.open = true; })`)
 		r.axe(name)
 	}
-	r.search("--seeds-from", "commands.html#raftarium-grade")
+	r.searchManual("--seeds-from", "commands.html#raftarium-grade")
 	r.axe("a search")
 	r.ok(r.Key(kb.Escape))
 	r.js(`document.querySelector('#pages .fold').open = true`)
