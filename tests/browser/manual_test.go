@@ -172,7 +172,7 @@ func searchTheManual(t *testing.T, r *rig) {
 	r.searchManual("How do I install?", "readme.html#installation")
 	r.searchManual("split brain", "lesson-3.html#title")
 	r.searchManual("gradescope zebra", "teaching.html#gradescope")
-	r.searchManual("election-restriction", "rules.html#raft")
+	r.searchManual("one-vote-per-term", "rules.html#raft")
 	r.searchManual("--seeds-from", "commands.html#raftarium-grade")
 	got := r.js(`document.querySelector('[role=search] li a').textContent`)
 	if want := "Commands › raftarium grade --seeds-from FILE"; !strings.HasPrefix(got, want) {
