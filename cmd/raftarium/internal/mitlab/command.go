@@ -20,6 +20,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/cli/tty"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster/script"
@@ -31,6 +32,7 @@ type flags struct {
 	Options
 	run, steps string
 	fields     []string
+	warn       []string
 	seeds      int
 	memory     uint64 // in MB
 	json, open bool
@@ -50,8 +52,9 @@ func Command() *cobra.Command {
 		Use:   "lab [DIR]",
 		Short: "Debug your solution of the MIT 6.5840 labs",
 		Long: `lab runs your unmodified Raft for MIT 6.5840 (6.824) in virtual time, and checks it
-after every step. For a failure, it prints the broken rule, your own lines, and a
-command that opens the run in the visualizer. It writes nothing into your folders.
+after every step. For a failure, it shows the broken rule, your own lines, your last
+prints, and a command that opens the run in the visualizer. It writes nothing into
+your folders.
 
 In the folder of your key-value service, it tests the service and the Raft under
 it. It follows each operation from the Clerk to the log and back, and shows the
@@ -67,6 +70,7 @@ does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang
 		Example: `  raftarium lab                        in the folder of your Raft
   raftarium lab src/kvraft             your key-value service
   raftarium lab --run 3B --seeds 100   the lab's own tests, a hundred times each
+  raftarium lab --warn commit-rule     go past this finding, to hunt another bug
   raftarium lab --for 60s --loss 5% --faults crash,partition --open`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 {
@@ -94,16 +98,17 @@ does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang
 	f.String("loss", "0%", "the `share` of messages that such a run loses")
 	f.String("faults", "", "its `families` of faults: crash, partition, pause")
 	f.StringVar(&o.steps, "steps", "", "first run only these `steps` of one test, as in a printed replay command")
-	f.StringArrayVar(&o.fields, "field", nil, "a `mapping` for a field with an unusual name, like log=diary or success=Err:OK; repeat it for more")
+	f.StringArrayVar(&o.fields, "field", nil, "a `mapping` for a field with an unusual name, like log=diary, prevLogIndex=Previous.Index or success=Err:OK; repeat it for more")
 	f.BoolVar(&o.Race, "race", false, "detect data races; your structs are then not read")
 	f.BoolVar(&o.All, "all", false, "continue with the other tests after a failure")
+	f.StringSliceVar(&o.warn, "warn", nil, "only warn of the findings with these `names`, like commit-rule, and go on to other failures")
 	f.BoolVar(&o.open, "open", false, "show the failing run in the visualizer, or the first run if none fails")
 	f.StringVar(&o.Out, "out", "", "write the recording of that run into this `folder`, not into a temporary one")
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
 	f.IntVar(&o.Jobs, "jobs", 0, "the `number` of runs at once; 0 is one for each core")
 	f.DurationVar(&o.Time, "time", defaultTime, "the limit of one run in real time")
 	f.Uint64Var(&o.memory, "memory", defaultMemory>>20, "the limit of all runs together, in `MB`")
-	cli.GroupFlags(cmd, "Tests", "test", "run", "seed", "seeds", "servers", "steps", "all")
+	cli.GroupFlags(cmd, "Tests", "test", "run", "seed", "seeds", "servers", "steps", "all", "warn")
 	cli.GroupFlags(cmd, "One run with random faults", "for", "loss", "faults")
 	cli.GroupFlags(cmd, "Your code", "field", "race")
 	cli.GroupFlags(cmd, "Output", "open", "out", "json")
@@ -122,10 +127,14 @@ func NamesOf(tests []Test) (names []string) {
 	return names
 }
 
-// misuse omits the reference to the help for code that does not compile.
+// misuse omits the reference to the help for code that does not compile. If our replacements are the
+// cause, the code is only not judged.
 func misuse(cmd *cobra.Command, err error) error {
-	if _, ok := errors.AsType[*build.CompileError](err); ok {
+	if failed, ok := errors.AsType[*build.CompileError](err); ok {
 		fmt.Fprintln(cmd.ErrOrStderr(), "raftarium:", err)
+		if failed.Ours {
+			return cli.Status(statusNotJudged)
+		}
 		return cli.Status(cli.StatusMisuse)
 	}
 	return cli.Misuse(err)
@@ -136,6 +145,12 @@ func (o *flags) check(f *pflag.FlagSet) (err error) {
 	if err := o.checkNumbers(f); err != nil {
 		return err
 	}
+	if o.Warn, err = parseWarn(o.warn); err != nil {
+		return err
+	}
+	o.TestFlags = givenFlags(f, "test", "run", "servers", "for", "loss", "faults", "all")
+	o.SeedFlags = givenFlags(f, "seed", "steps", "seeds")
+	o.SavePrints = true
 	random := slices.ContainsFunc([]string{"for", "loss", "faults"}, f.Changed)
 	for _, name := range []string{"test", "servers", "for", "loss", "faults", "steps"} {
 		if o.run != "" && f.Changed(name) {
@@ -206,6 +221,26 @@ func (o *flags) check(f *pflag.FlagSet) (err error) {
 	o.Record, o.Program = o.open || o.Out != "", program(os.Args[0])
 	o.Out = cmp.Or(o.Out, exercise.Scratch("raftarium-lab", o.Tree.Root))
 	return err
+}
+
+// givenFlags returns those of some flags that the user has given, as the words of a command.
+func givenFlags(f *pflag.FlagSet, names ...string) (words []string) {
+	for _, name := range names {
+		if !f.Changed(name) {
+			continue
+		}
+		value := f.Lookup(name).Value
+		list, isList := value.(pflag.SliceValue)
+		switch {
+		case isList:
+			words = append(words, "--"+name, cli.Quote(strings.Join(list.GetSlice(), ",")))
+		case value.Type() != "bool":
+			words = append(words, "--"+name, cli.Quote(value.String()))
+		case value.String() == "true":
+			words = append(words, "--"+name)
+		}
+	}
+	return words
 }
 
 // rsmTests matches the course's tests of rsm that need neither the service nor snapshots.
@@ -335,7 +370,9 @@ func (o *flags) execute(cmd *cobra.Command) error {
 // print writes a report as JSON or for people.
 func (o *flags) print(ctx context.Context, w io.Writer, report *Report) error {
 	if !o.json {
-		_, err := io.WriteString(w, report.text(ctx, postmortem.StyleOf(w)))
+		style := postmortem.StyleOf(w)
+		style.Rows = tty.SizeOf(w).Rows
+		_, err := io.WriteString(w, report.text(ctx, style))
 		return err
 	}
 	text, err := json.MarshalIndent(report, "", "  ")

@@ -35,6 +35,7 @@ func TestMisuseIsReportedBeforeTheBuild(t *testing.T) {
 		"crash, partition and":     {smallLab, "--faults", "disk"},
 		"runs with 3 to 25":        {smallLab, "--servers", "1"},
 		"--seeds: found 0":         {smallLab, "--seeds", "0"},
+		"but the findings are":     {smallLab, "--warn", "time-limit"},
 		"--steps needs one test":   {smallLab, "--steps", "1"},
 		"this test has the steps ": {smallLab, "--test", "backup", "--steps", "1-999"},
 	} {

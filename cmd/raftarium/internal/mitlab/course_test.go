@@ -47,7 +47,7 @@ func TestAShardedServiceIsFollowedIntoItsGroups(t *testing.T) {
 	r := variant(t, smallLab+"/shardkv", "shardkv", "TestMove")
 	r.CoursePackage = "shardkv"
 	r.selectPackage()
-	expectReport(t, r, 0, "the service in shardkv", "checked 2 Raft groups", "linearizability, exactly once", "not judged: persistence, progress", "add --seeds 20")
+	expectReport(t, r, 0, "the service in shardkv", "checked 2 Raft groups", "linearizability, exactly once", "not judged: persistence, progress", "--seeds 20")
 	t.Setenv("BUG", "lost-reply")
 	f := expectReport(t, r, 3, `Append("key", "<2>") took effect twice`, judge.AcrossGroups, " of group 4 (kvraft/", " of group 7 (kvraft/",
 		`of group 4 answers FreezeShard with Num 2: "OK"`, "shard 3: ", "InstallShard with Num 2", "DeleteShard with Num 2", "in group 7, ").Tests[0].Failure

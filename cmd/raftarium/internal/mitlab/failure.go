@@ -3,6 +3,7 @@ package mitlab
 import (
 	"context"
 	"fmt"
+	"math"
 	"os"
 	"slices"
 
@@ -44,11 +45,16 @@ func (f *Failure) format(ctx context.Context, heading string, single bool, style
 		most = len(f.Lines)
 	}
 	r.Details = firstLines(f.Lines[len(f.facts):], most)
-	if !single && (f.namesServer || len(r.Figure) > 0) {
+	r.Details = append(r.Details, f.printLines(style)...)
+	namesServer := f.namesServer || len(r.Figure) > 0 || len(f.Prints) > 0
+	if !single && namesServer {
 		r.Details = append(r.Details, "S1 is your server 0, S2 is 1, and so on.")
 	}
 	if len(f.Tester) > 0 {
 		r.Details = slices.Concat(r.Details, []string{"The course's test says:"}, firstLines(f.Tester, len(f.Tester)))
+	}
+	if !style.Terminal {
+		style.Rows = math.MaxInt // a file has room for the logs
 	}
 	text := r.Format(style)
 	if f.Shorter != nil {
@@ -70,20 +76,23 @@ func firstLines(lines []string, most int) (shown []string) {
 
 // fields returns the last rows of a report. The commands end it.
 func (f *Failure) fields() []postmortem.Field {
-	fields := []postmortem.Field{{Label: "layer", Text: f.Layer}, {Label: "cause", Text: f.Cause}}
+	fields := []postmortem.Field{{Label: "test", Text: f.courseText}}
+	if !f.onlyRaft {
+		fields = append(fields, postmortem.Field{Label: "layer", Text: f.Layer}, postmortem.Field{Label: "cause", Text: f.Cause})
+	}
 	if f.AddedLatency > 0 {
 		fields = append(fields, postmortem.Field{Label: "latency", Text: fmt.Sprintf(
 			"lab has delayed the requests of clients by up to %v; if the test has missed a deadline, confirm it with go test", f.AddedLatency)})
 	}
-	fields = append(fields, postmortem.Field{Label: "reduced", Text: f.Reduced, Minor: true})
+	fields = append(fields, postmortem.Field{Label: "reduced", Text: f.Reduced})
 	if f.Replays > 0 {
-		fields = append(fields, postmortem.Field{Label: "fails", Text: fmt.Sprintf("in %d of %d replays", f.Failed, f.Replays), Minor: true})
+		fields = append(fields, postmortem.Field{Label: "fails", Text: fmt.Sprintf("in %d of %d replays", f.Failed, f.Replays)})
 	}
 	fields = append(fields, postmortem.Command("output", f.Output))
 	for _, page := range f.Pages {
 		fields = append(fields, postmortem.Command("page", page))
 	}
-	return append(fields, postmortem.Command("replay", f.Replay), postmortem.Command("open", f.Open))
+	return append(fields, postmortem.Command("go past", f.Warn), postmortem.Command("replay", f.Replay), postmortem.Command("open", f.Open))
 }
 
 // evidence returns the facts of a failure. For a failure of Raft, the recording adds the logs, and the

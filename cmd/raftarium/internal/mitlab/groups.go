@@ -28,6 +28,14 @@ func (g *group) add(e tape.Event, origin int) {
 	g.events, g.origins = append(g.events, e), append(g.origins, origin)
 }
 
+// origin returns the number of events on the tape of the run up to the first n events of the group.
+func (g *group) origin(n int) int {
+	if g.origins == nil || n == 0 {
+		return n
+	}
+	return g.origins[n-1] + 1
+}
+
 // splitGroups returns a tape for each group. Events without a server go to all groups that exist.
 func splitGroups(events []tape.Event, sharded bool) []*group {
 	if !sharded && !slices.ContainsFunc(events, isGroupRemark) {
@@ -71,21 +79,25 @@ func splitGroups(events []tape.Event, sharded bool) []*group {
 }
 
 // judgeGroups judges each group of a run. The outcome keeps the events of the group that fails
-// first, or else those of the group with the most events.
-func (o *outcome) judgeGroups() {
+// first, or else those of the group with the most events. judgeGroups returns the number of events on
+// the whole tape up to the failure.
+func (o *outcome) judgeGroups(tolerated []string) (place int) {
 	whole, groups := o.events, splitGroups(o.events, o.sharded)
 	var all judge.Verdict
 	shown := 0
 	for i, g := range groups {
-		v := judge.Check(g.events, !o.course && !o.service, o.reported)
+		v := judge.Check(g.events, !o.course && !o.service, o.reported, tolerated...)
 		if o.service && !o.sharded {
 			v.CheckService(g.events)
 		}
 		all.Judged, all.Unread, all.Warnings = union(all.Judged, v.Judged), union(all.Unread, v.Unread), append(all.Warnings, v.Warnings...)
+		all.UnreadLog = cmp.Or(all.UnreadLog, v.UnreadLog)
+		all.Warned = all.Warned || v.Warned
 		if i == 0 || failsBefore(v.Failure, o.Failure) || !failsBefore(o.Failure, v.Failure) && len(g.events) > len(o.events) {
 			shown, o.Verdict, o.events = i, v, g.events
 		}
 	}
+	o.Warned = all.Warned
 	if o.sharded {
 		shown = o.judgeShards(whole, groups, shown)
 		all.Judged, all.Warnings = union(all.Judged, o.Judged), append(all.Warnings, o.Warnings...)
@@ -94,6 +106,7 @@ func (o *outcome) judgeGroups() {
 		f.Finding.Lines = append(judge.Overdue(whole, f.At), f.Finding.Lines...)
 	}
 	o.groups, o.Judged, o.Unread, o.Warnings = len(groups), all.Judged, all.Unread, all.Warnings
+	o.UnreadLog = all.UnreadLog
 	if f := o.Failure; f != nil && len(groups) > 1 {
 		where, name := "the recording shows ", groups[shown].name
 		if f.Server != tape.None {
@@ -108,19 +121,21 @@ func (o *outcome) judgeGroups() {
 		}
 		f.Finding.Lines = append(f.Finding.Lines, job.Line{Text: where + line, NamesServer: name != ""})
 	}
+	return groups[shown].origin(o.Place)
 }
 
 // judgeShards judges the operations on all groups, up to the failure of the shown one. It returns the
 // group to show. The outcome gets only the warnings of this verdict.
 func (o *outcome) judgeShards(whole []tape.Event, groups []*group, shown int) int {
-	v := judge.Verdict{Place: len(whole)}
+	v := judge.Verdict{Place: len(whole), Tolerance: o.Tolerance}
 	if o.Failure != nil {
-		v.Place = groups[shown].origins[o.Place-1] + 1
+		v.Place = groups[shown].origin(o.Place)
 	}
 	v.CheckService(whole)
 	v.Judged = slices.DeleteFunc(v.Judged, func(p string) bool { return p == job.Progress })
 	o.Judged = v.Judged
 	o.Warnings = v.Warnings
+	o.Warned = v.Warned
 	if v.Failure == nil {
 		return shown
 	}

@@ -118,6 +118,11 @@ func (r *runner) singleLayer(o *outcome) string {
 	return judge.ServiceLayer
 }
 
+// runsOnlyRaft reports whether a run has no code of the student above the Raft.
+func (r *runner) runsOnlyRaft(s spec) bool {
+	return !s.service && (!s.course || r.CoursePackage == r.Tree.Raft)
+}
+
 // failedLayer returns the layer in which a run has failed, or "" if it was not judged.
 func (r *runner) failedLayer(o *outcome) string {
 	f := o.Failure.Finding
@@ -126,8 +131,10 @@ func (r *runner) failedLayer(o *outcome) string {
 		return ""
 	case r.single != "":
 		return r.singleLayer(o)
-	case !o.service && (!o.course || r.CoursePackage == r.Tree.Raft):
+	case r.runsOnlyRaft(o.spec):
 		return judge.RaftLayer
+	case o.Warned && o.Layer == judge.ServiceLayer: // that diagnosis assumes a correct Raft
+		return judge.UnknownLayer
 	case o.Layer != "":
 		return o.Layer
 	case f.Rule == job.CourseTest:

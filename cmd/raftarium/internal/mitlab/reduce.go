@@ -51,7 +51,7 @@ func (r *runner) examine(ctx context.Context, found *outcome) (*Failure, error) 
 func (r *runner) describe(ctx context.Context, o *outcome) (f *Failure, err error) {
 	f = &Failure{
 		Test: o.test, Seed: o.config.Seed, At: o.Failure.At,
-		Replay: r.replayCommand(o.spec, o.rule()), Layer: r.failedLayer(o), Cause: o.Cause,
+		Replay: r.replayCommand(o.spec, o.rule(), r.Warn), Layer: r.failedLayer(o), Cause: o.Cause,
 	}
 	shown := *o.Failure.Finding
 	if f.Layer == judge.ServiceLayer {
@@ -61,6 +61,11 @@ func (r *runner) describe(ctx context.Context, o *outcome) (f *Failure, err erro
 	f.Finding = *clean.finding(shown.Format())
 	f.facts, f.index = factsOf(&shown, clean), shown.Index
 	f.namesServer = shown.UsesNames()
+	f.onlyRaft = r.runsOnlyRaft(o.spec)
+	f.Warn = r.warnCommand(o.rule())
+	if o.course {
+		f.CourseTest, f.courseText = o.courseResult()
+	}
 	if o.rule() == job.CourseTest { // the test's message does not show whether it has missed a deadline
 		f.AddedLatency = o.addedLatency
 	}

@@ -2,19 +2,20 @@ package mitlab
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
 )
 
-// replayCommand returns the command that repeats a run. rule is that of its failure, or "".
-func (r *runner) replayCommand(s spec, rule string) string {
-	words := []string{r.Program, "lab"}
-	if r.Dir != "" {
-		words = append(words, cli.Quote(r.Dir))
-	}
+// replayCommand returns the command that repeats a run. rule is that of its failure, or "", and warn
+// has the rules for --warn.
+func (r *runner) replayCommand(s spec, rule string, warn []string) string {
+	var words []string
 	flag := func(name, value string) { words = append(words, "--"+name, cli.Quote(value)) }
 	switch {
 	case s.course:
@@ -40,10 +41,47 @@ func (r *runner) replayCommand(s spec, rule string) string {
 	if rule != "" && status(rule) != statusNotJudged {
 		flag("seeds", strconv.Itoa(replaySeeds))
 	}
+	limit := r.Time
 	if rule == job.TimeLimit {
-		flag("time", (4 * r.Time).String())
-	} else if r.Time != defaultTime {
-		flag("time", r.Time.String())
+		limit *= 4
+	}
+	return r.command(words, limit, warn)
+}
+
+// warnCommand returns the user's command with one more rule for --warn, or "" if --warn does not
+// accept the rule.
+func (r *runner) warnCommand(rule string) string {
+	if !slices.Contains(judge.Tolerable(), rule) {
+		return ""
+	}
+	return r.command(slices.Concat(r.TestFlags, r.SeedFlags), r.Time, append(slices.Clone(r.Warn), rule))
+}
+
+// moreSeedsCommand returns the user's command with more seeds.
+func (r *runner) moreSeedsCommand() string {
+	const factor = 5
+	words := slices.Clone(r.TestFlags)
+	first := r.Config.Seed
+	if len(r.Seeds) > maxSeeds/factor { // the flag has no room for more, so other seeds follow
+		first += uint64(len(r.Seeds))
+	}
+	if first != 1 {
+		words = append(words, "--seed", fmt.Sprint(first))
+	}
+	seeds := min(max(factor*len(r.Seeds), replaySeeds), maxSeeds)
+	return r.command(append(words, "--seeds", strconv.Itoa(seeds)), r.Time, r.Warn)
+}
+
+// command returns a command with the flags that select some runs, and with the user's settings.
+func (r *runner) command(selection []string, limit time.Duration, warn []string) string {
+	words := []string{r.Program, "lab"}
+	if r.Dir != "" {
+		words = append(words, cli.Quote(r.Dir))
+	}
+	words = append(words, selection...)
+	flag := func(name, value string) { words = append(words, "--"+name, cli.Quote(value)) }
+	if limit != defaultTime {
+		flag("time", limit.String())
 	}
 	if r.Memory != defaultMemory {
 		flag("memory", fmt.Sprint(r.Memory>>20))
@@ -54,7 +92,32 @@ func (r *runner) replayCommand(s spec, rule string) string {
 	if r.Race {
 		words = append(words, "--race")
 	}
+	if len(warn) > 0 {
+		flag("warn", strings.Join(warnNames(warn), ","))
+	}
 	return strings.Join(words, " ")
+}
+
+// warnNames returns the names of some rules for --warn. They have no spaces, and so need no quotes.
+func warnNames(rules []string) (names []string) {
+	for _, rule := range rules {
+		names = append(names, strings.ReplaceAll(rule, " ", "-"))
+	}
+	return names
+}
+
+// parseWarn returns the rules for the values of --warn. It also accepts a name as a report spells it.
+func parseWarn(names []string) (rules []string, err error) {
+	tolerable := judge.Tolerable()
+	known := warnNames(tolerable)
+	for _, name := range warnNames(names) {
+		i := slices.Index(known, strings.ToLower(name))
+		if i < 0 {
+			return nil, fmt.Errorf("--warn: found %q, but the findings are %s", name, strings.Join(known, ", "))
+		}
+		rules = union(rules, tolerable[i:i+1])
+	}
+	return rules, nil
 }
 
 // replaySeeds is the number of seeds in a replay command. Any edit can change the timing of the

@@ -28,17 +28,19 @@ type Report struct {
 	Judged     []string      `json:"judged"`
 	NotJudged  []string      `json:"not_judged"`
 	Unread     []string      `json:"unread"`
+	UnreadLog  string        `json:"unread_log,omitempty"`
 	Reasons    []string      `json:"not_judged_reasons"`
 	Inferred   []string      `json:"inferred"`
 	Groups     int           `json:"groups"`
 	Warnings   []Warning     `json:"warnings"`
 	Repeatable bool          `json:"repeatable"`
 	Recording  string        `json:"recording,omitempty"`
+	MoreSeeds  string        `json:"more_seeds,omitempty"`
 	Real       time.Duration `json:"real_ns"`
 
-	course bool   // the tests are the course's
-	lock   string // the package of the lock on a tested single server, or ""
-	rsm    string // the package rsm, if the tests are the course's tests of it, or ""
+	tolerated []string // the rules of --warn that a run has broken
+	lock      string   // the package of the lock on a tested single server, or ""
+	rsm       string   // the package rsm, if the tests are the course's tests of it, or ""
 }
 
 // Warning is a finding that does not fail a test.
@@ -61,6 +63,7 @@ type TestReport struct {
 	Name      string        `json:"name"`
 	Result    string        `json:"result"`
 	Runs      int           `json:"runs"`
+	Warned    int           `json:"runs_warned,omitempty"`
 	Virtual   time.Duration `json:"virtual_ns"`
 	Processor time.Duration `json:"processor_ns"`
 	Failure   *Failure      `json:"failure,omitempty"`
@@ -80,6 +83,14 @@ type Failure struct {
 	Replay    string        `json:"replay"`
 	Recording string        `json:"recording,omitempty"`
 	Open      string        `json:"open,omitempty"`
+	// Warn is the command that repeats the search with this finding as a warning.
+	Warn string `json:"warn,omitempty"`
+	// CourseTest is the result of the course's own test, if the run has one.
+	CourseTest string `json:"course_test,omitempty"`
+	// Prints has the student's last lines before the failure.
+	Prints []string `json:"prints,omitempty"`
+	// Redirect is the source position at which the student's code sends its log elsewhere.
+	Redirect string `json:"log_redirect,omitempty"`
 	// Tester has the messages of a course test, if the finding is another one.
 	Tester []string `json:"tester,omitempty"`
 	Output string   `json:"output,omitempty"`
@@ -90,9 +101,12 @@ type Failure struct {
 	// Shorter is a shorter run that fails like this run of a course test.
 	Shorter *Failure `json:"shorter,omitempty"`
 
-	facts       []postmortem.Event // the first Lines
-	index       int                // see job.Finding
-	namesServer bool               // the finding has a name like S1, which needs a legend
+	facts                      []postmortem.Event // the first Lines
+	index                      int                // see job.Finding
+	namesServer                bool               // the finding has a name like S1, which needs a legend
+	onlyRaft                   bool               // the run has no other layer
+	courseText                 string             // a sentence about CourseTest
+	timedPrints, untimedPrints int                // see prints
 }
 
 const (
@@ -119,9 +133,6 @@ func reachesLimit(rule string) bool {
 	return rule == job.TimeLimit || rule == job.MemoryLimit || rule == job.EventLimit
 }
 
-// enoughSeeds is the number of runs below which a report of the course's tests suggests more.
-const enoughSeeds = 20
-
 // text returns the report for a terminal. Failures come last, where the student looks first.
 func (r *Report) text(ctx context.Context, style postmortem.Style) string {
 	b := new(bytes.Buffer)
@@ -140,8 +151,12 @@ func (r *Report) text(ctx context.Context, style postmortem.Style) string {
 			left++
 		case t.Result == Skipped:
 			fmt.Fprintf(table, "  %s\t%s\t%s\n", t.Name, t.Result, SkipReason(t.Name))
+		case t.Result == Failed && t.Failure.CourseTest == coursePassed:
+			fmt.Fprintf(table, "  %s\tFAILED\tin run %d, only by our checkers\n", t.Name, t.Runs)
 		case t.Failure != nil:
 			fmt.Fprintf(table, "  %s\t%s\tin run %d\n", t.Name, strings.ToUpper(t.Result), t.Runs)
+		case t.Warned > 0:
+			fmt.Fprintf(table, "  %s\t%s\t%s, %d only because of --warn\n", t.Name, t.Result, plain.Plural(t.Runs, "run", "runs"), t.Warned)
 		default:
 			fmt.Fprintf(table, "  %s\t%s\t%s\n", t.Name, t.Result, plain.Plural(t.Runs, "run", "runs"))
 		}
@@ -162,20 +177,18 @@ func (r *Report) text(ctx context.Context, style postmortem.Style) string {
 	list("inferred from your replies: %s", r.Inferred)
 	unread := r.Unread
 	if r.Status == 0 {
-		list("no violation found: %s", r.Judged)
+		if len(r.tolerated) == 0 {
+			list("no violation found: %s", r.Judged)
+		} else {
+			fmt.Fprintln(b, "no violation found, except those that --warn names")
+		}
 		unread = r.writeNotJudged(b)
 	}
 	list("not judged in some or all runs: checks that need your %s (not readable, or not confirmed by messages)", unread)
 	for _, reason := range r.Reasons {
 		fmt.Fprintf(b, "not judged: %s\n", reason)
 	}
-	if len(r.Unread) > 0 {
-		fmt.Fprintln(b, fieldAdvice(r.Unread))
-	}
-	fewRuns := !slices.ContainsFunc(r.Tests, func(t TestReport) bool { return t.Runs >= enoughSeeds })
-	if r.Status == 0 && r.course && fewRuns {
-		fmt.Fprintf(b, "a rare failure needs more runs: add --seeds %d\n", enoughSeeds)
-	}
+	r.writeFieldAdvice(b)
 	for _, w := range r.Warnings {
 		if w.Rule == job.Leak && r.Status != 0 {
 			continue // it is harmless, and would distract from the failure
@@ -191,6 +204,9 @@ func (r *Report) text(ctx context.Context, style postmortem.Style) string {
 	}
 	if r.Status == 0 && r.Recording != "" {
 		fmt.Fprintf(b, "\nrecording: %s\n", r.Recording)
+	}
+	if r.MoreSeeds != "" {
+		fmt.Fprintf(b, "\na rare failure needs more seeds:\n  %s\n", r.MoreSeeds)
 	}
 	text := postmortem.Safe(b.String())
 	for _, t := range r.Tests {
@@ -222,11 +238,15 @@ func (r *Report) writeNotJudged(b *bytes.Buffer) (unnamed []string) {
 	return unnamed
 }
 
-// fieldAdvice says when --field makes unread fields readable.
-func fieldAdvice(unread []string) string {
+// writeFieldAdvice says why the log is unread, if a run has shown it, and when --field helps.
+func (r *Report) writeFieldAdvice(b *bytes.Buffer) {
 	const advice = "--field helps only if a field has an unusual name"
-	if slices.Contains(unread, "log") {
-		return "without your log, lab finds fewer bugs; " + advice + ", not if the log's first command has index 0"
+	switch {
+	case r.UnreadLog != "":
+		fmt.Fprintf(b, "without your log, lab finds fewer bugs; it cannot use the log, because\n  %s\n", r.UnreadLog)
+	case slices.Contains(r.Unread, "log"):
+		fmt.Fprintln(b, "without your log, lab finds fewer bugs; "+advice)
+	case len(r.Unread) > 0:
+		fmt.Fprintln(b, advice)
 	}
-	return advice
 }

@@ -136,6 +136,45 @@ func TestAFailedBuildNamesItsCause(t *testing.T) {
 	expectOutput(t, []string{smallLab, "--race"}, 1, "--race needs a C compiler")
 }
 
+// changedRPC stands for a labrpc that a student has changed: it has a further function, and accepts
+// handlers with a result.
+const changedRPC = `package labrpc
+type ClientEnd struct{}
+func (*ClientEnd) Call(string, any, any) bool { return false }
+func MakeService(any) {}
+func Trace() {}`
+
+func TestOurReplacementsAreNamedIfTheyBreakValidCode(t *testing.T) {
+	slow.Test(t, "compiles labs")
+	const ours = "your code compiles with go test, but not with"
+	dir := writeFiles(t, edited(t), "labrpc/labrpc.go", changedRPC,
+		"go.mod", "module course\ngo 1.22\nrequire example.com/clock v1.0.0\nreplace example.com/clock => ../clock",
+		"../clock/go.mod", "module example.com/clock",
+		"../clock/clock.go", "package clock\nimport (\"sync\"; \"time\")\nfunc Use(*time.Ticker) {}\nfunc Hold(*sync.Mutex) {}")
+	for _, c := range []struct {
+		text   string
+		status int
+		want   []string
+	}{
+		{`import ("time"; "example.com/clock"); func _() { clock.Use(time.NewTicker(1)) }`, cli.StatusFailed, []string{ours, "raft/x.go:2: ", "replaces time.Timer and time.Ticker"}},
+		{`import ("sync"; "example.com/clock"); func _() { clock.Hold(new(sync.Mutex)) }`, cli.StatusFailed, []string{ours, "replaces the types of package sync"}},
+		{`import "course/labrpc"; var _ = labrpc.Trace`, cli.StatusFailed, []string{ours, "your additions to it are missing"}},
+		{`import "course/labrpc"; var _ = labrpc.Tarce`, cli.StatusMisuse, []string{"the code does not compile"}},
+	} {
+		expectOutput(t, []string{writeFiles(t, dir, "raft/x.go", "package raft\n"+c.text)}, c.status, c.want...)
+	}
+}
+
+func TestAChangedRuleForHandlersIsNamed(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	dir := edited(t, "func (r *Raft) Vote(", "func (r *Raft) Vote(b *Ballot, a *Answer) error { r.vote(b, a); return nil }; func (r *Raft) vote(")
+	args := []string{dir, "--test", "election", "--steps", "1-3", "--out", t.TempDir()}
+	writeFiles(t, dir, "labrpc/labrpc.go", changedRPC)
+	expectOutput(t, args, cli.StatusUnsafe, "You have changed the handlers that labrpc accepts", `"Raft.Vote"`)
+	writeFiles(t, dir, "labrpc/labrpc.go", changedRPC+"\nfunc skips(t interface{ NumOut() int }) bool { return t.NumOut() != 0 }")
+	expectOutput(t, args, cli.StatusUnsafe, `The RPC "Raft.Vote" has no handler`)
+}
+
 func TestATimerFromInitIsNotJudged(t *testing.T) {
 	slow.Test(t, "builds a lab and waits for its limit")
 	dir := edited(t, "<-time.After(d)", "<-beat", "const noVote", "var beat = time.Tick(time.Hour); const noVote")

@@ -51,7 +51,7 @@ type outcome struct {
 	cpu          time.Duration
 	addedLatency time.Duration // the longest delay that the probe has added to a client's request
 	groups       int           // number of Raft groups
-	transcript   transcript    // of a failed test of the course
+	transcript   transcript    // of a failed run
 }
 
 // rule returns the rule of the failure, or "".
@@ -74,6 +74,7 @@ type runner struct {
 	single          string       // the package of the single server or of its lock, if the tests run one of them
 	alone           sync.RWMutex // a run that needs all memory locks it
 	inference       inference
+	changedHandlers bool // see job.Job
 }
 
 func (r *runner) files() job.Tree { return job.Tree{Root: filepath.ToSlash(r.Tree.Root)} }
@@ -98,6 +99,7 @@ func (r *runner) job(s spec, memory uint64) job.Job {
 		Sharded: s.sharded, Single: r.single != "", Lock: r.testsLock(s.test),
 		Snapshots: s.test == snapshotTest || s.service && slices.Contains([]string{restoreTest, faultsTest, randomTest}, s.test),
 		Time:      r.Time, Memory: memory, Tree: r.files(), Fields: slices.Concat(r.Fields, s.inferred),
+		ChangedHandlers: r.changedHandlers,
 	}
 	if !s.course {
 		for i, step := range steps(s.test, s.config) {
@@ -164,6 +166,9 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 		o.reported = &job.Finding{Rule: job.TimeLimit, Text: "The run has got almost no processor time. The machine is busy, or it was asleep."}
 	case o.events[end].N != 0:
 		f = &job.Finding{Rule: job.CourseTest, Text: "The test fails. Our checks have found no violation.", FromTest: true}
+		if len(r.Warn) > 0 {
+			f.Text = "The test fails. Our checks have found no violation that --warn does not name."
+		}
 		f.Lines = job.ReadLines(testerMessages(string(output), o.events))
 	}
 	if f != nil {
@@ -171,14 +176,16 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 	}
 	all := o.events
 	o.addedLatency = addedLatency(all)
-	o.judgeGroups()
+	place := o.judgeGroups(r.Warn)
 	o.Warnings = append(o.Warnings, testerWarnings(string(output), all)...)
-	if o.Failure != nil && s.course {
+	if o.Failure != nil && (s.course || r.SavePrints) {
 		o.transcript, err = readTranscript(dir, string(output), all)
+		o.transcript.prints = r.readPrints(o, string(output), all, place)
 	}
 	for i := range o.events {
 		if e := &o.events[i]; e.Kind == tape.Print {
 			e.Text = e.Text[:min(len(e.Text), maxRecordedLine)]
+			e.N = 0 // a recording does not have the author
 		}
 	}
 	return o, err

@@ -14,6 +14,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -28,6 +29,7 @@ type Options struct {
 	Steps         []int // a reduced run of the first seed, which comes before all others
 	Race          bool
 	Fields        []job.Mapping
+	Warn          []string // the rules whose findings are only warnings
 
 	Jobs   int           // 0 is one for each core
 	Time   time.Duration // limit of one run
@@ -37,9 +39,14 @@ type Options struct {
 	// Record also records a run without a failure: the first.
 	Record bool
 	Out    string // folder for recordings
+	// SavePrints also saves the output of a failure of our tests. That of the course's is always saved.
+	SavePrints bool
 
 	// Program starts raftarium, and Dir names the lab, in printed commands. Dir may be "".
 	Program, Dir string
+	// TestFlags and SeedFlags are the user's flags that select the tests and the seeds, as the words
+	// of a printed command.
+	TestFlags, SeedFlags []string
 	// Progress, if set, gets the number of finished runs. Before the build, it gets 0.
 	Progress func(done, of int)
 }
@@ -66,7 +73,7 @@ func Run(ctx context.Context, o Options) (*Report, error) {
 		o.Progress = func(int, int) {}
 	}
 	o.Progress(0, 0)
-	r := &runner{Options: o, temp: temp}
+	r := &runner{Options: o, temp: temp, changedHandlers: o.Tree.ChangedHandlers()}
 	r.program, err = o.Tree.Build(ctx, build.Options{Package: r.selectPackage(), Race: o.Race, Probe: probeSource, Temp: temp})
 	if err != nil {
 		return nil, err
@@ -92,7 +99,7 @@ type search struct {
 
 func newSearch(r *runner) *search {
 	s := &search{runner: r, failed: make([]*outcome, len(r.Tests)), report: &Report{
-		Package: r.Tree.Raft, Interface: r.Tree.Version(), Repeatable: true, course: r.CoursePackage != "",
+		Package: r.Tree.Raft, Interface: r.Tree.Version(), Repeatable: true,
 		Layers: []string{judge.RaftLayer}, Judged: []string{}, Unread: []string{}, Reasons: []string{}, Inferred: []string{}, Warnings: []Warning{},
 	}}
 	if r.service.Written || slices.ContainsFunc(r.Tests, r.testsService) {
@@ -191,6 +198,9 @@ func (s *search) add(test int, o *outcome) bool {
 	r, t := s.report, &s.report.Tests[test]
 	s.first = cmp.Or(s.first, o)
 	t.Runs++
+	if o.Warned && o.Failure == nil {
+		t.Warned++
+	}
 	if o.service {
 		r.Layers = union(r.Layers, []string{judge.ServiceLayer})
 	}
@@ -198,6 +208,7 @@ func (s *search) add(test int, o *outcome) bool {
 	r.Judged = union(r.Judged, o.Judged)
 	if !r.single() {
 		r.Unread = union(r.Unread, o.Unread)
+		r.UnreadLog = cmp.Or(r.UnreadLog, o.UnreadLog)
 	}
 	r.Groups = max(r.Groups, o.groups)
 	for _, m := range o.inferred {
@@ -208,13 +219,24 @@ func (s *search) add(test int, o *outcome) bool {
 		if w.Rule == job.NotJudged {
 			r.Reasons = union(r.Reasons, []string{w.Text})
 		} else if !slices.ContainsFunc(r.Warnings, func(old Warning) bool { return old.Rule == w.Rule }) {
-			r.Warnings = append(r.Warnings, Warning{w, s.replayCommand(o.spec, "") + " --open"})
+			s.addWarning(o, w)
 		}
 	}
 	if o.Failure != nil {
 		s.failed[test] = o
 	}
 	return o.Failure == nil || s.All || reachesLimit(o.rule())
+}
+
+// addWarning adds the first warning with its rule to the report.
+func (s *search) addWarning(o *outcome, w tape.Finding) {
+	if slices.Contains(s.Warn, w.Rule) {
+		s.report.tolerated = append(s.report.tolerated, w.Rule)
+		w = *s.scrubber().finding(&w) // as in a failure: a panic can have any message
+	}
+	// The command must not tolerate this finding, or the visualizer would not stop at it.
+	others := slices.DeleteFunc(slices.Clone(s.Warn), func(rule string) bool { return rule == w.Rule })
+	s.report.Warnings = append(s.report.Warnings, Warning{w, s.replayCommand(o.spec, "", others) + " --open"})
 }
 
 func union(list, more []string) []string {
@@ -267,6 +289,9 @@ func (s *search) conclude(ctx context.Context) (err error) {
 		} else {
 			r.Recording = cmp.Or(r.Recording, t.Failure.Recording)
 		}
+	}
+	if r.Status == 0 {
+		r.MoreSeeds = s.moreSeedsCommand()
 	}
 	switch {
 	case s.first == nil:

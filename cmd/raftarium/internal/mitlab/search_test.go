@@ -58,7 +58,7 @@ func TestAnUnreadFieldIsNotReportedAsALackOfData(t *testing.T) {
 not judged: leader completeness (lab cannot read your log, commitIndex)
 not judged: progress (no data in these runs)
 not judged in some or all runs: checks that need your nextIndex (not readable, or not confirmed by messages)
-without your log, lab finds fewer bugs; --field helps only if a field has an unusual name, not if the log's first command has index 0
+without your log, lab finds fewer bugs; --field helps only if a field has an unusual name
 `
 	if text := r.text(t.Context(), postmortem.Style{}); !strings.Contains(text, want) {
 		t.Errorf("the report is:\n%s", text)

@@ -105,6 +105,7 @@ func TestServiceBugsGetTheirCause(t *testing.T) {
 			}
 			expectBlame(t, c.bug, f)
 			expectPlayback(t, r, o)
+			expectOnlyAWarning(t, r, o)
 		})
 	}
 }

@@ -75,6 +75,7 @@ func TestBugsOfTheSingleServerGetTheirCause(t *testing.T) {
 				t.Error("the finding names no line of the lock")
 			}
 			expectPlayback(t, r, o)
+			expectOnlyAWarning(t, r, o)
 		})
 	}
 }

@@ -54,7 +54,7 @@ func small(t *testing.T, bug string, seeds int, tests ...string) *runner {
 	t.Setenv("BUG", bug)
 	r := &runner{program: smallProgram(), temp: scratch, Options: Options{
 		Tree: must(build.Find(smallLab)), Tests: tests, Config: script.DefaultConfig(), Jobs: 2, Time: defaultTime, Memory: defaultMemory,
-		Out: t.TempDir(), Program: "raftarium", Progress: func(int, int) {},
+		Out: t.TempDir(), Program: "raftarium", SavePrints: true, Progress: func(int, int) {},
 	}}
 	for i := range seeds {
 		r.Seeds = append(r.Seeds, uint64(i+1))
@@ -164,7 +164,7 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 	causes := map[string]string{
 		"stale-acknowledgements": "late reply", "old-snapshot": "late InstallSnapshot", "stale-leader": "earlier term",
 		"term-after-unlock": "is leader in term", "parallel-apply": "the test delays", "erased-snapshot": "no snapshot",
-		"unrecorded-vote": "empty votedFor",
+		"unrecorded-vote": "empty votedFor", "match-from-log": "which is too high for S", "old-term": "has matchIndex [",
 	}
 	for _, c := range []struct{ bug, test, rule string }{
 		{"second-vote", "election", judge.OneVote},
@@ -217,6 +217,7 @@ func TestBugsAreFoundWithTheirLines(t *testing.T) {
 				t.Error("the repeated request is not marked as a duplicate")
 			}
 			expectPlayback(t, r, o)
+			expectOnlyAWarning(t, r, o)
 		})
 	}
 }
@@ -246,6 +247,15 @@ func TestAnUnrecordedVoteIsAWarningWithItsLine(t *testing.T) {
 		t.Fatalf("failed %v, unread %v, warnings %v", failed != nil, s.report.Unread, w)
 	}
 	expectBlame(t, "unrecorded-vote", &job.Finding{Lines: job.ReadLines(w[0].Lines)})
+}
+
+func TestAFallingCommitIndexIsAWarningWithItsLine(t *testing.T) {
+	s, failed := searched(t, small(t, "falling-commit", 1, "agreement"))
+	w := s.report.Warnings
+	if failed != nil || len(w) != 1 || w[0].Rule != judge.FallingCommit {
+		t.Fatalf("failed %v, warnings %v; want only the warning %q", failed != nil, w, judge.FallingCommit)
+	}
+	expectBlame(t, "falling-commit", &job.Finding{Lines: job.ReadLines(w[0].Lines)})
 }
 
 func TestAnUnstableLeaderIsAWarning(t *testing.T) {

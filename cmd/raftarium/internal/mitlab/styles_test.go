@@ -165,9 +165,41 @@ func TestUncertainFieldsAreNamedAndCanBeMapped(t *testing.T) {
 	expectReport(t, r, 3, "log=Diary", "success=Info:stored")
 }
 
+func TestNestedFieldsCanBeMapped(t *testing.T) {
+	dir := edited(t,
+		"Term, PrevIndex, PrevTerm, Commit int", "Term int; Before Position; Commit int",
+		"type Item struct", "type Position struct{ Index, Term int }; type Outcome struct{ Fine bool }; type Item struct",
+		"PrevIndex: r.Base, PrevTerm: r.Log[0].Term", "Before: Position{r.Base, r.Log[0].Term}",
+		"next - 1, r.termAt(next - 1)", "Position{next - 1, r.termAt(next - 1)}",
+		"u.PrevIndex", "u.Before.Index", "u.PrevTerm", "u.Before.Term",
+		"OK          bool", "Result Outcome", "a.OK", "a.Result.Fine",
+		"commit, applied, unprotected int", "safe *Position; applied, unprotected int",
+		"r := &Raft{", "r := &Raft{safe: new(Position), ", "r.commit", "r.safe.Index")
+	r := variant(t, dir, "raft", "persistence")
+	expectReport(t, r, 0, "lab cannot read your log", "or prevLogIndex=OUTER.INNER")
+
+	for _, text := range []string{
+		"prevLogIndex=Before.Index", "prevLogTerm=Before.Term", "commitIndex=safe.Index", "success=Result.Fine", "voteGranted=Result.Fine",
+	} {
+		r.Fields = append(r.Fields, must(r.Tree.Mapping(text)))
+	}
+	r.inference = inference{}
+	if report := expectReport(t, r, 0, allJudged); len(report.Unread)+len(report.Reasons) > 0 {
+		t.Errorf("unread %q, not judged %q; want neither", report.Unread, report.Reasons)
+	}
+
+	t.Setenv("BUG", "minority")
+	_, o := searched(t, r)
+	if o == nil || o.rule() != judge.CommitRule {
+		t.Fatalf("want the rule %q", judge.CommitRule)
+	}
+	expectBlame(t, "minority", o.Failure.Finding)
+}
+
 func TestAWrongMappingIsRefused(t *testing.T) {
 	for text, want := range map[string]string{
 		"OK": "like log=diary", "colour=OK": "the meanings are", "log=Log:1": "take a value", "log=diary": `has a field "diary"`,
+		"log=Log.Term": `has a field "Log.Term"`, "role=durable.role": `has a field "durable.role"`, "term=Term.": `has a field "Term."`,
 		"success=OK:yes": `never has the value "yes"`, "success=Retry": `never has the value "true"`,
 	} {
 		if status, out := command(t, smallLab, "--field", text); status != 2 || !strings.Contains(out, want) {

@@ -1,7 +1,6 @@
 package mitlab
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"os"
@@ -11,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
@@ -20,9 +18,12 @@ import (
 // maxMessageLines limits the tester's messages in a report. The file of the output has all.
 const maxMessageLines = 100
 
+// testerMessage matches a message of package testing, with all its lines.
+var testerMessage = regexp.MustCompile(`(?m)^    \S+\.go:\d+: .*(\n        .*)*`)
+
 // testerMessages returns the messages of a test of the course, with all their lines.
 func testerMessages(output string, events []tape.Event) (lines []string) {
-	for _, message := range regexp.MustCompile(`(?m)^    \S+\.go:\d+: .*(\n        .*)*`).FindAllString(output, -1) {
+	for _, message := range testerMessage.FindAllString(output, -1) {
 		for line := range strings.Lines(message) {
 			lines = append(lines, strings.TrimRight(line[4:], " \r\n"))
 		}
@@ -76,23 +77,40 @@ func testerWarnings(output string, events []tape.Event) []tape.Finding {
 	return []tape.Finding{{Rule: "tester warning", Text: "The course's code prints a warning.", Lines: lines, Warning: true}}
 }
 
+// The results of the course's own test in a run that has failed.
+const (
+	coursePassed     = "passed"
+	courseFailed     = "failed"
+	courseUnfinished = "unfinished"
+)
+
+// courseResult returns the result of the course's own test in a failed run, and a sentence about it.
+// The sentence is "" if the finding says the same.
+func (o *outcome) courseResult() (result, text string) {
+	switch end := o.reported; {
+	case end == nil:
+		return coursePassed, "the lab's own test passed; only our checkers object"
+	case end.Rule == job.CourseTest && o.rule() == job.CourseTest:
+		return courseFailed, ""
+	case end.Rule == job.CourseTest:
+		return courseFailed, "the lab's own test failed too"
+	case end == o.Failure.Finding:
+		return courseUnfinished, "the lab's own test did not reach its end"
+	default:
+		return courseUnfinished, "the lab's own test did not reach its end, because of a later finding: " + end.Rule
+	}
+}
+
 // transcript has the results that go test would leave after a failure.
 type transcript struct {
 	messages []string
-	output   []byte
+	prints   prints
 	pages    [][]byte // of Porcupine
 }
 
-// readTranscript collects them from the folder, the output and the tape of a run.
+// readTranscript collects the messages and the pages from the folder, the output and the tape of a run.
 func readTranscript(dir, output string, events []tape.Event) (t transcript, err error) {
-	var b bytes.Buffer
 	t.messages = testerMessages(output, events)
-	for _, e := range events {
-		if e.Kind == tape.Print {
-			fmt.Fprintln(&b, job.Time(e.At), e.Text)
-		}
-	}
-	t.output = append(b.Bytes(), strings.TrimPrefix(output, "=== RUN   "+build.EntryPoint+"\n")...)
 	files, err := os.ReadDir(dir)
 	for _, f := range files {
 		if filepath.Ext(f.Name()) == ".html" && err == nil {
@@ -111,7 +129,7 @@ func (r *runner) saveTranscript(o *outcome, f *Failure) (err error) {
 		err = cmp.Or(err, os.MkdirAll(r.Out, 0o777), os.WriteFile(name, data, 0o666))
 		return name
 	}
-	if found := o.Failure.Finding; !found.FromTest { // that finding has the messages
+	if found := o.Failure.Finding; o.course && !found.FromTest { // that finding has the messages
 		others := slices.Clone(o.transcript.messages)
 		// A violation can precede the end of a test that hangs, panics or exits.
 		if end := o.reported; end != nil && end != found && end.Rule == job.CourseTest && !end.FromTest {
@@ -119,9 +137,14 @@ func (r *runner) saveTranscript(o *outcome, f *Failure) (err error) {
 		}
 		f.Tester = r.scrubber().finding(&tape.Finding{Lines: others}).Lines
 	}
-	if len(o.transcript.output) > 0 {
-		f.Output = write(".log", o.transcript.output)
+	p := &o.transcript.prints
+	if o.course || p.timed+p.untimed > 0 {
+		f.Output = write(".log", p.file)
 	}
+	f.Prints = r.scrubber().finding(&tape.Finding{Lines: p.last}).Lines
+	f.Redirect = p.redirect
+	f.timedPrints = p.timed
+	f.untimedPrints = p.untimed
 	for i, page := range o.transcript.pages {
 		f.Pages = append(f.Pages, write(fmt.Sprintf("-page%d.html", i+1), page))
 	}

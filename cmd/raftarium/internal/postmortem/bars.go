@@ -97,7 +97,7 @@ func (p *proof) bars(width int) []Line {
 func labelled(bar string, from int, text string, room int) string {
 	indent := strings.Repeat(" ", from)
 	after, before, within := room-from-len(bar)-1, from-1, len(bar)-len("|-  -|")
-	text = shorten(oneLine(text), max(after, before, within))
+	text = Shorten(oneLine(text), max(after, before, within))
 	switch n := Width(text); {
 	case n <= after:
 		return indent + bar + " " + text

@@ -18,7 +18,8 @@ import (
 const (
 	// MaxRows is the height of a report with its closing line. A terminal of 24 rows then also has
 	// room for a prompt of two rows.
-	MaxRows = 22
+	MaxRows    = 22
+	promptRows = 2
 	// maxEvents is the number of events in a report that has room for them.
 	maxEvents = 5
 	// minEvents is the number of events that do not give way to a command of several rows.
@@ -47,9 +48,7 @@ type Report struct {
 // Field is a row with a label at the end of a report.
 type Field struct {
 	Label, Text string
-	// Minor fields move above the report if it has no room for them.
-	Minor    bool
-	verbatim bool
+	verbatim    bool
 }
 
 // Command returns a field that the user copies, so it is never wrapped.
@@ -103,15 +102,14 @@ func (r Report) Format(s Style) string {
 			lines = append(lines, Line{{Text: text}})
 		}
 	}
-	above := r.fit(s)
-	lines = append(append(lines, fieldLines(above, s.width())...), nil)
+	r.fit(s)
+	lines = append(lines, nil)
 	return s.join(append(lines, r.lines(s)...))
 }
 
-// fit removes the evidence for which a terminal has no room, and returns the fields that it has
-// removed. In captured output, the length of a command has no effect, because it may contain a link.
-func (r *Report) fit(s Style) (above []Field) {
-	width := s.width()
+// fit removes the evidence for which a terminal has no room. In captured output, the length of a
+// command has no effect, because it may contain a link.
+func (r *Report) fit(s Style) {
 	all := r.Events
 	r.Events = nil
 	for _, e := range all {
@@ -119,11 +117,7 @@ func (r *Report) fit(s Style) (above []Field) {
 			r.Events = append(r.Events, e)
 		}
 	}
-	if !r.fits(width, s.Terminal) {
-		above = slices.DeleteFunc(slices.Clone(r.Fields), func(f Field) bool { return !f.Minor })
-		r.Fields = slices.DeleteFunc(slices.Clone(r.Fields), func(f Field) bool { return f.Minor })
-	}
-	if !r.fits(width, false) && len(r.Events)+len(r.Details) > 0 {
+	if !r.fits(s, false) && len(r.Events)+len(r.Details) > 0 {
 		r.Figure, r.Sentence = nil, ""
 	}
 	for _, e := range all {
@@ -131,16 +125,16 @@ func (r *Report) fit(s Style) (above []Field) {
 			continue
 		}
 		r.Events = append(r.Events, e)
-		if !r.fits(width, s.Terminal && len(r.Events) > minEvents) {
+		if !r.fits(s, s.Terminal && len(r.Events) > minEvents) {
 			r.Events = r.Events[:len(r.Events)-1]
 		}
 	}
-	return above
 }
 
-// fits reports whether the report has at most MaxRows rows in a terminal. Unless strict is set, a
-// long command counts as one row.
-func (r *Report) fits(width int, strict bool) bool {
+// fits reports whether the report fits in a terminal. Unless strict is set, a long command counts as
+// one row.
+func (r *Report) fits(s Style, strict bool) bool {
+	width := s.width()
 	rows := r.Closing
 	for _, line := range r.lines(Style{Terminal: true, Width: width}) {
 		rows++
@@ -148,7 +142,7 @@ func (r *Report) fits(width int, strict bool) bool {
 			rows += max(line.width()-1, 0) / width
 		}
 	}
-	return rows <= MaxRows
+	return rows <= s.maxRows()
 }
 
 // lines lays the report out. Empty lines separate its parts.

@@ -81,14 +81,17 @@ func TestLessImportantEventsGiveWay(t *testing.T) {
 	}
 }
 
-func TestMinorFieldsAndThenTheFigureGiveWayToRequiredEvents(t *testing.T) {
-	r := Report{Title: "failure", Text: "text", Fields: []Field{{Label: "reduced", Text: "by half", Minor: true}, Command("open", "it")}}
-	r.Figure = []Line{{{Text: "logs"}}}
-	for n := 1; n <= 18; n++ {
-		r.Events = append(r.Events, Event{Text: "fact", Required: true})
-		above, report, _ := strings.Cut(r.Format(Style{Terminal: true}), "\nfailure")
-		if strings.Count(report, "fact") != n || strings.Contains(above, "by half") != (n > 14) || strings.Contains(report, "logs") != (n <= 15) {
-			t.Errorf("%d events:\n%s\nfailure%s", n, above, report)
+func TestOnlyTheFigureGivesWayToRequiredEvents(t *testing.T) {
+	for rows, mostBesideFigure := range map[int]int{0: 14, 10: 14, 24: 14, 27: 17} {
+		r := Report{Title: "failure", Text: "text", Fields: []Field{{Label: "reduced", Text: "by half"}, Command("open", "it")}}
+		r.Figure = []Line{{{Text: "logs"}}}
+		for n := 1; n <= 20; n++ {
+			r.Events = append(r.Events, Event{Text: "fact", Required: true})
+			text := r.Format(Style{Terminal: true, Rows: rows})
+			complete := strings.HasPrefix(text, "\nfailure") && strings.Count(text, "fact") == n && strings.Contains(text, "by half")
+			if wantFigure := n <= mostBesideFigure; !complete || strings.Contains(text, "logs") != wantFigure {
+				t.Errorf("%d events on %d rows; want all of them and the fields, and the figure: %v\n%s", n, rows, wantFigure, text)
+			}
 		}
 	}
 }

@@ -17,7 +17,12 @@ type Style struct {
 	Color    bool
 	// Width is the number of columns, or 0 for Columns.
 	Width int
+	// Rows is the height of the terminal. A report assumes at least 24 rows.
+	Rows int
 }
+
+// maxRows returns the height of a report that fills the terminal.
+func (s Style) maxRows() int { return max(s.Rows-promptRows, MaxRows) }
 
 func (s Style) width() int { return cmp.Or(s.Width, Columns) }
 

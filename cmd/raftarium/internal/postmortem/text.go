@@ -60,8 +60,8 @@ func cut(text string, width int) (head, rest string) {
 	return text, ""
 }
 
-// shorten returns a text of at most width columns. It marks an omission with dots.
-func shorten(text string, width int) string {
+// Shorten returns a text of at most width columns. It marks an omission with dots.
+func Shorten(text string, width int) string {
 	if Width(text) <= width {
 		return text
 	}

@@ -46,11 +46,19 @@ type Program struct {
 }
 
 // CompileError has the compiler's messages, with file names relative to the root of the tree.
-type CompileError struct{ Messages string }
+type CompileError struct {
+	Messages string
+	// Ours means that the code compiles without the replacements of raftarium.
+	Ours bool
+}
 
 // Error returns the messages below a heading, without the control characters of quoted code.
 func (e *CompileError) Error() string {
-	return "the code does not compile:\n" + regexp.MustCompile(`[^\P{Cc}\n\t]`).ReplaceAllString(e.Messages, "\uFFFD")
+	heading := "the code does not compile:\n"
+	if e.Ours {
+		heading = "your code compiles with go test, but not with the parts that raftarium replaces:\n"
+	}
+	return heading + regexp.MustCompile(`[^\P{Cc}\n\t]`).ReplaceAllString(e.Messages, "\uFFFD")
 }
 
 // Build compiles the test program. It downloads nothing.
@@ -89,18 +97,28 @@ func (t *Tree) Build(ctx context.Context, o Options) (*Program, error) {
 	}
 	cmd.Env = append(cmd.Env, "GOTMPDIR="+o.Temp)
 	if out, err := cmd.CombinedOutput(); err != nil {
-		return nil, cmp.Or(context.Cause(ctx), t.explain(cmp.Or(string(out), err.Error()), backing))
+		if ctx.Err() != nil {
+			return nil, context.Cause(ctx)
+		}
+		compilesUnchanged := func() bool { return t.compilesUnchanged(ctx, tools, o) }
+		return nil, t.explain(cmp.Or(string(out), err.Error()), backing, compilesUnchanged)
 	}
 	return p, nil
 }
 
-// overlay returns the new text of each changed file. "" removes a file.
-func (t *Tree) overlay(o Options) (map[string]string, error) {
+// moduleOverlay returns a new overlay, with a go.mod if the tree has none.
+func (t *Tree) moduleOverlay() map[string]string {
 	files := map[string]string{}
-	add := func(pkg, name, text string) { files[filepath.Join(t.Root, pkg, job.Prefix+name)] = text }
 	if t.modFile == "" {
 		files[filepath.Join(t.Root, "go.mod")] = "module " + t.prefix + "\n\ngo 1.21\n"
 	}
+	return files
+}
+
+// overlay returns the new text of each changed file. "" removes a file.
+func (t *Tree) overlay(o Options) (map[string]string, error) {
+	files := t.moduleOverlay()
+	add := func(pkg, name, text string) { files[filepath.Join(t.Root, pkg, job.Prefix+name)] = text }
 	service := t.observed(o.Package)
 	for _, pkg := range t.closure(o.Package) {
 		if err := t.syntax(pkg); err != nil {
@@ -187,8 +205,9 @@ func writeOverlay(dir string, files map[string]string) (name string, backing map
 	return name, backing, cmp.Or(err, os.WriteFile(name, text, 0o600))
 }
 
-// explain turns the output of a failed build into an error.
-func (t *Tree) explain(out string, backing map[string]string) error {
+// explain turns the output of a failed build into an error. It calls compilesUnchanged only for an
+// error of the compiler.
+func (t *Tree) explain(out string, backing map[string]string, compilesUnchanged func() bool) error {
 	// The hooks shift the columns, so these are omitted.
 	place := regexp.MustCompile(`(^\s*| at )(.+?\.go):(\d+)(:\d+)?`)
 	var lines []string
@@ -215,10 +234,12 @@ func (t *Tree) explain(out string, backing map[string]string) error {
 		return fmt.Errorf("the folder vendor does not match go.mod: run `go mod vendor` in %s, or remove the folder", t.Root)
 	case !ours && !theirs:
 		return fmt.Errorf("the go command fails:\n%s", text)
+	case compilesUnchanged():
+		return &CompileError{Messages: text + "\n" + replacementAdvice(out), Ours: true}
 	case !theirs || strings.Contains(out, "labrpc."):
 		text += "\nraftarium replaces labrpc, and needs the course's tester. If you changed labrpc, config.go or another file of the course, restore it."
 	}
-	return &CompileError{text}
+	return &CompileError{Messages: text}
 }
 
 // downloadAdvice returns the commands that add the modules which the output of a build misses.

@@ -25,7 +25,7 @@ func (t *Tree) Mapping(text string) (job.Mapping, error) {
 	values := []constant.Value{constant.MakeBool(true), constant.MakeBool(false), constant.MakeString(""), constant.MakeInt64(0)}
 	found := false
 	for _, o := range c.info.Defs {
-		if v, ok := o.(*types.Var); ok && v.IsField() && v.Name() == m.Name {
+		if v := fieldAt(o, m.Path()); v != nil {
 			if b, ok := v.Type().Underlying().(*types.Basic); ok {
 				kinds |= b.Info()
 			}
@@ -57,6 +57,19 @@ func (t *Tree) Mapping(text string) (job.Mapping, error) {
 		}
 	}
 	return m, fmt.Errorf("found %q, but your field %s never has the value %q: give the constant or value that means yes, like %s=%[2]s:OK", text, m.Name, m.Value, m.Meaning)
+}
+
+// fieldAt returns the last of some nested fields, of which o is the first, or nil.
+func fieldAt(o types.Object, names []string) *types.Var {
+	v, ok := o.(*types.Var)
+	if !ok || !v.IsField() || v.Name() != names[0] {
+		return nil
+	}
+	if len(names) == 1 {
+		return v
+	}
+	inner, _, _ := types.LookupFieldOrMethod(v.Type(), true, v.Pkg(), names[1])
+	return fieldAt(inner, names[1:])
 }
 
 // literal returns a constant as the probe prints it, and the kind of field that can have it.

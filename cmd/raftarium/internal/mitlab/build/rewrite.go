@@ -27,8 +27,9 @@ var (
 	}
 	// randomSources has the beginning of the statement that sets the source of a package.
 	randomSources = map[string]string{"crypto/rand": "Reader = ", "github.com/google/uuid": "SetRand"}
-	// writers take an io.Writer first.
-	writers = []string{"fmt.Fprint", "fmt.Fprintf", "fmt.Fprintln", "log.New", "log.SetOutput", "log/slog.NewTextHandler", "log/slog.NewJSONHandler"}
+	// printers and loggers take an io.Writer first.
+	printers = []string{"fmt.Fprint", "fmt.Fprintf", "fmt.Fprintln"}
+	loggers  = []string{"log.New", "log.SetOutput", "log/slog.NewTextHandler", "log/slog.NewJSONHandler"}
 )
 
 // rewriter inserts the hooks into one file. It edits the text and adds no line before the end, so
@@ -78,11 +79,7 @@ func (t *Tree) rewrite(pkg, service string, f *file) string {
 	r := t.newRewriter(pkg, f)
 	r.insert(f.ast.Name.End(), fmt.Sprintf("; import %s %q", hook, t.prefix+"/labrpc"))
 	r.tail["var _ "+hook+".Loop"] = true
-	for _, spec := range f.ast.Imports {
-		if local := t.local(pkg, spec); local != "" {
-			r.replace(spec.Path, strconv.Quote(path.Join(t.prefix, local)))
-		}
-	}
+	r.completeImports()
 	for name, full := range r.imports {
 		if set := randomSources[full]; set != "" && name != "_" && name != "." {
 			r.tail[fmt.Sprintf("func init() { %s.%s(%s.Random) }", name, set, hook)] = true
@@ -110,6 +107,15 @@ func (t *Tree) rewrite(pkg, service string, f *file) string {
 		r.observeService(service)
 	}
 	return r.text()
+}
+
+// completeImports gives the packages of the tree their paths in the module.
+func (r *rewriter) completeImports() {
+	for _, spec := range r.file.ast.Imports {
+		if local := r.tree.local(r.pkg, spec); local != "" {
+			r.replace(spec.Path, strconv.Quote(path.Join(r.tree.prefix, local)))
+		}
+	}
 }
 
 // own reports whether the file is the student's, and not the course's.
@@ -157,12 +163,7 @@ func (r *rewriter) visit(n ast.Node) bool {
 		if now := r.nanosecondClock(n); now != nil && r.own() && r.pkg != r.tree.Raft {
 			r.insert(now.Pos(), "Distinct")
 		}
-		if len(n.Args) > 0 && slices.Contains(writers, r.qualified(n.Fun)) {
-			if to := r.qualified(n.Args[0]); to == "os.Stdout" || to == "os.Stderr" {
-				r.replace(n.Args[0], hook+".Output")
-				r.tail["var _ = "+r.source(n.Args[0])] = true
-			}
-		}
+		r.followOutput(n)
 	case *ast.ForStmt:
 		if head := r.file.text[r.offset(n.For):r.offset(n.Body.Lbrace)]; n.Init == nil && n.Post == nil && !strings.Contains(head, ";") {
 			r.insert(n.For+token.Pos(len("for")), fmt.Sprintf(" %sloop := (%s.Loop{});", job.Prefix, hook))
@@ -174,6 +175,24 @@ func (r *rewriter) visit(n ast.Node) bool {
 		}
 	}
 	return true
+}
+
+// followOutput gives the probe the prints of a call that writes to the terminal, and shows it any
+// other destination of a logger.
+func (r *rewriter) followOutput(c *ast.CallExpr) {
+	name := r.qualified(c.Fun)
+	isLogger := slices.Contains(loggers, name)
+	if len(c.Args) == 0 || !isLogger && !slices.Contains(printers, name) {
+		return
+	}
+	destination := c.Args[0]
+	if to := r.qualified(destination); to == "os.Stdout" || to == "os.Stderr" {
+		r.replace(destination, hook+".Output")
+		r.tail["var _ = "+r.source(destination)] = true
+	} else if isLogger {
+		r.insert(destination.Pos(), hook+".LogTo(")
+		r.insert(destination.End(), ")")
+	}
 }
 
 // nanosecondClock returns the name Now in a call like time.Now().UTC().UnixNano(), or nil.

@@ -227,7 +227,7 @@ func (t *Tree) files(pkg string) []*file {
 func (t *Tree) syntax(pkg string) error {
 	for _, f := range t.files(pkg) {
 		if f.err != nil && (!f.isTest() || pkg == t.Given) {
-			return &CompileError{f.err.Error()}
+			return &CompileError{Messages: f.err.Error()}
 		}
 	}
 	return nil

@@ -31,6 +31,8 @@ type Job struct {
 	Memory uint64        // limit in bytes
 	Tree   Tree
 	Fields []Mapping
+	// ChangedHandlers means that the student's labrpc has another rule for handlers than the course's.
+	ChangedHandlers bool
 }
 
 // Op is the operation of a step.
@@ -129,7 +131,11 @@ const (
 	MoveRemark     = "move "       // the server has answered a call that moves shard N; its description follows
 	LockRemark     = "lock "       // a step of the Lock number N follows, then a space and the name of the lock, or the site of a LockOperation
 	LatencyRemark  = "latency"     // the probe has delayed a client's request by N ms, and none by more
+	RedirectRemark = "redirect "   // the student's code gives a logger another destination than the terminal; the site follows
 )
+
+// TesterPrint is the N of a Print from the tester or the probe. The student's own prints have 0.
+const TesterPrint = 1
 
 // ApplySend is the text of a stall before a send on applyCh.
 const ApplySend = "send on applyCh"

@@ -23,8 +23,9 @@ var meanings = map[string]Field{
 
 // Mapping gives a meaning to a field with an unusual name.
 type Mapping struct {
-	Meaning, Name string
-	Value         string // of a result: the value that means yes
+	Meaning string
+	Name    string // a nested field has a name like Previous.Index
+	Value   string // of a result: the value that means yes
 }
 
 // ParseMapping reads the form MEANING=NAME[:VALUE].
@@ -33,7 +34,7 @@ func ParseMapping(text string) (Mapping, error) {
 	name, value, hasValue := strings.Cut(rest, ":")
 	switch f, known := meanings[meaning]; {
 	case !known || name == "":
-		return Mapping{}, fmt.Errorf("found %q, but expected a meaning and your field, like log=diary or success=Err:OK; the meanings are %s",
+		return Mapping{}, fmt.Errorf("found %q, but expected a meaning and your field, like log=diary, prevLogIndex=Previous.Index or success=Err:OK; the meanings are %s",
 			text, strings.Join(slices.Sorted(maps.Keys(meanings)), ", "))
 	case f != OK && hasValue:
 		return Mapping{}, fmt.Errorf("found %q, but only %s and %s take a value", text, VoteGranted, Success)
@@ -45,6 +46,9 @@ func ParseMapping(text string) (Mapping, error) {
 
 // Field returns the field of the meaning.
 func (m Mapping) Field() Field { return meanings[m.Meaning] }
+
+// Path returns the names of the fields that lead to the mapped one, and its own.
+func (m Mapping) Path() []string { return strings.Split(m.Name, ".") }
 
 // String returns the form of ParseMapping.
 func (m Mapping) String() string {

@@ -109,6 +109,7 @@ func (j *judge) leads(e *tape.Event) {
 	case (first != nil || unelected) && current && s.state.Role >= 0 && s.state.Role != tape.Leader:
 		j.fail(LeaderRole, "§5.1", fmt.Sprintf("%s sends an %s in term %d, but it is a %s and has not won this term.",
 			name(e), leaderRPCs[e.Message.RPC], term, roles[s.state.Role]), j.roleFact(s.role), j.leadFact(e))
+		return // if the checks continue, the real leader must not count as a second one
 	case first != nil:
 		j.fail(ElectionSafety, "§5.2", fmt.Sprintf("%s and %s both act as leader of term %d.", name(first), name(e), term),
 			append([]job.Line{j.leadFact(first)}, lines...)...)

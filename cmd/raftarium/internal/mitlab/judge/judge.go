@@ -36,6 +36,9 @@ const (
 	ApplyOrder   = "apply order"
 )
 
+// FallingCommit is the rule of a warning.
+const FallingCommit = "falling commitIndex"
+
 // Properties returns the properties that a Verdict can list as judged.
 func Properties() []string {
 	return []string{ElectionSafety, LogMatching, LeaderCompleteness, StateMachineSafety, Persistence, job.Progress}
@@ -75,6 +78,9 @@ type Verdict struct {
 	// Judged has the properties that were checked in the whole run, and for which it had data.
 	Judged []string
 	Unread []string // fields of the Raft
+	// UnreadLog is the observation that has made the log unreadable, or "".
+	UnreadLog string
+	Tolerance
 }
 
 type server struct {
@@ -114,6 +120,7 @@ type (
 )
 
 type judge struct {
+	verdict       *Verdict
 	ordered       bool // the tape has all applies, in the order of their arrival
 	single        bool // the server has no Raft
 	size          int
@@ -147,9 +154,12 @@ type judge struct {
 
 // Check judges the events of a run. It removes unconfirmed values from their states. ours reports
 // that our own driver made the run. If an event of kind Found is not a warning, reported is its finding.
-func Check(events []tape.Event, ours bool, reported *job.Finding) Verdict {
-	v := Verdict{Unread: verify(events), Place: len(events)}
+// A finding with a tolerated rule becomes a warning, and the checks continue after it.
+func Check(events []tape.Event, ours bool, reported *job.Finding, tolerated ...string) Verdict {
+	v := Verdict{Place: len(events), Tolerance: Tolerance{Tolerated: tolerated}}
+	v.Unread, v.UnreadLog = verify(events)
 	j := &judge{
+		verdict: &v,
 		ordered: ours, reported: reported, leaders: map[int]*tape.Event{}, votes: map[ballot]*tape.Event{}, received: map[ballot]uint32{},
 		entries: map[position]*stored{}, reached: map[ballot]int{}, committed: map[int]commitment{}, applies: map[int]*tape.Event{},
 		unrecorded: map[*tape.Event]bool{},
@@ -171,12 +181,18 @@ func Check(events []tape.Event, ours bool, reported *job.Finding) Verdict {
 			if j.failure != nil {
 				j.addCause(j.delay(e))
 				j.addCause(j.restartCause(e))
+				j.dropTolerated()
+			}
+			if j.failure != nil {
 				v.Failure, v.Place = &Failure{At: e.At, Server: e.Server, Finding: j.failure}, i+1
 			}
 		}
 	}
-	if v.Failure == nil {
-		v.Warnings = append(v.Warnings, j.warnings...)
+	for _, w := range j.warnings {
+		// The evidence of a failure repeats the other warnings that concern it.
+		if v.Failure == nil || w.Rule == FallingCommit {
+			v.Warnings = append(v.Warnings, w)
+		}
 	}
 	readable := func(property string) bool { return len(UnreadFields(property, v.Unread)) == 0 }
 	judged := map[string]bool{
@@ -233,16 +249,28 @@ func (j *judge) step(e *tape.Event) {
 }
 
 func (j *judge) fail(rule, section, text string, lines ...job.Line) {
-	if j.failure == nil {
-		j.failure = &job.Finding{Rule: rule, Section: section, Text: text, Lines: lines}
-	}
+	j.failAt(0, rule, section, text, lines...)
 }
 
 // failAt is fail for an entry in the log of the present event's server.
 func (j *judge) failAt(index int, rule, section, text string, lines ...job.Line) {
+	j.dropTolerated() // it must not hide another finding of the same event
 	if j.failure == nil {
-		j.fail(rule, section, text, lines...)
-		j.failure.Index = index
+		j.failure = &job.Finding{Rule: rule, Section: section, Text: text, Lines: lines, Index: index}
+	}
+}
+
+// dropTolerated turns the failure into a warning, if it has a tolerated rule.
+func (j *judge) dropTolerated() {
+	if j.failure == nil {
+		return
+	}
+	f := *j.failure
+	if j.failure == j.reported {
+		f.Text += " The run ends there."
+	}
+	if j.verdict.tolerate(&f) {
+		j.failure = nil
 	}
 }
 

@@ -80,6 +80,49 @@ func TestAMisreadLogIsRemovedAndNotJudged(t *testing.T) {
 	}
 }
 
+func TestAnUnreadLogIsBlamedOnlyOnAnObservation(t *testing.T) {
+	for prevLogIndex, want := range map[int]string{
+		0:            "",
+		tape.Unknown: "",
+		tape.None:    "S1 sends a command with a negative prevLogIndex, so your first command has index 0, and lab needs 1",
+		1:            "S1 sends entry 1 after prevLogIndex 1",
+	} {
+		if got := Check(newRun().state(0, tape.Leader, "a").replicate(0, prevLogIndex).events, true, nil).UnreadLog; got != want {
+			t.Errorf("prevLogIndex %d: got %q, want %q", prevLogIndex, got, want)
+		}
+	}
+}
+
+func TestTheChecksContinueAfterAToleratedFinding(t *testing.T) {
+	twoBugs := func() []tape.Event {
+		r := newRun().vote(tape.RequestVote, 2, 0, 1).vote(tape.RequestVote, 2, 1, 1).vote(tape.RequestVote, 2, 1, 1)
+		return r.state(0, tape.Leader, "a").replicate(0, 0).state(1, tape.Follower, "b").events
+	}
+	v := Check(twoBugs(), true, nil, OneVote)
+	if v.Failure == nil || v.Failure.Finding.Rule != LogMatching || len(v.Warnings) != 1 || v.Warnings[0].Rule != OneVote {
+		t.Errorf("failure %+v, warnings %v; want %q after one warning", v.Failure, v.Warnings, LogMatching)
+	}
+	if v := Check(twoBugs(), true, nil, OneVote, LogMatching); v.Failure != nil || len(v.Warnings) != 2 {
+		t.Errorf("failure %+v, warnings %v; want only two warnings", v.Failure, v.Warnings)
+	}
+}
+
+func TestACommitIndexMayFallOnlyAtARestart(t *testing.T) {
+	for _, restarts := range []bool{false, true} {
+		r := newRun().state(0, tape.Leader, "a")
+		r.events[len(r.events)-1].State.Commit = 1
+		r.send(0, tape.Message{RPC: tape.AppendEntries, To: 2, Request: tape.None, Term: 1, Commit: 1})
+		if restarts {
+			r.events = append(r.events, tape.Event{Kind: tape.Boot, N: 3})
+		}
+		v := Check(r.state(0, tape.Follower, "a").events, true, nil)
+		warned := slices.ContainsFunc(v.Warnings, func(f tape.Finding) bool { return f.Rule == FallingCommit })
+		if v.Failure != nil || warned == restarts {
+			t.Errorf("with a restart %v: failure %+v, warnings %v", restarts, v.Failure, v.Warnings)
+		}
+	}
+}
+
 // voteWith is like vote, for a server whose field votedFor then has a value.
 func (r *run) voteWith(field, voter, candidate, term int) *run {
 	r.events = append(r.events, tape.Event{Kind: tape.Change, Server: voter, State: &tape.State{Term: term, Vote: field}})

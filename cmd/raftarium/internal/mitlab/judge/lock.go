@@ -105,12 +105,16 @@ func (v *Verdict) checkLocks(events []tape.Event, h *history) {
 	}
 	switch {
 	case k.rival != nil:
-		v.Place = k.end
-		k = readLocks(events[:v.Place], readHistory(events[:v.Place]))
-		v.Failure = &Failure{At: k.rival.end.At, Server: tape.None, Finding: &job.Finding{
-			Rule: MutualExclusion, Text: fmt.Sprintf("%v returns, but %s holds this lock.", k.rival, k.holder.owner()),
-		}}
-		v.explain(k.explainRival())
+		end := k.end
+		k = readLocks(events[:end], readHistory(events[:end]))
+		e := k.explainRival()
+		f := &job.Finding{Rule: MutualExclusion, Text: fmt.Sprintf("%v returns, but %s holds this lock.", k.rival, k.holder.owner()), Lines: e.lines()}
+		if v.tolerate(f) {
+			return
+		}
+		v.Place = end
+		v.Failure = &Failure{At: k.rival.end.At, Server: tape.None, Finding: f}
+		v.attribute(e)
 	case k.hanging != nil && v.Failure != nil:
 		v.Failure.Finding.Text = k.hanging.owner() + "'s " + v.Failure.Finding.Text
 		v.explain(k.explainHang())

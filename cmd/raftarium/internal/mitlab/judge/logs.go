@@ -50,6 +50,10 @@ func (j *judge) change(e *tape.Event) {
 	if was != nil && was.Term == st.Term && was.Vote >= 0 && st.Vote == tape.None {
 		j.clears(e)
 	}
+	if was != nil && st.Commit >= 0 && st.Commit < was.Commit {
+		j.warn(FallingCommit, "A server lowers its commitIndex without a restart, but a committed entry stays committed (Figure 2).",
+			j.fact(e, st.CommitSite, "lowers commitIndex from %d to %d", was.Commit, st.Commit))
+	}
 	elected := j.leaders[st.Term]
 	if was != nil && elected != nil && elected.Server == e.Server && was.Term == st.Term &&
 		was.Role == tape.Leader && st.Role == tape.Leader && was.Base >= 0 && st.Base >= was.Base {
@@ -131,21 +135,43 @@ func (j *judge) commits(e *tape.Event, from int) {
 	for next, ok := log.At(own); ok && next.Term != st.Term; next, ok = log.At(own) {
 		own++
 	}
-	line := func() job.Line { return j.fact(e, st.CommitSite, "raises commitIndex from %d to %d", from, st.Commit) }
 	set := j.holders(e, st.Commit)
+	lines := func() []job.Line {
+		raises := j.fact(e, st.CommitSite, "raises commitIndex from %d to %d", from, st.Commit)
+		return append(j.matchFacts(e, st.Commit, set), raises)
+	}
 	if !j.majority(set &^ (1 << e.Server)) {
 		j.servers[e.Server].ownCommit = e
 	}
 	switch {
 	case !j.majority(set):
 		j.failAt(st.Commit, CommitRule, "§5.3", fmt.Sprintf("%s commits entry %d, but it has reached only %d of %d servers (%s).",
-			name(e), st.Commit, bits.OnesCount32(set), j.size, names(set)), line())
+			name(e), st.Commit, bits.OnesCount32(set), j.size, names(set)), lines()...)
 	case bits.OnesCount32(set) == j.size: // §5.4.2 allows this
 	case own > log.Last() || !j.majority(j.holders(e, own)):
 		j.failAt(st.Commit, CommitRule, "§5.4.2, Figure 8", fmt.Sprintf(
 			"%s leads term %d and commits entry %d of term %d, but no entry of term %[2]d is on a majority. Counting replicas does not commit an entry of an earlier term.",
-			name(e), st.Term, st.Commit, entry.Term), line())
+			name(e), st.Term, st.Commit, entry.Term), lines()...)
 	}
+}
+
+// matchFacts returns the matchIndex of a leader that commits an entry, if it can be read. It names the
+// servers that the leader counts although they are not among the holders of the entry.
+func (j *judge) matchFacts(e *tape.Event, index int, holders uint32) []job.Line {
+	match := j.servers[e.Server].state.Match
+	if match == nil {
+		return nil
+	}
+	var miscounted uint32
+	for i, m := range match {
+		if m >= index && holders>>i&1 == 0 {
+			miscounted |= 1 << i
+		}
+	}
+	if miscounted == 0 {
+		return []job.Line{j.fact(e, "", "has matchIndex %v", match)}
+	}
+	return []job.Line{j.fact(e, "", "has matchIndex %v, which is too high for %s", match, names(miscounted))}
 }
 
 func (j *judge) apply(e *tape.Event) {

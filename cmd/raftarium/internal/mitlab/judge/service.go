@@ -76,18 +76,10 @@ func (v *Verdict) CheckService(events []tape.Event) {
 			Text: "A run has too many concurrent operations on one key. The search for their order has reached its limit."})
 	}
 	v.Judged = slices.Compact(v.Judged)
+	if wrong != nil && v.failAtResult(events, h, wrong) {
+		return
+	}
 	switch {
-	case wrong != nil:
-		d := diagnose(readHistory(events[:wrong.to+1]), wrong.to)
-		if (d.cause == "" || d.cause == LaterValue) && d.rule == Linearizability && wrong.writes() {
-			d = cmp.Or(h.diagnoseLater(events, wrong), d)
-		}
-		wrong, v.Place = d.wrong, d.wrong.to+1
-		v.Failure = &Failure{At: wrong.result.At, Server: tape.None, Finding: &job.Finding{Rule: d.rule, Section: job.ClientSection, Text: d.text}}
-		if wrong.answered != nil {
-			v.Failure.Server, v.Group = wrong.answered.reply.Server, d.groups[wrong.answered.reply]
-		}
-		v.explain(&d.explanation)
 	case h.groups != nil: // a clerk may wait for a group that is down, or for a shard
 	case v.Failure != nil:
 		for _, op := range h.operations {
@@ -99,6 +91,28 @@ func (v *Verdict) CheckService(events []tape.Event) {
 	default:
 		v.Warnings = append(v.Warnings, h.lateWaiter()...)
 	}
+}
+
+// failAtResult makes a wrong result the failure. It returns false if its rule is tolerated. Later
+// results are then not judged, because the state of the service is unknown.
+func (v *Verdict) failAtResult(events []tape.Event, h *history, wrong *operation) bool {
+	d := diagnose(readHistory(events[:wrong.to+1]), wrong.to)
+	if (d.cause == "" || d.cause == LaterValue) && d.rule == Linearizability && wrong.writes() {
+		d = cmp.Or(h.diagnoseLater(events, wrong), d)
+	}
+	f := &job.Finding{Rule: d.rule, Section: job.ClientSection, Text: d.text, Lines: d.lines()}
+	if v.tolerate(f) {
+		return false
+	}
+
+	wrong = d.wrong
+	v.Place = wrong.to + 1
+	v.Failure = &Failure{At: wrong.result.At, Server: tape.None, Finding: f}
+	if wrong.answered != nil {
+		v.Failure.Server, v.Group = wrong.answered.reply.Server, d.groups[wrong.answered.reply]
+	}
+	v.attribute(&d.explanation)
+	return true
 }
 
 // diagnoseLater looks for the cause of a write's wrong result in the next wrong result on its key.
@@ -134,6 +148,11 @@ func (h *history) doubt(first *operation) (list []*operation) {
 // explain puts an explanation before the lines of the failure.
 func (v *Verdict) explain(e *explanation) {
 	v.Failure.Finding.Lines = append(e.lines(), v.Failure.Finding.Lines...)
+	v.attribute(e)
+}
+
+// attribute takes the cause, the layer and the operations of the failure from its explanation.
+func (v *Verdict) attribute(e *explanation) {
 	v.Cause, v.Layer, v.Operations = e.cause, e.layer, e.calls
 }
 

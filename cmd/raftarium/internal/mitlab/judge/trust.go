@@ -1,6 +1,11 @@
 package judge
 
-import "raftarium/netsim/cluster/recording/tape"
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/netsim/cluster/recording/tape"
+)
 
 // evidence counts how often a guess about a field agrees with the messages.
 type evidence struct{ agree, differ int }
@@ -31,6 +36,8 @@ type trust struct {
 	next             evidence
 	// unrecorded is the number of granted votes after which the field votedFor was empty.
 	unrecorded int
+	// logConflict describes the first request that contradicts the log of its sender, or is "".
+	logConflict string
 }
 
 // voteHolds reports whether the field votedFor has the number of a server. Another convention shows
@@ -56,7 +63,7 @@ func gather(events []tape.Event) (t trust) {
 			switch sent = append(sent, m); {
 			case s == nil || !m.Fresh || m.RPC == tape.Other:
 			case m.Request == tape.None:
-				t.request(m, s, &logs[e.Server])
+				t.request(e, s, &logs[e.Server])
 			case m.RPC == tape.RequestVote && m.OK && sent[m.Request].Term == s.Term:
 				t.grant(m, s)
 			}
@@ -73,7 +80,8 @@ func (t *trust) grant(m *tape.Message, s *tape.State) {
 	}
 }
 
-func (t *trust) request(m *tape.Message, s *tape.State, log *tape.Log) {
+func (t *trust) request(send *tape.Event, s *tape.State, log *tape.Log) {
+	m := send.Message
 	t.term.atLeast(s.Term, m.Term)
 	if m.RPC != tape.AppendEntries || s.Term != m.Term {
 		return
@@ -88,13 +96,42 @@ func (t *trust) request(m *tape.Message, s *tape.State, log *tape.Log) {
 	}
 	if n := m.Count(); n > 0 && s.Base >= 0 && (m.Index+n > s.Base || m.Index < 0) {
 		e, ok := log.At(m.Index + n)
-		t.log[min(s.Base, 1)].add(ok && m.Index >= 0 && e.Term > 0 && e == tape.Entry{Term: m.Terms[len(m.Terms)-2], Command: m.Last})
+		agrees := ok && m.Index >= 0 && e.Term > 0 && e == lastEntry(m)
+		t.log[min(s.Base, 1)].add(agrees)
+		if !agrees && t.logConflict == "" {
+			t.logConflict = describeConflict(send, log)
+		}
 	}
 }
 
+func lastEntry(m *tape.Message) tape.Entry {
+	return tape.Entry{Term: m.Terms[len(m.Terms)-2], Command: m.Last}
+}
+
+// describeConflict says how a request with entries contradicts the log of its sender. It returns ""
+// if the request has no readable prevLogIndex, which the probe reports.
+func describeConflict(send *tape.Event, log *tape.Log) string {
+	m := send.Message
+	first := log.Base + slices.Index(log.Entries, lastEntry(m)) + 2 - m.Count() // the index of the request's first entry
+	var text string
+	switch {
+	case m.Index == tape.Unknown:
+		return ""
+	case m.Index == tape.None && m.Terms[0] > 0:
+		text = "sends a command with a negative prevLogIndex, so your first command has index 0, and lab needs 1"
+	case m.Terms[0] <= 0:
+		text = "sends an entry whose term is not positive"
+	case first > log.Base && first != m.Index+1:
+		text = fmt.Sprintf("sends entry %d after prevLogIndex %d", first, m.Index)
+	default:
+		text = fmt.Sprintf("sends entries after prevLogIndex %d that lab does not find at this place in its log", m.Index)
+	}
+	return newFact(send, send.Site, "%s %s", name(send), text).Untimed()
+}
+
 // verify sets all fields of the states to Unknown that the messages do not confirm. It returns
-// their names.
-func verify(events []tape.Event) (unread []string) {
+// their names, and the observation that has made the log unreadable, if there is one.
+func verify(events []tape.Event) (unread []string, unreadLog string) {
 	t := gather(events)
 	var lost [5]bool
 	states := 0
@@ -141,5 +178,5 @@ func verify(events []tape.Event) (unread []string) {
 			unread = append(unread, name)
 		}
 	}
-	return unread
+	return unread, t.logConflict
 }

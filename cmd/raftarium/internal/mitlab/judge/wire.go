@@ -145,8 +145,9 @@ func (j *judge) appliesShown(e *tape.Event) {
 		}
 	}
 	if s.term == term && !j.majority(set) {
+		lines := append([]job.Line{j.sightFact(e.N, s)}, j.matchFacts(e, e.N, set)...)
 		j.fail(CommitRule, "§5.3", fmt.Sprintf("%s applies its entry %d, but it has reached only %d of %d servers (%s).",
-			name(e), e.N, bits.OnesCount32(set), j.size, names(set)), j.sightFact(e.N, s), j.fact(e, e.Site, "applies index %d", e.N))
+			name(e), e.N, bits.OnesCount32(set), j.size, names(set)), append(lines, j.fact(e, e.Site, "applies index %d", e.N))...)
 	}
 }
 

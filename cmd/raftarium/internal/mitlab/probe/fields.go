@@ -38,25 +38,70 @@ func layoutOf(t reflect.Type) *layout {
 		l = new(layout)
 		layouts[t] = l
 		for f := range job.Fields {
-			// readResult applies the mappings of results, which have values.
-			l[f] = find(t, f, func(name string) bool {
-				return f != job.OK && slices.ContainsFunc(task.Fields, func(m job.Mapping) bool { return m.Field() == f && m.Name == name })
-			})
+			if f != job.OK { // readResult applies the mappings of results, which have values
+				l[f] = find(t, byMapping(f))
+			}
 			if l[f] == nil {
-				l[f] = find(t, f, f.Matches)
+				l[f] = find(t, byName(f, f.Matches))
 			}
 			if l[f] == nil && f == job.Log && t.Name() == "Raft" { // its only slice of entries, under any name
-				l[f] = find(t, f, func(string) bool { return true })
+				l[f] = find(t, byName(f, func(string) bool { return true }))
 			}
 		}
 	}
 	return l
 }
 
-// find returns the path to the least nested field with a matching name, if there is only one.
-func find(t reflect.Type, f job.Field, matches func(string) bool) []int {
+// matcher returns the path to the wanted field if that is the given one or lies within it, and
+// otherwise nil.
+type matcher func(reflect.StructField) []int
+
+func byName(f job.Field, matches func(name string) bool) matcher {
+	return func(sf reflect.StructField) []int {
+		if matches(sf.Name) && fits(f, pointee(sf.Type)) {
+			return sf.Index
+		}
+		return nil
+	}
+}
+
+func byMapping(f job.Field) matcher {
+	return func(sf reflect.StructField) []int {
+		for _, m := range task.Fields {
+			names := m.Path()
+			if m.Field() != f || names[0] != sf.Name {
+				continue
+			}
+			if rest, t := nested(sf.Type, names[1:]); t != nil && fits(f, t) {
+				return slices.Concat(sf.Index, rest)
+			}
+		}
+		return nil
+	}
+}
+
+// nested follows the names of nested fields. It returns the path to the last one and its type without
+// pointers, or nil for both.
+func nested(t reflect.Type, names []string) (path []int, last reflect.Type) {
+	t = pointee(t)
+	for _, name := range names {
+		if t.Kind() != reflect.Struct {
+			return nil, nil
+		}
+		sf, ok := t.FieldByName(name)
+		if !ok {
+			return nil, nil
+		}
+		path = append(path, sf.Index...)
+		t = pointee(sf.Type)
+	}
+	return path, t
+}
+
+// find returns the path to the least nested field that matches, if there is only one.
+func find(t reflect.Type, match matcher) []int {
 	for depth := 0; depth < 3 && t.Kind() == reflect.Struct; depth++ {
-		if found := search(t, f, matches, depth); len(found) == 1 {
+		if found := search(t, match, depth); len(found) == 1 {
 			return found[0]
 		} else if len(found) > 1 {
 			break
@@ -66,14 +111,16 @@ func find(t reflect.Type, f job.Field, matches func(string) bool) []int {
 }
 
 // search returns the paths to the matching fields at one depth of nested structs.
-func search(t reflect.Type, f job.Field, matches func(string) bool, depth int) (paths [][]int) {
+func search(t reflect.Type, match matcher, depth int) (paths [][]int) {
 	for sf := range t.Fields() {
 		inner := pointee(sf.Type)
-		if depth == 0 && matches(sf.Name) && fits(f, inner) {
-			paths = append(paths, sf.Index)
+		if depth == 0 {
+			if path := match(sf); path != nil {
+				paths = append(paths, path)
+			}
 		}
 		if depth > 0 && inner.Kind() == reflect.Struct && inner.PkgPath() == t.PkgPath() && inner != t {
-			for _, rest := range search(inner, f, matches, depth-1) {
+			for _, rest := range search(inner, match, depth-1) {
 				paths = append(paths, slices.Concat(sf.Index, rest))
 			}
 		}
@@ -103,7 +150,12 @@ func (l *layout) get(v reflect.Value, f job.Field) reflect.Value {
 	if l[f] == nil {
 		return reflect.Value{}
 	}
-	for _, i := range l[f] {
+	return fieldAt(v, l[f])
+}
+
+// fieldAt returns the field at a path, or the zero Value if a pointer on the way is nil.
+func fieldAt(v reflect.Value, path []int) reflect.Value {
+	for _, i := range path {
 		if v = deref(v); !v.IsValid() {
 			return v
 		}
@@ -201,7 +253,7 @@ func readRequest(method string, args reflect.Value) tape.Message {
 	pre := l.get(args, job.PreVote)
 	require := func(f job.Field, meaning string) bool {
 		if l[f] == nil {
-			warn(job.NotJudged, fmt.Sprintf("checks that need %s, because %s has no such field. If it has another name: --field %[1]s=NAME", meaning, pointee(args.Type()).Name()))
+			warn(job.NotJudged, fmt.Sprintf("checks that need %s, because %s has no such field. If it has another name: --field %[1]s=NAME, or %[1]s=OUTER.INNER", meaning, pointee(args.Type()).Name()))
 		}
 		return l[f] != nil
 	}

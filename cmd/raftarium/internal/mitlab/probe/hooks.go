@@ -4,6 +4,7 @@ import (
 	"io"
 	"math/rand"
 	"reflect"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -61,7 +62,8 @@ func Writes(f job.Field) {
 // Assigns precedes an assignment to any field, which may have a mapping.
 func Assigns(name string) {
 	for _, m := range task.Fields {
-		if l := running(); m.Name == name && m.Field() < job.Tracked && m.Meaning != "entries" && l != nil && !racing {
+		tracked := m.Field() < job.Tracked && m.Meaning != "entries"
+		if l := running(); tracked && l != nil && !racing && slices.Contains(m.Path(), name) {
 			l.writes(m.Field(), caller(0))
 		}
 	}

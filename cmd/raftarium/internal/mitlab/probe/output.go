@@ -3,8 +3,11 @@ package probe
 import (
 	"fmt"
 	"io"
+	"os"
+	"runtime"
 	"strings"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -31,13 +34,41 @@ func (output) Write(b []byte) (int, error) {
 		warn("too much output", fmt.Sprintf("The output after the first %d MB of a run is dropped.", maxOutput>>20))
 		return len(b), nil
 	}
+	author := 0
+	if server == tape.None && !calledByStudent() {
+		author = job.TesterPrint
+	}
 	for line := range strings.Lines(string(b[:min(len(b), 1<<20)])) {
 		if line = strings.TrimSpace(line[:min(len(line), maxLine)]); line != "" {
 			printed += max(len(line), 64)
-			emit(tape.Event{Kind: tape.Print, Server: server, Text: strings.Clone(line)})
+			emit(tape.Event{Kind: tape.Print, Server: server, N: author, Text: strings.Clone(line)})
 		}
 	}
 	return len(b), nil
+}
+
+// calledByStudent reports whether the stack has a call in the student's files. A logger makes it
+// deeper than a site.
+func calledByStudent() bool {
+	var calls [16]uintptr
+	n := runtime.Callers(2, calls[:])
+	return len(task.Tree.Site(frames(calls[:n]), 1)) > 0
+}
+
+// redirected is guarded by mu.
+var redirected bool
+
+// LogTo returns the destination that the student's code gives to a logger. It records the first one
+// that is not the terminal, because a report would otherwise lack those prints without a reason.
+func LogTo(w io.Writer) io.Writer {
+	at := caller(0).calls()
+	toTerminal := w == Output || w == os.Stdout || w == os.Stderr
+	defer locked()()
+	if !toTerminal && !redirected && len(at) > 0 {
+		redirected = true
+		emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: job.RedirectRemark + at[0].Position()})
+	}
+	return w
 }
 
 // Print replaces fmt.Print.

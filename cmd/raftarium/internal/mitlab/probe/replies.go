@@ -51,8 +51,18 @@ func readResult(meaning string, reply reflect.Value) (yes, known bool) {
 		if m.Meaning != meaning {
 			continue
 		}
-		for _, f := range scalars(reply) {
-			if m.Name == f.Name {
+		names := m.Path()
+		outer, name := names[:len(names)-1], names[len(names)-1]
+		path, t := nested(reply.Type(), outer)
+		if t == nil {
+			continue
+		}
+		holder := fieldAt(reply, path)
+		if !holder.IsValid() { // behind a nil pointer
+			holder = reflect.Zero(t)
+		}
+		for _, f := range scalars(holder) {
+			if f.Name == name {
 				yes, known = yes || m.Value == f.Value, true
 			}
 		}

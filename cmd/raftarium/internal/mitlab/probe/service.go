@@ -48,8 +48,7 @@ func (s *Server) dispatch(method string, args reflect.Value) reflect.Value {
 	h, ok := s.handlers[method]
 	mu.Unlock()
 	if !ok {
-		abort(job.Finding{Rule: job.Contract, Text: fmt.Sprintf(
-			"The RPC %q has no handler. A handler is an exported method with an argument, a pointer to the reply, and no result.", method)})
+		abort(job.Finding{Rule: job.Contract, Text: missingHandler(method)})
 	}
 	if want := h.Type().In(0); want != args.Type() {
 		converted := reflect.New(want)
@@ -59,6 +58,16 @@ func (s *Server) dispatch(method string, args reflect.Value) reflect.Value {
 	reply := reflect.New(h.Type().In(1).Elem())
 	h.Call([]reflect.Value{args, reply})
 	return reply
+}
+
+// missingHandler explains why an RPC has no handler.
+func missingHandler(method string) string {
+	const rule = "A handler is an exported method with an argument, a pointer to the reply, and no result."
+	if task.ChangedHandlers {
+		return fmt.Sprintf("You have changed the handlers that labrpc accepts, so go test may run your code. But lab replaces labrpc, "+
+			"and its replacement keeps the course's rule, which the RPC %q does not meet. %s", method, rule)
+	}
+	return fmt.Sprintf("The RPC %q has no handler. %s", method, rule)
 }
 
 // stream passes values of one type through gob. A new stream for each message would spend most of

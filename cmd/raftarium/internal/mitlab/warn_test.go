@@ -1,0 +1,92 @@
+package mitlab
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/tests/slow"
+)
+
+// expectOnlyAWarning repeats a failed run with --warn for its rule, and then for all rules.
+func expectOnlyAWarning(t *testing.T, r *runner, failed *outcome) {
+	t.Helper()
+	defer func() { r.Warn = nil }()
+	want := failed.Failure.Finding
+	for _, r.Warn = range [][]string{{want.Rule}, judge.Tolerable()} {
+		o := must(r.run(t.Context(), failed.spec))
+		warned := slices.ContainsFunc(o.Warnings, func(w tape.Finding) bool { return w.Rule == want.Rule && w.Text != "" })
+		if !warned || !o.Warned || slices.Contains(r.Warn, o.rule()) {
+			t.Errorf("with --warn for %q: failure %q, warnings %v; want a warning of %q", r.Warn, o.rule(), o.Warnings, want.Rule)
+		}
+	}
+}
+
+// printedCommand returns the arguments of the last command after a label, without "raftarium lab".
+func printedCommand(t *testing.T, out, label string) []string {
+	t.Helper()
+	i := strings.LastIndex(out, label)
+	if i < 0 {
+		t.Fatalf("no %q in:\n%s", label, out)
+	}
+	line, _, _ := strings.Cut(out[i+len(label):], "\n")
+	_, args, _ := strings.Cut(line, " lab ")
+	return strings.Fields(args)
+}
+
+func TestThePrintedCommandsGoPastAFindingAndOnToMoreSeeds(t *testing.T) {
+	slow.Test(t, "builds a lab")
+	t.Setenv("BUG", "always-truncate")
+	given := []string{smallLab, "--test", "agreement", "--servers", "3", "--seed", "2", "--seeds", "2"}
+	status, out := command(t, append(given, "--out", t.TempDir())...)
+	past := printedCommand(t, out, "\n  go past  ")
+	if want := append(given, "--warn", "acknowledged-entries"); status != cli.StatusUnsafe || !slices.Equal(past, want) {
+		t.Fatalf("status %d, want a failure and the arguments %q in:\n%s", status, want, out)
+	}
+
+	status, out = command(t, append(past, "--warn", "Leader Completeness,state-machine-safety")...)
+	if status != 0 || !strings.Contains(out, "warning: acknowledged entries") || !strings.Contains(out, "only because of --warn") {
+		t.Errorf("status %d, want a pass with a warning:\n%s", status, out)
+	}
+	const more = " --test agreement --servers 3 --seed 2 --seeds 20 --warn acknowledged-entries,leader-completeness,state-machine-safety\n"
+	if !strings.HasSuffix(out, more) || strings.Contains(out, "no violation found: ") {
+		t.Errorf("want no list of properties, and at the end %q:\n%s", more, out)
+	}
+}
+
+func TestMoreSeedsAreAlwaysNewAndAllowed(t *testing.T) {
+	for seeds, want := range map[int]string{1: "--seeds 20", 20: "--seeds 100", maxSeeds: "--seed 1000001 --seeds 1000000"} {
+		r := &runner{Options: Options{Program: "raftarium", Seeds: make([]uint64, seeds), Time: defaultTime, Memory: defaultMemory}}
+		r.Config.Seed = 1
+		if got := r.moreSeedsCommand(); got != "raftarium lab "+want {
+			t.Errorf("after %d seeds: got %q, want %q", seeds, got, want)
+		}
+	}
+}
+
+func TestAReportSaysWhetherTheTestOfTheCourseFailed(t *testing.T) {
+	for _, c := range []struct {
+		bug, test, result, text string
+		status                  int
+	}{
+		{"minority", "TestShards5A", coursePassed, "test     the lab's own test passed; only our checkers object", cli.StatusUnsafe},
+		{"minority", "TestMessages5B", courseFailed, "test     the lab's own test failed too", cli.StatusUnsafe},
+		{"", "TestMessages5B", courseFailed, "The test fails. Our checks have found no violation.", cli.StatusCourseTest},
+		{"panic", "TestShards5A", courseUnfinished, "test     the lab's own test did not reach its end\n", cli.StatusUnsafe},
+	} {
+		r := small(t, c.bug, 1, c.test)
+		r.CoursePackage = "counter"
+		if got := expectReport(t, r, c.status, c.text).Tests[0].Failure.CourseTest; got != c.result {
+			t.Errorf("%q in %s: the result is %q, want %q", c.bug, c.test, got, c.result)
+		}
+	}
+	o := outcome{reported: &job.Finding{Rule: job.Deadlock}}
+	o.Failure = &judge.Failure{Finding: &job.Finding{Rule: judge.Acknowledged}}
+	if _, text := o.courseResult(); !strings.HasSuffix(text, "a later finding: deadlock") {
+		t.Errorf("got %q, want the name of the deadlock", text)
+	}
+}
