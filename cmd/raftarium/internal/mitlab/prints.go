@@ -104,7 +104,7 @@ func countUntimed(output string) (n int) {
 func (f *Failure) printLines(style postmortem.Style) (lines []string) {
 	switch {
 	case len(f.Prints) > 0:
-		lines = append(lines, fmt.Sprintf("Your last prints before the failure (the output file has all %d):", f.timedPrints))
+		lines = append(lines, "Your last prints before the failure (the output file has all):")
 	case f.timedPrints > 0:
 		lines = append(lines, "Your code prints only after the failure: see the output file.")
 	}

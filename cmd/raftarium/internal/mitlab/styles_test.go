@@ -168,13 +168,13 @@ func TestUncertainFieldsAreNamedAndCanBeMapped(t *testing.T) {
 func TestNestedFieldsCanBeMapped(t *testing.T) {
 	dir := edited(t,
 		"Term, PrevIndex, PrevTerm, Commit int", "Term int; Before Position; Commit int",
-		"type Item struct", "type Position struct{ Index, Term int }; type Outcome struct{ Fine bool }; type Item struct",
+		"type Item struct", "type Position struct{ Index, Term int }; type Mark struct{ Index int }; type Outcome struct{ Fine bool }; type Item struct",
 		"PrevIndex: r.Base, PrevTerm: r.Log[0].Term", "Before: Position{r.Base, r.Log[0].Term}",
 		"next - 1, r.termAt(next - 1)", "Position{next - 1, r.termAt(next - 1)}",
 		"u.PrevIndex", "u.Before.Index", "u.PrevTerm", "u.Before.Term",
 		"OK          bool", "Result Outcome", "a.OK", "a.Result.Fine",
-		"commit, applied, unprotected int", "safe *Position; applied, unprotected int",
-		"r := &Raft{", "r := &Raft{safe: new(Position), ", "r.commit", "r.safe.Index")
+		"commit, applied, unprotected int", "safe *Mark; applied, unprotected int",
+		"r := &Raft{", "r := &Raft{safe: new(Mark), ", "r.commit", "r.safe.Index")
 	r := variant(t, dir, "raft", "persistence")
 	expectReport(t, r, 0, "lab cannot read your log", "or prevLogIndex=OUTER.INNER")
 
@@ -189,6 +189,7 @@ func TestNestedFieldsCanBeMapped(t *testing.T) {
 	}
 
 	t.Setenv("BUG", "minority")
+	r.Tests = []string{"partitions"}
 	_, o := searched(t, r)
 	if o == nil || o.rule() != judge.CommitRule {
 		t.Fatalf("want the rule %q", judge.CommitRule)

@@ -44,6 +44,7 @@ func (output) Write(b []byte) (int, error) {
 			emit(tape.Event{Kind: tape.Print, Server: server, N: author, Text: strings.Clone(line)})
 		}
 	}
+	flush() // the last print before a panic is the one that the student needs
 	return len(b), nil
 }
 
@@ -67,6 +68,7 @@ func LogTo(w io.Writer) io.Writer {
 	if !toTerminal && !redirected && len(at) > 0 {
 		redirected = true
 		emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: job.RedirectRemark + at[0].Position()})
+		flush()
 	}
 	return w
 }
