@@ -1,7 +1,6 @@
 package hunt
 
 import (
-	"slices"
 	"time"
 
 	"raftarium/netsim"
@@ -15,8 +14,9 @@ const slowLinksEvery = 37
 // drawsSlowLinks reports whether a run has a bandwidth. It needs code that expects one, and a
 // server that can be down.
 func drawsSlowLinks(o *Options, seed uint64) bool {
-	return seed%slowLinksEvery == 0 && seed%lastingEvery != 0 && o.Servers >= 3 &&
-		slices.Contains(o.Features, raft.NeedsBandwidth) && slices.Contains(o.Features, raft.NeedsSnapshots)
+	selected := seed%slowLinksEvery == 0 && seed%lastingEvery != 0
+	supported := o.supports(raft.NeedsBandwidth) && o.supports(raft.NeedsSnapshots)
+	return selected && supported && o.usesKind(bandwidthKind) && o.Servers >= 3
 }
 
 // slowLinks draws a run in which servers return far behind, and need a snapshot of many chunks. A

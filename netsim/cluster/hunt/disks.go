@@ -21,7 +21,8 @@ const (
 )
 
 func drawsBadDisks(o *Options, seed uint64) bool {
-	return seed%badDisksEvery == 0 && seed%lastingEvery != 0 && slices.Contains(o.Features, raft.NeedsSlowDisks)
+	selected := seed%badDisksEvery == 0 && seed%lastingEvery != 0
+	return selected && o.usesKind(badDisksKind) && o.supports(raft.NeedsSlowDisks)
 }
 
 // badDisks draws the faults of a run with bad disks. The first leader is out[0].

@@ -77,7 +77,7 @@ func driveVariant(code cluster.Code, o *Options, seed, variant uint64, events ne
 		return nil, err
 	}
 	d.glances = make([]cluster.Glance, min(d.cfg.Servers+extraServers, script.MaxServers))
-	d.deck = d.subject.drawMoves(d.dice)
+	d.deck = d.subject.drawMoves(d.dice, o)
 	d.drawReactions()
 	if d.subject.prepare != nil {
 		d.subject.prepare(d)

@@ -1,7 +1,6 @@
 package hunt
 
 import (
-	"slices"
 	"time"
 
 	"raftarium/kv"
@@ -10,46 +9,37 @@ import (
 	"raftarium/raft"
 )
 
-// family adds the steps of one kind of fault, from a given time on.
-type family func(s *schedule, at time.Duration)
+// fault adds the steps of one fault, from a given time on.
+type fault func(s *schedule, at time.Duration)
 
-// families lists all kinds of faults. Each run uses a subset, so that bugs that need many faults
-// of one kind also appear.
-var families = []family{
-	(*schedule).elections, (*schedule).crashes, (*schedule).tears, (*schedule).partitions,
-	(*schedule).isolations, (*schedule).oneWays, (*schedule).bridges, (*schedule).pauses,
-	(*schedule).lateMessages, (*schedule).slowDisks, (*schedule).fullDisks, (*schedule).clocks,
-	(*schedule).bursts, (*schedule).losses, once((*schedule).figure8), (*schedule).lateVotes,
-	once((*schedule).lateReplies), (*schedule).shortReigns, (*schedule).transfers,
-}
+// The percentages of the long runs in which a kind occurs. Each run has only some kinds, so that
+// bugs that need many faults of one kind also appear.
+const (
+	usualPercent = 50
+	rarePercent  = 15
+)
 
-// changing is the percentage of runs whose faults may include membership changes.
-const changing = 15
-
-// faults draws the faults of a run.
-func (s *schedule) faults() {
-	var some []family
-	for _, f := range families {
-		if s.once(2) {
-			some = append(some, f)
-		}
-	}
-	if len(some) == 0 {
-		some = families
-	}
-	if s.below(100) < changing {
-		some = append(slices.Clone(some), (*schedule).changes, (*schedule).changes)
-	}
+// faults draws the faults of a run. Their times come from the run's stream, and all else from the
+// streams of the kinds.
+func (s *schedule) faults(o *Options) {
+	candidates := o.kindsWith((*kind).hasFault)
+	present := s.presentKinds(candidates)
 	pace := pick(s.dice, 40*time.Millisecond, 80*time.Millisecond, 200*time.Millisecond, 600*time.Millisecond)
 	switch s.below(8) {
 	case 0: // one kind alone, undisturbed
-		some, pace = []family{pick(s.dice, families...)}, 400*time.Millisecond
+		if solo, _ := s.lottery(candidates, soloRound); solo != nil {
+			present = []*kind{solo}
+			pace = 400 * time.Millisecond
+		}
 	case 1, 2:
-		if !s.leases() { // stories force timeouts
-			s.tellStories()
+		solo, stream := s.lottery(o.kindsWith((*kind).hasStory), soloRound)
+		if solo != nil && !s.leases() { // stories force timeouts
+			s.drawFrom(stream, func() { s.repeatStory(solo.story) })
 			return
 		}
 	}
+
+	round := firstFaultRound
 	for at := s.between(100*time.Millisecond, 500*time.Millisecond); at < s.end; at += s.between(5*time.Millisecond, 2*pace) {
 		switch s.below(8) {
 		case 0:
@@ -58,9 +48,30 @@ func (s *schedule) faults() {
 			s.add(at, script.Restart{Servers: all})
 			s.add(at, script.Resume{Servers: all})
 		default:
-			pick(s.dice, some...)(s, at)
+			if k, stream := s.lottery(present, round); k != nil {
+				s.drawFrom(stream, func() { k.fault(s, at) })
+			}
+			round++
 		}
 	}
+}
+
+// presentKinds draws the kinds that occur in a run. If it draws none, it returns all.
+func (s *schedule) presentKinds(candidates []*kind) []*kind {
+	var present []*kind
+	for _, k := range candidates {
+		percent := usualPercent
+		if k.rare {
+			percent = rarePercent
+		}
+		if s.fork(k.name, presenceRound).below(100) < percent {
+			present = append(present, k)
+		}
+	}
+	if len(present) == 0 {
+		return candidates
+	}
+	return present
 }
 
 // server returns a random server.

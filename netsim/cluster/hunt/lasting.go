@@ -18,6 +18,10 @@ import (
 // so that the usual numbers of shards get equal shares.
 const lastingEvery = 7
 
+func drawsLasting(o *Options, seed uint64) bool {
+	return seed%lastingEvery == 0 && o.usesKind(lastingKind)
+}
+
 // lasting draws the settings and the steps of a run with lasting faults.
 func (s *schedule) lasting(o *Options) {
 	s.lastingSettings(o)
@@ -108,7 +112,7 @@ func (s *schedule) lastingSettings(o *Options) {
 // unrepairedFaults draws faults of all servers. At their end, it repairs only the majority and
 // the links of the clients to it.
 func (s *schedule) unrepairedFaults(majority []raft.ID) {
-	some := []family{
+	some := []fault{
 		(*schedule).elections, (*schedule).crashes, (*schedule).tears, (*schedule).partitions, (*schedule).oneWays,
 		(*schedule).bridges, (*schedule).pauses, (*schedule).fullDisks, (*schedule).transfers,
 	}

@@ -1,7 +1,6 @@
 package hunt
 
 import (
-	"slices"
 	"time"
 
 	"raftarium/kv"
@@ -14,7 +13,7 @@ const lockEvery = 23
 
 // drawsLock reports whether the clients of a run compete for a lock.
 func drawsLock(o *Options, seed uint64) bool {
-	return seed%lockEvery == 0 && o.Clients > 0 && slices.Contains(o.Features, raft.NeedsCompareAndSwap)
+	return seed%lockEvery == 0 && o.usesKind(lockKind) && o.Clients > 0 && o.supports(raft.NeedsCompareAndSwap)
 }
 
 // competeForLock lets the clients take and release a lock during the faults, beside their workload.

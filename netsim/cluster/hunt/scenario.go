@@ -37,6 +37,10 @@ type Options struct {
 	MaxEvents uint64
 	// RetriedWrites makes clients retry every write until it has a result. Otherwise they give some up.
 	RetriedWrites bool
+	// Kinds names the kinds of faults, and Subjects the subjects of the short runs; see docs/hunting.md.
+	// nil means all, including those of later versions. A hunt that names both keeps its runs when a
+	// kind or a subject is added. Each long run draws its network and its recovery in any case.
+	Kinds, Subjects []string
 }
 
 func (o *Options) supports(f raft.Feature) bool { return slices.Contains(o.Features, f) }
@@ -97,30 +101,6 @@ func Recovery(length time.Duration) time.Duration {
 	return min(max(length/4, cluster.ProgressBound+time.Second), length)
 }
 
-// domain separates the random numbers of a hunt from all others.
-const domain = netsim.DomainUser + 3
-
-// dice is the sequence of random numbers for one seed.
-type dice struct {
-	seed, n uint64
-	stream  uint64 // separates sequences with equal seeds
-}
-
-func (d *dice) below(limit int) int {
-	d.n++
-	return int(netsim.Below(netsim.Draw(d.seed, domain, d.n, 0, d.stream), uint64(max(limit, 1))))
-}
-
-// once returns true with probability 1/n.
-func (d *dice) once(n int) bool { return d.below(n) == 0 }
-
-// between draws a duration, in steps of a microsecond.
-func (d *dice) between(lo, hi time.Duration) time.Duration {
-	return lo + time.Duration(d.below(int((hi-lo)/time.Microsecond)+1))*time.Microsecond
-}
-
-func pick[T any](d *dice, of ...T) T { return of[d.below(len(of))] }
-
 // long is the length above which runs avoid expensive settings.
 const long = 10 * time.Second
 
@@ -174,7 +154,7 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 		s.slowLinks()
 		return s.scenario(&o)
 	}
-	if seed%lastingEvery == 0 || drawsBadDisks(&o, seed) {
+	if drawsLasting(&o, seed) || drawsBadDisks(&o, seed) {
 		s := schedule{dice: d, cfg: cfg}
 		s.lasting(&o)
 		return s.scenario(&o)
@@ -206,13 +186,13 @@ func Scenario(o Options, seed uint64) *script.Scenario {
 	if haunted {
 		s.end -= haunting
 	}
-	s.faults()
+	s.faults(&o)
 	if haunted {
 		s.delayLeader()
 	}
 	s.recovery(haunted)
 	if drawsLock(&o, seed) {
-		s.competeForLock()
+		s.drawFrom(d.fork(lockKind, firstFaultRound), s.competeForLock)
 	}
 	return s.scenario(&o)
 }
@@ -236,6 +216,14 @@ type schedule struct {
 	spared, spareable []string
 	changing          bool // the run changes the membership
 	fixed             bool // the code does not support membership changes
+}
+
+// drawFrom calls add with another stream of random numbers in place of the run's own.
+func (s *schedule) drawFrom(stream *dice, add func()) {
+	own := s.dice
+	s.dice = stream
+	add()
+	s.dice = own
 }
 
 // leases reports whether the run reads by lease. Leases need bounded clock drift and leader

@@ -8,7 +8,8 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// ShortRuns is the number of short runs of each seed. Together they take about as long as its long run.
+// ShortRuns is the number of short runs of each seed in a hunt with all subjects. Together they take
+// about as long as its long run.
 const ShortRuns = 25
 
 // Trial is the outcome of all runs of one seed.
@@ -27,16 +28,20 @@ type Trial struct {
 }
 
 // Try makes the runs of a seed until one fails, as `raftarium hunt` does: first the long run of
-// [Scenario], and then [ShortRuns] short ones, each on one subject. Only the long run judges progress.
-// Try returns an error if the options or the code are invalid.
+// [Scenario], and then up to [ShortRuns] short ones, each on one subject. Only the long run judges
+// progress. Try returns an error if the options or the code are invalid.
 func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
+	if err := o.checkNames(); err != nil {
+		return Trial{}, err
+	}
+
 	long := Scenario(o, seed)
 	result, err := runWithin(code, long, o.MaxEvents)
 	if err != nil {
 		return Trial{}, err
 	}
 	t := Trial{Result: result, Scenario: long, AllEvents: result.Events}
-	for ; t.ShortRuns < ShortRuns && !t.Failed(); t.ShortRuns++ {
+	for runs := o.shortRuns(); t.ShortRuns < runs && !t.Failed(); t.ShortRuns++ {
 		s, err := driveShortRun(code, &o, shortSeed(seed, t.ShortRuns))
 		if err != nil {
 			return t, err
@@ -61,8 +66,11 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 	return t, nil
 }
 
+// maxShortRuns is the number of seeds that each seed reserves for its short runs.
+const maxShortRuns = 100
+
 // shortSeed returns the seed of a short run. It is small, to be readable in a file.
-func shortSeed(seed uint64, run int) uint64 { return seed*100 + uint64(run) }
+func shortSeed(seed uint64, run int) uint64 { return seed*maxShortRuns + uint64(run) }
 
 // violatesSafety reports whether the first violation of a finished short run is a finding. A stall is
 // none, because the driver allows no time for a recovery.

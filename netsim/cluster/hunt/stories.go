@@ -19,21 +19,20 @@ const gathering = rulename.GatherSmallAppends
 // story adds a planned sequence of faults, from a given time on. It returns the time of its end.
 type story func(s *schedule, at time.Duration) (end time.Duration)
 
-// once turns a story into a family, so that other faults can overlap with it.
-func once(tell story) family {
+// once turns a story into a fault, so that other faults can overlap with it.
+func once(tell story) fault {
 	return func(s *schedule, at time.Duration) { tell(s, at) }
 }
 
-// tellStories fills a run with repetitions of one story. Stories need a predictable network,
+// repeatStory fills a run with repetitions of one story. Stories need a predictable network,
 // elections as in Figure 2, and one entry in each message.
-func (s *schedule) tellStories() {
+func (s *schedule) repeatStory(tell story) {
 	s.cfg.Latency = netsim.Range{Min: time.Millisecond, Max: time.Duration(2+s.below(3)) * time.Millisecond}
 	s.cfg.Disk, s.cfg.Duplicate, s.cfg.Reorder, s.cfg.Timing = 200*time.Microsecond, 0, 0, raft.DefaultTiming
 	s.add(0, script.Loss{})
 	s.spare(func(rule string) bool {
 		return slices.Contains(sharing, rule) || slices.Contains(later, rule) || s.once(4)
 	})
-	tell := pick[story](s.dice, (*schedule).figure8, (*schedule).lateReplies, (*schedule).members)
 	for at := 300 * time.Millisecond; at < s.end; {
 		at = tell(s, at) + s.between(20*time.Millisecond, 120*time.Millisecond)
 	}

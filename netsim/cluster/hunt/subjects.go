@@ -10,7 +10,7 @@ import (
 // right order, and each further kind of move makes that order less likely.
 type subject struct {
 	name  string
-	share int // its weight among the subjects that apply
+	share int // its number of runs in each seed
 	// applies reports whether the code has this part. nil means that all code has it.
 	applies func(*Options) bool
 	// configure changes the settings of [driver.drawSettings].
@@ -20,7 +20,9 @@ type subject struct {
 	// moves occur in every run, and each of extras in a third of the runs. A move that is listed
 	// twice is twice as likely.
 	moves, extras []move
-	repairs       repairPolicy
+	// mixesKinds adds the moves of the hunt's kinds of faults, like extras.
+	mixesKinds bool
+	repairs    repairPolicy
 	// resendPercent is the percentage of runs that react to some moments with old messages.
 	resendPercent int
 	// reactiveFaults is the highest number of moments at which a fault strikes, such as each election.
@@ -38,8 +40,9 @@ const (
 	byMove                             // a fault lasts until another move undoes it
 )
 
-// subjects lists the subjects of the short runs. After a change, renew the table of tests/seeds, which
-// also prints the time that each rule takes.
+// subjects lists the subjects of the short runs. A change of a subject changes the grades of the exams
+// that name it, so add a subject at the end instead. Then renew the table of tests/seeds, which also
+// prints the time that each rule takes.
 var subjects = []subject{
 	{
 		name:          "leaders",
@@ -117,15 +120,12 @@ var subjects = []subject{
 	},
 	{
 		// This one finds the bugs between two subjects.
-		name:      "mixed",
-		share:     2,
-		configure: mixSettings,
-		prepare:   roughen,
-		moves:     []move{write, read, timeOut, isolate},
-		extras: []move{
-			transfer, depose, cut, split, slowLinks, loseReply, leaveBehind, crash, tear, restartAtOnce, restartAll,
-			pause, slowDisk, writeMany, swap, expire, changeMembers,
-		},
+		name:           "mixed",
+		share:          2,
+		configure:      mixSettings,
+		prepare:        roughen,
+		moves:          []move{write, read, timeOut, isolate},
+		mixesKinds:     true,
 		reactiveFaults: 3,
 		resendPercent:  75,
 	},
@@ -135,26 +135,60 @@ func needs(f raft.Feature) func(*Options) bool {
 	return func(o *Options) bool { return o.supports(f) }
 }
 
-// subjectOf returns the subject of a short run. Consecutive seeds take turns by the shares, which add
-// up to [ShortRuns], so each seed of a hunt has all subjects.
-func subjectOf(o *Options, seed uint64) *subject {
+// turns returns the subjects of the hunt, each as often as its share says.
+func (o *Options) turns() []*subject {
 	var turns []*subject
 	for i := range subjects {
-		s := &subjects[i]
-		if s.applies == nil || s.applies(o) {
+		if s := &subjects[i]; o.Subjects == nil || slices.Contains(o.Subjects, s.name) {
 			turns = append(turns, slices.Repeat([]*subject{s}, s.share)...)
 		}
 	}
-	return turns[seed%uint64(len(turns))]
+	return turns
+}
+
+// canRun reports whether the code has the part that a subject is about.
+func (o *Options) canRun(s *subject) bool { return s.applies == nil || s.applies(o) }
+
+// shortRuns returns the number of short runs of each seed.
+func (o *Options) shortRuns() int {
+	turns := o.turns()
+	if !slices.ContainsFunc(turns, o.canRun) {
+		return 0
+	}
+	return len(turns)
+}
+
+// subjectOf returns the subject of a short run, by the seed from [shortSeed]. The subjects take turns.
+// If one does not apply to the code, another gets its turn. The hunt must have short runs.
+func subjectOf(o *Options, seed uint64) *subject {
+	turns := o.turns()
+	run := int(seed % maxShortRuns)
+	if s := turns[run%len(turns)]; o.canRun(s) {
+		return s
+	}
+	substitutes := slices.DeleteFunc(turns, func(s *subject) bool { return !o.canRun(s) })
+	d := dice{seed: seed}
+	return pick(d.fork("substitute", 0), substitutes...)
 }
 
 // drawMoves returns the moves of one run.
-func (s *subject) drawMoves(d *dice) []move {
-	moves := slices.Clone(s.moves)
-	for _, m := range s.extras {
-		if d.once(3) {
-			moves = append(moves, m)
+func (s *subject) drawMoves(d *dice, o *Options) []move {
+	moves := slices.Concat(s.moves, drawExtras(d, s.extras))
+	if s.mixesKinds {
+		for _, k := range o.kindsWith((*kind).hasMoves) {
+			moves = append(moves, drawExtras(d.fork(k.name, presenceRound), k.moves)...)
 		}
 	}
 	return moves
+}
+
+// drawExtras returns about a third of some moves.
+func drawExtras(d *dice, moves []move) []move {
+	var drawn []move
+	for _, m := range moves {
+		if d.once(3) {
+			drawn = append(drawn, m)
+		}
+	}
+	return drawn
 }

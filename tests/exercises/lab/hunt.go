@@ -21,6 +21,16 @@ const (
 	huntEvents = 100_000
 )
 
+// The test names its kinds of faults and its subjects, so that an addition to the hunt changes no grade.
+var (
+	huntKinds = []string{
+		"timeouts", "crashes", "torn-writes", "partitions", "isolations", "cuts", "bridges", "pauses",
+		"late-messages", "lost-messages", "slow-disks", "full-disks", "clocks", "bursts", "transfers",
+		"late-votes", "short-terms", "figure-8", "late-replies", "membership", "expired-sessions", "lasting-faults",
+	}
+	huntSubjects = []string{"leaders", "logs", "leases", "elections", "snapshots", "membership", "sessions", "mixed"}
+)
+
 // Hunt returns a test with a fixed set of the hunt's runs. It judges only safety, with the features
 // that the course has taught so far. Code that does nothing is safe, so the code must first pass works,
 // a short scenario about the subject of the exercise. config is the configuration of that scenario.
@@ -44,6 +54,8 @@ func (r *Run) hunt() error {
 	code := r.Code
 	code.Judged = r.judged
 	o := hunt.Default(code)
+	o.Kinds = huntKinds
+	o.Subjects = huntSubjects
 	// A student's table of rules must not add features.
 	o.Features, o.Spared, o.Leaseless = code.Features, nil, true
 	o.Upright, o.MaxEvents = r.exercise.Partly, huntEvents
