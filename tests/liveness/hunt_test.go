@@ -186,11 +186,11 @@ func TestRunsWithLastingFaultsAreJudged(t *testing.T) {
 	}
 }
 
-// In this run, a new leader repairs logs entry by entry, while the old one leads on behind slow links.
-func TestAStaleLeaderDoesNotTurnASlowRepairIntoAStall(t *testing.T) {
-	code := builtin.Code()
-	if v := play(t, code, hunt.Scenario(hunt.Default(code), 912130)).Final(); !v.OK() {
-		t.Errorf("%+v", v.Violations)
+func TestAStaleLeaderCausesNoViolation(t *testing.T) {
+	for _, name := range []string{"slow-repair-beside-a-stale-leader.txt", "heartbeats-after-a-crash.txt"} {
+		if v := play(t, builtin.Code(), load(t, "bounds/"+name)).Final(); !v.OK() {
+			t.Errorf("%s: got %+v, want no violation", name, v.Violations)
+		}
 	}
 }
 

@@ -80,6 +80,11 @@ func (d *driver) drawReactions() {
 	if d.leases() { // a leader may start its lease only with the first read
 		add(elected, read, 100)
 	}
+	for _, m := range d.subject.probed {
+		if d.once(2) {
+			add(m, pick[move](d.dice, readHere, readHere, write), 100)
+		}
+	}
 
 	faults := []move{isolate, isolate, atOldestLeader(isolate), pick(d.dice, d.deck...), restartAtOnce}
 	if d.subject.repairs != byMove { // otherwise all servers would soon be down

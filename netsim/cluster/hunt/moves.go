@@ -259,6 +259,13 @@ func restartAtOnce(d *driver, id raft.ID) {
 	d.act(script.Restart{Servers: only(id)})
 }
 
+// restartAndStand restarts a server, which then starts an election as early as it may.
+func restartAndStand(d *driver, id raft.ID) {
+	restartAtOnce(d, id)
+	timeOut(d, id)
+	d.quietUntil = d.nextTick() + ticks(d.timeoutDelay(id))
+}
+
 // restartAll leaves the cluster with nothing but its disks.
 func restartAll(d *driver, _ raft.ID) {
 	if !d.options.Upright {
@@ -319,6 +326,45 @@ func (d *driver) remove(ids ...raft.ID) {
 
 func promote(d *driver, id raft.ID) { d.act(script.Promote{Servers: only(id)}) }
 
+// shrink leaves a server as the only voter, or as one of two. The others are removed or become
+// learners, together or one after another.
+func shrink(d *driver, id raft.ID) {
+	if !d.options.supports(raft.NeedsMembership) {
+		return
+	}
+	second := id
+	if d.once(2) {
+		second = d.otherServer(id)
+	}
+	var others []raft.ID
+	for i, g := range d.glances {
+		if other := raft.ID(i + 1); !g.Away && other != id && other != second {
+			others = append(others, other)
+		}
+	}
+	if len(others) == 0 {
+		return
+	}
+
+	demote := d.once(3)
+	for group := range slices.Chunk(others, pick(d.dice, 1, len(others))) {
+		if demote {
+			d.act(script.Demote{Servers: only(group...), Joint: d.once(4), Force: true})
+		} else {
+			d.act(script.Remove{Servers: only(group...), Joint: d.once(4), Force: true})
+		}
+	}
+}
+
+// grow makes one of the first three servers a voter.
+func grow(d *driver, _ raft.ID) {
+	if d.options.supports(raft.NeedsMembership) {
+		id := raft.ID(1 + d.below(3))
+		d.act(script.Add{Servers: only(id)})
+		promote(d, id)
+	}
+}
+
 // changeWhileIsolated asks a leader for changes that the other servers do not learn of.
 func changeWhileIsolated(d *driver, _ raft.ID) {
 	leader := d.newestLeader()
@@ -371,6 +417,9 @@ func read(d *driver, id raft.ID) {
 	}
 	d.invoke(kv.Op{Kind: kv.Get, Key: shortKey}, id)
 }
+
+// readHere sends a read to a server in any role, because it may lead when the request arrives.
+func readHere(d *driver, id raft.ID) { d.invoke(kv.Op{Kind: kv.Get, Key: shortKey}, id) }
 
 func readAtOldestLeader(d *driver, _ raft.ID) { read(d, d.oldestLeader()) }
 

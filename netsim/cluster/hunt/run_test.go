@@ -1,6 +1,8 @@
 package hunt_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"raftarium/netsim/cluster"
@@ -71,14 +73,27 @@ func TestNothingButCostDependsOnTheRulesOfCost(t *testing.T) {
 	}
 }
 
-// This run ends with four voters. The leader crashes, and another voter still receives its delayed
-// messages.
+// After a change of membership, a majority may need the server that still receives the delayed
+// heartbeats of an old leader. So the leader that the recovery crashes must return.
 func TestAHauntedRunWhoseMembershipChangedKeepsAMajority(t *testing.T) {
-	r, err := hunt.Run(ours(), hunt.Scenario(hunt.Default(ours()), 20478))
-	if err != nil {
-		t.Fatal(err)
+	o := hunt.Default(ours())
+	checked := 0
+	for seed := range uint64(1000) {
+		var actions []string
+		for _, step := range hunt.Scenario(o, seed).Steps {
+			actions = append(actions, step.Action.String())
+		}
+		haunted := slices.ContainsFunc(actions, func(a string) bool { return strings.HasPrefix(a, "latency s") && strings.HasSuffix(a, " 3s") })
+		if !haunted || !slices.Contains(actions, "add s6 s7") {
+			continue
+		}
+		checked++
+		want := []string{"crash leader", "restart all"}
+		if got := actions[len(actions)-2:]; !slices.Equal(got, want) {
+			t.Errorf("seed %d ends with %q, want %q", seed, got, want)
+		}
 	}
-	if r.Failed() {
-		t.Errorf("%+v", r.Verdict.Violations)
+	if checked == 0 {
+		t.Error("no run has a delayed leader and a change of membership")
 	}
 }

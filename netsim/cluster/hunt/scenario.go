@@ -30,7 +30,7 @@ type Options struct {
 	Leaseless bool
 	// Upright disables crashes, for machines without persistence.
 	Upright bool
-	// ExactServers gives the short runs of [Try] exactly Servers servers. Otherwise they have three to
+	// ExactServers gives the short runs of [Try] exactly Servers servers. Otherwise they have one to
 	// five, and at most Servers.
 	ExactServers bool
 	// MaxEvents ends the long run of [Try] after this many events. 0 means no limit.

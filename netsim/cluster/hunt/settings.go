@@ -41,6 +41,19 @@ func threeOrFiveServers(d *driver) { d.cfg.Servers = pick(d.dice, 3, 3, 5) }
 
 func threeToFiveServers(d *driver) { d.cfg.Servers = pick(d.dice, 3, 4, 4, 5) }
 
+// fewestServers draws one or two servers, or three that can shrink, with any kind of read. Most disks
+// are slower than the network, so that a request can arrive while a write is in progress.
+func fewestServers(d *driver) {
+	d.cfg.Servers = pick(d.dice, 1, 2)
+	if d.options.supports(raft.NeedsMembership) && d.once(3) {
+		d.cfg.Servers = 3
+	}
+	d.cfg.Reads = pick(d.dice, kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease)
+	d.cfg.Latency = netsim.Exactly(time.Millisecond)
+	d.cfg.Disk = pick(d.dice, 200*time.Microsecond, 2*time.Millisecond, 5*time.Millisecond)
+	d.cfg.Snapshot = pick(d.dice, 0, script.MinSnapshot)
+}
+
 func readByIndex(d *driver) {
 	d.cfg.Reads = pick(d.dice, kv.ReadsByIndex, kv.ReadsByIndex, kv.ReadsByIndex, kv.ReadsByLease)
 	d.cfg.Disk = pick(d.dice, 0, 200*time.Microsecond)

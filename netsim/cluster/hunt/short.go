@@ -10,7 +10,7 @@ import (
 
 // ShortRuns is the number of short runs of each seed in a hunt with all subjects. Together they take
 // about as long as its long run.
-const ShortRuns = 25
+const ShortRuns = 28
 
 // Trial is the outcome of all runs of one seed.
 type Trial struct {

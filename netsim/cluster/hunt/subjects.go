@@ -27,6 +27,8 @@ type subject struct {
 	resendPercent int
 	// reactiveFaults is the highest number of moments at which a fault strikes, such as each election.
 	reactiveFaults int
+	// probed lists moments at which a client may ask the server at once, before its state has settled.
+	probed []moment
 	// slow spaces the moves by about a timeout instead of a few messages.
 	slow bool
 }
@@ -128,6 +130,17 @@ var subjects = []subject{
 		mixesKinds:     true,
 		reactiveFaults: 3,
 		resendPercent:  75,
+	},
+	{
+		// A majority of one needs no message, and a majority of two needs each one. Code often has
+		// shortcuts for these sizes, which larger clusters never take.
+		name:          "edges",
+		share:         3,
+		configure:     fewestServers,
+		moves:         []move{write, write, read, read, shrink, grow, split, restartAndStand, restartAll},
+		extras:        []move{shrink, grow, timeOut, transfer, crash, tear, pause, slowDisk, writeLarge, swap},
+		probed:        []moment{elected, becameCandidate, enteredTerm, restarted, committed},
+		resendPercent: 25,
 	},
 }
 
