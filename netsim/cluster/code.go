@@ -136,6 +136,8 @@ type Options struct {
 	Completions bool
 	// NoHistory leaves linearizability unjudged and keeps no history of clients.
 	NoHistory bool
+	// NoProgress requires no progress. The run is the same, but its actions take less time.
+	NoProgress bool
 	// Twins compares each step with that of a copy of the machine without the seeded bug (see
 	// World.Departures).
 	Twins bool

@@ -102,6 +102,9 @@ func (w *World) upSet() liveness.Set {
 
 // updateLiveness tells the judge which progress is required from now on.
 func (w *World) updateLiveness() {
+	if w.opt.NoProgress {
+		return
+	}
 	c := w.livenessCluster()
 	w.everVoters |= c.Present &^ c.Nonvoters
 	w.liveness.Update(c, w.judge)

@@ -18,7 +18,7 @@ type dice struct {
 // fork returns a separate stream for a name and a number. It draws nothing from d, so the use of one
 // fork changes neither d nor another fork.
 func (d *dice) fork(name string, number int) *dice {
-	named := netsim.Mix(d.stream, netsim.Digest([]byte(name)))
+	named := netsim.Mix(netsim.Digest([]byte(name)), d.stream)
 	return &dice{seed: d.seed, stream: netsim.Mix(named, uint64(number))}
 }
 

@@ -72,7 +72,9 @@ func driveVariant(code cluster.Code, o *Options, seed, variant uint64, events ne
 	d.drawSettings()
 	observe := func(r *netsim.Record) { d.event = *r }
 	var err error
-	d.session, err = cluster.Open(code, &script.Scenario{Config: d.cfg}, cluster.Options{Trace: -1, Observe: observe})
+	// The driver allows no time for a recovery. Bounds on progress would cost a third of the run's time.
+	options := cluster.Options{Trace: -1, Observe: observe, NoProgress: true}
+	d.session, err = cluster.Open(code, &script.Scenario{Config: d.cfg}, options)
 	if err != nil {
 		return nil, err
 	}

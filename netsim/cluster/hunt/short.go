@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -55,12 +54,18 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 		}
 		found := scenarioOf(s)
 		// The verdict comes from a replay, so that it is the one that the file gives.
-		if t.Result, err = Run(code, found); err != nil {
+		replay, err := Run(code, found)
+		if err != nil {
 			return t, err
 		}
-		if !t.Failed() {
+		first, failed := replay.First()
+		if !failed {
 			return t, fmt.Errorf("a short run of seed %d violates a property, but its replay does not: the code is not deterministic", seed)
 		}
+		if isStall(first.Property) { // the file would not show the finding first
+			continue
+		}
+		t.Result = replay
 		t.Seed, t.Scenario, t.Short = seed, found, true
 	}
 	return t, nil
@@ -72,16 +77,8 @@ const maxShortRuns = 100
 // shortSeed returns the seed of a short run. It is small, to be readable in a file.
 func shortSeed(seed uint64, run int) uint64 { return seed*maxShortRuns + uint64(run) }
 
-// violatesSafety reports whether the first violation of a finished short run is a finding. A stall is
-// none, because the driver allows no time for a recovery.
-func violatesSafety(s *cluster.Session) bool {
-	violations := s.Final().Violations
-	if len(violations) == 0 {
-		return false
-	}
-	first := violations[0].Property
-	return first != check.Progress && first != check.ChangeEnds
-}
+// violatesSafety reports whether a finished short run has a finding. It judges no progress.
+func violatesSafety(s *cluster.Session) bool { return len(s.Final().Violations) > 0 }
 
 // variants is the number of variants that shortestVariant tries.
 const variants = 300

@@ -79,14 +79,23 @@ func TestShortRunsOfCorrectCodeFindNothingAndReplayFromAFile(t *testing.T) {
 
 func TestShortRunsDoNotJudgeProgress(t *testing.T) {
 	o := Default(builtin.Code())
-	s, err := cluster.Open(builtin.Code(), scenario(t, "without retry-elsewhere\nat 0s crash s1\nat 0s crash s2"), cluster.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.Advance(o.For)
-	if v := s.Final(); v.Progress != check.No || violatesSafety(s) {
-		t.Errorf("a stall counts as a finding, or there is none: %+v", v)
-	}
+	o.Without = []string{"retry-elsewhere"}
+	eachShortRun(t, o, 1, func(s *cluster.Session) {
+		for _, line := range []string{"heal", "restart all", "crash s1", "load append"} {
+			if _, err := s.Do(line); err != nil {
+				t.Fatal(err)
+			}
+		}
+		for end := s.Now().Add(o.For); !s.AdvanceTo(end); {
+		}
+		replay, err := Run(builtin.Code(), scenarioOf(s))
+		if err != nil || replay.Verdict.Progress != check.No {
+			t.Fatalf("got %+v and the error %v in a replay, want a stall", replay.Verdict, err)
+		}
+		if violatesSafety(s) {
+			t.Errorf("got %+v, want no finding", s.Final().Violations)
+		}
+	})
 }
 
 func TestShortRunsUseAllFeaturesWithinTheModel(t *testing.T) {
