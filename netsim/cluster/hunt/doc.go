@@ -8,6 +8,9 @@
 // makes them, watches the cluster, and resends old messages at moments such as an election. A finding
 // of the driver is an ordinary scenario.
 //
+// Each kind of fault and each subject has a name and its own random numbers. So a hunt that names them
+// in its [Options] keeps its runs when a later version adds others.
+//
 // [Minimize] reduces a failing run to fewer faults, servers and clients, less time and a simpler
 // network. The same property must still be violated first.
 //

@@ -39,7 +39,8 @@ type Options struct {
 	RetriedWrites bool
 	// Kinds names the kinds of faults, and Subjects the subjects of the short runs; see docs/hunting.md.
 	// nil means all, including those of later versions. A hunt that names both keeps its runs when a
-	// kind or a subject is added. Each long run draws its network and its recovery in any case.
+	// kind or a subject is added. Each long run draws its network and its recovery in any case. [Try]
+	// refuses an unknown name.
 	Kinds, Subjects []string
 }
 

@@ -62,7 +62,7 @@ the end of this run a random majority is healed, and must serve within 2 s.`
 In every seventh long run, the faults outside that majority last forever, and each
 client must be served.
 
-Each seed also has ` + strconv.Itoa(hunt.ShortRuns) + ` short runs of three to five servers, or of the number that
+Each seed also has ` + strconv.Itoa(hunt.ShortRuns) + ` short runs of one to five servers, or of the number that
 --servers gives. Each has one subject, such as leases or snapshots, and few kinds of
 faults. Many resend old messages at critical moments, for example after an election.
 They do not judge progress.
