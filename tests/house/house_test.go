@@ -136,7 +136,7 @@ var directions = []struct {
 	{"viz/internal/window", panelMayImport("viz/internal/headline", "viz/internal/welcome")},
 	{"viz/internal/operations", panelMayImport("viz/internal/choices")},
 	{"viz/internal/more", panelMayImport("viz/internal/setup", "viz/internal/operations")},
-	{"viz/internal/popup", panelMayImport("viz/internal/window")},
+	{"viz/internal/popup", panelMayImport("viz/internal/window", "viz/internal/playback")},
 	{"viz/internal/caption", panelMayImport("viz/internal/guide", "viz/internal/headline", "viz/internal/pointing", "viz/internal/voice")},
 	{"viz/internal/bar", panelMayImport("viz/internal/caption", "viz/internal/choices", "viz/internal/operations")},
 	{"viz/internal/rulelesson", panelMayImport("viz/internal/headline", "viz/internal/setup")},

@@ -1,5 +1,7 @@
 package popup
 
+import "raftarium/viz/internal/playback"
+
 // Toast is the answer to the last command. For a moment, it takes the place of the sentence.
 type Toast struct {
 	Text  string
@@ -13,9 +15,9 @@ type Toast struct {
 	age int // in ticks
 }
 
-// The times for which a toast and its text are shown, in ticks of a sixtieth of a second.
+// The times for which a toast and its text are shown, in ticks.
 const (
-	toastTicks = 6 * 60
+	toastTicks = 6 * playback.TicksPerSecond
 	textTicks  = toastTicks / 2
 )
 
