@@ -151,6 +151,9 @@ func cutColon(text, colon string) (before, after string, found bool) {
 func field(comment string) (key, value string) {
 	key, value, found := cutColon(comment, ":")
 	key = strings.ToLower(strings.TrimSpace(key))
+	if strings.TrimRight(key, " #0123456789") == keyHint { // "Hint 1"
+		key = keyHint
+	}
 	if found && slices.Contains([]string{keyTopic, keyView, keyPicture, keyHint, keyWords, keyTeaches}, key) {
 		return key, strings.TrimSpace(value)
 	}

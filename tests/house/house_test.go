@@ -113,6 +113,7 @@ var directions = []struct {
 	{"netsim/cluster/script", []string{"raft", "kv", "netsim", "netsim/cluster/script/plain",
 		"netsim/cluster/internal/words", "netsim/cluster/internal/logrows", "netsim/cluster/internal/origin"}},
 	{"netsim/cluster/script/plain", []string{"netsim/cluster/internal/words"}},
+	{"internal/solve", []string{"raft", "netsim/cluster", "netsim/cluster/lecture", "netsim/cluster/script"}},
 	{"docs/scenarios", []string{"netsim/cluster/script/plain"}},
 	{"viz", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "viz/..."}},
 	// The page, package web and the program share the formats of the address and of the state.

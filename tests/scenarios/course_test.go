@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	shipped "raftarium/docs/scenarios"
+	"raftarium/internal/solve"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -182,38 +183,38 @@ func (w *win) termsOfLeaders() (terms []raft.Term) {
 }
 
 // checkAttempt checks all that the player of a lesson is told at a position.
-func checkAttempt(t *testing.T, name string, p position) {
+func checkAttempt(t *testing.T, name string, p solve.Position) {
 	t.Helper()
 	const mostButtons = 13
-	if n := len(p.offered()); n > mostButtons {
+	if n := len(p.Offered()); n > mostButtons {
 		t.Fatalf("%v offers %d moves, want at most %d", p, n, mostButtons)
 	}
 	breaksRaft := name == "lesson-9" || name == "lesson-14"
 	if violations := p.Judge().Violations(); len(violations) > 0 && !breaksRaft {
 		t.Fatalf("%v violates %v", p, violations)
 	}
-	if !p.won {
+	if !p.Won {
 		return
 	}
 
-	if len(p.played) < len(p.task.Solution) {
+	if len(p.Played) < len(p.Task.Solution) {
 		t.Fatalf("%v wins, and is shorter than the solution", p)
 	}
-	if p.deadEnd != "" {
-		t.Fatalf("%v wins after the dead end %q", p, p.deadEnd)
+	if p.DeadEnd != "" {
+		t.Fatalf("%v wins after the dead end %q", p, p.DeadEnd)
 	}
-	w := win{moves: p.names()}
+	w := win{moves: p.Names()}
 	p.View(&w.View)
 	if !praises[name](&w) {
-		t.Fatalf("%v wins, but this is false: %s", p, p.task.Won(p.Session).Text)
+		t.Fatalf("%v wins, but this is false: %s", p, p.Task.Won(p.Session).Text)
 	}
 }
 
 func TestTheSolutionOfEachLessonWins(t *testing.T) {
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		task := taskIn(t, file)
-		end := firstPosition(t, task, false).follow(t, task.Solution)
-		if !end.won {
+		end := follow(t, firstPosition(t, task, false), task.Solution...)
+		if !end.Won {
 			t.Fatalf("%v does not win: it needs %s", end, task.Missing(end.Session))
 		}
 		checkAttempt(t, file.Name, end)
@@ -228,14 +229,14 @@ func TestAllShortAttemptsAtTheLessons(t *testing.T) {
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		task := taskIn(t, file)
 		depth := max(len(task.Solution)-1, slow.Count(0, 3))
-		firstPosition(t, task, false).search(t, depth, func(p position) { checkAttempt(t, file.Name, p) })
+		search(t, firstPosition(t, task, false), depth, func(p solve.Position) { checkAttempt(t, file.Name, p) })
 	})
 }
 
 func TestLongAttemptsAtTheLessons(t *testing.T) {
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		first := firstPosition(t, taskIn(t, file), false)
-		first.wander(t, slow.Count(3, 100), func(p position) { checkAttempt(t, file.Name, p) })
+		wander(t, first, slow.Count(3, 100), func(p solve.Position) { checkAttempt(t, file.Name, p) })
 	})
 }
 

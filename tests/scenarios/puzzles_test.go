@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	shipped "raftarium/docs/scenarios"
+	"raftarium/internal/solve"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
@@ -147,41 +148,41 @@ func eachPuzzle(t *testing.T, test func(*testing.T, puzzle)) {
 }
 
 // checkWin plays a won attempt again with narration, and checks all that the player is told about it.
-func (z puzzle) checkWin(t *testing.T, p position) {
+func (z puzzle) checkWin(t *testing.T, p solve.Position) {
 	t.Helper()
-	if len(p.played) < len(z.Solution) {
+	if len(p.Played) < len(z.Solution) {
 		t.Fatalf("%v wins, and is shorter than the solution", p)
 	}
-	if p.deadEnd != "" {
-		t.Fatalf("%v wins after the dead end %q", p, p.deadEnd)
+	if p.DeadEnd != "" {
+		t.Fatalf("%v wins after the dead end %q", p, p.DeadEnd)
 	}
 
 	s, err := z.Start(code, cluster.Options{Trace: -1, Narrate: true}, false)
-	for i := 0; err == nil && i < len(p.played); i++ {
-		err = z.Play(s, p.played[i])
+	for i := 0; err == nil && i < len(p.Played); i++ {
+		err = z.Play(s, p.Played[i])
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := win{moves: p.names()}
+	w := win{moves: p.Names()}
 	w.notes, _ = s.Notes(0)
 	s.View(&w.View)
 	if !z.damage(&w) {
 		t.Fatalf("%v wins without the damage of %q", p, z.Won(s).Text)
 	}
-	checkRealRaft(t, firstPosition(t, z.Task, true).follow(t, w.moves))
+	checkRealRaft(t, follow(t, firstPosition(t, z.Task, true), w.moves...))
 }
 
-func checkRealRaft(t *testing.T, p position) {
-	if violations := p.Judge().Violations(); p.won || len(violations) > 0 {
-		t.Fatalf("%v on real Raft: won is %v, violations: %v", p, p.won, violations)
+func checkRealRaft(t *testing.T, p solve.Position) {
+	if violations := p.Judge().Violations(); p.Won || len(violations) > 0 {
+		t.Fatalf("%v on real Raft: won is %v, violations: %v", p, p.Won, violations)
 	}
 }
 
 func TestEachPuzzleIsCompleteAndItsSolutionWins(t *testing.T) {
 	eachPuzzle(t, func(t *testing.T, z puzzle) {
-		end := firstPosition(t, z.Task, false).follow(t, z.Solution)
-		if !end.won {
+		end := follow(t, firstPosition(t, z.Task, false), z.Solution...)
+		if !end.Won {
 			t.Fatalf("%v does not win: it needs %s", end, z.Missing(end.Session))
 		}
 		z.checkWin(t, end)
@@ -203,9 +204,9 @@ func TestAllShortAttemptsAtThePuzzles(t *testing.T) {
 	slow.Test(t, "searches all moves of twelve puzzles")
 	eachPuzzle(t, func(t *testing.T, z puzzle) {
 		turns, wins := 0, 0
-		firstPosition(t, z.Task, false).search(t, len(z.Solution), func(p position) {
+		search(t, firstPosition(t, z.Task, false), len(z.Solution), func(p solve.Position) {
 			turns++
-			if p.won {
+			if p.Won {
 				wins++
 				z.checkWin(t, p)
 			}
@@ -213,15 +214,15 @@ func TestAllShortAttemptsAtThePuzzles(t *testing.T) {
 		if wins == 0 {
 			t.Error("the search has missed the solution")
 		}
-		firstPosition(t, z.Task, true).search(t, len(z.Solution), func(p position) { checkRealRaft(t, p) })
+		search(t, firstPosition(t, z.Task, true), len(z.Solution), func(p solve.Position) { checkRealRaft(t, p) })
 		t.Logf("%d wins in %d turns", wins, turns)
 	})
 }
 
 func TestLongAttemptsAtThePuzzles(t *testing.T) {
 	eachPuzzle(t, func(t *testing.T, z puzzle) {
-		firstPosition(t, z.Task, false).wander(t, slow.Count(4, 100), func(p position) {
-			if p.won {
+		wander(t, firstPosition(t, z.Task, false), slow.Count(4, 100), func(p solve.Position) {
+			if p.Won {
 				z.checkWin(t, p)
 			}
 		})

@@ -17,6 +17,7 @@ func TestHeaders(t *testing.T) {
 		"# 选举：谁赢？\n# Topic：course":    "选举|谁赢？|Course|[]|0s false",
 		"# A: b：c\n# hint： x: y":      "A|B：c.||[x: y]|0s false",
 		"seed 1\n# hint: a\nat 1s heal # Hint: b\n# prose\n# topic: T": "mine||T|[a b]|0s false",
+		"# Hint 1: a\n# hint #2: b\n# Hints 3: c":                      "Hints 3|C.||[a b]|0s false",
 		"# picture: soon\n# hint:":                                     "mine|||[]|0s false",
 		"# topic: Wahl\n# Wahl: übrig?":                                "Wahl|Übrig?|Wahl|[]|0s false",
 		"\ufeff\"needs raftarium format 3\"\r\n# A: b\r\n#Picture : 1.6 s\r\n# hint: x: y\r\n\r\n# hint: z": "A|B.||[x: y z]|1.6s true",

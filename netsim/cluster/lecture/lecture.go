@@ -25,6 +25,8 @@ type Stop struct {
 	Task bool
 	// Turns has the moves of a task in turns, and is nil for any other stop.
 	Turns *Task
+	// Draft is set instead of Turns if the task lacks only its solution, which a search can find.
+	Draft *Task
 	// Mistake describes wrong lines of a task in turns for their author, or is "". It is also in Failed.
 	Mistake string
 	// Failed describes an expectation that fails before the next stop, or is "". The text of the
@@ -151,7 +153,13 @@ func (o *Outline) addTurns(stop *Stop, inherited []cluster.Stop) {
 	if len(inherited) > 0 {
 		fork = inherited[len(inherited)-1].Event
 	}
-	stop.Turns, stop.Mistake = taskOf(o.session, o.header.Config, fork)
+	task, mistake := taskOf(o.session, o.header.Config, fork)
+	stop.Mistake = mistake
+	if mistake == "" {
+		stop.Turns = task
+	} else {
+		stop.Draft = task
+	}
 	stop.Task = stop.Task || stop.Turns != nil
 	stop.Failed = cmp.Or(stop.Failed, stop.Mistake)
 }

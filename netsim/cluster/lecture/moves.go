@@ -108,7 +108,7 @@ func (t *Task) add(m Move, actions ...script.Action) {
 
 func serverName(id raft.ID) string { return strings.ToUpper(id.String()) }
 
-// Find returns the move with a name, or nil. It ignores letter case, blanks and quotes.
+// Find returns the move with a name, or nil. It ignores letter case, blanks, quotes and a final full stop.
 func Find(moves []*Move, name string) *Move {
 	for _, m := range moves {
 		if m.Name == name {
@@ -124,7 +124,7 @@ func Find(moves []*Move, name string) *Move {
 }
 
 func bare(name string) string {
-	return strings.Join(strings.Fields(strings.Trim(name, `"“”„«» `)), "")
+	return strings.Join(strings.Fields(strings.Trim(name, `"“”„«»'‘’.。 `)), "")
 }
 
 // Offered returns the moves that are possible after the played ones, in the order of the task's lines.

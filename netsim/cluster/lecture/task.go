@@ -47,7 +47,8 @@ func (t *Task) Start(code cluster.Code, opt cluster.Options, real bool) (*cluste
 }
 
 // taskOf returns the task in turns at the last stop of a finished future, or nil. Lines up to the event
-// inherited belong to its parent. mistake describes a wrong task for its author, or is "".
+// inherited belong to its parent. mistake describes a wrong task for its author, or is "". With a
+// mistake, the task is nil unless it lacks only its solution.
 func taskOf(s *cluster.Session, config script.Config, inherited netsim.EventID) (t *Task, mistake string) {
 	stops := s.Stops()
 	t = &Task{Turn: defaultTurn, named: map[string]*Move{}, note: stops[len(stops)-1], setup: &script.Scenario{Config: config}}
@@ -68,8 +69,14 @@ func taskOf(s *cluster.Session, config script.Config, inherited netsim.EventID) 
 	if !found {
 		return nil, ""
 	}
+	t.Solution = t.splitSolution(t.Solution)
+
+	at := t.note.At.Duration().String()
 	if mistake := t.mistake(); mistake != "" {
-		return nil, "The task at " + t.note.At.Duration().String() + " " + mistake + "."
+		return nil, "The task at " + at + " " + mistake + "."
+	}
+	if len(t.Solution) == 0 {
+		return t, "The task at " + at + " needs a solution, like `at " + at + " solution Cut off S1, Time out S2`. `run --solve` finds one."
 	}
 	return t, ""
 }
@@ -96,7 +103,7 @@ func (t *Task) read(a script.Action) {
 	}
 }
 
-// mistake returns the end of a sentence about a part that the task lacks, or "".
+// mistake returns the end of a sentence about a part that the task needs to be played, or "".
 func (t *Task) mistake() string {
 	at := "`at " + t.note.At.Duration().String()
 	switch {
@@ -106,8 +113,6 @@ func (t *Task) mistake() string {
 		return "needs moves, like " + at + " move isolate timeout`"
 	case len(t.goals) == 0:
 		return "needs a goal, like " + at + " goal s2 leads \"S2 has won.\"`"
-	case len(t.Solution) == 0:
-		return "needs a solution, like " + at + " solution Cut off S1, Time out S2`"
 	case t.IsPuzzle() && len(t.Rules) == 0:
 		return "has a flaw, so it must switch the rule off at that time, like " + at + " without session-table`"
 	case len(t.setup.Config.Faults) > 0:

@@ -324,12 +324,12 @@ func (s *standardizer) fact() *Error {
 	return nil
 }
 
-// textsOfFact returns the number of arguments after a keyword if a key or a value is among them, and else 0.
+// textsOfFact returns the number of keys and values after a keyword.
 func textsOfFact(keyword string) int {
 	switch FactKind(keyword) {
-	case FactValue, FactApplied, FactCopies:
+	case FactValue, FactApplied:
 		return 2
-	case FactGot, FactTwice:
+	case FactGot, FactTwice, FactCopies:
 		return 1
 	}
 	return 0
@@ -342,10 +342,14 @@ func (s *standardizer) factTexts() {
 	rest := s.from(keyword.end)
 	for range textsOfFact(keyword.text) {
 		if rest = trimmed(rest); len(rest) > 0 {
-			end := s.textEnd(rest)
+			end := s.sentenceEnd(rest)
 			s.oneText(rest[:end])
 			rest = rest[end:]
 		}
 	}
 	s.list = s.appendPieces(nil, rest)
+	if FactKind(keyword.text) == FactCopies && len(s.list) > 0 && s.list[0].kind == pieceNumber {
+		s.word(s.list[0].text, s.list[0].at)
+		s.list = s.list[1:]
+	}
 }

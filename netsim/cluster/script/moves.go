@@ -150,7 +150,7 @@ func (s *standardizer) move() *Error {
 	if closing[rest[0].r] == "" {
 		return s.words()
 	}
-	end := s.textEnd(rest)
+	end := s.sentenceEnd(rest)
 	s.oneText(rest[:end])
 	s.list = s.appendPieces(nil, rest[end:])
 	s.pass(":", "=", ",", ";")
@@ -201,4 +201,15 @@ func (p *parser) solution() (action, *Error) {
 		}
 	}
 	return a, err
+}
+
+// solution puts a list in quotes that begins with a quote, such as `"Cut off S1", "Time out S2".` Its
+// own quotes stay, because the names of moves match without them.
+func (s *standardizer) solution() *Error {
+	if len(s.list) == 0 || !s.list[0].is(`"`, "'") {
+		return s.note()
+	}
+	list := s.string(s.from(s.list[0].at))
+	s.word(strconv.Quote(list[:commentIn(list, 0)]), s.list[0].at)
+	return nil
 }

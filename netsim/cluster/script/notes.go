@@ -21,7 +21,7 @@ var noteVerbs = []VerbInfo{
 		Examples: []string{`ask "Can entry 2 be lost?" "No" "It is of term 2." | right "Yes" "S5 can win."`},
 		meant:    []string{"question", "quiz"},
 		read:     (*parser).ask,
-		standard: (*standardizer).ask,
+		standard: (*standardizer).sentences,
 	},
 }
 

@@ -111,29 +111,3 @@ func (p *parser) sentence(what string) (string, *Error) {
 	}
 	return t.text, nil
 }
-
-// ask copies the quoted texts of a question, and rewrites the words and symbols between them.
-func (s *standardizer) ask() *Error {
-	rest := s.rest
-	for texts := 0; len(rest) > 0 && texts <= 2*MaxChoices+1; texts++ {
-		n := 0
-		for n < len(rest) && closing[rest[n].r] == "" {
-			n++
-		}
-		s.list = s.appendPieces(nil, rest[:n])
-		if err := s.words(); err != nil {
-			return err
-		}
-		if between := s.string(rest[:n]); n == len(rest) || strings.Contains(between, "#") || strings.Contains(between, "//") {
-			return nil
-		}
-		rest = rest[n:]
-		n = s.textEnd(rest)
-		if raw, err := strconv.QuotedPrefix(s.string(rest)); err == nil { // it may contain typographic quotes
-			n = charsIn(rest, len(raw))
-		}
-		s.copy(rest[:n])
-		rest = rest[n:]
-	}
-	return nil
-}

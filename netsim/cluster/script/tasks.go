@@ -33,7 +33,7 @@ var taskVerbs = []VerbInfo{
 			o, err := p.outcome()
 			return Goal(o), err
 		},
-		standard: (*standardizer).verbatim,
+		standard: (*standardizer).outcome,
 	},
 	{
 		Name: "deadend", Usage: "deadend FACT [and FACT...] TEXT",
@@ -44,7 +44,7 @@ var taskVerbs = []VerbInfo{
 			o, err := p.outcome()
 			return DeadEnd(o), err
 		},
-		standard: (*standardizer).verbatim,
+		standard: (*standardizer).outcome,
 	},
 	{
 		Name: "solution", Usage: "solution MOVE, MOVE...",
@@ -52,14 +52,14 @@ var taskVerbs = []VerbInfo{
 		Examples: []string{"solution Cut off S1, Time out S2, C1 pays at S2"},
 		meant:    []string{"solve"},
 		read:     (*parser).solution,
-		standard: (*standardizer).note,
+		standard: (*standardizer).solution,
 	},
 	{
 		Name: "flaw", Usage: "flaw TEXT TEXT",
 		Help:     "Make a task a puzzle: describe the flaw of its `without` line, and then the real rule.",
 		Examples: []string{`flaw "A server may vote twice." "A server votes once in each term."`},
 		read:     (*parser).flaw,
-		standard: (*standardizer).verbatim,
+		standard: (*standardizer).sentences,
 	},
 }
 
@@ -70,21 +70,6 @@ func TaskLine(a Action) bool {
 		return true
 	}
 	return false
-}
-
-// verbatim copies the arguments of a verb, without the empty cells of a spreadsheet after them.
-func (s *standardizer) verbatim() *Error {
-	rest := trimmed(s.rest)
-	if len(rest) > 0 && strings.ContainsRune(":=,;", rest[0].r) {
-		rest = trimmed(rest[1:])
-	}
-	for len(rest) > 0 && strings.ContainsRune(",;", rest[len(rest)-1].r) {
-		rest = trimmed(rest[:len(rest)-1])
-	}
-	if len(rest) > 0 {
-		s.copy(rest)
-	}
-	return nil
 }
 
 // The limits of a turn's length.

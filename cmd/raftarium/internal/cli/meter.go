@@ -30,13 +30,21 @@ const (
 	meterEvery = 100 * time.Millisecond
 )
 
-// show updates the line if it is due.
-func (m *meter) show(now time.Time, at, end netsim.Time, events netsim.EventID) {
-	took := now.Sub(m.start)
-	if !m.on || took < meterAfter || now.Sub(m.shown) < meterEvery {
-		return
+// due reports whether the caller must update the line now.
+func (m *meter) due(now time.Time) bool {
+	if !m.on || now.Sub(m.start) < meterAfter || now.Sub(m.shown) < meterEvery {
+		return false
 	}
 	m.shown = now
+	return true
+}
+
+// show updates the line if it is due.
+func (m *meter) show(now time.Time, at, end netsim.Time, events netsim.EventID) {
+	if !m.due(now) {
+		return
+	}
+	took := now.Sub(m.start)
 	ShowProgress(m.w, fmt.Sprintf("%s%s of %s, %d events, %.0f times real time",
 		m.task, at.Duration().Round(chunk), end, events, at.Duration().Seconds()/took.Seconds()))
 }

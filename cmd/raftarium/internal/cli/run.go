@@ -32,6 +32,7 @@ type runOptions struct {
 	settings  map[string]*setting
 	json      bool
 	explain   bool
+	solve     bool
 	about     string
 	at, until string
 	trace     string
@@ -126,6 +127,10 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	if err := cmp.Or(checkOutputs(o, s.Out), o.picture.check(p.Pictures, changed)); err != nil {
 		return err
 	}
+	printsState := o.at != "" || o.until != "" || strings.EqualFold(o.about, aboutPossible)
+	if o.solve && printsState {
+		return misusef("--solve searches from the start of the task: leave out --at, --until and --about")
+	}
 	if strings.EqualFold(o.about, aboutPossible) {
 		return answerPossible(ctx, p, o, changed, s)
 	}
@@ -139,6 +144,9 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	}
 	sc, err := plan(ctx, p, o, changed, s)
 	if err != nil {
+		return err
+	}
+	if err := checkSolve(o, sc); err != nil {
 		return err
 	}
 	r := runner{o: o, s: s, narration: s.Out, sc: sc, code: p.Code, stop: until, warnings: sc.Warnings()}
@@ -294,12 +302,17 @@ func (r *runner) narrate() {
 	var notes []cluster.Note
 	notes, r.told = r.session.Notes(r.told)
 	for i := range notes {
-		at, rows := clock(notes[i].At), []string{postmortem.Safe(notes[i].Text)}
-		if r.s.Style.Terminal && !r.o.json {
-			rows = postmortem.Wrap(notes[i].Text, postmortem.Columns-len(at+"  "))
-		}
-		fmt.Fprintf(r.narration, "%s  %s\n", at, strings.Join(rows, "\n  "+strings.Repeat(" ", len(at))))
+		fmt.Fprintln(r.narration, r.narrationOf(&notes[i]))
 	}
+}
+
+// narrationOf returns the line of a note, which a terminal gets in several rows.
+func (r *runner) narrationOf(n *cluster.Note) string {
+	at, rows := clock(n.At), []string{postmortem.Safe(n.Text)}
+	if r.s.Style.Terminal && !r.o.json {
+		rows = postmortem.Wrap(n.Text, postmortem.Columns-len(at+"  "))
+	}
+	return at + "  " + strings.Join(rows, "\n  "+strings.Repeat(" ", len(at)))
 }
 
 // clock formats a time for a column, in microseconds, so that --at can use it.

@@ -12,7 +12,7 @@ import (
 const runStatuses = `  0 passed, or violated as expected   4 not linearizable
   1 error of the environment          5 no progress
   2 wrong usage                       6 linearizability unknown
-  3 safety or exactly once violated   7 an "expect" or "solution" line failed`
+  3 safety or exactly once violated   7 an "expect" line or a task failed`
 
 func newRun(p Program, s Streams) *cobra.Command {
 	o := runOptions{settings: map[string]*setting{}}
@@ -29,7 +29,8 @@ Flags override its settings. With --faults or --loss, the last fifth of the run
 			p.example("without", "raftarium run election-restriction --explain") + `
   raftarium run figure8.txt --explain --about entry:2
   raftarium run figure8.txt --at 1.6s --picture c.svg
-  raftarium run lesson-6 --sheet s.html`,
+  raftarium run lesson-6 --sheet s.html
+  raftarium run puzzle-2 --solve`,
 		Args:              scenarioArg,
 		ValidArgsFunction: completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -46,7 +47,8 @@ Flags override its settings. With --faults or --loss, the last fifth of the run
 			o.settings[h.Name] = addSetting(f, h.Name, defaults.Value(h.Name))
 		}
 	}
-	f.BoolVar(&o.explain, "explain", false, "also narrate the run, and print each violation's causes")
+	f.BoolVar(&o.explain, "explain", false, "also narrate the run and a task's solution, and print each violation's causes")
+	f.BoolVar(&o.solve, "solve", false, "search all moves of a task in turns, and print a shortest win")
 	f.StringVar(&o.about, "about", "", "with --explain, describe only this `subject`: entry:4, operation:c1:3, term:5 or violation:1; "+
 		"with --at, answer electable:s3, safe:INDEX:TERM or committable:INDEX:TERM; for given logs, answer possible")
 	f.StringVar(&o.at, "at", "", "stop at this `time`, like 2.1s, and print the state")
@@ -59,7 +61,7 @@ Flags override its settings. With --faults or --loss, the last fifth of the run
 	GroupFlags(cmd, "Cluster", "servers", "clients", "seed", "for", "workload", "keys")
 	GroupFlags(cmd, "Faults", "faults", "loss", "duplicate", "reorder", "latency", "bandwidth", "disk", "without", "bug")
 	GroupFlags(cmd, "Raft and the service", "heartbeat", "election", "reads", "snapshot", "sessions", "window", "uncommitted")
-	GroupFlags(cmd, "Inspect", "explain", "about", "at", "until")
+	GroupFlags(cmd, "Inspect", "explain", "about", "at", "until", "solve")
 	GroupFlags(cmd, "Output", "json", "trace", "history", "picture", "view", "theme", "sheet")
 	completeSettings(cmd, &p)
 	return cmd

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -18,6 +19,8 @@ type solutionJSON struct {
 	Moves  []moveJSON `json:"moves"` // those that could be played
 	Wins   bool       `json:"wins"`
 	Text   string     `json:"text"` // of the goal, or else the reason for the failure
+	// Search is the result of --solve. If the file has no solution, Moves are those of its shortest win.
+	Search *searchJSON `json:"search,omitempty"`
 
 	realRaftHolds bool
 }
@@ -25,20 +28,33 @@ type solutionJSON struct {
 type moveJSON struct {
 	Name   string `json:"name"`
 	Effect string `json:"effect"`
+	// Narration has the sentences of the turn, with --explain.
+	Narration []string `json:"narration,omitempty"`
+
+	lines []string // the narration with its times
 }
 
 func isTaskStep(st script.Step) bool { return script.TaskLine(st.Action) }
 
+// hasTask reports whether a scenario has lines of a task in turns.
+func hasTask(sc *script.Scenario) bool {
+	return slices.ContainsFunc(sc.Branches(), func(f script.Future) bool { return slices.ContainsFunc(f.Steps, isTaskStep) })
+}
+
 // checkSolutions plays the solution of each task in turns. Its damage is no part of the verdict.
 func (r *runner) checkSolutions(ctx context.Context, o *outcomes) error {
-	hasTask := func(f script.Future) bool { return slices.ContainsFunc(f.Steps, isTaskStep) }
-	if r.interrupted || !slices.ContainsFunc(r.sc.Branches(), hasTask) {
+	if r.interrupted || !hasTask(r.sc) {
 		return nil
 	}
 	var err error
-	o.Solutions, err = guarded(ctx, func(context.Context) ([]solutionJSON, error) { return playSolutions(r.code, r.sc) })
+	o.Solutions, err = guarded(ctx, r.playSolutions)
+	interrupted := err == nil && ctx.Err() != nil
+	if interrupted {
+		err = errInterrupted
+	}
 	for _, s := range o.Solutions {
-		if !s.Wins {
+		undecided := interrupted && s.Search != nil && s.Search.stored == 0 && s.Search.Shortest == nil
+		if s.failed() && !undecided {
 			o.worst = worseStatus(o.worst, StatusExpectation)
 		}
 	}
@@ -46,22 +62,22 @@ func (r *runner) checkSolutions(ctx context.Context, o *outcomes) error {
 	return err
 }
 
-func playSolutions(code cluster.Code, sc *script.Scenario) (list []solutionJSON, err error) {
-	stops, err := lecture.Stops(code, sc)
+// failed reports whether the task has a fault that its author must correct.
+func (s *solutionJSON) failed() bool { return !s.Wins || (s.Search != nil && s.Search.failed()) }
+
+func (r *runner) playSolutions(ctx context.Context) (list []solutionJSON, err error) {
+	stops, err := lecture.Stops(r.code, r.sc)
 	if err != nil {
 		return nil, err
 	}
-	futures := sc.Branches()
+	futures := r.sc.Branches()
 	for _, stop := range stops {
 		if stop.Turns == nil && stop.Mistake == "" {
 			continue
 		}
-		result := solutionJSON{Text: stop.Mistake}
-		if stop.Turns != nil {
-			if result, err = judgeSolution(code, stop.Turns); err != nil {
-				return nil, err
-			}
-			result.Line = solutionLine(futures[stop.Future].Steps)
+		result, err := r.judgeTask(ctx, &stop, futures[stop.Future].Steps)
+		if err != nil {
+			return nil, err
 		}
 		if len(futures) > 1 {
 			result.Future = stop.Future + 1
@@ -74,22 +90,74 @@ func playSolutions(code cluster.Code, sc *script.Scenario) (list []solutionJSON,
 	return list, nil
 }
 
-func solutionLine(steps []script.Step) (line int) {
-	for _, st := range steps {
-		if _, is := st.Action.(script.Solution); is {
-			line = st.Line
+// aroundNote returns the steps at the time of a stop, split before the last note among them.
+func aroundNote(steps []script.Step, stop *lecture.Stop) (before, fromNote []script.Step) {
+	steps = slices.DeleteFunc(slices.Clone(steps), func(st script.Step) bool { return st.At != stop.At })
+	for i, st := range slices.Backward(steps) {
+		if _, isNote := st.Action.(script.Note); isNote {
+			return steps[:i], steps[i:]
 		}
 	}
-	return line
+	return steps, nil
+}
+
+func solutionLines(steps []script.Step) (lines []int) {
+	for _, st := range steps {
+		if _, isSolution := st.Action.(script.Solution); isSolution {
+			lines = append(lines, st.Line)
+		}
+	}
+	return lines
+}
+
+// judgeTask checks the task at a stop. steps are those of its future.
+func (r *runner) judgeTask(ctx context.Context, stop *lecture.Stop, steps []script.Step) (result solutionJSON, err error) {
+	task := cmp.Or(stop.Turns, stop.Draft)
+	before, fromNote := aroundNote(steps, stop)
+	lines := solutionLines(before) // a solution after the note begins a saved replay
+	switch {
+	case task == nil && slices.ContainsFunc(fromNote, isTaskStep):
+		return solutionJSON{Line: fromNote[0].Line, Text: stop.Mistake + " Move this note below them."}, nil
+	case task == nil || (task == stop.Draft && !r.o.solve):
+		return solutionJSON{Text: stop.Mistake}, nil
+	case len(lines) > 1:
+		const oneSolution = "A task has one solution, and line %d has it already. Write all moves in one line, with commas between them."
+		return solutionJSON{Line: lines[1], Text: fmt.Sprintf(oneSolution, lines[0])}, nil
+	}
+
+	moves := task.Solution
+	var search *searchJSON
+	if r.o.solve {
+		if search, err = r.searchTask(ctx, task, stop); err != nil {
+			return result, err
+		}
+		if moves == nil {
+			moves = search.Shortest
+		}
+	}
+
+	result, err = r.judgeSolution(task, moves)
+	result.Search = search
+	if len(lines) > 0 {
+		result.Line = lines[0]
+	}
+	return result, err
 }
 
 // judgeSolution plays the solution of a task. That of a puzzle must also fail on real Raft.
-func judgeSolution(code cluster.Code, task *lecture.Task) (solutionJSON, error) {
-	result, err := playSolution(code, task, false)
+func (r *runner) judgeSolution(task *lecture.Task, moves []string) (solutionJSON, error) {
+	switch {
+	case moves == nil:
+		return solutionJSON{Text: "It has no solution, and the search has found none."}, nil
+	case len(moves) == 0:
+		return solutionJSON{Text: "The goal holds already before move 1."}, nil
+	}
+
+	result, err := r.playSolution(task, moves, false)
 	if err != nil || !result.Wins || !task.IsPuzzle() {
 		return result, err
 	}
-	onRealRaft, err := playSolution(code, task, true)
+	onRealRaft, err := r.playSolution(task, moves, true)
 	result.realRaftHolds = !onRealRaft.Wins
 	if onRealRaft.Wins {
 		result.Wins = false
@@ -98,14 +166,14 @@ func judgeSolution(code cluster.Code, task *lecture.Task) (solutionJSON, error) 
 	return result, err
 }
 
-func playSolution(code cluster.Code, task *lecture.Task, real bool) (result solutionJSON, err error) {
-	s, err := task.Start(code, cluster.Options{Trace: -1, Narrate: true}, real)
+func (r *runner) playSolution(task *lecture.Task, moves []string, real bool) (result solutionJSON, err error) {
+	s, err := task.Start(r.code, cluster.Options{Trace: -1, Narrate: true}, real)
 	if err != nil {
 		return result, err
 	}
 
 	var played []*lecture.Move
-	for i, name := range task.Solution {
+	for i, name := range moves {
 		offered := task.Offered(s, played)
 		move := lecture.Find(offered, name)
 		switch deadEnd := task.DeadEnd(s); {
@@ -120,12 +188,12 @@ func playSolution(code cluster.Code, task *lecture.Task, real bool) (result solu
 			result.Text = fmt.Sprintf("Move %d, %q, is not possible. The player can choose: %s.", i+1, name, moveNames(offered))
 			return result, nil
 		}
-		effect, err := task.Narrate(s, move)
+		turn, err := r.playTurn(task, s, move)
 		if err != nil {
 			return result, err
 		}
 		played = append(played, move)
-		result.Moves = append(result.Moves, moveJSON{move.Name, effect})
+		result.Moves = append(result.Moves, turn)
 	}
 
 	if goal := task.Won(s); goal != nil {
@@ -137,6 +205,24 @@ func playSolution(code cluster.Code, task *lecture.Task, real bool) (result solu
 	return result, nil
 }
 
+// playTurn plays one move, and describes its turn.
+func (r *runner) playTurn(task *lecture.Task, s *cluster.Session, move *lecture.Move) (turn moveJSON, err error) {
+	_, told := s.Notes(0)
+	turn.Name = move.Name
+	turn.Effect, err = task.Narrate(s, move)
+	if err != nil || !r.o.explain || r.o.about != "" {
+		return turn, err
+	}
+	notes, _ := s.Notes(told)
+	for i := range notes {
+		if notes[i].Action != (script.Press{}).Verb() { // it only repeats the name of the move
+			turn.Narration = append(turn.Narration, notes[i].Text)
+			turn.lines = append(turn.lines, r.narrationOf(&notes[i]))
+		}
+	}
+	return turn, nil
+}
+
 func moveNames(moves []*lecture.Move) string {
 	var names []string
 	for _, m := range moves {
@@ -145,13 +231,21 @@ func moveNames(moves []*lecture.Move) string {
 	return words(names == nil, "nothing", strings.Join(names, ", "))
 }
 
-// lines returns the moves of a solution and its result.
-func (s *solutionJSON) lines() (lines []string) {
+// lines returns the moves of a solution, its result, and that of the search.
+func (s *solutionJSON) lines() []string {
+	if s.Search == nil {
+		return s.playedLines()
+	}
+	return append(s.playedLines(), s.Search.lines(s.Future)...)
+}
+
+func (s *solutionJSON) playedLines() (lines []string) {
 	if len(s.Moves) > 0 {
 		lines = append(lines, "the solution, which is no part of the verdict above:")
 	}
 	for i, m := range s.Moves {
 		lines = append(lines, fmt.Sprintf("  %d %s%s", i+1, m.Name, words(m.Effect == "", "", ": "+m.Effect)))
+		lines = append(lines, m.lines...)
 	}
 	if s.Wins {
 		result := count(uint64(len(s.Moves)), "move") + words(s.realRaftHolds, ", and fails on real Raft", "")

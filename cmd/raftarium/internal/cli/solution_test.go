@@ -4,6 +4,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"raftarium/internal/solve"
 )
 
 func TestRunPlaysTheSolutionOfATask(t *testing.T) {
@@ -38,4 +40,84 @@ func TestRunPlaysTheSolutionOfATask(t *testing.T) {
 			t.Errorf("with %q: status %d, want %d and %q in\n%s%s", c.new, status, c.status, c.want, out, errs)
 		}
 	}
+}
+
+// oldLeader returns the task of the format's sample, with pairs of texts replaced.
+func oldLeader(t *testing.T, pairs ...string) string {
+	t.Helper()
+	file, err := os.ReadFile("../../../../netsim/cluster/testdata/format8-turns.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i := 0; i < len(pairs); i += 2 {
+		if !strings.Contains(string(file), pairs[i]) {
+			t.Fatalf("the sample lacks %q", pairs[i])
+		}
+	}
+	return strings.NewReplacer(pairs...).Replace(string(file))
+}
+
+// wantRun runs a file, and checks its status and parts of its output.
+func wantRun(t *testing.T, file, flags string, status int, parts ...string) {
+	t.Helper()
+	got, out, errs := command(t.Context(), program(), file, false, strings.Fields("run - "+flags)...)
+	for _, part := range parts {
+		if got != status || !strings.Contains(out+errs, part) {
+			t.Errorf("got status %d, want %d and %q in\n%s%s\nfor\n%s", got, status, part, out, errs, file)
+		}
+	}
+}
+
+const storedMoves = "Cut off S1, Time out S2, C1 writes at S2, C2 reads at S1"
+
+func TestASolutionMayHaveOtherSeparatorsAndQuotes(t *testing.T) {
+	moves := strings.Split(storedMoves, ", ")
+	ends := []string{"", ".", "。", " // the shortest"}
+	for i, separator := range []string{", ", ";", "，", "、", "\t", " -> ", " → ", " | ", " and ", ", then ", ". "} {
+		for j, quotes := range [][2]string{{"", ""}, {`"`, `"`}, {"“", "”"}, {"„", "“"}} {
+			list := quotes[0] + strings.Join(moves, quotes[1]+separator+quotes[0]) + quotes[1]
+			wantRun(t, oldLeader(t, storedMoves, list+ends[(i+j)%len(ends)]), "", 0, "wins in 4 moves")
+		}
+	}
+	wantRun(t, oldLeader(t, storedMoves, `"`+storedMoves+`".`), "", 0, "wins in 4 moves")
+	wantRun(t, oldLeader(t, "C1 writes", "C1 写入，and 等待."), "", 0, "3 C1 写入，and 等待. at S2")
+}
+
+func TestATaskHasOneSolutionBeforeItsNote(t *testing.T) {
+	twoLines := oldLeader(t, ", C1 writes at", "\nat 200ms solution C1 writes at")
+	wantRun(t, twoLines, "", 7, "(line 26): A task has one solution, and line 25 has it already.")
+
+	const replay = "future 2 from 1 at 200ms event 999\nat 200ms solution Cut off S1\n"
+	wantRun(t, oldLeader(t, "at 0s ", "future 1\nat 0s ")+replay, "", 0, "wins in 4 moves")
+
+	noteFirst := oldLeader(t, "at 200ms  note", "#", "at 200ms  without", "at 200ms note Play.\nat 200ms without")
+	wantRun(t, noteFirst, "", 7, "(line 17): `flaw` at 200ms belongs to no task", "Move this note below them.")
+}
+
+func TestExplainNarratesTheSolution(t *testing.T) {
+	wantRun(t, oldLeader(t), "--explain", 0, "0.500000s  S2 times out early")
+	wantRun(t, oldLeader(t), "--explain --json", 0, `"narration": [`)
+}
+
+func TestSolveFindsWinsAndFaultsOfATask(t *testing.T) {
+	const line = "\nat 200ms  solution " + storedMoves + "\n"
+	noSolution := []string{"at 200ms  solution", "#", "isolate timeout", `"Cut" isolate s1` + "\nat 200ms move \"Elect\" timeout s2"}
+	wantRun(t, oldLeader(t), "--solve", 0, "all sequences of up to 4 moves", line, "✓ none wins")
+	wantRun(t, oldLeader(t, noSolution...), "", 7, "`run --solve` finds one")
+	wantRun(t, oldLeader(t, noSolution...), "--solve", 0, "up to 6 moves", "solution Cut, Elect, C1 writes at S2, C2 reads at S1\n")
+	wantRun(t, oldLeader(t, append(noSolution, "goal c2 done", "goal s3 leads")...), "--solve", 7, "no win within 6 moves")
+
+	short := []string{storedMoves, "Cut off S1, Time out S2", "c2 done and violation linearizability", "s2 leads"}
+	wantRun(t, oldLeader(t, short...), "--solve", 7, "has 1 move, and the stored solution 2", "win without the flaw: Time out S2")
+	wantRun(t, oldLeader(t, "deadend c2 done", "deadend s3 leads"), "--solve", 7, line, "win after the dead end", "Time out S3")
+
+	wantRun(t, "servers 3\n", "--solve", 2, "has no task in turns")
+	wantRun(t, oldLeader(t), "--solve --at 1s", 2, "leave out --at")
+}
+
+func TestSolveSaysHowDeepItGot(t *testing.T) {
+	defer func(limit solve.Work) { solveLimit = limit }(solveLimit)
+	solveLimit.Positions = 100
+	wantRun(t, oldLeader(t), "--solve", 0, "up to 2 moves, and then stopped: it reached its limit of 100 positions")
+	wantRun(t, oldLeader(t), "--solve --json", 0, `"depth": 2`, `"stopped": "it reached`)
 }

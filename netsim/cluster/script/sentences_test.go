@@ -1,0 +1,42 @@
+package script
+
+import (
+	"strings"
+	"testing"
+)
+
+// In these lines, _ separates two parts, & joins two facts, and < and > are quotes.
+var linesWithSentences = []string{
+	`flaw_<A leader reads alone, at once.>_<A read needs a majority; see #8.>`,
+	`goal c2 done&violation linearizability_<C2 has missed a write.>`,
+	`goal not s1 leads&s2 log 1 2&leaders 1_<S2 leads, and S1 is done.>`,
+	`goal c2 got <not paid>&copies <not paid> 2_<Lost.>`,
+	`goal violation <log matching>&s1 term 3_<Two logs differ.>`,
+	`goal violation log matching&s1 stores 2 3_<Two logs differ.>`,
+	`deadend c2 done_<C2 has read.>`,
+	`move_<C1 writes>_put c1 x new via leader`,
+	`move isolate_timeout`,
+	`turn 500ms`,
+	`ask_<Lost?>_<No>_<It is old.> | right <Yes>_<S5 can win.>`,
+}
+
+func TestLinesWithSentencesAcceptPunctuation(t *testing.T) {
+	for _, pattern := range linesWithSentences {
+		want, err := ParseAction(strings.NewReplacer("_", " ", "&", " and ", "<", `"`, ">", `"`).Replace(pattern))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, separator := range []string{" ", ", ", ",", "; ", ": ", "，", "\t"} {
+			for _, and := range []string{" and ", " AND ", ", ", ", and ", " & ", " && "} {
+				for _, quotes := range [][2]string{{`"`, `"`}, {"“", "”"}, {"„", "“"}, {"«", "»"}} {
+					for _, end := range []string{"", ".", "。", ";;", " // why", ". # why"} {
+						line := strings.NewReplacer("_", separator, "&", and, "<", quotes[0], ">", quotes[1]).Replace(pattern) + end
+						if got, err := ParseAction(line); err != nil || got.String() != want.String() {
+							t.Fatalf("%s: got %v and the error %v, want %v", line, got, err, want)
+						}
+					}
+				}
+			}
+		}
+	}
+}
