@@ -143,13 +143,19 @@ var praises = map[string]func(w *win) bool{
 		readLast := strings.HasPrefix(w.moves[len(w.moves)-1], "C1 reads")
 		return readLast && w.Clients[1].Completed == 1 && string(w.Clients[0].Last.Value) == "old"
 	},
-	"lesson-10": func(w *win) bool { return w.Leader().ID == 4 && slices.Contains(w.moves, "Promote S4") },
+	"lesson-10": func(w *win) bool {
+		running := slices.DeleteFunc(slices.Clone(w.Servers), func(s cluster.ServerView) bool { return !s.Up })
+		wonWithJointEntry := w.Leader().Raft.Log[2].Term == 1 && w.Leader().Raft.Log[3].Term > 1
+		return w.Leader().ID == 4 && wonWithJointEntry && len(running) == 4
+	},
 	"lesson-11": func(w *win) bool { return w.Server(3).Raft.Applied >= 4 && w.Server(3).Raft.Log[3].Term == 3 },
 	"lesson-12": func(w *win) bool {
 		s3 := w.Server(3).Raft
 		return s3.Applied == w.Leader().Raft.Applied && s3.Entry(2) == nil
 	},
-	"lesson-13": func(w *win) bool { return w.Leader().ID != 1 },
+	"lesson-13": func(w *win) bool {
+		return w.Leader().ID != 1 && slices.Contains(w.moves, "Cut link S1–S2") && slices.Contains(w.moves, "Cut link S1–S3")
+	},
 	"lesson-14": func(w *win) bool {
 		return slices.Equal(w.termsOfLeaders(), []raft.Term{1, 1}) && slices.Contains(w.moves, "Wipe the disk of S2")
 	},
@@ -218,6 +224,9 @@ func TestTheSolutionOfEachLessonWins(t *testing.T) {
 			t.Fatalf("%v does not win: it needs %s", end, task.Missing(end.Session))
 		}
 		checkAttempt(t, file.Name, end)
+		if len(task.Solution) < 2 {
+			t.Errorf("%v wins with one click, want a task that needs the lesson", end)
+		}
 		if task.IsPuzzle() {
 			t.Errorf("the task has the flaw %q, want none", task.Flaw.Text)
 		}

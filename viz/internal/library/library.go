@@ -13,7 +13,6 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/internal/names"
-	"raftarium/viz/internal/widget"
 )
 
 // Library has the scenarios that the user can open by name.
@@ -34,8 +33,6 @@ type Library struct {
 // Topic is a group of scenarios in the library.
 type Topic struct {
 	Title     string
-	About     string      // a few words after the title
-	Link      widget.Item // after these, if it has a label
 	Scenarios []scenarios.Scenario
 	Answers   []scenarios.Match // only in the results of a search
 }
@@ -84,7 +81,7 @@ func (l *Library) LessonNumber(name string) int {
 func (l *Library) ComputePictures(code cluster.Code) bool { return l.pictures.work(code) }
 
 // Search returns the scenarios that match a query. Without one, neighbours with the same topic form
-// a group, and the built-in introduction, puzzles and lessons come first.
+// a group, and the scenarios of the path are left out: the introduction, the puzzles and the lessons.
 func (l *Library) Search(query string) []Topic {
 	query = strings.TrimSpace(query)
 	if l.topics != nil && query == l.query {
@@ -96,15 +93,9 @@ func (l *Library) Search(query string) []Topic {
 		l.topics = []Topic{l.results(query)}
 		return l.topics
 	}
-	if !l.Custom {
-		l.topics = []Topic{
-			{Title: "Start here", Scenarios: []scenarios.Scenario{*l.intro}},
-			{Title: scenarios.Puzzles, About: "Each puzzle lacks one rule.", Scenarios: l.Puzzles},
-			{Title: "The course", About: "It goes with", Link: widget.Item{Label: "the Raft paper", Intent: OpenPaper{}}, Scenarios: l.Lessons},
-		}
-	}
+	l.topics = []Topic{}
 	for _, sc := range l.All {
-		if !l.Custom && (sc.Lesson() || sc.Topic() == scenarios.Puzzles) {
+		if sc.Lesson() || l.PuzzleNumber(sc.Name) > 0 {
 			continue
 		}
 		if title := cmp.Or(sc.Topic(), "Scenarios"); len(l.topics) == 0 || !strings.EqualFold(l.topics[len(l.topics)-1].Title, title) {

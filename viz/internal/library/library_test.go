@@ -35,8 +35,6 @@ func TestThePageContinuesAtTheSavedStep(t *testing.T) {
 	if got := s.Node("library/continue").Label; got != "Continue lesson 2 at step 3" {
 		t.Errorf("the button says %q", got)
 	}
-	s.Dialog.Window.H *= 2 // the course is below the puzzles
-	s.Layout()
 	if got := s.Node("course/" + l.Lessons[0].Name).Value; got != "done" {
 		t.Errorf("the first lesson is %q", got)
 	}
@@ -59,7 +57,7 @@ func TestThePicturesAreReadyWithin90Ticks(t *testing.T) {
 		}
 	}
 	for _, sc := range l.All {
-		if v := l.pictures.views[sc.Name]; !sc.Lesson() && (v == nil || v.Now == 0) {
+		if v := l.pictures.views[sc.Name]; !sc.Lesson() && l.PuzzleNumber(sc.Name) == 0 && (v == nil || v.Now == 0) {
 			t.Errorf("%s has no picture", sc.Name)
 		}
 	}

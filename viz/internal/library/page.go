@@ -3,6 +3,7 @@ package library
 import (
 	"cmp"
 	"strconv"
+	"strings"
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
@@ -16,8 +17,9 @@ type In struct {
 	Open     string // the name of its scenario, if the library has it
 	Earlier  []EarlierRun
 	// Field is the search field, with its ID, text, caret and error. Without an ID, it is closed.
-	Field  ui.TextField
-	Narrow bool // the layout of a phone
+	Field   ui.TextField
+	Narrow  bool // the layout of a phone
+	HasBugs bool // the program has seeded bugs
 }
 
 // EarlierRun is a run with actions of the user that another run has replaced.
@@ -34,7 +36,7 @@ type page struct {
 	window  draw.Rect
 }
 
-// Draw fills the window with the cards of the lessons and of the other scenarios.
+// Draw fills the window with the path through the lessons, and the tiles of the other scenarios.
 func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
 	p, r := &page{In: in, c: c, library: l, window: d.Window}, d.Window
 	c.Add(ui.Node{ID: "dialog", Role: ui.RoleDialog, Label: "Library", Rect: r})
@@ -42,8 +44,8 @@ func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
 	widget.CutLeft(&r, 16)
 	topics, width := l.Search(in.Field.Text), r.W-20
 	var rows []widget.Row
-	if in.Field.Text == "" {
-		rows = p.startRows(width)
+	if strings.TrimSpace(in.Field.Text) == "" {
+		rows = p.pathRows(width)
 	}
 	for i := range topics {
 		rows = append(rows, p.topicRows(i, &topics[i], width)...)
@@ -62,18 +64,14 @@ func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
 	}
 }
 
-// startButtons returns the buttons that continue the course, start a run, or return to an earlier one.
-func (p *page) startButtons() (list []ui.Button) {
-	if due := p.library.DueLesson(p.Progress); due != nil {
-		name := p.library.LessonName(due)
-		label := "Start " + name
-		if mark := p.Progress.Lessons[due.Name]; mark.Step > 1 {
-			label = "Continue " + name + " at step " + strconv.Itoa(mark.Step)
-		}
-		list = append(list, ui.Button{ID: p.c.On("library/continue", Continue{due}), Label: label, Kind: ui.Primary})
+// otherButtons returns the buttons that start a run outside the path, or return to an earlier one.
+func (p *page) otherButtons() []ui.Button {
+	list := []ui.Button{{ID: p.c.On("library/free", FreePlay{}), Label: "Free play"}}
+	if p.HasBugs {
+		list = append(list, ui.Button{ID: p.c.On("library/bugs", FindBug{}), Label: "Find the bug"})
 	}
 	list = append(list,
-		ui.Button{ID: p.c.On("library/free", FreePlay{}), Label: "Free play"},
+		ui.Button{ID: p.c.On("library/practice", Practice{}), Label: "Practice", Value: "exam questions about logs and histories"},
 		ui.Button{ID: p.c.On("library/file", ChooseFile{}), Label: "Open a file"})
 	for i, run := range p.Earlier {
 		list = append(list, ui.Button{ID: p.c.On("earlier/"+strconv.Itoa(i), run.Intent), Label: run.Label, Value: run.About, Kind: ui.Link})
@@ -81,11 +79,10 @@ func (p *page) startButtons() (list []ui.Button) {
 	return list
 }
 
-// startRows wraps the start buttons into rows of a width.
-func (p *page) startRows(width float32) []widget.Row {
+// buttonRows wraps buttons into rows of a width.
+func (p *page) buttonRows(list []ui.Button, width float32) (rows []widget.Row) {
 	c := p.c
-	rows := []widget.Row{{Height: 12, Draw: func(draw.Rect) {}}}
-	for list := p.startButtons(); len(list) > 0; {
+	for len(list) > 0 {
 		n, used := 1, c.ButtonWidth(list[0])
 		for ; n < len(list) && used+widget.Gap+c.ButtonWidth(list[n]) <= width; n++ {
 			used += widget.Gap + c.ButtonWidth(list[n])
@@ -103,7 +100,7 @@ func (p *page) startRows(width float32) []widget.Row {
 	return rows
 }
 
-// drawTop draws the search field and the way back.
+// drawTop draws the search field, the link to the manual and the way back.
 func (p *page) drawTop(r draw.Rect) {
 	c := p.c
 	c.List.Rect(r, 0, c.Theme.Panel)
@@ -115,9 +112,9 @@ func (p *page) drawTop(r draw.Rect) {
 		title = 72
 	}
 	c.Text(draw.Point{X: widget.CutLeft(&r, title).X, Y: r.Center().Y}, "Library", draw.SansBold, ui.SizeTitle+1, draw.Left, 0, c.Theme.Text)
-	quiz := ui.Button{ID: c.On("library/practice", Practice{}), Label: "Practice", Value: "exam questions about logs and histories"}
+	manual := ui.Button{ID: c.On("library/manual", OpenManual{}), Label: "Manual", Kind: ui.Link}
 	widget.CutRight(&r, widget.Gap)
-	quizAt := widget.CutRight(&r, c.ButtonWidth(quiz))
+	manualAt := widget.CutRight(&r, c.ButtonWidth(manual))
 	r.W = min(r.W-8, 420)
 	const label = "Search scenarios"
 	if p.Field.ID != "" {
@@ -132,6 +129,6 @@ func (p *page) drawTop(r draw.Rect) {
 		}
 		c.Button(r, b)
 	}
-	c.Button(quizAt, quiz)
+	c.Button(manualAt, manual)
 	c.Button(closeAt, back)
 }

@@ -24,6 +24,21 @@ func (p *Progress) merge(stored Progress) {
 	}
 }
 
+// done counts the finished scenarios of a list.
+func (p *Progress) done(list []scenarios.Scenario) (n int) {
+	for i := range list {
+		if p.Lessons[list[i].Name].Done {
+			n++
+		}
+	}
+	return n
+}
+
+// begun reports whether some scenario of a list has a bookmark.
+func (p *Progress) begun(list []scenarios.Scenario) bool {
+	return slices.ContainsFunc(list, func(sc scenarios.Scenario) bool { return p.Lessons[sc.Name] != Bookmark{} })
+}
+
 // Bookmark is the user's place in a lesson.
 type Bookmark struct {
 	Step  int `json:"step"` // from 1
@@ -132,8 +147,7 @@ func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, s
 // DueLesson returns the first unfinished lesson from the last open one on, or nil. The introduction
 // is due until it is done or a numbered lesson has begun.
 func (l *Library) DueLesson(p *Progress) *scenarios.Scenario {
-	begun := func(lesson scenarios.Scenario) bool { return p.Lessons[lesson.Name] != Bookmark{} }
-	if l.intro != nil && !p.Lessons[l.intro.Name].Done && !slices.ContainsFunc(l.Lessons, begun) {
+	if l.intro != nil && !p.Lessons[l.intro.Name].Done && !p.begun(l.Lessons) {
 		return l.intro
 	}
 	from := max(l.LessonNumber(p.Last)-1, 0)

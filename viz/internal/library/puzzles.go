@@ -18,13 +18,7 @@ func (l *Library) PuzzleNumber(name string) int {
 
 // solvedText returns a text such as "3 of 12 solved".
 func (l *Library) solvedText(p *Progress) string {
-	solved := 0
-	for i := range l.Puzzles {
-		if p.Lessons[l.Puzzles[i].Name].Done {
-			solved++
-		}
-	}
-	return fmt.Sprintf("%d of %d solved", solved, len(l.Puzzles))
+	return fmt.Sprintf("%d of %d solved", p.done(l.Puzzles), len(l.Puzzles))
 }
 
 // dotPitch is the distance of the dots of two puzzles, in points.

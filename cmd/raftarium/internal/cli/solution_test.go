@@ -87,7 +87,7 @@ func TestATaskHasOneSolutionBeforeItsNote(t *testing.T) {
 	twoLines := oldLeader(t, ", C1 writes at", "\nat 200ms solution C1 writes at")
 	wantRun(t, twoLines, "", 7, "(line 26): A task has one solution, and line 25 has it already.")
 
-	const replay = "future 2 from 1 at 200ms event 999\nat 200ms solution Cut off S1\n"
+	const replay = "future 2 from 1 at 200ms\nat 200ms solution Cut off S1\n"
 	wantRun(t, oldLeader(t, "at 0s ", "future 1\nat 0s ")+replay, "", 0, "wins in 4 moves")
 
 	noteFirst := oldLeader(t, "at 200ms  note", "#", "at 200ms  without", "at 200ms note Play.\nat 200ms without")
