@@ -108,6 +108,10 @@ func translate(i widget.Intent) intent {
 		return nextQuestion{}
 	case library.FreePlay:
 		return closing{startFreePlay{}}
+	case library.FindBug:
+		return findBugs{}
+	case library.OpenManual:
+		return openManual{"index.html"}
 	case library.OpenPaper:
 		return openPaper{}
 	case library.OpenExercises:

@@ -114,6 +114,7 @@ func (i SetTour) apply(m *model) {
 
 func (s *Shell) drawLibrary() {
 	in := library.In{Progress: &s.course, RunName: s.name, Field: ui.TextField{Text: s.field.Text}, Narrow: s.areas.Narrow}
+	in.HasBugs = len(s.code.Bugs) > 0
 	if s.origin.listed {
 		in.Open = s.origin.file.Name
 	}
