@@ -48,6 +48,21 @@ func TestAFirstVisitLeadsToALesson(t *testing.T) {
 	r.step("#open=lesson-4&step=4")
 }
 
+func TestBackClosesTheLibrary(t *testing.T) {
+	r := open(t, phone, "")
+	r.js(`location.hash = 'lesson-4&step=2'`)
+	r.step("#open=lesson-4&step=2")
+	r.tap("button/library")
+	r.until("the library's entry", func() bool { return r.js("String(history.state)") == "library" })
+
+	r.js("history.back()")
+	r.node("caption/text")
+	r.step("#open=lesson-4&step=2")
+	r.js("history.forward()")
+	r.tap("library/continue")
+	r.until("the run's entry", func() bool { return r.js("String(history.state)") == "null" })
+}
+
 func TestTheIntroductionByKeyboardAndScreenReader(t *testing.T) {
 	first := wide
 	first.Settings = ""

@@ -163,11 +163,14 @@ func (h *pageHost) NameRun(name string) {
 	}
 	h.named = name
 	if name == "" {
-		document.Set("title", h.title)
+		h.call("setTitle", h.title)
 		return
 	}
-	document.Set("title", name+" · "+h.title)
+	h.call("setTitle", name+" · "+h.title)
 }
+
+// CoverRun gives the open library an entry in the browser's history, so that Back closes it.
+func (h *pageHost) CoverRun(covered bool) { h.call("cover", covered) }
 
 // KeepPosition keeps a later position for a reload, without a change of the address.
 func (h *pageHost) KeepPosition(s link.Start) {
@@ -275,6 +278,10 @@ func (h *pageHost) opened(g *game) {
 	if h.host.Type() == js.TypeObject {
 		h.host.Set("navigated", js.FuncOf(func(_ js.Value, args []js.Value) any {
 			g.shell.OpenAddress(written(args), false)
+			return nil
+		}))
+		h.host.Set("covered", js.FuncOf(func(_ js.Value, args []js.Value) any {
+			g.shell.ShowLibrary(len(args) > 0 && args[0].Truthy())
 			return nil
 		}))
 		h.host.Set("interrupted", js.FuncOf(func(js.Value, []js.Value) any {

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -92,12 +93,13 @@ func duration(d time.Duration) string { return strings.Replace(d.String(), "µ",
 
 // Parse decodes the part of an address after the "#", with or without the "#". The scenario is
 // packed, as Encode writes it, or percent-encoded text, which a person can write.
+// A name without a key at the start, as in "#lesson-1", is short for "open=lesson-1".
 // Parse ignores unknown keys. With an error, it also returns the valid parts.
 func Parse(fragment string) (Start, error) {
 	var s Start
 	var errs []error
 	var damaged error // of the scenario
-	for part := range strings.SplitSeq(strings.TrimPrefix(fragment, "#"), "&") {
+	for part := range strings.SplitSeq(spelledOut(strings.TrimPrefix(fragment, "#")), "&") {
 		key, value, _ := strings.Cut(part, "=")
 		var err error
 		switch key {
@@ -147,6 +149,21 @@ func Parse(fragment string) (Start, error) {
 		return Start{}, errors.New("the address ends before its scenario: it was cut off. In a shell, put it in double quotes")
 	}
 	return s, errors.Join(errs...)
+}
+
+// spelledOut adds the key "open" to a fragment that begins with a name.
+func spelledOut(fragment string) string {
+	first, _, _ := strings.Cut(fragment, "&")
+	beginsKey := slices.ContainsFunc(keys, func(key string) bool { return strings.HasPrefix(key, first) })
+	if beginsKey || strings.Contains(first, "=") {
+		return fragment
+	}
+	return "open=" + fragment
+}
+
+// keys has the keys of an address. One without its "=" is a switch, or the rest of an address that was cut off.
+var keys = []string{
+	"s", "history", "at", "until", "event", "open", "step", "present", "embed", "play", "digest", "view", "select", "about", "title",
 }
 
 // word decodes a short value. One with a wrong escape stays as it is.

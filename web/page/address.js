@@ -14,12 +14,16 @@
 //                      the history. Other frequent calls are merged.
 //   keepHash(text)     keeps a later position of the same run. The address gets it only
 //                      when the user leaves the page, for example to copy the address.
+//   setTitle(text)     sets the title of the run's entry in the history.
+//   cover(on)          gives the library an entry in the history while it covers the run, so
+//                      that Back closes it. The entry has the address of the run.
 //   address()          returns the address before its "#".
 //   manual()           returns the address of the manual's folder, or "".
 //   presenting()       reports whether the address selects the presentation mode.
 // The program sets:
 //   navigated(text)    receives hash() after Back, Forward or an edit. Without it, the page
 //                      reloads.
+//   covered(on)        closes the library after Back, and opens it again after Forward.
 (() => {
   'use strict';
   const host = window.raftariumHost;
@@ -83,7 +87,7 @@
     catchUp();
   }
 
-  host.setHash = (text, visit) => {
+  const setHash = (text, visit) => {
     if (visit) {
       catchUp();
       write(String(text), 'pushState');
@@ -92,7 +96,7 @@
     pending = String(text);
     if (!resting) writeAndRest();
   };
-  host.keepHash = (text) => {
+  const keepHash = (text) => {
     if (pending !== null) pending = text;
     else if (text !== shown()) setPosition({ hash: shown(), later: text });
   };
@@ -102,6 +106,56 @@
     if (pending !== null) setPosition({ hash: shown(), later: pending });
   });
 
+  // ---- The entry of the library
+
+  const coverState = 'library';
+
+  // cover is null outside the library's entry. Inside, changes of the address belong to the entry below, so
+  // they wait: {hash, leaving, waiting}.
+  let cover = null;
+  const enterCover = () => { cover = { hash: shown(), leaving: false, waiting: [] }; };
+  const outsideCover = (change) => function attempt(...args) {
+    if (cover) cover.waiting.push(() => attempt(...args));
+    else change(...args);
+  };
+
+  function pushCover() {
+    catchUp();
+    try {
+      history.pushState(coverState, '');
+      enterCover();
+    } catch (e) {
+      console.warn('raftarium: the history cannot be changed:', e);
+    }
+  }
+
+  host.setHash = outsideCover(setHash);
+  host.keepHash = outsideCover(keepHash);
+  host.setTitle = outsideCover((text) => { document.title = text; });
+  host.cover = (on) => {
+    if (cover && cover.leaving) {
+      cover.waiting.push(() => host.cover(on));
+    } else if (on && !cover) {
+      pushCover();
+    } else if (!on && cover) {
+      cover.leaving = true;
+      history.back();
+    }
+  };
+
+  // leaveCover reports whether the step in the history has only left the library.
+  function leaveCover() {
+    const { hash, leaving, waiting } = cover;
+    cover = null;
+    if (!leaving) host.covered(false);
+    if (shown() !== hash) return false;
+    for (const change of waiting) change();
+    return true;
+  }
+
+  // After a reload, the library is closed, and its entry is an ordinary one.
+  if (history.state === coverState) history.replaceState(null, '');
+
   // ---- Reading
 
   host.hash = () => (hasPlayedOn() ? position.later : shown()) || start || '';
@@ -110,9 +164,15 @@
   host.presenting = () => /(^|&)present(=1)?(&|$)/.test(pending === null ? host.hash() : pending);
 
   // popstate comes at once, before the program can write its own address again.
-  addEventListener('popstate', () => {
+  addEventListener('popstate', (event) => {
     pending = null;
-    if (host.navigated) host.navigated(host.hash());
+    if (cover && leaveCover()) return;
+    if (event.state === coverState && host.covered) {
+      enterCover();
+      host.covered(true);
+    } else if (host.navigated) {
+      host.navigated(host.hash());
+    }
   });
   addEventListener('hashchange', () => { if (!host.navigated) location.reload(); });
 })();

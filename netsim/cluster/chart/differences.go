@@ -105,7 +105,11 @@ func differences(list []Difference, v [2]*cluster.View, shared raft.Index) []Dif
 
 func violationOf(v *cluster.View) Value {
 	if list := v.Verdict.Violations; len(list) > 0 {
-		return Value{Text: string(list[0].Property), About: story.Subject{Violation: 1}}
+		name := string(list[0].Property)
+		if v.Bug != "" { // the user must find the property
+			name = "a property"
+		}
+		return Value{Text: name, About: story.Subject{Violation: 1}}
 	}
 	return Value{Text: "nothing"}
 }

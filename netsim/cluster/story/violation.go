@@ -180,13 +180,16 @@ func (q *inquiry) finish(t *Teller) {
 	for _, e := range t.s.Evidence() {
 		t.lines = append(t.lines, Line{At: e.At, Event: e.ID, Server: e.Server, Text: e.Text, Times: 1})
 	}
-	title := "violation of %s"
-	if !slices.Contains(check.Properties(), v.Property) { // of a recording
-		title = "failure: %s"
+	title := "violation of " + v.Property.InSentence()
+	switch {
+	case t.view.Bug != "": // the user must find the property
+		title = "violation of a property"
+	case !slices.Contains(check.Properties(), v.Property): // of a recording
+		title = "failure: " + v.Property.InSentence()
 	}
 	slices.SortStableFunc(t.lines, func(a, b Line) int { return cmp.Compare(a.Event, b.Event) })
 	t.lines = append(t.lines, Line{At: v.At, Event: v.Event, Kind: Violated, Server: v.Server, Times: 1,
-		Text: fmt.Sprintf(title, v.Property.InSentence()), Detail: v.Text})
+		Text: title, Detail: v.Text})
 	*q = inquiry{violation: *v}
 }
 

@@ -16,11 +16,20 @@ import (
 	"raftarium/viz/internal/playback"
 )
 
-// Do performs an action line. It returns an error if the line is invalid or cannot be performed.
+// Do performs an action line. It returns an error if the line is invalid or cannot be performed. At a task
+// in turns, the action first leaves the task.
 func (s *Shell) Do(line string) error {
 	s.dirty = true
 	defer s.speaker.Resume(s.player) // Auto waits for a user, not for a program
-	return s.actLine(line)
+	if !s.inTurns() {
+		return s.actLine(line)
+	}
+	s.guide.Leave()
+	err := s.actLine(line)
+	if err != nil {
+		s.guide.Resume()
+	}
+	return err
 }
 
 // longestPass is the maximum duration of one call. The page does not respond during the call, so

@@ -1,12 +1,15 @@
 package shell
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/bugreport"
 	"raftarium/viz/internal/choices"
@@ -147,5 +150,32 @@ func TestBugReportsAreReproducible(t *testing.T) {
 		if r.Tree().Find("clue/text") != nil {
 			t.Errorf("%v: the same run again opens the card again", size)
 		}
+	}
+}
+
+func TestOnlyTheAnswerNamesTheViolatedPropertyOfABug(t *testing.T) {
+	before := code
+	defer func() { code = before }()
+	const twoLeaders = "servers 3\nbug perch\nworkload none\nfor 2s\nat 1s partition s1 | s2 s3\nat 1.1s timeout s1 s2\n"
+	code.Bugs = []cluster.Bug{{Name: "perch", Rule: "majority-to-win", Scenario: twoLeaders}}
+	r := open(t, wide)
+	r.Apply(openBug{"perch"})
+	r.must(r.Pass(2 * time.Second))
+	property := string(r.player.World.Judge().Violations()[0].Property)
+
+	for _, step := range []intent{closeClue{}, hideAlarm{}, showStory{story.Subject{Violation: 1}}, showTab{tabSpace}, present{}, showVerdict{}} {
+		r.Apply(step)
+		r.tick(30)
+		shown := r.textsIn(r.areas.Whole)
+		for _, n := range r.Tree().Nodes {
+			shown = append(shown, n.Label, n.Value)
+		}
+		text := strings.ToLower(strings.Join(shown, "\n"))
+		if strings.Contains(text, property) || !strings.Contains(text, "violat") {
+			t.Errorf("after %T, got the screen below, want a violation without the name %q\n%s", step, property, text)
+		}
+	}
+	if state, _ := json.Marshal(r.State()); !strings.Contains(string(state), property) {
+		t.Errorf("the state for programs lacks %q", property)
 	}
 }

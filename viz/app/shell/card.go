@@ -8,7 +8,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/exam"
 	"raftarium/viz/internal/headline"
-	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/tips"
 	"raftarium/viz/internal/voice"
 	"raftarium/viz/internal/widget"
@@ -124,9 +123,9 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 		add("answer/banner", openAnswer{}, "Answer", "")
 		add("modified", findBugs{}, "Bug "+s.view.Bug, "find the first wrong event, and the missing rule")
 	}
-	name, preset := s.switches().Name()
+	name, preset := s.switches().PlainName()
 	if name != "" && preset && window.Narrow(s.size) && s.showsStops() { // the verdict on an answer needs the line
-		name = rule.Figure2
+		name = "Rules"
 	}
 	switch off := s.switches().OffByUser(); {
 	case name == "":
@@ -135,7 +134,7 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 	case len(off) == 1 && !preset:
 		add("rules/on", act{Action: script.With{Rules: off}}, "Turn "+off[0]+" on", "")
 	default:
-		add(rulesID, showDialog{dialogRules}, name, "without "+strings.Join(s.view.Without, ", "))
+		add(rulesID, showRulesOff{}, name, "without "+strings.Join(s.view.Without, ", "))
 	}
 	if t := s.toast; t != nil && (t.Undo > 0 || t.swap != nil) {
 		add("toast/undo", undo{}, "Undo", t.Line)
@@ -149,7 +148,7 @@ const rulesID = "rules/off"
 // rulesNote returns the name of a preset without some rules, or the zero Node. It is no link, because
 // the first screen has enough controls.
 func (s *Shell) rulesNote() ui.Node {
-	name, preset := s.switches().Name()
+	name, preset := s.switches().PlainName()
 	if name == "" || !preset || s.presenting {
 		return ui.Node{}
 	}

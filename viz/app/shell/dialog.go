@@ -73,6 +73,8 @@ func init() {
 type dialogs struct {
 	dialog      Dialog
 	dialogFrame widget.Dialog
+	covered     bool   // the host knows that the library is open
+	ruleToShow  string // the next layout of dialogRules scrolls there
 	field       widget.Field
 	message     widget.Message   // of dialogMessage
 	renamed     *travel.Future   // of dialogRename

@@ -100,6 +100,26 @@ var searchForm = form{
 // browsing reports whether the library covers the window.
 func (d *dialogs) browsing() bool { return d.dialog == dialogLibrary || d.dialog == dialogSearch }
 
+// ShowLibrary opens or closes the library, after Forward or Back in a browser.
+func (s *Shell) ShowLibrary(open bool) {
+	switch {
+	case open:
+		s.Apply(showDialog{dialogLibrary})
+	case s.browsing():
+		s.Apply(showDialog{})
+	}
+	s.covered = s.browsing()
+}
+
+// tellCover tells a host with a history when the library opens or closes. An embedded page adds no entry.
+func (s *Shell) tellCover() {
+	host, hasHistory := s.host.(interface{ CoverRun(covered bool) })
+	if covered := s.browsing() && !s.embedded; hasHistory && covered != s.covered {
+		s.covered = covered
+		host.CoverRun(covered)
+	}
+}
+
 // SetTour opens or closes the library, which leads a visitor to the first lesson.
 type SetTour struct{ On bool }
 

@@ -30,7 +30,7 @@ func (r *rig) wantPaper(when string) {
 	if want := []string{rule.CheckQuorum, rule.Stickiness, rule.PreVote}; !slices.Equal(off, want) {
 		r.t.Errorf("%s, the run is without %v, want %v", when, off, want)
 	}
-	if got := r.node("rules/off").Label; got != "Rules: "+paperName {
+	if got := r.node("rules/off").Label; got != "Rules: Raft of the paper" {
 		r.t.Errorf("%s, the rules are called %q", when, got)
 	}
 }
@@ -72,11 +72,26 @@ func TestTheNameOfTheRulesHasATooltip(t *testing.T) {
 	for range tooltipDelay + 2 {
 		r.move(at)
 	}
-	if text := strings.Join(r.textsIn(r.tip), " "); !strings.Contains(text, "Figure 2 of the Raft paper") {
+	if text := strings.Join(r.textsIn(r.tip), " "); !strings.Contains(text, "Figure 2 of the Raft paper, with the no-op") {
 		t.Errorf("the tooltip says %q", text)
 	}
 	r.clickAt(at)
 	r.did()
+}
+
+func TestTheNoteOfARuleThatIsOffOpensItsSwitch(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		for _, name := range []string{"one-vote-per-term", "session-table", "send-snapshot"} {
+			r := open(t, size)
+			r.Apply(Open{"a.txt", "without pre-vote leader-stickiness check-quorum leader-noop " + name + "\n"})
+			r.welcomed = true
+			r.tick(1)
+			r.click(r.find(rulesID, "1 rule off").ID)
+			if got := r.node("rule/" + name); got.Value != "off" || !r.node("rules").Rect.Contains(got.Rect.Center()) {
+				t.Errorf("%v: got the switch %+v, want it off and visible", size, got)
+			}
+		}
+	}
 }
 
 func TestFilesAndAddressesHaveAllRules(t *testing.T) {
@@ -135,9 +150,9 @@ func TestRulesSwitchesTheExtensionsWithOneClick(t *testing.T) {
 		r.key("Escape")
 		r.wantPaper("after the preset")
 		r.perform("without leader-noop")
-		r.find("rules/off", "Figure 2 only")
+		r.find("rules/off", "Basic Raft")
 		r.perform("without batching fast-backup")
-		r.find("rules/off", "Figure 2, 2 rules off")
+		r.find("rules/off", "2 rules off")
 	}
 }
 

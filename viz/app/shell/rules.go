@@ -17,7 +17,19 @@ func (m *model) switches() rule.Switches {
 
 func (s *Shell) drawRules() {
 	in := rulelist.In{Switches: s.switches(), Library: &s.library, Lesson: s.lessonOf, Narrow: s.areas.Narrow}
+	in.ScrollTo = s.ruleToShow
+	s.ruleToShow = ""
 	rulelist.Draw(s.surface(), &s.dialogFrame, &in)
+}
+
+// showRulesOff opens the list of rules at a rule that is off. For a preset, the list stays at its top.
+type showRulesOff struct{}
+
+func (showRulesOff) apply(m *model) {
+	showDialog{dialogRules}.apply(m)
+	if _, preset := m.switches().Name(); !preset {
+		m.ruleToShow = m.switches().FirstOff()
+	}
 }
 
 // nextReads returns the intent that selects the next method for Gets. A lease needs leader stickiness,

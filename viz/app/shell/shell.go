@@ -245,6 +245,7 @@ func (s *Shell) Elapse() bool {
 	if theme := s.settings.Palette(s.host); s.ctx.Theme != theme {
 		s.dirty = true
 	}
+	s.tellCover()
 	if s.tick%tellEvery == 0 || s.places.needsEntry {
 		s.tell()
 		s.saveProgress()

@@ -7,7 +7,9 @@ type State = state.State
 
 // State returns the present state of the run.
 func (m *model) State() State {
-	s := state.Of(m.view)
+	view := *m.view
+	view.Verdict.Violations = m.player.NamedViolations
+	s := state.Of(&view)
 	s.Playing = m.player.Playing || m.player.Seeking()
 	s.Speed = m.settings.Speed.String()
 	return s

@@ -21,8 +21,8 @@ func (s *Shell) tooltip(node string) (text, key string) {
 	if s.isNoOp(s.scratch.Thing(node)) {
 		return noOpTip, ""
 	}
-	if node == rulesID && s.rulesNote().ID != "" {
-		return rulesTip, ""
+	if node == rulesID {
+		return s.switches().Explanation(), ""
 	}
 	if node == scene.LanesID {
 		return "Thick: leader. Thin: follower. Gap: crashed. Red: cut off. Tick: commit. Diamond: action or violation.", ""
@@ -32,10 +32,6 @@ func (s *Shell) tooltip(node string) (text, key string) {
 	}
 	return "", ""
 }
-
-// rulesTip explains the name of the rules.
-const rulesTip = "The servers follow Figure 2 of the Raft paper, without pre-vote, leader stickiness and check-quorum. " +
-	"Rules, under More, has all switches."
 
 // noOpTip explains the cell of a no-op, which no caption does.
 const noOpTip = "A no-op is an entry without a command. A new leader appends one at once, " +

@@ -93,8 +93,11 @@ func (s *Shell) drawTitle(r draw.Rect) {
 	}
 }
 
-// programItems lists the commands that do not change the run. A phone has no buttons for the first ones.
+// programItems lists the commands that do not change the run. A phone has no buttons for Lessons and Share.
 func (s *Shell) programItems() (items []menuItem) {
+	if about.HasManual(s.host) {
+		items = append(items, menuItem{Label: "Manual", Intent: openManual{"index.html"}})
+	}
 	if s.areas.Narrow || s.hidesTools() {
 		items = append(items, s.item("tour", "Lessons"), s.item("link", "Share"))
 	}
@@ -108,8 +111,5 @@ func (s *Shell) programItems() (items []menuItem) {
 		items = append(items, saveItems...)
 	}
 	items = append(items, s.item("frame", ""), s.item("keys", "All actions and keys"), menuItem{Label: about.PaperItem.Label, Intent: openPaper{}}, menuItem{Label: "About", Intent: showMessage(about.Program)})
-	if about.HasManual(s.host) {
-		items = append(items, menuItem{Label: "Manual", Intent: openManual{"index.html"}})
-	}
 	return items
 }

@@ -35,7 +35,9 @@ func (p *page) pathRows(width float32) []widget.Row {
 	}
 	rows = append(rows, p.buttonRows(p.otherButtons(), width)...)
 	for i := range parts {
-		rows = append(rows, p.listRows(&parts[i], width)...)
+		if parts[i].intro == nil {
+			rows = append(rows, p.listRows(&parts[i], width)...)
+		}
 	}
 	return rows
 }
@@ -151,7 +153,7 @@ func (p *page) drawEntry(r draw.Rect, e *entry) {
 	number := widget.CutLeft(&r, numberWidth).Center()
 	if e.mark.Done {
 		draw.IconCheck.Draw(c.List, number, 14, c.Theme.OK)
-	} else if e.number > 0 {
+	} else {
 		c.Text(number, strconv.Itoa(e.number), draw.SansBold, ui.SizeBody, draw.Center, 0, c.Theme.Dim)
 	}
 
@@ -166,11 +168,11 @@ func (p *page) drawEntry(r draw.Rect, e *entry) {
 
 // summaryRow returns a card with the progress in a part and its button, but without its entries.
 func (p *page) summaryRow(part *part, width float32) widget.Row {
-	const pad, widestTitle = 12, 320
+	const pad, titleHeight, widestTitle = 12, 44, 320
 	c := p.c
 	next := part.next
 	beside := width-2*pad-c.ButtonWidth(next) >= widestTitle
-	height := float32(2*pad + cardHeadroom - pad)
+	height := float32(2*pad + titleHeight)
 	if !beside {
 		height += c.ControlHeight() + widget.Gap
 	}
@@ -189,6 +191,10 @@ func (p *page) summaryRow(part *part, width float32) widget.Row {
 			next.Centered = true
 		}
 		p.drawPartTitle(r, part)
+		if part.intro != nil { // it has no list, so its title is its entry
+			entry := &part.entries[0]
+			c.Add(ui.Node{ID: entry.ID, Role: ui.RoleButton, Label: entry.Label, Value: entry.Value, Rect: r})
+		}
 		c.Button(button, next)
 	}}
 }

@@ -64,6 +64,7 @@ func (p *Player) Refresh() {
 	p.World = p.Travel.Session()
 	p.World.View(&p.View)
 	p.showLateViolations()
+	p.hideProperties()
 	violations := len(p.View.Verdict.Violations)
 	if violations > p.Violations && !p.Jumping() && !p.owner.ExplainsViolations() {
 		p.seek = nil

@@ -11,6 +11,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
@@ -30,6 +31,8 @@ type Run struct {
 	Recording *recording.Recording
 	// Violations is the number of violations up to the playhead.
 	Violations int
+	// NamedViolations has those of the view with their properties, which the view of a seeded bug hides.
+	NamedViolations []check.Violation
 	// AlarmIndex is the index of the violation that stopped the run last.
 	AlarmIndex int
 

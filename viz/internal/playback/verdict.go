@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/internal/rule"
 )
 
 // The judge finds some violations only at the end of a run: a stall that lasts to the end, or a
@@ -70,6 +71,19 @@ func (r *Run) showLateViolations() {
 			now.ExactlyOnce = f.verdict.ExactlyOnce
 		}
 	}
+}
+
+// hideProperties removes the names of the violated properties from the view of a run with a seeded bug.
+func (r *Run) hideProperties() {
+	r.NamedViolations = r.View.Verdict.Violations
+	if r.View.Bug == "" {
+		return
+	}
+	hidden := slices.Clone(r.NamedViolations)
+	for i := range hidden {
+		hidden[i].Property = rule.HiddenProperty
+	}
+	r.View.Verdict.Violations = hidden
 }
 
 // lessonVerdict is the verdict at the end of the scenario that shows the purpose of a rule.

@@ -1,7 +1,9 @@
 package rule
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -9,8 +11,8 @@ import (
 	"raftarium/raft"
 )
 
-// Figure2 is the name of the Raft without the extensions, whether or not it has the no-op.
-const Figure2 = "Figure 2"
+// figure2 is the name of the Raft without the extensions, whether or not it has the no-op.
+const figure2 = "Figure 2"
 
 // Figure2Only describes the preset without the extensions and the no-op.
 const Figure2Only = "Figure 2 only: no pre-vote, stickiness, check-quorum or no-op"
@@ -40,7 +42,7 @@ type Switches struct {
 // PaperName returns the name of the Raft without the extensions.
 func (s Switches) PaperName() string {
 	if !slices.ContainsFunc(s.Rules, func(r raft.Rule) bool { return r.Name == NoOp }) {
-		return Figure2 // the code does not tell whether it appends one
+		return figure2 // the code does not tell whether it appends one
 	}
 	return "Figure 2, with the no-op"
 }
@@ -48,6 +50,38 @@ func (s Switches) PaperName() string {
 // Name returns the name for the rules that are off, or "" if all are on. preset reports that they are
 // those of a preset.
 func (s Switches) Name() (name string, preset bool) {
+	return s.nameIn(vocabulary{withNoOp: s.PaperName(), only: "Figure 2 only", trimmed: figure2, beforeCount: figure2 + ", "})
+}
+
+// PlainName is like Name, for a reader who does not know Figure 2 of the paper.
+func (s Switches) PlainName() (name string, preset bool) {
+	return s.nameIn(vocabulary{withNoOp: "Raft of the paper", only: "Basic Raft", trimmed: "Basic Raft"})
+}
+
+// Explanation returns the tooltip of PlainName.
+func (s Switches) Explanation() string {
+	const switches = " Rules, under More, has all switches."
+	name, preset := s.Name()
+	switch {
+	case !preset:
+		return name + ". The servers run without " + strings.Join(s.View.Without, ", ") + "."
+	case IsOff(s.View, NoOp):
+		return "The servers follow Figure 2 of the Raft paper, without the no-op, pre-vote, leader stickiness and check-quorum." + switches
+	case name == figure2:
+		return "The servers follow Figure 2 of the Raft paper, without pre-vote, leader stickiness and check-quorum." + switches
+	}
+	return "The servers follow Figure 2 of the Raft paper, with the no-op, but without pre-vote, leader stickiness and check-quorum." + switches
+}
+
+// vocabulary has names for the Raft without the extensions.
+type vocabulary struct {
+	withNoOp    string
+	only        string // also without the no-op
+	trimmed     string // also without optimisations
+	beforeCount string // precedes the number of other rules that are off
+}
+
+func (s Switches) nameIn(v vocabulary) (name string, preset bool) {
 	off := s.View.Without
 	if len(off) == 0 {
 		return "", true
@@ -60,16 +94,24 @@ func (s Switches) Name() (name string, preset bool) {
 
 	others := Except(off, extensions)
 	if len(others) == 0 {
-		return s.PaperName(), true
+		return v.withNoOp, true
 	}
 	if slices.Equal(others, []string{NoOp}) {
-		return "Figure 2 only", true
+		return v.only, true
 	}
 	others = slices.DeleteFunc(others, s.isOffToMatchFigure2)
 	if len(others) == 0 {
-		return Figure2, false
+		return v.trimmed, false
 	}
-	return Figure2 + ", " + countOff(others), false
+	return v.beforeCount + countOff(others), false
+}
+
+// FirstOff returns the rule that best explains the name, or "" if all are on: one that Figure 2 has, if
+// such a rule is off.
+func (s Switches) FirstOff() string {
+	off := s.View.Without
+	missing := slices.DeleteFunc(Except(off, Extensions(s.Rules)), s.isOffToMatchFigure2)
+	return cmp.Or(slices.Concat(missing, off)...)
 }
 
 // isOffToMatchFigure2 reports whether a rule that is off makes no difference from Figure 2. A lesson omits
@@ -100,3 +142,7 @@ func (s Switches) OffByUser() []string {
 	}
 	return off
 }
+
+// HiddenProperty replaces the name of each violated property in the view of a run with a seeded bug,
+// because the user must find that name.
+const HiddenProperty = "a property"

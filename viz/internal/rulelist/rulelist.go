@@ -19,6 +19,8 @@ type In struct {
 	// Lesson returns the scenario that shows the purpose of a rule. ok is false if there is none.
 	Lesson func(rule string) (text string, ok bool)
 	Narrow bool // the layout of a phone
+	// ScrollTo names a rule that this layout brings to the top of the list, or is "".
+	ScrollTo string
 }
 
 // Library finds a scenario by its name.
@@ -59,6 +61,9 @@ func Draw(c widget.Surface, d *widget.Dialog, in *In) {
 	l := list{c: c, in: in, width: d.Width(c.Size(dialogWidth)) - widget.DialogPadding - scrollbarRoom}
 	rows := rowsOf(in.Rules)
 	heights, total := l.measure(rows)
+	if in.ScrollTo != "" {
+		d.Top = offsetOf(in.ScrollTo, rows, heights)
+	}
 
 	r := c.Dialog(d.Window, "dialog", "Rules of the algorithm", c.Size(dialogWidth), d.ListHeight(total+c.Size(dialogChrome)))
 	l.drawIntroduction(&r)
@@ -70,6 +75,17 @@ func Draw(c widget.Surface, d *widget.Dialog, in *In) {
 			l.drawRule(r, rows[i].rule)
 		}
 	})
+}
+
+// offsetOf returns the height of the rows above a rule.
+func offsetOf(name string, rows []row, heights []float32) (offset float32) {
+	for i, row := range rows {
+		if row.rule != nil && row.rule.Name == name {
+			return offset
+		}
+		offset += heights[i]
+	}
+	return 0
 }
 
 func rowsOf(rules []raft.Rule) []row {

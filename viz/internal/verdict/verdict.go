@@ -26,7 +26,9 @@ func Message(s rule.Switches) widget.Message {
 	} else if name != "" {
 		paragraphs = append(paragraphs, "Rules: "+name)
 	}
-	paragraphs = append(paragraphs, properties(s.View)...)
+	if s.View.Bug == "" || len(v.Violations) == 0 { // their results would answer the question about the bug
+		paragraphs = append(paragraphs, properties(s.View)...)
+	}
 	if v.Judged != nil {
 		paragraphs = append(paragraphs, "Judged here: "+check.List(v.Judged)+", and the contract. The other properties are not, yet.")
 	}
@@ -56,7 +58,7 @@ func Recorded(rec *recording.Recording) widget.Message {
 // Alarm returns the caption of a violation: the property, the event and its meaning. rec is the recording
 // that has it, or nil.
 func Alarm(v *check.Violation, rec *recording.Recording) widget.Caption {
-	lead, meaning := "Violated: ", scene.Defence(v.Property)
+	lead, meaning := "Violated: ", meaningOf(v.Property)
 	if rec == nil {
 		meaning += contradiction(" ", &v.Against)
 	} else {
@@ -69,10 +71,18 @@ func Alarm(v *check.Violation, rec *recording.Recording) widget.Caption {
 	return widget.Caption{Title: lead, Lead: lead, Tone: widget.Violated, Text: v.Text, More: []string{meaning}}
 }
 
+// meaningOf explains the violation of a property.
+func meaningOf(p check.Property) string {
+	if p == rule.HiddenProperty {
+		return "Answer asks you which one."
+	}
+	return scene.Defence(p)
+}
+
 // describe returns the paragraph of a violation.
 func describe(v *check.Violation) string {
 	heading := names.Clock(v.At.Duration()) + "  " + string(v.Property)
-	return heading + "\n" + v.Text + contradiction("\n", &v.Against) + "\n" + scene.Defence(v.Property)
+	return heading + "\n" + v.Text + contradiction("\n", &v.Against) + "\n" + meaningOf(v.Property)
 }
 
 // contradiction describes the event that a violation contradicts. The description starts with before. It

@@ -61,6 +61,9 @@ func (in *Instant) violation() fact {
 		}
 		subject := story.Subject{Violation: i + 1}
 		text := compose("This run violates the property \u201c%v\u201d", string(v.Property))
+		if v.Property == rule.HiddenProperty {
+			text = compose("This run violates a property")
+		}
 		texts := []phrase{compose("%v.", text)}
 		property, meaning := v.Property, in.meaning(v.Property)
 		if meaning != "" {

@@ -187,7 +187,9 @@ func (n *Narrator) Violations(list []check.Violation) {
 	for i := range list {
 		v := &list[i]
 		note := Note{Kind: NoteViolation, Says: saysViolation, Server: v.Server, Line: v.Text}
-		note.property = v.Property
+		if !n.run.SeededBug { // the user must find the property
+			note.property = v.Property
+		}
 		if n.run.Recorded {
 			note.Says = saysRecordedFailure
 		}

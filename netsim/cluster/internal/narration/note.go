@@ -55,7 +55,7 @@ type details struct {
 	otherIndex raft.Index
 	amount     int            // messages in flight, bytes of a snapshot, records of a write, or tries
 	outcome    raft.Outcome   // of a refused request of the operator
-	property   check.Property // of a violation
+	property   check.Property // of a violation; "" in a run with a seeded bug
 
 	preVote bool          // the vote is a pre-vote
 	waited  time.Duration // before a timeout or a step-down; 0 if the latter has no timer of its own

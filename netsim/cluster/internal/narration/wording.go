@@ -122,6 +122,9 @@ func networkFullText(n *Note) string {
 }
 
 func violationText(n *Note) string {
+	if n.property == "" {
+		return "Violation: " + n.Line
+	}
 	return fmt.Sprintf("Violation of %s: %s", n.property.InSentence(), n.Line)
 }
 
