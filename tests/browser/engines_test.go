@@ -45,7 +45,7 @@ func openLessonAndGoBack(w *window) {
 	w.click("button/library")
 	w.until("the library", func(r report) bool { return r.node("course/intro").ID != "" })
 	w.click("course/intro")
-	w.until("the lesson", inLesson)
+	w.until("the lesson, with its entry", func(r report) bool { return inLesson(r) && strings.Contains(r.Hash, "open=intro") })
 
 	w.xdotool("key", "alt+Left")
 	w.until("the run before the lesson", func(r report) bool { return r.Page == "?shared" && r.State.Digest == before.Digest })

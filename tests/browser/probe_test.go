@@ -28,6 +28,7 @@ type probe struct {
 // report describes the page at one instant.
 type report struct {
 	Page      string // the query of the address, which tells two visits apart
+	Hash      string // the address from its "#"
 	Ready     bool
 	Width     int                     // in CSS pixels
 	Failure   string                  // the message of a page that has stopped

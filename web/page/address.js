@@ -63,8 +63,10 @@
 
   let pending = null;  // the address after the "#" that waits for the end of a rest
   let resting = false; // browsers refuse more than about 100 changes in 30 s
+  let belowCover = null; // the present address, if Forward leads to the library's entry
 
   function write(text, method) {
+    if (belowCover !== null) belowCover = method === 'replaceState' ? text : null;
     if (hasPlayedOn()) setPosition(null);
     try {
       history[method](null, '', text ? '#' + text : location.pathname + location.search);
@@ -113,7 +115,7 @@
   // cover is null outside the library's entry. Inside, changes of the address belong to the entry below, so
   // they wait: {hash, leaving, waiting}.
   let cover = null;
-  const enterCover = () => { cover = { hash: shown(), leaving: false, waiting: [] }; };
+  const enterCover = (hash) => { cover = { hash, leaving: false, waiting: [] }; };
   const outsideCover = (change) => function attempt(...args) {
     if (cover) cover.waiting.push(() => attempt(...args));
     else change(...args);
@@ -123,7 +125,7 @@
     catchUp();
     try {
       history.pushState(coverState, '');
-      enterCover();
+      enterCover(shown());
     } catch (e) {
       console.warn('raftarium: the history cannot be changed:', e);
     }
@@ -149,12 +151,10 @@
     cover = null;
     if (!leaving) host.covered(false);
     if (shown() !== hash) return false;
+    belowCover = hash;
     for (const change of waiting) change();
     return true;
   }
-
-  // After a reload, the library is closed, and its entry is an ordinary one.
-  if (history.state === coverState) history.replaceState(null, '');
 
   // ---- Reading
 
@@ -166,13 +166,15 @@
   // popstate comes at once, before the program can write its own address again.
   addEventListener('popstate', (event) => {
     pending = null;
+    const from = belowCover;
+    belowCover = null;
     if (cover && leaveCover()) return;
-    if (event.state === coverState && host.covered) {
-      enterCover();
+    if (event.state === coverState && from !== null) {
+      enterCover(from);
       host.covered(true);
-    } else if (host.navigated) {
-      host.navigated(host.hash());
+      return;
     }
+    if (host.navigated) host.navigated(host.hash());
   });
   addEventListener('hashchange', () => { if (!host.navigated) location.reload(); });
 })();

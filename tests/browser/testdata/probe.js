@@ -25,6 +25,7 @@
     } else if (started) {
       report.ready = true;
       report.width = innerWidth;
+      report.hash = location.hash;
       // After a change of size, the program needs a frame for its new layout.
       for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
       raftarium.mirror();
