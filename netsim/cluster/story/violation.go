@@ -182,7 +182,7 @@ func (q *inquiry) finish(t *Teller) {
 	}
 	title := "violation of " + v.Property.InSentence()
 	switch {
-	case t.view.Bug != "": // the user must find the property
+	case t.s.Config().Bug != "": // the user must find the property
 		title = "violation of a property"
 	case !slices.Contains(check.Properties(), v.Property): // of a recording
 		title = "failure: " + v.Property.InSentence()
