@@ -154,7 +154,8 @@ var praises = map[string]func(w *win) bool{
 		return s3.Applied == w.Leader().Raft.Applied && s3.Entry(2) == nil
 	},
 	"lesson-13": func(w *win) bool {
-		return w.Leader().ID != 1 && slices.Contains(w.moves, "Cut link S1–S2") && slices.Contains(w.moves, "Cut link S1–S3")
+		cutsLeader := func(move string) bool { return strings.HasPrefix(move, "Cut link S1") }
+		return w.Leader().ID != 1 && len(w.moves) > 1 && slices.ContainsFunc(w.moves, cutsLeader)
 	},
 	"lesson-14": func(w *win) bool {
 		return slices.Equal(w.termsOfLeaders(), []raft.Term{1, 1}) && slices.Contains(w.moves, "Wipe the disk of S2")
@@ -240,6 +241,15 @@ func TestAllShortAttemptsAtTheLessons(t *testing.T) {
 		depth := max(len(task.Solution)-1, slow.Count(0, 3))
 		search(t, firstPosition(t, task, false), depth, func(p solve.Position) { checkAttempt(t, file.Name, p) })
 	})
+}
+
+func TestLesson6IsHopelessOnceS5Leads(t *testing.T) {
+	file, _ := shipped.Find("lesson-6")
+	lost := follow(t, firstPosition(t, taskIn(t, file), false), "Time out S5", "Time out S5")
+	if !strings.HasPrefix(lost.DeadEnd, "S5 has overwritten v=a") {
+		t.Fatalf("%v has the dead end %q, want that of S5", lost, lost.DeadEnd)
+	}
+	search(t, lost, slow.Count(3, 5), func(p solve.Position) { checkAttempt(t, file.Name, p) })
 }
 
 func TestLongAttemptsAtTheLessons(t *testing.T) {
