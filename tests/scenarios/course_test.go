@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	shipped "raftarium/docs/scenarios"
+	"raftarium/internal/solve"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -142,13 +143,20 @@ var praises = map[string]func(w *win) bool{
 		readLast := strings.HasPrefix(w.moves[len(w.moves)-1], "C1 reads")
 		return readLast && w.Clients[1].Completed == 1 && string(w.Clients[0].Last.Value) == "old"
 	},
-	"lesson-10": func(w *win) bool { return w.Leader().ID == 4 && slices.Contains(w.moves, "Promote S4") },
+	"lesson-10": func(w *win) bool {
+		running := slices.DeleteFunc(slices.Clone(w.Servers), func(s cluster.ServerView) bool { return !s.Up })
+		wonWithJointEntry := w.Leader().Raft.Log[2].Term == 1 && w.Leader().Raft.Log[3].Term > 1
+		return w.Leader().ID == 4 && wonWithJointEntry && len(running) == 4
+	},
 	"lesson-11": func(w *win) bool { return w.Server(3).Raft.Applied >= 4 && w.Server(3).Raft.Log[3].Term == 3 },
 	"lesson-12": func(w *win) bool {
 		s3 := w.Server(3).Raft
 		return s3.Applied == w.Leader().Raft.Applied && s3.Entry(2) == nil
 	},
-	"lesson-13": func(w *win) bool { return w.Leader().ID != 1 },
+	"lesson-13": func(w *win) bool {
+		cutsLeader := func(move string) bool { return strings.HasPrefix(move, "Cut link S1") }
+		return w.Leader().ID != 1 && len(w.moves) > 1 && slices.ContainsFunc(w.moves, cutsLeader)
+	},
 	"lesson-14": func(w *win) bool {
 		return slices.Equal(w.termsOfLeaders(), []raft.Term{1, 1}) && slices.Contains(w.moves, "Wipe the disk of S2")
 	},
@@ -182,41 +190,44 @@ func (w *win) termsOfLeaders() (terms []raft.Term) {
 }
 
 // checkAttempt checks all that the player of a lesson is told at a position.
-func checkAttempt(t *testing.T, name string, p position) {
+func checkAttempt(t *testing.T, name string, p solve.Position) {
 	t.Helper()
 	const mostButtons = 13
-	if n := len(p.offered()); n > mostButtons {
+	if n := len(p.Offered()); n > mostButtons {
 		t.Fatalf("%v offers %d moves, want at most %d", p, n, mostButtons)
 	}
 	breaksRaft := name == "lesson-9" || name == "lesson-14"
 	if violations := p.Judge().Violations(); len(violations) > 0 && !breaksRaft {
 		t.Fatalf("%v violates %v", p, violations)
 	}
-	if !p.won {
+	if !p.Won {
 		return
 	}
 
-	if len(p.played) < len(p.task.Solution) {
+	if len(p.Played) < len(p.Task.Solution) {
 		t.Fatalf("%v wins, and is shorter than the solution", p)
 	}
-	if p.deadEnd != "" {
-		t.Fatalf("%v wins after the dead end %q", p, p.deadEnd)
+	if p.DeadEnd != "" {
+		t.Fatalf("%v wins after the dead end %q", p, p.DeadEnd)
 	}
-	w := win{moves: p.names()}
+	w := win{moves: p.Names()}
 	p.View(&w.View)
 	if !praises[name](&w) {
-		t.Fatalf("%v wins, but this is false: %s", p, p.task.Won(p.Session).Text)
+		t.Fatalf("%v wins, but this is false: %s", p, p.Task.Won(p.Session).Text)
 	}
 }
 
 func TestTheSolutionOfEachLessonWins(t *testing.T) {
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		task := taskIn(t, file)
-		end := firstPosition(t, task, false).follow(t, task.Solution)
-		if !end.won {
+		end := follow(t, firstPosition(t, task, false), task.Solution...)
+		if !end.Won {
 			t.Fatalf("%v does not win: it needs %s", end, task.Missing(end.Session))
 		}
 		checkAttempt(t, file.Name, end)
+		if len(task.Solution) < 2 {
+			t.Errorf("%v wins with one click, want a task that needs the lesson", end)
+		}
 		if task.IsPuzzle() {
 			t.Errorf("the task has the flaw %q, want none", task.Flaw.Text)
 		}
@@ -228,14 +239,23 @@ func TestAllShortAttemptsAtTheLessons(t *testing.T) {
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		task := taskIn(t, file)
 		depth := max(len(task.Solution)-1, slow.Count(0, 3))
-		firstPosition(t, task, false).search(t, depth, func(p position) { checkAttempt(t, file.Name, p) })
+		search(t, firstPosition(t, task, false), depth, func(p solve.Position) { checkAttempt(t, file.Name, p) })
 	})
+}
+
+func TestLesson6IsHopelessOnceS5Leads(t *testing.T) {
+	file, _ := shipped.Find("lesson-6")
+	lost := follow(t, firstPosition(t, taskIn(t, file), false), "Time out S5", "Time out S5")
+	if !strings.HasPrefix(lost.DeadEnd, "S5 has overwritten v=a") {
+		t.Fatalf("%v has the dead end %q, want that of S5", lost, lost.DeadEnd)
+	}
+	search(t, lost, slow.Count(3, 5), func(p solve.Position) { checkAttempt(t, file.Name, p) })
 }
 
 func TestLongAttemptsAtTheLessons(t *testing.T) {
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		first := firstPosition(t, taskIn(t, file), false)
-		first.wander(t, slow.Count(3, 100), func(p position) { checkAttempt(t, file.Name, p) })
+		wander(t, first, slow.Count(3, 100), func(p solve.Position) { checkAttempt(t, file.Name, p) })
 	})
 }
 

@@ -14,6 +14,9 @@
 //                      the history. Other frequent calls are merged.
 //   keepHash(text)     keeps a later position of the same run. The address gets it only
 //                      when the user leaves the page, for example to copy the address.
+//   setTitle(text)     sets the title of the run's entry in the history.
+//   cover(on)          gives the library an entry in the history while it covers the run, so
+//                      that Back closes it. The entry has the address of the run.
 //   address()          returns the address before its "#".
 //   manual(page)       returns the address of a page of the manual, by default the first, or
 //                      "" if the site has none. The page "" is the manual's folder.
@@ -21,6 +24,7 @@
 // The program sets:
 //   navigated(text)    receives hash() after Back, Forward or an edit. Without it, the page
 //                      reloads.
+//   covered(on)        closes the library after Back, and opens it again after Forward.
 (() => {
   'use strict';
   const host = window.raftariumHost;
@@ -60,8 +64,10 @@
 
   let pending = null;  // the address after the "#" that waits for the end of a rest
   let resting = false; // browsers refuse more than about 100 changes in 30 s
+  let belowCover = null; // the present address, if Forward leads to the library's entry
 
   function write(text, method) {
+    if (belowCover !== null) belowCover = method === 'replaceState' ? text : null;
     if (hasPlayedOn()) setPosition(null);
     try {
       history[method](null, '', text ? '#' + text : location.pathname + location.search);
@@ -84,7 +90,7 @@
     catchUp();
   }
 
-  host.setHash = (text, visit) => {
+  const setHash = (text, visit) => {
     if (visit) {
       catchUp();
       write(String(text), 'pushState');
@@ -93,7 +99,7 @@
     pending = String(text);
     if (!resting) writeAndRest();
   };
-  host.keepHash = (text) => {
+  const keepHash = (text) => {
     if (pending !== null) pending = text;
     else if (text !== shown()) setPosition({ hash: shown(), later: text });
   };
@@ -103,6 +109,54 @@
     if (pending !== null) setPosition({ hash: shown(), later: pending });
   });
 
+  // ---- The entry of the library
+
+  const coverState = 'library';
+
+  // cover is null outside the library's entry. Inside, changes of the address belong to the entry below, so
+  // they wait: {hash, leaving, waiting}.
+  let cover = null;
+  const enterCover = (hash) => { cover = { hash, leaving: false, waiting: [] }; };
+  const outsideCover = (change) => function attempt(...args) {
+    if (cover) cover.waiting.push(() => attempt(...args));
+    else change(...args);
+  };
+
+  function pushCover() {
+    catchUp();
+    try {
+      history.pushState(coverState, '');
+      enterCover(shown());
+    } catch (e) {
+      console.warn('raftarium: the history cannot be changed:', e);
+    }
+  }
+
+  host.setHash = outsideCover(setHash);
+  host.keepHash = outsideCover(keepHash);
+  host.setTitle = outsideCover((text) => { document.title = text; });
+  host.cover = (on) => {
+    if (cover && cover.leaving) {
+      cover.waiting.push(() => host.cover(on));
+    } else if (on && !cover) {
+      pushCover();
+    } else if (!on && cover) {
+      cover.leaving = true;
+      history.back();
+    }
+  };
+
+  // leaveCover reports whether the step in the history has only left the library.
+  function leaveCover() {
+    const { hash, leaving, waiting } = cover;
+    cover = null;
+    if (!leaving) host.covered(false);
+    if (shown() !== hash) return false;
+    belowCover = hash;
+    for (const change of waiting) change();
+    return true;
+  }
+
   // ---- Reading
 
   host.hash = () => (hasPlayedOn() ? position.later : shown()) || start || '';
@@ -111,8 +165,16 @@
   host.presenting = () => /(^|&)present(=1)?(&|$)/.test(pending === null ? host.hash() : pending);
 
   // popstate comes at once, before the program can write its own address again.
-  addEventListener('popstate', () => {
+  addEventListener('popstate', (event) => {
     pending = null;
+    const from = belowCover;
+    belowCover = null;
+    if (cover && leaveCover()) return;
+    if (event.state === coverState && from !== null) {
+      enterCover(from);
+      host.covered(true);
+      return;
+    }
     if (host.navigated) host.navigated(host.hash());
   });
   addEventListener('hashchange', () => { if (!host.navigated) location.reload(); });

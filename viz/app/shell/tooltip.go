@@ -18,8 +18,8 @@ func (s *Shell) tooltip(node string) (text, key string) {
 	if popup.IsNoOp(s.view, s.scratch.Thing(node)) {
 		return popup.NoOpTip, ""
 	}
-	if node == rulesID && s.rulesNote().ID != "" {
-		return popup.RulesTip, ""
+	if node == rulesID {
+		return s.switches().Explanation(), ""
 	}
 	if node == scene.LanesID {
 		return popup.LanesTip, ""

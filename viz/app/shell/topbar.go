@@ -57,8 +57,11 @@ func (d puzzleDots) Width() float32 { return d.library.DotsWidth() }
 
 func (d puzzleDots) Draw(c widget.Surface, r draw.Rect) { d.library.DrawDots(c, r, d.progress, d.open) }
 
-// programItems lists the commands that do not change the run. A phone has no buttons for the first ones.
+// programItems lists the commands that do not change the run. A phone has no buttons for Lessons and Share.
 func (s *Shell) programItems() (items []widget.Item) {
+	if about.HasManual(s.host) {
+		items = append(items, widget.Item{Label: "Manual", Intent: openManual{"index.html"}})
+	}
 	if s.areas.Narrow || s.hidesTools() {
 		items = append(items, widget.Item{Command: "tour", Label: "Lessons"}, widget.Item{Command: "link", Label: "Share"})
 	}
@@ -80,8 +83,5 @@ func (s *Shell) programItems() (items []widget.Item) {
 		about.PaperItem,
 		widget.Item{Label: "About", Intent: about.Program},
 	)
-	if about.HasManual(s.host) {
-		items = append(items, widget.Item{Label: "Manual", Intent: openManual{"index.html"}})
-	}
 	return items
 }

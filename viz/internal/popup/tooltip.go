@@ -60,10 +60,6 @@ func (t *Tooltip) Draw(c widget.Surface, a *window.Areas, text, key string) {
 // LanesTip explains the lanes of the timeline.
 const LanesTip = "Thick: leader. Thin: follower. Gap: crashed. Red: cut off. Tick: commit. Diamond: action or violation."
 
-// RulesTip explains the name of the rules.
-const RulesTip = "The servers follow Figure 2 of the Raft paper, without pre-vote, leader stickiness and check-quorum. " +
-	"Rules, under More, has all switches."
-
 // NoOpTip explains the cell of a no-op, which no caption does.
 const NoOpTip = "A no-op is an entry without a command. A new leader appends one at once, " +
 	"because it can commit entries of earlier terms only together with an entry of its own term (§5.4.2, §8)."
