@@ -94,3 +94,20 @@ at 100ms put c1 x a via s2
 		t.Errorf("%d Puts have completed, want 1", st.Puts)
 	}
 }
+
+func TestRetriesDoNotFillTheLogOfALeader(t *testing.T) {
+	s := playPlain(t, `servers 3
+clients 1
+workload none
+for 5s
+at 10ms timeout s1
+at 100ms crash s2 s3
+at 100ms put c1 x a
+at 4s restart all
+`)
+	var v cluster.View
+	s.View(&v)
+	if last := v.Servers[0].Raft.Last(); last > 10 || s.Stats().Puts != 1 {
+		t.Errorf("got %d entries and %d Puts, want at most 10 entries for one Put", last, s.Stats().Puts)
+	}
+}

@@ -33,6 +33,19 @@ type server struct {
 	asked   []get         // the open Gets without a log entry
 	// newest has the highest sequence number among the applied commands of each client.
 	newest map[kv.ClientID]uint64
+	// proposed has the latest request of each client, while its copies may wait in the log.
+	proposed    map[kv.ClientID]copies
+	appliedTerm raft.Term // of the last applied entry
+}
+
+// maxCopies limits the copies of one request that wait in a leader's log. Without a limit, the retries of
+// waiting clients can fill the log faster than a correct, but slow Raft replicates it.
+const maxCopies = 4
+
+// copies counts the proposals of one request.
+type copies struct {
+	seq   uint64
+	count int
 }
 
 type get struct {
@@ -50,6 +63,7 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	switch ev := ev.(type) {
 	case *kv.ServerStart:
 		*s = server{id: ev.ID, limit: ev.LogLimit, reads: ev.Reads, newest: map[kv.ClientID]uint64{}}
+		s.proposed = map[kv.ClientID]copies{}
 	case *kv.SetReads:
 		s.reads = ev.Reads
 	case *kv.ServerDeliver:
@@ -59,11 +73,13 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 			out.Reads = append(out.Reads, raft.Read{Handle: s.handle})
 			return
 		}
-		out.Proposals = append(out.Proposals, raft.Proposal{Handle: s.handle, Data: ev.Req.Command.AppendTo(nil)})
+		s.propose(&ev.Req.Command, out)
 	case *kv.Answered:
 		i := slices.IndexFunc(s.asked, func(g get) bool { return g.handle == ev.Answer.Handle })
 		switch {
+		case i < 0 && ev.Answer.Outcome == raft.Accepted:
 		case i < 0:
+			clear(s.proposed) // the node does not lead
 		case ev.Answer.Outcome == raft.Done:
 			s.asked[i].confirmed = true
 			s.asked[i].at = ev.Answer.Index
@@ -85,13 +101,34 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	}
 }
 
+// propose passes a command to the node, unless enough copies of it are waiting.
+func (s *server) propose(c *kv.Command, out *kv.ServerEffects) {
+	waiting := s.proposed[c.Client]
+	if waiting.seq != c.Seq {
+		waiting = copies{seq: c.Seq}
+	}
+	if waiting.count == maxCopies {
+		return
+	}
+	waiting.count++
+	s.proposed[c.Client] = waiting
+	out.Proposals = append(out.Proposals, raft.Proposal{Handle: s.handle, Data: c.AppendTo(nil)})
+}
+
 // apply applies an entry and replies to its client.
 func (s *server) apply(e *raft.Entry, out *kv.ServerEffects) {
+	if e.Term != s.appliedTerm { // the copies may be gone, even if a faulty node has not answered Lost
+		s.appliedTerm = e.Term
+		clear(s.proposed)
+	}
 	s.applied = e.Index
 	s.bytes += e.Size()
 	c, err := kv.DecodeCommand(e.Data)
 	if e.Kind != raft.EntryCommand || err != nil {
 		return
+	}
+	if s.proposed[c.Client].seq == c.Seq { // the reply may get lost
+		delete(s.proposed, c.Client)
 	}
 	// An older write is a repetition, or its client has given it up.
 	again := c.Op.Kind != kv.Get && c.Seq <= s.newest[c.Client]
@@ -176,6 +213,7 @@ func (s *server) restore(ev *kv.Restored, out *kv.ServerEffects) {
 	}
 	s.keys, s.applied, s.bytes = nil, ev.Index, 0
 	s.newest = map[kv.ClientID]uint64{}
+	clear(s.proposed)
 	for i := 0; i < 2*int(keys); i += 2 {
 		s.keys = append(s.keys, kv.KeyValue{Key: string(parts[i]), Value: parts[i+1]})
 	}
@@ -190,11 +228,13 @@ func (s *server) restore(ev *kv.Restored, out *kv.ServerEffects) {
 func (s *server) Clone() kv.Server {
 	c := *s
 	c.keys, c.asked, c.newest = slices.Clone(s.keys), slices.Clone(s.asked), maps.Clone(s.newest)
+	c.proposed = maps.Clone(s.proposed)
 	return &c
 }
 
 // AppendState appends all state that can affect later steps.
 func (s *server) AppendState(b []byte) []byte {
+	b = fmt.Appendf(b, "%d %v ", s.appliedTerm, s.proposed) // fmt sorts the keys of a map
 	return s.state(fmt.Appendf(b, "%d %d %d %d %d %v %v|", s.id, s.limit, s.bytes, s.applied, s.handle, s.reads, s.asked))
 }
 
