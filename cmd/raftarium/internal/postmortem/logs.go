@@ -169,6 +169,9 @@ func name(id raft.ID) string { return "S" + strconv.Itoa(int(id)) }
 
 func role(s *cluster.ServerView) string {
 	state := s.Raft.Role.String()
+	if s.Standing == cluster.Learner && s.Raft.Role == raft.Follower {
+		state = "learner"
+	}
 	switch {
 	case s.Failed != "":
 		return "stopped" // its state is unknown
@@ -192,7 +195,9 @@ func (g *grid) facts(s *cluster.ServerView) (facts []string) {
 	if g.from > 1 && st.Last() < g.from {
 		facts = append(facts, fmt.Sprintf("log ends at %d", st.Last()))
 	}
-	if !s.Up || s.Paused || g.violation.Index != 0 {
+	stalled := g.violation.Property == "" || g.violation.Property == check.Progress
+	aboutEntry := g.violation.Index != 0 && !stalled
+	if !s.Up || s.Paused || aboutEntry {
 		return facts
 	}
 	if g.violation.Property == check.ElectionSafety && st.Vote != raft.None && st.Vote != s.ID {
@@ -274,8 +279,8 @@ func (g *grid) remarks() []string {
 		return []string{"the entry of this command"}
 	case entry == nil:
 		return nil
-	case s == leader && v.Index <= s.Raft.Commit && 2*g.copies(entry) <= len(g.view.Servers) && len(s.Raft.Config.Outgoing) == 0:
-		return []string{fmt.Sprintf("only %d of %d servers store it", g.copies(entry), len(g.view.Servers))}
+	case s == leader && v.Index <= s.Raft.Commit && 2*g.copies(entry) <= len(g.voters()) && len(s.Raft.Config.Outgoing) == 0:
+		return []string{fmt.Sprintf("only %d of %d servers store it", g.copies(entry), len(g.voters()))}
 	case v.Property == check.AckDurable && leads(s) && v.Against.Event == 0:
 		return []string{"committed too early"}
 	case v.Property == check.AckDurable && s.Durable < v.Index:
@@ -288,10 +293,22 @@ func (g *grid) remarks() []string {
 	return nil
 }
 
-// copies returns the number of servers that have an entry in their log or in their snapshot.
-func (g *grid) copies(entry *raft.Entry) (n int) {
+// voters returns the servers that count for a majority of the offender. The checkers count the same.
+func (g *grid) voters() (voters []*cluster.ServerView) {
+	config := &g.offender.Raft.Config
 	for i := range g.view.Servers {
-		st := &g.view.Servers[i].Raft
+		s := &g.view.Servers[i]
+		if len(config.Voters) == 0 || config.IsVoter(s.ID) {
+			voters = append(voters, s)
+		}
+	}
+	return voters
+}
+
+// copies returns the number of voters that have an entry in their log or in their snapshot.
+func (g *grid) copies(entry *raft.Entry) (n int) {
+	for _, s := range g.voters() {
+		st := &s.Raft
 		if e := st.Entry(g.violation.Index); e != nil && e.Term == entry.Term || g.violation.Index <= st.Snapshot.Index {
 			n++
 		}
