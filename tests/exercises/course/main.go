@@ -51,8 +51,8 @@ separate process. It prints the points of each test. For the first failed test, 
 each one that --tests names, it also prints the reason, the seed, and how to see the run
 in the visualizer. With --tests, it also shows what your code has printed.
 
-The exit status is 0 for full points, 1 for lost points or a forbidden import, and 2 for
-invalid arguments.`, e.Number),
+The exit status is 0 for full points, 1 for lost points or code that the grader
+refuses, and 2 for invalid arguments.`, e.Number),
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return bare.Misuse(fmt.Errorf("found %q, but check takes no arguments; to run one test: --tests NAME", args[0]))
@@ -118,11 +118,13 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 		return err
 	}
 	dir, refused := lab.Folder(e.Name), ""
+	var edited []string
 	if dir != "" {
 		if o.lab.Sources, err = lab.StudentFiles(dir); err != nil {
 			return err
 		}
-		refused = lab.Refused(o.lab.Sources, e.Name)
+		refused = refusal(dir, e.Name, o.lab.Sources)
+		edited = editedGivenFiles(dir)
 	}
 	if !o.json {
 		fmt.Fprintf(w, "exercise %d: %s\n", e.Number, e.Title)
@@ -144,11 +146,12 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 	if err := lab.Keep(scratch, show, results); err != nil {
 		fmt.Fprintf(diag, "note: %v\n", err) // the results are still valid
 	}
-	points, of := lab.Sum(results)
 	if o.json {
 		enc := json.NewEncoder(w)
 		enc.SetIndent("", "  ")
 		err = enc.Encode(results)
+	} else if e.Of() == 0 {
+		err = printForms(w, results)
 	} else {
 		var prints func(*lab.Result) string
 		if printed {
@@ -161,11 +164,31 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 	}
 	if refused != "" {
 		fmt.Fprintf(diag, "The grader gives no points for this code: %s\n", refused)
+	} else if len(edited) > 0 {
+		fmt.Fprintf(diag, "warning: you have changed %s. The grader uses the course's files instead, so your code must work with those\n", strings.Join(edited, ", "))
 	}
-	if points < of || refused != "" {
+	failed := slices.ContainsFunc(results, func(res lab.Result) bool { return !res.Passed })
+	if failed || refused != "" {
 		return bare.Status(1)
 	}
 	return nil
+}
+
+// printForms writes the results of answers whose form alone was checked, because a handout lacks the right
+// answers.
+func printForms(w io.Writer, results []lab.Result) error {
+	answered := 0
+	for i := range results {
+		res := &results[i]
+		if res.Passed {
+			answered++
+			fmt.Fprintf(w, "ok    %s: answered; your course grades it\n", res.Name)
+		} else {
+			fmt.Fprintf(w, "FAIL  %s: %s\n", res.Name, strings.ReplaceAll(res.Reason, "\n", "; "))
+		}
+	}
+	_, err := fmt.Fprintf(w, "%d of %d answered. This program checks only the form of an answer\n", answered, len(results))
+	return err
 }
 
 // printResults writes a line for each result, the report of the first failure, and the sum. One mistake

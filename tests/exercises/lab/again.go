@@ -9,11 +9,11 @@ import (
 	"raftarium/raft"
 )
 
-// soon is the time limit for operations that may need an election first.
+// soon is the time without progress after which a wait ends. It allows several elections.
 const soon = 2 * time.Second
 
-// CatchUp is the time limit for the repair of long logs. Figure 2 allows a leader to go back, or to
-// send, only one entry with each heartbeat.
+// CatchUp is the time limit for the repair of long logs, and for a wait that progress extends. Figure 2
+// allows a leader to go back, or to send, only one entry with each heartbeat.
 const CatchUp = time.Minute
 
 // OlderTerm makes servers leader that have an uncommitted entry of an earlier term. In the first
@@ -44,7 +44,7 @@ func (r *T) olderTerm(client kv.ClientID, spread bool) {
 		}
 	}
 	r.DoAll(append(lines, fmt.Sprintf("append %v z%t b.", client, spread))...)
-	r.Until(Millis(100), fmt.Sprintf("%v, which leads, should accept its client's request", old), func() bool {
+	r.Until(soon, fmt.Sprintf("%v, which leads, should accept its client's request", old), func() bool {
 		return r.Server(old).Raft.Last() > last
 	})
 	r.Wait(trip)

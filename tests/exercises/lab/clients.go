@@ -33,15 +33,6 @@ func (r *Run) Answered(within time.Duration, clients ...kv.ClientID) error {
 	}))
 }
 
-// Stands adds the present state of the log to the error of a condition that did not become true in
-// time.
-func (r *Run) Stands(err error) error {
-	if l, ok := err.(*late); ok {
-		l.more = r.Standing()
-	}
-	return err
-}
-
 // Ask performs an operation of a client and waits for the reply. verb and rest are the parts of the
 // action line before and after the client: "append", "x 1".
 func (r *Run) Ask(c kv.ClientID, within time.Duration, verb, rest string) error {
@@ -80,45 +71,10 @@ func (r *Run) Everywhere(within time.Duration, key, value string, servers ...raf
 	}))
 }
 
-// Standing describes the present state of the leader's log, as a part of a sentence.
-func (r *Run) Standing() string {
-	leader := r.Leader()
-	if leader == raft.None {
-		return ", and nobody leads"
-	}
-	s := r.Server(leader)
-	what := fmt.Sprintf(". %v leads term %d, and its log ends at index %d", leader, s.Raft.Term, s.Raft.Last())
-	if s.Raft.Commit < s.Raft.Last() {
-		what += fmt.Sprintf(", but it has committed no more than index %d", s.Raft.Commit)
-		for i := range s.Raft.Peers {
-			p := &s.Raft.Peers[i]
-			what += fmt.Sprintf("; it knows %v to have index %d, and tries from %d on", p.ID, p.Match, p.Next)
-		}
-		return what
-	}
-	if s.KV.Applied < s.Raft.Commit {
-		return what + fmt.Sprintf(", all committed, but the service was handed no more than index %d (Applies)", s.KV.Applied)
-	}
-	for _, id := range r.Others(leader) {
-		o := r.Server(id)
-		if !o.Up || o.Raft.Last() >= s.Raft.Last() {
-			continue
-		}
-		what += fmt.Sprintf(", but that of %v ends at index %d", id, o.Raft.Last())
-		for i := range s.Raft.Peers {
-			if p := &s.Raft.Peers[i]; p.ID == id {
-				what += fmt.Sprintf("; it knows %v to have index %d, and tries from %d on", id, p.Match, p.Next)
-			}
-		}
-		return what
-	}
-	return what
-}
-
 // Alike waits until all servers have applied the same entries and have the same keys, and until no
 // request is waiting.
 func (r *Run) Alike(within time.Duration) error {
-	return r.wantsAlways(within, "all servers should have the same state", "", r.unlike)
+	return r.Stands(r.wantsAlways(within, "all servers should have the same state", "", r.unlike))
 }
 
 // unlike describes the first difference between two servers, or returns "".

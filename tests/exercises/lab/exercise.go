@@ -29,12 +29,18 @@ type Exercise struct {
 	// properties, because the student's code cannot maintain the others yet.
 	Partly bool
 	Tests  []Test
+
+	waitsForProgress bool // see Listed
 }
 
 // Listed returns e as the exercise in a folder, with its number and its title from package syllabus.
+//
+// Its waits follow the README of the course: they go on while the cluster makes progress. The duration
+// of a wait then counts from the last progress, and is at least 2 s. Only [T.Within] keeps its limit.
 func Listed(folder string, e Exercise) Exercise {
 	entry := syllabus.Named(folder)
 	e.Number, e.Name, e.Title = entry.Number(), folder, entry.Title
+	e.waitsForProgress = true
 	return e
 }
 
@@ -108,6 +114,8 @@ type Result struct {
 	Directed bool `json:"directed,omitempty"`
 	// Limit is "time" or "memory" if that limit has cost the points, and otherwise "".
 	Limit string `json:"limit,omitempty"`
+	// SlowPrints reports that the code was printing or formatting text when it reached the time limit.
+	SlowPrints bool `json:"slow_prints,omitempty"`
 	// Seed is the lowest seed with a failure.
 	Seed uint64 `json:"seed,omitempty"`
 	// Replay is the command that shows the failure in the visualizer.

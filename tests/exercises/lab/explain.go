@@ -46,14 +46,24 @@ func (r *Run) explain(res *Result, err error, shown failedRun) *failure.Report {
 			return &report
 		}
 		v = found.Violation
-		hint = strings.TrimPrefix(found.more+next(found.more, hint), ". ")
-		text = strings.Replace(text, whole.Error(), fmt.Sprintf("%s is violated: %s", v.Property, v.Text), 1)
+		sentence := fmt.Sprintf("%s is violated: %s", v.Property, v.Text)
+		if v.Property == check.Progress {
+			sentence += found.stall.text
+			found.stall.mark(&v)
+		} else {
+			hint = strings.TrimPrefix(found.more+next(found.more, hint), ". ")
+		}
+		text = strings.Replace(text, whole.Error(), sentence, 1)
 	} else if whole, ok := errors.AsType[*late](err); ok {
 		short := *whole
 		if shown.reduced {
 			_ = r.repeat(shown.scenario, shown.at) // the reduction has found no violation up to there
 			short.but = short.again()
+			if short.stall.text != "" {
+				short.stall = r.diagnose()
+			}
 		}
+		short.stall.mark(&v)
 		text = strings.Replace(text, whole.Error(), short.brief(), 1)
 	}
 	// The reason continues with advice on the student's files, unless an incomplete Inspect comes first.
@@ -80,7 +90,7 @@ func violationOf(err error) *violation {
 
 // repeat makes r the run of a scenario up to a time. It returns the first violation that counts.
 func (r *Run) repeat(sc *script.Scenario, until time.Duration) error {
-	s, err := cluster.Open(r.Code, sc, cluster.Options{Trace: -1, Completions: true, VerifyMessages: true})
+	s, err := cluster.Open(r.Code, sc, r.options())
 	if err != nil {
 		return err
 	}

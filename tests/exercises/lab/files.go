@@ -1,8 +1,11 @@
 package lab
 
 import (
+	"bytes"
 	"fmt"
+	"hash/crc32"
 	"hash/fnv"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -29,6 +32,69 @@ func StudentFiles(dir string) ([]string, error) {
 		}
 	}
 	return names, nil
+}
+
+// The limits for a student's files of an exercise.
+const (
+	MaxFileSize = 1 << 20 // in bytes
+	MaxFiles    = 100
+)
+
+// Irregular returns the reason why a file in the folder of an exercise is not acceptable as a
+// student's file, "" if there is none. It refuses all links, because the staff's process may be
+// able to read files that the student must not see.
+func Irregular(folder, exercise string) string {
+	if info, err := os.Lstat(folder); err == nil && info.Mode()&os.ModeSymlink != 0 {
+		return exercise + " is a link, and links are not followed: hand in the folder itself"
+	}
+	list, err := os.ReadDir(folder)
+	if err != nil {
+		return "" // the folder is missing, or its reader reports the error
+	}
+	files := 0
+	for _, f := range list {
+		switch name := f.Name(); {
+		case Given(name):
+		case f.Type()&os.ModeSymlink != 0:
+			return name + " is a link, and links are not followed: hand in the file itself"
+		case !f.Type().IsRegular():
+			return name + " is not a regular file"
+		default:
+			files++
+			if info, err := f.Info(); err == nil && info.Size() > MaxFileSize {
+				return fmt.Sprintf("%s has %d bytes; the maximum is %d", name, info.Size(), MaxFileSize)
+			}
+		}
+	}
+	if files > MaxFiles {
+		return fmt.Sprintf("there are %d Go files; the maximum is %d", files, MaxFiles)
+	}
+	return ""
+}
+
+// ChecksumFile is the file with the result of [Checksums] in the folder of an exercise. Only a handout
+// has it.
+const ChecksumFile = "exam/checksums.txt"
+
+// Checksums lists the given Go files on which the code in the folder of an exercise depends: main.go, the
+// exam and the contracts. Each line has a checksum and a path in the module. A file that cannot be read
+// has no line.
+func Checksums(dir string) string {
+	module := os.DirFS(filepath.Join(dir, "..", "..", ".."))
+	folder := "tests/exercises/" + filepath.Base(dir)
+	var list strings.Builder
+	for _, pattern := range []string{folder + "/main.go", folder + "/exam/*.go", "raft/*.go", "kv/*.go"} {
+		names, _ := fs.Glob(module, pattern) // the patterns are valid
+		for _, name := range names {
+			text, err := fs.ReadFile(module, name)
+			if err != nil || strings.HasSuffix(name, "_test.go") {
+				continue
+			}
+			text = bytes.ReplaceAll(text, []byte("\r"), nil) // Git may convert the line endings
+			fmt.Fprintf(&list, "%08x %s\n", crc32.ChecksumIEEE(text), name)
+		}
+	}
+	return list.String()
 }
 
 // Folder returns the folder of an exercise, or "". It searches the working directory and its

@@ -23,14 +23,15 @@ const (
 
 // Hunt returns a test with a fixed set of the hunt's runs. It judges only safety, with the features
 // that the course has taught so far. Code that does nothing is safe, so the code must first pass works,
-// a short scenario about the subject of the exercise. config is the configuration of that scenario.
+// a short scenario without faults and without a test of speed. config is its configuration.
 func Hunt(points int, config func(*script.Config), works func(*T)) Test {
 	return Test{
 		Name: HuntName, Points: points, Config: config, Seeds: huntSeeds, consecutive: true,
 		What: "the code stays safe in about 200 random runs with all kinds of faults",
 		Play: func(r *Run) error {
+			r.judged = slices.DeleteFunc(r.judged, func(p check.Property) bool { return p == check.Progress })
 			if err := Steps(works)(r); err != nil || r.marked {
-				return err
+				return Hint(err, "The random runs have not begun: code that does nothing is safe, so it must first work without faults")
 			}
 			return r.hunt()
 		},
@@ -40,7 +41,6 @@ func Hunt(points int, config func(*script.Config), works func(*T)) Test {
 // hunt makes the runs of the seed. If one fails, r becomes a replay of it, so that the failure is
 // reduced and explained like that of any other test.
 func (r *Run) hunt() error {
-	r.judged = slices.DeleteFunc(r.judged, func(p check.Property) bool { return p == check.Progress })
 	code := r.Code
 	code.Judged = r.judged
 	o := hunt.Default(code)

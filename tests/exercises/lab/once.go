@@ -41,6 +41,7 @@ func (e *Exercise) RunOnce(code cluster.Code, o Once) error {
 	if o.Scenario != nil {
 		r.Code = r.Tap.Around(code, nil)
 		r.judged = e.Judged
+		r.waitsForProgress = e.waitsForProgress
 		return r.repeat(o.Scenario, o.Until)
 	}
 	if e.Tests[i].course {

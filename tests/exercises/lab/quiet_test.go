@@ -4,25 +4,25 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"time"
 )
 
-func TestOnlyPrintStatementsAreSkipped(t *testing.T) {
-	for code, want := range map[string]string{
-		`fmt.Println(a); log.Printf("%v", b)`:      `if false { fmt.Println(a) }; if false { log.Printf("%v", b) }`,
-		`if a { print(1) } else { println(2) }`:    `if a { if false { print(1) } } else { if false { println(2) } }`,
-		`switch { case a: fmt.Print(1) }; print()`: `switch { case a: if false { fmt.Print(1) } }; if false { print() }`,
-		"fmt.Print(\nfunc() { print(1) })":         "if false { fmt.Print(\nfunc() { print(1) }) }",
-		`if fmt.Println(1); a {}`:                  "",
-		`log.Fatal(1); log.Panicf("a")`:            "",
-		`n.log.Print(); fmt.Fprint(&b, 1)`:         "",
-		`_, err := fmt.Println(1)`:                 "",
+func TestOnlyPrintsInAStepAreBlamedForATimeLimit(t *testing.T) {
+	frame := func(function string) string { return function + "(0x1)\n\t/src/node.go:7 +0x1\n" }
+	step := frame("main.(*node).Step") + frame("raftarium/tests/exercises/lab.(*Exercise).play")
+	printing := frame("fmt.Sprintf") + frame("main.(*node).describe") + step
+	for _, c := range []struct {
+		samples []string
+		want    bool
+	}{
+		{[]string{step, printing, frame("log/slog.Info") + step}, true},
+		{[]string{step, printing, step}, false},
+		{[]string{frame("fmt.Appendf") + frame("main.(*node).AppendState")}, false},
+		{[]string{frame("fmt.Println") + "\n" + step}, false}, // another goroutine
 	} {
-		if want == "" {
-			want = code
-		}
-		const start, end = "package main\nfunc f() {", "}\n"
-		if got := string(withoutPrints([]byte(start + code + end))); got != start+want+end {
-			t.Errorf("got %q, want the body %q", got, want)
+		got := tooSlow(time.Second, c.samples)
+		if got.Printing != c.want || strings.Contains(got.Dies, "prints") != c.want {
+			t.Errorf("got %+v, want prints blamed: %t, for\n%s", got, c.want, c.samples)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"io"
 	"log"
 	"os"
+	"regexp"
 	"runtime"
 	"runtime/debug"
 	"slices"
@@ -28,6 +29,8 @@ type line struct {
 	Dies  string  `json:"dies,omitempty"`  // the reason why the worker ends itself
 	Limit string  `json:"limit,omitempty"` // belongs to Dies
 	Done  *Result `json:"done,omitempty"`
+	// Printing belongs to Dies. See Result.SlowPrints.
+	Printing bool `json:"printing,omitempty"`
 	// Report belongs to Done, whose own JSON is the output of check --json.
 	Report *failure.Report `json:"report,omitempty"`
 }
@@ -109,18 +112,37 @@ func (w *Worker) watch(r *reporter, stop <-chan struct{}) {
 		r.mu.Lock()
 		switch {
 		case w.Memory > 0 && gauge.read() > w.Memory:
-			w.die(r, memoryLimit, tooMuchMemory(w.Memory))
+			die(r, line{Dies: tooMuchMemory(w.Memory), Limit: memoryLimit})
 		case w.Patience > 0 && !r.begun.IsZero() && time.Since(r.begun) > w.Patience:
-			w.die(r, timeLimit, fmt.Sprintf("it did not come to an end within %v by the clock: does a Step loop, or block, for ever?%s", w.Patience, lastSeen(stacks())))
+			die(r, tooSlow(w.Patience, sampleStacks()))
 		}
 		r.mu.Unlock()
 	}
 }
 
-// stacks returns the stack traces of all goroutines.
-func stacks() string {
+// sampleStacks returns the stack traces of all goroutines at several instants.
+func sampleStacks() []string {
+	samples := make([]string, 15)
 	text := make([]byte, 1<<20)
-	return string(text[:runtime.Stack(text, true)])
+	for i := range samples {
+		samples[i] = string(text[:runtime.Stack(text, true)])
+		time.Sleep(time.Millisecond)
+	}
+	return samples
+}
+
+// printingInStep matches the stack trace of one goroutine if a Step has called package fmt, log or slog.
+var printingInStep = regexp.MustCompile(`(?m)^(fmt|log|log/slog)\..*\n(.+\n)*?.*\.Step\(`)
+
+// tooSlow returns the report of a test at its time limit. It blames prints if most samples show them.
+func tooSlow(limit time.Duration, samples []string) line {
+	reason := fmt.Sprintf("it did not come to an end within %v by the clock", limit)
+	printing := slices.DeleteFunc(slices.Clone(samples), func(s string) bool { return !printingInStep.MatchString(s) })
+	if 2*len(printing) <= len(samples) {
+		return line{Limit: timeLimit, Dies: reason + ": does a Step loop, or block, for ever?" + lastSeen(samples[0])}
+	}
+	reason += ", and was busy with prints or the formatting of text: remove them, or end the loop around them."
+	return line{Limit: timeLimit, Printing: true, Dies: reason + lastSeen(printing[0])}
 }
 
 // lastSeen returns a sentence with the present position of a machine's step, from the stack traces
@@ -163,8 +185,9 @@ func argument(flag string) string {
 	return ""
 }
 
-func (w *Worker) die(r *reporter, limit, why string) {
-	r.write(line{Dies: why, Limit: limit})
+// die ends the process with a last line in its report.
+func die(r *reporter, last line) {
+	r.write(last)
 	os.Exit(3)
 }
 

@@ -28,12 +28,18 @@ type Run struct {
 	words    int // number of messages between servers
 	view     cluster.View
 	marked   bool // the run only collects prints
+
+	waitsForProgress bool // see Listed
+	progress         progress
+	requests         requests
+	slowOnly         bool // the checker has reported a stall while the cluster made progress
 }
 
 // violation is a violation of a property that the exercise checks.
 type violation struct {
 	check.Violation
-	more string // further facts about the server
+	more  string // further facts about the server
+	stall stall  // the diagnosis of a violation of progress
 }
 
 // Error returns the violation as a sentence, with the time, the property and the event.
@@ -48,6 +54,8 @@ func (t *Test) open(e *Exercise, code cluster.Code, seed uint64) (*Run, error) {
 		t.Config(&cfg)
 	}
 	r := &Run{Code: code, exercise: e, judged: append(slices.Clone(e.Judged), check.Contract)}
+	r.waitsForProgress = e.waitsForProgress
+	r.requests = requests{}
 	if t.Ledger {
 		r.Tap.Server = r.ledger.record
 	}
@@ -57,20 +65,25 @@ func (t *Test) open(e *Exercise, code cluster.Code, seed uint64) (*Run, error) {
 		}
 	})
 	var err error
-	r.Session, err = cluster.Open(code, &script.Scenario{Config: cfg}, cluster.Options{
-		Trace: -1, Completions: true, VerifyMessages: true, Observe: r.observe,
-	})
+	r.Session, err = cluster.Open(code, &script.Scenario{Config: cfg}, r.options())
 	return r, err
 }
 
-// observe counts the messages that arrive.
+// options returns the options for a session of the run.
+func (r *Run) options() cluster.Options {
+	return cluster.Options{Trace: -1, Completions: true, VerifyMessages: true, Observe: r.observe}
+}
+
+// observe follows the messages.
 func (r *Run) observe(rec *netsim.Record) {
+	r.requests.record(rec)
 	if rec.Kind != netsim.Delivery {
 		return
 	}
 	r.traffic.count(rec)
 	if betweenServers(rec) {
 		r.words++
+		r.progress.deliver(rec)
 	}
 }
 
@@ -83,14 +96,31 @@ func (r *Run) checked() error {
 	if r.fault != nil {
 		return r.fault
 	}
+	r.progress.sample(r.Session)
 	list := r.Judge().Violations()
 	for ; r.seen < len(list); r.seen++ {
-		if slices.Contains(r.judged, list[r.seen].Property) {
-			v := &list[r.seen]
-			return &violation{*v, r.noLeader(v)}
+		if err := r.counted(&list[r.seen]); err != nil {
+			return err
 		}
 	}
 	return r.traffic.flood
+}
+
+// counted returns the error for a violation that costs points, and otherwise nil. The bounds of the
+// checker of progress are no rule of the course, so they do not apply to a cluster that is only slow.
+func (r *Run) counted(v *check.Violation) error {
+	if !r.Counts(v.Property) {
+		return nil
+	}
+	if v.Property != check.Progress {
+		return &violation{Violation: *v, more: r.noLeader(v)}
+	}
+	r.slowOnly = r.slowOnly || r.makesProgress()
+	if r.slowOnly {
+		return nil
+	}
+	found := r.diagnose()
+	return &violation{Violation: *v, more: found.text, stall: found}
 }
 
 // noLeader returns a phrase if the violation is that a server sent messages of a leader without
@@ -195,7 +225,13 @@ func Names(ids ...raft.ID) string {
 
 // continueIn replaces the session with one that has not begun.
 func (r *Run) continueIn(s *cluster.Session) {
-	r.Session, r.seen, r.fault, r.traffic = s, 0, nil, traffic{}
+	r.Session = s
+	r.seen = 0
+	r.fault = nil
+	r.traffic = traffic{}
+	r.progress = progress{}
+	r.requests = requests{}
+	r.slowOnly = false
 }
 
 // driver returns the driver of the present session. The reduction of a failure replaces the session.
@@ -209,8 +245,8 @@ func (r *Run) End() error {
 		return err
 	}
 	for i := range v.Violations {
-		if slices.Contains(r.judged, v.Violations[i].Property) {
-			return &violation{Violation: v.Violations[i]}
+		if err := r.counted(&v.Violations[i]); err != nil {
+			return err
 		}
 	}
 	return nil

@@ -93,7 +93,7 @@ func (r *Run) judge(err error, sc *script.Scenario) hunt.Judge {
 		return nil
 	}
 	return func(sc *script.Scenario) (at netsim.Time, events uint64, wrong bool) {
-		s, err := cluster.Open(r.Code, sc, cluster.Options{Trace: -1, Completions: true, VerifyMessages: true})
+		s, err := cluster.Open(r.Code, sc, r.options())
 		if err != nil {
 			return 0, 0, false
 		}
@@ -132,7 +132,7 @@ func (r *Run) stillLate(l *late, sc *script.Scenario) (at netsim.Time, ok bool) 
 		switch {
 		case l.again() == "":
 			since = r.Now().Add(pollInterval)
-		case r.Now() >= since.Add(l.within):
+		case r.Now() >= r.deadline(since, l.within):
 			return r.Now(), true
 		}
 		if r.Now() >= end || r.Wait(min(pollInterval, time.Duration(end-r.Now()))) != nil {

@@ -75,6 +75,11 @@ func (t *T) Wait(d time.Duration) { t.must(t.Run.Wait(d)) }
 // Until waits for a condition. See [Run.Until].
 func (t *T) Until(d time.Duration, what string, ok func() bool) { t.must(t.Run.Until(d, what, ok)) }
 
+// Within is Until for a test of speed, or of a rule that says "at once". No progress extends its limit.
+func (t *T) Within(d time.Duration, what string, ok func() bool) {
+	t.must(t.roles(t.within(d, what, described(ok))))
+}
+
 // Wants waits for a condition that describes the actual state. See [Run.Wants].
 func (t *T) Wants(d time.Duration, what string, instead func() string) {
 	t.must(t.Run.Wants(d, what, instead))

@@ -240,6 +240,7 @@ func (s *supervisor) once(ctx context.Context) error {
 
 	s.lastLimit = ""
 	begun, why := line{}, ""
+	slowPrints := false
 	readErr := readReport(report, token, func(l *line) {
 		switch {
 		case l.Begin != "":
@@ -247,6 +248,7 @@ func (s *supervisor) once(ctx context.Context) error {
 		case l.Dies != "":
 			why = l.Dies
 			s.lastLimit = l.Limit
+			slowPrints = l.Printing
 		case l.Done != nil:
 			l.Done.report = l.Report
 			if res, ok := s.sound(l.Done); ok {
@@ -293,7 +295,7 @@ func (s *supervisor) once(ctx context.Context) error {
 			s.lastLimit = memoryLimit
 		}
 	}
-	mayBePrints := s.lastLimit == timeLimit && s.printed && !s.hopeless
+	mayBePrints := s.lastLimit == timeLimit && (s.printed || slowPrints) && !s.hopeless
 	if mayBePrints && s.Rebuild != nil {
 		return errSlowPrints
 	}
@@ -307,6 +309,7 @@ func (s *supervisor) once(ctx context.Context) error {
 	}
 	res := s.test(name).failed(begun.Seed, prefix+why)
 	res.Limit = s.lastLimit
+	res.SlowPrints = slowPrints
 	s.results[name] = res
 	s.tell(res)
 	return nil
@@ -316,7 +319,10 @@ func (s *supervisor) once(ctx context.Context) error {
 // from the supervisor, not from the report.
 func (s *supervisor) sound(r *Result) (Result, bool) {
 	t := s.test(r.Name)
-	if t == nil || r.Points < 0 || r.Points > t.Points || r.Passed != (r.Points == t.Points) {
+	if t == nil || r.Points < 0 || r.Points > t.Points {
+		return Result{}, false
+	}
+	if t.Points > 0 && r.Passed != (r.Points == t.Points) {
 		return Result{}, false
 	}
 	res := *r

@@ -23,6 +23,9 @@ type late struct {
 	at     netsim.Time   // the time at which the limit expired
 	but    string        // the actual state, "" if there is nothing to report
 	more   string        // further information
+	stall  stall         // the diagnosis, if more contains one
+	// extended means that within counts from the last progress, and not from the start of the wait.
+	extended bool
 	// again returns the actual state in another run, "" if the condition is true there. It is nil
 	// if the condition applies only to this run. See [Run.wantsAlways].
 	again func() string
@@ -33,7 +36,7 @@ type late struct {
 func (l *late) Error() string {
 	when := fmt.Sprintf("at %v", l.at)
 	if l.within > 0 {
-		when = fmt.Sprintf("%v later, at %v", l.within, l.at)
+		when = fmt.Sprintf("%s, at %v", l.waited(), l.at)
 	}
 	but := l.but
 	if but == "" {
@@ -42,13 +45,21 @@ func (l *late) Error() string {
 	return fmt.Sprintf("%s; %s, %s%s", l.what, when, but, l.more)
 }
 
-// brief is Error without the time and the further information, which a report shows in other places.
+// waited describes the time that has passed.
+func (l *late) waited() string {
+	if l.extended {
+		return fmt.Sprintf("%v after the last progress", l.within)
+	}
+	return fmt.Sprintf("%v later", l.within)
+}
+
+// brief is Error without the time and the roles of the servers, which a report shows in other places.
 func (l *late) brief() string {
 	but := cmp.Or(l.but, "that is still not so")
 	if l.within == 0 {
-		return l.what + "; " + but
+		return l.what + "; " + but + l.stall.text
 	}
-	return fmt.Sprintf("%s; %v later, %s", l.what, l.within, but)
+	return fmt.Sprintf("%s; %s, %s%s", l.what, l.waited(), but, l.stall.text)
 }
 
 // hinted is an error with a question or a piece of advice.
@@ -115,15 +126,20 @@ func (r *Run) Wait(d time.Duration) error {
 	return r.driver().Poll(r.Now().Add(d), floodInterval, driver.Never)
 }
 
-// Until advances the run until ok returns true, but at most for d. what describes the expected
-// state: "a leader should be elected".
+// Until advances the run until ok returns true, but at most for d, unless progress extends the wait (see
+// [Listed]). what describes the expected state: "a leader should be elected".
 func (r *Run) Until(d time.Duration, what string, ok func() bool) error {
-	return r.roles(r.Wants(d, what, func() string {
+	return r.roles(r.Wants(d, what, described(ok)))
+}
+
+// described converts a condition to the form of [Run.Wants].
+func described(ok func() bool) func() string {
+	return func() string {
 		if ok() {
 			return ""
 		}
 		return "that is still not so"
-	}))
+	}
 }
 
 // roles adds the role, the term and the leader of each server to the error of a condition that did
@@ -159,6 +175,32 @@ func (r *Run) roles(err error) error {
 // Wants is like Until, but instead describes the actual state. It returns "" if the condition is
 // true.
 func (r *Run) Wants(d time.Duration, what string, instead func() string) error {
+	if r.waitsForProgress {
+		d = max(d, soon)
+	}
+	start := r.Now()
+	err := r.within(d, what, instead)
+	for {
+		l, ok := err.(*late)
+		if !ok {
+			return err
+		}
+		if end := r.deadline(start, d); end > r.Now() {
+			err = r.within(end.Sub(r.Now()), what, instead)
+			continue
+		}
+
+		l.within = r.Now().Sub(start)
+		if l.within > d && l.within < CatchUp {
+			l.within = d
+			l.extended = true
+		}
+		return l
+	}
+}
+
+// within is Wants with a limit that no progress extends.
+func (r *Run) within(d time.Duration, what string, instead func() string) error {
 	var but string
 	err := r.driver().Poll(r.Now().Add(d), pollInterval, func() bool { but = instead(); return but == "" })
 	if err == nil && but != "" {
@@ -172,7 +214,8 @@ func (r *Run) Wants(d time.Duration, what string, instead func() string) error {
 // determines the condition, or "".
 func (r *Run) wantsAlways(d time.Duration, what, key string, instead func() string) error {
 	err := r.Wants(d, what, instead)
-	if l, ok := err.(*late); ok {
+	// A run that makes progress up to the limit of a wait is too long for a reduction.
+	if l, ok := err.(*late); ok && !r.makesProgress() {
 		l.again, l.key = instead, key
 	}
 	return err

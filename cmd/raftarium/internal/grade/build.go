@@ -24,8 +24,8 @@ import (
 
 // Limits for a student's files of an exercise: bytes per file, and files.
 const (
-	maxSource = 1 << 20
-	maxFiles  = 100
+	maxSource = lab.MaxFileSize
+	maxFiles  = lab.MaxFiles
 )
 
 // buildSettings is the environment of each build of an exercise.
@@ -34,7 +34,7 @@ var buildSettings = []string{"CGO_ENABLED=0"}
 // build builds the program of an exercise with the student's files from a folder. why describes a
 // fault in these files, "" if there is none. err means that nothing can be built.
 func (b *builder) build(ctx context.Context, folder, exercise string, headless bool) (program, why string, err error) {
-	if why := irregular(folder, exercise); why != "" {
+	if why := lab.Irregular(folder, exercise); why != "" {
 		return "", why, nil
 	}
 	files, err := lab.StudentFiles(folder)
@@ -133,38 +133,6 @@ func blames(said, exercise string, files []string) bool {
 func partOfName(text string) bool {
 	r, _ := utf8.DecodeLastRuneInString(text)
 	return r == '_' || r == '-' || r == '.' || unicode.IsLetter(r) || unicode.IsDigit(r)
-}
-
-// irregular returns the reason why a file in the folder of an exercise is not acceptable as a
-// student's file, "" if there is none. It refuses all links, because the staff's process may be
-// able to read files that the student must not see.
-func irregular(folder, exercise string) string {
-	if info, err := os.Lstat(folder); err == nil && info.Mode()&os.ModeSymlink != 0 {
-		return exercise + " is a link, and links are not followed: hand in the folder itself"
-	}
-	list, err := os.ReadDir(folder)
-	if err != nil {
-		return "" // the folder is missing, or its reader reports the error
-	}
-	files := 0
-	for _, f := range list {
-		switch name := f.Name(); {
-		case lab.Given(name):
-		case f.Type()&os.ModeSymlink != 0:
-			return name + " is a link, and links are not followed: hand in the file itself"
-		case !f.Type().IsRegular():
-			return name + " is not a regular file"
-		default:
-			files++
-			if info, err := f.Info(); err == nil && info.Size() > maxSource {
-				return fmt.Sprintf("%s has %d bytes; the maximum is %d", name, info.Size(), maxSource)
-			}
-		}
-	}
-	if files > maxFiles {
-		return fmt.Sprintf("there are %d Go files; the maximum is %d", files, maxFiles)
-	}
-	return ""
 }
 
 const unchanged = "nothing was done: the skeleton is unchanged"

@@ -60,6 +60,9 @@ func (s *Submission) limitNotes() (notes []string) {
 	for i := range s.Tests {
 		t := &s.Tests[i]
 		note := t.Exercise + ": a " + t.Limit + " limit has cost points"
+		if t.SlowPrints {
+			note += ", because of the code's prints or formatting"
+		}
 		if t.Limit != "" && !slices.Contains(notes, note) {
 			notes = append(notes, note)
 		}

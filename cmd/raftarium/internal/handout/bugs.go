@@ -84,8 +84,6 @@ var handedJudge = template.Must(template.New("judge").Funcs(names).Parse(`// Pac
 package judge
 
 import (
-	"fmt"
-
 	"{{module}}/netsim/cluster"
 	"{{module}}/netsim/cluster/bug"
 	"{{module}}/netsim/cluster/script"
@@ -110,7 +108,10 @@ var rules = []raft.Rule{ {{- range .Rules}}
 	{Name: "{{.Name}}"},{{end}}
 }
 
-// Mark reports an error in the form of an answer, or that your course grades the answer.
+// ChecksOnlyForm tells the exam that this judge gives no points.
+func (Judge) ChecksOnlyForm() {}
+
+// Mark reports a missing answer, or an error in its form.
 func (Judge) Mark(name string, a bug.Answer) (points int, why string, sc *script.Scenario, at string, err error) {
 	if a == (bug.Answer{}) {
 		return 0, "nothing was answered", nil, "", nil
@@ -118,7 +119,7 @@ func (Judge) Mark(name string, a bug.Answer) (points int, why string, sc *script
 	if err := a.Check(rules); err != nil {
 		return 0, err.Error(), nil, "", nil
 	}
-	return 0, fmt.Sprintf("property %q, event %d, rule %q: your course grades that", a.Property, a.Event, a.Rule), nil, "", nil
+	return 0, "", nil, "", nil
 }
 `))
 

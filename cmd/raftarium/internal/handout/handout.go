@@ -16,6 +16,7 @@ import (
 	"strings"
 	"text/template"
 
+	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -70,6 +71,8 @@ func Write(root, dir string, with []int) error {
 	}
 	for _, e := range syllabus.All() {
 		w.tree("tests/exercises/"+e.Name, false)
+		checksums := lab.Checksums(filepath.Join(dir, "tests", "exercises", e.Name))
+		w.write(path.Join("tests/exercises", e.Name, lab.ChecksumFile), []byte(checksums))
 		if e.Kind == syllabus.Bugs {
 			w.bugs(e.Name)
 			continue

@@ -264,17 +264,20 @@ func TestTheHandoutChecksTheFormOfAnswers(t *testing.T) {
 		t.Errorf("check of the skeleton: %v\n%s", err, out)
 	}
 	answered := "package main\n\nvar answers = map[string]answer{\n\"" + name + "\": {\"log matching\", 3, \"batching\"},\n}\n"
-	for _, c := range []struct{ from, to, says string }{
-		{"", "", "your course grades that"},
-		{"batching", "batchin", `did you mean "batching"?`},
+	for _, c := range []struct {
+		from, to, says string
+		passes         bool
+	}{
+		{"", "", "ok    " + name + ": answered; your course grades it\n", true},
+		{"batching", "batchin", `did you mean "batching"?`, false},
 	} {
 		text := strings.Replace(answered, c.from, c.to, 1)
 		if err := os.WriteFile(filepath.Join(exercise, "answers.go"), []byte(text), 0o666); err != nil {
 			t.Fatal(err)
 		}
 		out, err := goTool(t, dir, "run", "-tags=headless", "./tests/exercises/10-find-the-bug", "check", "--tests", name)
-		if err == nil || !strings.Contains(out, c.says) {
-			t.Errorf("check: %v\n%s", err, out)
+		if (err == nil) != c.passes || !strings.Contains(out, c.says) || strings.Contains(out, "points") {
+			t.Errorf("got %v, want success %t, %q and no points:\n%s", err, c.passes, c.says, out)
 		}
 	}
 }

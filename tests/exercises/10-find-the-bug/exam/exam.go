@@ -21,7 +21,11 @@ type Judge interface {
 	Mark(name string, a bug.Answer) (points int, why string, sc *script.Scenario, at string, err error)
 }
 
-// Exercise returns exercise 10 with the given answers, by the name of the bug.
+// formJudge is the Judge of a module for students.
+type formJudge interface{ ChecksOnlyForm() }
+
+// Exercise returns exercise 10 with the given answers, by the name of the bug. If the judge has a method
+// ChecksOnlyForm, the tests have no points.
 func Exercise(answers map[string]bug.Answer, judge Judge) lab.Exercise {
 	e := lab.Listed("10-find-the-bug", lab.Exercise{})
 	var unknown []string
@@ -30,10 +34,14 @@ func Exercise(answers map[string]bug.Answer, judge Judge) lab.Exercise {
 			unknown = append(unknown, strconv.Quote(name))
 		}
 	}
+
+	points, what := bug.Points, "the violated property, the first wrong event and the missing rule are named"
+	if _, ok := judge.(formJudge); ok {
+		points, what = 0, "there is an answer in the right form"
+	}
 	for _, name := range judge.Bugs() {
 		e.Tests = append(e.Tests, lab.Test{
-			Name: name, Points: bug.Points, Seeds: 1,
-			What: "the violated property, the first wrong event and the missing rule are named",
+			Name: name, Points: points, Seeds: 1, What: what,
 			Play: func(*lab.Run) error {
 				points, why, sc, at, err := judge.Mark(name, answers[name])
 				if err != nil || why == "" {

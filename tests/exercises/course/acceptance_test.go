@@ -1,0 +1,85 @@
+package course
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/syllabus"
+)
+
+func refusalOf(t *testing.T, dir string) string {
+	t.Helper()
+	sources, err := lab.StudentFiles(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return refusal(dir, filepath.Base(dir), sources)
+}
+
+func TestTheGivenFoldersAreAccepted(t *testing.T) {
+	for _, e := range syllabus.All() {
+		if why := refusalOf(t, filepath.Join("..", e.Name)); why != "" {
+			t.Errorf("%s: got %q, want no refusal", e.Name, why)
+		}
+	}
+}
+
+func TestCheckNamesWhatTheGraderRefuses(t *testing.T) {
+	const folder = "01-election"
+	const start = "package main\nfunc main() { var local int }\n"
+	for _, c := range []struct{ file, text, want string }{
+		{"main.go", start + "func Node() {}", "main.go declares Node, but"},
+		{"main.go", start + "func (n *node) vote() {}", "main.go declares vote, but"},
+		{"main.go", start + "const debug = true", "main.go declares debug, but"},
+		{"main.go", start + "type peer struct{}", "main.go declares peer, but"},
+		{"log.go", "package main\nimport \"os\"", "log.go imports os, but"},
+		{"log.go", "package main\n//go:embed a.txt\nvar a string", "log.go embeds a file, but"},
+		{"log.go", "package main" + strings.Repeat("\n", lab.MaxFileSize), "bytes; the maximum is"},
+	} {
+		t.Run(c.want, func(t *testing.T) {
+			classroom(t, map[string]string{folder + "/" + c.file: c.text}, folder)
+			if got := refusalOf(t, folder); !strings.Contains(got, c.want) {
+				t.Errorf("got %q, want %q", got, c.want)
+			}
+		})
+	}
+
+	classroom(t, nil, folder)
+	if err := os.Symlink("node.go", folder+"/log.go"); err != nil {
+		t.Fatal(err)
+	}
+	if got, want := refusalOf(t, folder), "log.go is a link"; !strings.HasPrefix(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestChangesOfGivenFilesAreNamed(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write := func(name, text string) {
+		t.Helper()
+		if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	const dir = "tests/exercises/01-election"
+	for _, name := range []string{dir + "/main.go", dir + "/node.go", dir + "/exam/exam.go", "raft/message.go"} {
+		write(name, "given\n")
+	}
+	write(dir+"/"+lab.ChecksumFile, lab.Checksums(dir))
+
+	write(dir+"/node.go", "mine\n")
+	write(dir+"/main.go", "given\r\n")
+	write(dir+"/exam/exam.go", "easier\n")
+	write("raft/mine.go", "mine\n")
+	want := []string{dir + "/exam/exam.go", "raft/mine.go"}
+	if got := editedGivenFiles(dir); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -1,0 +1,208 @@
+package prints
+
+import (
+	"go/ast"
+	"go/token"
+	"slices"
+	"strings"
+)
+
+// calls knows which calls in a package do nothing but print. It compares only names, because a type
+// checker would slow down the build of every exercise. In doubt, a call is no print.
+type calls struct {
+	loggers map[string]bool // variables and fields with a logger of package log or slog
+	// harmless has the functions and methods that change nothing outside themselves, and helpers those
+	// among them that print.
+	harmless, helpers map[string]bool
+}
+
+// printFunctions are the functions of fmt, log and slog that print and return. Loggers have methods
+// with the same names.
+var printFunctions = strings.Fields(`Print Printf Println Output Debug Info Warn Error Log LogAttrs
+	DebugContext InfoContext WarnContext ErrorContext`)
+
+// harmlessBuiltins are the built-in functions and conversions that a helper may use.
+var harmlessBuiltins = strings.Fields(`append cap len make max min string int int64 uint uint64 float64`)
+
+// classify finds the loggers and the print helpers of a package.
+func classify(files []*ast.File) *calls {
+	c := &calls{loggers: map[string]bool{}, harmless: map[string]bool{}, helpers: map[string]bool{}}
+	functions := map[string][]*ast.FuncDecl{}
+	for _, file := range files {
+		for node := range ast.Preorder(file) {
+			c.noteLogger(node)
+			if f, ok := node.(*ast.FuncDecl); ok && f.Body != nil {
+				functions[f.Name.Name] = append(functions[f.Name.Name], f)
+			}
+		}
+	}
+
+	// Helpers call each other, so each round may find more.
+	for found := true; found; {
+		found = false
+		for name, declarations := range functions {
+			if !c.harmless[name] && !slices.ContainsFunc(declarations, c.hasEffect) {
+				c.harmless[name] = true
+				c.helpers[name] = slices.ContainsFunc(declarations, c.containsPrint)
+				found = true
+			}
+		}
+	}
+	return c
+}
+
+// noteLogger records the names to which a declaration or an assignment gives a logger.
+func (c *calls) noteLogger(node ast.Node) {
+	switch node := node.(type) {
+	case *ast.Field:
+		for _, name := range node.Names {
+			c.loggers[name.Name] = c.loggers[name.Name] || isLogger(node.Type)
+		}
+	case *ast.ValueSpec:
+		for i, name := range node.Names {
+			hasLogger := i < len(node.Values) && isLogger(node.Values[i])
+			c.loggers[name.Name] = c.loggers[name.Name] || hasLogger || isLogger(node.Type)
+		}
+	case *ast.AssignStmt:
+		for i, value := range node.Rhs {
+			if isLogger(value) {
+				c.loggers[lastName(node.Lhs[i])] = true
+			}
+		}
+	}
+}
+
+// isLogger reports whether an expression is the type of a logger, or makes one.
+func isLogger(e ast.Expr) bool {
+	switch e := e.(type) {
+	case *ast.StarExpr:
+		return isLogger(e.X)
+	case *ast.CallExpr:
+		return isLogger(e.Fun)
+	case *ast.SelectorExpr:
+		makesLogger := slices.Contains([]string{"Logger", "New", "Default", "With", "WithGroup"}, e.Sel.Name)
+		return makesLogger && (isPackage(e.X, "log", "slog") || isLogger(e.X))
+	}
+	return false
+}
+
+// isPrint reports whether a call does nothing but print.
+func (c *calls) isPrint(call *ast.CallExpr) bool {
+	name := lastName(call.Fun)
+	if c.helpers[name] {
+		return true
+	}
+	selector, ok := call.Fun.(*ast.SelectorExpr)
+	if !ok {
+		return name == "print" || name == "println"
+	}
+	prints := isPackage(selector.X, "fmt", "log", "slog") || isLogger(selector.X) || c.loggers[lastName(selector.X)]
+	return prints && slices.Contains(printFunctions, name)
+}
+
+func (c *calls) containsPrint(f *ast.FuncDecl) bool {
+	for node := range ast.Preorder(f.Body) {
+		if call, ok := node.(*ast.CallExpr); ok && c.isPrint(call) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasEffect reports whether a function may do more than to print and to change its own variables. A
+// panic is such an effect, so an assertion stays.
+func (c *calls) hasEffect(f *ast.FuncDecl) bool {
+	own := variables(f)
+	for node := range ast.Preorder(f.Body) {
+		switch node := node.(type) {
+		case *ast.AssignStmt:
+			if slices.ContainsFunc(node.Lhs, func(e ast.Expr) bool { return !own.has(e) }) {
+				return true
+			}
+		case *ast.IncDecStmt:
+			if !own.has(node.X) {
+				return true
+			}
+		case *ast.CallExpr:
+			if !c.isPrint(node) && !c.isHarmless(node, own) {
+				return true
+			}
+		case *ast.SendStmt:
+			return true
+		}
+	}
+	return false
+}
+
+// isHarmless reports whether a call only computes a value, or adds text to a buffer of the function.
+func (c *calls) isHarmless(call *ast.CallExpr, own locals) bool {
+	name := lastName(call.Fun)
+	selector, ok := call.Fun.(*ast.SelectorExpr)
+	switch {
+	case c.harmless[name]:
+		return true
+	case !ok:
+		return slices.Contains(harmlessBuiltins, name)
+	case isPackage(selector.X, "fmt") && strings.HasPrefix(name, "Fprint"):
+		address, ok := call.Args[0].(*ast.UnaryExpr)
+		return ok && own.isBuffer(address.X)
+	case isPackage(selector.X, "fmt"):
+		return strings.HasPrefix(name, "Sprint")
+	}
+	return name == "String" || isPackage(selector.X, "strings", "strconv") || own.isBuffer(selector.X)
+}
+
+// locals has the names of a function's parameters and variables. The value is true for a strings.Builder
+// or a bytes.Buffer.
+type locals map[string]bool
+
+func variables(f *ast.FuncDecl) locals {
+	own := locals{"_": false}
+	for node := range ast.Preorder(f) {
+		switch node := node.(type) {
+		case *ast.Field:
+			for _, name := range node.Names {
+				own[name.Name] = false
+			}
+		case *ast.ValueSpec:
+			selector, ok := node.Type.(*ast.SelectorExpr)
+			for _, name := range node.Names {
+				own[name.Name] = ok && isPackage(selector.X, "strings", "bytes")
+			}
+		case *ast.AssignStmt:
+			for _, e := range node.Lhs {
+				if node.Tok == token.DEFINE {
+					own[lastName(e)] = false
+				}
+			}
+		}
+	}
+	return own
+}
+
+// has reports whether an expression is one of the variables as a whole.
+func (l locals) has(e ast.Expr) bool {
+	name, ok := e.(*ast.Ident)
+	if ok {
+		_, ok = l[name.Name]
+	}
+	return ok
+}
+
+func (l locals) isBuffer(e ast.Expr) bool { return l.has(e) && l[lastName(e)] }
+
+func isPackage(e ast.Expr, names ...string) bool {
+	name, ok := e.(*ast.Ident)
+	return ok && slices.Contains(names, name.Name)
+}
+
+// lastName returns the last name in an expression: logger for n.logger.
+func lastName(e ast.Expr) string {
+	switch e := e.(type) {
+	case *ast.Ident:
+		return e.Name
+	case *ast.SelectorExpr:
+		return e.Sel.Name
+	}
+	return ""
+}

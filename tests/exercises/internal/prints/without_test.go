@@ -1,0 +1,72 @@
+package prints
+
+import (
+	"strings"
+	"testing"
+)
+
+// declarations is a second file of the package under test.
+const declarations = `package main
+
+var logger = log.Default()
+
+type node struct {
+	out *slog.Logger
+	log entries
+}
+
+func (n *node) last() int { return len(n.log) }
+
+func (n *node) debug(format string, args ...any) {
+	if !verbose {
+		return
+	}
+	text := fmt.Sprintf(format, args...)
+	text += strings.Repeat(" ", n.last())
+	logger.Printf("%d %s", n.id, text)
+}
+
+func (n *node) dump() {
+	var b strings.Builder
+	for i := 0; i < n.last(); i++ {
+		fmt.Fprint(&b, n.log[i])
+		b.WriteString(" ")
+	}
+	n.debug(b.String())
+}
+
+func (n *node) count()   { n.steps++; println(n.steps) }
+func (n *node) advance() { ok := n.commit(); println(ok) }
+func (n *node) commit() bool { n.committed = true; return true }
+func (n *node) encode(b *bytes.Buffer) { println(1); fmt.Fprint(b, n.id) }
+func (n *node) Reset()   {}
+func assert(ok bool)     { if !ok { println(1); panic(1) } }
+func trace()             { lines = append(lines, 1); println(1) }
+`
+
+// In these bodies, « and » enclose the statements that must be skipped.
+func TestOnlyPrintStatementsAreSkipped(t *testing.T) {
+	for _, body := range []string{
+		`«fmt.Println(a)»; «log.Printf("%v", b)»`,
+		`if a { «print(1)» } else { «println(2)» }`,
+		`switch { case a: «fmt.Print(1)» }; «print()»`,
+		"«fmt.Print(\nfunc() { print(1) })»",
+		`«logger.Printf("%v", n)»; «n.out.Debug("a")»; «log.Default().Print(1)»`,
+		`«slog.Info("step", "state", *n)»; l := slog.With("a", 1); «l.Warn("b")»`,
+		`«n.debug("%+v", *n)»; «n.dump()»`,
+		`if fmt.Println(1); a {}`,
+		`log.Fatal(1); log.Panicf("a"); logger.Fatal(1)`,
+		`n.log.Print(); fmt.Fprint(&b, 1)`,
+		`_, err := fmt.Println(1)`,
+		`n.count(); n.advance(); n.encode(b); st.Reset(); assert(a); trace()`,
+	} {
+		file := "package main\nfunc f() { n.steps++; " + body + "}\n"
+		text := strings.NewReplacer("«", "", "»", "").Replace(file)
+		want := strings.NewReplacer("«", "if false { ", "»", " }").Replace(file)
+
+		got := Without(map[string][]byte{"f.go": []byte(text), "node.go": []byte(declarations)})["f.go"]
+		if string(got) != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -1,0 +1,114 @@
+package lab_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/plain"
+	"raftarium/tests/exercises/reference/node"
+)
+
+// runAltered runs a scenario of three servers and a client on the reference, whose effects step changes.
+func runAltered(step func(raft.Event, *raft.Effects), inspect func(*raft.Status), scenario func(*lab.T)) lab.Result {
+	code := cluster.Code{Server: plain.Server(), Client: plain.Client()}
+	code.Raft = raft.Implementation{Name: "odd", New: func() raft.Machine { return &odd{node.Node().New(), step, inspect} }}
+	test := lab.Test{Name: "test", Points: 1, Seeds: 1, Config: lab.Settings("clients 1"), Play: lab.Steps(scenario)}
+	e := lab.Listed("03-persistence", lab.Exercise{Judged: lab.Raft, Tests: []lab.Test{test}})
+	return e.Run(code, lab.Options{Whole: true}, nil, nil)[0]
+}
+
+// oneEntry limits each message to one entry. The reference sends the next with its next heartbeat.
+func oneEntry(_ raft.Event, out *raft.Effects) {
+	for _, s := range out.Sends {
+		if m, ok := s.Msg.(*raft.AppendEntries); ok {
+			m.Entries = m.Entries[:min(1, len(m.Entries))]
+		}
+	}
+}
+
+// leaveBehind lets a follower miss n operations, and returns it.
+func leaveBehind(r *lab.T, n int) raft.ID {
+	follower := r.Others(r.Elected(time.Second))[0]
+	r.Do("crash %v", follower)
+	r.Appends(time.Second, 0, n)
+	r.Do("restart %v", follower)
+	return follower
+}
+
+func TestAWaitGoesOnWhileAFollowerCatchesUp(t *testing.T) {
+	const operations = 100
+	var took time.Duration
+	res := runAltered(oneEntry, nil, func(r *lab.T) {
+		follower := leaveBehind(r, operations)
+		start := r.Now()
+		r.Everywhere(time.Second, "x", lab.Numbers(operations), follower)
+		took = r.Now().Sub(start)
+	})
+	if !res.Passed || took < 4*time.Second {
+		t.Errorf("got %q after %v, want a pass after more than 4s", res.Reason, took)
+	}
+
+	res = runAltered(oneEntry, nil, func(r *lab.T) {
+		follower := leaveBehind(r, operations)
+		r.Within(time.Second, "it should be quick", func() bool { return r.Value(follower, "x") == lab.Numbers(operations) })
+	})
+	if want := "it should be quick; 1s later"; !strings.HasPrefix(res.Reason, want) {
+		t.Errorf("got %q, want %q from a test of speed", res.Reason, want)
+	}
+}
+
+func TestAWaitEndsWithoutProgressAndAtItsLimit(t *testing.T) {
+	for name, c := range map[string]struct {
+		condition func(*lab.T) bool
+		want      string
+	}{
+		"idle": {func(*lab.T) bool { return false }, "2s later"},
+		"only new entries": {func(r *lab.T) bool {
+			if len(r.Busy()) == 0 {
+				r.Do("put c1 x a")
+			}
+			return false
+		}, "2s later"},
+		"a new leader in each second": {func(r *lab.T) bool {
+			if leader := r.Leader(); leader != raft.None && r.Now().Duration()%time.Second < 2*time.Millisecond {
+				r.Timeout(r.Others(leader)[0])
+			}
+			return false
+		}, "1m0s later"},
+	} {
+		res := runAltered(oneEntry, nil, func(r *lab.T) {
+			r.Wait(time.Second)
+			r.Until(time.Millisecond, "never", func() bool { return c.condition(r) })
+		})
+		if !strings.HasPrefix(res.Reason, "never; "+c.want) {
+			t.Errorf("%s: got %q, want %q", name, res.Reason, c.want)
+		}
+	}
+}
+
+func TestTheReportOfAStallShowsItsPlace(t *testing.T) {
+	// All followers refuse the entries after index 3.
+	refuse := func(_ raft.Event, out *raft.Effects) {
+		for _, s := range out.Sends {
+			if m, ok := s.Msg.(*raft.AppendEntriesReply); ok && m.Index > 3 {
+				*m = raft.AppendEntriesReply{Term: m.Term, Index: 3, ConflictIndex: 4}
+			}
+		}
+	}
+	for want, inspect := range map[string]func(*raft.Status){
+		"to have index 3, and tries from 4 on":    nil,
+		"refuses, and the leader tries from 4 on": func(st *raft.Status) { st.Peers = nil },
+	} {
+		res := runAltered(refuse, inspect, func(r *lab.T) { r.Appends(time.Second, 0, 5) })
+		var report strings.Builder
+		lab.PrintReport(&report, &res)
+		_, afterPointer, _ := strings.Cut(report.String(), "[1] [1] [1]")
+		if !strings.Contains(report.String(), want) || !strings.Contains(afterPointer, "\n"+strings.Repeat(" ", 17)+"^^^") {
+			t.Errorf("want %q and a mark at index 3 in%s", want, &report)
+		}
+	}
+}
