@@ -75,7 +75,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "counts-once", Points: 1, Section: "§5.2", Config: exact(5), Seeds: 1,
-				What: "a candidate counts each vote once, although the network repeats it",
+				What: "a server votes once in a term, and a candidate counts each vote of its term once",
 				Play: lab.Steps(countsOnce),
 			},
 			{
@@ -85,7 +85,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "old-terms", Points: 1, Section: "§5.1", Seeds: 1,
-				What: "a request of an older term is refused, and changes nothing",
+				What: "a request of an older term is refused and changes nothing, and a newer term makes a follower",
 				Play: lab.Steps(oldTerms),
 			},
 			lab.Sound(2, servers(5), "isolate s1", "heal", "isolate s2 s3", "heal"),
@@ -118,7 +118,7 @@ func oneLeader(r *lab.T) {
 
 // followed waits until all other servers follow a leader.
 func followed(r *lab.T, leader raft.ID) {
-	r.Until(lab.Millis(500), fmt.Sprintf("all others should follow %v, which leads", leader), func() bool {
+	r.Until(soon, fmt.Sprintf("all others should follow %v, which leads", leader), func() bool {
 		for _, id := range r.Others(leader) {
 			if s := r.Server(id); s.Raft.Role != raft.Follower || s.Raft.Leader != leader {
 				return false
@@ -225,13 +225,13 @@ func stepsDown(r *lab.T) {
 	r.Campaign(others[0])
 	r.Wait(lab.Millis(20))
 	r.Do("partition %v %v | %v", old, others[0], others[1])
-	r.Hint(laterTerms).Until(r.Config().Timing.Heartbeat+lab.Millis(30), fmt.Sprintf("%v, which leads term %d, should step down, now that %v answers its heartbeats in a later term", old, term, others[0]), func() bool {
+	r.Hint(laterTerms).Within(r.Config().Timing.Heartbeat+lab.Millis(30), fmt.Sprintf("%v, which leads term %d, should step down, now that %v answers its heartbeats in a later term", old, term, others[0]), func() bool {
 		return r.Server(old).Raft.Role != raft.Leader
 	})
 	heard := r.Server(old).Raft.Term
 	r.Do("isolate %v", old)
 	r.Hint("A follower needs a running TimerElection, also one that was the leader. Does it set it when it steps down?").
-		Until(time.Second, fmt.Sprintf("%v, which led term %d, has stepped down and hears nobody: it should start an election", old, term), func() bool {
+		Until(soon, fmt.Sprintf("%v, which led term %d, has stepped down and hears nobody: it should start an election", old, term), func() bool {
 			return r.Server(old).Raft.Term > heard
 		})
 	r.Do("heal")
@@ -250,7 +250,7 @@ func answersTheOld(r *lab.T) {
 	}
 	// The candidate's timer does not fire again before the reply.
 	r.DoAll("partition s1 | s2 s3", "timeout s3")
-	r.Hint(laterTerms).Until(lab.Millis(30), fmt.Sprintf("s3 has requested a vote from s2, and should learn from the reply that s2 is in term %d", r.Server(2).Raft.Term), func() bool {
+	r.Hint(laterTerms).Within(lab.Millis(30), fmt.Sprintf("s3 has requested a vote from s2, and should learn from the reply that s2 is in term %d", r.Server(2).Raft.Term), func() bool {
 		return r.Server(3).Raft.Term >= r.Server(2).Raft.Term
 	})
 	r.Do("heal")

@@ -77,13 +77,61 @@ func countsOnce(r *lab.T) {
 	}
 	r.Do("heal")
 	r.Elected(soon)
+	votesOnce(r)
+	countsOwnTerm(r)
+}
+
+// votesOnce asks for a second vote in a term, before and after the winner's first heartbeat.
+func votesOnce(r *lab.T) {
+	voter := spy.Fresh(r.Code.Raft)
+	voter.Situation = "after it has voted for s2"
+	if !voter.Deliver(2, &raft.RequestVote{Term: 1}).Granted(2) {
+		return // a server may ignore candidates right after its start
+	}
+	candidate := spy.Fresh(r.Code.Raft)
+	candidate.Situation = "after it has voted for itself"
+	candidate.Step(&raft.TimerFired{Key: raft.TimerElection})
+
+	const rule = "a server votes for at most one candidate in each term, and forgets its vote only in a new term"
+	for _, p := range []*spy.Probe{voter, candidate} {
+		if p.Deliver(3, &raft.RequestVote{Term: 1}).Granted(3) {
+			p.Fatalf("a server votes for s3 in the same term: %s", rule)
+		}
+		p.Deliver(2, &raft.AppendEntries{Term: 1})
+		if p.Deliver(3, &raft.RequestVote{Term: 1}).Granted(3) {
+			p.Fatalf("a server gets a heartbeat of s2, and then votes for s3 in the same term: %s", rule)
+		}
+	}
+}
+
+// countsOwnTerm gives a candidate of five one vote in each of two elections, and then replies that
+// must not count.
+func countsOwnTerm(r *lab.T) {
+	p := spy.FreshOfFive(r.Code.Raft)
+	p.Step(&raft.TimerFired{Key: raft.TimerElection})
+	p.Deliver(2, &raft.RequestVoteReply{Term: 1, Granted: true})
+	p.Step(&raft.TimerFired{Key: raft.TimerElection})
+	for _, c := range []struct {
+		what  string
+		from  raft.ID
+		reply *raft.RequestVoteReply
+	}{
+		{"one vote of term 2, and had one in term 1", 3, &raft.RequestVoteReply{Term: 2, Granted: true}},
+		{"one vote of term 2 and a late one of term 1", 4, &raft.RequestVoteReply{Term: 1, Granted: true}},
+		{"one vote and one refusal", 5, &raft.RequestVoteReply{Term: 2}},
+	} {
+		p.Deliver(c.from, c.reply)
+		if p.Status().Role == raft.Leader {
+			p.Fatalf("a candidate of five in term 2 gets %s, and leads: it counts only the granted votes of its present term", c.what)
+		}
+	}
 }
 
 func knowsLeader(r *lab.T) {
 	r.Timeout(1)
 	r.Until(soon, "s1, the only candidate, should become leader", func() bool { return r.Leader() == 1 })
 	r.Hint("A new leader sends its first heartbeat at once, and a server that gets one records the sender as the leader").
-		Until(lab.Millis(15), "s2 and s3 should follow s1, which has just won", func() bool {
+		Within(lab.Millis(15), "s2 and s3 should follow s1, which has just won", func() bool {
 			return r.Server(2).Raft.Leader == 1 && r.Server(3).Raft.Leader == 1
 		})
 	r.Wait(lab.Millis(20))
@@ -129,6 +177,28 @@ func oldTerms(r *lab.T) {
 			fail(fmt.Sprintf("then follows %v in term %d", st.Leader, st.Term))
 		case out.SetsTimer(raft.TimerElection):
 			fail("restarts its election timer")
+		}
+	}
+	newerTerms(r)
+}
+
+// newerTerms gives a heartbeat and both kinds of replies to a candidate and to a leader.
+func newerTerms(r *lab.T) {
+	const term = 5
+	for _, m := range []raft.Message{&raft.AppendEntries{Term: term}, &raft.AppendEntriesReply{Term: term}, &raft.RequestVoteReply{Term: term}} {
+		candidate := spy.Fresh(r.Code.Raft)
+		candidate.Elect()
+		candidate.Depose(2)
+		candidate.Step(&raft.TimerFired{Key: raft.TimerElection})
+		leader := spy.Fresh(r.Code.Raft)
+		leader.Elect()
+
+		for _, p := range []*spy.Probe{candidate, leader} {
+			role := p.Status().Role
+			p.Deliver(2, m)
+			if st := p.Status(); st.Role != raft.Follower || st.Term != term {
+				p.Fatalf("a %v gets %v of the newer term %d, and is then a %v in term %d: a request or reply with a newer term makes every server a follower in that term", role, m.Kind(), term, st.Role, st.Term)
+			}
 		}
 	}
 }

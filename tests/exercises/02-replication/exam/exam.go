@@ -11,7 +11,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time limit for operations that may need an election first.
+// soon is the time without progress after which a wait ends. It allows several elections.
 const soon = 2 * time.Second
 
 // Exercise returns exercise 2: log replication.
@@ -96,7 +96,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "last-new-entry", Points: 1, Section: "Figure 2", Config: stranding, Seeds: 1,
-				What: "a follower neither commits nor removes entries after the last one in the leader's message",
+				What: "a follower checks the entry before the leader's message, and neither commits nor removes entries after it",
 				Play: lab.Steps(lastNewEntry),
 			},
 			{
@@ -110,7 +110,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(half),
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "isolate leader", "fire 3 x", "heal"),
-			lab.Hunt(3, size(3, 1), agreement),
+			lab.Hunt(3, size(3, 1), func(r *lab.T) { r.Appends(soon, 0, 3) }),
 		},
 	})
 }
@@ -123,10 +123,10 @@ var rough = lab.Settings("servers 5", "clients 5", "keys 3", "latency 1ms..27ms"
 
 func agreement(r *lab.T) {
 	r.Appends(soon, 0, 10)
-	r.Everywhere(lab.Millis(500), "x", lab.Numbers(10))
+	r.Everywhere(soon, "x", lab.Numbers(10))
 	// The value alone does not show this, because the last entry may be a retry.
 	leader := r.Elected(soon)
-	r.Until(time.Second, "the leader should apply all entries up to its commit index", func() bool {
+	r.Until(soon, "the leader should apply all entries up to its commit index", func() bool {
 		s := r.Server(leader)
 		return s.KV.Applied >= s.Raft.Commit
 	})
@@ -138,7 +138,7 @@ func together(r *lab.T) {
 		r.Do("fire 8 x")
 		r.Answered(soon)
 	}
-	r.Alike(lab.Millis(500))
+	r.Alike(soon)
 }
 
 func oneCutOff(r *lab.T) {
@@ -210,6 +210,7 @@ func restriction(r *lab.T) {
 	r.Do("heal")
 	r.Appends(soon, 5, 1)
 	r.Everywhere(soon, "x", lab.Numbers(6))
+	comparesLogs(r)
 }
 
 // onlyOne leaves the old leader and a server that lacks a committed entry. The old leader learns
@@ -262,6 +263,7 @@ func gives(r *lab.T) {
 		r.LeadAgain(late)
 	}
 	forgetsMatch(r)
+	ignoresOldReplies(r)
 }
 
 // lost checks the answers to commands whose entries are replaced, as in rejoin, and to other

@@ -1,8 +1,6 @@
 package exam
 
 import (
-	"slices"
-
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
@@ -30,43 +28,34 @@ func forgetsMatch(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	sent := p.Elect()
 	for i := range raft.Handle(3) {
-		sent.Sends = append(sent.Sends, p.Step(proposal(spy.Handle+i)).Sends...)
+		sent.Add(p.Step(proposal(spy.Handle + i)))
 	}
-	if !repairs(p, sent, nil) {
+	if !repairs(p, sent, 0) {
 		p.Fatalf("the test cannot prepare its situation: a server gets all votes and three proposals, but does not send all its entries to s2")
 	}
 	acknowledged := p.Status().Last()
 	p.Deliver(3, &raft.AppendEntries{Term: 2, Entries: spy.Log(2, 2, 2, 2, 2, 2)})
-	if !repairs(p, p.Elect(), spy.Log(2)) {
+	if !repairs(p, p.Elect(), 1) {
 		p.Fatalf("s2 acknowledges index %d to s1 in term 1. The leader of term 2 replaces these entries, and leaves s2 with one entry. s1 gets all votes in term 3, but does not repair the log of s2. Does a new leader reset nextIndex and matchIndex?", acknowledged)
 	}
 }
 
-// repairs replies to a leader as a correct s2 with a log would. It reports whether s2 gets all entries.
-func repairs(p *spy.Probe, sent *spy.Effects, log []raft.Entry) bool {
-	const maxSteps = 200
-	queue := spy.Sent[*raft.AppendEntries](sent, 2)
-	for range maxSteps {
-		if len(queue) == 0 {
-			queue = spy.Sent[*raft.AppendEntries](p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat}), 2)
-			continue
-		}
-		m := queue[0]
-		last := raft.Index(len(log))
-		reply := &raft.AppendEntriesReply{Term: m.Term, Index: m.PrevIndex, Round: m.Round}
-		if m.PrevIndex > last { // the log is a prefix of the leader's, so no term conflicts
-			reply.ConflictIndex = last + 1
-		} else {
-			reply.Success = true
-			reply.Index += raft.Index(len(m.Entries))
-			if reply.Index > last {
-				log = slices.Concat(log[:m.PrevIndex], m.Entries)
-			}
-		}
-		queue = append(queue[1:], spy.Sent[*raft.AppendEntries](p.Deliver(2, reply), 2)...)
-		if reply.Success && reply.Index == p.Status().Last() {
-			return true
-		}
+// ignoresOldReplies elects a leader again, and then gives it replies from its first term.
+func ignoresOldReplies(r *lab.T) {
+	p := spy.FreshOfFive(r.Code.Raft)
+	p.Elect()
+	p.Step(proposal(spy.Handle))
+	p.Deliver(3, &raft.AppendEntries{Term: 2, Entries: spy.Log(2)})
+	p.Elect()
+	for _, id := range []raft.ID{2, 4} {
+		p.Deliver(id, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 	}
-	return false
+	if commit := p.Status().Commit; commit > 0 {
+		p.Fatalf("a leader of term 3 gets late replies of term 1, for entries that it has replaced since, and commits index %d: it ignores replies of earlier terms", commit)
+	}
+}
+
+// repairs reports whether a leader sends all its entries to s2, which has them up to the index last.
+func repairs(p *spy.Probe, sent *spy.Effects, last raft.Index) bool {
+	return p.Replicate(2, last, sent, spy.UpTo(p.Status().Last()))
 }

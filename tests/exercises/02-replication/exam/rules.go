@@ -57,7 +57,7 @@ func strand(r *lab.T) raft.ID {
 	for c := range kv.ClientID(stranded) {
 		r.Do("append %v y %v. via %v", c+1, c+1, old)
 	}
-	r.Until(lab.Millis(100), fmt.Sprintf("%v, which leads, should accept its clients' requests", old), func() bool {
+	r.Until(soon, fmt.Sprintf("%v, which leads, should accept its clients' requests", old), func() bool {
 		return r.Server(old).Raft.Last() >= last+stranded
 	})
 	r.Wait(lab.Millis(5)) // for the disk of a later exercise
@@ -117,6 +117,44 @@ func lastNewEntry(r *lab.T) {
 	if now := p.Status().Commit; now < before {
 		p.Fatalf("a follower with the commit index %d gets the entries 1 and 2 again, with the commit index 4. It lowers its commit index to %d: a commit index never decreases, even if the minimum of Figure 2 is lower", before, now)
 	}
+	consistencyCheck(r)
+}
+
+// consistencyCheck gives messages with and without entries to a follower with three entries of term 1.
+func consistencyCheck(r *lab.T) {
+	const (
+		check = "a follower refuses unless it has the entry at PrevIndex with PrevTerm, also if the message has no entries"
+		index = "the Index of a reply is PrevIndex plus the number of entries, or PrevIndex in a refusal"
+	)
+	leaderLog := spy.Log(1, 1, 2, 2, 2)
+	for previous := 1; previous < len(leaderLog); previous++ {
+		for entries := range 2 {
+			p := spy.Fresh(r.Code.Raft)
+			p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
+			end := previous + entries
+			m := &raft.AppendEntries{Term: 2, PrevIndex: raft.Index(previous), PrevTerm: leaderLog[previous-1].Term, Entries: leaderLog[previous:end:end]}
+			p.Situation = fmt.Sprintf("with the terms 1 1 1 in its log, and for an AppendEntries with PrevIndex %d, PrevTerm %d and %s",
+				m.PrevIndex, m.PrevTerm, []string{"no entries", "one entry"}[entries])
+
+			want := spy.Reply(m, 2)
+			for _, got := range spy.Sent[*raft.AppendEntriesReply](p.Deliver(3, m), 3) {
+				if got.Success != want.Success {
+					p.Fatalf("a follower replies with Success %t: %s", got.Success, check)
+				}
+				if got.Index != want.Index {
+					p.Fatalf("a follower replies with Success %t and Index %d: %s", got.Success, got.Index, index)
+				}
+			}
+		}
+	}
+}
+
+// comparesLogs tries the election restriction on a server whose last entry is not committed.
+func comparesLogs(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Situation = "with the terms 1 2 2 in its log"
+	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 2, 2), Commit: 1})
+	p.ExpectLogEnd(3, 2, "the log with the later last term is more up to date, and with equal terms the longer one (§5.4.1)")
 }
 
 func alone(r *lab.T) {

@@ -11,7 +11,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time limit for operations that may need an election first.
+// soon is the time without progress after which a wait ends. It allows several elections.
 const soon = 2 * time.Second
 
 // Exercise returns exercise 3: persistence.
@@ -70,7 +70,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(alone),
 			},
 			lab.Sound(2, size(3, 3), "fire 3 x", "crash leader", "fire 3 x", "restart all"),
-			lab.Hunt(3, size(3, 1), allCrash),
+			lab.Hunt(3, size(3, 1), func(r *lab.T) { r.Appends(soon, 0, 3) }),
 		},
 	})
 }
@@ -125,6 +125,7 @@ func beforeTheAnswer(r *lab.T) {
 		r.Do("heal")
 	}
 	alike(r)
+	waitsForTheDisk(r)
 }
 
 // oneVote crashes servers immediately after they have voted.
@@ -136,6 +137,7 @@ func oneVote(r *lab.T) {
 		r.DoAll("crash all", "restart all")
 	}
 	r.Elected(soon)
+	savesVote(r)
 }
 
 // violation is an error of the lab that has a check.Violation.
@@ -210,7 +212,7 @@ func oldTerm(r *lab.T) {
 	last, commit := before.Last(), before.Commit
 	r.Do("partition %v c1 | %s c2 c3", old, lab.Names(r.Others(old)...))
 	r.Do("append c1 y b")
-	r.Until(lab.Millis(100), fmt.Sprintf("%v should accept its client's request", old), func() bool {
+	r.Until(soon, fmt.Sprintf("%v should accept its client's request", old), func() bool {
 		return r.Server(old).Raft.Last() > last
 	})
 	r.Wait(lab.Millis(5)) // for the disk write

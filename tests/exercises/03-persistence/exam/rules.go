@@ -4,6 +4,7 @@ package exam
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
@@ -53,5 +54,38 @@ func restoresVote(r *lab.T) {
 		if reply.Granted {
 			p.Fatalf("a server starts from a disk with a vote for s2 in term 5, and then votes for s3 in term 5. Does it restore both the term and the vote from Start.State?")
 		}
+	}
+}
+
+// waitsForTheDisk repeats requests during a write. Their second step changes nothing, but its reply
+// depends on the write of the first.
+func waitsForTheDisk(r *lab.T) {
+	const rule = "a message that depends on unsaved state waits for its save, also if an earlier step has requested that save"
+	for _, request := range []raft.Message{&raft.RequestVote{Term: 1}, &raft.AppendEntries{Term: 1, Entries: spy.Log(1)}} {
+		p := spy.Fresh(r.Code.Raft)
+		for _, copies := range []string{"once", "twice"} {
+			out := p.StepWithoutDisk(&raft.Deliver{From: 2, Msg: request})
+			out.Sends = slices.DeleteFunc(out.Sends, p.Waits)
+			if out.Granted(2) || out.Acknowledged(2, 1) {
+				p.Fatalf("a server gets %v %s, and agrees before any of its saves is durable: %s", request.Kind(), copies, rule)
+			}
+		}
+	}
+
+	p := spy.Fresh(r.Code.Raft)
+	out := p.StepWithoutDisk(&raft.TimerFired{Key: raft.TimerElection})
+	out.Sends = slices.DeleteFunc(out.Sends, p.Waits)
+	if len(spy.Sent[*raft.RequestVote](out, 2)) > 0 {
+		p.Fatalf("a candidate sends RequestVote before its own vote is durable: %s", rule)
+	}
+}
+
+// savesVote asks for the vote of a server that has already saved the term.
+func savesVote(r *lab.T) {
+	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 5}, nil)
+	out := p.Deliver(2, &raft.RequestVote{Term: 5})
+	hasVote := func(s raft.Save) bool { return s.State.Vote == 2 }
+	if out.Granted(2) && !slices.ContainsFunc(out.Saves, hasVote) {
+		p.Fatalf("a server in term 5 votes for s2 in term 5, and requests no Save with that vote: a vote must be durable even if the term stays the same")
 	}
 }

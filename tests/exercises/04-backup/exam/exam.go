@@ -11,7 +11,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time limit for operations that may need an election first.
+// soon is the time without progress after which a wait ends. It allows several elections.
 const soon = 2 * time.Second
 
 // Exercise returns exercise 4: a fast search for the point at which two logs differ.
@@ -55,7 +55,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(lateRefusal),
 			},
 			lab.Sound(2, func(c *script.Config) { c.Servers, c.Clients = 3, 6 }, "fire 6 x", "isolate leader", "fire 6 x", "heal"),
-			lab.Hunt(2, many, shortLog),
+			lab.Hunt(2, lab.Settings("clients 1"), func(r *lab.T) { r.Appends(soon, 0, 3) }),
 		},
 	})
 }

@@ -10,7 +10,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time limit for operations that may need an election first.
+// soon is the time without progress after which a wait ends. It allows several elections.
 const soon = 2 * time.Second
 
 // limit is the log size in bytes at which the service compacts the log.
@@ -63,12 +63,12 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "snapshot-terms", Points: 1, Section: "§5.1, Figure 13", Seeds: 1,
-				What: "a snapshot has the term of its last entry, counts as a message from the leader, and is refused if its term is old",
+				What: "a snapshot stands for its last entry, counts as a message from the leader, and is refused if its term is old",
 				Play: lab.Steps(snapshotTerms),
 			},
 			{
 				Name: "older-state", Points: 1, Section: "Figure 13", Seeds: 1,
-				What: "a server with a snapshot ignores an older one, also after a restart",
+				What: "a server ignores a snapshot that is older than its applied state, also after a restart",
 				Play: lab.Steps(olderState),
 			},
 			lab.Sound(2, size(3, 3), "load append 2", "isolate leader", "heal", "crash leader", "restart all"),

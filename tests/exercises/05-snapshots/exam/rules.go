@@ -106,6 +106,56 @@ func snapshotTerms(r *lab.T) {
 			p.Fatalf("a server in term 3 compacts its log up to an entry of term 2, and saves a snapshot with the term %d: a snapshot has the term of its last entry", s.Snapshot.Term)
 		}
 	}
+	emptyLog(r)
+}
+
+// withEmptyLog returns a server for each way in which a snapshot can replace a whole log. The snapshot
+// ends with index 3 of term 2, and the server is in term 3.
+func withEmptyLog(r *lab.T) []*spy.Probe {
+	compacted := spy.Fresh(r.Code.Raft)
+	compacted.Situation = "after it has compacted its whole log, up to index 3 of term 2"
+	compacted.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 2, 2), Commit: 3})
+
+	m := snapshot(3, 3)
+	m.LastTerm = 2
+	installed := spy.Fresh(r.Code.Raft)
+	installed.Situation = "with an empty log after it has installed a snapshot up to index 3 of term 2"
+	installed.Deliver(2, m)
+
+	restarted := spy.Restarted(r.Code.Raft, raft.HardState{Term: 3}, &raft.Snapshot{Index: 3, Term: 2, Config: m.Config, Data: m.Data})
+	restarted.Situation = "with an empty log after it has restarted from a snapshot up to index 3 of term 2"
+
+	if compacted.Applied() < 3 { // it applies later, so no service could ask for the compaction yet
+		return []*spy.Probe{installed, restarted}
+	}
+	compacted.Step(&raft.Compact{Index: 3, State: m.Data})
+	return []*spy.Probe{compacted, installed, restarted}
+}
+
+// emptyLog tries each use of the last entry on servers that have it only in their snapshot.
+func emptyLog(r *lab.T) {
+	const rule = "if the log is empty, the last index and term are those of the snapshot"
+	for _, p := range withEmptyLog(r) {
+		p.ExpectLogEnd(3, 2, rule)
+	}
+
+	for _, p := range withEmptyLog(r) {
+		m := &raft.AppendEntries{Term: 3, PrevIndex: 3, PrevTerm: 2, Entries: spy.Log(1, 2, 2, 3)[3:]}
+		if !p.Deliver(2, m).Acknowledged(2, 4) {
+			p.Fatalf("a follower does not acknowledge entry 4, which comes with PrevIndex 3 and PrevTerm 2: %s", rule)
+		}
+	}
+
+	for _, p := range withEmptyLog(r) {
+		p.Replicate(2, 3, p.Elect(), func(out *spy.Effects, acknowledged raft.Index) bool {
+			for _, m := range spy.Sent[*raft.AppendEntries](out, 2) {
+				if m.PrevIndex == 3 && m.PrevTerm != 2 {
+					p.Fatalf("a new leader sends PrevIndex 3 with PrevTerm %d: %s", m.PrevTerm, rule)
+				}
+			}
+			return acknowledged > 3
+		})
+	}
 }
 
 // olderState gives an older snapshot to a server that has applied nothing since its own snapshot.
@@ -127,5 +177,28 @@ func olderState(r *lab.T) {
 		if s.Snapshot != nil && s.Snapshot.Index < 5 {
 			installed.Fatalf("a server gets a late Compact of index 3, and saves a snapshot up to index %d: it ignores a Compact that its snapshot already covers", s.Snapshot.Index)
 		}
+	}
+
+	// Any reply will do, but the step must not panic.
+	restarted.Deliver(2, &raft.AppendEntries{Term: 1, PrevIndex: 2, PrevTerm: 1, Entries: spy.Log(1, 1, 1, 1, 1, 1)[2:]})
+	olderThanApplied(r)
+}
+
+// olderThanApplied gives a late snapshot to a follower that has no snapshot, but has applied more.
+func olderThanApplied(r *lab.T) {
+	const rule = "it ignores a snapshot that is older than the applied state, but acknowledges it"
+	p := spy.Fresh(r.Code.Raft)
+	p.Situation = "after it has applied 6 entries"
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1, 1, 1), Commit: 6})
+	if p.Applied() < 6 {
+		return // it applies later, so the snapshot is not older than its state
+	}
+
+	out := p.Deliver(2, snapshot(1, 3))
+	if slices.ContainsFunc(out.Applies, func(a raft.Apply) bool { return a.Snapshot != nil }) {
+		p.Fatalf("a server passes a late snapshot up to index 3 to its service: %s. Does it compare the snapshot only with its own snapshot?", rule)
+	}
+	if !out.Acknowledged(2, 3) {
+		p.Fatalf("a server does not acknowledge a late snapshot up to index 3: %s", rule)
 	}
 }

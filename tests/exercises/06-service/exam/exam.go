@@ -13,7 +13,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time limit for operations that may need an election first.
+// soon is the time without progress after which a wait ends. It allows several elections.
 const soon = 2 * time.Second
 
 // Exercise returns exercise 6: the key-value service.
@@ -191,4 +191,5 @@ func snapshots(r *lab.T) {
 	r.Prefix("after a crash of all: ").Hint("Does Restored take over what Compacts offered?").
 		Everywhere(soon, "x", want)
 	r.Alike(soon)
+	servicetest.ExpectEqualBytes(r)
 }

@@ -8,6 +8,7 @@ import (
 	"raftarium/kv"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/servicetest"
+	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -29,6 +30,23 @@ func lost(r *lab.T) {
 	r.Do("heal")
 	r.Hint("If the node answers Lost, or applies another entry at that index, the server replies Lost").
 		Until(soon, fmt.Sprintf("%v, whose entry for a request of c1 is replaced, should refuse that request", old), func() bool { return refused })
+	similarEntry(r)
+}
+
+// similarEntry replaces the entry of a request with one that has the same client, or the same sequence
+// number. The node has not answered Lost yet, because it applies entries first.
+func similarEntry(r *lab.T) {
+	for _, other := range []kv.Command{{Client: 1, Seq: 1}, {Client: 2, Seq: 2}} {
+		s := spy.FreshService(r.Code.Server, 0)
+		s.Request(1, 2, kv.Op{Kind: kv.Put, Key: "x", Value: "a"})
+		s.NextTerm()
+		s.Apply(other.Client, other.Seq, kv.Op{Kind: kv.Get, Key: "x"})
+		for _, reply := range s.Replies {
+			if reply.Client == 1 && reply.Seq == 2 && reply.Status == kv.OK {
+				s.Fatalf("a server waits for operation 2 of c1, applies operation %d of %v at that index, and replies OK: it replies with a result only if the applied entry is the proposed one", other.Seq, other.Client)
+			}
+		}
+	}
 }
 
 func performed(r *lab.T) {
@@ -101,7 +119,7 @@ func ownResult(r *lab.T) {
 		r.Wait(lab.Millis(2))
 	}
 	r.Hint("A server keeps each request until its index is applied, whatever other clients ask").
-		Until(lab.Millis(300), fmt.Sprintf("%v should reply to each of the %d clients", leader, concurrent), func() bool { return len(replied) == concurrent })
+		Until(soon, fmt.Sprintf("%v should reply to each of the %d clients", leader, concurrent), func() bool { return len(replied) == concurrent })
 }
 
 // lateReply repeats the reply to a Get: first while its client is idle, and then during its next Get.

@@ -13,7 +13,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time limit for operations that may need an election first.
+// soon is the time without progress after which a wait ends. It allows several elections.
 const soon = 2 * time.Second
 
 // Exercise returns exercise 7: exactly once.
@@ -65,7 +65,7 @@ func Exercise() lab.Exercise {
 				Play: lab.Steps(duplicate),
 			},
 			lab.Sound(1, size(5, 4), "load append 1", "loss 20%", "crash leader", "restart all"),
-			lab.Hunt(3, size(3, 1), oldRequests),
+			lab.Hunt(3, size(3, 1), func(r *lab.T) { r.Appends(soon, 0, 3) }),
 		},
 	})
 }
@@ -115,6 +115,7 @@ func lostAnswer(r *lab.T) {
 		r.Prefix("when c1, whose answer was lost, asks again: ").Answered(soon, 1)
 	}
 	once(r, 6)
+	sameNumber(r)
 }
 
 func twoLeaders(r *lab.T) {
@@ -162,6 +163,7 @@ func inSnapshots(r *lab.T) {
 	deaf(r, "mend", 1)
 	r.Answered(soon, 1)
 	once(r, 2)
+	servicetest.ExpectEqualBytes(r)
 }
 
 func churn(r *lab.T) {

@@ -3,9 +3,15 @@ package exam
 // The tests in this file each check one rule of the README.
 
 import (
+	"fmt"
+
+	"raftarium/kv"
 	"raftarium/tests/exercises/internal/servicetest"
+	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
+
+const skipsOldWrites = "A server skips every write whose sequence number is not higher than that of the client's last applied operation, and that number never decreases"
 
 // oldRequests lets the network repeat all requests of a client, twice. The first is a Get, which a
 // service may perform again, but which must not lower the client's sequence number.
@@ -14,12 +20,32 @@ func oldRequests(r *lab.T) {
 	r.Appends(soon, 0, 4)
 	r.Ask(1, soon, "get", "x")
 	leader := r.Elected(soon)
-	repeating := r.Rule("A server skips every write whose sequence number is not higher than that of the client's last applied operation, and that number never decreases")
+	repeating := r.Rule(skipsOldWrites)
 	for range 2 {
 		repeating.Do("resend c1 -> %v", leader)
 		repeating.Wait(lab.Millis(100))
 	}
 	repeating.Everywhere(soon, "x", lab.Numbers(4))
+	oldEntries(r)
+}
+
+// oldEntries puts old operations into the log again. In a run, a server that also checks each request
+// on its arrival would keep them out.
+func oldEntries(r *lab.T) {
+	operations := map[uint64]kv.Op{
+		1: {Kind: kv.Get, Key: "x"},
+		2: {Kind: kv.Put, Key: "x", Value: "a"},
+		3: {Kind: kv.Append, Key: "x", Value: "b"},
+		4: {Kind: kv.Append, Key: "x", Value: "c"},
+	}
+	s := spy.FreshService(r.Code.Server, 0)
+	log := []uint64{1, 2, 3, 4, 4, 3, 2, 1, 4}
+	for i, seq := range log {
+		s.Apply(1, seq, operations[seq])
+		if value := s.Value("x"); i >= len(operations) && value != "abc" {
+			s.Fatalf(`a client reads x, puts "a", and appends "b" and "c". A server applies these operations in the order %v, and has %q at x. %s`, log[:i+1], value, skipsOldWrites)
+		}
+	}
 }
 
 // duplicate puts a request into the log a second time, before the server has applied the first copy.
@@ -36,4 +62,51 @@ func duplicate(r *lab.T) {
 	r.Do("resend c1 -> %v", leader)
 	r.Wait(lab.Millis(300))
 	once(r, 2)
+	repeatedGet(r)
+}
+
+// repeatedGet lets the reply to a Get be lost, so that its client asks again.
+func repeatedGet(r *lab.T) {
+	get := kv.Op{Kind: kv.Get, Key: "x"}
+	s := spy.FreshService(r.Code.Server, 0)
+	s.Apply(1, 1, kv.Op{Kind: kv.Put, Key: "x", Value: "a"})
+	for range 2 {
+		if s.Request(1, 2, get) {
+			s.Apply(1, 2, get)
+		}
+	}
+	for _, reply := range s.Replies {
+		if reply.Seq == 2 && reply.Status == kv.OK && string(reply.Value) != "a" {
+			s.Fatalf(`a client puts "a" and sends the same Get twice. A reply has the value %q: a repeated Get needs its value too`, reply.Value)
+		}
+	}
+}
+
+// sameNumber watches the sequence numbers of a client, and lets one of its attempts end with Lost.
+func sameNumber(r *lab.T) {
+	first := map[kv.ClientID]uint64{}
+	r.Tap.Client = func(id kv.ClientID, ev kv.ClientEvent, out *kv.ClientEffects) error {
+		if _, ok := ev.(*kv.Invoke); ok {
+			delete(first, id)
+		}
+		for _, s := range out.Sends {
+			if seq, ok := first[id]; ok && s.Req.Seq != seq {
+				return fmt.Errorf("%v sends an operation with the sequence number %d, and then again with %d: all attempts of an operation have the same number", id, seq, s.Req.Seq)
+			}
+			first[id] = s.Req.Seq
+		}
+		return nil
+	}
+
+	// The leader loses its followers, and steps down while the client still waits for its reply.
+	r.Ask(1, soon, "put", "y a")
+	leader := r.Elected(soon)
+	follower := r.Others(leader)[0]
+	r.Do("isolate %v", leader)
+	r.Do("put c1 y b")
+	r.Wait(lab.Millis(20))
+	r.Do("mend %v -> %v", follower, leader)
+	r.Campaign(follower)
+	r.Answered(soon)
+	r.Do("heal")
 }

@@ -60,6 +60,38 @@ func ownTerm(r *lab.T) {
 	r.Do("get c3 x via %v", next)
 	r.Wait(lab.Millis(200))
 	r.Ask(2, soon, "get", "x")
+	waitsForCommit(r)
+}
+
+// waitsForCommit gives a read to a new leader whose first messages are lost. The old leader has committed
+// index 2, but has announced only index 1. The follower confirms the leader with each reply.
+func waitsForCommit(r *lab.T) {
+	for _, followerEnd := range []raft.Index{1, 2} {
+		p := spy.Fresh(r.Code.Raft)
+		p.Deliver(3, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1), Commit: 1})
+		p.Elect()
+		p.Replicate(2, followerEnd, p.Step(&raft.Read{Handle: spy.Handle}), func(out *spy.Effects, _ raft.Index) bool {
+			a := out.Answer(spy.Handle)
+			if a != nil && a.Outcome == raft.Done && max(a.Index, p.Applied()) < 2 {
+				p.Fatalf("a new leader has two entries, and knows only the first to be committed. It answers a read with index %d, although the old leader may have committed both: a leader must have committed an entry of its own term, and answers with its commit index after that", a.Index)
+			}
+			return a != nil
+		})
+	}
+}
+
+// earlierMessages lets a read arrive between a heartbeat and its reply.
+func earlierMessages(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
+	heartbeat := p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat})
+	out := p.Step(&raft.Read{Handle: spy.Handle})
+	for _, m := range spy.Sent[*raft.AppendEntries](heartbeat, 2) {
+		out.Add(p.Deliver(2, spy.Reply(m, 1)))
+	}
+	if out.Answered(spy.Handle, raft.Done) {
+		p.Fatalf("a leader sends a heartbeat, gets a read, and answers it with no other reply than that to the heartbeat: a read needs a majority of replies to messages that were sent after it arrived")
+	}
 }
 
 // confirmsAgain lets the replies that confirm one read arrive after another read. Between the two reads,
@@ -86,6 +118,7 @@ func confirmsAgain(r *lab.T) {
 		r.Do("heal")
 		r.Answered(soon)
 	}
+	earlierMessages(r)
 }
 
 func oldRound(r *lab.T) {
@@ -120,7 +153,7 @@ func answers(r *lab.T) {
 	}
 }
 
-// confirmed sends a single request, so that neither a retry nor a commit can release the read.
+// confirmed reads from an idle leader, so that no commit can release the read.
 func confirmed(r *lab.T) {
 	leader := idle(r)
 	done := false
@@ -130,5 +163,5 @@ func confirmed(r *lab.T) {
 	}
 	r.Do("get c1 x via %v", leader)
 	r.Hint("A leader answers Done when a majority, including itself, has confirmed the read. It checks that when the read arrives, and after each reply").
-		Until(4*r.Config().Timing.Heartbeat, fmt.Sprintf("%v should answer the read of c1", leader), func() bool { return done })
+		Until(soon, fmt.Sprintf("%v should answer the read of c1", leader), func() bool { return done })
 }

@@ -11,7 +11,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time limit for operations that may need an election first.
+// soon is the time without progress after which a wait ends. It allows several elections.
 const soon = 2 * time.Second
 
 // Exercise returns exercise 9: membership changes, one server at a time.
@@ -66,7 +66,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "learners-elect", Points: 1, Section: "dissertation 4.2.1", Config: size(3, 1), Seeds: 1,
-				What: "the votes of learners elect no leader",
+				What: "the votes of learners elect no leader, but every server answers a request for its vote",
 				Play: lab.Steps(learnersElect),
 			},
 			{
@@ -102,7 +102,7 @@ var churning = lab.Settings("servers 3", "clients 3", "keys 2", "latency 1ms..15
 func config(r *lab.T, voters, learners []raft.ID) {
 	want := raft.Config{Voters: voters, Learners: learners}
 	r = r.Hint("Does ChangeMembership get its Answers, and does Inspect say Config and ConfigIndex?")
-	r.Wants(2*soon, fmt.Sprintf("the configuration %q should be committed", want.String()), func() string {
+	r.Explain(r.Stands).Wants(2*soon, fmt.Sprintf("the configuration %q should be committed", want.String()), func() string {
 		l := r.Leader()
 		if l == raft.None {
 			return "nobody leads"

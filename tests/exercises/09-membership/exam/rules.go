@@ -56,8 +56,8 @@ func newVoter(r *lab.T) {
 	r.Wait(lab.Millis(100))
 	leader := r.Elected(soon)
 	p := r.Tap.Copy(leader)
-	if accepted(p.Step(change(ids(1, 2, 3, 4), nil))) {
-		p.Fatalf("a leader accepts a request to promote a learner that has none of its more than 20 entries: %s", rule)
+	if out := p.Step(change(ids(1, 2, 3, 4), nil)); !out.Answered(spy.Handle, raft.Busy) {
+		p.Fatalf("a request to promote a learner that has none of the leader's more than 20 entries gets %s: %s. Until then the answer is Busy, so that the operator asks again", out.Outcome(spy.Handle), rule)
 	}
 	p = r.Tap.Copy(leader)
 	if accepted(p.Step(change(ids(1, 2, 3, 5), ids(4)))) {
@@ -77,6 +77,28 @@ func learnersElect(r *lab.T) {
 		}
 		return nil
 	})
+	votesAnyway(r)
+}
+
+// votesAnyway asks for the votes of servers that lack the candidate's latest configuration.
+func votesAnyway(r *lab.T) {
+	const rule = "a server answers a request for its vote without looking at its configuration, because the candidate may have a newer one"
+	withLearner := raft.Config{Voters: ids(1, 2, 3), Learners: ids(4)}
+	log := spy.Log(1, 1)
+	log[1].Kind = raft.EntryConfig
+	log[1].Data = withLearner.AppendTo(nil)
+
+	learner := spy.Joining(r.Code.Raft)
+	learner.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log, Commit: 2})
+	if !learner.Grants(3, 3, 1) {
+		learner.Fatalf("a learner hears no leader, but does not vote for a candidate whose log is longer, and may contain the learner's promotion: %s", rule)
+	}
+
+	voter := spy.Fresh(r.Code.Raft)
+	voter.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log[:1:1], Commit: 1})
+	if !voter.Grants(4, 3, 1) {
+		voter.Fatalf("a voter hears no leader, but does not vote for s4, whose log is longer, and may contain the promotion of s4: %s", rule)
+	}
 }
 
 func answers(r *lab.T) {
@@ -89,7 +111,7 @@ func answers(r *lab.T) {
 	r.Do("add s4")
 	config(r, ids(1, 2, 3), ids(4))
 	r.Hint("When the entry of a change is committed, the leader answers Done").
-		Until(lab.Millis(40), "the request to add s4 should get its second answer", func() bool { return done })
+		Until(soon, "the request to add s4 should get its second answer", func() bool { return done })
 	r.Wait(lab.Millis(300))
 	leader := r.Elected(soon)
 	follower := leader%3 + 1
@@ -137,6 +159,12 @@ func returns(r *lab.T) {
 	last, term := before.Last(), before.Term
 	p := r.Tap.Copy(leader)
 	appendPromotion(p)
+	heartbeat := &raft.AppendEntries{Term: term + 1, PrevIndex: last + 1, PrevTerm: term + 1, Commit: last + 1}
+	p.Deliver(leader%3+1, heartbeat)
+	if p.Status().Commit > last {
+		p.Fatalf("a server has appended the promotion of s4, and commits it at the heartbeat of a new leader that has another entry there: the consistency check also applies to a message without entries (exercise 2)")
+	}
+
 	replacement := raft.Entry{Term: term + 1, Index: last + 1, Kind: raft.EntryNoOp}
 	p.Deliver(leader%3+1, &raft.AppendEntries{Term: term + 1, PrevIndex: last, PrevTerm: term, Entries: []raft.Entry{replacement}})
 	if c := p.Status().Config; !slices.Equal(c.Voters, ids(1, 2, 3)) {
@@ -185,4 +213,22 @@ func inSnapshots(r *lab.T) {
 	p.Step(compact)
 	p.Situation = "after it has compacted its whole log"
 	appendPromotion(p)
+	sendsSnapshotConfig(r)
+}
+
+// sendsSnapshotConfig lets a leader send its snapshot after it has appended a newer configuration.
+func sendsSnapshotConfig(r *lab.T) {
+	const last = 5
+	stored := raft.Config{Voters: ids(1, 2, 3)}
+	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 1}, &raft.Snapshot{Index: last, Term: 1, Config: stored, Data: []byte("state")})
+	p.Replicate(3, last, p.Elect(), spy.UpTo(last+1))
+	p.Replicate(2, 0, p.Step(change(ids(1, 2, 3), ids(4))), func(out *spy.Effects, _ raft.Index) bool {
+		snapshots := spy.Sent[*raft.InstallSnapshot](out, 2)
+		for _, m := range snapshots {
+			if len(m.Config.Learners) > 0 {
+				p.Fatalf("a leader appends the learner s4 after its snapshot, and then sends that snapshot with the configuration %q: InstallSnapshot has the configuration at the last index of the snapshot", m.Config.String())
+			}
+		}
+		return len(snapshots) > 0
+	})
 }

@@ -2,6 +2,7 @@
 package servicetest
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"time"
@@ -12,7 +13,7 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-// soon is the time limit for operations that may need an election first.
+// soon is the time without progress after which a wait ends. It allows several elections.
 const soon = 2 * time.Second
 
 // OneServer returns the test of the rule that a client sends each request to one server.
@@ -60,5 +61,28 @@ func RequirePerformed(r *lab.T, rule string) {
 			}
 		}
 		return nil
+	}
+}
+
+// ExpectEqualBytes gives the same log to several servers, and compares the states that they offer. The
+// log has many keys and clients, so that the order of a map practically never repeats in all servers.
+func ExpectEqualBytes(r *lab.T) {
+	const servers, clients, logLimit = 8, 40, 200
+	var first []raft.Compact
+	for i := range servers {
+		s := spy.FreshService(r.Code.Server, logLimit)
+		for client := range kv.ClientID(clients) {
+			s.Apply(client+1, 1, kv.Op{Kind: kv.Put, Key: fmt.Sprint("key", int(client)), Value: "value"})
+		}
+		if i == 0 {
+			first = s.Offers
+		}
+
+		for k, offer := range s.Offers[:min(len(s.Offers), len(first))] {
+			if offer.Index == first[k].Index && !bytes.Equal(offer.State, first[k].State) {
+				s.Fatalf("two servers apply the same entries, but offer different bytes for their state: equal states must have equal bytes. " +
+					"Does the encoding follow the order of a map? That order is random in a range loop and in encoding/gob, so sort the keys first")
+			}
+		}
 	}
 }

@@ -18,6 +18,12 @@ type Probe struct {
 
 	id      raft.ID
 	machine raft.Machine
+
+	// These fields follow the steps of the probe. A copy does not know the earlier ones.
+	timers  []raft.TimerKey // those that run
+	term    raft.Term       // the highest in any message
+	applied raft.Index
+	durable raft.SaveSeq
 }
 
 // Failure is the error of a probe. No scenario can repeat it, so its text describes the events.
@@ -39,9 +45,16 @@ func FreshOfFive(code raft.Implementation) *Probe {
 	return p
 }
 
+// Joining returns a probe with a new node that is not among the three first servers: s4.
+func Joining(code raft.Implementation) *Probe {
+	p := &Probe{id: 4, machine: code.New()}
+	p.Step(&raft.Start{ID: 4, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming})
+	return p
+}
+
 // Restarted is like [Fresh], but the disk has a term, a vote and a snapshot.
 func Restarted(code raft.Implementation, state raft.HardState, snapshot *raft.Snapshot) *Probe {
-	p := &Probe{id: 1, machine: code.New()}
+	p := &Probe{id: 1, machine: code.New(), term: state.Term}
 	p.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming, State: state, Snapshot: snapshot})
 	return p
 }
@@ -58,6 +71,12 @@ func (p *Probe) Fatalf(format string, args ...any) {
 // Status returns the state of the node. It is valid until the next step.
 func (p *Probe) Status() *raft.Status { return status(p.machine) }
 
+// Applied returns the highest index that the node has passed to its service.
+func (p *Probe) Applied() raft.Index { return p.applied }
+
+// Waits reports whether a message waits for a write that is not durable yet.
+func (p *Probe) Waits(s raft.Send) bool { return s.After > p.durable }
+
 // maxWrites limits the writes that one event may cause, one after another.
 const maxWrites = 100
 
@@ -66,12 +85,8 @@ const maxWrites = 100
 func (p *Probe) Step(ev raft.Event) *Effects {
 	all := new(Effects)
 	for range maxWrites {
-		out := p.step(ev)
-		all.Saves = append(all.Saves, out.Saves...)
-		all.Timers = append(all.Timers, out.Timers...)
-		all.Applies = append(all.Applies, out.Applies...)
-		all.Answers = append(all.Answers, out.Answers...)
-		all.Sends = append(all.Sends, out.Sends...)
+		out := p.StepWithoutDisk(ev)
+		all.Add(out)
 		if !slices.ContainsFunc(out.Saves, func(s raft.Save) bool { return !s.Quiet }) {
 			break
 		}
@@ -80,16 +95,54 @@ func (p *Probe) Step(ev raft.Event) *Effects {
 	return all
 }
 
-func (p *Probe) step(ev raft.Event) *raft.Effects {
+// StepWithoutDisk gives the node an event, and completes none of its writes.
+func (p *Probe) StepWithoutDisk(ev raft.Event) *Effects {
 	defer func() {
 		if cause := recover(); cause != nil {
 			p.Fatalf("a server panics at %s: %v (%s)", describe(ev), cause, cluster.PanicPlaces())
 		}
 	}()
-	out := new(raft.Effects)
+	out := new(Effects)
 	defer announce(p.id, true)()
-	p.machine.Step(ev, out)
+	p.machine.Step(ev, &out.Effects)
+	p.recordEvent(ev)
+	p.recordEffects(out)
 	return out
+}
+
+func (p *Probe) recordEvent(ev raft.Event) {
+	switch ev := ev.(type) {
+	case *raft.TimerFired:
+		p.stopTimer(ev.Key)
+	case *raft.Saved:
+		p.durable = ev.Seq
+	case *raft.Deliver:
+		p.term = max(p.term, ev.Msg.MessageTerm())
+	}
+}
+
+func (p *Probe) recordEffects(out *Effects) {
+	for _, t := range out.Timers {
+		p.stopTimer(t.Key)
+		if !t.Cancel {
+			p.timers = append(p.timers, t.Key)
+		}
+	}
+	for _, s := range out.Sends {
+		p.term = max(p.term, s.Msg.MessageTerm())
+	}
+	for _, a := range out.Applies {
+		if a.Snapshot != nil {
+			p.applied = a.Snapshot.Index
+		}
+		if n := len(a.Entries); n > 0 {
+			p.applied = a.Entries[n-1].Index
+		}
+	}
+}
+
+func (p *Probe) stopTimer(key raft.TimerKey) {
+	p.timers = slices.DeleteFunc(p.timers, func(running raft.TimerKey) bool { return running == key })
 }
 
 // describe returns the type and the fields of an event, or of its message.
@@ -112,26 +165,29 @@ func (p *Probe) Depose(by raft.ID) *Effects {
 	return p.Deliver(by, &raft.AppendEntries{Term: p.Status().Term + 1})
 }
 
-// Elect fires the election timer, and grants all requests for votes. It returns the messages that the
-// node sends as the new leader.
-func (p *Probe) Elect() *Effects {
-	leading := new(Effects)
-	sends := p.Step(&raft.TimerFired{Key: raft.TimerElection}).Sends
-	for i := 0; i < len(sends) && i < maxWrites; i++ {
-		switch m := sends[i].Msg.(type) {
-		case *raft.PreVote:
-			sends = append(sends, p.Deliver(sends[i].To, &raft.PreVoteReply{Term: m.Term, Asked: m.Term, Granted: true}).Sends...)
-		case *raft.RequestVote:
-			sends = append(sends, p.Deliver(sends[i].To, &raft.RequestVoteReply{Term: m.Term, Granted: true}).Sends...)
-		default:
-			leading.Sends = append(leading.Sends, sends[i])
-		}
-	}
-	return leading
-}
-
 // Effects has the effects of an event of a probe.
 type Effects struct{ raft.Effects }
+
+// Add appends the effects of a later step.
+func (e *Effects) Add(later *Effects) {
+	e.Saves = append(e.Saves, later.Saves...)
+	e.Timers = append(e.Timers, later.Timers...)
+	e.Applies = append(e.Applies, later.Applies...)
+	e.Answers = append(e.Answers, later.Answers...)
+	e.Sends = append(e.Sends, later.Sends...)
+}
+
+// Granted reports whether the effects contain a vote for a candidate.
+func (e *Effects) Granted(candidate raft.ID) bool {
+	return slices.ContainsFunc(Sent[*raft.RequestVoteReply](e, candidate), func(m *raft.RequestVoteReply) bool { return m.Granted })
+}
+
+// Acknowledged reports whether the effects tell a leader that the node has the entries up to an index.
+func (e *Effects) Acknowledged(leader raft.ID, index raft.Index) bool {
+	return slices.ContainsFunc(Sent[*raft.AppendEntriesReply](e, leader), func(m *raft.AppendEntriesReply) bool {
+		return m.Success && m.Index >= index
+	})
+}
 
 // SetsTimer reports whether the effects start a timer.
 func (e *Effects) SetsTimer(key raft.TimerKey) bool {

@@ -1,0 +1,88 @@
+package spy
+
+import (
+	"fmt"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/tests/internal/driver"
+)
+
+// Service is the server of a service outside a run, to which a test gives committed commands.
+type Service struct {
+	// Offers has the states that the server has offered for snapshots.
+	Offers []raft.Compact
+	// Replies has all replies of the server.
+	Replies []kv.Reply
+
+	server  kv.Server
+	applied raft.Index
+	term    raft.Term
+}
+
+// FreshService returns a new server that offers its state after logLimit bytes.
+func FreshService(code kv.ServerImplementation, logLimit int) *Service {
+	s := &Service{server: code.New(), term: 1}
+	s.step(&kv.ServerStart{ID: 1, LogLimit: logLimit})
+	return s
+}
+
+// Fatalf ends the steps of a test with a [Failure].
+func (s *Service) Fatalf(format string, args ...any) {
+	driver.Must(&Failure{fmt.Sprintf(format, args...)})
+}
+
+// Apply gives the server a command as the next entry of the log.
+func (s *Service) Apply(client kv.ClientID, seq uint64, op kv.Op) {
+	s.applied++
+	command := kv.Command{Client: client, Seq: seq, Op: op}
+	entry := raft.Entry{Term: s.term, Index: s.applied, Kind: raft.EntryCommand, Data: command.AppendTo(nil)}
+	s.step(&kv.Applied{Entries: []raft.Entry{entry}})
+}
+
+// Request gives the server a request, as on a leader that accepts it for the next index. It reports
+// whether the server has proposed it.
+func (s *Service) Request(client kv.ClientID, seq uint64, op kv.Op) bool {
+	request := &kv.Request{Command: kv.Command{Client: client, Seq: seq, Op: op}, Try: 1}
+	proposals := s.step(&kv.ServerDeliver{Req: request}).Proposals
+	if len(proposals) == 0 {
+		return false
+	}
+	s.step(&kv.Answered{Answer: raft.Answer{Handle: proposals[0].Handle, Outcome: raft.Accepted, Index: s.applied + 1, Term: s.term}})
+	return true
+}
+
+// NextTerm makes the following entries those of another leader.
+func (s *Service) NextTerm() { s.term++ }
+
+// Value returns the value of a key.
+func (s *Service) Value(key string) string {
+	var st kv.ServerStatus
+	s.server.Inspect(&st)
+	for _, pair := range st.Keys {
+		if pair.Key == key {
+			return string(pair.Value)
+		}
+	}
+	return ""
+}
+
+func (s *Service) step(ev kv.ServerEvent) *kv.ServerEffects {
+	defer func() {
+		if cause := recover(); cause != nil {
+			s.Fatalf("a server panics at %T: %v (%s)", ev, cause, cluster.PanicPlaces())
+		}
+	}()
+	defer announce(raft.ID(1), true)()
+	out := new(kv.ServerEffects)
+	s.server.Step(ev, out)
+
+	s.Offers = append(s.Offers, out.Compacts...)
+	for _, reply := range out.Replies {
+		if reply != nil {
+			s.Replies = append(s.Replies, *reply)
+		}
+	}
+	return out
+}
