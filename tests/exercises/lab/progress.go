@@ -118,12 +118,12 @@ func (r *Run) deadline(start netsim.Time, d time.Duration) netsim.Time {
 	if !r.waitsForProgress {
 		return start.Add(d)
 	}
-	limit := start.Add(max(d, CatchUp))
-	return min(max(start, r.progress.at).Add(d), limit)
+	// Whole intervals keep the times in reports round.
+	extension := max(r.progress.at.Sub(start)+pollInterval-1, 0).Truncate(pollInterval)
+	return start.Add(min(d+extension, max(d, CatchUp)))
 }
 
-// makesProgress reports whether the waits of the run are being extended. The checker of progress
-// allows at least 2 s, so a step within half of that shows that the cluster is only slow.
+// makesProgress reports whether the cluster has made progress so recently that a wait would go on.
 func (r *Run) makesProgress() bool {
-	return r.waitsForProgress && r.Now().Sub(r.progress.at) < soon/2
+	return r.waitsForProgress && r.Now().Sub(r.progress.at) < soon
 }
