@@ -123,7 +123,9 @@ func TestTheNoteNamesEachLimitOnce(t *testing.T) {
 	for _, limit := range []string{"", "time", "time", "memory"} {
 		s.Tests = append(s.Tests, Test{Exercise: "e", Result: lab.Result{Limit: limit}})
 	}
-	const want = `"e: a time limit has cost points. e: a memory limit has cost points"`
+	s.Tests = append(s.Tests, Test{Exercise: "f", Result: lab.Result{Limit: "time", SlowPrints: true}})
+	const want = `"e: a time limit has cost points. e: a memory limit has cost points. ` +
+		`f: a time limit has cost points, because of the code's prints or formatting"`
 	if row := s.csvRow(nil); row[len(row)-1] != want {
 		t.Errorf("got %q, want the note %s", row, want)
 	}

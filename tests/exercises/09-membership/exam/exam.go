@@ -291,7 +291,7 @@ func remembers(r *lab.T) {
 				r.Fatalf("the log of %v still begins at index %d after 30 operations: it should have been compacted", s.ID, s.Raft.FirstIndex())
 			}
 		}
-		r.Wait(lab.Millis(200)) // a commit shows only that a majority has the configuration on disk
+		caughtUp(r) // a commit shows only that a majority has the configuration on disk
 		r.DoAll("crash all", "restart all")
 		for _, id := range want {
 			if c := r.Server(id).Raft.Config; !slices.Equal(c.Voters, want) {

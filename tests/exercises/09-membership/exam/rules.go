@@ -17,6 +17,16 @@ func addLearners(r *lab.T) {
 	r.DoAll("add s4", "add s5")
 	config(r, ids(1, 2, 3), ids(4, 5))
 	r.Everywhere(soon, "x", lab.Numbers(3), 4, 5)
+	caughtUp(r)
+}
+
+// caughtUp waits until all servers have the leader's log, and the leader has had time to learn that.
+func caughtUp(r *lab.T) {
+	r.Explain(r.Stands).Until(soon, "all servers should have the whole log of the leader", func() bool {
+		leader := r.Leader()
+		lags := func(id raft.ID) bool { return r.Server(id).Raft.Last() < r.Server(leader).Raft.Last() }
+		return leader != raft.None && !slices.ContainsFunc(r.Others(), lags)
+	})
 	r.Wait(lab.Millis(300))
 }
 
@@ -112,7 +122,7 @@ func answers(r *lab.T) {
 	config(r, ids(1, 2, 3), ids(4))
 	r.Hint("When the entry of a change is committed, the leader answers Done").
 		Until(soon, "the request to add s4 should get its second answer", func() bool { return done })
-	r.Wait(lab.Millis(300))
+	caughtUp(r)
 	leader := r.Elected(soon)
 	follower := leader%3 + 1
 	promotion := change(ids(1, 2, 3, 4), nil)
@@ -197,7 +207,7 @@ func inSnapshots(r *lab.T) {
 	for tries := 0; tries < 3 && r.Server(leader).Raft.Snapshot.Index == r.Server(leader).KV.Applied; tries++ {
 		r.Ask(1, soon, "put", "y v")
 	}
-	r.Wait(lab.Millis(300))
+	caughtUp(r)
 	leader = r.Elected(soon)
 	p := r.Tap.Copy(leader)
 	appendPromotion(p)

@@ -1,6 +1,8 @@
 // Package prints labels the output of a student's code. The built-in println writes to the file
 // descriptor, so the process cannot catch it. Instead, it writes marks around each step to the same
 // pipe, and its parent collects the text between them.
+//
+// If prints make a test too slow, [Without] removes them from the code.
 package prints
 
 import (
