@@ -41,7 +41,7 @@ func TestEachNameOfTheLibraryIsAnAddress(t *testing.T) {
 	}
 	r.OpenAddress("lesson-3&step=2", false)
 	r.settle()
-	if got := r.here().link; got.Open != "lesson-3" || got.Step != 2 {
+	if got := r.here(); got.Open != "lesson-3" || got.Step != 2 {
 		t.Errorf("got %+v, want step 2 of lesson 3", got)
 	}
 	r.OpenAddress("leson-1", false)
