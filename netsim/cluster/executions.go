@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"slices"
 
 	"raftarium/kv"
@@ -92,6 +93,30 @@ func (o *observer) keepExecution(s *server, p *kv.Performed) {
 		o.service.Repeats = appendRecent(o.service.Repeats, e)
 		o.service.Duplicate = DuplicateView{At: w.sim.Now(), Server: s.id, Of: e}
 	}
+}
+
+// keepDeviation records that a server treats a repeated entry differently from the first server that has
+// applied it. That happens if their session tables differ.
+func (o *observer) keepDeviation(s *server, p *kv.Performed) {
+	i, found := slices.BinarySearchFunc(o.service.Repeats, p.Index, byIndex)
+	skipped := p.Duplicate || p.Expired
+	if !found || o.service.Repeats[i].Skipped == skipped {
+		return
+	}
+	own := *o.service.Repeats[i]
+	own.Skipped = skipped
+	o.deviations[s.id-1] = appendRecent(slices.Clip(o.deviations[s.id-1]), &own) // clones share the list
+}
+
+func byIndex(e *Execution, index raft.Index) int { return cmp.Compare(e.Index, index) }
+
+// Outcome returns the outcome of a repeated entry on this server, which must have applied it. That is the
+// argument, unless only one of this server and the first one has skipped the entry.
+func (s *ServerView) Outcome(repeat *Execution) *Execution {
+	if i, found := slices.BinarySearchFunc(s.deviations, repeat.Index, byIndex); found {
+		return s.deviations[i]
+	}
+	return repeat
 }
 
 // keepAnswer records a reply from the session table.

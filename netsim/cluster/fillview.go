@@ -111,6 +111,8 @@ func (o *observer) viewServer(s *server, v *ServerView) {
 	w := o.w
 	v.ID, v.Up, v.Paused, v.Failed = s.id, s.up, w.sim.Paused(s.node), s.failed
 	v.Durable, v.Writing = s.disk.last(), len(s.saves)
+	v.Saved = s.disk.state
+	v.deviations = o.deviations[s.id-1]
 	v.DiskTime, v.DiskFull = w.sim.DiskTime(s.node), w.sim.Full(s.node)
 	v.WriteLeft = w.sim.WriteLeft(s.node)
 	v.Clock = w.sim.Clock(s.node)

@@ -30,11 +30,12 @@ type observer struct {
 
 	// Data for views. All but duplicate need Options.Narrate.
 	service       ServiceView
-	lost          []netsim.Flight                // recently lost messages, oldest first
-	overwritten   [script.MaxServers]overwritten // by ID-1
-	lastOverwrite [script.MaxServers]Overwrite   // by ID-1
-	refusals      [script.MaxServers]Refusal     // by ID-1
-	duplicate     [script.MaxClients]uint64      // sequence number of the last suppressed duplicate, by ID-1
+	lost          []netsim.Flight                 // recently lost messages, oldest first
+	overwritten   [script.MaxServers]overwritten  // by ID-1
+	lastOverwrite [script.MaxServers]Overwrite    // by ID-1
+	refusals      [script.MaxServers]Refusal      // by ID-1
+	deviations    [script.MaxServers][]*Execution // by ID-1: see ServerView.Outcome
+	duplicate     [script.MaxClients]uint64       // sequence number of the last suppressed duplicate, by ID-1
 
 	unevenLatency     bool // see NetworkView.Uneven
 	brokenAssumptions bool // see View.BrokenAssumptions
@@ -146,6 +147,7 @@ func (o *observer) assumptionBroken() { o.brokenAssumptions = true }
 // restarting reports a server's disk before the current action starts it.
 func (o *observer) restarting(s *server) {
 	o.forgetRefusals(s.id)
+	o.deviations[s.id-1] = nil // it applies its entries anew
 	o.action.Says, o.action.Term, o.action.Index = narration.SaysRestart, s.disk.state.Term, s.disk.last()
 }
 
@@ -344,6 +346,7 @@ func (o *observer) refusedAsBusy() { o.stats.Busy++ }
 func (o *observer) performed(s *server, p *kv.Performed) {
 	if o.narrator != nil {
 		o.keepExecution(s, p)
+		o.keepDeviation(s, p)
 	}
 	if p.Duplicate || p.Expired || p.Ended != 0 || p.Seq == o.lostReply.Seq {
 		o.sessionDecided(s, p)

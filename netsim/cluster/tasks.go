@@ -10,6 +10,7 @@ var taskVerbs = []verb{
 	harmless(planTaskLine[script.DeadEnd]).withFormerMembers(),
 	harmless(planTaskLine[script.Solution]),
 	harmless(planTaskLine[script.Flaw]),
+	harmless(planTaskLine[script.Moment]),
 }
 
 func planTaskLine[A script.Action](w *World, a A) (effect, error) {

@@ -73,6 +73,8 @@ type ServerView struct {
 	// not durable yet.
 	Durable raft.Index
 	Writing int
+	// Saved has the term and the vote on its disk.
+	Saved raft.HardState
 	// WriteLeft is the time until the write in progress ends, or 0. A write keeps the duration with
 	// which it began.
 	WriteLeft time.Duration
@@ -99,7 +101,8 @@ type ServerView struct {
 	// Failed says why a foreign machine was stopped (a panic), "" if it was not.
 	Failed string
 
-	log joinedLog // memory of Raft.Log, if that is long
+	log        joinedLog    // memory of Raft.Log, if that is long
+	deviations []*Execution // see Outcome
 }
 
 // ChangeView is a pending membership change.

@@ -136,6 +136,8 @@ func plainSpaces(action script.Action) script.Action {
 		return script.DeadEnd{Facts: a.Facts, Text: plain(a.Text)}
 	case script.Flaw:
 		return script.Flaw{Text: plain(a.Text), Rule: plain(a.Rule)}
+	case script.Moment:
+		return script.Moment{Without: plain(a.Without), With: plain(a.With)}
 	case script.Solution:
 		return script.Solution{Moves: strings.Split(plain(strings.Join(a.Moves, ",")), ",")}
 	case script.When:

@@ -1,164 +1,115 @@
 package lecture
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
-	"raftarium/kv"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/internal/words"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 )
 
-// mostSentences is the length limit of an effect. The last sentences have the result, so they stay.
-const mostSentences = 5
+// turn is a move that was played, with the facts from which its sentences are made.
+type turn struct {
+	move       *Move
+	start, end cluster.View
+	notes      []cluster.Note
+}
 
-// Narrate is like Play, for a session with narration. It sums up the turn in short sentences. effect is ""
-// if the turn had no election, commit, result or change of the network.
-func (t *Task) Narrate(s *cluster.Session, m *Move) (effect string, err error) {
-	var start cluster.View
-	s.View(&start)
+// observe is like Play, for a session with narration.
+func (t *Task) observe(s *cluster.Session, m *Move) (*turn, error) {
+	played := &turn{move: m}
+	s.Clone().View(&played.start) // a view of the session itself would change with it
 	_, told := s.Notes(0)
 	if err := t.Play(s, m); err != nil {
+		return nil, err
+	}
+	played.notes, _ = s.Notes(told)
+	s.View(&played.end)
+	return played, nil
+}
+
+// mostSentences is the length limit of an effect.
+const mostSentences = 2
+
+// effectSentences has the functions that each describe one kind of effect, the most decisive first. Each
+// returns "" for a turn without that effect.
+var effectSentences = []func(*turn) string{
+	(*turn).lostReply,
+	(*turn).duplicate,
+	(*turn).read,
+	(*turn).win,
+	(*turn).failedElection,
+	(*turn).refusedVote,
+	(*turn).snapshot,
+	(*turn).lostEntries,
+	(*turn).membershipChange,
+	(*turn).commit,
+	(*turn).write,
+	(*turn).stalledRequest,
+	(*turn).ignoredRetries,
+	(*turn).givenUp,
+	(*turn).oldEntry,
+	(*turn).stepDown,
+	(*turn).newTerm,
+	(*turn).longerLogs,
+}
+
+// Narrate is like Play, for a session with narration. It sums up the turn in one or two sentences.
+func (t *Task) Narrate(s *cluster.Session, m *Move) (effect string, err error) {
+	played, err := t.observe(s, m)
+	if err != nil {
 		return "", err
 	}
-	notes, _ := s.Notes(told)
-	var end cluster.View
-	s.View(&end)
 
 	var sentences []string
-	for i := range notes {
-		sentence := effectOf(&notes[i], notes[i+1:], &end)
-		if sentence != "" && !slices.Contains(sentences, sentence+".") {
-			sentences = append(sentences, sentence+".")
+	for _, describe := range effectSentences {
+		if sentence := describe(played); sentence != "" && len(sentences) < mostSentences {
+			sentences = append(sentences, sentence)
 		}
 	}
-	if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return n.Says == cluster.SaysCommit }) {
-		sentences = append(sentences, caughtUp(&start, &end)...)
+	if action := played.action(); action != "" && len(sentences) < mostSentences {
+		sentences = slices.Insert(sentences, 0, action)
 	}
-	return strings.Join(sentences[max(len(sentences)-mostSentences, 0):], " "), nil
+	if sentences == nil {
+		sentences = []string{played.noEffect()}
+	}
+	return strings.Join(sentences, ". ") + ".", nil
 }
 
-// caughtUp returns a sentence about the followers whose logs have grown in a turn, if there are any.
-func caughtUp(start, end *cluster.View) []string {
-	var ids []raft.ID
-	for i := range end.Servers {
-		s := &end.Servers[i]
-		if before := start.Server(s.ID); before != nil && s.Raft.Role == raft.Follower && s.Raft.Last() > before.Raft.Last() {
-			ids = append(ids, s.ID)
+// all returns the notes with one of some statements.
+func (turn *turn) all(statements ...cluster.Statement) (list []*cluster.Note) {
+	for i := range turn.notes {
+		if slices.Contains(statements, turn.notes[i].Says) {
+			list = append(list, &turn.notes[i])
 		}
 	}
-	if ids == nil {
-		return nil
-	}
-	return []string{words.ByCount(len(ids), "The log of ", "The logs of ") + words.Names(ids) + words.ByCount(len(ids), " grows.", " grow.")}
+	return list
 }
 
-// effectOf returns the sentence for a note, or "" if it is minor or the later notes supersede it.
-func effectOf(n *cluster.Note, later []cluster.Note, end *cluster.View) string {
-	if n.Kind == cluster.NoteAction {
-		return actionEffect(n, later)
+// last returns the last note with one of some statements, or nil.
+func (turn *turn) last(statements ...cluster.Statement) *cluster.Note {
+	if list := turn.all(statements...); list != nil {
+		return list[len(list)-1]
 	}
-	server, client := words.Name(n.Server), words.Upper(n.Client)
-	switch n.Says {
-	case cluster.SaysPreVote, cluster.SaysCandidacy:
-		return failedElection(n, later, end)
-	case cluster.SaysWin, cluster.SaysSnapshotInstalled:
-		return n.Text
-	case cluster.SaysCommit, cluster.SaysMembershipChange:
-		return cmp.Or(n.Brief, n.Text)
-	case cluster.SaysLeaderStepsDown:
-		if n.Because == cluster.BecauseHigherTerm {
-			return fmt.Sprintf("%s hears of term %d, and no longer leads", server, n.Term)
-		}
-		return server + " no longer leads"
-	case cluster.SaysCandidateStepsDown:
-		return server + " becomes a follower"
-	case cluster.SaysEntriesRemoved:
-		return fmt.Sprintf("%s loses its entry %d", server, n.Index)
-	case cluster.SaysReplyLost:
-		return "The reply is lost"
-	case cluster.SaysRequest:
-		if n.Try > 1 {
-			return client + " retries"
-		}
-	case cluster.SaysDuplicate:
-		return "The session table stops the retry"
-	case cluster.SaysResult:
-		return resultEffect(n, end.Client(n.Client))
-	case cluster.SaysGivenUp:
-		return client + " gets no result from " + server + ", and gives up"
-	}
-	return ""
+	return nil
 }
 
-// longestValue is the length limit of a value that an effect quotes in full, in bytes.
-const longestValue = 24
-
-// resultEffect describes a client's result. c is the client at the end of the turn, or nil.
-func resultEffect(n *cluster.Note, c *cluster.ClientView) string {
-	switch {
-	case c == nil || c.Last.Seq != n.Seq || c.Last.Expired:
-	case n.Op.Kind == kv.Put || n.Op.Kind == kv.Append:
-		return words.Upper(n.Client) + " gets its OK"
-	case n.Op.Kind == kv.Get && len(c.Last.Value) <= longestValue:
-		return fmt.Sprintf("%s reads %q", words.Upper(n.Client), c.Last.Value)
+// servers returns the servers whose states at the start and at the end of the turn pass a test.
+func (turn *turn) servers(test func(before, after *cluster.ServerView) bool) (ids []raft.ID) {
+	for i := range turn.end.Servers {
+		after := &turn.end.Servers[i]
+		if before := turn.start.Server(after.ID); before != nil && test(before, after) {
+			ids = append(ids, after.ID)
+		}
 	}
-	return n.Text
+	return ids
 }
 
-func actionEffect(n *cluster.Note, later []cluster.Note) string {
-	isolates := func(n cluster.Note) bool { return n.Action == script.Isolate{}.Verb() }
-	servers := n.Named.Servers()
-	switch n.Action {
-	case script.Heal{}.Verb():
-		if len(servers) > 0 && slices.ContainsFunc(later, isolates) {
-			return "The earlier cut heals"
-		}
-	case script.Isolate{}.Verb():
-		if len(servers) == 1 {
-			return words.Name(servers[0]) + " reaches no other server"
-		}
-		return n.Text
-	case script.Partition{}.Verb():
-		return "No message crosses the cut"
-	case script.Cut{}.Verb(), script.LoseReply{}.Verb(), script.Wipe{}.Verb():
-		return n.Text
-	case script.Restart{}.Verb():
-		if len(servers) == 1 {
-			return fmt.Sprintf("Its disk has term %d and %s", n.Term, words.Plural(int(n.Index), "entry", "entries"))
-		}
+// subjects returns the servers of some notes, by increasing ID.
+func subjects(notes []*cluster.Note) (ids []raft.ID) {
+	for _, n := range notes {
+		ids = append(ids, n.Server)
 	}
-	return ""
-}
-
-// failedElection describes a request for votes, with its first refusal. It returns "" if the server wins
-// or asks again.
-func failedElection(n *cluster.Note, later []cluster.Note, end *cluster.View) string {
-	refusal := ""
-	for i := range later {
-		switch next := &later[i]; {
-		case next.Server != n.Server:
-		case next.Says == cluster.SaysWin || next.Says == cluster.SaysCandidacy || next.Says == cluster.SaysPreVote:
-			return ""
-		case next.Says == cluster.SaysVoteRefused || next.Says == cluster.SaysVoteIgnored:
-			refusal = cmp.Or(refusal, ". "+refusalText(next, end.Server(next.Peer)))
-		}
-	}
-	if n.Says == cluster.SaysPreVote {
-		return words.Name(n.Server) + " has too few pre-votes" + refusal
-	}
-	return fmt.Sprintf("%s has too few votes in term %d%s", words.Name(n.Server), n.Term, refusal)
-}
-
-// refusalText describes a refused or ignored request for a vote. peer is the note's peer at the end of the
-// turn, or nil.
-func refusalText(n *cluster.Note, peer *cluster.ServerView) string {
-	if n.Says == cluster.SaysVoteRefused && peer != nil && peer.Refusal.Vote.Reason != "" && peer.Refusal.From == n.Server {
-		return fmt.Sprintf("%s refuses, because %s's log is behind its own", words.Name(n.Peer), words.Name(n.Server))
-	}
-	return n.Text
+	slices.Sort(ids)
+	return slices.Compact(ids)
 }

@@ -25,6 +25,7 @@ type Task struct {
 	named    map[string]*Move
 	goals    []script.Goal
 	deadEnds []script.DeadEnd
+	moment   script.Moment // zero if the author has written none
 	note     cluster.Stop
 	setup    *script.Scenario // up to the note
 }
@@ -91,6 +92,8 @@ func (t *Task) read(a script.Action) {
 		t.Solution = a.Moves
 	case script.Flaw:
 		t.Flaw = a
+	case script.Moment:
+		t.moment = a
 	case script.Without:
 		t.Rules = slices.Compact(slices.Sorted(slices.Values(slices.Concat(t.Rules, a.Rules))))
 	}
@@ -110,6 +113,8 @@ func (t *Task) mistake() string {
 		return "needs a solution, like " + at + " solution Cut off S1, Time out S2`"
 	case t.IsPuzzle() && len(t.Rules) == 0:
 		return "has a flaw, so it must switch the rule off at that time, like " + at + " without session-table`"
+	case t.moment != script.Moment{} && !t.IsPuzzle():
+		return "has a moment, so it needs a flaw, like " + at + " flaw \"A server may vote twice.\" \"It votes once.\"`"
 	case len(t.setup.Config.Faults) > 0:
 		return "cannot have random faults: write `faults none`"
 	}
@@ -157,13 +162,15 @@ func allHold(s *cluster.Session, facts []script.Fact) bool {
 }
 
 // Play performs a move, and runs the session to the end of its turn, also through violations.
-func (t *Task) Play(s *cluster.Session, m *Move) error {
+func (t *Task) Play(s *cluster.Session, m *Move) error { return playUntil(s, m, s.Now().Add(t.Turn)) }
+
+func playUntil(s *cluster.Session, m *Move, end netsim.Time) error {
 	for _, a := range m.Actions {
 		if _, err := s.Act(a); err != nil {
 			return err
 		}
 	}
-	for end := s.Now().Add(t.Turn); !s.AdvanceTo(end); {
+	for !s.AdvanceTo(end) {
 	}
 	return s.Full()
 }

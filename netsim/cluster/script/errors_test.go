@@ -17,7 +17,7 @@ func TestActionErrorsHavePlaceCauseAndExample(t *testing.T) {
 		{"# nothing", "column 10: found the end of the line, but an action belongs here, like `crash s1` or `heal`"},
 		{"crahs s1", "column 1: found \"crahs\", but no action has that name; did you mean `crash`?"},
 		{"  KILL s1", "column 3: found \"KILL\", but no action has that name; did you mean `crash`?"},
-		{"frobnicate", "column 1: found \"frobnicate\", but no action has that name; there are add, append, ask, bridge, cas, clients, clock, corrupt, crash, cut, deadend, demote, disk, drop, duplicate, expect, expire, fill, fire, flaw, forget, free, get, goal, heal, hide, isolate, latency, load, lose, loss, mend, move, note, partition, pause, press, promote, put, reads, remove, reorder, resend, restart, resume, solution, tear, timeout, transfer, turn, when, wipe, with and without"},
+		{"frobnicate", "column 1: found \"frobnicate\", but no action has that name; there are add, append, ask, bridge, cas, clients, clock, corrupt, crash, cut, deadend, demote, disk, drop, duplicate, expect, expire, fill, fire, flaw, forget, free, get, goal, heal, hide, isolate, latency, load, lose, loss, mend, moment, move, note, partition, pause, press, promote, put, reads, remove, reorder, resend, restart, resume, solution, tear, timeout, transfer, turn, when, wipe, with and without"},
 		{"at 1s crash s1", "column 1: found \"at\", but an action belongs here, without a time of its own, like `crash s1`"},
 		{"servers 5", "column 1: found \"servers\", but that setting cannot change during a run: it belongs above the first `at` line"},
 		{"disk s1", "column 8: found the end of the line, but `disk` takes a duration, like `disk 5ms` or `disk s1 20ms`"},

@@ -72,7 +72,7 @@ func isMove(verb string) bool {
 	switch verb {
 	case "note", "ask", "expect", "when", "hide", "press", "with", "without", "clients", "drop":
 		return false
-	case "move", "turn", "goal", "deadend", "solution", "flaw":
+	case "move", "turn", "goal", "deadend", "solution", "flaw", "moment":
 		return false
 	}
 	return true

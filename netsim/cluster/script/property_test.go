@@ -143,6 +143,8 @@ func (g generator) action(verb string) Action {
 		return DeadEnd{[]Fact{g.fact()}, g.text() + "!"}
 	case "solution":
 		return Solution{[]string{g.label(), g.label()}}
+	case "moment":
+		return Moment{g.text() + "!", "{server}" + g.text()}
 	case "flaw":
 		return Flaw{g.text() + "!", "!" + g.text()}
 	case "hide":

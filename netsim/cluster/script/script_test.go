@@ -115,6 +115,7 @@ var actions = []struct {
 	{`deadend c2 got a "Lost."`, DeadEnd{[]Fact{{Kind: FactGot, Client: 2, Value: "a"}}, "Lost."}, nil},
 	{"solution Cut off S1, Wait", Solution{[]string{"Cut off S1", "Wait"}}, []string{"solution: Cut off S1;Wait,"}},
 	{`flaw "A" "B"`, Flaw{"A", "B"}, []string{"flaw “A” “B”"}},
+	{`moment "{server} A" "B"`, Moment{"{server} A", "B"}, []string{"moment “{server} A” “B”"}},
 	{"hide none", Hide{}, []string{"HIDE None"}},
 	{`press Save "hello"`, Press{`Save "hello"`}, []string{`press "Save \"hello\""`, `press: Save "hello"  # a comment`}},
 	{"note S1 cannot reach anybody", Note{"S1 cannot reach anybody"}, []string{`note "S1 cannot reach anybody"`, "note  S1 cannot reach anybody   # a comment"}},

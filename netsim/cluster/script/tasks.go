@@ -61,12 +61,13 @@ var taskVerbs = []VerbInfo{
 		read:     (*parser).flaw,
 		standard: (*standardizer).verbatim,
 	},
+	momentVerb,
 }
 
 // TaskLine reports whether an action describes a task in turns.
 func TaskLine(a Action) bool {
 	switch a.(type) {
-	case Move, Turn, Goal, DeadEnd, Solution, Flaw:
+	case Move, Turn, Goal, DeadEnd, Solution, Flaw, Moment:
 		return true
 	}
 	return false

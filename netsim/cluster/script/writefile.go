@@ -35,7 +35,7 @@ func (s *Scenario) WriteTo(w io.Writer) (int64, error) {
 }
 
 // newestFormat is the newest file format that this version reads.
-const newestFormat = 8
+const newestFormat = 9
 
 // versioned is implemented by actions that format 1 does not have, or not in all their forms.
 type versioned interface {
@@ -52,7 +52,7 @@ func formatOf(a Action) int {
 
 // Format returns the oldest file format that can hold the scenario: 2 adds futures, 3 adds expect,
 // when, ask and via, 5 adds bandwidth and cas, 6 adds resend, 7 adds hide and press, 8 adds tasks
-// in turns with their facts, and 4 all other syntax.
+// in turns with their facts, 9 adds moment, and 4 all other syntax.
 func (s *Scenario) Format() int {
 	all := s.Branches()
 	format := min(len(all), 2)

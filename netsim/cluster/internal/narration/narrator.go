@@ -23,7 +23,8 @@ type Narrator struct {
 	// told has the last sentence about each membership change, by the event of its action.
 	told    map[netsim.EventID]string
 	refused map[request]refused
-	// heardLeader has the last event in which each server got a message of a leader that it must follow.
+	// heardLeader has the last event in which each server got a message of a leader that it must follow. Its
+	// time is later if the server has led since.
 	heardLeader [script.MaxServers + 1]moment
 	// forced has the last action that made the election timer of each server run out.
 	forced [script.MaxServers + 1]moment
@@ -120,6 +121,9 @@ func (n *Narrator) Remember(st *raft.Status) {
 // Status narrates the differences between a server's status and the remembered one.
 func (n *Narrator) Status(s Server) {
 	was := &n.was
+	if was.role == raft.Leader { // its own leadership is no silence
+		n.heardLeader[s.ID].at = n.w.Now()
+	}
 	n.notePreVote(s, was.preVoting)
 	n.noteConfig(s, was.config)
 	n.noteRole(s, was.role, was.term, was.votes)

@@ -206,6 +206,21 @@ func TestATimeoutStatesTheWholeSilence(t *testing.T) {
 	}
 }
 
+func TestTheSilenceOfAFormerLeaderBeginsAfterItsLeadership(t *testing.T) {
+	const start = "servers 3\nlatency 10ms\nelection 200ms..201ms\nworkload none\nfor 4s\nwithout pre-vote leader-stickiness\nat 0s timeout s1\n"
+	silence := regexp.MustCompile(`^S1 has not heard from a leader for (\d+) ms`)
+	for _, steps := range []string{"at 2s crash s1 s2 s3\nat 2100ms restart s1\n", "at 2s crash s2 s3\n"} {
+		text := electionOf(narrate(t, start+steps), 1, 2*time.Second)
+		m := silence.FindStringSubmatch(text)
+		if m == nil {
+			t.Fatalf("%s: got %q", steps, text)
+		}
+		if ms, _ := strconv.Atoi(m[1]); ms < 200 || ms > 400 {
+			t.Errorf("%s: got %q, want 200 to 400 ms", steps, text)
+		}
+	}
+}
+
 // S1 has removed itself, but does not know that this is committed. It may campaign (dissertation 4.2.2).
 func TestAWinNamesOnlyTheVotesOfVoters(t *testing.T) {
 	const scenario = `servers 2

@@ -1,0 +1,134 @@
+package lecture
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/internal/words"
+	"raftarium/raft"
+)
+
+// This file has the sentences about the operations of a turn.
+
+// longestValue is the length limit of a value that an effect quotes in full, in bytes.
+const longestValue = 24
+
+// retries returns the requests of a client that repeat an earlier one.
+func (turn *turn) retries(c kv.ClientID) []*cluster.Note {
+	return slices.DeleteFunc(turn.all(cluster.SaysRequest), func(n *cluster.Note) bool { return n.Client != c || n.Try <= 1 })
+}
+
+// lostReply describes the loss of a reply that a move has asked for. A cut link loses one for each retry.
+func (turn *turn) lostReply() string {
+	n := turn.last(cluster.SaysReplyLost)
+	switch {
+	case n == nil || n.Because != cluster.BecauseDropped:
+		return ""
+	case turn.retries(n.Client) != nil:
+		return "The reply is lost, so " + words.Upper(n.Client) + " retries"
+	}
+	return "The reply is lost"
+}
+
+// duplicate describes a retry that has taken effect again, or that the session table has stopped.
+func (turn *turn) duplicate() string {
+	for _, x := range turn.end.Service.Repeats {
+		ids := turn.servers(func(before, after *cluster.ServerView) bool {
+			return before.KV.Applied < x.Index && x.Index <= after.KV.Applied && after.Raft.Entry(x.Index) != nil && after.Outcome(x).Doubled()
+		})
+		if ids != nil {
+			applies := words.ByCount(len(ids), "applies", "apply")
+			return fmt.Sprintf("%s %s %s's request twice, as entries %d and %d", words.Names(ids), applies, words.Upper(x.Client), x.First, x.Index)
+		}
+	}
+	if n := turn.last(cluster.SaysDuplicate); n != nil {
+		return fmt.Sprintf("The session table of %s stops %s's retry", words.Name(n.Server), words.Upper(n.Client))
+	}
+	return ""
+}
+
+// result returns the note of the last result, with its client if that still shows this result.
+func (turn *turn) result() (*cluster.Note, *cluster.ClientView) {
+	n := turn.last(cluster.SaysResult)
+	if n == nil {
+		return nil, nil
+	}
+	if c := turn.end.Client(n.Client); c != nil && c.Last.Seq == n.Seq && !c.Last.Expired {
+		return n, c
+	}
+	return n, nil
+}
+
+func (turn *turn) read() string {
+	switch n, c := turn.result(); {
+	case n == nil || n.Op.Kind != kv.Get:
+		return ""
+	case c != nil && len(c.Last.Value) <= longestValue:
+		return fmt.Sprintf("%s reads %q", words.Upper(n.Client), c.Last.Value)
+	default:
+		return n.Text
+	}
+}
+
+func (turn *turn) write() string {
+	switch n, c := turn.result(); {
+	case n == nil || n.Op.Kind == kv.Get:
+		return ""
+	case c == nil || (n.Op.Kind != kv.Put && n.Op.Kind != kv.Append):
+		return n.Text
+	case n.Index > 0 && turn.end.Ledger.CommittedTerm(n.Index) == 0:
+		return fmt.Sprintf("%s gets its OK, although entry %d is not committed", words.Upper(n.Client), n.Index)
+	default:
+		return words.Upper(n.Client) + " gets its OK"
+	}
+}
+
+// stalled returns a leader without a majority whose last entry has a request of this turn, and that request.
+func (turn *turn) stalled() (leader *cluster.ServerView, request *cluster.Note) {
+	for _, n := range turn.all(cluster.SaysRequest) {
+		s := turn.end.Server(n.Server)
+		if s == nil || !s.Up || s.Raft.Role != raft.Leader || s.Quorum || s.Raft.Commit >= s.Raft.Last() {
+			continue
+		}
+		command, err := kv.DecodeCommand(s.Raft.Entry(s.Raft.Last()).Data)
+		isNew := s.Raft.Last() > turn.start.Server(s.ID).Raft.Last()
+		if err == nil && isNew && command.Client == n.Client && command.Seq == n.Seq {
+			return s, n
+		}
+	}
+	return nil, nil
+}
+
+func (turn *turn) stalledRequest() string {
+	leader, request := turn.stalled()
+	if leader == nil || turn.last(cluster.SaysResult) != nil {
+		return ""
+	}
+	text := fmt.Sprintf("%s hears from no majority, so it cannot commit entry %d", words.Name(leader.ID), leader.Raft.Last())
+	if turn.ignoredRetries() != "" && request.Op.Kind.Writes() {
+		text += ", and no session table has it"
+	}
+	return text
+}
+
+// ignoredRetries describes retries that reach a leader, and add no entry.
+func (turn *turn) ignoredRetries() string {
+	leader, request := turn.stalled()
+	if leader == nil || leader.Raft.Last() != turn.start.Server(leader.ID).Raft.Last()+1 {
+		return ""
+	}
+	reachesLeader := func(n *cluster.Note) bool { return n.Server == leader.ID }
+	if !slices.ContainsFunc(turn.retries(request.Client), reachesLeader) || turn.end.Ledger.CommittedTerm(leader.Raft.Last()) != 0 {
+		return ""
+	}
+	return fmt.Sprintf("It ignores %s's retries while that entry waits", words.Upper(request.Client))
+}
+
+func (turn *turn) givenUp() string {
+	if n := turn.last(cluster.SaysGivenUp); n != nil {
+		return words.Upper(n.Client) + " gets no result, and gives up"
+	}
+	return ""
+}

@@ -1,0 +1,120 @@
+package lecture
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/internal/words"
+	"raftarium/raft"
+)
+
+// This file has the sentences about the elections and the terms of a turn.
+
+func (turn *turn) win() string {
+	if n := turn.last(cluster.SaysWin); n != nil {
+		return n.Text
+	}
+	return ""
+}
+
+// failedRequests returns the requests for votes or pre-votes of the turn's last election, if no server has
+// won in the turn.
+func (turn *turn) failedRequests() []*cluster.Note {
+	last := turn.last(cluster.SaysPreVote, cluster.SaysCandidacy)
+	if last == nil || turn.last(cluster.SaysWin) != nil {
+		return nil
+	}
+	return slices.DeleteFunc(turn.all(last.Says), func(n *cluster.Note) bool { return n.Term != last.Term })
+}
+
+func (turn *turn) failedElection() string {
+	requests := turn.failedRequests()
+	if requests == nil {
+		return ""
+	}
+
+	candidates := subjects(requests)
+	term := requests[0].Term
+	text := fmt.Sprintf("%s has too few votes in term %d", words.Names(candidates), term)
+	switch {
+	case requests[0].Says == cluster.SaysPreVote:
+		text = words.Names(candidates) + words.ByCount(len(candidates), " has", " have") + " too few pre-votes"
+	case len(candidates) > 1:
+		return fmt.Sprintf("%s split the votes of term %d, and none has a majority", words.Names(candidates), term)
+	}
+	if s := turn.end.Server(candidates[0]); len(candidates) == 1 && s != nil && s.Up && !s.Quorum {
+		text += ": it reaches no majority"
+	}
+	return text
+}
+
+// refusedVote gives the reason of the first server that has refused a single candidate.
+func (turn *turn) refusedVote() string {
+	candidates := subjects(turn.failedRequests())
+	if len(candidates) != 1 {
+		return ""
+	}
+	for _, n := range turn.all(cluster.SaysVoteRefused, cluster.SaysVoteIgnored) {
+		switch {
+		case n.Says == cluster.SaysVoteRefused && n.Server == candidates[0]:
+			return refusalText(n, turn.end.Server(n.Peer))
+		case n.Says == cluster.SaysVoteIgnored && n.Peer == candidates[0]:
+			return n.Text
+		}
+	}
+	return ""
+}
+
+// refusalText describes a refused vote. voter is its state at the end of the turn, or nil.
+func refusalText(n *cluster.Note, voter *cluster.ServerView) string {
+	switch {
+	case voter == nil:
+	case voter.Refusal.Vote.Reason != "" && voter.Refusal.From == n.Server:
+		return fmt.Sprintf("%s refuses, because %s's log is behind its own", words.Name(n.Peer), words.Name(n.Server))
+	case voter.Raft.Term == n.Term && voter.Raft.Vote != raft.None && !voter.Raft.Sticky:
+		return fmt.Sprintf("%s refuses, because it has voted for %s", words.Name(n.Peer), candidateName(&voter.Raft))
+	}
+	return n.Text
+}
+
+func (turn *turn) stepDown() string {
+	n := turn.last(cluster.SaysLeaderStepsDown)
+	switch {
+	case n == nil:
+	case n.Because == cluster.BecauseHigherTerm:
+		return fmt.Sprintf("%s hears of term %d, and no longer leads", words.Name(n.Server), n.Term)
+	default:
+		return words.Name(n.Server) + " no longer leads"
+	}
+
+	if n := turn.last(cluster.SaysCandidateStepsDown); n != nil && turn.last(cluster.SaysWin) == nil {
+		return words.Name(n.Server) + " becomes a follower"
+	}
+	return ""
+}
+
+// newTerm describes a server that learns of an election that it has missed. It can no longer be a
+// candidate in that term.
+func (turn *turn) newTerm() string {
+	if turn.last(cluster.SaysCandidacy, cluster.SaysLeaderStepsDown) != nil {
+		return ""
+	}
+	ids := turn.servers(func(before, after *cluster.ServerView) bool { return after.Raft.Term > before.Raft.Term })
+	if ids == nil {
+		return ""
+	}
+	term := turn.end.Server(ids[0]).Raft.Term
+	return fmt.Sprintf("%s has now heard of term %d, so its next election would have term %d", words.Name(ids[0]), term, term+1)
+}
+
+func (turn *turn) membershipChange() string {
+	n := turn.last(cluster.SaysMembershipChange)
+	switch {
+	case n == nil:
+		return ""
+	case n.Brief != "":
+		return n.Brief
+	}
+	return n.Text
+}

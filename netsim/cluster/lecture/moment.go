@@ -1,0 +1,219 @@
+package lecture
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Moment is the instant at which the rule of a puzzle acts: there, the run of some moves on real Raft parts
+// from their run without the rule. Its fields are read-only.
+type Moment struct {
+	Move   int         // the position of the move in whose turn it lies, from 0
+	At     netsim.Time // all events up to this time have happened
+	Server raft.ID     // the server that decides
+
+	Without, With Outcome
+}
+
+// Outcome is one of the two runs at a [Moment].
+type Outcome struct {
+	Text  string // says what the deciding server does
+	View  cluster.View
+	Notes []cluster.Note // since the start of the run
+}
+
+// Moment finds the instant at which the rule acts on the moves with these names. It returns nil if the
+// narration is the same with and without the rule.
+//
+// It passes over a turn that takes another way to the same result, if a later turn differs too. For example,
+// a leader that replies too early does no harm if the entry commits a moment later.
+func (t *Task) Moment(code cluster.Code, names []string) (*Moment, error) {
+	runs, err := t.startBoth(code)
+	if err != nil {
+		return nil, err
+	}
+
+	var first *Moment
+	var played []*Move
+	for i, name := range names {
+		move := Find(t.Offered(runs.with, played), name)
+		if move == nil || !slices.Contains(t.Offered(runs.without, played), move) {
+			break
+		}
+		played = append(played, move)
+
+		start := bothRuns{runs.without.Clone(), runs.with.Clone()}
+		m, harmless, err := t.playBoth(runs, move)
+		if err != nil {
+			return nil, err
+		}
+		if m == nil || (harmless && first != nil) {
+			continue
+		}
+		m.Move = i
+		if err := t.describe(m, code, start, move); err != nil {
+			return nil, err
+		}
+		if !harmless {
+			return m, nil
+		}
+		first = m
+	}
+	return first, nil
+}
+
+// bothRuns has the sessions of a puzzle without its rule and with it.
+type bothRuns struct{ without, with *cluster.Session }
+
+func (t *Task) startBoth(code cluster.Code) (runs bothRuns, err error) {
+	options := cluster.Options{Trace: -1, Narrate: true}
+	if runs.without, err = t.Start(code, options, false); err != nil {
+		return runs, err
+	}
+	runs.with, err = t.Start(code, options, true)
+	return runs, err
+}
+
+// playBoth plays a move in both runs. If their notes differ, it returns a moment with its time and its
+// server. harmless reports that the turns have the same result.
+func (t *Task) playBoth(runs bothRuns, move *Move) (m *Moment, harmless bool, err error) {
+	without, err := t.observe(runs.without, move)
+	if err != nil {
+		return nil, false, err
+	}
+	with, err := t.observe(runs.with, move)
+	if err != nil {
+		return nil, false, err
+	}
+
+	deciding, other := firstDifference(without.events(), with.events())
+	if deciding == nil {
+		return nil, false, nil
+	}
+	m = &Moment{At: deciding.At, Server: decidingServer(deciding, runs.without)}
+	// A server that grants a request saves it first, so its reply is a little later than a refusal. The
+	// pictures should have both replies.
+	if other != nil && other.At.Sub(m.At) < with.end.Network.MaxLatency {
+		m.At = other.At
+	}
+	m.At = min(m.At, with.end.Now-1) // a replay continues from the moment, so some of the turn must remain
+	return m, sameResult(&without.end, &with.end), nil
+}
+
+// events returns the notes of a turn without those of actions and violations.
+func (turn *turn) events() []cluster.Note {
+	return slices.DeleteFunc(slices.Clone(turn.notes), func(n cluster.Note) bool {
+		return n.Kind == cluster.NoteAction || n.Kind == cluster.NoteViolation
+	})
+}
+
+// firstDifference returns the first pair of notes that differ, the earlier one first. A run whose notes have
+// ended has nil.
+func firstDifference(without, with []cluster.Note) (earlier, other *cluster.Note) {
+	i := 0
+	for i < min(len(without), len(with)) && sameStatement(&without[i], &with[i]) {
+		i++
+	}
+	switch {
+	case i == len(without) && i == len(with):
+		return nil, nil
+	case i == len(with):
+		return &without[i], nil
+	case i == len(without):
+		return &with[i], nil
+	}
+
+	// At the same time, a refusal is the act of the rule. Another note of real Raft is only the next event.
+	a, b := &without[i], &with[i]
+	if b.At < a.At || (b.At == a.At && isRefusal(b)) {
+		return b, a
+	}
+	return a, b
+}
+
+func sameStatement(a, b *cluster.Note) bool {
+	sameSubjects := a.Server == b.Server && a.Peer == b.Peer && a.Client == b.Client
+	return sameSubjects && a.Says == b.Says && a.Because == b.Because
+}
+
+func isRefusal(n *cluster.Note) bool {
+	switch n.Says {
+	case cluster.SaysVoteRefused, cluster.SaysVoteIgnored, cluster.SaysAppendRefused, cluster.SaysDuplicate:
+		return true
+	}
+	return false
+}
+
+// decidingServer returns the server whose decision a note reports. The session has the earlier notes.
+func decidingServer(n *cluster.Note, s *cluster.Session) raft.ID {
+	switch {
+	case n.Says == cluster.SaysVote || n.Says == cluster.SaysVoteRefused || n.Says == cluster.SaysAppendRefused:
+		return n.Peer // the note is about the arrival of its reply
+	case n.Server != raft.None:
+		return n.Server
+	}
+
+	notes, _ := s.Notes(0)
+	for _, request := range slices.Backward(notes) {
+		if request.Says == cluster.SaysRequest && request.Client == n.Client && request.At <= n.At {
+			return request.Server
+		}
+	}
+	return raft.None
+}
+
+// sameResult reports whether the servers and clients of two views have the same visible state.
+func sameResult(a, b *cluster.View) bool {
+	sameValue := func(a, b kv.KeyValue) bool { return a.Key == b.Key && bytes.Equal(a.Value, b.Value) }
+	sameServer := func(a, b cluster.ServerView) bool {
+		sameElection := a.Raft.Role == b.Raft.Role && a.Raft.Term == b.Raft.Term && a.Raft.Vote == b.Raft.Vote
+		sameLog := a.Raft.Last() == b.Raft.Last() && a.Raft.Commit == b.Raft.Commit && a.Durable == b.Durable
+		return sameElection && sameLog && slices.EqualFunc(a.KV.Keys, b.KV.Keys, sameValue)
+	}
+	sameClient := func(a, b cluster.ClientView) bool {
+		return a.Completed == b.Completed && bytes.Equal(a.Last.Value, b.Last.Value)
+	}
+	return slices.EqualFunc(a.Servers, b.Servers, sameServer) && slices.EqualFunc(a.Clients, b.Clients, sameClient)
+}
+
+// describe fills in the outcomes of a moment. It advances the sessions from the start of the move's turn.
+func (t *Task) describe(m *Moment, code cluster.Code, start bothRuns, move *Move) error {
+	sentences := script.Moment{Without: t.Flaw.Text, With: t.ruleSummary(code)}
+	if t.moment != (script.Moment{}) && m.Server != raft.None {
+		sentences = t.moment.About(m.Server)
+	}
+	m.Without.Text = script.Caption(sentences.Without)
+	m.With.Text = script.Caption(sentences.With)
+
+	if err := m.Without.observe(start.without, move, m.At); err != nil {
+		return err
+	}
+	return m.With.observe(start.with, move, m.At)
+}
+
+// observe plays a move up to a time, and keeps the state there. The session must not advance afterwards.
+func (o *Outcome) observe(s *cluster.Session, move *Move, until netsim.Time) error {
+	err := playUntil(s, move, until)
+	s.View(&o.View)
+	o.Notes, _ = s.Notes(0)
+	return err
+}
+
+// ruleSummary returns the summaries of the puzzle's rules from the table of rules.
+func (t *Task) ruleSummary(code cluster.Code) string {
+	var summaries []string
+	for _, rule := range code.Rules() {
+		if slices.Contains(t.Rules, rule.Name) {
+			summaries = append(summaries, rule.Summary)
+		}
+	}
+	return cmp.Or(strings.Join(summaries, " "), t.Flaw.Rule)
+}

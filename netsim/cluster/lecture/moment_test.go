@@ -1,0 +1,93 @@
+package lecture_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+)
+
+// format9 returns the sample of format 9, with a part replaced. The file comes from the first release with
+// that format. Do not change it.
+func format9(t *testing.T, old, new string) (*script.Scenario, error) {
+	t.Helper()
+	file, err := os.ReadFile("../testdata/format9-moment.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return script.Parse(strings.NewReader(strings.Replace(string(file), old, new, 1)), "sample.txt")
+}
+
+func format9Stop(t *testing.T, old, new string) lecture.Stop {
+	t.Helper()
+	sc, err := format9(t, old, new)
+	if err != nil {
+		t.Fatal(err)
+	}
+	stops, err := lecture.Stops(builtin.Code(), sc)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return stops[len(stops)-1]
+}
+
+func TestTheMomentNamesTheServerThatDecides(t *testing.T) {
+	task := format9Stop(t, "", "").Turns
+	for moves, want := range map[string]string{
+		"Cut off S3, Time out S1, Cut off S1, Time out S3": "S2 votes again. S2 refuses, because it has voted.",
+		"Cut off S3, Time out S2, Cut off S2, Time out S3": "S1 votes again. S1 refuses, because it has voted.",
+	} {
+		m, err := task.Moment(builtin.Code(), strings.Split(moves, ", "))
+		if err != nil || m == nil {
+			t.Fatalf("%s: got the moment %v and the error %v", moves, m, err)
+		}
+		if got := m.Without.Text + " " + m.With.Text; got != want || m.Move != 3 {
+			t.Errorf("%s: got %q in move %d, want %q in move 4", moves, got, m.Move+1, want)
+		}
+		if m.Without.View.Now != m.At || m.With.View.Now != m.At {
+			t.Errorf("%s: the views are at %v and %v, want %v", moves, m.Without.View.Now, m.With.View.Now, m.At)
+		}
+	}
+
+	if m, err := task.Moment(builtin.Code(), []string{"Cut off S3", "Time out S1"}); m != nil || err != nil {
+		t.Errorf("moves that do not need the rule have the moment %v and the error %v, want none", m, err)
+	}
+}
+
+func TestWithoutItsLineTheMomentHasTheSummaryOfTheRule(t *testing.T) {
+	task := format9Stop(t, "at 100ms  moment", "#").Turns
+	m, err := task.Moment(builtin.Code(), task.Solution)
+	if err != nil {
+		t.Fatal(err)
+	}
+	code := builtin.Code()
+	for _, rule := range code.Rules() {
+		if rule.Name == "one-vote-per-term" && (m.With.Text != rule.Summary || m.Without.Text != task.Flaw.Text) {
+			t.Errorf("got %q and %q, want %q and %q", m.Without.Text, m.With.Text, task.Flaw.Text, rule.Summary)
+		}
+	}
+}
+
+func TestOnlyAMomentNeedsFormat9(t *testing.T) {
+	for old, want := range map[string]int{"": 9, "at 100ms  moment": 8} {
+		sc, err := format9(t, old, strings.Repeat("#", len(old)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := sc.Format(); got != want {
+			t.Errorf("without %q, the format is %d, want %d", old, got, want)
+		}
+	}
+}
+
+func TestMistakesInAMoment(t *testing.T) {
+	if _, err := format9(t, "{server} votes", "{voter} votes"); err == nil || !strings.Contains(err.Error(), "the only placeholder is {server}") {
+		t.Errorf("an unknown placeholder has the error %v", err)
+	}
+	if got := format9Stop(t, "at 100ms  flaw", "#").Mistake; !strings.Contains(got, "has a moment, so it needs a flaw") {
+		t.Errorf("a moment without a flaw has the mistake %q", got)
+	}
+}
