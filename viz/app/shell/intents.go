@@ -146,6 +146,8 @@ func translate(i widget.Intent) intent {
 		return onGuide(func(g *guide.Guide) { g.Move(i.Move) })
 	case turns.FinishTurn:
 		return onGuide((*guide.Guide).FinishTurn)
+	case turns.SwitchPicture:
+		return onGuide((*guide.Guide).SwitchPicture)
 	case turns.Undo:
 		return undo{}
 	case turns.StartAgain:

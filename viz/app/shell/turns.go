@@ -26,9 +26,16 @@ func (call onGuide) apply(m *model) { call(m.guide) }
 func (s *Shell) turnsIn() *turns.In {
 	stop := s.guide.Current()
 	in := &turns.In{
-		Attempt: s.guide.Turns(), Text: s.guide.Stops()[stop].Text, Effects: s.guide.Effects(), Servers: len(s.view.Servers),
+		Attempt: s.guide.Turns(), Text: s.guide.Stops()[stop].Text, View: s.view,
+		Moment: s.guide.Moment(), AtMoment: s.guide.AtMoment(), ShowsFlaw: s.guide.ShowsFlaw(),
 		HintDue: s.guide.HintDue(), Shortest: s.isBuiltIn(), Onward: s.onward(), First: stop == 0,
 		Narrow: narrow(s.size), LogsFirst: s.logsFirst(), Scale: stageScale(s.size, false),
+	}
+	in.Effects, in.FirstMoves = s.guide.Effects()
+	in.Notes, _ = s.player.Notes()
+	if in.ShowsFlaw {
+		in.View = &in.Moment.Without.View
+		in.Notes = in.Moment.Without.Notes
 	}
 	in.Hints, in.FreshHint = s.guide.Hints()
 	if s.toast.speaks() {
@@ -53,11 +60,12 @@ func (s *Shell) turnsIn() *turns.In {
 func (s *Shell) drawTurns(f frame) {
 	a, r := &s.areas, s.areas.whole
 	in := s.turnsIn()
+	f.View = s.turns.ClusterView(in)
 	in.Grid = f.ButtonGrid()
 	if !s.presenting {
 		a.top = widget.CutTop(&r, topHeight)
 	}
-	parts := s.turns.Divide(s.surface(), r, in)
+	parts := in.Divide(s.surface(), r)
 	a.headline = parts.Heading
 	a.stage = parts.Stage
 	a.logs = parts.Logs
@@ -67,10 +75,18 @@ func (s *Shell) drawTurns(f frame) {
 	f.Options.Type = in.Scale
 	f.Options.InTurns = true
 	f.Options.ButtonRoom = parts.ButtonRoom
-	f.Options.Causes = in.Damage(s.view)
+	f.Options.Causes = in.Damage()
 	f.Options.Selected = scene.Thing{}
-	s.drawStage(f, a.stage)
-	s.drawLogs(f, a.logs)
+	in.DrawCluster(s.surface(), func() *scene.Geometry {
+		s.drawStage(f, a.stage)
+		return s.stage.Geometry()
+	})
+	f.View = in.View
+	if in.ShowsLogs() {
+		f.Options.Subject.Index = in.LostIndex()
+		s.drawLogs(f, a.logs)
+	}
+	f.View = s.view
 	f.Options.Type = 0
 	s.place(&s.turns, parts.List)
 	s.turns.Draw(s.surface(), &parts, s.stage.Geometry(), in)
@@ -91,7 +107,7 @@ func (s *Shell) keepFocusInTurns(in *turns.In) {
 	if n := s.tree.Find(s.focus); s.focus != "" && (n == nil || n.Disabled) {
 		s.lostFocus = true
 	}
-	if s.lostFocus && !in.Running() {
+	if s.lostFocus && (in.AtMoment || !in.Running()) {
 		s.lostFocus = false
 		s.focus = in.NextFocus()
 		s.dirty = true
@@ -102,5 +118,5 @@ func (s *Shell) keepFocusInTurns(in *turns.In) {
 func (s *Shell) finishesTurn(at draw.Point) bool {
 	attempt := s.guide.Turns()
 	inBars := s.areas.top.Contains(at) || s.areas.bar.Contains(at)
-	return attempt != nil && attempt.Running() && !s.modal() && !inBars
+	return attempt != nil && attempt.Running() && !s.guide.AtMoment() && !s.modal() && !inBars
 }

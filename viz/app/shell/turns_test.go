@@ -28,10 +28,10 @@ func openTurns(t *testing.T, size draw.Point, name string) *rig {
 	return r
 }
 
-// awaitTurn lets ticks pass until the task waits for the player, and returns their number.
+// awaitTurn lets ticks pass until the task or its moment waits for the player, and returns their number.
 func (r *rig) awaitTurn() (ticks int) {
 	r.t.Helper()
-	for ; r.guide.Turns().Running(); ticks++ {
+	for ; r.guide.Turns().Running() && !r.guide.AtMoment(); ticks++ {
 		if r.Elapse(); ticks > 60*TicksPerSecond {
 			r.t.Fatal("the turn does not end")
 		}
@@ -63,7 +63,7 @@ func (r *rig) checkMoveButtons(when string) {
 	r.t.Helper()
 	for _, m := range r.guide.Turns().Offered {
 		n := r.node(turns.MoveID(m.Name))
-		if r.tree.At(n.Rect.Center()) != n || n.Label != m.Name || n.Rect.H < r.ctx.ControlHeight() {
+		if r.tree.At(n.Rect.Center()) != n || strings.TrimSuffix(n.Label, " instead") != m.Name || n.Rect.H < r.ctx.ControlHeight() {
 			r.t.Errorf("%s: %s has the button %+v, or is covered", when, m.Name, n)
 		}
 	}
@@ -95,10 +95,13 @@ func TestEachTaskInTurnsIsSolvedByClicks(t *testing.T) {
 				if !task.IsPuzzle() {
 					return
 				}
-				if len(r.turnsIn().Damage(r.view)) == 0 {
+				if len(r.turnsIn().Damage()) == 0 {
 					t.Error("the win marks nothing")
 				}
 				r.click("task/real")
+				r.awaitTurn()
+				r.checkMoment()
+				r.click("task/finish")
 				r.awaitTurn()
 				r.wantTaskTitle("Real Raft holds")
 				r.checkText("on real Raft")
@@ -217,7 +220,7 @@ func TestAPuzzleByKeyboardAndScreenReader(t *testing.T) {
 func TestARemoteControlPresentsTheLastPuzzle(t *testing.T) {
 	r := openTurns(t, laptop, "puzzle-12")
 	r.Apply(present{true})
-	for _, title := range []string{"Get cat committed", "Get cat committed", "That is a solution", "Real Raft holds"} {
+	for _, title := range []string{"Get cat committed", "Get cat committed", "That is a solution", "Here the rule acts", "Real Raft holds"} {
 		r.key("PageDown")
 		r.awaitTurn()
 		r.wantTaskTitle(title)

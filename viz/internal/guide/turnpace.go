@@ -21,7 +21,7 @@ const (
 func (g *Guide) TickTurn() bool {
 	a, p := g.Turns(), g.player
 	p.Alarm = false
-	p.Playing = a.Running() && !p.Full()
+	p.Playing = a.Running() && !p.Full() && !g.AtMoment()
 	switch {
 	case !p.Playing:
 		return false
@@ -54,7 +54,7 @@ func (g *Guide) passInTurn(a *lecture.Attempt) {
 				break
 			}
 			g.passTurnTo(next)
-			if g.showsEffect() {
+			if g.showsEffect() || g.AtMoment() {
 				return
 			}
 		}
@@ -67,8 +67,16 @@ func (g *Guide) showsEffect() bool {
 	return slices.ContainsFunc(v.InFlight, func(m cluster.MessageView) bool { return hasEffect(v, &m) })
 }
 
-// passTurnTo advances to a time within the budget of a tick, also through violations.
+// passTurnTo is like advanceTurn, but stops at the moment.
 func (g *Guide) passTurnTo(to netsim.Time) {
+	if at, ok := g.momentOfTurn(); ok {
+		to = min(to, at)
+	}
+	g.advanceTurn(to)
+}
+
+// advanceTurn advances to a time within the budget of a tick, also through violations.
+func (g *Guide) advanceTurn(to netsim.Time) {
 	p := g.player
 	last := p.View.Events + netsim.EventID(p.Budget)
 	for before := p.Travel.Now(); !p.Travel.Advance(to, p.Budget); before = p.Travel.Now() {
@@ -83,7 +91,12 @@ func (g *Guide) passTurnTo(to netsim.Time) {
 }
 
 // FinishTurn plays the rest of the turn at once. Between two moves of a replay, it plays the next one.
+// It stops at the moment, and continues from there.
 func (g *Guide) FinishTurn() {
+	if g.AtMoment() {
+		g.leaveMoment()
+		return
+	}
 	if a := g.Turns(); a != nil && a.Next != nil {
 		g.extendAttempt(a.Next.Actions)
 	}

@@ -17,6 +17,8 @@ type turnState struct {
 	at        playback.Playhead // of attempt
 	attempt   *lecture.Attempt
 	effects   effects
+	found     foundMoment
+	showsFlaw bool // see ShowsFlaw
 	ticks     int  // since the last move
 	rested    int  // ticks since the end of its turn
 	freshHint bool // no move has followed the last hint
@@ -61,6 +63,7 @@ func (g *Guide) extendAttempt(actions []script.Action) {
 	g.turns.ticks = 0
 	g.turns.rested = 0
 	g.turns.freshHint = false
+	g.turns.showsFlaw = false
 	p.Playing = err == nil
 	g.owner.Moved(err)
 }
@@ -127,11 +130,7 @@ func (g *Guide) PlayOnRealRaft() {
 	if a == nil || !a.BrokeRaft() {
 		return
 	}
-	var names []string
-	for _, m := range a.Moves {
-		names = append(names, m.Name)
-	}
-	g.startWith(a.Task.ReplayActions(names, true))
+	g.startWith(a.Task.ReplayActions(moveNames(a), true))
 }
 
 // nextInTurns takes the step of a remote control in a task in turns, and reports whether there was one.

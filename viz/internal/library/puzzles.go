@@ -28,18 +28,33 @@ func (l *Library) solvedText(p *Progress) string {
 }
 
 // dotPitch is the distance of the dots of two puzzles, in points.
-const dotPitch = 22
+const dotPitch = 24
 
 // DotsWidth returns the width that DrawDots needs.
 func (l *Library) DotsWidth() float32 { return dotPitch * float32(len(l.Puzzles)) }
 
 // DrawDots draws a dot for each puzzle. Those of solved puzzles are filled, and the open one has a ring.
+// Each dot opens its puzzle.
 func (l *Library) DrawDots(c widget.Surface, r draw.Rect, p *Progress, open string) {
 	c.Add(ui.Node{ID: "puzzles/progress", Role: ui.RoleText, Label: "Puzzles: " + l.solvedText(p), Rect: r})
 	for i := range l.Puzzles {
-		name, at := l.Puzzles[i].Name, widget.CutLeft(&r, dotPitch).Center()
-		drawDot(c, at, p.Lessons[name].Done)
-		if name == open {
+		puzzle := &l.Puzzles[i]
+		solved := p.Lessons[puzzle.Name].Done
+		dot := ui.Node{
+			ID: c.On("puzzles/open/"+strconv.Itoa(i+1), Open{puzzle}), Role: ui.RoleButton, Label: fmt.Sprintf("Puzzle %d: %s", i+1, puzzle.Heading()),
+			Rect: widget.CutLeft(&r, dotPitch), Focusable: true, Selected: puzzle.Name == open,
+		}
+		if solved {
+			dot.Value = "solved"
+		}
+		c.Add(dot)
+
+		at := dot.Rect.Center()
+		if c.Hover == dot.ID {
+			c.List.Circle(at, dotPitch/2, c.Theme.Line, 0, 0)
+		}
+		drawDot(c, at, solved)
+		if dot.Selected {
 			c.List.Circle(at, 9, 0, c.Theme.Accent, 2)
 		}
 	}

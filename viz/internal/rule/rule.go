@@ -16,6 +16,10 @@ const (
 	CheckQuorum  = "check-quorum"
 	NoOp         = "leader-noop"
 	SessionTable = "session-table"
+
+	OneVotePerTerm = "one-vote-per-term"
+	PersistentVote = "persistent-vote"
+	PersistentLog  = "persistent-log"
 )
 
 // optimisations lists the rules that only save messages, and that Figure 2 of the paper does not require.

@@ -17,8 +17,9 @@ const (
 )
 
 const (
-	undoID = "task/undo"
-	realID = "task/real"
+	undoID   = "task/undo"
+	realID   = "task/real"
+	finishID = "task/finish"
 )
 
 func (in *In) barHeight(c widget.Surface) float32 {
@@ -80,8 +81,11 @@ func (in *In) watched() bool { return in.Replay != nil && !in.Real }
 
 func (in *In) playingButtons(c widget.Surface) []ui.Button {
 	again := button(c, againID, "Start again", StartAgain{})
+	if in.AtMoment {
+		return in.momentButtons(c)
+	}
 	if in.Replay != nil {
-		return []ui.Button{button(c, "task/finish", "Next move", FinishTurn{}), again}
+		return []ui.Button{button(c, finishID, "Next move", FinishTurn{}), again}
 	}
 	undo := button(c, undoID, "Undo", Undo{})
 	if in.DeadEnd != "" {
@@ -97,6 +101,16 @@ func (in *In) playingButtons(c widget.Surface) []ui.Button {
 		hint = button(c, hintID, "Show a solution", PlaySolution{})
 	}
 	return []ui.Button{undo, again, hint}
+}
+
+func (in *In) momentButtons(c widget.Surface) []ui.Button {
+	onward := button(c, finishID, "Continue", FinishTurn{})
+	onward.Kind = ui.Primary
+	other := button(c, "moment/switch", "See it without the rule", SwitchPicture{})
+	if in.ShowsFlaw {
+		other.Label = "See it with the rule"
+	}
+	return []ui.Button{onward, other}
 }
 
 // sideButtons returns the quiet buttons at the right of the bar, the most important first.
@@ -126,6 +140,8 @@ func (in *In) sideButtons(c widget.Surface) (list []ui.Button) {
 // NextFocus returns the ID of the control that the keyboard needs after a turn, or "" during one.
 func (in *In) NextFocus() string {
 	switch {
+	case in.AtMoment:
+		return finishID
 	case in.Running():
 		return ""
 	case in.watched():
@@ -137,5 +153,5 @@ func (in *In) NextFocus() string {
 	case in.DeadEnd != "" || len(in.Offered) == 0:
 		return undoID
 	}
-	return MoveID(in.groups()[0].moves[0].Name)
+	return MoveID(in.offer().groups()[0].moves[0].Name)
 }

@@ -11,10 +11,11 @@ import (
 )
 
 // Damage returns the servers, clients and cells that show the damage of a won puzzle.
-func (in *In) Damage(v *cluster.View) (things []scene.Thing) {
+func (in *In) Damage() (things []scene.Thing) {
 	if !in.BrokeRaft() {
 		return nil
 	}
+	v := in.View
 	for _, f := range in.Goal.Facts {
 		if f.Kind == script.FactGot && !f.Not {
 			things = append(things, scene.ThingClient(f.Client))
@@ -26,12 +27,30 @@ func (in *In) Damage(v *cluster.View) (things []scene.Thing) {
 			things = append(things, scene.ThingServer(s.ID))
 		}
 		for _, e := range s.Raft.Log {
-			if repeatsWrite(v, e) || appliedDiffers(v, s, e) || replacesPromise(v, s, e) {
+			if c := promisedClient(v, s, e.Index); c != nil && v.Service.Find(c.ID, c.Last.Seq) == nil {
+				things = append(things, scene.ThingClient(c.ID)) // its OK was false
+			}
+			if repeatsWrite(v, s, e) || appliedDiffers(v, s, e) || replacesPromise(v, s, e) {
 				things = append(things, scene.ThingCell(s.ID, e.Index))
 			}
 		}
 	}
 	return things
+}
+
+// LostIndex returns the index at which a won puzzle has overwritten an entry that counted, or 0. The logs
+// show that entry at full size.
+func (in *In) LostIndex() raft.Index {
+	damage := in.Damage()
+	for i := range in.View.Servers {
+		s := &in.View.Servers[i]
+		for _, old := range s.Overwritten {
+			if slices.Contains(damage, scene.ThingCell(s.ID, old.Index)) {
+				return old.Index
+			}
+		}
+	}
+	return 0
 }
 
 // sharesLeadership reports whether a server and another one lead the same term.
@@ -42,10 +61,10 @@ func sharesLeadership(v *cluster.View, s *cluster.ServerView) bool {
 	})
 }
 
-// repeatsWrite reports whether an entry is a retry that took effect again.
-func repeatsWrite(v *cluster.View, e raft.Entry) bool {
-	return slices.ContainsFunc(v.Service.Executions, func(x *cluster.Execution) bool {
-		return x.Index == e.Index && x.Term == e.Term && x.First != 0 && !x.Skipped
+// repeatsWrite reports whether an entry is a retry that took effect again on a server.
+func repeatsWrite(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
+	return e.Index <= s.KV.Applied && slices.ContainsFunc(v.Service.Repeats, func(x *cluster.Execution) bool {
+		return x.Index == e.Index && x.Term == e.Term && s.Outcome(x).Doubled()
 	})
 }
 
@@ -61,10 +80,18 @@ func appliedDiffers(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
 // believes to be done.
 func replacesPromise(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
 	committedOther := func(x *cluster.Execution) bool { return x.Index == e.Index && x.Term != e.Term }
-	wasConfirmed := func(old raft.Entry) bool {
+	return slices.ContainsFunc(v.Service.Executions, committedOther) || promisedClient(v, s, e.Index) != nil
+}
+
+// promisedClient returns the client that has the result of an entry that a server has overwritten at an
+// index, or nil.
+func promisedClient(v *cluster.View, s *cluster.ServerView, index raft.Index) *cluster.ClientView {
+	for _, old := range s.Overwritten {
 		command, err := kv.DecodeCommand(old.Data)
 		c := v.Client(command.Client)
-		return old.Index == e.Index && err == nil && c != nil && c.Completed > 0 && c.Last.Seq == command.Seq
+		if old.Index == index && err == nil && c != nil && c.Completed > 0 && c.Last.Seq == command.Seq {
+			return c
+		}
 	}
-	return slices.ContainsFunc(v.Service.Executions, committedOther) || slices.ContainsFunc(s.Overwritten, wasConfirmed)
+	return nil
 }

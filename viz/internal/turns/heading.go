@@ -20,6 +20,10 @@ type heading struct {
 
 func (in *In) heading() heading {
 	switch {
+	case in.AtMoment && in.ShowsFlaw:
+		return heading{title: "Here the rule would act. The picture shows your run without it."}
+	case in.AtMoment:
+		return heading{title: "Here the rule acts. The picture shows real Raft."}
 	case in.Real && in.Running():
 		return heading{title: "The same moves on real Raft", text: "The missing rule is back."}
 	case in.Real && in.Goal != nil:
@@ -28,7 +32,13 @@ func (in *In) heading() heading {
 		return heading{title: "Real Raft holds.", text: in.ruleText(), good: true}
 	case in.Goal != nil:
 		return heading{title: in.praise(), text: script.Caption(in.Goal.Text), good: in.Replay == nil}
-	case in.Task.IsPuzzle():
+	}
+	return in.taskHeading()
+}
+
+// taskHeading returns the heading while the player chooses moves.
+func (in *In) taskHeading() heading {
+	if in.Task.IsPuzzle() {
 		return heading{title: in.Text, text: "The flaw: " + script.Caption(in.Task.Flaw.Text), warns: true}
 	}
 	return heading{title: in.Text, text: "After each move, the cluster runs briefly and waits."}
@@ -65,26 +75,69 @@ func (in *In) headingType(c widget.Surface, h heading, width float32) (title, te
 	switch {
 	case in.Narrow:
 		return 15, ui.SizeBody
+	case in.AtMoment && h.text == "": // the two sentences need the room
+		return 17, 15
 	case !in.Hall && c.Width(draw.SansBold, 22, h.title) > width:
 		return 17, 15
 	}
 	return 22, 15
 }
 
-// headingHeight returns the height of the heading in a window of a width. A wide one always has room for
-// two lines of text, so that the result does not move the servers.
-func (in *In) headingHeight(c widget.Surface, width float32) float32 {
-	h := in.heading()
+// neededHeight returns the height of a heading in a window of a width.
+func (in *In) neededHeight(c widget.Surface, h heading, width float32) float32 {
 	width -= 2 * in.margin()
 	title, text := in.headingType(c, h, width)
-	height := c.ParagraphHeight(width, h.title, draw.SansBold, title) + c.ParagraphHeight(width, h.text, draw.Sans, text) + c.Size(12)
-	if in.Narrow {
-		return height
+	height := c.ParagraphHeight(width, h.title, draw.SansBold, title) + c.Size(12)
+	switch {
+	case h.text != "":
+		height += c.ParagraphHeight(width, h.text, draw.Sans, text)
+	case in.AtMoment && !in.Narrow:
+		height += in.outcomesHeight(c, width)
 	}
-	return max(height, c.Size(82))
+	return height
 }
 
-// DrawHeading draws the goal or the result.
+// headingHeight returns the room of the heading in a window of a width. The result should not move the
+// servers, so a wide heading has room for two lines of text, and a narrow one keeps the height of the task.
+func (in *In) headingHeight(c widget.Surface, width float32) float32 {
+	ofTask := in.neededHeight(c, in.taskHeading(), width)
+	if in.Narrow {
+		return max(ofTask, in.neededHeight(c, heading{title: in.heading().title}, width))
+	}
+	return max(ofTask, in.neededHeight(c, in.heading(), width), c.Size(82))
+}
+
+// overflows reports whether the text of the heading has no room below its title, and so is in the notice.
+func (in *In) overflows(c widget.Surface, width float32) bool {
+	return in.Narrow && in.neededHeight(c, in.heading(), width) > in.headingHeight(c, width)
+}
+
+// noticeHeight returns the height of the texts that a narrow heading has no room for.
+func (in *In) noticeHeight(c widget.Surface, width float32) float32 {
+	const spacing = 8
+	switch inner := width - 2*in.margin(); {
+	case in.AtMoment && in.Narrow:
+		return in.outcomesHeight(c, inner) + spacing
+	case in.overflows(c, width):
+		return c.ParagraphHeight(inner, in.heading().text, draw.SansBold, ui.SizeBody) + spacing
+	}
+	return 0
+}
+
+// drawNotice draws those texts, for a window of a width.
+func (in *In) drawNotice(c widget.Surface, r draw.Rect, width float32) {
+	widget.CutTop(&r, 4)
+	switch {
+	case in.AtMoment && in.Narrow:
+		in.drawOutcomes(c, r)
+	case in.overflows(c, width):
+		text := in.heading().text
+		c.Paragraph(r, text, draw.SansBold, ui.SizeBody, c.Theme.Text)
+		c.Add(ui.Node{ID: "task/text", Role: ui.RoleText, Label: text, Rect: r})
+	}
+}
+
+// DrawHeading draws the goal, the moment or the result.
 func (in *In) DrawHeading(c widget.Surface, r draw.Rect) {
 	defer in.scaled(c)()
 	defer c.Unclip(c.Clip(r))
@@ -98,19 +151,28 @@ func (in *In) DrawHeading(c widget.Surface, r draw.Rect) {
 	if h.warns {
 		textColor = c.Theme.Warning
 	}
+	if in.overflows(c, r.W) {
+		h.text = ""
+	}
 	if in.Toast != "" {
 		h.text = in.Toast
 		textColor = c.Theme.Accent
 	}
 
+	spare := r.H - in.neededHeight(c, h, r.W) + c.Size(12)
 	r = widget.MiddleRow(r, r.H, in.margin())
+	widget.CutTop(&r, spare/2)
 	title, text := in.headingType(c, h, r.W)
-	titleHeight := c.ParagraphHeight(r.W, h.title, draw.SansBold, title)
-	widget.CutTop(&r, (r.H-titleHeight-c.ParagraphHeight(r.W, h.text, draw.Sans, text))/2)
-	c.Paragraph(r, h.title, draw.SansBold, title, titleColor)
+	titleHeight := c.Paragraph(r, h.title, draw.SansBold, title, titleColor)
 	c.Add(ui.Node{ID: "task/title", Role: ui.RoleHeading, Label: h.title, Rect: widget.CutTop(&r, titleHeight)})
-	c.Paragraph(r, h.text, draw.Sans, text, textColor)
-	c.Add(ui.Node{ID: "task/text", Role: ui.RoleText, Label: h.text, Rect: r})
+	switch {
+	case h.text != "":
+		c.Paragraph(r, h.text, draw.Sans, text, textColor)
+		c.Add(ui.Node{ID: "task/text", Role: ui.RoleText, Label: h.text, Rect: r})
+	case in.AtMoment && !in.Narrow:
+		widget.CutTop(&r, c.Size(3))
+		in.drawOutcomes(c, widget.CutTop(&r, in.outcomesHeight(c, r.W)))
+	}
 }
 
 // Status returns the sentences that a screen reader announces now.
@@ -119,6 +181,8 @@ func (in *In) Status() string {
 	switch {
 	case in.Toast != "":
 		return in.Toast
+	case in.AtMoment:
+		return h.title + " Without it: " + in.Moment.Without.Text + " With it: " + in.Moment.With.Text
 	case in.FreshHint && !in.Over():
 		return "Hint: " + in.Hints[len(in.Hints)-1]
 	case len(in.Moves) == 0:

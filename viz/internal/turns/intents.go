@@ -6,8 +6,10 @@ import "raftarium/netsim/cluster/lecture"
 type (
 	// Play plays a move.
 	Play struct{ Move *lecture.Move }
-	// FinishTurn plays the rest of the turn at once.
+	// FinishTurn plays the rest of the turn at once, or continues from the moment.
 	FinishTurn struct{}
+	// SwitchPicture shows the moment in the other run.
+	SwitchPicture struct{}
 	// Undo takes back the last move.
 	Undo struct{}
 	// StartAgain takes back all moves.

@@ -42,3 +42,27 @@ func drawLine(c widget.Surface, row *draw.Rect, line []ui.Button) {
 		widget.CutLeft(row, widget.Gap*share)
 	}
 }
+
+// evenWidth is the width of a button below a server, before the scale. It holds each standard label, so
+// that a button does not move when the label of its neighbour changes.
+const evenWidth = 118
+
+// drawCentredLine draws buttons in the middle of a row. They have the same width if the row has room for that.
+func drawCentredLine(c widget.Surface, row draw.Rect, line []ui.Button) {
+	width := c.Size(evenWidth)
+	for _, b := range line {
+		width = max(width, buttonWidth(c, b))
+	}
+	total := (width+widget.Gap)*float32(len(line)) - widget.Gap
+	if total > row.W {
+		widget.CutLeft(&row, (row.W-lineWidth(c, line))/2)
+		drawLine(c, &row, line)
+		return
+	}
+
+	widget.CutLeft(&row, (row.W-total)/2)
+	for _, b := range line {
+		c.Button(widget.CutLeft(&row, width), b)
+		widget.CutLeft(&row, widget.Gap)
+	}
+}

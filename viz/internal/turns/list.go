@@ -14,6 +14,7 @@ import (
 type entry struct {
 	id, name, text string
 	color          draw.Color // of the text
+	mark           draw.Color // of the move in which the rule acts, and otherwise 0
 }
 
 // listed identifies the contents of the list.
@@ -45,6 +46,10 @@ func (in *In) entries(th *ui.Theme) (list []entry) {
 		list[last].color = th.Text
 	}
 
+	if m := in.Moment; m != nil && (m.Move < len(in.Effects) || in.AtMoment) {
+		in.markMoment(&list[m.Move], th)
+	}
+
 	if played := len(in.Moves); in.Blocked != "" {
 		blocked := move(played, in.Replay[played])
 		blocked.text = in.Blocked
@@ -55,13 +60,13 @@ func (in *In) entries(th *ui.Theme) (list []entry) {
 		return list
 	}
 	if in.DeadEnd != "" {
-		list = append(list, entry{"task/deadend", "Dead end", in.DeadEnd, th.Warning})
+		list = append(list, entry{id: "task/deadend", name: "Dead end", text: in.DeadEnd, color: th.Warning})
 	}
 
 	var hints []entry
 	for i, hint := range in.Hints {
 		number := strconv.Itoa(i + 1)
-		hints = append(hints, entry{"task/hint/" + number, "Hint " + number, hint, th.Accent})
+		hints = append(hints, entry{id: "task/hint/" + number, name: "Hint " + number, text: hint, color: th.Accent})
 	}
 	switch {
 	case !in.Narrow:
@@ -70,6 +75,62 @@ func (in *In) entries(th *ui.Theme) (list []entry) {
 		return hints[len(hints)-1:]
 	}
 	return slices.Concat(hints, list)
+}
+
+// markMoment gives the move in which the rule acts the sentence of the moment.
+func (in *In) markMoment(e *entry, th *ui.Theme) {
+	e.color = th.Text
+	switch {
+	case in.AtMoment: // both sentences are on the screen
+		e.text = "The rule acts in this move."
+		e.mark = th.Accent
+	case in.Real:
+		e.text = "The rule: " + in.Moment.With.Text
+		e.mark = th.OK
+	default:
+		e.text = "The flaw: " + in.Moment.Without.Text
+		e.mark = th.Danger
+	}
+}
+
+// scrollBar is the room at the right of the list.
+const scrollBar = 10
+
+// nameWidth returns the width of the column of names in a list of a width. It is 0 on a phone, where each
+// name has its own line.
+func (in *In) nameWidth(c widget.Surface, list []entry, width float32) (names float32) {
+	if in.Narrow {
+		return 0
+	}
+	if !in.Hall {
+		names = c.Size(116)
+	}
+	for _, e := range list {
+		names = max(names, c.Width(draw.SansBold, listType, e.name)+c.Size(10))
+	}
+	return min(names, width/2)
+}
+
+// heights returns the heights of the entries in a list of a width.
+func (in *In) heights(c widget.Surface, list []entry, width float32) (heights []float32) {
+	textWidth := width - scrollBar - in.nameWidth(c, list, width)
+	for _, e := range list {
+		height := max(c.ParagraphHeight(textWidth, e.text, draw.Sans, listType), lineHeight(c)) + c.Size(3)
+		if in.Narrow {
+			height += lineHeight(c)
+		}
+		heights = append(heights, height)
+	}
+	return heights
+}
+
+// newestHeight returns the height that a list of a width needs to show its newest sentence completely.
+func (in *In) newestHeight(c widget.Surface, width float32) float32 {
+	list := in.entries(c.Theme)
+	if len(list) == 0 || (in.AtMoment && in.Narrow) {
+		return 0
+	}
+	return in.heights(c, list, width)[len(list)-1]
 }
 
 // drawList draws the played moves and the hints. It scrolls to each new entry.
@@ -81,38 +142,66 @@ func (p *Panel) drawList(c widget.Surface, r draw.Rect, in *In) {
 	if len(list) == 0 && in.Replay == nil && r.H >= lineHeight(c) {
 		c.Text(draw.Point{X: r.X, Y: r.Y + lineHeight(c)/2}, "Each button with a blue outline is a move.", draw.Sans, listType, draw.Left, r.W, c.Theme.Dim)
 	}
-	if len(list) == 0 || r.Empty() {
+	if len(list) == 0 || r.H < lineHeight(c) {
 		return
-	}
-
-	const scrollBar = 10
-	var nameWidth float32
-	if !in.Narrow && !in.Hall {
-		nameWidth = c.Size(116)
-	}
-	for _, e := range list {
-		nameWidth = min(max(nameWidth, c.Width(draw.SansBold, listType, e.name)+c.Size(10)), r.W/2)
-	}
-	heights := make([]float32, len(list))
-	for i, e := range list {
-		heights[i] = max(c.ParagraphHeight(r.W-scrollBar-nameWidth, e.text, draw.Sans, listType), lineHeight(c)) + c.Size(3)
 	}
 	if now := (listed{len(list), list[len(list)-1], r.H}); now != p.listed {
 		p.listed = now
 		p.top = widget.ScrollEnd
 	}
 
-	width := r.W - scrollBar
-	area := ui.ScrollArea{ID: "task/list", Label: "Played moves", Offset: p.top, Heights: heights}
-	most := c.Scroll(r, area, func(i int, row draw.Rect) {
-		e := list[i]
-		c.Add(ui.Node{ID: e.id, Role: ui.RoleText, Label: e.name, Value: e.text, Rect: row})
-		row.W = width
-		name := widget.CutLeft(&row, nameWidth)
-		c.Text(draw.Point{X: name.X, Y: name.Y + lineHeight(c)/2}, e.name, draw.SansBold, listType, draw.Left, name.W, c.Theme.Text)
-		c.Paragraph(row, e.text, draw.Sans, listType, e.color)
-	})
-	p.top = min(max(p.top, 0), most)
+	nameWidth := in.nameWidth(c, list, r.W)
+	drawRow := func(i int, row draw.Rect) {
+		row.W = r.W - scrollBar
+		list[i].draw(c, row, nameWidth)
+	}
+	area := ui.ScrollArea{ID: "task/list", Label: "Played moves", Offset: p.top, Heights: in.heights(c, list, r.W)}
+	scroll := c.Scroll
+	if in.Narrow {
+		scroll = func(r draw.Rect, area ui.ScrollArea, row func(int, draw.Rect)) float32 {
+			return scrollPlainly(c, r, area, row)
+		}
+	}
+	p.top = min(max(p.top, 0), scroll(r, area, drawRow))
+}
+
+// draw draws an entry with its name at the left of its text. Without a width, the name is above it.
+func (e *entry) draw(c widget.Surface, r draw.Rect, nameWidth float32) {
+	c.Add(ui.Node{ID: e.id, Role: ui.RoleText, Label: e.name, Value: e.text, Rect: r})
+	if e.mark != 0 {
+		c.List.Rect(draw.Rect{X: r.X, Y: r.Y, W: r.W, H: r.H - 1}, 0, e.mark.Fade(0.12))
+	}
+	name := r
+	if nameWidth > 0 {
+		name = widget.CutLeft(&r, nameWidth)
+	} else {
+		widget.CutTop(&r, lineHeight(c))
+	}
+	c.Text(draw.Point{X: name.X, Y: name.Y + lineHeight(c)/2}, e.name, draw.SansBold, listType, draw.Left, name.W, c.Theme.Text)
+	c.Paragraph(r, e.text, draw.Sans, listType, e.color)
+}
+
+// scrollPlainly is like [ui.Context.Scroll], without the faded edges. In the low list of a phone, they
+// would hide half of the newest entry.
+func scrollPlainly(c widget.Surface, r draw.Rect, area ui.ScrollArea, row func(int, draw.Rect)) (most float32) {
+	c.Add(ui.Node{ID: area.ID, Role: ui.RoleGroup, Label: area.Label, Rect: r})
+	defer c.Unclip(c.Clip(r))
+	total := area.Height()
+	most = max(total-r.H, 0)
+	offset := min(max(area.Offset, 0), most)
+
+	y := r.Y - offset
+	for i, height := range area.Heights {
+		if y < r.Y+r.H && y+height > r.Y {
+			row(i, draw.Rect{X: r.X, Y: y, W: r.W, H: height})
+		}
+		y += height
+	}
+	if most > 1 {
+		thumb := draw.Rect{X: r.X + r.W - 6, Y: r.Y + r.H*offset/total, W: 4, H: r.H * r.H / total}
+		c.List.Rect(thumb, 2, c.Theme.Dim.Fade(0.6))
+	}
+	return most
 }
 
 func (in *In) drawListHeading(c widget.Surface, r draw.Rect) {

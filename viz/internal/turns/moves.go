@@ -17,164 +17,137 @@ import (
 // MoveID returns the ID of the button for the move with a name: "move/cut-off-s1".
 func MoveID(name string) string { return "move/" + strings.ToLower(strings.ReplaceAll(name, " ", "-")) }
 
-// group has the offered moves of one server or client, or those without a place.
-type group struct {
-	place script.Endpoint
-	moves []*lecture.Move
+// offer is the moves of one position.
+type offer struct {
+	moves   []*lecture.Move
+	instead bool // a server is cut off, so cutting off another one reconnects it
 }
 
-// groups returns the offered moves by their place: of the servers, of the clients, and the others.
-func (in *In) groups() (list []group) {
-	for _, m := range in.Offered {
-		i := slices.IndexFunc(list, func(g group) bool { return g.place == m.Place })
-		if i < 0 {
-			i = len(list)
-			list = append(list, group{place: m.Place})
-		}
-		list[i].moves = append(list[i].moves, m)
+func (in *In) offer() offer {
+	isAlone := func(side []raft.ID) bool { return len(side) == 1 }
+	all := sides(in.View)
+	return offer{moves: in.Offered, instead: len(all) > 1 && slices.ContainsFunc(all, isAlone)}
+}
+
+// lastAction returns the action that characterizes a move.
+func lastAction(move *lecture.Move) script.Action { return move.Actions[len(move.Actions)-1] }
+
+// suffix returns the words that a button adds to the name of a move, so that it says all that it does.
+func (m offer) suffix(move *lecture.Move) string {
+	_, cutsOff := lastAction(move).(script.Isolate)
+	if isStandard := move.Place.Server != raft.None; m.instead && cutsOff && isStandard {
+		return " instead"
 	}
-	rank := func(g group) raft.ID { return cmp.Or(g.place.Server, raft.MaxServers+1) }
-	slices.SortStableFunc(list, func(a, b group) int { return cmp.Compare(rank(a), rank(b)) })
-	return list
+	return ""
 }
 
-// buttons returns the buttons of a group. With short, their place must show their server.
-func (g group) buttons(c widget.Surface, short bool) (list []ui.Button) {
-	for _, m := range g.moves {
-		b := ui.Button{ID: c.On(MoveID(m.Name), Play{m}), Label: m.Name, Kind: ui.Outlined, Strong: true, Centered: true}
+func (m offer) label(move *lecture.Move) string { return move.Label + m.suffix(move) }
+
+// buttons returns the buttons of some moves. With short, their place must show their server.
+func (m offer) buttons(c widget.Surface, moves []*lecture.Move, short bool) (list []ui.Button) {
+	for _, move := range moves {
+		b := ui.Button{ID: c.On(MoveID(move.Name), Play{move}), Label: move.Name + m.suffix(move), Kind: ui.Outlined, Strong: true, Centered: true}
 		if short {
-			b.Label = m.Label
-			b.Name = m.Name
+			b.Name = b.Label
+			b.Label = m.label(move)
 		}
 		list = append(list, b)
 	}
 	return list
 }
 
-// buttonRoom remembers the room that the moves have needed. It only grows, so that few moves shift the
-// picture.
-type buttonRoom struct {
-	task   *lecture.Task
-	window draw.Rect
-	touch  bool
-
-	lines     int // below a server
-	trayLines int
+// group has the moves of one server or client, or those without a place.
+type group struct {
+	place script.Endpoint
+	moves []*lecture.Move
 }
 
-func (b *buttonRoom) resetFor(task *lecture.Task, window draw.Rect, touch bool) {
-	if b.task != task || b.window != window || b.touch != touch {
-		*b = buttonRoom{task: task, window: window, touch: touch, lines: 1, trayLines: 1}
+// groups returns the moves by their place: of the servers, of the clients, and the others.
+func (m offer) groups() (list []group) {
+	for _, move := range m.moves {
+		i := slices.IndexFunc(list, func(g group) bool { return g.place == move.Place })
+		if i < 0 {
+			i = len(list)
+			list = append(list, group{place: move.Place})
+		}
+		list[i].moves = append(list[i].moves, move)
 	}
+	rank := func(g group) raft.ID { return cmp.Or(g.place.Server, raft.MaxServers+1) }
+	slices.SortStableFunc(list, func(a, b group) int { return cmp.Compare(rank(a), rank(b)) })
+	return list
 }
 
-// belowServers returns the height of the buttons below each server in a stage of a size, or 0 if they
+// isSwitch reports whether a move is one of a pair that undo each other, such as Crash and Restart.
+func isSwitch(move *lecture.Move) bool {
+	switch lastAction(move).(type) {
+	case script.Isolate, script.Heal, script.Crash, script.Restart:
+		return true
+	}
+	return false
+}
+
+// linesBelow arranges the moves of a group in an area. A server always has one move of each pair, so those
+// get the first line, where they keep their places.
+func (m offer) linesBelow(c widget.Surface, g group, area draw.Point) [][]ui.Button {
+	switches := slices.DeleteFunc(slices.Clone(g.moves), func(move *lecture.Move) bool { return !isSwitch(move) })
+	others := slices.DeleteFunc(slices.Clone(g.moves), isSwitch)
+	lines := slices.Concat(wrap(c, m.buttons(c, switches, true), area.X), wrap(c, m.buttons(c, others, true), area.X))
+	if float32(len(lines))*pitch(c) > area.Y+1 {
+		return wrap(c, m.buttons(c, g.moves, true), area.X)
+	}
+	return lines
+}
+
+func linesFit(c widget.Surface, lines [][]ui.Button, area draw.Point) bool {
+	tooWide := func(line []ui.Button) bool { return lineWidth(c, line) > area.X }
+	return float32(len(lines))*pitch(c) <= area.Y+1 && !slices.ContainsFunc(lines, tooWide)
+}
+
+// roomBelowServers returns the height of the buttons below each server in a stage of a size, or 0 if they
 // would leave the servers too little room.
-func (b *buttonRoom) belowServers(c widget.Surface, in *In, stage draw.Point) float32 {
+func (in *In) roomBelowServers(c widget.Surface, stage draw.Point) float32 {
 	const (
 		clientsWidth = 170
 		leastServer  = 108 // the height of a row without its buttons
-		tooMany      = 99
+		lines        = 2
 	)
-	columns, rows := in.Grid.Columns, in.Grid.Rows
-	width := (stage.X - clientsWidth*in.Scale) / float32(columns)
-	var others float32
-	for _, g := range in.groups() {
-		list := g.buttons(c, true)
-		switch {
-		case g.place.Server == raft.None:
-			others += lineWidth(c, list)
-		case slices.ContainsFunc(list, func(b ui.Button) bool { return c.ButtonWidth(b) > width }):
-			b.lines = tooMany
-		default:
-			b.lines = max(b.lines, len(wrap(c, list, width)))
-		}
-	}
-	if others > stage.X*0.8 { // the bar has no room for them
-		b.lines = tooMany
-	}
-	room := float32(b.lines) * pitch(c)
-	if in.Narrow || stage.Y/float32(rows)-room < leastServer*in.Scale {
+	area := draw.Point{X: (stage.X - clientsWidth*in.Scale) / float32(in.Grid.Columns), Y: lines * pitch(c)}
+	if in.Narrow || stage.Y/float32(in.Grid.Rows)-area.Y < leastServer*in.Scale {
 		return 0
 	}
-	return room
+
+	first := offer{moves: in.FirstMoves, instead: true}
+	var inBar float32
+	for _, g := range first.groups() {
+		if g.place.Server == raft.None {
+			inBar += lineWidth(c, first.buttons(c, g.moves, true))
+		} else if !linesFit(c, first.linesBelow(c, g, area), area) {
+			return 0
+		}
+	}
+	if inBar > stage.X*0.8 {
+		return 0
+	}
+	return area.Y
 }
 
 // drawBelowServers draws each move at its server or client, and returns the buttons that have no place.
 func (in *In) drawBelowServers(c widget.Surface, stage draw.Rect, places *scene.Geometry) (unplaced []ui.Button) {
 	c.Add(ui.Node{ID: "moves", Role: ui.RoleGroup, Label: "Moves", Rect: stage})
-	for _, g := range in.groups() {
+	m := in.offer()
+	for _, g := range m.groups() {
 		area := places.ButtonArea(g.place)
-		lines := wrap(c, g.buttons(c, true), area.W)
-		if float32(len(lines))*pitch(c) > area.H+1 || lineWidth(c, lines[0]) > area.W {
-			unplaced = append(unplaced, g.buttons(c, false)...)
+		size := draw.Point{X: area.W, Y: area.H}
+		lines := m.linesBelow(c, g, size)
+		if !linesFit(c, lines, size) {
+			unplaced = append(unplaced, m.buttons(c, g.moves, false)...)
 			continue
 		}
 		for _, line := range lines {
 			row := widget.CutTop(&area, pitch(c))
 			row.H = c.ControlHeight()
-			widget.CutLeft(&row, (row.W-lineWidth(c, line))/2)
-			drawLine(c, &row, line)
+			drawCentredLine(c, row, line)
 		}
 	}
 	return unplaced
-}
-
-// trayLine is a line of buttons, with the name of their server if their labels lack it.
-type trayLine struct {
-	server  string
-	buttons []ui.Button
-}
-
-// serverColumn is the width of the names in the tray, before the scale.
-const serverColumn = 30
-
-// trayLines returns a line for each server if they are few, and otherwise all moves with their whole names.
-func (in *In) trayLines(c widget.Surface, width float32) (lines []trayLine) {
-	const mostRows, widestRow = 3, 600
-	var all []ui.Button
-	byServer := in.Servers <= mostRows && width < widestRow && len(in.Offered) > 0
-	for _, g := range in.groups() {
-		all = append(all, g.buttons(c, false)...)
-		line := trayLine{strings.ToUpper(g.place.String()), g.buttons(c, true)}
-		lines = append(lines, line)
-		byServer = byServer && g.place.Server != raft.None && lineWidth(c, line.buttons) <= width-c.Size(serverColumn)
-	}
-	if byServer {
-		return lines
-	}
-
-	if in.Over() && in.Narrow {
-		all = in.sideButtons(c)
-	}
-	lines = nil
-	for _, line := range wrap(c, all, width) {
-		lines = append(lines, trayLine{buttons: line})
-	}
-	return lines
-}
-
-func (b *buttonRoom) trayHeight(c widget.Surface, in *In, width float32) float32 {
-	lines := len(in.trayLines(c, width))
-	if in.Over() || in.Replay != nil { // the result and the list need the room
-		return float32(lines) * pitch(c)
-	}
-	b.trayLines = max(b.trayLines, lines)
-	return float32(b.trayLines) * pitch(c)
-}
-
-func (in *In) drawTray(c widget.Surface, r draw.Rect) {
-	if r.Empty() {
-		return
-	}
-	c.Add(ui.Node{ID: "moves", Role: ui.RoleGroup, Label: "Moves", Rect: r})
-	for _, line := range in.trayLines(c, r.W) {
-		row := widget.CutTop(&r, pitch(c))
-		row.H = min(row.H, c.ControlHeight())
-		if line.server != "" {
-			name := widget.CutLeft(&row, c.Size(serverColumn))
-			c.Text(draw.Point{X: name.X + 2, Y: name.Center().Y}, line.server, draw.SansBold, 14, draw.Left, 0, c.Theme.Text)
-		}
-		drawLine(c, &row, line.buttons)
-	}
 }

@@ -1,0 +1,199 @@
+package shell
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/tests/slow"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/turns"
+)
+
+// checkMoment checks both pictures of the moment at which the replay on real Raft waits.
+func (r *rig) checkMoment() {
+	r.t.Helper()
+	m := r.guide.Moment()
+	if !r.guide.AtMoment() || r.view.Now != m.At {
+		r.t.Fatalf("the replay waits at %v, and its moment is %v", r.view.Now, m)
+	}
+	for _, title := range []string{"shows real Raft", "shows your run"} {
+		r.wantTaskTitle(title)
+		r.find("moment/without", m.Without.Text)
+		r.find("moment/with", m.With.Text)
+		r.find("moment/server", strings.ToUpper(m.Server.String()))
+		r.checkText("at the moment that " + title)
+		r.click("moment/switch")
+	}
+}
+
+// openMoment wins a puzzle with its stored solution, and plays that on real Raft up to the moment.
+func openMoment(t *testing.T, size draw.Point, name string) *rig {
+	t.Helper()
+	r := openTurns(t, size, name)
+	r.playMoves(r.guide.Turns().Task.Solution...)
+	r.click("task/real")
+	r.awaitTurn()
+	return r
+}
+
+func TestTheMomentShowsTheStateOfItsRule(t *testing.T) {
+	for _, c := range []struct{ puzzle, node, with, without string }{
+		{"puzzle-4", "state/2", "voted for: S1", "voted for: S1, S3"},
+		{"puzzle-7", "state/1", "on disk: unpaid, paid", "in memory: unpaid, paid; on disk: unpaid"},
+		{"puzzle-8", "moment/exchange", "Do you have my entry 1? S2: No", "Do you have my entry 1? S2: Yes"},
+		{"puzzle-10", "state/2", "in memory: S1; on disk: S1", "in memory: S3; on disk: no vote"},
+		{"puzzle-10", "moment/exchange", "No, I voted for S1", "Yes"},
+		{"puzzle-12", "log/1", "needs an entry of term 3 to commit", "x is cat"},
+	} {
+		for _, size := range []draw.Point{laptop, handset} {
+			r := openMoment(t, size, c.puzzle)
+			for _, want := range []string{c.with, c.without} {
+				if n := r.node(c.node); !strings.HasSuffix(n.Label+" "+n.Value, want) {
+					t.Errorf("%s at %v: %s says %q %q, want the end %q", c.puzzle, size, c.node, n.Label, n.Value, want)
+				}
+				r.click("moment/switch")
+			}
+		}
+	}
+}
+
+func TestTheMomentWaitsAndItsLinkOpensIt(t *testing.T) {
+	r := openTurns(t, laptop, "puzzle-8")
+	r.playMoves(r.guide.Turns().Task.Solution...)
+	r.find("task/move/1", "The flaw: S2 confirms an entry")
+	r.click("task/real")
+	for range 4 { // an impatient player must not skip it
+		r.tick(1)
+		r.clickAt(r.areas.headline.Center())
+	}
+	r.awaitTurn()
+	r.checkMoment()
+
+	r.tell()
+	other := open(t, laptop)
+	other.OpenAddress(r.host.history[len(r.host.history)-1].Encode(), true)
+	other.settle()
+	other.checkMoment()
+	other.key("Space")
+	other.awaitTurn()
+	other.wantTaskTitle("Real Raft holds")
+	other.find("task/move/1", "The rule: S2 checks its log")
+}
+
+func TestADotOpensItsPuzzle(t *testing.T) {
+	r := openTurns(t, laptop, "puzzle-1")
+	r.click("puzzles/open/7")
+	if r.puzzleNumber() != 7 {
+		t.Errorf("the seventh dot opens %q", r.origin.file.Name)
+	}
+}
+
+func TestAServerThatReturnsHearsOfTheTerm(t *testing.T) {
+	r := openTurns(t, laptop, "puzzle-4")
+	r.playMoves("Cut off S3", "Time out S1")
+	r.find("move/cut-off-s1", "Cut off S1 instead")
+	r.playMoves("Reconnect S3")
+	r.find("task/move/3", "S3 has now heard of term 2")
+	r.playMoves("Cut off S3", "Time out S2", "Cut off S2", "Time out S3")
+	r.wantTaskTitle("You broke it in 7 moves")
+}
+
+// walkMoves visits the position of the task, and all those within a number of further moves.
+func (r *rig) walkMoves(depth int, visit func()) {
+	visit()
+	if depth == 0 {
+		return
+	}
+	for _, m := range r.guide.Turns().Offered {
+		r.guide.Move(m)
+		for r.guide.Turns().Running() {
+			r.guide.FinishTurn()
+		}
+		r.walkMoves(depth-1, visit)
+		r.guide.UndoMove()
+		for r.Arriving() {
+			r.tick(1)
+		}
+	}
+}
+
+func (r *rig) serverPlaces() (places []draw.Point) {
+	for i := range r.view.Servers {
+		places = append(places, r.position(i+1))
+	}
+	return places
+}
+
+// checkTurn checks the sentence of the last move, and the buttons of the next ones.
+func (r *rig) checkTurn(when string) {
+	r.t.Helper()
+	a := r.guide.Turns()
+	for _, m := range a.Offered {
+		if n := r.node(turns.MoveID(m.Name)); r.tree.At(n.Rect.Center()) != n {
+			r.t.Fatalf("%s: the button of %s is covered", when, m.Name)
+		}
+	}
+	if len(a.Moves) == 0 {
+		return
+	}
+
+	effects, _ := r.guide.Effects()
+	effect := effects[len(effects)-1]
+	if sentences := strings.Count(effect+" ", ". "); sentences < 1 || sentences > 2 {
+		r.t.Fatalf("%s: the effect is %q, want one or two sentences", when, effect)
+	}
+	id := fmt.Sprint("task/move/", len(a.Moves))
+	if a.DeadEnd != "" {
+		id = "task/deadend"
+	}
+	if newest := r.node(id); !r.drawsWhole(newest.Value, r.node("task/list").Rect) {
+		r.t.Fatalf("%s: the list does not show all of %q", when, newest.Value)
+	}
+}
+
+// drawsWhole reports whether all lines of a text lie in an area.
+func (r *rig) drawsWhole(text string, area draw.Rect) bool {
+	var lines []string
+	for _, c := range r.list.Cmds {
+		top, bottom := c.Center, c.Center
+		top.Y -= c.Size / 2
+		bottom.Y += c.Size / 2
+		if c.Op == draw.OpText && area.Inset(-1).Contains(top) && area.Inset(-1).Contains(bottom) {
+			lines = append(lines, strings.TrimSpace(c.Text))
+		}
+	}
+	return strings.Contains(strings.Join(lines, " "), text)
+}
+
+func TestServersKeepTheirPlacesAndEachMoveHasASentence(t *testing.T) {
+	for _, file := range scenarios.Library() {
+		if !strings.Contains(file.Text, " solution ") {
+			continue
+		}
+		t.Run(file.Name, func(t *testing.T) {
+			r := openTurns(t, laptop, file.Name)
+			r.settings.Motion = reduced
+			first := map[draw.Point][]draw.Point{}
+			r.walkMoves(slow.Count(1, 3), func() {
+				var moves []string
+				for _, m := range r.guide.Turns().Moves {
+					moves = append(moves, m.Name)
+				}
+				for _, r.size = range []draw.Point{handset, laptop} {
+					r.tick(1)
+					when := fmt.Sprintf("at %v after %q", r.size, moves)
+					if moves == nil {
+						first[r.size] = r.serverPlaces()
+					}
+					if got := r.serverPlaces(); !slices.Equal(got, first[r.size]) {
+						t.Fatalf("%s: the servers are at %v, want %v", when, got, first[r.size])
+					}
+					r.checkTurn(when)
+				}
+			})
+		})
+	}
+}

@@ -1,0 +1,78 @@
+package guide
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/lecture"
+)
+
+// The replay on real Raft waits at the moment at which the rule acts. The playhead alone tells whether it
+// waits, so a link to that instant opens the moment again.
+
+// foundMoment is the moment of some moves.
+type foundMoment struct {
+	task   *lecture.Task
+	moves  []string
+	moment *lecture.Moment // nil if they have none
+}
+
+// Moment returns the moment at which the rule acts on a won puzzle or on its replay on real Raft. It is nil
+// for another attempt.
+func (g *Guide) Moment() *lecture.Moment {
+	a := g.Turns()
+	if a == nil || !(a.Real || a.BrokeRaft()) {
+		return nil
+	}
+	moves := a.Replay
+	if !a.Real {
+		moves = moveNames(a)
+	}
+	if found := &g.turns.found; found.task != a.Task || !slices.Equal(found.moves, moves) {
+		*found = foundMoment{task: a.Task, moves: moves}
+		found.moment, _ = a.Task.Moment(g.code, moves) // the run itself reports errors
+	}
+	return g.turns.found.moment
+}
+
+func moveNames(a *lecture.Attempt) (names []string) {
+	for _, m := range a.Moves {
+		names = append(names, m.Name)
+	}
+	return names
+}
+
+// momentOfTurn returns the time of the moment, if the replay on real Raft is in its turn and has not passed it.
+func (g *Guide) momentOfTurn() (at netsim.Time, ok bool) {
+	a := g.Turns()
+	if a == nil || !a.Real {
+		return 0, false
+	}
+	m := g.Moment()
+	if m == nil || m.Move != len(a.Moves)-1 || g.player.View.Now > m.At {
+		return 0, false
+	}
+	return m.At, true
+}
+
+// AtMoment reports whether the replay on real Raft waits at its moment.
+func (g *Guide) AtMoment() bool {
+	at, ok := g.momentOfTurn()
+	if !ok || g.player.View.Now < at {
+		return false
+	}
+	next, pending := g.player.World.NextAt()
+	return !pending || next > at
+}
+
+// ShowsFlaw reports whether the picture of the moment is that of the run without the rule.
+func (g *Guide) ShowsFlaw() bool { return g.turns.showsFlaw && g.AtMoment() }
+
+// SwitchPicture switches between the two pictures of the moment.
+func (g *Guide) SwitchPicture() { g.turns.showsFlaw = !g.turns.showsFlaw }
+
+// leaveMoment lets the replay go on.
+func (g *Guide) leaveMoment() {
+	g.turns.showsFlaw = false
+	g.advanceTurn(g.player.View.Now + 1)
+}

@@ -1,0 +1,84 @@
+package turns
+
+import (
+	"math"
+	"slices"
+	"strconv"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// This file adds the panel's marks to the picture of the cluster.
+
+// DrawCluster calls drawScene, which draws the cluster and returns its places. It then puts the islands
+// and the ring of the deciding server beneath that picture, so that they cross no text.
+func (in *In) DrawCluster(c widget.Surface, drawScene func() *scene.Geometry) {
+	first := len(c.List.Cmds)
+	g := drawScene()
+	picture := slices.Clone(c.List.Cmds[first:])
+	c.List.Cmds = c.List.Cmds[:first]
+
+	defer in.scaled(c)()
+	in.drawIslands(c, g)
+	if in.AtMoment {
+		in.drawRing(c, g)
+	}
+	c.List.Cmds = append(c.List.Cmds, picture...)
+}
+
+// ringRadius returns the radius of the ring around the deciding server.
+func ringRadius(g *scene.Geometry) float32 { return g.Radius + max(g.Radius*0.12, 4) }
+
+func (in *In) drawRing(c widget.Surface, g *scene.Geometry) {
+	if at, ok := g.ServerPos(in.Moment.Server); ok {
+		c.List.Circle(at, ringRadius(g), 0, c.Theme.Accent, 3)
+		c.Add(ui.Node{ID: "moment/server", Role: ui.RoleText, Label: names.Server(in.Moment.Server) + " decides", Rect: square(at, ringRadius(g))})
+	}
+}
+
+// freePlace returns the rectangle of a size in the cluster's area that is nearest to a point, and covers no
+// server and no client.
+func (in *In) freePlace(c widget.Surface, g *scene.Geometry, size, near draw.Point) (best draw.Rect, found bool) {
+	var taken []draw.Rect
+	for i := range in.View.Servers {
+		at, _ := g.ServerPos(in.View.Servers[i].ID)
+		disc := square(at, shoreRadius(g))
+		disc.H += c.Size(8) // its tag
+		taken = append(taken, disc)
+	}
+	for i := range in.View.Clients {
+		if n := c.Tree.Find("client/" + strconv.Itoa(int(in.View.Clients[i].ID))); n != nil {
+			taken = append(taken, n.Rect)
+		}
+	}
+
+	const step = 5
+	for y := g.Area.Y; y+size.Y <= g.Area.Y+g.Area.H; y += step {
+		for x := g.Area.X + 2; x+size.X <= g.Area.X+g.Area.W; x += step {
+			r := draw.Rect{X: x, Y: y, W: size.X, H: size.Y}
+			nearer := !found || distance(r.Center(), near) < distance(best.Center(), near)
+			if nearer && !slices.ContainsFunc(taken, func(t draw.Rect) bool { return !t.Intersect(r).Empty() }) {
+				best = r
+				found = true
+			}
+		}
+	}
+	return best, found
+}
+
+func square(center draw.Point, radius float32) draw.Rect {
+	return draw.Rect{X: center.X - radius, Y: center.Y - radius, W: 2 * radius, H: 2 * radius}
+}
+
+func distance(a, b draw.Point) float32 {
+	return float32(math.Hypot(float64(b.X-a.X), float64(b.Y-a.Y)))
+}
+
+// between returns the point at a share of the way from a to b.
+func between(a, b draw.Point, share float32) draw.Point {
+	return draw.Point{X: a.X + (b.X-a.X)*share, Y: a.Y + (b.Y-a.Y)*share}
+}

@@ -1,0 +1,114 @@
+package turns
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// exchange is a request that the deciding server refuses on real Raft, with its reply in the shown run.
+type exchange struct {
+	asker            raft.ID // None if the moment has no such request
+	question, answer string
+}
+
+func (in *In) exchange() exchange {
+	if !in.AtMoment {
+		return exchange{}
+	}
+	m := in.Moment
+	for _, n := range slices.Backward(m.With.Notes) {
+		recent := m.At.Sub(n.At) < m.With.View.Network.MaxLatency
+		switch {
+		case !recent:
+			return exchange{}
+		case n.Peer != m.Server:
+		case n.Says == cluster.SaysVoteRefused:
+			return voteExchange(m, &n, in.ShowsFlaw)
+		case n.Says == cluster.SaysAppendRefused:
+			return appendExchange(m, &n, in.ShowsFlaw)
+		}
+	}
+	return exchange{}
+}
+
+func voteExchange(m *lecture.Moment, refusal *cluster.Note, flawed bool) exchange {
+	x := exchange{asker: refusal.Server, question: fmt.Sprintf("Vote for me in term %d?", refusal.Term)}
+	voter := m.With.View.Server(m.Server)
+	switch {
+	case flawed && m.Without.View.Server(m.Server).Raft.Vote == x.asker:
+		x.answer = "Yes"
+	case flawed || voter.Raft.Term != refusal.Term: // the views do not show the reply, or it is a pre-vote
+		return exchange{}
+	case voter.Refusal.From == x.asker:
+		x.answer = "No, your log is behind"
+	case voter.Raft.Vote == voter.ID:
+		x.answer = "No, I voted for myself"
+	case voter.Raft.Vote != raft.None:
+		x.answer = "No, I voted for " + names.Server(voter.Raft.Vote)
+	default:
+		x.answer = "No"
+	}
+	return x
+}
+
+func appendExchange(m *lecture.Moment, refusal *cluster.Note, flawed bool) exchange {
+	refused := m.With.View.Server(m.Server).Refusal
+	if refused.From != refusal.Server || refused.PrevIndex == 0 {
+		return exchange{}
+	}
+	x := exchange{asker: refusal.Server, question: fmt.Sprintf("Do you have my entry %d?", refused.PrevIndex), answer: "No"}
+	if !flawed {
+		return x
+	}
+
+	x.answer = "Yes"
+	confirmed := func(p raft.PeerStatus) bool { return p.ID == m.Server && p.Match >= refused.PrevIndex }
+	if !slices.ContainsFunc(m.Without.View.Server(x.asker).Raft.Peers, confirmed) {
+		return exchange{}
+	}
+	return x
+}
+
+// drawExchange draws the exchange of the moment, if it has one. It stands on an arrow between the two servers.
+// A phone has no room there, so it takes the place of the list. drawExchange reports whether it does.
+func (in *In) drawExchange(c widget.Surface, g *scene.Geometry, list draw.Rect) (inList bool) {
+	const size = 12.5
+	x := in.exchange()
+	asker, ok := g.ServerPos(x.asker)
+	if !ok {
+		return false
+	}
+	question := names.Server(x.asker) + ": " + x.question
+	answer := names.Server(in.Moment.Server) + ": " + x.answer
+	line := c.Size(17)
+	box := draw.Point{X: max(c.Width(draw.Sans, size, question), c.Width(draw.SansBold, size, answer)) + c.Size(12), Y: 2*line + c.Size(4)}
+
+	r := widget.MiddleRow(list, box.Y, (list.W-box.X)/2)
+	ok = list.H >= box.Y
+	if !in.Narrow {
+		decider, _ := g.ServerPos(in.Moment.Server)
+		share := (ringRadius(g) + 4) / distance(decider, asker)
+		draw.Arrow(c.List, between(decider, asker, share), between(asker, decider, share), 2, 10, c.Theme.Accent)
+		r, ok = in.freePlace(c, g, box, between(decider, asker, 0.5))
+	}
+	if !ok {
+		return false
+	}
+
+	c.Add(ui.Node{ID: "moment/exchange", Role: ui.RoleText, Label: question, Value: answer, Rect: r})
+	c.List.Box(r, 6, c.Theme.Panel, c.Theme.Accent, 1.5)
+	at := draw.Point{X: r.X + c.Size(6), Y: r.Center().Y - line/2}
+	c.Text(at, question, draw.Sans, size, draw.Left, 0, c.Theme.Text)
+	at.Y += line
+	c.Text(at, answer, draw.SansBold, size, draw.Left, 0, c.Theme.Text)
+	return in.Narrow
+}

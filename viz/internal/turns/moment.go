@@ -1,0 +1,79 @@
+package turns
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// This file draws the two sentences of the moment at which the rule acts.
+
+// outcomeBox is the sentence about one of the two runs.
+type outcomeBox struct {
+	id, label, text string
+	color           draw.Color
+	shown           bool // the picture is that of this run
+}
+
+// The sizes of an outcomeBox, before the scale.
+const (
+	outcomeType    = 13
+	outcomePadding = 6
+)
+
+func (in *In) outcomeBoxes(th *ui.Theme) [2]outcomeBox {
+	return [2]outcomeBox{
+		{"moment/without", "Without it", in.Moment.Without.Text, th.Danger, in.ShowsFlaw},
+		{"moment/with", "With it", in.Moment.With.Text, th.OK, !in.ShowsFlaw},
+	}
+}
+
+// outcomeLabelWidth returns the room of the label at the left of a sentence.
+func outcomeLabelWidth(c widget.Surface) float32 {
+	return c.Width(draw.SansBold, outcomeType, "Without it") + c.Size(outcomePadding+2)
+}
+
+func (b *outcomeBox) height(c widget.Surface, width float32) float32 {
+	padding := c.Size(outcomePadding)
+	return c.ParagraphHeight(width-2*padding-outcomeLabelWidth(c), b.text, draw.Sans, outcomeType) + padding
+}
+
+func (b *outcomeBox) draw(c widget.Surface, r draw.Rect) {
+	c.Add(ui.Node{ID: b.id, Role: ui.RoleText, Label: b.label, Value: b.text, Rect: r})
+	var outline draw.Color
+	if b.shown {
+		outline = b.color
+	}
+	c.List.Box(r, 6, b.color.Fade(0.08), outline, 2)
+
+	padding := c.Size(outcomePadding)
+	r = widget.MiddleRow(r, b.height(c, r.W)-padding, padding)
+	c.Paragraph(widget.CutLeft(&r, outcomeLabelWidth(c)), b.label, draw.SansBold, outcomeType, b.color)
+	c.Paragraph(r, b.text, draw.Sans, outcomeType, c.Theme.Text)
+}
+
+// outcomeGap is the distance of the two sentences.
+const outcomeGap = 4
+
+// outcomesHeight returns the height of both sentences. They stand side by side, unless the screen is narrow.
+func (in *In) outcomesHeight(c widget.Surface, width float32) float32 {
+	boxes := in.outcomeBoxes(c.Theme)
+	if in.Narrow {
+		return boxes[0].height(c, width) + outcomeGap + boxes[1].height(c, width)
+	}
+	width = (width - widget.Gap) / 2
+	return max(boxes[0].height(c, width), boxes[1].height(c, width))
+}
+
+func (in *In) drawOutcomes(c widget.Surface, r draw.Rect) {
+	boxes := in.outcomeBoxes(c.Theme)
+	if in.Narrow {
+		boxes[0].draw(c, widget.CutTop(&r, boxes[0].height(c, r.W)))
+		widget.CutTop(&r, outcomeGap)
+		boxes[1].draw(c, widget.CutTop(&r, boxes[1].height(c, r.W)))
+		return
+	}
+	boxes[0].draw(c, widget.CutLeft(&r, (r.W-widget.Gap)/2))
+	widget.CutLeft(&r, widget.Gap)
+	boxes[1].draw(c, r)
+}

@@ -1,0 +1,231 @@
+package turns
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// The logs do not show votes, or what a crash erases. A puzzle about those has a table in their place.
+
+// column is a column of that table.
+type column struct {
+	title string
+	cell  func(*In, *cluster.ServerView) []chip
+}
+
+// chip is one vote or entry in a cell, or a remark in place of those.
+type chip struct {
+	text string
+	kind chipKind
+}
+
+type chipKind uint8
+
+const (
+	remark   chipKind = iota
+	kept              // a vote or an entry
+	unsaved           // it is only in memory
+	repeated          // one of several votes in a term
+)
+
+// mostChips is the length of the longest log that the table can show.
+const mostChips = 3
+
+// stateColumns returns the heading and the columns of the table. It has none if the logs say more.
+func (in *In) stateColumns() (title string, columns []column) {
+	var longest raft.Index
+	for i := range in.View.Servers {
+		s := &in.View.Servers[i]
+		longest = max(longest, s.Raft.Last())
+		if s.Raft.Snapshot.Index > 0 {
+			return "", nil
+		}
+	}
+
+	isOff := func(name string) bool { return in.Task.IsPuzzle() && slices.Contains(in.Task.Rules, name) }
+	switch {
+	case isOff(rule.PersistentLog) && longest <= mostChips:
+		return "Logs", []column{{"in memory", (*In).logInMemory}, {"on disk", (*In).logOnDisk}}
+	case isOff(rule.PersistentVote) && longest == 0:
+		return "Votes", []column{{"has voted for", (*In).votesGiven}, {"in memory", (*In).voteInMemory}, {"on disk", (*In).voteOnDisk}}
+	case isOff(rule.OneVotePerTerm) && longest == 0:
+		return "Votes", []column{{"in its term, it has voted for", (*In).votesGiven}}
+	}
+	return "", nil
+}
+
+// ShowsLogs reports whether the scene draws the logs. Otherwise the panel draws a table there.
+func (in *In) ShowsLogs() bool {
+	_, columns := in.stateColumns()
+	return columns == nil
+}
+
+var erased = []chip{{text: "erased"}}
+
+// votesGiven returns all votes that a server has given in its term, also those that it no longer knows.
+func (in *In) votesGiven(s *cluster.ServerView) (chips []chip) {
+	var candidates []raft.ID
+	for i := range in.Notes {
+		n := &in.Notes[i]
+		own := n.Says == cluster.SaysCandidacy && n.Server == s.ID
+		counted := n.Says == cluster.SaysWin && slices.Contains(n.Named.Servers(), s.ID)
+		if n.Term == s.Raft.Term && (own || counted) && !slices.Contains(candidates, n.Server) {
+			candidates = append(candidates, n.Server)
+		}
+	}
+	if s.Raft.Vote != raft.None && !slices.Contains(candidates, s.Raft.Vote) {
+		candidates = append(candidates, s.Raft.Vote)
+	}
+
+	kind := kept
+	if len(candidates) > 1 {
+		kind = repeated
+	}
+	for _, id := range candidates {
+		chips = append(chips, chip{names.Server(id), kind})
+	}
+	return chips
+}
+
+func (in *In) voteInMemory(s *cluster.ServerView) []chip {
+	switch {
+	case !s.Up:
+		return erased
+	case s.Raft.Vote == raft.None:
+		return []chip{{text: "no vote"}}
+	case s.Saved.Vote != s.Raft.Vote || s.Saved.Term != s.Raft.Term:
+		return []chip{{names.Server(s.Raft.Vote), unsaved}}
+	}
+	return []chip{{names.Server(s.Raft.Vote), kept}}
+}
+
+func (in *In) voteOnDisk(s *cluster.ServerView) []chip {
+	if s.Saved.Vote == raft.None || s.Saved.Term != s.Raft.Term {
+		return []chip{{text: "no vote"}}
+	}
+	return []chip{{names.Server(s.Saved.Vote), kept}}
+}
+
+func (in *In) logInMemory(s *cluster.ServerView) (chips []chip) {
+	if !s.Up {
+		return erased
+	}
+	for _, e := range s.Raft.Log {
+		kind := kept
+		if e.Index > s.Durable {
+			kind = unsaved
+		}
+		chips = append(chips, chip{entryText(&e), kind})
+	}
+	return chips
+}
+
+func (in *In) logOnDisk(s *cluster.ServerView) (chips []chip) {
+	for _, e := range s.Raft.Log[:min(s.Durable, s.Raft.Last())] {
+		chips = append(chips, chip{entryText(&e), kept})
+	}
+	return chips
+}
+
+// entryText returns the value that an entry writes, or another short name for it.
+func entryText(e *raft.Entry) string {
+	command, err := kv.DecodeCommand(e.Data)
+	switch {
+	case e.Kind != raft.EntryCommand || err != nil || command.Client == cluster.GivenClient:
+		return fmt.Sprint("term ", e.Term)
+	case command.Op.Kind == kv.Get:
+		return "read"
+	}
+	return script.Visible(command.Op.Value)
+}
+
+// stateType is the font size of the table, before the scale.
+const stateType = 12.5
+
+// drawState draws the table, if the puzzle has one.
+func (in *In) drawState(c widget.Surface, r draw.Rect) {
+	title, columns := in.stateColumns()
+	if columns == nil {
+		return
+	}
+	defer c.Unclip(c.Clip(r))
+	c.Add(ui.Node{ID: "state", Role: ui.RoleGroup, Label: title, Rect: r})
+	r = widget.MiddleRow(r, r.H-4, 10)
+	nameWidth := c.Width(draw.SansBold, stateType, "S00  term 00")
+	cellWidth := (r.W - nameWidth) / float32(len(columns))
+	write := func(r draw.Rect, text string, font draw.Font, color draw.Color) {
+		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, text, font, stateType, draw.Left, r.W, color)
+	}
+
+	heading := widget.CutTop(&r, min(r.H/4, 2*lineHeight(c)))
+	write(widget.CutLeft(&heading, nameWidth), title, draw.SansBold, c.Theme.Dim)
+	for _, column := range columns {
+		write(widget.CutLeft(&heading, cellWidth), column.title, draw.SansBold, c.Theme.Dim)
+	}
+
+	height := min(r.H/float32(len(in.View.Servers)), c.Size(46))
+	for i := range in.View.Servers {
+		s := &in.View.Servers[i]
+		row := widget.CutTop(&r, height)
+		node := ui.Node{ID: fmt.Sprint("state/", int(s.ID)), Role: ui.RoleText, Label: names.Server(s.ID), Rect: row}
+		if in.AtMoment && s.ID == in.Moment.Server {
+			c.List.Box(draw.Rect{X: row.X - 6, Y: row.Y, W: row.W + 10, H: row.H}, 6, c.Theme.Accent.Fade(0.08), c.Theme.Accent, 1.5)
+		}
+
+		name := widget.CutLeft(&row, nameWidth)
+		write(widget.CutLeft(&name, c.Width(draw.SansBold, stateType, "S00 ")), node.Label, draw.SansBold, c.Theme.Text)
+		write(name, fmt.Sprint("term ", s.Raft.Term), draw.Sans, c.Theme.Dim)
+		var spoken []string
+		for _, column := range columns {
+			chips := column.cell(in, s)
+			if chips == nil {
+				chips = []chip{{text: "none"}}
+			}
+			spoken = append(spoken, column.title+": "+drawChips(c, widget.CutLeft(&row, cellWidth), chips))
+		}
+		node.Value = strings.Join(spoken, "; ")
+		c.Add(node)
+	}
+}
+
+// drawChips draws the contents of a cell, and returns their texts.
+func drawChips(c widget.Surface, cell draw.Rect, chips []chip) string {
+	const gap = 4
+	th := c.Theme
+	cell = widget.MiddleRow(cell, min(cell.H-gap, c.Size(32)), 0)
+	var texts []string
+	for i, chip := range chips {
+		texts = append(texts, chip.text)
+		if chip.kind == remark {
+			c.Text(draw.Point{X: cell.X, Y: cell.Center().Y}, chip.text, draw.Sans, stateType, draw.Left, cell.W, th.Dim)
+			continue
+		}
+
+		room := cell.W/float32(len(chips)-i) - gap
+		r := widget.CutLeft(&cell, min(c.Width(draw.SansBold, stateType, chip.text)+c.Size(22), room))
+		widget.CutLeft(&cell, gap)
+		ink := th.Text
+		switch chip.kind {
+		case unsaved:
+			c.List.DashedBox(r, 6, th.Warning.Fade(0.1), th.Warning, 2, 4, 3)
+		case repeated:
+			c.List.Rect(r, 6, th.Danger)
+			ink = th.OnAccent
+		default:
+			c.List.Box(r, 6, th.Raised, th.Dim, 1.25)
+		}
+		c.Text(r.Center(), chip.text, draw.SansBold, stateType, draw.Center, r.W-2, ink)
+	}
+	return strings.Join(texts, ", ")
+}
