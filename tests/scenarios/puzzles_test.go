@@ -166,6 +166,7 @@ func (z puzzle) checkWin(t *testing.T, p position) {
 	w := win{moves: p.names()}
 	w.notes, _ = s.Notes(0)
 	s.View(&w.View)
+	z.checkMoment(t, w.moves)
 	if !z.damage(&w) {
 		t.Fatalf("%v wins without the damage of %q", p, z.Won(s).Text)
 	}

@@ -2,11 +2,12 @@ package shell
 
 import (
 	"fmt"
-	"slices"
+	"maps"
 	"strings"
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/raft"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/turns"
@@ -120,13 +121,6 @@ func (r *rig) walkMoves(depth int, visit func()) {
 	}
 }
 
-func (r *rig) serverPlaces() (places []draw.Point) {
-	for i := range r.view.Servers {
-		places = append(places, r.position(i+1))
-	}
-	return places
-}
-
 // checkTurn checks the sentence of the last move, and the buttons of the next ones.
 func (r *rig) checkTurn(when string) {
 	r.t.Helper()
@@ -176,7 +170,7 @@ func TestServersKeepTheirPlacesAndEachMoveHasASentence(t *testing.T) {
 		t.Run(file.Name, func(t *testing.T) {
 			r := openTurns(t, laptop, file.Name)
 			r.settings.Motion = reduced
-			first := map[draw.Point][]draw.Point{}
+			first := map[draw.Point]map[raft.ID]draw.Point{}
 			r.walkMoves(slow.Count(1, 3), func() {
 				var moves []string
 				for _, m := range r.guide.Turns().Moves {
@@ -188,7 +182,7 @@ func TestServersKeepTheirPlacesAndEachMoveHasASentence(t *testing.T) {
 					if moves == nil {
 						first[r.size] = r.serverPlaces()
 					}
-					if got := r.serverPlaces(); !slices.Equal(got, first[r.size]) {
+					if got := r.serverPlaces(); !maps.Equal(got, first[r.size]) {
 						t.Fatalf("%s: the servers are at %v, want %v", when, got, first[r.size])
 					}
 					r.checkTurn(when)
