@@ -113,6 +113,7 @@ var directions = []struct {
 	{"netsim/cluster/script", []string{"raft", "kv", "netsim", "netsim/cluster/script/plain",
 		"netsim/cluster/internal/words", "netsim/cluster/internal/logrows", "netsim/cluster/internal/origin"}},
 	{"netsim/cluster/script/plain", []string{"netsim/cluster/internal/words"}},
+	{"internal/solve", []string{"raft", "netsim/cluster", "netsim/cluster/lecture", "netsim/cluster/script"}},
 	{"docs/scenarios", []string{"netsim/cluster/script/plain"}},
 	{"viz", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "viz/..."}},
 	// The page, package web and the program share the formats of the address and of the state.
@@ -120,7 +121,9 @@ var directions = []struct {
 	// A new package in viz/internal is a panel. It knows neither other panels, nor the player, nor the shell.
 	{"viz/internal", panelMayImport()},
 	{"viz/internal/names", []string{"raft", "kv", "netsim", "netsim/cluster/script"}},
-	{"viz/internal/rule", []string{"raft", "netsim/cluster"}},
+	{"viz/internal/rule", []string{"raft", "netsim/cluster", "netsim/cluster/script", "netsim/cluster/script/plain"}},
+	{"viz/internal/about", panelMayImport("web/link")},
+	{"viz/internal/prompt", panelMayImport("web/link")},
 	{"viz/internal/tips", panelMayImport("viz/internal/disruption", "viz/internal/diagnosis")},
 	{"viz/internal/diagnosis", []string{"raft", "kv", "netsim", "netsim/cluster", "netsim/cluster/script", "viz/internal/rule"}},
 	{"viz/internal/widget", belowPanels("viz/internal/widget")},
@@ -129,6 +132,9 @@ var directions = []struct {
 	{"viz/internal/guide", panelMayImport("viz/internal/playback")},
 	{"viz/internal/sentence", belowPanels("viz/internal/playback", "viz/internal/voice", "viz/internal/diagnosis")},
 	{"viz/internal/voice", belowPanels("viz/internal/voice/...", "viz/internal/names", "viz/internal/diagnosis")},
+	// These parts of the shell have their own state, and no way back to it.
+	{"viz/internal/settings", panelMayImport("viz/internal/playback")},
+	{"viz/internal/window", panelMayImport("viz/internal/headline", "viz/internal/welcome")},
 	{"viz/internal/face", nil},
 	{"viz/draw", []string{"viz/internal/face"}},
 	{"viz/text", []string{"viz/draw", "viz/internal/face"}},

@@ -8,9 +8,6 @@ import (
 	"raftarium/viz/ui"
 )
 
-// barType is the scale of the texts in the bars of a wide window.
-const barType = 15.0 / ui.SizeBody
-
 // fullBar is the width from which the bar has all actions, with their long labels.
 const fullBar = 1220
 
@@ -25,7 +22,7 @@ type slot struct {
 
 // drawBar draws the actions and the time controls. A phone has a row for each.
 func (s *Shell) drawBar(f frame) {
-	c, r := &s.ctx, s.areas.bar
+	c, r := &s.ctx, s.areas.Bar
 	c.List.Rect(r, 0, c.Theme.Panel)
 	s.shownBar = shownBar{short: r.W < fullBar}
 	list, want := s.actions(r.W >= fullBar), float32(-widget.Gap)
@@ -34,13 +31,13 @@ func (s *Shell) drawBar(f frame) {
 	}
 	var row draw.Rect
 	switch {
-	case s.hidesTools() && s.areas.narrow:
+	case s.hidesTools() && s.areas.Narrow:
 		r = widget.MiddleRow(r, ui.TouchLeast, 8)
 		row = widget.CutLeft(&r, min(want, r.W))
-	case r.H > 2*barRow:
+	case r.H > 2*widget.BarRow:
 		widget.CutTop(&r, 3)
-		row, r = widget.MiddleRow(widget.CutTop(&r, barRow), ui.TouchLeast, 8), widget.MiddleRow(r, ui.TouchLeast, 8)
-	case s.areas.narrow:
+		row, r = widget.MiddleRow(widget.CutTop(&r, widget.BarRow), ui.TouchLeast, 8), widget.MiddleRow(r, ui.TouchLeast, 8)
+	case s.areas.Narrow:
 		r = widget.MiddleRow(r, ui.TouchLeast, 8)
 		row = widget.CutLeft(&r, min(want, r.W*0.55))
 	default:
@@ -51,7 +48,7 @@ func (s *Shell) drawBar(f frame) {
 	c.Add(ui.Node{ID: "bar", Role: ui.RoleGroup, Label: "Actions", Rect: row})
 	gaps := widget.Gap * float32(len(list)-1)
 	stretch := (row.W - gaps) / (want - gaps)
-	c.Type = min(barType, barType*stretch)
+	c.Type = min(widget.BarType, widget.BarType*stretch)
 	c.Type = max(c.Type, 1)
 	for _, b := range list {
 		at := widget.CutLeft(&row, b.width*stretch)
@@ -78,7 +75,7 @@ func (s *Shell) drawBar(f frame) {
 
 // actions returns the buttons at the left of the bar.
 func (s *Shell) actions(long bool) []slot {
-	more := slot{s.button("more", "More"), 72}
+	more := slot{s.commands.Button("more", "More"), 72}
 	more.Selected = s.drawer == drawerMore
 	if s.player.Recording != nil {
 		end := ui.Button{ID: s.on("recording/failure", toRecordingEnd{}), Label: "Go to the end"}
@@ -99,7 +96,7 @@ func (s *Shell) actions(long bool) []slot {
 		}
 		return append(list, slot{s.leaveButton(), 60})
 	}
-	fire, cut, crash := s.button("fire", s.choices().FireLabel()), s.button("partition", "Partition"), s.crashButton(long)
+	fire, cut, crash := s.commands.Button("fire", s.choices().FireLabel()), s.commands.Button("partition", "Partition"), s.crashButton(long)
 	if s.view.Active == 0 {
 		fire.Label = "No clients"
 		fire.Value = noClients
@@ -107,7 +104,7 @@ func (s *Shell) actions(long bool) []slot {
 	}
 	cut.Disabled = len(s.view.Servers) < 2
 	if len(s.view.Network.Cuts) > 0 {
-		cut = s.button("heal", "Heal")
+		cut = s.commands.Button("heal", "Heal")
 	}
 	list := []slot{{fire, 150}, {cut, 96}, {crash, 88}, more}
 	if long {
@@ -123,14 +120,14 @@ func (s *Shell) actions(long bool) []slot {
 const loseLabel = "Lose a reply"
 
 func (s *Shell) loseButton() ui.Button {
-	b := s.button("lose", loseLabel)
+	b := s.commands.Button("lose", loseLabel)
 	b.Disabled = s.view.Active == 0
 	return b
 }
 
 // crashButton returns the button that crashes or restarts the selected server, or crashes the leader.
 func (s *Shell) crashButton(long bool) ui.Button {
-	b, v := s.button("crash", "Crash"), s.view.Server(s.choices().Server())
+	b, v := s.commands.Button("crash", "Crash"), s.view.Server(s.choices().Server())
 	switch {
 	case v == nil:
 		b.Disabled = true

@@ -36,7 +36,7 @@ func (s *Shell) chartsIn() charts.In {
 		Story:       s.story.About(),
 		StoryBudget: p.Budget,
 		Filter:      charts.Filter{Label: filter.String(), Passes: filter.PassesEvent, Client: filter.Client()},
-		Zoom:        [...]ui.Button{whole, s.iconButton("zoomin", draw.IconPlus), s.iconButton("zoomout", draw.IconMinus)},
+		Zoom:        [...]ui.Button{whole, s.commands.IconButton("zoomin", draw.IconPlus), s.commands.IconButton("zoomout", draw.IconMinus)},
 		Fade:        s.settings.Speed.Lasting(lostShown),
 	}
 	if in.View == charts.SpaceTime {
@@ -72,7 +72,7 @@ func (s *Shell) updateCharts() {
 
 // pinch passes the fingers on a plot to the charts. No node receives a pinch.
 func (s *Shell) pinch(fingers []ui.Finger) {
-	onStage := len(fingers) > 0 && s.dialog == noDialog && s.areas.stage.Contains(fingers[0].At)
+	onStage := len(fingers) > 0 && s.dialog == noDialog && s.areas.Stage.Contains(fingers[0].At)
 	if !onStage || !s.timed() {
 		fingers = nil
 	}

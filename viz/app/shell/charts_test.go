@@ -167,7 +167,7 @@ func TestNoViewShowsEventsAfterAQuestion(t *testing.T) {
 			r.tick(1)
 		}
 		if rigs[i] = r; !r.player.AtQuestion() {
-			t.Fatalf("there is no question: %s", r.text)
+			t.Fatalf("there is no question: %s", r.message.Text)
 		}
 	}
 	for _, key := range []string{"#", "}", "0", "$", "%"} {
@@ -186,7 +186,7 @@ func TestPresentedViewsHaveLargeText(t *testing.T) {
 		for _, key := range []string{"#", "$", "%"} {
 			texts := 0
 			for _, c := range r.shows(key).list.Cmds {
-				if c.Op == draw.OpText && r.areas.stage.Contains(c.Center) {
+				if c.Op == draw.OpText && r.areas.Stage.Contains(c.Center) {
 					if texts++; c.Size < 20 {
 						t.Errorf("%s: %q has %v points", key, c.Text, c.Size)
 					}

@@ -10,7 +10,10 @@ import (
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/settings"
 	"raftarium/viz/internal/stage"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
@@ -87,14 +90,14 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"End", func(r *rig) { r.key("Home") }, func(r *rig) bool { return r.view.Now == 1e9 }},
 		{"PageUp", longLogs, func(r *rig) bool { return !r.logs.Position().Follow }},
 		{"PageDown", func(r *rig) { longLogs(r); r.key("PageUp"); r.key("PageUp") }, func(r *rig) bool { return r.logs.Grid().First == new(r.logs.Grid()).MaxFirst()-8 }},
-		{",", nil, func(r *rig) bool { return r.settings.Theme == dark }},
+		{",", nil, func(r *rig) bool { return r.settings.Theme == settings.Dark }},
 		{"W", nil, func(r *rig) bool { return r.settings.Large && r.Zoom(1920, 1080) > 1.5 }},
-		{".", nil, func(r *rig) bool { return r.settings.Motion == reduced }},
+		{".", nil, func(r *rig) bool { return r.settings.Motion == settings.Reduced }},
 		{"J", nil, func(r *rig) bool { return r.guide.InLesson() }},
 		{"&", nil, func(r *rig) bool { return strings.HasPrefix(r.host.copied, "<iframe") }},
 		{"|", nil, func(r *rig) bool { return strings.HasPrefix(r.last(), "partition ") }},
-		{"_", nil, func(r *rig) bool { return r.areas.inspector.Empty() }}, // the selection has opened it
-		{"~", nil, func(r *rig) bool { return !r.areas.panel.Empty() }},
+		{"_", nil, func(r *rig) bool { return r.areas.Inspector.Empty() }}, // the selection has opened it
+		{"~", nil, func(r *rig) bool { return !r.areas.Panel.Empty() }},
 		{"F2", nil, func(r *rig) bool { return r.presenting }},
 		{"F12", nil, func(r *rig) bool { return r.TakeScreenshot() && !r.TakeScreenshot() }},
 		{"?", nil, dialog(dialogKeys)},
@@ -152,7 +155,7 @@ func TestKeysAreUniqueAndCanBeDrawn(t *testing.T) {
 			t.Errorf("%s has the key %q, which is none or taken", c.ID, c.Key)
 		}
 		seen[c.Key] = true
-		if m := text.Missing(keyCap(c.Key) + c.Label); len(m) > 0 {
+		if m := text.Missing(widget.KeyCap(c.Key) + c.Label); len(m) > 0 {
 			t.Errorf("%s: no glyph for %q", c.ID, m)
 		}
 		if command(c.ID) != c {
@@ -300,7 +303,7 @@ func TestADialogKeepsTheKeyboard(t *testing.T) {
 	r.focus = "rule/one-vote-per-term"
 	r.key("Space")
 	r.did("without one-vote-per-term")
-	if !r.isOff("one-vote-per-term") || r.Tree().Find("rules/on") == nil {
+	if !rule.IsOff(r.view, "one-vote-per-term") || r.Tree().Find("rules/on") == nil {
 		t.Error("no link turns the rule on again")
 	}
 	r.key("C")

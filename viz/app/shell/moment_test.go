@@ -68,7 +68,7 @@ func TestTheMomentWaitsAndItsLinkOpensIt(t *testing.T) {
 	r.click("task/real")
 	for range 4 { // an impatient player must not skip it
 		r.tick(1)
-		r.clickAt(r.areas.headline.Center())
+		r.clickAt(r.areas.Headline.Center())
 	}
 	r.awaitTurn()
 	r.checkMoment()

@@ -13,6 +13,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/window"
 	"raftarium/web/link"
 )
 
@@ -21,7 +22,7 @@ const paperName = "Figure 2, with the no-op"
 // wantPaper checks that exactly the extensions are off, and that the screen names this setting.
 func (r *rig) wantPaper(when string) {
 	r.t.Helper()
-	if narrow(r.size) { // the offer of the introduction has the room of the name
+	if window.Narrow(r.size) { // the offer of the introduction has the room of the name
 		r.welcomed, r.dirty = true, true
 	}
 	r.settle()
@@ -112,7 +113,7 @@ func TestFreePlaySwitchesOffOnlyTheRulesOfItsCode(t *testing.T) {
 	} {
 		code.Raft.Rules = slices.DeleteFunc(slices.Clone(before.Raft.Rules), func(r raft.Rule) bool { return slices.Contains(c.lacks, r.Name) })
 		r := open(t, laptop).lead()
-		if name, _ := r.rulesName(); name != c.name || !slices.Equal(r.view.Without, c.off) {
+		if name, _ := r.switches().Name(); name != c.name || !slices.Equal(r.view.Without, c.off) {
 			t.Errorf("code without %v: %q is without %v", c.lacks, name, r.view.Without)
 		}
 	}

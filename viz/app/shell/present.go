@@ -136,7 +136,7 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 	c := &s.ctx
 	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Presentation", Rect: r})
 	r = widget.MiddleRow(r, c.ControlHeight(), s.headlineIn.Margin())
-	play := s.iconButton("play", draw.IconPlay)
+	play := s.commands.IconButton("play", draw.IconPlay)
 	play.Label = "Play"
 	if s.player.Playing {
 		play.Label = "Pause"
@@ -145,9 +145,9 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 	if s.awaitsPlay() || s.proposesPlay() {
 		play.Kind = ui.Primary
 	}
-	end := s.iconButton("present", draw.IconCross)
+	end := s.commands.IconButton("present", draw.IconCross)
 	end.Label = "End the presentation"
-	buttons := []ui.Button{end, s.iconButton("theme", draw.IconTheme), s.iconButton("later", draw.IconStep), play, s.iconButton("earlier", draw.IconStepBack)}
+	buttons := []ui.Button{end, s.commands.IconButton("theme", draw.IconTheme), s.commands.IconButton("later", draw.IconStep), play, s.commands.IconButton("earlier", draw.IconStepBack)}
 	praise, task := s.guide.Task()
 	if s.embedded {
 		play.IconOnly = false
@@ -170,13 +170,13 @@ func (s *Shell) drawSlideBar(r draw.Rect) {
 		}
 	} else if s.hidesTools() {
 		buttons = slices.DeleteFunc(buttons, func(b ui.Button) bool { return b.ID == play.ID })
-	} else if s.areas.narrow {
+	} else if s.areas.Narrow {
 		buttons = slices.Delete(buttons, 1, 2)
 	}
 	for _, b := range buttons {
 		c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
 	}
-	clock, size := names.Clock(s.view.Now.Duration()), min(ui.SizeSmall*s.areas.scale, r.H*0.75)
+	clock, size := names.Clock(s.view.Now.Duration()), min(ui.SizeSmall*s.areas.Scale, r.H*0.75)
 	if s.guide.TaskOpen() && !s.guide.OnTheWay() {
 		s.drawTryAgain(&r, size)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
 
@@ -27,7 +28,7 @@ func (s *Shell) tooltip(node string) (text, key string) {
 		return "Thick: leader. Thin: follower. Gap: crashed. Red: cut off. Tick: commit. Diamond: action or violation.", ""
 	}
 	if cmd := cmp.Or(byNode(node), command(s.bound[node].Command)); cmd != nil {
-		return cmd.Label, keyCap(cmd.Key)
+		return cmd.Label, widget.KeyCap(cmd.Key)
 	}
 	return "", ""
 }
@@ -63,11 +64,7 @@ func (s *Shell) drawTooltip() {
 	if n == nil || text == "" {
 		return
 	}
-	room, keep := a.whole, []draw.Rect{a.top, a.headline.Inset(-4)}
-	room.H -= a.bar.H + a.timeline.H
-	if a.panel.W < room.W {
-		room.W -= a.panel.W
-	}
+	room, keep := a.TooltipRoom(), []draw.Rect{a.Top, a.Headline.Inset(-4)}
 	s.tip = c.TooltipClear(room, n.Rect, draw.Rect{}, keep, text, key)
 }
 

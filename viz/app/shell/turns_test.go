@@ -131,14 +131,14 @@ func TestAnAttemptDependsOnlyOnItsMoves(t *testing.T) {
 				want = append(want, offered[random.IntN(len(offered))].Name)
 				r.click(turns.MoveID(want[len(want)-1]))
 			default:
-				r.clickAt(r.areas.headline.Center())
+				r.clickAt(r.areas.Headline.Center())
 			}
 			r.tick(1 + random.IntN(4))
 			if random.IntN(2) == 0 {
 				r.awaitTurn()
 			}
 			if futures := len(r.travel.Futures()); futures != 1+min(len(want), 1) || r.dialog != noDialog {
-				t.Fatalf("seed %d, after %q: %d futures, dialog %q", seed, want, futures, r.text)
+				t.Fatalf("seed %d, after %q: %d futures, dialog %q", seed, want, futures, r.message.Text)
 			}
 		}
 		r.awaitTurn()
