@@ -72,7 +72,7 @@ func (turn *turn) cutLinks(last *cluster.Note) string {
 			theirs := script.Endpoint{Server: other.ID}
 			return theirs != own && (!turn.end.IsCut(theirs, own) || turn.end.IsCut(own, theirs))
 		})
-		if notDeaf == nil {
+		if notDeaf == nil && len(turn.end.Servers) > 1 {
 			return words.Name(id) + " can send, but hears no other server"
 		}
 	}

@@ -88,12 +88,12 @@ func (turn *turn) write() string {
 // stalled returns a leader without a majority whose last entry has a request of this turn, and that request.
 func (turn *turn) stalled() (leader *cluster.ServerView, request *cluster.Note) {
 	for _, n := range turn.all(cluster.SaysRequest) {
-		s := turn.end.Server(n.Server)
-		if s == nil || !s.Up || s.Raft.Role != raft.Leader || s.Quorum || s.Raft.Commit >= s.Raft.Last() {
+		before, s := turn.start.Server(n.Server), turn.end.Server(n.Server)
+		if before == nil || s == nil || !s.Up || s.Raft.Role != raft.Leader || s.Quorum || s.Raft.Commit >= s.Raft.Last() {
 			continue
 		}
 		command, err := kv.DecodeCommand(s.Raft.Entry(s.Raft.Last()).Data)
-		isNew := s.Raft.Last() > turn.start.Server(s.ID).Raft.Last()
+		isNew := s.Raft.Last() > before.Raft.Last()
 		if err == nil && isNew && command.Client == n.Client && command.Seq == n.Seq {
 			return s, n
 		}

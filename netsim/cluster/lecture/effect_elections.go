@@ -51,15 +51,18 @@ func (turn *turn) failedElection() string {
 
 // refusedVote gives the reason of the first server that has refused a single candidate.
 func (turn *turn) refusedVote() string {
-	candidates := subjects(turn.failedRequests())
+	requests := turn.failedRequests()
+	candidates := subjects(requests)
 	if len(candidates) != 1 {
 		return ""
 	}
 	for _, n := range turn.all(cluster.SaysVoteRefused, cluster.SaysVoteIgnored) {
+		refused := n.Says == cluster.SaysVoteRefused && n.Server == candidates[0]
+		ignored := n.Says == cluster.SaysVoteIgnored && n.Peer == candidates[0]
 		switch {
-		case n.Says == cluster.SaysVoteRefused && n.Server == candidates[0]:
+		case refused && requests[0].Says == cluster.SaysCandidacy:
 			return refusalText(n, turn.end.Server(n.Peer))
-		case n.Says == cluster.SaysVoteIgnored && n.Peer == candidates[0]:
+		case refused || ignored:
 			return n.Text
 		}
 	}

@@ -19,7 +19,7 @@ var momentVerb = VerbInfo{
 	Help:     "Say what a server does when the rule of a puzzle acts: without the rule, and with it. `{server}` becomes its name.",
 	Examples: []string{momentExample},
 	read:     (*parser).moment,
-	standard: (*standardizer).verbatim,
+	standard: (*standardizer).sentences,
 }
 
 // Moment describes the instant at which the rule of a puzzle acts. That instant depends on the player's

@@ -14,11 +14,14 @@ import (
 
 // This file adds the panel's marks to the picture of the cluster.
 
-// DrawCluster calls drawScene, which draws the cluster and returns its places. It then puts the islands
-// and the ring of the deciding server beneath that picture, so that they cross no text.
+// DrawCluster calls drawScene, which draws the cluster and returns its places, or nil. It then puts the
+// islands and the ring of the deciding server beneath that picture, so that they cross no text.
 func (in *In) DrawCluster(c widget.Surface, drawScene func() *scene.Geometry) {
 	first := len(c.List.Cmds)
 	g := drawScene()
+	if g == nil {
+		return
+	}
 	picture := slices.Clone(c.List.Cmds[first:])
 	c.List.Cmds = c.List.Cmds[:first]
 

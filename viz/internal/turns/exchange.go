@@ -83,8 +83,7 @@ func appendExchange(m *lecture.Moment, refusal *cluster.Note, flawed bool) excha
 func (in *In) drawExchange(c widget.Surface, g *scene.Geometry, list draw.Rect) (inList bool) {
 	const size = 12.5
 	x := in.exchange()
-	asker, ok := g.ServerPos(x.asker)
-	if !ok {
+	if x.asker == raft.None || g == nil {
 		return false
 	}
 	question := names.Server(x.asker) + ": " + x.question
@@ -93,8 +92,9 @@ func (in *In) drawExchange(c widget.Surface, g *scene.Geometry, list draw.Rect) 
 	box := draw.Point{X: max(c.Width(draw.Sans, size, question), c.Width(draw.SansBold, size, answer)) + c.Size(12), Y: 2*line + c.Size(4)}
 
 	r := widget.MiddleRow(list, box.Y, (list.W-box.X)/2)
-	ok = list.H >= box.Y
+	ok := list.H >= box.Y
 	if !in.Narrow {
+		asker, _ := g.ServerPos(x.asker)
 		decider, _ := g.ServerPos(in.Moment.Server)
 		share := (ringRadius(g) + 4) / distance(decider, asker)
 		draw.Arrow(c.List, between(decider, asker, share), between(asker, decider, share), 2, 10, c.Theme.Accent)

@@ -19,10 +19,18 @@ type solutionJSON struct {
 	Moves  []moveJSON `json:"moves"` // those that could be played
 	Wins   bool       `json:"wins"`
 	Text   string     `json:"text"` // of the goal, or else the reason for the failure
+	// Moment is the instant at which the rule of a puzzle acts on these moves.
+	Moment *momentJSON `json:"moment,omitempty"`
 	// Search is the result of --solve. If the file has no solution, Moves are those of its shortest win.
 	Search *searchJSON `json:"search,omitempty"`
 
 	realRaftHolds bool
+}
+
+type momentJSON struct {
+	Move    int    `json:"move"` // from 1
+	Without string `json:"without"`
+	With    string `json:"with"`
 }
 
 type moveJSON struct {
@@ -163,6 +171,14 @@ func (r *runner) judgeSolution(task *lecture.Task, moves []string) (solutionJSON
 		result.Wins = false
 		result.Text = "The solution also wins with " + strings.Join(task.Rules, " and ") + " on, so the goal does not depend on the flaw."
 	}
+	if err != nil || !result.Wins {
+		return result, err
+	}
+
+	m, err := task.Moment(r.code, moves)
+	if m != nil {
+		result.Moment = &momentJSON{Move: m.Move + 1, Without: m.Without.Text, With: m.With.Text}
+	}
 	return result, err
 }
 
@@ -246,6 +262,9 @@ func (s *solutionJSON) playedLines() (lines []string) {
 	for i, m := range s.Moves {
 		lines = append(lines, fmt.Sprintf("  %d %s%s", i+1, m.Name, words(m.Effect == "", "", ": "+m.Effect)))
 		lines = append(lines, m.lines...)
+	}
+	if m := s.Moment; m != nil {
+		lines = append(lines, fmt.Sprintf("  the rule acts in move %d", m.Move), "    without it: "+m.Without, "    with it: "+m.With)
 	}
 	if s.Wins {
 		result := count(uint64(len(s.Moves)), "move") + words(s.realRaftHolds, ", and fails on real Raft", "")

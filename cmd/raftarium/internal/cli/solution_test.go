@@ -20,6 +20,7 @@ func TestRunPlaysTheSolutionOfATask(t *testing.T) {
 		want     string
 	}{
 		{"", "", 0, "3 C1 writes at S2: S2 commits entry 1. C1 gets its OK."},
+		{"", "", 0, "the rule acts in move 4\n    without it: A leader answers reads alone."},
 		{"Cut off S1, Time out S2", "cut off s1; timeout S2", 0, "wins in 4 moves"},
 		{"reads at S1", "reads at S2", 7, "(line 25): After the last move, the goal needs `violation linearizability`"},
 		{"Time out S2", "Time out S1", 7, "The player can choose: Reconnect S1, Cut off S2"},
