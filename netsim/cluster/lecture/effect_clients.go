@@ -78,7 +78,7 @@ func (turn *turn) write() string {
 		return ""
 	case c == nil || (n.Op.Kind != kv.Put && n.Op.Kind != kv.Append):
 		return n.Text
-	case n.Index > 0 && turn.end.Ledger.CommittedTerm(n.Index) == 0:
+	case n.Index > 0 && n.Index > turn.end.Stats.Committed:
 		return fmt.Sprintf("%s gets its OK, although entry %d is not committed", words.Upper(n.Client), n.Index)
 	default:
 		return words.Upper(n.Client) + " gets its OK"

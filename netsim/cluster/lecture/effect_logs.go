@@ -67,7 +67,7 @@ func (turn *turn) lostEntries() string {
 	return fmt.Sprintf("%s lose their entry %d", words.Names(ids), first.Index)
 }
 
-// commit describes the last commit. It names the copies if they are too few.
+// commit describes the last commit. It also says if the copies are too few, or only in memory.
 func (turn *turn) commit() string {
 	n := turn.last(cluster.SaysCommit)
 	if n == nil {
@@ -78,8 +78,14 @@ func (turn *turn) commit() string {
 	if leader == nil || leader.Raft.Commit < n.Index || leader.Raft.Entry(n.Index) == nil || !turn.end.Settled {
 		return text
 	}
-	if ids := turn.holders(leader.Raft.Entry(n.Index)); !turn.isMajority(ids) {
+
+	ids := turn.holders(leader.Raft.Entry(n.Index))
+	onDisk := func(id raft.ID) bool { return turn.end.Server(id).Durable >= n.Index }
+	switch {
+	case !turn.isMajority(ids):
 		text += fmt.Sprintf(", although only %s %s it", words.Names(ids), words.ByCount(len(ids), "has", "have"))
+	case !slices.ContainsFunc(ids, onDisk):
+		text += ", although it is on no disk"
 	}
 	return text
 }
