@@ -13,6 +13,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/rule"
+	"raftarium/viz/internal/setup"
 	"raftarium/viz/internal/window"
 	"raftarium/web/link"
 )
@@ -30,7 +31,7 @@ func (r *rig) wantPaper(when string) {
 	if want := []string{rule.CheckQuorum, rule.Stickiness, rule.PreVote}; !slices.Equal(off, want) {
 		r.t.Errorf("%s, the run is without %v, want %v", when, off, want)
 	}
-	if got := r.node("rules/off").Label; got != "Rules: "+paperName {
+	if got := r.node("rules/off").Label; got != "Rules: Raft of the paper" {
 		r.t.Errorf("%s, the rules are called %q", when, got)
 	}
 }
@@ -52,7 +53,7 @@ func TestFreePlayKeepsTheRaftOfThePaperAndItsName(t *testing.T) {
 		if linked.view.Digest != r.view.Digest || linked.dialog != noDialog {
 			t.Errorf("the link leads to another run")
 		}
-		reopened := openWith(t, size, Options{Scenario: initial()})
+		reopened := openWith(t, size, Options{Scenario: setup.Initial()})
 		reopened.Apply(Open{"saved.txt", r.host.saved})
 		reopened.goTo(r.view.Now)
 		reopened.wantPaper("in a saved file")
@@ -72,15 +73,30 @@ func TestTheNameOfTheRulesHasATooltip(t *testing.T) {
 	for range tooltipDelay + 2 {
 		r.move(at)
 	}
-	if text := strings.Join(r.textsIn(r.tip), " "); !strings.Contains(text, "Figure 2 of the Raft paper") {
+	if text := strings.Join(r.textsIn(r.tip), " "); !strings.Contains(text, "Figure 2 of the Raft paper, with the no-op") {
 		t.Errorf("the tooltip says %q", text)
 	}
 	r.clickAt(at)
 	r.did()
 }
 
+func TestTheNoteOfARuleThatIsOffOpensItsSwitch(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		for _, name := range []string{"one-vote-per-term", "session-table", "send-snapshot"} {
+			r := open(t, size)
+			r.Apply(Open{"a.txt", "without pre-vote leader-stickiness check-quorum leader-noop " + name + "\n"})
+			r.welcomed = true
+			r.tick(1)
+			r.click(r.find(rulesID, "1 rule off").ID)
+			if got := r.node("rule/" + name); got.Value != "off" || !r.node("rules").Rect.Contains(got.Rect.Center()) {
+				t.Errorf("%v: got the switch %+v, want it off and visible", size, got)
+			}
+		}
+	}
+}
+
 func TestFilesAndAddressesHaveAllRules(t *testing.T) {
-	before := openWith(t, wide, Options{Scenario: initial()})
+	before := openWith(t, wide, Options{Scenario: setup.Initial()})
 	before.goTo(2e9)
 	bare := open(t, wide)
 	bare.OpenAddress("at=2s&event="+names.Event(before.view.Events), true)
@@ -135,9 +151,9 @@ func TestRulesSwitchesTheExtensionsWithOneClick(t *testing.T) {
 		r.key("Escape")
 		r.wantPaper("after the preset")
 		r.perform("without leader-noop")
-		r.find("rules/off", "Figure 2 only")
+		r.find("rules/off", "Basic Raft")
 		r.perform("without batching fast-backup")
-		r.find("rules/off", "Figure 2, 2 rules off")
+		r.find("rules/off", "2 rules off")
 	}
 }
 
@@ -169,7 +185,7 @@ func TestOnlyTheButtonForLeasesSwitchesTheExtensionsOn(t *testing.T) {
 // In both settings, an entry of a cut-off leader gets its prediction, and the exam questions get
 // answers that their demonstrations confirm.
 func TestPredictionsAndAnswersHoldInBothSettings(t *testing.T) {
-	for _, o := range []Options{{}, {Scenario: initial()}} {
+	for _, o := range []Options{{}, {Scenario: setup.Initial()}} {
 		r := openWith(t, wide, o).lead()
 		old := r.leader()
 		r.perform("isolate leader", "append c1 x A via "+serverWord(old), "2s")

@@ -22,7 +22,7 @@ func (s *Shell) drawTop(f frame) {
 		r.W += 8
 	}
 	menu := ui.Button{ID: s.on("menu/program", buttonMenu("menu/program", "raftarium", (*Shell).programItems)), Label: "Menu", Icon: draw.IconMore, IconOnly: true, Kind: ui.Quiet}
-	s.highlight(&menu)
+	widget.Highlight(&menu, s.highlightedID())
 	c.Button(widget.CutRight(&r, r.H), menu)
 	if s.hidesTools() {
 		skip := ui.Button{ID: s.on("stops/free", leaveForFreePlay{}), Label: "Skip to free play", Kind: ui.Link, Strong: true}
@@ -42,7 +42,7 @@ func (s *Shell) drawTop(f frame) {
 		share, lessons := s.commands.Button("link", "Share"), s.commands.Button("tour", "Lessons")
 		share.Kind = ui.Quiet
 		lessons.Kind = ui.Link
-		s.highlight(&lessons)
+		widget.Highlight(&lessons, s.highlightedID())
 		for _, b := range [...]ui.Button{share, lessons} {
 			b.Key = ""
 			b.Strong = true
@@ -93,8 +93,11 @@ func (s *Shell) drawTitle(r draw.Rect) {
 	}
 }
 
-// programItems lists the commands that do not change the run. A phone has no buttons for the first ones.
+// programItems lists the commands that do not change the run. A phone has no buttons for Lessons and Share.
 func (s *Shell) programItems() (items []menuItem) {
+	if about.HasManual(s.host) {
+		items = append(items, menuItem{Label: "Manual", Intent: openManual{"index.html"}})
+	}
 	if s.areas.Narrow || s.hidesTools() {
 		items = append(items, s.item("tour", "Lessons"), s.item("link", "Share"))
 	}
@@ -108,8 +111,5 @@ func (s *Shell) programItems() (items []menuItem) {
 		items = append(items, saveItems...)
 	}
 	items = append(items, s.item("frame", ""), s.item("keys", "All actions and keys"), menuItem{Label: about.PaperItem.Label, Intent: openPaper{}}, menuItem{Label: "About", Intent: showMessage(about.Program)})
-	if about.HasManual(s.host) {
-		items = append(items, menuItem{Label: "Manual", Intent: openManual{"index.html"}})
-	}
 	return items
 }
