@@ -10,6 +10,7 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/settings"
 	"raftarium/viz/internal/turns"
 )
 
@@ -169,7 +170,7 @@ func TestServersKeepTheirPlacesAndEachMoveHasASentence(t *testing.T) {
 		}
 		t.Run(file.Name, func(t *testing.T) {
 			r := openTurns(t, laptop, file.Name)
-			r.settings.Motion = reduced
+			r.settings.Motion = settings.Reduced
 			first := map[draw.Point]map[raft.ID]draw.Point{}
 			r.walkMoves(slow.Count(1, 3), func() {
 				var moves []string
