@@ -19,7 +19,7 @@ import (
 
 // listenToFreePlay starts free play as a new user gets it, with another seed.
 func listenToFreePlay(t testing.TB, seed uint64) *listener {
-	sc := (&model{code: code, rules: code.Rules()}).newFreePlay()
+	sc := setup.FreePlay(code.Rules())
 	sc.Config.Seed = seed
 	return listen(t, sc)
 }
