@@ -71,7 +71,8 @@ type Options struct {
 	Cue Cue
 	// InTurns omits the marks of violations, because only the goal of a task in turns counts.
 	InTurns bool
-	// ButtonRoom is the height that stays free below each server: see [Geometry.ButtonArea].
+	// ButtonRoom is the height that stays free below each server: see [Geometry.ButtonArea]. With it, the
+	// view must have no partition.
 	ButtonRoom float32
 }
 

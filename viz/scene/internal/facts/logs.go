@@ -39,7 +39,7 @@ func LastShownIndex(s *cluster.ServerView) raft.Index {
 	return s.Raft.Last()
 }
 
-// RepeatAt returns the execution of a server's entry if that repeats an earlier entry, and the server
+// RepeatAt returns the server's own outcome of its entry if that repeats an earlier entry, and the server
 // has applied it. Otherwise it returns nil.
 func RepeatAt(v *cluster.View, s *cluster.ServerView, i raft.Index) *cluster.Execution {
 	list := UpTo(v.Service.Repeats, min(i, s.KV.Applied))
@@ -47,7 +47,7 @@ func RepeatAt(v *cluster.View, s *cluster.ServerView, i raft.Index) *cluster.Exe
 		return nil
 	}
 	if x, e := list[len(list)-1], s.Raft.Entry(i); x.Index == i && e != nil && e.Term == x.Term {
-		return x
+		return s.Outcome(x)
 	}
 	return nil
 }

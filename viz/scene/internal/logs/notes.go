@@ -1,6 +1,8 @@
 package logs
 
 import (
+	"cmp"
+	"slices"
 	"sort"
 
 	"raftarium/netsim/cluster"
@@ -107,12 +109,34 @@ func (lt *table) commitNote(s *cluster.ServerView) note {
 		return note{}
 	}
 	switch {
-	case !s.Quorum:
+	case !s.Quorum && !majorityStores(lt.View, s, last):
 		return note{long: "waits for a majority", short: "no majority", warns: true}
 	case last.Term < s.Raft.Term && rule.GuaranteesHold(lt.View) && !lt.in.Hidden.Terms(): // section 5.4.2
 		return note{long: lt.Texts.Begin().Str("needs an entry of term ").Num(uint64(s.Raft.Term)).Str(" to commit").End()}
+	case !s.Quorum: // the copies exist, but the leader does not hear of them
+		return note{long: "waits for confirmations", short: "unconfirmed", warns: true}
 	}
 	return note{}
+}
+
+// majorityStores reports whether a majority of a leader's voters have its entry in their logs. In joint
+// consensus, that takes a majority of the old voters too.
+func majorityStores(v *cluster.View, leader *cluster.ServerView, e *raft.Entry) bool {
+	stores := func(voters []raft.ID) bool {
+		allVote := len(voters) == 0 // the machine has no configuration
+		copies := 0
+		for i := range v.Servers {
+			s := &v.Servers[i]
+			own := s.Raft.Entry(e.Index)
+			votes := allVote || slices.Contains(voters, s.ID)
+			if votes && own != nil && own.Term == e.Term {
+				copies++
+			}
+		}
+		return copies >= raft.Quorum(cmp.Or(len(voters), len(v.Servers)))
+	}
+	config := &leader.Raft.Config
+	return stores(config.Voters) && (len(config.Outgoing) == 0 || stores(config.Outgoing))
 }
 
 // repeatNote is about the last visible entry that repeats an earlier one.

@@ -1,24 +1,20 @@
 package stage
 
 import (
-	"cmp"
-	"slices"
-
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/facts"
-	"raftarium/viz/scene/internal/plane"
 )
 
-// A task in turns has buttons below each server. This file puts the servers into rows, which leave room
-// for them: two rows without a partition, and otherwise one for each side.
+// A task in turns has buttons below each server. This file puts the servers into two rows, which leave
+// room for them. The view has no partition then, because the task draws its islands where the servers stand.
+
+const rowCount = 2
 
 // The sizes of the rows, at scale 1.
 const (
 	rowGap     = 14
-	aboveDisc  = 22 // for the heading of an island
+	aboveDisc  = 22 // for the shore of an island
 	belowDisc  = 16 // for a tag
 	maxRowDisc = 56 // the radius
 )
@@ -36,19 +32,12 @@ func (r rowGrid) row(i int) draw.Rect {
 // arrangeRows places the servers in box, and the clients at their left.
 func (a *arranger) arrangeRows(box draw.Rect) {
 	const radiusShare = 0.3 // of a server's part of its row
-	n := max(len(a.sides), 2)
 	rows := rowGrid{box: box, gap: a.Pt(rowGap)}
-	rows.height = (box.H - rows.gap*float32(n-1)) / float32(n)
+	rows.height = (box.H - rows.gap*(rowCount-1)) / rowCount
 
 	a.wide = false
 	a.sides[0].rect = box
 	a.divideTwoRows(rows)
-	if a.partitioned() {
-		for i := range a.sides {
-			a.placeInRow(&a.sides[i], rows.row(i))
-		}
-		a.divideIslands()
-	}
 
 	above := a.Pt(aboveDisc)
 	below := a.Pt(belowDisc)
@@ -66,7 +55,7 @@ func (a *arranger) arrangeRows(box draw.Rect) {
 	a.spreadClients(box)
 }
 
-// divideTwoRows gives each server a part of the first two rows. They run clockwise, as on the ring.
+// divideTwoRows gives each server a part of the two rows. They run clockwise, as on the ring.
 func (g *Geometry) divideTwoRows(rows rowGrid) {
 	n := len(g.servers)
 	upper := max(n/2, 1)
@@ -76,35 +65,6 @@ func (g *Geometry) divideTwoRows(rows rowGrid) {
 		} else {
 			g.servers[i].buttons = partOfRow(rows.row(1), n-1-i, n-upper)
 		}
-	}
-}
-
-// divideIslands moves each server to a part of its island. The servers keep their order from left to right.
-func (g *Geometry) divideIslands() {
-	fromLeft := make([]*serverPlace, len(g.servers))
-	for i := range g.servers {
-		fromLeft[i] = &g.servers[i]
-	}
-	slices.SortStableFunc(fromLeft, func(a, b *serverPlace) int { return cmp.Compare(a.buttons.Center().X, b.buttons.Center().X) })
-
-	var placed [raft.MaxServers]int // by side
-	for _, p := range fromLeft {
-		d := &g.sides[p.side]
-		p.buttons = partOfRow(d.ring, placed[p.side], d.servers)
-		placed[p.side]++
-	}
-}
-
-// placeInRow makes a row the island of a side.
-func (a *arranger) placeInRow(d *side, row draw.Rect) {
-	const clientShare = 0.25
-	d.rect = row
-	d.ring = row
-	d.head = draw.Rect{X: row.X + a.Pt(12), Y: row.Y + a.Pt(2), W: row.W - a.Pt(24), H: a.Pt(19)}
-	if d.clients > 0 {
-		column := draw.Rect{X: d.head.X, Y: d.head.Y + d.head.H, W: row.W * clientShare, H: row.H - d.head.H - a.Pt(8)}
-		d.deck = a.deal(d.clients, column, false)
-		plane.CutLeft(&d.ring, d.deck.rect.W+a.Pt(16))
 	}
 }
 
@@ -144,12 +104,5 @@ type Grid struct{ Rows, Columns int }
 
 // ButtonGrid returns the rows that the servers of a view form with In.ButtonRoom.
 func ButtonGrid(v *cluster.View) Grid {
-	var cuts facts.CutTable
-	cuts.Fill(v)
-	var g Geometry
-	g.findSides(v, &cuts, nil)
-	if !g.partitioned() {
-		return Grid{Rows: 2, Columns: max((len(g.servers)+1)/2, 1)}
-	}
-	return Grid{Rows: len(g.sides), Columns: g.sides[0].servers}
+	return Grid{Rows: rowCount, Columns: max((len(v.Servers)+1)/2, 1)}
 }

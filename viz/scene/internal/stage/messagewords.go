@@ -109,6 +109,6 @@ func writeReply(t *words.Builder, q *kv.Reply) {
 	case q.Status == kv.Busy:
 		t.Str("the leader is busy")
 	default:
-		t.Str("its entry was overwritten")
+		t.Str("outcome unknown: the server no longer leads, or the entry is gone")
 	}
 }

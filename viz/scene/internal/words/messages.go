@@ -94,7 +94,7 @@ func replyLabel(t *Builder, v *cluster.View, q *kv.Reply) (string, Priority) {
 	case q.Status == kv.Busy:
 		return "busy", Urgent
 	}
-	return "overwritten", Urgent
+	return "outcome unknown", Urgent // a leader that steps down replies so while the entry is intact
 }
 
 // MessageType returns the name of a message. Those of Raft have the names of the paper.
