@@ -248,12 +248,14 @@ func TestLabelsOfRareStates(t *testing.T) {
 			"append c2 x " + strings.Repeat("long", 30), "crash s2", "restart s2", "timeout s2", "heal", "heal",
 		},
 	} {
-		r := newLabelReader(t, header, map[string]int{})
-		for _, lines := range turns {
-			r.play(turn, strings.Split(lines, "; ")...)
-		}
-		if r.used[claim] == 0 {
-			t.Errorf("no label has the claim %q, only %v", claim, r.used)
-		}
+		t.Run(claim, func(t *testing.T) {
+			r := newLabelReader(t, header, map[string]int{})
+			for _, lines := range turns {
+				r.play(turn, strings.Split(lines, "; ")...)
+			}
+			if r.used[claim] == 0 {
+				t.Errorf("no label has the claim %q, only %v", claim, r.used)
+			}
+		})
 	}
 }
