@@ -125,7 +125,7 @@ var directions = []struct {
 	{"viz/internal/about", panelMayImport("web/link")},
 	{"viz/internal/prompt", panelMayImport("web/link")},
 	{"viz/internal/tips", panelMayImport("viz/internal/disruption", "viz/internal/diagnosis")},
-	{"viz/internal/diagnosis", []string{"raft", "kv", "netsim", "netsim/cluster", "netsim/cluster/script", "viz/internal/rule"}},
+	{"viz/internal/diagnosis", []string{"raft", "kv", "netsim", "netsim/cluster", "netsim/cluster/script", "viz/internal/rule", "viz/internal/known"}},
 	{"viz/internal/widget", belowPanels("viz/internal/widget")},
 	{"viz/internal/storyjob", belowPanels()},
 	{"viz/internal/playback", belowPanels("viz/internal/names")},
