@@ -27,9 +27,16 @@ func (call onGuide) apply(m *model) { call(m.guide) }
 func (s *Shell) turnsIn() *turns.In {
 	stop := s.guide.Current()
 	in := &turns.In{
-		Attempt: s.guide.Turns(), Text: s.guide.Stops()[stop].Text, Effects: s.guide.Effects(), Servers: len(s.view.Servers),
+		Attempt: s.guide.Turns(), Text: s.guide.Stops()[stop].Text, View: s.view,
+		Moment: s.guide.Moment(), AtMoment: s.guide.AtMoment(), ShowsFlaw: s.guide.ShowsFlaw(),
 		HintDue: s.guide.HintDue(), Shortest: s.isBuiltIn(), Onward: s.onward(), First: stop == 0,
 		Narrow: window.Narrow(s.size), LogsFirst: s.logsFirst(), Scale: window.Scale(s.size, false),
+	}
+	in.Effects, in.FirstMoves = s.guide.Effects()
+	in.Notes, _ = s.player.Notes()
+	if in.ShowsFlaw {
+		in.View = &in.Moment.Without.View
+		in.Notes = in.Moment.Without.Notes
 	}
 	in.Hints, in.FreshHint = s.guide.Hints()
 	if s.toast.speaks() {
@@ -54,11 +61,12 @@ func (s *Shell) turnsIn() *turns.In {
 func (s *Shell) drawTurns(f frame) {
 	a, r := &s.areas, s.areas.Whole
 	in := s.turnsIn()
+	f.View = s.turns.ClusterView(in)
 	in.Grid = f.ButtonGrid()
 	if !s.presenting {
 		a.Top = widget.CutTop(&r, window.TopHeight)
 	}
-	parts := s.turns.Divide(s.surface(), r, in)
+	parts := in.Divide(s.surface(), r)
 	a.Headline = parts.Heading
 	a.Stage = parts.Stage
 	a.Logs = parts.Logs
@@ -68,10 +76,18 @@ func (s *Shell) drawTurns(f frame) {
 	f.Options.Type = in.Scale
 	f.Options.InTurns = true
 	f.Options.ButtonRoom = parts.ButtonRoom
-	f.Options.Causes = in.Damage(s.view)
+	f.Options.Causes = in.Damage()
 	f.Options.Selected = scene.Thing{}
-	s.drawStage(f, a.Stage)
-	s.drawLogs(f, a.Logs)
+	in.DrawCluster(s.surface(), func() *scene.Geometry {
+		s.drawStage(f, a.Stage)
+		return s.stage.Geometry()
+	})
+	f.View = in.View
+	if in.ShowsLogs() {
+		f.Options.Subject.Index = in.LostIndex()
+		s.drawLogs(f, a.Logs)
+	}
+	f.View = s.view
 	f.Options.Type = 0
 	s.place(&s.turns, parts.List)
 	s.turns.Draw(s.surface(), &parts, s.stage.Geometry(), in)
@@ -92,7 +108,7 @@ func (s *Shell) keepFocusInTurns(in *turns.In) {
 	if n := s.tree.Find(s.focus); s.focus != "" && (n == nil || n.Disabled) {
 		s.lostFocus = true
 	}
-	if s.lostFocus && !in.Running() {
+	if s.lostFocus && (in.AtMoment || !in.Running()) {
 		s.lostFocus = false
 		s.focus = in.NextFocus()
 		s.dirty = true
@@ -103,5 +119,5 @@ func (s *Shell) keepFocusInTurns(in *turns.In) {
 func (s *Shell) finishesTurn(at draw.Point) bool {
 	attempt := s.guide.Turns()
 	inBars := s.areas.Top.Contains(at) || s.areas.Bar.Contains(at)
-	return attempt != nil && attempt.Running() && !s.modal() && !inBars
+	return attempt != nil && attempt.Running() && !s.guide.AtMoment() && !s.modal() && !inBars
 }
