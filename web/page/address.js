@@ -18,7 +18,8 @@
 //   cover(on)          gives the library an entry in the history while it covers the run, so
 //                      that Back closes it. The entry has the address of the run.
 //   address()          returns the address before its "#".
-//   manual()           returns the address of the manual's folder, or "".
+//   manual(page)       returns the address of a page of the manual, by default the first, or
+//                      "" if the site has none. The page "" is the manual's folder.
 //   presenting()       reports whether the address selects the presentation mode.
 // The program sets:
 //   navigated(text)    receives hash() after Back, Forward or an edit. Without it, the page
@@ -160,7 +161,7 @@
 
   host.hash = () => (hasPlayedOn() ? position.later : shown()) || start || '';
   host.address = () => location.href.split('#')[0];
-  host.manual = () => manual || '';
+  host.manual = (page = 'index.html') => (manual ? manual + page : '');
   host.presenting = () => /(^|&)present(=1)?(&|$)/.test(pending === null ? host.hash() : pending);
 
   // popstate comes at once, before the program can write its own address again.

@@ -21,16 +21,27 @@ const (
 	huntEvents = 100_000
 )
 
+// The test names its kinds of faults and its subjects, so that an addition to the hunt changes no grade.
+var (
+	huntKinds = []string{
+		"timeouts", "crashes", "torn-writes", "partitions", "isolations", "cuts", "bridges", "pauses",
+		"late-messages", "lost-messages", "slow-disks", "full-disks", "clocks", "bursts", "transfers",
+		"late-votes", "short-terms", "figure-8", "late-replies", "membership", "expired-sessions", "lasting-faults",
+	}
+	huntSubjects = []string{"leaders", "logs", "leases", "elections", "snapshots", "membership", "sessions", "mixed"}
+)
+
 // Hunt returns a test with a fixed set of the hunt's runs. It judges only safety, with the features
 // that the course has taught so far. Code that does nothing is safe, so the code must first pass works,
-// a short scenario about the subject of the exercise. config is the configuration of that scenario.
+// a short scenario without faults and without a test of speed. config is its configuration.
 func Hunt(points int, config func(*script.Config), works func(*T)) Test {
 	return Test{
 		Name: HuntName, Points: points, Config: config, Seeds: huntSeeds, consecutive: true,
 		What: "the code stays safe in about 200 random runs with all kinds of faults",
 		Play: func(r *Run) error {
+			r.judged = slices.DeleteFunc(r.judged, func(p check.Property) bool { return p == check.Progress })
 			if err := Steps(works)(r); err != nil || r.marked {
-				return err
+				return Hint(err, "The random runs have not begun: code that does nothing is safe, so it must first work without faults")
 			}
 			return r.hunt()
 		},
@@ -40,10 +51,11 @@ func Hunt(points int, config func(*script.Config), works func(*T)) Test {
 // hunt makes the runs of the seed. If one fails, r becomes a replay of it, so that the failure is
 // reduced and explained like that of any other test.
 func (r *Run) hunt() error {
-	r.judged = slices.DeleteFunc(r.judged, func(p check.Property) bool { return p == check.Progress })
 	code := r.Code
 	code.Judged = r.judged
 	o := hunt.Default(code)
+	o.Kinds = huntKinds
+	o.Subjects = huntSubjects
 	// A student's table of rules must not add features.
 	o.Features, o.Spared, o.Leaseless = code.Features, nil, true
 	o.Upright, o.MaxEvents = r.exercise.Partly, huntEvents

@@ -16,6 +16,7 @@ import (
 	"strings"
 	"text/template"
 
+	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -27,6 +28,7 @@ var given = []string{
 	"docs/scenarios", "internal", "tests/suite/*", "tests/exercises/*", "tests/exercises/lab", "tests/exercises/plain", "tests/exercises/course/*",
 	"tests/exercises/internal/spy", "tests/exercises/internal/prints", "tests/exercises/internal/servicetest",
 	"tests/exercises/syllabus", "tests/internal/driver", "cmd/raftarium/failure", "cmd/raftarium/internal/postmortem",
+	"cmd/internal/article",
 }
 
 // rootFiles are the files of the root folder that are handed out.
@@ -70,6 +72,8 @@ func Write(root, dir string, with []int) error {
 	}
 	for _, e := range syllabus.All() {
 		w.tree("tests/exercises/"+e.Name, false)
+		checksums := lab.Checksums(filepath.Join(dir, "tests", "exercises", e.Name))
+		w.write(path.Join("tests/exercises", e.Name, lab.ChecksumFile), []byte(checksums))
 		if e.Kind == syllabus.Bugs {
 			w.bugs(e.Name)
 			continue
