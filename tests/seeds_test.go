@@ -95,6 +95,7 @@ var shownByAnother = map[string]string{
 	"adopt-at-once":            "acknowledged means durable", // the server counts votes by the old configuration
 	"both-majorities":          "acknowledged means durable", // the leader commits with one of the two
 	"expire-through-log":       "state machine safety",       // the snapshots of the servers differ
+	"refuse-stale-appends":     "leader append-only",         // the new leader accepts entries of the old one
 	// Two majorities without a common server usually elect leaders in different terms.
 	"joint-consensus":      "leader completeness",
 	"one-change-at-a-time": "leader completeness",
