@@ -50,9 +50,8 @@ func formatOf(a Action) int {
 	return 1
 }
 
-// Format returns the oldest file format that can hold the scenario: 2 adds futures, 3 adds expect,
-// when, ask and via, 5 adds bandwidth and cas, 6 adds resend, 7 adds hide and press, 8 adds tasks
-// in turns with their facts, 9 adds moment, and 4 all other syntax.
+// Format returns the oldest file format that can hold the scenario. docs/scenarios.md lists the syntax that
+// each format adds.
 func (s *Scenario) Format() int {
 	all := s.Branches()
 	format := min(len(all), 2)

@@ -13,7 +13,8 @@ import (
 )
 
 // This file has the columns to the right of the cells. A new column needs a kind, and a case in columnWidth,
-// columnTitle and columnValue.
+// columnTitle and columnValue. Give it no width if In.Hidden has its subject, or if package known says that the
+// run lacks it.
 
 // columnKind identifies a column. The kinds are in order from left to right.
 type columnKind int
