@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/syllabus"
 	"raftarium/tests/internal/driver"
 )
 
@@ -240,6 +241,10 @@ func (r *Run) driver() driver.Run { return driver.Run{Session: r.Session, Check:
 // End computes the final verdict and returns an error for a violation of a property that the
 // exercise checks.
 func (r *Run) End() error {
+	// Answers about seeded bugs do not depend on the run, for which a handout may have no Raft.
+	if r.exercise != nil && syllabus.Named(r.exercise.Name).Kind == syllabus.Bugs {
+		return nil
+	}
 	v := r.Final()
 	if err := r.checked(); err != nil {
 		return err
