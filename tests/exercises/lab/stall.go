@@ -77,7 +77,9 @@ func (r *Run) diagnose() stall {
 // it, or to replicate it.
 func (r *Run) unfinished(leader raft.ID) stall {
 	s := r.Server(leader)
-	last, commit, applied := s.Raft.Last(), s.Raft.Commit, s.KV.Applied
+	last := s.Raft.Last()
+	commit := s.Raft.Commit
+	applied := s.KV.Applied
 	behind := r.behind(leader)
 
 	switch {

@@ -129,7 +129,7 @@ func (s *Shell) notice() ui.Node {
 // subject returns the things that the view of the cluster marks. A note also points at the logs beside
 // the service. A toast hides the sentence, and its marks with it.
 func (s *Shell) subject() scene.Subject {
-	marks := s.tab == tabCluster || s.tab == tabKeys && s.guide.Pauses()
+	marks := s.tab == tabCluster || (s.tab == tabKeys && s.guide.Pauses())
 	if !marks || s.headlineIn.Toast.Text != "" {
 		return scene.Subject{}
 	}

@@ -113,11 +113,11 @@ func (s *Shell) ShowLibrary(open bool) {
 }
 
 // tellCover tells a host with a history when the library opens or closes. An embedded page adds no entry.
-func (s *Shell) tellCover() {
-	host, hasHistory := s.host.(interface{ CoverRun(covered bool) })
-	if covered := s.browsing() && !s.embedded; hasHistory && covered != s.covered {
-		s.covered = covered
-		host.CoverRun(covered)
+func (d *dialogs) tellCover(host Host, embedded bool) {
+	history, hasHistory := host.(interface{ CoverRun(covered bool) })
+	if covered := d.browsing() && !embedded; hasHistory && covered != d.covered {
+		d.covered = covered
+		history.CoverRun(covered)
 	}
 }
 

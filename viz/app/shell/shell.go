@@ -250,7 +250,7 @@ func (s *Shell) Elapse() bool {
 	if theme := s.settings.Palette(s.host); s.ctx.Theme != theme {
 		s.dirty = true
 	}
-	s.tellCover()
+	s.tellCover(s.host, s.embedded)
 	if s.tick%tellEvery == 0 || s.history.Pending() {
 		s.tell()
 		s.saveProgress()

@@ -24,7 +24,7 @@ func (s *Shell) drawStage(f frame, r draw.Rect) {
 	}
 	in := stage.In{Labels: s.labels(), Fade: s.settings.Speed.Lasting(lostShown), Recorded: s.player.Recording != nil}
 	// A phone cannot keep room for clients that come later: its servers would be too small for their terms.
-	in.Clients = s.player.Base.Config.Clients > 0 || !s.areas.Narrow && addsClients(s.player.Base)
+	in.Clients = s.player.Base.Config.Clients > 0 || (!s.areas.Narrow && addsClients(s.player.Base))
 	if s.guide.Pauses() && !s.player.Playing { // at a stop, older losses would hide the subject
 		in.Fade = min(in.Fade, 25*time.Millisecond)
 	}

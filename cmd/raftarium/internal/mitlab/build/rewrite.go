@@ -182,7 +182,8 @@ func (r *rewriter) visit(n ast.Node) bool {
 func (r *rewriter) followOutput(c *ast.CallExpr) {
 	name := r.qualified(c.Fun)
 	isLogger := slices.Contains(loggers, name)
-	if len(c.Args) == 0 || !isLogger && !slices.Contains(printers, name) {
+	prints := isLogger || slices.Contains(printers, name)
+	if len(c.Args) == 0 || !prints {
 		return
 	}
 	destination := c.Args[0]
