@@ -37,6 +37,7 @@ func TestAMonkeyBreaksNothing(t *testing.T) {
 		if again.dialog != noDialog {
 			t.Fatalf("seed %d: the run cannot be read back: %s", seed, again.message.Text)
 		}
+		again.guide.Leave() // the monkey may have ended in a lesson, whose questions would limit the seek
 		again.must(again.SeekEvent(float64(events)))
 		if again.view.Digest != digest {
 			t.Errorf("seed %d: the run comes out differently after %d events", seed, events)
