@@ -2,6 +2,7 @@ package scene
 
 import (
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/histories"
 	"raftarium/viz/scene/internal/outline"
@@ -15,7 +16,19 @@ import (
 type Window = plot.Window
 
 // Plot describes the layout of a view of a whole run. Reuse it for the next frame.
-type Plot = plot.Plot
+// It is no alias, because the API of package picture names this type.
+type Plot plot.Plot
+
+// X returns the position of a time. It may be far outside the area.
+func (p *Plot) X(at netsim.Time) float32 { return (*plot.Plot)(p).X(at) }
+
+// TimeAt returns the time at x.
+func (p *Plot) TimeAt(x float32) netsim.Time { return (*plot.Plot)(p).TimeAt(x) }
+
+// Pick returns the story of the element nearest to a point, within a distance.
+func (p *Plot) Pick(at draw.Point, reach float32) story.Subject {
+	return (*plot.Plot)(p).Pick(at, reach)
+}
 
 // Target is an element of a plot with a story.
 type Target = plot.Target
@@ -48,13 +61,13 @@ func Around(from, to netsim.Time) Window { return plot.Around(from, to) }
 // SpaceTime draws servers and clients as lanes along the time, and messages as arrows between them.
 // The cost of a frame does not grow with the window: a long one has less detail.
 func (f *Frame) SpaceTime(area draw.Rect, in *SpaceTime, p *Plot) {
-	spacetime.Draw(f.canvas(), f.View, area, in, p)
+	spacetime.Draw(f.canvas(), f.View, area, in, (*plot.Plot)(p))
 }
 
 // Histories draws the operations on a key as bars, with their linearization or with the operations
 // that contradict each other.
 func (f *Frame) Histories(area draw.Rect, in *History, p *Plot) {
-	histories.Draw(f.canvas(), f.View, area, in, p)
+	histories.Draw(f.canvas(), f.View, area, in, (*plot.Plot)(p))
 }
 
 // Written draws the operations as bars, with the points of their order or with the results that contradict
@@ -68,7 +81,7 @@ func (f *Frame) WrittenHeight(width float32, in WrittenHistory) float32 {
 
 // Futures draws two futures at one time, the first event that differs, and their differences.
 func (f *Frame) Futures(area draw.Rect, in *Futures, p *Plot) {
-	pair.Draw(f.canvas(), area, in, len(f.View.Servers), f.Options.Fade, p)
+	pair.Draw(f.canvas(), area, in, len(f.View.Servers), f.Options.Fade, (*plot.Plot)(p))
 }
 
 // NoFutures draws the reason why the view of two futures is empty.

@@ -43,8 +43,16 @@ type Panel struct {
 	// Number counts the questions from 1. Setting is a note on the back that introduces the question.
 	Number  int
 	Setting string
-	// Moves describes the moves of a task in turns.
-	Moves []string
+
+	moves *[]string // a pointer keeps Panel comparable
+}
+
+// Moves describes the moves of a task in turns.
+func (p Panel) Moves() []string {
+	if p.moves == nil {
+		return nil
+	}
+	return *p.moves
 }
 
 // New plays a scenario and draws its stops.
@@ -63,7 +71,8 @@ func New(ctx context.Context, code cluster.Code, sc *script.Scenario) (*Sheet, e
 			p.Setting = settingOf(m.Stop, earlier)
 		}
 		if m.Turns != nil {
-			p.Moves = m.Turns.DescribeMoves(m.View)
+			moves := m.Turns.DescribeMoves(m.View)
+			p.moves = &moves
 		}
 		if m.Task {
 			s.Hints = file.Hints()
