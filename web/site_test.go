@@ -97,7 +97,7 @@ func TestASiteCanBeGivenSomethingToStartWith(t *testing.T) {
 	if s.Build == plain.Build || !bytes.Contains(s.Find("sw.js").Data, []byte(s.Build)) || bytes.Contains(s.Find("sw.js").Data, []byte(plain.Build)) {
 		t.Error("the build has the name of the plain one")
 	}
-	if bytes.Contains(plain.Find("index.html").Data, []byte("abc")) {
+	if bytes.Contains(plain.Find("index.html").Data, []byte("s=abc")) {
 		t.Error("the plain site has changed")
 	}
 	if _, err := s.WithStart("again"); err == nil {

@@ -112,7 +112,7 @@ func TestEveryExpectationWasFalseEarlier(t *testing.T) {
 
 func TestEveryScenarioHasAHeaderAndShortStops(t *testing.T) {
 	const longest = 130 // characters that fit a slide
-	hasFacts := regexp.MustCompile(`^"needs raftarium format [34578]"`)
+	hasFacts := regexp.MustCompile(`^"needs raftarium format [345789]"`)
 	var topics []string
 	for _, file := range shipped.Library() {
 		if i := slices.Index(topics, file.Topic()); i < 0 {
