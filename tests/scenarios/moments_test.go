@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	shipped "raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/raft"
@@ -127,9 +128,11 @@ func (z puzzle) checkMoment(t *testing.T, moves []string) {
 }
 
 func TestTheHintWithASolutionSaysWhereItStarts(t *testing.T) {
-	eachPuzzle(t, func(t *testing.T, z puzzle) {
-		if hints := z.file.Hints(); !strings.HasPrefix(hints[len(hints)-1], "From the start: ") {
-			t.Errorf("the last hint is %q, want it to begin with \"From the start: \"", hints[len(hints)-1])
+	check := func(t *testing.T, hints []string) {
+		if last := hints[len(hints)-1]; !strings.HasPrefix(last, "From the start: ") {
+			t.Errorf("the last hint is %q, want it to begin with \"From the start: \"", last)
 		}
-	})
+	}
+	eachPuzzle(t, func(t *testing.T, z puzzle) { check(t, z.file.Hints()) })
+	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) { check(t, file.Hints()) })
 }
