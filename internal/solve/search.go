@@ -18,7 +18,8 @@ type Search struct {
 	Depth int
 	// Limit ends the search early. A zero field sets no limit.
 	Limit Work
-	// Unmerged continues from equal positions too. It is much slower, and serves to test the keys.
+	// Unmerged continues from equal positions too. It is much slower. It tests the keys, and
+	// a task with a "resend" move needs it, because the keys omit old messages.
 	Unmerged bool
 	// Visit receives each position, including the first one and each win. An error ends the search.
 	Visit func(Position) error

@@ -122,3 +122,26 @@ func TestSolveSaysHowDeepItGot(t *testing.T) {
 	wantRun(t, oldLeader(t), "--solve", 0, "up to 2 moves, and then stopped: it reached its limit of 100 positions")
 	wantRun(t, oldLeader(t), "--solve --json", 0, `"depth": 2`, `"stopped": "it reached`)
 }
+
+// "Cut, Wipe" and "Elect, Wipe" reach the same state, but only the second leaves a vote request to resend.
+func TestSolveFindsAWinThatNeedsAnOldMessage(t *testing.T) {
+	const task = `servers 3
+latency 5ms
+election 1h..2h
+without pre-vote leader-stickiness check-quorum
+workload none
+at 5ms timeout s1
+at 200ms move "Cut" isolate s3
+at 200ms move "Wipe" isolate s3
+at 200ms move "Wipe" crash s3
+at 200ms move "Wipe" wipe s3
+at 200ms move "Elect" isolate s3
+at 200ms move "Elect" timeout s3
+at 200ms move "Return" restart s3
+at 200ms move "Return" resend s3 -> s1
+at 200ms goal s1 term 2 "Won."
+at 200ms solution Elect, Wipe, Return
+at 200ms note Play.
+`
+	wantRun(t, task, "--solve", 0, "a shortest win has 3 moves")
+}

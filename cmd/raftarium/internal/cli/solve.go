@@ -97,7 +97,7 @@ func (r *runner) searchWins(ctx context.Context, task *lecture.Task, real bool, 
 	m := meter{w: r.s.Err, on: r.s.Terminal, start: time.Now()}
 	defer m.clear()
 
-	search := solve.Search{Depth: depth, Limit: solveLimit}
+	search := solve.Search{Depth: depth, Limit: solveLimit, Unmerged: hasResendMove(r.sc)}
 	win := ""
 	search.Visit = func(p solve.Position) error {
 		if ctx.Err() != nil {
@@ -121,6 +121,19 @@ func (r *runner) searchWins(ctx context.Context, task *lecture.Task, real bool, 
 		return result, nil
 	}
 	return result, err
+}
+
+// hasResendMove reports whether a move can deliver old messages. Equal positions may differ in those.
+func hasResendMove(sc *script.Scenario) bool {
+	for _, future := range sc.Branches() {
+		for _, step := range future.Steps {
+			move, _ := step.Action.(script.Move)
+			if _, resends := move.Action.(script.Resend); resends {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // lines returns the extent of the searches and their findings.
