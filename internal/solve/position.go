@@ -65,21 +65,6 @@ func (p Position) After(m *lecture.Move) (Position, error) {
 	return p, nil
 }
 
-// Follow plays moves by their names, up to the first one that is not offered.
-func (p Position) Follow(names []string) (Position, error) {
-	for _, name := range names {
-		m := lecture.Find(p.Offered(), name)
-		if m == nil {
-			break
-		}
-		var err error
-		if p, err = p.After(m); err != nil {
-			return p, err
-		}
-	}
-	return p, nil
-}
-
 // Names returns the names of the played moves.
 func (p Position) Names() []string {
 	names := make([]string, len(p.Played))

@@ -47,9 +47,15 @@ func firstPosition(t testing.TB, task *lecture.Task, real bool) solve.Position {
 // follow plays moves by their names, up to the first one that is not offered.
 func follow(t testing.TB, p solve.Position, names ...string) solve.Position {
 	t.Helper()
-	p, err := p.Follow(names)
-	if err != nil {
-		t.Fatal(err)
+	for _, name := range names {
+		m := lecture.Find(p.Offered(), name)
+		if m == nil {
+			break
+		}
+		var err error
+		if p, err = p.After(m); err != nil {
+			t.Fatal(err)
+		}
 	}
 	return p
 }
