@@ -1,6 +1,7 @@
 package lab_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -110,5 +111,25 @@ func TestTheReportOfAStallShowsItsPlace(t *testing.T) {
 		if !strings.Contains(report.String(), want) || !strings.Contains(afterPointer, "\n"+strings.Repeat(" ", 17)+"^^^") {
 			t.Errorf("want %q and a mark at index 3 in%s", want, &report)
 		}
+	}
+}
+
+func TestAFollowerThatIsCutOffIsNotThePlaceOfAStall(t *testing.T) {
+	const lastCommit = 15
+	withhold := func(_ raft.Event, out *raft.Effects) {
+		out.Applies = slices.DeleteFunc(out.Applies, func(a raft.Apply) bool { return a.Entries[0].Index > lastCommit })
+	}
+	inspect := func(st *raft.Status) { st.Commit = min(st.Commit, lastCommit) }
+	res := runAltered(withhold, inspect, func(r *lab.T) {
+		r.Do("isolate %v", r.Others(r.Elected(time.Second))[0])
+		r.Appends(time.Second, 0, lastCommit)
+	})
+
+	var report strings.Builder
+	lab.PrintReport(&report, &res)
+	_, heading, _ := strings.Cut(report.String(), "\n  index ")
+	heading, _, _ = strings.Cut(heading, "\n")
+	if !strings.Contains(heading, " 16 ") {
+		t.Errorf("want the logs at index 16 in%s", &report)
 	}
 }

@@ -85,7 +85,7 @@ func (r *Run) unfinished(leader raft.ID) stall {
 	switch {
 	case commit < last:
 		found := stall{server: leader, index: commit + 1}
-		if len(behind) > 0 {
+		if len(behind) > 0 && r.isRecent(r.progress.followers[behind[0]].reachedAt) {
 			found = r.stuckAt(behind[0], last)
 		}
 		found.text = fmt.Sprintf(", but it has committed no more than index %d", commit)
