@@ -96,8 +96,9 @@ func (j *judge) leads(e *tape.Event) {
 	var lines []job.Line
 	voters := j.received[ballot{e.Server, term}] | 1<<e.Server
 	if v := j.lastVote[e.Server]; v != nil && j.request(v).Term != term {
-		text := fmt.Sprintf("that is the last vote that %s has received", name(e))
-		lines = append(lines, j.voteFact(v), job.Line{Text: text, NamesServer: true})
+		vote := j.voteFact(v)
+		vote.Text += fmt.Sprintf(", the last vote that %s has received", name(e))
+		lines = append(lines, vote)
 	}
 	current := e.Message.Fresh && s.state != nil && s.state.Term == term
 	if current && s.state.Role == tape.Leader {

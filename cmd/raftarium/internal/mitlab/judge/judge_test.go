@@ -2,6 +2,7 @@ package judge
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"raftarium/netsim/cluster/recording/tape"
@@ -156,5 +157,17 @@ func TestASecondVoteNamesTheUnrecordedFirstOne(t *testing.T) {
 	}
 	if lines := v.Failure.Finding.Lines; len(lines) != 3 || lines[1].Text != "S3 has an empty votedFor after this vote" {
 		t.Errorf("the lines are %v", lines)
+	}
+}
+
+// The report merges the facts with other events by their times, so a remark on a fact must be a part of it.
+func TestTheLastVoteOfAnUnelectedLeaderIsOneFact(t *testing.T) {
+	r := newRun().vote(tape.RequestVote, 2, 0, 0).replicate(0, 0).vote(tape.RequestVote, 2, 1, 2)
+	failure := Check(r.events, true, nil).Failure
+	if failure == nil || len(failure.Finding.Lines) == 0 {
+		t.Fatalf("got %+v, want a failure with evidence", failure)
+	}
+	if got, want := failure.Finding.Lines[0].Text, "in term 0, the last vote that S1 has received"; !strings.HasSuffix(got, want) {
+		t.Errorf("got %q, want it to end with %q", got, want)
 	}
 }
