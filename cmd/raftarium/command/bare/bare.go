@@ -67,8 +67,12 @@ func Status(status int) error { return cli.Status(status) }
 // Quote quotes an argument for a shell if necessary, for a command that users copy.
 func Quote(arg string) string { return cli.Quote(arg) }
 
-// Elsewhere adds two alternatives to the error of a window that cannot open: the browser and a run
-// without a picture. name is the command that starts the program.
+// Elsewhere adds the alternatives to the error of a window that cannot open: the browser and, except
+// for a recording, a run without a picture. name is the command that starts the program.
 func Elsewhere(err error, name string, o Opening) error {
-	return fmt.Errorf("%w\nTo see the same in a browser: %s web%s\nTo run it without a picture: %s run%s", err, name, o.Arguments(), name, o.Shown())
+	err = fmt.Errorf("%w\nTo see the same in a browser: %s web%s", err, name, o.Arguments())
+	if isRecording := o.Argument != "" && o.Scenario == nil; isRecording {
+		return err
+	}
+	return fmt.Errorf("%w\nTo run it without a picture: %s run%s", err, name, o.Shown())
 }
