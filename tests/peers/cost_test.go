@@ -55,14 +55,7 @@ func TestCostBesideEtcd(t *testing.T) {
 		t.Fatal(err)
 	}
 	all, controls := map[string]*comparison{}, map[string]*comparison{}
-	// The ratios depend on the processor and its other users. If the released code itself exceeds a
-	// record here, its present ratio counts.
-	reference := func(name string) float64 {
-		if c := controls[name]; len(c.us) > 0 {
-			return max(was[name], c.best())
-		}
-		return was[name]
-	}
+	reference := func(name string) float64 { return all[name].reference(was[name], controls[name]) }
 	var unsure []string
 	for name := range contests {
 		all[name], controls[name] = &comparison{}, &comparison{}
@@ -213,6 +206,18 @@ func (c *comparison) add(t turn) {
 // processes, which are the least disturbed by other load and by the placement of code and memory.
 func (c *comparison) ratio() float64 { return c.ratios[len(c.ratios)/2] }
 func (c *comparison) best() float64  { return c.us[0].time / c.them[0].time }
+
+// reference returns the value that best should have. Ratios depend on the processor and its other
+// users, so the released code in control replaces the recorded ratio if it exceeds that here.
+//
+// Both versions are divided by the same turn of etcd. Its fastest turn can differ by half between
+// two processes, and two divisors would report that difference as a regression.
+func (c *comparison) reference(recorded float64, control *comparison) float64 {
+	if len(control.us) == 0 {
+		return recorded
+	}
+	return max(recorded, control.us[0].time/c.them[0].time)
+}
 
 // measure commits the commands of a turn on a new cluster. The result includes the garbage
 // collection.
