@@ -10,6 +10,6 @@ import "embed"
 // embedded whole: a new file needs no entry here, and the files are always those of the
 // program itself. Nested modules, and names that begin with "." or "_", are left out.
 //
-//go:embed go.mod go.sum LICENSE source.go internal raft kv netsim viz web cmd tests/builtin tests/internal tests/suite tests/bugs tests/exercises docs/scenarios
+//go:embed go.mod go.sum LICENSE source.go internal raft kv netsim viz web cmd tests/builtin tests/internal/driver tests/suite tests/bugs tests/exercises docs/scenarios
 //go:embed README.md CHANGELOG.md CONTRIBUTING.md docs/*.md docs/pictures/*.png
 var Source embed.FS

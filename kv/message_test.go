@@ -10,9 +10,9 @@ import (
 
 	"pgregory.net/rapid"
 
+	"raftarium/internal/heap"
 	"raftarium/kv"
 	"raftarium/raft"
-	"raftarium/tests/heap"
 )
 
 type encoder interface{ AppendTo(b []byte) []byte }

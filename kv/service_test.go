@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/kv/client"
 	"raftarium/kv/server"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // The tests in this file run clients and servers on a correct consensus log with a random

@@ -10,8 +10,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"raftarium/internal/heap"
 	"raftarium/raft"
-	"raftarium/tests/heap"
 )
 
 // encoder is a value with a canonical encoding.

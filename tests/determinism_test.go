@@ -13,10 +13,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 // everything returns a run of 6 s with all kinds of faults.
@@ -324,7 +324,7 @@ func digestProgram(t *testing.T, goos, goarch string) string {
 	if goos == "js" {
 		args = append(args, "-trimpath") // the build of the page has already compiled most packages with this flag
 	}
-	build := exec.CommandContext(t.Context(), "go", append(args, "./digest")...)
+	build := exec.CommandContext(t.Context(), "go", append(args, "./tools/digest")...)
 	build.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0", "GOFLAGS=")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("building for %s/%s: %v\n%s", goos, goarch, err, out)

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	hunting "raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // searched is the highest seed in the table for which the test below makes all runs of the hunt.
@@ -20,7 +20,7 @@ const searched = 12
 // corrects it.
 const (
 	seedTable   = "cmd/raftarium/internal/cli/seeds.txt"
-	remakeSeeds = "go run ./tests/seeds -changed"
+	remakeSeeds = "go run ./tests/tools/seeds -changed"
 )
 
 // otherSeed describes a run that differs from the seed table. Any change of behaviour can cause

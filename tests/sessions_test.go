@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 // forgetful returns a chaotic run with fewer sessions than clients. Each client has up to three

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 // If all disks are slow, no other server could do better, and an election may never succeed.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	hunting "raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 // A sole voter wins and commits without a message, which the judge must accept. Each run shrinks the

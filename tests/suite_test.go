@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/tests/secondnode"
-	"raftarium/tests/slow"
 	"raftarium/tests/suite"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 )
 
 func TestBuildSaysWhenThereIsNoToolchain(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 )
 
 // previewPicture is the picture that chats show with a link to the page. The page itself never
-// loads it. tests/pictures renews it.
+// loads it. tests/tools/pictures renews it.
 //
 //go:embed page/preview.png
 var previewPicture []byte

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/web"
 	"raftarium/web/gotool"
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/web/gotool"
 )
 

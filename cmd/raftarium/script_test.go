@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 
 	"github.com/rogpeppe/go-internal/testscript"
 )

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/internal/solve"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
-	"raftarium/tests/slow"
 )
 
 const header = `servers 3

@@ -15,13 +15,13 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/record"
 	"raftarium/kv/live/replay"
 	"raftarium/kv/server"
 	"raftarium/raft"
 	"raftarium/raft/core"
-	"raftarium/tests/slow"
 )
 
 var kills = flag.Int("kills", 12, "number of processes that TestKills kills")

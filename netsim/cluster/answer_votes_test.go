@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
-	"raftarium/tests/slow"
 )
 
 // logsOfFiveTerms returns the logs of five servers after leaders that each reached only some of them.

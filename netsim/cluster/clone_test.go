@@ -5,10 +5,10 @@ import (
 	"sync"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 func rough(seed uint64) script.Config {

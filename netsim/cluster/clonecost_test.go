@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/cpu"
 )
 
 // BenchmarkClones makes a clone every 10 s of a run of ten minutes.

@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 // staged is the header of a run in which only its steps cause elections and operations.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // TestDiskLogsAreIndependent compares disk logs with plain slices. An append or

@@ -5,12 +5,12 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // TestANodeThatFloodsTheNetworkIsStopped uses a node that replies to each message with two. Without

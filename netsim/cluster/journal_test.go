@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 // replay writes the journal of a run, parses it and repeats the run.

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 // A narrated run stops at its memory limit, always at the same event. The narration and the errors

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 // threeLedByS1 returns a cluster of three servers with one busy client.

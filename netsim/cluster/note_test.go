@@ -4,11 +4,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/internal/narration"
-	"raftarium/tests/slow"
 )
 
 // The facts are worded after the end of the run. So the test also fails if they refer to memory that

@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 var allReads = []kv.Reads{kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease}

@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // unequalLogs has a place for the seed and for further rules that are off.

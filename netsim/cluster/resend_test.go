@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 func TestSampleOfFormat6ResendsOldMessages(t *testing.T) {

@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/kv/server"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/raft/core"
-	"raftarium/tests/slow"
 )
 
 // plainNode and plainServer have only the methods of the contract, like a student's machines. They

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 // storm is a list of actions: partitions, crashes, pauses, changes of membership, transfers.

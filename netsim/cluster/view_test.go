@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // shown formats the contents of a view, without memory addresses.

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 func TestOneViewShowsTheLogsOfManyClones(t *testing.T) {

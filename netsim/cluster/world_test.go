@@ -4,11 +4,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 func netTime(d time.Duration) netsim.Time { return netsim.Time(d) }

@@ -4,9 +4,9 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/raft"
 	"raftarium/raft/core"
-	"raftarium/tests/slow"
 )
 
 func TestEachSwitchHasItsDocumentedEffect(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/viz/app/shell"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/paint"
 	"raftarium/viz/ui"
 )

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
-	"raftarium/tests/cpu"
 	"raftarium/viz/app/shell"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"

@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/tests/builtin"
-	"raftarium/tests/slow"
 )
 
 // drawn returns the SVG of a view of a whole scenario. The time limit ends a view that never finishes.

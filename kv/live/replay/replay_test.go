@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/record"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 var seeds = flag.Uint64("seeds", uint64(slow.Count(1, 3)), "number of simulated runs")

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -15,7 +16,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/tests/builtin"
-	"raftarium/tests/slow"
 )
 
 const second = netsim.Time(time.Second)

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // wild returns a random observation, often one that no correct run would cause.

@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // register runs clients against a correct store, which replies in random order, and

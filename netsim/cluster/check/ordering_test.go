@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // nearMisses returns a short history of a store that sometimes drops or repeats a write, or reads an old

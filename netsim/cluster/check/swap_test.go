@@ -8,8 +8,8 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
-	"raftarium/tests/slow"
 )
 
 // guessedSwaps returns a short history of one key with random results.

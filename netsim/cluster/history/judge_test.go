@@ -5,9 +5,9 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/check"
-	"raftarium/tests/slow"
 )
 
 // The judge of a run has its own model. Both must mean the same by each operation of the service.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/check"
-	"raftarium/tests/slow"
 )
 
 // plainOp is an operation of the plain enumeration, which shares no code with the search. The end -1 is

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/check"
-	"raftarium/tests/slow"
 )
 
 // examHistory returns a history as an exam has it: one value, one client for each operation, and no

@@ -28,7 +28,7 @@ const (
 	lockKind      = "lock"
 )
 
-// kinds lists all kinds of faults. After a change, renew the table of tests/seeds.
+// kinds lists all kinds of faults. After a change, renew the table of tests/tools/seeds.
 var kinds = []kind{
 	{name: "timeouts", fault: (*schedule).elections},
 	{name: "crashes", fault: (*schedule).crashes, moves: []move{crash, restartAtOnce, restartAll}},

@@ -3,9 +3,9 @@ package hunt
 import (
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/check"
 	"raftarium/tests/builtin"
-	"raftarium/tests/slow"
 )
 
 func TestOnlyATimeoutBeforeTheMinimumBreaksLeases(t *testing.T) {

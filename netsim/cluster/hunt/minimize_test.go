@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 // failing is the first run of the hunt that fails without a rule.

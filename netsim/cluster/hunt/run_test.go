@@ -5,12 +5,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
-	"raftarium/tests/slow"
 )
 
 func ours() cluster.Code { return builtin.Code() }

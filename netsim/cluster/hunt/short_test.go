@@ -5,13 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
-	"raftarium/tests/slow"
 )
 
 // eachShortRun makes short runs, and passes each to a check.

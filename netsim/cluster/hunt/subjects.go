@@ -43,7 +43,7 @@ const (
 )
 
 // subjects lists the subjects of the short runs. A change of a subject changes the grades of the exams
-// that name it, so add a subject at the end instead. Then renew the table of tests/seeds, which also
+// that name it, so add a subject at the end instead. Then renew the table of tests/tools/seeds, which also
 // prints the time that each rule takes.
 var subjects = []subject{
 	{

@@ -1,6 +1,6 @@
 // Package lesson contains a scenario for each rule of safety and liveness. With the rule off, the
 // scenario violates the property that the rule defends. With the rule on, it passes all checkers.
-// The scenarios are minimized runs of the hunt; the command in tests/lessons generates them.
+// The scenarios are minimized runs of the hunt; the command in tests/tools/lessons generates them.
 package lesson
 
 import (

@@ -12,11 +12,11 @@ import (
 
 	"pgregory.net/rapid"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/tests/slow"
 )
 
 // TestMain makes the default tests draw few inputs. The flag -rapid.checks overrides this.

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // generator produces random values, often at the limits of their range.

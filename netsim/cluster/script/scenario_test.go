@@ -12,10 +12,10 @@ import (
 	"testing/iotest"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 const full = "\ufeff# A stale leader.\r\n" + `Servers 7

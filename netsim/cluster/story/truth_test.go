@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 const stormy = "servers 5\nclients 3\nworkload append\nloss 10%\nduplicate 5%\nfaults crash,partition,pause,disk\nfor 8s\n"

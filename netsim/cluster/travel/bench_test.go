@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/cpu"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/tests/cpu"
 )
 
 // The benchmarks use the default run: 5 servers, 5 busy clients, narration on. Their times

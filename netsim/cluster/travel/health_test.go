@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // faulty is our node with defects.

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 var seeds = flag.Int("seeds", slow.Count(1, 12), "number of random walks")

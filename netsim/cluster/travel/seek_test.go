@@ -4,8 +4,8 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
-	"raftarium/tests/slow"
 )
 
 func TestADragIsWithinASecondAtOnceAndExactAtRest(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
-	"raftarium/tests/slow"
 )
 
 // staleEvents are event numbers of other runs: too small and too large.

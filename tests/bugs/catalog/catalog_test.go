@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/bug"
@@ -14,7 +15,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
-	"raftarium/tests/slow"
 )
 
 func code() cluster.Code {

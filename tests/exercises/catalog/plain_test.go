@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -12,7 +13,6 @@ import (
 	"raftarium/tests/exercises/plain"
 	"raftarium/tests/exercises/reference/node"
 	"raftarium/tests/exercises/syllabus"
-	"raftarium/tests/slow"
 )
 
 // A correct Raft must get full points even if the course provides no service.

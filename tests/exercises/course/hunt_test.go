@@ -6,13 +6,13 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	properties "raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
 	"raftarium/tests/exercises/lab"
-	"raftarium/tests/slow"
 )
 
 // fragile is a machine that panics at a certain event.

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -11,7 +12,6 @@ import (
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference/node"
 	"raftarium/tests/exercises/reference/service"
-	"raftarium/tests/slow"
 )
 
 // reticentServer is a correct server whose Inspect leaves out some fields.

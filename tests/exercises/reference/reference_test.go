@@ -4,12 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
 	"raftarium/tests/exercises/reference/node"
 	"raftarium/tests/exercises/reference/service"
-	"raftarium/tests/slow"
 	"raftarium/tests/suite"
 )
 

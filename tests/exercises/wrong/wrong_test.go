@@ -15,10 +15,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
-	"raftarium/tests/slow"
 )
 
 var whole = flag.Bool("all", false, "run all tests of the exercises on the wrong solutions, and log what each loses")

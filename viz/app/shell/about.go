@@ -1,6 +1,6 @@
 package shell
 
-import "raftarium/viz/internal/about"
+import "raftarium/viz/internal/dialog/about"
 
 // openPaper opens the paper in a browser, or else shows its address.
 type openPaper struct{}

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/popup"
+	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
 )
 

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 	"raftarium/web/link"
 )
 

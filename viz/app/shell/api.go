@@ -13,7 +13,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/names"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/player/playback"
 )
 
 // Do performs an action line. It returns an error if the line is invalid or cannot be performed. At a task

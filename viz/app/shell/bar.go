@@ -1,8 +1,8 @@
 package shell
 
 import (
-	"raftarium/viz/internal/bar"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/frame/bar"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
 )
 

@@ -11,9 +11,9 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/bugreport"
-	"raftarium/viz/internal/choices"
+	"raftarium/viz/internal/dialog/bugreport"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/ui"
 )
 

@@ -1,9 +1,9 @@
 package shell
 
 import (
-	"raftarium/viz/internal/bugreport"
-	"raftarium/viz/internal/headline"
-	"raftarium/viz/internal/rulelist"
+	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/dialog/rulelist"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )

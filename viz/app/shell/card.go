@@ -5,10 +5,10 @@ import (
 	"strings"
 
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/exam"
-	"raftarium/viz/internal/headline"
-	"raftarium/viz/internal/tips"
-	"raftarium/viz/internal/window"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/window"
+	"raftarium/viz/internal/panel/exam"
+	"raftarium/viz/internal/panel/tips"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )

@@ -3,7 +3,7 @@ package shell
 import (
 	"iter"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 )
 
 // oneIn returns all cases with their indices if the slow tests run. Otherwise it returns one in n,

@@ -4,7 +4,7 @@ import (
 	"raftarium/netsim/cluster/chart"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/charts"
+	"raftarium/viz/internal/panel/charts"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )

@@ -8,11 +8,11 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/story"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/charts"
+	"raftarium/viz/internal/panel/charts"
 	"raftarium/viz/ui"
 )
 

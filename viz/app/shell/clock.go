@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"time"
 
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/sentence"
-	"raftarium/viz/internal/voice"
+	"raftarium/viz/internal/caption/sentence"
+	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
 )
 

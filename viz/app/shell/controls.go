@@ -2,9 +2,9 @@ package shell
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/bar"
-	"raftarium/viz/internal/more"
-	"raftarium/viz/internal/stage"
+	"raftarium/viz/internal/frame/bar"
+	"raftarium/viz/internal/panel/more"
+	"raftarium/viz/internal/panel/stage"
 )
 
 // Slider is a control under More.

@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"raftarium/docs/scenarios"
-	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
 )
 

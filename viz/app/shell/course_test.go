@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/player/playback"
 )
 
 var projector = draw.Point{X: 1280, Y: 720}

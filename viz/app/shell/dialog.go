@@ -2,11 +2,11 @@ package shell
 
 import (
 	"raftarium/netsim/cluster/travel"
-	"raftarium/viz/internal/bugreport"
-	"raftarium/viz/internal/exam"
-	"raftarium/viz/internal/filelist"
-	"raftarium/viz/internal/keylist"
-	"raftarium/viz/internal/logeditor"
+	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/dialog/filelist"
+	"raftarium/viz/internal/dialog/keylist"
+	"raftarium/viz/internal/dialog/logeditor"
+	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/widget"
 )
 

@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/setup"
+	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )

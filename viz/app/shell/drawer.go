@@ -2,10 +2,10 @@ package shell
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/feed"
-	"raftarium/viz/internal/inspector"
-	"raftarium/viz/internal/storypanel"
-	"raftarium/viz/internal/window"
+	"raftarium/viz/internal/frame/window"
+	"raftarium/viz/internal/panel/eventlog"
+	"raftarium/viz/internal/panel/explanation"
+	"raftarium/viz/internal/panel/inspector"
 	"raftarium/viz/ui"
 )
 
@@ -84,7 +84,7 @@ func (s *Shell) drawStory(f frame, r draw.Rect) {
 	if !s.place(&s.story, r) {
 		return
 	}
-	in := storypanel.In{Question: s.firstQuestion()}
+	in := explanation.In{Question: s.firstQuestion()}
 	if violation := s.story.About().Violation; violation != 0 {
 		in.Causes = []ui.Button{s.causesButton("steps/", violation, tabSpace), s.causesButton("steps/", violation, tabHistories)}
 	}
@@ -111,7 +111,7 @@ func (s *Shell) drawFeed(f frame, r draw.Rect) {
 	if s.guide.Conceals() {
 		ahead = nil
 	}
-	s.feed.Draw(s.surface(), f, r, feed.In{Past: past, Ahead: ahead})
+	s.feed.Draw(s.surface(), f, r, eventlog.In{Past: past, Ahead: ahead})
 }
 
 func (s *Shell) drawFilter() { s.feed.DrawFilter(s.surface(), &s.dialogFrame, s.view) }

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/voice"
+	"raftarium/viz/internal/caption/voice"
 )
 
 // The world refuses an action on a named server that it cannot affect, but accepts "all".

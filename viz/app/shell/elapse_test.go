@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/viz/ui"
 )
 

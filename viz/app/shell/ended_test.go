@@ -5,11 +5,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/setup"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/player/setup"
 )
 
 // small opens a busy run with a low memory limit.

@@ -4,12 +4,12 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/internal/exam"
-	"raftarium/viz/internal/guide"
-	"raftarium/viz/internal/headline"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/window"
+	"raftarium/viz/internal/panel/exam"
+	"raftarium/viz/internal/player/guide"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
-	"raftarium/viz/internal/window"
 	"raftarium/viz/scene"
 )
 

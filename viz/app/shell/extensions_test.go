@@ -8,15 +8,15 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/disruption"
-	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/caption/disruption"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/names"
-	"raftarium/viz/internal/tips"
+	"raftarium/viz/internal/panel/tips"
 	"raftarium/viz/internal/widget"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/player/playback"
 )
 
 // A lost message stays visible for a constant real time at every speed. 300 ms of virtual time

@@ -3,9 +3,9 @@ package shell
 import (
 	"raftarium/kv"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/cards"
-	"raftarium/viz/internal/logeditor"
-	"raftarium/viz/internal/prompt"
+	"raftarium/viz/internal/dialog/logeditor"
+	"raftarium/viz/internal/dialog/prompt"
+	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )

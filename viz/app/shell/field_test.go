@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/popup"
+	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/scene"
 )
 

@@ -9,12 +9,12 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/setup"
-	"raftarium/viz/internal/voice"
+	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/player/setup"
 )
 
 // listenToFreePlay starts free play as a new user gets it, with another seed.

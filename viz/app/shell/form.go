@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"raftarium/viz/internal/prompt"
+	"raftarium/viz/internal/dialog/prompt"
 	"raftarium/viz/internal/widget"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster/travel"
-	"raftarium/viz/internal/futurelist"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/dialog/futurelist"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
 )
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/viz/draw"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/popup"
-	"raftarium/viz/internal/stage"
+	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/panel/stage"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
-	"raftarium/viz/internal/setup"
-	"raftarium/viz/internal/voice"
+	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/player/setup"
 )
 
 // listener plays a run without layouts, and records its sentences with their real times.

@@ -10,14 +10,14 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/cards"
-	"raftarium/viz/internal/disruption"
-	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/caption/disruption"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/names"
-	"raftarium/viz/internal/setup"
-	"raftarium/viz/internal/window"
+	"raftarium/viz/internal/panel/cards"
+	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/ui"
 )
 

@@ -10,8 +10,8 @@ import (
 
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/caption"
-	"raftarium/viz/internal/cards"
+	"raftarium/viz/internal/frame/caption"
+	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )

@@ -1,6 +1,6 @@
 package shell
 
-import "raftarium/viz/internal/address"
+import "raftarium/viz/internal/player/address"
 
 // Host is the platform: a browser's page or a desktop. Every method may do nothing.
 type Host interface {

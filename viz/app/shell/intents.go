@@ -4,35 +4,35 @@ import (
 	"fmt"
 
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/about"
-	"raftarium/viz/internal/address"
-	"raftarium/viz/internal/bar"
-	"raftarium/viz/internal/bugreport"
-	"raftarium/viz/internal/caption"
-	"raftarium/viz/internal/cards"
-	"raftarium/viz/internal/charts"
-	"raftarium/viz/internal/choices"
-	"raftarium/viz/internal/exam"
-	"raftarium/viz/internal/feed"
-	"raftarium/viz/internal/filelist"
-	"raftarium/viz/internal/futurelist"
-	"raftarium/viz/internal/guide"
-	"raftarium/viz/internal/keylist"
-	"raftarium/viz/internal/library"
-	"raftarium/viz/internal/logeditor"
-	"raftarium/viz/internal/more"
-	"raftarium/viz/internal/operations"
-	"raftarium/viz/internal/popup"
+	"raftarium/viz/internal/dialog/about"
+	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/dialog/filelist"
+	"raftarium/viz/internal/dialog/futurelist"
+	"raftarium/viz/internal/dialog/keylist"
+	"raftarium/viz/internal/dialog/library"
+	"raftarium/viz/internal/dialog/logeditor"
+	"raftarium/viz/internal/dialog/rulelist"
+	"raftarium/viz/internal/dialog/verdict"
+	"raftarium/viz/internal/frame/bar"
+	"raftarium/viz/internal/frame/caption"
+	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/frame/rulelesson"
+	"raftarium/viz/internal/frame/topbar"
+	"raftarium/viz/internal/panel/cards"
+	"raftarium/viz/internal/panel/charts"
+	"raftarium/viz/internal/panel/eventlog"
+	"raftarium/viz/internal/panel/exam"
+	"raftarium/viz/internal/panel/explanation"
+	"raftarium/viz/internal/panel/more"
+	"raftarium/viz/internal/panel/timeline"
+	"raftarium/viz/internal/panel/tips"
+	"raftarium/viz/internal/panel/turns"
+	"raftarium/viz/internal/player/address"
+	"raftarium/viz/internal/player/choices"
+	"raftarium/viz/internal/player/guide"
+	"raftarium/viz/internal/player/operations"
+	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/internal/rule"
-	"raftarium/viz/internal/rulelesson"
-	"raftarium/viz/internal/rulelist"
-	"raftarium/viz/internal/setup"
-	"raftarium/viz/internal/storypanel"
-	"raftarium/viz/internal/timeline"
-	"raftarium/viz/internal/tips"
-	"raftarium/viz/internal/topbar"
-	"raftarium/viz/internal/turns"
-	"raftarium/viz/internal/verdict"
 	"raftarium/viz/internal/widget"
 )
 
@@ -116,7 +116,7 @@ func translate(i widget.Intent) intent {
 	case exam.StageQuestion:
 		return stageQuestion{}
 
-	case *feed.Visit:
+	case *eventlog.Visit:
 		return visitNote(i.Note)
 
 	case library.Open:
@@ -149,7 +149,7 @@ func translate(i widget.Intent) intent {
 	case logeditor.ShowOrigin:
 		return showOrigin{}
 
-	case storypanel.Visit:
+	case explanation.Visit:
 		return visit{event: i.Event}
 
 	case tips.Close:

@@ -2,9 +2,9 @@ package shell
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/headline"
-	"raftarium/viz/internal/welcome"
-	"raftarium/viz/internal/window"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/welcome"
+	"raftarium/viz/internal/frame/window"
 )
 
 // inIntro reports whether the open run is the introduction of the built-in library.

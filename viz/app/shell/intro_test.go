@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/ui"
 	"raftarium/web/link"
 )

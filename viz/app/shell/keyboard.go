@@ -8,8 +8,8 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/cards"
-	"raftarium/viz/internal/popup"
+	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"

@@ -3,7 +3,7 @@ package shell
 import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/window"
+	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )

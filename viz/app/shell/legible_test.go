@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )

@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"raftarium/raft"
-	"raftarium/viz/internal/headline"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/rulelesson"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/rulelesson"
+	"raftarium/viz/internal/player/playback"
 )
 
 // The intents of lessons.

@@ -6,13 +6,13 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
 )
 
@@ -121,7 +121,7 @@ func TestEveryRuleOfSafetyAndLivenessHasALesson(t *testing.T) {
 		if at >= 0 {
 			left = slices.Delete(left, at, at+1)
 		} else if rule.Kind != raft.Cost {
-			t.Errorf("%s has none: go run ./tests/lessons %s", rule.Name, rule.Name)
+			t.Errorf("%s has none: go run ./tests/tools/lessons %s", rule.Name, rule.Name)
 		}
 	}
 	if len(left) > 0 {

@@ -7,10 +7,10 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/library"
+	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/names"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/setup"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )

@@ -7,9 +7,9 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/guide"
-	"raftarium/viz/internal/logeditor"
-	"raftarium/viz/internal/popup"
+	"raftarium/viz/internal/dialog/logeditor"
+	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )

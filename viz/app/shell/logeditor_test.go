@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/exam"
+	"raftarium/viz/internal/panel/exam"
 )
 
 var editorWindow = draw.Point{X: 1366, Y: 657}

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/netsim"
-	"raftarium/tests/slow"
-	"raftarium/viz/internal/popup"
+	"raftarium/viz/internal/frame/popup"
 )
 
 // openAt opens a scenario of the library at a time.

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/tests/suite"
 )
 

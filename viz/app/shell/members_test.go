@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"raftarium/raft"
-	"raftarium/viz/internal/popup"
-	"raftarium/viz/internal/settings"
+	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/player/settings"
 	"raftarium/viz/scene"
 )
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"raftarium/raft"
-	"raftarium/viz/internal/popup"
+	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )

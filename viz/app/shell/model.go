@@ -5,25 +5,25 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/internal/address"
-	"raftarium/viz/internal/bar"
-	"raftarium/viz/internal/cards"
-	"raftarium/viz/internal/charts"
-	"raftarium/viz/internal/exam"
-	"raftarium/viz/internal/feed"
-	"raftarium/viz/internal/headline"
-	"raftarium/viz/internal/inspector"
-	"raftarium/viz/internal/library"
-	"raftarium/viz/internal/logs"
-	"raftarium/viz/internal/more"
-	"raftarium/viz/internal/operations"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/recorded"
-	"raftarium/viz/internal/sentence"
-	"raftarium/viz/internal/stage"
-	"raftarium/viz/internal/storypanel"
-	"raftarium/viz/internal/timeline"
-	"raftarium/viz/internal/turns"
+	"raftarium/viz/internal/caption/sentence"
+	"raftarium/viz/internal/dialog/library"
+	"raftarium/viz/internal/frame/bar"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/panel/cards"
+	"raftarium/viz/internal/panel/charts"
+	"raftarium/viz/internal/panel/eventlog"
+	"raftarium/viz/internal/panel/exam"
+	"raftarium/viz/internal/panel/explanation"
+	"raftarium/viz/internal/panel/inspector"
+	"raftarium/viz/internal/panel/logs"
+	"raftarium/viz/internal/panel/more"
+	"raftarium/viz/internal/panel/recorded"
+	"raftarium/viz/internal/panel/stage"
+	"raftarium/viz/internal/panel/timeline"
+	"raftarium/viz/internal/panel/turns"
+	"raftarium/viz/internal/player/address"
+	"raftarium/viz/internal/player/operations"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
 )
 
@@ -60,8 +60,8 @@ type model struct {
 	logs       logs.Panel
 	timeline   timeline.Panel
 	inspector  inspector.Panel
-	story      storypanel.Panel
-	feed       feed.Panel
+	story      explanation.Panel
+	feed       eventlog.Panel
 	recorded   recorded.Panel
 	sidebar    more.Panel
 	bar        bar.Panel

@@ -7,11 +7,11 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/settings"
-	"raftarium/viz/internal/turns"
+	"raftarium/viz/internal/panel/turns"
+	"raftarium/viz/internal/player/settings"
 )
 
 // checkMoment checks both pictures of the moment at which the replay on real Raft waits.

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/setup"
+	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/ui"
 )
 

@@ -1,8 +1,8 @@
 package shell
 
 import (
-	"raftarium/viz/internal/address"
-	"raftarium/viz/internal/filelist"
+	"raftarium/viz/internal/dialog/filelist"
+	"raftarium/viz/internal/player/address"
 )
 
 // Chooser is a [Host] with its own file dialog, such as a browser.

@@ -2,7 +2,7 @@ package shell
 
 import (
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/operations"
+	"raftarium/viz/internal/player/operations"
 	"raftarium/viz/internal/widget"
 )
 

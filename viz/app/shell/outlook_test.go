@@ -9,8 +9,8 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/exam"
-	"raftarium/viz/internal/guide"
+	"raftarium/viz/internal/panel/exam"
+	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
 )
 

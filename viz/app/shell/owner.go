@@ -1,8 +1,8 @@
 package shell
 
 import (
-	"raftarium/viz/internal/guide"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/player/guide"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
 )
 

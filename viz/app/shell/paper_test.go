@@ -11,11 +11,11 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/names"
-	"raftarium/viz/internal/popup"
+	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/internal/rule"
-	"raftarium/viz/internal/setup"
-	"raftarium/viz/internal/window"
 	"raftarium/web/link"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/internal/choices"
-	"raftarium/viz/internal/setup"
+	"raftarium/viz/internal/player/choices"
+	"raftarium/viz/internal/player/setup"
 )
 
 // clusterOf returns a shell with a new run.

@@ -6,7 +6,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/viz/internal/address"
+	"raftarium/viz/internal/player/address"
 	"raftarium/viz/ui"
 )
 

@@ -1,7 +1,7 @@
 package shell
 
 import (
-	"raftarium/viz/internal/address"
+	"raftarium/viz/internal/player/address"
 	"raftarium/web/link"
 )
 

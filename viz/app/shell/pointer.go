@@ -2,7 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/popup"
+	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"

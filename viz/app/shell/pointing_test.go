@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/guide"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/player/guide"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
 )
 

@@ -1,7 +1,7 @@
 package shell
 
 import (
-	"raftarium/viz/internal/more"
+	"raftarium/viz/internal/panel/more"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )

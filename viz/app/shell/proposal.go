@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"raftarium/raft"
-	"raftarium/viz/internal/operations"
-	"raftarium/viz/internal/topbar"
-	"raftarium/viz/internal/voice"
+	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/frame/topbar"
+	"raftarium/viz/internal/player/operations"
 	"raftarium/viz/ui"
 )
 

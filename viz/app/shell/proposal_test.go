@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/voice"
-	"raftarium/viz/internal/window"
+	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/ui"
 )
 

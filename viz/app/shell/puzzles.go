@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"raftarium/docs/scenarios"
-	"raftarium/viz/internal/address"
-	"raftarium/viz/internal/turns"
+	"raftarium/viz/internal/panel/turns"
+	"raftarium/viz/internal/player/address"
 	"raftarium/viz/internal/widget"
 	"raftarium/web/link"
 )

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lesson"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 	"raftarium/web/link"

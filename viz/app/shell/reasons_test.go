@@ -7,8 +7,8 @@ import (
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/setup"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/scene"
 )
 

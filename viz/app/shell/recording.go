@@ -7,7 +7,7 @@ import (
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/names"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/player/playback"
 )
 
 // startRecording opens the text of a recording as the current run.

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/more"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/settings"
+	"raftarium/viz/internal/panel/more"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/player/settings"
 )
 
 // settingValues returns test values for each field of Settings, by name. It returns all values of a

@@ -3,10 +3,10 @@ package shell
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/disruption"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/caption/disruption"
+	"raftarium/viz/internal/panel/tips"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/rule"
-	"raftarium/viz/internal/tips"
 )
 
 // This file starts the futures that the tips offer.

@@ -2,8 +2,8 @@ package shell
 
 import (
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/popup"
-	"raftarium/viz/internal/setup"
+	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/player/setup"
 )
 
 // rewind restarts the run without the user's actions.

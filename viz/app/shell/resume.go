@@ -3,7 +3,7 @@ package shell
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/ui"
 )
 

@@ -5,11 +5,11 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/headline"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/voice"
+	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/player/playback"
 )
 
 // awaitTip lets ticks pass until a tip has a title, for at most 15 s of the user's time.

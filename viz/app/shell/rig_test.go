@@ -14,7 +14,7 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/setup"
+	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 	"raftarium/web/link"

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/setup"
-	"raftarium/viz/internal/window"
+	"raftarium/viz/internal/frame/window"
+	"raftarium/viz/internal/player/setup"
 )
 
 // serverPlaces returns the middle of each server.

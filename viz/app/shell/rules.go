@@ -6,8 +6,8 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/dialog/rulelist"
 	"raftarium/viz/internal/rule"
-	"raftarium/viz/internal/rulelist"
 )
 
 // switches returns the state of the rules at the playhead.

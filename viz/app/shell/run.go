@@ -6,16 +6,16 @@ import (
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/viz/internal/bugreport"
-	"raftarium/viz/internal/cards"
-	"raftarium/viz/internal/charts"
-	"raftarium/viz/internal/feed"
-	"raftarium/viz/internal/guide"
-	"raftarium/viz/internal/inspector"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/rulelesson"
-	"raftarium/viz/internal/stage"
-	"raftarium/viz/internal/tips"
+	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/frame/rulelesson"
+	"raftarium/viz/internal/panel/cards"
+	"raftarium/viz/internal/panel/charts"
+	"raftarium/viz/internal/panel/eventlog"
+	"raftarium/viz/internal/panel/inspector"
+	"raftarium/viz/internal/panel/stage"
+	"raftarium/viz/internal/panel/tips"
+	"raftarium/viz/internal/player/guide"
+	"raftarium/viz/internal/player/playback"
 )
 
 // run is the open run with its state in the interface. Undo can bring back a run that another one
@@ -57,7 +57,7 @@ func (m *model) replace(r run) {
 	m.menu = nil
 	m.stage = stage.Panel{}
 	m.inspector = inspector.Panel{}
-	m.feed = feed.Panel{}
+	m.feed = eventlog.Panel{}
 	m.cards = cards.Panel{}
 	m.charts = charts.Panel{}
 	m.enteredTab = tabCluster

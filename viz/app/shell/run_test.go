@@ -9,11 +9,11 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/more"
 	"raftarium/viz/internal/names"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/settings"
-	"raftarium/viz/internal/setup"
+	"raftarium/viz/internal/panel/more"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/player/settings"
+	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/scene"
 )
 

@@ -8,7 +8,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/setup"
+	"raftarium/viz/internal/player/setup"
 )
 
 // freePlay is the name of a run that was not opened from a file.

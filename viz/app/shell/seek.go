@@ -3,7 +3,7 @@ package shell
 import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/player/playback"
 )
 
 // cancelSeek ends a jump.

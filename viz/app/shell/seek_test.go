@@ -14,7 +14,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
-	"raftarium/viz/internal/playback"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )

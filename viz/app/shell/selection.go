@@ -2,7 +2,7 @@ package shell
 
 import (
 	"raftarium/netsim"
-	"raftarium/viz/internal/choices"
+	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/scene"
 )
 

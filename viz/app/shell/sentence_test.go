@@ -14,16 +14,16 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/setup"
-	"raftarium/viz/internal/voice"
+	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/player/setup"
 )
 
 // claim is a part of a sentence with a test against the view. n and w are its submatches, as

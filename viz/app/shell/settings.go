@@ -1,6 +1,6 @@
 package shell
 
-import "raftarium/viz/internal/settings"
+import "raftarium/viz/internal/player/settings"
 
 // Settings are saved from one start of the program to the next.
 type Settings = settings.Settings

@@ -3,7 +3,7 @@ package shell
 import (
 	"errors"
 
-	"raftarium/viz/internal/address"
+	"raftarium/viz/internal/player/address"
 	"raftarium/viz/scene"
 )
 

@@ -1,6 +1,6 @@
 package shell
 
-import "raftarium/viz/internal/address"
+import "raftarium/viz/internal/player/address"
 
 // shelved opens a run of the shelf again.
 type shelved address.Shelved

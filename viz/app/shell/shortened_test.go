@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/voice"
+	"raftarium/viz/internal/caption/voice"
 )
 
 func TestAPhoneShowsTheEntryThatTheSentenceCallsOverwritten(t *testing.T) {

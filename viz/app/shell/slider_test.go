@@ -6,7 +6,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/more"
+	"raftarium/viz/internal/panel/more"
 )
 
 // held is a slider that the mouse holds.

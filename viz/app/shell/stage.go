@@ -9,8 +9,8 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/logs"
-	"raftarium/viz/internal/stage"
+	"raftarium/viz/internal/panel/logs"
+	"raftarium/viz/internal/panel/stage"
 	"raftarium/viz/scene"
 )
 

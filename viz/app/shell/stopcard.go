@@ -2,9 +2,9 @@ package shell
 
 import (
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/caption"
-	"raftarium/viz/internal/guide"
-	"raftarium/viz/internal/window"
+	"raftarium/viz/internal/frame/caption"
+	"raftarium/viz/internal/frame/window"
+	"raftarium/viz/internal/player/guide"
 )
 
 // captionState returns the state from which the card above the stage is made.

@@ -4,9 +4,9 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
-	"raftarium/viz/internal/charts"
-	"raftarium/viz/internal/playback"
-	"raftarium/viz/internal/storyjob"
+	"raftarium/viz/internal/panel/charts"
+	"raftarium/viz/internal/player/explanationjob"
+	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
 )
 
@@ -43,9 +43,9 @@ func (i followCell) apply(m *model) {
 		return
 	}
 	Select{i.cell}.apply(m)
-	if about := storyjob.SubjectOf(m.view, i.cell); about != (story.Subject{}) {
+	if about := explanationjob.SubjectOf(m.view, i.cell); about != (story.Subject{}) {
 		showStory{about}.apply(m)
-		m.story.LinkOperation(storyjob.OperationIn(m.view.Server(i.cell.Server).Raft.Entry(i.cell.Index)))
+		m.story.LinkOperation(explanationjob.OperationIn(m.view.Server(i.cell.Server).Raft.Entry(i.cell.Index)))
 	}
 }
 

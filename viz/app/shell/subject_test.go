@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/scene"
 )
 

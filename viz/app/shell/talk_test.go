@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/netsim"
-	"raftarium/tests/slow"
-	"raftarium/viz/internal/library"
+	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/scene"
 	"raftarium/web/link"
 )

@@ -7,10 +7,10 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/settings"
-	"raftarium/viz/internal/window"
+	"raftarium/viz/internal/frame/window"
+	"raftarium/viz/internal/player/settings"
 	"raftarium/viz/text"
 )
 

@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/cards"
+	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )

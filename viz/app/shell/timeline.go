@@ -1,6 +1,6 @@
 package shell
 
-import "raftarium/viz/internal/timeline"
+import "raftarium/viz/internal/panel/timeline"
 
 // timelineIn returns the contents of the lanes and of the track.
 func (s *Shell) timelineIn() timeline.In {

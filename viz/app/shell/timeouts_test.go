@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/viz/internal/headline"
-	"raftarium/viz/internal/more"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/panel/more"
+	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/internal/rule"
-	"raftarium/viz/internal/setup"
 )
 
 func TestAnIgnoredTimeoutOffersFigure2(t *testing.T) {

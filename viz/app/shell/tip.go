@@ -4,10 +4,10 @@ import (
 	"strconv"
 
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/headline"
-	"raftarium/viz/internal/tips"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/window"
+	"raftarium/viz/internal/panel/tips"
 	"raftarium/viz/internal/widget"
-	"raftarium/viz/internal/window"
 )
 
 // tipsIn returns the input of the tips.

@@ -1,6 +1,6 @@
 package shell
 
-import "raftarium/viz/internal/popup"
+import "raftarium/viz/internal/frame/popup"
 
 // toast is the answer to the last command.
 type toast struct {

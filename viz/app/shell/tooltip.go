@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/more"
-	"raftarium/viz/internal/popup"
+	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/panel/more"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/popup"
+	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/widget"
 )
 

@@ -2,11 +2,11 @@ package shell
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/about"
-	"raftarium/viz/internal/bar"
-	"raftarium/viz/internal/guide"
-	"raftarium/viz/internal/library"
-	"raftarium/viz/internal/topbar"
+	"raftarium/viz/internal/dialog/about"
+	"raftarium/viz/internal/dialog/library"
+	"raftarium/viz/internal/frame/bar"
+	"raftarium/viz/internal/frame/topbar"
+	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
 )
 

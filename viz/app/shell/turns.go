@@ -4,10 +4,10 @@ import (
 	"errors"
 
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/guide"
-	"raftarium/viz/internal/turns"
+	"raftarium/viz/internal/frame/window"
+	"raftarium/viz/internal/panel/turns"
+	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
-	"raftarium/viz/internal/window"
 	"raftarium/viz/scene"
 )
 

@@ -9,11 +9,11 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/turns"
+	"raftarium/viz/internal/panel/turns"
 )
 
 // openTurns opens the task of a file in the library.

@@ -3,10 +3,10 @@ package shell
 import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/story"
-	"raftarium/viz/internal/headline"
-	"raftarium/viz/internal/verdict"
+	"raftarium/viz/internal/dialog/verdict"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/widget"
-	"raftarium/viz/internal/window"
 	"raftarium/viz/ui"
 )
 

@@ -9,8 +9,8 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/charts"
-	"raftarium/viz/internal/topbar"
+	"raftarium/viz/internal/frame/topbar"
+	"raftarium/viz/internal/panel/charts"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )

@@ -2,7 +2,7 @@ package shell
 
 import (
 	"raftarium/netsim/cluster/history"
-	"raftarium/viz/internal/headline"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/widget"
 )
 

@@ -13,7 +13,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/pointing"
+	"raftarium/viz/internal/caption/pointing"
 	"raftarium/viz/picture"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"

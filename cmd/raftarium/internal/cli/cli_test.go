@@ -191,7 +191,7 @@ func TestRulesAreListedWithNothingMissing(t *testing.T) {
 			}
 		}
 		if n, ok := r["seeds"].(float64); !ok || n < 1 && r["kind"] != "cost" {
-			t.Errorf("%v: nobody knows how many seeds the hunt needs: go run ./tests/seeds > cmd/raftarium/internal/cli/seeds.txt", r["name"])
+			t.Errorf("%v: nobody knows how many seeds the hunt needs: go run ./tests/tools/seeds > cmd/raftarium/internal/cli/seeds.txt", r["name"])
 		}
 	}
 }

@@ -14,9 +14,9 @@ import (
 
 	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/tests/bugs/catalog"
-	"raftarium/tests/slow"
 )
 
 var update = flag.Bool("update", false, "write the reports in testdata")

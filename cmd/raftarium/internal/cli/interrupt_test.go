@@ -12,9 +12,9 @@ import (
 	"testing/synctest"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // cancelling is an output that interrupts the command after a given text.

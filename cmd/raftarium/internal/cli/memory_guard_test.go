@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 )
 
 // filling returns a context in which each check of the memory finds 100 MB more in use. The limit

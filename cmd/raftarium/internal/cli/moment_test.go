@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/tests/slow"
 	"raftarium/web/link"
 	"raftarium/web/state"
 )

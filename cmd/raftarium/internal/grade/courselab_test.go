@@ -11,15 +11,15 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/internal/slow"
 	"raftarium/tests/exercises/lab"
-	"raftarium/tests/slow"
 )
 
 func TestTheServiceOfALabIsGraded(t *testing.T) {
 	slow.Test(t, "builds a lab")
 	t.Setenv("BUG", "unsaved-sessions")
 	all, err := Run(t.Context(), Options{
-		Dirs: []string{"../../../../tests/labs/testdata/small"}, Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
+		Dirs: []string{"../mitlab/testdata/small"}, Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -35,7 +35,7 @@ func TestTheServiceOfALabIsGraded(t *testing.T) {
 func copyLab(t *testing.T, name string, service bool) string {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), name)
-	err := os.CopyFS(dir, os.DirFS("../../../../tests/labs/testdata/small"))
+	err := os.CopyFS(dir, os.DirFS("../mitlab/testdata/small"))
 	if err == nil && !service {
 		skeleton := "package kvraft\nfunc MakeClerk(ends []any) any { return nil }\n"
 		err = os.WriteFile(filepath.Join(dir, "kvraft", "client.go"), []byte(skeleton), 0o666)
@@ -54,7 +54,7 @@ func TestTreesOfTheMITLabsAreGraded(t *testing.T) {
 		t.Fatal(err)
 	}
 	all, err := Run(t.Context(), Options{
-		Dirs: []string{"../../../../tests/labs/testdata/small", broken}, Exercises: []string{labExercise},
+		Dirs: []string{"../mitlab/testdata/small", broken}, Exercises: []string{labExercise},
 		Seeds: []uint64{1}, Limits: lab.DefaultLimits, Scenarios: t.TempDir(),
 	})
 	if err != nil {
@@ -148,7 +148,7 @@ func TestDifferentExercisesAreReported(t *testing.T) {
 // Package grade ignores this error, so only this test notices a package that Go no longer has.
 func TestTheStandardPackagesOfALabCompile(t *testing.T) {
 	slow.Test(t, "compiles a part of the standard library")
-	tree, err := build.Find("../../../../tests/labs/testdata/small")
+	tree, err := build.Find("../mitlab/testdata/small")
 	if err == nil {
 		err = tree.FillCache(t.Context(), t.TempDir())
 	}

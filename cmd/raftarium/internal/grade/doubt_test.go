@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/tests/exercises/lab"
-	"raftarium/tests/slow"
 )
 
 func TestAnErrorThatTheSkeletonHasTooGivesNoGrade(t *testing.T) {

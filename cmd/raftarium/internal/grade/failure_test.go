@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/web"
 )
 

@@ -14,12 +14,12 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/bug"
 	"raftarium/tests/exercises/10-find-the-bug/judge"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference"
 	"raftarium/tests/exercises/syllabus"
-	"raftarium/tests/slow"
 )
 
 // submit writes a submission with the reference solution of one exercise in the folder of another,

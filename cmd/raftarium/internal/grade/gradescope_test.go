@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/cli"
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/web"
 )
 

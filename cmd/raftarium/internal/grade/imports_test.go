@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 	"raftarium/web/gotool"
 )
 

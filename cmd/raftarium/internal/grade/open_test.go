@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/tests/exercises/lab"
-	"raftarium/tests/slow"
 	"raftarium/web"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 )
 
 func TestThePageShowsTheCausesOfAViolation(t *testing.T) {

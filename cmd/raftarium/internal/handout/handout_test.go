@@ -16,9 +16,9 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/bug"
 	"raftarium/tests/exercises/10-find-the-bug/judge"
-	"raftarium/tests/slow"
 )
 
 const root = "../../../.."

@@ -12,10 +12,10 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/internal/slow"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference"
 	"raftarium/tests/exercises/syllabus"
-	"raftarium/tests/slow"
 )
 
 // printedCommand matches a command of a README, without the explanation after it.

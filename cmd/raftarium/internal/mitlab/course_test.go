@@ -10,8 +10,8 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
-	"raftarium/tests/slow"
 )
 
 func TestTheTestsOfAServiceRun(t *testing.T) {

@@ -18,8 +18,8 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 // writeFiles writes executable files below a folder, which it returns. pairs has names and texts.

@@ -13,7 +13,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
-	"raftarium/tests/slow"
+	"raftarium/internal/slow"
 )
 
 // builtService returns a function that builds a service of the small lab once.

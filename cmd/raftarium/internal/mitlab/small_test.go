@@ -16,15 +16,15 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
-	"raftarium/tests/slow"
 )
 
 // smallLab is outside cmd, so that neither the program nor a handout contains its Raft.
-const smallLab = "../../../../tests/labs/testdata/small"
+const smallLab = "testdata/small"
 
 var scratch string
 

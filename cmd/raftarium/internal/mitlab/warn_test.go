@@ -8,8 +8,8 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/recording/tape"
-	"raftarium/tests/slow"
 )
 
 // expectOnlyAWarning repeats a failed run with --warn for its rule, and then for all rules.

@@ -21,9 +21,9 @@ import (
 	"github.com/spf13/pflag"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/kv/live"
-	"raftarium/tests/slow"
 )
 
 func execute(ctx context.Context, args []string, out, errs io.Writer) int {

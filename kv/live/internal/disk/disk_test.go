@@ -14,10 +14,10 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"raftarium/internal/slow"
 	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 var must = livetest.Must

@@ -12,11 +12,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/replay"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 var errPower = errors.New("power failure")

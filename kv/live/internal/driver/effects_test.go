@@ -12,12 +12,12 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/remote"
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // deniesEffect reports whether a response says that its write had no effect, by its status or its text.

@@ -14,11 +14,11 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/remote"
 	"raftarium/kv/live/replay"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // gate lets writes hang.

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 // healthUnderWrites writes at a rate in bits per second, and returns a server's health in each

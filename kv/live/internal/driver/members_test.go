@@ -14,13 +14,13 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/identity"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/remote"
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 func TestServersCheckEachOthersIdentity(t *testing.T) {

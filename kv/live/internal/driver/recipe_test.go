@@ -18,8 +18,8 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
-	"raftarium/tests/slow"
 )
 
 // lockRecipe returns the manual's script for locks, with other addresses.

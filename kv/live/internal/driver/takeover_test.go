@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 )
 
 const kbit, mbit = 1000, 1000_000

@@ -76,7 +76,7 @@
 // wait do not count. While the client has no client bound, for example because messages are lost, 2 s of
 // continuous waiting beside a majority rule out Yes, whatever the links and disks.
 //
-// Example: in tests/liveness/testdata/bounds/outage-beside-a-slow-disk.txt, a leader with a hanging
+// Example: in tests/internal/liveness/testdata/bounds/outage-beside-a-slow-disk.txt, a leader with a hanging
 // disk blocks three healthy servers for 44 s. The fifth server has a slow disk and could become leader,
 // so it extends the client bound, and there is no violation. It does not extend the usual bound, because
 // the three are a majority without it. So the run is not judged.

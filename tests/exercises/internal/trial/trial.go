@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/tests/exercises/course"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference/node"
 	"raftarium/tests/exercises/reference/service"
-	"raftarium/tests/slow"
 )
 
 var seeds = flag.Int("seeds", slow.Count(1, 0), "the number of seeds for each test of an exercise; 0 uses the students' default")

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/raft"
-	"raftarium/tests/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
 	"raftarium/viz/scene/internal/plane"

@@ -1,0 +1,265 @@
+//go:build slow
+
+package browser
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+)
+
+var (
+	laptopReader = View{Width: 1366, Height: 657, Scale: small, Light: true}
+	phoneReader  = View{Width: 390, Height: 664, Scale: small, Touch: true}
+	paperReader  = View{Width: 718, Height: 1000, Scale: small} // A4 within its margins
+)
+
+// serveManual starts `raftarium web`, because only that program makes the whole manual. It returns the
+// address of the manual's folder.
+func serveManual(t *testing.T) string {
+	t.Helper()
+	program := filepath.Join(t.TempDir(), "raftarium.exe")
+	build := exec.CommandContext(t.Context(), "go", "build", "-buildvcs=false", "-o", program, "../../../cmd/raftarium")
+	if out, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+
+	web := exec.CommandContext(t.Context(), program, "web", "--no-open", "--addr", "127.0.0.1:0", "--source", "https://example.org/a/blob/main")
+	web.Stderr = os.Stderr
+	out, err := web.StdoutPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := web.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = web.Wait() }) // the end of the test kills it
+
+	line, _ := bufio.NewReader(out).ReadString('\n')
+	address, found := strings.CutPrefix(strings.TrimSpace(line), "raftarium is at ")
+	if !found {
+		t.Fatalf("web printed %q, want its address", line)
+	}
+	return address + "manual/"
+}
+
+func TestTheManual(t *testing.T) {
+	needBrowser(t)
+	base := serveManual(t)
+	b, err := quick.start()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, part := range []struct {
+		name string
+		view View
+		test func(*testing.T, *rig)
+	}{
+		{"the search", laptopReader, searchTheManual},
+		{"print cuts nothing off", paperReader, printTheManual},
+		{"a phone cuts nothing off", phoneReader, readOnAPhone},
+		{"the lists of a phone fold", phoneReader, foldTheLists},
+		{"a picture follows the theme and opens its stop", phoneReader, openAPicture},
+		{"the rules of axe-core on a laptop", laptopReader, manualAccessibility},
+		{"the rules of axe-core on a phone", phoneReader, manualAccessibility},
+	} {
+		t.Run(part.name, func(t *testing.T) {
+			p, err := b.emptyPage(part.view)
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(p.Close)
+			part.test(t, &rig{p, t, base})
+		})
+	}
+}
+
+// read opens a page of the manual.
+func (r *rig) read(name string) {
+	r.t.Helper()
+	_, err := run(r.Page, chromedp.Navigate(r.base+name))
+	r.ok(err)
+}
+
+// untilTrue waits until a JavaScript expression is true, also across a navigation.
+func (r *rig) untilTrue(expression string) {
+	r.t.Helper()
+	var err error
+	for range looks {
+		var holds bool
+		holds, err = Eval[bool](r.Page, `new Promise((done) => setTimeout(done, 100)).then(() => Boolean(`+expression+`))`)
+		if holds {
+			return
+		}
+	}
+	r.t.Fatalf("%s is still false at %s (%v)", expression, r.js("location.href"), err)
+}
+
+// tapElement taps the first element that a selector finds.
+func (r *rig) tapElement(selector string) {
+	r.t.Helper()
+	place, err := Eval[[]float64](r.Page, `(() => {
+		const element = document.querySelector('`+selector+`');
+		element.scrollIntoView({block: 'nearest'});
+		const box = element.getBoundingClientRect();
+		return [box.x + box.width / 2, box.y + box.height / 2];
+	})()`)
+	r.ok(err)
+	_, err = run(r.Page, chromedp.MouseClickXY(place[0], place[1]))
+	r.ok(err)
+}
+
+// typeQuery goes to the search field with its key, and types a query.
+func (r *rig) typeQuery(query string) {
+	r.t.Helper()
+	r.ok(r.Key(kb.Escape, "/"))
+	r.untilTrue(`document.activeElement.matches('[role=search] input')`)
+	r.js(`document.activeElement.select()`) // unlike a keyboard, chromedp types a key that the page has handled
+	r.ok(r.Key(query))
+}
+
+// searchManual types a query, and waits for its first result.
+func (r *rig) searchManual(query, address string) {
+	r.t.Helper()
+	r.typeQuery(query)
+	r.untilTrue(`document.querySelector('[role=search] li a')?.getAttribute('href').replace(/\?.*#/, '#') === '` + address + `'`)
+}
+
+// eachPage opens all pages, and fails the test for each text that a JavaScript expression lists there.
+func (r *rig) eachPage(faults string) {
+	r.t.Helper()
+	r.read("index.html")
+	var pages []string
+	r.ok(json.Unmarshal([]byte(r.js(`JSON.stringify([...document.querySelectorAll('#pages a')].map((a) => a.getAttribute('href')))`)), &pages))
+	if !slices.Contains(pages, "lesson-14.html") || !slices.Contains(pages, "rules.html") {
+		r.t.Fatalf("the list has only the pages %v", pages)
+	}
+	for _, name := range pages {
+		r.read(name)
+		if found := r.js(faults); found != "" {
+			r.t.Errorf("%s: %s", name, found)
+		}
+	}
+}
+
+// cutOff returns an expression for the elements that are wider than their room or than the screen.
+func cutOff(selector string, v View) string {
+	return `[...document.querySelectorAll('` + selector + `')]
+		.filter((e) => e.scrollWidth > e.clientWidth + 1 || e.getBoundingClientRect().right > ` + strconv.Itoa(v.Width+1) + `)
+		.map((e) => e.tagName + ' is cut off: ' + e.textContent.slice(0, 60))`
+}
+
+func searchTheManual(t *testing.T, r *rig) {
+	isIndex := func(address string) bool { return strings.HasSuffix(address, "search-index.js") }
+	r.read("tutorial.html")
+	if slices.ContainsFunc(r.Requests(), isIndex) {
+		t.Error("the page loads the index before the first search")
+	}
+
+	r.searchManual("exit status", "commands.html#exit-status")
+	r.searchManual("How do I install?", "readme.html#installation")
+	r.searchManual("split brain", "lesson-3.html#title")
+	r.searchManual("gradescope zebra", "teaching.html#gradescope")
+	r.searchManual("one-vote-per-term", "rules.html#raft")
+	r.searchManual("--seeds-from", "commands.html#raftarium-grade")
+	got := r.js(`document.querySelector('[role=search] li a').textContent`)
+	if want := "Commands › raftarium grade --seeds-from FILE"; !strings.HasPrefix(got, want) {
+		t.Errorf("the first result is %q, want %q at its start", got, want)
+	}
+
+	r.typeQuery("<b>([")
+	r.untilTrue(`document.querySelector('[role=search] [role=status]').textContent.startsWith('No section')`)
+
+	// A late row of a long table must come into view.
+	r.searchManual("give-up-transfer", "rules.html#raft")
+	r.ok(r.Key(kb.ArrowDown))
+	_, err := run(r.Page, chromedp.KeyEvent(kb.Enter))
+	r.ok(err)
+	r.untilTrue(`document.querySelector('tr.found')?.cells[0].textContent === 'give-up-transfer'`)
+	r.untilTrue(`(({top, bottom}) => top > 0 && bottom < innerHeight)(document.querySelector('.found').getBoundingClientRect())`)
+
+	for _, address := range r.Requests() {
+		if !strings.HasPrefix(address, r.base) && !strings.HasPrefix(address, "data:") {
+			t.Errorf("the manual requests %s", address)
+		}
+	}
+}
+
+func printTheManual(_ *testing.T, r *rig) {
+	_, err := run(r.Page, func(ctx context.Context, tab *chromedp.Target) (v chromedp.Void, err error) {
+		_, err = cdp.Call(ctx, tab, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
+		return v, err
+	})
+	r.ok(err)
+	r.eachPage(cutOff("html, pre, .table", paperReader))
+	r.untilTrue(`!document.querySelector('header').checkVisibility() && !document.querySelector('#pages').checkVisibility()`)
+}
+
+func readOnAPhone(_ *testing.T, r *rig) {
+	r.eachPage(cutOff("html, header, .table, .figure", phoneReader))
+}
+
+func foldTheLists(t *testing.T, r *rig) {
+	const listShows = `document.querySelector('#pages a').checkVisibility()`
+	r.read("teaching.html")
+	if r.js(listShows) != "false" {
+		t.Error("the list of pages is open at the start")
+	}
+	r.tapElement("#pages summary")
+	r.untilTrue(listShows)
+	r.tapElement(`#pages a[href="exams.html"]`)
+	r.untilTrue(`location.pathname.endsWith('/exams.html') && document.readyState === 'complete'`)
+
+	r.tapElement("#outline summary")
+	r.tapElement(`#outline a[href="#practice"]`)
+	r.untilTrue(`location.hash === '#practice' && !document.querySelector('#outline a').checkVisibility()`)
+}
+
+func openAPicture(t *testing.T, r *rig) {
+	r.read("lesson-3.html")
+	const shown = `[...document.querySelector('.figure').children].filter((e) => e.checkVisibility())`
+	if got := r.js(shown + `.map((e) => e.className)`); got != "narrow dark" {
+		t.Errorf("a dark phone shows the pictures %q, want the narrow dark one", got)
+	}
+	if got := r.js(shown + `[0].firstChild.getScreenCTM().a >= 1`); got != "true" {
+		t.Error("the picture is scaled down")
+	}
+
+	const stop = `.stop:has(.figure[href$="step=3"])`
+	note := r.js(`document.querySelector('` + stop + ` p').textContent`)
+	r.tapElement(stop + " .figure")
+	r.untilTrue(`location.pathname === '/index.html'`)
+	r.ok(r.Ready())
+	r.until("the note "+note, func() bool {
+		nodes, err := r.Nodes()
+		r.ok(err)
+		return slices.ContainsFunc(nodes, func(n Node) bool { return strings.Contains(n.Label, note) })
+	})
+}
+
+func manualAccessibility(t *testing.T, r *rig) {
+	load := axeLoader(t)
+	for _, name := range []string{"index.html", "readme.html", "exercises.html", "lesson-3.html"} {
+		r.read(name)
+		load(r)
+		r.js(`document.querySelectorAll('main details').forEach((details) => { details.open = true; })`)
+		r.axe(name)
+	}
+	r.searchManual("--seeds-from", "commands.html#raftarium-grade")
+	r.axe("a search")
+	r.ok(r.Key(kb.Escape))
+	r.js(`document.querySelector('#pages .fold').open = true`)
+	r.axe("the list of pages")
+}

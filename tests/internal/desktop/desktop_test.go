@@ -1,0 +1,225 @@
+package desktop
+
+import (
+	"fmt"
+	"image/png"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+)
+
+// quiet is a run without any activity except that of the test.
+const quiet = "servers 5\nclients 3\nseed 7\nlatency 4ms..8ms\nworkload none\nfor 0\n"
+
+// built contains the folder of the programs, each of which is built once for all tests.
+var built struct {
+	sync.Mutex
+	dir string
+}
+
+// build builds a command.
+func build(t *testing.T, pkg string) string {
+	t.Helper()
+	built.Lock()
+	defer built.Unlock()
+	if built.dir == "" {
+		dir, err := os.MkdirTemp("", "raftarium-desktop")
+		if err != nil {
+			t.Fatal(err)
+		}
+		built.dir = dir
+	}
+	program := filepath.Join(built.dir, filepath.Base(pkg))
+	if _, err := os.Stat(program); err == nil {
+		return program
+	}
+	if out, err := exec.CommandContext(t.Context(), "go", "build", "-o", program, pkg).CombinedOutput(); err != nil {
+		t.Fatalf("go build: %v\n%s", err, out)
+	}
+	return program
+}
+
+func TestMain(m *testing.M) {
+	status := m.Run()
+	if built.dir != "" {
+		_ = os.RemoveAll(built.dir)
+	}
+	os.Exit(status)
+}
+
+const (
+	command  = "../../../cmd/raftarium"
+	exercise = "../../exercises/01-election"
+)
+
+func TestTheWindow(t *testing.T) {
+	canShow(t) // skip before building anything
+	scenario := filepath.Join(t.TempDir(), "quiet.txt")
+	if err := os.WriteFile(scenario, []byte(quiet), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	w := launch(t, build(t, command), scenario, "--at", "400ms")
+	leader := w.leader()
+	part := func(name string, f func(w *window)) {
+		t.Helper()
+		t.Run(name, func(t *testing.T) {
+			on := *w
+			on.t = t
+			f(&on)
+		})
+	}
+
+	part("a line dragged across links cuts them", func(w *window) {
+		n := w.byID(server(1))
+		x, _ := n.center()
+		y := n.Rect[1] + n.Rect[3] + 4
+		w.drag(x-n.Rect[2], y, x+n.Rect[2], y)
+		s := w.until("links are cut", func(s state) bool { return len(s.Cuts) > 0 })
+		for _, c := range s.Cuts {
+			if c.From != "s1" && c.To != "s1" {
+				w.t.Errorf("the line cut %s to %s too", c.From, c.To)
+			}
+		}
+	})
+	part("a key heals", func(w *window) {
+		w.key("h")
+		w.until("no link is cut", func(s state) bool { return len(s.Cuts) == 0 })
+	})
+	part("a server dragged out of the ring is isolated", func(w *window) {
+		w.endGlide()
+		n := w.byID(server(1))
+		x, y := n.center()
+		w.drag(x, y, x+1.5*n.Rect[2], y)
+		w.until("S1 is cut from four servers", func(s state) bool { return len(s.Cuts) == 8 })
+		w.key("h")
+		w.until("no link is cut", func(s state) bool { return len(s.Cuts) == 0 })
+		w.endGlide()
+	})
+	part("a button crashes the leader, and its own button restarts it", func(w *window) {
+		w.press("button/crash")
+		w.until("the leader is down", func(s state) bool { return !s.Servers[leader-1].Up })
+		w.press(fmt.Sprintf("restart/%d", leader))
+		w.until("it is up", func(s state) bool { return s.Servers[leader-1].Up })
+	})
+
+	part("a slider follows the mouse", func(w *window) {
+		w.press("button/more")
+		defer w.press("button/more")
+		n := w.byID("slider/clients").Rect
+		w.drag(n[0]+n[2]*0.5, n[1]+n[3]/2, n[0]+n[2]*0.99, n[1]+n[3]/2)
+		w.until("nine clients", func(s state) bool { return len(s.Clients) == 9 })
+	})
+	part("a button fires Appends", func(w *window) {
+		x, y := w.byID("button/fire").center()
+		w.click(x, y, "1", 1)
+		w.until("clients ask", func(s state) bool { return s.Clients[0].Busy && s.Clients[1].Busy })
+	})
+	part("the button of a card", func(w *window) {
+		x, y := w.byID(server(2)).center()
+		w.click(x, y, "3", 1)
+		w.press("card/pause")
+		w.until("server 2 is paused", func(s state) bool { return s.Servers[1].Paused })
+	})
+	part("the card of a client takes text, Ctrl+A selects it, and Ctrl+Z undoes", func(w *window) {
+		w.press("client/9")
+		w.byID("card/value")
+		for _, key := range []string{"n", "o", "ctrl+a", "h", "i", "Return"} {
+			w.key(key)
+		}
+		w.until("C9 appends", func(s state) bool { return s.Clients[8].Op == "append x hi" })
+		w.key("ctrl+z")
+		w.until("C9 is idle", func(s state) bool { return !s.Clients[8].Busy })
+	})
+	part("digits select, C crashes, question mark lists the keys, Escape closes, Tab goes to the controls", func(w *window) {
+		w.key("3")
+		w.key("c")
+		w.until("server 3 is down", func(s state) bool { return !s.Servers[2].Up })
+		w.key("question")
+		w.node("the dialog", func(n node) bool { return n.Role == "dialog" })
+		w.key("Escape")
+		w.until("the dialog is gone", func(s state) bool {
+			for _, n := range s.Screen.Nodes {
+				if n.Role == "dialog" {
+					return false
+				}
+			}
+			return true
+		})
+		w.key("Tab")
+		w.until("a control has the focus", func(s state) bool { return s.Screen.Focus != "" })
+		w.key("Escape")
+	})
+	part("S saves the run, which makes the same run again", func(w *window) {
+		before, err := w.read()
+		w.ok(err)
+		w.key("s")
+		name := filepath.Join(w.home, "raftarium-7.txt")
+		var sc *script.Scenario
+		w.until("a file "+name, func(state) bool {
+			f, err := os.Open(name)
+			if err != nil {
+				return false
+			}
+			defer f.Close()
+			sc, err = script.Parse(f, name)
+			return err == nil
+		})
+		s, err := cluster.Open(builtin.Code(), sc, cluster.Options{})
+		w.ok(err)
+		for uint64(s.Events()) < before.Events && s.Step() {
+		}
+		if got := fmt.Sprintf("%016x", s.Digest()); got != before.Digest {
+			w.t.Errorf("the saved run has digest %s, and the window %s", got, before.Digest)
+		}
+	})
+	part("F12 keeps a picture of the window, though nothing moves", func(w *window) {
+		w.key("F12")
+		w.until("a picture", func(state) bool {
+			f, err := os.Open(filepath.Join(w.home, "raftarium.png"))
+			if err != nil {
+				return false
+			}
+			defer f.Close()
+			c, err := png.DecodeConfig(f)
+			return err == nil && c.Width == 900 && c.Height == 640
+		})
+	})
+	part("Space lets time pass", func(w *window) {
+		before, err := w.read()
+		w.ok(err)
+		w.key("space")
+		w.until("time passes", func(s state) bool { return s.Playing && s.Time > before.Time })
+	})
+}
+
+func TestTheWindowClosesOnASignal(t *testing.T) {
+	canShow(t) // skip before building anything
+	closes := func(t *testing.T, w *window, sig syscall.Signal) {
+		t.Helper()
+		w.ok(w.command.Process.Signal(sig))
+		if err := w.ended(); err != nil {
+			t.Errorf("%v ends the window with %v, want status 0", sig, err)
+		}
+	}
+	t.Run("SIGINT", func(t *testing.T) { closes(t, launch(t, build(t, command)), syscall.SIGINT) })
+	t.Run("SIGTERM", func(t *testing.T) { closes(t, launch(t, build(t, command)), syscall.SIGTERM) })
+	// The program of an exercise also has a window, and builds it on request.
+	t.Run("SIGTERM, of an exercise", func(t *testing.T) {
+		// HOME is different there, so set the caches explicitly.
+		out, err := exec.CommandContext(t.Context(), "go", "env", "GOCACHE", "GOMODCACHE").Output()
+		if err != nil {
+			t.Fatal(err)
+		}
+		caches := strings.Split(strings.TrimSpace(string(out)), "\n")
+		env := []string{"GOCACHE=" + caches[0], "GOMODCACHE=" + caches[1]}
+		closes(t, launchIn(t, ".", t.TempDir(), env, build(t, exercise)), syscall.SIGTERM)
+	})
+}

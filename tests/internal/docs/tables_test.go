@@ -1,0 +1,250 @@
+package docs
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lesson"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+	"raftarium/viz/app/shell"
+)
+
+var update = flag.Bool("update", false, "write the tables of the reference from the program")
+
+const root = "../../.."
+
+// referencePages lists the pages in docs that have generated tables.
+var referencePages = []string{"scenarios.md", "keys.md", "commands.md", "json.md", "rules.md"}
+
+// tables returns the generated parts of the reference, by the name in their "begin" and
+// "end" comments.
+func tables(t *testing.T) map[string]string {
+	own := builtin.Code()
+	return map[string]string{
+		"keys": keys(), "actions": actions(), "settings": settings(t), "rules": rules(&own),
+		"commands": commands(t), "limits": limitTable(t), "scenarios": library(),
+	}
+}
+
+// cell escapes text for a cell of a Markdown table.
+func cell(s string) string { return strings.ReplaceAll(s, "|", `\|`) }
+
+func code(s string) string { return "`" + cell(s) + "`" }
+
+func keys() string {
+	var b strings.Builder
+	group := ""
+	for _, c := range shell.Commands() {
+		if c.Key == "" {
+			continue
+		}
+		if c.Group != group {
+			group = c.Group
+			fmt.Fprintf(&b, "\n## %s\n\n| key | action |\n|---|---|\n", group)
+		}
+		fmt.Fprintf(&b, "| %s | %s |\n", code(c.KeyCap()), cell(c.Label))
+	}
+	return b.String()
+}
+
+// library returns the table of the lessons and scenarios. Those that open only by name come last.
+func library() string {
+	list := scenarios.Library()
+	for _, s := range scenarios.All() {
+		if !slices.Contains(list, s) {
+			list = append(list, s)
+		}
+	}
+	var b strings.Builder
+	b.WriteString("| name | topic | title |\n|---|---|---|\n")
+	for _, s := range list {
+		fmt.Fprintf(&b, "| [%s](scenarios/%s) | %s | %s |\n", s.Name, s.File(), cell(s.Topic()), cell(s.Title))
+	}
+	return b.String()
+}
+
+func actions() string {
+	var b strings.Builder
+	b.WriteString("| line | effect | examples |\n|---|---|---|\n")
+	for _, v := range script.Verbs() {
+		fmt.Fprintf(&b, "| %s | %s | %s |\n", code(v.Usage), cell(v.Help), examples(&v))
+	}
+	return b.String()
+}
+
+// settings returns the table of the header lines with their default values, which it takes from a
+// saved scenario.
+func settings(t *testing.T) string {
+	t.Helper()
+	var saved strings.Builder
+	if _, err := (&script.Scenario{Config: script.DefaultConfig()}).WriteTo(&saved); err != nil {
+		t.Fatal(err)
+	}
+	defaults := map[string]string{}
+	for line := range strings.Lines(saved.String()) {
+		name, value, _ := strings.Cut(strings.TrimSpace(line), " ")
+		defaults[name] = value
+	}
+	var b strings.Builder
+	b.WriteString("| line | effect | default | examples |\n|---|---|---|---|\n")
+	for _, v := range script.Headers() {
+		value := defaults[v.Name]
+		if value == "" && v.Name == "bandwidth" {
+			value = "unlimited"
+		} else if value == "" {
+			value = "none"
+		}
+		fmt.Fprintf(&b, "| %s | %s | %s | %s |\n", code(v.Usage), cell(v.Help), code(value), examples(&v))
+	}
+	return b.String()
+}
+
+func examples(v *script.VerbInfo) string {
+	list := make([]string, len(v.Examples))
+	for i, e := range v.Examples {
+		list[i] = code(e)
+	}
+	return strings.Join(list, ", ")
+}
+
+// layerTitles has the heading for the rules of each layer.
+var layerTitles = map[string]string{"raft": "Raft", "kv server": "The server", "kv client": "The client"}
+
+func rules(c *cluster.Code) string {
+	var b strings.Builder
+	layer := ""
+	for _, r := range c.Rules() {
+		if r.Layer != layer {
+			layer = r.Layer
+			fmt.Fprintf(&b, "\n## %s\n\n| rule | meaning | defends | see |\n|---|---|---|---|\n", layerTitles[layer])
+		}
+		file, function, _ := strings.Cut(r.Site, ":")
+		sources := fmt.Sprintf("%s; [%s](../%s)", cell(r.Section), function, file)
+		if _, ok := lesson.For(r.Name); ok {
+			sources += "; [scenario](../netsim/cluster/lesson/" + r.Name + ".txt)"
+		}
+		fmt.Fprintf(&b, "| %s | %s | %s: %s | %s |\n", code(r.Name), cell(r.Summary), r.Kind, cell(r.Defends), sources)
+	}
+	return b.String()
+}
+
+var (
+	subcommandIn = regexp.MustCompile(`(?m)^  ([a-z]+) +(\S.*)$`)
+	flagIn       = regexp.MustCompile(`(?m)^ +(?:-(\w), )?--([\w-]+)(?: (\S+))? {2,}(\S.*)$`)
+	temporaryIn  = regexp.MustCompile(`\S*(raftarium-grade-)[^)]*`)
+	tooWideIn    = regexp.MustCompile(`(?m)^.{81,}$`)
+	wrappedIn    = regexp.MustCompile(`\n {13,}(\S)`) // the next row of a description
+	usageIn      = regexp.MustCompile(`(?m)^  (raftarium.*?)(?: \[flags\])?$`)
+)
+
+// commands returns the table of the commands and flags, from the help of each command.
+func commands(t *testing.T) string {
+	t.Helper()
+	set := map[string]bool{} // the settings, which are also flags of run
+	for _, h := range script.Headers() {
+		set[h.Name] = true
+	}
+	var list, flags strings.Builder
+	list.WriteString("| command | purpose |\n|---|---|\n")
+	var walk func(words []string, about string)
+	walk = func(words []string, about string) {
+		text := run(t, append(slices.Clone(words), "--help")...)
+		if wide := tooWideIn.FindString(text); wide != "" {
+			t.Errorf("the help of %q has a line of over 80 columns:\n%s", words, wide)
+		}
+		if len(words) == 0 {
+			for _, c := range subcommandIn.FindAllStringSubmatch(text, -1) {
+				walk([]string{c[1]}, c[2])
+			}
+			walk([]string{"version"}, "Print the version")
+			walk([]string{"completion"}, "Print a script with which your shell completes commands, flags and names")
+			return
+		}
+		_, usage, _ := strings.Cut(text, "\nUsage:\n")
+		usage = wrappedIn.ReplaceAllString(usage, " $1")
+		line := usageIn.FindStringSubmatch(usage)
+		if line == nil {
+			t.Fatalf("the help of %q has no usage:\n%s", words, text)
+		}
+		name := strings.Join(append([]string{"raftarium"}, words...), " ")
+		fmt.Fprintf(&list, "| %s | %s |\n", code(line[1]), cell(about))
+		rest, _, _ := strings.Cut(usage, "\nShared flags:\n") // the parent lists them
+		rest, _, _ = strings.Cut(rest, "\nExamples:\n")
+		rows := ""
+		for _, f := range flagIn.FindAllStringSubmatch(rest, -1) {
+			if len(words) == 1 && words[0] == "run" && set[f[2]] {
+				continue
+			}
+			// The folder for temporary files and the user differ between machines.
+			meaning := temporaryIn.ReplaceAllString(f[4], `TMPDIR/${1}UID`)
+			rows += fmt.Sprintf("| %s | %s |\n", code(strings.TrimSpace("--"+f[2]+" "+f[3])), cell(meaning))
+		}
+		if rows != "" {
+			fmt.Fprintf(&flags, "\n## %s\n\n| flag | meaning |\n|---|---|\n%s", name, rows)
+		}
+		if _, part, ok := strings.Cut(usage, "\nCommands:\n"); ok && words[0] != "completion" {
+			part, _, _ = strings.Cut(part, "\n\n")
+			for _, c := range subcommandIn.FindAllStringSubmatch(part, -1) {
+				walk(append(slices.Clone(words), c[1]), c[2])
+			}
+		}
+	}
+	walk(nil, "")
+	return list.String() + flags.String()
+}
+
+func TestTheTablesOfTheReferenceAreThoseOfTheProgram(t *testing.T) {
+	for name, want := range tables(t) {
+		renewTable(t, name, func(string) string { return want })
+	}
+	for _, d := range described(t) {
+		renewTable(t, d.name, func(old string) string {
+			table, missing := describe(old, d.head, d.rows)
+			for _, row := range missing {
+				t.Errorf("the table %q does not explain %s: write its meaning there", d.name, row)
+			}
+			return table
+		})
+	}
+}
+
+// renewTable finds the page that has a table, and compares the table with the result of generate.
+// With -update, it writes that result into the page.
+func renewTable(t *testing.T, name string, generate func(old string) string) {
+	t.Helper()
+	begin, end := "<!-- begin "+name+" -->\n", "<!-- end "+name+" -->"
+	for _, page := range referencePages {
+		file := root + "/docs/" + page
+		data, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		before, rest, _ := strings.Cut(string(data), begin)
+		got, after, found := strings.Cut(rest, end)
+		if !found {
+			continue
+		}
+
+		want := generate(got)
+		if got == want {
+			return
+		}
+		if !*update {
+			t.Errorf("the table %q in docs/%s differs from the program; renew it: go test ./tests/internal/docs -update", name, page)
+			return
+		}
+		if err := os.WriteFile(file, []byte(before+begin+want+end+after), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		return
+	}
+	t.Errorf("none of %v has a place for the table %q", referencePages, name)
+}

@@ -1,0 +1,182 @@
+package given
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/internal/slow"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+)
+
+// logStyle is a way to print logs.
+type logStyle struct {
+	name string
+	// exact styles must give the same logs. The others may also be refused, or get a remark.
+	exact      bool
+	head, foot string
+	// row is a format for the number of the server, its letter and its entries.
+	row, border string
+	// padded rows have an empty cell for each index beyond the log. Other empty logs are "-".
+	padded bool
+	entry  func(log []raft.Term, i int) string // the default is the term
+}
+
+func termDotNumber(log []raft.Term, i int) string {
+	return fmt.Sprintf("%d.%d", log[i], i-slices.Index(log, log[i])+1)
+}
+
+func entryFormat(format string) func([]raft.Term, int) string {
+	return func(log []raft.Term, i int) string { return fmt.Sprintf(format, log[i], i+1) }
+}
+
+var logStyles = []logStyle{
+	{name: "rows", exact: true, row: "S%[1]d: %[3]s", border: " "},
+	{name: "title and question", exact: true, head: "Question 3 (5 points)\n\n", foot: "Are these logs possible?\n", row: "Server %[1]d: %[3]s", border: "  "},
+	{name: "letters", exact: true, head: "index 1 2 3 4\n", row: "(%[2]c)   %[3]s", border: " "},
+	{name: "lists", exact: true, row: "S%[1]d = [%[3]s]\r", border: ", "},
+	{name: "no labels", exact: true, row: "%[3]s", border: " "},
+	{name: "copied sheet", exact: true, row: "S%[1]d\t%[3]s", border: "\t", padded: true},
+	{name: "copied sheet without labels", exact: true, row: "%[3]s", border: "\t", padded: true},
+	{name: "CSV", exact: true, head: "Server,1,2,3,4\n", row: "S%[1]d,%[3]s", border: ",", padded: true},
+	{name: "CSV without labels", exact: true, row: "%[3]s", border: ";", padded: true},
+	{name: "Markdown", exact: true, head: "| | 1 | 2 | 3 | 4 |\n|---|---|---|---|---|\n", row: "| S%[1]d | %[3]s |", border: " | ", padded: true},
+	{name: "short rule", exact: true, head: "| | 1 | 2 | 3 | 4 |\n|--|--|--|--|--|\n", row: "| S%[1]d | %[3]s |", border: " | ", padded: true},
+	{name: "centred columns", exact: true, head: "|Node|1|2|3|4|\n|:-:|:-:|:-:|:-:|:-:|\n", row: "|S%[1]d|%[3]s|", border: "|", padded: true},
+	{name: "boxes", exact: true, head: "+--+--+\n", foot: "+--+--+\n", row: "| S%[1]d | %[3]s |", border: " | ", padded: true},
+	{name: "TERM.NUMBER", exact: true, row: "S%[1]d: %[3]s", border: " ", entry: termDotNumber},
+	{name: "TERM.INDEX", exact: true, row: "S%[1]d: %[3]s", border: " ", entry: entryFormat("%d.%d")},
+	{name: "full stops", exact: true, row: "S%[1]d: %[3]s.", border: ", "},
+	{name: "commands in parentheses", exact: true, row: "S%[1]d: %[3]s", border: " ", entry: entryFormat("%d(x=%d)")},
+	{name: "remarks", exact: true, row: "S%[1]d (follower): %[3]s", border: " "},
+
+	{name: "pairs", row: "S%[1]d: %[3]s", border: " ", entry: entryFormat("(%[2]d,%[1]d)")},
+	{name: "INDEX.TERM", row: "S%[1]d: %[3]s", border: " ", entry: entryFormat("%[2]d.%[1]d")},
+	{name: "commands", row: "S%[1]d: %[3]s", border: " ", entry: entryFormat("%d:x%d")},
+	{name: "digits", row: "S%[1]d: %[3]s"},
+	{name: "heading without labels", head: "1 2 3 4\n", row: "%[3]s", border: " "},
+	{name: "heading from 7", head: "    7 8 9 10\n", row: "S%[1]d: %[3]s", border: " "},
+	{name: "column of terms", head: "Server,Term,Log\n", row: "S%[1]d,9,%[3]s", border: " "},
+}
+
+const longestLog = 4
+
+func (s logStyle) print(logs [][]raft.Term) string {
+	text := s.head
+	for k, log := range logs {
+		var cells []string
+		for i, term := range log {
+			if s.entry == nil {
+				cells = append(cells, fmt.Sprint(term))
+			} else {
+				cells = append(cells, s.entry(log, i))
+			}
+		}
+		if s.padded {
+			cells = append(cells, make([]string, longestLog-len(log))...)
+		} else if cells == nil {
+			cells = []string{"-"}
+		}
+		text += fmt.Sprintf(s.row, k+1, 'a'+k, strings.Join(cells, s.border)) + "\n"
+	}
+	return text + s.foot
+}
+
+// printableLogs returns three or five logs. The first and the last have entries, because an empty row of a
+// sheet counts only between others.
+func printableLogs(r *rand.Rand) (logs [][]raft.Term) {
+	n := 3 + 2*r.IntN(2)
+	for k := range n {
+		length := r.IntN(longestLog + 1)
+		if k == 0 || k == n-1 {
+			length = max(length, 2)
+		}
+		var log []raft.Term
+		for term := raft.Term(1 + r.IntN(2)); len(log) < length; term += raft.Term(r.IntN(2)) {
+			log = append(log, term)
+		}
+		logs = append(logs, log)
+	}
+	return logs
+}
+
+// The rule: no style changes the logs in silence, in a file or in the editor.
+func TestNoStyleOfLogsIsMisreadInSilence(t *testing.T) {
+	for seed := range uint64(slow.Count(30, 500)) {
+		logs := printableLogs(rand.New(rand.NewPCG(seed, 47)))
+		for _, s := range logStyles {
+			text := s.print(logs)
+			judge := func(place string, got [][]raft.Term, remarks []string, err error) {
+				same := err == nil && fmt.Sprint(got) == fmt.Sprint(logs)
+				if !same && (s.exact || err == nil && len(remarks) == 0) {
+					t.Fatalf("seed %d, %s, %s: got %v, %q, %v for\n%s", seed, s.name, place, got, remarks, err, text)
+				}
+			}
+			pasted, err := script.ReadLogs(text)
+			judge("editor", pasted.Given.Logs, pasted.Remarks, err)
+			if sc, err := script.Parse(strings.NewReader(text), "f"); err != nil {
+				judge("file", nil, nil, err)
+			} else {
+				judge("file", sc.Config.Given.Logs, sc.Remarks(), nil)
+			}
+		}
+	}
+}
+
+func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
+	const figure7 = `leader for term 8: 1 1 1 4 4 5 5 6 6 6
+(a) 1 1 1 4 4 5 5 6 6
+(b) 1 1 1 4
+(c) 1 1 1 4 4 5 5 6 6 6 6
+(d) 1 1 1 4 4 5 5 6 6 6 7 7
+(e) 1 1 1 4 4 4 4
+(f) 1 1 1 2 2 2 3 3 3 3 3`
+	for _, c := range []struct {
+		text     string
+		possible bool
+		reason   string
+	}{
+		{figure7, true, "also possible that S1 leads term 8"},
+		{"leader for term 3: 1\n(a) 1 2\n(b) 1", true, "also possible that S1 leads term 3"},
+		{"S1 (leader, term 1): 1 1\nS2 (leader, term 2): 1 2\nS3: 1", true, "S1 leads term 1 and S2 leads term 2"},
+		{"leader for term 3: 1 1\n(a) 1 1\n(b) 1 2", true, "if S2 and S3 are in term 3"},
+		{"leader for term 3: 1\n(a) 1 2\n(b) 1 2", false, "S2 and S3 had a more up-to-date log"},
+		{"S1 (leader): 1\nS2: 1 2\nS3: 1 2\nterm s1 3", false, "impossible that S1 leads term 3"},
+		{"S1 (leader, term 2): 1 2\nS2: 1 2 2\nS3: 1", false, "lacks the entry of this term that S2 has at index 3"},
+		{"S1 (leader, term 2): 1\nS2 (leader, term 2): 1\nS3: 1", false, "cannot both lead term 2"},
+		{"S1 (leader, term 3): 1\nS2 (term 2): 1\nS3 (term 2): 1", false, "only S1 reached term 3"},
+		{"servers 3\nlog\ts1\t1\t\t2\nlog\ts2\t1\nlog\ts3\t1", false, "index 2 is empty"},
+	} {
+		sc := parse(t, c.text)
+		o, err := sc.Origin()
+		if err != nil || o.Possible != c.possible || o.Impossible == c.possible || !strings.Contains(o.Reason, c.reason) {
+			t.Errorf("%q gives %q, %v; want %q", c.text, o.Reason, err, c.reason)
+		}
+		pasted, err := script.ReadLogs(c.text)
+		for _, sentences := range [][]string{sc.Warnings(), pasted.Remarks} {
+			if err != nil || !c.possible && !strings.Contains(strings.Join(sentences, " "), c.reason) {
+				t.Errorf("%q has the warnings %q, %v; want %q", c.text, sentences, err, c.reason)
+			}
+		}
+	}
+}
+
+func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
+	const rows = "S1 (crashed): 1 1\nS2: 1 1\nS3: 1\n"
+	sc := parse(t, rows)
+	sc.Config.For /= 100
+	s := play(t, builtin.Code(), sc)
+	if leads, _ := s.Holds(script.Fact{Kind: script.FactLeads, Server: 2}); !leads || len(sc.Steps) != 1 || sc.Steps[0].Action.String() != "crash s1" {
+		t.Errorf("the steps are %v, and S2 leads: %v", sc.Steps, leads)
+	}
+	pasted, _ := script.ReadLogs(rows)
+	for _, remarks := range [][]string{pasted.Remarks, parse(t, rows+"at 1s heal").Remarks()} {
+		if !strings.Contains(strings.Join(remarks, " "), "does not stop S1") {
+			t.Errorf("the remarks are %q", remarks)
+		}
+	}
+}

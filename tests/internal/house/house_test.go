@@ -1,0 +1,374 @@
+// Package house checks rules of the project that a compiler does not check. They concern the
+// imports between packages and the documentation of exported names. Code below viz must not read a
+// clock, use global randomness, start a goroutine or compute in floating point.
+package house
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// module is the path of this module, with a slash.
+var module = strings.TrimSuffix(reflect.TypeFor[file]().PkgPath(), "tests/internal/house")
+
+// file is a Go file of the project.
+type file struct {
+	path string // relative to the root of the module, with slashes
+	dir  string
+	test bool
+	ast  *ast.File
+	size int // in lines
+}
+
+// parsed has the result of files, which all tests share and none changes.
+var parsed struct {
+	set *token.FileSet
+	all []file
+}
+
+func files(t *testing.T) (*token.FileSet, []file) {
+	t.Helper()
+	if parsed.all != nil {
+		return parsed.set, parsed.all
+	}
+	root, err := filepath.Abs("../../..")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := os.Stat(filepath.Join(root, "go.mod")); err != nil {
+		t.Fatalf("the module's root is not where it is expected: %v", err)
+	}
+	set := token.NewFileSet()
+	var all []file
+	err = filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		rel, _ := filepath.Rel(root, path)
+		rel = filepath.ToSlash(rel)
+		if d.IsDir() {
+			// Skip separate modules and folders that are not part of the project.
+			if rel == "tests/peers" || d.Name() == "testdata" || d.Name() == "node_modules" || rel != "." && strings.HasPrefix(d.Name(), ".") {
+				return fs.SkipDir
+			}
+			return nil
+		}
+		if !strings.HasSuffix(rel, ".go") {
+			return nil
+		}
+		f, err := parser.ParseFile(set, path, nil, parser.ParseComments|parser.SkipObjectResolution)
+		if err != nil {
+			return err
+		}
+		all = append(all, file{
+			path: rel, dir: rel[:max(strings.LastIndex(rel, "/"), 0)], test: strings.HasSuffix(rel, "_test.go"),
+			ast: f, size: set.Position(f.End()).Line,
+		})
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(all) < 50 {
+		t.Fatalf("only %d Go files found under %s", len(all), root)
+	}
+	parsed.set, parsed.all = set, all
+	return set, all
+}
+
+func under(dir string, roots ...string) bool {
+	return slices.ContainsFunc(roots, func(r string) bool { return dir == r || strings.HasPrefix(dir, r+"/") })
+}
+
+// directions lists the packages of this module that the files below a folder may import. The entry
+// with the longest matching folder applies. Tests may import more, because they connect the parts.
+var directions = []struct {
+	dir     string
+	allowed []string
+}{
+	{"", nil}, // the folder of go.mod
+	{"netsim/cluster/history", []string{"netsim", "netsim/cluster/check", "netsim/cluster/script/plain"}},
+	{"raft", nil},
+	{"raft/core", []string{"raft"}},
+	{"kv", []string{"raft", "kv/internal/varint"}},
+	{"kv/server", []string{"raft", "kv", "kv/internal/varint", "kv/server/internal/store"}},
+	{"kv/server/internal/store", []string{"kv", "kv/internal/varint"}},
+	{"kv/client", []string{"raft", "kv"}},
+	{"kv/live", []string{"raft", "raft/core", "kv/..."}},
+	{"kv/live/replay", []string{"raft", "raft/core", "kv/...", "netsim/..."}},
+	{"netsim", nil},
+	{"netsim/cluster", []string{"raft", "kv", "netsim", "netsim/cluster/..."}},
+	// These parts of the world get values, and have no way back.
+	{"netsim/cluster/internal", []string{"raft", "kv", "netsim", "netsim/cluster/check", "netsim/cluster/script", "netsim/cluster/internal/..."}},
+	{"netsim/cluster/check", []string{"raft", "kv", "netsim", "netsim/cluster/internal/words"}},
+	{"netsim/cluster/script", []string{"raft", "kv", "netsim", "netsim/cluster/script/plain",
+		"netsim/cluster/internal/words", "netsim/cluster/internal/logrows", "netsim/cluster/internal/origin"}},
+	{"netsim/cluster/script/plain", []string{"netsim/cluster/internal/words"}},
+	{"internal/solve", []string{"raft", "netsim/cluster", "netsim/cluster/lecture", "netsim/cluster/script"}},
+	{"docs/scenarios", []string{"netsim/cluster/script/plain"}},
+	{"viz", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "viz/..."}},
+	// The page, package web and the program share the formats of the address and of the state.
+	{"viz/app", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "viz/...", "web/link", "web/state"}},
+	// A new package in viz/internal is a panel. It knows neither other panels, nor the player, nor the shell.
+	{"viz/internal", panelMayImport()},
+	{"viz/internal/names", []string{"raft", "kv", "netsim", "netsim/cluster/script"}},
+	{"viz/internal/rule", []string{"raft", "netsim/cluster", "netsim/cluster/script", "netsim/cluster/script/plain"}},
+	{"viz/internal/dialog/about", panelMayImport("web/link")},
+	{"viz/internal/dialog/prompt", panelMayImport("web/link")},
+	{"viz/internal/panel/tips", panelMayImport("viz/internal/caption/disruption", "viz/internal/caption/diagnosis")},
+	{"viz/internal/caption/diagnosis", []string{"raft", "kv", "netsim", "netsim/cluster", "netsim/cluster/script", "viz/internal/rule", "viz/internal/known"}},
+	{"viz/internal/widget", belowPanels("viz/internal/widget")},
+	{"viz/internal/player/explanationjob", belowPanels()},
+	{"viz/internal/player/playback", belowPanels("viz/internal/names")},
+	{"viz/internal/player/guide", panelMayImport("viz/internal/player/playback")},
+	{"viz/internal/caption/sentence", belowPanels("viz/internal/player/playback", "viz/internal/caption/voice", "viz/internal/caption/diagnosis")},
+	{"viz/internal/caption/voice", belowPanels("viz/internal/caption/voice/...", "viz/internal/names", "viz/internal/caption/diagnosis")},
+	// These parts of the shell have their own state, and no way back to it.
+	{"viz/internal/player/settings", panelMayImport("viz/internal/player/playback")},
+	{"viz/internal/frame/window", panelMayImport("viz/internal/frame/headline", "viz/internal/frame/welcome")},
+	{"viz/internal/player/operations", panelMayImport("viz/internal/player/choices")},
+	{"viz/internal/panel/more", panelMayImport("viz/internal/player/setup", "viz/internal/player/operations")},
+	{"viz/internal/frame/popup", panelMayImport("viz/internal/frame/window", "viz/internal/player/playback")},
+	{"viz/internal/frame/caption", panelMayImport("viz/internal/player/guide", "viz/internal/frame/headline", "viz/internal/caption/pointing", "viz/internal/caption/voice")},
+	{"viz/internal/frame/bar", panelMayImport("viz/internal/frame/caption", "viz/internal/player/choices", "viz/internal/player/operations")},
+	{"viz/internal/frame/rulelesson", panelMayImport("viz/internal/frame/headline", "viz/internal/player/setup")},
+	{"viz/internal/player/address", panelMayImport("viz/internal/player/playback", "viz/internal/player/guide", "viz/internal/player/setup", "web/link")},
+	{"viz/internal/known", []string{"raft", "kv", "netsim", "netsim/cluster"}},
+	// A new package in viz/scene/internal is a view. It knows no other view, and not package scene.
+	{"viz/scene", append(sceneBase(), "viz/scene/internal/...")},
+	{"viz/scene/internal", viewMayImport()},
+	{"viz/scene/internal/pair", append(viewMayImport(), "viz/scene/internal/stage", "viz/scene/internal/logs")},
+	{"viz/scene/internal/scenetest", append(viewMayImport(), "viz/scene")},
+	{"viz/scene/internal/plane", []string{"viz/draw"}},
+	{"viz/scene/internal/thing", sceneBase()},
+	{"viz/scene/internal/facts", sceneBase()},
+	{"viz/scene/internal/words", sceneBase("facts")},
+	{"viz/scene/internal/hidden", sceneBase("words")},
+	{"viz/scene/internal/canvas", sceneBase("plane", "thing", "facts", "words")},
+	{"viz/scene/internal/pieces", sceneBase("plane", "thing", "facts", "words", "canvas")},
+	{"viz/scene/internal/plot", sceneBase("plane", "thing", "canvas")},
+	{"viz/scene/internal/outline", sceneBase("plot")},
+	{"viz/internal/face", nil},
+	{"viz/draw", []string{"viz/internal/face"}},
+	{"viz/text", []string{"viz/draw", "viz/internal/face"}},
+	{"viz/paint", []string{"viz/draw", "viz/text", "viz/internal/face"}},
+	{"viz/ui", []string{"raft", "viz/draw", "viz/text"}},
+	{"web", []string{"web/..."}},
+	{"web/state", []string{"netsim", "netsim/cluster", "netsim/cluster/check"}},
+	{"cmd", []string{"..."}},
+	{"tests", []string{"..."}},
+}
+
+// sceneBase returns the simulator and the packages that draw, with some packages of viz/scene/internal.
+func sceneBase(internal ...string) []string {
+	allowed := []string{"raft", "kv", "netsim", "netsim/cluster/...", "viz/draw", "viz/text", "viz/ui", "viz/internal/rule", "viz/internal/known"}
+	for _, name := range internal {
+		allowed = append(allowed, "viz/scene/internal/"+name)
+	}
+	return allowed
+}
+
+// viewMayImport returns the packages that every view may import.
+func viewMayImport() []string {
+	return sceneBase("plane", "thing", "facts", "words", "hidden", "canvas", "pieces", "plot", "outline")
+}
+
+// belowPanels returns the simulator and the packages that draw, with further packages.
+func belowPanels(more ...string) []string {
+	return append(more, "raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios",
+		"viz/draw", "viz/text", "viz/ui", "viz/scene", "viz/picture", "viz/internal/rule", "viz/internal/known")
+}
+
+// panelMayImport returns the packages that every panel may import, with further packages.
+func panelMayImport(more ...string) []string {
+	return belowPanels(append(more, "viz/internal/names", "viz/internal/widget", "viz/internal/player/explanationjob")...)
+}
+
+func TestImportsGoOneWay(t *testing.T) {
+	_, all := files(t)
+	for _, f := range all {
+		if f.test {
+			continue
+		}
+		best := -1
+		for i, d := range directions {
+			if under(f.dir, d.dir) && (best < 0 || len(d.dir) > len(directions[best].dir)) {
+				best = i
+			}
+		}
+		if best < 0 {
+			t.Errorf("%s: no import direction is stated for its folder; state one in tests/internal/house", f.path)
+			continue
+		}
+		for _, imp := range f.ast.Imports {
+			path, _ := strconv.Unquote(imp.Path.Value)
+			ours, ok := strings.CutPrefix(path, module)
+			if !ok || ours == f.dir {
+				continue
+			}
+			if !slices.ContainsFunc(directions[best].allowed, func(a string) bool {
+				root, deep := strings.CutSuffix(a, "...")
+				return deep && (root == "" || under(ours, strings.TrimSuffix(root, "/"))) || a == ours
+			}) {
+				t.Errorf("%s imports %s; files below %s may import of ours: %v", f.path, path, directions[best].dir, directions[best].allowed)
+			}
+		}
+	}
+}
+
+// Only the connecting code names raftarium's algorithm, so that a handout can omit it.
+func TestOnlyTheWiringNamesTheAlgorithm(t *testing.T) {
+	_, all := files(t)
+	for _, f := range all {
+		if under(f.dir, "cmd", "tests", "kv/live", "raft/core", "kv/server", "kv/client") || f.test {
+			continue
+		}
+		for _, imp := range f.ast.Imports {
+			path, _ := strconv.Unquote(imp.Path.Value)
+			switch strings.TrimPrefix(path, module) {
+			case "raft/core", "kv/server", "kv/client":
+				t.Errorf("%s imports %s; only cmd, tests and kv/live may", f.path, imp.Path.Value)
+			}
+		}
+	}
+}
+
+var impureImports = []string{
+	"math/rand", "math/rand/v2", "crypto/rand", "hash/maphash", "sync", "sync/atomic", "runtime", "os", "net",
+	"net/http", "unsafe", "context", "log", "log/slog", "math", "math/big", "math/cmplx",
+}
+
+var clockNames = []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "Tick", "NewTimer", "NewTicker"}
+
+// floatNames contains functions that compute in floating point without naming such a type.
+var floatNames = []string{"ParseFloat", "FormatFloat", "AppendFloat", "Seconds", "Minutes", "Hours"}
+
+// A run is a pure function of its configuration, its seed and its actions. Code below viz therefore
+// has no clock, no goroutine, no global randomness and no floating point. The files listed here may
+// use math for its integer limits, runtime for the line of a panic, and context in an interface.
+// kv/live is no part of a run: it is the driver for real clocks, disks and sockets.
+func TestNothingBelowVizIsImpure(t *testing.T) {
+	set, all := files(t)
+	mathForLimits := []string{"netsim/sim.go", "netsim/cluster/world.go", "netsim/cluster/check/progress.go"}
+	for _, f := range all {
+		if f.test || under(f.dir, "kv/live") || !under(f.dir, "raft", "kv", "netsim") {
+			continue
+		}
+		at := func(n ast.Node) string { p := set.Position(n.Pos()); return f.path + ":" + strconv.Itoa(p.Line) }
+		for _, imp := range f.ast.Imports {
+			path, _ := strconv.Unquote(imp.Path.Value)
+			if slices.Contains(impureImports, path) && !(path == "math" && slices.Contains(mathForLimits, f.path)) &&
+				!(path == "context" && f.path == "kv/service.go") &&
+				!(path == "runtime" && f.path == "netsim/cluster/culprit.go") {
+				t.Errorf("%s imports %s", at(imp), path)
+			}
+		}
+		ast.Inspect(f.ast, func(n ast.Node) bool {
+			switch n := n.(type) {
+			case *ast.GoStmt:
+				t.Errorf("%s starts a goroutine", at(n))
+			case *ast.SelectStmt, *ast.ChanType:
+				t.Errorf("%s uses a channel", at(n))
+			case *ast.BasicLit:
+				if n.Kind == token.FLOAT || n.Kind == token.IMAG {
+					t.Errorf("%s has the floating-point number %s", at(n), n.Value)
+				}
+			case *ast.Ident:
+				if n.Name == "float64" || n.Name == "float32" {
+					t.Errorf("%s uses %s", at(n), n.Name)
+				}
+			case *ast.SelectorExpr:
+				if slices.Contains(floatNames, n.Sel.Name) {
+					t.Errorf("%s computes in floating point: %s", at(n), n.Sel.Name)
+				}
+				if x, ok := n.X.(*ast.Ident); ok {
+					if x.Name == "time" && slices.Contains(clockNames, n.Sel.Name) {
+						t.Errorf("%s reads the clock: time.%s", at(n), n.Sel.Name)
+					}
+					if x.Name == "math" && !strings.HasPrefix(n.Sel.Name, "Max") && !strings.HasPrefix(n.Sel.Name, "Min") {
+						t.Errorf("%s computes in floating point: math.%s", at(n), n.Sel.Name)
+					}
+				}
+			}
+			return true
+		})
+	}
+}
+
+func TestEveryExportedNameIsDocumented(t *testing.T) {
+	set, all := files(t)
+	for _, f := range all {
+		if f.test {
+			continue
+		}
+		missing := func(n ast.Node, name string) {
+			t.Errorf("%s:%d: %s has no doc comment", f.path, set.Position(n.Pos()).Line, name)
+		}
+		for _, decl := range f.ast.Decls {
+			switch d := decl.(type) {
+			case *ast.FuncDecl:
+				if d.Name.IsExported() && d.Doc == nil && exportedReceiver(d) {
+					missing(d, d.Name.Name)
+				}
+			case *ast.GenDecl:
+				for _, spec := range d.Specs {
+					switch s := spec.(type) {
+					case *ast.TypeSpec:
+						if s.Name.IsExported() && d.Doc == nil && s.Doc == nil && s.Comment == nil {
+							missing(s, s.Name.Name)
+						}
+					case *ast.ValueSpec:
+						for _, n := range s.Names {
+							if n.IsExported() && d.Doc == nil && s.Doc == nil && s.Comment == nil {
+								missing(s, n.Name)
+							}
+						}
+					}
+				}
+			}
+		}
+	}
+}
+
+func exportedReceiver(d *ast.FuncDecl) bool {
+	if d.Recv == nil || len(d.Recv.List) == 0 {
+		return true
+	}
+	x := d.Recv.List[0].Type
+	for {
+		switch e := x.(type) {
+		case *ast.StarExpr:
+			x = e.X
+		case *ast.IndexExpr:
+			x = e.X
+		case *ast.Ident:
+			return e.IsExported()
+		default:
+			return true
+		}
+	}
+}
+
+// A file has one purpose, and a long file usually has several. Tests may be longer, because they
+// consist of tables and sequences of steps.
+func TestNoFileIsTooLong(t *testing.T) {
+	_, all := files(t)
+	for _, f := range all {
+		limit := 600
+		if f.test {
+			limit = 1000
+		}
+		if f.size > limit {
+			t.Errorf("%s has %d lines: is there a second role in it?", f.path, f.size)
+		}
+	}
+}

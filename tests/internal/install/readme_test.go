@@ -1,0 +1,110 @@
+//go:build slow
+
+package install
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"raftarium/internal/slow"
+	"raftarium/web/gotool"
+)
+
+// user is a program in another module that uses a Raft of this one.
+const user = `package main
+
+import (
+	"raftarium/cmd/raftarium/command"
+	"raftarium/tests/builtin"
+)
+
+var mine = builtin.Code().Raft
+
+func main() {
+	command.Main(command.Program{Code: builtin.Code()})
+}
+`
+
+// goTest matches a block of a page that has a complete test.
+var goTest = regexp.MustCompile("```go\n(import [^`]*func Test[^`]*)```")
+
+func TestTheLinesOfTheReadmeMakeAnotherModuleUseThisOne(t *testing.T) {
+	slow.Test(t, "builds a program of another module")
+	text, err := os.ReadFile(filepath.Join(top, "README.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, rest, found := strings.Cut(string(text), "in your own module")
+	_, rest, begins := strings.Cut(rest, "```\n")
+	lines, _, ends := strings.Cut(rest, "```")
+	if !found || !begins || !ends || !strings.Contains(lines, "go mod") {
+		t.Fatalf("the README does not state how to use the packages in another module: %q", lines)
+	}
+	r := newRig(t)
+	r.copy(r.path("raftarium"))
+	mine := r.path("mine")
+	r.write(filepath.Join(mine, "go.mod"), []byte("module mine\n\ngo 1.26.0\n"))
+	r.write(filepath.Join(mine, "main.go"), renamed(t, []byte(user), "raftarium", gotool.Module()))
+	for i, page := range []string{"README.md", "docs/go-api.md", "docs/own-raft.md"} {
+		text, err := os.ReadFile(filepath.Join(top, page))
+		r.ok(err)
+		snippet := goTest.FindSubmatch(text)
+		if snippet == nil {
+			t.Fatalf("%s has no Go test", page)
+		}
+		source := fmt.Appendf(nil, "package main\nimport \"testing\"\n%s", snippet[1])
+		r.write(filepath.Join(mine, fmt.Sprintf("page%d_test.go", i)), renamed(t, source, "raftarium", gotool.Module()))
+	}
+	for line := range strings.Lines(lines) {
+		line, _, _ = strings.Cut(line, "#")
+		words := strings.Fields(line)
+		r.run(0, mine, words[0], words[1:]...)
+	}
+	r.run(0, mine, "go", "test", "-tags=headless")
+	if out := r.run(0, mine, "go", "run", "-tags=headless", ".", "run", "--for", "1s"); !strings.Contains(out, "digest") {
+		t.Errorf("run:\n%s", out)
+	}
+}
+
+func TestTheReadmeOfAReleaseNeedsNoCheckout(t *testing.T) {
+	slow.Test(t, "builds the program that writes the README")
+	r := newRig(t)
+	for _, c := range []struct{ version, address, page string }{
+		{"v1.2.0", "github.com/Fish/Aquarium", "https://fish.github.io/Aquarium/"},
+		{"v2.0.0", "github.com/fish/aquarium/v2", "https://fish.github.io/aquarium/"},
+		{"v1.2.0", "github.com/Fish/fish.github.io", "https://fish.github.io/"},
+		{"v1.2.0", "example.org/fish/aquarium", ""},
+		{"v1.2.0", "", ""},
+	} {
+		readme := r.run(0, top, "go", "run", ".ci/readme.go", c.version, c.address)
+		for _, word := range []string{"ADDRESS", "checkout", "./cmd/raftarium"} {
+			if strings.Contains(readme, word) {
+				t.Errorf("%q: the README says %q", c.address, word)
+			}
+		}
+		_, opening, _ := strings.Cut(readme, "<!-- begin page -->")
+		opening, _, _ = strings.Cut(opening, "<!-- begin start -->")
+		if c.page == "" && strings.Contains(opening, "https:") {
+			t.Errorf("%q: the README opens with a link to an unknown page:\n%s", c.address, opening)
+		}
+		if c.page != "" && !strings.Contains(opening, "]("+c.page+")") {
+			t.Errorf("%q: the README does not open with a link to %s:\n%s", c.address, c.page, opening)
+		}
+		if c.address == "" {
+			continue
+		}
+		for _, line := range []string{
+			"go install " + c.address + "/cmd/raftarium@" + c.version,
+			"go get " + c.address + "/tests/sim@" + c.version,
+			`import "` + c.address + `/tests/sim"`,
+		} {
+			if !strings.Contains(readme, line) {
+				t.Errorf("the README lacks %q", line)
+			}
+		}
+	}
+}

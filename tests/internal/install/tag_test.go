@@ -1,0 +1,94 @@
+//go:build slow
+
+package install
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftarium/internal/slow"
+	"raftarium/web/gotool"
+)
+
+// The address and the version of a release. The suffix .git lets the go command use git without
+// asking the host.
+const address, version = "example.org/Fish/aquarium.git", "v0.1.0"
+
+// repository returns a new git repository with the files of the checkout.
+func (r *rig) repository() string {
+	r.t.Helper()
+	dir := r.path("repository")
+	r.copy(dir)
+	r.run(0, dir, "git", "init", "-q")
+	r.run(0, dir, "git", "add", ".")
+	r.commit(dir)
+	return dir
+}
+
+func (r *rig) commit(dir string) {
+	r.t.Helper()
+	r.run(0, dir, "git", "-c", "user.name=x", "-c", "user.email=x@example.org", "commit", "--allow-empty", "-qm", "Change")
+}
+
+func fileURL(name string) string {
+	return "file:///" + strings.TrimPrefix(filepath.ToSlash(name), "/")
+}
+
+func TestATaggedReleaseInstallsFromItsAddress(t *testing.T) {
+	slow.Test(t, "tags a release and installs it")
+	r := newRig(t)
+	repository := r.repository()
+	head := r.run(0, repository, "git", "rev-parse", "HEAD")
+	for range 2 { // a repeated release is no error
+		r.run(0, repository, "bash", ".ci/tag", version, address)
+	}
+	if now := r.run(0, repository, "git", "rev-parse", "HEAD", version+"^"); now != head+head || gotool.Name(repository) != gotool.Module() {
+		t.Errorf("the branch was at %s; now the branch and the parent of the tag are:\n%s", head, now)
+	}
+	r.commit(repository)
+	for _, c := range []struct{ version, address, want string }{
+		{version, address, "choose a new version"},
+		{"v1.2", address, "not of the form v1.2.3"},
+		{"v2.0.0", address, "should be v0 or v1"},
+		{"v1.0.0", "https://" + address, "malformed module path"},
+	} {
+		if out := r.run(2, repository, "bash", ".ci/tag", c.version, c.address); !strings.Contains(out, c.want) {
+			t.Errorf("tag %s %s: want %q in:\n%s", c.version, c.address, c.want, out)
+		}
+	}
+
+	// git maps the address to the repository, and may use no network. Other modules come from the
+	// cache, which has the layout of a proxy.
+	r.run(0, r.home, "git", "config", "--global", "url."+fileURL(repository)+".insteadOf", "https://"+strings.TrimSuffix(address, ".git"))
+	r.run(0, r.home, "git", "config", "--global", "protocol.allow", "never")
+	r.run(0, r.home, "git", "config", "--global", "protocol.file.allow", "always")
+	cache := filepath.Join(strings.TrimSpace(r.run(0, r.home, "go", "env", "GOMODCACHE")), "cache", "download")
+	r.set("GOMODCACHE="+r.path("modules"), "GOFLAGS=-modcacherw", "GOPROXY="+fileURL(cache), "GONOPROXY="+address, "GOSUMDB=off")
+	r.run(0, r.home, "go", "install", address+"/cmd/raftarium@latest")
+
+	// The test in the README of the release has the new import path.
+	readme := r.run(0, repository, "git", "show", version+":README.md")
+	if line := "go install " + address + "/cmd/raftarium@" + version; !strings.Contains(readme, line) {
+		t.Errorf("the README of the tag lacks %q", line)
+	}
+	snippet := goTest.FindStringSubmatch(readme)
+	if snippet == nil {
+		t.Fatal("the README has no Go test")
+	}
+	mine := r.path("mine")
+	r.write(filepath.Join(mine, "mine_test.go"), []byte("package mine\nimport \"testing\"\n"+snippet[1]))
+	r.run(0, mine, "go", "mod", "init", "mine")
+	r.run(0, mine, "go", "get", address+"/tests/sim@latest")
+	r.run(0, mine, "go", "test", "-vet=off")
+
+	r.ok(os.RemoveAll(repository))
+	if out := r.raftarium(0, "--version"); !strings.Contains(out, version) {
+		t.Errorf("the version is %s", out)
+	}
+	r.jobs(address)
+	r.site()
+	r.ok(os.CopyFS(r.path("lab"), os.DirFS(filepath.Join(top, "cmd", "raftarium", "internal", "mitlab", "testdata", "small"))))
+	r.raftarium(0, "lab", r.path("lab"), "--test", "election", "--seed", "1", "--time", "4m")
+}

@@ -1,0 +1,79 @@
+package liveness
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/internal/slow"
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/hunt"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+)
+
+func TestClustersServeBesideBadDisks(t *testing.T) {
+	for name, rule := range map[string]string{
+		"hanging-disk.txt":     "yield-when-stalled",
+		"hanging-snapshot.txt": "yield-when-stalled",
+		"slow-follower.txt":    "reply-while-writing",
+		"slow-followers.txt":   "",
+		"slow-leader.txt":      "",
+	} {
+		t.Run(name, func(t *testing.T) {
+			sc := load(t, "disks/"+name)
+			for seed := range uint64(slow.Count(3, 20)) {
+				for _, reads := range []kv.Reads{kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease} {
+					sc.Config.Seed, sc.Config.Reads = seed+1, reads
+					s := play(t, builtin.Code(), sc)
+					if v := s.Final(); !v.OK() || slices.ContainsFunc(s.Expectations(), func(e cluster.Expectation) bool { return !e.OK }) {
+						t.Errorf("seed %d, reads %v: %+v, %+v", seed+1, reads, v, s.Expectations())
+					}
+				}
+			}
+			if sc.Config.Without = []string{rule}; rule != "" {
+				if v := play(t, builtin.Code(), sc).Final(); v.Progress != check.No {
+					t.Errorf("without %s: got %+v", rule, v)
+				}
+			}
+		})
+	}
+}
+
+func TestYieldingIsNarrated(t *testing.T) {
+	sc := load(t, "disks/slow-leader.txt")
+	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
+	}
+	notes, _ := s.Notes(0)
+	for _, want := range []string{"S1 stops its heartbeats", "S1 sends heartbeats again"} {
+		if !slices.ContainsFunc(notes, func(n cluster.Note) bool { return strings.HasPrefix(n.Text, want) }) {
+			t.Errorf("no note says %q", want)
+		}
+	}
+}
+
+// Exercises and other Rafts owe nothing beside such faults.
+func TestOnlyCodeWithTheRulesGetsBadDisksAndSlowLinks(t *testing.T) {
+	for name, code := range implementations() {
+		drawn, limited := false, false
+		for seed := range uint64(200) {
+			sc := hunt.Scenario(hunt.Default(code), seed)
+			for _, step := range sc.Steps {
+				d, ok := step.Action.(script.SlowDisk)
+				drawn = drawn || ok && d.Write > time.Hour
+			}
+			limited = limited || sc.Config.Bandwidth != 0
+		}
+		if want := name == "builtin"; drawn != want || limited != want {
+			t.Errorf("%s: bad disks are drawn: %t, slow links: %t", name, drawn, limited)
+		}
+	}
+}

@@ -1,0 +1,245 @@
+package liveness
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+)
+
+func parse(t *testing.T, text string) *script.Scenario {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), t.Name())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sc
+}
+
+func load(t *testing.T, name string) *script.Scenario {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("testdata", name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return parse(t, string(text))
+}
+
+func play(t *testing.T, code cluster.Code, sc *script.Scenario) *cluster.Session {
+	t.Helper()
+	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
+	}
+	return s
+}
+
+// passes checks that a scenario has no violation, meets its expectations, and gets a verdict.
+func passes(t *testing.T, code cluster.Code, sc *script.Scenario, progress check.Answer) {
+	t.Helper()
+	s := play(t, code, sc)
+	if v := s.Final(); !v.OK() || v.Linearizable != check.Yes || v.Progress != progress {
+		t.Errorf("seed %d: got %+v, want progress %s", sc.Config.Seed, v, progress)
+	}
+	for _, e := range s.Expectations() {
+		if !e.OK {
+			t.Errorf("seed %d: expected %v, but %s", sc.Config.Seed, e.Fact, e.Actual)
+		}
+	}
+}
+
+func TestScenariosPassOnTwentySeeds(t *testing.T) {
+	for name, progress := range map[string]check.Answer{
+		"stale-hint.txt":                     check.Yes,
+		"repeated-registration.txt":          check.Yes,
+		"leader-cannot-write.txt":            check.Yes,
+		"follower-cannot-store-snapshot.txt": check.Yes,
+		"verdict-long-timeouts.txt":          check.Unknown,
+	} {
+		t.Run(name, func(t *testing.T) {
+			sc := load(t, "faults/"+name)
+			for sc.Config.Seed = 1; sc.Config.Seed <= uint64(slow.Count(2, 20)); sc.Config.Seed++ {
+				passes(t, builtin.Code(), sc, progress)
+			}
+		})
+	}
+}
+
+func TestRetriesFasterThanCommitsGetAReply(t *testing.T) {
+	for name, code := range implementations() {
+		t.Run(name, func(t *testing.T) {
+			passes(t, code, load(t, "faults/fast-retries.txt"), check.Yes)
+		})
+	}
+}
+
+func TestLimitsAreNotJudged(t *testing.T) {
+	files, err := os.ReadDir("testdata/limits")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range files {
+		t.Run(f.Name(), func(t *testing.T) {
+			sc := load(t, "limits/"+f.Name())
+			for seed := range uint64(slow.Count(1, 20)) {
+				sc.Config.Seed = seed + 1
+				passes(t, builtin.Code(), sc, check.Unknown)
+			}
+		})
+	}
+}
+
+func TestVerdictOnProgress(t *testing.T) {
+	const served = "clients 2\nworkload none\nfor 20s\nat 0s timeout s1\nat 500ms put c2 x a\n"
+	const split = "servers 4\nelection 1s..2s\nwithout retry-election pre-vote\nat 1ms timeout s1 s2 s3 s4\n"
+	for _, test := range []struct {
+		name, scenario string
+		want           check.Answer
+	}{
+		{"no timer has expired", "election 10s..20s\nfor 5s", check.Unknown},
+		{"no timer of equal ones has expired", "election 10s..10s\nfor 5s", check.Unknown},
+		{"slow clocks", "election 400ms..500ms\nfor 3s\nwithout retry-election pre-vote\nat 0s clock all -50%\nat 0s timeout all", check.Unknown},
+		{"long timeouts that work", "election 2s..4s\nfor 6s", check.Yes},
+		{"stall within the bound of long timeouts", "for 10s\n" + split, check.Unknown},
+		{"stall beyond the bound of long timeouts", "for 30s\n" + split, check.No},
+		{"stall beside a majority that ends", served + "at 1s cut c1 s1\nat 1s get c1 x\nat 10s heal", check.Unknown},
+		{"majority without the first server", served + "at 1s fill s1\nat 1s cut s1 s2\nat 1s cut c1 s1\nat 1s get c1 x\nat 10s heal", check.Unknown},
+		{"wait without a majority that ends", served + "at 1s crash s1 s2 s3\nat 1s get c1 x\nat 10s restart all", check.Yes},
+		{"one client starves", "without retry-elsewhere\nclients 2\nfor 6s\nat 0s crash s1\nat 0s timeout s2", check.No},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			v := play(t, builtin.Code(), parse(t, test.scenario)).Final()
+			if v.Progress != test.want {
+				t.Errorf("got %+v, want progress %s", v, test.want)
+			}
+			for _, x := range v.Violations {
+				if strings.Contains(x.Text, "too short") {
+					t.Errorf("the verdict blames the timeouts: %s", x.Text)
+				}
+			}
+		})
+	}
+}
+
+// Near the limit of the timing requirement, votes often split for more than 2 s.
+func TestSplitVotesAreNoViolation(t *testing.T) {
+	const tight = "servers 4\nclients 1\nlatency 100ms..110ms\nelection 250ms..500ms\n"
+	for _, rest := range []string{"for 2.1s", "for 8s", "for 8s\nat 0s timeout s1\nat 2s transfer s2\nat 3s crash leader"} {
+		sc := parse(t, tight+rest)
+		for sc.Config.Seed = 1; sc.Config.Seed <= uint64(slow.Count(8, 30)); sc.Config.Seed++ {
+			if v := play(t, builtin.Code(), sc).Final(); !v.OK() {
+				t.Errorf("%q, seed %d: %+v", rest, sc.Config.Seed, v.Violations)
+			}
+		}
+	}
+	passes(t, builtin.Code(), parse(t, tight+"for 5s\nat 0s timeout s1"), check.Yes)
+	endless := parse(t, tight+"for 15s\nwithout retry-election pre-vote\nat 0s timeout all")
+	if v := play(t, builtin.Code(), endless).Final(); v.Progress != check.No {
+		t.Errorf("an endless split vote: got %+v", v)
+	}
+}
+
+// A bare majority needs every vote, so its votes split much more often.
+func TestSplitVotesOfABareMajorityAreNoViolation(t *testing.T) {
+	for _, text := range []string{
+		"servers 5\nat 0s crash s1 s2",
+		"servers 9\nat 0s crash s1 s2 s3 s4",
+		"servers 15\nat 0s crash s1 s2 s3 s4 s5 s6 s7",
+	} {
+		sc := parse(t, "clients 1\nlatency 60ms\nfor 9s\n"+text)
+		for seed := range uint64(slow.Count(2, 50)) {
+			sc.Config.Seed = seed + 1
+			if v := play(t, builtin.Code(), sc).Final(); !v.OK() {
+				t.Errorf("%q, seed %d: %+v", text, sc.Config.Seed, v.Violations)
+			}
+		}
+	}
+}
+
+func TestUnjudgedStallNamesItsCause(t *testing.T) {
+	const served = "clients 1\nworkload none\nfor 20s\nat 0s timeout s1\nat 500ms put c1 x a\n"
+	const get = "\nat 1s get c1 x\n"
+	for scenario, want := range map[string]string{
+		served + "at 1s cut c1 s1" + get + "at 10s heal":     "C1 waited for a result from 1s to 10.153s: it does not reach S1, which may lead",
+		served + "at 1s loss 100%" + get + "at 10s loss 0%":  "100% of messages are lost",
+		served + "at 1s crash s1 s2 s3" + get:                "from 1s to 20s: no majority is healthy and connected",
+		served + "at 1s partition s1 s2 s3 | s4 s5 c1" + get: "it reaches no healthy, connected majority",
+		served + "at 1s crash s4 s5\nat 1s disk s1 1m" + get: "durable writes up to 1m0s",
+		"election 10s..20s\nfor 5s":                          "from 0s to 5s: with these settings it may wait 3m30s after the last fault",
+		"heartbeat 1s\nclients 1\nfor 5s\nat 1s loss 100%":   "heartbeats every 1s",
+		"uncommitted 1\nclients 30\nfor 5s":                  "limit of uncommitted bytes",
+		"clients 0\nfor 3s":                                  "",
+	} {
+		v := play(t, builtin.Code(), parse(t, scenario)).Final()
+		if v.Progress != check.Unknown || !strings.Contains(v.Stall, want) || want == "" && v.Stall != "" {
+			t.Errorf("%s\ngot %+v, want a stall with %q", scenario, v, want)
+		}
+	}
+}
+
+func TestSuggestedTimeoutsEndAStall(t *testing.T) {
+	for _, text := range []string{"latency 200ms\nfor 30s", "latency 40ms\nfor 30s\nat 0s clock all +900%"} {
+		sc := parse(t, "clients 1\n"+text)
+		v := play(t, builtin.Code(), sc).Final()
+		if v.Progress != check.No {
+			t.Fatalf("%s: got %+v", text, v)
+		}
+		_, timeouts, _ := strings.Cut(v.Violations[0].Text, "longer ones help: election ")
+		if err := sc.Config.Set("election", timeouts); err != nil {
+			t.Fatal(err)
+		}
+		passes(t, builtin.Code(), sc, check.Yes)
+	}
+}
+
+// S1 reaches a majority too, but that one contains a full disk.
+func TestViolationNamesTheHealthyMajority(t *testing.T) {
+	v := play(t, fullDiskCounts(false), load(t, "faults/follower-cannot-store-snapshot.txt")).Final()
+	if len(v.Violations) != 1 || !strings.Contains(v.Violations[0].Text, "majority (S3, S4 and S5)") {
+		t.Errorf("got %+v", v)
+	}
+}
+
+// Each fault restarts the bound, so there is no violation.
+func TestRepeatedFaultsDoNotHideAStall(t *testing.T) {
+	text := "servers 3\nclients 1\nfor 12s\nat 0s timeout s1\nat 1s fill s1\n"
+	for at := time.Second; at < 10*time.Second; at += time.Second {
+		text += "at " + at.String() + " cut s1 s3\n"
+	}
+	passes(t, fullDiskCounts(true), parse(t, text+"at 10s heal"), check.Unknown)
+}
+
+// S3 applies a Put at an index at which S1 has applied another one.
+func TestLostWriteAgreesWithTheRun(t *testing.T) {
+	var text string
+	for _, v := range play(t, builtin.Code(), load(t, "faults/false-message.txt")).Final().Violations {
+		text += v.Text + "\n"
+	}
+	for _, want := range []string{`put "x" "Y" is done, and S3 applied it`, `S2 holds "Y" for key "x" at index 1; performing each operation of the log once gives "X"`} {
+		if !strings.Contains(text, want) || strings.Contains(text, "no server") {
+			t.Errorf("want %q, and no claim that no server applied it:\n%s", want, text)
+		}
+	}
+}
+
+// A leader that has applied its whole log is not blamed for the entries in its log.
+func TestAStallAfterLostEntriesNamesTheLoss(t *testing.T) {
+	file, _ := scenarios.Find("election-restriction")
+	violations := play(t, builtin.Code(), parse(t, file.Text)).Final().Violations
+	i := slices.IndexFunc(violations, func(v check.Violation) bool { return v.Property == check.Progress })
+	if i < 0 || !strings.Contains(violations[i].Text, "its leader lacked some of the 5 committed entries") {
+		t.Errorf("the violations are %v", violations)
+	}
+}

@@ -1,0 +1,117 @@
+package scenarios
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"raftarium/internal/slow"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+)
+
+// twoCopies commits entry 2 on S1 and S2, while S3 is down.
+const twoCopies = `servers 3
+clients 1
+latency 5ms
+workload none
+without pre-vote leader-stickiness
+for 8s
+at 10ms timeout s1
+at 50ms crash s3
+at 60ms put c1 x a
+`
+
+func playPastViolations(t *testing.T, text string) *cluster.Session {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), "test.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := cluster.Open(code, sc, cluster.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
+	}
+	return s
+}
+
+func TestViolationsNameTheBrokenAssumption(t *testing.T) {
+	for _, c := range []struct {
+		steps    string
+		property check.Property // "" for a harmless fault
+		text     string
+	}{
+		{"wipe s2; crash s1; restart s2 s3; timeout s3", check.LeaderCompleteness, "stable storage, but S2 lost its disk at 150ms"},
+		{"wipe all; restart all; timeout s2", check.ElectionSafety, "S1, S2 and S3 lost their disks"},
+		{"forget s2 1; crash s1; restart s2 s3", check.LeaderCompleteness, "S2 lost its log from index 2 on"},
+		{"wipe s2; restart all", check.Progress, "S2 lost its disk"},
+		{"corrupt s3 matchIndex 2; restart s3", check.Progress, "fail only by stopping, but S1's matchIndex for S3 was set to 2"},
+		{"crash s2; disk 30ms; put c1 x b; corrupt s3 matchIndex 3", check.AckDurable, "fail only by stopping"},
+		{"wipe s3; timeout s2; restart s3", "", ""},
+		{"forget s1 2; restart all; timeout s2", "", ""},
+		{"corrupt s3 nextIndex 3; restart s3", "", ""},
+		{"corrupt s2 nextIndex 1; put c1 x b", "", ""},
+		{"corrupt s2 matchIndex 0; put c1 x b", "", ""},
+	} {
+		text := twoCopies
+		for i, step := range strings.Split(c.steps, "; ") {
+			text += fmt.Sprintf("at %dms %s\n", 150+10*i, step)
+		}
+		s := playPastViolations(t, text)
+		if safe, _ := s.Holds(script.Fact{Kind: script.FactSafe, N: 2, Term: 1}); safe {
+			t.Errorf("%s: a proof relies on a broken assumption", c.steps)
+		}
+		var first check.Violation
+		if all := s.Final().Violations; len(all) > 0 {
+			first = all[0]
+		}
+		if first.Property != c.property || !strings.Contains(first.Text, c.text) || len(s.Skipped()) > 0 {
+			t.Errorf("%s: violation %q: %s; skipped: %v", c.steps, first.Property, first.Text, s.Skipped())
+		}
+	}
+}
+
+func TestImpossibleDamageIsRefused(t *testing.T) {
+	s := playPastViolations(t, twoCopies)
+	for line, want := range map[string]string{
+		"forget s3 2": "has 1 entry", "forget s2 0": "at least 1", "forget c1 1": "takes a server", "forget s4 1": "s1 to s3",
+		"corrupt s1 nextIndex 1": "no follower", "corrupt s2 nextIndex 4": "up to 3", "corrupt s2 matchIndex 3": "up to 2",
+		"corrupt s2 nextIndex 0": "from 1", "corrupt s2 term 1": "like `corrupt s2 nextIndex 1`",
+	} {
+		if _, err := s.Do(line); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: %v, want %q", line, err, want)
+		}
+	}
+	if text := s.Judge().BrokenAssumptions(); text != "" {
+		t.Error(text)
+	}
+}
+
+// A wrong nextIndex is always harmless. Other faults may break properties, but not silently.
+func TestRandomFaultsOutsideTheModel(t *testing.T) {
+	for seed := range slow.Count(12, 300) {
+		r, harmless := rand.New(rand.NewPCG(uint64(seed), 0)), seed%3 == 0
+		text := fmt.Sprintf("servers 3\nclients 2\nfor 5s\nseed %d\nsnapshot %s\n", seed, []string{"none", "400"}[seed%2])
+		for at := 400; at < 2000; at += 200 {
+			id, n := 1+r.IntN(3), 1+r.IntN(20)
+			faults := []string{
+				fmt.Sprintf("corrupt s%d nextIndex %d", id, n), fmt.Sprintf("crash s%d", id),
+				fmt.Sprintf("corrupt s%d matchIndex %d", id, n), fmt.Sprintf("forget s%d %d", id, n), fmt.Sprintf("wipe s%d", id),
+			}
+			if harmless {
+				faults = faults[:2]
+			}
+			text += fmt.Sprintf("at %dms %s\nat %dms restart all\n", at, faults[r.IntN(len(faults))], at+r.IntN(200))
+		}
+		for i, v := range playPastViolations(t, text).Final().Violations {
+			if harmless || !strings.Contains(v.Text, "Raft assumes") || i == 0 && v.Property == check.Contract {
+				t.Fatalf("%s: %s\n%s", v.Property, v.Text, text)
+			}
+		}
+	}
+}

@@ -1,0 +1,231 @@
+package scenarios
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	shipped "raftarium/docs/scenarios"
+	"raftarium/internal/slow"
+	"raftarium/internal/solve"
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/raft"
+)
+
+// win is a won puzzle, as the player has seen it.
+type win struct {
+	cluster.View
+	notes []cluster.Note
+	moves []string
+}
+
+// damages has, for each puzzle, the claims of its goal's text. They do not use the facts of the goal.
+var damages = []func(w *win) bool{
+	func(w *win) bool { return w.chargedTwice() && w.tells(cluster.SaysReplyLost) },
+	func(w *win) bool {
+		reader := w.readerAfterPayment()
+		return reader != nil && reader.Raft.Role == raft.Leader && reader.Raft.Term < w.newestLeadership()
+	},
+	func(w *win) bool {
+		return w.Clients[0].Completed == 1 && w.Clients[1].Completed == 1 && w.applied("cat") == 2 && w.applied("dog") == 2
+	},
+	(*win).sharesTermAndVoter,
+	func(w *win) bool {
+		hasCat := func(s cluster.ServerView) bool { return slices.Contains(valuesIn(s.Raft.Log), "cat") }
+		return w.Clients[0].Completed == 1 && !slices.ContainsFunc(w.Servers, hasCat) && !w.executed("cat") && w.overwrote("cat")
+	},
+	(*win).lostPayment,
+	func(w *win) bool { return w.lostPayment() && w.tells(cluster.SaysRestart) },
+	func(w *win) bool { return w.applied("cat") > 0 && w.applied("dog") > 0 },
+	func(w *win) bool {
+		return w.chargedTwice() && w.Service.Executions[0].Term < w.Service.Executions[1].Term
+	},
+	func(w *win) bool { return w.sharesTermAndVoter() && w.tells(cluster.SaysRestart) },
+	func(w *win) bool {
+		lost := w.Service.Executions[0]
+		return w.overwrote(lost.Op.Value) && w.Leader().Raft.Log[0].Term < lost.Term
+	},
+	func(w *win) bool {
+		return w.executed("cat") && w.overwrote("cat") && valuesIn(w.Leader().Raft.Log)[0] == "dog"
+	},
+}
+
+func valuesIn(log []raft.Entry) (values []string) {
+	for _, e := range log {
+		command, _ := kv.DecodeCommand(e.Data)
+		values = append(values, command.Op.Value)
+	}
+	return values
+}
+
+func (w *win) tells(says cluster.Statement) bool {
+	return slices.ContainsFunc(w.notes, func(n cluster.Note) bool { return n.Says == says })
+}
+
+func (w *win) newestLeadership() (term raft.Term) {
+	for _, n := range w.notes {
+		if n.Says == cluster.SaysWin {
+			term = max(term, n.Term)
+		}
+	}
+	return term
+}
+
+func (w *win) chargedTwice() bool {
+	return w.Clients[0].Completed == 1 && string(w.Leader().KV.Keys[0].Value) == "$$"
+}
+
+// applied counts the servers that show a value, and have it as their only applied entry.
+func (w *win) applied(value string) (servers int) {
+	for _, s := range w.Servers {
+		if s.Raft.Applied == 1 && string(s.KV.Keys[0].Value) == value {
+			servers++
+		}
+	}
+	return servers
+}
+
+func (w *win) executed(value string) bool {
+	return slices.ContainsFunc(w.Service.Executions, func(x *cluster.Execution) bool { return x.Op.Value == value })
+}
+
+func (w *win) overwrote(value string) bool {
+	return slices.ContainsFunc(w.Servers, func(s cluster.ServerView) bool { return slices.Contains(valuesIn(s.Overwritten), value) })
+}
+
+// readerAfterPayment returns the server at which the last move has read "unpaid" after C1's OK, or nil.
+func (w *win) readerAfterPayment() *cluster.ServerView {
+	var id raft.ID
+	_, err := fmt.Sscanf(w.moves[len(w.moves)-1], "C2 reads at S%d", &id)
+	if err != nil || w.Clients[0].Completed != 1 || string(w.Clients[1].Last.Value) != "unpaid" {
+		return nil
+	}
+	return w.Server(id)
+}
+
+func (w *win) lostPayment() bool {
+	reader := w.readerAfterPayment()
+	return reader != nil && w.executed("paid") && !slices.Contains(valuesIn(reader.Raft.Log), "paid")
+}
+
+// sharesTermAndVoter reports whether two present leaders have won one term, with a common voter.
+func (w *win) sharesTermAndVoter() bool {
+	wins := slices.DeleteFunc(slices.Clone(w.notes), func(n cluster.Note) bool {
+		if n.Says != cluster.SaysWin {
+			return true
+		}
+		s := w.Server(n.Server)
+		return !s.Up || s.Raft.Role != raft.Leader || s.Raft.Term != n.Term
+	})
+	for i, a := range wins {
+		for _, b := range wins[:i] {
+			votedForB := func(id raft.ID) bool { return slices.Contains(b.Named.Servers(), id) }
+			if a.Term == b.Term && a.Server != b.Server && slices.ContainsFunc(a.Named.Servers(), votedForB) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+type puzzle struct {
+	*lecture.Task
+	file   shipped.Scenario
+	damage func(*win) bool
+}
+
+func eachPuzzle(t *testing.T, test func(*testing.T, puzzle)) {
+	for i, damage := range damages {
+		file, _ := shipped.Find(fmt.Sprint("puzzle-", i+1))
+		t.Run(file.Name, func(t *testing.T) {
+			t.Parallel()
+			test(t, puzzle{taskIn(t, file), file, damage})
+		})
+	}
+}
+
+// checkWin plays a won attempt again with narration, and checks all that the player is told about it.
+func (z puzzle) checkWin(t *testing.T, p solve.Position) {
+	t.Helper()
+	if len(p.Played) < len(z.Solution) {
+		t.Fatalf("%v wins, and is shorter than the solution", p)
+	}
+	if p.DeadEnd != "" {
+		t.Fatalf("%v wins after the dead end %q", p, p.DeadEnd)
+	}
+
+	s, err := z.Start(code, cluster.Options{Trace: -1, Narrate: true}, false)
+	for i := 0; err == nil && i < len(p.Played); i++ {
+		err = z.Play(s, p.Played[i])
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := win{moves: p.Names()}
+	w.notes, _ = s.Notes(0)
+	s.View(&w.View)
+	z.checkMoment(t, w.moves)
+	if !z.damage(&w) {
+		t.Fatalf("%v wins without the damage of %q", p, z.Won(s).Text)
+	}
+	checkRealRaft(t, follow(t, firstPosition(t, z.Task, true), w.moves...))
+}
+
+func checkRealRaft(t *testing.T, p solve.Position) {
+	if violations := p.Judge().Violations(); p.Won || len(violations) > 0 {
+		t.Fatalf("%v on real Raft: won is %v, violations: %v", p, p.Won, violations)
+	}
+}
+
+func TestEachPuzzleIsCompleteAndItsSolutionWins(t *testing.T) {
+	eachPuzzle(t, func(t *testing.T, z puzzle) {
+		end := follow(t, firstPosition(t, z.Task, false), z.Solution...)
+		if !end.Won {
+			t.Fatalf("%v does not win: it needs %s", end, z.Missing(end.Session))
+		}
+		z.checkWin(t, end)
+
+		if z.file.Topic() != shipped.Puzzles || len(z.file.Hints()) != 2 || !z.IsPuzzle() {
+			t.Errorf("topic %q, %d hints, flaw %q; want a puzzle with two hints", z.file.Topic(), len(z.file.Hints()), z.Flaw.Text)
+		}
+		for _, rule := range z.Rules {
+			name, _ := shipped.PuzzleFor(rule)
+			lesson, _ := shipped.LessonFor(rule)
+			if _, found := shipped.Find(lesson); name != z.file.Name || !found || !strings.HasPrefix(lesson, "lesson-") {
+				t.Errorf("%s leads to the puzzle %q and the lesson %q", rule, name, lesson)
+			}
+		}
+	})
+}
+
+func TestAllShortAttemptsAtThePuzzles(t *testing.T) {
+	slow.Test(t, "searches all moves of twelve puzzles")
+	eachPuzzle(t, func(t *testing.T, z puzzle) {
+		turns, wins := 0, 0
+		search(t, firstPosition(t, z.Task, false), len(z.Solution), func(p solve.Position) {
+			turns++
+			if p.Won {
+				wins++
+				z.checkWin(t, p)
+			}
+		})
+		if wins == 0 {
+			t.Error("the search has missed the solution")
+		}
+		search(t, firstPosition(t, z.Task, true), len(z.Solution), func(p solve.Position) { checkRealRaft(t, p) })
+		t.Logf("%d wins in %d turns", wins, turns)
+	})
+}
+
+func TestLongAttemptsAtThePuzzles(t *testing.T) {
+	eachPuzzle(t, func(t *testing.T, z puzzle) {
+		wander(t, firstPosition(t, z.Task, false), slow.Count(4, 100), func(p solve.Position) {
+			if p.Won {
+				z.checkWin(t, p)
+			}
+		})
+	})
+}

@@ -1,0 +1,247 @@
+//go:build slow
+
+// Command pictures makes the pictures of the documentation. It plays scenarios of docs/scenarios in
+// the real page, in a headless Chromium, and saves the picture at chosen times. Run it in the root
+// folder of the checkout:
+//
+//	go run -tags slow ./tests/tools/pictures [-out docs/pictures] [NAME...]
+//
+// Without names, it takes all pictures, and writes those that visibly changed. With names, or their
+// beginnings, it takes and writes only these.
+//
+// The name first-minute is the animation of the README, which needs no browser.
+package main
+
+import (
+	"cmp"
+	"context"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/tests/internal/browser"
+	"raftarium/web/link"
+)
+
+// shot describes a picture: a scenario, a time, and the selected node.
+type shot struct {
+	name     string // the name of the picture: SUBJECT-SIZE-THEME
+	scenario string // the file name of the scenario, without .txt
+	steps    string // the text of a scenario that is not in the library
+	// until is the time of the picture. If violations is set, the picture is taken when there are
+	// that many violations.
+	until      time.Duration
+	violations int
+	press      string   // the node that is clicked before the picture, or ""
+	key        string   // the character that is typed before the picture, or ""
+	moves      []string // the nodes of moves that are played before the picture
+	// address replaces scenario and until. It must open a paused run.
+	address string
+}
+
+var shots = []shot{
+	{name: "puzzle-wide-light", address: "open=puzzle-2&step=3", moves: []string{"move/cut-off-s1", "move/time-out-s2", "move/c1-pays-at-s2", "move/c2-reads-at-s1"}},
+	{name: "library-wide-dark", address: "open=lesson-6&step=4", press: "button/library"},
+	{name: "question-wide-dark", address: "open=lesson-6&step=4", press: "tab/cluster"},
+	{name: "present-wide-light", address: "open=lesson-6&step=4&present=1", press: "button/later"},
+	{name: "futures-wide-dark", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "cell/3/4"},
+	{name: "space-time-wide-dark", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "button/spacetime"},
+	{name: "two-futures-wide-dark", scenario: "figure-8", until: 2 * time.Second, press: "button/compare"},
+	{name: "histories-wide-dark", scenario: "stale-read", until: time.Second, violations: 1, press: "button/histories"},
+	{name: "joint-wide-dark", scenario: "grow", until: 2070 * time.Millisecond, press: "tab/cluster"},
+	{name: "violation-wide-dark", scenario: "election-restriction", until: 4 * time.Second, violations: 1, press: "tab/cluster"},
+	{name: "burst-wide-light", steps: burst, until: 555 * time.Millisecond, press: "tab/cluster"},
+	{name: "burst-narrow-light", steps: burst, until: 555 * time.Millisecond, press: "tab/cluster"},
+	{name: "partition-wide-dark", steps: burst + partition, until: 1500 * time.Millisecond, press: "tab/cluster"},
+	{name: "details-wide-light", steps: burst + "at 555ms crash leader\n", until: 900 * time.Millisecond, press: "button/details"},
+	{name: "healed-wide-light", steps: burst + partition + "at 1.5s heal\n", until: 2500 * time.Millisecond, press: "tab/cluster"},
+	{name: "answer-wide-light", address: link.Start{Scenario: examLogs}.Encode(), press: "cell/1/2"},
+	{name: "editor-wide-light", address: link.Start{Scenario: examLogs}.Encode(), key: "@"},
+	{name: "written-wide-light", address: link.Start{History: examHistory}.Encode()},
+}
+
+// The run of a first start with the effects of its buttons.
+const (
+	burst     = "servers 5\nclients 5\nseed 53\nlatency 8ms..16ms\nworkload none\nwithout pre-vote leader-stickiness check-quorum\nat 500ms fire 5 x from A\n"
+	partition = "at 1s partition s4 s5 c1 | s1 s2 s3 c2 c3 c4 c5\nat 1s fire 5 x from F\n"
+)
+
+// The examples of docs/exams.md.
+const (
+	examLogs    = "S1: 1 2 4\nS2: 1 2\nS3: 1 2\nS4: 1\nS5: 1 3\n"
+	examHistory = "initial x 0\nc1 0 4 put x 1\nc2 1 - append x 2\nc3 5 6 get x -> ?\n"
+)
+
+var sizes = map[string]browser.View{
+	"wide":   {Width: 1366, Height: 657, Scale: 1},
+	"narrow": {Width: 390, Height: 664, Scale: 1, Touch: true},
+}
+
+// preview names the picture that is also the page's picture for previews of links.
+const preview = "partition-wide-dark"
+
+var docsPictures = filepath.Join("docs", "pictures")
+
+func main() {
+	out := flag.String("out", docsPictures, "`directory` for the pictures")
+	flag.Parse()
+	if err := run(*out, flag.Args()); err != nil {
+		fmt.Fprintln(os.Stderr, "pictures:", err)
+		os.Exit(1)
+	}
+}
+
+// run takes the pictures whose names begin with one of only, or all pictures if only is empty.
+func run(out string, only []string) error {
+	if err := checkNames(only); err != nil {
+		return err
+	}
+	if err := os.MkdirAll(out, 0o755); err != nil {
+		return err
+	}
+	named := len(only) > 0
+	wanted := func(name string) bool {
+		return !named || slices.ContainsFunc(only, func(o string) bool { return strings.HasPrefix(name, o) })
+	}
+
+	if wanted(animation) {
+		data, err := animate()
+		if err != nil {
+			return err
+		}
+		if err := save(filepath.Join(out, animation+".gif"), data, named); err != nil {
+			return err
+		}
+	}
+
+	chosen := slices.DeleteFunc(slices.Clone(shots), func(s shot) bool { return !wanted(s.name) })
+	if len(chosen) == 0 {
+		return nil
+	}
+	ctx, stop := context.WithCancel(context.Background())
+	defer stop()
+	b, err := browser.Start(ctx, browser.Options{})
+	if err != nil {
+		return err
+	}
+	defer b.Close()
+	for _, s := range chosen {
+		data, err := render(ctx, b, s)
+		if err == nil {
+			err = save(filepath.Join(out, s.name+".png"), data, named)
+		}
+		if err == nil && s.name == preview && out == docsPictures {
+			err = save(filepath.Join("web", "page", "preview.png"), data, named)
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", s.name, err)
+		}
+	}
+	return nil
+}
+
+// checkNames returns an error if no picture begins with one of the names.
+func checkNames(names []string) error {
+	all := []string{animation}
+	for _, s := range shots {
+		all = append(all, s.name)
+	}
+	for _, name := range names {
+		if !slices.ContainsFunc(all, func(known string) bool { return strings.HasPrefix(known, name) }) {
+			return fmt.Errorf("no picture has the name %q; there are %s", name, strings.Join(all, ", "))
+		}
+	}
+	return nil
+}
+
+// render returns a picture as a PNG file.
+func render(ctx context.Context, b *browser.Browser, s shot) ([]byte, error) {
+	// Each picture has its own server, and therefore its own settings.
+	base, err := browser.Serve(ctx)
+	if err != nil {
+		return nil, err
+	}
+	file, _ := scenarios.Find(s.scenario)
+	address := cmp.Or(s.address, link.Start{Scenario: cmp.Or(s.steps, file.Text)}.Encode())
+
+	words := strings.Split(s.name, "-")
+	v := sizes[words[len(words)-2]]
+	v.Light = words[len(words)-1] == "light"
+	v.Calm = true // without animations, which a picture could interrupt
+
+	data, err := take(b, base+"#"+address, v, s)
+	if err != nil {
+		return nil, err
+	}
+	return small(data)
+}
+
+// take plays a scenario to the time of the shot and takes the picture.
+func take(b *browser.Browser, url string, v browser.View, s shot) ([]byte, error) {
+	p, err := b.Open(url, v)
+	if err != nil {
+		return nil, err
+	}
+	defer p.Close()
+	if s.address == "" {
+		err = play(p, s)
+	} else {
+		err = p.Frames(20)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, move := range s.moves {
+		const playTurn = `raftarium.press(%q) && raftarium.press('button/later')`
+		if played, err := browser.Eval[bool](p, fmt.Sprintf(playTurn, move)); err != nil || !played {
+			return nil, fmt.Errorf("%s cannot be played: %w", move, err)
+		}
+		if err := p.Frames(3); err != nil {
+			return nil, err
+		}
+	}
+	if s.key != "" {
+		const typeKey = `document.querySelector('canvas').dispatchEvent(new KeyboardEvent('keydown', {key: %q}))`
+		if _, err := browser.Eval[bool](p, fmt.Sprintf(typeKey, s.key)); err != nil {
+			return nil, err
+		}
+	}
+	if s.press != "" {
+		if pressed, err := browser.Eval[bool](p, fmt.Sprintf(`raftarium.press(%q)`, s.press)); err != nil || !pressed {
+			return nil, fmt.Errorf("%s cannot be pressed: %w", s.press, err)
+		}
+	}
+	// Highlights of new things fade within a second.
+	if err := p.Frames(20); err != nil {
+		return nil, err
+	}
+	return p.Shot()
+}
+
+// play advances the run to the time of a shot.
+func play(p *browser.Page, s shot) error {
+	// From here on, the run is paused and advances only on request.
+	if _, err := browser.Eval[bool](p, `raftarium.seek(1) === ''`); err != nil {
+		return err
+	}
+	// Advance in small steps, so that the timeline records all events.
+	if _, err := browser.Eval[bool](p, fmt.Sprintf(`(() => {
+		const until = %g, most = %d;
+		for (;;) {
+			const s = JSON.parse(raftarium.state());
+			if (s.playing) throw new Error('time does not stand still');
+			if (s.time > until) throw new Error('the page was too slow: it is at ' + s.time);
+			if (s.time === until || most > 0 && s.verdict.violations.length >= most) return true;
+			raftarium.advance(Math.min(1e7, Math.round((until - s.time) * 1e9)));
+		}
+	})()`, s.until.Seconds(), s.violations)); err != nil {
+		return err
+	}
+	_, err := browser.Eval[bool](p, `raftarium.press('stops/leave')`)
+	return err
+}

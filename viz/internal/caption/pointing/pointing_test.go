@@ -1,0 +1,140 @@
+package pointing
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/widget/widgettest"
+	"raftarium/viz/scene"
+)
+
+func TestOnlyTheFirstMentionOfAServerCounts(t *testing.T) {
+	const text = "S2's log, (S12) and S2; not s3, S0, S04, S99, S100, AS5 or S6x."
+	var found []string
+	for _, m := range Mentions(text) {
+		found = append(found, fmt.Sprint(text[m.From:m.To], "@", m.From, "=", uint64(m.Server)))
+	}
+	if got, want := strings.Join(found, " "), "S2@0=2 S12@11=12"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestWordsPointOnlyAtWhatTheRunHas(t *testing.T) {
+	_, v := widgettest.Run(t, builtin.Code(), widgettest.Led+"at 300ms crash s4 s5\nat 310ms append c1 x B\n", 500*time.Millisecond)
+	for text, want := range map[string]scene.Subject{
+		"S9 and S4 are gone, but S2 and S1 run.":     {Server: 2},
+		"Entry 2 precedes entry 3.":                  {Index: 2},
+		"At index 3, two logs end too early.":        {Index: 3, Copies: 3, Voters: 5},
+		"There is no entry 7, but there is entry 1.": {Index: 1},
+		"nextIndex 2, entries 1 to 3, index 0":       {},
+		"entry 1,000, entry 2.5 and entry 3rd":       {},
+		"entry 99999999999999999999999":              {},
+	} {
+		if got := AtNote(text, v, nil); got != want {
+			t.Errorf("%q points at %+v, want %+v", text, got, want)
+		}
+	}
+}
+
+// checkBadge compares a badge with the rows of its column.
+func checkBadge(t *testing.T, v *cluster.View, subject scene.Subject) {
+	t.Helper()
+	if subject.Voters == 0 {
+		return
+	}
+	entries, stored := map[string]bool{}, 0
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		if !v.Config.IsVoter(s.ID) {
+			t.Errorf("%+v counts the row of S%d, which is no voter", subject, s.ID)
+		}
+		if e := s.Raft.Entry(subject.Index); e != nil {
+			entries[fmt.Sprint(*e)] = true
+		}
+		if s.Raft.Last() >= subject.Index && s.Durable >= subject.Index {
+			stored++
+		}
+	}
+	if len(entries) != 1 || stored != subject.Copies || stored == subject.Voters || subject.Voters != len(v.Config.Voters) {
+		t.Errorf("at %v, %+v describes %d copies of %v", v.Now, subject, stored, entries)
+	}
+}
+
+func TestTheMarksOfTheLibraryAreTrue(t *testing.T) {
+	badges := 0
+	for _, file := range scenarios.Library() {
+		sc := widgettest.Parse(t, file.Text)
+		stops, err := lecture.Stops(builtin.Code(), sc)
+		if err != nil {
+			t.Fatal(err)
+		}
+		run, err := travel.Open(builtin.Code(), sc, travel.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		var v cluster.View
+		for _, stop := range stops {
+			run.Switch(run.Futures()[stop.Future])
+			for run.SeekEvent(stop.Event); !run.Work(1 << 20); {
+			}
+			run.Session().View(&v)
+			subject := AtNote(stop.Text, &v, run.Session().Stops())
+			checkBadge(t, &v, subject)
+			badges += min(subject.Voters, 1)
+			if id := subject.Server; id != raft.None && (!v.Server(id).Up || !strings.Contains(stop.Text, fmt.Sprintf("S%d", id))) {
+				t.Errorf("%s: %q has the ring at S%d", file.Name, stop.Text, id)
+			}
+		}
+	}
+	if badges == 0 {
+		t.Error("no stop has a badge")
+	}
+}
+
+// In runs with random faults, each badge counts its column, and a frame without words stands where a disk
+// has lost an entry since the last look.
+func TestMarksAreTrueInRandomRuns(t *testing.T) {
+	badges, overwrites := 0, 0
+	for seed := range slow.Count(4, 100) {
+		faults := []string{"crash,partition", "partition,disk"}[seed%2]
+		text := fmt.Sprintf("servers 5\nclients 3\nseed %d\nworkload append\nfaults %s\nfor 8s\n", seed+1, faults)
+		run, v := widgettest.Run(t, builtin.Code(), text, 0)
+		lost := map[string]bool{}
+		for now := time.Duration(0); now < 8*time.Second; now += 40 * time.Millisecond {
+			stops := []cluster.Stop{{Event: v.Events}, {}}
+			run.Advance(netsim.Time(now), 1_000_000)
+			run.Session().View(v)
+			newlyLost := map[raft.Index]bool{}
+			for i := range v.Servers {
+				s := &v.Servers[i]
+				for _, e := range s.Overwritten {
+					key := fmt.Sprint(s.ID, e)
+					newlyLost[e.Index] = newlyLost[e.Index] || !lost[key]
+					lost[key] = true
+				}
+				subject := AtNote(fmt.Sprint("entry ", s.Raft.Last()), v, stops)
+				checkBadge(t, v, subject)
+				badges += min(subject.Voters, 1)
+			}
+			if index := overwrittenSince(v, stops[0].Event); index > 0 {
+				overwrites++
+				if !newlyLost[index] {
+					t.Errorf("seed %d, at %v: no disk has just lost its entry %d", seed+1, v.Now, index)
+				}
+			}
+		}
+	}
+	if badges == 0 || overwrites == 0 {
+		t.Errorf("the runs have %d badges and %d overwrites", badges, overwrites)
+	}
+}

@@ -1,0 +1,261 @@
+package voice_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/internal/slow"
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// This file checks the labels in the picture as the other files check the captions: each label needs a
+// claim, which must be true of the server beside it.
+
+// labelled is a label with its subject.
+type labelled struct {
+	match
+	view    *cluster.View
+	server  *cluster.ServerView // whose log has the label, or that has sent the message
+	payload any                 // of the message, or nil
+}
+
+// logLabels has the claim of each remark after a log, by its pattern.
+var logLabels = map[string]func(labelled) bool{
+	`waits for a majority`: func(l labelled) bool { return l.leads() && !l.majorityHasLastEntry() },
+	`waits for confirmations`: func(l labelled) bool {
+		confirmed := 1
+		for _, peer := range l.server.Raft.Peers {
+			if peer.Match >= l.server.Raft.Last() {
+				confirmed++
+			}
+		}
+		unconfirmed := confirmed < raft.Quorum(len(l.view.Servers)) || l.lastEntry().Term < l.server.Raft.Term || l.server.Writing > 0
+		return l.leads() && l.server.Raft.Commit < l.server.Raft.Last() && unconfirmed
+	},
+	`needs an entry of term # to commit`: func(l labelled) bool {
+		return l.leads() && l.server.Raft.Term == l.term(1) && l.lastEntry().Term < l.term(1)
+	},
+	`will be overwritten|conflicts with a commit`: func(l labelled) bool {
+		return slices.ContainsFunc(l.server.Raft.Log, func(e raft.Entry) bool {
+			committed := l.view.Ledger.CommittedTerm(e.Index)
+			return committed != 0 && committed != e.Term
+		})
+	},
+	`entry # is not skipped: a duplicate of entry #`: func(l labelled) bool { return l.effects(l.index(1)) > 1 },
+	`entry # is skipped: a duplicate of entry #`:     func(l labelled) bool { return l.effects(l.index(1)) < l.tries(l.index(1)) },
+}
+
+// replyLabels has the claim of each label of a reply, by its pattern.
+var replyLabels = map[string]func(labelled) bool{
+	`yes|no`:  func(l labelled) bool { return l.payload.(*raft.RequestVoteReply).Granted == (l.match[0] == "yes") },
+	`refused`: func(l labelled) bool { return !l.payload.(*raft.AppendEntriesReply).Success },
+	`ok|saved ok`: func(l labelled) bool {
+		reply := l.payload.(*kv.Reply)
+		return reply.Status == kv.OK && l.view.Service.Find(reply.Client, reply.Seq) != nil
+	},
+	`ask S#`:          func(l labelled) bool { return l.payload.(*kv.Reply).Leader == l.match.server(1) },
+	`no leader`:       func(l labelled) bool { return l.payload.(*kv.Reply).Status == kv.NotLeader },
+	`outcome unknown`: func(l labelled) bool { return l.payload.(*kv.Reply).Status == kv.Lost },
+}
+
+func (l labelled) leads() bool { return l.server.Up && l.server.Raft.Role == raft.Leader }
+
+func (l labelled) lastEntry() *raft.Entry { return l.server.Raft.Entry(l.server.Raft.Last()) }
+
+func (l labelled) majorityHasLastEntry() bool {
+	last, copies := l.lastEntry(), 0
+	for i := range l.view.Servers {
+		if e := l.view.Servers[i].Raft.Entry(last.Index); e != nil && e.Term == last.Term {
+			copies++
+		}
+	}
+	return copies >= raft.Quorum(len(l.view.Servers))
+}
+
+// appended returns the value of the Append at an index. Each one has its own.
+func (l labelled) appended(index raft.Index) string {
+	command, _ := kv.DecodeCommand(l.server.Raft.Entry(index).Data)
+	return command.Op.Value
+}
+
+// effects counts how often the server's own value has the Append at an index.
+func (l labelled) effects(index raft.Index) int {
+	return strings.Count(string(l.server.KV.Keys[0].Value), l.appended(index))
+}
+
+// tries counts the entries with the Append at an index that the server has applied.
+func (l labelled) tries(index raft.Index) (entries int) {
+	for _, x := range l.view.Service.Executions {
+		if x.Index <= l.server.KV.Applied && x.Op.Value == l.appended(index) {
+			entries++
+		}
+	}
+	return entries
+}
+
+// labelReader runs a session, and checks its labels.
+type labelReader struct {
+	t       *testing.T
+	session *cluster.Session
+	actions []string
+	used    map[string]int // by pattern
+}
+
+func newLabelReader(t *testing.T, header string, used map[string]int) *labelReader {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader("workload none\nlatency 5ms\n"+figure2+header), "header")
+	if err != nil {
+		t.Fatal(err)
+	}
+	session, err := cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true, Trace: -1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &labelReader{t: t, session: session, actions: []string{header}, used: used}
+}
+
+// play performs actions, and checks the labels for a time after them. It ignores an action that is not possible.
+func (r *labelReader) play(d time.Duration, lines ...string) {
+	for _, line := range lines {
+		if _, err := r.session.Do(line); err == nil {
+			r.actions = append(r.actions, fmt.Sprint("at ", r.session.Now().Duration(), " ", line))
+		}
+	}
+	const step = 4 * time.Millisecond // less than the latency, so that it sees each message
+	for range d / step {
+		for end := r.session.Now().Add(step); !r.session.AdvanceTo(end); {
+		}
+		var v cluster.View
+		r.session.View(&v)
+		r.checkLogs(&v)
+		r.checkReplies(&v)
+	}
+}
+
+func (r *labelReader) check(claims map[string]func(labelled) bool, label string, l labelled) {
+	for pattern, holds := range claims {
+		if l.match = labelPatterns[pattern].FindStringSubmatch(label); l.match != nil && holds(l) {
+			r.used[pattern]++
+			return
+		}
+	}
+	r.t.Fatalf("at %v, the label %q of %v is false or has no claim, after\n%s", l.view.Now.Duration(), label, l.server.ID, strings.Join(r.actions, "\n"))
+}
+
+var labelPatterns = func() map[string]*regexp.Regexp {
+	compiled := map[string]*regexp.Regexp{}
+	for _, claims := range []map[string]func(labelled) bool{logLabels, replyLabels} {
+		for pattern := range claims {
+			compiled[pattern] = regexp.MustCompile("^(?:" + placeholders.Replace(pattern) + ")$")
+		}
+	}
+	return compiled
+}()
+
+var rowRemark = regexp.MustCompile(`last index \d+, (.+)$`)
+
+func (r *labelReader) checkLogs(v *cluster.View) {
+	f := scene.Frame{View: v, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Key: "unused"}}
+	f.Logs(draw.Rect{W: 3000, H: 400}, scene.LogScroll{})
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		if m := rowRemark.FindStringSubmatch(f.Tree.Find(fmt.Sprint("log/", int(s.ID))).Value); m != nil {
+			r.check(logLabels, m[1], labelled{view: v, server: s})
+		}
+	}
+}
+
+// checkReplies checks the texts that each reply adds to the picture of the cluster.
+func (r *labelReader) checkReplies(v *cluster.View) {
+	for _, m := range v.InFlight {
+		switch reply := m.Payload.(type) {
+		case *kv.Reply, *raft.RequestVoteReply:
+		case *raft.AppendEntriesReply:
+			if reply.Success {
+				continue
+			}
+		default:
+			continue
+		}
+		without := stageTexts(*v, nil)
+		for _, text := range stageTexts(*v, []cluster.MessageView{m}) {
+			if !slices.Contains(without, text) {
+				label := text[strings.LastIndex(text, ": ")+1:] // a reply to a client begins with its operation
+				r.check(replyLabels, strings.TrimSpace(label), labelled{view: v, server: v.Server(m.From.Server), payload: m.Payload})
+			}
+		}
+	}
+}
+
+// stageTexts returns the texts in the picture of the cluster, with only some messages.
+func stageTexts(v cluster.View, messages []cluster.MessageView) (texts []string) {
+	v.InFlight = messages
+	v.Lost = nil
+	f := scene.Frame{View: &v, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Labels: true}}
+	f.Stage(draw.Rect{W: 1200, H: 800})
+	for _, c := range f.List.Cmds {
+		if c.Op == draw.OpText && c.Text != "" {
+			texts = append(texts, c.Text)
+		}
+	}
+	return texts
+}
+
+func TestLabelsAreTrueUnderRandomActions(t *testing.T) {
+	used := map[string]int{}
+	for seed := range uint64(slow.Count(6, 60)) {
+		random := rand.New(rand.NewPCG(seed, 4))
+		servers := 3 + 2*random.IntN(2)
+		flaw := []string{"with leader-noop", "without leader-noop", "without sessions-in-snapshot"}[seed%3]
+		r := newLabelReader(t, fmt.Sprintf("seed %d\nservers %d\nclients 3\nsnapshot 200\n", seed, servers), used)
+		r.play(0, flaw)
+		for step := range 20 {
+			server := fmt.Sprint("s", 1+random.IntN(servers))
+			write := fmt.Sprintf("append c%d x <%d>", 1+random.IntN(3), step)
+			var deafen []string
+			for id := range servers {
+				deafen = append(deafen, fmt.Sprintf("cut s%d -> %s", id+1, server))
+			}
+			choices := [][]string{
+				{write}, {"lose reply", write}, {"isolate leader", write}, append(deafen, write),
+				{"timeout " + server}, {"crash " + server}, {"restart all", "heal"}, {"heal"},
+			}
+			r.play(time.Duration(random.IntN(300))*time.Millisecond, choices[random.IntN(len(choices))]...)
+		}
+	}
+	t.Logf("labels by claim: %v", used)
+}
+
+func TestLabelsOfRareStates(t *testing.T) {
+	const turn, header = 300 * time.Millisecond, "servers 3\nclients 2\nelection 1h..2h\nsnapshot 100\n"
+	for claim, turns := range map[string][]string{
+		`waits for confirmations`: {"timeout s1", "cut s2 -> s1; cut s3 -> s1; append c1 x <1>"},
+		`outcome unknown`:         {"without leader-noop; timeout s1", "isolate s1; timeout s2", "append c1 x <1> via s1; heal"},
+		`entry # is not skipped: a duplicate of entry #`: { // only S2 has lost its session table
+			"without sessions-in-snapshot; timeout s1", "append c1 x <1>; cut s1 -> c1; cut s2 -> c1; cut s3 -> c1",
+			"append c2 x " + strings.Repeat("long", 30), "crash s2", "restart s2", "timeout s2", "heal", "heal",
+		},
+	} {
+		t.Run(claim, func(t *testing.T) {
+			r := newLabelReader(t, header, map[string]int{})
+			for _, lines := range turns {
+				r.play(turn, strings.Split(lines, "; ")...)
+			}
+			if r.used[claim] == 0 {
+				t.Errorf("no label has the claim %q, only %v", claim, r.used)
+			}
+		})
+	}
+}

@@ -1,0 +1,257 @@
+package voice
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/known"
+)
+
+// commit returns the fact of the entry at a leader's commit index. Playing tells only the first commit
+// of a term after an action.
+func (in *Instant) commit(n *cluster.Note, s *cluster.ServerView, before earlier) fact {
+	e := s.Raft.Entry(n.Index)
+	if e == nil || !diagnosis.LeadsTerm(s, n.Term) || s.Raft.Commit < n.Index {
+		return fact{} // the view has moved on
+	}
+	// The commit of a configuration can change the voters, so the view must confirm the note's majority.
+	voters := slices.Clone(in.Voters(s))
+	c := commitment{leader: s.ID, term: n.Term, entry: *e, voters: voters}
+	confirmed := diagnosis.Count(voters, func(id raft.ID) bool {
+		return n.Named.Has(script.Endpoint{Server: id}) && storesDurably(in.Server(id), e)
+	})
+	if n.Because == cluster.BecauseMajorityStored && len(voters) > 1 && diagnosis.IsMajority(confirmed, len(voters)) {
+		c.confirmed = confirmed
+	}
+	for _, older := range before.uncommitted {
+		isNewlyCommitted := older.Index > before.committed && stores(s, &older)
+		if isNewlyCommitted && older.Kind == raft.EntryCommand && older.Term < e.Term {
+			c.older = entryNoun(&older)
+		}
+	}
+	f := c.fact(in)
+	f.rank, f.topic = major, topic{kind: topicCommit, term: n.Term}
+	switch isRetried := in.hasLostCopy(entryNoun(e)); {
+	case e.Kind == raft.EntryNoOp && c.older.name == "", isRetried: // the sentence of its result tells a retry
+		f.rank, f.topic = silent, topic{kind: topicSilentCommit}
+	case in.HasWorkload() || !known.Actions(in.View):
+		f.rank = routine
+	}
+	f.renew = c.fact
+	return f.while(func(in *Instant) bool {
+		s := in.Server(c.leader)
+		return diagnosis.LeadsTerm(s, c.term) && slices.Equal(in.Voters(s), c.voters)
+	})
+}
+
+// commitment is the commit of an entry.
+type commitment struct {
+	leader raft.ID
+	term   raft.Term // of the leader
+	entry  raft.Entry
+	voters []raft.ID // at the commit
+	older  noun      // a command of an earlier term that commits with it, or zero
+	// confirmed counts the voters of which the leader knew at the commit that they store the entry,
+	// itself included. It is 0 unless the rule of Figure 2 explains the commit.
+	confirmed int
+}
+
+// fact describes a commit with the confirmations that were enough for it. Soon all servers store the
+// entry, so a count of the copies would hide that a majority suffices.
+func (c commitment) fact(in *Instant) fact {
+	entry := entryNoun(&c.entry)
+	if c.entry.Kind == raft.EntryNoOp && c.entry.Term == c.term {
+		entry.name = "its no-op"
+	}
+	commits := compose("%v commits %v", c.leader, entry)
+	if c.confirmed == 0 {
+		return describe(compose("%v at index %v.", commits, entry.index)).by(c.leader).about(entry)
+	}
+	once := compose("%v once %v of %v", commits, c.confirmed, total(in.Group(c.voters)))
+	wordings := []phrase{compose("%v, a majority, have confirmed it.", once), compose("%v have confirmed it.", once)}
+	if c.older.name != "" { // its own copies would not be enough (§5.4.2)
+		older := compose("%v, from term %v, commits with it.", c.older.capitalized(), c.older.term)
+		if c.older.name == entry.name { // such as the first entry of a retried operation
+			older = compose("An older entry, from term %v, commits with it.", c.older.term)
+		}
+		wordings = []phrase{compose("%v %v", wordings[1], older), compose("%v. %v", commits, older), wordings[1]}
+	}
+	f := describe(wordings...).by(c.leader).about(entry)
+	// The column's badge counts copies, so it must not contradict the cells above it.
+	if diagnosis.Count(c.voters, func(id raft.ID) bool { return storesDurably(in.Server(id), &c.entry) }) == c.confirmed {
+		f = f.counting(c.confirmed, len(c.voters))
+	}
+	return f
+}
+
+// refusedEntries returns the fact of a follower that has refused an AppendEntries. It is in the past
+// tense, because the leader repairs the follower's log within a round trip.
+func (in *Instant) refusedEntries(n *cluster.Note) fact {
+	leader, r := n.Server, minor
+	if in.HasBusyClient() && !in.HasWorkload() { // their commits matter more
+		r = silent
+	}
+	text := compose("%v has refused an AppendEntries, so %v went back to index %v for it.", n.Peer, leader, n.Index)
+	return say(r, topic{kind: topicAppendRefused}, text).by(n.Peer).inColumn(noun{index: n.Index}).
+		while(func(in *Instant) bool { return diagnosis.Leads(in.Server(leader)) })
+}
+
+// overwrite returns the fact of the entries that a follower removes. before has its uncommitted
+// entries before that, if they are known.
+func (in *Instant) overwrite(n *cluster.Note, s *cluster.ServerView, before []raft.Entry) fact {
+	if len(before) == 0 && s.Writing == 0 {
+		before = s.Overwritten
+	}
+	t := topic{kind: topicOverwrite, index: n.Index, term: n.Term}
+	isReplaced := func(e raft.Entry) bool { return e.Index >= n.Index && !stores(s, &e) && s.Raft.Entry(e.Index) != nil }
+	// The user knows the operations, so one of them says more than the no-op before it.
+	i := slices.IndexFunc(before, func(e raft.Entry) bool { return isReplaced(e) && e.Kind == raft.EntryCommand })
+	if i < 0 {
+		i = slices.IndexFunc(before, isReplaced)
+	}
+	if i < 0 {
+		text := compose("%v removes the entries of its log from index %v on.", s.ID, n.Index)
+		return say(major, t, text).by(s.ID).inColumn(noun{index: n.Index}).withTone(Warning)
+	}
+	old := entryNoun(&before[i])
+	overwrites := compose("%v overwrites %v with the leader's entry", s.ID, old)
+	plain := compose("%v.", overwrites)
+	again := old.capitalized()
+	if old.subject.Client == 0 { // "A no-op was never committed" would speak of all no-ops
+		again.name = "The old one"
+	}
+	f := say(major, t, compose("%v. %v was never committed there.", overwrites, again), plain).withTone(Warning)
+	switch committed := in.committedTerm(before[i].Index); {
+	case committed == before[i].Term:
+		f = say(major, t, compose("%v, although it was committed.", overwrites)).withTone(Violated)
+	case committed == 0 || !in.Verdict.Safety: // another server's copy may yet commit, or may have
+		f = say(major, t, plain).withTone(Warning)
+	}
+	return f.by(s.ID).about(old)
+}
+
+// compaction returns the fact of a server that compacts its log.
+func compaction(n *cluster.Note) fact {
+	text := compose("%v compacts its log up to index %v into a snapshot.", n.Server, n.Index)
+	return say(minor, topic{kind: topicCompaction}, text).by(n.Server)
+}
+
+// snapshotTransfer returns the fact of a follower that begins to receive a snapshot.
+func snapshotTransfer(n *cluster.Note) fact {
+	id, index := n.Server, n.Index
+	text := compose("%v is too far behind, so %v sends it a snapshot up to index %v.", id, n.Peer, index)
+	return say(major, topic{kind: topicSnapshot, server: id}, text).by(id).while(func(in *Instant) bool {
+		s := in.Server(id)
+		return s != nil && s.Up && s.Raft.Incoming.Index == index
+	})
+}
+
+// installedSnapshot returns the fact of a follower that has received a snapshot.
+func installedSnapshot(n *cluster.Note) fact {
+	text := compose("%v installs a snapshot up to index %v.", n.Server, n.Index)
+	return say(major, topic{kind: topicSnapshot, server: n.Server, index: n.Index}, text).by(n.Server)
+}
+
+// conflict describes an entry that conflicts with a committed one.
+func (in *Instant) conflict() fact {
+	s, e := in.conflictingEntry()
+	if e == nil {
+		return fact{}
+	}
+	id, held, entry := s.ID, *e, entryNoun(e)
+	text := compose("%v has %v at index %v, but the cluster has committed another entry there.", id, entry, e.Index)
+	return describe(text).by(id).withTone(Warning).about(entry).stating(id, e.Index, e.Term).
+		while(func(in *Instant) bool { return stores(in.Server(id), &held) })
+}
+
+// conflictingEntry returns the first command of a log that conflicts with a committed entry, and its
+// server.
+func (in *Instant) conflictingEntry() (*cluster.ServerView, *raft.Entry) {
+	for i := range in.Servers {
+		s := &in.Servers[i]
+		entries := uncommitted(s)
+		for k := range entries {
+			if e := &entries[k]; e.Kind == raft.EntryCommand && in.conflicts(e) {
+				return s, e
+			}
+		}
+	}
+	return nil, nil
+}
+
+// overwriteIsNear reports whether the leader reaches a server with a conflicting entry.
+func (in *Instant) overwriteIsNear() bool {
+	s, e := in.conflictingEntry()
+	l := in.Leader()
+	return e != nil && l != nil && l != s && !l.Paused && in.Connected(l, s)
+}
+
+// stores reports whether the log of a server has an entry. s may be nil.
+func stores(s *cluster.ServerView, e *raft.Entry) bool {
+	if s == nil {
+		return false
+	}
+	held := s.Raft.Entry(e.Index)
+	return held != nil && held.Term == e.Term
+}
+
+// storesDurably is stores for the disk of a server. A snapshot counts, because e is committed.
+func storesDurably(s *cluster.ServerView, e *raft.Entry) bool {
+	return s != nil && (stores(s, e) && s.Durable >= e.Index || s.Raft.Snapshot.Index >= e.Index)
+}
+
+// matchIndex returns a leader's match index for a follower, or 0.
+func matchIndex(leader *cluster.ServerView, follower raft.ID) raft.Index {
+	for i := range leader.Raft.Peers {
+		if p := &leader.Raft.Peers[i]; p.ID == follower {
+			return p.Match
+		}
+	}
+	return 0
+}
+
+// hasAcknowledged reports whether a leader counts a server for an entry of its log.
+func hasAcknowledged(leader *cluster.ServerView, id raft.ID, e *raft.Entry) bool {
+	return id == leader.ID || matchIndex(leader, id) >= e.Index
+}
+
+// maxEntriesRead limits the entries of a log that one update reads.
+const maxEntriesRead = 64
+
+// lastEntries returns the end of a list of entries.
+func lastEntries(log []raft.Entry) []raft.Entry { return log[max(len(log)-maxEntriesRead, 0):] }
+
+// uncommitted returns the last entries of a log after its commit index.
+func uncommitted(s *cluster.ServerView) []raft.Entry {
+	log := lastEntries(s.Raft.Log)
+	for len(log) > 0 && log[0].Index <= s.Raft.Commit {
+		log = log[1:]
+	}
+	return log
+}
+
+// firstUncommittedCommand returns the first command of uncommitted, or nil.
+func firstUncommittedCommand(s *cluster.ServerView) *raft.Entry {
+	entries := uncommitted(s)
+	if i := slices.IndexFunc(entries, func(e raft.Entry) bool { return e.Kind == raft.EntryCommand }); i >= 0 {
+		return &entries[i]
+	}
+	return nil
+}
+
+// committedTerm returns the term of the entry that the cluster has committed at an index, or 0.
+func (in *Instant) committedTerm(i raft.Index) raft.Term {
+	if in.Ledger == nil {
+		return 0
+	}
+	return in.Ledger.CommittedTerm(i)
+}
+
+// conflicts reports whether another entry is committed at the index of e.
+func (in *Instant) conflicts(e *raft.Entry) bool {
+	committed := in.committedTerm(e.Index)
+	return committed != 0 && committed != e.Term
+}

@@ -1,0 +1,339 @@
+package voice_test
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/caption/voice"
+)
+
+// figure2 is the header line that leaves Figure 2, with the no-op.
+const figure2 = "without pre-vote leader-stickiness check-quorum\n"
+
+// tickTime is the real time of a tick. It is longer than on the stage, to keep the tests quick.
+const tickTime = 100 * time.Millisecond
+
+// mostServers is the highest ID of a server in these tests.
+const mostServers = 10
+
+// player plays a run as the stage does, and checks the sentence after every tick. It keeps its own
+// history of the events for this, and never reads a note.
+type player struct {
+	t       *testing.T
+	header  string
+	session *cluster.Session
+	view    cluster.View
+	voice   voice.Voice
+	invite  bool
+	live    bool
+	scope   scope
+
+	records      []netsim.Record
+	servers      map[raft.ID]cluster.Glance // after the last event
+	leaderships  []*leadership              // in the order of the elections
+	action       action                     // the last one
+	hadFastClock map[raft.ID]bool
+	lastCommit   netsim.Time
+	ownLatencies []script.Latency // the actions for single links that are in force
+	// stuck has the entries that a sentence has declared unable to commit, until the next action.
+	stuck map[raft.ID]raft.Entry
+	// termsRise means that a sentence has said that elections fail and raise the term, until the next action.
+	termsRise bool
+	// timersRestart and splitTerm are likewise: no election timer runs out, and nobody wins that term.
+	timersRestart bool
+	splitTerm     raft.Term
+	candidates    map[raft.Term][]raft.ID
+	entries       []raft.Entry                  // all that an AppendEntries has carried, or a log has had after a tick
+	held          map[raft.ID][]raft.Entry      // all that the log of each server has had after a tick
+	committedIn   map[raft.Index]netsim.EventID // the first event in which a leader has committed each index
+
+	sentence  voice.Sentence
+	statement string      // the text of the sentence, without its proposal
+	shownAt   netsim.Time // when it appeared
+	claim     *claim
+	match     match
+	used      map[string]int // the number of sentences, by claim
+	protocol  []string       // actions and sentences
+}
+
+// scope selects the sentences that a player checks.
+type scope uint8
+
+const (
+	checksAll scope = iota
+	// checksStalls is for runs with any action and any rule. The claims of other events do not cover those.
+	checksStalls
+)
+
+// leadership is the time in which a server has led a term.
+type leadership struct {
+	server  raft.ID
+	term    raft.Term
+	won     netsim.Record
+	ended   netsim.Record // zero while it lasts
+	endTerm raft.Term     // the server's term after the end
+}
+
+// action is an action with its circumstances.
+type action struct {
+	script.Action
+	at     netsim.Time
+	text   string                     // the result of Session.Act
+	before map[raft.ID]cluster.Glance // the servers before it
+	cuts   []cluster.CutView          // before it
+	busy   []bool                     // the clients before it, by ID-1
+}
+
+func newPlayer(t *testing.T, header string) *player {
+	t.Helper()
+	return newPlayerOf(t, header, checksAll)
+}
+
+func newPlayerOf(t *testing.T, header string, checks scope) *player {
+	t.Helper()
+	p := &player{t: t, header: header, scope: checks, invite: true, servers: map[raft.ID]cluster.Glance{}, stuck: map[raft.ID]raft.Entry{}, used: map[string]int{}}
+	p.held, p.committedIn = map[raft.ID][]raft.Entry{}, map[raft.Index]netsim.EventID{}
+	p.candidates, p.hadFastClock = map[raft.Term][]raft.ID{}, map[raft.ID]bool{}
+	if !strings.Contains(header, "workload") {
+		header = "workload none\n" + header
+	}
+	sc, err := script.Parse(strings.NewReader(header), "header")
+	if err != nil {
+		t.Fatal(err)
+	}
+	record := func(r *netsim.Record) { p.records = append(p.records, *r) }
+	p.session, err = cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true, Trace: -1, Observe: record})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.observe()
+	p.voice.Arrive(p.instant())
+	p.check()
+	return p
+}
+
+func (p *player) instant() *voice.Instant {
+	p.session.View(&p.view)
+	notes, _ := p.session.Notes(0)
+	return &voice.Instant{
+		Run:   diagnosis.Run{View: &p.view, LastActionAt: diagnosis.LastActionAt(p.session.Performed())},
+		Notes: notes, Invite: p.invite, Live: p.live, LosesReply: p.session.LosesReply(), History: voice.Summarise(p.session.Performed()),
+		Controls: voice.Controls{Fire: "Fire 3 Appends", Crash: "Crash leader", LoseReply: "More, then Lose a reply", Lesson: "Lessons for lesson 1"},
+	}
+}
+
+// withEntries adds the entries that a list lacks.
+func withEntries(list, more []raft.Entry) []raft.Entry {
+	for _, e := range more {
+		if !slices.ContainsFunc(list, func(known raft.Entry) bool { return known.Index == e.Index && known.Term == e.Term }) {
+			list = append(list, e)
+		}
+	}
+	return list
+}
+
+// observe records the changes of the servers in the last event.
+func (p *player) observe() {
+	event := p.records[len(p.records)-1]
+	if a, ok := event.Payload.(*raft.AppendEntries); ok {
+		p.entries = withEntries(p.entries, a.Entries)
+	}
+	for id := raft.ID(1); id <= mostServers; id++ {
+		was, now := p.servers[id], p.session.Glance(id)
+		led, leads := was.Up && was.Role == raft.Leader, now.Up && now.Role == raft.Leader
+		if led && (!leads || now.Term != was.Term) {
+			l := p.lastLeadership(id)
+			l.ended, l.endTerm = event, now.Term
+		}
+		if leads && (!led || now.Term != was.Term) {
+			p.leaderships = append(p.leaderships, &leadership{server: id, term: now.Term, won: event})
+		}
+		if leads && now.Commit > was.Commit {
+			p.lastCommit = event.At
+			for index := was.Commit + 1; index <= now.Commit; index++ {
+				p.committedIn[index] = cmp.Or(p.committedIn[index], event.ID)
+			}
+		}
+		timesOut := event.Kind == netsim.Timer && event.Node == netsim.NodeID(id) && raft.TimerKey(event.Key) == raft.TimerElection
+		if p.termsRise && (leads || timesOut && now.Term <= was.Term) {
+			p.fail("S%d leads or keeps its term, although a sentence has said that the terms rise", id)
+		}
+		if p.timersRestart && timesOut && now.Up {
+			p.fail("the timer of S%d runs out, although a sentence has said that heartbeats restart it", id)
+		}
+		if leads && now.Term == p.splitTerm {
+			p.fail("S%d wins, although a sentence has said that the votes are split", id)
+		}
+		if now.Role == raft.Candidate && !slices.Contains(p.candidates[now.Term], id) {
+			p.candidates[now.Term] = append(p.candidates[now.Term], id)
+		}
+		if e, ok := p.stuck[id]; ok && leads && now.Term == was.Term && now.Commit >= e.Index {
+			p.fail("S%d commits entry %d, although a sentence has said that it cannot", id, e.Index)
+		}
+		if !leads {
+			delete(p.stuck, id)
+		}
+		p.servers[id] = now
+	}
+}
+
+func (p *player) lastLeadership(id raft.ID) *leadership {
+	for _, l := range slices.Backward(p.leaderships) {
+		if l.server == id {
+			return l
+		}
+	}
+	return &leadership{}
+}
+
+// try performs an action, and reports whether it fits the run.
+func (p *player) try(line string) bool {
+	p.t.Helper()
+	a, err := script.ParseAction(line)
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	done := action{Action: a, at: p.session.Now(), before: map[raft.ID]cluster.Glance{}, cuts: slices.Clone(p.view.Network.Cuts)}
+	for id, g := range p.servers {
+		done.before[id] = g
+	}
+	for _, c := range p.view.Clients {
+		done.busy = append(done.busy, c.Busy)
+	}
+	done.text, err = p.session.Act(a)
+	if err != nil {
+		return false
+	}
+	if l, ok := a.(script.Latency); ok && l.From != l.To {
+		p.ownLatencies = append(p.ownLatencies, l)
+	} else if ok && l.Range != p.view.Network.Latency {
+		p.ownLatencies = nil
+	}
+	p.action, p.statement, p.termsRise = done, "", false
+	p.timersRestart, p.splitTerm = false, 0
+	p.protocol = append(p.protocol, fmt.Sprintf("at %v %s", done.at, line))
+	clear(p.stuck)
+	p.observe()
+	p.voice.Arrive(p.instant())
+	p.check()
+	return true
+}
+
+// do performs actions and pauses, which "; " separates. A pause is a virtual duration.
+func (p *player) do(steps string) {
+	p.t.Helper()
+	for line := range strings.SplitSeq(steps, "; ") {
+		if d, err := time.ParseDuration(line); err == nil {
+			p.play(d, 10*time.Millisecond)
+		} else if !p.try(line) {
+			p.fail("%q does not fit", line)
+		}
+	}
+}
+
+// play plays a virtual time, in ticks of a virtual length. With 0, Auto chooses their length.
+func (p *player) play(d, tick time.Duration) {
+	for end := p.session.Now().Add(d); p.session.Now() < end; {
+		length := tick
+		if tick == 0 {
+			length = p.voice.Pace(p.instant(), tickTime, 0, 0)
+		}
+		until := min(p.session.Now().Add(length), end)
+		for reached := false; !reached; {
+			before := p.session.Events()
+			reached = p.session.AdvanceWithin(until, 1)
+			if p.session.Events() != before {
+				p.observe()
+			}
+		}
+		p.voice.Play(p.instant(), tickTime)
+		p.check()
+	}
+}
+
+// jump chooses the sentence as after a seek to the present instant.
+func (p *player) jump() {
+	p.statement = ""
+	p.voice.Arrive(p.instant())
+	p.check()
+}
+
+// check checks the sentence against its claim, and then its proposal, its marks and its subject.
+func (p *player) check() {
+	for i := range p.view.Servers {
+		s := &p.view.Servers[i]
+		p.hadFastClock[s.ID] = p.hadFastClock[s.ID] || s.Clock > 0
+		tail := s.Raft.Log[max(len(s.Raft.Log)-max(8, len(p.view.Clients)), 0):] // a tick adds few entries
+		p.entries, p.held[s.ID] = withEntries(p.entries, tail), withEntries(p.held[s.ID], tail)
+	}
+	before := p.sentence
+	p.sentence = p.voice.Sentence()
+	statement, proposal := splitProposal(p.sentence.Text)
+	isNew := statement != p.statement || statement == ""
+	if isNew || p.sentence.Text != before.Text {
+		p.protocol = append(p.protocol, fmt.Sprintf("    %v %s", p.view.Now, p.sentence.Text))
+	}
+	if isNew {
+		earlier := p.claim
+		p.claim, p.match = claimOf(p, statement)
+		if p.claim == nil && p.scope == checksStalls {
+			p.claim = &claim{}
+		}
+		if p.claim == nil || len([]rune(p.sentence.Text)) > voice.Longest {
+			p.fail("the sentence is too long, or no claim covers it")
+		}
+		// A proposal can need a shorter wording, and the number of copies can grow.
+		continues := p.claim == earlier && p.statement != "" && p.sentence.Subject.Operation == before.Subject.Operation && p.sentence.Next != before.Next
+		p.statement = statement
+		if !continues {
+			p.shownAt = p.view.Now
+			p.used[p.claim.name]++
+			if p.scope == checksAll && p.claim.happened != nil && !p.claim.happened(p, p.match) {
+				p.fail("the events contradict the claim %q", p.claim.name)
+			}
+		}
+	}
+	if p.scope == checksStalls && !p.claim.obstacle && !p.claim.wait {
+		return
+	}
+	if p.claim.holds != nil && !p.claim.holds(p, p.match) {
+		p.fail("at %v, the state contradicts the claim %q", p.view.Now, p.claim.name)
+	}
+	p.checkTotals()
+	p.checkProposal(proposal)
+	if isNew || p.sentence.Subject != before.Subject {
+		p.checkMarks()
+		p.checkSubject()
+	}
+}
+
+// said reports whether a sentence so far has a text as a part.
+func (p *player) said(text string) bool {
+	return slices.ContainsFunc(p.protocol, func(line string) bool { return strings.HasPrefix(line, " ") && strings.Contains(line, text) })
+}
+
+func (p *player) fail(format string, args ...any) {
+	p.t.Helper()
+	p.t.Fatalf("%s:\n%s", fmt.Sprintf(format, args...), p.report())
+}
+
+// report returns the header, the actions and the last sentences.
+func (p *player) report() string {
+	var lines []string
+	for i, line := range p.protocol {
+		if recent := i >= len(p.protocol)-8; recent || !strings.HasPrefix(line, " ") {
+			lines = append(lines, fmt.Sprintf("%.140s", line))
+		}
+	}
+	return p.header + strings.Join(lines, "\n")
+}

@@ -1,0 +1,193 @@
+package voice_test
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/internal/caption/voice"
+)
+
+// This file checks the fields of a sentence against its words and the run.
+
+var (
+	// namePattern finds quoted texts, servers and letters. "A" is an article before a word.
+	namePattern = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|\bS\d+|^A [a-z]+|\. A [a-z]+|\b[A-Z][a-z]?\b`)
+	// shortWords begin a sentence, and look like the letters of Appends.
+	shortWords   = []string{"No", "It", "To", "An"}
+	indexPattern = regexp.MustCompile(`^[^"]*(?:"[^"]{1,6}")?[^"]* (?:at|from) index (\d+)[^"]*$`)
+)
+
+// checkMarks checks that each mark is right, and that each server and each letter has one.
+func (p *player) checkMarks() {
+	s, end := &p.sentence, 0
+	for _, m := range s.Marks {
+		if m.From < end || m.To <= m.From || m.To > len(s.Text) {
+			p.fail("the mark %+v overlaps another one, or leaves the text", m)
+		}
+		end = m.To
+		word := s.Text[m.From:m.To]
+		if m.Server != 0 {
+			if word != "S"+strconv.Itoa(int(m.Server)) || m.Operation != (voice.Operation{}) {
+				p.fail("%q has the mark %+v", word, m)
+			}
+			continue
+		}
+		op := p.operation(m.Operation)
+		isItsEntry := func(e raft.Entry) bool { return e.Term == m.Term && carries(&e, m.Operation) }
+		if op.Kind != kv.Append || word != strings.TrimSpace(op.Value) || m.Term != 0 && !slices.ContainsFunc(p.entries, isItsEntry) {
+			p.fail("%q has the mark %+v", word, m)
+		}
+	}
+	for _, at := range namePattern.FindAllStringIndex(p.statement, -1) {
+		word := p.statement[at[0]:at[1]]
+		needsMark := !p.claim.quoted && !strings.ContainsAny(word, `" `) && !slices.Contains(shortWords, word)
+		isPlainAction := p.statement == p.action.text+"." && len(s.Marks) == 0
+		if needsMark && !isPlainAction && !slices.ContainsFunc(s.Marks, func(m voice.Mark) bool { return m.From == at[0] && m.To == at[1] }) {
+			p.fail("%q has no mark", word)
+		}
+	}
+}
+
+// carries reports whether an entry has the command of an operation.
+func carries(e *raft.Entry, op voice.Operation) bool {
+	c, err := kv.DecodeCommand(e.Data)
+	return err == nil && c.Client == op.Client && c.Seq == op.Seq
+}
+
+// checkSubject checks that the subject is that of the words.
+func (p *player) checkSubject() {
+	subject := p.sentence.Subject
+	hasMark := func(passes func(voice.Mark) bool) bool { return slices.ContainsFunc(p.sentence.Marks, passes) }
+	namesServers := hasMark(func(m voice.Mark) bool { return m.Server != 0 })
+	namesItsServer := hasMark(func(m voice.Mark) bool { return m.Server != 0 && m.Server == subject.Server })
+	if namesServers && subject.Server != 0 && !namesItsServer {
+		p.fail("the sentence does not name its subject %+v", subject)
+	}
+	if subject.Operation != (voice.Operation{}) {
+		p.operation(subject.Operation)
+		isLetter := func(m voice.Mark) bool { return m.Server == 0 }
+		isItsLetter := func(m voice.Mark) bool { return m.Operation == subject.Operation }
+		if hasMark(isLetter) && !hasMark(isItsLetter) && !strings.Contains(p.statement, "earlier term") {
+			p.fail("the sentence has another letter than its subject %+v", subject)
+		}
+	}
+	if m := indexPattern.FindStringSubmatch(p.statement); m != nil && match(m).index(1) != subject.Index {
+		p.fail("the sentence has another index than its subject %+v", subject)
+	}
+	isItsEntry := func(e raft.Entry) bool {
+		return e.Index == subject.Index && e.Term == subject.Term && (subject.Operation.Client == 0 || carries(&e, subject.Operation))
+	}
+	if subject.Term != 0 && !slices.ContainsFunc(p.entries, isItsEntry) {
+		p.fail("no log has had the entry of the subject %+v", subject)
+	}
+	var copies, voters int
+	// The badge of a commit goes when further servers store the entry.
+	stored := p.count(func(s *cluster.ServerView) bool {
+		return s.Raft.Snapshot.Index >= subject.Index || has(s, &raft.Entry{Index: subject.Index, Term: subject.Term}) && s.Durable >= subject.Index
+	})
+	if p.claim.count != 0 && (p.claim.name != "commit" || stored == p.match.number(p.claim.count)) {
+		copies, voters = p.match.number(p.claim.count), p.size()
+		// An old leader that has missed a change counts its own voters.
+		if s := p.server(subject.Server); s != p.view.Leader() && leading(s) {
+			voters = len(s.Raft.Config.Voters)
+		}
+	}
+	if subject.Copies != copies || subject.Voters != voters || voters > 0 && (subject.Index == 0 || subject.Server == 0) {
+		p.fail("the subject %+v does not count %d of %d copies", subject, copies, voters)
+	}
+}
+
+// proposals has the words of each step, and tests whether it is possible and of any use.
+var proposals = map[voice.Step]struct {
+	words string
+	helps func(*player) bool
+}{
+	voice.Fire:      {"Press Fire 3 Appends", func(p *player) bool { return p.count(p.hasQuorum) > 0 && !p.hasNoLeader() }},
+	voice.Partition: {"Press Partition", func(p *player) bool { return len(p.view.Network.Cuts) == 0 && !p.hasNoLeader() }},
+	voice.Heal:      {"Press Heal", func(p *player) bool { return len(p.view.Network.Cuts) > 0 }},
+	voice.Crash:     {"Press Crash leader", func(p *player) bool { return !p.hasNoLeader() && p.isMajority(p.count(running)-1) }},
+	voice.LoseReply: {"Press More, then Lose a reply", func(p *player) bool { return !p.session.LosesReply() && !p.hasNoLeader() }},
+	voice.Lesson:    {"Press Lessons for lesson 1", func(*player) bool { return true }},
+	voice.Restart: {"Restart a server", func(p *player) bool {
+		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return !s.Up })
+	}},
+	voice.Resume: {"Resume a server", func(p *player) bool {
+		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return s.Paused })
+	}},
+	voice.RepairNetwork: {"Press More", func(p *player) bool {
+		return p.view.Network.Loss >= netsim.Always/2 || p.count(func(s *cluster.ServerView) bool { return 2*p.view.Network.Latency.Max > p.longestTimeout(s) }) > 0
+	}},
+	voice.FreeDisks: {"Press / and enter free all", func(p *player) bool {
+		return slices.ContainsFunc(p.view.Servers, func(s cluster.ServerView) bool { return s.DiskFull })
+	}},
+}
+
+// remedies has the actions of the steps against an obstacle.
+var remedies = map[voice.Step]string{
+	voice.Heal: "heal", voice.Restart: "restart all", voice.Resume: "resume all",
+	voice.RepairNetwork: "loss 0%; latency 9ms; latency 10ms", voice.FreeDisks: "free all",
+}
+
+// followRemedy follows the proposals as long as the sentence names the same obstacle. One step must
+// remove it, but a lack of links can need Restart, Resume and Heal.
+func (p *player) followRemedy() (followed bool) {
+	obstacle := p.claim
+	for steps := 0; p.claim == obstacle && obstacle.obstacle && remedies[p.sentence.Next] != ""; steps++ {
+		lacksLinks := strings.Contains(obstacle.pattern, "LINKS") || strings.Contains(obstacle.pattern, "two-way") || strings.Contains(obstacle.pattern, "UNIT up")
+		mayNeedMore := lacksLinks && steps < 3
+		statement := p.statement
+		p.do(remedies[p.sentence.Next])
+		p.play(time.Second, 20*time.Millisecond)
+		p.jump()
+		followed = true
+		if p.statement == statement && !(mayNeedMore && remedies[p.sentence.Next] != "") {
+			p.fail("the proposal has not removed the obstacle")
+		}
+	}
+	return followed
+}
+
+var proposalPattern = regexp.MustCompile(` (?:Press [^."]*|Restart a server|Resume a server)\.$`)
+
+// splitProposal divides a sentence into its statement and its proposal, which may be empty.
+func splitProposal(text string) (statement, proposal string) {
+	proposal = proposalPattern.FindString(text)
+	return strings.TrimSuffix(text, proposal), strings.TrimSpace(proposal)
+}
+
+// checkProposal checks that the words of a proposal are those of the highlighted step.
+func (p *player) checkProposal(words string) {
+	step, ok := proposals[p.sentence.Next]
+	switch {
+	case ok && !step.helps(p):
+		p.fail("the step %q is of no use", step.words)
+	case !p.fitsTheReason(p.sentence.Next):
+		p.fail("the step %q does nothing against the reason that the sentence gives", step.words)
+	case !p.invite || !ok:
+		if words != "" {
+			p.fail("the sentence must not propose a step")
+		}
+	case p.sentence.Next == voice.Fire && strings.Contains(p.statement, "still leads term") && strings.Contains(p.statement, ", but "):
+		p.fail("the sentence proposes Fire despite an obstacle")
+	case !strings.HasPrefix(words, step.words):
+		p.fail("the sentence does not propose %q", step.words)
+	}
+}
+
+// fitsTheReason reports whether the sentence gives the reason for a step. A step against a missing majority
+// must remove one of the causes that it names.
+func (p *player) fitsTheReason(step voice.Step) bool {
+	if p.claim.wait { // it gives no reason
+		return step == voice.NoStep
+	}
+	cause := causePatterns[step]
+	namesCauses := p.claim.name == "no quorum" && p.match[3] != ""
+	return cause == nil || !namesCauses || cause.MatchString(p.statement)
+}

@@ -1,0 +1,142 @@
+package bar
+
+import (
+	"raftarium/raft"
+	"raftarium/viz/internal/frame/caption"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/player/operations"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// CounterID is the node with the number of the stop. It has a slot, but is no button.
+const CounterID = "stops/count"
+
+// slot is a button of the bar with its width, which does not depend on its label: no button moves.
+type slot struct {
+	ui.Button
+	width float32
+}
+
+// The widths of the slots, in points.
+const (
+	fireWidth       = 150
+	cutWidth        = 108
+	shortCutWidth   = 96
+	crashWidth      = 130
+	shortCrashWidth = 88
+	loseWidth       = 128
+	moreWidth       = 72
+	endWidth        = 160
+
+	nextWidth    = 140
+	backWidth    = 112
+	counterWidth = 66
+	leaveWidth   = 60
+)
+
+// widthOf returns the width of slots with the gaps between them.
+func widthOf(slots []slot) float32 {
+	width := float32(-widget.Gap)
+	for _, s := range slots {
+		width += s.width + widget.Gap
+	}
+	return width
+}
+
+// slots returns the buttons at the left of the bar.
+func (in *In) slots(c widget.Surface, short bool) []slot {
+	switch {
+	case in.Recording != nil:
+		return []slot{{in.endButton(c), endWidth}, in.moreSlot()}
+	case in.Stops.Reading():
+		return in.stopSlots(c)
+	}
+	slots := in.actionSlots(short)
+	for i := range slots {
+		widget.Highlight(&slots[i].Button, in.Highlighted)
+	}
+	return slots
+}
+
+func (in *In) stopSlots(c widget.Surface) []slot {
+	now := in.Stops.Guide.Caption()
+	way := in.Stops.Buttons(c, &now)
+	counter := ui.Button{ID: CounterID, Label: in.Stops.Count(now.Stop)}
+	slots := []slot{{way[0], nextWidth}, {way[1], backWidth}, {counter, counterWidth}}
+	if in.Stops.Minimal { // the way out is at the top
+		return slots
+	}
+	return append(slots, slot{caption.LeaveButton(c), leaveWidth})
+}
+
+func (in *In) actionSlots(short bool) []slot {
+	fire, crash := slot{in.fireButton(), fireWidth}, in.crashButton()
+	if short {
+		return []slot{fire, {in.cutButton(), shortCutWidth}, {crash, shortCrashWidth}, in.moreSlot()}
+	}
+	crash.Label += " " + crash.Value
+	crash.Value = ""
+	lose := operations.LoseButton(in.Commands, in.Targets.View)
+	return []slot{fire, {in.cutButton(), cutWidth}, {crash, crashWidth}, {lose, loseWidth}, in.moreSlot()}
+}
+
+func (in *In) moreSlot() slot {
+	b := in.Commands.Button("more", "More")
+	b.Selected = in.MoreOpen
+	return slot{b, moreWidth}
+}
+
+// endButton returns the button that goes to the end of a recording.
+func (in *In) endButton(c widget.Surface) ui.Button {
+	b := ui.Button{ID: c.On("recording/failure", GoToEnd{}), Label: "Go to the end"}
+	if in.Recording.Failure == nil {
+		return b
+	}
+	b.Label = "Go to the failure"
+	if !in.Alarm {
+		b.Kind = ui.Primary
+	}
+	return b
+}
+
+func (in *In) fireButton() ui.Button {
+	b := in.Commands.Button("fire", in.Targets.FireLabel())
+	if in.Targets.View.Active == 0 {
+		b.Label = "No clients"
+		b.Value = operations.NoClients
+		b.Disabled = true
+	}
+	return b
+}
+
+// cutButton returns the button that cuts the network, or heals it if it is cut.
+func (in *In) cutButton() ui.Button {
+	v := in.Targets.View
+	if len(v.Network.Cuts) > 0 {
+		return in.Commands.Button("heal", "Heal")
+	}
+	b := in.Commands.Button("partition", "Partition")
+	b.Disabled = len(v.Servers) < 2
+	return b
+}
+
+// crashButton returns the button that crashes or restarts the selected server, or crashes the leader. Its
+// value names the target. A server under the pointer changes no label.
+func (in *In) crashButton() ui.Button {
+	t := in.Targets
+	b := in.Commands.Button("crash", "Crash")
+	if t.Selected.Server == raft.None {
+		b.Value = "leader"
+		b.Disabled = t.Leader() == raft.None
+		return b
+	}
+
+	b.Value = names.Server(t.Selected.Server)
+	if server := t.View.Server(t.Server()); server == nil {
+		b.Disabled = true
+	} else if !server.Up {
+		b.Label = "Restart"
+	}
+	return b
+}

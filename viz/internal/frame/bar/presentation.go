@@ -1,0 +1,137 @@
+package bar
+
+import (
+	"strings"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/caption"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+const (
+	largestType = 0.75 // the font size of the texts, as a share of the row's height
+	clockEms    = 11   // the room of the clock, in multiples of the font size
+)
+
+// slideBar draws the bar of a presentation.
+type slideBar struct {
+	*In
+	c    widget.Surface
+	rest draw.Rect
+	size float32 // of the texts
+}
+
+// DrawForPresentation draws the clock, the verdict and the buttons of a presentation in r. margin and
+// scale are those of the caption.
+func DrawForPresentation(c widget.Surface, r draw.Rect, in *In, margin, scale float32) {
+	c.Add(ui.Node{ID: "transport", Role: ui.RoleGroup, Label: "Presentation", Rect: r})
+	b := slideBar{In: in, c: c, rest: widget.MiddleRow(r, c.ControlHeight(), margin)}
+	b.size = min(ui.SizeSmall*scale, b.rest.H*largestType)
+
+	if in.Stops.Embedded {
+		b.drawEmbeddedButtons()
+	} else {
+		b.drawButtons()
+	}
+	if again, ok := in.Stops.TryAgainButton(c); ok {
+		b.drawLegibly(again)
+	}
+	b.drawClock()
+	b.drawNote()
+}
+
+// place draws a button at the right of the free room.
+func (b *slideBar) place(button ui.Button) {
+	b.c.Button(widget.CutRight(&b.rest, b.c.ButtonWidth(button)), button)
+}
+
+func (b *slideBar) playButton() ui.Button {
+	play := b.Commands.IconButton("play", draw.IconPlay)
+	play.Label = "Play"
+	if b.Playing {
+		play.Label = "Pause"
+		play.Icon = draw.IconPause
+	}
+	if b.AwaitsPlay {
+		play.Kind = ui.Primary
+	}
+	return play
+}
+
+func (b *slideBar) drawButtons() {
+	end := b.Commands.IconButton("present", draw.IconCross)
+	end.Label = "End the presentation"
+	b.place(end)
+	if b.Stops.Minimal || !b.Stops.Narrow { // a phone has room for the theme or for Play
+		b.place(b.Commands.IconButton("theme", draw.IconTheme))
+	}
+	b.place(b.Commands.IconButton("later", draw.IconStep))
+	if !b.Stops.Minimal {
+		b.place(b.playButton())
+	}
+	b.place(b.Commands.IconButton("earlier", draw.IconStepBack))
+}
+
+// drawEmbeddedButtons draws the buttons for a part of another page, where Play leads through the stops.
+func (b *slideBar) drawEmbeddedButtons() {
+	play := b.playButton()
+	play.IconOnly = false
+	play.Key = ""
+	play.Disabled = b.Stops.AtQuestion
+	if !b.Stops.ShowsCue {
+		play.Kind = ui.Primary
+	}
+	if !b.Playing {
+		b.Stops.LeadOn(b.c, &play)
+	}
+	b.place(play)
+
+	b.place(b.Commands.IconButton("earlier", draw.IconStepBack))
+	if b.Stops.Guide.HintDue() {
+		b.place(caption.HintButton(b.c))
+	}
+}
+
+// drawLegibly draws a button that hints name, so that the audience can read its label.
+func (b *slideBar) drawLegibly(button ui.Button) {
+	c := b.c
+	button.IconOnly = true
+	r := widget.CutRight(&b.rest, c.Width(draw.Sans, b.size, button.Label)+2*b.size)
+	c.Button(r, button)
+	ink := c.Theme.Text
+	if button.Disabled {
+		ink = c.Theme.Dim
+	}
+	c.List.Text(r.Center(), button.Label, draw.Sans, b.size, draw.Center, ink)
+}
+
+// drawClock draws the time, and the number of the stop if that has room.
+func (b *slideBar) drawClock() {
+	c, text := b.c, ""
+	if !b.Stops.Minimal {
+		text = names.Clock(b.Targets.View.Now.Duration())
+	}
+	if count := b.Stops.CurrentCount(); count != "" {
+		both := strings.TrimSpace(text + "   " + count)
+		if c.Width(draw.Sans, b.size, both) <= b.rest.W {
+			text = both
+		}
+	}
+	r := widget.CutLeft(&b.rest, clockEms*b.size)
+	c.Label(draw.Point{X: r.X, Y: r.Center().Y}, "clock", text, draw.Sans, b.size, draw.Left, c.Theme.Dim, false)
+}
+
+// drawNote names the first violation, or else says how to work on a task.
+func (b *slideBar) drawNote() {
+	c := b.c
+	text, color := b.Stops.TaskNote(), c.Theme.Dim
+	if broken := b.Targets.View.Verdict.Violations; len(broken) > 0 && !b.Stops.Minimal {
+		text = "Violated: " + string(broken[0].Property)
+		color = c.Theme.Danger
+	}
+	if text != "" && c.Width(draw.Sans, b.size, text) < b.rest.W {
+		c.Label(b.rest.Center(), "present/note", text, draw.Sans, b.size, draw.Center, color, false)
+	}
+}

@@ -1,0 +1,90 @@
+package window
+
+import (
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/widget"
+)
+
+// The room above the stage does not depend on the card that is there now, because a change of it
+// moves and scales the servers. A taller card takes the rest from the logs.
+
+// The heights at which the logs are still legible, at scale 1.
+const (
+	logsHeading = 22
+	leastLogRow = 14.5
+)
+
+// CardParts has the contents for the areas Headline and CardRest.
+type CardParts [2]headline.In
+
+// Headroom is the constant room above the stage.
+type Headroom struct {
+	Height float32
+	// MaySqueeze allows tighter lines for a card that is too tall, because the logs have already given room.
+	MaySqueeze bool
+}
+
+// KeepServersInPlace returns the areas with a constant room above the stage, and changes parts if the
+// card does not fit there as it is. If the window is too small for that, it returns grown, the result
+// of [Divide].
+func KeepServersInPlace(c widget.Surface, n *Needs, grown Areas, room Headroom, parts *CardParts) Areas {
+	d := begin(n)
+	a := d.finish(room.Height)
+	if grown.Headline.H <= a.Headline.H {
+		return a
+	}
+	if n.Card.ID == headline.SentenceID {
+		return grown
+	}
+
+	logsBeside := !a.Logs.Empty() && a.Logs.X > a.Stage.X
+	if room.MaySqueeze && !logsBeside {
+		squeezed := n.Card.Squeezed()
+		if a.fitsHeadline(c, &squeezed) {
+			parts[0] = squeezed
+			return a
+		}
+	}
+
+	var divided CardParts
+	if logsBeside {
+		divided = a.divideAboveLogs(c, n.Card)
+	} else {
+		divided = a.divideBelowLogs(c, n.Card)
+	}
+	logsAreLegible := a.Logs.H >= a.Scale*(logsHeading+leastLogRow*float32(n.Servers))
+	if !a.fitsHeadline(c, &divided[0]) || !logsAreLegible || !divided[1].ButtonsFit(c, a.Logs.W) {
+		return grown
+	}
+	*parts = divided
+	return a
+}
+
+func (a *Areas) fitsHeadline(c widget.Surface, card *headline.In) bool {
+	return card.Height(c, a.Headline.W) <= a.Headline.H
+}
+
+// divideAboveLogs leaves the first line of the card above the cluster, and puts the rest above the
+// logs, which are beside it.
+func (a *Areas) divideAboveLogs(c widget.Surface, card *headline.In) CardParts {
+	lead, rest := card.DivideAtLead()
+	column := a.Logs
+	column.Y = a.Headline.Y + widget.Gap
+	column.H += a.Logs.Y - column.Y
+
+	a.CardRest = widget.CutTop(&column, rest.Height(c, column.W))
+	widget.CutTop(&column, max(widget.Gap, a.Logs.Y-column.Y))
+	a.Logs = column
+	a.Headline.W = column.X - a.Headline.X
+	return CardParts{lead, rest}
+}
+
+// divideBelowLogs leaves the texts of the card above the cluster, and puts its buttons below the logs,
+// next to the bar.
+func (a *Areas) divideBelowLogs(c widget.Surface, card *headline.In) CardParts {
+	text, buttons := card.DivideAtButtons()
+	if len(buttons.Buttons) > 0 || buttons.Notice.ID != "" {
+		a.CardRest = widget.CutBottom(&a.Logs, buttons.Height(c, a.Logs.W))
+	}
+	return CardParts{text, buttons}
+}

@@ -1,0 +1,224 @@
+// Package window divides the window among the bars and panels. It turns sizes into rectangles, and has
+// no state.
+package window
+
+import (
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/welcome"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+)
+
+// Areas contains the rectangles of the parts of the window. A part with an empty rectangle is not
+// shown.
+type Areas struct {
+	Whole, Top, Bar draw.Rect
+	Offer           draw.Rect // of the introduction
+	Headline        draw.Rect // the sentence
+	CardRest        draw.Rect // the part of a card that has no room there
+	Stage, Logs     draw.Rect // only the view of the cluster has logs
+	Answer          draw.Rect // the answer to an exam question, in place of the stage
+	Panel           draw.Rect // the controls under More
+	Inspector, Feed draw.Rect
+	Timeline        draw.Rect // the lanes
+	Narrow          bool
+	Scale           float32 // of the sentence, the cluster and the logs
+}
+
+// Needs describes the contents that determine the division of a window.
+type Needs struct {
+	Size       draw.Point
+	Servers    int
+	Cluster    bool // the view is that of the cluster, which has logs
+	More       bool // the drawer More is open
+	Details    bool // the drawer Details is open
+	Presenting bool
+	Offer      bool         // of the introduction
+	Inspects   bool         // the inspector has a subject of the user's choice
+	LogsFirst  bool         // the logs are the subject
+	Hidden     script.Parts // by a lesson
+	Timeline   float32      // the preferred height of the lanes
+	Card       *headline.In // the contents above the stage
+	// Answer divides an area between the open answer and the logs. It is nil if there is no answer.
+	Answer func(draw.Rect) (answer, logs draw.Rect)
+}
+
+// TopHeight is the height of the bar at the top, in points.
+const TopHeight = 46
+
+// The sizes of the other fixed parts, in points.
+const (
+	barHeight   = 64
+	barPadding  = 4 // of a phone
+	drawerWidth = 320
+	leastPart   = 128 // the minimum height of the inspector and of the feed
+	sideMargin  = 8   // left and right of the cluster and its logs
+	footMargin  = 4   // below them
+)
+
+// The largest shares of the remaining room that the parts take.
+const (
+	headlineShare     = 0.5
+	drawerBesideShare = 0.45
+	drawerBelowShare  = 0.55
+	timelineShare     = 0.25 // below the stage
+	timelineInDrawer  = 0.4
+	inspectorShare    = 0.48
+)
+
+// Bare returns the areas of a window without any part.
+func Bare(size draw.Point, presenting bool) Areas {
+	return Areas{Whole: draw.Rect{W: size.X, H: size.Y}, Narrow: Narrow(size), Scale: Scale(size, presenting)}
+}
+
+// Divide divides a window, with the whole card above the stage.
+func Divide(c widget.Surface, n *Needs) Areas {
+	d := begin(n)
+	return d.finish(n.Card.Height(c, d.rest.W))
+}
+
+// division is a window that is partly divided.
+type division struct {
+	Areas
+	needs   *Needs
+	upright bool      // a phone in portrait orientation
+	rest    draw.Rect // the room that no part has yet
+	drawer  draw.Rect
+}
+
+// begin places the parts that determine the width of the card.
+func begin(n *Needs) division {
+	d := division{Areas: Bare(n.Size, n.Presenting), needs: n}
+	d.upright = d.Narrow && !Landscape(n.Size)
+	d.rest = d.Whole
+	d.cutBars()
+	if !d.upright {
+		d.cutDrawerBeside()
+	}
+	return d
+}
+
+// finish places a card of the given height, and the parts below it.
+func (d *division) finish(cardHeight float32) Areas {
+	d.cutHeadline(cardHeight)
+	if d.upright {
+		d.cutDrawerBelow()
+	}
+	d.fillDrawer()
+	d.fillRest()
+	return d.Areas
+}
+
+func (d *division) cutBars() {
+	if d.needs.Presenting {
+		d.Bar = widget.CutBottom(&d.rest, widget.BarRow)
+		return
+	}
+	height := float32(barHeight)
+	if d.upright && !d.needs.Hidden.Has(script.PartTools) {
+		height = 2*widget.BarRow + barPadding
+	} else if d.Narrow {
+		height = widget.BarRow + barPadding
+	}
+	d.Top = widget.CutTop(&d.rest, TopHeight)
+	d.Bar = widget.CutBottom(&d.rest, height)
+}
+
+func (d *division) cutDrawerBeside() {
+	n := d.needs
+	if n.More || n.Details {
+		d.drawer = widget.CutRight(&d.rest, min(drawerWidth, d.rest.W*drawerBesideShare))
+	}
+	if n.Details && !d.Narrow {
+		d.Timeline = widget.CutBottom(&d.rest, min(n.Timeline, d.rest.H*timelineShare))
+	}
+}
+
+// cutHeadline places the card and the offer. On a phone, the offer is the foot of the card, because the
+// servers have no room to spare.
+func (d *division) cutHeadline(height float32) {
+	if d.needs.Offer && !d.Narrow {
+		d.Offer = widget.CutTop(&d.rest, welcome.Height)
+	}
+	d.Headline = widget.CutTop(&d.rest, min(height, d.rest.H*headlineShare))
+	if d.needs.Offer && d.Narrow {
+		card := d.Headline
+		d.Offer = widget.CutBottom(&card, welcome.LineHeight)
+	}
+}
+
+// cutDrawerBelow puts the drawer in the place of the logs.
+func (d *division) cutDrawerBelow() {
+	n := d.needs
+	if n.More || n.Details {
+		d.drawer = widget.CutBottom(&d.rest, d.rest.H*drawerBelowShare)
+	}
+	if n.Details && !n.Inspects {
+		d.Timeline = widget.CutBottom(&d.drawer, min(n.Timeline, d.drawer.H*timelineInDrawer))
+	}
+}
+
+// fillDrawer gives the drawer to its panels. A low Details has only one of them.
+func (d *division) fillDrawer() {
+	r := d.drawer
+	switch {
+	case d.needs.More:
+		d.Panel = r
+	case r.H >= 3*leastPart:
+		d.Inspector = widget.CutTop(&r, r.H*inspectorShare)
+		d.Feed = r
+	case d.needs.Inspects:
+		d.Inspector = r
+	default:
+		d.Feed = r
+	}
+}
+
+// fillRest gives the remaining room to the view and the logs.
+func (d *division) fillRest() {
+	n, r := d.needs, d.rest
+	if n.Answer != nil {
+		d.Answer, d.Logs = n.Answer(r)
+		return
+	}
+	drawerHidesLogs := d.upright && !d.drawer.Empty()
+	if !n.Cluster || drawerHidesLogs {
+		d.Stage = r
+		return
+	}
+	if !d.upright {
+		r.X += sideMargin
+		r.W -= 2 * sideMargin
+		r.H -= footMargin
+	}
+	o := scene.Options{Type: d.Scale, Narrow: d.Narrow, LogsFirst: n.LogsFirst, Hidden: n.Hidden}
+	d.Stage, d.Logs = o.Split(r, n.Servers)
+}
+
+// DrawLines draws the lines between the parts of the window.
+func (a *Areas) DrawLines(c widget.Surface) {
+	belowTop := a.Headline
+	belowTop.Y = a.Top.Y + a.Top.H // above the offer
+	belowTop.W = a.Whole.W         // a divided card has only a part of the width
+	for _, r := range [...]draw.Rect{belowTop, a.Timeline, a.Panel, a.Inspector, a.Feed, a.Bar} {
+		if r.Empty() {
+			continue
+		}
+		c.List.Rect(widget.CutTop(&r, 1), 0, c.Theme.Line)
+		if r.X > 0 {
+			c.List.Rect(widget.CutLeft(&r, 1), 0, c.Theme.Line)
+		}
+	}
+}
+
+// TooltipRoom returns the part of the window in which a tooltip may stand.
+func (a *Areas) TooltipRoom() draw.Rect {
+	room := a.Whole
+	room.H -= a.Bar.H + a.Timeline.H
+	if a.Panel.W < room.W {
+		room.W -= a.Panel.W
+	}
+	return room
+}

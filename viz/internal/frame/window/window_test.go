@@ -1,0 +1,60 @@
+package window
+
+import (
+	"testing"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/widget/widgettest"
+)
+
+var sizes = []draw.Point{
+	{X: 3840, Y: 2160}, {X: 1920, Y: 1080}, {X: 1280, Y: 720}, {X: 1024, Y: 768}, {X: 900, Y: 1200}, {X: 390, Y: 844}, {X: 320, Y: 480},
+}
+
+// Large type leaves the layout enough room at every window size.
+func TestLargeTypeFitsTheWindow(t *testing.T) {
+	const rounding = 1e-9
+	for _, size := range sizes {
+		w, h := float64(size.X), float64(size.Y)
+		zoom := Zoom(w, h)
+		if zoom < 1 || zoom > mostZoom {
+			t.Errorf("%v: got the zoom %v, want 1 to %v", size, zoom, mostZoom)
+		}
+		fits := w/zoom >= zoomWidth-rounding && h/zoom >= zoomHeight-rounding
+		if Narrow(size) {
+			fits = w/zoom >= zoomNarrow-rounding
+		}
+		if zoom > 1 && !fits {
+			t.Errorf("%v: the zoom %v leaves only %v x %v points", size, zoom, w/zoom, h/zoom)
+		}
+	}
+}
+
+func TestNoTwoAreasOverlap(t *testing.T) {
+	const rounding = 0.01
+	card := &headline.In{Scale: 1, Card: headline.Card{ID: headline.SentenceID, Caption: widget.Caption{Text: "S1 is the leader."}}}
+	c := widgettest.New(t, nil, func(*widgettest.Screen) {}).Surface
+	for _, size := range append(sizes, draw.Point{X: 740, Y: 340}) {
+		for _, n := range []Needs{{}, {More: true}, {Details: true}, {Details: true, Inspects: true}, {Presenting: true}, {LogsFirst: true}} {
+			n.Size = size
+			n.Servers = 5
+			n.Cluster = true
+			n.Timeline = 100
+			n.Card = card
+			a := Divide(c, &n)
+			if a.Stage.Empty() || a.Panel.Empty() == n.More {
+				t.Errorf("%+v: got the stage %v and the panel %v", n, a.Stage, a.Panel)
+			}
+			parts := []draw.Rect{a.Top, a.Bar, a.Headline, a.Stage, a.Logs, a.Panel, a.Inspector, a.Feed, a.Timeline}
+			for i, r := range parts {
+				for _, other := range parts[:i] {
+					if common := r.Intersect(other); min(common.W, common.H) > rounding {
+						t.Errorf("%+v: %v overlaps %v", n, r, other)
+					}
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,66 @@
+package eventlog
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/widget/widgettest"
+	"raftarium/viz/ui"
+)
+
+func TestFiltersCombine(t *testing.T) {
+	n := cluster.Note{Kind: cluster.NoteClient, Says: cluster.SaysRedirect, Server: 12, Peer: 3, Client: 2}
+	for f, want := range map[Filter]bool{
+		{}: true, {server: 12}: true, {server: 3, client: 2}: true, {server: 1}: false, {server: 3, client: 1}: false, {kind: 1, client: 2}: false,
+	} {
+		if f.passes(&n) != want {
+			t.Errorf("%v passes the note: %v", f, !want)
+		}
+	}
+}
+
+// partitioned returns the notes and the view after 5 s in which C4 has retried in a minority.
+func partitioned(t *testing.T) (In, *cluster.View) {
+	const text = "seed 42\nworkload none\nlatency 8ms..16ms\nat 1s partition s4 s5 c4\nat 1s fire 5\n"
+	run, v := widgettest.Run(t, builtin.Code(), text, 6*time.Second)
+	notes, _ := run.Session().Notes(0)
+	return In{Past: notes}, v
+}
+
+// The retries and pre-votes of a long partition stay below the election that the partition causes.
+func TestRetriesDoNotBuryAnElection(t *testing.T) {
+	in, v := partitioned(t)
+	var texts []string
+	for _, l := range slices.Backward(new(Panel).lines(in)) {
+		texts = append(texts, l.Text)
+		if l.Kind == cluster.NoteLeader {
+			break
+		}
+		if len(texts) > 1 && (l.Try > 0 || l.Kind == cluster.NoteOther) {
+			t.Errorf("%q is above the election", l.Text)
+		}
+	}
+	if len(texts) > 16 || v.Client(4).Try < 20 {
+		t.Errorf("after %d tries, the lines down to the election are %q", v.Client(4).Try, texts)
+	}
+}
+
+func TestAPressVisitsALineOrOpensAFoldedOne(t *testing.T) {
+	in, v := partitioned(t)
+	var p Panel
+	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Surface, s.Frame, s.Area, in) })
+	lines := slices.DeleteFunc(slices.Clone(s.Frame.Tree.Nodes), func(n ui.Node) bool { return !strings.HasPrefix(n.ID, "note/") })
+	if visit, ok := s.Press(lines[0].ID).(*Visit); !ok || visit.Note.ID != in.Past[len(in.Past)-1].ID {
+		t.Errorf("the first line gives %v", visit)
+	}
+	folded := len(p.lines(in))
+	for i := 1; s.Press(lines[i].ID) != nil; i++ {
+	}
+	if opened := len(p.lines(in)); opened < folded+minFolded {
+		t.Errorf("%d lines become %d", folded, opened)
+	}
+}

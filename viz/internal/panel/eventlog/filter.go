@@ -1,0 +1,74 @@
+package eventlog
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/chart"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/internal/names"
+)
+
+// Filter selects lines of the feed. The zero value passes all.
+type Filter struct {
+	kind   int // index in noteKinds
+	server raft.ID
+	client kv.ClientID
+}
+
+// Client returns the client that the filter selects, or 0 for all.
+func (f Filter) Client() kv.ClientID { return f.client }
+
+func (f *Filter) passesKind(kind cluster.NoteKind) bool {
+	return f.kind == 0 || slices.Contains(noteKinds[f.kind].kinds, kind)
+}
+
+func (f *Filter) passes(n *cluster.Note) bool {
+	server := f.server == raft.None || n.Involves(script.Endpoint{Server: f.server})
+	client := f.client == 0 || n.Involves(script.Endpoint{Client: f.client})
+	return f.passesKind(n.Kind) && server && client
+}
+
+// PassesEvent applies the filter to an event of the space-time view.
+func (f Filter) PassesEvent(e *chart.Event) bool {
+	touches := func(n netsim.NodeID) bool { return e.Node == n || e.Peer == n }
+	server := f.server == raft.None || touches(netsim.NodeID(f.server))
+	client := f.client == 0 || touches(chart.ClientNode(f.client))
+	return f.passesKind(topicNotes[e.Topic]) && server && client
+}
+
+// noteKinds are the kinds of lines that a filter can select.
+var noteKinds = [...]struct {
+	name  string
+	kinds []cluster.NoteKind
+}{
+	{"All", nil},
+	{"Elections", []cluster.NoteKind{cluster.NoteElection, cluster.NoteLeader, cluster.NoteStepDown}},
+	{"Logs", []cluster.NoteKind{cluster.NoteCommit, cluster.NoteConflict}},
+	{"Operations", []cluster.NoteKind{cluster.NoteClient, cluster.NoteDuplicate}},
+	{"Actions", []cluster.NoteKind{cluster.NoteAction}},
+	{"Violations", []cluster.NoteKind{cluster.NoteViolation}},
+}
+
+// topicNotes has a kind of note for each topic that a filter can select.
+var topicNotes = [...]cluster.NoteKind{chart.Replication: cluster.NoteCommit, chart.Service: cluster.NoteClient, chart.Election: cluster.NoteElection}
+
+// String returns the label of the filter's button.
+func (f Filter) String() string {
+	var words []string
+	if f.server != raft.None {
+		words = append(words, names.Server(f.server))
+	}
+	if f.client != 0 {
+		words = append(words, names.Client(f.client))
+	}
+	if f.kind != 0 {
+		words = append(words, noteKinds[f.kind].name)
+	}
+	return cmp.Or(strings.Join(words, " "), "Filter")
+}

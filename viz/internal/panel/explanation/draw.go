@@ -1,0 +1,126 @@
+package explanation
+
+import (
+	"strconv"
+
+	"raftarium/netsim/cluster/story"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// Draw draws the story in r.
+func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
+	title := p.job.About.Title()
+	c.Panel(r, "story", title)
+	head := widget.CutTop(&r, max(c.ControlHeight(), 36))
+	closer := ui.Button{ID: c.On("story/close", widget.ShowStory{}), Label: "Close the explanation", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
+	c.Button(widget.CutRight(&head, head.H), closer)
+	c.Text(draw.Point{X: head.X + 12, Y: head.Y + head.H/2}, title, draw.SansBold, 15, draw.Left, head.W-12, c.Theme.Text)
+	r = p.drawLinks(c, f, r, in)
+	if len(p.job.Lines) > 0 {
+		p.drawSteps(c, f, r)
+		return
+	}
+	text := "It has not happened in this future."
+	if p.job.Searching() {
+		text = "Searching the run…"
+	}
+	c.Label(draw.Point{X: r.X + 12, Y: r.Y + 10}, "story/none", text, draw.Sans, ui.SizeSmall, draw.Left, c.Theme.Dim, false)
+}
+
+// drawLinks draws the links at the bottom of r as far as they have room, and returns the rest of r.
+func (p *Panel) drawLinks(c widget.Surface, f *scene.Frame, r draw.Rect, in In) draw.Rect {
+	about, row := p.job.About, c.ControlHeight()
+	aboutSelection := about.Index != 0 && about.Index == f.Options.Selected.Index
+	if in.Question.Intent != nil && aboutSelection && r.H > 2*row {
+		c.Button(widget.CutBottom(&r, row), c.Link("steps/outlook", in.Question))
+	}
+	if p.operation != (story.Subject{}) && r.H > 4*row {
+		tries := widget.Item{Label: "All tries of its operation", Intent: widget.ShowStory{About: p.operation}}
+		c.Button(widget.CutBottom(&r, row), c.Link("steps/operation", tries))
+	}
+	if len(in.Causes) > 0 && r.H > 3*row {
+		line := widget.CutBottom(&r, row)
+		for _, b := range in.Causes {
+			c.Button(widget.CutLeft(&line, c.ButtonWidth(b)), b)
+		}
+	}
+	return r
+}
+
+// steps is the layout of the lines. Positions are distances from the top of the first line.
+type steps struct {
+	heights  []float32
+	total    float32 // with the mark of the playhead
+	past     int     // the number of lines up to the playhead
+	playhead float32 // the position of its mark
+	subject  float32 // the position of the event that the story is about, or -1
+}
+
+func (p *Panel) measure(f *scene.Frame, width float32) steps {
+	lines := p.job.Lines
+	s := steps{heights: make([]float32, len(lines)), total: scene.PlayheadHeight, subject: -1}
+	for i := range lines {
+		if lines[i].Event == p.job.About.Event {
+			s.subject = s.total
+		}
+		s.heights[i] = f.StoryLineHeight(width, &lines[i])
+		s.total += s.heights[i]
+		if lines[i].Event <= f.View.Events {
+			s.past = i + 1
+			s.playhead += s.heights[i]
+		}
+	}
+	return s
+}
+
+// follow scrolls a new story to its event, and later to the playhead when that leaves the view.
+func (p *Panel) follow(s *steps, height float32) {
+	moved := p.shown != s.past+1
+	hidden := s.playhead < p.top+20 || s.playhead > p.top+height-60
+	if p.shown == 0 && s.subject >= 0 {
+		p.top = s.subject - height/2
+	} else if moved && hidden {
+		p.top = s.playhead - height/2
+	}
+	p.shown = s.past + 1
+	p.top = min(max(p.top, 0), max(s.total-height, 0))
+}
+
+// drawSteps draws the lines of the story, and the playhead between them.
+func (p *Panel) drawSteps(c widget.Surface, f *scene.Frame, r draw.Rect) {
+	s := p.measure(f, r.W)
+	p.follow(&s, r.H)
+	c.Add(ui.Node{ID: "steps", Role: ui.RoleGroup, Label: "Steps", Rect: r})
+	c.ScrollContent(r, s.total, p.top, func(y float32) {
+		f.Playhead(draw.Rect{X: r.X, Y: y + s.playhead, W: r.W, H: scene.PlayheadHeight})
+		for i := range p.job.Lines {
+			if i == s.past {
+				y += scene.PlayheadHeight
+			}
+			at := draw.Rect{X: r.X, Y: y, W: r.W, H: s.heights[i]}
+			y += at.H
+			if at.Intersect(r).Empty() {
+				continue
+			}
+			line := &p.job.Lines[i]
+			id := c.On("story/"+strconv.Itoa(i), Visit{line.Event})
+			if c.Hover == id {
+				c.List.Rect(at, 0, c.Theme.Raised)
+			}
+			clock, words := f.StoryLine(at, line)
+			c.Add(ui.Node{ID: id, Role: ui.RoleButton, Label: clock, Value: words, Rect: at, Focusable: true})
+		}
+	})
+	// The arrows at the edges scroll, and do not press the line behind them.
+	arrow, page := draw.Rect{X: r.Center().X - 20, Y: r.Y, W: 40, H: 16}, r.H/2
+	if p.top > 1 {
+		c.Add(ui.Node{ID: c.On("steps/up", func() { p.top -= page }), Role: ui.RoleImage, Label: "Earlier steps", Rect: arrow})
+	}
+	arrow.Y += r.H - arrow.H
+	if p.top < s.total-r.H-1 {
+		c.Add(ui.Node{ID: c.On("steps/down", func() { p.top += page }), Role: ui.RoleImage, Label: "Later steps", Rect: arrow})
+	}
+}

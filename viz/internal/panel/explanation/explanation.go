@@ -1,0 +1,102 @@
+// Package explanation is the panel that tells the story of an entry, an operation, an election or a
+// violation.
+//
+// While it is open, it has the place of the inspector.
+package explanation
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/story"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/player/explanationjob"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// Panel has the open story. The zero value is closed.
+type Panel struct {
+	job explanationjob.Job
+	// operation is the operation in the entry of the story, if that is known.
+	operation story.Subject
+	top       float32 // the scroll position
+	// shown is the number of lines before the playhead in the last layout, plus 1. The panel
+	// scrolls to the playhead when it changes.
+	shown int
+}
+
+// In has all that the panel may read beside the frame.
+type In struct {
+	// Question is the question about the selected log entry. Its Intent is nil if there is none.
+	Question widget.Item
+	// Causes has the buttons that open the charts on the violation of the story, if it is about one.
+	Causes []ui.Button
+}
+
+// Show opens a story. The zero subject closes the panel.
+func (p *Panel) Show(about story.Subject) {
+	if about != p.job.About {
+		*p = Panel{job: explanationjob.Job{About: about}}
+	}
+}
+
+// Close closes the panel.
+func (p *Panel) Close() { *p = Panel{} }
+
+// LinkOperation adds a link to the story of the operation in the story's entry.
+func (p *Panel) LinkOperation(operation story.Subject) { p.operation = operation }
+
+// IsOpen reports whether the panel has a story.
+func (p *Panel) IsOpen() bool { return p.job.Active() }
+
+// About returns the subject of the story, or the zero value.
+func (p *Panel) About() story.Subject { return p.job.About }
+
+// Job returns the computation of the story.
+func (p *Panel) Job() *explanationjob.Job { return &p.job }
+
+// Work continues the story by a number of events, and reports whether it has changed.
+func (p *Panel) Work(run *travel.Run, events int) bool {
+	r := p.job.Work(run, events)
+	if r.Restarted {
+		p.top = 0
+		p.shown = 0
+	}
+	if r.NewLines && !r.Done && p.job.About.Event != 0 {
+		p.shown = 0 // the new lines may have moved the event of the story
+	}
+	return r.Restarted || r.NewLines
+}
+
+// Scroll implements [widget.Scroller].
+func (p *Panel) Scroll(by draw.Point) { p.top += by.Y }
+
+// lastCauses is the number of last lines whose servers are marked. The whole chain passes nearly all
+// servers.
+const lastCauses = 3
+
+// Causes returns the things on the stage that led to the violation of the story.
+func (p *Panel) Causes(v *cluster.View) (things []scene.Thing) {
+	if p.job.About.Violation == 0 {
+		return nil
+	}
+	for i := range p.job.Lines {
+		l := &p.job.Lines[i]
+		if l.Kind != story.Departed && i < len(p.job.Lines)-lastCauses {
+			continue
+		}
+		if t := scene.ThingServer(l.Server); l.Server != raft.None && !slices.Contains(things, t) {
+			things = append(things, t)
+		}
+		for k := range v.InFlight {
+			if m := &v.InFlight[k]; m.Due == l.At && m.To.Server == l.Server {
+				things = append(things, scene.ThingMessage(m.ID))
+			}
+		}
+	}
+	return things
+}

@@ -1,0 +1,33 @@
+package explanation
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster/story"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/internal/widget/widgettest"
+)
+
+func TestALineOfAStoryLeadsToItsEvent(t *testing.T) {
+	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
+	var p Panel
+	p.Show(story.Subject{Index: 2})
+	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Surface, s.Frame, s.Area, In{}) })
+	if got := s.Node("story/none").Label; !strings.HasPrefix(got, "Searching") {
+		t.Errorf("before any work, the panel says %q", got)
+	}
+	if !p.Work(run, 100_000) {
+		t.Fatal("the work changes nothing")
+	}
+	s.Layout()
+	if got, want := s.Press("story/1"), (Visit{p.Job().Lines[1].Event}); got != want {
+		t.Errorf("the second line gives %v, want %v", got, want)
+	}
+	p.Show(s.Press("story/close").(widget.ShowStory).About)
+	if p.IsOpen() {
+		t.Error("the story stays open")
+	}
+}

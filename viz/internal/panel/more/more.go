@@ -1,0 +1,88 @@
+// Package more is the panel with the settings and the rarer actions of a run.
+//
+// rows.go chooses its controls, sliders.go has the table of its sliders, and drag.go moves them.
+package more
+
+import (
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/player/setup"
+	"raftarium/viz/internal/widget"
+)
+
+// Panel has the scroll position, and the slider that the user holds.
+type Panel struct {
+	Top      float32 // the scroll position, in points
+	height   float32 // of the contents
+	revealed string  // the section to scroll to
+	held     *heldSlider
+}
+
+// Run is the state that the sliders show and change.
+type Run struct {
+	setup.Run
+	World   *cluster.World
+	Appends int // per click
+}
+
+// Folds knows the sections that are folded.
+type Folds interface {
+	Folded(section string) bool
+}
+
+// In has the contents of the panel.
+type In struct {
+	Run
+	Commands *widget.Commands
+	Folds    Folds
+
+	Recorded      bool   // the run is a recording, which has no actions
+	ModifiedRules bool   // the code has a seeded bug, or other rules than a preset
+	LoseReply     bool   // the bar lacks the button that loses a reply
+	Proposed      string // the node of the button that the caption proposes, or ""
+	Highlighted   string // the node of the primary button, or ""
+	Armed         string // the command of the armed tool, or ""
+	AddLabel      string // of the button that adds a server
+	Key           string // that the operation buttons use
+}
+
+// The margins around the controls, in points.
+const (
+	sideMargin   = 14
+	topMargin    = 10
+	bottomMargin = 8
+	revealMargin = 12 // below a section that has just been unfolded
+)
+
+// Scroll implements [widget.Scroller].
+func (p *Panel) Scroll(by draw.Point) { p.Top += by.Y }
+
+// Reveal lets the next layout scroll as much as possible of a section into view.
+func (p *Panel) Reveal(section string) { p.revealed = section }
+
+// Draw draws the panel in r, and reports whether it needs another layout.
+func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (again bool) {
+	all := controls{In: in, c: c, held: p.held}
+	first, sections := all.rows()
+
+	c.Panel(r, "panel", "More")
+	before := *p
+	most := c.ScrollContent(r, p.height, p.Top, func(top float32) {
+		col := column{c: c, x: r.X + sideMargin, y: top + topMargin, w: r.W - 2*sideMargin}
+		col.rows(first)
+		for i := range sections {
+			s, from := &sections[i], col.y
+			col.section(s, in.Folds.Folded(s.name))
+			if p.revealed == s.name {
+				p.Top = max(p.Top, min(col.y-top-r.H+revealMargin, from-top))
+				p.revealed = ""
+			}
+		}
+		p.height = col.y - top + bottomMargin
+	})
+	if *p != before {
+		return true
+	}
+	p.Top = min(max(p.Top, 0), most)
+	return false
+}

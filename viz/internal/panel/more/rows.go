@@ -1,0 +1,177 @@
+package more
+
+import (
+	"slices"
+	"strconv"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/player/operations"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// controls makes the rows of one layout.
+type controls struct {
+	*In
+	c    widget.Surface
+	held *heldSlider
+}
+
+// rows returns the rows above the sections, and the sections. Those that most visitors want come first.
+func (k *controls) rows() (first []row, sections []section) {
+	if k.Recorded {
+		return nil, []section{{"file", "This recording", "", k.fileRows()}}
+	}
+	first = slices.Concat(k.proposedRows(), k.sliderRows("servers", "clients"), k.algorithmRows())
+	return first, []section{
+		{"network", "Network and disks", "", k.sliderRows("latency", "jitter", "loss", "duplicate", "reorder", "disk")},
+		{"faults", "Faults", "cut links, undo", k.faultRows()},
+		{"clients", "Clients", "load, key, reads", k.clientRows()},
+		{"run", "This run", "reset, seed, save", k.runRows()},
+		{"settings", "Settings of a new run", "", k.sliderRows("election", "spread", "snapshot", "sessions", "window", "uncommitted")},
+	}
+}
+
+// button returns the button of a command. If label is "", the button has the command's label.
+func (k *controls) button(command, label string) ui.Button {
+	b := k.Commands.Button(command, label)
+	b.Armed = command == k.Armed
+	return b
+}
+
+func buttonRow(label string, buttons ...ui.Button) row { return row{label: label, buttons: buttons} }
+
+func (k *controls) sliderRows(ids ...string) []row {
+	rows := make([]row, len(ids))
+	for i, id := range ids {
+		s := FindSlider(id)
+		value := s.Value(k.Run)
+		if k.held != nil && k.held.slider == s {
+			value = k.held.value
+		}
+		rows[i].slider = ui.Slider{ID: s.node, Label: s.Label, Value: s.text(value), Max: float64(len(s.stops) - 1), Now: s.position(value)}
+	}
+	return rows
+}
+
+// loseButtons returns the button that loses a reply, unless the bar has it.
+func (k *controls) loseButtons() []ui.Button {
+	if !k.LoseReply {
+		return nil
+	}
+	return []ui.Button{operations.LoseButton(k.Commands, k.View)}
+}
+
+// proposedRows returns the button that the caption proposes, so that the user finds it at the top.
+func (k *controls) proposedRows() []row {
+	for _, b := range append(k.loseButtons(), k.button("command", "")) {
+		if b.ID == k.Proposed {
+			widget.Highlight(&b, k.Highlighted)
+			return []row{buttonRow("", b)}
+		}
+	}
+	return nil
+}
+
+// unproposedRow returns a row without the button that proposedRows has.
+func (k *controls) unproposedRow(buttons ...ui.Button) row {
+	return row{buttons: slices.DeleteFunc(buttons, func(b ui.Button) bool { return b.ID == k.Proposed })}
+}
+
+func (k *controls) algorithmRows() []row {
+	rules := k.button("rules", "Rules")
+	rules.Selected = k.ModifiedRules
+	if k.Commands.Find("bugs") == nil {
+		return []row{buttonRow("", rules)}
+	}
+	return []row{buttonRow("", rules, k.button("bugs", ""))}
+}
+
+func (k *controls) faultRows() []row {
+	restart := k.button("restart", "Restart all")
+	restart.Disabled = !slices.ContainsFunc(k.View.Servers, func(s cluster.ServerView) bool { return !s.Up })
+	actions := k.unproposedRow(k.button("command", ""))
+	actions.buttons = append(actions.buttons, k.button("undo", ""))
+	return []row{
+		k.unproposedRow(k.loseButtons()...),
+		buttonRow("", k.button("slice", "Cut links"), k.button("oneway", "Cut one way")),
+		buttonRow("", k.button("lasso", "Isolate a group"), k.button("drop", "Drop a message")),
+		buttonRow("", restart, k.button("add", k.AddLabel)),
+		actions,
+	}
+}
+
+// loads are the buttons of the continuous load.
+var loads = [...]struct {
+	workload    script.Workload
+	node, label string
+}{
+	{script.NoWorkload, "load/" + string(script.NoWorkload), "None"},
+	{script.Appends, "load/" + string(script.Appends), "Appends"},
+	{script.Mixed, "load/" + string(script.Mixed), "Mixed"},
+}
+
+// LoadOf returns the action of a button of the continuous load, or nil for another node.
+func LoadOf(node string) script.Action {
+	for _, load := range loads {
+		if load.node == node {
+			return operations.Load(load.workload)
+		}
+	}
+	return nil
+}
+
+func readsLabel(by kv.Reads) string {
+	switch by {
+	case kv.ReadsByIndex:
+		return "By read index"
+	case kv.ReadsByLease:
+		return "Under a lease"
+	}
+	return "Through the log"
+}
+
+func (k *controls) clientRows() []row {
+	loadRow := row{label: "Load"}
+	for _, load := range loads {
+		loadRow.buttons = append(loadRow.buttons, ui.Button{
+			ID:       k.c.OnFor(load.node, operations.Load(load.workload), "load"),
+			Label:    load.label,
+			Value:    "continuous load",
+			Selected: k.View.Load.Workload == load.workload,
+			Disabled: k.View.Active == 0,
+		})
+	}
+	rows := []row{
+		loadRow,
+		k.settingRow("Key", "key", k.Key),
+		k.settingRow("Reads", "reads", readsLabel(k.View.Reads)),
+	}
+	return append(rows, k.sliderRows("fire")...)
+}
+
+// settingRow returns a label and a button with the value of a setting, which a command changes.
+func (k *controls) settingRow(label, command, value string) row {
+	b := k.button(command, value)
+	b.Value = k.Commands.Find(command).Label
+	b.Icon = draw.IconChevronRight
+	b.IconAfter = true
+	return buttonRow(label, b)
+}
+
+func (k *controls) runRows() []row {
+	start := buttonRow("Start", k.button("rewind", "Reset"), k.button("logs", "Edit logs"))
+	seed := k.settingRow("Seed", "seed", strconv.FormatUint(k.View.Seed, 10))
+	seed.buttons = append(seed.buttons, k.button("dice", "New seed"))
+	return append([]row{start, seed}, k.fileRows()...)
+}
+
+func (k *controls) fileRows() []row {
+	return []row{
+		buttonRow("File", k.button("save", "Save"), k.button("open", "Open")),
+		buttonRow("Time", k.button("time", "Go to"), k.button("futures", "Futures")),
+	}
+}

@@ -1,0 +1,177 @@
+package more
+
+import (
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/player/setup"
+	"raftarium/viz/internal/widget"
+)
+
+const (
+	us = int64(time.Microsecond)
+	ms = int64(time.Millisecond)
+)
+
+var percents = times(int64(netsim.Percent(1)), 0, 1, 2, 3, 5, 7, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100)
+
+// Sliders is the table of all sliders.
+var Sliders = []*Slider{
+	{
+		ID: "latency", Label: "Latency", Help: "the delay of a message",
+		stops: times(us, 100, 500, 1000, 2000, 3000, 4000, 5000, 6000, 8000, 10_000, 12_000, 15_000, 20_000,
+			25_000, 30_000, 40_000, 50_000, 60_000, 80_000, 100_000, 150_000, 200_000),
+		value:  latency,
+		text:   milliseconds,
+		change: func(r Run, v int64) widget.Intent { return setLatency(v, min(jitter(r), v)) },
+	},
+	{
+		ID: "jitter", Label: "Jitter", Help: "the variation of the latency",
+		stops:  times(us, 0, 500, 1000, 2000, 3000, 4000, 5000, 6000, 8000, 10_000, 15_000, 20_000, 30_000, 40_000, 50_000, 80_000, 100_000),
+		value:  jitter,
+		text:   func(v int64) string { return "\u00b1" + milliseconds(v) },
+		change: func(r Run, v int64) widget.Intent { return setLatency(max(latency(r), v), v) },
+	},
+	{
+		ID: "loss", Label: "Loss", Help: "the share of messages that is lost",
+		stops:  percents,
+		value:  func(r Run) int64 { return int64(r.View.Network.Loss) },
+		text:   percentText,
+		change: func(_ Run, v int64) widget.Intent { return Set{script.Loss{Ratio: netsim.Ratio(v)}, "loss"} },
+	},
+	{
+		ID: "duplicate", Label: "Duplicate", Help: "the share of messages that arrives twice",
+		stops:  percents,
+		value:  func(r Run) int64 { return int64(r.View.Network.Duplicate) },
+		text:   percentText,
+		change: func(_ Run, v int64) widget.Intent { return Set{script.Duplicate{Ratio: netsim.Ratio(v)}, "duplicate"} },
+	},
+	{
+		ID: "reorder", Label: "Reorder", Help: "the share of messages that others overtake",
+		stops:  percents,
+		value:  func(r Run) int64 { return int64(r.View.Network.Reorder) },
+		text:   percentText,
+		change: func(_ Run, v int64) widget.Intent { return Set{script.Reorder{Ratio: netsim.Ratio(v)}, "reorder"} },
+	},
+	{
+		ID: "disk", Label: "Disk", Help: "the time of a durable write",
+		stops:  times(us, 0, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000),
+		value:  func(r Run) int64 { return int64(r.View.Network.Disk) },
+		text:   milliseconds,
+		change: func(_ Run, v int64) widget.Intent { return Set{script.Disk{Write: time.Duration(v)}, "disk"} },
+	},
+	{
+		ID: "servers", Label: "Servers", Help: "their number; starts a new run",
+		stops:  append(upTo(1, 9), 15, script.MaxServers),
+		value:  func(r Run) int64 { return int64(len(r.View.Servers)) },
+		text:   number,
+		change: func(r Run, v int64) widget.Intent { return r.WithServers(int(v)) },
+		effect: atRelease,
+	},
+	{
+		ID: "election", Label: "Timeout", Help: "the shortest election timeout; starts a new run",
+		stops:  times(ms, 30, 60, 100, 150, 200, 300, 500, 1000, 2000, 5000),
+		value:  shortestTimeout,
+		text:   timeoutText,
+		change: func(r Run, v int64) widget.Intent { return setElection(r, v, timeoutSpread(r)) },
+		effect: atRelease,
+	},
+	{
+		ID: "spread", Label: "Random", Help: "the most that chance adds to an election timeout; starts a new run",
+		stops:  times(ms, 0, 1, 5, 25, 50, 100, 150, 300, 500, 1000, 5000),
+		value:  timeoutSpread,
+		text:   func(v int64) string { return "+" + timeoutText(v) },
+		change: func(r Run, v int64) widget.Intent { return setElection(r, shortestTimeout(r), v) },
+		effect: atRelease,
+	},
+	forHeader(setup.Snapshot, Slider{
+		Label: "Snapshot", Help: "the log size at which a server compacts; starts a new run",
+		stops: []int64{0, 200, 500, 1000, 2000, 5000, 10_000, 50_000},
+		text:  withZero("never", func(v int64) string { return "at " + byteText(v) }),
+	}),
+	forHeader(setup.Sessions, Slider{
+		Label: "Sessions", Help: "the number of client sessions that a server keeps; starts a new run",
+		stops: []int64{0, 1, 2, 3, 4, 5, 6, 8, 12, script.DefaultSessions, 100},
+		text:  withZero("implicit", number),
+	}),
+	forHeader(setup.Window, Slider{
+		Label: "In flight", Help: "the operations that a client has in flight; starts a new run",
+		stops: []int64{1, 2, 3, 4, 6, 8, 12, script.MaxWindow},
+		text:  number,
+	}),
+	forHeader(setup.Uncommitted, Slider{
+		Label: "Backlog", Help: "the uncommitted bytes that a leader accepts; starts a new run",
+		stops: []int64{0, 50, 100, 200, 500, 1000, 5000, 50_000},
+		text:  withZero("default", byteText),
+	}),
+	{
+		ID: "clients", Label: "Clients", Help: "the number of clients",
+		stops:  upTo(0, 9),
+		value:  func(r Run) int64 { return int64(r.View.Active) },
+		text:   number,
+		change: func(_ Run, v int64) widget.Intent { return Set{script.Clients{N: int(v)}, "clients"} },
+	},
+	{
+		ID: "fire", Label: "Per click", Help: "Appends per click",
+		stops:  upTo(1, 9),
+		value:  func(r Run) int64 { return int64(r.Appends) },
+		text:   number,
+		change: func(_ Run, v int64) widget.Intent { return SetAppends(v) },
+		effect: atOnce,
+	},
+}
+
+// forHeader completes the slider of a header line.
+func forHeader(h setup.Header, s Slider) *Slider {
+	s.ID = h.Word
+	s.value = func(r Run) int64 { return max(int64(h.In(r.World.Config())), s.stops[0]) }
+	s.change = func(r Run, v int64) widget.Intent { return r.WithHeader(h, int(v)) }
+	s.effect = atRelease
+	return &s
+}
+
+func times(unit int64, list ...int64) []int64 {
+	for i := range list {
+		list[i] *= unit
+	}
+	return list
+}
+
+func upTo(from, to int64) (list []int64) {
+	for v := from; v <= to; v++ {
+		list = append(list, v)
+	}
+	return list
+}
+
+// latency returns the middle of the range of latencies.
+func latency(r Run) int64 {
+	l := r.View.Network.Latency
+	return int64(l.Min+l.Max) / 2
+}
+
+// jitter returns the distance from the middle of the range of latencies to its ends.
+func jitter(r Run) int64 {
+	l := r.View.Network.Latency
+	return int64(l.Max-l.Min) / 2
+}
+
+func setLatency(middle, jitter int64) Set {
+	span := netsim.Range{Min: time.Duration(middle - jitter), Max: time.Duration(middle + jitter)}
+	return Set{script.Latency{Range: span}, "latency"}
+}
+
+func shortestTimeout(r Run) int64 {
+	least, _ := r.Election()
+	return int64(least)
+}
+
+func timeoutSpread(r Run) int64 {
+	_, spread := r.Election()
+	return int64(spread)
+}
+
+func setElection(r Run, least, spread int64) widget.Intent {
+	return r.WithElection(time.Duration(least), time.Duration(spread))
+}

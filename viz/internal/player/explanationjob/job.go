@@ -1,0 +1,89 @@
+// Package explanationjob computes a story in small pieces, so that no frame has to wait for it.
+//
+// The panel of stories and the space-time view each have a [Job].
+package explanationjob
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/story"
+	"raftarium/netsim/cluster/travel"
+)
+
+// Job computes the story of one subject in the current future. It tells the story again when the run
+// has grown or the future is another one. The zero value has no subject, and does nothing.
+type Job struct {
+	About story.Subject
+	Lines []story.Line // the story so far
+
+	teller *story.Teller  // nil between two tellings
+	future *travel.Future // that the lines describe; nil before the first telling
+	until  netsim.EventID // the end of the run at the last telling
+	final  bool           // later events add nothing
+	pause  int            // ticks before the next telling; negative in the first one
+}
+
+// Result describes the work of one tick.
+type Result struct {
+	Restarted bool // the old lines were discarded
+	NewLines  bool // Lines was replaced
+	Done      bool // a telling has ended
+}
+
+// retellAfter is the pause between two tellings of an unfinished story, in ticks: a quarter of a second.
+const retellAfter = 15
+
+// Active reports whether the job has a subject.
+func (j *Job) Active() bool { return j.About != story.Subject{} }
+
+// Work continues the story by a number of events. Call it once in each tick.
+func (j *Job) Work(run *travel.Run, events int) (r Result) {
+	if !j.Active() {
+		return r
+	}
+	end := run.End().Events
+	shortened := j.until > end // a question hides the rest
+	if j.future != run.Current() || shortened {
+		*j = Job{About: j.About, future: run.Current()}
+		r.Restarted = true
+	}
+	if j.teller == nil {
+		j.pause--
+		if j.final || j.pause > 0 || j.until == end {
+			return r
+		}
+		j.teller = story.New(run.Copy(j.About.Before), j.About, end)
+		j.until = end
+	}
+	r.Done = j.teller.Work(events)
+	if lines := j.teller.Lines(); r.Done || len(lines) > len(j.Lines) {
+		j.Lines = slices.Clone(lines)
+		r.NewLines = true
+	}
+	if r.Done {
+		j.final = j.teller.At() < j.until
+		j.teller = nil
+		j.pause = retellAfter
+	}
+	return r
+}
+
+// Invalidate makes the next call of Work start again.
+func (j *Job) Invalidate() { j.future = nil }
+
+// Telling reports whether a telling is in progress.
+func (j *Job) Telling() bool { return j.teller != nil }
+
+// Searching reports whether the first telling is still to end. Missing lines then prove nothing.
+func (j *Job) Searching() bool { return j.future == nil || j.Telling() && j.pause < 0 }
+
+// Pending reports whether further calls of Work may add lines, even if the run does not grow.
+func (j *Job) Pending(run *travel.Run) bool {
+	return j.Active() && !j.final && (j.Telling() || j.until != run.End().Events)
+}
+
+// OfAnotherFuture reports whether the lines describe a future other than the current one.
+func (j *Job) OfAnotherFuture(run *travel.Run) bool {
+	return j.future != nil && j.future != run.Current()
+}

@@ -1,0 +1,38 @@
+package explanationjob
+
+import (
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/story"
+	"raftarium/raft"
+	"raftarium/viz/scene"
+)
+
+// SubjectOf returns the story that belongs to a thing: the entry of a cell, the latest operation of a
+// client, or the election of a server's term. It is the zero value if there is none.
+func SubjectOf(v *cluster.View, t scene.Thing) story.Subject {
+	s, c := v.Server(t.Server), v.Client(t.Client)
+	switch {
+	case t.Kind == scene.Cell && s != nil && s.Raft.Entry(t.Index) != nil:
+		return story.Subject{Index: t.Index, Term: s.Raft.Entry(t.Index).Term}
+	case t.Kind == scene.Server && s != nil:
+		return story.Subject{Elected: s.Raft.Term}
+	case t.Kind == scene.Client && c != nil && c.Seq > 0:
+		return story.Subject{Client: c.ID, Seq: c.Seq}
+	}
+	return story.Subject{}
+}
+
+// OperationIn returns the story of the operation in a log entry. It is the zero value if the entry has
+// no operation that a client sent.
+func OperationIn(e *raft.Entry) story.Subject {
+	if e.Kind != raft.EntryCommand {
+		return story.Subject{}
+	}
+	c, err := kv.DecodeCommand(e.Data)
+	sent := c.Client != 0 && c.Client != cluster.GivenClient && c.Seq != 0
+	if err != nil || !sent {
+		return story.Subject{}
+	}
+	return story.Subject{Client: c.Client, Seq: c.Seq}
+}

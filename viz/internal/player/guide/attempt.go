@@ -1,0 +1,53 @@
+package guide
+
+import (
+	"slices"
+
+	"raftarium/viz/internal/player/playback"
+)
+
+// Direction is one of the two keys of a remote control.
+type Direction uint8
+
+// The directions.
+const (
+	NoDirection Direction = iota
+	Forward
+	Backward
+)
+
+// attempt is a lecturer's work on a task, which a key of the remote control has left for the start of
+// the task. A lecturer may press a key once too often, so the opposite key returns to the attempt.
+type attempt struct {
+	playhead playback.Playhead
+	task     int
+	wayBack  Direction // NoDirection if there is no attempt
+}
+
+// leaveAttempt jumps to the current stop. In a task of a presentation, a step in the direction wayBack
+// then undoes the jump.
+func (g *Guide) leaveAttempt(wayBack Direction) {
+	left := attempt{playhead: g.player.Playhead(), task: g.Current(), wayBack: wayBack}
+	_, inTask := g.Task()
+	g.JumpTo(max(left.task, 0))
+	if inTask && g.owner.Setting().Presenting {
+		g.attempt = left
+	}
+}
+
+// WayToAttempt returns the direction of the step that returns to an attempt, or NoDirection.
+func (g *Guide) WayToAttempt() Direction {
+	a := &g.attempt
+	exists := slices.Contains(g.player.Travel.Futures(), a.playhead.Future)
+	if !exists || !g.owner.Setting().Presenting || g.Strayed() || !g.At(a.task) {
+		return NoDirection
+	}
+	return a.wayBack
+}
+
+// returnToAttempt jumps to the instant at which the lecturer has left the attempt.
+func (g *Guide) returnToAttempt() {
+	to := g.attempt.playhead
+	g.attempt = attempt{}
+	g.player.JumpTo(to, playback.Arrival{Arrived: g.reach})
+}

@@ -1,0 +1,127 @@
+package guide
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/widget/widgettest"
+)
+
+// quiz has a note (stop 0), a question (1), its explanation (2) and a task (3).
+const quiz = `# Quiz
+# topic: Course
+# hint: Restart a server.
+servers 3
+clients 1
+workload none
+election 5s..6s
+for 1s
+at 10ms timeout s1
+at 100ms note S1 leads.
+at 150ms crash s2 s3
+at 160ms append c1 x secret
+at 200ms ask "Can S1 commit?" "Yes" "It is alone." | right "No" "It needs two."
+at 250ms note Nothing commits.
+at 260ms note Commit the Append.
+at 260ms when value x secret note Two of three commit.
+`
+
+// quietOwner owns a player and a guide, and shows nothing.
+type quietOwner struct {
+	guide *Guide
+	file  scenarios.Scenario
+}
+
+func (o *quietOwner) Setting() Setting       { return Setting{File: &o.file} }
+func (o *quietOwner) Halted()                { o.guide.Interrupt() }
+func (*quietOwner) Sentence() string         { return "" }
+func (*quietOwner) Departed()                {}
+func (*quietOwner) Reached()                 {}
+func (*quietOwner) Answered()                {}
+func (*quietOwner) Moved(error)              {}
+func (*quietOwner) Hinted()                  {}
+func (*quietOwner) LimitChanged()            {}
+func (*quietOwner) Jumped()                  {}
+func (*quietOwner) Settled()                 {}
+func (*quietOwner) Say(string, bool)         {}
+func (*quietOwner) ShowError(_, _ string)    {}
+func (*quietOwner) ShowsStory() bool         { return false }
+func (*quietOwner) ExplainsViolations() bool { return false }
+
+// quizAt returns a guide that rests at a stop of the quiz.
+func quizAt(t *testing.T, stop int) *Guide {
+	t.Helper()
+	run, err := playback.Open(builtin.Code(), widgettest.Parse(t, quiz), travel.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	owner := &quietOwner{file: scenarios.New("quiz", quiz)}
+	p := playback.NewPlayer(owner, 1000)
+	g := New(p, owner)
+	owner.guide = g
+	p.Load(run)
+	g.Begin(builtin.Code())
+	g.JumpTo(stop)
+	play(g)
+	return g
+}
+
+// play lets ticks pass until the run pauses, for at most a virtual second.
+func play(g *Guide) {
+	for range 1000 {
+		if !g.player.ContinueSeek() && g.player.Playing {
+			g.Pass(time.Millisecond)
+		}
+	}
+}
+
+func TestAnOpenQuestionStopsEveryWayThroughTime(t *testing.T) {
+	g := quizAt(t, 0)
+	g.player.JumpToTime(netsim.Time(time.Second), playback.Arrival{})
+	play(g)
+	g.Next()
+	play(g)
+	if c := g.Caption(); !g.At(1) || !g.Conceals() || len(c.Choices) != 2 {
+		t.Fatalf("at %v, with the caption %+v", g.player.View.Now, c)
+	}
+	g.Leave()
+	if g.player.AtQuestion() || g.Conceals() {
+		t.Error("the question stays after Leave")
+	}
+}
+
+func TestAnAnswerPlaysToItsExplanation(t *testing.T) {
+	for choice, want := range []string{"Not correct: Yes", "Correct: No"} {
+		g := quizAt(t, 1)
+		g.Answer(choice)
+		play(g)
+		if c := g.Caption(); !g.At(2) || c.Lead != want || c.Asked != 1 || c.Text != "Nothing commits." {
+			t.Errorf("choice %d leads to %+v", choice, c)
+		}
+	}
+}
+
+func TestATaskPausesWhenItIsSolved(t *testing.T) {
+	g := quizAt(t, 3)
+	g.ShowHint()
+	if c := g.Caption(); !g.TaskOpen() || g.HintDue() || !slices.Equal(c.More, []string{"Restart a server."}) {
+		t.Fatalf("the task has the caption %+v", c)
+	}
+	g.ProtectStops()
+	if _, err := g.player.Travel.Act(script.Restart{Servers: script.Target{All: true}}); err != nil {
+		t.Fatal(err)
+	}
+	g.player.Refresh()
+	g.player.Toggle()
+	play(g)
+	if praise, _ := g.Task(); praise != "Two of three commit." || g.player.Playing {
+		t.Errorf("at %v, the praise is %q", g.player.View.Now, praise)
+	}
+}

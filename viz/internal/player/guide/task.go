@@ -1,0 +1,96 @@
+package guide
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/player/playback"
+)
+
+// Task reports whether the playhead is in a task. praise is the text of the "when" that the user
+// has triggered, or "" while the task is not solved.
+func (g *Guide) Task() (praise string, ok bool) {
+	if !g.Active() {
+		return "", false
+	}
+	stop, later := g.locate()
+	if stop == NoStop || !g.stops[stop].Task || g.stops[stop].Failed != "" {
+		return "", false
+	}
+	if g.stops[stop].Turns != nil {
+		a := g.Turns()
+		if a != nil && a.Over() {
+			praise = g.stops[stop].Text // its own screen has the result
+		}
+		return praise, a != nil
+	}
+	i := slices.IndexFunc(later, func(s cluster.Stop) bool { return s.Triggered })
+	if i < 0 || g.switchedRule(g.stops[stop].Event, later[i].Event) {
+		return "", true
+	}
+	return later[i].Text, true
+}
+
+// TaskOpen reports whether the playhead is in a task that is not solved.
+func (g *Guide) TaskOpen() bool {
+	praise, inTask := g.Task()
+	return inTask && praise == ""
+}
+
+// passInTask lets time pass in a task, and pauses at the event that solves it.
+func (g *Guide) passInTask(to netsim.Time) {
+	p := g.player
+	known := len(p.World.Stops())
+	p.PassTo(to, p.Budget)
+	if praise, _ := g.Task(); praise != "" {
+		p.JumpToEvent(p.World.Stops()[known].Event, playback.Arrival{Arrived: g.reach})
+	}
+}
+
+// HintDue reports whether an open task has a hint that is not shown yet.
+func (g *Guide) HintDue() bool { return g.TaskOpen() && g.hints < len(g.owner.Setting().File.Hints()) }
+
+// ShowHint shows one more hint of the task. After the last one, it starts again.
+func (g *Guide) ShowHint() {
+	if g.hints >= len(g.owner.Setting().File.Hints()) {
+		g.hints = 0
+	}
+	g.hints++
+	g.turns.freshHint = true
+	g.owner.Hinted()
+}
+
+// ProtectStops makes the next action start a future if it could move or trigger a stop of this one.
+func (g *Guide) ProtectStops() {
+	p := g.player
+	if g.firstIn(p.Travel.Current()) != NoStop && (len(p.World.Waiting()) > 0 || g.hasTurns) {
+		p.Travel.Extend(p.View.Now + 1)
+	}
+}
+
+// EndsScript reports whether an action ends the script of a lecture. Its later faults would look like
+// effects of the action. A switched rule keeps the script, which shows the purpose of the rule.
+func (g *Guide) EndsScript(a script.Action) bool {
+	_, inTask := g.Task()
+	lectures := g.InLesson() || g.Active() && (g.owner.Setting().Presenting || g.demo != nil)
+	keepsScript := switchesRule(a) || script.Commentary(script.Final(a))
+	return lectures && !inTask && !keepsScript && !g.Strayed()
+}
+
+// switchedRule reports whether the user has switched a rule between two events. The praise of a
+// task may then be false.
+func (g *Guide) switchedRule(from, to netsim.EventID) bool {
+	for _, st := range g.player.World.Performed() {
+		if st.Event >= from && st.Event < to && switchesRule(st.Action) {
+			return g.Strayed()
+		}
+	}
+	return false
+}
+
+func switchesRule(a script.Action) bool {
+	verb := script.Final(a).Verb()
+	return verb == "without" || verb == "with"
+}

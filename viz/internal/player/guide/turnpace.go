@@ -1,0 +1,107 @@
+package guide
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/viz/internal/player/playback"
+)
+
+// The pace of a turn, in ticks. It is slow while a message with an effect is in flight.
+const (
+	turnHopTicks   = playback.TicksPerSecond / 4 // for one such message
+	turnQuietTicks = playback.TicksPerSecond * 3 / 4
+	turnSlowTicks  = playback.TicksPerSecond * 5 / 2 // after these, the rest of the turn is fast
+	replayRest     = playback.TicksPerSecond * 3 / 4 // between two moves that play by themselves
+)
+
+// TickTurn gives one tick to the task in turns at the playhead, and reports whether the picture has changed.
+func (g *Guide) TickTurn() bool {
+	a, p := g.Turns(), g.player
+	p.Alarm = false
+	p.Playing = a.Running() && !p.Full() && !g.AtMoment()
+	switch {
+	case !p.Playing:
+		return false
+	case a.InTurn:
+		g.turns.ticks++
+		g.passInTurn(a)
+	case g.turns.rested < replayRest:
+		g.turns.rested++
+		return false
+	default:
+		g.extendAttempt(a.Next.Actions)
+	}
+	return true
+}
+
+// passInTurn lets the time of one tick pass.
+func (g *Guide) passInTurn(a *lecture.Attempt) {
+	p := g.player
+	limit := min(p.View.Now.Add(a.Task.Turn/turnQuietTicks), a.End)
+	switch {
+	case g.turns.ticks > turnSlowTicks:
+		g.passTurnTo(limit)
+	case g.showsEffect():
+		g.passTurnTo(min(p.View.Now.Add(p.View.Network.MaxLatency/turnHopTicks), a.End))
+	default: // a tick is longer than a hop, so it ends at the event that sends such a message
+		const mostEvents = 32
+		for range mostEvents {
+			next, ok := p.World.NextAt()
+			if !ok || next >= limit {
+				break
+			}
+			g.passTurnTo(next)
+			if g.showsEffect() || g.AtMoment() {
+				return
+			}
+		}
+		g.passTurnTo(limit)
+	}
+}
+
+func (g *Guide) showsEffect() bool {
+	v := &g.player.View
+	return slices.ContainsFunc(v.InFlight, func(m cluster.MessageView) bool { return hasEffect(v, &m) })
+}
+
+// passTurnTo is like advanceTurn, but stops at the moment.
+func (g *Guide) passTurnTo(to netsim.Time) {
+	if at, ok := g.momentOfTurn(); ok {
+		to = min(to, at)
+	}
+	g.advanceTurn(to)
+}
+
+// advanceTurn advances to a time within the budget of a tick, also through violations.
+func (g *Guide) advanceTurn(to netsim.Time) {
+	p := g.player
+	last := p.View.Events + netsim.EventID(p.Budget)
+	for before := p.Travel.Now(); !p.Travel.Advance(to, p.Budget); before = p.Travel.Now() {
+		if now := p.Travel.Now(); now == before || now.Events >= last {
+			break
+		}
+	}
+	p.Refresh()
+	if a := g.Turns(); a != nil && !a.Running() {
+		g.reach()
+	}
+}
+
+// FinishTurn plays the rest of the turn at once. Between two moves of a replay, it plays the next one.
+// It stops at the moment, and continues from there.
+func (g *Guide) FinishTurn() {
+	if g.AtMoment() {
+		g.leaveMoment()
+		return
+	}
+	if a := g.Turns(); a != nil && a.Next != nil {
+		g.extendAttempt(a.Next.Actions)
+	}
+	if a := g.Turns(); a != nil && a.InTurn {
+		g.turns.ticks = turnSlowTicks
+		g.passTurnTo(a.End)
+	}
+}

@@ -1,0 +1,182 @@
+package guide
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/internal/player/playback"
+)
+
+// An attempt at a task in turns is one future of the run. The guide reads it from the journal, and keeps
+// nothing of it that a link would lose.
+
+// turnState has the caches and the pace of a task in turns.
+type turnState struct {
+	at        playback.Playhead // of attempt
+	attempt   *lecture.Attempt
+	effects   effects
+	found     foundMoment
+	showsFlaw bool // see ShowsFlaw
+	ticks     int  // since the last move
+	rested    int  // ticks since the end of its turn
+	freshHint bool // no move has followed the last hint
+}
+
+// Turns returns the attempt at the playhead, or nil outside a task in turns. It is read-only.
+func (g *Guide) Turns() *lecture.Attempt {
+	if !g.hasTurns || !g.Active() || g.OnTheWay() || g.player.Seeking() {
+		return nil
+	}
+	if at := g.player.Playhead(); at != g.turns.at {
+		g.turns.at = at
+		g.turns.attempt = nil
+		if stop := g.Current(); stop != NoStop && g.stops[stop].Turns != nil && g.stops[stop].Failed == "" {
+			g.turns.attempt = g.stops[stop].Turns.Attempt(g.player.World)
+		}
+	}
+	return g.turns.attempt
+}
+
+// Move plays a move, if it is offered.
+func (g *Guide) Move(m *lecture.Move) {
+	if a := g.Turns(); a != nil && slices.Contains(a.Offered, m) {
+		g.extendAttempt(m.Actions)
+	}
+}
+
+// extendAttempt performs actions in the future of the attempt.
+func (g *Guide) extendAttempt(actions []script.Action) {
+	p := g.player
+	before := p.Travel.Current()
+	if !g.Strayed() {
+		p.Travel.Extend(p.View.Now + 1) // the action then starts a future, and the scenario's stays
+	}
+	var err error
+	for i := 0; i < len(actions) && err == nil; i++ {
+		_, err = p.Travel.ActAlone(actions[i])
+	}
+	g.discard(before)
+	p.Refresh()
+
+	g.turns.ticks = 0
+	g.turns.rested = 0
+	g.turns.freshHint = false
+	g.turns.showsFlaw = false
+	p.Playing = err == nil
+	g.owner.Moved(err)
+}
+
+// discard deletes the future of an earlier attempt. Those of the scenario stay.
+func (g *Guide) discard(f *travel.Future) {
+	ofScenario := f == g.futures[0] || g.firstIn(f) != NoStop
+	if !ofScenario && f != g.player.Travel.Current() {
+		_ = g.player.Travel.Delete(f) // it fails only if Undo has deleted the future already
+	}
+}
+
+// UndoMove takes back the last move, or a whole replay.
+func (g *Guide) UndoMove() {
+	a, p := g.Turns(), g.player
+	if a == nil {
+		return
+	}
+	if len(a.Moves) <= 1 || a.Replay != nil {
+		g.StartAgain()
+		return
+	}
+	before := p.Travel.Current()
+	p.Jump(func() {
+		for range a.Moves[len(a.Moves)-1].Actions {
+			p.Travel.Undo()
+		}
+	}, playback.Arrival{Arrived: func() { g.dropAttempt(before) }})
+}
+
+// dropAttempt deletes the attempt that a jump has left.
+func (g *Guide) dropAttempt(f *travel.Future) {
+	g.discard(f)
+	g.player.Alarm = false
+	g.owner.Moved(nil)
+	g.reach()
+}
+
+// StartAgain returns to the start of a task in turns, and deletes the attempt.
+func (g *Guide) StartAgain() { g.startWith(nil) }
+
+// startWith starts the task again, and performs the first actions of a new attempt, if there are any.
+func (g *Guide) startWith(actions []script.Action) {
+	stop, before := g.Current(), g.player.Travel.Current()
+	start := playback.Playhead{Future: g.Future(stop), At: g.moment(stop)}
+	g.player.JumpTo(start, playback.Arrival{Arrived: func() {
+		g.dropAttempt(before)
+		if actions != nil {
+			g.extendAttempt(actions)
+		}
+	}})
+}
+
+// PlaySolution replaces the attempt with the author's.
+func (g *Guide) PlaySolution() {
+	if a := g.Turns(); a != nil {
+		g.startWith(a.Task.ReplayActions(a.Task.Solution, false))
+	}
+}
+
+// PlayOnRealRaft plays the moves of a won puzzle again, with its rules on.
+func (g *Guide) PlayOnRealRaft() {
+	a := g.Turns()
+	if a == nil || !a.BrokeRaft() {
+		return
+	}
+	g.startWith(a.Task.ReplayActions(moveNames(a), true))
+}
+
+// nextInTurns takes the step of a remote control in a task in turns, and reports whether there was one.
+func (g *Guide) nextInTurns(a *lecture.Attempt) bool {
+	switch {
+	case a.Running():
+		g.FinishTurn()
+	case a.BrokeRaft():
+		g.PlayOnRealRaft()
+	case a.Over():
+		return false
+	case g.HintDue():
+		g.ShowHint()
+	default:
+		g.PlaySolution()
+	}
+	return true
+}
+
+// Hints returns the hints that are shown. fresh reports that no move has followed the last one.
+func (g *Guide) Hints() (shown []string, fresh bool) {
+	if g.hints == 0 {
+		return nil, false
+	}
+	all := g.owner.Setting().File.Hints()
+	return all[:min(g.hints, len(all))], g.turns.freshHint
+}
+
+// Solved reports whether the user has solved the task at the playhead, and with how many moves if it is in
+// turns. A solution that was only watched does not count.
+func (g *Guide) Solved() (moves int, ok bool) {
+	if a := g.Turns(); a != nil {
+		return len(a.Moves), a.Goal != nil && a.Replay == nil
+	}
+	praise, _ := g.Task()
+	return 0, praise != ""
+}
+
+// WithoutAttempts returns the scenario without the futures that the user has added, at its start.
+func (g *Guide) WithoutAttempts() *script.Scenario {
+	sc := *g.player.Base
+	sc.Futures = sc.Branches()[:g.stops[len(g.stops)-1].Future+1]
+	sc.Current = 0
+	sc.Steps = sc.Futures[0].Steps
+	if len(sc.Futures) == 1 {
+		sc.Futures = nil
+	}
+	return &sc
+}
