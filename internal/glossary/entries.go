@@ -1,0 +1,197 @@
+package glossary
+
+// entries is in alphabetical order.
+var entries = []Entry{
+	{
+		Word:    "Append",
+		Forms:   []string{"Appends"},
+		Chapter: "lesson-1",
+		Definition: "An Append is a request that adds text to the end of a stored value. " +
+			"If the value is \"a\", an Append of \"b\" makes it \"ab\".",
+	},
+	{
+		Word:    "AppendEntries",
+		Chapter: "lesson-4",
+		Definition: "AppendEntries is the message with which the server in charge copies its list of commands to another server. " +
+			"The receiver accepts it only if its own list agrees up to the place where the new commands begin.",
+	},
+	{
+		Word:    "apply",
+		Forms:   []string{"applies", "applied", "applying"},
+		Chapter: "lesson-1",
+		Definition: "A server applies a command when it carries the command out on its own copy of the data. " +
+			"It does so only once the command is final.",
+	},
+	{
+		Word:       "candidate",
+		Forms:      []string{"candidates"},
+		Chapter:    "lesson-2",
+		Definition: "A candidate is a server that wants to take charge, and has asked the other servers for their votes.",
+	},
+	{
+		Word:    "client",
+		Forms:   []string{"clients"},
+		Chapter: "intro",
+		Definition: "A client is a program that uses the service. " +
+			"It asks a server to read or change a value, and waits for the reply.",
+	},
+	{
+		Word:       "cluster",
+		Forms:      []string{"clusters"},
+		Chapter:    "intro",
+		Definition: "A cluster is a group of servers that keep copies of the same data, and work together as one service.",
+	},
+	{
+		Word:    "commit",
+		Forms:   []string{"commits", "committed", "committing", "commitment"},
+		Chapter: "lesson-1",
+		Definition: "A command is committed when it is final: no crash and no change of the server in charge can undo it. " +
+			"This needs copies on more than half of the servers.",
+	},
+	{
+		Word:    "commit index",
+		Forms:   []string{"commit indexes", "commit indices", "commitIndex"},
+		Chapter: "lesson-7",
+		Definition: "A server's commit index is the number of the last command that this server knows to be final. " +
+			"All commands before it are final too.",
+	},
+	{
+		Word:    "election",
+		Forms:   []string{"elections"},
+		Chapter: "lesson-2",
+		Definition: "In an election, a server asks the others to put it in charge. " +
+			"It wins if more than half of all servers vote for it.",
+	},
+	{
+		Word:    "election timeout",
+		Forms:   []string{"election timeouts", "election timer", "election timers"},
+		Chapter: "lesson-2",
+		Definition: "The election timeout is how long a server waits to hear from the server in charge before it tries to take over. " +
+			"Each server picks this time at random.",
+	},
+	{
+		Word:    "entry",
+		Forms:   []string{"entries"},
+		Chapter: "intro",
+		Definition: "An entry is one item in a server's numbered list of commands, such as \"set x to 5\". " +
+			"Its number in that list is its index.",
+	},
+	{
+		Word:    "follower",
+		Forms:   []string{"followers"},
+		Chapter: "lesson-2",
+		Definition: "A follower is a server that is not in charge. " +
+			"It stores the commands that it is sent, and votes when another server wants to take charge.",
+	},
+	{
+		Word:    "heartbeat",
+		Forms:   []string{"heartbeats"},
+		Chapter: "lesson-2",
+		Definition: "A heartbeat is a message that the server in charge sends regularly, to say that it is still there. " +
+			"When the heartbeats stop, another server tries to take over.",
+	},
+	{
+		Word:    "joint consensus",
+		Chapter: "lesson-10",
+		Definition: "Joint consensus is the middle step when several servers join or leave at once. " +
+			"During this step, each decision needs more than half of the old servers and also more than half of the new ones.",
+	},
+	{
+		Word:    "key-value store",
+		Forms:   []string{"key", "keys", "value", "values"},
+		Chapter: "intro",
+		Definition: "A key-value store is a simple database that keeps texts, the values, under names, the keys. " +
+			"Here, every server has its own copy of it.",
+	},
+	{
+		Word:    "leader",
+		Forms:   []string{"leaders"},
+		Chapter: "intro",
+		Definition: "The leader is the server in charge. " +
+			"It decides the order of all commands, and copies them to the other servers.",
+	},
+	{
+		Word:    "learner",
+		Forms:   []string{"learners"},
+		Chapter: "lesson-10",
+		Definition: "A learner is a server that receives copies of all commands, but has no say in any decision. " +
+			"A new server is a learner until it has caught up.",
+	},
+	{
+		Word:    "linearizable",
+		Forms:   []string{"linearizability"},
+		Chapter: "lesson-9",
+		Definition: "A service is linearizable if its users cannot tell it from a single server that handles one request at a time. " +
+			"For example, a read that begins after a write was confirmed sees that write or a later one.",
+	},
+	{
+		Word:    "log",
+		Forms:   []string{"logs"},
+		Chapter: "intro",
+		Definition: "A log is a server's numbered list of commands. " +
+			"Servers that carry out the same list in the same order end up with the same data.",
+	},
+	{
+		Word:    "majority",
+		Forms:   []string{"majorities", "quorum", "quorums"},
+		Chapter: "lesson-1",
+		Definition: "A majority, also called a quorum, is more than half of all servers, such as three of five. " +
+			"The total includes the servers that are down.",
+	},
+	{
+		Word:    "no-op",
+		Forms:   []string{"no-ops", "noop"},
+		Chapter: "lesson-6",
+		Definition: "A no-op is a command that does nothing. " +
+			"A server that has just taken charge adds one to its list of commands, because once that one is final, so are all commands before it.",
+	},
+	{
+		Word:    "partition",
+		Forms:   []string{"partitions", "partitioned"},
+		Chapter: "lesson-3",
+		Definition: "A partition is a fault that splits the network into groups. " +
+			"Messages still arrive within a group, but not between groups.",
+	},
+	{
+		Word:    "pre-vote",
+		Forms:   []string{"pre-votes", "PreVote"},
+		Chapter: "lesson-13",
+		Definition: "In a pre-vote, a server asks the others whether they would vote for it, before it really tries to take charge. " +
+			"So a server that cannot win disturbs nobody.",
+	},
+	{
+		Word:    "session table",
+		Forms:   []string{"session tables"},
+		Chapter: "lesson-8",
+		Definition: "The session table is each server's record of the last request that it has carried out for each user of the service. " +
+			"With it, a request that arrives twice takes effect only once.",
+	},
+	{
+		Word:    "snapshot",
+		Forms:   []string{"snapshots"},
+		Chapter: "lesson-12",
+		Definition: "A snapshot is a saved copy of a server's data. " +
+			"It lets the server delete the old commands that produced this data.",
+	},
+	{
+		Word:    "split vote",
+		Forms:   []string{"split votes"},
+		Chapter: "lesson-2",
+		Definition: "A split vote happens when several servers try to take charge at once, and none gets more than half of the votes. " +
+			"They then wait for a random time, and try again.",
+	},
+	{
+		Word:    "state machine",
+		Forms:   []string{"state machines"},
+		Chapter: "intro",
+		Definition: "A state machine is a program whose data depends only on the commands that it has carried out, and on their order. " +
+			"Here, it is a small database of named values.",
+	},
+	{
+		Word:    "term",
+		Forms:   []string{"terms"},
+		Chapter: "lesson-3",
+		Definition: "A term is a numbered period in which at most one server is in charge. " +
+			"Each attempt to take charge starts a term with a higher number, so the numbers show which news is out of date.",
+	},
+}
