@@ -18,6 +18,7 @@ func pages(t *testing.T) []string {
 	if err != nil || len(list) == 0 {
 		t.Fatal("no documentation: ", err)
 	}
+	list = append(list, chapters(t)...)
 	return append(list, root+"/README.md", root+"/CHANGELOG.md", root+"/CONTRIBUTING.md")
 }
 
@@ -61,7 +62,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 				t.Errorf("%s links to %s: %v", page, l[1], err)
 				continue
 			}
-			if heading == "" {
+			if heading == "" || stopLinkIn.MatchString("["+l[0]) { // TestTheBookNamesStopsThatExist checks a stop
 				continue
 			}
 			text, err := os.ReadFile(target)

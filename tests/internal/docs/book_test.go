@@ -1,0 +1,187 @@
+package docs
+
+import (
+	"fmt"
+	"net/url"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+)
+
+// chapters returns the files of the book.
+func chapters(t *testing.T) []string {
+	t.Helper()
+	list, err := filepath.Glob(root + "/docs/book/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return list
+}
+
+// codeIn finds quoted code. The comment names the file, a text in the first quoted line, and the number of lines.
+var codeIn = regexp.MustCompile(`(?s)(<!-- begin code: (\S+), from "([^\n]+)", (\d+) lines? -->\n).*?<!-- end code -->`)
+
+func TestTheBookQuotesTheSource(t *testing.T) {
+	for _, chapter := range chapters(t) {
+		data, err := os.ReadFile(chapter)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text := string(data)
+		if got, want := len(codeIn.FindAllString(text, -1)), strings.Count(text, "<!-- begin code"); got != want {
+			t.Errorf(`%s: %d of %d quotes have the form <!-- begin code: FILE, from "TEXT", 9 lines --> ... <!-- end code -->`, chapter, got, want)
+			continue
+		}
+
+		renewed := codeIn.ReplaceAllStringFunc(text, func(old string) string {
+			m := codeIn.FindStringSubmatch(old)
+			comment, file, first := m[1], m[2], m[3]
+			count, _ := strconv.Atoi(m[4])
+			source, err := os.ReadFile(filepath.Join(root, file))
+			if err != nil {
+				t.Errorf("%s: %v", chapter, err)
+				return old
+			}
+			code, err := excerpt(string(source), first, count)
+			if err != nil {
+				t.Errorf("%s: %s: %v", chapter, file, err)
+				return old
+			}
+			return fmt.Sprintf("%s```go\n%s```\n\nFrom [%s](../../%[3]s).\n<!-- end code -->", comment, code, file)
+		})
+		if renewed == text {
+			continue
+		}
+		if !*update {
+			t.Errorf("%s: quoted code differs from its source; renew it, and check the text around it: go test ./tests/internal/docs -run Book -update", chapter)
+		} else if err := os.WriteFile(chapter, []byte(renewed), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// excerpt returns count lines of a file without their common indent. The first is the only line that contains a text.
+func excerpt(source, text string, count int) (string, error) {
+	lines := slices.Collect(strings.Lines(source))
+	var found []int
+	for i, line := range lines {
+		if strings.Contains(line, text) {
+			found = append(found, i)
+		}
+	}
+	if len(found) != 1 {
+		return "", fmt.Errorf("%d lines contain %q, want 1", len(found), text)
+	}
+	if found[0]+count > len(lines) {
+		return "", fmt.Errorf("the file has no %d lines from %q", count, text)
+	}
+	lines = lines[found[0] : found[0]+count]
+
+	lacksIndent := func(line string) bool { return line != "\n" && line[0] != '\t' }
+	for count > 0 && !slices.ContainsFunc(lines, lacksIndent) {
+		for i := range lines {
+			lines[i] = strings.TrimPrefix(lines[i], "\t")
+		}
+	}
+	return strings.Join(lines, ""), nil
+}
+
+func TestAnExcerptForTheBook(t *testing.T) {
+	const source = "func f() {\n\tif a {\n\n\t\tb()\n\t}\n}\n"
+	for _, c := range []struct {
+		text  string
+		count int
+		want  string // the excerpt or the error
+	}{
+		{"if a", 4, "if a {\n\n\tb()\n}\n"},
+		{"b()", 2, "\tb()\n}\n"},
+		{"{", 1, `2 lines contain "{", want 1`},
+		{"g()", 1, `0 lines contain "g()", want 1`},
+		{"b()", 4, `the file has no 4 lines from "b()"`},
+	} {
+		got, err := excerpt(source, c.text, c.count)
+		if err != nil {
+			got = err.Error()
+		}
+		if got != c.want {
+			t.Errorf("%d lines from %q are %q, want %q", c.count, c.text, got, c.want)
+		}
+	}
+}
+
+// stopLinkIn finds a link to a stop of a scenario, with its text.
+var stopLinkIn = regexp.MustCompile(`\[([^\]]*)\]\(([^)\s#]+\.txt)#([^)\s]*)\)`)
+
+func TestTheBookNamesStopsThatExist(t *testing.T) {
+	for _, page := range pages(t) {
+		data, err := os.ReadFile(page)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range stopLinkIn.FindAllStringSubmatch(string(data), -1) {
+			if err := checkStopLink(m[1], path.Base(m[2]), m[3]); err != nil {
+				t.Errorf("%s: %s: %v", page, m[0], err)
+			}
+		}
+	}
+}
+
+func TestWrongLinksOfTheBookAreFound(t *testing.T) {
+	for _, fragment := range []string{"step=0", "step=99", "view=logs", "step=4&view=log", "step=4&views=logs", "step=3"} {
+		if checkStopLink("Question", "lesson-6.txt", fragment) == nil {
+			t.Errorf("a question at %s is accepted, want an error", fragment)
+		}
+	}
+	if err := checkStopLink("Question", "lesson-6.txt", "step=4&view=logs,service"); err != nil {
+		t.Error(err)
+	}
+}
+
+// checkStopLink returns the mistake in a link such as [label](lesson-6.txt#step=3&view=logs).
+func checkStopLink(label, file, fragment string) error {
+	values, err := url.ParseQuery(fragment)
+	if err != nil {
+		return err
+	}
+	for key := range values {
+		if key != "step" && key != "view" {
+			return fmt.Errorf("found the key %q, want step or view", key)
+		}
+	}
+	for part := range strings.SplitSeq(values.Get("view"), ",") {
+		if values.Has("view") && !slices.Contains([]string{"cluster", "logs", "service"}, part) {
+			return fmt.Errorf("found the view %q, want cluster, logs or service", part)
+		}
+	}
+
+	s, found := scenarios.Find(file)
+	if !found {
+		return fmt.Errorf("%s is not a built-in scenario", file)
+	}
+	sc, err := script.Parse(strings.NewReader(s.Text), file)
+	if err != nil {
+		return err
+	}
+	stops, err := lecture.Stops(builtin.Code(), sc)
+	if err != nil {
+		return err
+	}
+	step, _ := strconv.Atoi(values.Get("step"))
+	if step < 1 || step > len(stops) {
+		return fmt.Errorf("found the step %q, but the scenario has %d stops", values.Get("step"), len(stops))
+	}
+	if label == "Question" && stops[step-1].Ask == nil {
+		return fmt.Errorf("stop %d is not a question", step)
+	}
+	return nil
+}
