@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
@@ -103,15 +102,4 @@ func (m *Moment) Draw(theme ui.Theme, width, height, size float32) *picture.Pict
 	f := scene.Frame{View: m.View, Options: options, List: &p.List, Tree: new(ui.Tree)}
 	f.Service(draw.Rect{W: width, H: height}, 0)
 	return p
-}
-
-// Description returns the state of the servers in words, for screen readers.
-func (m *Moment) Description() string {
-	f := scene.Frame{View: m.View, Options: m.Options}
-	var words strings.Builder
-	for i := range m.View.Servers {
-		server := &m.View.Servers[i]
-		fmt.Fprintf(&words, "S%d: %s. ", server.ID, f.ServerWords(server))
-	}
-	return words.String()
 }
