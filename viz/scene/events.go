@@ -4,44 +4,44 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/feed"
+	"raftarium/viz/scene/internal/eventlog"
 	"raftarium/viz/scene/internal/verdict"
 )
 
 // FeedLine is a line of the narration.
-type FeedLine = feed.Line
+type FeedLine = eventlog.Line
 
 // PlayheadHeight is the height of the mark of the playhead in a story, in points.
-const PlayheadHeight = feed.PlayheadHeight
+const PlayheadHeight = eventlog.PlayheadHeight
 
 // Narration lists the events of the run, newest first. notes are in order of time. skip is the
 // scroll position: the number of newest notes to omit, at most [Frame.NarrationEnd]. Narration
 // returns the number of visible notes, whose nodes are the last in the tree.
 func (f *Frame) Narration(area draw.Rect, notes []FeedLine, skip int) (shown int) {
-	return feed.DrawEvents(f.canvas(), f.View, area, notes, skip)
+	return eventlog.DrawEvents(f.canvas(), f.View, area, notes, skip)
 }
 
 // NarrationHead returns the height of the narration's heading.
-func (f *Frame) NarrationHead() float32 { return feed.HeadHeight(f.Options.style()) }
+func (f *Frame) NarrationHead() float32 { return eventlog.HeadHeight(f.Options.style()) }
 
 // NarrationEnd returns the maximum number of newest notes that can be skipped while the others
 // still fill the area.
 func (f *Frame) NarrationEnd(area draw.Rect, notes []FeedLine) int {
-	return feed.MaxSkip(f.canvas(), f.View, area, notes)
+	return eventlog.MaxSkip(f.canvas(), f.View, area, notes)
 }
 
 // Playhead draws the line between the past and the future of a story.
-func (f *Frame) Playhead(r draw.Rect) { feed.DrawPlayhead(f.canvas(), f.View.Now, r) }
+func (f *Frame) Playhead(r draw.Rect) { eventlog.DrawPlayhead(f.canvas(), f.View.Now, r) }
 
 // StoryLineHeight returns the height of a line in a story of the given width.
 func (f *Frame) StoryLineHeight(width float32, l *story.Line) float32 {
-	return feed.StoryLineHeight(f.canvas(), f.View, width, l)
+	return eventlog.StoryLineHeight(f.canvas(), f.View, width, l)
 }
 
 // StoryLine draws a line of a story, dimmed if it is after the playhead. It returns its time and
 // its words for screen readers.
 func (f *Frame) StoryLine(r draw.Rect, l *story.Line) (clock, words string) {
-	return feed.DrawStoryLine(f.canvas(), f.View, r, l)
+	return eventlog.DrawStoryLine(f.canvas(), f.View, r, l)
 }
 
 // Pill draws the verdict at the right end of an area. It is a status, which a screen reader announces

@@ -169,11 +169,11 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 // show restores the view, the selection and the story of a link.
 func (m *model) show(l link.Start) {
 	m.setSelected(scene.ParseThing(l.Select))
-	m.story.Close()
+	m.explanation.Close()
 	m.openView(l.View)
 	m.forget()
 	if about, err := story.ParseSubject(l.About); err == nil {
-		showStory{about}.apply(m)
+		showExplanation{about}.apply(m)
 		if about.Violation != 0 {
 			m.player.ExpectViolation()
 		}

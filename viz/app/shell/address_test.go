@@ -151,8 +151,8 @@ func TestALinkShowsAViolationThatOnlyTheEndReveals(t *testing.T) {
 	start, _ := failure.First(code, sc, check.Progress)
 	r := open(t, wide)
 	r.OpenAddress(start.Encode(), true)
-	if r.settle(); r.player.Violations != 0 || len(r.story.Job().Lines) == 0 {
-		t.Fatalf("before the violation: %v, with the story %v", r.view.Verdict, r.story.Job().Lines)
+	if r.settle(); r.player.Violations != 0 || len(r.explanation.Job().Lines) == 0 {
+		t.Fatalf("before the violation: %v, with the story %v", r.view.Verdict, r.explanation.Job().Lines)
 	}
 	if r.key("ArrowRight"); !r.player.Alarm || r.State().Verdict.Progress != check.No {
 		t.Errorf("one event later: %v", r.view.Verdict)

@@ -163,7 +163,7 @@ func TestOnlyTheAnswerNamesTheViolatedPropertyOfABug(t *testing.T) {
 	r.must(r.Pass(2 * time.Second))
 	property := string(r.player.World.Judge().Violations()[0].Property)
 
-	for _, step := range []intent{closeClue{}, hideAlarm{}, showStory{story.Subject{Violation: 1}}, showTab{tabSpace}, present{}, showVerdict{}} {
+	for _, step := range []intent{closeClue{}, hideAlarm{}, showExplanation{story.Subject{Violation: 1}}, showTab{tabSpace}, present{}, showVerdict{}} {
 		r.Apply(step)
 		r.tick(30)
 		shown := r.textsIn(r.areas.Whole)

@@ -23,7 +23,7 @@ func (s *Shell) drawChart(f frame, r draw.Rect) {
 }
 
 func (s *Shell) chartsIn() charts.In {
-	p, filter := s.player, s.feed.Filter()
+	p, filter := s.player, s.eventLog.Filter()
 	whole := ui.Button{ID: command("whole").node, Label: "Whole run", Kind: ui.Quiet}
 	in := charts.In{
 		View:        s.chart(),
@@ -33,7 +33,7 @@ func (s *Shell) chartsIn() charts.In {
 		InTransit:   p.InTransit(),
 		Dragging:    p.Dragging,
 		Holding:     s.gesture.Holds,
-		Story:       s.story.About(),
+		Story:       s.explanation.About(),
 		StoryBudget: p.Budget,
 		Filter:      charts.Filter{Label: filter.String(), Passes: filter.PassesEvent, Client: filter.Client()},
 		Zoom:        [...]ui.Button{whole, s.commands.IconButton("zoomin", draw.IconPlus), s.commands.IconButton("zoomout", draw.IconMinus)},
@@ -79,10 +79,10 @@ func (s *Shell) pinch(fingers []ui.Finger) {
 	s.request(s.charts.Pinch(fingers))
 }
 
-// pressPlot opens the story of the element at the pointer. A press beside all elements closes it.
+// pressPlot opens the explanation of the element at the pointer. A press beside all elements closes it.
 type pressPlot struct{}
 
-func (pressPlot) apply(m *model) { showStory{m.charts.Picked()}.apply(m) }
+func (pressPlot) apply(m *model) { showExplanation{m.charts.Picked()}.apply(m) }
 
 // setWindow shows a range of time.
 type setWindow scene.Window
@@ -125,7 +125,7 @@ type showCauses struct {
 }
 
 func (i showCauses) apply(m *model) {
-	showStory{story.Subject{Violation: i.violation}}.apply(m)
+	showExplanation{story.Subject{Violation: i.violation}}.apply(m)
 	showTab{i.in}.apply(m)
 	m.charts.FrameViolation()
 }
@@ -135,8 +135,8 @@ type hideCauses struct{}
 
 func (hideCauses) apply(m *model) {
 	m.player.Alarm = false
-	if m.story.About().Violation != 0 {
-		m.story.Close()
+	if m.explanation.About().Violation != 0 {
+		m.explanation.Close()
 	}
 	m.charts.HideCauses()
 }

@@ -58,8 +58,8 @@ func TestSpaceTimeExplainsTheEventUnderThePointer(t *testing.T) {
 	r.find("story/", "This event: lost on the way from S1 to S4")
 	r.find("story/", "wins its pre-vote")
 	stored := r.find("space/event/", "S3 gets from S1: AppendEntries with entry 4").Rect.Center()
-	if r.clickAt(draw.Point{X: stored.X + 10, Y: stored.Y}); r.story.About() != (story.Subject{Index: 4, Term: 2}) {
-		t.Errorf("the stored entry opens %v", r.story.About())
+	if r.clickAt(draw.Point{X: stored.X + 10, Y: stored.Y}); r.explanation.About() != (story.Subject{Index: 4, Term: 2}) {
+		t.Errorf("the stored entry opens %v", r.explanation.About())
 	}
 }
 
@@ -82,7 +82,7 @@ func TestViewsKeepWindowSelectionAndFilterAndHaveLinks(t *testing.T) {
 	r.charts.ShowKey("y")
 	r.charts.CompareWith(r.travel.Futures()[2])
 	for _, key := range []string{"$", "%", "#"} {
-		if r.shows(key); r.charts.Window() != window || r.travel.Now() != now || r.selected != server2() || r.feed.Filter().String() != "Elections" {
+		if r.shows(key); r.charts.Window() != window || r.travel.Now() != now || r.selected != server2() || r.eventLog.Filter().String() != "Elections" {
 			t.Errorf("%s changes the window, the playhead, the selection or the filter", key)
 		}
 		r.key("=")
@@ -149,8 +149,8 @@ func TestFigure8SideBySide(t *testing.T) {
 	r.click("pair/B/cell/2/2")
 	r.settle()
 	r.find("pair/B/name", "(e)")
-	if !slices.ContainsFunc(r.story.Job().Lines, func(l story.Line) bool { return l.Kind == story.Committed }) {
-		t.Errorf("the story of entry 2 in (e) is %v", r.story.Job().Lines)
+	if !slices.ContainsFunc(r.explanation.Job().Lines, func(l story.Line) bool { return l.Kind == story.Committed }) {
+		t.Errorf("the story of entry 2 in (e) is %v", r.explanation.Job().Lines)
 	}
 	r.shows("$").find("history/operation/", `no result, number 2 in the order, then the value is "a"`)
 }

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"time"
 
-	"raftarium/viz/internal/caption/sentence"
+	"raftarium/viz/internal/caption/speaker"
 	"raftarium/viz/internal/caption/voice"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
@@ -73,7 +73,7 @@ func (m *model) tick() bool {
 	changed = p.Survey() || changed
 	changed = m.guide.FindStops(p.Budget) || changed
 	changed = p.JudgeEnd() || changed
-	changed = m.story.Work(m.travel, p.Budget) || changed
+	changed = m.explanation.Work(m.travel, p.Budget) || changed
 	if m.inTurns() && !m.blank {
 		return m.guide.TickTurn() || changed
 	}
@@ -115,9 +115,9 @@ func (m *model) scripted() bool {
 }
 
 // sentenceIn returns the input of the sentence. Only free play proposes the next action.
-func (m *model) sentenceIn() sentence.In {
+func (m *model) sentenceIn() speaker.In {
 	p, c := m.player, &m.code
-	return sentence.In{
+	return speaker.In{
 		Player:     p,
 		Foreign:    c.Raft.Name != ours || c.Server.Name != ours || c.Client.Name != ours,
 		Invite:     !m.scripted() && !m.presenting,

@@ -7,7 +7,6 @@ import (
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/stage"
 	"raftarium/viz/internal/player/choices"
-	"raftarium/viz/internal/player/operations"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
@@ -82,13 +81,13 @@ func init() {
 		{"heal", "Heal the network", "H", groupFaults, always(act{Action: script.Heal{}}), false, ""},
 		{"restart", "Restart all", "R", groupFaults, always(act{Action: script.Restart{Servers: script.Target{All: true}}}), false, ""},
 
-		{"fire", "Fire Appends", "A", groupClients, operation(operations.In.Fire), false, ""},
-		{"lose", "Lose the next reply", "-", groupClients, operation(operations.In.LoseReply), false, ""},
-		{"append", "Append a value", "L", groupClients, operation(operations.In.Append), false, ""},
-		{"put", "Put a value", "U", groupClients, operation(operations.In.Put), false, ""},
-		{"get", "Get the value", "Y", groupClients, operation(operations.In.Get), false, ""},
+		{"fire", "Fire Appends", "A", groupClients, operation(choices.OperationIn.Fire), false, ""},
+		{"lose", "Lose the next reply", "-", groupClients, operation(choices.OperationIn.LoseReply), false, ""},
+		{"append", "Append a value", "L", groupClients, operation(choices.OperationIn.Append), false, ""},
+		{"put", "Put a value", "U", groupClients, operation(choices.OperationIn.Put), false, ""},
+		{"get", "Get the value", "Y", groupClients, operation(choices.OperationIn.Get), false, ""},
 		{"key", "Key to write to", "K", groupClients, always(nextKey{}), false, ""},
-		{"load", "Continuous load", "O", groupClients, operation(operations.In.NextLoad), false, ""},
+		{"load", "Continuous load", "O", groupClients, operation(choices.OperationIn.NextLoad), false, ""},
 		{"reads", "Get by log, index or lease", "Q", groupClients, nextReads, false, ""},
 
 		{"library", "Library", ">", groupRun, always(showDialog{dialogLibrary}), false, ""},

@@ -2,9 +2,8 @@ package shell
 
 import (
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/dialog/bugreport"
-	"raftarium/viz/internal/dialog/filelist"
-	"raftarium/viz/internal/dialog/keylist"
 	"raftarium/viz/internal/dialog/logeditor"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/widget"
@@ -80,7 +79,7 @@ type dialogs struct {
 	renamed     *travel.Future   // of dialogRename
 	answer      bugreport.Answer // kept while other dialogs are open
 	quiz        exam.Practice    // of dialogPractice; kept
-	files       filelist.Panel   // of dialogOpen
+	files       dialog.FileList  // of dialogOpen
 	editor      logeditor.Editor
 }
 
@@ -133,7 +132,9 @@ func (m *model) showError(title, text string) { showMessage{Title: title, Text: 
 
 func (s *Shell) drawMessage() { s.message.Draw(s.surface(), &s.dialogFrame) }
 
-func (s *Shell) drawKeys() { keylist.Draw(s.surface(), &s.dialogFrame, s.commands.All, s.areas.Narrow) }
+func (s *Shell) drawKeys() {
+	dialog.DrawKeys(s.surface(), &s.dialogFrame, s.commands.All, s.areas.Narrow)
+}
 
 // closing closes the dialog and applies an intent.
 type closing struct{ intent }

@@ -22,7 +22,7 @@ const (
 
 // inspects reports whether the user has chosen a subject for Details.
 func (m *model) inspects() bool {
-	return m.story.IsOpen() || m.selectionOpensDetails()
+	return m.explanation.IsOpen() || m.selectionOpensDetails()
 }
 
 // showsDetails reports whether Details is open in a layout. A selection opens it.
@@ -70,25 +70,25 @@ func (s *Shell) drawDrawer(f frame) {
 	}
 	s.drawMore(a.Panel)
 	switch {
-	case s.story.IsOpen():
-		s.drawStory(f, a.Inspector)
+	case s.explanation.IsOpen():
+		s.drawExplanation(f, a.Inspector)
 	case s.player.Recording != nil && !s.inspects():
 		s.drawRecording(a.Inspector)
 	default:
 		s.drawInspector(f, a.Inspector)
 	}
-	s.drawFeed(f, a.Feed)
+	s.drawEventLog(f, a.Feed)
 }
 
-func (s *Shell) drawStory(f frame, r draw.Rect) {
-	if !s.place(&s.story, r) {
+func (s *Shell) drawExplanation(f frame, r draw.Rect) {
+	if !s.place(&s.explanation, r) {
 		return
 	}
 	in := explanation.In{Question: s.firstQuestion()}
-	if violation := s.story.About().Violation; violation != 0 {
+	if violation := s.explanation.About().Violation; violation != 0 {
 		in.Causes = []ui.Button{s.causesButton("steps/", violation, tabSpace), s.causesButton("steps/", violation, tabHistories)}
 	}
-	s.story.Draw(s.surface(), f, r, in)
+	s.explanation.Draw(s.surface(), f, r, in)
 }
 
 func (s *Shell) drawRecording(r draw.Rect) {
@@ -103,15 +103,15 @@ func (s *Shell) drawInspector(f frame, r draw.Rect) {
 	}
 }
 
-func (s *Shell) drawFeed(f frame, r draw.Rect) {
-	if !s.place(&s.feed, r) {
+func (s *Shell) drawEventLog(f frame, r draw.Rect) {
+	if !s.place(&s.eventLog, r) {
 		return
 	}
 	past, ahead := s.player.Notes()
 	if s.guide.Conceals() {
 		ahead = nil
 	}
-	s.feed.Draw(s.surface(), f, r, eventlog.In{Past: past, Ahead: ahead})
+	s.eventLog.Draw(s.surface(), f, r, eventlog.In{Past: past, Ahead: ahead})
 }
 
-func (s *Shell) drawFilter() { s.feed.DrawFilter(s.surface(), &s.dialogFrame, s.view) }
+func (s *Shell) drawFilter() { s.eventLog.DrawFilter(s.surface(), &s.dialogFrame, s.view) }

@@ -62,7 +62,7 @@ func (m *model) showsOutlook() bool {
 		return false
 	}
 	selects := m.selected.Kind != scene.Nothing && !m.byMenu
-	return m.tab == tabCluster && m.drawer == noDrawer && !selects && !m.story.IsOpen() && !m.armed()
+	return m.tab == tabCluster && m.drawer == noDrawer && !selects && !m.explanation.IsOpen() && !m.armed()
 }
 
 // askNext replaces the open answer with that about another server or cell, if it has a question.

@@ -20,8 +20,8 @@ func TestTheFeedFoldsFiltersAndTravels(t *testing.T) {
 		t.Error("opening a folded line moves the playhead")
 	}
 	r.click(r.find("note/", fmt.Sprintf("try %d", tries-1)).ID)
-	if r.settle(); r.client(1).Try != tries-1 || r.story.About() != (story.Subject{Client: 1, Seq: 1}) {
-		t.Errorf("at try %d, with the story of %v", r.client(1).Try, r.story.About())
+	if r.settle(); r.client(1).Try != tries-1 || r.explanation.About() != (story.Subject{Client: 1, Seq: 1}) {
+		t.Errorf("at try %d, with the story of %v", r.client(1).Try, r.explanation.About())
 	}
 	r.click("feed/filter")
 	checkLayout(t, r)

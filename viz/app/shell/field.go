@@ -3,8 +3,8 @@ package shell
 import (
 	"raftarium/kv"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/dialog/logeditor"
-	"raftarium/viz/internal/dialog/prompt"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -102,7 +102,7 @@ func (s *Shell) typingInGrid() (t Typing, ok bool) {
 }
 
 // onDialogButton reports whether the focus is on a button of a dialog that has a field.
-func (s *Shell) onDialogButton() bool { return s.dialogHasField() && prompt.IsButton(&s.tree, s.focus) }
+func (s *Shell) onDialogButton() bool { return s.dialogHasField() && dialog.IsButton(&s.tree, s.focus) }
 
 // TextAt returns the keyboard for the field that is at p or that a tap at p opens. It returns "" if
 // there is none.

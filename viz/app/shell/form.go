@@ -4,13 +4,13 @@ import (
 	"strconv"
 	"strings"
 
-	"raftarium/viz/internal/dialog/prompt"
+	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/widget"
 )
 
 // form is a dialog with one text field.
 type form struct {
-	prompt  *prompt.Prompt      // nil if the dialog draws its field itself
+	prompt  *dialog.Prompt      // nil if the dialog draws its field itself
 	mode    string              // the keyboard of a phone, as a value of HTML's inputmode
 	initial func(*model) string // the selected text at the start; nil is ""
 	// submit acts on the text. It returns the problem with it, or "" to close the dialog.
@@ -21,7 +21,7 @@ type form struct {
 const maxField = widget.FieldBytes
 
 // fieldID is the node of the text field of a dialog.
-const fieldID = prompt.FieldID
+const fieldID = dialog.FieldID
 
 // submit submits the text of the open field.
 type submit struct{}
@@ -50,7 +50,7 @@ func problem(err error) string {
 }
 
 var actionForm = form{
-	prompt: &prompt.Action,
+	prompt: &dialog.ActionPrompt,
 	mode:   "text",
 	submit: func(m *model, text string) string {
 		if text == "" {
@@ -61,7 +61,7 @@ var actionForm = form{
 }
 
 var seedForm = form{
-	prompt:  &prompt.Seed,
+	prompt:  &dialog.SeedPrompt,
 	mode:    "numeric",
 	initial: func(m *model) string { return strconv.FormatUint(m.view.Seed, 10) },
 	submit: func(m *model, text string) string {
@@ -75,7 +75,7 @@ var seedForm = form{
 }
 
 var timeForm = form{
-	prompt: &prompt.Time,
+	prompt: &dialog.TimePrompt,
 	mode:   "text",
 	submit: func(m *model, text string) string {
 		to, err := parseInstant(text)
@@ -88,12 +88,12 @@ var timeForm = form{
 
 // parseInstant returns the intent that goes to a typed time or event.
 func parseInstant(text string) (visit, error) {
-	to, err := prompt.ParseInstant(text)
+	to, err := dialog.ParseInstant(text)
 	return visit{to.Event, to.At}, err
 }
 
 var renameForm = form{
-	prompt: &prompt.FutureName,
+	prompt: &dialog.FutureNamePrompt,
 	mode:   "text",
 	submit: func(m *model, text string) string {
 		err := m.travel.Rename(m.renamed, text)

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster/travel"
-	"raftarium/viz/internal/dialog/futurelist"
+	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
 )
@@ -83,7 +83,7 @@ func (i deleteFuture) apply(m *model) {
 	m.say("The future is deleted.", false)
 }
 
-func (s *Shell) drawFutures() { futurelist.Draw(s.surface(), &s.dialogFrame, s.travel) }
+func (s *Shell) drawFutures() { dialog.DrawFutures(s.surface(), &s.dialogFrame, s.travel) }
 
 // listFutures returns the intent that opens the list of futures.
 func listFutures(m *model) intent {

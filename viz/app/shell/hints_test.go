@@ -10,7 +10,7 @@ import (
 
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/caption"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -198,7 +198,7 @@ func TestOnAPhoneAHintStaysVisibleAndKeepsTheSizeOfTheTask(t *testing.T) {
 				r.tapOn(id)
 				r.tick(1)
 				card := r.node(cards.ID).Rect
-				for _, part := range []string{"caption/text", caption.HintID} {
+				for _, part := range []string{"caption/text", headline.HintID} {
 					if !card.Intersect(r.node(part).Rect).Empty() {
 						t.Errorf("%s: with hint %d, the card of %s covers %s", sc.Name, i+1, id, part)
 					}

@@ -4,17 +4,13 @@ import (
 	"fmt"
 
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/dialog/about"
+	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/dialog/bugreport"
-	"raftarium/viz/internal/dialog/filelist"
-	"raftarium/viz/internal/dialog/futurelist"
-	"raftarium/viz/internal/dialog/keylist"
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/dialog/logeditor"
 	"raftarium/viz/internal/dialog/rulelist"
-	"raftarium/viz/internal/dialog/verdict"
 	"raftarium/viz/internal/frame/bar"
-	"raftarium/viz/internal/frame/caption"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/frame/rulelesson"
 	"raftarium/viz/internal/frame/topbar"
@@ -30,7 +26,6 @@ import (
 	"raftarium/viz/internal/player/address"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/player/guide"
-	"raftarium/viz/internal/player/operations"
 	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
@@ -54,8 +49,8 @@ func translate(i widget.Intent) intent {
 		return acts{Actions: i}
 	case widget.Command:
 		return pressCommand(i)
-	case widget.ShowStory:
-		return showStory{i.About}
+	case widget.ShowExplanation:
+		return showExplanation{i.About}
 	case widget.OpenFilter:
 		return showDialog{dialogFilter}
 	case widget.CloseDialog:
@@ -133,7 +128,7 @@ func translate(i widget.Intent) intent {
 		return findBugs{}
 	case library.OpenManual:
 		return openManual{"index.html"}
-	case library.OpenPaper, about.ReadPaper:
+	case library.OpenPaper, dialog.ReadPaper:
 		return openPaper{}
 	case library.OpenExercises:
 		return openManual{"exercises.html"}
@@ -186,7 +181,7 @@ func translate(i widget.Intent) intent {
 	case turns.PlayOnRealRaft:
 		return onGuide((*guide.Guide).PlayOnRealRaft)
 
-	case keylist.Perform:
+	case dialog.Perform:
 		return closing{pressCommand(i.Command.ID)}
 
 	case rulelist.Watch:
@@ -196,17 +191,17 @@ func translate(i widget.Intent) intent {
 	case rulelist.Preset:
 		return acts(i)
 
-	case verdict.Visit:
+	case dialog.Visit:
 		return visit{event: i.Event}
 
-	case futurelist.Switch:
+	case dialog.SwitchFuture:
 		return closing{switchFuture{i.Future}}
-	case futurelist.Rename:
+	case dialog.RenameFuture:
 		return renameFuture{i.Future}
-	case futurelist.Delete:
+	case dialog.DeleteFuture:
 		return deleteFuture{future: i.Future}
 
-	case filelist.Open:
+	case dialog.OpenFile:
 		return openFile(i)
 
 	case setup.Change:
@@ -221,7 +216,7 @@ func translate(i widget.Intent) intent {
 	case more.Fold:
 		return fold(i)
 
-	case operations.Start:
+	case choices.StartOperations:
 		return operate(i)
 
 	case timeline.BeginDrag:
@@ -254,17 +249,17 @@ func translate(i widget.Intent) intent {
 	case bar.GoToEnd:
 		return toRecordingEnd{}
 
-	case caption.Next:
+	case headline.Next:
 		return nextStop{}
-	case caption.Previous:
+	case headline.Previous:
 		return previousStop{}
-	case caption.GoToStop:
+	case headline.GoToStop:
 		return toStop(i)
-	case caption.Predict:
+	case headline.Predict:
 		return predict(i)
-	case caption.Hint:
+	case headline.Hint:
 		return showHint{}
-	case caption.Leave:
+	case headline.Leave:
 		return leaveStops{}
 
 	case rulelesson.Switch:

@@ -3,7 +3,6 @@ package shell
 import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
-	"raftarium/viz/internal/frame/welcome"
 	"raftarium/viz/internal/frame/window"
 )
 
@@ -36,8 +35,8 @@ func (s *Shell) offersIntro() bool {
 
 func (s *Shell) drawOffer(r draw.Rect) {
 	if !r.Empty() {
-		in := welcome.In{Start: s.on(introID, openDue{}), Close: s.on(closeOfferID, closeOffer{}), Narrow: s.areas.Narrow}
-		welcome.Draw(s.surface(), r, in)
+		in := headline.WelcomeIn{Start: s.on(introID, openDue{}), Close: s.on(closeOfferID, closeOffer{}), Narrow: s.areas.Narrow}
+		headline.DrawWelcome(s.surface(), r, in)
 	}
 }
 

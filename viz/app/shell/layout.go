@@ -42,7 +42,7 @@ func (s *Shell) Layout() bool {
 	f.Options.Key = s.ownKey()
 	f.Options.Acted = s.lastActionTime()
 	f.Options.Still = !s.selectionOpensDetails()
-	f.Options.Causes = s.story.Causes(s.view)
+	f.Options.Causes = s.explanation.Causes(s.view)
 	f.Options.Hidden = s.hiddenParts()
 	f.Options.Cue = s.cue()
 	s.phone = f.Options.Narrow

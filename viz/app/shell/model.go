@@ -5,7 +5,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/internal/caption/sentence"
+	"raftarium/viz/internal/caption/speaker"
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/frame/bar"
 	"raftarium/viz/internal/frame/headline"
@@ -17,12 +17,11 @@ import (
 	"raftarium/viz/internal/panel/inspector"
 	"raftarium/viz/internal/panel/logs"
 	"raftarium/viz/internal/panel/more"
-	"raftarium/viz/internal/panel/recorded"
 	"raftarium/viz/internal/panel/stage"
 	"raftarium/viz/internal/panel/timeline"
 	"raftarium/viz/internal/panel/turns"
 	"raftarium/viz/internal/player/address"
-	"raftarium/viz/internal/player/operations"
+	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
 )
@@ -38,35 +37,35 @@ type model struct {
 	settings Settings
 
 	player  *playback.Player
-	speaker sentence.Speaker
+	speaker speaker.Speaker
 	pause   pause
 	run
 	selection
-	operations operations.Choice
+	operations choices.Operations
 	presentation
 	library library.Library
 	course  library.Progress
 	history address.History[run]
 	shelf   address.Shelf
 
-	tab        tab
-	enteredTab tab // the tab of the last tick
-	drawer     Drawer
-	headline   headline.Panel
-	cardRest   headline.Panel // the second part of a divided card
-	stage      stage.Panel
-	values     valuesPanel
-	charts     charts.Panel
-	logs       logs.Panel
-	timeline   timeline.Panel
-	inspector  inspector.Panel
-	story      explanation.Panel
-	feed       eventlog.Panel
-	recorded   recorded.Panel
-	sidebar    more.Panel
-	bar        bar.Panel
-	cards      cards.Panel
-	turns      turns.Panel
+	tab         tab
+	enteredTab  tab // the tab of the last tick
+	drawer      Drawer
+	headline    headline.Panel
+	cardRest    headline.Panel // the second part of a divided card
+	stage       stage.Panel
+	values      valuesPanel
+	charts      charts.Panel
+	logs        logs.Panel
+	timeline    timeline.Panel
+	inspector   inspector.Panel
+	explanation explanation.Panel
+	eventLog    eventlog.Panel
+	recorded    inspector.Recording
+	sidebar     more.Panel
+	bar         bar.Panel
+	cards       cards.Panel
+	turns       turns.Panel
 
 	outlook *exam.Outlook     // the open answer to an exam question, or nil
 	askedAt playback.Playhead // the instant for which it holds
@@ -118,8 +117,8 @@ func (back) apply(m *model) {
 		m.toast = nil
 	case m.tipNow().Title != "":
 		m.tips.Close()
-	case m.story.IsOpen():
-		m.story.Close()
+	case m.explanation.IsOpen():
+		m.explanation.Close()
 	case m.selected.Kind != scene.Nothing:
 		m.setSelected(scene.Thing{})
 		m.frozen = 0

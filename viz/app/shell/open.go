@@ -1,7 +1,7 @@
 package shell
 
 import (
-	"raftarium/viz/internal/dialog/filelist"
+	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/player/address"
 )
 
@@ -27,7 +27,7 @@ type (
 	// chooseFile asks the user for a scenario file.
 	chooseFile struct{}
 	// openFile opens a file of the list in the dialog.
-	openFile filelist.Open
+	openFile dialog.OpenFile
 )
 
 func (chooseFile) apply(m *model) {
@@ -40,7 +40,7 @@ func (chooseFile) apply(m *model) {
 			m.say("The scenario files cannot be listed: "+err.Error(), true)
 			return
 		}
-		m.files = filelist.Panel{Folder: folder, Names: names}
+		m.files = dialog.FileList{Folder: folder, Names: names}
 		showDialog{dialogOpen}.apply(m)
 	default:
 		m.say("Drop a scenario file on the window to open it.", false)

@@ -2,14 +2,14 @@ package shell
 
 import (
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/player/operations"
+	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/widget"
 )
 
 // operation returns a function that makes the intent for an operation of clients.
-func operation(choose func(operations.In) widget.Intent) func(*model) intent {
+func operation(choose func(choices.OperationIn) widget.Intent) func(*model) intent {
 	return func(m *model) intent {
-		return translate(choose(operations.In{Targets: m.choices(), World: m.player.World, Key: m.operations.Key()}))
+		return translate(choose(choices.OperationIn{Targets: m.choices(), World: m.player.World, Key: m.operations.Key()}))
 	}
 }
 

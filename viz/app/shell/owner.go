@@ -16,7 +16,7 @@ func (o owner) Halted()                      { o.m.guide.Interrupt() }
 func (o owner) Say(text string, bad bool)    { o.m.say(text, bad) }
 func (o owner) ShowError(title, text string) { o.m.showError(title, text) }
 func (o owner) ExplainsViolations() bool     { return o.m.guide.ExplainsViolations() }
-func (o owner) ShowsStory() bool             { return o.m.story.IsOpen() }
+func (o owner) ShowsStory() bool             { return o.m.explanation.IsOpen() }
 
 func (o owner) Settled() {
 	o.m.forget()
@@ -31,7 +31,7 @@ func (o owner) Jumped() {
 	m.frozen = 0
 	m.pause.rewound = m.played
 	m.pause.acted = playback.Playhead{}
-	m.feed.ShowNewest()
+	m.eventLog.ShowNewest()
 	m.tips.Jumped()
 }
 
@@ -40,7 +40,7 @@ func (o owner) Jumped() {
 func (o owner) Sentence() string { return o.m.sentenceNow().Text }
 func (o owner) Departed()        { o.m.frozen = 0 }
 func (o owner) Hinted()          { o.m.headline.ScrollTo(widget.ScrollEnd) }
-func (o owner) LimitChanged()    { o.m.story.Job().Invalidate() }
+func (o owner) LimitChanged()    { o.m.explanation.Job().Invalidate() }
 
 func (o owner) Setting() guide.Setting {
 	m := o.m

@@ -41,8 +41,8 @@ func (m *model) inRun() link.Start {
 	l.Select = m.inDetails().ID()
 	l.View = m.viewLink()
 	l.Present = m.presenting && !m.embedded
-	if m.story.IsOpen() {
-		l.About = m.story.About().String()
+	if m.explanation.IsOpen() {
+		l.About = m.explanation.About().String()
 	}
 	return l
 }

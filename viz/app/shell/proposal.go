@@ -6,7 +6,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/voice"
 	"raftarium/viz/internal/frame/topbar"
-	"raftarium/viz/internal/player/operations"
+	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/ui"
 )
 
@@ -26,10 +26,10 @@ func (m *model) lacksKeys() bool { return m.phone || m.touch }
 
 // proposedControls returns the words with which the sentence names the controls.
 func (m *model) proposedControls() voice.Controls {
-	c := voice.Controls{Fire: m.bar.FireLabel(m.choices()), Crash: "Crash leader", LoseReply: operations.LoseLabel, NoKeys: m.lacksKeys()}
+	c := voice.Controls{Fire: m.bar.FireLabel(m.choices()), Crash: "Crash leader", LoseReply: choices.LoseLabel, NoKeys: m.lacksKeys()}
 	if m.bar.Short() {
 		c.Crash = "Crash"
-		c.LoseReply = "More, then " + operations.LoseLabel
+		c.LoseReply = "More, then " + choices.LoseLabel
 	}
 	if due := m.library.DueLesson(&m.course); due != nil && !m.embedded {
 		c.Lesson = "Lessons for " + m.library.LessonName(due)

@@ -57,11 +57,11 @@ func (m *model) replace(r run) {
 	m.menu = nil
 	m.stage = stage.Panel{}
 	m.inspector = inspector.Panel{}
-	m.feed = eventlog.Panel{}
+	m.eventLog = eventlog.Panel{}
 	m.cards = cards.Panel{}
 	m.charts = charts.Panel{}
 	m.enteredTab = tabCluster
-	m.story.Close()
+	m.explanation.Close()
 	m.logs.Follow()
 	m.player.Load(r.played)
 }

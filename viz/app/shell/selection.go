@@ -48,7 +48,7 @@ type Select struct{ Thing scene.Thing }
 func (i Select) apply(m *model) {
 	m.setSelected(i.Thing)
 	m.menu = nil
-	m.story.Close()
+	m.explanation.Close()
 	if i.Thing.Kind != scene.Message {
 		m.frozen = 0
 	}
@@ -62,7 +62,7 @@ func (i freeze) apply(m *model) {
 	m.player.Halt()
 	m.pause.chosen = true
 	m.frozen = i.Thing.Message
-	m.story.Close()
+	m.explanation.Close()
 }
 
 // forget clears references to things that no longer exist.

@@ -9,13 +9,12 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/library"
-	"raftarium/viz/internal/frame/caption"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/frame/topbar"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/exam"
-	"raftarium/viz/internal/player/operations"
+	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/player/settings"
 	"raftarium/viz/internal/player/setup"
@@ -72,8 +71,8 @@ type Shell struct {
 
 	headlineIn headline.In      // of the last layout
 	cardParts  window.CardParts // its contents, divided among two areas
-	captionIn  caption.In       // the state from which it was made
-	stopsRoom  caption.Room
+	captionIn  headline.Source  // the state from which it was made
+	stopsRoom  headline.Room
 
 	visible bool   // the focus ring is shown
 	under   string // the node under the pointer
@@ -127,7 +126,7 @@ func New(o Options) (*Shell, error) {
 	}
 	s.player = playback.NewPlayer(owner{&s.model}, cmp.Or(o.Budget, 4000))
 	s.player.Playing = true
-	s.operations = operations.FirstChoice()
+	s.operations = choices.FirstOperations()
 	name := titleOf(o.Name, o.Scenario)
 	sc := o.Scenario
 	if sc == nil {

@@ -2,14 +2,14 @@ package shell
 
 import (
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/frame/caption"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/player/guide"
 )
 
 // captionState returns the state from which the card above the stage is made.
-func (m *model) captionState() caption.In {
-	in := caption.In{
+func (m *model) captionState() headline.Source {
+	in := headline.Source{
 		Guide:      m.guide,
 		View:       m.view,
 		World:      m.player.World,
@@ -37,7 +37,7 @@ func (m *model) captionState() caption.In {
 
 // headroom returns the constant room above the stage, for a card of the given width.
 func (s *Shell) headroom(width float32) window.Headroom {
-	ruler := caption.Ruler{In: &s.captionIn, Surface: s.surface(), Shown: &s.headlineIn, Window: s.size, Width: width}
+	ruler := headline.Ruler{Source: &s.captionIn, Surface: s.surface(), Shown: &s.headlineIn, Window: s.size, Width: width}
 	room := window.Headroom{MaySqueeze: s.captionIn.ShowsStops()}
 	if s.lesson != nil {
 		room.Height = ruler.RoomFor(s.lessonCard())

@@ -18,7 +18,7 @@ func TestALogCellTellsItsStory(t *testing.T) {
 	if r.settle(); r.travel.Now() != before {
 		t.Fatalf("the selection moves time from %v to %v", before, r.travel.Now())
 	}
-	r.request(func() { r.story.Scroll(draw.Point{Y: -widget.ScrollEnd}) })
+	r.request(func() { r.explanation.Scroll(draw.Point{Y: -widget.ScrollEnd}) })
 	r.tick(1)
 	r.click(r.find("story/", "stored on S2").ID)
 	r.settle()
@@ -33,7 +33,7 @@ func TestALogCellTellsItsStory(t *testing.T) {
 	if r.click(line.ID); r.view.Leader().Raft.Commit != 2 {
 		t.Error("the line does not lead to the commit")
 	}
-	if r.key("ArrowLeft"); r.view.Leader().Raft.Commit != 1 || !r.story.IsOpen() {
+	if r.key("ArrowLeft"); r.view.Leader().Raft.Commit != 1 || !r.explanation.IsOpen() {
 		t.Error("the entry was committed before its line")
 	}
 }
@@ -46,7 +46,7 @@ func TestAStoryFollowsTheRunAndItsFutures(t *testing.T) {
 	r.click("inspector/story")
 	answered := func() bool {
 		r.tick(TicksPerSecond / 2)
-		return slices.ContainsFunc(r.story.Job().Lines, func(l story.Line) bool { return l.Kind == story.Answered })
+		return slices.ContainsFunc(r.explanation.Job().Lines, func(l story.Line) bool { return l.Kind == story.Answered })
 	}
 	if answered() {
 		t.Error("the story tells more than has happened")
@@ -76,7 +76,7 @@ func TestFigure8OpensFromTheTitleAndShowsItsCauses(t *testing.T) {
 	r.click("violation/why")
 	r.settle()
 	r.key("ArrowLeft")
-	if l := r.story.Job().Lines; len(l) < 3 || l[len(l)-1].Event != violation || r.player.Violations != 0 || len(r.story.Causes(r.view)) == 0 {
+	if l := r.explanation.Job().Lines; len(l) < 3 || l[len(l)-1].Event != violation || r.player.Violations != 0 || len(r.explanation.Causes(r.view)) == 0 {
 		t.Errorf("the story of event %d is %+v", violation, l)
 	}
 	for _, sc := range scenarios.All() {

@@ -6,11 +6,11 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/caption"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/cards"
-	"raftarium/viz/internal/player/operations"
+	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -41,7 +41,7 @@ func (i openCard) apply(m *model) {
 	m.setSelected(i.Of)
 	m.quiet = !inDetails
 	m.card = &thingCard{node: cmp.Or(i.Node, i.Of.ID())}
-	m.cards.Fill(i.Of.Client, m.proposedKey(i.Of.Client), operations.FreeTokens(m.player.World, 1))
+	m.cards.Fill(i.Of.Client, m.proposedKey(i.Of.Client), choices.FreeTokens(m.player.World, 1))
 }
 
 // proposedKey returns the key for the card of a client: that of its outstanding or last operation, or
@@ -215,7 +215,7 @@ func (s *Shell) cardRoom(node string) cards.Room {
 		widest.H -= a.Bar.H
 	}
 	logs := s.tree.Find("logs") // the view of the service has logs too
-	hint := s.tree.Find(caption.HintID)
+	hint := s.tree.Find(headline.HintID)
 	switch {
 	case logs == nil:
 	case logs.Rect.X > a.Stage.X+a.Stage.W/4:

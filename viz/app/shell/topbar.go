@@ -2,7 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/dialog/about"
+	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/frame/bar"
 	"raftarium/viz/internal/frame/topbar"
@@ -59,7 +59,7 @@ func (d puzzleDots) Draw(c widget.Surface, r draw.Rect) { d.library.DrawDots(c, 
 
 // programItems lists the commands that do not change the run. A phone has no buttons for Lessons and Share.
 func (s *Shell) programItems() (items []widget.Item) {
-	if about.HasManual(s.host) {
+	if dialog.HasManual(s.host) {
 		items = append(items, widget.Item{Label: "Manual", Intent: openManual{"index.html"}})
 	}
 	if s.areas.Narrow || s.hidesTools() {
@@ -80,8 +80,8 @@ func (s *Shell) programItems() (items []widget.Item) {
 	items = append(items,
 		widget.Item{Command: "frame"},
 		widget.Item{Command: "keys", Label: "All actions and keys"},
-		about.PaperItem,
-		widget.Item{Label: "About", Intent: about.Program},
+		dialog.PaperItem,
+		widget.Item{Label: "About", Intent: dialog.About},
 	)
 	return items
 }

@@ -24,7 +24,7 @@ func TestTheTutorialLeadsToTheCausesOfItsViolation(t *testing.T) {
 		t.Fatalf("got the alarm %t for %+v, want one for leader completeness", r.player.Alarm, v)
 	}
 	r.click("violation/why")
-	if !r.story.IsOpen() {
+	if !r.explanation.IsOpen() {
 		t.Error("got no explanation, want the causes")
 	}
 }

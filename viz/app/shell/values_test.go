@@ -95,8 +95,8 @@ func TestAPieceOpensItsStoryWithoutMovingTime(t *testing.T) {
 	now := r.view.Now
 	r.click("piece/2/2")
 	r.tick(10)
-	if r.story.About() != (story.Subject{Client: 2, Seq: 1}) || len(r.story.Job().Lines) == 0 || r.view.Now != now {
-		t.Errorf("story %+v with %d lines at %v", r.story.About(), len(r.story.Job().Lines), r.view.Now)
+	if r.explanation.About() != (story.Subject{Client: 2, Seq: 1}) || len(r.explanation.Job().Lines) == 0 || r.view.Now != now {
+		t.Errorf("story %+v with %d lines at %v", r.explanation.About(), len(r.explanation.Job().Lines), r.view.Now)
 	}
 	if got := scene.ParseThing(r.selected.ID()); got != scene.ThingOperation(2, 1) {
 		t.Errorf("a link selects %+v", got)

@@ -3,7 +3,7 @@ package shell
 import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/story"
-	"raftarium/viz/internal/dialog/verdict"
+	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/widget"
@@ -13,9 +13,9 @@ import (
 // alarmCard returns the card of a violation: the property, the event, its meaning and the next steps.
 func (s *Shell) alarmCard() headline.Card {
 	v := s.player.Violation()
-	c := headline.Card{ID: "violation", Caption: verdict.Alarm(v, s.player.Recording)}
+	c := headline.Card{ID: "violation", Caption: dialog.Alarm(v, s.player.Recording)}
 	c.Buttons = []ui.Button{widget.CloseButton(s.on("violation/close", hideAlarm{}))}
-	why := ui.Button{ID: s.on("violation/why", showStory{story.Subject{Violation: s.player.AlarmIndex + 1}}), Label: "Show the causes", Kind: ui.Primary}
+	why := ui.Button{ID: s.on("violation/why", showExplanation{story.Subject{Violation: s.player.AlarmIndex + 1}}), Label: "Show the causes", Kind: ui.Primary}
 	if s.lesson != nil {
 		c.Buttons = append(c.Buttons, s.lesson.SwitchButton(s.surface(), s.view))
 		why.Label = "Causes"
@@ -49,8 +49,8 @@ type showVerdict struct{}
 
 func (showVerdict) apply(m *model) {
 	if rec := m.player.Recording; rec != nil {
-		m.perform(verdict.Recorded(rec))
+		m.perform(dialog.RecordedVerdict(rec))
 	} else {
-		m.perform(verdict.Message(m.switches()))
+		m.perform(dialog.Verdict(m.switches()))
 	}
 }

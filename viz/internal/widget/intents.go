@@ -23,9 +23,9 @@ type (
 	Actions []script.Action
 	// Command performs the command with this ID.
 	Command string
-	// ShowStory opens a story. The zero value closes it.
-	ShowStory struct{ About story.Subject }
-	// OpenFilter opens the dialog of the filter that the feed and the charts share.
+	// ShowExplanation opens an explanation. The zero value closes it.
+	ShowExplanation struct{ About story.Subject }
+	// OpenFilter opens the dialog of the filter that the event log and the charts share.
 	OpenFilter struct{}
 	// CloseDialog closes the open dialog.
 	CloseDialog struct{}

@@ -2,9 +2,9 @@ package bar
 
 import (
 	"raftarium/raft"
-	"raftarium/viz/internal/frame/caption"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/names"
-	"raftarium/viz/internal/player/operations"
+	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -67,7 +67,7 @@ func (in *In) stopSlots(c widget.Surface) []slot {
 	if in.Stops.Minimal { // the way out is at the top
 		return slots
 	}
-	return append(slots, slot{caption.LeaveButton(c), leaveWidth})
+	return append(slots, slot{headline.LeaveButton(c), leaveWidth})
 }
 
 func (in *In) actionSlots(short bool) []slot {
@@ -77,7 +77,7 @@ func (in *In) actionSlots(short bool) []slot {
 	}
 	crash.Label += " " + crash.Value
 	crash.Value = ""
-	lose := operations.LoseButton(in.Commands, in.Targets.View)
+	lose := choices.LoseButton(in.Commands, in.Targets.View)
 	return []slot{fire, {in.cutButton(), cutWidth}, {crash, crashWidth}, {lose, loseWidth}, in.moreSlot()}
 }
 
@@ -104,7 +104,7 @@ func (in *In) fireButton() ui.Button {
 	b := in.Commands.Button("fire", in.Targets.FireLabel())
 	if in.Targets.View.Active == 0 {
 		b.Label = "No clients"
-		b.Value = operations.NoClients
+		b.Value = choices.NoClients
 		b.Disabled = true
 	}
 	return b

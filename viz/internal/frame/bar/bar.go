@@ -7,7 +7,7 @@ import (
 
 	"raftarium/netsim/cluster/recording"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/caption"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -24,7 +24,7 @@ type Panel struct {
 type In struct {
 	Commands    *widget.Commands
 	Targets     choices.In
-	Stops       *caption.In          // also describes the screen
+	Stops       *headline.Source     // also describes the screen
 	Recording   *recording.Recording // nil for a run that takes actions
 	Speed       string
 	Highlighted string // the node of the primary button, or ""

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/caption"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -90,7 +90,7 @@ func (b *slideBar) drawEmbeddedButtons() {
 
 	b.place(b.Commands.IconButton("earlier", draw.IconStepBack))
 	if b.Stops.Guide.HintDue() {
-		b.place(caption.HintButton(b.c))
+		b.place(headline.HintButton(b.c))
 	}
 }
 

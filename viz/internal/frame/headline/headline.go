@@ -1,6 +1,9 @@
-// Package headline draws the text above the stage: the sentence, or a card in its place.
+// Package headline is the text above the cluster: the caption, or a card in its place.
 //
-// It has no access to the run. The shell writes the texts and binds the buttons.
+// A [Source] makes the [Card] from the caption or from the stops of a scenario: its words, its chips, its
+// buttons, and the room that it needs. It only reads the guide, so each move through the stops is an
+// intent. A [Panel] draws any card, without access to the run. [DrawWelcome] draws the offer of the
+// introduction below it.
 package headline
 
 import (

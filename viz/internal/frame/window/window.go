@@ -6,7 +6,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
-	"raftarium/viz/internal/frame/welcome"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
@@ -140,12 +139,12 @@ func (d *division) cutDrawerBeside() {
 // servers have no room to spare.
 func (d *division) cutHeadline(height float32) {
 	if d.needs.Offer && !d.Narrow {
-		d.Offer = widget.CutTop(&d.rest, welcome.Height)
+		d.Offer = widget.CutTop(&d.rest, headline.WelcomeHeight)
 	}
 	d.Headline = widget.CutTop(&d.rest, min(height, d.rest.H*headlineShare))
 	if d.needs.Offer && d.Narrow {
 		card := d.Headline
-		d.Offer = widget.CutBottom(&card, welcome.LineHeight)
+		d.Offer = widget.CutBottom(&card, headline.WelcomeLineHeight)
 	}
 }
 

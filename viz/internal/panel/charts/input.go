@@ -77,7 +77,7 @@ func (p *Panel) bindPlot(c widget.Surface) {
 	plot := &p.plot
 	for i := range plot.Targets {
 		if t := &plot.Targets[i]; t.ID != "" {
-			c.On(t.ID, widget.ShowStory{About: t.About})
+			c.On(t.ID, widget.ShowExplanation{About: t.About})
 		}
 	}
 	if !plot.Area.Empty() {

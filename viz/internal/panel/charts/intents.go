@@ -14,9 +14,9 @@ type (
 	SetWindow scene.Window
 	// Scrub moves the playhead to a time.
 	Scrub netsim.Time
-	// PressPlot opens the story of [Panel.Picked].
+	// PressPlot opens the explanation of [Panel.Picked].
 	PressPlot struct{}
-	// StoryIn makes a future the current one, and opens a story in it.
+	// StoryIn makes a future the current one, and opens an explanation in it.
 	StoryIn struct {
 		Future *travel.Future
 		About  story.Subject

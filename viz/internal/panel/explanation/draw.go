@@ -15,7 +15,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	title := p.job.About.Title()
 	c.Panel(r, "story", title)
 	head := widget.CutTop(&r, max(c.ControlHeight(), 36))
-	closer := ui.Button{ID: c.On("story/close", widget.ShowStory{}), Label: "Close the explanation", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
+	closer := ui.Button{ID: c.On("story/close", widget.ShowExplanation{}), Label: "Close the explanation", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
 	c.Button(widget.CutRight(&head, head.H), closer)
 	c.Text(draw.Point{X: head.X + 12, Y: head.Y + head.H/2}, title, draw.SansBold, 15, draw.Left, head.W-12, c.Theme.Text)
 	r = p.drawLinks(c, f, r, in)
@@ -38,7 +38,7 @@ func (p *Panel) drawLinks(c widget.Surface, f *scene.Frame, r draw.Rect, in In) 
 		c.Button(widget.CutBottom(&r, row), c.Link("steps/outlook", in.Question))
 	}
 	if p.operation != (story.Subject{}) && r.H > 4*row {
-		tries := widget.Item{Label: "All tries of its operation", Intent: widget.ShowStory{About: p.operation}}
+		tries := widget.Item{Label: "All tries of its operation", Intent: widget.ShowExplanation{About: p.operation}}
 		c.Button(widget.CutBottom(&r, row), c.Link("steps/operation", tries))
 	}
 	if len(in.Causes) > 0 && r.H > 3*row {

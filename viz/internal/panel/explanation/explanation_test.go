@@ -26,7 +26,7 @@ func TestALineOfAStoryLeadsToItsEvent(t *testing.T) {
 	if got, want := s.Press("story/1"), (Visit{p.Job().Lines[1].Event}); got != want {
 		t.Errorf("the second line gives %v, want %v", got, want)
 	}
-	p.Show(s.Press("story/close").(widget.ShowStory).About)
+	p.Show(s.Press("story/close").(widget.ShowExplanation).About)
 	if p.IsOpen() {
 		t.Error("the story stays open")
 	}

@@ -1,5 +1,5 @@
 // Package inspector is the panel that describes the selected server, client, message, link or log
-// entry.
+// entry. While nothing is selected in a recording, it describes the recording.
 package inspector
 
 import (
@@ -40,7 +40,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	}
 	minHeight := 2.5 * c.ControlHeight()
 	if about := explanationjob.SubjectOf(f.View, f.Options.Selected); about != (story.Subject{}) && r.H > minHeight {
-		defer c.Button(addLink("inspector/story", widget.Item{Label: about.Title(), Intent: widget.ShowStory{About: about}}))
+		defer c.Button(addLink("inspector/story", widget.Item{Label: about.Title(), Intent: widget.ShowExplanation{About: about}}))
 	}
 	if in.Question.Intent != nil && r.H > minHeight {
 		defer c.Button(addLink("inspector/outlook", in.Question))

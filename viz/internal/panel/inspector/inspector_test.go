@@ -18,7 +18,7 @@ func TestTheInspectorLinksToTheStoryAndTheQuestion(t *testing.T) {
 		s.Frame.Options.Selected = scene.ThingCell(3, 2)
 		new(Panel).Draw(s.Surface, s.Frame, s.Area, in)
 	})
-	if got, want := s.Press("inspector/story"), (widget.ShowStory{About: story.Subject{Index: 2, Term: 1}}); got != want {
+	if got, want := s.Press("inspector/story"), (widget.ShowExplanation{About: story.Subject{Index: 2, Term: 1}}); got != want {
 		t.Errorf("the story is %v, want %v", got, want)
 	}
 	if got := s.Press("inspector/outlook"); got != in.Question.Intent {

@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/player/operations"
+	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -62,7 +62,7 @@ func (k *controls) loseButtons() []ui.Button {
 	if !k.LoseReply {
 		return nil
 	}
-	return []ui.Button{operations.LoseButton(k.Commands, k.View)}
+	return []ui.Button{choices.LoseButton(k.Commands, k.View)}
 }
 
 // proposedRows returns the button that the caption proposes, so that the user finds it at the top.
@@ -118,7 +118,7 @@ var loads = [...]struct {
 func LoadOf(node string) script.Action {
 	for _, load := range loads {
 		if load.node == node {
-			return operations.Load(load.workload)
+			return choices.Load(load.workload)
 		}
 	}
 	return nil
@@ -138,7 +138,7 @@ func (k *controls) clientRows() []row {
 	loadRow := row{label: "Load"}
 	for _, load := range loads {
 		loadRow.buttons = append(loadRow.buttons, ui.Button{
-			ID:       k.c.OnFor(load.node, operations.Load(load.workload), "load"),
+			ID:       k.c.OnFor(load.node, choices.Load(load.workload), "load"),
 			Label:    load.label,
 			Value:    "continuous load",
 			Selected: k.View.Load.Workload == load.workload,

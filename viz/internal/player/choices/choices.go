@@ -1,7 +1,7 @@
-// Package choices determines the actions that are possible in a view: the targets of commands, and
-// the entries of menus.
+// Package choices determines the actions that are possible in a view: the targets of commands, the
+// entries of menus, and the operations that the buttons let the clients send.
 //
-// It has no state and draws nothing. An impossible command gives a [widget.Say] with the reason.
+// It draws nothing. An impossible command gives a [widget.Say] with the reason.
 package choices
 
 import (

@@ -1,14 +1,17 @@
 package choices
 
 import (
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/scene"
 )
 
-// The intents of menu entries that perform no action.
+// The intents of the choices that are no plain action.
 type (
 	// Freeze pauses the run and selects a message.
 	Freeze struct{ Message scene.Thing }
 	// OpenActionLines opens the menu of [In.ActionLines].
 	OpenActionLines struct{ Server raft.ID }
+	// StartOperations starts operations of clients.
+	StartOperations struct{ Action script.Action }
 )

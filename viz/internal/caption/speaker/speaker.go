@@ -1,0 +1,109 @@
+// Package speaker keeps the caption in step with the playhead, and paces the speed Auto.
+//
+// Package voice chooses the words. It must know whether playing has led to an instant, or a jump, a
+// step or an action. A [Speaker] finds that out, and lets Auto wait for the user after a partition.
+package speaker
+
+import (
+	"time"
+
+	"raftarium/netsim/cluster"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/player/playback"
+)
+
+// In has all that a speaker may read.
+type In struct {
+	Player *playback.Player
+	// Foreign means that the machines are not raftarium's own. They may break any rule.
+	Foreign bool
+	Invite  bool // the sentence may propose the user's next action
+	// AwaitsPlay means that the user has acted in a pause, and sees no effect before time runs.
+	AwaitsPlay bool
+	Hidden     bool // a card has the place of the sentence
+	Controls   voice.Controls
+}
+
+// Speaker has the state of the sentence and of the speed Auto. The zero value is ready for use.
+type Speaker struct {
+	voice   voice.Voice
+	told    situation         // of the present sentence
+	partial bool              // some notes were missing for it
+	waitsAt playback.Playhead // the instant at which Auto waits; zero if it does not
+}
+
+// situation has the inputs of the sentence. A change that playing did not cause needs a new one.
+type situation struct {
+	playhead                  playback.Playhead
+	waits, invite, awaitsPlay bool
+	controls                  voice.Controls
+	violations                int // the judge finds some of them later
+}
+
+func (s *Speaker) situation(in In) situation {
+	p := in.Player
+	return situation{p.Playhead(), s.Waits(p), in.Invite, in.AwaitsPlay, in.Controls, len(p.View.Verdict.Violations)}
+}
+
+// instant returns the input of the voice.
+func (s *Speaker) instant(in In, notes []cluster.Note) *voice.Instant {
+	p := in.Player
+	return &voice.Instant{
+		Run:   diagnosis.Run{View: &p.View, Foreign: in.Foreign, LastActionAt: diagnosis.LastActionAt(p.World.Performed())},
+		Notes: notes, Invite: in.Invite, Live: len(p.World.Ahead()) == 0, Waits: s.Waits(p),
+		AwaitsPlay: in.AwaitsPlay, LosesReply: p.World.LosesReply(), Hidden: in.Hidden, History: voice.Summarise(p.World.Performed()), Controls: in.Controls,
+	}
+}
+
+// Sentence returns the sentence at the playhead.
+func (s *Speaker) Sentence(in In) voice.Sentence {
+	s.Follow(in)
+	return s.voice.Sentence()
+}
+
+// Follow chooses the sentence anew if anything but playing has changed the run.
+func (s *Speaker) Follow(in In) {
+	p := in.Player
+	if !s.Waits(p) {
+		s.CancelWait()
+	}
+	now := s.situation(in)
+	if now == s.told && (!s.partial || p.Playing) {
+		return
+	}
+	past, _ := p.Notes()
+	s.voice.Arrive(s.instant(in, past))
+	s.told = now
+	s.partial = p.NotesPending()
+}
+
+// tickTime is the real time of a tick.
+const tickTime = time.Second / playback.TicksPerSecond
+
+// Played updates the sentence after a tick of playing.
+func (s *Speaker) Played(in In) {
+	if in.Player.Seeking() {
+		return
+	}
+	notes, _ := in.Player.World.Notes(0)
+	s.voice.Play(s.instant(in, notes), tickTime)
+	s.told = s.situation(in)
+	s.partial = false
+}
+
+// AutoTick returns the virtual time of the next tick at the speed Auto.
+func (s *Speaker) AutoTick(in In) time.Duration {
+	p := in.Player
+	var untilStep, untilNote time.Duration
+	if ahead := p.World.Ahead(); len(ahead) > 0 {
+		untilStep = ahead[0].At.Sub(p.View.Now)
+	}
+	if p.Recording != nil {
+		untilNote = p.Recording.End.At.Sub(p.View.Now)
+		if _, ahead := p.Notes(); len(ahead) > 0 {
+			untilNote = ahead[0].At.Sub(p.View.Now)
+		}
+	}
+	return s.voice.Pace(s.instant(in, nil), tickTime, untilStep, untilNote)
+}

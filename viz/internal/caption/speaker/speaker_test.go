@@ -1,0 +1,75 @@
+package speaker
+
+import (
+	"testing"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/tests/builtin"
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/widget/widgettest"
+)
+
+// quietOwner owns a player, and shows nothing.
+type quietOwner struct{}
+
+func (*quietOwner) Halted()                  {}
+func (*quietOwner) Jumped()                  {}
+func (*quietOwner) Settled()                 {}
+func (*quietOwner) Say(string, bool)         {}
+func (*quietOwner) ShowError(_, _ string)    {}
+func (*quietOwner) ShowsStory() bool         { return false }
+func (*quietOwner) ExplainsViolations() bool { return false }
+
+// led returns a paused player whose cluster has a leader.
+func led(t *testing.T) *playback.Player {
+	t.Helper()
+	run, err := playback.Open(builtin.Code(), widgettest.Parse(t, widgettest.Led), travel.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := playback.NewPlayer(new(quietOwner), 1000)
+	p.Load(run)
+	p.PassTo(netsim.Time(500*time.Millisecond), playback.MaxEvents)
+	return p
+}
+
+func TestTheSentenceFollowsAJump(t *testing.T) {
+	var s Speaker
+	in := In{Player: led(t)}
+	first, end := s.Sentence(in), in.Player.View.Now
+	in.Player.JumpToEvent(1, playback.Arrival{})
+	if got := s.Sentence(in); got.Text == first.Text || got.Text == "" {
+		t.Errorf("the start has the sentence %q", got.Text)
+	}
+	in.Player.JumpToTime(end, playback.Arrival{})
+	if got := s.Sentence(in); got.Text != first.Text {
+		t.Errorf("the same instant has %q and %q", first.Text, got.Text)
+	}
+}
+
+func TestAutoWaitsAfterAPartitionOnly(t *testing.T) {
+	for line, want := range map[string]bool{"partition s1 s2 | s3 s4 s5": true, "isolate s1": true, "crash s2": false} {
+		var s Speaker
+		p := led(t)
+		p.Toggle()
+		action, err := script.ParseAction(line)
+		if err == nil {
+			_, err = p.Travel.Act(action)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		p.Refresh()
+		s.WaitAfter(p, action)
+		if s.Waits(p) != want || p.Playing == want {
+			t.Errorf("after %s: waits %v, playing %v", line, s.Waits(p), p.Playing)
+		}
+		s.Resume(p)
+		if s.Waits(p) || !p.Playing {
+			t.Errorf("after %s, the run does not resume", line)
+		}
+	}
+}

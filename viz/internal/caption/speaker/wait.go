@@ -1,0 +1,36 @@
+package speaker
+
+import (
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/player/playback"
+)
+
+// Waits reports whether Auto holds time until the user acts or presses Play. The run is then paused.
+func (s *Speaker) Waits(p *playback.Player) bool {
+	return !p.Playing && !p.Seeking() && s.waitsAt == p.Playhead()
+}
+
+// WaitAfter lets a playing run wait if an action has partitioned the network. Otherwise check-quorum
+// would depose the old leader before the user can send it a request. Without that rule, time runs on.
+func (s *Speaker) WaitAfter(p *playback.Player, a script.Action) {
+	switch a.(type) {
+	case script.Partition, script.Isolate:
+		checksQuorum := diagnosis.ChecksQuorum(&p.View, p.View.Leader())
+		if p.Playing && !p.Seeking() && len(p.View.Network.Cuts) > 0 && checksQuorum {
+			p.Playing = false
+			s.waitsAt = p.Playhead()
+		}
+	}
+}
+
+// Resume lets a run that waits play on.
+func (s *Speaker) Resume(p *playback.Player) {
+	if s.Waits(p) {
+		p.Playing = true
+		s.CancelWait()
+	}
+}
+
+// CancelWait ends the wait, and leaves the player as it is.
+func (s *Speaker) CancelWait() { s.waitsAt = playback.Playhead{} }

@@ -1,4 +1,0 @@
-package about
-
-// ReadPaper opens the Raft paper.
-type ReadPaper struct{}

@@ -1,0 +1,53 @@
+package dialog
+
+import (
+	"slices"
+	"strconv"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// The measures of the list of files, in points.
+const (
+	filesWidth  = 560
+	filesRowGap = 4
+)
+
+// FileList is the dialog that lists the scenario files of a folder, for a platform without a file dialog
+// of its own. It has the contents of the folder at the time when the dialog opened.
+type FileList struct {
+	Folder string
+	Names  []string
+}
+
+// Draw draws the dialog.
+func (p *FileList) Draw(c widget.Surface, d *widget.Dialog) {
+	width, help := d.Width(filesWidth), p.help()
+	helpHeight := c.ParagraphHeight(width-widget.DialogPadding, help, draw.Sans, ui.SizeBody)
+	rowHeight := c.ControlHeight() + filesRowGap
+	height := d.ListHeight(helpHeight + float32(len(p.Names))*rowHeight + widget.DialogChrome)
+	r := c.Dialog(d.Window, "dialog", "Open a scenario", width, height)
+
+	c.Paragraph(r, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
+	c.Add(ui.Node{ID: "files/help", Role: ui.RoleText, Label: help, Rect: draw.Rect{X: r.X, Y: r.Y, W: r.W, H: helpHeight}})
+	widget.CutTop(&r, helpHeight+widget.ParagraphGap)
+	if len(p.Names) == 0 {
+		return
+	}
+
+	heights := slices.Repeat([]float32{rowHeight}, len(p.Names))
+	d.List(c, r, "files", "Scenario files", heights, func(i int, r draw.Rect) {
+		r.H -= filesRowGap
+		c.Button(r, ui.Button{ID: c.On("file/"+strconv.Itoa(i), OpenFile{p.Names[i]}), Label: p.Names[i]})
+	})
+}
+
+func (p *FileList) help() string {
+	const drop = " You can also drop a file on the window."
+	if len(p.Names) == 0 {
+		return "There is no scenario file in " + p.Folder + ". Save writes one." + drop
+	}
+	return "Scenario files in " + p.Folder + "." + drop
+}

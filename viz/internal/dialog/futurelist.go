@@ -1,0 +1,56 @@
+package dialog
+
+import (
+	"slices"
+	"strconv"
+
+	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+const futuresHelp = "An action in the past starts a new future and keeps the old one."
+
+// The measures of the list of futures, in points.
+const (
+	futuresWidth  = 560
+	futuresRowGap = 10
+	originIndent  = 11 // that of a button's label
+)
+
+// DrawFutures draws the list of the futures of a run, with buttons to enter, rename and delete them.
+func DrawFutures(c widget.Surface, d *widget.Dialog, run *travel.Run) {
+	count := len(run.Futures())
+	rowHeight := 2*c.ControlHeight() + futuresRowGap
+	helpHeight := c.ParagraphHeight(d.Width(futuresWidth)-widget.DialogPadding, futuresHelp, draw.Sans, ui.SizeBody)
+	r := c.Dialog(d.Window, "dialog", "Futures", futuresWidth, helpHeight+rowHeight*float32(count)+widget.DialogChrome)
+
+	c.Paragraph(widget.CutTop(&r, helpHeight+widget.ParagraphGap), futuresHelp, draw.Sans, ui.SizeBody, c.Theme.Dim)
+	heights := slices.Repeat([]float32{rowHeight}, count)
+	d.List(c, r, "futures", "Futures", heights, func(i int, r draw.Rect) { drawFuture(c, r, run, i) })
+}
+
+// drawFuture draws the name of the future with index i, and below it its origin and its buttons.
+func drawFuture(c widget.Surface, r draw.Rect, run *travel.Run, i int) {
+	f, number := run.Futures()[i], strconv.Itoa(i+1)
+	name, current := run.Name(f), f == run.Current()
+	origin := "current"
+	if !current {
+		origin = "from " + names.Clock(run.Parting(f, run.Current()).At.Duration())
+	}
+	enter := ui.Button{ID: c.On("switch/"+number, SwitchFuture{f}), Label: number + "  " + name, Value: origin, Selected: current}
+	c.Button(widget.CutTop(&r, c.ControlHeight()), enter)
+
+	r.H = c.ControlHeight()
+	isOnly := len(run.Futures()) == 1
+	for _, b := range [...]ui.Button{
+		{ID: c.On("delete/"+number, DeleteFuture{f}), Label: "Delete", Value: name, Kind: ui.Link, Disabled: isOnly},
+		{ID: c.On("rename/"+number, RenameFuture{f}), Label: "Rename", Value: name, Kind: ui.Link},
+	} {
+		c.Button(widget.CutRight(&r, c.ButtonWidth(b)), b)
+	}
+	at := draw.Point{X: r.X + originIndent, Y: r.Y + r.H/2}
+	c.Text(at, origin, draw.Sans, ui.SizeSmall, draw.Left, r.W-originIndent, c.Theme.Dim)
+}

@@ -1,0 +1,99 @@
+package dialog
+
+import (
+	"slices"
+	"strings"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// FieldID is the node of the text field of a dialog.
+const FieldID = "field"
+
+// Prompt is a dialog with one text field.
+type Prompt struct {
+	Title, Help string
+	OK          string                     // the label of the button that submits the text
+	hints       func(text string) []string // lines below the field; may be nil
+}
+
+// The measures of a prompt, in points.
+const (
+	promptWidth = 520
+	hintsHeight = 56 // three lines
+)
+
+// The vertical positions of the dialog, from 0 at the top to 1 at the bottom.
+const (
+	centered      = 0.5
+	aboveKeyboard = 0.1 // a phone's keyboard covers the lower part
+)
+
+// Draw draws the dialog. unfocused reports that no node has the focus, so that the field gets the keys.
+func (p *Prompt) Draw(c widget.Surface, d *widget.Dialog, field *widget.Field, unfocused bool) {
+	width := d.Width(promptWidth)
+	helpHeight := c.ParagraphHeight(width-widget.DialogPadding, p.Help, draw.Sans, ui.SizeBody)
+	replyHeight := p.replyHeight(c, width-widget.DialogPadding, field)
+	position := float32(centered)
+	if c.Touch {
+		position = aboveKeyboard
+	}
+	height := helpHeight + replyHeight + 2*c.ControlHeight() + widget.DialogChromeWithFoot
+	r := c.DialogAt(d.Window, position, "dialog", p.Title, width, height)
+	c.Paragraph(r, p.Help, draw.Sans, ui.SizeBody, c.Theme.Dim)
+
+	if unfocused {
+		c.Focus = FieldID
+	}
+	row := draw.Rect{X: r.X, Y: r.Y + helpHeight + widget.ParagraphGap, W: r.W, H: c.ControlHeight()}
+	box := field.View(FieldID)
+	box.Label = p.Title
+	box.Mono = true
+	c.TextField(row, box)
+
+	row.Y += row.H + widget.ParagraphGap
+	if field.Error != "" {
+		drawError(c, row, field.Error)
+	} else if p.hints != nil {
+		drawHints(c, row, p.hints(field.Text))
+	}
+	c.SubmitButton(widget.CutBottom(&r, c.ControlHeight()), p.OK)
+}
+
+// replyHeight returns the room below the field, for its error or its hints.
+func (p *Prompt) replyHeight(c widget.Surface, width float32, field *widget.Field) (height float32) {
+	if field.Error != "" {
+		height = c.ParagraphHeight(width, field.Error, draw.Sans, ui.SizeBody) + widget.ParagraphGap
+	}
+	if p.hints != nil {
+		height = max(height, hintsHeight)
+	}
+	return height
+}
+
+func drawError(c widget.Surface, r draw.Rect, text string) {
+	r.H = 0
+	r.H = c.Paragraph(r, text, draw.Sans, ui.SizeBody, c.Theme.Danger)
+	c.Add(ui.Node{ID: "dialog/error", Role: ui.RoleStatus, Label: text, Rect: r})
+}
+
+func drawHints(c widget.Surface, r draw.Rect, lines []string) {
+	r.H = hintsHeight
+	text := strings.Join(lines, "\n")
+	outer := c.Clip(r)
+	c.Paragraph(r, text, draw.Sans, ui.SizeBody, c.Theme.Dim)
+	c.Unclip(outer)
+	if text != "" {
+		c.Add(ui.Node{ID: "dialog/hints", Role: ui.RoleText, Label: text, Rect: r})
+	}
+}
+
+// IsButton reports whether a node is a button of the open dialog, and not its field. The focus may also
+// still be on the control that has opened the dialog.
+func IsButton(tree *ui.Tree, id string) bool {
+	dialog := slices.IndexFunc(tree.Nodes, func(n ui.Node) bool { return n.Role == ui.RoleDialog })
+	node := slices.IndexFunc(tree.Nodes, func(n ui.Node) bool { return n.ID == id })
+	return id != FieldID && dialog >= 0 && node > dialog
+}

@@ -1,0 +1,85 @@
+package headline
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/player/guide"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// TryAgainLabel is the label of the button that returns to the start of a task. Hints name it.
+const TryAgainLabel = "Try again"
+
+// nextID is the node of the button that takes the next step.
+const nextID = "stops/next"
+
+// LeaveButton returns the button that closes the card of the stops.
+func LeaveButton(c widget.Surface) ui.Button {
+	b := widget.CloseButton(c.On("stops/leave", Leave{}))
+	b.Label = "Leave"
+	b.Value = "keeps the run"
+	return b
+}
+
+// HintButton returns the button that shows one more hint.
+func HintButton(c widget.Surface) ui.Button {
+	return ui.Button{ID: c.On("stops/hint", Hint{}), Label: "Hint"}
+}
+
+// Buttons returns the buttons that move through the stops, the most important first.
+func (in *Source) Buttons(c widget.Surface, now *guide.Caption) []ui.Button {
+	g := in.Guide
+	next := ui.Button{ID: c.OnFor(nextID, Next{}, "later"), Label: "Next", Kind: ui.Primary, Icon: draw.IconChevronRight, IconAfter: true}
+	back := in.backButton(c, now)
+	runIsSubject := g.OnTheWay() && in.Minimal
+	switch {
+	case in.ShowsCue || runIsSubject: // the cluster must get the attention
+		next.Kind = back.Kind
+	case g.OnTheWay():
+		next.Label = "Skip"
+		return []ui.Button{next, back}
+	case in.experiments():
+		return []ui.Button{{ID: next.ID, Label: "Back to the scenario", Kind: ui.Primary}}
+	case in.AtQuestion:
+		next.Disabled = true
+	case g.Following() != guide.NoStop:
+	case g.Demo() != nil:
+		next.Label = g.Demo().Last.Label
+	default:
+		next.Label = in.Onward.Label
+		c.On(next.ID, in.Onward.Intent)
+	}
+
+	praise, task := g.Task()
+	if task && !g.At(now.Stop) {
+		back.Label = TryAgainLabel
+		c.On(back.ID, GoToStop(now.Stop))
+	}
+	if task && praise == "" {
+		return in.taskButtons(c, next, back)
+	}
+	return []ui.Button{next, back}
+}
+
+func (in *Source) backButton(c widget.Surface, now *guide.Caption) ui.Button {
+	const id = "stops/back"
+	if now.Replies {
+		return ui.Button{ID: c.On(id, GoToStop(now.Asked)), Label: "Look again"}
+	}
+	atFirst := now.Stop == 0 && in.Guide.At(0)
+	return ui.Button{ID: c.OnFor(id, Previous{}, "earlier"), Label: "Back", Disabled: atFirst || now.Stop == guide.NoStop}
+}
+
+// taskButtons returns the buttons of an unsolved task.
+func (in *Source) taskButtons(c widget.Surface, next, back ui.Button) []ui.Button {
+	next.Label = "Skip"
+	next.Kind = ui.Quiet
+	next.Icon = draw.NoIcon
+	if len(in.File.Hints()) == 0 {
+		return []ui.Button{next, back}
+	}
+	hint := HintButton(c)
+	repeats := in.Narrow && in.Guide.TaskOpen() // a phone shows one hint at a time
+	hint.Disabled = !in.Guide.HintDue() && !repeats
+	return []ui.Button{hint, next, back}
+}

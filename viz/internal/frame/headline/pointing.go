@@ -1,0 +1,92 @@
+package headline
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/internal/caption/pointing"
+	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/player/guide"
+	"raftarium/viz/scene"
+)
+
+// pointBySentence gives a card the chips and the subject of the sentence. Only the first mention of a
+// server or a letter is a chip.
+func (in *Source) pointBySentence(card *Card) {
+	now := &in.Sentence
+	of := now.Subject
+	card.Subject = scene.Subject{Server: of.Server, Index: of.Index, Copies: of.Copies, Voters: of.Voters}
+	if of.Operation.Client != 0 {
+		card.Subject.Operation = scene.ThingOperation(of.Operation.Client, of.Operation.Seq)
+	}
+	if in.ForDevice(now.Text) != now.Text { // the marks have the positions of another text
+		return
+	}
+
+	for i, mark := range now.Marks {
+		same := func(m voice.Mark) bool { return m.Server == mark.Server && m.Operation == mark.Operation }
+		server := in.View.Server(mark.Server)
+		switch {
+		case slices.ContainsFunc(now.Marks[:i], same):
+		case mark.Server == raft.None:
+			card.Chips = append(card.Chips, Chip{From: mark.From, To: mark.To, Shape: Letter, Term: mark.Term})
+		case server != nil:
+			card.Chips = append(card.Chips, Chip{From: mark.From, To: mark.To, Shape: shapeOf(server), Term: server.Raft.Term})
+		}
+	}
+}
+
+// pointByWords gives the card of a stop the chips and the subject that its words name.
+func (in *Source) pointByWords(card *Card, now *guide.Caption) {
+	switch now.Kind {
+	case guide.Other:
+		return
+	case guide.Between:
+		card.Subject = pointing.BetweenStops(in.View)
+		return
+	}
+	card.Text = in.ForDevice(card.Text)
+	card.Chips = in.serverChips(card.Text)
+
+	stops := in.World.Stops()
+	switch now.Kind {
+	case guide.Note:
+		card.Subject = pointing.AtNote(card.Text, in.View, stops)
+	case guide.Task:
+		card.Subject = pointing.AtNote(card.Text, in.View, stops)
+		if !in.Guide.At(now.Stop) { // the ring would jump to a server that the user restarts
+			card.Subject.Server = raft.None
+		}
+	case guide.Watching:
+		card.Subject = pointing.AfterQuestion(card.Text, in.View, stops)
+	}
+}
+
+// serverChips returns a chip for each server of the run that a text mentions.
+func (in *Source) serverChips(text string) (chips []Chip) {
+	for _, m := range pointing.Mentions(text) {
+		switch server := in.View.Server(m.Server); {
+		case server == nil:
+		case server.Up && in.HidesRoles:
+			chips = append(chips, Chip{From: m.From, To: m.To, Shape: Follower})
+		default:
+			chips = append(chips, Chip{From: m.From, To: m.To, Shape: shapeOf(server), Term: server.Raft.Term})
+		}
+	}
+	return chips
+}
+
+// shapeOf returns the shape that a server has on the stage.
+func shapeOf(s *cluster.ServerView) Shape {
+	isOutsider := s.Standing == cluster.Outside && s.Raft.Role == raft.Follower
+	switch {
+	case !s.Up || isOutsider:
+		return Crashed
+	case s.Raft.Role == raft.Leader:
+		return Leader
+	case s.Raft.Role == raft.Candidate:
+		return Candidate
+	}
+	return Follower
+}

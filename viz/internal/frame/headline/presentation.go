@@ -1,0 +1,84 @@
+package headline
+
+import (
+	"cmp"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/player/guide"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// SlideCaption returns the caption of a presentation. Where no stop describes the run, the sentence
+// does.
+func (in *Source) SlideCaption() guide.Caption {
+	if !in.Guide.Active() {
+		return guide.Caption{Stop: guide.NoStop, Caption: widget.Caption{Text: in.Sentence.Text}}
+	}
+	now := in.Guide.Caption()
+	if in.experiments() {
+		now.More = []string{in.backToLecture()}
+	}
+	now.Lead = cmp.Or(in.backToAttempt(), now.Lead)
+	return now
+}
+
+// backToLecture returns the remark of a slide after the lecturer's own action.
+func (in *Source) backToLecture() string {
+	if in.Touch {
+		return "Step back to return to the lecture." // an embed has no button for a step forward
+	}
+	return "Page Down returns to the lecture."
+}
+
+// backToAttempt returns the heading of a task whose attempt the lecturer has just left, or "".
+func (in *Source) backToAttempt() string {
+	switch way := in.Guide.WayToAttempt(); {
+	case way == guide.NoDirection:
+		return ""
+	case in.Touch && in.Embedded: // it has no button for a step forward
+		return ""
+	case in.Touch && way == guide.Forward:
+		return "Step forward to return to your attempt."
+	case in.Touch:
+		return "Step back to return to your attempt."
+	case way == guide.Forward:
+		return "Page Down returns to your attempt."
+	}
+	return "Page Up returns to your attempt."
+}
+
+// LeadOn lets the button Play of a paused embed lead to the next stop, and after the last one to the
+// first. It leaves the button as it is during a task or an experiment.
+func (in *Source) LeadOn(c widget.Surface, play *ui.Button) {
+	g := in.Guide
+	if _, task := g.Task(); task || !g.Active() || g.Strayed() {
+		return
+	}
+	if g.Following() != guide.NoStop || in.AtQuestion {
+		play.ID = c.On(nextID, Next{})
+		return
+	}
+	play.ID = c.On(nextID, GoToStop(0))
+	play.Label = "Again"
+	play.Icon = draw.IconRestart
+}
+
+// TryAgainButton returns the button of a presentation that restarts the open task. ok is false if there
+// is no such task.
+func (in *Source) TryAgainButton(c widget.Surface) (b ui.Button, ok bool) {
+	g := in.Guide
+	if !g.TaskOpen() || g.OnTheWay() {
+		return ui.Button{}, false
+	}
+	stop := g.Current()
+	return ui.Button{ID: c.On("stops/again", GoToStop(stop)), Label: TryAgainLabel, Disabled: g.At(stop)}, true
+}
+
+// TaskNote tells the lecturer how to work on an unsolved task. It returns "" if there is none.
+func (in *Source) TaskNote() string {
+	if praise, task := in.Guide.Task(); task && praise == "" {
+		return in.ForDevice("Click a server for its actions.")
+	}
+	return ""
+}

@@ -1,0 +1,105 @@
+package headline
+
+import (
+	"strconv"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/player/guide"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// HintID is the node of the hint of an open task, where there is room for one only.
+const HintID = "caption/more/1"
+
+// ShowsStops reports whether the stops speak in place of the sentence. If the run plays through them,
+// a phone has no room for their buttons.
+func (in *Source) ShowsStops() bool { return in.Guide.Pauses() || (in.Guide.Active() && !in.Narrow) }
+
+// Reading reports whether the user only follows the stops. Their buttons then replace the actions in
+// the bar, far from the choices, so that a second click on Next answers no question.
+func (in *Source) Reading() bool {
+	onlyReads := !in.Guide.Strayed()
+	if praise, task := in.Guide.Task(); task {
+		onlyReads = praise != ""
+	}
+	return onlyReads && in.readsInBar()
+}
+
+// readsInBar reports whether the bar has the buttons of the stops while the user only follows them.
+func (in *Source) readsInBar() bool {
+	return in.Guide.Pauses() && (in.Guide.InLesson() || in.Narrow || in.Minimal)
+}
+
+// experiments reports whether the user has left the script outside a task.
+func (in *Source) experiments() bool {
+	_, task := in.Guide.Task()
+	return in.Guide.Strayed() && !task
+}
+
+// Count returns the position of a stop: "3 of 8".
+func (in *Source) Count(stop int) string {
+	return strconv.Itoa(stop+1) + " of " + strconv.Itoa(len(in.Guide.Stops()))
+}
+
+// CurrentCount returns the position of the stop that the card shows, or "" if it shows none.
+func (in *Source) CurrentCount() string {
+	if !in.Guide.Active() {
+		return ""
+	}
+	if stop := in.Guide.Caption().Stop; stop != guide.NoStop {
+		return in.Count(stop)
+	}
+	return ""
+}
+
+// StopCard returns the card of a scenario with stops: the caption, the choices of a question, and
+// the way to the next stop.
+func (in *Source) StopCard(c widget.Surface) Card {
+	now := in.shownCaption()
+	card := Card{ID: "caption", Caption: now.Caption}
+	card.Grows = in.Guide.TaskOpen() && len(in.File.Hints()) > 0
+	if in.experiments() { // the caption has the sentence
+		in.pointBySentence(&card)
+	} else {
+		in.pointByWords(&card, &now)
+	}
+
+	card.Title = in.Title
+	barHasCount := in.Reading() || in.Presenting
+	if now.Stop != guide.NoStop && !barHasCount {
+		card.Title += " · " + in.Count(now.Stop)
+	}
+
+	card.Options = choiceButtons(now.Choices)
+	for i, option := range card.Options {
+		c.On(option.ID, Predict(i))
+	}
+	if !in.Reading() {
+		card.Buttons = append([]ui.Button{LeaveButton(c)}, in.Buttons(c, &now)...)
+	}
+	return card
+}
+
+// shownCaption returns the caption for this screen.
+func (in *Source) shownCaption() (now guide.Caption) {
+	if in.Presenting {
+		now = in.SlideCaption()
+	} else {
+		now = in.Guide.Caption()
+	}
+	hasRoomForOneHint := in.Presenting || in.Narrow
+	if in.Guide.TaskOpen() && hasRoomForOneHint {
+		now.More = now.More[max(len(now.More)-1, 0):]
+	}
+	return now
+}
+
+// choiceButtons returns the buttons for the choices of a question, without their intents.
+func choiceButtons(choices []script.Choice) (buttons []ui.Button) {
+	for i, choice := range choices {
+		number := strconv.Itoa(i + 1)
+		buttons = append(buttons, ui.Button{ID: "choice/" + number, Label: script.Caption(choice.Text), Key: number, IconOnly: true})
+	}
+	return buttons
+}

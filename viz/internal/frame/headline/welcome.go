@@ -1,0 +1,68 @@
+package headline
+
+import (
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
+)
+
+// The heights of the welcome strip, in points. On a phone it is a line, and its targets extend above it.
+const (
+	WelcomeHeight     = 44
+	WelcomeLineHeight = 20
+)
+
+// welcomeTexts say what Raft is, from the longest.
+var welcomeTexts = [...]string{
+	"Raft keeps servers in agreement, even when some of them crash.",
+	"Raft keeps servers in agreement.",
+	"Raft makes servers agree.",
+}
+
+// WelcomeIn has the contents of the welcome strip.
+type WelcomeIn struct {
+	Start, Close string // the IDs of the buttons, which the shell binds
+	Narrow       bool   // the layout of a phone
+}
+
+// DrawWelcome draws the strip that tells a new visitor what Raft is, and offers the introduction.
+func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
+	c.List.Rect(r, 0, c.Theme.Panel.Mix(c.Theme.Accent, 0.12))
+	start := ui.Button{ID: in.Start, Label: "New to Raft? Start here", Strong: true, Centered: true}
+	margin, size := float32(24), float32(15)
+	if in.Narrow {
+		start.Label = "Start here"
+		margin, size = 14, ui.SizeBody
+	} else { // on a phone, the strip is a part of the caption
+		c.Add(ui.Node{ID: "welcome", Role: ui.RoleGroup, Label: "Welcome", Rect: r})
+	}
+	widget.CutLeft(&r, margin)
+	end := widget.CutRight(&r, WelcomeHeight)
+	width := c.ButtonWidth(start) + widget.Gap
+
+	for _, sentence := range welcomeTexts {
+		if w := c.Width(draw.Sans, size, sentence) + margin; w <= r.W-width {
+			text := widget.CutLeft(&r, w)
+			c.Text(draw.Point{X: text.X, Y: text.Center().Y}, sentence, draw.Sans, size, draw.Left, 0, c.Theme.Text)
+			c.Add(ui.Node{ID: "welcome/text", Role: ui.RoleText, Label: sentence, Rect: text})
+			break
+		}
+	}
+
+	face := drawWelcomeButton(c, widget.CutLeft(&r, width), start)
+	c.List.Box(face, 6, 0, c.Theme.Accent, 1.5)
+	if !in.Narrow { // a drawer shortens the strip, and must not move the button
+		end.X = r.X
+	}
+	drawWelcomeButton(c, end, ui.Button{ID: in.Close, Label: "Close the offer", Icon: draw.IconCross, IconOnly: true, Kind: ui.Link})
+}
+
+// drawWelcomeButton draws a button with a target that is high enough for a finger, and returns its visible part.
+func drawWelcomeButton(c widget.Surface, r draw.Rect, b ui.Button) draw.Rect {
+	face := widget.MiddleRow(r, min(r.H, 32), 0)
+	c.Button(face, b)
+	if n := c.Tree.Find(b.ID); n != nil {
+		n.Rect = draw.Rect{X: r.X, Y: r.Y + r.H - WelcomeHeight, W: r.W, H: WelcomeHeight}
+	}
+	return face
+}

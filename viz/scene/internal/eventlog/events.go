@@ -1,0 +1,145 @@
+package eventlog
+
+import (
+	"strings"
+
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/text"
+	"raftarium/viz/ui"
+)
+
+// Line is a line of the event log.
+type Line struct {
+	cluster.Note
+	// Folds is the number of notes that the line stands for, 0 for a single note. Note is then the
+	// oldest of them, with the Try, the Op and the Text of their newest request.
+	Folds int
+	Title string // names folded notes that differ and are no tries
+	Open  bool   // the folded notes follow
+	Inner bool   // it belongs to an open line
+	Ahead bool   // it is after the playhead
+}
+
+// HeadHeight returns the height of the event log's heading.
+func HeadHeight(style canvas.Style) float32 {
+	const usual = 31
+	return max(style.Pt(usual), style.Hit())
+}
+
+// MaxSkip returns the maximum number of newest lines that can be skipped while the others still fill the area.
+func MaxSkip(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line) int {
+	fd := feed{Canvas: cv, View: v}
+	room := area.H - HeadHeight(cv.Style)
+	for i := range lines {
+		room -= fd.layOut(area, &lines[i]).height
+		if room < 0 {
+			return len(lines) - max(i, 1)
+		}
+	}
+	return 0
+}
+
+// DrawEvents lists the events of the run, newest first. lines are in order of time. skip is the scroll position:
+// the number of newest lines to omit. It returns the number of visible lines, whose nodes are the last in the tree.
+func DrawEvents(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line, skip int) (shown int) {
+	fd := feed{Canvas: cv, View: v}
+	fd.List.Clip(area)
+	fd.Tree.Add(ui.Node{ID: "narration", Role: ui.RoleGroup, Label: "What just happened", Rect: area})
+	x := area.X + fd.Pt(sidePadding)
+	y := area.Y + HeadHeight(cv.Style)
+	fd.Text(draw.Point{X: x, Y: (area.Y + y) / 2}, "What happened", draw.SansBold, canvas.Body, draw.Left, fd.Theme.Dim)
+	if len(lines) == 0 {
+		fd.Text(draw.Point{X: x, Y: y + fd.Pt(9)}, "nothing yet", draw.Sans, canvas.Body, draw.Left, fd.Theme.Dim)
+	}
+
+	if skip > 0 {
+		skip = min(skip, MaxSkip(cv, v, area, lines))
+	}
+	for i := len(lines) - 1 - max(skip, 0); i >= 0; i-- {
+		l := fd.layOut(area, &lines[i])
+		if excess := y + l.height - area.Y - area.H; excess > 0 {
+			// Only the first visible line may be shortened; otherwise the list could be empty.
+			if shown > 0 || !fd.shorten(&l, excess) {
+				break
+			}
+		}
+		isNewestPast := i == len(lines)-1 || lines[i+1].Ahead
+		atPlayhead := isNewestPast && !lines[i].Ahead
+		fd.drawLine(&lines[i], i, &l, draw.Rect{X: area.X, Y: y, W: area.W, H: l.height}, atPlayhead)
+		y += l.height
+		shown++
+	}
+	fd.List.Clip(draw.Rect{})
+	return shown
+}
+
+// lineLayout is the layout of a line of the event log. Its rows are in the Lines of the canvas.
+type lineLayout struct {
+	clock, words string
+	left, width  float32 // of the words
+	height       float32
+}
+
+func (fd *feed) layOut(area draw.Rect, n *Line) lineLayout {
+	l := lineLayout{clock: fd.Texts.Begin().Clock(n.At).End(), words: fd.lineWords(n)}
+	l.left = area.X + fd.wordsIndent(l.clock)
+	l.width = area.X + area.W - fd.Pt(sidePadding) - l.left
+	fd.Lines = text.AppendWrap(fd.Lines[:0], draw.Sans, fd.Pt(canvas.Body), l.words, l.width)
+	l.height = max(float32(max(len(fd.Lines), 1))*fd.Pt(rowHeight)+fd.Pt(linePadding), fd.Hit())
+	return l
+}
+
+// shorten drops the last rows of a line, so that it loses at least a height. It returns false if none would remain.
+func (fd *feed) shorten(l *lineLayout, excess float32) bool {
+	const rounding = 0.01
+	row := fd.Pt(rowHeight)
+	dropped := int((excess + row - rounding) / row)
+	kept := len(fd.Lines) - dropped
+	if kept < 1 {
+		return false
+	}
+	rest := l.words
+	for _, whole := range fd.Lines[:kept-1] { // each row is a substring of the words
+		rest = strings.TrimLeft(rest[len(whole):], " ")
+	}
+	fd.Lines = append(fd.Lines[:kept-1], fd.Fit(rest, draw.Sans, canvas.Body, l.width))
+	l.height -= float32(dropped) * row
+	return true
+}
+
+// drawLine draws the i-th line into r, and adds its node.
+func (fd *feed) drawLine(n *Line, i int, l *lineLayout, r draw.Rect, atPlayhead bool) {
+	th := fd.Theme
+	if atPlayhead {
+		fd.List.Rect(r, 0, th.Raised)
+		fd.List.Rect(draw.Rect{X: r.X + 1, Y: r.Y, W: 3, H: r.H}, 0, th.Text)
+	}
+	row := fd.Pt(rowHeight)
+	y := r.Y + fd.Pt(topPadding) + row/2
+	fd.Text(draw.Point{X: r.X + fd.Pt(sidePadding), Y: y}, l.clock, draw.Sans, canvas.Small, draw.Left, th.Accent)
+	fd.lineMark(n, draw.Point{X: l.left - fd.Pt(markOffset), Y: y}, r)
+
+	color := th.Text
+	switch {
+	case n.Ahead || n.Inner:
+		color = th.Dim
+	case n.Kind == cluster.NoteViolation:
+		color = th.Danger
+	}
+	for k, s := range fd.Lines {
+		fd.Text(draw.Point{X: l.left, Y: y + float32(k)*row}, s, draw.Sans, canvas.Body, draw.Left, color)
+	}
+
+	node := ui.Node{ID: fd.Texts.Begin().Str("note/").Num(uint64(i)).End(), Role: ui.RoleButton, Focusable: true, Rect: r}
+	if n.Folds > 0 { // screen readers get only the label of a button that folds
+		node.Label, node.Value = l.words, l.clock
+		node.Fold = true
+		node.Selected = n.Open
+	} else {
+		node.Label, node.Value = l.clock, l.words
+		node.Selected = n.Open || atPlayhead
+	}
+	fd.Tree.Add(node)
+}

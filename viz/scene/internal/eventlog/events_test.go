@@ -1,0 +1,88 @@
+package eventlog_test
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/scenetest"
+	"raftarium/viz/text"
+	"raftarium/viz/ui"
+)
+
+// The newest sentence is visible in any room. If necessary, it is shortened after a word.
+func TestNewestNoteFitsASmallFeed(t *testing.T) {
+	f := scenetest.PartitionView()
+	note := cluster.Note{Text: "S1 did not get a majority within 278 ms and starts another pre-vote for term 3"}
+	whole := 0
+	for high := float32(60); high < 140; high++ {
+		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree)}
+		shown := fr.Narration(draw.Rect{W: 220, H: high}, scenetest.FeedOf([]cluster.Note{{Text: "before"}, note}), 0)
+		said := ""
+		for _, p := range scenetest.TextsOf(fr.List)[1:] {
+			if p.Rect.Y+p.Rect.H > high || p.Rect.X+p.Rect.W > 220 {
+				t.Errorf("at %v %q leaves its room", high, p.Text)
+			}
+			said += p.Text + " "
+		}
+		if shown == 0 {
+			t.Errorf("at %v nothing is told", high)
+		}
+		cut := strings.Contains(said, text.Ellipsis)
+		if !cut && !strings.Contains(said, "for term 3") {
+			t.Errorf("at %v is told %q", high, said)
+		}
+		if !cut {
+			whole++
+		}
+	}
+	if whole == 0 || whole == 80 {
+		t.Errorf("it is whole at %d of 80 heights", whole)
+	}
+}
+
+func TestTheFeedEndsWithAFullPage(t *testing.T) {
+	fr := &scene.Frame{View: &scenetest.PartitionView().View, List: new(draw.List), Tree: new(ui.Tree)}
+	var notes []cluster.Note
+	for range 10 {
+		notes = append(notes, scenetest.Notes()...)
+	}
+	area := draw.Rect{W: 316, H: 220}
+	end := fr.NarrationEnd(area, scenetest.FeedOf(notes))
+	if end == 0 || end >= len(notes)-2 {
+		t.Fatalf("%d of %d notes can be skipped", end, len(notes))
+	}
+	want := fr.Narration(area, scenetest.FeedOf(notes), end)
+	if want < 3 || want != len(notes)-end {
+		t.Errorf("the last page shows %d notes, and %d are left", want, len(notes)-end)
+	}
+	if got := fr.Narration(area, scenetest.FeedOf(notes), len(notes)+5); got != want {
+		t.Errorf("past the end %d notes are shown, want %d", got, want)
+	}
+	if got := fr.NarrationEnd(area, scenetest.FeedOf(notes[:2])); got != 0 {
+		t.Errorf("of two notes %d can be skipped", got)
+	}
+}
+
+func TestNarrationIsNewestFirst(t *testing.T) {
+	fr := &scene.Frame{View: &scenetest.PartitionView().View, List: new(draw.List), Tree: new(ui.Tree)}
+	notes := scenetest.Notes()
+	area := draw.Rect{W: 316, H: 220}
+	shown := fr.Narration(area, scenetest.FeedOf(notes), 0)
+	if shown < 3 || shown >= len(notes) {
+		t.Fatalf("%d notes shown", shown)
+	}
+	if n := fr.Tree.Nodes[1]; n.Value != notes[len(notes)-1].Text || n.Label != "12.471" {
+		t.Errorf("the first is %q at %s", n.Value, n.Label)
+	}
+	fr.Tree.Reset()
+	fr.Narration(area, scenetest.FeedOf(notes), 2)
+	if n := fr.Tree.Nodes[1]; n.Value != notes[len(notes)-3].Text {
+		t.Errorf("two skipped, the first is %q", n.Value)
+	}
+	if shown := fr.Narration(area, nil, 0); shown != 0 {
+		t.Errorf("%d of no notes shown", shown)
+	}
+}

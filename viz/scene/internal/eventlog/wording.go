@@ -1,0 +1,48 @@
+package eventlog
+
+import (
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// lineWords returns the words of a line of the event log.
+func (fd *feed) lineWords(n *Line) string {
+	t := &fd.Texts
+	switch {
+	case n.Folds > 0 && n.Try > 0:
+		t.Begin().Client(n.Client).Str(" tried ").Num(uint64(n.Try)).Str(" times")
+		if word := appendedWord(&n.Op); word != "" {
+			return t.Str(" to append ").Str(word).End()
+		}
+		return t.Str(": request number ").Num(n.Seq).End()
+	case n.Title != "":
+		return t.Begin().Str(n.Title).Str(" (").Num(uint64(n.Folds)).Str(" events)").End()
+	case n.Folds > 0:
+		return t.Begin().Str(n.Text).Str(" (").Num(uint64(n.Folds)).Str(" times)").End()
+	case n.Ahead:
+		return t.Begin().Str("Next: ").Str(n.Text).End()
+	}
+	return fd.withEvent(feedText(&n.Note), n.ID)
+}
+
+// feedText returns the text of a note for a line of the event log. It omits the usual reason for a commit.
+func feedText(n *cluster.Note) string {
+	if n.Because == cluster.BecauseMajorityStored || n.Because == cluster.BecauseJointMajorities {
+		return n.Brief
+	}
+	return n.Text
+}
+
+// appendedWord returns the value of an Append if it is a short, visible word, and otherwise "".
+func appendedWord(op *kv.Op) string {
+	const longest = 24
+	word := strings.TrimRight(op.Value, " ")
+	readable := len(word) <= longest && !strings.Contains(word, " ") && script.Visible(word) == word
+	if op.Kind != kv.Append || !readable {
+		return ""
+	}
+	return word
+}
