@@ -220,7 +220,7 @@ var notInlined = []string{
 	moduleName + "/netsim/cluster/hunt", moduleName + "/netsim/cluster/lesson", moduleName + "/netsim/cluster/lecture",
 	moduleName + "/netsim/cluster/practice", moduleName + "/netsim/cluster/recording/...", moduleName + "/viz/internal/...",
 	moduleName + "/web/...", moduleName + "/netsim/cluster/chart", moduleName + "/netsim/cluster/travel", moduleName + "/viz/ui",
-	moduleName + "/viz/scene", moduleName + "/viz/scene/internal/inspector", moduleName + "/viz/scene/internal/feed",
+	moduleName + "/viz/scene", moduleName + "/viz/scene/internal/inspector", moduleName + "/viz/scene/internal/eventlog",
 	moduleName + "/viz/scene/internal/pair", moduleName + "/viz/scene/internal/written", moduleName + "/viz/scene/internal/verdict",
 	moduleName + "/tests/...", "html", "image/png", "github.com/anishathalye/porcupine", "github.com/tidwall/btree",
 	"github.com/hajimehoshi/ebiten/v2", "github.com/hajimehoshi/ebiten/v2/internal/png", "github.com/hajimehoshi/ebiten/v2/internal/ui",

@@ -11,28 +11,18 @@ import (
 	"raftarium/viz/scene"
 )
 
-// act performs an action. A non-empty Group names a control: successive actions of the same
+// performAction performs an action. A non-empty group names a control: successive actions of the same
 // control are undone together.
-type act struct {
-	Action script.Action
-	Group  string
+func (m *model) performAction(a script.Action, group string) {
+	m.card = nil        // the selection stays, so that a second key acts on the same server
+	_ = m.act(a, group) // the toast reports an error
 }
 
-func (i act) apply(m *model) {
-	m.card = nil                 // the selection stays, so that a second key acts on the same server
-	_ = m.act(i.Action, i.Group) // the toast reports an error
-}
-
-// acts performs several actions as one.
-type acts struct {
-	Actions []script.Action
-	Text    string // of the toast; "" for a list of the actions
-}
-
-func (i acts) apply(m *model) {
-	lines := make([]string, 0, len(i.Actions))
+// performActions performs several actions as one. text is that of the toast, or "" for a list of the actions.
+func (m *model) performActions(actions []script.Action, text string) {
+	lines := make([]string, 0, len(actions))
 	m.toast = nil
-	for _, a := range i.Actions {
+	for _, a := range actions {
 		if m.act(a, "several") != nil {
 			return
 		}
@@ -42,8 +32,8 @@ func (i acts) apply(m *model) {
 		m.toast.Line = strings.Join(lines, "; ")
 		m.toast.Text = "Done: " + lines[0] + ", and " + strconv.Itoa(len(lines)-1) + " more."
 	}
-	if len(lines) > 0 && i.Text != "" {
-		m.toast.Text = i.Text
+	if len(lines) > 0 && text != "" {
+		m.toast.Text = text
 	}
 }
 
@@ -104,7 +94,7 @@ func (m *model) act(a script.Action, key string) error {
 		return nil
 	}
 	if m.onlyFollows() {
-		m.followHint().apply(m)
+		m.perform(m.followHint())
 		if m.inTurns() {
 			return errOnlyMoves
 		}

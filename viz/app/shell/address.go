@@ -123,7 +123,7 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 		m.show(l)
 		rests := m.guide.Active() && !m.guide.OnTheWay() && !m.player.AtQuestion()
 		if m.embedded && rests && m.guide.Following() != guide.NoStop {
-			nextStop{}.apply(m) // the visitor has pressed Play on the poster
+			m.nextStop() // the visitor has pressed Play on the poster
 		}
 		return
 	}
@@ -173,7 +173,7 @@ func (m *model) show(l link.Start) {
 	m.openView(l.View)
 	m.forget()
 	if about, err := story.ParseSubject(l.About); err == nil {
-		showExplanation{about}.apply(m)
+		m.showExplanation(about)
 		if about.Violation != 0 {
 			m.player.ExpectViolation()
 		}

@@ -14,6 +14,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/widget"
 	"raftarium/web/link"
 )
 
@@ -130,7 +131,7 @@ func TestAHundredActionsFitALink(t *testing.T) {
 		for r.acts < 100 {
 			r.must(r.Pass(time.Duration(rng.Int64N(2e9))))
 			if rng.IntN(20) == 0 {
-				r.Apply(scrub(netsim.Time(rng.Int64N(int64(r.view.Now)))))
+				r.Apply(widget.Scrub(netsim.Time(rng.Int64N(int64(r.view.Now)))))
 				r.settle()
 			}
 			r.key(strconv.Itoa(1 + rng.IntN(5)))

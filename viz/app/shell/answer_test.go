@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/bug"
 	"raftarium/netsim/cluster/check"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/dialog/bugreport"
 )
 
 // twoLeaders is a bug whose run violates a property at once, with any message pattern of the
@@ -27,7 +28,7 @@ func looking(t *testing.T, size draw.Point) (*rig, *bug.Solution) {
 		t.Fatal(err)
 	}
 	r := open(t, size)
-	r.Apply(openBug{"perch"})
+	r.Apply(bugreport.Open{Name: "perch"})
 	r.tick(2)
 	return r, sol
 }
@@ -137,7 +138,7 @@ func TestABugIsAnsweredInTheInterface(t *testing.T) {
 // The solution is hidden before an answer, and giving up shows all of it.
 func TestGivingUpExplainsABug(t *testing.T) {
 	r, sol := looking(t, wide)
-	r.Apply(openAnswer{})
+	r.Apply(bugreport.OpenAnswer{})
 	r.tick(1)
 	if r.Tree().Find("answer/solution") != nil {
 		t.Error("one can give up before one has answered")
@@ -157,19 +158,19 @@ func TestGivingUpExplainsABug(t *testing.T) {
 // The run of another bug starts with an empty answer. A run without a bug has none.
 func TestAnAnswerBelongsToABug(t *testing.T) {
 	r, _ := looking(t, wide)
-	r.Apply(openAnswer{})
+	r.Apply(bugreport.OpenAnswer{})
 	r.typeText("04")
 	if r.answer.Given().Event != 4 {
 		t.Errorf("event %d", r.answer.Given().Event)
 	}
 	r.code.Bugs = append(r.code.Bugs, cluster.Bug{Name: "tench", Rule: "majority-to-win", Scenario: "bug tench\n"})
-	r.Apply(openBug{"tench"})
-	r.Apply(openAnswer{})
+	r.Apply(bugreport.Open{Name: "tench"})
+	r.Apply(bugreport.OpenAnswer{})
 	if r.answer.Given() != (bug.Answer{}) || r.view.Bug != "tench" {
 		t.Errorf("the answer of another: %+v", r.answer)
 	}
 	r = open(t, wide)
-	r.Apply(openAnswer{})
+	r.Apply(bugreport.OpenAnswer{})
 	if r.dialog != noDialog {
 		t.Error("a run without a bug is answered")
 	}
@@ -179,7 +180,7 @@ func TestAnAnswerBelongsToABug(t *testing.T) {
 func TestTheChoicesOfARuleStateItsEffect(t *testing.T) {
 	for _, size := range []draw.Point{wide, phone} {
 		r, _ := looking(t, size)
-		r.Apply(openAnswer{})
+		r.Apply(bugreport.OpenAnswer{})
 		r.pressNodes("answer/part/3")
 		r.tick(1)
 		read := map[string]string{}

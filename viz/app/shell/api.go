@@ -14,6 +14,7 @@ import (
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/widget"
 )
 
 // Do performs an action line. It returns an error if the line is invalid or cannot be performed. At a task
@@ -97,16 +98,16 @@ func (s *Shell) SeekEvent(n float64) error {
 	if !(n >= 0 && n <= 1<<53) || n != math.Trunc(n) {
 		return fmt.Errorf("%v is not a number of events: write a whole number such as 1820, or a time such as \"2.1s\"", n)
 	}
-	return s.seekNow(visit{event: netsim.EventID(max(n, 1))})
+	return s.seekNow(widget.Visit{Event: netsim.EventID(max(n, 1))})
 }
 
-func (s *Shell) seekNow(to visit) error {
+func (s *Shell) seekNow(to widget.Visit) error {
 	s.dirty = true
 	s.player.Jump(func() {
-		to.aim(s.travel)
+		aim(s.travel, to)
 		s.travel.Work(playback.MaxEvents)
 	}, playback.Arrival{})
-	if s.player.Seeking() || s.view.Events < to.event || s.view.Now < to.at {
+	if s.player.Seeking() || s.view.Events < to.Event || s.view.Now < to.At {
 		s.player.Halt()
 		if s.player.AtQuestion() {
 			return errQuestion

@@ -7,6 +7,9 @@ import (
 
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/internal/dialog/logeditor"
+	"raftarium/viz/internal/dialog/rulelist"
+	"raftarium/viz/internal/frame/rulelesson"
 	"raftarium/web/link"
 )
 
@@ -58,8 +61,8 @@ func TestBackAndForwardReturnToEachOpenedRun(t *testing.T) {
 
 func TestBackReturnsFromRunsOutsideTheLibrary(t *testing.T) {
 	for name, intents := range map[string][]intent{
-		"a rule":     {watchRule{"election-restriction"}, switchLesson{}},
-		"given logs": {Paste{"S1: 1 2\nS2: 1\nS3: 1\n"}, startFromLogs{}},
+		"a rule":     {rulelist.Watch{Rule: "election-restriction"}, rulelesson.Switch{}},
+		"given logs": {Paste{"S1: 1 2\nS2: 1\nS3: 1\n"}, logeditor.Start{}},
 	} {
 		r := openWith(t, wide, Options{Lesson: lesson.For}).lead()
 		r.player.Playing = false

@@ -12,8 +12,10 @@ import (
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/frame/topbar"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/choices"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -33,7 +35,7 @@ func TestABugIsShownWithoutItsRule(t *testing.T) {
 	if st := r.State(); st.Bug != "perch" || len(st.Without) != 0 {
 		t.Errorf("the state says bug %q, without %v", st.Bug, st.Without)
 	}
-	r.Apply(act{Action: script.Timeout{Servers: choices.Only(1)}})
+	r.Apply(script.Timeout{Servers: choices.Only(1)})
 	r.tick(1)
 	if n := r.node("note/0"); !strings.HasSuffix(n.Value, " (event "+names.Event(r.past()[0].ID)+")") {
 		t.Errorf("what just happened does not number its events: %q", n.Value)
@@ -129,7 +131,7 @@ func TestBugReportsAreReproducible(t *testing.T) {
 	code.Bugs = []cluster.Bug{aBug}
 	for _, size := range append([]draw.Point{wide}, phones...) {
 		r := open(t, size)
-		r.Apply(openBug{aBug.Name})
+		r.Apply(bugreport.Open{Name: aBug.Name})
 		r.tick(2)
 		if n := r.node("clue/text"); n.Label != bugreport.Text(&code, aBug.Name) || !r.areas.Headline.Contains(n.Rect.Center()) && !r.areas.CardRest.Contains(n.Rect.Center()) {
 			t.Errorf("%v: the card %v says %q at %v", size, r.areas.Headline, n.Label, n.Rect)
@@ -159,11 +161,11 @@ func TestOnlyTheAnswerNamesTheViolatedPropertyOfABug(t *testing.T) {
 	const twoLeaders = "servers 3\nbug perch\nworkload none\nfor 2s\nat 1s partition s1 | s2 s3\nat 1.1s timeout s1 s2\n"
 	code.Bugs = []cluster.Bug{{Name: "perch", Rule: "majority-to-win", Scenario: twoLeaders}}
 	r := open(t, wide)
-	r.Apply(openBug{"perch"})
+	r.Apply(bugreport.Open{Name: "perch"})
 	r.must(r.Pass(2 * time.Second))
 	property := string(r.player.World.Judge().Violations()[0].Property)
 
-	for _, step := range []intent{closeClue{}, hideAlarm{}, showExplanation{story.Subject{Violation: 1}}, showTab{tabSpace}, present{}, showVerdict{}} {
+	for _, step := range []intent{closeClue{}, hideAlarm{}, widget.ShowExplanation{About: story.Subject{Violation: 1}}, showTab{tabSpace}, present{}, topbar.ShowVerdict{}} {
 		r.Apply(step)
 		r.tick(30)
 		shown := r.textsIn(r.areas.Whole)

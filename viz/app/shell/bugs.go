@@ -12,19 +12,11 @@ import (
 // first wrong event may be far back.
 const bugTrace = 1 << 16
 
-// The intents of seeded bugs.
-type (
-	// findBugs shows the list of seeded bugs.
-	findBugs struct{}
-	// openBug opens the run of a seeded bug.
-	openBug struct{ name string }
-	// openAnswer shows the answer in its present state.
-	openAnswer struct{}
-	// closeClue closes the card with the bug report.
-	closeClue struct{}
-)
+// closeClue closes the card with the bug report.
+type closeClue struct{}
 
-func (findBugs) apply(m *model) {
+// findBugs shows the list of seeded bugs.
+func (m *model) findBugs() {
 	if len(m.code.Bugs) == 0 {
 		m.say("This program has no seeded bugs: they are in the code of raftarium itself.", false)
 		return
@@ -32,10 +24,11 @@ func (findBugs) apply(m *model) {
 	showDialog{dialogBugs}.apply(m)
 }
 
-func (i openBug) apply(m *model) {
-	b, ok := m.code.Bug(i.name)
+// openBug opens the run of a seeded bug.
+func (m *model) openBug(name string) {
+	b, ok := m.code.Bug(name)
 	if !ok {
-		m.say("There is no seeded bug "+i.name+".", true)
+		m.say("There is no seeded bug "+name+".", true)
 		return
 	}
 	m.inNewEntry(func() { Open{Name: "bug:" + b.Name, Text: b.Scenario}.apply(m) })
@@ -45,7 +38,8 @@ func (i openBug) apply(m *model) {
 
 func (closeClue) apply(m *model) { m.clue = false }
 
-func (openAnswer) apply(m *model) {
+// openAnswer shows the answer in its present state.
+func (m *model) openAnswer() {
 	if _, ok := m.code.Bug(m.view.Bug); !ok {
 		m.say("This run has no seeded bug.", true)
 		return

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/dialog/bugreport"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/exam"
@@ -76,8 +77,8 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 		return list
 	}
 	if s.view.Bug != "" {
-		add("answer/banner", openAnswer{}, "Answer", "")
-		add("modified", findBugs{}, "Bug "+s.view.Bug, "find the first wrong event, and the missing rule")
+		add("answer/banner", bugreport.OpenAnswer{}, "Answer", "")
+		add("modified", bugreport.OpenList{}, "Bug "+s.view.Bug, "find the first wrong event, and the missing rule")
 	}
 	name, preset := s.switches().PlainName()
 	if name != "" && preset && window.Narrow(s.size) && s.captionIn.ShowsStops() { // the verdict on an answer needs the line
@@ -88,7 +89,7 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 	case preset && (card == headline.SentenceID || card == tips.ID): // see rulesNote; a tip needs the room
 	case preset && window.Narrow(s.size) && s.guide.TaskOpen(): // the state of the task needs the line
 	case len(off) == 1 && !preset:
-		add("rules/on", act{Action: script.With{Rules: off}}, "Turn "+off[0]+" on", "")
+		add("rules/on", script.With{Rules: off}, "Turn "+off[0]+" on", "")
 	default:
 		add(rulesID, showRulesOff{}, name, "without "+strings.Join(s.view.Without, ", "))
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/panel/charts"
 )
 
 // written returns the place of a text on the stage.
@@ -22,14 +23,14 @@ func (r *rig) written(words string) draw.Point {
 
 func TestSpaceTimeNamesVotesAndCutLinks(t *testing.T) {
 	r := charted(t, wide, "election", "125ms", "#")
-	r.Apply(setWindow{To: 16e7})
+	r.Apply(charts.SetWindow{To: 16e7})
 	for _, words := range []string{"pre-vote? term 1", "would vote", "yes", "cannot reach S2 S4"} {
 		r.shows("Escape").written(words)
 	}
 	if role := r.node("server/2").Value; role != "candidate" {
 		t.Errorf("S2 is %q", role)
 	}
-	r.Apply(setWindow{To: 1e7})
+	r.Apply(charts.SetWindow{To: 1e7})
 	if role := r.shows("Escape").node("server/2").Value; role != "" {
 		t.Errorf("S2 is %q, but the playhead is out of view", role)
 	}

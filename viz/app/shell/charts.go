@@ -5,6 +5,7 @@ import (
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/panel/charts"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -79,23 +80,13 @@ func (s *Shell) pinch(fingers []ui.Finger) {
 	s.request(s.charts.Pinch(fingers))
 }
 
-// pressPlot opens the explanation of the element at the pointer. A press beside all elements closes it.
-type pressPlot struct{}
-
-func (pressPlot) apply(m *model) { showExplanation{m.charts.Picked()}.apply(m) }
-
-// setWindow shows a range of time.
-type setWindow scene.Window
-
-func (i setWindow) apply(m *model) { m.charts.SetWindow(scene.Window(i), m.travel.End().At) }
-
 // onWindow returns a function that makes the intent for a change of the window.
 func onWindow(change func(m *model, w scene.Window) scene.Window) func(*model) intent {
 	return func(m *model) intent {
 		if !m.timed() {
-			return Say{"Open Space-time or Histories first."}
+			return widget.Say{Text: "Open Space-time or Histories first."}
 		}
-		return setWindow(change(m, m.charts.Window()))
+		return charts.SetWindow(change(m, m.charts.Window()))
 	}
 }
 
@@ -125,15 +116,13 @@ type showCauses struct {
 }
 
 func (i showCauses) apply(m *model) {
-	showExplanation{story.Subject{Violation: i.violation}}.apply(m)
+	m.showExplanation(story.Subject{Violation: i.violation})
 	showTab{i.in}.apply(m)
 	m.charts.FrameViolation()
 }
 
 // hideCauses ends the emphasis on the causes of a violation.
-type hideCauses struct{}
-
-func (hideCauses) apply(m *model) {
+func (m *model) hideCauses() {
 	m.player.Alarm = false
 	if m.explanation.About().Violation != 0 {
 		m.explanation.Close()

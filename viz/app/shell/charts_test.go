@@ -12,7 +12,9 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/panel/charts"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
 
@@ -24,7 +26,7 @@ func charted(t testing.TB, size draw.Point, name, at, key string) *rig {
 		text = file.Text
 	}
 	r.Apply(Open{"test", text})
-	r.Apply(leaveStops{})
+	r.Apply(headline.Leave{})
 	r.must(r.Seek(at))
 	r.toast = nil
 	return r.shows(key)
@@ -105,10 +107,10 @@ func TestLanesMoveOnlyWhenThePlayheadRests(t *testing.T) {
 		text += fmt.Sprintf("at %dms heal\nat %[1]dms isolate s%d\n", 1000+20*i, 2+i%7)
 	}
 	r := charted(t, draw.Point{X: 360, Y: 740}, text, "1.01s", "#")
-	r.Apply(setWindow{From: 9e8, To: 13e8})
+	r.Apply(charts.SetWindow{From: 9e8, To: 13e8})
 	lowest := func() netsim.NodeID { return r.charts.SpaceTime().Rows.Nodes[17] }
 	for at := netsim.Time(101e7); at <= 119e7; at += 4e6 {
-		r.Apply(scrub(at))
+		r.Apply(widget.Scrub(at))
 		if r.tick(1); lowest() != 2 {
 			t.Fatalf("S%d moves down at %v", lowest(), at)
 		}
@@ -202,7 +204,7 @@ func TestPresentedViewsHaveLargeText(t *testing.T) {
 func TestEachViewIsSavedAsAPicture(t *testing.T) {
 	r := charted(t, phone, "figure-8", "1.9s", "Escape")
 	for _, words := range []string{"S5", "x", "wins term 5", "is linearizable", "(e) entry 2"} {
-		r.Apply(setWindow{From: 16e8, To: 2e9})
+		r.Apply(charts.SetWindow{From: 16e8, To: 2e9})
 		r.key(";")
 		r.clickAt(r.find("menu/", "as SVG").Rect.Center())
 		if r.host.name != "raftarium-"+views[r.tab].name+".svg" || !strings.Contains(r.host.saved, words) {

@@ -4,6 +4,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/dialog/bugreport"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/stage"
 	"raftarium/viz/internal/player/choices"
@@ -69,17 +70,17 @@ func init() {
 		{"pause", "Pause / resume server", "Z", groupFaults, onServer(choices.In.PauseOrResume), false, ""},
 		{"drop", "Drop message", "D", groupFaults, func(m *model) intent {
 			if id := m.choices().Message(); id != 0 {
-				return act{Action: script.Drop{Message: id}}
+				return script.Drop{Message: id}
 			}
-			return Say{"No message is on its way."}
+			return widget.Say{Text: "No message is on its way."}
 		}, false, ""},
 		{"transfer", "Transfer leadership here", "F", groupFaults, onServer(func(_ choices.In, id raft.ID) widget.Intent {
 			return script.Transfer{To: id}
 		}), false, ""},
 		{"add", "Add a server", "+", groupFaults, chosen(choices.In.AddServer), false, ""},
 		{"timeout", "Time out server", "T", groupFaults, chosen(choices.In.Timeout), false, ""},
-		{"heal", "Heal the network", "H", groupFaults, always(act{Action: script.Heal{}}), false, ""},
-		{"restart", "Restart all", "R", groupFaults, always(act{Action: script.Restart{Servers: script.Target{All: true}}}), false, ""},
+		{"heal", "Heal the network", "H", groupFaults, always(script.Heal{}), false, ""},
+		{"restart", "Restart all", "R", groupFaults, always(script.Restart{Servers: script.Target{All: true}}), false, ""},
 
 		{"fire", "Fire Appends", "A", groupClients, operation(choices.OperationIn.Fire), false, ""},
 		{"lose", "Lose the next reply", "-", groupClients, operation(choices.OperationIn.LoseReply), false, ""},
@@ -95,7 +96,7 @@ func init() {
 		{"frame", "Copy for a web page", "&", groupRun, always(copyFrame{}), false, ""},
 		{"rewind", "Start again without my actions", "Shift+Home", groupRun, always(rewind{}), false, ""},
 		{"rules", "Switch rules off", "M", groupRun, always(showDialog{dialogRules}), false, ""},
-		{"bugs", "Find the bug", "!", groupRun, always(findBugs{}), false, ""},
+		{"bugs", "Find the bug", "!", groupRun, always(bugreport.OpenList{}), false, ""},
 		{"logs", "Edit the logs", "@", groupRun, always(editLogs{}), false, ""},
 		{"seed", "Choose a seed", "E", groupRun, always(showDialog{dialogSeed}), false, ""},
 		{"dice", "New seed", "N", groupRun, func(m *model) intent { return newSeed{afterSeed(m.view.Seed)} }, false, ""},
@@ -136,23 +137,18 @@ func init() {
 
 func always(i intent) func(*model) intent { return func(*model) intent { return i } }
 
-// pressCommand applies the intent that a command has at that time.
-type pressCommand string
-
-func (id pressCommand) apply(m *model) { command(string(id)).intent(m).apply(m) }
-
 // chosen returns a function that makes an intent from the view and the selection.
 func chosen(choose func(choices.In) widget.Intent) func(*model) intent {
-	return func(m *model) intent { return translate(choose(m.choices())) }
+	return func(m *model) intent { return choose(m.choices()) }
 }
 
 // onServer is like chosen, for the server that the user points at, or else the leader.
 func onServer(choose func(choices.In, raft.ID) widget.Intent) func(*model) intent {
 	return func(m *model) intent {
 		if id := m.choices().Server(); id != raft.None {
-			return translate(choose(m.choices(), id))
+			return choose(m.choices(), id)
 		}
-		return Say{"Select a server first: click it or press its number."}
+		return widget.Say{Text: "Select a server first: click it or press its number."}
 	}
 }
 
@@ -160,7 +156,7 @@ func onServer(choose func(choices.In, raft.ID) widget.Intent) func(*model) inten
 // choose the two ends.
 func cutOneWay(m *model) intent {
 	if t := m.selected; t.Kind == scene.Link && !m.armed() {
-		return act{Action: script.Cut{From: t.From, To: t.To, OneWay: true}}
+		return script.Cut{From: t.From, To: t.To, OneWay: true}
 	}
 	return setTool{stage.OneWay}
 }

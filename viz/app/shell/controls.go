@@ -40,18 +40,11 @@ func (m *model) sliderRun() more.Run {
 	return more.Run{Run: m.setup(), World: m.player.World.World, Appends: m.operations.Appends}
 }
 
-// moveSlider makes the change that a move of a slider means for the present run.
-type moveSlider more.Move
-
-func (move moveSlider) apply(m *model) { m.perform(move(m.sliderRun())) }
-
 // fold folds a section of the controls away, or unfolds it.
-type fold more.Fold
-
-func (i fold) apply(m *model) {
-	m.settings.ToggleFold(i.Section)
+func (m *model) fold(section string) {
+	m.settings.ToggleFold(section)
 	m.settings.Save(m.host)
-	if !m.settings.Folded(i.Section) {
-		m.sidebar.Reveal(i.Section)
+	if !m.settings.Folded(section) {
+		m.sidebar.Reveal(section)
 	}
 }

@@ -33,7 +33,7 @@ func (m *model) neighbour(by int) *scenarios.Scenario {
 func (m *model) onward() widget.Item {
 	switch next, puzzle := m.guide.Following(), m.puzzleNumber(); {
 	case next != guide.NoStop:
-		return widget.Item{Label: "Next", Intent: onGuide(func(g *guide.Guide) { g.PlayTo(next) })}
+		return widget.Item{Label: "Next", Intent: func() { m.guide.PlayTo(next) }}
 	case m.embedded:
 		return widget.Item{}
 	case m.inIntro():

@@ -9,6 +9,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/internal/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/player/playback"
 )
 
@@ -66,7 +67,7 @@ func (r *rig) solve(task int) {
 	r.t.Helper()
 	text := readTestdata(r.t, r.origin.file.Name+".solution")
 	for solution := range strings.SplitSeq(strings.TrimSpace(text), "\n\n") {
-		r.Apply(toStop(task))
+		r.Apply(headline.GoToStop(task))
 		r.restsAt(task)
 		for line := range strings.Lines(solution) {
 			if strings.HasPrefix(line, "#") {
@@ -95,9 +96,9 @@ func TestEveryStopIsLegibleInALectureHall(t *testing.T) {
 		r.Apply(present{true})
 		r.Apply(openListed{Scenario: &sc})
 		for i, stop := range r.guide.Stops() {
-			r.Apply(toStop(i))
+			r.Apply(headline.GoToStop(i))
 			if r.restsAt(i); r.player.AtQuestion() {
-				r.Apply(nextStop{}) // it lists the choices
+				r.Apply(headline.Next{}) // it lists the choices
 				r.restsAt(i)
 			}
 			sentence := ""

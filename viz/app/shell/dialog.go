@@ -118,28 +118,20 @@ func (i showDialog) apply(m *model) {
 }
 
 // showMessage opens a dialog with a text.
-type showMessage widget.Message
-
-func (i showMessage) apply(m *model) {
+func (m *model) showMessage(message widget.Message) {
 	m.dialog = dialogMessage
-	m.message = widget.Message(i)
+	m.message = message
 	m.menu = nil
 	m.dialogFrame.Top = 0
 }
 
 // showError shows an error in a dialog, because it is too long for a toast.
-func (m *model) showError(title, text string) { showMessage{Title: title, Text: text}.apply(m) }
+func (m *model) showError(title, text string) {
+	m.showMessage(widget.Message{Title: title, Text: text})
+}
 
 func (s *Shell) drawMessage() { s.message.Draw(s.surface(), &s.dialogFrame) }
 
 func (s *Shell) drawKeys() {
 	dialog.DrawKeys(s.surface(), &s.dialogFrame, s.commands.All, s.areas.Narrow)
-}
-
-// closing closes the dialog and applies an intent.
-type closing struct{ intent }
-
-func (i closing) apply(m *model) {
-	m.dialog = noDialog
-	i.intent.apply(m)
 }

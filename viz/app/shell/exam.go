@@ -31,16 +31,14 @@ func (m *model) firstQuestion() widget.Item {
 }
 
 // askOutlook pauses the run and answers a question.
-type askOutlook exam.Ask
-
-func (i askOutlook) apply(m *model) {
+func (m *model) askOutlook(question exam.Ask) {
 	p := m.player
 	p.Halt()
 	ask := p.World.Answer
-	if i.Commit {
+	if question.Commit {
 		ask = func(f script.Fact) (cluster.Answer, error) { return p.World.Committable(raft.Index(f.N), f.Term) }
 	}
-	answer, err := ask(i.About)
+	answer, err := ask(question.About)
 	if err != nil {
 		m.say(err.Error(), true)
 		return
@@ -51,7 +49,7 @@ func (i askOutlook) apply(m *model) {
 	m.drawer = noDrawer
 	m.toast = nil
 	m.logs.Follow()
-	m.outlook = &exam.Outlook{Asked: exam.Ask(i), Answer: answer, Remarks: append(p.Base.Warnings(), p.Base.AddedServers())}
+	m.outlook = &exam.Outlook{Asked: question, Answer: answer, Remarks: append(p.Base.Warnings(), p.Base.AddedServers())}
 	m.askedAt = p.Playhead()
 }
 
@@ -69,11 +67,6 @@ func (m *model) showsOutlook() bool {
 type askNext struct{ about scene.Thing }
 
 func (i askNext) apply(m *model) { m.perform(m.outlook.AskAbout(m.view, i.about)) }
-
-// closeOutlook closes the answer.
-type closeOutlook struct{}
-
-func (closeOutlook) apply(m *model) { m.outlook = nil }
 
 // drawOutlook draws the answer, and the logs beside it.
 func (s *Shell) drawOutlook(f frame) {
@@ -104,9 +97,7 @@ func plainCard(title, text string) headline.Card {
 }
 
 // showDemo starts the future that shows the answer. Its notes replace the stops of the scenario.
-type showDemo struct{}
-
-func (showDemo) apply(m *model) {
+func (m *model) showDemo() {
 	if !m.showsOutlook() {
 		m.say("The run has moved on. Ask again.", true)
 		return
@@ -133,9 +124,7 @@ func (i endDemo) apply(m *model) {
 }
 
 // nextQuestion opens the first practice question that the user has not answered.
-type nextQuestion struct{}
-
-func (nextQuestion) apply(m *model) {
+func (m *model) nextQuestion() {
 	if err := m.quiz.Next(m.code); err != nil {
 		m.showError("Practice needs a complete Raft", err.Error())
 		return
@@ -147,9 +136,7 @@ func (nextQuestion) apply(m *model) {
 func (s *Shell) drawPractice() { s.quiz.Draw(s.surface(), &s.dialogFrame, window.Narrow(s.size)) }
 
 // stageQuestion opens the run of the practice question.
-type stageQuestion struct{}
-
-func (stageQuestion) apply(m *model) {
+func (m *model) stageQuestion() {
 	before, title := m.travel, m.quiz.Title()
 	m.inNewEntry(func() { Open{Name: title, Text: m.quiz.Logs.Scenario}.apply(m) })
 	if m.travel == before {
@@ -158,6 +145,6 @@ func (stageQuestion) apply(m *model) {
 	m.player.Playing = false
 	m.toast = nil
 	if m.guide.Active() {
-		m.guide.PlayDemo(guide.Demo{Title: title, Last: widget.Item{Label: "Next question", Intent: nextQuestion{}}})
+		m.guide.PlayDemo(guide.Demo{Title: title, Last: widget.Item{Label: "Next question", Intent: exam.NextQuestion{}}})
 	}
 }

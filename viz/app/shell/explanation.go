@@ -3,22 +3,20 @@ package shell
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/story"
+	"raftarium/netsim/cluster/travel"
 	"raftarium/raft"
-	"raftarium/viz/internal/panel/charts"
 	"raftarium/viz/internal/player/explanationjob"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
 )
 
 // showExplanation opens an explanation. The zero value closes it.
-type showExplanation struct{ about story.Subject }
-
-func (i showExplanation) apply(m *model) {
-	if i.about.Client == cluster.GivenClient { // it sends no requests, and numbers its commands by index
-		index := raft.Index(i.about.Seq)
-		i.about = story.Subject{Index: index, Term: m.view.Ledger.CommittedTerm(index)}
+func (m *model) showExplanation(about story.Subject) {
+	if about.Client == cluster.GivenClient { // it sends no requests, and numbers its commands by index
+		index := raft.Index(about.Seq)
+		about = story.Subject{Index: index, Term: m.view.Ledger.CommittedTerm(index)}
 	}
-	m.explanation.Show(i.about)
+	m.explanation.Show(about)
 	if !m.explanation.IsOpen() {
 		return
 	}
@@ -44,35 +42,31 @@ func (i followCell) apply(m *model) {
 	}
 	Select{i.cell}.apply(m)
 	if about := explanationjob.SubjectOf(m.view, i.cell); about != (story.Subject{}) {
-		showExplanation{about}.apply(m)
+		m.showExplanation(about)
 		m.explanation.LinkOperation(explanationjob.OperationIn(m.view.Server(i.cell.Server).Raft.Entry(i.cell.Index)))
 	}
 }
 
 // visitNote goes to the instant of a note, and opens the explanation of its operation or election.
-type visitNote cluster.Note
-
-func (n visitNote) apply(m *model) {
+func (m *model) visitNote(n cluster.Note) {
 	m.leave()
 	switch {
 	case n.Client != 0 && n.Seq != 0:
-		showExplanation{story.Subject{Client: n.Client, Seq: n.Seq}}.apply(m)
+		m.showExplanation(story.Subject{Client: n.Client, Seq: n.Seq})
 	case n.Kind == cluster.NoteLeader:
-		showExplanation{story.Subject{Elected: n.Term}}.apply(m)
+		m.showExplanation(story.Subject{Elected: n.Term})
 	case n.Kind == cluster.NoteViolation:
 		m.explanation.Close() // the card of the violation opens on arrival
 	}
 	m.player.JumpToEvent(n.ID, playback.Arrival{Arrived: m.visited})
 }
 
-// storyIn makes a future the current one, and opens an explanation in it.
-type storyIn charts.StoryIn
-
-func (i storyIn) apply(m *model) {
-	other := i.Future != m.travel.Current()
-	switchFuture{i.Future}.apply(m)
-	showExplanation{i.About}.apply(m)
-	if other && i.About != (story.Subject{}) {
+// explainIn makes a future the current one, and opens an explanation in it.
+func (m *model) explainIn(future *travel.Future, about story.Subject) {
+	other := future != m.travel.Current()
+	m.switchFuture(future)
+	m.showExplanation(about)
+	if other && about != (story.Subject{}) {
 		m.say("This explanation belongs to the other future, which is now the current one.", false)
 	}
 }
@@ -82,5 +76,5 @@ type followOperation struct{ scene.Thing }
 
 func (i followOperation) apply(m *model) {
 	Select{i.Thing}.apply(m)
-	showExplanation{story.Subject{Client: i.Client, Seq: i.Seq}}.apply(m)
+	m.showExplanation(story.Subject{Client: i.Client, Seq: i.Seq})
 }

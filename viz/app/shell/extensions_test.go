@@ -159,7 +159,7 @@ func TestTheFirstVisitGetsNoOffer(t *testing.T) {
 			} else {
 				r.Apply(command(name).intent(&r.model))
 			}
-			r.Apply(closeTip{}) // the tip of the lost reply would hide an offer
+			r.Apply(tips.Close{}) // the tip of the lost reply would hide an offer
 			if r.passUntil(time.Duration(dice.Int64N(int64(2*time.Second))), r.hasOffer) {
 				t.Fatalf("seed %d: after %q, the tip says %q", seed, r.lines(), r.tipNow().Text)
 			}
@@ -198,7 +198,7 @@ func TestEachOfferInRandomRunsHasATrueReason(t *testing.T) {
 				if wrong := refuteOffer(t, r.player.World.Scenario(), p); wrong != "" {
 					t.Errorf("seed %d: %s, but the tip says %q after %q", seed, wrong, r.tipNow().Text, r.lines())
 				}
-				r.Apply(closeTip{})
+				r.Apply(tips.Close{})
 			}
 		}
 	}

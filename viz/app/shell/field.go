@@ -4,7 +4,9 @@ import (
 	"raftarium/kv"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog"
+	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/dialog/logeditor"
+	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -118,16 +120,20 @@ func (s *Shell) TextAt(p draw.Point) string {
 		return s.fieldMode()
 	}
 	i := s.intentOf(n.ID)
-	if m, ok := i.(fromMenu); ok {
-		i = m.intent
+	if entry, ok := i.(popup.Choose); ok {
+		i = entry.Intent
 	}
-	if c, ok := i.(closing); ok {
-		if id, ok := c.intent.(pressCommand); ok {
-			i = command(string(id)).intent(&s.model)
-		}
+	if closing, ok := i.(widget.Closing); ok {
+		i = closing.Intent
 	}
-	if _, ok := i.(renameFuture); ok {
+	if id, ok := i.(widget.Command); ok {
+		i = command(string(id)).intent(&s.model)
+	}
+	switch i.(type) {
+	case dialog.RenameFuture:
 		return renameForm.mode
+	case library.Search:
+		return searchForm.mode
 	}
 	if d, ok := i.(showDialog); ok {
 		return modeOf(d.Dialog)
@@ -150,11 +156,11 @@ func (s *Shell) Enter() {
 	switch {
 	case s.openField() == nil:
 	case s.dialogHasField():
-		s.Apply(submit{})
+		s.Apply(widget.Submit{})
 	case s.focus == cards.KeyID:
 		s.setFocus(cards.ValueID)
 	default:
-		s.Apply(sendFromCard{kv.Append})
+		s.Apply(cards.Send{Kind: kv.Append})
 		if s.card != nil { // a field has an error
 			s.focus = s.cards.NextField()
 		}

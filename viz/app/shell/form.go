@@ -24,9 +24,7 @@ const maxField = widget.FieldBytes
 const fieldID = dialog.FieldID
 
 // submit submits the text of the open field.
-type submit struct{}
-
-func (submit) apply(m *model) {
+func (m *model) submit() {
 	open := m.dialog
 	if f := dialogKinds[open].form; f != nil {
 		m.field.Error = f.submit(m, strings.TrimSpace(m.field.Text))
@@ -80,16 +78,16 @@ var timeForm = form{
 	submit: func(m *model, text string) string {
 		to, err := parseInstant(text)
 		if err == nil {
-			to.apply(m)
+			m.visit(to)
 		}
 		return problem(err)
 	},
 }
 
 // parseInstant returns the intent that goes to a typed time or event.
-func parseInstant(text string) (visit, error) {
+func parseInstant(text string) (widget.Visit, error) {
 	to, err := dialog.ParseInstant(text)
-	return visit{to.Event, to.At}, err
+	return widget.Visit{Event: to.Event, At: to.At}, err
 }
 
 var renameForm = form{

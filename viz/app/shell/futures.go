@@ -10,20 +10,18 @@ import (
 )
 
 // switchFuture makes a future the current one, at the same time.
-type switchFuture struct{ to *travel.Future }
-
-func (i switchFuture) apply(m *model) {
-	if i.to == m.travel.Current() {
+func (m *model) switchFuture(to *travel.Future) {
+	if to == m.travel.Current() {
 		return
 	}
-	if m.guide.Reveals(i.to) {
+	if m.guide.Reveals(to) {
 		m.say(futuresHidden, false)
 		return
 	}
 	m.tips.LeaveFuture()
-	name := m.travel.Name(i.to)
+	name := m.travel.Name(to)
 	m.leave()
-	m.player.Jump(func() { m.enterFuture(i.to) }, playback.Arrival{Arrived: m.visited})
+	m.player.Jump(func() { m.enterFuture(to) }, playback.Arrival{Arrived: m.visited})
 	if !m.guide.Conceals() { // the name may describe a later action
 		m.say("Future: "+name, false)
 	}
@@ -45,35 +43,31 @@ func otherFuture(by int) func(*model) intent {
 	return func(m *model) intent {
 		all := m.travel.Futures()
 		if len(all) == 1 {
-			return Say{"There is one future. Go back in time and act to start a second one."}
+			return widget.Say{Text: "There is one future. Go back in time and act to start a second one."}
 		}
-		return switchFuture{all[(slices.Index(all, m.travel.Current())+by+len(all))%len(all)]}
+		return widget.SwitchFuture{Future: all[(slices.Index(all, m.travel.Current())+by+len(all))%len(all)]}
 	}
 }
 
 // renameFuture asks for the name of a future.
-type renameFuture struct{ future *travel.Future }
-
-func (i renameFuture) apply(m *model) {
+func (m *model) renameFuture(future *travel.Future) {
 	showDialog{dialogRename}.apply(m)
-	m.renamed = i.future
+	m.renamed = future
 }
 
-// deleteFuture deletes a future. It asks first, because nothing brings the future back.
-type deleteFuture struct {
-	future *travel.Future
-	sure   bool
+// askToDelete asks before it deletes a future, because nothing brings the future back.
+func (m *model) askToDelete(future *travel.Future) {
+	m.showMessage(widget.Message{
+		Title:  "Delete this future?",
+		Text:   m.travel.Name(future) + "\n\nUndo does not bring it back. The other futures stay.",
+		Remedy: widget.Item{Label: "Delete", Intent: deleteFuture{future}},
+	})
 }
+
+// deleteFuture deletes a future.
+type deleteFuture struct{ future *travel.Future }
 
 func (i deleteFuture) apply(m *model) {
-	if !i.sure {
-		showMessage{
-			Title:  "Delete this future?",
-			Text:   m.travel.Name(i.future) + "\n\nUndo does not bring it back. The other futures stay.",
-			Remedy: widget.Item{Label: "Delete", Intent: deleteFuture{i.future, true}},
-		}.apply(m)
-		return
-	}
 	if err := m.player.DeleteFuture(i.future); err != nil {
 		m.say(err.Error(), true)
 		return
@@ -88,7 +82,7 @@ func (s *Shell) drawFutures() { dialog.DrawFutures(s.surface(), &s.dialogFrame, 
 // listFutures returns the intent that opens the list of futures.
 func listFutures(m *model) intent {
 	if m.guide.Conceals() {
-		return Say{futuresHidden}
+		return widget.Say{Text: futuresHidden}
 	}
 	return showDialog{dialogFutures}
 }

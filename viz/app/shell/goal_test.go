@@ -87,7 +87,7 @@ func (l *listener) press(button func(*model) intent) {
 	l.lines[len(l.lines)-1].byAction = true
 }
 
-func heal(*model) intent { return act{Action: script.Heal{}} }
+func heal(*model) intent { return script.Heal{} }
 
 func (l *listener) idle() bool {
 	for i := range l.view.Clients {

@@ -200,7 +200,7 @@ func (w *placeWatcher) followLesson(rng *rand.Rand) {
 	w.t.Helper()
 	for !w.guide.TaskOpen() {
 		if w.player.AtQuestion() && w.guide.ChoicesShown() {
-			w.Apply(predict(rng.IntN(len(w.guide.Caption().Choices))))
+			w.Apply(headline.Predict(rng.IntN(len(w.guide.Caption().Choices))))
 		} else if !w.guide.Next() {
 			w.t.Fatal("the lesson has no task")
 		}
@@ -208,7 +208,7 @@ func (w *placeWatcher) followLesson(rng *rand.Rand) {
 		w.playUntil(func() bool { return !w.guide.OnTheWay() && !w.Arriving() })
 	}
 	for w.guide.HintDue() {
-		w.Apply(showHint{})
+		w.Apply(headline.Hint{})
 		w.look()
 	}
 	act := func() {

@@ -93,7 +93,7 @@ func checkLabelsOfHints(t *testing.T, presenting bool) {
 		r := open(t, laptop)
 		r.Apply(openListed{Scenario: &sc})
 		r.Apply(present{presenting})
-		r.Apply(toStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
+		r.Apply(headline.GoToStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
 		r.settle()
 		solution, _, _ := strings.Cut(strings.TrimSpace(readTestdata(t, sc.Name+".solution")), "\n\n")
 		for line := range strings.Lines(solution) {
@@ -121,7 +121,7 @@ func TestAPhoneShowsTheTaskAndItsNewestHint(t *testing.T) {
 	for _, sc := range timedLessons(t) {
 		r := open(t, handset)
 		r.Apply(openListed{Scenario: &sc})
-		r.Apply(toStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
+		r.Apply(headline.GoToStop(slices.IndexFunc(r.guide.Stops(), func(s lecture.Stop) bool { return s.Task })))
 		r.settle()
 		r.must(r.Do("isolate s1"))
 		for _, hint := range sc.Hints() {

@@ -3,6 +3,7 @@ package shell
 import (
 	"fmt"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/dialog/bugreport"
@@ -18,280 +19,297 @@ import (
 	"raftarium/viz/internal/panel/charts"
 	"raftarium/viz/internal/panel/eventlog"
 	"raftarium/viz/internal/panel/exam"
-	"raftarium/viz/internal/panel/explanation"
 	"raftarium/viz/internal/panel/more"
 	"raftarium/viz/internal/panel/timeline"
 	"raftarium/viz/internal/panel/tips"
 	"raftarium/viz/internal/panel/turns"
 	"raftarium/viz/internal/player/address"
 	"raftarium/viz/internal/player/choices"
-	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
 )
 
-// translate turns the intent of a panel into the shell's own. It returns nil for nil.
-func translate(i widget.Intent) intent {
-	switch i := i.(type) {
-	case nil:
-		return nil
-	case intent:
-		return i
-	case func():
-		return panelChange(i)
-	case script.Action:
-		return act{Action: i}
+// intent is a request of the user: a [widget.Intent] of a panel, or an ownIntent. Devices, the tree of
+// roles, the page and tests all produce intents.
+type intent = widget.Intent
 
-	case widget.Say:
-		return Say(i)
-	case widget.Actions:
-		return acts{Actions: i}
-	case widget.Command:
-		return pressCommand(i)
-	case widget.ShowExplanation:
-		return showExplanation{i.About}
-	case widget.OpenFilter:
-		return showDialog{dialogFilter}
-	case widget.CloseDialog:
-		return showDialog{}
-	case widget.Closing:
-		return closing{translate(i.Intent)}
-	case widget.Message:
-		return showMessage(i)
-	case widget.Submit:
-		return submit{}
-
-	case bugreport.Open:
-		return openBug{i.Name}
-	case bugreport.OpenList:
-		return findBugs{}
-	case bugreport.OpenAnswer:
-		return openAnswer{}
-
-	case cards.Perform:
-		return fromCard{translate(i.Intent)}
-	case cards.Send:
-		return sendFromCard(i)
-	case cards.OpenOtherActions:
-		return cardMenu{}
-	case cards.OpenDetails:
-		return cardDetails{}
-	case cards.Close:
-		return closeCard{}
-
-	case charts.SetWindow:
-		return setWindow(i)
-	case charts.Scrub:
-		return scrub(i)
-	case charts.PressPlot:
-		return pressPlot{}
-	case charts.StoryIn:
-		return storyIn(i)
-	case charts.HideCauses:
-		return hideCauses{}
-	case charts.SkipQuestions:
-		return leaveStops{}
-	case charts.OpenMenu:
-		return buttonMenu(i.Button, i.Title, func(*Shell) []widget.Item { return i.Items() })
-
-	case choices.Freeze:
-		return freeze{i.Message}
-	case choices.OpenActionLines:
-		return actionLinesMenu(i.Server)
-
-	case exam.Ask:
-		return askOutlook(i)
-	case exam.ShowDemo:
-		return showDemo{}
-	case exam.Close:
-		return closeOutlook{}
-	case exam.NextQuestion:
-		return nextQuestion{}
-	case exam.StageQuestion:
-		return stageQuestion{}
-
-	case *eventlog.Visit:
-		return visitNote(i.Note)
-
-	case library.Open:
-		return openListed{Scenario: i.Scenario}
-	case library.Continue:
-		return openListed{i.Lesson, savedStep}
-	case library.Search:
-		return showDialog{dialogSearch}
-	case library.Practice:
-		return nextQuestion{}
-	case library.FreePlay:
-		return closing{startFreePlay{}}
-	case library.FindBug:
-		return findBugs{}
-	case library.OpenManual:
-		return openManual{"index.html"}
-	case library.OpenPaper, dialog.ReadPaper:
-		return openPaper{}
-	case library.OpenExercises:
-		return openManual{"exercises.html"}
-	case library.ChooseFile:
-		return closing{chooseFile{}}
-
-	case logeditor.Key:
-		return editorKey(i)
-	case logeditor.Clear:
-		return clearLogs{}
-	case logeditor.Start:
-		return startFromLogs{}
-	case logeditor.ShowOrigin:
-		return showOrigin{}
-
-	case explanation.Visit:
-		return visit{event: i.Event}
-
-	case tips.Close:
-		return closeTip{}
-	case tips.Fire:
-		return andPlay{pressCommand("fire")}
-	case tips.ShowValues:
-		return showTab{tabKeys}
-	case tips.CompareFutures:
-		return compareFutures{}
-	case tips.TimeOutWithout:
-		return andPlay{acts{[]script.Action{script.Without{Rules: i.Rules}, i.Timeout}, rule.Figure2Only}}
-	case tips.ReplayWithoutSessions:
-		return withoutSessions(i)
-	case tips.ReplayWithExtensions:
-		return withExtensions(i.Problem)
-
-	case turns.Play:
-		return onGuide(func(g *guide.Guide) { g.Move(i.Move) })
-	case turns.FinishTurn:
-		return onGuide((*guide.Guide).FinishTurn)
-	case turns.SwitchPicture:
-		return onGuide((*guide.Guide).SwitchPicture)
-	case turns.Undo:
-		return undo{}
-	case turns.StartAgain:
-		return onGuide((*guide.Guide).StartAgain)
-	case turns.Back:
-		return previousStop{}
-	case turns.Hint:
-		return showHint{}
-	case turns.PlaySolution:
-		return onGuide((*guide.Guide).PlaySolution)
-	case turns.PlayOnRealRaft:
-		return onGuide((*guide.Guide).PlayOnRealRaft)
-
-	case dialog.Perform:
-		return closing{pressCommand(i.Command.ID)}
-
-	case rulelist.Watch:
-		return watchRule{i.Rule}
-	case rulelist.OpenPuzzle:
-		return openListed{i.Puzzle, savedStep}
-	case rulelist.Preset:
-		return acts(i)
-
-	case dialog.Visit:
-		return visit{event: i.Event}
-
-	case dialog.SwitchFuture:
-		return closing{switchFuture{i.Future}}
-	case dialog.RenameFuture:
-		return renameFuture{i.Future}
-	case dialog.DeleteFuture:
-		return deleteFuture{future: i.Future}
-
-	case dialog.OpenFile:
-		return openFile(i)
-
-	case setup.Change:
-		return changeSetup(i)
-
-	case more.Move:
-		return moveSlider(i)
-	case more.Set:
-		return act(i)
-	case more.SetAppends:
-		return setFire(i)
-	case more.Fold:
-		return fold(i)
-
-	case choices.StartOperations:
-		return operate(i)
-
-	case timeline.BeginDrag:
-		return beginDrag{}
-	case timeline.EndDrag:
-		return endDrag{}
-	case timeline.Scrub:
-		return scrub(i)
-	case timeline.Switch:
-		return switchFuture{i.Future}
-
-	case popup.Choose:
-		return fromMenu{translate(i.Intent)}
-
-	case topbar.OpenMenu:
-		return buttonMenu(topbar.MenuID, ours, (*Shell).programItems)
-	case topbar.ListViews:
-		return viewsMenu()
-	case topbar.ShowView:
-		return showTab{tab(i)}
-	case topbar.ShowVerdict:
-		return showVerdict{}
-	case topbar.FreePlay:
-		return leaveForFreePlay{}
-
-	case bar.ListSpeeds:
-		return speedMenu()
-	case bar.AskTime:
-		return showDialog{dialogTime}
-	case bar.GoToEnd:
-		return toRecordingEnd{}
-
-	case headline.Next:
-		return nextStop{}
-	case headline.Previous:
-		return previousStop{}
-	case headline.GoToStop:
-		return toStop(i)
-	case headline.Predict:
-		return predict(i)
-	case headline.Hint:
-		return showHint{}
-	case headline.Leave:
-		return leaveStops{}
-
-	case rulelesson.Switch:
-		return switchLesson{}
-	case rulelesson.Close:
-		return endLesson{}
-
-	case address.Save:
-		return saveText(i)
-	case address.Copy:
-		return copyText(i)
-	case address.Fail:
-		return fail(i)
-	}
-	panic(fmt.Sprintf("shell: translate has no case for the intent %T", i))
-}
-
-// panelChange is a function with which a panel changes its own state.
-type panelChange func()
-
-func (change panelChange) apply(*model) { change() }
-
-// perform applies the intent of a panel, unless it is nil.
-func (m *model) perform(i widget.Intent) {
-	if i != nil {
-		translate(i).apply(m)
-	}
-}
+// ownIntent is an intent that only the shell produces, such as that of a key.
+type ownIntent interface{ apply(m *model) }
 
 // request is like perform, for the input of a tick. It also asks for a new layout.
-func (s *Shell) request(i widget.Intent) {
+func (s *Shell) request(i intent) {
 	if i != nil {
-		s.Apply(translate(i))
+		s.Apply(i)
 	}
+}
+
+// perform applies an intent, unless it is nil.
+func (m *model) perform(i intent) {
+	switch i := i.(type) {
+	case nil:
+	case ownIntent:
+		i.apply(m)
+	case func():
+		i()
+	case script.Action:
+		m.performAction(i, "")
+	default:
+		known := m.performShared(i) || m.performForDialog(i) || m.performForPanel(i) || m.performForFrame(i) || m.performForPlayer(i)
+		if !known {
+			panic(fmt.Sprintf("shell: perform has no case for the intent %T", i))
+		}
+	}
+}
+
+// performShared applies an intent of package widget. It reports whether i is one.
+func (m *model) performShared(i intent) bool {
+	switch i := i.(type) {
+	case widget.Say:
+		m.say(i.Text, false)
+	case widget.Actions:
+		m.performActions(i, "")
+	case widget.Command:
+		m.perform(command(string(i)).intent(m))
+	case widget.ShowExplanation:
+		m.showExplanation(i.About)
+	case widget.Visit:
+		m.visit(i)
+	case widget.Scrub:
+		m.scrub(netsim.Time(i))
+	case widget.SwitchFuture:
+		m.switchFuture(i.Future)
+	case widget.OpenManual:
+		m.perform(dialog.OpenManual(m.host, i.Page))
+	case widget.OpenPaper:
+		m.perform(dialog.OpenPaper(m.host))
+	case widget.OpenFilter:
+		m.perform(showDialog{dialogFilter})
+	case widget.CloseDialog:
+		m.perform(showDialog{})
+	case widget.Closing:
+		m.dialog = noDialog
+		m.perform(i.Intent)
+	case widget.Message:
+		m.showMessage(i)
+	case widget.Submit:
+		m.submit()
+	default:
+		return false
+	}
+	return true
+}
+
+// performForDialog is like performShared, for the folder viz/internal/dialog.
+func (m *model) performForDialog(i intent) bool {
+	switch i := i.(type) {
+	case dialog.OpenFile:
+		m.openFile(i.Name)
+	case dialog.RenameFuture:
+		m.renameFuture(i.Future)
+	case dialog.DeleteFuture:
+		m.askToDelete(i.Future)
+
+	case bugreport.Open:
+		m.openBug(i.Name)
+	case bugreport.OpenList:
+		m.findBugs()
+	case bugreport.OpenAnswer:
+		m.openAnswer()
+
+	case library.Open:
+		m.perform(openListed{Scenario: i.Scenario})
+	case library.Continue:
+		m.perform(openListed{i.Lesson, savedStep})
+	case library.Search:
+		m.perform(showDialog{dialogSearch})
+	case library.Practice:
+		m.nextQuestion()
+	case library.FreePlay:
+		m.dialog = noDialog
+		m.startFreePlay()
+
+	case logeditor.Key:
+		m.perform(m.editor.Press(i))
+	case logeditor.Clear:
+		m.clearLogs()
+	case logeditor.Start:
+		m.startFromLogs()
+	case logeditor.ShowOrigin:
+		m.showOrigin()
+
+	case rulelist.Watch:
+		m.watchRule(i.Rule)
+	case rulelist.OpenPuzzle:
+		m.perform(openListed{i.Puzzle, savedStep})
+	case rulelist.Preset:
+		m.performActions(i.Actions, i.Text)
+	default:
+		return false
+	}
+	return true
+}
+
+// performForPanel is like performShared, for the folder viz/internal/panel.
+func (m *model) performForPanel(i intent) bool {
+	switch i := i.(type) {
+	case cards.Perform:
+		m.performFromCard(i.Intent)
+	case cards.Send:
+		m.sendFromCard(i.Kind)
+	case cards.OpenOtherActions:
+		m.openCardMenu()
+	case cards.OpenDetails:
+		m.openCardDetails()
+	case cards.Close:
+		m.closeCard()
+
+	case charts.SetWindow:
+		m.charts.SetWindow(scene.Window(i), m.travel.End().At)
+	case charts.PressPlot:
+		m.showExplanation(m.charts.Picked())
+	case charts.ExplainIn:
+		m.explainIn(i.Future, i.About)
+	case charts.HideCauses:
+		m.hideCauses()
+	case charts.SkipQuestions:
+		m.guide.Leave()
+	case charts.OpenMenu:
+		m.perform(buttonMenu(i.Button, i.Title, func(*Shell) []widget.Item { return i.Items() }))
+
+	case *eventlog.Visit:
+		m.visitNote(i.Note)
+
+	case exam.Ask:
+		m.askOutlook(i)
+	case exam.ShowDemo:
+		m.showDemo()
+	case exam.Close:
+		m.outlook = nil
+	case exam.NextQuestion:
+		m.nextQuestion()
+	case exam.StageQuestion:
+		m.stageQuestion()
+
+	case more.Move:
+		m.perform(i(m.sliderRun()))
+	case more.Set:
+		m.performAction(i.Action, i.Group)
+	case more.SetAppends:
+		m.operations.Appends = int(i)
+	case more.Fold:
+		m.fold(i.Section)
+
+	case timeline.BeginDrag:
+		m.beginDrag()
+	case timeline.EndDrag:
+		m.endDrag()
+
+	case tips.Close:
+		m.closeTip()
+	case tips.Fire:
+		m.perform(widget.Command("fire"))
+		m.play()
+	case tips.ShowValues:
+		m.perform(showTab{tabKeys})
+	case tips.CompareFutures:
+		m.compareFutures()
+	case tips.TimeOutWithout:
+		m.performActions([]script.Action{script.Without{Rules: i.Rules}, i.Timeout}, rule.Figure2Only)
+		m.play()
+	case tips.ReplayWithoutSessions:
+		m.replayWithoutSessions(i)
+	case tips.ReplayWithExtensions:
+		m.replayWithExtensions(i.Problem)
+
+	case turns.Play:
+		m.guide.Move(i.Move)
+	case turns.FinishTurn:
+		m.guide.FinishTurn()
+	case turns.SwitchPicture:
+		m.guide.SwitchPicture()
+	case turns.StartAgain:
+		m.guide.StartAgain()
+	case turns.Back:
+		m.previousStop()
+	case turns.Hint:
+		m.guide.ShowHint()
+	case turns.PlaySolution:
+		m.guide.PlaySolution()
+	case turns.PlayOnRealRaft:
+		m.guide.PlayOnRealRaft()
+	default:
+		return false
+	}
+	return true
+}
+
+// performForFrame is like performShared, for the folder viz/internal/frame.
+func (m *model) performForFrame(i intent) bool {
+	switch i := i.(type) {
+	case bar.ListSpeeds:
+		m.perform(speedMenu())
+	case bar.GoToEnd:
+		m.goToRecordingEnd()
+
+	case headline.Next:
+		m.nextStop()
+	case headline.Previous:
+		m.previousStop()
+	case headline.GoToStop:
+		m.guide.JumpTo(int(i))
+	case headline.Predict:
+		m.guide.Answer(int(i))
+	case headline.Hint:
+		m.guide.ShowHint()
+	case headline.Leave:
+		m.guide.Leave()
+
+	case popup.Choose:
+		m.menu = nil
+		m.perform(i.Intent)
+
+	case rulelesson.Switch:
+		m.switchLesson()
+	case rulelesson.Close:
+		m.endLesson()
+
+	case topbar.OpenMenu:
+		m.perform(buttonMenu(topbar.MenuID, ours, (*Shell).programItems))
+	case topbar.ShowView:
+		m.perform(showTab{tab(i)})
+	case topbar.ShowVerdict:
+		m.showVerdict()
+	case topbar.FreePlay:
+		m.leaveForFreePlay()
+	default:
+		return false
+	}
+	return true
+}
+
+// performForPlayer is like performShared, for the folder viz/internal/player.
+func (m *model) performForPlayer(i intent) bool {
+	switch i := i.(type) {
+	case address.Save:
+		m.saveText(i)
+	case address.Copy:
+		m.copyText(i)
+	case address.Fail:
+		m.say(i.Text, true)
+
+	case choices.Freeze:
+		m.freeze(i.Message)
+	case choices.OpenActionLines:
+		m.perform(actionLinesMenu(i.Server))
+	case choices.StartOperations:
+		m.startOperations(i.Action)
+
+	case setup.Change:
+		m.restart(i.Scenario, i.Name, i.Text, i.Line)
+	default:
+		return false
+	}
+	return true
 }

@@ -58,9 +58,7 @@ func (openDue) apply(m *model) {
 }
 
 // leaveForFreePlay ends a lesson with a new run of free play. Its first caption shows at once.
-type leaveForFreePlay struct{}
-
-func (leaveForFreePlay) apply(m *model) {
-	startFreePlay{}.apply(m)
+func (m *model) leaveForFreePlay() {
+	m.startFreePlay()
 	m.toast = nil
 }

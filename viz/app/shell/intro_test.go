@@ -11,6 +11,9 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/dialog/library"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/rulelesson"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/ui"
 	"raftarium/web/link"
@@ -123,7 +126,7 @@ func TestThePresentationOfTheIntroductionHidesTheSameParts(t *testing.T) {
 	r := open(t, projector)
 	r.OpenAddress("open=intro&present", true)
 	for i := range r.guide.Stops() {
-		r.Apply(toStop(i))
+		r.Apply(headline.GoToStop(i))
 		r.restsAt(i)
 		r.endGlide()
 		r.checkHidden(fmt.Sprint("stop ", i+1))
@@ -201,7 +204,7 @@ func TestAnExperimentShowsEverythingUntilTheWayBack(t *testing.T) {
 func TestACueIsTheOnlyHighlightInAnyFileAndInAnEmbed(t *testing.T) {
 	own := open(t, laptop)
 	own.Apply(Open{"own.txt", "workload none\nat 1s note One\nat 1.1s press Stop it\nat 1.1s crash s2\nat 1.2s note Two\n"})
-	own.Apply(toStop(0))
+	own.Apply(headline.GoToStop(0))
 	own.restsAt(0)
 	embed := open(t, laptop)
 	embed.OpenAddress("open=intro&embed", true)
@@ -217,7 +220,7 @@ func TestALinkKeepsHideAndPress(t *testing.T) {
 	const file = "servers 3\nworkload none\nat 0s hide logs tools\nat 1s note One\nat 1.1s press Stop it\nat 1.1s crash s2\nat 1.2s note Two\n"
 	r := open(t, laptop)
 	r.Apply(Open{"own.txt", file})
-	r.Apply(toStop(0))
+	r.Apply(headline.GoToStop(0))
 	r.restsAt(0)
 	again := open(t, handset)
 	again.OpenAddress(r.copied(), true)
@@ -246,7 +249,7 @@ func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
 			for r.guide.OnTheWay() {
 				r.tick(1)
 			}
-			r.Apply(startFreePlay{})
+			r.Apply(library.FreePlay{})
 			r.settle()
 			nextVisit := openWith(t, size, Options{Host: r.host})
 			if r.tree.Find(introID) != nil || nextVisit.tree.Find(introID) != nil {
@@ -268,7 +271,7 @@ func TestLessonsOpensTheIntroductionUntilTheCourseHasBegun(t *testing.T) {
 		return r
 	}
 	r := lessons(scenarios.Intro, 0)
-	r.Apply(toStop(3))
+	r.Apply(headline.GoToStop(3))
 	r.restsAt(3)
 	r.click("stops/free")
 	if r.name != freePlay || r.hiddenParts() != 0 {
@@ -303,7 +306,7 @@ func TestLessonsNeedsOneClickAfterWatchItBreak(t *testing.T) {
 		r := watch(t, "election-restriction")
 		r.through()
 		if closes {
-			r.Apply(endLesson{})
+			r.Apply(rulelesson.Close{})
 		}
 		r.click("button/tour")
 		if !r.guide.Active() || r.lesson != nil || r.headlineIn.ID != "caption" {

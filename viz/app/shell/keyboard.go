@@ -8,6 +8,7 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
@@ -137,7 +138,7 @@ func (s *Shell) key(k ui.Key) {
 		return
 	case "Escape":
 		if s.card != nil {
-			s.Apply(closeCard{})
+			s.Apply(cards.Close{})
 			return
 		}
 		if !modal && s.focus != "" && !s.showsOutlook() {
@@ -190,7 +191,7 @@ func (s *Shell) stageKey(name string, repeat bool) bool {
 	}
 	if isDigit {
 		if id := raft.ID(name[0] - '0'); s.player.AtQuestion() && s.guide.ChoicesShown() {
-			s.Apply(predict(id - 1))
+			s.Apply(headline.Predict(id - 1))
 		} else if s.view.Server(id) != nil && !repeat {
 			if s.armed() {
 				s.Apply(choose{id})

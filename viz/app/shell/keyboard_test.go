@@ -41,9 +41,9 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"ArrowLeft", nil, func(r *rig) bool { return r.view.Events == r.was-1 }},
 		{"Shift+ArrowLeft", nil, func(r *rig) bool { return r.view.Events < r.was && r.atNotable() }},
 		{"Home", nil, func(r *rig) bool { return r.view.Now == 0 && r.travel.End().Events == r.was }},
-		{":", nil, dialog(dialogTime)},
-		{"*", nil, dialog(dialogFutures)},
-		{">", nil, dialog(dialogLibrary)},
+		{":", nil, opens(dialogTime)},
+		{"*", nil, opens(dialogFutures)},
+		{">", nil, opens(dialogLibrary)},
 		{"=", nil, func(r *rig) bool { return strings.HasPrefix(r.host.copied, "http") }},
 		{"ArrowDown", threeFutures, func(r *rig) bool { return r.travel.Current() == r.travel.Futures()[0] }},
 		{"ArrowUp", threeFutures, func(r *rig) bool { return r.travel.Current() == r.travel.Futures()[1] }},
@@ -69,14 +69,14 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"K", nil, func(r *rig) bool { return r.operations.Key() == "y" }},
 		{"O", nil, line("load append 3")},
 		{"Q", nil, line("reads index")},
-		{"M", nil, dialog(dialogRules)},
+		{"M", nil, opens(dialogRules)},
 		{"!", nil, func(r *rig) bool { return r.dialog == noDialog && strings.Contains(r.toast.Text, "no seeded bugs") }},
-		{"@", nil, dialog(dialogLogs)},
-		{"E", nil, dialog(dialogSeed)},
+		{"@", nil, opens(dialogLogs)},
+		{"E", nil, opens(dialogSeed)},
 		{"N", nil, func(r *rig) bool { return r.view.Seed != setup.FreePlaySeed && r.view.Now == 0 }},
 		{"S", nil, func(r *rig) bool { return strings.Contains(r.host.saved, fmt.Sprintln("seed", setup.FreePlaySeed)) }},
 		{"<", nil, func(r *rig) bool { return r.toast != nil && strings.Contains(r.toast.Text, "Drop a scenario file") }},
-		{"/", nil, dialog(dialogCommand)},
+		{"/", nil, opens(dialogCommand)},
 		{"Backspace", func(r *rig) { r.key("I") }, func(r *rig) bool { return r.last() == "" && r.view.Events == r.was-1 }},
 		{"#", nil, func(r *rig) bool { return r.tab == tabSpace }},
 		{"$", nil, func(r *rig) bool { return r.tab == tabHistories }},
@@ -102,7 +102,7 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"~", nil, func(r *rig) bool { return !r.areas.Panel.Empty() }},
 		{"F2", nil, func(r *rig) bool { return r.presenting }},
 		{"F12", nil, func(r *rig) bool { return r.TakeScreenshot() && !r.TakeScreenshot() }},
-		{"?", nil, dialog(dialogKeys)},
+		{"?", nil, opens(dialogKeys)},
 		{"Escape", func(r *rig) { r.Dismiss() }, func(r *rig) bool { return r.selected == scene.Thing{} }},
 		{"2", func(r *rig) { r.Apply(Select{}) }, func(r *rig) bool { return r.selected == server2() }},
 	}
@@ -141,7 +141,7 @@ func (r *rig) last() string {
 func (r *rig) Dismiss() { r.toast = nil }
 
 func line(want string) func(*rig) bool { return func(r *rig) bool { return r.last() == want } }
-func dialog(d Dialog) func(*rig) bool  { return func(r *rig) bool { return r.dialog == d } }
+func opens(d Dialog) func(*rig) bool   { return func(r *rig) bool { return r.dialog == d } }
 
 func longLogs(r *rig) {
 	_ = r.Do("load append 3")

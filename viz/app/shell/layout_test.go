@@ -12,8 +12,12 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/dialog/bugreport"
 	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/panel/exam"
+	"raftarium/viz/internal/panel/more"
 	"raftarium/viz/internal/player/settings"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
@@ -51,13 +55,13 @@ var situations = []staging{
 	{"a task", func(r *rig) { r.quizAt(quizTask) }},
 	{"a presented question", func(r *rig) { r.quizAt(quizAsk); r.key("F2"); r.key("PageDown") }},
 	{"an answer", func(r *rig) { r.paste(figure8Logs); r.Apply(askLost(2, 2)) }},
-	{"a practice answer", func(r *rig) { r.Apply(nextQuestion{}); r.pressNodes("practice/no") }},
+	{"a practice answer", func(r *rig) { r.Apply(exam.NextQuestion{}); r.pressNodes("practice/no") }},
 	{"all keys", func(r *rig) { r.Apply(showDialog{dialogKeys}) }},
 	{"the rules", func(r *rig) { r.Apply(showDialog{dialogRules}) }},
 	{"a field with an error", func(r *rig) {
 		r.Apply(showDialog{dialogCommand})
 		r.Type("partition s1 s1 | s2", "")
-		r.Apply(submit{})
+		r.Apply(widget.Submit{})
 	}},
 	{"a message", func(r *rig) { r.showError("Not opened", "line 3, column 9: nothing fits") }},
 	{"nine servers, nine clients", func(r *rig) { r.Apply(SetServers{9}); _ = r.Do("clients 9"); longLogs(r) }},
@@ -192,7 +196,7 @@ func TestAFingerCanHitEveryControlOfAPhone(t *testing.T) {
 		staging{"a bug", func(r *rig) { r.Apply(Open{Name: "bug.txt", Text: aBug.Scenario}) }},
 		staging{"an answer", func(r *rig) {
 			r.Apply(Open{Name: "bug.txt", Text: aBug.Scenario})
-			r.Apply(openAnswer{})
+			r.Apply(bugreport.OpenAnswer{})
 			r.pressNodes("answer/part/2")
 		}})
 	before := code
@@ -327,7 +331,7 @@ func TestMoreBeginsWithTheCommonControls(t *testing.T) {
 			}
 		}
 		// A newly unfolded section scrolls into view, and stays unfolded.
-		r.Apply(fold{"settings"})
+		r.Apply(more.Fold{Section: "settings"})
 		r.tick(3)
 		if n := r.node("slider/election"); n.Rect.H < 16 {
 			t.Errorf("%v: the unfolded section is at %v", size, n.Rect)

@@ -9,26 +9,17 @@ import (
 	"raftarium/viz/internal/player/playback"
 )
 
-// The intents of lessons.
-type (
-	// watchRule shows the lesson of a rule, with the rule off.
-	watchRule struct{ Name string }
-	// switchLesson restarts the scenario of the lesson with the rule switched to the other state.
-	switchLesson struct{}
-	// endLesson closes the lesson. Its run continues.
-	endLesson struct{}
-)
-
-func (i watchRule) apply(m *model) {
-	at := slices.IndexFunc(m.rules, func(r raft.Rule) bool { return r.Name == i.Name })
-	text, ok := m.lessonOf(i.Name)
+// watchRule shows the lesson of a rule, with the rule off.
+func (m *model) watchRule(name string) {
+	at := slices.IndexFunc(m.rules, func(r raft.Rule) bool { return r.Name == name })
+	text, ok := m.lessonOf(name)
 	if at < 0 || !ok {
-		m.say("There is no scenario about "+i.Name+".", true)
+		m.say("There is no scenario about "+name+".", true)
 		return
 	}
 	l, err := rulelesson.New(m.code, m.rules[at], text)
 	if err != nil {
-		m.showError("The scenario about "+i.Name+" was not opened", err.Error())
+		m.showError("The scenario about "+name+" was not opened", err.Error())
 		return
 	}
 	m.inNewEntry(func() { m.teach(l, true) })
@@ -43,7 +34,7 @@ func (m *model) teach(l *rulelesson.Lesson, off bool) {
 		return // the run could not be opened, and the toast contains the reason
 	}
 	m.beginLesson(l)
-	leaveStops{}.apply(m)
+	m.guide.Leave()
 	m.dialog = noDialog
 	m.menu = nil
 	m.drawer = noDrawer
@@ -59,13 +50,15 @@ func (m *model) beginLesson(l *rulelesson.Lesson) {
 	m.player.BeginLesson(l.End)
 }
 
-func (switchLesson) apply(m *model) {
+// switchLesson restarts the scenario of the lesson with the rule switched to the other state.
+func (m *model) switchLesson() {
 	if m.lesson != nil {
 		m.teach(m.lesson, !m.lesson.IsOff(m.view))
 	}
 }
 
-func (endLesson) apply(m *model) {
+// endLesson closes the lesson. Its run continues.
+func (m *model) endLesson() {
 	m.lesson = nil
 	m.player.EndLesson()
 }

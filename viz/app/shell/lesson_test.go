@@ -12,6 +12,8 @@ import (
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/dialog/rulelist"
+	"raftarium/viz/internal/frame/rulelesson"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
 )
@@ -24,7 +26,7 @@ func watch(t *testing.T, rule string) *rig {
 		r.key("M")
 		r.click("watch/" + rule)
 	} else {
-		r.Apply(watchRule{rule})
+		r.Apply(rulelist.Watch{Rule: rule})
 	}
 	r.tick(1)
 	if r.lesson == nil || r.lesson.Rule.Name != rule || r.dialog != noDialog {
@@ -108,7 +110,7 @@ func TestALessonCanBeClosedAndSeenFromTheStart(t *testing.T) {
 	if len(r.view.Without) == 0 {
 		t.Error("the run is gone with its card")
 	}
-	r.Apply(watchRule{"no-such-rule"})
+	r.Apply(rulelist.Watch{Rule: "no-such-rule"})
 	if r.toast == nil || !r.toast.Bad {
 		t.Errorf("toast %+v", r.toast)
 	}
@@ -133,8 +135,8 @@ func TestEveryRuleOfSafetyAndLivenessHasALesson(t *testing.T) {
 func TestTheCardOfALessonHidesNothing(t *testing.T) {
 	for _, size := range []draw.Point{wide, {X: 900, Y: 562}, {X: 1000, Y: 600}, phone} {
 		r := openWith(t, size, Options{Lesson: lesson.For})
-		r.Apply(watchRule{Name: "election-restriction"})
-		r.Apply(switchLesson{})
+		r.Apply(rulelist.Watch{Rule: "election-restriction"})
+		r.Apply(rulelesson.Switch{})
 		r.tick(1)
 		r.through()
 		state, button := r.node("lesson/text").Rect, r.node("lesson/switch").Rect

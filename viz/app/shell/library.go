@@ -79,9 +79,7 @@ func (m *model) enterAt(step int) {
 }
 
 // startFreePlay opens the run of a first start.
-type startFreePlay struct{}
-
-func (startFreePlay) apply(m *model) {
+func (m *model) startFreePlay() {
 	m.inNewEntry(func() { m.restart(setup.FreePlay(m.rules), freePlay, "A new run with five servers.", "") })
 	m.player.Playing = true
 }
@@ -144,7 +142,7 @@ func (s *Shell) drawLibrary() {
 	}
 	for _, run := range s.shelf {
 		label := cmp.Or(run.Name, freePlay) + " at " + names.Clock(run.At)
-		in.Earlier = append(in.Earlier, library.EarlierRun{Item: widget.Item{Label: label, Intent: closing{shelved(run)}}, About: run.Summary})
+		in.Earlier = append(in.Earlier, library.EarlierRun{Item: widget.Item{Label: label, Intent: widget.Closing{Intent: shelved(run)}}, About: run.Summary})
 	}
 	s.library.Draw(s.surface(), &s.dialogFrame, in)
 }

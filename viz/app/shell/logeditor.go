@@ -34,26 +34,14 @@ func (m *model) openEditor(g script.Given, n int) {
 
 func (s *Shell) drawEditor() { s.editor.Draw(s.surface(), &s.dialogFrame) }
 
-// The intents of the editor.
-type (
-	// editorKey is a typed character or the name of a key.
-	editorKey logeditor.Key
-	// clearLogs empties the draft.
-	clearLogs struct{}
-	// startFromLogs starts a paused run from the draft.
-	startFromLogs struct{}
-	// showOrigin opens a run from empty logs to the draft.
-	showOrigin struct{}
-)
-
-func (k editorKey) apply(m *model) { m.perform(m.editor.Press(logeditor.Key(k))) }
-
-func (clearLogs) apply(m *model) {
+// clearLogs empties the draft.
+func (m *model) clearLogs() {
 	m.editor.Empty()
 	m.dialogFrame.Top = 0
 }
 
-func (startFromLogs) apply(m *model) {
+// startFromLogs starts a paused run from the draft.
+func (m *model) startFromLogs() {
 	if !m.editor.Valid() {
 		return
 	}
@@ -79,7 +67,8 @@ func (m *model) warnOfLogs() {
 	}
 }
 
-func (showOrigin) apply(m *model) {
+// showOrigin opens a run from empty logs to the draft.
+func (m *model) showOrigin() {
 	a, err := cluster.Possible(m.code, m.editor.Scenario())
 	if err != nil || a.Demo == nil {
 		m.editor.ShowProblem("The logs are possible, but their run cannot be shown.")
@@ -109,7 +98,7 @@ func (s *Shell) editorKeys(in *ui.Input) {
 			s.focus = ""
 		}
 		if s.inGrid() {
-			s.Apply(editorKey(r))
+			s.Apply(logeditor.Key(r))
 		}
 	}
 	for _, k := range in.Keys {
@@ -119,7 +108,7 @@ func (s *Shell) editorKeys(in *ui.Input) {
 			s.dirty = true
 			s.key(k)
 		case logeditor.Edits(k.Name):
-			s.Apply(editorKey(k.Name))
+			s.Apply(logeditor.Key(k.Name))
 		}
 	}
 }

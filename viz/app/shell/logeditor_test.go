@@ -12,7 +12,9 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/dialog/logeditor"
 	"raftarium/viz/internal/panel/exam"
+	"raftarium/viz/internal/widget"
 )
 
 var editorWindow = draw.Point{X: 1366, Y: 657}
@@ -32,7 +34,7 @@ func TestTypedLogsStartAPausedRun(t *testing.T) {
 		"------+1///":        "log s1 1\nlog s2\n",
 	} {
 		r := open(t, editorWindow)
-		r.Apply(pressCommand("logs"))
+		r.Apply(widget.Command("logs"))
 		r.tick(1)
 		r.enterKeys(keys)
 		if got := r.player.Base.Config.Given.String(); got != want || r.player.Playing || r.view.Now != 0 || r.dialog != noDialog {
@@ -120,7 +122,7 @@ func TestRandomEditsKeepTheDraftValid(t *testing.T) {
 		if r.dialog != dialogLogs || i%100 == 0 {
 			r.Apply(editLogs{})
 		}
-		r.Apply(editorKey(keys[random.IntN(len(keys))]))
+		r.Apply(logeditor.Key(keys[random.IntN(len(keys))]))
 		c := script.DefaultConfig()
 		c.Servers, c.Given = len(r.editor.Logs), r.editor.Complete()
 		if err := c.Check(nil); (err == nil) != r.editor.Valid() {
@@ -166,7 +168,7 @@ func TestStageAndAnswersWarnOfImpossibleLogs(t *testing.T) {
 	if !r.toast.Bad || !strings.Contains(r.toast.Text, "Raft cannot produce") {
 		t.Errorf("the stage says %q", r.toast.Text)
 	}
-	r.Apply(askOutlook{About: script.Fact{Kind: script.FactSafe, N: 2, Term: 2}})
+	r.Apply(exam.Ask{About: script.Fact{Kind: script.FactSafe, N: 2, Term: 2}})
 	r.tick(1)
 	r.click("outlook/commit")
 	if !strings.Contains(r.node("outlook/remark/1").Label, "Raft cannot produce") || !strings.HasPrefix(r.node("outlook/answer").Label, "No.") {
@@ -200,7 +202,7 @@ func TestPastedLogsOpenInTheClusterWithAllSafetyRules(t *testing.T) {
 		if got := r.node("sentence/text").Label; got != exam.Invitation || r.tab != tabCluster || len(r.view.Servers) != 3 {
 			t.Errorf("after %s, view %d says %q", name, r.tab, got)
 		}
-		r.Apply(askOutlook{About: script.Fact{Kind: script.FactElectable, Server: 2}})
+		r.Apply(exam.Ask{About: script.Fact{Kind: script.FactElectable, Server: 2}})
 		if got := r.outlook.Answer.Decision; got != cluster.No {
 			t.Errorf("after %s, the answer for S2 is %q: %s", name, got, r.outlook.Answer.Reason)
 		}

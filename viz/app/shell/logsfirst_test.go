@@ -10,6 +10,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/internal/slow"
 	"raftarium/netsim"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/popup"
 )
 
@@ -95,7 +96,7 @@ func checkRepliesToActions(t *testing.T, name string) (replies int) {
 	r.settle()
 	for stop := range r.guide.Stops() {
 		for _, line := range []string{"pause s1", "partition s1"} {
-			r.Apply(toStop(stop))
+			r.Apply(headline.GoToStop(stop))
 			r.settle()
 			if r.Do(line) != nil { // a question is open, or S1 is down
 				continue

@@ -3,8 +3,10 @@ package shell
 import (
 	"cmp"
 
+	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
@@ -26,7 +28,7 @@ func (m *model) items(t scene.Thing) []popup.Entry {
 func (m *model) menuItems(entries []widget.Item) (items []popup.Entry) {
 	for _, e := range entries {
 		item := popup.Entry{Label: e.Label, Chosen: e.Chosen}
-		i := translate(e.Intent)
+		i := e.Intent
 		if c := command(e.Command); c != nil {
 			item.Key = c.Key
 			item.Label = cmp.Or(item.Label, c.Label)
@@ -50,9 +52,9 @@ func actionLinesMenu(id raft.ID) intent {
 // lineOf returns the action line that an intent performs, or "" if it performs none.
 func lineOf(i intent) string {
 	switch i := i.(type) {
-	case act:
-		return i.Action.String()
-	case operate:
+	case script.Action:
+		return i.String()
+	case choices.StartOperations:
 		return i.Action.String()
 	}
 	return ""
@@ -77,7 +79,7 @@ type showMenu struct{ Menu menu }
 func (i showMenu) apply(m *model) {
 	menu := i.Menu
 	if m.card != nil {
-		closeCard{}.apply(m)
+		m.closeCard()
 	}
 	m.menu = &menu
 	if menu.Of.Kind != scene.Nothing && menu.Of != m.selected {
@@ -85,14 +87,6 @@ func (i showMenu) apply(m *model) {
 		m.setSelected(menu.Of)
 		m.byMenu = !inDetails
 	}
-}
-
-// fromMenu is the intent of a menu entry. It also closes the menu.
-type fromMenu struct{ intent }
-
-func (i fromMenu) apply(m *model) {
-	m.menu = nil
-	i.intent.apply(m)
 }
 
 func (s *Shell) drawMenu() {

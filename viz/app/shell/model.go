@@ -83,12 +83,8 @@ type model struct {
 
 	proposed string // the result of proposedNode for this layout
 
-	copying *copyText // the copy whose result is not known yet, or nil
+	copying *address.Copy // the copy whose result is not known yet, or nil
 }
-
-// intent is a request of the user. Devices, the tree of roles, the page and tests all produce
-// intents, and translate makes them from those of the panels.
-type intent interface{ apply(m *model) }
 
 // modal reports whether a menu or a dialog receives all input.
 func (m *model) modal() bool { return m.menu != nil || m.dialog != noDialog }
@@ -105,7 +101,7 @@ func (back) apply(m *model) {
 	case m.showsOutlook():
 		m.outlook = nil
 	case m.card != nil:
-		closeCard{}.apply(m)
+		m.closeCard()
 	case m.stage.Cancel():
 	case m.player.Seeking():
 		cancelSeek{}.apply(m)

@@ -22,13 +22,8 @@ type Folder interface {
 	ReadScenario(name string) File
 }
 
-// The intents of opening a file.
-type (
-	// chooseFile asks the user for a scenario file.
-	chooseFile struct{}
-	// openFile opens a file of the list in the dialog.
-	openFile dialog.OpenFile
-)
+// chooseFile asks the user for a scenario file.
+type chooseFile struct{}
 
 func (chooseFile) apply(m *model) {
 	switch h := m.host.(type) {
@@ -47,9 +42,10 @@ func (chooseFile) apply(m *model) {
 	}
 }
 
-func (i openFile) apply(m *model) {
+// openFile opens a file of the list in the dialog.
+func (m *model) openFile(name string) {
 	if h, ok := m.host.(Folder); ok {
-		m.take(h.ReadScenario(i.Name))
+		m.take(h.ReadScenario(name))
 	}
 }
 

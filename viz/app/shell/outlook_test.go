@@ -92,8 +92,8 @@ func (r *rig) paste(logs string) *rig {
 	return r
 }
 
-func askLost(index int, term raft.Term) askOutlook {
-	return askOutlook{About: script.Fact{Kind: script.FactSafe, N: index, Term: term}}
+func askLost(index int, term raft.Term) exam.Ask {
+	return exam.Ask{About: script.Fact{Kind: script.FactSafe, N: index, Term: term}}
 }
 
 // screens calls check with a laptop, a phone in both orientations, and a presentation. prepare runs first.
@@ -129,7 +129,7 @@ func (r *rig) textsIn(area draw.Rect) (texts []string) {
 }
 
 func TestAnAnswerLeavesAllCellsInViewAndPutsEachVoteInItsRow(t *testing.T) {
-	for logs, ask := range map[string]askOutlook{
+	for logs, ask := range map[string]exam.Ask{
 		figure8Logs: askLost(2, 2),
 		figure7Logs: {About: script.Fact{Kind: script.FactElectable, Server: 2}},
 	} {
@@ -205,7 +205,7 @@ func TestAnAnswerScrollsLongLogsToItsEntry(t *testing.T) {
 func TestPracticeKeepsItsLogsBesideTheAnswer(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size)
-		r.Apply(nextQuestion{})
+		r.Apply(exam.NextQuestion{})
 		r.pressNodes("practice/no")
 		r.dialogFrame.Top = widget.ScrollEnd
 		r.tick(1)
@@ -257,7 +257,7 @@ func TestADigitAsksAboutAServerAndEscapeClosesTheAnswer(t *testing.T) {
 func TestThePracticeHistoryIsExplainedWithTimes(t *testing.T) {
 	r := open(t, laptop)
 	for r.quiz.History == nil || r.quiz.History.Linearizable != check.Yes {
-		r.Apply(nextQuestion{})
+		r.Apply(exam.NextQuestion{})
 		r.pressNodes("practice/no")
 	}
 	r.tick(1)

@@ -6,6 +6,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
 )
 
 func TestTwoFuturesAppearsWithTheSecondFuture(t *testing.T) {
@@ -28,7 +29,7 @@ func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 			r.Apply(openListed{Scenario: &r.library.Lessons[i]})
 			var next draw.Rect
 			for stop := range r.guide.Stops() {
-				r.Apply(toStop(stop))
+				r.Apply(headline.GoToStop(stop))
 				r.settle()
 				for _, n := range r.tree.Nodes {
 					if strings.HasPrefix(n.ID, "choice/") && !n.Rect.Intersect(next).Empty() {

@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/names"
@@ -61,7 +62,7 @@ func TestFreePlayKeepsTheRaftOfThePaperAndItsName(t *testing.T) {
 		if reopened.view.Digest != r.view.Digest {
 			t.Errorf("the file has another run")
 		}
-		for name, i := range map[string]intent{"a new seed": newSeed{7}, "three servers": SetServers{3}, "Free play": startFreePlay{}} {
+		for name, i := range map[string]intent{"a new seed": newSeed{7}, "three servers": SetServers{3}, "Free play": library.FreePlay{}} {
 			r.Apply(i)
 			r.wantPaper("after " + name)
 		}

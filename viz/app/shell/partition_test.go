@@ -10,6 +10,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/player/setup"
+	"raftarium/viz/internal/widget"
 )
 
 // clusterOf returns a shell with a new run.
@@ -45,7 +46,7 @@ func TestPartitionFireHealOverwritesAnEntryAndAppliesItOnce(t *testing.T) {
 			if s.Raft.Last() != s.Raft.Commit+1 {
 				t.Errorf("seed %d: the old leader has %d entries, %d committed", seed, s.Raft.Last(), s.Raft.Commit)
 			}
-			r.Apply(act{Action: script.Heal{}})
+			r.Apply(script.Heal{})
 			r.Pass(time.Second)
 			s = r.server(old)
 			value := strings.Split(string(s.KV.Keys[0].Value), "")
@@ -66,17 +67,17 @@ func TestPartitionCutsOffAMinorityOfAnyCluster(t *testing.T) {
 			if elected {
 				r.lead()
 			}
-			a := partition(&r.model).(act).Action.(script.Partition)
+			a := partition(&r.model).(script.Partition)
 			servers := max((n-1)/2, 1)
 			if small := a.Groups[0]; len(small) != servers+1 || small[servers].Client == 0 || len(a.Groups[1]) != n-servers+r.view.Active-1 ||
 				elected && !slices.Contains(small, script.Endpoint{Server: r.leader()}) {
 				t.Errorf("%d servers, leader %d: %s", n, r.leader(), a)
 			}
-			r.Apply(act{Action: a})
+			r.Apply(a)
 			r.did(a.String())
 		}
 	}
-	if _, ok := partition(&clusterOf(t, 1, 42).model).(Say); !ok {
+	if _, ok := partition(&clusterOf(t, 1, 42).model).(widget.Say); !ok {
 		t.Error("a single server is partitioned")
 	}
 }
@@ -84,7 +85,7 @@ func TestPartitionCutsOffAMinorityOfAnyCluster(t *testing.T) {
 func TestPartitionLeavesTheRunningServersToTheMajority(t *testing.T) {
 	r := clusterOf(t, 5, 42).lead()
 	old := r.leader()
-	r.Apply(act{Action: script.Crash{Servers: choices.Only(old%5 + 1)}})
+	r.Apply(script.Crash{Servers: choices.Only(old%5 + 1)})
 	r.Apply(partition(&r.model))
 	if r.Pass(2 * time.Second); r.leader() == old || r.leader() == raft.None {
 		t.Errorf("the majority elects no leader after %q", r.lines())

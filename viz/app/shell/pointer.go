@@ -3,6 +3,7 @@ package shell
 import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -41,7 +42,7 @@ func (s *Shell) pointer(in *ui.Input) {
 		s.dirty = true
 		if g.Move != nil {
 			if s.card != nil { // it would hide the effect of the drag
-				s.Apply(closeCard{})
+				s.Apply(cards.Close{})
 			}
 			s.request(g.Move(s.input(in)))
 		}

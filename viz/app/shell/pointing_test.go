@@ -9,8 +9,10 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
 
@@ -41,9 +43,9 @@ func TestNoFrameBetweenTwoStopsShowsTheEarlierNote(t *testing.T) {
 			if stop.Ask != nil {
 				continue
 			}
-			r.Apply(toStop(i))
+			r.Apply(headline.GoToStop(i))
 			r.settle()
-			r.Apply(nextStop{})
+			r.Apply(headline.Next{})
 			for r.guide.OnTheWay() || r.Arriving() {
 				if c := r.guide.Caption(); r.guide.OnTheWay() && c.Text == stop.Text {
 					t.Fatalf("lesson %d shows %q at %v", lesson, c.Text, r.view.Now)
@@ -125,7 +127,7 @@ func TestTheUsersOwnCellKeepsItsLetterAfterTwoBursts(t *testing.T) {
 		r := open(t, size).lead()
 		r.perform("put c1 name Alice", "300ms")
 		for range 2 {
-			r.Apply(pressCommand("fire"))
+			r.Apply(widget.Command("fire"))
 			r.perform("500ms")
 		}
 		r.settle()

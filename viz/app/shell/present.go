@@ -3,6 +3,7 @@ package shell
 import (
 	"slices"
 
+	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/ui"
 )
 
@@ -67,7 +68,7 @@ func (s *Shell) remoteKeys(in *ui.Input) bool {
 			s.Apply(present{true})
 		case k.Name != "Escape":
 			s.menu = nil
-			s.Apply(closeCard{})
+			s.Apply(cards.Close{})
 			s.Apply(pageKey(k.Name == "PageDown")(&s.model))
 		case s.menu != nil || s.card != nil || s.armed() || s.showsOutlook():
 			s.Apply(back{})

@@ -1,7 +1,10 @@
 package shell
 
 import (
+	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/panel/more"
+	"raftarium/viz/internal/player/choices"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -35,12 +38,12 @@ func (s *Shell) intentOf(id string) intent {
 		return s.pressThing(t, id)
 	}
 	if event, at, ok := s.scratch.Instant(id); ok {
-		return visit{event, at}
+		return widget.Visit{Event: event, At: at}
 	}
 	if c := byNode(id); c != nil {
 		return c.intent(&s.model)
 	}
-	return translate(s.bound[id].Intent)
+	return s.bound[id].Intent
 }
 
 // pressThing returns the intent for a click on a thing on the stage or in the logs. It
@@ -62,7 +65,7 @@ func (s *Shell) pressThing(t scene.Thing, node string) intent {
 	case scene.Operation:
 		return followOperation{t}
 	case scene.Message:
-		return freeze{t}
+		return choices.Freeze{Message: t}
 	}
 	return Select{t}
 }
@@ -74,10 +77,10 @@ func (s *Shell) hidden(id string) intent {
 		return c.intent(&s.model)
 	}
 	if id == "dialog/close" && s.showsOutlook() {
-		return closeOutlook{}
+		return exam.Close{}
 	}
 	if load := more.LoadOf(id); load != nil {
-		return act{Action: load}
+		return load
 	}
 	for i, v := range viewTabs {
 		if id == v.Node {

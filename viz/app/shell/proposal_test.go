@@ -10,6 +10,7 @@ import (
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/ui"
 )
@@ -96,9 +97,9 @@ func TestTheWayBackToALectureExists(t *testing.T) {
 		enter(r)
 		r.must(r.Do("timeout s2"))
 		r.checkProposal("in an attempt")
-		r.Apply(previousStop{})
+		r.Apply(headline.Previous{})
 		r.checkProposal("after an attempt")
-		r.Apply(toStop(0))
+		r.Apply(headline.GoToStop(0))
 		r.must(r.Do("isolate s2"))
 		r.checkProposal("in an experiment")
 	})

@@ -53,10 +53,8 @@ func (i openRecording) apply(m *model) {
 	}
 }
 
-// toRecordingEnd goes to the last instant of a recording, which has its failure.
-type toRecordingEnd struct{}
-
-func (toRecordingEnd) apply(m *model) {
+// goToRecordingEnd goes to the last instant of a recording, which has its failure.
+func (m *model) goToRecordingEnd() {
 	// A seek uses the checkpoints, and playing the last instant raises the alarm.
 	end := m.player.Recording.End.At
 	m.player.JumpToTime(end-1, playback.Arrival{Arrived: func() { GoTo{At: end, Hold: true}.apply(m) }})

@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/bar"
 	"raftarium/web/link"
 )
 
@@ -85,7 +86,7 @@ func TestTheWayToTheFailureUsesCheckpoints(t *testing.T) {
 	r.player.Budget = 20
 	for range 2 { // from the start, and from the failure
 		r.player.Alarm = false
-		r.Apply(toRecordingEnd{})
+		r.Apply(bar.GoToEnd{})
 		if r.tick(3); !r.player.Alarm {
 			t.Fatalf("no alarm at %v", r.view.Now)
 		}

@@ -11,11 +11,9 @@ import (
 
 // This file starts the futures that the tips offer.
 
-// withoutSessions starts a future in which the session table is off just before an event needs it.
+// replayWithoutSessions starts a future in which the session table is off just before an event needs it.
 // Everything up to that event is the same run.
-type withoutSessions tips.ReplayWithoutSessions
-
-func (i withoutSessions) apply(m *model) {
+func (m *model) replayWithoutSessions(i tips.ReplayWithoutSessions) {
 	m.leave()
 	m.player.JumpToEvent(i.Recognized-1, playback.Arrival{Arrived: func() {
 		if m.act(script.Without{Rules: []string{rule.SessionTable}}, "") == nil {
@@ -38,12 +36,9 @@ func (m *model) nameFutures() {
 	}
 }
 
-// withExtensions starts a future in which the extensions are on just before a problem begins. It
+// replayWithExtensions starts a future in which the extensions are on just before a problem begins. It
 // repeats the later actions at their times.
-type withExtensions disruption.Problem
-
-func (i withExtensions) apply(m *model) {
-	p := disruption.Problem(i)
+func (m *model) replayWithExtensions(p disruption.Problem) {
 	later := repeatedSteps(m.player.World.Scenario().Steps, &p)
 	m.leave()
 	m.player.JumpToEvent(p.Since, playback.Arrival{Arrived: func() {
@@ -86,9 +81,7 @@ func (m *model) startReplay(p disruption.Problem, later []script.Step) {
 }
 
 // compareFutures closes the tip, and shows the futures with and without the session table.
-type compareFutures struct{}
-
-func (compareFutures) apply(m *model) {
-	closeTip{}.apply(m)
+func (m *model) compareFutures() {
+	m.closeTip()
 	showTab{tabFutures}.apply(m)
 }

@@ -28,11 +28,6 @@ type SetServers struct{ N int }
 
 func (i SetServers) apply(m *model) { m.perform(m.setup().WithServers(i.N)) }
 
-// changeSetup starts a run with other settings.
-type changeSetup setup.Change
-
-func (i changeSetup) apply(m *model) { m.restart(i.Scenario, i.Name, i.Text, i.Line) }
-
 // setup returns the run as the source of new ones.
 func (r *run) setup() setup.Run { return setup.Run{Name: r.name, Base: r.played.Base, View: r.view} }
 

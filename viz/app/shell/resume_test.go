@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/widget"
 )
 
 // playing returns a run with a leader and one action, in which time runs.
@@ -41,7 +42,7 @@ var rewinds = map[string]func(*rig){
 	"Undo":      func(r *rig) { r.key("Backspace") },
 	"Home":      func(r *rig) { r.key("Home") },
 	"one event": func(r *rig) { r.key("ArrowLeft") },
-	"the track": func(r *rig) { r.Apply(scrub(r.view.Now / 2)) },
+	"the track": func(r *rig) { r.Apply(widget.Scrub(r.view.Now / 2)) },
 	"Undo of a new run": func(r *rig) {
 		r.key("N")
 		r.key("Backspace")

@@ -37,17 +37,20 @@ func (showRulesOff) apply(m *model) {
 func nextReads(m *model) intent {
 	reads := script.Reads{By: m.choices().NextReads()}
 	if reads.By != kv.ReadsByLease || !rule.IsOff(m.view, rule.Stickiness) {
-		return act{Action: reads}
+		return reads
 	}
 	off := slices.DeleteFunc(rule.Extensions(m.rules), func(name string) bool { return !rule.IsOff(m.view, name) })
 	const text = "Gets by lease. A lease needs leader stickiness, so the extensions are now on: "
-	return announced{acts{[]script.Action{script.With{Rules: off}, reads}, text + strings.Join(off, ", ") + "."}}
+	return announced{[]script.Action{script.With{Rules: off}, reads}, text + strings.Join(off, ", ") + "."}
 }
 
 // announced performs actions, and shows their text in the place of the sentence.
-type announced struct{ acts }
+type announced struct {
+	actions []script.Action
+	text    string
+}
 
 func (i announced) apply(m *model) {
-	i.acts.apply(m)
+	m.performActions(i.actions, i.text)
 	m.toast.Silent = false
 }

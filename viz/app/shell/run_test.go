@@ -323,9 +323,9 @@ func TestSamePicturesAreTheSame(t *testing.T) {
 // leaving returns a run with five busy clients, three of which leave.
 func leaving(t *testing.T) *rig {
 	r := open(t, wide)
-	r.Apply(act{Action: script.Crash{Servers: script.Target{All: true}}})
-	r.Apply(act{Action: script.Fire{N: 5, Key: "x"}})
-	r.Apply(act{Action: script.Clients{N: 2}})
+	r.Apply(script.Crash{Servers: script.Target{All: true}})
+	r.Apply(script.Fire{N: 5, Key: "x"})
+	r.Apply(script.Clients{N: 2})
 	if len(r.view.Clients) != 5 || r.view.Active != 2 {
 		t.Fatalf("%d clients are seen, %d take part; want 5 and 2", len(r.view.Clients), r.view.Active)
 	}

@@ -4,6 +4,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/widget"
 )
 
 // cancelSeek ends a jump.
@@ -47,10 +48,8 @@ func (toEnd) apply(m *model) {
 }
 
 // scrub moves the playhead to a time within the recorded part of the run.
-type scrub netsim.Time
-
-func (i scrub) apply(m *model) {
-	switch to := netsim.Time(i); {
+func (m *model) scrub(to netsim.Time) {
+	switch {
 	case to <= 0:
 		toStart{}.apply(m)
 	case to >= m.travel.End().At:
@@ -62,21 +61,17 @@ func (i scrub) apply(m *model) {
 	}
 }
 
-// visit goes to an event, or to a time if event is 0. The browser's Back returns from there.
-type visit struct {
-	event netsim.EventID
-	at    netsim.Time
-}
-
-func (i visit) apply(m *model) {
+// visit goes to an event, or to a time. The browser's Back returns from there.
+func (m *model) visit(to widget.Visit) {
 	m.leave()
-	m.player.Jump(func() { i.aim(m.travel) }, playback.Arrival{Arrived: m.visited})
+	m.player.Jump(func() { aim(m.travel, to) }, playback.Arrival{Arrived: m.visited})
 }
 
-func (i visit) aim(r *travel.Run) {
-	if i.event != 0 {
-		r.SeekEvent(i.event)
+// aim starts the seek to an event or a time.
+func aim(r *travel.Run, to widget.Visit) {
+	if to.Event != 0 {
+		r.SeekEvent(to.Event)
 	} else {
-		r.SeekTime(i.at)
+		r.SeekTime(to.At)
 	}
 }

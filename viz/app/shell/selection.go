@@ -55,13 +55,11 @@ func (i Select) apply(m *model) {
 }
 
 // freeze pauses the run on a message.
-type freeze struct{ Thing scene.Thing }
-
-func (i freeze) apply(m *model) {
-	m.setSelected(i.Thing)
+func (m *model) freeze(message scene.Thing) {
+	m.setSelected(message)
 	m.player.Halt()
 	m.pause.chosen = true
-	m.frozen = i.Thing.Message
+	m.frozen = message.Message
 	m.explanation.Close()
 }
 

@@ -24,6 +24,7 @@ import (
 	"raftarium/viz/internal/caption/voice"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/player/setup"
+	"raftarium/viz/internal/widget"
 )
 
 // claim is a part of a sentence with a test against the view. n and w are its submatches, as
@@ -161,7 +162,7 @@ func (a *auditor) disturb(r *rand.Rand) {
 	case k == 12:
 		a.Apply(undo{})
 	case k == 13:
-		a.Apply(visit{at: netsim.Time(r.Int64N(int64(a.view.Now) + 1))})
+		a.Apply(widget.Visit{At: netsim.Time(r.Int64N(int64(a.view.Now) + 1))})
 	case k == 14:
 		for range 40 {
 			a.Apply([]intent{stepEvent{}, stepEvent{}, stepBack{}}[r.IntN(3)])

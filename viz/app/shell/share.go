@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"raftarium/viz/internal/player/address"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
 
@@ -15,10 +16,8 @@ type save struct{}
 func (save) apply(m *model) { m.perform(m.linked().Save()) }
 
 // saveText gives a file to the user.
-type saveText address.Save
-
-func (i saveText) apply(m *model) {
-	where, err := m.host.Save(i.Name, i.Text)
+func (m *model) saveText(file address.Save) {
+	where, err := m.host.Save(file.Name, file.Text)
 	if err != nil {
 		m.say("The run was not saved: "+err.Error(), true)
 		return
@@ -45,9 +44,7 @@ func (copyFrame) apply(m *model) {
 var ErrCopyPending = errors.New("the copy has not ended")
 
 // copyText puts a text on the clipboard. Only a [Linker] leads to it.
-type copyText address.Copy
-
-func (i copyText) apply(m *model) {
+func (m *model) copyText(i address.Copy) {
 	m.copying = &i
 	err := m.host.(Linker).Copy(i.Text)
 	if !errors.Is(err, ErrCopyPending) {
@@ -64,7 +61,7 @@ func (i CopyEnded) apply(m *model) {
 	switch {
 	case copied == nil:
 	case i.Err != nil:
-		showMessage{Title: copied.Failure, Text: i.Err.Error(), Remedy: copied.Remedy}.apply(m)
+		m.showMessage(widget.Message{Title: copied.Failure, Text: i.Err.Error(), Remedy: copied.Remedy})
 	default:
 		m.say(copied.Success, false)
 	}

@@ -164,7 +164,7 @@ func (s *Shell) KeepRun() { s.history.Withhold(s.travel) }
 
 // Apply applies an intent, as a control does.
 func (s *Shell) Apply(i intent) {
-	i.apply(&s.model)
+	s.perform(i)
 	s.lastClick = pastClick{}
 	s.dirty = true
 }

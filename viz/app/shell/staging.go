@@ -6,6 +6,9 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/player/choices"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
 
@@ -30,14 +33,14 @@ func (m *model) onlyFollows() bool { return m.inTurns() || m.guide.Hidden().Has(
 var errOnlyFollows = errors.New("this part of the lesson has no experiments: press Next, or leave the lesson")
 
 // followHint returns the answer to an action while the user can only follow the script.
-func (m *model) followHint() Say {
+func (m *model) followHint() widget.Say {
 	if m.inTurns() {
-		return Say{"Only the moves of this task work here. Tab and the arrow keys reach their buttons."}
+		return widget.Say{Text: "Only the moves of this task work here. Tab and the arrow keys reach their buttons."}
 	}
 	if cue := m.guide.Cue(); cue != nil {
-		return Say{"Experiments come later. For now, press " + cue.Label + "."}
+		return widget.Say{Text: "Experiments come later. For now, press " + cue.Label + "."}
 	}
-	return Say{"Experiments come later. For now, press Next."}
+	return widget.Say{Text: "Experiments come later. For now, press Next."}
 }
 
 // cueID is the node of the button for a "press".
@@ -49,7 +52,7 @@ func (s *Shell) cue() scene.Cue {
 		return scene.Cue{}
 	}
 	cue := s.guide.Cue()
-	button := scene.Cue{ID: s.surface().OnFor(cueID, nextStop{}, "later"), Label: cue.Label, Focused: s.visible && s.focus == cueID}
+	button := scene.Cue{ID: s.surface().OnFor(cueID, headline.Next{}, "later"), Label: cue.Label, Focused: s.visible && s.focus == cueID}
 	if e := s.guide.CueSubject(cue); e.Server != raft.None {
 		button.Beside = scene.ThingServer(e.Server)
 	} else if e.Client != 0 {
@@ -78,14 +81,14 @@ func (m *model) keyIntent(c *Command) intent {
 		case m.inTurns() && forward:
 			return pageKey(true)(m)
 		case forward:
-			return nextStop{}
+			return headline.Next{}
 		case c.ID == "stepback":
-			return previousStop{}
+			return headline.Previous{}
 		}
 	}
 	i := c.intent(m)
 	switch i.(type) {
-	case act, operate: // it may be the action of the cue
+	case script.Action, choices.StartOperations: // it may be the action of the cue
 		return i
 	}
 	if m.onlyFollows() && !slices.Contains(followingCommands, c.ID) {

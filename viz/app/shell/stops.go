@@ -1,37 +1,24 @@
 package shell
 
-import "errors"
+import (
+	"errors"
+
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/widget"
+)
 
 // futuresHidden is the answer to a control that would show the answer to a question of a lesson.
 const futuresHidden = "Other futures are hidden until you have answered the questions."
 
 var errQuestion = errors.New("a question is open: choose an answer first, or leave the lesson")
 
-// The intents that move through the stops of a scenario.
-type (
-	// toStop jumps to a stop. A question there is open again.
-	toStop int
-	// nextStop takes the next step. After the last stop, it opens the next lesson.
-	nextStop struct{}
-	// previousStop goes to the stop before the playhead. A presentation continues in the lesson before.
-	previousStop struct{}
-	// predict answers the open question with the index of a choice.
-	predict int
-	// showHint shows one more hint of the task.
-	showHint struct{}
-	// leaveStops closes the card of the stops.
-	leaveStops struct{}
-	// resumeStops opens the card of the stops again.
-	resumeStops struct{}
-)
+// resumeStops opens the card of the stops again.
+type resumeStops struct{}
 
-func (i toStop) apply(m *model)    { m.guide.JumpTo(int(i)) }
-func (i predict) apply(m *model)   { m.guide.Answer(int(i)) }
-func (showHint) apply(m *model)    { m.guide.ShowHint() }
-func (leaveStops) apply(m *model)  { m.guide.Leave() }
 func (resumeStops) apply(m *model) { m.guide.Resume() }
 
-func (nextStop) apply(m *model) {
+// nextStop takes the next step. After the last stop, it opens the next lesson.
+func (m *model) nextStop() {
 	switch {
 	case m.guide.Next():
 	case m.guide.Demo() != nil:
@@ -43,7 +30,8 @@ func (nextStop) apply(m *model) {
 	}
 }
 
-func (previousStop) apply(m *model) {
+// previousStop goes to the stop before the playhead. A presentation continues in the lesson before.
+func (m *model) previousStop() {
 	switch before := m.neighbour(-1); {
 	case m.guide.Back():
 	case m.presenting && before != nil:
@@ -60,13 +48,13 @@ func pageKey(forward bool) func(*model) intent {
 		atTask := m.guide.TaskOpen() && !m.guide.OnTheWay() && !m.presenting
 		switch {
 		case forward && m.inTurns() && m.guide.Turns().Running():
-			return nextStop{}
+			return headline.Next{}
 		case forward && atTask:
-			return Say{"This is a task. Solve it, or press Skip."}
+			return widget.Say{Text: "This is a task. Solve it, or press Skip."}
 		case m.guide.Active() && forward:
-			return nextStop{}
+			return headline.Next{}
 		case m.guide.Active():
-			return previousStop{}
+			return headline.Previous{}
 		case m.presenting:
 			return toNotable{forward}
 		case forward:

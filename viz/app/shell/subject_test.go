@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
 
@@ -41,7 +42,7 @@ func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
 		watch(12)
 		r.Apply(fire(&r.model))
 		watch(16)
-		r.Apply(act{Action: script.Heal{}})
+		r.Apply(script.Heal{})
 		watch(10)
 		if !shapes[headline.Letter] || !shapes[headline.Leader] || !badges["2 of 5"] || !badges["3 of 5"] {
 			t.Errorf("%v: the chips have the shapes %v, and the badges are %v", size, shapes, badges)
@@ -97,7 +98,7 @@ func TestAToastHidesTheMarksWithTheSentence(t *testing.T) {
 		}
 		r.tick(1)
 	}
-	r.Apply(Say{Text: "The line crosses no link between servers."})
+	r.Apply(widget.Say{Text: "The line crosses no link between servers."})
 	r.tick(1)
 	if got := r.subject(); got != (scene.Subject{}) {
 		t.Errorf("the stage marks %+v", got)

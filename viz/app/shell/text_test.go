@@ -9,8 +9,10 @@ import (
 
 	"raftarium/internal/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/player/settings"
+	"raftarium/viz/internal/widget"
 	"raftarium/viz/text"
 )
 
@@ -102,7 +104,7 @@ func TestNoTextOverlapsOrIsCut(t *testing.T) {
 			r.Apply(SetServers{n})
 			r.lead()
 			for _, id := range []string{"fire", "partition", "fire", "details", "heal", "crash", "more"} {
-				r.Apply(pressCommand(id))
+				r.Apply(widget.Command(id))
 				for _, d := range []time.Duration{0, 20, 25, 40, 300, 500} {
 					r.must(r.Pass(d * time.Millisecond))
 					r.checkText(fmt.Sprintf("%d servers, at %v after %s", n, r.view.Now.Duration(), id))
@@ -113,7 +115,7 @@ func TestNoTextOverlapsOrIsCut(t *testing.T) {
 		for i := range oneIn(6, r.library.Lessons) {
 			r.Apply(openListed{Scenario: &r.library.Lessons[i]})
 			for stop := range r.guide.Stops() {
-				r.Apply(toStop(stop))
+				r.Apply(headline.GoToStop(stop))
 				r.checkText(fmt.Sprintf("lesson %d, stop %d", i+1, stop+1))
 			}
 		}

@@ -58,49 +58,39 @@ func (m *model) proposedKey(id kv.ClientID) string {
 }
 
 // closeCard closes the card. The selection ends with it, unless Details shows it.
-type closeCard struct{}
-
-func (closeCard) apply(m *model) {
+func (m *model) closeCard() {
 	m.card = nil
 	if m.quiet {
 		m.setSelected(scene.Thing{})
 	}
 }
 
-// fromCard is the intent of a button of a card. It also closes the card.
-type fromCard struct{ intent }
-
-func (i fromCard) apply(m *model) {
-	closeCard{}.apply(m)
-	i.intent.apply(m)
+// performFromCard closes the card, and applies the intent of its button.
+func (m *model) performFromCard(i intent) {
+	m.closeCard()
+	m.perform(i)
 }
 
 // sendFromCard starts the operation of a client's card. After an error in a field, the card stays.
-type sendFromCard struct{ Kind kv.Kind }
-
-func (i sendFromCard) apply(m *model) {
-	if action, ok := m.cards.Submit(i.Kind); ok {
-		fromCard{operate{action}}.apply(m)
+func (m *model) sendFromCard(kind kv.Kind) {
+	if action, ok := m.cards.Submit(kind); ok {
+		m.performFromCard(choices.StartOperations{Action: action})
 	}
 }
 
-// cardDetails replaces the card with Details.
-type cardDetails struct{}
-
-func (cardDetails) apply(m *model) {
+// openCardDetails replaces the card with Details.
+func (m *model) openCardDetails() {
 	if m.drawer == drawerMore {
 		m.drawer = noDrawer
 	}
 	Select{m.selected}.apply(m)
 }
 
-// cardMenu replaces the card with the menu of the other actions.
-type cardMenu struct{}
-
-func (cardMenu) apply(m *model) {
+// openCardMenu replaces the card with the menu of the other actions.
+func (m *model) openCardMenu() {
 	t := m.selected
 	list := func(s *Shell) []widget.Item { return s.otherActions(t) }
-	fromCard{showMenu{menu{popup.Menu{Of: t, Centered: true}, list}}}.apply(m)
+	m.performFromCard(showMenu{menu{popup.Menu{Of: t, Centered: true}, list}})
 }
 
 // otherActions returns the actions on a server or a client that its card has no button for.
@@ -257,6 +247,6 @@ func (s *Shell) clickWithCard(n *ui.Node) {
 		s.clickNode(n)
 	}
 	if !inside && s.card == card {
-		s.Apply(closeCard{})
+		s.Apply(cards.Close{})
 	}
 }

@@ -15,17 +15,13 @@ func (s *Shell) timelineIn() timeline.In {
 }
 
 // beginDrag starts a drag of the playhead. Back returns to the place before it.
-type beginDrag struct{}
-
-func (beginDrag) apply(m *model) {
+func (m *model) beginDrag() {
 	m.leave()
 	m.player.Dragging = true
 }
 
 // endDrag ends a drag of the playhead.
-type endDrag struct{}
-
-func (endDrag) apply(m *model) {
+func (m *model) endDrag() {
 	m.player.Dragging = false
 	m.player.OnArrival(m.visited)
 }

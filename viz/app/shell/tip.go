@@ -79,18 +79,13 @@ func (m *model) explainsAlarm() bool {
 }
 
 // closeTip closes the card of a tip.
-type closeTip struct{}
-
-func (closeTip) apply(m *model) {
+func (m *model) closeTip() {
 	m.tips.Close()
 	m.player.Alarm = false
 }
 
-// andPlay applies an intent, and lets time run to show its effect.
-type andPlay struct{ intent }
-
-func (i andPlay) apply(m *model) {
-	i.intent.apply(m)
+// play lets time run, to show the effect of the action before.
+func (m *model) play() {
 	if !m.player.Playing && !m.player.Alarm {
 		playPause{}.apply(m)
 	}

@@ -16,13 +16,3 @@ func (t *toast) speaks() bool { return t != nil && t.Speaks() }
 
 // say shows a toast without an undo.
 func (m *model) say(text string, bad bool) { m.toast = newToast(popup.Toast{Text: text, Bad: bad}) }
-
-// Say shows a sentence, such as the reason why an action is impossible now.
-type Say struct{ Text string }
-
-func (i Say) apply(m *model) { m.say(i.Text, false) }
-
-// fail shows an error as a toast.
-type fail struct{ Text string }
-
-func (i fail) apply(m *model) { m.say(i.Text, true) }

@@ -4,9 +4,9 @@ import (
 	"errors"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/turns"
-	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
@@ -17,11 +17,6 @@ import (
 func (m *model) inTurns() bool { return m.guide.Turns() != nil }
 
 var errOnlyMoves = errors.New("this task has its own moves: press one of their buttons, or leave the lesson")
-
-// onGuide is an intent that calls a method of the open run's guide.
-type onGuide func(*guide.Guide)
-
-func (call onGuide) apply(m *model) { call(m.guide) }
 
 // turnsIn returns the input of the panel.
 func (s *Shell) turnsIn() *turns.In {
@@ -52,7 +47,7 @@ func (s *Shell) turnsIn() *turns.In {
 		in.Hall = true
 		in.Exit = widget.Item{Label: "End the presentation", Intent: present{}}
 	case !in.Task.IsPuzzle():
-		in.Exit = widget.Item{Label: "Leave", Intent: leaveStops{}}
+		in.Exit = widget.Item{Label: "Leave", Intent: headline.Leave{}}
 	}
 	return in
 }

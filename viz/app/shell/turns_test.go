@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/panel/turns"
 )
 
@@ -169,7 +170,7 @@ func TestOnlyOwnMovesSolveAPuzzle(t *testing.T) {
 		t.Error("the task accepts an action that is no move")
 	}
 
-	r.Apply(leaveStops{})
+	r.Apply(headline.Leave{})
 	r.must(r.actLine("put c1 x $$"))
 	r.Pass(r.guide.Stops()[2].Turns.Turn)
 	r.Apply(resumeStops{})
@@ -243,7 +244,7 @@ func TestASharedPuzzleIsUnsolved(t *testing.T) {
 		r := openTurns(t, laptop, "puzzle-2")
 		if !builtIn {
 			r.Apply(Open{"own.txt", string(own)})
-			r.Apply(toStop(1))
+			r.Apply(headline.GoToStop(1))
 			r.tick(2)
 		}
 		r.playMoves(r.guide.Turns().Task.Solution...)

@@ -10,6 +10,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/panel/tips"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
@@ -151,7 +152,7 @@ func TestADuplicateCoversNoServerAndLeavesWithTheNextAction(t *testing.T) {
 		r.perform("lose reply", "append c1 x A")
 		r.player.Playing = true
 		r.awaitTip("no harm")
-		for _, i := range []intent{Say{}, closeTip{}} {
+		for _, i := range []intent{widget.Say{}, tips.Close{}} {
 			r.Apply(i)
 			r.Layout()
 			foot, radius := r.node("stage/duplicate").Rect, r.stage.Geometry().Radius

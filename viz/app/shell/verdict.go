@@ -15,7 +15,7 @@ func (s *Shell) alarmCard() headline.Card {
 	v := s.player.Violation()
 	c := headline.Card{ID: "violation", Caption: dialog.Alarm(v, s.player.Recording)}
 	c.Buttons = []ui.Button{widget.CloseButton(s.on("violation/close", hideAlarm{}))}
-	why := ui.Button{ID: s.on("violation/why", showExplanation{story.Subject{Violation: s.player.AlarmIndex + 1}}), Label: "Show the causes", Kind: ui.Primary}
+	why := ui.Button{ID: s.on("violation/why", widget.ShowExplanation{About: story.Subject{Violation: s.player.AlarmIndex + 1}}), Label: "Show the causes", Kind: ui.Primary}
 	if s.lesson != nil {
 		c.Buttons = append(c.Buttons, s.lesson.SwitchButton(s.surface(), s.view))
 		why.Label = "Causes"
@@ -45,9 +45,7 @@ type hideAlarm struct{}
 func (hideAlarm) apply(m *model) { m.player.Alarm = false }
 
 // showVerdict shows the whole verdict of the checkers.
-type showVerdict struct{}
-
-func (showVerdict) apply(m *model) {
+func (m *model) showVerdict() {
 	if rec := m.player.Recording; rec != nil {
 		m.perform(dialog.RecordedVerdict(rec))
 	} else {

@@ -17,7 +17,7 @@ Diego Ongaro and John Ousterhout describe Raft in "In Search of an Understandabl
 raftarium is free software under the MIT licence.`
 
 // PaperItem is the button or menu entry that opens the paper.
-var PaperItem = widget.Item{Label: "Read the Raft paper", Intent: ReadPaper{}}
+var PaperItem = widget.Item{Label: "Read the Raft paper", Intent: widget.OpenPaper{}}
 
 // About is the dialog About.
 var About = widget.Message{Title: "About raftarium", Text: aboutText, Prose: true, Remedy: PaperItem}

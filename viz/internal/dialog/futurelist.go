@@ -40,7 +40,7 @@ func drawFuture(c widget.Surface, r draw.Rect, run *travel.Run, i int) {
 	if !current {
 		origin = "from " + names.Clock(run.Parting(f, run.Current()).At.Duration())
 	}
-	enter := ui.Button{ID: c.On("switch/"+number, SwitchFuture{f}), Label: number + "  " + name, Value: origin, Selected: current}
+	enter := ui.Button{ID: c.On("switch/"+number, widget.Closing{Intent: widget.SwitchFuture{Future: f}}), Label: number + "  " + name, Value: origin, Selected: current}
 	c.Button(widget.CutTop(&r, c.ControlHeight()), enter)
 
 	r.H = c.ControlHeight()

@@ -117,7 +117,7 @@ func (l *keyList) isFull(used int, startsGroup bool) bool {
 
 func drawCommand(c widget.Surface, r draw.Rect, command *widget.CommandInfo) {
 	const radius = 4
-	id := c.On("do/"+command.ID, Perform{command})
+	id := c.On("do/"+command.ID, widget.Closing{Intent: widget.Command(command.ID)})
 	c.Add(ui.Node{ID: id, Role: ui.RoleMenuItem, Label: command.Label, Key: command.Key, Rect: r, Focusable: true})
 	focused := c.Focus == id && c.FocusVisible
 	if c.Hover == id || focused {

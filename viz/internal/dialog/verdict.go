@@ -36,7 +36,7 @@ func Verdict(s rule.Switches) widget.Message {
 
 	m := widget.Message{Title: verdictTitle, Text: strings.TrimSpace(strings.Join(paragraphs, "\n\n")), Prose: true}
 	if len(v.Violations) > 0 {
-		m.Remedy = widget.Item{Label: "Go to the first violation", Intent: Visit{v.Violations[0].Event}}
+		m.Remedy = widget.Item{Label: "Go to the first violation", Intent: widget.Visit{Event: v.Violations[0].Event}}
 	}
 	return m
 }

@@ -1,8 +1,10 @@
 package widget
 
 import (
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
+	"raftarium/netsim/cluster/travel"
 )
 
 // Intent is a request of the user. It is nil for no request, or one of these:
@@ -25,6 +27,19 @@ type (
 	Command string
 	// ShowExplanation opens an explanation. The zero value closes it.
 	ShowExplanation struct{ About story.Subject }
+	// Visit goes to an event, or to a time if Event is 0.
+	Visit struct {
+		Event netsim.EventID
+		At    netsim.Time
+	}
+	// Scrub moves the playhead to a time within the recorded part of the run.
+	Scrub netsim.Time
+	// SwitchFuture makes a future the current one.
+	SwitchFuture struct{ Future *travel.Future }
+	// OpenManual opens a page of the manual, such as "exercises.html", or else says where it is.
+	OpenManual struct{ Page string }
+	// OpenPaper opens the Raft paper, or else shows its address.
+	OpenPaper struct{}
 	// OpenFilter opens the dialog of the filter that the event log and the charts share.
 	OpenFilter struct{}
 	// CloseDialog closes the open dialog.

@@ -14,14 +14,4 @@ type (
 	Practice struct{}
 	// FreePlay starts the run of a first start.
 	FreePlay struct{}
-	// FindBug opens the list of seeded bugs.
-	FindBug struct{}
-	// OpenManual opens the manual.
-	OpenManual struct{}
-	// OpenPaper opens the Raft paper.
-	OpenPaper struct{}
-	// OpenExercises opens the description of the exercises.
-	OpenExercises struct{}
-	// ChooseFile asks for a scenario file.
-	ChooseFile struct{}
 )

@@ -68,11 +68,11 @@ func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
 func (p *page) otherButtons() []ui.Button {
 	list := []ui.Button{{ID: p.c.On("library/free", FreePlay{}), Label: "Free play"}}
 	if p.HasBugs {
-		list = append(list, ui.Button{ID: p.c.On("library/bugs", FindBug{}), Label: "Find the bug"})
+		list = append(list, ui.Button{ID: p.c.On("library/bugs", widget.Command("bugs")), Label: "Find the bug"})
 	}
 	list = append(list,
 		ui.Button{ID: p.c.On("library/practice", Practice{}), Label: "Practice", Value: "exam questions about logs and histories"},
-		ui.Button{ID: p.c.On("library/file", ChooseFile{}), Label: "Open a file"})
+		ui.Button{ID: p.c.On("library/file", widget.Closing{Intent: widget.Command("open")}), Label: "Open a file"})
 	for i, run := range p.Earlier {
 		list = append(list, ui.Button{ID: p.c.On("earlier/"+strconv.Itoa(i), run.Intent), Label: run.Label, Value: run.About, Kind: ui.Link})
 	}
@@ -112,7 +112,7 @@ func (p *page) drawTop(r draw.Rect) {
 		title = 72
 	}
 	c.Text(draw.Point{X: widget.CutLeft(&r, title).X, Y: r.Center().Y}, "Library", draw.SansBold, ui.SizeTitle+1, draw.Left, 0, c.Theme.Text)
-	manual := ui.Button{ID: c.On("library/manual", OpenManual{}), Label: "Manual", Kind: ui.Link}
+	manual := ui.Button{ID: c.On("library/manual", widget.OpenManual{Page: "index.html"}), Label: "Manual", Kind: ui.Link}
 	widget.CutRight(&r, widget.Gap)
 	manualAt := widget.CutRight(&r, c.ButtonWidth(manual))
 	r.W = min(r.W-8, 420)

@@ -168,7 +168,7 @@ func (p *page) coursePart() part {
 	course.next = p.continueButton("library/course", due)
 	if !l.Custom {
 		course.about = "Lessons that go with the paper. " + course.about
-		course.link = p.c.Link("library/link/2", widget.Item{Label: "The Raft paper", Intent: OpenPaper{}})
+		course.link = p.c.Link("library/link/2", widget.Item{Label: "The Raft paper", Intent: widget.OpenPaper{}})
 	}
 	return course
 }

@@ -79,7 +79,7 @@ func (l *Library) DrawPuzzleRules(c widget.Surface, d *widget.Dialog, p *Progres
 	d.List(c, r, "puzzles/rules", "Rules", heights, func(i int, r draw.Rect) { rows[i].Draw(r) })
 	for _, b := range []ui.Button{
 		{ID: c.On("puzzles/course", Continue{&l.Lessons[0]}), Label: "Take the course", Kind: ui.Primary},
-		{ID: c.On("puzzles/exercises", OpenExercises{}), Label: "Write your own Raft"},
+		{ID: c.On("puzzles/exercises", widget.OpenManual{Page: "exercises.html"}), Label: "Write your own Raft"},
 	} {
 		c.Button(widget.CutLeft(&foot, c.ButtonWidth(b)), b)
 		widget.CutLeft(&foot, widget.Gap)

@@ -4,8 +4,6 @@ package bar
 type (
 	// ListSpeeds opens the menu of speeds.
 	ListSpeeds struct{}
-	// AskTime opens the dialog that goes to a time.
-	AskTime struct{}
 	// GoToEnd goes to the last instant of a recording.
 	GoToEnd struct{}
 )

@@ -97,5 +97,5 @@ func (in *In) drawClock(c widget.Surface, r *draw.Rect) {
 	box := widget.CutRight(r, width)
 	at := draw.Point{X: box.X + clockInset, Y: box.Center().Y}
 	now := names.ShortClock(in.Targets.View.Now.Duration())
-	c.Label(at, c.On("clock", AskTime{}), now, draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim, false)
+	c.Label(at, c.On("clock", widget.Command("time")), now, draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim, false)
 }

@@ -4,8 +4,6 @@ package topbar
 type (
 	// OpenMenu opens the program's menu.
 	OpenMenu struct{}
-	// ListViews opens the menu of the views.
-	ListViews struct{}
 	// ShowView shows the view with this index in [In.Views].
 	ShowView int
 	// ShowVerdict shows the whole verdict of the checkers.

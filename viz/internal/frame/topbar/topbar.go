@@ -178,7 +178,7 @@ func (p *painter) drawViewsAsMenu() {
 	p.drawVerdict(widget.CutRight(&r, min(max(spare, ui.TouchLeast), verdictWidth)))
 
 	b := ui.Button{
-		ID:    c.OnFor(ViewsID, ListViews{}, "views"),
+		ID:    c.OnFor(ViewsID, widget.Command("views"), "views"),
 		Label: p.Views[p.Current].Label, Value: "view",
 		Kind: ui.Quiet, Icon: draw.IconChevronDown, IconAfter: true,
 	}

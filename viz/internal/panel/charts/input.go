@@ -164,6 +164,6 @@ func (t timeAxis) scrubbing() widget.Gesture {
 			return nil
 		}
 		lastX = in.Pointer.X
-		return Scrub(min(max(p.plot.TimeAt(lastX), p.window.From), p.window.To))
+		return widget.Scrub(min(max(p.plot.TimeAt(lastX), p.window.From), p.window.To))
 	}}
 }

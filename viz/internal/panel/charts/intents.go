@@ -1,7 +1,6 @@
 package charts
 
 import (
-	"raftarium/netsim"
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/widget"
@@ -12,12 +11,10 @@ import (
 type (
 	// SetWindow shows a range of time: see [Panel.SetWindow].
 	SetWindow scene.Window
-	// Scrub moves the playhead to a time.
-	Scrub netsim.Time
 	// PressPlot opens the explanation of [Panel.Picked].
 	PressPlot struct{}
-	// StoryIn makes a future the current one, and opens an explanation in it.
-	StoryIn struct {
+	// ExplainIn makes a future the current one, and opens an explanation in it.
+	ExplainIn struct {
 		Future *travel.Future
 		About  story.Subject
 	}

@@ -58,7 +58,7 @@ func (p *Panel) drawPair(l *layout, r draw.Rect) {
 	l.frame.Futures(inner, in, &p.plot)
 	p.top = in.Top
 	for _, t := range p.plot.Targets {
-		l.c.On(t.ID, StoryIn{in.Futures[t.Side], t.About})
+		l.c.On(t.ID, ExplainIn{in.Futures[t.Side], t.About})
 	}
 	others := slices.DeleteFunc(futures, func(f *travel.Future) bool { return f == run.Current() })
 	choice := func(i int) widget.Item {

@@ -106,7 +106,7 @@ func (p *Panel) drawSteps(c widget.Surface, f *scene.Frame, r draw.Rect) {
 				continue
 			}
 			line := &p.job.Lines[i]
-			id := c.On("story/"+strconv.Itoa(i), Visit{line.Event})
+			id := c.On("story/"+strconv.Itoa(i), widget.Visit{Event: line.Event})
 			if c.Hover == id {
 				c.List.Rect(at, 0, c.Theme.Raised)
 			}

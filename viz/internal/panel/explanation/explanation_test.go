@@ -23,7 +23,7 @@ func TestALineOfAStoryLeadsToItsEvent(t *testing.T) {
 		t.Fatal("the work changes nothing")
 	}
 	s.Layout()
-	if got, want := s.Press("story/1"), (Visit{p.Job().Lines[1].Event}); got != want {
+	if got, want := s.Press("story/1"), (widget.Visit{Event: p.Job().Lines[1].Event}); got != want {
 		t.Errorf("the second line gives %v, want %v", got, want)
 	}
 	p.Show(s.Press("story/close").(widget.ShowExplanation).About)

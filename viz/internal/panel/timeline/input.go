@@ -49,7 +49,7 @@ func (d *drag) move(in widget.Input) widget.Intent {
 		return nil
 	}
 	d.aimed = to
-	return Scrub(to)
+	return widget.Scrub(to)
 }
 
 // Key implements [widget.KeyHandler]. The focused slider has the keys of time, and PageUp and PageDown.
@@ -60,9 +60,9 @@ func (p *Panel) Key(n *ui.Node, k ui.Key) widget.Intent {
 	page := p.in.Run.End().At / pagesPerRun
 	switch k.Name {
 	case "PageUp":
-		return Scrub(p.in.View.Now + page)
+		return widget.Scrub(p.in.View.Now + page)
 	case "PageDown":
-		return Scrub(p.in.View.Now - page)
+		return widget.Scrub(p.in.View.Now - page)
 	}
 	if command := p.in.Commands.ByKey(widget.KeyName(k)); command != nil && command.Group == widget.TimeGroup {
 		return widget.Command(command.ID)

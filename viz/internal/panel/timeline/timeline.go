@@ -128,7 +128,7 @@ func (p *Panel) drawListButton(c widget.Surface, r draw.Rect) {
 func (p *Panel) drawStrip(c widget.Surface, f *scene.Frame, r draw.Rect, other *travel.Future) {
 	run := p.in.Run
 	name, number := run.Name(other), slices.Index(run.Futures(), other)+1
-	id := c.On("future/"+strconv.Itoa(number), Switch{other})
+	id := c.On("future/"+strconv.Itoa(number), widget.SwitchFuture{Future: other})
 	if c.Hover == id {
 		c.List.Rect(r, 0, c.Theme.Raised)
 	}

@@ -87,7 +87,7 @@ func (in *In) playingButtons(c widget.Surface) []ui.Button {
 	if in.Replay != nil {
 		return []ui.Button{button(c, finishID, "Next move", FinishTurn{}), again}
 	}
-	undo := button(c, undoID, "Undo", Undo{})
+	undo := button(c, undoID, "Undo", widget.Command("undo"))
 	if in.DeadEnd != "" {
 		undo.Kind = ui.Primary
 	}

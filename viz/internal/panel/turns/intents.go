@@ -10,8 +10,6 @@ type (
 	FinishTurn struct{}
 	// SwitchPicture shows the moment in the other run.
 	SwitchPicture struct{}
-	// Undo takes back the last move.
-	Undo struct{}
 	// StartAgain takes back all moves.
 	StartAgain struct{}
 	// Back goes to the stop before the task.

@@ -1,0 +1,172 @@
+package house
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// direction is the rule for the imports of a folder.
+type direction struct {
+	dir     string
+	allowed []string // a path that ends with "..." includes the packages below it
+}
+
+// directions lists the packages of this module that the files below a folder may import. The entry
+// with the longest matching folder applies. Tests may import more, because they connect the parts.
+var directions = []direction{
+	{"", nil}, // the folder of go.mod
+	{"netsim/cluster/history", []string{"netsim", "netsim/cluster/check", "netsim/cluster/script/plain"}},
+	{"raft", nil},
+	{"raft/core", []string{"raft"}},
+	{"kv", []string{"raft", "kv/internal/varint"}},
+	{"kv/server", []string{"raft", "kv", "kv/internal/varint", "kv/server/internal/store"}},
+	{"kv/server/internal/store", []string{"kv", "kv/internal/varint"}},
+	{"kv/client", []string{"raft", "kv"}},
+	{"kv/live", []string{"raft", "raft/core", "kv/..."}},
+	{"kv/live/replay", []string{"raft", "raft/core", "kv/...", "netsim/..."}},
+	{"netsim", nil},
+	{"netsim/cluster", []string{"raft", "kv", "netsim", "netsim/cluster/..."}},
+	// These parts of the world get values, and have no way back.
+	{"netsim/cluster/internal", []string{"raft", "kv", "netsim", "netsim/cluster/check", "netsim/cluster/script", "netsim/cluster/internal/..."}},
+	{"netsim/cluster/check", []string{"raft", "kv", "netsim", "netsim/cluster/internal/words"}},
+	{"netsim/cluster/script", []string{"raft", "kv", "netsim", "netsim/cluster/script/plain",
+		"netsim/cluster/internal/words", "netsim/cluster/internal/logrows", "netsim/cluster/internal/origin"}},
+	{"netsim/cluster/script/plain", []string{"netsim/cluster/internal/words"}},
+	{"internal", nil},
+	{"internal/solve", []string{"raft", "netsim/cluster", "netsim/cluster/lecture", "netsim/cluster/script"}},
+	{"docs/scenarios", []string{"netsim/cluster/script/plain"}},
+	{"viz", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "internal/glossary", "viz/..."}},
+	// The page, package web and the program share the formats of the address and of the state.
+	{"viz/app", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "internal/glossary", "viz/...", "web/link", "web/state"}},
+	// The folders of viz/internal, from the top. Each imports only folders below it, and never the shell. A
+	// dialog knows no other dialog, and a panel no other panel. Neither can reach the playhead or the guide.
+	{"viz/internal/dialog", panelMayImport("web/link")},
+	{"viz/internal/panel", panelMayImport()},
+	{"viz/internal/frame", interfaceBase("viz/internal/frame/...", "viz/internal/caption/...", "viz/internal/player/...")},
+	{"viz/internal/caption", interfaceBase("viz/internal/caption/...", "viz/internal/player/...")},
+	{"viz/internal/player", interfaceBase("viz/internal/player/...", "web/link")},
+	{"viz/internal", interfaceBase()},
+	// A new package in viz/scene/internal is a view. It knows no other view, and not package scene.
+	{"viz/scene", append(sceneBase(), "viz/scene/internal/...")},
+	{"viz/scene/internal", viewMayImport()},
+	{"viz/scene/internal/pair", append(viewMayImport(), "viz/scene/internal/stage", "viz/scene/internal/logs")},
+	{"viz/scene/internal/scenetest", append(viewMayImport(), "viz/scene")},
+	{"viz/scene/internal/plane", []string{"viz/draw"}},
+	{"viz/scene/internal/thing", sceneBase()},
+	{"viz/scene/internal/facts", sceneBase()},
+	{"viz/scene/internal/words", sceneBase("facts")},
+	{"viz/scene/internal/hidden", sceneBase("words")},
+	{"viz/scene/internal/canvas", sceneBase("plane", "thing", "facts", "words")},
+	{"viz/scene/internal/pieces", sceneBase("plane", "thing", "facts", "words", "canvas")},
+	{"viz/scene/internal/plot", sceneBase("plane", "thing", "canvas")},
+	{"viz/scene/internal/outline", sceneBase("plot")},
+	{"viz/internal/face", nil},
+	{"viz/draw", []string{"viz/internal/face"}},
+	{"viz/text", []string{"viz/draw", "viz/internal/face"}},
+	{"viz/paint", []string{"viz/draw", "viz/text", "viz/internal/face"}},
+	{"viz/ui", []string{"raft", "viz/draw", "viz/text"}},
+	{"web", []string{"web/..."}},
+	{"web/state", []string{"netsim", "netsim/cluster", "netsim/cluster/check"}},
+	{"cmd", []string{"..."}},
+	{"tests", []string{"..."}},
+}
+
+// sceneBase returns the simulator and the packages that draw, with some packages of viz/scene/internal.
+func sceneBase(internal ...string) []string {
+	allowed := []string{"raft", "kv", "netsim", "netsim/cluster/...", "viz/draw", "viz/text", "viz/ui", "viz/internal/rule", "viz/internal/known"}
+	for _, name := range internal {
+		allowed = append(allowed, "viz/scene/internal/"+name)
+	}
+	return allowed
+}
+
+// viewMayImport returns the packages that every view may import.
+func viewMayImport() []string {
+	return sceneBase("plane", "thing", "facts", "words", "hidden", "canvas", "pieces", "plot", "outline")
+}
+
+// interfaceBase returns the packages that all of viz/internal may import, with further packages.
+func interfaceBase(more ...string) []string {
+	return append(more, "raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "internal/glossary",
+		"viz/draw", "viz/text", "viz/ui", "viz/scene", "viz/picture",
+		"viz/internal/widget", "viz/internal/names", "viz/internal/rule", "viz/internal/known")
+}
+
+// panelMayImport returns the packages that every panel and dialog may import, with further packages.
+func panelMayImport(more ...string) []string {
+	return interfaceBase(append(more, "viz/internal/caption/diagnosis", "viz/internal/caption/disruption",
+		"viz/internal/player/choices", "viz/internal/player/setup", "viz/internal/player/explanationjob")...)
+}
+
+// directionOf returns the rule of the longest folder that contains dir, or nil.
+func directionOf(dir string) (best *direction) {
+	for i := range directions {
+		d := &directions[i]
+		if under(dir, d.dir) && (best == nil || len(d.dir) > len(best.dir)) {
+			best = d
+		}
+	}
+	return best
+}
+
+// allows reports whether the files below the folder may import a package of this module.
+func (d *direction) allows(imported string) bool {
+	return slices.ContainsFunc(d.allowed, func(allowed string) bool {
+		if root, deep := strings.CutSuffix(allowed, "/..."); deep {
+			return under(imported, root)
+		}
+		return allowed == imported || allowed == "..."
+	})
+}
+
+func TestImportsGoOneWay(t *testing.T) {
+	_, all := files(t)
+	for _, f := range all {
+		if f.test {
+			continue
+		}
+		rule := directionOf(f.dir)
+		if rule == nil {
+			t.Errorf("%s: no import direction is stated for its folder; state one in tests/internal/house", f.path)
+			continue
+		}
+		for _, imp := range f.ast.Imports {
+			path, _ := strconv.Unquote(imp.Path.Value)
+			ours, ok := strings.CutPrefix(path, module)
+			if ok && ours != f.dir && !rule.allows(ours) {
+				t.Errorf("%s imports %s; files below %s may import of ours: %v", f.path, path, rule.dir, rule.allowed)
+			}
+		}
+	}
+}
+
+// The table must refuse each import that the design forbids, between any two packages of the interface.
+func TestDirectionsRefuseWrongImportsInTheInterface(t *testing.T) {
+	layers := []string{"viz/app", "viz/internal/dialog", "viz/internal/panel", "viz/internal/frame",
+		"viz/internal/caption", "viz/internal/player", "viz/internal"}
+	packages := map[string]int{} // the index of the layer
+	_, all := files(t)
+	for _, f := range all {
+		if layer := slices.IndexFunc(layers, func(root string) bool { return under(f.dir, root) }); layer >= 0 {
+			packages[f.dir] = layer
+		}
+	}
+	if len(packages) < 2*len(layers) {
+		t.Fatalf("found %d packages of the interface, want at least %d", len(packages), 2*len(layers))
+	}
+
+	for from, fromLayer := range packages {
+		isPanel := under(from, "viz/internal/dialog", "viz/internal/panel")
+		for to, toLayer := range packages {
+			goesUp := toLayer < fromLayer
+			isNeighbour := toLayer == fromLayer && to != from
+			movesTime := under(to, "viz/internal/player/playback", "viz/internal/player/guide")
+			forbidden := goesUp || (isPanel && (isNeighbour || movesTime))
+			if forbidden && directionOf(from).allows(to) {
+				t.Errorf("the table lets %s import %s, want a refusal", from, to)
+			}
+		}
+	}
+}
