@@ -19,10 +19,9 @@ var basicQuestions = []Question{
 		keywords: "state machine replication, RSM, SMR, deterministic, service",
 	},
 	{
-		Subject: aboutBasics,
-		Text:    "What does linearizable mean?",
-		Answer: "Each operation appears to take effect at one instant between its call and its return, as if there were only one copy of the data. " +
-			"So a read that begins after a write has returned sees that write or a later one.",
+		Subject:  aboutBasics,
+		Text:     "What does linearizable mean?",
+		Answer:   definition("linearizable"),
 		Scenario: "stale-read",
 		keywords: "linearizability, linearisable, strong consistency, consistency model, atomic, real-time order, definition",
 	},
@@ -35,10 +34,9 @@ var basicQuestions = []Question{
 		keywords: "server states, follower candidate leader, transition, Figure 4",
 	},
 	{
-		Subject: aboutBasics,
-		Text:    "What is a term?",
-		Answer: "A term is a numbered period that begins with an election and has at most one leader. " +
-			"It has no fixed length, and lasts until a server starts the next election.",
+		Subject:  aboutBasics,
+		Text:     "What is a term?",
+		Answer:   definition("term"),
 		Scenario: "term-and-vote",
 		keywords: "logical clock, duration, Figure 5",
 	},
@@ -73,10 +71,9 @@ var basicQuestions = []Question{
 		keywords: "leader election, candidate, start an election, first leader",
 	},
 	{
-		Subject: aboutElections,
-		Text:    "What is a split vote?",
-		Answer: "Several candidates share the votes of a term, so that none has a majority. " +
-			"Each waits for a new random timeout, and the first to time out usually wins the next term.",
+		Subject:  aboutElections,
+		Text:     "What is a split vote?",
+		Answer:   definition("split vote"),
 		Scenario: "split-vote",
 		keywords: "tie, no winner, two candidates, equal votes",
 	},

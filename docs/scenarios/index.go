@@ -10,8 +10,8 @@ import (
 	"raftarium/netsim/cluster/script/plain"
 )
 
-// Index ranks scenarios and [Questions] by a query in everyday words. Unlike [Search], it does not need
-// each word to match.
+// Index ranks scenarios, [Questions] and the words of the glossary by a query in everyday words. Unlike
+// [Search], it does not need each word to match.
 type Index struct {
 	scenarios []Scenario
 	documents []document
@@ -81,7 +81,7 @@ func NewIndex(among []Scenario) *Index {
 		add(d.weights, stopWeight, s.stops())
 		x.documents = append(x.documents, d)
 	}
-	for _, q := range questions {
+	for _, q := range slices.Concat(questions, glossaryQuestions()) {
 		d := document{Match: Match{Question: &q}, own: map[string]float64{}}
 		d.asked, _, _ = termsOf(words(q.Text))
 		add(d.own, headingWeight, q.Text)
