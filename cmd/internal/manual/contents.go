@@ -27,7 +27,8 @@ var audiences = []struct {
 		{"docs/questions.md", "Short answers, each with a run that shows it."},
 	}},
 	{title: "Teach", documents: []document{
-		{"docs/teaching.md", "A plan for a week, lectures, handouts and grading."},
+		{"docs/teaching.md", "A plan for a week, lectures, worksheets and your own lessons."},
+		{"docs/grading.md", "Grade the exercises, also with Moodle, Canvas or Gradescope."},
 		{"docs/exams.md", "Check and generate questions on logs and histories."},
 	}},
 	{title: "Write your own Raft", long: true, documents: []document{
@@ -58,8 +59,10 @@ var audiences = []struct {
 		{"docs/benchmarks.md", "Measured figures, each with its command."},
 	}},
 	{title: "Look something up", documents: []document{
-		{"docs/reference.md", "The index of the next six pages."},
+		{"docs/reference.md", "The index of the next eight pages."},
 		{"docs/scenarios.md", "The settings, actions and facts of a scenario file."},
+		{"docs/notation.md", "How to write logs, histories, lessons and puzzles."},
+		{"docs/limits.md", "The limits and rare cases of each tool."},
 		{"docs/keys.md", "The keyboard shortcuts of the visualizer."},
 		{"docs/commands.md", "All commands and flags, and the exit statuses."},
 		{"docs/json.md", "The fields of each JSON output."},

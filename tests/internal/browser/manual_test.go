@@ -171,7 +171,7 @@ func searchTheManual(t *testing.T, r *rig) {
 	r.searchManual("exit status", "commands.html#exit-status")
 	r.searchManual("How do I install?", "readme.html#installation")
 	r.searchManual("split brain", "lesson-3.html#title")
-	r.searchManual("gradescope zebra", "teaching.html#gradescope")
+	r.searchManual("gradescope zebra", "grading.html#gradescope")
 	r.searchManual("one-vote-per-term", "rules.html#raft")
 	r.searchManual("--seeds-from", "commands.html#raftarium-grade")
 	got := r.js(`document.querySelector('[role=search] li a').textContent`)

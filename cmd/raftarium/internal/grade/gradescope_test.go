@@ -34,11 +34,11 @@ func manualScripts(t *testing.T, dir string) (setup, run string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	page, err := os.ReadFile(filepath.Join(source.Dir, "docs", "teaching.md"))
+	page, err := os.ReadFile(filepath.Join(source.Dir, "docs", "grading.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, section, _ := strings.Cut(string(page), "### Gradescope")
+	_, section, _ := strings.Cut(string(page), "## Gradescope")
 	section = regexp.MustCompile(`(?m)^curl .*$`).ReplaceAllString(section, "")
 	section = strings.NewReplacer("/autograder/source/raftarium", cli.Quote(source.Dir), "/autograder", cli.Quote(dir)).Replace(section)
 	scripts := regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1)
