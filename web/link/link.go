@@ -93,7 +93,7 @@ func duration(d time.Duration) string { return strings.Replace(d.String(), "µ",
 
 // Parse decodes the part of an address after the "#", with or without the "#". The scenario is
 // packed, as Encode writes it, or percent-encoded text, which a person can write.
-// A name without a key at the start, as in "#lesson-1", is short for "open=lesson-1".
+// A name without a key at the start, as in "#lesson-1", is short for "open=lesson-1", except "#top".
 // Parse ignores unknown keys. With an error, it also returns the valid parts.
 func Parse(fragment string) (Start, error) {
 	var s Start
@@ -155,7 +155,8 @@ func Parse(fragment string) (Start, error) {
 func spelledOut(fragment string) string {
 	first, _, _ := strings.Cut(fragment, "&")
 	beginsKey := slices.ContainsFunc(keys, func(key string) bool { return strings.HasPrefix(key, first) })
-	if beginsKey || strings.Contains(first, "=") {
+	isTopOfPage := strings.EqualFold(first, "top") // HTML gives this name to the top of every page
+	if beginsKey || isTopOfPage || strings.Contains(first, "=") {
 		return fragment
 	}
 	return "open=" + fragment

@@ -127,3 +127,14 @@ func TestTheDenseFormatStays(t *testing.T) {
 		t.Errorf("got %q, %v", got.Scenario, err)
 	}
 }
+
+func TestFragmentsOfBrowsersAndOtherSitesNameNoRun(t *testing.T) {
+	for _, fragment := range []string{"#", "#top", "#Top", "#_=_", "#:~:text=leader", "#xtor=RSS-1"} {
+		if got, err := Parse(fragment); got != (Start{}) || err != nil {
+			t.Errorf("%s gives %+v and the error %v, want neither a run nor an error", fragment, got, err)
+		}
+	}
+	if got, _ := Parse("#open=top"); got.Open != "top" {
+		t.Errorf("#open=top opens %q, want top", got.Open)
+	}
+}
