@@ -118,9 +118,11 @@ func (s *Scenario) Remarks() []string {
 	return remarks
 }
 
-// Warnings returns sentences on given logs that [Scenario.Check] accepts, but that Raft cannot
-// produce, or that the file states otherwise than the run has them.
-func (s *Scenario) Warnings() []string {
+// Warnings returns sentences on likely mistakes that [Scenario.Check] accepts: given logs that Raft cannot
+// produce, or that the file states otherwise than the run has them, and lines of a task that replace others.
+func (s *Scenario) Warnings() []string { return append(s.logWarnings(), s.replacedLines()...) }
+
+func (s *Scenario) logWarnings() []string {
 	g, n := s.Config.Given, s.Config.Servers
 	if _, err := g.checkLimits(n); err != nil || g.IsZero() || n < 1 || n > MaxServers {
 		return nil

@@ -55,7 +55,7 @@ func (m *model) startFromLogs() {
 	m.warnOfLogs()
 }
 
-// warnOfLogs shows the warnings on the given logs of the run.
+// warnOfLogs shows the warnings on the run, most of which concern its given logs.
 func (m *model) warnOfLogs() {
 	if warnings := m.player.Base.Warnings(); len(warnings) > 0 {
 		if m.toast == nil { // an existing one may offer Undo

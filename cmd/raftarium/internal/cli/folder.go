@@ -50,6 +50,9 @@ func readCourse(ctx context.Context, folder string, p Program, s Streams) ([]web
 		if err != nil {
 			return nil, err
 		}
+		for _, warning := range sc.Warnings() {
+			fmt.Fprintf(s.Err, "warning: %s: %s\n", script.Visible(file), warning)
+		}
 		warning, err := failedExpectation(ctx, p.Code, sc)
 		if err != nil {
 			return nil, fmt.Errorf("checking %s: %w", file, err)

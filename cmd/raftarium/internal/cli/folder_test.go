@@ -62,6 +62,23 @@ func TestAFolderWarnsOfAFailedExpectation(t *testing.T) {
 	}
 }
 
+func TestAReplacedLineOfATaskIsOnlyAWarning(t *testing.T) {
+	const text = "servers 3\nworkload none\nelection 1h..2h\nfor 1s\nat 1s turn 1s\nat 1s turn 200ms\n" +
+		"at 1s move timeout\nat 1s goal s2 leads \"Won.\"\nat 1s solution Time out S2\nat 1s note Elect S2.\n"
+	const want = "a.txt: Line 6 replaces the `turn` of line 5"
+	dir := folderWith(t, map[string]string{"a.txt": text})
+
+	status, _, ofRun := command(t.Context(), program(), "", false, "run", filepath.Join(dir, "a.txt"))
+	if status != 0 || !strings.Contains(ofRun, want) {
+		t.Errorf("run has the status %d and prints %q, want 0 and %q", status, ofRun, want)
+	}
+	var ofWeb strings.Builder
+	_, err := readCourse(t.Context(), dir, program(), Streams{Err: &ofWeb})
+	if err != nil || !strings.Contains(ofWeb.String(), want) {
+		t.Errorf("web has the error %v and prints %q, want none and %q", err, &ofWeb, want)
+	}
+}
+
 func TestAFolderIsRefusedIfATaskFailsInRun(t *testing.T) {
 	const start = "servers 3\nworkload none\nelection 1h..2h\nfor 1s\n"
 	const lines = "at 1s move timeout\nat 1s goal s2 leads \"Won.\"\n"

@@ -243,7 +243,7 @@ type runner struct {
 	// interrupted reports that the run ended early.
 	interrupted bool
 	linkDiffers bool     // see checkLink
-	warnings    []string // on the given logs
+	warnings    []string // on the given logs and on tasks
 }
 
 // chunk is the virtual time between two checks of the wall clock and of ctx. chunkEvents is the

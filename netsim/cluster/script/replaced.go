@@ -1,0 +1,41 @@
+package script
+
+import (
+	"fmt"
+	"slices"
+)
+
+// oncePerTask reports whether a task has only one line of this kind, so that a second one replaces the first.
+func oncePerTask(a Action) bool {
+	switch a.(type) {
+	case Turn, Solution, Flaw, Moment:
+		return true
+	}
+	return false
+}
+
+// replacedLines returns a warning for each line of a file that replaces an earlier line of its task.
+// All lines of a task have the same time.
+func (s *Scenario) replacedLines() (warnings []string) {
+	for _, future := range s.Branches() {
+		latest := map[string]Step{}
+		for _, step := range future.Steps {
+			if step.Line == 0 || !oncePerTask(step.Action) {
+				continue
+			}
+			verb := step.Action.Verb()
+			earlier, found := latest[verb]
+			latest[verb] = step
+			if !found || earlier.At != step.At {
+				continue
+			}
+
+			warning := fmt.Sprintf("Line %d replaces the `%s` of line %d, because a task has only one. Delete one of the two lines.",
+				step.Line, verb, earlier.Line)
+			if !slices.Contains(warnings, warning) { // futures share their first steps
+				warnings = append(warnings, warning)
+			}
+		}
+	}
+	return warnings
+}
