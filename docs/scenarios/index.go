@@ -7,6 +7,7 @@ import (
 	"sort"
 	"strings"
 
+	"raftarium/internal/glossary"
 	"raftarium/netsim/cluster/script/plain"
 )
 
@@ -103,7 +104,7 @@ func NewIndex(among []Scenario) *Index {
 		x.documents = append(x.documents, d)
 	}
 	x.weighRarity()
-	x.vocabulary = slices.AppendSeq(words(synonyms), maps.Keys(seen))
+	x.vocabulary = slices.AppendSeq(words(glossary.Synonyms), maps.Keys(seen))
 	slices.Sort(x.vocabulary)
 	return x
 }
@@ -234,6 +235,10 @@ func hasTopic(list []string) bool {
 	single, phrases, _ := termsOf(list)
 	return len(single) > 0 || len(phrases) > 0 || slices.Equal(list, []string{"get"})
 }
+
+// jargon has words that alone show that a query is about our subject.
+const jargon = `raft consensus paxos byzantine quorum snapshot compaction linearizable idempotent semantics cluster node server leader follower
+	replica commit lease timeout partition rpc`
 
 // query is a parsed text of a search.
 type query struct {

@@ -12,8 +12,11 @@ type Question struct {
 	// the simulation.
 	Scenario string
 
-	keywords string // further words for the search; synonyms.go has those that are not specific to it
+	keywords string // further words for the search; glossary.Synonyms has those that are not specific to it
 }
+
+// Keywords returns the further words for a search, separated by commas.
+func (q Question) Keywords() string { return q.keywords }
 
 // The subjects of the questions.
 const (

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"sync"
 	"unicode"
+
+	"raftarium/internal/glossary"
 )
 
 // term is a word or a phrase of a text, in the forms by which the search compares it.
@@ -30,7 +32,7 @@ const longestPhrase = 4
 // concepts maps the stems of each synonym, joined by blanks, to the names of its lines.
 var concepts = sync.OnceValue(func() map[string][]string {
 	all := map[string][]string{}
-	for i, line := range strings.Split(synonyms, "\n") {
+	for i, line := range strings.Split(glossary.Synonyms, "\n") {
 		name := "#" + strconv.Itoa(i) // no stem has this form
 		for synonym := range strings.FieldsSeq(line) {
 			key := strings.Join(stems(words(synonym)), " ")
@@ -44,7 +46,7 @@ var concepts = sync.OnceValue(func() map[string][]string {
 
 var isStopWord = sync.OnceValue(func() map[string]bool {
 	set := map[string]bool{}
-	for word := range strings.FieldsSeq(stopWords) {
+	for word := range strings.FieldsSeq(glossary.StopWords) {
 		set[word] = true
 	}
 	return set

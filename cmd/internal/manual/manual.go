@@ -71,6 +71,8 @@ type layout struct {
 	*page
 	Groups     []group
 	Repository string
+	Edition    string
+	Forwards   []forward
 }
 
 type builder struct {
@@ -118,9 +120,10 @@ func (b *builder) build() (err error) {
 	}
 
 	repository := parseSource(b.Source).home
+	edition := b.edition()
 	for _, p := range pages {
 		var out bytes.Buffer
-		if err := b.templates.ExecuteTemplate(&out, "page.html", layout{p, b.groups, repository}); err != nil {
+		if err := b.templates.ExecuteTemplate(&out, "page.html", layout{p, b.groups, repository, edition, forwardsOf(p, pages)}); err != nil {
 			return fmt.Errorf("%s: %w", p.Name, err)
 		}
 		b.files[p.Name] = out.Bytes()

@@ -1,7 +1,6 @@
 package manual
 
 import (
-	"encoding/json"
 	"html"
 	"io/fs"
 	"os"
@@ -73,6 +72,7 @@ func TestNoLinkIsDead(t *testing.T) {
 
 func leadsSomewhere(address string, files map[string][]byte, o Options) bool {
 	target, anchor, _ := strings.Cut(address, "#")
+	target, _, _ = strings.Cut(target, "?")
 	if file, ok := strings.CutPrefix(target, sourceAddress); ok {
 		_, err := os.Stat("../../../" + file)
 		return err == nil
@@ -142,11 +142,7 @@ func TestEveryPageListsAllPagesAndLeadsToTheNext(t *testing.T) {
 
 func TestTheIndexHasEachHeadingAndTheRowsOfTables(t *testing.T) {
 	files := build(t, Options{Article: sampleArticle})
-	_, text, _ := strings.Cut(string(files[indexName]), " = ")
-	var entries []indexEntry
-	if err := json.Unmarshal([]byte(text), &entries); err != nil {
-		t.Fatal(err)
-	}
+	entries := readIndex(t, files).Sections
 	lines := map[string]string{}
 	for _, e := range entries {
 		lines[e.File+"#"+e.Anchor] = strings.Join(e.Lines, "\n")

@@ -11,6 +11,15 @@
     if (place.top < room.top || place.bottom > room.bottom) list.scrollTop += place.top - room.top - room.height / 2;
   }
 
+  // ---- The address of a section that has moved leads to its new place
+
+  function followMove() {
+    const link = document.getElementById(location.hash.slice(1));
+    if (link?.matches('.moved')) location.replace(link.href);
+  }
+  addEventListener('hashchange', followMove);
+  followMove();
+
   // ---- The list of pages keeps its position from one page to the next
 
   const pages = document.querySelector('#pages .list');

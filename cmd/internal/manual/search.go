@@ -3,36 +3,112 @@ package manual
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
+	"hash/fnv"
+	"strings"
+
+	"raftarium/docs/scenarios"
+	"raftarium/internal/glossary"
 )
 
 // indexName is the file that search.js loads at its first use. It is a script and not JSON, because a
 // page that was opened from a disk may not fetch files.
 const indexName = "search-index.js"
 
-// indexEntry is a section in the index.
-type indexEntry struct {
-	File    string   `json:"file"`
-	Page    string   `json:"page"`
-	Heading string   `json:"heading"`
-	Anchor  string   `json:"anchor"`
-	Lines   []string `json:"lines,omitempty"`
+// index has all that search.js knows. It shares its words with `raftarium search`.
+type index struct {
+	Sections  []indexEntry `json:"sections"` // in the order of the manual
+	StopWords []string     `json:"stopWords"`
+	Synonyms  [][]string   `json:"synonyms"`
 }
 
-// searchIndex returns the contents of the index: all sections, in the order of the manual.
+// indexEntry is a section in the index.
+type indexEntry struct {
+	File     string   `json:"file"`
+	Page     string   `json:"page"`
+	Heading  string   `json:"heading"`
+	Anchor   string   `json:"anchor"`
+	Rank     float64  `json:"rank"`               // a factor for its score
+	Keywords string   `json:"keywords,omitempty"` // further words that find it, which the page does not show
+	Lines    []string `json:"lines,omitempty"`
+}
+
+// searchIndex returns the contents of the index.
 func searchIndex(pages []*page) ([]byte, error) {
-	var entries []indexEntry
+	x := index{StopWords: strings.Fields(glossary.StopWords)}
+	for line := range strings.Lines(strings.TrimSpace(glossary.Synonyms)) {
+		x.Synonyms = append(x.Synonyms, strings.Fields(line))
+	}
+
 	for _, p := range pages {
 		for _, s := range p.Sections {
-			entry := indexEntry{File: p.Name, Page: p.Title, Heading: s.Title, Anchor: s.Anchor, Lines: s.Lines}
+			entry := indexEntry{
+				File:     p.Name,
+				Page:     p.Title,
+				Heading:  s.Title,
+				Anchor:   s.Anchor,
+				Rank:     rankOf(p),
+				Keywords: keywordsOf(p, s),
+				Lines:    s.Lines,
+			}
 			if s.Level == 1 {
 				entry.Heading = p.Title
 				entry.Lines = append([]string{p.Description}, s.Lines...)
 			}
-			entries = append(entries, entry)
+			x.Sections = append(x.Sections, entry)
 		}
 	}
 
 	script := bytes.NewBufferString("window.manualIndex = ")
-	err := json.NewEncoder(script).Encode(entries)
+	err := json.NewEncoder(script).Encode(x)
 	return script.Bytes(), err
+}
+
+// rankOf puts the pages that explain Raft above those that only mention it, and the pages for contributors last.
+func rankOf(p *page) float64 {
+	switch p.Name {
+	case "glossary.html", "questions.html", "book.html":
+		return 1.25
+	case "contributing.html", "design.html", "packages.html", "testing.html", "changelog.html":
+		return 0.6
+	}
+	if _, isChapter := lessonOf(p); isChapter {
+		return 1.25
+	}
+	return 1
+}
+
+// lessonOf returns the built-in lesson whose chapter is this page.
+func lessonOf(p *page) (scenarios.Scenario, bool) {
+	s, found := scenarios.Find(strings.TrimSuffix(p.Name, ".html"))
+	return s, found && s.Lesson()
+}
+
+// keywordsOf returns the words by which `raftarium search` finds the subject of a section.
+func keywordsOf(p *page, s *section) string {
+	if lesson, isChapter := lessonOf(p); isChapter && s.Level == 1 {
+		return lesson.Keywords()
+	}
+	if entry, found := glossary.Find(s.Title); found && p.Name == "glossary.html" {
+		return strings.Join(entry.Forms, ", ")
+	}
+	if p.Name == "questions.html" {
+		for _, q := range scenarios.Questions() {
+			if q.Text == s.Title {
+				return q.Keywords()
+			}
+		}
+	}
+	return ""
+}
+
+// edition returns a hash of the index and the assets. A page adds it to their addresses, because a
+// browser that reloads the page may otherwise take them from its cache.
+func (b *builder) edition() string {
+	hash := fnv.New64a()
+	hash.Write(b.files[indexName])
+	for _, name := range assets {
+		hash.Write(b.files[name])
+	}
+	return fmt.Sprintf("%x", hash.Sum64())
 }

@@ -1,76 +1,183 @@
-// The search of the manual. It finds the sections that have every word of a query, headings first.
+// The search of the manual. It ranks sections by the words of a query, and rare words and headings count most.
 // search.go writes its index.
 (() => {
   'use strict';
+  const edition = new URL(document.currentScript.src).search;
   const form = document.getElementById('search');
   const field = form.querySelector('input');
   const panel = document.getElementById('results');
   const status = panel.querySelector('[role=status]');
   const list = panel.querySelector('ol');
 
-  // ---- Queries
+  // ---- Words. Texts and queries are compared by the keys of their words, and nothing between the words counts.
 
-  const fillers = new Set('a an and are can do does how i in is it my of on the to what why with'.split(' '));
+  // A capital begins a new word, as in "nextIndex". In a script without blanks, each character is a word.
+  const unspaced = '[\\p{sc=Han}\\p{sc=Hiragana}\\p{sc=Katakana}\\p{sc=Thai}]';
+  const wordPattern = new RegExp(`${unspaced}|\\p{Lu}*(?:(?!${unspaced})[\\p{Ll}\\p{Lo}\\p{Lm}\\p{M}\\p{N}])+|\\p{Lu}+`, 'gu');
 
-  // stem drops an English ending, so that "grading" finds "grade". Names such as --seeds stay as they are.
-  const stem = (word) => (/^[a-z]+$/.test(word) ? word.replace(/^(.{4,}?)(ation|ing|ies|ed|es|e|s|y)$/, '$1') : word);
+  const fold = (word) => word.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replaceAll('ß', 'ss').replaceAll('œ', 'oe');
 
-  // pattern matches a text at the start of a word. Its second group is the text.
-  function pattern(text, end = '') {
-    const start = /^[a-z0-9]/.test(text) ? '(^|[^a-z0-9])' : '()';
-    return new RegExp(`${start}(${text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}${end})`, 'i');
+  // These replacements give the British and the American spelling the same form, and then drop English endings.
+  // So "linearisable" finds "linearizability", and "grading" finds "grade". The result need not be a word.
+  const replacements = [
+    [/([iy])z/g, '$1s'], [/(...)our/, '$1or'], [/(..[tb])re(s|d)?$/, '$1er'], [/ogue/, 'og'], [/(lic|def|off)enc/, '$1ens'], [/^grey/, 'gray'],
+    [/(..[^su])s$/, '$1'], [/(...)ing$/, '$1'], [/(..[^e])ed$/, '$1'], [/(.{5})(ment|ion|ence|ent|ly|ility|ity|le)$/, '$1'],
+    [/(...)e$/, '$1'], [/(.{5})at$/, '$1'], [/y$/, 'i'], [/([a-z])\1$/, '$1'],
+  ];
+  const knownKeys = new Map();
+
+  function keyOf(word) {
+    if (!knownKeys.has(word)) knownKeys.set(word, replacements.reduce((key, [from, to]) => key.replace(from, to), fold(word)));
+    return knownKeys.get(word);
   }
 
-  // parse returns the patterns of a query: one for each word, and one for the exact text.
+  const wordsOf = (text) => text.normalize().match(wordPattern) || [];
+
+  // keysOf returns the keys of a text with a blank on each side, so that includes() finds whole words and phrases.
+  const keysOf = (text) => ` ${wordsOf(text).map(keyOf).join(' ')} `;
+
+  // ---- The index
+
+  let index = null;
+
+  // prepare adds the keys of all texts to the index, and the tables that a query needs.
+  function prepare({ sections, stopWords, synonyms }) {
+    const vocabulary = new Set();
+    const compounds = new Map(); // from the key of "nextindex" to the words "next" and "Index"
+    function read(text) {
+      for (const name of text.match(/[\p{L}\p{M}\p{N}_'’-]+/gu) || []) {
+        const parts = wordsOf(name);
+        parts.forEach((part) => vocabulary.add(part));
+        if (parts.length > 1) compounds.set(keyOf(parts.join('')), parts);
+      }
+      return keysOf(text);
+    }
+
+    for (const section of sections) {
+      section.lines = (section.lines || []).map((text) => ({ text, keys: read(text) }));
+      const [page, heading, keywords] = [section.page, section.heading, section.keywords || ''].map(read);
+      section.keys = { page, heading, keywords, all: [page, heading, keywords, ...section.lines.map((line) => line.keys)].join('') };
+    }
+    return {
+      sections,
+      compounds,
+      vocabulary: [...vocabulary].map(fold).sort(),
+      stopWords: new Set(stopWords),
+      synonyms: synonyms.map((group) => group.map(keysOf)),
+    };
+  }
+
+  // ---- Queries
+
+  const mostWords = 20;
+  const longestName = 6; // in words
+  const synonymValue = 0.6; // the word itself has 1
+  const prefixValue = 0.5;
+
+  const occurs = (keys) => index.sections.some((section) => section.keys.all.includes(keys));
+
+  // spellings returns the keys of some neighbouring words as they were typed, as one word, and as the parts of a name.
+  function spellings(words) {
+    const joined = keyOf(words.join(''));
+    const parts = index.compounds.get(joined) || words;
+    return [...new Set([keysOf(words.join(' ')), ` ${joined} `, keysOf(parts.join(' '))])];
+  }
+
+  // partsOf splits a word such as "prevote", if the manual has it only in parts.
+  const partsOf = (word) => (occurs(keysOf(word)) ? [word] : index.compounds.get(keyOf(word)) || [word]);
+
+  // completions returns the forms that find longer words, because the reader may still be typing.
+  function completions(word) {
+    const start = ` ${keyOf(word)}`;
+    if (spellings([word]).some(occurs)) return word.length >= 4 ? [{ keys: start, value: prefixValue }] : [];
+    const typed = fold(word);
+    const longer = index.vocabulary.find((known) => known.startsWith(typed)); // "electio" is longer than its key
+    return longer ? [{ keys: ` ${typed}`, value: 1 }, { keys: keysOf(longer), value: 1 }] : [];
+  }
+
+  // parse returns a query with a term for each word that has a topic. A term has forms, which are the keys that can
+  // stand for it in a text, and a weight, which is high for a rare word.
   function parse(text) {
-    const unquoted = (word) => word.replace(/^["'`“‘]+|["'`”’?,.:;]+$/g, '') || word;
-    const typed = text.toLowerCase().split(/\s+/).filter(Boolean).map(unquoted);
-    const meaningful = typed.filter((word) => !fillers.has(word));
-    const words = meaningful.length > 0 ? meaningful : typed;
-    const phrase = typed.join(' ');
-    return { phrase, exact: pattern(phrase, '(?![\\w-])'), words: words.map((word) => pattern(stem(word), '[a-z]*')) };
+    const words = wordsOf(text).flatMap(partsOf).slice(0, mostWords);
+    const all = words.map((word) => ({ isSmall: index.stopWords.has(fold(word)), forms: completions(word) }));
+    for (let start = 0; start < words.length; start++) {
+      for (let end = start + 1; end <= Math.min(start + longestName, words.length); end++) {
+        const same = spellings(words.slice(start, end));
+        const similar = index.synonyms.filter((group) => same.some((keys) => group.includes(keys))).flat();
+        const forms = [...same.map((keys) => ({ keys, value: 1 })), ...similar.map((keys) => ({ keys, value: synonymValue }))];
+        all.slice(start, end).forEach((term) => term.forms.push(...forms));
+      }
+    }
+
+    const terms = all.every((term) => term.isSmall) ? all : all.filter((term) => !term.isSmall);
+    for (const term of terms) {
+      term.forms.sort((a, b) => b.value - a.value);
+      const frequency = sum(index.sections, (section) => valueIn(section.keys.all, term) ** 2);
+      term.weight = frequency === 0 ? 0 : Math.log(1 + index.sections.length / Math.max(frequency, 5));
+    }
+    const pairs = words.slice(1).map((word, i) => spellings([words[i], word]));
+    return { text: text.trim().toLowerCase(), whole: spellings(words), terms, pairs, weight: sum(terms, (term) => term.weight) };
   }
 
   // ---- Ranking
 
-  const countWords = (query, text) => query.words.filter((word) => word.test(text)).length;
-  const hasAllWords = (query, text) => query.words.every((word) => word.test(text));
+  const sum = (items, value) => items.reduce((total, item) => total + value(item), 0);
 
-  // lineScore is at most 4, for a row of a table that defines the query.
-  function lineScore(query, line) {
-    const share = countWords(query, line) / query.words.length;
-    if (!query.exact.test(line)) return share;
-    const [firstCell, secondCell] = line.toLowerCase().split(' · ');
-    const defines = secondCell !== undefined && `${firstCell} `.startsWith(`${query.phrase} `);
-    return defines ? 4 : 2;
+  // valueIn returns the value of a term's best form in a text. The best forms come first.
+  const valueIn = (keys, term) => term.forms.find((form) => keys.includes(form.keys))?.value || 0;
+
+  // share returns the part of a query that a text has, from 0 to 1.
+  const share = (query, keys) => sum(query.terms, (term) => term.weight * valueIn(keys, term)) / query.weight;
+
+  // fit is the share, and up to as much again if the text has the words next to each other.
+  function fit(query, keys) {
+    const found = share(query, keys);
+    if (found === 0 || query.pairs.length === 0) return found;
+    const together = query.pairs.filter((pair) => pair.some((spelling) => keys.includes(spelling)));
+    return found * (1 + together.length / query.pairs.length);
   }
 
-  // best returns the first item with the highest score above 0, or undefined.
-  function best(items, score) {
-    const scores = items.map(score);
-    const highest = Math.max(...scores);
-    return highest > 0 ? items[scores.indexOf(highest)] : undefined;
+  // lineScore prefers the row of a table that defines the query, most of all for a name such as --seeds-from.
+  function lineScore(query, { text, keys }) {
+    const defines = text.includes(' · ') && query.whole.some((spelling) => keys.startsWith(spelling));
+    if (!defines) return fit(query, keys);
+    const isExactName = /^\S*[-_.]\w\S*$/.test(query.text) && `${text.toLowerCase()} `.startsWith(`${query.text} `);
+    return fit(query, keys) + (isExactName ? 12 : 2);
   }
 
-  function headingScore(query, section) {
-    const share = query.words.length / section.heading.split(' ').length; // a short heading fits better
-    if (section.heading.toLowerCase() === query.phrase) return 30;
-    if (hasAllWords(query, section.heading)) return 10 + 10 * Math.min(share, 1);
-    return (2 * countWords(query, section.heading) + countWords(query, section.page) / 2) / query.words.length;
+  // headingScore prefers a heading that has nothing but the query.
+  function headingScore(query, { heading, keys }) {
+    const words = wordsOf(heading).filter((word) => !index.stopWords.has(fold(word)));
+    const asked = words.filter((word) => isAsked(query, word));
+    const focus = asked.length / Math.max(words.length, 1);
+    const isQuery = query.whole.includes(keys.heading);
+    return fit(query, keys.heading) * (2 + 3 * focus ** 2) + (isQuery ? 6 : 0) + 1.5 * fit(query, keys.keywords) + share(query, keys.page);
   }
 
-  // find returns the sections with at least so many words of the query, the best first. Equal ones keep the
-  // order of the manual.
-  function find(query, least) {
+  // isAsked reports whether a word is in a form of the query, also as a part of a name.
+  function isAsked(query, word) {
+    const keys = ` ${keyOf(word)} `;
+    const isPart = (form) => form.value === 1 && form.keys.includes(keys) && !index.stopWords.has(fold(word));
+    return query.terms.some((term) => term.forms.some((form) => keys.startsWith(form.keys) || isPart(form)));
+  }
+
+  const leastShare = 0.5; // of the query, for a section that lacks a word
+
+  // find returns the sections that fit a query, the best first. Equal ones keep the order of the manual.
+  function find(query) {
+    if (query.weight === 0) return [];
     const results = [];
-    for (const section of window.manualIndex) {
-      const lines = section.lines || [];
-      if (countWords(query, [section.page, section.heading, ...lines].join('\n')) < least) continue;
-      const line = best(lines, (text) => lineScore(query, text));
-      const inHeading = countWords(query, section.heading) > 0;
-      if (line === undefined && !inHeading) continue;
-      const score = headingScore(query, section) + (line === undefined ? 0 : lineScore(query, line));
-      results.push({ section, score, line: line || lines[0] || '' });
+    for (const section of index.sections) {
+      const found = share(query, section.keys.all);
+      const isComplete = query.terms.every((term) => valueIn(section.keys.all, term) > 0);
+      if (!isComplete && found < leastShare) continue;
+
+      const scores = section.lines.map((line) => lineScore(query, line));
+      const best = Math.max(0, ...scores);
+      if (best === 0 && share(query, section.keys.heading + section.keys.keywords) === 0) continue; // only the page's title fits
+      const mentions = scores.filter((score) => score > best / 2).length;
+      const score = section.rank * found ** 2 * (headingScore(query, section) + best + mentions / (mentions + 2));
+      results.push({ section, score, isComplete, line: section.lines[scores.indexOf(best)]?.text || '' });
     }
     return results.sort((a, b) => b.score - a.score);
   }
@@ -85,26 +192,25 @@
     return e;
   }
 
-  // firstMatch returns the place of the first word of the query in a text, or undefined.
-  function firstMatch(query, text) {
-    const matches = query.words.map((word) => word.exec(text)).filter(Boolean);
-    const places = matches.map((match) => ({ start: match.index + match[1].length, end: match.index + match[0].length }));
-    return places.sort((a, b) => a.start - b.start)[0];
-  }
+  const matchesIn = (query, text) => [...text.matchAll(wordPattern)].filter(([word]) => isAsked(query, word));
 
   // marked returns a text as nodes, with the words of the query marked.
   function marked(query, text) {
-    const place = firstMatch(query, text);
-    if (!place) return [text];
-    return [text.slice(0, place.start), element('mark', text.slice(place.start, place.end)), ...marked(query, text.slice(place.end))];
+    const nodes = [];
+    let done = 0;
+    for (const match of matchesIn(query, text)) {
+      nodes.push(text.slice(done, match.index), element('mark', match[0]));
+      done = match.index + match[0].length;
+    }
+    return [...nodes, text.slice(done)];
   }
 
   // excerpt cuts a long line, so that its first match is near the start.
   function excerpt(query, line) {
     const [lead, length] = [40, 180];
-    const exact = line.search(query.exact);
-    const match = exact >= 0 ? exact : firstMatch(query, line)?.start;
-    const start = match > lead ? line.lastIndexOf(' ', match - lead) + 1 : 0;
+    const exact = line.toLowerCase().indexOf(query.text);
+    const match = exact >= 0 ? exact : matchesIn(query, line)[0]?.index;
+    const start = match > lead && line.length > length ? line.lastIndexOf(' ', match - lead) + 1 : 0;
     const rest = line.slice(start);
     const shown = rest.length > length ? `${rest.slice(0, length).replace(/ \S{0,20}$/, '')} …` : rest;
     return start > 0 ? `… ${shown}` : shown;
@@ -114,8 +220,9 @@
     const title = element('b', ...marked(query, section.heading));
     if (section.page !== section.heading) title.prepend(element('span', `${section.page} › `));
     const link = element('a', title, ' ', element('small', ...marked(query, excerpt(query, line))));
-    const inText = !hasAllWords(query, section.heading);
-    link.href = `${section.file}${inText ? `?find=${encodeURIComponent(query.phrase)}` : ''}#${section.anchor}`;
+    const inText = share(query, section.keys.heading) < share(query, keysOf(line));
+    const firstWords = wordsOf(line).slice(0, 12).join(' ');
+    link.href = `${section.file}${inText ? `?find=${encodeURIComponent(firstWords)}` : ''}#${section.anchor}`;
     return element('li', link);
   }
 
@@ -123,28 +230,28 @@
 
   function loadIndex() {
     loading ||= new Promise((resolve, reject) => {
-      const script = Object.assign(element('script'), { src: 'search-index.js', onload: resolve, onerror: reject });
+      const script = Object.assign(element('script'), { src: `search-index.js${edition}`, onload: resolve, onerror: reject });
       document.head.append(script);
-    }).then(() => true, () => {
+    }).then(() => {
+      index = prepare(window.manualIndex);
+    }, () => {
       loading = null; // the next key tries again
-      return false;
     });
     return loading;
   }
 
   async function update() {
     panel.hidden = field.value.trim() === '';
-    if (!window.manualIndex) status.textContent = 'Loading the index…';
-    if (!await loadIndex()) {
+    if (!index) status.textContent = 'Loading the index…';
+    await loadIndex();
+    if (!index) {
       status.textContent = 'The index could not be loaded. Check your connection, and type again.';
       return;
     }
     const query = parse(field.value);
-    const complete = query.words.length > 0 ? find(query, query.words.length) : [];
-    const isPartial = complete.length === 0 && query.words.length > 1;
-    const results = isPartial ? find(query, Math.ceil(query.words.length / 2)) : complete;
+    const results = find(query);
     list.replaceChildren(...results.slice(0, mostResults).map((result) => resultItem(query, result)));
-    status.textContent = describeCount(results.length, isPartial);
+    status.textContent = describeCount(results.length, !results.some((result) => result.isComplete));
     panel.scrollTop = 0;
   }
 
@@ -194,7 +301,7 @@
     const isShortcut = event.key === '/' && !event.ctrlKey && !event.metaKey;
     if (!isShortcut || event.target === field) return;
     event.preventDefault();
-    field.focus();
+    field.focus({ preventScroll: true });
     field.select();
   });
   form.hidden = false;
@@ -210,11 +317,12 @@
     return end < 0 ? below : below.slice(0, end);
   }
 
+  // showFoundLine marks the block that has the words in the parameter "find", with which the line begins.
   function showFoundLine() {
-    const query = parse(new URLSearchParams(location.search).get('find') || '');
+    const firstWords = new URLSearchParams(location.search).get('find');
     const heading = document.querySelector(':target');
-    if (query.words.length === 0 || !heading) return;
-    const block = best(blocksBelow(heading), (candidate) => lineScore(query, textOf(candidate).replace(/\s+/g, ' ')));
+    if (!firstWords || !heading) return;
+    const block = blocksBelow(heading).find((candidate) => keysOf(textOf(candidate)).includes(keysOf(firstWords)));
     if (!block) return;
 
     block.classList.add('found');

@@ -36,7 +36,7 @@ var directions = []direction{
 	{"netsim/cluster/script/plain", []string{"netsim/cluster/internal/words"}},
 	{"internal", nil},
 	{"internal/solve", []string{"raft", "netsim/cluster", "netsim/cluster/lecture", "netsim/cluster/script"}},
-	{"docs/scenarios", []string{"netsim/cluster/script/plain"}},
+	{"docs/scenarios", []string{"netsim/cluster/script/plain", "internal/glossary"}},
 	{"viz", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "internal/glossary", "viz/..."}},
 	// The page, package web and the program share the formats of the address and of the state.
 	{"viz/app", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "internal/glossary", "viz/...", "web/link", "web/state"}},

@@ -1,7 +1,7 @@
-package scenarios
+package glossary
 
-// stopWords carry no topic. The search ignores them, except within a phrase of synonyms.
-const stopWords = `a about actually after all also always am an and any anybody anyone anything are aren as at basically be because been being
+// StopWords carry no topic. The searches ignore them, except within a phrase of synonyms.
+const StopWords = `a about actually after all also always am an and any anybody anyone anything are aren as at basically be because been being
 	between but by can cannot come could couldn d did didn do does doesn doing don done during each either else ever every exactly explain for from get gets
 	getting give given go goes going got had happen happened happens has hasn have having he her here his how i if in instead into is isn it its itself
 	just let like ll m make makes may me mean meaning means might much must my necessary need needed needs no nor not now of off ok okay on onto or our
@@ -9,13 +9,9 @@ const stopWords = `a about actually after all also always am an and any anybody 
 	tell than that the their them then there these they thing things this those though through to too under until up upon us use used uses using ve
 	very want was wasn way we were what whatever when whenever where whether which while who whom whose why will with within work works would wouldn yet you your`
 
-// jargon has words that alone show that a query is about our subject.
-const jargon = `raft consensus paxos byzantine quorum snapshot compaction linearizable idempotent semantics cluster node server leader follower
-	replica commit lease timeout partition rpc`
-
-// synonyms has a line for each concept, with the words that people use for it. A hyphen joins the words
+// Synonyms has a line for each concept, with the words that people use for it. A hyphen joins the words
 // of a phrase. Regular endings need no entry, and a word may have several concepts.
-const synonyms = `
+const Synonyms = `
 	server node peer machine replica host instance member process box participant
 	leader master primary coordinator leadership in-charge
 	follower secondary slave standby backup replica non-leader
