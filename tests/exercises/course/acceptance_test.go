@@ -13,7 +13,7 @@ import (
 
 func refusalOf(t *testing.T, dir string) string {
 	t.Helper()
-	sources, err := lab.StudentFiles(dir)
+	sources, err := lab.BuiltFiles(dir)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -47,7 +47,7 @@ func held(e *lab.Exercise, code cluster.Code) cluster.Code {
 // to those of `check`. As in `check`, log.Fatal panics from then on, so that it fails only one test.
 func Options() lab.Options {
 	prints.PanicOnFatal(log.Default())
-	files, err := lab.StudentFiles(".")
+	files, err := lab.BuiltFiles(".")
 	if err != nil {
 		return lab.Options{} // an error here only omits a hint
 	}

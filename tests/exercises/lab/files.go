@@ -3,11 +3,14 @@ package lab
 import (
 	"bytes"
 	"fmt"
+	"go/build"
 	"hash/crc32"
 	"hash/fnv"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
+	"slices"
 	"strings"
 )
 
@@ -32,6 +35,32 @@ func StudentFiles(dir string) ([]string, error) {
 		}
 	}
 	return names, nil
+}
+
+// BuiltFiles returns those of the [StudentFiles] that the go command builds on this machine, for the
+// student or for the grader. It omits a file with `//go:build ignore`, for example.
+func BuiltFiles(dir string) ([]string, error) {
+	names, err := StudentFiles(dir)
+	return slices.DeleteFunc(names, func(name string) bool { return !isBuilt(name) }), err
+}
+
+func isBuilt(file string) bool {
+	student := build.Default
+	student.GOOS = runtime.GOOS // the environment may name another system
+	student.GOARCH = runtime.GOARCH
+	student.CgoEnabled = true
+
+	grader := student
+	grader.CgoEnabled = false
+	grader.BuildTags = []string{"headless", "noweb"}
+
+	for _, c := range []build.Context{student, grader} {
+		// The compiler reports a file that cannot be read or parsed.
+		if matches, err := c.MatchFile(filepath.Split(file)); matches || err != nil {
+			return true
+		}
+	}
+	return false
 }
 
 // The limits for a student's files of an exercise.

@@ -1,7 +1,9 @@
 package lab_test
 
 import (
+	"os"
 	"path/filepath"
+	"runtime"
 	"testing"
 
 	"raftarium/tests/exercises/lab"
@@ -16,5 +18,35 @@ func TestEachPlaceHasItsOwnScratchFolder(t *testing.T) {
 	}
 	if one != lab.Scratch("check", filepath.FromSlash("/one/node")) {
 		t.Error("the folder of a place changes from call to call")
+	}
+}
+
+func TestBuiltFilesAreThoseThatTheGoCommandBuilds(t *testing.T) {
+	const code = "package main\nimport \"os\"\n"
+	for _, c := range []struct {
+		name, text string
+		want       bool
+	}{
+		{"node.go", code, true},
+		{"node.go", "//go:build !ignore\n\n" + code, true},
+		{"node.go", "//go:build headless\n\n" + code, true},
+		{"node.go", "//go:build !cgo\n\n" + code, true},
+		{"node.go", "//go:build go1.21\n\n" + code, true},
+		{"node.go", "//go:build (\n\n" + code, true},
+		{"node.go", code + "//go:build ignore\n", true},
+		{"node_" + runtime.GOOS + ".go", code, true},
+		{"node.go", "//go:build ignore\n\n" + code, false},
+		{"node.go", "// +build ignore\n\n" + code, false},
+		{"node.go", "//go:build debug\r\n\r\n" + code, false},
+		{"node_plan9.go", code, false},
+	} {
+		dir := t.TempDir()
+		if err := os.WriteFile(filepath.Join(dir, c.name), []byte(c.text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		files, err := lab.BuiltFiles(dir)
+		if got := len(files) == 1; got != c.want || err != nil {
+			t.Errorf("%s with %q: got %t and %v, want %t", c.name, c.text, got, err, c.want)
+		}
 	}
 }

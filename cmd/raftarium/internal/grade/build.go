@@ -37,7 +37,7 @@ func (b *builder) build(ctx context.Context, folder, exercise string, headless b
 	if why := lab.Irregular(folder, exercise); why != "" {
 		return "", why, nil
 	}
-	files, err := lab.StudentFiles(folder)
+	files, err := lab.BuiltFiles(folder)
 	if errors.Is(err, os.ErrNotExist) || err == nil && len(files) == 0 {
 		return "", "nothing was handed in: there is no Go file in " + exercise, nil
 	}
