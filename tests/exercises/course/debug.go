@@ -60,10 +60,7 @@ that a breakpoint in your code hits. It does not replay a failure.`,
 	f.Uint64Var(&o.Seed, "seed", 1, "the `seed` of the run")
 	f.BoolVar(&marks, "marks", false, "")
 	f.DurationVar(&o.Until, "replay-until", 0, "")
-	// Package lab reads these two when the process starts, and then limits its memory.
-	f.String(lab.FlagMemory, "", "")
-	f.String(lab.FlagReport, "", "")
-	for _, hidden := range []string{"marks", "replay-until", lab.FlagMemory, lab.FlagReport} {
+	for _, hidden := range []string{"marks", "replay-until"} {
 		f.Lookup(hidden).Hidden = true
 	}
 	return cmd

@@ -51,8 +51,8 @@ separate process. It prints the points of each test. For the first failed test, 
 each one that --tests names, it also prints the reason, the seed, and how to see the run
 in the visualizer. With --tests, it also shows what your code has printed.
 
-The exit status is 0 for full points, 1 for lost points or code that the grader
-refuses, and 2 for invalid arguments.`, e.Number),
+The exit status is 0 for full points, 1 for lost points, tests that could not be
+graded or code that the grader refuses, and 2 for invalid arguments.`, e.Number),
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 0 {
 				return bare.Misuse(fmt.Errorf("found %q, but check takes no arguments; to run one test: --tests NAME", args[0]))
@@ -120,7 +120,7 @@ func supervise(ctx context.Context, e *lab.Exercise, o *checkOptions, w, diag io
 	dir, refused := lab.Folder(e.Name), ""
 	var edited []string
 	if dir != "" {
-		if o.lab.Sources, err = lab.StudentFiles(dir); err != nil {
+		if o.lab.Sources, err = lab.BuiltFiles(dir); err != nil {
 			return err
 		}
 		refused = refusal(dir, e.Name, o.lab.Sources)
@@ -196,9 +196,14 @@ func printForms(w io.Writer, results []lab.Result) error {
 // The answers about seeded bugs do not depend on each other, so each has its reason in the list.
 // prints returns the text about the prints of a test, and is nil if the code has printed nothing.
 func printResults(w io.Writer, e *lab.Exercise, results []lab.Result, selected bool, prints func(*lab.Result) string) error {
-	var failed []*lab.Result
+	var failed, ungraded []*lab.Result
 	for i := range results {
 		res := &results[i]
+		if res.NotGraded > 0 {
+			lab.PrintLine(w, res)
+			ungraded = append(ungraded, res)
+			continue
+		}
 		if syllabus.Named(e.Name).Kind == syllabus.Bugs {
 			lab.Print(w, res)
 			continue
@@ -240,7 +245,20 @@ func printResults(w io.Writer, e *lab.Exercise, results []lab.Result, selected b
 		}
 		fmt.Fprintf(w, "Your code printed something. To see it, add --tests %s\n", example.Name)
 	}
+	return printSum(w, results, ungraded)
+}
+
+// printSum writes the total, in which the tests that could not be graded are not lost.
+func printSum(w io.Writer, results []lab.Result, ungraded []*lab.Result) error {
 	points, of := lab.Sum(results)
+	if len(ungraded) > 0 {
+		open := 0
+		for _, res := range ungraded {
+			open += res.NotGraded
+		}
+		_, err := fmt.Fprintf(w, "%d of %d points; %d more could not be graded: %s\n", points, of-open, open, ungraded[0].Reason)
+		return err
+	}
 	_, err := fmt.Fprintf(w, "%d of %d points\n", points, of)
 	return err
 }

@@ -32,3 +32,21 @@ func TestOnlyTheFirstFailureHasDetails(t *testing.T) {
 		}
 	}
 }
+
+func TestCheckShowsNoFailureForATestThatCouldNotBeGraded(t *testing.T) {
+	results := []lab.Result{
+		{Name: "a", What: "it leads", Points: 1, Of: 1, Passed: true},
+		{Name: "b", Of: 2, NotGraded: 2, Reason: "run them again"},
+	}
+	var out strings.Builder
+	if err := printResults(&out, &lab.Exercise{Name: "01-election"}, results, false, nil); err != nil {
+		t.Fatal(err)
+	}
+	const want = `ok     1/1   a: it leads
+?      -/2   b could not be graded
+1 of 1 points; 2 more could not be graded: run them again
+`
+	if out.String() != want {
+		t.Errorf("got\n%swant\n%s", &out, want)
+	}
+}

@@ -14,7 +14,9 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"raftarium/internal/cpu"
 	"raftarium/tests/exercises/internal/prints"
+	"raftarium/tests/exercises/internal/worker"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -37,10 +39,13 @@ func printsOf(ctx context.Context, program, dir string, e *lab.Exercise, o *lab.
 		args = append(args, "--replay-until", res.At)
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, lab.DefaultLimits.Patience)
+	// debug never calls worker.Begin, so the limit for the start covers its whole run.
+	limits := worker.Limits{Memory: lab.DefaultLimits.Memory, Start: lab.DefaultLimits.Patience}
+	ctx, cancel := context.WithTimeout(ctx, cpu.ClockLimit(limits.Start))
 	defer cancel()
 	var output prints.Collector
-	cmd := exec.CommandContext(ctx, program, append(args, "--"+lab.FlagMemory, fmt.Sprint(lab.DefaultLimits.Memory), "--"+lab.FlagReport, os.DevNull)...)
+	cmd := exec.CommandContext(ctx, program, args...)
+	cmd.Env = append(os.Environ(), limits.Setting())
 	cmd.Stdin = strings.NewReader(res.Scenario)
 	cmd.Stdout = &output
 	cmd.Stderr = &output

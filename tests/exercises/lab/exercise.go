@@ -137,6 +137,9 @@ type Result struct {
 	Pictures failure.Pictures `json:"pictures,omitzero"`
 	// Drawn names the files of the pictures, one on each line.
 	Drawn string `json:"-"`
+	// NotGraded equals Of if the test could not be graded, and is otherwise 0. These points are neither
+	// reached nor lost.
+	NotGraded int `json:"not_graded,omitempty"`
 
 	report *failure.Report // nil if the failure has no run
 }

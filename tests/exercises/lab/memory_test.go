@@ -6,13 +6,6 @@ import (
 	"testing"
 )
 
-func TestMeasuringTheMemoryAllocatesNone(t *testing.T) {
-	gauge := newMemoryGauge()
-	if got := testing.AllocsPerRun(100, func() { gauge.read() }); got != 0 {
-		t.Errorf("got %v allocations, want none", got)
-	}
-}
-
 func TestThreeWorkersAtTheMemoryLimitEndAnExercise(t *testing.T) {
 	self, err := os.Executable()
 	if err != nil {

@@ -10,6 +10,10 @@ import (
 
 // PrintLine writes the first line of [Print]: the points and the requirement.
 func PrintLine(w io.Writer, res *Result) {
+	if res.NotGraded > 0 {
+		fmt.Fprintf(w, "?      -/%-2d  %s could not be graded\n", res.Of, res.Name)
+		return
+	}
 	mark := "ok  "
 	if !res.Passed {
 		mark = "FAIL"

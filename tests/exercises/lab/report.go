@@ -17,7 +17,9 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/failure"
+	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster"
+	"raftarium/tests/exercises/internal/worker"
 )
 
 // line is one line in the report of a worker, a JSON object. It reports the start of a test on a
@@ -31,6 +33,8 @@ type line struct {
 	Done  *Result `json:"done,omitempty"`
 	// Printing belongs to Dies. See Result.SlowPrints.
 	Printing bool `json:"printing,omitempty"`
+	// Used is the time that has counted against the limits of the worker so far.
+	Used time.Duration `json:"used,omitempty"`
 	// Report belongs to Done, whose own JSON is the output of check --json.
 	Report *failure.Report `json:"report,omitempty"`
 }
@@ -42,13 +46,14 @@ type Worker struct {
 	Report, Token string
 	// Memory is the memory limit in bytes. 0 means no limit.
 	Memory uint64
-	// Patience is the time limit of a test on one seed. 0 means no limit.
+	// Patience is the time limit of a test on one seed, which counts as in [Limits]. 0 means no limit.
 	Patience time.Duration
 }
 
 // Run runs the exercise and writes the report. It ends the process if a test takes too long or uses
 // too much memory.
 func (w *Worker) Run(e *Exercise, code cluster.Code, o Options) error {
+	total := worker.Begin()
 	f, err := os.OpenFile(w.Report, os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
 		return fmt.Errorf("the report of the tests: %w", err)
@@ -60,7 +65,7 @@ func (w *Worker) Run(e *Exercise, code cluster.Code, o Options) error {
 	r := reporter{enc: json.NewEncoder(f), token: w.Token}
 	stop := make(chan struct{})
 	defer close(stop)
-	go w.watch(&r, stop)
+	go w.watch(&r, total, stop)
 	log.SetFlags(0) // a reason may quote a line, and must not depend on the clock
 	e.Run(code, o, r.begin, r.done)
 	return r.err
@@ -70,12 +75,15 @@ type reporter struct {
 	mu    sync.Mutex
 	enc   *json.Encoder
 	token string
-	begun time.Time // start time of the present test
+	runs  int           // the number of runs that have begun; a run is one test on one seed
+	busy  bool          // the last of them is in progress
+	used  time.Duration // the last reading of the stopwatch
 	err   error
 }
 
 func (r *reporter) write(l line) {
 	l.Token = r.token
+	l.Used = r.used
 	if err := r.enc.Encode(&l); r.err == nil {
 		r.err = err
 	}
@@ -84,40 +92,55 @@ func (r *reporter) write(l line) {
 func (r *reporter) begin(t *Test, seed uint64) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.begun = time.Now()
+	r.runs++
+	r.busy = true
 	r.write(line{Begin: t.Name, Seed: seed})
 }
 
 func (r *reporter) done(res Result) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.begun = time.Time{}
+	r.busy = false
 	r.write(line{Done: &res, Report: res.report})
 }
 
-// look is the interval between two checks of the worker's own limits.
-const look = 10 * time.Millisecond
-
-// watch ends the process if it exceeds its limits.
-func (w *Worker) watch(r *reporter, stop <-chan struct{}) {
-	gauge := newMemoryGauge()
-	tick := time.NewTicker(look)
+// watch ends the process if it exceeds its limits. total is the time limit of all its tests, or 0.
+func (w *Worker) watch(r *reporter, total time.Duration, stop <-chan struct{}) {
+	gauge := worker.NewMemoryGauge()
+	stopwatch := cpu.NewStopwatch()
+	tick := time.NewTicker(worker.Interval)
 	defer tick.Stop()
+
+	runs := 0
+	var runBegan time.Duration // on the stopwatch
 	for {
 		select {
 		case <-stop:
 			return
 		case <-tick.C:
 		}
+		used := stopwatch.Read() // without the lock, because a test that waits for it would count as blocked
+
 		r.mu.Lock()
+		r.used = used
+		if r.runs != runs {
+			runs = r.runs
+			runBegan = used
+		}
 		switch {
-		case w.Memory > 0 && gauge.read() > w.Memory:
+		case w.Memory > 0 && gauge.Read() > w.Memory:
 			die(r, line{Dies: tooMuchMemory(w.Memory), Limit: memoryLimit})
-		case w.Patience > 0 && !r.begun.IsZero() && time.Since(r.begun) > w.Patience:
+		case w.Patience > 0 && r.busy && used-runBegan > w.Patience:
 			die(r, tooSlow(w.Patience, sampleStacks()))
+		case total > 0 && used > total:
+			die(r, line{}) // the supervisor knows the limit of the whole exercise, and describes it
 		}
 		r.mu.Unlock()
 	}
+}
+
+func tooMuchMemory(limit uint64) string {
+	return fmt.Sprintf("it took more than %d MB of memory", limit>>20)
 }
 
 // sampleStacks returns the stack traces of all goroutines at several instants.
@@ -136,7 +159,7 @@ var printingInStep = regexp.MustCompile(`(?m)^(fmt|log|log/slog)\..*\n(.+\n)*?.*
 
 // tooSlow returns the report of a test at its time limit. It blames prints if most samples show them.
 func tooSlow(limit time.Duration, samples []string) line {
-	reason := fmt.Sprintf("it did not come to an end within %v by the clock", limit)
+	reason := fmt.Sprintf("it did not come to an end within %v", limit)
 	printing := slices.DeleteFunc(slices.Clone(samples), func(s string) bool { return !printingInStep.MatchString(s) })
 	if 2*len(printing) <= len(samples) {
 		return line{Limit: timeLimit, Dies: reason + ": does a Step loop, or block, for ever?" + lastSeen(samples[0])}
@@ -175,14 +198,6 @@ func cutLast(s, sep string) (before, after string, found bool) {
 		return s[:i], s[i+len(sep):], true
 	}
 	return s, "", false
-}
-
-// argument returns the value of a flag in the form that a supervisor uses, or "".
-func argument(flag string) string {
-	if i := slices.Index(os.Args, "--"+flag); i >= 0 && i+1 < len(os.Args) {
-		return os.Args[i+1]
-	}
-	return ""
 }
 
 // die ends the process with a last line in its report.

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -13,18 +14,24 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"raftarium/internal/cpu"
+	"raftarium/tests/exercises/internal/worker"
 )
 
 // Limits are the limits of a process that runs a student's code.
+//
+// The time limits count processor time, and the real time in which the code is blocked. So they do not
+// depend on the load of the machine. If the tests have neither ended nor reached a limit after ten
+// times Time by the clock, and at least five minutes, the remaining ones are [Result.NotGraded].
 type Limits struct {
 	// Memory is the memory limit in bytes. Time is the limit for a whole exercise, and Patience the
-	// limit for one test on one seed. Both are in real time, because blocked code uses no processor
-	// time.
+	// limit for one test on one seed.
 	Memory   uint64
 	Time     time.Duration
 	Patience time.Duration
-	// Start is the time limit for the start of the process, before the first test. A busy machine
-	// needs more. 0 is the value of Patience, but at least half a minute.
+	// Start is the time limit for the start of the process, before the first test. 0 is the value of
+	// Patience, but at least half a minute.
 	Start time.Duration
 }
 
@@ -66,6 +73,8 @@ type Process struct {
 	// Ended is called with the state of each ended process, which includes its resource usage. It
 	// may be nil.
 	Ended func(*os.ProcessState)
+
+	clockLimit time.Duration // replaces cpu.ClockLimit in tests
 }
 
 // The flags of a worker.
@@ -99,6 +108,9 @@ func Supervise(ctx context.Context, e *Exercise, p Process, o Options) ([]Result
 	}
 	if p.Limits.Start == 0 {
 		p.Limits.Start = max(p.Limits.Patience, minStart)
+	}
+	if p.clockLimit == 0 {
+		p.clockLimit = cpu.ClockLimit(p.Limits.Time)
 	}
 	dir, err := os.MkdirTemp("", "raftarium-report")
 	if err != nil {
@@ -135,11 +147,8 @@ func Supervise(ctx context.Context, e *Exercise, p Process, o Options) ([]Result
 	return all, nil
 }
 
-// The reasons for killing a process.
-var (
-	errTooLong     = errors.New("the tests took too long")
-	errNoBeginning = errors.New("the tests did not begin")
-)
+// errClockLimit is the reason for killing a process that has not reached any of its limits.
+var errClockLimit = errors.New("the tests did not get to run")
 
 // errSlowPrints means that prints may have used up a time limit. The test has no result yet.
 var errSlowPrints = errors.New("code that prints took too long")
@@ -153,8 +162,9 @@ type supervisor struct {
 	workers   int  // the number of started processes
 	printed   bool // one of them has printed something
 	lastDeath string
-	lastLimit string // the limit that ended the last process, or ""
-	hopeless  bool   // a new process would also hang before its tests
+	lastLimit string        // the limit that ended the last process, or ""
+	hopeless  bool          // a new process would also hang before its tests
+	used      time.Duration // the part of Limits.Time that the workers have used
 }
 
 // left returns the names of the tests without a result.
@@ -171,25 +181,40 @@ func (s *supervisor) left() (names []string) {
 
 // run starts workers until all tests have a result, or a limit is reached.
 func (s *supervisor) run(ctx context.Context) error {
-	ctx, cancel := context.WithTimeoutCause(ctx, s.Limits.Time, errTooLong)
+	ctx, cancel := context.WithTimeoutCause(ctx, s.clockLimit, errClockLimit)
 	defer cancel()
+	s.used = 0
 	limitsReached := 0
 	for range len(s.left()) { // each worker finishes or fails at least one test
-		if err := s.once(ctx); err != nil {
-			return err
+		err := s.once(ctx)
+		if err != nil && errors.Is(context.Cause(ctx), errClockLimit) {
+			s.leaveUngraded()
+			return nil
+		}
+		if err != nil {
+			return cmp.Or(context.Cause(ctx), err)
 		}
 		if s.lastLimit != "" {
 			limitsReached++
 		}
-		abandoned := limitsReached == maxLimitsReached || s.hopeless || ctx.Err() != nil
+		abandoned := limitsReached == maxLimitsReached || s.hopeless || s.used >= s.Limits.Time
 		if abandoned || s.left() == nil {
 			break
 		}
 	}
-	if err := context.Cause(ctx); !errors.Is(err, errTooLong) {
-		return err
-	}
 	return nil
+}
+
+// leaveUngraded gives the remaining tests results that neither reach nor lose their points.
+func (s *supervisor) leaveUngraded() {
+	reason := fmt.Sprintf("the tests got too little processor time within %v by the clock, "+
+		"so the computer may have been overloaded or paused: run them again", s.clockLimit)
+	for _, name := range s.left() {
+		res := s.test(name).failed(0, reason)
+		res.NotGraded = res.Of
+		s.results[name] = res
+		s.tell(res)
+	}
 }
 
 // once runs a worker for the remaining tests. If the worker ends too early, the test that was in
@@ -211,13 +236,12 @@ func (s *supervisor) once(ctx context.Context) error {
 	for _, f := range s.o.Sources {
 		args = append(args, "--"+FlagSources, f)
 	}
-	ctx, cancel := context.WithCancelCause(ctx)
-	defer cancel(nil)
+	limits := worker.Limits{Memory: s.Limits.Memory, Start: s.Limits.Start, Tests: s.Limits.Time - s.used}
 	cmd := exec.CommandContext(ctx, s.Program, args...)
 	cmd.Dir = s.Dir
 	out := tail{most: 4 << 10}
 	cmd.Stdout, cmd.Stderr = &out, &out
-	cmd.Env = append(os.Environ(), "GOTRACEBACK=single", "GOMAXPROCS=2")
+	cmd.Env = append(os.Environ(), "GOTRACEBACK=single", "GOMAXPROCS=2", limits.Setting())
 	// Processes that the worker started, and open pipes, must not keep it alive.
 	cmd.WaitDelay = 2 * time.Second
 	confine(cmd)
@@ -225,14 +249,7 @@ func (s *supervisor) once(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("the program of %s could not be started: %w", s.e.Name, err)
 	}
-	// A process that hangs before its tests has no internal watch yet.
-	late := time.AfterFunc(s.Limits.Start, func() {
-		if _, err := os.Stat(report); err != nil {
-			cancel(errNoBeginning)
-		}
-	})
 	err = cmd.Wait()
-	late.Stop()
 	release(cmd)
 	if s.Ended != nil {
 		s.Ended(cmd.ProcessState)
@@ -241,7 +258,9 @@ func (s *supervisor) once(ctx context.Context) error {
 	s.lastLimit = ""
 	begun, why := line{}, ""
 	slowPrints := false
+	usedBefore := s.used
 	readErr := readReport(report, token, func(l *line) {
+		s.used = usedBefore + l.Used
 		switch {
 		case l.Begin != "":
 			begun = *l
@@ -275,16 +294,16 @@ func (s *supervisor) once(ctx context.Context) error {
 	switch {
 	case why != "":
 		prefix = "" // the worker has described its own limit
-	case cmd.ProcessState.ExitCode() == statusMemory:
+	case cmd.ProcessState.ExitCode() == worker.StatusMemory:
 		s.lastLimit = memoryLimit
 		prefix = ""
 		why = tooMuchMemory(s.Limits.Memory)
-	case errors.Is(context.Cause(ctx), errNoBeginning):
+	case cmd.ProcessState.ExitCode() == worker.StatusStart:
 		s.hopeless = true
 		s.lastLimit = timeLimit
 		prefix = ""
-		why = fmt.Sprintf("it did not begin with the tests within %v by the clock: does an init function, or the value of a package variable, loop or block for ever?", s.Limits.Start)
-	case errors.Is(context.Cause(ctx), errTooLong):
+		why = fmt.Sprintf("it did not begin with the tests within %v: does an init function, or the value of a package variable, loop or block for ever?", s.Limits.Start)
+	case s.used >= s.Limits.Time:
 		s.lastLimit = timeLimit
 		why = fmt.Sprintf("the tests of the exercise took longer than %v in all", s.Limits.Time)
 	case ctx.Err() != nil:
@@ -327,6 +346,7 @@ func (s *supervisor) sound(r *Result) (Result, bool) {
 	}
 	res := *r
 	res.What, res.Section, res.Of = t.What, t.Section, t.Points
+	res.NotGraded = 0
 	return res, true
 }
 

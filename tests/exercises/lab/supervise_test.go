@@ -2,23 +2,116 @@ package lab
 
 import (
 	"os"
+	"runtime"
+	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"raftarium/tests/builtin"
 )
 
-// As a worker, this program starts and has no tests, or hangs before its tests.
+// As a worker, this program does what its first argument says.
 func TestMain(m *testing.M) {
-	if report := argument(FlagReport); report != "" {
-		if os.Args[1] == "hang" {
-			select {}
-		}
-		if err := os.WriteFile(report, nil, 0o600); err != nil {
+	if i := slices.Index(os.Args, "--"+FlagReport); i >= 0 {
+		if err := work(os.Args[1], os.Args[i:]); err != nil {
 			panic(err)
 		}
 		os.Exit(0)
 	}
 	os.Exit(m.Run())
+}
+
+// shortLimit is a time limit that a test can wait for. A worker without work stays far below it.
+const shortLimit = 300 * time.Millisecond
+
+// pause stops this process for some time. It is nil on a system without signals.
+var pause func(time.Duration) error
+
+func work(behaviour string, args []string) error {
+	value := func(flag string) string { return args[slices.Index(args, "--"+flag)+1] }
+	switch behaviour {
+	case "hang":
+		select {}
+	case "begin": // and run no test
+		return os.WriteFile(value(FlagReport), nil, 0o600)
+	}
+
+	patience, err := time.ParseDuration(value(FlagPatience))
+	if err != nil {
+		return err
+	}
+	w := Worker{Report: value(FlagReport), Token: value(FlagToken), Patience: patience}
+	return w.Run(misbehaving(behaviour), builtin.Code(), Options{Only: strings.Split(value(FlagTests), ",")})
+}
+
+// misbehaving returns an exercise with three tests, of which the second loops, blocks or is paused.
+func misbehaving(behaviour string) *Exercise {
+	pass := func(*Run) error { return nil }
+	misbehave := func(*Run) error {
+		switch behaviour {
+		case "loop":
+			for {
+				runtime.Gosched()
+			}
+		case "block":
+			select {}
+		}
+		return pause(2 * shortLimit)
+	}
+	return &Exercise{Tests: []Test{
+		{Name: "before", Points: 1, Seeds: 1, Play: pass},
+		{Name: "during", Points: 2, Seeds: 1, Play: misbehave},
+		{Name: "after", Points: 4, Seeds: 1, Play: pass},
+	}}
+}
+
+// supervised returns the results of a misbehaving exercise.
+func supervised(t *testing.T, behaviour string, p Process) []Result {
+	t.Helper()
+	t.Setenv("GORACE", "atexit_sleep_ms=0")
+	var err error
+	if p.Program, err = os.Executable(); err != nil {
+		t.Fatal(err)
+	}
+	p.Args = []string{behaviour}
+	results, err := Supervise(t.Context(), misbehaving(behaviour), p, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return results
+}
+
+func TestALoopAndABlockedTestLoseOnlyTheirPoints(t *testing.T) {
+	for _, behaviour := range []string{"loop", "block"} {
+		results := supervised(t, behaviour, Process{Limits: Limits{Patience: shortLimit}})
+		got := results[1]
+		if got.Limit != timeLimit || got.NotGraded != 0 || !strings.Contains(got.Reason, "did not come to an end within 300ms") {
+			t.Errorf("%s: got %+v, want the time limit", behaviour, got)
+		}
+		if points, _ := Sum(results); points != 5 {
+			t.Errorf("%s: got %d points, want 5", behaviour, points)
+		}
+	}
+}
+
+func TestTheLimitOfAnExerciseEndsAllItsTests(t *testing.T) {
+	results := supervised(t, "block", Process{Limits: Limits{Time: shortLimit}})
+	for _, got := range results[1:] {
+		if got.Limit != timeLimit || got.NotGraded != 0 || !strings.Contains(got.Reason, "longer than 300ms in all") {
+			t.Errorf("got %+v, want the limit of the exercise", got)
+		}
+	}
+}
+
+func TestTheClockAloneCostsNoPoints(t *testing.T) {
+	for _, limit := range []time.Duration{1, 50 * time.Millisecond} { // before and after the start of the process
+		for _, got := range supervised(t, "block", Process{clockLimit: limit})[1:] {
+			if got.NotGraded != got.Of || got.Limit != "" || !strings.Contains(got.Reason, "run them again") {
+				t.Errorf("%v: got %+v, want a test that could not be graded", limit, got)
+			}
+		}
+	}
 }
 
 // The time limit of a test does not include the start of the process.
@@ -34,7 +127,7 @@ func TestASlowStartIsNoTestThatHangs(t *testing.T) {
 		want   string
 	}{
 		{"begin", Limits{Patience: time.Nanosecond}, "it exited with status 0, before the tests were done"},
-		{"hang", Limits{Start: time.Nanosecond}, "it did not begin with the tests within 1ns by the clock"},
+		{"hang", Limits{Start: time.Nanosecond}, "it did not begin with the tests within 1ns"},
 	} {
 		results, err := Supervise(t.Context(), &e, Process{Program: self, Args: []string{c.what}, Limits: c.limits}, Options{})
 		if err != nil {

@@ -88,7 +88,6 @@ func (k *task) grade(t *testing.T, program string) {
 	}
 	results, err := lab.Supervise(t.Context(), &k.exercise, lab.Process{
 		Program: program, Args: []string{s.Exercise, s.Name}, Dir: t.TempDir(),
-		// Patience is in real time, and other tests may keep the machine busy.
 		Limits: lab.Limits{Memory: 512 << 20, Patience: patience(s)},
 	}, o)
 	if err != nil {

@@ -98,8 +98,6 @@ func summed(name string, tests []lab.Result) Exercise {
 type Test struct {
 	Exercise string `json:"exercise"`
 	lab.Result
-	// NotGraded equals Of if the test could not be graded, and is otherwise 0.
-	NotGraded int `json:"not_graded,omitempty"`
 }
 
 // builder builds the programs of submissions.
@@ -265,8 +263,8 @@ func (s *Submission) add(t *task) {
 		test := Test{Exercise: t.name, Result: res}
 		if t.failure != nil || slices.Contains(t.notJudged, res.Name) {
 			test.NotGraded = res.Of
-			e.NotGraded += res.Of
 		}
+		e.NotGraded += test.NotGraded
 		s.Tests = append(s.Tests, test)
 	}
 	s.Exercises = append(s.Exercises, e)
@@ -333,7 +331,7 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 		return e.Unplayed(why), nil
 	}
 	defer os.Remove(program)
-	sources, err := lab.StudentFiles(filepath.Join(dir, e.Name))
+	sources, err := lab.BuiltFiles(filepath.Join(dir, e.Name))
 	if err != nil { // the files existed during the build
 		return e.Unplayed(err.Error()), nil
 	}

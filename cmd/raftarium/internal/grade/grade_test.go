@@ -480,3 +480,27 @@ func TestNamesTellSubmissionsApart(t *testing.T) {
 		}
 	}
 }
+
+func TestAFileThatGoDoesNotBuildCostsNoPoints(t *testing.T) {
+	slow.Test(t, "builds a program")
+	const name = "01-election"
+	dir := submit(t, "tidy", map[string]int{name: 1}, nil)
+	const scratch = "//go:build ignore\n\npackage main\n\nimport \"os\"\n\nfunc main() { os.Exit(0) }\n"
+	if err := os.WriteFile(filepath.Join(dir, name, "scratch.go"), []byte(scratch), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	if s := grade(t, Options{Dirs: []string{dir}, Exercises: []string{name}})[0]; s.Points != s.Of || s.Of == 0 {
+		t.Errorf("it has %d of %d points: %+v", s.Points, s.Of, s.Tests)
+	}
+}
+
+func TestATestThatDidNotGetToRunIsNotLost(t *testing.T) {
+	var s Submission
+	s.add(&task{name: "01-election", results: []lab.Result{
+		{Name: "a", Points: 1, Of: 1, Passed: true},
+		{Name: "b", Of: 2, NotGraded: 2},
+	}})
+	if got, want := s.Score(), "1 of 1 points; 2 more could not be graded"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

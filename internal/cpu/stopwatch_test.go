@@ -1,0 +1,145 @@
+package cpu
+
+import (
+	"runtime"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+)
+
+// process is a simulated process, with the Stopwatch that measures it.
+type process struct {
+	now   time.Time
+	used  time.Duration
+	state activity
+	watch Stopwatch
+}
+
+func newProcess() *process {
+	p := new(process)
+	p.watch = Stopwatch{
+		clock:     func() time.Time { return p.now },
+		processor: func() time.Duration { return p.used },
+		activity:  func() activity { return p.state },
+	}
+	return p
+}
+
+// pass lets real time pass, of which the process uses a part. It then reads the stopwatch.
+func (p *process) pass(elapsed, used time.Duration) time.Duration {
+	p.now = p.now.Add(elapsed)
+	p.used += used
+	return p.watch.Read()
+}
+
+func TestWorkCountsItsProcessorTimeUnderAnyLoadAndPauses(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		p := newProcess()
+		for range rapid.IntRange(1, 50).Draw(t, "reads") {
+			used := time.Duration(rapid.IntRange(0, 100).Draw(t, "used")) * time.Millisecond
+			delay := time.Duration(rapid.IntRange(0, 60_000).Draw(t, "delay")) * time.Millisecond
+			if got := p.pass(used+delay, used); got != p.used {
+				t.Fatalf("got %v, want the processor time, %v", got, p.used)
+			}
+		}
+	})
+}
+
+func TestBlockedCodeCountsRealTimeWithoutPauses(t *testing.T) {
+	p := newProcess()
+	p.state = blocked
+	for range 2000 {
+		p.pass(10*time.Millisecond, 50*time.Microsecond)
+	}
+	if got := p.watch.Read(); got != 20*time.Second {
+		t.Errorf("got %v, want 20s", got)
+	}
+	if got := p.pass(time.Hour, 0); got > 21*time.Second {
+		t.Errorf("after a pause of an hour: got %v, want at most 21s", got)
+	}
+}
+
+func TestAWaitForTheSystemDoesNotCount(t *testing.T) {
+	p := newProcess()
+	p.state = inSystemCall
+	for range 2000 {
+		p.pass(10*time.Millisecond, 50*time.Microsecond)
+	}
+	if got := p.watch.Read(); got != 0 {
+		t.Errorf("got %v, want 0", got)
+	}
+}
+
+func TestAnEndlessSeriesOfSystemCallsCounts(t *testing.T) {
+	p := newProcess()
+	p.state = inSystemCall
+	if got := p.pass(time.Second, time.Second); got != time.Second {
+		t.Errorf("got %v, want 1s", got)
+	}
+}
+
+func TestOnlyKnownStatesCountAsBlocked(t *testing.T) {
+	const others = "goroutine 9 [running]:\nmain.watch()\n\ngoroutine 3 [syscall]:\nos/signal.signal_recv()\n\n"
+	for state, want := range map[string]activity{
+		"select (no cases)":                         blocked,
+		"chan receive, 2 minutes, locked to thread": blocked,
+		"sleep (durable), synctest bubble 1":        blocked,
+		"synctest.Run (durable), synctest bubble 1": blocked,
+		"syscall":                         inSystemCall,
+		"runnable":                        working,
+		"GC assist wait":                  working,
+		"semacquire":                      working,
+		`runnable labels:{"a": "[sleep"}`: working,
+	} {
+		if got := activityOf(others + "goroutine 1 [" + state + "]:\nmain.main()\n"); got != want {
+			t.Errorf("%s: got %d, want %d", state, got, want)
+		}
+	}
+}
+
+// This test notices a version of Go that gives the states other names.
+func TestTheActivityOfRealGoroutines(t *testing.T) {
+	var lock sync.Mutex
+	lock.Lock()
+	defer lock.Unlock()
+	var group sync.WaitGroup
+	group.Go(func() { <-t.Context().Done() })
+	go group.Wait()
+	go func() {
+		lock.Lock()
+		defer lock.Unlock()
+	}()
+	for tries := 0; currentActivity() != blocked; tries++ {
+		if tries == 100_000 {
+			t.Fatal("goroutines that wait for a channel and for locks do not count as blocked")
+		}
+		runtime.Gosched()
+	}
+
+	var stop atomic.Bool
+	defer stop.Store(true)
+	go func() {
+		for !stop.Load() {
+			runtime.Gosched()
+		}
+	}()
+	for range 20 {
+		if got := currentActivity(); got != working {
+			t.Fatalf("beside a loop: got %d, want %d", got, working)
+		}
+	}
+}
+
+func TestTheClockLimitIsNeverBelowTheLimit(t *testing.T) {
+	for _, limit := range []time.Duration{1, time.Minute, 2 * time.Hour} {
+		if got := ClockLimit(limit); got < 10*limit || got < time.Minute {
+			t.Errorf("%v: got %v, want ten times the limit, and at least a minute", limit, got)
+		}
+	}
+	if got := ClockLimit(1<<63 - 1); got <= 0 {
+		t.Errorf("the longest limit: got %v", got)
+	}
+}

@@ -1,0 +1,44 @@
+package worker
+
+import (
+	"os"
+	"os/exec"
+	"testing"
+	"time"
+)
+
+// As a child, this program ends after the watch of a worker would have ended it.
+func TestMain(m *testing.M) {
+	if len(os.Args) > 1 && os.Args[1] == "child" {
+		if limits != (Limits{}) {
+			time.Sleep(time.Hour)
+		}
+		os.Exit(0)
+	}
+	os.Exit(m.Run())
+}
+
+func TestOnlyTheSettingMakesAWorker(t *testing.T) {
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for setting, want := range map[string]int{
+		variable + "=":              0,
+		Limits{Memory: 1}.Setting(): StatusMemory,
+		Limits{Start: 1}.Setting():  StatusStart,
+	} {
+		cmd := exec.CommandContext(t.Context(), self, "child", "--memory", "512", "--report", "out.csv")
+		cmd.Env = append(os.Environ(), setting, "GORACE=atexit_sleep_ms=0")
+		if err := cmd.Run(); cmd.ProcessState.ExitCode() != want {
+			t.Errorf("%s: got %v, want status %d", setting, err, want)
+		}
+	}
+}
+
+func TestMeasuringTheMemoryAllocatesNone(t *testing.T) {
+	gauge := NewMemoryGauge()
+	if got := testing.AllocsPerRun(100, func() { gauge.Read() }); got != 0 {
+		t.Errorf("got %v allocations, want none", got)
+	}
+}

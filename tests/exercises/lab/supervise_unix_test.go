@@ -1,0 +1,24 @@
+//go:build unix
+
+package lab
+
+import (
+	"fmt"
+	"os/exec"
+	"testing"
+	"time"
+)
+
+func init() {
+	pause = func(d time.Duration) error {
+		script := fmt.Sprintf("kill -STOP $PPID; sleep %f; kill -CONT $PPID; sleep 0.05", d.Seconds())
+		return exec.Command("sh", "-c", script).Run()
+	}
+}
+
+func TestAPauseCostsNoPoints(t *testing.T) {
+	results := supervised(t, "pause", Process{Limits: Limits{Time: shortLimit, Patience: shortLimit}})
+	if points, of := Sum(results); points != of {
+		t.Errorf("got %d of %d points: %+v", points, of, results)
+	}
+}
