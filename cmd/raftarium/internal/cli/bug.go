@@ -18,19 +18,16 @@ func newBug(p Program, s Streams) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "bug",
 		Short: "Find a seeded bug from a user's report",
-		Long: `bug lists the seeded bugs. Each is a complete Raft and service with one rule
-switched off. You get a user's bug report and the smallest known scenario with the
-same bug. Run it, watch it and read its trace. The checkers report a violation before
-a user would notice it. The output does not name the rule.
+		Long: `bug lists the seeded bugs. Each is our Raft and service with one secret rule
+switched off, and is named after a fish. You get a user's complaint and a short
+run with the same bug. To run or open it, write bug:NAME in place of a scenario.
 
-Answer with the first violated property, the first wrong event and the missing rule.
-The bugs are named after fish; the names are not hints.
+Your answer has three parts: the guarantee that breaks first, the first wrong event,
+and the missing rule.
 
 An event is wrong if a server or client would act or change its state differently
 with the rule on. Name the first such event in the violation's chain of causes.
-Stalls and some other violations have no such chain: then name the first in the run.
-
-Every command that takes a scenario also accepts bug:NAME.`,
+Stalls and some other violations have no such chain: then name the first in the run.`,
 		Example: `  raftarium bug
   raftarium bug show perch
   raftarium run bug:perch --explain

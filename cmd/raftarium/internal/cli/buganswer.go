@@ -26,9 +26,10 @@ func newBugAnswer(p Program, s Streams) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "answer NAME",
 		Short: "Check your answer for a bug",
-		Long: fmt.Sprintf(`answer grades your diagnosis: the first violated property (%d points), the number of
-the first wrong event (%d, or half for another wrong event or a later event in the
-chain of causes), and the missing rule (%d). Each incorrect part gets a hint.
+		Long: fmt.Sprintf(`answer grades your answer, and gives a hint for each wrong part. The points are
+%d for the guarantee that breaks first, %d for the first wrong event, and %d for the
+missing rule. A later event gets half the points if it is wrong too, or if it is
+among the causes of the violation.
 
 After a correct answer, or with --solution, it explains the bug and repeats the run
 with the rule on. The exit status is 0 if correct, 1 if not, 2 for misuse.`,

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/docs/scenarios"
 )
 
 // helpColumns is the width of all help.
@@ -15,6 +16,22 @@ const helpColumns = postmortem.Columns
 
 // statusesAnnotation is the key of a command's annotation with a table of its exit statuses.
 const statusesAnnotation = "exit statuses"
+
+// aboutAnnotation is the key of a command's annotation with a table of the values of --about.
+const aboutAnnotation = "values of --about"
+
+// ListStatuses adds a table of exit statuses to the help of a command, below its flags. The rows are indented.
+func ListStatuses(cmd *cobra.Command, rows string) {
+	annotate(cmd, statusesAnnotation, rows)
+}
+
+// annotate appends a text to an annotation of a command.
+func annotate(cmd *cobra.Command, key, text string) {
+	if cmd.Annotations == nil {
+		cmd.Annotations = map[string]string{}
+	}
+	cmd.Annotations[key] += text
+}
 
 // audiences groups the commands in the program's help. Other commands belong to the program of an
 // exercise or of a user, and come first.
@@ -34,6 +51,9 @@ var minorCommands = []string{"version", "completion"}
 // help returns the help of a command.
 func help(cmd *cobra.Command) string {
 	if !cmd.HasParent() {
+		if sc, ok := scenarios.Find(cmd.Flags().Arg(0)); ok {
+			return scenarioHelp(cmd, sc)
+		}
 		return programHelp(cmd)
 	}
 	description := cmd.Long
@@ -50,7 +70,10 @@ func help(cmd *cobra.Command) string {
 		section("Commands", commandRows(cmd, commandNames(cmd))),
 	}
 	sections = append(sections, flagSections(cmd)...)
-	sections = append(sections, section("Exit status", cmd.Annotations[statusesAnnotation]), section("Examples", cmd.Example))
+	sections = append(sections,
+		section("Values of --about", cmd.Annotations[aboutAnnotation]),
+		section("Exit status", cmd.Annotations[statusesAnnotation]),
+		section("Examples", cmd.Example))
 	sections = slices.DeleteFunc(sections, func(s string) bool { return s == "" })
 	return strings.Join(sections, "\n")
 }
@@ -68,6 +91,24 @@ func programHelp(root *cobra.Command) string {
 		last += " Start with: " + root.CommandPath() + " intro"
 	}
 	return reflow(root.Long) + "\n" + section("This program", commandRows(root, own)) + groups + last + "\n"
+}
+
+// scenarioHelp returns the help for the name of a built-in scenario, which looks like a command in
+// `raftarium intro`.
+func scenarioHelp(root *cobra.Command, sc scenarios.Scenario) string {
+	program := root.CommandPath()
+	kind := fmt.Sprintf("%s is the name of a built-in scenario: a prepared run of a Raft cluster, which you can watch and change.", sc.Name)
+	description := reflow(kind) + "\n" + reflow(sc.Title)
+	if point := sc.Teaches(); point != "" {
+		description += reflow(point)
+	}
+
+	rows := [][2]string{{"  " + program + " " + sc.Name, "open it in a window"}}
+	if slices.Contains(commandNames(root), "web") {
+		rows = append(rows, [2]string{"  " + program + " web " + sc.Name, "open it in a browser"})
+	}
+	rows = append(rows, [2]string{"  " + program + " run " + sc.Name, "check it in the terminal"})
+	return description + "\n" + section("Usage", twoColumns(rows))
 }
 
 // commandRows lists those of the named subcommands that are available, in the given order.

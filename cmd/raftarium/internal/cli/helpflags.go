@@ -15,10 +15,7 @@ const groupsAnnotation = "flag groups"
 // GroupFlags puts flags under a title in the help of their command. Groups and flags appear in the
 // given order. The help skips a name that the command lacks, because programs differ in their flags.
 func GroupFlags(cmd *cobra.Command, title string, names ...string) {
-	if cmd.Annotations == nil {
-		cmd.Annotations = map[string]string{}
-	}
-	cmd.Annotations[groupsAnnotation] += title + ":" + strings.Join(names, " ") + "\n"
+	annotate(cmd, groupsAnnotation, title+":"+strings.Join(names, " ")+"\n")
 }
 
 // flagSections returns a section of the help for each group of flags, for the other flags of the

@@ -35,29 +35,25 @@ func newHistory(p Program, s Streams) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "history FILE",
 		Short: "Decide whether a written history is linearizable",
-		Long: `history reads operations of clients from a file, a link, or "-" for standard
-input. It prints an order that explains them, or the results that contradict
-each other. A line is CLIENT START END OPERATION, and equal times of different
-clients overlap:
+		Long: `history reads the operations of some clients, and decides whether one order of
+them explains all results. It prints that order, or the results that contradict
+each other. FILE can also be a link, or - for standard input.
+
+Each line has a client, a start time, an end time and an operation:
 
   initial x 0                     otherwise a key starts empty
   c1  0  4  put x 1
   c2  1  -  append x 2            no reply: it takes effect later or never
-  c3  5  6  get x -> ?            lists all possible results
-  c1  7  8  cas x 12 3 -> ok      or fail
+  c3  5  6  get x -> ?            asks for all possible results
+  c1  7  8  cas x 12 3 -> ok      sets x to 3 if it is 12; or -> fail
   c3  7  9  put y a v0 -> OK      or ErrVersion, ErrNoKey, ErrMaybe
-  c1 10 11  get y -> a v1
+  c1 10 11  get y -> a v1         the value a, with version 1
 
-In a diagram, the columns are the times:
+Or draw a diagram, in which time runs to the right. Wx1 writes 1 to x, Rx2 reads
+2 from x, and Ax3 appends 3:
 
   C1: |-Wx1-|  |--Rx2--|
-  C2:    |-Wx2-...
-
-Wx? writes an unknown value. Without keys, Ax appends x, Ryx reads yx, and R?
-asks. If both readings fit, the line "keys none" selects the one without keys.
-
-Exit status: 0 linearizable, 4 not linearizable, 6 the search reached its limit,
-2 a mistake in the file.`,
+  C2:    |-Wx2-|`,
 		Example: `  raftarium history exam.txt
   raftarium history exam.txt --picture exam.svg`,
 		Args: func(cmd *cobra.Command, args []string) error {
@@ -74,6 +70,8 @@ Exit status: 0 linearizable, 4 not linearizable, 6 the search reached its limit,
 			return o.run(cmd.Context(), p, s)
 		},
 	}
+	ListStatuses(cmd, `  0 linearizable            4 not linearizable
+  2 a mistake in the file   6 the search reached its limit`)
 	f := cmd.Flags()
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
 	f.StringVar(&o.picture.file, "picture", "", "draw the history and the answer in this SVG or PNG `file`")

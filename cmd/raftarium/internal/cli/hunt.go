@@ -45,40 +45,19 @@ const defaultSeeds = 1000
 
 func newHunt(p Program, s Streams) *cobra.Command {
 	o := huntOptions{settings: map[string]*setting{}}
-	faults := `a random mix of
-faults: partitions, crashes, pauses, torn writes, slow and full disks, clocks that
-drift, messages that are lost, duplicated, reordered or late. At the end of this run
-a random majority is healed, and must serve within 2 s.`
+	faults := "partitions, crashes, slow disks"
 	if hunt.Default(p.Code).Upright {
-		faults = `a random mix of
-faults: partitions, pauses, clocks that drift, messages that are lost, duplicated,
-reordered or late. No server crashes, because durability is not checked here. At
-the end of this run a random majority is healed, and must serve within 2 s.`
+		faults = "partitions, pauses"
 	}
 	cmd := &cobra.Command{
 		Use:   "hunt",
 		Short: "Search random runs for a failure, and reduce it",
-		Long: `hunt makes one long run for each seed, with ` + faults + `
-In every seventh long run, the faults outside that majority last forever, and each
-client must be served.
+		Long: `hunt tries random runs with faults such as ` + faults + ` and late
+messages, until a run breaks a guarantee of Raft or of the service. It cuts that
+run down to a short scenario, saves it, and explains the failure.
 
-Each seed also has ` + strconv.Itoa(hunt.ShortRuns) + ` short runs of one to five servers, or of the number that
---servers gives. Each has one subject, such as leases or snapshots, and few kinds of
-faults. Many resend old messages at critical moments, for example after an election.
-They do not judge progress.
-
-It stops at the lowest seed with a violation, and minimises that run (fewer faults,
-servers and clients, less time, a simpler network). It writes the result as a
-scenario, and explains the causes of the violation. The reported seed does not
-depend on --jobs, nor on the machine.
-
-Several machines share the seeds with --shard i/n, or through the variables of a
-Kubernetes Indexed Job (JOB_COMPLETION_INDEX and JOB_COMPLETIONS) or a CI matrix
-(CI_NODE_INDEX and CI_NODE_TOTAL). hunt --merge combines their JSON lines.
-
-The command ends with the status that 'raftarium run' gives the first run that
-failed: 3, 4 or 5. If none failed, it ends with 5 if no long run had a leader, with
-6 if some runs could not be decided, and otherwise with 0.`,
+Each seed gives one long run and ` + strconv.Itoa(hunt.ShortRuns) + ` short ones. The same command finds the same
+failure on every computer.`,
 		Example: `  raftarium hunt --seeds 10000 --for 30s` +
 			p.example("without", "raftarium hunt --without truncate-on-conflict --out small.raft") + `
   raftarium hunt --seeds 10000 --shard 2/8 --json > shard-2.jsonl
@@ -109,6 +88,9 @@ failed: 3, 4 or 5. If none failed, it ends with 5 if no long run had a leader, w
 			return runHunt(cmd.Context(), p, o, cmd.Flags(), s)
 		},
 	}
+	ListStatuses(cmd, `  0 no run failed                     5 no progress, or no run had a leader
+  3 safety or exactly once violated   6 linearizability unknown for some run
+  4 not linearizable`)
 	f := cmd.Flags()
 	f.SortFlags = false
 	f.Uint64Var(&o.seeds, "seeds", defaultSeeds, "try `N` seeds")
@@ -121,12 +103,12 @@ failed: 3, 4 or 5. If none failed, it ends with 5 if no long run had a leader, w
 		}
 	}
 	f.Lookup("for").Usage = "how long the long run of each seed lasts; runs with lasting faults may need longer"
-	f.StringVar(&o.out, "out", "", "write the small failing run to this `file`, as a scenario")
-	f.BoolVar(&o.minimise, "minimise", true, "minimise the failing run")
+	f.StringVar(&o.out, "out", "", "write the failing run to this `file`, as a scenario")
+	f.BoolVar(&o.minimise, "minimise", true, "cut the failing run down to the faults that it needs")
 	f.BoolVar(&o.keepGoing, "keep-going", false, "try all seeds, even after one failed")
-	f.StringVar(&o.shard, "shard", "", "try only the i-th of n parts of the seeds: `i/n`")
+	f.StringVar(&o.shard, "shard", "", "divide the seeds into n shares and try only share i; `i/n` is like 2/8")
 	f.BoolVar(&o.json, "json", false, "print JSON lines: an object for each seed, and a summary")
-	f.BoolVar(&o.merge, "merge", false, "combine the --json output of shards")
+	f.BoolVar(&o.merge, "merge", false, "combine the files that several hunts wrote with --shard and --json")
 	GroupFlags(cmd, "Search", "seeds", "from", "keep-going", "minimise", "jobs")
 	GroupFlags(cmd, "Cluster", huntSettings...)
 	GroupFlags(cmd, "Output", "out", "json")

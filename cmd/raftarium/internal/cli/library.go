@@ -17,8 +17,8 @@ func newScenarios(p Program, s Streams) *cobra.Command {
 	return &cobra.Command{
 		Use:   scenariosCommand + " [TOPIC]",
 		Short: "List the lessons and scenarios",
-		Long: `scenarios lists the names of the built-in lessons and scenarios, by topic. With a
-topic, or with any other words, it lists the titles of those that match.`,
+		Long: `scenarios lists the names of the built-in lessons, puzzles and other prepared runs.
+Add a topic or any other words to see the titles of those that match.`,
 		Example: `  raftarium scenarios
   raftarium scenarios reads
   raftarium scenarios figure 8`,

@@ -38,10 +38,11 @@ func newPractice(p Program, s Streams) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "practice",
 		Short: "Generate exam questions, with answers",
-		Long: `practice generates questions of three kinds: can Raft produce these logs, can
-this server be the next leader, can this entry still be lost? --histories adds a
-fourth: is this history linearizable? The key follows all sheets. It explains each
-answer, and names a run that shows each "yes" about logs.`,
+		Long: `practice prints exam questions about logs: can Raft produce these logs, can this
+server be the next leader, can this entry still be lost? --histories adds questions
+on linearizability. The answers stand at the end, each with its reason.
+
+With --students, each student gets a different worksheet.`,
 		Example: `  raftarium practice
   raftarium practice --seed 7041 --students 30 --sheet class.html
   raftarium practice --questions 3 --histories 3
@@ -52,11 +53,11 @@ answer, and names a run that shows each "yes" about logs.`,
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.Uint32Var(&o.seed, "seed", 1, "the `number` of the first question; the others follow it")
-	f.IntVar(&o.questions, "questions", 6, "the `number` of questions about logs on a sheet")
-	f.IntVar(&o.histories, "histories", 0, "the `number` of questions about histories on a sheet")
-	f.IntVar(&o.students, "students", 1, "the `number` of different sheets")
-	f.StringVar(&o.sheet, "sheet", "", "write the sheets and the key to this HTML `file`, for print")
+	f.Uint32Var(&o.seed, "seed", 1, "the `number` that selects the questions")
+	f.IntVar(&o.questions, "questions", 6, "the `number` of questions about logs on a worksheet")
+	f.IntVar(&o.histories, "histories", 0, "the `number` of questions about histories on a worksheet")
+	f.IntVar(&o.students, "students", 1, "the `number` of different worksheets")
+	f.StringVar(&o.sheet, "sheet", "", "write the worksheets and the answers to this HTML `file`, to print")
 	return cmd
 }
 

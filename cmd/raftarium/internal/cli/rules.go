@@ -24,17 +24,18 @@ func newRules(p Program, s Streams) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "rules [NAME]",
 		Short: "List the rules of Raft that you can switch off",
-		Long: `rules lists every rule of Raft and of the service that --without can switch off,
-with its kind and its section in the paper or the dissertation. With a name, it
-also shows the property that this rule defends, and a command that runs
-without it.
+		Long: `rules lists the rules of Raft and of the service that you can switch off with
+--without. With the name of a rule, it explains that rule, and prints a command
+that shows what happens without it.
 
-The kind is the worst effect of switching the rule off: safety (committed state can
-be lost or differ), liveness (progress can stop) or cost (an optimisation, which
-saves time or messages).
+The kind of a rule says how bad it is to lose it:
 
-In a pipe or a file, the list is a table. Its column SEEDS has the number of seeds
-that 'raftarium hunt --without RULE' needs to find a violation.`,
+  safety     committed data can be lost, or differ between servers
+  liveness   the cluster can get stuck
+  cost       the cluster only needs more time or messages
+
+In a pipe or a file, the list has a further column, SEEDS. It says how many seeds
+'raftarium hunt --without RULE' needs to find a violation.`,
 		Example: `  raftarium rules
   raftarium rules election-restriction
   raftarium run --without election-restriction --faults crash,partition`,

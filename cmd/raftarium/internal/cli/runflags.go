@@ -14,22 +14,38 @@ const runStatuses = `  0 passed, or violated as expected   4 not linearizable
   2 wrong usage                       6 linearizability unknown
   3 safety or exactly once violated   7 an "expect" line or a task failed`
 
+// aboutValues is the table of the values of --about in the help of run.
+const aboutValues = `  With --explain:
+    entry:4           what happened to the entry at index 4
+    operation:c1:3    what happened to operation 3 of the client C1
+    term:5            the election of term 5
+    event:120         the causes and the effects of event 120
+    violation:1       the causes of the first violation
+  With --at, which selects the instant:
+    electable:s3      Can S3 win an election?
+    safe:4:2          Can the entry at index 4, of term 2, still be lost?
+    committable:4:2   Can that entry still be committed?
+  For a file with the logs of an exam question:
+    possible          Can Raft produce these logs?`
+
 func newRun(p Program, s Streams) *cobra.Command {
 	o := runOptions{settings: map[string]*setting{}}
 	cmd := &cobra.Command{
 		Use:   "run [SCENARIO]",
 		Short: "Run one simulation and check it",
-		Long: `Run one simulation and check it. The same inputs always give the same run.
+		Long: `run simulates a cluster without showing it, and says whether Raft and the
+service kept their guarantees. The same inputs always give the same run.
 
 SCENARIO is a file, ` + builtInNames(&p) + `a link in quotes, or - for standard input.
-Flags override its settings. With --faults or --loss, the last fifth of the run
-(at least 2 s) is left for recovery.`,
-		Annotations: map[string]string{statusesAnnotation: runStatuses},
+Flags override its settings. With --faults or --loss, the faults stop for the last
+fifth of the run (at least 2 s), so that the cluster can recover.`,
+		Annotations: map[string]string{aboutAnnotation: aboutValues, statusesAnnotation: runStatuses},
 		Example: `  raftarium run --loss 5% --faults crash,partition --seed 42` +
 			p.example("without", "raftarium run election-restriction --explain") + `
   raftarium run figure8.txt --explain --about entry:2
   raftarium run figure8.txt --at 1.6s --picture c.svg
-  raftarium run lesson-6 --sheet s.html
+  raftarium run figure-7 --at 0s --about electable:s3
+  raftarium run lesson-6 --sheet worksheet.html
   raftarium run puzzle-2 --solve`,
 		Args:              scenarioArg,
 		ValidArgsFunction: completeScenario,
@@ -47,10 +63,9 @@ Flags override its settings. With --faults or --loss, the last fifth of the run
 			o.settings[h.Name] = addSetting(f, h.Name, defaults.Value(h.Name))
 		}
 	}
-	f.BoolVar(&o.explain, "explain", false, "also narrate the run and a task's solution, and print each violation's causes")
-	f.BoolVar(&o.solve, "solve", false, "search all moves of a task in turns, and print a shortest win")
-	f.StringVar(&o.about, "about", "", "with --explain, describe only this `subject`: entry:4, operation:c1:3, term:5 or violation:1; "+
-		"with --at, answer electable:s3, safe:INDEX:TERM or committable:INDEX:TERM; for given logs, answer possible")
+	f.BoolVar(&o.explain, "explain", false, "describe the run in words, with the causes of each violation")
+	f.BoolVar(&o.solve, "solve", false, "try all moves of a puzzle or a lesson's task, and print a shortest win")
+	f.StringVar(&o.about, "about", "", "explain only this `subject`, like entry:4, or answer an exam question, like electable:s3; --help lists all values")
 	f.StringVar(&o.at, "at", "", "stop at this `time`, like 2.1s, and print the state")
 	f.StringVar(&o.until, "until", "", "stop at the first `violation` (violation:2 is the second) and print the state")
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
@@ -92,7 +107,7 @@ var settingHelp = map[string]struct{ placeholder, usage string }{
 	"clients":     {"N", "number of clients, 0 to 100"},
 	"seed":        {"N", "seed of all random numbers"},
 	"for":         {"DURATION", "length of the run"},
-	"workload":    {"KIND", "append, mixed or none"},
+	"workload":    {"KIND", "what the clients do: append, mixed or none"},
 	"keys":        {"N", "keys in the workload, 1 to 10000"},
 	"faults":      {"KIND,...", "crash, partition, pause, disk, clock, or none"},
 	"loss":        {"PERCENT", "messages that are lost"},
@@ -105,11 +120,11 @@ var settingHelp = map[string]struct{ placeholder, usage string }{
 	"bug":         {"NAME", "run with this seeded bug"},
 	"heartbeat":   {"DURATION", "interval between heartbeats"},
 	"election":    {"RANGE", "election timeout"},
-	"reads":       {"KIND", "log (the default), index or lease"},
+	"reads":       {"KIND", "how a Get is served: log (the default), index or lease"},
 	"snapshot":    {"BYTES", "log size that triggers a snapshot, or none"},
-	"sessions":    {"KIND", "implicit, registered, or N to keep the N most recently used"},
-	"window":      {"N", "outstanding operations per client, 1 to 16"},
-	"uncommitted": {"BYTES", "uncommitted bytes at which a leader is busy"},
+	"sessions":    {"KIND", "how servers remember clients: implicit, registered, or N to keep only the N most recent"},
+	"window":      {"N", "operations in flight per client, 1 to 16"},
+	"uncommitted": {"BYTES", "a leader with more uncommitted bytes refuses clients"},
 }
 
 // addSetting adds the flag that corresponds to a header line, with its default value.

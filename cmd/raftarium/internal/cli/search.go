@@ -19,9 +19,9 @@ func newSearch(p Program, s Streams) *cobra.Command {
 	return &cobra.Command{
 		Use:   "search [WORDS...]",
 		Short: "Answer a question about Raft",
-		Long: `search ranks the lessons, the scenarios and some frequent questions by your
-words, and prints the best five, or as many as fit the terminal. Without words,
-it prints all these questions.`,
+		Long: `search looks for your words in the frequent questions, the lessons and the
+scenarios, and prints up to five answers. Without words, it prints all frequent
+questions.`,
 		Example: `  raftarium search "why an odd number of nodes?"
   raftarium search lastApplied`,
 		ValidArgsFunction: cobra.NoFileCompletions,

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"io"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -8,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -130,10 +132,16 @@ func strictNames(root *cobra.Command) {
 	for _, c := range root.Commands() {
 		switch c.Name() {
 		case "help":
+			c.Use = "help [COMMAND | SCENARIO]"
+			c.Long = "help explains a command, or a built-in scenario such as intro."
 			c.Args = func(_ *cobra.Command, args []string) error {
-				cmd, rest, err := root.Find(args)
-				if err == nil && len(rest) > 0 {
-					err = noCommand(cmd, rest[0])
+				_, err := helpOn(root, args)
+				return err
+			}
+			c.RunE = func(cmd *cobra.Command, args []string) error {
+				text, err := helpOn(root, args)
+				if err == nil {
+					_, err = io.WriteString(cmd.OutOrStdout(), text)
 				}
 				return err
 			}
@@ -147,6 +155,21 @@ func strictNames(root *cobra.Command) {
 			c.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
 		}
 	}
+}
+
+// helpOn returns the help of the command or the built-in scenario that the arguments of `help` name.
+func helpOn(root *cobra.Command, args []string) (string, error) {
+	cmd, rest, err := root.Find(args)
+	if err != nil {
+		return "", err
+	}
+	if len(rest) == 0 {
+		return help(cmd), nil
+	}
+	if sc, ok := scenarios.Find(rest[0]); ok && cmd == root {
+		return scenarioHelp(root, sc), nil
+	}
+	return "", noCommand(cmd, rest[0])
 }
 
 // noCommand returns the error for a word that is not a subcommand.

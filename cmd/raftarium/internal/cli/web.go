@@ -38,17 +38,14 @@ func addWeb(root *cobra.Command, p Program, s Streams) {
 	cmd := &cobra.Command{
 		Use:   "web [SCENARIO | FOLDER]",
 		Short: "Open the visualizer in a browser, or write it as a web site",
-		Long: `web builds this program as WebAssembly with the local Go toolchain (a release
-has that built in), serves it on loopback, prints the address and opens a browser.
+		Long: `web opens the visualizer in your browser, and serves it from this computer. It
+needs Go to build the page, unless you got this program from a release archive.
 
-With --out it writes a static site instead, which any web host can serve at any
-path: plain files, each with its .br and .gz beside it for hosts that use them.
-That needs no toolchain and no server to look at again, and works offline once it
-was loaded.
+With --out, it writes a static site instead. You can copy that folder to any web
+host, and your readers need only a browser.
 
-A FOLDER is a course of your own: the library shows its scenario files, in
-the order of their names, in place of the built-in scenarios. Each file with
-notes or questions also gets a page in the manual.`,
+A FOLDER of scenario files is a course of your own. The library then shows your
+files, in the order of their names, in place of the built-in lessons.`,
 		Example: `  raftarium web
   raftarium web figure8.txt --at 1.5s
   raftarium web --no-open --addr 127.0.0.1:9000
@@ -77,10 +74,10 @@ notes or questions also gets a page in the manual.`,
 	f := cmd.Flags()
 	f.StringVar(&o.at, "at", "", atUsage)
 	f.BoolVar(&o.noOpen, "no-open", false, "only print the address")
-	f.StringVar(&o.addr, "addr", web.DefaultAddr, "serve at this `address`; port 0 takes any that is free, and 0.0.0.0:8777 serves other machines too")
+	f.StringVar(&o.addr, "addr", web.DefaultAddr, "serve at this `address`; 0.0.0.0:8777 lets other computers connect, and port 0 picks a free port")
 	f.StringVar(&o.out, "out", "", "write a static site into this `directory` instead of serving")
-	f.StringVar(&o.url, "url", "", "with --out: the `address` at which you publish the site, for the picture in previews of links")
-	f.StringVar(&o.source, "source", "", "the `address` of the source files, for the manual's links and its installation commands")
+	f.StringVar(&o.url, "url", "", "with --out: the `address` at which you will publish the site, so that chats show a picture for links to it")
+	f.StringVar(&o.source, "source", "", "the `address` of the source code on the web, so that the manual can link to it")
 	root.AddCommand(cmd)
 }
 

@@ -41,24 +41,17 @@ func Command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "grade SUBMISSION...",
 		Short: "Grade submissions",
-		Long: `grade builds each exercise with the student's files, and runs its tests with
-limits for time and memory. For each failed test it prints the reason, the seed,
-and the command that shows the failure in the visualizer.
+		Long: `grade runs the tests of the exercises on each submission, and gives points. For
+each failed test, it prints the reason and a command that shows the failure in the
+visualizer. This is not a sandbox: the students' code runs with your permissions.
 
-A submission is one of these:
-  - a copy of the handout, or a folder laid out like tests/exercises
-  - a tree of the MIT 6.5840 labs, which gets the tests of 'raftarium lab'
-  - the Go files of one exercise, if --exercise names only this one
-  - a zip file with one of the above, or a folder with one such zip file
-So download/* names a whole class in an unpacked download of Moodle or Canvas.
+A submission is a folder or a zip file with one of these:
+  - a student's copy of the handout, or only its folder tests/exercises
+  - a solution of the MIT 6.5840 labs, which gets the tests of 'raftarium lab'
+  - the Go files of one exercise, if --exercise names only that exercise
+If you unpack the download of Moodle or Canvas, download/* is the whole class.
 
-Code that does not compile, hangs or panics loses only its own points. A damaged
-archive, or a submission without exercises, "could not be graded": it has no
-points, not even 0. This is not a sandbox: the code runs with your permissions.
-
-The exit status is 0 if all submissions have all points, 1 if not, and 2 for
-wrong use. It is also 2 if no submission has exercises or a lab. grade then
-prints only an error, and writes no file except that of --gradescope.`,
+If a row says "could not be graded", look at that submission yourself.`,
 		Example: `  raftarium grade --csv grades.csv download/*
   raftarium grade --exercise 01-election,02-replication alice.zip
   raftarium grade --seeds-from hidden.txt --json download/* > grades.json
@@ -78,18 +71,21 @@ prints only an error, and writes no file except that of --gradescope.`,
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.StringSliceVar(&o.Exercises, "exercise", nil, "grade only the exercises of these `names`")
-	f.StringVar(&o.seedsFrom, "seeds-from", "", "play every test on the seeds of this `file`, one a line, instead of those that students know")
+	f.StringSliceVar(&o.Exercises, "exercise", nil, "grade only the exercises with these `names`, like 01-election")
+	f.StringVar(&o.seedsFrom, "seeds-from", "", "run the tests with the secret seeds in this `file`, one in each line, and not with those that students know")
 	f.IntVar(&o.Jobs, "jobs", 0, "how many exercises to run at once; 0 is one for each core")
 	f.DurationVar(&o.Limits.Time, "time", o.Limits.Time, "how much processor time the tests of an exercise may take in all; the default grows by 10s with each seed of --seeds-from")
 	f.DurationVar(&o.Limits.Patience, "patience", o.Limits.Patience, "how much processor time one test may take on one seed; the time in which its code is blocked counts too")
 	f.Uint64Var(&o.memory, "memory", o.Limits.Memory>>20, "how many `MB` of memory an exercise may take")
-	f.StringVar(&o.Scenarios, "scenarios", lab.Scratch("raftarium-grade", ""), "write the scenarios of failures into this `folder`")
+	f.StringVar(&o.Scenarios, "scenarios", lab.Scratch("raftarium-grade", ""), "save the failing runs in this `folder`")
 	f.BoolVar(&o.json, "json", false, "print a JSON array, an object for each submission, instead of text")
 	f.StringVar(&o.csv, "csv", "", "write the points to this `file`, as a table for a spreadsheet")
 	f.StringVar(&o.gradescope, "gradescope", "", "write the results of one submission to this `file`, for Gradescope")
 	f.StringVar(&o.junit, "junit", "", "write the results to this `file`, as JUnit XML")
 	f.StringVar(&o.html, "html", "", "write the results to this `file`, as a page")
+	cli.ListStatuses(cmd, `  0 all submissions have all points
+  1 some points are missing
+  2 wrong usage, or no submission contains an exercise or a lab`)
 	cli.GroupFlags(cmd, "Tests", "exercise", "seeds-from")
 	cli.GroupFlags(cmd, "Output", "csv", "gradescope", "html", "junit", "json", "scenarios")
 	cli.GroupFlags(cmd, "Limits", "jobs", "time", "patience", "memory")

@@ -21,9 +21,9 @@ func TryCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "try SUBMISSION EXERCISE [ARGS...]",
 		Short: "Run one submission as its student would",
-		Long: `try builds the program of an exercise with the files of a submission, and runs
-it like the student's own 'go run ./tests/exercises/...'. The further arguments
-go to this program: a scenario to show in the visualizer, run, hunt or check.
+		Long: `try opens the visualizer with a student's code, so that you can watch a failure.
+It does the same as the student's own 'go run ./tests/exercises/EXERCISE ARGS', so
+ARGS can be a scenario file, or a command such as check or hunt.
 
 The submission is a folder, a zip file or a Go file, as for 'raftarium grade'.`,
 		Example: `  raftarium try download/alice 01-election

@@ -17,12 +17,11 @@ func Command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "handout DIR",
 		Short: "Write the exercises for students",
-		Long: `handout writes a module for students into a new folder. It contains the contract, the
-simulation, the checkers, the visualizer and the exercises. It omits Raft and the
-key-value service, except for the reference solutions that --with selects. Its tests and
-its visualizer run the students' code.
+		Long: `handout writes the Go module that you give to your students, into a new folder.
+It contains the exercises, their tests and the visualizer, but not our Raft or our
+key-value service. Add the solutions of past exercises with --with.
 
-Inside a checkout, the files of the exercises are taken as they are there.`,
+In raftarium's source folder, it uses the exercises there, with your edits.`,
 		Example: `  raftarium handout ../raft-course
   raftarium handout --with 1,2,6 ../raft-course`,
 		Args: func(_ *cobra.Command, args []string) error {

@@ -51,22 +51,13 @@ func Command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "lab [DIR]",
 		Short: "Debug your solution of the MIT 6.5840 labs",
-		Long: `lab runs your unmodified Raft for MIT 6.5840 (6.824) in virtual time, and checks it
-after every step. For a failure, it shows the broken rule, your own lines, your last
-prints, and a command that opens the run in the visualizer. It writes nothing into
-your folders.
+		Long: `lab tests your unmodified solution of the MIT 6.5840 (6.824) labs with a simulated
+clock. For a failure, it shows the broken rule, the lines of your code, and a command
+that opens the run in the visualizer.
 
-In the folder of your key-value service, it tests the service and the Raft under
-it. It follows each operation from the Clerk to the log and back, and shows the
-evidence for the cause of a wrong result. In the folders of the single server and
-of its lock, it tests these. In that of the sharded service, it runs the lab's tests.
-
-It runs raftarium's tests, the lab's own with --run, or one run with random
-faults with --for, --loss or --faults.
-
-Exit status: 0 passed, 1 not judged (a limit, no toolchain), 2 misuse or code that
-does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang,
-8 a test of the course failed and the checks found nothing.`,
+Run it in the folder of your Raft, or of the service that you want to test. It uses
+raftarium's own tests, unless you select the lab's tests with --run. In a fresh
+checkout of the labs, run 'go mod download all' first.`,
 		Example: `  raftarium lab                        in the folder of your Raft
   raftarium lab src/kvraft             your key-value service
   raftarium lab --run 3B --seeds 100   the lab's own tests, a hundred times each
@@ -92,22 +83,28 @@ does not compile, 3 a violation, a panic or a data race, 5 no progress or a hang
 		"; for the single server and its lock: "+strings.Join(NamesOf(slices.Concat(singleSuite(), lockSuite())), ", "))
 	f.StringVar(&o.run, "run", "", "run the lab's own tests that match this `pattern`, like 3B")
 	f.String("seed", "1", "the first `seed`")
-	f.IntVar(&o.seeds, "seeds", 0, "run each test with this `number` of seeds; 3 for our tests without --seed, otherwise 1")
+	f.IntVar(&o.seeds, "seeds", 0, "run each test this `number` of times, each with another seed; by default, our tests run 3 times, or once with --seed")
 	f.String("servers", "5", "the `number` of servers in our tests, 3 to 25")
-	f.String("for", "60s", "the virtual `time` of a run with random faults")
-	f.String("loss", "0%", "the `share` of messages that such a run loses")
-	f.String("faults", "", "its `families` of faults: crash, partition, pause")
-	f.StringVar(&o.steps, "steps", "", "first run only these `steps` of one test, as in a printed replay command")
-	f.StringArrayVar(&o.fields, "field", nil, "a `mapping` for a field with an unusual name, like log=diary, prevLogIndex=Previous.Index or success=Err:OK; repeat it for more")
-	f.BoolVar(&o.Race, "race", false, "detect data races; your structs are then not read")
+	f.String("for", "60s", "the simulated `time` that this run lasts")
+	f.String("loss", "0%", "the `share` of messages that it loses")
+	f.String("faults", "", "its `kinds` of faults: crash, partition, pause")
+	f.StringVar(&o.steps, "steps", "", "repeat a reduced failure; copy its `steps` from the row \"replay\" of the report")
+	f.StringArrayVar(&o.fields, "field", nil, "a `mapping` like log=diary tells lab that your log is called diary; repeat it for each field with an unusual name")
+	f.BoolVar(&o.Race, "race", false, "detect data races; the checks that read your structs are then off")
 	f.BoolVar(&o.All, "all", false, "continue with the other tests after a failure")
-	f.StringSliceVar(&o.warn, "warn", nil, "only warn of the findings with these `names`, like commit-rule, and go on to other failures")
+	f.StringSliceVar(&o.warn, "warn", nil, "treat the findings with these `names`, like commit-rule, as warnings, to look for another bug")
 	f.BoolVar(&o.open, "open", false, "show the failing run in the visualizer, or the first run if none fails")
 	f.StringVar(&o.Out, "out", "", "write the recording of that run into this `folder`, not into a temporary one")
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
 	f.IntVar(&o.Jobs, "jobs", 0, "the `number` of runs at once; 0 is one for each core")
 	f.DurationVar(&o.Time, "time", defaultTime, "the limit of one run in real time")
 	f.Uint64Var(&o.memory, "memory", defaultMemory>>20, "the limit of all runs together, in `MB`")
+	cli.ListStatuses(cmd, `  0 all tests passed
+  1 not judged, because a run reached a limit or Go is missing
+  2 wrong usage, or your code does not compile
+  3 a violation, a panic or a data race
+  5 no progress, or your code hangs
+  8 one of the lab's own tests failed, and our checks found nothing`)
 	cli.GroupFlags(cmd, "Tests", "test", "run", "seed", "seeds", "servers", "steps", "all", "warn")
 	cli.GroupFlags(cmd, "One run with random faults", "for", "loss", "faults")
 	cli.GroupFlags(cmd, "Your code", "field", "race")

@@ -25,17 +25,15 @@ func ReplayCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "replay FOLDER...",
 		Short: "Check and watch a recording of these servers",
-		Long: `replay merges the records of "raftarium serve --record" by causality, checks the
-run, and opens it in the window, or else in a browser. The servers may still be
-running.
+		Long: `replay shows what the servers of "raftarium serve --record" have done. It joins
+their records into one run, checks it, and opens it in the visualizer. The
+servers may still be running.
 
-Name the folder of --data, or the data folder of each server. The recording is
-written to replay.rec.txt in the first folder. It contains keys and values.
+Name the folder that you gave to --data, or the data folder of each server.
+replay writes the run, with all keys and values, to replay.rec.txt in the first
+folder.
 
-replay lists the gaps in the records. The checkers stop at the first one.
-
-Exit status: 0 no violation, 3 a safety or exactly-once violation, 4 not
-linearizable, 6 not checked to the end.`,
+If the records have gaps, replay lists them, and checks only up to the first.`,
 		Example: `  raftarium replay demo
   raftarium replay d1 d2 d3 --out class.rec.txt`,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -64,6 +62,8 @@ linearizable, 6 not checked to the end.`,
 			return err
 		},
 	}
+	cli.ListStatuses(cmd, `  0 no violation                      4 not linearizable
+  3 safety or exactly once violated   6 not checked to the end`)
 	cmd.Flags().StringVar(&out, "out", "", "write the recording to this `file`, and do not open it")
 	return cmd
 }

@@ -1,0 +1,33 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+)
+
+func TestHelpExplainsEachBuiltInScenario(t *testing.T) {
+	for _, sc := range scenarios.All() {
+		for _, args := range [][]string{{"help", sc.Name}, {sc.Name, "--help"}} {
+			status, out, stderr := command(t.Context(), program(), "", false, args...)
+			if status != StatusOK {
+				t.Fatalf("%v ends with status %d, want 0:\n%s", args, status, stderr)
+			}
+
+			unwrapped := strings.Join(strings.Fields(out), " ")
+			for _, want := range []string{sc.Title, sc.Teaches(), "raftarium " + sc.Name + " open it in a window"} {
+				if !strings.Contains(unwrapped, want) {
+					t.Errorf("%v prints\n%s\nwant %q in it", args, out, want)
+				}
+			}
+		}
+	}
+}
+
+func TestHelpRefusesAScenarioAfterACommand(t *testing.T) {
+	status, out, _ := command(t.Context(), program(), "", false, "help", "run", "intro")
+	if status != StatusMisuse || out != "" {
+		t.Errorf("got status %d and %q, want status %d and no output", status, out, StatusMisuse)
+	}
+}
