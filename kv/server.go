@@ -135,23 +135,8 @@ func (e *ServerEffects) Reply(r Reply) { *e.NewReply() = r }
 // NewPerformed appends an empty Performed and returns it. The caller fills it in before
 // the next one is appended.
 func (e *ServerEffects) NewPerformed() *Performed {
-	n := len(e.Performed)
-	if n == cap(e.Performed) {
-		e.Performed = append(e.Performed, Performed{})
-		return &e.Performed[n]
-	}
-	e.Performed = e.Performed[:n+1]
-	p := &e.Performed[n]
-	p.Index = 0
-	p.Client = 0
-	p.Seq = 0
-	p.Kind = 0
-	p.Duplicate = false
-	p.Expired = false
-	p.Swapped = false
-	p.Ended = 0
-	p.EndedOf = 0
-	return p
+	e.Performed = append(e.Performed, Performed{})
+	return &e.Performed[len(e.Performed)-1]
 }
 
 // arena allocates values in chunks, so that many requests or replies share an allocation.

@@ -168,6 +168,9 @@ type Send struct {
 // it in place, because copying elements would dominate the cost of a step. The pointer is
 // valid until the next element is appended to the same list; a pointer to a message stays
 // valid.
+//
+// NewSave and NewApply clear an old element field by field, because WebAssembly calls its
+// runtime to clear a large struct. TestReusedEffectsKeepNoOldData fails if they miss a field.
 
 // NewSave appends a Save.
 func (e *Effects) NewSave() *Save {

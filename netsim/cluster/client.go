@@ -197,9 +197,8 @@ func (w *World) startOperations(c *client) {
 		if !queued && (w.load.Workload == script.NoWorkload || w.load.Workload == "" || int(c.id) > w.activeClients) {
 			return
 		}
-		c.outstanding = extendByOne(c.outstanding)
+		c.outstanding = append(c.outstanding, operation{since: w.sim.Now(), byAction: queued})
 		o := &c.outstanding[len(c.outstanding)-1]
-		o.op, o.seq, o.since, o.byAction = kv.Op{}, 0, w.sim.Now(), queued
 		if queued {
 			o.op, o.route = c.queue[0].op, c.queue[0].route
 			c.queue = slices.Delete(c.queue, 0, 1)

@@ -255,7 +255,8 @@ func (w *World) sendAll(s *server, out *raft.Effects) bool {
 		}
 		s.heldSends = extendByOne(s.heldSends)
 		h := &s.heldSends[len(s.heldSends)-1]
-		h.After, h.To, h.Msg, h.cause = snd.After, snd.To, snd.Msg, w.event
+		h.Send = *snd
+		h.cause = w.event
 	}
 	return true
 }

@@ -1,48 +1,11 @@
 package core
 
 import (
-	"reflect"
 	"testing"
 
+	"raftarium/internal/litter"
 	"raftarium/raft"
 )
-
-// litter sets every field, at all depths, to a value that no server reports.
-func litter(v reflect.Value) {
-	switch v.Kind() {
-	case reflect.Struct:
-		for i := range v.NumField() {
-			litter(v.Field(i))
-		}
-	case reflect.Slice:
-		v.Set(reflect.MakeSlice(v.Type(), 7, 9))
-		for i := range v.Len() {
-			litter(v.Index(i))
-		}
-	case reflect.Bool:
-		v.SetBool(true)
-	case reflect.String:
-		v.SetString("litter")
-	case reflect.Int, reflect.Int64:
-		v.SetInt(99)
-	default:
-		v.SetUint(99)
-	}
-}
-
-// plain sets the empty lists of a status to nil, so that two statuses can be compared.
-func plain(v reflect.Value) {
-	switch v.Kind() {
-	case reflect.Struct:
-		for i := range v.NumField() {
-			plain(v.Field(i))
-		}
-	case reflect.Slice:
-		if v.Len() == 0 {
-			v.SetZero()
-		}
-	}
-}
 
 // TestInspectOverwritesAllThatWasThere compares an overwritten status with a new one. It
 // fails if a new field of raft.Status is only set in some cases.
@@ -57,14 +20,12 @@ func TestInspectOverwritesAllThatWasThere(t *testing.T) {
 		"not started": new(Node), "leader": busy(), "standing": standing, "follower": follower,
 	} {
 		var want, got raft.Status
-		litter(reflect.ValueOf(&got).Elem())
+		litter.Fill(&got)
 		got.NoLog = false // NoLog is an input
 		n.Inspect(&want)
 		n.Inspect(&got)
-		plain(reflect.ValueOf(&want).Elem())
-		plain(reflect.ValueOf(&got).Elem())
-		if !reflect.DeepEqual(got, want) {
-			t.Errorf("%s: over another status Inspect leaves\n%+v, want\n%+v", name, got, want)
+		if old := litter.Differences(got, want); len(old) > 0 {
+			t.Errorf("%s: over another status, Inspect leaves old data in %v", name, old)
 		}
 	}
 }

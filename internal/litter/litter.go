@@ -1,0 +1,68 @@
+// Package litter tests code that reuses a value and overwrites it field by field. Such code keeps old
+// data as soon as the type gets a further field.
+package litter
+
+import (
+	"fmt"
+	"reflect"
+)
+
+// length is the length of each littered slice. It exceeds that of the lists in a small cluster.
+const length = 7
+
+// Fill sets every exported field of *p, at all depths, to a value that is not zero. A pointer gets a new
+// zero value, and an interface stays as it is.
+func Fill(p any) { fill(reflect.ValueOf(p).Elem()) }
+
+func fill(v reflect.Value) {
+	switch {
+	case v.Kind() == reflect.Struct:
+		for i := range v.NumField() {
+			fill(v.Field(i))
+		}
+	case !v.CanSet():
+	case v.Kind() == reflect.Slice:
+		v.Set(reflect.MakeSlice(v.Type(), length, length))
+		for i := range length {
+			fill(v.Index(i))
+		}
+	case v.Kind() == reflect.Array:
+		for i := range v.Len() {
+			fill(v.Index(i))
+		}
+	case v.Kind() == reflect.Pointer:
+		v.Set(reflect.New(v.Type().Elem()))
+	case v.Kind() == reflect.Bool:
+		v.SetBool(true)
+	case v.Kind() == reflect.String:
+		v.SetString("litter")
+	case v.CanInt():
+		v.SetInt(99)
+	case v.CanUint():
+		v.SetUint(99)
+	}
+}
+
+// Differences returns the paths of the exported fields in which two values of one type differ, such as
+// ".Servers[0].Up". An empty slice equals nil.
+func Differences(got, want any) []string {
+	return differences("", reflect.ValueOf(got), reflect.ValueOf(want))
+}
+
+func differences(path string, got, want reflect.Value) (paths []string) {
+	switch {
+	case got.Kind() == reflect.Struct:
+		for i := range got.NumField() {
+			if field := got.Type().Field(i); field.IsExported() {
+				paths = append(paths, differences(path+"."+field.Name, got.Field(i), want.Field(i))...)
+			}
+		}
+	case got.Kind() == reflect.Slice && got.Len() == want.Len():
+		for i := range got.Len() {
+			paths = append(paths, differences(fmt.Sprintf("%s[%d]", path, i), got.Index(i), want.Index(i))...)
+		}
+	case !reflect.DeepEqual(got.Interface(), want.Interface()):
+		paths = append(paths, path)
+	}
+	return paths
+}

@@ -1,0 +1,22 @@
+package cluster_test
+
+import (
+	"testing"
+
+	"raftarium/internal/litter"
+	"raftarium/netsim/cluster"
+)
+
+// World.View overwrites a view field by field, so it must know each new field.
+func TestAReusedViewKeepsNoOldData(t *testing.T) {
+	for _, situation := range situations {
+		s := reach(t, situation)
+		var got, want cluster.View
+		litter.Fill(&got)
+		s.View(&got)
+		s.View(&want)
+		if old := litter.Differences(got, want); len(old) > 0 {
+			t.Errorf("after %q, a reused view has old data in %v", situation, old)
+		}
+	}
+}
