@@ -56,8 +56,8 @@ const (
 func drawCluster(_ context.Context, s *Subject) (*Picture, error) {
 	var v cluster.View
 	s.Run.Session().View(&v)
-	o := scene.Options{Theme: s.Theme, Asking: s.Asking, Hidden: v.Hidden, Progress: scene.AboutProgress(s.Scenario.Source.Text)}
-	o.Sessions = scene.AboutSessions(s.Scenario.Source.Text)
+	o := scene.Options{Theme: s.Theme, Asking: s.Asking, Hidden: v.Hidden, Progress: scene.AboutProgress(s.Scenario)}
+	o.Sessions = scene.AboutSessions(s.Scenario)
 	return Slide(&v, o, s.Caption, Width, Height, slideText), nil
 }
 

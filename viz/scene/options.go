@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"strings"
 	"time"
 
 	"raftarium/netsim"
@@ -9,7 +8,6 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/hidden"
-	"raftarium/viz/scene/internal/logs"
 	"raftarium/viz/ui"
 )
 
@@ -81,23 +79,3 @@ func (o *Options) style() canvas.Style {
 }
 
 func (o *Options) hidden() hidden.Parts { return hidden.Parts(o.Hidden) }
-
-// AboutProgress reports whether the text of a scenario speaks of nextIndex or matchIndex, apart from
-// its comments.
-func AboutProgress(scenario string) bool {
-	return mentions(scenario, "nextIndex") || mentions(scenario, "matchIndex")
-}
-
-// AboutSessions reports whether the text of a scenario speaks of the session table, apart from its
-// comments. See Options.Sessions.
-func AboutSessions(scenario string) bool { return mentions(scenario, logs.SessionTitle) }
-
-// mentions reports whether a line of a scenario that is no comment contains a phrase.
-func mentions(scenario, phrase string) bool {
-	for line := range strings.Lines(scenario) {
-		if !strings.HasPrefix(line, "#") && strings.Contains(line, phrase) {
-			return true
-		}
-	}
-	return false
-}

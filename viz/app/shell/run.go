@@ -16,6 +16,7 @@ import (
 	"raftarium/viz/internal/panel/tips"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/scene"
 )
 
 // run is the open run with its state in the interface. Undo can bring back a run that another one
@@ -34,6 +35,8 @@ type run struct {
 	lesson *rulelesson.Lesson
 	// clue reports whether the card with the report of the run's bug is open.
 	clue bool
+	// aboutProgress and aboutSessions report that the notes of the scenario need these columns of the logs.
+	aboutProgress, aboutSessions bool
 }
 
 // origin is the file from which a run was opened.
@@ -45,7 +48,15 @@ type origin struct {
 
 // newRun returns the state of the interface for a run that was just opened.
 func (m *model) newRun(played *playback.Run, name string) run {
-	return run{played: played, travel: played.Travel, view: &played.View, guide: guide.New(m.player, owner{m}), name: name}
+	return run{
+		played:        played,
+		travel:        played.Travel,
+		view:          &played.View,
+		guide:         guide.New(m.player, owner{m}),
+		name:          name,
+		aboutProgress: scene.AboutProgress(played.Base),
+		aboutSessions: scene.AboutSessions(played.Base),
+	}
 }
 
 // replace makes r the current run, and resets the panels that describe the old one.

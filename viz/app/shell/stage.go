@@ -11,7 +11,6 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/panel/logs"
 	"raftarium/viz/internal/panel/stage"
-	"raftarium/viz/scene"
 )
 
 // lostShown is the real time for which a lost message stays visible.
@@ -67,8 +66,8 @@ func (s *Shell) drawLogs(f frame, r draw.Rect) {
 		s.logs.Draw(f, r, logs.In{
 			Whole:    s.view.Now == 0 && !s.player.Base.Config.Given.IsZero(),
 			Lesson:   s.guide.Pauses(),
-			Progress: s.guide.Pauses() && scene.AboutProgress(s.origin.file.Text),
-			Sessions: scene.AboutSessions(s.origin.file.Text),
+			Progress: s.guide.Pauses() && s.aboutProgress,
+			Sessions: s.aboutSessions,
 		})
 	}
 }

@@ -54,8 +54,8 @@ func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit fun
 
 		options := scene.Options{
 			Asking:   stop.Ask != nil || stop.Task || i < firstQuestion,
-			Progress: scene.AboutProgress(sc.Source.Text),
-			Sessions: scene.AboutSessions(sc.Source.Text),
+			Progress: scene.AboutProgress(sc),
+			Sessions: scene.AboutSessions(sc),
 			Hidden:   view.Hidden,
 			Lesson:   view.Hidden != 0,
 		}

@@ -188,9 +188,6 @@ func TestMatchAndNextShowOnRequest(t *testing.T) {
 			t.Errorf("the row says %q, want %q", fr.Tree.Find("log/3").Value, want)
 		}
 	}
-	if scene.AboutProgress("# keywords: nextIndex\nservers 3\n") || !scene.AboutProgress("at 1s note S1 lowers nextIndex") {
-		t.Error("AboutProgress reads comments, or misses a note")
-	}
 }
 
 func TestOverwrittenEntriesShowForAWhile(t *testing.T) {
