@@ -137,6 +137,24 @@ func (o *outcome) compareLinks(after *cluster.View) {
 	for _, cut := range o.before.Network.Cuts {
 		o.traits.Mends = o.traits.Mends || !after.IsCut(cut.From, cut.To)
 	}
+	if len(o.before.Network.Cuts) == 0 && isDivided(after) {
+		o.traits.Divides = true
+	}
+}
+
+// isDivided reports whether some servers have no chain of links to the first one, in either direction.
+func isDivided(v *cluster.View) bool {
+	reached := []raft.ID{v.Servers[0].ID}
+	for i := 0; i < len(reached); i++ {
+		for _, other := range v.Servers {
+			a, b := script.Endpoint{Server: reached[i]}, script.Endpoint{Server: other.ID}
+			isLinked := !v.IsCut(a, b) || !v.IsCut(b, a)
+			if isLinked && !slices.Contains(reached, other.ID) {
+				reached = append(reached, other.ID)
+			}
+		}
+	}
+	return len(reached) < len(v.Servers)
 }
 
 func TestEveryVerbDoesWhatItsTraitsSay(t *testing.T) {
@@ -178,6 +196,7 @@ func union(a, b script.Traits) script.Traits {
 		Restarts: a.Restarts || b.Restarts,
 		Cuts:     a.Cuts || b.Cuts,
 		Mends:    a.Mends || b.Mends,
+		Divides:  a.Divides || b.Divides,
 	}
 }
 

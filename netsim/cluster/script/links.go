@@ -16,7 +16,7 @@ var linkVerbs = []VerbInfo{
 		Examples: []string{"partition s1 s2 | s3 s4 s5", "partition s1"},
 		meant:    []string{"split", "slice"},
 		read:     (*parser).partition,
-		traits:   Traits{Cuts: true, Mends: true},
+		traits:   Traits{Cuts: true, Mends: true, Divides: true},
 		standard: (*standardizer).groups,
 	},
 	{
@@ -25,7 +25,7 @@ var linkVerbs = []VerbInfo{
 		Examples: []string{"isolate s1 s2", "isolate leader"},
 		meant:    []string{"disconnect"},
 		read:     onServers(Isolate{}),
-		traits:   Traits{Cuts: true},
+		traits:   Traits{Cuts: true, Divides: true},
 	},
 	{
 		Name: "bridge", Usage: "bridge SERVER",

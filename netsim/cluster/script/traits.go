@@ -18,6 +18,7 @@ type Traits struct {
 	Restarts bool // it starts servers again from their disks
 	Cuts     bool // it cuts links
 	Mends    bool // it restores links that are cut
+	Divides  bool // it divides the servers of a healthy network into sides that have no link between them
 }
 
 // TraitsOf returns the traits of an action. A [When] has none; ask for those of its [Final] action.

@@ -13,10 +13,10 @@ import (
 // network has healed since. Otherwise it returns nil. st points into steps.
 func partitionBefore(st *script.Step, steps []script.Step) (last script.Action) {
 	for i := 0; i < len(steps) && &steps[i] != st; i++ {
-		switch a := steps[i].Action.(type) {
-		case script.Partition, script.Isolate:
+		switch a := steps[i].Action; {
+		case script.TraitsOf(a).Divides:
 			last = a
-		case script.Heal:
+		case a.Verb() == script.Heal{}.Verb():
 			last = nil
 		}
 	}

@@ -14,13 +14,12 @@ func (s *Speaker) Waits(p *playback.Player) bool {
 // WaitAfter lets a playing run wait if an action has partitioned the network. Otherwise check-quorum
 // would depose the old leader before the user can send it a request. Without that rule, time runs on.
 func (s *Speaker) WaitAfter(p *playback.Player, a script.Action) {
-	switch a.(type) {
-	case script.Partition, script.Isolate:
-		checksQuorum := diagnosis.ChecksQuorum(&p.View, p.View.Leader())
-		if p.Playing && !p.Seeking() && len(p.View.Network.Cuts) > 0 && checksQuorum {
-			p.Playing = false
-			s.waitsAt = p.Playhead()
-		}
+	if !script.TraitsOf(a).Divides || !p.Playing || p.Seeking() {
+		return
+	}
+	if len(p.View.Network.Cuts) > 0 && diagnosis.ChecksQuorum(&p.View, p.View.Leader()) {
+		p.Playing = false
+		s.waitsAt = p.Playhead()
 	}
 }
 

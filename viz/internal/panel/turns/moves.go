@@ -34,7 +34,7 @@ func lastAction(move *lecture.Move) script.Action { return move.Actions[len(move
 
 // suffix returns the words that a button adds to the name of a move, so that it says all that it does.
 func (m offer) suffix(move *lecture.Move) string {
-	_, cutsOff := lastAction(move).(script.Isolate)
+	cutsOff := script.TraitsOf(lastAction(move)).Divides
 	if isStandard := move.Place.Server != raft.None; m.instead && cutsOff && isStandard {
 		return " instead"
 	}
@@ -80,10 +80,10 @@ func (m offer) groups() (list []group) {
 // isSwitch reports whether a move is one of a pair that undo each other, such as Crash and Restart.
 func isSwitch(move *lecture.Move) bool {
 	switch lastAction(move).(type) {
-	case script.Isolate, script.Heal, script.Crash, script.Restart:
+	case script.Heal, script.Crash, script.Restart:
 		return true
 	}
-	return false
+	return script.TraitsOf(lastAction(move)).Divides
 }
 
 // linesBelow arranges the moves of a group in an area. A server always has one move of each pair, so those
