@@ -2,6 +2,7 @@ package scenarios
 
 import (
 	"slices"
+	"strings"
 
 	"raftarium/internal/glossary"
 )
@@ -12,20 +13,38 @@ func definition(word string) string {
 	return entry.Definition
 }
 
-// glossaryQuestions returns a question for each word of the glossary, so that the search finds its definition.
-// It leaves out the definitions that already answer one of the questions.
-func glossaryQuestions() (list []Question) {
+// requestsForMeaning are the words with which a query asks for a definition.
+var requestsForMeaning = []string{"mean", "means", "meaning", "define", "definition"}
+
+// subjectOf returns a text without its stop words and its request for a meaning. So "term" and "What does
+// term mean?" have the same subject.
+func subjectOf(text string) string {
+	subject := slices.DeleteFunc(words(text), func(word string) bool {
+		return isStopWord()[word] || slices.Contains(requestsForMeaning, word)
+	})
+	return strings.Join(subject, " ")
+}
+
+// define returns the definition of a word of the glossary, if the query asks for nothing else. The scenario
+// of the result is the lesson that explains the word, so the index must have that lesson.
+func (x *Index) define(query string) (Match, bool) {
+	if slices.ContainsFunc(questions, func(q Question) bool { return strings.EqualFold(q.Text, query) }) {
+		return Match{}, false // that question has its own answer
+	}
+
+	subject := subjectOf(query)
+	isSubject := func(form string) bool { return subjectOf(form) == subject }
 	for _, entry := range glossary.All() {
-		if slices.ContainsFunc(questions, func(q Question) bool { return q.Answer == entry.Definition }) {
+		if !isSubject(entry.Word) && !slices.ContainsFunc(entry.Forms, isSubject) {
 			continue
 		}
-		list = append(list, Question{
-			Subject:  aboutBasics,
-			Text:     `What does "` + entry.Word + `" mean?`,
-			Answer:   entry.Definition,
-			Scenario: entry.Chapter,
-			keywords: entry.Word + ", definition, glossary",
-		})
+		lesson, _ := Find(entry.Chapter)
+		i := slices.Index(x.scenarios, lesson)
+		if i < 0 {
+			break
+		}
+		question := Question{Subject: aboutBasics, Text: `What does "` + entry.Word + `" mean?`, Answer: entry.Definition, Scenario: entry.Chapter}
+		return Match{Scenario: &x.scenarios[i], Question: &question}, true
 	}
-	return list
+	return Match{}, false
 }

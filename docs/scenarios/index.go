@@ -82,7 +82,7 @@ func NewIndex(among []Scenario) *Index {
 		add(d.weights, stopWeight, s.stops())
 		x.documents = append(x.documents, d)
 	}
-	for _, q := range slices.Concat(questions, glossaryQuestions()) {
+	for _, q := range questions {
 		d := document{Match: Match{Question: &q}, own: map[string]float64{}}
 		d.asked, _, _ = termsOf(words(q.Text))
 		add(d.own, headingWeight, q.Text)
@@ -216,17 +216,29 @@ func (x *Index) Rank(text string) []Match {
 		}
 		results = append(results, r)
 	}
+	if definition, ok := x.define(text); ok {
+		// Only a scenario with this very name comes before it.
+		results = append(results, result{Match: definition, score: math.MaxFloat64, keep: true})
+	}
 	sort.SliceStable(results, func(i, k int) bool { return results[i].score > results[k].score })
 
 	var matches []Match
 	for _, r := range results {
 		relevant := onTopic && r.score >= leastShare*best
 		listed := r.Scenario != nil && slices.ContainsFunc(matches, func(m Match) bool { return m.Scenario == r.Scenario })
+		if r.Question != nil && hasAnswer(matches, r.Question.Answer) {
+			r.Question = nil // some definitions are also the answers of questions
+		}
 		if (relevant || r.keep) && !listed {
 			matches = append(matches, r.Match)
 		}
 	}
 	return matches
+}
+
+// hasAnswer reports whether one of the matches gives this answer.
+func hasAnswer(matches []Match, answer string) bool {
+	return slices.ContainsFunc(matches, func(m Match) bool { return m.Question != nil && m.Question.Answer == answer })
 }
 
 // hasTopic reports whether a query has more than stop words. Alone, "get" is the name of an operation.

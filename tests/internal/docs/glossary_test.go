@@ -73,8 +73,8 @@ func TestTheSearchFindsEachDefinitionOfTheGlossary(t *testing.T) {
 		query := "what does " + e.Word + " mean"
 		matches := index.Rank(query)
 		defines := func(m scenarios.Match) bool { return m.Question != nil && m.Question.Answer == e.Definition }
-		if place := slices.IndexFunc(matches, defines); place < 0 || place > 2 {
-			t.Errorf("%q has the definition at place %d, want it among the first three", query, place+1)
+		if place := slices.IndexFunc(matches, defines); place != 0 {
+			t.Errorf("%q has the definition at place %d, want it first", query, place+1)
 		}
 	}
 }
