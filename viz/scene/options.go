@@ -6,6 +6,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/hidden"
 	"raftarium/viz/ui"
@@ -72,6 +73,9 @@ type Options struct {
 	// ButtonRoom is the height that stays free below each server: see [Geometry.ButtonArea]. With it, the
 	// view must have no partition.
 	ButtonRoom float32
+	// Places, if not empty, has the place of each server on the ring, from 0 at the top to less than
+	// raft.MaxServers. Neither a partition nor a change of the members then moves a server.
+	Places map[raft.ID]int
 }
 
 func (o *Options) style() canvas.Style {

@@ -35,6 +35,7 @@ func (f *Frame) stageIn() stage.In {
 		Duplicate:  f.duplicate(),
 		Fade:       o.Fade,
 		ButtonRoom: o.ButtonRoom,
+		Places:     o.Places,
 		Labels:     o.Labels,
 		Live:       o.Live,
 		Asking:     o.Asking,

@@ -19,6 +19,10 @@ func (st *stage) arrange(g *Geometry, area draw.Rect) {
 	st.mem.cuts.Fill(st.View)
 	g.Area = area
 	shared := g.findSides(st.View, &st.mem.cuts, st.in.Glide)
+	if len(st.in.Places) > 0 {
+		g.fixPlaces(st.in.Places)
+		shared = len(g.clients)
+	}
 
 	a := arranger{Geometry: g, Style: st.Style, in: &st.in}
 	box := area
@@ -109,16 +113,19 @@ func (a *arranger) arrangeServers(box draw.Rect) {
 }
 
 // placeServers gives each server its place in the formation of its side.
-func (g *Geometry) placeServers() {
+func (a *arranger) placeServers() {
 	var next [raft.MaxServers + 1]int // by side
-	for i := range g.sides {
-		next[i] = g.firstPlace(i)
+	for i := range a.sides {
+		next[i] = a.firstPlace(i)
 	}
-	for i := range g.servers {
-		p := &g.servers[i]
-		d := &g.sides[p.side]
+	for i := range a.servers {
+		p := &a.servers[i]
+		d := &a.sides[p.side]
+		if place, fixed := a.in.Places[p.id]; fixed {
+			next[p.side] = place
+		}
 		unit := formations[d.servers][d.formation][next[p.side]%d.servers]
-		span := spanOf(d.servers, d.ring, g.Radius)
+		span := spanOf(d.servers, d.ring, a.Radius)
 		p.at = draw.Point{X: d.ring.Center().X + unit.X*span.X, Y: d.ring.Center().Y + unit.Y*span.Y}
 		p.home = p.at
 		next[p.side]++

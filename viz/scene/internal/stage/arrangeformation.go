@@ -85,7 +85,7 @@ func (a *arranger) fit(formation []draw.Point, box draw.Rect, maxRadius float32)
 // are closer together, so that their names stay legible.
 func (a *arranger) minDistance(r float32) float32 {
 	const touching, maxGap = 2.1, 1.1 // in radii
-	gap := min(5.5/float32(len(a.servers)), maxGap)
+	gap := min(5.5/float32(max(len(a.servers), len(a.in.Places))), maxGap)
 	size := min(0.3+r/a.Pt(64), 1)
 	return r * (touching + gap*size)
 }

@@ -29,6 +29,11 @@ type serverPlace struct {
 	side int        // its position in Geometry.sides
 
 	buttons draw.Rect // see In.ButtonRoom
+	shore   serverSet // the servers on its side of a partition: see In.Places
+}
+
+func (p serverPlace) sharesSide(other serverPlace) bool {
+	return p.side == other.side && p.shore == other.shore
 }
 
 type clientPlace struct {
@@ -51,6 +56,8 @@ func setOf(id raft.ID) serverSet { return 1 << id }
 func (s serverSet) has(id raft.ID) bool { return s&setOf(id) != 0 }
 
 func (s serverSet) subsetOf(other serverSet) bool { return s&^other == 0 }
+
+func (s serverSet) size() int { return bits.OnesCount32(uint32(s)) }
 
 // first returns the lowest ID.
 func (s serverSet) first() raft.ID { return raft.ID(bits.TrailingZeros32(uint32(s))) }

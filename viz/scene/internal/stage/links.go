@@ -23,7 +23,7 @@ func (st *stage) links(g *Geometry) {
 			there := st.mem.cuts.Cut(s.id, t.id)
 			back := st.mem.cuts.Cut(t.id, s.id)
 			drawnFromOtherEnd := back && s.id > t.id
-			if there && s.side == t.side && !drawnFromOtherEnd {
+			if there && s.sharesSide(t) && !drawnFromOtherEnd {
 				st.cutLink(g, script.Endpoint{Server: s.id}, script.Endpoint{Server: t.id}, back, strength)
 			}
 			st.linkEnd(g, s, t, there, back)
@@ -38,7 +38,7 @@ func (st *stage) links(g *Geometry) {
 func (st *stage) countCutLinks(g *Geometry) (n int) {
 	for i, s := range g.servers {
 		for _, t := range g.servers[:i] {
-			if s.side == t.side && st.mem.cuts.CutEitherWay(s.id, t.id) {
+			if s.sharesSide(t) && st.mem.cuts.CutEitherWay(s.id, t.id) {
 				n++
 			}
 		}

@@ -41,6 +41,8 @@ type In struct {
 	Fade time.Duration
 	// ButtonRoom is the height that stays free below each server: see [Geometry.ButtonArea].
 	ButtonRoom float32
+	// Places, if not empty, has the fixed place of each server on the ring: see places.go.
+	Places map[raft.ID]int
 
 	Labels  bool // writes the contents of messages beside them
 	Live    bool // adds the button Restart and the hint between islands
@@ -103,6 +105,7 @@ func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In, mem *Memory
 func (st *stage) drawLayers(g *Geometry, progress float32) {
 	preview := st.previewSides(g)
 	st.islands(g, progress)
+	st.shores(g)
 	st.previewGround(g, preview)
 	st.foot(g.Area)
 	st.clientHeading(g)
