@@ -3,7 +3,7 @@ package link
 import "testing"
 
 func TestAnAddressNamesAStopOfTheLibrary(t *testing.T) {
-	want := Start{Open: "Wahl & ü+1", Step: 3, Present: true, Embed: true}
+	want := Start{Open: "Wahl & ü+1", Step: 3, Present: true, Embed: true, Paused: true}
 	if got, err := Parse(want.Encode()); err != nil || got != want {
 		t.Errorf("%s is %+v, %v", want.Encode(), got, err)
 	}

@@ -50,6 +50,8 @@ type Start struct {
 	Step int
 	// Present selects the presentation mode. Embed shows only the stage, the sentence and Play.
 	Present, Embed bool
+	// Paused keeps an embed at its Step. Otherwise it plays from there to the next stop.
+	Paused bool
 }
 
 // Encode returns the part of an address after the "#": "" for the zero Start. With the values that
@@ -76,6 +78,7 @@ func (s Start) Encode() string {
 	add("at", duration(s.At), s.At > 0)
 	add("event", strconv.FormatUint(s.Events, 10), s.Events > 0)
 	add("play", "1", s.Play)
+	add("play", "0", s.Paused && !s.Play)
 	add("until", duration(s.Until), s.Until > 0)
 	add("view", s.View, s.View != "")
 	add("select", s.Select, s.Select != "")
@@ -130,6 +133,7 @@ func Parse(fragment string) (Start, error) {
 			s.Embed = value == "1" || part == key
 		case "play":
 			s.Play = value == "1"
+			s.Paused = value == "0"
 		case "digest":
 			s.Digest = word(value)
 		case "view":

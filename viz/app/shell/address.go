@@ -122,7 +122,7 @@ func (m *model) restore(l link.Start, f *travel.Future, back func()) {
 		m.enterAt(l.Step)
 		m.show(l)
 		rests := m.guide.Active() && !m.guide.OnTheWay() && !m.player.AtQuestion()
-		if m.embedded && rests && m.guide.Following() != guide.NoStop {
+		if m.embedded && !l.Paused && rests && m.guide.Following() != guide.NoStop {
 			m.nextStop() // the visitor has pressed Play on the poster
 		}
 		return

@@ -97,6 +97,26 @@ func TestAnEmbeddedPageAddsNoEntry(t *testing.T) {
 	}
 }
 
+// The figures of the book open these addresses.
+func TestAnEmbedPlaysToTheNextStopUnlessItIsPaused(t *testing.T) {
+	for _, lesson := range open(t, wide).library.Lessons {
+		first := open(t, wide)
+		first.OpenAddress(link.Start{Open: lesson.Name, Step: 1}.Encode(), true)
+		stops := first.guide.Stops()
+		for i := range stops {
+			starts := []link.Start{{Scenario: lesson.Text, Step: i + 1, Embed: true, Paused: true}}
+			if i > 0 && stops[i-1].Ask == nil && stops[i-1].Future == stops[i].Future {
+				starts = append(starts, link.Start{Open: lesson.Name, Step: i, Embed: true})
+			}
+			for _, start := range starts {
+				r := open(t, wide)
+				r.OpenAddress(start.Encode(), true)
+				r.restsAt(i)
+			}
+		}
+	}
+}
+
 // titledHistory is a host that records the title of each entry in the browser's history.
 type titledHistory struct {
 	Host
