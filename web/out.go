@@ -119,7 +119,12 @@ func (s *Site) Write(dir string) (err error) {
 	if err := replace(root, begunName, text); err != nil {
 		return fmt.Errorf("cannot write the site: %w", err)
 	}
+	written := map[string]bool{}
 	for _, f := range files {
+		f, err := f.complete()
+		if err != nil {
+			return err
+		}
 		for _, form := range [...]struct {
 			suffix string
 			data   []byte
@@ -130,15 +135,15 @@ func (s *Site) Write(dir string) (err error) {
 			if err := replace(root, f.Name+form.suffix, form.data); err != nil {
 				return fmt.Errorf("cannot write the site: %w", err)
 			}
+			written[f.Name+form.suffix] = true
 		}
 	}
 	if err := replace(root, manifestName, text); err != nil {
 		return fmt.Errorf("cannot write the site: %w", err)
 	}
 	for _, f := range old.Files {
-		now := s.Find(f.Name)
 		for _, suffix := range []string{"", brotliSuffix, gzipSuffix} {
-			if now != nil && (suffix == "" || suffix == brotliSuffix && now.Brotli != nil || suffix == gzipSuffix && now.Gzip != nil) {
+			if written[f.Name+suffix] {
 				continue
 			}
 			if err := root.Remove(f.Name + suffix); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -66,6 +66,11 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "there is no such file here; raftarium is at /", http.StatusNotFound)
 		return
 	}
+	f, err := f.complete()
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
+	}
 	data, coding := f.Data, negotiate(r.Header.Values("Accept-Encoding"), f)
 	switch coding {
 	case brotliForm:

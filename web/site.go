@@ -37,6 +37,8 @@ type File struct {
 	Brotli, Gzip []byte
 
 	etag string
+	// produce, if not nil, returns the content in place of Data: see [Site.WithManualOnDemand].
+	produce func() ([]byte, error)
 }
 
 // Find returns the file with the given name, or nil.
