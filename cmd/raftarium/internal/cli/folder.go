@@ -17,6 +17,7 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/web"
 )
@@ -41,7 +42,7 @@ func readCourse(ctx context.Context, folder string, p Program, s Streams) ([]web
 		taken[strings.ToLower(name)] = file
 		sc, err := checkedScenario(ctx, file, p, s)
 		if err == nil {
-			err = checkTasks(ctx, p.Code, sc, file)
+			err = checkTasks(ctx, p.Code, sc, file, s)
 		}
 		if _, mistake := errors.AsType[misuse](err); mistake {
 			wrong = append(wrong, err)
@@ -68,8 +69,21 @@ func readCourse(ctx context.Context, folder string, p Program, s Streams) ([]web
 	return course, errors.Join(wrong...)
 }
 
-// checkTasks returns a misuse if a task in turns of the file fails in `run`.
-func checkTasks(ctx context.Context, code cluster.Code, sc *script.Scenario, file string) error {
+// checkTasks returns a misuse if a task in turns of the file fails in `run`. Tasks that take too long get
+// only a warning.
+func checkTasks(ctx context.Context, code cluster.Code, sc *script.Scenario, file string, s Streams) error {
+	if !hasTask(sc) {
+		return nil
+	}
+	short, err := guarded(ctx, func(context.Context) (bool, error) { return tasksAreShort(code, sc), nil })
+	if err != nil {
+		return fmt.Errorf("checking %s: %w", file, err)
+	}
+	if !short {
+		fmt.Fprintf(s.Err, "warning: %s: the run is too long to check its tasks here; see `run` for this file\n", script.Visible(file))
+		return nil
+	}
+
 	r := runner{code: code, sc: sc}
 	var o outcomes
 	if err := r.checkSolutions(ctx, &o); err != nil {
@@ -90,6 +104,56 @@ func checkTasks(ctx context.Context, code cluster.Code, sc *script.Scenario, fil
 
 // checkedEvents limits the events that are played for each file, so that the page starts soon.
 const checkedEvents = 500_000
+
+// tasksAreShort reports whether a scenario reaches its tasks within checkedEvents, and whether their solutions
+// together take no more. It ends a solution at a mistake, which the real check describes.
+func tasksAreShort(code cluster.Code, sc *script.Scenario) bool {
+	outline := lecture.NewOutline(code, sc)
+	if !outline.Work(checkedEvents) {
+		return false
+	}
+	left := netsim.EventID(checkedEvents)
+	for _, stop := range outline.Stops {
+		if stop.Turns == nil {
+			continue
+		}
+		if !solvesWithin(code, stop.Turns, false, &left) {
+			return false
+		}
+		if stop.Turns.IsPuzzle() && !solvesWithin(code, stop.Turns, true, &left) {
+			return false
+		}
+	}
+	return true
+}
+
+// solvesWithin plays the solution of a task, on real Raft if real is set, and takes its events from left. It
+// reports whether they were enough.
+func solvesWithin(code cluster.Code, task *lecture.Task, real bool, left *netsim.EventID) bool {
+	s, err := task.Start(code, cluster.Options{Trace: -1}, real)
+	if err != nil {
+		return true
+	}
+	limit := s.Events() + *left
+	var played []*lecture.Move
+	for _, name := range task.Solution {
+		move := lecture.Find(task.Offered(s, played), name)
+		if move == nil {
+			break
+		}
+		played = append(played, move)
+		for _, action := range move.Actions {
+			_, _ = s.Act(action) // the real check reports an error
+		}
+		for end := s.Now().Add(task.Turn); !s.AdvanceWithin(end, chunkEvents); {
+			if s.Events() >= limit || s.Full() != nil {
+				return false
+			}
+		}
+	}
+	*left = limit - min(s.Events(), limit)
+	return true
+}
 
 // failedExpectation plays each future up to its last "expect". It describes the first one that
 // fails, or returns "".

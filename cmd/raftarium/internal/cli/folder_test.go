@@ -98,3 +98,13 @@ func TestAFolderIsRefusedIfATaskFailsInRun(t *testing.T) {
 		}
 	}
 }
+
+func TestAFolderDoesNotPlayAVeryLongTask(t *testing.T) {
+	const task = "at 1s turn 10s\nat 1s move timeout\nat 1s goal s2 leads \"Won.\"\nat 1s solution Time out S1, Time out S3, Time out S4, Time out S2\nat 1s note Elect S2.\n"
+	dir := folderWith(t, map[string]string{"a.txt": "servers 15\nworkload none\nheartbeat 1ms\nfor 1s\n" + task})
+	var diag strings.Builder
+	course, err := readCourse(t.Context(), dir, program(), Streams{Err: &diag})
+	if want := "a.txt: the run is too long to check its tasks here"; err != nil || len(course) != 1 || !strings.Contains(diag.String(), want) {
+		t.Errorf("got %d files, the error %v and the warnings %q, want one file and %q", len(course), err, &diag, want)
+	}
+}
