@@ -20,8 +20,8 @@ import (
 
 func main() {
 	web.Carry(raftarium.Source)
-	cli.Manual = func(o cli.ManualOptions) (map[string][]byte, error) {
-		return manual.Build(raftarium.Source, manual.Options(o))
+	cli.Manual = func(o cli.ManualOptions) (map[string]func() ([]byte, error), error) {
+		return manual.Files(raftarium.Source, manual.Options(o))
 	}
 	command.Main(command.Program{Code: ourCode(), Package: "./cmd/raftarium"}, mitlab.Command(), grade.Command(), grade.TryCommand(), handout.Command(),
 		serve.Command(), serve.KVCommand(), serve.ReplayCommand())

@@ -12,8 +12,24 @@ type Stop struct {
 	Rewinds bool
 	// Failed reports that an expectation fails, so the text may not match the picture.
 	Failed bool
-	// Figure is nil if it would repeat the previous one.
+	// Figure is nil unless the Selection asks for it.
 	Figure *Figure
+}
+
+// Selection names the stops that get a figure. The zero value names none.
+type Selection struct {
+	// All names each stop, unless its figure would repeat the previous one. Step names one stop, from 1.
+	All  bool
+	Step int
+	// View is zero for the parts with which the scenario opens.
+	View View
+}
+
+// View has the parts that a figure shows.
+type View struct {
+	Cluster bool // the servers, the clients and the messages
+	Logs    bool
+	Service bool // the values and the session table
 }
 
 // Choice is an answer to a question, with its explanation.

@@ -19,7 +19,7 @@ var audiences = []struct {
 	long      bool
 	documents []document
 }{
-	{title: "Learn Raft", documents: []document{
+	{title: "Use the visualizer", documents: []document{
 		{"README.md", "What raftarium does, and how to get the command."},
 		{"docs/tutorial.md", "Break a cluster and find the cause, in ten minutes."},
 		{"docs/stage.md", "Read the screen, inject faults and go back in time."},
@@ -85,6 +85,9 @@ var titles = map[string]string{"README.md": "Overview and installation"}
 
 // pageName returns the name of the page for a file, or "" if the manual does not have it.
 func pageName(file string) string {
+	if stem := partStem(file); stem != "" {
+		return stem + ".html"
+	}
 	for _, a := range audiences {
 		if slices.ContainsFunc(a.documents, func(d document) bool { return d.file == file }) {
 			stem := strings.TrimSuffix(strings.TrimSuffix(file, ".md"), "/README")
@@ -94,12 +97,25 @@ func pageName(file string) string {
 	return ""
 }
 
-// addGroups makes the pages of all documents and lessons. A teacher's own course comes first.
+// addGroups makes the pages of the book and of all documents. A teacher's own course comes first.
 func (b *builder) addGroups() error {
+	course, err := b.courseLessons()
+	if err != nil {
+		return err
+	}
+	if len(course) > 0 {
+		b.groups = append(b.groups, group{Title: "Course: " + b.CourseName, Pages: course})
+	}
+	book, err := b.book()
+	if err != nil {
+		return err
+	}
+	b.groups = append(b.groups, book)
+
 	for _, a := range audiences {
 		g := group{Title: a.title, Long: a.long}
 		for _, d := range a.documents {
-			p, err := b.convert(d.file)
+			p, err := b.convert(d.file, nil)
 			if err != nil {
 				return fmt.Errorf("%s: %w", d.file, err)
 			}
@@ -109,20 +125,5 @@ func (b *builder) addGroups() error {
 		}
 		b.groups = append(b.groups, g)
 	}
-	if b.Article == nil {
-		return nil
-	}
-
-	lessons, err := b.builtInLessons()
-	if err != nil {
-		return err
-	}
-	course, err := b.courseLessons()
-	if err != nil {
-		return err
-	}
-	b.groups = slices.Insert(b.groups, 1, group{Title: "Read the lessons", Pages: lessons, Long: true})
-	b.groups = slices.Insert(b.groups, 0, group{Title: "Course: " + b.CourseName, Pages: course})
-	b.groups = slices.DeleteFunc(b.groups, func(g group) bool { return len(g.Pages) == 0 })
 	return nil
 }

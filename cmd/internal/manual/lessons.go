@@ -17,39 +17,8 @@ import (
 type lesson struct {
 	Title, Summary, Teaches string
 	Address                 string // in the visualizer
-	Stops                   []stop
+	Stops                   []*stop
 	Hints                   []string
-}
-
-// stop is a stop with its place in the page and in the visualizer.
-type stop struct {
-	article.Stop
-	Number   int
-	Address  string
-	Section  *section // the section that it begins, or nil
-	Pictures map[string]template.HTML
-}
-
-// builtInLessons returns the pages of the built-in course.
-func (b *builder) builtInLessons() (pages []*page, err error) {
-	for _, s := range scenarios.Library() {
-		if !s.Lesson() {
-			continue
-		}
-		title := s.Heading()
-		if number, numbered := strings.CutPrefix(s.Name, "lesson-"); numbered {
-			title = "Lesson " + number + ": " + title
-		}
-		p, err := b.lessonPage(s, title, b.builtIn(s))
-		if err != nil {
-			return nil, err
-		}
-		if p != nil {
-			p.Name = s.Name + ".html"
-			pages = append(pages, p)
-		}
-	}
-	return pages, nil
 }
 
 // unsafeInName matches the characters of a file's name that an address or a host may treat specially.
@@ -58,9 +27,12 @@ var unsafeInName = regexp.MustCompile(`[^\pL\pM\pN_.-]`)
 // courseLessons returns the pages of a teacher's own course. Their names have a prefix, because a file
 // may be called lesson-1 or index.
 func (b *builder) courseLessons() (pages []*page, err error) {
+	if b.Article == nil {
+		return nil, nil
+	}
 	taken := map[string]bool{}
 	for _, s := range b.Course {
-		p, err := b.lessonPage(s, s.Heading(), link.Start{Open: s.Name})
+		p, err := b.lessonPage(s)
 		if err != nil {
 			return nil, err
 		}
@@ -79,8 +51,8 @@ func (b *builder) courseLessons() (pages []*page, err error) {
 }
 
 // lessonPage returns the page of a lesson without its name, or nil if the lesson gets none.
-func (b *builder) lessonPage(s scenarios.Scenario, title string, start link.Start) (*page, error) {
-	stops, err := b.Article(s)
+func (b *builder) lessonPage(s scenarios.Scenario) (*page, error) {
+	stops, err := b.Article(s, article.Selection{})
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", s.File(), err)
 	}
@@ -88,16 +60,32 @@ func (b *builder) lessonPage(s scenarios.Scenario, title string, start link.Star
 		return nil, nil
 	}
 
-	l := lesson{Title: title, Summary: s.Summary(), Teaches: s.Teaches(), Address: visualizer(start), Hints: s.Hints()}
-	used := anchors{}
-	current := &section{Level: 1, Title: title, Anchor: "title"}
-	current.Lines = slices.DeleteFunc([]string{l.Teaches, s.Keywords()}, func(line string) bool { return line == "" })
-	p := &page{Title: title, Description: cmp.Or(l.Summary, l.Teaches, stops[0].Text), Sections: []*section{current}}
-	questions := 0
-	for i, original := range stops {
-		start.Step = i + 1
-		st := stop{Stop: original, Number: start.Step, Address: visualizer(start), Pictures: picturesOf(original.Figure)}
+	l, sections := arrangeLesson(s, stops)
+	p := &page{Title: l.Title, Description: cmp.Or(l.Summary, l.Teaches, stops[0].Text), Sections: sections, Book: true}
+	p.draw = func() (template.HTML, error) {
+		drawn, err := b.Article(s, article.Selection{All: true})
+		if err != nil {
+			return "", err
+		}
+		l, _ := arrangeLesson(s, drawn)
+		return b.render("lesson.html", l)
+	}
+	return p, nil
+}
 
+// arrangeLesson arranges the stops of a lesson. Each question and each task begins a section. The notes that follow a
+// question in its future show what happens next, so they belong to its answer.
+func arrangeLesson(s scenarios.Scenario, stops []article.Stop) (lesson, []*section) {
+	start := link.Start{Open: s.Name}
+	l := lesson{Title: s.Heading(), Summary: s.Summary(), Teaches: s.Teaches(), Address: visualizer(start), Hints: s.Hints()}
+	current := &section{Level: 1, Title: l.Title, Anchor: "title"}
+	current.Lines = slices.DeleteFunc([]string{l.Teaches, s.Keywords()}, func(line string) bool { return line == "" })
+	sections := []*section{current}
+
+	used := anchors{}
+	questions := 0
+	for i := range stops {
+		st := stopAt(stops, i+1, start)
 		heading := ""
 		if st.Choices != nil {
 			questions++
@@ -108,25 +96,16 @@ func (b *builder) lessonPage(s scenarios.Scenario, title string, start link.Star
 		if heading != "" {
 			current = &section{Level: 2, Title: heading, Anchor: used.add(heading)}
 			st.Section = current
-			p.Sections = append(p.Sections, current)
+			sections = append(sections, current)
 		}
 		current.Lines = append(current.Lines, st.Text)
-		l.Stops = append(l.Stops, st)
-	}
-	p.Body, err = b.render("lesson.html", l)
-	return p, err
-}
 
-// picturesOf returns the variants of a figure by their classes, with which style.css shows one of them. They
-// are part of the page, because a browser refuses an SVG file if the host does not know its MIME type.
-func picturesOf(f *article.Figure) map[string]template.HTML {
-	if f == nil {
-		return nil
+		goesOn := i > 0 && heading == "" && !st.Rewinds
+		if last := len(l.Stops) - 1; goesOn && l.Stops[last].Choices != nil {
+			l.Stops[last].Explanation = append(l.Stops[last].Explanation, st)
+		} else {
+			l.Stops = append(l.Stops, st)
+		}
 	}
-	return map[string]template.HTML{
-		"wide light":   template.HTML(f.Wide.Light),
-		"wide dark":    template.HTML(f.Wide.Dark),
-		"narrow light": template.HTML(f.Narrow.Light),
-		"narrow dark":  template.HTML(f.Narrow.Dark),
-	}
+	return l, sections
 }

@@ -9,27 +9,36 @@ import (
 )
 
 // sampleArticle gives the same stops to each lesson, except to one that is called "empty".
-func sampleArticle(s scenarios.Scenario) ([]article.Stop, error) {
+func sampleArticle(s scenarios.Scenario, selection article.Selection) ([]article.Stop, error) {
 	if s.Name == "empty" {
 		return nil, nil
 	}
 	image := article.Image{Light: "<svg></svg>", Dark: "<svg></svg>"}
 	figure := &article.Figure{Description: "S1: leader.", Wide: image, Narrow: image}
-	return []article.Stop{
+	stops := []article.Stop{
 		{Text: "At <first>", Figure: figure},
 		{Text: "Who wins?", Choices: []article.Choice{{Text: "S1", Reply: "Too old."}, {Text: "S2", Reply: "Up to date.", Right: true}}},
 		{Text: "Afterwards", Figure: figure},
+		{Text: "Later", Figure: figure},
+		{Text: "Suppose", Rewinds: true},
 		{Text: "Break it.", Task: &article.Task{Flaw: "Two votes.", Rule: "One vote.", Moves: []string{"Wait"}, Solution: []string{"Crash S1"}}},
-	}, nil
+	}
+	if selection.Step != 0 { // for a chapter, which may name any stop of its real lesson
+		stops = append(stops, make([]article.Stop, 20-len(stops))...)
+		for i := range stops {
+			stops[i].Figure = figure
+		}
+	}
+	return stops, nil
 }
 
 func TestALessonHasItsOwnOrderAndFoldsItsAnswers(t *testing.T) {
-	files := build(t, Options{Article: sampleArticle})
-	wantInOrder(t, files, "lesson-3.html", "<main",
-		"At &lt;first&gt;", `href="../index.html#open=lesson-3&amp;step=1"`, "<svg>",
-		"Who wins?", "<details>", "Wrong: S1", "Too old.", "Right: S2", "Up to date.", "</details>",
-		"Afterwards", `href="../index.html#open=lesson-3&amp;step=3"`, "<svg>",
-		"Break it.", "Two votes.", "Wait", "step=4", "<details>", "Crash S1", "One vote.", "</details>")
+	files := build(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New("own", "")}})
+	wantInOrder(t, files, "course-own.html", "<main",
+		"At &lt;first&gt;", `href="../index.html#open=own&amp;step=1"`, "<svg>",
+		`id="question-1"`, "Who wins?", "<details>", "Wrong: S1", "Too old.", "Right: S2", "Up to date.",
+		"Afterwards", `href="../index.html#open=own&amp;step=3"`, "<svg>", "Later", "</details>",
+		"Suppose", `id="your-turn"`, "Break it.", "Two votes.", "Wait", "step=6", "<details>", "Crash S1", "One vote.", "</details>")
 }
 
 func TestEachLessonOfACourseHasAPageOfItsOwn(t *testing.T) {
@@ -42,7 +51,7 @@ func TestEachLessonOfACourseHasAPageOfItsOwn(t *testing.T) {
 	for name, file := range map[string]string{"index": "index", "lesson-1": "lesson-1", "Week 1": "week-1", "week#1": "week-1-", "выборы": "выборы"} {
 		wantInOrder(t, files, "course-"+file+".html", "Course: &lt;mine&gt;", "<h1", "&lt;b&gt;"+name, "index.html#open=")
 	}
-	wantInOrder(t, files, "lesson-1.html", "<h1", "Lesson 1", "index.html#s=")
+	wantInOrder(t, files, "lesson-1.html", "Chapter 1", "index.html#s=", "<h1")
 	if strings.Contains(string(files["index.html"]), "course-empty") {
 		t.Error("the front page lists a file without stops")
 	}

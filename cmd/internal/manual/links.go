@@ -50,8 +50,10 @@ func (b *builder) resolve(destination, file string) string {
 	if name := cmp.Or(pageName(target), pageName(target+"/README.md")); name != "" {
 		return name + anchor
 	}
-	if s, ok := scenarios.Find(path.Base(target)); ok && path.Dir(target) == "docs/scenarios" {
-		return visualizer(b.builtIn(s))
+	if l, ok := parseStopLink(destination, file); ok {
+		start := b.builtIn(l.scenario)
+		start.Step = l.step
+		return visualizer(start)
 	}
 	if b.Source == "" {
 		return ""

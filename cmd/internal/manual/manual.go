@@ -9,7 +9,9 @@ import (
 	"fmt"
 	"html/template"
 	"io/fs"
+	"slices"
 	"strings"
+	"sync"
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
@@ -24,8 +26,9 @@ type Options struct {
 	// Course has the files of a teacher's own course, which replace the library of the visualizer.
 	Course     []scenarios.Scenario
 	CourseName string
-	// Article returns the stops of a lesson, or nil if it gets no page. If Article is nil, no lesson gets one.
-	Article func(scenarios.Scenario) ([]article.Stop, error)
+	// Article returns the stops of a scenario with the selected figures, or nil if it gets no page. If Article
+	// is nil, the book has links in place of its figures and questions, and a course gets no pages.
+	Article func(scenarios.Scenario, article.Selection) ([]article.Stop, error)
 }
 
 // theme has the templates, and the files in assets.
@@ -48,8 +51,12 @@ type page struct {
 	Description string // one line, for the front page
 	Body        template.HTML
 	Sections    []*section // the first one has the title
+	Book        bool       // it has the layout of a chapter
 
 	Previous, Next *page
+
+	// draw, if not nil, returns the body with its figures. They take too much memory to keep those of all pages.
+	draw func() (template.HTML, error)
 }
 
 // section is a heading with the text up to the next one.
@@ -80,17 +87,51 @@ type builder struct {
 	source    fs.FS
 	templates *template.Template
 	groups    []group
-	files     map[string][]byte
+	files     map[string][]byte // all but the pages
+	pages     []*page
 }
 
 // Build returns the files of the site's folder "manual" by their names. source has go.mod at its top.
 func Build(source fs.FS, o Options) (map[string][]byte, error) {
+	producers, err := Files(source, o)
+	if err != nil {
+		return nil, err
+	}
+	files := map[string][]byte{}
+	for name, produce := range producers {
+		if files[name], err = produce(); err != nil {
+			return nil, err
+		}
+	}
+	return files, nil
+}
+
+// Files is like [Build], but returns a function that makes each file. Only the function of a page draws its
+// figures. The functions are safe for concurrent use.
+func Files(source fs.FS, o Options) (map[string]func() ([]byte, error), error) {
 	b := builder{Options: o, source: source, files: map[string][]byte{}}
 	b.templates = template.Must(template.ParseFS(theme, "*.html"))
 	if err := b.build(); err != nil {
 		return nil, fmt.Errorf("making the manual: %w", err)
 	}
-	return b.files, nil
+
+	producers := map[string]func() ([]byte, error){}
+	for name, data := range b.files {
+		producers[name] = func() ([]byte, error) { return data, nil }
+	}
+	var oneAtATime sync.Mutex
+	for _, p := range b.pages {
+		producers[p.Name] = func() ([]byte, error) {
+			oneAtATime.Lock()
+			defer oneAtATime.Unlock()
+			data, err := b.writePage(*p)
+			if err != nil {
+				return nil, fmt.Errorf("making %s of the manual: %w", p.Name, err)
+			}
+			return data, nil
+		}
+	}
+	return producers, nil
 }
 
 func (b *builder) build() (err error) {
@@ -115,20 +156,23 @@ func (b *builder) build() (err error) {
 		pages[i-1].Next = pages[i]
 		pages[i].Previous = pages[i-1]
 	}
-	if b.files[indexName], err = searchIndex(pages[1:]); err != nil {
-		return err
-	}
+	b.pages = pages
 
-	repository := parseSource(b.Source).home
-	edition := b.edition()
-	for _, p := range pages {
-		var out bytes.Buffer
-		if err := b.templates.ExecuteTemplate(&out, "page.html", layout{p, b.groups, repository, edition, forwardsOf(p, pages)}); err != nil {
-			return fmt.Errorf("%s: %w", p.Name, err)
+	searched := slices.DeleteFunc(slices.Clone(pages[1:]), func(p *page) bool { return p.Name == wholeBookPage })
+	b.files[indexName], err = searchIndex(searched)
+	return err
+}
+
+// writePage takes a copy of the page, so that the builder does not keep its figures.
+func (b *builder) writePage(p page) (_ []byte, err error) {
+	if p.draw != nil {
+		if p.Body, err = p.draw(); err != nil {
+			return nil, err
 		}
-		b.files[p.Name] = out.Bytes()
 	}
-	return nil
+	var out bytes.Buffer
+	err = b.templates.ExecuteTemplate(&out, "page.html", layout{&p, b.groups, parseSource(b.Source).home, b.edition(), forwardsOf(&p, b.pages)})
+	return out.Bytes(), err
 }
 
 // makeFrontPage returns the page that introduces raftarium and lists all other pages.

@@ -141,7 +141,8 @@ func TestEveryPageListsAllPagesAndLeadsToTheNext(t *testing.T) {
 }
 
 func TestTheIndexHasEachHeadingAndTheRowsOfTables(t *testing.T) {
-	files := build(t, Options{Article: sampleArticle})
+	files := build(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New("own", "")}})
+	delete(files, wholeBookPage) // it only repeats the chapters
 	entries := readIndex(t, files).Sections
 	lines := map[string]string{}
 	for _, e := range entries {
@@ -164,7 +165,7 @@ func TestTheIndexHasEachHeadingAndTheRowsOfTables(t *testing.T) {
 	if got := lines["commands.html#raftarium-grade"]; !strings.Contains(got, "\n--seeds-from FILE · ") {
 		t.Errorf("the flags of grade are %q, want a line for --seeds-from", got)
 	}
-	if got := lines["lesson-1.html#question-1"]; got != "Who wins?\nAfterwards" {
+	if got := lines["course-own.html#question-1"]; got != "Who wins?\nAfterwards\nLater\nSuppose" {
 		t.Errorf("a question has the lines %q, want them without its answer", got)
 	}
 }
@@ -197,7 +198,8 @@ func TestTheLogsOfAnExamOpenWithIdleClients(t *testing.T) {
 func TestEveryPageHasAnAudience(t *testing.T) {
 	files, _ := fs.Glob(raftarium.Source, "docs/*.md")
 	exercises, _ := fs.Glob(raftarium.Source, "tests/exercises/[0-9]*/README.md")
-	for _, file := range append(files, exercises...) {
+	chapters, _ := fs.Glob(raftarium.Source, "docs/book/*.md")
+	for _, file := range slices.Concat(files, exercises, chapters) {
 		if pageName(file) == "" {
 			t.Errorf("%s is missing from audiences", file)
 		}

@@ -24,8 +24,8 @@ var markdown = goldmark.New(
 	goldmark.WithRendererOptions(html.WithUnsafe(), renderer.WithNodeRenderers(util.Prioritized(codeRenderer{}, 0))),
 )
 
-// convert makes the page of a Markdown file.
-func (b *builder) convert(file string) (*page, error) {
+// convert makes the page of a Markdown file. edit, if not nil, may change the document once its headings have anchors.
+func (b *builder) convert(file string, edit func(document ast.Node, source []byte) error) (*page, error) {
 	source, err := b.read(file)
 	if err != nil {
 		return nil, err
@@ -34,10 +34,14 @@ func (b *builder) convert(file string) (*page, error) {
 	if _, titled := document.FirstChild().(*ast.Heading); !titled {
 		return nil, errors.New("the file must begin with a heading")
 	}
-	nodes := descendants(document)
-	sections := outline(nodes, source)
+	sections := outline(descendants(document), source)
+	if edit != nil {
+		if err := edit(document, source); err != nil {
+			return nil, err
+		}
+	}
 
-	for _, node := range nodes {
+	for _, node := range descendants(document) {
 		switch n := node.(type) {
 		case *ast.Link:
 			b.rewriteLink(n, file)

@@ -82,6 +82,37 @@
   }
   if (navigator.clipboard) all('.code').forEach(addCopyButton);
 
+  // ---- Play replaces the picture of a figure with the visualizer. That needs much memory, so one figure is live at a time.
+
+  function closeFigure(figure) {
+    figure.classList.remove('live');
+    figure.querySelector('iframe').remove();
+    figure.querySelector('.play').textContent = 'Play';
+  }
+
+  function playFigure(figure) {
+    // A figure above this one shrinks when it closes. The reader must not lose their place.
+    const top = figure.getBoundingClientRect().top;
+    all('figure.live').forEach(closeFigure);
+    scrollBy(0, figure.getBoundingClientRect().top - top);
+
+    const frame = document.createElement('iframe');
+    frame.title = 'This figure in the visualizer';
+    frame.src = figure.dataset.play;
+    figure.prepend(frame);
+    figure.classList.add('live');
+    figure.querySelector('.play').textContent = 'Close';
+    figure.scrollIntoView({ block: 'nearest' });
+  }
+
+  for (const figure of all('figure[data-play]')) {
+    const button = document.createElement('button');
+    button.className = 'play';
+    button.textContent = 'Play';
+    button.addEventListener('click', () => (figure.classList.contains('live') ? closeFigure : playFigure)(figure));
+    figure.querySelector('figcaption').append(button);
+  }
+
   // ---- Paper cannot unfold an answer
 
   addEventListener('beforeprint', () => {

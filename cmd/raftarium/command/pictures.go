@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 
+	"raftarium/cmd/internal/figures"
 	_ "raftarium/cmd/raftarium/failure/pictures" // reports of violations have pictures
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/netsim/cluster/travel"
@@ -20,7 +21,7 @@ import (
 const pngScale = 2
 
 func pictures() cli.Pictures {
-	p := cli.Pictures{Picture: writePicture, Sheet: writeSheet, Article: drawArticle, FirstScreen: writeFirstScreen}
+	p := cli.Pictures{Picture: writePicture, Sheet: writeSheet, Article: figures.Stops, FirstScreen: writeFirstScreen}
 	for _, v := range picture.Views() {
 		p.Views = append(p.Views, v.Name)
 	}

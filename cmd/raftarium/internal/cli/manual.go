@@ -5,14 +5,14 @@ import (
 	"raftarium/docs/scenarios"
 )
 
-// Manual returns the files of the manual for `web`. It is nil in all programs but ours, so that they
+// Manual returns the functions that make the files of the manual, for `web`. It is nil in all programs but ours, so that they
 // need no Markdown parser.
-var Manual func(ManualOptions) (map[string][]byte, error)
+var Manual func(ManualOptions) (map[string]func() ([]byte, error), error)
 
 // ManualOptions has the fields of the options of package manual.
 type ManualOptions struct {
 	Source     string
 	Course     []scenarios.Scenario
 	CourseName string
-	Article    func(scenarios.Scenario) ([]article.Stop, error)
+	Article    func(scenarios.Scenario, article.Selection) ([]article.Stop, error)
 }

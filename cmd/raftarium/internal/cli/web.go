@@ -218,18 +218,20 @@ func withManual(ctx context.Context, site *web.Site, p Program, o ManualOptions,
 		return site, nil
 	}
 	if p.Pictures.Article != nil {
-		o.Article = func(lesson scenarios.Scenario) ([]article.Stop, error) { return articleOf(ctx, p, lesson, s) }
+		o.Article = func(lesson scenarios.Scenario, figures article.Selection) ([]article.Stop, error) {
+			return articleOf(ctx, p, lesson, figures, s)
+		}
 	}
 	files, err := Manual(o)
 	if err != nil {
 		return nil, err
 	}
-	return site.WithManual(files)
+	return site.WithManualOnDemand(files)
 }
 
 // articleOf returns the stops for the page of a lesson, or nil if it gets no page. The visualizer can open
-// a lesson that is too long for a page, so a failure to draw it only causes a note.
-func articleOf(ctx context.Context, p Program, lesson scenarios.Scenario, s Streams) ([]article.Stop, error) {
+// a lesson that is too long for a page, so a failure to list its stops only causes a note.
+func articleOf(ctx context.Context, p Program, lesson scenarios.Scenario, figures article.Selection, s Streams) ([]article.Stop, error) {
 	sc, err := script.Parse(strings.NewReader(lesson.Text), lesson.File())
 	if err != nil {
 		return nil, err
@@ -238,9 +240,10 @@ func articleOf(ctx context.Context, p Program, lesson scenarios.Scenario, s Stre
 		return nil, nil
 	}
 	stops, err := guarded(ctx, func(ctx context.Context) ([]article.Stop, error) {
-		return p.Pictures.Article(ctx, Drawing{Code: p.Code, Scenario: sc})
+		return p.Pictures.Article(ctx, p.Code, sc, figures)
 	})
-	if err != nil && ctx.Err() == nil {
+	onlyLists := figures == article.Selection{}
+	if err != nil && ctx.Err() == nil && onlyLists {
 		fmt.Fprintf(s.Err, "note: %s gets no page in the manual: %v\n", script.Visible(lesson.Name), err)
 		return nil, nil
 	}

@@ -1,13 +1,10 @@
-//go:build !js && !headless
-
-package command
+package figures
 
 import (
 	"strings"
 	"testing"
 
 	"raftarium/cmd/internal/article"
-	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
 )
@@ -29,6 +26,7 @@ at 142ms  cut s1 s2
 at 142ms  ask "drawn, with a cut" right "Yes" "So." | "No" "Why?"
 at 143ms  get c1 x via s1
 at 143ms  note drawn, with a request
+at 143ms  ask "drawn, because the last picture is folded" right "Yes" "So." | "No" "Why?"
 future 2 from 1 at 142ms
 at 142ms  note drawn, in another future
 `
@@ -36,9 +34,9 @@ at 142ms  note drawn, in another future
 	if err != nil {
 		t.Fatal(err)
 	}
-	stops, err := drawArticle(t.Context(), cli.Drawing{Code: builtin.Code(), Scenario: sc})
-	if err != nil || len(stops) != 7 {
-		t.Fatalf("got %d stops and the error %v, want 7 stops", len(stops), err)
+	stops, err := Stops(t.Context(), builtin.Code(), sc, article.Selection{All: true})
+	if err != nil || len(stops) != 8 {
+		t.Fatalf("got %d stops and the error %v, want 8 stops", len(stops), err)
 	}
 	for i, stop := range stops {
 		if got, want := stop.Figure != nil, strings.HasPrefix(stop.Text, "drawn"); got != want {

@@ -1,44 +1,72 @@
-//go:build !js && !headless
-
-package command
+// Package figures plays a lesson, and draws its stops for a page of the manual.
+package figures
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"strings"
 
 	"raftarium/cmd/internal/article"
-	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/docs/scenarios"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/picture"
 	"raftarium/viz/picture/sheet"
-	"raftarium/viz/ui"
 )
 
-// drawArticle plays a lesson, and returns its stops for a page of the manual.
-func drawArticle(ctx context.Context, d cli.Drawing) ([]article.Stop, error) {
+// Stops returns all stops of a scenario, with the selected figures.
+func Stops(ctx context.Context, code cluster.Code, sc *script.Scenario, selection article.Selection) ([]article.Stop, error) {
 	var stops []article.Stop
-	var previous drawn
-	err := sheet.Walk(ctx, d.Code, d.Scenario, func(m *sheet.Moment) {
-		stop := article.Stop{
+	var all cast
+	future := 0
+	err := sheet.Walk(ctx, code, sc, func(m *sheet.Moment) {
+		stops = append(stops, article.Stop{
 			Text:      m.Text,
 			Direction: picture.Direction(m.Text),
 			Choices:   choicesOf(m.Ask),
 			Task:      taskOf(m),
-			Rewinds:   len(stops) > 0 && m.Future != previous.future,
+			Rewinds:   len(stops) > 0 && m.Future != future,
 			Failed:    m.Failed != "",
+		})
+		future = m.Future
+		all.add(m.View)
+	})
+	if err != nil || selection == (article.Selection{}) {
+		return stops, err
+	}
+
+	// The figures need a second pass, because the first one already leaves room for servers that join later.
+	view := cmp.Or(selection.View, usualView(sc))
+	places := placesFor(all.clusters...)
+	var previous drawn
+	step := 0
+	inAnswer := false
+	err = sheet.Walk(ctx, code, sc, func(m *sheet.Moment) {
+		stop := &stops[step]
+		step++
+		if stop.Choices != nil || stop.Task != nil || stop.Rewinds {
+			inAnswer = false
 		}
-		if !previous.alsoShows(m) {
-			stop.Figure = drawFigure(m)
-			previous = drawn{future: m.Future, at: m.At, state: visibleState(m.View), entry: m.Options.Subject.Index}
+		repeats := previous.alsoShows(m) && (inAnswer || !previous.inAnswer)
+		if step == selection.Step || (selection.All && !repeats) {
+			stop.Figure = figure{Moment: m, view: view, places: places, clientRoom: all.hasClients}.draw()
+			previous = drawn{future: m.Future, at: m.At, state: visibleState(m.View), entry: m.Options.Subject.Index, inAnswer: inAnswer}
 		}
-		stops = append(stops, stop)
+		inAnswer = inAnswer || stop.Choices != nil
 	})
 	return stops, err
+}
+
+func usualView(sc *script.Scenario) article.View {
+	file := scenarios.New(sc.Source.Name, sc.Source.Text)
+	if file.View() == "service" {
+		return article.View{Logs: true, Service: true}
+	}
+	return article.View{Cluster: true, Logs: true}
 }
 
 func choicesOf(ask *script.Ask) (choices []article.Choice) {
@@ -72,6 +100,8 @@ type drawn struct {
 	at     netsim.Time
 	state  string     // a result of visibleState
 	entry  raft.Index // the column that has a frame
+
+	inAnswer bool // the page folds it with the answer to a question, so a reader may not have seen it
 }
 
 // alsoShows reports whether a picture of the moment would repeat this one. A note may be about an
@@ -108,27 +138,4 @@ func visibleState(v *cluster.View) string {
 		fmt.Fprintln(&b, c.Seq, c.Try, c.Completed, c.GaveUp)
 	}
 	return b.String()
-}
-
-// drawFigure draws a moment at the sizes at which the page shows it, so that its text is not scaled down.
-func drawFigure(m *sheet.Moment) *article.Figure {
-	servers := len(m.View.Servers)
-	logs := 30 + 34*servers
-	if m.View.Hidden.Has(script.PartLogs) {
-		logs = 0
-	}
-
-	m.Options.Lesson = true
-	wide := drawImage(m, 770, max(320, logs+190))
-	m.Options.Narrow = true
-	narrow := drawImage(m, 356, 320+logs)
-	return &article.Figure{Description: m.Description(), Wide: wide, Narrow: narrow}
-}
-
-func drawImage(m *sheet.Moment, width, height int) article.Image {
-	const fontSize = 12
-	svg := func(theme ui.Theme) string {
-		return m.Draw(theme, float32(width), float32(height), fontSize).Inline(`aria-hidden="true"`)
-	}
-	return article.Image{Light: svg(ui.Light), Dark: svg(ui.Dark)}
 }
