@@ -34,6 +34,9 @@ var purposes = []struct{ title, folders string }{
 	{"Lessons and exam questions", "docs internal/glossary netsim/cluster/lesson netsim/cluster/lecture netsim/cluster/history netsim/cluster/practice " +
 		"netsim/cluster/internal/logrows netsim/cluster/internal/origin netsim/cluster/internal/proof"},
 	{"The interface", "viz web"},
+	{"The dialogs and panels", "viz/internal/dialog viz/internal/panel viz/internal/frame"},
+	{"The caption and the player", "viz/internal/caption viz/internal/player"},
+	{"The views", "viz/scene"},
 	{"The command", ". cmd tests/builtin"},
 	{"The real service", "kv/live cmd/raftarium/internal/serve"},
 	{"Exercises and grading", "tests/exercises tests/bugs netsim/cluster/bug cmd/raftarium/internal/grade cmd/raftarium/internal/handout"},
