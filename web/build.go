@@ -14,6 +14,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/lockedfile"
 
+	"raftarium/internal/webstart"
 	"raftarium/web/gotool"
 )
 
@@ -72,7 +73,7 @@ func Build(ctx context.Context, o Options) (*Site, error) {
 	if err != nil {
 		return nil, err
 	}
-	cache, err := cacheDir(o.Cache)
+	cache, err := webstart.CacheDir(o.Cache)
 	if err != nil {
 		return nil, err
 	}
@@ -121,21 +122,6 @@ func (o *Options) failed(err error) error {
 		b.Package = o.Package
 	}
 	return err
-}
-
-// cacheDir returns the cache directory and creates it if necessary.
-func cacheDir(dir string) (string, error) {
-	if dir == "" {
-		base, err := os.UserCacheDir()
-		if err != nil {
-			base = os.TempDir()
-		}
-		dir = filepath.Join(base, "raftarium")
-	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return "", fmt.Errorf("cannot create a build folder: %w", err)
-	}
-	return dir, nil
 }
 
 // goCommand runs the go command in a module.
@@ -188,16 +174,12 @@ func (g goCommand) build(ctx context.Context, o Options, cache string, logw io.W
 	if _, err := os.Stat(place + ".wasm"); err != nil {
 		fmt.Fprintln(logw, "building the WebAssembly; the first time takes about a minute")
 	}
-	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-tags=" + o.Tags, "-o", place + ".wasm"}
-	for _, pattern := range notInlined {
-		args = append(args, "-gcflags="+pattern+"=-l")
-	}
-	args = append(args, "-gcflags="+moduleName+"/viz/internal/face=") // the last match wins, and every frame measures text
+	args := append([]string{"build", "-o", place + ".wasm"}, webstart.WasmFlags(o.Tags)...)
 	if overlay := os.Getenv(OverlayVariable); overlay != "" && g.dir == os.Getenv(SourceVariable) {
 		args = append(args, "-overlay="+overlay)
 	}
 	args = append(args, o.Package)
-	if _, err := g.run(ctx, []string{"GOOS=js", "GOARCH=wasm"}, args...); err != nil {
+	if _, err := g.run(ctx, webstart.WasmSettings, args...); err != nil {
 		return nil, err
 	}
 	wasm, err := os.ReadFile(place + ".wasm")
@@ -208,24 +190,4 @@ func (g goCommand) build(ctx context.Context, o Options, cache string, logw io.W
 		return nil, fmt.Errorf("%s is not a main package: building it gave no WebAssembly", o.Package)
 	}
 	return wasm, nil
-}
-
-// notInlined lists large packages that take little of the time of a run or a frame. Without
-// inlining in them, the compressed page is about 8 % smaller.
-var notInlined = []string{
-	"go/...", "text/...", "net/...", "log/...", "regexp/...", "encoding/gob", "encoding/json", "math/big", "archive/zip",
-	"golang.org/x/text/...", "github.com/hajimehoshi/ebiten/v2/internal/shader...",
-	moduleName + "/viz/app/...", moduleName + "/viz/picture", moduleName + "/netsim/cluster/history",
-	moduleName + "/netsim/cluster/script/...", moduleName + "/netsim/cluster/story", moduleName + "/netsim/cluster/internal/...",
-	moduleName + "/netsim/cluster/hunt", moduleName + "/netsim/cluster/lesson", moduleName + "/netsim/cluster/lecture",
-	moduleName + "/netsim/cluster/practice", moduleName + "/netsim/cluster/recording/...", moduleName + "/viz/internal/...",
-	moduleName + "/web/...", moduleName + "/netsim/cluster/chart", moduleName + "/netsim/cluster/travel", moduleName + "/viz/ui",
-	moduleName + "/viz/scene", moduleName + "/viz/scene/internal/inspector", moduleName + "/viz/scene/internal/eventlog",
-	moduleName + "/viz/scene/internal/pair", moduleName + "/viz/scene/internal/written", moduleName + "/viz/scene/internal/verdict",
-	moduleName + "/tests/...", "html", "image/png", "github.com/anishathalye/porcupine", "github.com/tidwall/btree",
-	"github.com/hajimehoshi/ebiten/v2", "github.com/hajimehoshi/ebiten/v2/internal/png", "github.com/hajimehoshi/ebiten/v2/internal/ui",
-	"github.com/hajimehoshi/ebiten/v2/internal/gamepad...", "github.com/hajimehoshi/ebiten/v2/internal/vmprotocol",
-	"github.com/go-text/...", "golang.org/x/image/font/sfnt", "reflect", "os/...", "syscall", "internal/poll", "bufio", "context",
-	"path/...", "io/fs", "compress/...", "encoding/csv", "encoding/base32", "image/draw", "fmt",
-	moduleName + "/docs/scenarios", moduleName + "/netsim/cluster/bug", moduleName + "/cmd/...",
 }

@@ -3,8 +3,6 @@ package web
 import (
 	"context"
 	"errors"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -42,29 +40,5 @@ func TestBuildStopsWhenCanceled(t *testing.T) {
 	_, err := Build(ctx, Options{Package: "./web/testdata/page", Cache: t.TempDir()})
 	if err == nil || !strings.Contains(err.Error(), "enough") {
 		t.Errorf("err = %v", err)
-	}
-}
-
-func TestTheModuleIsFoundFromBelowAndNotTakenForAnother(t *testing.T) {
-	dir := t.TempDir()
-	deep := filepath.Join(dir, "a", "b")
-	other := filepath.Join(dir, "other")
-	for _, d := range []string{deep, other} {
-		if err := os.MkdirAll(d, 0o755); err != nil {
-			t.Fatal(err)
-		}
-	}
-	write := func(d, text string) {
-		if err := os.WriteFile(filepath.Join(d, "go.mod"), []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	write(other, "module somethingelse\n")
-	if got, err := findModuleFrom(moduleName, deep, other); !errors.Is(err, ErrNoSource) {
-		t.Errorf("found %q, %v", got, err)
-	}
-	write(dir, "// the aquarium\nmodule raftarium // ours\n\ngo 1.26\n")
-	if got, err := findModuleFrom(moduleName, "relative", other, deep); err != nil || got != dir {
-		t.Errorf("found %q, %v; want %q", got, err, dir)
 	}
 }

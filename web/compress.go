@@ -24,14 +24,15 @@ const (
 	gzipForm   form = "gzip"
 )
 
-// A compressor returns compressed data, or nil if compression saves too little.
+// A compressor returns compressed data, or nil if compression saves too little. It must be safe
+// for concurrent use.
 type compressor func(data []byte, to form) ([]byte, error)
 
 // Effort is the trade-off between compression time and size.
 type Effort int
 
 const (
-	// Quick is for a server on the machine that built the site. It takes about three seconds.
+	// Quick is for a server on the machine that built the site. It takes about two seconds.
 	Quick Effort = iota
 	// Thorough is for a site that is built once and downloaded often. It takes some seconds.
 	Thorough

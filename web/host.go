@@ -8,13 +8,9 @@ import (
 	"os"
 	"slices"
 	"strings"
-)
 
-// named is a listener with the host that the user asked for.
-type named struct {
-	net.Listener
-	host string
-}
+	"raftarium/internal/webstart"
+)
 
 // hosts are the names of this server. Another site can let its own name point to this
 // machine (DNS rebinding), and the browser then takes this server for a part of that site.
@@ -26,8 +22,8 @@ type hosts struct {
 
 func hostsOf(ln net.Listener) hosts {
 	h := hosts{names: []string{"localhost"}}
-	if n, ok := ln.(*named); ok {
-		h.names = append(h.names, strings.ToLower(n.host))
+	if n, ok := ln.(*webstart.Listener); ok {
+		h.names = append(h.names, strings.ToLower(n.Host))
 	}
 	if a, ok := ln.Addr().(*net.TCPAddr); ok {
 		h.addr = a.AddrPort().Addr().Unmap().WithZone("")

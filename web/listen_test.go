@@ -4,10 +4,8 @@ import (
 	"errors"
 	"net"
 	"net/netip"
-	"os"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
 )
 
@@ -39,28 +37,6 @@ func TestInvalidAddressesAreRefused(t *testing.T) {
 		var bad *AddrError
 		if !errors.As(err, &bad) || !strings.Contains(err.Error(), want) {
 			t.Errorf("Listen(%q): %v, want %q", addr, err, want)
-		}
-	}
-}
-
-// Windows has its own numbers for socket errors.
-func TestARefusedAddressIsReportedWithARemedy(t *testing.T) {
-	for _, c := range []struct {
-		reason syscall.Errno
-		free   string
-		want   string
-	}{
-		{syscall.EADDRINUSE, "127.0.0.1:9", "the address 127.0.0.1:1 is in use, perhaps by another raftarium web: end that program, or use 127.0.0.1:9, which is free: --addr 127.0.0.1:9"},
-		{10048, "127.0.0.1:9", "the address 127.0.0.1:1 is in use, perhaps by another raftarium web: end that program, or use 127.0.0.1:9, which is free: --addr 127.0.0.1:9"},
-		{10048, "", "the address 127.0.0.1:1 is in use, perhaps by another raftarium web: end that program, or choose another port with --addr"},
-		{syscall.EACCES, "127.0.0.1:9", "the system reserves the port of 127.0.0.1:1: use 127.0.0.1:9, which is free: --addr 127.0.0.1:9"},
-		{10013, "127.0.0.1:9", "the system reserves the port of 127.0.0.1:1: use 127.0.0.1:9, which is free: --addr 127.0.0.1:9"},
-		{10049, "", "the address 127.0.0.1:1 does not belong to this machine: use 127.0.0.1:1, or 0.0.0.0:1 for all addresses of this machine"},
-		{syscall.EMFILE, "", "cannot listen on 127.0.0.1:1: listen: bind: " + syscall.EMFILE.Error()},
-	} {
-		err := &net.OpError{Op: "listen", Err: os.NewSyscallError("bind", c.reason)}
-		if got := refusal("127.0.0.1:1", c.free, err).Error(); got != c.want {
-			t.Errorf("error %d:\n got %s\nwant %s", c.reason, got, c.want)
 		}
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 	texttemplate "text/template"
 )
 
@@ -187,12 +188,15 @@ func (s *Site) withText(before, value, after, what string) (*Site, error) {
 	return next, nil
 }
 
-// compress sets the compressed forms.
-func (f *File) compress(by compressor) (err error) {
-	if f.Brotli, err = by(f.Data, brotliForm); err == nil {
-		f.Gzip, err = by(f.Data, gzipForm)
-	}
-	if err != nil {
+// compress sets the compressed forms. It makes both at once, because each takes seconds for the program.
+func (f *File) compress(by compressor) error {
+	var brotliErr, gzipErr error
+	var both sync.WaitGroup
+	both.Go(func() { f.Brotli, brotliErr = by(f.Data, brotliForm) })
+	both.Go(func() { f.Gzip, gzipErr = by(f.Data, gzipForm) })
+	both.Wait()
+
+	if err := cmp.Or(brotliErr, gzipErr); err != nil {
 		return fmt.Errorf("compressing %s: %w", f.Name, err)
 	}
 	return nil

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/lockedfile"
 
+	"raftarium/internal/webstart"
 	"raftarium/web/gotool"
 )
 
@@ -41,10 +42,10 @@ func findSource(cache string) (Source, error) {
 		dir, err := FindModule(moduleName)
 		return Source{Dir: dir}, err
 	}
-	if dir := above(isCheckout, places()...); dir != "" {
+	if dir := webstart.Above(isCheckout, webstart.Places()...); dir != "" {
 		return Source{Dir: dir}, nil
 	}
-	cache, err := cacheDir(cache)
+	cache, err := webstart.CacheDir(cache)
 	if err != nil {
 		return Source{}, err
 	}

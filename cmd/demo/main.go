@@ -2,6 +2,9 @@
 
 // Command demo opens raftarium in a browser. It is the quickest start from a checkout, because it
 // builds only the page, whereas `raftarium web` first needs the whole native program.
+//
+// This program is only a starter with few imports, so that it soon prints its first line. It then
+// builds the WebAssembly and the web server at the same time, and runs the server.
 package main
 
 import (
@@ -12,11 +15,9 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"sync"
 	"syscall"
 
-	"raftarium/cmd/internal/manual"
-	"raftarium/web"
+	"raftarium/internal/webstart"
 )
 
 // These are the exit statuses of raftarium for the same cases.
@@ -30,7 +31,7 @@ const usage = `demo builds the page of raftarium, serves it and opens a browser.
 Usage:
   go run ./cmd/demo [--addr ADDRESS] [--no-open]
 
-      --addr ADDRESS   serve at this address (default ` + web.DefaultAddr + `)
+      --addr ADDRESS   serve at this address (default ` + webstart.DefaultAddr + `)
       --no-open        only print the address
 
 For scenario files and all other commands: go run ./cmd/raftarium --help
@@ -42,42 +43,15 @@ type options struct {
 	noOpen bool
 }
 
-// builder makes the site, and writes a line to log before each slow step.
-type builder func(ctx context.Context, log io.Writer) (*web.Site, error)
-
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	status := run(ctx, os.Args[1:], buildPage, os.Stdout, os.Stderr)
+	status := run(ctx, os.Args[1:], os.Stdout, os.Stderr)
 	stop()
 	os.Exit(status)
 }
 
-// buildPage makes the manual while the go command builds the page, so that the manual does not delay the start.
-func buildPage(ctx context.Context, log io.Writer) (*web.Site, error) {
-	manualFiles := sync.OnceValues(buildManual)
-	go manualFiles()
-
-	site, err := web.Build(ctx, web.Options{Package: "./cmd/raftarium", Tags: "viz", Effort: web.Quick, Log: log})
-	if err != nil {
-		return nil, err
-	}
-	files, err := manualFiles()
-	if err != nil {
-		return nil, err
-	}
-	return site.WithManual(files)
-}
-
-func buildManual() (map[string][]byte, error) {
-	source, err := web.FindSource()
-	if err != nil {
-		return nil, err
-	}
-	return manual.Build(os.DirFS(source.Dir), manual.Options{})
-}
-
 // run serves the page until ctx ends, and returns the exit status.
-func run(ctx context.Context, args []string, build builder, stdout, stderr io.Writer) int {
+func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	o, err := parse(args)
 	if errors.Is(err, flag.ErrHelp) {
 		fmt.Fprint(stdout, usage)
@@ -87,12 +61,15 @@ func run(ctx context.Context, args []string, build builder, stdout, stderr io.Wr
 		fmt.Fprintf(stderr, "demo: %v\n\n%s", err, usage)
 		return statusMisuse
 	}
-	err = serve(ctx, o, build, stdout, stderr)
+	err = start(ctx, o, stdout, stderr)
 	if err == nil || ctx.Err() != nil {
 		return 0
 	}
+	if errors.Is(err, errReported) {
+		return statusFailed
+	}
 	fmt.Fprintln(stderr, "demo:", err)
-	if _, wrong := errors.AsType[*web.AddrError](err); wrong {
+	if _, wrong := errors.AsType[*webstart.AddrError](err); wrong {
 		return statusMisuse
 	}
 	return statusFailed
@@ -101,7 +78,7 @@ func run(ctx context.Context, args []string, build builder, stdout, stderr io.Wr
 func parse(args []string) (o options, err error) {
 	flags := flag.NewFlagSet("demo", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
-	flags.StringVar(&o.addr, "addr", web.DefaultAddr, "")
+	flags.StringVar(&o.addr, "addr", webstart.DefaultAddr, "")
 	flags.BoolVar(&o.noOpen, "no-open", false, "")
 	if err := flags.Parse(args); err != nil {
 		return o, err
@@ -110,28 +87,4 @@ func parse(args []string) (o options, err error) {
 		return o, fmt.Errorf("found %q, but demo takes no arguments", flags.Arg(0))
 	}
 	return o, nil
-}
-
-func serve(ctx context.Context, o options, build builder, stdout, stderr io.Writer) error {
-	// Listen first, so that the user learns about an address in use before the build.
-	ln, err := web.Listen(ctx, o.addr)
-	if err != nil {
-		return err
-	}
-	defer ln.Close()
-	site, err := build(ctx, stderr)
-	if err != nil {
-		return err
-	}
-	local, others := web.Addresses(ln)
-	fmt.Fprintf(stdout, "raftarium is at %s; Ctrl+C ends it\n", local)
-	for _, other := range others {
-		fmt.Fprintf(stdout, "from other machines: %s\n", other)
-	}
-	if !o.noOpen {
-		if err := web.OpenBrowser(ctx, local); err != nil {
-			fmt.Fprintf(stderr, "note: %v; open that address yourself\n", err)
-		}
-	}
-	return web.Serve(ctx, ln, site)
 }

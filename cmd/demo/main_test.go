@@ -5,7 +5,6 @@ package main
 import (
 	"bufio"
 	"context"
-	"errors"
 	"io"
 	"net/http"
 	"os/exec"
@@ -15,56 +14,104 @@ import (
 	"testing"
 
 	"raftarium/internal/slow"
-	"raftarium/web"
+	"raftarium/internal/webstart"
 	"raftarium/web/gotool"
 )
 
 func TestMistakesAreReportedBeforeTheBuild(t *testing.T) {
-	taken, err := web.Listen(t.Context(), "127.0.0.1:0")
+	taken, err := webstart.Listen(t.Context(), "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer taken.Close()
-	build := func(context.Context, io.Writer) (*web.Site, error) { return nil, errors.New("the build has begun") }
+	t.Setenv("PATH", t.TempDir()) // so the build fails at once
+
 	for _, c := range []struct {
 		args   string
 		status int
 		want   string
+		builds bool
 	}{
-		{"--help", 0, "go run ./cmd/raftarium --help"},
-		{"split.txt", statusMisuse, `found "split.txt"`},
-		{"--port 1", statusMisuse, "--addr ADDRESS"},
-		{"--addr 127.0.0.1:many", statusMisuse, "127.0.0.1:many"},
-		{"--addr " + taken.Addr().String(), statusFailed, "in use"},
-		{"--addr 127.0.0.1:0", statusFailed, "the build has begun"},
+		{"--help", 0, "go run ./cmd/raftarium --help", false},
+		{"split.txt", statusMisuse, `found "split.txt"`, false},
+		{"--port 1", statusMisuse, "--addr ADDRESS", false},
+		{"--addr 127.0.0.1:many", statusMisuse, "127.0.0.1:many", false},
+		{"--addr " + taken.Addr().String(), statusFailed, "in use", false},
+		{"--addr 127.0.0.1:0", statusFailed, "https://go.dev/dl", true},
 	} {
 		var out strings.Builder
-		status := run(t.Context(), strings.Fields(c.args), build, &out, &out)
+		status := run(t.Context(), strings.Fields(c.args), &out, &out)
 		if status != c.status || !strings.Contains(out.String(), c.want) {
 			t.Errorf("demo %s: status %d, want %d and %q in:\n%s", c.args, status, c.status, c.want, &out)
+		}
+		if builds := strings.HasPrefix(out.String(), "building the page"); builds != c.builds {
+			t.Errorf("demo %s begins to build: %v, want %v", c.args, builds, c.builds)
+		}
+	}
+}
+
+// dependencies returns the packages that a program links, without the path of this module.
+func dependencies(t *testing.T, program string) (ours, others []string) {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), "go", "list", "-deps", program)
+	cmd.Dir = "../.."
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for p := range strings.FieldsSeq(string(out)) {
+		if own, found := strings.CutPrefix(p, gotool.Module()+"/"); found {
+			ours = append(ours, own)
+		} else {
+			others = append(others, p)
+		}
+	}
+	return ours, others
+}
+
+// The user sees nothing until the starter is compiled.
+func TestTheStarterLinksNoServer(t *testing.T) {
+	ours, others := dependencies(t, "./cmd/demo")
+	if want := []string{"web/gotool", "internal/webstart", "cmd/demo"}; !slices.Equal(ours, want) {
+		t.Errorf("the starter links %q, want %q", ours, want)
+	}
+	large := regexp.MustCompile(`^(net/http|crypto|html|text/template|encoding/json|compress|github\.com)`)
+	for _, p := range others {
+		if large.MatchString(p) {
+			t.Errorf("the starter links %s", p)
 		}
 	}
 }
 
 // The first start is quick only if it compiles nothing of the simulation or the interface natively.
-func TestDemoLinksOnlyThePageAndTheManual(t *testing.T) {
-	manual := []string{ // with the small packages that the list of scenarios needs
-		"cmd/internal/manual", "cmd/internal/article",
+func TestTheServerLinksOnlyThePageAndTheManual(t *testing.T) {
+	allowed := []string{ // with the small packages that the list of scenarios needs
+		"cmd/demo/internal/server", "internal/webstart", "cmd/internal/manual", "cmd/internal/article", "internal/glossary",
 		"docs/scenarios", "netsim/cluster/script/plain", "netsim/cluster/internal/words", "raft", "kv", "kv/internal/varint",
 	}
-	out, err := exec.CommandContext(t.Context(), "go", "list", "-deps", ".").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	for p := range strings.FieldsSeq(string(out)) {
-		own, ours := strings.CutPrefix(p, gotool.Module()+"/")
-		if ours && own != "cmd/demo" && !strings.HasPrefix(own, "web") && !slices.Contains(manual, own) {
-			t.Errorf("demo links %s", p)
+	ours, _ := dependencies(t, serverPackage)
+	for _, p := range ours {
+		if !strings.HasPrefix(p, "web") && !slices.Contains(allowed, p) {
+			t.Errorf("the server links %s", p)
 		}
 	}
 }
 
-func TestDemoServesThePageUntilItIsInterrupted(t *testing.T) {
+func get(t *testing.T, address string) string {
+	t.Helper()
+	res, err := http.Get(address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer res.Body.Close()
+	page, err := io.ReadAll(res.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(page)
+}
+
+func TestDemoServesThePageAndTheBookUntilItIsInterrupted(t *testing.T) {
 	slow.Test(t, "builds the page")
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
@@ -72,20 +119,28 @@ func TestDemoServesThePageUntilItIsInterrupted(t *testing.T) {
 	status := make(chan int, 1)
 	go func() {
 		defer stdout.Close()
-		status <- run(ctx, []string{"--no-open", "--addr", "127.0.0.1:0"}, buildPage, stdout, t.Output())
+		status <- run(ctx, []string{"--no-open", "--addr", "127.0.0.1:0"}, stdout, t.Output())
 	}()
 	line, _ := bufio.NewReader(printed).ReadString('\n')
-	res, err := http.Get(regexp.MustCompile(`http://[^;]+`).FindString(line))
-	if err != nil {
-		t.Fatalf("after %q: %v", line, err)
+	address := regexp.MustCompile(`http://[^;]+`).FindString(line)
+
+	if page := get(t, address); !strings.Contains(page, ".wasm") {
+		t.Errorf("the page names no WebAssembly:\n%s", page)
 	}
-	defer res.Body.Close()
-	page, err := io.ReadAll(res.Body)
-	if err != nil || !strings.Contains(string(page), ".wasm") {
-		t.Errorf("the page names no WebAssembly (%v):\n%s", err, page)
+	chapter := get(t, address+"manual/lesson-6.html")
+	for strings.Contains(chapter, "<h1>Drawing the figures") { // each request waits for a while
+		chapter = get(t, address+"manual/lesson-6.html")
 	}
+	if !strings.Contains(chapter, "<figure") {
+		t.Errorf("the chapter has no figure:\n%s", chapter)
+	}
+
 	interrupt()
 	if got := <-status; got != 0 {
-		t.Errorf("status %d after the interrupt", got)
+		t.Errorf("status %d after the interrupt, want 0", got)
+	}
+	if res, err := http.Get(address); err == nil {
+		res.Body.Close()
+		t.Error("the server still answers after the interrupt")
 	}
 }

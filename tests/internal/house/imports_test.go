@@ -36,6 +36,7 @@ var directions = []direction{
 	{"netsim/cluster/script/plain", []string{"netsim/cluster/internal/words"}},
 	{"internal", nil},
 	{"internal/solve", []string{"raft", "netsim/cluster", "netsim/cluster/lecture", "netsim/cluster/script"}},
+	{"internal/webstart", []string{"web/gotool"}},
 	{"docs/scenarios", []string{"netsim/cluster/script/plain", "internal/glossary"}},
 	{"viz", []string{"raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "internal/glossary", "viz/..."}},
 	// The page, package web and the program share the formats of the address and of the state.
@@ -67,7 +68,7 @@ var directions = []direction{
 	{"viz/text", []string{"viz/draw", "viz/internal/face"}},
 	{"viz/paint", []string{"viz/draw", "viz/text", "viz/internal/face"}},
 	{"viz/ui", []string{"raft", "viz/draw", "viz/text"}},
-	{"web", []string{"web/..."}},
+	{"web", []string{"web/...", "internal/webstart"}},
 	{"web/state", []string{"netsim", "netsim/cluster", "netsim/cluster/check"}},
 	{"cmd", []string{"..."}},
 	{"tests", []string{"..."}},

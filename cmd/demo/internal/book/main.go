@@ -1,0 +1,55 @@
+//go:build !js
+
+// Command book prints one page of the manual with its figures. The server of cmd/demo runs it in the
+// checkout, so that the server itself needs neither the simulation nor the graphics.
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/cmd/internal/figures"
+	"raftarium/cmd/internal/manual"
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+)
+
+func main() {
+	if len(os.Args) != 2 {
+		fmt.Fprintln(os.Stderr, "name one page of the manual, such as lesson-6.html")
+		os.Exit(2)
+	}
+	if err := printPage(os.Stdout, os.Args[1]); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+func printPage(w io.Writer, name string) error {
+	files, err := manual.Files(os.DirFS("."), manual.Options{Article: stopsOf})
+	if err != nil {
+		return err
+	}
+	if files[name] == nil {
+		return fmt.Errorf("the manual has no page %q: name one such as lesson-6.html", name)
+	}
+	page, err := files[name]()
+	if err != nil {
+		return err
+	}
+	_, err = w.Write(page)
+	return err
+}
+
+func stopsOf(lesson scenarios.Scenario, selection article.Selection) ([]article.Stop, error) {
+	sc, err := script.Parse(strings.NewReader(lesson.Text), lesson.File())
+	if err != nil {
+		return nil, err
+	}
+	return figures.Stops(context.Background(), builtin.Code(), sc, selection)
+}

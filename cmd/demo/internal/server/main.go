@@ -1,0 +1,82 @@
+//go:build !js
+
+// Command server serves the page and the manual for cmd/demo, which checks its flags and starts it. It
+// ends when its standard input is closed.
+package main
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"sync"
+	"syscall"
+
+	"raftarium/internal/webstart"
+	"raftarium/web"
+)
+
+func main() {
+	addr := flag.String("addr", web.DefaultAddr, "serve at this address")
+	noOpen := flag.Bool("no-open", false, "only print the address")
+	flag.Parse()
+
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	go func() {
+		_, _ = io.Copy(io.Discard, os.Stdin) // an error ends the input too
+		stop()
+	}()
+
+	if err := serve(ctx, *addr, *noOpen); err != nil && ctx.Err() == nil {
+		fmt.Fprintln(os.Stderr, "demo:", err)
+		os.Exit(1)
+	}
+}
+
+func serve(ctx context.Context, addr string, noOpen bool) error {
+	ln, err := web.Listen(ctx, addr)
+	if err != nil {
+		return err
+	}
+	defer ln.Close()
+	site, err := buildSite(ctx)
+	if err != nil {
+		return err
+	}
+
+	local, others := web.Addresses(ln)
+	fmt.Printf("raftarium is at %s; Ctrl+C ends it\n", local)
+	for _, other := range others {
+		fmt.Printf("from other machines: %s\n", other)
+	}
+	if !noOpen {
+		if err := web.OpenBrowser(ctx, local); err != nil {
+			fmt.Fprintf(os.Stderr, "note: %v; open that address yourself\n", err)
+		}
+	}
+	return web.Serve(ctx, ln, site)
+}
+
+// buildSite reads the manual while the go command links the page, so that the manual does not delay the start.
+func buildSite(ctx context.Context) (*web.Site, error) {
+	source, err := web.FindSource()
+	if err != nil {
+		return nil, err
+	}
+	readManual := sync.OnceValues(func() (map[string]func() ([]byte, error), error) {
+		return manualFiles(source.Dir, drawWithGo(ctx, source.Dir), os.Stderr)
+	})
+	go readManual()
+
+	site, err := web.Build(ctx, web.Options{Dir: source.Dir, Package: webstart.PagePackage, Tags: webstart.PageTags, Effort: web.Quick})
+	if err != nil {
+		return nil, err
+	}
+	files, err := readManual()
+	if err != nil {
+		return nil, err
+	}
+	return site.WithManualOnDemand(files)
+}

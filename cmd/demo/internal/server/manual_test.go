@@ -1,0 +1,69 @@
+//go:build !js
+
+package main
+
+import (
+	"bytes"
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+)
+
+const checkout = "../../../.."
+
+func TestAChapterIsDrawnOnceAtItsFirstRequest(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		requested := make(chan string, 100)
+		finish := make(chan struct{})
+		draw := func(name string) ([]byte, error) {
+			requested <- name
+			<-finish
+			return []byte("drawn"), nil
+		}
+		files, err := manualFiles(checkout, draw, t.Output())
+		if err != nil {
+			t.Fatal(err)
+		}
+		want := func(name string, text []byte) {
+			t.Helper()
+			if page, err := files[name](); err != nil || !bytes.Contains(page, text) {
+				t.Errorf("%s is %.80q with the error %v, want %.80q in it", name, page, err, text)
+			}
+		}
+
+		want("lesson-6.html", notice)
+		want("lesson-6.html", notice)
+		want("tutorial.html", []byte("<title>Tutorial"))
+		close(finish)
+		want("lesson-6.html", []byte("drawn"))
+		want("whole-book.html", []byte("drawn"))
+
+		close(requested)
+		var got []string
+		for name := range requested {
+			got = append(got, name)
+		}
+		if want := []string{"lesson-6.html", "whole-book.html"}; !slices.Equal(got, want) {
+			t.Errorf("the drawn pages are %q, want %q", got, want)
+		}
+	})
+}
+
+func TestAChapterThatCannotBeDrawnKeepsItsText(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var log strings.Builder
+		files, err := manualFiles(checkout, func(string) ([]byte, error) { return nil, errors.New("no compiler") }, &log)
+		if err != nil {
+			t.Fatal(err)
+		}
+		page, err := files["lesson-6.html"]()
+		if link := "open=lesson-6&amp;step="; err != nil || !strings.Contains(string(page), link) {
+			t.Errorf("the chapter has %d bytes and the error %v, want a link with %s", len(page), err, link)
+		}
+		if got, want := log.String(), "note: lesson-6.html has no figures: no compiler\n"; got != want {
+			t.Errorf("the log has %q, want %q", got, want)
+		}
+	})
+}

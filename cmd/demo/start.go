@@ -1,0 +1,140 @@
+//go:build !js
+
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"hash/fnv"
+	"io"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"time"
+
+	"raftarium/internal/webstart"
+	"raftarium/web/gotool"
+)
+
+const serverPackage = "./cmd/demo/internal/server"
+
+// warmBuild is the time within which the go command finds that the server is up to date.
+const warmBuild = time.Second
+
+// errReported stands for a failure that the server has already described to the user.
+var errReported = errors.New("the server has failed")
+
+// start builds the server, and runs it until ctx ends.
+func start(ctx context.Context, o options, stdout, stderr io.Writer) error {
+	// Listen first, so that the user learns about an address in use before the build.
+	ln, err := webstart.Listen(ctx, o.addr)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(stderr, "building the page; the first time takes a minute or two")
+	server, err := build(ctx)
+	ln.Close() // the server opens the address again, because Windows cannot pass it a socket
+	if err != nil {
+		return err
+	}
+	return runServer(ctx, server, o, stdout, stderr)
+}
+
+// build returns the file of the server. If its build takes long, the cache of the go command is
+// probably empty, so build compiles the page meanwhile. After a warm start, that would only add a
+// second check of the page's source.
+func build(ctx context.Context) (server string, err error) {
+	dir := webstart.ModuleDir(gotool.Module())
+	if dir == "" {
+		return "", webstart.ErrNoSource
+	}
+	server, err = serverFile(dir)
+	if err != nil {
+		return "", err
+	}
+
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	built := make(chan error, 1)
+	go func() {
+		err := buildServer(ctx, dir, server)
+		if err != nil {
+			cancel()
+		}
+		built <- err
+	}()
+
+	select {
+	case err := <-built:
+		return server, err
+	case <-time.After(warmBuild):
+		compilePage(ctx, dir)
+		return server, <-built
+	}
+}
+
+// serverFile returns the place of a checkout's server. It is fixed, because the go command does
+// nothing if that file is up to date.
+func serverFile(dir string) (string, error) {
+	cache, err := webstart.CacheDir("")
+	if err != nil {
+		return "", err
+	}
+	hash := fnv.New64a()
+	hash.Write([]byte(dir))
+	return filepath.Join(cache, fmt.Sprintf("demo-%x.exe", hash.Sum64())), nil
+}
+
+// buildServer keeps the user's Go settings, unlike the build of the page. They have built this program,
+// so the server reuses its compiled packages.
+func buildServer(ctx context.Context, dir, file string) error {
+	cmd := exec.CommandContext(ctx, "go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", file, serverPackage)
+	cmd.Dir = dir
+	output, err := cmd.CombinedOutput()
+	if err == nil {
+		return nil
+	}
+	if errors.Is(err, exec.ErrNotFound) {
+		return gotool.ErrMissing
+	}
+
+	output = bytes.TrimSpace(output)
+	if advice := gotool.Advice(string(output)); advice != "" {
+		return fmt.Errorf("the server could not be built: %s:\n%s", advice, output)
+	}
+	return fmt.Errorf("the server could not be built (%w):\n%s", err, output)
+}
+
+// compilePage fills the cache of the go command with the packages of the page, so that the server
+// only has to link them. It ignores a failure, because the server's own build reports it.
+func compilePage(ctx context.Context, dir string) {
+	args := append([]string{"list", "-export"}, webstart.WasmFlags(webstart.PageTags)...)
+	if cmd, err := gotool.Command(ctx, dir, webstart.WasmSettings, append(args, webstart.PagePackage)...); err == nil {
+		_ = cmd.Run()
+	}
+}
+
+// runServer stops the server by closing its input. That works on every system, and also happens if this
+// program is killed.
+func runServer(ctx context.Context, file string, o options, stdout, stderr io.Writer) error {
+	cmd := exec.CommandContext(ctx, file, "-addr="+o.addr, "-no-open="+strconv.FormatBool(o.noOpen))
+	cmd.Stdout = stdout
+	cmd.Stderr = stderr
+	input, err := cmd.StdinPipe()
+	if err != nil {
+		return err
+	}
+	cmd.Cancel = input.Close
+	cmd.WaitDelay = 10 * time.Second
+
+	err = cmd.Run()
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == statusFailed {
+		return errReported
+	}
+	if err != nil {
+		return fmt.Errorf("running the server: %w", err)
+	}
+	return nil
+}
