@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"html/template"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 
@@ -41,6 +42,13 @@ func partStem(file string) string {
 		}
 	}
 	return ""
+}
+
+// HasFigures reports whether the page with this name is a chapter or the whole book. The other pages do not
+// depend on Options.Article, unless they belong to a course.
+func HasFigures(name string) bool {
+	isChapter := func(p part) bool { return p.lesson.Name != "" && p.stem+".html" == name }
+	return name == wholeBookPage || slices.ContainsFunc(bookParts(), isChapter)
 }
 
 // number returns the number of a chapter. The introduction and the other parts have none.
@@ -94,8 +102,8 @@ func (b *builder) partBody(p part, whole bool) (template.HTML, error) {
 type chapter struct {
 	*builder
 	part
-	whole     bool // the text is for the whole book
-	questions int  // so far
+	whole bool  // the text is for the whole book
+	asked []int // the steps of the lesson's questions that the chapter has shown so far
 }
 
 func (c *chapter) edit(document ast.Node, source []byte) error {
@@ -112,6 +120,9 @@ func (c *chapter) edit(document ast.Node, source []byte) error {
 		if err != nil {
 			return err
 		}
+	}
+	if err := c.addForwards(document); err != nil {
+		return err
 	}
 	return c.addFrame(document)
 }

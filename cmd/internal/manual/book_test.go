@@ -50,7 +50,7 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 		plays+`3&amp;embed=1&amp;play=0">`, "After the question",
 		plays+`3&amp;embed=1">`, `step=4"`, "After a note",
 		plays+`5&amp;embed=1&amp;play=0">`, "In another future",
-		plays+`1&amp;embed=1">`, `id="question-2"`,
+		plays+`1&amp;embed=1">`, `<div class="question" dir=`,
 		`id="your-turn"`, `<p><a href="../index.html#open=lesson-6&amp;step=5">Finish</a>`, `href="lesson-7.html#the-rule"`)
 	if got := strings.Count(string(files["lesson-6.html"]), "<figure"); got != 5 {
 		t.Errorf("got %d figures, want 5", got)

@@ -2,8 +2,13 @@ package manual
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/yuin/goldmark/ast"
+
+	"raftarium/cmd/internal/article"
 )
 
 // A section that moves keeps its address: its former page gets a hidden link with the former anchor, which
@@ -15,7 +20,16 @@ var splitPages = map[string][]string{
 }
 
 // movedSections has the present address of each other section that was moved, renamed or joined with another.
-var movedSections = map[string]string{}
+var movedSections = map[string]string{
+	"hunting.html#limits-of-liveness":            "limits.html#limits-of-liveness",
+	"teaching.html#could-not-be-graded":          "grading.html#could-not-be-graded",
+	"teaching.html#gradescope":                   "grading.html#gradescope",
+	"teaching.html#grading":                      "grading.html#grading",
+	"teaching.html#marks-for-the-seeded-bugs":    "grading.html#marks-for-the-seeded-bugs",
+	"teaching.html#pictures-and-handouts":        "teaching.html#pictures-and-worksheets",
+	"teaching.html#submissions":                  "grading.html#submissions",
+	"teaching.html#submissions-for-the-mit-labs": "grading.html#submissions-for-the-mit-labs",
+}
 
 // forward leads from an anchor that a page no longer has to the present address of its section.
 type forward struct {
@@ -49,4 +63,40 @@ func forwardsOf(p *page, pages []*page) (forwards []forward) {
 	}
 	slices.SortFunc(forwards, func(a, b forward) int { return cmp.Compare(a.Anchor, b.Anchor) })
 	return forwards
+}
+
+// questionAnchor returns the anchor of the question at a step. It has the question's number in the lesson,
+// even if the chapter leaves out an earlier one.
+func questionAnchor(stops []article.Stop, step int) string {
+	number := 0
+	for _, s := range stops[:step] {
+		if s.Choices != nil {
+			number++
+		}
+	}
+	return fmt.Sprintf("question-%d", number)
+}
+
+// addForwards gives a chapter the anchors of the lesson's page that it has replaced. A question that the
+// chapter leaves out opens in the visualizer.
+func (c *chapter) addForwards(document ast.Node) error {
+	if c.lesson.Name == "" || c.whole || c.Article == nil {
+		return nil
+	}
+	stops, err := c.Article(c.lesson, article.Selection{})
+	if err != nil {
+		return err
+	}
+
+	forwards := []forward{{"questions", "#title"}, {"answers", "#title"}}
+	start := c.builtIn(c.lesson)
+	for i, s := range stops {
+		start.Step = i + 1
+		if s.Choices != nil && !slices.Contains(c.asked, start.Step) {
+			forwards = append(forwards, forward{questionAnchor(stops, start.Step), visualizer(start)})
+		}
+	}
+	html, err := c.render("forwards", forwards)
+	document.AppendChild(document, rawHTML(html))
+	return err
 }

@@ -9,8 +9,23 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium"
 	"raftarium/docs/scenarios"
 )
+
+// buildOne is a quicker build, which makes only one file.
+func buildOne(t *testing.T, o Options, name string) map[string][]byte {
+	t.Helper()
+	files, err := Files(raftarium.Source, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	data, err := files[name]()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return map[string][]byte{name: data}
+}
 
 func readIndex(t *testing.T, files map[string][]byte) (x index) {
 	t.Helper()
@@ -22,7 +37,7 @@ func readIndex(t *testing.T, files map[string][]byte) (x index) {
 }
 
 func TestTheIndexHasTheWordsOfTheCommandsSearch(t *testing.T) {
-	x := readIndex(t, build(t, Options{}))
+	x := readIndex(t, buildOne(t, Options{}, indexName))
 	if !slices.Contains(x.StopWords, "why") {
 		t.Errorf("the stop words are %q, want why among them", x.StopWords)
 	}
@@ -41,7 +56,7 @@ func TestANewIndexGetsANewAddress(t *testing.T) {
 	script := regexp.MustCompile(`src="search\.js\?\w+"`)
 	addressWith := func(title string) string {
 		course := []scenarios.Scenario{scenarios.New("own", "# "+title)}
-		return string(script.Find(build(t, Options{Course: course, Article: sampleArticle})["tutorial.html"]))
+		return string(script.Find(buildOne(t, Options{Course: course, Article: sampleArticle}, frontPage)[frontPage]))
 	}
 	first := addressWith("Elections")
 	if again := addressWith("Elections"); again != first {
@@ -53,7 +68,7 @@ func TestANewIndexGetsANewAddress(t *testing.T) {
 }
 
 func TestThePolicyAllowsTheScriptOfTheFrontPage(t *testing.T) {
-	files := build(t, Options{})
+	files := buildOne(t, Options{}, frontPage)
 	script := regexp.MustCompile(`<script>(.+)</script>`).FindSubmatch(files[frontPage])
 	if script == nil {
 		t.Fatal("the front page has no script of its own")

@@ -5,6 +5,7 @@ import (
 	"html/template"
 	"net/url"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -107,8 +108,10 @@ func (c *chapter) renderStop(l stopLink, caption template.HTML) (template.HTML, 
 		return c.render("figure", s.Figure)
 	}
 
-	c.questions++
-	s.Anchor = c.anchor(fmt.Sprintf("question-%d", c.questions))
+	if l.scenario.Name == c.lesson.Name && !slices.Contains(c.asked, l.step) {
+		c.asked = append(c.asked, l.step)
+		s.Anchor = c.anchor(questionAnchor(stops, l.step))
+	}
 	s.Unfolded = c.whole
 	if l.view == "" {
 		s.Figure = nil

@@ -1,0 +1,72 @@
+package manual
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+)
+
+// realQuestions returns the stops of a lesson with questions at their real places, and with empty figures.
+func realQuestions(s scenarios.Scenario) (stops []article.Stop, err error) {
+	sc, err := script.Parse(strings.NewReader(s.Text), s.File())
+	if err != nil {
+		return nil, err
+	}
+	played, err := lecture.Stops(builtin.Code(), sc)
+	for _, p := range played {
+		stop := article.Stop{Text: p.Text, Figure: &article.Figure{}}
+		if p.Ask != nil {
+			stop.Choices = []article.Choice{}
+		}
+		stops = append(stops, stop)
+	}
+	return stops, err
+}
+
+func TestEveryReleasedAnchorLeadsToASection(t *testing.T) {
+	list, err := os.ReadFile("testdata/released-anchors.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	played := map[string][]article.Stop{}
+	files := build(t, Options{Article: func(s scenarios.Scenario, _ article.Selection) (_ []article.Stop, err error) {
+		if played[s.Name] == nil {
+			played[s.Name], err = realQuestions(s)
+		}
+		return played[s.Name], err
+	}})
+
+	for line := range strings.Lines(string(list)) {
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		name, anchors, _ := strings.Cut(line, " ")
+		for anchor := range strings.FieldsSeq(anchors) {
+			if !strings.Contains(string(files[name]), ` id="`+anchor+`"`) {
+				t.Errorf("%s#%s is lost: add its new address to movedSections", name, anchor)
+			}
+		}
+	}
+	wantInOrder(t, files, "reference.html", `id="exit-status" href="commands.html#exit-status"`)
+	wantInOrder(t, files, "lesson-6.html", `class="question" id="question-1"`, `id="question-2" href="../index.html#open=lesson-6&amp;step=`)
+
+	// TestNoLinkIsDead checks that the address of each forward exists.
+	isForward := func(address string) bool {
+		name, anchor, _ := strings.Cut(address, "#")
+		return strings.Contains(string(files[name]), `class="moved" id="`+anchor+`"`)
+	}
+	for former, address := range movedSections {
+		if !isForward(former) {
+			t.Errorf("%s has not moved: remove it from movedSections", former)
+		}
+		if isForward(address) {
+			t.Errorf("%s leads to %s, which has moved too", former, address)
+		}
+	}
+}
