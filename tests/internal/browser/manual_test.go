@@ -68,6 +68,8 @@ func TestTheManual(t *testing.T) {
 		test func(*testing.T, *rig)
 	}{
 		{"the search", laptopReader, searchTheManual},
+		{"the search leaves the page in place", laptopReader, searchWithoutScrolling},
+		{"an old address leads to its section", laptopReader, followOldAddresses},
 		{"print cuts nothing off", paperReader, printTheManual},
 		{"a phone cuts nothing off", phoneReader, readOnAPhone},
 		{"the lists of a phone fold", phoneReader, foldTheLists},
@@ -162,7 +164,7 @@ func cutOff(selector string, v View) string {
 }
 
 func searchTheManual(t *testing.T, r *rig) {
-	isIndex := func(address string) bool { return strings.HasSuffix(address, "search-index.js") }
+	isIndex := func(address string) bool { return strings.Contains(address, "search-index.js") }
 	r.read("tutorial.html")
 	if slices.ContainsFunc(r.Requests(), isIndex) {
 		t.Error("the page loads the index before the first search")
@@ -170,7 +172,20 @@ func searchTheManual(t *testing.T, r *rig) {
 
 	r.searchManual("exit status", "commands.html#exit-status")
 	r.searchManual("How do I install?", "readme.html#installation")
-	r.searchManual("split brain", "lesson-3.html#title")
+	r.searchManual("split brain", "questions.html#can-a-partition-lead-to-two-leaders")
+	r.searchManual("why does a leader not commit entries from previous terms", "questions.html#why-can-a-leader-not-commit-an-old-entry-by-counting-copies")
+	// Neighbouring queries have different results, so that none passes with the result of the one before.
+	for _, spellings := range [][]string{
+		{"AppendEntries()", "(pre-vote)", "linearizability", "next_index"},
+		{"append entries", "prevote", "linearisability", "nextindex"},
+		{"‘appendentries’", "Pré vote?", "lineariz", "next index"},
+	} {
+		r.searchManual(spellings[0], "glossary.html#appendentries")
+		r.searchManual(spellings[1], "glossary.html#pre-vote")
+		r.searchManual(spellings[2], "glossary.html#linearizable")
+		r.searchManual(spellings[3], "questions.html#what-are-prevlogindex-nextindex-and-matchindex")
+	}
+	r.searchManual("license", "teaching.html#privacy-accessibility-and-licence")
 	r.searchManual("gradescope zebra", "grading.html#gradescope")
 	r.searchManual("one-vote-per-term", "rules.html#raft")
 	r.searchManual("--seeds-from", "commands.html#raftarium-grade")
@@ -179,7 +194,7 @@ func searchTheManual(t *testing.T, r *rig) {
 		t.Errorf("the first result is %q, want %q at its start", got, want)
 	}
 
-	r.typeQuery("<b>([")
+	r.typeQuery("<zebra>([")
 	r.untilTrue(`document.querySelector('[role=search] [role=status]').textContent.startsWith('No section')`)
 
 	// A late row of a long table must come into view.
@@ -190,11 +205,32 @@ func searchTheManual(t *testing.T, r *rig) {
 	r.untilTrue(`document.querySelector('tr.found')?.cells[0].textContent === 'give-up-transfer'`)
 	r.untilTrue(`(({top, bottom}) => top > 0 && bottom < innerHeight)(document.querySelector('.found').getBoundingClientRect())`)
 
+	_, edition, _ := strings.Cut(r.js(`document.querySelector('script[src^="search.js"]').src`), "?")
 	for _, address := range r.Requests() {
+		if isIndex(address) && !strings.HasSuffix(address, "?"+edition) {
+			t.Errorf("the index has the address %s, want the edition %s in it", address, edition)
+		}
 		if !strings.HasPrefix(address, r.base) && !strings.HasPrefix(address, "data:") {
 			t.Errorf("the manual requests %s", address)
 		}
 	}
+}
+
+func searchWithoutScrolling(t *testing.T, r *rig) {
+	r.read("teaching.html")
+	r.js(`scrollTo(0, 2000)`)
+	r.searchManual("exit status", "commands.html#exit-status")
+	r.ok(r.Key(kb.ArrowDown, kb.ArrowDown, kb.Escape))
+	if got := r.js(`Math.round(scrollY)`); got != "2000" {
+		t.Errorf("a search has scrolled the page from 2000 to %s", got)
+	}
+}
+
+func followOldAddresses(_ *testing.T, r *rig) {
+	r.read("index.html")
+	r.js(`setTimeout(() => { location = 'reference.html#exit-status'; })`)
+	r.untilTrue(`location.href.endsWith('/commands.html#exit-status') && document.readyState === 'complete'`)
+	r.untilTrue(`(({top}) => top >= document.querySelector('header').offsetHeight && top < innerHeight)(document.querySelector(':target').getBoundingClientRect())`)
 }
 
 func printTheManual(_ *testing.T, r *rig) {
