@@ -173,7 +173,7 @@ func searchTheManual(t *testing.T, r *rig) {
 	r.searchManual("exit status", "commands.html#exit-status")
 	r.searchManual("How do I install?", "readme.html#installation")
 	r.searchManual("split brain", "questions.html#can-a-partition-lead-to-two-leaders")
-	r.searchManual("why does a leader not commit entries from previous terms", "questions.html#why-can-a-leader-not-commit-an-old-entry-by-counting-copies")
+	r.searchManual("why does a leader not commit entries from previous terms", "questions.html#why-can-a-leader-not-commit-an-old-entry-by-counting-its-copies-and-what-is-the-no-op-for")
 	// Neighbouring queries have different results, so that none passes with the result of the one before.
 	for _, spellings := range [][]string{
 		{"AppendEntries()", "(pre-vote)", "linearizability", "next_index"},
