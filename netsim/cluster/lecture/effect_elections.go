@@ -43,10 +43,36 @@ func (turn *turn) failedElection() string {
 	case len(candidates) > 1:
 		return fmt.Sprintf("%s split the votes of term %d, and none has a majority", words.Names(candidates), term)
 	}
-	if s := turn.end.Server(candidates[0]); len(candidates) == 1 && s != nil && s.Up && !s.Quorum {
+
+	switch s := turn.end.Server(candidates[0]); {
+	case len(candidates) > 1 || s == nil || !s.Up:
+	case len(s.Raft.Config.Outgoing) > 0 && requests[0].Says == cluster.SaysPreVote:
+		text += lackingHalves(&s.Raft.Config, s.Raft.PreVotes)
+	case len(s.Raft.Config.Outgoing) > 0:
+		text += lackingHalves(&s.Raft.Config, s.Raft.Votes)
+	case !s.Quorum:
 		text += ": it reaches no majority"
 	}
 	return text
+}
+
+// lackingHalves returns the end of a sentence that counts the votes in each half of a joint configuration
+// in which they are no majority. It returns "" if the server has given up, and so has no votes.
+func lackingHalves(config *raft.Config, votes []raft.ID) string {
+	var halves []string
+	count := func(half string, voters []raft.ID) {
+		lacks := func(id raft.ID) bool { return !slices.Contains(votes, id) }
+		granted := len(slices.DeleteFunc(slices.Clone(voters), lacks))
+		if granted < raft.Quorum(len(voters)) {
+			halves = append(halves, fmt.Sprintf("%d of the %d %s voters", granted, len(voters), half))
+		}
+	}
+	count("old", config.Outgoing)
+	count("new", config.Voters)
+	if len(votes) == 0 || halves == nil {
+		return ""
+	}
+	return ": it has " + words.List(halves) + ", and needs a majority of both the old and the new"
 }
 
 // refusedVote gives the reason of the first server that has refused a single candidate.

@@ -17,9 +17,10 @@ const (
 	NoOp         = "leader-noop"
 	SessionTable = "session-table"
 
-	OneVotePerTerm = "one-vote-per-term"
-	PersistentVote = "persistent-vote"
-	PersistentLog  = "persistent-log"
+	OneVotePerTerm    = "one-vote-per-term"
+	PersistentVote    = "persistent-vote"
+	PersistentLog     = "persistent-log"
+	CurrentTermCommit = "current-term-commit"
 )
 
 // optimisations lists the rules that only save messages, and that Figure 2 of the paper does not require.
@@ -33,6 +34,12 @@ func IsOptimisation(name string) bool { return slices.Contains(optimisations, na
 
 // IsOff reports whether a rule is switched off in a view.
 func IsOff(v *cluster.View, name string) bool { return slices.Contains(v.Without, name) }
+
+// Holds reports whether the servers of a run are known to follow a rule. A seeded bug or the code of a lab
+// may break any rule.
+func Holds(v *cluster.View, name string) bool {
+	return !IsOff(v, name) && v.Bug == "" && !v.Playback.Lab()
+}
 
 // Switchable returns those of the names that a code with these rules can switch off.
 func Switchable(rules []raft.Rule, names ...string) []string {

@@ -1,6 +1,7 @@
 package voice_test
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"regexp"
@@ -33,7 +34,18 @@ type labelled struct {
 
 // logLabels has the claim of each remark after a log, by its pattern.
 var logLabels = map[string]func(labelled) bool{
-	`waits for a majority`: func(l labelled) bool { return l.leads() && !l.majorityHasLastEntry() },
+	`waits for a majority`: func(l labelled) bool {
+		config := &l.server.Raft.Config
+		return l.leadsWithOwnEntry() && !l.majorityHasLastEntry(config.Outgoing) && !l.majorityHasLastEntry(config.Voters)
+	},
+	`waits for a majority of the old voters`: func(l labelled) bool {
+		config := &l.server.Raft.Config
+		return l.leadsWithOwnEntry() && !l.majorityHasLastEntry(config.Outgoing) && l.majorityHasLastEntry(config.Voters)
+	},
+	`waits for a majority of the new voters`: func(l labelled) bool {
+		config := &l.server.Raft.Config
+		return l.leadsWithOwnEntry() && l.majorityHasLastEntry(config.Outgoing) && !l.majorityHasLastEntry(config.Voters)
+	},
 	`waits for confirmations`: func(l labelled) bool {
 		confirmed := 1
 		for _, peer := range l.server.Raft.Peers {
@@ -41,18 +53,14 @@ var logLabels = map[string]func(labelled) bool{
 				confirmed++
 			}
 		}
-		unconfirmed := confirmed < raft.Quorum(len(l.view.Servers)) || l.lastEntry().Term < l.server.Raft.Term || l.server.Writing > 0
-		return l.leads() && l.server.Raft.Commit < l.server.Raft.Last() && unconfirmed
+		unconfirmed := confirmed < raft.Quorum(len(l.view.Servers)) || l.server.Writing > 0
+		return l.leadsWithOwnEntry() && l.server.Raft.Commit < l.server.Raft.Last() && unconfirmed
 	},
 	`needs an entry of term # to commit`: func(l labelled) bool {
 		return l.leads() && l.server.Raft.Term == l.term(1) && l.lastEntry().Term < l.term(1)
 	},
-	`will be overwritten|conflicts with a commit`: func(l labelled) bool {
-		return slices.ContainsFunc(l.server.Raft.Log, func(e raft.Entry) bool {
-			committed := l.view.Ledger.CommittedTerm(e.Index)
-			return committed != 0 && committed != e.Term
-		})
-	},
+	`will be overwritten|conflicts with a commit`: func(l labelled) bool { return l.firstConflict() != 0 },
+	`learner`: func(l labelled) bool { return l.server.Standing == cluster.Learner },
 	`entry # is not skipped: a duplicate of entry #`: func(l labelled) bool { return l.effects(l.index(1)) > 1 },
 	`entry # is skipped: a duplicate of entry #`:     func(l labelled) bool { return l.effects(l.index(1)) < l.tries(l.index(1)) },
 }
@@ -74,14 +82,29 @@ func (l labelled) leads() bool { return l.server.Up && l.server.Raft.Role == raf
 
 func (l labelled) lastEntry() *raft.Entry { return l.server.Raft.Entry(l.server.Raft.Last()) }
 
-func (l labelled) majorityHasLastEntry() bool {
+// leadsWithOwnEntry reports whether a majority is enough to commit the server's last entry (section 5.4.2).
+func (l labelled) leadsWithOwnEntry() bool {
+	return l.leads() && l.lastEntry().Term == l.server.Raft.Term
+}
+
+func (l labelled) majorityHasLastEntry(voters []raft.ID) bool {
 	last, copies := l.lastEntry(), 0
-	for i := range l.view.Servers {
-		if e := l.view.Servers[i].Raft.Entry(last.Index); e != nil && e.Term == last.Term {
+	for _, id := range voters {
+		if e := l.view.Server(id).Raft.Entry(last.Index); e != nil && e.Term == last.Term {
 			copies++
 		}
 	}
-	return copies >= raft.Quorum(len(l.view.Servers))
+	return copies >= raft.Quorum(len(voters))
+}
+
+// firstConflict returns the first index at which the server has another entry than the committed one, or 0.
+func (l labelled) firstConflict() raft.Index {
+	for _, e := range l.server.Raft.Log {
+		if committed := l.view.Ledger.CommittedTerm(e.Index); committed != 0 && committed != e.Term {
+			return e.Index
+		}
+	}
+	return 0
 }
 
 // appended returns the value of the Append at an index. Each one has its own.
@@ -164,16 +187,39 @@ var labelPatterns = func() map[string]*regexp.Regexp {
 	return compiled
 }()
 
-var rowRemark = regexp.MustCompile(`last index \d+, (.+)$`)
+var rowRemark = regexp.MustCompile(`last index \d+(?:, voters [^,]+)?(?:, (.+))?$`)
+
+// remarks returns the remark after each log that has one. framed is the index of the subject's column, or 0.
+func remarks(v *cluster.View, framed raft.Index) map[raft.ID]string {
+	options := scene.Options{Key: "unused", Subject: scene.Subject{Index: framed}}
+	f := scene.Frame{View: v, List: new(draw.List), Tree: new(ui.Tree), Options: options}
+	f.Logs(draw.Rect{W: 3000, H: 400}, scene.LogScroll{})
+	found := map[raft.ID]string{}
+	for i := range v.Servers {
+		id := v.Servers[i].ID
+		if m := rowRemark.FindStringSubmatch(f.Tree.Find(fmt.Sprint("log/", int(id))).Value); m != nil && m[1] != "" {
+			found[id] = m[1]
+		}
+	}
+	return found
+}
 
 func (r *labelReader) checkLogs(v *cluster.View) {
-	f := scene.Frame{View: v, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Key: "unused"}}
-	f.Logs(draw.Rect{W: 3000, H: 400}, scene.LogScroll{})
-	for i := range v.Servers {
-		s := &v.Servers[i]
-		if m := rowRemark.FindStringSubmatch(f.Tree.Find(fmt.Sprint("log/", int(s.ID))).Value); m != nil {
-			r.check(logLabels, m[1], labelled{view: v, server: s})
-		}
+	for id, label := range remarks(v, 0) {
+		l := labelled{view: v, server: v.Server(id)}
+		r.check(logLabels, label, l)
+		r.checkInFrame(label, l)
+	}
+}
+
+// checkInFrame checks that a remark names its entry if it stands in the frame of a later column.
+func (r *labelReader) checkInFrame(label string, l labelled) {
+	want := label
+	if label != "learner" && !strings.HasPrefix(label, "entry ") {
+		want = fmt.Sprint("entry ", cmp.Or(l.firstConflict(), l.server.Raft.Last()), " ", label)
+	}
+	if got := remarks(l.view, l.server.Raft.Last()+1)[l.server.ID]; got != want {
+		r.t.Fatalf("at %v, in the frame after the log of %v: got %q, want %q", l.view.Now.Duration(), l.server.ID, got, want)
 	}
 }
 
@@ -242,7 +288,13 @@ func TestLabelsOfRareStates(t *testing.T) {
 	const turn, header = 300 * time.Millisecond, "servers 3\nclients 2\nelection 1h..2h\nsnapshot 100\n"
 	for claim, turns := range map[string][]string{
 		`waits for confirmations`: {"timeout s1", "cut s2 -> s1; cut s3 -> s1; append c1 x <1>"},
-		`outcome unknown`:         {"without leader-noop; timeout s1", "isolate s1; timeout s2", "append c1 x <1> via s1; heal"},
+		`needs an entry of term # to commit`: { // also without a majority
+			"without leader-noop; timeout s1", "isolate s1; append c1 x <1> via s1", "crash s1; restart s1; heal",
+			"timeout s1; when s1 leads isolate s1",
+		},
+		`waits for a majority of the new voters`: {"timeout s1", "isolate s2; remove s3 joint"},
+		`waits for a majority of the old voters`: {"timeout s1", "add s4 s5", "partition s1 s4 s5 | s2 s3; promote s4 s5"},
+		`outcome unknown`:                        {"without leader-noop; timeout s1", "isolate s1; timeout s2", "append c1 x <1> via s1; heal"},
 		`entry # is not skipped: a duplicate of entry #`: { // only S2 has lost its session table
 			"without sessions-in-snapshot; timeout s1", "append c1 x <1>; cut s1 -> c1; cut s2 -> c1; cut s3 -> c1",
 			"append c2 x " + strings.Repeat("long", 30), "crash s2", "restart s2", "timeout s2", "heal", "heal",

@@ -70,16 +70,17 @@ func decode(e *raft.Entry) Entry {
 }
 
 // configLabel returns the label of a configuration: the number of voters, "5 voters", with the number of
-// learners, "3 voters +2". In joint consensus it has both halves, "3&5 voters".
+// learners, "3 voters +2". In joint consensus it has the voters of both halves, "old 3, new 5".
 func configLabel(data []byte) string {
 	c, err := raft.DecodeConfig(data)
 	if err != nil {
 		return "?"
 	}
-	var before, after string
 	if len(c.Outgoing) > 0 {
-		before = strconv.Itoa(len(c.Outgoing)) + "&"
+		return "old " + strconv.Itoa(len(c.Outgoing)) + ", new " + strconv.Itoa(len(c.Voters))
 	}
+
+	var after string
 	if len(c.Learners) > 0 {
 		after = " +" + strconv.Itoa(len(c.Learners))
 	}
@@ -87,7 +88,7 @@ func configLabel(data []byte) string {
 	if len(c.Voters) == 1 {
 		noun = " voter"
 	}
-	return before + strconv.Itoa(len(c.Voters)) + noun + after
+	return strconv.Itoa(len(c.Voters)) + noun + after
 }
 
 // AppendCarried appends the operations in a message to list, one for each entry of an AppendEntries.

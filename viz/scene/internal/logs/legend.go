@@ -3,6 +3,7 @@ package logs
 import (
 	"slices"
 
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
@@ -119,7 +120,9 @@ func (lt *table) markLabel(mark marks) string {
 	case markSolid:
 		return "server knows it is committed"
 	case markDashed:
-		if lt.marks&markSolid == 0 {
+		// The entries of a crashed server are dashed too, although it may have known that they are committed.
+		someDown := slices.ContainsFunc(lt.View.Servers, func(s cluster.ServerView) bool { return !s.Up })
+		if lt.marks&markSolid == 0 || someDown {
 			return "not known to be committed"
 		}
 		return "not yet"

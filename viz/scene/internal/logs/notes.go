@@ -65,7 +65,7 @@ func (lt *table) noteOf(s *cluster.ServerView, conflict raft.Index) note {
 	case lt.in.Asking:
 		return note{}
 	case conflict > 0:
-		return lt.conflictNote(s, conflict)
+		return lt.aboutEntry(s, conflict, note{long: lt.fate(s), short: "conflict", warns: true})
 	case !s.Up && !known.Disks(lt.View):
 		return note{long: "this log was in its memory"}
 	case !s.Up && !known.WholeRun(lt.View):
@@ -73,7 +73,7 @@ func (lt *table) noteOf(s *cluster.ServerView, conflict raft.Index) note {
 	}
 
 	if n := lt.commitNote(s); n.long != "" {
-		return n
+		return lt.aboutEntry(s, last, n)
 	}
 	if n := lt.repeatNote(s); n.long != "" {
 		return n
@@ -94,12 +94,17 @@ func (lt *table) endNote(s *cluster.ServerView, conflict raft.Index) note {
 	return note{long: t.Str(", entry ").Num(uint64(conflict)).Str(" ").Str(lt.fate(s)).End(), short: end, warns: true}
 }
 
-func (lt *table) conflictNote(s *cluster.ServerView, conflict raft.Index) note {
-	if lt.in.Lesson && lt.in.Subject.Index > s.Raft.Last() {
-		// Without its index, the note would seem to be about the framed entry.
-		return note{long: lt.Texts.Begin().Str("entry ").Num(uint64(conflict)).Str(" ").Str(lt.fate(s)).End(), warns: true}
+// aboutEntry adds the index of its entry to a note, if the frame of the subject is around a later column. The
+// note stands in that column, and would otherwise seem to be about the framed entry.
+func (lt *table) aboutEntry(s *cluster.ServerView, index raft.Index, n note) note {
+	if n.long == "" || lt.in.Subject.Index <= s.Raft.Last() {
+		return n
 	}
-	return note{long: lt.fate(s), short: "conflict", warns: true}
+	n.long = lt.Texts.Begin().Str("entry ").Num(uint64(index)).Str(" ").Str(n.long).End()
+	if n.short != "" {
+		n.short = lt.Texts.Begin().Str("entry ").Num(uint64(index)).Str(": ").Str(n.short).End()
+	}
+	return n
 }
 
 // commitNote says why a leader cannot commit its last entry.
@@ -108,35 +113,50 @@ func (lt *table) commitNote(s *cluster.ServerView) note {
 	if !facts.Leads(s) || lt.in.Hidden.Roles() || last == nil || facts.IsCommitted(lt.View, s, s.Raft.Last()) {
 		return note{}
 	}
-	switch {
-	case !s.Quorum && !majorityStores(lt.View, s, last):
-		return note{long: "waits for a majority", short: "no majority", warns: true}
-	case last.Term < s.Raft.Term && rule.GuaranteesHold(lt.View) && !lt.in.Hidden.Terms(): // section 5.4.2
+
+	// A majority is not enough for an entry of an earlier term (section 5.4.2).
+	if last.Term < s.Raft.Term && !rule.IsOff(lt.View, rule.CurrentTermCommit) {
+		if !rule.Holds(lt.View, rule.CurrentTermCommit) || lt.in.Hidden.Terms() {
+			return note{}
+		}
 		return note{long: lt.Texts.Begin().Str("needs an entry of term ").Num(uint64(s.Raft.Term)).Str(" to commit").End()}
-	case !s.Quorum: // the copies exist, but the leader does not hear of them
-		return note{long: "waits for confirmations", short: "unconfirmed", warns: true}
 	}
-	return note{}
+	if s.Quorum {
+		return note{}
+	}
+	return copiesNote(lt.View, &s.Raft.Config, last)
 }
 
-// majorityStores reports whether a majority of a leader's voters have its entry in their logs. In joint
-// consensus, that takes a majority of the old voters too.
-func majorityStores(v *cluster.View, leader *cluster.ServerView, e *raft.Entry) bool {
-	stores := func(voters []raft.ID) bool {
-		allVote := len(voters) == 0 // the machine has no configuration
-		copies := 0
-		for i := range v.Servers {
-			s := &v.Servers[i]
-			own := s.Raft.Entry(e.Index)
-			votes := allVote || slices.Contains(voters, s.ID)
-			if votes && own != nil && own.Term == e.Term {
-				copies++
-			}
-		}
-		return copies >= raft.Quorum(cmp.Or(len(voters), len(v.Servers)))
+// copiesNote describes an entry of a leader that hears from no majority. In joint consensus, it names the
+// voters that lack the entry.
+func copiesNote(v *cluster.View, config *raft.Config, e *raft.Entry) note {
+	joint := len(config.Outgoing) > 0
+	oldLack := joint && !majorityStores(v, config.Outgoing, e)
+	newLack := !majorityStores(v, config.Voters, e)
+	switch {
+	case oldLack && !newLack:
+		return note{long: "waits for a majority of the old voters", short: "no old majority", warns: true}
+	case joint && newLack && !oldLack:
+		return note{long: "waits for a majority of the new voters", short: "no new majority", warns: true}
+	case newLack:
+		return note{long: "waits for a majority", short: "no majority", warns: true}
 	}
-	config := &leader.Raft.Config
-	return stores(config.Voters) && (len(config.Outgoing) == 0 || stores(config.Outgoing))
+	return note{long: "waits for confirmations", short: "unconfirmed", warns: true} // the leader does not hear of the copies
+}
+
+// majorityStores reports whether a majority of some voters have an entry in their logs.
+func majorityStores(v *cluster.View, voters []raft.ID, e *raft.Entry) bool {
+	allVote := len(voters) == 0 // the machine has no configuration
+	copies := 0
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		own := s.Raft.Entry(e.Index)
+		votes := allVote || slices.Contains(voters, s.ID)
+		if votes && own != nil && own.Term == e.Term {
+			copies++
+		}
+	}
+	return copies >= raft.Quorum(cmp.Or(len(voters), len(v.Servers)))
 }
 
 // repeatNote is about the last visible entry that repeats an earlier one.
