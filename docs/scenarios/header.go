@@ -20,6 +20,7 @@ const (
 	keyHint    = "hint"
 	keyWords   = "keywords"
 	keyTeaches = "teaches"
+	keyFewest  = "fewest moves"
 )
 
 const (
@@ -66,6 +67,10 @@ func (s *Scenario) Hints() (hints []string) {
 	}
 	return hints
 }
+
+// HidesFewestMoves reports whether the header says "fewest moves: hidden". A task then shows the length of
+// its solution only after a win, because that number would give the answer away.
+func (s *Scenario) HidesFewestMoves() bool { return strings.EqualFold(s.first(keyFewest), "hidden") }
 
 // Picture returns the instant of the scenario's picture, if the header names a valid one.
 func (s *Scenario) Picture() (time.Duration, bool) {
@@ -157,7 +162,7 @@ func field(comment string) (key, value string) {
 	if strings.TrimRight(key, " #0123456789") == keyHint { // "Hint 1"
 		key = keyHint
 	}
-	if found && slices.Contains([]string{keyTopic, keyView, keyPicture, keyHint, keyWords, keyTeaches}, key) {
+	if found && slices.Contains([]string{keyTopic, keyView, keyPicture, keyHint, keyWords, keyTeaches, keyFewest}, key) {
 		return key, strings.TrimSpace(value)
 	}
 	return "", comment

@@ -6,6 +6,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 // Attempt is the part of a journal after the note of a [Task]. A saved run therefore keeps it.
@@ -17,16 +18,18 @@ type Attempt struct {
 	Moves []*Move
 	// Replay has the names of the moves that play by themselves. It is nil if the player chooses them.
 	Replay []string
-	Real   bool        // the rules of the flaw are on
-	End    netsim.Time // of the last turn
+	// Skipped has the positions in Replay of the moves that were not possible, and so have no turn.
+	Skipped []int
+	Real    bool        // the rules of the flaw are on
+	End     netsim.Time // of the last turn
 
 	// InTurn reports that the last turn has not ended. The fields after it are then zero.
 	InTurn  bool
 	Goal    *script.Goal // the one that was reached, or nil
 	DeadEnd string       // its text, or ""
 	Offered []*Move      // to the player
-	Next    *Move        // of the replay; nil if none is left, or the next one is not possible
-	Blocked string       // says that the next move of the replay is not possible, or is ""
+	Next    *Move        // of the replay; nil if no possible one is left
+	Blocked string       // says why the rest of the replay is not possible, or is ""
 }
 
 // Running reports whether the attempt goes on without the player.
@@ -67,21 +70,49 @@ func (t *Task) Attempt(s *cluster.Session) *Attempt {
 	case a.Replay == nil:
 		a.Offered = t.Offered(s, a.Moves)
 		a.DeadEnd = t.DeadEnd(s)
-	case len(a.Moves) < len(a.Replay):
-		a.Next = Find(t.Offered(s, a.Moves), a.Replay[len(a.Moves)])
-		if a.Next == nil {
-			a.Blocked = impossibleText(s, Find(t.moves, a.Replay[len(a.Moves)]))
-		}
+	default:
+		a.findNext(s)
 	}
 	return a
 }
 
-// impossibleText returns the sentence for a move that is not offered. m is nil for an unknown one.
-func impossibleText(s *cluster.Session, m *Move) string {
-	if m != nil && m.needs == leading && !m.fitsServer(s) {
-		return "Not possible: " + serverName(m.Place.Server) + " is no leader."
+// findNext finds the next possible move of the replay, and skips those before it.
+func (a *Attempt) findNext(s *cluster.Session) {
+	first := len(a.Moves) + len(a.Skipped)
+	if first >= len(a.Replay) {
+		return
 	}
-	return "This move is no longer possible."
+	offered := a.Task.Offered(s, a.Moves)
+	for position := first; position < len(a.Replay); position++ {
+		if a.Next = Find(offered, a.Replay[position]); a.Next != nil {
+			return
+		}
+		a.Skipped = append(a.Skipped, position)
+	}
+	a.Blocked = a.Task.Impossible(s, a.Replay[first])
+}
+
+// skipTo skips the moves of the replay before a played one. A skip takes no time, so of two equal moves
+// without a turn between them, the first is the one that was played.
+func (a *Attempt) skipTo(played *Move) {
+	for position := len(a.Moves) + len(a.Skipped); position < len(a.Replay); position++ {
+		if Find(a.Task.moves, a.Replay[position]) == played {
+			return
+		}
+		a.Skipped = append(a.Skipped, position)
+	}
+}
+
+// Impossible returns a sentence that says why the move with a name is not offered in a session.
+func (t *Task) Impossible(s *cluster.Session, name string) string {
+	switch m := Find(t.moves, name); {
+	case m == nil || m.fitsServer(s):
+	case m.needs == leading:
+		return "Skipped: " + serverName(m.Place.Server) + " is no leader."
+	case m.needs == notLeading && s.Glance(m.Place.Server).Role == raft.Leader:
+		return "Skipped: " + serverName(m.Place.Server) + " leads already."
+	}
+	return "Skipped: this move is no longer possible."
 }
 
 // readAttempt finds the moves in the steps after the note, or returns nil.
@@ -111,6 +142,7 @@ func (t *Task) readAttempt(steps []script.Step) *Attempt {
 		if m == nil || !take(m.Actions...) {
 			return nil
 		}
+		a.skipTo(m)
 		a.Moves = append(a.Moves, m)
 		a.End = a.End.Add(t.Turn)
 	}

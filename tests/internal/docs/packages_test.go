@@ -31,7 +31,7 @@ var purposes = []struct{ title, folders string }{
 	{"The simulation", "netsim"},
 	{"Checks and searches", "internal/solve netsim/cluster/check netsim/cluster/hunt netsim/cluster/internal/liveness"},
 	{"Explanations of a run", "netsim/cluster/story netsim/cluster/chart netsim/cluster/internal/narration netsim/cluster/internal/words"},
-	{"Lessons and exam questions", "docs internal/glossary netsim/cluster/lesson netsim/cluster/lecture netsim/cluster/history netsim/cluster/practice " +
+	{"Lessons and exam questions", "docs internal/followup internal/glossary netsim/cluster/lesson netsim/cluster/lecture netsim/cluster/history netsim/cluster/practice " +
 		"netsim/cluster/internal/logrows netsim/cluster/internal/origin netsim/cluster/internal/proof"},
 	{"The interface", "viz web internal/webstart"},
 	{"The dialogs and panels", "viz/internal/dialog viz/internal/panel viz/internal/frame"},

@@ -35,6 +35,7 @@ var directions = []direction{
 		"netsim/cluster/internal/words", "netsim/cluster/internal/logrows", "netsim/cluster/internal/origin"}},
 	{"netsim/cluster/script/plain", []string{"netsim/cluster/internal/words"}},
 	{"internal", nil},
+	{"internal/followup", []string{"raft", "kv", "netsim/cluster", "netsim/cluster/lecture", "netsim/cluster/script"}},
 	{"internal/solve", []string{"raft", "netsim/cluster", "netsim/cluster/lecture", "netsim/cluster/script"}},
 	{"internal/webstart", []string{"web/gotool"}},
 	{"docs/scenarios", []string{"netsim/cluster/script/plain", "internal/glossary"}},
@@ -90,7 +91,7 @@ func viewMayImport() []string {
 
 // interfaceBase returns the packages that all of viz/internal may import, with further packages.
 func interfaceBase(more ...string) []string {
-	return append(more, "raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "internal/glossary",
+	return append(more, "raft", "kv", "netsim", "netsim/cluster/...", "docs/scenarios", "internal/followup", "internal/glossary",
 		"viz/draw", "viz/text", "viz/ui", "viz/scene", "viz/picture",
 		"viz/internal/widget", "viz/internal/names", "viz/internal/rule", "viz/internal/known")
 }

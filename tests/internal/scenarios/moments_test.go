@@ -112,7 +112,7 @@ func (d decision) refusedForItsLog() *cluster.ServerView {
 }
 
 // checkMoment checks that a win has a moment, and that both sentences are true of the server that they name.
-func (z puzzle) checkMoment(t *testing.T, moves []string) {
+func (z puzzle) checkMoment(t *testing.T, moves []string) *lecture.Moment {
 	t.Helper()
 	m, err := z.Moment(code, moves)
 	if err != nil || m == nil || m.Server == raft.None {
@@ -125,6 +125,7 @@ func (z puzzle) checkMoment(t *testing.T, moves []string) {
 	if !momentClaims[z.file.Name](decision{m, m.Without.View.Server(m.Server), m.With.View.Server(m.Server)}) {
 		t.Fatalf("%q: in move %d, one of %q and %q is false", moves, m.Move+1, m.Without.Text, m.With.Text)
 	}
+	return m
 }
 
 func TestTheHintWithASolutionSaysWhereItStarts(t *testing.T) {

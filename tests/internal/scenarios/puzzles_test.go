@@ -167,7 +167,7 @@ func (z puzzle) checkWin(t *testing.T, p solve.Position) {
 	w := win{moves: p.Names()}
 	w.notes, _ = s.Notes(0)
 	s.View(&w.View)
-	z.checkMoment(t, w.moves)
+	z.checkFollowUps(t, w.moves, z.checkMoment(t, w.moves))
 	if !z.damage(&w) {
 		t.Fatalf("%v wins without the damage of %q", p, z.Won(s).Text)
 	}

@@ -44,13 +44,13 @@ func firstPosition(t testing.TB, task *lecture.Task, real bool) solve.Position {
 	return p
 }
 
-// follow plays moves by their names, up to the first one that is not offered.
+// follow plays moves by their names. Like a replay, it skips those that are not offered.
 func follow(t testing.TB, p solve.Position, names ...string) solve.Position {
 	t.Helper()
 	for _, name := range names {
 		m := lecture.Find(p.Offered(), name)
 		if m == nil {
-			break
+			continue
 		}
 		var err error
 		if p, err = p.After(m); err != nil {

@@ -237,6 +237,8 @@ func (m *model) performForPanel(i intent) bool {
 		m.guide.ShowHint()
 	case turns.PlaySolution:
 		m.guide.PlaySolution()
+	case turns.ShowFollowUp:
+		m.guide.ShowFollowUp()
 	case turns.PlayOnRealRaft:
 		m.guide.PlayOnRealRaft()
 	default:

@@ -21,8 +21,11 @@ func (r *rig) checkMoment() {
 	if !r.guide.AtMoment() || r.view.Now != m.At {
 		r.t.Fatalf("the replay waits at %v, and its moment is %v", r.view.Now, m)
 	}
-	for _, title := range []string{"shows real Raft", "shows your run"} {
+	for i, title := range []string{"shows real Raft", "shows your run"} {
 		r.wantTaskTitle(title)
+		if r.size == laptop {
+			r.find("task/heading", []string{"On real Raft", "Without the rule"}[i])
+		}
 		r.find("moment/without", m.Without.Text)
 		r.find("moment/with", m.With.Text)
 		r.find("moment/server", strings.ToUpper(m.Server.String()))

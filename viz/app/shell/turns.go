@@ -27,11 +27,18 @@ func (s *Shell) turnsIn() *turns.In {
 		HintDue: s.guide.HintDue(), Shortest: s.isBuiltIn(), Onward: s.onward(), First: stop == 0,
 		Narrow: window.Narrow(s.size), LogsFirst: s.logsFirst(), Scale: window.Scale(s.size, false),
 	}
+	in.FewestAfterWin = s.origin.file.HidesFewestMoves()
 	in.Effects, in.FirstMoves = s.guide.Effects()
+	in.SkipReasons = s.guide.SkipReasons()
 	in.Notes, _ = s.player.Notes()
 	if in.ShowsFlaw {
 		in.View = &in.Moment.Without.View
 		in.Notes = in.Moment.Without.Notes
+	}
+	in.FollowUp, in.ShowsFollowUp = s.guide.FollowUp()
+	if in.ShowsFollowUp {
+		in.View = &in.FollowUp.View
+		in.Notes = nil
 	}
 	in.Hints, in.FreshHint = s.guide.Hints()
 	if s.toast.speaks() {

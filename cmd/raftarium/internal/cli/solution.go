@@ -200,6 +200,8 @@ func (r *runner) playSolution(task *lecture.Task, moves []string, real bool) (re
 		case deadEnd != "" && !real:
 			result.Text = fmt.Sprintf("A dead end holds before move %d: %s", i+1, deadEnd)
 			return result, nil
+		case move == nil && real: // as in the visualizer's replay
+			continue
 		case move == nil:
 			result.Text = fmt.Sprintf("Move %d, %q, is not possible. The player can choose: %s.", i+1, name, moveNames(offered))
 			return result, nil

@@ -17,9 +17,10 @@ const (
 )
 
 const (
-	undoID   = "task/undo"
-	realID   = "task/real"
-	finishID = "task/finish"
+	undoID     = "task/undo"
+	realID     = "task/real"
+	finishID   = "task/finish"
+	followUpID = "task/followup"
 )
 
 func (in *In) barHeight(c widget.Surface) float32 {
@@ -37,6 +38,7 @@ func (in *In) drawBar(c widget.Surface, r draw.Rect, moves []ui.Button) {
 
 	main, side := in.mainButtons(c), in.sideButtons(c)
 	if in.Narrow && in.Over() {
+		main, _ = in.fittingButtons(c, r.W)
 		side = nil // the tray has them
 	}
 	for len(side) > 0 && lineWidth(c, slices.Concat(main, moves, side)) > r.W {
@@ -47,6 +49,15 @@ func (in *In) drawBar(c widget.Surface, r draw.Rect, moves []ui.Button) {
 	widget.CutLeft(&r, min(r.W-lineWidth(c, moves), 4*widget.Gap))
 	drawLine(c, &r, moves)
 	drawLine(c, &right, side)
+}
+
+// fittingButtons divides the main buttons into those that have room in a bar of a width, and the others.
+func (in *In) fittingButtons(c widget.Surface, width float32) (fitting, others []ui.Button) {
+	lines := wrap(c, in.mainButtons(c), width)
+	if len(lines) == 0 {
+		return nil, nil
+	}
+	return lines[0], slices.Concat(lines[1:]...)
 }
 
 func button(c widget.Surface, id, label string, intent widget.Intent) ui.Button {
@@ -60,6 +71,9 @@ func (in *In) mainButtons(c widget.Surface) (list []ui.Button) {
 	}
 	if in.watched() {
 		list = append(list, button(c, againID, "Try it yourself", StartAgain{}))
+	}
+	if in.offersFollowUp() {
+		list = append(list, button(c, followUpID, in.FollowUp.Label, ShowFollowUp{}))
 	}
 	switch {
 	case in.BrokeRaft() && in.watched():
@@ -75,6 +89,8 @@ func (in *In) mainButtons(c widget.Surface) (list []ui.Button) {
 	}
 	return list
 }
+
+func (in *In) offersFollowUp() bool { return in.FollowUp != nil && !in.ShowsFollowUp }
 
 // watched reports whether the moves are those of the author's solution.
 func (in *In) watched() bool { return in.Replay != nil && !in.Real }
@@ -146,6 +162,8 @@ func (in *In) NextFocus() string {
 		return ""
 	case in.watched():
 		return againID
+	case in.offersFollowUp():
+		return followUpID
 	case in.BrokeRaft():
 		return realID
 	case in.Over():

@@ -1,6 +1,7 @@
 package turns
 
 import (
+	"bytes"
 	"slices"
 
 	"raftarium/kv"
@@ -72,7 +73,7 @@ func repeatsWrite(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
 func appliedDiffers(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
 	return e.Index <= s.Raft.Applied && slices.ContainsFunc(v.Servers, func(other cluster.ServerView) bool {
 		theirs := other.Raft.Entry(e.Index)
-		return theirs != nil && e.Index <= other.Raft.Applied && theirs.Term != e.Term
+		return theirs != nil && e.Index <= other.Raft.Applied && (theirs.Term != e.Term || !bytes.Equal(theirs.Data, e.Data))
 	})
 }
 

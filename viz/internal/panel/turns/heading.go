@@ -20,6 +20,8 @@ type heading struct {
 
 func (in *In) heading() heading {
 	switch {
+	case in.ShowsFollowUp:
+		return heading{title: in.FollowUp.Title, text: in.FollowUp.Text, good: in.Real}
 	case in.AtMoment && in.ShowsFlaw:
 		return heading{title: "Here the rule would act. The picture shows your run without it."}
 	case in.AtMoment:
@@ -185,7 +187,7 @@ func (in *In) Status() string {
 		return h.title + " Without it: " + in.Moment.Without.Text + " With it: " + in.Moment.With.Text
 	case in.FreshHint && !in.Over():
 		return "Hint: " + in.Hints[len(in.Hints)-1]
-	case len(in.Moves) == 0:
+	case len(in.Moves) == 0 || in.ShowsFollowUp:
 		return h.title + " " + h.text
 	case in.InTurn:
 		return ""

@@ -18,6 +18,8 @@ type (
 	Hint struct{}
 	// PlaySolution plays the author's moves.
 	PlaySolution struct{}
+	// ShowFollowUp shows the further writes that a finished puzzle offers.
+	ShowFollowUp struct{}
 	// PlayOnRealRaft plays the winning moves again, without the flaw.
 	PlayOnRealRaft struct{}
 )

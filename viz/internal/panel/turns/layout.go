@@ -52,12 +52,8 @@ func (in *In) divideUpright(c widget.Surface, r draw.Rect, a *Areas) {
 
 // divideWide puts the cluster at the left of the logs and the list.
 func (in *In) divideWide(c widget.Surface, r draw.Rect, a *Areas) {
-	const leastLogsWidth = 480 // at scale 1
-	share := min(max(1-leastLogsWidth*in.Scale/r.W, 0.5), 0.58)
-	if in.LogsFirst {
-		share = 0.5
-	}
-	a.ButtonRoom = in.roomBelowServers(c, draw.Point{X: r.W * share, Y: r.H})
+	stage := in.stageWidth(c, r)
+	a.ButtonRoom = in.roomBelowServers(c, draw.Point{X: stage, Y: r.H})
 	if a.ButtonRoom == 0 {
 		width := r.W - 2*in.margin()
 		a.notice = widget.CutBottom(&r, max(in.usualTrayHeight(c, width), in.trayHeight(c, width)+in.noticeHeight(c, r.W)))
@@ -65,12 +61,35 @@ func (in *In) divideWide(c widget.Surface, r draw.Rect, a *Areas) {
 		a.tray = a.notice
 		widget.CutTop(&a.tray, in.noticeHeight(c, r.W))
 	}
-	a.Stage = widget.CutLeft(&r, float32(int(r.W*share)))
+	a.Stage = widget.CutLeft(&r, float32(int(stage)))
 	widget.CutLeft(&a.Stage, 8)
 	widget.CutLeft(&r, 8)
 	widget.CutRight(&r, 8)
-	a.Logs = widget.CutTop(&r, min(in.logsHeight(56, 50), r.H*0.6))
-	a.List = widget.MiddleRow(r, r.H-8, 10)
+
+	const sideMargin, topMargin = 10, 2 // of the list
+	leastLogs := in.logsHeight(40, 34)
+	if in.Task.IsPuzzle() { // its cells are as high as those of free play
+		leastLogs = in.logsHeight(40, 62)
+	}
+	leastLogs = min(leastLogs, r.H*0.65)
+	aboveList := r.H - in.wideListHeight(c, r.W-2*sideMargin) - 2*topMargin
+	a.Logs = widget.CutTop(&r, min(max(aboveList, leastLogs), in.logsHeight(70, 76)))
+	a.List = widget.MiddleRow(r, r.H-2*topMargin, sideMargin)
+}
+
+// stageWidth returns the width of the cluster in a wide area. A small cluster gets only the room that its
+// buttons need, because the logs decide a task.
+func (in *In) stageWidth(c widget.Surface, r draw.Rect) float32 {
+	const leastLogsWidth, serverWidth = 480, 215 // at scale 1
+	usual := r.W * min(max(1-leastLogsWidth*in.Scale/r.W, 0.5), 0.58)
+	if in.LogsFirst {
+		usual = r.W / 2
+	}
+	tight := in.Scale * (clientsWidth + serverWidth*float32(in.Grid.Columns))
+	if tight < usual && in.roomBelowServers(c, draw.Point{X: tight, Y: r.H}) > 0 {
+		return tight
+	}
+	return usual
 }
 
 // logsHeight returns the height of logs with a heading and rows of these heights, at scale 1.

@@ -14,7 +14,7 @@ import (
 type entry struct {
 	id, name, text string
 	color          draw.Color // of the text
-	mark           draw.Color // of the move in which the rule acts, and otherwise 0
+	mark           draw.Color // of the move in which the rule acts or of an added one, and otherwise 0
 }
 
 // listed identifies the contents of the list.
@@ -29,33 +29,60 @@ const listType = 12.5
 
 func lineHeight(c widget.Surface) float32 { return c.ParagraphHeight(100, "A", draw.Sans, listType) }
 
-func (in *In) entries(th *ui.Theme) (list []entry) {
-	move := func(i int, name string) entry {
-		number := strconv.Itoa(i + 1)
-		return entry{id: "task/move/" + number, name: number + "  " + name, color: th.Dim}
+// moveEntry returns the entry of the move at a position of the list.
+func moveEntry(position int, name, text string, color draw.Color) entry {
+	number := strconv.Itoa(position + 1)
+	return entry{id: "task/move/" + number, name: number + "  " + name, text: text, color: color}
+}
+
+// moveEntries returns the played moves, and between them those that a replay has skipped.
+func (in *In) moveEntries(th *ui.Theme) (list []entry) {
+	played := 0
+	for position := range len(in.Moves) + len(in.Skipped) {
+		if skip := slices.Index(in.Skipped, position); skip >= 0 {
+			list = append(list, moveEntry(position, in.Replay[position], in.SkipReasons[skip], th.Dim))
+			continue
+		}
+		e := moveEntry(position, in.Moves[played].Name, "", th.Dim)
+		if played < len(in.Effects) {
+			e.text = in.Effects[played]
+		}
+		list = append(list, e)
+		played++
 	}
-	for i, m := range in.Moves {
-		list = append(list, move(i, m.Name))
-	}
-	for i, effect := range in.Effects {
-		list[i].text = effect
-	}
+
 	if last := len(list) - 1; in.BrokeRaft() {
 		list[last].color = th.Danger
 	} else if last >= 0 {
 		list[last].color = th.Text
 	}
-
-	if m := in.Moment; m != nil && (m.Move < len(in.Effects) || in.AtMoment) {
+	if m := in.Moment; m != nil && (m.Move < len(in.Effects) || in.AtMoment) { // no skip precedes the moment
 		in.markMoment(&list[m.Move], th)
 	}
+	return list
+}
 
-	if played := len(in.Moves); in.Blocked != "" {
-		blocked := move(played, in.Replay[played])
-		blocked.text = in.Blocked
-		blocked.color = th.Text
-		list = append(list, blocked)
+// followUpEntries returns the turns of the follow-up. The added ones have no number, because they do not count
+// as moves.
+func (in *In) followUpEntries(th *ui.Theme) (list []entry) {
+	moves := 0
+	for i, turn := range in.FollowUp.Turns {
+		if turn.Added {
+			id := "task/added/" + strconv.Itoa(i-moves+1)
+			list = append(list, entry{id: id, name: "+  " + turn.Name, text: turn.Effect, color: th.Text, mark: th.Accent})
+			continue
+		}
+		list = append(list, moveEntry(moves, turn.Name, turn.Effect, th.Dim))
+		moves++
 	}
+	return list
+}
+
+func (in *In) entries(th *ui.Theme) []entry {
+	if in.ShowsFollowUp {
+		return in.followUpEntries(th)
+	}
+	list := in.moveEntries(th)
 	if in.Over() || in.Replay != nil {
 		return list
 	}
@@ -93,6 +120,33 @@ func (in *In) markMoment(e *entry, th *ui.Theme) {
 	}
 }
 
+// wideListHeight returns the height in which a list of a width shows as many moves as the solution has, or a
+// whole follow-up. It includes a guess for the moves to come, so that the logs seldom change their size.
+func (in *In) wideListHeight(c widget.Surface, width float32) float32 {
+	const widthForOneLine = 700 // most effects need only one line there, at scale 1
+	moves := len(in.Task.Solution)
+	lines := moves + (moves+1)/2
+	if width >= widthForOneLine*in.Scale {
+		lines = moves + 1
+	}
+	guess := float32(lines)*lineHeight(c) + float32(moves)*c.Size(entryGap)
+
+	list := in.entries(c.Theme)
+	if !in.ShowsFollowUp {
+		list = list[:min(len(in.Moves)+len(in.Skipped), moves)]
+	}
+	var actual float32
+	for _, height := range in.heights(c, list, width) {
+		actual += height
+	}
+	return listHeadingHeight(c) + max(guess, actual) + 1 // so that no rounding makes it scroll
+}
+
+func listHeadingHeight(c widget.Surface) float32 { return 1.4 * lineHeight(c) }
+
+// entryGap is the distance of two entries, before the scale.
+const entryGap = 3
+
 // scrollBar is the room at the right of the list.
 const scrollBar = 10
 
@@ -115,7 +169,7 @@ func (in *In) nameWidth(c widget.Surface, list []entry, width float32) (names fl
 func (in *In) heights(c widget.Surface, list []entry, width float32) (heights []float32) {
 	textWidth := width - scrollBar - in.nameWidth(c, list, width)
 	for _, e := range list {
-		height := max(c.ParagraphHeight(textWidth, e.text, draw.Sans, listType), lineHeight(c)) + c.Size(3)
+		height := max(c.ParagraphHeight(textWidth, e.text, draw.Sans, listType), lineHeight(c)) + c.Size(entryGap)
 		if in.Narrow {
 			height += lineHeight(c)
 		}
@@ -137,7 +191,7 @@ func (in *In) newestHeight(c widget.Surface, width float32) float32 {
 func (p *Panel) drawList(c widget.Surface, r draw.Rect, in *In) {
 	list := in.entries(c.Theme)
 	if !in.Narrow || len(list) == 0 {
-		in.drawListHeading(c, widget.CutTop(&r, 1.4*lineHeight(c)))
+		in.drawListHeading(c, widget.CutTop(&r, listHeadingHeight(c)))
 	}
 	if len(list) == 0 && in.Replay == nil && r.H >= lineHeight(c) {
 		c.Text(draw.Point{X: r.X, Y: r.Y + lineHeight(c)/2}, "Each button with a blue outline is a move.", draw.Sans, listType, draw.Left, r.W, c.Theme.Dim)
@@ -207,14 +261,17 @@ func scrollPlainly(c widget.Surface, r draw.Rect, area ui.ScrollArea, row func(i
 func (in *In) drawListHeading(c widget.Surface, r draw.Rect) {
 	title := "Your moves"
 	switch {
+	case in.ShowsFlaw:
+		title = "Without the rule"
 	case in.Real:
 		title = "On real Raft"
 	case in.watched():
 		title = "A solution"
 	}
 	y := r.Center().Y
-	c.Text(draw.Point{X: r.X, Y: y}, title, draw.SansBold, listType, draw.Left, 0, c.Theme.Dim)
-	if in.Replay == nil {
+	c.Label(draw.Point{X: r.X, Y: y}, "task/heading", title, draw.SansBold, listType, draw.Left, c.Theme.Dim, false)
+	revealsAnswer := in.FewestAfterWin && in.Goal == nil
+	if in.Replay == nil && !revealsAnswer {
 		fewest := fmt.Sprintf("It can be done in %d", len(in.Task.Solution))
 		c.Label(draw.Point{X: r.X + r.W, Y: y}, "task/fewest", fewest, draw.Sans, listType, draw.Right, c.Theme.Dim, false)
 	}

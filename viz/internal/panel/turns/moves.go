@@ -103,13 +103,15 @@ func linesFit(c widget.Surface, lines [][]ui.Button, area draw.Point) bool {
 	return float32(len(lines))*pitch(c) <= area.Y+1 && !slices.ContainsFunc(lines, tooWide)
 }
 
+// clientsWidth is the room of the clients at the left of the servers, at scale 1.
+const clientsWidth = 170
+
 // roomBelowServers returns the height of the buttons below each server in a stage of a size, or 0 if they
 // would leave the servers too little room.
 func (in *In) roomBelowServers(c widget.Surface, stage draw.Point) float32 {
 	const (
-		clientsWidth = 170
-		leastServer  = 108 // the height of a row without its buttons
-		lines        = 2
+		leastServer = 108 // the height of a row without its buttons
+		lines       = 2
 	)
 	area := draw.Point{X: (stage.X - clientsWidth*in.Scale) / float32(in.Grid.Columns), Y: lines * pitch(c)}
 	if in.Narrow || stage.Y/float32(in.Grid.Rows)-area.Y < leastServer*in.Scale {

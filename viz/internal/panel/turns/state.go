@@ -168,13 +168,13 @@ func (in *In) drawState(c widget.Surface, r draw.Rect) {
 		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, text, font, stateType, draw.Left, r.W, color)
 	}
 
-	heading := widget.CutTop(&r, min(r.H/4, 2*lineHeight(c)))
+	heading := widget.CutTop(&r, min(r.H/4, 1.6*lineHeight(c)))
 	write(widget.CutLeft(&heading, nameWidth), title, draw.SansBold, c.Theme.Dim)
 	for _, column := range columns {
 		write(widget.CutLeft(&heading, cellWidth), column.title, draw.SansBold, c.Theme.Dim)
 	}
 
-	height := min(r.H/float32(len(in.View.Servers)), c.Size(46))
+	height := min(r.H/float32(len(in.View.Servers)), c.Size(62))
 	for i := range in.View.Servers {
 		s := &in.View.Servers[i]
 		row := widget.CutTop(&r, height)
@@ -201,31 +201,63 @@ func (in *In) drawState(c widget.Surface, r draw.Rect) {
 
 // drawChips draws the contents of a cell, and returns their texts.
 func drawChips(c widget.Surface, cell draw.Rect, chips []chip) string {
-	const gap = 4
-	th := c.Theme
-	cell = widget.MiddleRow(cell, min(cell.H-gap, c.Size(32)), 0)
+	const gap, columnGap, largestChip = 4, 8, 52
+	cell = widget.MiddleRow(cell, min(cell.H-gap, c.Size(largestChip)), 0)
+	var wanted float32
+	for _, chip := range chips {
+		wanted += chip.width(c, cell.H)
+	}
+	share := min((cell.W-columnGap-gap*float32(len(chips)))/wanted, 1)
+
 	var texts []string
-	for i, chip := range chips {
+	for _, chip := range chips {
 		texts = append(texts, chip.text)
 		if chip.kind == remark {
-			c.Text(draw.Point{X: cell.X, Y: cell.Center().Y}, chip.text, draw.Sans, stateType, draw.Left, cell.W, th.Dim)
+			c.Text(draw.Point{X: cell.X, Y: cell.Center().Y}, chip.text, draw.Sans, stateType, draw.Left, cell.W, c.Theme.Dim)
 			continue
 		}
 
-		room := cell.W/float32(len(chips)-i) - gap
-		r := widget.CutLeft(&cell, min(c.Width(draw.SansBold, stateType, chip.text)+c.Size(22), room))
+		chip.draw(c, widget.CutLeft(&cell, share*chip.width(c, cell.H)))
 		widget.CutLeft(&cell, gap)
-		ink := th.Text
-		switch chip.kind {
-		case unsaved:
-			c.List.DashedBox(r, 6, th.Warning.Fade(0.1), th.Warning, 2, 4, 3)
-		case repeated:
-			c.List.Rect(r, 6, th.Danger)
-			ink = th.OnAccent
-		default:
-			c.List.Box(r, 6, th.Raised, th.Dim, 1.25)
-		}
-		c.Text(r.Center(), chip.text, draw.SansBold, stateType, draw.Center, r.W-2, ink)
 	}
 	return strings.Join(texts, ", ")
+}
+
+// highChip is the height, before the scale, from which a chip has a larger text and room for a second line.
+const highChip = 40
+
+func (ch chip) width(c widget.Surface, height float32) float32 {
+	const padding, highWidth = 14, 78
+	width := c.Width(draw.SansBold, stateType, ch.text) + c.Size(padding)
+	if height >= c.Size(highChip) {
+		return max(width, c.Size(highWidth))
+	}
+	return width
+}
+
+// draw draws a vote or an entry. An unsaved one is not dashed, because in the logs that means "not committed".
+func (ch chip) draw(c widget.Surface, r draw.Rect) {
+	const largeType, noteType, note = 16, 11, "not saved"
+	th := c.Theme
+	ink := th.Text
+	switch ch.kind {
+	case unsaved:
+		c.List.Box(r, 6, th.Warning.Fade(0.1), th.Warning, 2)
+	case repeated:
+		c.List.Rect(r, 6, th.Danger)
+		ink = th.OnAccent
+	default:
+		c.List.Box(r, 6, th.Raised, th.Dim, 1.25)
+	}
+
+	at, size, room := r.Center(), float32(stateType), r.W-2
+	high := r.H >= c.Size(highChip)
+	if high && c.Width(draw.SansBold, largeType, ch.text) <= room {
+		size = largeType
+	}
+	if high && ch.kind == unsaved && c.Width(draw.Sans, noteType, note) <= room {
+		c.Text(draw.Point{X: at.X, Y: at.Y + c.Size(11)}, note, draw.Sans, noteType, draw.Center, room, th.Warning)
+		at.Y -= c.Size(7)
+	}
+	c.Text(at, ch.text, draw.SansBold, size, draw.Center, room, ink)
 }

@@ -96,7 +96,8 @@ func (in *In) trayLines(c widget.Surface, width float32) (lines []trayLine) {
 	if !in.Over() || !in.Narrow {
 		return in.offer().trayLines(c, width, len(in.View.Servers))
 	}
-	for _, line := range wrap(c, in.sideButtons(c), width) {
+	_, others := in.fittingButtons(c, width)
+	for _, line := range wrap(c, slices.Concat(others, in.sideButtons(c)), width) {
 		lines = append(lines, trayLine{buttons: line})
 	}
 	return lines

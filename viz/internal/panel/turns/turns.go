@@ -3,6 +3,7 @@
 package turns
 
 import (
+	"raftarium/internal/followup"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/draw"
@@ -24,11 +25,14 @@ type In struct {
 	*lecture.Attempt
 	Text    string   // the task's note
 	Effects []string // of the finished turns
-	Grid    scene.Grid
+	// SkipReasons has a sentence for each of Skipped.
+	SkipReasons []string
+	Grid        scene.Grid
 	// FirstMoves are those at the start of the task. They decide on the room of the buttons.
 	FirstMoves []*lecture.Move
 
-	// View and Notes are those of the picture: of the playhead, or of the moment without the rule.
+	// View and Notes are those of the picture: of the playhead, of the moment without the rule, or of the
+	// follow-up, which has no notes.
 	View  *cluster.View
 	Notes []cluster.Note
 
@@ -36,9 +40,14 @@ type In struct {
 	AtMoment  bool            // the replay waits there
 	ShowsFlaw bool            // the picture is that of the moment without the rule
 
+	FollowUp      *followup.Run // the further writes that the finished attempt offers, or nil
+	ShowsFollowUp bool          // the picture is that of their end
+
 	Hints     []string // those that are shown
 	FreshHint bool     // no move has followed the last one
 	HintDue   bool     // there is a further one
+
+	FewestAfterWin bool // the length of the solution would give the answer away
 
 	Shortest bool   // no win is shorter than the solution
 	Source   string // the place of the flaw's rule in the paper, or ""

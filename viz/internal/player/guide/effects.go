@@ -12,32 +12,59 @@ import (
 type effects struct {
 	task    *lecture.Task
 	real    bool
+	replay  []string
 	session *cluster.Session // after the moves; nil after an error
 	first   []*lecture.Move  // offered at the start
 	moves   []*lecture.Move
 	texts   []string
+	skips   []string // the reasons of the replay's skipped moves
 }
 
-// Effects returns a description for each finished turn of the attempt at the playhead.
-// It also returns the moves that the task offers at its start.
+// Effects returns a description for each finished turn of the attempt at the playhead, in the run that the
+// picture shows. It also returns the moves that the task offers at its start.
 func (g *Guide) Effects() (texts []string, firstMoves []*lecture.Move) {
 	a, e := g.Turns(), &g.turns.effects
+	real := a.Real && !g.ShowsFlaw()
 	finished := a.Moves
 	if a.InTurn {
 		finished = finished[:len(finished)-1]
 	}
+
 	shared := min(len(finished), len(e.moves))
-	if e.task != a.Task || e.real != a.Real || !slices.Equal(e.moves[:shared], finished[:shared]) {
-		*e = effects{task: a.Task, real: a.Real}
-		e.session, _ = a.Task.Start(g.code, cluster.Options{Trace: -1, Narrate: true}, a.Real) // the run itself reports errors
+	sameRun := e.task == a.Task && e.real == real && slices.Equal(e.replay, a.Replay)
+	if !sameRun || !slices.Equal(e.moves[:shared], finished[:shared]) {
+		*e = effects{task: a.Task, real: real, replay: a.Replay}
+		e.session, _ = a.Task.Start(g.code, cluster.Options{Trace: -1, Narrate: true}, real) // the run itself reports errors
 		if e.session != nil {
 			e.first = a.Task.Offered(e.session, nil)
 		}
 	}
-	for len(e.moves) < len(finished) {
+
+	for e.addSkips(a); len(e.moves) < len(finished); e.addSkips(a) {
 		e.add(finished[len(e.moves)])
 	}
 	return e.texts[:len(finished)], e.first
+}
+
+// SkipReasons returns a sentence for each move that the replay at the playhead has skipped.
+func (g *Guide) SkipReasons() []string {
+	g.Effects()
+	return g.turns.effects.skips[:len(g.Turns().Skipped)]
+}
+
+// addSkips describes the moves that the replay skips at this point.
+func (e *effects) addSkips(a *lecture.Attempt) {
+	for len(e.skips) < len(a.Skipped) {
+		position := a.Skipped[len(e.skips)]
+		if position > len(e.moves)+len(e.skips) {
+			return
+		}
+		reason := ""
+		if e.session != nil {
+			reason = e.task.Impossible(e.session, a.Replay[position])
+		}
+		e.skips = append(e.skips, reason)
+	}
 }
 
 func (e *effects) add(m *lecture.Move) {

@@ -18,6 +18,7 @@ type turnState struct {
 	attempt   *lecture.Attempt
 	effects   effects
 	found     foundMoment
+	followUp  foundFollowUp
 	showsFlaw bool // see ShowsFlaw
 	ticks     int  // since the last move
 	rested    int  // ticks since the end of its turn
@@ -135,9 +136,11 @@ func (g *Guide) PlayOnRealRaft() {
 
 // nextInTurns takes the step of a remote control in a task in turns, and reports whether there was one.
 func (g *Guide) nextInTurns(a *lecture.Attempt) bool {
-	switch {
+	switch followUp, shown := g.FollowUp(); {
 	case a.Running():
 		g.FinishTurn()
+	case followUp != nil && !shown:
+		g.ShowFollowUp()
 	case a.BrokeRaft():
 		g.PlayOnRealRaft()
 	case a.Over():

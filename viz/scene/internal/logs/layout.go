@@ -41,6 +41,8 @@ const (
 
 	minRow = 14
 	maxRow = 78
+	// puzzleRow is the height that the rows of a puzzle keep before the heading and the legend grow.
+	puzzleRow = 64
 
 	stackedHeight  = 32 // the minimum height of a cell with its term below its label
 	twoLinesHeight = 28 // the minimum height of a cell with an overwritten entry above its successor
@@ -131,6 +133,9 @@ func (lt *table) rowsHeight(each float32) float32 { return lt.Pt(each) * float32
 func (lt *table) headingHeight(area draw.Rect) float32 {
 	const legibleRow = 22
 	spare := area.H - lt.rowsHeight(legibleRow)
+	if lt.in.inPuzzle() { // its cells are the proof of the win
+		spare = area.H - lt.rowsHeight(puzzleRow)
+	}
 	return plane.Clamp(spare/4, lt.Pt(minHeading), lt.Pt(maxHeading))
 }
 
@@ -147,11 +152,12 @@ func (lt *table) legendHeight(room float32) float32 {
 		rows = lt.rowsHeight(subjectRow)
 	}
 	maxLines := 2
-	if lt.in.Hidden.Tools() && lt.Narrow {
+	line := lt.Pt(legendLine)
+	crowdedPuzzle := lt.in.inPuzzle() && room < lt.rowsHeight(puzzleRow)+2*line
+	if (lt.in.Hidden.Tools() && lt.Narrow) || crowdedPuzzle {
 		maxLines = 1
 	}
 
-	line := lt.Pt(legendLine)
 	lines := min(max(int((room-rows)/line), 0), maxLines)
 	hasViolation := len(lt.View.Verdict.Violations) > 0 && !lt.in.InTurns
 	if hasViolation && room-lt.rowsHeight(rowForViolation) >= line {
@@ -195,8 +201,12 @@ func (lt *table) arrangeRows(area draw.Rect, heading float32) {
 
 // rowGap returns the space between the cells of two rows. It grows with the rows.
 func (lt *table) rowGap() float32 {
-	const share, minGap, maxGap = 0.24, 2, 16
-	return plane.Whole(plane.Clamp(lt.row*share-lt.Pt(2), minGap, lt.Pt(maxGap)))
+	const share, minGap, maxGap, maxPuzzleGap = 0.24, 2, 16, 6
+	largest := lt.Pt(maxGap)
+	if lt.in.inPuzzle() {
+		largest = lt.Pt(maxPuzzleGap)
+	}
+	return plane.Whole(plane.Clamp(lt.row*share-lt.Pt(2), minGap, largest))
 }
 
 // namesWidth returns the width of the column with the servers' names and the leader's star.
