@@ -90,6 +90,7 @@ func TestEachTaskInTurnsIsSolvedByClicks(t *testing.T) {
 				}
 				r.wantTaskTitle("the fewest possible")
 				r.checkText("after the win")
+				r.checkRoom("after the win")
 				if mark := r.library.LoadProgress(r.host).Lessons[file.Name]; !mark.Done || mark.Moves != len(task.Solution) {
 					t.Errorf("the progress is %+v, want done in %d moves", mark, len(task.Solution))
 				}
@@ -99,6 +100,7 @@ func TestEachTaskInTurnsIsSolvedByClicks(t *testing.T) {
 				if len(r.turnsIn().Damage()) == 0 {
 					t.Error("the win marks nothing")
 				}
+				r.checkFollowUp()
 				r.click("task/real")
 				r.awaitTurn()
 				r.checkMoment()
@@ -106,7 +108,9 @@ func TestEachTaskInTurnsIsSolvedByClicks(t *testing.T) {
 				r.awaitTurn()
 				r.wantTaskTitle("Real Raft holds")
 				r.checkText("on real Raft")
+				r.checkRoom("on real Raft")
 				r.node("task/lesson")
+				r.checkFollowUp()
 			})
 		}
 	}
@@ -118,6 +122,7 @@ func TestAnAttemptDependsOnlyOnItsMoves(t *testing.T) {
 		random := rand.New(rand.NewPCG(uint64(seed), 0))
 		r := openTurns(t, laptop, fmt.Sprint("puzzle-", 12-seed%12))
 		var want []string
+		ofScenario := len(r.travel.Futures())
 		for range 14 {
 			switch offered, choice := r.guide.Turns().Offered, random.IntN(8); {
 			case choice == 0:
@@ -138,7 +143,7 @@ func TestAnAttemptDependsOnlyOnItsMoves(t *testing.T) {
 			if random.IntN(2) == 0 {
 				r.awaitTurn()
 			}
-			if futures := len(r.travel.Futures()); futures != 1+min(len(want), 1) || r.dialog != noDialog {
+			if futures := len(r.travel.Futures()); futures != ofScenario+min(len(want), 1) || r.dialog != noDialog {
 				t.Fatalf("seed %d, after %q: %d futures, dialog %q", seed, want, futures, r.message.Text)
 			}
 		}
@@ -221,7 +226,7 @@ func TestAPuzzleByKeyboardAndScreenReader(t *testing.T) {
 func TestARemoteControlPresentsTheLastPuzzle(t *testing.T) {
 	r := openTurns(t, laptop, "puzzle-12")
 	r.Apply(present{true})
-	for _, title := range []string{"Get cat committed", "Get cat committed", "That is a solution", "Here the rule acts", "Real Raft holds"} {
+	for _, title := range []string{"Get cat committed", "Get cat committed", "That is a solution", "Here the rule acts", "Real Raft holds", "protects the old one"} {
 		r.key("PageDown")
 		r.awaitTurn()
 		r.wantTaskTitle(title)
