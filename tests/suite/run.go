@@ -72,6 +72,24 @@ func verdict(v check.Verdict) error {
 // failf ends the test with a failure.
 func failf(format string, args ...any) { driver.Must(fmt.Errorf(format, args...)) }
 
+// overdue is the error of a result that has not come in time.
+type overdue struct{ error }
+
+// failOverdue ends the test because a result has not come in time.
+func failOverdue(format string, args ...any) { driver.Must(overdue{fmt.Errorf(format, args...)}) }
+
+// explain adds a likely cause to the error of a test that has failed for lack of progress.
+func (r *run) explain(err error) error {
+	_, stalled := errors.AsType[overdue](err)
+	if vs := r.s.Judge().Violations(); len(vs) > 0 {
+		stalled = vs[0].Property == check.Progress
+	}
+	if cause := driver.NoEntryOfItsTerm(r.look()); stalled && cause != "" {
+		return fmt.Errorf("%w. %s", err, cause)
+	}
+	return err
+}
+
 func (r *run) do(a script.Action) {
 	if _, err := r.s.Act(a); err != nil {
 		failf("%s: %w", a, err)
@@ -118,7 +136,7 @@ func (r *run) await(d time.Duration, users ...*user) {
 	driver.Must(r.s.Until(r.s.Now().Add(d), idle))
 	for _, u := range users {
 		if u.busy {
-			failf("%s should have its answer to %q, but still waits for it after %v", u.id, u.op, d)
+			failOverdue("%s should have its answer to %q, but still waits for it after %v", u.id, u.op, d)
 		}
 	}
 }

@@ -188,7 +188,7 @@ func (t *Test) run(code cluster.Code, seed uint64) (Result, []part, error) {
 	r.s = driver.Run{Session: s, Check: r.judged, Completed: r.returned}
 	if err := driver.Catch(r.play); err != nil {
 		return Result{}, r.passed, &Failure{
-			Test: t, Seed: seed, Why: err, Violations: s.Judge().Violations(), Scenario: r.s.Recorded(), part: r.part,
+			Test: t, Seed: seed, Why: r.explain(err), Violations: s.Judge().Violations(), Scenario: r.s.Recorded(), part: r.part,
 		}
 	}
 	if r.part == "" {

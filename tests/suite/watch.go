@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
 )
 
@@ -132,7 +133,7 @@ func (r *run) appliedBy(i raft.Index) int {
 func (r *run) appliedEverywhere(i raft.Index, servers int, d time.Duration) {
 	for end := r.s.Now().Add(d); r.appliedBy(i) < servers; {
 		if r.s.Now() >= end {
-			failf("index %d is applied by %d servers after %v, want %d", i, r.appliedBy(i), d, servers)
+			failOverdue("index %d is applied by %s after %v, want %d", i, plain.Plural(r.appliedBy(i), "server", "servers"), d, servers)
 		}
 		r.wait(time.Millisecond)
 	}

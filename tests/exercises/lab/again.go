@@ -7,6 +7,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/raft"
+	"raftarium/tests/internal/driver"
 )
 
 // soon is the time without progress after which a wait ends. It allows several elections.
@@ -80,15 +81,7 @@ func (r *Run) explainUncommitted(err error) error {
 // NoEntryOfItsOwn returns an explanation if the leader has no entry of its own term. Otherwise, or
 // without a leader, it returns "".
 func (r *Run) NoEntryOfItsOwn() string {
-	l := r.Leader()
-	if l == raft.None {
-		return ""
-	}
-	s := &r.Server(l).Raft
-	if e := s.Entry(s.Last()); e != nil && e.Term < s.Term {
-		return fmt.Sprintf("%v has no entry of term %d, which it leads: a new leader opens its term with one of its own (raft.EntryNoOp, §8), for it may not commit those of earlier terms without (§5.4.2)", l, s.Term)
-	}
-	return ""
+	return driver.NoEntryOfItsTerm(r.See())
 }
 
 // LeadAgain makes one of five servers leader a second time. Another server had its entries and has
@@ -114,9 +107,11 @@ func (r *T) leadAgain(late bool) {
 	// leader.
 	r.DoAll(apart...)
 	r.Prefix("in the majority, ").Ask(1, soon, "append", key+" c.")
+	with := slices.Clone(most)
 	for _, id := range []raft.ID{held, old} {
 		r.DoAll(links("mend", id, most)...)
-		with := append(most[:len(most):len(most)], held, id)
+		with = append(with, id)
+		slices.Sort(with)
 		r.level(with)
 		if r.Leader() == held { // the old leader would learn about it late
 			r.lead(most[0])

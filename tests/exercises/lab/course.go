@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/tests/internal/driver"
 	"raftarium/tests/suite"
 )
 
@@ -25,21 +27,39 @@ func playCourse(name string, code cluster.Code, seed uint64, opened func(*cluste
 	if !ok {
 		return fmt.Errorf("package suite has no test %s", name)
 	}
-	t.Opened = opened
-	_, err := t.Run(code, seed)
-	if f, ok := errors.AsType[*suite.Failure](err); ok {
-		return &courseFailure{f}
+	var session *cluster.Session
+	t.Opened = func(s *cluster.Session) {
+		session = s
+		if opened != nil {
+			opened(s)
+		}
 	}
-	return err
+	_, err := t.Run(code, seed)
+	f, ok := errors.AsType[*suite.Failure](err)
+	if !ok {
+		return err
+	}
+
+	failed := &courseFailure{Failure: f}
+	if len(f.Violations) > 0 && f.Violations[0].Property == check.Progress {
+		var view cluster.View
+		session.View(&view)
+		failed.cause = driver.NoEntryOfItsTerm(&view)
+	}
+	return failed
 }
 
 // courseFailure is a failure that has its own run.
-type courseFailure struct{ *suite.Failure }
+type courseFailure struct {
+	*suite.Failure
+	cause string // the likely cause of the first violation, or ""
+}
 
 // Error describes the failure, or the first violation if there is one.
 func (f *courseFailure) Error() string {
 	if len(f.Violations) > 0 {
-		return (&violation{Violation: f.Violations[0]}).Error()
+		text := (&violation{Violation: f.Violations[0]}).Error()
+		return text + next(text, f.cause)
 	}
 	return fmt.Sprintf("at %v, %v", f.Scenario.Config.For.Round(time.Millisecond), f.Why)
 }

@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/exercises/internal/spy"
 )
 
 // failedRun is the run that the report of a failure shows.
@@ -36,6 +37,9 @@ func (r *Run) explain(res *Result, err error, shown failedRun) *failure.Report {
 	}
 	if timed, ok := errors.AsType[*timedError](err); ok { // the title has the time
 		text = strings.Replace(text, timed.Error(), timed.err.Error(), 1)
+	}
+	if tail, ok := errors.AsType[*spy.OldTail](err); ok {
+		v.Server, v.Index = tail.Server, tail.Entry.Index
 	}
 	if whole := violationOf(err); whole != nil {
 		found := whole

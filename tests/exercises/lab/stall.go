@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
 )
 
 // recently is the time before a stall whose messages the diagnosis describes.
@@ -81,12 +82,17 @@ func (r *Run) unfinished(leader raft.ID) stall {
 	commit := s.Raft.Commit
 	applied := s.KV.Applied
 	behind := r.behind(leader)
+	tail := r.oldTail(leader)
 
 	switch {
+	case tail != nil:
+		index := firstDifference(&s.Raft, &r.Server(tail.Server).Raft)
+		text := fmt.Sprintf("; the log of %v differs from index %d on. %v", tail.Server, index, tail)
+		return stall{text: text, server: tail.Server, index: index}
 	case commit < last:
 		found := stall{server: leader, index: commit + 1}
 		if len(behind) > 0 && r.isRecent(r.progress.followers[behind[0]].reachedAt) {
-			found = r.stuckAt(behind[0], last)
+			found = r.stuckAt(behind[0], leader)
 		}
 		found.text = fmt.Sprintf(", but it has committed no more than index %d", commit)
 		for _, id := range behind {
@@ -98,7 +104,7 @@ func (r *Run) unfinished(leader raft.ID) stall {
 		return stall{text: text, server: leader, index: applied + 1}
 	case len(behind) > 0:
 		id := behind[0]
-		found := r.stuckAt(id, last)
+		found := r.stuckAt(id, leader)
 		if end := r.Server(id).Raft.Last(); end < last {
 			found.text = fmt.Sprintf(", but that of %v ends at index %d", id, end)
 		}
@@ -106,6 +112,32 @@ func (r *Run) unfinished(leader raft.ID) stall {
 		return found
 	}
 	return stall{}
+}
+
+// oldTail returns the old entries that a running follower has kept after the leader's, or nil.
+func (r *Run) oldTail(leader raft.ID) *spy.OldTail {
+	leaderState := r.Server(leader).Raft
+	for _, id := range r.Others(leader) {
+		s := r.Server(id)
+		tail := spy.FindOldTail(id, &s.Raft)
+		if tail != nil && s.Up && firstDifference(&leaderState, &s.Raft) <= tail.Entry.Index {
+			return tail
+		}
+	}
+	return nil
+}
+
+// firstDifference returns the first index at which two logs have different terms, or at which one of them
+// has ended. Entries in a snapshot are committed, so they count as equal.
+func firstDifference(a, b *raft.Status) raft.Index {
+	index := max(a.Snapshot.Index, b.Snapshot.Index) + 1
+	for {
+		x, y := a.Entry(index), b.Entry(index)
+		if x == nil || y == nil || x.Term != y.Term {
+			return index
+		}
+		index++
+	}
 }
 
 // behind returns the running servers that have not acknowledged the old entries of a leader. Those that
@@ -128,15 +160,15 @@ func (r *Run) behind(leader raft.ID) []raft.ID {
 
 func (r *Run) isRecent(t netsim.Time) bool { return t != 0 && r.Now().Sub(t) <= recently }
 
-// stuckAt returns the place at which a follower refuses, or else its first unacknowledged entry. last
-// is the end of the leader's log.
-func (r *Run) stuckAt(id raft.ID, last raft.Index) stall {
-	f := &r.progress.followers[id]
-	index := f.acknowledged + 1
-	if f.refuses {
+// stuckAt returns the place at which a follower refuses, or else the first index at which its log differs
+// from the leader's.
+func (r *Run) stuckAt(id, leader raft.ID) stall {
+	leaderState := r.Server(leader).Raft
+	index := firstDifference(&leaderState, &r.Server(id).Raft)
+	if f := &r.progress.followers[id]; f.refuses {
 		index = f.prevIndex
 	}
-	return stall{server: id, index: min(max(index, 1), last)}
+	return stall{server: id, index: min(max(index, 1), leaderState.Last())}
 }
 
 // attempts describes how far a leader is with a follower: by st.Peers, or else by their messages.

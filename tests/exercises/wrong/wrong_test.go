@@ -75,6 +75,9 @@ type task struct {
 // question about waiting after a violation, which has its own reason.
 var unreadable = regexp.MustCompile(`[?.][.:;]|:: |%!|\.\d{4,}m?s|still waits.* is violated|is violated.*\. (Does|No server)`)
 
+// serverList matches a list of servers in a reason.
+var serverList = regexp.MustCompile(`\bs\d+( s\d+)+\b`)
+
 // grade runs the tests that the solution names, in the same way as `raftarium grade`.
 func (k *task) grade(t *testing.T, program string) {
 	s := k.solution
@@ -97,6 +100,13 @@ func (k *task) grade(t *testing.T, program string) {
 	for _, res := range results {
 		if found := unreadable.FindString(res.Reason); found != "" {
 			t.Errorf("%s: %s has %q in its reason: %s", where, res.Name, found, res.Reason)
+		}
+		for _, list := range serverList.FindAllString(res.Reason, -1) {
+			names := strings.Fields(list)
+			slices.Sort(names)
+			if len(slices.Compact(names)) < len(names) {
+				t.Errorf("%s: %s names a server twice in %q: %s", where, res.Name, list, res.Reason)
+			}
 		}
 		if strings.Contains(res.Reason, "never sets st.") { // all of them set the fields that the reference sets
 			t.Errorf("%s: %s blames Inspect: %s", where, res.Name, res.Reason)

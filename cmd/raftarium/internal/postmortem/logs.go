@@ -183,6 +183,11 @@ func role(s *cluster.ServerView) string {
 	return fmt.Sprintf("%s, term %d", state, s.Raft.Term)
 }
 
+// stalled reports whether the failure is a lack of progress, or only a test has noticed it.
+func (g *grid) stalled() bool {
+	return g.violation.Property == "" || g.violation.Property == check.Progress
+}
+
 // facts returns further facts about a server, the most important first.
 func (g *grid) facts(s *cluster.ServerView) (facts []string) {
 	if s.Failed != "" {
@@ -192,11 +197,12 @@ func (g *grid) facts(s *cluster.ServerView) (facts []string) {
 	if st.Snapshot.Index >= g.from {
 		facts = append(facts, fmt.Sprintf("snapshot (s) up to %d", st.Snapshot.Index))
 	}
-	if g.from > 1 && st.Last() < g.from {
+	endsBefore := g.from > 1 && st.Last() < g.from
+	endsAfter := g.stalled() && st.Last() > g.to
+	if endsBefore || endsAfter {
 		facts = append(facts, fmt.Sprintf("log ends at %d", st.Last()))
 	}
-	stalled := g.violation.Property == "" || g.violation.Property == check.Progress
-	aboutEntry := g.violation.Index != 0 && !stalled
+	aboutEntry := g.violation.Index != 0 && !g.stalled()
 	if !s.Up || s.Paused || aboutEntry {
 		return facts
 	}
@@ -289,6 +295,8 @@ func (g *grid) remarks() []string {
 		return []string{"an entry of an earlier term"}
 	case leader != nil && leader.Raft.Entry(v.Index) != nil && leader.Raft.Entry(v.Index).Term != entry.Term:
 		return []string{fmt.Sprintf("the leader's entry has term %d", leader.Raft.Entry(v.Index).Term)}
+	case leader != nil && g.stalled() && v.Index > leader.Raft.Last():
+		return []string{fmt.Sprintf("the leader's log ends at %d", leader.Raft.Last())}
 	}
 	return nil
 }

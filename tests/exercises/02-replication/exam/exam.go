@@ -96,7 +96,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "last-new-entry", Points: 1, Section: "Figure 2", Config: stranding, Seeds: 1,
-				What: "a follower checks the entry before the leader's message, and neither commits nor removes entries after it",
+				What: "a follower handles single AppendEntries messages correctly: the consistency check, its log, its commit index and its timer",
 				Play: lab.Steps(lastNewEntry),
 			},
 			{

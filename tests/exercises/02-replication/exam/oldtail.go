@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -31,10 +32,25 @@ func electedBefore(st *raft.Status, e raft.Entry) bool {
 	return n == 0 || st.Log[n-1].Term < e.Term
 }
 
+// forbidOldTails ends the test when a follower keeps old entries after newer ones. Its log then ends in
+// an old term, so it would lose an election by a correct vote, and the test would blame that vote.
+func forbidOldTails(r *lab.T) {
+	r.Tap.Node = func(id raft.ID, ev raft.Event, _ *raft.Effects) error {
+		if d, ok := ev.(*raft.Deliver); !ok || d.Msg.Kind() != raft.KindAppendEntries {
+			return nil
+		}
+		if tail := spy.FindOldTail(id, r.Tap.Status(id)); tail != nil {
+			return tail
+		}
+		return nil
+	}
+}
+
 // oldTail leaves uncommitted entries on an old leader. They are more than the new entries of the
 // others.
 func oldTail(r *lab.T) {
 	const last = 6 // the client of the majority
+	forbidOldTails(r)
 	r.Ask(last, soon, "append", "x a.")
 	old := r.Elected(soon)
 	others, term := r.Others(old), r.Server(old).Raft.Term
@@ -57,7 +73,7 @@ func oldTail(r *lab.T) {
 		}
 		r.Wait(lab.Millis(15))
 		if s := r.Server(old); s.Raft.Role == raft.Leader && s.Raft.Term > term && electedBefore(&s.Raft, committed) {
-			r.Fatalf("%v leads term %d with %d entries, but its last entry has an older term than a committed entry: the log that ends in the later term is the newer one; length decides only if the last terms are equal", old, s.Raft.Term, s.Raft.Last())
+			r.Fatalf("%v leads term %d with a log that ends at index %d, but its last entry has an older term than a committed entry: the log that ends in the later term is the newer one; length decides only if the last terms are equal", old, s.Raft.Term, s.Raft.Last())
 		}
 	}
 	r.Elected(soon)

@@ -87,6 +87,7 @@ func oldEntries(r *lab.T) {
 	r.Explain(r.Stands).Until(2*soon, fmt.Sprintf("%v, which has the longest log, should lead again and commit it", old), func() bool {
 		return r.Server(old).Raft.Commit >= last
 	})
+	spy.ExpectNoOldCommit(r.Code.Raft)
 }
 
 // lastNewEntry gives a server with uncommitted entries a message that ends before them. A leader sends
@@ -118,6 +119,41 @@ func lastNewEntry(r *lab.T) {
 		p.Fatalf("a follower with the commit index %d gets the entries 1 and 2 again, with the commit index 4. It lowers its commit index to %d: a commit index never decreases, even if the minimum of Figure 2 is lower", before, now)
 	}
 	consistencyCheck(r)
+	removesTail(r)
+	refusalRestartsTimer(r)
+}
+
+// removesTail gives a follower an entry that conflicts with the second of its four entries.
+func removesTail(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1)})
+	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 2)[1:]})
+	if last := p.Status().Last(); last > 2 {
+		p.Fatalf("a follower with the terms 1 1 1 1 in its log gets an entry of term 2 for index 2. Its log then ends at index %d, not at 2: %s", last, spy.TruncationRule)
+	}
+}
+
+// refusalRestartsTimer gives a follower single messages of its leader that fail the consistency check.
+// In a run, fast backup hides a missing restart, because the repair ends before the timer fires.
+func refusalRestartsTimer(r *lab.T) {
+	const rule = "every AppendEntries of the current leader restarts it, also a refused one, or the follower deposes the leader that is repairing its log"
+	leaderLog := spy.Log(1, 1, 2, 2, 2)
+	for _, previous := range leaderLog[2:4] { // the follower has another term there, or no entry
+		for entries := range raft.Index(2) {
+			p := spy.Fresh(r.Code.Raft)
+			p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
+			// A restart at the change of the term must not hide the mistake, so the follower knows its leader.
+			if !p.Deliver(3, &raft.AppendEntries{Term: 2}).SetsTimer(raft.TimerElection) {
+				return // exercise 1 tests the restart at a heartbeat
+			}
+
+			end := previous.Index + entries
+			m := &raft.AppendEntries{Term: 2, PrevIndex: previous.Index, PrevTerm: previous.Term, Entries: leaderLog[previous.Index:end:end]}
+			if !p.Deliver(3, m).SetsTimer(raft.TimerElection) {
+				p.Fatalf("a follower with the terms 1 1 1 in its log refuses an AppendEntries of its leader with PrevIndex %d and PrevTerm %d, and does not restart its election timer: %s", m.PrevIndex, m.PrevTerm, rule)
+			}
+		}
+	}
 }
 
 // consistencyCheck gives messages with and without entries to a follower with three entries of term 1.

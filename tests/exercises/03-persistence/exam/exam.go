@@ -8,6 +8,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -240,6 +241,7 @@ func figure8(r *lab.T) {
 		r.LeadAgain(late)
 	}
 	oldTerm(r)
+	spy.ExpectNoOldCommit(r.Code.Raft)
 	r.Do("load append 2")
 	for round := range 25 {
 		wait := 1 + r.Draw(12, uint64(round))

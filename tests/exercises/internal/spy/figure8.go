@@ -1,0 +1,137 @@
+package spy
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+)
+
+// oldProposals is the number of commands that a leader keeps from an earlier term. It exceeds the usual
+// limits of a message, so that most leaders with a limit send a message without an entry of their own term.
+const oldProposals = 70
+
+// ExpectNoOldCommit forces the situation of Figure 8: the leader knows that a majority has entries of an
+// earlier term, but no majority has an entry of its own term. It must commit nothing.
+//
+// A run rarely gets there, because the leader's first entry usually travels with the old ones. So the test
+// keeps that entry from one of the two disks of the majority: first from the follower's, then from the leader's.
+func ExpectNoOldCommit(code raft.Implementation) {
+	newFigure8(code).play(slowFollower)
+	newFigure8(code).play(slowLeader)
+}
+
+// slowDisk names the server whose disk does not store the entry of the new term.
+type slowDisk int
+
+const (
+	slowFollower slowDisk = iota
+	slowLeader
+)
+
+// figure8 is s1 of three servers. It has led term 1, and no other server has its entries. s3 has led
+// term 2, so it may have other entries at their indexes, and could win again.
+type figure8 struct {
+	*Probe
+	old      raft.Index // the last entry of term 1
+	slow     slowDisk
+	inFlight []*raft.AppendEntries // to s2
+
+	// received is the end of the log of s2, and acknowledged the highest Index in its replies.
+	received, acknowledged raft.Index
+}
+
+func newFigure8(code raft.Implementation) *figure8 {
+	p := Fresh(code)
+	p.Elect()
+	var propose raft.Propose
+	for i := range raft.Handle(oldProposals) {
+		propose.Proposals = append(propose.Proposals, raft.Proposal{Handle: Handle + i, Data: []byte("command")})
+	}
+	p.Step(&propose)
+	p.Depose(3)
+	return &figure8{Probe: p, old: p.Status().Last()}
+}
+
+// play elects s1 again, and lets it repair the log of s2. s3 stays silent, because an entry on all
+// servers is safe in any term.
+func (f *figure8) play(slow slowDisk) {
+	const (
+		maxSteps = 20 * oldProposals
+		// maxSilence is the number of heartbeats without a message after which the leader seems to wait
+		// for its disk.
+		maxSilence = 5
+	)
+	f.slow = slow
+	f.Step(&raft.TimerFired{Key: raft.TimerElection})
+	f.step(&raft.Deliver{From: 2, Msg: &raft.RequestVoteReply{Term: f.Status().Term, Granted: true}})
+	if f.Status().Role != raft.Leader {
+		return // it waits for its disk, or other tests report its elections
+	}
+
+	heartbeat := &raft.TimerFired{Key: raft.TimerHeartbeat}
+	silence := 0
+	for range maxSteps {
+		if f.hasAcknowledgedAll() || silence == maxSilence {
+			break
+		}
+		if len(f.inFlight) == 0 {
+			silence++
+			f.step(heartbeat)
+			continue
+		}
+		silence = 0
+		f.step(&raft.Deliver{From: 2, Msg: f.reply()})
+	}
+	f.step(heartbeat) // a leader may count copies only now
+}
+
+// hasAcknowledgedAll reports whether s2 has acknowledged as much as its disk allows.
+func (f *figure8) hasAcknowledgedAll() bool {
+	if f.slow == slowFollower {
+		return f.acknowledged >= f.old
+	}
+	return f.acknowledged > f.old
+}
+
+// reply returns the reply of s2 to the oldest message in flight.
+func (f *figure8) reply() *raft.AppendEntriesReply {
+	reply := Reply(f.inFlight[0], f.received)
+	f.inFlight = f.inFlight[1:]
+	if !reply.Success {
+		return reply
+	}
+
+	f.received = max(f.received, reply.Index)
+	if f.slow == slowFollower && reply.Index > f.old { // an early reply, see raft.AppendEntriesReply
+		reply.Index = f.old
+		reply.ConflictIndex = f.received + 1
+	}
+	f.acknowledged = max(f.acknowledged, reply.Index)
+	return reply
+}
+
+// step gives s1 an event, collects its messages to s2, and checks its commit index.
+func (f *figure8) step(ev raft.Event) {
+	var out *Effects
+	if f.slow == slowLeader {
+		out = f.StepWithoutDisk(ev)
+		out.Sends = slices.DeleteFunc(out.Sends, f.Waits)
+	} else {
+		out = f.Step(ev)
+	}
+	f.inFlight = append(f.inFlight, Sent[*raft.AppendEntries](out, 2)...)
+
+	st := f.Status()
+	if st.Commit == 0 || st.Commit > f.old {
+		return
+	}
+	cause := fmt.Sprintf("s2 acknowledges index %d, and no entry of term %d", f.acknowledged, st.Term)
+	if f.acknowledged > f.old {
+		cause = fmt.Sprintf("s2 acknowledges index %d, but s1 is still writing that entry to its own disk", f.acknowledged)
+	}
+	f.Fatalf("s1 of three servers leads term %d, with uncommitted entries of term 1 up to index %d. %s. "+
+		"s1 commits index %d, which the leader of term 2 could still replace: "+
+		"by counting, a leader commits only entries of its own term, and with them all before (§5.4.2, Figure 8)",
+		st.Term, f.old, cause, st.Commit)
+}

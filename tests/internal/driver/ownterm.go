@@ -1,0 +1,26 @@
+package driver
+
+import (
+	"fmt"
+
+	"raftarium/netsim/cluster"
+)
+
+// NoEntryOfItsTerm explains a stall under a leader that has no entry of its own term. It returns "" if the
+// leader has one, if its log is empty, or if nobody leads.
+func NoEntryOfItsTerm(v *cluster.View) string {
+	leader := v.Leader()
+	if leader == nil {
+		return ""
+	}
+	st := &leader.Raft
+	lastTerm := st.Snapshot.Term
+	if e := st.Entry(st.Last()); e != nil {
+		lastTerm = e.Term
+	}
+	if lastTerm == 0 || lastTerm >= st.Term {
+		return ""
+	}
+	return fmt.Sprintf("%v has no entry of term %d, which it leads: a new leader opens its term with one of its own (raft.EntryNoOp, §8), "+
+		"because it may not commit the entries of earlier terms without one (§5.4.2)", leader.ID, st.Term)
+}

@@ -1,0 +1,56 @@
+package suite
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// restartWithAnEntry leaves a leader whose log has only an entry of an earlier term, unless it adds one
+// of its own. It returns the index of that entry.
+func restartWithAnEntry(r *run) raft.Index {
+	index := r.commit(r.newUsers(1)[0], r.test.Servers)
+	r.do(script.Crash{Servers: allServers})
+	r.do(script.Restart{Servers: allServers})
+	r.oneLeader()
+	return index
+}
+
+func TestAStallNamesTheMissingEntryOfTheLeadersTerm(t *testing.T) {
+	const cause = "has no entry of term"
+	for name, c := range map[string]struct {
+		without []string
+		then    func(r *run, index raft.Index)
+		says    string
+		blames  bool
+	}{
+		"the checker finds the stall": {
+			without: []string{"leader-noop"},
+			then:    func(r *run, _ raft.Index) { r.wait(time.Minute) },
+			says:    "violation of progress", blames: true,
+		},
+		"the test finds the stall": {
+			without: []string{"leader-noop"},
+			then:    func(r *run, index raft.Index) { r.appliedEverywhere(index, 3, time.Millisecond) },
+			says:    "is applied by 0 servers", blames: true,
+		},
+		"the failure is no stall": {
+			without: []string{"leader-noop"},
+			then:    func(r *run, _ raft.Index) { r.expectNoLeader() },
+			says:    "without a majority",
+		},
+		"the leader has an entry of its term": {
+			then: func(r *run, index raft.Index) { r.appliedEverywhere(index+100, 3, time.Millisecond) },
+			says: "is applied by 0 servers",
+		},
+	} {
+		test := Test{Servers: 3, Without: c.without, play: func(r *run) { c.then(r, restartWithAnEntry(r)) }}
+		_, err := test.Run(ours, 1)
+		if err == nil || !strings.Contains(err.Error(), c.says) || strings.Contains(err.Error(), cause) != c.blames {
+			t.Errorf("%s: got %v, want %q, and %q only if it is the cause", name, err, c.says, cause)
+		}
+	}
+}
