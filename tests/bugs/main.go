@@ -99,9 +99,9 @@ func (m *maker) reseed(e catalog.Entry, old string) (best string, solved *bug.So
 }
 
 func about(text string, s *bug.Solution) string {
-	where := "outside the chain of causes"
+	where := "outside the chains of causes"
 	if s.Caused {
-		where = "in the chain of causes"
+		where = "in a chain of causes"
 	}
 	return fmt.Sprintf("%d lines, violation in event %d, first wrong event %d (%s, %d in all)",
 		strings.Count(text, "\n"), s.Violation.Event, s.First.ID, where, len(s.Wrong))

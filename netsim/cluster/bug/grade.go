@@ -32,7 +32,7 @@ func (a Answer) Standard() Answer {
 }
 
 // The points for the parts of an answer. A later faulty event earns half the points, and so does
-// a later event in the chain of causes.
+// an event that follows a faulty one in a chain of causes.
 const (
 	PointsProperty = 1
 	PointsEvent    = 2
@@ -120,7 +120,7 @@ func checkRule(rule string, names []string) error {
 	if near := script.Nearest(rule, names); near != "" {
 		return fmt.Errorf("found %q, but no rule has that name; did you mean %q?", rule, near)
 	}
-	return fmt.Errorf("found %q, but no rule has that name; the command `rules` lists them", rule)
+	return fmt.Errorf("found %q, but no rule has that name", rule)
 }
 
 // Grade grades each part of an answer; an invalid part does not affect the others. code must be
@@ -150,31 +150,47 @@ func (s *Solution) gradeProperty(p *Part, given check.Property) {
 }
 
 func (s *Solution) gradeEvent(p *Part, given netsim.EventID) {
-	at := slices.IndexFunc(s.Chain, func(r netsim.Record) bool { return r.ID == given })
-	_, wrong := slices.BinarySearch(s.Wrong, given)
-	late := given > s.First.ID
+	inChain, afterWrong := s.placeInChains(given)
+	wrong := slices.Contains(s.Wrong, given)
+	late := given > s.right[0]
 	switch {
-	case given == s.First.ID:
+	case slices.Contains(s.right, given):
 		p.right()
 	case given == 0:
 		p.Hint = "no event was named: follow the causes of the violation back, and check each event against the rules of Raft"
 	case given > s.Violation.Event:
 		p.Hint = fmt.Sprintf("that is after the violation, which shows in event %d", s.Violation.Event)
-	case late && (wrong || s.Caused && at >= 0):
+	case afterWrong || (late && wrong):
 		p.Points = p.Of / 2
 		p.Hint = "an earlier event is already wrong: look earlier"
 		if s.Caused {
-			p.Hint = "an earlier event is already wrong: look earlier in the chain of causes"
+			p.Hint = "an earlier event is already wrong: look earlier in the chains of causes"
 		}
-	case s.Caused && at < 0:
+	case s.Caused && !inChain:
 		p.Hint = "that did not lead to the violation: it is not in its chain of causes"
-	case s.Caused:
-		p.Hint = "that event follows the rules of Raft: look later in the chain of causes"
+		if s.Violation.Against.Event != 0 {
+			p.Hint += fmt.Sprintf(", nor in that of event %d, which the violation contradicts", s.Violation.Against.Event)
+		}
 	case late:
 		p.Hint = "that event follows the rules of Raft, but an earlier one does not"
+	case s.Caused:
+		p.Hint = "that event follows the rules of Raft: look later in the chains of causes"
 	default:
 		p.Hint = "that event follows the rules of Raft: look later"
 	}
+}
+
+// placeInChains reports whether an event is in a chain of causes, and whether a faulty event precedes
+// it there.
+func (s *Solution) placeInChains(id netsim.EventID) (inChain, afterWrong bool) {
+	for _, chain := range s.chains {
+		at := slices.IndexFunc(chain, func(r netsim.Record) bool { return r.ID == id })
+		if at >= 0 {
+			inChain = true
+			afterWrong = afterWrong || s.firstWrong(chain[:at]) != 0
+		}
+	}
+	return inChain, afterWrong
 }
 
 func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
@@ -183,7 +199,7 @@ func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 		p.right()
 		return nil
 	case "":
-		p.Hint = "no rule was named: the command `rules` lists them, with the properties that they protect"
+		p.Hint = "no rule was named: choose one from the list of rules"
 		return nil
 	}
 	if err := checkRule(given, code.RuleNames()); err != nil {

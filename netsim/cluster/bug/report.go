@@ -107,12 +107,15 @@ func (r *Report) Words() []Told {
 	say(0, "")
 	say(0, "violated: %s, in event %d", s.Property, s.In)
 	say(4, "%s", s.Violation)
-	where := "the first wrong event of its chain of causes"
+	where := "the first wrong event among its causes"
 	if !s.Caused {
 		where = "the first wrong event of the run"
 	}
 	say(0, "%s: %d", where, s.Event)
 	say(4, "%s", s.Happened)
+	if r.Event.Right && r.answer.Event != s.Event {
+		say(4, "Your event %d is right too: it is the first wrong one of another chain of causes, or of the run.", r.answer.Event)
+	}
 	say(0, "missing: %s, %s", s.Rule, s.Section)
 	say(4, "%s", s.Summary)
 	if s.Holds {

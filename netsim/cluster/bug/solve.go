@@ -23,8 +23,9 @@ type Solution struct {
 	// Violation is the first violation of the run.
 	Violation check.Violation
 	Rule      raft.Rule // the missing rule
-	// First is the first faulty event in Chain, and then Caused is true. If Chain has none, or
-	// the violation is a stall, First is the first faulty event of the run.
+	// First is the earliest faulty event in Chain and in the chain of causes of the event that the
+	// violation contradicts, and then Caused is true. If neither chain has one, or the violation is
+	// a stall, First is the first faulty event of the run.
 	First  netsim.Record
 	Caused bool
 	// Chain is the chain of causes of the violation, the first cause first, up to the
@@ -32,6 +33,11 @@ type Solution struct {
 	Chain []netsim.Record
 	// Wrong lists all faulty events up to the violation.
 	Wrong []netsim.EventID
+
+	// chains has Chain and the chain of the contradicted event, which may be empty. A stall has no chains.
+	chains [][]netsim.Record
+	// right lists the events that earn all points, in order. First is one of them.
+	right []netsim.EventID
 
 	bug    *cluster.Bug
 	digest uint64
@@ -96,17 +102,42 @@ func toViolation(s *cluster.Session, end netsim.Time) []check.Violation {
 	return s.Final().Violations
 }
 
-// choose picks the first wrong event.
+// choose picks the first wrong event, and the other events that earn all points.
+//
+// A violation often consists of two events, such as the elections of two leaders, and a student may
+// follow the causes of either. So the first wrong event of each chain is right. If the violation's own
+// chain has none, the first one of the run is right too.
 func (s *Solution) choose() {
 	if !stall(s.Violation.Property) {
-		for i := range s.Chain {
-			if _, wrong := slices.BinarySearch(s.Wrong, s.Chain[i].ID); wrong {
-				s.First, s.Caused = s.Chain[i], true
-				return
-			}
+		s.chains = [][]netsim.Record{s.Chain, s.trace.Causes(s.Violation.Against.Event, traced)}
+	}
+	for _, chain := range s.chains {
+		if id := s.firstWrong(chain); id != 0 {
+			s.right = append(s.right, id)
 		}
 	}
-	s.First = s.event(s.Wrong[0])
+
+	first := s.Wrong[0]
+	s.Caused = len(s.right) > 0
+	if s.Caused {
+		first = slices.Min(s.right)
+	}
+	s.First = s.event(first)
+
+	if !s.Caused || s.firstWrong(s.Chain) == 0 {
+		s.right = append(s.right, s.Wrong[0])
+	}
+	slices.Sort(s.right)
+}
+
+// firstWrong returns the first faulty event of a chain, or 0.
+func (s *Solution) firstWrong(chain []netsim.Record) netsim.EventID {
+	for i := range chain {
+		if slices.Contains(s.Wrong, chain[i].ID) {
+			return chain[i].ID
+		}
+	}
+	return 0
 }
 
 // stall reports whether p is a liveness property.

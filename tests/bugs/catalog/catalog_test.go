@@ -165,7 +165,8 @@ func TestOnlyTheWholeAnswerHasAllPoints(t *testing.T) {
 		}
 		for _, id := range []netsim.EventID{s.First.ID - 1, s.First.ID + 1, s.Violation.Event, s.Violation.Event + 1} {
 			wrong = right
-			if wrong.Event = id; id == s.First.ID {
+			wrong.Event = id
+			if slices.Contains(s.Wrong, id) { // it may be the first of the other chain: see TestBothChainsOfCausesCount
 				continue
 			}
 			if m := grade(t, s, code, wrong); m.Event.Right || m.Event.Points > bug.PointsEvent/2 || id < s.First.ID && m.Event.Points > 0 || m.Event.Hint == "" {
@@ -189,28 +190,80 @@ func grade(t *testing.T, s *bug.Solution, code cluster.Code, a bug.Answer) bug.M
 	return m
 }
 
-// An event in the chain after the first wrong event gives half of the points.
-func TestWhatLiesBetweenIsWorthHalf(t *testing.T) {
+// pointsByOneChain grades an event by a single chain of causes, or by the whole run if that chain has no
+// wrong event. found reports whether it has one.
+func pointsByOneChain(s *bug.Solution, chain []netsim.Record, id netsim.EventID) (points int, found bool) {
+	at := slices.IndexFunc(chain, func(r netsim.Record) bool { return slices.Contains(s.Wrong, r.ID) })
+	first, later := s.Wrong[0], []netsim.Record(nil)
+	if at >= 0 {
+		first, later = chain[at].ID, chain[at+1:]
+	}
+	laterInChain := slices.ContainsFunc(later, func(r netsim.Record) bool { return r.ID == id })
+	laterWrong := id > first && slices.Contains(s.Wrong, id)
+	switch {
+	case id == first:
+		points = bug.PointsEvent
+	case laterInChain || laterWrong:
+		points = bug.PointsEvent / 2
+	}
+	return points, at >= 0
+}
+
+// Each event of each run gets the better of its grades by the chain of the violation and by that of the
+// contradicted event.
+func TestBothChainsOfCausesCount(t *testing.T) {
 	slow.Test(t, "runs all seeded bugs")
-	code, between := code(), 0
+	code := code()
+	raised, halves := 0, 0
 	for i := range code.Bugs {
-		s, err := bug.Solve(code, &code.Bugs[i])
-		if err != nil || !s.Caused {
-			continue
+		b := &code.Bugs[i]
+		s, err := bug.Solve(code, b)
+		if err != nil {
+			t.Fatal(err)
 		}
-		for k := range s.Chain {
-			id := s.Chain[k].ID
-			m := grade(t, s, code, bug.Answer{Event: id})
-			switch {
-			case id < s.First.ID && m.Event.Points != 0, id > s.First.ID && m.Event.Points != bug.PointsEvent/2:
-				t.Errorf("%s: event %d of the chain has %d points; the first wrong one is %d", code.Bugs[i].Name, id, m.Event.Points, s.First.ID)
-			case id > s.First.ID:
-				between++
+		var own, contradicted []netsim.Record
+		if p := s.Violation.Property; p != check.Progress && p != check.ChangeEnds {
+			run, err := cluster.Open(code, scenario(t, code, b), cluster.Options{Trace: int(s.Violation.Event) + 1})
+			if err != nil {
+				t.Fatal(err)
+			}
+			for run.Events() < s.Violation.Event && run.Step() {
+			}
+			own = s.Chain
+			contradicted = run.Causes(s.Violation.Against.Event, int(s.Violation.Event))
+		}
+
+		for id := netsim.EventID(1); id <= s.Violation.Event+1; id++ {
+			want, _ := pointsByOneChain(s, own, id)
+			if other, found := pointsByOneChain(s, contradicted, id); found && other > want {
+				want = other
+				raised++
+			}
+			if want == bug.PointsEvent/2 {
+				halves++
+			}
+			if got := grade(t, s, code, bug.Answer{Event: id}).Event.Points; got != want {
+				t.Errorf("%s: event %d gets %d of %d points, want %d", b.Name, id, got, bug.PointsEvent, want)
 			}
 		}
 	}
-	if between < 10 {
-		t.Errorf("only %d events lie between", between)
+	if raised == 0 || halves < 10 {
+		t.Errorf("the second chain raises %d grades, and %d events get half the points; want some of each", raised, halves)
+	}
+}
+
+// In event 51, the leader sees term 2 and stays leader. Event 53 is the first wrong one in the other chain.
+func TestTheLeaderThatStaysIsTheKeyOfLing(t *testing.T) {
+	code := code()
+	b, _ := code.Bug("ling")
+	for _, event := range []netsim.EventID{51, 53} {
+		r, err := bug.Mark(code, b, bug.Answer{Event: event}, true)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.Event.Points != bug.PointsEvent || r.Solution.Event != 51 {
+			t.Errorf("event %d gets %+v, and the key is %d; want all points and the key 51", event, r.Event, r.Solution.Event)
+		}
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 type answer struct {
 	property string // the property that is violated first, as the checkers name it
 	event    uint64 // the number of the first wrong event
-	rule     string // the missing rule, as `raftarium rules` names it
+	rule     string // the missing rule, by its name in the list of rules (see README.md)
 }
 
 // given converts the answers for the exam.

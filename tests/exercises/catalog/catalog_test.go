@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/netsim/cluster/check"
 	"raftarium/tests/exercises/syllabus"
 )
 
@@ -64,5 +65,17 @@ func TestFoldersSyllabusAndCatalogAgree(t *testing.T) {
 	}
 	if !slices.Equal(listed, folders) || !slices.Equal(examined, folders) {
 		t.Errorf("the lists differ:\nfolders  %v\nsyllabus %v\ncatalog  %v", folders, listed, examined)
+	}
+}
+
+func TestExerciseTenDefinesEachProperty(t *testing.T) {
+	readme, err := os.ReadFile(filepath.Join("..", "10-find-the-bug", "README.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, p := range check.Properties() {
+		if row := "\n| `" + string(p) + "` | "; !strings.Contains(string(readme), row) {
+			t.Errorf("the README has no row %q", row)
+		}
 	}
 }

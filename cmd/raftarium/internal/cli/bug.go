@@ -26,8 +26,9 @@ Your answer has three parts: the guarantee that breaks first, the first wrong ev
 and the missing rule.
 
 An event is wrong if a server or client would act or change its state differently
-with the rule on. Name the first such event in the violation's chain of causes.
-Stalls and some other violations have no such chain: then name the first in the run.`,
+with the rule on. Name the first such event in the chain of causes of the violation,
+or in that of the event that it contradicts. If these chains have no wrong event, or
+the violation is a stall, name the first one in the run.`,
 		Example: `  raftarium bug
   raftarium bug show perch
   raftarium run bug:perch --explain
@@ -145,7 +146,7 @@ func listBugs(p Program, asJSON bool, w io.Writer) error {
 	for _, j := range list {
 		fmt.Fprintf(&b, "%s, seed %d\n%s\n\n", j.Name, j.Seed, wrap(j.Noticed, 4))
 	}
-	fmt.Fprintf(&b, "%d bugs. `%s bug show NAME` tells how to run one.\n", len(list), p.name())
+	fmt.Fprintf(&b, "%s. `%s bug show NAME` tells how to run one.\n", count(uint64(len(list)), "bug"), p.name())
 	_, err := io.WriteString(w, b.String())
 	return err
 }

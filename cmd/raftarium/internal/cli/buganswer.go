@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -28,8 +29,8 @@ func newBugAnswer(p Program, s Streams) *cobra.Command {
 		Short: "Check your answer for a bug",
 		Long: fmt.Sprintf(`answer grades your answer, and gives a hint for each wrong part. The points are
 %d for the guarantee that breaks first, %d for the first wrong event, and %d for the
-missing rule. A later event gets half the points if it is wrong too, or if it is
-among the causes of the violation.
+missing rule. A later event gets half the points if it is wrong too, or if it follows
+a wrong one among the causes of the violation.
 
 After a correct answer, or with --solution, it explains the bug and repeats the run
 with the rule on. The exit status is 0 if correct, 1 if not, 2 for misuse.`,
@@ -81,7 +82,11 @@ func answer(p Program, b *cluster.Bug, o answerOptions, w io.Writer) error {
 		return misusef("give at least one of --property, --event and --rule, or use --solution to see the answer")
 	}
 	if err := a.Check(p.Code.Rules()); err != nil {
-		return misuse{errors.New("--" + strings.ReplaceAll(err.Error(), "\n", "\n--"))} // one line per flag
+		text := "--" + strings.ReplaceAll(err.Error(), "\n", "\n--") // one line per flag
+		if a.Rule != "" && !slices.Contains(p.Code.RuleNames(), a.Rule) {
+			text += fmt.Sprintf("\n`%s rules` lists the rules", p.name())
+		}
+		return misuse{errors.New(text)}
 	}
 	r, err := bug.Mark(p.Code, b, a, o.solution)
 	if err != nil {

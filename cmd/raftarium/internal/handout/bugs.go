@@ -74,6 +74,9 @@ func (w *writer) bug(folder string, code cluster.Code, b *cluster.Bug) {
 		return
 	}
 	noticed := fmt.Sprintf("# %s\n\n%s\n\nThe checkers saw it in event %d, at %v, where the trace ends.\n", b.Name, b.Noticed, v.Event, v.At)
+	if v.Against.Event != 0 && v.Against.Event != v.Event {
+		noticed += fmt.Sprintf("That event contradicts event %d.\n", v.Against.Event)
+	}
 	w.write(path.Join(folder, "README.md"), []byte(noticed))
 	w.write(path.Join(folder, "scenario.txt"), []byte(b.Scenario))
 	w.write(path.Join(folder, "trace.txt"), plain.Bytes())
@@ -117,9 +120,12 @@ func (Judge) Mark(name string, a bug.Answer) (points int, why string, sc *script
 		return 0, "nothing was answered", nil, "", nil
 	}
 	if err := a.Check(rules); err != nil {
-		return 0, err.Error(), nil, "", nil
+		why = err.Error()
 	}
-	return 0, "", nil, "", nil
+	if onlyRule := (bug.Answer{Rule: a.Rule}); onlyRule.Check(rules) != nil {
+		why += " (rules.txt lists the rules)"
+	}
+	return 0, why, nil, "", nil
 }
 `))
 

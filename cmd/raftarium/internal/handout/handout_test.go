@@ -270,6 +270,7 @@ func TestTheHandoutChecksTheFormOfAnswers(t *testing.T) {
 	}{
 		{"", "", "ok    " + name + ": answered; your course grades it\n", true},
 		{"batching", "batchin", `did you mean "batching"?`, false},
+		{"batching", "qwertyuiop", "no rule has that name (rules.txt lists the rules)\n", false},
 	} {
 		text := strings.Replace(answered, c.from, c.to, 1)
 		if err := os.WriteFile(filepath.Join(exercise, "answers.go"), []byte(text), 0o666); err != nil {
