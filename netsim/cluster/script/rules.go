@@ -94,6 +94,9 @@ func checkRules(rules, known []string, full bool) *Error {
 		if full {
 			return new(Error)
 		}
+		if len(known) == 0 { // such a program has no command `rules`
+			return at(r, 1, "this program has no rules to switch off")
+		}
 		if m := Nearest(r, known); m != "" {
 			return at(r, 1, "no rule has that name; did you mean `%s`?", m)
 		}

@@ -57,6 +57,6 @@ func OpenManual(host any, page string) widget.Intent {
 	if HasManual(host) && browse(host, manualFolder(host)+page) {
 		return nil
 	}
-	const hint = "The manual is part of the web site. Run \"raftarium web\", and open\n\n"
+	const hint = "The manual is part of the web site. If you have the complete raftarium, run \"raftarium web\", and open\n\n"
 	return widget.Message{Title: "The manual", Text: hint + link.DefaultPage + "manual/" + page}
 }

@@ -41,10 +41,14 @@ func (p *Program) example(header, line string) string {
 }
 
 // fit adapts the help of a command and its subcommands to the program. It inserts the program's
-// name, and replaces the name of a file that only this module has.
+// name, replaces the name of a file that only this module has, and drops examples that cannot run.
 func fit(cmd *cobra.Command, p *Program) {
 	var lines []string
 	for line := range strings.Lines(cmd.Example) {
+		draws := strings.Contains(line, " --picture ") || strings.Contains(line, " --sheet ")
+		if draws && p.Name != "" && p.Pictures.Picture == nil {
+			continue
+		}
 		if rest, ok := strings.CutPrefix(line, "  raftarium"); ok {
 			line = "  " + p.name() + rest
 		}

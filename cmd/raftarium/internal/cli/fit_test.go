@@ -49,6 +49,11 @@ func TestHelpNamesOnlyAvailableFeatures(t *testing.T) {
 					t.Errorf("%s: the example %q: %v", cmd.CommandPath(), line, err)
 				}
 			}
+			for _, word := range []string{"--picture", "--sheet", "lesson-", "puzzle-"} {
+				if p.Name == bare.Name && strings.Contains(cmd.Example, word) {
+					t.Errorf("%s: an example has %q, which cannot run in an exercise:\n%s", cmd.CommandPath(), word, cmd.Example)
+				}
+			}
 			help := cmd.Long + cmd.Short + cmd.Flags().FlagUsages()
 			if p.Name != "" && command.MatchString(help) {
 				t.Errorf("%s: the help names %q, which is run as %s", cmd.CommandPath(), command.FindString(help), p.Name)

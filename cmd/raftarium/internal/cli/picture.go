@@ -85,7 +85,7 @@ func (o *pictureOptions) check(p Pictures, changed func(string) bool) error {
 	case o.file == "" && o.sheet == "":
 		return nil
 	case p.Picture == nil:
-		return errors.New("this build has no graphics: --picture and --sheet need the complete program, `go run ./cmd/raftarium run`")
+		return errors.New("this build has no graphics: --picture and --sheet need the complete raftarium")
 	case o.file != "" && extension(o.file) != ".svg" && extension(o.file) != ".png":
 		return misusef("--picture: found %q, but the name must end in .svg or .png, like c.svg", o.file)
 	case !slices.Contains(p.Views, o.view):

@@ -43,10 +43,10 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 		Example: `  raftarium run --loss 5% --faults crash,partition --seed 42` +
 			p.example("without", "raftarium run election-restriction --explain") + `
   raftarium run figure8.txt --explain --about entry:2
-  raftarium run figure8.txt --at 1.6s --picture c.svg
-  raftarium run figure-7 --at 0s --about electable:s3
-  raftarium run lesson-6 --sheet worksheet.html
-  raftarium run puzzle-2 --solve`,
+  raftarium run figure8.txt --at 1.6s --picture c.svg` +
+			p.example("without", "raftarium run figure-7 --at 0s --about electable:s3") +
+			p.example("without", "raftarium run lesson-6 --sheet worksheet.html") +
+			p.example("without", "raftarium run puzzle-2 --solve"),
 		Args:              scenarioArg,
 		ValidArgsFunction: completeScenario,
 		RunE: func(cmd *cobra.Command, args []string) error {
