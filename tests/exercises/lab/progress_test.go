@@ -1,6 +1,7 @@
 package lab_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -131,5 +132,33 @@ func TestAFollowerThatIsCutOffIsNotThePlaceOfAStall(t *testing.T) {
 	heading, _, _ = strings.Cut(heading, "\n")
 	if !strings.Contains(heading, " 16 ") {
 		t.Errorf("want the logs at index 16 in%s", &report)
+	}
+}
+
+func TestTheReportOfAnOldTailShowsWhereTheLogsDifferAndEnd(t *testing.T) {
+	// A follower seems to keep entries of term 0 up to index 15 after the leader's 9 entries.
+	var follower raft.ID
+	inspect := func(st *raft.Status) {
+		for st.ID == follower && st.Last() < 15 {
+			st.Log = append(slices.Clip(st.Log), raft.Entry{Index: st.Last() + 1})
+		}
+	}
+	res := runAltered(func(raft.Event, *raft.Effects) {}, inspect, func(r *lab.T) {
+		others := r.Others(r.Elected(time.Second))
+		r.Do("crash %v", others[0]) // this server is further behind, but it is not the fault
+		r.Appends(time.Second, 0, 8)
+		follower = others[1]
+		r.Explain(r.Stands).Until(time.Second, "never", func() bool { return false })
+	})
+
+	var report strings.Builder
+	lab.PrintReport(&report, &res)
+	for _, want := range []string{
+		fmt.Sprintf("its log ends at index 9; the log of %v differs from index 10 on", follower),
+		"follower, term 1, log ends at 15\n" + strings.Repeat(" ", 17) + "^^^ the leader's log ends at 9",
+	} {
+		if !strings.Contains(report.String(), want) {
+			t.Errorf("want %q in%s", want, &report)
+		}
 	}
 }
