@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script/plain"
 )
 
 // part is a section of a test with its own scenario line and result. Most tests have one part, the
@@ -45,8 +46,9 @@ func operations(st *cluster.Stats) uint64 { return st.Puts + st.Appends + st.Get
 // print writes the part as the course does: its scenario line, then "Passed". suffix
 // ends the second line.
 func (p *part) print(w io.Writer, suffix string) {
-	fmt.Fprintf(w, "%s\n  ... Passed -- %.1fs virtual, %d operations, %d messages, %s%s\n",
-		scenarioLine(p.what), p.virtual.Seconds(), p.operations, p.messages, elections(p.elections), suffix)
+	fmt.Fprintf(w, "%s\n  ... Passed -- %.1fs virtual, %s, %s, %s%s\n",
+		scenarioLine(p.what), p.virtual.Seconds(), plain.Plural(p.operations, "operation", "operations"),
+		plain.Plural(p.messages, "message", "messages"), plain.Plural(p.elections, "election", "elections"), suffix)
 }
 
 // scenarioLine returns the line that begins a part of a test. Some of the course's descriptions
@@ -56,12 +58,4 @@ func scenarioLine(what string) string {
 		return "Test: " + what
 	}
 	return "Test: " + what + " ..."
-}
-
-// elections counts elections, in words.
-func elections(n uint64) string {
-	if n == 1 {
-		return "1 election"
-	}
-	return fmt.Sprintf("%d elections", n)
 }

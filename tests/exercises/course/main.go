@@ -19,6 +19,7 @@ import (
 
 	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/tests/exercises/internal/prints"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
@@ -256,9 +257,10 @@ func printSum(w io.Writer, results []lab.Result, ungraded []*lab.Result) error {
 		for _, res := range ungraded {
 			open += res.NotGraded
 		}
-		_, err := fmt.Fprintf(w, "%d of %d points; %d more could not be graded: %s\n", points, of-open, open, ungraded[0].Reason)
+		graded := plain.Plural(of-open, "point", "points")
+		_, err := fmt.Fprintf(w, "%d of %s; %d more could not be graded: %s\n", points, graded, open, ungraded[0].Reason)
 		return err
 	}
-	_, err := fmt.Fprintf(w, "%d of %d points\n", points, of)
+	_, err := fmt.Fprintf(w, "%d of %s\n", points, plain.Plural(of, "point", "points"))
 	return err
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftarium/kv"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
 )
 
@@ -87,7 +88,7 @@ func (r *Run) unlike() string {
 			return fmt.Sprintf("%v has applied the log up to index %d, %v up to %d", a.ID, a.KV.Applied, b.ID, b.KV.Applied)
 		}
 		if len(a.KV.Keys) != len(b.KV.Keys) {
-			return fmt.Sprintf("%v has %d keys, %v has %d", a.ID, len(a.KV.Keys), b.ID, len(b.KV.Keys))
+			return fmt.Sprintf("%v has %s, %v has %d", a.ID, plain.Plural(len(a.KV.Keys), "key", "keys"), b.ID, len(b.KV.Keys))
 		}
 		for k := range a.KV.Keys {
 			if x, y := a.KV.Keys[k], b.KV.Keys[k]; x.Key != y.Key || string(x.Value) != string(y.Value) {

@@ -196,7 +196,7 @@ func (m *mergedHunt) conclude() error {
 	}
 	n := uint64(len(m.seen))
 	if n != m.Tried {
-		return fmt.Errorf("the files have lines of %d seeds, but their summaries count %d: a file is truncated", n, m.Tried)
+		return fmt.Errorf("the files have lines of %s, but their summaries count %d: a file is truncated", count(n, "seed"), m.Tried)
 	}
 	m.missing = m.Seeds - min(n, m.Seeds)
 	if f := m.Failure; f != nil {

@@ -124,8 +124,8 @@ func (t *tracker) minimize(ctx context.Context, code cluster.Code, whole hunt.Mi
 				return false
 			}
 			best = m
-			t.show(time.Now(), fmt.Sprintf("seed %d violates %s; making it small: %d of %d steps are left after %s",
-				t.lowest.Seed, property, len(m.Scenario.Steps), len(sc.Steps), count(uint64(m.Runs), "run")))
+			t.show(time.Now(), fmt.Sprintf("seed %d violates %s; making it small: %d of %s left after %s",
+				t.lowest.Seed, property, len(m.Scenario.Steps), count(uint64(len(sc.Steps)), "step"), count(uint64(m.Runs), "run")))
 			return true
 		})
 	})
@@ -310,6 +310,8 @@ func (f *huntFailure) scenarioHeading() string {
 		return "the whole scenario, not reduced:"
 	case f.StepsLeft == 0:
 		return fmt.Sprintf("small: it fails without any steps, with only these settings (found in %s)", runs)
+	case f.StepsLeft == 1 && f.Steps == 1:
+		return "small: its only step is left after " + runs
 	case f.StepsLeft == 1:
 		return fmt.Sprintf("small: 1 of its %d steps is left after %s", f.Steps, runs)
 	}

@@ -193,11 +193,11 @@ func (t *tracker) hunt(ctx context.Context, p Program) error {
 			for range outcomes {
 			}
 		}()
-		t.interrupted = fmt.Errorf("stopped after %d of %d seeds: %w; or run fewer seeds at a time with --jobs", t.summary.Tried, t.size(), full)
+		t.interrupted = fmt.Errorf("stopped after %d of %s: %w; or run fewer seeds at a time with --jobs", t.summary.Tried, count(t.size(), "seed"), full)
 		return nil
 	}
 	if ctx.Err() != nil && !stopped && t.summary.Tried < t.size() {
-		t.interrupted = fmt.Errorf("interrupted after %d of %d seeds", t.summary.Tried, t.size())
+		t.interrupted = fmt.Errorf("interrupted after %d of %s", t.summary.Tried, count(t.size(), "seed"))
 	}
 	return nil
 }

@@ -18,6 +18,7 @@ import (
 	"unicode/utf8"
 
 	"raftarium/cmd/raftarium/internal/checkout"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/tests/exercises/lab"
 	"raftarium/web/gotool"
 )
@@ -234,7 +235,7 @@ func compilerSays(text, exercise string) string {
 		}
 	}
 	if n := len(lines); n > compilerLines {
-		lines = append(lines[:compilerLines], fmt.Sprintf("and %d lines more", n-compilerLines))
+		lines = append(lines[:compilerLines], "and "+plain.Plural(n-compilerLines, "line", "lines")+" more")
 	}
 	return strings.Join(lines, "; ")
 }

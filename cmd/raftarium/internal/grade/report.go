@@ -9,21 +9,25 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/tests/exercises/lab"
 )
 
 // notGraded marks a result that is neither reached nor lost.
 const notGraded = "could not be graded"
 
+// inPoints returns "1 point" or "2 points".
+func inPoints(n int) string { return plain.Plural(n, "point", "points") }
+
 // score describes a number of points, and never shows those that could not be graded as lost.
 func score(points, of, ungraded int) string {
 	switch ungraded {
 	case 0:
-		return fmt.Sprintf("%d of %d points", points, of)
+		return fmt.Sprintf("%d of %s", points, inPoints(of))
 	case of:
 		return notGraded
 	}
-	return fmt.Sprintf("%d of %d points; %d more %s", points, of-ungraded, ungraded, notGraded)
+	return fmt.Sprintf("%d of %s; %d more %s", points, inPoints(of-ungraded), ungraded, notGraded)
 }
 
 // Score describes the points of the submission.
@@ -41,7 +45,7 @@ func (s *Submission) whyNotGraded() string {
 	}
 	for i := range s.Tests {
 		if t := &s.Tests[i]; t.NotGraded > 0 {
-			return fmt.Sprintf("%d points %s. %s: %s", s.NotGraded, notGraded, t.Exercise, t.Reason)
+			return fmt.Sprintf("%s %s. %s: %s", inPoints(s.NotGraded), notGraded, t.Exercise, t.Reason)
 		}
 	}
 	return ""
@@ -53,7 +57,8 @@ func (s *Submission) summary() string {
 	case s.Unusable != "" || s.NotGraded > 0 && s.NotGraded == s.Of:
 		return fmt.Sprintf("%4s/%-4s %s (%s)", "-", "-", s.Name, notGraded)
 	case s.NotGraded > 0:
-		return fmt.Sprintf("%4d/%-4d %s (%d more points %s)", s.Points, s.Of-s.NotGraded, s.Name, s.NotGraded, notGraded)
+		more := plain.Plural(s.NotGraded, "more point", "more points")
+		return fmt.Sprintf("%4d/%-4d %s (%s %s)", s.Points, s.Of-s.NotGraded, s.Name, more, notGraded)
 	}
 	return fmt.Sprintf("%4d/%-4d %s", s.Points, s.Of, s.Name)
 }
@@ -164,7 +169,7 @@ func WriteJUnit(w io.Writer, all []Submission) error {
 				c.Error = &junitFailure{Message: t.Reason, Text: notGraded}
 			} else if !t.Passed {
 				suite.Failures++
-				c.Failure = &junitFailure{Message: t.Reason, Text: fmt.Sprintf("%d of %d points\nseed %d\n%s\n%s", t.Points, t.Of, t.Seed, strings.TrimSpace(t.Replay+"\n"+t.Offer()), t.Scenario)}
+				c.Failure = &junitFailure{Message: t.Reason, Text: fmt.Sprintf("%d of %s\nseed %d\n%s\n%s", t.Points, inPoints(t.Of), t.Seed, strings.TrimSpace(t.Replay+"\n"+t.Offer()), t.Scenario)}
 			}
 			suite.Cases = append(suite.Cases, c)
 		}

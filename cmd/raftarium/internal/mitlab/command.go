@@ -24,6 +24,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/postmortem"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
 	exercise "raftarium/tests/exercises/lab"
 )
 
@@ -336,7 +337,7 @@ func (o *flags) execute(cmd *cobra.Command) error {
 	}
 	if cli.IsTerminal(diag) {
 		o.Progress = func(done, of int) {
-			line := fmt.Sprintf("%d of %d runs", done, of)
+			line := fmt.Sprintf("%d of %s", done, plain.Plural(of, "run", "runs"))
 			if done == 0 {
 				line = "building and starting; the first build takes longer"
 			}

@@ -14,6 +14,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/recording"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
 )
 
@@ -86,7 +87,7 @@ func (f *Failure) fields() []postmortem.Field {
 	}
 	fields = append(fields, postmortem.Field{Label: "reduced", Text: f.Reduced})
 	if f.Replays > 0 {
-		fields = append(fields, postmortem.Field{Label: "fails", Text: fmt.Sprintf("in %d of %d replays", f.Failed, f.Replays)})
+		fields = append(fields, postmortem.Field{Label: "fails", Text: fmt.Sprintf("in %d of %s", f.Failed, plain.Plural(f.Replays, "replay", "replays"))})
 	}
 	fields = append(fields, postmortem.Command("output", f.Output))
 	for _, page := range f.Pages {

@@ -39,8 +39,9 @@ func (r *runner) examine(ctx context.Context, found *outcome) (*Failure, error) 
 		return f, err
 	}
 	servers := func(o *outcome) string { return plain.Plural(o.config.Servers, "server", "servers") }
-	f.Reduced = fmt.Sprintf("from %.1fs, %s and %d steps to %.1fs, %s and %s", found.Failure.At.Seconds(),
-		servers(found), len(steps(found.test, found.config)), f.At.Seconds(), servers(o), plain.Plural(len(o.keep), "step", "steps"))
+	f.Reduced = fmt.Sprintf("from %.1fs, %s and %s to %.1fs, %s and %s", found.Failure.At.Seconds(),
+		servers(found), plain.Plural(len(steps(found.test, found.config)), "step", "steps"),
+		f.At.Seconds(), servers(o), plain.Plural(len(o.keep), "step", "steps"))
 	if f.Seed != found.config.Seed {
 		f.Reduced += fmt.Sprintf("; the first failure had seed %d", found.config.Seed)
 	}

@@ -13,6 +13,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
 )
 
 // maxMessageLines limits the tester's messages in a report. The file of the output has all.
@@ -40,7 +41,7 @@ func testerMessages(output string, events []tape.Event) (lines []string) {
 		}
 	}
 	if extra := len(lines) - maxMessageLines; extra > 0 {
-		lines = slices.Replace(lines, maxMessageLines/2, maxMessageLines/2+extra, fmt.Sprintf("(the file of the output has %d more lines here)", extra))
+		lines = slices.Replace(lines, maxMessageLines/2, maxMessageLines/2+extra, fmt.Sprintf("(the file of the output has %s here)", plain.Plural(extra, "more line", "more lines")))
 	}
 	return lines
 }

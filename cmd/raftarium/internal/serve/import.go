@@ -19,6 +19,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/kv"
 	"raftarium/kv/live"
+	"raftarium/netsim/cluster/script/plain"
 )
 
 // An import writes a batch of keys concurrently.
@@ -132,7 +133,7 @@ func (im *importer) run(in io.Reader) error {
 		err = im.put(batch)
 	}
 	if err != nil && (im.done.Load() > 0 || im.maybe.Load()) {
-		return partialImport{fmt.Errorf("the import stops after %d of %d keys, and is safe to repeat: %w", im.done.Load(), im.total, err)}
+		return partialImport{fmt.Errorf("the import stops after %s, and is safe to repeat: %w", im.keysDone(), err)}
 	}
 	return err
 }
@@ -142,8 +143,13 @@ type partialImport struct{ error }
 
 func (e partialImport) Unwrap() []error { return []error{e.error, kv.ErrMaybe} }
 
+// keysDone returns a text like "3 of 10 keys".
+func (im *importer) keysDone() string {
+	return fmt.Sprintf("%d of %s", im.done.Load(), plain.Plural(im.total, "key", "keys"))
+}
+
 func (im *importer) showProgress() {
-	if text := fmt.Sprintf("%d of %d keys", im.done.Load(), im.total); cli.IsTerminal(im.messages) {
+	if text := im.keysDone(); cli.IsTerminal(im.messages) {
 		cli.ShowProgress(im.messages, text)
 	} else {
 		fmt.Fprintln(im.messages, text)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
 	"raftarium/tests/exercises/lab"
 )
@@ -178,7 +179,7 @@ func quiet(r *lab.T) {
 		r.Fatalf("the servers have sent %d messages in %v, with nothing to do; a heartbeat to each of %d servers every %v, and its reply, come to less than %d", sent, length, others, r.Config().Timing.Heartbeat, most)
 	}
 	if sent < others*int(length/r.Config().Timing.ElectionMin) {
-		r.Fatalf("the servers have sent only %d messages in %v: a leader should send heartbeats well within the election timeout of %v", sent, length, r.Config().Timing.ElectionMin)
+		r.Fatalf("the servers have sent only %s in %v: a leader should send heartbeats well within the election timeout of %v", plain.Plural(sent, "message", "messages"), length, r.Config().Timing.ElectionMin)
 	}
 }
 
