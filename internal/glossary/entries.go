@@ -192,6 +192,6 @@ var entries = []Entry{
 		Forms:   []string{"terms"},
 		Chapter: "lesson-3",
 		Definition: "A term is a numbered period in which at most one server is in charge. " +
-			"Each attempt to take charge starts a term with a higher number, so the numbers show which news is out of date.",
+			"A server that tries to take charge moves on to the next number, so the numbers show which news is out of date.",
 	},
 }
