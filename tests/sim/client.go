@@ -25,8 +25,9 @@ var _ kv.Swapper = (*Client)(nil)
 
 // Client adds a client that reaches all servers. A cluster has at most 100.
 func (c *Cluster) Client() (*Client, error) {
-	n := max(c.lastClient, c.View().Active) + 1
-	if err := c.Do("clients %d", n); err != nil {
+	defer c.lock()()
+	n := max(c.lastClient, c.currentView().Active) + 1
+	if err := c.do(fmt.Sprintf("clients %d", n)); err != nil {
 		return nil, err
 	}
 	ck := &Client{cluster: c, id: kv.ClientID(n)}
@@ -92,6 +93,7 @@ func (ck *Client) do(ctx context.Context, op kv.Op) (string, error) {
 }
 
 func (ck *Client) start(op kv.Op) *Call {
+	defer ck.cluster.lock()()
 	call := &Call{client: ck, op: op}
 	ck.queued = append(ck.queued, call)
 	ck.send()
@@ -160,6 +162,7 @@ func (call *Call) Swapped() bool { return call.swapped }
 // that is still queued is withdrawn, and never takes effect.
 func (call *Call) Wait(ctx context.Context) (string, error) {
 	ck := call.client
+	defer ck.cluster.lock()()
 	var err error
 	if !call.done {
 		err = ck.cluster.await(ctx, "the reply", ck.id, call.Done)

@@ -13,7 +13,7 @@
 //
 // Time is virtual, and passes only while a method waits. The same options and calls give the same
 // run. So a cluster and its clients belong to one goroutine; for concurrent operations, see
-// [Client.StartPut].
+// [Client.StartPut]. If the calls of two goroutines overlap, all later actions and waits fail.
 package sim
 
 import (
@@ -22,6 +22,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"raftarium/kv"
@@ -44,6 +46,9 @@ type Cluster struct {
 	view       cluster.View
 	clients    map[kv.ClientID]*Client
 	lastClient int
+
+	mu         sync.Mutex  // held during a method; see lock
+	concurrent atomic.Bool // two goroutines have wanted mu at once
 }
 
 // New starts a cluster of raftarium's own machines, without clients and without load.
@@ -69,10 +74,15 @@ func New(options ...Option) (*Cluster, error) {
 // Do performs a line of the action language, formatted as by fmt.Sprintf: Do("crash %v", leader).
 // No time passes.
 func (c *Cluster) Do(format string, args ...any) error {
+	line := fmt.Sprintf(format, args...)
+	defer c.lock()()
+	return c.do(line)
+}
+
+func (c *Cluster) do(line string) error {
 	if err := c.violation(); err != nil {
 		return err
 	}
-	line := fmt.Sprintf(format, args...)
 	if _, err := c.run.Do(line); err != nil {
 		return fmt.Errorf("action %q: %w", line, err)
 	}
@@ -81,22 +91,25 @@ func (c *Cluster) Do(format string, args ...any) error {
 
 // Wait lets d of virtual time pass.
 func (c *Cluster) Wait(ctx context.Context, d time.Duration) error {
+	defer c.lock()()
 	_, err := c.advance(ctx, d, driver.Never)
 	return err
 }
 
 // Until lets time pass until done returns true. It calls done after each event; done must not wait.
 func (c *Cluster) Until(ctx context.Context, done func() bool) error {
-	return c.await(ctx, "the condition", 0, done)
+	defer c.lock()()
+	return c.await(ctx, "the condition", 0, c.unlocked(done))
 }
 
 // Leader waits until a running server is leader, and returns the leader with the highest term. A
 // leader that is cut off counts until it steps down or has a successor.
 func (c *Cluster) Leader(ctx context.Context) (raft.ID, error) {
-	if err := c.await(ctx, "a leader", 0, func() bool { return c.View().Leader() != nil }); err != nil {
+	defer c.lock()()
+	if err := c.await(ctx, "a leader", 0, func() bool { return c.currentView().Leader() != nil }); err != nil {
 		return raft.None, err
 	}
-	return c.View().Leader().ID, nil
+	return c.currentView().Leader().ID, nil
 }
 
 // Now returns the virtual time since the start.
@@ -105,17 +118,26 @@ func (c *Cluster) Now() time.Duration { return c.run.Now().Duration() }
 // View returns the state of servers, clients and network. It is valid until the next call of a
 // method of the cluster or its clients.
 func (c *Cluster) View() *cluster.View {
+	defer c.lock()()
+	return c.currentView()
+}
+
+func (c *Cluster) currentView() *cluster.View {
 	c.run.View(&c.view)
 	return &c.view
 }
 
 // Scenario returns the run so far. Its method WriteTo writes a file that the stage opens. The setting
 // "loss" becomes an action there, so that the file has the same messages, but another digest.
-func (c *Cluster) Scenario() *script.Scenario { return c.run.Recorded() }
+func (c *Cluster) Scenario() *script.Scenario {
+	defer c.lock()()
+	return c.run.Recorded()
+}
 
 // Check runs all checkers, including those that need the whole history, and returns the first
 // violation. The run can continue afterwards.
 func (c *Cluster) Check() error {
+	defer c.lock()()
 	v := c.run.Final()
 	if err := c.firstFailure(v.Violations); err != nil || v.Linearizable == check.Yes {
 		return err
@@ -125,8 +147,12 @@ func (c *Cluster) Check() error {
 
 func (c *Cluster) violation() error { return c.firstFailure(c.run.Judge().Violations()) }
 
-// firstFailure returns the first violation or else the first failed `expect`, or nil.
+// firstFailure returns a concurrent use, or else the first violation, or else the first failed `expect`,
+// or nil.
 func (c *Cluster) firstFailure(violations []check.Violation) error {
+	if c.concurrent.Load() {
+		return errConcurrent
+	}
 	if len(violations) > 0 {
 		v := &violations[0]
 		return fmt.Errorf("%s is violated at %v: %s", v.Property, v.At, v.Text)
@@ -164,7 +190,7 @@ func (c *Cluster) await(ctx context.Context, what string, client kv.ClientID, do
 
 // diagnose lists the facts that can keep the cluster, or a client, from making progress.
 func (c *Cluster) diagnose(client kv.ClientID) string {
-	v := c.View()
+	v := c.currentView()
 	facts := []string{"there is no leader"}
 	if l := v.Leader(); l != nil {
 		facts[0] = fmt.Sprintf("%v leads term %d", l.ID, l.Raft.Term)

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"regexp"
@@ -72,7 +73,9 @@ func (c *TestCluster) logFaults() {
 func (c *TestCluster) must(err error) {
 	if err != nil {
 		c.t.Helper()
-		c.fatal = err.Error()
+		if !errors.Is(err, errConcurrent) { // several goroutines get this error at once
+			c.fatal = err.Error()
+		}
 		c.t.Fatalf("%v", err)
 	}
 }

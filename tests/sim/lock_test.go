@@ -1,0 +1,117 @@
+package sim
+
+import (
+	"context"
+	"errors"
+	"runtime"
+	"sync"
+	"testing"
+	"time"
+)
+
+// intruding is a context whose method Err, which a wait calls after each event, lets a second goroutine
+// call the cluster once.
+type intruding struct {
+	context.Context
+	intrude func()
+}
+
+func (c intruding) Err() error {
+	c.intrude()
+	return nil
+}
+
+func TestEachCallDuringAWaitOfAnotherGoroutineIsNamed(t *testing.T) {
+	ctx := t.Context()
+	for name, call := range map[string]func(*Cluster, *Client, *Call){
+		"Do":        func(c *Cluster, _ *Client, _ *Call) { c.Do("heal") },
+		"Wait":      func(c *Cluster, _ *Client, _ *Call) { c.Wait(ctx, time.Second) },
+		"Until":     func(c *Cluster, _ *Client, _ *Call) { c.Until(ctx, func() bool { return true }) },
+		"Leader":    func(c *Cluster, _ *Client, _ *Call) { c.Leader(ctx) },
+		"View":      func(c *Cluster, _ *Client, _ *Call) { c.View() },
+		"Scenario":  func(c *Cluster, _ *Client, _ *Call) { c.Scenario() },
+		"Check":     func(c *Cluster, _ *Client, _ *Call) { c.Check() },
+		"Client":    func(c *Cluster, _ *Client, _ *Call) { c.Client() },
+		"Append":    func(_ *Cluster, ck *Client, _ *Call) { ck.Append(ctx, "x", "a") },
+		"StartGet":  func(_ *Cluster, ck *Client, _ *Call) { ck.StartGet("x") },
+		"Call.Wait": func(_ *Cluster, _ *Client, call *Call) { call.Wait(ctx) },
+	} {
+		c, err := New()
+		if err != nil {
+			t.Fatal(err)
+		}
+		ck, err := c.Client()
+		if err != nil {
+			t.Fatal(err)
+		}
+		started := ck.StartPut("x", "a")
+
+		ended := make(chan struct{})
+		intrude := sync.OnceFunc(func() {
+			go func() {
+				defer close(ended)
+				call(c, ck, started)
+			}()
+			for !c.concurrent.Load() {
+				select {
+				case <-ended: // the call has not noticed the wait
+					return
+				default:
+					runtime.Gosched()
+				}
+			}
+		})
+		err = c.Wait(intruding{ctx, intrude}, time.Second)
+		<-ended
+
+		for _, err := range []error{err, ck.Put(ctx, "y", "b"), c.Check()} {
+			if !errors.Is(err, errConcurrent) {
+				t.Errorf("%s: got %v, want %v", name, err, errConcurrent)
+			}
+		}
+	}
+}
+
+func TestGoroutinesNeverCauseAViolation(t *testing.T) {
+	c, err := New()
+	if err != nil {
+		t.Fatal(err)
+	}
+	var group sync.WaitGroup
+	for range 3 {
+		group.Go(func() {
+			ck, err := c.Client()
+			for i := 0; i < 300 && err == nil; i++ {
+				err = ck.Append(t.Context(), "x", "a")
+			}
+			if err != nil && !errors.Is(err, errConcurrent) {
+				t.Errorf("got %v, want no error or %v", err, errConcurrent)
+			}
+		})
+	}
+	group.Wait()
+	if found := c.run.Final().Violations; len(found) > 0 {
+		t.Errorf("got the violations %v, want none", found)
+	}
+}
+
+func TestAConditionAndASuccessorMayUseTheCluster(t *testing.T) {
+	c := Test(t)
+	ck := c.Client()
+	var call *TestCall
+	c.Until(func() bool {
+		if call == nil && c.View().Leader() != nil {
+			c.Do("heal")
+			call = ck.StartPut("x", "a")
+		}
+		return call != nil && call.Done()
+	})
+
+	var successor sync.WaitGroup
+	successor.Go(func() {
+		if got, err := ck.Client.Get(t.Context(), "x"); got != "a" || err != nil {
+			t.Errorf(`got %q and %v, want "a"`, got, err)
+		}
+	})
+	successor.Wait()
+}
