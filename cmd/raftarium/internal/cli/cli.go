@@ -153,7 +153,7 @@ func splitVerdict(err error) (found *verdictError, rest error) {
 func Main(ctx context.Context, p Program, args []string, s Streams) int {
 	args = typedFlags(args)
 	root := newRoot(p, s, first(args))
-	root.SetArgs(args)
+	root.SetArgs(withDoubleDashes(root, args))
 	root.SetIn(s.In)
 	root.SetOut(s.Out)
 	root.SetErr(s.Err)

@@ -8,10 +8,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"raftarium/cmd/raftarium/failure"
 	"raftarium/cmd/raftarium/internal/mitlab"
 	"raftarium/cmd/raftarium/internal/mitlab/build"
+	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/exercises/lab"
@@ -23,6 +25,9 @@ const (
 	serviceExercise = "lab-service"
 	labPoints       = 10 // of each test
 )
+
+// labExtraTime is added to the limit of an exercise, because the tests of a lab take much longer.
+const labExtraTime = 5 * time.Minute
 
 // hasService reports whether the key-value service of a lab is more than the skeleton.
 func hasService(dir string) bool {
@@ -75,11 +80,12 @@ func (b *builder) courseLab(ctx context.Context, o Options, k *task, name string
 		seeds = append(seeds, i)
 	}
 	b.cache.fill(ctx, labExercise, func(ctx context.Context) error { return tree.FillCache(ctx, b.temp) })
-	ctx, cancel := context.WithTimeoutCause(ctx, b.patience+o.Limits.Time, errors.New("the build and the tests take too long: see --time"))
+	clockLimit := b.patience + cpu.ClockLimit(o.Limits.Time)
+	ctx, cancel := context.WithTimeoutCause(ctx, clockLimit, fmt.Errorf("the build and the tests have not ended within %v by the clock", clockLimit))
 	defer cancel()
 	report, err := mitlab.Run(ctx, mitlab.Options{
 		Tree: tree, Tests: mitlab.NamesOf(labTests(exercise)), Config: script.DefaultConfig(), Seeds: seeds, All: true,
-		Jobs: 1, Time: o.Limits.Patience, Memory: o.Limits.Memory,
+		Jobs: 1, Time: o.Limits.Patience, Total: o.Limits.Time + labExtraTime, Memory: o.Limits.Memory,
 		Out: filepath.Join(o.Scenarios, filepath.FromSlash(name), exercise), Program: b.program, Dir: dir,
 	})
 	if _, ok := errors.AsType[*build.CompileError](err); ok {

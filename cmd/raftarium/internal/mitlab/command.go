@@ -98,7 +98,7 @@ checkout of the labs, run 'go mod download all' first.`,
 	f.StringVar(&o.Out, "out", "", "write the recording of that run into this `folder`, not into a temporary one")
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
 	f.IntVar(&o.Jobs, "jobs", 0, "the `number` of runs at once; 0 is one for each core")
-	f.DurationVar(&o.Time, "time", defaultTime, "the limit of one run in real time")
+	f.DurationVar(&o.Time, "time", defaultTime, "the limit of one run in processor time; the time in which all goroutines are blocked counts too")
 	f.Uint64Var(&o.memory, "memory", defaultMemory>>20, "the limit of all runs together, in `MB`")
 	cli.ListStatuses(cmd, `  0 all tests passed
   1 not judged, because a run reached a limit or Go is missing
@@ -111,6 +111,7 @@ checkout of the labs, run 'go mod download all' first.`,
 	cli.GroupFlags(cmd, "Your code", "field", "race")
 	cli.GroupFlags(cmd, "Output", "open", "out", "json")
 	cli.GroupFlags(cmd, "Limits", "jobs", "time", "memory")
+	cli.AcceptSingleDash(cmd)
 	return cmd
 }
 

@@ -90,3 +90,20 @@ func TestStepsSurviveTheirText(t *testing.T) {
 		}
 	})
 }
+
+func TestFlagsMayHaveOneHyphenAsForGoTest(t *testing.T) {
+	for args, want := range map[string]string{
+		"-run 9Z":              "counter has TestCount4A",
+		"-race -run=9Z":        "counter has TestCount4A",
+		"-run -race":           `"-race"`,
+		"--run -race":          `"-race"`,
+		"-race=false -seeds 0": "--seeds: found 0",
+		"-count 5":             "there is no flag --count; use `--seeds`",
+		"-- -race":             `found "-race", but lab takes one folder`,
+	} {
+		status, out := command(t, append([]string{smallLab + "/counter"}, strings.Fields(args)...)...)
+		if status != cli.StatusMisuse || !strings.Contains(out, want) {
+			t.Errorf("%s: got status %d, want %q in:\n%s", args, status, want, out)
+		}
+	}
+}

@@ -152,7 +152,7 @@ func (o *outcome) judgeShards(whole []tape.Event, groups []*group, shown int) in
 	return v.Group
 }
 
-// unfinished reports whether a limit of virtual time, real time or events has ended a run.
+// unfinished reports whether a limit of virtual time, processor time or events has ended a run.
 func unfinished(f *job.Finding) bool {
 	return f.Rule == job.CourseTest && !f.FromTest || f.Rule == job.TimeLimit || f.Rule == job.EventLimit
 }

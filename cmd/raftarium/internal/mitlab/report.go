@@ -241,12 +241,15 @@ func (r *Report) writeNotJudged(b *bytes.Buffer) (unnamed []string) {
 // writeFieldAdvice says why the log is unread, if a run has shown it, and when --field helps.
 func (r *Report) writeFieldAdvice(b *bytes.Buffer) {
 	const advice = "--field helps only if a field has an unusual name"
+	advised := len(r.Reasons) > 0 // the reason for a missing field has its own advice
 	switch {
 	case r.UnreadLog != "":
 		fmt.Fprintf(b, "without your log, lab finds fewer bugs; it cannot use the log, because\n  %s\n", r.UnreadLog)
+	case slices.Contains(r.Unread, "log") && advised:
+		fmt.Fprintln(b, "without your log, lab finds fewer bugs")
 	case slices.Contains(r.Unread, "log"):
 		fmt.Fprintln(b, "without your log, lab finds fewer bugs; "+advice)
-	case len(r.Unread) > 0:
+	case len(r.Unread) > 0 && !advised:
 		fmt.Fprintln(b, advice)
 	}
 }

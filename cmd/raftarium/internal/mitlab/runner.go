@@ -16,11 +16,13 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 )
@@ -74,7 +76,8 @@ type runner struct {
 	single          string       // the package of the single server or of its lock, if the tests run one of them
 	alone           sync.RWMutex // a run that needs all memory locks it
 	inference       inference
-	changedHandlers bool // see job.Job
+	used            atomic.Int64 // the processor time of all runs, in nanoseconds
+	changedHandlers bool         // see job.Job
 }
 
 func (r *runner) files() job.Tree { return job.Tree{Root: filepath.ToSlash(r.Tree.Root)} }
@@ -121,8 +124,8 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 	if err := cmp.Or(gob.NewEncoder(&input).Encode(r.job(s, memory)), os.WriteFile(filepath.Join(dir, job.File), input.Bytes(), 0o600)); err != nil {
 		return nil, err
 	}
-	// The program enforces the limit itself, and can then name the running line.
-	limited, cancel := context.WithTimeout(ctx, r.Time+3*time.Second)
+	// The program enforces r.Time itself, and can then name the running line.
+	limited, cancel := context.WithTimeout(ctx, cpu.ClockLimit(r.Time))
 	defer cancel()
 	cmd := exec.CommandContext(limited, r.program.Path, "-test.run=^"+build.EntryPoint+"$", "-test.v")
 	var output tail
@@ -139,6 +142,9 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 	// A process that dies leaves an incomplete tape, or none. Its output then has the reason.
 	data, _ := os.ReadFile(filepath.Join(dir, job.TapeFile))
 	o := &outcome{spec: s, cpu: cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()}
+	if used := r.used.Add(int64(o.cpu)); r.Total > 0 && time.Duration(used) > r.Total {
+		return nil, fmt.Errorf("the tests take more than %v of processor time: see --time", r.Total)
+	}
 	o.events, _ = tape.Decode(data)
 	end := slices.IndexFunc(o.events, func(e tape.Event) bool {
 		return e.Kind == tape.Finished || e.Kind == tape.Found && !e.Finding.Warning
@@ -159,11 +165,12 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 	var f *job.Finding
 	switch {
 	case end < 0 && limited.Err() != nil:
-		f = &job.Finding{Rule: job.TimeLimit, Text: fmt.Sprintf("The run has not ended after %v of real time. --time allows more.", r.Time)}
+		f = &job.Finding{Rule: job.TimeLimit, Text: fmt.Sprintf(
+			"The run has got too little processor time within %v by the clock. The machine may be overloaded or paused.", cpu.ClockLimit(r.Time))}
 	case end < 0:
 		f = r.death(string(output), cmd.ProcessState.String())
 	case o.reported != nil && o.reported.Rule == job.EndlessLoop && o.cpu < r.Time/30:
-		o.reported = &job.Finding{Rule: job.TimeLimit, Text: "The run has got almost no processor time. The machine is busy, or it was asleep."}
+		o.reported = &job.Finding{Rule: job.Unsupported, Text: "Virtual time has stood still, but not because of a loop: your code waits for something in real time."}
 	case o.events[end].N != 0:
 		f = &job.Finding{Rule: job.CourseTest, Text: "The test fails. Our checks have found no violation.", FromTest: true}
 		if len(r.Warn) > 0 {

@@ -3,6 +3,7 @@ package mitlab
 import (
 	"cmp"
 	"fmt"
+	"hash/crc32"
 	"os"
 	"path/filepath"
 	"slices"
@@ -91,11 +92,26 @@ func (r *runner) save(o *outcome) (string, error) {
 		}
 		events = append(events, tape.Event{Kind: tape.Found, At: f.At, Server: f.Server, Text: r.property(f.Finding), Finding: clean.finding(f.Finding.Format())})
 	}
-	name := filepath.Join(r.Out, fmt.Sprintf("%s-%d.rec.txt", o.test, o.config.Seed))
+	name := r.fileName(o.spec, ".rec.txt")
 	if err := cmp.Or(os.MkdirAll(r.Out, 0o777), os.WriteFile(name, recording.Encode(events), 0o666)); err != nil {
 		return "", fmt.Errorf("cannot write the recording: %w", err)
 	}
 	return name, nil
+}
+
+// fileName returns the name for a file about a run. It includes the findings of --warn, because the
+// student still needs the files of the failure that --warn goes past.
+func (r *runner) fileName(s spec, ending string) string {
+	const longestList = 60
+	name := fmt.Sprintf("%s-%d", s.test, s.config.Seed)
+	warned := strings.Join(slices.Sorted(slices.Values(warnNames(r.Warn))), "+")
+	if len(warned) > longestList {
+		warned = fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(warned)))
+	}
+	if warned != "" {
+		name += "-warn-" + warned
+	}
+	return filepath.Join(r.Out, name+ending)
 }
 
 // keyOf returns the key of the operation to which a result belongs.

@@ -32,7 +32,8 @@ type Options struct {
 	Warn          []string // the rules whose findings are only warnings
 
 	Jobs   int           // 0 is one for each core
-	Time   time.Duration // limit of one run
+	Time   time.Duration // limit of one run, on a cpu.Stopwatch
+	Total  time.Duration // limit of the processor time of all runs together; 0 for none
 	Memory uint64        // limit of all runs together, in bytes
 	// All continues after a failure with the other tests. After a limit, they always run.
 	All bool

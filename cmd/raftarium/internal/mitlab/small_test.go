@@ -279,6 +279,14 @@ func TestLimitsStopARunAndNameItsLine(t *testing.T) {
 	}
 }
 
+func TestTheProcessorTimeOfAllRunsHasALimit(t *testing.T) {
+	r := small(t, "", 1, "election")
+	r.Total = 1
+	if err := newSearch(r).all(t.Context()); err == nil || !strings.Contains(err.Error(), "more than 1ns of processor time") {
+		t.Errorf("got %v, want the limit", err)
+	}
+}
+
 func TestARunRepeatsAndItsRecordingPlays(t *testing.T) {
 	r := small(t, "", 1, randomTest, snapshotTest)
 	r.Config.For, r.Config.Loss = time.Minute, 50_000

@@ -150,7 +150,7 @@ func TestResultsAreInferredInAGOPATHRepository(t *testing.T) {
 func TestUncertainFieldsAreNamedAndCanBeMapped(t *testing.T) {
 	edits := withVerdicts(`map[bool]string{true: Stored, false: "alive"}[len(u.Cargo) > 0]`)
 	r := variant(t, edited(t, append(edits, "Log", "Diary", "Entries", "Cargo")...), "raft", "persistence")
-	expectReport(t, r, 0, "Update has no such field. If it has another name: --field entries=NAME")
+	expectReport(t, r, 0, "which field of Update this is", "Try --field entries=Cargo")
 	mapped := func(texts ...string) *runner {
 		for _, text := range texts {
 			r.Fields = append(r.Fields, must(r.Tree.Mapping(text)))
@@ -176,7 +176,7 @@ func TestNestedFieldsCanBeMapped(t *testing.T) {
 		"commit, applied, unprotected int", "safe *Mark; applied, unprotected int",
 		"r := &Raft{", "r := &Raft{safe: new(Mark), ", "r.commit", "r.safe.Index")
 	r := variant(t, dir, "raft", "persistence")
-	expectReport(t, r, 0, "lab cannot read your log", "or prevLogIndex=OUTER.INNER")
+	expectReport(t, r, 0, "lab cannot read your log", "Try --field prevLogIndex=Before.Index")
 
 	for _, text := range []string{
 		"prevLogIndex=Before.Index", "prevLogTerm=Before.Term", "commitIndex=safe.Index", "success=Result.Fine", "voteGranted=Result.Fine",
@@ -195,6 +195,19 @@ func TestNestedFieldsCanBeMapped(t *testing.T) {
 		t.Fatalf("want the rule %q", judge.CommitRule)
 	}
 	expectBlame(t, "minority", o.Failure.Finding)
+}
+
+func TestTheAdviceForAnUnreadOffsetMakesTheLogReadable(t *testing.T) {
+	r := variant(t, edited(t, "firstBase", "earliest", "Base", "SnapInd"), "raft", snapshotTest)
+	report := expectReport(t, r, 0, "checks that need lastIncludedIndex", "Try --field lastIncludedIndex=durable.SnapInd")
+	if report.UnreadLog != "" {
+		t.Errorf("got the fact %q, want none", report.UnreadLog)
+	}
+
+	r.Fields = append(r.Fields, must(r.Tree.Mapping("lastIncludedIndex=durable.SnapInd")))
+	if report := expectReport(t, r, 0); len(report.Unread)+len(report.Reasons) > 0 {
+		t.Errorf("unread %q, not judged %q; want neither", report.Unread, report.Reasons)
+	}
 }
 
 func TestAWrongMappingIsRefused(t *testing.T) {

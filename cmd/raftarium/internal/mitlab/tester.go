@@ -126,7 +126,7 @@ func readTranscript(dir, output string, events []tape.Event) (t transcript, err 
 // saveTranscript writes the transcript of a run beside its recording, and adds it to the failure.
 func (r *runner) saveTranscript(o *outcome, f *Failure) (err error) {
 	write := func(ending string, data []byte) string {
-		name := filepath.Join(r.Out, fmt.Sprintf("%s-%d%s", o.test, o.config.Seed, ending))
+		name := r.fileName(o.spec, ending)
 		err = cmp.Or(err, os.MkdirAll(r.Out, 0o777), os.WriteFile(name, data, 0o666))
 		return name
 	}

@@ -10,6 +10,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/recording/tape"
+	"raftarium/netsim/cluster/script"
 )
 
 // expectOnlyAWarning repeats a failed run with --warn for its rule, and then for all rules.
@@ -88,5 +89,27 @@ func TestAReportSaysWhetherTheTestOfTheCourseFailed(t *testing.T) {
 	o.Failure = &judge.Failure{Finding: &job.Finding{Rule: judge.Acknowledged}}
 	if _, text := o.courseResult(); !strings.HasSuffix(text, "a later finding: deadlock") {
 		t.Errorf("got %q, want the name of the deadlock", text)
+	}
+}
+
+func TestEachSetOfWarningsHasItsOwnFiles(t *testing.T) {
+	name := func(warn ...string) string {
+		r := runner{Options: Options{Warn: warn}}
+		return r.fileName(spec{test: "backup", config: script.Config{Seed: 2}}, ".rec.txt")
+	}
+	if got, want := name(judge.CommitRule), "backup-2-warn-commit-rule.rec.txt"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+
+	rules := judge.Tolerable()
+	seen := map[string]bool{"backup-2.rec.txt": true}
+	for from := range rules {
+		for to := from; to < len(rules); to++ {
+			got := name(rules[from : to+1]...)
+			if seen[got] || len(got) > 100 {
+				t.Errorf("%q: got %s, want a short name of its own", rules[from:to+1], got)
+			}
+			seen[got] = true
+		}
 	}
 }

@@ -18,6 +18,7 @@ import (
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/web/gotool"
 )
@@ -136,11 +137,18 @@ func (t *Tree) overlay(o Options) (map[string]string, error) {
 	}
 	rpc := t.prefix + "/labrpc"
 	adapt := strings.NewReplacer("\npackage probe", "\npackage labrpc", "LABRPC", rpc, "SOCKRPC", t.prefix+"/tester1/sockrpc",
-		gotool.Module()+"/cmd/raftarium/internal/mitlab/", rpc+"/", gotool.Module()+"/netsim/cluster/recording/tape", rpc+"/tape")
+		gotool.Module()+"/cmd/raftarium/internal/mitlab/", rpc+"/", gotool.Module()+"/netsim/cluster/recording/tape", rpc+"/tape",
+		gotool.Module()+"/internal/cpu", rpc+"/cpu")
 	for _, part := range []struct {
 		from         fs.FS
 		pattern, pkg string
-	}{{o.Probe, "probe/*.go", "labrpc"}, {o.Probe, "job/*.go", "labrpc/job"}, {o.Probe, "turn/*.go", "labrpc/turn"}, {tape.Source, "*.go", "labrpc/tape"}} {
+	}{
+		{o.Probe, "probe/*.go", "labrpc"},
+		{o.Probe, "job/*.go", "labrpc/job"},
+		{o.Probe, "turn/*.go", "labrpc/turn"},
+		{tape.Source, "*.go", "labrpc/tape"},
+		{cpu.Source, "*.go", "labrpc/cpu"},
+	} {
 		names, _ := fs.Glob(part.from, part.pattern) // the patterns are valid
 		for _, name := range names {
 			text, err := fs.ReadFile(part.from, name)

@@ -39,7 +39,7 @@ var (
 
 // withoutTurns has the packages and files that only compute, run outside the bubble, or give the turns.
 var withoutTurns = []string{
-	"labgob", "porcupine", "linearizability", "models", "models1", "labrpc/job", "labrpc/tape", "labrpc/turn",
+	"labgob", "porcupine", "linearizability", "models", "models1", "labrpc/cpu", "labrpc/job", "labrpc/tape", "labrpc/turn",
 	"labrpc/" + job.Prefix + "guard.go", "labrpc/" + job.Prefix + "schedule.go",
 }
 

@@ -27,7 +27,7 @@ type Job struct {
 	Snapshots bool // the service takes snapshots
 	Steps     []Step
 
-	Time   time.Duration // limit of real time
+	Time   time.Duration // limit on a cpu.Stopwatch
 	Memory uint64        // limit in bytes
 	Tree   Tree
 	Fields []Mapping

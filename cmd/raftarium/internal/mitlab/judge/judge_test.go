@@ -94,6 +94,22 @@ func TestAnUnreadLogIsBlamedOnlyOnAnObservation(t *testing.T) {
 	}
 }
 
+func TestAConflictThatRestsOnTheOffsetIsNotBlamedOnTheRaft(t *testing.T) {
+	unread := newRun().state(1, tape.Follower, "a")
+	unread.events[3].State.Base = tape.Unknown
+	unread.state(0, tape.Leader, "a").replicate(0, 17)
+	if got := Check(unread.events, true, nil).UnreadLog; got != "" {
+		t.Errorf("with an unread offset: got %q, want no fact", got)
+	}
+
+	guessed := newRun().state(0, tape.Leader, "a").replicate(0, 17)
+	guessed.events[3].State.Base = 3
+	const want = "lab may have misread your lastIncludedIndex, which it takes to be 3. With that value, S1 sends entry 4 after prevLogIndex 17"
+	if got := Check(guessed.events, true, nil).UnreadLog; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestTheChecksContinueAfterAToleratedFinding(t *testing.T) {
 	twoBugs := func() []tape.Event {
 		r := newRun().vote(tape.RequestVote, 2, 0, 1).vote(tape.RequestVote, 2, 1, 1).vote(tape.RequestVote, 2, 1, 1)

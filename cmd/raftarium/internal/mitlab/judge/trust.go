@@ -38,6 +38,9 @@ type trust struct {
 	unrecorded int
 	// logConflict describes the first request that contradicts the log of its sender, or is "".
 	logConflict string
+	// offsetUnread means that a state has had a log whose first index is unknown. A later state without a
+	// saved snapshot may then have a shortened log too, so its indexes prove nothing about the Raft.
+	offsetUnread bool
 }
 
 // voteHolds reports whether the field votedFor has the number of a server. Another convention shows
@@ -58,6 +61,7 @@ func gather(events []tape.Event) (t trust) {
 		case tape.Change:
 			states[e.Server] = e.State
 			logs[e.Server].Follow(e.State)
+			t.offsetUnread = t.offsetUnread || e.State.Base == tape.Unknown
 		case tape.Send:
 			m, s := e.Message, states[e.Server]
 			switch sent = append(sent, m); {
@@ -98,7 +102,7 @@ func (t *trust) request(send *tape.Event, s *tape.State, log *tape.Log) {
 		e, ok := log.At(m.Index + n)
 		agrees := ok && m.Index >= 0 && e.Term > 0 && e == lastEntry(m)
 		t.log[min(s.Base, 1)].add(agrees)
-		if !agrees && t.logConflict == "" {
+		if !agrees && t.logConflict == "" && !t.offsetUnread {
 			t.logConflict = describeConflict(send, log)
 		}
 	}
@@ -126,7 +130,11 @@ func describeConflict(send *tape.Event, log *tape.Log) string {
 	default:
 		text = fmt.Sprintf("sends entries after prevLogIndex %d that lab does not find at this place in its log", m.Index)
 	}
-	return newFact(send, send.Site, "%s %s", name(send), text).Untimed()
+	fact := newFact(send, send.Site, "%s %s", name(send), text).Untimed()
+	if log.Base > 0 {
+		return fmt.Sprintf("lab may have misread your lastIncludedIndex, which it takes to be %d. With that value, %s", log.Base, fact)
+	}
+	return fact
 }
 
 // verify sets all fields of the states to Unknown that the messages do not confirm. It returns

@@ -244,24 +244,19 @@ func scalar(v reflect.Value) string {
 
 // readRequest interprets the arguments of an RPC between peers.
 func readRequest(method string, args reflect.Value) tape.Message {
-	l := layoutOf(pointee(args.Type()))
+	t := pointee(args.Type())
+	l := layoutOf(t)
 	m := tape.Message{
 		Request: tape.None, Term: l.number(args, job.MessageTerm), Commit: l.number(args, job.MessageCommit),
 		Index: l.number(args, job.MessageIndex), IndexTerm: l.number(args, job.MessageIndexTerm),
 	}
 	_, name, _ := strings.Cut(strings.ToLower(method), ".")
 	pre := l.get(args, job.PreVote)
-	require := func(f job.Field, meaning string) bool {
-		if l[f] == nil {
-			warn(job.NotJudged, fmt.Sprintf("checks that need %s, because %s has no such field. If it has another name: --field %[1]s=NAME, or %[1]s=OUTER.INNER", meaning, pointee(args.Type()).Name()))
-		}
-		return l[f] != nil
-	}
 	vote, appends := strings.Contains(name, "vote"), strings.Contains(name, "append")
 	switch {
 	case strings.Contains(name, "pre") || pre.IsValid() && pre.Bool():
 	case strings.Contains(name, "reply") || strings.Contains(name, "resp") || strings.Contains(name, "result") || strings.HasSuffix(name, "ack"):
-	case (vote || appends) && !require(job.MessageTerm, "term"), m.Term < 0:
+	case (vote || appends) && !require(t, needMessageTerm), m.Term < 0:
 	case strings.Contains(name, "snap") && m.Index >= 0:
 		m.RPC = tape.InstallSnapshot
 	case l[job.OK] != nil: // an answer that travels as a request
@@ -273,9 +268,9 @@ func readRequest(method string, args reflect.Value) tape.Message {
 	case appends || strings.Contains(name, "heartbeat"):
 		m.RPC = tape.AppendEntries
 		readEntries(&m, l.get(args, job.Log))
-		if appends && require(job.Log, "entries") {
-			require(job.MessageIndex, "prevLogIndex")
-			require(job.MessageCommit, "leaderCommit")
+		if appends && require(t, needEntries) {
+			require(t, needPrevLogIndex)
+			require(t, needLeaderCommit)
 		}
 	}
 	return m

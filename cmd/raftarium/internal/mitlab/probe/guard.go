@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -51,7 +52,7 @@ func RealTime[F any](f F) F {
 	}).Interface().(F)
 }
 
-// guard enforces the limits of real time and memory.
+// guard enforces the limits of time and memory. Its stopwatch ignores the load of the machine.
 func guard() {
 	debug.SetMaxStack(16 << 20)
 	debug.SetGCPercent(400)
@@ -66,18 +67,22 @@ func guard() {
 		}
 		fail(tape.None, job.Finding{Rule: rule, Text: text, Lines: lines})
 	}
-	began, moved, last := time.Now(), time.Now(), int64(0)
+
+	stopwatch := cpu.NewStopwatch()
+	var last int64          // the virtual time
+	var moved time.Duration // the reading of the stopwatch at its last change
 	for range time.Tick(50 * time.Millisecond) {
+		used := stopwatch.Read()
 		if c := clock.Load(); c != last || outside.Load() {
-			last, moved = c, time.Now()
+			last, moved = c, used
 		}
 		switch longest := max(task.Time/3, time.Second); {
 		case memory() > task.Memory*3/4:
 			stop(job.MemoryLimit, fmt.Sprintf("The run is about to exceed %d MB of memory. --memory allows more.", task.Memory>>20))
-		case time.Since(moved) > longest:
-			stop(job.EndlessLoop, fmt.Sprintf("Virtual time has stood still for %v of real time.", longest.Round(time.Second)))
-		case time.Since(began) > task.Time:
-			stop(job.TimeLimit, fmt.Sprintf("The run has not ended after %v of real time. --time allows more.", task.Time))
+		case used-moved > longest:
+			stop(job.EndlessLoop, fmt.Sprintf("Virtual time has stood still for %v.", longest.Round(time.Second)))
+		case used > task.Time:
+			stop(job.TimeLimit, fmt.Sprintf("The run has not ended after %v. --time allows more.", task.Time))
 		}
 	}
 }

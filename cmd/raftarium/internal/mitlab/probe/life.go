@@ -151,6 +151,9 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 		l.reader = stateReader{raft: reflect.ValueOf(raft), persister: reflect.ValueOf(persister), servers: len(peers)}
 		if !racing {
 			l.reader.locks = stateLocks(reflect.ValueOf(raft))
+			if !task.Single {
+				requireState(pointee(l.reader.raft.Type()))
+			}
 			if n := layoutOf(pointee(l.reader.raft.Type())).number(l.reader.raft, job.Applied); n > 0 && l.visible() {
 				emit(tape.Event{Kind: tape.Remark, Server: l.member, N: n, Text: job.AppliedRemark})
 			}

@@ -111,6 +111,7 @@ func (r *stateReader) base(entries reflect.Value, l *layout, field int) int {
 		return max(field, 0)
 	}
 	if snapshot := deref(r.persister).FieldByName("snapshot"); snapshot.Kind() == reflect.Slice && snapshot.Len() > 0 {
+		require(pointee(r.raft.Type()), needBase)
 		return tape.Unknown
 	}
 	return 0

@@ -1,0 +1,43 @@
+package cli
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+)
+
+const singleDashAnnotation = "single-dash"
+
+// AcceptSingleDash lets a command take its flags with one hyphen too, as go test does. The command must
+// have no shorthand flag except -h.
+func AcceptSingleDash(cmd *cobra.Command) {
+	if cmd.Annotations == nil {
+		cmd.Annotations = map[string]string{}
+	}
+	cmd.Annotations[singleDashAnnotation] = "true"
+}
+
+// withDoubleDashes turns -run into --run, if the first argument names a command that accepts both.
+func withDoubleDashes(root *cobra.Command, args []string) []string {
+	commands := root.Commands()
+	named := slices.IndexFunc(commands, func(c *cobra.Command) bool { return c.Name() == first(args) })
+	if named < 0 || commands[named].Annotations[singleDashAnnotation] == "" {
+		return args
+	}
+
+	args = slices.Clone(args)
+	for i := 1; i < len(args) && args[i] != "--"; i++ {
+		name, _, hasValue := strings.Cut(strings.TrimLeft(args[i], "-"), "=")
+		if !strings.HasPrefix(args[i], "-") || len(name) < 2 {
+			continue
+		}
+		if !strings.HasPrefix(args[i], "--") {
+			args[i] = "-" + args[i]
+		}
+		if flag := commands[named].Flags().Lookup(name); flag != nil && flag.NoOptDefVal == "" && !hasValue {
+			i++ // its value may begin with a hyphen
+		}
+	}
+	return args
+}

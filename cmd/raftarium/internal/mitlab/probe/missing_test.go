@@ -1,0 +1,46 @@
+package probe
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestAdviceNamesTheMissingFieldAndWhatCouldFit(t *testing.T) {
+	type entry struct{ Term int }
+	type item struct{ Client, Epoch int }
+	type position struct{ Term, Index int }
+	type columns struct{ Terms []int }
+	type server struct {
+		me, currentTerm, votes, snapshotTerm, snapshotInd int
+		timeout                                           time.Duration
+		log                                               []entry
+	}
+	type nestedRequest struct {
+		Term   int
+		Before position
+		Cargo  []entry
+	}
+	type columnRequest struct{ Entries columns }
+	type itemRequest struct{ Entries []item }
+	type crowded struct{ a, b, c, d, e, f, logOff int }
+
+	for _, c := range []struct {
+		value any
+		need  need
+		want  string
+	}{
+		{server{}, needBase, "These could fit: snapshotInd, snapshotTerm, votes. Try --field lastIncludedIndex=snapshotInd"},
+		{server{}, needRole, "need role, because server has no field that could fit"},
+		{crowded{}, needBase, "logOff, a, b, c, d and 2 more. Try --field lastIncludedIndex=logOff"},
+		{nestedRequest{}, needPrevLogIndex, "Try --field prevLogIndex=Before.Index"},
+		{nestedRequest{}, needEntries, "These could fit: Cargo. Try --field entries=Cargo"},
+		{columnRequest{}, needEntries, "columnRequest.Entries has the type probe.columns.\n  lab can read only a slice"},
+		{itemRequest{}, needEntries, "which field of item this is.\n  These could fit: Epoch, Client. Try --field entryTerm=Epoch"},
+	} {
+		if got := c.need.advice(reflect.TypeOf(c.value)); !strings.Contains(got, c.want) {
+			t.Errorf("got %q, want %q in it", got, c.want)
+		}
+	}
+}
