@@ -83,6 +83,9 @@ var inputText []byte
 //go:embed page/field.js
 var fieldText []byte
 
+//go:embed page/sleep.js
+var sleepText []byte
+
 //go:embed page/sw.js
 var workerText string
 
@@ -101,7 +104,7 @@ type parts struct {
 func assemble(p parts, compress compressor) (*Site, error) {
 	wasm := fixed("raftarium", ".wasm", p.wasm)
 	exec := fixed("wasm_exec", ".js", p.exec)
-	loader := fixed("loader", ".js", slices.Concat(loaderText, downloadText, addressText, gestureText, mirrorText, inputText, fieldText))
+	loader := fixed("loader", ".js", slices.Concat(loaderText, downloadText, addressText, gestureText, mirrorText, inputText, fieldText, sleepText))
 	preview := fixed(previewStem, ".png", previewPicture)
 
 	index := func(build string) ([]byte, error) {

@@ -233,21 +233,21 @@ func (h *pageHost) opened(g *game) {
 		api = js.Global().Get("Object").New()
 		js.Global().Set("raftarium", api)
 	}
-	api.Set("state", js.FuncOf(func(js.Value, []js.Value) any {
+	api.Set("state", h.callback(func(js.Value, []js.Value) any {
 		b, err := json.Marshal(g.shell.State())
 		if err != nil {
 			return "{}" // cannot happen: every field can be encoded
 		}
 		return string(b)
 	}))
-	api.Set("do", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	api.Set("do", h.callback(func(_ js.Value, args []js.Value) any {
 		line, ok := argument(args)
 		if !ok {
 			return "do takes an action line, such as \"heal\""
 		}
 		return errorText(g.shell.Do(line))
 	}))
-	api.Set("advance", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	api.Set("advance", h.callback(func(_ js.Value, args []js.Value) any {
 		if len(args) > 0 && typeOf(args[0]) == js.TypeNumber {
 			return errorText(g.shell.AdvanceBy(args[0].Float()))
 		}
@@ -257,34 +257,34 @@ func (h *pageHost) opened(g *game) {
 		}
 		return errorText(g.shell.Advance(text))
 	}))
-	api.Set("seek", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	api.Set("seek", h.callback(func(_ js.Value, args []js.Value) any {
 		if len(args) > 0 && typeOf(args[0]) == js.TypeNumber {
 			return errorText(g.shell.SeekEvent(args[0].Float()))
 		}
 		return errorText(g.shell.Seek(written(args)))
 	}))
-	api.Set("futures", js.FuncOf(func(js.Value, []js.Value) any { return g.shell.Futures() }))
-	api.Set("compare", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	api.Set("futures", h.callback(func(js.Value, []js.Value) any { return g.shell.Futures() }))
+	api.Set("compare", h.callback(func(_ js.Value, args []js.Value) any {
 		return g.shell.Compare(written(args), written(args[min(1, len(args)):]))
 	}))
-	api.Set("press", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	api.Set("press", h.callback(func(_ js.Value, args []js.Value) any {
 		id, ok := argument(args)
 		return ok && g.shell.Press(id, false)
 	}))
-	api.Set("mirror", js.FuncOf(func(js.Value, []js.Value) any {
+	api.Set("mirror", h.callback(func(js.Value, []js.Value) any {
 		h.mirror(g)
 		return nil
 	}))
 	if h.host.Type() == js.TypeObject {
-		h.host.Set("navigated", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		h.host.Set("navigated", h.callback(func(_ js.Value, args []js.Value) any {
 			g.shell.OpenAddress(written(args), false)
 			return nil
 		}))
-		h.host.Set("covered", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		h.host.Set("covered", h.callback(func(_ js.Value, args []js.Value) any {
 			g.shell.ShowLibrary(len(args) > 0 && args[0].Truthy())
 			return nil
 		}))
-		h.host.Set("interrupted", js.FuncOf(func(js.Value, []js.Value) any {
+		h.host.Set("interrupted", h.callback(func(js.Value, []js.Value) any {
 			h.ended = true
 			g.devices.interrupt(g)
 			return nil

@@ -24,7 +24,7 @@ func (h *pageHost) Copy(text string) error {
 	h.copy = pageCopy{count: h.copy.count + 1}
 	number := h.copy.count
 	var ended js.Func
-	ended = js.FuncOf(func(_ js.Value, args []js.Value) any {
+	ended = h.callback(func(_ js.Value, args []js.Value) any {
 		ended.Release()
 		if number != h.copy.count {
 			return nil // a later copy has replaced this one

@@ -181,6 +181,9 @@ func (h *desktopHost) interrupted() bool {
 	return lost
 }
 
+// sleep is false: a window reads its devices only in its ticks.
+func (h *desktopHost) sleep(bool) bool { return false }
+
 func (h *desktopHost) hidden() bool { return ebiten.IsWindowMinimized() }
 
 // ticked updates the system's preferred colours, and saves the window's size once it has stopped

@@ -54,13 +54,14 @@ func (d *devices) state(g *game) shell.Tick {
 }
 
 func (d *devices) listen(g *game) {
+	h := g.around.(*pageHost)
 	canvas := js.Global().Get("document").Call("querySelector", "canvas")
 	for name, handle := range map[string]func(*game, js.Value){
 		"keydown":   d.keyDown,
 		"mousedown": d.mouseDown, "mousemove": d.mouseMove, "mouseup": d.mouseUp, "wheel": d.wheel,
 		"touchstart": d.touchStart, "touchmove": d.touchMove, "touchend": d.touchEnd,
 	} {
-		canvas.Call("addEventListener", name, js.FuncOf(func(_ js.Value, args []js.Value) any {
+		canvas.Call("addEventListener", name, h.callback(func(_ js.Value, args []js.Value) any {
 			handle(g, args[0])
 			return nil
 		}), map[string]any{"passive": true})

@@ -34,6 +34,7 @@ type game struct {
 	stale         bool    // the picture needs a new layout
 	ticked        bool    // the present frame has had a tick
 	wasHidden     bool    // the window was hidden after the last tick
+	slept         bool    // the frames stopped after the last one that had a tick
 	tick          uint64  // the number of ticks with input
 	extraTicks    uint64  // the number of ticks that the pacer has added
 	state         stateFile
@@ -57,6 +58,8 @@ type surroundings interface {
 	picture(g *game, screen *ebiten.Image)
 	// interrupted reports, once, that the system has ended all presses.
 	interrupted() bool
+	// sleep stops the frames until the next input, or continues them. It reports whether they stop.
+	sleep(on bool) bool
 }
 
 func newGame(o Options) (*game, error) {
@@ -146,6 +149,9 @@ func (g *game) Update() error {
 		g.wasHidden = true
 		return nil
 	}
+	if g.slept && g.ticked {
+		return nil // Ebitengine makes up for the sleep, whose time must not pass in the run
+	}
 	g.tick++
 	t := g.devices.read(g)
 	t.Size = g.size()
@@ -153,7 +159,7 @@ func (g *game) Update() error {
 	g.wasHidden = false
 	// A hidden page may get no frames at all, but it reports an interruption. Before the first
 	// frame, there is nothing to see either.
-	if t.Interrupted || !g.painted {
+	if t.Interrupted || !g.painted || g.slept {
 		g.pacer.Suspend()
 	}
 	g.pacer.Tick()
@@ -190,6 +196,7 @@ func (g *game) endTicks() bool {
 	changed := g.stale && g.shell.Layout()
 	g.around.ticked(g)
 	g.state.write(g)
+	g.slept = g.around.sleep(g.shell.Idle())
 	return changed
 }
 

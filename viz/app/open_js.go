@@ -21,9 +21,9 @@ func (h *pageHost) Choose() {
 		d.input = js.Global().Get("document").Call("createElement", "input")
 		d.input.Set("type", "file")
 		d.input.Set("accept", ".txt,.raft,text/plain")
-		d.input.Call("addEventListener", "change", js.FuncOf(func(js.Value, []js.Value) any {
+		d.input.Call("addEventListener", "change", h.callback(func(js.Value, []js.Value) any {
 			if file := d.input.Get("files").Call("item", 0); file.Truthy() {
-				readChosen(file)
+				h.readChosen(file)
 			}
 			return nil
 		}))
@@ -33,7 +33,7 @@ func (h *pageHost) Choose() {
 }
 
 // readChosen reads a File of the browser, asynchronously.
-func readChosen(file js.Value) {
+func (h *pageHost) readChosen(file js.Value) {
 	name := file.Get("name").String()
 	if file.Get("size").Float() > maxFile {
 		fileDialog.chosen = append(fileDialog.chosen, shell.File{Name: name, Err: errTooLarge})
@@ -46,13 +46,13 @@ func readChosen(file js.Value) {
 		fileDialog.chosen = append(fileDialog.chosen, f)
 		return nil
 	}
-	done = js.FuncOf(func(_ js.Value, args []js.Value) any {
+	done = h.callback(func(_ js.Value, args []js.Value) any {
 		bytes := js.Global().Get("Uint8Array").New(args[0])
 		data := make([]byte, bytes.Length())
 		js.CopyBytesToGo(data, bytes)
 		return finish(shell.File{Name: name, Text: string(data)})
 	})
-	failed = js.FuncOf(func(js.Value, []js.Value) any {
+	failed = h.callback(func(js.Value, []js.Value) any {
 		return finish(shell.File{Name: name, Err: errors.New("the browser cannot read it")})
 	})
 	file.Call("arrayBuffer").Call("then", done, failed) // "text" would assume UTF-8

@@ -64,7 +64,7 @@ func (h *pageHost) takeTyping(g *game) {
 	if h.host.Type() != js.TypeObject {
 		return
 	}
-	h.host.Set("textAt", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	h.host.Set("textAt", h.callback(func(_ js.Value, args []js.Value) any {
 		if len(args) < 2 || typeOf(args[0]) != js.TypeNumber || typeOf(args[1]) != js.TypeNumber {
 			return ""
 		}
@@ -74,7 +74,7 @@ func (h *pageHost) takeTyping(g *game) {
 		}
 		return mode
 	}))
-	h.host.Set("typed", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	h.host.Set("typed", h.callback(func(_ js.Value, args []js.Value) any {
 		if before, ok := argument(args); ok {
 			after, _ := argument(args[1:])
 			g.shell.Type(before, after)
@@ -82,7 +82,7 @@ func (h *pageHost) takeTyping(g *game) {
 		}
 		return nil
 	}))
-	h.host.Set("composed", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	h.host.Set("composed", h.callback(func(_ js.Value, args []js.Value) any {
 		text, _ := argument(args)
 		for _, r := range text {
 			g.pressKeys(stroke{typed: []rune{r}})
@@ -90,31 +90,31 @@ func (h *pageHost) takeTyping(g *game) {
 		g.showInput()
 		return nil
 	}))
-	h.host.Set("pasted", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	h.host.Set("pasted", h.callback(func(_ js.Value, args []js.Value) any {
 		if text, ok := argument(args); ok {
 			g.shell.Apply(shell.Paste{Text: text})
 			g.showInput()
 		}
 		return nil
 	}))
-	h.host.Set("enter", js.FuncOf(func(js.Value, []js.Value) any {
+	h.host.Set("enter", h.callback(func(js.Value, []js.Value) any {
 		g.shell.Enter()
 		g.showInput()
 		return nil
 	}))
-	h.host.Set("shortcut", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	h.host.Set("shortcut", h.callback(func(_ js.Value, args []js.Value) any {
 		letter, ok := argument(args)
 		used := ok && g.shell.Shortcut(letter)
 		g.showInput()
 		return used
 	}))
-	h.host.Set("tabbedIn", js.FuncOf(func(_ js.Value, args []js.Value) any {
+	h.host.Set("tabbedIn", h.callback(func(_ js.Value, args []js.Value) any {
 		g.shell.TabInto(len(args) > 0 && args[0].Truthy())
 		g.showInput()
 		h.mirror(g)
 		return nil
 	}))
-	h.host.Set("leave", js.FuncOf(func(js.Value, []js.Value) any {
+	h.host.Set("leave", h.callback(func(js.Value, []js.Value) any {
 		g.shell.Leave()
 		g.showInput()
 		return nil

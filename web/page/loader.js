@@ -45,6 +45,7 @@
 //   copy, choose, ...  the clipboard, the file dialog and new tabs: see gesture.js.
 //   interrupted        set by the program: see input.js.
 //   field, textAt, ...  text fields: see field.js.
+//   sleep, withSleep   the frames of a page in which nothing changes: see sleep.js.
 'use strict';
 
 (() => {
@@ -361,7 +362,7 @@
     };
     let code = 0;
     go.exit = (n) => { code = n; };
-    await go.run(instance);
+    await host.withSleep(() => go.run(instance));
     // Test this only after a failure, because creating a context slows down the start.
     if (!started && !document.createElement('canvas').getContext('webgl2')) throw noWebGL(tail);
     throw new Problem('raftarium has stopped.',

@@ -12,6 +12,7 @@ import (
 // has changed.
 func (s *Shell) Layout() bool {
 	s.dirty = false
+	s.laidOutAt = s.tick
 	previous := s.list
 	if s.list == &s.lists[0] {
 		s.list = &s.lists[1]

@@ -69,6 +69,7 @@ type Shell struct {
 	placed  []placed // the panels of the last layout, in the order of drawing
 	bound   widget.Bindings
 
+	laidOutAt  uint64           // the tick of the last layout
 	headlineIn headline.In      // of the last layout
 	cardParts  window.CardParts // its contents, divided among two areas
 	captionIn  headline.Source  // the state from which it was made

@@ -80,6 +80,9 @@ func (l *Library) LessonNumber(name string) int {
 // one is new.
 func (l *Library) ComputePictures(code cluster.Code) bool { return l.pictures.work(code) }
 
+// ComputesPictures reports whether [Library.ComputePictures] has work left.
+func (l *Library) ComputesPictures() bool { return l.pictures.pending() }
+
 // Search returns the scenarios that match a query. Without one, neighbours with the same topic form
 // a group, and the scenarios of the path are left out: the introduction, the puzzles and the lessons.
 func (l *Library) Search(query string) []Topic {

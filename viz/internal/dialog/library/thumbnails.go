@@ -30,9 +30,12 @@ func (t *thumbnails) view(sc *scenarios.Scenario) *cluster.View {
 	return v
 }
 
+// pending reports whether a requested picture is missing.
+func (t *thumbnails) pending() bool { return t.session != nil || len(t.wanted) > 0 }
+
 // work does the work of one tick, and reports whether a picture is new.
 func (t *thumbnails) work(code cluster.Code) (changed bool) {
-	for left := eventsPerTick; left > 0 && (t.session != nil || len(t.wanted) > 0); {
+	for left := eventsPerTick; left > 0 && t.pending(); {
 		if t.session == nil {
 			if _, known := t.views[t.wanted[0].Name]; !known {
 				t.open(code, t.wanted[0])

@@ -116,7 +116,7 @@ func (g *Guide) Begin(code cluster.Code) {
 
 // FindStops continues the search for stops by a number of events, and reports whether it found any.
 func (g *Guide) FindStops(events int) bool {
-	if g.outline == nil || g.outline.Done() {
+	if !g.FindingStops() {
 		return false
 	}
 	g.outline.Work(events)
@@ -132,6 +132,9 @@ func (g *Guide) FindStops(events int) bool {
 	g.conceal()
 	return len(g.stops) > known
 }
+
+// FindingStops reports whether [Guide.FindStops] has work left.
+func (g *Guide) FindingStops() bool { return g.outline != nil && !g.outline.Done() }
 
 // ForgetFuture ends the tour if it needs a future that was deleted.
 func (g *Guide) ForgetFuture(f *travel.Future) {

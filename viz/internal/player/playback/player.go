@@ -41,6 +41,8 @@ type Player struct {
 	Dragging bool // the user drags the playhead on the timeline
 	Budget   int  // the maximum number of events per tick
 
+	surveying bool // see Surveying
+
 	owner   Owner
 	seek    *seek         // nil while the playhead is not on its way
 	arrival travel.Moment // the destination of the last jump
@@ -151,6 +153,9 @@ func (p *Player) Survey() bool {
 		p.notes = noteCache{} // the next call of Notes continues the work
 	}
 	before := p.lanes.changes
-	p.Travel.Survey(p.Budget)
+	p.surveying = !p.Travel.Survey(p.Budget)
 	return pending || p.lanes.changes != before
 }
+
+// Surveying reports whether the last call of [Player.Survey] has left work.
+func (p *Player) Surveying() bool { return p.surveying }

@@ -1,0 +1,88 @@
+package shell
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/viz/draw"
+)
+
+// becomesIdle lets up to half a minute pass with the pointer in one place, and reports whether the
+// shell is idle then.
+func (r *rig) becomesIdle(pointer draw.Point) bool {
+	for range 30 * TicksPerSecond {
+		if r.move(pointer); r.Idle() {
+			return true
+		}
+	}
+	return false
+}
+
+// expectNoChange checks that the ticks which an idle shell may lose have no effect.
+func (r *rig) expectNoChange(pointer draw.Point, situation string) {
+	r.t.Helper()
+	outside := func() string { return fmt.Sprint(r.Mirror(1), r.host.values, r.host.history, r.travel.End()) }
+	before := outside()
+	tick := mouse(pointer, false, false, false)
+	tick.Size = r.size
+	for i := range 10 * TicksPerSecond {
+		if r.Update(tick) {
+			r.t.Fatalf("%s: the shell was idle, but needs a layout %d ticks later", situation, i+1)
+		}
+	}
+	if after := outside(); after != before {
+		r.t.Fatalf("%s: the shell was idle with\n%s\nand now has\n%s", situation, before, after)
+	}
+}
+
+func TestNothingChangesInAnIdleShell(t *testing.T) {
+	const steps = 25
+	for seed, address := range []string{"", "lesson-3", "puzzle-4", "lost-answer"} {
+		r := openWith(t, laptop, Options{Budget: 20}) // with a small budget, computations take long
+		r.OpenAddress(address, false)
+		rng := rand.New(rand.NewPCG(uint64(seed), 2))
+		idle := 0
+		for step := range steps {
+			monkey(r, rng)
+			r.player.Playing = false
+			if r.openField() != nil { // its caret blinks
+				r.key("Escape")
+			}
+			pointer := r.tree.Nodes[rng.IntN(len(r.tree.Nodes))].Rect.Center()
+			if r.becomesIdle(pointer) {
+				idle++
+				r.expectNoChange(pointer, fmt.Sprintf("%q, step %d", address, step))
+			}
+		}
+		if idle < steps/2 {
+			t.Errorf("%q: the shell became idle after %d of %d steps, want most", address, idle, steps)
+		}
+	}
+}
+
+func TestALessonIsIdleWhileItWaitsForItsReader(t *testing.T) {
+	for _, address := range []string{scenarios.Intro, "lesson-6&step=3", "lesson-6&step=99", "puzzle-1"} {
+		r := open(t, laptop)
+		r.OpenAddress(address, false)
+		if !r.becomesIdle(draw.Point{}) {
+			t.Errorf("#%s does not become idle", address)
+		}
+	}
+}
+
+func TestAPlayingRunIsIdleOnlyBehindTheLibrary(t *testing.T) {
+	r := open(t, laptop)
+	r.player.Playing = true
+	for range 2 * idleAfter {
+		if r.tick(1); r.Idle() {
+			t.Fatal("a playing run is idle")
+		}
+	}
+	r.key(">")
+	if !r.becomesIdle(draw.Point{}) {
+		t.Fatal("the library does not become idle")
+	}
+	r.expectNoChange(draw.Point{}, "the library")
+}
