@@ -73,7 +73,7 @@ func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
 				t.Errorf("%s: %q is not on the back alone", lesson.Name, s)
 			}
 		}
-		if strings.Contains(front, ">no quorum<") {
+		if strings.Contains(front, ">no majority<") {
 			t.Errorf("%s: a picture on the front has a remark", lesson.Name)
 		}
 	}

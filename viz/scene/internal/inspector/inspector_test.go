@@ -70,7 +70,7 @@ func TestTheQuorumOfAnInspectedServerCountsVotersOnly(t *testing.T) {
 		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: scene.ThingServer(c.id)}}
 		fr.Inspector(draw.Rect{W: 316, H: 900}, 0)
 		for _, n := range fr.Tree.Nodes {
-			if n.Label == "quorum" && n.Value != c.want {
+			if n.Label == "reaches" && n.Value != c.want {
 				t.Errorf("quorum of %v: %q, want %q", c.id, n.Value, c.want)
 			}
 		}

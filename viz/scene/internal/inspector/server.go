@@ -133,8 +133,8 @@ func (ins *inspector) quorumRow(s *cluster.ServerView) {
 	}
 	t.Str("· ").Num(uint64(reached)).Str(" of ").Num(uint64(voters))
 	if s.Quorum {
-		ins.add("quorum", t.End())
+		ins.add("reaches", t.End())
 	} else {
-		ins.addIn("quorum", t.Str(", no quorum").End(), ins.Theme.Warning)
+		ins.addIn("reaches", t.Str(", no majority").End(), ins.Theme.Warning)
 	}
 }

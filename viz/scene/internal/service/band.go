@@ -98,7 +98,7 @@ func (sv *service) serverState(s *cluster.ServerView) string {
 	case s.Paused:
 		return words.Role(s)
 	case !s.Quorum && !sv.in.Asking:
-		return "no quorum"
+		return "no majority"
 	}
 	return ""
 }

@@ -35,14 +35,13 @@ func (st *stage) majorityOf(d *side, preview bool) majority {
 		old := st.tally(d, config.Outgoing)
 		old.write(t.Str("C-old ")).Str(", C-new ")
 		m.commits = m.commits && old.majority()
-		verdict = "No quorum: "
 		if m.commits {
 			verdict = "Both majorities: "
 		}
 	case m.commits:
 		verdict = "Majority: "
 	case voters.majority(): // cuts within the side
-		verdict = "No quorum: "
+		verdict = "No connected majority: "
 	case 2*voters.here < voters.all:
 		verdict = "Minority: "
 	}

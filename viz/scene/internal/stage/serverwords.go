@@ -44,7 +44,7 @@ func (st *stage) serverWords(s *cluster.ServerView) string {
 
 	t.Str(", commitIndex ").Num(uint64(s.Raft.Commit)).Str(", last index ").Num(uint64(s.Raft.Last()))
 	if s.Up && !s.Quorum && facts.HasVote(s) && !st.in.Asking {
-		t.Str(", without a quorum")
+		t.Str(", without a majority")
 	}
 	return t.End()
 }

@@ -92,7 +92,7 @@ func TestAnOpenQuestionHidesRemarksOnMajorities(t *testing.T) {
 		f := v.Staged(scene.Options{Labels: true, Asking: asking})
 		f.Logs(draw.Rect{W: 1230, H: 520}, scene.LogScroll{Follow: true})
 		all := fmt.Sprint(scenetest.TextsOf(f.List), f.Tree.Nodes)
-		for _, remark := range []string{"quorum", "Majority", "Minority", "majority"} {
+		for _, remark := range []string{"no majority", "without a majority", "Majority", "Minority", "majority"} {
 			if strings.Contains(all, remark) == asking {
 				t.Errorf("asking: %v, but the remark %q disagrees", asking, remark)
 			}

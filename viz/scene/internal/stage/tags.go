@@ -39,10 +39,7 @@ func (st *stage) remark(g *Geometry, s *cluster.ServerView) (string, draw.Color)
 	case s.Paused:
 		return s.Raft.Role.String(), th.Dim
 	case facts.Leads(s) && !s.Quorum && !st.in.Asking:
-		if st.in.Hidden.Tools() { // the word of the introduction
-			return "no majority", th.Warning
-		}
-		return "no quorum", th.Warning
+		return "no majority", th.Warning
 	case collectsVotes(s) && crowded && tiny:
 		return "", 0 // a count would be wider than several discs
 	case collectsJointVotes(s):
