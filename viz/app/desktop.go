@@ -138,9 +138,23 @@ func (h *desktopHost) SetAddress(link.Start, bool) {}
 // Address returns a link that `raftarium "ADDRESS"` and the page of `raftarium web` open.
 func (h *desktopHost) Address(s link.Start) string { return link.DefaultPage + "#" + s.Encode() }
 
-func (h *desktopHost) Copy(text string) error { return clipboard.WriteAll(text) }
+// errNoClipboard replaces the error of package clipboard on a Unix system without a program for it.
+var errNoClipboard = errors.New("raftarium needs a program to reach the clipboard, and found none: " +
+	"install xclip or xsel, or wl-clipboard under Wayland, and start raftarium again")
 
-func (h *desktopHost) Clipboard() (string, error) { return clipboard.ReadAll() }
+func (h *desktopHost) Copy(text string) error {
+	if clipboard.Unsupported {
+		return errNoClipboard
+	}
+	return clipboard.WriteAll(text)
+}
+
+func (h *desktopHost) Clipboard() (string, error) {
+	if clipboard.Unsupported {
+		return "", errNoClipboard
+	}
+	return clipboard.ReadAll()
+}
 
 // Browse opens a web page in the user's browser.
 func (h *desktopHost) Browse(address string) error {

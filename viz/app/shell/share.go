@@ -4,7 +4,6 @@ import (
 	"errors"
 
 	"raftarium/viz/internal/player/address"
-	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 )
 
@@ -61,7 +60,7 @@ func (i CopyEnded) apply(m *model) {
 	switch {
 	case copied == nil:
 	case i.Err != nil:
-		m.showMessage(widget.Message{Title: copied.Failure, Text: i.Err.Error(), Remedy: copied.Remedy})
+		m.showMessage(copied.Failed(i.Err))
 	default:
 		m.say(copied.Success, false)
 	}

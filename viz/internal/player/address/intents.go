@@ -9,6 +9,7 @@ type (
 	// Copy puts a text on the clipboard, and reports the result as soon as it is known.
 	Copy struct {
 		Text    string
+		IsLink  bool // the dialog of a failure shows the text
 		Success string
 		Failure string      // the title of the dialog
 		Remedy  widget.Item // its button

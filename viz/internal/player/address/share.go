@@ -19,7 +19,16 @@ const (
 // CopyAddress returns the intent that copies an address, and then says success.
 func CopyAddress(address, success string) Copy {
 	shortcut := Save{"raftarium-link.url", "[InternetShortcut]\nURL=" + address + "\n"}
-	return Copy{Text: address, Success: success, Failure: notCopied, Remedy: widget.Item{Label: "Save the link as a file", Intent: shortcut}}
+	return Copy{Text: address, IsLink: true, Success: success, Failure: notCopied, Remedy: widget.Item{Label: "Save the link as a file", Intent: shortcut}}
+}
+
+// Failed returns the dialog about a copy that has failed.
+func (c *Copy) Failed(reason error) widget.Message {
+	m := widget.Message{Title: c.Failure, Text: reason.Error(), Remedy: c.Remedy}
+	if c.IsLink {
+		m.Text += "\n\nThe link is:\n" + c.Text
+	}
+	return m
 }
 
 // Share returns the intent that copies the link to a place in the run, or to a written history. Without a
@@ -57,7 +66,7 @@ func shareHistory(linker Linker, l link.Start) widget.Intent {
 	if len(address) >= link.MaxLink {
 		return widget.Message{Title: tooLong, Text: "Chats and mail would cut it. Send the history as a file instead.", Remedy: remedy}
 	}
-	return Copy{Text: address, Success: "Copied the link to the history.", Failure: notCopied, Remedy: remedy}
+	return Copy{Text: address, IsLink: true, Success: "Copied the link to the history.", Failure: notCopied, Remedy: remedy}
 }
 
 // Embed returns the intent that copies HTML which shows the playhead in another web page. The look
