@@ -32,7 +32,7 @@ var entries = []Entry{
 		Word:    "client",
 		Forms:   []string{"clients"},
 		Chapter: "intro",
-		Definition: "A client is a program that uses the service. " +
+		Definition: "A client, such as C1, is a program that uses the service. " +
 			"It asks a server to read or change a value, and waits for the reply.",
 	},
 	{
@@ -57,7 +57,7 @@ var entries = []Entry{
 	},
 	{
 		Word:    "election",
-		Forms:   []string{"elections"},
+		Forms:   []string{"elections", "elect", "elects", "elected", "vote", "votes", "voted"},
 		Chapter: "lesson-2",
 		Definition: "In an election, a server asks the others to put it in charge. " +
 			"It wins if more than half of all servers vote for it.",
@@ -71,7 +71,7 @@ var entries = []Entry{
 	},
 	{
 		Word:    "entry",
-		Forms:   []string{"entries"},
+		Forms:   []string{"entries", "index", "indexes"},
 		Chapter: "intro",
 		Definition: "An entry is one item in a server's numbered list of commands, such as \"set x to 5\". " +
 			"Its number in that list is its index.",
@@ -158,6 +158,13 @@ var entries = []Entry{
 		Chapter: "lesson-13",
 		Definition: "In a pre-vote, a server asks the others whether they would vote for it, before it really tries to take charge. " +
 			"So a server that cannot win disturbs nobody.",
+	},
+	{
+		Word:    "server",
+		Forms:   []string{"servers"},
+		Chapter: "intro",
+		Definition: "A server is one of the computers that run the service together. " +
+			"Each has its own copy of the data, and a name such as S1.",
 	},
 	{
 		Word:    "session table",

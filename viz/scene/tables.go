@@ -67,3 +67,11 @@ func (f *Frame) Service(area draw.Rect, top float32) (hidden float32) {
 func (f *Frame) Inspector(area draw.Rect, top float32) (height float32) {
 	return inspector.Draw(f.canvas(), f.View, area, inspector.In{Top: top, Event: f.Options.Event}, &f.memory().inspector)
 }
+
+// The nodes in the heading of the logs.
+const (
+	LogsTitleID  = logs.TitleID
+	LogsIndexID  = logs.IndexID // followed by the index
+	LogsCommitID = logs.CommitID
+	LogsValueID  = logs.ValueID
+)

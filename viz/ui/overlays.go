@@ -385,7 +385,11 @@ func (c *Context) TooltipClear(bounds, anchor, beside draw.Rect, keep []draw.Rec
 			}
 		}
 	}
-	return c.drawTooltip(popup(bounds, draw.Point{X: r.X, Y: r.Y}, w, h), s, key)
+	r = popup(bounds, draw.Point{X: r.X, Y: r.Y}, w, h)
+	if !r.Intersect(anchor).Empty() { // there is no room below it
+		r = popup(bounds, draw.Point{X: r.X, Y: anchor.Y - h - tooltipGap}, w, h)
+	}
+	return c.drawTooltip(r, s, key)
 }
 
 func (c *Context) drawTooltip(r draw.Rect, s, key string) draw.Rect {

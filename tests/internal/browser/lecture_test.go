@@ -35,6 +35,7 @@ func TestAFirstVisitLeadsToALesson(t *testing.T) {
 	r := open(t, first, "")
 	r.tap("menu/program")
 	r.tap(r.saying("menu/", "Lessons"))
+	r.tap("library/continue")
 	r.step("#open=intro&step=1")
 	r.js(`location.hash = 'open=lesson-4&step=3'`)
 	r.node("choice/1")

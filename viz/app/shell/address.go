@@ -82,7 +82,7 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 
 // startLink opens the scenario that an address contains or names.
 func (m *model) startLink(l link.Start) error {
-	target, err := address.Resolve(l, &m.library)
+	target, err := address.Resolve(l, m.addressLibrary())
 	if err != nil {
 		return err
 	}
@@ -100,6 +100,7 @@ func (m *model) startLink(l link.Start) error {
 	m.describe(name, text)
 	if target.File != nil {
 		m.origin = origin{file: *target.File, listed: true, modified: target.Modified}
+		m.useLibraryOfRun()
 	}
 	if m.origin.listed {
 		m.player.Preview()

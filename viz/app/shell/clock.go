@@ -67,6 +67,7 @@ func (m *model) tick() bool {
 	if m.browsing() { // the run waits while it is hidden
 		return m.library.ComputePictures(m.code) || changed
 	}
+	changed = m.useLibraryOfRun() || changed
 	if p.ContinueSeek() {
 		return true
 	}

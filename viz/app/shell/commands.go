@@ -126,6 +126,7 @@ func init() {
 		{"tour", "Continue the course", "J", groupView, continueCourse, false, ""},
 		{"present", "Present", "F2", groupView, func(m *model) intent { return present{!m.presenting} }, false, ""},
 		{"shot", "Picture of the window", "F12", groupView, always(screenshot{}), false, ""},
+		{"words", "Explain the words on the screen", `"`, groupView, always(explainWords{}), false, ""},
 		{"keys", "All keys", "?", groupView, always(showDialog{dialogKeys}), false, ""},
 		{"back", "Close or cancel", "Escape", groupView, always(back{}), false, ""},
 	}

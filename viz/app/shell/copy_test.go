@@ -4,6 +4,9 @@ import (
 	"errors"
 	"strings"
 	"testing"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
 )
 
 func TestCopyIsReportedOnlyAfterItsResult(t *testing.T) {
@@ -29,6 +32,43 @@ func TestCopyIsReportedOnlyAfterItsResult(t *testing.T) {
 			r.tick(1)
 			if saysCopied() != (result == nil) || saysRefused() != (result != nil) {
 				t.Errorf("%s: after the result %v, the screen has %s", name, result, r.Mirror(1))
+			}
+		}
+	}
+}
+
+func TestALinkThatWasNotCopiedIsShown(t *testing.T) {
+	r := open(t, laptop)
+	r.host.fails = errors.New("no clipboard")
+	r.click("button/link")
+	if text := r.node("dialog/text").Label; !strings.HasPrefix(text, "no clipboard") || !strings.HasSuffix(text, "\n"+r.host.copied) {
+		t.Errorf("got the text %q, want the reason and the link %s", text, r.host.copied)
+	}
+}
+
+func TestCtrlSAndTheMenuSaveAsSDoes(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		for _, address := range []string{"", "intro", "puzzle-1&step=99"} {
+			r := open(t, size)
+			r.model.host = &manualHost{browsingHost{Host: r.host}} // it has the longest menu
+			r.OpenAddress(address, false)
+			r.settle()
+			r.key("S")
+			want := r.host.saved
+			for way, save := range map[string]func(){
+				"Ctrl+S": func() { r.Stroke([]ui.Key{{Name: "S", Ctrl: true}}, nil) },
+				"the menu": func() {
+					r.click("menu/program")
+					if menu := r.node("menu").Rect; menu.Y+menu.H > size.Y {
+						t.Errorf("%v, #%s: the menu ends at %v, below the screen", size, address, menu.Y+menu.H)
+					}
+					r.click(r.find("menu/", "Save this run").ID)
+				},
+			} {
+				r.host.saved = ""
+				if save(); want == "" || r.host.saved != want {
+					t.Errorf("%v, #%s: %s saves %q, want %q", size, address, way, r.host.saved, want)
+				}
 			}
 		}
 	}

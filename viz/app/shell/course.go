@@ -10,7 +10,7 @@ import (
 
 // saveProgress stores the current stop of a lesson.
 func (m *model) saveProgress() {
-	if !m.guide.InLesson() || !m.origin.listed || m.embedded {
+	if !m.guide.InLesson() || !m.origin.listed || m.embedded || !m.library.Has(&m.origin.file) {
 		return
 	}
 	if stop := m.guide.Current(); stop != guide.NoStop {
@@ -46,6 +46,21 @@ func (m *model) onward() widget.Item {
 		return widget.Item{Label: "Next lesson", Intent: openListed{Scenario: m.neighbour(1)}}
 	}
 	return widget.Item{Label: "Library", Intent: showDialog{dialogLibrary}}
+}
+
+// chapter returns the link to the chapter of the book that goes with the open lesson or puzzle. It has no
+// intent for another run, and none in a presentation.
+func (m *model) chapter() widget.Item {
+	lesson := m.origin.file.Name
+	switch attempt := m.guide.Turns(); {
+	case !m.isBuiltIn() || m.presenting:
+		return widget.Item{}
+	case m.puzzleNumber() > 0 && attempt != nil && attempt.Task.IsPuzzle():
+		lesson, _ = scenarios.LessonFor(attempt.Task.Rules[0])
+	case !m.origin.file.Lesson():
+		return widget.Item{}
+	}
+	return widget.Item{Label: "Read the chapter", Intent: widget.OpenManual{Page: lesson + ".html"}}
 }
 
 // continueCourse returns to the stops that the user has left, or else opens the lesson that is due.

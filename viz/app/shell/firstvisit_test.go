@@ -114,7 +114,7 @@ func TestTheFirstVisit(t *testing.T) {
 			t.Errorf("%q stays for %v, which is too short to find the cell", s.text, shown)
 		}
 	}
-	v.expectInOrder("^Raft keeps five copies", "^S4's timer runs out", `^S4 wins term 1 .* Press Fire 5 Appends\.$`,
+	v.expectInOrder("^Five servers keep copies", "^S4's timer runs out", `^S4 wins term 1 .* Press Fire 5 Appends\.$`,
 		"^Five clients append A", "^S4 commits [A-E] once 3 of 5 servers, a majority,", `in the order of the log. Press Partition\.$`,
 		"^S4 now reaches only S5", `^Two leaders: .* Press Fire 5 Appends\.$`,
 		"^Five clients append F", "^S4 cannot commit F", `commits [G-J] once 3 of 5 .* Press Heal\.$`,
@@ -241,7 +241,7 @@ func TestTheProposalsLeadToTheIntroduction(t *testing.T) {
 		size draw.Point
 		want string
 	}{
-		{laptop, "fire partition fire heal crash lose tour"},
+		{laptop, "fire partition fire heal crash lose top/lessons"},
 		{draw.Point{X: 1000, Y: 700}, "fire partition fire heal crash more tour"},
 		{handset, "fire partition fire heal crash more menu/program"},
 		{draw.Point{X: 320, Y: 568}, "fire partition fire heal crash more menu/program"},
@@ -271,8 +271,9 @@ func TestTheProposalsLeadToTheIntroduction(t *testing.T) {
 		if strings.Join(got, " ") != want {
 			t.Errorf("at %v, the proposals are %v, want %s:\n%v", size, got, want, l)
 		}
-		if last == "button/tour" {
+		if last == "top/lessons" {
 			l.click(last)
+			l.click("library/continue")
 			if title := l.stopsTitle(); title != "Introduction" {
 				t.Errorf("the last proposal opens %q", title)
 			}

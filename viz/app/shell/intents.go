@@ -126,6 +126,9 @@ func (m *model) performForDialog(i intent) bool {
 		m.perform(showDialog{dialogSearch})
 	case library.Practice:
 		m.nextQuestion()
+	case library.ShowOther:
+		m.swapLibraries()
+		m.dialogFrame.Top = 0
 	case library.FreePlay:
 		m.dialog = noDialog
 		m.startFreePlay()

@@ -259,14 +259,14 @@ func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
 	}
 }
 
-func TestLessonsOpensTheIntroductionUntilTheCourseHasBegun(t *testing.T) {
+func TestTheKeyJOpensTheIntroductionUntilTheCourseHasBegun(t *testing.T) {
 	host := new(memory)
 	lessons := func(want string, stop int) *rig {
 		t.Helper()
 		r := openWith(t, laptop, Options{Host: host})
-		r.click("button/tour")
+		r.key("J")
 		if r.restsAt(stop); r.origin.file.Name != want {
-			t.Fatalf("Lessons opens %q, want %s", r.origin.file.Name, want)
+			t.Fatalf("J opens %q, want %s", r.origin.file.Name, want)
 		}
 		return r
 	}
@@ -297,18 +297,19 @@ func TestALecturersFileNamedIntroKeepsItsNumber(t *testing.T) {
 	if r.tree.Find(introID) != nil {
 		t.Error("free play offers the introduction")
 	}
-	r.click("button/tour")
+	r.key("J")
 	r.find("caption", "Lesson 1 of 2")
 }
 
-func TestLessonsNeedsOneClickAfterWatchItBreak(t *testing.T) {
+func TestTheCourseContinuesWithOnePressAfterWatchItBreak(t *testing.T) {
 	for _, closes := range []bool{false, true} {
 		r := watch(t, "election-restriction")
 		r.through()
 		if closes {
 			r.Apply(rulelesson.Close{})
 		}
-		r.click("button/tour")
+		r.pressNodes("button/tour")
+		r.tick(1)
 		if !r.guide.Active() || r.lesson != nil || r.headlineIn.ID != "caption" {
 			t.Errorf("closed %v: the run is %q, with the card %q", closes, r.name, r.headlineIn.ID)
 		}

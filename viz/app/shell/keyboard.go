@@ -88,14 +88,17 @@ func (s *Shell) shortcutKeys(in *ui.Input) (used bool) {
 }
 
 // Shortcut handles a capital letter that is typed with Ctrl or Command: A selects the text of the open
-// field, and Z undoes the last action, or the last change in the log editor. It reports whether the
-// letter has an effect now.
+// field, S saves the run, and Z undoes the last action, or the last change in the log editor. It reports
+// whether the letter has an effect now.
 func (s *Shell) Shortcut(letter string) bool {
 	f := s.openField()
 	switch {
 	case letter == "A" && f != nil:
 		f.SelectAll()
 		s.dirty = true
+	case letter == "S" && s.dialog == noDialog && !s.blank:
+		s.menu = nil
+		s.Apply(save{})
 	case letter == "Z" && s.dialog == dialogLogs:
 		s.editor.Undo()
 		s.dirty = true

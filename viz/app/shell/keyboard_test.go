@@ -102,6 +102,7 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"~", nil, func(r *rig) bool { return !r.areas.Panel.Empty() }},
 		{"F2", nil, func(r *rig) bool { return r.presenting }},
 		{"F12", nil, func(r *rig) bool { return r.TakeScreenshot() && !r.TakeScreenshot() }},
+		{`"`, nil, func(r *rig) bool { return strings.Contains(r.message.Text, "The leader is") }},
 		{"?", nil, opens(dialogKeys)},
 		{"Escape", func(r *rig) { r.Dismiss() }, func(r *rig) bool { return r.selected == scene.Thing{} }},
 		{"2", func(r *rig) { r.Apply(Select{}) }, func(r *rig) bool { return r.selected == server2() }},

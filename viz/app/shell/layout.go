@@ -71,8 +71,12 @@ func (s *Shell) Layout() bool {
 	default:
 		s.drawWindow(&f)
 	}
+	if s.explaining {
+		s.showWords()
+	}
 	s.drawMenu()
 	s.drawDialog()
+	s.drawTooltip()
 	if s.saving != "" {
 		s.savePicture()
 	}
@@ -154,7 +158,6 @@ func (s *Shell) drawWindow(f frame) {
 	}
 	s.drawCard()
 	s.ctx.Ring()
-	s.drawTooltip()
 }
 
 // same reports whether two lists draw the same picture.

@@ -63,6 +63,40 @@ func (i openListed) apply(m *model) {
 	m.enterAt(i.step)
 }
 
+// swapLibraries changes between a teacher's library and the built-in one.
+func (m *model) swapLibraries() {
+	m.library, *m.otherLibrary = *m.otherLibrary, m.library
+	m.course = m.library.LoadProgress(m.host)
+}
+
+// useLibraryOfRun returns to the library that has the open run, because its numbers, its next lesson and its
+// progress come from there. It reports whether that is another library.
+func (m *model) useLibraryOfRun() bool {
+	swaps := m.otherLibrary != nil && m.origin.listed && !m.library.Has(&m.origin.file) && m.otherLibrary.Has(&m.origin.file)
+	if swaps {
+		m.swapLibraries()
+	}
+	return swaps
+}
+
+// addressLibrary returns the library in which addresses find their names: the teacher's, if there is one.
+func (m *model) addressLibrary() *library.Library {
+	if m.otherLibrary != nil && m.otherLibrary.Custom {
+		return m.otherLibrary
+	}
+	return &m.library
+}
+
+// hasAddressName reports whether the name of the run's file leads to that file. A teacher's file hides a
+// built-in one of the same name.
+func (m *model) hasAddressName() bool {
+	if !m.origin.listed || m.otherLibrary == nil {
+		return m.origin.listed
+	}
+	found, err := m.addressLibrary().Find(m.origin.file.Name)
+	return err == nil && found.Text == m.origin.file.Text
+}
+
 // enterAt starts the open scenario at a step: see openListed.
 func (m *model) enterAt(step int) {
 	m.guide.FindStops(playback.MaxEvents)
@@ -134,7 +168,8 @@ func (i SetTour) apply(m *model) {
 func (s *Shell) drawLibrary() {
 	in := library.In{Progress: &s.course, RunName: s.name, Field: ui.TextField{Text: s.field.Text}, Narrow: s.areas.Narrow}
 	in.HasBugs = len(s.code.Bugs) > 0
-	if s.origin.listed {
+	in.HasOther = s.otherLibrary != nil
+	if s.origin.listed && s.library.Has(&s.origin.file) {
 		in.Open = s.origin.file.Name
 	}
 	if s.dialog == dialogSearch {

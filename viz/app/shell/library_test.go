@@ -3,9 +3,11 @@ package shell
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/viz/draw"
 )
 
 // coverHost records the calls of CoverRun.
@@ -62,6 +64,106 @@ func TestAProgramsActionLeavesATask(t *testing.T) {
 		r.tick(1)
 		if r.inTurns() || !r.player.World.Isolated(2) {
 			t.Errorf("lesson %d: got the cuts %v, want S2 isolated outside the task", lesson, r.view.Network.Cuts)
+		}
+	}
+}
+
+func TestLessonsOpensTheLibraryWhichContinuesThePath(t *testing.T) {
+	r := open(t, laptop)
+	r.click("top/lessons")
+	r.click("library/continue")
+	if r.origin.file.Name != scenarios.Intro {
+		t.Errorf("got %q, want the introduction", r.origin.file.Name)
+	}
+}
+
+func TestTheLibraryShowsTheSummaryOfEachPuzzleAndLesson(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size)
+		r.key(">")
+		for _, sc := range slices.Concat(r.library.Puzzles, r.library.Lessons) {
+			id := "scenario/" + sc.Name
+			if sc.Lesson() {
+				id = "course/" + sc.Name
+			}
+			r.rest(r.scrollToTile(id))
+			if shown := strings.Join(texts(r.list.Cmds), " "); !strings.Contains(shown, sc.Summary()) {
+				t.Errorf("%v: %s does not show %q", size, id, sc.Summary())
+			}
+		}
+	}
+}
+
+func TestATeachersCourseLeadsToTheBuiltInPathAndBack(t *testing.T) {
+	own := scenarios.New("lesson-1", quiz) // it hides the built-in name
+	r := openWith(t, laptop, Options{Library: []scenarios.Scenario{own}, Course: "mine"})
+	r.click("library/other")
+	r.click("course/lesson-1")
+	r.tick(tellEvery)
+	r.find("caption", "Lesson 1 of 14")
+	if l := r.host.history[len(r.host.history)-1]; l.Open != "" || l.Scenario == "" {
+		t.Errorf("the address has the name %q, which leads to the teacher's file", l.Open)
+	}
+	if r.host.values[progressKey] == "" || r.host.values[progressKey+":mine"] != "" {
+		t.Errorf("got the stored values %v, want progress in the built-in course only", r.host.values)
+	}
+
+	r.key(">")
+	r.click("library/other")
+	r.tick(tellEvery)
+	r.click("dialog/close")
+	r.tick(1)
+	r.find("caption", "Lesson 1 of 14")
+	if mine := r.host.values[progressKey+":mine"]; mine != "" {
+		t.Errorf("a look at the teacher's course stores the progress %s", mine)
+	}
+
+	r.OpenAddress("lesson-1", false)
+	r.settle()
+	r.find("caption", "Lesson 1 of 1:")
+	r.OpenAddress("puzzle-2", false)
+	if got := r.puzzleNumber(); got != 2 {
+		t.Errorf("the address of a built-in puzzle opens the puzzle %d, want 2", got)
+	}
+}
+
+// manualHost is a host whose site has the manual.
+type manualHost struct{ browsingHost }
+
+func (*manualHost) Manual() string { return "manual/" }
+
+func TestTheLibraryAndEachEndLeadToTheBook(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size)
+		host := &manualHost{browsingHost{Host: r.host}}
+		r.model.host = host
+		follow := func(id, want string) {
+			t.Helper()
+			host.pages = nil
+			r.click(id)
+			if !slices.Equal(host.pages, []string{want}) {
+				t.Errorf("%v: %s in %q opens %q, want %s", size, id, r.name, host.pages, want)
+			}
+		}
+		r.key(">")
+		follow("library/book", "manual/book.html")
+		r.OpenAddress("intro&step=99", false)
+		r.settle()
+		follow("stops/chapter", "manual/intro.html")
+
+		for name, chapter := range map[string]string{"lesson-3": "lesson-3", "lesson-10": "lesson-10", "puzzle-1": "lesson-8", "puzzle-12": "lesson-6"} {
+			r.OpenAddress(name+"&step=99", false)
+			r.settle()
+			if r.tree.Find("task/chapter") != nil {
+				t.Errorf("%v: %s offers its chapter before the end", size, name)
+			}
+			r.Apply(r.guide.PlaySolution)
+			for !r.guide.Turns().Over() {
+				r.Apply(r.guide.FinishTurn)
+				r.tick(1)
+			}
+			r.settle()
+			follow("task/chapter", "manual/"+chapter+".html")
 		}
 	}
 }

@@ -10,8 +10,8 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/internal/slow"
 	"raftarium/netsim"
+	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
-	"raftarium/viz/internal/frame/popup"
 )
 
 // openAt opens a scenario of the library at a time.
@@ -78,11 +78,8 @@ func TestTheTipOfACellExplainsOnlyANoOp(t *testing.T) {
 	r.Pass(time.Second)
 	r.tick(1)
 	for cell, explained := range map[string]bool{"cell/2/1": true, "cell/2/2": false} {
-		r.move(r.node(cell).Rect.Center())
-		for range popup.TooltipDelay + 1 {
-			r.move(r.node(cell).Rect.Center())
-		}
-		if tip := strings.Join(r.textsIn(r.tip.Area), " "); strings.HasSuffix(tip, popup.NoOpTip) != explained {
+		r.restAt(draw.Point{X: r.node(cell).Rect.Center().X, Y: r.node(cell).Rect.Y + 2}) // beside the word "term"
+		if tip := r.tipText(); strings.HasPrefix(tip, "A no-op is") != explained {
 			t.Errorf("%s has the tip %q", cell, tip)
 		}
 	}

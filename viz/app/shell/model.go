@@ -44,9 +44,11 @@ type model struct {
 	operations choices.Operations
 	presentation
 	library library.Library
-	course  library.Progress
-	history address.History[run]
-	shelf   address.Shelf
+	course  library.Progress // in library
+	// otherLibrary is the built-in library while library is a teacher's, and the reverse. It is nil without a teacher's.
+	otherLibrary *library.Library
+	history      address.History[run]
+	shelf        address.Shelf
 
 	tab         tab
 	enteredTab  tab // the tab of the last tick
@@ -80,6 +82,8 @@ type model struct {
 	cramped  bool   // the window has no room for larger type
 	saving   string // the extension of a requested picture of the view
 	shot     bool   // a picture of the window was requested
+
+	explaining bool // the definitions of the words on the screen were requested
 
 	proposed string // the result of proposedNode for this layout
 

@@ -21,6 +21,7 @@ func (s *Shell) handle(in *ui.Input, t *Tick) {
 	s.pointer(in)
 	s.pasteKey(in)
 	s.keys(in)
+	s.aimTooltip(in)
 }
 
 // pointer handles the mouse or a finger.
@@ -74,8 +75,6 @@ func (s *Shell) point(in *ui.Input) {
 			if t := s.scratch.Thing(id); s.inspectable(t) {
 				over = t
 			}
-		} else if note := s.tree.Find(rulesID); note != nil && note.Rect.Contains(in.Pointer) && !in.Touch {
-			id = rulesID // it is no control, but has a tooltip
 		}
 	}
 	if in.Touch {
@@ -83,10 +82,6 @@ func (s *Shell) point(in *ui.Input) {
 	}
 	s.ctx.Pointer = in.Pointer
 	s.charts.Point(in.Pointer, s.touch)
-	if id != s.under {
-		text, _ := s.tooltip(id)
-		s.tip.Enter(text != "")
-	}
 	if id != s.under || over != s.hover {
 		s.under = id
 		s.hover = over
@@ -101,7 +96,6 @@ func (s *Shell) press(in *ui.Input) {
 	n := s.tree.At(in.Start)
 	if n != nil {
 		s.pressed = n.ID
-		s.tip.Use()
 	}
 	if s.menu != nil || s.onlyFollows() && s.panelAt(in.Start) == any(&s.stage) {
 		return

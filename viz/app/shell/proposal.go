@@ -31,8 +31,8 @@ func (m *model) proposedControls() voice.Controls {
 		c.Crash = "Crash"
 		c.LoseReply = "More, then " + choices.LoseLabel
 	}
-	if due := m.library.DueLesson(&m.course); due != nil && !m.embedded {
-		c.Lesson = "Lessons for " + m.library.LessonName(due)
+	if m.library.DueLesson(&m.course) != nil && !m.embedded {
+		c.Lesson = "Lessons for a guided path"
 		if m.phone {
 			c.Lesson = "the menu at the top, then Lessons"
 		}
@@ -63,7 +63,7 @@ func (m *model) proposedNode(next voice.Step) string {
 		if m.phone {
 			return topbar.MenuID
 		}
-		return command("tour").node
+		return topbar.LessonsID
 	case voice.RepairNetwork:
 		return command("more").node
 	case voice.FreeDisks:

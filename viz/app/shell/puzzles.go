@@ -13,7 +13,10 @@ import (
 )
 
 // isBuiltIn reports whether the open run is a file of our own library.
-func (m *model) isBuiltIn() bool { return m.origin.listed && !m.library.Custom }
+func (m *model) isBuiltIn() bool {
+	teachers := m.addressLibrary()
+	return m.origin.listed && !(teachers.Custom && teachers.Has(&m.origin.file))
+}
 
 // puzzleNumber returns the number of the open run among the built-in puzzles, or 0.
 func (m *model) puzzleNumber() int {
@@ -62,7 +65,7 @@ type sharePuzzle struct{ host Linker }
 
 func (i sharePuzzle) apply(m *model) {
 	l := link.Start{Open: m.origin.file.Name}
-	if !m.origin.listed {
+	if !m.hasAddressName() {
 		text, err := m.linked().Annotated(m.guide.WithoutAttempts(), false)
 		if err != nil {
 			m.say("The puzzle cannot be written: "+err.Error(), true)

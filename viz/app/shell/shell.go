@@ -78,6 +78,7 @@ type Shell struct {
 	visible bool   // the focus ring is shown
 	under   string // the node under the pointer
 	tip     popup.Tooltip
+	aim     tooltipAim
 	pressed string // the node that is held down
 	gesture widget.Gesture
 	shift   bool // the Shift key is held
@@ -118,6 +119,9 @@ func New(o Options) (*Shell, error) {
 	}
 	s.settings = settings.Load(o.Host)
 	s.library = library.New(o.Library, o.Course)
+	if s.library.Custom {
+		s.otherLibrary = new(library.New(nil, ""))
+	}
 	s.course = s.library.LoadProgress(o.Host)
 	s.welcomed = o.Host.Load(offerKey) != ""
 	s.quiz = exam.NewPractice(o.Host)
@@ -167,6 +171,7 @@ func (s *Shell) KeepRun() { s.history.Withhold(s.travel) }
 func (s *Shell) Apply(i intent) {
 	s.perform(i)
 	s.lastClick = pastClick{}
+	s.tip.Use()
 	s.dirty = true
 }
 
@@ -234,7 +239,7 @@ func (s *Shell) step(t *Tick) {
 // layout. One layout may follow several ticks.
 func (s *Shell) Elapse() bool {
 	s.tick++
-	if s.tip.Tick() && s.under != "" {
+	if s.tip.Tick() {
 		s.dirty = true
 	}
 	if s.model.tick() {

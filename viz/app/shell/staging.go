@@ -66,7 +66,8 @@ func (m *model) showsCue() bool { return m.tab == tabCluster && m.guide.Cue() !=
 
 // followingCommands are the commands that work while the user can only follow the script.
 var followingCommands = []string{
-	"earlier", "later", "library", "tour", "open", "save", "link", "frame", "shot", "present", "theme", "large", "motion", "keys", "back",
+	"earlier", "later", "library", "tour", "open", "save", "link", "frame", "shot", "present", "theme", "large", "motion",
+	"words", "keys", "back",
 }
 
 // keyIntent returns the intent of a command's key. Without the controls of time, their keys move

@@ -31,6 +31,7 @@ func (m *model) captionState() headline.Source {
 	in.Title = m.stopsTitle()
 	if m.guide.Following() == guide.NoStop {
 		in.Onward = m.onward()
+		in.Chapter = m.chapter()
 	}
 	return in
 }

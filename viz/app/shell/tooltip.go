@@ -2,40 +2,224 @@ package shell
 
 import (
 	"cmp"
+	"strings"
 
+	"raftarium/internal/glossary"
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/popup"
-	"raftarium/viz/internal/panel/more"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
-// tooltip returns the text and the key that explain a control, "" for none.
-func (s *Shell) tooltip(node string) (text, key string) {
-	if sl := more.SliderOf(s.tree.Find(node)); sl != nil {
-		return sl.Label + ": " + sl.Help, ""
-	}
-	if popup.IsNoOp(s.view, s.scratch.Thing(node)) {
-		return popup.NoOpTip, ""
-	}
-	if node == rulesID {
-		return s.switches().Explanation(), ""
-	}
-	if node == scene.LanesID {
-		return popup.LanesTip, ""
-	}
-	if cmd := cmp.Or(byNode(node), command(s.bound[node].Command)); cmd != nil {
-		return cmd.Label, widget.KeyCap(cmd.Key)
-	}
-	return "", ""
+// This file finds the subject of the tooltip for the mouse, a finger and the keyboard. Its texts come from the
+// glossary and from help.go.
+
+// tooltipAim has the input that determines the subject of the tooltip.
+type tooltipAim struct {
+	at        draw.Point // the last place of the mouse, or of a finger that asked for a tooltip
+	focusThen string     // the focus when the mouse last moved
+	picture   int        // the number of commands in the draw list before those of the tooltip
 }
 
-// drawTooltip explains the control under the pointer.
-func (s *Shell) drawTooltip() {
-	s.tip.Area = draw.Rect{}
-	rests := s.pressed == "" && s.tip.Due()
-	if rests && !s.ctx.Touch && !s.modal() {
-		text, key := s.tooltip(s.under)
-		s.tip.Draw(s.surface(), &s.areas, text, key)
+// The distances from which a word can be reached, in points.
+const (
+	mouseReach  = 2
+	fingerReach = 12
+)
+
+// answerFirst replaces each definition during a question. No program can tell whether a definition
+// answers a teacher's question.
+const answerFirst = "Answer the question first: an explanation could give the answer away."
+
+// aimTooltip chooses the subject of the tooltip after the input of a tick. The focus has priority if it has
+// moved later than the mouse.
+func (s *Shell) aimTooltip(in *ui.Input) {
+	if in.Over && !s.touch && in.Pointer != s.aim.at {
+		s.aim.at = in.Pointer
+		s.aim.focusThen = s.focus
 	}
+
+	var subject popup.Subject
+	switch {
+	case s.menu != nil:
+	case s.visible && s.focus != "" && s.focus != s.aim.focusThen:
+		subject = s.subjectOf(s.tree.Find(s.focus))
+	case in.Touch && s.asksByTouch(in):
+		s.aim.at = in.Pointer
+		s.tip.Show(s.subjectAt(in.Pointer, fingerReach))
+		s.dirty = true
+		return
+	case s.touch && !in.Pressed && s.subjectAt(s.aim.at, fingerReach) == s.tip.Subject:
+		return // it stays until the next touch
+	case in.Over && !s.touch:
+		subject = s.subjectAt(in.Pointer, mouseReach)
+	}
+
+	if subject != s.tip.Subject {
+		s.tip.Enter(subject)
+		s.dirty = s.dirty || !s.tip.Area.Empty()
+	}
+	if in.Down || in.Released {
+		s.tip.Use()
+	}
+}
+
+// asksByTouch reports whether a finger asks for a tooltip: by a long press on a control, or by a tap that
+// has no other effect.
+func (s *Shell) asksByTouch(in *ui.Input) bool {
+	n := s.tree.At(in.Pointer)
+	if in.Menu {
+		return n == nil || !hasCard(s.scratch.Thing(n.ID)) || s.onlyFollows()
+	}
+	return in.Click && (n == nil || s.intentOf(n.ID) == nil)
+}
+
+// subjectAt returns the control, the heading or the word that has a tooltip at a point.
+func (s *Shell) subjectAt(p draw.Point, reach float32) popup.Subject {
+	n := s.tree.At(p)
+	if n == nil {
+		n = s.labelAt(p)
+	}
+	ofNode := s.subjectOf(n)
+	thing := scene.Thing{}
+	if n != nil {
+		thing = s.scratch.Thing(n.ID)
+	}
+	onControl := widget.IsControl(n) && n.Role != ui.RoleDialog
+	explainedAsWhole := ofNode != popup.Subject{} && thing.Kind == scene.Nothing
+	if onControl || explainedAsWhole || s.dialog == dialogKeys { // that list has keys of another kind
+		return ofNode
+	}
+
+	word := popup.WordAt(s.list.Cmds[:s.aim.picture], p, reach)
+	switch {
+	case word == popup.Word{}:
+		return ofNode
+	case thing.Kind != scene.Nothing:
+		return popup.Subject{Node: n.ID, Word: word}
+	}
+	return popup.Subject{Word: word}
+}
+
+// labelAt returns the node at a point that is no control but has a tooltip, or nil.
+func (s *Shell) labelAt(p draw.Point) *ui.Node {
+	for i := range s.tree.Nodes {
+		n := &s.tree.Nodes[i]
+		if n.Rect.Contains(p) && (n.ID == rulesID || headingWord(n.ID) != popup.Word{}) {
+			return n
+		}
+	}
+	return nil
+}
+
+// headingWords has the words of the headings above the logs, by their node.
+var headingWords = map[string]popup.Word{
+	scene.LogsTitleID:  withRemark("log", "Each row is one log. The colour and the small number of a cell show the term in which it was added."),
+	scene.LogsCommitID: withRemark("commit index", "This column shows it for each server."),
+	scene.LogsValueID:  withRemark("value", "This column shows one value, as each server has it now."),
+}
+
+// withRemark returns a word of the glossary, and adds a remark about the picture to its definition.
+func withRemark(name, remark string) popup.Word {
+	w := popup.Define(name)
+	w.Definition += " " + remark
+	return w
+}
+
+// headingWord returns the word for a node in the heading of the logs, or the zero Word for another node.
+func headingWord(node string) popup.Word {
+	if strings.HasPrefix(node, scene.LogsIndexID) {
+		return popup.Define("index")
+	}
+	return headingWords[node]
+}
+
+// subjectOf returns the subject for a node as a whole. It is the zero value for nil, and for a node without
+// a tooltip.
+func (s *Shell) subjectOf(n *ui.Node) popup.Subject {
+	switch {
+	case n == nil:
+	case s.isNoOp(s.scratch.Thing(n.ID)):
+		return popup.Subject{Node: n.ID, Word: popup.Define("no-op")}
+	case headingWord(n.ID) != popup.Word{}:
+		return popup.Subject{Node: n.ID, Word: headingWord(n.ID)}
+	case s.hasHelp(n):
+		return popup.Subject{Node: n.ID}
+	}
+	return popup.Subject{}
+}
+
+// isNoOp reports whether a thing is the cell of a no-op.
+func (m *model) isNoOp(t scene.Thing) bool {
+	server := m.view.Server(t.Server)
+	if t.Kind != scene.Cell || server == nil {
+		return false
+	}
+	e := server.Raft.Entry(t.Index)
+	return e != nil && e.Kind == raft.EntryNoOp
+}
+
+// drawTooltip draws the tooltip, above all else.
+func (s *Shell) drawTooltip() {
+	const headlineMargin = 4
+	s.aim.picture = len(s.list.Cmds)
+	s.tip.Area = draw.Rect{}
+	if !s.tip.Due() || s.menu != nil {
+		return
+	}
+
+	text, key := s.tip.Subject.Word.Definition, ""
+	if text == "" {
+		text, key = s.help(s.tree.Find(s.tip.Subject.Node))
+	} else if s.player.AtQuestion() && !s.browsing() {
+		text = answerFirst
+	}
+	if s.touch {
+		key = ""
+	}
+
+	a := &s.areas
+	room, keepFree := a.TooltipRoom(), []draw.Rect{a.Top, a.Headline.Inset(-headlineMargin)}
+	switch n := s.tree.Find(s.tip.Subject.Node); {
+	case s.dialog != noDialog:
+		room, keepFree = a.Whole, nil
+	case n != nil && n.Role == ui.RoleColumnHeader: // its column must stay visible
+		room.H = n.Rect.Y - room.Y
+		keepFree = nil
+	}
+	s.tip.Draw(s.surface(), room, keepFree, text, key)
+}
+
+// explainWords requests the dialog that defines all words on the screen, for the keyboard and for screen
+// readers.
+type explainWords struct{}
+
+func (explainWords) apply(m *model) {
+	m.explaining = true
+	m.menu = nil
+	m.dialog = noDialog
+}
+
+// showWords opens that dialog for the picture that the layout has drawn so far.
+func (s *Shell) showWords() {
+	s.explaining = false
+	shown := map[string]bool{}
+	popup.EachVisibleWord(s.list.Cmds, func(w popup.Word) { shown[w.Name] = true })
+	for i := range s.tree.Nodes {
+		shown[s.subjectOf(&s.tree.Nodes[i]).Word.Name] = true
+	}
+
+	var definitions []string
+	for _, entry := range glossary.All() {
+		if shown[entry.Word] {
+			definitions = append(definitions, entry.Definition)
+		}
+	}
+	text := cmp.Or(strings.Join(definitions, "\n\n"), "This screen has no word of Raft.")
+	if s.player.AtQuestion() {
+		text = answerFirst
+	}
+	s.showMessage(widget.Message{Title: "The words on this screen", Text: text, Prose: true})
 }

@@ -1,13 +1,17 @@
 package shell
 
 import (
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
+	"raftarium/internal/glossary"
 	"raftarium/internal/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/widget"
+	"raftarium/viz/ui"
 )
 
 // rest moves the pointer to a control and waits for its tooltip.
@@ -46,8 +50,8 @@ func TestTooltipsNameTheKeyAndCoverNothing(t *testing.T) {
 				continue
 			}
 			if cmd := command(name); kind == "button" {
-				if key := widget.KeyCap(cmd.Key); !r.drawnIn(r.tip.Area, key) || !r.drawnIn(r.tip.Area, cmd.Label) {
-					t.Errorf("%v: the tooltip of %s names neither %q nor its key %s", size, id, cmd.Label, key)
+				if key := widget.KeyCap(cmd.Key); !r.drawnIn(r.tip.Area, key) {
+					t.Errorf("%v: the tooltip of %s does not name its key %s", size, id, key)
 				}
 			}
 			others := r.controls()
@@ -97,5 +101,191 @@ func TestAClickedButtonHasNoTooltipUntilThePointerReturns(t *testing.T) {
 	r.rest("button/lose")
 	if r.rest("button/fire"); r.tip.Area.Empty() {
 		t.Error("the tooltip does not return")
+	}
+}
+
+// tipText returns the text of the tooltip, or "".
+func (r *rig) tipText() string {
+	if r.tip.Area.Empty() {
+		return ""
+	}
+	return strings.Join(texts(r.list.Cmds[r.aim.picture:]), " ")
+}
+
+func texts(picture []draw.Cmd) (list []string) {
+	for i := range picture {
+		if picture[i].Op == draw.OpText {
+			list = append(list, picture[i].Text)
+		}
+	}
+	return list
+}
+
+// restAt moves the pointer to a point and waits for a tooltip.
+func (r *rig) restAt(p draw.Point) {
+	for range popup.TooltipDelay + 1 {
+		r.move(p)
+	}
+}
+
+// wordsShown returns the first place of each word of the glossary on the screen, outside the controls.
+func (r *rig) wordsShown() map[string]popup.Word {
+	words := map[string]popup.Word{}
+	for x := float32(0); x < r.size.X; x += 9 {
+		for y := float32(0); y < r.size.Y; y += 9 {
+			subject := r.subjectAt(draw.Point{X: x, Y: y}, 0)
+			w := subject.Word
+			if w.Name != "" && w.Rect.Empty() { // the whole node stands for it
+				w.Rect = r.node(subject.Node).Rect
+			}
+			if _, seen := words[w.Name]; !seen && w.Name != "" {
+				words[w.Name] = w
+			}
+		}
+	}
+	return words
+}
+
+func TestEachControlOfTheFirstScreenSaysWhatItDoes(t *testing.T) {
+	r := open(t, laptop).lead()
+	for _, n := range slices.Clone(r.tree.Nodes) {
+		isControl := n.Role == ui.RoleButton || n.Role == ui.RoleTab || n.Role == ui.RoleSlider
+		if !isControl && n.ID != "verdict" {
+			continue
+		}
+		r.rest(n.ID)
+		if text := r.tipText(); len(strings.Fields(text)) < 6 || !strings.HasSuffix(text, ".") {
+			t.Errorf("%s has the tooltip %q, want a whole sentence", n.ID, text)
+		}
+	}
+	r.rest("button/fire")
+	if got, want := r.tipText(), "A Five clients each add a letter to the value x."; got != want {
+		t.Errorf("got the key and text %q, want %q", got, want)
+	}
+}
+
+func TestEachHelpBelongsToACommand(t *testing.T) {
+	for id := range commandHelp {
+		if command(id) == nil {
+			t.Errorf("there is no command %q", id)
+		}
+	}
+}
+
+func TestPointingAtAWordDefinesItWithoutCoveringIt(t *testing.T) {
+	for address, wanted := range map[string][]string{
+		"":                {"leader", "follower", "term", "log", "commit index", "key-value store", "no-op", "commit", "server", "client"},
+		"lesson-3&step=1": {"leader", "term"},
+		"puzzle-6&step=9": {"server"},
+	} {
+		r := open(t, laptop).lead()
+		r.OpenAddress(address, false)
+		r.settle()
+		words := r.wordsShown()
+		for _, name := range wanted {
+			if words[name].Name == "" {
+				t.Errorf("#%s: the word %q cannot be pointed at", address, name)
+			}
+		}
+		for name, w := range words {
+			r.restAt(w.Rect.Center())
+			entry, _ := glossary.Find(name)
+			if text := r.tipText(); !strings.HasPrefix(text, entry.Definition) {
+				t.Errorf("#%s: %q has the tooltip %q", address, name, text)
+			}
+			if !r.tip.Area.Intersect(w.Rect).Empty() {
+				t.Errorf("#%s: the tooltip at %v covers %q at %v", address, r.tip.Area, name, w.Rect)
+			}
+		}
+	}
+}
+
+func TestATapDefinesAWordUntilTheNextTouch(t *testing.T) {
+	r := open(t, handset).lead()
+	logs := r.wordsShown()["log"]
+	r.tap(logs.Rect.Center())
+	r.tick(5 * TicksPerSecond)
+	if got := r.tipText(); got != logs.Definition {
+		t.Errorf("got the tooltip %q, want %q", got, logs.Definition)
+	}
+	r.tapOn("button/step")
+	if got := r.tipText(); got != "" {
+		t.Errorf("after the next tap, the tooltip is still %q", got)
+	}
+}
+
+func TestALongPressExplainsAButtonWithoutPressingIt(t *testing.T) {
+	r := open(t, handset).lead()
+	finger := ui.Finger{ID: 1, At: r.node("button/partition").Rect.Center()}
+	for i := range TicksPerSecond {
+		finger.End = i == TicksPerSecond-1
+		r.do(Tick{Devices: ui.Devices{Fingers: []ui.Finger{finger}}})
+	}
+	r.tick(1)
+	r.did()
+	if got, want := r.tipText(), commandHelp["partition"]; got != want {
+		t.Errorf("got the tooltip %q, want %q", got, want)
+	}
+}
+
+func TestTheKeyboardReachesTooltipsAndWords(t *testing.T) {
+	r := open(t, laptop).lead()
+	for i := 0; i < 20 && r.focus != "button/fire"; i++ {
+		r.key("Tab")
+	}
+	r.tick(popup.TooltipDelay)
+	if got := r.tipText(); !strings.Contains(got, "Five clients") {
+		t.Errorf("the focused %q has the tooltip %q", r.focus, got)
+	}
+
+	r.key("Escape")
+	words := r.wordsShown()
+	r.key(`"`)
+	for name := range words {
+		if entry, _ := glossary.Find(name); !strings.Contains(r.node("dialog/text").Label, entry.Definition) {
+			t.Errorf("the dialog lacks the definition of %q", name)
+		}
+	}
+	if entry, _ := glossary.Find("snapshot"); strings.Contains(r.message.Text, entry.Definition) {
+		t.Error("the dialog defines a word that is not on the screen")
+	}
+}
+
+func TestNoWordIsDefinedDuringAQuestion(t *testing.T) {
+	r := open(t, laptop)
+	r.OpenAddress("lesson-6", false)
+	for stop := 0; !r.player.AtQuestion(); stop++ {
+		r.OpenAddress("lesson-6&step="+strconv.Itoa(stop+1), false)
+		r.settle()
+	}
+	words := r.wordsShown()
+	if len(words) == 0 {
+		t.Fatal("the question has no words")
+	}
+	for name, w := range words {
+		if r.restAt(w.Rect.Center()); r.tipText() != answerFirst {
+			t.Errorf("%q has the tooltip %q", name, r.tipText())
+		}
+	}
+	if r.key(`"`); r.message.Text != answerFirst {
+		t.Errorf("the dialog of the words says %q", r.message.Text)
+	}
+}
+
+func TestADialogHidesTheWordsBehindIt(t *testing.T) {
+	r := open(t, laptop).lead()
+	logs := r.wordsShown()["log"]
+	r.key("E")
+	if r.restAt(logs.Rect.Center()); r.tipText() != "" {
+		t.Errorf("got the tooltip %q", r.tipText())
+	}
+}
+
+func TestAPointerOnAWordAllocatesNothing(t *testing.T) {
+	r := open(t, laptop).lead()
+	at := r.wordsShown()["term"].Rect.Center()
+	r.restAt(at)
+	if n := testing.AllocsPerRun(20, func() { r.subjectAt(at, mouseReach) }); n > 0 {
+		t.Errorf("the search for the word makes %v allocations, want 0", n)
 	}
 }

@@ -63,7 +63,7 @@ func (s *Shell) programItems() (items []widget.Item) {
 		items = append(items, widget.Item{Label: "Manual", Intent: widget.OpenManual{Page: "index.html"}})
 	}
 	if s.areas.Narrow || s.hidesTools() {
-		items = append(items, widget.Item{Command: "tour", Label: "Lessons"}, widget.Item{Command: "link", Label: "Share"})
+		items = append(items, widget.Item{Command: "library", Label: "Lessons"}, widget.Item{Command: "link", Label: "Share"})
 	}
 	if s.tree.Find(bar.SpeedID) == nil && !s.inTurns() {
 		items = append(items, widget.Item{Label: "Speed: " + s.settings.Speed.String(), Intent: speedMenu()})
@@ -74,11 +74,15 @@ func (s *Shell) programItems() (items []widget.Item) {
 		widget.Item{Command: "large", Label: "Large type", Chosen: s.settings.Large},
 		widget.Item{Command: "motion", Label: "Motion: " + string(s.settings.Motion)},
 	)
+	items = append(items, widget.Item{Command: "save", Label: "Save this run"})
 	if s.tree.Find(topbar.ViewsID) == nil {
 		items = append(items, saveItems...)
 	}
+	items = append(items, widget.Item{Command: "frame"})
+	if !s.areas.Narrow { // on a phone, a tap explains a word, and the menu has no room
+		items = append(items, widget.Item{Command: "words"})
+	}
 	items = append(items,
-		widget.Item{Command: "frame"},
 		widget.Item{Command: "keys", Label: "All actions and keys"},
 		dialog.PaperItem,
 		widget.Item{Label: "About", Intent: dialog.About},

@@ -44,6 +44,9 @@ func (s *Shell) turnsIn() *turns.In {
 	if s.toast.speaks() {
 		in.Toast = s.toast.Text
 	}
+	if in.Over() {
+		in.Chapter = s.chapter()
+	}
 	if in.Task.IsPuzzle() && in.Over() {
 		s.addPuzzleLinks(in)
 	}

@@ -22,7 +22,7 @@ const headingLine = 0.6
 
 // footnote follows the last command, and takes footnoteRows rows.
 const (
-	footnote     = "1\u20139 select a server. Ctrl+Z undoes. Tab moves to the panels; there arrows move and Space presses."
+	footnote     = "1\u20139 select a server. Ctrl+Z undoes, Ctrl+S saves. Tab moves to the panels; there arrows move and Space presses."
 	footnoteRows = 2
 )
 

@@ -30,6 +30,8 @@ type Binding struct {
 	Intent Intent
 	// Command is the ID of the command that explains the node in its tooltip, or "".
 	Command string
+	// Help is the tooltip of a node that has no command, or "".
+	Help string
 }
 
 // On makes a press on a node produce an intent, until the next layout. It returns the node's ID.
@@ -42,6 +44,13 @@ func (c Surface) On(id string, i Intent) string {
 func (c Surface) OnFor(id string, i Intent, command string) string {
 	c.Bindings[id] = Binding{Intent: i, Command: command}
 	return id
+}
+
+// Explain gives a bound node a tooltip.
+func (c Surface) Explain(id, help string) {
+	b := c.Bindings[id]
+	b.Help = help
+	c.Bindings[id] = b
 }
 
 // Item is a labelled intent: an entry of a menu, or a button that a panel receives from the shell.

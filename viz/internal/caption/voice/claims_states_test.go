@@ -2,7 +2,6 @@ package voice_test
 
 import (
 	"slices"
-	"strings"
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
@@ -17,8 +16,6 @@ func isIdle(p *player) bool {
 var stateClaims = []claim{
 	{name: "start", pattern: `COUNT servers keep copies of one key-value store. They need a leader`,
 		holds: func(p *player, m match) bool { return m.number(1) == len(p.view.Servers) && p.hasNoLeader() }},
-	{name: "start of free play", pattern: `Raft keeps (\w+) copies of one store in agreement, even when servers crash`,
-		holds: func(p *player, m match) bool { return strings.EqualFold(m[1], numberWords[len(p.view.Servers)]) }},
 	{name: "start alone", pattern: `One server keeps a key-value store. It must first elect itself`,
 		holds: func(p *player, _ match) bool { return len(p.view.Servers) == 1 && p.hasNoLeader() }},
 	{name: "no leader", pattern: `No server leads. A server that hears no heartbeat until its timer runs out starts an election`,

@@ -34,7 +34,7 @@ type Controls struct {
 	Fire      string // "Fire 5 Appends"
 	Crash     string // "Crash leader" or "Crash"
 	LoseReply string // "Lose a reply" or "More, then Lose a reply"
-	Lesson    string // "Lessons for lesson 1", or "" if no lesson is due
+	Lesson    string // "Lessons for a guided path", or "" if no lesson is due
 	NoKeys    bool   // the user may have no keyboard
 }
 

@@ -2,7 +2,6 @@ package voice
 
 import (
 	"slices"
-	"strings"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -191,16 +190,12 @@ func (in *Instant) onlyCandidate() (only *cluster.ServerView) {
 	return only
 }
 
-// opening introduces the cluster. In free play it says what Raft does, unless the run lacks a rule for that.
+// opening introduces the cluster. The offer of the introduction above it says what Raft does.
 func (in *Instant) opening() fact {
 	if len(in.Servers) == 1 {
 		return describe(compose("One server keeps a key-value store. It must first elect itself."))
 	}
-	number := openingNumber(len(in.Servers))
-	if in.Invite && rule.GuaranteesHold(in.View) {
-		return describe(compose("Raft keeps %v copies of one store in agreement, even when servers crash.", strings.ToLower(number)))
-	}
-	return describe(compose("%v servers keep copies of one key-value store. They need a leader.", number))
+	return describe(compose("%v servers keep copies of one key-value store. They need a leader.", openingNumber(len(in.Servers))))
 }
 
 func (in *Instant) beforeFirstElection() bool {

@@ -168,21 +168,15 @@ func TestSentencesOfMembershipChanges(t *testing.T) {
 	}
 }
 
-func TestOnlyFreePlayWithRaftsGuaranteesSaysWhatRaftDoes(t *testing.T) {
-	for _, c := range []struct {
-		header string
-		invite bool
-		want   string
-	}{
-		{figure2, true, "Raft keeps five copies"},
-		{figure2, false, "Five servers keep copies"},
-		{"without election-restriction\n", true, "Five servers keep copies"},
-	} {
-		p := newPlayer(t, c.header)
-		p.invite = c.invite
+// The offer of the introduction says what Raft does, so the caption below it must not.
+func TestTheFirstCaptionDescribesTheCluster(t *testing.T) {
+	const want = "Five servers keep copies"
+	for _, invite := range []bool{false, true} {
+		p := newPlayer(t, figure2)
+		p.invite = invite
 		p.jump()
-		if !strings.HasPrefix(p.sentence.Text, c.want) {
-			p.fail("want %q", c.want)
+		if !strings.HasPrefix(p.sentence.Text, want) {
+			p.fail("want %q", want)
 		}
 	}
 }

@@ -12,6 +12,8 @@ type (
 	Search struct{}
 	// Practice opens the exam questions.
 	Practice struct{}
+	// ShowOther changes between a teacher's library and the built-in one.
+	ShowOther struct{}
 	// FreePlay starts the run of a first start.
 	FreePlay struct{}
 )

@@ -57,6 +57,9 @@ func New(all []scenarios.Scenario, course string) Library {
 	return l
 }
 
+// Has reports whether a file is one of the library's.
+func (l *Library) Has(file *scenarios.Scenario) bool { return slices.Contains(l.All, *file) }
+
 // IsIntro reports whether a scenario is the introduction of the built-in course. A lecturer's file with
 // that name is an ordinary lesson.
 func (l *Library) IsIntro(sc *scenarios.Scenario) bool {

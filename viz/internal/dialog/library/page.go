@@ -20,6 +20,8 @@ type In struct {
 	Field   ui.TextField
 	Narrow  bool // the layout of a phone
 	HasBugs bool // the program has seeded bugs
+	// HasOther reports whether there is a second library: the built-in one beside a teacher's, or the reverse.
+	HasOther bool
 }
 
 // EarlierRun is a run with actions of the user that another run has replaced.
@@ -67,12 +69,23 @@ func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
 // otherButtons returns the buttons that start a run outside the path, or return to an earlier one.
 func (p *page) otherButtons() []ui.Button {
 	list := []ui.Button{{ID: p.c.On("library/free", FreePlay{}), Label: "Free play"}}
+	if !p.library.Custom {
+		list = append(list, ui.Button{ID: p.c.On("library/book", widget.OpenManual{Page: "book.html"}), Label: "Read the book"})
+		p.c.Explain("library/book", "Raft explained from start to end, with a chapter for each lesson.")
+	}
 	if p.HasBugs {
 		list = append(list, ui.Button{ID: p.c.On("library/bugs", widget.Command("bugs")), Label: "Find the bug"})
 	}
 	list = append(list,
 		ui.Button{ID: p.c.On("library/practice", Practice{}), Label: "Practice", Value: "exam questions about logs and histories"},
 		ui.Button{ID: p.c.On("library/file", widget.Closing{Intent: widget.Command("open")}), Label: "Open a file"})
+	if p.HasOther {
+		label := "Your course"
+		if p.library.Custom {
+			label = "Built-in lessons and puzzles"
+		}
+		list = append(list, p.c.Link("library/other", widget.Item{Label: label, Intent: ShowOther{}}))
+	}
 	for i, run := range p.Earlier {
 		list = append(list, ui.Button{ID: p.c.On("earlier/"+strconv.Itoa(i), run.Intent), Label: run.Label, Value: run.About, Kind: ui.Link})
 	}

@@ -27,6 +27,7 @@ type entry struct {
 	ui.Button
 	number  int // in its list, or 0
 	heading string
+	summary string // the question of a lesson, or the harm of a puzzle
 	state   string // the progress in words, or ""
 	mark    Bookmark
 }
@@ -34,7 +35,7 @@ type entry struct {
 // entryOf returns the button that opens a scenario. That of a lesson continues at its bookmark.
 func (p *page) entryOf(sc *scenarios.Scenario) entry {
 	l := p.library
-	e := entry{heading: sc.Heading(), mark: p.Progress.Lessons[sc.Name]}
+	e := entry{heading: sc.Heading(), summary: sc.Summary(), mark: p.Progress.Lessons[sc.Name]}
 	e.number = cmp.Or(l.LessonNumber(sc.Name), l.PuzzleNumber(sc.Name))
 
 	inCourse := l.LessonNumber(sc.Name) > 0 || l.IsIntro(sc)
@@ -47,7 +48,7 @@ func (p *page) entryOf(sc *scenarios.Scenario) entry {
 		e.state = "solved in " + strconv.Itoa(e.mark.Moves)
 	}
 
-	e.Button = ui.Button{Label: e.heading, Value: cmp.Or(e.state, sc.Summary()), IconOnly: true, Selected: sc.Name == p.Open}
+	e.Button = ui.Button{Label: e.heading, Value: cmp.Or(e.state, e.summary), IconOnly: true, Selected: sc.Name == p.Open}
 	if e.number > 0 {
 		e.Label = strconv.Itoa(e.number) + ". " + e.heading
 	}

@@ -17,6 +17,7 @@ const (
 	introWidth    = 260
 	minEntryWidth = 170
 	entryGap      = 6
+	twoLineHeight = 54 // of an entry with its summary
 	// maxCardLines is the longest column of entries in a card. A longer card would not fit a laptop's screen.
 	maxCardLines = 8
 )
@@ -140,7 +141,8 @@ func (p *page) drawIntro(r draw.Rect, part *part) {
 	c.Text(question.Center(), part.intro.Summary(), draw.SansBold, ui.SizeBody+1, draw.Center, question.W, c.Theme.Text)
 }
 
-// drawEntry draws a line of a list: its number or a tick, its title, and its progress.
+// drawEntry draws a line of a list: its number or a tick, its title, and its progress. Its summary is a second
+// line if it has the room, and else its tooltip.
 func (p *page) drawEntry(r draw.Rect, e *entry) {
 	const numberWidth, pad, titleSize = 32, 8, ui.SizeBody + 1
 	c := p.c
@@ -159,6 +161,12 @@ func (p *page) drawEntry(r draw.Rect, e *entry) {
 
 	r.W -= pad
 	y := r.Center().Y
+	if r.H >= twoLineHeight && e.summary != "" && c.Width(draw.Sans, ui.SizeSmall, e.summary) <= r.W {
+		c.Text(draw.Point{X: r.X, Y: y + 10}, e.summary, draw.Sans, ui.SizeSmall, draw.Left, 0, c.Theme.Dim)
+		y -= 9
+	} else {
+		c.Explain(e.ID, e.summary)
+	}
 	c.Text(draw.Point{X: r.X, Y: y}, e.heading, draw.Sans, titleSize, draw.Left, r.W, c.Theme.Text)
 	needed := c.Width(draw.Sans, titleSize, e.heading) + pad + c.Width(draw.Sans, ui.SizeSmall, e.state)
 	if e.state != "" && needed <= r.W {
@@ -201,12 +209,12 @@ func (p *page) summaryRow(part *part, width float32) widget.Row {
 
 // listRows returns the heading of a part and a row for each line of its entries.
 func (p *page) listRows(part *part, width float32) []widget.Row {
-	const leastWidth = 220
+	const leastWidth = 360 // for a summary
 	columns := max(int(width/leastWidth), 1)
 	w := (width + entryGap) / float32(columns)
 	rows := []widget.Row{p.headingRow(part.next.ID, part.title)}
 	for line := range slices.Chunk(part.entries, columns) {
-		rows = append(rows, widget.Row{Height: p.entryHeight() + entryGap, Draw: func(r draw.Rect) {
+		rows = append(rows, widget.Row{Height: twoLineHeight + entryGap, Draw: func(r draw.Rect) {
 			for i := range line {
 				p.drawEntry(draw.Rect{X: r.X + float32(i)*w, Y: r.Y, W: w - entryGap, H: r.H - entryGap}, &line[i])
 			}

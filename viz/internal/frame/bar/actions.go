@@ -33,6 +33,9 @@ const (
 	backWidth    = 112
 	counterWidth = 66
 	leaveWidth   = 60
+
+	chapterWidth      = 160
+	shortChapterWidth = 96
 )
 
 // widthOf returns the width of slots with the gaps between them.
@@ -64,10 +67,19 @@ func (in *In) stopSlots(c widget.Surface) []slot {
 	way := in.Stops.Buttons(c, &now)
 	counter := ui.Button{ID: CounterID, Label: in.Stops.Count(now.Stop)}
 	slots := []slot{{way[0], nextWidth}, {way[1], backWidth}, {counter, counterWidth}}
-	if in.Stops.Minimal { // the way out is at the top
+	switch {
+	case !in.Stops.Minimal:
+		return append(slots, slot{headline.LeaveButton(c), leaveWidth})
+	case in.Stops.Chapter.Intent == nil: // the way out is at the top
 		return slots
 	}
-	return append(slots, slot{headline.LeaveButton(c), leaveWidth})
+
+	chapter := ui.Button{ID: c.On("stops/chapter", in.Stops.Chapter.Intent), Label: in.Stops.Chapter.Label, Kind: ui.Link}
+	if in.Stops.Narrow { // it takes the place of the counter
+		chapter.Label = "Chapter"
+		return append(slots[:2], slot{chapter, shortChapterWidth})
+	}
+	return append(slots, slot{chapter, chapterWidth})
 }
 
 func (in *In) actionSlots(short bool) []slot {

@@ -23,6 +23,7 @@ type Source struct {
 	Sentence voice.Sentence
 	Title    string      // of the card of the stops
 	Onward   widget.Item // the way past the last stop
+	Chapter  widget.Item // leads to the book at the last stop, if it has an intent
 
 	Narrow     bool // the layout of a phone
 	Touch      bool // the user may have neither a mouse nor keys

@@ -1,75 +1,71 @@
 package popup
 
 import (
-	"raftarium/netsim/cluster"
-	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/widget"
-	"raftarium/viz/scene"
 )
 
-// TooltipDelay is the time for which the pointer rests on a control before its tooltip appears, in ticks.
+// TooltipDelay is the time for which the pointer or the focus rests on a subject before its tooltip
+// appears, in ticks.
 const TooltipDelay = 24
 
-// headlineMargin is the least distance between a tooltip and the headline, in points.
-const headlineMargin = 4
-
-// Tooltip explains the control under the pointer.
-type Tooltip struct {
-	Area   draw.Rect // in the last layout; empty if there is no tooltip
-	used   bool      // the control was pressed since the pointer reached it, so it needs no tooltip
-	rested int       // ticks since the pointer reached it, up to TooltipDelay
+// Subject is the thing that a tooltip explains: a word, or else a node. The zero value is nothing.
+type Subject struct {
+	Node string // with a word, the thing that has the word on it, or ""
+	Word Word
 }
 
-// Enter reports that the pointer has reached another node. If it moves from one tooltip to the next, the
-// new one appears without a delay.
-func (t *Tooltip) Enter(hasTooltip bool) {
-	followsAnother := hasTooltip && t.Due()
+// Tooltip explains a control or a word.
+type Tooltip struct {
+	Subject Subject
+	Area    draw.Rect // in the last layout; empty if there is no tooltip
+	used    bool      // the user has acted since reaching the subject, and must see the effect
+	rested  int       // ticks since then, up to TooltipDelay
+}
+
+// Enter reports that the user has reached another subject. From one tooltip to the next, the new one appears
+// without a delay.
+func (t *Tooltip) Enter(subject Subject) {
+	followsAnother := subject != Subject{} && !t.Area.Empty()
 	if !followsAnother {
 		t.rested = 0
 	}
+	t.Subject = subject
 	t.used = false
 }
 
-// Use reports a press on the control.
+// Show is like Enter, but the tooltip appears at once.
+func (t *Tooltip) Show(subject Subject) { *t = Tooltip{Subject: subject, rested: TooltipDelay} }
+
+// Use hides the tooltip until the user reaches another subject.
 func (t *Tooltip) Use() { t.used = true }
 
-// Tick counts a tick, and reports whether the delay has just ended.
+// Tick counts a tick, and reports whether the tooltip has just become due.
 func (t *Tooltip) Tick() bool {
 	if t.rested == TooltipDelay {
 		return false
 	}
 	t.rested++
-	return t.rested == TooltipDelay
+	return t.Due()
 }
 
-// Due reports whether the pointer has rested on an unused control for long enough.
-func (t *Tooltip) Due() bool { return !t.used && t.rested == TooltipDelay }
+// Due reports whether the user has rested on an unused subject for long enough.
+func (t *Tooltip) Due() bool { return t.Subject != Subject{} && !t.used && t.rested == TooltipDelay }
 
-// Draw draws the tooltip of the node under the pointer, unless its text is "". It covers no other control.
-func (t *Tooltip) Draw(c widget.Surface, a *window.Areas, text, key string) {
-	n := c.Tree.Find(c.Hover)
-	if n == nil || text == "" {
+// Draw draws the tooltip within room, unless its text is "". It never covers its subject, and avoids the
+// rectangles of keepFree. A word is underlined.
+func (t *Tooltip) Draw(c widget.Surface, room draw.Rect, keepFree []draw.Rect, text, key string) {
+	word := t.Subject.Word.Rect
+	anchor := word
+	if n := c.Tree.Find(t.Subject.Node); n != nil {
+		anchor = n.Rect
+	}
+	if anchor.Empty() || text == "" {
 		return
 	}
-	keepFree := []draw.Rect{a.Top, a.Headline.Inset(-headlineMargin)}
-	t.Area = c.TooltipClear(a.TooltipRoom(), n.Rect, draw.Rect{}, keepFree, text, key)
-}
-
-// LanesTip explains the lanes of the timeline.
-const LanesTip = "Thick: leader. Thin: follower. Gap: crashed. Red: cut off. Tick: commit. Diamond: action or violation."
-
-// NoOpTip explains the cell of a no-op, which no caption does.
-const NoOpTip = "A no-op is an entry without a command. A new leader appends one at once, " +
-	"because it can commit entries of earlier terms only together with an entry of its own term (§5.4.2, §8)."
-
-// IsNoOp reports whether a thing is the cell of a no-op.
-func IsNoOp(v *cluster.View, t scene.Thing) bool {
-	server := v.Server(t.Server)
-	if t.Kind != scene.Cell || server == nil {
-		return false
+	if !word.Empty() {
+		y := word.Y + word.H
+		c.List.DashedLine(c.Theme.Text, 1, 2, 2, draw.Point{X: word.X, Y: y}, draw.Point{X: word.X + word.W, Y: y})
 	}
-	e := server.Raft.Entry(t.Index)
-	return e != nil && e.Kind == raft.EntryNoOp
+	t.Area = c.TooltipClear(room, anchor, draw.Rect{}, keepFree, text, key)
 }

@@ -15,6 +15,9 @@ const (
 	ViewsID = "views/more" // it replaces the tabs in a narrow window
 )
 
+// LessonsID is the node of the button Lessons, which opens the library as the title does.
+const LessonsID = "top/lessons"
+
 // View is a view of the stage.
 type View struct {
 	Node, Label string // of its tab
@@ -127,9 +130,7 @@ func (p *painter) drawButtons() {
 	share.Strong = true
 	p.place(share)
 
-	lessons := p.Commands.Button("tour", "Lessons")
-	lessons.Kind = ui.Link
-	lessons.Strong = true
+	lessons := ui.Button{ID: p.c.OnFor(LessonsID, widget.Command("library"), "library"), Label: "Lessons", Kind: ui.Link, Strong: true}
 	widget.Highlight(&lessons, p.Highlighted)
 	p.place(lessons)
 

@@ -145,6 +145,7 @@ func (in *In) sideButtons(c widget.Surface) (list []ui.Button) {
 		if !in.watched() {
 			add(againID, widget.Item{Label: "Play again", Intent: StartAgain{}})
 		}
+		add("task/chapter", in.Chapter)
 		add("task/share", in.Share)
 	} else {
 		add(onwardID, widget.Item{Label: "Skip", Intent: in.Onward.Intent})

@@ -56,7 +56,8 @@ type In struct {
 	// Onward leads past the task, Lesson to the lesson of a puzzle, and Share copies its address. Exit
 	// leaves the lesson or the presentation. Each has no button without an intent.
 	Onward, Lesson, Share, Exit widget.Item
-	First                       bool // no stop precedes the task
+	Chapter                     widget.Item // leads to the book, after the task
+	First                       bool        // no stop precedes the task
 
 	Narrow    bool // the layout of a phone
 	Hall      bool // the text is for a lecture hall

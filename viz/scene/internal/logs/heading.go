@@ -35,7 +35,7 @@ func (lt *table) ticked(i raft.Index) bool {
 func (lt *table) heading(r draw.Rect) {
 	lt.Tree.Add(ui.Node{ID: "logs/table", Role: ui.RoleTable, Label: "Log entries", Rect: draw.Rect{X: r.X, Y: r.Y, W: r.W, H: r.H + lt.Cells.H}})
 	lt.Tree.Add(ui.Node{ID: "logs/indexes", Role: ui.RoleRow, Label: "Indexes", Rect: r})
-	lt.Tree.Add(ui.Node{ID: "logs/server", Role: ui.RoleColumnHeader, Label: "Server", Rect: draw.Rect{X: r.X, Y: r.Y, W: lt.Cells.X - r.X, H: r.H}})
+	lt.Tree.Add(ui.Node{ID: TitleID, Role: ui.RoleColumnHeader, Label: "Server", Rect: draw.Rect{X: r.X, Y: r.Y, W: lt.Cells.X - r.X, H: r.H}})
 
 	y := r.Y + r.H*0.45
 	title := "Logs"
@@ -50,8 +50,32 @@ func (lt *table) heading(r draw.Rect) {
 		c := lt.columns[kind]
 		if c.w > 0 && !lt.underBadge(draw.Rect{X: c.x, Y: y, W: c.w, H: 1}) {
 			lt.columnText(c, y, lt.columnTitle(kind), draw.SansBold, lt.headSize(), lt.Theme.Dim)
+			lt.addColumnHeader(kind, r)
 		}
 	}
+}
+
+// The nodes of the headings that have a tooltip.
+const (
+	TitleID  = "logs/server"
+	IndexID  = "index/" // followed by the index
+	CommitID = "logs/commit"
+	ValueID  = "logs/value"
+)
+
+// addColumnHeader adds the node for the heading of the commit indexes or of the values.
+func (lt *table) addColumnHeader(kind columnKind, heading draw.Rect) {
+	c := lt.columns[kind]
+	n := ui.Node{Role: ui.RoleColumnHeader, Label: lt.columnTitle(kind), Rect: draw.Rect{X: c.x, Y: heading.Y, W: c.w, H: heading.H}}
+	switch {
+	case kind == columnCommit:
+		n.ID = CommitID
+	case kind == columnState && !lt.members:
+		n.ID = ValueID
+	default:
+		return
+	}
+	lt.Tree.Add(n)
 }
 
 // indexLayout is the layout of the indexes in the heading.
@@ -138,5 +162,5 @@ func (lt *table) index(l *indexLayout, i raft.Index, ticked bool) {
 		lt.Text(draw.Point{X: x, Y: l.y}, label, font, l.size, draw.Left, color)
 	}
 	cell.H = l.heading.H
-	lt.Tree.Add(ui.Node{ID: t.Begin().Str("index/").Num(uint64(i)).End(), Role: ui.RoleColumnHeader, Label: label, Value: state, Rect: cell})
+	lt.Tree.Add(ui.Node{ID: t.Begin().Str(IndexID).Num(uint64(i)).End(), Role: ui.RoleColumnHeader, Label: label, Value: state, Rect: cell})
 }

@@ -1,0 +1,143 @@
+package shell
+
+import (
+	"cmp"
+	"strconv"
+
+	"raftarium/viz/internal/frame/bar"
+	"raftarium/viz/internal/frame/topbar"
+	"raftarium/viz/internal/panel/more"
+	"raftarium/viz/internal/widget"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// This file has the tooltips of the controls. Each says what its control does, and not how Raft reacts,
+// because a lesson may ask that.
+
+// commandHelp has the tooltips of the commands that have a button, by their ID.
+var commandHelp = map[string]string{
+	"play":     "Starts or stops the simulated time.",
+	"step":     "Lets one thing happen, such as the arrival of a message.",
+	"stepback": "Goes back in time, to just before the last thing that happened.",
+	"time":     "Jumps to a time that you type.",
+	"futures":  "Lists the branches of this run. An action in the past starts a new branch, called a future.",
+	"earlier":  "Returns to the previous step.",
+	"later":    "Goes on to the next step.",
+
+	"partition": "Splits the network in two, with the leader on the smaller side. No message passes between the sides.",
+	"heal":      "Repairs all cuts in the network, so that messages pass again.",
+	"crash":     "Switches the server off, or on again if it is off. It keeps only the data on its disk.",
+	"restart":   "Switches all crashed servers on again.",
+	"slice":     "Lets you draw a line that cuts each connection that it crosses.",
+	"oneway":    "Lets you choose two servers. Messages from the first to the second are then lost.",
+	"lasso":     "Lets you draw around some servers, to cut them off from the others.",
+	"drop":      "Destroys one message that is on its way.",
+	"add":       "Asks the leader to take one more server into the cluster.",
+	"isolate":   "Cuts all connections of this server.",
+	"bridge":    "Splits the network into two sides that only this server can both reach.",
+	"pause":     "Freezes the server with all that it has in memory, or lets it continue.",
+	"timeout":   "Ends this server's wait for a leader now.",
+	"transfer":  "Asks the leader to hand its role over to this server.",
+	"command":   "Opens a box in which you type any action, such as \"crash s2\".",
+	"undo":      "Takes back your last action.",
+
+	"fire":   "No client can write now.", // see fireHelp
+	"lose":   "The network loses the next reply to a client, which then cannot tell whether its request has worked.",
+	"append": "A client adds a letter to the end of the value.",
+	"put":    "A client replaces the value.",
+	"get":    "A client reads the value.",
+	"key":    "Chooses which value the buttons change: x, y or z.",
+	"load":   "Chooses whether the clients keep sending requests on their own: none, only Appends, or reads and writes.",
+	"reads":  "Chooses how the leader makes sure that its answer to a read is up to date.",
+
+	"library": "Opens the library, with the introduction, the puzzles, the lessons and more runs to watch.",
+	"link":    "Copies a link that opens this run at this moment.",
+	"rewind":  "Starts this run again, without your actions.",
+	"rules":   "Lists the rules of Raft. Switch one off to see what it prevents.",
+	"bugs":    "Offers runs of a Raft with a hidden mistake, for you to find.",
+	"logs":    "Lets you type the log of each server, and starts a run from there.",
+	"seed":    "Lets you type the number from which all chance in the run follows. The same number gives the same run.",
+	"dice":    "Starts again with other random delays and timeouts.",
+	"save":    "Writes this run to a text file, with your actions.",
+	"open":    "Loads a run from a file.",
+
+	"details":   "Shows or hides the list of events, and the state of the thing that you select.",
+	"more":      "Shows or hides further faults, the settings of the network, and the rules of Raft.",
+	"spacetime": "Shows the whole run as a diagram: a line for each server, and an arrow for each message.",
+	"histories": "Shows each request of the clients as a bar, from its start to its reply.",
+	"compare":   "Shows two branches of this run side by side.",
+	"views":     "Chooses what the picture shows, or saves it.",
+	"zoomin":    "Shows a shorter time, in more detail.",
+	"zoomout":   "Shows a longer time.",
+	"whole":     "Shows the run from its start to its end.",
+	"large":     "Returns to the normal size of text.",
+	"present":   "Starts or ends the presentation, which has large text and few controls.",
+}
+
+// nodeHelp has the tooltips of other nodes, by their ID. They have priority over those of commands.
+var nodeHelp = map[string]string{
+	"tab/cluster": "Shows the servers, their messages and their logs.",
+	"tab/keys":    "Shows the data that each server holds for the clients.",
+	"verdict": "raftarium checks after each event that Raft keeps its promises, such as never losing a confirmed write. " +
+		"A broken promise is a violation. Press for the details.",
+	topbar.MenuID: "Lists the settings of the display, the keys, and the ways to save this run.",
+	bar.SpeedID:   "Sets how fast the simulated time passes. Auto slows down when something new happens.",
+	"clock":       "The simulated time since the start of the run.",
+	introID:       "Opens the introduction. It takes two minutes, and needs no prior knowledge.",
+	closeOfferID:  "Hides this line for good. The introduction stays under Lessons.",
+	scene.TrackID: "The whole run, in the colours of the leaders' terms. Drag the knob to travel in time.",
+	scene.LanesID: "Thick: leader. Thin: follower. Gap: crashed. Red: cut off. Tick: commit. Diamond: action or violation.",
+}
+
+// commandOf returns the command that a node performs or belongs to, or nil.
+func (s *Shell) commandOf(node string) *Command {
+	return cmp.Or(byNode(node), command(s.bound[node].Command))
+}
+
+// fixedHelp returns the tooltip of a node from the tables or from its panel, or "".
+func (s *Shell) fixedHelp(node string) string {
+	text := cmp.Or(s.bound[node].Help, nodeHelp[node])
+	if cmd := s.commandOf(node); cmd != nil {
+		return cmp.Or(text, commandHelp[cmd.ID])
+	}
+	return text
+}
+
+// hasHelp reports whether a node has a tooltip of its own. Unlike help, it does not allocate.
+func (s *Shell) hasHelp(n *ui.Node) bool {
+	return n.ID == rulesID || more.SliderOf(n) != nil || s.fixedHelp(n.ID) != ""
+}
+
+// help returns the tooltip of a node and its key, "" for none. n may be nil.
+func (s *Shell) help(n *ui.Node) (text, key string) {
+	switch slider := more.SliderOf(n); {
+	case n == nil:
+		return "", ""
+	case slider != nil:
+		return slider.Label + ": " + slider.Help, ""
+	case n.ID == rulesID:
+		return s.switches().Explanation(), ""
+	}
+	text = s.fixedHelp(n.ID)
+	cmd := s.commandOf(n.ID)
+	if cmd == nil {
+		return text, ""
+	}
+	if cmd.ID == "fire" && s.view.Active > 0 {
+		text = fireHelp(s.choices().Firing(), s.operations.Key())
+	}
+	return text, widget.KeyCap(cmd.Key)
+}
+
+// fireHelp describes a number of Appends to a key.
+func fireHelp(appends int, key string) string {
+	if appends == 1 {
+		return "A client adds a letter to the value " + key + "."
+	}
+	number := strconv.Itoa(appends)
+	if words := [...]string{2: "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"}; appends < len(words) {
+		number = words[appends]
+	}
+	return number + " clients each add a letter to the value " + key + "."
+}

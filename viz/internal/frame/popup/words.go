@@ -1,0 +1,133 @@
+package popup
+
+import (
+	"strings"
+	"unicode"
+
+	"raftarium/internal/glossary"
+	"raftarium/viz/draw"
+	"raftarium/viz/text"
+)
+
+// This file finds the words of the glossary in a finished picture. So no view has to mark its words, and a
+// word that a lesson hides cannot be explained.
+
+// Word is a word of the glossary in a picture. The zero value is no word.
+type Word struct {
+	Name       string // of its entry
+	Definition string
+	Rect       draw.Rect
+}
+
+// Define returns the word with a name or a form, without a place. It is the zero Word if the glossary lacks it.
+func Define(name string) Word {
+	entry, found := glossary.Find(name)
+	if !found {
+		return Word{}
+	}
+	return Word{Name: entry.Word, Definition: entry.Definition}
+}
+
+// WordAt returns the visible word that is nearest to p, within a distance in points. It does not allocate.
+func WordAt(picture []draw.Cmd, p draw.Point, reach float32) (nearest Word) {
+	var clip draw.Rect
+	for i := range picture {
+		switch cmd := &picture[i]; {
+		case cmd.Op == draw.OpClip:
+			clip = cmd.Rect
+		case !clip.Empty() && !clip.Contains(p):
+		case covers(cmd, p):
+			nearest = Word{}
+		case cmd.Op == draw.OpText && gap(p.Y, cmd.Center.Y-cmd.Size, 2*cmd.Size) <= reach:
+			eachWord(cmd, func(w Word) {
+				d := distance(p, w.Rect)
+				if d <= reach && (nearest == Word{} || d <= distance(p, nearest.Rect)) {
+					nearest = w
+				}
+			})
+		}
+	}
+	return nearest
+}
+
+// EachVisibleWord calls visit for each word of a picture that nothing covers.
+func EachVisibleWord(picture []draw.Cmd, visit func(Word)) {
+	for i := range picture {
+		if picture[i].Op != draw.OpText {
+			continue
+		}
+		eachWord(&picture[i], func(w Word) {
+			if WordAt(picture, w.Rect.Center(), 0) == w {
+				visit(w)
+			}
+		})
+	}
+}
+
+// covers reports whether a command hides the things below it at p. The backdrop of a dialog counts.
+func covers(cmd *draw.Cmd, p draw.Point) bool {
+	const halfOpaque = 0x80
+	return cmd.Op == draw.OpRect && cmd.Fill&0xff >= halfOpaque && cmd.Rect.Contains(p)
+}
+
+// gap returns the distance of a coordinate from a range, which is 0 within it.
+func gap(at, from, length float32) float32 { return max(from-at, at-from-length, 0) }
+
+func distance(p draw.Point, r draw.Rect) float32 {
+	return max(gap(p.X, r.X, r.W), gap(p.Y, r.Y, r.H))
+}
+
+// eachWord calls visit for the words of the glossary in a line of text. A pair such as "commit index" has
+// priority over its parts.
+func eachWord(line *draw.Cmd, visit func(Word)) {
+	s := line.Text
+	for from, to := nextWord(s, 0); from < to; from, to = nextWord(s, to) {
+		_, pairEnd := nextWord(s, to)
+		w := Define(s[from:pairEnd])
+		if w != (Word{}) {
+			to = pairEnd
+		} else {
+			w = Define(kindOf(s[from:to]))
+		}
+		if w != (Word{}) {
+			w.Rect = placeIn(line, from, to)
+			visit(w)
+		}
+	}
+}
+
+// nextWord returns the range of the first word of s from a position on. It is empty at the end of s.
+func nextWord(s string, start int) (from, to int) {
+	separates := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '-' }
+	from = len(s) - len(strings.TrimLeftFunc(s[start:], separates))
+	if length := strings.IndexFunc(s[from:], separates); length >= 0 {
+		return from, from + length
+	}
+	return from, len(s)
+}
+
+// kindOf returns "server" for a name such as "S3", "client" for "C1", and any other word unchanged.
+func kindOf(word string) string {
+	switch letters := strings.TrimRight(word, "0123456789"); {
+	case letters == word:
+	case letters == "S":
+		return "server"
+	case letters == "C":
+		return "client"
+	}
+	return word
+}
+
+// placeIn returns the rectangle of the part Text[from:to] of a line.
+func placeIn(line *draw.Cmd, from, to int) draw.Rect {
+	width := func(s string) float32 { return text.Width(line.Font, line.Size, s) }
+	left := line.Center.X
+	switch line.Align {
+	case draw.Center:
+		left -= width(line.Text) / 2
+	case draw.Right:
+		left -= width(line.Text)
+	}
+	height := 1.25 * line.Size
+	return draw.Rect{X: left + width(line.Text[:from]), Y: line.Center.Y - height/2, W: width(line.Text[from:to]), H: height}
+}
