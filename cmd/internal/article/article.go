@@ -21,6 +21,9 @@ type Selection struct {
 	// All names each stop, unless its figure would repeat the previous one. Step names one stop, from 1.
 	All  bool
 	Step int
+	// Last is the last stop of which the page has a figure, or 0 for the end. All figures leave room for the
+	// servers up to it.
+	Last int
 	// View is zero for the parts with which the scenario opens.
 	View View
 }

@@ -17,7 +17,9 @@ const (
 	narrowFigure = 356
 	margin       = 10
 
-	clusterBesideLogs = 350 // its width
+	halfCluster  = 350 // the width of the cluster beside another part
+	smallCluster = 310 // the same for up to three servers
+	widestTable  = 560 // of the service, whose columns would otherwise be far apart
 )
 
 // figure describes the picture of a moment.
@@ -34,7 +36,8 @@ func (f figure) draw() *article.Figure {
 	if f.View.Hidden.Has(script.PartLogs) {
 		f.view = article.View{Cluster: true}
 	}
-	if f.View.Hidden.Has(script.PartRoles) { // these servers come before Raft, and need no room for the later cluster
+	// While a lesson hides the roles, its servers come before Raft, and need no room for the later cluster.
+	if f.View.Hidden.Has(script.PartRoles) {
 		f.places = placesFor(serversOf(f.View))
 	}
 	f.Options.Sessions = f.Options.Sessions || f.view.Service // for the description
@@ -49,48 +52,76 @@ func (f figure) image(narrow bool) article.Image {
 	}
 }
 
-// picture draws the parts below each other, except that a wide picture has the logs beside the cluster.
+// part is a view with its size.
+type part struct {
+	maxWidth, height float32
+	draw             func(scene.Frame, draw.Rect)
+}
+
+// picture draws the parts below each other, except that a wide picture has the second one beside the cluster.
 func (f figure) picture(theme ui.Theme, narrow bool) *picture.Picture {
 	theme.Background = theme.Panel
 	p := &picture.Picture{Width: wideFigure, Height: margin, Background: theme.Background}
+	side := float32(margin)
 	if narrow {
 		p.Width = narrowFigure
+		side = (narrowFigure - halfCluster) / 2
 	}
-	nextRow := func(height float32) draw.Rect {
-		row := draw.Rect{X: margin, Y: p.Height, W: p.Width - 2*margin, H: height}
-		p.Height += height + margin
-		return row
-	}
-
 	frame := scene.Frame{View: f.View, List: &p.List, Tree: new(ui.Tree), Options: f.options(&theme, narrow)}
-	drawCluster := func(area draw.Rect) {
-		plain := frame
-		plain.Options.Subject.Server = raft.None // its ring would look like the shore of an island
-		plain.Stage(area)
-	}
-	drawLogs := func(area draw.Rect) { frame.Logs(area, scene.LogScroll{Follow: true}) }
-	if f.view.Cluster && f.view.Logs && !narrow {
-		area := nextRow(max(f.clusterHeight(), f.logsHeight()))
-		drawCluster(draw.Rect{X: area.X, Y: area.Y, W: clusterBesideLogs, H: f.clusterHeight()})
-		area.X += clusterBesideLogs + margin
-		area.W -= clusterBesideLogs + margin
-		spare := area.H - f.logsHeight()
-		area.Y += spare / 2
-		area.H -= spare
-		drawLogs(area)
-	} else {
-		if f.view.Cluster {
-			drawCluster(nextRow(f.clusterHeight()))
+
+	parts := f.parts(narrow)
+	for len(parts) > 0 {
+		first := parts[0]
+		parts = parts[1:]
+		row := draw.Rect{X: side, Y: p.Height, W: p.Width - 2*side, H: first.height}
+		isCluster := f.view.Cluster && row.Y == margin
+		if isCluster && !narrow && len(parts) > 0 {
+			row.H = max(row.H, parts[0].height)
+			beside := row
+			row.W = f.clusterWidth()
+			beside.X += row.W + margin
+			beside.W -= row.W + margin
+			parts[0].drawInMiddle(frame, beside)
+			parts = parts[1:]
 		}
-		if f.view.Logs {
-			drawLogs(nextRow(f.logsHeight()))
-		}
-	}
-	if f.view.Service {
-		frame.Service(nextRow(f.serviceHeight(narrow)), 0)
+		first.drawInMiddle(frame, row)
+		p.Height += row.H + margin
 	}
 	return p
 }
+
+func (p part) drawInMiddle(frame scene.Frame, area draw.Rect) {
+	width := min(area.W, p.maxWidth)
+	p.draw(frame, draw.Rect{X: area.X + (area.W-width)/2, Y: area.Y + (area.H-p.height)/2, W: width, H: p.height})
+}
+
+func (f figure) parts(narrow bool) (parts []part) {
+	if f.view.Cluster {
+		parts = append(parts, part{wideFigure, f.clusterHeight(), drawCluster})
+	}
+	if f.view.Logs {
+		parts = append(parts, part{wideFigure, f.logsHeight(), drawLogs})
+	}
+	if f.view.Service {
+		besideCluster := f.view.Cluster && !f.view.Logs
+		parts = append(parts, part{widestTable, f.serviceHeight(narrow || besideCluster), drawService})
+	}
+	return parts
+}
+
+func drawCluster(frame scene.Frame, area draw.Rect) {
+	const maxLabels = 6 // of messages in a narrow cluster, where more would cover each other
+	frame.Options.Labels = area.W > halfCluster || len(frame.View.InFlight) <= maxLabels
+	frame.Options.Subject.Server = raft.None // its ring would look like the shore of an island
+	frame.Stage(area)
+}
+
+func drawLogs(frame scene.Frame, area draw.Rect) {
+	frame.Options.Narrow = area.W < widestTable // the cells then get all the room
+	frame.Logs(area, scene.LogScroll{Follow: true})
+}
+
+func drawService(frame scene.Frame, area draw.Rect) { frame.Service(area, 0) }
 
 func (f figure) options(theme *ui.Theme, narrow bool) scene.Options {
 	o := f.Options
@@ -104,6 +135,13 @@ func (f figure) options(theme *ui.Theme, narrow bool) scene.Options {
 	o.LogsFirst = true
 	o.Sessions = o.Sessions && !f.view.Service // that table has them
 	return o
+}
+
+func (f figure) clusterWidth() float32 {
+	if len(f.places) <= 3 {
+		return smallCluster
+	}
+	return halfCluster
 }
 
 func (f figure) clusterHeight() float32 {

@@ -47,7 +47,7 @@ func TestServersKeepTheirPlacesThroughALesson(t *testing.T) {
 		walk(func(m *sheet.Moment) {
 			f := figure{Moment: m, places: placesFor(all.clusters...), clientRoom: all.hasClients}
 			frame := scene.Frame{View: m.View, List: new(draw.List), Tree: new(ui.Tree), Options: f.options(&ui.Light, false)}
-			geometry := frame.Stage(draw.Rect{W: clusterBesideLogs, H: f.clusterHeight()})
+			geometry := frame.Stage(draw.Rect{W: f.clusterWidth(), H: f.clusterHeight()})
 			for _, id := range serversOf(m.View) {
 				got, _ := geometry.ServerPos(id)
 				key := fmt.Sprint(id, m.View.Hidden) // the introduction has another layout for each set of hidden parts

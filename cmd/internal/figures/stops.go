@@ -33,7 +33,9 @@ func Stops(ctx context.Context, code cluster.Code, sc *script.Scenario, selectio
 			Failed:    m.Failed != "",
 		})
 		future = m.Future
-		all.add(m.View)
+		if selection.Last == 0 || len(stops) <= selection.Last {
+			all.add(m.View)
+		}
 	})
 	if err != nil || selection == (article.Selection{}) {
 		return stops, err

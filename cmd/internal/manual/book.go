@@ -14,7 +14,10 @@ import (
 	"raftarium/docs/scenarios"
 )
 
-const wholeBookPage = "whole-book.html"
+const (
+	wholeBookPage = "whole-book.html"
+	titleAnchor   = "title"
+)
 
 // part is a Markdown file of the book: its first page, a chapter or the glossary.
 type part struct {
@@ -64,6 +67,7 @@ func (b *builder) book() (group, error) {
 			return g, fmt.Errorf("%s: %w", part.file, err)
 		}
 		p.Description = part.description
+		p.Sections[0].Anchor = titleAnchor
 		p.Book = true
 		p.draw = func() (template.HTML, error) { return b.partBody(part, false) }
 		if number, numbered := part.number(); numbered {
@@ -104,10 +108,19 @@ type chapter struct {
 	part
 	whole bool  // the text is for the whole book
 	asked []int // the steps of the lesson's questions that the chapter has shown so far
+
+	lastStep map[string]int // the last stop that the text shows, by the name of its scenario
 }
 
 func (c *chapter) edit(document ast.Node, source []byte) error {
-	for _, node := range descendants(document) {
+	nodes := descendants(document)
+	c.lastStep = map[string]int{}
+	for _, node := range nodes {
+		_, l := c.standalone(node)
+		c.lastStep[l.scenario.Name] = max(c.lastStep[l.scenario.Name], l.step)
+	}
+
+	for _, node := range nodes {
 		var err error
 		switch n := node.(type) {
 		case *ast.Heading:
@@ -157,25 +170,25 @@ func (c *chapter) anchor(own string) string {
 
 func anchorInWholeBook(stem, anchor string) string { return strings.TrimSuffix(stem+"-"+anchor, "-") }
 
-// anchorHeading makes the anchor of a heading unique in the whole book. It also adds those with which other
-// pages refer to the title and the task of any lesson.
+// anchorHeading makes the anchor of a heading unique in the whole book. The title and the task also get the
+// anchors that they have in the page of any lesson.
 func (c *chapter) anchorHeading(n *ast.Heading, source []byte) {
-	id, _ := n.AttributeString("id")
-	own := string(id.([]byte))
-	n.SetAttributeString("id", []byte(c.anchor(own)))
-
-	var alias string
+	own, _ := n.AttributeString("id")
+	id := c.anchor(string(own.([]byte)))
+	alias := ""
 	switch {
 	case n.Level == 1 && c.whole:
-		alias = c.stem
+		id, alias = c.stem, id
 	case n.Level == 1:
-		alias = "title"
+		id, alias = titleAnchor, id
 	case plainText(n, source) == "Try it":
 		alias = c.anchor("your-turn")
-	default:
-		return
 	}
-	n.InsertBefore(n, n.FirstChild(), rawHTML(template.HTML(`<span id="`+alias+`"></span>`)))
+
+	n.SetAttributeString("id", []byte(id))
+	if alias != "" {
+		n.InsertBefore(n, n.FirstChild(), rawHTML(template.HTML(`<span id="`+alias+`"></span>`)))
+	}
 }
 
 // keepInside lets a link within the whole book stay on its page.

@@ -78,7 +78,7 @@ func (b *builder) lessonPage(s scenarios.Scenario) (*page, error) {
 func arrangeLesson(s scenarios.Scenario, stops []article.Stop) (lesson, []*section) {
 	start := link.Start{Open: s.Name}
 	l := lesson{Title: s.Heading(), Summary: s.Summary(), Teaches: s.Teaches(), Address: visualizer(start), Hints: s.Hints()}
-	current := &section{Level: 1, Title: l.Title, Anchor: "title"}
+	current := &section{Level: 1, Title: l.Title, Anchor: titleAnchor}
 	current.Lines = slices.DeleteFunc([]string{l.Teaches, s.Keywords()}, func(line string) bool { return line == "" })
 	sections := []*section{current}
 

@@ -103,6 +103,7 @@
     figure.classList.add('live');
     figure.querySelector('.play').textContent = 'Close';
     figure.scrollIntoView({ block: 'nearest' });
+    frame.scrollIntoView({ block: 'nearest' }); // a phone has no room for the caption too
   }
 
   for (const figure of all('figure[data-play]')) {

@@ -59,15 +59,24 @@ func (l stopLink) selection() (article.Selection, error) {
 	return s, nil
 }
 
-// insertStop replaces a paragraph that is only a link to a stop with its figure or its question. If the
-// program cannot draw, the link stays.
-func (c *chapter) insertStop(paragraph *ast.Paragraph, source []byte) error {
-	a, isLink := paragraph.FirstChild().(*ast.Link)
-	if !isLink || paragraph.ChildCount() > 1 || c.Article == nil {
-		return nil
+// standalone returns the link of a paragraph that is only a link to a stop, or nil.
+func (c *chapter) standalone(n ast.Node) (*ast.Link, stopLink) {
+	a, isLink := n.FirstChild().(*ast.Link)
+	if n.Kind() != ast.KindParagraph || !isLink || n.ChildCount() > 1 {
+		return nil, stopLink{}
 	}
 	l, ok := parseStopLink(string(a.Destination), c.file)
 	if !ok || l.step == 0 {
+		return nil, stopLink{}
+	}
+	return a, l
+}
+
+// insertStop replaces a paragraph that is only a link to a stop with its figure or its question. If the
+// program cannot draw, the link stays.
+func (c *chapter) insertStop(paragraph *ast.Paragraph, source []byte) error {
+	a, l := c.standalone(paragraph)
+	if a == nil || c.Article == nil {
 		return nil
 	}
 
@@ -90,6 +99,7 @@ func (c *chapter) renderStop(l stopLink, caption template.HTML) (template.HTML, 
 	if err != nil {
 		return "", err
 	}
+	selection.Last = c.lastStep[l.scenario.Name]
 	stops, err := c.Article(l.scenario, selection)
 	if err != nil {
 		return "", err

@@ -74,6 +74,7 @@ func TestTheManual(t *testing.T) {
 		{"a phone cuts nothing off", phoneReader, readOnAPhone},
 		{"the lists of a phone fold", phoneReader, foldTheLists},
 		{"a picture follows the theme and opens its stop", phoneReader, openAPicture},
+		{"a figure plays", laptopReader, playFigures},
 		{"the rules of axe-core on a laptop", laptopReader, manualAccessibility},
 		{"the rules of axe-core on a phone", phoneReader, manualAccessibility},
 	} {
@@ -233,13 +234,23 @@ func followOldAddresses(_ *testing.T, r *rig) {
 	r.untilTrue(`(({top}) => top >= document.querySelector('header').offsetHeight && top < innerHeight)(document.querySelector(':target').getBoundingClientRect())`)
 }
 
+// brokenValues lists the values in the code of tables, such as 150ms..300ms, that begin on one line and end on the next.
+const brokenValues = `[...document.querySelectorAll('td code')].flatMap((code) => [...code.textContent.matchAll(/[\w.]+/g)]
+	.filter((word) => {
+		const range = document.createRange();
+		range.setStart(code.firstChild, word.index);
+		range.setEnd(code.firstChild, word.index + word[0].length);
+		return range.getClientRects().length > 1;
+	})
+	.map((word) => word[0] + ' is broken'))`
+
 func printTheManual(_ *testing.T, r *rig) {
 	_, err := run(r.Page, func(ctx context.Context, tab *chromedp.Target) (v chromedp.Void, err error) {
 		_, err = cdp.Call(ctx, tab, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
 		return v, err
 	})
 	r.ok(err)
-	r.eachPage(cutOff("html, pre, .table", paperReader))
+	r.eachPage(cutOff("html, pre, .table", paperReader) + ".concat(" + brokenValues + ")")
 	r.untilTrue(`!document.querySelector('header').checkVisibility() && !document.querySelector('#pages').checkVisibility()`)
 }
 
@@ -265,7 +276,7 @@ func foldTheLists(t *testing.T, r *rig) {
 
 func openAPicture(t *testing.T, r *rig) {
 	r.read("lesson-3.html")
-	const shown = `[...document.querySelector('.figure').children].filter((e) => e.checkVisibility())`
+	const shown = `[...document.querySelector('.figure > span').children].filter((e) => e.checkVisibility())`
 	if got := r.js(shown + `.map((e) => e.className)`); got != "narrow dark" {
 		t.Errorf("a dark phone shows the pictures %q, want the narrow dark one", got)
 	}
@@ -273,9 +284,8 @@ func openAPicture(t *testing.T, r *rig) {
 		t.Error("the picture is scaled down")
 	}
 
-	const stop = `.stop:has(.figure[href$="step=3"])`
-	note := r.js(`document.querySelector('` + stop + ` p').textContent`)
-	r.tapElement(stop + " .figure")
+	const note = "S1 still leads term 1, and S5 leads term 2."
+	r.tapElement(`.figure[href$="step=3"]`)
 	r.untilTrue(`location.pathname === '/index.html'`)
 	r.ok(r.Ready())
 	r.until("the note "+note, func() bool {
@@ -285,9 +295,42 @@ func openAPicture(t *testing.T, r *rig) {
 	})
 }
 
+func playFigures(t *testing.T, r *rig) {
+	r.read("lesson-6.html")
+	r.ok(r.Frames(3))
+	for _, address := range r.Requests() {
+		if !strings.HasPrefix(address, r.base) && !strings.HasPrefix(address, "data:") {
+			t.Errorf("before a click, the chapter requests %s", address)
+		}
+	}
+
+	// Stop 2 follows a note, so its figure plays up to it. Stop 5 follows a question, so its figure opens paused.
+	for _, c := range []struct{ step, opens, note string }{
+		{"2", "step=1&embed=1", "S5 won term 3"},
+		{"5", "step=5&embed=1&play=0", "It has overwritten v=a"},
+	} {
+		figure := `figure:has(.figure[href$="step=` + c.step + `"])`
+		r.tapElement(figure + " .play")
+		frame := `document.querySelector('` + figure + ` iframe')`
+		r.untilTrue(frame + `?.src.endsWith('` + c.opens + `')`)
+		r.untilTrue(frame + `.contentDocument.querySelector('[data-id="server/5"]')`)
+		r.untilTrue(`(({raftarium, document}) => {
+			raftarium.mirror();
+			const shown = [...document.querySelectorAll('[data-id]')].map((e) => e.getAttribute('aria-label') + e.textContent).join(' ');
+			return shown.includes('` + c.note + `') && !JSON.parse(raftarium.state()).playing;
+		})(` + frame + `.contentWindow)`)
+		if got := r.js(`document.querySelectorAll('iframe').length`); got != "1" {
+			t.Errorf("%s figures are live, want 1", got)
+		}
+	}
+
+	r.tapElement(".live .play")
+	r.untilTrue(`!document.querySelector('iframe') && [...document.querySelectorAll('.figure')].every((e) => e.checkVisibility())`)
+}
+
 func manualAccessibility(t *testing.T, r *rig) {
 	load := axeLoader(t)
-	for _, name := range []string{"index.html", "readme.html", "exercises.html", "lesson-3.html"} {
+	for _, name := range []string{"index.html", "readme.html", "exercises.html", "book.html", "lesson-3.html"} {
 		r.read(name)
 		load(r)
 		r.js(`document.querySelectorAll('main details').forEach((details) => { details.open = true; })`)
