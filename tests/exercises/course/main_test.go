@@ -44,7 +44,7 @@ func TestCheckShowsNoFailureForATestThatCouldNotBeGraded(t *testing.T) {
 	}
 	const want = `ok     1/1   a: it leads
 ?      -/2   b could not be graded
-1 of 1 points; 2 more could not be graded: run them again
+1 of 1 point; 2 more could not be graded: run them again
 `
 	if out.String() != want {
 		t.Errorf("got\n%swant\n%s", &out, want)

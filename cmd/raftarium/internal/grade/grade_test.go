@@ -500,7 +500,7 @@ func TestATestThatDidNotGetToRunIsNotLost(t *testing.T) {
 		{Name: "a", Points: 1, Of: 1, Passed: true},
 		{Name: "b", Of: 2, NotGraded: 2},
 	}})
-	if got, want := s.Score(), "1 of 1 points; 2 more could not be graded"; got != want {
+	if got, want := s.Score(), "1 of 1 point; 2 more could not be graded"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
