@@ -203,21 +203,17 @@ func (in *In) drawState(c widget.Surface, r draw.Rect) {
 func drawChips(c widget.Surface, cell draw.Rect, chips []chip) string {
 	const gap, columnGap, largestChip = 4, 8, 52
 	cell = widget.MiddleRow(cell, min(cell.H-gap, c.Size(largestChip)), 0)
-	var wanted float32
-	for _, chip := range chips {
-		wanted += chip.width(c, cell.H)
-	}
-	share := min((cell.W-columnGap-gap*float32(len(chips)))/wanted, 1)
+	widths := chipWidths(c, chips, draw.Point{X: cell.W - columnGap - gap*float32(len(chips)), Y: cell.H})
 
 	var texts []string
-	for _, chip := range chips {
+	for i, chip := range chips {
 		texts = append(texts, chip.text)
 		if chip.kind == remark {
 			c.Text(draw.Point{X: cell.X, Y: cell.Center().Y}, chip.text, draw.Sans, stateType, draw.Left, cell.W, c.Theme.Dim)
 			continue
 		}
 
-		chip.draw(c, widget.CutLeft(&cell, share*chip.width(c, cell.H)))
+		chip.draw(c, widget.CutLeft(&cell, widths[i]))
 		widget.CutLeft(&cell, gap)
 	}
 	return strings.Join(texts, ", ")
@@ -226,13 +222,26 @@ func drawChips(c widget.Surface, cell draw.Rect, chips []chip) string {
 // highChip is the height, before the scale, from which a chip has a larger text and room for a second line.
 const highChip = 40
 
-func (ch chip) width(c widget.Surface, height float32) float32 {
-	const padding, highWidth = 14, 78
-	width := c.Width(draw.SansBold, stateType, ch.text) + c.Size(padding)
-	if height >= c.Size(highChip) {
-		return max(width, c.Size(highWidth))
+// chipWidths divides a room among chips. If it is small, they lose their padding before their texts shorten.
+func chipWidths(c widget.Surface, chips []chip, room draw.Point) (widths []float32) {
+	const usualPadding, highWidth = 14, 78
+	var texts float32
+	for _, ch := range chips {
+		width := c.Width(draw.SansBold, stateType, ch.text)
+		widths = append(widths, width)
+		texts += width
 	}
-	return width
+
+	mostPadding := max(room.X-texts, 0) / float32(len(chips))
+	share := min(room.X/texts, 1)
+	for i, width := range widths {
+		padding := c.Size(usualPadding)
+		if room.Y >= c.Size(highChip) {
+			padding = max(padding, c.Size(highWidth)-width)
+		}
+		widths[i] = share*width + min(padding, mostPadding)
+	}
+	return widths
 }
 
 // draw draws a vote or an entry. An unsaved one is not dashed, because in the logs that means "not committed".
