@@ -1,4 +1,4 @@
-// Package followup adds client writes to a finished puzzle, to show a consequence that its moves leave open:
+// Package followup adds client writes to a finished puzzle. They show a consequence that its moves leave open:
 // two leaders of one term commit different writes, and an entry of a leader's own term protects an older one.
 //
 // The writes run in a session of their own. They are no part of the attempt, so they change neither its result
