@@ -289,3 +289,11 @@ func TestAPointerOnAWordAllocatesNothing(t *testing.T) {
 		t.Errorf("the search for the word makes %v allocations, want 0", n)
 	}
 }
+
+func TestALecturersPointerOpensNoDefinition(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.key("F2")
+	if r.rest("server/1"); r.tipText() != "" {
+		t.Errorf("got the tooltip %q", r.tipText())
+	}
+}
