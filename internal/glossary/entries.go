@@ -17,7 +17,7 @@ var entries = []Entry{
 	},
 	{
 		Word:    "apply",
-		Forms:   []string{"applies", "applied", "applying"},
+		Forms:   []string{"applies", "applied", "applying", "lastApplied"},
 		Chapter: "lesson-1",
 		Definition: "A server applies a command when it carries the command out on its own copy of the data. " +
 			"It does so only once the command is final.",
@@ -57,7 +57,7 @@ var entries = []Entry{
 	},
 	{
 		Word:    "election",
-		Forms:   []string{"elections", "elect", "elects", "elected", "vote", "votes", "voted"},
+		Forms:   []string{"elections", "elect", "elects", "elected", "vote", "votes", "voted", "votedFor"},
 		Chapter: "lesson-2",
 		Definition: "In an election, a server asks the others to put it in charge. " +
 			"It wins if more than half of all servers vote for it.",
@@ -196,7 +196,7 @@ var entries = []Entry{
 	},
 	{
 		Word:    "term",
-		Forms:   []string{"terms"},
+		Forms:   []string{"terms", "currentTerm"},
 		Chapter: "lesson-3",
 		Definition: "A term is a numbered period in which at most one server is in charge. " +
 			"A server that tries to take charge moves on to the next number, so the numbers show which news is out of date.",

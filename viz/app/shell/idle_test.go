@@ -38,7 +38,7 @@ func (r *rig) expectNoChange(pointer draw.Point, situation string) {
 }
 
 func TestNothingChangesInAnIdleShell(t *testing.T) {
-	const steps = 25
+	const steps, places = 15, 4
 	for seed, address := range []string{"", "lesson-3", "puzzle-4", "lost-answer"} {
 		r := openWith(t, laptop, Options{Budget: 20}) // with a small budget, computations take long
 		r.OpenAddress(address, false)
@@ -50,14 +50,16 @@ func TestNothingChangesInAnIdleShell(t *testing.T) {
 			if r.openField() != nil { // its caret blinks
 				r.key("Escape")
 			}
-			pointer := r.tree.Nodes[rng.IntN(len(r.tree.Nodes))].Rect.Center()
-			if r.becomesIdle(pointer) {
-				idle++
-				r.expectNoChange(pointer, fmt.Sprintf("%q, step %d", address, step))
+			for range places { // the later moves find an idle shell
+				pointer := r.tree.Nodes[rng.IntN(len(r.tree.Nodes))].Rect.Center()
+				if r.becomesIdle(pointer) {
+					idle++
+					r.expectNoChange(pointer, fmt.Sprintf("%q, step %d", address, step))
+				}
 			}
 		}
-		if idle < steps/2 {
-			t.Errorf("%q: the shell became idle after %d of %d steps, want most", address, idle, steps)
+		if idle < steps*places/2 {
+			t.Errorf("%q: the shell became idle after %d of %d moves, want most", address, idle, steps*places)
 		}
 	}
 }

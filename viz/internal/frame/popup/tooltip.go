@@ -49,6 +49,9 @@ func (t *Tooltip) Tick() bool {
 	return t.Due()
 }
 
+// Waiting reports whether the delay for a subject is running.
+func (t *Tooltip) Waiting() bool { return t.Subject != Subject{} && t.rested < TooltipDelay }
+
 // Due reports whether the user has rested on an unused subject for long enough.
 func (t *Tooltip) Due() bool { return t.Subject != Subject{} && !t.used && t.rested == TooltipDelay }
 
