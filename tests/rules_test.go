@@ -47,7 +47,7 @@ func (p patient) Clone() kv.Client { return patient{p.Client.Clone()} }
 // offences has an entry for each rule of safety and liveness.
 var offences = map[string]offence{
 	"election-restriction":        {by: chaos, seeds: 10},
-	"compare-last-terms":          {by: chaos, skip: 100, seeds: 60, besides: atOnce},
+	"compare-last-terms":          {by: chaos, skip: 150, seeds: 60, besides: atOnce},
 	"one-vote-per-term":           {by: chaos, seeds: 5},
 	"keep-vote-within-term":       {by: chaos, seeds: 20, besides: plain},
 	"votes-count-for-their-term":  {by: chaos, seeds: 60},

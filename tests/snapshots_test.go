@@ -145,7 +145,7 @@ func init() {
 		"snapshot-keeps-later-entries": {by: crossing, seeds: 30, besides: append(slices.Clip(atOnce), "next-above-match")},
 		"compacted-prefix-matches":     {by: folding, skip: 190, seeds: 30},
 		"snapshot-with-state":          {by: torn, seeds: 5},
-		"sessions-in-snapshot":         {by: folding, skip: 100, seeds: 30},
+		"sessions-in-snapshot":         {by: folding, skip: 110, seeds: 30},
 	})
 }
 

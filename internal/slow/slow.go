@@ -6,6 +6,7 @@
 package slow
 
 import (
+	"iter"
 	"os"
 	"testing"
 )
@@ -34,4 +35,16 @@ func Count(few, all int) int {
 		return all
 	}
 	return few
+}
+
+// OneIn returns all cases with their indices if the slow tests run. Otherwise it returns one in n,
+// beginning with the first.
+func OneIn[T any](n int, cases []T) iter.Seq2[int, T] {
+	return func(yield func(int, T) bool) {
+		for i := 0; i < len(cases); i += Count(n, 1) {
+			if !yield(i, cases[i]) {
+				return
+			}
+		}
+	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -105,7 +106,7 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 	}
 	want := allRuns()
 
-	for place, halves := range map[string]int{"first": 0, "in the middle": 1, "last": 2} {
+	for halves, place := range []string{"first", "in the middle", "last"}[:slow.Count(1, 3)] {
 		t.Run(place, func(t *testing.T) {
 			markerStory := func(s *schedule, at time.Duration) time.Duration {
 				markerFault(s, at)

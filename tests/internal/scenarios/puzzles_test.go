@@ -222,7 +222,7 @@ func TestAllShortAttemptsAtThePuzzles(t *testing.T) {
 
 func TestLongAttemptsAtThePuzzles(t *testing.T) {
 	eachPuzzle(t, func(t *testing.T, z puzzle) {
-		wander(t, firstPosition(t, z.Task, false), slow.Count(4, 100), func(p solve.Position) {
+		wander(t, firstPosition(t, z.Task, false), slow.Count(2, 100), func(p solve.Position) {
 			if p.Won {
 				z.checkWin(t, p)
 			}

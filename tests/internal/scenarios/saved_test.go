@@ -10,6 +10,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -169,7 +170,7 @@ func TestScenariosAreTheSameHoweverTheyAreSaved(t *testing.T) {
 		}
 		return sc
 	}
-	for _, name := range files {
+	for _, name := range slow.OneIn(6, files) {
 		data, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)

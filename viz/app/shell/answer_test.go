@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/bug"
 	"raftarium/netsim/cluster/check"
@@ -178,7 +179,7 @@ func TestAnAnswerBelongsToABug(t *testing.T) {
 
 // The choices of the missing rule state the effect of each rule.
 func TestTheChoicesOfARuleStateItsEffect(t *testing.T) {
-	for _, size := range []draw.Point{wide, phone} {
+	for _, size := range slow.OneIn(2, []draw.Point{wide, phone}) {
 		r, _ := looking(t, size)
 		r.Apply(bugreport.OpenAnswer{})
 		r.pressNodes("answer/part/3")

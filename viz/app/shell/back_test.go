@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/lesson"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/dialog/logeditor"
@@ -23,7 +24,7 @@ type place struct {
 func (r *rig) placeNow() place { return place{r.travel.Current(), r.acts, r.here()} }
 
 func TestBackAndForwardReturnToEachOpenedRun(t *testing.T) {
-	for seed := range uint64(4) {
+	for seed := range uint64(slow.Count(1, 4)) {
 		random := rand.New(rand.NewPCG(seed, 0))
 		r := open(t, wide).lead()
 		r.must(r.Do("crash s2"))

@@ -26,7 +26,7 @@ func TestSlowFramesShowTheSameRunAtTheSameTime(t *testing.T) {
 		fast.player.Playing = true
 		late.player.Playing = true
 		clicks := map[int]string{24: "button/fire", 32: "button/partition", 40: "button/fire", 48: "button/heal"}
-		for frame := range 60 {
+		for frame := range slow.Count(36, 60) {
 			if id, ok := clicks[frame]; ok {
 				fast.pressNow(id)
 				late.pressNow(id)

@@ -69,7 +69,7 @@ var problemFaults = []struct {
 }
 
 func TestEachProblemOffersAReplayThatRemovesIt(t *testing.T) {
-	for seed := range slow.Count(2, 12) {
+	for seed := range slow.Count(1, 12) {
 		for _, c := range problemFaults {
 			r := open(t, []draw.Point{laptop, handset}[seed%2])
 			r.Apply(newSeed{uint64(seed)})
@@ -183,7 +183,7 @@ func (r *rig) randomFault(dice *rand.Rand) []string {
 // The check replays the run event by event, and uses no notes.
 func TestEachOfferInRandomRunsHasATrueReason(t *testing.T) {
 	seen := map[disruption.Kind]int{}
-	for seed := range uint64(slow.Count(15, 150)) {
+	for seed := range uint64(slow.Count(8, 150)) {
 		dice := rand.New(rand.NewPCG(seed, 2))
 		r := open(t, laptop)
 		r.Apply(newSeed{seed})

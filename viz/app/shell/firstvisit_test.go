@@ -211,7 +211,7 @@ func (l *listener) expectProposal() string {
 func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
 	tour := []string{"button/fire", "button/partition", "button/fire", "button/heal", "button/crash"}
 	for seed := range uint64(slow.Count(1, 20)) {
-		for clicks := range tour {
+		for clicks := range slow.OneIn(2, tour) {
 			t.Run(fmt.Sprint("seed ", 42+seed, " clicks ", clicks), func(t *testing.T) {
 				l := listenToFreePlay(t, 42+seed)
 				for _, id := range tour[:clicks] {
@@ -237,7 +237,7 @@ func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
 }
 
 func TestTheProposalsLeadToTheIntroduction(t *testing.T) {
-	for _, c := range oneIn(2, []struct {
+	for _, c := range slow.OneIn(4, []struct {
 		size draw.Point
 		want string
 	}{

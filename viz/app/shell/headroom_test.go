@@ -152,7 +152,7 @@ func TestNoCardOfTheFirstVisitMovesTheServers(t *testing.T) {
 }
 
 func TestNoOfferMovesTheServers(t *testing.T) {
-	for seed := range slow.Count(2, 12) {
+	for seed := range slow.Count(1, 12) {
 		for _, c := range problemFaults {
 			on := stillScreens[seed%2]
 			r := open(t, on.size)
@@ -179,7 +179,7 @@ func TestNoOfferMovesTheServers(t *testing.T) {
 }
 
 func TestNoViolationMovesTheServers(t *testing.T) {
-	for _, on := range stillScreens {
+	for _, on := range slow.OneIn(3, stillScreens) {
 		for _, line := range []string{"without session-table; lose reply; fire 5", "reads index; without confirm-before-read; put c1 x 1; 200ms; partition L c1; 1s; put c2 x 2; 1s; get c1 x via L"} {
 			r := open(t, on.size).lead()
 			w := watchPlaces(r, on)
@@ -231,7 +231,7 @@ func (w *placeWatcher) followLesson(rng *rand.Rand) {
 }
 
 func TestNoCardOfALessonMovesTheServers(t *testing.T) {
-	for n, on := range stillScreens {
+	for n, on := range stillScreens[:slow.Count(2, len(stillScreens))] {
 		for seed := range uint64(slow.Count(1, 4)) {
 			lessons := slices.Concat(open(t, on.size).library.Lessons, timedLessons(t))
 			for i := range lessons {

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
@@ -222,7 +223,7 @@ func (r *rig) cardSubjects() (ids []string) {
 
 func TestEachLabelInAHintOfTheCourseIsAMoveOfItsSolution(t *testing.T) {
 	r := open(t, laptop)
-	for _, lesson := range r.library.Lessons {
+	for _, lesson := range slow.OneIn(4, r.library.Lessons) {
 		r.Apply(openListed{&lesson, lastStep})
 		r.settle()
 		r.solveInTurns()

@@ -77,7 +77,7 @@ func (r *rig) checkCue(when string) {
 
 func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 	cues := map[int]string{1: `Save "hello"`, 2: "Crash S1", 4: "Cut the network", 6: "Time out S1", 7: "Cut and save", 10: "Crash S1", 12: "Read the word"}
-	for _, size := range []draw.Point{laptop, handset} {
+	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		r := open(t, size)
 		if slow.Count(0, 1) == 0 {
 			r.Apply(setSpeed{playback.Speed(7)}) // fewer frames

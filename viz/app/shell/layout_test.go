@@ -150,7 +150,7 @@ func checkLayout(t *testing.T, r *rig) {
 
 // No label is shortened in a window with the required size.
 func TestLabelsAreWhole(t *testing.T) {
-	for _, size := range []draw.Point{wide, {X: 1280, Y: 720}, {X: 1024, Y: 768}, phone} {
+	for _, size := range slow.OneIn(3, []draw.Point{wide, {X: 1280, Y: 720}, {X: 1024, Y: 768}, phone}) {
 		for _, s := range situations[:3] {
 			for d := noDrawer; d <= drawerMore; d++ {
 				r := open(t, size).lead()
@@ -270,7 +270,7 @@ func TestTheThemeFollowsTheSystemUnlessOverridden(t *testing.T) {
 
 func TestAllThatIsWrittenHasGlyphs(t *testing.T) {
 	for _, size := range []draw.Point{wide, phone}[:slow.Count(1, 2)] {
-		for _, s := range oneIn(3, situations) {
+		for _, s := range slow.OneIn(3, situations) {
 			r := open(t, size).lead()
 			s.make(r)
 			r.tick(2)

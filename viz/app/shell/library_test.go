@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/viz/draw"
 )
 
@@ -35,7 +36,7 @@ func TestTheLibraryHasAnEntryInTheHistoryWhileItIsOpen(t *testing.T) {
 
 func TestEachNameOfTheLibraryIsAnAddress(t *testing.T) {
 	r := open(t, laptop)
-	for _, sc := range scenarios.Library() {
+	for _, sc := range slow.OneIn(5, scenarios.Library()) {
 		r.OpenAddress(sc.Name, false)
 		if got := r.origin.file.Name; got != sc.Name || r.dialog != noDialog {
 			t.Errorf("#%s opens %q with dialog %d", sc.Name, got, r.dialog)
@@ -53,7 +54,7 @@ func TestEachNameOfTheLibraryIsAnAddress(t *testing.T) {
 
 func TestAProgramsActionLeavesATask(t *testing.T) {
 	r := open(t, laptop)
-	for lesson := 1; lesson <= len(r.library.Lessons); lesson++ {
+	for lesson := 1; lesson <= len(r.library.Lessons); lesson += slow.Count(4, 1) {
 		r.OpenAddress(fmt.Sprintf("open=lesson-%d&step=99", lesson), false)
 		r.settle()
 		if err := r.Do("isolate s24"); err == nil || !r.inTurns() {

@@ -53,7 +53,7 @@ func TestTheMomentShowsTheStateOfItsRule(t *testing.T) {
 		{"puzzle-10", "moment/exchange", "No, I voted for S1", "Yes"},
 		{"puzzle-12", "log/1", "needs an entry of term 3 to commit", "x is cat"},
 	} {
-		for _, size := range []draw.Point{laptop, handset} {
+		for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 			r := openMoment(t, size, c.puzzle)
 			for _, want := range []string{c.with, c.without} {
 				if n := r.node(c.node); !strings.HasSuffix(n.Label+" "+n.Value, want) {
@@ -167,7 +167,7 @@ func (r *rig) drawsWhole(text string, area draw.Rect) bool {
 }
 
 func TestServersKeepTheirPlacesAndEachMoveHasASentence(t *testing.T) {
-	for _, file := range scenarios.Library() {
+	for _, file := range slow.OneIn(4, scenarios.Library()) {
 		if !strings.Contains(file.Text, " solution ") {
 			continue
 		}

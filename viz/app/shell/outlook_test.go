@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -203,7 +204,7 @@ func TestAnAnswerScrollsLongLogsToItsEntry(t *testing.T) {
 }
 
 func TestPracticeKeepsItsLogsBesideTheAnswer(t *testing.T) {
-	for _, size := range []draw.Point{laptop, handset} {
+	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		r := open(t, size)
 		r.Apply(exam.NextQuestion{})
 		r.pressNodes("practice/no")

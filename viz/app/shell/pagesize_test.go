@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
 )
@@ -23,9 +24,9 @@ func TestTwoFuturesAppearsWithTheSecondFuture(t *testing.T) {
 
 // The choices of a question are never under the pointer that has pressed Next.
 func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
-	for _, size := range []draw.Point{laptop, handset} {
+	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		r := open(t, size)
-		for i := range oneIn(6, r.library.Lessons) {
+		for i := range slow.OneIn(6, r.library.Lessons) {
 			r.Apply(openListed{Scenario: &r.library.Lessons[i]})
 			var next draw.Rect
 			for stop := range r.guide.Stops() {
@@ -46,7 +47,7 @@ func TestNoChoiceIsAtThePlaceOfNext(t *testing.T) {
 
 func TestTasksOnAPhoneShowLogsAndNameTouchGestures(t *testing.T) {
 	r := open(t, handset)
-	for _, lesson := range append(timedLessons(t), r.library.Lessons...) {
+	for _, lesson := range slow.OneIn(4, append(timedLessons(t), r.library.Lessons...)) {
 		r.Apply(openListed{&lesson, lastStep})
 		r.settle()
 		for range lesson.Hints() {

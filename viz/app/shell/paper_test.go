@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -39,7 +40,7 @@ func (r *rig) wantPaper(when string) {
 }
 
 func TestFreePlayKeepsTheRaftOfThePaperAndItsName(t *testing.T) {
-	for _, size := range []draw.Point{laptop, handset} {
+	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		r := open(t, size).lead()
 		if size == laptop { // on a phone, the offer of the introduction has the room
 			r.wantPaper("at the start")

@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"testing"
 	"time"
+
+	"raftarium/internal/slow"
 )
 
 func TestAddressChangesAtActionsAndPausesOnly(t *testing.T) {
-	for seed := range 4 {
+	for seed := range slow.Count(1, 4) {
 		r := open(t, wide)
 		r.Apply(Open{"busy.txt", fmt.Sprintf("servers 3\nclients 2\nseed %d\nworkload mixed\nfor 0\n", seed)})
 		r.goTo(1_000_000_000)

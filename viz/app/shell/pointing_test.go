@@ -106,7 +106,7 @@ func TestTheNotesOfTheCoursePoint(t *testing.T) {
 }
 
 func TestEveryLessonBeginsWithTheRaftOfFigure2(t *testing.T) {
-	for lesson := 1; lesson <= 14; lesson++ {
+	for lesson := 1; lesson <= 14; lesson += slow.Count(3, 1) {
 		label := lessonAt(t, lesson, 1).node(rulesID).Label
 		if label != "Raft of the paper" && label != "Basic Raft" {
 			t.Errorf("lesson %d has the label %q", lesson, label)

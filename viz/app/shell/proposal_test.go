@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/voice"
 	"raftarium/viz/internal/frame/headline"
@@ -45,7 +46,7 @@ func (r *rig) checkProposal(when string) {
 func inEachModeAndSize(t *testing.T, test func(t *testing.T, size draw.Point, enter func(*rig))) {
 	modes := map[string]presentation{"stage": {}, "presentation": {presenting: true}, "embed": {presenting: true, embedded: true}}
 	for name, mode := range modes {
-		for _, size := range oneIn(3, []draw.Point{laptop, {X: 1000, Y: 700}, handset, {X: 320, Y: 568}, {X: 844, Y: 390}}) {
+		for _, size := range slow.OneIn(5, []draw.Point{laptop, {X: 1000, Y: 700}, handset, {X: 320, Y: 568}, {X: 844, Y: 390}}) {
 			t.Run(fmt.Sprint(name, size), func(t *testing.T) {
 				test(t, size, func(r *rig) {
 					r.presentation = mode

@@ -23,11 +23,11 @@ func TestRandomInputCausesNoPanic(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			u := newRandomUser(t, seed)
 			starts[seed%len(starts)](u)
-			for range slow.Count(8, 150) {
+			for range slow.Count(4, 150) {
 				u.act()
 			}
 			u.slowFrames = true
-			for range slow.Count(3, 50) {
+			for range slow.Count(2, 50) {
 				u.act()
 			}
 		})

@@ -28,7 +28,7 @@ func (r *rig) x() string { return string(r.view.Leader().KV.Keys[0].Value) }
 
 func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		for seed := range uint64(slow.Count(2, 4)) {
+		for seed := range uint64(slow.Count(1, 4)) {
 			r := open(t, size)
 			r.Apply(newSeed{seed})
 			r.lead()
@@ -64,7 +64,7 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 }
 
 func TestBothLastTipsOfALostReplyLeadToTheDueLesson(t *testing.T) {
-	for _, size := range oneIn(5, []draw.Point{laptop, {X: 1000, Y: 700}, handset, {X: 388, Y: 664}, {X: 360, Y: 640}, {X: 320, Y: 568}}) {
+	for _, size := range slow.OneIn(5, []draw.Point{laptop, {X: 1000, Y: 700}, handset, {X: 388, Y: 664}, {X: 360, Y: 640}, {X: 320, Y: 568}}) {
 		for _, replays := range []bool{false, true} {
 			r := open(t, size).lead()
 			r.perform("lose reply")

@@ -100,7 +100,7 @@ func TestOnlyAPartitionMovesServersAndTheyKeepTheirOrder(t *testing.T) {
 
 func TestOnlyAPartitionMovesTheServersOfFigures7And8(t *testing.T) {
 	for _, name := range []string{"figure-7", "figure-8"} {
-		for _, size := range []draw.Point{laptop, handset} {
+		for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 			file, _ := scenarios.Find(name)
 			r := open(t, size)
 			r.Apply(openListed{&file, 1})

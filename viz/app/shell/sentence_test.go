@@ -211,7 +211,7 @@ func TestSentencesAreTrueUnderRandomFaults(t *testing.T) {
 // A leader that cannot commit an entry does not commit it, unless an action intervenes.
 func TestCannotCommitIsATruePrediction(t *testing.T) {
 	said := 0
-	for seed := range uint64(slow.Count(2, 70)) {
+	for seed := range uint64(slow.Count(1, 70)) {
 		l := listenToSeed(t, seed)
 		l.lead().Apply(fire(&l.model))
 		l.must(l.Pass(time.Duration(10+seed%70) * time.Millisecond)) // acknowledgements are in flight
@@ -234,7 +234,7 @@ func TestCannotCommitIsATruePrediction(t *testing.T) {
 }
 
 func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
-	for _, c := range []struct{ header, actions, want string }{
+	for _, c := range slow.OneIn(3, []struct{ header, actions, want string }{
 		{"", "append c1 x A", `^C1 asks to append A to x\.$`},
 		{"", "fire 1 x from A", `^S4 commits A once 3 of 5 servers, a majority, have confirmed it`},
 		{"", "lose reply; append c4 x A", `^S4's reply for A is lost`},
@@ -249,7 +249,7 @@ func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 		{"without pre-vote leader-stickiness check-quorum", "crash s4 s1 s2", `^With 2 of 5 servers up, no candidate gets a majority. Each timeout raises the term. Restart a server\.$`},
 		{"", "add s6", `^Adding S6 is done`},
 		{"snapshot 200", "crash s1; load append; 20s; restart s1", `^S1 installs a snapshot`},
-	} {
+	}) {
 		sc := setup.Initial()
 		if c.header != "" {
 			parsed, err := script.Parse(strings.NewReader(c.header), "header")
@@ -321,7 +321,8 @@ func TestTheSentenceAfterAJumpDependsOnTheInstantOnly(t *testing.T) {
 	for e := netsim.EventID(1); e < end; e++ {
 		seen[e] = at(e)
 	}
-	for e := end - 1; e > 7; e -= 7 {
+	stride := netsim.EventID(slow.Count(41, 7))
+	for e := end - 1; e > stride; e -= stride {
 		if got := at(e); !reflect.DeepEqual(got, seen[e]) {
 			t.Errorf("event %d has %v and %v", e, seen[e], got)
 		}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
@@ -79,7 +80,7 @@ func TestFigure8OpensFromTheTitleAndShowsItsCauses(t *testing.T) {
 	if l := r.explanation.Job().Lines; len(l) < 3 || l[len(l)-1].Event != violation || r.player.Violations != 0 || len(r.explanation.Causes(r.view)) == 0 {
 		t.Errorf("the story of event %d is %+v", violation, l)
 	}
-	for _, sc := range scenarios.All() {
+	for _, sc := range slow.OneIn(5, scenarios.All()) {
 		if r.Apply(openListed{Scenario: &sc}); sc.Summary() == "" || r.name != sc.Heading() {
 			t.Errorf("%s opens as %q, with the sentence %q", sc.Name, r.name, sc.Summary())
 		}

@@ -112,7 +112,7 @@ func TestNoTextOverlapsOrIsCut(t *testing.T) {
 			}
 		}
 		r := open(t, size)
-		for i := range oneIn(6, r.library.Lessons) {
+		for i := range slow.OneIn(6, r.library.Lessons) {
 			r.Apply(openListed{Scenario: &r.library.Lessons[i]})
 			for stop := range r.guide.Stops() {
 				r.Apply(headline.GoToStop(stop))

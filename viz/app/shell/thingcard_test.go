@@ -87,7 +87,7 @@ func TestAnyTextIsAKeyAndAValue(t *testing.T) {
 		return s
 	}
 	r := open(t, laptop).lead()
-	for range 40 {
+	for range slow.Count(10, 40) {
 		want := script.Do{Client: 1, Op: kv.Op{Kind: kv.Put, Key: text(1), Value: text(0)}}
 		r.fill("client/1", want.Op.Key, want.Op.Value)
 		r.click("card/put")

@@ -73,9 +73,10 @@ func (r *rig) checkMoveButtons(when string) {
 
 func TestEachTaskInTurnsIsSolvedByClicks(t *testing.T) {
 	sizes := []draw.Point{handset, laptop, {X: 900, Y: 640}, {X: 820, Y: 1100}}
-	for _, file := range scenarios.Library() {
-		for _, size := range sizes[:slow.Count(2, len(sizes))] {
-			if !strings.Contains(file.Text, " solution ") {
+	for i, file := range scenarios.Library() {
+		for n, size := range sizes {
+			isChosen := slow.On() || n == i%2 // by default, the phone and the laptop take turns
+			if !isChosen || !strings.Contains(file.Text, " solution ") {
 				continue
 			}
 			t.Run(fmt.Sprint(file.Name, size), func(t *testing.T) {
@@ -118,7 +119,7 @@ func TestEachTaskInTurnsIsSolvedByClicks(t *testing.T) {
 
 // However a player mixes moves, Undo, impatience and reloads, the run equals that of the remaining moves.
 func TestAnAttemptDependsOnlyOnItsMoves(t *testing.T) {
-	for seed := range slow.Count(6, 36) {
+	for seed := range slow.Count(2, 36) {
 		random := rand.New(rand.NewPCG(uint64(seed), 0))
 		r := openTurns(t, laptop, fmt.Sprint("puzzle-", 12-seed%12))
 		var want []string

@@ -4,6 +4,7 @@ import (
 	"io"
 	"runtime"
 	"runtime/debug"
+	"sync/atomic"
 	"weak"
 )
 
@@ -27,9 +28,14 @@ const (
 // steps.
 const littleMemory = 1 << 30
 
-// ballasted delays garbage collections for as long as its result stays alive.
+// heapIsUsed reports that the process has had its ballast. A second one would get used memory, and
+// clearing that costs more than the collections that it saves.
+var heapIsUsed atomic.Bool
+
+// ballasted delays garbage collections for as long as its result stays alive. Only the first call has
+// this effect.
 func ballasted() []byte {
-	if lowestLimit().bytes < littleMemory {
+	if lowestLimit().bytes < littleMemory || heapIsUsed.Swap(true) {
 		return nil
 	}
 	b := make([]byte, ballast) // allocate this first, while memory is new: used memory would have to be cleared

@@ -261,7 +261,7 @@ func stageTexts(v cluster.View, messages []cluster.MessageView) (texts []string)
 
 func TestLabelsAreTrueUnderRandomActions(t *testing.T) {
 	used := map[string]int{}
-	for seed := range uint64(slow.Count(6, 60)) {
+	for seed := range uint64(slow.Count(2, 60)) {
 		random := rand.New(rand.NewPCG(seed, 4))
 		servers := 3 + 2*random.IntN(2)
 		flaw := []string{"with leader-noop", "without leader-noop", "without sessions-in-snapshot"}[seed%3]
