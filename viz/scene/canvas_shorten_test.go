@@ -1,4 +1,4 @@
-package canvas_test
+package scene_test
 
 import (
 	"strings"

@@ -1,4 +1,4 @@
-package eventlog_test
+package scene_test
 
 import (
 	"strings"

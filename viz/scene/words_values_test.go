@@ -1,4 +1,4 @@
-package words_test
+package scene_test
 
 import (
 	"strings"

@@ -1,4 +1,4 @@
-package bugreport
+package dialog_test
 
 import (
 	"strings"
@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/tests/builtin"
+	"raftarium/viz/internal/dialog/bugreport"
 	"raftarium/viz/internal/widget/widgettest"
 )
 
@@ -19,18 +20,18 @@ func codeWithBugs() *cluster.Code {
 }
 
 func TestTheListStartsWithTheBugOfTheRun(t *testing.T) {
-	in := ListIn{Bugs: codeWithBugs().Bugs, Current: "perch"}
-	s := widgettest.New(t, nil, func(s *widgettest.Screen) { DrawList(s.Surface, s.Dialog, in) })
+	in := bugreport.ListIn{Bugs: codeWithBugs().Bugs, Current: "perch"}
+	s := widgettest.New(t, nil, func(s *widgettest.Screen) { bugreport.DrawList(s.Surface, s.Dialog, in) })
 	first := s.Node("noticed/perch")
-	if first.Label != "Two leaders." || first.Rect.Y > s.Node("name/tench").Rect.Y || s.Press("bug/tench") != (Open{"tench"}) {
+	if first.Label != "Two leaders." || first.Rect.Y > s.Node("name/tench").Rect.Y || s.Press("bug/tench") != (bugreport.Open{Name: "tench"}) {
 		t.Errorf("the list is:\n%s", s.Text())
 	}
 }
 
 func TestOnlyGivingUpRevealsTheRule(t *testing.T) {
-	var a Answer
+	var a bugreport.Answer
 	a.Begin(codeWithBugs(), "perch")
-	s := widgettest.New(t, nil, func(s *widgettest.Screen) { a.Draw(s.Surface, s.Dialog, AnswerIn{}) })
+	s := widgettest.New(t, nil, func(s *widgettest.Screen) { a.Draw(s.Surface, s.Dialog, bugreport.AnswerIn{}) })
 	for _, id := range []string{"part/2", "digit/0", "digit/4", "digit/2", "erase", "check"} {
 		s.Press("answer/" + id)
 	}

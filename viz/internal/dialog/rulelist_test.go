@@ -1,4 +1,4 @@
-package rulelist
+package dialog_test
 
 import (
 	"errors"
@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
+	"raftarium/viz/internal/dialog/rulelist"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget/widgettest"
 )
@@ -19,7 +20,7 @@ func TestEachRuleStandsBelowTheHeadingOfItsKind(t *testing.T) {
 	code := builtin.Code()
 	rules := append(code.Rules(), raft.Rule{Name: "new", Kind: "unheard-of"})
 	listed := 0
-	for _, g := range Groups(rules) {
+	for _, g := range rulelist.Groups(rules) {
 		if len(g.Rules) == 0 {
 			t.Errorf("nothing stands below %s", g.Name)
 		}
@@ -45,13 +46,13 @@ func (emptyLibrary) Find(string) (*scenarios.Scenario, error) { return nil, erro
 
 func TestASwitchAndAPresetChangeOnlyWhatDiffers(t *testing.T) {
 	code := builtin.Code()
-	first := Groups(code.Rules())[0].Rules[0].Name
-	in := &In{
+	first := rulelist.Groups(code.Rules())[0].Rules[0].Name
+	in := &rulelist.In{
 		Switches: rule.Switches{Rules: code.Rules(), View: &cluster.View{Without: []string{first}}},
 		Library:  emptyLibrary{},
 		Lesson:   func(string) (string, bool) { return "", false },
 	}
-	s := widgettest.New(t, nil, func(s *widgettest.Screen) { Draw(s.Surface, s.Dialog, in) })
+	s := widgettest.New(t, nil, func(s *widgettest.Screen) { rulelist.Draw(s.Surface, s.Dialog, in) })
 	s.Node("rules/Safety")
 
 	on := script.With{Rules: []string{first}}
@@ -59,7 +60,7 @@ func TestASwitchAndAPresetChangeOnlyWhatDiffers(t *testing.T) {
 		t.Errorf("the switch gives %v, want %v", got, on)
 	}
 	want := []script.Action{on, script.Without{Rules: rule.BeyondFigure2(code.Rules())}}
-	if got := s.Press("preset/figure2").(Preset).Actions; !reflect.DeepEqual(got, want) {
+	if got := s.Press("preset/figure2").(rulelist.Preset).Actions; !reflect.DeepEqual(got, want) {
 		t.Errorf("the preset gives %v, want %v", got, want)
 	}
 }

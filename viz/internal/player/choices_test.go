@@ -1,4 +1,4 @@
-package choices
+package player_test
 
 import (
 	"fmt"
@@ -8,13 +8,14 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
+	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/widget/widgettest"
 	"raftarium/viz/scene"
 )
 
 func TestACommandPrefersTheSelectionToThePointerAndTheLeader(t *testing.T) {
 	_, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
-	for want, in := range map[raft.ID]In{
+	for want, in := range map[raft.ID]choices.In{
 		1: {View: v},
 		2: {View: v, Hover: scene.ThingServer(2), Selected: scene.ThingClient(1)},
 		3: {View: v, Hover: scene.ThingServer(2), Selected: scene.ThingCell(3, 1)},
@@ -27,7 +28,7 @@ func TestACommandPrefersTheSelectionToThePointerAndTheLeader(t *testing.T) {
 
 func TestThePartitionLeavesTheLeaderInAMinorityWithAClient(t *testing.T) {
 	_, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
-	if got, want := fmt.Sprint(In{View: v}.Partition()), "partition s1 s5 c1 | s2 s3 s4 c2"; got != want {
+	if got, want := fmt.Sprint(choices.In{View: v}.Partition()), "partition s1 s5 c1 | s2 s3 s4 c2"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
@@ -37,7 +38,7 @@ func TestTheClusterAcceptsEveryActionOfAMenu(t *testing.T) {
 	link := scene.ThingLink(script.Endpoint{Server: 1}, script.Endpoint{Server: 2})
 	for _, thing := range []scene.Thing{scene.ThingServer(1), scene.ThingServer(4), scene.ThingServer(5), scene.ThingClient(1), scene.ThingCell(2, 2), link} {
 		actions := 0
-		for _, item := range (In{View: v}).Menu(thing, nil) {
+		for _, item := range (choices.In{View: v}).Menu(thing, nil) {
 			action, ok := item.Intent.(script.Action)
 			if !ok {
 				continue

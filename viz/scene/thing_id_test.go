@@ -1,4 +1,4 @@
-package thing_test
+package scene_test
 
 import (
 	"testing"

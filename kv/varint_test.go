@@ -1,9 +1,11 @@
-package varint
+package kv_test
 
 import (
 	"bytes"
 	"encoding/binary"
 	"testing"
+
+	"raftarium/kv/internal/varint"
 )
 
 // eachInput visits all prefixes of all pairs of bytes, followed by enough data for short lengths.
@@ -22,7 +24,7 @@ func TestNumberAcceptsExactlyTheShortestEncodings(t *testing.T) {
 		want, size := binary.Uvarint(b)
 		shortest := size == binary.PutUvarint(make([]byte, binary.MaxVarintLen64), want)
 
-		got, rest, ok := Number(b)
+		got, rest, ok := varint.Number(b)
 		if ok != shortest {
 			t.Fatalf("Number(%.3x) reports %v, want %v", b, ok, shortest)
 		}
@@ -34,10 +36,10 @@ func TestNumberAcceptsExactlyTheShortestEncodings(t *testing.T) {
 
 func TestBytesReadsALengthAndAsManyBytes(t *testing.T) {
 	eachInput(func(b []byte) {
-		length, data, valid := Number(b)
+		length, data, valid := varint.Number(b)
 		complete := valid && length <= uint64(len(data))
 
-		got, rest, ok := Bytes(b)
+		got, rest, ok := varint.Bytes(b)
 		if ok != complete {
 			t.Fatalf("Bytes(%.3x) of %d bytes reports %v, want %v", b, len(b), ok, complete)
 		}

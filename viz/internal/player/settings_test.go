@@ -1,4 +1,4 @@
-package settings
+package player_test
 
 import (
 	"encoding/json"
@@ -7,25 +7,26 @@ import (
 	"testing"
 
 	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/player/settings"
 )
 
 // A window does not start larger than its screen, which would cut it off.
 func TestAWindowStartsNoLargerThanItsScreen(t *testing.T) {
-	large := Settings{Width: 1600, Height: 1000}
+	large := settings.Settings{Width: 1600, Height: 1000}
 	for _, c := range []struct {
 		name                 string
-		settings             Settings
+		settings             settings.Settings
 		monitor, asked, want image.Point
 	}{
-		{"the first time", Settings{}, image.Pt(2560, 1440), image.Point{}, image.Pt(1440, 900)},
-		{"the first time on a small screen", Settings{}, image.Pt(800, 600), image.Point{}, image.Pt(720, 540)},
-		{"as the last time", Settings{Width: 900, Height: 640}, image.Pt(1000, 760), image.Point{}, image.Pt(900, 640)},
+		{"the first time", settings.Settings{}, image.Pt(2560, 1440), image.Point{}, image.Pt(1440, 900)},
+		{"the first time on a small screen", settings.Settings{}, image.Pt(800, 600), image.Point{}, image.Pt(720, 540)},
+		{"as the last time", settings.Settings{Width: 900, Height: 640}, image.Pt(1000, 760), image.Point{}, image.Pt(900, 640)},
 		{"larger than this screen the last time", large, image.Pt(800, 600), image.Point{}, image.Pt(800, 600)},
 		{"higher than this screen the last time", large, image.Pt(1920, 800), image.Point{}, image.Pt(1600, 800)},
 		{"asked for", large, image.Pt(1920, 1080), image.Pt(500, 400), image.Pt(500, 400)},
-		{"asked for what does not fit", Settings{}, image.Pt(800, 600), image.Pt(1440, 900), image.Pt(800, 600)},
+		{"asked for what does not fit", settings.Settings{}, image.Pt(800, 600), image.Pt(1440, 900), image.Pt(800, 600)},
 		{"an unknown screen", large, image.Point{}, image.Point{}, image.Pt(1600, 1000)},
-		{"an unknown screen the first time", Settings{}, image.Point{}, image.Point{}, image.Pt(1440, 900)},
+		{"an unknown screen the first time", settings.Settings{}, image.Point{}, image.Point{}, image.Pt(1440, 900)},
 	} {
 		if got := c.settings.WindowSize(c.monitor, c.asked); got != c.want {
 			t.Errorf("%s: %v, want %v", c.name, got, c.want)
@@ -35,12 +36,12 @@ func TestAWindowStartsNoLargerThanItsScreen(t *testing.T) {
 
 func TestBadSettingsAreDefaults(t *testing.T) {
 	for _, text := range []string{"", "{", "[]", `{"speed":"fast"}`, "\x00"} {
-		if got := Parse(text); got != Default() {
+		if got := settings.Parse(text); got != settings.Default() {
 			t.Errorf("%q gives %+v", text, got)
 		}
 	}
-	got := Parse(`{"theme":"pink","motion":"wild","speed":99,"width":1,"height":100000}`)
-	if want := (Settings{Theme: System, Motion: System, Speed: playback.Fastest}); got != want {
+	got := settings.Parse(`{"theme":"pink","motion":"wild","speed":99,"width":1,"height":100000}`)
+	if want := (settings.Settings{Theme: settings.System, Motion: settings.System, Speed: playback.Fastest}); got != want {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
@@ -50,11 +51,11 @@ func TestStoredSpeeds(t *testing.T) {
 	for text, want := range map[string]playback.Speed{
 		`{}`: playback.Auto, `{"speed":5}`: playback.Auto, `{"speed":5,"fixedSpeed":true}`: playback.InitialSpeed, `{"speed":9}`: 9, `{"speed":0}`: playback.Slowest, `{"speed":-1}`: playback.Slowest,
 	} {
-		if got := Parse(text).Speed; got != want {
+		if got := settings.Parse(text).Speed; got != want {
 			t.Errorf("%s has the speed %v, want %v", text, got, want)
 		}
 	}
-	if text := Default().Encode(); !strings.Contains(text, `"speed":5`) {
+	if text := settings.Default().Encode(); !strings.Contains(text, `"speed":5`) {
 		t.Errorf("an earlier version does not read its default from %s", text)
 	}
 }
@@ -62,7 +63,7 @@ func TestStoredSpeeds(t *testing.T) {
 // A field that another version lacks keeps its default, and so do values out of range.
 func TestSettingsOfAnotherVersion(t *testing.T) {
 	var all map[string]any
-	if err := json.Unmarshal([]byte(Settings{Theme: Dark, Motion: Full, Large: true, Speed: 3, Folds: "-run", Width: 800, Height: 600, TourDone: true}.Encode()), &all); err != nil {
+	if err := json.Unmarshal([]byte(settings.Settings{Theme: settings.Dark, Motion: settings.Full, Large: true, Speed: 3, Folds: "-run", Width: 800, Height: 600, TourDone: true}.Encode()), &all); err != nil {
 		t.Fatal(err)
 	}
 	for name := range all {
@@ -71,14 +72,14 @@ func TestSettingsOfAnotherVersion(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := Parse(string(text))
+		got := settings.Parse(string(text))
 		if name == "width" || name == "height" { // one alone is invalid
-			if got != Default() {
+			if got != settings.Default() {
 				t.Errorf("%s alone gives %+v", text, got)
 			}
 			continue
 		}
-		if got == Default() || len(strings.Split(got.Encode(), ",")) < 4 {
+		if got == settings.Default() || len(strings.Split(got.Encode(), ",")) < 4 {
 			t.Errorf("%s is lost: %+v", text, got)
 		}
 	}

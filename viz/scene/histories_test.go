@@ -1,4 +1,4 @@
-package histories_test
+package scene_test
 
 import (
 	"fmt"

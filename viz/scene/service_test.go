@@ -1,4 +1,4 @@
-package service_test
+package scene_test
 
 import (
 	"strings"

@@ -1,10 +1,12 @@
-package plain
+package script_test
 
 import (
 	"io"
 	"strings"
 	"testing"
 	"testing/iotest"
+
+	"raftarium/netsim/cluster/script/plain"
 )
 
 func TestTextIsDecoded(t *testing.T) {
@@ -33,7 +35,7 @@ func TestTextIsDecoded(t *testing.T) {
 		"sch\x94n":           "sch\x94n",
 		"\x93\xfa\x96{":      "\x93\xfa\x96{",
 	} {
-		if got := Text([]byte(in)); got != want {
+		if got := plain.Text([]byte(in)); got != want {
 			t.Errorf("%q is decoded as %q, want %q", in, got, want)
 		}
 	}
@@ -48,13 +50,13 @@ func TestReaderDoesNotDependOnTheSizeOfReads(t *testing.T) {
 	}
 	for _, in := range []string{lines, "\xff\xfe" + wide.String(), wide.String()} {
 		for _, r := range []io.Reader{strings.NewReader(in), iotest.OneByteReader(strings.NewReader(in)), iotest.DataErrReader(strings.NewReader(in))} {
-			got, err := io.ReadAll(iotest.HalfReader(NewReader(r)))
+			got, err := io.ReadAll(iotest.HalfReader(plain.NewReader(r)))
 			if err != nil || string(got) != want {
 				t.Fatalf("%v, and %d bytes, want %d", err, len(got), len(want))
 			}
 		}
 	}
-	if _, err := io.ReadAll(NewReader(iotest.ErrReader(io.ErrClosedPipe))); err != io.ErrClosedPipe {
+	if _, err := io.ReadAll(plain.NewReader(iotest.ErrReader(io.ErrClosedPipe))); err != io.ErrClosedPipe {
 		t.Errorf("a reader that fails gives %v", err)
 	}
 }
