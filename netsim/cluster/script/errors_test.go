@@ -285,7 +285,7 @@ and 1 more error`
 	c.Faults, c.Without = []Fault{"flood"}, []string{"a"}
 	const unknown = `without: found "a", but no rule has that name; the command |rules| lists them
 faults: found "flood", but a random fault is |crash|, |partition|, |pause|, |disk| or |clock|`
-	if err := c.Check(&Known{}); err == nil || err.Error() != strings.ReplaceAll(unknown, "|", "`") {
+	if err := c.Check(&Known{Rules: []string{"election-restriction"}}); err == nil || err.Error() != strings.ReplaceAll(unknown, "|", "`") {
 		t.Errorf("got\n%v\nwant\n%s", err, unknown)
 	}
 }
