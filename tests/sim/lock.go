@@ -20,7 +20,7 @@ func (c *Cluster) lock() (unlock func()) {
 func (c *Cluster) unlocked(done func() bool) func() bool {
 	return func() bool {
 		c.mu.Unlock()
-		defer c.lock()
+		defer func() { c.lock() }() // the waiting method unlocks it
 		return done()
 	}
 }

@@ -24,16 +24,17 @@ func TestAdviceNamesTheMissingFieldAndWhatCouldFit(t *testing.T) {
 	}
 	type columnRequest struct{ Entries columns }
 	type itemRequest struct{ Entries []item }
-	type crowded struct{ a, b, c, d, e, f, logOff int }
+	type crowded struct{ A, B, C, D, E, F, LogOff int }
+	raft := server{0, 0, 0, 0, 0, 0, nil} // staticcheck takes fields without a value for unused
 
 	for _, c := range []struct {
 		value any
 		need  need
 		want  string
 	}{
-		{server{}, needBase, "These could fit: snapshotInd, snapshotTerm, votes. Try --field lastIncludedIndex=snapshotInd"},
-		{server{}, needRole, "need role, because server has no field that could fit"},
-		{crowded{}, needBase, "logOff, a, b, c, d and 2 more. Try --field lastIncludedIndex=logOff"},
+		{raft, needBase, "These could fit: snapshotInd, snapshotTerm, votes. Try --field lastIncludedIndex=snapshotInd"},
+		{raft, needRole, "need role, because server has no field that could fit"},
+		{crowded{}, needBase, "LogOff, A, B, C, D and 2 more. Try --field lastIncludedIndex=LogOff"},
 		{nestedRequest{}, needPrevLogIndex, "Try --field prevLogIndex=Before.Index"},
 		{nestedRequest{}, needEntries, "These could fit: Cargo. Try --field entries=Cargo"},
 		{columnRequest{}, needEntries, "columnRequest.Entries has the type probe.columns.\n  lab can read only a slice"},
