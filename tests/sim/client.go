@@ -27,10 +27,15 @@ var _ kv.Swapper = (*Client)(nil)
 func (c *Cluster) Client() (*Client, error) {
 	defer c.lock()()
 	n := max(c.lastClient, c.currentView().Active) + 1
-	if err := c.do(fmt.Sprintf("clients %d", n)); err != nil {
+	ck := &Client{cluster: c, id: kv.ClientID(n)}
+	err := c.do(fmt.Sprintf("clients %d", n))
+	if errors.Is(err, errConcurrent) {
+		// A caller that drops this error gets it again from each operation, instead of a nil pointer.
+		return ck, err
+	}
+	if err != nil {
 		return nil, err
 	}
-	ck := &Client{cluster: c, id: kv.ClientID(n)}
 	c.clients[ck.id], c.lastClient = ck, n
 	return ck, nil
 }

@@ -64,7 +64,8 @@ func TestEachCallDuringAWaitOfAnotherGoroutineIsNamed(t *testing.T) {
 		err = c.Wait(intruding{ctx, intrude}, time.Second)
 		<-ended
 
-		for _, err := range []error{err, ck.Put(ctx, "y", "b"), c.Check()} {
+		late, lateErr := c.Client()
+		for _, err := range []error{err, ck.Put(ctx, "y", "b"), lateErr, late.Put(ctx, "y", "c"), c.Check()} {
 			if !errors.Is(err, errConcurrent) {
 				t.Errorf("%s: got %v, want %v", name, err, errConcurrent)
 			}
