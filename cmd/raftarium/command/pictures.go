@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 
+	"raftarium/cmd/internal/article"
 	"raftarium/cmd/internal/figures"
 	_ "raftarium/cmd/raftarium/failure/pictures" // reports of violations have pictures
 	"raftarium/cmd/raftarium/internal/cli"
@@ -21,7 +22,7 @@ import (
 const pngScale = 2
 
 func pictures() cli.Pictures {
-	p := cli.Pictures{Picture: writePicture, Sheet: writeSheet, Article: figures.Stops, FirstScreen: writeFirstScreen}
+	p := cli.Pictures{Picture: writePicture, Sheet: writeSheet, Article: drawArticle, FirstScreen: writeFirstScreen}
 	for _, v := range picture.Views() {
 		p.Views = append(p.Views, v.Name)
 	}
@@ -65,4 +66,8 @@ func writeSheet(ctx context.Context, w io.Writer, d cli.Drawing) (warning string
 		return "", err
 	}
 	return s.Failed, s.WriteHTML(w)
+}
+
+func drawArticle(ctx context.Context, d cli.Drawing) ([]article.Stop, error) {
+	return figures.Stops(ctx, d.Code, d.Scenario, d.Figures)
 }

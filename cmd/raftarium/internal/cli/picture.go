@@ -29,7 +29,7 @@ type Pictures struct {
 	// Picture and Sheet write the contents of a file, and return a warning or "".
 	Picture, Sheet func(context.Context, io.Writer, Drawing) (warning string, err error)
 	// Article returns the stops of a lesson for its page in the manual.
-	Article func(context.Context, cluster.Code, *script.Scenario, article.Selection) ([]article.Stop, error)
+	Article func(context.Context, Drawing) ([]article.Stop, error)
 	// FirstScreen writes the SVG image that the page shows while it loads.
 	FirstScreen func(context.Context, io.Writer, Screen) error
 }
@@ -54,6 +54,8 @@ type Drawing struct {
 	Dark, PNG bool
 	// History, if not nil, is drawn in place of a run.
 	History *history.Answer
+	// Figures selects the stops that Pictures.Article draws.
+	Figures article.Selection
 }
 
 // pictureOptions contains the flags of `run` for pictures.

@@ -240,7 +240,7 @@ func articleOf(ctx context.Context, p Program, lesson scenarios.Scenario, figure
 		return nil, nil
 	}
 	stops, err := guarded(ctx, func(ctx context.Context) ([]article.Stop, error) {
-		return p.Pictures.Article(ctx, p.Code, sc, figures)
+		return p.Pictures.Article(ctx, Drawing{Code: p.Code, Scenario: sc, Figures: figures})
 	})
 	onlyLists := figures == article.Selection{}
 	if err != nil && ctx.Err() == nil && onlyLists {
