@@ -16,7 +16,7 @@ var quotedIn = regexp.MustCompile("(?m)^\\| [^|`]*`([^`]+)`")
 // quotes. "..." stands for the parts that vary.
 func TestTheMessagesOfTroubleshootingExist(t *testing.T) {
 	var source strings.Builder
-	for _, dir := range []string{"cmd", "kv", "netsim", "raft", "viz", "web"} {
+	for _, dir := range []string{"cmd", "internal", "kv", "netsim", "raft", "viz", "web"} {
 		err := filepath.WalkDir(filepath.Join(root, dir), func(path string, d fs.DirEntry, err error) error {
 			ext := filepath.Ext(path)
 			if err != nil || d.IsDir() || ext != ".go" && ext != ".js" || strings.HasSuffix(path, "_test.go") {
