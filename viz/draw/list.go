@@ -3,6 +3,8 @@
 // batch, SVG) read a List. Layout code writes one, and tests read it.
 package draw
 
+// The methods with go:noinline are called in very many places, and their copies would make the page larger.
+
 // Color is a colour as 0xRRGGBBAA, not premultiplied. The zero Color is
 // transparent and draws nothing.
 type Color uint32
@@ -11,11 +13,15 @@ type Color uint32
 func RGB(c uint32) Color { return Color(c<<8 | 0xff) }
 
 // Fade returns c with its alpha multiplied by a, from 0 to 1.
+//
+//go:noinline
 func (c Color) Fade(a float32) Color {
 	return c&^0xff | Color(float32(c&0xff)*min(max(a, 0), 1)+0.5)
 }
 
 // Mix returns the colour between c and d. t is the share of d, from 0 to 1.
+//
+//go:noinline
 func (c Color) Mix(d Color, t float32) Color {
 	t = min(max(t, 0), 1)
 	var out Color
@@ -33,11 +39,15 @@ type Point struct{ X, Y float32 }
 type Rect struct{ X, Y, W, H float32 }
 
 // Contains reports whether p is in r. The right and bottom edges are not in r.
+//
+//go:noinline
 func (r Rect) Contains(p Point) bool {
 	return p.X >= r.X && p.X < r.X+r.W && p.Y >= r.Y && p.Y < r.Y+r.H
 }
 
 // Inset returns r without a margin of d on each side. The result is at least empty.
+//
+//go:noinline
 func (r Rect) Inset(d float32) Rect {
 	return Rect{r.X + d, r.Y + d, max(r.W-2*d, 0), max(r.H-2*d, 0)}
 }
@@ -49,6 +59,8 @@ func (r Rect) Center() Point { return Point{r.X + r.W/2, r.Y + r.H/2} }
 func (r Rect) Empty() bool { return r.W <= 0 || r.H <= 0 }
 
 // Intersect returns the common part of r and s, or an empty Rect.
+//
+//go:noinline
 func (r Rect) Intersect(s Rect) Rect {
 	x0, y0 := max(r.X, s.X), max(r.Y, s.Y)
 	x1, y1 := min(r.X+r.W, s.X+s.W), min(r.Y+r.H, s.Y+s.H)

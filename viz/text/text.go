@@ -14,7 +14,11 @@ import (
 // Ellipsis ends text that Truncate has shortened.
 const Ellipsis = "…"
 
+// Width is called in very many places, and its copies would make the page larger.
+
 // Width returns the width of s in points. size is in points per em. It does not allocate.
+//
+//go:noinline
 func Width(f draw.Font, size float32, s string) float32 {
 	return face.Of(uint8(f)).Width(s) * size
 }

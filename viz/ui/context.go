@@ -37,6 +37,8 @@ type Context struct {
 	clip draw.Rect
 }
 
+// The methods with go:noinline are called in very many places, and their copies would make the page larger.
+
 // Begin starts a frame with its list and tree and resets the clip rectangle. It records the focused
 // node in the tree.
 func (c *Context) Begin(l *draw.List, t *Tree) {
@@ -47,6 +49,8 @@ func (c *Context) Begin(l *draw.List, t *Tree) {
 }
 
 // Size scales a font size by Type.
+//
+//go:noinline
 func (c *Context) Size(s float32) float32 {
 	if c.Type > 0 {
 		return s * c.Type
@@ -58,6 +62,8 @@ func (c *Context) Size(s float32) float32 {
 const TouchLeast = 44
 
 // ControlHeight returns the height of a button or field: 32 points, or more for touch.
+//
+//go:noinline
 func (c *Context) ControlHeight() float32 {
 	if c.Touch {
 		return max(TouchLeast, c.Size(32))
@@ -66,6 +72,8 @@ func (c *Context) ControlHeight() float32 {
 }
 
 // RowHeight returns the height of a slider or switch: 24 points, or more for touch.
+//
+//go:noinline
 func (c *Context) RowHeight() float32 {
 	if c.Touch {
 		return max(TouchLeast, c.Size(24))
@@ -74,6 +82,8 @@ func (c *Context) RowHeight() float32 {
 }
 
 // Width returns the width of a text. size is the font size before scaling.
+//
+//go:noinline
 func (c *Context) Width(f draw.Font, size float32, s string) float32 {
 	return text.Width(f, c.Size(size), s)
 }

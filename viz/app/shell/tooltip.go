@@ -89,7 +89,7 @@ func (s *Shell) subjectAt(p draw.Point, reach float32) popup.Subject {
 	}
 	onControl := widget.IsControl(n) && n.Role != ui.RoleDialog
 	explainedAsWhole := ofNode != popup.Subject{} && thing.Kind == scene.Nothing
-	inLecture := s.presenting && !s.embedded // the pointer shows things to the audience
+	inLecture := s.presenting && !s.embedded                                  // the pointer shows things to the audience
 	if onControl || explainedAsWhole || inLecture || s.dialog == dialogKeys { // that list has keys of another kind
 		return ofNode
 	}

@@ -14,7 +14,11 @@ const BarRow = 48
 // BarType is the scale of the texts in the bars of a wide window.
 const BarType = 15.0 / ui.SizeBody
 
+// The functions that cut are not inlined: their hundreds of copies would make the page larger.
+
 // CutTop cuts a strip of height h from the top of r and returns it.
+//
+//go:noinline
 func CutTop(r *draw.Rect, h float32) draw.Rect {
 	h = min(max(h, 0), r.H)
 	out := draw.Rect{X: r.X, Y: r.Y, W: r.W, H: h}
@@ -23,6 +27,8 @@ func CutTop(r *draw.Rect, h float32) draw.Rect {
 }
 
 // CutBottom cuts a strip of height h from the bottom of r and returns it.
+//
+//go:noinline
 func CutBottom(r *draw.Rect, h float32) draw.Rect {
 	h = min(max(h, 0), r.H)
 	r.H -= h
@@ -30,6 +36,8 @@ func CutBottom(r *draw.Rect, h float32) draw.Rect {
 }
 
 // CutLeft cuts a strip of width w from the left of r and returns it.
+//
+//go:noinline
 func CutLeft(r *draw.Rect, w float32) draw.Rect {
 	w = min(max(w, 0), r.W)
 	out := draw.Rect{X: r.X, Y: r.Y, W: w, H: r.H}
@@ -38,6 +46,8 @@ func CutLeft(r *draw.Rect, w float32) draw.Rect {
 }
 
 // CutRight cuts a strip of width w from the right of r and returns it.
+//
+//go:noinline
 func CutRight(r *draw.Rect, w float32) draw.Rect {
 	w = min(max(w, 0), r.W)
 	r.W -= w

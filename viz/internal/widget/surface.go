@@ -35,6 +35,9 @@ type Binding struct {
 }
 
 // On makes a press on a node produce an intent, until the next layout. It returns the node's ID.
+// Its many inlined copies would make the page larger.
+//
+//go:noinline
 func (c Surface) On(id string, i Intent) string {
 	c.Bindings[id] = Binding{Intent: i}
 	return id

@@ -11,7 +11,11 @@ const (
 	Small = 12
 )
 
+// The methods with go:noinline are called in very many places, and their copies would make the page larger.
+
 // Text draws one line at p. size is at scale 1.
+//
+//go:noinline
 func (cv *Canvas) Text(p draw.Point, s string, font draw.Font, size float32, align draw.Align, c draw.Color) {
 	if s != "" {
 		cv.List.Text(p, s, font, cv.Pt(size), align, c)
@@ -19,6 +23,8 @@ func (cv *Canvas) Text(p draw.Point, s string, font draw.Font, size float32, ali
 }
 
 // Width returns the width of s in points. size is at scale 1.
+//
+//go:noinline
 func (cv *Canvas) Width(s string, font draw.Font, size float32) float32 {
 	return text.Width(font, cv.Pt(size), s)
 }
