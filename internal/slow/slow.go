@@ -8,6 +8,7 @@ package slow
 import (
 	"iter"
 	"os"
+	"runtime/debug"
 	"testing"
 )
 
@@ -47,4 +48,14 @@ func OneIn[T any](n int, cases []T) iter.Seq2[int, T] {
 			}
 		}
 	}
+}
+
+// Main runs the tests of a package that makes much garbage, and ends the process. The default tests
+// collect it rarely, which saves up to half of their time. The slow tests need too much memory for that.
+// GOGC in the environment has priority.
+func Main(m *testing.M) {
+	if !On() && os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(800)
+	}
+	os.Exit(m.Run())
 }
