@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
@@ -130,9 +131,15 @@ func (r *rig) do(tick Tick) {
 	}
 }
 
+// tick lets n ticks pass. The slow tests lay out the window after each one. By default, only every tenth
+// tick and the last two have a layout, as on a slow device.
 func (r *rig) tick(n int) {
-	for range n {
-		r.do(Tick{})
+	for left := n - 1; left >= 0; left-- {
+		if slow.On() || left < 2 || left%10 == 0 {
+			r.do(Tick{})
+		} else {
+			r.Update(Tick{Size: r.size})
+		}
 	}
 }
 
