@@ -17,7 +17,7 @@ var entries = []Entry{
 	},
 	{
 		Word:    "apply",
-		Forms:   []string{"applies", "applied", "applying", "lastApplied"},
+		Forms:   []string{"applies", "applied", "applying"},
 		Chapter: "lesson-1",
 		Definition: "A server applies a command when it carries the command out on its own copy of the data. " +
 			"It does so only once the command is final.",
@@ -100,7 +100,7 @@ var entries = []Entry{
 		Word:    "key-value store",
 		Forms:   []string{"key", "keys", "value", "values"},
 		Chapter: "intro",
-		Definition: "A key-value store is a simple database that keeps texts, the values, under names, the keys. " +
+		Definition: "A key-value store is a simple database in which a name, such as x, is called a key, and the text stored under it is its value. " +
 			"Here, every server has its own copy of it.",
 	},
 	{
@@ -143,7 +143,7 @@ var entries = []Entry{
 		Forms:   []string{"no-ops", "noop"},
 		Chapter: "lesson-6",
 		Definition: "A no-op is a command that does nothing. " +
-			"A server that has just taken charge adds one to its list of commands, because once that one is final, so are all commands before it.",
+			"A server that has just taken charge begins with one, because commands left over from its predecessor can be confirmed only together with a command of its own.",
 	},
 	{
 		Word:    "partition",
@@ -158,6 +158,12 @@ var entries = []Entry{
 		Chapter: "lesson-13",
 		Definition: "In a pre-vote, a server asks the others whether they would vote for it, before it really tries to take charge. " +
 			"So a server that cannot win disturbs nobody.",
+	},
+	{
+		Word:    "Raft",
+		Chapter: "intro",
+		Definition: "Raft is an algorithm with which several servers agree on one list of commands. " +
+			"With it, a service goes on working as long as more than half of its servers run and can reach each other.",
 	},
 	{
 		Word:    "server",

@@ -27,7 +27,7 @@ var commandHelp = map[string]string{
 
 	"partition": "Splits the network in two, with the leader on the smaller side. No message passes between the sides.",
 	"heal":      "Repairs all cuts in the network, so that messages pass again.",
-	"crash":     "Switches the server off, or on again if it is off. It keeps only the data on its disk.",
+	"crash":     "Switches the selected server off, or else the leader. It keeps only the data on its disk. Press again to restart a selected server.",
 	"restart":   "Switches all crashed servers on again.",
 	"slice":     "Lets you draw a line that cuts each connection that it crosses.",
 	"oneway":    "Lets you choose two servers. Messages from the first to the second are then lost.",
@@ -75,6 +75,8 @@ var commandHelp = map[string]string{
 	"present":   "Starts or ends the presentation, which has large text and few controls.",
 }
 
+const clockID = "clock"
+
 // nodeHelp has the tooltips of other nodes, by their ID. They have priority over those of commands.
 var nodeHelp = map[string]string{
 	"tab/cluster": "Shows the servers, their messages and their logs.",
@@ -83,7 +85,7 @@ var nodeHelp = map[string]string{
 		"A broken promise is a violation. Press for the details.",
 	topbar.MenuID: "Lists the settings of the display, the keys, and the ways to save this run.",
 	bar.SpeedID:   "Sets how fast the simulated time passes. Auto slows down when something new happens.",
-	"clock":       "The simulated time since the start of the run.",
+	clockID:       "The simulated time since the start of the run.",
 	introID:       "Opens the introduction. It takes two minutes, and needs no prior knowledge.",
 	closeOfferID:  "Hides this line for good. The introduction stays under Lessons.",
 	scene.TrackID: "The whole run, in the colours of the leaders' terms. Drag the knob to travel in time.",

@@ -99,6 +99,9 @@ func (s *Shell) subjectAt(p draw.Point, reach float32) popup.Subject {
 	case word == popup.Word{}:
 		return ofNode
 	case thing.Kind != scene.Nothing:
+		if remark := s.roleRemark(word.Name); remark != "" && thing.Kind == scene.Server {
+			word.Definition = remark
+		}
 		return popup.Subject{Node: n.ID, Word: word}
 	}
 	return popup.Subject{Word: word}
@@ -108,7 +111,7 @@ func (s *Shell) subjectAt(p draw.Point, reach float32) popup.Subject {
 func (s *Shell) labelAt(p draw.Point) *ui.Node {
 	for i := range s.tree.Nodes {
 		n := &s.tree.Nodes[i]
-		if n.Rect.Contains(p) && (n.ID == rulesID || headingWord(n.ID) != popup.Word{}) {
+		if n.Rect.Contains(p) && (n.ID == rulesID || n.ID == clockID || headingWord(n.ID) != popup.Word{}) {
 			return n
 		}
 	}
@@ -118,8 +121,26 @@ func (s *Shell) labelAt(p draw.Point) *ui.Node {
 // headingWords has the words of the headings above the logs, by their node.
 var headingWords = map[string]popup.Word{
 	scene.LogsTitleID:  withRemark("log", "Each row is one log. The colour and the small number of a cell show the term in which it was added."),
-	scene.LogsCommitID: withRemark("commit index", "This column shows it for each server."),
-	scene.LogsValueID:  withRemark("value", "This column shows one value, as each server has it now."),
+	scene.LogsCommitID: withRemark("commit index", "This column shows it for each server, and so does the bar in its log."),
+	scene.LogsValueID:  withRemark("value", `This column shows the value under one name, as each server has it now. "" is an empty text.`),
+}
+
+// These definitions also explain the marks of a server.
+var (
+	leaderWord   = withRemark("leader", "A star marks it.")
+	followerWord = withRemark("follower", "The arc around it is a timer: if that runs out before the leader is heard from, it asks for votes.")
+	indexWord    = withRemark("index", "A tick says that the entry is final. Its cell stays dashed on a server that does not know that yet.")
+)
+
+// roleRemark returns the definition of a role with its remark about the picture, or "" for another word.
+func (s *Shell) roleRemark(name string) string {
+	switch {
+	case name == leaderWord.Name:
+		return leaderWord.Definition
+	case name == followerWord.Name && !s.inTurns(): // most tasks have no timers
+		return followerWord.Definition
+	}
+	return ""
 }
 
 // withRemark returns a word of the glossary, and adds a remark about the picture to its definition.
@@ -132,7 +153,7 @@ func withRemark(name, remark string) popup.Word {
 // headingWord returns the word for a node in the heading of the logs, or the zero Word for another node.
 func headingWord(node string) popup.Word {
 	if strings.HasPrefix(node, scene.LogsIndexID) {
-		return popup.Define("index")
+		return indexWord
 	}
 	return headingWords[node]
 }

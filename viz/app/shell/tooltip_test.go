@@ -200,6 +200,18 @@ func TestPointingAtAWordDefinesItWithoutCoveringIt(t *testing.T) {
 	}
 }
 
+func TestTheRoleOnAServerExplainsItsMark(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.settle()
+	words := r.wordsShown()
+	for role, mark := range map[string]string{"leader": "star", "follower": "arc"} {
+		r.restAt(words[role].Rect.Center())
+		if text := r.tipText(); !strings.Contains(text, mark) {
+			t.Errorf("%q has the tooltip %q, want one about the %s", role, text, mark)
+		}
+	}
+}
+
 func TestATapDefinesAWordUntilTheNextTouch(t *testing.T) {
 	r := open(t, handset).lead()
 	logs := r.wordsShown()["log"]

@@ -60,17 +60,18 @@ func (s Switches) PlainName() (name string, preset bool) {
 
 // Explanation returns the tooltip of PlainName.
 func (s Switches) Explanation() string {
-	const switches = " Rules, under More, has all switches."
+	const switches = " To see each rule or to switch it off, press More and then Rules."
+	const basic = "The servers follow the basic algorithm from Figure 2 of the Raft paper"
 	name, preset := s.Name()
 	switch {
 	case !preset:
 		return name + ". The servers run without " + strings.Join(s.View.Without, ", ") + "."
 	case IsOff(s.View, NoOp):
-		return "The servers follow Figure 2 of the Raft paper, without the no-op, pre-vote, leader stickiness and check-quorum." + switches
+		return basic + ", without the no-op and without later extensions." + switches
 	case name == figure2:
-		return "The servers follow Figure 2 of the Raft paper, without pre-vote, leader stickiness and check-quorum." + switches
+		return basic + ", without later extensions." + switches
 	}
-	return "The servers follow Figure 2 of the Raft paper, with the no-op, but without pre-vote, leader stickiness and check-quorum." + switches
+	return basic + ", with the no-op but without later extensions." + switches
 }
 
 // vocabulary has names for the Raft without the extensions.
