@@ -84,4 +84,7 @@ const Synonyms = `
 	six sixth
 	safe safety correct unsafe dangerous
 	one single
-	wrong incorrect bogus false`
+	wrong incorrect bogus false
+	plan syllabus curriculum schedule
+	plagiarism cheat cheating
+	install installation download setup`

@@ -22,6 +22,7 @@ type stop struct {
 // figure is the input of the template of a figure.
 type figure struct {
 	Address, Play string // of the visualizer at the stop, and of the embed that plays up to it
+	Paused        bool   // the embed opens at the stop instead
 	Description   string
 	Caption       template.HTML
 	// Pictures has the variants by their classes, with which style.css shows one of them. They are part of the
@@ -45,7 +46,7 @@ func stopAt(stops []article.Stop, step int, start link.Start) *stop {
 	} else {
 		start.Paused = true
 	}
-	s.Figure = &figure{Address: s.Address, Play: visualizer(start), Description: drawn.Description}
+	s.Figure = &figure{Address: s.Address, Play: visualizer(start), Paused: start.Paused, Description: drawn.Description}
 	s.Figure.Pictures = map[string]template.HTML{
 		"wide light":   template.HTML(drawn.Wide.Light),
 		"wide dark":    template.HTML(drawn.Wide.Dark),

@@ -305,11 +305,12 @@ func playFigures(t *testing.T, r *rig) {
 	}
 
 	// Stop 2 follows a note, so its figure plays up to it. Stop 5 follows a question, so its figure opens paused.
-	for _, c := range []struct{ step, opens, note string }{
-		{"2", "step=1&embed=1", "S5 won term 3"},
-		{"5", "step=5&embed=1&play=0", "It has overwritten v=a"},
+	for _, c := range []struct{ step, label, opens, note string }{
+		{"2", "Play", "step=1&embed=1", "S5 won term 3"},
+		{"5", "Explore", "step=5&embed=1&play=0", "It has overwritten v=a"},
 	} {
 		figure := `figure:has(.figure[href$="step=` + c.step + `"])`
+		r.untilTrue(`document.querySelector('` + figure + ` .play').textContent === '` + c.label + `'`)
 		r.tapElement(figure + " .play")
 		frame := `document.querySelector('` + figure + ` iframe')`
 		r.untilTrue(frame + `?.src.endsWith('` + c.opens + `')`)
