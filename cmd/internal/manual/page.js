@@ -87,7 +87,7 @@
   function closeFigure(figure) {
     figure.classList.remove('live');
     figure.querySelector('iframe').remove();
-    figure.querySelector('.play').textContent = figure.dataset.label;
+    figure.querySelector('.play').textContent = figure.querySelector('figcaption').dataset.button;
   }
 
   function playFigure(figure) {
@@ -109,7 +109,7 @@
   for (const figure of all('figure[data-play]')) {
     const button = document.createElement('button');
     button.className = 'play';
-    button.textContent = figure.dataset.label;
+    button.textContent = figure.querySelector('figcaption').dataset.button;
     button.addEventListener('click', () => (figure.classList.contains('live') ? closeFigure : playFigure)(figure));
     figure.querySelector('figcaption').append(button);
   }
