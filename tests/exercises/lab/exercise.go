@@ -142,6 +142,7 @@ type Result struct {
 	NotGraded int `json:"not_graded,omitempty"`
 
 	report *failure.Report // nil if the failure has no run
+	notRun bool            // the supervisor has abandoned the exercise before this test
 }
 
 // Finding is an error of a test that judges something other than its own run. It may still give

@@ -25,5 +25,10 @@ func TestThreeWorkersAtTheMemoryLimitEndAnExercise(t *testing.T) {
 		if abandoned := strings.HasPrefix(res.Reason, "it was not run"); abandoned != (res.Name == "d") {
 			t.Errorf("%s: got %q, want only d not run", res.Name, res.Reason)
 		}
+		var line strings.Builder
+		PrintLine(&line, &res)
+		if saysSo := strings.Contains(line.String(), "was not run"); saysSo != (res.Name == "d") {
+			t.Errorf("%s has the line %q, want only that of d to say that it was not run", res.Name, &line)
+		}
 	}
 }

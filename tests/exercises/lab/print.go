@@ -14,6 +14,10 @@ func PrintLine(w io.Writer, res *Result) {
 		fmt.Fprintf(w, "?      -/%-2d  %s could not be graded\n", res.Of, res.Name)
 		return
 	}
+	if res.notRun {
+		fmt.Fprintf(w, "FAIL   0/%-2d  %s was not run: first fix the tests that ended the process\n", res.Of, res.Name)
+		return
+	}
 	mark := "ok  "
 	if !res.Passed {
 		mark = "FAIL"

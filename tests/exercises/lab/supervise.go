@@ -139,7 +139,8 @@ func Supervise(ctx context.Context, e *Exercise, p Process, o Options) ([]Result
 		}
 		res, ok := s.results[t.Name]
 		if !ok {
-			res = t.failed(0, "it was not run, because the tests before it ended the process: "+s.lastDeath)
+			res = t.failed(0, "it was not run, because the tests before it ended the process. The reason of the last one was: "+s.lastDeath)
+			res.notRun = true
 			res.Limit = s.lastLimit
 		}
 		all = append(all, res)
