@@ -47,7 +47,7 @@ func TwoLeaders(code cluster.Code, task *lecture.Task, moves []string) *Run {
 		return nil
 	}
 
-	const text = "Both clients got an OK, but %s has cat and %s has dog. The two entries have the same index and term, so no server notices."
+	const text = "Both clients got an OK, but %s has cat and %s has dog. Index and term are equal, so a follower confirms dog but keeps cat."
 	return r.finish(Run{
 		Label: "Write at both leaders",
 		Title: fmt.Sprintf("Two different writes are committed as entry %d.", index),

@@ -108,6 +108,9 @@ func (in *In) entries(th *ui.Theme) []entry {
 func (in *In) markMoment(e *entry, th *ui.Theme) {
 	e.color = th.Text
 	switch {
+	case in.ShowsFlaw:
+		e.text = "The rule would act in this move."
+		e.mark = th.Accent
 	case in.AtMoment: // both sentences are on the screen
 		e.text = "The rule acts in this move."
 		e.mark = th.Accent

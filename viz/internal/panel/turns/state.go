@@ -259,7 +259,9 @@ func (ch chip) draw(c widget.Surface, r draw.Rect) {
 		c.List.Box(r, 6, th.Raised, th.Dim, 1.25)
 	}
 
-	at, size, room := r.Center(), float32(stateType), r.W-2
+	at := r.Center()
+	size := float32(stateType)
+	room := r.W - 2
 	high := r.H >= c.Size(highChip)
 	if high && c.Width(draw.SansBold, largeType, ch.text) <= room {
 		size = largeType
