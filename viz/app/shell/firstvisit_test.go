@@ -242,7 +242,7 @@ func TestTheProposalsLeadToTheIntroduction(t *testing.T) {
 		want string
 	}{
 		{laptop, "fire partition fire heal crash lose top/lessons"},
-		{draw.Point{X: 1000, Y: 700}, "fire partition fire heal crash more tour"},
+		{draw.Point{X: 1000, Y: 700}, "fire partition fire heal crash more top/lessons"},
 		{handset, "fire partition fire heal crash more menu/program"},
 		{draw.Point{X: 320, Y: 568}, "fire partition fire heal crash more menu/program"},
 	}) {
