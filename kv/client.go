@@ -102,7 +102,7 @@ func (e *ClientEffects) Reset() {
 // NewRequest appends a ClientSend with an empty Request and returns the request, which
 // the caller fills in. Requests share allocations.
 func (e *ClientEffects) NewRequest(to raft.ID) *Request {
-	r := e.requests.next()
+	r := allocate(&e.requests)
 	e.Sends = append(e.Sends, ClientSend{To: to, Req: r})
 	return r
 }

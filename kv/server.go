@@ -121,7 +121,7 @@ func (e *ServerEffects) Reset() {
 // NewReply appends an empty Reply and returns it. The caller fills it in. Replies share
 // allocations.
 func (e *ServerEffects) NewReply() *Reply {
-	r := e.replies.next()
+	r := allocate(&e.replies)
 	e.Replies = append(e.Replies, r)
 	return r
 }
@@ -150,8 +150,9 @@ const (
 	largestChunk = 16 * firstChunk
 )
 
-// next returns a pointer to a new zero value.
-func (a *arena[T]) next() *T {
+// allocate returns a pointer to a new zero value. As a method, it would be compiled again in every
+// package that imports this one.
+func allocate[T any](a *arena[T]) *T {
 	n := len(a.chunk)
 	if n == cap(a.chunk) {
 		a.chunk = make([]T, min(max(2*n, firstChunk), largestChunk))[:0]

@@ -202,21 +202,21 @@ func (e *Effects) NewApply() *Apply {
 // The messages share allocations. The caller must not write to the elements of Entries
 // afterwards.
 func (e *Effects) NewAppendEntries(to ID, after SaveSeq) *AppendEntries {
-	m := e.appends.next()
+	m := allocate(&e.appends)
 	e.Sends = append(e.Sends, Send{After: after, To: to, Msg: m})
 	return m
 }
 
 // SendRequestVote appends a Send of a copy of m. The copies share allocations.
 func (e *Effects) SendRequestVote(to ID, after SaveSeq, m RequestVote) {
-	p := e.votes.next()
+	p := allocate(&e.votes)
 	*p = m
 	e.Send(to, after, p)
 }
 
 // SendRequestVoteReply appends a Send of a copy of m. The copies share allocations.
 func (e *Effects) SendRequestVoteReply(to ID, after SaveSeq, m RequestVoteReply) {
-	p := e.voted.next()
+	p := allocate(&e.voted)
 	*p = m
 	e.Send(to, after, p)
 }
@@ -232,7 +232,7 @@ func (e *Effects) SendAppendEntries(to ID, after SaveSeq, m AppendEntries) {
 func (e *Effects) SendAppendEntriesReply(to ID, after SaveSeq, m AppendEntriesReply) {
 	k := len(e.appendeds.chunk) - 1
 	if k < 0 || !e.appendeds.chunk[k].equals(&m) {
-		*e.appendeds.next() = m
+		*allocate(&e.appendeds) = m
 		k = len(e.appendeds.chunk) - 1
 	}
 	e.Sends = append(e.Sends, Send{After: after, To: to, Msg: &e.appendeds.chunk[k]})
@@ -261,8 +261,9 @@ const (
 	largestChunk = 16 * firstChunk
 )
 
-// next returns a pointer to a new zero value.
-func (a *arena[T]) next() *T {
+// allocate returns a pointer to a new zero value. As a method, it would be compiled again in every
+// package that imports this one.
+func allocate[T any](a *arena[T]) *T {
 	n := len(a.chunk)
 	if n == cap(a.chunk) {
 		a.chunk = make([]T, min(max(2*n, firstChunk), largestChunk))[:0]

@@ -3,7 +3,6 @@ package cluster
 import (
 	"errors"
 	"fmt"
-	"reflect"
 	"slices"
 
 	"raftarium/netsim"
@@ -15,7 +14,8 @@ import (
 // verb is the implementation of one type of action. The file of each subject, such as
 // servers.go, lists its verbs. The file of the same name in package script has their syntax.
 type verb struct {
-	actionType reflect.Type
+	// handles reports whether an action has the type of this verb.
+	handles func(script.Action) bool
 	// plan checks the preconditions of an action and returns its effect. It changes nothing.
 	// With an error other than errNoEffect, the effect is not called.
 	plan                func(*World, script.Action) (effect, error)
@@ -37,8 +37,11 @@ var verbs = slices.Concat(serverVerbs, linkVerbs, messageVerbs, diskVerbs, assum
 // harmless returns the verb for an action that does not disturb the cluster.
 func harmless[A script.Action](plan func(*World, A) (effect, error)) verb {
 	return verb{
-		actionType: reflect.TypeFor[A](),
-		plan:       func(w *World, a script.Action) (effect, error) { return plan(w, a.(A)) },
+		handles: func(a script.Action) bool {
+			_, ok := a.(A)
+			return ok
+		},
+		plan: func(w *World, a script.Action) (effect, error) { return plan(w, a.(A)) },
 	}
 }
 
@@ -65,9 +68,8 @@ func (v verb) withFormerMembers() verb {
 
 // verbOf returns the verb of an action, or the zero verb for a type that script.Check refuses.
 func verbOf(a script.Action) verb {
-	t := reflect.TypeOf(a)
 	for _, v := range verbs {
-		if v.actionType == t {
+		if v.handles(a) {
 			return v
 		}
 	}

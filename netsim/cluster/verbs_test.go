@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"fmt"
 	"testing"
 
 	"raftarium/netsim/cluster/script"
@@ -18,7 +19,7 @@ func TestEveryActionOfTheLanguageHasAVerb(t *testing.T) {
 			if v.plan == nil {
 				t.Fatalf("%q: the table of verbs lacks %T", line, a)
 			}
-			used[v.actionType.Name()] = true
+			used[fmt.Sprintf("%T", a)] = true
 		}
 	}
 	if len(used) != len(verbs) {

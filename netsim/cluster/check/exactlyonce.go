@@ -103,8 +103,8 @@ func (c *client) clone() client {
 	d := *c
 	d.ops = append([]operation(nil), c.ops...)
 	d.executed, d.inFirstCommands = c.executed.clone(), c.inFirstCommands.clone()
-	d.seqs = c.seqs.clone()
-	d.firstCommands = c.firstCommands.clone()
+	d.seqs = tableClone(&c.seqs)
+	d.firstCommands = tableClone(&c.firstCommands)
 	d.abandoned = slices.Clip(c.abandoned)
 	d.unappliedWrites = append([]unappliedWrite(nil), c.unappliedWrites...)
 	return d
@@ -135,7 +135,7 @@ func (c *client) lookUpNumber(seq uint64) uint32 {
 	if n == 0 {
 		return 0
 	}
-	if last := c.seqs.ref(n - 1); last.seq <= seq {
+	if last := tableRef(&c.seqs, n-1); last.seq <= seq {
 		if last.seq == seq {
 			return last.number
 		}
@@ -143,23 +143,23 @@ func (c *client) lookUpNumber(seq uint64) uint32 {
 	}
 	if n > 1 {
 		// Followers usually execute the operation before the current one.
-		if s := c.seqs.ref(n - 2); s.seq == seq {
+		if s := tableRef(&c.seqs, n-2); s.seq == seq {
 			return s.number
 		}
 	}
 	// A restarted server executes its whole log again. Sequence numbers usually increase
 	// by one.
-	if k := seq - c.seqs.ref(0).seq; k < uint64(n) && c.seqs.ref(int(k)).seq == seq {
-		return c.seqs.ref(int(k)).number
+	if k := seq - tableRef(&c.seqs, 0).seq; k < uint64(n) && tableRef(&c.seqs, int(k)).seq == seq {
+		return tableRef(&c.seqs, int(k)).number
 	}
 	if k, ok := c.findSeq(seq); ok {
-		return c.seqs.ref(k).number
+		return tableRef(&c.seqs, k).number
 	}
 	return 0
 }
 
 func (c *client) findSeq(seq uint64) (int, bool) {
-	return sort.Find(c.seqs.n, func(k int) int { return cmp.Compare(seq, c.seqs.ref(k).seq) })
+	return sort.Find(c.seqs.n, func(k int) int { return cmp.Compare(seq, tableRef(&c.seqs, k).seq) })
 }
 
 // operationName names an operation in a violation by its client and its content: C2's append "z" "2.7 ".
@@ -177,7 +177,7 @@ func (m operationName) String() string {
 		return owner + opText(j.opOf(o))
 	}
 	for k := j.history.n - 1; k >= 0; k-- {
-		if r := j.history.ref(k); r.client == m.client && r.number == m.number {
+		if r := tableRef(&j.history, k); r.client == m.client && r.number == m.number {
 			return owner + opText(j.op(r))
 		}
 	}
@@ -187,13 +187,13 @@ func (m operationName) String() string {
 // assignSeq assigns a new sequence number to an operation.
 func (c *client) assignSeq(seq uint64, number uint32) {
 	at := c.seqs.n
-	if at > 0 && c.seqs.ref(at-1).seq > seq {
+	if at > 0 && tableRef(&c.seqs, at-1).seq > seq {
 		at, _ = c.findSeq(seq)
 	}
-	c.seqs.add(sequence{seq, number})
+	tableAdd(&c.seqs, sequence{seq, number})
 	for k := c.seqs.n - 1; k > at; k-- {
-		c.seqs.set(k, c.seqs.get(k-1))
-		c.seqs.set(k-1, sequence{seq, number})
+		tableSet(&c.seqs, k, tableGet(&c.seqs, k-1))
+		tableSet(&c.seqs, k-1, sequence{seq, number})
 	}
 }
 
@@ -247,7 +247,7 @@ func (j *Judge) Requested(id kv.ClientID, to raft.ID, r *kv.Request) {
 	}
 	if len(c.ops) == 1 && r.Client == id && j.isFirstRequest(c, r) {
 		o := &c.ops[0]
-		c.seqs.add(sequence{r.Seq, o.number})
+		tableAdd(&c.seqs, sequence{r.Seq, o.number})
 		if r.Seq == c.identityUpTo+1 && r.Seq == uint64(o.number) {
 			c.identityUpTo++
 		}
@@ -261,7 +261,7 @@ func (j *Judge) Requested(id kv.ClientID, to raft.ID, r *kv.Request) {
 // a new sequence number. This is the most common case.
 func (j *Judge) isFirstRequest(c *client, r *kv.Request) bool {
 	o, n := &c.ops[0], c.seqs.n
-	return o.open && !o.requested && (n == 0 || c.seqs.ref(n-1).seq < r.Seq) && j.equalsOp(o, &r.Op)
+	return o.open && !o.requested && (n == 0 || tableRef(&c.seqs, n-1).seq < r.Seq) && j.equalsOp(o, &r.Op)
 }
 
 // recordRequest records the latest request of an operation.
@@ -391,8 +391,8 @@ func (j *Judge) citeFirstCommand(op operationName, v *Violation) {
 	}
 	c := &j.clients[op.client-1]
 	for k := range c.firstCommands.n {
-		if r := c.firstCommands.ref(k); r.number == op.number {
-			v.cite(j.firstAppliedAt.get(r.at-1), "%v was the first to apply the entry at index %d, which holds %v", j.appliedFirst(r.at).by, r.at, op)
+		if r := tableRef(&c.firstCommands, k); r.number == op.number {
+			v.cite(tableGet(&j.firstAppliedAt, r.at-1), "%v was the first to apply the entry at index %d, which holds %v", j.appliedFirst(r.at).by, r.at, op)
 		}
 	}
 }
@@ -406,7 +406,7 @@ func (j *Judge) FirstEntry(id kv.ClientID, seq uint64) raft.Index {
 	c := &j.clients[id-1]
 	number := c.numberOf(seq)
 	for k := c.firstCommands.n - 1; k >= 0 && number != 0; k-- {
-		if r := c.firstCommands.ref(k); r.number == number {
+		if r := tableRef(&c.firstCommands, k); r.number == number {
 			return raft.Index(r.at)
 		}
 	}

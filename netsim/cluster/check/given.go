@@ -31,6 +31,6 @@ func (j *Judge) performGiven(cmd *kv.Command, index raft.Index) {
 	if j.keepsInHistory(&o, false) {
 		r := pendingRecord(cmd.Client, &o)
 		r.ret, r.retAt, r.event = j.tick, j.now, j.event
-		j.history.add(r)
+		tableAdd(&j.history, r)
 	}
 }

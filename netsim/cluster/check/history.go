@@ -61,7 +61,7 @@ func (j *Judge) History() *History {
 		h.names = append(h.names, j.model.keys[k].name)
 	}
 	for k := range j.history.n {
-		r := j.history.get(k)
+		r := tableGet(&j.history, k)
 		h.records = append(h.records, &r)
 	}
 	for k := range j.clients {

@@ -182,18 +182,18 @@ func (j *Judge) Clone() *Judge {
 		c.clients[i] = j.clients[i].clone()
 	}
 	c.leaderships = append([]leadership(nil), j.leaderships...)
-	c.matchTable = j.matchTable.clone()
+	c.matchTable = tableClone(&j.matchTable)
 	// Lists that only grow can be shared. Without spare capacity, the clone's next append
 	// copies them.
 	c.matchOverflow = j.matchOverflow[:len(j.matchOverflow):len(j.matchOverflow)]
 	c.violations = j.violations[:len(j.violations):len(j.violations)]
-	c.committed = j.committed.clone()
+	c.committed = tableClone(&j.committed)
 	c.firstAppliers = j.firstAppliers[:len(j.firstAppliers):len(j.firstAppliers)]
-	c.firstAppliedAt = j.firstAppliedAt.clone()
+	c.firstAppliedAt = tableClone(&j.firstAppliedAt)
 	c.knownLog.configs = slices.Clip(j.knownLog.configs)
-	c.storeDigests = j.storeDigests.clone()
+	c.storeDigests = tableClone(&j.storeDigests)
 	c.snapshots = slices.Clone(j.snapshots) // not shared: a slow server can add a snapshot before existing ones
-	c.history = j.history.clone()
+	c.history = tableClone(&j.history)
 	c.model = j.model.clone()
 	c.sessions = j.sessions.clone()
 	c.scratch = nil

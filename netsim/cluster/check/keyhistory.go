@@ -104,7 +104,7 @@ func (h *KeyHistory) Work(steps int) (done bool) {
 func (h *KeyHistory) collect() int {
 	j := h.judge
 	if h.recordsRead < j.history.n {
-		if r := j.history.ref(h.recordsRead); int(r.key) == h.key && !j.recordedVerdict.hides(r) {
+		if r := tableRef(&j.history, h.recordsRead); int(r.key) == h.key && !j.recordedVerdict.hides(r) {
 			h.insert(r)
 		}
 		h.recordsRead++
@@ -225,11 +225,11 @@ func (h *KeyHistory) Seq(i int) uint64 {
 	seqs := &h.judge.clients[r.client-1].seqs
 	earlier := max(int(r.number)-1-h.judge.cfg.Window, 0)
 	k := min(earlier, seqs.n)
-	for k > 0 && int(seqs.ref(k-1).number) > earlier { // an operation without a request has no entry
+	for k > 0 && int(tableRef(seqs, k-1).number) > earlier { // an operation without a request has no entry
 		k--
 	}
 	for ; k < seqs.n; k++ {
-		if s := seqs.ref(k); s.number == r.number {
+		if s := tableRef(seqs, k); s.number == r.number {
 			return s.seq
 		}
 	}

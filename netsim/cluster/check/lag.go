@@ -38,7 +38,7 @@ func (j *Judge) watchLag(id raft.ID, s *server, now netsim.Time, led, waits bool
 		passed = now.Sub(l.checkedAt)
 	}
 	if int(s.applied) < j.firstAppliedAt.n {
-		age = now.Sub(j.firstAppliedAt.get(int(s.applied)).At)
+		age = now.Sub(tableGet(&j.firstAppliedAt, int(s.applied)).At)
 	}
 	l.counting, l.checkedAt = led, now
 	l.behind = min(l.behind+passed, age)

@@ -103,13 +103,13 @@ func (j *Judge) searchEarly(key int) {
 func (j *Judge) byKey() [][]*record {
 	keys, most := make([][]*record, len(j.model.keys)), make([]int, len(j.model.keys))
 	for k := range j.history.n {
-		most[j.history.ref(k).key]++
+		most[tableRef(&j.history, k).key]++
 	}
 	for k, n := range most {
 		keys[k] = make([]*record, 0, n)
 	}
 	for k := range j.history.n {
-		if r := j.history.ref(k); !r.pending() || r.kind != kv.Get {
+		if r := tableRef(&j.history, k); !r.pending() || r.kind != kv.Get {
 			keys[r.key] = append(keys[r.key], r)
 		}
 	}

@@ -26,12 +26,12 @@ func (j *Judge) checkLogMatching(id raft.ID, index int, term raft.Term, chain ui
 			return // after a snapshot at an index that no server has applied
 		}
 		for index > j.matchTable.n+1 {
-			j.matchTable.add(matchRecord{}) // applied but never saved
+			tableAdd(&j.matchTable, matchRecord{}) // applied but never saved
 		}
-		j.matchTable.add(matchRecord{term: term, chain: chain, by: id, seen: j.moment()})
+		tableAdd(&j.matchTable, matchRecord{term: term, chain: chain, by: id, seen: j.moment()})
 		return
 	}
-	head := j.matchTable.ref(index - 1)
+	head := tableRef(&j.matchTable, index-1)
 	for c := head; ; c = &j.matchOverflow[c.next-1] {
 		if c.term == term {
 			if c.chain != chain {
@@ -45,7 +45,7 @@ func (j *Judge) checkLogMatching(id raft.ID, index int, term raft.Term, chain ui
 		}
 	}
 	j.matchOverflow = append(j.matchOverflow, *head)
-	j.matchTable.set(index-1, matchRecord{term: term, chain: chain, next: int32(len(j.matchOverflow)), by: id, seen: j.moment()})
+	tableSet(&j.matchTable, index-1, matchRecord{term: term, chain: chain, next: int32(len(j.matchOverflow)), by: id, seen: j.moment()})
 }
 
 // termAt returns the term of the entry at index in the log with this chain hash, or 0 if
@@ -54,7 +54,7 @@ func (j *Judge) termAt(index int, chain uint64) raft.Term {
 	if index < 1 || index > j.matchTable.n {
 		return 0
 	}
-	for c := j.matchTable.ref(index - 1); ; c = &j.matchOverflow[c.next-1] {
+	for c := tableRef(&j.matchTable, index-1); ; c = &j.matchOverflow[c.next-1] {
 		if c.chain == chain {
 			return c.term
 		}

@@ -38,7 +38,7 @@ func (m *hashedLog) truncate(n int) {
 		*m = hashedLog{base: n, offset: n}
 		return
 	}
-	m.tail.truncate(n - m.offset)
+	tableTruncate(&m.tail, n-m.offset)
 }
 
 // shareCommitted lets logs share the memory of their committed part, whenever another
@@ -58,14 +58,14 @@ func (j *Judge) shareCommitted() {
 	}
 }
 
-func (m *hashedLog) clone() hashedLog { return hashedLog{m.base, m.tail.clone(), m.offset} }
+func (m *hashedLog) clone() hashedLog { return hashedLog{m.base, tableClone(&m.tail), m.offset} }
 
 // chain returns the chain hash of a log at index at, which is at most its length.
 func (j *Judge) chain(m *hashedLog, at int) uint64 {
 	if at <= m.base {
 		return j.committedChain(at)
 	}
-	return m.tail.get(at - 1 - m.offset)
+	return tableGet(&m.tail, at-1-m.offset)
 }
 
 // committedChain returns the chain hash of the committed log at index at, or 0 if no server has
@@ -77,7 +77,7 @@ func (j *Judge) committedChain(at int) uint64 {
 	case at > j.committed.n:
 		return 0
 	}
-	return j.committed.get(at - 1)
+	return tableGet(&j.committed, at-1)
 }
 
 // maxIndex is larger than the indices of any run.

@@ -87,7 +87,7 @@ func (j *Judge) rewriteLog(id raft.ID, s *server, save *raft.Save) {
 		if e.Kind == raft.EntryConfig {
 			j.recordConfig(s, e)
 		}
-		s.requested.tail.add(chain)
+		tableAdd(&s.requested.tail, chain)
 		s.chains = append(s.chains, chain)
 	}
 }
@@ -108,7 +108,7 @@ func (j *Judge) Saved(id raft.ID, seq raft.SaveSeq) {
 			// Fast path: a single Save whose entries follow the end of the log.
 			s.state = p.state
 			for _, chain := range s.chains {
-				s.durable.tail.add(chain)
+				tableAdd(&s.durable.tail, chain)
 			}
 			s.saves, s.chains = s.saves[:0], s.chains[:0]
 			return
@@ -134,7 +134,7 @@ func (j *Judge) savedOther(id raft.ID, s *server, seq raft.SaveSeq) {
 		if p.from > 0 {
 			s.durable.truncate(p.from - 1)
 			for _, chain := range chains[:p.entries] {
-				s.durable.tail.add(chain)
+				tableAdd(&s.durable.tail, chain)
 			}
 			chains = chains[p.entries:]
 		}
@@ -200,5 +200,5 @@ func (j *Judge) replaceChain(m *hashedLog, at int, chain uint64) {
 		return
 	}
 	m.truncate(at - 1)
-	m.tail.add(chain)
+	tableAdd(&m.tail, chain)
 }

@@ -120,7 +120,7 @@ func (j *Judge) Restored(id raft.ID, st *kv.ServerStatus) {
 		v.write(st.Keys[k].Value)
 		sum += digestPartOf(hashName(st.Keys[k].Key), v.digest())
 	}
-	if sum != j.storeDigests.get(int(s.applied)-1) {
+	if sum != tableGet(&j.storeDigests, int(s.applied)-1) {
 		j.fail(ExactlyOnce, id, "%v restored a snapshot of index %d with other values than performing each operation of the log up to there once gives",
 			id, s.applied).locate(s.applied)
 	}
@@ -130,21 +130,21 @@ func (j *Judge) Restored(id raft.ID, st *kv.ServerStatus) {
 func (j *Judge) recordFirstCommand(c *client, number uint32, at raft.Index) {
 	if !c.inFirstCommands.has(number) {
 		c.inFirstCommands.add(number, j.cfg.Window > 1)
-		c.firstCommands.add(firstCommand{int(at), number})
+		tableAdd(&c.firstCommands, firstCommand{int(at), number})
 	}
 }
 
 // operationsUpTo returns the operations of a client that the state at index at includes.
 func (j *Judge) operationsUpTo(c *client, at int) (done doneSet) {
-	n := sort.Search(c.firstCommands.n, func(k int) bool { return c.firstCommands.ref(k).at > at })
+	n := sort.Search(c.firstCommands.n, func(k int) bool { return tableRef(&c.firstCommands, k).at > at })
 	if j.cfg.Window <= 1 {
 		if n > 0 {
-			done.max = c.firstCommands.ref(n - 1).number
+			done.max = tableRef(&c.firstCommands, n-1).number
 		}
 		return done
 	}
 	for k := range n {
-		done.add(c.firstCommands.ref(k).number, true)
+		done.add(tableRef(&c.firstCommands, k).number, true)
 	}
 	return done
 }

@@ -41,10 +41,10 @@ func (j *Judge) citeFirstApply(at int, v *Violation) {
 	if v != nil {
 		first := j.appliedFirst(at)
 		if first.by == raft.None {
-			v.cite(j.firstAppliedAt.get(at-1), "the entry at index %d, of term %d, was given as committed", at, first.term)
+			v.cite(tableGet(&j.firstAppliedAt, at-1), "the entry at index %d, of term %d, was given as committed", at, first.term)
 			return
 		}
-		v.cite(j.firstAppliedAt.get(at-1), "%v was the first to apply the entry at index %d, of term %d", first.by, at, first.term)
+		v.cite(tableGet(&j.firstAppliedAt, at-1), "%v was the first to apply the entry at index %d, of term %d", first.by, at, first.term)
 	}
 }
 
@@ -88,7 +88,7 @@ func (j *Judge) appliesKnown(s *server, e *raft.Entry) bool {
 		return false
 	}
 	data := hashBytes(e.Data)
-	if j.committed.get(at-1) != extendChain(j.committed.get(at-2), hashEntry(e, data)) {
+	if tableGet(&j.committed, at-1) != extendChain(tableGet(&j.committed, at-2), hashEntry(e, data)) {
 		return false
 	}
 	s.applied = e.Index
@@ -110,20 +110,20 @@ func (j *Judge) appliesOther(id raft.ID, s *server, e *raft.Entry) bool {
 	at := int(e.Index)
 	before := uint64(rootChain)
 	if at > 1 {
-		before = j.committed.get(at - 2)
+		before = tableGet(&j.committed, at-2)
 	}
 	chain := extendChain(before, hashEntry(e, data))
 	if at <= j.committed.n {
-		if j.committed.get(at-1) != chain {
+		if tableGet(&j.committed, at-1) != chain {
 			j.diverged = true
 			j.citeFirstApply(at, j.fail(StateMachineSafety, id, "%v applied an entry of term %d at index %d, which differs from the entry that was applied there first: %v",
 				id, e.Term, at, j.appliedFirst(at)).locate(e.Index))
 		}
 		return true
 	}
-	j.committed.add(chain)
+	tableAdd(&j.committed, chain)
 	j.commandBytes += len(e.Data)
-	j.firstAppliedAt.add(j.moment())
+	tableAdd(&j.firstAppliedAt, j.moment())
 	if n := len(j.firstAppliers); n == 0 || j.firstAppliers[n-1].by != id || j.firstAppliers[n-1].term != e.Term {
 		j.firstAppliers = append(j.firstAppliers, applier{from: at, term: e.Term, by: id})
 	}
@@ -131,6 +131,6 @@ func (j *Judge) appliesOther(id raft.ID, s *server, e *raft.Entry) bool {
 		j.recordCommittedConfig(e)
 	}
 	j.perform(id, e, data)
-	j.storeDigests.add(j.model.digest)
+	tableAdd(&j.storeDigests, j.model.digest)
 	return true
 }

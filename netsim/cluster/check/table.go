@@ -13,13 +13,16 @@ const (
 
 // table is a list that can be cloned quickly: clones share its chunks until one of them
 // writes to a chunk.
+//
+// It has functions in place of methods. Go compiles the methods of a generic type again in every
+// package that can reach the type, and nearly all packages reach a [Judge].
 type table[T any] struct {
 	// old has the first chunks, which are shared. Clones share this list too, and only append to
 	// it. So the cost of a clone does not depend on the length of the table.
 	old    []*[chunkLen]T
 	chunks []tableChunk[T] // after old
 	n      int
-	last   []T           // the chunk that next may continue until it is full, or nil
+	last   []T           // the chunk that tableNext may continue until it is full, or nil
 	ahead  [][chunkLen]T // memory for the next chunks; no other table uses it
 	spare  []T           // a free chunk, used before those in ahead
 }
@@ -31,9 +34,9 @@ type tableChunk[T any] struct {
 	shared bool // another table may read it: copy before writing
 }
 
-func (t *table[T]) get(i int) T { return *t.ref(i) }
+func tableGet[T any](t *table[T], i int) T { return *tableRef(t, i) }
 
-func (t *table[T]) ref(i int) *T {
+func tableRef[T any](t *table[T], i int) *T {
 	k := i >> chunkBits
 	if k < len(t.old) {
 		return &t.old[k][i&(chunkLen-1)]
@@ -41,23 +44,23 @@ func (t *table[T]) ref(i int) *T {
 	return &t.chunks[k-len(t.old)].at[i&(chunkLen-1)]
 }
 
-func (t *table[T]) set(i int, x T) { *t.writable(i) = x }
+func tableSet[T any](t *table[T], i int, x T) { *writableRef(t, i) = x }
 
-func (t *table[T]) add(x T) { *t.next() = x }
+func tableAdd[T any](t *table[T], x T) { *tableNext(t) = x }
 
-// next appends an element and returns a pointer to it. The element may have any content,
+// tableNext appends an element and returns a pointer to it. The element may have any content,
 // so the caller must set it.
-func (t *table[T]) next() *T {
+func tableNext[T any](t *table[T]) *T {
 	i := t.n & (chunkLen - 1)
 	if i == 0 || t.last == nil {
-		t.ensureRoom()
+		ensureRoom(t)
 	}
 	t.n++
 	return &t.last[i]
 }
 
 // ensureRoom ensures that the next element has memory that no other table uses.
-func (t *table[T]) ensureRoom() {
+func ensureRoom[T any](t *table[T]) {
 	full := t.n>>chunkBits == len(t.old)+len(t.chunks)
 	if full && t.spare != nil {
 		t.chunks = append(t.chunks, tableChunk[T]{at: t.spare})
@@ -69,25 +72,25 @@ func (t *table[T]) ensureRoom() {
 		t.chunks = append(t.chunks, tableChunk[T]{at: t.ahead[0][:]})
 		t.ahead = t.ahead[1:]
 	}
-	t.writable(t.n)
+	writableRef(t, t.n)
 	t.last = t.chunks[t.n>>chunkBits-len(t.old)].at
 }
 
-// writable returns a pointer to an element for writing. It copies the chunk if another table
+// writableRef returns a pointer to an element for writing. It copies the chunk if another table
 // uses it.
-func (t *table[T]) writable(i int) *T {
+func writableRef[T any](t *table[T], i int) *T {
 	if i>>chunkBits < len(t.old) {
-		t.reopen(i >> chunkBits)
+		reopenChunks(t, i>>chunkBits)
 	}
 	c := &t.chunks[i>>chunkBits-len(t.old)]
 	if c.shared {
-		c.copy()
+		c.at, c.shared = slices.Clone(c.at), false
 	}
 	return &c.at[i&(chunkLen-1)]
 }
 
-// reopen moves the old chunks from k on back among those that can be replaced.
-func (t *table[T]) reopen(k int) {
+// reopenChunks moves the old chunks from k on back among those that can be replaced.
+func reopenChunks[T any](t *table[T], k int) {
 	chunks := make([]tableChunk[T], 0, len(t.old)-k+len(t.chunks))
 	for _, at := range t.old[k:] {
 		chunks = append(chunks, tableChunk[T]{at[:], true})
@@ -95,11 +98,7 @@ func (t *table[T]) reopen(k int) {
 	t.old, t.chunks = t.old[:k:k], append(chunks, t.chunks...)
 }
 
-func (c *tableChunk[T]) array() *[chunkLen]T { return (*[chunkLen]T)(c.at) }
-
-func (c *tableChunk[T]) copy() {
-	c.at, c.shared = slices.Clone(c.at), false
-}
+func chunkArray[T any](c *tableChunk[T]) *[chunkLen]T { return (*[chunkLen]T)(c.at) }
 
 // share lets chunk k of a table use the memory of chunk ofK of another one, if both are
 // full and equal. It keeps the freed memory for a later chunk.
@@ -108,7 +107,7 @@ func share[T comparable](t *table[T], k int, of *table[T], ofK int) {
 		return
 	}
 	c, kept := &t.chunks[k-len(t.old)], &of.chunks[ofK-len(of.old)]
-	if c.shared || c.array() == kept.array() || *c.array() != *kept.array() {
+	if c.shared || chunkArray(c) == chunkArray(kept) || *chunkArray(c) != *chunkArray(kept) {
 		return
 	}
 	t.spare = c.at
@@ -116,18 +115,18 @@ func share[T comparable](t *table[T], k int, of *table[T], ofK int) {
 	*c = *kept
 }
 
-// truncate truncates the table to n elements.
-func (t *table[T]) truncate(n int) {
+// tableTruncate truncates the table to n elements.
+func tableTruncate[T any](t *table[T], n int) {
 	if n < t.n {
 		t.n, t.last = n, nil
 	}
 }
 
-// clone returns a copy. It marks all chunks as shared in both tables.
-func (t *table[T]) clone() table[T] {
+// tableClone returns a copy. It marks all chunks as shared in both tables.
+func tableClone[T any](t *table[T]) table[T] {
 	used := max((t.n+chunkLen-1)>>chunkBits-len(t.old), 0)
 	for ; used > recentChunks; used-- {
-		t.old, t.chunks = append(t.old, t.chunks[0].array()), t.chunks[1:]
+		t.old, t.chunks = append(t.old, chunkArray(&t.chunks[0])), t.chunks[1:]
 	}
 	for i := range t.chunks {
 		t.chunks[i].shared = true

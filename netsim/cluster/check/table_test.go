@@ -13,24 +13,24 @@ func TestClonesOfATableBehaveLikeCopies(t *testing.T) {
 		k, from := random.IntN(4), random.IntN(4)
 		switch n := len(models[k]); random.IntN(6) {
 		case 0:
-			tables[k], models[k] = tables[from].clone(), slices.Clone(models[from])
+			tables[k], models[k] = tableClone(&tables[from]), slices.Clone(models[from])
 		case 1:
 			n = random.IntN(n + 1)
-			tables[k].truncate(n)
+			tableTruncate(&tables[k], n)
 			models[k] = models[k][:n]
 		case 2:
 			if i := random.IntN(n + 1); i < n {
-				tables[k].set(i, -round)
+				tableSet(&tables[k], i, -round)
 				models[k][i] = -round
 			}
 		default:
 			for i := range random.IntN(4 * chunkLen) {
-				tables[k].add(round<<10 + i)
+				tableAdd(&tables[k], round<<10+i)
 				models[k] = append(models[k], round<<10+i)
 			}
 		}
 		for i, want := range models[from] {
-			if got := tables[from].get(i); got != want {
+			if got := tableGet(&tables[from], i); got != want {
 				t.Fatalf("round %d: element %d is %d, want %d", round, i, got, want)
 			}
 		}
@@ -42,30 +42,30 @@ func TestClonesOfATableBehaveLikeCopies(t *testing.T) {
 func TestASharedChunkIsCopiedBeforeItIsWritten(t *testing.T) {
 	var a, b table[uint64]
 	for i := range uint64(3 * chunkLen) {
-		a.add(i)
-		b.add(i)
+		tableAdd(&a, i)
+		tableAdd(&b, i)
 	}
-	b.set(chunkLen, 7)
+	tableSet(&b, chunkLen, 7)
 	for k := range 3 {
 		share(&b, k, &a, k)
 	}
-	if b.chunks[0].array() != a.chunks[0].array() || b.chunks[1].array() == a.chunks[1].array() || b.chunks[2].array() != a.chunks[2].array() {
+	if chunkArray(&b.chunks[0]) != chunkArray(&a.chunks[0]) || chunkArray(&b.chunks[1]) == chunkArray(&a.chunks[1]) || chunkArray(&b.chunks[2]) != chunkArray(&a.chunks[2]) {
 		t.Error("chunks that are equal are to be one, and others not")
 	}
-	b.truncate(10)
+	tableTruncate(&b, 10)
 	for range 2 * chunkLen {
-		b.add(1000)
+		tableAdd(&b, 1000)
 	}
 	for i := range a.n {
-		if a.get(i) != uint64(i) {
-			t.Fatalf("element %d of the other table became %d", i, a.get(i))
+		if tableGet(&a, i) != uint64(i) {
+			t.Fatalf("element %d of the other table became %d", i, tableGet(&a, i))
 		}
 		want := uint64(1000)
 		if i < 10 {
 			want = uint64(i)
 		}
-		if i < b.n && b.get(i) != want {
-			t.Fatalf("element %d is %d, want %d", i, b.get(i), want)
+		if i < b.n && tableGet(&b, i) != want {
+			t.Fatalf("element %d is %d, want %d", i, tableGet(&b, i), want)
 		}
 	}
 }
@@ -75,18 +75,18 @@ func TestASharedChunkIsCopiedBeforeItIsWritten(t *testing.T) {
 func TestMemoryOfACloneIsNotReused(t *testing.T) {
 	var a, b table[uint64]
 	for i := range uint64(3 * chunkLen) {
-		a.add(i)
-		b.add(i)
+		tableAdd(&a, i)
+		tableAdd(&b, i)
 	}
-	c := b.clone()
+	c := tableClone(&b)
 	for k := range 3 {
 		share(&b, k, &a, k)
 		for range chunkLen {
-			b.add(999)
+			tableAdd(&b, 999)
 		}
 	}
 	for i := range c.n {
-		if got := c.get(i); got != uint64(i) {
+		if got := tableGet(&c, i); got != uint64(i) {
 			t.Fatalf("element %d of the clone is %d", i, got)
 		}
 	}

@@ -182,7 +182,7 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 	}
 	o.open = false
 	if j.keepsInHistory(o, false) {
-		rec := j.history.next() // its memory is new, because the history only grows
+		rec := tableNext(&j.history) // its memory is new, because the history only grows
 		rec.client, rec.number, rec.kind, rec.key, rec.value = id, o.number, o.kind, int32(o.key), o.value
 		rec.call, rec.ret, rec.callAt, rec.retAt, rec.event = o.callTick, j.tick, o.callAt, j.now, j.event
 		rec.resultDigest, rec.appliedTick, rec.appliedAt = out, o.appliedTick, o.appliedAt
@@ -260,7 +260,7 @@ func (j *Judge) Stopped(id kv.ClientID) {
 // leaveOpen records an operation that will not return.
 func (j *Judge) leaveOpen(id kv.ClientID, o *operation) {
 	if j.keepsInHistory(o, true) {
-		j.history.add(pendingRecord(id, o))
+		tableAdd(&j.history, pendingRecord(id, o))
 	}
 	if !o.stopped {
 		j.addOutstanding(&j.clients[id-1], -1)
