@@ -4,6 +4,7 @@ package glossary
 import (
 	"slices"
 	"strings"
+	"sync"
 )
 
 // Entry is a word with its definition.
@@ -22,11 +23,29 @@ func All() []Entry { return slices.Clone(entries) }
 
 // Find returns the entry of a word or of one of its forms, in upper or lower case.
 func Find(word string) (Entry, bool) {
-	isWord := func(form string) bool { return strings.EqualFold(form, word) }
-	for _, e := range entries {
-		if isWord(e.Word) || slices.ContainsFunc(e.Forms, isWord) {
-			return e, true
+	for _, f := range formsByLength()[len(word)] {
+		if strings.EqualFold(f.text, word) {
+			return *f.entry, true
 		}
 	}
 	return Entry{}, false
 }
+
+// form is a word or one of its forms.
+type form struct {
+	text  string
+	entry *Entry
+}
+
+// formsByLength makes Find quick without an allocation. The window calls it in each frame, for each word
+// near the pointer.
+var formsByLength = sync.OnceValue(func() map[int][]form {
+	forms := map[int][]form{}
+	for i := range entries {
+		e := &entries[i]
+		for _, text := range append([]string{e.Word}, e.Forms...) {
+			forms[len(text)] = append(forms[len(text)], form{text, e})
+		}
+	}
+	return forms
+})

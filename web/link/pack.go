@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // A packed scenario is base64url of raw deflate. A long one has a denser form, because deflate
@@ -43,7 +44,7 @@ var (
 
 func pack(scenario string) string {
 	text := []byte(scenario)
-	plain := deflate(text, "")
+	plain := deflate(text, plainCompressors)
 	if len(plain) < denseFrom {
 		return plain
 	}
@@ -61,7 +62,7 @@ func pack(scenario string) string {
 			dense, n = append(dense, alphabet[n%64]), n/64
 		}
 	}
-	if dense := string(dense) + "." + deflate(text, dictionary); len(dense) < len(plain) {
+	if dense := string(dense) + "." + deflate(text, denseCompressors); len(dense) < len(plain) {
 		return dense
 	}
 	return plain
@@ -127,13 +128,30 @@ func unpackDense(value string) (string, error) {
 	return string(text), nil
 }
 
-func deflate(text []byte, dictionary string) string {
+// These pools keep compressors, because a new one takes a megabyte, and the manual has hundreds of links.
+var (
+	plainCompressors = compressors("")
+	denseCompressors = compressors(dictionary)
+)
+
+// compressors returns a pool of *flate.Writer with a dictionary.
+func compressors(dictionary string) *sync.Pool {
+	return &sync.Pool{New: func() any {
+		w, err := flate.NewWriterDict(nil, flate.BestCompression, []byte(dictionary))
+		if err != nil {
+			panic(err) // the level is a valid constant
+		}
+		return w
+	}}
+}
+
+func deflate(text []byte, pool *sync.Pool) string {
+	w := pool.Get().(*flate.Writer)
+	defer pool.Put(w)
+
 	var b bytes.Buffer
-	w, err := flate.NewWriterDict(&b, flate.BestCompression, []byte(dictionary))
-	if err != nil {
-		panic(err) // the level is a valid constant
-	}
-	_, err = w.Write(text)
+	w.Reset(&b)
+	_, err := w.Write(text)
 	if err := errors.Join(err, w.Close()); err != nil {
 		panic(err) // a write to a buffer never fails
 	}
