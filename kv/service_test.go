@@ -414,7 +414,7 @@ func (w *world) run() string {
 
 func TestEveryOperationTakesEffectExactlyOnceWhateverTheNetworkDoes(t *testing.T) {
 	for _, m := range []mode{implicit, registered, {window: 2}, {sessions: 100, window: 1}, swapping, {sessions: 2, window: 2, swaps: true}} {
-		for seed := range uint64(slow.Count(40, 300)) {
+		for seed := range uint64(slow.Count(12, 300)) {
 			if wrong := newWorld(seed, m).run(); wrong != "" {
 				t.Fatalf("%+v, seed %d: %s", m, seed, wrong)
 			}

@@ -125,7 +125,7 @@ func TestCloneIsEqualAndIndependent(t *testing.T) {
 
 			s := opened(t, code, cfg)
 			var clones []*cluster.Session
-			for i := range 8 {
+			for i := range slow.Count(4, 8) {
 				// Stop not only at round times, but also between simultaneous events.
 				runTo(s, cfg.For*time.Duration(i)/8)
 				for range i * 7 {

@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/kv/client"
 	"raftarium/netsim/cluster/script"
@@ -13,7 +14,7 @@ import (
 
 func TestClientsTryEveryServerWhateverTheHints(t *testing.T) {
 	for _, impl := range []kv.ClientImplementation{client.Implementation(), service.Client()} {
-		for seed := range uint64(300) {
+		for seed := range uint64(slow.Count(30, 300)) {
 			random := rand.New(rand.NewPCG(seed, 1))
 			servers := script.FirstServers(2 + random.IntN(8))
 			// Each server always gives the same reply. OK stands for no reply.

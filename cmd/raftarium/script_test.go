@@ -20,7 +20,7 @@ func TestMain(m *testing.M) {
 }
 
 // slowScripts run only with the slow tests.
-var slowScripts = []string{"bug", "grade", "hunt", "output", "picture", "views"}
+var slowScripts = []string{"bug", "grade", "hunt", "misuse", "moment", "output", "picture", "rules", "verdict", "views"}
 
 // TestScripts runs the command as users do. `status N command...` checks its exit status. `only
 // WORD FILE...` keeps the lines of files that contain a word.

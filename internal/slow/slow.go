@@ -7,8 +7,10 @@ package slow
 
 import (
 	"iter"
+	"maps"
 	"os"
 	"runtime/debug"
+	"slices"
 	"testing"
 )
 
@@ -44,6 +46,17 @@ func OneIn[T any](n int, cases []T) iter.Seq2[int, T] {
 	return func(yield func(int, T) bool) {
 		for i := 0; i < len(cases); i += Count(n, 1) {
 			if !yield(i, cases[i]) {
+				return
+			}
+		}
+	}
+}
+
+// OneKeyIn is like [OneIn] for cases with names, which it returns in alphabetical order.
+func OneKeyIn[T any](n int, cases map[string]T) iter.Seq2[string, T] {
+	return func(yield func(string, T) bool) {
+		for _, name := range OneIn(n, slices.Sorted(maps.Keys(cases))) {
+			if !yield(name, cases[name]) {
 				return
 			}
 		}

@@ -104,7 +104,7 @@ func TestMergingLosesNoOutcome(t *testing.T) {
 	for name, lines := range tasks {
 		t.Run(name, func(t *testing.T) {
 			first := start(t, lines)
-			merged := solve.Search{Depth: slow.Count(4, 5)}
+			merged := solve.Search{Depth: slow.Count(3, 5)}
 			unmerged := solve.Search{Depth: merged.Depth, Unmerged: true}
 			got := outcomes(t, &merged, first)
 			want := outcomes(t, &unmerged, first)

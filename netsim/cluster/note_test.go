@@ -16,7 +16,7 @@ import (
 func TestStoredTextIsTheWordingOfTheFacts(t *testing.T) {
 	code := ours()
 	rules := code.RuleNames()
-	for seed := range slow.Count(2, 150) {
+	for seed := range slow.Count(1, 150) {
 		options := hunt.Default(code)
 		options.For = 6 * time.Second
 		if seed%2 == 1 {

@@ -17,7 +17,7 @@ func TestOneViewShowsTheLogsOfManyClones(t *testing.T) {
 			c.Clients, c.Snapshot, c.Faults = 30, snapshot, []script.Fault{script.FaultCrash, script.FaultPartition}
 		})
 		plain, s := open(t, cfg, cluster.Options{}), open(t, cfg, cluster.Options{})
-		count := slow.Count(8, 30)
+		count := slow.Count(4, 30)
 		clones, want := make([]*cluster.Session, count), make([]cluster.View, count)
 		for i := range clones {
 			clones[i] = s.Clone()

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/raft"
 )
 
@@ -39,7 +40,7 @@ func (w *twin) Step(ev raft.Event, out *raft.Effects) {
 }
 
 func TestEqualBytesMeanEqualBehaviour(t *testing.T) {
-	for seed := range uint64(60) {
+	for seed := range uint64(slow.Count(15, 60)) {
 		r := rand.New(rand.NewPCG(seed, 3))
 		var off []string
 		if seed%3 == 0 {

@@ -5,13 +5,14 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/raft"
 )
 
 func TestClustersKeepTheirPromisesUnderChaos(t *testing.T) {
 	for _, size := range []int{1, 2, 3, 4, 5, 7} {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
-			for seed := range uint64(40) {
+			for seed := range uint64(slow.Count(8, 40)) {
 				b := newBenchWith(size, int(seed%3))
 				r := rand.New(rand.NewPCG(seed, uint64(size)))
 				for round := 0; round < 4; round++ {

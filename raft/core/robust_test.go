@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/raft"
 	"raftarium/raft/core"
 )
@@ -103,7 +104,7 @@ func nonsense(r *rand.Rand) raft.Message {
 // TestNothingMakesAServerPanic sends random events and messages to servers with any rules
 // switched off. It does not check their behavior.
 func TestNothingMakesAServerPanic(t *testing.T) {
-	for seed := range uint64(300) {
+	for seed := range uint64(slow.Count(60, 300)) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		b := newBench(1+r.IntN(5), someRules(r)...)
 		for range 60 {

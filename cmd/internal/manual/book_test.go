@@ -10,6 +10,7 @@ import (
 	"raftarium"
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 )
 
 // withChapter is the source with another text for chapter 6.
@@ -60,7 +61,7 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 }
 
 func TestWrongFiguresAreErrors(t *testing.T) {
-	for fragment, want := range map[string]string{"step=99": "has 20 stops", "step=-1": "has 20 stops", "step=1&view=log": `found the view "log"`} {
+	for fragment, want := range slow.OneKeyIn(2, map[string]string{"step=99": "has 20 stops", "step=-1": "has 20 stops", "step=1&view=log": `found the view "log"`}) {
 		_, err := Build(withChapter("[A](../scenarios/lesson-6.txt#"+fragment+")"), Options{Article: sampleArticle})
 		if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "lesson-6.md") {
 			t.Errorf("%s gives the error %v, want %q with the file", fragment, err, want)
@@ -69,11 +70,11 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 }
 
 func TestWithoutGraphicsAFigureIsALink(t *testing.T) {
-	wantInOrder(t, build(t, Options{}), "lesson-6.html", `<p><a href="../index.html#open=lesson-6&amp;step=1">`)
+	wantInOrder(t, buildOne(t, Options{}, "lesson-6.html"), "lesson-6.html", `<p><a href="../index.html#open=lesson-6&amp;step=1">`)
 }
 
 func TestTheWholeBookStandsAlone(t *testing.T) {
-	files := build(t, Options{Article: sampleArticle})
+	files := buildOnce(t)
 	wantInOrder(t, files, "book.html", "<main", `href="`+wholeBookPage+`"`, `class="neighbours"`)
 
 	_, text, _ := strings.Cut(string(files[wholeBookPage]), "<main")

@@ -30,7 +30,7 @@ func TestInstallationFitsTheSource(t *testing.T) {
 			"git clone https://example.org/a raftarium\ncd raftarium\ngo install ./cmd/raftarium\n", `href="https://example.org/a/releases"`,
 		},
 	} {
-		files := build(t, Options{Source: source})
+		files := buildOne(t, Options{Source: source}, "readme.html")
 		wantInOrder(t, files, "readme.html", want...)
 
 		readme := string(files["readme.html"])

@@ -33,7 +33,7 @@ func sampleArticle(s scenarios.Scenario, selection article.Selection) ([]article
 }
 
 func TestALessonHasItsOwnOrderAndFoldsItsAnswers(t *testing.T) {
-	files := build(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New("own", "")}})
+	files := buildOne(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New("own", "")}}, "course-own.html")
 	wantInOrder(t, files, "course-own.html", "<main",
 		"At &lt;first&gt;", `href="../index.html#open=own&amp;step=1"`, "<svg>",
 		`id="question-1"`, "Who wins?", "<details>", "Wrong: S1", "Too old.", "Right: S2", "Up to date.",

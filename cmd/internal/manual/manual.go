@@ -89,6 +89,7 @@ type builder struct {
 	groups    []group
 	files     map[string][]byte // all but the pages
 	pages     []*page
+	edition   string // see hashEdition
 }
 
 // Build returns the files of the site's folder "manual" by their names. source has go.mod at its top.
@@ -159,8 +160,11 @@ func (b *builder) build() (err error) {
 	b.pages = pages
 
 	searched := slices.DeleteFunc(slices.Clone(pages[1:]), func(p *page) bool { return p.Name == wholeBookPage })
-	b.files[indexName], err = searchIndex(searched)
-	return err
+	if b.files[indexName], err = searchIndex(searched); err != nil {
+		return err
+	}
+	b.edition = b.hashEdition()
+	return nil
 }
 
 // writePage takes a copy of the page, so that the builder does not keep its figures.
@@ -171,7 +175,7 @@ func (b *builder) writePage(p page) (_ []byte, err error) {
 		}
 	}
 	var out bytes.Buffer
-	err = b.templates.ExecuteTemplate(&out, "page.html", layout{&p, b.groups, parseSource(b.Source).home, b.edition(), forwardsOf(&p, b.pages)})
+	err = b.templates.ExecuteTemplate(&out, "page.html", layout{&p, b.groups, parseSource(b.Source).home, b.edition, forwardsOf(&p, b.pages)})
 	return out.Bytes(), err
 }
 

@@ -8,10 +8,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"raftarium"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/web/link"
 )
@@ -23,6 +25,20 @@ var reference = regexp.MustCompile(`<(\w+) [^>]*?(?:href|src|srcset)="([^"]*)"`)
 func build(t *testing.T, o Options) map[string][]byte {
 	t.Helper()
 	files, err := Build(raftarium.Source, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files
+}
+
+var sampleManual = sync.OnceValues(func() (map[string][]byte, error) {
+	return Build(raftarium.Source, Options{Article: sampleArticle})
+})
+
+// buildOnce returns the manual with sample figures. Tests share it, and must not change it.
+func buildOnce(t *testing.T) map[string][]byte {
+	t.Helper()
+	files, err := sampleManual()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -44,7 +60,7 @@ func wantInOrder(t *testing.T, files map[string][]byte, name string, texts ...st
 
 func TestNoLinkIsDead(t *testing.T) {
 	course := []scenarios.Scenario{scenarios.New("own #1?", "")}
-	for _, o := range []Options{{}, {Source: sourceAddress, Course: course, Article: sampleArticle}} {
+	for _, o := range slow.OneIn(2, []Options{{Source: sourceAddress, Course: course, Article: sampleArticle}, {}}) {
 		files := build(t, o)
 		for name, data := range files {
 			if path.Ext(name) != ".html" {
@@ -104,7 +120,7 @@ func opens(fragment string, o Options) bool {
 }
 
 func TestEveryPageListsAllPagesAndLeadsToTheNext(t *testing.T) {
-	files := build(t, Options{Article: sampleArticle})
+	files := buildOnce(t)
 	var pages []string
 	nextLink := regexp.MustCompile(`rel="next" href="([^"]*)"`)
 	for name := "index.html"; ; {
@@ -180,7 +196,7 @@ func TestCodeIsEscapedAndKeepsItsText(t *testing.T) {
 }
 
 func TestTheLogsOfAnExamOpenWithIdleClients(t *testing.T) {
-	files := build(t, Options{})
+	files := buildOnce(t)
 	first := regexp.MustCompile(`href="\.\./index\.html#([^"]*)"`).FindSubmatch(files["exams.html"])
 	start, err := link.Parse(html.UnescapeString(string(first[1])))
 	if err != nil {

@@ -102,9 +102,9 @@ func keywordsOf(p *page, s *section) string {
 	return ""
 }
 
-// edition returns a hash of the index and the assets. A page adds it to their addresses, because a
+// hashEdition returns a hash of the index and the assets. A page adds it to their addresses, because a
 // browser that reloads the page may otherwise take them from its cache.
-func (b *builder) edition() string {
+func (b *builder) hashEdition() string {
 	hash := fnv.New64a()
 	hash.Write(b.files[indexName])
 	for _, name := range assets {

@@ -22,7 +22,7 @@ var build = sync.OnceValues(func() (path string, err error) {
 		return "", err
 	}
 	path = filepath.Join(temp, "raftarium.exe") // Windows needs the ending
-	out, err := exec.Command("go", "build", "-tags", "headless", "-o", path, root+"/cmd/raftarium").CombinedOutput()
+	out, err := exec.Command("go", "build", "-tags", "headless", "-ldflags=-s -w", "-o", path, root+"/cmd/raftarium").CombinedOutput()
 	if err != nil {
 		err = fmt.Errorf("cannot build the program: %w\n%s", err, out)
 	}

@@ -187,7 +187,7 @@ func harmlessFaults(t *testing.T, r *rand.Rand, sc *script.Scenario, b *bystande
 }
 
 func TestHarmlessFaultsDoNotTurnAStallIntoYes(t *testing.T) {
-	for name, base := range stalls(t) {
+	for name, base := range slow.OneKeyIn(2, stalls(t)) {
 		if !strings.HasSuffix(name, ".txt") {
 			continue // an election ends the stalls of some rules
 		}
@@ -265,7 +265,7 @@ func TestCorrectCodePassesUnevenRuns(t *testing.T) {
 }
 
 func TestCorrectCodePassesOnSlowLinks(t *testing.T) {
-	for seed := range uint64(slow.Count(2, 300)) {
+	for seed := range uint64(slow.Count(1, 300)) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		text := "bandwidth " + pick(r, "1kbit", "5kbit", "20kbit", "100kbit") + "\nheartbeat " + pick(r, "5ms", "50ms", "50ms") + "\n" + unevenRun(r, true)
 		v := play(t, builtin.Code(), parse(t, text)).Final()

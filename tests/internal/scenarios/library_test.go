@@ -63,7 +63,7 @@ func failures(s *cluster.Session) []cluster.Expectation {
 
 func TestEveryExpectationHoldsOnTwentySeeds(t *testing.T) {
 	for _, file := range shipped.Library() {
-		for seed := range slow.Count(2, 21) {
+		for seed := range slow.Count(1, 21) {
 			for i, sc := range futures(t, file, seed) {
 				s, where := play(t, sc), fmt.Sprintf("%s, future %d, seed %d", file.Name, i+1, sc.Config.Seed)
 				for _, e := range failures(s) {

@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	shipped "raftarium/docs/scenarios"
+
+	"raftarium/internal/slow"
 )
 
 // firstThree names the best results: by the scenario, or else by the question.
@@ -118,7 +120,7 @@ func TestNamesPrefixesAndTyposFindTheirScenario(t *testing.T) {
 		"put returned timeout but value is there": "late-write", "no response from leader did my command get lost": "late-write",
 		"dedup": "lesson-8", "duplicate": "lesson-8", "idempotent": "lesson-8", "InstallSnapshot": "lagging-snapshot", "torn": "torn-write",
 	}
-	for _, s := range shipped.Library() {
+	for _, s := range slow.OneIn(4, shipped.Library()) {
 		cases[s.Name] = s.Name
 	}
 	for query, want := range cases {

@@ -172,7 +172,7 @@ func TestNoViewShowsEventsAfterAQuestion(t *testing.T) {
 			t.Fatalf("there is no question: %s", r.message.Text)
 		}
 	}
-	for _, key := range []string{"#", "}", "0", "$", "%"} {
+	for _, key := range slow.OneIn(2, []string{"#", "}", "0", "$", "%"}) {
 		a, b := rigs[0].shows(key), rigs[1].shows(key)
 		if !same(a.list, b.list) || a.Mirror(1) != b.Mirror(1) || strings.Contains(a.Mirror(1), "Secret") {
 			t.Errorf("after %s, the screen depends on later events", key)

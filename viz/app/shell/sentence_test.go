@@ -420,7 +420,7 @@ func TestEachSentenceOfARecordingHasATrueClaim(t *testing.T) {
 		t.Fatal("there are no recordings")
 	}
 	all := slices.Concat(claims, recordedClaims)
-	for _, file := range files {
+	for _, file := range slow.OneIn(2, files) {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -447,7 +447,7 @@ func TestAnOwnOperationShowsItsResultSoon(t *testing.T) {
 		"under load":            func(l *listener) { l.awaitProposal(voice.Fire); l.must(l.Do("load mixed")); l.play(5 * time.Second) },
 	}
 	results := map[string]string{"get": `'s Get of own returns`, "put": `'s Put has set own to`, "append": ` has appended .* to own`}
-	for name, start := range starts {
+	for name, start := range slow.OneKeyIn(2, starts) {
 		t.Run(name, func(t *testing.T) {
 			var longest time.Duration
 			for seed := range slow.Count(1, 12) {

@@ -105,7 +105,7 @@ func TestNoTextOverlapsOrIsCut(t *testing.T) {
 			r.lead()
 			for _, id := range []string{"fire", "partition", "fire", "details", "heal", "crash", "more"} {
 				r.Apply(widget.Command(id))
-				for _, d := range []time.Duration{0, 20, 25, 40, 300, 500} {
+				for _, d := range slow.OneIn(2, []time.Duration{0, 20, 25, 40, 300, 500}) {
 					r.must(r.Pass(d * time.Millisecond))
 					r.checkText(fmt.Sprintf("%d servers, at %v after %s", n, r.view.Now.Duration(), id))
 				}

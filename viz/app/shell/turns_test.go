@@ -73,7 +73,7 @@ func (r *rig) checkMoveButtons(when string) {
 
 func TestEachTaskInTurnsIsSolvedByClicks(t *testing.T) {
 	sizes := []draw.Point{handset, laptop, {X: 900, Y: 640}, {X: 820, Y: 1100}}
-	for i, file := range scenarios.Library() {
+	for i, file := range slow.OneIn(3, scenarios.Library()) {
 		for n, size := range sizes {
 			isChosen := slow.On() || n == i%2 // by default, the phone and the laptop take turns
 			if !isChosen || !strings.Contains(file.Text, " solution ") {

@@ -20,6 +20,7 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/kv/live"
 )
@@ -130,7 +131,7 @@ func exportLine(key, value string) string {
 
 func TestExportHasEachCharacterInASCII(t *testing.T) {
 	const block = 0x10000
-	for first := rune(0); first <= unicode.MaxRune; first += block {
+	for first := rune(0); first <= unicode.MaxRune; first += block * rune(slow.Count(8, 1)) {
 		var value strings.Builder
 		for r := range rune(block) {
 			value.WriteRune(first + r)
@@ -202,7 +203,7 @@ func worstExpansion() (worst string) {
 
 func TestImportAcceptsEachExportUpToTheLimits(t *testing.T) {
 	type sizes struct{ key, value int }
-	for _, fill := range []string{worstExpansion(), "\xff", "é"} {
+	for _, fill := range slow.OneIn(3, []string{worstExpansion(), "\xff", "é"}) {
 		filled := func(size int) string {
 			return strings.Repeat(fill, size/len(fill)) + strings.Repeat("a", size%len(fill))
 		}
@@ -266,7 +267,7 @@ func TestImportTimesOutOnlyWithoutProgress(t *testing.T) {
 			fmt.Fprintf(&export, `{"key":"k%d","value":"%s"}`+"\n", i, strings.Repeat("v", size))
 		}
 		fmt.Fprintf(&export, `{"count":%d}`, total/size)
-		for _, rate := range []int{10_000, 100_000} {
+		for _, rate := range slow.OneIn(2, []int{10_000, 100_000}) {
 			for _, hangsAfter := range []int{0, total / 2, total} {
 				synctest.Test(t, func(t *testing.T) {
 					service := &slowService{progress: new(progress), rate: rate, left: hangsAfter, link: make(chan struct{}, 1)}

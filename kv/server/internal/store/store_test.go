@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 )
 
@@ -154,7 +155,7 @@ func TestEqualContentsHaveEqualStateWhateverTheOrder(t *testing.T) {
 
 // Servers flush and restore at different indices. The judge and the snapshots compare their bytes.
 func TestEqualContentsHaveEqualStateWhateverTheFlushesAndRestores(t *testing.T) {
-	for seed := range uint64(12) {
+	for seed := range uint64(slow.Count(3, 12)) {
 		r := rand.New(rand.NewPCG(seed, 2))
 		keys := []int{5, maxRecent, 3 * maxRecent}[seed%3]
 		var stores [3]Store

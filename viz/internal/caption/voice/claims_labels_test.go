@@ -261,13 +261,13 @@ func stageTexts(v cluster.View, messages []cluster.MessageView) (texts []string)
 
 func TestLabelsAreTrueUnderRandomActions(t *testing.T) {
 	used := map[string]int{}
-	for seed := range uint64(slow.Count(2, 60)) {
+	for seed := range uint64(slow.Count(1, 60)) {
 		random := rand.New(rand.NewPCG(seed, 4))
 		servers := 3 + 2*random.IntN(2)
 		flaw := []string{"with leader-noop", "without leader-noop", "without sessions-in-snapshot"}[seed%3]
 		r := newLabelReader(t, fmt.Sprintf("seed %d\nservers %d\nclients 3\nsnapshot 200\n", seed, servers), used)
 		r.play(0, flaw)
-		for step := range 20 {
+		for step := range slow.Count(10, 20) {
 			server := fmt.Sprint("s", 1+random.IntN(servers))
 			write := fmt.Sprintf("append c%d x <%d>", 1+random.IntN(3), step)
 			var deafen []string
