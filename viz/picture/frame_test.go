@@ -1,4 +1,4 @@
-package picture
+package picture_test
 
 import (
 	"html"
@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster"
+	"raftarium/viz/picture"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -14,7 +15,7 @@ import (
 func TestAFrameIsOneLineThatKeepsItsTexts(t *testing.T) {
 	const words, address = "S1's \"log\" <b> &amp;\n领导者", "notes/#open=figure-7&embed=1"
 	v := &cluster.View{Servers: []cluster.ServerView{{ID: 1, Up: true}}}
-	frame := Frame(v, scene.Options{Theme: &ui.Dark}, words, words, address)
+	frame := picture.Frame(v, scene.Options{Theme: &ui.Dark}, words, words, address)
 	outer := regexp.MustCompile(`^<iframe title="([^"]*)"[^']* srcdoc='([^']*)'></iframe>$`).FindStringSubmatch(frame)
 	if outer == nil || html.UnescapeString(outer[1]) != words || strings.ContainsFunc(frame, func(r rune) bool { return r < ' ' || r > '~' }) {
 		t.Fatal(frame)

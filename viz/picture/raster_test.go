@@ -1,10 +1,11 @@
-package picture
+package picture_test
 
 import (
 	"math"
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/picture"
 )
 
 func TestShapesCoverTheirAreas(t *testing.T) {
@@ -26,7 +27,7 @@ func TestShapesCoverTheirAreas(t *testing.T) {
 		"text":        {func(l *draw.List) { l.Clip(box); l.Text(box.Center(), "█", draw.Mono, 90, draw.Center, ink) }, 1200},
 		"nothing":     {func(l *draw.List) { l.Line(ink, 2); l.Line(ink, 2, a, a); l.Rect(draw.Rect{}, 2, ink) }, 0},
 	} {
-		p := Picture{Width: 100, Height: 100}
+		p := picture.Picture{Width: 100, Height: 100}
 		c.draw(&p.List)
 		pix, area := p.Image(2).Pix, 0.0
 		for i := 3; i < len(pix); i += 4 {

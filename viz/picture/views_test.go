@@ -1,4 +1,4 @@
-package picture
+package picture_test
 
 import (
 	"context"
@@ -12,10 +12,11 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/tests/builtin"
+	"raftarium/viz/picture"
 )
 
 // drawn returns the SVG of a view of a whole scenario. The time limit ends a view that never finishes.
-func drawn(t *testing.T, v View, sc *script.Scenario) (string, error) {
+func drawn(t *testing.T, v picture.View, sc *script.Scenario) (string, error) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	code := builtin.Code()
@@ -24,7 +25,7 @@ func drawn(t *testing.T, v View, sc *script.Scenario) (string, error) {
 		return "", err
 	}
 	run.SeekTime(netsim.Time(sc.Config.For))
-	if err := Finish(ctx, run); err != nil {
+	if err := picture.Finish(ctx, run); err != nil {
 		return "", err
 	}
 	s, err := v.Open(ctx, code, sc, run.Now(), false)
@@ -48,7 +49,7 @@ func TestEveryViewOfEveryScenarioIsDrawn(t *testing.T) {
 		if err != nil || sc.Config.For == 0 {
 			t.Fatalf("%s has no end: %v", file.Name, err)
 		}
-		for _, v := range Views() {
+		for _, v := range picture.Views() {
 			switch svg, err := drawn(t, v, sc); {
 			case v.Name == "futures" && len(sc.Futures) == 0:
 				if err == nil || !strings.Contains(err.Error(), "needs two futures") {

@@ -1,4 +1,4 @@
-package scene
+package scene_test
 
 import (
 	"strings"
@@ -6,6 +6,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/scene"
 )
 
 // topicsOf returns the results of AboutProgress and AboutSessions for a scenario file.
@@ -15,7 +16,7 @@ func topicsOf(t *testing.T, text string) [2]bool {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return [2]bool{AboutProgress(sc), AboutSessions(sc)}
+	return [2]bool{scene.AboutProgress(sc), scene.AboutSessions(sc)}
 }
 
 func TestOnlyTextsForTheReaderAddColumns(t *testing.T) {

@@ -1,4 +1,4 @@
-package catalog
+package catalog_test
 
 import (
 	"fmt"
@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster/check"
+	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/syllabus"
 )
 
@@ -20,7 +21,7 @@ func TestReadmesMatchTheExercises(t *testing.T) {
 		t.Fatal(err)
 	}
 	seen := map[string]bool{}
-	for i, e := range All() {
+	for i, e := range catalog.All() {
 		if e.Number != i {
 			t.Errorf("%s has number %d, in place %d", e.Name, e.Number, i)
 		}
@@ -60,7 +61,7 @@ func TestFoldersSyllabusAndCatalogAgree(t *testing.T) {
 		}
 		listed = append(listed, e.Name)
 	}
-	for _, e := range All() {
+	for _, e := range catalog.All() {
 		examined = append(examined, e.Name)
 	}
 	if !slices.Equal(listed, folders) || !slices.Equal(examined, folders) {

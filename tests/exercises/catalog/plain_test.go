@@ -1,4 +1,4 @@
-package catalog
+package catalog_test
 
 import (
 	"strings"
@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
+	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/plain"
 	"raftarium/tests/exercises/reference/node"
@@ -21,7 +22,7 @@ func TestThePlainServiceServesTheExercisesOnRaft(t *testing.T) {
 	code := cluster.Code{Raft: node.Node(), Server: plain.Server(), Client: plain.Client()}
 	// The test of the handout's READMEs runs all seeds, and the hunt.
 	o := lab.Options{Seeds: []uint64{1}, Skip: []string{lab.HuntName}}
-	for _, e := range All() {
+	for _, e := range catalog.All() {
 		if kind := syllabus.Named(e.Name).Kind; kind == syllabus.Service || kind == syllabus.Bugs {
 			continue // the Raft is given, or there is none
 		}

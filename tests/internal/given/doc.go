@@ -1,2 +1,2 @@
-// Package given tests runs that start from given logs.
+// Package given tests runs that start from given logs, and the answers to "what can happen?" about them.
 package given

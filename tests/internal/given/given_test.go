@@ -20,15 +20,6 @@ import (
 	"raftarium/tests/secondnode"
 )
 
-func parse(t *testing.T, text string) *script.Scenario {
-	t.Helper()
-	sc, err := script.Parse(strings.NewReader(text), "f")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return sc
-}
-
 func open(t *testing.T, code cluster.Code, sc *script.Scenario) *cluster.Session {
 	t.Helper()
 	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})

@@ -10,7 +10,7 @@ import (
 )
 
 // These tests describe instants that last too briefly for random runs: votes and entries are in
-// flight, or a log differs from its disk. tests/internal/answers compares the proofs with whole runs.
+// flight, or a log differs from its disk. tests/internal/given compares the proofs with whole runs.
 
 // instant is a cluster of three followers in term 3, without a commit. A log is a string of terms.
 type instant struct {

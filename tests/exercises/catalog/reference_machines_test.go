@@ -1,4 +1,4 @@
-package reference
+package catalog_test
 
 import (
 	"strings"
@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
 	"raftarium/raft"
+	"raftarium/tests/exercises/reference"
 	"raftarium/tests/exercises/reference/node"
 	"raftarium/tests/exercises/reference/service"
 	"raftarium/tests/suite"
@@ -49,7 +50,7 @@ func TestEachExerciseHasItsParts(t *testing.T) {
 		1: "election.go inspect.go membership.go node.go persistence.go replication.go backup.go reads.go snapshots.go",
 		5: "log.go", 6: "server.go store.go client.go sessions.go",
 	} {
-		files, err := Files(number, "main")
+		files, err := reference.Files(number, "main")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -59,7 +60,7 @@ func TestEachExerciseHasItsParts(t *testing.T) {
 			}
 		}
 	}
-	one, _ := Files(1, "main")
+	one, _ := reference.Files(1, "main")
 	for name, text := range one {
 		if !strings.HasPrefix(string(text), "package main\n") || strings.Contains(string(text), "advanceCommit() {\n") {
 			t.Errorf("exercise 1 has too much in %s", name)
@@ -68,7 +69,7 @@ func TestEachExerciseHasItsParts(t *testing.T) {
 	if _, ok := one["log.go"]; ok {
 		t.Error("exercise 1 has a log")
 	}
-	if _, err := Files(0, "main"); err == nil {
+	if _, err := reference.Files(0, "main"); err == nil {
 		t.Error("there is a reference for exercise 0")
 	}
 }

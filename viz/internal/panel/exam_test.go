@@ -1,4 +1,4 @@
-package exam
+package panel_test
 
 import (
 	"fmt"
@@ -10,15 +10,16 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/tests/builtin"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/widget/widgettest"
 	"raftarium/viz/scene"
 )
 
 func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
 	store := widgettest.Store{}
-	q := NewPractice(store)
+	q := exam.NewPractice(store)
 	var titles []string
-	for n := 1; n <= logsPerHistory+1; n++ {
+	for n := 1; n <= 4; n++ {
 		if err := q.Next(builtin.Code()); err != nil {
 			t.Fatal(err)
 		}
@@ -32,7 +33,7 @@ func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
-	later := NewPractice(store)
+	later := exam.NewPractice(store)
 	if err := later.Next(builtin.Code()); err != nil {
 		t.Fatal(err)
 	}
@@ -44,19 +45,19 @@ func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
 
 func TestTheAnswerAboutAnEntryLeadsToItsSecondQuestion(t *testing.T) {
 	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
-	questions := Questions(v, scene.ThingCell(1, 2))
-	o := Outlook{Asked: questions[0].Intent.(Ask)}
+	questions := exam.Questions(v, scene.ThingCell(1, 2))
+	o := exam.Outlook{Asked: questions[0].Intent.(exam.Ask)}
 	var err error
 	if o.Answer, err = run.Session().Answer(o.Asked.About); err != nil {
 		t.Fatal(err)
 	}
 	s := widgettest.New(t, v, func(s *widgettest.Screen) {
-		o.Draw(s.Surface, s.Area, In{View: v, Window: draw.Point{X: s.Area.W, Y: s.Area.H}, Scale: 1})
+		o.Draw(s.Surface, s.Area, exam.In{View: v, Window: draw.Point{X: s.Area.W, Y: s.Area.H}, Scale: 1})
 	})
 	if got := s.Press("outlook/commit"); !reflect.DeepEqual(got, questions[1].Intent) {
 		t.Errorf("the button gives %+v, want %+v", got, questions[1].Intent)
 	}
-	if missing := Questions(v, scene.ThingCell(1, 99)); missing != nil {
+	if missing := exam.Questions(v, scene.ThingCell(1, 99)); missing != nil {
 		t.Errorf("a missing entry has the questions %v", missing)
 	}
 }

@@ -1,4 +1,4 @@
-package sheet
+package picture_test
 
 import (
 	"context"
@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
+	"raftarium/viz/picture/sheet"
 )
 
 var code = builtin.Code()
@@ -27,7 +28,7 @@ func parse(t *testing.T, text string) *script.Scenario {
 
 func pages(t *testing.T, text string) (front, back string) {
 	t.Helper()
-	s, err := New(t.Context(), code, parse(t, text))
+	s, err := sheet.New(t.Context(), code, parse(t, text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -103,24 +104,24 @@ func TestTextsAreEscapedAndFailuresShown(t *testing.T) {
 }
 
 func TestTooManyStopsAndAnInterrupt(t *testing.T) {
-	if _, err := New(t.Context(), code, parse(t, strings.Repeat("at 1ms note Again\n", 10_000))); err == nil || !strings.Contains(err.Error(), "10000 stops") {
+	if _, err := sheet.New(t.Context(), code, parse(t, strings.Repeat("at 1ms note Again\n", 10_000))); err == nil || !strings.Contains(err.Error(), "10000 stops") {
 		t.Errorf("error: %v", err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := New(ctx, code, parse(t, "for 2h\nat 1h note Late\n")); !errors.Is(err, context.Canceled) {
+	if _, err := sheet.New(ctx, code, parse(t, "for 2h\nat 1h note Late\n")); !errors.Is(err, context.Canceled) {
 		t.Errorf("error: %v", err)
 	}
 }
 
 func TestTheHandoutOfTheIntroductionRevealsItsPartsInSteps(t *testing.T) {
 	intro, _ := scenarios.Find(scenarios.Intro)
-	s, err := New(t.Context(), code, parse(t, intro.Text))
+	s, err := sheet.New(t.Context(), code, parse(t, intro.Text))
 	if err != nil {
 		t.Fatal(err)
 	}
 	for word, want := range map[string]int{"follower": 6, ">Logs<": 8, "term ": 12, ">commit<": 0, "Violation": 0} {
-		first := 1 + slices.IndexFunc(s.Front, func(p Panel) bool { return strings.Contains(string(p.Picture), word) })
+		first := 1 + slices.IndexFunc(s.Front, func(p sheet.Panel) bool { return strings.Contains(string(p.Picture), word) })
 		if first != want {
 			t.Errorf("%q is first in picture %d, want %d", word, first, want)
 		}

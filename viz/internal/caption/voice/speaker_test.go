@@ -1,4 +1,4 @@
-package speaker
+package voice_test
 
 import (
 	"testing"
@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/tests/builtin"
+	"raftarium/viz/internal/caption/speaker"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget/widgettest"
 )
@@ -37,8 +38,8 @@ func led(t *testing.T) *playback.Player {
 }
 
 func TestTheSentenceFollowsAJump(t *testing.T) {
-	var s Speaker
-	in := In{Player: led(t)}
+	var s speaker.Speaker
+	in := speaker.In{Player: led(t)}
 	first, end := s.Sentence(in), in.Player.View.Now
 	in.Player.JumpToEvent(1, playback.Arrival{})
 	if got := s.Sentence(in); got.Text == first.Text || got.Text == "" {
@@ -52,7 +53,7 @@ func TestTheSentenceFollowsAJump(t *testing.T) {
 
 func TestAutoWaitsAfterAPartitionOnly(t *testing.T) {
 	for line, want := range map[string]bool{"partition s1 s2 | s3 s4 s5": true, "isolate s1": true, "crash s2": false} {
-		var s Speaker
+		var s speaker.Speaker
 		p := led(t)
 		p.Toggle()
 		action, err := script.ParseAction(line)

@@ -1,8 +1,10 @@
-package prints
+package catalog_test
 
 import (
 	"strings"
 	"testing"
+
+	"raftarium/tests/exercises/internal/prints"
 )
 
 // declarations is a second file of the package under test.
@@ -64,7 +66,7 @@ func TestOnlyPrintStatementsAreSkipped(t *testing.T) {
 		text := strings.NewReplacer("«", "", "»", "").Replace(file)
 		want := strings.NewReplacer("«", "if false { ", "»", " }").Replace(file)
 
-		got := Without(map[string][]byte{"f.go": []byte(text), "node.go": []byte(declarations)})["f.go"]
+		got := prints.Without(map[string][]byte{"f.go": []byte(text), "node.go": []byte(declarations)})["f.go"]
 		if string(got) != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

@@ -1,21 +1,24 @@
-package identity
+//go:build !js
+
+package live_test
 
 import (
 	"reflect"
 	"strings"
 	"testing"
 
+	"raftarium/kv/live/internal/identity"
 	"raftarium/raft"
 )
 
-func fresh(id raft.ID) *Identity {
-	me := New(Settings{})
+func fresh(id raft.ID) *identity.Identity {
+	me := identity.New(identity.Settings{})
 	me.Server, me.Founders = id, []raft.ID{1, 2, 3}
 	return me
 }
 
-func join(me *Identity, others ...*Identity) (*Identity, string, error) {
-	peers := map[raft.ID]*Identity{}
+func join(me *identity.Identity, others ...*identity.Identity) (*identity.Identity, string, error) {
+	peers := map[raft.ID]*identity.Identity{}
 	for _, p := range others {
 		peers[p.Server] = p
 	}
@@ -27,12 +30,12 @@ func TestFoundersAgreeInAnyOrder(t *testing.T) {
 	first, _, _ := join(b, a, c)
 	second, _, _ := join(c, a, b)
 	late, _, _ := join(a, second)
-	for _, other := range []*Identity{second, late} {
+	for _, other := range []*identity.Identity{second, late} {
 		if err := first.Check(other); err != nil || other.Secret != first.Secret {
 			t.Errorf("%+v and %+v: %v", first, other, err)
 		}
 	}
-	if first.With(map[raft.ID]Member{1: {ID: 1, Disk: "other"}}) != first {
+	if first.With(map[raft.ID]identity.Member{1: {ID: 1, Disk: "other"}}) != first {
 		t.Error("a binding changed")
 	}
 }
@@ -62,7 +65,7 @@ func TestLaterServerAdoptsTheCluster(t *testing.T) {
 	if joined, wait, _ := join(late, member); joined != nil || !strings.Contains(wait, "member add") {
 		t.Errorf("before its binding: %+v, %q", joined, wait)
 	}
-	member = member.With(map[raft.ID]Member{4: {ID: 4, Disk: late.Disk}})
+	member = member.With(map[raft.ID]identity.Member{4: {ID: 4, Disk: late.Disk}})
 	want := *member
 	want.Server, want.Disk = 4, late.Disk
 	if joined, _, err := join(late, member); !reflect.DeepEqual(joined, &want) {

@@ -1,4 +1,4 @@
-package inspector_test
+package scene_test
 
 import (
 	"slices"

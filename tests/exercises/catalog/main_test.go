@@ -1,4 +1,4 @@
-package reference
+package catalog_test
 
 import (
 	"testing"

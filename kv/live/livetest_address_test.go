@@ -1,12 +1,14 @@
 //go:build unix
 
-package livetest
+package live_test
 
 import (
 	"net"
 	"os/exec"
 	"sync"
 	"testing"
+
+	"raftarium/kv/live/internal/livetest"
 )
 
 func TestAddressesAreFreeWhileProcessesStart(t *testing.T) {
@@ -22,12 +24,12 @@ func TestAddressesAreFreeWhileProcessesStart(t *testing.T) {
 	})
 	defer starter.Wait()
 	for {
-		address := Address(t)
+		address := livetest.Address(t)
 		for range 2 { // a start and a restart
 			l, err := net.Listen("tcp", address)
-			Must(t, err)
+			livetest.Must(t, err)
 			l.Close()
-			AwaitRelease(t, address)
+			livetest.AwaitRelease(t, address)
 		}
 		select {
 		case <-done:

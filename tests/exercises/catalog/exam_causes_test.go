@@ -1,4 +1,4 @@
-package exam
+package catalog_test
 
 import (
 	"slices"
@@ -7,6 +7,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/tests/exercises/01-election/exam"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/reference/node"
 	"raftarium/tests/exercises/reference/service"
@@ -41,7 +42,7 @@ func TestHintsNameOnlyTheTrueCause(t *testing.T) {
 			Raft:   raft.Implementation{Name: "altered", New: func() raft.Machine { return altered{node.Node().New(), silent} }},
 			Server: service.Server(), Client: service.Client(),
 		}
-		e := Exercise()
+		e := exam.Exercise()
 		for seed := range uint64(5) {
 			o := lab.Options{Seeds: []uint64{seed + 1}, Only: []string{"one-leader", "split-votes"}, Whole: true}
 			for _, res := range e.Run(code, o, nil, nil) {

@@ -1,4 +1,4 @@
-package charts
+package panel_test
 
 import (
 	"testing"
@@ -6,6 +6,7 @@ import (
 
 	"raftarium/tests/builtin"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/panel/charts"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/internal/widget/widgettest"
 	"raftarium/viz/scene"
@@ -13,12 +14,14 @@ import (
 )
 
 // complete draws a chart until it needs no further layout.
-func complete(t *testing.T, p *Panel, view View) *widgettest.Screen {
+func complete(t *testing.T, p *charts.Panel, view charts.View) *widgettest.Screen {
 	t.Helper()
 	const text = widgettest.Led + "at 300ms put c2 y B\n"
 	run, v := widgettest.Run(t, builtin.Code(), text, 500*time.Millisecond)
 	incomplete := true
-	s := widgettest.New(t, v, func(s *widgettest.Screen) { incomplete = p.Draw(s.Surface, s.Frame, s.Area, In{View: view, Run: run}) })
+	s := widgettest.New(t, v, func(s *widgettest.Screen) {
+		incomplete = p.Draw(s.Surface, s.Frame, s.Area, charts.In{View: view, Run: run})
+	})
 	for i := 0; incomplete; i++ {
 		if i == 100 {
 			t.Fatal("the chart stays incomplete")
@@ -29,19 +32,20 @@ func complete(t *testing.T, p *Panel, view View) *widgettest.Screen {
 }
 
 func TestTheWheelZoomsAtThePointer(t *testing.T) {
-	var p Panel
-	at := complete(t, &p, Histories).Node(PlotID).Rect.Center()
+	const wheelOctave = 160 // the distance of the wheel that doubles the window, in points
+	var p charts.Panel
+	at := complete(t, &p, charts.Histories).Node(charts.PlotID).Rect.Center()
 	wheel := widget.Input{Input: &ui.Input{Pointer: at, Wheel: draw.Point{Y: -wheelOctave}}}
-	zoomed := scene.Window(p.Receiver(Histories).(widget.Wheeler).Wheel(wheel).(SetWindow))
+	zoomed := scene.Window(p.Receiver(charts.Histories).(widget.Wheeler).Wheel(wheel).(charts.SetWindow))
 	if (zoomed.Length()-p.Window().Length()/2)/100 != 0 || !zoomed.Contains(p.Plot().TimeAt(at.X)) {
 		t.Errorf("the wheel leads from %v to %v", p.Window(), zoomed)
 	}
 }
 
 func TestTheMenuOfKeysChangesTheHistory(t *testing.T) {
-	var p Panel
-	s := complete(t, &p, Histories)
-	items := s.Press("history/key").(OpenMenu).Items()
+	var p charts.Panel
+	s := complete(t, &p, charts.Histories)
+	items := s.Press("history/key").(charts.OpenMenu).Items()
 	if len(items) != 2 || !items[0].Chosen {
 		t.Fatalf("the menu is %v", items)
 	}
@@ -53,8 +57,8 @@ func TestTheMenuOfKeysChangesTheHistory(t *testing.T) {
 }
 
 func TestOnlyAChosenWindowOutlastsAChangeOfTheView(t *testing.T) {
-	var p Panel
-	complete(t, &p, Histories)
+	var p charts.Panel
+	complete(t, &p, charts.Histories)
 	p.Enter(false)
 	if p.Window() != (scene.Window{}) || p.Choices().Window != nil {
 		t.Errorf("the view's own window %v stays", p.Window())

@@ -1,4 +1,4 @@
-package explanation
+package panel_test
 
 import (
 	"strings"
@@ -7,15 +7,16 @@ import (
 
 	"raftarium/netsim/cluster/story"
 	"raftarium/tests/builtin"
+	"raftarium/viz/internal/panel/explanation"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/internal/widget/widgettest"
 )
 
 func TestALineOfAStoryLeadsToItsEvent(t *testing.T) {
 	run, v := widgettest.Run(t, builtin.Code(), widgettest.Led, 500*time.Millisecond)
-	var p Panel
+	var p explanation.Panel
 	p.Show(story.Subject{Index: 2})
-	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Surface, s.Frame, s.Area, In{}) })
+	s := widgettest.New(t, v, func(s *widgettest.Screen) { p.Draw(s.Surface, s.Frame, s.Area, explanation.In{}) })
 	if got := s.Node("story/none").Label; !strings.HasPrefix(got, "Searching") {
 		t.Errorf("before any work, the panel says %q", got)
 	}

@@ -1,4 +1,4 @@
-package sheet
+package picture_test
 
 import (
 	"strings"
@@ -7,6 +7,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
+	"raftarium/viz/picture/sheet"
 )
 
 func TestADescriptionHasTheFactsOfItsLesson(t *testing.T) {
@@ -29,7 +30,7 @@ func TestADescriptionHasTheFactsOfItsLesson(t *testing.T) {
 			t.Fatal(err)
 		}
 		var descriptions []string
-		if err := Walk(t.Context(), builtin.Code(), sc, func(m *Moment) { descriptions = append(descriptions, m.Description()) }); err != nil {
+		if err := sheet.Walk(t.Context(), builtin.Code(), sc, func(m *sheet.Moment) { descriptions = append(descriptions, m.Description()) }); err != nil {
 			t.Fatal(err)
 		}
 		for _, want := range c.want {

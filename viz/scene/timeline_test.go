@@ -1,4 +1,4 @@
-package timeline_test
+package scene_test
 
 import (
 	"reflect"

@@ -1,4 +1,4 @@
-package guide
+package player_test
 
 import (
 	"slices"
@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/tests/builtin"
+	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget/widgettest"
 )
@@ -35,11 +36,11 @@ at 260ms when value x secret note Two of three commit.
 
 // quietOwner owns a player and a guide, and shows nothing.
 type quietOwner struct {
-	guide *Guide
+	guide *guide.Guide
 	file  scenarios.Scenario
 }
 
-func (o *quietOwner) Setting() Setting       { return Setting{File: &o.file} }
+func (o *quietOwner) Setting() guide.Setting { return guide.Setting{File: &o.file} }
 func (o *quietOwner) Halted()                { o.guide.Interrupt() }
 func (*quietOwner) Sentence() string         { return "" }
 func (*quietOwner) Departed()                {}
@@ -55,8 +56,14 @@ func (*quietOwner) ShowError(_, _ string)    {}
 func (*quietOwner) ShowsStory() bool         { return false }
 func (*quietOwner) ExplainsViolations() bool { return false }
 
+// guided is a guide with its player.
+type guided struct {
+	*guide.Guide
+	player *playback.Player
+}
+
 // quizAt returns a guide that rests at a stop of the quiz.
-func quizAt(t *testing.T, stop int) *Guide {
+func quizAt(t *testing.T, stop int) guided {
 	t.Helper()
 	run, err := playback.Open(builtin.Code(), widgettest.Parse(t, quiz), travel.Options{})
 	if err != nil {
@@ -64,8 +71,8 @@ func quizAt(t *testing.T, stop int) *Guide {
 	}
 	owner := &quietOwner{file: scenarios.New("quiz", quiz)}
 	p := playback.NewPlayer(owner, 1000)
-	g := New(p, owner)
-	owner.guide = g
+	owner.guide = guide.New(p, owner)
+	g := guided{owner.guide, p}
 	p.Load(run)
 	g.Begin(builtin.Code())
 	g.JumpTo(stop)
@@ -74,7 +81,7 @@ func quizAt(t *testing.T, stop int) *Guide {
 }
 
 // play lets ticks pass until the run pauses, for at most a virtual second.
-func play(g *Guide) {
+func play(g guided) {
 	for range 1000 {
 		if !g.player.ContinueSeek() && g.player.Playing {
 			g.Pass(time.Millisecond)

@@ -1,0 +1,11 @@
+//go:build !js
+
+package driver
+
+import (
+	"testing"
+
+	"raftarium/internal/slow"
+)
+
+func TestMain(m *testing.M) { slow.Main(m) }
