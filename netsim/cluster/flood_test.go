@@ -63,6 +63,7 @@ func floods(t *testing.T, held bool) {
 // TestALoadOfTheWorldIsNotANodesFault combines high latency, short timeouts and duplication. Any
 // Raft then has many messages in flight.
 func TestALoadOfTheWorldIsNotANodesFault(t *testing.T) {
+	slow.Test(t, "runs until it reaches a limit")
 	s := open(t, config(func(cfg *script.Config) {
 		cfg.Servers, cfg.Clients, cfg.For = 25, 3, 250*time.Millisecond
 		cfg.Timing.ElectionMin, cfg.Timing.ElectionMax, cfg.Timing.Heartbeat = time.Millisecond, 2*time.Millisecond, 500*time.Microsecond

@@ -15,6 +15,7 @@ import (
 // A narrated run stops at its memory limit, always at the same event. The narration and the errors
 // of later actions state the reason.
 func TestARunEndsAtItsLimitOfMemory(t *testing.T) {
+	slow.Test(t, "runs until it reaches a limit")
 	var ends []uint64
 	for range 2 {
 		s := open(t, config(nil), cluster.Options{Narrate: true, Memory: 8 << 20})

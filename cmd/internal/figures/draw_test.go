@@ -12,6 +12,7 @@ import (
 	"raftarium/cmd/internal/article"
 	"raftarium/cmd/internal/manual"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
@@ -84,6 +85,7 @@ func TestAFigureShowsOnlyItsParts(t *testing.T) {
 }
 
 func TestEachStopOfTheBookIsDrawn(t *testing.T) {
+	slow.Test(t, "draws the whole book")
 	files, err := manual.Files(raftarium.Source, manual.Options{
 		Article: func(s scenarios.Scenario, selection article.Selection) ([]article.Stop, error) {
 			return Stops(t.Context(), builtin.Code(), parse(t, s), selection)

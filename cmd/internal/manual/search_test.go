@@ -11,6 +11,7 @@ import (
 
 	"raftarium"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 )
 
 // buildOne is a quicker build, which makes only one file.
@@ -53,6 +54,7 @@ func TestTheIndexHasTheWordsOfTheCommandsSearch(t *testing.T) {
 }
 
 func TestANewIndexGetsANewAddress(t *testing.T) {
+	slow.Test(t, "builds the manual three times")
 	script := regexp.MustCompile(`src="search\.js\?\w+"`)
 	addressWith := func(title string) string {
 		course := []scenarios.Scenario{scenarios.New("own", "# "+title)}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/check"
 )
 
@@ -27,6 +28,7 @@ func TestLaterWritesDoNotChangeTheReason(t *testing.T) {
 }
 
 func TestALongHistoryGetsAReason(t *testing.T) {
+	slow.Test(t, "judges long histories")
 	var text strings.Builder
 	for i := range 300 {
 		fmt.Fprintf(&text, "c1 %d %[1]d.1 put x %[1]d\nc2 %[1]d.2 %[1]d.3 get x -> %d\n", i, min(i, 70))
@@ -61,6 +63,7 @@ func rounds(n, stale, values int) string {
 }
 
 func TestAPartOfAHardHistoryDecidesIt(t *testing.T) {
+	slow.Test(t, "judges long histories")
 	const limit = fullBudget / 100
 	for _, c := range []struct {
 		name, text string

@@ -188,7 +188,7 @@ func outcomesOf(a *Answer) (list []string) {
 
 // The rule: no style changes an answer in silence.
 func TestNoStyleIsMisreadInSilence(t *testing.T) {
-	for seed := range uint64(slow.Count(8, 500)) {
+	for seed := range uint64(slow.Count(3, 500)) {
 		p, initial := examHistory(rand.New(rand.NewPCG(seed, 45)))
 		want := p.enumerate()
 		for _, s := range styles {

@@ -101,6 +101,7 @@ func eachReading(t *testing.T, sc *script.Scenario, visit func(reading)) {
 
 // A hunt finds no bug in a state that it never reaches. With -v, the test prints its counts.
 func TestShortRunsReachTheEdgesWithEveryKindOfRead(t *testing.T) {
+	slow.Test(t, "hunts through many seeds")
 	const seeds = 100
 	o := Default(builtin.Code())
 	runs := map[string]int{} // the number of runs that reach each state

@@ -30,6 +30,7 @@ func eachShortRun(t *testing.T, o Options, runs int, check func(*cluster.Session
 // one in three, and takes a tenth of a second. Each further kind of fault in the short runs lowers
 // that probability, so measure it before you raise these limits.
 func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
+	slow.Test(t, "hunts through many seeds")
 	const mostSeeds, mostSteps = 30, 12
 	code := builtin.Code()
 	o := Default(code)

@@ -214,6 +214,7 @@ func TestSavedFilesKeepOpening(t *testing.T) {
 }
 
 func TestCheckpointsKeepTheirBudget(t *testing.T) {
+	slow.Test(t, "runs until it reaches a limit")
 	r := open(t, benchRun)
 	r.budget = 2 << 20
 	play(r, 90*second)

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/tests/builtin"
 )
 
@@ -83,6 +84,7 @@ func supervised(t *testing.T, behaviour string, p Process) []Result {
 }
 
 func TestALoopAndABlockedTestLoseOnlyTheirPoints(t *testing.T) {
+	slow.Test(t, "waits for a time limit")
 	for _, behaviour := range []string{"loop", "block"} {
 		results := supervised(t, behaviour, Process{Limits: Limits{Patience: shortLimit}})
 		got := results[1]
@@ -96,6 +98,7 @@ func TestALoopAndABlockedTestLoseOnlyTheirPoints(t *testing.T) {
 }
 
 func TestTheLimitOfAnExerciseEndsAllItsTests(t *testing.T) {
+	slow.Test(t, "waits for a time limit")
 	results := supervised(t, "block", Process{Limits: Limits{Time: shortLimit}})
 	for _, got := range results[1:] {
 		if got.Limit != timeLimit || got.NotGraded != 0 || !strings.Contains(got.Reason, "longer than 300ms in all") {

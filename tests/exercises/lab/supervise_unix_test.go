@@ -7,6 +7,8 @@ import (
 	"os/exec"
 	"testing"
 	"time"
+
+	"raftarium/internal/slow"
 )
 
 func init() {
@@ -17,6 +19,7 @@ func init() {
 }
 
 func TestAPauseCostsNoPoints(t *testing.T) {
+	slow.Test(t, "waits for a time limit")
 	results := supervised(t, "pause", Process{Limits: Limits{Time: shortLimit, Patience: shortLimit}})
 	if points, of := Sum(results); points != of {
 		t.Errorf("got %d of %d points: %+v", points, of, results)

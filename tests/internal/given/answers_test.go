@@ -292,6 +292,7 @@ func TestDemonstrationsReplayFromSavedFutures(t *testing.T) {
 }
 
 func TestPracticeQuestions(t *testing.T) {
+	slow.Test(t, "generates many questions")
 	counts, n := tally{}, slow.Count(18, 600)
 	for number := range uint64(n) {
 		q, err := practice.New(code, number)

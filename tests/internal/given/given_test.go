@@ -107,7 +107,7 @@ func TestOverwriteIsAViolationOnlyForCommittedEntries(t *testing.T) {
 
 func TestReachableStatesAreAccepted(t *testing.T) {
 	code, states := builtin.Code(), map[string]bool{}
-	for seed := range uint64(slow.Count(6, 100)) {
+	for seed := range uint64(slow.Count(2, 100)) {
 		o := hunt.Default(code)
 		o.Servers, o.Clients, o.Features = []int{3, 5, 3, 5, 2, 4, 7}[seed%7], 1, nil
 		sc := hunt.Scenario(o, seed)

@@ -123,7 +123,7 @@ func TestAmbiguousRowsAreRefused(t *testing.T) {
 func TestRandomTextIsReadOrRefused(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	pieces := strings.Split("S1/s2/Server/log/leader/term/term 2/S1: 1\n/index 1 2\n/committed 1\n/   /İ/a/é/1/2/12/0/ / /\t/\n/\n/:/：/,/|/(/)/[/]/-/---/#/./*/(x=1)/(x=2)/(é)/ in T2/S1 is down\n/\xff/\u00a0", "/")
-	for range slow.Count(1000, 20_000) {
+	for range slow.Count(300, 20_000) {
 		text := ""
 		for range 1 + random.IntN(12) {
 			text += pieces[random.IntN(len(pieces))]

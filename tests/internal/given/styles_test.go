@@ -106,7 +106,7 @@ func printableLogs(r *rand.Rand) (logs [][]raft.Term) {
 
 // The rule: no style changes the logs in silence, in a file or in the editor.
 func TestNoStyleOfLogsIsMisreadInSilence(t *testing.T) {
-	for seed := range uint64(slow.Count(30, 500)) {
+	for seed := range uint64(slow.Count(8, 500)) {
 		logs := printableLogs(rand.New(rand.NewPCG(seed, 47)))
 		for _, s := range logStyles {
 			text := s.print(logs)

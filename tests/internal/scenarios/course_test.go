@@ -236,6 +236,7 @@ func TestTheSolutionOfEachLessonWins(t *testing.T) {
 
 // The search is deep enough to show that no solution is shorter.
 func TestAllShortAttemptsAtTheLessons(t *testing.T) {
+	slow.Test(t, "tries all short sequences of moves")
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		task := taskIn(t, file)
 		depth := max(len(task.Solution)-1, slow.Count(0, 3))

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/panel/charts"
 )
@@ -73,6 +74,7 @@ func TestTwoFuturesArePresentedOnALargeScreen(t *testing.T) {
 }
 
 func TestTwoFuturesClaimNoEqualityBeforeTheComparison(t *testing.T) {
+	slow.Test(t, "needs a large run")
 	r := charted(t, wide, "for 1s", "1s", "Escape")
 	r.must(r.Seek("500ms"))
 	r.must(r.Do("crash all"))

@@ -167,6 +167,7 @@ func TestCrashIsProposedOnlyOnceAndIfAMajorityRemains(t *testing.T) {
 
 // Other seeds and other delays lead to other elections. A split vote has its own caption.
 func TestTheFirstVisitWithOtherSeeds(t *testing.T) {
+	slow.Test(t, "plays the first visit frame by frame")
 	seeds := slow.Count(1, 60)
 	var captions, words, short int
 	for seed := range seeds {
@@ -209,6 +210,7 @@ func (l *listener) expectProposal() string {
 
 // A hasty user clicks every 2 s, and stops after some clicks.
 func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
+	slow.Test(t, "plays the first visit frame by frame")
 	tour := []string{"button/fire", "button/partition", "button/fire", "button/heal", "button/crash"}
 	for seed := range uint64(slow.Count(1, 20)) {
 		for clicks := range slow.OneIn(2, tour) {
@@ -237,6 +239,7 @@ func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
 }
 
 func TestTheProposalsLeadToTheIntroduction(t *testing.T) {
+	slow.Test(t, "plays the first visit frame by frame")
 	for _, c := range slow.OneIn(4, []struct {
 		size draw.Point
 		want string

@@ -209,6 +209,7 @@ func TestTheGoalWithTheButtons(t *testing.T) {
 // A user does not wait for the end of the first burst. Copies that are in flight then cross the
 // partition, so a stuck entry can survive.
 func TestTheGoalWithAPartitionDuringTheBurst(t *testing.T) {
+	slow.Test(t, "plays the first visit frame by frame")
 	for seed := range uint64(slow.Count(1, 24)) {
 		wait := time.Duration(1+seed%6) * time.Second
 		t.Run(fmt.Sprint(42+seed, " ", wait), func(t *testing.T) {

@@ -124,6 +124,7 @@ func (w *placeWatcher) pass(d time.Duration) {
 }
 
 func TestNoCardOfTheFirstVisitMovesTheServers(t *testing.T) {
+	slow.Test(t, "plays the first visit frame by frame")
 	for _, on := range stillScreens[:slow.Count(1, len(stillScreens))] {
 		for seed := range uint64(slow.Count(1, 8)) {
 			t.Run(fmt.Sprint(on.name, " seed ", setup.FreePlaySeed+seed), func(t *testing.T) {
@@ -231,6 +232,7 @@ func (w *placeWatcher) followLesson(rng *rand.Rand) {
 }
 
 func TestNoCardOfALessonMovesTheServers(t *testing.T) {
+	slow.Test(t, "plays whole lessons frame by frame")
 	for n, on := range stillScreens[:slow.Count(2, len(stillScreens))] {
 		for seed := range uint64(slow.Count(1, 4)) {
 			lessons := slices.Concat(open(t, on.size).library.Lessons, timedLessons(t))

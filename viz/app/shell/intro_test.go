@@ -76,6 +76,7 @@ func (r *rig) checkCue(when string) {
 }
 
 func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
+	slow.Test(t, "plays whole lessons frame by frame")
 	cues := map[int]string{1: `Save "hello"`, 2: "Crash S1", 4: "Cut the network", 6: "Time out S1", 7: "Cut and save", 10: "Crash S1", 12: "Read the word"}
 	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		r := open(t, size)

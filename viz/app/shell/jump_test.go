@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 )
@@ -58,6 +59,7 @@ func busy(t *testing.T) *script.Scenario {
 }
 
 func TestBusyRunsAdvanceByEvents(t *testing.T) {
+	slow.Test(t, "needs a large run")
 	r := openWith(t, wide, Options{Scenario: busy(t)})
 	const most = 20_000
 	ended := r.player.PassTo(netsim.Time(24*time.Hour), most)
@@ -84,6 +86,7 @@ func TestOversizedRunReportsTheTimeReached(t *testing.T) {
 
 // A window that opens at a later time responds from the start, and the user can stop the jump.
 func TestAGoToCanBeStopped(t *testing.T) {
+	slow.Test(t, "needs a large run")
 	r := openWith(t, wide, Options{Scenario: busy(t), Budget: 100})
 	r.Apply(GoTo{At: netsim.Time(24 * time.Hour), Hold: true})
 	if r.player.World.Now() != 0 {

@@ -386,6 +386,7 @@ func crowd(b testing.TB) *rig {
 
 // The layout of a crowded frame may make at most 50 more allocations than that of an empty one.
 func TestACrowdedFrameAllocatesLittle(t *testing.T) {
+	slow.Test(t, "needs a large run")
 	r := crowd(t)
 	if n := len(r.view.InFlight); n < 300 {
 		t.Fatalf("%d messages are on their way, want 300", n)

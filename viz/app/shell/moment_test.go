@@ -167,6 +167,7 @@ func (r *rig) drawsWhole(text string, area draw.Rect) bool {
 }
 
 func TestServersKeepTheirPlacesAndEachMoveHasASentence(t *testing.T) {
+	slow.Test(t, "plays whole lessons frame by frame")
 	for _, file := range slow.OneIn(4, scenarios.Library()) {
 		if !strings.Contains(file.Text, " solution ") {
 			continue

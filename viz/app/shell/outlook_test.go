@@ -204,6 +204,7 @@ func TestAnAnswerScrollsLongLogsToItsEntry(t *testing.T) {
 }
 
 func TestPracticeKeepsItsLogsBesideTheAnswer(t *testing.T) {
+	slow.Test(t, "generates several questions")
 	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		r := open(t, size)
 		r.Apply(exam.NextQuestion{})
@@ -256,6 +257,7 @@ func TestADigitAsksAboutAServerAndEscapeClosesTheAnswer(t *testing.T) {
 }
 
 func TestThePracticeHistoryIsExplainedWithTimes(t *testing.T) {
+	slow.Test(t, "generates several questions")
 	r := open(t, laptop)
 	for r.quiz.History == nil || r.quiz.History.Linearizable != check.Yes {
 		r.Apply(exam.NextQuestion{})

@@ -288,6 +288,7 @@ func TestAScenarioTellsTheStepsOfAnOperation(t *testing.T) {
 }
 
 func TestATrueSentenceStaysAndAPauseKeepsIt(t *testing.T) {
+	slow.Test(t, "plays a long run frame by frame")
 	l := listenToSeed(t, 42)
 	l.untilSaid("Press Fire")
 	l.play(2 * time.Second)
@@ -310,6 +311,7 @@ func TestATrueSentenceStaysAndAPauseKeepsIt(t *testing.T) {
 }
 
 func TestTheSentenceAfterAJumpDependsOnTheInstantOnly(t *testing.T) {
+	slow.Test(t, "jumps to many instants")
 	l := listenToSeed(t, 42)
 	playGoal(l, 0)
 	end, seen := l.view.Events, map[netsim.EventID]voice.Sentence{}
@@ -363,6 +365,7 @@ func TestAutoWaitsAfterAUsersPartition(t *testing.T) {
 
 // Without check-quorum, the old leader stays until the network heals, so the user is in no hurry.
 func TestAutoPlaysOnAfterAPartitionUnderFigure2(t *testing.T) {
+	slow.Test(t, "plays a long run frame by frame")
 	l := listenToFreePlay(t, 42)
 	l.untilSaid("Press Fire")
 	old := l.leader()
@@ -415,6 +418,7 @@ var recordedClaims = func() (all []claim) {
 }()
 
 func TestEachSentenceOfARecordingHasATrueClaim(t *testing.T) {
+	slow.Test(t, "plays a long run frame by frame")
 	files, _ := filepath.Glob("../../../netsim/cluster/recording/testdata/version[12]*.rec.txt")
 	if len(files) == 0 {
 		t.Fatal("there are no recordings")
@@ -441,6 +445,7 @@ func TestEachSentenceOfARecordingHasATrueClaim(t *testing.T) {
 
 // The clients differ in whether they know the leader, so some operations need a redirect.
 func TestAnOwnOperationShowsItsResultSoon(t *testing.T) {
+	slow.Test(t, "plays the first visit frame by frame")
 	starts := map[string]func(*listener){
 		"at the first proposal": func(l *listener) { l.awaitProposal(voice.Fire) },
 		"after the first visit": func(l *listener) { visitPatiently(l, time.Second) },

@@ -16,6 +16,7 @@ import (
 // During the four clicks, each chip has the name and the term of its thing, and the badge counts the cells
 // of its column.
 func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
+	slow.Test(t, "plays the first visit frame by frame")
 	for _, size := range []draw.Point{laptop, handset}[:slow.Count(1, 2)] {
 		r := open(t, size)
 		r.player.Playing = true

@@ -220,6 +220,7 @@ func TestEachStepHasAnAddress(t *testing.T) {
 }
 
 func TestTenThousandNotes(t *testing.T) {
+	slow.Test(t, "needs a large run")
 	var text strings.Builder
 	text.WriteString("servers 1\nworkload none\n")
 	for i := range 10_000 {

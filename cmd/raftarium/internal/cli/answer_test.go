@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"raftarium/internal/slow"
 )
 
 const figure8c = "workload none\nlog s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\n"
@@ -49,6 +51,7 @@ func TestTheScenarioOfAnAnswerRuns(t *testing.T) {
 }
 
 func TestPracticeSheetsDifferAndPrecedeTheKey(t *testing.T) {
+	slow.Test(t, "generates several questions")
 	file := filepath.Join(t.TempDir(), "class.html")
 	command(t.Context(), program(), "", false, "practice", "--students", "2", "--questions", "3", "--sheet", file)
 	page, err := os.ReadFile(file)

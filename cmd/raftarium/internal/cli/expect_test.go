@@ -52,6 +52,7 @@ func TestRunReportsExpectations(t *testing.T) {
 }
 
 func TestExplainTellsTenThousandNotesOfOneInstant(t *testing.T) {
+	slow.Test(t, "needs a large run")
 	_, out, _ := command(t.Context(), program(), lectureHeader+strings.Repeat("at 1s note שלום\n", 10_000), false, "run", "-", "--explain")
 	if n := strings.Count(out, "שלום"); n != 10_000 {
 		t.Errorf("%d notes", n)

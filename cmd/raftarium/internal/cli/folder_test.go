@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/web"
 )
 
@@ -100,6 +101,7 @@ func TestAFolderIsRefusedIfATaskFailsInRun(t *testing.T) {
 }
 
 func TestAFolderDoesNotPlayAVeryLongTask(t *testing.T) {
+	slow.Test(t, "runs until it reaches a limit")
 	const task = "at 1s turn 10s\nat 1s move timeout\nat 1s goal s2 leads \"Won.\"\nat 1s solution Time out S1, Time out S3, Time out S4, Time out S2\nat 1s note Elect S2.\n"
 	dir := folderWith(t, map[string]string{"a.txt": "servers 15\nworkload none\nheartbeat 1ms\nfor 1s\n" + task})
 	var diag strings.Builder

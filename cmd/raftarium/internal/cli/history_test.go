@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftarium/internal/slow"
 )
 
 func TestHistoryHasAStatusForEachAnswer(t *testing.T) {
@@ -44,6 +46,7 @@ func TestHistoryAsJSONHasPointsResultsAndALink(t *testing.T) {
 }
 
 func TestHistoriesOnASheetKeepTheOtherQuestions(t *testing.T) {
+	slow.Test(t, "generates several questions")
 	_, before, _ := command(t.Context(), program(), "", false, "practice", "--questions", "1")
 	_, out, errs := command(t.Context(), program(), "", false, "practice", "--questions", "1", "--histories", "1")
 	logs, _, _ := strings.Cut(before, "Key for")

@@ -22,6 +22,7 @@ func filling(t *testing.T) context.Context {
 
 // A run that uses nearly all memory ends with its findings, and the message names the limit.
 func TestARunEndsBeforeTheMemoryDoes(t *testing.T) {
+	slow.Test(t, "runs until it reaches a limit")
 	status, stdout, stderr := command(filling(t), program(), "", false, "run", "--for", "10h", "--json")
 	var got report
 	if err := json.Unmarshal([]byte(stdout), &got); err != nil {
@@ -47,6 +48,7 @@ func TestFindingsCountMoreThanTheEndOfTheMemory(t *testing.T) {
 
 // A hunt does not wait for the runs in progress, because they use the memory.
 func TestAHuntEndsBeforeTheMemoryDoes(t *testing.T) {
+	slow.Test(t, "runs until it reaches a limit")
 	status, stdout, stderr := command(filling(t), program(), "", false, "hunt", "--seeds", "1000000", "--jobs", "2", "--for", "4s", "--json")
 	var sum huntSummary
 	lines := strings.Split(strings.TrimSpace(stdout), "\n")

@@ -202,6 +202,7 @@ func worstExpansion() (worst string) {
 }
 
 func TestImportAcceptsEachExportUpToTheLimits(t *testing.T) {
+	slow.Test(t, "imports values of a megabyte")
 	type sizes struct{ key, value int }
 	for _, fill := range slow.OneIn(3, []string{worstExpansion(), "\xff", "é"}) {
 		filled := func(size int) string {
@@ -286,6 +287,7 @@ func TestImportTimesOutOnlyWithoutProgress(t *testing.T) {
 }
 
 func TestValuesReturnAndSwapExactly(t *testing.T) {
+	slow.Test(t, "imports values of a megabyte")
 	run := startServer(t)
 	old := ""
 	for _, value := range []string{"port=80\n", "\n\n", "\r\n\x00\xff", "\ufeffa", strings.Repeat("\n", live.MaxValue), ""} {

@@ -176,6 +176,7 @@ func TestRetryOfAConditionalWriteReturnsTheFirstResult(t *testing.T) {
 }
 
 func TestCompareAndSwapOfTheLargestValues(t *testing.T) {
+	slow.Test(t, "sends large values")
 	t.Parallel()
 	c := startCluster(t, 2, Config{})
 	key, old := strings.Repeat("k", wire.MaxKey), ""

@@ -157,6 +157,7 @@ func slowLink(t *testing.T, to string, slow *atomic.Bool) string {
 }
 
 func TestLargeValueOnASlowLinkKeepsTheLeader(t *testing.T) {
+	slow.Test(t, "waits for a slow link")
 	t.Parallel()
 	c := startCluster(t, 2, Config{})
 	var slow atomic.Bool

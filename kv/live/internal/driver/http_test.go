@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/kv/live/internal/wire"
 	"raftarium/raft"
@@ -107,6 +108,7 @@ func TestHTTPRefusals(t *testing.T) {
 
 // These clients send a whole request before they read.
 func TestSimpleHTTPClients(t *testing.T) {
+	slow.Test(t, "sends large values")
 	t.Parallel()
 	c := startCluster(t, 1, Config{})
 	must(t, c.put("x", strings.Repeat("v", 100_000)))

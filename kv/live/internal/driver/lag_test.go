@@ -35,6 +35,7 @@ func (c *virtualCluster) healthUnderWrites(id raft.ID, rate, size, seconds int) 
 }
 
 func TestFollowerIsHealthyUnlessItsLagGrows(t *testing.T) {
+	slow.Test(t, "waits for a slow link")
 	t.Parallel()
 	tests := []struct{ rate, size, minLog int }{
 		{256 * kbit, 20_000, 0},

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/kv/live/internal/livetest"
 	"raftarium/raft"
@@ -30,6 +31,7 @@ func (c *virtualCluster) slowClient(rate int) *atomic.Int64 {
 }
 
 func TestSlowClientSendsEachValueOnce(t *testing.T) {
+	slow.Test(t, "sends large values")
 	rates := []int{2 * mbit, 256 * kbit, 5 * mbit}
 	loads := []load{{100, 20_000}, {2, 1000_000}, {256, 1000}}
 	runGrid(t, []raft.ID{3, 1}, []string{"client"}, rates, loads, func(t *testing.T, c *virtualCluster, p gridPoint) {

@@ -77,6 +77,7 @@ func TestTheProposalBringsBackAMajority(t *testing.T) {
 
 // Under Figure 2, each isolated or paused leader stays one, and a retried operation gets a second entry.
 func TestSentencesOfSeveralLeadersAndCopies(t *testing.T) {
+	slow.Test(t, "plays a long run")
 	used := map[string]int{}
 	for seed := range slow.Count(6, 50) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -182,6 +182,7 @@ func TestTheFirstCaptionDescribesTheCluster(t *testing.T) {
 }
 
 func TestSentencesOfSnapshots(t *testing.T) {
+	slow.Test(t, "plays a long run")
 	p := newPlayer(t, "snapshot 3000\nbandwidth 50Mbit\n"+figure2)
 	p.do("timeout s1; 1s; crash s2")
 	for range 4 {

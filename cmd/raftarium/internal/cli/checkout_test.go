@@ -1,4 +1,4 @@
-package checkout
+package cli
 
 import (
 	"os"
@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"raftarium/cmd/raftarium/internal/checkout"
 )
 
 func TestEditedFilesOfStudentsAreListedAndNoOthers(t *testing.T) {
@@ -40,20 +42,20 @@ func TestEditedFilesOfStudentsAreListedAndNoOthers(t *testing.T) {
 		}
 	}
 	write("as given\n")
-	if got := Edited(root, ""); got != nil {
+	if got := checkout.Edited(root, ""); got != nil {
 		t.Errorf("outside of a repository: %v", got)
 	}
 	git("init", "-q")
 	git("add", ".")
 	git("commit", "-qm", "given")
-	if got := Edited(root, ""); got != nil {
+	if got := checkout.Edited(root, ""); got != nil {
 		t.Errorf("nothing was edited: %v", got)
 	}
 	write("edited\n")
-	if got := Edited(root, ""); !slices.Equal(got, []string{"01-election/node.go", "02-replication/node.go"}) {
+	if got := checkout.Edited(root, ""); !slices.Equal(got, []string{"01-election/node.go", "02-replication/node.go"}) {
 		t.Errorf("edited: %v", got)
 	}
-	if got := Edited(root, "02-replication"); !slices.Equal(got, []string{"02-replication/node.go"}) {
+	if got := checkout.Edited(root, "02-replication"); !slices.Equal(got, []string{"02-replication/node.go"}) {
 		t.Errorf("of exercise 2: %v", got)
 	}
 }
