@@ -12,8 +12,6 @@ import (
 	"path/filepath"
 	"slices"
 	"time"
-
-	"github.com/andybalholm/brotli"
 )
 
 // form is a content coding of HTTP.
@@ -36,10 +34,17 @@ const (
 	Quick Effort = iota
 	// Thorough is for a site that is built once and downloaded often. It takes some seconds.
 	Thorough
+	// Fastest is for a user who waits for the page on the machine that builds it. It takes about half a
+	// second, and the files are up to a fifth larger than with Quick.
+	Fastest
 )
 
 func (e Effort) level(to form) int {
 	switch {
+	case to == gzipForm && e == Fastest:
+		return 4
+	case e == Fastest:
+		return 2
 	case to == gzipForm && e == Thorough:
 		return gzip.BestCompression
 	case to == gzipForm:
@@ -59,7 +64,9 @@ func (e Effort) compress(data []byte, to form) ([]byte, error) {
 	var w io.WriteCloser
 	switch to {
 	case brotliForm:
-		w = brotli.NewWriterLevel(&b, e.level(to))
+		if w = newBrotliWriter(&b, e.level(to)); w == nil {
+			return nil, nil
+		}
 	case gzipForm:
 		z, err := gzip.NewWriterLevel(&b, e.level(to))
 		if err != nil {

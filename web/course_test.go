@@ -27,7 +27,7 @@ func TestACourseIsPartOfThePageAndOfItsBuild(t *testing.T) {
 }
 
 func TestThePageHasAPlaceForTheNameOfACourse(t *testing.T) {
-	site, err := assemble(parts{}, Quick.compress)
+	site, err := assemble(parts{}, Fastest.compress)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 func TestAManualIsWrittenReplacedAndServed(t *testing.T) {
-	site, err := assemble(parts{wasm: []byte("wasm"), exec: []byte("exec")}, Quick.compress)
+	site, err := assemble(parts{wasm: []byte("wasm"), exec: []byte("exec")}, Fastest.compress)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,7 +40,7 @@ func TestAManualIsWrittenReplacedAndServed(t *testing.T) {
 }
 
 func TestAManualOnDemandKeepsNoPage(t *testing.T) {
-	site, err := assemble(parts{wasm: []byte("wasm"), exec: []byte("exec")}, Quick.compress)
+	site, err := assemble(parts{wasm: []byte("wasm"), exec: []byte("exec")}, Fastest.compress)
 	if err != nil {
 		t.Fatal(err)
 	}

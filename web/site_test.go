@@ -2,6 +2,7 @@ package web
 
 import (
 	"bytes"
+	"compress/gzip"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -20,6 +21,8 @@ import (
 	"testing"
 	"testing/fstest"
 	"time"
+
+	"github.com/andybalholm/brotli"
 )
 
 // testSite returns a site with text in place of a program.
@@ -28,7 +31,7 @@ func testSite(t *testing.T, wasm string) *Site {
 	s, err := assemble(parts{
 		wasm: []byte("\x00asm" + strings.Repeat(wasm, 1000)),
 		exec: []byte("globalThis.Go = class {};"),
-	}, Quick.compress)
+	}, Fastest.compress)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -522,6 +525,25 @@ func TestTheCacheKeepsTheNewestBuildsOnly(t *testing.T) {
 	}
 	if _, err := os.Stat(inUse); err != nil {
 		t.Errorf("the one in use was removed: %v", err)
+	}
+}
+
+func TestEachEffortKeepsTheData(t *testing.T) {
+	data := bytes.Repeat([]byte("a line of a program\n"), 1000)
+	for _, effort := range []Effort{Quick, Thorough, Fastest} {
+		f := File{Name: "program", Data: data}
+		if err := f.compress(effort.compress); err != nil {
+			t.Fatal(err)
+		}
+		fromGzip, err := gzip.NewReader(bytes.NewReader(f.Gzip))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for to, r := range map[form]io.Reader{gzipForm: fromGzip, brotliForm: brotli.NewReader(bytes.NewReader(f.Brotli))} {
+			if got, err := io.ReadAll(r); err != nil || !bytes.Equal(got, data) {
+				t.Errorf("effort %d: %s gives %d bytes and the error %v, want the %d of the file", effort, to, len(got), err, len(data))
+			}
+		}
 	}
 }
 

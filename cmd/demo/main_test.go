@@ -53,7 +53,7 @@ func TestMistakesAreReportedBeforeTheBuild(t *testing.T) {
 // dependencies returns the packages that a program links, without the path of this module.
 func dependencies(t *testing.T, program string) (ours, others []string) {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), "go", "list", "-deps", program)
+	cmd := exec.CommandContext(t.Context(), "go", "list", "-deps", "-tags="+serverTags, program)
 	cmd.Dir = "../.."
 	out, err := cmd.Output()
 	if err != nil {
@@ -89,7 +89,10 @@ func TestTheServerLinksOnlyThePageAndTheManual(t *testing.T) {
 		"cmd/demo/internal/server", "internal/webstart", "cmd/internal/manual", "cmd/internal/article", "internal/glossary",
 		"docs/scenarios", "netsim/cluster/script/plain", "netsim/cluster/internal/words", "raft", "kv", "kv/internal/varint",
 	}
-	ours, _ := dependencies(t, serverPackage)
+	ours, others := dependencies(t, serverPackage)
+	if slices.Contains(others, "github.com/andybalholm/brotli") {
+		t.Error("the server links the encoder of Brotli")
+	}
 	for _, p := range ours {
 		if !strings.HasPrefix(p, "web") && !slices.Contains(allowed, p) {
 			t.Errorf("the server links %s", p)
@@ -111,6 +114,22 @@ func get(t *testing.T, address string) string {
 	return string(page)
 }
 
+// encodingOf returns the encoding in which a browser gets a file.
+func encodingOf(t *testing.T, address string) string {
+	t.Helper()
+	req, err := http.NewRequestWithContext(t.Context(), http.MethodHead, address, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	req.Header.Set("Accept-Encoding", "gzip, deflate, br")
+	res, err := http.DefaultClient.Do(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer res.Body.Close()
+	return res.Header.Get("Content-Encoding")
+}
+
 func TestDemoServesThePageAndTheBookUntilItIsInterrupted(t *testing.T) {
 	slow.Test(t, "builds the page")
 	ctx, interrupt := context.WithCancel(t.Context())
@@ -124,8 +143,13 @@ func TestDemoServesThePageAndTheBookUntilItIsInterrupted(t *testing.T) {
 	line, _ := bufio.NewReader(printed).ReadString('\n')
 	address := regexp.MustCompile(`http://[^;]+`).FindString(line)
 
-	if page := get(t, address); !strings.Contains(page, ".wasm") {
-		t.Errorf("the page names no WebAssembly:\n%s", page)
+	page := get(t, address)
+	program := regexp.MustCompile(`raftarium\.\w+\.wasm`).FindString(page)
+	if program == "" {
+		t.Fatalf("the page names no WebAssembly:\n%s", page)
+	}
+	if got := encodingOf(t, address+program); got != "gzip" {
+		t.Errorf("a browser gets the WebAssembly in the encoding %q, want gzip", got)
 	}
 	chapter := get(t, address+"manual/lesson-6.html")
 	for strings.Contains(chapter, "<h1>Drawing the figures") { // each request waits for a while

@@ -18,7 +18,10 @@ import (
 	"raftarium/web/gotool"
 )
 
-const serverPackage = "./cmd/demo/internal/server"
+const (
+	serverPackage = "./cmd/demo/internal/server"
+	serverTags    = "nobrotli"
+)
 
 // warmBuild is the time within which the go command finds that the server is up to date.
 const warmBuild = time.Second
@@ -90,7 +93,7 @@ func serverFile(dir string) (string, error) {
 // buildServer keeps the user's Go settings, unlike the build of the page. They have built this program,
 // so the server reuses its compiled packages.
 func buildServer(ctx context.Context, dir, file string) error {
-	cmd := exec.CommandContext(ctx, "go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", file, serverPackage)
+	cmd := exec.CommandContext(ctx, "go", "build", "-buildvcs=false", "-tags="+serverTags, "-ldflags=-s -w", "-o", file, serverPackage)
 	cmd.Dir = dir
 	output, err := cmd.CombinedOutput()
 	if err == nil {

@@ -70,7 +70,7 @@ func buildSite(ctx context.Context) (*web.Site, error) {
 	})
 	go readManual()
 
-	site, err := web.Build(ctx, web.Options{Dir: source.Dir, Package: webstart.PagePackage, Tags: webstart.PageTags, Effort: web.Quick})
+	site, err := web.Build(ctx, web.Options{Dir: source.Dir, Package: webstart.PagePackage, Tags: webstart.PageTags, Effort: web.Fastest})
 	if err != nil {
 		return nil, err
 	}
