@@ -451,7 +451,7 @@ func TestWithoutALivenessOrCostRuleNothingWrongIsSeen(t *testing.T) {
 		if r.Kind == raft.Safety {
 			continue
 		}
-		for seed := range uint64(50) {
+		for seed := range uint64(slow.Count(15, 50)) {
 			if wrong := newWorld(seed, implicit, r.Name).run(); wrong != "" && !strings.Contains(wrong, "progress") {
 				t.Errorf("without %s, seed %d: %s", r.Name, seed, wrong)
 			}

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"raftarium/internal/slow"
 )
 
 // resent returns the payloads of the copies that a Resend delivers, in the order of their arrival.
@@ -38,7 +40,7 @@ func (l *modelledLink) send(m int, sized bool) {
 }
 
 func TestResendRepeatsTheLastDistinctMessagesOfEachClone(t *testing.T) {
-	for seed := range uint64(30) {
+	for seed := range uint64(slow.Count(6, 30)) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		net := Network{Latency: Range{time.Millisecond, 9 * time.Millisecond}, Loss: Percent(30), Duplicate: Percent(20), Reorder: Percent(20)}
 		links := []*modelledLink{{sim: New(seed, 2, net)}}

@@ -14,11 +14,12 @@ import (
 )
 
 func TestARunThatNeverServesHasNoProgress(t *testing.T) {
-	slowLinks := func(c *script.Config) { c.Latency = netsim.Exactly(400 * time.Millisecond) }
+	slow.Test(t, "plays long runs")
+	slow := func(c *script.Config) { c.Latency = netsim.Exactly(400 * time.Millisecond) }
 	hasty := func(c *script.Config) {
 		c.Timing.ElectionMin, c.Timing.ElectionMax = time.Millisecond, time.Millisecond
 	}
-	for name, change := range slow.OneKeyIn(2, map[string]func(*script.Config){"slow links": slowLinks, "hasty timers": hasty}) {
+	for name, change := range map[string]func(*script.Config){"slow links": slow, "hasty timers": hasty} {
 		s, v := run(t, config(change))
 		if s.Stats().Committed > 0 {
 			t.Errorf("%s: something was committed, so this proves nothing", name)
@@ -52,7 +53,7 @@ func TestAStallAfterProgressCounts(t *testing.T) {
 
 // A cluster is not stalled if it commits slowly, or if the network changed shortly before the end.
 func TestASlowClusterThatServesIsNotStalled(t *testing.T) {
-	for _, what := range slow.OneIn(3, []string{
+	for _, what := range []string{
 		"for 20s\nat 1s latency 90ms\n",
 		"for 20s\nelection 2s..4s\nat 10s disk 1s\n",
 		"for 20s\nelection 2s..4s\nat 12s latency 500ms\n",
@@ -60,7 +61,7 @@ func TestASlowClusterThatServesIsNotStalled(t *testing.T) {
 		"for 20s\nat 1s latency 400ms\nat 19s latency 5ms\n",
 		"for 20s\nat 18s disk 1500ms\n",
 		"workload none\nlatency 400ms\nfor 20s\nat 10s append c1 x a\nat 19995ms latency 5ms\n",
-	}) {
+	} {
 		if _, v := play(t, what); v.Progress == check.No {
 			t.Errorf("%s: verdict %+v", what, v)
 		}

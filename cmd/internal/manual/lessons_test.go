@@ -6,6 +6,7 @@ import (
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
 )
 
 // sampleArticle gives the same stops to each lesson, except to one that is called "empty".
@@ -42,6 +43,7 @@ func TestALessonHasItsOwnOrderAndFoldsItsAnswers(t *testing.T) {
 }
 
 func TestEachLessonOfACourseHasAPageOfItsOwn(t *testing.T) {
+	slow.Test(t, "builds a manual of its own")
 	o := Options{CourseName: "<mine>", Article: sampleArticle}
 	for _, name := range []string{"index", "lesson-1", "Week 1", "week#1", "выборы", "empty"} {
 		o.Course = append(o.Course, scenarios.New(name, "# <b>"+name))

@@ -157,6 +157,7 @@ func TestEveryPageListsAllPagesAndLeadsToTheNext(t *testing.T) {
 }
 
 func TestTheIndexHasEachHeadingAndTheRowsOfTables(t *testing.T) {
+	slow.Test(t, "builds a manual of its own")
 	files := build(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New("own", "")}})
 	delete(files, wholeBookPage) // it only repeats the chapters
 	entries := readIndex(t, files).Sections

@@ -9,6 +9,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"raftarium/internal/slow"
 	"raftarium/kv"
 )
 
@@ -100,7 +101,7 @@ func guesses(r *rand.Rand) *Judge {
 // reduction must also hold if each other Put may.
 func TestAnswersAndProofsAgreeWithPorcupine(t *testing.T) {
 	rules := map[string]int{"must see it": 0, "first value": 0, "cannot make": 0, "twice": 0, "opposite": 0, "unmarked": 0}
-	for seed := range uint64(800) {
+	for seed := range uint64(slow.Count(300, 800)) {
 		j := guesses(rand.New(rand.NewPCG(seed, 2)))
 		h := keyHistory(j, "x")
 		want, _ := linearize(j.byKey()[0], finalSteps)

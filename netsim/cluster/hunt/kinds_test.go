@@ -98,6 +98,7 @@ func shortRunsOf(t *testing.T, o Options) []string {
 func hasMarker(run string) bool { return strings.Contains(run, marker.Key) }
 
 func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
+	slow.Test(t, "draws all runs of a hunt several times")
 	full := namedHunt()
 	featureless := namedHunt()
 	featureless.Features = nil // other subjects take some turns

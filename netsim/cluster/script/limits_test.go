@@ -5,6 +5,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"raftarium/internal/slow"
 )
 
 // repeated is a reader of n times the same text.
@@ -17,6 +19,7 @@ func repeated(text string, n int) io.Reader {
 }
 
 func TestLimitsHoldAndRefusalsAreCheap(t *testing.T) {
+	slow.Test(t, "parses files of many megabytes")
 	const megabyte = 1 << 20
 	comment := "#" + strings.Repeat("x", megabyte/32-2) + "\n"
 	for _, test := range []struct {

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -17,6 +18,7 @@ import (
 // A run in which a condition did not become true in time is reduced. The small run fails with the
 // same wrong machine, and not with a correct one.
 func TestARunInWhichSomethingDidNotComeIsMadeSmall(t *testing.T) {
+	slow.Test(t, "reduces a long run")
 	code := cluster.Code{
 		Raft: raft.Implementation{Name: "spoilt", New: func() raft.Machine {
 			// It applies no entry after index 9.

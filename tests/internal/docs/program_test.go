@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"raftarium/internal/slow"
 	"regexp"
 	"slices"
 	"strconv"
@@ -37,9 +38,13 @@ func TestMain(m *testing.M) {
 	os.Exit(status)
 }
 
-// run returns the standard output of a command. Its exit status does not matter.
+// run returns the standard output of a command. Its exit status does not matter. It skips the test unless
+// that is a slow run or renews the manual.
 func run(t *testing.T, args ...string) string {
 	t.Helper()
+	if !*update {
+		slow.Test(t, "builds the program")
+	}
 	program, err := build()
 	if err != nil {
 		t.Fatal(err)

@@ -30,7 +30,7 @@ func tables(t *testing.T) map[string]string {
 	own := builtin.Code()
 	return map[string]string{
 		"keys": keys(), "actions": actions(), "settings": settings(t), "rules": rules(&own),
-		"commands": commands(t), "limits": limitTable(t), "scenarios": library(),
+		"limits": limitTable(t), "scenarios": library(),
 	}
 }
 
@@ -214,6 +214,11 @@ func TestTheTablesOfTheReferenceAreThoseOfTheProgram(t *testing.T) {
 			return table
 		})
 	}
+}
+
+func TestTheTablesOfTheCommandsAreThoseOfTheirHelp(t *testing.T) {
+	want := commands(t)
+	renewTable(t, "commands", func(string) string { return want })
 }
 
 // renewTable finds the page that has a table, and compares the table with the result of generate.

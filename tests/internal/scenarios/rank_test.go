@@ -45,6 +45,7 @@ func TestEachQuestionFindsItsAnswerFirst(t *testing.T) {
 }
 
 func TestMostRewordingsFindTheirAnswer(t *testing.T) {
+	slow.Test(t, "ranks many queries")
 	data, err := os.ReadFile("testdata/rewordings.txt")
 	if err != nil {
 		t.Fatal(err)

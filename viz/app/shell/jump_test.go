@@ -14,6 +14,7 @@ import (
 
 // The world keeps only the newest notes, but the timeline shows all notes of a jump.
 func TestTimelineShowsSkippedEvents(t *testing.T) {
+	slow.Test(t, "needs a large run")
 	const end = netsim.Time(20 * time.Second)
 	jumps := map[string]func(r *rig){
 		"GoTo": func(r *rig) { r.goTo(end) },

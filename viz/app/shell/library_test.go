@@ -134,7 +134,7 @@ type manualHost struct{ browsingHost }
 func (*manualHost) Manual() string { return "manual/" }
 
 func TestTheLibraryAndEachEndLeadToTheBook(t *testing.T) {
-	for _, size := range []draw.Point{laptop, handset} {
+	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		r := open(t, size)
 		host := &manualHost{browsingHost{Host: r.host}}
 		r.model.host = host

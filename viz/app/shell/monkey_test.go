@@ -80,6 +80,7 @@ func monkey(r *rig, rng *rand.Rand) {
 
 // A very long scenario can be opened and saved without a loss.
 func TestALongScenarioOpens(t *testing.T) {
+	slow.Test(t, "needs a large run")
 	sc := setup.Initial()
 	for i := range 2000 {
 		sc.Steps = append(sc.Steps, script.Step{At: 1e9, Action: script.Note{Text: "line " + strconv.Itoa(i)}})

@@ -63,6 +63,7 @@ func TestAnOpenQuestionHidesTheOutlook(t *testing.T) {
 }
 
 func TestPracticeExplainsShowsAndContinues(t *testing.T) {
+	slow.Test(t, "generates several questions")
 	r := open(t, draw.Point{X: 390, Y: 664})
 	r.key(">")
 	r.click("library/practice")

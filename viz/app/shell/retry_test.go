@@ -27,7 +27,7 @@ func (r *rig) awaitTip(title string) string {
 func (r *rig) x() string { return string(r.view.Leader().KV.Keys[0].Value) }
 
 func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
-	for _, size := range []draw.Point{laptop, handset} {
+	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
 		for seed := range uint64(slow.Count(1, 4)) {
 			r := open(t, size)
 			r.Apply(newSeed{seed})

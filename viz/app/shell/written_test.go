@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/viz/draw"
 )
 
@@ -55,6 +56,7 @@ func TestADroppedHistoryOpensOrNamesItsMistake(t *testing.T) {
 }
 
 func TestPracticeAsksAHistoryAfterThreeQuestions(t *testing.T) {
+	slow.Test(t, "generates several questions")
 	r := open(t, draw.Point{X: 390, Y: 664})
 	r.host.Store(practiceKey, "2")
 	r.key(">")

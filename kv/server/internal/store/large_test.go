@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"raftarium/internal/slow"
 )
 
 func userKey(n int) []byte { return fmt.Appendf(nil, "/users/%d/profile/settings", n) }
@@ -122,6 +124,7 @@ func TestEmptyValuesFreeTheirKeys(t *testing.T) {
 }
 
 func TestLargeStoreNeedsLittleMoreThanItsSize(t *testing.T) {
+	slow.Test(t, "needs a large store")
 	const keys, size = 50_000, 100
 	var s Store
 	value := make([]byte, size)

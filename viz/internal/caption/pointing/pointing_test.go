@@ -72,7 +72,7 @@ func checkBadge(t *testing.T, v *cluster.View, subject scene.Subject) {
 
 func TestTheMarksOfTheLibraryAreTrue(t *testing.T) {
 	badges := 0
-	for _, file := range scenarios.Library() {
+	for _, file := range slow.OneIn(2, scenarios.Library()) {
 		sc := widgettest.Parse(t, file.Text)
 		stops, err := lecture.Stops(builtin.Code(), sc)
 		if err != nil {
