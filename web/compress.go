@@ -30,12 +30,12 @@ type compressor func(data []byte, to form) ([]byte, error)
 type Effort int
 
 const (
-	// Quick is for a server on the machine that built the site. It takes about two seconds.
+	// Quick is for a server that builds the site at its start, and may serve a class. It takes a few seconds.
 	Quick Effort = iota
 	// Thorough is for a site that is built once and downloaded often. It takes some seconds.
 	Thorough
-	// Fastest is for a user who waits for the page on the machine that builds it. It takes about half a
-	// second, and the files are up to a fifth larger than with Quick.
+	// Fastest is for one user on loopback, where the size hardly matters. It takes about half a second,
+	// and the files are up to a fifth larger than with Quick.
 	Fastest
 )
 

@@ -24,7 +24,6 @@ func rough(seed uint64) script.Config {
 
 // TestClonesGoOnAlikeAtTheSameTime detects mutable memory that clones share. Run it with -race.
 func TestClonesGoOnAlikeAtTheSameTime(t *testing.T) {
-	slow.Test(t, "plays long runs")
 	for seed := uint64(1); seed <= uint64(slow.Count(1, 4)); seed++ {
 		opt := cluster.Options{Narrate: true, VerifyMessages: true, Completions: true}
 		s := open(t, rough(seed), opt)

@@ -112,10 +112,6 @@ func TestShortRunsReachTheEdgesWithEveryKindOfRead(t *testing.T) {
 	}
 
 	for i := range uint64(seeds * ShortRuns) {
-		allReached := slices.Min(slices.Collect(maps.Values(runs))) > 0
-		if allReached && !slow.On() {
-			break
-		}
 		seed := shortSeed(1+i/ShortRuns, int(i%ShortRuns))
 		if subjectOf(&o, seed).name != "edges" {
 			continue

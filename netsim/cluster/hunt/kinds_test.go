@@ -107,7 +107,7 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 	}
 	want := allRuns()
 
-	for halves, place := range []string{"first", "in the middle", "last"}[:slow.Count(1, 3)] {
+	for halves, place := range []string{"first", "in the middle", "last"} {
 		t.Run(place, func(t *testing.T) {
 			markerStory := func(s *schedule, at time.Duration) time.Duration {
 				markerFault(s, at)

@@ -35,7 +35,7 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 	code := builtin.Code()
 	o := Default(code)
 	o.Without = []string{"refusal-omits-round"}
-	for start := range uint64(slow.Count(1, 10)) {
+	for start := range uint64(10) {
 		from := 1 + start*1000
 		var trial Trial
 		for seed := from; trial.Scenario == nil || !trial.Failed(); seed++ {
@@ -48,7 +48,7 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 			}
 		}
 		// The last steps of a reduction cost most, so a default run stops halfway.
-		goal := slow.Count(max(len(trial.Scenario.Steps)/2, mostSteps), mostSteps)
+		goal := mostSteps
 		small, err := Minimize(code, trial.Scenario, check.Linearizability, DefaultEffort, func(m Minimal) bool {
 			return len(m.Scenario.Steps) > goal
 		})

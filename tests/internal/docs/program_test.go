@@ -6,13 +6,14 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"raftarium/internal/slow"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"sync"
 	"testing"
+
+	"raftarium/internal/slow"
 )
 
 var temp string // the folder of the program, "" before it is built

@@ -239,7 +239,7 @@ func TestAllShortAttemptsAtTheLessons(t *testing.T) {
 	slow.Test(t, "tries all short sequences of moves")
 	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
 		task := taskIn(t, file)
-		depth := max(len(task.Solution)-1, slow.Count(0, 3))
+		depth := max(len(task.Solution)-1, 3)
 		search(t, firstPosition(t, task, false), depth, func(p solve.Position) { checkAttempt(t, file.Name, p) })
 	})
 }

@@ -101,7 +101,7 @@ func TestAnEmbeddedPageAddsNoEntry(t *testing.T) {
 // The figures of the book open these addresses.
 func TestAnEmbedPlaysToTheNextStopUnlessItIsPaused(t *testing.T) {
 	slow.Test(t, "plays whole lessons frame by frame")
-	for _, lesson := range slow.OneIn(14, open(t, wide).library.Lessons) {
+	for _, lesson := range open(t, wide).library.Lessons {
 		first := open(t, wide)
 		first.OpenAddress(link.Start{Open: lesson.Name, Step: 1}.Encode(), true)
 		stops := first.guide.Stops()

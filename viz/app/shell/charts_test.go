@@ -159,7 +159,7 @@ func TestFigure8SideBySide(t *testing.T) {
 
 // The views of a run that continues after a question equal those of a run that continues in another way.
 func TestNoViewShowsEventsAfterAQuestion(t *testing.T) {
-	slow.Test(t, "plays a long run frame by frame")
+	slow.Test(t, "draws every view of two runs")
 	const start = "workload none\nfor 3s\nat 990ms put c1 x a\nat 1s ask \"Done?\" right \"Yes\" \"Secret.\" | \"No\" \"Secret.\"\n"
 	var rigs [2]*rig
 	for i, rest := range []string{"at 1.2s get c2 x", "at 1001ms crash all\nat 1.5s clients 9\nat 2s put c9 y b"} {

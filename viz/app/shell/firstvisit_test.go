@@ -168,7 +168,7 @@ func TestCrashIsProposedOnlyOnceAndIfAMajorityRemains(t *testing.T) {
 // Other seeds and other delays lead to other elections. A split vote has its own caption.
 func TestTheFirstVisitWithOtherSeeds(t *testing.T) {
 	slow.Test(t, "plays the first visit frame by frame")
-	seeds := slow.Count(1, 60)
+	seeds := 60
 	var captions, words, short int
 	for seed := range seeds {
 		v := visitPatiently(listenToFreePlay(t, uint64(seed+1)), time.Duration(seed%6)*time.Second)
@@ -188,7 +188,7 @@ func TestTheFirstVisitWithOtherSeeds(t *testing.T) {
 		captions, words = captions+len(v.lines), words+v.words()
 	}
 	t.Logf("%d visits have %.1f captions and %d words on average", seeds, float64(captions)/float64(seeds), words/seeds)
-	if slow.On() && (captions > 16*seeds || short > seeds/3) { // averages need many seeds
+	if captions > 16*seeds || short > seeds/3 {
 		t.Errorf("%d visits have %d captions, and %d are cut short", seeds, captions, short)
 	}
 }
@@ -212,8 +212,8 @@ func (l *listener) expectProposal() string {
 func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
 	slow.Test(t, "plays the first visit frame by frame")
 	tour := []string{"button/fire", "button/partition", "button/fire", "button/heal", "button/crash"}
-	for seed := range uint64(slow.Count(1, 20)) {
-		for clicks := range slow.OneIn(2, tour) {
+	for seed := range uint64(20) {
+		for clicks := range tour {
 			t.Run(fmt.Sprint("seed ", 42+seed, " clicks ", clicks), func(t *testing.T) {
 				l := listenToFreePlay(t, 42+seed)
 				for _, id := range tour[:clicks] {
@@ -227,7 +227,7 @@ func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
 				if got != tour[clicks] && (clicks != 2 || got != "button/heal" || l.idle()) {
 					t.Fatalf("the caption proposes %s, want %s:\n%v", got, tour[clicks], l)
 				}
-				for range slow.Count(3, 10) {
+				for range 10 {
 					l.play(2 * time.Second)
 					if l.sentenceNow().Next == voice.NoStep || l.expectProposal() != got {
 						t.Fatalf("the caption withdraws its proposal:\n%v", l)
@@ -240,7 +240,7 @@ func TestTheCaptionAtRestProposesTheHighlightedControl(t *testing.T) {
 
 func TestTheProposalsLeadToTheIntroduction(t *testing.T) {
 	slow.Test(t, "plays the first visit frame by frame")
-	for _, c := range slow.OneIn(4, []struct {
+	for _, c := range []struct {
 		size draw.Point
 		want string
 	}{
@@ -248,7 +248,7 @@ func TestTheProposalsLeadToTheIntroduction(t *testing.T) {
 		{draw.Point{X: 1000, Y: 700}, "fire partition fire heal crash more top/lessons"},
 		{handset, "fire partition fire heal crash more menu/program"},
 		{draw.Point{X: 320, Y: 568}, "fire partition fire heal crash more menu/program"},
-	}) {
+	} {
 		size, want := c.size, c.want
 		l := &listener{rig: open(t, size)}
 		l.player.Playing = true

@@ -210,7 +210,7 @@ func TestTheGoalWithTheButtons(t *testing.T) {
 // partition, so a stuck entry can survive.
 func TestTheGoalWithAPartitionDuringTheBurst(t *testing.T) {
 	slow.Test(t, "plays the first visit frame by frame")
-	for seed := range uint64(slow.Count(1, 24)) {
+	for seed := range uint64(24) {
 		wait := time.Duration(1+seed%6) * time.Second
 		t.Run(fmt.Sprint(42+seed, " ", wait), func(t *testing.T) {
 			l := listenToSeed(t, 42+seed)

@@ -125,8 +125,8 @@ func (w *placeWatcher) pass(d time.Duration) {
 
 func TestNoCardOfTheFirstVisitMovesTheServers(t *testing.T) {
 	slow.Test(t, "plays the first visit frame by frame")
-	for _, on := range stillScreens[:slow.Count(1, len(stillScreens))] {
-		for seed := range uint64(slow.Count(1, 8)) {
+	for _, on := range stillScreens {
+		for seed := range uint64(8) {
 			t.Run(fmt.Sprint(on.name, " seed ", setup.FreePlaySeed+seed), func(t *testing.T) {
 				r := open(t, on.size)
 				r.Apply(newSeed{setup.FreePlaySeed + seed})
@@ -233,13 +233,10 @@ func (w *placeWatcher) followLesson(rng *rand.Rand) {
 
 func TestNoCardOfALessonMovesTheServers(t *testing.T) {
 	slow.Test(t, "plays whole lessons frame by frame")
-	for n, on := range stillScreens[:slow.Count(2, len(stillScreens))] {
-		for seed := range uint64(slow.Count(1, 4)) {
+	for _, on := range stillScreens {
+		for seed := range uint64(4) {
 			lessons := slices.Concat(open(t, on.size).library.Lessons, timedLessons(t))
 			for i := range lessons {
-				if !slow.On() && i != 1+4*n && i != len(lessons)-1 { // each screen has another lesson, and a timed one
-					continue
-				}
 				lesson := &lessons[i]
 				t.Run(fmt.Sprint(on.name, " ", lesson.Name, " seed ", seed), func(t *testing.T) { checkLesson(t, on, lesson, seed+uint64(i)) })
 			}

@@ -41,7 +41,7 @@ func (r *rig) expectNoChange(pointer draw.Point, situation string) {
 func TestNothingChangesInAnIdleShell(t *testing.T) {
 	slow.Test(t, "plays a long run frame by frame")
 	const steps, places = 15, 4
-	for seed, address := range slow.OneIn(4, []string{"", "lesson-3", "puzzle-4", "lost-answer"}) {
+	for seed, address := range []string{"", "lesson-3", "puzzle-4", "lost-answer"} {
 		r := openWith(t, laptop, Options{Budget: 20}) // with a small budget, computations take long
 		r.OpenAddress(address, false)
 		rng := rand.New(rand.NewPCG(uint64(seed), 2))

@@ -14,7 +14,6 @@ import (
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/rulelesson"
-	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/ui"
 	"raftarium/web/link"
 )
@@ -78,11 +77,8 @@ func (r *rig) checkCue(when string) {
 func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 	slow.Test(t, "plays whole lessons frame by frame")
 	cues := map[int]string{1: `Save "hello"`, 2: "Crash S1", 4: "Cut the network", 6: "Time out S1", 7: "Cut and save", 10: "Crash S1", 12: "Read the word"}
-	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
+	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size)
-		if slow.Count(0, 1) == 0 {
-			r.Apply(setSpeed{playback.Speed(7)}) // fewer frames
-		}
 		r.click(introID)
 		stops := r.guide.Stops()
 		for i, stop := range stops {

@@ -168,7 +168,7 @@ func (r *rig) drawsWhole(text string, area draw.Rect) bool {
 
 func TestServersKeepTheirPlacesAndEachMoveHasASentence(t *testing.T) {
 	slow.Test(t, "plays whole lessons frame by frame")
-	for _, file := range slow.OneIn(4, scenarios.Library()) {
+	for _, file := range scenarios.Library() {
 		if !strings.Contains(file.Text, " solution ") {
 			continue
 		}
@@ -176,7 +176,7 @@ func TestServersKeepTheirPlacesAndEachMoveHasASentence(t *testing.T) {
 			r := openTurns(t, laptop, file.Name)
 			r.settings.Motion = settings.Reduced
 			first := map[draw.Point]map[raft.ID]draw.Point{}
-			r.walkMoves(slow.Count(1, 3), func() {
+			r.walkMoves(3, func() {
 				var moves []string
 				for _, m := range r.guide.Turns().Moves {
 					moves = append(moves, m.Name)

@@ -206,7 +206,7 @@ func TestAnAnswerScrollsLongLogsToItsEntry(t *testing.T) {
 
 func TestPracticeKeepsItsLogsBesideTheAnswer(t *testing.T) {
 	slow.Test(t, "generates several questions")
-	for _, size := range slow.OneIn(2, []draw.Point{laptop, handset}) {
+	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size)
 		r.Apply(exam.NextQuestion{})
 		r.pressNodes("practice/no")

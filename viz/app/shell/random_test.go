@@ -18,7 +18,8 @@ import (
 
 // Seeded random input through the exported methods causes no panic, from every kind of start.
 func TestRandomInputCausesNoPanic(t *testing.T) {
-	for seed := 0; seed < 2*len(starts); seed += slow.Count(5, 1) {
+	seeds := slow.Count(len(starts), 2*len(starts))
+	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			u := newRandomUser(t, seed)
 			starts[seed%len(starts)](u)

@@ -65,7 +65,7 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 
 func TestBothLastTipsOfALostReplyLeadToTheDueLesson(t *testing.T) {
 	slow.Test(t, "plays the first visit frame by frame")
-	for _, size := range slow.OneIn(5, []draw.Point{laptop, {X: 1000, Y: 700}, handset, {X: 388, Y: 664}, {X: 360, Y: 640}, {X: 320, Y: 568}}) {
+	for _, size := range []draw.Point{laptop, {X: 1000, Y: 700}, handset, {X: 388, Y: 664}, {X: 360, Y: 640}, {X: 320, Y: 568}} {
 		for _, replays := range []bool{false, true} {
 			r := open(t, size).lead()
 			r.perform("lose reply")

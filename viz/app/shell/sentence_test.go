@@ -323,7 +323,7 @@ func TestTheSentenceAfterAJumpDependsOnTheInstantOnly(t *testing.T) {
 	for e := netsim.EventID(1); e < end; e++ {
 		seen[e] = at(e)
 	}
-	stride := netsim.EventID(slow.Count(41, 7))
+	stride := netsim.EventID(7)
 	for e := end - 1; e > stride; e -= stride {
 		if got := at(e); !reflect.DeepEqual(got, seen[e]) {
 			t.Errorf("event %d has %v and %v", e, seen[e], got)
@@ -424,7 +424,7 @@ func TestEachSentenceOfARecordingHasATrueClaim(t *testing.T) {
 		t.Fatal("there are no recordings")
 	}
 	all := slices.Concat(claims, recordedClaims)
-	for _, file := range slow.OneIn(2, files) {
+	for _, file := range files {
 		text, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
@@ -452,13 +452,13 @@ func TestAnOwnOperationShowsItsResultSoon(t *testing.T) {
 		"under load":            func(l *listener) { l.awaitProposal(voice.Fire); l.must(l.Do("load mixed")); l.play(5 * time.Second) },
 	}
 	results := map[string]string{"get": `'s Get of own returns`, "put": `'s Put has set own to`, "append": ` has appended .* to own`}
-	for name, start := range slow.OneKeyIn(2, starts) {
+	for name, start := range starts {
 		t.Run(name, func(t *testing.T) {
 			var longest time.Duration
-			for seed := range slow.Count(1, 12) {
+			for seed := range 12 {
 				l := listenToFreePlay(t, uint64(42+seed))
 				start(l)
-				for i := range slow.Count(3, 6) {
+				for i := range 6 {
 					client, kind := 1+i%5, []string{"get", "put", "append"}[(i+seed)%3]
 					l.lines = nil
 					l.Layout()

@@ -14,7 +14,7 @@ import (
 
 func TestAPhoneShowsTheEntryThatTheSentenceCallsOverwritten(t *testing.T) {
 	slow.Test(t, "plays a long run frame by frame")
-	for _, size := range []draw.Point{handset, {X: 360, Y: 640}, {X: 320, Y: 568}}[:slow.Count(1, 3)] {
+	for _, size := range []draw.Point{handset, {X: 360, Y: 640}, {X: 320, Y: 568}} {
 		l := &listener{rig: open(t, size)}
 		l.player.Playing = true
 		l.note()

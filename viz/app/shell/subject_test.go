@@ -17,7 +17,7 @@ import (
 // of its column.
 func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
 	slow.Test(t, "plays the first visit frame by frame")
-	for _, size := range []draw.Point{laptop, handset}[:slow.Count(1, 2)] {
+	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size)
 		r.player.Playing = true
 		shapes, badges := map[headline.Shape]bool{}, map[string]bool{}

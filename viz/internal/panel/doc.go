@@ -1,3 +1,3 @@
-// Package panel has only tests of the packages in its folder, each of which draws one area of the window.
-// They share one test program, because linking takes longer than these tests.
+// Package panel has no code. It is the shared test program of those panels whose tests need only
+// exported names. Each package in its folder draws one area of the window.
 package panel

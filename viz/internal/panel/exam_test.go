@@ -19,7 +19,8 @@ func TestThePracticeCountsAnswersAndContinuesOnALaterVisit(t *testing.T) {
 	store := widgettest.Store{}
 	q := exam.NewPractice(store)
 	var titles []string
-	for n := 1; n <= 4; n++ {
+	const logsPerHistory = 3
+	for n := 1; n <= logsPerHistory+1; n++ {
 		if err := q.Next(builtin.Code()); err != nil {
 			t.Fatal(err)
 		}

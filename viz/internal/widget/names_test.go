@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"raftarium/viz/internal/names"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/names"
 )
 
 func TestFormats(t *testing.T) {

@@ -192,10 +192,10 @@ func TestKeysAndValuesSendNoControlCodes(t *testing.T) {
 			"\nat 1.9s crash s1 s2 s3\nat 1.9s put c1 " + key + " " + value + "\nat 1.9s put c1 " + key + " " + value + " via s1\n",
 	}
 	for _, text := range texts {
-		for _, flags := range slow.OneIn(3, []string{
+		for _, flags := range []string{
 			"", "--explain", "--explain --json", "--explain --about operation:c1:1", "--explain --about entry:2",
 			"--explain --about violation:1", "--until violation", "--at 425ms", "--at 2s", "--at 2s --json",
-		}) {
+		} {
 			for _, style := range []postmortem.Style{{}, onScreen} {
 				out, diag := styled(t, style, text, strings.Fields("run - "+flags)...)
 				isCode := func(r rune) bool { return r != '\n' && unicode.IsControl(r) || r == '\u202e' }

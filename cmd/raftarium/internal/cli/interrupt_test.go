@@ -71,7 +71,7 @@ func TestInterruptedHuntKeepsItsFindings(t *testing.T) {
 
 // If the output fails, the results of further runs are useless.
 func TestAHuntThatCannotBeWrittenEnds(t *testing.T) {
-	slow.Test(t, "runs until it reaches a limit")
+	slow.Test(t, "runs two hunts")
 	p := program()
 	var made atomic.Int64
 	fresh := p.Code.Raft.New

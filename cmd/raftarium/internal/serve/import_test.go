@@ -204,7 +204,7 @@ func worstExpansion() (worst string) {
 func TestImportAcceptsEachExportUpToTheLimits(t *testing.T) {
 	slow.Test(t, "imports values of a megabyte")
 	type sizes struct{ key, value int }
-	for _, fill := range slow.OneIn(3, []string{worstExpansion(), "\xff", "é"}) {
+	for _, fill := range []string{worstExpansion(), "\xff", "é"} {
 		filled := func(size int) string {
 			return strings.Repeat(fill, size/len(fill)) + strings.Repeat("a", size%len(fill))
 		}
@@ -287,7 +287,7 @@ func TestImportTimesOutOnlyWithoutProgress(t *testing.T) {
 }
 
 func TestValuesReturnAndSwapExactly(t *testing.T) {
-	slow.Test(t, "imports values of a megabyte")
+	slow.Test(t, "sends a value of a megabyte")
 	run := startServer(t)
 	old := ""
 	for _, value := range []string{"port=80\n", "\n\n", "\r\n\x00\xff", "\ufeffa", strings.Repeat("\n", live.MaxValue), ""} {

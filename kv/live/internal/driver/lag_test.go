@@ -44,7 +44,7 @@ func TestFollowerIsHealthyUnlessItsLagGrows(t *testing.T) {
 		{1 * mbit, 100_000, 1000_000},
 		{5 * mbit, 300_000, 1 << 30},
 	}
-	for _, test := range tests[:slow.Count(1, len(tests))] {
+	for _, test := range tests {
 		runVirtual(t, 3, Config{minLog: test.minLog}, func(t *testing.T, c *virtualCluster) {
 			follower := c.followers()[0]
 			c.limit(bottlenecks["downlink"], func(_, to string) int {

@@ -79,7 +79,7 @@ func TestTheProposalBringsBackAMajority(t *testing.T) {
 func TestSentencesOfSeveralLeadersAndCopies(t *testing.T) {
 	slow.Test(t, "plays a long run")
 	used := map[string]int{}
-	for seed := range slow.Count(6, 50) {
+	for seed := range 50 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r, p := rand.New(rand.NewPCG(uint64(seed), 13)), start(t, seed)
 			p.used = used

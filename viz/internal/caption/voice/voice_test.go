@@ -190,7 +190,7 @@ func TestSentencesOfSnapshots(t *testing.T) {
 		p.play(time.Second, 10*time.Millisecond)
 	}
 	p.do("restart s2")
-	p.play(time.Duration(slow.Count(500, 2000))*time.Millisecond, 0)
+	p.play(2*time.Second, 0)
 	if p.used["snapshot transfer"] == 0 || p.used["installed snapshot"] == 0 {
 		p.fail("no sentence tells the snapshot")
 	}
