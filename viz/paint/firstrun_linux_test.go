@@ -1,3 +1,5 @@
+//go:build slow
+
 package paint
 
 import (
@@ -19,7 +21,7 @@ import (
 // it counts all threads, with the optimiser switched off.
 func BenchmarkFirstRun(b *testing.B) {
 	program := filepath.Join(b.TempDir(), "paint.wasm")
-	goCommand(b, "test", "-c", "-vet=off", "-o", program, ".")
+	goCommand(b, "test", "-c", "-tags=slow", "-vet=off", "-o", program, ".")
 	starter := filepath.Join(goCommand(b, "env", "GOROOT"), "lib", "wasm", "wasm_exec_node.js")
 	for _, clock := range []struct {
 		name  string

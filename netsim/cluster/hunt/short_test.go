@@ -47,12 +47,10 @@ func TestShortRunsFindTheStaleReadWithinFewSeeds(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		// The last steps of a reduction cost most, so a default run stops halfway.
-		goal := mostSteps
 		small, err := Minimize(code, trial.Scenario, check.Linearizability, DefaultEffort, func(m Minimal) bool {
-			return len(m.Scenario.Steps) > goal
+			return len(m.Scenario.Steps) > mostSteps
 		})
-		if err != nil || len(small.Scenario.Steps) > goal {
+		if err != nil || len(small.Scenario.Steps) > mostSteps {
 			t.Fatalf("seed %d: %v, with the steps\n%s", trial.Seed, err, lines(small.Scenario))
 		}
 		small.Scenario.Config.Without = nil

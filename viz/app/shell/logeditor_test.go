@@ -142,6 +142,7 @@ func TestAPastedRowSetsItsCurrentTerm(t *testing.T) {
 }
 
 func TestEditorAnswersWhetherLogsArePossible(t *testing.T) {
+	slow.Test(t, "searches for runs that lead to its logs")
 	r := open(t, editorWindow)
 	for _, c := range [][2]string{
 		{"1 2\n1 4\n1 3 5", "Impossible. The leader of term 4"},

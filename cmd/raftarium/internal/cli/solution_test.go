@@ -102,18 +102,17 @@ func TestExplainNarratesTheSolution(t *testing.T) {
 }
 
 func TestSolveFindsWinsAndFaultsOfATask(t *testing.T) {
+	slow.Test(t, "searches through all sequences of up to six moves")
 	const line = "\nat 200ms  solution " + storedMoves + "\n"
 	noSolution := []string{"at 200ms  solution", "#", "isolate timeout", `"Cut" isolate s1` + "\nat 200ms move \"Elect\" timeout s2"}
 	wantRun(t, oldLeader(t), "--solve", 0, "all sequences of up to 4 moves", line, "✓ none wins")
 	wantRun(t, oldLeader(t, noSolution...), "", 7, "`run --solve` finds one")
-	if slow.On() { // the deep searches
-		wantRun(t, oldLeader(t, noSolution...), "--solve", 0, "up to 6 moves", "solution Cut, Elect, C1 writes at S2, C2 reads at S1\n")
-		wantRun(t, oldLeader(t, append(noSolution, "goal c2 done", "goal s3 leads")...), "--solve", 7, "no win within 6 moves")
-		wantRun(t, oldLeader(t, "deadend c2 done", "deadend s3 leads"), "--solve", 7, line, "win after the dead end", "Time out S3")
-	}
+	wantRun(t, oldLeader(t, noSolution...), "--solve", 0, "up to 6 moves", "solution Cut, Elect, C1 writes at S2, C2 reads at S1\n")
+	wantRun(t, oldLeader(t, append(noSolution, "goal c2 done", "goal s3 leads")...), "--solve", 7, "no win within 6 moves")
 
 	short := []string{storedMoves, "Cut off S1, Time out S2", "c2 done and violation linearizability", "s2 leads"}
 	wantRun(t, oldLeader(t, short...), "--solve", 7, "has 1 move, and the stored solution 2", "win without the flaw: Time out S2")
+	wantRun(t, oldLeader(t, "deadend c2 done", "deadend s3 leads"), "--solve", 7, line, "win after the dead end", "Time out S3")
 
 	wantRun(t, "servers 3\n", "--solve", 2, "has no task in turns")
 	wantRun(t, oldLeader(t), "--solve --at 1s", 2, "leave out --at")

@@ -22,7 +22,7 @@ func Context(t testing.TB) context.Context {
 // Await polls until a condition holds.
 func Await(t testing.TB, name string, holds func() bool) {
 	t.Helper()
-	for begun := time.Now(); !holds(); time.Sleep(5 * time.Millisecond) {
+	for begun := time.Now(); !holds(); time.Sleep(20 * time.Millisecond) {
 		if time.Since(begun) > Timeout {
 			t.Fatal("timed out waiting for", name)
 		}

@@ -1,0 +1,9 @@
+package replay
+
+import (
+	"testing"
+
+	"raftarium/internal/slow"
+)
+
+func TestMain(m *testing.M) { slow.Main(m) }

@@ -1,0 +1,9 @@
+package core_test
+
+import (
+	"testing"
+
+	"raftarium/internal/slow"
+)
+
+func TestMain(m *testing.M) { slow.Main(m) }
