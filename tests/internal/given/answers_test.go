@@ -293,7 +293,7 @@ func TestDemonstrationsReplayFromSavedFutures(t *testing.T) {
 
 func TestPracticeQuestions(t *testing.T) {
 	slow.Test(t, "generates many questions")
-	counts, n := tally{}, slow.Count(18, 600)
+	counts, n := tally{}, 600
 	for number := range uint64(n) {
 		q, err := practice.New(code, number)
 		must(t, err)

@@ -93,7 +93,6 @@ func (c *virtualCluster) wantNoElection(l load) {
 }
 
 func TestWellConnectedMajorityReplacesASlowLeader(t *testing.T) {
-	slow.Test(t, "plays long runs")
 	rates := []int{256 * kbit, 64 * kbit, 1 * mbit}
 	loads := []load{{1, 1000_000}, {1, 300_000}, {1, 30_000}, {12, 150_000}}
 	runGrid(t, []raft.ID{3, 4, 5}, []string{"uplink", "each link"}, rates, loads, func(t *testing.T, c *virtualCluster, p gridPoint) {
@@ -133,7 +132,6 @@ func TestLargeValueAtFiveMegabitsKeepsTheLeader(t *testing.T) {
 }
 
 func TestEquallySlowLinksKeepTheLeader(t *testing.T) {
-	slow.Test(t, "plays long runs")
 	rates := []int{256 * kbit, 1 * mbit, 3 * mbit, 5 * mbit}
 	loads := []load{{1, 1000_000}, {1, 100_000}, {6, 150_000}}
 	runGrid(t, []raft.ID{3, 2, 5}, []string{"uplink", "downlink", "each link"}, rates, loads, func(t *testing.T, c *virtualCluster, p gridPoint) {
