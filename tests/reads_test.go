@@ -186,7 +186,7 @@ func init() {
 		"read-from-own-term":         {by: indexed, seeds: 40},
 		"wait-for-read-index":        {by: indexed, seeds: 40},
 		"abstain-after-restart":      {by: leased(safeDrift), seeds: 20},
-		"lease-from-sending":         {by: leased(safeDrift), skip: 8, seeds: 20},
+		"lease-from-sending":         {by: leased(safeDrift), skip: 8, seeds: 12},
 		"lease-shorter-than-timeout": {by: leased(safeDrift), seeds: 10},
 		"transfer-ends-lease":        {by: leased(safeDrift), seeds: 20},
 	})

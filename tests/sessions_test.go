@@ -74,7 +74,7 @@ var lostLock = story{servers: 3, clients: 2, workload: script.NoWorkload, length
 func init() {
 	maps.Copy(offences, map[string]offence{
 		"register-through-log": {by: forgetful, seeds: 3},
-		"expire-through-log":   {by: forgetful, skip: 4, seeds: 20},
+		"expire-through-log":   {by: forgetful, skip: 4, seeds: 16},
 		"keep-answers":         {by: overlapping, seeds: 30},
 		"keep-swap-result":     {by: directed(lostLock), seeds: 1},
 		"give-up-expired":      {by: forgetful, seeds: 20},

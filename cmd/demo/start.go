@@ -90,8 +90,8 @@ func serverFile(dir string) (string, error) {
 	return filepath.Join(cache, fmt.Sprintf("demo-%x.exe", hash.Sum64())), nil
 }
 
-// buildServer keeps the user's Go settings except for their tags, unlike the build of the page. They have
-// built this program, so the server reuses its compiled packages.
+// buildServer keeps the user's Go settings, except for -tags, unlike the build of the page. The starter was
+// built with these settings, so the server reuses its compiled packages.
 func buildServer(ctx context.Context, dir, file string) error {
 	cmd := exec.CommandContext(ctx, "go", "build", "-buildvcs=false", "-tags="+serverTags, "-ldflags=-s -w", "-o", file, serverPackage)
 	cmd.Dir = dir
