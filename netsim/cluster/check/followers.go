@@ -115,8 +115,9 @@ func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Te
 	// A Raft without optimisations may send a single entry with each heartbeat, also on quick links.
 	grows := k.longest < s.requested.len() && s.requested.len() <= p.catchUpGoal
 	k.longest = max(k.longest, s.requested.len())
-	excused := p.Slow && catchesUp || p.allowsSlowRepair && grows
-	if excused && led != 0 && led == p.checkedLeaderTerm && p.checkedCommit == j.committed.n {
+	excused := (p.Slow && catchesUp) || (p.allowsSlowRepair && grows)
+	sameLeader := led != 0 && led == p.checkedLeaderTerm
+	if excused && sameLeader && p.checkedCommit == j.committed.n {
 		j.recordCatchUpStep()
 		// Reordered messages cause steps between commits too. These must not excuse a client's wait.
 		if now.Sub(p.grewAt) >= p.Commit/2 {

@@ -42,7 +42,11 @@ func (t *Test) perform(e *Exercise, code cluster.Code, seed uint64, begin func(*
 	}
 	r.standIn = replaced
 	own, ownErr := attempt(code)
-	if ownErr == nil || own.Session != nil && own.symptom(ownErr) == r.symptom(err) {
+	if ownErr == nil {
+		return own, nil
+	}
+	sameSymptom := own.Session != nil && own.symptom(ownErr) == r.symptom(err)
+	if sameSymptom {
 		return own, ownErr
 	}
 	return r, err

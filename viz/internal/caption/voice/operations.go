@@ -116,7 +116,9 @@ func (in *Instant) retriesAtLeader(l *cluster.ServerView, first noun) fact {
 		return fact{}
 	}
 
-	id, term, r := l.ID, l.Raft.Term, in.Reach(l)
+	id := l.ID
+	term := l.Raft.Term
+	r := in.Reach(l)
 	const several = "%v timed out and were retried. %v's majority can commit them."
 	wordings := []phrase{
 		compose(several, list(retried), id),

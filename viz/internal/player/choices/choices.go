@@ -82,7 +82,9 @@ func (in In) Transfer(id raft.ID) widget.Intent {
 
 // transferRefusal says why the leader cannot transfer its leadership to a server, or returns "".
 func (in In) transferRefusal(id raft.ID) string {
-	s, leader, name := in.View.Server(id), in.View.Leader(), names.Server(id)
+	s := in.View.Server(id)
+	leader := in.View.Leader()
+	name := names.Server(id)
 	switch {
 	case leader == nil:
 		return "No server leads, so there is no leadership to transfer."
