@@ -163,6 +163,13 @@ func (j *Judge) search(ops []*record, accepted bool, budget *int) porcupine.Chec
 			few = append(few, r)
 		}
 	}
+	if accepted {
+		res, used := linearizeFrom(few, (*record).startInLogOrder, min(steps, *budget))
+		*budget -= used
+		if res == porcupine.Ok {
+			return res
+		}
+	}
 	res, used := linearize(few, min(steps, *budget))
 	*budget -= used
 	if res != porcupine.Ok && len(few) < len(ops) {
@@ -177,6 +184,23 @@ func maxSteps(ops []*record) int { return searchBytes / (len(ops)/8 + stepBytes)
 // linearize searches for a linearization of ops within a limit of steps. It returns the result and
 // the number of steps used.
 func linearize(ops []*record, steps int) (res porcupine.CheckResult, used int) {
+	return linearizeFrom(ops, func(r *record) uint64 { return r.call }, steps)
+}
+
+// startInLogOrder returns the tick at which a write was applied, if it was outstanding then, and
+// otherwise the tick of the invocation. Porcupine tries operations in the order of their start, so these
+// ticks save it most of its steps. They only shorten the operations, so an order that fits them also
+// fits the real history, even if the witness has a bug.
+func (r *record) startInLogOrder() uint64 {
+	appliedInTime := r.call < r.appliedTick && r.appliedTick < r.ret
+	if appliedInTime && !r.reads() {
+		return r.appliedTick
+	}
+	return r.call
+}
+
+// linearizeFrom is like linearize, but lets each operation begin at the tick that start returns.
+func linearizeFrom(ops []*record, start func(*record) uint64, steps int) (res porcupine.CheckResult, used int) {
 	left := steps
 	m := porcupine.Model{
 		Init: func() any { return valueHash{} },
@@ -193,7 +217,7 @@ func linearize(ops []*record, steps int) (res porcupine.CheckResult, used int) {
 	}
 	history := make([]porcupine.Operation, len(ops))
 	for k, r := range ops {
-		history[k] = porcupine.Operation{Input: r, Call: int64(r.call), Return: int64(r.ret)}
+		history[k] = porcupine.Operation{Input: r, Call: int64(start(r)), Return: int64(r.ret)}
 	}
 	ok := porcupine.CheckOperations(m, history)
 	switch used = steps - left; {

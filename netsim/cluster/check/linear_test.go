@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/anishathalye/porcupine"
+
 	"raftarium/internal/slow"
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -150,6 +152,51 @@ func TestPorcupineChecksThePrefixOfEachKey(t *testing.T) {
 		p.j.model.keys[0].rejected, p.j.model.rejectedKeys = false, 0
 		if got := p.j.Final().Linearizable; got != want {
 			t.Errorf("with a lie in read %d Final says %q, want %q", lie, got, want)
+		}
+	}
+}
+
+// TestTheOrderOfTheLogCannotChangeAVerdict pretends that the witness accepts every history, and gives
+// Porcupine random ticks of application.
+func TestTheOrderOfTheLogCannotChangeAVerdict(t *testing.T) {
+	for seed := range uint64(200) {
+		r := rand.New(rand.NewPCG(seed, 4))
+		j := register(r, 1+r.IntN(3), 1, 12, true, seed%2 == 0)
+		ops := j.byKey()[0]
+		want, _ := linearize(ops, finalSteps)
+		for _, o := range ops {
+			o.appliedTick = r.Uint64N(j.tick + 1)
+		}
+		budget := finalSteps
+		if got := j.search(ops, true, &budget); got != want {
+			t.Errorf("seed %d: the search says %v with random ticks, want %v", seed, got, want)
+		}
+	}
+}
+
+func TestAWriteThatWasAppliedBeforeItsInvocationCannotExplainARead(t *testing.T) {
+	var value valueHash
+	value.writeString("a")
+	j := led().j
+	ops := []*record{
+		{kind: kv.Get, call: 2, ret: 3, resultDigest: value.digest()},
+		{kind: kv.Put, value: "a", appliedTick: 1, call: 4, ret: 5},
+	}
+	budget := finalSteps
+	if got := j.search(ops, true, &budget); got != porcupine.Illegal {
+		t.Errorf("the search says %v of a read that returns a later write, want %v", got, porcupine.Illegal)
+	}
+}
+
+func TestPorcupineNeedsFewStepsForAnAcceptedHistory(t *testing.T) {
+	const clients = 8
+	for seed := range uint64(20) {
+		j := register(rand.New(rand.NewPCG(seed, 5)), clients, 1, 200, true, false)
+		ops := j.byKey()[0]
+		budget := finalSteps
+		got := j.search(ops, true, &budget)
+		if used := finalSteps - budget; got != porcupine.Ok || used > clients*len(ops) {
+			t.Errorf("seed %d: the search says %v after %d steps, want %v within %d", seed, got, used, porcupine.Ok, clients*len(ops))
 		}
 	}
 }
