@@ -228,7 +228,7 @@ func (n *Node) inspectOptional(st *raft.Status) {
 		st.Have = len(in.data)
 	}
 	n.inspectVotes(st)
-	st.Without = table.AppendOff(st.Without, n.rulesOff)
+	st.Without = append(st.Without, n.namesOff...)
 }
 
 // configInForce returns the configuration in force, or an empty one before the start.

@@ -23,6 +23,7 @@ type Node struct {
 	timing   raft.Timing
 	limits   raft.Limits
 	rulesOff raft.RuleSet // rules that are switched off
+	namesOff []string     // the names of these rules, for Inspect; immutable
 
 	// Persistent state: saved to disk before a message reveals it.
 	term raft.Term
@@ -92,7 +93,7 @@ func (n *Node) start(ev *raft.Start, out *raft.Effects) {
 	n.id = ev.ID
 	n.configs = []configAt{{config: first}}
 	n.timing, n.limits = ev.Timing, ev.Limits.OrDefault()
-	n.rulesOff = table.Without(ev.Without)
+	n.setRules(ev.Without)
 	n.term, n.vote = ev.State.Term, ev.State.Vote
 	if ev.Snapshot != nil {
 		n.restoreSnapshot(ev.Snapshot, out)

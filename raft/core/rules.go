@@ -11,6 +11,12 @@ func Rules() []raft.Rule { return table.Rules() }
 // on reports whether a rule is in force.
 func (n *Node) on(r raft.RuleID) bool { return n.rulesOff.On(r) }
 
+// setRules switches the named rules off, and all others on.
+func (n *Node) setRules(without []string) {
+	n.rulesOff = table.Without(without)
+	n.namesOff = table.AppendOff(nil, n.rulesOff)
+}
+
 // The rules. The code checks each one only at its Site, which a test of package raft
 // verifies.
 var (

@@ -26,6 +26,7 @@ func TestCloneCopiesEachField(t *testing.T) {
 			"Node.snapshot": snapshots, "progress.snapshot": snapshots,
 			"Config.Voters": configurations, "Config.Outgoing": configurations, "Config.Learners": configurations,
 			"Node.servers":       "a change of membership replaces the list",
+			"Node.namesOff":      "a change of the rules replaces the list",
 			"earlyChunk.data":    "is the memory of a message",
 			"sharing.lastAppend": "is a message",
 			"piece.entries":      "each entry is written once, and only the owner of the tail writes after its end",
@@ -52,6 +53,7 @@ func TestStateEncodingCoversEachField(t *testing.T) {
 	statetest.CheckEncoding(t, n, n.AppendState, statetest.Reasons{
 		"Node.self": derived, "Node.servers": derived, "Node.configIndex": derived, "Node.voters": derived, "Node.outgoing": derived,
 		"len(Node.peers)": derived,
+		"Node.namesOff":   "follows from rulesOff",
 
 		"Node.shared": memory, "entryLog.ownsTail": memory, "entryLog.joined": memory,
 		"piece.prevIndex": memory, "len(entryLog.older)": memory, "len(piece.entries)": memory,

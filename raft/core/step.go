@@ -29,7 +29,7 @@ func (n *Node) Step(ev raft.Event, out *raft.Effects) {
 	case *raft.TransferLeadership: // dissertation, 3.10
 		n.transferLeadership(ev, out)
 	case *raft.SetRules:
-		n.rulesOff = table.Without(ev.Without)
+		n.setRules(ev.Without)
 	}
 	if !n.hasOneConfig() {
 		n.adoptLatestConfig()
