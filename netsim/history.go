@@ -8,8 +8,9 @@ import "slices"
 const ResendLimit = 64
 
 // historyRoom is the length at which a history drops its duplicates and its oldest messages. Doing
-// so for each message would slow down all runs, although few of them resend anything.
-const historyRoom = 8 * ResendLimit
+// so for each message would slow down all runs, although few of them resend anything. Much more room
+// would slow them down too, because the histories of all links then outgrow the processor's cache.
+const historyRoom = 2 * ResendLimit
 
 // history has the recent messages of a directed link, oldest first. It contains at least the last
 // ResendLimit distinct ones. Clones share a history only if it is short and has no spare capacity, so

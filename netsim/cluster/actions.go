@@ -69,9 +69,9 @@ func (v verb) withFormerMembers() verb {
 
 // verbOf returns the verb of an action, or the zero verb for a type that script.Check refuses.
 func verbOf(a script.Action) verb {
-	for _, v := range verbs {
-		if v.handles(a) {
-			return v
+	for i := range verbs {
+		if verbs[i].handles(a) {
+			return verbs[i]
 		}
 	}
 	return verb{}

@@ -8,8 +8,9 @@ import (
 	"raftarium/raft"
 )
 
-// chunkLength is how many entries a chunk of a disk's log holds.
-const chunkLength = 512
+// chunkLength is how many entries a chunk of a disk's log holds. It is small, because each short run and
+// each conflict in a log needs a new chunk.
+const chunkLength = 128
 
 // diskLog is the log on a disk. It consists of chunks, because copying a growing slice would
 // dominate its cost. The disks of a world share equal chunks. A written entry never changes.
@@ -29,7 +30,7 @@ type diskChunk struct {
 
 // chunkPool holds the newest chunks of a world, so that its disks can share them.
 type chunkPool struct {
-	chunks    [4]*diskChunk
+	chunks    [16]*diskChunk
 	sharedLog sharedLog
 }
 

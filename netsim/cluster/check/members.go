@@ -124,7 +124,7 @@ func (j *Judge) Majority(set uint32) bool {
 // no election itself, because its own log makes it a learner.
 func (j *Judge) supporters(c *configuration, set uint32) uint32 {
 	for k := range j.servers {
-		if j.nonvoterLastTerm(raft.ID(k+1)) > c.term {
+		if set>>k&1 != 0 && j.nonvoterLastTerm(raft.ID(k+1)) > c.term {
 			set &^= 1 << k
 		}
 	}

@@ -90,7 +90,7 @@ func (o *observation) fastestMajority(leader raft.ID, group Set) timing {
 		id     raft.ID
 		timing timing
 	}
-	var replicas []replica
+	replicas := make([]replica, 0, 8) // most clusters then need no allocation
 	for id := range group.intersect(o.Voters).all() {
 		replicas = append(replicas, replica{id, o.replicationTiming(leader, id)})
 	}
