@@ -51,6 +51,7 @@ type clientWait struct {
 	majoritySince netsim.Time // the client has reached some majority since then
 	meter         waitMeter
 	backlog       backlog
+	registeredAt  netsim.Time // see recordRegistration
 	// expiring means that all of its operations from expiringFrom to expiredAt have expired.
 	expiring                bool
 	expiringFrom, expiredAt netsim.Time

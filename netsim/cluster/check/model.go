@@ -134,6 +134,7 @@ func (j *Judge) performOther(id raft.ID, e *raft.Entry) {
 	cmd, err := kv.DecodeCommand(e.Data)
 	if err == nil && cmd.Op.Kind == kv.Register {
 		j.sessions.open(j.cfg.Sessions, &cmd, e.Index)
+		j.recordRegistration(cmd.Client)
 		return
 	}
 	if err == nil && cmd.Op.Kind == kv.Expire {
