@@ -1,4 +1,4 @@
-package player_test
+package guide_test
 
 import (
 	"slices"

@@ -1,4 +1,4 @@
-package scene_test
+package service_test
 
 import (
 	"strings"

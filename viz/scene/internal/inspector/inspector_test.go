@@ -1,4 +1,4 @@
-package scene_test
+package inspector_test
 
 import (
 	"slices"

@@ -1,4 +1,4 @@
-package widget
+package names_test
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package voice_test
+package speaker_test
 
 import (
 	"testing"

@@ -1,4 +1,4 @@
-package panel_test
+package cards_test
 
 import (
 	"math/rand/v2"

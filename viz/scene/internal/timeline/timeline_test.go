@@ -1,4 +1,4 @@
-package scene_test
+package timeline_test
 
 import (
 	"reflect"

@@ -1,4 +1,4 @@
-package player_test
+package explanationjob_test
 
 import (
 	"reflect"

@@ -1,4 +1,4 @@
-package scene_test
+package thing_test
 
 import (
 	"testing"

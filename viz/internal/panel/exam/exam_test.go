@@ -1,4 +1,4 @@
-package panel_test
+package exam_test
 
 import (
 	"fmt"

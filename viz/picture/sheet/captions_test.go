@@ -1,4 +1,4 @@
-package picture_test
+package sheet_test
 
 import (
 	"slices"

@@ -1,4 +1,4 @@
-package scene_test
+package histories_test
 
 import (
 	"fmt"

@@ -1,4 +1,4 @@
-package player_test
+package choices_test
 
 import (
 	"fmt"

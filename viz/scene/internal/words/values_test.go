@@ -1,4 +1,4 @@
-package scene_test
+package words_test
 
 import (
 	"strings"

@@ -1,4 +1,4 @@
-package panel_test
+package logs_test
 
 import (
 	"testing"

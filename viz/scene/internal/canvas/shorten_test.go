@@ -1,4 +1,4 @@
-package scene_test
+package canvas_test
 
 import (
 	"strings"

@@ -1,4 +1,4 @@
-package dialog_test
+package bugreport_test
 
 import (
 	"strings"

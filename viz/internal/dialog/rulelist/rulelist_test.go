@@ -1,4 +1,4 @@
-package dialog_test
+package rulelist_test
 
 import (
 	"errors"

@@ -1,4 +1,4 @@
-package player_test
+package settings_test
 
 import (
 	"encoding/json"

@@ -1,4 +1,4 @@
-package panel_test
+package explanation_test
 
 import (
 	"strings"
