@@ -31,6 +31,8 @@ type Frame struct {
 	Tree    *ui.Tree
 	// Scratch is memory that the caller reuses from frame to frame. nil allocates new memory.
 	Scratch *Scratch
+
+	figure *Figure // see SetFigure
 }
 
 // Scratch is memory that successive frames share. The zero Scratch is ready for use. It must not be
@@ -72,6 +74,9 @@ func (f *Frame) canvas() *canvas.Canvas {
 	cv := &s.canvas
 	cv.Style = o.style()
 	cv.Marks = canvas.Marks{Selected: o.Selected, Hover: o.Hover, Causes: o.Causes}
+	if f.figure != nil {
+		cv.Marked = f.figure.Marked
+	}
 	cv.List = f.List
 	cv.Tree = f.Tree
 	cv.Theme = cmp.Or(o.Theme, &ui.Dark)

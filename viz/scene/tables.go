@@ -26,7 +26,7 @@ func (f *Frame) AddToSeries(area draw.Rect) {
 
 func (f *Frame) logsIn(scroll LogScroll) logs.In {
 	o := &f.Options
-	return logs.In{
+	in := logs.In{
 		Scroll:    scroll,
 		Hidden:    o.hidden(),
 		Subject:   o.Subject,
@@ -45,6 +45,10 @@ func (f *Frame) logsIn(scroll LogScroll) logs.In {
 		Omit:      o.Omit,
 		Series:    o.Series,
 	}
+	if f.figure != nil {
+		in.Figure = &f.figure.Logs
+	}
+	return in
 }
 
 // Logs draws the logs of all servers below each other, aligned by index. A row shows the knowledge of

@@ -14,7 +14,12 @@ type Marks struct {
 	Selected, Hover thing.Thing
 	// Causes are the things that led to a violation.
 	Causes []thing.Thing
+	// Marked are the things that the sentence of a figure is about.
+	Marked []thing.Thing
 }
+
+// IsMarked reports whether the sentence of a figure is about a thing.
+func (m *Marks) IsMarked(t thing.Thing) bool { return slices.Contains(m.Marked, t) }
 
 // Picked reports whether a thing is selected or under the pointer.
 func (m *Marks) Picked(t thing.Thing) bool { return m.Selected == t || m.Hover == t }

@@ -42,6 +42,9 @@ func (lt *table) stroke() float32 { return min(lt.Pt(2), max(lt.height/16, 1)) }
 
 // cellBox draws the shape of one or more entries, and returns the colour for their text.
 func (lt *table) cellBox(s *cluster.ServerView, i raft.Index, conflicts bool, r draw.Rect) (ink draw.Color) {
+	if f := lt.in.Figure; f != nil && f.Plain {
+		return lt.plainCell(s, i, r)
+	}
 	th := lt.Theme
 	color := th.Term(s.Raft.Entry(i).Term)
 	radius := lt.radius()

@@ -21,6 +21,7 @@ const (
 	markNoOp
 	markConflict
 	markStruck
+	markLost
 	markSkipped
 	markDoubled
 	markMatch
@@ -95,6 +96,7 @@ func (lt *table) legendItem(c *legendCursor, label string, font draw.Font, ink d
 		return draw.Rect{}, false
 	}
 	lt.Text(draw.Point{X: mark.X + legendIndent*unit, Y: c.at.Y}, label, font, canvas.Small, draw.Left, ink)
+	lt.legendEnd = c.at.Y + lt.Pt(legendLine/2)
 	return mark, true
 }
 
@@ -140,6 +142,8 @@ func (lt *table) markLabel(mark marks) string {
 		return conflicting
 	case markStruck:
 		return "overwritten"
+	case markLost:
+		return "committed, and yet overwritten"
 	case markSkipped:
 		return "skipped duplicate"
 	case markDoubled:
@@ -180,6 +184,9 @@ func (lt *table) legendMark(mark marks, r draw.Rect) {
 	case markStruck:
 		lt.List.Box(r, 2*k, 0, th.Dim.Fade(0.5), 1)
 		lt.List.Line(th.Dim, k, draw.Point{X: r.X, Y: c.Y + 3*k}, draw.Point{X: r.X + r.W, Y: c.Y - 3*k})
+	case markLost:
+		lt.List.Box(r, 2*k, th.Down, th.Danger, 1.5*k)
+		lt.List.Line(th.Danger, k, draw.Point{X: r.X, Y: r.Y + r.H}, draw.Point{X: r.X + r.W, Y: r.Y})
 	case markSkipped:
 		lt.List.Box(r, 2*k, 0, th.Dim, 1.5*k)
 	case markDoubled:

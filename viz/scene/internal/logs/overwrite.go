@@ -24,6 +24,8 @@ func overwriteIsRecent(s *cluster.ServerView) bool {
 func (lt *table) besideOverwritten(s *cluster.ServerView, i raft.Index, r draw.Rect) draw.Rect {
 	switch old := facts.Overwritten(s, i); {
 	case old == nil:
+	case lt.in.Figure != nil:
+		return lt.remnantAbove(old, r)
 	case i == lt.wide:
 		return lt.replacement(old, r)
 	case i == lt.in.Subject.Index, overwriteIsRecent(s) && lt.showsRemnantIn(r):
@@ -67,25 +69,42 @@ func (lt *table) replacement(old *raft.Entry, r draw.Rect) draw.Rect {
 	stroke := lt.stroke()
 	part := r
 	part.W = lt.Pitch - lt.gap
-	lt.List.Box(part.Inset(stroke/2), lt.radius(), th.Panel.Mix(th.Term(old.Term), 0.14), th.Danger, stroke)
-
-	corner := lt.radius() / 2
-	from := draw.Point{X: part.X + corner, Y: part.Y + part.H - corner}
-	to := draw.Point{X: part.X + part.W - corner, Y: part.Y + corner}
-	lt.List.Line(th.Danger.Fade(0.75), stroke*0.75, from, to) // below the texts, which must stay legible
+	ink := lt.struckBox(old, part)
 	label := lt.cellLabel(old)
 	if label != "" && part.W < lt.Pt(pitchLetter)-lt.gap { // room for one text
-		lt.commandOrTerm(old, part, th.Text)
+		lt.commandOrTerm(old, part, ink)
 	} else {
-		lt.cellTexts(part, old, label, th.Text)
+		lt.cellTexts(part, old, label, ink)
 	}
-	lt.marks |= markStruck
 
 	c := r.Center()
 	half := (r.W/2 - part.W) * 0.72
 	draw.Arrow(lt.List, draw.Point{X: c.X - half, Y: c.Y}, draw.Point{X: c.X + half, Y: c.Y}, stroke, min(half*1.2, lt.Pt(10)), th.Text)
 	part.X = r.X + r.W - part.W
 	return part
+}
+
+// struckBox draws the red shape of an overwritten entry, and returns the colour for its texts, which lie above the
+// line through it. In a figure, the shape is solid if the entry was committed.
+func (lt *table) struckBox(old *raft.Entry, r draw.Rect) (ink draw.Color) {
+	th := lt.Theme
+	fill := th.Panel.Mix(th.Term(old.Term), 0.14)
+	ink = th.Text
+	if lt.in.Figure != nil && lt.View.Ledger.CommittedTerm(old.Index) == old.Term {
+		fill = th.Term(old.Term)
+		ink = th.OnTerm
+		lt.marks |= markLost
+	} else {
+		lt.marks |= markStruck
+	}
+
+	stroke := min(lt.stroke(), r.H/12)
+	corner := min(lt.radius(), r.H/4)
+	lt.List.Box(r.Inset(stroke/2), corner, fill, th.Danger, stroke)
+	from := draw.Point{X: r.X + corner/2, Y: r.Y + r.H - corner/2}
+	to := draw.Point{X: r.X + r.W - corner/2, Y: r.Y + corner/2}
+	lt.List.Line(th.Danger.Fade(0.75), stroke*0.75, from, to)
+	return ink
 }
 
 // shareCell draws an overwritten entry above or beside its successor in the cell r, if both have room. In the
@@ -134,6 +153,10 @@ func (lt *table) truncated(s *cluster.ServerView, from raft.Index, y float32) {
 			continue
 		}
 		r := lt.span(i, i, y)
+		if lt.in.Figure != nil {
+			lt.cellTexts(r, old, lt.cellLabel(old), lt.struckBox(old, r))
+			continue
+		}
 		ink := lt.struckInk(old)
 		lt.cellTexts(r, old, lt.cellLabel(old), ink)
 		lt.strike(old, r, ink)

@@ -23,6 +23,9 @@ type reason struct {
 
 // showsRefusals reports whether the logs explain refusals. They would answer an open question.
 func (lt *table) showsRefusals() bool {
+	if lt.in.Figure != nil { // its states have the refusals
+		return false
+	}
 	return lt.in.Lesson && !lt.in.Omit.Refusals && !lt.in.Asking && lt.in.Answer == nil && !lt.in.Hidden.Roles()
 }
 
@@ -49,8 +52,6 @@ func (lt *table) reasonOf(s *cluster.ServerView) reason {
 	switch {
 	case !lt.showsRefusals():
 		return reason{}
-	case lt.in.Series != nil && !lt.in.Omit.Accepted && s.Refusal.PrevIndex == 0: // the figure is about entries, not votes
-		return lt.acceptanceOf(s)
 	case lt.in.Series != nil && s.Refusal.From == raft.None:
 		return lt.voteOf(s)
 	case s.Refusal.From == raft.None:
@@ -93,8 +94,8 @@ func (lt *table) refusedEntries(r *cluster.Refusal) reason {
 	return why
 }
 
-// voteOf describes the part of a server in an election in which another server has refused its vote, for a
-// figure that has only the logs.
+// voteOf describes the part of a server in an election in which another server has refused its vote, for
+// the film of a lesson.
 func (lt *table) voteOf(s *cluster.ServerView) reason {
 	refusesTheSame := func(other cluster.ServerView) bool {
 		r := &other.Refusal
@@ -115,21 +116,6 @@ func (lt *table) voteOf(s *cluster.ServerView) reason {
 	}
 	votes := t.Begin().Plural(len(s.Raft.Votes), "vote", "votes").End()
 	return reason{title: "Candidate", full: t.Begin().Str("It has ").Str(votes).End(), brief: votes}
-}
-
-// acceptanceOf describes the last success that the leader has heard of from a follower.
-func (lt *table) acceptanceOf(s *cluster.ServerView) reason {
-	leader := lt.View.Leader()
-	if leader == nil || leader == s {
-		return reason{}
-	}
-	for _, p := range leader.Raft.Peers {
-		if p.ID == s.ID && p.Match > 0 {
-			t := &lt.Texts
-			return reason{title: "Accepted", full: t.Begin().Str("up to entry ").Num(uint64(p.Match)).End(), brief: t.Begin().Str("up to ").Num(uint64(p.Match)).End()}
-		}
-	}
-	return reason{}
 }
 
 // withVoter replaces the "its" at the start of a reason with the voter's name. Below "No vote for S7",

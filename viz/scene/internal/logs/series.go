@@ -16,7 +16,7 @@ type Omitted struct {
 	Ticks    bool // the marks of the indexes that are committed in the cluster
 	Remarks  bool // the notes on conflicts, and on entries that wait for their commit
 	Refusals bool // the reasons of refusals
-	Accepted bool // in a series, the followers that have accepted the leader's entries, in place of the votes
+	Accepted bool // in the states of a figure, the replies to the leader's entries, in place of the votes
 	Disks    bool // the marks of entries that are not on disk yet
 }
 
@@ -30,6 +30,7 @@ type Series struct {
 	key        string
 	label      float32 // see demand.label
 	voters     float32 // the width of the column of voters, or 0
+	states     float32 // the width of the states of a figure
 	reasons    bool    // a row has a refusal, or another reply
 	badge      bool    // a column has the count of its copies
 	marks      marks
@@ -50,6 +51,9 @@ func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) 
 	s.wide = lt.overwrittenSubject() // only the last frame has a subject
 	s.badge = s.badge || !lt.badge.Empty()
 	s.marks |= lt.marks
+	if in.Figure != nil {
+		s.states = max(s.states, lt.measureStates())
+	}
 	if lt.Key != "" {
 		s.key = lt.Key
 	}
@@ -88,11 +92,16 @@ func (lt *table) badgeRoom() float32 {
 
 // seriesRows draws each server in its own row of the series. The row of an absent server stays empty.
 func (lt *table) seriesRows() {
-	for row, id := range lt.in.Series.servers[:lt.Rows] {
+	for _, id := range lt.in.Series.servers[:lt.Rows] {
 		if s := lt.View.Server(id); s != nil {
-			lt.serverRow(s, lt.Cells.Y+lt.row*float32(row))
+			lt.serverRow(s, lt.rowOf(id))
 		}
 	}
+}
+
+// rowOf returns the upper edge of a server's row in the series.
+func (lt *table) rowOf(id raft.ID) float32 {
+	return lt.Cells.Y + lt.row*float32(slices.Index(lt.in.Series.servers, id))
 }
 
 // seriesColumns returns the number of columns for a number of entries. Short logs get more columns than entries, so

@@ -28,6 +28,8 @@ func (st *stage) card(c *cluster.ClientView, p *clientPlace) {
 	switch {
 	case st.Selected == me:
 		stroke, width = th.Text, 2
+	case st.IsMarked(me):
+		stroke, width = th.Accent, 2.5
 	case c.Busy && c.TimedOut:
 		stroke = th.Warning
 	case st.Hover == me:
@@ -67,7 +69,8 @@ func (st *stage) cardContents(c *cluster.ClientView, p *clientPlace) {
 	}
 
 	state := st.clientState(c, p)
-	if st.in.InTurns && st.IsCause(thing.OfClient(c.ID)) {
+	isOnlyMark := st.in.InTurns || len(st.in.Places) > 0 // a puzzle and a figure mark no other clients
+	if isOnlyMark && st.IsCause(thing.OfClient(c.ID)) {
 		state.color = st.Theme.Danger
 	}
 	switch {

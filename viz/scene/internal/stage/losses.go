@@ -28,7 +28,8 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 	}
 	at := spot{m: m, p: w.at(along), d: w.dir}
 	covers := func(o spot) bool { return plane.Distance(o.p, at.p) < minDistance*unit }
-	if !st.Picked(me) && !st.IsCause(me) && slices.ContainsFunc(st.mem.spots, covers) {
+	standsOut := st.IsCause(me) || st.IsMarked(me)
+	if !st.Picked(me) && !standsOut && slices.ContainsFunc(st.mem.spots, covers) {
 		return
 	}
 	at.near = g.nearest(at.p)
@@ -36,7 +37,7 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 
 	opacity := min(st.lostLeft(m)*1.6, 1)
 	size := crossSize * unit
-	if st.routine(m) && !st.IsCause(me) {
+	if st.routine(m) && !standsOut {
 		size = 4 * unit
 		opacity *= 0.7
 	}
@@ -49,12 +50,15 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 		st.Cross(at.p, size, color.Fade(opacity))
 	}
 
+	if st.IsMarked(me) {
+		st.List.Circle(at.p, 11*unit+2, 0, st.Theme.Accent, 2)
+	}
 	st.CauseRing(me, at.p, 12*unit)
 	if st.Selected == me || st.carriesHighlighted(m) {
 		st.List.DashedCircle(at.p, 11*unit+2, 0, st.Theme.Text, 1.75, 3, 3)
 	}
 	st.Take(plane.Around(at.p, 12*unit, g.Area))
-	if st.labelsMessages() {
+	if st.labelsMessages() || st.IsMarked(me) {
 		st.addLossLabel(&at, opacity)
 	}
 }
@@ -66,6 +70,10 @@ func (st *stage) addLossLabel(at *spot, opacity float32) {
 	m := at.m
 	l := label{at: at.p, dir: at.d, from: m.From}
 	switch {
+	case st.IsMarked(thing.OfMessage(m.ID)):
+		l.text = "lost"
+		l.color = st.Theme.Danger
+		l.priority = words.Urgent
 	case m.Why == "dropped":
 		l.text = "dropped"
 		if _, isReply := m.Payload.(*kv.Reply); isReply {
@@ -87,9 +95,9 @@ func (st *stage) addLossLabel(at *spot, opacity float32) {
 const usualFade = 300 * time.Millisecond
 
 // lostLeft returns the remaining fraction of the time for which a lost message is shown, from 1 to
-// 0. A cause of a violation does not fade.
+// 0. A cause of a violation and a marked message do not fade.
 func (st *stage) lostLeft(m *cluster.MessageView) float32 {
-	if st.IsCause(thing.OfMessage(m.ID)) {
+	if me := thing.OfMessage(m.ID); st.IsCause(me) || st.IsMarked(me) {
 		return 1
 	}
 	to := st.View.Server(m.To.Server)

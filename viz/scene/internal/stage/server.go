@@ -61,6 +61,8 @@ func (st *stage) rings(g *Geometry, s *cluster.ServerView, c draw.Point, r float
 		st.List.Circle(c, outside, 0, th.Text.Fade(0.35), 2)
 	}
 	switch violations := st.View.Verdict.Violations; {
+	case st.IsMarked(me):
+		st.subjectRing(g, s.ID, c, r)
 	case st.in.Hidden.Roles() || st.in.InTurns:
 	case len(violations) > 0 && violations[0].Server == s.ID:
 		st.List.Circle(c, outside, 0, th.Danger, 3)
@@ -72,7 +74,8 @@ func (st *stage) rings(g *Geometry, s *cluster.ServerView, c draw.Point, r float
 
 // subjectRing draws the ring of the subject around a server, unless it has the ring of the user.
 func (st *stage) subjectRing(g *Geometry, id raft.ID, c draw.Point, r float32) {
-	if st.in.Subject.Server != id || st.Picked(thing.OfServer(id)) {
+	isSubject := st.in.Subject.Server == id || st.IsMarked(thing.OfServer(id))
+	if !isSubject || st.Picked(thing.OfServer(id)) {
 		return
 	}
 	st.List.Clip(draw.Rect{}) // the highest server has no room for the ring
