@@ -1,4 +1,4 @@
-package recording_test
+package tape_test
 
 import (
 	"reflect"

@@ -1,6 +1,6 @@
 //go:build unix
 
-package live_test
+package livetest_test
 
 import (
 	"net"

@@ -1,6 +1,6 @@
 //go:build !js
 
-package live_test
+package identity_test
 
 import (
 	"reflect"

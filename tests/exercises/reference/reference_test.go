@@ -1,4 +1,4 @@
-package catalog_test
+package reference_test
 
 import (
 	"strings"

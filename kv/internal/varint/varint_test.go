@@ -1,4 +1,4 @@
-package kv_test
+package varint_test
 
 import (
 	"bytes"

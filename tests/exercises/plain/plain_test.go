@@ -1,4 +1,4 @@
-package catalog_test
+package plain_test
 
 import (
 	"strings"

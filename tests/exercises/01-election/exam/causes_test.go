@@ -1,4 +1,4 @@
-package catalog_test
+package exam_test
 
 import (
 	"slices"

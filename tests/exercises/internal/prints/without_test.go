@@ -1,4 +1,4 @@
-package catalog_test
+package prints_test
 
 import (
 	"strings"

@@ -1,4 +1,4 @@
-package script_test
+package plain_test
 
 import (
 	"io"
