@@ -58,6 +58,9 @@ Programs outside this module may import these packages. A later release keeps th
 their string constants; [.ci/api](../.ci/api) checks this list. To start, read about the [Go API](go-api.md) or
 [your own Raft](own-raft.md). All other packages can change in any release, even if Go lets you import them.
 
+As in [Go's own promise](https://go.dev/doc/go1compat), a struct may gain fields in a later release. So name the fields in
+your literals, as in ` + "`raft.Entry{Term: 2}`" + `.
+
 `
 
 // notForUsers are the folders of the product that Go lets others import, but that serve only the program.
