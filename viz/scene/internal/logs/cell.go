@@ -19,7 +19,11 @@ func (lt *table) cell(s *cluster.ServerView, i raft.Index, conflicts bool, y flo
 		lt.repeatedCell(e, repeat, r)
 	} else {
 		ink := lt.cellBox(s, i, conflicts, r)
-		lt.cellTexts(r, e, lt.cellLabel(e), ink)
+		if lt.isPlain() {
+			lt.boldTerm(e, r, ink)
+		} else {
+			lt.cellTexts(r, e, lt.cellLabel(e), ink)
+		}
 	}
 
 	me := thing.OfCell(s.ID, i)
@@ -42,7 +46,7 @@ func (lt *table) stroke() float32 { return min(lt.Pt(2), max(lt.height/16, 1)) }
 
 // cellBox draws the shape of one or more entries, and returns the colour for their text.
 func (lt *table) cellBox(s *cluster.ServerView, i raft.Index, conflicts bool, r draw.Rect) (ink draw.Color) {
-	if f := lt.in.Figure; f != nil && f.Plain {
+	if lt.isPlain() {
 		return lt.plainCell(s, i, r)
 	}
 	th := lt.Theme

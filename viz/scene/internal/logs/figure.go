@@ -15,10 +15,12 @@ import (
 type Figure struct {
 	// CellHeight and RowGap are in points. FigureHeight returns the height that they add up to.
 	CellHeight, RowGap float32
-	// Plain draws all cells alike, because commits are not the subject.
+	// Plain draws all cells alike and with only their terms, because commands and commits are not the subject.
 	Plain bool
 	// States adds a column that says what each server is and does.
-	States      bool
+	States bool
+	// Harm outlines the marked cells in red, because they show the harm of a missing rule.
+	Harm        bool
 	Comparisons []Comparison
 }
 
@@ -33,7 +35,7 @@ const figureHeading = 28 // its height, at scale 1
 // FigureHeight returns the height of the logs of in.Figure with their legend. It draws them on cv to find that out.
 func FigureHeight(cv *canvas.Canvas, v *cluster.View, width float32, in In) float32 {
 	const ample = 10_000
-	lt := table{Canvas: cv, View: v, in: in}
+	lt := table{Canvas: cv, View: v, in: in, marks: in.Series.marks}
 	lt.draw(draw.Rect{W: width, H: ample})
 	return max(lt.legendEnd, lt.Cells.Y+lt.Cells.H+lt.badgeRoom())
 }
@@ -85,7 +87,7 @@ func (lt *table) arrangeFigureRows(area draw.Rect) {
 // figurePitch returns the largest pitch that suits the cells of a figure.
 func (lt *table) figurePitch() float32 {
 	const termAlone, labelled, aroundLabel = 52, 92, 24
-	if lt.label == 0 && lt.below == 0 {
+	if lt.isPlain() && lt.below == 0 {
 		return lt.Pt(termAlone)
 	}
 	return max(lt.Pt(labelled), lt.label+lt.Pt(aroundLabel))

@@ -4,6 +4,8 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 )
 
@@ -22,6 +24,15 @@ func (lt *table) plainCell(s *cluster.ServerView, i raft.Index, r draw.Rect) (in
 	return th.Text
 }
 
+func (lt *table) isPlain() bool { return lt.in.Figure != nil && lt.in.Figure.Plain }
+
+// boldTerm writes the term of an entry into its plain cell.
+func (lt *table) boldTerm(e *raft.Entry, r draw.Rect, ink draw.Color) {
+	const largest = 18
+	size := max(min(plane.Whole(min(r.H*0.45, r.W*0.6)), largest), canvas.Small)
+	lt.Text(r.Center(), lt.termNumber(e.Term), draw.SansBold, size, draw.Center, ink)
+}
+
 // remnantAbove draws an overwritten entry into the top of the cell r, and returns the rest for its successor.
 func (lt *table) remnantAbove(old *raft.Entry, r draw.Rect) draw.Rect {
 	const share, gap = 0.36, 2
@@ -34,10 +45,14 @@ func (lt *table) remnantAbove(old *raft.Entry, r draw.Rect) draw.Rect {
 	return r
 }
 
-// outlineMarked draws a line around each run of marked cells in a server's row, and around its name if that is marked.
+// outlineMarked draws a line around each run of marked cells in a server's row.
 func (lt *table) outlineMarked(s *cluster.ServerView, y float32) {
 	if lt.in.Figure == nil {
 		return
+	}
+	color := lt.Theme.Accent
+	if lt.in.Figure.Harm {
+		color = lt.Theme.Danger
 	}
 	for from := lt.from; from <= lt.to; from++ {
 		to := from
@@ -45,7 +60,7 @@ func (lt *table) outlineMarked(s *cluster.ServerView, y float32) {
 			to++
 		}
 		if to > from {
-			lt.outline(lt.span(from, to-1, y), lt.Theme.Accent)
+			lt.outline(lt.span(from, to-1, y), color)
 			from = to
 		}
 	}

@@ -48,7 +48,7 @@ type legendCursor struct {
 func (lt *table) legend(r draw.Rect) {
 	const wideLegend = 560 // it begins below the first cell
 	unit := lt.Pt(1)
-	if r.W >= lt.Pt(wideLegend) {
+	if r.W >= lt.Pt(wideLegend) && lt.in.Figure == nil {
 		plane.CutLeft(&r, lt.Cells.X-r.X)
 	}
 	c := legendCursor{area: r, at: draw.Point{X: r.X, Y: r.Y + lt.Pt(legendLine/2)}}
@@ -59,17 +59,26 @@ func (lt *table) legend(r draw.Rect) {
 	if len(lt.View.Verdict.Violations) > 0 && !lt.in.Hidden.Tools() && !lt.in.InTurns {
 		lt.legendViolation(&c)
 	}
+	var late marks
+	if lt.in.Figure != nil { // it explains these only once they appear, and at the end, so that no other item moves
+		late = markStruck | markLost | markSkipped | markDoubled
+	}
 	if s := lt.in.Series; s != nil {
-		lt.marks |= s.marks
+		lt.marks |= s.marks &^ late
 	}
 	if lt.in.Live && lt.marks&markSolid != 0 {
 		lt.marks |= markDashed
 	}
+	lt.legendItems(&c, lt.marks&^late)
+	lt.legendItems(&c, lt.marks&late)
+}
+
+func (lt *table) legendItems(c *legendCursor, shown marks) {
 	for mark := markSolid; mark < afterLastMark; mark <<= 1 {
-		if lt.marks&mark == 0 {
+		if shown&mark == 0 {
 			continue
 		}
-		if place, ok := lt.legendItem(&c, lt.markLabel(mark), draw.Sans, lt.Theme.Dim); ok {
+		if place, ok := lt.legendItem(c, lt.markLabel(mark), draw.Sans, lt.Theme.Dim); ok {
 			lt.legendMark(mark, place)
 		}
 	}
@@ -182,8 +191,12 @@ func (lt *table) legendMark(mark marks, r draw.Rect) {
 	case markConflict:
 		lt.List.Box(r, 2*k, 0, th.Warning, 2*k)
 	case markStruck:
-		lt.List.Box(r, 2*k, 0, th.Dim.Fade(0.5), 1)
-		lt.List.Line(th.Dim, k, draw.Point{X: r.X, Y: c.Y + 3*k}, draw.Point{X: r.X + r.W, Y: c.Y - 3*k})
+		ink := th.Dim
+		if lt.in.Figure != nil {
+			ink = th.Danger
+		}
+		lt.List.Box(r, 2*k, 0, ink.Fade(0.5), 1)
+		lt.List.Line(ink, k, draw.Point{X: r.X, Y: c.Y + 3*k}, draw.Point{X: r.X + r.W, Y: c.Y - 3*k})
 	case markLost:
 		lt.List.Box(r, 2*k, th.Down, th.Danger, 1.5*k)
 		lt.List.Line(th.Danger, k, draw.Point{X: r.X, Y: r.Y + r.H}, draw.Point{X: r.X + r.W, Y: r.Y})

@@ -41,17 +41,31 @@ func (lt *table) stateOf(s *cluster.ServerView) rowState {
 	state := rowState{title: s.Raft.Role.String(), detail: lt.termWord(s.Raft.Term)}
 	switch {
 	case s.Raft.Role == raft.Candidate && !lt.in.Omit.Refusals:
-		state.detail = t.Begin().Num(uint64(len(s.Raft.Votes))).Str(" of ").Num(uint64(len(s.Raft.Config.Voters))).Str(" votes").End()
+		state.detail = t.Begin().Num(uint64(lt.votesFor(s))).Str(" of ").Num(uint64(len(s.Raft.Config.Voters))).Str(" votes").End()
 	case s.Raft.Role != raft.Follower:
 	case s.Standing == cluster.Learner && !facts.Promoted(s):
 		state = rowState{title: "learner"}
 	default:
 		state.detail = ""
 	}
-	if lt.isCutOff(s) {
+	switch {
+	case !lt.isCutOff(s):
+	case state.detail == "" || lt.Narrow:
 		state.detail = "cut off"
+	default:
+		state.detail = t.Begin().Str(state.detail).Str(", cut off").End()
 	}
 	return state
+}
+
+// votesFor counts the servers that have voted for a candidate. The rows show a vote before its reply has arrived.
+func (lt *table) votesFor(candidate *cluster.ServerView) (n int) {
+	for i := range lt.View.Servers {
+		if r := &lt.View.Servers[i].Raft; r.Vote == candidate.ID && r.Term == candidate.Raft.Term {
+			n++
+		}
+	}
+	return n
 }
 
 // replyOf describes a follower's reply to a candidate or to the leader, as far as the figure shows replies.
@@ -85,7 +99,9 @@ func (lt *table) aheadBecause(voter, candidate *cluster.ServerView) string {
 	if own == nil || candidate == nil {
 		return ""
 	}
-	if theirs := candidate.Raft.Entry(candidate.Raft.Last()); theirs != nil && theirs.Term == own.Term {
+	theirs := candidate.Raft.Entry(candidate.Raft.Last())
+	sameTerm := theirs != nil && theirs.Term == own.Term
+	if sameTerm || slices.Contains(lt.View.Without, "compare-last-terms") {
 		return "longer log"
 	}
 	return lt.Texts.Begin().Str("ends in term ").Num(uint64(own.Term)).End()

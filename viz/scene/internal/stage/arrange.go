@@ -58,7 +58,7 @@ func (a *arranger) arrangeSharedClients(box draw.Rect, n int) draw.Rect {
 
 // clientRow deals n cards at the top of box, and returns the rest.
 func (a *arranger) clientRow(box draw.Rect, n int) draw.Rect {
-	const share, minHeight = 0.15, 24
+	const share, minHeight, messageRoom = 0.15, 24, 28
 	row := draw.Rect{X: box.X + a.Pt(8), Y: box.Y + 3, W: box.W - a.Pt(16), H: max(box.H*share, a.Pt(minHeight))}
 	a.shared = a.deal(n, row, true)
 	if a.in.Hidden.Tools() { // a cue has room beside the card
@@ -67,6 +67,9 @@ func (a *arranger) clientRow(box draw.Rect, n int) draw.Rect {
 
 	reserved := min(row.H, a.Pt(cardForms[0].most.Y))
 	taken := max(a.shared.rect.H, reserved) + a.Pt(8)
+	if len(a.in.Places) > 0 { // a figure must show the messages between a client and the server below it
+		taken += a.Pt(messageRoom)
+	}
 	box.Y += taken
 	box.H = max(box.H-taken, 0)
 	return box

@@ -18,9 +18,10 @@ type Geometry struct {
 	servers []serverPlace
 	clients []clientPlace
 	sides   []side // one, unless the network is partitioned
-	shared  deck   // the clients that belong to no island
-	wide    bool   // the stage has the room of the hidden logs
-	moving  bool   // a glide or a drag is in progress
+	wall    wallLine
+	shared  deck // the clients that belong to no island
+	wide    bool // the stage has the room of the hidden logs
+	moving  bool // a glide or a drag is in progress
 }
 
 type serverPlace struct {

@@ -12,6 +12,7 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/scene/internal/words"
 )
 
@@ -56,6 +57,9 @@ func (st *stage) selfEvident(at *spot) bool {
 func (st *stage) addLabel(at *spot, picked bool) {
 	l := label{at: at.p, dir: at.d, color: st.Theme.Text, from: at.m.From}
 	l.text, l.priority = st.shownLabel(at.m)
+	if st.IsMarked(thing.OfMessage(at.m.ID)) {
+		l.text = st.markedLabel(at.m, l.text)
+	}
 	if l.text == "" {
 		return
 	}
@@ -66,6 +70,22 @@ func (st *stage) addLabel(at *spot, picked bool) {
 		l.text = st.withOperation(at.m, l.text)
 	}
 	st.mem.labels = append(st.mem.labels, l)
+}
+
+// markedLabel returns the label of a message that a figure marks, given its usual one. A heartbeat gets a name. If
+// its term or that of its refusal differs from the receiver's, the label says so, because that is the news.
+func (st *stage) markedLabel(m *cluster.MessageView, usual string) string {
+	_, isReply := m.Payload.(*raft.AppendEntriesReply)
+	if isHeartbeat(m) {
+		usual = "heartbeat"
+	} else if !isReply {
+		return usual
+	}
+	term := m.Payload.(raft.Message).MessageTerm()
+	if to := st.View.Server(m.To.Server); to == nil || to.Raft.Term == term {
+		return usual
+	}
+	return st.Texts.Begin().Str(usual).Str(", term ").Num(uint64(term)).End()
 }
 
 // shownLabel is like words.MessageLabel, without hidden terms and indexes.

@@ -16,7 +16,7 @@ import (
 type path struct {
 	start, dir draw.Point
 	length     float32
-	blocked    bool // it ends at the shore of the sender's island
+	blocked    bool // it ends at the shore of the sender's island, or at the wall
 	bends      [3]bend
 }
 
@@ -74,6 +74,10 @@ func (g *Geometry) path(from, to script.Endpoint) (w path, ok bool) {
 	if w.blocked {
 		toShore := plane.Exit(w.start, w.dir, g.shoreLine(a.side))
 		w.length = plane.Clamp(toShore, g.Radius*minBlocked, w.length)
+	}
+	if toWall, stops := g.wall.stop(&w, from.Server, to.Server); stops {
+		w.blocked = true
+		w.length = plane.Clamp(toWall-g.Radius*minBlocked, g.Radius*minBlocked, w.length)
 	}
 	if len(g.servers) <= maxServersForBends {
 		g.bend(&w, from.Server, to.Server, g.groundOf(a.side, b.side))

@@ -21,6 +21,10 @@ func (g *Geometry) fixPlaces(places map[raft.ID]int) {
 		p.side = 0
 		all |= p.shore
 	}
+	if len(g.servers) == 2 { // their one cut link says more than two islands
+		g.servers[0].shore = all
+		g.servers[1].shore = all
+	}
 	for i := range g.clients {
 		g.clients[i].side = noSide
 	}

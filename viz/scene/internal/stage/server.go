@@ -61,7 +61,7 @@ func (st *stage) rings(g *Geometry, s *cluster.ServerView, c draw.Point, r float
 		st.List.Circle(c, outside, 0, th.Text.Fade(0.35), 2)
 	}
 	switch violations := st.View.Verdict.Violations; {
-	case st.IsMarked(me):
+	case st.IsMarked(me) && !st.IsCause(me):
 		st.subjectRing(g, s.ID, c, r)
 	case st.in.Hidden.Roles() || st.in.InTurns:
 	case len(violations) > 0 && violations[0].Server == s.ID:

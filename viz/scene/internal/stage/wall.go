@@ -3,14 +3,32 @@ package stage
 import (
 	"slices"
 
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/plane"
 )
 
+// wallLine is the line between two groups of servers. The groups are empty if there is none.
+type wallLine struct {
+	at, along   draw.Point
+	left, right serverSet
+}
+
+// stop returns the distance after which a path between two servers meets the wall. ok is false if it does not.
+func (l *wallLine) stop(w *path, from, to raft.ID) (distance float32, ok bool) {
+	crosses := (l.left.has(from) && l.right.has(to)) || (l.right.has(from) && l.left.has(to))
+	if !crosses {
+		return 0, false
+	}
+	toWall := (l.at.X-w.start.X)*l.along.Y - (l.at.Y-w.start.Y)*l.along.X
+	return toWall / (w.dir.X*l.along.Y - w.dir.Y*l.along.X), true
+}
+
 // wall draws one line between two groups of servers that reach each other only through one further server, and
 // reports whether it has. Their cut links would cross each other on a ring with fixed places.
 func (st *stage) wall(g *Geometry) bool {
+	g.wall = wallLine{}
 	if len(st.in.Places) == 0 {
 		return false
 	}
@@ -36,6 +54,8 @@ func (st *stage) wall(g *Geometry) bool {
 	if atTheRight != left && atTheRight != right {
 		return false
 	}
+
+	g.wall = wallLine{at: bridge, along: along, left: left, right: right}
 
 	const label = "no link"
 	end := plane.Shifted(bridge, along, length+g.Radius/2, 0)
