@@ -6,22 +6,24 @@ import "time"
 type Request struct {
 	Moment Moment
 	// After is the moment of the figure before, or zero. The film begins there, or at the fork if the figure is in
-	// another future. From, if not 0, is another time for its beginning.
+	// another future.
 	After Moment
-	From  time.Duration
 	// Without is a rule that is off from the start of the run, or "".
 	Without string
-	// Last is the last stop of which the page has a figure, or 0 for the end. All figures leave room for the
-	// servers up to it.
-	Last int
 	// View is zero for the parts with which the scenario opens in the visualizer.
 	View View
 	Form Form
+
+	// From and Last have no effect. Released programs can reach them through bare.Pictures, so they must stay.
+	From time.Duration
+	Last int
+
+	direction *Direction // see Direct
 }
 
 // Moment names an instant of a lesson.
 type Moment struct {
-	// Step is a stop, from 1. At, if not 0, is another time in the future of that stop.
+	// Step is a stop, from 1. At has no effect, like Request.From.
 	Step int
 	At   time.Duration
 }

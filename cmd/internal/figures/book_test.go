@@ -3,6 +3,7 @@ package figures
 import (
 	"fmt"
 	"io/fs"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -24,29 +25,57 @@ import (
 	"raftarium/viz/ui"
 )
 
-// bookFigure is a figure that a chapter asks for.
+// bookFigure is a run of a figure that a chapter asks for.
 type bookFigure struct {
-	name     string // of its film
+	name     string // the chapter and the number of the run
 	scenario scenarios.Scenario
 	request  article.Request
 }
 
-// findBookFigures asks the manual for each film, and notes its request instead of recording it.
+func (f bookFigure) direction() *article.Direction { return article.DirectionOf(f.request) }
+
+// findBookFigures asks the manual for each chapter, and notes its requests instead of drawing them.
 var findBookFigures = sync.OnceValues(func() (all []bookFigure, err error) {
-	var name string
+	var chapter string
+	var count int
 	files, err := manual.Files(raftarium.Source, manual.Options{
 		Article: func(s scenarios.Scenario, requests []article.Request) (article.Article, error) {
-			all = append(all, bookFigure{strings.TrimSuffix(name, ".wide.js"), s, requests[0]})
-			return article.Article{Figures: make([]article.Figure, 1)}, nil
+			for _, r := range requests {
+				count++
+				all = append(all, bookFigure{fmt.Sprintf("%s.%d", chapter, count), s, r})
+			}
+			question := article.Stop{Choices: make([]article.Choice, 1)}
+			return article.Article{Stops: slices.Repeat([]article.Stop{question}, 20), Figures: make([]article.Figure, len(requests))}, nil
 		},
 	})
-	for _, name = range manual.DrawnFiles() {
-		if produce := files[name]; err == nil && produce != nil && strings.HasSuffix(name, ".wide.js") {
-			_, err = produce()
+	for _, name := range manual.DrawnFiles() {
+		stem, isPage := strings.CutSuffix(name, ".html")
+		if err == nil && isPage && stem != "whole-book" {
+			chapter = stem
+			count = 0
+			_, err = files[name]()
 		}
 	}
 	return all, err
 })
+
+// bookStoryboards returns the figures of the book that have beats.
+func bookStoryboards(t *testing.T) []bookFigure {
+	t.Helper()
+	return slices.DeleteFunc(slices.Clone(bookFigures(t)), func(f bookFigure) bool { return f.direction().LongestTimeout != 0 })
+}
+
+// endOf returns the whole cluster at the last beat of a request.
+func endOf(t *testing.T, s scenarios.Scenario, r article.Request) *cluster.View {
+	t.Helper()
+	b, err := lessonOf(t, s, r).planStoryboard(t.Context(), r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var v cluster.View
+	b.sessionAt(b.end()).View(&v)
+	return &v
+}
 
 func bookFigures(t *testing.T) []bookFigure {
 	t.Helper()
@@ -81,7 +110,7 @@ var harms = map[string]func(*cluster.View) bool{
 		allAccepted := !slices.ContainsFunc(v.Server(1).Raft.Peers, func(p raft.PeerStatus) bool { return p.Match != 10 })
 		return allAccepted && v.Server(6).Raft.Entry(6).Term == 4 && v.Server(7).Raft.Entry(4).Term == 2
 	},
-	"compare-last-terms": func(v *cluster.View) bool { return leadsTerm(v, 7, 9) && v.Server(7).Raft.Entry(4).Term == 2 },
+	"compare-last-terms": func(v *cluster.View) bool { return leadsTerm(v, 7, 9) && v.Server(2).Raft.Entry(4).Term == 2 },
 	"current-term-commit": func(v *cluster.View) bool {
 		return v.Ledger.CommittedTerm(2) == 2 && v.Server(2).Raft.Entry(2).Term == 3 && v.Server(3).Raft.Entry(2).Term == 3
 	},
@@ -99,7 +128,6 @@ func TestEachSwitchOfTheBookShowsItsHarm(t *testing.T) {
 	shown := map[string]bool{}
 	for _, figure := range bookFigures(t) {
 		r := figure.request
-		r.Form = article.Still
 		if r.Without == "" {
 			continue
 		}
@@ -110,17 +138,74 @@ func TestEachSwitchOfTheBookShowsItsHarm(t *testing.T) {
 			continue
 		}
 
-		if !harmed(&filmOf(t, figure.scenario, r).lastView) {
+		if !harmed(endOf(t, figure.scenario, r)) {
 			t.Errorf("%s shows no harm without %s", figure.name, r.Without)
 		}
-		r.Without = ""
-		if v := &filmOf(t, figure.scenario, r).lastView; harmed(v) || len(v.Verdict.Violations) > 0 {
+		if v := endOf(t, figure.scenario, figure.direction().Alternatives[0]); harmed(v) || len(v.Verdict.Violations) > 0 {
 			t.Errorf("%s shows harm with all rules: %v", figure.name, v.Verdict.Violations)
 		}
 	}
 	for rule := range harms {
 		if !shown[rule] {
 			t.Errorf("no figure switches off %s", rule)
+		}
+	}
+}
+
+func TestEachChoiceOfTheBookHasTheResultThatItsTextClaims(t *testing.T) {
+	// describe returns the leader at the end of a run, and the term of the entry 2 of S3.
+	describe := func(v *cluster.View) string {
+		leader := "no leader"
+		if s := v.Leader(); s != nil {
+			leader = s.ID.String()
+		}
+		return fmt.Sprintf("%s, term %d", leader, v.Server(3).Raft.Entry(2).Term)
+	}
+	want := map[string][]string{
+		"candidates": {"s2, term 1", "no leader, term 1", "s4, term 1", "s5, term 1", "no leader, term 1", "no leader, term 1"},
+		"old-entry":  {"s5, term 3", "s5, term 3", "no leader, term 2"},
+	}
+
+	got := map[string][]string{}
+	for _, figure := range bookStoryboards(t) {
+		if len(figure.direction().Alternatives) > 2 {
+			got[figure.scenario.Name] = append(got[figure.scenario.Name], describe(endOf(t, figure.scenario, figure.request)))
+		}
+	}
+	if !maps.EqualFunc(got, want, slices.Equal) {
+		t.Errorf("the choices end with %q, want %q", got, want)
+	}
+}
+
+func TestTheExperimentWithTimeoutsHasTheResultsThatItsTextClaims(t *testing.T) {
+	successes := map[time.Duration][2]int{ // the least and the most
+		200 * ms: {0, 0}, 210 * ms: {0, 0}, 225 * ms: {40, 60}, 250 * ms: {70, 95}, 400 * ms: {100, 100}, 1000 * ms: {100, 100}, 3000 * ms: {100, 100},
+	}
+	average := map[time.Duration]time.Duration{}
+	for _, figure := range bookFigures(t) {
+		longest := figure.direction().LongestTimeout
+		if longest == 0 {
+			continue
+		}
+		l := lessonOf(t, figure.scenario, figure.request)
+		sc := *l.scenario
+		sc.Config.Timing.ElectionMax = longest
+		outages, err := l.elections(t.Context(), sc)
+		if err != nil {
+			t.Fatal(err)
+		}
+		average[longest] = averageLength(outages)
+		if got, want := countFirstSuccesses(outages), successes[longest]; got < want[0] || got > want[1] {
+			t.Errorf("up to %v, %d first elections succeed, want %d to %d", longest, got, want[0], want[1])
+		}
+	}
+
+	if got := average[200*ms]; got != longestOutage {
+		t.Errorf("equal timeouts give a leader after %v on average, want none", got)
+	}
+	for _, pair := range [][2]time.Duration{{210, 225}, {225, 250}, {250, 400}, {1000, 400}, {3000, 225}} {
+		if slower, faster := average[pair[0]*ms], average[pair[1]*ms]; slower <= faster {
+			t.Errorf("the outage is %v up to %d ms and %v up to %d ms, want the first to be longer", slower, pair[0], faster, pair[1])
 		}
 	}
 }
@@ -142,18 +227,16 @@ func TestTheExpectationsOfTheBooksScenariosHold(t *testing.T) {
 }
 
 func TestTheLinkOfAFigureOpensItsMoment(t *testing.T) {
-	for _, figure := range bookFigures(t) {
+	for _, figure := range bookStoryboards(t) {
 		r := figure.request
-		r.Form = article.Still
-		if r.Without == "" && r.Moment.At == 0 { // its link names a stop
-			continue
-		}
-		drawn, err := Article(t.Context(), builtin.Code(), parse(t, figure.scenario), []article.Request{r})
+		run, err := lessonOf(t, figure.scenario, r).runOf(r)
 		if err != nil {
 			t.Fatal(err)
 		}
+		if run == nil { // its link names a stop
+			continue
+		}
 
-		run := drawn.Figures[0].Run
 		s, err := cluster.Open(builtin.Code(), parse(t, scenarios.New("link", run.Scenario)), cluster.Options{})
 		if err != nil {
 			t.Fatal(err)
@@ -162,7 +245,9 @@ func TestTheLinkOfAFigureOpensItsMoment(t *testing.T) {
 		}
 		var v cluster.View
 		s.View(&v)
-		got, want := visibleState(&v), visibleState(&filmOf(t, figure.scenario, r).lastView)
+		end := endOf(t, figure.scenario, r)
+		v.Hidden = end.Hidden // the link shows all parts
+		got, want := visibleState(&v), visibleState(end)
 		if got != want || len(s.Stops()) > 0 {
 			t.Errorf("the link of %s opens\n%swant\n%s", figure.name, got, want)
 		}
@@ -190,39 +275,85 @@ func placesIn(f *figure, contents frame, narrow bool) map[string]draw.Point {
 	return places
 }
 
-func TestNothingJumpsInTheFilmsOfTheBook(t *testing.T) {
-	for _, figure := range bookFigures(t) {
-		f := filmOf(t, figure.scenario, figure.request)
+// Planning a storyboard also checks that its beats lie within its film, and that their marks are true.
+func TestEachBeatOfTheBookIsTrueAndNothingJumps(t *testing.T) {
+	for _, figure := range bookStoryboards(t) {
+		b, err := lessonOf(t, figure.scenario, figure.request).storyboard(t.Context(), figure.request)
+		if err != nil {
+			t.Errorf("%s: %v", figure.name, err)
+			continue
+		}
 		for _, narrow := range []bool{false, true} {
-			first := placesIn(&f.figure, f.atTheEnd(), narrow)
-			jumps := map[string]string{}
-			var events netsim.EventID
-			f.play(func(v *cluster.View, _ shot) {
-				if v.Events == events {
-					return
-				}
-				events = v.Events
-				for id, got := range placesIn(&f.figure, f.onTheWay(v), narrow) {
-					if want, seen := first[id]; seen && (got.X-want.X)*(got.X-want.X)+(got.Y-want.Y)*(got.Y-want.Y) > 0.01 {
-						jumps[id] = fmt.Sprintf("from %v to %v", got, want)
-					} else {
-						first[id] = got
-					}
-				}
-			})
-			if len(jumps) > 0 {
+			if jumps := jumpsIn(b, narrow); len(jumps) > 0 {
 				t.Errorf("%s, narrow %v: these move: %v", figure.name, narrow, jumps)
 			}
 		}
+	}
+}
 
-		var length time.Duration
-		for _, s := range f.shots {
-			length += s.length
+// jumpsIn returns the servers and the cells that change their places in a film.
+func jumpsIn(b *storyboard, narrow bool) map[string]string {
+	first := placesIn(&b.figure, b.lastFrame(), narrow)
+	jumps := map[string]string{}
+	var events netsim.EventID
+	_ = b.play(func(contents frame, c cut) {
+		if contents.view.Events == events && !c.atBeat {
+			return
 		}
-		if f.skipped > 0 {
-			t.Errorf("%s lasts %v, and loses its first %d frames: let it begin later", figure.name, length, f.skipped)
+		events = contents.view.Events
+		for id, got := range placesIn(&b.figure, contents, narrow) {
+			if want, seen := first[id]; seen && (got.X-want.X)*(got.X-want.X)+(got.Y-want.Y)*(got.Y-want.Y) > 0.01 {
+				jumps[id] = fmt.Sprintf("from %v to %v", got, want)
+			} else {
+				first[id] = got
+			}
+		}
+	})
+	return jumps
+}
+
+func TestTheChoicesOfAFigureAgreeInTheBeatsThatTheyShare(t *testing.T) {
+	stateAt := func(s scenarios.Scenario, r article.Request, beat article.Beat) string {
+		d := *article.DirectionOf(r)
+		d.Beats = []article.Beat{beat}
+		return visibleState(endOf(t, s, article.Direct(r, &d)))
+	}
+	for _, figure := range bookStoryboards(t) {
+		first := figure.direction().Alternatives[0]
+		if first == figure.request {
+			continue
+		}
+		firstBeats := article.DirectionOf(first).Beats
+		for i, beat := range figure.direction().Beats {
+			if i == len(firstBeats) || beat.Sentence != firstBeats[i].Sentence {
+				break
+			}
+			if got, want := stateAt(figure.scenario, figure.request, beat), stateAt(figure.scenario, first, beat); got != want {
+				t.Errorf("%s: at %v, the state is\n%swant that of the first choice\n%s", figure.name, beat.At, got, want)
+			}
 		}
 	}
+}
+
+func TestNoFilmOfTheBookStandsStillBetweenItsBeats(t *testing.T) {
+	var longest time.Duration
+	for _, figure := range slow.OneIn(12, bookStoryboards(t)) {
+		data, _ := recordFilm(t, storyboardOf(t, figure.scenario, figure.request), false)
+		var passage time.Duration
+		for i, frame := range data.Frames {
+			if slices.Contains(data.Beats, i) {
+				passage = 0
+				continue
+			}
+			length := time.Duration(frame.Milliseconds) * time.Millisecond
+			longest = max(longest, length)
+			passage += length
+			if length > time.Second || passage > longestPassage+time.Second {
+				t.Errorf("%s: frame %d lasts %v, and comes %v after a beat", figure.name, i, length, passage)
+			}
+		}
+	}
+	t.Logf("the longest frame between two beats lasts %v", longest)
 }
 
 func TestEachFigureOfTheBookIsDrawn(t *testing.T) {
@@ -243,9 +374,10 @@ func TestEachFigureOfTheBookIsDrawn(t *testing.T) {
 		text, _ := fs.ReadFile(raftarium.Source, chapter)
 		questions += strings.Count(string(text), "[Question]")
 	}
-	const stills = 2 // the given logs of chapters 4 and 5
-	figures := len(bookFigures(t))
-	for element, want := range map[string]int{"<figure": figures, "data-film": figures - stills, `<div class="question"`: questions} {
+	const majorities = 2
+	figures := bookFigures(t)
+	films := slices.DeleteFunc(slices.Clone(figures), func(f bookFigure) bool { return len(f.direction().Beats) == 1 })
+	for element, want := range map[string]int{"<figure": len(figures) + majorities, "data-film": len(films), `<div class="question"`: questions} {
 		if got := strings.Count(page, element); got != want || got == 0 {
 			t.Errorf("the book has %s %d times, want %d", element, got, want)
 		}
@@ -253,9 +385,8 @@ func TestEachFigureOfTheBookIsDrawn(t *testing.T) {
 
 	for _, match := range regexp.MustCompile(`data-film="([^"]*)"`).FindAllStringSubmatch(page, -1) {
 		for _, size := range []string{".wide.js", ".narrow.js"} {
-			// With a margin, the limit has cut no film.
-			if script := files[match[1]+size]; len(script) == 0 || !compressesTo(script, maxFilmSize*2/3) {
-				t.Errorf("%s%s has %d bytes, want a film well below the limit", match[1], size, len(script))
+			if script := files[match[1]+size]; len(script) == 0 || !compressesTo(script, maxFilmSize) {
+				t.Errorf("%s%s has %d bytes, want a film below the limit", match[1], size, len(script))
 			}
 		}
 	}

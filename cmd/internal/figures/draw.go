@@ -42,6 +42,7 @@ type figure struct {
 	// series has the layout of the logs, for a laptop and for a phone. It is nil without a film.
 	series   *[2]scene.LogSeries
 	timeline *timeline
+	logs     *logsLayout // nil unless it is a figure of the book
 }
 
 // makeRoomFor gives the servers of a frame their places on the ring and their rows, and its keys their columns.
@@ -66,6 +67,15 @@ func (f *figure) makeRoomFor(v *cluster.View) {
 type frame struct {
 	view    cluster.View
 	subject scene.Subject
+
+	// The marks of a beat.
+	marked, wrong []scene.Thing
+	comparisons   []scene.Comparison
+	isHarm        bool // the beat ends a run without a rule
+}
+
+func (f *frame) marksMessages() bool {
+	return slices.ContainsFunc(f.marked, func(t scene.Thing) bool { return t.Kind == scene.Message })
 }
 
 // part is a view with its size.
@@ -84,8 +94,23 @@ func (f *figure) measure(contents frame) {
 		return
 	}
 	for _, narrow := range []bool{false, true} {
-		f.compose(contents, ui.Light, narrow, f.parts(&contents.view, narrow, measureLogs))
+		f.visitLogs(contents, narrow, measureLogs)
 	}
+}
+
+// visitLogs calls a function with the frame and the area of the logs, and draws nothing.
+func (f *figure) visitLogs(contents frame, narrow bool, visit func(scene.Frame, draw.Rect)) {
+	parts := f.parts(&contents.view, narrow, visit)
+	logs := 0
+	if f.view.Cluster {
+		logs = 1
+	}
+	for i := range parts {
+		if i != logs {
+			parts[i].draw = func(scene.Frame, draw.Rect) {}
+		}
+	}
+	f.compose(contents, ui.Light, narrow, parts)
 }
 
 // compose draws the parts below each other, except that a wide picture has the second one beside the cluster.
@@ -103,7 +128,11 @@ func (f *figure) compose(contents frame, theme ui.Theme, narrow bool, parts []pa
 	}
 	frame := scene.Frame{View: &contents.view, List: &p.List, Tree: new(ui.Tree), Options: f.sceneOptions(&theme, narrow)}
 	frame.Options.Subject = contents.subject
-	if f.isLow(narrow) { // there is no room for the count of an entry's copies
+	frame.Options.Causes = contents.wrong
+	frame.Options.Labels = !contents.marksMessages() // other labels would distract from those of the marked ones
+	if f.logs != nil {
+		scene.SetFigure(&frame, f.sceneFigure(&contents, narrow))
+	} else if f.isLow(narrow) { // there is no room for the count of an entry's copies
 		frame.Options.Subject.Voters = 0
 	}
 
@@ -148,10 +177,10 @@ func (f *figure) isLow(narrow bool) bool {
 func (f *figure) parts(v *cluster.View, narrow bool, logs func(scene.Frame, draw.Rect)) (parts []part) {
 	low := f.isLow(narrow)
 	if f.view.Cluster {
-		parts = append(parts, part{wideFigure, f.clusterHeight(low), drawCluster})
+		parts = append(parts, part{wideFigure, f.clusterHeight(low) + f.roomBelowClients(narrow), f.drawCluster})
 	}
 	if f.view.Logs {
-		parts = append(parts, part{wideFigure, f.logsHeight(low), logs})
+		parts = append(parts, part{wideFigure, f.logsHeight(narrow), logs})
 	}
 	if f.view.Service {
 		besideCluster := f.view.Cluster && !f.view.Logs
@@ -164,10 +193,15 @@ func (f *figure) parts(v *cluster.View, narrow bool, logs func(scene.Frame, draw
 	return parts
 }
 
-func drawCluster(frame scene.Frame, area draw.Rect) {
+func (f *figure) drawCluster(frame scene.Frame, area draw.Rect) {
 	const maxLabels = 6 // of messages in a narrow cluster, where more would cover each other
-	frame.Options.Labels = area.W > halfCluster || len(frame.View.InFlight) <= maxLabels
+	if area.W <= halfCluster && len(frame.View.InFlight) > maxLabels {
+		frame.Options.Labels = false
+	}
 	frame.Options.Subject.Server = raft.None // its ring would look like the shore of an island
+	if f.logs != nil {                       // a beat tells of a duplicate, so the cluster needs no line about it
+		frame.Options.Acted = frame.View.Now + 1
+	}
 	frame.Stage(area)
 }
 
@@ -244,7 +278,22 @@ func (f *figure) clusterHeight(low bool) float32 {
 	return 280 + 12*places
 }
 
-func (f *figure) logsHeight(low bool) float32 {
+// roomBelowClients returns the height that the cluster needs for the messages of clients that stand above it.
+func (f *figure) roomBelowClients(narrow bool) float32 {
+	const height = 28
+	isAlone := !f.view.Logs && !f.view.Service && !f.view.Time
+	if f.clientRoom && (narrow || !isAlone) {
+		return height
+	}
+	return 0
+}
+
+func (f *figure) logsHeight(narrow bool) float32 {
+	if f.logs != nil {
+		return f.logs.height(narrow)
+	}
+
+	low := f.isLow(narrow)
 	headingAndLegend := 78
 	row := max(72-5*len(f.rows), 40)
 	if low {

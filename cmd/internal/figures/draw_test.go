@@ -4,6 +4,7 @@ import (
 	"maps"
 	"strings"
 	"testing"
+	"time"
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
@@ -24,18 +25,31 @@ func parse(t *testing.T, s scenarios.Scenario) *script.Scenario {
 	return sc
 }
 
-// filmOf returns the film for a request, in the run with or without its rule.
-func filmOf(t *testing.T, s scenarios.Scenario, r article.Request) *film {
+// lessonOf returns the lesson for a request, with or without its rule.
+func lessonOf(t *testing.T, s scenarios.Scenario, r article.Request) *lesson {
 	t.Helper()
-	sc := parse(t, s)
-	if r.Without != "" {
-		sc = withoutRule(sc, r.Without)
+	l, err := openLesson(t.Context(), builtin.Code(), parse(t, s))
+	if err == nil {
+		l, err = l.withRulesOf(t.Context(), r)
 	}
-	l, err := openLesson(t.Context(), builtin.Code(), sc)
 	if err != nil {
 		t.Fatal(err)
 	}
-	f, err := l.film(t.Context(), r)
+	return l
+}
+
+func storyboardOf(t *testing.T, s scenarios.Scenario, r article.Request) *storyboard {
+	t.Helper()
+	b, err := lessonOf(t, s, r).storyboard(t.Context(), r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return b
+}
+
+func filmOf(t *testing.T, s scenarios.Scenario, r article.Request) *film {
+	t.Helper()
+	f, err := lessonOf(t, s, r).film(t.Context(), r)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -93,13 +107,14 @@ func TestAFigureShowsOnlyItsParts(t *testing.T) {
 		{Service: true},
 		{Time: true},
 		{Cluster: true, Logs: true, Service: true},
-		{Logs: true, Commit: true},
+		{Cluster: true, Logs: true, Commit: true},
 		{Logs: true, Values: true},
 		{Logs: true, Sessions: true},
 		{Logs: true, Ticks: true},
 	} {
-		for _, form := range []article.Form{article.Still, article.Poster} {
-			drawn := filmOf(t, lesson, article.Request{Moment: article.Moment{Step: 2}, View: view, Form: form}).poster()
+		for _, beats := range [][]article.Beat{{{At: 152 * time.Millisecond}}, {{At: 115 * time.Millisecond}, {At: 152 * time.Millisecond}}} {
+			r := article.Direct(article.Request{Moment: article.Moment{Step: 2}, View: view}, &article.Direction{Beats: beats})
+			drawn := storyboardOf(t, lesson, r).poster()
 			for _, svg := range []string{drawn.Wide.Light, drawn.Narrow.Dark} {
 				has := func(text string) bool { return strings.Contains(svg, ">"+text+"</text>") }
 				got := article.View{
@@ -113,7 +128,7 @@ func TestAFigureShowsOnlyItsParts(t *testing.T) {
 					Ticks:    has("committed in the cluster"),
 				}
 				if got != view {
-					t.Errorf("the figure in form %d shows %+v, want %+v", form, got, view)
+					t.Errorf("the figure with %d beats shows %+v, want %+v", len(beats), got, view)
 				}
 			}
 		}

@@ -1,12 +1,13 @@
 // Package figures plays a lesson, and draws its figures for a page of the manual.
 //
-// A figure is a picture of one moment, with a film of the way there. lesson.go finds that part of the run, film.go
-// divides it into frames, draw.go draws a frame, and reel.go writes the frames as a script for the manual's player.
+// A figure is a picture of one moment, with a film of the way there. There are two kinds of films. A storyboard is a
+// figure of the book, which goes from one beat of its author to the next. A film is a figure of a teacher's course,
+// which has the captions of the visualizer. For both, draw.go draws a frame, and reel.go writes the frames as a script
+// for the manual's player.
 package figures
 
 import (
 	"context"
-	"fmt"
 
 	"raftarium/cmd/internal/article"
 	"raftarium/netsim/cluster"
@@ -21,11 +22,9 @@ func Article(ctx context.Context, code cluster.Code, sc *script.Scenario, reques
 	}
 	a := article.Article{Stops: original.texts}
 	for _, r := range requests {
-		l := original
-		if r.Without != "" {
-			if l, err = openLesson(ctx, code, withoutRule(sc, r.Without)); err != nil {
-				return a, fmt.Errorf("without %s: %w", r.Without, err)
-			}
+		l, err := original.withRulesOf(ctx, r)
+		if err != nil {
+			return a, err
 		}
 		f, err := l.draw(ctx, r)
 		if err != nil {
@@ -36,12 +35,28 @@ func Article(ctx context.Context, code cluster.Code, sc *script.Scenario, reques
 	return a, nil
 }
 
+// recorder is a film or a storyboard.
+type recorder interface {
+	record(narrow bool) ([]byte, error)
+	preview() ([]byte, error)
+	poster() article.Figure
+}
+
 // draw returns the figure for a request.
 func (l *lesson) draw(ctx context.Context, r article.Request) (drawn article.Figure, err error) {
-	f, err := l.film(ctx, r)
+	var f recorder
+	switch d := article.DirectionOf(r); {
+	case d == nil:
+		f, err = l.film(ctx, r)
+	case d.LongestTimeout != 0:
+		return l.experiment(ctx, d.LongestTimeout)
+	default:
+		f, err = l.storyboard(ctx, r)
+	}
 	if err != nil {
 		return drawn, err
 	}
+
 	switch r.Form {
 	case article.WideFilm, article.NarrowFilm:
 		file, err := f.record(r.Form == article.NarrowFilm)
@@ -51,9 +66,7 @@ func (l *lesson) draw(ctx context.Context, r article.Request) (drawn article.Fig
 		return article.Figure{File: string(file)}, err
 	default:
 		drawn = f.poster()
-		if r.Moment.At != 0 || r.Without != "" {
-			drawn.Run, err = l.runUpTo(r.Moment, f.end.At)
-		}
+		drawn.Run, err = l.runOf(r)
+		return drawn, err
 	}
-	return drawn, err
 }

@@ -26,7 +26,8 @@ const (
 	openingTime = 700 * time.Millisecond
 )
 
-// film is the way to the moment of a figure. It keeps no frames, and plays the run again for each use.
+// film is the way to a stop of a teacher's lesson, with the captions of the visualizer. It keeps no frames, and plays
+// the run again for each use.
 type film struct {
 	figure
 	first, last *cluster.Session // first is nil for a still figure
@@ -63,7 +64,7 @@ func (f *film) play(visit func(*cluster.View, shot)) {
 	visit(&view, shot{at: s.Now(), caption: caption})
 
 	atTheEnd := func() bool { return s.Events() >= f.end.Events && s.Now() >= f.end.At }
-	p := pacer{showsMessages: f.view.Cluster || f.view.Time, showsRefusals: f.view.Refusals, newsAt: s.Now()}
+	p := pacer{showsMessages: f.view.Cluster, showsRefusals: f.view.Refusals, newsAt: s.Now()}
 	p.holdFor(&view)
 	for !atTheEnd() {
 		step, settles := p.step(&view)
@@ -89,9 +90,6 @@ func (f *film) play(visit func(*cluster.View, shot)) {
 // plan chooses the length of each frame, and finds the room that the frames need.
 func (f *film) plan() {
 	f.play(func(v *cluster.View, _ shot) { f.makeRoomFor(v) })
-	if f.view.Time {
-		f.timeline = recordTimeline(f.first.Clone(), f.end)
-	}
 
 	f.series = &[2]scene.LogSeries{}
 	var measured netsim.EventID

@@ -16,7 +16,7 @@ import (
 	"raftarium/netsim"
 )
 
-func recordFilm(t *testing.T, f *film, narrow bool) (data filmData, script []byte) {
+func recordFilm(t *testing.T, f recorder, narrow bool) (data filmData, script []byte) {
 	t.Helper()
 	script, err := f.record(narrow)
 	if err != nil {
@@ -68,10 +68,8 @@ func TestAFilmBeginsWhereItsTextBegins(t *testing.T) {
 	}{
 		"the first figure":           {article.Request{Moment: at(1)}, 0},
 		"after another figure":       {article.Request{Moment: at(2), After: at(1)}, 150 * time.Millisecond},
-		"between two stops":          {article.Request{Moment: at(2), After: article.Moment{Step: 1, At: 170 * time.Millisecond}}, 170 * time.Millisecond},
 		"in another future":          {article.Request{Moment: at(8), After: at(5)}, 440 * time.Millisecond},
 		"before the previous figure": {article.Request{Moment: at(1), After: at(2)}, 0},
-		"at the author's choice":     {article.Request{Moment: at(5), After: at(3), From: 310 * time.Millisecond}, 310 * time.Millisecond},
 	} {
 		c.request.Form = article.Poster
 		got := filmOf(t, lesson, c.request).shots[0].at

@@ -24,10 +24,12 @@ type lesson struct {
 	run      *travel.Run
 	texts    []article.Stop
 	stops    []stop
+	original *lesson // the lesson with all its rules, which may be this one
 }
 
 func openLesson(ctx context.Context, code cluster.Code, sc *script.Scenario) (l *lesson, err error) {
 	l = &lesson{code: code, scenario: sc}
+	l.original = l
 	if l.texts, l.stops, err = readStops(ctx, code, sc); err != nil {
 		return nil, err
 	}
@@ -35,33 +37,41 @@ func openLesson(ctx context.Context, code cluster.Code, sc *script.Scenario) (l 
 	return l, err
 }
 
-// withoutRule returns a scenario with the same actions, in which one more rule is off from the start.
-func withoutRule(sc *script.Scenario, rule string) *script.Scenario {
-	changed := *sc
-	changed.Config.Without = append(slices.Clone(sc.Config.Without), rule)
-	return &changed
+// withRulesOf returns the lesson for a request: the same actions, with one more rule off if the request names one.
+func (l *lesson) withRulesOf(ctx context.Context, r article.Request) (*lesson, error) {
+	if r.Without == "" {
+		return l.original, nil
+	}
+	sc := *l.original.scenario
+	sc.Config.Without = append(slices.Clone(sc.Config.Without), r.Without)
+	changed, err := openLesson(ctx, l.code, &sc)
+	if err != nil {
+		return nil, fmt.Errorf("without %s: %w", r.Without, err)
+	}
+	changed.original = l.original
+	return changed, nil
 }
 
 // film returns the film that leads to the moment of a request. That of a still figure has only its last frame.
 func (l *lesson) film(ctx context.Context, r article.Request) (*film, error) {
-	end, err := l.seek(ctx, r.Moment)
+	end, err := l.seek(ctx, r.Moment.Step)
 	if err != nil {
 		return nil, err
 	}
 	f := &film{figure: l.figure(r), last: l.run.Session().Clone(), end: end}
 	f.last.View(&f.lastView)
-	if r.Moment.At != 0 {
-		f.options.Subject = subjectAtAnotherTime(f.options.Subject, &f.lastView)
-	}
 	if f.lastView.Hidden.Has(script.PartLogs) {
 		f.view = article.View{Cluster: true}
 	}
 	// While a lesson hides the roles, its servers come before Raft, and need no room for the later cluster.
-	if f.lastView.Hidden.Has(script.PartRoles) {
-		f.clusters = nil
+	for _, s := range l.stops {
+		if !f.lastView.Hidden.Has(script.PartRoles) {
+			f.clusters = append(f.clusters, s.servers)
+		}
+		f.clientRoom = f.clientRoom || s.hasClients
 	}
 	f.makeRoomFor(&f.lastView)
-	if r.Form == article.Still && !f.view.Time { // the chart shows the way in any case
+	if r.Form == article.Still {
 		return f, nil
 	}
 
@@ -73,29 +83,14 @@ func (l *lesson) film(ctx context.Context, r article.Request) (*film, error) {
 	return f, context.Cause(ctx)
 }
 
-// subjectAtAnotherTime returns the part of a stop's subject that also suits another view: a column that has
-// been overwritten there too.
-func subjectAtAnotherTime(subject scene.Subject, v *cluster.View) scene.Subject {
-	for i := range v.Servers {
-		if v.Servers[i].LastOverwrite.From == subject.Index {
-			return scene.Subject{Index: subject.Index}
-		}
+// seek moves the run to a stop, counted from 1.
+func (l *lesson) seek(ctx context.Context, step int) (travel.Moment, error) {
+	if step < 1 || step > len(l.stops) {
+		return travel.Moment{}, fmt.Errorf("found the step %d, but the scenario has %d stops", step, len(l.stops))
 	}
-	return scene.Subject{}
-}
-
-// seek moves the run to a moment.
-func (l *lesson) seek(ctx context.Context, m article.Moment) (travel.Moment, error) {
-	if m.Step < 1 || m.Step > len(l.stops) {
-		return travel.Moment{}, fmt.Errorf("found the step %d, but the scenario has %d stops", m.Step, len(l.stops))
-	}
-	s := &l.stops[m.Step-1]
+	s := &l.stops[step-1]
 	l.run.Switch(l.run.Futures()[s.Future])
-	if m.At == 0 {
-		l.run.SeekEvent(s.Event)
-	} else {
-		l.run.SeekTime(netsim.Time(m.At))
-	}
+	l.run.SeekEvent(s.Event)
 	err := picture.Finish(ctx, l.run)
 	return l.run.Now(), err
 }
@@ -103,13 +98,10 @@ func (l *lesson) seek(ctx context.Context, m article.Moment) (travel.Moment, err
 // seekBeginning moves the run from the end of a request's film to its beginning.
 func (l *lesson) seekBeginning(ctx context.Context, r article.Request, end travel.Moment) error {
 	future := l.run.Current()
-	switch {
-	case r.From != 0 && netsim.Time(r.From) > end.At:
-		return fmt.Errorf("the film begins at %v, which is after its end at %v", r.From, time.Duration(end.At))
-	case r.From != 0:
-		l.run.SeekTime(netsim.Time(r.From) - 1) // before the actions of that time
-	case r.After.Step != 0:
-		beginning, err := l.seek(ctx, r.After)
+	if r.After.Step == 0 {
+		l.run.SeekEvent(0)
+	} else {
+		beginning, err := l.seek(ctx, r.After.Step)
 		if err != nil {
 			return err
 		}
@@ -121,8 +113,6 @@ func (l *lesson) seekBeginning(ctx context.Context, r article.Request, end trave
 		}
 		l.run.Switch(future)
 		l.run.SeekMoment(beginning)
-	default:
-		l.run.SeekEvent(0)
 	}
 	if err := picture.Finish(ctx, l.run); err != nil {
 		return err
@@ -141,17 +131,6 @@ func (l *lesson) figure(r article.Request) figure {
 	if r.View == (article.View{}) {
 		f.view = l.usualView(s.options)
 		f.violations = true
-	} else { // its author has chosen the parts, and knows what they give away
-		f.options.Asking = s.Ask != nil && r.Moment.At == 0
-	}
-
-	shown := l.stops
-	if r.Last != 0 {
-		shown = shown[:min(r.Last, len(shown))]
-	}
-	for _, s := range shown {
-		f.clusters = append(f.clusters, s.servers)
-		f.clientRoom = f.clientRoom || s.hasClients
 	}
 	return f
 }
@@ -169,21 +148,33 @@ func (l *lesson) usualView(o scene.Options) article.View {
 	return view
 }
 
-// runUpTo returns the future of a moment as a scenario of its own, for a link to a time in it. It has no notes,
-// because they describe other instants or other rules.
-func (l *lesson) runUpTo(m article.Moment, at netsim.Time) (*article.Run, error) {
-	sc := &script.Scenario{Config: l.scenario.Config, Set: l.scenario.Set}
-	for _, step := range l.scenario.Branches()[l.stops[m.Step-1].Future].Steps {
+// runOf returns the run that the link of a figure opens, or nil if the figure shows a stop of the lesson.
+func (l *lesson) runOf(r article.Request) (*article.Run, error) {
+	stop := &l.stops[r.Moment.Step-1]
+	at := stop.At
+	if d := article.DirectionOf(r); d != nil {
+		at = instantOf(d.Beats[len(d.Beats)-1])
+	}
+	if at == stop.At && r.Without == "" {
+		return nil, nil
+	}
+	return runUpTo(l.code, l.scenario, stop.Future, at)
+}
+
+// runUpTo returns a future of a lesson as a scenario of its own. That has no notes, because they describe other
+// instants or other rules.
+func runUpTo(code cluster.Code, lesson *script.Scenario, future int, at netsim.Time) (*article.Run, error) {
+	sc := &script.Scenario{Config: lesson.Config, Set: lesson.Set}
+	for _, step := range lesson.Branches()[future].Steps {
 		if !script.Commentary(step.Action) && step.At <= at {
 			sc.Steps = append(sc.Steps, script.Step{At: step.At, Action: step.Action})
 		}
 	}
-	s, err := cluster.Open(l.code, sc, cluster.Options{})
+	s, err := cluster.Open(code, sc, cluster.Options{})
 	if err != nil {
 		return nil, err
 	}
-	for !s.AdvanceTo(at) { // it pauses at each violation
-	}
+	advance(s, at)
 
 	var text strings.Builder
 	if _, err := sc.WriteTo(&text); err != nil {

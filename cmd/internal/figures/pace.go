@@ -112,7 +112,11 @@ func (p *pacer) follows(v *cluster.View, m *cluster.MessageView) bool {
 	if sinceNews >= 0 && sinceNews < 2*flight {
 		return true
 	}
+	return bringsNews(v, m)
+}
 
+// bringsNews reports whether a message will change something at its receiver, as a heartbeat normally does not.
+func bringsNews(v *cluster.View, m *cluster.MessageView) bool {
 	to := v.Server(m.To.Server)
 	if (to != nil && !to.Up) || isCut(v, m) {
 		return false

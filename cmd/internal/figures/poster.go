@@ -13,27 +13,41 @@ import (
 
 // poster returns the figure at rest, in all variants.
 func (f *film) poster() article.Figure {
-	described := sheet.Moment{View: &f.lastView, Options: f.options}
-	described.Options.Sessions = f.view.Sessions || f.view.Service
-
-	drawn := article.Figure{Description: described.Description(), Wide: f.image(false), Narrow: f.image(true), HasFilm: f.moves}
+	drawn := f.posterOf(f.atTheEnd())
+	drawn.HasFilm = f.moves
 	if f.moves {
 		drawn.Line = f.shots[len(f.shots)-1].caption
 	}
 	return drawn
 }
 
-func (f *film) image(narrow bool) article.Image {
-	return article.Image{
-		Light: f.picture(f.atTheEnd(), ui.Light, narrow).Inline(""),
-		Dark:  f.picture(f.atTheEnd(), ui.Dark, narrow).Inline(""),
-	}
+func (b *storyboard) poster() article.Figure {
+	drawn := b.posterOf(b.lastFrame())
+	drawn.HasFilm = len(b.direction.Beats) > 1
+	return drawn
 }
 
-// preview returns the figure at rest as a PNG file of the size that chats expect.
-func (f *film) preview() ([]byte, error) {
+func (f *figure) posterOf(contents frame) article.Figure {
+	described := sheet.Moment{View: &contents.view, Options: f.options}
+	described.Options.Sessions = f.view.Sessions || f.view.Service
+
+	image := func(narrow bool) article.Image {
+		return article.Image{
+			Light: f.picture(contents, ui.Light, narrow).Inline(""),
+			Dark:  f.picture(contents, ui.Dark, narrow).Inline(""),
+		}
+	}
+	return article.Figure{Description: described.Description(), Wide: image(false), Narrow: image(true)}
+}
+
+func (f *film) preview() ([]byte, error) { return f.previewOf(f.atTheEnd()) }
+
+func (b *storyboard) preview() ([]byte, error) { return b.previewOf(b.lastFrame()) }
+
+// previewOf returns a frame as a PNG file of the size that chats expect.
+func (f *figure) previewOf(contents frame) ([]byte, error) {
 	const width, height = article.PreviewWidth, article.PreviewHeight
-	p := f.picture(f.atTheEnd(), ui.Light, false)
+	p := f.picture(contents, ui.Light, false)
 	drawn := p.Image(min(width/p.Width, height/p.Height))
 
 	page := image.NewRGBA(image.Rect(0, 0, width, height))

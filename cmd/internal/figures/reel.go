@@ -26,6 +26,7 @@ type reel struct {
 	elements numbering[string]
 	colours  numbering[[2]draw.Color] // in the light and in the dark theme
 	frames   []reelFrame
+	beats    []int // the frames at which a storyboard holds
 }
 
 type reelFrame struct {
@@ -65,11 +66,10 @@ func (f *film) record(narrow bool) (script []byte, err error) {
 		if next <= f.skipped || err != nil {
 			return
 		}
-		timeShows := f.view.Cluster || f.view.Time
 		switch {
 		case next == len(f.shots):
 			drawn, err = r.draw(&f.figure, f.atTheEnd(), narrow)
-		case timeShows || v.Events != drawnEvents:
+		case f.view.Cluster || v.Events != drawnEvents:
 			drawn, err = r.draw(&f.figure, f.onTheWay(v), narrow)
 			drawnEvents = v.Events
 		}
@@ -149,6 +149,7 @@ type filmData struct {
 	Dark     []string    `json:"dark"`
 	Captions []string    `json:"captions"`
 	Frames   []frameData `json:"frames"`
+	Beats    []int       `json:"beats,omitempty"` // the numbers of their frames. The page has their sentences.
 }
 
 type frameData struct {
@@ -160,7 +161,7 @@ type frameData struct {
 
 // script returns the frames as a script, because a page from a file may load no other kind of data.
 func (r *reel) script() ([]byte, error) {
-	var data filmData
+	data := filmData{Beats: r.beats}
 	var used numbering[int]
 	var captions numbering[string]
 	for _, frame := range r.frames {

@@ -1,0 +1,69 @@
+package article
+
+import "time"
+
+// Direction has an author's instructions for a figure of the book. They replace the automatic captions and pace.
+type Direction struct {
+	// Beats are in the order of time. A figure with one beat is a still picture.
+	Beats []Beat
+	// Servers has the IDs of the servers that the figure shows, without any client. If it is empty, the figure
+	// shows all servers and clients.
+	Servers []int
+	// Plain draws all cells of the logs alike and with only their terms.
+	Plain bool
+	// Alternatives has the requests for all runs among which the reader can choose, so that they get one layout.
+	Alternatives []Request
+	// LongestTimeout, if not 0, asks for a chart of many elections with this limit of the election timeout.
+	LongestTimeout time.Duration
+}
+
+// Beat is an instant at which a film holds, with a sentence and the things that this sentence is about.
+type Beat struct {
+	At time.Duration
+	// Before selects the picture before the events of that instant.
+	Before   bool
+	Sentence string // without markup
+	Marks    []Mark
+}
+
+// Mark names things in the picture of a beat. It is also a claim: a figure is an error if they are not there.
+type Mark struct {
+	Text  string // as the author has written it, for an error message
+	Kind  MarkKind
+	Nodes []Node
+	// Role is "leader", "candidate", "follower", "crashed" or "". All Nodes must have it.
+	Role string
+	// First and Last are indexes of the logs.
+	First, Last int
+}
+
+// MarkKind selects the meaning of a [Mark].
+type MarkKind int
+
+// The kinds of marks.
+const (
+	MarkNodes     MarkKind = iota // the Nodes themselves
+	MarkWrong                     // the Nodes, as parts of a violation
+	MarkColumn                    // the index First in all logs
+	MarkCopies                    // the same, with the count of the copies of the first node's entry
+	MarkCells                     // the entries from First to Last of the Nodes
+	MarkEqual                     // the entry First of the first node, and the equal entries of the others
+	MarkDifferent                 // the same, but the others have another entry there, or none
+	MarkMessages                  // the latest message from the first node to each other one
+)
+
+// Node is a server or a client.
+type Node struct {
+	IsClient bool
+	ID       int
+}
+
+// Direct returns a request with a direction. The field has no exported name, because released programs can
+// reach a Request, and so the types of this file could never change again.
+func Direct(r Request, d *Direction) Request {
+	r.direction = d
+	return r
+}
+
+// DirectionOf returns the direction of a request, or nil.
+func DirectionOf(r Request) *Direction { return r.direction }

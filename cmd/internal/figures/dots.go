@@ -1,0 +1,124 @@
+package figures
+
+import (
+	"fmt"
+	"time"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/viz/draw"
+	"raftarium/viz/picture"
+	"raftarium/viz/ui"
+)
+
+// This file draws the outages of many elections as piles of dots, above an axis of time.
+
+const (
+	pileTime = 200 * time.Millisecond // the range of the outages in one pile
+	piles    = 11                     // the last one has all longer outages
+)
+
+// dotsFigure returns the figure of some outages, which are in the order of their lengths.
+func dotsFigure(outages []outage) article.Figure {
+	image := func(narrow bool) article.Image {
+		return article.Image{Light: drawDots(outages, ui.Light, narrow).Inline(""), Dark: drawDots(outages, ui.Dark, narrow).Inline("")}
+	}
+	description := fmt.Sprintf("The first election succeeds in %d of %d runs. %s", countFirstSuccesses(outages), len(outages), averageWords(outages))
+	return article.Figure{Description: description, Wide: image(false), Narrow: image(true)}
+}
+
+func averageWords(outages []outage) string {
+	words := "On average, the leader is missing for "
+	if outages[len(outages)-1].length == longestOutage { // that run was ended early
+		words += "over "
+	}
+	return fmt.Sprintf("%s%.2f s.", words, averageLength(outages).Seconds())
+}
+
+// dotChart draws one variant of the figure.
+type dotChart struct {
+	list  *draw.List
+	theme ui.Theme
+	plot  draw.Rect // the area of the piles
+	pitch float32   // the distance of two dots
+}
+
+func drawDots(outages []outage, theme ui.Theme, narrow bool) *picture.Picture {
+	const margin, keyLines, axisRoom = 12, 66, 44
+	p := &picture.Picture{Width: wideFigure, Background: theme.Panel}
+	c := dotChart{list: &p.List, theme: theme, pitch: 10}
+	if narrow {
+		p.Width = narrowFigure
+		c.pitch = 7
+	}
+	c.plot = draw.Rect{X: margin, Y: keyLines + margin, W: p.Width - 2*margin}
+	c.plot.H = c.pitch * float32((len(outages)+c.dotsInRow()-1)/c.dotsInRow())
+	p.Height = c.plot.Y + c.plot.H + axisRoom
+
+	c.key(outages)
+	c.axis()
+	var heights [piles]int
+	for _, o := range outages {
+		pile := min(int(o.length/pileTime), piles-1)
+		c.dot(c.place(pile, heights[pile]), o.firstSucceeds)
+		heights[pile]++
+	}
+	return p
+}
+
+func (c *dotChart) pileWidth() float32 { return c.plot.W / piles }
+
+func (c *dotChart) dotsInRow() int { return int((c.pileWidth() - 2) / c.pitch) }
+
+// place returns the middle of the n-th dot in a pile.
+func (c *dotChart) place(pile, n int) draw.Point {
+	inRow := c.dotsInRow()
+	middle := c.plot.X + c.pileWidth()*(float32(pile)+0.5)
+	return draw.Point{
+		X: middle + c.pitch*(float32(n%inRow)-float32(inRow-1)/2),
+		Y: c.plot.Y + c.plot.H - c.pitch*(float32(n/inRow)+0.5),
+	}
+}
+
+func (c *dotChart) dot(at draw.Point, firstSucceeds bool) {
+	radius := c.pitch * 0.42
+	if firstSucceeds {
+		c.list.Circle(at, radius, c.theme.Accent, 0, 0)
+	} else {
+		c.list.Circle(at, radius-0.7, 0, c.theme.Warning, 1.4)
+	}
+}
+
+func (c *dotChart) key(outages []outage) {
+	const line, indent, size = 20, 14, 13
+	at := draw.Point{X: c.plot.X + indent, Y: line}
+	write := func(text string) {
+		c.list.Text(at, text, draw.Sans, size, draw.Left, c.theme.Text)
+		at.Y += line
+	}
+
+	successes := countFirstSuccesses(outages)
+	c.dot(draw.Point{X: c.plot.X + indent/3, Y: at.Y}, true)
+	write(fmt.Sprintf("%d runs in which the first election succeeds", successes))
+	c.dot(draw.Point{X: c.plot.X + indent/3, Y: at.Y}, false)
+	write(fmt.Sprintf("%d runs in which the vote splits", len(outages)-successes))
+	write(averageWords(outages))
+}
+
+func (c *dotChart) axis() {
+	const labelEvery = 2 // piles
+	y := c.plot.Y + c.plot.H + 2
+	label := func(x float32, text string, align draw.Align) {
+		c.list.Text(draw.Point{X: x, Y: y + 14}, text, draw.Sans, smallText, align, c.theme.Dim)
+	}
+
+	c.list.Line(c.theme.Dim, 1, draw.Point{X: c.plot.X, Y: y}, draw.Point{X: c.plot.X + c.plot.W, Y: y})
+	for pile := range piles {
+		x := c.plot.X + c.pileWidth()*float32(pile)
+		c.list.Line(c.theme.Dim, 1, draw.Point{X: x, Y: y}, draw.Point{X: x, Y: y + 4})
+		if pile%labelEvery == 0 && pile < piles-1 {
+			label(x, fmt.Sprintf("%g s", (pileTime*time.Duration(pile)).Seconds()), draw.Center)
+		}
+	}
+	label(c.plot.X+c.plot.W, "over 2 s", draw.Right)
+	c.list.Text(draw.Point{X: c.plot.Center().X, Y: y + 31}, "time without a leader", draw.Sans, smallText, draw.Center, c.theme.Dim)
+}

@@ -1,0 +1,61 @@
+package figures
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/scene"
+)
+
+// A figure of the book shows one idea. This file removes the things from its view that the idea does not need.
+
+// withServers returns a view that has only some servers and no clients, or everything if ids is empty. Its list of
+// servers is a copy.
+func withServers(v cluster.View, ids []int) cluster.View {
+	v.Servers = slices.Clone(v.Servers)
+	if len(ids) == 0 {
+		return v
+	}
+	isShown := func(e script.Endpoint) bool { return slices.Contains(ids, int(e.Server)) }
+
+	v.Servers = slices.DeleteFunc(v.Servers, func(s cluster.ServerView) bool { return !slices.Contains(ids, int(s.ID)) })
+	v.Clients = nil
+	v.Active = 0
+	omitMessages(&v, func(m cluster.MessageView) bool { return !isShown(m.From) || !isShown(m.To) })
+	v.Network.Cuts = slices.DeleteFunc(slices.Clone(v.Network.Cuts), func(c cluster.CutView) bool { return !isShown(c.From) || !isShown(c.To) })
+	return v
+}
+
+func omitMessages(v *cluster.View, omitted func(cluster.MessageView) bool) {
+	v.InFlight = slices.DeleteFunc(slices.Clone(v.InFlight), omitted)
+	v.Lost = slices.DeleteFunc(slices.Clone(v.Lost), omitted)
+}
+
+// omitOverwrites removes the overwritten entries of each server that has overwritten none since an event.
+func omitOverwrites(v *cluster.View, since netsim.EventID) {
+	for i := range v.Servers {
+		if s := &v.Servers[i]; s.LastOverwrite.Event <= since {
+			s.Overwritten = nil
+		}
+	}
+}
+
+// omitHeartbeats removes the heartbeats and their replies from the picture of a beat, unless it marks them. A
+// reader would otherwise look for their part in the sentence.
+func (f *frame) omitHeartbeats() {
+	omitMessages(&f.view, func(m cluster.MessageView) bool {
+		if slices.Contains(f.marked, scene.ThingMessage(m.ID)) {
+			return false
+		}
+		switch payload := m.Payload.(type) {
+		case *raft.AppendEntries:
+			return len(payload.Entries) == 0
+		case *raft.AppendEntriesReply:
+			return !bringsNews(&f.view, &m)
+		}
+		return false
+	})
+}

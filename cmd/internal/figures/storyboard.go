@@ -1,0 +1,214 @@
+package figures
+
+import (
+	"context"
+	"fmt"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/picture"
+	"raftarium/viz/scene"
+)
+
+// storyboard is a figure of the book: a film that goes from one beat of its author to the next. Like a [film], it
+// keeps no frames, and plays the run again for each use.
+type storyboard struct {
+	figure
+	direction *article.Direction
+	lacksRule bool
+	start     *cluster.Session // at the start of the run
+	hidden    script.Parts     // at the last beat, because the parts of the picture must not change while it plays
+	timers    []shortenedTimer
+	// earlierEvents is the number of events before the first beat.
+	earlierEvents netsim.EventID
+	// passages has, for each beat, the instants of the frames that lead to it from the beat before.
+	passages [][]netsim.Time
+}
+
+// storyboard returns the figure for a request with a direction.
+func (l *lesson) storyboard(ctx context.Context, r article.Request) (*storyboard, error) {
+	b, err := l.planStoryboard(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+
+	runs := []*storyboard{b}
+	for _, other := range b.direction.Alternatives {
+		if article.DirectionOf(other) == b.direction {
+			continue
+		}
+		otherLesson, err := l.withRulesOf(ctx, other)
+		if err != nil {
+			return nil, err
+		}
+		run, err := otherLesson.planStoryboard(ctx, other)
+		if err != nil {
+			return nil, err
+		}
+		runs = append(runs, run)
+	}
+	return b, b.makeRoomForAll(runs)
+}
+
+// planStoryboard finds the instants of all frames.
+func (l *lesson) planStoryboard(ctx context.Context, r article.Request) (*storyboard, error) {
+	d := article.DirectionOf(r)
+	stop, err := l.seek(ctx, r.Moment.Step)
+	if err != nil {
+		return nil, err
+	}
+	end := instantOf(d.Beats[len(d.Beats)-1])
+	if end > stop.At {
+		return nil, fmt.Errorf("the beat at %v lies outside the film, which ends at its stop at %v", end, stop.At)
+	}
+	l.run.SeekEvent(0)
+	if err := picture.Finish(ctx, l.run); err != nil {
+		return nil, err
+	}
+
+	b := &storyboard{figure: l.figure(r), direction: d, lacksRule: r.Without != "", start: l.run.Session().Clone()}
+	b.options.Asking = false
+	b.options.Subject = scene.Subject{}
+	b.timers = shortenedTimers(b.start.Clone(), end)
+	b.earlierEvents = b.sessionAt(instantOf(d.Beats[0])).Events()
+	b.passages = b.pace()
+
+	last := b.sessionAt(end)
+	var v cluster.View
+	last.View(&v)
+	b.hidden = v.Hidden
+	b.options.Hidden = v.Hidden
+	if b.view.Time {
+		b.timeline = recordTimeline(b.sessionAt(instantOf(d.Beats[0])), travel.Moment{At: end, Events: last.Events()})
+	}
+	return b, context.Cause(ctx)
+}
+
+// makeRoomForAll chooses a layout that suits all frames of some runs. It returns the first mark that is not true.
+func (b *storyboard) makeRoomForAll(runs []*storyboard) error {
+	b.logs = &logsLayout{plain: b.direction.Plain}
+	for _, run := range runs {
+		err := run.play(func(contents frame, _ cut) {
+			b.makeRoomFor(&contents.view)
+			b.clientRoom = b.clientRoom || len(contents.view.Clients) > 0
+			b.logs.makeRoomFor(&contents)
+		})
+		if err != nil {
+			return err
+		}
+	}
+
+	b.series = &[2]scene.LogSeries{}
+	for _, run := range runs {
+		var measured netsim.EventID
+		_ = run.play(func(contents frame, c cut) { // it has found no error above
+			if c.atBeat || contents.view.Events != measured {
+				measured = contents.view.Events
+				b.measure(contents)
+			}
+		})
+	}
+	b.measureLogsHeight(b.lastFrame())
+	return nil
+}
+
+func (b *storyboard) end() netsim.Time { return instantOf(b.direction.Beats[len(b.direction.Beats)-1]) }
+
+func instantOf(beat article.Beat) netsim.Time {
+	if beat.Before {
+		return netsim.Time(beat.At) - 1
+	}
+	return netsim.Time(beat.At)
+}
+
+// advance performs all events up to an instant, so that the events of one instant appear together.
+func advance(s *cluster.Session, to netsim.Time) {
+	for !s.AdvanceTo(to) { // it pauses at each violation
+	}
+}
+
+func (b *storyboard) sessionAt(at netsim.Time) *cluster.Session {
+	s := b.start.Clone()
+	advance(s, at)
+	return s
+}
+
+// cut is the place of a frame in a storyboard.
+type cut struct {
+	beat   int  // the beat that the frame shows, or to which it leads
+	atBeat bool // the frame shows that beat
+	struck bool // the frame shows the first step of an overwrite
+}
+
+// play plays the run, and calls visit for each frame. The view is valid only during that call.
+func (b *storyboard) play(visit func(frame, cut)) error {
+	s := b.start.Clone()
+	var view cluster.View
+	var overwrites overwriteWatcher
+	for i, beat := range b.direction.Beats {
+		for _, at := range b.passages[i] {
+			advance(s, at)
+			contents := b.frameOf(s, &view)
+			if struck, found := overwrites.firstStep(contents); found && b.view.Logs {
+				visit(struck, cut{beat: i, struck: true})
+			}
+			visit(contents, cut{beat: i})
+		}
+
+		advance(s, instantOf(beat))
+		contents, err := b.frameOfBeat(s, &view, beat)
+		if err != nil {
+			return err
+		}
+		overwrites.firstStep(contents) // the passage has shown it
+		visit(contents, cut{beat: i, atBeat: true})
+	}
+	return nil
+}
+
+// lastFrame returns the figure at rest.
+func (b *storyboard) lastFrame() frame {
+	beat := b.direction.Beats[len(b.direction.Beats)-1]
+	contents, _ := b.frameOfBeat(b.sessionAt(instantOf(beat)), new(cluster.View), beat) // makeRoomForAll has checked its marks
+	return contents
+}
+
+// frameOf returns the present picture of a session, without marks. It uses the memory of view.
+func (b *storyboard) frameOf(s *cluster.Session, view *cluster.View) frame {
+	s.View(view)
+	contents := frame{view: withServers(*view, b.direction.Servers)}
+	contents.view.Hidden = b.hidden
+	omitOverwrites(&contents.view, b.earlierEvents)
+	showShortened(b.timers, &contents.view)
+	return contents
+}
+
+// frameOfBeat returns the picture of a beat, at whose instant the session is.
+func (b *storyboard) frameOfBeat(s *cluster.Session, view *cluster.View, beat article.Beat) (frame, error) {
+	contents := b.frameOf(s, view)
+	if beat.Before {
+		showNextReplies(&contents.view, s.Clone(), netsim.Time(beat.At))
+	}
+	for _, m := range beat.Marks {
+		if err := contents.mark(m, b.view); err != nil {
+			return contents, fmt.Errorf("the beat at %v marks %q, but %w", beat.At, m.Text, err)
+		}
+	}
+	contents.omitHeartbeats()
+	contents.isHarm = b.lacksRule && instantOf(beat) == b.end()
+	return contents, nil
+}
+
+// showNextReplies gives each server of v the refusal that it has at a later instant. A follower checks a message and
+// changes its log in one step. The picture before that step thus shows the old log with the result of the check.
+func showNextReplies(v *cluster.View, s *cluster.Session, at netsim.Time) {
+	var later cluster.View
+	advance(s, at)
+	s.View(&later)
+	for i := range v.Servers {
+		v.Servers[i].Refusal = later.Server(v.Servers[i].ID).Refusal
+	}
+}

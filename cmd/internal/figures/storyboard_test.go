@@ -1,0 +1,139 @@
+package figures
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/docs/scenarios"
+	"raftarium/raft"
+)
+
+const ms = time.Millisecond
+
+func directed(step int, view article.View, beats ...article.Beat) article.Request {
+	return article.Direct(article.Request{Moment: article.Moment{Step: step}, View: view}, &article.Direction{Beats: beats})
+}
+
+func servers(ids ...int) (nodes []article.Node) {
+	for _, id := range ids {
+		nodes = append(nodes, article.Node{ID: id})
+	}
+	return nodes
+}
+
+func TestAMarkThatIsNotInThePictureIsAnError(t *testing.T) {
+	lesson, _ := scenarios.Find("lesson-4")
+	both := article.View{Cluster: true, Logs: true}
+	for _, c := range []struct {
+		view article.View
+		mark article.Mark
+		want string // "" if the mark is true
+	}{
+		{both, article.Mark{Nodes: servers(1), Role: "leader"}, ""},
+		{both, article.Mark{Nodes: servers(2), Role: "leader"}, `the state of S2 is "follower"`},
+		{both, article.Mark{Nodes: servers(8)}, "does not show S8"},
+		{both, article.Mark{Nodes: []article.Node{{IsClient: true, ID: 1}}}, "does not show C1"},
+		{both, article.Mark{Kind: article.MarkWrong, Nodes: servers(1)}, "no violation"},
+		{both, article.Mark{Kind: article.MarkColumn, First: 12}, ""},
+		{both, article.Mark{Kind: article.MarkColumn, First: 13}, "no log has an entry 13"},
+		{both, article.Mark{Kind: article.MarkCopies, Nodes: servers(3), First: 5}, "S3 has no entry 5"},
+		{both, article.Mark{Kind: article.MarkCells, Nodes: servers(1, 2), First: 9, Last: 10}, "S2 has no entry 10"},
+		{both, article.Mark{Kind: article.MarkEqual, Nodes: servers(1, 4), First: 10}, ""},
+		{both, article.Mark{Kind: article.MarkEqual, Nodes: servers(1, 7), First: 10}, "S7 does not have the same entry"},
+		{both, article.Mark{Kind: article.MarkDifferent, Nodes: servers(1, 2, 7), First: 10}, ""},
+		{both, article.Mark{Kind: article.MarkDifferent, Nodes: servers(1, 4), First: 10}, "S4 has the same entry"},
+		{both, article.Mark{Kind: article.MarkMessages, Nodes: servers(1, 2)}, ""},
+		{both, article.Mark{Kind: article.MarkMessages, Nodes: servers(2, 3)}, "no message from s2 to s3"},
+		{article.View{Logs: true}, article.Mark{Kind: article.MarkMessages, Nodes: servers(1, 2)}, "does not show the cluster"},
+		{article.View{Cluster: true}, article.Mark{Kind: article.MarkColumn, First: 1}, "does not show the logs"},
+	} {
+		r := directed(4, c.view, article.Beat{At: 385 * ms, Marks: []article.Mark{c.mark}})
+		_, err := lessonOf(t, lesson, r).storyboard(t.Context(), r)
+		if (err == nil) != (c.want == "") || !strings.Contains(fmt.Sprint(err), c.want) {
+			t.Errorf("%+v gives the error %v, want %q", c.mark, err, c.want)
+		}
+	}
+}
+
+func TestABeatAfterTheStopOfItsFigureIsAnError(t *testing.T) {
+	lesson, _ := scenarios.Find("lesson-4")
+	r := directed(4, article.View{Logs: true}, article.Beat{At: 396 * ms})
+	if _, err := lessonOf(t, lesson, r).storyboard(t.Context(), r); !strings.Contains(fmt.Sprint(err), "outside the film") {
+		t.Errorf("got the error %v, want one about a beat outside the film", err)
+	}
+}
+
+func TestTimersThatAnActionEndsRunOutTogether(t *testing.T) {
+	lesson, _ := scenarios.Find("lesson-2")
+	b := storyboardOf(t, lesson, directed(3, article.View{Cluster: true}, article.Beat{At: 130 * ms}, article.Beat{At: 203 * ms}))
+
+	var left float64 // of the timer of S1, in the last frame before its timeout
+	_ = b.play(func(contents frame, _ cut) {
+		v := &contents.view
+		if v.Server(1).Raft.Role != v.Server(3).Raft.Role || v.Server(1).Raft.Role != v.Server(4).Raft.Role {
+			t.Errorf("at %v, S1, S3 and S4 have different roles", v.Now)
+		}
+		if s := v.Server(1); s.Raft.Role == raft.Follower {
+			left = s.Election.Left.Seconds() / s.Election.Total.Seconds()
+		}
+	})
+	if left > 0.05 {
+		t.Errorf("the last arc of S1 has %.2f of its length, want almost nothing", left)
+	}
+}
+
+func TestAnOverwriteTakesTwoSteps(t *testing.T) {
+	lesson, _ := scenarios.Find("lesson-6")
+	b := storyboardOf(t, lesson, directed(5, article.View{Logs: true}, article.Beat{At: 500 * ms}, article.Beat{At: 600 * ms}))
+
+	var got []string
+	_ = b.play(func(contents frame, _ cut) {
+		s := contents.view.Server(2)
+		state := fmt.Sprintf("%d struck, no entry", len(s.Overwritten))
+		if e := s.Raft.Entry(2); e != nil {
+			state = fmt.Sprintf("%d struck, term %d", len(s.Overwritten), e.Term)
+		}
+		got = append(got, state)
+	})
+	want := []string{"0 struck, term 2", "1 struck, no entry", "1 struck, term 3"}
+	if got = slices.Compact(got); !slices.Equal(got, want) {
+		t.Errorf("entry 2 of S2 goes through %q, want %q", got, want)
+	}
+}
+
+func TestAStoryboardHoldsAtEachBeatAndEndsWithItsPicture(t *testing.T) {
+	lesson, _ := scenarios.Find("lesson-3")
+	short := article.Beat{At: 485 * ms, Sentence: "Two leaders."}
+	long := article.Beat{At: 505 * ms, Sentence: "S3 is already in term 2, so it refuses the heartbeat of the old leader."}
+	b := storyboardOf(t, lesson, directed(6, article.View{Cluster: true}, short, long, article.Beat{At: 512 * ms}))
+
+	data, _ := recordFilm(t, b, false)
+	if len(data.Beats) != 3 || data.Beats[0] != 0 || data.Beats[2] != len(data.Frames)-1 {
+		t.Fatalf("the beats are the frames %v of %d, want the first, one more and the last", data.Beats, len(data.Frames))
+	}
+	if first, second := data.Frames[0].Milliseconds, data.Frames[data.Beats[1]].Milliseconds; first < 1000 || second < 2*first {
+		t.Errorf("the beats hold for %d and %d ms, want the time to read 2 and 15 words", first, second)
+	}
+	if got, svg := markup(data, data.Frames[data.Beats[2]], data.Light), b.poster().Wide.Light; !strings.HasSuffix(svg, ">"+got+"</svg>") {
+		t.Errorf("the last frame is\n%s\nwant the elements of\n%s", got, svg)
+	}
+}
+
+func TestEachRowSaysWhatItsServerIsAndDoes(t *testing.T) {
+	lesson, _ := scenarios.Find("lesson-5")
+	r := directed(5, article.View{Logs: true, Refusals: true}, article.Beat{At: 501 * ms})
+	article.DirectionOf(r).Plain = true
+	svg := storyboardOf(t, lesson, r).poster().Wide.Light
+	for text, want := range map[string]int{
+		"crashed": 1, "candidate": 1, "4 of 7 votes": 1, "votes for S2": 3, "refuses": 2, "longer log": 1, "ends in term 7": 1,
+		"not known to be committed": 0,
+	} {
+		if got := strings.Count(svg, ">"+text+"</text>"); got != want {
+			t.Errorf("the picture has %q %d times, want %d", text, got, want)
+		}
+	}
+}

@@ -1,0 +1,47 @@
+package figures
+
+import (
+	"slices"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// shortenedTimer is an election timer that the action "timeout" ends early. Its arc would jump from half full to
+// empty, so a figure draws it with the length that it really gets.
+type shortenedTimer struct {
+	server   raft.ID
+	from, to netsim.Time
+}
+
+// shortenedTimers plays a session from the start of its run, and returns the timers that actions end up to an instant.
+func shortenedTimers(s *cluster.Session, end netsim.Time) (timers []shortenedTimer) {
+	var v cluster.View
+	for _, step := range slices.Clone(s.Ahead()) {
+		timeout, isTimeout := step.Action.(script.Timeout)
+		if !isTimeout || step.At > end || step.At <= s.Now() {
+			continue
+		}
+		advance(s, step.At-1)
+		s.View(&v)
+		for _, id := range timeout.Servers.IDs {
+			if server := v.Server(id); server != nil && server.Election.Running {
+				elapsed := server.Election.Total - server.Election.Left
+				timers = append(timers, shortenedTimer{server: id, from: v.Now.Add(-elapsed), to: step.At})
+			}
+		}
+	}
+	return timers
+}
+
+// showShortened gives the servers of a view the lengths of their shortened timers.
+func showShortened(timers []shortenedTimer, v *cluster.View) {
+	for _, t := range timers {
+		if s := v.Server(t.server); s != nil && t.from <= v.Now && v.Now < t.to {
+			s.Election.Total = t.to.Sub(t.from)
+			s.Election.Left = t.to.Sub(v.Now)
+		}
+	}
+}
