@@ -124,18 +124,21 @@ type chapter struct {
 	whole bool  // the text is for the whole book
 	asked []int // the steps of the lesson's questions that the chapter has shown so far
 
-	stops     []stopParagraph // in the order of the text
-	questions []*stop         // that the chapter has shown so far
+	stops     []stopBlock // in the order of the text
+	questions []*stop     // that the chapter has shown so far
 }
 
 func (c *chapter) edit(document ast.Node, source []byte) error {
 	if err := c.findStops(document, source); err != nil {
 		return err
 	}
-	for _, p := range c.stops {
-		if err := c.insertStop(p, source); err != nil {
+	for _, block := range c.stops {
+		if err := c.insertStop(block, source); err != nil {
 			return err
 		}
+	}
+	if err := c.insertMajorities(document, source); err != nil {
+		return err
 	}
 
 	for _, node := range descendants(document) {

@@ -3,6 +3,7 @@ package manual
 import (
 	"fmt"
 	"io/fs"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -24,39 +25,37 @@ func (text withChapter) Open(name string) (fs.File, error) {
 	return raftarium.Source.Open(name)
 }
 
+// figureText returns the Markdown of a figure. Each beat is a row of its table, without the outer bars.
+func figureText(label, fragment string, beats ...string) string {
+	return "[" + label + "](../scenarios/lesson-6.txt#" + fragment + ")\n\n| at | what happens | marked |\n|---|---|---|\n| " + strings.Join(beats, " |\n| ") + " |\n\n"
+}
+
 func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
-	const text = `A [leader](../glossary.md#leader) leads.
-
-[The first, with ` + "`v<a`" + `](../scenarios/lesson-6.txt#step=1&view=logs)
-
-[Question](../scenarios/lesson-6.txt#step=2)
-
-[With the rule](../scenarios/lesson-6.txt#step=3)
-[The harm](../scenarios/lesson-6.txt#step=3&without=-a-rule)
-
-[Question](../scenarios/lesson-6.txt#step=4&view=cluster)
-
-## Try it
-
-[Finish](../scenarios/lesson-6.txt#step=5) it, and read [on](lesson-7.md#the-rule) or [back](#try-it).
-`
+	text := "A [leader](../glossary.md#leader) leads.\n\n" +
+		figureText("Figure", "step=1&view=logs", "1 ms | At first |", "2 ms | Then `v<a` | entry 2") +
+		"[Question](../scenarios/lesson-6.txt#step=2)\n\n" +
+		figureText("With the rule", "step=3", "1 ms | Shared |", "2 ms | Shared too |", "3 ms | No harm |") +
+		figureText("Without it", "step=3&without=-a-rule", "3 ms | The harm |") +
+		figureText("Figure", "step=4", "1 ms | A still picture |") +
+		"## Try it\n\n[Finish](../scenarios/lesson-6.txt#step=5) it, and read [on](lesson-7.md#the-rule) or [back](#try-it).\n"
 	files, err := Build(withChapter(text), Options{Article: sampleArticle, URL: "https://example.org/raft/"})
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantInOrder(t, files, "lesson-6.html", "<title>6. Safe?", `og:image" content="https://example.org/raft/manual/lesson-6.png"`,
+	wantInOrder(t, files, "lesson-6.html", "<title>6. Safe?", `og:image" content="https://example.org/raft/manual/lesson-6.png?`,
 		"<main", "Chapter 6", `id="title"`, `data-definition="The leader`,
-		`data-film="lesson-6.1"`, `aria-label="S1: leader."`, "<svg>", "from 0 to 1", "The first, with <code>v&lt;a</code>", `step=1"`, "</figure>",
+		`data-film="lesson-6.1"`, `aria-label="S1: leader."`, "<svg>", `aria-hidden="true">At first`, `aria-hidden="false">Then <code>v&lt;a</code>`, `step=1"`, "</figure>",
 		`id="question-2"`, "Who wins?", `class="choice right"><summary>S2`,
-		`class="comparison"`, `data-film="lesson-6.2"`, "from 1 to 3<", "With the rule", `step=3"`,
-		`data-film="lesson-6.3"`, "from 1 to 3-a-rule", "The harm", `href="../index.html#s=`,
-		`data-film="lesson-6.4"`, "from 3 to 4", `id="question-4"`,
+		`class="runs"`, "checked>With the rule", `class="without">Without it`,
+		`data-film="lesson-6.2"`, `data-parting="1"`, "Shared", "Shared too", "No harm", `step=3"`,
+		`data-film="lesson-6.3"`, `data-parting="1"`, "Shared", "Shared too", "The harm", `href="../index.html#s=`,
+		"<figure>", "A still picture",
 		`id="your-turn"`, `<p><a href="../index.html#open=lesson-6&amp;step=5">Finish</a>`, `href="lesson-7.html#the-rule"`,
-		"Answers", "Right: S2", "Right: S2")
-	if page := string(files["lesson-6.html"]); strings.Count(page, "<figure") != 4 || strings.Contains(page, "data-autoplay") {
-		t.Errorf("the chapter has not 4 figures that wait for the reader:\n%s", page)
+		"Answers", "Right: S2")
+	if page := string(files["lesson-6.html"]); strings.Count(page, "<figure") != 4 || strings.Contains(page, "data-autoplay") || strings.Contains(page, "<table") {
+		t.Errorf("the chapter has not 4 figures that wait for the reader, in place of its tables:\n%s", page)
 	}
-	wantInOrder(t, files, "lesson-6.3.narrow.js", fmt.Sprintf("form %d, from 1 to 3-a-rule", article.NarrowFilm))
+	wantInOrder(t, files, "lesson-6.3.narrow.js", fmt.Sprintf("form %d, from 0 to 3-a-rule", article.NarrowFilm))
 	wantInOrder(t, files, "book.html", "data-autoplay")
 	wantInOrder(t, files, wholeBookPage, `id="lesson-6"`, `data-film="lesson-6.1"`, `class="narrow light"`, `id="lesson-6-question-2"`,
 		`id="lesson-6-try-it"`, `href="#lesson-7-the-rule"`, `href="#lesson-6-try-it"`, "Answers", `id="lesson-7"`)
@@ -70,17 +69,29 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 }
 
 func TestWrongFiguresAreErrors(t *testing.T) {
-	link := func(fragment string) string { return "[A](../scenarios/lesson-6.txt#" + fragment + ")\n" }
+	link := func(fragment string) string { return figureText("Figure", fragment, "1 ms | A |") }
+	beats := func(rows ...string) string { return figureText("Figure", "step=1", rows...) }
+	choice := figureText("A", "step=1", "1 ms | A |")
 	for text, want := range map[string]string{
-		link("step=99"):                           "has 20 stops",
-		link("step=-1"):                           "has 20 stops",
-		link("step=1&view=log"):                   `found the view "log"`,
-		link("step=1&view=commit"):                "add logs to it",
-		link("step=1&at=soon"):                    `found the time "soon"`,
-		link("step=1&form=1s"):                    `found the key "form"`,
-		link("step=1") + link("step=2&without=a"): "a second link must have",
-		link("step=1") + link("step=1&view=logs"): "a second link must have",
-		strings.Repeat(link("step=1")+"\n", 17):   "has 17 figures",
+		link("step=99"):            "has 20 stops",
+		link("step=-1"):            "has 20 stops",
+		link("step=1&view=log"):    `found the view "log"`,
+		link("step=1&view=commit"): "add logs to it",
+		link("step=1&form=1s"):     `found the key "form"`,
+		link("step=1&servers=1"):   `found the server "1"`,
+
+		"[Figure](../scenarios/lesson-6.txt#step=1)\n":     "needs a table of beats",
+		"[Experiment](../scenarios/lesson-6.txt#step=1)\n": "an experiment needs a table",
+
+		beats("soon | A |"):                                `found the time "soon"`,
+		beats("2 ms | A |", "1 ms | B |"):                  "in the order of time",
+		beats("2 ms | A |", "before 2 ms | B |"):           "in the order of time",
+		beats("1 ms | A | S1, cell 2"):                     `found the mark "cell 2"`,
+		beats(slices.Repeat([]string{"1 ms | A |"}, 7)...): "has 7 beats",
+
+		strings.Repeat(choice, 8):                                   "has 8 choices",
+		choice + strings.Replace(choice, "lesson-6", "lesson-5", 1): "the same scenario",
+		strings.Repeat(link("step=1"), 25):                          "have 25 runs",
 	} {
 		files, err := Files(withChapter(text), Options{Article: sampleArticle})
 		if err == nil {
@@ -92,8 +103,29 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 	}
 }
 
+func TestMarksAreRead(t *testing.T) {
+	s := func(id int) article.Node { return article.Node{ID: id} }
+	c1 := article.Node{IsClient: true, ID: 1}
+	for text, want := range map[string]article.Mark{
+		"S1 C1":                   {Nodes: []article.Node{s(1), c1}},
+		"crashed S12":             {Nodes: []article.Node{s(12)}, Role: "crashed"},
+		"wrong C1":                {Kind: article.MarkWrong, Nodes: []article.Node{c1}},
+		"entry 3":                 {Kind: article.MarkColumn, First: 3, Last: 3},
+		"copies of entry 3 of S2": {Kind: article.MarkCopies, Nodes: []article.Node{s(2)}, First: 3, Last: 3},
+		"entries 4 to 10 of S7":   {Kind: article.MarkCells, Nodes: []article.Node{s(7)}, First: 4, Last: 10},
+		"entry 3 of S1 = S4 S5":   {Kind: article.MarkEqual, Nodes: []article.Node{s(1), s(4), s(5)}, First: 3, Last: 3},
+		"entry 3 of S1 ≠ S7":      {Kind: article.MarkDifferent, Nodes: []article.Node{s(1), s(7)}, First: 3, Last: 3},
+		"C1 → S2":                 {Kind: article.MarkMessages, Nodes: []article.Node{c1, s(2)}},
+	} {
+		want.Text = text
+		if got, ok := parseMark(text); !ok || !reflect.DeepEqual(got, want) {
+			t.Errorf("%q is %+v, want %+v", text, got, want)
+		}
+	}
+}
+
 func TestWithoutGraphicsAFigureIsALink(t *testing.T) {
-	wantInOrder(t, buildOne(t, Options{}, "lesson-6.html"), "lesson-6.html", `<p><a href="../index.html#open=lesson-6&amp;step=1">`)
+	wantInOrder(t, buildOne(t, Options{}, "lesson-6.html"), "lesson-6.html", `">Figure</a></p>`, "<table", "what happens")
 }
 
 func TestTheWholeBookStandsAlone(t *testing.T) {

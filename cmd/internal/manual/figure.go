@@ -17,6 +17,8 @@ type stop struct {
 
 	Section     *section // the section that it begins, or nil
 	Anchor      string   // of a question that begins no section
+	Number      int      // of a question in a teacher's lesson, from 1
+	Spoils      int      // the number of the question whose answer the figure may show, or 0
 	Explanation []*stop  // the notes after a question, which are folded below it
 }
 
@@ -24,23 +26,37 @@ type stop struct {
 type figure struct {
 	Address     string // of its moment in the visualizer
 	Description string
-	Caption     template.HTML
 	// The pictures are part of the page, because a browser refuses an SVG file if the host does not know its MIME type.
 	Wide, Narrow struct{ Light, Dark template.HTML }
 
 	Film     string // the beginning of the names of its files, or "" for a still picture
+	Edition  string // of these files
 	Line     string // the last caption of the film
 	Autoplay bool
+
+	Beats   []template.HTML // the sentences of a figure in the book
+	Parting int             // the last beat that its run shares with the other choices
 }
 
-// comparison is the input of the template of a figure with a switch.
-type comparison struct {
-	Name          string // of the switch
-	With, Without *figure
+// IsLast reports whether a beat is the one that the figure shows at rest.
+func (f *figure) IsLast(beat int) bool { return beat == len(f.Beats)-1 }
+
+// choice is the input of the template of a figure with several runs.
+type choice struct {
+	Name    string // of its control
+	Legend  string // or ""
+	Options []option
+}
+
+type option struct {
+	Label   string
+	Figure  *figure
+	Default bool // the page begins with it, and paper shows it
+	Harmful bool // its run lacks a rule, and paper shows it too
 }
 
 // newFigure returns the figure of a drawing. start opens its stop in the visualizer.
-func newFigure(drawn article.Figure, film string, start link.Start) *figure {
+func newFigure(drawn article.Figure, film, edition string, start link.Start) *figure {
 	if r := drawn.Run; r != nil {
 		start = link.Start{Scenario: r.Scenario, At: r.At, Events: r.Events}
 	}
@@ -51,6 +67,7 @@ func newFigure(drawn article.Figure, film string, start link.Start) *figure {
 	f.Narrow.Dark = template.HTML(drawn.Narrow.Dark)
 	if drawn.HasFilm {
 		f.Film = film
+		f.Edition = edition
 		f.Line = drawn.Line
 	}
 	return f

@@ -98,7 +98,7 @@ func (b *builder) lessonPage(s scenarios.Scenario, stem string, stops []article.
 		figures := map[int]*figure{}
 		for i, r := range requests {
 			step := r.Moment.Step
-			figures[step] = newFigure(drawn.Figures[i], filmName(stem, step), link.Start{Open: s.Name, Step: step})
+			figures[step] = newFigure(drawn.Figures[i], filmName(stem, step), b.editionOf(s), link.Start{Open: s.Name, Step: step})
 		}
 		l, _ := arrangeLesson(s, stops, figures)
 		return b.render("lesson.html", l)
@@ -122,7 +122,8 @@ func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*
 		heading := ""
 		if st.Choices != nil {
 			l.Questions = append(l.Questions, st)
-			heading = fmt.Sprintf("Question %d", len(l.Questions))
+			st.Number = len(l.Questions)
+			heading = fmt.Sprintf("Question %d", st.Number)
 		} else if st.Task != nil {
 			heading = "Your turn"
 		}
@@ -140,5 +141,19 @@ func arrangeLesson(s scenarios.Scenario, stops []article.Stop, figures map[int]*
 			l.Stops = append(l.Stops, st)
 		}
 	}
+	coverAnswers(l.Stops)
 	return l, sections
+}
+
+// coverAnswers marks the first figure after each question. It shows a later instant, or has the marks that the
+// question omits, so the page covers it until the reader has answered.
+func coverAnswers(stops []*stop) {
+	open := 0 // the last question after which no figure has come yet
+	for _, s := range stops {
+		if s.Figure != nil {
+			s.Spoils = open
+			open = 0
+		}
+		open = cmp.Or(s.Number, open)
+	}
 }

@@ -34,6 +34,9 @@ func sampleArticle(s scenarios.Scenario, requests []article.Request) (a article.
 	for _, r := range requests {
 		image := article.Image{Light: "<svg></svg>", Dark: "<svg></svg>"}
 		f := article.Figure{Description: "S1: leader.", Wide: image, Narrow: image, HasFilm: r.Form == article.Poster}
+		if d := article.DirectionOf(r); d != nil {
+			f.HasFilm = len(d.Beats) > 1
+		}
 		f.Line = fmt.Sprintf("from %d to %d%s", r.After.Step, r.Moment.Step, r.Without)
 		f.File = fmt.Sprintf("form %d, %s", r.Form, f.Line)
 		if r.Without != "" {
@@ -52,6 +55,21 @@ func TestALessonHasItsOwnOrderAndFoldsItsAnswers(t *testing.T) {
 		"<details>", "Afterwards", `data-film="course-own.3"`, "from 1 to 3", `href="../index.html#open=own&amp;step=3"`, "Later", "</details>",
 		"Suppose", `id="your-turn"`, "Break it.", "Two votes.", "Wait", "step=6", "<details>", "Crash S1", "One vote.", "</details>",
 		"Answers", "Who wins?", "Right: S2")
+}
+
+func TestThePictureAfterAQuestionIsCovered(t *testing.T) {
+	question := article.Stop{Choices: make([]article.Choice, 2)}
+	stops := []article.Stop{{}, question, {}, question, question, {Rewinds: true}, {Task: &article.Task{}}}
+	figures := map[int]*figure{1: {}, 2: {}, 3: {}, 4: {}, 6: {}, 7: {}}
+
+	l, _ := arrangeLesson(scenarios.New("own", ""), stops, figures)
+	var got []int
+	for _, s := range l.Stops {
+		got = append(got, s.Spoils)
+	}
+	if want := []int{0, 0, 1, 0, 3, 0}; !slices.Equal(got, want) { // the third stop is folded below its question
+		t.Errorf("the pictures are covered until the questions %v, want %v", got, want)
+	}
 }
 
 func TestTheFiguresOfACourseBeyondTheLimitAreStill(t *testing.T) {

@@ -101,7 +101,7 @@ func (b *builder) insertDiagram(n *ast.Image, file string) error {
 
 // picture is a PNG file of the site. A page states its size, so that the text does not move when it arrives.
 type picture struct {
-	Name          string
+	Name          string // with its edition
 	Width, Height int
 }
 
@@ -116,8 +116,9 @@ func (b *builder) copyPicture(file string) (picture, error) {
 	if len(header) < 8 {
 		return picture{}, fmt.Errorf("%s is not a PNG file", file)
 	}
-	p := picture{Name: path.Base(file), Width: int(binary.BigEndian.Uint32(header)), Height: int(binary.BigEndian.Uint32(header[4:]))}
-	b.files[p.Name] = data
+	name := path.Base(file)
+	p := picture{Name: name + "?" + editionOfFile(data), Width: int(binary.BigEndian.Uint32(header)), Height: int(binary.BigEndian.Uint32(header[4:]))}
+	b.files[name] = data
 	return p, nil
 }
 

@@ -44,7 +44,7 @@ type Options struct {
 var theme embed.FS
 
 // assets lists the styles and scripts. Only the book and the pages of a course load those in the folder "book".
-var assets = []string{"style.css", "page.js", "search.js", "book/film.js", "book/words.js", "book/print.js"}
+var assets = []string{"style.css", "page.js", "search.js", "book/film.js", "book/majorities.js", "book/questions.js", "book/words.js", "book/print.js"}
 
 const (
 	frontPage      = "index.html"
@@ -100,6 +100,8 @@ type builder struct {
 	drawn     map[string]func() ([]byte, error) // the films and the previews
 	pages     []*page
 	edition   string // see hashEdition
+
+	sourceEdition func() string // see hashSource
 }
 
 // Build returns the files of the site's folder "manual" by their names. source has go.mod at its top.
@@ -121,6 +123,7 @@ func Build(source fs.FS, o Options) (map[string][]byte, error) {
 // its figures. The functions are safe for concurrent use.
 func Files(source fs.FS, o Options) (map[string]func() ([]byte, error), error) {
 	b := builder{Options: o, source: source, files: map[string][]byte{}, drawn: map[string]func() ([]byte, error){}}
+	b.sourceEdition = sync.OnceValue(func() string { return hashSource(source) })
 	b.templates = template.Must(template.ParseFS(theme, "*.html"))
 	if err := b.build(); err != nil {
 		return nil, fmt.Errorf("making the manual: %w", err)

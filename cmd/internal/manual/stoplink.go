@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
@@ -47,52 +46,53 @@ func (l stopLink) step() int {
 	return step
 }
 
-// figure returns the request for the figure of the link.
+// figure returns the request for the figure of the link. Its direction has no beats yet.
 func (l stopLink) figure() (r article.Request, err error) {
+	for key := range l.values {
+		if !slices.Contains([]string{"step", "view", "servers", "without", "default"}, key) {
+			return r, fmt.Errorf("found the key %q, want step, view, servers, without or default", key)
+		}
+	}
+
+	var d article.Direction
 	r = article.Request{Moment: article.Moment{Step: l.step()}, Without: l.values.Get("without"), Form: article.Poster}
-	if r.View, err = parseView(cmp.Or(l.values.Get("view"), "cluster,logs")); err != nil {
+	if r.View, d.Plain, err = parseView(cmp.Or(l.values.Get("view"), "cluster,logs")); err != nil {
 		return r, err
 	}
-	for key := range l.values {
-		switch key {
-		case "step", "view", "without":
-		case "at":
-			r.Moment.At, err = parseTime(l.values.Get(key))
-		case "from":
-			r.From, err = parseTime(l.values.Get(key))
-		default:
-			err = fmt.Errorf("found the key %q, want step, at, from, view or without", key)
-		}
-		if err != nil {
-			return r, err
-		}
+	if l.values.Has("servers") {
+		d.Servers, err = parseServers(l.values.Get("servers"))
 	}
-	return r, nil
+	return article.Direct(r, &d), err
 }
 
-func parseTime(text string) (time.Duration, error) {
-	t, err := time.ParseDuration(text)
-	if err != nil || t <= 0 {
-		return 0, fmt.Errorf("found the time %q, want one after the start, such as 395ms", text)
+func parseServers(text string) (ids []int, err error) {
+	for name := range strings.SplitSeq(text, ",") {
+		number, isServer := strings.CutPrefix(name, "s")
+		id, err := strconv.Atoi(number)
+		if err != nil || !isServer {
+			return nil, fmt.Errorf("found the server %q, want a list such as servers=s1,s7", name)
+		}
+		ids = append(ids, id)
 	}
-	return t, nil
+	return ids, nil
 }
 
 // parseView reads the names of the parts of a figure, with commas between them.
-func parseView(text string) (v article.View, err error) {
+func parseView(text string) (v article.View, plain bool, err error) {
 	parts := map[string]*bool{
 		"cluster": &v.Cluster, "logs": &v.Logs, "service": &v.Service, "time": &v.Time,
-		"commit": &v.Commit, "values": &v.Values, "sessions": &v.Sessions, "ticks": &v.Ticks, "remarks": &v.Remarks,
-		"refusals": &v.Refusals, "accepted": &v.Accepted,
+		"commit": &v.Commit, "values": &v.Values, "sessions": &v.Sessions, "ticks": &v.Ticks,
+		"plain": &plain, "votes": &v.Refusals, "replies": &v.Accepted,
 	}
 	for name := range strings.SplitSeq(text, ",") {
 		if parts[name] == nil {
-			return v, fmt.Errorf("found the view %q, want one of %s", name, strings.Join(slices.Sorted(maps.Keys(parts)), ", "))
+			return v, plain, fmt.Errorf("found the view %q, want one of %s", name, strings.Join(slices.Sorted(maps.Keys(parts)), ", "))
 		}
 		*parts[name] = true
 	}
 	if !v.Cluster && !v.Logs && !v.Service && !v.Time {
-		return v, errors.New("the view has only details of the logs: add logs to it, as in view=logs,commit")
+		return v, plain, errors.New("the view has only details of the logs: add logs to it, as in view=logs,commit")
 	}
-	return v, nil
+	v.Refusals = v.Refusals || v.Accepted
+	return v, plain, nil
 }

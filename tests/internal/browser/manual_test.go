@@ -23,6 +23,7 @@ import (
 var (
 	laptopReader = View{Width: 1366, Height: 657, Scale: small, Light: true}
 	phoneReader  = View{Width: 390, Height: 664, Scale: small, Touch: true}
+	zoomedReader = View{Width: 683, Height: 328, Scale: small}  // the laptop at 200 %
 	paperReader  = View{Width: 718, Height: 1000, Scale: small} // A4 within its margins
 )
 
@@ -79,6 +80,11 @@ func TestTheManual(t *testing.T) {
 		{"a swipe over a film scrolls the page", phoneReader, swipeOverAFilm},
 		{"only the first page starts its film", laptopReader, openTheBook},
 		{"the switch takes a rule away", phoneReader, switchARuleOff},
+		{"a chosen run plays from where the runs part", laptopReader, chooseARun},
+		{"two majorities share a server", phoneReader, pickMajorities},
+		{"a turned phone keeps the place in a film", phoneReader, turnThePhone},
+		{"a film leaves a text that looks like a colour", laptopReader, keepTextInFrames},
+		{"a low window has room for a picture and its slider", zoomedReader, readZoomed},
 		{"a choice and a word answer in place", laptopReader, answerAndLookUp},
 		{"the rules of axe-core on a laptop", laptopReader, manualAccessibility},
 		{"the rules of axe-core on a phone", phoneReader, manualAccessibility},

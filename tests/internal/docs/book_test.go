@@ -119,7 +119,7 @@ func TestAnExcerptForTheBook(t *testing.T) {
 }
 
 // stopLinkIn finds a link to a stop of a scenario, with its text.
-var stopLinkIn = regexp.MustCompile(`\[([^\]]*)\]\(([^)\s#]+\.txt)#([^)\s]*)\)`)
+var stopLinkIn = regexp.MustCompile(`\[([^\]]*)\]\(([^)\s#]+\.txt)#([^)\s]*)(?: "[^"]*")?\)`)
 
 func TestTheBookNamesStopsThatExist(t *testing.T) {
 	for _, page := range pages(t) {
@@ -155,7 +155,7 @@ func checkStopLink(label, file, fragment string) error {
 		return err
 	}
 	for key := range values {
-		if keys := []string{"step", "at", "from", "view", "without"}; !slices.Contains(keys, key) {
+		if keys := []string{"step", "view", "servers", "without", "default"}; !slices.Contains(keys, key) {
 			return fmt.Errorf("found the key %q, want one of %v", key, keys)
 		}
 	}

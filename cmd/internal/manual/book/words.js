@@ -26,7 +26,8 @@
     const top = fitsBelow ? line.bottom + gap : line.top - gap - box.offsetHeight;
     const rightmost = document.documentElement.clientWidth - box.offsetWidth - gap;
     box.style.top = `${scrollY + top}px`;
-    box.style.left = `${scrollX + Math.max(Math.min(line.left, rightmost), gap)}px`;
+    const left = scrollX + Math.max(Math.min(line.left, rightmost), gap);
+    box.style.left = `min(${left}px, 100% - ${box.offsetWidth + gap}px)`; // it stays inside if the window narrows
   }
 
   function hide() {
@@ -61,6 +62,8 @@
   addEventListener('pointerdown', (event) => {
     if (!event.target.closest('a[data-definition], #definition')) hide();
   });
+  // The box would keep its place when a phone is turned, and could then widen the page.
+  matchMedia('(orientation: portrait)').addEventListener('change', hide);
   addEventListener('keydown', (event) => {
     if (event.key === 'Escape') hide();
   });

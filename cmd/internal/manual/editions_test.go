@@ -1,0 +1,44 @@
+package manual
+
+import (
+	"io/fs"
+	"regexp"
+	"testing"
+
+	"raftarium"
+	"raftarium/docs/scenarios"
+)
+
+func TestTheEditionOfAFilmChangesWithItsScenarioAndItsSource(t *testing.T) {
+	edition := func(source fs.FS, lesson string) string {
+		files, err := Files(source, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New("own", lesson)}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		page, err := files["course-own.html"]()
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(regexp.MustCompile(`data-edition="\w+"`).Find(page))
+	}
+
+	first := edition(raftarium.Source, "at 1s crash s2")
+	if again := edition(raftarium.Source, "at 1s crash s2"); first == "" || again != first {
+		t.Errorf("the same site has %s and %s, want one edition", first, again)
+	}
+	if edition(raftarium.Source, "at 1s crash s3") == first {
+		t.Error("another scenario has the same edition")
+	}
+	if edition(withChapter("Other beats."), "at 1s crash s2") == first {
+		t.Error("another source has the same edition")
+	}
+}
+
+func TestEachFileThatAPageLoadsHasAnEdition(t *testing.T) {
+	loaded := regexp.MustCompile(`(?:src|srcset|stylesheet" href)="([^"?]*)"`)
+	for name, data := range buildOnce(t) {
+		if match := loaded.FindSubmatch(data); match != nil && name != indexName {
+			t.Errorf("%s loads %s without an edition", name, match[1])
+		}
+	}
+}

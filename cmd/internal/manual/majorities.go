@@ -1,0 +1,51 @@
+package manual
+
+import (
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+)
+
+// This file has the figure in which the reader picks two groups of servers. majorities.js responds to the clicks.
+
+// majoritiesMark stands before a table that shows the same idea to readers of the Markdown.
+const majoritiesMark = "<!-- figure: majorities -->"
+
+// groupsCase is one size of the cluster and of the groups.
+type groupsCase struct {
+	Label    string
+	Size     int // of a group
+	Servers  []groupsServer
+	Sentence string // about the groups that the page begins with
+}
+
+type groupsServer struct {
+	ID                int
+	InFirst, InSecond bool
+}
+
+// newGroupsCase returns a case whose groups are as far apart as possible.
+func newGroupsCase(label string, servers, size int, sentence string) groupsCase {
+	c := groupsCase{Label: label, Size: size, Sentence: sentence}
+	for id := 1; id <= servers; id++ {
+		c.Servers = append(c.Servers, groupsServer{ID: id, InFirst: id <= size, InSecond: id > servers-size})
+	}
+	return c
+}
+
+// insertMajorities replaces the mark and its table with the figure.
+func (c *chapter) insertMajorities(document ast.Node, source []byte) error {
+	for node := document.FirstChild(); node != nil; node = node.NextSibling() {
+		comment, isHTML := node.(*ast.HTMLBlock)
+		if !isHTML || !strings.HasPrefix(string(comment.Lines().Value(source)), majoritiesMark) {
+			continue
+		}
+		html, err := c.render("majorities", []groupsCase{
+			newGroupsCase("3 of 5 servers", 5, 3, "S3 is in both groups."),
+			newGroupsCase("2 of 4 servers", 4, 2, "No server is in both groups, so each could decide without the other."),
+		})
+		replaceNodes([]ast.Node{node, node.NextSibling()}, html)
+		return err
+	}
+	return nil
+}
