@@ -19,6 +19,7 @@ import (
 
 	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/grade/gradebook"
 	"raftarium/netsim/cluster/script/plain"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
@@ -31,10 +32,14 @@ type commandOptions struct {
 	junit, html string
 	csv         string
 	feedback    string
+	gradebook   string
+	columns     gradebook.Columns
 	gradescope  string
 	seedsFrom   string
 	timeGiven   bool
 	memory      uint64 // in MB
+
+	roster *roster // nil without --gradebook
 }
 
 // Command returns the command `raftarium grade`.
@@ -51,10 +56,12 @@ A submission is a folder or a zip file with one of these:
   - a student's copy of the handout, or only its folder tests/exercises
   - a solution of the MIT 6.5840 labs, which gets the tests of 'raftarium lab'
   - the Go files of one exercise, if --exercise names only that exercise
-If you unpack the download of Moodle or Canvas, download/* is the whole class.
+If you unpack the download of Moodle or Canvas, download/* is the whole class. With
+--gradebook and --feedback feedback.zip, you get two files to upload there.
 
 If a row says "could not be graded", look at that submission yourself.`,
 		Example: `  raftarium grade --csv grades.csv --feedback feedback download/*
+  raftarium grade --gradebook sheet.csv --feedback feedback.zip download/*
   raftarium grade --exercise 01-election,02-replication alice.zip
   raftarium grade --seeds-from hidden.txt --json download/* > grades.json
   raftarium grade --html grades.html --junit grades.xml download/*
@@ -82,7 +89,10 @@ If a row says "could not be graded", look at that submission yourself.`,
 	f.StringVar(&o.Scenarios, "scenarios", lab.Scratch("raftarium-grade", ""), "save the failing runs in this `folder`")
 	f.BoolVar(&o.json, "json", false, "print a JSON array, an object for each submission, instead of text")
 	f.StringVar(&o.csv, "csv", "", "write the points to this `file`, as a table for a spreadsheet")
-	f.StringVar(&o.feedback, "feedback", "", "write a page for each student into this `folder`, without secret seeds")
+	f.StringVar(&o.feedback, "feedback", "", "write a page for each student into this `folder`, without secret seeds; a name that ends in .zip gives an archive for Moodle or Canvas")
+	f.StringVar(&o.gradebook, "gradebook", "", "fill in the table of grades from Moodle or Canvas in this `file`; sheet.csv gives sheet-graded.csv")
+	f.StringVar(&o.columns.Grade, "grade-column", "", "the `heading` of the grades in that table, if it is not in English or has several assignments")
+	f.StringVar(&o.columns.Group, "group-column", "", "the `heading` of the groups in Moodle's table, if it is not in English")
 	f.StringVar(&o.gradescope, "gradescope", "", "write the results of one submission to this `file`, for Gradescope")
 	f.StringVar(&o.junit, "junit", "", "write the results to this `file`, as JUnit XML")
 	f.StringVar(&o.html, "html", "", "write the results to this `file`, as a page")
@@ -91,6 +101,7 @@ If a row says "could not be graded", look at that submission yourself.`,
   2 wrong usage, or no submission contains an exercise or a lab`)
 	cli.GroupFlags(cmd, "Tests", "exercise", "seeds-from")
 	cli.GroupFlags(cmd, "Output", "csv", "feedback", "gradescope", "html", "junit", "json", "scenarios")
+	cli.GroupFlags(cmd, "Moodle and Canvas", "gradebook", "grade-column", "group-column")
 	cli.GroupFlags(cmd, "Limits", "jobs", "time", "patience", "memory")
 	if err := cmd.RegisterFlagCompletionFunc("exercise", func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 		return exerciseNames(), cobra.ShellCompDirectiveNoFileComp
@@ -193,6 +204,9 @@ func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
 	if o.Feedback {
 		unwritten = append(unwritten, o.saveFeedback(all, diag))
 	}
+	if o.roster != nil {
+		unwritten = append(unwritten, o.roster.save(gradedName(o.gradebook), all, o.Exercises, diag))
+	}
 	if err := errors.Join(unwritten...); err != nil {
 		return err
 	}
@@ -230,8 +244,20 @@ func (o *commandOptions) files() []outputFile {
 	return []outputFile{{"--csv", o.csv, WriteCSV}, o.gradescopeFile(), {"--junit", o.junit, WriteJUnit}, {"--html", o.html, WriteHTML}}
 }
 
+// namedFiles returns the files of the results, and the two tables of --gradebook, which no result may replace.
+func (o *commandOptions) namedFiles() []outputFile {
+	if o.gradebook == "" {
+		return o.files()
+	}
+	tables := []outputFile{{flag: "--gradebook", name: o.gradebook}, {flag: "--gradebook", name: gradedName(o.gradebook)}}
+	return append(tables, o.files()...)
+}
+
 // saveFeedback writes the pages for the students, and says so.
 func (o *commandOptions) saveFeedback(all []Submission, diag io.Writer) error {
+	if isZip(o.feedback) {
+		return saveFeedbackArchive(o.feedback, all, o.roster, diag)
+	}
 	if err := WriteFeedback(o.feedback, all); err != nil {
 		return fmt.Errorf("--feedback: %w", err)
 	}
@@ -239,11 +265,14 @@ func (o *commandOptions) saveFeedback(all []Submission, diag io.Writer) error {
 	return nil
 }
 
-// checkFeedbackFolder checks the folder of --feedback, which need not exist yet.
-func (o *commandOptions) checkFeedbackFolder() error {
+// checkFeedback checks the folder or the archive of --feedback, which need not exist yet.
+func (o *commandOptions) checkFeedback() error {
 	const example = "name a folder only for the pages, like --feedback feedback"
 	if o.feedback == "" {
 		return nil
+	}
+	if isZip(o.feedback) {
+		return checkFeedbackArchive(o.feedback)
 	}
 	if o.feedback == "-" {
 		return fmt.Errorf(`--feedback: found "-", but standard output is for the grades: %s`, example)
@@ -254,11 +283,11 @@ func (o *commandOptions) checkFeedbackFolder() error {
 	if i := slices.IndexFunc(entries, isCode); i >= 0 {
 		return fmt.Errorf("--feedback: found %q, which has %q and may be a submission: %s", o.feedback, entries[i].Name(), example)
 	}
-	if moodleStudent.MatchString(filepath.Base(o.feedback)) {
+	if gradebook.OwnerOf(filepath.Base(o.feedback)).Platform == gradebook.Moodle {
 		return fmt.Errorf("--feedback: found %q, which looks like a submission: %s", o.feedback, example)
 	}
 	// The teacher passes this folder on, and the other outputs have the whole class and its seeds.
-	others := append(o.files(), outputFile{flag: "--scenarios", name: o.Scenarios})
+	others := append(o.namedFiles(), outputFile{flag: "--scenarios", name: o.Scenarios})
 	for _, other := range others {
 		if other.name != "" && isBelow(absolute(other.name), absolute(o.feedback)) {
 			return fmt.Errorf("--feedback: found %q, but %s writes there too: %s", o.feedback, other.flag, example)
@@ -269,8 +298,8 @@ func (o *commandOptions) checkFeedbackFolder() error {
 
 // checkOutputs checks, before the grading, whether the grades can be written.
 func (o *commandOptions) checkOutputs() error {
-	wrong := []error{o.checkFeedbackFolder()}
-	files := o.files()
+	wrong := []error{o.checkFeedback()}
+	files := o.namedFiles()
 	for i, file := range files {
 		wrong = append(wrong, cli.CheckOut(file.flag, file.name, "the grades"))
 		// In "--csv download/*", the flag takes the first student's file.
@@ -279,7 +308,7 @@ func (o *commandOptions) checkOutputs() error {
 		}
 		for _, earlier := range files[:i] {
 			if cli.SameFile(earlier.name, file.name) {
-				wrong = append(wrong, fmt.Errorf("%s: found %q, but %s writes that file: name another one", file.flag, file.name, earlier.flag))
+				wrong = append(wrong, fmt.Errorf("%s: found %q, but %s uses that file: name another one", file.flag, file.name, earlier.flag))
 			}
 		}
 	}
@@ -289,8 +318,11 @@ func (o *commandOptions) checkOutputs() error {
 	if err := errors.Join(wrong...); err != nil {
 		return err
 	}
+	if err := o.prepareUpload(); err != nil {
+		return err
+	}
 	// These are the last checks, because they create the folders.
-	if o.feedback != "" {
+	if o.feedback != "" && !isZip(o.feedback) {
 		if err := os.MkdirAll(o.feedback, 0o777); err != nil {
 			return fmt.Errorf("--feedback: cannot create the folder for the pages: %w", err)
 		}

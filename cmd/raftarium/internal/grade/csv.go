@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"unicode"
+
+	"raftarium/cmd/raftarium/internal/grade/gradebook"
 )
 
 // WriteCSV writes one row for each submission. Points that could not be graded leave their cell and
@@ -23,7 +25,7 @@ func WriteCSV(w io.Writer, all []Submission) error {
 	exercises = slices.Compact(exercises)
 
 	heading := slices.Concat([]string{"submission"}, exercises, []string{"total", "possible", "note"})
-	fromPlatform := slices.ContainsFunc(all, func(s Submission) bool { return s.student != student{} })
+	fromPlatform := slices.ContainsFunc(all, func(s Submission) bool { return s.student.Platform != "" })
 	if fromPlatform {
 		heading = append(heading, "student", "id")
 	}
@@ -33,7 +35,7 @@ func WriteCSV(w io.Writer, all []Submission) error {
 	for i := range all {
 		row := all[i].csvRow(exercises)
 		if fromPlatform {
-			row = append(row, all[i].student.csvCells()...)
+			row = append(row, ownerCells(all[i].student)...)
 		}
 		text += csvLine(row)
 	}
@@ -66,11 +68,11 @@ func (s *Submission) csvRow(exercises []string) []string {
 	return append(row, strconv.Itoa(s.Points), strconv.Itoa(s.Of), note)
 }
 
-func (s student) csvCells() []string {
-	if s.name == "" {
+func ownerCells(o gradebook.Owner) []string {
+	if o.Name == "" {
 		return []string{"", ""}
 	}
-	return []string{textCell(s.name), s.id}
+	return []string{textCell(o.Name), o.ID}
 }
 
 // limitNotes names the limits that have cost points, because another machine may give more points.

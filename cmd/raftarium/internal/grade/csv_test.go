@@ -90,10 +90,11 @@ func TestTheTableHasTheStudentsOfAPlatform(t *testing.T) {
 		`download/=Müller, "Jo"_5_assignsubmission_file`:                         `"'=Müller, ""Jo""",5`,
 		"download/leeann_LATE_101_2002_work.zip":                                 `"leeann",101`,
 		"download/rossbo_102_2003_part_1_2_node.go":                              `"rossbo",102`,
+		"download/van_damkim_105_2006_work.zip":                                  `"van_damkim",105`,
 		"download/alice.zip":                                                     `,`,
 	} {
 		var text strings.Builder
-		all := []Submission{{Name: "a", student: identify(path)}, {Name: "b", student: student{name: "b", id: "1"}}}
+		all := []Submission{{Name: "a", student: identify(path)}, {Name: "b", student: identify("b_1_2_work.zip")}}
 		if err := WriteCSV(&text, all); err != nil {
 			t.Fatal(err)
 		}

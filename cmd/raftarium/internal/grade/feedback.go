@@ -41,6 +41,7 @@ type feedbackExercise struct {
 	// Reason is the common reason of all tests, which then have no entries. Command shows it, or is "".
 	Reason, Command string
 	Note            string // on its commands, or ""
+	FixFirst        string // the name of the first failure, if there are others
 	Failures        []feedbackGroup
 	Passed          []feedbackTest
 }
@@ -59,6 +60,7 @@ type feedbackTest struct {
 	Small                      string // the failure in the shortened run of the pictures, or ""
 	Pictures                   []feedbackPicture
 	Command, Folder            string // the student runs Command in Folder
+	HasRun                     bool   // the output of Command offers a run to watch
 	Note                       string // on the command, or on its absence
 }
 
@@ -72,12 +74,16 @@ type feedbackPicture struct {
 func WriteFeedback(dir string, all []Submission) error {
 	var unwritten []error
 	for i, name := range feedbackNames(all) {
-		err := writeFile(filepath.Join(dir, name), func(w io.Writer) error { return feedbackTemplate.Execute(w, all[i].feedback()) })
+		err := writeFile(filepath.Join(dir, name), all[i].writeFeedback)
 		if err != nil && len(unwritten) < mostNotes { // on a full disk, the errors are all alike
 			unwritten = append(unwritten, err)
 		}
 	}
 	return errors.Join(unwritten...)
+}
+
+func (s *Submission) writeFeedback(w io.Writer) error {
+	return feedbackTemplate.Execute(w, s.feedback())
 }
 
 // longestStem leaves room for a number and the extension within the 255 bytes of a file's name.
@@ -112,18 +118,40 @@ func feedbackNames(all []Submission) (names []string) {
 // graderFault replaces the reason of a test that this computer could not run.
 const graderFault = "The computer that graded your submission had a problem. This is not your fault."
 
-func (s *Submission) feedback() feedbackPage {
+// forStudent returns a copy of the results whose texts have no secret seed, and nothing about this computer
+// or another student.
+func (s *Submission) forStudent() *Submission {
 	clean := s.redactor.redact()
+	public := *s
+	public.Unusable = clean(cmp.Or(s.unusableForStudent, s.Unusable))
+
+	public.Warnings = nil
+	for _, warning := range s.Warnings {
+		public.Warnings = append(public.Warnings, clean(warning))
+	}
+
+	public.Tests = slices.Clone(s.Tests)
+	for i := range public.Tests {
+		t := &public.Tests[i]
+		t.Reason = clean(t.Reason)
+		if t.graderFault {
+			t.Reason = graderFault
+		}
+	}
+	return &public
+}
+
+func (s *Submission) feedback() feedbackPage {
+	s = s.forStudent()
 	page := feedbackPage{
-		Name:     cmp.Or(s.student.name, s.Name),
+		Name:     cmp.Or(s.student.Name, s.Name),
 		Score:    s.Score(),
-		Unusable: clean(cmp.Or(s.unusableForStudent, s.Unusable)),
+		Unusable: s.Unusable,
 		NotFinal: s.NotGraded > 0 || s.Unusable != "",
+		Warnings: s.Warnings,
 	}
 	page.SecretSeeds = len(s.redactor.seeds) > 0 && s.Unusable == ""
-	for _, warning := range s.Warnings {
-		page.Warnings = append(page.Warnings, clean(warning))
-	}
+	clean := s.redactor.redact()
 	for i := range s.Exercises {
 		page.Exercises = append(page.Exercises, s.exerciseFeedback(&s.Exercises[i], clean))
 	}
@@ -139,13 +167,10 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 			continue
 		}
 		if t.repeat != nil {
-			t.Reason = t.repeat.Reason
+			t.Reason = clean(t.repeat.Reason)
 			t.Property = t.repeat.Property
 			t.Small = t.repeat.Small
 			t.Pictures = t.repeat.Pictures
-		}
-		if t.graderFault {
-			t.Reason = graderFault
 		}
 		if t.Passed {
 			shown.Passed = append(shown.Passed, t.feedback(clean))
@@ -153,26 +178,49 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 		public.Tests = append(public.Tests, t)
 	}
 	if e.Reason != "" {
-		shown.Reason = clean(public.Tests[0].Reason)
+		shown.Reason = public.Tests[0].Reason
 		if e.NotGraded == 0 && isExercise(e.Name) {
 			shown.Command = checkCommand(e.Name)
 		}
 		return shown
 	}
 
-	for _, tests := range public.failuresOf(e.Name) {
-		// The failure that is shown in full should have a command.
-		first := max(slices.IndexFunc(tests, func(t *Test) bool { return t.repeat != nil }), 0)
-		group := feedbackGroup{First: tests[first].feedback(clean), AlsoFails: tests[first].alsoFails(len(tests) - 1)}
-		for _, t := range slices.Delete(tests, first, first+1) {
+	alike := sameCause
+	isIndependent := hasKind(e.Name, syllabus.Bugs) // each test is about another bug
+	if !isIndependent {
+		alike = sameCauseOrHint
+		slices.SortStableFunc(public.Tests, func(a, b Test) int { return cmp.Compare(a.rank(), b.rank()) })
+	}
+	for _, tests := range public.failuresOf(e.Name, alike) {
+		group := feedbackGroup{First: tests[0].feedback(clean), AlsoFails: alsoFails(tests, "your code")}
+		for _, t := range tests[1:] {
 			group.Others = append(group.Others, t.feedback(clean))
 		}
 		shown.Failures = append(shown.Failures, group)
+	}
+	if len(shown.Failures) > 1 && !isIndependent && !shown.Failures[0].First.NotGraded {
+		shown.FixFirst = shown.Failures[0].First.Name
 	}
 	if len(shown.Failures) > 0 && hasKind(e.Name, syllabus.Service) {
 		shown.Note = "If your service runs on the course's Raft, a command below can give another run, because the grader has a more complete Raft than your handout."
 	}
 	return shown
+}
+
+// rank orders the failures on a page, from the lowest rank on. Like the student's check, the page begins
+// with a test that saw a single step break a rule, because the other failures are often its consequences.
+func (t *Test) rank() int {
+	switch {
+	case t.NotGraded > 0:
+		return 4
+	case t.repeat == nil:
+		return 3
+	case t.repeat.furtherSeed:
+		return 2
+	case !t.repeat.Directed:
+		return 1
+	}
+	return 0
 }
 
 // hasKind reports whether a name is that of one of our exercises, of this kind.
@@ -183,7 +231,7 @@ func hasKind(name string, kind syllabus.Kind) bool {
 func (t *Test) feedback(clean func(string) string) feedbackTest {
 	shown := feedbackTest{
 		Name: t.Name, Score: score(t.Points, t.Of, t.NotGraded), What: t.What, Section: t.Section,
-		NotGraded: t.NotGraded > 0, Reason: clean(t.Reason), Pictures: publicPictures(&t.Result, clean),
+		NotGraded: t.NotGraded > 0, Reason: t.Reason, Pictures: publicPictures(&t.Result, clean),
 	}
 	if len(shown.Pictures) > 0 {
 		shown.Small = clean(t.Small)
@@ -192,6 +240,7 @@ func (t *Test) feedback(clean func(string) string) feedbackTest {
 	switch {
 	case t.repeat != nil:
 		shown.Command = t.repeat.command
+		shown.HasRun = t.repeat.Scenario != "" || t.repeat.Replay != ""
 		shown.Folder = "your handout"
 		if !isExercise(t.Exercise) {
 			shown.Folder = "the folder of your lab"

@@ -15,6 +15,7 @@ import (
 
 	"raftarium/cmd/raftarium/failure"
 	"raftarium/internal/slow"
+	"raftarium/netsim/cluster/check"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -52,7 +53,7 @@ func expectParts(t rapid.TB, text string, want, unwanted []string) {
 }
 
 // Each text of a result may quote the compiler, the operating system or the student's code.
-func TestNoPageRevealsASeedOrAPath(t *testing.T) {
+func TestStudentsSeeNoSeedAndNoPath(t *testing.T) {
 	// Each folder begins and ends with a mark that the page does not have otherwise.
 	folder := rapid.StringMatching(`ж[a-z ü&'(),.;=+-]{0,6}ж`)
 	rapid.Check(t, func(t *rapid.T) {
@@ -83,7 +84,14 @@ func TestNoPageRevealsASeedOrAPath(t *testing.T) {
 		s.add(&task{name: "02-replication", results: []lab.Result{{Name: "agrees", Of: 4, Reason: "ж"}}, failure: errors.New("full")})
 		unusable := Submission{Name: "alice", Unusable: text, redactor: s.redactor}
 		page := readable(pageOf(t, &s) + pageOf(t, &unusable))
-		expectParts(t, page, []string{"S1 leads", "<svg></svg>", "There is no command"}, []string{"ж", fmt.Sprint(seed), fmt.Sprint(seed + 7), "href"})
+		private := []string{"ж", fmt.Sprint(seed), fmt.Sprint(seed + 7), "href"}
+		expectParts(t, page, []string{"S1 leads", "<svg></svg>", "There is no command"}, private)
+
+		var results strings.Builder
+		if err := errors.Join(WriteGradescope(&results, []Submission{s}), WriteGradescope(&results, []Submission{unusable})); err != nil {
+			t.Fatal(err)
+		}
+		expectParts(t, results.String(), []string{"S1 leads"}, private)
 	})
 }
 
@@ -105,6 +113,98 @@ func TestTheRedactorKeepsOrdinaryReasons(t *testing.T) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
+}
+
+func TestTheNameOfAFolderRemovesNoOtherWords(t *testing.T) {
+	reasons := []string{"node.go imports os/exec", "S1 has 2/3 of the votes", "try 27 (kvraft/client.go:59) fails", "the leader and/or a client"}
+	folder := rapid.SampledFrom([]string{"os", "2", "kvraft", "and", "course"})
+	rapid.Check(t, func(t *rapid.T) {
+		course := filepath.Join(append([]string{string(filepath.Separator)}, rapid.SliceOfN(folder, 1, 3).Draw(t, "course")...)...)
+		clean := newRedactor(filepath.Join(course, "ann"), nil, filepath.Join(course, "runs")).redact()
+		for _, reason := range reasons {
+			if got := clean(reason); got != reason {
+				t.Errorf("got %q, want %q", got, reason)
+			}
+		}
+	})
+}
+
+// failing returns a submission whose tests of exercise 1 have failed in runs that the student can repeat.
+func failing(results ...lab.Result) *Submission {
+	k := task{name: election, repeats: map[string]*repeat{}}
+	for _, r := range results {
+		r.Of = 1
+		r.Seed = 1
+		k.results = append(k.results, r)
+		k.repeats[r.Name] = &repeat{Result: r, command: "check " + r.Name}
+	}
+	s := &Submission{Name: "alice"}
+	s.add(&k)
+	return s
+}
+
+// outline returns the failures of a page, with the folded ones after their heading.
+func outline(s *Submission) string {
+	var groups []string
+	for _, g := range s.feedback().Exercises[0].Failures {
+		text := g.First.Name
+		if len(g.Others) > 0 {
+			text += ", " + g.AlsoFails + ":"
+		}
+		for _, other := range g.Others {
+			text += " " + other.Name
+		}
+		groups = append(groups, text)
+	}
+	return strings.Join(groups, "; ")
+}
+
+func TestAPageOrdersAndFoldsFailures(t *testing.T) {
+	const hint = ". Does a follower set its timer again?"
+	contract := func(name, text string) lab.Result {
+		return lab.Result{Name: name, Property: check.Contract, Reason: "machine contract is violated at 1s: " + text}
+	}
+	unseen := failing(lab.Result{Name: "a", Reason: "1", Directed: true}, lab.Result{Name: "b", Reason: "2"})
+	unseen.Tests[0].repeat.furtherSeed = true
+
+	for want, s := range map[string]*Submission{
+		"c; a; b": failing(lab.Result{Name: "a", Reason: "1"}, lab.Result{Name: "b", Reason: "2"}, lab.Result{Name: "c", Reason: "3", Directed: true}),
+		"b; a":    unseen,
+		"a, 1 more test fails in a similar way: c; b": failing(
+			lab.Result{Name: "a", Reason: "s1 waits" + hint}, lab.Result{Name: "b", Reason: "s1 waits"}, lab.Result{Name: "c", Reason: "nobody leads" + hint}),
+		"a, 1 more test fails in a similar way: b": failing(
+			lab.Result{Name: "a", Reason: "c1 waits; it knows s1 to have index 2"}, lab.Result{Name: "b", Reason: "c2 waits; it knows s3 to have index 17"}),
+		"a; b": failing(
+			lab.Result{Name: "a", Reason: "s1 should lead; that is still not so"}, lab.Result{Name: "b", Reason: "c1 should end; that is still not so"}),
+		"a, 1 more test fails because your code panics: c; b, 1 more test fails in a similar way: d": failing(
+			contract("a", "S1: panic: oh no"), contract("b", "S1: saves entries from 5, but its log ends at 2"),
+			contract("c", "C2: panic in Inspect: nil"), contract("d", "S3: saves entries from 9, but its log ends at 4")),
+	} {
+		if got := outline(s); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestAPageOffersOnlyARunThatExists(t *testing.T) {
+	offer := []string{"how to watch the run"}
+	expectParts(t, pageOf(t, failing(lab.Result{Name: "a", Reason: "x", Scenario: "servers 3"})), offer, nil)
+	expectParts(t, pageOf(t, failing(lab.Result{Name: "a", Reason: "x"})), []string{"<pre>check a"}, offer)
+}
+
+func TestThePagesOfTypicalMistakes(t *testing.T) {
+	slow.Test(t, "builds two programs")
+	const replication = "02-replication"
+	const accept = "func (n *node) accept(m *raft.AppendEntries) {\n"
+	in := map[string]int{replication: 2}
+	truncates := submit(t, "truncates", in, replace(t, "replication.go", accept, accept+"if m.PrevIndex < n.last() { n.truncate(m.PrevIndex + 1) }\n"))
+	panics := submit(t, "panics", in, replace(t, "election.go", stand, stand+"panic(1)\n"))
+	all := grade(t, Options{Dirs: []string{truncates, panics}, Exercises: []string{replication}, Feedback: true})
+
+	if got := outline(&all[0]); !strings.HasPrefix(got, "last-new-entry;") || strings.Count(got, ";") > 3 {
+		t.Errorf("got the failures %q, want last-new-entry and at most three further groups", got)
+	}
+	expectParts(t, outline(&all[1]), []string{"because your code panics"}, []string{";"})
 }
 
 func TestNamesAreEscapedInPagesAndFileNames(t *testing.T) {

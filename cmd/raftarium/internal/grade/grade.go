@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/grade/gradebook"
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
@@ -70,9 +71,9 @@ type Submission struct {
 	// Warnings are findings that cost no points: about a lab, or about a second copy of an exercise.
 	Warnings []string `json:"warnings,omitempty"`
 
-	student            student  // zero unless the submission comes from a course platform
-	unusableForStudent string   // replaces Unusable in the feedback, or is ""
-	redactor           redactor // for the texts of the feedback
+	student            gradebook.Owner // zero unless the submission comes from a course platform
+	unusableForStudent string          // replaces Unusable in the feedback, or is ""
+	redactor           redactor        // for the texts of the feedback
 }
 
 // Exercise is the result of one exercise.

@@ -28,13 +28,13 @@ type gradescopeTest struct {
 const plainFormat = "text"
 
 // WriteGradescope writes the results of one submission for Gradescope. Students read them, so they
-// have no seeds, which may be secret, and no commands for the grader's machine. The format has no
-// empty score, so the text marks the points that could not be graded.
+// hide the same things as a page of feedback. The format has no empty score, so the text marks the
+// points that could not be graded.
 func WriteGradescope(w io.Writer, all []Submission) error {
 	if len(all) != 1 {
 		return fmt.Errorf("found %d submissions, but the file has the results of one", len(all))
 	}
-	s := &all[0]
+	s := all[0].forStudent()
 	lines := []string{s.Score()}
 	if reason := s.whyNotGraded(); reason != "" {
 		lines = []string{"This score is not final. " + reason, "Correct the submission and upload it again, or tell your teacher."}

@@ -277,7 +277,10 @@ func TestALabIsTakenFromItsZipFileAndNotFromAbove(t *testing.T) {
 
 func TestADownloadHasOneSubmissionForEachStudent(t *testing.T) {
 	dir := files(t,
-		"Ann Lee_101_assignsubmission_file/node.go",
+		"Ann Lee_101_assignsubmission_file/node.go", "Ann Lee_101_assignsubmission_onlinetext/onlinetext.html",
+		"Bo Ek_102_assignsubmission_onlinetext_onlinetext.html",
+		"Cy Wu_107_assignsubmission_onlinetext_a.png", "Cy Wu_107_assignsubmission_onlinetext_onlinetext.html",
+		"van_dam_108_2013_log.go", "van_dam_108_2014_node.go",
 		"Bo Ek_102_assignsubmission_file_log.go", "Bo Ek_102_assignsubmission_file_node.go",
 		"cole_103_2001_a report.pdf", "cole_103_2002_log-2.go", "cole_103_2003_main-1.go", "cole_103_2004_node.go",
 		"cole_1030_2005_part-1.go", "cole_1030_2006_part-2.go",
@@ -297,11 +300,13 @@ func TestADownloadHasOneSubmissionForEachStudent(t *testing.T) {
 	want := []string{
 		"Ann Lee_101_assignsubmission_file: node.go",
 		"Bo Ek_102_assignsubmission_file: log.go node.go",
+		"Cy Wu_107_assignsubmission_onlinetext_a.png: {exercises: lab: unusable:is not a folder, a zip file or a Go file stray: forStudent:}",
 		"cole_1030: part-1.go part-2.go",
 		"cole_103: log.go node.go",
 		"diaz_LATE_104_2012_work.zip: node.go",
 		"eng_105: {exercises: lab: unusable:is not a folder, a zip file or a Go file stray: forStudent:}",
 		"fox_106_2011_work.rar: {exercises: lab: unusable:is an archive, but not a zip file: unpack it stray: forStudent:}",
+		"van_dam_108: log.go node.go",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))

@@ -6,13 +6,15 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"raftarium/cmd/raftarium/internal/grade/gradebook"
 )
 
 // platformNames match the names of files in a download that has no folder for each student. The
 // first group identifies the student, and the second is the name of the uploaded file.
 var platformNames = []*regexp.Regexp{
-	regexp.MustCompile(`^(.+_\d+_assignsubmission_file)_(.+)$`),  // Moodle: Full Name_101_assignsubmission_file_node.go
-	regexp.MustCompile(`^([^_]+(?:_LATE|_late)?_\d+)_\d+_(.+)$`), // Canvas: lastfirst_LATE_101_2002_node.go
+	regexp.MustCompile(`^(.+_\d+_assignsubmission_file)_(.+)$`), // Moodle: Full Name_101_assignsubmission_file_node.go
+	regexp.MustCompile(`^(.+?(?:_LATE|_late)?_\d+)_\d+_(.+)$`),  // Canvas: lastfirst_LATE_101_2002_node.go
 }
 
 // repeatedUpload matches the number or the UUID that Canvas adds to a name that it has seen before,
@@ -33,31 +35,33 @@ func splitPlatformName(name string) (student, uploaded string) {
 	return "", name
 }
 
-// student is the owner of a submission on a course platform.
-type student struct {
-	name string // Canvas writes it as one word, such as leeann
-	id   string // digits: the participant's number in Moodle, or the user's ID in Canvas
-}
+// identify returns the owner of a submission, or the zero Owner if it is not from a course platform.
+func identify(path string) gradebook.Owner { return gradebook.OwnerOf(absolute(path)) }
 
-// These patterns match the start of a name in a download. The groups are the fields of a student.
-var (
-	moodleStudent = regexp.MustCompile(`(?s)^(.+?)_(\d+)_assignsubmission_`)
-	canvasStudent = regexp.MustCompile(`^([^_]+)(?:_LATE|_late)?_(\d+)_\d+_`)
-)
+// moodlePart matches a path in Moodle's download. The first group identifies the student, and the second
+// is the kind of the submission, such as file or onlinetext.
+var moodlePart = regexp.MustCompile(`(?s)^(.*?_assignsubmission_)([a-z]*)`)
 
-// identify returns the owner of a submission, or the zero student if its path has no name from a course
-// platform. Moodle's outermost name counts, because the student chooses the names within it.
-func identify(path string) student {
-	path = absolute(path)
-	for name := range strings.SplitSeq(filepath.ToSlash(path), "/") {
-		if m := moodleStudent.FindStringSubmatch(name); m != nil {
-			return student{name: m[1], id: m[2]}
+// withoutOnlineTexts removes the other parts of a Moodle submission that has files. If it has none, its
+// first part remains, so that the student has a row.
+func withoutOnlineTexts(args []string) (kept []string) {
+	const files = "file"
+	hasRow := map[string]bool{}
+	for _, arg := range args {
+		if m := moodlePart.FindStringSubmatch(absolute(arg)); m != nil && m[2] == files {
+			hasRow[m[1]] = true
 		}
 	}
-	if m := canvasStudent.FindStringSubmatch(filepath.Base(path)); m != nil {
-		return student{name: m[1], id: m[2]}
+	for _, arg := range args {
+		if m := moodlePart.FindStringSubmatch(absolute(arg)); m != nil && m[2] != files {
+			if hasRow[m[1]] {
+				continue
+			}
+			hasRow[m[1]] = true
+		}
+		kept = append(kept, arg)
 	}
-	return student{}
+	return kept
 }
 
 // studentOf returns the path of a file from a course platform up to the end of the student's name,
@@ -74,6 +78,7 @@ func studentOf(name string) string {
 // of one student on a course platform are one submission, and each archive is one. A student's
 // other files, such as a report, get a row only if the student has nothing else.
 func submissionsOf(args []string) (paths, names []string, err error) {
+	args = withoutOnlineTexts(args)
 	hasCode := map[string]bool{}
 	for _, arg := range args {
 		if isGoFile(arg) || isArchive(arg) {

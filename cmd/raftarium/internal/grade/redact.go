@@ -17,8 +17,9 @@ const omitted = "…"
 // redactor removes the grader's paths and secret seeds from the texts for one student. Our own sentences have
 // none, but they quote the compiler, the operating system and the student's code.
 type redactor struct {
-	seeds   []uint64
-	folders []string // the name of each folder on the way to the submission, and to the grader's own files
+	seeds []uint64
+	// folders has the submission's path and the grader's own folders, each as a list of names.
+	folders [][]string
 }
 
 // newRedactor returns the redactor for the path of a submission. private has further folders of the grader.
@@ -26,7 +27,7 @@ func newRedactor(submission string, seeds []uint64, private ...string) redactor 
 	home, _ := os.UserHomeDir() // without one, the working directory takes its place
 	r := redactor{seeds: seeds}
 	for _, path := range append([]string{submission, home}, private...) {
-		r.folders = append(r.folders, strings.FieldsFunc(absolute(path), isSeparator)...)
+		r.folders = append(r.folders, strings.FieldsFunc(absolute(path), isSeparator))
 	}
 	return r
 }
@@ -45,7 +46,7 @@ func isSeparator(r rune) bool { return r == '/' || r == filepath.Separator }
 func (r redactor) redact() func(string) string {
 	// A blank or a quote ends a path, except within the name of a known folder.
 	names := []string{`[^\s"'\x60()\[\]<>:;,=/` + regexp.QuoteMeta(string(filepath.Separator)) + `]+`}
-	for _, folder := range r.folders {
+	for _, folder := range slices.Concat(r.folders...) {
 		names = append(names, regexp.QuoteMeta(strings.ToValidUTF8(folder, "\uFFFD")))
 	}
 	name := `(?:` + strings.Join(names, "|") + `)`
@@ -66,9 +67,11 @@ func (r redactor) withoutFolders(path string) string {
 	if len(names) == 0 {
 		return path
 	}
-	isAbsolute := isSeparator(rune(path[0])) && len(names) > 1
+	// A single name after a slash is no path in "(n+1)/2".
+	isTopFolder := slices.ContainsFunc(r.folders, func(folder []string) bool { return slices.Index(folder, names[0]) == 0 })
+	isAbsolute := isSeparator(rune(path[0])) && (len(names) > 1 || isTopFolder)
 	isImport := strings.HasPrefix(path, gotool.Module()+"/") && !isGoFile(path)
-	isKnown := names[0] == ".." || slices.Contains(r.folders, names[0])
+	isKnown := names[0] == ".." || r.isPartOfFolder(names)
 	isPrivate := isAbsolute || (isKnown && !isImport)
 	if !isPrivate {
 		return path
@@ -77,6 +80,19 @@ func (r redactor) withoutFolders(path string) string {
 		return last
 	}
 	return omitted
+}
+
+// isPartOfFolder reports whether a relative path begins with two consecutive names of a known folder.
+// One name is too little: in a teacher's folder "os", the import os/exec is no secret.
+func (r redactor) isPartOfFolder(names []string) bool {
+	for _, folder := range r.folders {
+		for i := 1; i < len(folder) && len(names) > 1; i++ {
+			if folder[i-1] == names[0] && folder[i] == names[1] {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // number matches a number, with the word "seed" if that precedes it.

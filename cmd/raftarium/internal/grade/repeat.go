@@ -12,6 +12,8 @@ import (
 type repeat struct {
 	lab.Result
 	command string
+	// furtherSeed means that the test passes with the default seeds, so the student has not seen it fail.
+	furtherSeed bool
 }
 
 // lastPublicSeed ends the search for a failure without a secret seed.
@@ -57,6 +59,7 @@ func findRepeats(failures []repeat, secret []uint64, again rerun) (map[string]*r
 			// Many seeds can use up the time of an exercise, which would not happen with the command.
 			newLimit := f.Limit != "" && f.Limit != limits[f.Name]
 			if !newLimit && !isSecret(f.Seed) {
+				public[i].furtherSeed = seeds != nil
 				found[f.Name] = &public[i]
 			}
 		}

@@ -78,7 +78,7 @@ func WriteText(w io.Writer, all []Submission) {
 				fmt.Fprintf(w, "      %s\n", e.Reason)
 				continue
 			}
-			for _, group := range s.failuresOf(e.Name) {
+			for _, group := range s.failuresOf(e.Name, sameCause) {
 				writeFailures(w, group)
 			}
 		}
@@ -94,43 +94,6 @@ func WriteText(w io.Writer, all []Submission) {
 	}
 }
 
-// failuresOf returns the tests of an exercise that did not pass, in groups with a common cause.
-func (s *Submission) failuresOf(exercise string) (groups [][]*Test) {
-	for i := range s.Tests {
-		t := &s.Tests[i]
-		if t.Exercise != exercise || t.Passed {
-			continue
-		}
-		k := slices.IndexFunc(groups, func(group []*Test) bool { return sameCause(group[0], t) })
-		if k < 0 {
-			k = len(groups)
-			groups = append(groups, nil)
-		}
-		groups[k] = append(groups[k], t)
-	}
-	return groups
-}
-
-// sameCause reports whether two tests have failed for one guarantee, or for the very same reason.
-func sameCause(a, b *Test) bool {
-	if a.NotGraded > 0 || b.NotGraded > 0 {
-		return false
-	}
-	if a.Property != "" {
-		return a.Property == b.Property
-	}
-	return b.Property == "" && a.Reason == b.Reason
-}
-
-// alsoFails returns the heading for the further tests of a group, whose first test is t.
-func (t *Test) alsoFails(further int) string {
-	count := plain.Plural(further, "more test fails", "more tests fail")
-	if t.Property == "" {
-		return count + " for the same reason"
-	}
-	return fmt.Sprintf("%s because of %s", count, t.Property.InSentence())
-}
-
 // writeFailures writes the first failure of a group in full, and one line for each of the others.
 func writeFailures(w io.Writer, group []*Test) {
 	first, others := group[0], group[1:]
@@ -140,7 +103,7 @@ func writeFailures(w io.Writer, group []*Test) {
 	}
 	lab.Print(w, &first.Result)
 	if len(others) > 0 {
-		fmt.Fprintf(w, "      %s:\n", first.alsoFails(len(others)))
+		fmt.Fprintf(w, "      %s:\n", alsoFails(group, "the code"))
 	}
 	for _, t := range others {
 		fmt.Fprintf(w, "      %2d/%-2d  %s\n", t.Points, t.Of, t.Name)

@@ -1,0 +1,102 @@
+package grade
+
+import (
+	"archive/zip"
+	"fmt"
+	"io"
+	"os"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/grade/gradebook"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
+)
+
+// archiveMark is the comment of an archive of feedback. It tells that archive from a student's.
+const archiveMark = "feedback of raftarium grade"
+
+// checkFeedbackArchive checks that the archive of --feedback replaces no submission. In
+// "--feedback download/*", the flag takes the first student's file.
+func checkFeedbackArchive(name string) error {
+	if err := cli.CheckOut("--feedback", name, "the grades"); err != nil {
+		return err
+	}
+	if _, err := os.Stat(name); err != nil {
+		return nil
+	}
+	if old, err := zip.OpenReader(name); err == nil {
+		defer old.Close()
+		if old.Comment == archiveMark {
+			return nil
+		}
+	}
+	return fmt.Errorf("--feedback: found %q, which exists and may be a submission: name a new file, like --feedback feedback.zip", name)
+}
+
+// archivedPage is one page of feedback in the archive for a platform.
+type archivedPage struct {
+	name       string
+	submission *Submission
+}
+
+// archivedPages returns the pages for the platform's bulk upload, and the names of the submissions that
+// get none. r is nil without --gradebook, which only Canvas allows.
+func archivedPages(all []Submission, r *roster) (pages []archivedPage, omitted []string) {
+	for i := range all {
+		s := &all[i]
+		isCertain := s.student.Platform == gradebook.Canvas
+		if r != nil {
+			isCertain = r.matches[i].Doubt == ""
+		}
+
+		switch {
+		case !isCertain:
+			omitted = append(omitted, script.Visible(s.Name))
+		case s.student.Platform == gradebook.Moodle:
+			for _, member := range r.matches[i].Students {
+				pages = append(pages, archivedPage{gradebook.MoodleFeedbackName(member), s})
+			}
+		case isZip(s.Name):
+			// Canvas renames the file after the student's upload, and a page called work.zip would not open.
+			pages = append(pages, archivedPage{gradebook.CanvasFeedbackName(s.student) + ".zip", s})
+		default:
+			pages = append(pages, archivedPage{gradebook.CanvasFeedbackName(s.student) + ".html", s})
+		}
+	}
+	return pages, omitted
+}
+
+// saveFeedbackArchive writes the archive of --feedback, and says so.
+func saveFeedbackArchive(name string, all []Submission, r *roster, diag io.Writer) error {
+	pages, omitted := archivedPages(all, r)
+	if err := writeFile(name, func(w io.Writer) error { return writeArchive(w, pages) }); err != nil {
+		return fmt.Errorf("--feedback: %w", err)
+	}
+	fmt.Fprintf(diag, "wrote %s of feedback to %s\n", plain.Plural(len(pages), "page", "pages"), name)
+	writeList(diag, "the archive has no page for these submissions, because their students are not certain:", omitted)
+	return nil
+}
+
+// writeArchive writes a zip file. A page whose name ends in .zip goes into a further zip file.
+func writeArchive(w io.Writer, pages []archivedPage) error {
+	archive := zip.NewWriter(w)
+	if err := archive.SetComment(archiveMark); err != nil {
+		return err
+	}
+	for _, page := range pages {
+		entry, err := archive.CreateHeader(&zip.FileHeader{Name: page.name, Method: zip.Deflate, Modified: time.Now()})
+		if err != nil {
+			return err
+		}
+		if isZip(page.name) {
+			err = writeArchive(entry, []archivedPage{{"feedback.html", page.submission}})
+		} else {
+			err = page.submission.writeFeedback(entry)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return archive.Close()
+}

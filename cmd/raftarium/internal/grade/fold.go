@@ -1,0 +1,88 @@
+package grade
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script/plain"
+)
+
+// failuresOf returns the tests of an exercise that did not pass. A test joins the first group whose first
+// test is alike, because one mistake often fails many tests.
+func (s *Submission) failuresOf(exercise string, alike func(a, b *Test) bool) (groups [][]*Test) {
+	for i := range s.Tests {
+		t := &s.Tests[i]
+		if t.Exercise != exercise || t.Passed {
+			continue
+		}
+		k := slices.IndexFunc(groups, func(group []*Test) bool {
+			return t.NotGraded == 0 && group[0].NotGraded == 0 && alike(group[0], t)
+		})
+		if k < 0 {
+			k = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[k] = append(groups[k], t)
+	}
+	return groups
+}
+
+// sameCause reports whether two tests have failed for one guarantee, or for the very same reason.
+func sameCause(a, b *Test) bool {
+	switch {
+	case a.Property != b.Property:
+		return false
+	case a.Property == check.Contract: // it has many unrelated rules
+		return (a.panics() && b.panics()) || a.Reason == b.Reason || sameEnding(a, b)
+	}
+	return a.Property != "" || a.Reason == b.Reason
+}
+
+// sameCauseOrHint also folds the failures that end in the same hint.
+func sameCauseOrHint(a, b *Test) bool { return sameCause(a, b) || sameEnding(a, b) }
+
+var (
+	clauseEnd = regexp.MustCompile(`[.?;:] `)
+	digits    = regexp.MustCompile(`\d+`)
+)
+
+// leastHintWords excludes short endings that unrelated failures share, such as "that is still not so".
+const leastHintWords = 6
+
+// sameEnding reports whether two reasons have the same last clause, except for its numbers.
+func sameEnding(a, b *Test) bool {
+	ending := func(reason string) string {
+		clauses := clauseEnd.Split(reason, -1)
+		return digits.ReplaceAllString(clauses[len(clauses)-1], "0")
+	}
+	hint := ending(a.Reason)
+	return hint == ending(b.Reason) && len(strings.Fields(hint)) >= leastHintWords
+}
+
+// panics reports whether the simulation has stopped a machine at a panic. Only the text of a violation says so.
+func (t *Test) panics() bool {
+	return t.Property == check.Contract && strings.Contains(t.Reason, ": panic")
+}
+
+// alsoFails returns the heading for the tests of a group after the first. code names the student's code.
+func alsoFails(group []*Test, code string) string {
+	first := group[0]
+	count := plain.Plural(len(group)-1, "more test fails", "more tests fail")
+	allAre := func(is func(*Test) bool) bool {
+		return !slices.ContainsFunc(group, func(t *Test) bool { return !is(t) })
+	}
+	isGuarantee := first.Property != "" && first.Property != check.Contract
+
+	switch {
+	case allAre((*Test).panics):
+		return fmt.Sprintf("%s because %s panics", count, code)
+	case isGuarantee && allAre(func(t *Test) bool { return t.Property == first.Property }):
+		return fmt.Sprintf("%s because of %s", count, first.Property.InSentence())
+	case allAre(func(t *Test) bool { return t.Reason == first.Reason }):
+		return count + " for the same reason"
+	}
+	return count + " in a similar way"
+}

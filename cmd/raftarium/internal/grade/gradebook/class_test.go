@@ -1,0 +1,338 @@
+package gradebook
+
+import (
+	"encoding/csv"
+	"fmt"
+	"maps"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/unicode/norm"
+	"pgregory.net/rapid"
+)
+
+// The lists are short, so that names and numbers often coincide.
+var (
+	firstNames = []string{"Ann", "José", "Mary Jo", "Zoë"}
+	lastNames  = []string{"Lee", "O'Neil", "van_Dam", "Müller-Groß"}
+	groupNames = []string{"Team 1.1", "Team 11", "Team_Süd", "Pat's R&D", "7", "A; B", "C++", "C#"}
+)
+
+const (
+	possible = 36
+	maximum  = 12.5
+	// earlier is the grade that some students have before the upload.
+	earlier = 7.25
+)
+
+// person is a student of a generated class.
+type person struct {
+	first, last, id string
+	hasGrade        bool
+	team            *team // also without groups, where it has one member
+}
+
+// team has one submission, or none.
+type team struct {
+	name, id  string
+	points    int
+	submitted bool
+}
+
+func drawClass(t *rapid.T, inGroups bool) []person {
+	// Groups and participants are numbered from the same range.
+	number := rapid.Map(rapid.IntRange(1, 12), strconv.Itoa)
+	groups := rapid.SliceOfNDistinct(rapid.SampledFrom(groupNames), 1, 4, rapid.ID).Draw(t, "groups")
+	groupIDs := rapid.SliceOfNDistinct(number, len(groups), len(groups), rapid.ID).Draw(t, "numbers of the groups")
+	teams := map[string]*team{}
+
+	var class []person
+	for i, id := range rapid.SliceOfNDistinct(number, 1, 10, rapid.ID).Draw(t, "numbers") {
+		p := person{id: id, hasGrade: rapid.Bool().Draw(t, "has a grade")}
+		p.first = rapid.SampledFrom(firstNames).Draw(t, "first")
+		p.last = rapid.SampledFrom(lastNames).Draw(t, "last")
+		own := team{name: p.first + " " + p.last, id: id}
+		if inGroups {
+			k := rapid.IntRange(0, len(groups)-1).Draw(t, "group")
+			own = team{name: groups[k], id: groupIDs[k]}
+		}
+		if teams[own.id] == nil {
+			own.points = possible - 3*i // no two are equal, so a grade shows its origin
+			own.submitted = i == 0 || rapid.Bool().Draw(t, "submitted")
+			teams[own.id] = &own
+		}
+		p.team = teams[own.id]
+		class = append(class, p)
+	}
+	return class
+}
+
+func (p person) cell() string {
+	if p.hasGrade {
+		return fmt.Sprint(earlier)
+	}
+	return ""
+}
+
+func worksheet(class []person, language moodleLanguage, inGroups, anonymous bool) [][]string {
+	l := language
+	rows := [][]string{{l.identifier, l.name, "Status", l.group, l.grade, l.maximum, l.submitted, l.modified, "Feedback comments"}}
+	for _, p := range class {
+		rows = append(rows, []string{
+			l.participant + p.id, p.first + " " + p.last, "Submitted", p.team.name, p.cell(), "12.50", "Monday, 9:" + p.team.id, "-", "Très \"bien\";\n1,5",
+		})
+	}
+	for i := range rows {
+		if !inGroups {
+			rows[i] = slices.Delete(rows[i], 3, 4)
+		}
+		if anonymous {
+			rows[i] = slices.Delete(rows[i], 1, 2)
+		}
+	}
+	return rows
+}
+
+func moodleFolder(name, id string) string {
+	name = strings.NewReplacer("&", "amp;", "_", " ", "'", "", "/", "").Replace(name)
+	return name + "_" + id + "_assignsubmission_file"
+}
+
+const assignment = "Election (2041)"
+
+func canvasExport(class []person, separateNames bool) [][]string {
+	rows := [][]string{{"Student", "ID", "Section", assignment, "Final Score"}, {"    Points Possible", "", "", "12.50", "(read only)"}}
+	if separateNames {
+		rows[0] = slices.Replace(rows[0], 0, 1, "LastName", "FirstName")
+		rows[1] = slices.Insert(rows[1], 1, "")
+	}
+	for _, p := range class {
+		name := []string{p.last + ", " + p.first}
+		if separateNames {
+			name = []string{p.last, p.first}
+		}
+		rows = append(rows, append(name, p.id, "Systems", p.cell(), "0"))
+	}
+	return rows
+}
+
+var nonWord = regexp.MustCompile(`[^\pL\pN_]`)
+
+func canvasFile(p person, late string) string {
+	return nonWord.ReplaceAllString(strings.ToLower(p.last+p.first), "") + late + "_" + p.id + "_90" + p.id + "_lab_1_2_work.zip"
+}
+
+var decimal = regexp.MustCompile(`^\d+\.\d+$`)
+
+// saved returns a table as some spreadsheet saves it. It changes the decimal points in rows too.
+func saved(t *rapid.T, rows [][]string) string {
+	var text strings.Builder
+	w := csv.NewWriter(&text)
+	w.Comma = rapid.SampledFrom([]rune{',', ';', '\t'}).Draw(t, "separator")
+	w.UseCRLF = rapid.Bool().Draw(t, "CR LF")
+	if rapid.Bool().Draw(t, "decimal comma") {
+		for _, row := range rows {
+			for i := range row {
+				if decimal.MatchString(row[i]) {
+					row[i] = strings.Replace(row[i], ".", ",", 1)
+				}
+			}
+		}
+	}
+	if err := w.WriteAll(rows); err != nil {
+		t.Fatal(err)
+	}
+
+	encoding := rapid.SampledFrom([]func(string) (string, error){
+		unicode.UTF8.NewEncoder().String,
+		unicode.UTF8BOM.NewEncoder().String,
+		unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String,
+		charmap.Windows1252.NewEncoder().String,
+	}).Draw(t, "encoding")
+	file, err := encoding(text.String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return file
+}
+
+// submission is a file of a generated download.
+type submission struct {
+	name string
+	team *team
+}
+
+func download(t *rapid.T, class []person, name func(person) string) (all []submission) {
+	form := rapid.SampledFrom([]norm.Form{norm.NFC, norm.NFD}).Draw(t, "form") // macOS decomposes accents
+	for _, p := range class {
+		isNew := !slices.ContainsFunc(all, func(s submission) bool { return s.team == p.team })
+		if p.team.submitted && isNew {
+			all = append(all, submission{form.String(name(p)), p.team})
+		}
+	}
+	return rapid.Permutation(all).Draw(t, "order")
+}
+
+// fill returns the filled table, and the match of each submission. err is that of Match.
+func fill(t *rapid.T, file string, named Columns, all []submission) (filled string, matches []Match, err error) {
+	b, err := Read(strings.NewReader(file), named)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var owners []Owner
+	for _, s := range all {
+		owners = append(owners, OwnerOf("download/"+s.name))
+	}
+	matches, err = b.Match(owners)
+	for i, m := range matches {
+		for _, s := range m.Students {
+			b.SetGrade(s, all[i].team.points, possible)
+		}
+	}
+	var text strings.Builder
+	if err := b.Write(&text); err != nil {
+		t.Fatal(err)
+	}
+	return text.String(), matches, err
+}
+
+func (m *team) grade() float64 { return math.Round(100*maximum*float64(m.points)/possible) / 100 }
+
+func expectGrades(t *rapid.T, got map[string]float64, class []person) {
+	want := map[string]float64{}
+	for _, p := range class {
+		if p.team.submitted {
+			want[p.id] = p.team.grade()
+		} else if p.hasGrade {
+			want[p.id] = earlier
+		}
+	}
+	if !maps.Equal(got, want) {
+		t.Fatalf("the platform gets the grades %v, want %v", got, want)
+	}
+}
+
+func expectOtherCells(t *rapid.T, filled string, rows [][]string, heading string) {
+	got := uploadedRows(t, strings.TrimPrefix(filled, "\ufeff"))
+	column := slices.Index(rows[0], heading)
+	sameRow := func(a, b []string) bool {
+		return slices.Equal(a[:column], b[:column]) && slices.Equal(a[column+1:], b[column+1:])
+	}
+	if !slices.EqualFunc(got, rows, sameRow) {
+		t.Fatalf("got the cells %q, want %q except for the grades", got, rows)
+	}
+}
+
+func TestEachStudentInMoodleGetsTheirGradeAndPage(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		inGroups := rapid.Bool().Draw(t, "groups")
+		anonymous := rapid.Bool().Draw(t, "anonymous")
+		language := rapid.SampledFrom([]moodleLanguage{english, german}).Draw(t, "language")
+		var named Columns
+		if language == german {
+			named.Grade = german.grade
+			if inGroups {
+				named.Group = german.group
+			}
+		}
+		class := drawClass(t, inGroups)
+		all := download(t, class, func(p person) string {
+			if anonymous && !inGroups {
+				return moodleFolder(strings.TrimSpace(language.participant), p.id)
+			}
+			return moodleFolder(p.team.name, p.team.id)
+		})
+		rows := worksheet(class, language, inGroups, anonymous)
+
+		filled, matches, err := fill(t, saved(t, rows), named, all)
+		if err != nil {
+			t.Fatal(err)
+		}
+		expectGrades(t, importIntoMoodle(t, filled, language, maximum), class)
+		expectOtherCells(t, filled, rows, language.grade)
+
+		pages := map[string]*team{}
+		for i, m := range matches {
+			for _, s := range m.Students {
+				pages[moodleRecipient(MoodleFeedbackName(s))] = all[i].team
+			}
+		}
+		for _, p := range class {
+			if p.team.submitted && pages[p.id] != p.team {
+				t.Fatalf("participant %s gets the page of %v, want that of %v", p.id, pages[p.id], p.team)
+			}
+		}
+	})
+}
+
+func TestEachStudentInCanvasGetsTheirGradeAndPage(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		class := drawClass(t, false)
+		all := download(t, class, func(p person) string { return canvasFile(p, rapid.SampledFrom([]string{"", "_LATE"}).Draw(t, "late")) })
+		rows := canvasExport(class, rapid.Bool().Draw(t, "separate names"))
+
+		filled, _, err := fill(t, saved(t, rows), Columns{}, all)
+		if err != nil {
+			t.Fatal(err)
+		}
+		expectGrades(t, importIntoCanvas(t, filled, assignment), class)
+		expectOtherCells(t, filled, rows, assignment)
+
+		for _, s := range all {
+			name := CanvasFeedbackName(OwnerOf(s.name)) + ".zip"
+			if user, upload := canvasRecipient(name); user != s.team.id || upload != "90"+s.team.id {
+				t.Fatalf("Canvas attaches %q to the upload %q of the user %q, want that of %q", name, upload, user, s.name)
+			}
+		}
+	})
+}
+
+// Each mistake is one that a teacher or a spreadsheet can make. A student may then get no grade, but never
+// that of another submission.
+func TestNoMistakeGivesAGradeToTheWrongStudent(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		inGroups := rapid.Bool().Draw(t, "groups")
+		class := drawClass(t, inGroups)
+		all := download(t, class, func(p person) string { return moodleFolder(p.team.name, p.team.id) })
+		listed := slices.Clone(class)
+		tableHasGroups := inGroups
+		victim := rapid.IntRange(0, len(class)-1).Draw(t, "victim")
+		other := class[rapid.IntRange(0, len(class)-1).Draw(t, "other")]
+
+		switch rapid.SampledFrom([]string{"no column of groups", "group renamed", "row missing", "number repeated", "second submission"}).Draw(t, "mistake") {
+		case "no column of groups":
+			tableHasGroups = false
+		case "group renamed": // to the name of another one, or one that differs by a character that files lack
+			renamed := *class[victim].team
+			renamed.name = other.team.name + rapid.SampledFrom([]string{"", ":"}).Draw(t, "mark")
+			for i := range listed {
+				if listed[i].team == class[victim].team {
+					listed[i].team = &renamed
+				}
+			}
+		case "row missing":
+			listed = append(slices.Delete(listed, victim, victim+1), person{first: "New", last: "One", id: "99", team: &team{name: "New"}})
+		case "number repeated":
+			listed[victim].id = other.id
+		case "second submission":
+			all = append(all, submission{all[0].name + "_old.zip", &team{points: 1}})
+		}
+		for i := range listed {
+			listed[i].hasGrade = false
+		}
+
+		filled, _, _ := fill(t, saved(t, worksheet(listed, english, tableHasGroups, false)), Columns{}, all)
+		for id, grade := range importIntoMoodle(t, filled, english, maximum) {
+			i := slices.IndexFunc(class, func(p person) bool { return p.id == id })
+			if i < 0 || !class[i].team.submitted || grade != class[i].team.grade() {
+				t.Fatalf("participant %s gets the grade %v of somebody else:\n%s", id, grade, filled)
+			}
+		}
+	})
+}

@@ -1,0 +1,121 @@
+package gradebook
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+)
+
+func sample(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile("testdata/" + name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.ReplaceAll(string(text), "\r\n", "\n") // Git may change the ends of lines
+}
+
+func TestABadTableGetsAnErrorWithItsPlace(t *testing.T) {
+	moodle := sample(t, "moodle.csv")
+	foreign := sample(t, "moodle-groups-german.csv")
+	canvas := sample(t, "canvas.csv")
+	changed := func(text, old, by string) string { return strings.Replace(text, old, by, 1) }
+	election := Columns{Grade: "election"}
+	for _, c := range []struct {
+		table string
+		named Columns
+		want  string
+	}{
+		{"", Columns{}, "found no table of students"},
+		{"PK\x03\x04\x14\x00", Columns{}, "expected a CSV file"},
+		{foreign, Columns{}, "with --grade-column. The headings are:\n  \"ID\"\n  \"Vollständiger Name\""},
+		{foreign, Columns{Grade: "Gruppe"}, `line 2, column "Gruppe": found "Team_Süd"`},
+		{foreign, Columns{Grade: "Bestwertung"}, `found "Ja", but expected the maximum`},
+		{foreign, Columns{Grade: "Bewertung", Group: "Team"}, `no single column "Team" for --group-column`},
+		{moodle, Columns{Grade: "Maximum grade"}, "found no maximum"},
+		{changed(moodle, "Status", "Grade"), Columns{}, `no single column "Grade"`},
+		{changed(moodle, `"Maximum grade"`, "Scale"), Columns{}, "expected points"},
+		{changed(moodle, "(grade)", ""), Columns{}, "Moodle refuses the upload"},
+		{changed(moodle, "100.00", "50.00"), Columns{}, `line 3, column "Maximum grade": found the maximum 100`},
+		{changed(moodle, "100.00", "1.000"), Columns{}, "decimals or thousands"},
+		{changed(moodle, "Participant 103", "Total"), Columns{}, `line 4, column "Identifier": found "Total"`},
+		{changed(moodle, `"Pat O'Neil"`, `"Pat "O'Neil"`), Columns{}, "line 5: found a stray or missing quote"},
+		{changed(moodle, "27.50,", "27,50,1,"), Columns{}, "line 7: found 11 cells"},
+		{canvas, Columns{}, "found 2 assignments: name one of them with --grade-column. Their headings are:\n  \"Quiz (2040)\"\n  \"Election (2041)\""},
+		{canvas, Columns{Grade: "ID"}, `no single assignment "ID"`},
+		{changed(canvas, "Quiz", "Election"), election, `no single assignment "election"`},
+		{changed(canvas, "20.00", "0.00"), election, `line 3, column "Election (2041)": found "0.00"`},
+		{changed(canvas, "Points Possible", ""), election, `no row "Points Possible"`},
+		{changed(canvas, ",104,", ",1.27E+17,"), election, `line 7, column "ID"`},
+		{canvas, Columns{Group: "Section"}, "only for Moodle"},
+	} {
+		if _, err := Read(strings.NewReader(c.table), c.named); err == nil || !strings.Contains(err.Error(), c.want) {
+			t.Errorf("got the error %v, want %q", err, c.want)
+		}
+	}
+}
+
+func TestTheMaximumHasManyForms(t *testing.T) {
+	for text, want := range map[string]float64{"20": 20, "12,5": 12.5, "1,000.00": 1000, "1.000,00": 1000, "1\u00a0000,50": 1000.5, "7.50000": 7.5} {
+		table := "sep=;\nGrades\n\nStudent;ID;Section;Election (1);;\nPoints Possible;;;" + text + "\n;;;\n"
+		b, err := Read(strings.NewReader(table), Columns{})
+		if err != nil || b.Maximum != want {
+			t.Errorf("%q gives %+v and the error %v, want the maximum %v", text, b, err, want)
+		}
+	}
+}
+
+func TestADoubtNamesItsReason(t *testing.T) {
+	moodle := sample(t, "moodle.csv")
+	foreign := sample(t, "moodle-groups-german.csv")
+	canvas := sample(t, "canvas.csv")
+	const suffix = "_assignsubmission_file"
+	groups := Columns{Grade: "Bewertung", Group: "Gruppe"}
+	for _, c := range []struct {
+		table string
+		named Columns
+		files []string
+		want  string // in the last match, or in the error
+	}{
+		{moodle, Columns{}, []string{"Ann Lee_102" + suffix}, `[["Ann Lee" (102)] ]`},
+		{moodle, Columns{}, []string{"Ann Lee_101" + suffix, "Team A_103" + suffix}, `the number 103 belongs to "José Müller" in the table, not to "Team A"`},
+		{moodle, Columns{}, []string{"Ann Lee_101" + suffix, "Ann Lee_107" + suffix}, "no student with the number 107"},
+		{moodle, Columns{}, []string{"Ann Lee_101" + suffix + "_a.zip", "Ann Lee_101" + suffix + "_b.zip"}, `"Ann Lee" has 2 submissions`},
+		{moodle, Columns{}, []string{"annlee_101_2002_work.zip"}, "no number of a student or a group from Moodle"},
+		{foreign, groups, []string{"Pats Ramp;D_101" + suffix}, `[["Ann Lee" (102) "Pat O'Neil" (104)] ]`},
+		{foreign, groups, []string{"Team Süd_7" + suffix, "Standard-Gruppe" + suffix}, "no number of a student or a group"},
+		{foreign, groups, []string{"Ann Lee_101" + suffix}, "the table is one of groups"},
+		{foreign, Columns{Grade: "Bewertung"}, []string{"Team Süd_101" + suffix}, "name their column with --group-column"},
+		{canvas, Columns{Grade: "Quiz"}, []string{"teama_101_2002_work.zip"}, "enter their grades by hand"},
+	} {
+		b, err := Read(strings.NewReader(c.table), c.named)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var owners []Owner
+		for _, file := range c.files {
+			owners = append(owners, OwnerOf(file))
+		}
+		matches, err := b.Match(owners)
+		got := fmt.Sprint(err)
+		if err == nil {
+			last := matches[len(matches)-1]
+			got = fmt.Sprintf("[%v %s]", last.Students, last.Doubt)
+		}
+		if !strings.Contains(got, c.want) {
+			t.Errorf("%q gives %s, want %s", c.files, got, c.want)
+		}
+	}
+}
+
+func TestNoNameRedirectsAFileOfFeedback(t *testing.T) {
+	for _, name := range []string{"7", "anon", "a_7_8_b", "x_7_assignsubmission_file", "../a/b", ""} {
+		if got := moodleRecipient(MoodleFeedbackName(&Student{Name: name, ID: "101"})); got != "101" {
+			t.Errorf("Moodle gives the page of %q to %q, want 101", name, got)
+		}
+		if user, upload := canvasRecipient(CanvasFeedbackName(Owner{Name: name, ID: "101", upload: "2002"})); user != "101" || upload != "2002" {
+			t.Errorf("Canvas attaches the page of %q to %q and %q, want 101 and 2002", name, user, upload)
+		}
+	}
+}

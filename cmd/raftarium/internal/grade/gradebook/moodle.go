@@ -1,0 +1,104 @@
+package gradebook
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// The English headings of Moodle's worksheet. In all languages, it begins with the identifier and
+// the name, and the maximum follows the grade.
+const (
+	moodleIdentifier = "Identifier"
+	moodleName       = "Full name"
+	moodleGroup      = "Group"
+	moodleGrade      = "Grade"
+	moodleMaximum    = "Maximum grade"
+	moodleScale      = "Scale"
+	moodleSubmitted  = "Last modified (submission)"
+	moodleModified   = "Last modified (grade)"
+)
+
+// participant matches an identifier in any language, such as "Participant 101" or "Teilnehmer/in101".
+var participant = regexp.MustCompile(`^(\pL[^\d,;\t]*)(\d+)$`)
+
+func isMoodleHeader(first, second []string) bool {
+	if slices.ContainsFunc(first, func(cell string) bool { return sameHeading(cell, moodleIdentifier) }) {
+		return true
+	}
+	const leastColumns = 4 // the identifier, the grade, its maximum and its time
+	isStudent := func(cells []string) bool { return participant.MatchString(strings.TrimSpace(cells[0])) }
+	return len(withoutEmptyEnd(first)) >= leastColumns && !isStudent(first) && isStudent(second)
+}
+
+func readMoodle(t *table, named Columns) (*Book, error) {
+	identifier := t.column(moodleIdentifier)
+	name := t.column(moodleName)
+	if identifier < 0 { // the worksheet is not in English
+		identifier = 0
+		name = 1
+	} else if t.column(moodleModified) < 0 {
+		return nil, fmt.Errorf("found no column %q, without which Moodle refuses the upload: download the worksheet again", moodleModified)
+	}
+	group := t.column(cmp.Or(named.Group, moodleGroup))
+	if group < 0 && named.Group != "" {
+		return nil, fmt.Errorf("found no single column %q for --group-column. The headings are:%s", named.Group, listHeadings(t.header))
+	}
+	submitted := t.column(moodleSubmitted)
+
+	b := &Book{Platform: Moodle, table: t, hasGroups: group >= 0}
+	for _, r := range t.rows {
+		m := participant.FindStringSubmatch(r.text(identifier))
+		if m == nil {
+			return nil, fmt.Errorf(`line %d, column %q: found %q, but expected an identifier like "Participant 101"`, r.line, t.header[identifier], r.text(identifier))
+		}
+		s := &Student{ID: m[2], row: r, anonymousName: strings.TrimSpace(m[1]), group: r.text(group), submittedAt: r.text(submitted)}
+		s.Name = cmp.Or(r.text(name), s.anonymousName)
+		b.Students = append(b.Students, s)
+	}
+	if err := b.findMoodleGrades(cmp.Or(named.Grade, moodleGrade)); err != nil {
+		return nil, err
+	}
+	return b, nil
+}
+
+// findMoodleGrades selects the column of the grades, and reads their maximum.
+func (b *Book) findMoodleGrades(heading string) error {
+	t := b.table
+	if t.column(moodleScale) >= 0 {
+		return errors.New(`found the column "Scale", but expected points: set the grade type of the assignment to "Point"`)
+	}
+	b.gradeColumn = t.column(heading)
+	if b.gradeColumn < 0 {
+		return fmt.Errorf("found no single column %q: name the column of the grades with --grade-column. The headings are:%s", heading, listHeadings(t.header))
+	}
+	b.Column = t.header[b.gradeColumn]
+	maximumColumn := t.column(moodleMaximum)
+	if maximumColumn < 0 {
+		maximumColumn = b.gradeColumn + 1
+	}
+	if maximumColumn == b.gradeColumn || maximumColumn == len(t.header) {
+		return fmt.Errorf("found no maximum after the column %q: name the column of the grades with --grade-column. The headings are:%s", b.Column, listHeadings(t.header))
+	}
+
+	for _, r := range t.rows {
+		if grade := r.text(b.gradeColumn); strings.ContainsFunc(grade, unicode.IsLetter) {
+			return fmt.Errorf("line %d, column %q: found %q, but the column of the grades has only numbers and empty cells", r.line, b.Column, grade)
+		}
+		r.cells[b.gradeColumn] = withDecimalPoint(r.cells[b.gradeColumn])
+
+		maximum, err := t.readMaximum(r, maximumColumn)
+		if err != nil {
+			return err
+		}
+		if b.Maximum != 0 && maximum != b.Maximum {
+			return fmt.Errorf("line %d, column %q: found the maximum %v, but the rows above have %v", r.line, t.header[maximumColumn], maximum, b.Maximum)
+		}
+		b.Maximum = maximum
+	}
+	return nil
+}

@@ -1,0 +1,145 @@
+package grade
+
+import (
+	"archive/zip"
+	"bytes"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/grade/gradebook"
+	"raftarium/tests/exercises/lab"
+)
+
+// scored returns a submission of exercise 1 with some of 30 points.
+func scored(name string, points int) Submission {
+	s := Submission{Name: name, student: identify(name)}
+	s.add(&task{name: election, results: []lab.Result{{Name: "stays", Points: points, Of: 30, Reason: "it fails"}}})
+	return s
+}
+
+// upload returns the two files for a platform, and the messages. The pages have their names in the archive.
+func upload(t *testing.T, sample string, columns gradebook.Columns, all ...Submission) (table string, pages map[string]string, said string) {
+	t.Helper()
+	var owners []gradebook.Owner
+	for _, s := range all {
+		owners = append(owners, s.student)
+	}
+	r, err := readRoster(filepath.Join("gradebook", "testdata", sample), columns, owners)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var diag strings.Builder
+	tableFile := filepath.Join(t.TempDir(), "graded.csv")
+	archiveFile := filepath.Join(t.TempDir(), "feedback.zip")
+	saved := errors.Join(saveFeedbackArchive(archiveFile, all, r, &diag), r.save(tableFile, all, []string{election}, &diag))
+	text, tableErr := os.ReadFile(tableFile)
+	archive, archiveErr := os.ReadFile(archiveFile)
+	if err := errors.Join(saved, tableErr, archiveErr); err != nil {
+		t.Fatal(err)
+	}
+	return string(text), unzipped(t, string(archive)), diag.String()
+}
+
+func unzipped(t *testing.T, archive string) map[string]string {
+	t.Helper()
+	r, err := zip.NewReader(strings.NewReader(archive), int64(len(archive)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	files := map[string]string{}
+	for _, f := range r.File {
+		entry, err := f.Open()
+		if err != nil {
+			t.Fatal(err)
+		}
+		var contents bytes.Buffer
+		if _, err := io.Copy(&contents, entry); err != nil {
+			t.Fatal(err)
+		}
+		files[f.Name] = contents.String()
+	}
+	return files
+}
+
+func expectPages(t *testing.T, pages, want map[string]string) {
+	t.Helper()
+	if len(pages) != len(want) {
+		t.Errorf("got %d pages, want %d", len(pages), len(want))
+	}
+	for name, part := range want {
+		if !strings.Contains(pages[name], part) {
+			t.Errorf("want %q in the page %q", part, name)
+		}
+	}
+}
+
+func TestOnlyFinalAndCertainGradesGoToMoodle(t *testing.T) {
+	const file = "_assignsubmission_file"
+	partly := scored("Pat ONeil_104"+file, 30)
+	partly.add(&task{name: election, results: []lab.Result{{Name: "hunt", Of: 2, Reason: "the disk is full"}}, failure: errors.New("full")})
+	mitLab := Submission{Name: "lab", student: identify("Kim van Dam_105" + file)}
+	mitLab.add(&task{name: labExercise, results: []lab.Result{{Name: "election", Points: 10, Of: 10, Passed: true}}})
+
+	table, pages, said := upload(t, "moodle.csv", gradebook.Columns{},
+		scored("Ann Lee_102"+file, 20), scored("Ann Lee_101"+file, 0), scored("Team A_103"+file, 30), partly, mitLab, scored("Bo Ross_106"+file, 30))
+	expectParts(t, table, []string{
+		"ann@example.edu,Submitted for grading,0,", "ann.lee@example.edu,Submitted for grading,66.67,", "jose@example.edu,Submitted for grading,,",
+		"pat@example.edu,Submitted for grading,,", "kim@example.edu,Submitted for grading,,", "Graded,100,",
+	}, nil)
+	expectPages(t, pages, map[string]string{
+		"Ann Lee_101" + file + "/feedback.html":     "Result: 0 of 30",
+		"Ann Lee_102" + file + "/feedback.html":     "Result: 20 of 30",
+		"Pat O Neil_104" + file + "/feedback.html":  "not final",
+		"Kim van Dam_105" + file + "/feedback.html": "Result: 10 of 10",
+		"Bo Ross_106" + file + "/feedback.html":     "Result: 30 of 30",
+	})
+	expectParts(t, said, []string{
+		"wrote 3 grades", "30 points give the table's maximum of 100", "1 student already had a grade",
+		`"Team A_103` + file + `", 30 of 30 points: the number 103 belongs to`, `"Pat O'Neil" (104): 2 points could not be graded`,
+		`"Kim van_Dam" (105): The submission is for other exercises`, "unchanged:\n  \"José Müller\" (103)\n",
+	}, nil)
+}
+
+func TestEachMemberOfAGroupGetsItsGradeAndPage(t *testing.T) {
+	table, pages, _ := upload(t, "moodle-groups-german.csv", gradebook.Columns{Grade: "Bewertung", Group: "Gruppe"},
+		scored("Team Süd_102_assignsubmission_file", 15))
+	if got := strings.Count(table, ",6.25,"); got != 2 || strings.Count(table, "Team_Süd,6.25,") != 2 {
+		t.Errorf("got %d grades, want two for Team_Süd:\n%s", got, table)
+	}
+	expectPages(t, pages, map[string]string{
+		"Ann Lee_101_assignsubmission_file/feedback.html":     "Feedback for Team Süd",
+		"José Müller_103_assignsubmission_file/feedback.html": "Feedback for Team Süd",
+	})
+}
+
+func TestCanvasGetsAZipFileForAZipFile(t *testing.T) {
+	loose := scored("van_damkim_105_2007_node.go", 15)
+	loose.Name = "van_damkim_105"
+	table, pages, said := upload(t, "canvas.csv", gradebook.Columns{Grade: "Election"},
+		scored("leeann_LATE_101_2002_work.zip", 30), loose, scored("rossbo_106_2008_work.zip", 30),
+		scored("oneilpat_104_2005_work.zip", 3), scored("oneilpat_104_2006_work-1.zip", 30))
+
+	expectParts(t, table, []string{"alee,Systems,4.50,20,", "kvandam,Systems,2.00,10,", "poneil,Systems,,,", "bross,Systems,5.00,EX,"}, nil)
+	expectParts(t, said, []string{`"oneilpat" has 2 submissions`, `the cell says "EX"`}, nil)
+	expectPages(t, pages, map[string]string{
+		"for-leeann_101_2002_feedback.zip": "PK", "for-rossbo_106_2008_feedback.zip": "PK", "for-van damkim_105_2007_feedback.html": "Result: 15 of 30",
+	})
+	expectPages(t, unzipped(t, pages["for-leeann_101_2002_feedback.zip"]), map[string]string{"feedback.html": "Feedback for leeann"})
+}
+
+func TestOneTableHasOneScale(t *testing.T) {
+	all := []Submission{scored("Ann Lee_101_assignsubmission_file", 30), scored("Ann Lee_102_assignsubmission_file", 30)}
+	all[1].Of = 60
+	r, err := readRoster("gradebook/testdata/moodle.csv", gradebook.Columns{}, []gradebook.Owner{all[0].student, all[1].student})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := r.fill(all, nil); err == nil || !strings.Contains(err.Error(), "30 and with 60") {
+		t.Errorf("got the error %v, want one about the two scales", err)
+	}
+}
