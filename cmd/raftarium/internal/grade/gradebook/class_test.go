@@ -99,6 +99,17 @@ func worksheet(class []person, language moodleLanguage, inGroups, anonymous bool
 	return rows
 }
 
+// columns returns the headings that a teacher must name.
+func (l moodleLanguage) columns(inGroups bool) Columns {
+	switch {
+	case l == english:
+		return Columns{}
+	case inGroups:
+		return Columns{Grade: l.grade, Group: l.group}
+	}
+	return Columns{Grade: l.grade}
+}
+
 func moodleFolder(name, id string) string {
 	name = strings.NewReplacer("&", "amp;", "_", " ", "'", "", "/", "").Replace(name)
 	return name + "_" + id + "_assignsubmission_file"
@@ -234,13 +245,6 @@ func TestEachStudentInMoodleGetsTheirGradeAndPage(t *testing.T) {
 		inGroups := rapid.Bool().Draw(t, "groups")
 		anonymous := rapid.Bool().Draw(t, "anonymous")
 		language := rapid.SampledFrom([]moodleLanguage{english, german}).Draw(t, "language")
-		var named Columns
-		if language == german {
-			named.Grade = german.grade
-			if inGroups {
-				named.Group = german.group
-			}
-		}
 		class := drawClass(t, inGroups)
 		all := download(t, class, func(p person) string {
 			if anonymous && !inGroups {
@@ -250,7 +254,7 @@ func TestEachStudentInMoodleGetsTheirGradeAndPage(t *testing.T) {
 		})
 		rows := worksheet(class, language, inGroups, anonymous)
 
-		filled, matches, err := fill(t, saved(t, rows), named, all)
+		filled, matches, err := fill(t, saved(t, rows), language.columns(inGroups), all)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -327,8 +331,9 @@ func TestNoMistakeGivesAGradeToTheWrongStudent(t *testing.T) {
 			listed[i].hasGrade = false
 		}
 
-		filled, _, _ := fill(t, saved(t, worksheet(listed, english, tableHasGroups, false)), Columns{}, all)
-		for id, grade := range importIntoMoodle(t, filled, english, maximum) {
+		language := rapid.SampledFrom([]moodleLanguage{english, german}).Draw(t, "language")
+		filled, _, _ := fill(t, saved(t, worksheet(listed, language, tableHasGroups, false)), language.columns(tableHasGroups), all)
+		for id, grade := range importIntoMoodle(t, filled, language, maximum) {
 			i := slices.IndexFunc(class, func(p person) bool { return p.id == id })
 			if i < 0 || !class[i].team.submitted || grade != class[i].team.grade() {
 				t.Fatalf("participant %s gets the grade %v of somebody else:\n%s", id, grade, filled)

@@ -48,7 +48,6 @@ func readMoodle(t *table, named Columns) (*Book, error) {
 	if group < 0 && named.Group != "" {
 		return nil, fmt.Errorf("found no single column %q for --group-column. The headings are:%s", named.Group, listHeadings(t.header))
 	}
-	submitted := t.column(moodleSubmitted)
 
 	b := &Book{Platform: Moodle, table: t, hasGroups: group >= 0}
 	for _, r := range t.rows {
@@ -56,14 +55,34 @@ func readMoodle(t *table, named Columns) (*Book, error) {
 		if m == nil {
 			return nil, fmt.Errorf(`line %d, column %q: found %q, but expected an identifier like "Participant 101"`, r.line, t.header[identifier], r.text(identifier))
 		}
-		s := &Student{ID: m[2], row: r, anonymousName: strings.TrimSpace(m[1]), group: r.text(group), submittedAt: r.text(submitted)}
+		s := &Student{ID: m[2], row: r, anonymousName: strings.TrimSpace(m[1]), group: r.text(group)}
 		s.Name = cmp.Or(r.text(name), s.anonymousName)
 		b.Students = append(b.Students, s)
 	}
 	if err := b.findMoodleGrades(cmp.Or(named.Grade, moodleGrade)); err != nil {
 		return nil, err
 	}
+
+	submitted := b.findTimeOfSubmission()
+	for _, s := range b.Students {
+		s.submittedAt = s.row.text(submitted)
+	}
 	return b, nil
+}
+
+// findTimeOfSubmission returns the column with the times of the submissions, or -1. In all languages, it is
+// the first column after the maximum that has digits.
+func (b *Book) findTimeOfSubmission() int {
+	t := b.table
+	if i := t.column(moodleSubmitted); i >= 0 {
+		return i
+	}
+	for i := b.gradeColumn + 2; i < len(t.header); i++ {
+		if slices.ContainsFunc(t.rows, func(r *row) bool { return strings.ContainsFunc(r.text(i), unicode.IsDigit) }) {
+			return i
+		}
+	}
+	return -1
 }
 
 // findMoodleGrades selects the column of the grades, and reads their maximum.
