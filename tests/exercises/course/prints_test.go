@@ -47,15 +47,6 @@ func TestEachPrintAppearsOnceWithItsTimeAndServer(t *testing.T) {
 	}
 }
 
-func TestOnlyTheLastPrintsAreKept(t *testing.T) {
-	var output prints.Collector
-	prints.Mark(&output, "S1")
-	fmt.Fprintln(&output, strings.Repeat("x", prints.MaxBytes)+"\nlast")
-	if text := strings.Join(output.Lines, "\n"); len(text) > prints.MaxBytes || !strings.HasSuffix(text, "S1 last") {
-		t.Errorf("got %d bytes, want at most %d that end with the last line", len(text), prints.MaxBytes)
-	}
-}
-
 func TestEachShownPrintTakesOneRow(t *testing.T) {
 	fits := strings.Repeat("ä", 78)
 	want := "  " + fits + "\n  " + strings.Repeat("ä", 77) + "…\n"

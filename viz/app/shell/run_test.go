@@ -9,7 +9,6 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/panel/more"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/player/settings"
@@ -290,16 +289,6 @@ func TestInvalidScenarioFallsBackToTheInitialRun(t *testing.T) {
 	r := openWith(t, wide, Options{Scenario: sc, Name: "big.txt"})
 	if r.dialog != dialogMessage || len(r.view.Servers) != 5 {
 		t.Errorf("dialog %d, %d servers", r.dialog, len(r.view.Servers))
-	}
-}
-
-func TestClocksAreWrittenForPeople(t *testing.T) {
-	for d, want := range map[time.Duration]string{
-		0: "0:00.000", 1500 * time.Microsecond: "0:00.001", 12483 * time.Millisecond: "0:12.483", 61*time.Minute + 5*time.Millisecond: "61:00.005",
-	} {
-		if got := names.Clock(d); got != want {
-			t.Errorf("%v is written %s, want %s", d, got, want)
-		}
 	}
 }
 

@@ -32,3 +32,13 @@ func TestPrintableKeepsWholeCharactersWithinItsLimit(t *testing.T) {
 		}
 	}
 }
+
+func TestClocksAreWrittenForPeople(t *testing.T) {
+	for d, want := range map[time.Duration]string{
+		0: "0:00.000", 1500 * time.Microsecond: "0:00.001", 12483 * time.Millisecond: "0:12.483", 61*time.Minute + 5*time.Millisecond: "61:00.005",
+	} {
+		if got := names.Clock(d); got != want {
+			t.Errorf("%v is written %s, want %s", d, got, want)
+		}
+	}
+}

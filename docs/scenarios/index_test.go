@@ -1,4 +1,4 @@
-package scenarios
+package scenarios_test
 
 import (
 	"os"
@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	shipped "raftarium/docs/scenarios"
-
+	"raftarium/docs/scenarios"
+	"raftarium/internal/glossary"
 	"raftarium/internal/slow"
 )
 
 // firstThree names the best results: by the scenario, or else by the question.
-func firstThree(x *shipped.Index, query string) (names []string) {
+func firstThree(x *scenarios.Index, query string) (names []string) {
 	matches := x.Rank(query)
 	for _, m := range matches[:min(len(matches), 3)] {
 		if m.Scenario != nil {
@@ -25,8 +25,8 @@ func firstThree(x *shipped.Index, query string) (names []string) {
 }
 
 func TestEachQuestionFindsItsAnswerFirst(t *testing.T) {
-	x := shipped.NewIndex(shipped.Library())
-	for _, q := range shipped.Questions() {
+	x := scenarios.NewIndex(scenarios.Library())
+	for _, q := range scenarios.Questions() {
 		matches := x.Rank(q.Text)
 		if len(matches) == 0 || matches[0].Question == nil || *matches[0].Question != q {
 			t.Errorf("%q finds %q", q.Text, firstThree(x, q.Text))
@@ -50,7 +50,7 @@ func TestMostRewordingsFindTheirAnswer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	x := shipped.NewIndex(shipped.Library())
+	x := scenarios.NewIndex(scenarios.Library())
 	found, all := 0, 0
 	for line := range strings.Lines(string(data)) {
 		query, want, ok := strings.Cut(strings.TrimSpace(line), " | ")
@@ -72,7 +72,7 @@ func TestMostRewordingsFindTheirAnswer(t *testing.T) {
 }
 
 func TestAQueryWithAnotherSubjectHasNoDirectAnswer(t *testing.T) {
-	x := shipped.NewIndex(shipped.Library())
+	x := scenarios.NewIndex(scenarios.Library())
 	for _, known := range []string{"leader", "snapshot", "follower", "quorum", "cluster"} {
 		if matches := x.Rank(known); len(matches) == 0 || matches[0].Partial {
 			t.Errorf("%q has no direct answer", known)
@@ -87,7 +87,7 @@ func TestAQueryWithAnotherSubjectHasNoDirectAnswer(t *testing.T) {
 }
 
 func TestEachBasicTermFindsItsDefinition(t *testing.T) {
-	x := shipped.NewIndex(shipped.Library())
+	x := scenarios.NewIndex(scenarios.Library())
 	for _, term := range []string{
 		"Raft", "linearizable", "term", "majority", "heartbeat", "split vote", "replicated state machine",
 		"Election Safety", "Leader Append-Only", "Log Matching", "Leader Completeness", "State Machine Safety",
@@ -100,7 +100,7 @@ func TestEachBasicTermFindsItsDefinition(t *testing.T) {
 }
 
 func TestOtherSubjectsFindNothing(t *testing.T) {
-	x := shipped.NewIndex(shipped.Library())
+	x := scenarios.NewIndex(scenarios.Library())
 	for _, query := range []string{
 		"asdf qwerty", "xyzzy", "banana", "How do I bake a chocolate cake?", "How do I change a flat tyre?", "best time to visit Paris",
 		"What is the capital of France?", "why is the sky blue", "colourless green ideas sleep furiously", "cheap flights to Rome next week",
@@ -114,14 +114,14 @@ func TestOtherSubjectsFindNothing(t *testing.T) {
 }
 
 func TestNamesPrefixesAndTyposFindTheirScenario(t *testing.T) {
-	x := shipped.NewIndex(shipped.Library())
+	x := scenarios.NewIndex(scenarios.Library())
 	cases := map[string]string{
 		"lesson 1": "lesson-1", "Lesson 12": "lesson-12", "figure 7": "figure-7", "asymm": "one-way-partition", "odd number": "four-servers",
 		"lastApplied": "lesson-11", "lastapplied": "lesson-11", "snapshott contents": "lesson-12", "split brain": "lesson-3",
 		"put returned timeout but value is there": "late-write", "no response from leader did my command get lost": "late-write",
 		"dedup": "lesson-8", "duplicate": "lesson-8", "idempotent": "lesson-8", "InstallSnapshot": "lagging-snapshot", "torn": "torn-write",
 	}
-	for _, s := range slow.OneIn(4, shipped.Library()) {
+	for _, s := range slow.OneIn(4, scenarios.Library()) {
 		cases[s.Name] = s.Name
 	}
 	for query, want := range cases {
@@ -132,7 +132,7 @@ func TestNamesPrefixesAndTyposFindTheirScenario(t *testing.T) {
 }
 
 func TestAnIndexOfOwnFilesHasNoAnswersOfTheBuiltInOnes(t *testing.T) {
-	x := shipped.NewIndex([]shipped.Scenario{shipped.New("four-servers", "# Quiz: an odd case"), shipped.New("b", "# 选举：谁赢？")})
+	x := scenarios.NewIndex([]scenarios.Scenario{scenarios.New("four-servers", "# Quiz: an odd case"), scenarios.New("b", "# 选举：谁赢？")})
 	for _, query := range []string{"odd nodes", "选"} {
 		if matches := x.Rank(query); len(matches) == 0 || matches[0].Scenario == nil || matches[0].Question != nil {
 			t.Errorf("%q finds %v", query, matches)
@@ -140,14 +140,26 @@ func TestAnIndexOfOwnFilesHasNoAnswersOfTheBuiltInOnes(t *testing.T) {
 	}
 }
 
+func TestTheSearchFindsEachDefinitionOfTheGlossary(t *testing.T) {
+	index := scenarios.NewIndex(scenarios.Library())
+	for _, e := range glossary.All() {
+		query := "what does " + e.Word + " mean"
+		matches := index.Rank(query)
+		defines := func(m scenarios.Match) bool { return m.Question != nil && m.Question.Answer == e.Definition }
+		if place := slices.IndexFunc(matches, defines); place != 0 {
+			t.Errorf("%q has the definition at place %d, want it first", query, place+1)
+		}
+	}
+}
+
 func BenchmarkNewIndex(b *testing.B) {
 	for b.Loop() {
-		shipped.NewIndex(shipped.Library())
+		scenarios.NewIndex(scenarios.Library())
 	}
 }
 
 func BenchmarkRank(b *testing.B) {
-	x := shipped.NewIndex(shipped.Library())
+	x := scenarios.NewIndex(scenarios.Library())
 	for b.Loop() {
 		x.Rank("why does a node coming back from a partition force a new election")
 	}
