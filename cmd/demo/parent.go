@@ -5,8 +5,8 @@ package main
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
-	"strings"
 	"time"
 )
 
@@ -17,7 +17,7 @@ const parentCheck = 200 * time.Millisecond
 // stop only that process, and it does not pass the signal on. A demo that was built as a file may outlive
 // its parent, for example under nohup.
 func stopWithGoRun(stop func()) {
-	if !startedByGoRun() {
+	if !startedByGoRun(os.Args[0]) {
 		return
 	}
 	parent := os.Getppid()
@@ -28,12 +28,18 @@ func stopWithGoRun(stop func()) {
 	}()
 }
 
-// startedByGoRun reports whether the program is in one of the two places from which `go run` starts it: a
-// temporary folder "exe", or a folder "HASH-d" in the build cache.
-func startedByGoRun() bool {
-	folder := filepath.Dir(os.Args[0])
-	temporary := filepath.Base(folder) == "exe" && strings.Contains(folder, "go-build")
-	return temporary || strings.HasSuffix(folder, "-d")
+// The folders from which `go run` starts a program.
+var (
+	// temporaryFolder is like /tmp/go-build1234/b001/exe.
+	temporaryFolder = regexp.MustCompile(`/go-build\d+/b\d+/exe$`)
+	// cacheFolder is in the build cache, and has a SHA-256 hash in its name.
+	cacheFolder = regexp.MustCompile(`/[0-9a-f]{2}/[0-9a-f]{64}-d$`)
+)
+
+// startedByGoRun reports whether the path of a program is one that `go run` chooses.
+func startedByGoRun(program string) bool {
+	folder := filepath.ToSlash(filepath.Dir(program))
+	return temporaryFolder.MatchString(folder) || cacheFolder.MatchString(folder)
 }
 
 func waitForParent(parent int) error {
