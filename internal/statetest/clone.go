@@ -77,6 +77,11 @@ func (c *comparison) compare(original, clone reflect.Value, at place, rebuilt bo
 		if equal && !original.IsNil() {
 			c.compare(original.Elem(), clone.Elem(), at, rebuilt)
 		}
+	case reflect.Interface:
+		equal = reflect.TypeOf(original.Interface()) == reflect.TypeOf(clone.Interface())
+		if equal && !original.IsNil() {
+			c.compare(copyOf(original.Elem()), copyOf(clone.Elem()), at, rebuilt)
+		}
 	default:
 		equal = reflect.DeepEqual(original.Interface(), clone.Interface())
 	}

@@ -20,41 +20,42 @@ import (
 type Reasons map[string]string
 
 // Filled returns a value without an empty field. Each number is 1, each flag is true, and each list has
-// two elements and spare capacity. Only interfaces, functions, and pointers to the types of other modules
-// stay nil.
+// two elements and spare capacity. Only interfaces, functions, pointers to the types of other modules,
+// and pointers back to an enclosing struct stay nil.
 func Filled[T any]() *T {
 	v := new(T)
-	fill(reflect.ValueOf(v).Elem())
+	fill(reflect.ValueOf(v).Elem(), nil)
 	return v
 }
 
-func fill(v reflect.Value) {
+// fill fills v, which is a part of structs with the enclosing types.
+func fill(v reflect.Value, enclosing []reflect.Type) {
 	switch v.Kind() {
 	case reflect.Bool:
 		v.SetBool(true)
 	case reflect.String:
 		v.SetString("a")
 	case reflect.Pointer:
-		if !isForeign(v.Type().Elem()) {
-			v.Set(reflect.New(v.Type().Elem()))
-			fill(v.Elem())
+		if target := v.Type().Elem(); !isForeign(target) && !slices.Contains(enclosing, target) {
+			v.Set(reflect.New(target))
+			fill(v.Elem(), enclosing)
 		}
 	case reflect.Struct:
 		for i := range v.NumField() {
-			fill(field(v, i))
+			fill(field(v, i), append(enclosing, v.Type()))
 		}
 	case reflect.Slice:
 		v.Set(reflect.MakeSlice(v.Type(), 2, 4))
 		fallthrough
 	case reflect.Array:
 		for i := range v.Len() {
-			fill(v.Index(i))
+			fill(v.Index(i), enclosing)
 		}
 	case reflect.Map:
 		key := reflect.New(v.Type().Key()).Elem()
 		value := reflect.New(v.Type().Elem()).Elem()
-		fill(key)
-		fill(value)
+		fill(key, enclosing)
+		fill(value, enclosing)
 		v.Set(reflect.MakeMap(v.Type()))
 		v.SetMapIndex(key, value)
 	default:

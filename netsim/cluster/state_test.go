@@ -1,0 +1,146 @@
+package cluster
+
+import (
+	"testing"
+
+	"raftarium/internal/statetest"
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/narration"
+	"raftarium/raft"
+)
+
+// These machines can only be cloned. The real ones have tests of their own.
+type (
+	cloneableNode    struct{ raft.Machine }
+	cloneableService struct{ kv.Server }
+	cloneableClient  struct{ kv.Client }
+)
+
+func (n *cloneableNode) Clone() raft.Machine         { return new(*n) }
+func (s *cloneableService) Clone() kv.Server         { return new(*s) }
+func (c *cloneableClient) Clone() kv.Client          { return new(*c) }
+func (n *cloneableNode) Inspect(status *raft.Status) { status.Term = 7 }
+
+// filledSession returns a session with a value in each field. S1 and C1 run, and S2 and C2 have stopped.
+func filledSession() *Session {
+	s := statetest.Filled[Session]()
+
+	// The packages of these two check all of their fields.
+	s.sim = netsim.New(1, 2, netsim.Network{})
+	s.judge = check.New(check.Config{Servers: 2})
+
+	s.obs.action = narration.Note{} // it is empty between two events
+
+	running := &s.servers[0]
+	running.raft = new(cloneableNode)
+	running.kv = new(cloneableService)
+	running.status = raft.Status{NoLog: true, Term: 7}
+
+	stopped := &s.servers[1]
+	stopped.up = false
+	stopped.status.Log = nil
+
+	s.clients[0].m = new(cloneableClient)
+	s.clients[0].failed = ""
+	return s
+}
+
+// The clone of a session includes that of its world.
+func TestCloneCopiesEachField(t *testing.T) {
+	const (
+		fixed     = "does not change during a run"
+		replaced  = "a change makes a new list"
+		contract  = "is immutable by the contract of the machines"
+		grows     = "only grows"
+		chunks    = "a world copies a shared chunk before it writes: see records_test.go and disklog_test.go"
+		oneEvent  = "has no content between two events"
+		ownWorld  = "refers to the clone"
+		cache     = "is a cache, which the clone fills again"
+		statistic = "counts the work of one world"
+	)
+	s := filledSession()
+	clone := s.Clone()
+	statetest.CheckClone(t, s, clone, statetest.Sharing{
+		Immutable: statetest.Reasons{
+			"Code.Bugs":                  fixed,
+			"Code.Features":              fixed,
+			"Code.Judged":                fixed,
+			"Code.Playback":              fixed,
+			"Implementation.Rules":       fixed,
+			"ServerImplementation.Rules": fixed,
+			"ClientImplementation.Rules": fixed,
+			"Config.Faults":              fixed,
+			"Config.Without":             fixed,
+			"Given.Logs":                 fixed,
+			"Given.Terms":                fixed,
+			"World.rules":                fixed,
+			"Session.randomSteps":        fixed,
+			"changeRequest.changeKind":   fixed,
+			"changeRequest.ids":          fixed,
+
+			"Session.pendingSteps":   replaced,
+			"World.evidence":         replaced,
+			"World.repliesToLose":    replaced,
+			"newestStore.keys":       replaced,
+			"observer.deviations[]":  replaced,
+			"observer.overwritten[]": replaced,
+			"Judge.committedConfigs": replaced,
+
+			"Config.Voters":      contract,
+			"Config.Outgoing":    contract,
+			"Config.Learners":    contract,
+			"Result.Value":       contract,
+			"Save.Entries":       contract,
+			"Save.Snapshot":      contract,
+			"Save.Extra":         contract,
+			"disk.snapshot":      contract,
+			"disk.extra":         contract,
+			"heldApply.entries":  contract,
+			"heldApply.snapshot": contract,
+
+			"records.current":  chunks,
+			"recordChunk.at":   chunks,
+			"diskLog.chunks[]": chunks,
+
+			"DuplicateView.Of": "an execution never changes",
+			"refused.voter":    "describes a past refusal",
+		},
+		AppendOnly: statetest.Reasons{
+			"Session.journal":          grows,
+			"Session.skipped":          grows,
+			"notebook.list":            grows,
+			"ServiceView.Executions":   grows,
+			"ServiceView.Repeats":      grows,
+			"scriptState.stops":        grows,
+			"scriptState.expectations": grows,
+			"scriptState.triggered":    grows,
+			"scriptState.armed":        "grows, or a new list replaces it",
+			"scriptState.ready":        "grows, or loses its first element",
+		},
+		Rebuilt: statetest.Reasons{
+			"World.scratch":     oneEvent,
+			"scriptState.cause": oneEvent,
+			"observer.untraced": oneEvent,
+			"observer.flights":  oneEvent,
+			"observer.client":   oneEvent,
+			"Narrator.action":   oneEvent,
+			"Narrator.newest":   oneEvent,
+			"Narrator.was":      oneEvent,
+
+			"observer.w":    ownWorld,
+			"Narrator.w":    ownWorld,
+			"Narrator.book": ownWorld,
+
+			"World.chunkPool":  cache,
+			"checkpoints.list": cache,
+
+			"records.copied":  statistic,
+			"notebook.copied": statistic,
+		},
+	})
+	if clone.obs.w != clone.World {
+		t.Error("the observer of the clone reads another world")
+	}
+}
