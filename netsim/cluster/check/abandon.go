@@ -8,9 +8,9 @@ import (
 	"raftarium/raft"
 )
 
-// Abandoned records that a client gives up the operation with a sequence number, and continues
-// its session. The operation stays pending: it may take effect until a command shows that the
-// client no longer waits for it (dissertation 6.3).
+// Abandoned records that a client gives up the operation with a sequence number, and goes on with other
+// operations. The operation may still take effect, because its request may be in flight or in a log.
+// This ends once a committed command shows that the client no longer waits for it (dissertation 6.3).
 func (j *Judge) Abandoned(id kv.ClientID, seq uint64) {
 	c := j.client(id)
 	if c == nil {
@@ -23,9 +23,12 @@ func (j *Judge) Abandoned(id kv.ClientID, seq uint64) {
 	}
 }
 
-// skipIfObsolete advances the lowest sequence number that a client waits for to that of an entry's
-// command. If the command is an abandoned operation below this number, it can no longer take effect.
-// skipIfObsolete then records that the model skips it, and returns true.
+// skipIfObsolete reports whether the model must skip an entry, because it has an abandoned operation
+// that comes too late. Each command says which is the lowest sequence number that its client still
+// waits for. Servers skip all later entries with a lower number.
+//
+// Example: C1 gives up its write number 3, and sends number 4. If the log has number 3 before number 4,
+// both take effect. If it has number 4 first, number 3 is skipped.
 func (j *Judge) skipIfObsolete(e *raft.Entry) bool {
 	cmd, err := kv.DecodeCommand(e.Data)
 	if err != nil || !invocable(cmd.Op.Kind) {

@@ -6,8 +6,13 @@ import (
 	"raftarium/kv"
 )
 
-// Defer makes the judge report no violations of its own. A recording has its own verdict, and its
-// machines do not keep the contract.
+// A recording is a run that happened outside the simulation, such as on real servers, and that the
+// simulation only plays back. It was checked when it was made. So the judge checks nothing itself, and
+// adopts the findings of the recording.
+
+// Defer makes the judge report no violations of its own, for the playback of a recording. The machines
+// of a playback only repeat recorded events, so the checkers would report faults that the real run did
+// not have.
 func (j *Judge) Defer() {
 	j.recordedVerdict.recorded = true
 	for i := range j.unjudged {
@@ -29,19 +34,22 @@ type recordedVerdict struct {
 	reason, unordered string
 }
 
-// AdoptProof makes the KeyHistory of some operations show them as a contradiction, without a search.
-// The last operation selects the key.
+// AdoptProof records that some operations of a recording contradict each other, for the given reason.
+// The [KeyHistory] of the last operation's key then shows them as its proof, and makes no search.
 func (j *Judge) AdoptProof(operations []kv.Command, reason string) {
 	j.recordedVerdict.proof, j.recordedVerdict.reason = operations, reason
 }
 
-// OmitOrders makes each KeyHistory end with Unknown and a reason, unless that is empty.
+// OmitOrders makes each [KeyHistory] skip its search, and end with Unknown and this reason. An empty
+// reason has no such effect.
 func (j *Judge) OmitOrders(reason string) { j.recordedVerdict.unordered = reason }
 
-// hides reports whether a record is a Get that ended without a result. A real run has one for each
-// redirection, and it says nothing about the key.
+// hides reports whether a KeyHistory omits a record, because it is a recorded Get without a result. A
+// real client leaves such a Get behind each time that a server redirects it, and the Get says nothing
+// about the key.
 func (a *recordedVerdict) hides(r *record) bool { return a.recorded && r.kind == kv.Get && r.pending() }
 
+// refutes reports whether the recording has a proof that the history of a key is not linearizable.
 func (a *recordedVerdict) refutes(key string) bool {
 	return len(a.proof) > 0 && a.proof[len(a.proof)-1].Op.Key == key
 }

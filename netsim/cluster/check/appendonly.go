@@ -9,8 +9,8 @@ import "raftarium/raft"
 // Not detected: a leader that changes its log only in memory, or in the step in which it
 // becomes leader, before any sign that it leads.
 
-// checkAppendOnly checks a Save that starts at or below the log's last index. It runs after
-// the change. end is the chain hash at the old last index.
+// checkAppendOnly checks a Save that may have changed existing entries. The requested log already
+// includes the Save. Before it, the log ended at index last, with the chain hash end.
 func (j *Judge) checkAppendOnly(id raft.ID, s *server, save *raft.Save, last int, end uint64) {
 	term := save.State.Term
 	if term == 0 || s.leaderTerm != term && s.statusLeaderTerm != term {

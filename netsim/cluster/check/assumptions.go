@@ -7,9 +7,10 @@ import (
 	"raftarium/raft"
 )
 
-// Raft assumes that stable storage keeps its data, and that servers fail only by stopping
-// (section 2). A fault outside this model is no violation by itself, because it may do no harm.
-// But each later violation names the assumption, so that nobody blames the algorithm.
+// Raft assumes that stable storage keeps its data, and that servers fail only by stopping (section 2).
+// A scenario can break these assumptions, for example by wiping a disk. That is no violation by itself,
+// because it may do no harm. But the text of each later violation names the broken assumption, so that
+// nobody blames the algorithm.
 
 // assumptions has a sentence on the latest fault against each assumption, or "".
 type assumptions struct{ storage, failStop string }
@@ -25,8 +26,9 @@ func (j *Judge) LostData(id raft.ID, state raft.HardState, last raft.Index, even
 	}
 }
 
-// Corrupted records that a fault overwrote a leader's indices for a follower, and left this match
-// index. event describes the fault.
+// Corrupted records that a fault has overwritten a leader's nextIndex and matchIndex for a follower.
+// match is the new matchIndex, for which the judge does not blame the leader. event describes the
+// fault.
 func (j *Judge) Corrupted(leader, follower raft.ID, match raft.Index, event string) {
 	j.brokenAssumptions.failStop = fmt.Sprintf(". Raft assumes that servers fail only by stopping, but %s at %v", event, j.now)
 	if s := j.server(leader); s != nil && follower >= 1 && int(follower) <= len(s.checkedMatch) {

@@ -2,13 +2,15 @@ package check
 
 import "slices"
 
-// AtLeastOnce declares that the service performs every committed write, also a repeated one and one
-// that a later operation of its client has overtaken. Such a service has correct results only until
-// the first of these writes is committed. From then on, the judge checks neither [ExactlyOnce] nor
+// AtLeastOnce declares that the service has no protection against duplicates: it executes every
+// committed write. Its results are correct until the log has a write that a complete service would
+// skip, such as a retry. From that entry on, the judge checks neither [ExactlyOnce] nor
 // [Linearizability], and [Verdict.Judged] omits them.
 func (j *Judge) AtLeastOnce() { j.model.atLeastOnce = true }
 
-// skipWrite records that the model skips a committed write, because it is a repetition or too late.
+// skipWrite records that the model skips a committed write, because it is a duplicate or its client has
+// given it up. After AtLeastOnce, the servers execute that write, so skipWrite ends the two checks that
+// would then fail.
 func (j *Judge) skipWrite() {
 	if !j.model.atLeastOnce {
 		return

@@ -6,14 +6,17 @@ import (
 	"raftarium/raft"
 )
 
-// Leader completeness (Figure 3): the leaders of all higher terms have the entries
-// committed in a term. There are two checks. A leader that sends its first AppendEntries
-// must have all entries that were committed before its term had a leader. When an index
-// is applied for the first time, the leader of the highest term must have the entry,
-// because it either committed the entry or was elected later.
+// Leader completeness (Figure 3): if an entry is committed in a term, the leaders of all higher terms
+// have it. The commit and the election can happen in either order, so there are two checks:
 //
-// A delayed leader of an old term may lack entries that later terms committed. It must
-// only have the entries applied before the first higher term had a leader.
+//   - When a leader sends its first AppendEntries, it must have all entries that were committed before.
+//   - When an entry is committed, the leader of the highest term must have it. That leader has either
+//     committed the entry itself, or it leads a higher term than the leader that did.
+//
+// The first check has an exception, because the leader of a low term can appear late. Suppose that the
+// votes for S1 in term 2 are delayed. Meanwhile S2 wins term 3, and commits entry 4. S1 then gets its
+// votes and leads term 2 without entry 4, which is correct. So a leader needs only the entries that
+// were committed before any higher term had a leader.
 //
 // Not detected: committed entries that no server applied, and leaders that send nothing.
 
@@ -40,7 +43,7 @@ func (j *Judge) checkHighestLeader(at int) {
 		}
 		if s.up && s.leaderTerm == r.term && !j.hasCommitted(&s.requested, at) {
 			if j.termAt(at, j.committedChain(at)) > r.term {
-				return // committed by a later leader without followers, which sends no messages
+				return // the entry is from a later leader, which the judge has not seen because it has sent nothing
 			}
 			miss := j.firstMissing(&s.requested, at)
 			j.fail(LeaderCompleteness, r.leader, "the entry at index %d was committed (applied first: %v), but %v, which leads term %d, does not have it",

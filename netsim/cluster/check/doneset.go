@@ -2,10 +2,9 @@ package check
 
 import "slices"
 
-// doneSet is a set of a client's operations, by number. With one outstanding operation at
-// a time, they finish in order, and the set contains all numbers up to max. Otherwise
-// some lower numbers may be missing: those still outstanding, and those that were given
-// up.
+// doneSet is a set of a client's operations, by number. It has all numbers from 1 to max, except the
+// missing ones. A client with one outstanding operation at a time has no missing numbers. With several,
+// operation 5 can finish before operation 4, and the set is then {max: 5, missing: [4]}.
 type doneSet struct {
 	max     uint32
 	missing []uint32 // in increasing order
@@ -19,8 +18,8 @@ func (s *doneSet) has(number uint32) bool {
 	return !missing
 }
 
-// add adds a number. With anyOrder, the numbers between the old maximum and this one
-// count as missing.
+// add adds a number. If it is more than one above the maximum, anyOrder decides about the numbers in
+// between: with it they are missing, and without it they are added too.
 func (s *doneSet) add(number uint32, anyOrder bool) {
 	if number <= s.max {
 		if at, missing := slices.BinarySearch(s.missing, number); missing {

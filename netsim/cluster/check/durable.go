@@ -6,29 +6,29 @@ import (
 	"raftarium/raft"
 )
 
-// Acknowledged means durable (Figure 2: "updated on stable storage before responding").
-// The checks:
+// Acknowledged means durable (Figure 2: "updated on stable storage before responding"). Others rely on
+// a reply, so a crash must not take back what the reply has promised. The checks are:
 //
-//   - When a successful AppendEntriesReply is sent, the sender's disk must hold the log up
-//     to Index, and that log must equal the leader's.
-//   - When a granted vote is sent, the voter's disk must hold the vote.
-//   - When an index is applied for the first time, a majority of disks must hold the log
-//     up to there, and must keep it.
-//   - A disk that held a committed entry, in the term that committed it or later, must not
-//     lose or replace it.
-//   - When a client receives the result of a write, some server must have applied the
-//     write.
+//   - When a follower sends a successful AppendEntriesReply, its disk must hold the leader's log up to
+//     the index in the reply.
+//   - When a server sends its vote, its disk must hold the vote.
+//   - When an entry is applied for the first time, a majority of the disks must hold the log up to that
+//     entry. A majority must also keep it.
+//   - A server must not delete or replace a committed entry on its disk, once it has reached the term
+//     in which the entry was committed.
+//   - When a client receives the result of a write, some server must have applied the write.
 //
-// A server may have stored a committed entry in an earlier term than the one that
-// committed it. Such a server did not acknowledge the entry. It may lose the entry for a
-// while, through a delayed message from a leader that was elected without it.
+// The fourth check names a term, because a correct server in an earlier term can lose a committed
+// entry. Of five servers, S2 gets entry 2 from S1 in term 2, and then hears nothing for a while. S5
+// wins term 3 without that entry, and its AppendEntries to S2 is delayed. S1 wins term 4, and commits
+// entry 2 on S1, S3 and S4. Now the message of term 3 arrives, and S2 replaces entry 2. This does no
+// harm, because S1 did not count the copy on S2.
 //
-// If a server's disk has a later term than its message, an acknowledged entry may since
-// have been overwritten. The message is not checked. A snapshot counts as the entries
-// that it covers.
+// A reply is not checked if the sender's disk already has a later term, because the leader of that term
+// may have overwritten the acknowledged entries. A snapshot counts as the entries that it covers.
 //
-// Not detected: a disk that loses data which it reported as durable, before the next
-// start. An After that is higher than necessary does no harm and is not reported.
+// Not detected: a disk that loses data after it has completed the write, until its server restarts. A
+// message that waits for more writes than necessary does no harm, and is not reported.
 
 // checkAckIsDurable checks a successful AppendEntriesReply from id.
 func (j *Judge) checkAckIsDurable(id raft.ID, s *server, to raft.ID, m *raft.AppendEntriesReply) {
@@ -55,9 +55,10 @@ func (j *Judge) checkAckIsDurable(id raft.ID, s *server, to raft.ID, m *raft.App
 	}
 }
 
-// matchesLeaderLog reports whether a log equals that of a leader up to index at. A leader may
-// send entries before it requests their Save (dissertation 10.2.1). Log matching checks
-// those that it has sent.
+// matchesLeaderLog reports whether a log equals that of the leader l up to index at. A leader may send
+// entries before it requests their Save (dissertation 10.2.1). The judge does not know these entries
+// yet, so it compares only the ones before them. The check of log matching covers the rest when the
+// leader saves them.
 func (j *Judge) matchesLeaderLog(l *server, at int, log *hashedLog) bool {
 	if n := l.requested.len(); n < at && at <= l.sentUpTo {
 		at = n
@@ -74,11 +75,13 @@ func (j *Judge) checkVoteIsDurable(id raft.ID, s *server, to raft.ID, m *raft.Re
 		id, to, m.Term, s.state.Term, s.state.Vote)
 }
 
-// checkOnMajority checks the first application, by id, of the entries up to index at.
+// checkOnMajority checks that a majority of the disks holds the log up to index at, which server id is
+// the first to apply.
 func (j *Judge) checkOnMajority(id raft.ID, at int) {
 	set := j.durableOn(at)
 	if c, ok := j.committable(id, at, set); !ok {
-		if own := &j.servers[id-1].requested; own.len() >= at && !j.hasCommitted(own, at) { // the entry itself may be on all disks
+		if own := &j.servers[id-1].requested; own.len() >= at && !j.hasCommitted(own, at) {
+			// The server has applied other entries than those in its log, so the entry itself may be on all disks.
 			j.fail(AckDurable, id, "%v applied index %d (term %d), but the committed log up to there is complete on %s, fewer than a majority",
 				id, at, j.appliedFirst(at).term, c.countText(set)).locate(raft.Index(at))
 			return
@@ -107,8 +110,8 @@ func (j *Judge) committedOnDisk(s *server) int {
 	return sort.Search(n, func(k int) bool { return !j.hasCommitted(&s.durable, k+1) })
 }
 
-// checkDiskKeepsCommitted checks a change of a disk. Before the change, in the given term, the disk
-// held the first held committed entries.
+// checkDiskKeepsCommitted checks that a write or a restart has not removed committed entries from a
+// server's disk. Before it, the disk had the given term, and the committed entries up to index held.
 func (j *Judge) checkDiskKeepsCommitted(id raft.ID, s *server, term raft.Term, held int) {
 	if j.hasCommitted(&s.durable, held) {
 		return

@@ -7,18 +7,22 @@ import (
 	"raftarium/raft"
 )
 
-// Election safety (Figure 3): at most one leader in a term. A server counts as the leader
-// of a term if it sends AppendEntries in it, or if its status says so. Two more checks
-// cover the causes. A server votes once in a term, even across restarts; a candidate's
-// RequestVote counts as its vote for itself. And a server that sends AppendEntries must
-// have received the votes of a majority, its own included, by the configuration in its
-// log.
+// Election safety (Figure 3): a term has at most one leader. A server counts as the leader of a term if
+// it sends AppendEntries in that term, or if its status says so.
 //
-// A sole voter wins without any message. It counts as the leader from its first commit, or
-// from its status.
+// A bug in the election leads to two leaders only in rare runs. So the judge also checks the two rules
+// that prevent them:
 //
-// Not detected: a leader that sends nothing and does not report its role, and a vote that
-// is counted although it has not arrived.
+//   - A server votes for only one candidate in a term, even if it restarts in between. A candidate's
+//     RequestVote counts as its vote for itself.
+//   - A server sends AppendEntries only after a majority has voted for it, itself included. members.go
+//     decides which servers form a majority.
+//
+// The only voter of a cluster wins without any message. It counts as the leader from its first commit,
+// or as soon as its status says so.
+//
+// Not detected: a leader that sends nothing and does not report its role, and a candidate that counts a
+// vote that was sent but has not arrived.
 
 // leadership is a term with its leader.
 type leadership struct {
@@ -26,10 +30,12 @@ type leadership struct {
 	leader       raft.ID
 	sentAsLeader bool   // it has sent messages or committed as leader, not only reported its role
 	since        Moment // first sign of its leadership
-	// committedBefore is the number of committed entries at that moment.
+	// committedBefore is the number of entries that were committed at that moment. If a higher term
+	// already had a leader, it is the number of that leadership: see completeness.go.
 	committedBefore int
 }
 
+// vote is the first vote of a server in a term.
 type vote struct {
 	term raft.Term
 	to   raft.ID
@@ -37,7 +43,8 @@ type vote struct {
 	also uint32 // the servers that got a further vote in this term, with bit 0 for s1
 }
 
-// recordLeader records that id sent AppendEntries in another term than before.
+// recordLeader records that server id acts as the leader of a term, in which it has not done so since
+// its start. It checks the election, and that the leader has the committed entries.
 func (j *Judge) recordLeader(id raft.ID, s *server, term raft.Term) {
 	begins := s.leaderTerm < term // otherwise it is a delayed message that waited for the disk
 	if begins {
@@ -112,7 +119,8 @@ func (j *Judge) checkElected(r *leadership) {
 	}
 }
 
-// termlessVoteText returns a clause about a vote for id that belongs to no term, or "" if there is none.
+// termlessVoteText returns a hint for a violation if some server sent id a vote with term 0, and
+// otherwise "". This happens if an implementation forgets to set the term of its reply.
 func (j *Judge) termlessVoteText(id raft.ID) string {
 	for k := range j.servers {
 		votes := j.servers[k].votes
@@ -149,8 +157,9 @@ func (j *Judge) recordLeaderStatus(id raft.ID, s *server, term raft.Term) {
 	j.recordSoleVoter(id, s)
 }
 
-// leadershipOf returns the leadership of a term. If there is none, it adds one with id as leader. did
-// describes the sign of id's leadership.
+// leadershipOf returns the leadership of a term, and reports a violation if its leader is not id. If
+// the term had no leader yet, id becomes its leader. did is the action of id for the text of the
+// violation, such as "sent AppendEntries".
 func (j *Judge) leadershipOf(id raft.ID, term raft.Term, did string) *leadership {
 	at := len(j.leaderships)
 	if at > 0 && j.leaderships[at-1].term >= term {
@@ -190,8 +199,9 @@ func (j *Judge) recordVote(id raft.ID, s *server, term raft.Term, to raft.ID) {
 	s.votes = slices.Insert(s.votes, at, vote{term: term, to: to, cast: j.moment()})
 }
 
-// recordFurtherVote records a vote of id in the term of its vote first. Each further candidate is one
-// violation, although a candidate shows its own vote in a message to each server.
+// recordFurtherVote checks a vote of server id in a term in which it has already voted. It reports one
+// violation for each further candidate. A candidate sends its RequestVote to every server, and would
+// otherwise get a violation for each message.
 func (j *Judge) recordFurtherVote(id raft.ID, first *vote, to raft.ID) {
 	if first.to == to || first.also&bit(to) != 0 {
 		return

@@ -12,31 +12,40 @@ import (
 	"raftarium/raft"
 )
 
-// Exactly once (section 8; dissertation 6.3): between its start and its crash, each
-// server executes each write of a client at most once and in the client's order.
-// It must have executed every operation that it skips as a duplicate. Every operation
-// with a result must have been executed. The requests that a client sends between
-// invocation and return show to which operation a sequence number belongs. So the judge
-// recognizes an operation with two sequence numbers. A Get may be executed repeatedly,
-// because it changes nothing.
+// Exactly once (section 8; dissertation 6.3): a client retries a write if it gets no reply, so the log
+// can contain the write several times. It must still take effect only once. Each server reports the
+// commands that it executes or skips, and the judge checks these rules:
 //
-// The judge compares the operations that servers report as performed. To detect false
-// reports, it compares their stores with a model of its own.
+//   - Between its start and its crash, a server executes each write at most once. A Get may be executed
+//     again, because it changes nothing.
+//   - If a client has only one operation outstanding at a time, a server executes its writes in their
+//     order.
+//   - A server skips a command as a duplicate only if it has executed that operation.
+//   - If a client gets the result of a write, the write has been executed.
 //
-// Not detected: false reports until the next comparison of the store, and commands that
-// the judge cannot decode.
+// The judge numbers the operations of each client itself, and does not trust the client's sequence
+// numbers. Suppose that C1 sends an Append with sequence number 4, and by mistake retries it with
+// number 5. To the servers these are two operations. The judge has seen only one invocation, so it
+// reports the second execution.
+//
+// A server's reports may be false, so the judge also compares the server's keys and values with the
+// model.
+//
+// Not detected: false reports until the next such comparison, and commands that the judge cannot
+// decode.
 
 // client is the judge's record of a client.
 type client struct {
 	operations uint32 // number of invoked operations; they are numbered from 1
-	// ops contains the outstanding operations, and finished ones in unused places. Its
-	// length is at most the window. It has no order.
+	// ops has the outstanding operations, in no order. A finished operation stays until a new one takes
+	// its place. The length is at most the window, which is the number of operations that a client may
+	// have outstanding.
 	ops          []operation
 	seqs         table[sequence] // the operation of each sequence number, in increasing order of seq
 	identityUpTo uint64          // the sequence numbers from 1 to this one equal the numbers of their operations
 	executed     doneSet         // operations that the model has executed
-	// firstCommands contains the index of the first command of each operation, in increasing
-	// order. It shows which operations the state at an index includes.
+	// firstCommands has the log index at which each operation was first applied, in increasing order. It
+	// shows which operations a snapshot includes.
 	firstCommands   table[firstCommand]
 	inFirstCommands doneSet // the operations in firstCommands
 	unappliedWrites []unappliedWrite
@@ -53,7 +62,7 @@ type operation struct {
 	number  uint32
 	kind    kv.Kind
 	open    bool // it has no result yet
-	stopped bool // in addition, its client has stopped
+	stopped bool // its client has stopped, so no result will come
 	// requested is true once the client has sent a request. The latest one has the number
 	// seq. command is the hash of its encoded command, and session its session.
 	requested bool
@@ -162,9 +171,10 @@ func (c *client) findSeq(seq uint64) (int, bool) {
 	return sort.Find(c.seqs.n, func(k int) int { return cmp.Compare(seq, tableRef(&c.seqs, k).seq) })
 }
 
-// operationName names an operation in a violation by its client and its content: C2's append "z" "2.7 ".
-// It has no number: registrations take sequence numbers too, so these differ from the count in the
-// values of a workload. The search for the operation runs only if the text is needed.
+// operationName names an operation in a violation by its client and its content, as in: C2's append "z"
+// "2.7 ". It omits the sequence number, which would confuse a reader: a registration takes a sequence
+// number too, so the write of "2.7 " need not have number 7. String searches the history, so it runs
+// only if the text is needed.
 type operationName struct {
 	judge  *Judge
 	client kv.ClientID
@@ -225,8 +235,9 @@ func (c *client) hasOutstanding() bool {
 	return slices.ContainsFunc(c.ops, func(o operation) bool { return o.open })
 }
 
-// matchingOperation returns the outstanding operation that a new sequence number belongs to: the
-// oldest equal operation without a request, or else the oldest equal one.
+// matchingOperation returns the outstanding operation to which a request with a new sequence number
+// belongs, or nil. If several operations equal op, it prefers those without a request so far, and among
+// them the oldest.
 func (j *Judge) matchingOperation(c *client, op *kv.Op) (found *operation) {
 	for k := range c.ops {
 		o := &c.ops[k]
@@ -270,7 +281,8 @@ func (j *Judge) recordRequest(o *operation, r *kv.Request) {
 	o.requested, o.seq, o.session, o.command = true, r.Seq, r.Session, hashBytes(j.scratch)
 }
 
-// requestedAgain implements Requested for all other requests.
+// requestedAgain handles the requests that Requested has no fast path for. Most of them are retries,
+// which need no record.
 func (j *Judge) requestedAgain(c *client, id kv.ClientID, to raft.ID, r *kv.Request) {
 	if r.Client == id && c.operations > 0 {
 		if r.Op.Kind == kv.Register {
@@ -285,8 +297,8 @@ func (j *Judge) requestedAgain(c *client, id kv.ClientID, to raft.ID, r *kv.Requ
 	j.checkChangedRequest(c, id, to, r)
 }
 
-// checkChangedRequest implements requestedAgain for requests that do not repeat the latest
-// one.
+// checkChangedRequest checks a request that is no plain retry. The request must contain an operation
+// that the client was asked to perform, and a sequence number that stands for no other operation.
 func (j *Judge) checkChangedRequest(c *client, id kv.ClientID, to raft.ID, r *kv.Request) {
 	if r.Client != id {
 		j.fail(Contract, raft.None, "%v sent a request in the name of %v", id, r.Client)

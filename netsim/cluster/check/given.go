@@ -5,9 +5,9 @@ import (
 	"raftarium/raft"
 )
 
-// Given records that the run starts with entries on the disks. Call it before the first Started.
-// Their commands are writes of client, which sends no requests. committed has the entries, from
-// index 1 on, that were committed before the run.
+// Given records that the run starts with entries on the disks, as in an exam question. Call it before
+// the first Started. The commands of these entries are writes of the given client, which sends no
+// requests. committed has the entries, from index 1 on, that were committed before the run.
 func (j *Judge) Given(client kv.ClientID, committed []raft.Entry) {
 	j.givenClient = client
 	var before server
@@ -16,8 +16,9 @@ func (j *Judge) Given(client kv.ClientID, committed []raft.Entry) {
 	}
 }
 
-// performGiven executes a command of a given log. In the history, its operation begins and ends at
-// this first application: no Get can have seen it earlier, and each later one must see it.
+// performGiven executes a command of a given log in the model. No client has invoked it, but the
+// history needs the write to explain the results of Gets. So it becomes an operation that begins and
+// ends at this first application: no earlier Get can have seen it, and each later one must see it.
 func (j *Judge) performGiven(cmd *kv.Command, index raft.Index) {
 	if j.cfg.Sessions > 0 && !j.sessions.use(cmd.Session, index) {
 		return

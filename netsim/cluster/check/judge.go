@@ -55,7 +55,7 @@ type Judge struct {
 	committedConfigs []configuration
 	configChanges    int
 	// configOnApply selects the majorities of onapply.go. oldMajorityIndex is the highest index that a
-	// leader could commit before it applied the last configuration in its log.
+	// leader could commit with the previous configuration, because it had not applied the new one yet.
 	configOnApply    bool
 	oldMajorityIndex int
 
@@ -70,8 +70,7 @@ type Judge struct {
 	// matchTable and matchOverflow are the log matching table: see matching.go.
 	matchTable    table[matchRecord]
 	matchOverflow []matchRecord
-	// committed contains the chain hash of the committed log at each index, from the
-	// first application.
+	// committed is the committed log, with the chain hash for each index.
 	committed table[uint64]
 	// firstAppliers contains the term and the first server to apply, for ranges of indices.
 	firstAppliers []applier
@@ -398,7 +397,8 @@ func (j *Judge) fail(p Property, id raft.ID, format string, args ...any) *Violat
 	return &j.violations[len(j.violations)-1]
 }
 
-// locate sets the index of a violation, which may be nil, and returns the violation.
+// locate sets the log index of a violation, and returns the violation. v is nil if fail did not store
+// it.
 func (v *Violation) locate(index raft.Index) *Violation {
 	if v != nil {
 		v.Index = index

@@ -8,6 +8,9 @@ import (
 	"raftarium/netsim"
 )
 
+// The visualizer shows why the history of a key is linearizable or not. This file, ordering.go, proof.go
+// and reduction.go compute that explanation. The verdict of a run does not depend on them.
+
 // KeyHistory has the operations on one key with the order that explains their results, or with the
 // reason why there is none. Its fields are valid once Work has returned true.
 type KeyHistory struct {
@@ -18,8 +21,8 @@ type KeyHistory struct {
 	Truncated bool
 	// Linearizable is Unknown if the search reached its limit.
 	Linearizable Answer
-	// Order is the linearization, as indexes in Calls. It omits operations without a result, unless
-	// they are applied writes or it needs them.
+	// Order is the linearization, as indexes in Calls. It includes an operation without a result only if
+	// that is a write that was applied, or that explains another result.
 	Order []int
 	// Proof has the operations that contradict each other, as indexes in Calls. Reason explains it.
 	Proof  []int
@@ -36,8 +39,8 @@ type KeyHistory struct {
 
 // Call is an operation in a KeyHistory.
 type Call struct {
-	// Rank is its place in the linearization, from 1, or 0. Point is an instant between its invocation
-	// and its return at which it takes effect there: if possible, that of its first application.
+	// Rank is its place in the linearization, counted from 1, or 0 if it has none. Point is the instant at
+	// which it takes effect there. If possible, this is the instant of its first application.
 	Rank  int
 	Point netsim.Time
 	r     *record
@@ -50,7 +53,7 @@ func (c *Call) Client() kv.ClientID { return c.r.client }
 // the end of any run.
 func (c *Call) Interval() (from, to netsim.Time) { return c.r.callAt, c.r.retAt }
 
-// Writes reports whether the operation writes at its place in the linearization.
+// Writes reports whether the operation can change the value. A Get and a failed CompareAndSwap cannot.
 func (c *Call) Writes() bool { return !c.r.reads() }
 
 // Precedes reports whether the operation returned before another was invoked, also within one instant.
@@ -183,7 +186,9 @@ func (h *KeyHistory) advance() int {
 	return cost
 }
 
-// setOrder sets the order, and chooses points that increase along it.
+// setOrder stores the order that the search has found, and gives each operation its Point. The points
+// must not decrease along the order. So a backward pass moves each point before those of the later
+// writes, and a forward pass moves it after those of all earlier operations.
 func (h *KeyHistory) setOrder(path []move) {
 	h.Order = make([]int, len(path))
 	at := never
@@ -195,7 +200,7 @@ func (h *KeyHistory) setOrder(path []move) {
 		}
 		at = min(at, c.r.retAt)
 		h.Order[k], c.Rank, c.Point = m.call, k+1, min(at, cmp.Or(c.r.appliedAt, middle))
-		if !c.r.reads() { // a read moves behind the write that it has seen, in the next loop
+		if !c.r.reads() { // a read must not move the write before it: the forward pass moves the read instead
 			at = c.Point
 		}
 	}

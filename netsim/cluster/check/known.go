@@ -6,18 +6,19 @@ import (
 	"raftarium/raft"
 )
 
-// Servers of a simulation start with logs in the same memory, which is immutable (see
-// raft.Start). The judge hashes such a log once: entries that matched the committed log
-// still match it. So the cost of a restart does not grow with the run.
+// This file only saves time. A server that restarts reads its whole log and applies it again, and the
+// judge would hash every entry each time. But the servers of a simulation get their logs as slices of
+// one immutable array (see raft.Start). So if a log begins at the address of entries that have matched
+// the committed log before, these entries still match, and the judge skips them.
 //
-// After a violation, the judge checks every entry again, because another server with the
-// same fault counts as another violation.
+// After a violation, the judge skips nothing, because it must also report the same fault on other
+// servers.
 
-// knownLog is a slice of entries from index 1 on that match the committed log.
+// knownLog is a slice of entries, from index 1 on, that the judge has found equal to the committed log.
 type knownLog struct {
 	entries []raft.Entry
 	configs []int // positions of the configuration entries
-	// former contains the same entries at their previous address in memory.
+	// former is the previous slice, from before the array grew and moved. Some servers still use it.
 	former []raft.Entry
 }
 
@@ -56,8 +57,9 @@ func (j *Judge) extendKnownLog(entries []raft.Entry) {
 	k.entries = entries
 }
 
-// skipKnown processes the known part of the log on a server's disk, and returns its
-// length. The disk must have had the same content before.
+// skipKnown returns the number of entries at the start of a restarted server's log that need no check,
+// and records the configurations among them. These entries must be in the known log, and in the judge's
+// record of that disk.
 func (j *Judge) skipKnown(s *server, log []raft.Entry) int {
 	n := min(j.knownPrefix(log), s.requested.len(), s.durable.len())
 	if n == 0 || s.requested.base > 0 || s.durable.base > 0 || j.chain(&s.requested, n) != j.committedChain(n) || j.chain(&s.durable, n) != j.committedChain(n) {
@@ -71,9 +73,8 @@ func (j *Judge) skipKnown(s *server, log []raft.Entry) int {
 	return n
 }
 
-// StartedShared implements Started for a log that begins with entries in shared memory,
-// followed by rest. It returns the number of entries, from index 1 on, that match the
-// committed log.
+// StartedShared is like Started, for a log that consists of shared, in the immutable array, and then
+// rest. It returns the number of entries, from index 1 on, that match the committed log.
 func (j *Judge) StartedShared(id raft.ID, state raft.HardState, shared, rest []raft.Entry) int {
 	s := j.server(id)
 	if s == nil {
@@ -87,8 +88,8 @@ func (j *Judge) StartedShared(id raft.ID, state raft.HardState, shared, rest []r
 	return known
 }
 
-// Reported contains the operations that a server has reported as performed, up to an
-// index.
+// Reported is the set of operations that a server has reported as executed. The simulation keeps it
+// with a copy of the server's state, and passes it to [Judge.Resumed].
 type Reported struct {
 	performed []doneSet
 }
@@ -108,8 +109,9 @@ func (j *Judge) Reported(id raft.ID) (r Reported, ok bool) {
 // compared with the committed log, in the same memory. It is 0 after a violation.
 func (j *Judge) Known(entries []raft.Entry) int { return j.knownPrefix(entries) }
 
-// Resumed records that a service adopted the state of another one instead of executing
-// its log. r contains the reports of that service.
+// Resumed records that the service of a restarted server begins with a copy of an earlier state. The
+// simulation does this to save the time of executing the log again. r has the operations that this
+// state includes.
 func (j *Judge) Resumed(id raft.ID, r Reported) {
 	if s := j.server(id); s != nil {
 		s.performed = cloneSets(r.performed)

@@ -2,17 +2,19 @@ package check
 
 import "raftarium/raft"
 
-// Match index is true: if a leader's match index for a follower is n, the follower's disk
-// has the leader's log up to n. The check uses the leader's status. It serves as
-// diagnosis: it names the cause of a violation that other checks detect later.
+// Match index is true: if a leader's matchIndex for a follower is n, the follower's disk has the
+// leader's log up to index n. A leader that overestimates it can commit an entry that is not on a
+// majority. Other checkers would report that later, but this one names the cause. It reads matchIndex
+// from the leader's status whenever it changes.
 //
-// There is no check if the follower's disk has a later term: its log may have changed
-// without the leader's knowledge. A match index is checked when it changes.
+// There is no check if the follower's disk has a later term than the leader. A newer leader may then
+// have changed the follower's log, and the old leader cannot know that.
 //
-// A next index at or below the match index is no violation: the leader only sends some
-// entries again. Figure 2, taken literally, does this after a delayed rejection.
+// A nextIndex at or below matchIndex is no violation, because the leader only sends some entries again.
+// A leader that follows Figure 2 literally gets there if an old rejection arrives after a newer
+// success.
 //
-// Not detected: a wrong match index that Inspect does not report.
+// Not detected: a wrong matchIndex that the status does not show.
 
 func (j *Judge) checkMatchIndices(id raft.ID, s *server, st *raft.Status) {
 	for k := range st.Peers {

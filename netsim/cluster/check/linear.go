@@ -16,18 +16,21 @@ import (
 	"raftarium/raft"
 )
 
-// Linearizability of the clients' history: for each key, porcupine searches for an order
-// of the operations that explains all results. The search decides if the witness does not
-// accept a key (see witness.go). If the witness accepts it, the search is an independent
-// second check.
+// Linearizability (section 8): the results of the clients must be those of a single store that executes
+// each operation at one instant between its invocation and its return. For each key, the library
+// Porcupine searches for such an order. Example: C1's Put of "a" has returned, and then C2 invokes a
+// Get that returns "". No order explains this.
 //
-// The search has limits for operations and steps, but not for time, so that the verdict
-// does not depend on the computer. The number of steps grows with the number of
-// overlapping operations: with more than about ten, the search may exceed every limit.
-// The result is then Unknown.
+// witness.go has already tried the order of the log. If that order does not explain the results of a
+// key, this search decides. Otherwise the search is an independent second check of the key's first
+// operations.
 //
-// Not detected: a wrong order of overlapping operations, and whether a write without a
-// result took effect, if no Get shows it.
+// The search has limits for operations and steps, but not for time, so that the verdict does not depend
+// on the computer. The number of steps grows quickly with the number of overlapping operations. With
+// more than about ten, the search may reach its limit, and the result is then Unknown.
+//
+// Not detected: any fault that no result shows. For example, a write without a result may take effect
+// or not, as long as no Get reads its key.
 const (
 	// maxKeyOperations is the maximum number of operations of one key in a search.
 	maxKeyOperations = 20_000
@@ -84,9 +87,10 @@ func (j *Judge) Final() Verdict {
 	return v
 }
 
-// searchEarly immediately checks whether an order other than that of the witness explains a
-// key's history. It is for Gets without a log entry, which can return stale data, and for
-// the result of a CompareAndSwap. The violation then appears at the time of the fault.
+// searchEarly searches the history of a key as soon as the witness has rejected a result, so that a
+// violation appears at the time of the fault, and not only at the end of the run. It is for the two
+// faults that no other checker may notice: a stale result of a Get without a log entry, and a wrong
+// result of a CompareAndSwap.
 func (j *Judge) searchEarly(key int) {
 	if j.searches >= maxEarlySearches {
 		return
@@ -140,9 +144,12 @@ func inOrder(ops []*record) bool {
 	return true
 }
 
-// search searches for an order of the operations of one key. Writes that neither returned
-// nor were applied have the highest cost and rarely matter. So the first attempt omits
-// them, which is sufficient if it succeeds.
+// search searches for an order of the operations of one key, and subtracts its steps from budget.
+// accepted means that the witness has accepted the key.
+//
+// A write that has neither returned nor been applied can take effect at any later time, which
+// multiplies the possible orders. It rarely matters, so the first attempt omits such writes. An order
+// without them is also valid with them, because they may never take effect.
 func (j *Judge) search(ops []*record, accepted bool, budget *int) porcupine.CheckResult {
 	if len(ops) == 0 {
 		return porcupine.Ok
@@ -229,8 +236,8 @@ func linearizeFrom(ops []*record, start func(*record) uint64, steps int) (res po
 	return porcupine.Illegal, used
 }
 
-// step executes the operation on a state of type value, and reports whether its result
-// matches.
+// step executes the operation on a state of type valueHash. It reports whether this gives the client's
+// result, and returns the next state.
 func (r *record) step(state any) (bool, any) {
 	v := state.(valueHash)
 	switch r.kind {
@@ -295,8 +302,8 @@ func lastWriteBefore(ops []*record, r *record) (last *record) {
 	return last
 }
 
-// historyUpTo returns the history of a key up to its nth return. Operations with a later return
-// are pending, and later ones are omitted.
+// historyUpTo returns the history of a key as it was at its nth return. Writes that were outstanding
+// then have no result. It omits the Gets that were outstanding, and all operations that began later.
 func historyUpTo(ops []*record, n int) []*record {
 	end := ops[n-1].ret
 	out := slices.Clone(ops[:n])

@@ -2,15 +2,19 @@ package check
 
 import "raftarium/raft"
 
-// Log matching (Figure 3): if two logs have an entry with the same index and term, the
-// logs are identical up to that entry. A table for all servers and the whole run contains
-// the first chain hash for each index and term. The judge compares every entry that a
-// server saves, or finds on its disk, with the table.
+// Log matching (Figure 3): if two logs have an entry with the same index and term, the logs are
+// identical up to that entry. For each pair of index and term, the judge keeps the chain hash of the
+// first log that had such an entry. Whenever a server saves an entry, or finds it on its disk, its own
+// chain hash must equal that one. So the judge also finds a difference between two logs that never
+// exist at the same time.
+//
+// Example: S1 saves a log with the terms 1 1 3. If S2 ever saves 1 2 3, both have an entry of term 3 at
+// index 3, but their chain hashes there differ.
 //
 // Not detected: logs that a machine never saves.
 
-// matchRecord is the table's record for an index and a term. The records of one index form a list.
-// Its head is in Judge.matchTable.
+// matchRecord has the first chain hash that was seen for an index and a term. The records of one index
+// form a linked list, whose head is in Judge.matchTable. Most indexes have only one term.
 type matchRecord struct {
 	term  raft.Term
 	chain uint64

@@ -9,25 +9,33 @@ import (
 	"raftarium/raft"
 )
 
-// Cluster membership (section 6; dissertation, chapter 4) is part of the logs, and the
-// judge reads it there. A server uses the latest configuration in its log, committed or
-// not. So an elected leader needs a majority by the log with which it was a candidate,
-// and a committed entry needs one by a configuration in its leader's log. Learners do not
-// count. Joint consensus needs two majorities. For the rule of etcd, see onapply.go.
+// This file decides which servers form a majority while the membership changes (section 6;
+// dissertation, chapter 4). A configuration lists the voters and the learners. A learner receives the
+// log, but counts for no majority. During joint consensus, each decision needs a majority of the old
+// voters and a majority of the new voters.
 //
-// A change of membership comes to its end: in calm periods, a joint configuration must
-// not stay the last committed one for longer than the bound.
+// A configuration is an entry in the log, and a server uses the latest one in its log, committed or
+// not. So the judge reads the configurations from the logs, and does not ask the servers. For etcd's
+// other rule, see onapply.go.
 //
-// A server that installs a snapshot and keeps later entries starts with the configuration
-// of the snapshot. It could forget a later configuration in these entries, which affects
-// no majority before a third configuration follows. So this case is checked with the
+// In the examples, S1, S2 and S3 are the voters unless stated otherwise.
+//
+//   - A leader needs the votes of a majority of the configuration that it had as a candidate. If S2
+//     stores an entry 5 that adds the voter S4, S2 needs 3 of 4 votes. S3 lacks the entry, and needs 2
+//     of 3. See electionConfig.
+//   - A committed entry must be on a majority of a configuration in its leader's log. See committable.
+//   - Joint consensus must end, because it needs two majorities and allows no further change.
+//     progress.go has the deadline for the entry that ends it.
+//   - A snapshot must not make a server forget a later configuration. Suppose that S3 stores an entry 9
+//     that adds S4. It installs a snapshot of index 7, which names three voters, and keeps entries 8
+//     and 9. S3 must go on counting four voters. See checkConfig.
+//
+// Not detected here: a server that uses another configuration than the latest in its log, as long as
+// its majorities are also majorities of the latest one. Package cluster finds that fault in the
 // server's status.
-//
-// Not detected here: a server that uses a configuration other than the latest in its log, if
-// it also has the majority of the latest one. Package cluster compares the two in the status.
 
-// configuration is a configuration in a log. Sets of servers have one bit for each,
-// beginning with s1.
+// configuration is a configuration entry of a log, with its sets of servers. During joint consensus,
+// outgoing has the old voters and voters has the new ones. Otherwise outgoing is empty.
 type configuration struct {
 	index            int // of the entry, 0 for the initial configuration
 	term             raft.Term
@@ -35,6 +43,7 @@ type configuration struct {
 	learners         uint32
 }
 
+// bit returns the set that has only this server, or the empty set for an invalid ID.
 func bit(id raft.ID) uint32 {
 	if id < 1 || id > raft.MaxServers {
 		return 0
@@ -79,7 +88,8 @@ func (e *configuration) countText(set uint32) string {
 		bits.OnesCount32(set&e.outgoing), words.Count(bits.OnesCount32(e.outgoing), "server"), bits.OnesCount32(set&e.voters), bits.OnesCount32(e.voters))
 }
 
-// Joined records a new server. The configurations determine whether it votes.
+// Joined records that a server has been added to the network. It counts for a majority only once a
+// configuration makes it a voter.
 func (j *Judge) Joined(id raft.ID) {
 	for bit(id) != 0 && int(id) > len(j.servers) {
 		j.servers = append(j.servers, server{configs: []configuration{j.initialConfig()}})
@@ -89,16 +99,24 @@ func (j *Judge) Joined(id raft.ID) {
 // initialConfig returns the initial configuration.
 func (j *Judge) initialConfig() configuration { return j.committedConfigs[0] }
 
-// Reconfigured returns the number of changes of configurations in the logs.
+// Reconfigured returns a counter that grows whenever the result of [Judge.Majority] or [Judge.Members]
+// may have changed, for example because a server has stored a configuration.
 func (j *Judge) Reconfigured() int { return j.configChanges }
 
-// Majority reports whether a set of servers, with bit 0 for s1, can make progress without
-// the others: it needs a majority by the committed configuration, and by each later one
-// in the logs of these servers. A [raft.ConfigOnApply] also needs one by the previous
-// configuration, while one of these servers stores the committed one and has not applied it.
+// Majority reports whether a set of servers, with bit 0 for S1, can elect a leader and commit entries
+// without the other servers. The judge demands progress only from such a set.
 //
-// A server that cannot campaign does not count for a configuration if it has an entry of a
-// later term, because it may then refuse its vote to all that can.
+// The set must be a majority of the committed configuration. It must also be a majority of each later
+// configuration that one of its servers stores, because that server may be the only one that can win an
+// election.
+//
+// Example: the voters are S1, S2 and S3. S1 appends an entry 5 that adds the voter S4, sends it only to
+// S2, and crashes. S2 and S3 are a majority of the committed configuration, but they cannot elect a
+// leader without S4. S2 needs 3 of 4 votes, and S3 does not get the vote of S2, because S3 lacks entry
+// 5.
+//
+// For a [raft.ConfigOnApply], the set also needs a majority of the previous configuration, as long as
+// one of its servers stores the committed one and has not applied it.
 func (j *Judge) Majority(set uint32) bool {
 	last := &j.committedConfigs[len(j.committedConfigs)-1]
 	if !last.isQuorum(set) || !j.electsBeforeApplying(set) {
@@ -117,11 +135,15 @@ func (j *Judge) Majority(set uint32) bool {
 	return true
 }
 
-// supporters returns the servers of a set on which a candidate with an uncommitted configuration can rely.
+// supporters returns the servers of a set that count for a majority of the uncommitted configuration c.
+// It leaves out each server that is no voter by its own log, and whose log ends in a later term than
+// the entry of c. Such a server may refuse its vote to every candidate with c (section 5.4.1), and
+// never becomes a candidate itself.
 //
-// Example: S3 alone stores the promotion of the learner S4. S2 wins the next term, sends its no-op to S4
-// alone, and crashes. S3 now needs the votes of S1 and S4, and S4 refuses because of the no-op. S4 starts
-// no election itself, because its own log makes it a learner.
+// Example: S4 is a learner. In term 2, the leader S3 appends an entry 5 that promotes S4, but sends it
+// to nobody. S2 wins term 3, sends its own entry 5 only to S4, and crashes. S3 now needs the votes of
+// S1 and S4, and S4 refuses because its log ends in term 3. S1 cannot win either, because S3 has a
+// longer log. So S1, S3 and S4 elect no leader.
 func (j *Judge) supporters(c *configuration, set uint32) uint32 {
 	for k := range j.servers {
 		if set>>k&1 != 0 && j.nonvoterLastTerm(raft.ID(k+1)) > c.term {
@@ -131,7 +153,8 @@ func (j *Judge) supporters(c *configuration, set uint32) uint32 {
 	return set
 }
 
-// nonvoterLastTerm returns the term of a server's last entry, or 0 if its own log makes it a voter.
+// nonvoterLastTerm returns the term of the last entry of a server that is no voter by its own log. For
+// a voter, it returns 0.
 func (j *Judge) nonvoterLastTerm(id raft.ID) raft.Term {
 	s := j.server(id)
 	if s.configs[len(s.configs)-1].allVoters()&bit(id) != 0 {
@@ -140,7 +163,8 @@ func (j *Judge) nonvoterLastTerm(id raft.ID) raft.Term {
 	return j.TermAt(id, raft.Index(s.requested.len()))
 }
 
-// hasPendingConfigBefore reports whether some log has an uncommitted configuration of an earlier term.
+// hasPendingConfigBefore reports whether some log has an uncommitted configuration entry whose term is
+// below the given one.
 func (j *Judge) hasPendingConfigBefore(term raft.Term) bool {
 	committed := j.committedConfigs[len(j.committedConfigs)-1].index
 	isEarlier := func(c configuration) bool { return c.index > committed && c.term < term }
@@ -194,8 +218,9 @@ func (j *Judge) cutConfigs(s *server, from int) {
 	}
 }
 
-// compactConfigs replaces the configurations up to a snapshot's index by that of the
-// snapshot. whole means that the snapshot replaces the complete log.
+// compactConfigs updates the list of a server's configurations when it stores a snapshot. The
+// configuration in the snapshot replaces those up to the snapshot's index. whole means that the server
+// discards its later entries too.
 func (j *Judge) compactConfigs(s *server, snapshot *raft.Snapshot, whole bool) {
 	at, n := j.clampIndex(snapshot.Index), 0
 	for n+1 < len(s.configs) && s.configs[n+1].index <= at {
@@ -215,9 +240,11 @@ func (j *Judge) compactConfigs(s *server, snapshot *raft.Snapshot, whole bool) {
 	s.configs = append(append(make([]configuration, 0, 1+len(rest)), base), rest...)
 }
 
-// checkConfig checks the configuration in a server's status, if the server has a snapshot
-// and has committed a later configuration. Machines without membership changes report
-// none.
+// checkConfig checks that a server with a snapshot has not forgotten a configuration in the entries
+// after the snapshot. The checks of majorities may miss this fault for a long time, because the
+// majorities of two successive configurations overlap. So checkConfig reads the configuration in the
+// server's status, once the server has committed the later entry. It skips a machine that reports no
+// configuration.
 func (j *Judge) checkConfig(id raft.ID, s *server, st *raft.Status) {
 	n := len(s.configs) - 1
 	if s.configs[0].index == 0 || len(st.Config.Voters) == 0 {
@@ -230,7 +257,7 @@ func (j *Judge) checkConfig(id raft.ID, s *server, st *raft.Status) {
 	for n > 0 && raft.Index(s.configs[n].index) > due {
 		n--
 	}
-	// The configuration in force may be later than the last committed one.
+	// The server may already use a later configuration, which is not committed yet. That is correct.
 	if latest := &s.configs[n]; n > 0 && st.ConfigIndex <= raft.Index(latest.index) && !latest.equals(&st.Config) {
 		j.failOutdatedConfig(id, latest.index, st)
 	}
@@ -267,32 +294,45 @@ func (j *Judge) hasCommittedConfig(snapshot *raft.Snapshot) bool {
 	return j.committedConfigs[n].equals(&snapshot.Config)
 }
 
-// electionConfig returns the configuration for the election of a leader: the latest one of an
-// earlier term in its log.
+// electionConfig returns the configuration by which a leader had to win its election: the latest one in
+// its log that has an earlier term. The judge checks an election only at the leader's first message,
+// and by then the leader may have appended a configuration of its own.
+//
+// Example: S1 wins term 3 with 2 of 3 votes, and at once appends an entry 8 that adds S4. Its two votes
+// were enough, although its log now names four voters.
 func (j *Judge) electionConfig(r *leadership) *configuration {
 	s := &j.servers[r.leader-1]
 	n := len(s.configs) - 1
 	for n > 0 && s.configs[n].term >= r.term {
 		n--
 	}
-	// A single voter can apply further entries before its first message.
+	// By the rule of onapply.go, the configuration counts only if the candidate had applied it. The
+	// applied index alone does not show this, because a sole voter can win, commit and apply before it
+	// sends any message. So the entry must also have been committed before this leadership began.
 	if j.configOnApply && n > 0 && s.configs[n].index > min(j.clampIndex(s.applied), r.committedBefore) {
 		n--
 	}
 	return &s.configs[n]
 }
 
-// committable reports whether a set of disks is sufficient to commit the log up to index
-// at, which the server id applies first. It also returns the last configuration, for the
-// error. The leader may have used any configuration from the one in force at that index
-// to the last one in its log. A configuration that it appended after the entry is in
-// force immediately, and can allow the commit.
+// committable reports whether the entry at index at may be committed if a set of servers stores it.
+// Server id is the first to apply the entry. The first result is the leader's latest configuration, for
+// the text of a violation.
+//
+// The judge sees when an entry is applied, but not when the leader committed it. So it accepts a
+// majority of any configuration that the leader can have used: the one in force at that index, or a
+// later one in the leader's log.
+//
+// Example: the voters are S1 to S4, and only S1 and S2 store entry 6, which is no majority. The leader
+// S1 then appends an entry 7 that removes S4. It uses this configuration at once, so two copies are now
+// a majority, and S1 may commit entry 6.
 func (j *Judge) committable(id raft.ID, at int, set uint32) (*configuration, bool) {
 	if j.configOnApply {
 		return j.committableOnApply(at, set)
 	}
 	s := &j.servers[id-1]
 	configs := s.configs
+	// A follower can be the first to apply an entry, but only the leader's configurations count.
 	if s.leaderTerm == 0 || s.leaderTerm != s.term {
 		if l := j.highestLeader(); l != nil {
 			configs = l.configs
@@ -312,8 +352,8 @@ func (j *Judge) committable(id raft.ID, at int, set uint32) (*configuration, boo
 	}
 }
 
-// highestLeader returns the leader of the highest term, or nil if there was no leader
-// yet.
+// highestLeader returns the leader of the highest term, or nil if there was no leader yet. It ignores a
+// server that has only reported this role in its status.
 func (j *Judge) highestLeader() *server {
 	for k := len(j.leaderships) - 1; k >= 0; k-- {
 		if r := &j.leaderships[k]; r.sentAsLeader {
@@ -323,9 +363,12 @@ func (j *Judge) highestLeader() *server {
 	return nil
 }
 
-// survivesElections reports whether every elected leader has the entries up to index at, which a set of
-// disks holds. The set must be a majority by the committed configuration, or by the latest
-// one in the log of the leader of the highest term.
+// survivesElections reports whether the committed entries up to index at are still safe if only a set
+// of servers stores them. They are safe if each future leader needs a vote from this set (section
+// 5.4.1). So the set must be a majority of the committed configuration, or of the latest configuration
+// of the newest leader. The second case covers the example of committable, in which S1 and S2 have
+// committed entry 6 before entry 7 is committed. The first result is the configuration for the text of
+// a violation.
 func (j *Judge) survivesElections(at int, set uint32) (*configuration, bool) {
 	last := &j.committedConfigs[len(j.committedConfigs)-1]
 	if last.isQuorum(set) {

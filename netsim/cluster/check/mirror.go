@@ -2,9 +2,9 @@ package check
 
 import "raftarium/raft"
 
-// hashedLog represents the log of a server by chain hashes: one for each entry after a
-// snapshot. The entries up to base are covered by the snapshot and committed. The cost
-// does not depend on their number.
+// hashedLog is the judge's copy of a server's log, with a chain hash in place of each entry. The
+// server's snapshot covers the entries up to index base. These are committed, so their hashes are those
+// of the committed log.
 type hashedLog struct {
 	base   int
 	tail   table[uint64] // hashes of the entries after index offset, which is at most base
@@ -14,8 +14,9 @@ type hashedLog struct {
 // len returns the index of the last entry.
 func (m *hashedLog) len() int { return max(m.base, m.offset+m.tail.n) }
 
-// compact replaces the entries up to index n by a snapshot. Later entries stay, if the log
-// contains index n.
+// compact replaces the entries up to index n by a snapshot. If the log reaches index n, the later
+// entries stay. Otherwise, or if the snapshot is older than the previous one, only the snapshot
+// remains.
 func (m *hashedLog) compact(n int) {
 	if n < m.base || n > m.len() {
 		*m = hashedLog{base: n, offset: n}
@@ -24,8 +25,8 @@ func (m *hashedLog) compact(n int) {
 	m.base = n
 }
 
-// restartAt implements compact for a log that will be compared entry by entry. If the snapshot
-// is older than the last known one, the log starts again.
+// restartAt prepares the log for a restart from a snapshot of index n. The caller then compares the
+// remaining entries with the disk, one by one.
 func (m *hashedLog) restartAt(n int) {
 	if n != m.base {
 		m.compact(n)
@@ -41,9 +42,10 @@ func (m *hashedLog) truncate(n int) {
 	tableTruncate(&m.tail, n-m.offset)
 }
 
-// shareCommitted lets logs share the memory of their committed part, whenever another
-// chunk is committed. This covers nearly all of each log. It also tries the previous
-// chunk, for servers that lag behind.
+// shareCommitted saves memory. Nearly all of each log equals the committed log, so the logs can use its
+// chunks (see table) in place of their own. It runs whenever the committed log has filled a chunk. It
+// tries the chunk before that one too, because a server that lags behind may have completed it only
+// now.
 func (j *Judge) shareCommitted() {
 	last := j.committed.n>>chunkBits - 1
 	for k := max(last-1, 0); k <= last; k++ {

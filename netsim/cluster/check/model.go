@@ -16,12 +16,13 @@ type model struct {
 	// recent contains the positions of recently used keys, by the last byte of the key.
 	recent [32]int
 	keys   []keyState
-	// unknownEffect is set when the log contains a command with an unknown effect on the store.
+	// unknownEffect is set when the log has a command that the judge cannot decode, or that no client has
+	// sent. The model's values may then be wrong, so the checks that use them end.
 	unknownEffect bool
 	// hasAbandoned is set once a client has given up an operation: see Abandoned.
 	hasAbandoned bool
-	// storesMayDiffer is set when servers may differ about the effect of a delayed command. Their
-	// stores can then no longer be compared with the model.
+	// storesMayDiffer is set when a write is applied after its result and after a later write of its
+	// client. Servers may execute or skip it, so their stores are no longer compared with the model.
 	storesMayDiffer bool
 	rejectedKeys    int // number of keys that the witness does not accept
 	// digest covers all keys and values, independent of their order.
@@ -43,9 +44,9 @@ type version struct {
 	until uint64 // tick of the write that replaced it
 }
 
-// For a Get with no log entry or with many, the witness also accepts replaced values. It
-// keeps those of the last versionsKept writes. While an older Get is outstanding, it
-// keeps more, up to maxVersions.
+// A Get without a log entry may return any value that its key had while the Get was outstanding. So the
+// model keeps the values that the last versionsKept writes have replaced. If an outstanding Get began
+// before those writes, the model keeps more, up to maxVersions.
 const (
 	versionsKept = 256
 	maxVersions  = 1 << 17
@@ -128,8 +129,8 @@ func (j *Judge) perform(id raft.ID, e *raft.Entry, data uint64) {
 	j.performOther(id, e)
 }
 
-// performOther implements perform for a command that equals no recent request: an old
-// duplicate, or a fault.
+// performOther executes a command that is not the latest request of a recent operation. It can be a
+// registration, an entry of a given log, an old duplicate, or a command that no client has sent.
 func (j *Judge) performOther(id raft.ID, e *raft.Entry) {
 	cmd, err := kv.DecodeCommand(e.Data)
 	if err == nil && cmd.Op.Kind == kv.Register {
@@ -201,7 +202,7 @@ func (j *Judge) executeOnce(c *client, number uint32, kind kv.Kind, key int, tex
 	if c.executed.has(number) {
 		j.skipWrite()
 		if c.removeUnapplied(number) {
-			// It would take effect after a later operation of its client.
+			// The client already has its result, and a later operation of the client has overtaken it.
 			j.model.storesMayDiffer = true
 			j.rejectKey(key)
 		}

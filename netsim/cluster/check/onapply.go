@@ -7,25 +7,43 @@ import (
 	"raftarium/raft"
 )
 
-// A [raft.ConfigOnApply] uses a configuration once it has applied the entry. For such a
-// machine, these majorities replace those of members.go:
+// In the paper, a server uses a new configuration as soon as the entry is in its log (section 6). In
+// etcd's Raft, a server uses it only after it has applied the entry. A machine declares this variant
+// with [raft.ConfigOnApply]. It needs other majorities, so the rules of this file replace those of
+// members.go.
 //
-//   - A candidate needs the last configuration in its log if it has applied that entry, and
-//     otherwise the previous one.
-//   - An entry needs the last configuration before its index. The previous one suffices if
-//     its majority stored the entry before the leader applied the change.
+// In the examples, S1, S2 and S3 are the voters, and entry 5 adds the voter S4. So a majority is 2 of 3
+// servers before the change, and 3 of 4 after it.
 //
-// An older configuration never counts, because its majorities may not overlap with the
-// present ones.
+//   - A candidate needs a majority of the last configuration in its log if it has applied that entry,
+//     and otherwise a majority of the configuration before it. If S2 stores entry 5 and has not applied
+//     it, S2 wins with its own vote and that of S3. Once it has applied entry 5, it needs three votes.
+//   - An entry needs a majority of the last configuration before its index, because no server can apply
+//     a change before it is committed. So entry 5 itself needs 2 of the 3 old voters, and entry 6 needs
+//     3 of 4.
+//   - There is one exception: until the leader has applied the change, it still counts the old voters.
+//     If the leader S1 and its follower S2 both store entries 5 and 6 together, S1 commits both with
+//     these two copies. If S2 stores entry 6 only after S1 has applied entry 5, the entry needs a third
+//     copy.
+//   - A configuration that is two changes old never counts, because its majorities need not overlap the
+//     present ones. Suppose that entry 7 adds S5, and only S1 and S2 store entry 8. They are a majority
+//     of the first three voters, but S3, S4 and S5 can elect a leader that lacks entry 8.
 //
-// Not detected: a leader that commits later entries with a committed configuration that it
-// has not applied yet. This is safe.
+// Not detected: a leader that uses a committed configuration before it has applied the entry. The judge
+// accepts this because it is safe: a slightly faster leader would have applied the entry by then.
 
-// ConfigOnApply makes the judge count majorities as a [raft.ConfigOnApply] does.
+// ConfigOnApply tells the judge that the servers use a configuration only after they have applied its
+// entry. See [raft.ConfigOnApply].
 func (j *Judge) ConfigOnApply() { j.configOnApply = true }
 
-// noteOldMajority updates oldMajorityIndex after a write. The first application of an entry is too
-// late for this: by then, its leader may have applied the change, or crashed.
+// noteOldMajority finds the entries to which the exception above applies, and raises oldMajorityIndex
+// to the last of them. It looks for a leader that has not applied the last configuration in its log,
+// and for the last entry of that leader on a majority of the previous configuration.
+//
+// It runs after each write to a disk. The judge checks an entry only when a server applies it, but that
+// is too late to decide this question. In the example, S1 may apply entry 5 in one step and entry 6 in
+// the next. At the second step, nothing shows any more that S1 committed entry 6 while it still counted
+// three voters.
 func (j *Judge) noteOldMajority() {
 	for k := range j.servers {
 		l := &j.servers[k]
@@ -37,7 +55,8 @@ func (j *Judge) noteOldMajority() {
 		at := from + sort.Search(max(l.requested.len()-from, 0), func(i int) bool {
 			return !l.configs[n-1].isQuorum(j.disksWithLog(&l.requested, from+i+1))
 		})
-		if at > from && j.termAt(at, j.chain(&l.requested, at)) == l.term { // section 5.4.2
+		// A leader commits by counting copies only if the entry is of its own term (section 5.4.2).
+		if at > from && j.termAt(at, j.chain(&l.requested, at)) == l.term {
 			j.oldMajorityIndex = at
 		}
 	}
@@ -62,15 +81,23 @@ func (j *Judge) configBefore(at int) int {
 	return n
 }
 
-// committableOnApply implements committable.
+// committableOnApply reports whether the entry at index at may be committed if a set of servers stores
+// it. The set must be a majority of the last configuration before that index. Up to oldMajorityIndex, a
+// majority of the configuration before that one is enough too. The first result is the configuration
+// for the text of a violation.
 func (j *Judge) committableOnApply(at int, set uint32) (*configuration, bool) {
 	n := j.configBefore(at)
 	c := &j.committedConfigs[n]
 	return c, c.isQuorum(set) || n > 0 && at <= j.oldMajorityIndex && j.committedConfigs[n-1].isQuorum(set)
 }
 
-// checkChangesOnMajority checks the configurations within a batch of entries after index known, which
-// id applies first. They need another majority than the last entry of the batch.
+// checkChangesOnMajority checks the configuration entries after index known, which server id has just
+// applied before any other server. If a server applies several entries at once, Applied checks only the
+// last one. That is not enough here, because a change needs a majority of the old voters, and the
+// entries after it need a majority of the new voters.
+//
+// Example: entry 5 removes S4 from the voters S1 to S4. S1 applies entries 5 and 6, which only S1 and
+// S2 store. Entry 6 has its 2 of 3 copies, but entry 5 needed 3 of 4.
 func (j *Judge) checkChangesOnMajority(id raft.ID, known int) {
 	for _, c := range j.committedConfigs[j.configBefore(known+1)+1:] {
 		if c.index < j.committed.n {
@@ -79,18 +106,25 @@ func (j *Judge) checkChangesOnMajority(id raft.ID, known int) {
 	}
 }
 
-// lagsBehindConfig reports whether a server stores the entry of the committed configuration, and still
-// uses the previous one.
+// lagsBehindConfig reports whether a server stores the entry of the last committed configuration, but
+// has not applied it. Such a server still uses the previous configuration.
 func (j *Judge) lagsBehindConfig(s *server) bool {
 	committed := &j.committedConfigs[len(j.committedConfigs)-1]
 	return j.configOnApply && s.applied < raft.Index(committed.index) && slices.Contains(s.configs, *committed)
 }
 
-// electsBeforeApplying reports whether a majority of the committed configuration can elect a leader,
-// although some of its servers lag behind that configuration. Their logs may be the most up to date.
+// electsBeforeApplying reports whether a set of servers is certain to be able to elect a leader, even
+// if some of them have not applied the last committed configuration. The set must be a majority of that
+// configuration. If the result is false, a correct Raft may be unable to elect a leader, so the judge
+// must not demand progress.
 //
-// Example: S1 commits its own removal from S1 and S2, and crashes. S2 has not heard of the commit, so
-// it waits for the vote of S1.
+// A server that has not applied the change may have the most up-to-date log, and then refuses its vote
+// to all others. So that server must be able to win, and it counts its votes by the previous
+// configuration.
+//
+// Example: the voters are S1 and S2, and entry 5 removes S1. S1 commits the entry and crashes. S2 is
+// now the only voter, and so a majority. But S2 has not learned that entry 5 is committed, so it waits
+// for the vote of S1.
 func (j *Judge) electsBeforeApplying(set uint32) bool {
 	var lagging uint32
 	for k := range j.servers {
@@ -105,11 +139,22 @@ func (j *Judge) electsBeforeApplying(set uint32) bool {
 	n := len(j.committedConfigs) - 1
 	committed := &j.committedConfigs[n]
 	previous := &j.committedConfigs[n-1]
-	unawareVoters := lagging &^ previous.allVoters() // they do not campaign yet
+
+	// A new voter that has not applied its promotion starts no election, but it can refuse its vote. So
+	// the others must be a majority without it. Example: entry 5 promotes S4 to be the fourth voter, and
+	// S1 is down. S2 has applied the entry, and needs the votes of S3 and S4. S4 has not applied it, and
+	// refuses because it also stores entry 6, which S2 lacks. S3 has the shortest log, so it cannot win
+	// either.
+	unawareVoters := lagging &^ previous.allVoters()
 	if !committed.isQuorum(set &^ unawareVoters) {
 		return false
 	}
-	if j.hadLeaderAfter(committed.term) { // a former voter may have its no-op: see supporters
+
+	// A removed server can block an election in the same way, if it has an entry from a later leader.
+	// Example: entry 5, of term 2, removes S4 from the voters S1 to S4. S1 wins term 3, sends entry 6 only
+	// to S4, and crashes. S2 and S3 store entry 5 but have not applied it, so they need the vote of S4. S4
+	// refuses because of entry 6. It has applied its removal, so it starts no election itself.
+	if j.hadLeaderAfter(committed.term) {
 		set &= committed.allVoters()
 	}
 	return previous.isQuorum(set)

@@ -2,24 +2,31 @@ package check
 
 import "raftarium/kv"
 
-// ordering is a depth-first search for a linearization, after Wing and Gong. Unlike porcupine, it can
-// pause after each step, and it tries the order of the log first. So it needs no step back in a
-// history that the witness accepts. The verdict of a run does not depend on it.
+// ordering is a depth-first search for a linearization, after Wing and Gong. It builds an order one
+// operation at a time. An operation can come next only if no remaining operation returned before it
+// began. If none of these fits the present value, the search takes operations back and tries others.
+//
+// Unlike Porcupine, it can pause after each step, so the visualizer stays responsive. It tries the
+// order of the log first, and so takes nothing back in a history that the witness accepts. The verdict
+// of a run does not depend on it.
 type ordering struct {
 	calls []Call
-	// next and prev link the calls that are not in path. The index len(calls) is the head.
+	// next and prev link the calls that are not in path, the order so far.
+	// The index len(calls) is the head.
 	next, prev   []int32
 	path         []move
 	val          valueHash
 	pathHash     uint64 // hash of the calls in path
-	lastFailed   int    // the last write that failed after path, or -1
+	lastFailed   int    // the write that was last tried after path and taken back, or -1
 	failedStates map[uint64]bool
 	steps        int
-	// blocked is the latest operation whose return no order has passed, or -1.
+	// blocked is the operation at which the most successful attempt has failed, or -1. No order so far
+	// explains the history up to its return.
 	blocked int
 	proofs  int // attempts to explain blocked
-	// resultPrefixes, if not nil, has all prefixes of the results. A write without a return is tried only if it
-	// leads to one of them: otherwise no Get sees it, and the order holds without it.
+	// resultPrefixes, if not nil, has all prefixes of the results of Gets. The search then tries a write
+	// without a return only if it produces such a prefix. Otherwise no Get has seen the write, so the
+	// order does not need it.
 	resultPrefixes map[digest]bool
 }
 
@@ -52,7 +59,8 @@ func newOrdering(calls []Call) *ordering {
 	return s
 }
 
-// priority orders the writes: those that were applied in this order, then the others.
+// priority returns a lower number for a write that the search tries earlier. Applied writes come first,
+// in the order of the log. Other writes with a result follow, and those without one come last.
 func (s *ordering) priority(i int) uint64 {
 	r := s.calls[i].r
 	switch {
@@ -89,9 +97,10 @@ func (s *ordering) step() (answer Answer, cost int) {
 	return No, cost
 }
 
-// choose returns the next operation to try, and the remaining one that returns first. -1 is none. A
-// read that agrees with the present value has no alternative, because it changes nothing. A
-// CompareAndSwap without a result is tried only where it swaps.
+// choose returns the operation to try next, and as due the remaining operation that returns first. Each
+// is -1 if there is none. If a read fits the present value, choose takes it at once: it changes
+// nothing, so a later place cannot be better. A CompareAndSwap without a result is tried only where it
+// would succeed.
 func (s *ordering) choose() (choice, due, cost int) {
 	choice, due, cost = -1, -1, 2
 	head, limit, now := len(s.calls), uint64(noReturn), s.val.digest()

@@ -8,9 +8,14 @@ import (
 	"raftarium/kv"
 )
 
-// A proof is a Get and a few other operations that contradict it in every order. It is not enough to
-// find a subset without a linearization: each correct Get is one, without its writes. So each rule
-// here considers all writes of the key.
+// If a history is not linearizable, a reader wants to see a few operations that show why. Such a proof
+// is a Get and the operations that contradict its result in every order. Example: C1's Append of "a"
+// returned before C2's Get began, the Get returned "", and there is no Put that could have removed the
+// "a".
+//
+// It is not enough to find a few operations that have no valid order among themselves. A correct Get
+// that returned "a" has none either, if its write is left out. So each rule in this file considers all
+// writes of the key.
 
 // rejectedResult is the whole result of a Get that the witness did not accept.
 type rejectedResult struct {
@@ -89,9 +94,11 @@ func (h *KeyHistory) gapText(first, second int) string {
 	return fmt.Sprintf("at %d.%03d s and %d.%03d s", a/1000, a%1000, b/1000, b%1000)
 }
 
-// proveStale finds an operation that returned before a Get began, but whose value the result lacks. Only a
-// Put between the two could explain that, and the result would begin with its value. A
-// CompareAndSwap counts as a Put, unless it has failed.
+// proveStale looks for a proof that a Get has returned an old value. It finds a write or another Get
+// that returned before this Get began, and whose value is missing in the result. A later Put could have
+// replaced that value, but the result would then begin with the value of the Put. So proveStale
+// considers only the operations that began after the last such Put had returned. A CompareAndSwap
+// counts as a Put, unless it has failed.
 func (h *KeyHistory) proveStale(get int, result string) bool {
 	g, base, baseRet := h.Calls[get].r, -1, uint64(0)
 	for i, c := range h.Calls {
@@ -114,8 +121,10 @@ func (h *KeyHistory) proveStale(get int, result string) bool {
 		h.name(read), h.Calls[read].r.result(), h.name(get), h.gapText(read, get), g.result())
 }
 
-// proveGarbled splits the result of a Get into the values of writes. It finds an unwritten part, a
-// repeated write, and writes in an impossible order. It gives up where the split is ambiguous.
+// proveGarbled looks for a proof that the writes cannot produce the result of a Get. It splits the
+// result into the values of the writes. With Appends of "a" and then "b", it refutes "ac" for a part
+// that nobody wrote, "aab" for a write that appears twice, and "ba" for the order. It gives up if a
+// part could come from several writes.
 func (h *KeyHistory) proveGarbled(get int, result string) bool {
 	g, writers := h.Calls[get].r, map[string][]int{}
 	var lengths []int

@@ -8,16 +8,20 @@ import (
 	"raftarium/kv"
 )
 
-// reduction finds a small proof for which there is no rule. It forgets the return of one operation
-// after another, as long as the search still fails. A Get without a return demands nothing, and such a
-// write may take effect late or never. This only adds possible orders, so the rest is a proof.
+// reduction finds a small proof if the rules of proof.go find none. It starts with the last operations
+// before the failure, and removes the return of one operation after another. If the search still finds
+// no order, the proof does not need that operation. Otherwise the operation gets its return back.
+//
+// Removing a return only adds possible orders: a Get without a return has no result to explain, and a
+// write without one may take effect late or never. So if no order explains the remaining operations,
+// none explains the real history.
 type reduction struct {
 	get            int
 	results        map[int]string  // of the Gets among the candidates
 	resultPrefixes map[digest]bool // the prefixes of these results; nil if the key has a CompareAndSwap
 	pool           []int           // the candidates, and the writes that one of these results may contain
 	kept           []int           // the smallest proof so far, or nil
-	needed         int             // the number of its first operations that stay
+	needed         int             // the first so many operations of kept have proved necessary
 	trial          []int           // the operations that have a return in search
 	search         *ordering
 }
@@ -30,10 +34,11 @@ const (
 	trialSteps    = 1 << 17
 )
 
-// newReduction starts with the last operations up to the return of one that no order explains.
+// newReduction starts a reduction. No order explains the history up to the return of Calls[get], so the
+// candidates for the proof are the last operations up to there.
 func (h *KeyHistory) newReduction(get int) *reduction {
-	// A CompareAndSwap that returns later can be the write that the operation lacks, until its result
-	// rules that out.
+	// A CompareAndSwap that is still outstanding at that return could have written the missing value. Only
+	// its own result shows that it has not, so the candidates must reach up to its return.
 	blocked := h.Calls[get].r.ret
 	for i, c := range h.Calls {
 		if r := c.r; r.kind == kv.CompareAndSwap && r.call < blocked && !r.pending() && r.ret > h.Calls[get].r.ret {

@@ -7,16 +7,18 @@ import (
 	"raftarium/raft"
 )
 
-// This file tracks the log of each server, both as requested and as durable.
+// This file keeps the two logs of each server up to date. Saving applies a Save to the requested log,
+// and Saved applies it to the durable log when the disk has completed it. Both call the checkers that
+// depend on a change of a log.
 
-// pendingSave is a Save that is not durable yet. Its chain hashes are in server.chains:
-// the first entries ones after those of earlier pendingSaves.
+// pendingSave is a Save that is not durable yet. The chain hashes of its entries are in server.chains,
+// after those of the earlier pending Saves.
 type pendingSave struct {
 	seq      raft.SaveSeq
 	state    raft.HardState
 	snapshot int // index of the snapshot, 0 if there is none
-	from     int // 0: the log does not change
-	entries  int
+	from     int // index of its first entry, or 0 if the log does not change
+	entries  int // number of its entries
 }
 
 // Saving records that a server requests a Save.
@@ -28,7 +30,7 @@ func (j *Judge) Saving(id raft.ID, save *raft.Save) {
 	before := j.nonvoterLastTerm(id)
 	j.recordSave(id, s, save)
 	if after := j.nonvoterLastTerm(id); after != before && j.hasPendingConfigBefore(max(before, after)) {
-		j.configChanges++ // the supporters of that configuration may have changed
+		j.configChanges++ // the result of Majority may have changed: see supporters
 	}
 }
 
@@ -166,9 +168,9 @@ func (j *Judge) savedOther(id raft.ID, s *server, seq raft.SaveSeq) {
 	}
 }
 
-// restore records the contents of the disk at a start: the log after index base, in two
-// parts. The first one may be known (see known.go). It returns the last index up to which
-// this log matches the committed one, including the part up to base.
+// restore records and checks the log that a server finds on its disk at a start. The log begins after
+// index base, and consists of shared and then rest. Entries in shared may need no check: see known.go.
+// restore returns the last index up to which the log matches the committed one.
 func (j *Judge) restore(id raft.ID, s *server, state raft.HardState, base int, shared, rest []raft.Entry) (known int) {
 	term, held := s.state.Term, j.committedOnDisk(s)
 	s.state, s.term = state, state.Term
@@ -178,7 +180,7 @@ func (j *Judge) restore(id raft.ID, s *server, state raft.HardState, base int, s
 	skip := j.skipKnown(s, shared)
 	at := base + skip
 	chain, known := j.chain(&s.durable, at), at
-	// Do not write equal elements, because clones may share them.
+	// replaceChain writes only hashes that differ, because a write copies a chunk that clones share.
 	for _, log := range [...][]raft.Entry{shared[skip:], rest} {
 		for k := range log {
 			e := &log[k]

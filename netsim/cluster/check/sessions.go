@@ -7,12 +7,18 @@ import (
 	"raftarium/raft"
 )
 
-// Registered sessions (dissertation 6.3). The log alone determines which sessions exist,
-// so the judge keeps its own table by the rules of kv.ServerStart.Sessions. A command of
-// an ended session must have no effect on any server. The servers must accept all
-// others.
+// With registered sessions (dissertation 6.3), a client first commits an entry that opens its session.
+// The index of that entry is the session's ID. The servers keep a limited number of sessions, and end
+// the least recently used one when they need room.
 //
-// Not detected: a session on a server that no command uses.
+// A server has forgotten the operations of an ended session, so it could not recognise a duplicate. It
+// must therefore refuse each command of such a session, and no other command. The log alone determines
+// which sessions exist, so the judge keeps its own table by the rules of kv.ServerStart.Sessions.
+//
+// Example: the limit is one session. Entry 2 opens a session for C1, and entry 4 opens one for C2. If
+// entry 5 is a write of C1 in session 2, it must have no effect on any server.
+//
+// Not detected: a wrong session on a server, as long as no command uses it.
 
 // sessions is the judge's session table.
 type sessions struct {
@@ -31,7 +37,8 @@ type sessionUse struct {
 	active   bool // it has had an operation
 }
 
-// ReusesSessions makes the judge expect the rule of [kv.ServerStatus].ReusesSessions.
+// ReusesSessions declares that a repeated registration gets the session of the first one, and opens no
+// new session. See [kv.ServerStatus].ReusesSessions.
 func (j *Judge) ReusesSessions() { j.sessions.reuses = true }
 
 func (t *sessions) clone() sessions {

@@ -9,13 +9,19 @@ import (
 	"raftarium/raft"
 )
 
-// Snapshots replace the applied log (section 7). The first server that creates a snapshot
-// at an index determines the correct bytes. All other servers that create or install a
-// snapshot at this index must have the same bytes, and the term of the applied entry. A
-// snapshot must never take a server back. The restored store must equal the judge's model
-// at that index (state machine safety; exactly once).
+// A snapshot replaces the applied entries up to an index (section 7), so it must have the same effect
+// as they do. The checks are:
 //
-// Not detected: a fault in a snapshot that all servers create alike and none restores.
+//   - All snapshots of one index have the same bytes, because their servers have applied the same
+//     entries.
+//   - A server installs only a snapshot that some server has made. The snapshot must name the term and
+//     the configuration that the committed log has at its index.
+//   - A snapshot does not take a server back. A server that has applied index 9 must not install a
+//     snapshot of index 7.
+//   - After a service has restored a snapshot, its keys have the values that the model had at that
+//     index.
+//
+// Not detected: a fault that is in the snapshots of all servers, if no server restores one.
 
 // firstSnapshot is the first snapshot at an index.
 type firstSnapshot struct {
@@ -25,7 +31,7 @@ type firstSnapshot struct {
 	when  Moment
 }
 
-// Compacted records that a server's service hands over its state at an index.
+// Compacted records that the service of a server has made a snapshot of its state at an index.
 func (j *Judge) Compacted(id raft.ID, index raft.Index, state []byte) {
 	s := j.server(id)
 	if s == nil {
@@ -38,7 +44,9 @@ func (j *Judge) Compacted(id raft.ID, index raft.Index, state []byte) {
 	j.CompactedEarlier(id, index, state)
 }
 
-// CompactedEarlier is Compacted for a driver that encodes a state while the service goes on.
+// CompactedEarlier is like Compacted, but the server may have applied further entries since that index.
+// This happens if a service makes its snapshot in the middle of a batch of entries, or encodes it in
+// the background.
 func (j *Judge) CompactedEarlier(id raft.ID, index raft.Index, state []byte) {
 	at, found := j.findSnapshot(index)
 	h := hashBytes(state)

@@ -9,13 +9,14 @@ import (
 
 // State machine safety (Figure 3): no two servers apply different entries at the same
 // index. Each applied entry must equal the first one that was applied at this index.
-// After each start, a server must apply every index once, from 1 and without a gap.
+// After each start, a server must apply every index once and in order, beginning at index 1
+// or after its snapshot.
 //
 // Not detected: a service that does not execute the entries that it receives. For this,
 // the judge compares the stores: see exactlyonce.go.
 
-// applier contains the term of the committed entries from an index on, and the server
-// that applied them first.
+// applier describes a range of committed entries that have the same term, and that the same server
+// applied first. The range begins at index from, and ends before the next applier.
 type applier struct {
 	from int
 	term raft.Term
@@ -30,7 +31,7 @@ func (a applier) String() string {
 	return fmt.Sprintf("term %d, by %v", a.term, displayName(a.by))
 }
 
-// appliedFirst returns the first application of an index. There must be one.
+// appliedFirst returns the term of a committed entry, and the server that applied it first.
 func (j *Judge) appliedFirst(at int) applier {
 	k := sort.Search(len(j.firstAppliers), func(k int) bool { return j.firstAppliers[k].from > at })
 	return j.firstAppliers[k-1]
@@ -98,8 +99,9 @@ func (j *Judge) appliesKnown(s *server, e *raft.Entry) bool {
 	return true
 }
 
-// appliesOther checks the application of any entry. It returns false if the following
-// entries cannot be checked.
+// appliesOther checks any applied entry. If no server has applied its index before, the entry becomes
+// part of the committed log, and the model executes it. The result is false if the entry leaves a gap
+// in the committed log, so that the following entries cannot be checked.
 func (j *Judge) appliesOther(id raft.ID, s *server, e *raft.Entry) bool {
 	if e.Index != s.applied+1 {
 		j.fail(StateMachineSafety, id, "%v applied index %d after index %d: every index is applied once and in order", id, e.Index, s.applied).locate(e.Index)

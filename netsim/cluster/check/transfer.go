@@ -6,12 +6,16 @@ import (
 	"raftarium/raft"
 )
 
-// Transfers and membership changes must be complete when a leader reports them as done. A
-// candidate that claims the consent of its leader must have received a TimeoutNow
-// (dissertation, 3.10 and 4.2.3): other servers vote for it even while they hear from the
-// leader, and the leader has given up its lease.
+// In a leadership transfer, the leader sends TimeoutNow to a follower, which starts an election at once
+// (dissertation 3.10). Its RequestVote has the flag Transfer. Servers that still hear from a leader
+// ignore other candidates, but they vote for this one (dissertation 4.2.3). So the flag must be true:
+// if S2 sets it in term 4, the leader of term 3 must have sent S2 a TimeoutNow. Otherwise that leader
+// may still answer reads from its lease while S2 commits writes.
 //
-// Not detected: a leader that never carries out a request, and reports this.
+// This file also checks that a transfer or a membership change is complete when a leader reports it as
+// done.
+//
+// Not detected: a leader that never carries out such a request, and reports that it has failed.
 
 // sentTimeoutNow records that the leader of a term sends a TimeoutNow to a server.
 func (j *Judge) sentTimeoutNow(to raft.ID, term raft.Term) {
@@ -29,9 +33,9 @@ func (j *Judge) checkTransferCandidate(id raft.ID, s *server, m *raft.RequestVot
 	}
 }
 
-// HandedOver checks a leader's answer that a leadership transfer in a term is done: the
-// target must have requested votes in a later term, or won one as the sole voter. asked is the requested target, or
-// None if the leader chose it.
+// HandedOver checks the answer of the leader id that it has transferred its leadership of a term to
+// server to. That server must have requested votes in a later term, or have won such a term as the only
+// voter. asked is the server that the request named, or None if the leader was free to choose.
 func (j *Judge) HandedOver(id, asked, to raft.ID, term raft.Term) {
 	if asked != raft.None && to != asked {
 		j.fail(Contract, id, "%v says that it has handed over to %v, though it was to hand over to %v", id, to, asked)

@@ -1,9 +1,3 @@
-// Package check detects violations of Raft's properties in a run. Its checkers observe
-// the effects of the machines: sent messages, Saves, applied entries and answers. They
-// share no code with the machines, and import only the types of their interfaces.
-//
-// Each checker is in one file. Its time for each event does not grow with the log. The
-// status that a server reports (raft.Status) serves only as diagnosis.
 package check
 
 import (

@@ -7,30 +7,31 @@ import (
 	"raftarium/raft"
 )
 
-// The witness is a fast check of linearizability. It tries a single order of the
-// operations: the order in which their commands were first applied. It accepts an
-// operation only if there is a point between its invocation and its return at which the
-// model, executed in this order, gives the client's result. So a history that it accepts
-// is linearizable:
+// A history is linearizable if each operation can be given one instant between its invocation and its
+// return, so that a single store that executes them in this order gives all results (section 8). Such
+// an order is called a witness. A search for one is slow, but a correct Raft already provides one: the
+// order of its log. So this file tries only that order, while the run goes on. "The witness accepts" an
+// operation in these cases:
 //
-//   - a write: its command was applied for the first time while the write was outstanding. A
-//     CompareAndSwap must also return the result of that application;
-//   - a read: it returned the value of its key at the invocation, at the return, or when
-//     one of its own commands was applied while it was outstanding. For Gets without a log
-//     entry, any value of the key between invocation and return is correct. Reads change
-//     nothing, so their points can be chosen freely.
+//   - A write was first applied between its invocation and its return. A CompareAndSwap must also
+//     return the result that it had in the model.
+//   - A Get returned a value that its key had in the model between the invocation and the return. A Get
+//     changes nothing, so any such instant will do. The judge tries the invocation, the return, and the
+//     instants at which a command of this Get was applied. If Gets have no log entry, it also keeps the
+//     values in between.
 //
-// An applied write without a result has its point after its invocation. Other writes
-// without a result are omitted. Linearizability is local, so keys are independent: an
-// operation that is not accepted affects only its key.
+// Example: x is "a" when C2 invokes a Get, and C1's Append of "b" is applied before the Get returns.
+// The witness accepts "a" and "ab", but not "".
 //
-// Not detected: other orders. A history that the witness does not accept may still be
-// linearizable. A search decides: see linear.go.
+// A write without a result takes effect when it is applied, or never. Keys are independent of each
+// other, so an operation that the witness rejects casts doubt only on its own key.
+//
+// A rejection is no violation yet, because another order may explain the results. The search in
+// linear.go decides.
 
-// longResult is the minimum length, in bytes, of results that are hashed incrementally.
-// If a result begins at the same address as the previous one of its key, it has the same
-// beginning, because results are immutable and grow in place. Only the new part is
-// hashed.
+// longResult is the length, in bytes, from which the judge hashes only the new part of a result.
+// Appends make a value grow in place, and never change its old bytes. So a result that begins at the
+// same address as the previous result of its key has that result as its beginning.
 const longResult = 4096
 
 // digest returns the hash of a value of a key.
@@ -130,8 +131,9 @@ func (m *model) keepVersions() {
 	}
 }
 
-// recordValueAtApply records the value of a read's key when a command of the read was applied. A read
-// with many retries has more commands than places, so the versions cover its later values.
+// recordValueAtApply records the value that the key of a Get has when a command of that Get is applied.
+// Each retry can add a command. If there are more of them than valuesAtApply holds, the model begins to
+// keep all replaced values.
 func (j *Judge) recordValueAtApply(o *operation, d digest) {
 	if int(o.applyCount) == len(o.valuesAtApply) {
 		j.model.keepVersions()
@@ -161,7 +163,7 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 	j.recordServed(c)
 	j.tick++
 	var out digest
-	suspect := false // the result may be stale, or a second comparison
+	suspect := false // the result may be a stale read, or that of a CompareAndSwap that ran twice
 	if o.kind == kv.Get {
 		out = j.digest(o.key, r.Value)
 		ok := out == o.valueAtCall || out == j.model.keys[o.key].val.digest()
@@ -217,8 +219,9 @@ func (j *Judge) notApplied(id kv.ClientID, c *client, o *operation) {
 	}
 }
 
-// missingWriteText returns the clause for a write that the model lacks. by is the set of servers that are
-// known to have applied it. never is the clause if no server can have done so.
+// missingWriteText returns the end of the sentence about an acknowledged write that is not in the
+// committed log. by is the set of servers that have reported the write as executed. never is the text
+// for the usual case, in which no server has applied anything but the committed log.
 func (j *Judge) missingWriteText(by uint32, never string) string {
 	const lacks = "but it has no effect in the entries that were applied first"
 	switch {
@@ -267,9 +270,10 @@ func (j *Judge) leaveOpen(id kv.ClientID, o *operation) {
 	}
 }
 
-// keepsInHistory reports whether the history stores a finished or pending operation. If a key
-// has more operations than a search accepts, later ones cannot change the verdict,
-// because the second check covers only the first ones.
+// keepsInHistory reports whether an operation is to be stored in the history, and counts it if so. The
+// history of a key ends when it has more operations than a search accepts. Later ones could not change
+// the verdict, because the search of an accepted key covers only its first operations, and that of a
+// rejected key ends with Unknown.
 func (j *Judge) keepsInHistory(o *operation, pending bool) bool {
 	k := &j.model.keys[o.key]
 	if !j.cfg.KeepHistory || k.fullAtTick > 0 && o.callTick > k.fullAtTick {

@@ -1,0 +1,43 @@
+// Package check detects violations of Raft's properties in a run. A [Judge] holds all checkers. The
+// simulation tells it what each server and client does: which messages it sends, what it writes to its
+// disk, which entries it applies, and which results it returns. The checkers share no code with the
+// Raft that they check, so a bug there cannot hide itself here. They read a server's own report
+// ([raft.Status]) only where a file says so.
+//
+// Each checker has one file, which begins with its rule. A paragraph "Not detected" lists the faults
+// that it misses. Start with appendonly.go, matching.go and statemachine.go. Sections and figures are
+// those of the extended Raft paper, and "dissertation" is Ongaro's "Consensus: Bridging Theory and
+// Practice".
+//
+//	election.go      Election Safety, Figure 3
+//	appendonly.go    Leader Append-Only, Figure 3
+//	matching.go      Log Matching, Figure 3
+//	completeness.go  Leader Completeness, Figure 3
+//	statemachine.go  State Machine Safety, Figure 3
+//	commit.go        the commit index never decreases
+//	durable.go       a server acknowledges only what is on its disk
+//	leadertruth.go   a leader's matchIndex is true
+//	snapshots.go     snapshots, section 7
+//	members.go       majorities while the membership changes, section 6; onapply.go has etcd's variant
+//	transfer.go      leadership transfers
+//	exactlyonce.go   each write takes effect once, section 8; sessions.go has the sessions
+//	witness.go       linearizability, by the order of the log; linear.go tries all other orders
+//	progress.go      the cluster does not stall
+//
+// The files use these words:
+//
+//   - A machine is the code under test: a Raft node, the key-value service on top of it, or a client.
+//   - A Save ([raft.Save]) is a node's request to write its term, its vote and some entries to its
+//     disk. The write takes time, so the judge keeps two logs for each server. The requested log
+//     includes all Saves, and stands for the log in the server's memory. The durable log includes only
+//     the completed ones, and survives a crash.
+//   - An entry counts as committed from its first application, which is the moment at which any server
+//     first applies its index. The committed log consists of these entries.
+//   - The chain hash of a log at an index is a hash of all entries up to that index. The judge stores
+//     these hashes in place of the entries. So one comparison shows whether two logs are equal up to an
+//     index, however long they are.
+//   - A set of servers is a uint32 with bit 0 for S1, bit 1 for S2, and so on.
+//   - The model is the judge's own key-value store, which executes the committed log.
+//   - A tick is a step of the judge's counter of invocations, first applications and returns. Unlike
+//     the time, it also orders the events of one instant.
+package check
