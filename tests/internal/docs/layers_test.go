@@ -1,0 +1,93 @@
+package docs
+
+import (
+	"bytes"
+	"io/fs"
+	"math"
+	"os"
+	"path"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// layerOf returns the row of the README's table of layers that counts a file.
+func layerOf(file string) string {
+	folder, _, _ := strings.Cut(file, "/")
+	switch {
+	case strings.HasPrefix(file, "kv/live/"):
+		return "Built on them"
+	case folder == "raft", folder == "kv":
+		return "The system"
+	case folder == "netsim":
+		return "The laboratory"
+	}
+	return "Built on them"
+}
+
+// layerSizes returns the lines of Go in each layer, without tests.
+func layerSizes(t *testing.T) map[string]int {
+	t.Helper()
+	sizes := map[string]int{}
+	for folder := range readPackages(t) {
+		files, err := fs.Glob(os.DirFS(root), path.Join(folder, "*.go"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, file := range files {
+			if strings.HasSuffix(file, "_test.go") {
+				continue
+			}
+			text, err := os.ReadFile(path.Join(root, file))
+			if err != nil {
+				t.Fatal(err)
+			}
+			sizes[layerOf(file)] += bytes.Count(text, []byte("\n"))
+		}
+	}
+	return sizes
+}
+
+// roundedSize returns a number with two significant digits, such as "8,500".
+func roundedSize(n int) string {
+	unit := 1
+	for n/unit >= 100 {
+		unit *= 10
+	}
+	text := strconv.Itoa((n + unit/2) / unit * unit)
+	for i := len(text) - 3; i > 0; i -= 3 {
+		text = text[:i] + "," + text[i:]
+	}
+	return text
+}
+
+// A size may be off by a tenth, so that an ordinary change need not touch the README.
+func TestTheReadmeHasTheSizesOfTheLayers(t *testing.T) {
+	const readme = root + "/README.md"
+	text, err := os.ReadFile(readme)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for layer, size := range layerSizes(t) {
+		row := regexp.MustCompile(`(?m)^(\| \*\*` + layer + `\*\* .*\| )([\d,]+)( lines \|)`)
+		if *update {
+			text = row.ReplaceAll(text, []byte("${1}"+roundedSize(size)+"${3}"))
+		}
+		cells := row.FindSubmatch(text)
+		if cells == nil {
+			t.Fatalf("the README has no row for the layer %q", layer)
+		}
+		stated, _ := strconv.Atoi(strings.ReplaceAll(string(cells[2]), ",", ""))
+		if math.Abs(float64(stated-size)) > float64(size)/10 {
+			t.Errorf("%s has %d lines, but the README says %s; renew it: go test ./tests/internal/docs -update", layer, size, cells[2])
+		}
+	}
+
+	if *update {
+		if err := os.WriteFile(readme, text, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
