@@ -44,6 +44,10 @@ var logStyles = []logStyle{
 	{name: "copied sheet without labels", exact: true, row: "%[3]s", border: "\t", padded: true},
 	{name: "CSV", exact: true, head: "Server,1,2,3,4\n", row: "S%[1]d,%[3]s", border: ",", padded: true},
 	{name: "CSV without labels", exact: true, row: "%[3]s", border: ";", padded: true},
+	{name: "CSV in quotes", exact: true, row: `"S%[1]d","%[3]s"`, border: `","`, padded: true},
+	{name: "CSV in quotes with a heading", exact: true, head: "\ufeff" + `"Server";"1";"2";"3";"4"` + "\r\n", row: `"S%[1]d";"%[3]s"` + "\r", border: `";"`, padded: true},
+	{name: "CSV in quotes without labels", exact: true, row: `"%[3]s"`, border: `","`, padded: true},
+	{name: "CSV with labels in quotes", exact: true, row: `"S%[1]d",%[3]s`, border: ",", padded: true},
 	{name: "Markdown", exact: true, head: "| | 1 | 2 | 3 | 4 |\n|---|---|---|---|---|\n", row: "| S%[1]d | %[3]s |", border: " | ", padded: true},
 	{name: "short rule", exact: true, head: "| | 1 | 2 | 3 | 4 |\n|--|--|--|--|--|\n", row: "| S%[1]d | %[3]s |", border: " | ", padded: true},
 	{name: "centred columns", exact: true, head: "|Node|1|2|3|4|\n|:-:|:-:|:-:|:-:|:-:|\n", row: "|S%[1]d|%[3]s|", border: "|", padded: true},
@@ -60,6 +64,7 @@ var logStyles = []logStyle{
 	{name: "digits", row: "S%[1]d: %[3]s"},
 	{name: "heading without labels", head: "1 2 3 4\n", row: "%[3]s", border: " "},
 	{name: "heading from 7", head: "    7 8 9 10\n", row: "S%[1]d: %[3]s", border: " "},
+	{name: "log and term in quotes", row: `"S%[1]d","%[3]s,","9"`, border: ","},
 	{name: "column of terms", head: "Server,Term,Log\n", row: "S%[1]d,9,%[3]s", border: " "},
 }
 

@@ -3,6 +3,7 @@ package logrows
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -77,9 +78,25 @@ func number(text string) (int, bool) {
 	return int(n), err == nil
 }
 
+// csvCell matches a cell of a CSV file, with or without quotes. It excludes a quoted cell with a border in
+// it, such as "1,2", which would read as several cells without its quotes.
+const csvCell = `(?: *"[^"` + cellBorders + `]*" *|[^"` + cellBorders + `]*)`
+
+// csvRow matches a row of at least two such cells.
+var csvRow = regexp.MustCompile("^\ufeff?" + csvCell + "(?:[" + cellBorders + "]" + csvCell + ")+$")
+
+// withoutQuotes removes the quotes that some programs put around the cells of a CSV file.
+func withoutQuotes(line string) string {
+	if strings.Contains(line, `"`) && csvRow.MatchString(line) {
+		return strings.ReplaceAll(line, `"`, "")
+	}
+	return line
+}
+
 // newRow splits a line.
 func newRow(line string) row {
 	line, _, _ = strings.Cut(strings.TrimRight(line, "\r\n"), "#")
+	line = withoutQuotes(line)
 	r := row{whole: line, typed: strings.TrimSpace(line)}
 	var remarks []remark
 	r.text, remarks = cutRemarks(bracketTerm(strings.Map(narrow, line)))
