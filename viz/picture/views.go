@@ -70,25 +70,6 @@ func drawService(_ context.Context, s *Subject) (*Picture, error) {
 	return p, nil
 }
 
-// drawLogs draws the logs as the figure of an exam, without remarks that could answer its question.
-func drawLogs(_ context.Context, s *Subject) (*Picture, error) {
-	var v cluster.View
-	s.Run.Session().View(&v)
-	o := scene.Options{Theme: s.Theme, Asking: true, Lesson: true, Answer: &cluster.Answer{}}
-	drawWithin := func(width float32) (*Picture, scene.LogGrid) {
-		p, f, r := page(&v, o, s.Caption, width, Height, slideText)
-		return p, f.Logs(r, scene.LogScroll{Follow: true})
-	}
-
-	// Short logs get a narrower picture, which would otherwise be mostly empty.
-	p, grid := drawWithin(Width)
-	needed := grid.Cells.X + grid.Pitch*float32(grid.Last+2)
-	if s.Caption == "" && needed < Width {
-		p, _ = drawWithin(max(float32(int(needed)), Width/2))
-	}
-	return p, nil
-}
-
 // slideText is the smallest font size in a picture of the usual size.
 const slideText = 16
 

@@ -75,6 +75,8 @@ type Grid struct {
 	Last    raft.Index // the last index of the longest log
 	Rows    int        // number of visible servers
 	Key     string     // the key whose value the logs show, or ""
+
+	CellHeight float32 // a row is higher, by the gap below its cells
 }
 
 // MaxFirst returns the largest useful value of Scroll.First.
@@ -97,6 +99,7 @@ type table struct {
 func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) Grid {
 	lt := table{Canvas: cv, View: v, in: in}
 	lt.draw(area)
+	lt.CellHeight = lt.height
 	return lt.Grid
 }
 
