@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"maps"
 	"math"
 	"slices"
@@ -11,14 +12,14 @@ import (
 	"raftarium/netsim/cluster/script/plain"
 )
 
-// Index ranks scenarios, [Questions] and the words of the glossary by a query in everyday words. Unlike
-// [Search], it does not need each word to match.
+// Index ranks scenarios, [Questions], the words of the glossary and further pages by a query in everyday
+// words. Unlike [Search], it does not need each word to match.
 type Index struct {
 	scenarios []Scenario
 	documents []document
 	// rarity weighs each form of a term. A rare one, such as "lease", says more than "leader".
 	rarity map[string]float64
-	// vocabulary has the words of all texts and synonyms, in order, to complete and correct a query.
+	// vocabulary has the words of all texts, the synonyms and the stop words, in order, to complete and correct a query.
 	vocabulary []string
 }
 
@@ -28,12 +29,24 @@ type Match struct {
 	Scenario *Scenario
 	// Question is nil if the query is not about one of the scenario's questions.
 	Question *Question
+	// Page is set only in a match without a scenario and a question.
+	Page *Page
 	// Partial is set if only a small part of the query matches. If the first result is partial, the index
 	// has no direct answer, and the results are only the closest ones.
 	Partial bool
 }
 
-// document is a scenario alone, or a question with its scenario.
+// Page is a further text for an [Index], such as a section of a manual or the help of a command.
+type Page struct {
+	Heading string
+	// Context is a short text about the subject, such as the title of the section's chapter.
+	Context string
+	Text    string
+	// Result tells a reader where to find the page. The index does not search it.
+	Result string
+}
+
+// document is a scenario alone, a question with its scenario, or a page.
 type document struct {
 	Match
 	// weights has for each form of a term the sum of the weights of the fields that contain it. Repeats
@@ -41,7 +54,7 @@ type document struct {
 	weights map[string]float64
 	// own is the part of weights that comes from the question.
 	own map[string]float64
-	// asked has the terms of the question's text.
+	// asked has the terms of the question's text, or of the page's heading.
 	asked []term
 }
 
@@ -61,7 +74,10 @@ func saturate(weight float64) float64 { return weight / (weight + 2) }
 
 // NewIndex returns the index of some scenarios. It includes the questions whose built-in scenario is among
 // them, and those without a scenario.
-func NewIndex(among []Scenario) *Index {
+func NewIndex(among []Scenario) *Index { return NewIndexWithPages(among, nil) }
+
+// NewIndexWithPages is like [NewIndex], but ranks some pages together with the scenarios.
+func NewIndexWithPages(among []Scenario, pages []Page) *Index {
 	x := &Index{scenarios: slices.Clone(among), rarity: map[string]float64{}}
 	seen := map[string]bool{}
 	add := func(weights map[string]float64, weight float64, text string) {
@@ -103,10 +119,25 @@ func NewIndex(among []Scenario) *Index {
 		}
 		x.documents = append(x.documents, d)
 	}
+	for _, p := range pages {
+		d := document{Match: Match{Page: &p}, weights: map[string]float64{}}
+		d.asked, _, _ = termsOf(words(p.Heading))
+		add(d.weights, headingWeight, p.Heading)
+		add(d.weights, answerWeight, p.Context)
+		add(d.weights, pageWeight(p.Text), p.Text)
+		x.documents = append(x.documents, d)
+	}
 	x.weighRarity()
-	x.vocabulary = slices.AppendSeq(words(glossary.Synonyms), maps.Keys(seen))
+	x.vocabulary = slices.AppendSeq(words(glossary.Synonyms+" "+glossary.StopWords), maps.Keys(seen))
 	slices.Sort(x.vocabulary)
 	return x
+}
+
+// pageWeight returns the weight of a page's text. A short text counts like an answer. In a long one, such as
+// the table of all flags, a word is only a passing mention.
+func pageWeight(text string) float64 {
+	const answerBytes = 2000
+	return max(answerWeight*min(answerBytes/float64(len(text)), 1), stopWeight)
 }
 
 // formsOf returns the set of all forms and pairs in a text.
@@ -171,6 +202,9 @@ const (
 	// sameQuestionBonus adds to it if the query has all terms of the question. So "term" finds "What is a
 	// term?" before the longer questions with this word.
 	sameQuestionBonus = 0.2
+	// pageFactor takes the place of questionBonus for a page. The reader must open a page first, so an
+	// equally good answer comes before it.
+	pageFactor = 0.9
 	// allWordsBonus is the factor for a scenario that Search finds too.
 	allWordsBonus = 1.25
 	// leastShare is the part of the best score below which a result is noise.
@@ -204,11 +238,16 @@ func (x *Index) Rank(text string) []Match {
 		if r.Question != nil {
 			r.score *= questionBonus + sameQuestionBonus*q.shareOf(d.asked)
 		}
+		coverage := x.coverage(q, d)
+		if r.Page != nil {
+			// A manual has so many headings that one of them has any single word of the query.
+			r.score *= (pageFactor + sameQuestionBonus*q.shareOf(d.asked)) * coverage
+		}
 		if d.Scenario != nil && slices.Contains(allWords, *d.Scenario) {
 			r.score *= allWordsBonus
 			r.keep = true
 		}
-		r.Partial = !r.keep && x.coverage(q, d) < leastCoverage
+		r.Partial = !r.keep && coverage < leastCoverage
 		onTopic = onTopic || q.isAbout(d)
 		best = max(best, r.score)
 		if d.Scenario != nil && strings.EqualFold(d.Scenario.Name, strings.TrimSpace(text)) {
@@ -250,7 +289,7 @@ func hasTopic(list []string) bool {
 
 // jargon has words that alone show that a query is about our subject.
 const jargon = `raft consensus paxos byzantine quorum snapshot compaction linearizable idempotent semantics cluster node server leader follower
-	replica commit lease timeout partition rpc`
+	replica commit lease timeout partition rpc election raftarium visualizer scenario lesson lecture puzzle`
 
 // query is a parsed text of a search.
 type query struct {
@@ -262,25 +301,58 @@ type query struct {
 func (x *Index) parse(text string) (q query) {
 	list := words(splitNames(text))
 	list = list[:min(len(list), maxQueryWords)]
+	for i, word := range list {
+		list[i] = x.correct(word, i == len(list)-1)
+	}
 	known := stems(words(jargon))
 	q.hasJargon = slices.ContainsFunc(stems(list), func(s string) bool { return slices.Contains(known, s) })
+
 	// Every text is about Raft, so the word helps to rank them only if it stands alone.
 	others := slices.DeleteFunc(slices.Clone(list), func(word string) bool { return word == "raft" })
 	if hasTopic(others) {
 		list = others
 	}
-	for i, word := range list {
-		list[i] = x.correct(word, i == len(list)-1)
+	// Without jargon, an unknown word may be all that shows another subject, as in "lose weight fast".
+	if q.hasJargon {
+		list = x.withoutStrayWord(list)
 	}
 	q.single, q.phrases, q.pairs = termsOf(list)
 	return q
+}
+
+// withoutStrayWord removes the only unknown word of a query, if at least two known ones remain. In "why
+// does my flaky leader step down", it is a detail. In "Grafana for the leader", it is the subject.
+func (x *Index) withoutStrayWord(list []string) []string {
+	const leastKnown = 2
+	single, phrases, _ := termsOf(list)
+	var unknown []term
+	for _, word := range single {
+		if !slices.ContainsFunc(formsWithPhrases(word, phrases), func(form string) bool { return x.rarity[form] > 0 }) {
+			unknown = append(unknown, word)
+		}
+	}
+	if len(unknown) != 1 || len(single)-1 < leastKnown {
+		return list
+	}
+	return slices.Delete(list, unknown[0].start, unknown[0].end)
+}
+
+// formsWithPhrases returns the forms of a word, and those of the phrases of which it is a part.
+func formsWithPhrases(word term, phrases []term) []string {
+	forms := word.forms()
+	for _, phrase := range phrases {
+		if phrase.start <= word.start && word.end <= phrase.end {
+			forms = append(forms, phrase.concepts...)
+		}
+	}
+	return forms
 }
 
 // correct returns the known word that an unknown one stands for, or the word itself. The last word of a
 // query may be incomplete, because the library searches while the user types.
 func (x *Index) correct(word string, last bool) string {
 	// A shorter word is too often one edit away from an unrelated one.
-	const shortestPrefix, shortestTypo = 3, 7
+	const shortestPrefix, shortestTypo = 3, 5
 	if isStopWord()[word] || x.rarity[stem(word)] > 0 || concepts()[stem(word)] != nil {
 		return word
 	}
@@ -291,14 +363,31 @@ func (x *Index) correct(word string, last bool) string {
 	if len(word) < shortestTypo {
 		return word
 	}
+
+	// Of several words that are one edit away, the most common one is the most likely.
+	best, bestRarity := word, math.Inf(1)
 	for _, known := range x.vocabulary {
 		similarLength := len(known) >= len(word)-1 && len(known) <= len(word)+1
-		if known[0] == word[0] && similarLength && plain.Distance(word, known) == 1 {
-			return known
+		if known[0] != word[0] || !similarLength || plain.Distance(word, known) != 1 {
+			continue
+		}
+		if rarity := x.rarityOf(known); rarity < bestRarity {
+			best, bestRarity = known, rarity
 		}
 	}
-	return word
+	return best
 }
+
+// rarityOf returns the rarity of a word of the vocabulary.
+func (x *Index) rarityOf(word string) float64 {
+	if isStopWord()[word] {
+		return 0
+	}
+	return cmp.Or(x.rarity[stem(word)], x.unknownRarity())
+}
+
+// unknownRarity returns the rarity of a word that no document has.
+func (x *Index) unknownRarity() float64 { return math.Log(1 + float64(len(x.documents))) }
 
 // score returns the relevance of a document with these weights.
 func (x *Index) score(q query, weights map[string]float64) (sum float64) {
@@ -327,17 +416,10 @@ func (x *Index) score(q query, weights map[string]float64) (sum float64) {
 // a common one, and a word that no document has counts most: it is likely to be the subject of the query.
 // A passing mention in a note is only a part of a match.
 func (x *Index) coverage(q query, d document) float64 {
-	unknownRarity := math.Log(1 + float64(len(x.documents)))
 	var matched, total float64
 	for _, word := range q.single {
-		forms := word.forms()
-		for _, phrase := range q.phrases {
-			if phrase.start <= word.start && word.end <= phrase.end {
-				forms = append(forms, phrase.concepts...)
-			}
-		}
-		rarity, weight := unknownRarity, 0.0
-		for _, form := range forms {
+		rarity, weight := x.unknownRarity(), 0.0
+		for _, form := range formsWithPhrases(word, q.phrases) {
 			if x.rarity[form] > 0 {
 				rarity = min(rarity, x.rarity[form])
 			}

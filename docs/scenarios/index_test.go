@@ -131,6 +131,53 @@ func TestNamesPrefixesAndTyposFindTheirScenario(t *testing.T) {
 	}
 }
 
+// firstAnswer returns the question of the best result, or "" if that is partial or has no question.
+func firstAnswer(x *scenarios.Index, query string) string {
+	matches := x.Rank(query)
+	if len(matches) == 0 || matches[0].Partial || matches[0].Question == nil {
+		return ""
+	}
+	return matches[0].Question.Text
+}
+
+func TestATypoInAWordOfFiveLettersIsCorrected(t *testing.T) {
+	x := scenarios.NewIndex(scenarios.Library())
+	const question = "What happens when the leader crashes?"
+	for _, word := range []string{"happens", "leader", "crashes"} {
+		for _, i := range slow.OneIn(2, []int{1, 2, 3, 4}) {
+			missing := word[:i] + word[i+1:]
+			wrong := word[:i] + "q" + word[i+1:]
+			extra := word[:i] + "q" + word[i:]
+			swapped := word[:i] + word[i+1:i+2] + word[i:i+1] + word[i+2:]
+			for _, typo := range []string{missing, wrong, extra, swapped} {
+				query := strings.Replace(question, word, typo, 1)
+				if got := firstAnswer(x, query); got != question {
+					t.Errorf("%q has the answer %q, want %q", query, got, question)
+				}
+			}
+		}
+	}
+	for typo, word := range map[string]string{"quorm": "quorum", "comit": "commit", "lesae": "lease"} {
+		if got := firstThree(x, typo); len(got) == 0 || !slices.Contains(firstThree(x, word), got[0]) {
+			t.Errorf("%q finds %q, want one of the results for %q", typo, got, word)
+		}
+	}
+}
+
+func TestOneUnknownWordDoesNotHideAnAnswer(t *testing.T) {
+	x := scenarios.NewIndex(scenarios.Library())
+	for _, query := range []string{"leader crashes", "follower restarts", "odd number of nodes", "snapshot contents", "random timeouts"} {
+		want := firstAnswer(x, query)
+		words := strings.Fields(query)
+		for i := range len(words) + 1 {
+			longer := strings.Join(slices.Insert(slices.Clone(words), i, "zebra"), " ")
+			if got := firstAnswer(x, longer); got != want || got == "" {
+				t.Errorf("%q has the answer %q, want %q", longer, got, want)
+			}
+		}
+	}
+}
+
 func TestAnIndexOfOwnFilesHasNoAnswersOfTheBuiltInOnes(t *testing.T) {
 	x := scenarios.NewIndex([]scenarios.Scenario{scenarios.New("four-servers", "# Quiz: an odd case"), scenarios.New("b", "# 选举：谁赢？")})
 	for _, query := range []string{"odd nodes", "选"} {

@@ -86,5 +86,9 @@ const Synonyms = `
 	one single
 	wrong incorrect bogus false
 	plan syllabus curriculum schedule
+	offline internet without-internet wifi
+	quiz question prediction
+	write-a-lesson my-lesson own-lesson new-lesson
+	lecture lecture-hall classroom
 	plagiarism cheat cheating
 	install installation download setup`

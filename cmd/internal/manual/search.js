@@ -44,13 +44,13 @@
 
   // prepare adds the keys of all texts to the index, and the tables that a query needs.
   function prepare({ sections, stopWords, synonyms }) {
-    const vocabulary = new Set();
+    const counts = new Map(); // of each word in lower case
     const compounds = new Map(); // from the key of "nextindex" to the words "next" and "Index"
     const otherWords = new Set(synonyms.flat().flatMap(wordsOf)); // a typo may also mean a synonym, or a name as one word
     function read(text) {
       for (const name of text.match(/[\p{L}\p{M}\p{N}_'’-]+/gu) || []) {
         const parts = wordsOf(name);
-        parts.forEach((part) => vocabulary.add(part));
+        parts.map(fold).forEach((part) => counts.set(part, (counts.get(part) || 0) + 1));
         if (parts.length > 1) {
           compounds.set(keyOf(parts.join('')), parts);
           otherWords.add(fold(parts.join('')));
@@ -67,8 +67,9 @@
     return {
       sections,
       compounds,
-      vocabulary: [...vocabulary].map(fold).sort(),
-      otherWords: [...otherWords].sort(),
+      vocabulary: [...counts.keys()].sort(),
+      // Of several words that are one edit away from a typo, the most common one is the most likely.
+      corrections: [...stopWords, ...[...counts.keys()].sort((a, b) => counts.get(b) - counts.get(a)), ...[...otherWords].sort()],
       stopWords: new Set(stopWords),
       synonyms: synonyms.map((group) => group.map(keysOf)),
     };
@@ -78,7 +79,7 @@
 
   const mostWords = 20;
   const longestName = 6; // in words
-  const shortestTypo = 7; // in letters; a shorter word is too often one edit away from an unrelated one
+  const shortestTypo = 5; // in letters; a shorter word is too often one edit away from an unrelated one
   const synonymValue = 0.6; // the word itself has 1
   const prefixValue = 0.5;
 
@@ -118,7 +119,7 @@
     const isKnown = index.stopWords.has(typed) || spellings([word]).some(occurs) || index.synonyms.flat().includes(keysOf(word));
     if (typed.length < shortestTypo || isKnown || completions(word).length > 0) return word;
     const isMeant = (known) => known[0] === typed[0] && isOneEditApart(typed, known);
-    return index.vocabulary.find(isMeant) || index.otherWords.find(isMeant) || word;
+    return index.corrections.find(isMeant) || word;
   }
 
   // parse returns a query with a term for each word that has a topic. A term has forms, which are the keys that can

@@ -1,6 +1,7 @@
 package manual
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
@@ -49,6 +50,34 @@ func TestTheIndexHasTheWordsOfTheCommandsSearch(t *testing.T) {
 		i := slices.IndexFunc(x.Sections, func(e indexEntry) bool { return e.File == "questions.html" && e.Heading == q.Text })
 		if i < 0 || x.Sections[i].Keywords != q.Keywords() {
 			t.Errorf("the index lacks the question %q with its keywords %q", q.Text, q.Keywords())
+		}
+	}
+}
+
+// The manual knows so many words that it could hide the answers about Raft, or answer anything.
+func TestThePagesOfTheManualDisplaceNoAnswer(t *testing.T) {
+	slow.Test(t, "converts the manual and ranks many queries")
+	sections, err := Sections(raftarium.Source)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var pages []scenarios.Page
+	for _, s := range sections {
+		pages = append(pages, scenarios.Page{Heading: cmp.Or(s.Heading, s.Page), Context: s.Page, Text: strings.Join(s.Text, " "), Result: s.Address})
+	}
+	x := scenarios.NewIndexWithPages(scenarios.Library(), pages)
+
+	for _, q := range scenarios.Questions() {
+		if best := x.Rank(q.Text)[0]; best.Question == nil || *best.Question != q {
+			t.Errorf("%q finds %+v first, want its own answer", q.Text, best)
+		}
+	}
+	for _, query := range []string{
+		"How do I bake a chocolate cake?", "How do I change a flat tyre?", "best time to visit Paris", "cheap flights to Rome next week",
+		"what time does the train leave", "how to lose weight fast", "how do I write a good essay", "where can I buy a new phone",
+	} {
+		if matches := x.Rank(query); len(matches) > 0 && !matches[0].Partial {
+			t.Errorf("%q has the direct answer %+v, want none", query, matches[0].Page)
 		}
 	}
 }

@@ -193,6 +193,8 @@ func searchTheManual(t *testing.T, r *rig) {
 		r.searchManual(spellings[3], "questions.html#what-are-prevlogindex-nextindex-and-matchindex")
 	}
 	r.searchManual("heartbeet", "glossary.html#heartbeat")
+	r.searchManual("quorm", "glossary.html#majority")
+	r.searchManual("what hapens when the leeder crashes", "questions.html#what-happens-when-the-leader-crashes")
 	r.searchManual("how long do the exercises take", "teaching.html#how-long-the-exercises-take")
 	r.typeQuery("note")
 	r.untilTrue(`((marks) => marks.length > 0 && marks.every((mark) => /^not(e|ing)/i.test(mark.textContent)))([...document.querySelectorAll('[role=search] mark')])`)

@@ -4,20 +4,17 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"raftarium/cmd/raftarium/internal/cli/tty"
 	"raftarium/docs/scenarios"
+	"raftarium/web/link"
 )
 
 // mostMatches is the number of results that search prints.
 const mostMatches = 5
-
-// mostHelpBesideAnswers limits the commands and sections of the manual among answers about Raft.
-const mostHelpBesideAnswers = 2
 
 func newSearch(p Program, s Streams) *cobra.Command {
 	return &cobra.Command{
@@ -32,11 +29,11 @@ prints all frequent questions.`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			query := strings.TrimSpace(strings.Join(args, " "))
-			topics, err := helpTopics(p.name(), cmd.Root())
+			pages, err := searchPages(p.name(), cmd.Root())
 			if err != nil {
 				return err
 			}
-			heading, results := searchResults(p.name(), query, topics)
+			heading, results := searchResults(p.name(), query, pages)
 			text := heading + strings.Join(results, "\n")
 			if s.Style.Terminal {
 				size := tty.SizeOf(s.Out)
@@ -51,35 +48,60 @@ prints all frequent questions.`,
 	}
 }
 
+// searchPages returns the commands of a program, and then the sections of its manual.
+func searchPages(program string, root *cobra.Command) (pages []scenarios.Page, err error) {
+	for _, cmd := range root.Commands() {
+		if cmd.IsAvailableCommand() {
+			result := fmt.Sprintf("The command %s\n  %s.\n  how to use it: %s %[1]s --help\n", cmd.Name(), cmd.Short, program)
+			pages = append(pages, scenarios.Page{Heading: cmd.Name(), Context: cmd.Short, Text: cmd.Long, Result: result})
+		}
+	}
+	if ManualSections == nil {
+		return pages, nil
+	}
+
+	sections, err := ManualSections()
+	if err != nil {
+		return nil, fmt.Errorf("reading the manual: %w", err)
+	}
+	for _, s := range sections {
+		title := s.Page
+		if s.Heading != "" {
+			title += ": " + s.Heading
+		}
+		result := fmt.Sprintf("%s\n  in the manual: %s\n  or while `%s web` runs: %smanual/%s\n", title, s.File, program, link.DefaultPage, s.Address)
+		pages = append(pages, scenarios.Page{Heading: cmp.Or(s.Heading, s.Page), Context: s.Page, Text: strings.Join(s.Text, " "), Result: result})
+	}
+	return pages, nil
+}
+
 // searchResults returns the results for a query, or all questions for "".
-func searchResults(program, query string, topics []helpTopic) (heading string, results []string) {
+func searchResults(program, query string, pages []scenarios.Page) (heading string, results []string) {
 	if query == "" {
 		for _, q := range scenarios.Questions() {
 			results = append(results, resultText(program, q.Text, q.Answer, q.Scenario))
 		}
 		return heading, results
 	}
-	matches := scenarios.NewIndex(scenarios.Library()).Rank(query)
-	for _, m := range matches {
-		if q := m.Question; q != nil {
-			results = append(results, resultText(program, q.Text, q.Answer, q.Scenario))
-		} else {
+
+	matches := scenarios.NewIndexWithPages(scenarios.Library(), pages).Rank(query)
+	for _, m := range matches[:min(len(matches), mostMatches)] {
+		switch {
+		case m.Page != nil:
+			results = append(results, m.Page.Result)
+		case m.Question != nil:
+			results = append(results, resultText(program, m.Question.Text, m.Question.Answer, m.Question.Scenario))
+		default:
 			results = append(results, resultText(program, m.Scenario.Title, m.Scenario.Teaches(), m.Scenario.Name))
 		}
 	}
 
-	if len(matches) > 0 && !matches[0].Partial {
-		// The best answer about Raft stays first.
-		named := helpByName(query, topics)
-		results = slices.Insert(results, 1, named[:min(len(named), mostHelpBesideAnswers)]...)
-	} else if help := helpByText(query, topics); len(help) > 0 {
-		results = help
-	} else if len(matches) > 0 {
-		heading = "No direct answer. Closest:\n\n"
-	} else {
+	if len(matches) == 0 {
 		heading = fmt.Sprintf("No scenario, question, command or page fits these words. `%s search` lists the questions.\n", program)
+	} else if matches[0].Partial {
+		heading = "No direct answer. Closest:\n\n"
 	}
-	return heading, results[:min(len(results), mostMatches)]
+	return heading, results
 }
 
 // resultText formats one result. The answer and the scenario may be "".
