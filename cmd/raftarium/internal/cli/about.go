@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/postmortem"
@@ -26,17 +27,20 @@ type storyLine struct {
 
 // subject returns the subject of --about, or the zero value without the flag.
 func subject(o runOptions) (story.Subject, error) {
-	if o.about == "" {
+	if len(o.about) == 0 {
 		return story.Subject{}, nil
 	}
 	if o.asks() {
-		_, err := o.question()
-		return story.Subject{}, err
+		return story.Subject{}, o.checkQuestions()
+	}
+	if len(o.about) > 1 {
+		explained := o.about[slices.IndexFunc(o.about, func(value string) bool { return !isQuestion(value) })]
+		return story.Subject{}, misusef("--about %s cannot be combined with another --about: repeat it only for questions, like --about electable:s3 --about safe:4:2", Quote(explained))
 	}
 	if !o.explain {
 		return story.Subject{}, misusef("--about selects a part of the explanation: add --explain, or ask a question like electable:s3 or safe:4:2")
 	}
-	about, err := story.ParseSubject(o.about)
+	about, err := story.ParseSubject(o.about[0])
 	if err != nil {
 		return about, misuse{fmt.Errorf("--about: %w", err)}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -26,7 +27,8 @@ type answerJSON struct {
 	Warnings  []string `json:"warnings,omitempty"`
 	Note      string   `json:"note,omitempty"`
 
-	text string // for people
+	brief string // the question and the decision, for people
+	text  string // the same with the remarks and the example
 }
 
 type voteJSON struct {
@@ -35,93 +37,126 @@ type voteJSON struct {
 	Reason  string `json:"reason"`
 }
 
-// The questions that are no facts.
-const (
-	aboutPossible    = "possible"
-	aboutCommittable = "committable"
-)
-
-// asks reports whether --about has a question instead of the subject of a story.
-func (o *runOptions) asks() bool {
-	about := strings.ToLower(o.about)
-	return strings.Contains(about, string(script.FactElectable)) || strings.HasPrefix(about, string(script.FactSafe)) || strings.HasPrefix(about, aboutCommittable)
-}
-
-// question reads "electable:s3", "safe:4:2" or "safe:4", or the fact as a scenario has it. For
-// "committable:4:2", it returns the fact of the same entry.
-func (o *runOptions) question() (script.Fact, error) {
-	parts := strings.Fields(strings.ToLower(strings.ReplaceAll(o.about, ":", " ")))
-	if parts[0] == aboutCommittable {
-		parts[0] = string(script.FactSafe)
-	}
-	anyTerm := len(parts) == 2 && parts[0] == string(script.FactSafe)
-	if anyTerm {
-		parts = append(parts, "1")
-	} else if len(parts) == 2 && parts[0] == string(script.FactElectable) {
-		parts[0], parts[1] = parts[1], parts[0]
-	}
-	a, err := script.ParseAction("expect " + strings.Join(parts, " "))
-	e, _ := a.(script.Expect)
-	if err != nil || e.Fact.Not || e.Fact.Kind != script.FactSafe && e.Fact.Kind != script.FactElectable {
-		return e.Fact, misusef("--about: found %q, but a question is like electable:s3, possible, or safe:4:2 and committable:4:2 for index 4 and term 2", o.about)
-	}
-	if anyTerm {
-		e.Fact.Term = 0
-	}
-	if o.at == "" && o.until == "" {
-		return e.Fact, misusef("--about %s asks about one instant: add it, like --at 0s or --at 2.1s", Quote(o.about))
-	}
-	return e.Fact, nil
-}
-
-// answer answers the question of --about. It returns nil if there is none.
-func (r *runner) answer(s *cluster.Session) (*answerJSON, error) {
+// answers answers the questions of --about, in their order. v is the view of s.
+func (r *runner) answers(ctx context.Context, s *cluster.Session, v *cluster.View) ([]answerJSON, error) {
 	if !r.o.asks() || r.interrupted {
 		return nil, nil
 	}
-	f, _ := r.o.question() // checked before the run
-	ask := s.Answer
-	if strings.HasPrefix(strings.ToLower(r.o.about), aboutCommittable) {
-		ask = func(f script.Fact) (cluster.Answer, error) { return s.Committable(raft.Index(f.N), f.Term) }
+	var questions []question
+	for _, value := range r.o.about {
+		q, _ := parseQuestion(value) // checked before the run
+		questions = append(questions, q.expand(v)...)
 	}
-	a, err := ask(f)
+	if len(questions) > maxQuestions {
+		return nil, misusef("--about: these are %d questions, but the limit is %d: name the entries, like safe:4:2", len(questions), maxQuestions)
+	}
+
+	var answers []answerJSON
+	for _, q := range questions {
+		if context.Cause(ctx) != nil {
+			return nil, fmt.Errorf("interrupted after %d of %d answers", len(answers), len(questions))
+		}
+		answer, err := r.answer(s, q)
+		if err != nil {
+			return nil, err
+		}
+		answers = append(answers, *answer)
+	}
+	return answers, nil
+}
+
+// answer answers a question about one server, about one entry, or about the given logs.
+func (r *runner) answer(s *cluster.Session, q question) (*answerJSON, error) {
+	var a cluster.Answer
+	var err error
+	switch q.kind {
+	case aboutPossible:
+		return r.o.possible(r.code, r.sc)
+	case aboutCommittable:
+		a, err = s.Committable(raft.Index(q.fact.N), q.fact.Term)
+	default:
+		a, err = s.Answer(q.fact)
+	}
 	if err != nil {
 		return nil, misusef("--about: %w", err)
 	}
 	return r.o.reply(&a, r.warnings, r.sc.AddedServers(), s.Now().Duration())
 }
 
+// answerKey formats several answers for people. It omits their examples, whose links would fill the
+// screen, and prints each warning only once.
+func answerKey(answers []answerJSON) string {
+	if len(answers) == 0 {
+		return "No log has an entry to ask about.\n"
+	}
+	var parts, remarks []string
+	for _, a := range answers {
+		parts = append(parts, a.brief)
+		for _, remark := range a.remarks() {
+			if !slices.Contains(remarks, remark) {
+				remarks = append(remarks, remark)
+			}
+		}
+	}
+	if slices.ContainsFunc(answers, func(a answerJSON) bool { return a.Scenario != "" }) {
+		remarks = append(remarks, "To see the example for a yes, ask that question alone, like --about electable:s3 or --about safe:4:2.\n")
+	}
+	if len(remarks) > 0 {
+		parts = append(parts, strings.Join(remarks, ""))
+	}
+	return strings.Join(parts, "\n")
+}
+
+// remarks returns a line for each warning and for the note.
+func (a *answerJSON) remarks() (lines []string) {
+	for _, warning := range a.Warnings {
+		lines = append(lines, "warning: "+warning+"\n")
+	}
+	if a.Note != "" {
+		lines = append(lines, "note: "+a.Note+"\n")
+	}
+	return lines
+}
+
 // answerPossible answers --about possible. It needs no run, so it also takes logs that run refuses.
 func answerPossible(ctx context.Context, p Program, o runOptions, changed func(string) bool, s Streams) error {
-	if until, err := parseStop(runOptions{at: o.at, until: o.until}); err != nil {
+	if err := o.checkQuestions(); err != nil {
 		return err
-	} else if until.at != 0 || until.violation != 0 {
-		return misusef("--about possible asks about the given logs at the start: leave out --at and --until")
 	}
 	flags := func(c *script.Config) error { return o.override(c, changed) }
 	sc, err := openScenario(ctx, o.scenario, p, s, flags)
 	if err != nil {
 		return err
 	}
-	if sc == nil || sc.Config.Given.IsZero() {
-		return misusef("--about possible needs a file with given logs, in lines like `log s1 1 1 2`")
+	if sc == nil {
+		return errNoGivenLogs
 	}
 	if err := flags(&sc.Config); err != nil {
 		return err
 	}
-	a, err := cluster.Possible(p.Code, sc)
-	if err != nil {
-		return misuse{flagged(err)}
-	}
-	out, err := o.reply(&a, sc.Remarks(), sc.AddedServers(), 0)
+	out, err := o.possible(p.Code, sc)
 	if err != nil {
 		return err
 	}
 	if o.json {
 		return printJSON(s.Out, outcomes{Answer: out})
 	}
-	_, err = io.WriteString(s.Out, strings.TrimPrefix(out.text, "\n"))
+	_, err = io.WriteString(s.Out, out.text)
 	return err
+}
+
+var errNoGivenLogs = misusef("--about possible needs a file with given logs, in lines like `log s1 1 1 2`")
+
+// possible answers whether Raft can produce the given logs of a scenario.
+func (o *runOptions) possible(code cluster.Code, sc *script.Scenario) (*answerJSON, error) {
+	if sc.Config.Given.IsZero() {
+		return nil, errNoGivenLogs
+	}
+	a, err := cluster.Possible(code, sc)
+	if err != nil {
+		return nil, misuse{flagged(err)}
+	}
+	return o.reply(&a, sc.Remarks(), sc.AddedServers(), 0)
 }
 
 // reply formats an answer, with the warnings and the note on its given logs. Its demonstration
@@ -129,16 +164,11 @@ func answerPossible(ctx context.Context, p Program, o runOptions, changed func(s
 func (o *runOptions) reply(a *cluster.Answer, warnings []string, note string, at time.Duration) (*answerJSON, error) {
 	out := &answerJSON{
 		Question: a.Question, Decision: string(a.Decision), Reason: a.Reason, WhileDown: string(a.WhileDown), Warnings: warnings, Note: note,
-		text: "\n" + a.Question + "\n" + decisionText(a),
+		brief: a.Question + "\n" + decisionText(a),
 	}
+	out.text = out.brief + strings.Join(out.remarks(), "")
 	for _, id := range a.Down {
 		out.Down = append(out.Down, int(id))
-	}
-	for _, warning := range warnings {
-		out.text += "warning: " + warning + "\n"
-	}
-	if note != "" {
-		out.text += "note: " + note + "\n"
 	}
 	for _, v := range a.Votes {
 		out.Votes = append(out.Votes, voteJSON{int(v.Server), v.Granted, v.Reason})

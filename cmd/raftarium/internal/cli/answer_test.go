@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -25,6 +26,15 @@ func TestQuestionsAndPracticeOnTheCommandLine(t *testing.T) {
 		{"run - --at 0s --about electable:s9", 2, "S9 is not in the cluster"},
 		{"run - --at 0s --about safe:x", 2, "like electable:s3"},
 		{"run - --about safe:1", 2, "--at 0s"},
+		{"run - --about safe", 2, "--at 0s"},
+		{"run - --at 0s --about safe:", 2, "like electable:s3"},
+		{"run - --at 0s --about safe --about safe:x", 2, `found "safe:x"`},
+		{"run - --at 0s --about safe --about entry:2", 2, "entry:2 cannot be combined"},
+		{"run - --explain --about entry:1 --about entry:2", 2, "entry:1 cannot be combined"},
+		{"run - --at 1s --about safe --about possible", 2, "write --at 0s"},
+		{"run - --about possible --about possible", 2, "twice"},
+		{"run --at 0s --about safe", 0, "No log has an entry"},
+		{"run --at 10s --about safe", 2, "the limit is 500"},
 		{"practice --questions 1", 0, "practice:1"},
 		{"practice --students 0", 2, "at least 1"},
 		{"run practice:1 --explain", 0, "has won the election"},
@@ -34,6 +44,50 @@ func TestQuestionsAndPracticeOnTheCommandLine(t *testing.T) {
 		status, stdout, stderr := command(t.Context(), program(), figure8c, false, strings.Fields(c.args)...)
 		if status != c.status || !strings.Contains(stdout+stderr, c.want) {
 			t.Errorf("%s: status %d, %s%s", c.args, status, stderr, stdout)
+		}
+	}
+}
+
+// Whichever way a question is asked, it gets the answer that it gets alone.
+func TestAnAnswerKeyHasTheSingleAnswersInOrder(t *testing.T) {
+	ask := func(questions ...string) (answers []answerJSON, text string) {
+		args := []string{"run", "-", "--at", "0s"}
+		for _, q := range questions {
+			args = append(args, "--about", q)
+		}
+		_, text, _ = command(t.Context(), program(), figure8c, false, args...)
+		_, stdout, stderr := command(t.Context(), program(), figure8c, false, append(args, "--json")...)
+		var out outcomes
+		if err := json.Unmarshal([]byte(stdout), &out); err != nil {
+			t.Fatalf("%v: %v: %s", questions, err, stderr)
+		}
+		if out.Answer != nil {
+			out.Answers = append(out.Answers, *out.Answer)
+		}
+		return out.Answers, text
+	}
+
+	for asked, singles := range map[string]string{
+		"electable":                    "electable:s1 electable:s2 electable:s3 electable:s4 electable:s5",
+		"safe":                         "safe:1:1 safe:2:2 safe:2:3 safe:3:4",
+		"committable":                  "committable:1 committable:2:2 committable:2:3 committable:3",
+		"safe:3 possible electable:s4": "safe:3 possible electable:s4",
+	} {
+		var want []answerJSON
+		for single := range strings.FieldsSeq(singles) {
+			answer, _ := ask(single)
+			want = append(want, answer...)
+		}
+		got, text := ask(strings.Fields(asked)...)
+		if !reflect.DeepEqual(got, want) {
+			t.Errorf("%s gives %+v, want %+v", asked, got, want)
+		}
+		for _, a := range want {
+			_, rest, found := strings.Cut(text, a.Question+"\n")
+			if !found || !strings.Contains(rest, a.Reason) {
+				t.Fatalf("the text for %s lacks the answer to %q in\n%s", asked, a.Question, text)
+			}
+			text = rest
 		}
 	}
 }

@@ -23,6 +23,8 @@ type outcomes struct {
 
 	// Answer answers the question of --about.
 	Answer *answerJSON `json:"answer,omitempty"`
+	// Answers takes its place if --about asks several questions.
+	Answers []answerJSON `json:"answers,omitempty"`
 
 	// LinkDiffers reports that the scenario comes from a link that describes a different run.
 	LinkDiffers bool `json:"link_differs,omitempty"`

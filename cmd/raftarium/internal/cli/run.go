@@ -33,7 +33,7 @@ type runOptions struct {
 	json      bool
 	explain   bool
 	solve     bool
-	about     string
+	about     []string
 	at, until string
 	trace     string
 	history   string
@@ -127,11 +127,13 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	if err := cmp.Or(checkOutputs(o, s.Out), o.picture.check(p.Pictures, changed)); err != nil {
 		return err
 	}
-	printsState := o.at != "" || o.until != "" || strings.EqualFold(o.about, aboutPossible)
+	o.about = slices.DeleteFunc(o.about, func(value string) bool { return value == "" })
+	onlyPossible := len(o.about) == 1 && isPossible(o.about[0])
+	printsState := o.at != "" || o.until != "" || onlyPossible
 	if o.solve && printsState {
 		return misusef("--solve searches from the start of the task: leave out --at, --until and --about")
 	}
-	if strings.EqualFold(o.about, aboutPossible) {
+	if onlyPossible {
 		return answerPossible(ctx, p, o, changed, s)
 	}
 	about, err := subject(o)
@@ -156,7 +158,7 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	if o.json {
 		r.narration = s.Err
 	}
-	opt := cluster.Options{Narrate: o.explain && o.about == "", Memory: -1} // the whole process has a limit
+	opt := cluster.Options{Narrate: o.explain && len(o.about) == 0, Memory: -1} // the whole process has a limit
 	if !o.explain {
 		opt.Trace = -1 // no causes are needed
 	}
@@ -199,7 +201,7 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 		interrupted = errors.Join(interrupted, r.addCauses(ctx, rep), r.checkFutures(ctx, &rep.outcomes, changed("for"), spare, memory))
 		interrupted = errors.Join(interrupted, r.checkSolutions(ctx, &rep.outcomes))
 		warnOfSolutions(s.Err, sc.Source.Name, rep.Solutions)
-		if events := r.session.Events(); o.about != "" && !outOfMemory(interrupted) {
+		if events := r.session.Events(); len(o.about) > 0 && !outOfMemory(interrupted) {
 			rep.Story, err = guarded(ctx, func(ctx context.Context) ([]storyLine, error) { return tellStory(ctx, p.Code, sc, about, events) })
 		}
 		if err == nil {
@@ -225,7 +227,7 @@ func (r *runner) printReport(rep *report) error {
 	if r.o.json {
 		return printJSON(r.s.Out, rep)
 	}
-	return cmp.Or(printStory(r.s.Out, r.o.about, rep.Story), rep.print(r.s.Out, r.s.Style))
+	return cmp.Or(printStory(r.s.Out, first(r.o.about), rep.Story), rep.print(r.s.Out, r.s.Style))
 }
 
 // runner is a run in progress.
@@ -297,7 +299,7 @@ func (r *runner) advance(ctx context.Context, end netsim.Time, heap *spare, memo
 
 // narrate writes the new notes since its last call.
 func (r *runner) narrate() {
-	if !r.o.explain || r.o.about != "" {
+	if !r.o.explain || len(r.o.about) > 0 {
 		return
 	}
 	var notes []cluster.Note

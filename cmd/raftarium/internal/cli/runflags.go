@@ -25,8 +25,11 @@ const aboutValues = `  With --explain:
     electable:s3      Can S3 win an election?
     safe:4:2          Can the entry at index 4, of term 2, still be lost?
     committable:4:2   Can that entry still be committed?
+    electable         the same question for every server
+    safe              the same question for every entry; also committable
   For a file with the logs of an exam question:
-    possible          Can Raft produce these logs?`
+    possible          Can Raft produce these logs?
+  Repeat --about to ask several questions.`
 
 func newRun(p Program, s Streams) *cobra.Command {
 	o := runOptions{settings: map[string]*setting{}}
@@ -65,7 +68,7 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 	}
 	f.BoolVar(&o.explain, "explain", false, "describe the run in words, with the causes of each violation")
 	f.BoolVar(&o.solve, "solve", false, "try all moves of a puzzle or a lesson's task, and print a shortest win")
-	f.StringVar(&o.about, "about", "", "explain only this `subject`, like entry:4, or answer an exam question, like electable:s3; --help lists all values")
+	f.StringArrayVar(&o.about, "about", nil, "explain only this `subject`, like entry:4, or answer an exam question, like electable:s3; --help lists all values")
 	f.StringVar(&o.at, "at", "", "stop at this `time`, like 2.1s, and print the state")
 	f.StringVar(&o.until, "until", "", "stop at the first `violation` (violation:2 is the second) and print the state")
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")

@@ -255,7 +255,7 @@ func (r *runner) playTurn(task *lecture.Task, s *cluster.Session, move *lecture.
 	_, told := s.Notes(0)
 	turn.Name = move.Name
 	turn.Effect, err = task.Narrate(s, move)
-	if err != nil || !r.o.explain || r.o.about != "" {
+	if err != nil || !r.o.explain || len(r.o.about) > 0 {
 		return turn, err
 	}
 	notes, _ := s.Notes(told)

@@ -29,7 +29,7 @@ func parseStop(o runOptions) (stop, error) {
 		return stop{}, nil
 	case o.at != "" && o.until != "":
 		return stop{}, misusef("--at and --until both name the instant of the state: give one of the two")
-	case o.about != "" && !o.asks():
+	case len(o.about) > 0 && !o.asks():
 		return stop{}, misusef("this --about explains the whole run: leave out --at and --until")
 	case o.until != "":
 		n, err := parseViolation("--until", o.until)
@@ -105,8 +105,14 @@ func (r *runner) printState(ctx context.Context) (status int, err error) {
 	o.add(r, 0, false)
 	status, o.Whens = worseStatus(status, o.worst), nil // a "when" may still trigger
 	st := state.Of(&v)
-	if o.Answer, err = r.answer(shown); err != nil {
+	answers, err := r.answers(ctx, shown, &v)
+	if err != nil {
 		return status, err
+	}
+	if r.o.asksSeveral() {
+		o.Answers = answers
+	} else if len(answers) > 0 {
+		o.Answer = &answers[0]
 	}
 	if r.o.json {
 		return status, printJSON(r.s.Out, struct {
@@ -118,10 +124,12 @@ func (r *runner) printState(ctx context.Context) (status int, err error) {
 	o.tell(func(format string, args ...any) { fmt.Fprintf(&results, format+"\n", args...) })
 	var parts []string
 	if o.Answer != nil {
-		parts = append(parts, strings.TrimPrefix(o.Answer.text, "\n"))
+		parts = append(parts, o.Answer.text)
+	} else if r.o.asksSeveral() && !r.interrupted {
+		parts = append(parts, answerKey(answers))
 	}
 	// The tables would show the author of an exam only clients that are not part of the question.
-	forExam := hasOnlyLogs(r.sc) && (o.Answer != nil || r.o.picture.view == logsView)
+	forExam := hasOnlyLogs(r.sc) && (len(parts) > 0 || r.o.picture.view == logsView)
 	if !forExam || len(st.Verdict.Violations) > 0 {
 		parts = append(parts, stateText(&st, v.Now))
 	}

@@ -1,0 +1,146 @@
+package cli
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+// The kinds of exam questions that --about asks.
+const (
+	aboutElectable   = string(script.FactElectable)
+	aboutSafe        = string(script.FactSafe)
+	aboutCommittable = "committable"
+	aboutPossible    = "possible"
+)
+
+// maxQuestions limits the answers of one command, because each yes needs a search for an example.
+const maxQuestions = 500
+
+// question is an exam question.
+type question struct {
+	kind string
+	// fact names the server or the entry, unless the question is about all of them or about the given logs.
+	fact script.Fact
+	all  bool
+}
+
+func isPossible(value string) bool { return strings.EqualFold(value, aboutPossible) }
+
+// isQuestion reports whether a value of --about is meant as a question, and not as the subject of an explanation.
+func isQuestion(value string) bool {
+	value = strings.ToLower(value)
+	aboutEntry := strings.HasPrefix(value, aboutSafe) || strings.HasPrefix(value, aboutCommittable)
+	return aboutEntry || strings.Contains(value, aboutElectable) || isPossible(value)
+}
+
+// asks reports whether --about has questions, and nothing else.
+func (o *runOptions) asks() bool {
+	return len(o.about) > 0 && !slices.ContainsFunc(o.about, func(value string) bool { return !isQuestion(value) })
+}
+
+// asksSeveral reports whether --about asks for a list of answers. It does so for "safe" even if the logs have
+// only one entry, so that the form of the output depends only on the command.
+func (o *runOptions) asksSeveral() bool {
+	if !o.asks() {
+		return false
+	}
+	q, _ := parseQuestion(o.about[0])
+	return q.all || len(o.about) > 1
+}
+
+// checkQuestions returns an error if a question is malformed, or does not fit --at and --until.
+func (o *runOptions) checkQuestions() error {
+	until, err := parseStop(*o)
+	if err != nil {
+		return err
+	}
+	afterStart := until.at != 0 || until.violation != 0
+	for _, value := range o.about {
+		q, err := parseQuestion(value)
+		switch {
+		case err != nil:
+			return err
+		case q.kind == aboutPossible && afterStart:
+			return misusef("--about possible asks about the given logs at the start: leave out --at and --until, or write --at 0s")
+		case q.kind != aboutPossible && until == (stop{}):
+			return misusef("--about %s asks about one instant: add it, like --at 0s or --at 2.1s", Quote(value))
+		}
+	}
+	if len(o.about) > 1 && until == (stop{}) {
+		return misusef("--about possible is given twice: ask it once")
+	}
+	return nil
+}
+
+// parseQuestion reads a value for which isQuestion is true, such as "electable", "electable:s3", "safe:4:2"
+// or "safe:4". It also reads a fact as a scenario has it.
+func parseQuestion(value string) (question, error) {
+	parts := strings.Fields(strings.ToLower(strings.ReplaceAll(value, ":", " ")))
+	q := question{kind: parts[0]}
+	if isPossible(value) {
+		return q, nil
+	}
+	// "safe:" is no question about all entries, because a script may have lost the index there.
+	if slices.Contains([]string{aboutElectable, aboutSafe, aboutCommittable}, strings.ToLower(value)) {
+		q.all = true
+		return q, nil
+	}
+
+	if parts[0] == aboutCommittable {
+		parts[0] = aboutSafe // both name an entry in the same way
+	}
+	anyTerm := len(parts) == 2 && parts[0] == aboutSafe
+	if anyTerm {
+		parts = append(parts, "1")
+	} else if len(parts) == 2 && parts[0] == aboutElectable {
+		slices.Reverse(parts)
+	}
+	action, err := script.ParseAction("expect " + strings.Join(parts, " "))
+	expect, _ := action.(script.Expect)
+	q.fact = expect.Fact
+	knownKind := q.fact.Kind == script.FactSafe || q.fact.Kind == script.FactElectable
+	if err != nil || q.fact.Not || !knownKind {
+		return q, misusef("--about: found %q, but a question is like electable:s3, possible, or safe:4:2 and committable:4:2 for index 4 and term 2", value)
+	}
+
+	if q.kind != aboutCommittable {
+		q.kind = string(q.fact.Kind)
+	}
+	if anyTerm {
+		q.fact.Term = 0
+	}
+	return q, nil
+}
+
+// expand returns a question for each server or entry of a view if q is about all of them, and otherwise q alone.
+func (q question) expand(v *cluster.View) (list []question) {
+	switch {
+	case !q.all:
+		list = append(list, q)
+	case q.kind == aboutElectable:
+		for i := range v.Servers {
+			list = append(list, question{kind: q.kind, fact: script.Fact{Kind: script.FactElectable, Server: v.Servers[i].ID}})
+		}
+	default:
+		for _, entry := range entriesOf(v) {
+			list = append(list, question{kind: q.kind, fact: entry})
+		}
+	}
+	return list
+}
+
+// entriesOf returns a fact for each entry in the logs of a view, by index and then by term.
+func entriesOf(v *cluster.View) (entries []script.Fact) {
+	for i := range v.Servers {
+		for _, e := range v.Servers[i].Raft.Log {
+			entries = append(entries, script.Fact{Kind: script.FactSafe, N: int(e.Index), Term: e.Term})
+		}
+	}
+	compare := func(a, b script.Fact) int { return cmp.Or(cmp.Compare(a.N, b.N), cmp.Compare(a.Term, b.Term)) }
+	slices.SortFunc(entries, compare)
+	return slices.CompactFunc(entries, func(a, b script.Fact) bool { return compare(a, b) == 0 })
+}
