@@ -1,11 +1,24 @@
 package script_test
 
 import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
 )
+
+func parse(t *testing.T, text string) *script.Scenario {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), "test")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sc
+}
 
 func TestPastedLogs(t *testing.T) {
 	for _, text := range []string{
@@ -26,6 +39,151 @@ func TestPastedLogs(t *testing.T) {
 	for _, text := range []string{"", "hello", "1 x 2", "1 0", "1 -2", "1 - 2", "log s1 x", strings.Repeat("1\n", 26), strings.Repeat("1 ", 101)} {
 		if g, err := script.ReadLogs(text); err == nil {
 			t.Errorf("%q gives %q", text, g)
+		}
+	}
+}
+
+func TestLogsAsPeopleWriteThem(t *testing.T) {
+	for _, text := range []string{
+		"S1: 1 1 2 (commitIndex 2)\nS2: 1 1\nS3: 1",
+		"| Node | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | | |",
+		"S1: (1,1) (2,1) (3,2)\nS2: (1,1) (2,1)\nS3: (1,1)", "S1：1 1 2\nS2：1 1\nS3：1", "1) 1 1 2\n2) 1 1\n3) 1",
+		"S3: 1\nS1: 1 1 2\nS2: 1 1", "Server 1  1 1 2\nServer 2  1 1\nServer 3  1", "[[1,1,2],[1,1],[1]]",
+		"S1 log: 1 1 2\nS2's log: 1 1\nS3 log: 1", "- **S1**: 1, 1, 2\n- **S2**: 1, 1\n- **S3**: 1",
+		"S1: 1 1 2   currentTerm=4\nS2: 1 1     currentTerm=3\nS3: 1       currentTerm=2", "Three servers\nS1: 1 1 2\nS2: 1 1\nS3: 1",
+		"Question 3:\nS1: 1 1 2\nS2: 1 1\nS3: 1", "(b) 1 1\n(a) 1 1 2\n(c) 1",
+		"servers 3\nlog s1 [1,1,2]\nlog s2 [1,1]\nlog s3 [1]", "servers 3\nS1: 1 1 2\nS2: 1 1\nS3: 1",
+		"S1: 1 1 2\nS2: 1 1\nS3: 1\nat 0s crash s1", "committed 1\nS3: 1\nS1: 1 1 2\nS2: 1 1\nterm s1 2",
+		"Follower (S3): 1\nLeader (S1): 1 1 2\nFollower S2: 1 1", "ann: 1 1 2\nbob: 1 1\neve: 1",
+		"log index  1 2 3\nleader for term 2  1 1 2\n(a) 1 1\n(b) 1", "index 1 2 3\nS1:   1 1 2\nS2:   1 1\nS3:   1",
+		"Server,Log\nS1,1 1 2\nS2,1 1\nS3,1", "Server logs after the crash\nS1: 1 1 2\nS2: 1 1\nS3: 1\nCan S3 win in term 3?",
+		"| Server / Index | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |\n| S3 | 1 | | |",
+	} {
+		if c := parse(t, text).Config; c.Servers != 3 || fmt.Sprint(c.Given.Logs) != "[[1 1 2] [1 1] [1]]" {
+			t.Errorf("%q gives %d servers with %v", text, c.Servers, c.Given.Logs)
+		}
+	}
+	if g := parse(t, "log s1 -\nlog s2 1").Config.Given; fmt.Sprint(g.Logs) != "[[] [1]]" {
+		t.Errorf("a dash gives %v", g.Logs)
+	}
+}
+
+func TestOnlyLogLinesKeepTheDefaultCluster(t *testing.T) {
+	for text, want := range map[string]int{"log s1 [1,1]\nlog s2 1": 5, "S1: 1\nS3: 1\nservers 4": 4, "servers 4\nS1: 1\nS3: 1": 4, "S1: 1\nlog s2 1": 2} {
+		if got := parse(t, text).Config.Servers; got != want {
+			t.Errorf("%q gives %d servers, want %d", text, got, want)
+		}
+	}
+}
+
+func TestPrintedCurrentTermsAreRead(t *testing.T) {
+	for _, text := range []string{
+		"S1 (term 3): 1 1\nS2 (term 2): 1", "S2: 1 (currentTerm=2)\nS1: 1 1 (leader, term 3)", "S1, term 3: 1 1\nS2 in term 2  1",
+		"Leader for term 3  1 1\nFollower (current term: 2): 1", "S1 (term 3): 1 1\nS2: 1\nterm s2 2", "log s1 1 1 (term 3)\nS2 (term 2): 1\ncommitted 0",
+	} {
+		const want = "log s1 1 1\nlog s2 1\nterm s1 3\nterm s2 2\n"
+		pasted, err := script.ReadLogs(text)
+		if g := parse(t, text).Config.Given; g.String() != want || err != nil || pasted.Given.String() != want {
+			t.Errorf("%q gives %q in a file, and %q, %v in the editor", text, g, pasted.Given, err)
+		}
+	}
+}
+
+func TestFilesWithAmbiguousRowsGetOneErrorWithItsLine(t *testing.T) {
+	for _, c := range [][3]string{
+		{"| Server | currentTerm | 1 |\n|---|---|---|\n| S1 | 1 | 1 |\n| S2 | 1 | |", "1", `column "currentterm"`},
+		{"Server,Term,Log\nS1,1,1\nS2,1,1", "1", `column "term"`},
+		{"Server Log commitIndex\nS1 1 1\nS2 1 1", "1", `column "commitindex"`},
+		{"Server\tEpoch\tLog\nS1\t1\t1\nS2\t1\t1", "1", `column "epoch"`},
+		{"currentTerm 1 2\nS1 1 1\nS2 1 1", "1", `column "currentterm"`},
+		{"S1 | 2 | 1 1\nS2 | 2 | 1", "1", "a cell with several terms"},
+		{"index 1 2\nS1: 2 1 1\nS2: 2 1", "2", "the heading ends at index 2"},
+		{"S1: 1\nS2: 1\nS3 and S4: 1", "3", "the label of one server"},
+		{"S1: 1\nS2: 1\nS3-S4 1", "3", "S4 has no row"},
+		{"S1: 1\nS2 (also S3): 1", "2", "S3 has no row"},
+		{"S1: 1\nS2: 1\nOthers: 1", "3", "no row of a server"},
+		{"Leader: 1 1\nFollowers: 1 1", "2", "no row of a server"},
+		{"S1: 1\nS2: 1\nAll are in term 5.", "3", "a current term"},
+		{"S1 (last term 2): 1\nS2: 1", "1", "may be a current term"},
+		{"S1: 1 (term 1) 2 (term 2)\nS2: 1", "1", "one current term"},
+		{"S1 (term 2): 1\nterm s1 3", "2", "line 1 says that already"},
+		{"index  1 2 3\nS1:    1 1\nS2:      1 1", "3", "index 1 is empty"},
+		{"S1: 1 1 1\nS2: 1   1", "2", "index 2 is empty"},
+		{"committed 1\nS1: 1 1 1\nS2: 1   1", "3", "index 2 is empty"},
+		{"S1: 1\nS3: 1\nat 0s crash s1", "2", "leave out server 2"},
+		{"S1: 11\nS2: 1\nat 0s crash s1", "2", "one term or several"},
+		{"Leader: 1 1\n(a) 1\nat 0s crash s1", "1", "each row names one server"},
+		{"| Index | S1 | S2 |\n|---|---|---|\n| 1 | 1 | 1 |\n| 2 | 2 | |", "1", "in columns"},
+		{"S1 S2\n1 1\n2 2", "1", "in columns"},
+	} {
+		_, err := script.Parse(strings.NewReader(c[0]), "f")
+		if err == nil || !strings.HasPrefix(err.Error(), "f:"+c[1]+":") || !strings.Contains(err.Error(), c[2]) || strings.Contains(err.Error(), "\n") {
+			t.Errorf("%q gives %v; want %q in line %s", c[0], err, c[2], c[1])
+		}
+	}
+}
+
+func TestAmbiguousRowsAreRefused(t *testing.T) {
+	for text, cause := range map[string]string{
+		"S1: 1,,2\nS2: 1":                                          "index 2 is empty",
+		"S1\t1\t\t2\nS2\t1":                                        "index 2 is empty",
+		"S1: 1 1 2 (2)\nS2: 1 1 (2)":                               "a number in brackets",
+		"S1: 1₁ 1₂\nS2: 1₁":                                        "a subscript",
+		"Raft cluster (N = 5)\nS1: 1 2\nS2: 1 2\nS3: 1":            "seems to state 5 servers",
+		"A cluster of five servers\nS1: 1 2\nS2: 1 2":              "seems to state 5 servers",
+		"Server  Epoch  Log\nS1      1      1 1\nS2      1      1": `"epoch" has no entries`,
+		"S1: 1\nS1: 1 2":                                           "same label",
+		"S1: 1\nS3: 1":                                             "leave out server 2",
+		"S0: 1\nS1: 1":                                             "count from 1",
+		"S1: 1\n1 2":                                               "only some rows",
+		"S1: (1,2)\nS2: (1,1)":                                     "an index and a term",
+		"[[1,1],[2,1],[3,2]]":                                      "pairs of index and term",
+		"index S1 S2\n1 1 1\n2 1 2":                                "in columns",
+		"follower 1 1 2\nfollower 2 1":                             "end the label with a colon",
+		"S1: 1\nQuestion 3:\nS2: 1":                                "no row of a server",
+		"|Node|1|2|\n|---|\n|1|1|2|\n|2|1||":                       "first column",
+	} {
+		if p, err := script.ReadLogs(text); err == nil || !strings.Contains(err.Error(), cause) {
+			t.Errorf("%q gives %v, %v; want %q", text, p.Given.Logs, err, cause)
+		}
+	}
+}
+
+func TestRandomTextIsReadOrRefused(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 1))
+	pieces := strings.Split("S1/s2/Server/log/leader/term/term 2/S1: 1\n/index 1 2\n/committed 1\n/   /İ/a/é/1/2/12/0/ / /\t/\n/\n/:/：/,/|/(/)/[/]/-/---/#/./*/(x=1)/(x=2)/(é)/ in T2/S1 is down\n/\xff/\u00a0", "/")
+	for range slow.Count(300, 20_000) {
+		text := ""
+		for range 1 + random.IntN(12) {
+			text += pieces[random.IntN(len(pieces))]
+		}
+		if p, err := script.ReadLogs(text); err == nil && slices.Contains(slices.Concat(p.Given.Logs...), 0) {
+			t.Fatalf("%q gives %v", text, p.Given.Logs)
+		}
+		if sc, err := script.Parse(strings.NewReader(text), "f"); err == nil {
+			sc.Warnings()
+		}
+	}
+}
+
+func TestDifferentCommandsGetAWarningInARunAndInTheEditor(t *testing.T) {
+	const rows = "S1: 1(x=2)\nS2: 1(x=3)\nS3: -\n"
+	for _, text := range []string{rows, "servers 3\n" + rows} {
+		pasted, err := script.ReadLogs(text)
+		for _, sentences := range [][]string{parse(t, text).Warnings(), pasted.Remarks} {
+			if err != nil || !strings.Contains(strings.Join(sentences, " "), "Log Matching") {
+				t.Errorf("%q has the warnings %q, %v", text, sentences, err)
+			}
+		}
+	}
+}
+
+func TestStateAndMarkdownAreNoCommandsOrMarks(t *testing.T) {
+	for _, text := range []string{"S1: 1 1 (commitIndex=2)\nS2: 1 1 (commitIndex=1)\nS3: 1", "**Server 1**: 1 1\n**S2:** 1\n**S3** 1"} {
+		sc := parse(t, text)
+		said := strings.Join(sc.Warnings(), " ")
+		if strings.Contains(said, "Log Matching") || strings.Contains(said, "A *") {
+			t.Errorf("%q gives %q", text, said)
 		}
 	}
 }

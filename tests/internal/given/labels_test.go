@@ -101,24 +101,18 @@ func TestTextBesideTheTermsCountsOrGetsItsOwnNote(t *testing.T) {
 	}
 }
 
-func TestDifferentCommandsGetAWarningInARunAndInTheEditor(t *testing.T) {
-	const rows = "S1: 1(x=2)\nS2: 1(x=3)\nS3: -\n"
-	for _, text := range []string{rows, "servers 3\n" + rows} {
-		pasted, err := script.ReadLogs(text)
-		for _, sentences := range [][]string{parse(t, text).Warnings(), pasted.Remarks} {
-			if err != nil || !strings.Contains(strings.Join(sentences, " "), "Log Matching") {
-				t.Errorf("%q has the warnings %q, %v", text, sentences, err)
-			}
-		}
+func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
+	const rows = "S1 (crashed): 1 1\nS2: 1 1\nS3: 1\n"
+	sc := parse(t, rows)
+	sc.Config.For /= 100
+	s := play(t, builtin.Code(), sc)
+	if leads, _ := s.Holds(script.Fact{Kind: script.FactLeads, Server: 2}); !leads || len(sc.Steps) != 1 || sc.Steps[0].Action.String() != "crash s1" {
+		t.Errorf("the steps are %v, and S2 leads: %v", sc.Steps, leads)
 	}
-}
-
-func TestStateAndMarkdownAreNoCommandsOrMarks(t *testing.T) {
-	for _, text := range []string{"S1: 1 1 (commitIndex=2)\nS2: 1 1 (commitIndex=1)\nS3: 1", "**Server 1**: 1 1\n**S2:** 1\n**S3** 1"} {
-		sc := parse(t, text)
-		said := strings.Join(sc.Warnings(), " ")
-		if strings.Contains(said, "Log Matching") || strings.Contains(said, "A *") {
-			t.Errorf("%q gives %q", text, said)
+	pasted, _ := script.ReadLogs(rows)
+	for _, remarks := range [][]string{pasted.Remarks, parse(t, rows+"at 1s heal").Remarks()} {
+		if !strings.Contains(strings.Join(remarks, " "), "does not stop S1") {
+			t.Errorf("the remarks are %q", remarks)
 		}
 	}
 }

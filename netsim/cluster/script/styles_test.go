@@ -1,4 +1,4 @@
-package given
+package script_test
 
 import (
 	"fmt"
@@ -10,7 +10,6 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/tests/builtin"
 )
 
 // logStyle is a way to print logs.
@@ -166,22 +165,6 @@ func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
 			if err != nil || !c.possible && !strings.Contains(strings.Join(sentences, " "), c.reason) {
 				t.Errorf("%q has the warnings %q, %v; want %q", c.text, sentences, err, c.reason)
 			}
-		}
-	}
-}
-
-func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
-	const rows = "S1 (crashed): 1 1\nS2: 1 1\nS3: 1\n"
-	sc := parse(t, rows)
-	sc.Config.For /= 100
-	s := play(t, builtin.Code(), sc)
-	if leads, _ := s.Holds(script.Fact{Kind: script.FactLeads, Server: 2}); !leads || len(sc.Steps) != 1 || sc.Steps[0].Action.String() != "crash s1" {
-		t.Errorf("the steps are %v, and S2 leads: %v", sc.Steps, leads)
-	}
-	pasted, _ := script.ReadLogs(rows)
-	for _, remarks := range [][]string{pasted.Remarks, parse(t, rows+"at 1s heal").Remarks()} {
-		if !strings.Contains(strings.Join(remarks, " "), "does not stop S1") {
-			t.Errorf("the remarks are %q", remarks)
 		}
 	}
 }
