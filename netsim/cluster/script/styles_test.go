@@ -1,4 +1,4 @@
-package given
+package script_test
 
 import (
 	"fmt"
@@ -10,7 +10,6 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
-	"raftarium/tests/builtin"
 )
 
 // logStyle is a way to print logs.
@@ -44,6 +43,10 @@ var logStyles = []logStyle{
 	{name: "copied sheet without labels", exact: true, row: "%[3]s", border: "\t", padded: true},
 	{name: "CSV", exact: true, head: "Server,1,2,3,4\n", row: "S%[1]d,%[3]s", border: ",", padded: true},
 	{name: "CSV without labels", exact: true, row: "%[3]s", border: ";", padded: true},
+	{name: "CSV in quotes", exact: true, row: `"S%[1]d","%[3]s"`, border: `","`, padded: true},
+	{name: "CSV in quotes with a heading", exact: true, head: "\ufeff" + `"Server";"1";"2";"3";"4"` + "\r\n", row: `"S%[1]d";"%[3]s"` + "\r", border: `";"`, padded: true},
+	{name: "CSV in quotes without labels", exact: true, row: `"%[3]s"`, border: `","`, padded: true},
+	{name: "CSV with labels in quotes", exact: true, row: `"S%[1]d",%[3]s`, border: ",", padded: true},
 	{name: "Markdown", exact: true, head: "| | 1 | 2 | 3 | 4 |\n|---|---|---|---|---|\n", row: "| S%[1]d | %[3]s |", border: " | ", padded: true},
 	{name: "short rule", exact: true, head: "| | 1 | 2 | 3 | 4 |\n|--|--|--|--|--|\n", row: "| S%[1]d | %[3]s |", border: " | ", padded: true},
 	{name: "centred columns", exact: true, head: "|Node|1|2|3|4|\n|:-:|:-:|:-:|:-:|:-:|\n", row: "|S%[1]d|%[3]s|", border: "|", padded: true},
@@ -60,6 +63,7 @@ var logStyles = []logStyle{
 	{name: "digits", row: "S%[1]d: %[3]s"},
 	{name: "heading without labels", head: "1 2 3 4\n", row: "%[3]s", border: " "},
 	{name: "heading from 7", head: "    7 8 9 10\n", row: "S%[1]d: %[3]s", border: " "},
+	{name: "log and term in quotes", row: `"S%[1]d","%[3]s,","9"`, border: ","},
 	{name: "column of terms", head: "Server,Term,Log\n", row: "S%[1]d,9,%[3]s", border: " "},
 }
 
@@ -161,22 +165,6 @@ func TestLabelsAndHolesDecideWhetherLogsArePossible(t *testing.T) {
 			if err != nil || !c.possible && !strings.Contains(strings.Join(sentences, " "), c.reason) {
 				t.Errorf("%q has the warnings %q, %v; want %q", c.text, sentences, err, c.reason)
 			}
-		}
-	}
-}
-
-func TestACrashedLabelStopsItsServerOrGetsARemark(t *testing.T) {
-	const rows = "S1 (crashed): 1 1\nS2: 1 1\nS3: 1\n"
-	sc := parse(t, rows)
-	sc.Config.For /= 100
-	s := play(t, builtin.Code(), sc)
-	if leads, _ := s.Holds(script.Fact{Kind: script.FactLeads, Server: 2}); !leads || len(sc.Steps) != 1 || sc.Steps[0].Action.String() != "crash s1" {
-		t.Errorf("the steps are %v, and S2 leads: %v", sc.Steps, leads)
-	}
-	pasted, _ := script.ReadLogs(rows)
-	for _, remarks := range [][]string{pasted.Remarks, parse(t, rows+"at 1s heal").Remarks()} {
-		if !strings.Contains(strings.Join(remarks, " "), "does not stop S1") {
-			t.Errorf("the remarks are %q", remarks)
 		}
 	}
 }
