@@ -260,14 +260,17 @@ func TestLongAttemptsAtTheLessons(t *testing.T) {
 	})
 }
 
-func TestALessonWithoutNoOpsSaysSoFirst(t *testing.T) {
-	eachLesson(t, func(t *testing.T, file shipped.Scenario, _ lesson) {
-		sc := futures(t, file, 0)[0]
-		first := play(t, sc).Stops()[0].Text
-		if slices.Contains(sc.Config.Without, "leader-noop") != strings.Contains(first, "skip the no-op") {
-			t.Errorf("without %v, the first note is %q", sc.Config.Without, first)
+// Without the no-op, a solution may need a client only to give the leader an entry. A student cannot guess that.
+func TestATaskThatNeedsAWriteInPlaceOfTheNoOpSaysSo(t *testing.T) {
+	for i, stops := range courseStops(t) {
+		file := shipped.Library()[1+i]
+		lacksNoOp := slices.Contains(futures(t, file, 0)[0].Config.Without, "leader-noop")
+		needsClient := slices.ContainsFunc(taskIn(t, file).Solution, func(move string) bool { return strings.HasPrefix(move, "C1 ") })
+		task := stops[len(stops)-1].Text
+		if want := lacksNoOp && needsClient; strings.Contains(task, "adds no entry here until a client writes") != want {
+			t.Errorf("%s has the task %q; want a word on the missing no-op: %v", file.Name, task, want)
 		}
-	})
+	}
 }
 
 func TestTheClientsOfASetUpLeaveBeforeTheFirstStop(t *testing.T) {
