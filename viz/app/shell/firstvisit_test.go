@@ -28,12 +28,33 @@ func timeToRead(text string) time.Duration {
 	return time.Duration(utf8.RuneCountInString(text)) * time.Second / 20
 }
 
+// readAt returns the real time at which the user has read a line. If the line only changes the second sentence
+// of a caption, the user needs the time for that sentence, and for the whole caption since its start.
+func (l *listener) readAt(line int) time.Duration {
+	s := l.lines[line]
+	start := line
+	for l.lines[start].kept > 0 {
+		start--
+	}
+	return max(s.at+timeToRead(s.fresh()), l.lines[start].at+timeToRead(s.text))
+}
+
+// captions counts the captions. One whose second sentence follows the picture counts once.
+func (l *listener) captions() (n int) {
+	for _, s := range l.lines {
+		if s.kept == 0 {
+			n++
+		}
+	}
+	return n
+}
+
 // awaitProposal plays until a caption proposes a step, and the user has read it.
 func (l *listener) awaitProposal(want voice.Step) {
 	l.t.Helper()
 	l.until("a proposal", func() bool {
-		last := l.lines[len(l.lines)-1]
-		return last.next != voice.NoStep && l.now-last.at >= timeToRead(last.text)
+		last := len(l.lines) - 1
+		return l.lines[last].next != voice.NoStep && l.now >= l.readAt(last)
 	})
 	if got := l.sentenceNow().Next; got != want {
 		l.t.Fatalf("the caption proposes step %d, want %d:\n%v", got, want, l)
@@ -68,7 +89,7 @@ func visitPatiently(l *listener, hesitation time.Duration) firstVisit {
 
 func (l *listener) words() (n int) {
 	for _, s := range l.lines {
-		n += len(strings.Fields(s.text))
+		n += len(strings.Fields(s.fresh()))
 	}
 	return n
 }
@@ -76,8 +97,9 @@ func (l *listener) words() (n int) {
 // cutShort returns the captions that have gone before they could be read, without an action.
 func (l *listener) cutShort() (texts []string) {
 	for i, next := range l.lines[1:] {
-		if s := l.lines[i]; !next.byAction && next.at-s.at < timeToRead(s.text)-2*tickTime {
-			texts = append(texts, s.text)
+		endsCaption := !next.byAction && next.kept == 0
+		if endsCaption && next.at < l.readAt(i)-2*tickTime {
+			texts = append(texts, l.lines[i].text)
 		}
 	}
 	return texts
@@ -99,9 +121,12 @@ func (l *listener) expectInOrder(patterns ...string) {
 // With -v, the test prints the captions with their real and virtual times.
 func TestTheFirstVisit(t *testing.T) {
 	v := visitPatiently(listenToFreePlay(t, setup.FreePlaySeed), time.Second)
-	t.Logf("%d captions, %d words, a leader after %v, a burst of %v:\n%v", len(v.lines), v.words(), v.leaderAfter.Round(time.Second/10), v.burst.Round(time.Second/10), v.listener)
-	if len(v.lines) > 15 || v.words() > 210 || v.leaderAfter > 8*time.Second || v.burst > 15*time.Second {
+	t.Logf("%d captions, %d words, a leader after %v, a burst of %v:\n%v", v.captions(), v.words(), v.leaderAfter.Round(time.Second/10), v.burst.Round(time.Second/10), v.listener)
+	if v.captions() > 15 || v.words() > 210 || v.leaderAfter > 8*time.Second || v.burst > 15*time.Second {
 		t.Error("want at most 15 captions and 210 words, a leader within 8 s, and a burst of at most 15 s")
+	}
+	if longest := 61 * time.Second; v.now > longest {
+		t.Errorf("the visit takes %v, want at most %v", v.now, longest)
 	}
 	if short := v.cutShort(); short != nil {
 		t.Errorf("the user cannot read %q", short)
@@ -114,9 +139,9 @@ func TestTheFirstVisit(t *testing.T) {
 		}
 	}
 	v.expectInOrder("^Five servers keep copies", "^S4's timer runs out", `^S4 wins term 1 .* Press Fire 5 Appends\.$`,
-		"^Five clients append A", "^S4 commits [A-E] once 3 of 5 servers, a majority,", `in the order of the log. Press Partition, or drag a server away\.$`,
-		"^S4 now reaches only S5", `^Two leaders: .* Press Fire 5 Appends\.$`,
-		"^Five clients append F", "^S4 cannot commit F", `^G, H, I and J timed out and were retried\. .* Press Heal\.$`,
+		"^Five clients append A", "^S4 committed [A-E] once 3 of 5 servers, a majority,", `in the order of the log. Press Partition, or drag a server away\.$`,
+		"^S4 now reaches only S5. The others miss", `^S4 now reaches only S5. S\d asks for votes\.$`, `^Two leaders: .* Press Fire 5 Appends\.$`,
+		"^Five clients append F", "^S4 cannot commit F", `^G, H, I and J timed out and were retried\. S\d committed them\. Press Heal\.$`,
 		"^The network heals", "^S4 hears of term 2", "^S[45] overwrites F", `F takes effect once.* Press Crash leader\.$`)
 
 	v.press(command("crash").intent)
@@ -126,7 +151,7 @@ func TestTheFirstVisit(t *testing.T) {
 	v.note()
 	v.awaitProposal(voice.LoseReply)
 	t.Logf("with the crash:\n%v", v.listener)
-	v.expectInOrder("Press Crash leader", `^S\d crashes`, `^S\d wins term 3 .* Restart S\d\.$`, `^S\d restarts .* Press Lose a reply\.$`)
+	v.expectInOrder("Press Crash leader", `^S\d crashes`, `^S\d wins term 3 .* Restart S\d\.$`, `^S\d restarted .* Press Lose a reply\.$`)
 }
 
 func TestTheFirstElectionOfFreePlayHasOneCandidate(t *testing.T) {
@@ -176,8 +201,8 @@ func TestTheFirstVisitWithOtherSeeds(t *testing.T) {
 	var captions, words, short int
 	for seed := range seeds {
 		v := visitPatiently(listenToFreePlay(t, uint64(seed+1)), time.Duration(seed%6)*time.Second)
-		if len(v.lines) > 19 || v.burst > 15*time.Second {
-			t.Errorf("seed %d has %d captions, and a burst of %v:\n%v", seed+1, len(v.lines), v.burst, v.listener)
+		if v.captions() > 19 || v.burst > 15*time.Second {
+			t.Errorf("seed %d has %d captions, and a burst of %v:\n%v", seed+1, v.captions(), v.burst, v.listener)
 		}
 		for _, text := range v.cutShort() {
 			t.Logf("seed %d: %q becomes false early", seed+1, text)
@@ -187,9 +212,9 @@ func TestTheFirstVisitWithOtherSeeds(t *testing.T) {
 		if stuck == nil {
 			t.Fatalf("seed %d has no entry that cannot commit:\n%v", seed+1, v.listener)
 		}
-		v.expectInOrder("wins term", "commits", "order of the log", "now reaches", "Two leaders", "cannot commit", "commits|can commit", "steps down", "overwrites "+stuck[1])
+		v.expectInOrder("wins term", "committed", "order of the log", "now reaches", "Two leaders", "cannot commit", "committed|can commit", "steps down", "overwrites "+stuck[1])
 		v.expectInOrder("heals", stuck[1]+" takes effect once")
-		captions, words = captions+len(v.lines), words+v.words()
+		captions, words = captions+v.captions(), words+v.words()
 	}
 	t.Logf("%d visits have %.1f captions and %d words on average", seeds, float64(captions)/float64(seeds), words/seeds)
 	if captions > 16*seeds || short > seeds/3 {

@@ -16,17 +16,22 @@ import (
 // listener plays a run without layouts, and records its sentences with their real times.
 type listener struct {
 	*rig
-	now   time.Duration
-	lines []spoken
+	now    time.Duration
+	lines  []spoken
+	onTick func() // it is called after each tick of playing; may be nil
 }
 
 type spoken struct {
 	at, virtual time.Duration
 	text        string
 	unproposed  string // the text when it appeared; a proposal may follow later
+	kept        int    // the length of the first sentence, if that stays from the caption before
 	next        voice.Step
 	byAction    bool // an action has brought it
 }
+
+// fresh returns the part of a caption that the user has not read in the one before.
+func (s spoken) fresh() string { return s.text[s.kept:] }
 
 func listen(t testing.TB, sc *script.Scenario) *listener {
 	l := &listener{rig: openWith(t, wide, Options{Scenario: sc})}
@@ -44,14 +49,18 @@ func listenToSeed(t testing.TB, seed uint64) *listener {
 // note records the sentence if it is new. A later proposal continues a caption.
 func (l *listener) note() {
 	now := l.sentenceNow()
+	kept := 0
 	if len(l.lines) > 0 {
 		last := &l.lines[len(l.lines)-1]
 		if now.Text == last.text || strings.HasPrefix(now.Text, last.unproposed) {
 			last.text, last.next = now.Text, now.Next
 			return
 		}
+		if first := strings.SplitAfter(last.text, ". ")[0]; strings.HasPrefix(now.Text, first) {
+			kept = len(first)
+		}
 	}
-	l.lines = append(l.lines, spoken{at: l.now, virtual: l.view.Now.Duration(), text: now.Text, unproposed: now.Text, next: now.Next})
+	l.lines = append(l.lines, spoken{at: l.now, virtual: l.view.Now.Duration(), text: now.Text, unproposed: now.Text, kept: kept, next: now.Next})
 }
 
 func (l *listener) play(d time.Duration) {
@@ -59,6 +68,9 @@ func (l *listener) play(d time.Duration) {
 		l.model.tick()
 		l.now += tickTime
 		l.note()
+		if l.onTick != nil {
+			l.onTick()
+		}
 	}
 }
 

@@ -1,6 +1,8 @@
 package shell
 
 import (
+	"raftarium/netsim/cluster"
+	"raftarium/viz/internal/caption/speaker"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
@@ -41,6 +43,8 @@ func (o owner) Sentence() string { return o.m.sentenceNow().Text }
 func (o owner) Departed()        { o.m.frozen = 0 }
 func (o owner) Hinted()          { o.m.headline.ScrollTo(widget.ScrollEnd) }
 func (o owner) LimitChanged()    { o.m.explanation.Job().Invalidate() }
+
+func (o owner) Retell(n *cluster.Note) string { return speaker.Retell(o.m.sentenceIn(), n) }
 
 func (o owner) Setting() guide.Setting {
 	m := o.m

@@ -79,7 +79,7 @@ var claims = func() (all []claim) {
 		return v.Server(raft.ID(n[1])).Up && (v.Leader() == nil || int(v.Leader().Raft.Term) < n[2])
 	})
 	add(`(?:got no majority of the votes|before it had a majority) in term (\d+)`, func(v view, n []int, _ []string) bool { return v.Leader() == nil || int(v.Leader().Raft.Term) < n[1] })
-	add(`^S(\d+) commits ([A-Z][a-z]*) once (\d+) of \d+ servers`, func(v view, n []int, w []string) bool {
+	add(`^S(\d+) committed ([A-Z][a-z]*) once (\d+) of \d+ servers`, func(v view, n []int, w []string) bool {
 		for index := range int(v.Server(raft.ID(n[1])).Raft.Commit) {
 			stored := 0
 			for i := range v.Servers {
@@ -106,9 +106,9 @@ var claims = func() (all []claim) {
 		}
 		return n == 1
 	})
-	add(`^C(\d+) (?:asks to append|begins its)`, func(v view, n []int, _ []string) bool { return v.Clients[n[1]-1].Busy })
+	add(`^C(\d+) asks`, func(v view, n []int, _ []string) bool { return v.Clients[n[1]-1].Busy })
 	add(`^S(\d+) crashes`, func(v view, n []int, _ []string) bool { return !v.Server(raft.ID(n[1])).Up })
-	add(`^S(\d+) restarts`, func(v view, n []int, _ []string) bool { return v.Server(raft.ID(n[1])).Up })
+	add(`^S(\d+) restarted`, func(v view, n []int, _ []string) bool { return v.Server(raft.ID(n[1])).Up })
 	add(`^The network heals`, func(v view, _ []int, _ []string) bool { return len(v.Network.Cuts) == 0 })
 	add(`^The clients are done: x is "(\w*)"`, func(v view, _ []int, w []string) bool {
 		return string(v.Leader().KV.Keys[0].Value) == w[1] && !slices.ContainsFunc(v.Clients, func(c cluster.ClientView) bool { return c.Busy })
@@ -236,12 +236,12 @@ func TestCannotCommitIsATruePrediction(t *testing.T) {
 func TestTheSentenceTellsEachKindOfEvent(t *testing.T) {
 	for _, c := range []struct{ header, actions, want string }{
 		{"", "append c1 x A", `^C1 asks to append A to x\.$`},
-		{"", "fire 1 x from A", `^S4 commits A once 3 of 5 servers, a majority, have confirmed it`},
+		{"", "fire 1 x from A", `^S4 committed A once 3 of 5 servers, a majority, had confirmed it`},
 		{"", "lose reply; append c4 x A", `^S4's reply for A is lost`},
 		{"", "lose reply; append c4 x A", `session table.* A takes effect once\.$`},
 		{"without session-table", "lose reply; append c4 x A", `^This run violates the property .exactly once.: each operation`},
 		{"", "crash s4; append c4 x A", `^C4 gets no reply from S4 in time`},
-		{"", "crash s4; restart s4", `^S4 restarts as a follower`},
+		{"", "crash s4; restart s4", `^S4 restarted with its log`},
 		{"", "crash s4 s1 s2", `^No server leads, and none reaches a majority.* Restart a server\.$`},
 		{"", "partition s4 s5 c4 | s1 s2 s3; append c4 x A; 15s; crash leader", `^No server leads, and none reaches a majority.* Press Heal\.$`},
 		{"", "partition s1 c1; append c1 x A", `^C1 still waits for the result of A: it is cut off from the leader, S4`},
@@ -284,7 +284,7 @@ func TestAScenarioTellsTheStepsOfAnOperation(t *testing.T) {
 	}
 	l := listen(t, sc)
 	l.untilSaid(`^S1 is not the leader, so it redirects C1 with A to S4\.$`)
-	l.untilSaid(`^S4 commits A once 3 of 5 servers, a majority, have confirmed it`)
+	l.untilSaid(`^S4 committed A once 3 of 5 servers, a majority, had confirmed it`)
 }
 
 func TestATrueSentenceStaysAndAPauseKeepsIt(t *testing.T) {
@@ -401,10 +401,10 @@ var recordedClaims = func() (all []claim) {
 		campaigns := len(s.Raft.PreVotes) > 0 || s.Raft.Role == raft.Candidate
 		return s.Up && campaigns && int(s.Raft.Term) <= n[2]
 	})
-	add(`^S(\d+) commits .* at index (\d+)\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
+	add(`^S(\d+) committed .* at index (\d+)\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
 		return s.Raft.Role == raft.Leader && int(s.Raft.Commit) >= n[2]
 	})
-	add(`^S(\d+) commits .* once (\d+) of (\d+) (?:servers|voters), a majority, have confirmed it\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
+	add(`^S(\d+) committed .* once (\d+) of (\d+) (?:servers|voters), a majority, had confirmed it\.$`, func(_ view, s *cluster.ServerView, n []int) bool {
 		return s.Raft.Role == raft.Leader && n[3] == len(s.Raft.Config.Voters) && 2*n[2] > n[3] && n[2] <= n[3]
 	})
 	add(`so S(\d+) went back to index (\d+) for it\.$`, func(_ view, s *cluster.ServerView, n []int) bool {

@@ -221,12 +221,12 @@ func (c *captioner) mayQuote(n *cluster.Note) bool {
 	return n.Kind != cluster.NoteOther || c.isRefusal(*n)
 }
 
-// quote returns the text of a note as a caption.
+// quote returns a caption that only names the event of a note.
 func (c *captioner) quote(n *cluster.Note) string {
 	const longest = voice.Longest + 16
 	namesTerms := n.Kind == cluster.NoteCommit && c.options.Hidden.Has(script.PartTerms)
 	if n.Brief != "" && (namesTerms || utf8.RuneCountInString(n.Text) > longest) {
 		return n.Brief + "."
 	}
-	return n.Text + "."
+	return voice.Retell(n, diagnosis.Run{View: &c.view})
 }

@@ -1,6 +1,7 @@
 package sheet_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -89,7 +90,7 @@ func TestCaptionsTellTheEventsAndNothingThatAFigureHides(t *testing.T) {
 		want, absent []string
 	}{
 		"all": {
-			want:   []string{"S1 wins term 1 once it has 2 of 3 votes.", "S1 commits C1's Put", "S2 has refused S3 its vote in term 2: both logs", "S2 wins term 3", "S2 crashes"},
+			want:   []string{"S1 wins term 1 once it has 2 of 3 votes.", "S1 committed C1's Put", "S2 has refused S3 its vote in term 2: both logs", "S2 wins term 3", "S2 crashes"},
 			absent: []string{"author", "violat", "Press", "rule", "times out early"},
 		},
 		"before a question": {
@@ -99,7 +100,7 @@ func TestCaptionsTellTheEventsAndNothingThatAFigureHides(t *testing.T) {
 		},
 		"without terms": {
 			options: scene.Options{Hidden: script.PartTerms},
-			want:    []string{"S3 crashes", "S1 commits entry 2.", "C1 is done"},
+			want:    []string{"S3 crashes", `C1 has asked to set x to "a".`, "S1 commits entry 2.", "C1 is told that its Put of x is done."},
 			absent:  []string{"wins", "term"},
 		},
 	} {
@@ -116,6 +117,25 @@ func TestCaptionsTellTheEventsAndNothingThatAFigureHides(t *testing.T) {
 			if strings.Contains(all, absent) {
 				t.Errorf("%s: the captions have %q:\n%s", name, absent, all)
 			}
+		}
+	}
+}
+
+// The narration spells an operation as a line of a scenario, which a reader of a film has never seen.
+func TestNoCaptionOfALessonHasTheNotationOfAnOperation(t *testing.T) {
+	notation := regexp.MustCompile(`\b(put|get|append|cas) (v|x|y|month)\b|begins: |\(number \d+, try`)
+	for _, lesson := range scenarios.Library() {
+		if !lesson.Lesson() {
+			continue
+		}
+		for _, o := range []scene.Options{{}, {Asking: true}, {Hidden: script.PartTerms}} {
+			last := ""
+			playWithCaptions(t, lesson.Text, o, func(_ *cluster.Session, caption string) {
+				if caption != last && notation.MatchString(caption) {
+					t.Errorf("%s has the caption %q, want the words of free play", lesson.Name, caption)
+				}
+				last = caption
+			})
 		}
 	}
 }

@@ -62,6 +62,11 @@ func (s *Speaker) Sentence(in In) voice.Sentence {
 	return s.voice.Sentence()
 }
 
+// Retell returns a note from before the playhead in the words of the captions: see [voice.Retell].
+func Retell(in In, n *cluster.Note) string {
+	return voice.Retell(n, diagnosis.Run{View: &in.Player.View, Foreign: in.Foreign})
+}
+
 // Follow chooses the sentence anew if anything but playing has changed the run.
 func (s *Speaker) Follow(in In) {
 	p := in.Player

@@ -3,6 +3,7 @@ package voice
 import (
 	"slices"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -10,6 +11,12 @@ import (
 	"raftarium/viz/internal/caption/diagnosis"
 	"raftarium/viz/internal/known"
 )
+
+// mostNamedServers is the length of the longest list of servers in the sentence of an action.
+const mostNamedServers = 9
+
+// heals is the sentence of the action "heal".
+const heals = "The network heals."
 
 // action returns the fact of a user's or a scenario's action.
 func (in *Instant) action(n *cluster.Note) fact {
@@ -21,8 +28,7 @@ func (in *Instant) action(n *cluster.Note) fact {
 	}
 	plain := quote(major, actionTopic, n)
 	servers := n.Named.Servers()
-	const mostNames = 9
-	if len(servers) > mostNames { // a shortened list of them would hide the verb
+	if len(servers) > mostNamedServers { // a shortened list of them would hide the verb
 		plain = say(major, actionTopic, append(plain.wordings, compose("The action \u201c%v\u201d applies to %v servers.", n.Action, len(servers)))...)
 	}
 	single := len(servers) == 1
@@ -47,8 +53,8 @@ func (in *Instant) action(n *cluster.Note) fact {
 			return say(major, actionTopic, compose("%v It keeps only its disk: its term, its vote and its log.", crashes), crashes).by(servers[0])
 		}
 	case script.Restart{}.Verb():
-		if single && n.Says == cluster.SaysRestart && in.FollowsRaft() {
-			return in.restart(n, servers[0])
+		if in.restoresLogs(n) {
+			return in.restart(n)
 		}
 	case script.Pause{}.Verb():
 		if single {
@@ -61,7 +67,7 @@ func (in *Instant) action(n *cluster.Note) fact {
 		if single {
 			return say(major, actionTopic, compose("%v times out.", servers[0])).by(servers[0])
 		}
-		if len(servers) > 1 && len(servers) <= mostNames {
+		if len(servers) > 1 && len(servers) <= mostNamedServers {
 			return say(major, actionTopic, compose("%v time out.", list(servers)))
 		}
 	case script.LoseReply{}.Verb():
@@ -69,7 +75,7 @@ func (in *Instant) action(n *cluster.Note) fact {
 		return plain.while(func(in *Instant) bool { return !in.droppedSince(at) })
 	case script.Heal{}.Verb():
 		if len(servers) > 0 {
-			return say(major, actionTopic, compose("The network heals."))
+			return say(major, actionTopic, compose(heals))
 		}
 	default:
 		if n.Says == cluster.SaysOperationBegins || n.Says == cluster.SaysOperationWaits {
@@ -84,7 +90,8 @@ func (in *Instant) isCutOff(l *cluster.ServerView) bool {
 	return diagnosis.IsRunning(l) && !l.Quorum && !in.LosesEverything() && known.Faults(in.View)
 }
 
-// cutOffLeader tells the effect of a partition on the leader. It stays until another server leads.
+// cutOffLeader tells the effect of a partition on the leader. It stays until another server leads, and
+// its second sentence follows the election on the other side.
 func (in *Instant) cutOffLeader(l *cluster.ServerView) fact {
 	id, r, reached := l.ID, in.Reach(l), in.reachedVoters(l)
 	reaches := compose("%v now %v %v.", id, reachVerb(r), in.namingReached(r, reached))
@@ -92,24 +99,47 @@ func (in *Instant) cutOffLeader(l *cluster.ServerView) fact {
 	if r.Outgoing == r.TwoWay {
 		wordings = slices.Insert(wordings, 0, compose("%v The others miss its heartbeats.", reaches))
 	}
-	f := say(major, actionTopic, wordings...).byMinority(id).withDisplay(displayUntilFalse)
-	f.renew = f.withoutSubjectInAnElection
+	beforeElection := say(major, actionTopic, wordings...).byMinority(id).withDisplay(displayUntilFalse)
+
+	f := beforeElection
+	f.renew = func(in *Instant) fact {
+		campaign, first := in.campaignOfTheMajority()
+		if first == raft.None {
+			return beforeElection
+		}
+		return say(major, actionTopic, compose("%v %v", reaches, campaign)).by(first).withDisplay(displayUntilFalse)
+	}
 	return f.while(func(in *Instant) bool {
 		l := in.Leader()
 		return in.isCutOff(l) && l.ID == id && in.Reach(l) == r && slices.Equal(in.reachedVoters(l), reached)
 	})
 }
 
-// withoutSubjectInAnElection removes the subject of a fact while a server with a quorum asks for votes.
-// The ring around the subject would draw the eye away from that election.
-func (f fact) withoutSubjectInAnElection(in *Instant) fact {
-	campaigns := func(s cluster.ServerView) bool {
-		return s.Quorum && (s.Raft.Role == raft.Candidate || len(s.Raft.PreVotes) > 0)
+// campaignOfTheMajority names the servers with a quorum that ask for votes, or else those that ask for
+// pre-votes. first is None if there are none. The sentence is short, because an election lasts only two hops.
+func (in *Instant) campaignOfTheMajority() (_ phrase, first raft.ID) {
+	var candidates, preCandidates []raft.ID
+	for i := range in.Servers {
+		switch s := &in.Servers[i]; {
+		case !s.Quorum || !diagnosis.IsRunning(s):
+		case s.Raft.Role == raft.Candidate:
+			candidates = append(candidates, s.ID)
+		case len(s.Raft.PreVotes) > 0:
+			preCandidates = append(preCandidates, s.ID)
+		}
 	}
-	if slices.ContainsFunc(in.Servers, campaigns) {
-		return f.by(raft.None)
+
+	askers, wanted := candidates, "votes"
+	if len(candidates) == 0 {
+		askers, wanted = preCandidates, "pre-votes"
 	}
-	return f
+	switch len(askers) {
+	case 0:
+		return phrase{}, raft.None
+	case 1:
+		return compose("%v asks for %v.", askers[0], wanted), askers[0]
+	}
+	return compose("%v ask for %v.", list(askers), wanted), askers[0]
 }
 
 // reachedVoters returns the other voters to which a leader is connected.
@@ -139,26 +169,6 @@ func (in *Instant) waitAfterPartition() fact {
 		f = say(major, actionTopic, compose("%v %v", cutOff[len(cutOff)-1], waits)).by(l.ID)
 	}
 	return f.while(func(in *Instant) bool { return in.Waits })
-}
-
-// restart names the state with which a single server starts. A leader soon replaces an old term, so
-// the sentence tells that too.
-func (in *Instant) restart(n *cluster.Note, id raft.ID) fact {
-	text := compose("%v restarts as a follower, with the term, the vote and the log from its disk.", id)
-	if emptyDisk := n.Term == 0 && n.Index == 0; emptyDisk {
-		text = compose("%v restarts as a follower. Its disk is empty, so it has no term, no vote and no log.", id)
-	} else if l := in.Leader(); in.sendsHeartbeatsTo(l, id) && l.Raft.Term > n.Term {
-		text = compose("%v restarts as a follower, with term %v from its disk, and then learns of term %v.", id, n.Term, l.Raft.Term)
-	}
-	return say(major, actionTopic, text, compose("%v restarts.", id)).by(id)
-}
-
-// sendsHeartbeatsTo reports whether the heartbeats of a leader, which may be nil, reach another voter.
-func (in *Instant) sendsHeartbeatsTo(l *cluster.ServerView, id raft.ID) bool {
-	if l == nil || l.ID == id || in.HasObstacle(l) {
-		return false
-	}
-	return slices.Contains(in.reachedVoters(l), id)
 }
 
 // droppedSince reports whether an action has dropped a message after a time.
@@ -224,11 +234,25 @@ func (in *Instant) invocation(n *cluster.Note) fact {
 
 // beginning names the present operation of a client.
 func beginning(c *cluster.ClientView) fact {
-	id, seq, key := c.ID, c.Seq, keyText(c.Op.Key)
+	id, seq := c.ID, c.Seq
 	op := operationNoun(id, seq, c.Op)
-	text := compose("%v begins %v on the key %v.", id, op.owned(), key)
-	if op.letter != "" {
-		text = compose("%v asks to append %v to %v.", id, op, key)
-	}
+	text := compose("%v asks %v.", id, request(op, c.Op))
 	return say(major, actionTopic, text).about(op).stating(id, seq).while(func(in *Instant) bool { return in.isOutstanding(id, seq) })
+}
+
+// request spells an operation after the verb "asks": `to set x to "a"`. name is the noun of the operation.
+func request(name noun, op kv.Op) phrase {
+	key := keyText(op.Key)
+	switch op.Kind {
+	case kv.Get:
+		return compose("for the value of %v", key)
+	case kv.Put:
+		return compose("to set %v to %v", key, valueText(op.Value))
+	case kv.Append:
+		if name.letter == "" {
+			return compose("to append %v to %v", valueText(op.Value), key)
+		}
+		return compose("to append %v to %v", name, key)
+	}
+	return compose("for a %v on the key %v", name.kind, key)
 }

@@ -8,7 +8,11 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
+
+// otherSide is the second sentence about a leader that is cut off. It has three submatches: see fitsTheOtherSide.
+const otherSide = `(?:(. The others miss its heartbeats)|. SERVERS asks? for (votes|pre-votes))?`
 
 var actionClaims = []claim{
 	{name: "crash", pattern: `S# crashes. It keeps only its disk: its term, its vote and its log`,
@@ -16,41 +20,48 @@ var actionClaims = []claim{
 			_, ok := did[script.Crash](p)
 			return ok && p.action.before[m.server(1)].Up && !p.server(m.server(1)).Up
 		}},
-	{name: "restart", pattern: `S# restarts as a follower, with the term, the vote and the log from its disk`,
+	{name: "restart", pattern: `S# restarted with its log from disk`, holds: hasRestarted},
+	{name: "restart before the commit index", pattern: `S# restarted with its log from disk. The leader will tell it how much is committed`,
 		holds: func(p *player, m match) bool {
-			was := p.action.before[m.server(1)]
-			return !was.Up && was.Term > 0 && p.server(m.server(1)).Up
-		}},
-	{name: "restart in an old term", pattern: `S# restarts as a follower, with term # from its disk, and then learns of term #`,
-		happened: func(p *player, m match) bool {
-			leadsAndReaches := func(s *cluster.ServerView) bool {
-				return leading(s) && s.Raft.Term == m.term(3) && p.connected(m.server(1), s)
+			s := p.server(m.server(1))
+			canTell := func(l *cluster.ServerView) bool {
+				return leading(l) && l.Raft.Term >= s.Raft.Term && l.Raft.Commit > s.Raft.Commit && p.connected(s.ID, l)
 			}
-			return m.term(2) < m.term(3) && p.count(leadsAndReaches) == 1
-		},
-		holds: func(p *player, m match) bool {
-			was := p.action.before[m.server(1)]
-			return !was.Up && was.Term == m.term(2) && p.server(m.server(1)).Up
+			return hasRestarted(p, m) && p.knowsNoCommit(s.ID) && p.count(canTell) > 0
 		}},
-	{name: "empty restart", pattern: `S# restarts as a follower. Its disk is empty, so it has no term, no vote and no log`,
+	{name: "restart without a leader", pattern: `S# restarted with its log from disk. It does not know yet how much is committed`,
+		holds: func(p *player, m match) bool { return hasRestarted(p, m) && p.knowsNoCommit(m.server(1)) }},
+	{name: "restart with the commit index", pattern: `S# restarted with its log from disk. It now knows how much is committed`,
+		holds: func(p *player, m match) bool {
+			told := delivered(p, 0, m.server(1), func(a *raft.AppendEntries) bool { return a.Commit > 0 })
+			return hasRestarted(p, m) && told.At >= p.action.at && p.server(m.server(1)).Raft.Commit > 0
+		}},
+	{name: "restart of several", pattern: `(?:SERVERS|COUNT servers) restarted with their logs from disk(. They do not know yet how much is committed)?`,
+		holds: func(p *player, m match) bool {
+			restarted := serversIn(p.action.text)
+			isWrong := func(id raft.ID) bool { return p.action.before[id].Up || (m[3] != "" && !p.knowsNoCommit(id)) }
+			isNamed := slices.Equal(serversIn(m[1]), restarted) || m.number(2) == len(restarted)
+			return isNamed && !slices.ContainsFunc(restarted, isWrong)
+		}},
+	{name: "empty restart", pattern: `S# restarted. Its disk was empty, so it had no term, no vote and no log`,
 		holds: func(p *player, m match) bool {
 			was := p.action.before[m.server(1)]
 			return !was.Up && was.Term == 0 && was.Stored == 0 && p.server(m.server(1)).Up
 		}},
-	{name: "cut-off leader", pattern: `S# now LINKS(. The others miss its heartbeats)?`, obstacle: true,
+	{name: "cut-off leader", pattern: `S# now LINKS` + otherSide, obstacle: true,
 		holds: func(p *player, m match) bool {
 			id := m.server(1)
-			othersMissIt := m[5] == "" || p.links(id, "reaches") == m.number(3)
-			return leading(p.server(id)) && running(p.server(id)) && p.isMinority(id, m, 2) && othersMissIt && !p.movedOnlyClients()
+			fits := p.fitsTheOtherSide(id, m.number(3), m[5:])
+			return leading(p.server(id)) && running(p.server(id)) && p.isMinority(id, m, 2) && fits && !p.movedOnlyClients()
 		}},
 	{name: "cut-off leader with names", obstacle: true,
-		pattern: `S# now (reaches|hears from|has two-way links to) (no other server|only S\d[S\d, and]*)(. The others miss its heartbeats)?`,
+		pattern: `S# now (reaches|hears from|has two-way links to) (no other server|only S\d[S\d, and]*)` + otherSide,
 		holds: func(p *player, m match) bool {
 			id, named := m.server(1), append(serversIn(m[3]), m.server(1))
 			isRight := func(s *cluster.ServerView) bool { return p.connected(id, s) == slices.Contains(named, s.ID) }
-			othersMissIt := m[4] == "" || p.links(id, "reaches") == len(named)
+			fits := p.fitsTheOtherSide(id, len(named), m[4:])
 			counts := match{m[2], strconv.Itoa(len(named)), strconv.Itoa(len(p.view.Servers))}
-			return leading(p.server(id)) && p.count(isRight) == p.size() && p.isMinority(id, counts, 0) && othersMissIt && !p.movedOnlyClients()
+			return leading(p.server(id)) && p.count(isRight) == p.size() && p.isMinority(id, counts, 0) && fits && !p.movedOnlyClients()
 		}},
 	{name: "moved clients", pattern: `(C\d[C\d, and]*) (?:is|are) now (?:on the side of SERVERS|cut off from all servers)`,
 		holds: func(p *player, m match) bool {
@@ -104,16 +115,49 @@ var actionClaims = []claim{
 			a, ok := did[script.Fire](p)
 			return ok && slices.Contains(p.action.busy[:a.N], true)
 		}},
-	{name: "operation begins", pattern: `C# (?:asks to append|begins) NOUN (?:to|on the key) KEY`,
+	{name: "operation begins", pattern: `C# asks (?:to append VALUE to|to set KEY to|for the value of|for a compare-and-swap on the key) KEY`,
 		holds: func(p *player, m match) bool {
 			a, ok := did[script.Do](p)
-			return ok && a.Client == m.client(1) && spells(m[3], a.Op.Key) && p.isWaiting(a.Client, m[2])
+			words := map[kv.Kind]string{kv.Append: "to append", kv.Put: "to set", kv.Get: "for the value", kv.CompareAndSwap: "for a compare"}
+			key, value := m[4], m[2]
+			if a.Op.Kind == kv.Put {
+				key, value = m[3], m[4]
+			}
+			isSpelled := strings.Contains(m[0], "asks "+words[a.Op.Kind]) && spells(key, a.Op.Key) && (value == "" || spells(value, a.Op.Value))
+			return ok && a.Client == m.client(1) && isSpelled && p.view.Client(a.Client).Busy
 		}},
 	{name: "operation waits", pattern: `C# is busy, so its new operation waits`,
 		holds: func(p *player, m match) bool {
 			a, ok := did[script.Do](p)
 			return ok && a.Client == m.client(1) && p.view.Client(a.Client).Busy && p.view.Client(a.Client).Queued > 0
 		}},
+}
+
+// hasRestarted checks the server in the first submatch.
+func hasRestarted(p *player, m match) bool {
+	was := p.action.before[m.server(1)]
+	return !was.Up && was.Term > 0 && p.server(m.server(1)).Up
+}
+
+// knowsNoCommit reports whether the first entry after a server's snapshot is committed, and the server does not know it.
+func (p *player) knowsNoCommit(id raft.ID) bool {
+	s := &p.server(id).Raft
+	return s.Commit <= s.Snapshot.Index && s.Last() > s.Commit && p.committedIn[s.Commit+1] != 0
+}
+
+// fitsTheOtherSide checks the submatches of otherSide for a leader that reaches some servers.
+func (p *player) fitsTheOtherSide(leader raft.ID, reached int, m match) bool {
+	missHeartbeats, askers, wanted := m[0] != "", serversIn(m[1]), m[2]
+	isCandidate := func(s *cluster.ServerView) bool { return running(s) && s.Quorum && s.Raft.Role == raft.Candidate }
+	if missHeartbeats {
+		return p.links(leader, "reaches") == reached && p.count(isCandidate) == 0
+	}
+	return !slices.ContainsFunc(askers, func(id raft.ID) bool {
+		if wanted == "pre-votes" {
+			return len(p.server(id).Raft.PreVotes) == 0
+		}
+		return !isCandidate(p.server(id))
+	})
 }
 
 // movedOnlyClients reports whether the last action is a partition that has changed links of clients, and no others.

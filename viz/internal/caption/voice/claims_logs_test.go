@@ -10,7 +10,7 @@ import (
 )
 
 // olderEntry has two submatches: a noun, which may be empty, and a term.
-const olderEntry = `(?:An older entry|NOUN), from term #, commits with it`
+const olderEntry = `(?:An older entry|NOUN), from term #, committed with it`
 
 // commitsWith reports whether an entry of an earlier term was committed together with the subject.
 func (p *player) commitsWith(noun, olderNoun string, term raft.Term) bool {
@@ -29,7 +29,7 @@ func confirms(r *netsim.Record, follower, leader raft.ID, e *raft.Entry) bool {
 }
 
 var logClaims = []claim{
-	{name: "commit", pattern: `S# commits NOUN once # of # UNIT(?:, a majority,)? have confirmed it(?:. ` + olderEntry + `)?`, count: 3,
+	{name: "commit", pattern: `S# committed NOUN once # of # UNIT(?:, a majority,)? had confirmed it(?:. ` + olderEntry + `)?`, count: 3,
 		happened: func(p *player, m match) bool {
 			leader, e := p.server(m.server(1)), p.subjectEntry(m[2])
 			if e == nil || leader.Raft.Commit < e.Index || e.Term != leader.Raft.Term {
@@ -45,10 +45,10 @@ var logClaims = []claim{
 			return (ownWrite == 0 || ownWrite == 1) && p.isMajority(m.number(3)) && (m[6] == "" || p.commitsWith(m[2], m[5], m.term(6)))
 		},
 		holds: func(p *player, m match) bool { return leading(p.server(m.server(1))) && m.number(4) == p.size() }},
-	{name: "commit of an older entry", pattern: `S# commits NOUN. ` + olderEntry,
+	{name: "commit of an older entry", pattern: `S# committed NOUN. ` + olderEntry,
 		happened: func(p *player, m match) bool { return p.commitsWith(m[2], m[3], m.term(4)) },
 		holds:    func(p *player, m match) bool { return leading(p.server(m.server(1))) }},
-	{name: "commit without a reason", pattern: `S# commits NOUN at index #`,
+	{name: "commit without a reason", pattern: `S# committed NOUN at index #`,
 		holds: func(p *player, m match) bool {
 			s, e := p.server(m.server(1)), p.subjectEntry(m[2])
 			return leading(s) && e != nil && e.Index == m.index(3) && s.Raft.Commit >= e.Index

@@ -38,6 +38,23 @@ func (p *player) timedOutOperations() (retries []*kv.Request) {
 	return retries
 }
 
+// nounsOf splits a list such as "A, B and C".
+func nounsOf(list string) []string {
+	return strings.Split(strings.ReplaceAll(list, " and ", ", "), ", ")
+}
+
+// hasExecutedAll reports whether no client waits for the execution of an operation in a list of nouns.
+func (p *player) hasExecutedAll(nouns string) bool {
+	for _, noun := range nounsOf(nouns) {
+		for _, c := range p.view.Clients {
+			if p.isWaiting(c.ID, noun) && c.TimedOut && p.view.Service.Find(c.ID, c.Seq) == nil {
+				return false
+			}
+		}
+	}
+	return true
+}
+
 var operationClaims = []claim{
 	{name: "redirect", pattern: `S# is not the leader, so it redirects C# with NOUN to S#`, holds: doesNotLead,
 		happened: func(p *player, m match) bool {
@@ -61,7 +78,7 @@ var operationClaims = []claim{
 	{name: "retries at the leader", pattern: `(?:COUNT requests|(.+)) timed out and (?:was|were) retried. S#'s majority can commit (?:it|them)`,
 		happened: func(p *player, m match) bool {
 			retried := p.timedOutOperations()
-			for noun := range strings.SplitSeq(strings.ReplaceAll(m[2], " and ", ", "), ", ") {
+			for _, noun := range nounsOf(m[2]) {
 				isNamed := func(r *kv.Request) bool { return names(noun, r.Client, r.Op) }
 				if noun != "" && !slices.ContainsFunc(retried, isNamed) {
 					return false
@@ -70,8 +87,18 @@ var operationClaims = []claim{
 			return len(retried) >= m.number(1) && p.view.Now.Sub(p.lastCommit) <= newsAge
 		},
 		holds: func(p *player, m match) bool {
-			return runsAndLeads(p.server(m.server(3))) && p.hasQuorum(p.server(m.server(3)))
+			l := p.server(m.server(3))
+			return runsAndLeads(l) && p.hasQuorum(l) && (m[2] == "" || !p.hasExecutedAll(m[2]))
 		}},
+	{name: "committed retries", pattern: `(?:COUNT requests|(.+)) timed out and (?:was|were) retried. S# committed (?:it|them)`,
+		happened: func(p *player, m match) bool {
+			isWrong := func(noun string) bool {
+				retry := delivered(p, 0, 0, func(r *kv.Request) bool { return r.Try > 1 && names(noun, r.Client, r.Op) })
+				return retry.ID == 0 || p.lastExecution(noun) == nil
+			}
+			return m[2] == "" || !slices.ContainsFunc(nounsOf(m[2]), isWrong)
+		},
+		holds: func(p *player, m match) bool { return runsAndLeads(p.server(m.server(3))) }},
 	{name: "given up", pattern: `C# gets no result for NOUN from S#, and does not retry`,
 		happened: func(p *player, m match) bool {
 			op := p.sentence.Subject.Operation

@@ -34,7 +34,8 @@ type fact struct {
 	followsOverwrite bool
 	at               netsim.Time         // of its event
 	holds            func(*Instant) bool // nil if the sentence cannot become false
-	// renew returns the fact with its present numbers. It is nil if they cannot change.
+	// renew returns the fact with the words and the subject for the present picture. It is nil if they
+	// cannot change.
 	renew func(*Instant) fact
 }
 

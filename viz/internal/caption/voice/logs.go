@@ -64,22 +64,23 @@ type commitment struct {
 }
 
 // fact describes a commit with the confirmations that were enough for it. Soon all servers store the
-// entry, so a count of the copies would hide that a majority suffices.
+// entry, so a count of the copies would hide that a majority suffices. It is in the past tense, because the
+// next entries of a burst commit before anybody can read it.
 func (c commitment) fact(in *Instant) fact {
 	entry := entryNoun(&c.entry)
 	if c.entry.Kind == raft.EntryNoOp && c.entry.Term == c.term {
 		entry.name = "its no-op"
 	}
-	commits := compose("%v commits %v", c.leader, entry)
+	commits := compose("%v committed %v", c.leader, entry)
 	if c.confirmed == 0 {
 		return describe(compose("%v at index %v.", commits, entry.index)).by(c.leader).about(entry)
 	}
 	once := compose("%v once %v of %v", commits, c.confirmed, total(in.Group(c.voters)))
-	wordings := []phrase{compose("%v, a majority, have confirmed it.", once), compose("%v have confirmed it.", once)}
+	wordings := []phrase{compose("%v, a majority, had confirmed it.", once), compose("%v had confirmed it.", once)}
 	if c.older.name != "" { // its own copies would not be enough (§5.4.2)
-		older := compose("%v, from term %v, commits with it.", c.older.capitalized(), c.older.term)
+		older := compose("%v, from term %v, committed with it.", c.older.capitalized(), c.older.term)
 		if c.older.name == entry.name { // such as the first entry of a retried operation
-			older = compose("An older entry, from term %v, commits with it.", c.older.term)
+			older = compose("An older entry, from term %v, committed with it.", c.older.term)
 		}
 		wordings = []phrase{compose("%v %v", wordings[1], older), compose("%v. %v", commits, older), wordings[1]}
 	}

@@ -6,6 +6,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
+	"raftarium/raft"
 	"raftarium/viz/internal/caption/diagnosis"
 	"raftarium/viz/internal/known"
 )
@@ -29,10 +30,14 @@ func (in *Instant) operationNews(i int) fact {
 		return quote(routine, topic{kind: topicAnswer}, n).while(func(in *Instant) bool { return diagnosis.IsRunning(in.Server(id)) })
 	case cluster.SaysGivenUp:
 		op := operationNoun(n.Client, n.Seq, n.Op)
-		text := compose("%v gets no result for %v from %v, and does not retry.", n.Client, op.owned(), n.Server)
-		return say(major, topic{kind: topicResult, subject: op.subject}, text).by(n.Server).withTone(Warning).about(op)
+		return say(major, topic{kind: topicResult, subject: op.subject}, givesUp(n, op)).by(n.Server).withTone(Warning).about(op)
 	}
 	return fact{}
+}
+
+// givesUp returns the sentence of a client that tries only one server, and gets no result from it.
+func givesUp(n *cluster.Note, op noun) phrase {
+	return compose("%v gets no result for %v from %v, and does not retry.", n.Client, op.owned(), n.Server)
 }
 
 // outstanding returns an operation that its client waits for.
@@ -77,11 +82,16 @@ func (in *Instant) redirect(n *cluster.Note) fact {
 func (in *Instant) lostReply(n *cluster.Note) fact {
 	client, seq := n.Client, n.Seq
 	op := operationNoun(client, seq, n.Op)
-	f := say(minor, topic{kind: topicLostReply}, compose("%v's reply for %v is lost, so %v does not know the outcome.", n.Server, op, client))
+	f := say(minor, topic{kind: topicLostReply}, replyIsLost(n, op))
 	if n.Because == cluster.BecauseDropped { // the user waits for this loss
 		f.rank, f.topic = major, eventTopic(n)
 	}
 	return f.by(n.Server).withTone(Warning).about(op).while(func(in *Instant) bool { return in.isOutstanding(client, seq) })
+}
+
+// replyIsLost returns the sentence of lostReply.
+func replyIsLost(n *cluster.Note, op noun) phrase {
+	return compose("%v's reply for %v is lost, so %v does not know the outcome.", n.Server, op, n.Client)
 }
 
 // retry returns the fact of the request at an index, if it follows a timeout.
@@ -119,18 +129,36 @@ func (in *Instant) retriesAtLeader(l *cluster.ServerView, first noun) fact {
 	id := l.ID
 	term := l.Raft.Term
 	r := in.Reach(l)
-	const several = "%v timed out and were retried. %v's majority can commit them."
-	wordings := []phrase{
-		compose(several, list(retried), id),
-		compose(several, openingNumber(len(retried))+" requests", id),
+	tell := func(in *Instant) fact {
+		return say(major, topic{kind: topicCommit, term: term, retried: true}, in.retryWordings(retried, id)...).by(id)
 	}
-	if len(retried) == 1 {
-		wordings = []phrase{compose("%v timed out and was retried. %v's majority can commit it.", retried[0], id)}
-	}
-	return say(major, topic{kind: topicCommit, term: term, retried: true}, wordings...).by(id).while(func(in *Instant) bool {
+	f := tell(in)
+	f.renew = tell
+	return f.while(func(in *Instant) bool {
 		l := in.Server(id)
 		return diagnosis.LeadsTerm(l, term) && in.Reach(l) == r && !in.HasObstacle(l)
 	})
+}
+
+// retryWordings tells that some operations were retried, and whether a leader has committed all of them by now.
+func (in *Instant) retryWordings(retried []noun, leader raft.ID) []phrase {
+	isUncommitted := func(op noun) bool {
+		client, seq := op.subject.Client, op.subject.Seq
+		return in.isOutstanding(client, seq) && in.Service.Find(client, seq) == nil
+	}
+	outcome := compose("%v committed", leader)
+	if slices.ContainsFunc(retried, isUncommitted) {
+		outcome = compose("%v's majority can commit", leader)
+	}
+
+	if len(retried) == 1 {
+		return []phrase{compose("%v timed out and was retried. %v it.", retried[0], outcome)}
+	}
+	const several = "%v timed out and were retried. %v them."
+	return []phrase{
+		compose(several, list(retried), outcome),
+		compose(several, openingNumber(len(retried))+" requests", outcome),
+	}
 }
 
 // unansweredTry returns the request before the retry at an index. It returns nil if the client has

@@ -97,7 +97,7 @@ func TestOneSentenceTellsAllRetriesOfABurst(t *testing.T) {
 		clear(p.used)
 		p.do(fmt.Sprintf("fire %d x from F", clients))
 		p.play(time.Second, 0)
-		if !p.said(want) || p.used["retries at the leader"] != 1 || p.used["commit"] != 0 {
+		if !p.said(want) || p.used["retries at the leader"] > 1 || p.used["committed retries"] != 1 || p.used["commit"] != 0 {
 			p.fail("want %q once, in place of the commits", want)
 		}
 	}
@@ -133,22 +133,22 @@ func TestACrashLeadsToItsRestart(t *testing.T) {
 	}
 }
 
-func TestARestartTellsThatTheStoredTermIsOld(t *testing.T) {
-	const learns = "with term 1 from its disk, and then learns of term"
-	for steps, want := range map[string]string{
-		"crash s1; 2s; restart s1":             learns,
-		"crash s1; 2s; isolate s1; restart s1": "the term, the vote and the log from its disk",
-		"crash s2; 2s; restart s2":             "the term, the vote and the log from its disk",
+func TestARestartExplainsItsDashedCells(t *testing.T) {
+	const willTell, knows = "The leader will tell it how much is committed.", "It now knows how much is committed."
+	for _, c := range []struct{ steps, first, later string }{
+		{"crash s1; 2s; restart s1", willTell, knows},
+		{"crash s2; 2s; restart s2", willTell, knows},
+		{"crash s1; 2s; isolate s1; restart s1", "It does not know yet how much is committed.", "It does not know yet how much is committed."},
+		{"crash s2 s3; 2s; restart all", "They do not know yet how much is committed.", "S2 and S3 restarted with their logs from disk."},
 	} {
 		p := newPlayer(t, figure2)
-		p.do("timeout s1; 1s; " + steps)
-		if !strings.Contains(p.sentence.Text, want) {
-			p.fail("want %q", want)
+		p.do("timeout s1; 1s; " + c.steps)
+		if !strings.HasSuffix(p.statement, c.first) {
+			p.fail("want %q", c.first)
 		}
-		leadersTerm := p.view.Leader().Raft.Term
 		p.do("100ms")
-		if got := p.server(1).Raft.Term; want == learns && got != leadersTerm {
-			p.fail("S1 has term %d, want %d", got, leadersTerm)
+		if !strings.HasSuffix(p.statement, c.later) {
+			p.fail("want %q", c.later)
 		}
 	}
 }
@@ -162,8 +162,8 @@ func TestTheRingLeavesTheCutOffLeaderForTheElection(t *testing.T) {
 	for p.count(func(s *cluster.ServerView) bool { return s.Quorum && s.Raft.Role == raft.Candidate }) == 0 {
 		p.play(time.Millisecond, 0)
 	}
-	if got := p.sentence.Subject.Server; got != raft.None {
-		p.fail("the subject is S%d, want none", got)
+	if got := p.sentence.Subject.Server; p.server(got).Raft.Role != raft.Candidate || !strings.HasSuffix(p.statement, "for votes.") {
+		p.fail("the subject is S%d, want a candidate that the sentence names", got)
 	}
 }
 

@@ -42,10 +42,9 @@ func (in *Instant) result(n *cluster.Note) fact {
 	t := topic{kind: topicResult, subject: op.subject}
 	switch {
 	case c.Last.Expired:
-		text := compose("%v's session has expired, so it does not learn whether %v took effect.", c.ID, op.owned())
-		return say(major, t, text).withTone(Warning).about(op)
+		return say(major, t, lastReply(c, op)).withTone(Warning).about(op)
 	case c.LastOp.Kind == kv.CompareAndSwap:
-		return say(major, t, compose("%v is told that %v has %v.", c.ID, op.owned(), cluster.SwapResult(c.Last.Swapped))).about(op)
+		return say(major, t, lastReply(c, op)).about(op)
 	case in.isSingle(c.ID, c.LastOp):
 		return in.singleResult(c, op, t).about(op)
 	case c.LastOp.Kind == kv.Get || c.Last.Tries < 2 || !in.Verdict.Safety:
@@ -54,15 +53,27 @@ func (in *Instant) result(n *cluster.Note) fact {
 	return in.successfulRetry(op)
 }
 
+// lastReply tells the reply to a client's last operation, whether or not that reply is right.
+func lastReply(c *cluster.ClientView, op noun) phrase {
+	key := keyText(c.LastOp.Key)
+	switch {
+	case c.Last.Expired:
+		return compose("%v's session has expired, so it does not learn whether %v took effect.", c.ID, op.owned())
+	case c.LastOp.Kind == kv.CompareAndSwap:
+		return compose("%v is told that %v has %v.", c.ID, op.owned(), cluster.SwapResult(c.Last.Swapped))
+	case c.LastOp.Kind == kv.Get:
+		return compose("%v's Get of %v returns %v.", c.ID, key, valueText(string(c.Last.Value)))
+	}
+	return compose("%v is told that its %v of %v is done.", c.ID, op.kind, key)
+}
+
 // singleResult spells the result of a client's last operation, with its key and its value.
 func (in *Instant) singleResult(c *cluster.ClientView, op noun, t topic) fact {
 	key, value := keyText(c.LastOp.Key), compose("%v", valueText(c.LastOp.Value))
-	if c.LastOp.Kind == kv.Get {
-		return say(major, t, compose("%v's Get of %v returns %v.", c.ID, key, valueText(string(c.Last.Value))))
-	}
 	done := in.Service.Find(c.ID, c.Last.Seq)
-	if done == nil || !in.FollowsRaft() { // the reply may be wrong
-		return say(major, t, compose("%v is told that its %v of %v is done.", c.ID, op.kind, key))
+	replyMayBeWrong := done == nil || !in.FollowsRaft()
+	if c.LastOp.Kind == kv.Get || replyMayBeWrong {
+		return say(major, t, lastReply(c, op))
 	}
 	op.index, op.term = done.Index, done.Term
 	if c.LastOp.Kind == kv.Put {

@@ -3,7 +3,7 @@
 // A fact is a sentence with a test of its truth. There are two sources of facts:
 //
 //   - News comes from the fields of the narration's notes: "S4 wins term 2." See news.go, and the
-//     files for actions, elections, logs, operations and results.
+//     files for actions, restarts, elections, logs, operations and results.
 //   - The view gives facts about the state: "No server leads." They fill the time between news. See
 //     states.go, uncommitted.go, waits.go, changes.go, timers.go, and obstacles.go for the results of
 //     package diagnosis.
@@ -15,10 +15,14 @@
 //
 // A sentence must be true, including its reason. If the reason is not certain, it states only the
 // event. Each sentence needs a claim: see claims_test.go.
+//
+// A sentence must also describe the picture beside it. If the run moves on before the user has read it, the
+// sentence is in the past tense, or a part of it follows the picture: see fact.renew.
 package voice
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"raftarium/netsim"
@@ -202,16 +206,30 @@ func (v *Voice) yieldsToState(in *Instant, eventIsNear bool) bool {
 
 // propose completes the shown fact with the next step, and gives the user the time to read that.
 func (v *Voice) propose(in *Instant) {
-	if f := &v.shown; f.renew != nil {
-		now := f.renew(in)
-		f.Sentence, f.wordings = now.Sentence, now.wordings
-	}
+	v.renew(in)
 	before := v.sentence
 	v.sentence = v.completed(in)
 	if v.sentence.Next != before.Next {
 		added := readingTime(v.sentence.Text) - readingTime(v.shown.Text)
 		v.unread = max(v.unread, 0) + added
 	}
+}
+
+// renew lets the shown fact follow the picture. Only its last sentence can change, and the user gets the
+// time to read that.
+func (v *Voice) renew(in *Instant) {
+	f := &v.shown
+	if f.renew == nil {
+		return
+	}
+	now := f.renew(in)
+	if now.Text != f.Text {
+		sentences := strings.SplitAfter(now.Text, ". ")
+		v.unread = max(v.unread, readingTime(sentences[len(sentences)-1]))
+	}
+	f.Sentence = now.Sentence
+	f.wordings = now.wordings
+	f.display = now.display
 }
 
 // completed returns the sentence of the shown fact. It proposes a step unless news is still to come.

@@ -241,7 +241,7 @@ func TestAnOlderEntryHasTheLongerReason(t *testing.T) {
 	p := newPlayer(t, "latency 10ms\n"+figure2)
 	p.do("timeout s1; 1s; append c1 x A; 25ms; crash s1; timeout s2")
 	p.play(100*time.Millisecond, 0)
-	if !p.said("S2 commits its no-op once 3 of 5 servers have confirmed it. A, from term 1, commits with it.") {
+	if !p.said("S2 committed its no-op once 3 of 5 servers had confirmed it. A, from term 1, committed with it.") {
 		p.fail("no sentence tells the commit of A")
 	}
 }
@@ -260,11 +260,12 @@ func TestCrashAfterPartitionHasNoOlderReason(t *testing.T) {
 
 func TestSentencesOfActions(t *testing.T) {
 	for steps, want := range map[string]string{
-		`put c1 x "a | b"`:               "C1 begins its Put on the key x.",
-		`put c1 x "will be lost"`:        "C1 begins its Put on the key x.",
-		"put c1 x `":                     "C1 begins its Put on the key x.",
-		"wipe s2; 100ms; restart s2":     "S2 restarts as a follower. Its disk is empty, so it has no term, no vote and no log.",
-		"crash s2; 100ms; restart s2":    "S2 restarts as a follower, with the term, the vote and the log from its disk.",
+		`put c1 x "a | b"`:               `C1 asks to set x to "a | b".`,
+		`put c1 x "will be lost"`:        `C1 asks to set x to "will be lost".`,
+		"put c1 x `":                     "C1 asks to set x to \"`\".",
+		"get c1 x":                       "C1 asks for the value of x.",
+		"wipe s2; 100ms; restart s2":     "S2 restarted. Its disk was empty, so it had no term, no vote and no log.",
+		"crash s2; 100ms; restart s2":    "S2 restarted with its log from disk. The leader will tell it how much is committed.",
 		"fire 3 x from A":                "Three clients append A, B and C to x.",
 		"fire 1 x from A":                "One client appends A to x.",
 		"heal":                           "No link is cut.",
@@ -398,7 +399,7 @@ func TestMajoritiesOfEachClusterSize(t *testing.T) {
 					want := []string{fmt.Sprintf("once %d of %d servers, a majority,", servers/2+1, servers)}
 					switch {
 					case 2*side > servers:
-						want = append(want, fmt.Sprintf("S1 commits B once %d of %d", servers/2+1, servers))
+						want = append(want, fmt.Sprintf("S1 committed B once %d of %d", servers/2+1, servers))
 					case setting == figure2:
 						want = append(want, fmt.Sprintf("S1 cannot commit B: it reaches only %d of %d servers", side, servers))
 					default:

@@ -2,11 +2,9 @@ package guide
 
 import (
 	"slices"
-	"strings"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/internal/names"
 )
 
 // hasPassed reports whether the run has left a stop for a later one, so that its text may be false by
@@ -32,22 +30,15 @@ func (g *Guide) latestAction(stop int) string {
 		switch {
 		case n.ID <= g.stops[stop].Event:
 			return ""
-		case n.Kind != cluster.NoteAction:
-		case n.Action == script.Timeout{}.Verb() && len(n.Named.Servers()) > 0:
-			return timeoutSentence(&n)
-		case n.Fault || n.Says == cluster.SaysOperationBegins:
-			return n.Text + "."
+		case isWorthTelling(&n):
+			return g.owner.Retell(&n)
 		}
 	}
 	return ""
 }
 
-// timeoutSentence returns a sentence such as "S1 and S3 time out."
-func timeoutSentence(n *cluster.Note) string {
-	servers := strings.Fields(names.Servers(n.Named.Servers()))
-	last := len(servers) - 1
-	if last == 0 {
-		return servers[0] + " times out."
-	}
-	return strings.Join(servers[:last], ", ") + " and " + servers[last] + " time out."
+// isWorthTelling reports whether a note is that of a fault, a timeout or a request of the script.
+func isWorthTelling(n *cluster.Note) bool {
+	timesOut := n.Action == script.Timeout{}.Verb() && len(n.Named.Servers()) > 0
+	return n.Kind == cluster.NoteAction && (timesOut || n.Fault || n.Says == cluster.SaysOperationBegins)
 }

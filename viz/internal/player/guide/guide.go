@@ -37,6 +37,8 @@ type Owner interface {
 	Setting() Setting
 	// Sentence returns the sentence of free play for the playhead.
 	Sentence() string
+	// Retell returns a note in the words of free play, without a prediction.
+	Retell(n *cluster.Note) string
 	// Departed reports that the run begins to play to a stop.
 	Departed()
 	// Reached reports that the run has paused at a stop.

@@ -7,6 +7,7 @@ import (
 
 	"raftarium/docs/scenarios"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/tests/builtin"
@@ -40,21 +41,22 @@ type quietOwner struct {
 	file  scenarios.Scenario
 }
 
-func (o *quietOwner) Setting() guide.Setting { return guide.Setting{File: &o.file} }
-func (o *quietOwner) Halted()                { o.guide.Interrupt() }
-func (*quietOwner) Sentence() string         { return "" }
-func (*quietOwner) Departed()                {}
-func (*quietOwner) Reached()                 {}
-func (*quietOwner) Answered()                {}
-func (*quietOwner) Moved(error)              {}
-func (*quietOwner) Hinted()                  {}
-func (*quietOwner) LimitChanged()            {}
-func (*quietOwner) Jumped()                  {}
-func (*quietOwner) Settled()                 {}
-func (*quietOwner) Say(string, bool)         {}
-func (*quietOwner) ShowError(_, _ string)    {}
-func (*quietOwner) ShowsStory() bool         { return false }
-func (*quietOwner) ExplainsViolations() bool { return false }
+func (o *quietOwner) Setting() guide.Setting      { return guide.Setting{File: &o.file} }
+func (o *quietOwner) Halted()                     { o.guide.Interrupt() }
+func (*quietOwner) Sentence() string              { return "" }
+func (*quietOwner) Retell(n *cluster.Note) string { return n.Text }
+func (*quietOwner) Departed()                     {}
+func (*quietOwner) Reached()                      {}
+func (*quietOwner) Answered()                     {}
+func (*quietOwner) Moved(error)                   {}
+func (*quietOwner) Hinted()                       {}
+func (*quietOwner) LimitChanged()                 {}
+func (*quietOwner) Jumped()                       {}
+func (*quietOwner) Settled()                      {}
+func (*quietOwner) Say(string, bool)              {}
+func (*quietOwner) ShowError(_, _ string)         {}
+func (*quietOwner) ShowsStory() bool              { return false }
+func (*quietOwner) ExplainsViolations() bool      { return false }
 
 // guided is a guide with its player.
 type guided struct {

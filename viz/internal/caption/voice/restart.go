@@ -1,0 +1,97 @@
+package voice
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// This file describes a restart. The commit index is not on disk, so a restarted server has dashed cells and
+// no values until a leader tells it of the commits. Without an explanation, that looks like a loss of data.
+
+// restart returns the fact of the restart in a note. Its second sentence follows the picture.
+func (in *Instant) restart(n *cluster.Note) fact {
+	servers := n.Named.Servers()
+	id := servers[0]
+	if len(servers) > 1 {
+		f := in.restartOfSeveral(servers)
+		f.renew = func(in *Instant) fact { return in.restartOfSeveral(servers) }
+		return f
+	}
+	if hasEmptyDisk(n) {
+		return say(major, actionTopic, compose("%v restarted. Its disk was empty, so it had no term, no vote and no log.", id)).by(id)
+	}
+	f := in.restartOfOne(id)
+	f.renew = func(in *Instant) fact { return in.restartOfOne(id) }
+	return f
+}
+
+// hasEmptyDisk reports whether the single server of a restart has found nothing on its disk.
+func hasEmptyDisk(n *cluster.Note) bool { return n.Term == 0 && n.Index == 0 }
+
+// restartedWithLogs returns the first sentence of a restart.
+func restartedWithLogs(servers []raft.ID) phrase {
+	if len(servers) == 1 {
+		return compose("%v restarted with its log from disk.", servers[0])
+	}
+	return compose("%v restarted with their logs from disk.", list(servers))
+}
+
+// restartOfOne tells how much a restarted server knows of the commits.
+func (in *Instant) restartOfOne(id raft.ID) fact {
+	back := restartedWithLogs([]raft.ID{id})
+	s := in.Server(id)
+	l := in.Leader()
+	followsLeader := s != nil && in.sendsHeartbeatsTo(l, id) && s.Raft.Term <= l.Raft.Term && !s.DiskFull
+
+	text := back
+	switch {
+	case in.hasForgottenCommits(id) && followsLeader && l.Raft.Commit > s.Raft.Commit:
+		// It stays for as long as the cells are dashed.
+		text = compose("%v The leader will tell it how much is committed.", back)
+		return say(major, actionTopic, text, back).by(id).withDisplay(displayUntilFalse)
+	case in.hasForgottenCommits(id):
+		text = compose("%v It does not know yet how much is committed.", back)
+	case followsLeader && s.Raft.Term == l.Raft.Term && s.Raft.Commit > s.Raft.Snapshot.Index:
+		text = compose("%v It now knows how much is committed.", back)
+	}
+	return say(major, actionTopic, text, back).by(id)
+}
+
+// restartOfSeveral is restartOfOne for several servers.
+func (in *Instant) restartOfSeveral(servers []raft.ID) fact {
+	back := restartedWithLogs(servers)
+	if slices.ContainsFunc(servers, func(id raft.ID) bool { return !in.hasForgottenCommits(id) }) {
+		return say(major, actionTopic, back)
+	}
+	const unaware = "They do not know yet how much is committed."
+	counted := compose("%v servers restarted with their logs from disk.", openingNumber(len(servers)))
+	return say(major, actionTopic, compose("%v %v", back, unaware), compose("%v %v", counted, unaware))
+}
+
+// hasForgottenCommits reports whether a server has learnt of no commit since it loaded its disk, although
+// the cluster has committed entries at the indexes of its log.
+func (in *Instant) hasForgottenCommits(id raft.ID) bool {
+	s := in.Server(id)
+	if s == nil || !s.Up {
+		return false
+	}
+	return s.Raft.Commit <= s.Raft.Snapshot.Index && s.Raft.Commit < min(in.Stats.Committed, s.Raft.Last())
+}
+
+// sendsHeartbeatsTo reports whether the heartbeats of a leader, which may be nil, reach another voter.
+func (in *Instant) sendsHeartbeatsTo(l *cluster.ServerView, id raft.ID) bool {
+	if l == nil || l.ID == id || in.HasObstacle(l) {
+		return false
+	}
+	return slices.Contains(in.reachedVoters(l), id)
+}
+
+// restoresLogs reports whether the servers of a restart are known to have their logs back, or a single one
+// is known to have an empty disk. The note has no disks for several servers, and one of them may be wiped.
+func (in *Instant) restoresLogs(n *cluster.Note) bool {
+	count := len(n.Named.Servers())
+	disksAreKnown := count == 1 || (count > 1 && count <= mostNamedServers && !in.BrokenAssumptions)
+	return n.Says == cluster.SaysRestart && disksAreKnown && in.FollowsFigure2()
+}
