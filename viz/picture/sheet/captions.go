@@ -5,6 +5,7 @@ import (
 	"slices"
 	"unicode/utf8"
 
+	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -102,6 +103,9 @@ func (c *captioner) speak(s *cluster.Session, news []cluster.Note) {
 		c.overwriting = raft.None
 		next.Arrive(in) // as after a step to this event in the visualizer
 	}
+	if c.repeatsAPut(news) { // its result has the value, and two sentences for each Put would double a film
+		c.told[next.Sentence().Text] = true
+	}
 	isNew := isEvent && !c.told[next.Sentence().Text]
 	if !isNew { // a warning about the state has no event, as when a leader cannot commit
 		state := *in
@@ -116,6 +120,19 @@ func (c *captioner) speak(s *cluster.Session, news []cluster.Note) {
 		c.voice.Play(in, 0)
 	}
 	c.told[c.voice.Sentence().Text] = true
+}
+
+// repeatsAPut reports whether the news begins a Put, and its client has begun one on the same key before.
+func (c *captioner) repeatsAPut(news []cluster.Note) bool {
+	beginsPut := func(n cluster.Note) bool { return n.Says == cluster.SaysOperationBegins && n.Op.Kind == kv.Put }
+	i := slices.IndexFunc(news, beginsPut)
+	if i < 0 {
+		return false
+	}
+	put := &news[i]
+	return slices.ContainsFunc(c.notes, func(n cluster.Note) bool {
+		return beginsPut(n) && n.ID < put.ID && n.Named == put.Named && n.Op.Key == put.Op.Key
+	})
 }
 
 // oldEntryOnAMajority returns a sentence if the leader's last entry is from an earlier term, and has just reached a

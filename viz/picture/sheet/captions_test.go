@@ -139,3 +139,21 @@ func TestNoCaptionOfALessonHasTheNotationOfAnOperation(t *testing.T) {
 		}
 	}
 }
+
+func TestAFilmTellsOnlyTheResultsOfRepeatedPuts(t *testing.T) {
+	const text = `servers 3
+latency 4ms
+workload none
+at 10ms  timeout s1
+at 100ms put c1 x a via s1
+at 200ms put c1 x b via s1
+at 300ms note The end.
+`
+	all := ""
+	playWithCaptions(t, text, scene.Options{}, func(_ *cluster.Session, caption string) { all += caption + "\n" })
+	for caption, want := range map[string]bool{`asks to set x to "a"`: true, `asks to set x to "b"`: false, `has set x to "b"`: true} {
+		if got := strings.Contains(all, caption); got != want {
+			t.Errorf("a caption has %q: got %v, want %v", caption, got, want)
+		}
+	}
+}
