@@ -85,8 +85,10 @@ func (c commitment) fact(in *Instant) fact {
 		wordings = []phrase{compose("%v %v", wordings[1], older), compose("%v. %v", commits, older), wordings[1]}
 	}
 	f := describe(wordings...).by(c.leader).about(entry)
-	// The column's badge counts copies, so it must not contradict the cells above it.
-	if diagnosis.Count(c.voters, func(id raft.ID) bool { return storesDurably(in.Server(id), &c.entry) }) == c.confirmed {
+	// The column's badge repeats the numbers of the sentence, so it must not contradict the cells above it.
+	hasNumbers := c.older.name == "" || wordings[0].length() <= Longest
+	copies := diagnosis.Count(c.voters, func(id raft.ID) bool { return storesDurably(in.Server(id), &c.entry) })
+	if hasNumbers && copies == c.confirmed {
 		f = f.counting(c.confirmed, len(c.voters))
 	}
 	return f
