@@ -64,28 +64,31 @@ type commitment struct {
 }
 
 // fact describes a commit with the confirmations that were enough for it. Soon all servers store the
-// entry, so a count of the copies would hide that a majority suffices.
+// entry, so a count of the copies would hide that a majority suffices. It is in the past tense, because the
+// next entries of a burst commit before anybody can read it.
 func (c commitment) fact(in *Instant) fact {
 	entry := entryNoun(&c.entry)
 	if c.entry.Kind == raft.EntryNoOp && c.entry.Term == c.term {
 		entry.name = "its no-op"
 	}
-	commits := compose("%v commits %v", c.leader, entry)
+	commits := compose("%v committed %v", c.leader, entry)
 	if c.confirmed == 0 {
 		return describe(compose("%v at index %v.", commits, entry.index)).by(c.leader).about(entry)
 	}
 	once := compose("%v once %v of %v", commits, c.confirmed, total(in.Group(c.voters)))
-	wordings := []phrase{compose("%v, a majority, have confirmed it.", once), compose("%v have confirmed it.", once)}
+	wordings := []phrase{compose("%v, a majority, had confirmed it.", once), compose("%v had confirmed it.", once)}
 	if c.older.name != "" { // its own copies would not be enough (§5.4.2)
-		older := compose("%v, from term %v, commits with it.", c.older.capitalized(), c.older.term)
+		older := compose("%v, from term %v, committed with it.", c.older.capitalized(), c.older.term)
 		if c.older.name == entry.name { // such as the first entry of a retried operation
-			older = compose("An older entry, from term %v, commits with it.", c.older.term)
+			older = compose("An older entry, from term %v, committed with it.", c.older.term)
 		}
 		wordings = []phrase{compose("%v %v", wordings[1], older), compose("%v. %v", commits, older), wordings[1]}
 	}
 	f := describe(wordings...).by(c.leader).about(entry)
-	// The column's badge counts copies, so it must not contradict the cells above it.
-	if diagnosis.Count(c.voters, func(id raft.ID) bool { return storesDurably(in.Server(id), &c.entry) }) == c.confirmed {
+	// The column's badge repeats the numbers of the sentence, so it must not contradict the cells above it.
+	hasNumbers := c.older.name == "" || wordings[0].length() <= Longest
+	copies := diagnosis.Count(c.voters, func(id raft.ID) bool { return storesDurably(in.Server(id), &c.entry) })
+	if hasNumbers && copies == c.confirmed {
 		f = f.counting(c.confirmed, len(c.voters))
 	}
 	return f
