@@ -172,6 +172,9 @@ func (j *Judge) failUnserved(id kv.ClientID, w *clientWait, bound time.Duration,
 	if w.expiring {
 		detail += "; its session expired, though there is room for all clients"
 	}
-	j.fail(Progress, raft.None, "%v got no result for %v while it reached a healthy, connected majority (%s)%s",
+	v := j.fail(Progress, raft.None, "%v got no result for %v while it reached a healthy, connected majority (%s)%s",
 		id, bound, words.Set(w.Majority), detail)
+	if v != nil {
+		v.Client = id
+	}
 }

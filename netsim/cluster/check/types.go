@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/raft"
 )
@@ -55,6 +56,8 @@ type Violation struct {
 	Event    netsim.EventID // event that revealed the violation
 	Server   raft.ID        // server that caused it, or None
 	Text     string         // one sentence with the servers, terms and indices
+	// Client is the client that got no result, if the violation is the wait of one client. Otherwise it is 0.
+	Client kv.ClientID
 	// Index is the place in the log that the violation concerns, or 0. The log of Server may end
 	// before it.
 	Index raft.Index

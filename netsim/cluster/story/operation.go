@@ -158,7 +158,7 @@ func (o *operation) reply(t *Teller, r *netsim.Record, m *kv.Reply) {
 		o.answered = true
 		t.tell(r, Answered, from, c+"'s session has expired").Detail = c + " cannot know whether the operation took effect."
 	case m.Status == kv.Busy:
-		t.repeat(r, Asked, from, s+" refuses: it has too many uncommitted commands")
+		t.repeat(r, Asked, from, s+" refuses the request as busy")
 	case m.Status == kv.NotLeader && m.Leader != raft.None:
 		t.repeat(r, Asked, from, fmt.Sprintf("%s refuses and sends %s to %s", s, c, words.Upper(m.Leader)))
 	case m.Status == kv.NotLeader:

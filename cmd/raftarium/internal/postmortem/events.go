@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -23,8 +22,6 @@ const (
 	stallNotes = 4
 	// fewFaults is the number of faults up to which a report has room for all of them.
 	fewFaults = 3
-	// quietTime is the time without notes that a report mentions.
-	quietTime = 500 * time.Millisecond
 )
 
 // selection is a list of events in which each event appears once.
@@ -38,9 +35,8 @@ func (s *selection) add(events ...Event) {
 	}
 }
 
-// events returns the decisive events in the order of their importance, and a remark on the time
-// after them.
-func (r *replay) events() (events []Event, then string) {
+// events returns the decisive events in the order of their importance.
+func (r *replay) events() []Event {
 	var list selection
 	list.add(r.disabledRule())
 	list.add(r.wrongResult()...)
@@ -49,10 +45,7 @@ func (r *replay) events() (events []Event, then string) {
 		list.add(last[:min(len(last), 1)]...)
 		list.add(r.decisiveActions()...)
 		list.add(last...)
-		if len(last) > 0 && r.Violation.At.Sub(last[0].At) >= quietTime && r.quietAfter(last[0].ID) {
-			then = "no election, commit or fault"
-		}
-		return list, then
+		return list
 	}
 	list.add(r.event(r.Violation.Event), r.contradicted())
 	list.add(r.event(r.beforeWrite(r.Violation.Event)))
@@ -66,7 +59,7 @@ func (r *replay) events() (events []Event, then string) {
 		list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysWin })...)
 	}
 	list.add(r.latest(2, isFault)...)
-	return list, ""
+	return list
 }
 
 // decisiveActions returns the actions without which a reader cannot understand the failure. If a run has
@@ -117,13 +110,6 @@ func (r *replay) concernsStall(n *cluster.Note) bool {
 	}
 	stalled := r.Violation.Server
 	return stalled == raft.None || n.Server == stalled || n.Peer == stalled
-}
-
-// quietAfter reports whether no election, commit or fault follows an event.
-func (r *replay) quietAfter(id netsim.EventID) bool {
-	return !slices.ContainsFunc(r.notes, func(n cluster.Note) bool {
-		return n.ID > id && (n.Fault || n.Kind == cluster.NoteElection || n.Kind == cluster.NoteLeader || n.Kind == cluster.NoteCommit)
-	})
 }
 
 // tellsEvent reports whether a note describes its event, and is no verdict and no text of a lesson.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"raftarium/cmd/raftarium/internal/postmortem/stall"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
@@ -59,7 +60,14 @@ func Examine(ctx context.Context, s Subject) Evidence {
 		}
 		return e
 	}
-	e.Events, e.Then = r.events()
+	if r.history != nil {
+		e.Waits = r.history.Describe(r.session, &r.view, &r.Violation)
+	}
+	if len(e.Waits) > 0 {
+		e.Events = r.stallEvents(width)
+	} else {
+		e.Events = r.events()
+	}
 	return e
 }
 
@@ -69,6 +77,7 @@ type replay struct {
 	session *cluster.Session
 	view    cluster.View
 	proof   *proof
+	history *stall.History // nil unless the failure may be a stall
 	// beforeStop is the server of the violation before its last event, if it was running then.
 	beforeStop *cluster.ServerView
 	// notes has the narration of the last events, and the earlier notes that a report may need.
@@ -83,10 +92,14 @@ func (r *replay) run(ctx context.Context) bool {
 	if v.Event > MaxReplay && r.Progress == nil {
 		return false
 	}
+	options := cluster.Options{Narrate: true, Trace: int(min(cmp.Or(v.Event, reach)+1, reach)), Memory: -1, Compare: r.compared()}
+	if r.mayBeStall() {
+		r.history = new(stall.History)
+		options.Observe = r.history.Observe
+		options.Completions = true
+	}
 	var err error
-	r.session, err = cluster.Open(r.Code, r.Scenario, cluster.Options{
-		Narrate: true, Trace: int(min(cmp.Or(v.Event, reach)+1, reach)), Memory: -1, Compare: r.compared(),
-	})
+	r.session, err = cluster.Open(r.Code, r.Scenario, options)
 	if err != nil {
 		return false
 	}
@@ -101,11 +114,17 @@ func (r *replay) run(ctx context.Context) bool {
 		}
 	}
 	// A machine that is not deterministic has another run each time. A stall lies between two events.
+	if r.history != nil {
+		return v.Event == 0 || r.session.Events() <= v.Event
+	}
 	return v.Event == 0 || r.session.Events() == v.Event && (r.session.Now() <= v.At || r.stalled())
 }
 
 // advance performs one batch of events, and reports whether the replay has ended.
 func (r *replay) advance() (done bool) {
+	if r.history != nil {
+		return r.advanceInStall()
+	}
 	if r.Violation.Event == 0 {
 		return r.session.AdvanceWithin(r.Violation.At, batch)
 	}
@@ -118,6 +137,28 @@ func (r *replay) advance() (done bool) {
 		}
 	}
 	return false
+}
+
+// mayBeStall reports whether the failure is a lack of progress, or only a test has noticed it. A recording is
+// left out, because it may lack messages.
+func (r *replay) mayBeStall() bool {
+	p := r.Violation.Property
+	return r.Code.Playback == nil && (p == check.Progress || p == check.ChangeEnds || p == "")
+}
+
+// advanceInStall is advance for a replay with a history. It stops before the event that reveals a stall,
+// because that event may end it.
+func (r *replay) advanceInStall() (done bool) {
+	end := r.Violation.At
+	if r.Violation.Event != 0 {
+		end--
+	}
+	for i := 0; i < batch && !done; i++ {
+		r.history.Update(r.session)
+		done = r.session.AdvanceWithin(end, 1)
+	}
+	r.history.Update(r.session)
+	return done
 }
 
 // keepOffender copies the state of the violation's server, which loses it if the next event stops it.

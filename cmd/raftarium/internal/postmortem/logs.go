@@ -220,19 +220,13 @@ func (g *grid) facts(s *cluster.ServerView) (facts []string) {
 	if g.violation.Property == check.ElectionSafety && st.Vote != raft.None && st.Vote != s.ID {
 		facts = append(facts, "voted for "+name(st.Vote))
 	}
-	if g.view.Playback != nil { // a recording has neither timers nor the votes of a candidate
+	if g.view.Playback != nil { // a recording lacks the votes of a candidate
 		return facts
 	}
 	voters := cmp.Or(len(st.Config.Voters), len(g.view.Servers))
-	if st.Role == raft.Candidate && len(st.Votes) > 0 {
+	joint := len(st.Config.Outgoing) > 0 // it needs two majorities, so one count would mislead
+	if st.Role == raft.Candidate && len(st.Votes) > 0 && !joint {
 		facts = append(facts, fmt.Sprintf("%d of %d votes", len(st.Votes), voters))
-	}
-	isVoter := s.Standing == cluster.Voter
-	if isVoter && !s.Quorum {
-		facts = append(facts, "reaches no majority")
-	}
-	if isVoter && st.Role == raft.Follower && !s.Election.Running {
-		facts = append(facts, "no election timer")
 	}
 	return facts
 }

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/cmd/raftarium/internal/postmortem/stall"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 )
@@ -61,10 +62,10 @@ type Evidence struct {
 	Sentence string
 	// Figure has the logs of the servers, or the operations that contradict each other.
 	Figure []Line
+	// Waits say who waits for whom in a stall. The figure gives way to them.
+	Waits []stall.Section
 	// Events are in the order of their importance.
 	Events []Event
-	// Then describes the time after the last event, or is "".
-	Then string
 }
 
 // Event is an event that has led to a failure.
@@ -89,10 +90,7 @@ func Of(v *check.Violation) Report {
 
 // Time formats a time in seconds. It truncates to milliseconds, so that --at with this time does not
 // pass the event.
-func Time(t netsim.Time) string {
-	ms := t.Duration().Milliseconds()
-	return fmt.Sprintf("%d.%03ds", ms/1000, ms%1000)
-}
+func Time(t netsim.Time) string { return stall.Time(t) }
 
 // Format returns the text of the report. It begins with an empty line, below the lines for scripts.
 func (r Report) Format(s Style) string {
@@ -117,11 +115,19 @@ func (r *Report) fit(s Style) {
 			r.Events = append(r.Events, e)
 		}
 	}
-	if !r.fits(s, false) && len(r.Events)+len(r.Details) > 0 {
+	if !r.fits(s, false) && len(r.Events)+len(r.Details)+len(r.Waits) > 0 {
 		r.Figure, r.Sentence = nil, ""
 	}
+	if s.Terminal && !r.fits(s, false) {
+		r.Waits = slices.DeleteFunc(slices.Clone(r.Waits), func(w stall.Section) bool { return w.Secondary })
+	}
+
+	limit := maxEvents
+	if len(r.Waits) > 0 { // the required events of a stall are its actions, which say nothing about the servers
+		limit += len(r.Events)
+	}
 	for _, e := range all {
-		if e.Required || len(r.Events) >= maxEvents {
+		if e.Required || len(r.Events) >= limit {
 			continue
 		}
 		r.Events = append(r.Events, e)
@@ -149,7 +155,7 @@ func (r *Report) fits(s Style, strict bool) bool {
 func (r *Report) lines(s Style) []Line {
 	lines := r.headline(s)
 	bare := true
-	for _, part := range [][]Line{r.Figure, append(r.eventLines(s.width()), r.detailLines(s)...)} {
+	for _, part := range [][]Line{r.Figure, waitLines(r.Waits, s.width()), append(r.eventLines(s.width()), r.detailLines(s)...)} {
 		if len(part) > 0 {
 			lines = append(append(lines, nil), part...)
 			bare = false
@@ -201,9 +207,6 @@ func (r *Report) eventLines(width int) (lines []Line) {
 	for _, e := range events {
 		lines = append(lines, hang(columns(Time(e.At), e.number()), e.Text, Plain, width)...)
 		lines = append(lines, hang(append(columns("", ""), Span{"^ ", Cause}), e.Remark, Cause, width)...)
-	}
-	if len(events) > 0 {
-		lines = append(lines, hang(columns(fmt.Sprintf("%-*s", timeWidth, "then"), ""), r.Then, Plain, width)...)
 	}
 	return lines
 }

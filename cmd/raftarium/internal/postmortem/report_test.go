@@ -12,6 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"raftarium/cmd/raftarium/internal/postmortem/stall"
 	"raftarium/netsim"
 )
 
@@ -32,8 +33,11 @@ func TestNoTextOfAReportSendsControlCodes(t *testing.T) {
 		text := func() string { return anyText().Draw(t, "text") }
 		r := Report{
 			Title: text(), Place: text(), Rule: text(), Text: text(), Details: []string{text()}, Captured: []string{text()},
-			Fields:   []Field{{Label: text(), Text: text()}, Command("open", text())},
-			Evidence: Evidence{Sentence: text(), Then: text(), Figure: []Line{{{text(), Wrong}}}, Events: []Event{{Text: text(), Remark: text()}}},
+			Fields: []Field{{Label: text(), Text: text()}, Command("open", text())},
+			Evidence: Evidence{
+				Sentence: text(), Figure: []Line{{{text(), Wrong}}}, Events: []Event{{Text: text(), Remark: text()}},
+				Waits: []stall.Section{{Heading: text(), Rows: []stall.Row{{Label: text(), Text: text()}, {Text: text()}}}},
+			},
 		}
 		plain, colored := r.Format(Style{Terminal: true}), r.Format(Style{Terminal: true, Color: true})
 		for _, out := range []string{r.Format(Style{}), plain, ownColors.ReplaceAllString(colored, "")} {

@@ -144,8 +144,6 @@ func DescribeMessage(payload any) string {
 			text += fmt.Sprintf(", read as of entry %d by read index", m.Index)
 		case m.Status == kv.Expired:
 			text += ": it may or may not have happened"
-		case m.Status == kv.Busy:
-			text += ": I have too many uncommitted entries"
 		case m.Status == kv.NotLeader && m.Leader != raft.None:
 			text += ", ask " + words.Name(m.Leader)
 		}

@@ -36,7 +36,7 @@ func requestRefusedText(n *Note) string {
 	var why string
 	switch n.Because {
 	case becauseBusy:
-		why = "has too many uncommitted entries and refuses " + n.client() + " as busy"
+		why = "refuses " + n.client() + " as busy"
 	case becauseNotLeader:
 		why = "is not the leader and knows none"
 	case becauseLostTrack:

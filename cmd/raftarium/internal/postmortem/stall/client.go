@@ -1,0 +1,267 @@
+package stall
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/script/plain"
+	"raftarium/raft"
+)
+
+// clientWait is the oldest outstanding operation of a client.
+type clientWait struct {
+	cluster.Completion
+	// since is the start of the operation, or of the expired ones directly before it.
+	since   netsim.Time
+	expired int
+	// cutOff means that its link to the leader is cut. Without a leader, it is any link to a server.
+	cutOff bool
+}
+
+// findWaits returns the long waits of clients. The client of the violation comes first, and those that
+// are cut off come last.
+func (a *analysis) findWaits(outstanding []cluster.Completion) (waits []clientWait) {
+	for i, op := range outstanding {
+		if i > 0 && outstanding[i-1].Client == op.Client {
+			continue
+		}
+		w := clientWait{Completion: op, since: op.Invoked, expired: a.expiries[op.Client].count}
+		if w.expired > 0 {
+			w.since = min(w.since, a.expiries[op.Client].from)
+		}
+		w.cutOff = slices.ContainsFunc(a.view.Servers, func(s cluster.ServerView) bool {
+			matters := a.leader == nil || s.ID == a.leader.ID
+			return matters && a.isCut(script.Endpoint{Client: op.Client}, script.Endpoint{Server: s.ID})
+		})
+		if a.isLong(w.since) || op.Client == a.violation.Client {
+			waits = append(waits, w)
+		}
+	}
+
+	rank := func(w clientWait) int {
+		return slices.Index([]bool{w.Client == a.violation.Client, !w.cutOff, true}, true)
+	}
+	slices.SortStableFunc(waits, func(x, y clientWait) int {
+		return cmp.Or(cmp.Compare(rank(x), rank(y)), cmp.Compare(x.since, y.since))
+	})
+	return waits
+}
+
+// unserved describes the first of the waiting clients.
+func (a *analysis) unserved() Section {
+	w := &a.waits[0]
+	from := a.countFrom(w.since)
+	if a.leader != nil && a.isLong(a.leadership().from) {
+		from = max(from, a.leadership().from)
+	}
+	requests := a.requests(w, from)
+	if len(requests) == 0 { // the fate of its earlier requests may show what it waits for
+		from = max(w.since, a.completeFrom)
+		requests = a.requests(w, from)
+	}
+
+	var statements []statement
+	var results []message
+	attempts := sequenceNumbers(w.attempts(requests))
+	isResult := func(m *message) bool {
+		reply := m.Payload.(*kv.Reply)
+		return hasArrived(m) && reply.Status == kv.OK && attempts[reply.Seq]
+	}
+	for _, id := range a.receivers(requests) {
+		e := a.requestExchange(w, id, requests)
+		results = append(results, filter(e.replies, isResult)...)
+		st := statement{server: id}
+		e.describe(&st, replyOutcomes(e.replies, requests))
+		if s := a.server(id); s != nil && s.Paused {
+			st.add("paused")
+		}
+		statements = append(statements, st)
+	}
+
+	section := Section{Heading: w.heading(len(requests), from), Rows: a.rows(statements)}
+	if len(results) > 0 {
+		section.remark(fmt.Sprintf("%s got its result %s, but has not finished the operation", name(w.Client), times(len(results))))
+	}
+	a.remarkOnRequests(&section, w, requests, from)
+	a.remarkOnLog(&section, w, requests)
+	a.remarkOnOtherClients(&section)
+	return section
+}
+
+func (w *clientWait) heading(requests int, from netsim.Time) string {
+	sent := plain.Plural(requests, "request", "requests")
+	if requests == 0 {
+		sent = "no request"
+	}
+	if w.expired > 0 {
+		return fmt.Sprintf("%s has had no result since %s, and %s ended with an expired session. It has sent %s%s",
+			name(w.Client), Time(w.since), plain.Plural(w.expired, "operation", "operations"), sent, countedSince(from, w.since))
+	}
+	return fmt.Sprintf("%s has waited since %s for %s. It has sent %s for it%s",
+		name(w.Client), Time(w.since), operation(w.Op), sent, countedSince(from, w.since))
+}
+
+// operation returns the text of an operation, with the beginnings of long keys and values.
+func operation(op kv.Op) string {
+	const longest = 16
+	for _, text := range []*string{&op.Key, &op.Value, &op.Old} {
+		if len(*text) > longest {
+			*text = (*text)[:longest] + "..."
+		}
+	}
+	return string(cluster.AppendOperation(nil, &op))
+}
+
+func request(m *message) *kv.Request { return m.Payload.(*kv.Request) }
+
+func isRegistration(m *message) bool { return request(m).Op.Kind == kv.Register }
+
+// requests returns the requests that a client has sent for a wait since a time, with those for a session.
+func (a *analysis) requests(w *clientWait, from netsim.Time) []message {
+	return filter(a.messages, func(m *message) bool {
+		if m.Peer != clientNode(w.Client) || m.Sent < from {
+			return false
+		}
+		return !a.hasWindow || w.expired > 0 || isRegistration(m) || request(m).Seq == w.Result.Seq
+	})
+}
+
+// receivers returns the leader, and then the other receivers of some requests.
+func (a *analysis) receivers(requests []message) []raft.ID {
+	ids, _ := tally(requests, func(m *message) raft.ID { return raft.ID(m.Node) })
+	slices.Sort(ids)
+	if a.leader == nil || len(ids) == 0 {
+		return ids
+	}
+	return slices.Insert(slices.DeleteFunc(ids, func(id raft.ID) bool { return id == a.leader.ID }), 0, a.leader.ID)
+}
+
+// sequenceNumbers returns the set of the sequence numbers of some requests.
+func sequenceNumbers(requests []message) map[uint64]bool {
+	numbers := map[uint64]bool{}
+	for i := range requests {
+		numbers[request(&requests[i]).Seq] = true
+	}
+	return numbers
+}
+
+// requestExchange returns the part of some requests that went to a server, with its replies. If the client has
+// no window, all replies count, because one with a wrong sequence number may be the fault.
+func (a *analysis) requestExchange(w *clientWait, server raft.ID, requests []message) exchange {
+	numbers := sequenceNumbers(requests)
+	isRequest := func(m *message) bool { return m.Sent >= requests[0].Sent && numbers[request(m).Seq] }
+	isReply := func(m *message) bool { return !a.hasWindow || numbers[m.Payload.(*kv.Reply).Seq] }
+	return a.exchange(clientNode(w.Client), serverNode(server), isRequest, isReply)
+}
+
+// replyOutcomes returns the function that classifies the replies of one server.
+func replyOutcomes(replies, requests []message) func(*message) outcome {
+	numbers, registrations := sequenceNumbers(requests), sequenceNumbers(filter(requests, isRegistration))
+	var hints []raft.ID
+	for _, m := range replies {
+		if reply := m.Payload.(*kv.Reply); reply.Status == kv.NotLeader && reply.Leader != raft.None {
+			hints = append(hints, reply.Leader)
+		}
+	}
+	slices.Sort(hints)
+	naming := ", naming " + list(names(slices.Compact(hints)))
+
+	return func(m *message) outcome {
+		reply := m.Payload.(*kv.Reply)
+		switch {
+		case !numbers[reply.Seq]:
+			return outcome{"answered", " with another sequence number"}
+		case reply.Status == kv.OK && registrations[reply.Seq]:
+			return outcome{"answered", " with a session"}
+		case reply.Status == kv.OK:
+			return outcome{"answered", ` with "ok"`}
+		case reply.Status == kv.NotLeader && reply.Leader != raft.None:
+			return outcome{"refused", ` as "not leader"` + naming}
+		case reply.Status == kv.NotLeader:
+			return outcome{"refused", ` as "not leader", naming nobody`}
+		case reply.Status == kv.Lost:
+			return outcome{"answered", ` with "lost"`}
+		}
+		return outcome{"refused", fmt.Sprintf(" as %q", reply.Status)}
+	}
+}
+
+// attempts returns those of some requests that have the operation of a wait.
+func (w *clientWait) attempts(requests []message) []message {
+	return filter(requests, func(m *message) bool { return m.Sent >= w.Invoked && request(m).Op == w.Op })
+}
+
+// remarkOnRequests says what the client itself has done or failed to do.
+func (a *analysis) remarkOnRequests(section *Section, w *clientWait, requests []message, from netsim.Time) {
+	if n := len(filter(requests, isRegistration)); n > 0 {
+		section.remark(fmt.Sprintf("%d of the requests asked for a session", n))
+	}
+	if n := len(sequenceNumbers(w.attempts(requests))); n > 1 {
+		section.remark(fmt.Sprintf("%s has used %d different sequence numbers for this operation", name(w.Client), n))
+	}
+
+	if len(requests) > 0 {
+		from = requests[len(requests)-1].Sent
+	}
+	if !a.isLong(from) {
+		return
+	}
+	timers := fmt.Sprintf("%s has had no timeout since", name(w.Client))
+	if n := a.timeouts(clientNode(w.Client), from); n > 0 {
+		timers = fmt.Sprintf("%s has had %s since", name(w.Client), plain.Plural(n, "timeout", "timeouts"))
+	}
+	if len(requests) == 0 {
+		section.remark(timers + " " + Time(from))
+	} else {
+		section.remark(fmt.Sprintf("Its last request left at %s. %s, and has not retried", Time(from), timers))
+	}
+}
+
+// remarkOnLog says where the leader's log has the operation. It says nothing otherwise, because a service may
+// encode its commands in its own way, and a Get may need no entry.
+func (a *analysis) remarkOnLog(section *Section, w *clientWait, requests []message) {
+	if a.leader == nil {
+		return
+	}
+	numbers := sequenceNumbers(w.attempts(requests))
+	var indexes []raft.Index
+	for _, e := range a.leader.Raft.Log {
+		command, err := kv.DecodeCommand(e.Data)
+		if err == nil && e.Kind == raft.EntryCommand && command.Client == w.Client && numbers[command.Seq] && command.Op == w.Op {
+			indexes = append(indexes, e.Index)
+		}
+	}
+	if len(indexes) == 0 {
+		return
+	}
+
+	text := fmt.Sprintf("The log of %s has the operation at index %d", name(a.leader.ID), indexes[0])
+	if indexes[0] <= a.leader.Raft.Commit {
+		text += " (committed)"
+	}
+	if more := len(indexes) - 1; more > 0 {
+		text += ", and in " + plain.Plural(more, "later entry", "later entries")
+	}
+	section.remark(text)
+}
+
+func (a *analysis) remarkOnOtherClients(section *Section) {
+	const mostNames = 4
+	var others []string
+	for _, w := range a.waits[1:] {
+		others = append(others, name(w.Client))
+	}
+	switch {
+	case len(others) == 1:
+		section.remark(others[0] + " waits too")
+	case len(others) > mostNames:
+		section.remark(fmt.Sprintf("%d other clients wait too", len(others)))
+	case len(others) > 1:
+		section.remark(list(others) + " wait too")
+	}
+}

@@ -1,0 +1,152 @@
+package stall
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/raft"
+)
+
+// start is the beginning of the scenarios of these tests. S1 leads after 4 ms.
+const start = "servers 3\nclients 2\nworkload none\nlatency 1ms\nfor 2520ms\nat 0s timeout s1\n"
+
+func TestDescriptionShowsTheBug(t *testing.T) {
+	learnersDoNotVote := ignoring(func(st *raft.Status, ev raft.Event) bool {
+		d, ok := ev.(*raft.Deliver)
+		return ok && d.Msg.Kind() == raft.KindPreVote && !st.Config.IsVoter(st.ID)
+	})
+	noEntries := dropping(func(s raft.Send) bool {
+		m, ok := s.Msg.(*raft.AppendEntries)
+		return ok && len(m.Entries) > 0 && m.PrevIndex > 0
+	})
+	noLaterChunks := dropping(func(s raft.Send) bool {
+		m, ok := s.Msg.(*raft.InstallSnapshot)
+		return ok && m.Offset > 0
+	})
+	const needsSnapshot = "snapshot 100\nat 10ms crash s3\nat 10ms load append\nat 900ms load none\nat 1s restart s3\n"
+
+	for name, c := range map[string]struct {
+		bug      bug
+		scenario string
+		server   raft.ID
+		want     []string
+	}{
+		"a learner has missed its promotion": {
+			bug: learnersDoNotVote, scenario: "at 10ms add s4\nat 50ms crash s4\nat 50ms promote s4 force\nat 60ms crash s1\nat 60ms restart s4\n",
+			want: []string{"No leader since 0.060s", "needs 3 of S1, S2, S3 and S4", "and never replied; is no voter in its own configuration", "S1: down"},
+		},
+		"grants are ignored in joint consensus": {
+			bug: ignoringMessages(1, raft.KindPreVoteReply), scenario: "without pre-vote\nat 10ms add s4\nat 50ms with pre-vote\nat 100ms promote s4 joint\nat 101500us crash s1\n",
+			want: []string{"needs 2 of S1, S2 and S3 (old) and 3 of S1, S2, S3 and S4 (new)", "the grants were enough", "asked for no real vote"},
+		},
+		"nobody campaigns": {
+			bug: ignoringTimer(raft.TimerElection, 1), scenario: "at 100ms crash s1\n",
+			want: []string{"No running server has asked for votes\n", "S2, S3: timed out once without sending a request"},
+		},
+		"a leader sends nothing": {
+			bug:  droppingMessages(raft.KindAppendEntries),
+			want: []string{"Leaders have stepped down", "and committed nothing", ": was sent no AppendEntries"},
+		},
+		"a leader sends no entries": {
+			bug: noEntries, scenario: "at 100ms put c1 x a\n",
+			want: []string{"S1 leads term 1, and has committed nothing since 0.101s. For entry 2 it needs 2 of S1, S2 and S3", "heartbeats but no entry"},
+		},
+		"a leader hears nothing": {
+			bug: noBug, scenario: "without check-quorum\nat 100ms cut s2 -> s1\nat 100ms cut s3 -> s1\nat 110ms put c1 x a via s1\n",
+			want: []string{"no reply arrived (link cut)", "No server has replaced S1", "never timed out (timer last reset on AppendEntries from S1)"},
+		},
+		"a snapshot never ends": {
+			bug: noLaterChunks, scenario: needsSnapshot, server: 3,
+			want: []string{"S3 has not advanced since", "of the snapshot up to", "that it has at most", "S1 has entry 2 only in its snapshot"},
+		},
+		"a learner gets nothing": {
+			bug: dropping(func(s raft.Send) bool { return s.To == 4 }), scenario: "at 10ms add s4\n", server: 4,
+			want: []string{"S4 has not advanced", "S4: was sent no AppendEntries"},
+		},
+		"a server sends no results": {
+			bug: withoutResults, scenario: "at 100ms put c1 x a via s1\nat 100ms put c2 x b\n",
+			want: []string{"has added no entry since", "C2 has waited since 0.100s for put x b", "and never replied", "has the operation at index"},
+		},
+		"a client never retries": {
+			bug: clientIgnoring[*kv.ClientTimerFired], scenario: "at 0s put c1 x a\n",
+			want: []string{"It has sent 1 request", `as "not leader", naming nobody`, "C1 has had 1 timeout since, and has not retried"},
+		},
+		"a client ignores its result": {
+			bug: clientIgnoring[*kv.ClientDeliver], scenario: "at 100ms put c1 x a\n",
+			want: []string{`with "ok"`, "but has not finished the operation"},
+		},
+		"a client sends nothing": {
+			bug: clientIgnoring[*kv.Invoke], scenario: "at 100ms put c1 x a\n",
+			want: []string{"It has sent no request", "C1 has had no timeout since 0.100s"},
+		},
+		"copies of messages do not count": {
+			bug: noEntries, scenario: "duplicate 100%\nat 100ms put c1 x a\nat 2500ms resend s1 -> s2\n",
+			want: []string{"S3: got 48 heartbeats"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			got := play(t, c.bug, scenario(c.scenario), check.Violation{Property: check.Progress, Server: c.server}).text()
+			for _, want := range c.want {
+				if !strings.Contains(got, want) {
+					t.Errorf("got\n%swant %q", got, want)
+				}
+			}
+		})
+	}
+}
+
+// scenario adds lines to the common start. Settings must precede its action.
+func scenario(lines string) string {
+	settings, actions, _ := strings.Cut(lines, "at ")
+	if actions != "" {
+		actions = "at " + actions
+	}
+	return settings + start + actions
+}
+
+func TestTheClientOfTheViolationIsDescribed(t *testing.T) {
+	const lines = "at 100ms put c1 x a\nat 200ms put c2 x b\n"
+	got := play(t, withoutResults, scenario(lines), check.Violation{Property: check.Progress, Client: 2}).text()
+	if !strings.Contains(got, "C2 has waited") || !strings.Contains(got, "C1 waits too") {
+		t.Errorf("got\n%swant the wait of C2", got)
+	}
+}
+
+func TestFailureOfATestIsAStallOnlyIfNoFaultAccountsForIt(t *testing.T) {
+	for name, c := range map[string]struct {
+		bug      bug
+		scenario string
+		isStall  bool
+	}{
+		"an idle cluster":           {noBug, "", false},
+		"no majority":               {noBug, "at 100ms crash s1 s2\nat 100ms put c1 x a\n", false},
+		"a client is cut off":       {noBug, "at 100ms cut c1 s1\nat 100ms put c1 x a\n", false},
+		"a follower is cut off":     {noBug, "at 100ms isolate s3\nat 100ms put c1 x a\n", false},
+		"an election has begun":     {noBug, "at 2500ms crash s1\n", false},
+		"no election":               {ignoringTimer(raft.TimerElection, 1), "at 100ms crash s1\n", true},
+		"no result":                 {withoutResults, "at 100ms put c1 x a\n", true},
+		"a follower does not reply": {ignoringMessages(3, raft.KindAppendEntries), "", true},
+	} {
+		r := play(t, c.bug, scenario(c.scenario), check.Violation{})
+		if got := len(r.sections) > 0; got != c.isStall {
+			t.Errorf("%s: got a description: %t, want %t\n%s", name, got, c.isStall, r.text())
+		}
+	}
+}
+
+func TestCountsBeginWhereTheHistoryIsComplete(t *testing.T) {
+	const events = 3 * maxRecords
+	var h History
+	for i := range netsim.Time(events) {
+		h.Observe(&netsim.Record{At: i, Kind: netsim.Timer, Node: 1})
+	}
+	a := analysis{History: &h, view: &cluster.View{Now: events}}
+	from := a.countFrom(0)
+	if got, want := h.timeouts(1, from-1), int(events-from); got != want || len(h.records) > maxRecords {
+		t.Errorf("got %d events since %d in %d records, want %d in at most %d", got, from, len(h.records), want, maxRecords)
+	}
+}

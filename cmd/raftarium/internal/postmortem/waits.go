@@ -1,0 +1,102 @@
+package postmortem
+
+import (
+	"fmt"
+
+	"raftarium/cmd/raftarium/internal/postmortem/stall"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+)
+
+const (
+	// maxActions is the number of actions up to which the report of a stall has all of them. A reduced
+	// scenario rarely has more, and a run with random faults has hundreds.
+	maxActions = 20
+	// maxActionRows is the number of instants with actions up to which each has its own row.
+	maxActionRows = 6
+	// eventMargin is the usual width of the time and the number before the text of an event.
+	eventMargin = len("  10.000s  #10000  ")
+	// maxOperation is the width of the action for an operation, whose value may be long.
+	maxOperation = 40
+	// maxLabel is the width of the names of servers up to which the rows of a wait are aligned.
+	maxLabel = 18
+)
+
+// stallEvents returns the events for a report with waits, in the order of their importance. The waits count
+// the events that repeat, so the list has the way into the stall.
+func (r *replay) stallEvents(width int) []Event {
+	var list selection
+	rule := r.disabledRule()
+	rule.Required = true
+	list.add(rule)
+
+	actions := r.history.Actions()
+	if len(actions) <= maxActions {
+		list = append(list, actionEvents(actions, width-eventMargin)...)
+	}
+	list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysWin })...)
+	if len(actions) > maxActions {
+		list.add(r.decisiveActions()...)
+		list.add(r.latest(2, isFault)...)
+	}
+	list.add(r.latest(2, func(n *cluster.Note) bool { return n.Says == cluster.SaysLeaderStepsDown })...)
+	list.add(r.latest(2, func(n *cluster.Note) bool { return n.Says == cluster.SaysWin })...)
+	list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysCommit })...)
+	return list
+}
+
+// actionEvents returns required events with the lines of some actions. Those of one instant share an event. If
+// there are many instants, an event also takes later ones, as far as its text fits in width.
+func actionEvents(actions []netsim.Record, width int) []Event {
+	var instants []Event
+	for i, a := range actions {
+		line := script.Concealed(a.Payload.(script.Action))
+		if _, isOperation := a.Payload.(script.Do); isOperation {
+			line = Shorten(line, maxOperation)
+		}
+		if i > 0 && a.At == actions[i-1].At {
+			instants[len(instants)-1].Text += "; " + line
+		} else {
+			instants = append(instants, Event{At: a.At, ID: a.ID, Text: line, Required: true})
+		}
+	}
+	if len(instants) <= maxActionRows {
+		return instants
+	}
+
+	events := []Event{instants[0]}
+	for _, next := range instants[1:] {
+		last := &events[len(events)-1]
+		if joined := fmt.Sprintf("%s; at %s %s", last.Text, Time(next.At), next.Text); Width(joined) <= width {
+			last.Text = joined
+		} else {
+			events = append(events, next)
+		}
+	}
+	return events
+}
+
+// waitLines lays out the waits of a stall: each heading, and below it the names of servers with what they did.
+func waitLines(waits []stall.Section, width int) (lines []Line) {
+	for _, section := range waits {
+		lines = append(lines, hang(Line{spaces(2)}, section.Heading, Bold, width)...)
+		labelWidth := 0
+		for _, row := range section.Rows {
+			if len(row.Label) <= maxLabel {
+				labelWidth = max(labelWidth, len(row.Label))
+			}
+		}
+		for _, row := range section.Rows {
+			switch {
+			case row.Label == "":
+				lines = append(lines, hang(Line{spaces(4)}, row.Text, Plain, width)...)
+			case len(row.Label) > maxLabel:
+				lines = append(lines, hang(Line{spaces(4)}, row.Label+": "+row.Text, Plain, width)...)
+			default:
+				lines = append(lines, hang(Line{{Text: fmt.Sprintf("    %-*s  ", labelWidth, row.Label)}}, row.Text, Plain, width)...)
+			}
+		}
+	}
+	return lines
+}

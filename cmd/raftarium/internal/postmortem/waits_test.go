@@ -1,0 +1,66 @@
+package postmortem
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/postmortem/stall"
+)
+
+// stuckClient has a leader that refuses all requests, because its transfer never ends.
+const stuckClient = "servers 3\nclients 1\nworkload none\nlatency 1ms\nfor 3s\nwithout give-up-transfer\nat 0s timeout s1\n" +
+	"at 100ms transfer s3\nat 100ms crash s3\nat 110ms put c1 x a\n"
+
+func reportOf(t *testing.T, scenario string, style Style) string {
+	subject := failing(t, scenario)
+	r := Of(&subject.Violation)
+	r.Evidence = Examine(t.Context(), subject)
+	return r.Format(style)
+}
+
+func TestReportOfAStallHasAllActionsOfASmallScenario(t *testing.T) {
+	for _, extra := range []int{0, 3, maxActions - 4} {
+		scenario := stuckClient
+		for i := range extra {
+			scenario += fmt.Sprintf("at %dms disk s3 %dms\n", 120+i, i+1)
+		}
+		report := strings.Join(strings.Fields(reportOf(t, scenario, Style{Terminal: true})), " ")
+		for line := range strings.Lines(scenario) {
+			words := strings.Fields(line)
+			if action := strings.Join(words[min(2, len(words)):], " "); words[0] == "at" && !strings.Contains(report, action) {
+				t.Errorf("got %s\nwant the action %q", report, action)
+			}
+		}
+	}
+}
+
+func TestReportOfAStallEndsBeforeTheEventThatRevealsIt(t *testing.T) {
+	// The crash is the first event after the bound has expired.
+	const scenario = "servers 2\nclients 1\nworkload none\nlatency 1ms\nfor 3s\nwithout retry-election pre-vote\n" +
+		"at 0s timeout s1 s2\nat 0s put c1 x a\nat 2000001us crash s1\n"
+	report := reportOf(t, scenario, Style{})
+	if !strings.Contains(report, "No leader since 0.000s") || strings.Contains(report, "down") || strings.Contains(report, "crash") {
+		t.Errorf("got%s\nwant two running servers without a leader", report)
+	}
+}
+
+func TestOnlyAStallHasWaits(t *testing.T) {
+	if waits := Examine(t.Context(), failing(t, twoLeaders)).Waits; len(waits) > 0 {
+		t.Errorf("got the waits %v for two leaders, want none", waits)
+	}
+}
+
+func TestOnlyASmallTerminalLosesSecondaryWaits(t *testing.T) {
+	r := Report{Title: "failure", Text: "text"}
+	r.Waits = []stall.Section{{Heading: "first"}, {Heading: "second", Secondary: true}}
+	for range MaxRows {
+		r.Waits[1].Rows = append(r.Waits[1].Rows, stall.Row{Text: "row"})
+	}
+	for style, want := range map[Style]bool{{}: true, {Terminal: true}: false, {Terminal: true, Rows: 50}: true} {
+		text := r.Format(style)
+		if got := strings.Contains(text, "second"); got != want || !strings.Contains(text, "first") {
+			t.Errorf("%+v: got the secondary wait: %t, want %t%s", style, got, want, text)
+		}
+	}
+}
