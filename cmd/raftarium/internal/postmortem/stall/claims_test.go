@@ -2,7 +2,6 @@ package stall
 
 import (
 	"fmt"
-	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,8 +12,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
-
-const endOfTime = netsim.Time(math.MaxInt64)
 
 var claims = slices.Concat(serverClaims, electionClaims, leaderClaims, replicationClaims, clientClaims, exchangeClaims)
 
@@ -40,11 +37,11 @@ func (c *reading) leadsNow(id raft.ID, term raft.Term) bool {
 	return c.server(id).Up && c.status(id).Role == raft.Leader && c.status(id).Term == term
 }
 
-// leaderless reports whether no server has led from one time up to another. A paused one counts if paused is set.
-func (c *reading) leaderless(from, to netsim.Time, paused bool) bool {
+// leaderless reports whether no server has led since a time. A paused one counts if paused is set.
+func (c *reading) leaderless(from netsim.Time, paused bool) bool {
 	for _, s := range c.view.Servers {
 		leads := func(_, g cluster.Glance) bool { return g.Up && g.Role == raft.Leader && (paused || !g.Paused) }
-		if c.ever(from, to, s.ID, leads) {
+		if c.ever(from, never, s.ID, leads) {
 			return false
 		}
 	}
@@ -143,13 +140,17 @@ func becomesLeader(before, after cluster.Glance) bool {
 }
 
 var electionClaims = []claim{
-	{`No (running |)leader since T`, func(c *reading, v values) bool { return c.leaderless(v.after(1), endOfTime, v[0] == "") }},
-	{`No (running |)leader from T to T`, func(c *reading, v values) bool { return c.leaderless(v.after(1), v.time(2), v[0] == "") }},
-	{`No server has replaced S`, func(c *reading, v values) bool {
-		return !slices.ContainsFunc(c.view.Servers, func(s cluster.ServerView) bool {
-			return s.Up && s.Raft.Role == raft.Leader && s.Raft.Term > c.status(v.server(0)).Term
-		})
+	{`No (running |)leader since T`, func(c *reading, v values) bool { return c.leaderless(v.after(1), v[0] == "") }},
+	{`No leader was running for * of the time since T`, func(c *reading, v values) bool {
+		var total time.Duration
+		for i := 1; i < len(c.states); i++ {
+			if before := c.states[i-1]; !slices.ContainsFunc(before.servers[:], runsAsLeader) {
+				total += max(c.states[i].at.Sub(max(before.at, c.from)), 0)
+			}
+		}
+		return total.Round(time.Millisecond).String() == v[0]
 	}},
+	{`S still leads`, func(c *reading, v values) bool { return c.leadsNow(v.server(0), c.status(v.server(0)).Term) }},
 	{`No running server has asked for votes(?: since T)?`, func(c *reading, _ values) bool {
 		return !slices.ContainsFunc(c.view.Servers, func(s cluster.ServerView) bool {
 			return s.Up && !s.Paused && len(c.sentBy(netsim.NodeID(s.ID)).where(asksForVotes)) > 0
@@ -195,7 +196,7 @@ var electionClaims = []claim{
 	{`(?:The|With its own [a-z-]+, the) grants were enough TIMES(?:, but S (asked for no real vote|did not become leader))?`, func(c *reading, v values) bool {
 		askedForVotes := len(c.sentBy(c.subject).where(ofKind(raft.KindRequestVote))) > 0
 		firstAsked := c.sentBy(c.subject).where(c.isRequest)[0].Sent
-		consequenceHolds := v[2] == "" || !c.ever(firstAsked, endOfTime, raft.ID(c.subject), becomesLeader)
+		consequenceHolds := v[2] == "" || !c.ever(firstAsked, never, raft.ID(c.subject), becomesLeader)
 		return v.counts(0, c.wonRounds()) && consequenceHolds && !(askedForVotes && strings.HasPrefix(v[2], "asked"))
 	}},
 }
@@ -240,7 +241,7 @@ func isRange[N ~uint64](text string, numbers ...N) bool {
 var leaderClaims = []claim{
 	{`S leads term N, and has committed nothing since T`, func(c *reading, v values) bool {
 		c.aboutLeader(v.server(0), v.term(1))
-		return c.leadsNow(v.server(0), v.term(1)) && !c.ever(v.after(2), endOfTime, v.server(0), commitGrows)
+		return c.leadsNow(v.server(0), v.term(1)) && !c.ever(v.after(2), never, v.server(0), commitGrows)
 	}},
 	{`For entr\w+ ([\d-]+) it needs *`, func(c *reading, v values) bool {
 		return isRange(v[0], c.subjectStatus().Commit+1, c.subjectStatus().Last()) && c.needs(v[1])
@@ -256,7 +257,7 @@ var leaderClaims = []claim{
 	{`S leads term N, has committed its log, and has added no entry since T`, func(c *reading, v values) bool {
 		c.aboutLeader(v.server(0), v.term(1))
 		st := c.subjectStatus()
-		return c.leadsNow(st.ID, v.term(1)) && st.Commit == st.Last() && !c.ever(v.after(2), endOfTime, st.ID, advances)
+		return c.leadsNow(st.ID, v.term(1)) && st.Commit == st.Last() && !c.ever(v.after(2), never, st.ID, advances)
 	}},
 	{`S has led term N since T`, func(c *reading, v values) bool {
 		c.aboutLeader(v.server(0), v.term(1))
@@ -356,7 +357,7 @@ func (c *reading) appendReplies(success bool) (indexes []raft.Index) {
 var replicationClaims = []claim{
 	{`S has not advanced since T: its log ends at N, and its commitIndex is N`, func(c *reading, v values) bool {
 		st := c.status(v.server(0))
-		return !c.ever(v.after(1), endOfTime, st.ID, advances) && st.Last() == v.index(2) && st.Commit == v.index(3)
+		return !c.ever(v.after(1), never, st.ID, advances) && st.Last() == v.index(2) && st.Commit == v.index(3)
 	}},
 	{`S leads term N, and has committed up to N`, func(c *reading, v values) bool {
 		c.aboutLeader(v.server(0), v.term(1))

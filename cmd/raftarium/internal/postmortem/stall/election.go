@@ -51,19 +51,13 @@ func (a *analysis) noLeader() Section {
 	if slices.ContainsFunc(a.leaderships, func(l leadership) bool { return l.paused }) {
 		subject = "No running leader"
 	}
-	if a.leader != nil {
-		return a.election(fmt.Sprintf("%s from %s to %s.", subject, Time(since), Time(a.leadership().from)), since)
-	}
-	return a.election(fmt.Sprintf("%s since %s.", subject, Time(since)), since)
+	return a.election(fmt.Sprintf("%s since %s.", subject, Time(since)), a.countFrom(since), since)
 }
 
-// election describes the attempts to become leader since a time. Its heading begins with the sentence lead.
-func (a *analysis) election(lead string, since netsim.Time) Section {
-	from := a.countFrom(since)
-	period := " since " + Time(from)
-	if a.leader == nil {
-		period = countedSince(from, since)
-	}
+// election describes the attempts to become leader since a time. Its heading begins with the sentence lead, which
+// ends with the time named. That is never if the sentence has no time.
+func (a *analysis) election(lead string, from, named netsim.Time) Section {
+	period := countedSince(from, named)
 	c := a.bestCampaign(from)
 	if c == nil {
 		var statements []statement
@@ -176,8 +170,9 @@ func (a *analysis) voter(c *campaign, id raft.ID, e *exchange, from netsim.Time)
 	})
 
 	withholds := len(filter(e.replies, isGrant)) < len(filter(e.requests, hasArrived))
-	hasNewLeader := a.leader != nil && a.leadership().from > from // it has changed the voter's state since
-	if withholds && !hasNewLeader {
+	// A later leader has changed the state in which the voter decided.
+	hadLeader := slices.ContainsFunc(a.leaderships, func(l leadership) bool { return l.won > from })
+	if withholds && !hadLeader {
 		a.addVoterState(&st, s, c, e, from)
 	}
 	a.addOwnAttempts(&st, s, from)

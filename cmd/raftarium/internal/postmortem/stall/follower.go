@@ -3,7 +3,6 @@ package stall
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 
 	"raftarium/netsim"
@@ -95,7 +94,7 @@ func lastAppend(e *exchange, follower raft.ID) string {
 // appendExchange returns the entries, heartbeats and snapshots that a follower was sent in a leadership.
 func (a *analysis) appendExchange(l *leadership, follower raft.ID, from netsim.Time) exchange {
 	// Later replies may belong to the next leadership of the same server.
-	until := netsim.Time(math.MaxInt64)
+	until := never
 	if i := slices.IndexFunc(a.leaderships, func(next leadership) bool { return next.server == l.server && next.from > l.from }); i >= 0 {
 		until = a.leaderships[i].from
 	}

@@ -158,6 +158,7 @@ func play(t *testing.T, b bug, text string, v check.Violation) *run {
 	if err != nil {
 		t.Fatalf("%v in\n%s", err, text)
 	}
+	r.states = []state{{}}
 	var flights []netsim.Flight
 	for done := false; !done; {
 		done = s.AdvanceWithin(netsim.Time(sc.Config.For), 1)

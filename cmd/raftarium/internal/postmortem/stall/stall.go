@@ -7,6 +7,7 @@ package stall
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -23,6 +24,8 @@ const (
 	longWait = 500 * time.Millisecond
 	// slowTime is the time from which the duration of a message or a write is worth a mention.
 	slowTime = 50 * time.Millisecond
+
+	never = netsim.Time(math.MaxInt64)
 )
 
 // Section describes one wait.
@@ -99,7 +102,7 @@ func (a *analysis) underLastingLeader() []Section {
 		return sections
 	}
 
-	election := a.election(fmt.Sprintf("No server has replaced %s.", name(a.leader.ID)), a.leadership().from)
+	election := a.election(name(a.leader.ID)+" still leads.", a.countFrom(a.leadership().from), never)
 	election.Secondary = a.leader.Quorum
 	for i := range sections {
 		sections[i].Secondary = !election.Secondary
@@ -111,23 +114,25 @@ func (a *analysis) underLastingLeader() []Section {
 func (a *analysis) betweenLeaders() (sections []Section) {
 	from := a.countFrom(a.stalledSince())
 	stepDowns := a.stepDowns(from)
-	switch {
+	switch leaderless := a.leaderlessTime(from); {
 	case len(stepDowns) > 1:
 		sections = append(sections, a.turnover(from, stepDowns))
-	case a.leader == nil:
+	case leaderless >= longWait:
+		lead := fmt.Sprintf("No leader was running for %v of the time since %s.", leaderless.Round(time.Millisecond), Time(from))
+		sections = append(sections, a.election(lead, from, from))
+	case a.leader == nil && len(stepDowns) == 0:
 		sections = append(sections, a.noLeader())
-	case a.leadership().from.Sub(a.leaderlessSince()) >= longWait:
-		return []Section{a.noLeader(), a.idleLeader()}
 	}
 
 	commitsWork := a.committed > 0 && !a.isLong(a.committedAt)
-	if !commitsWork && len(stepDowns) > 0 {
+	showsClient := commitsWork && len(a.waits) > 0
+	if !showsClient && len(stepDowns) > 0 {
 		return append(sections, a.pastLeader(stepDowns[len(stepDowns)-1]))
 	}
 	if a.leader != nil {
 		sections = append(sections, a.idleLeader())
 	}
-	if commitsWork && len(a.waits) > 0 {
+	if showsClient {
 		sections = append(sections, a.unserved())
 	}
 	return sections
@@ -172,6 +177,18 @@ func (a *analysis) leaderlessSince() (since netsim.Time) {
 		since = max(since, a.leaderships[i].to)
 	}
 	return since
+}
+
+// leaderlessTime returns the time since from in which no leader was running.
+func (a *analysis) leaderlessTime(from netsim.Time) (total time.Duration) {
+	for _, l := range a.leaderships {
+		total += max(l.from.Sub(from), 0)
+		if !l.ended {
+			return total
+		}
+		from = max(from, l.to)
+	}
+	return total + a.view.Now.Sub(from)
 }
 
 // stalledSince returns the start of the longest wait: for a commit, of a client, or of the violation's server.

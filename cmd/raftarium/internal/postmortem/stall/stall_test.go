@@ -57,7 +57,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a leader hears nothing": {
 			bug: noBug, scenario: "without check-quorum\nat 100ms cut s2 -> s1\nat 100ms cut s3 -> s1\nat 110ms put c1 x a via s1\n",
-			want: []string{"no reply arrived (link cut)", "No server has replaced S1", "never timed out (timer last reset on AppendEntries from S1)"},
+			want: []string{"no reply arrived (link cut)", "S1 still leads", "never timed out (timer last reset on AppendEntries from S1)"},
 		},
 		"a snapshot never ends": {
 			bug: noLaterChunks, scenario: needsSnapshot, server: 3,
@@ -85,7 +85,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"copies of messages do not count": {
 			bug: noEntries, scenario: "duplicate 100%\nat 100ms put c1 x a\nat 2500ms resend s1 -> s2\n",
-			want: []string{"S3: got 48 heartbeats"},
+			want: []string{"S2, S3: got 46 heartbeats"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -284,7 +284,7 @@ func (c *reading) ranOut(node netsim.NodeID, after netsim.Time, wanted func(key 
 // aboutLeader makes a leader the subject.
 func (c *reading) aboutLeader(id raft.ID, term raft.Term) {
 	c.subject, c.leaderTerm = netsim.NodeID(id), term
-	until := endOfTime
+	until := never
 	for i := 1; i < len(c.states); i++ {
 		if now := c.states[i].servers[id]; now.Role == raft.Leader && now.Term > term {
 			until = min(until, c.states[i].at)
