@@ -242,7 +242,7 @@ func (j *Judge) stallViolation(now netsim.Time) Violation {
 	if j.progress.outstanding == 0 {
 		duty := "its leader did not commit and apply the entries in its log"
 		switch l := j.latestRunningLeader(); {
-		case l == nil || !l.leading:
+		case l == nil, l.statusLeaderTerm > 0 && !l.leading: // it has crashed or stepped down
 			duty = "no leader committed and applied the remaining entries"
 		case l.requested.len() < j.committed.n:
 			duty = fmt.Sprintf("its leader lacked some of the %d committed entries, and so could not apply them", j.committed.n)

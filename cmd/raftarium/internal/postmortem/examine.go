@@ -65,6 +65,7 @@ func Examine(ctx context.Context, s Subject) Evidence {
 	}
 	if len(e.Waits) > 0 {
 		e.Events = r.stallEvents(width)
+		e.MarksStall = s.Violation.Index != 0
 	} else {
 		e.Events = r.events()
 	}

@@ -62,8 +62,10 @@ type Evidence struct {
 	Sentence string
 	// Figure has the logs of the servers, or the operations that contradict each other.
 	Figure []Line
-	// Waits say who waits for whom in a stall. The figure gives way to them.
+	// Waits say who waits for whom in a stall. The figure gives way to them, unless MarksStall is set.
 	Waits []stall.Section
+	// MarksStall means that the figure marks the index at which a stall has stopped the work.
+	MarksStall bool
 	// Events are in the order of their importance.
 	Events []Event
 }
@@ -115,11 +117,12 @@ func (r *Report) fit(s Style) {
 			r.Events = append(r.Events, e)
 		}
 	}
-	if !r.fits(s, false) && len(r.Events)+len(r.Details)+len(r.Waits) > 0 {
+	hasRequired := len(r.Events)+len(r.Details)+len(r.Waits) > 0
+	if hasRequired && !r.MarksStall && !r.fits(s, false) {
 		r.Figure, r.Sentence = nil, ""
 	}
 	if s.Terminal && !r.fits(s, false) {
-		r.Waits = slices.DeleteFunc(slices.Clone(r.Waits), func(w stall.Section) bool { return w.Secondary })
+		r.Waits = slices.DeleteFunc(slices.Clone(r.Waits), func(w stall.Section) bool { return w.Secondary || r.MarksStall })
 	}
 
 	limit := maxEvents

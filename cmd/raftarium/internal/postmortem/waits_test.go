@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"raftarium/cmd/raftarium/internal/postmortem/stall"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
 )
 
 // stuckClient has a leader that refuses all requests, because its transfer never ends.
@@ -42,6 +44,30 @@ func TestReportOfAStallEndsBeforeTheEventThatRevealsIt(t *testing.T) {
 	report := reportOf(t, scenario, Style{})
 	if !strings.Contains(report, "No leader since 0.000s") || strings.Contains(report, "down") || strings.Contains(report, "crash") {
 		t.Errorf("got%s\nwant two running servers without a leader", report)
+	}
+}
+
+// passive starts no election after the first term.
+type passive struct{ raft.Machine }
+
+func (m passive) Step(ev raft.Event, out *raft.Effects) {
+	if fired, ok := ev.(*raft.TimerFired); ok && fired.Key == raft.TimerElection {
+		var st raft.Status
+		if m.Inspect(&st); st.Term > 0 {
+			return
+		}
+	}
+	m.Machine.Step(ev, out)
+}
+
+func TestReportOfAStallBlamesNoLeaderThatHasSteppedDown(t *testing.T) {
+	const scenario = "servers 3\nclients 0\nfor 4s\nat 0s timeout s1\nat 100ms isolate s1\nat 100ms add s4\nat 1s heal\n"
+	code := builtin.Code()
+	correct := code.Raft.New
+	code.Raft.New = func() raft.Machine { return passive{correct()} }
+	subject := failingWith(t, code, scenario)
+	if text := subject.Violation.Text; !strings.Contains(text, "no leader committed") {
+		t.Errorf("got %q, want a sentence without a leader", text)
 	}
 }
 
