@@ -64,7 +64,7 @@ func Examine(ctx context.Context, s Subject) Evidence {
 		e.Waits = r.history.Describe(r.session, &r.view, &r.Violation)
 	}
 	if len(e.Waits) > 0 {
-		e.Events = r.stallEvents(width)
+		e.Events = r.stallEvents()
 		e.MarksStall = s.Violation.Index != 0
 	} else {
 		e.Events = r.events()

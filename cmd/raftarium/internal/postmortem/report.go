@@ -79,6 +79,8 @@ type Event struct {
 	Remark string
 	// Required events are never left out. The figure gives way to them.
 	Required bool
+	// Action means that Text has lines of the scenario.
+	Action bool
 }
 
 // Of returns the report of a violation, without evidence.
@@ -120,6 +122,9 @@ func (r *Report) fit(s Style) {
 	hasRequired := len(r.Events)+len(r.Details)+len(r.Waits) > 0
 	if hasRequired && !r.MarksStall && !r.fits(s, false) {
 		r.Figure, r.Sentence = nil, ""
+	}
+	if !r.fits(s, false) {
+		r.Events = joinActions(r.Events)
 	}
 	if s.Terminal && !r.fits(s, false) {
 		r.Waits = slices.DeleteFunc(slices.Clone(r.Waits), func(w stall.Section) bool { return w.Secondary || r.MarksStall })

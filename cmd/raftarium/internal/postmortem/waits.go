@@ -2,6 +2,7 @@ package postmortem
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/cmd/raftarium/internal/postmortem/stall"
 	"raftarium/netsim"
@@ -13,10 +14,6 @@ const (
 	// maxActions is the number of actions up to which the report of a stall has all of them. A reduced
 	// scenario rarely has more, and a run with random faults has hundreds.
 	maxActions = 20
-	// maxActionRows is the number of instants with actions up to which each has its own row.
-	maxActionRows = 6
-	// eventMargin is the usual width of the time and the number before the text of an event.
-	eventMargin = len("  10.000s  #10000  ")
 	// maxOperation is the width of the action for an operation, whose value may be long.
 	maxOperation = 40
 	// maxLabel is the width of the names of servers up to which the rows of a wait are aligned.
@@ -25,7 +22,7 @@ const (
 
 // stallEvents returns the events for a report with waits, in the order of their importance. The waits count
 // the events that repeat, so the list has the way into the stall.
-func (r *replay) stallEvents(width int) []Event {
+func (r *replay) stallEvents() []Event {
 	var list selection
 	rule := r.disabledRule()
 	rule.Required = true
@@ -33,7 +30,7 @@ func (r *replay) stallEvents(width int) []Event {
 
 	actions := r.history.Actions()
 	if len(actions) <= maxActions {
-		list = append(list, actionEvents(actions, width-eventMargin)...)
+		list = append(list, actionEvents(actions)...)
 	}
 	list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysWin })...)
 	if len(actions) > maxActions {
@@ -43,38 +40,39 @@ func (r *replay) stallEvents(width int) []Event {
 	list.add(r.latest(2, func(n *cluster.Note) bool { return n.Says == cluster.SaysLeaderStepsDown })...)
 	list.add(r.latest(2, func(n *cluster.Note) bool { return n.Says == cluster.SaysWin })...)
 	list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysCommit })...)
+	if len(list) == 0 {
+		list.add(r.latest(stallNotes, r.concernsStall)...)
+	}
 	return list
 }
 
-// actionEvents returns required events with the lines of some actions. Those of one instant share an event. If
-// there are many instants, an event also takes later ones, as far as its text fits in width.
-func actionEvents(actions []netsim.Record, width int) []Event {
-	var instants []Event
+// actionEvents returns required events with the lines of some actions. Those of one instant share an event.
+func actionEvents(actions []netsim.Record) (events []Event) {
 	for i, a := range actions {
 		line := script.Concealed(a.Payload.(script.Action))
 		if _, isOperation := a.Payload.(script.Do); isOperation {
 			line = Shorten(line, maxOperation)
 		}
 		if i > 0 && a.At == actions[i-1].At {
-			instants[len(instants)-1].Text += "; " + line
+			events[len(events)-1].Text += "; " + line
 		} else {
-			instants = append(instants, Event{At: a.At, ID: a.ID, Text: line, Required: true})
-		}
-	}
-	if len(instants) <= maxActionRows {
-		return instants
-	}
-
-	events := []Event{instants[0]}
-	for _, next := range instants[1:] {
-		last := &events[len(events)-1]
-		if joined := fmt.Sprintf("%s; at %s %s", last.Text, Time(next.At), next.Text); Width(joined) <= width {
-			last.Text = joined
-		} else {
-			events = append(events, next)
+			events = append(events, Event{At: a.At, ID: a.ID, Text: line, Required: true, Action: true})
 		}
 	}
 	return events
+}
+
+// joinActions replaces the actions among some events by a single event, which needs fewer rows.
+func joinActions(events []Event) (joined []Event) {
+	first := slices.IndexFunc(events, func(e Event) bool { return e.Action })
+	for i, e := range events {
+		if e.Action && i > first {
+			joined[first].Text += fmt.Sprintf("; at %s %s", Time(e.At), e.Text)
+		} else {
+			joined = append(joined, e)
+		}
+	}
+	return joined
 }
 
 // waitLines lays out the waits of a stall: each heading, and below it the names of servers with what they did.

@@ -135,6 +135,19 @@ func (c *reading) wonRounds() (won int) {
 	return won
 }
 
+// sharedTerms returns the terms in which both the subject and the row's server have asked for votes.
+func (c *reading) sharedTerms() map[raft.Term]bool {
+	shared := map[raft.Term]bool{}
+	for _, asked := range payloads[*raft.RequestVote](c.sentBy(c.subject)) {
+		for _, own := range payloads[*raft.RequestVote](c.sentBy(netsim.NodeID(c.row))) {
+			if own.Term == asked.Term {
+				shared[own.Term] = true
+			}
+		}
+	}
+	return shared
+}
+
 func becomesLeader(before, after cluster.Glance) bool {
 	return after.Role == raft.Leader && (before.Role != raft.Leader || before.Term != after.Term)
 }
@@ -175,23 +188,15 @@ var electionClaims = []claim{
 			return e.Node == netsim.NodeID(c.row) && c.view.Now.Sub(e.At) == timer.Total-timer.Left && isTrigger(&e, v[0])
 		}))
 	}},
+	{`is no voter for S`, func(c *reading, v values) bool { return !c.status(v.server(0)).Config.IsVoter(c.row) }},
 	{`takes S for the leader`, func(c *reading, v values) bool { return c.status(c.row).Leader == v.server(0) }},
 	{`reports that it ignores requests for votes`, func(c *reading, _ values) bool { return c.status(c.row).Sticky }},
 	{`its log is (not |)more up to date`, func(c *reading, v values) bool { return c.logIsNewer() == (v[0] == "") }},
 	{`is in term N, and S in term N`, func(c *reading, v values) bool {
 		return c.status(c.row).Term == v.term(0) && c.status(v.server(1)).Term == v.term(2)
 	}},
-	{`was a candidate too in N of these terms`, func(c *reading, v values) bool {
-		shared := map[raft.Term]bool{}
-		for _, asked := range payloads[*raft.RequestVote](c.sentBy(c.subject)) {
-			for _, own := range payloads[*raft.RequestVote](c.sentBy(netsim.NodeID(c.row))) {
-				if own.Term == asked.Term {
-					shared[own.Term] = true
-				}
-			}
-		}
-		return v.counts(0, len(shared))
-	}},
+	{`was a candidate too in term N`, func(c *reading, v values) bool { return c.sharedTerms()[v.term(0)] }},
+	{`was a candidate too in N of these terms`, func(c *reading, v values) bool { return v.counts(0, len(c.sharedTerms())) }},
 	{`S never got enough grants for a term before it asked again`, func(c *reading, _ values) bool { return c.wonRounds() == 0 }},
 	{`(?:The|With its own [a-z-]+, the) grants were enough TIMES(?:, but S (asked for no real vote|did not become leader))?`, func(c *reading, v values) bool {
 		askedForVotes := len(c.sentBy(c.subject).where(ofKind(raft.KindRequestVote))) > 0

@@ -80,6 +80,8 @@ func (a *analysis) election(lead string, from, named netsim.Time) Section {
 		grants = append(grants, filter(e.replies, func(m *message) bool { return isGrant(m) && hasArrived(m) })...)
 		statements = append(statements, a.voter(c, id, &e, from))
 	}
+	statements = append(statements, a.outsiders(candidate, from)...)
+
 	section := Section{
 		Heading: fmt.Sprintf("%s %s has asked for %ss %s%s, and needs %s",
 			lead, name(candidate.ID), c.noun(), times(len(c.rounds)), period, majorities(a.config(candidate))),
@@ -87,6 +89,22 @@ func (a *analysis) election(lead string, from, named netsim.Time) Section {
 	}
 	a.remarkOnGrants(&section, c, grants)
 	return section
+}
+
+// outsiders describes the running servers that a candidate does not count, but whose logs are more up to date.
+// They may have a later configuration, and the election may be theirs to win.
+func (a *analysis) outsiders(candidate *cluster.ServerView, from netsim.Time) (statements []statement) {
+	for i := range a.view.Servers {
+		s := &a.view.Servers[i]
+		if runs(s) && !a.config(candidate).IsVoter(s.ID) && compareLogs(s, candidate) > 0 {
+			st := statement{server: s.ID}
+			st.add("is no voter for %s", name(candidate.ID))
+			st.add("its log is more up to date")
+			a.addOwnAttempts(&st, s, from)
+			statements = append(statements, st)
+		}
+	}
+	return statements
 }
 
 // bestCampaign returns the campaign that should have succeeded: that of a server that reaches a majority,
@@ -194,7 +212,9 @@ func (a *analysis) addVoterState(st *statement, s *cluster.ServerView, c *campai
 	case !refuses:
 	case compareLogs(s, c.server) > 0:
 		st.add("its log is more up to date")
-	case len(sharedTerms) > 0:
+	case len(sharedTerms) == 1:
+		st.add("was a candidate too in term %d", sharedTerms[0])
+	case len(sharedTerms) > 1:
 		st.add("was a candidate too in %s of these terms", st.count(len(sharedTerms)))
 	case c.preVote && voter.Term > candidate.Term:
 		st.add("is in term %d, and %s in term %d", voter.Term, name(c.server.ID), candidate.Term)

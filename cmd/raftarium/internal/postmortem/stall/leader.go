@@ -109,6 +109,9 @@ func (a *analysis) idleLeader() Section {
 	if len(section.Rows) > 0 {
 		section.Heading += repliesSince(from, since)
 	}
+	if st.Applied > 0 && applied(a.leader) < st.Commit { // a machine that leaves Applied at 0 may not report it
+		section.remark(a.unapplied(a.leader).Heading)
+	}
 	if config := a.config(a.leader); len(config.Outgoing) > 0 {
 		state := "joint"
 		if st.ConfigIndex <= st.Commit {
@@ -205,7 +208,11 @@ func (a *analysis) pastLeader(l *leadership) Section {
 	if !runs(s) {
 		return Section{Heading: heading}
 	}
-	section := a.replication(l, a.otherVoters(s), from)
+	followers := a.otherVoters(s)
+	if named := a.violation.Server; named != raft.None && named != s.ID && !slices.Contains(followers, named) {
+		followers = append(followers, named) // a learner
+	}
+	section := a.replication(l, followers, from)
 	section.Heading = fmt.Sprintf("%s. It needs %s%s", heading, majorities(a.config(s)), repliesSince(from, l.won))
 	return section
 }

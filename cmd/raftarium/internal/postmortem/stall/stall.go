@@ -54,8 +54,7 @@ type analysis struct {
 	hasWindow bool                // a client may have several operations outstanding
 }
 
-// Describe returns the sections for a session that stands at a violation of progress. view is
-// the view of the session.
+// Describe returns the sections for a session that stands at a violation of progress, with its view.
 //
 // If only a test has noticed the failure, v has no property. The failure may then be of any kind, so the
 // result is empty unless there is a long wait that no crash or cut link accounts for.
@@ -89,8 +88,6 @@ func (a *analysis) underLastingLeader() []Section {
 		return []Section{a.lagging(follower)}
 	case a.leaderIsStuck():
 		sections = []Section{a.uncommitted()}
-	case a.leader.Raft.Applied > 0 && applied(a.leader) < a.leader.Raft.Commit:
-		sections = []Section{a.unapplied(a.leader)}
 	case len(a.waits) > 0:
 		sections = []Section{a.idleLeader(), a.unserved()}
 	case follower != nil:

@@ -43,6 +43,14 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 			bug: ignoringMessages(1, raft.KindPreVoteReply), scenario: "without pre-vote\nat 10ms add s4\nat 50ms with pre-vote\nat 100ms promote s4 joint\nat 101500us crash s1\n",
 			want: []string{"needs 2 of S1, S2 and S3 (old) and 3 of S1, S2, S3 and S4 (new)", "the grants were enough", "asked for no real vote"},
 		},
+		"only a new server has the last entries": {
+			bug: ignoring(func(st *raft.Status, ev raft.Event) bool {
+				fired, ok := ev.(*raft.TimerFired)
+				return ok && fired.Key == raft.TimerElection && st.ID == 4
+			}),
+			scenario: "at 10ms add s4\nat 50ms crash s3\nat 50ms cut s1 s2\nat 50ms promote s4 force\nat 60ms crash s1\n",
+			want:     []string{"S2 has asked", "S4: is no voter for S2; its log is more up to date; timed out once without sending a request"},
+		},
 		"nobody campaigns": {
 			bug: ignoringTimer(raft.TimerElection, 1), scenario: "at 100ms crash s1\n",
 			want: []string{"No running server has asked for votes\n", "S2, S3: timed out once without sending a request"},
