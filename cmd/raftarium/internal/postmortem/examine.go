@@ -147,16 +147,12 @@ func (r *replay) mayBeStall() bool {
 	return r.Code.Playback == nil && (p == check.Progress || p == check.ChangeEnds || p == "")
 }
 
-// advanceInStall is advance for a replay with a history. It stops before the event that reveals a stall,
-// because that event may end it.
+// advanceInStall is advance for a replay with a history. It goes on to the time of the stall, which may
+// be later than its last event.
 func (r *replay) advanceInStall() (done bool) {
-	end := r.Violation.At
-	if r.Violation.Event != 0 {
-		end--
-	}
 	for i := 0; i < batch && !done; i++ {
 		r.history.Update(r.session)
-		done = r.session.AdvanceWithin(end, 1)
+		done = r.session.AdvanceWithin(r.Violation.At, 1)
 	}
 	r.history.Update(r.session)
 	return done

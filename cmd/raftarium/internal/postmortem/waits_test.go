@@ -47,6 +47,16 @@ func TestReportOfAStallEndsBeforeTheEventThatRevealsIt(t *testing.T) {
 	}
 }
 
+func TestReplayOfAStallEndsWithTheEventOfItsViolation(t *testing.T) {
+	const laggingFollower = "servers 3\nclients 1\nfor 4s\nsnapshot 200\nwithout send-snapshot\nat 0s isolate s3\nat 1s heal\n"
+	for _, scenario := range []string{stuckClient, laggingFollower} {
+		r := replay{Subject: failing(t, scenario)}
+		if !r.run(t.Context()) || r.session.Events() != r.Violation.Event || r.session.Now() != r.Violation.At {
+			t.Errorf("the replay ends at %v after event %d, want those of %+v", r.session.Now(), r.session.Events(), r.Violation)
+		}
+	}
+}
+
 // passive starts no election after the first term.
 type passive struct{ raft.Machine }
 
