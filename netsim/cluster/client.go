@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -44,6 +45,7 @@ type operation struct {
 	route
 	byAction bool // not of the workload
 	timedOut bool // one of its requests had no reply in time
+	silence  silence
 }
 
 func (o *operation) appendState(b []byte) []byte {
@@ -197,7 +199,7 @@ func (w *World) startOperations(c *client) {
 		if !queued && (w.load.Workload == script.NoWorkload || w.load.Workload == "" || int(c.id) > w.activeClients) {
 			return
 		}
-		c.outstanding = append(c.outstanding, operation{since: w.sim.Now(), byAction: queued})
+		c.outstanding = append(c.outstanding, operation{since: w.sim.Now(), byAction: queued, silence: silence{since: w.sim.Now()}})
 		o := &c.outstanding[len(c.outstanding)-1]
 		if queued {
 			o.op, o.route = c.queue[0].op, c.queue[0].route
@@ -293,7 +295,7 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 			w.sim.CancelTimer(c.node, t.Key)
 		default:
 			w.sim.SetTimer(c.node, t.Key, netsim.Range{Min: t.Min, Max: t.Max}, w.event)
-			w.recordPause(t.Max)
+			w.recordTimer(t.Max)
 			c.backoffTimers &^= 1 << t.Key
 			if len(out.Sends) == 0 {
 				c.backoffTimers |= 1 << t.Key
@@ -301,13 +303,16 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 		}
 	}
 	withheld := false
+	var pauseBeforeRetry time.Duration
 	var routed []*operation // the operations with "via" that have had a request in this step
 	for i := range out.Sends {
 		snd := &out.Sends[i]
 		if snd.Req == nil || snd.To == raft.None || int(snd.To) > len(w.servers) {
 			continue // a request without a valid receiver is lost
 		}
-		if o := c.recordRequest(snd.Req); o != nil {
+		o := c.recordRequest(snd.Req)
+		pauseBeforeRetry = max(pauseBeforeRetry, c.endSilence(o, w.sim.Now()))
+		if o != nil {
 			o.timedOut = o.timedOut || timeout
 			if o.via != raft.None {
 				if slices.Contains(routed, o) {
@@ -326,6 +331,9 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 	}
 	for i := 0; i < len(out.Done) && c.failed == ""; i++ {
 		w.finishOperation(c, &out.Done[i])
+	}
+	if w.longestPause > 0 { // most clients have no long timers, and need not pay for this
+		w.reportPause(c, ev, pauseBeforeRetry)
 	}
 	if withheld {
 		w.giveUp(c, nil)

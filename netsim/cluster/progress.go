@@ -2,9 +2,7 @@ package cluster
 
 import (
 	"slices"
-	"time"
 
-	"raftarium/kv"
 	"raftarium/netsim/cluster/internal/liveness"
 	"raftarium/netsim/cluster/internal/rulename"
 	"raftarium/raft"
@@ -32,7 +30,6 @@ func (w *World) livenessCluster() *liveness.Cluster {
 		ResistsDisruption: on(rulename.PreVote) && on(rulename.LeaderStickiness) && on(rulename.CheckQuorum),
 		HandlesSlowDisks:  declared(rulename.ReplyWhileWriting) && declared(rulename.YieldWhenStalled),
 		Unoptimized:       w.code.allowsSlowRepair(off),
-		LongestPause:      w.longestPause,
 		Overflowed:        w.networkFull,
 		Recorded:          w.code.Playback != nil,
 	}
@@ -110,20 +107,6 @@ func (w *World) updateLiveness() {
 	c := w.livenessCluster()
 	w.everVoters |= c.Present &^ c.Nonvoters
 	w.liveness.Update(c, w.judge)
-}
-
-// LongestPause returns the longest timer that a client has set in this run, if it exceeds the timeout
-// of [kv.DefaultClientTiming] by more than a quarter, and otherwise 0. The bounds of progress grow with
-// it. A client that declares rules, like that of package kv/client, gets no such allowance.
-func (w *World) LongestPause() time.Duration { return w.longestPause }
-
-// recordPause records the length of a client's timer.
-func (w *World) recordPause(length time.Duration) {
-	usual := kv.DefaultClientTiming.Timeout * 5 / 4
-	if length > max(usual, w.longestPause) && len(w.code.Client.Rules) == 0 {
-		w.longestPause = length
-		w.updateLiveness()
-	}
 }
 
 // Obstacle names a present fault or setting that can keep a correct cluster from serving its

@@ -7,13 +7,27 @@ import (
 	"raftarium/netsim"
 )
 
-// A Raft that sends one entry at a time may commit more slowly than the retries of its clients fill the
-// log. A request then waits behind any number of entries, and no fixed bound is right. So the bound of a
-// client does not expire while such a Raft commits the entries that were in the log in the middle of
-// that bound. Later entries do not count, because they would excuse a wait for ever.
+// A correct Raft may commit more slowly than requests arrive, for example if it sends one entry in each
+// round trip. The leader's log then has a growing queue of uncommitted entries, the backlog. A new request
+// joins the end of this queue, so no fixed bound is right for its client.
 //
-// A client without a session sends its request only after its registration has passed through the log.
-// So the first registration in a bound starts the backlog again.
+// Example: S1 leads, has committed index 10, and commits two entries a second. The request of C1 gets index
+// 50, so its result is due after 20 s, although the bound of C1 is 6 s.
+//
+// So the judge does not report a client while the entries before its request are being committed. The judge
+// does not search the log for the request. It gives the client half of its bound to find the leader, and
+// takes the end of the leader's log at that time for the end of the backlog. In the example, that may be
+// index 60 after 3 s. C1 may then wait for as long as S1 commits one of the entries up to 60 every 3 s.
+//
+// Entries after index 60 do not count. Otherwise a service that never replies to C1 would be excused for
+// ever, because it keeps committing the requests of other clients.
+//
+// A client without a session passes through the queue twice. It first registers a session, which is an entry
+// too (dissertation 6.3), and only then sends its request. In the example, the registration has index 50 and
+// the request index 130. So the backlog is measured again when the registration is applied. Only the first
+// registration counts, because a faulty client could register again and again.
+//
+// All of this applies only to a Raft without optimisations: see Patient.
 
 // backlog has the entries that may precede the request of a waiting client.
 type backlog struct {
@@ -24,8 +38,8 @@ type backlog struct {
 	shrankAt  netsim.Time // the last check that saw a commit of these entries, or 0
 }
 
-// waitsInLog follows the backlog of a client whose bound has started at since. It reports whether the
-// backlog has started or shrunk within the last half of the bound. See Patient.
+// waitsInLog reports whether the backlog excuses the wait of a client whose bound has started at since. It
+// does in the first half of the bound, and then for half a bound after each commit of one of its entries.
 func (j *Judge) waitsInLog(w *clientWait, since, now netsim.Time) bool {
 	if !j.progress.allowsSlowRepair {
 		return false
@@ -38,7 +52,8 @@ func (j *Judge) waitsInLog(w *clientWait, since, now netsim.Time) bool {
 
 	b := &w.backlog
 	if b.end == 0 || b.since != since {
-		// The bound may be over already, for example if an earlier operation of a window has just returned.
+		// The last commit counts as one of the backlog, because the bound may be over already. That happens
+		// to the second outstanding operation of a client, which the judge watches only after the first.
 		*b = backlog{since: since, end: j.lastAccepted(), committed: j.committed.n, shrankAt: j.progress.grewAt}
 	}
 	if b.committed < min(b.end, j.committed.n) {
@@ -48,7 +63,8 @@ func (j *Judge) waitsInLog(w *clientWait, since, now netsim.Time) bool {
 	return b.shrankAt != 0 && now.Sub(b.shrankAt) < half
 }
 
-// recordRegistration records that a registration of a client was applied.
+// recordRegistration records that a registration of a client was applied. Its first one in a bound starts
+// the backlog again.
 func (j *Judge) recordRegistration(id kv.ClientID) {
 	if id < 1 || int(id) > len(j.clients) {
 		return

@@ -11,11 +11,14 @@ import (
 	"raftarium/raft"
 )
 
-// Each client is served: a client that reaches a healthy, connected majority gets the result of
-// each operation within a bound, even if faults outside that majority last forever. The report
-// that a session has expired is no result.
+// Each client is served: a client that reaches a healthy, connected majority gets the result of each
+// operation within a bound. The bound for a commit (progress.go) cannot show this, because the entries of
+// other clients satisfy it. Example: S1 and S2 are cut off, and S1 still believes that it leads. C1 follows
+// the hint of S2 to S1 again and again, while S3, S4 and S5 commit the requests of C2.
 //
-// Raft cannot promise this in every network. A long wait without that promise, or within a generous
+// The reply that a session has expired is no result. Otherwise a service could end each session at once.
+//
+// Raft cannot promise a result in every network. A long wait without that promise, or within a generous
 // bound, is no violation. It makes the verdict on progress Unknown: see longwait.go.
 //
 // The check runs several times in each Config.Bound, so a violation is detected slightly late.
@@ -51,6 +54,7 @@ type clientWait struct {
 	majoritySince netsim.Time // the client has reached some majority since then
 	meter         waitMeter
 	backlog       backlog
+	pauses        clientPauses
 	registeredAt  netsim.Time // see recordRegistration
 	// expiring means that all of its operations from expiringFrom to expiredAt have expired.
 	expiring                bool
@@ -148,21 +152,27 @@ func (j *Judge) checkClient(id kv.ClientID, c *client, now netsim.Time) {
 	}
 	start := c.waitsSince()
 	w.meter.measure(start, now, &w.Access)
-	j.watchWait(id, w, max(start, w.majoritySince), now)
+	j.watchWait(id, c, max(start, w.majoritySince), now)
+	if start == never {
+		return
+	}
 
-	since := max(start, j.boundStart(w))
+	began := max(start, j.boundStart(w))
+	since := began.Add(j.extension(&w.pauses, began))
 	waitsInLog := j.waitsInLog(w, since, now)
+	expired := func(from netsim.Time, bound time.Duration) bool { return now >= w.pauses.postpone(from.Add(bound)) }
 	switch {
 	case w.Bound == 0 || p.stalled: // report only the first stall
 	case waitsInLog:
-	case now.Sub(since) >= w.Bound:
-		j.failUnserved(id, w, w.Bound, "")
-	case w.SteadyBound > 0 && now.Sub(max(since, p.steadyFrom)) >= w.SteadyBound:
-		j.failUnserved(id, w, w.SteadyBound, " and entries were committed")
+	case expired(since, w.Bound):
+		j.failUnserved(id, w, w.Bound, j.describePause(id, began, now))
+	case w.SteadyBound > 0 && expired(max(since, p.steadyFrom), w.SteadyBound):
+		j.failUnserved(id, w, w.SteadyBound, " and entries were committed"+j.describePause(id, began, now))
 	}
 }
 
-// boundStart returns the time at which Access.Bound last started again.
+// boundStart returns the time at which Access.Bound last started again: after a fault, or after a step of
+// a follower without which the leader cannot commit.
 func (j *Judge) boundStart(w *clientWait) netsim.Time {
 	return max(w.majoritySince, w.From, j.progress.repairStepAt, j.progress.awaitedStepAt)
 }

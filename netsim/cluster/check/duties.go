@@ -9,15 +9,17 @@ import (
 	"raftarium/raft"
 )
 
-// A connected majority has three duties: it commits (progress.go), it ends joint consensus
-// (members.go), and its members keep up (followers.go). A fourth concerns each client (clients.go).
+// A connected majority has three duties: it commits (progress.go), it ends joint consensus (§6), and its
+// members keep up (followers.go). A fourth duty concerns each client (clients.go). The judge knows nothing of
+// links and disks, so package liveness tells it when the duties apply, and how long each may take.
 //
-// A duty is kept, violated or not judged. The judge watches all of them at all times. A duty that
-// is overdue without a violation is not judged, and rules out the verdict Yes. That happens if Raft
-// promises nothing in the present network, or if faults keep restarting the bound.
+// A duty is kept, violated or not judged. Example: S1 leads, and has not committed index 8 after 3 s, with a
+// bound of 2 s. On a reliable network, that is a violation. If half of the messages are lost, or if a server
+// crashed a second ago, a correct Raft could be that slow too. The duty is then overdue without a violation,
+// and the verdict on progress is Unknown instead of Yes.
 //
-// Leadership transfers and requested changes of membership must end too. They are watched, and
-// never violated, because a leader may have reasons to refuse them. So is the time without a leader
+// Transfers of leadership and requested changes of membership must end too. A late one only rules out the
+// verdict Yes, because a leader may have reasons to refuse it. So does a long time without a leader
 // (leaderless.go).
 
 // Duties describes the progress that a cluster owes. The zero value requires nothing.
@@ -71,11 +73,10 @@ func (j *Judge) Require(d *Duties) {
 	j.setCommitDeadline()
 }
 
-// Calm records the start of a calm period at time at: a majority is up and connected
-// without message loss, until Disturbed. The time may be in the future, for example while
-// messages of a slower network are still in flight. group is the set of connected
-// servers, with bit 0 for s1. Another call can change it. Calm is Require with Config.Bound for all
-// duties.
+// Calm is Require with Config.Bound for all duties. It starts a calm period: a majority is up and
+// connected, and no messages are lost, until Disturbed is called. The start may be in the future, for
+// example while messages of a slower network are still in flight. group is the set of connected servers,
+// with bit 0 for s1. A further call in the same period changes only the group.
 func (j *Judge) Calm(at netsim.Time, group uint32) {
 	d := Duties{Group: group, Judged: true, From: max(at, j.now), Commit: j.cfg.Bound}
 	if j.progress.Judged {
@@ -108,8 +109,9 @@ func (d *lateDuty) String() string {
 	return fmt.Sprintf("%s from %v to %v: %s", d.duty, rounded(d.from), rounded(d.to), d.cause)
 }
 
-// watchDuty records a duty that has been outstanding since a time. After the time usual, it rules out
-// the verdict Yes until it is kept. After its bound, it does so for good.
+// watchDuty records a duty that has been outstanding since a time. Example: usual is 2 s, and slow disks
+// have made the bound 5 s. A commit that takes 3 s rules out the verdict Yes only if the run ends before it.
+// A commit that takes 6 s rules it out for the rest of the run.
 func (j *Judge) watchDuty(since, now netsim.Time, usual, bound time.Duration, format string, args ...any) {
 	p := &j.progress
 	if now.Sub(since) <= usual || p.stalled {

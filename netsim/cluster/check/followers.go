@@ -5,14 +5,19 @@ import (
 	"raftarium/raft"
 )
 
-// All servers keep up: each member among the connected servers applies
-// the entries that it knows to be committed within the bound (Figure 2, rules for all
-// servers). It must also make progress within the bound while there is a leader and
-// others have applied more. This includes learners (dissertation, 4.2.1). The transfer of
-// a long snapshot, and the step-by-step repair of a log, count as progress.
+// All servers keep up. A majority is enough for a commit, so clients do not notice a follower that is left
+// behind. But the cluster then survives one failure less. So each connected member, also a learner
+// (dissertation 4.2.1), has two duties:
 //
-// The check runs several times in each bound, so a violation is detected slightly late.
-// A follower that always receives less than it lacks is no violation: see lag.go.
+//   - It applies the entries that it knows to be committed (Figure 2, rules for all servers). Example: the
+//     commit index of S2 is 9, and it has applied index 7. It must apply index 9 within the bound.
+//   - While there is a leader and another server has applied more, it takes a step within each bound.
+//     Example: S1 has applied index 500, and S3 only 100. The bound cannot cover all 400 entries, so it starts
+//     again whenever S3 applies or saves something, refuses an AppendEntries at another index, or receives
+//     more of a snapshot. The same refusal or the same chunk again is no step.
+//
+// The check runs several times in each bound, so a violation is detected slightly late. A follower that
+// takes steps, but falls further and further behind, is no violation: see lag.go.
 
 // checksPerBound is the number of checks in each bound.
 const checksPerBound = 4
@@ -32,8 +37,8 @@ type keepUpState struct {
 	longest  int // the greatest length that its log has had
 }
 
-// recordRejection and recordSnapshotData record progress that needs no Save: a rejection at a new index, or
-// more data of a snapshot.
+// recordRejection records that a server refuses an AppendEntries. It is a step if the leader has tried
+// another index than before.
 func (s *server) recordRejection(m *raft.AppendEntriesReply) {
 	if m.Index != s.refusedAt {
 		s.refusedAt = m.Index
@@ -41,6 +46,7 @@ func (s *server) recordRejection(m *raft.AppendEntriesReply) {
 	}
 }
 
+// recordSnapshotData records the reply to a chunk of a snapshot. It is a step if the server has more bytes.
 func (s *server) recordSnapshotData(m *raft.InstallSnapshotReply) {
 	// Another leader may have a different snapshot at the same index. Its transfer starts
 	// again.
@@ -76,6 +82,9 @@ func (j *Judge) checkDuties(now netsim.Time) {
 		j.restartBound()
 	}
 	j.watchMajority(now)
+	if p.hasPauses && p.commitDeadline != never {
+		j.setCommitDeadline()
+	}
 	p.checkedCommit, p.checkedLeaderTerm = j.committed.n, led
 }
 
@@ -110,20 +119,17 @@ func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Te
 	default:
 		j.watchDuty(k.knownCommitAt, now, j.usualTime(id), bound, "%v did not apply committed entries", id)
 	}
-	// New entries of the leader do not count, so that the steps of a follower end.
-	catchesUp := s.catchUpSteps != k.steps || s.lastSeq != k.save && s.requested.len() < p.catchUpGoal
-	// A Raft without optimisations may send a single entry with each heartbeat, also on quick links.
-	grows := k.longest < s.requested.len() && s.requested.len() <= p.catchUpGoal
-	k.longest = max(k.longest, s.requested.len())
-	excused := (p.Slow && catchesUp) || (p.allowsSlowRepair && grows)
 	sameLeader := led != 0 && led == p.checkedLeaderTerm
-	if excused && sameLeader && p.checkedCommit == j.committed.n {
+	nothingCommitted := p.checkedCommit == j.committed.n
+	if j.leaderMayAwait(s) && sameLeader && nothingCommitted {
 		j.recordCatchUpStep()
 		// Reordered messages cause steps between commits too. These must not excuse a client's wait.
 		if now.Sub(p.grewAt) >= p.Commit/2 {
 			p.awaitedStepAt = now
 		}
 	}
+	k.longest = max(k.longest, s.requested.len())
+
 	if waits {
 		k.since = max(k.since, p.catchUpStepAt)
 	}
@@ -137,9 +143,30 @@ func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Te
 	}
 }
 
-// leaderTerm returns the highest term that a connected server claims to lead, or 0. waits is true if
-// the leaders of this term still have to apply committed entries. This can happen while followers
-// are repaired entry by entry (see Patient). Then all servers wait, including the leader.
+// leaderMayAwait reports whether a follower has taken a step since the last check for which commits may
+// have to wait. Example: S1 leads with 500 entries, S3 is down, and S2 has 100. Nothing can be committed
+// until S2 has the other 400, so each of its steps restarts the bound for a commit.
+//
+// Only the entries up to catchUpGoal count, here 500. Retries of clients make the logs grow for ever. If
+// index 501 and later ones counted too, a leader that replicates entries but never commits would pass.
+func (j *Judge) leaderMayAwait(s *server) bool {
+	p, k := &j.progress, &s.keepUp
+	stored := s.requested.len()
+
+	// On slow links and disks, any Raft may need longer than the bound for a snapshot or for many entries.
+	savedOldEntries := s.lastSeq != k.save && stored < p.catchUpGoal
+	tookStep := s.catchUpSteps != k.steps || savedOldEntries
+	// A Raft without optimisations may send a single entry with each heartbeat, also on quick links.
+	grew := k.longest < stored && stored <= p.catchUpGoal
+	return (p.Slow && tookStep) || (p.allowsSlowRepair && grew)
+}
+
+// leaderTerm returns the highest term that a connected server claims to lead, or 0. waits is true if the
+// leader of this term has not applied all committed entries. No follower can apply them before it does.
+//
+// Example: S1 committed index 500 and crashed. The new leader S2 has this entry, but learns that it is
+// committed only by committing index 501 of its own term (§5.4.2). For that, it may first have to repair the
+// log of S3. S2 takes no step of its own in this time, so the steps of S3 count for all servers.
 func (j *Judge) leaderTerm() (led raft.Term, waits bool) {
 	waits = true
 	for i := range j.servers {

@@ -8,8 +8,14 @@ import (
 	"raftarium/raft"
 )
 
-// The bound of followers.go starts again after each fault and each step of the follower, even a
-// vote. The watch in this file does not. It reports no violation, and only rules out the verdict Yes.
+// The bound of followers.go starts again after each fault, and after each write of the follower, even that
+// of a vote. So a follower can stay behind for ever without a violation. Example: S3 has applied index 100
+// of 500, gets no entries, and saves a new term every second. Or it gets ten entries a second, while the
+// leader commits twenty.
+//
+// The checks in this file see both cases, because only new entries or more of a snapshot count for them.
+// A correct Raft on a bad network can look the same, so they report no violation. They only rule out the
+// verdict Yes.
 
 // lag measures the delay of a member. It counts only time in which the member is connected to a
 // leader. Other time pauses the count.
@@ -61,7 +67,8 @@ func (j *Judge) watchLag(id raft.ID, s *server, now netsim.Time, led, waits bool
 	j.watchTransfer(id, s, now, passed)
 }
 
-// watchTransfer watches that a leader ends its transfer. passed is the time counted by this check.
+// watchTransfer watches that a leader completes a transfer of leadership or gives it up, because it accepts
+// no requests until then (dissertation 3.10). passed is the time counted by this check.
 func (j *Judge) watchTransfer(id raft.ID, s *server, now netsim.Time, passed time.Duration) {
 	p, l := &j.progress, &s.lag
 	l.transfer = min(l.transfer+passed, now.Sub(s.transferSince))

@@ -9,6 +9,8 @@ import (
 
 // A majority that stays without a leader for longer than Duties.Election rules out the verdict Yes.
 // The waits of the clients cannot show this: a client may have no operation, or give each one up early.
+// Example: S1 crashes at 1 s, and S2 and S3 split their votes until 9 s, while no client waits. Votes can
+// split that often by chance (§5.2), so this is no violation. But the run does not show a working cluster.
 //
 // The time counts like the wait of a client (longwait.go). Faults do not restart it, and time without a
 // healthy, connected majority pauses it.

@@ -8,8 +8,10 @@ import (
 	"raftarium/netsim"
 )
 
-// A wait that exceeds Access.UsualBound rules out the verdict Yes, even if it is no violation. Unlike
-// the bound of a violation, this one does not start again after a fault.
+// The bound of a violation is generous, and starts again after each fault. So a client can wait for a
+// minute without a violation, for example if some link is cut and mended every second. Such a run must not
+// get the verdict Yes. This file therefore measures each wait against a second bound, Access.UsualBound,
+// which no fault restarts. A wait that exceeds it makes the verdict Unknown, which users see as "not judged".
 
 // wholeBound is the value of waitMeter.used at which a wait has exceeded its usual bound.
 const wholeBound = 1_000_000
@@ -86,6 +88,7 @@ type longWait struct {
 	length   time.Duration
 	obstacle string
 	meter    waitMeter
+	silence  time.Duration // see client.longestSilence
 }
 
 func (l *longWait) is(id kv.ClientID, from netsim.Time) bool { return l.client == id && l.from == from }
@@ -105,27 +108,37 @@ func (l *longWait) extend(id kv.ClientID, from, to netsim.Time, m *waitMeter) bo
 	return true
 }
 
+// extendFor is extend for the wait of a client, which may have paused in it.
+func (l *longWait) extendFor(id kv.ClientID, c *client, from, to netsim.Time, m *waitMeter) bool {
+	if !l.extend(id, from, to, m) {
+		return false
+	}
+	l.silence = c.longestSilence(m.start, to)
+	return true
+}
+
 // endWait records the exact end of the longest wait, if an operation that ends now is its subject.
 func (j *Judge) endWait(id kv.ClientID, w *clientWait, o *operation) {
 	longest := &j.progress.longestWait
 	if longest.is(id, w.meter.countedFrom) && w.start(o) == w.meter.start {
 		w.meter.measure(w.meter.start, j.now, &w.Access)
-		longest.extend(id, w.meter.countedFrom, j.now, &w.meter)
+		longest.extendFor(id, &j.clients[id-1], w.meter.countedFrom, j.now, &w.meter)
 	}
 }
 
 // watchWait records the wait of a client that reaches a majority, if it rules out the verdict Yes.
 // The client has waited beside a majority without a break since the given time.
-func (j *Judge) watchWait(id kv.ClientID, w *clientWait, since, now netsim.Time) {
+func (j *Judge) watchWait(id kv.ClientID, c *client, since, now netsim.Time) {
 	if since >= now {
 		return
 	}
+	w := &c.wait
 	longest := &j.progress.longestWait
 	// If nothing is promised, slow links and disks earn no time, because they may be the reason
 	// why the cluster does not work at all.
 	stallsWithoutPromise := w.Bound == 0 && now.Sub(since) >= j.cfg.Bound
 	if w.meter.used >= wholeBound || stallsWithoutPromise || longest.is(id, w.meter.countedFrom) {
-		longest.extend(id, w.meter.countedFrom, now, &w.meter)
+		longest.extendFor(id, c, w.meter.countedFrom, now, &w.meter)
 	}
 }
 
@@ -139,7 +152,7 @@ func (j *Judge) longestWait() string {
 		since := c.waitsSince()
 		meter := c.wait.meter // a verdict must not change the judge
 		meter.measure(since, j.now, &c.wait.Access)
-		if j.now.Sub(since) >= j.cfg.Bound && l.extend(kv.ClientID(i+1), since, j.now, &meter) {
+		if j.now.Sub(since) >= j.cfg.Bound && l.extendFor(kv.ClientID(i+1), c, since, j.now, &meter) {
 			unfinished = &c.wait
 		}
 	}
@@ -147,9 +160,14 @@ func (j *Judge) longestWait() string {
 		return ""
 	}
 	text := fmt.Sprintf("C%d waited for a result from %v to %v", l.client, rounded(l.from), rounded(l.from.Add(l.length)))
+	if l.silence > 0 {
+		text += fmt.Sprintf(", and sent no request for %v of this time", l.silence)
+	}
 	switch {
 	case l.obstacle != "":
 		return text + ": " + l.obstacle
+	case l.silence > 0:
+		return text
 	case l.meter.used >= wholeBound:
 		return text + ": " + l.describeUsualBound()
 	case unfinished == nil || unfinished.Bound == 0:

@@ -2,8 +2,11 @@ package check
 
 import "time"
 
-// obstacleTimes records how long each Access.Obstacle has held during a wait. The empty text counts
-// too. If there are more obstacles than places, a new one replaces the one with the least time. The
+// obstacleTimes records how long each Access.Obstacle has held during a wait, so that the verdict can name
+// the main one. Example: in a wait of 10 s, messages were lost for 8 s and a disk was full for 1 s, so it
+// names the loss. The empty text counts too.
+//
+// If there are more obstacles than places, a new one replaces the one with the least time. The
 // size is fixed, so that a copy is independent.
 type obstacleTimes [4]struct {
 	text string

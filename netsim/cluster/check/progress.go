@@ -11,26 +11,33 @@ import (
 	"raftarium/raft"
 )
 
-// Progress: while the duties of a majority are judged (see duties.go) and an
-// operation is outstanding, a new entry must be applied, or an operation must
-// return, within the bound. Without operations, the leader must commit the entries in its
-// log and apply the committed ones within the bound.
+// Progress: a Raft that does nothing breaks no rule of safety, so the judge also requires work. Raft can
+// promise it only while a majority is connected and messages arrive in time (§5.6). Package liveness
+// decides when that is so, and sets a bound: the longest time that a correct Raft needs (see duties.go).
 //
-// A Raft without certain rules of kind cost may repair a follower's log entry by entry,
-// which takes time proportional to the log. After a call of Patient, each step of such a
-// repair restarts the bound.
+// This file checks the bound for a commit. While a client waits, some server must apply a new entry, or
+// some client must get a result, within the bound. Example: C1 sends a Put at 1 s, the logs are committed up
+// to index 7, and the bound is 2 s. If no server has applied index 8 at 3 s, that is a violation. While no
+// client waits, the leader must still commit and apply the entries that are in its log.
 //
-// Not detected: endless changes of terms, if each term commits something. For the waits of
-// single clients, see clients.go.
+// The Raft of Figure 2 may need much longer for one commit, because it repairs a log entry by entry (§5.3).
+// Example: S1 leads with 500 entries, S3 is down, and S2 has only 100. S1 tries the indices 500, 499 and so on
+// until S2 accepts 100, and may then send the 400 entries one at a time. No fixed bound covers that. So for
+// a Raft without optimisations (see Patient), each such step restarts the bound. A step that S1 repeats
+// does not, so a repair that goes round in a circle is still a violation.
+//
+// Not detected: endless changes of terms, if each term commits something. For the wait of a single client,
+// see clients.go, and for a client that retries late, see pauses.go.
 
 const never = netsim.Time(math.MaxInt64)
 
+// progress is the state of all checks of progress.
 type progress struct {
 	Duties
 	moved       bool // there was progress while it was required
 	stalled     bool
 	outstanding int // outstanding operations of clients that are not distant
-	// commitOwed means that a commit is owed since owedSince.
+	// commitOwed means that the cluster has had something to commit since owedSince.
 	commitOwed bool
 	owedSince  netsim.Time
 	// inJoint means that the last committed configuration is a joint one. The bound for its end
@@ -49,7 +56,7 @@ type progress struct {
 	nextCheckAt       netsim.Time // time of the next call of checkDuties, or never
 	checkedCommit     int         // length of the committed log at the last one
 	checkedLeaderTerm raft.Term   // term of the leader at the last one, or 0
-	catchUpGoal       int         // the longest log when the last commit was seen: see Duties.Slow
+	catchUpGoal       int         // end of the longest log at the last commit or election: see leaderMayAwait
 	// These times are those of duties.go, which no fault restarts.
 	idleSince, jointSince netsim.Time
 	shortenedAt           netsim.Time // a bound became shorter then
@@ -64,25 +71,30 @@ type progress struct {
 	// a long pause since steadyFrom.
 	grewTo             int
 	grewAt, steadyFrom netsim.Time
+
+	hasPauses         bool        // SetPause has been called
+	pauseChangedAt    netsim.Time // time of its last call
+	longestRetryPause time.Duration
 }
 
-// logRepair is the progress of a leader's repair of a follower's log. First the index of
-// its probes decreases until one succeeds. Then the matching part grows up to the end of
-// the leader's initial log.
+// logRepair follows a leader that repairs the log of a follower, in one term. began is the index before
+// the entries of its first AppendEntries, and probed the lowest such index. stored is the highest index up
+// to began that the follower has acknowledged. A repair first lowers probed, and then raises stored.
 type logRepair struct {
 	term                  raft.Term
 	began, probed, stored raft.Index
 }
 
-// Patient sets whether the servers run without a rule that avoids slow log repairs.
+// Patient sets whether the Raft may lack an optimisation, such as the fast backup at the end of §5.3.
+// Each step of a log repair then restarts the bounds, and a request may wait behind a long log.
 func (j *Judge) Patient(patient bool) { j.progress.allowsSlowRepair = patient }
 
 // Nearer returns the time of the last step of a log repair: see Patient.
 func (j *Judge) Nearer() netsim.Time { return j.progress.repairStepAt }
 
-// recordProbe records that a leader probes a follower at a lower index than before in this
-// term. The first probe of a term does not count, and neither does the first success. So
-// mere changes of the leader are no progress.
+// recordProbe records an AppendEntries. It is a step of a repair if the leader goes further back in the
+// follower's log than before in this term, for example from index 500 to 499. The first one of a term does
+// not count. Otherwise a cluster that only keeps changing its leader would seem to make progress.
 func (j *Judge) recordProbe(to raft.ID, m *raft.AppendEntries) {
 	f := j.server(to)
 	switch {
@@ -95,8 +107,10 @@ func (j *Judge) recordProbe(to raft.ID, m *raft.AppendEntries) {
 	}
 }
 
-// recordRepairedPrefix records that a longer part of a follower's log matches the leader's initial log.
-// New entries that never commit do not count.
+// recordRepairedPrefix records a follower's reply. It is a step of a repair if the follower acknowledges
+// more of the entries that the leader had at its election, for example index 102 after 101. Later entries
+// do not count, because retries of clients add them for ever, even if none is committed. As in recordProbe,
+// the first one of a term does not count.
 func (j *Judge) recordRepairedPrefix(s *server, m *raft.AppendEntriesReply) {
 	if a := &s.repair; m.Success && m.Term == a.term && m.Index > a.stored && m.Index <= a.began {
 		if a.stored > 0 {
@@ -149,10 +163,16 @@ func (j *Judge) setCommitDeadline() {
 	p := &j.progress
 	p.commitDeadline = never
 	if p.commitOwed && p.Judged {
-		p.commitDeadline = max(p.owedSince, p.From).Add(p.Commit)
+		p.commitDeadline = p.commitBoundStart().Add(p.Commit)
+		if p.hasPauses {
+			p.commitDeadline = j.commitDeadlineWithPauses()
+		}
 	}
 	j.setDeadline()
 }
+
+// commitBoundStart returns the time at which the bound for a commit last started.
+func (p *progress) commitBoundStart() netsim.Time { return max(p.owedSince, p.From) }
 
 // setDeadline sets the time of the next call of handleDeadline.
 func (j *Judge) setDeadline() {
@@ -178,15 +198,15 @@ func (j *Judge) latestRunningLeader() (l *server) {
 	return l
 }
 
-// recordNewLeader records a new leader. If operations are outstanding, this alone is no
-// progress.
+// recordNewLeader records an election, which gives the cluster work: the new leader must commit its log. A
+// bound that already runs goes on, because an election alone is no progress.
 func (j *Judge) recordNewLeader() {
-	if j.progress.outstanding == 0 {
+	if j.progress.outstanding == 0 && !j.progress.commitOwed {
 		j.restartBound()
 	}
 }
 
-// recordProgress records progress.
+// recordProgress records that a new entry was applied, or that a client got a result.
 func (j *Judge) recordProgress() {
 	j.progress.moved = j.progress.moved || j.progress.Judged && j.progress.outstanding > 0
 	j.restartBound()
@@ -251,7 +271,7 @@ func (j *Judge) stallViolation(now netsim.Time) Violation {
 	}
 	return Violation{
 		Property: Progress, At: j.progress.commitDeadline, Event: j.event, Server: raft.None,
-		Text: "nothing new was applied for " + j.progress.Commit.String() + " while a majority was up and connected and operations were outstanding",
+		Text: "nothing new was applied for " + j.progress.Commit.String() + " while a majority was up and connected and operations were outstanding" + j.describeCommitPause(),
 	}
 }
 
@@ -308,8 +328,8 @@ type Ending struct {
 	ChangeObstacle string
 }
 
-// FinalWith is like Final, but also judges a stall that lasts to the end of the run outside a
-// calm period.
+// FinalWith is like Final, but also judges a stall that lasts to the end of the run while no bound
+// applies, for example because the network is too slow for the election timeouts.
 func (j *Judge) FinalWith(e Ending) Verdict {
 	v := j.Final()
 	covered := j.progress.Judged && j.progress.moved && e.Slow == "" // by the deadlines
@@ -327,8 +347,10 @@ func (j *Judge) FinalWith(e Ending) Verdict {
 	return v
 }
 
-// addStallAtEnd adds a violation if a healed cluster does not serve its clients, even if the
-// network is too slow for its timeouts.
+// addStallAtEnd adds a violation if a connected majority has not served its clients for a whole bound at
+// the end of the run. Example: messages take 200 ms and election timeouts 150 to 300 ms, so each candidate
+// times out before its votes arrive. The code may be correct, but the user must learn that this cluster
+// never works.
 func (j *Judge) addStallAtEnd(v *Verdict, e *Ending) {
 	bound := j.cfg.Bound
 	if e.Served > 0 {
@@ -336,10 +358,12 @@ func (j *Judge) addStallAtEnd(v *Verdict, e *Ending) {
 	}
 	bound = max(bound, e.Bound)
 	idle := j.now.Sub(max(e.HealedAt, e.Served, j.progress.repairStepAt))
-	if min(idle, e.Waited) < bound {
+	start := j.now.Add(-min(idle, e.Waited))
+	if j.now < j.deadlineWithPauses(start, bound) {
 		return
 	}
 	text := "nothing was committed for " + idle.String() + " though a majority is up and connected and clients wait"
+	text += j.describeLongestPause(start, j.now)
 	if e.Slow != "" {
 		text += "; " + e.Slow
 	}

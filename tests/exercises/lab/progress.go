@@ -120,7 +120,7 @@ func (r *Run) deadline(start netsim.Time, d time.Duration) netsim.Time {
 	}
 	// Whole intervals keep the times in reports round.
 	extension := max(r.progress.at.Sub(start)+pollInterval-1, 0).Truncate(pollInterval)
-	return start.Add(min(d+extension, max(d, CatchUp)) + r.pauseAllowance(d))
+	return r.driver().Postpone(start.Add(min(d+extension, max(d, CatchUp)) + r.pauseAllowance(d)))
 }
 
 // pauseAllowance returns the time by which long pauses of the clients extend a wait of length d.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -73,7 +74,10 @@ func sound(r *Run, trouble []string) error {
 	// The second run has different garbage in memory and a different order of maps.
 	var clone *cluster.Session
 	// Clients with long pauses get more time for their first answer.
-	awaitsAnswer := func() bool { return lacksAnswer(r) && r.Now().Duration() < r.pauseAllowance(2*soon) }
+	awaitsAnswer := func() bool {
+		mayRetry := r.waitsForProgress && r.Judge().AwaitsRetry(r.Now()) && r.Now().Duration() < 2*check.MaxPause
+		return lacksAnswer(r) && (mayRetry || r.Now().Duration() < r.pauseAllowance(2*soon))
+	}
 	for i := 0; i < 3*len(trouble)+6 || awaitsAnswer(); i++ {
 		if i%3 == 2 && i/3 < len(trouble) {
 			_, err1 := r.Session.Do(trouble[i/3])

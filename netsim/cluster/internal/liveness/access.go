@@ -135,8 +135,7 @@ func (c *Cluster) serviceTime(t timing) time.Duration {
 // searchTime returns the time in which a client finds an existing leader.
 func (c *Cluster) searchTime() time.Duration {
 	const requestsPerServer = 3 // stale hints can lead the client to a server again
-	pause := min(max(kv.DefaultClientTiming.Timeout, c.LongestPause), longestRoundTrip)
-	return time.Duration(requestsPerServer*c.Servers) * pause
+	return time.Duration(requestsPerServer*c.Servers) * kv.DefaultClientTiming.Timeout
 }
 
 // operationsAhead returns the number of operations that a leader may commit one by one before it

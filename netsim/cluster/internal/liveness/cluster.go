@@ -63,8 +63,6 @@ type Cluster struct {
 	Unoptimized bool
 	Overflowed  bool // the network has exceeded its capacity, and drops messages
 	Recorded    bool // the run is a recording, whose links and disks are unknown
-	// LongestPause is the longest timer of a client if it exceeds the default timeout, and otherwise 0.
-	LongestPause time.Duration
 }
 
 // Client describes a client.

@@ -22,7 +22,8 @@
 //
 // Each fault restarts the bounds of a violation. Without a rule of the kind cost, such as fast-backup,
 // the leader may need a round trip for each entry of a log that it repairs. Each such step restarts
-// the bounds too.
+// the bounds too. The bounds expect a client with the default timeout. The judge adds time for one that
+// pauses for longer, and then retries.
 //
 // # The bounds
 //

@@ -83,10 +83,6 @@ func (o *observation) commitBound(t timing, group Set) time.Duration {
 
 // leaderSearchTime returns the time in which a client tries all other servers before the leader.
 func (o *observation) leaderSearchTime(t timing, group Set) time.Duration {
-	if o.LongestPause > 0 { // such a client may also pause after each refusal, and ignore hints
-		return o.searchTime()
-	}
-
 	// A client adds up to a quarter to each of its timers, so that clients do not retry together.
 	timeout := kv.DefaultClientTiming.Timeout * 5 / 4
 	backoff := kv.DefaultClientTiming.Backoff * 5 / 4

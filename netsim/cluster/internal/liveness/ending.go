@@ -22,7 +22,7 @@ func (m *Monitor) Ending(c *Cluster, served netsim.Time) check.Ending {
 		Served:   served,
 		Delay:    withClients.latency + withClients.disk,
 	}
-	if withClients.hasLongTimeouts() || o.LongestPause > 0 {
+	if withClients.hasLongTimeouts() {
 		e.Bound, _ = o.clientBounds(withClients.latency)
 	}
 	if electors.meetsRequirement() {
