@@ -44,10 +44,10 @@ func generic(r *run) {
 		for _, u := range users {
 			got := reader.get(u.key)
 			if err := checkAppends(got, u.number, u.appends); err != nil {
-				failf("after the appends of %s to %s: %w", u.id, u.key, err)
+				r.failValue("after the appends of %s to %s: %w", u.id, u.key, err)
 			}
 			if string(got) != string(u.want) {
-				failf("%s holds %q, but %s wrote %q", u.key, shorten(got), u.id, shorten(u.want))
+				r.failValue("%s holds %q, but %s wrote %q", u.key, shorten(got), u.id, shorten(u.want))
 			}
 		}
 	}
@@ -123,14 +123,14 @@ func oneKey(r *run) {
 	length := 0
 	for _, u := range users {
 		if err := checkAppends(got, u.number, each); err != nil {
-			failf("the appends of %s: %w", u.id, err)
+			r.failValue("the appends of %s: %w", u.id, err)
 		}
 		for j := range each {
 			length += len(appended(u.number, j))
 		}
 	}
 	if length != len(got) {
-		failf("%s holds %d bytes, but only %d were appended: %q", key, len(got), length, shorten(got))
+		r.failValue("%s holds %d bytes, but only %d were appended: %q", key, len(got), length, shorten(got))
 	}
 }
 

@@ -32,6 +32,8 @@ type run struct {
 	users []*user
 	draws uint64 // number of random draws for partitions and other choices so far
 
+	atLeastOnce bool // of the code
+
 	passed []part
 	part   string        // the scenario line of the current part
 	from   time.Duration // the virtual time at which it began
@@ -50,7 +52,25 @@ func (r *run) play() {
 	}
 	r.test.play(r)
 	r.wait(r.test.Least - r.s.Now().Duration())
-	driver.Must(verdict(r.s.Final()))
+	v := r.s.Final()
+	if r.hasRepeatedWrite() {
+		v.Linearizable = check.Yes // the checkers do not judge it in such a run
+	}
+	driver.Must(verdict(v))
+}
+
+// hasRepeatedWrite reports whether a service that may perform a retry again has committed one. The users
+// can then no longer predict their values. See [cluster.Code.AtLeastOnce].
+func (r *run) hasRepeatedWrite() bool {
+	v := r.s.Judge().Quick()
+	return r.atLeastOnce && !v.Judges(check.ExactlyOnce)
+}
+
+// failValue ends the test because a user has read a wrong value, unless a repeated write may have caused it.
+func (r *run) failValue(format string, args ...any) {
+	if !r.hasRepeatedWrite() {
+		failf(format, args...)
+	}
 }
 
 // verdict returns an error unless the verdict is good. Progress may be unknown, because there may
@@ -135,7 +155,7 @@ func (r *run) newUsers(n int) []*user {
 func (r *run) await(d time.Duration, users ...*user) {
 	idle := func() bool { return !slices.ContainsFunc(users, func(u *user) bool { return u.busy }) }
 	start := r.s.Now()
-	end := func() netsim.Time { return start.Add(d + r.s.PauseAllowance(d)) }
+	end := func() netsim.Time { return r.s.Postpone(start.Add(d + r.s.PauseAllowance(d))) }
 	for !idle() && r.s.Now() < end() {
 		driver.Must(r.s.Until(end(), idle))
 	}

@@ -66,7 +66,7 @@ func (u *user) get(key string) []byte {
 // expect reads a key and compares its value.
 func (u *user) expect(key, want string) {
 	if got := u.get(key); string(got) != want {
-		failf("%s reads %q at %s, want %q", u.id, shorten(got), key, want)
+		u.run.failValue("%s reads %q at %s, want %q", u.id, shorten(got), key, want)
 	}
 }
 
@@ -78,7 +78,7 @@ func (u *user) mix() {
 		u.want = append(u.want, u.op.Value...)
 	case kv.Get:
 		if !bytes.Equal(u.got, u.want) {
-			failf("%s reads %q at %s, but its own history predicts %q", u.id, shorten(u.got), u.key, shorten(u.want))
+			u.run.failValue("%s reads %q at %s, but its own history predicts %q", u.id, shorten(u.got), u.key, shorten(u.want))
 		}
 	}
 	if u.stop {

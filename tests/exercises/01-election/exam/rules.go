@@ -51,6 +51,9 @@ func keepsTimer(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
 	p.Deliver(2, &raft.AppendEntries{Term: 1})
+	if p.Status().Role != raft.Follower {
+		return // yieldsToLeader reports this
+	}
 	out := p.Deliver(3, &raft.RequestVote{Term: 1})
 	replies := spy.Sent[*raft.RequestVoteReply](out, 3)
 	granted := len(replies) > 0 && replies[0].Granted
@@ -148,6 +151,17 @@ func knowsLeader(r *lab.T) {
 		if st := p.Status(); st.Term > term && st.Leader != raft.None {
 			p.Fatalf("a follower of s1 in term %d %s, and reports %v as the leader of term %d: a server forgets the leader when its term changes", term, c.what, st.Leader, st.Term)
 		}
+	}
+	yieldsToLeader(r)
+}
+
+// yieldsToLeader gives a candidate a heartbeat from the winner of its election.
+func yieldsToLeader(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Step(&raft.TimerFired{Key: raft.TimerElection})
+	p.Deliver(2, &raft.AppendEntries{Term: 1})
+	if role := p.Status().Role; role != raft.Follower {
+		p.Fatalf("a candidate in term 1 gets an AppendEntries of term 1 from s2, and is then a %v: a candidate that hears from the leader of its own term has lost the election, and becomes a follower", role)
 	}
 }
 

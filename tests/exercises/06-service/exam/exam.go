@@ -4,11 +4,11 @@ package exam
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 	"raftarium/tests/exercises/internal/servicetest"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/internal/driver"
@@ -20,7 +20,7 @@ const soon = 2 * time.Second
 // Exercise returns exercise 6: the key-value service.
 func Exercise() lab.Exercise {
 	return lab.Listed("06-service", lab.Exercise{
-		// No request is repeated in these tests, so that no operation can be applied twice.
+		// The checkers judge the first two only until a write is repeated: see check.Judge.AtLeastOnce.
 		Judged: []check.Property{check.ExactlyOnce, check.Linearizability, check.StateMachineSafety, check.Progress},
 		Tests: []lab.Test{
 			{
@@ -73,7 +73,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "own-result", Points: 1, Section: "§8", Config: size(3, concurrent), Seeds: 1, Machine: "server",
-				What: "a server replies with the result to each of several waiting requests",
+				What: "a server replies with the result to each waiting request, also after its retry has arrived",
 				Play: lab.Steps(ownResult),
 			},
 			{
@@ -105,7 +105,11 @@ func work(r *lab.T, length time.Duration) {
 	}
 	// A client with long pauses may have to search for the leader in each of its operations.
 	run := driver.Run{Session: r.Session}
-	for !enough() && r.Now().Duration() < run.PauseAllowance(5*length) {
+	firstEnd := r.Now()
+	mayPause := func() bool {
+		return r.Now().Duration() < run.PauseAllowance(5*length) || r.Judge().AwaitsRetry(firstEnd)
+	}
+	for !enough() && mayPause() {
 		r.Wait(length)
 	}
 	loaded := r.Now()
@@ -119,17 +123,22 @@ func work(r *lab.T, length time.Duration) {
 }
 
 func putAppendGet(r *lab.T) {
+	log := replayLog(r)
 	for i, ask := range []string{"append x a", "append x b", "put y c", "put x d", "append x e"} {
 		verb, rest := ask[:len(ask)-4], ask[len(ask)-3:]
 		r.Prefix("operation %d, %q: ", i+1, ask).Ask(1, soon, verb, rest)
 	}
-	for _, have := range []struct{ key, value string }{{"x", "de"}, {"y", "c"}, {"z", ""}} {
-		r.Ask(1, soon, "get", have.key)
-		if got := string(r.See().Clients[0].Last.Value); got != have.value {
-			r.Fatalf("c1 reads %q at %s, where it has written %q", got, have.key, have.value)
+	read := func(key, once string) string {
+		got, want := log.read(r, 1, key, once)
+		if got != want {
+			r.Fatalf("c1 reads %q at %s, where it has written %q", got, key, want)
 		}
+		return got
 	}
-	r.Everywhere(soon, "x", "de")
+	x := read("x", "de")
+	read("y", "c")
+	read("z", "")
+	r.Everywhere(soon, "x", x)
 }
 
 func whoLeads(r *lab.T) {
@@ -187,19 +196,16 @@ func anotherEntry(r *lab.T) {
 }
 
 func snapshots(r *lab.T) {
+	log := replayLog(r)
+	offers := servicetest.CountOffers(r)
 	for i := range 40 {
 		r.Ask(1, soon, "append", fmt.Sprintf("x %d.", i%10))
 	}
-	compacted := false
-	for id := range raft.ID(3) {
-		compacted = compacted || r.Server(id+1).Raft.Snapshot.Index > 0
-	}
-	if !compacted {
-		r.Fatalf("no server has offered its state for a snapshot (Compacts) after 40 operations, though the limit on the log, ServerStart.LogLimit, is %d bytes", r.Config().Snapshot)
-	}
+	offers.ExpectSnapshot(r, 40)
+	_, want := log.read(r, 1, "x", strings.Repeat("0.1.2.3.4.5.6.7.8.9.", 4))
+
 	r.DoAll("crash all", "restart all")
 	r.Ask(2, soon, "put", "y z")
-	const want = "0.1.2.3.4.5.6.7.8.9.0.1.2.3.4.5.6.7.8.9.0.1.2.3.4.5.6.7.8.9.0.1.2.3.4.5.6.7.8.9."
 	r.Prefix("after a crash of all: ").Hint("Does Restored take over what Compacts offered?").
 		Everywhere(soon, "x", want)
 	r.Alike(soon)

@@ -81,10 +81,12 @@ func logLimit(r *lab.T) {
 		}
 		return nil
 	}
+	log := replayLog(r)
 	for i := range 40 {
 		r.Ask(1, soon, "put", fmt.Sprintf("x %d", i))
 	}
-	r.Everywhere(soon, "x", "39")
+	_, want := log.read(r, 1, "x", "39")
+	r.Everywhere(soon, "x", want)
 	r.Wait(lab.Millis(20)) // for the disk
 	if offers == 0 {
 		r.Fatalf("s1 has not offered its state (Compacts) after %d bytes of log, though LogLimit is %d", bytes, limit)
@@ -127,6 +129,25 @@ func ownResult(r *lab.T) {
 	}
 	r.Hint("A server keeps each request until its index is applied, whatever other clients ask").
 		Until(soon, fmt.Sprintf("%v should reply to each of the %d clients", leader, concurrent), func() bool { return len(replied) == concurrent })
+	keepsRequest(r)
+}
+
+// keepsRequest lets a retry arrive before the entry of the first try is committed, as on slow links. A
+// server that waits only for the entry of the latest try then never replies.
+func keepsRequest(r *lab.T) {
+	put := kv.Op{Kind: kv.Put, Key: "x", Value: "a"}
+	s := spy.FreshService(r.Code.Server, 0)
+	if !s.Request(1, 1, put) {
+		return // other tests report a server that proposes nothing
+	}
+	s.Retry()
+	s.Apply(1, 1, put)
+
+	hasResult := func(reply kv.Reply) bool { return reply.Client == 1 && reply.Seq == 1 && reply.Status == kv.OK }
+	if !slices.ContainsFunc(s.Replies, hasResult) {
+		s.Fatalf("a server proposes a request of c1, gets a retry of it, and then applies the entry of the first try, but sends no result: " +
+			"a server keeps a waiting request when its retry arrives, because on slow links each retry comes before the previous try is committed")
+	}
 }
 
 // lateReply repeats the reply to a Get: first while its client is idle, and then during its next Get.

@@ -100,6 +100,7 @@ func deaf(r *lab.T, verb string, c kv.ClientID) {
 }
 
 func lostAnswer(r *lab.T) {
+	requireSameNumber(r) // otherwise the server would seem to miss a retry
 	for i := range 6 {
 		if i%2 == 0 {
 			r.Ask(1, soon, "append", fmt.Sprintf("x %d.", i))
@@ -115,7 +116,7 @@ func lostAnswer(r *lab.T) {
 		r.Prefix("when c1, whose answer was lost, asks again: ").Answered(soon, 1)
 	}
 	once(r, 6)
-	sameNumber(r)
+	retryAfterLost(r)
 }
 
 func twoLeaders(r *lab.T) {
@@ -149,6 +150,7 @@ func afterACrash(r *lab.T) {
 
 // inSnapshots repeats a request whose entry has already been applied and compacted.
 func inSnapshots(r *lab.T) {
+	offers := servicetest.CountOffers(r)
 	r.Ask(1, soon, "append", "x 0.")
 	deaf(r, "cut", 1)
 	r.Do("append c1 x 1.")
@@ -156,6 +158,7 @@ func inSnapshots(r *lab.T) {
 	for i := range 40 {
 		r.Ask(2, soon, "put", fmt.Sprintf("y another-value-%d", i))
 	}
+	offers.ExpectSnapshot(r, 40)
 	r.DoAll("crash all", "restart all")
 	if first := r.Server(1).Raft.FirstIndex(); first < 10 {
 		r.Fatalf("the log of s1 still begins at index %d after 40 operations: it should have been compacted", first)

@@ -82,8 +82,8 @@ func repeatedGet(r *lab.T) {
 	}
 }
 
-// sameNumber watches the sequence numbers of a client, and lets one of its attempts end with Lost.
-func sameNumber(r *lab.T) {
+// requireSameNumber makes the run fail if a client changes the sequence number of an operation.
+func requireSameNumber(r *lab.T) {
 	first := map[kv.ClientID]uint64{}
 	r.Tap.Client = func(id kv.ClientID, ev kv.ClientEvent, out *kv.ClientEffects) error {
 		if _, ok := ev.(*kv.Invoke); ok {
@@ -91,14 +91,17 @@ func sameNumber(r *lab.T) {
 		}
 		for _, s := range out.Sends {
 			if seq, ok := first[id]; ok && s.Req.Seq != seq {
-				return fmt.Errorf("%v sends an operation with the sequence number %d, and then again with %d: all attempts of an operation have the same number", id, seq, s.Req.Seq)
+				return fmt.Errorf("%v sends an operation with the sequence number %d, and then again with %d: all attempts of an operation have the same number, so that a server can recognize a retry", id, seq, s.Req.Seq)
 			}
 			first[id] = s.Req.Seq
 		}
 		return nil
 	}
+}
 
-	// The leader loses its followers, and steps down while the client still waits for its reply.
+// retryAfterLost lets an attempt end with Lost. The leader loses its followers, and steps down while the
+// client still waits for its reply.
+func retryAfterLost(r *lab.T) {
 	r.Ask(1, soon, "put", "y a")
 	leader := r.Elected(soon)
 	follower := r.Others(leader)[0]

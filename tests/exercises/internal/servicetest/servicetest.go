@@ -64,6 +64,30 @@ func RequirePerformed(r *lab.T, rule string) {
 	}
 }
 
+// Offers counts the states that the servers of a run offer for snapshots.
+type Offers struct{ count int }
+
+// CountOffers starts to count the offers of a run.
+func CountOffers(r *lab.T) *Offers {
+	offers := new(Offers)
+	r.Tap.AddServer(func(_ raft.ID, _ kv.ServerEvent, out *kv.ServerEffects) { offers.count += len(out.Compacts) })
+	return offers
+}
+
+// ExpectSnapshot checks that some server has a snapshot after a number of operations. A snapshot needs both
+// the service and Raft, so a failure says which of them has not done its part.
+func (o *Offers) ExpectSnapshot(r *lab.T, operations int) {
+	hasSnapshot := func(id raft.ID) bool { return r.Server(id).Raft.Snapshot.Index > 0 }
+	switch {
+	case slices.ContainsFunc(r.Others(), hasSnapshot):
+	case o.count == 0:
+		r.Fatalf("no server has offered its state for a snapshot (Compacts) after %d operations, though the limit on the log, ServerStart.LogLimit, is %d bytes", operations, r.Config().Snapshot)
+	default:
+		r.Fatalf("your Raft has made no snapshot, though the servers of the service have offered their state (Compacts): "+
+			"it must handle raft.Compact as in exercise 5, and report the snapshot in st.Snapshot. The log has %d operations, and its limit is %d bytes", operations, r.Config().Snapshot)
+	}
+}
+
 // ExpectEqualBytes gives the same log to several servers, and compares the states that they offer. The
 // log has many keys and clients, so that the order of a map practically never repeats in all servers.
 func ExpectEqualBytes(r *lab.T) {

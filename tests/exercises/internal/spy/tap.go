@@ -33,6 +33,18 @@ func (t *Tap) Around(code cluster.Code, fault func(error)) cluster.Code {
 	return code
 }
 
+// AddServer adds a listener to Server, and keeps the present one.
+func (t *Tap) AddServer(listener func(id raft.ID, ev kv.ServerEvent, out *kv.ServerEffects)) {
+	earlier := t.Server
+	t.Server = func(id raft.ID, ev kv.ServerEvent, out *kv.ServerEffects) error {
+		listener(id, ev, out)
+		if earlier == nil {
+			return nil
+		}
+		return earlier(id, ev, out)
+	}
+}
+
 // Status returns the present state of a node. A listener may call it.
 func (t *Tap) Status(id raft.ID) *raft.Status { return status(t.nodes[id]) }
 
