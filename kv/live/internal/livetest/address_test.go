@@ -1,0 +1,40 @@
+//go:build unix
+
+package livetest_test
+
+import (
+	"net"
+	"os/exec"
+	"sync"
+	"testing"
+
+	"raftarium/kv/live/internal/livetest"
+)
+
+func TestAddressesAreFreeWhileProcessesStart(t *testing.T) {
+	var starter sync.WaitGroup
+	done := make(chan struct{})
+	starter.Go(func() {
+		defer close(done)
+		for range 100 {
+			if err := exec.Command("true").Run(); err != nil {
+				t.Error(err)
+			}
+		}
+	})
+	defer starter.Wait()
+	for {
+		address := livetest.Address(t)
+		for range 2 { // a start and a restart
+			l, err := net.Listen("tcp", address)
+			livetest.Must(t, err)
+			l.Close()
+			livetest.AwaitRelease(t, address)
+		}
+		select {
+		case <-done:
+			return
+		default:
+		}
+	}
+}

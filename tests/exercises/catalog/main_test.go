@@ -1,9 +1,0 @@
-package catalog_test
-
-import (
-	"testing"
-
-	"raftarium/tests/suite"
-)
-
-func TestMain(m *testing.M) { suite.Main(m) }

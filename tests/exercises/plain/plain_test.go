@@ -1,0 +1,114 @@
+package plain_test
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/internal/slow"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/exercises/catalog"
+	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/plain"
+	"raftarium/tests/exercises/reference/node"
+	"raftarium/tests/exercises/syllabus"
+)
+
+// A correct Raft must get full points even if the course provides no service.
+func TestThePlainServiceServesTheExercisesOnRaft(t *testing.T) {
+	slow.Test(t, "runs several exercises")
+	code := cluster.Code{Raft: node.Node(), Server: plain.Server(), Client: plain.Client()}
+	// The test of the handout's READMEs runs all seeds, and the hunt.
+	o := lab.Options{Seeds: []uint64{1}, Skip: []string{lab.HuntName}}
+	for _, e := range catalog.All() {
+		if kind := syllabus.Named(e.Name).Kind; kind == syllabus.Service || kind == syllabus.Bugs {
+			continue // the Raft is given, or there is none
+		}
+		e.Run(code, o, nil, func(res lab.Result) {
+			if !res.Passed {
+				t.Errorf("%s, %s, seed %d: %s", e.Name, res.Name, res.Seed, res.Reason)
+			}
+		})
+	}
+}
+
+// Two clients may write the same text, and one client may write it twice.
+func TestThePlainServiceTellsWritesOfOneTextApart(t *testing.T) {
+	playPlain(t, `servers 1
+clients 2
+workload none
+for 2s
+at 1s append c1 x a
+at 1.2s append c2 x a
+at 1.4s append c2 x a
+at 1.6s put c1 x ""
+at 1.7s append c2 x b
+at 1.8s put c1 x ""
+`)
+}
+
+// playPlain runs a scenario with the plain service above the reference Raft. It fails the test at a violation.
+func playPlain(t *testing.T, text string) *cluster.Session {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := cluster.Open(cluster.Code{Raft: node.Node(), Server: plain.Server(), Client: plain.Client()}, sc, cluster.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for !s.AdvanceTo(netsim.Time(sc.Config.For)) {
+	}
+	v := s.Final()
+	if len(v.Violations) > 0 || v.Linearizable != check.Yes {
+		t.Errorf("the verdict is %+v", v)
+	}
+	return s
+}
+
+func TestThePlainServiceSkipsAWriteThatItsClientGaveUp(t *testing.T) {
+	playPlain(t, `servers 1
+clients 1
+workload none
+for 2s
+at 400ms crash s1
+at 400ms put c1 x old via s1
+at 600ms restart s1
+at 1.2s put c1 x new
+at 1.4s resend c1 -> s1
+at 1.6s get c1 x
+`)
+}
+
+func TestViaTakesABroadcastForOneRequest(t *testing.T) {
+	s := playPlain(t, `servers 3
+clients 1
+workload none
+for 140ms
+at 10ms timeout s2
+at 100ms put c1 x a via s2
+`)
+	if st := s.Stats(); st.Puts != 1 {
+		t.Errorf("%d Puts have completed, want 1", st.Puts)
+	}
+}
+
+func TestRetriesDoNotFillTheLogOfALeader(t *testing.T) {
+	s := playPlain(t, `servers 3
+clients 1
+workload none
+for 5s
+at 10ms timeout s1
+at 100ms crash s2 s3
+at 100ms put c1 x a
+at 4s restart all
+`)
+	var v cluster.View
+	s.View(&v)
+	if last := v.Servers[0].Raft.Last(); last > 10 || s.Stats().Puts != 1 {
+		t.Errorf("got %d entries and %d Puts, want at most 10 entries for one Put", last, s.Stats().Puts)
+	}
+}

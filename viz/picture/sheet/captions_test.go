@@ -1,0 +1,121 @@
+package sheet_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+	"raftarium/viz/picture/sheet"
+	"raftarium/viz/scene"
+)
+
+// captionsOf returns the distinct captions of a run in which S2 refuses its vote to S3, and then one server too few commits.
+func captionsOf(t *testing.T, o scene.Options) (captions []string) {
+	t.Helper()
+	const text = `servers 3
+latency 10ms
+election 1h..2h
+without pre-vote leader-stickiness check-quorum
+workload none
+at 10ms  timeout s1
+at 60ms  crash s3
+at 70ms  put c1 x a via s1
+at 150ms note The author's words.
+at 160ms crash s1
+at 160ms restart s3
+at 170ms timeout s3
+at 200ms timeout s2
+at 300ms without majority-to-commit
+at 300ms isolate s2
+at 310ms put c1 x b via s2
+at 400ms crash s2
+`
+	violated := false
+	playWithCaptions(t, text, o, func(s *cluster.Session, caption string) {
+		captions = append(captions, caption)
+		violated = len(s.Judge().Violations()) > 0
+	})
+	if !violated {
+		t.Fatal("the run violates nothing")
+	}
+	return slices.Compact(captions)
+}
+
+// playWithCaptions plays the steps of a scenario, and calls visit after each event.
+func playWithCaptions(t *testing.T, text string, o scene.Options, visit func(s *cluster.Session, caption string)) {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), "film.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	caption := sheet.Captions(o)
+	visit(s, caption(s))
+	for len(s.Ahead()) > 0 && s.Step() {
+		visit(s, caption(s))
+	}
+}
+
+func TestACaptionSaysWhenAnOldEntryReachesAMajority(t *testing.T) {
+	lesson, _ := scenarios.Find("lesson-6")
+	const want = "Entry 2, from term 2, is now on 3 of 5 servers."
+	told := 0
+	playWithCaptions(t, lesson.Text, scene.Options{}, func(s *cluster.Session, caption string) {
+		if caption != want {
+			return
+		}
+		told++
+		var v cluster.View
+		s.View(&v)
+		if e := v.Server(3).Raft.Entry(2); e == nil || e.Term != 2 || v.Server(4).Raft.Entry(2) != nil {
+			t.Errorf("at %v, the caption is %q, but entry 2 is not on exactly S1, S2 and S3", v.Now, caption)
+		}
+	})
+	if told == 0 {
+		t.Errorf("no caption is %q", want)
+	}
+}
+
+func TestCaptionsTellTheEventsAndNothingThatAFigureHides(t *testing.T) {
+	for name, c := range map[string]struct {
+		options      scene.Options
+		want, absent []string
+	}{
+		"all": {
+			want:   []string{"S1 wins term 1 once it has 2 of 3 votes.", "S1 commits C1's Put", "S2 has refused S3 its vote in term 2: both logs", "S2 wins term 3", "S2 crashes"},
+			absent: []string{"author", "violat", "Press", "rule", "times out early"},
+		},
+		"before a question": {
+			options: scene.Options{Asking: true},
+			want:    []string{"S1 wins term 1", "S2 has refused S3", "S2 crashes"},
+			absent:  []string{"author", "iolat", "It keeps only its disk", "cannot"},
+		},
+		"without terms": {
+			options: scene.Options{Hidden: script.PartTerms},
+			want:    []string{"S3 crashes", "S1 commits entry 2.", "C1 is done"},
+			absent:  []string{"wins", "term"},
+		},
+	} {
+		all := strings.Join(captionsOf(t, c.options), "\n")
+		rest := all
+		for _, want := range c.want {
+			var found bool
+			if _, rest, found = strings.Cut(rest, want); !found {
+				t.Errorf("%s: the captions lack %q at its place:\n%s", name, want, all)
+				break
+			}
+		}
+		for _, absent := range c.absent {
+			if strings.Contains(all, absent) {
+				t.Errorf("%s: the captions have %q:\n%s", name, absent, all)
+			}
+		}
+	}
+}

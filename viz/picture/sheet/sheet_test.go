@@ -1,0 +1,168 @@
+package sheet_test
+
+import (
+	"context"
+	"errors"
+	"html"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+	"raftarium/viz/picture/sheet"
+)
+
+var code = builtin.Code()
+
+func parse(t *testing.T, text string) *script.Scenario {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(text), "test.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sc
+}
+
+func pages(t *testing.T, text string) (front, back string) {
+	t.Helper()
+	s, err := sheet.New(t.Context(), code, parse(t, text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var b strings.Builder
+	if err := s.WriteHTML(&b); err != nil {
+		t.Fatal(err)
+	}
+	front, back, _ = strings.Cut(b.String(), `id="answers"`)
+	return front, back
+}
+
+func TestRepliesAndExplanationsAreOnlyOnTheBack(t *testing.T) {
+	for _, lesson := range scenarios.Library()[1:15] {
+		front, back := pages(t, lesson.Text)
+		front, back = html.UnescapeString(front), html.UnescapeString(back)
+		stops, err := lecture.Stops(code, parse(t, lesson.Text))
+		if n := strings.Count(front+back, "<svg"); err != nil || n != len(stops) {
+			t.Fatalf("%s: %d pictures for %d stops (%v)", lesson.Name, n, len(stops), err)
+		}
+		if !strings.Contains(front, stops[len(stops)-1].Text) || !strings.Contains(front, "solid cell: its server knows") {
+			t.Errorf("%s: the front lacks the task or the legend", lesson.Name)
+		}
+		for page := range strings.SplitSeq(front, "<section") {
+			if _, rest, _ := strings.Cut(page, `class="question`); strings.Count(rest, "<svg") > 1 {
+				t.Errorf("%s: a later picture is on the page of a question", lesson.Name)
+			}
+		}
+		secrets := append(lesson.Hints(), "✓")
+		for i, stop := range stops {
+			if stop.Ask == nil {
+				continue
+			}
+			if !strings.Contains(front, stop.Ask.Question) {
+				t.Errorf("%s: the front lacks %q", lesson.Name, stop.Ask.Question)
+			}
+			secrets = append(secrets, stops[i+1].Text)
+			for _, c := range stop.Ask.Choices {
+				secrets = append(secrets, c.Reply)
+			}
+		}
+		for _, s := range secrets {
+			if strings.Contains(front, s) || !strings.Contains(back, s) {
+				t.Errorf("%s: %q is not on the back alone", lesson.Name, s)
+			}
+		}
+		if strings.Contains(front, ">no majority<") {
+			t.Errorf("%s: a picture on the front has a remark", lesson.Name)
+		}
+	}
+}
+
+func TestPicturesShowTheViewOfTheHeader(t *testing.T) {
+	const steps = "workload none\nclients 1\nat 1ms put c1 x a\nat 1s note Done\n"
+	plain, _ := pages(t, steps)
+	service, _ := pages(t, "# Title\n# view: service\n"+steps)
+	if strings.Contains(strings.ToLower(plain), "session") || !strings.Contains(strings.ToLower(service), "session") {
+		t.Error("the session table is not in the view of the service alone")
+	}
+}
+
+func TestEachStopShowsItsOwnFuture(t *testing.T) {
+	front, _ := pages(t, "\"needs raftarium format 2\"\nworkload none\nfuture 1\nat 20ms note One\nfuture 2 from 1 at 10ms\nat 10ms crash s2\nat 20ms note Two\n")
+	if one, two, _ := strings.Cut(front, ">Two<"); strings.Contains(one, "crashed") || !strings.Contains(two, "S2: crashed") {
+		t.Error("the crash is not in the second picture alone")
+	}
+}
+
+func TestTextsAreEscapedAndFailuresShown(t *testing.T) {
+	front, back := pages(t, "# <u>Title\nworkload none\nat 1ms put c1 x <u>\nat 2ms expect leaders 1\nat 2ms note S1 הוא המנהיג <u>\n")
+	if back != "" || strings.Contains(front, "<u>") || !strings.Contains(front, `dir="rtl">S1 הוא המנהיג &lt;u&gt;`) || !strings.Contains(front, "fails in this run") {
+		t.Error(front, back)
+	}
+}
+
+func TestTooManyStopsAndAnInterrupt(t *testing.T) {
+	if _, err := sheet.New(t.Context(), code, parse(t, strings.Repeat("at 1ms note Again\n", 10_000))); err == nil || !strings.Contains(err.Error(), "10000 stops") {
+		t.Errorf("error: %v", err)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if _, err := sheet.New(ctx, code, parse(t, "for 2h\nat 1h note Late\n")); !errors.Is(err, context.Canceled) {
+		t.Errorf("error: %v", err)
+	}
+}
+
+func TestTheHandoutOfTheIntroductionRevealsItsPartsInSteps(t *testing.T) {
+	intro, _ := scenarios.Find(scenarios.Intro)
+	s, err := sheet.New(t.Context(), code, parse(t, intro.Text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for word, want := range map[string]int{"follower": 6, ">Logs<": 8, "term ": 12, ">commit<": 0, "Violation": 0} {
+		first := 1 + slices.IndexFunc(s.Front, func(p sheet.Panel) bool { return strings.Contains(string(p.Picture), word) })
+		if first != want {
+			t.Errorf("%q is first in picture %d, want %d", word, first, want)
+		}
+	}
+}
+
+func TestANoteFramesItsEntryAndAQuestionDoesNot(t *testing.T) {
+	const run = "servers 3\nworkload none\nfor 1s\nat 0s timeout s1\nat 100ms isolate s3\nat 110ms put c1 x a via s1\n"
+	for stop, counts := range map[string]bool{
+		"note Entry 2 is committed.":                             true,
+		`ask "Is entry 2 safe?" right "Yes" "So." | "No" "Why?"`: false,
+	} {
+		front, _ := pages(t, run+"at 200ms "+stop+"\n")
+		if strings.Contains(front, ">2 of 3<") != counts {
+			t.Errorf("%s: the picture counts the copies: %v", stop, !counts)
+		}
+	}
+}
+
+func TestAPuzzleStatesItsFlawAndItsMovesAndKeepsItsSolutionOnTheBack(t *testing.T) {
+	const puzzle = `servers 3
+workload none
+at 1s without one-vote-per-term
+at 1s flaw "Servers vote <twice>." "Servers vote once."
+at 1s move isolate crash restart wait
+at 1s move "C1 pays" put c1 x 1 via leader
+at 1s goal leaders 0 "Done."
+at 1s solution Crash S2, Wait
+at 1s note Break it.
+`
+	front, back := pages(t, puzzle)
+	moves := "<ul><li>Cut off S1, S2 or S3, which heals an earlier cut</li><li>Reconnect S1, S2 or S3</li><li>Crash S1, S2 or S3</li>" +
+		"<li>Restart S1, S2 or S3</li><li>Wait</li><li>C1 pays at a leader</li></ul>"
+	for _, want := range []string{"Servers vote &lt;twice&gt;.", moves} {
+		if !strings.Contains(front, want) {
+			t.Errorf("the front lacks %q", want)
+		}
+	}
+	for _, secret := range []string{"<li>Crash S2</li><li>Wait</li>", "Servers vote once."} {
+		if strings.Contains(front, secret) || !strings.Contains(back, secret) {
+			t.Errorf("%q is not on the back alone", secret)
+		}
+	}
+}
