@@ -63,6 +63,9 @@ func (j *Judge) Require(d *Duties) {
 		}
 	}
 	p.Duties = *d
+	if restarts {
+		p.repairTerms = 0
+	}
 	if restarts || p.nextCheckAt == never {
 		p.nextCheckAt = j.now
 	}

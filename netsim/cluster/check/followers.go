@@ -13,7 +13,7 @@ import (
 //     commit index of S2 is 9, and it has applied index 7. It must apply index 9 within the bound.
 //   - While there is a leader and another server has applied more, it takes a step within each bound.
 //     Example: S1 has applied index 500, and S3 only 100. The bound cannot cover all 400 entries, so it starts
-//     again whenever S3 applies or saves something, refuses an AppendEntries at another index, or receives
+//     again whenever S3 applies or saves something, refuses an AppendEntries at a lower index, or receives
 //     more of a snapshot. The same refusal or the same chunk again is no step.
 //
 // The check runs several times in each bound, so a violation is detected slightly late. A follower that
@@ -37,13 +37,15 @@ type keepUpState struct {
 	longest  int // the greatest length that its log has had
 }
 
-// recordRejection records that a server refuses an AppendEntries. It is a step if the leader has tried
-// another index than before.
+// recordRejection records that a server refuses an AppendEntries. It is a step if the leader is new, or has
+// gone further back than at the last refusal. A higher index is none, because a leader that ignores refusals
+// sends ever higher ones while its log grows.
 func (s *server) recordRejection(m *raft.AppendEntriesReply) {
-	if m.Index != s.refusedAt {
-		s.refusedAt = m.Index
+	if m.Index < s.refusedAt || m.Term > s.refusedTerm {
 		s.catchUpSteps++
 	}
+	s.refusedAt = m.Index
+	s.refusedTerm = m.Term
 }
 
 // recordSnapshotData records the reply to a chunk of a snapshot. It is a step if the server has more bytes.
@@ -121,7 +123,7 @@ func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Te
 	}
 	sameLeader := led != 0 && led == p.checkedLeaderTerm
 	nothingCommitted := p.checkedCommit == j.committed.n
-	if j.leaderMayAwait(s) && sameLeader && nothingCommitted {
+	if j.leaderMayAwait(s) && sameLeader && nothingCommitted && j.countsSteps(led) {
 		j.recordCatchUpStep()
 		// Reordered messages cause steps between commits too. These must not excuse a client's wait.
 		if now.Sub(p.grewAt) >= p.Commit/2 {

@@ -135,7 +135,8 @@ type server struct {
 	// keepUp and the following fields belong to followers.go.
 	keepUp             keepUpState
 	lag                lag
-	refusedAt          raft.Index // index of the last append that it rejected
+	refusedAt          raft.Index // index of the last append that it rejected,
+	refusedTerm        raft.Term  // and its own term at that time
 	snapshotIndex      raft.Index // index of the last snapshot of which it received data,
 	snapshotSenderTerm raft.Term  // the term of its sender,
 	snapshotBytes      uint64     // and the number of bytes received

@@ -24,7 +24,7 @@ import (
 // Example: S1 leads with 500 entries, S3 is down, and S2 has only 100. S1 tries the indices 500, 499 and so on
 // until S2 accepts 100, and may then send the 400 entries one at a time. No fixed bound covers that. So for
 // a Raft without optimisations (see Patient), each such step restarts the bound. A step that S1 repeats
-// does not, so a repair that goes round in a circle is still a violation.
+// in its term does not, so a repair that goes round in a circle is still a violation.
 //
 // Not detected: endless changes of terms, if each term commits something. For the wait of a single client,
 // see clients.go, and for a client that retries late, see pauses.go.
@@ -52,6 +52,10 @@ type progress struct {
 	repairStepAt     netsim.Time // last step of a log repair, see Patient
 	catchUpStepAt    netsim.Time // last call of recordCatchUpStep
 	awaitedStepAt    netsim.Time // last step of a follower for which commits have long waited
+	// repairTerms is the number of terms with steps of a repair since the last commit or fault, and
+	// lastRepairTerm the last of them.
+	repairTerms    int
+	lastRepairTerm raft.Term
 
 	nextCheckAt       netsim.Time // time of the next call of checkDuties, or never
 	checkedCommit     int         // length of the committed log at the last one
@@ -103,7 +107,7 @@ func (j *Judge) recordProbe(to raft.ID, m *raft.AppendEntries) {
 		f.repair = logRepair{term: m.Term, began: m.PrevIndex, probed: m.PrevIndex}
 	case m.Term == f.repair.term && m.PrevIndex < f.repair.probed:
 		f.repair.probed = m.PrevIndex
-		j.recordRepairStep()
+		j.recordRepairStep(m.Term)
 	}
 }
 
@@ -114,16 +118,38 @@ func (j *Judge) recordProbe(to raft.ID, m *raft.AppendEntries) {
 func (j *Judge) recordRepairedPrefix(s *server, m *raft.AppendEntriesReply) {
 	if a := &s.repair; m.Success && m.Term == a.term && m.Index > a.stored && m.Index <= a.began {
 		if a.stored > 0 {
-			j.recordRepairStep()
+			j.recordRepairStep(m.Term)
 		}
 		a.stored = m.Index
 	}
 }
 
-// recordRepairStep records a step of a log repair.
-func (j *Judge) recordRepairStep() {
-	j.progress.repairStepAt = j.now
-	j.recordCatchUpStep()
+// maxRepairTerms is the number of leaders that may begin a repair, if nothing is committed and no fault
+// happens in between.
+const maxRepairTerms = 4
+
+// countsSteps records that a follower takes a step under the leader of a term, and reports whether the step
+// may restart the bounds.
+//
+// Each new leader begins a repair again, so its steps count again, but not for ever. Example: S1 goes back
+// from index 500 to 30, gets stuck, and steps down. It wins the next term, and starts at 500 again. After a
+// change of membership there is no such limit, because a removed server may depose each correct leader
+// (dissertation 4.2.3).
+func (j *Judge) countsSteps(term raft.Term) bool {
+	p := &j.progress
+	if term > p.lastRepairTerm {
+		p.lastRepairTerm = term
+		p.repairTerms++
+	}
+	return p.repairTerms <= maxRepairTerms || j.configChanges > 0
+}
+
+// recordRepairStep records a step of a log repair in a term.
+func (j *Judge) recordRepairStep(term raft.Term) {
+	if j.countsSteps(term) {
+		j.progress.repairStepAt = j.now
+		j.recordCatchUpStep()
+	}
 }
 
 // recordCatchUpStep restarts the bounds, because a follower catches up.
@@ -209,6 +235,7 @@ func (j *Judge) recordNewLeader() {
 // recordProgress records that a new entry was applied, or that a client got a result.
 func (j *Judge) recordProgress() {
 	j.progress.moved = j.progress.moved || j.progress.Judged && j.progress.outstanding > 0
+	j.progress.repairTerms = 0
 	j.restartBound()
 }
 

@@ -136,19 +136,27 @@ func TestCrossHasTheSettingsAndMovesOfBothSubjects(t *testing.T) {
 	}
 }
 
-func TestStallCountsOnlyIfNoElectionEndsIt(t *testing.T) {
-	// The first timers expire after 3 s, although the settings promise 300 ms.
-	late := builtin.Code()
-	correct := late.Raft.New
-	late.Raft.New = func() raft.Machine { return lateStarter{correct()} }
+func TestOnlyASlowElectionAfterAChangeWithoutPreVoteIsExcused(t *testing.T) {
+	const (
+		withoutPreVote = "without pre-vote\n"
+		start          = "at 0s timeout s1\n"
+		change         = "at 100ms add s4\n"
+		restart        = "at 400ms crash all\nat 400ms restart all\n"
+	)
 	for name, c := range map[string]struct {
-		code cluster.Code
-		want bool
+		scenario     string
+		firstTimeout time.Duration
+		want         bool
 	}{
-		"late election": {late, true},
-		"no election":   {idleCode(), false},
+		"late election": {withoutPreVote + start + change + restart, 3 * time.Second, true},
+		"no election":   {withoutPreVote + start + change + restart, time.Minute, false},
+		"no change":     {withoutPreVote + start + restart, 3 * time.Second, false},
+		"pre-vote":      {start + change + restart, 3 * time.Second, false},
 	} {
-		s, err := cluster.Open(c.code, scenario(t, "servers 3\nfor 2.5s"), cluster.Options{})
+		code := builtin.Code()
+		correct := code.Raft.New
+		code.Raft.New = func() raft.Machine { return lateStarter{correct(), c.firstTimeout} }
+		s, err := cluster.Open(code, scenario(t, "servers 3\nclients 1\nfor 3s\n"+c.scenario), cluster.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -156,18 +164,21 @@ func TestStallCountsOnlyIfNoElectionEndsIt(t *testing.T) {
 		if !hasFinding(s) {
 			t.Fatalf("%s: got no violation, want a stall", name)
 		}
-		if got := isSlowElection(c.code, s); got != c.want {
+		if got := isSlowElection(code, s); got != c.want {
 			t.Errorf("%s: got %t, want %t", name, got, c.want)
 		}
 	}
 }
 
-// lateStarter sets its first election timer 3 s too late.
-type lateStarter struct{ raft.Machine }
+// lateStarter sets its first election timer much too late.
+type lateStarter struct {
+	raft.Machine
+	firstTimeout time.Duration
+}
 
 func (m lateStarter) Step(ev raft.Event, out *raft.Effects) {
 	m.Machine.Step(ev, out)
 	if _, start := ev.(*raft.Start); start {
-		out.Timers = append(out.Timers, raft.Timer{Key: raft.TimerElection, Min: 3 * time.Second, Max: 4 * time.Second})
+		out.Timers = append(out.Timers, raft.Timer{Key: raft.TimerElection, Min: m.firstTimeout, Max: m.firstTimeout + time.Second})
 	}
 }

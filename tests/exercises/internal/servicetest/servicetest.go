@@ -77,7 +77,10 @@ func CountOffers(r *lab.T) *Offers {
 // ExpectSnapshot checks that some server has a snapshot after a number of operations. A snapshot needs both
 // the service and Raft, so a failure says which of them has not done its part.
 func (o *Offers) ExpectSnapshot(r *lab.T, operations int) {
-	hasSnapshot := func(id raft.ID) bool { return r.Server(id).Raft.Snapshot.Index > 0 }
+	hasSnapshot := func(id raft.ID) bool {
+		st := &r.Server(id).Raft
+		return st.Snapshot.Index > 0 || st.FirstIndex() > 1
+	}
 	switch {
 	case slices.ContainsFunc(r.Others(), hasSnapshot):
 	case o.count == 0:

@@ -1,0 +1,129 @@
+package liveness
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/internal/slow"
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/hunt"
+)
+
+type timers = []kv.ClientTimer
+
+// firstServerDown lets the reference client send its first request to a server that is down, at 1 s.
+const firstServerDown = "servers 3\nclients 1\nworkload none\nat 0s timeout s1\nat 0s crash s2\nat 1s put c1 x last\n"
+
+func TestTimerWithoutARetryOnlyPostponesTheVerdict(t *testing.T) {
+	const second = time.Second
+	cancel := kv.ClientTimer{Key: 1, Cancel: true}
+	for name, c := range map[string]struct {
+		atInvoke, atTimer timers
+		at                time.Duration
+		text              string
+	}{
+		"no long timer":        {nil, nil, 3 * second, "operations were outstanding"},
+		"cancelled at once":    {timers{timer(1, 5*second), cancel}, nil, 3 * second, "C1 sent no request for 2s"},
+		"cancelled later":      {timers{timer(0, 3*second), timer(1, 10*second)}, timers{cancel}, 4 * second, "C1 sent no request for 3s"},
+		"expires":              {timers{timer(1, 10*second)}, nil, 11 * second, "C1 sent no request for 10s"},
+		"too long":             {timers{timer(1, 11*second)}, nil, 3 * second, "its timer of 11s is longer than the allowed 10s"},
+		"expires for ever":     {timers{timer(0, 3*second)}, timers{timer(0, 3*second)}, 7 * second, "C1 sent no request for 6s"},
+		"is replaced for ever": {timers{timer(0, second/10)}, timers{timer(0, second/10), timer(1, 3*second)}, 4100 * time.Millisecond, "C1 sent no request for 3.1s"},
+	} {
+		code := changed(reference(), neverRetries(c.atInvoke, c.atTimer))
+		v := play(t, code, parse(t, "for 15s\n"+firstServerDown)).Final()
+		if v.Progress != check.No {
+			t.Errorf("%s: got %+v, want a stall", name, v)
+			continue
+		}
+		if got := v.Violations[0]; got.At != netsim.Time(c.at) || !strings.HasSuffix(got.Text, c.text) {
+			t.Errorf("%s: got %q at %v, want %q at %v", name, got.Text, got.At, c.text, c.at)
+		}
+	}
+}
+
+func TestVerdictNamesALongPause(t *testing.T) {
+	client := waits(5*time.Second, 10*time.Millisecond)
+	for _, c := range []struct {
+		length  string
+		changes []change
+		want    string
+	}{
+		{"4s", []change{client}, "C1 waited for a result from 1s to 4s, and sent no request for 3s of this time"},
+		{"9s", []change{client}, "and sent no request for 5s of this time"},
+		{"60s", []change{client, staysWithS2}, "it had 45s more, because C1 paused for 5s before a retry"},
+	} {
+		v := play(t, changed(reference(), c.changes...), parse(t, "for "+c.length+"\n"+firstServerDown)).Final()
+		got := v.Stall
+		if v.Progress == check.No {
+			got = v.Violations[0].Text
+		}
+		if !strings.Contains(got, c.want) {
+			t.Errorf("after %s: got %q, want %q", c.length, got, c.want)
+		}
+	}
+}
+
+func TestPauseExcusesOnlyTheWaitOfItsClient(t *testing.T) {
+	client := waits(5*time.Second, 10*time.Millisecond)
+	for name, c := range map[string]struct {
+		steps   string
+		changes []change
+	}{
+		"the leader does not commit the retry": {"", []change{client, neverCommitsLast}},
+		"the next operation gets no retry": {"at 7s crash s1\nat 7s restart s2\nat 8s put c1 y last\n", []change{client, editClient(
+			func(inner kv.Client, ev kv.ClientEvent, out *kv.ClientEffects) {
+				inner.Step(ev, out)
+				if len(out.Sends) > 0 && out.Sends[0].Req.Op.Key == "y" {
+					out.Timers = nil
+				}
+			})}},
+	} {
+		v := play(t, changed(reference(), c.changes...), parse(t, "for 11s\n"+firstServerDown+c.steps)).Final()
+		if v.Progress != check.No {
+			t.Errorf("%s: got %+v, want a stall", name, v)
+		}
+	}
+}
+
+func TestHuntFindsAClientThatNeverRetries(t *testing.T) {
+	for _, length := range []time.Duration{time.Second, time.Minute} {
+		for name, atInvoke := range map[string]timers{
+			"cancelled": {timer(1, length), {Key: 1, Cancel: true}},
+			"running":   {timer(1, length)},
+		} {
+			code := changed(reference(), neverRetries(atInvoke, nil))
+			for seed := range uint64(slow.Count(1, 6)) {
+				trial, err := hunt.Try(code, hunt.Default(code), seed+1)
+				if first, _ := trial.First(); err != nil || first.Property != check.Progress {
+					t.Errorf("%s timer of %v, seed %d: got %+v and the error %v, want a stall", name, length, seed+1, first, err)
+				}
+			}
+		}
+	}
+}
+
+func TestClientWithLongPausesIsNeverAccused(t *testing.T) {
+	lengths := []time.Duration{10 * time.Millisecond, 200 * time.Millisecond, time.Second, 3 * time.Second, check.MaxPause}
+	for _, timeout := range lengths[1:] {
+		for _, pause := range lengths {
+			for _, afterTimeout := range []bool{false, true} {
+				code := changed(reference(), waits(timeout, pause))
+				if afterTimeout {
+					code = changed(reference(), waits(timeout, 10*time.Millisecond), pausesAfterTimeout(pause))
+				}
+				for seed := range slow.Count(1, 8) {
+					text := fmt.Sprintf("servers 5\nclients %d\nworkload none\nseed %d\nfor %v\n", 1+seed%3, seed+1, 5*time.Second+6*(timeout+pause))
+					text += fmt.Sprintf("at 0s crash s2\nat 0s fire %[1]d x\nat 1s crash leader\nat 1s fire %[1]d y\n", 1+seed%3)
+					if v := play(t, code, parse(t, text)).Final(); !v.OK() {
+						t.Errorf("timeout %v, pause %v, also after a timeout %t:\n%sgot %+v", timeout, pause, afterTimeout, text, v.Violations)
+					}
+				}
+			}
+		}
+	}
+}
