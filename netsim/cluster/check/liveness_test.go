@@ -138,12 +138,12 @@ func TestAMajorityCommitsWithinItsBound(t *testing.T) {
 			p.elect(2, 2, 3)
 			p.idle(second)
 		}, "no [2s: nothing new *]"},
-		{"a new leader restarts it for its entries", func(p *play) {
+		{"a new leader does not restart it for its entries", func(p *play) {
 			uncommitted(p)
 			p.idle(1500 * milli)
 			p.elect(2, 2, 3)
 			p.idle(5 * second)
-		}, "no [3.5s: for 2s, while a majority was up and connected, its leader did not commit and apply the entries in its log]"},
+		}, "no [2.5s: for 2s, while a majority was up and connected, its leader did not commit and apply the entries in its log]"},
 		{"the leader lacks committed entries", func(p *play) {
 			p.commitWith(2)
 			p.reportLeader(3, 2, raft.None)

@@ -141,7 +141,7 @@ func TestOnlyASlowElectionAfterAChangeWithoutPreVoteIsExcused(t *testing.T) {
 		withoutPreVote = "without pre-vote\n"
 		start          = "at 0s timeout s1\n"
 		change         = "at 100ms add s4\n"
-		restart        = "at 400ms crash all\nat 400ms restart all\n"
+		restart        = "at 400ms crash all\nat 450ms restart all\n"
 	)
 	for name, c := range map[string]struct {
 		scenario     string

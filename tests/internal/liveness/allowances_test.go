@@ -258,7 +258,7 @@ func allowances(t *testing.T) []allowance {
 		},
 		{
 			"writes outlast the election timeout",
-			run(file(t, "limits/slow-votes.txt") + "for 12s\nat 2s put c1 x last"),
+			run("servers 3\nfor 45s\n" + idle + "at 1s disk s2 s3 2s\nat 2s crash s1\nat 2s put c1 x last\nat 39s expect c1 waits\nat 40s disk 200us"),
 			ours, neverCommitsLast,
 		},
 		{
@@ -292,7 +292,7 @@ func allowances(t *testing.T) []allowance {
 		// The hunt.
 		{
 			"an election is slow after a change of membership",
-			search(1, 1, "recovery"),
+			search(986, 996, "recovery"), // only about one seed in a thousand has such an election
 			withMembership, learnersAbstain,
 		},
 		{
