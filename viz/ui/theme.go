@@ -43,6 +43,9 @@ var termColors = [8]draw.Color{
 	draw.RGB(0xf0e442), draw.RGB(0x5b8def), draw.RGB(0xb794f6), draw.RGB(0xb08968),
 }
 
+// darkYellow replaces the yellow of termColors on the light background, which is nearly as bright.
+var darkYellow = draw.RGB(0xbdb200)
+
 // Term returns the colour of a term. The colours repeat after eight terms, so the number is always
 // written too. Term 0, before the first election, has the colour Dim.
 func (t *Theme) Term(term raft.Term) draw.Color {
@@ -52,5 +55,10 @@ func (t *Theme) Term(term raft.Term) draw.Color {
 	if t.OneTermColor {
 		return termColors[0]
 	}
-	return termColors[(term-1)%8]
+	const yellow = 4
+	i := (term - 1) % 8
+	if i == yellow && t.Background == Light.Background {
+		return darkYellow
+	}
+	return termColors[i]
 }

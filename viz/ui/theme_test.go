@@ -115,6 +115,17 @@ func TestTextOnEveryTermColourIsReadable(t *testing.T) {
 	}
 }
 
+func TestEveryTermColourStandsOutFromTheBackground(t *testing.T) {
+	const visible = 2
+	for _, theme := range []*Theme{&Dark, &Light} {
+		for term := range raft.Term(8) {
+			if got := contrast(theme.Term(term+1), theme.Background); got < visible {
+				t.Errorf("%s: term %d: contrast %.2f, want %d", theme.Name, term+1, got, visible)
+			}
+		}
+	}
+}
+
 func TestPaletteIsReadableOnEverySurface(t *testing.T) {
 	for _, theme := range []*Theme{&Dark, &Light} {
 		for _, on := range []draw.Color{theme.Background, theme.Panel, theme.Raised} {
