@@ -39,6 +39,8 @@ type entry struct {
 // holding is the part of a server's state that concerns the entry.
 type holding struct {
 	logged, stored, applied bool
+	// finished means that the server has applied the entry, and that the story expects no write of its disk.
+	finished bool
 	// differs means that the server has another command with the same index and term.
 	differs bool
 }
@@ -265,18 +267,31 @@ func by(r *netsim.Record) string {
 
 // apply tells of the first server that applies the entry, of the last one that runs, and of those
 // that return later.
+//
+// A follower that gets a committed entry applies it while its disk still writes. Its line waits for the disk,
+// because "applied on all" before "stored on S5" reads like a mistake.
 func (e *entry) apply(t *Teller, r *netsim.Record) {
 	var newest *cluster.ServerView
+	verb := "applied"
 	running, behind, missing := 0, 0, 0
 	for i := range t.view.Servers {
 		s := &t.view.Servers[i]
 		h := &e.held[s.ID]
-		if !h.applied && h.logged && s.Up && s.Raft.Applied >= e.index {
-			h.applied, newest = true, s
+		appliesNow := !h.applied && h.logged && s.Up && s.Raft.Applied >= e.index
+		h.applied = h.applied || appliesNow
+		awaitsDisk := e.majority && !h.stored // without a majority of disks, the servers save nothing
+		finishesNow := !h.finished && h.applied && !awaitsDisk
+		h.finished = h.finished || finishesNow
+		if finishesNow || (appliesNow && !e.applied) {
+			newest = s
 		}
+		if finishesNow && !appliesNow {
+			verb = "stored and applied"
+		}
+
 		switch {
 		case s.Standing == cluster.Outside:
-		case s.Up && !h.applied:
+		case s.Up && !h.finished:
 			behind++
 		case s.Up:
 			running++
@@ -285,6 +300,7 @@ func (e *entry) apply(t *Teller, r *netsim.Record) {
 			missing++
 		}
 	}
+
 	e.over = missing == 0
 	switch {
 	case newest == nil:
@@ -292,9 +308,9 @@ func (e *entry) apply(t *Teller, r *netsim.Record) {
 	case !e.applied:
 		e.result(t, t.tell(r, Applied, newest.ID, e.label+"applied on "+words.Upper(newest.ID)), newest)
 	case e.widely || behind == 0 && running < 2:
-		t.tell(r, Applied, newest.ID, e.label+"applied on "+words.Upper(newest.ID))
+		t.tell(r, Applied, newest.ID, e.label+verb+" on "+words.Upper(newest.ID))
 	case behind == 0:
-		t.tell(r, Applied, newest.ID, fmt.Sprintf("%sapplied on all %d servers that run", e.label, running))
+		t.tell(r, Applied, newest.ID, fmt.Sprintf("%s%s on all %d servers that run", e.label, verb, running))
 	}
 	e.applied, e.widely = true, e.widely || behind == 0
 }

@@ -244,8 +244,8 @@ stored on S3 (2 of 3)
 committed by S3's reply
   Entry 2 commits because it is from S2's current term, and a majority (S2 and S3) has acknowledged it.
 applied on S2
-applied on all 3 servers that run
-stored on S1 (3 of 3)`},
+stored on S1 (3 of 3)
+stored and applied on all 3 servers that run`},
 		{"an entry that a later leader commits", three + "at 1s append c1 x a\nat 1003ms cut s2 -> s1\nat 1003ms cut s3 -> s1\nat 1010ms crash s1\nat 1.1s disk s3 100ms\nat 1.1s timeout s2\n", "operation:c1:1", `
 C1 begins: append x a
 C1 asks S1, leader of term 1
