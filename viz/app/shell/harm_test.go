@@ -194,12 +194,12 @@ func TestTheLostPaymentStaysVisibleAndRealRaftReadsIt(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := openTurns(t, size, "puzzle-7")
 		r.playMoves("C1 pays at S1", "Crash S1")
-		r.find("state/1", "in memory: erased, paid (lost); on disk: unpaid")
+		r.find("state/1", "in memory: erased; on disk: unpaid; lost: paid")
 		r.find("state/2", "in memory: unpaid, paid; on disk: unpaid")
 
 		r.playMoves("Restart S1", "Restart S3", "Time out S3", "C2 reads at S3")
-		r.find("state/1", "in memory: unpaid, paid (lost), read;")
-		r.find("state/2", "in memory: unpaid, paid (lost), read;")
+		r.find("state/1", "in memory: unpaid, read; on disk: unpaid; lost: paid")
+		r.find("state/2", "in memory: unpaid, read; on disk: unpaid; lost: paid")
 		r.find("state/3", "in memory: unpaid, read;") // it never had the payment
 		r.checkText("after the win")
 

@@ -23,6 +23,9 @@ import (
 type column struct {
 	title string
 	cell  func(*In, *cluster.ServerView) []chip
+	share float32 // of the width
+	// optional means that the title and the remark "none" are left out while the column has nothing.
+	optional bool
 }
 
 // chip is one vote or entry in a cell, or a remark in place of those.
@@ -58,11 +61,19 @@ func (in *In) stateColumns() (title string, columns []column) {
 	isOff := func(name string) bool { return in.Task.IsPuzzle() && slices.Contains(in.Task.Rules, name) }
 	switch {
 	case isOff(rule.PersistentLog) && longest <= mostChips:
-		return "Logs", []column{{"in memory", (*In).logInMemory}, {"on disk", (*In).logOnDisk}}
+		return "Logs", []column{
+			{title: "in memory", cell: (*In).logInMemory, share: 0.41},
+			{title: "on disk", cell: (*In).logOnDisk, share: 0.41},
+			{title: "lost", cell: (*In).lostWrites, share: 0.18, optional: true},
+		}
 	case isOff(rule.PersistentVote) && longest == 0:
-		return "Votes", []column{{"has voted for", (*In).votesGiven}, {"in memory", (*In).voteInMemory}, {"on disk", (*In).voteOnDisk}}
+		return "Votes", []column{
+			{title: "has voted for", cell: (*In).votesGiven, share: 1.0 / 3},
+			{title: "in memory", cell: (*In).voteInMemory, share: 1.0 / 3},
+			{title: "on disk", cell: (*In).voteOnDisk, share: 1.0 / 3},
+		}
 	case isOff(rule.OneVotePerTerm) && longest == 0:
-		return "Votes", []column{{"in its term, it has voted for", (*In).votesGiven}}
+		return "Votes", []column{{title: "in its term, it has voted for", cell: (*In).votesGiven, share: 1}}
 	}
 	return "", nil
 }
@@ -121,27 +132,23 @@ func (in *In) voteOnDisk(s *cluster.ServerView) []chip {
 
 func (in *In) logInMemory(s *cluster.ServerView) (chips []chip) {
 	if !s.Up {
-		return slices.Concat(erased, lostChips(in.lostWrites(s)))
+		return erased
 	}
-
-	missing := in.lostWrites(s)
 	for _, e := range s.Raft.Log {
-		for len(missing) > 0 && missing[0].Index <= e.Index { // it stands before the entry that has taken its place
-			chips = append(chips, lostChips(missing[:1])...)
-			missing = missing[1:]
-		}
 		kind := kept
 		if e.Index > s.Durable {
 			kind = unsaved
 		}
 		chips = append(chips, chip{entryText(&e), kind})
 	}
-	return append(chips, lostChips(missing)...)
+	return chips
 }
 
 // lostWrites returns the writes that a server had after an earlier turn, and now has neither in memory nor
-// on its disk. They are in the order of their indices.
-func (in *In) lostWrites(s *cluster.ServerView) (writes []raft.Entry) {
+// on its disk. They are in the order of their indices. Among the entries, they would push their successors
+// into the wrong columns.
+func (in *In) lostWrites(s *cluster.ServerView) (chips []chip) {
+	var writes []raft.Entry
 	for _, view := range in.TurnViews {
 		earlier := view.Server(s.ID)
 		if earlier == nil {
@@ -155,19 +162,15 @@ func (in *In) lostWrites(s *cluster.ServerView) (writes []raft.Entry) {
 		}
 	}
 	slices.SortStableFunc(writes, func(a, b raft.Entry) int { return cmp.Compare(a.Index, b.Index) })
-	return writes
+	for i := range writes {
+		chips = append(chips, chip{entryText(&writes[i]), lost})
+	}
+	return chips
 }
 
 func isWrite(e *raft.Entry) bool {
 	command, err := kv.DecodeCommand(e.Data)
 	return e.Kind == raft.EntryCommand && err == nil && command.Op.Kind.Writes()
-}
-
-func lostChips(entries []raft.Entry) (chips []chip) {
-	for i := range entries {
-		chips = append(chips, chip{entryText(&entries[i]), lost})
-	}
-	return chips
 }
 
 func (in *In) logOnDisk(s *cluster.ServerView) (chips []chip) {
@@ -209,18 +212,22 @@ func (in *In) drawState(c widget.Surface, r draw.Rect) {
 	c.Add(ui.Node{ID: "state", Role: ui.RoleGroup, Label: title, Rect: r})
 	r = widget.MiddleRow(r, r.H-4, 10)
 	nameWidth := c.Width(draw.SansBold, stateType, "S00  term 00")
-	cellWidth := (r.W - nameWidth) / float32(len(columns))
 	write := func(r draw.Rect, text string, font draw.Font, color draw.Color) {
 		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, text, font, stateType, draw.Left, r.W, color)
 	}
 
 	heading := widget.CutTop(&r, min(r.H/4, 1.6*lineHeight(c)))
+	height := min(r.H/float32(len(in.View.Servers)), c.Size(62))
 	write(widget.CutLeft(&heading, nameWidth), title, draw.SansBold, c.Theme.Dim)
+	var filled []filledColumn
 	for _, column := range columns {
-		write(widget.CutLeft(&heading, cellWidth), column.title, draw.SansBold, c.Theme.Dim)
+		f := in.fill(c, column, draw.Point{X: column.share * (r.W - nameWidth), Y: height})
+		if place := widget.CutLeft(&heading, f.width); !column.optional || len(f.chipWidths) > 0 {
+			write(place, column.title, draw.SansBold, c.Theme.Dim)
+		}
+		filled = append(filled, f)
 	}
 
-	height := min(r.H/float32(len(in.View.Servers)), c.Size(62))
 	for i := range in.View.Servers {
 		s := &in.View.Servers[i]
 		row := widget.CutTop(&r, height)
@@ -233,67 +240,86 @@ func (in *In) drawState(c widget.Surface, r draw.Rect) {
 		write(widget.CutLeft(&name, c.Width(draw.SansBold, stateType, "S00 ")), node.Label, draw.SansBold, c.Theme.Text)
 		write(name, fmt.Sprint("term ", s.Raft.Term), draw.Sans, c.Theme.Dim)
 		var spoken []string
-		for _, column := range columns {
-			chips := column.cell(in, s)
-			if chips == nil {
-				chips = []chip{{text: "none"}}
+		for _, f := range filled {
+			if texts := f.draw(c, widget.CutLeft(&row, f.width), f.cells[i]); texts != "" {
+				spoken = append(spoken, f.title+": "+texts)
 			}
-			spoken = append(spoken, column.title+": "+drawChips(c, widget.CutLeft(&row, cellWidth), chips))
 		}
 		node.Value = strings.Join(spoken, "; ")
 		c.Add(node)
 	}
 }
 
-// drawChips draws the contents of a cell, and returns their texts.
-func drawChips(c widget.Surface, cell draw.Rect, chips []chip) string {
-	const gap, columnGap, largestChip = 4, 8, 52
-	cell = widget.MiddleRow(cell, min(cell.H-gap, c.Size(largestChip)), 0)
-	widths := chipWidths(c, chips, draw.Point{X: cell.W - columnGap - gap*float32(len(chips)), Y: cell.H})
-
-	var texts []string
-	for i, chip := range chips {
-		texts = append(texts, chip.spoken())
-		if chip.kind == remark {
-			c.Text(draw.Point{X: cell.X, Y: cell.Center().Y}, chip.text, draw.Sans, stateType, draw.Left, cell.W, c.Theme.Dim)
-			widget.CutLeft(&cell, widths[i])
-		} else {
-			chip.draw(c, widget.CutLeft(&cell, widths[i]))
-		}
-		widget.CutLeft(&cell, gap)
-	}
-	return strings.Join(texts, ", ")
+// filledColumn is a column with its contents and its layout.
+type filledColumn struct {
+	column
+	cells      [][]chip // by server
+	width      float32
+	chipHeight float32
+	chipWidths []float32 // the same in all rows, so that the entries of an index align
 }
 
-// spoken returns the text for a screen reader.
-func (ch chip) spoken() string {
-	if ch.kind == lost {
-		return ch.text + " (lost)"
+// chipGap is the space between two chips, in points.
+const chipGap = 4
+
+// fill collects the cells of a column, and lays them out for cells of a size.
+func (in *In) fill(c widget.Surface, col column, cell draw.Point) filledColumn {
+	const columnGap, largestChip = 8, 52
+	f := filledColumn{column: col, width: cell.X, chipHeight: min(cell.Y-chipGap, c.Size(largestChip))}
+	var texts []float32 // the width of the widest text at each position
+	for i := range in.View.Servers {
+		chips := col.cell(in, &in.View.Servers[i])
+		if chips == nil && !col.optional {
+			chips = []chip{{text: "none"}}
+		}
+		f.cells = append(f.cells, chips)
+		for k, ch := range chips {
+			if k == len(texts) {
+				texts = append(texts, 0)
+			}
+			texts[k] = max(texts[k], c.Width(draw.SansBold, stateType, ch.text))
+		}
 	}
-	return ch.text
+	f.chipWidths = chipWidths(c, texts, draw.Point{X: cell.X - columnGap - chipGap*float32(len(texts)), Y: f.chipHeight})
+	return f
+}
+
+// draw draws the chips of one cell, and returns their texts.
+func (f *filledColumn) draw(c widget.Surface, cell draw.Rect, chips []chip) string {
+	cell = widget.MiddleRow(cell, f.chipHeight, 0)
+	var texts []string
+	for i, chip := range chips {
+		texts = append(texts, chip.text)
+		if chip.kind == remark {
+			c.Text(draw.Point{X: cell.X, Y: cell.Center().Y}, chip.text, draw.Sans, stateType, draw.Left, cell.W, c.Theme.Dim)
+		} else {
+			chip.draw(c, widget.CutLeft(&cell, f.chipWidths[i]))
+		}
+		widget.CutLeft(&cell, chipGap)
+	}
+	return strings.Join(texts, ", ")
 }
 
 // highChip is the height, before the scale, from which a chip has a larger text and room for a second line.
 const highChip = 40
 
-// chipWidths divides a room among chips. If it is small, they lose their padding before their texts shorten.
-func chipWidths(c widget.Surface, chips []chip, room draw.Point) (widths []float32) {
+// chipWidths divides a room among chips with texts of the given widths. If it is small, they lose their padding
+// before their texts shorten.
+func chipWidths(c widget.Surface, texts []float32, room draw.Point) (widths []float32) {
 	const usualPadding, highWidth = 14, 78
-	var texts float32
-	for _, ch := range chips {
-		width := c.Width(draw.SansBold, stateType, ch.text)
-		widths = append(widths, width)
-		texts += width
+	var total float32
+	for _, width := range texts {
+		total += width
 	}
 
-	mostPadding := max(room.X-texts, 0) / float32(len(chips))
-	share := min(room.X/texts, 1)
-	for i, width := range widths {
+	for _, width := range texts {
 		padding := c.Size(usualPadding)
 		if room.Y >= c.Size(highChip) {
 			padding = max(padding, c.Size(highWidth)-width)
 		}
-		widths[i] = share*width + min(padding, mostPadding)
+		mostPadding := max(room.X-total, 0) / float32(len(texts))
+		share := min(room.X/total, 1)
+		widths = append(widths, share*width+min(padding, mostPadding))
 	}
 	return widths
 }
@@ -303,7 +329,7 @@ func (ch chip) draw(c widget.Surface, r draw.Rect) {
 	const largeType, noteType = 16, 11
 	th := c.Theme
 	ink := th.Text
-	note, noteInk := "", th.Warning
+	note := ""
 	switch ch.kind {
 	case unsaved:
 		c.List.Box(r, 6, th.Warning.Fade(0.1), th.Warning, 2)
@@ -311,7 +337,6 @@ func (ch chip) draw(c widget.Surface, r draw.Rect) {
 	case lost:
 		c.List.Box(r, 6, th.Panel, th.Danger, 2)
 		ink = th.Danger
-		note, noteInk = "lost", th.Danger
 	case repeated:
 		c.List.Rect(r, 6, th.Danger)
 		ink = th.OnAccent
@@ -327,7 +352,7 @@ func (ch chip) draw(c widget.Surface, r draw.Rect) {
 		size = largeType
 	}
 	if high && note != "" && c.Width(draw.Sans, noteType, note) <= room {
-		c.Text(draw.Point{X: at.X, Y: at.Y + c.Size(11)}, note, draw.Sans, noteType, draw.Center, room, noteInk)
+		c.Text(draw.Point{X: at.X, Y: at.Y + c.Size(11)}, note, draw.Sans, noteType, draw.Center, room, th.Warning)
 		at.Y -= c.Size(7)
 	}
 	c.Text(at, ch.text, draw.SansBold, size, draw.Center, room, ink)
