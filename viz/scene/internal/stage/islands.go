@@ -61,10 +61,22 @@ func (st *stage) islandHeading(g *Geometry, d *side, m majority, color draw.Colo
 	}
 	size := plane.Clamp(d.head.H/st.Pt(1.55), canvas.Small, largest)
 	line := st.TextRect(draw.Point{X: d.head.X, Y: d.head.Center().Y}, st.Width(m.heading, draw.SansBold, size), size, draw.Left)
-	if !d.head.Empty() && !g.passesOver(line.Intersect(d.head)) {
+	if !d.head.Empty() && !g.passesOver(line.Intersect(d.head)) && st.hasItsServers(g, d) {
 		st.caption(d.head, draw.SansBold, size, color, m.heading, m.count)
 	}
 	st.sideNode(g, d, m.heading, d.rect)
+}
+
+// hasItsServers reports whether an island has its own servers and no others, apart from one that the user holds.
+// Early in a glide, its heading would stand above the servers of another side.
+func (st *stage) hasItsServers(g *Geometry, d *side) bool {
+	held := st.heldServer(g)
+	for i := range g.servers {
+		if s := &g.servers[i]; s != held && d.rect.Contains(s.at) != d.set.has(s.id) {
+			return false
+		}
+	}
+	return true
 }
 
 // cutBetween draws the line between two islands. A horizontal one has a hint in its middle, if that has room.
@@ -87,7 +99,7 @@ func (st *stage) cutBetween(g *Geometry, first, next draw.Rect, red draw.Color) 
 	hintFits := next.Y-first.Y-first.H >= st.Pt(hintHeight) && w < first.W*maxHintShare
 	var halfGap float32
 	place := st.TextRect(mid, w, canvas.Small, draw.Center)
-	if st.in.Live && hintFits && !g.passesOver(place) {
+	if st.in.Live && hintFits && !g.passesOver(place) && st.hasItsServers(g, &g.sides[0]) {
 		halfGap = w/2 + st.Pt(14)
 		st.Text(mid, hint, draw.Sans, canvas.Small, draw.Center, st.Theme.Dim)
 		st.Take(place)
