@@ -105,13 +105,30 @@ func (st *stage) cardLetter(c *cluster.ClientView, r draw.Rect) (radius float32)
 	return radius
 }
 
-// narrowCard writes only the name of a client, in the colour of its state.
+// narrowCard writes only the name of a client, in the colour of its state. A tick marks a client that has its
+// result: after the name, or without room there at the corner of r.
 func (st *stage) narrowCard(c *cluster.ClientView, r draw.Rect, color draw.Color) {
+	const tickRadius, tickGap = 5, 2
 	if c.Busy && color == st.Theme.Dim {
 		color = st.Theme.Text
 	}
 	name := st.fitting(r.W+st.Pt(6), draw.SansBold, canvas.Small, st.Texts.Begin().Client(c.ID).End())
-	st.Text(r.Center(), name, draw.SansBold, canvas.Small, draw.Center, color)
+	at := r.Center()
+
+	if color == st.Theme.OK {
+		radius := st.Pt(tickRadius)
+		tickRoom := 2*radius + st.Pt(tickGap)
+		width := st.Width(name, draw.SansBold, canvas.Small)
+		tick := draw.Point{X: r.X + r.W, Y: r.Y + radius/2}
+		if width+tickRoom <= r.W {
+			at.X -= tickRoom / 2
+			tick = draw.Point{X: at.X + width/2 + tickRoom - radius, Y: at.Y}
+		} else {
+			st.List.Circle(tick, radius, st.Theme.Panel, 0, 0)
+		}
+		draw.Check(st.List, tick, radius, color)
+	}
+	st.Text(at, name, draw.SansBold, canvas.Small, draw.Center, color)
 }
 
 // tallCard writes the name and the operation, which may be nil, above the state.
