@@ -41,7 +41,7 @@ func (o *Options) clusterWidth(all, gap float32) float32 {
 
 // logsHeight returns the part of a height that the logs of n servers get below the cluster.
 func (o *Options) logsHeight(all float32, n int) float32 {
-	const legibleCluster = 170
+	const legibleCluster, usualServers = 170, 5
 	style := o.style()
 	// table returns the height of logs with a heading and rows at scale 1, up to a share of all.
 	table := func(heading, row, maxShare float32) float32 {
@@ -51,6 +51,9 @@ func (o *Options) logsHeight(all float32, n int) float32 {
 	least := table(22, 17, 0.5) // the logs matter more than the ring
 	usual := table(24, 44, 0.33)
 	h := max(least, usual)
+	if o.Narrow && n <= usualServers { // with a line for the legend
+		h = max(h, table(40, 17, 0.42))
+	}
 	if o.hidden().Tools() { // a beginner needs the word "term" in each cell
 		h = max(h, table(48, 42, 0.4))
 	}

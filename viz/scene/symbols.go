@@ -13,15 +13,17 @@ type SymbolKind = canvas.SymbolKind
 
 // The kinds of symbols.
 const (
-	TimerArc     = canvas.TimerArc
-	LeaderStar   = canvas.LeaderStar
-	VoteDots     = canvas.VoteDots
-	PreVoteDots  = canvas.PreVoteDots
-	ClientCard   = canvas.ClientCard
-	CommitBar    = canvas.CommitBar
-	CommitNumber = canvas.CommitNumber
-	EmptyValue   = canvas.EmptyValue
-	DownValue    = canvas.DownValue
+	TimerArc      = canvas.TimerArc
+	LeaderStar    = canvas.LeaderStar
+	VoteDots      = canvas.VoteDots
+	PreVoteDots   = canvas.PreVoteDots
+	ClientCard    = canvas.ClientCard
+	CommitBar     = canvas.CommitBar
+	CommitNumber  = canvas.CommitNumber
+	EmptyValue    = canvas.EmptyValue
+	DownValue     = canvas.DownValue
+	ShortValue    = canvas.ShortValue
+	HiddenEntries = canvas.HiddenEntries
 )
 
 // SymbolAt returns the topmost symbol within a distance of p that was drawn since Begin, or the zero Symbol.

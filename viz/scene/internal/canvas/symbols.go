@@ -20,7 +20,9 @@ const (
 	CommitBar
 	CommitNumber
 	EmptyValue
-	DownValue // the dash in the columns of a crashed server
+	DownValue     // the dash in the columns of a crashed server
+	ShortValue    // a value of which only a part has room
+	HiddenEntries // the arrow at a side of a log that continues there
 )
 
 // Symbol is a shape that has a meaning but no word, so that it needs a tooltip of its own.
@@ -31,6 +33,8 @@ type Symbol struct {
 	Ring float32
 	// Whole is the thing of which the symbol is a part, or empty. A tooltip must not cover it.
 	Whole draw.Rect
+	// Text is the value that a ShortValue stands for.
+	Text string
 	// Above is the position in the draw list from which shapes may cover the symbol.
 	Above int
 }

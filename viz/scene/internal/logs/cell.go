@@ -15,11 +15,12 @@ func (lt *table) cell(s *cluster.ServerView, i raft.Index, conflicts bool, y flo
 	e := s.Raft.Entry(i)
 	whole := lt.span(i, i, y)
 	r := lt.besideOverwritten(s, i, whole)
+	startsRun := lt.startsRun(e, s.Raft.Entry(i-1))
 	if repeat := facts.RepeatAt(lt.View, s, i); repeat != nil {
-		lt.repeatedCell(e, repeat, r)
+		lt.repeatedCell(e, repeat, startsRun, r)
 	} else {
 		ink := lt.cellBox(s, i, conflicts, r)
-		lt.cellTexts(r, e, lt.cellLabel(e), ink)
+		lt.cellTexts(r, e, lt.cellLabel(e), startsRun, ink)
 	}
 
 	me := thing.OfCell(s.ID, i)
@@ -35,6 +36,12 @@ func (lt *table) cell(s *cluster.ServerView, i raft.Index, conflicts bool, y flo
 		Value: lt.cellWords(s, i, conflicts),
 		Role:  ui.RoleImage, Rect: whole, Focusable: true, Selected: lt.Selected == me,
 	})
+}
+
+// startsRun reports whether an entry is the first visible one of its term. before is the entry to its left, or nil.
+func (lt *table) startsRun(e, before *raft.Entry) bool {
+	firstVisible := e.Index == max(lt.from, lt.shared+1)
+	return firstVisible || before == nil || before.Term != e.Term
 }
 
 // stroke returns the width of a cell's outline.
@@ -92,7 +99,7 @@ func (lt *table) hatch(r draw.Rect, c draw.Color) {
 }
 
 // repeatedCell draws an entry that repeats an earlier one. With room, it points to the first.
-func (lt *table) repeatedCell(e *raft.Entry, repeat *cluster.Execution, r draw.Rect) {
+func (lt *table) repeatedCell(e *raft.Entry, repeat *cluster.Execution, startsRun bool, r draw.Rect) {
 	th := lt.Theme
 	ink := th.Text
 	if repeat.Skipped {
@@ -109,7 +116,7 @@ func (lt *table) repeatedCell(e *raft.Entry, repeat *cluster.Execution, r draw.R
 	if r.H >= lt.Pt(stackedHeight) && lt.Width(long, draw.SansBold, canvas.Small) < r.W-lt.Pt(8) {
 		label = long
 	}
-	lt.cellTexts(r, e, label, ink)
+	lt.cellTexts(r, e, label, startsRun, ink)
 }
 
 // cellWords describes a server's entry for a screen reader.

@@ -32,38 +32,49 @@ func (lt *table) termWord(term raft.Term) string {
 }
 
 // cellTexts writes the label of an entry above its term, or beside it in a low cell. A cell without
-// room for both has only the term.
-func (lt *table) cellTexts(r draw.Rect, e *raft.Entry, label string, ink draw.Color) {
+// room for the label has only the term. startsRun means that the cell to the left has another term.
+func (lt *table) cellTexts(r draw.Rect, e *raft.Entry, label string, startsRun bool, ink draw.Color) {
 	if lt.in.Hidden.Terms() {
 		lt.labelAlone(r, label, ink)
 		return
 	}
 	stacked := r.H >= lt.Pt(stackedHeight)
-	room := r.W - lt.Pt(5)
+	room := lt.textRoom(r)
 	term := lt.termNumber(e.Term)
 	spelled := false
 	if word := lt.termWord(e.Term); label != "" && lt.termWordFits(word, stacked, room) {
 		term = word
 		spelled = true
 	}
-	if !stacked {
-		room = room - lt.Width(term, draw.Sans, canvas.Small) - lt.Pt(2)
+	if !stacked && spelled {
+		room -= lt.Width(term, draw.Sans, canvas.Small) + lt.Pt(termMargin)
 	}
 	shown := lt.fitLabel(e, lt.styleLabel(r, e, label, stacked), room)
 
 	switch {
 	case stacked && lt.Entries.Decode(e).ID.Client == cluster.GivenClient: // its term is all that it has
-		lt.Text(r.Center(), term, draw.SansBold, lt.Shrunk(term, draw.SansBold, shown.size, r.W-lt.Pt(4)), draw.Center, ink)
+		lt.numberAlone(r, term, draw.SansBold, shown.size, ink)
 	case shown.text == "" && stacked && spelled: // a bare number would read as a value
 		lt.Text(r.Center(), term, draw.Sans, canvas.Small, draw.Center, ink)
-	case shown.text == "":
+	case shown.text == "", stacked && lt.Width(term, draw.Sans, canvas.Small) > room:
 		lt.termAlone(r, e.Term, shown.size, ink)
 	case stacked:
 		lt.labelAboveTerm(r, shown, room, term, ink)
+	case spelled:
+		lt.lowLabel(r.X+lt.Pt(labelMargin), r, shown, room, ink)
+		lt.Text(draw.Point{X: r.X + r.W - lt.Pt(termMargin), Y: r.Center().Y}, term, draw.Sans, canvas.Small, draw.Right, ink)
+	case startsRun:
+		lt.labelAfterTab(r, e, label, ink)
 	default:
-		lt.labelBesideTerm(r, shown, room, term, spelled, ink)
+		lt.lowLabel(r.X+lt.Pt(labelMargin), r, shown, room, ink)
 	}
 }
+
+// The distances of the texts in a low cell from its edges, at scale 1. They keep the texts clear of the dashes.
+const (
+	labelMargin = 2.5
+	termMargin  = 4
+)
 
 // termWordFits reports whether a cell has room for "term 3" in place of "3".
 func (lt *table) termWordFits(word string, stacked bool, room float32) bool {
@@ -120,9 +131,25 @@ func (lt *table) termAlone(r draw.Rect, term raft.Term, size float32, ink draw.C
 	const largest = 20
 	number := lt.termNumber(term)
 	if lt.Width(number, draw.Sans, canvas.Small) <= r.W+lt.gap-1 {
-		lt.Text(r.Center(), number, draw.Sans, lt.Shrunk(number, draw.Sans, min(size, largest), r.W-lt.Pt(4)), draw.Center, ink)
+		lt.numberAlone(r, number, draw.Sans, min(size, largest), ink)
 	}
 }
+
+// numberAlone writes a number into the middle of a cell. If it reaches the sides, it interrupts the outline there.
+func (lt *table) numberAlone(r draw.Rect, number string, font draw.Font, size float32, ink draw.Color) {
+	size = lt.Shrunk(number, font, size, lt.textRoom(r))
+	isFilled := ink == lt.Theme.OnTerm || ink == lt.Theme.OnAccent
+	if lt.Width(number, font, size) > lt.textRoom(r) && !isFilled {
+		patch := lt.TextRect(r.Center(), r.W+1, size, draw.Center)
+		patch.H = min(patch.H, r.H-2*lt.stroke())
+		patch.Y = r.Center().Y - patch.H/2
+		lt.List.Rect(patch, 0, lt.Theme.Background)
+	}
+	lt.Text(r.Center(), number, font, size, draw.Center, ink)
+}
+
+// textRoom returns the width in which a text stays clear of the dashes of a cell.
+func (lt *table) textRoom(r draw.Rect) float32 { return r.W - max(lt.Pt(5), 2*lt.stroke()+2) }
 
 func (lt *table) labelAboveTerm(r draw.Rect, label styledText, room float32, term string, ink draw.Color) {
 	x := r.Center().X
@@ -131,14 +158,32 @@ func (lt *table) labelAboveTerm(r draw.Rect, label styledText, room float32, ter
 	lt.Text(draw.Point{X: x, Y: r.Y + r.H - max(r.H*0.23, lt.Pt(9))}, term, draw.Sans, canvas.Small, draw.Center, ink)
 }
 
-// labelBesideTerm writes a label into the room at the left of a low cell. spelled means that term has the word "term".
-func (lt *table) labelBesideTerm(r draw.Rect, label styledText, room float32, term string, spelled bool, ink draw.Color) {
-	y := r.Center().Y
+// lowLabel writes a label into the room from x on in the low cell r.
+func (lt *table) lowLabel(x float32, r draw.Rect, label styledText, room float32, ink draw.Color) {
 	size := lt.Shrunk(label.text, label.font, label.size, room-lt.Pt(2))
-	lt.Text(draw.Point{X: r.X + lt.Pt(1.5) + room/2, Y: y}, label.text, label.font, size, draw.Center, ink)
-	if !spelled { // a bare number would read as a part of the label, so it gets its own part of the cell
-		x := plane.Whole(r.X+r.W-lt.Width(term, draw.Sans, canvas.Small)-lt.Pt(4)) - 0.5
-		lt.List.Line(ink.Fade(0.45), 1, draw.Point{X: x, Y: r.Y + 1}, draw.Point{X: x, Y: r.Y + r.H - 1})
+	lt.Text(draw.Point{X: x + room/2, Y: r.Center().Y}, label.text, label.font, size, draw.Center, ink)
+}
+
+// labelAfterTab writes the term on a tab at the left of a low cell, and the label after it if that has room.
+// A term after the label would make the letter C in term 1 look like the client C1.
+func (lt *table) labelAfterTab(r draw.Rect, e *raft.Entry, label string, ink draw.Color) {
+	const padding = 4
+	number := lt.termNumber(e.Term)
+	tab := r
+	tab.W = min(lt.Width(number, draw.SansBold, canvas.Small)+lt.Pt(padding), r.W)
+	room := r.W - tab.W - lt.Pt(labelMargin)
+	shown := lt.fitLabel(e, lt.styleLabel(r, e, label, false), room)
+
+	lt.termTab(tab, lt.Theme.Term(e.Term), number)
+	lt.marks |= markTerm
+	if shown.text != "" {
+		lt.lowLabel(r.X+tab.W, r, shown, room, ink)
 	}
-	lt.Text(draw.Point{X: r.X + r.W - lt.Pt(2.5), Y: y}, term, draw.Sans, canvas.Small, draw.Right, ink)
+}
+
+// termTab draws the number of a term on a pale patch of its colour.
+func (lt *table) termTab(r draw.Rect, color draw.Color, number string) {
+	const white, paleness = 0xffffff, 0.6
+	lt.List.Box(r.Inset(0.5), min(lt.radius(), r.W/3), color.Mix(draw.RGB(white), paleness), lt.Ink(color), 1)
+	lt.Text(r.Center(), number, draw.SansBold, canvas.Small, draw.Center, lt.Theme.OnTerm)
 }

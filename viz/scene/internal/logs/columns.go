@@ -2,6 +2,8 @@ package logs
 
 import (
 	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
@@ -10,6 +12,7 @@ import (
 	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/text"
 )
 
 // This file has the columns to the right of the cells. A new column needs a kind, and a case in columnWidth,
@@ -168,6 +171,7 @@ type columnValue struct {
 	placeholder bool              // the value is empty or unknown
 	spoken      string            // its name for a screen reader, such as "commit index"
 	symbol      canvas.SymbolKind // selects its tooltip, or is 0
+	whole       []byte            // the value, if text is only a part of it
 }
 
 // columnValue returns the value of a server in a column. The sessions draw their own cells, and have none.
@@ -210,12 +214,18 @@ func (lt *table) keyValue(s *cluster.ServerView) columnValue {
 	}
 
 	w := lt.columns[columnState].w
-	spoken := lt.Texts.Begin().Str(lt.Key).Str(" is").End()
+	v := columnValue{spoken: lt.Texts.Begin().Str(lt.Key).Str(" is").End()}
 	hasWords := slices.Contains(value[:min(len(value), words.MaxHead)], ' ')
 	if hasWords && facts.WasReplaced(lt.View, lt.Key, s.KV.Applied) { // its last word would pass for the value
-		return columnValue{text: lt.Fit(words.Head(value), draw.SansBold, canvas.Small, w), spoken: spoken}
+		v.text = lt.Fit(words.Head(value), draw.SansBold, canvas.Small, w)
+	} else {
+		v.text = lt.ValueEnd(value, draw.SansBold, w)
 	}
-	return columnValue{text: lt.ValueEnd(value, draw.SansBold, w), spoken: spoken}
+	if strings.Contains(v.text, text.Ellipsis) && v.text != string(value) {
+		v.symbol = canvas.ShortValue
+		v.whole = value
+	}
+	return v
 }
 
 // sizeColumns chooses one font size for all values of each column, up to largest.
@@ -255,7 +265,26 @@ func (lt *table) addValueSymbol(c column, y float32, v columnValue) {
 	}
 	w := max(lt.Width(v.text, draw.SansBold, c.size), lt.Pt(c.size))
 	r := lt.TextRect(c.anchor(y), w, c.size, c.align)
-	lt.AddSymbol(canvas.Symbol{Kind: v.symbol, Rect: r})
+	symbol := canvas.Symbol{Kind: v.symbol, Rect: r}
+	if v.symbol == canvas.ShortValue {
+		symbol.Rect.W = c.w // the tooltip stays while the value grows
+		symbol.Text = lt.valueForTooltip(v.whole)
+	}
+	lt.AddSymbol(symbol)
+}
+
+// valueForTooltip returns a value, or the end of one that is too long even for a tooltip.
+func (lt *table) valueForTooltip(value []byte) string {
+	const maxBytes = 200
+	t := lt.Texts.Begin()
+	if len(value) > maxBytes {
+		t.Str(text.Ellipsis)
+		value = value[len(value)-maxBytes:]
+		for len(value) > 0 && !utf8.RuneStart(value[0]) {
+			value = value[1:]
+		}
+	}
+	return t.Bytes(value).End()
 }
 
 // anchor returns the point at which a text of the column is aligned.

@@ -16,6 +16,7 @@ type layout struct {
 	height      float32 // of a cell
 	gap         float32 // between two cells of a row
 	below       float32 // the part of a row that the marks of matchIndex and nextIndex need
+	arrowsLeft  float32 // the room before the cells for the arrows of hidden entries
 	label       float32 // the width of the widest label near the end of the logs
 
 	from, to   raft.Index // the visible indexes
@@ -153,12 +154,13 @@ func (lt *table) headingHeight(area draw.Rect) float32 {
 }
 
 // legendHeight returns the part of a height that the legend gets. The rows come first, except that they become
-// lower for the name of a violation.
+// lower for the name of a violation, and for one line on a phone.
 func (lt *table) legendHeight(room float32) float32 {
 	const (
 		usualRow        = 27
 		subjectRow      = 35 // high enough for an overwritten entry above its successor
 		rowForViolation = 15
+		rowOnPhone      = 17
 	)
 	rows := lt.rowsHeight(usualRow)
 	if lt.in.LogsFirst && lt.in.Answer == nil {
@@ -174,6 +176,9 @@ func (lt *table) legendHeight(room float32) float32 {
 	lines := min(max(int((room-rows)/line), 0), maxLines)
 	hasViolation := len(lt.View.Verdict.Violations) > 0 && !lt.in.InTurns
 	if hasViolation && room-lt.rowsHeight(rowForViolation) >= line {
+		lines = max(lines, 1)
+	}
+	if lt.keepsLegend() && room-lt.rowsHeight(rowOnPhone) >= line {
 		lines = max(lines, 1)
 	}
 	return line * float32(lines)

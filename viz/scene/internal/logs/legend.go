@@ -17,6 +17,7 @@ type marks uint16
 const (
 	markSolid marks = 1 << iota
 	markDashed
+	markTerm
 	markTick
 	markNoOp
 	markConflict
@@ -65,6 +66,9 @@ func (lt *table) legend(r draw.Rect) {
 	if lt.in.Live && lt.marks&markSolid != 0 {
 		lt.marks |= markDashed
 	}
+	if lt.hasShortLegend(r.H) && lt.marks&markDashed != 0 {
+		lt.marks &^= markSolid | markTick
+	}
 	for mark := markSolid; mark < afterLastMark; mark <<= 1 {
 		if lt.marks&mark == 0 {
 			continue
@@ -73,6 +77,18 @@ func (lt *table) legend(r draw.Rect) {
 			lt.legendMark(mark, place)
 		}
 	}
+}
+
+// hasShortLegend reports whether a legend of a height is the single line of a phone. It explains the dashed cells
+// in full, and leaves out the marks that a user can then guess.
+func (lt *table) hasShortLegend(height float32) bool {
+	return lt.keepsLegend() && height < 2*lt.Pt(legendLine)
+}
+
+// keepsLegend reports whether the rows become lower for a line of the legend, because a finger cannot point
+// at a cell to learn its meaning.
+func (lt *table) keepsLegend() bool {
+	return lt.Narrow && lt.in.Series == nil && lt.in.Answer == nil && !lt.in.Hidden.Tools() && !lt.in.Pair.Paired
 }
 
 // legendHasLine reports whether r has room for a line whose middle is at y.
@@ -134,6 +150,8 @@ func (lt *table) markLabel(mark marks) string {
 			return "not known to be committed"
 		}
 		return "not yet"
+	case markTerm:
+		return "term"
 	case markTick:
 		return "committed in the cluster"
 	case markNoOp:
@@ -171,6 +189,8 @@ func (lt *table) legendMark(mark marks, r draw.Rect) {
 		lt.List.Rect(r, 2*k, th.Dim)
 	case markDashed:
 		lt.List.DashedBox(r, 2*k, 0, th.Dim, 1.25*k, 3*k, 2*k)
+	case markTerm:
+		lt.termTab(draw.Rect{X: r.X, Y: r.Y - 2*k, W: r.W, H: r.H + 4*k}, th.Term(1), "1")
 	case markTick:
 		if lt.underlined {
 			lt.List.Rect(draw.Rect{X: r.X, Y: c.Y - k, W: r.W, H: 2 * k}, 1, th.OK)

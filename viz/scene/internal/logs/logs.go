@@ -64,6 +64,8 @@ type Scroll struct {
 	First float32
 	// FirstRow is the number of servers above the view, if not all have room.
 	FirstRow int
+	// KeepSelected keeps the selected cell in view. It overrides the other fields.
+	KeepSelected bool
 }
 
 // Grid describes the layout of the logs, for scrolling and dragging.

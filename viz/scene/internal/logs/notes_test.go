@@ -49,26 +49,6 @@ func TestANoteStaysOutOfTheFrame(t *testing.T) {
 	}
 }
 
-func TestALineSeparatesALetterFromTheTermBesideIt(t *testing.T) {
-	for _, width := range []float32{320, 390, 430} {
-		fr := divergedLogs().Frame(scene.Options{Narrow: true})
-		fr.Logs(draw.Rect{W: width, H: 150}, scene.LogScroll{Follow: true})
-		cell := fr.Tree.Find("cell/1/9").Rect
-		var parts []string
-		for _, c := range fr.List.Cmds {
-			if c.Op == draw.OpText && cell.Contains(c.Center) {
-				parts = append(parts, c.Text)
-			}
-			if c.Op == draw.OpLine && cell.Contains(fr.List.Points(&c)[0]) {
-				parts = append(parts, "|")
-			}
-		}
-		if got := strings.Join(parts, ""); got != "J|3" {
-			t.Errorf("at a width of %v, the cell reads %q, want J|3", width, got)
-		}
-	}
-}
-
 func TestAllValuesHaveOneFontSize(t *testing.T) {
 	f := divergedLogs()
 	values := []string{"DCABEIJGH", "DCABEIJ", "DCABE", "DCA", "DC"}

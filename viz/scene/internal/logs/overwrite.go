@@ -74,7 +74,7 @@ func (lt *table) replacement(old *raft.Entry, r draw.Rect) draw.Rect {
 	if label != "" && part.W < lt.Pt(pitchLetter)-lt.gap { // room for one text
 		lt.commandOrTerm(old, part, ink)
 	} else {
-		lt.cellTexts(part, old, label, ink)
+		lt.cellTexts(part, old, label, true, ink)
 	}
 
 	c := r.Center()
@@ -153,12 +153,13 @@ func (lt *table) truncated(s *cluster.ServerView, from raft.Index, y float32) {
 			continue
 		}
 		r := lt.span(i, i, y)
+		startsRun := i == from || lt.startsRun(old, facts.Overwritten(s, i-1))
 		if lt.in.Figure != nil {
-			lt.cellTexts(r, old, lt.cellLabel(old), lt.struckBox(old, r))
+			lt.cellTexts(r, old, lt.cellLabel(old), startsRun, lt.struckBox(old, r))
 			continue
 		}
 		ink := lt.struckInk(old)
-		lt.cellTexts(r, old, lt.cellLabel(old), ink)
+		lt.cellTexts(r, old, lt.cellLabel(old), startsRun, ink)
 		lt.strike(old, r, ink)
 		lt.CauseBox(thing.OfCell(s.ID, i), r, lt.radius())
 	}

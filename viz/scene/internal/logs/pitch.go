@@ -32,6 +32,20 @@ type demand struct {
 
 // arrangeCells chooses the width of the cells and the visible indexes. base is the number of entries without a column.
 func (lt *table) arrangeCells(base raft.Index, scroll Scroll) {
+	columns, extra := lt.countColumns(base, scroll)
+	if int(lt.Last-base) > columns {
+		lt.reserveArrows()
+		columns, extra = lt.countColumns(base, scroll)
+	}
+	lt.setPitch(columns, extra)
+
+	lt.First = lt.firstColumn(base, scroll)
+	lt.from = raft.Index(lt.First) + 1
+	lt.to = lt.from + raft.Index(columns) - 1
+}
+
+// countColumns returns the number of visible indexes, and the extra room of a wide column, in columns.
+func (lt *table) countColumns(base raft.Index, scroll Scroll) (columns int, extra float32) {
 	entries := int(lt.Last - base)
 	d := lt.measureDemand(base)
 	if s := lt.in.Series; s != nil {
@@ -39,18 +53,13 @@ func (lt *table) arrangeCells(base raft.Index, scroll Scroll) {
 	}
 	lt.label = d.label
 	required := lt.requiredColumns(entries, d.conflict, scroll)
-	extra := lt.widenSubject(required)
+	extra = lt.widenSubject(required)
 
-	columns := max(lt.legibleColumns(entries, d, extra), required)
+	columns = max(lt.legibleColumns(entries, d, extra), required)
 	if lt.in.Series != nil && entries <= maxWholeLog {
 		columns = lt.seriesColumns(entries, extra)
 	}
-	columns = max(min(columns, lt.columnsAt(pitchLeast)), 1)
-	lt.setPitch(columns, extra)
-
-	lt.First = lt.firstColumn(base, scroll)
-	lt.from = raft.Index(lt.First) + 1
-	lt.to = lt.from + raft.Index(columns) - 1
+	return max(min(columns, lt.columnsAt(pitchLeast)), 1), extra
 }
 
 // columnsAt returns the number of columns that have room at a pitch at scale 1.
@@ -180,6 +189,7 @@ func (lt *table) widenSubject(required int) (extra float32) {
 	i := lt.overwrittenSubject()
 	pitch := lt.Cells.W / (float32(max(required, minColumns)) + 1 + arrowRoom)
 	if i == 0 || pitch < lt.Pt(minPitch) {
+		lt.wide = 0
 		return 0
 	}
 	lt.wide = i
@@ -245,6 +255,9 @@ func (lt *table) firstColumn(base raft.Index, scroll Scroll) float32 {
 	}
 	if scroll.Follow || lt.shared > 0 {
 		first = max(first, float32(base))
+	}
+	if i := float32(lt.keptCell().Index); i > 0 {
+		first = plane.Clamp(first, i-lt.Columns, i-1)
 	}
 	return first
 }

@@ -1,6 +1,8 @@
 package logs
 
 import (
+	"slices"
+
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -21,11 +23,15 @@ func (lt *table) serverRows(area draw.Rect) {
 	}
 	servers := lt.View.Servers
 	top := min(max(lt.in.Scroll.FirstRow, 0), len(servers)-lt.Rows)
+	kept := slices.IndexFunc(servers, func(s cluster.ServerView) bool { return s.ID == lt.keptCell().Server })
+	if kept >= 0 {
+		top = min(max(top, kept+1-lt.Rows), kept)
+	}
 	rows := servers[top : top+lt.Rows]
 	leader := lt.View.Leader()
 	for i := range rows {
 		s := &rows[i]
-		if leader != nil && len(rows) > 1 {
+		if leader != nil && len(rows) > 1 && top+i != kept {
 			leaderAbove := i == 0 && leader.ID < s.ID
 			leaderBelow := i == len(rows)-1 && leader.ID > s.ID
 			if leaderAbove || leaderBelow {
@@ -77,7 +83,7 @@ func (lt *table) serverName(s *cluster.ServerView, y, size float32, ink draw.Col
 	name := lt.Texts.Begin().Server(s.ID).End()
 	star := lt.Pt(size * 0.4)
 	widest := "S00"[:len(name)] // so that all names of a length have one size
-	size = lt.Shrunk(widest, draw.SansBold, size, lt.Cells.X-lt.left-2*star-lt.Pt(8))
+	size = lt.Shrunk(widest, draw.SansBold, size, lt.Cells.X-lt.arrowsLeft-lt.left-2*star-lt.Pt(8))
 	if lt.IsMarked(thing.OfServer(s.ID)) {
 		ink = lt.Theme.Accent
 	}
@@ -152,10 +158,7 @@ func (lt *table) log(s *cluster.ServerView, conflict raft.Index, note note, y fl
 	taken := lt.placeNote(note, free, y)
 	lt.emptySlots(slots{free, taken.from}, y)
 	lt.emptySlots(slots{max(free, taken.end), lt.to + 1}, y)
-	if s.Raft.Last() > lt.to { // the log continues
-		at := draw.Point{X: lt.x(lt.to+1) + lt.Pt(2), Y: y + lt.height/2}
-		draw.Chevron(lt.List, at, lt.Pt(4), draw.Point{X: 1}, lt.Theme.Dim)
-	}
+	lt.hiddenEntries(s, y)
 	lt.commitBar(s, y)
 }
 

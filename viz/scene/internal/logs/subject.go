@@ -52,7 +52,8 @@ func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string, 
 	top := cellsEnd + min(lt.Pt(7), max(lt.row-lt.height-lt.below, lt.Pt(4))/2)
 	room := area.Y + area.H - top
 	legendHasViolation := len(lt.View.Verdict.Violations) > 0
-	if room < lt.Pt(minHeight) || legendHasViolation {
+	coversLegend := lt.hasShortLegend(room)
+	if room < lt.Pt(minHeight) || legendHasViolation || coversLegend {
 		top = area.Y
 		room = lt.Cells.Y - area.Y - lt.Pt(2)
 	}

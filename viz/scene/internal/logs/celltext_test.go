@@ -1,0 +1,78 @@
+package logs_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/scenetest"
+)
+
+func TestLowCellsNameATermOnceBeforeItsLetters(t *testing.T) {
+	for _, width := range []float32{360, 390, 430} {
+		fr := divergedLogs().Frame(scene.Options{Narrow: true})
+		fr.Logs(draw.Rect{W: width, H: 150}, scene.LogScroll{Follow: true})
+		var row []string
+		for i := 7; i <= 11; i++ {
+			cell := fr.Tree.Find(fmt.Sprint("cell/1/", i)).Rect
+			for _, c := range fr.List.Cmds {
+				if c.Op == draw.OpText && cell.Contains(c.Center) {
+					row = append(row, c.Text)
+				}
+			}
+		}
+		if got, want := strings.Join(row, " "), "3 · I J G H"; got != want {
+			t.Errorf("at a width of %v, the cells read %q, want %q", width, got, want)
+		}
+	}
+}
+
+// checkDashes checks that no text touches the left or the right side of a dashed outline. A patch behind the
+// text interrupts the outline.
+func checkDashes(t *testing.T, name string, list *draw.List) {
+	t.Helper()
+	const clearance = 0.75
+	var inside, patch draw.Rect
+	for i, c := range list.Cmds {
+		switch {
+		case c.Op == draw.OpRect && c.Dash > 0:
+			inside = c.Rect.Inset(c.Width/2 + clearance)
+		case c.Op == draw.OpRect:
+			patch = c.Rect
+		case c.Op == draw.OpText && inside.Contains(c.Center) && !patch.Contains(c.Center):
+			r := scenetest.TextsOf(&draw.List{Cmds: list.Cmds[i : i+1]})[0].Rect
+			if r.X < inside.X || r.X+r.W > inside.X+inside.W {
+				t.Fatalf("%s: %q at %v touches the dashes around %v", name, c.Text, r, inside)
+			}
+		}
+	}
+}
+
+func TestOnAPhoneNoTextTouchesTheDashesOfItsCell(t *testing.T) {
+	for _, command := range []string{"x+=W", "x=paid", "get_x", "no-op"} {
+		for _, firstTerm := range []int{1, 9, 120} {
+			var spec string
+			for entries := 1; entries <= 16; entries++ {
+				spec += fmt.Sprintf("%d:%s ", firstTerm+entries/3, command)
+				f := scenetest.New(5, 0, 0)
+				f.Log(1, scenetest.Log(spec), 0)
+
+				for _, area := range []draw.Rect{{W: 320, H: 125}, {W: 390, H: 148}, {W: 358, H: 200}, {W: 390, H: 300}} {
+					name := fmt.Sprintf("%q in %v", spec, area)
+					fr := f.Frame(scene.Options{Narrow: true, Whole: true})
+					fr.Logs(area, scene.LogScroll{Follow: true})
+					checkDashes(t, name, fr.List)
+
+					var figure scene.Figure
+					figure.Logs.CellHeight = area.H / 7
+					fr = f.Frame(scene.Options{Narrow: true})
+					scene.SetFigure(fr, &figure)
+					fr.Logs(area, scene.LogScroll{Follow: true})
+					checkDashes(t, "a figure of "+name, fr.List)
+				}
+			}
+		}
+	}
+}
