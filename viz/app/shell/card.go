@@ -34,9 +34,6 @@ func (s *Shell) fillHeadline() {
 		Bare:   s.hidesTools(),
 	}
 	s.yieldOffer()
-	if window.Narrow(s.size) && s.offersIntro() {
-		s.headlineIn.Note = ui.Node{} // the offer has its room
-	}
 	if s.toast.speaks() {
 		s.headlineIn.Toast = headline.Toast{Text: s.toast.Text, Bad: s.toast.Bad}
 	}

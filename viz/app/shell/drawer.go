@@ -9,7 +9,8 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Drawer is the panel beside the stage. A phone shows it in the place of the logs.
+// Drawer is the panel beside the stage. A phone shows it in the place of the logs, or in that of the cluster
+// if it is about an entry.
 type Drawer uint8
 
 // The drawers.

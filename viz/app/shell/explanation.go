@@ -41,6 +41,7 @@ func (i followCell) apply(m *model) {
 		return
 	}
 	Select{i.cell}.apply(m)
+	m.logs.KeepSelected()
 	if about := explanationjob.SubjectOf(m.view, i.cell); about != (story.Subject{}) {
 		m.showExplanation(about)
 		m.explanation.LinkOperation(explanationjob.OperationIn(m.view.Server(i.cell.Server).Raft.Entry(i.cell.Index)))

@@ -21,11 +21,9 @@ const (
 const offerKey = "welcomed"
 
 // offersIntro reports whether the window has the strip that offers the introduction to a new visitor.
-// On a phone, it is the foot line of the caption, and yields to a card, a notice or a link.
+// A phone has no room for it beside a card.
 func (s *Shell) offersIntro() bool {
-	in := &s.headlineIn
-	footIsFree := in.ID == headline.SentenceID && in.Notice.ID == "" && len(in.Links) == 0
-	needsRoom := window.Narrow(s.size) && !footIsFree
+	needsRoom := window.Narrow(s.size) && s.headlineIn.ID != headline.SentenceID
 	if s.welcomed || s.scripted() || s.presenting || needsRoom {
 		return false
 	}
@@ -33,10 +31,9 @@ func (s *Shell) offersIntro() bool {
 	return due != nil && s.library.IsIntro(due) && len(s.course.Lessons) == 0
 }
 
-// yieldOffer ends the offer for this visit when Undo takes its place on a phone. If it returned, a tap that was
-// meant for Undo would open the introduction.
+// yieldOffer ends the offer for this visit at the first action on a phone, because the logs then need its room.
 func (s *Shell) yieldOffer() {
-	if window.Narrow(s.size) && (s.acts > 0 || s.toast.offersUndo()) {
+	if window.Narrow(s.size) && s.acts > 0 {
 		s.welcomed = true
 	}
 }

@@ -255,24 +255,16 @@ func TestTheOfferStaysUntilItIsClosedOrALessonOpens(t *testing.T) {
 	}
 }
 
-func TestOnAPhoneTheOfferDoesNotReturnToThePlaceOfUndo(t *testing.T) {
-	for name, act := range map[string]func(*rig){
-		"an action": func(r *rig) { r.tapOn("button/fire") },
-		"a new run": func(r *rig) { r.key("N") },
-	} {
-		r := open(t, handset).lead()
-		r.node(introID)
-		act(r)
-		r.node("toast/undo")
-		for r.toast != nil {
-			r.tick(10)
-		}
-		if r.tree.Find(introID) != nil {
-			t.Errorf("after %s, the offer returns", name)
-		}
-		if nextVisit := openWith(t, handset, Options{Host: r.host}); nextVisit.tree.Find(introID) == nil {
-			t.Errorf("after %s, the next visit has no offer", name)
-		}
+func TestOnAPhoneAnActionEndsTheOfferForThisVisit(t *testing.T) {
+	r := open(t, handset).lead()
+	r.node(introID)
+	r.tapOn("button/fire")
+	r.key("N") // a new run
+	if r.tree.Find(introID) != nil {
+		t.Error("the offer returns")
+	}
+	if nextVisit := openWith(t, handset, Options{Host: r.host}); nextVisit.tree.Find(introID) == nil {
+		t.Error("the next visit has no offer")
 	}
 }
 

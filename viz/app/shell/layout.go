@@ -99,6 +99,7 @@ func (s *Shell) divideWindow(o *scene.Options) window.Areas {
 		Presenting: s.presenting,
 		Offer:      s.offersIntro(),
 		Inspects:   s.inspects() || s.player.Recording != nil,
+		OfEntry:    s.selected.Kind == scene.Cell,
 		LogsFirst:  o.LogsFirst,
 		Hidden:     o.Hidden,
 		Timeline:   s.timeline.Height(o),
@@ -113,7 +114,7 @@ func (s *Shell) divideWindow(o *scene.Options) window.Areas {
 
 	showsServers := !a.Logs.Empty() || s.tab == tabKeys || o.Hidden.Has(script.PartLogs)
 	tooLow := window.Landscape(s.size) && s.captionIn.ShowsStops() // to keep the room of a question free
-	if !showsServers || a.Stage.Empty() || tooLow {
+	if !showsServers || (a.Stage.Empty() && a.Inspector.Empty()) || n.Answer != nil || tooLow {
 		return a
 	}
 	return window.KeepServersInPlace(c, n, a, s.headroom(a.Headline.W), &s.cardParts)
@@ -126,12 +127,8 @@ func (s *Shell) drawWindow(f frame) {
 	if !a.Narrow { // Tab follows the order of drawing
 		s.drawOffer(a.Offer)
 	}
-	s.cardParts[0].AboveOffer = a.Narrow && !a.Offer.Empty()
 	if s.place(&s.headline, a.Headline) {
 		s.headline.Draw(s.surface(), a.Headline, s.cardParts[0])
-	}
-	if a.Narrow {
-		s.drawOffer(a.Offer)
 	}
 	if s.place(&s.cardRest, a.CardRest) {
 		s.cardRest.Draw(s.surface(), a.CardRest, s.cardParts[1])
@@ -151,6 +148,9 @@ func (s *Shell) drawWindow(f frame) {
 		}
 	}
 	f.Options.Type = 0
+	if a.Narrow {
+		s.drawOffer(a.Offer)
+	}
 	if s.presenting {
 		s.drawBar(f)
 	} else {

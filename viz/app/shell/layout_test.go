@@ -464,7 +464,7 @@ func TestLargeTypeKeepsServersLarge(t *testing.T) {
 func TestAPhoneOnItsSideIsDividedSideways(t *testing.T) {
 	for _, size := range []draw.Point{{X: 568, Y: 320}, {X: 667, Y: 375}, {X: 740, Y: 360}, {X: 844, Y: 390}, {X: 932, Y: 430}} {
 		r := open(t, size).lead()
-		r.tick(1)
+		r.click(closeOfferID)
 		a := &r.areas
 		if !a.Narrow || a.Logs.X < a.Stage.X+a.Stage.W || a.Logs.H < 120 || a.Stage.H < 150 {
 			t.Errorf("%v: the stage is %v, the logs are %v", size, a.Stage, a.Logs)

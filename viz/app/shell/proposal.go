@@ -79,7 +79,7 @@ func (m *model) proposedNode(now voice.Sentence) string {
 	case voice.Heal:
 		return command("heal").node
 	case voice.Crash:
-		if id := m.selected.Server; id == raft.None || id == m.choices().Leader() { // the button prefers the selection
+		if id := m.target().Server; id == raft.None || id == m.choices().Leader() { // the button prefers the selection
 			return command("crash").node
 		}
 	case voice.Restart:

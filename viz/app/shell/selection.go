@@ -14,10 +14,22 @@ type selection struct {
 	byMenu   bool           // the thing is selected only while its menu is open
 	quiet    bool           // a card has selected the thing, so it does not open Details
 	card     *thingCard     // the open card of the selected thing, or nil
+	// beforeCell is the target of the commands at the time when a cell was selected.
+	beforeCell scene.Thing
+}
+
+// target returns the thing on which buttons and keys act. A cell is selected only to be read, so it leaves
+// the target as it was.
+func (s *selection) target() scene.Thing {
+	if s.selected.Kind == scene.Cell {
+		return s.beforeCell
+	}
+	return s.selected
 }
 
 // setSelected selects a thing, and closes the card of the one before.
 func (s *selection) setSelected(t scene.Thing) {
+	s.beforeCell = s.target()
 	s.selected = t
 	s.byMenu = false
 	s.quiet = false
@@ -39,7 +51,7 @@ func (s *selection) inDetails() scene.Thing {
 
 // choices returns the input for the targets of commands and the entries of menus.
 func (m *model) choices() choices.In {
-	return choices.In{View: m.view, Selected: m.selected, Hover: m.hover, FirstServers: m.player.Base.Config.Servers, Appends: m.operations.Appends}
+	return choices.In{View: m.view, Selected: m.target(), Hover: m.hover, FirstServers: m.player.Base.Config.Servers, Appends: m.operations.Appends}
 }
 
 // Select selects a thing for the inspector. The zero value clears the selection.
@@ -67,6 +79,9 @@ func (m *model) freeze(message scene.Thing) {
 func (m *model) forget() {
 	if !m.choices().Exists(m.selected) {
 		m.setSelected(scene.Thing{})
+	}
+	if !m.choices().Exists(m.beforeCell) {
+		m.beforeCell = scene.Thing{}
 	}
 	if m.frozen != 0 && m.view.Message(m.frozen) == nil {
 		m.frozen = 0

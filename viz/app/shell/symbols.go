@@ -19,8 +19,10 @@ var symbolHelp = map[scene.SymbolKind]string{
 	scene.CommitBar:  "The bar marks this server's commit index: the server knows that all entries to the left of the bar are final.",
 	scene.CommitNumber: "This is the server's commit index: the number of the last entry that it knows to be final. " +
 		"The bar in its log marks the same place.",
-	scene.EmptyValue: `"" is an empty value: this server has no text under this key now.`,
-	scene.DownValue:  "This server is down. It has lost all that was only in its memory, such as its commit index and its values.",
+	scene.EmptyValue:    `"" is an empty value: this server has no text under this key now.`,
+	scene.DownValue:     "This server is down. It has lost all that was only in its memory, such as its commit index and its values.",
+	scene.ShortValue:    "The value is too long for this column.", // see definitionOf
+	scene.HiddenEntries: "This log has more entries on this side. Scroll or drag the logs to see them.",
 }
 
 // symbolAt returns the visible symbol within a distance of a point as a subject, or the zero value.

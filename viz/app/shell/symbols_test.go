@@ -84,7 +84,7 @@ func TestPointingAtASymbolExplainsIt(t *testing.T) {
 }
 
 func TestEachSymbolHasATooltip(t *testing.T) {
-	for kind := scene.TimerArc; kind <= scene.DownValue; kind++ {
+	for kind := scene.TimerArc; kind <= scene.HiddenEntries; kind++ {
 		if !strings.HasSuffix(symbolHelp[kind], ".") {
 			t.Errorf("symbol %d has the tooltip %q, want a sentence", kind, symbolHelp[kind])
 		}

@@ -8,18 +8,20 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/popup"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
 // This file finds the subject of the tooltip for the mouse, a finger and the keyboard. Its texts come from the
-// glossary, from help.go and from symbols.go.
+// glossary, and from help.go, symbols.go and cellhelp.go.
 
 // tooltipAim has the input that determines the subject of the tooltip.
 type tooltipAim struct {
 	at        draw.Point // the last place of the mouse, or of a finger that asked for a tooltip
 	focusThen string     // the focus when the mouse last moved
+	clicked   bool       // the mouse has not moved since its last click
 	picture   int        // the number of commands in the draw list before those of the tooltip
 }
 
@@ -29,15 +31,40 @@ const (
 	fingerReach = 12
 )
 
+// clickSlip is the distance by which a hand may shift the mouse after a click without meaning to, in points.
+const clickSlip = 5
+
+// follow records the place of the mouse, and reports whether the user has moved it.
+func (a *tooltipAim) follow(in *ui.Input) (moved bool) {
+	if !in.Over { // its return is a movement
+		a.at = draw.Point{}
+		a.clicked = false
+		return false
+	}
+	if in.Down || in.Released {
+		a.at = in.Pointer
+		a.clicked = true
+		return false
+	}
+	slipped := a.clicked && draw.Rect{X: a.at.X, Y: a.at.Y}.Inset(-clickSlip).Contains(in.Pointer)
+	if in.Pointer == a.at || slipped {
+		return false
+	}
+	a.at = in.Pointer
+	a.clicked = false
+	return true
+}
+
 // answerFirst replaces each definition during a question. No program can tell whether a definition
 // answers a teacher's question.
 const answerFirst = "Answer the question first: an explanation could give the answer away."
 
 // aimTooltip chooses the subject of the tooltip after the input of a tick. The focus has priority if it has
-// moved later than the mouse.
+// moved later than the mouse. A resting mouse keeps its subject, but gets no new one when the picture changes
+// below it.
 func (s *Shell) aimTooltip(in *ui.Input) {
-	if in.Over && !s.touch && in.Pointer != s.aim.at {
-		s.aim.at = in.Pointer
+	moved := !s.touch && s.aim.follow(in)
+	if moved {
 		s.aim.focusThen = s.focus
 	}
 
@@ -54,7 +81,9 @@ func (s *Shell) aimTooltip(in *ui.Input) {
 	case s.touch && !in.Pressed && s.subjectAt(s.aim.at, fingerReach) == s.tip.Subject:
 		return // it stays until the next touch
 	case in.Over && !s.touch:
-		subject = s.subjectAt(in.Pointer, mouseReach)
+		if below := s.subjectAt(in.Pointer, mouseReach); moved || below == s.tip.Subject {
+			subject = below
+		}
 	}
 
 	if subject != s.tip.Subject {
@@ -170,7 +199,7 @@ func (s *Shell) subjectOf(n *ui.Node) popup.Subject {
 		return popup.Subject{Node: n.ID, Word: popup.Define("no-op")}
 	case headingWord(n.ID) != popup.Word{}:
 		return popup.Subject{Node: n.ID, Word: headingWord(n.ID)}
-	case s.hasHelp(n):
+	case s.hasHelp(n), s.explainsCell(n):
 		return popup.Subject{Node: n.ID}
 	}
 	return popup.Subject{}
@@ -195,7 +224,7 @@ func (s *Shell) drawTooltip() {
 		return
 	}
 
-	text, key := s.tip.Subject.Word.Definition, ""
+	text, key := s.definitionOf(s.tip.Subject), ""
 	if text == "" {
 		text, key = s.help(s.tree.Find(s.tip.Subject.Node))
 	} else if s.player.AtQuestion() && !s.browsing() {
@@ -210,6 +239,18 @@ func (s *Shell) drawTooltip() {
 		room.H = n.Rect.Y - room.Y
 	}
 	s.tip.Draw(s.surface(), room, text, key)
+}
+
+// definitionOf returns the tooltip of a word, a symbol or a cell. It returns "" for a control.
+func (s *Shell) definitionOf(subject popup.Subject) string {
+	text := subject.Word.Definition
+	if text == symbolHelp[scene.ShortValue] {
+		return text + " It is " + names.Quote(s.scratch.SymbolAt(subject.Symbol.Center(), 0).Text) + "."
+	}
+	if t := s.scratch.Thing(subject.Node); text == "" && t.Kind == scene.Cell {
+		return s.cellHelp(t)
+	}
+	return text
 }
 
 // explainWords requests the dialog that defines all words on the screen, for the keyboard and for screen

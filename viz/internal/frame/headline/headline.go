@@ -3,7 +3,7 @@
 // A [Source] makes the [Card] from the caption or from the stops of a scenario: its words, its chips, its
 // buttons, and the room that it needs. It only reads the guide, so each move through the stops is an
 // intent. A [Panel] draws any card, without access to the run. [DrawWelcome] draws the offer of the
-// introduction below it.
+// introduction.
 package headline
 
 import (
@@ -33,9 +33,6 @@ type In struct {
 	Hall   bool    // the text is for a lecture hall
 	Bare   bool    // a card has no title, and its text takes that room
 	Scale  float32 // at least 1
-
-	// AboveOffer means that the offer of the introduction covers the foot line.
-	AboveOffer bool
 
 	part part
 	size float32 // the font size of the text, or 0 if the measures determine it
@@ -88,9 +85,6 @@ func (p *Panel) Draw(c widget.Surface, r draw.Rect, in In) {
 	buttons := widget.CutBottom(&text, buttonsHeight)
 	buttons = widget.CutTop(&buttons, c.ControlHeight())
 	foot := widget.CutBottom(&text, footHeight)
-	if in.AboveOffer { // the offer is higher than the foot line
-		text.Y -= 2 * k.gap
-	}
 	if !in.stacked() {
 		beside := widget.CutRight(&text, in.widthBeside(c))
 		buttons = widget.MiddleRow(widget.CutTop(&beside, k.room+k.body), max(c.ControlHeight(), 38), 0)

@@ -6,10 +6,10 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The heights of the welcome strip, in points. On a phone it is a line, and its targets extend above it.
+// The heights of the welcome strip, in points. The targets of a lower strip extend above it.
 const (
-	WelcomeHeight     = 44
-	WelcomeLineHeight = 20
+	WelcomeHeight      = 44
+	LeastWelcomeHeight = 32
 )
 
 // welcomeTexts say what Raft is, from the longest.
@@ -33,9 +33,8 @@ func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
 	if in.Narrow {
 		start.Label = "Start here"
 		margin, size = 14, ui.SizeBody
-	} else { // on a phone, the strip is a part of the caption
-		c.Add(ui.Node{ID: "welcome", Role: ui.RoleGroup, Label: "Welcome", Rect: r})
 	}
+	c.Add(ui.Node{ID: "welcome", Role: ui.RoleGroup, Label: "Welcome", Rect: r})
 	widget.CutLeft(&r, margin)
 	end := widget.CutRight(&r, WelcomeHeight)
 	width := c.ButtonWidth(start) + widget.Gap
@@ -59,7 +58,8 @@ func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
 
 // drawWelcomeButton draws a button with a target that is high enough for a finger, and returns its visible part.
 func drawWelcomeButton(c widget.Surface, r draw.Rect, b ui.Button) draw.Rect {
-	face := widget.MiddleRow(r, min(r.H, 32), 0)
+	const faceHeight, leastMargin = 32, 3
+	face := widget.MiddleRow(r, min(r.H-2*leastMargin, faceHeight), 0)
 	c.Button(face, b)
 	if n := c.Tree.Find(b.ID); n != nil {
 		n.Rect = draw.Rect{X: r.X, Y: r.Y + r.H - WelcomeHeight, W: r.W, H: WelcomeHeight}

@@ -36,6 +36,7 @@ type Needs struct {
 	Presenting bool
 	Offer      bool         // of the introduction
 	Inspects   bool         // the inspector has a subject of the user's choice
+	OfEntry    bool         // that subject is an entry of the logs, which must stay in view
 	LogsFirst  bool         // the logs are the subject
 	Hidden     script.Parts // by a lesson
 	Timeline   float32      // the preferred height of the lanes
@@ -102,11 +103,17 @@ func begin(n *Needs) division {
 // finish places a card of the given height, and the parts below it.
 func (d *division) finish(cardHeight float32) Areas {
 	d.cutHeadline(cardHeight)
-	if d.upright {
+	if d.upright && !d.keepsLogs() {
 		d.cutDrawerBelow()
 	}
-	d.fillDrawer()
 	d.fillRest()
+	if d.keepsLogs() {
+		d.putDrawerAboveLogs()
+	}
+	if d.needs.Offer && d.Narrow {
+		d.cutOfferBelowLogs()
+	}
+	d.fillDrawer()
 	return d.Areas
 }
 
@@ -135,17 +142,36 @@ func (d *division) cutDrawerBeside() {
 	}
 }
 
-// cutHeadline places the card and the offer. On a phone, the offer is the foot of the card, because the
-// servers have no room to spare.
+// cutHeadline places the card, and in a wide window the offer above it.
 func (d *division) cutHeadline(height float32) {
 	if d.needs.Offer && !d.Narrow {
 		d.Offer = widget.CutTop(&d.rest, headline.WelcomeHeight)
 	}
 	d.Headline = widget.CutTop(&d.rest, min(height, d.rest.H*headlineShare))
-	if d.needs.Offer && d.Narrow {
-		card := d.Headline
-		d.Offer = widget.CutBottom(&card, headline.WelcomeLineHeight)
+}
+
+// cutOfferBelowLogs places the offer on a phone. The logs are nearly empty until the first action, which ends
+// the offer. So they lend it their room, and the servers do not move.
+func (d *division) cutOfferBelowLogs() {
+	const heading, row = 19, 14 // the least heights with which the logs show all rows
+	spare := d.Logs.H - heading - row*float32(d.needs.Servers)
+	if spare >= headline.LeastWelcomeHeight && !d.needs.LogsFirst {
+		d.Offer = widget.CutBottom(&d.Logs, min(spare, headline.WelcomeHeight))
 	}
+}
+
+// keepsLogs reports whether a phone's drawer is about an entry, and so must not take the place of the logs.
+func (d *division) keepsLogs() bool {
+	n := d.needs
+	return d.upright && n.Details && n.OfEntry && n.Cluster && n.Answer == nil
+}
+
+// putDrawerAboveLogs puts the drawer in the place of the cluster. The logs stay where they are, unless
+// they leave it too little room.
+func (d *division) putDrawerAboveLogs() {
+	d.drawer = d.rest
+	d.Logs = widget.CutBottom(&d.drawer, min(d.Logs.H, d.rest.H*(1-drawerBelowShare)))
+	d.Stage = draw.Rect{}
 }
 
 // cutDrawerBelow puts the drawer in the place of the logs.
@@ -209,5 +235,8 @@ func (a *Areas) DrawLines(c widget.Surface) {
 		if r.X > 0 {
 			c.List.Rect(widget.CutLeft(&r, 1), 0, c.Theme.Line)
 		}
+	}
+	if r := a.Inspector; !r.Empty() && a.Stage.Empty() && a.Answer.Empty() { // it is above the logs
+		c.List.Rect(widget.CutBottom(&r, 1), 0, c.Theme.Line)
 	}
 }

@@ -34,12 +34,19 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 func (p *Panel) drawLinks(c widget.Surface, f *scene.Frame, r draw.Rect, in In) draw.Rect {
 	about, row := p.job.About, c.ControlHeight()
 	aboutSelection := about.Index != 0 && about.Index == f.Options.Selected.Index
+	var rest draw.Rect // of the line of the question
 	if in.Question.Intent != nil && aboutSelection && r.H > 2*row {
-		c.Button(widget.CutBottom(&r, row), c.Link("steps/outlook", in.Question))
+		question := c.Link("steps/outlook", in.Question)
+		rest = widget.CutBottom(&r, row)
+		c.Button(widget.CutLeft(&rest, min(c.ButtonWidth(question), rest.W)), question)
 	}
-	if p.operation != (story.Subject{}) && r.H > 4*row {
-		tries := widget.Item{Label: "All tries of its operation", Intent: widget.ShowExplanation{About: p.operation}}
-		c.Button(widget.CutBottom(&r, row), c.Link("steps/operation", tries))
+	if p.operation != (story.Subject{}) {
+		tries := c.Link("steps/operation", widget.Item{Label: "All tries of its operation", Intent: widget.ShowExplanation{About: p.operation}})
+		if c.ButtonWidth(tries) <= rest.W {
+			c.Button(rest, tries)
+		} else if r.H > 4*row {
+			c.Button(widget.CutBottom(&r, row), tries)
+		}
 	}
 	if len(in.Causes) > 0 && r.H > 3*row {
 		line := widget.CutBottom(&r, row)
@@ -76,9 +83,10 @@ func (p *Panel) measure(f *scene.Frame, width float32) steps {
 	return s
 }
 
-// follow scrolls a new story to its event, and later to the playhead when that leaves the view.
+// follow scrolls the story of an event to that event, and any story later to the playhead when that leaves the view.
 func (p *Panel) follow(s *steps, height float32) {
-	moved := p.shown != s.past+1
+	moved := p.shown != s.past+1 && !p.grown
+	p.grown = false
 	hidden := s.playhead < p.top+20 || s.playhead > p.top+height-60
 	if p.shown == 0 && s.subject >= 0 {
 		p.top = s.subject - height/2

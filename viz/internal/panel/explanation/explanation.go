@@ -27,6 +27,8 @@ type Panel struct {
 	// shown is the number of lines before the playhead in the last layout, plus 1. The panel
 	// scrolls to the playhead when it changes.
 	shown int
+	// grown means that lines were added since the last layout, which must not scroll the text.
+	grown bool
 }
 
 // In has all that the panel may read beside the frame.
@@ -69,8 +71,15 @@ func (p *Panel) Work(run *travel.Run, events int) bool {
 	if r.NewLines && !r.Done && p.job.About.Event != 0 {
 		p.shown = 0 // the new lines may have moved the event of the story
 	}
+	if r.NewLines && p.opensAtStart() {
+		p.grown = true
+	}
 	return r.Restarted || r.NewLines
 }
+
+// opensAtStart reports whether the story is read from its first line. That of a violation or an event opens
+// at its subject, and the lines before it are causes.
+func (p *Panel) opensAtStart() bool { return p.job.About.Violation == 0 && p.job.About.Event == 0 }
 
 // Scroll implements [widget.Scroller].
 func (p *Panel) Scroll(by draw.Point) { p.top += by.Y }

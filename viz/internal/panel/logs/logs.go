@@ -4,6 +4,8 @@ package logs
 import (
 	"cmp"
 
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -14,6 +16,9 @@ import (
 type Panel struct {
 	at   scene.LogScroll
 	rows widget.RowCounter
+	// awaiting means that the user has acted, and that the next new entry brings the ends of the logs into view.
+	awaiting bool
+	entries  raft.Index // the sum of the lengths of the logs in the last layout
 
 	// Input refers to the last layout.
 	grid    scene.LogGrid
@@ -30,6 +35,7 @@ type In struct {
 
 // Draw draws the logs in r.
 func (p *Panel) Draw(f *scene.Frame, r draw.Rect, in In) {
+	p.noticeEntries(f.View)
 	own := *f
 	own.Options.Whole = own.Options.Whole || own.Options.LogsFirst || in.Whole
 	own.Options.Progress = own.Options.Progress || in.Progress
@@ -42,6 +48,18 @@ func (p *Panel) Draw(f *scene.Frame, r draw.Rect, in In) {
 	p.at.Follow = p.at.Follow || p.at.First >= p.grid.MaxFirst()
 }
 
+// noticeEntries follows the logs again if they have grown after an action.
+func (p *Panel) noticeEntries(v *cluster.View) {
+	var entries raft.Index
+	for i := range v.Servers {
+		entries += v.Servers[i].Raft.Last()
+	}
+	if p.awaiting && entries > p.entries {
+		p.Follow()
+	}
+	p.entries = entries
+}
+
 // Grid returns the geometry of the last layout.
 func (p *Panel) Grid() scene.LogGrid { return p.grid }
 
@@ -49,11 +67,31 @@ func (p *Panel) Grid() scene.LogGrid { return p.grid }
 func (p *Panel) Position() scene.LogScroll { return p.at }
 
 // Follow keeps the newest entries in view, until the user scrolls.
-func (p *Panel) Follow() { p.at.Follow = true }
+func (p *Panel) Follow() {
+	p.release()
+	p.at.Follow = true
+}
+
+// AwaitEntries calls Follow as soon as a log grows, unless the user scrolls or selects an entry before. An
+// action that adds no entry so leaves the logs where they are.
+func (p *Panel) AwaitEntries() { p.awaiting = true }
+
+// KeepSelected keeps the selected entry in view, until the user scrolls or adds entries.
+func (p *Panel) KeepSelected() {
+	p.awaiting = false
+	p.at.KeepSelected = true
+}
+
+// release ends all movements that the panel makes by itself.
+func (p *Panel) release() {
+	p.awaiting = false
+	p.at.Follow = false
+	p.at.KeepSelected = false
+}
 
 // Move scrolls the logs by a number of indices.
 func (p *Panel) Move(by int) {
-	p.at.Follow = false
+	p.release()
 	p.at.First += float32(by) // the layout limits it to the logs
 }
 
@@ -63,6 +101,7 @@ const scrollColumn = 20
 // Scroll moves through the servers if not all have room, and otherwise through the entries.
 func (p *Panel) Scroll(by draw.Point) {
 	if by.X == 0 && p.grid.Rows < p.servers {
+		p.at.KeepSelected = false
 		p.at.FirstRow += p.rows.Add(by.Y, widget.ScrollRow)
 		return
 	}
@@ -79,7 +118,7 @@ func (p *Panel) Grab(_ widget.Input, n *ui.Node) widget.Gesture {
 	}
 	first, firstRow := p.grid.First, p.at.FirstRow
 	return widget.Gesture{Move: func(in widget.Input) widget.Intent {
-		p.at.Follow = false
+		p.release()
 		p.at.First = first - (in.Pointer.X-in.Start.X)/max(p.grid.Pitch, 1)
 		p.at.FirstRow = firstRow + int((in.Start.Y-in.Pointer.Y)/widget.ScrollRow)
 		return nil

@@ -1,0 +1,79 @@
+package shell
+
+import (
+	"fmt"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/internal/names"
+	"raftarium/viz/scene"
+	"raftarium/viz/ui"
+)
+
+// explainsCell reports whether a node is a cell of a log that has a tooltip. A lecturer's pointer only shows
+// the cell to the audience.
+func (s *Shell) explainsCell(n *ui.Node) bool {
+	inLecture := s.presenting && !s.embedded
+	return s.scratch.Thing(n.ID).Kind == scene.Cell && !inLecture
+}
+
+// cellHelp returns the tooltip of a cell: its entry, and what its server knows about the entry.
+func (s *Shell) cellHelp(cell scene.Thing) string {
+	server := s.view.Server(cell.Server)
+	if server == nil || server.Raft.Entry(cell.Index) == nil {
+		return ""
+	}
+	e := server.Raft.Entry(cell.Index)
+	name := names.Server(server.ID)
+
+	text := fmt.Sprintf("Entry %d of the log", e.Index)
+	if !s.hiddenParts().Has(script.PartTerms) {
+		text += fmt.Sprintf(", from term %d", e.Term)
+	}
+	if contents := entryContents(e); contents != "" {
+		text += ": " + contents
+	}
+
+	sentences := []string{text + "."}
+	switch {
+	case !server.Up:
+		sentences = append(sentences, name+" is down, but has the entry on its disk.")
+	case e.Index <= server.Raft.Commit:
+		sentences = append(sentences, name+" knows that it is committed, which means final.")
+	default:
+		sentences = append(sentences, name+" does not know it to be committed, which means final.")
+	}
+	if s.inspectable(cell) && !s.presenting {
+		sentences = append(sentences, "Click it to see what has happened to it.")
+	}
+	return strings.Join(sentences, " ")
+}
+
+// entryContents describes an entry in a clause, or returns "" if it has no operation of a client.
+func entryContents(e *raft.Entry) string {
+	if e.Kind == raft.EntryConfig {
+		return "a new list of the cluster's servers"
+	}
+	command, err := kv.DecodeCommand(e.Data)
+	if err != nil || command.Client == 0 || command.Client == cluster.GivenClient {
+		return ""
+	}
+
+	client := names.Client(command.Client)
+	key := script.Visible(command.Op.Key)
+	value := names.Quoted(command.Op.Value)
+	switch command.Op.Kind {
+	case kv.Append:
+		return client + " asks to append " + value + " to " + key
+	case kv.Put:
+		return client + " asks to set " + key + " to " + value
+	case kv.CompareAndSwap:
+		return client + " asks to change " + key + " from " + names.Quoted(command.Op.Old) + " to " + value
+	case kv.Get:
+		return client + " asks to read " + key
+	}
+	return ""
+}

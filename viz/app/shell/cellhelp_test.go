@@ -1,0 +1,41 @@
+package shell
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/viz/draw"
+)
+
+func TestACellExplainsItsEntry(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.perform("append c1 x A", "500ms", `put c2 y "a\nb"`, "500ms", "get c3 x", "500ms", "crash s1", "crash s2", "restart s2")
+	for id, want := range map[string]string{
+		"cell/3/2": `Entry 2 of the log, from term 1: C1 asks to append "A" to x. S3 knows that it is committed`,
+		"cell/2/3": `Entry 3 of the log, from term 1: C2 asks to set y to "a\nb". S2 does not know`,
+		"cell/1/4": `Entry 4 of the log, from term 1: C3 asks to read x. S1 is down`,
+	} {
+		cell := r.node(id).Rect
+		r.restAt(draw.Point{X: cell.Center().X, Y: cell.Y + 6}) // the word "term" has its own tooltip
+		if got := r.tipText(); !strings.HasPrefix(got, want) || !touches(r.tip.Area, cell) {
+			t.Errorf("%s at %v has the tooltip %q at %v, want %q…", id, cell, got, r.tip.Area, want)
+		}
+	}
+}
+
+func TestAShortenedValueShowsItsWholeText(t *testing.T) {
+	const value = "ABCDEFGHIJKLMNOPQRST"
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size).lead()
+		r.perform("append c1 x "+value, "500ms")
+		at := draw.Point{X: r.node("logs/value").Rect.X + 10, Y: r.node("cell/2/2").Rect.Center().Y}
+		if size == handset {
+			r.tap(at)
+		} else {
+			r.restAt(at)
+		}
+		if got := r.tipText(); !strings.Contains(got, `"`+value+`"`) {
+			t.Errorf("%v: got the tooltip %q, want one with %s", size, got, value)
+		}
+	}
+}

@@ -1,0 +1,127 @@
+package shell
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"raftarium/netsim/cluster/script"
+	"raftarium/viz/draw"
+	"raftarium/viz/text"
+	"raftarium/viz/ui"
+)
+
+// textBox returns the rectangle of the capitals and digits of a text.
+func textBox(c *draw.Cmd) draw.Rect {
+	const capitalHeight = 0.72
+	r := draw.Rect{W: text.Width(c.Font, c.Size, c.Text), H: c.Size * capitalHeight}
+	r.Y = c.Center.Y - r.H/2
+	switch c.Align {
+	case draw.Left:
+		r.X = c.Center.X
+	case draw.Center:
+		r.X = c.Center.X - r.W/2
+	case draw.Right:
+		r.X = c.Center.X - r.W
+	}
+	return r
+}
+
+func TestAPhoneNamesATermOnceForEachRun(t *testing.T) {
+	eachScene(t, handset, func(r *rig) {
+		if r.hiddenParts().Has(script.PartTerms) {
+			return
+		}
+		for _, cell := range r.cells() {
+			thing := r.scratch.Thing(cell.ID)
+			server := r.server(thing.Server)
+			e := server.Raft.Entry(thing.Index)
+			term := strconv.Itoa(int(e.Term))
+			texts := r.textsIn(cell.Rect)
+
+			before := server.Raft.Entry(e.Index - 1)
+			startsRun := before == nil || before.Term != e.Term || float32(before.Index) <= r.logs.Grid().First
+			if startsRun && !slices.Contains(texts, term) && !slices.Contains(texts, "term "+term) {
+				r.t.Errorf("%s begins term %s, but shows only %q", cell.ID, term, texts)
+			}
+			isLetter := func(s string) bool { return len(s) == 1 && s >= "A" && s <= "Z" }
+			isLow := cell.Rect.H < 32
+			if isLow && len(texts) == 2 && isLetter(texts[0]) && texts[1] == term {
+				r.t.Errorf("%s reads %q, like the name of a client", cell.ID, texts)
+			}
+		}
+	})
+}
+
+func TestTheDashesOfACellStayClearOfItsTexts(t *testing.T) {
+	eachScene(t, handset, func(r *rig) {
+		var inside draw.Rect // of the last dashed outline, unless a patch has covered it
+		var covered draw.Rect
+		for i := range r.list.Cmds {
+			switch c := &r.list.Cmds[i]; {
+			case c.Op == draw.OpRect && c.Dash > 0 && r.logs.Grid().Cells.Contains(c.Rect.Center()):
+				inside = c.Rect.Inset(c.Width/2 + 0.75)
+			case c.Op == draw.OpRect:
+				covered = c.Rect
+			case c.Op == draw.OpText && inside.Contains(c.Center) && !covered.Contains(c.Center):
+				if box := textBox(c); box.X < inside.X || box.X+box.W > inside.X+inside.W {
+					r.t.Errorf("%q at %v touches the dashes around %v", c.Text, box, inside)
+				}
+			}
+		}
+	})
+}
+
+func TestAPhoneSaysWhatADashedCellMeans(t *testing.T) {
+	eachScene(t, handset, func(r *rig) {
+		hasDashes := slices.ContainsFunc(r.cells(), func(n ui.Node) bool {
+			return strings.Contains(n.Value, "not committed") || strings.Contains(n.Value, "beyond its commit index")
+		})
+		texts := r.textsIn(r.areas.Logs)
+		explained := slices.Contains(texts, "not known to be committed") || slices.Contains(texts, "not yet")
+		if hasDashes && !explained {
+			r.t.Errorf("at %v, the logs in %v have dashed cells, but no legend", r.view.Now.Duration(), r.areas.Logs)
+		}
+	})
+}
+
+func TestOnAPhoneTheOfferHasItsOwnRoomAndMovesNoServer(t *testing.T) {
+	for _, size := range []draw.Point{handset, phone, {X: 360, Y: 640}, {X: 320, Y: 568}, {X: 664, Y: 390}} {
+		r := open(t, size).lead()
+		strip, stage := r.areas.Offer, r.areas.Stage
+		if size == handset && strip.H < ui.TouchLeast {
+			t.Errorf("the offer is %v high, want %v", strip.H, ui.TouchLeast)
+		}
+		for _, other := range []draw.Rect{r.areas.Headline, stage, r.areas.Logs, r.areas.Bar} {
+			if strip.Empty() || !strip.Intersect(other).Empty() {
+				t.Errorf("%v: the offer at %v is missing, or covers %v", size, strip, other)
+			}
+		}
+		r.node("logs/5")
+		checkLayout(t, r)
+
+		r.tapOn("button/fire")
+		if r.areas.Stage != stage || !r.areas.Offer.Empty() {
+			t.Errorf("%v: after an action, the cluster is at %v and the offer at %v, want %v and none", size, r.areas.Stage, r.areas.Offer, stage)
+		}
+	}
+}
+
+func TestOnAPhoneATickMarksEachFinishedClient(t *testing.T) {
+	r := open(t, handset).lead()
+	for _, id := range firstVisitButtons {
+		r.pressNodes(r.find(id, "").ID)
+		r.perform("1500ms")
+		r.endGlide()
+		for _, client := range r.view.Clients {
+			card := r.node("client/" + number(int64(client.ID))).Rect
+			marked := slices.Contains(r.textsIn(card), "done") || slices.ContainsFunc(r.list.Cmds, func(c draw.Cmd) bool {
+				return c.Op == draw.OpLine && c.Stroke == r.Theme().OK && card.Contains(r.list.Points(&c)[1])
+			})
+			if marked == client.Busy {
+				t.Errorf("after %s, %v is busy: %v, and marked as finished: %v", id, client.ID, client.Busy, marked)
+			}
+		}
+	}
+}
