@@ -74,7 +74,7 @@ func accessibilityRules(t *testing.T, r *rig) {
 	r.ok(r.Key(kb.ArrowLeft, "i"))
 	r.ok(r.Frames(settle))
 	r.click("cell/2/2")
-	r.saying("story/", "begins")
+	r.saying("story/0", "")
 	r.axe("a story and two futures")
 	for _, id := range []string{"button/futures", "button/library", "feed/filter"} {
 		r.click(id)

@@ -82,10 +82,10 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 	})
 	r.part("a cell tells its story, and Back and Forward follow the clicks", func(_ *testing.T, r *rig) {
 		r.click("cell/2/3")
-		line := r.saying("story/", "begins")
+		line := r.saying("story/0", "")
 		r.at("the same instant", cut)
 		r.click(line)
-		stored := r.state("the start of the operation", func(s State) bool { return !s.Playing && s.Time < 1 })
+		stored := r.state("the first line", func(s State) bool { return !s.Playing && s.Time < 1 })
 		r.click(r.saying("story/", "from now"))
 		later := r.state("a later line", func(s State) bool { return s.Events > stored.Events })
 		for _, step := range []struct {
@@ -173,6 +173,6 @@ func TestTimeTravelByTouch(t *testing.T) {
 	r.state("the future without the crash", func(s State) bool { return s.Servers[2].Up })
 	r.tap("cell/1/2")
 	r.node("story/close")
-	r.tap(r.saying("story/", "begins"))
+	r.tap(r.saying("story/0", ""))
 	r.state("the instant of the line", func(s State) bool { return s.Time < 1.2 })
 }

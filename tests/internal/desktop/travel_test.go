@@ -42,10 +42,10 @@ func TestTimeTravelInTheWindow(t *testing.T) {
 	w.until("the middle", func(s state) bool { return s.Time > 2 })
 
 	w.press("cell/2/3")
-	line := w.saying("story/", "begins")
+	line := w.saying("story/0", "")
 	w.until("the same instant", func(s state) bool { return s.Time > 2 })
 	w.press(line)
-	stored := w.until("the start of the operation", func(s state) bool { return s.Time < 1 })
+	stored := w.until("the first line", func(s state) bool { return s.Time < 1 })
 	w.xdotool("key", "Left")
 	w.until("the event before", func(s state) bool { return s.Events < stored.Events })
 	w.press(w.saying("story/", "from now"))

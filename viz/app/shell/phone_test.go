@@ -80,7 +80,8 @@ func TestAPhoneSaysWhatADashedCellMeans(t *testing.T) {
 		})
 		texts := r.textsIn(r.areas.Logs)
 		explained := slices.Contains(texts, "not known to be committed") || slices.Contains(texts, "not yet")
-		if hasDashes && !explained {
+		namesViolation := r.tree.Find("logs/violation") != nil // in the place of the legend
+		if hasDashes && !explained && !namesViolation {
 			r.t.Errorf("at %v, the logs in %v have dashed cells, but no legend", r.view.Now.Duration(), r.areas.Logs)
 		}
 	})
