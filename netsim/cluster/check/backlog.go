@@ -23,8 +23,10 @@ import (
 // ever, because it keeps committing the requests of other clients.
 //
 // A client without a session passes through the queue twice. It first registers a session, which is an entry
-// too (dissertation 6.3), and only then sends its request. In the example, the registration has index 50 and
-// the request index 130. So the backlog is measured again when the registration is applied. Only the first
+// too (dissertation 6.3), and only then sends its request. If C1 had no session, its registration would get
+// index 50, and its request perhaps index 130.
+//
+// So the backlog is measured again when the registration is applied. Only the first
 // registration counts, because a faulty client could register again and again.
 //
 // All of this applies only to a Raft without optimisations: see Patient.
@@ -52,7 +54,7 @@ func (j *Judge) waitsInLog(w *clientWait, since, now netsim.Time) bool {
 
 	b := &w.backlog
 	if b.end == 0 || b.since != since {
-		// The last commit counts as one of the backlog, because the bound may be over already. That happens
+		// shrankAt starts at the last commit, or a client whose bound is over would fail at once. That happens
 		// to the second outstanding operation of a client, which the judge watches only after the first.
 		*b = backlog{since: since, end: j.lastAccepted(), committed: j.committed.n, shrankAt: j.progress.grewAt}
 	}
@@ -76,8 +78,8 @@ func (j *Judge) recordRegistration(id kv.ClientID) {
 	}
 }
 
-// lastAccepted returns the index of the last proposal that the leader has accepted, or 0. The saves do not
-// show it in a Raft that saves nothing yet.
+// lastAccepted returns the end of the leader's log, or 0. Accepted proposals count too, because an unfinished
+// Raft may save nothing.
 func (j *Judge) lastAccepted() int {
 	l := j.latestRunningLeader()
 	if l == nil {

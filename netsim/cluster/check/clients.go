@@ -38,8 +38,8 @@ type Access struct {
 	// UsualBound is the longest wait beside a majority that allows the verdict Yes. Faults do not
 	// restart it. 0 stands for the longer one of Bound and Config.Bound.
 	UsualBound time.Duration
-	// Takeover is the time to replace the leader if its writes hang now, and otherwise 0. Up to this
-	// much of such time in each wait does not count for UsualBound.
+	// Takeover is the time to replace the leader if its writes hang now, and otherwise 0. In each wait,
+	// the time with hanging writes does not count for UsualBound, up to a total of Takeover.
 	Takeover time.Duration
 	// Obstacle is the reason why Bound is 0 or long, for Verdict.Stall. It may be empty.
 	Obstacle string

@@ -1,8 +1,8 @@
 // Package check detects violations of Raft's properties in a run. A [Judge] holds all checkers. The
 // simulation tells it what each server and client does: which messages it sends, what it writes to its
-// disk, which entries it applies, and which results it returns. The checkers share no code with the
-// Raft that they check, so a bug there cannot hide itself here. They read a server's own report
-// ([raft.Status]) only where a file says so.
+// disk, which entries it applies, and which results it returns. The checkers share only types and small
+// helpers, such as [raft.Quorum], with the Raft that they check, so a bug in its rules cannot hide itself
+// here. Some also read a server's own report: see [Judge.Status].
 //
 // Each checker has one file, which begins with its rule. A paragraph "Not detected" lists the faults
 // that it misses. Start with appendonly.go, matching.go and statemachine.go. Sections and figures are

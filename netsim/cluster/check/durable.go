@@ -21,8 +21,8 @@ import (
 // The fourth check names a term, because a correct server in an earlier term can lose a committed
 // entry. Of five servers, S2 gets entry 2 from S1 in term 2, and then hears nothing for a while. S5
 // wins term 3 without that entry, and its AppendEntries to S2 is delayed. S1 wins term 4, and commits
-// entry 2 on S1, S3 and S4. Now the message of term 3 arrives, and S2 replaces entry 2. This does no
-// harm, because S1 did not count the copy on S2.
+// entry 2 by storing it and an entry 3 of term 4 on S1, S3 and S4 (§5.4.2). Now the message of term 3
+// arrives, and S2 replaces entry 2. This does no harm, because S1 did not count the copy on S2.
 //
 // A reply is not checked if the sender's disk already has a later term, because the leader of that term
 // may have overwritten the acknowledged entries. A snapshot counts as the entries that it covers.

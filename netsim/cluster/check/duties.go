@@ -132,8 +132,8 @@ func (j *Judge) watchDuty(since, now netsim.Time, usual, bound time.Duration, fo
 	p.pending = late
 }
 
-// recordOverdue rules out the verdict Yes for good. The first such duty gives the reason. Its start
-// moves if the judge has not counted a part of its time.
+// recordOverdue rules out the verdict Yes for good. The first such duty gives the reason. A later
+// report of the same duty replaces it if their times overlap.
 func (p *progress) recordOverdue(late lateDuty) {
 	if p.overdue.duty == "" || p.overdue.duty == late.duty && late.from <= p.overdue.to {
 		p.overdue = late

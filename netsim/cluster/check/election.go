@@ -31,7 +31,7 @@ type leadership struct {
 	sentAsLeader bool   // it has sent messages or committed as leader, not only reported its role
 	since        Moment // first sign of its leadership
 	// committedBefore is the number of entries that were committed at that moment. If a higher term
-	// already had a leader, it is the number of that leadership: see completeness.go.
+	// already had a leader, it is copied from the next higher leadership: see completeness.go.
 	committedBefore int
 }
 

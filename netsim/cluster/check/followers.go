@@ -164,7 +164,7 @@ func (j *Judge) leaderMayAwait(s *server) bool {
 }
 
 // leaderTerm returns the highest term that a connected server claims to lead, or 0. waits is true if the
-// leader of this term has not applied all committed entries. No follower can apply them before it does.
+// leader of this term has not applied all committed entries. Followers that are behind then wait for its commit index.
 //
 // Example: S1 committed index 500 and crashed. The new leader S2 has this entry, but learns that it is
 // committed only by committing index 501 of its own term (§5.4.2). For that, it may first have to repair the

@@ -354,7 +354,8 @@ func (j *Judge) failAcceptedOutOfOrder(id raft.ID, s *server, a *raft.Answer) {
 		id, a.Index, a.Term, s.accepted, s.acceptedTerm)
 }
 
-// Status records a server's status after a step. It is used for diagnosis.
+// Status checks a server's own report after a step: its commit index, its configuration, its claim to lead and
+// its match indexes.
 func (j *Judge) Status(id raft.ID, st *raft.Status) {
 	s := j.server(id)
 	if s == nil || st == nil {

@@ -13,8 +13,10 @@ import (
 // of 500, gets no entries, and saves a new term every second. Or it gets ten entries a second, while the
 // leader commits twenty.
 //
-// The checks in this file see both cases, because only new entries or more of a snapshot count for them.
-// A correct Raft on a bad network can look the same, so they report no violation. They only rule out the
+// This file sees the first case because a saved term is no step here. It sees the second by the age of the
+// oldest committed entry that the follower has not applied.
+//
+// A correct Raft on a bad network can look the same, so this file reports no violation. It only rules out the
 // verdict Yes.
 
 // lag measures the delay of a member. It counts only time in which the member is connected to a
@@ -28,7 +30,7 @@ type lag struct {
 	transfer  time.Duration // since the start of its leadership transfer
 }
 
-// position is the amount of committed data that a server has.
+// position says how far a server has got: its applied index, the length of its log, and its part of a snapshot.
 type position struct {
 	applied       raft.Index
 	logged        int

@@ -142,8 +142,8 @@ func (j *Judge) watchWait(id kv.ClientID, c *client, since, now netsim.Time) {
 	}
 }
 
-// longestWait returns Verdict.Stall for the longest wait that rules out the verdict Yes, or "". A
-// wait that has not ended does so after Config.Bound.
+// longestWait returns Verdict.Stall for the longest wait that rules out the verdict Yes, or "". An
+// unfinished wait rules it out once it has lasted Config.Bound.
 func (j *Judge) longestWait() string {
 	l := j.progress.longestWait
 	var unfinished *clientWait

@@ -18,7 +18,8 @@ import (
 // not. So the judge reads the configurations from the logs, and does not ask the servers. For etcd's
 // other rule, see onapply.go.
 //
-// In the examples, S1, S2 and S3 are the voters unless stated otherwise.
+// In the examples, S1, S2 and S3 are the voters unless stated otherwise. Most examples change one
+// voter with a single entry, without joint consensus (dissertation 4.1).
 //
 //   - A leader needs the votes of a majority of the configuration that it had as a candidate. If S2
 //     stores an entry 5 that adds the voter S4, S2 needs 3 of 4 votes. S3 lacks the entry, and needs 2

@@ -20,7 +20,7 @@ import (
 //
 // A pause that ends with a retry extends the bounds of this wait, because the client may pause again at
 // each server that it tries. Example: at 5 s, C1 retries with S2. With three servers, it gets time for
-// nine such pauses, so the bound ends at 47 s. If C1 has asked only S1 by then, that is a violation.
+// nine such pauses, so the bound ends at 47 s. If nothing is committed by then, that is a violation.
 // The next operation of C1 has the usual bounds again.
 //
 // Neither rule excuses a leader that has uncommitted entries in its log, or a follower that is behind.

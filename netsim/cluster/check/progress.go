@@ -132,9 +132,9 @@ const maxRepairTerms = 4
 // may restart the bounds.
 //
 // Each new leader begins a repair again, so its steps count again, but not for ever. Example: S1 goes back
-// from index 500 to 30, gets stuck, and steps down. It wins the next term, and starts at 500 again. After a
-// change of membership there is no such limit, because a removed server may depose each correct leader
-// (dissertation 4.2.3).
+// from index 500 to 30, gets stuck, and steps down. It wins the next term, and starts at 500 again. So steps
+// count in at most maxRepairTerms terms without a commit. After a change of membership there is no such limit,
+// because a removed server may depose each correct leader (dissertation 4.2.3).
 func (j *Judge) countsSteps(term raft.Term) bool {
 	p := &j.progress
 	if term > p.lastRepairTerm {
@@ -232,7 +232,8 @@ func (j *Judge) recordNewLeader() {
 	}
 }
 
-// recordProgress records that a new entry was applied, or that a client got a result.
+// recordProgress records that a new entry was applied, or that an operation ended with a result or with
+// an expired session.
 func (j *Judge) recordProgress() {
 	j.progress.moved = j.progress.moved || j.progress.Judged && j.progress.outstanding > 0
 	j.progress.repairTerms = 0
@@ -339,7 +340,7 @@ func (j *Judge) addOverdue(v *Verdict) {
 type Ending struct {
 	// Majority means that a majority is up and connected. Healed means that, in addition, no
 	// messages are lost and no other server can disturb it, unchanged since HealedAt. The verdict
-	// depends only on Healed.
+	// does not depend on Majority.
 	Majority, Healed bool
 	HealedAt         netsim.Time
 	// Slow explains why the timing requirement (§5.6) does not hold. It is "" if it holds.

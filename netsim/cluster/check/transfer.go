@@ -8,8 +8,8 @@ import (
 
 // In a leadership transfer, the leader sends TimeoutNow to a follower, which starts an election at once
 // (dissertation 3.10). Its RequestVote has the flag Transfer. Servers that still hear from a leader
-// ignore other candidates, but they vote for this one (dissertation 4.2.3). So the flag must be true:
-// if S2 sets it in term 4, the leader of term 3 must have sent S2 a TimeoutNow. Otherwise that leader
+// ignore other candidates, but they vote for this one (dissertation 4.2.3). So a candidate must not
+// set the flag falsely. If S2 sets it in term 4, the leader of term 3 must have sent S2 a TimeoutNow. Otherwise that leader
 // may still answer reads from its lease while S2 commits writes.
 //
 // This file also checks that a transfer or a membership change is complete when a leader reports it as
