@@ -391,14 +391,14 @@ var replicationClaims = []claim{
 		}
 		return v.counts(0, len(terms)) && isRange(v[1], terms...)
 	}},
-	{`replied TIMES that it has at most N bytes`, func(c *reading, v values) bool {
-		var bytes []int
+	{`replied TIMES that it has * bytes`, func(c *reading, v values) bool {
+		var bytes []uint64
 		for _, reply := range payloads[*raft.InstallSnapshotReply](c.replies()) {
 			if reply.Term == c.leaderTerm {
-				bytes = append(bytes, int(reply.Have))
+				bytes = append(bytes, reply.Have)
 			}
 		}
-		return v.counts(0, len(bytes)) && slices.Max(bytes) == v.number(1)
+		return v.counts(0, len(bytes)) && isRange(v[1], bytes...)
 	}},
 	{`sent no InstallSnapshotReply`, func(c *reading, _ values) bool { return len(payloads[*raft.InstallSnapshotReply](c.replies())) == 0 }},
 	{`no reply arrived before S stepped down`, func(c *reading, _ values) bool {
@@ -470,7 +470,7 @@ var clientClaims = []claim{
 		sent := c.sentBy(c.subject).where(c.isRequest)
 		return v.isTime(0, sent[len(sent)-1].Sent)
 	}},
-	{`C has had (no|\d+) timeouts? since(?: T|, and has not retried)`, func(c *reading, v values) bool {
+	{`C has had (no|\d+) timers? run out since(?: T|, and has not retried)`, func(c *reading, v values) bool {
 		since := c.from
 		for _, r := range c.sentBy(c.subject).where(c.isRequest) {
 			since = r.Sent

@@ -211,9 +211,9 @@ func (a *analysis) remarkOnRequests(section *Section, w *clientWait, requests []
 	if !a.isLong(from) {
 		return
 	}
-	timers := fmt.Sprintf("%s has had no timeout since", name(w.Client))
+	timers := fmt.Sprintf("%s has had no timer run out since", name(w.Client))
 	if n := a.timeouts(clientNode(w.Client), from); n > 0 {
-		timers = fmt.Sprintf("%s has had %s since", name(w.Client), plain.Plural(n, "timeout", "timeouts"))
+		timers = fmt.Sprintf("%s has had %s run out since", name(w.Client), plain.Plural(n, "timer", "timers"))
 	}
 	if len(requests) == 0 {
 		section.remark(timers + " " + Time(from))

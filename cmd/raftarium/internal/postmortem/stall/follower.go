@@ -33,8 +33,8 @@ func (a *analysis) lagging(s *cluster.ServerView) Section {
 	since := a.servers[s.ID].advancedAt
 	from := a.countFrom(max(since, l.from))
 	section := a.replication(l, []raft.ID{s.ID}, from)
-	section.Heading = fmt.Sprintf("%s has not advanced since %s: its log ends at %d, and its commitIndex is %d. %s leads term %d, and has committed up to %d%s",
-		name(s.ID), Time(since), s.Raft.Last(), s.Raft.Commit, name(l.server), l.term, leader.Commit, repliesSince(from, since))
+	section.Heading = fmt.Sprintf("%s has not advanced since %s: its log ends at %d, and its commitIndex is %d. %s leads term %d, and has committed up to %d. Since %s:",
+		name(s.ID), Time(since), s.Raft.Last(), s.Raft.Commit, name(l.server), l.term, leader.Commit, Time(from))
 
 	if next := s.Raft.Last() + 1; next < leader.FirstIndex() {
 		section.remark(fmt.Sprintf("%s has entry %d only in its snapshot", name(l.server), next))
@@ -201,7 +201,7 @@ func appendOutcomes(replies []message, term raft.Term) func(*message) outcome {
 	var acknowledged raft.Index
 	var refused []raft.Index
 	var otherTerms []raft.Term
-	var bytes uint64
+	var bytes []uint64
 	for _, m := range replies {
 		if t := termOf(&m); t != term {
 			otherTerms = append(otherTerms, t)
@@ -209,7 +209,7 @@ func appendOutcomes(replies []message, term raft.Term) func(*message) outcome {
 		}
 		switch reply := m.Payload.(type) {
 		case *raft.InstallSnapshotReply:
-			bytes = max(bytes, reply.Have)
+			bytes = append(bytes, reply.Have)
 		case *raft.AppendEntriesReply:
 			if reply.Success {
 				acknowledged = max(acknowledged, reply.Index)
@@ -220,7 +220,7 @@ func appendOutcomes(replies []message, term raft.Term) func(*message) outcome {
 	}
 
 	otherTerm := outcome{"replied", " with term " + valueRange(otherTerms)}
-	chunkReply := outcome{"replied", fmt.Sprintf(" that it has at most %d bytes", bytes)}
+	chunkReply := outcome{"replied", " that it has " + valueRange(bytes) + " bytes"}
 	acknowledgement := outcome{"acknowledged", fmt.Sprintf(", up to index %d", acknowledged)}
 	refusal := outcome{"refused", ", at index " + valueRange(refused)}
 	return func(m *message) outcome {

@@ -69,7 +69,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a snapshot never ends": {
 			bug: noLaterChunks, scenario: needsSnapshot, server: 3,
-			want: []string{"S3 has not advanced since", "of the snapshot up to", "that it has at most", "S1 has entry 2 only in its snapshot"},
+			want: []string{"S3 has not advanced since", "of the snapshot up to", "that it has ", "S1 has entry 2 only in its snapshot"},
 		},
 		"a learner gets nothing": {
 			bug: dropping(func(s raft.Send) bool { return s.To == 4 }), scenario: "at 10ms add s4\n", server: 4,
@@ -81,7 +81,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a client never retries": {
 			bug: clientIgnoring[*kv.ClientTimerFired], scenario: "at 0s put c1 x a\n",
-			want: []string{"It has sent 1 request", `as "not leader", naming nobody`, "C1 has had 1 timeout since, and has not retried"},
+			want: []string{"It has sent 1 request", `as "not leader", naming nobody`, "C1 has had 1 timer run out since, and has not retried"},
 		},
 		"a client ignores its result": {
 			bug: clientIgnoring[*kv.ClientDeliver], scenario: "at 100ms put c1 x a\n",
@@ -89,7 +89,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a client sends nothing": {
 			bug: clientIgnoring[*kv.Invoke], scenario: "at 100ms put c1 x a\n",
-			want: []string{"It has sent no request", "C1 has had no timeout since 0.100s"},
+			want: []string{"It has sent no request", "C1 has had no timer run out since 0.100s"},
 		},
 		"copies of messages do not count": {
 			bug: noEntries, scenario: "duplicate 100%\nat 100ms put c1 x a\nat 2500ms resend s1 -> s2\n",
