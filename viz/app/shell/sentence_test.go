@@ -108,7 +108,7 @@ var claims = func() (all []claim) {
 	})
 	add(`^C(\d+) asks`, func(v view, n []int, _ []string) bool { return v.Clients[n[1]-1].Busy })
 	add(`^S(\d+) crashes`, func(v view, n []int, _ []string) bool { return !v.Server(raft.ID(n[1])).Up })
-	add(`^S(\d+) restarted`, func(v view, n []int, _ []string) bool { return v.Server(raft.ID(n[1])).Up })
+	add(`^S(\d+) restart(?:s|ed)`, func(v view, n []int, _ []string) bool { return v.Server(raft.ID(n[1])).Up })
 	add(`^The network heals`, func(v view, _ []int, _ []string) bool { return len(v.Network.Cuts) == 0 })
 	add(`^The clients are done: x is "(\w*)"`, func(v view, _ []int, w []string) bool {
 		return string(v.Leader().KV.Keys[0].Value) == w[1] && !slices.ContainsFunc(v.Clients, func(c cluster.ClientView) bool { return c.Busy })
