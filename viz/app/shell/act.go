@@ -127,7 +127,8 @@ func (m *model) act(a script.Action, key string) error {
 	m.pause.acted = m.player.Playhead()
 	m.pause.actedInVain = inVain
 	m.followAction(a)
-	m.revealEffect()
+	m.logs.AwaitEntries()
+	m.uncoverCluster()
 	m.speaker.CancelWait()
 	if waited && !m.player.Alarm {
 		m.player.Playing = true
@@ -136,14 +137,6 @@ func (m *model) act(a script.Action, key string) error {
 		m.speaker.WaitAfter(m.player, a)
 	}
 	return nil
-}
-
-// revealEffect brings the effect of an action into view.
-func (m *model) revealEffect() {
-	m.logs.AwaitEntries()
-	if m.phone && m.selected.Kind == scene.Cell { // its explanation has the place of the cluster
-		Select{}.apply(m)
-	}
 }
 
 // actLine performs a typed action. The caller reports the error.

@@ -18,11 +18,19 @@ func (m *model) showExplanation(about story.Subject) {
 	}
 	m.explanation.Show(about)
 	if !m.explanation.IsOpen() {
+		m.uncoverCluster()
 		return
 	}
 	m.player.Alarm = false
 	if m.drawer == drawerMore {
 		m.drawer = noDrawer
+	}
+}
+
+// uncoverCluster closes the details of an entry on a phone, where they have the place of the cluster.
+func (m *model) uncoverCluster() {
+	if m.phone && m.selected.Kind == scene.Cell {
+		Select{}.apply(m)
 	}
 }
 

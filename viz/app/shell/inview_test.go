@@ -198,9 +198,12 @@ func TestOnAPhoneTheExplanationOfAnEntryLeavesTheLogsInPlace(t *testing.T) {
 		t.Errorf("the entry moves from %v to %v", before, after)
 	}
 
-	r.tapOn("button/partition")
-	if r.areas.Stage.Empty() {
-		t.Error("the explanation hides the effect of an action")
+	for _, id := range []string{"story/close", "button/partition"} {
+		r.tapOn("cell/2/3")
+		r.tapOn(id)
+		if r.areas.Stage.Empty() {
+			t.Errorf("after %s, the cluster stays hidden", id)
+		}
 	}
 }
 
