@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -46,7 +47,7 @@ func gradedName(table string) string {
 // filling describes the changes of a table.
 type filling struct {
 	grades   int      // the number of filled cells
-	replaced int      // the number of those that had a grade before
+	replaced []string // the students who had a grade before, each with both grades
 	possible int      // the points that give the maximum grade
 	skipped  []string // the submissions and students without a grade, each with the reason
 }
@@ -85,10 +86,15 @@ func (r *roster) enter(student *gradebook.Student, s *Submission, f *filling) {
 		f.skipped = append(f.skipped, fmt.Sprintf("%v, %s: the cell says %q", student, s.Score(), before))
 		return
 	}
+	if student.IsLocked {
+		f.skipped = append(f.skipped, fmt.Sprintf("%v, %s: the table says that the grade cannot be changed", student, s.Score()))
+		return
+	}
+
 	r.book.SetGrade(student, s.Points, s.Of)
 	f.grades++
 	if before != "" {
-		f.replaced++
+		f.replaced = append(f.replaced, fmt.Sprintf("%v: %s becomes %s", student, script.Visible(before), r.book.Grade(student)))
 	}
 }
 
@@ -109,6 +115,9 @@ func (s *Submission) whyNoGrade(requested []string) string {
 func (r *roster) save(name string, all []Submission, requested []string, diag io.Writer) error {
 	f, err := r.fill(all, requested)
 	if err == nil {
+		err = keepEarlierTable(name, diag)
+	}
+	if err == nil {
 		err = writeFile(name, r.book.Write)
 	}
 	if err != nil {
@@ -119,12 +128,29 @@ func (r *roster) save(name string, all []Submission, requested []string, diag io
 	if f.grades > 0 && float64(f.possible) != r.book.Maximum {
 		fmt.Fprintf(diag, "the grades are scaled: %s give the table's maximum of %v\n", inPoints(f.possible), r.book.Maximum)
 	}
-	if f.replaced > 0 {
-		fmt.Fprintf(diag, "%s already had a grade, which is replaced\n", plain.Plural(f.replaced, "student", "students"))
-	}
+	writeList(diag, "these already had a grade, which is replaced:", f.replaced)
 	writeList(diag, "these got no grade in the table, so look at them yourself:", f.skipped)
-	writeList(diag, "these students match no submission, so their cells are unchanged:", r.withoutSubmission())
+	writeList(diag, "these students have no submission, or only a doubtful one, so their cells are unchanged:", r.withoutSubmission())
 	return nil
+}
+
+// keepEarlierTable gives the table of an earlier grading a free name, because the teacher may have entered grades
+// into it by hand.
+func keepEarlierTable(name string, diag io.Writer) error {
+	if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	for number := 1; ; number++ {
+		kept := fmt.Sprintf("%s-old-%d.csv", strings.TrimSuffix(name, ".csv"), number)
+		if _, err := os.Lstat(kept); err == nil {
+			continue
+		}
+		if err := os.Rename(name, kept); err != nil {
+			return err
+		}
+		fmt.Fprintf(diag, "renamed the earlier %s to %s\n", name, kept)
+		return nil
+	}
 }
 
 // withoutSubmission returns the students who are in no match.

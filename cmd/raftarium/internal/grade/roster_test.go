@@ -99,7 +99,7 @@ func TestOnlyFinalAndCertainGradesGoToMoodle(t *testing.T) {
 		"Bo Ross_106" + file + "/feedback.html":     "Result: 30 of 30",
 	})
 	expectParts(t, said, []string{
-		"wrote 3 grades", "30 points give the table's maximum of 100", "1 student already had a grade",
+		"wrote 3 grades", "30 points give the table's maximum of 100", `"Bo Ross" (106): 27.50 becomes 100`,
 		`"Team A_103` + file + `", 30 of 30 points: the number 103 belongs to`, `"Pat O'Neil" (104): 2 points could not be graded`,
 		`"Kim van_Dam" (105): The submission is for other exercises`, "unchanged:\n  \"José Müller\" (103)\n",
 	}, nil)
@@ -130,6 +130,37 @@ func TestCanvasGetsAZipFileForAZipFile(t *testing.T) {
 		"for-leeann_101_2002_feedback.zip": "PK", "for-rossbo_106_2008_feedback.zip": "PK", "for-van damkim_105_2007_feedback.html": "Result: 15 of 30",
 	})
 	expectPages(t, unzipped(t, pages["for-leeann_101_2002_feedback.zip"]), map[string]string{"feedback.html": "Feedback for leeann"})
+}
+
+func TestALockedGradeAndAnEarlierTableStay(t *testing.T) {
+	folder := t.TempDir()
+	path := func(name string) string { return filepath.Join(folder, name) }
+	earlier := map[string]string{
+		"sheet.csv":              "Identifier,Full name,Grade,Maximum grade,Grade can be changed,Last modified (grade)\nParticipant 101,Ann Lee,50,100,No,-\n",
+		"sheet-graded.csv":       "edited by hand",
+		"sheet-graded-old-1.csv": "edited even earlier",
+	}
+	for name, text := range earlier {
+		if err := os.WriteFile(path(name), []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	s := scored("Ann Lee_101_assignsubmission_file", 0)
+	r, err := readRoster(path("sheet.csv"), gradebook.Columns{}, []gradebook.Owner{s.student})
+	if err == nil {
+		err = r.save(path("sheet-graded.csv"), []Submission{s}, nil, io.Discard)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]string{
+		"sheet-graded.csv": "Ann Lee,50,", "sheet-graded-old-1.csv": "edited even earlier", "sheet-graded-old-2.csv": "edited by hand",
+	} {
+		if got, err := os.ReadFile(path(name)); !strings.Contains(string(got), want) {
+			t.Errorf("%s has %q (%v), want %q in it", name, got, err, want)
+		}
+	}
 }
 
 func TestOneTableHasOneScale(t *testing.T) {

@@ -45,6 +45,8 @@ type Book struct {
 type Student struct {
 	Name string
 	ID   string // digits: the participant's number in Moodle, or the user's ID in Canvas
+	// IsLocked means that Moodle would ignore a new grade. It is known only for a worksheet in English.
+	IsLocked bool
 
 	row *row
 	// anonymousName replaces Name in Moodle's download of anonymous submissions, such as "Participant".

@@ -29,7 +29,7 @@ func (b *Book) Match(owners []Owner) ([]Match, error) {
 		}
 	}
 	if len(submissions) == 0 && len(owners) > 0 {
-		return nil, fmt.Errorf("found the student of no submission. For the first one, %s%s", matches[0].Doubt, b.groupAdvice(owners[0]))
+		return nil, fmt.Errorf("no submission belongs to a student of this table. For the first one, %s%s", matches[0].Doubt, b.groupAdvice(owners[0]))
 	}
 
 	for i, m := range matches {
@@ -52,6 +52,9 @@ func (b *Book) groupAdvice(o Owner) string {
 }
 
 func (b *Book) match(o Owner) Match {
+	if o.Platform != "" && o.Platform != b.Platform {
+		return doubt("it is from %s, but the table is from %s", o.Platform, b.Platform)
+	}
 	if o.Platform != b.Platform {
 		return doubt("its name has no number of a student or a group from %s", b.Platform)
 	}

@@ -18,6 +18,7 @@ const (
 	moodleGroup      = "Group"
 	moodleGrade      = "Grade"
 	moodleMaximum    = "Maximum grade"
+	moodleChangeable = "Grade can be changed"
 	moodleScale      = "Scale"
 	moodleSubmitted  = "Last modified (submission)"
 	moodleModified   = "Last modified (grade)"
@@ -57,6 +58,7 @@ func readMoodle(t *table, named Columns) (*Book, error) {
 		}
 		s := &Student{ID: m[2], row: r, anonymousName: strings.TrimSpace(m[1]), group: r.text(group)}
 		s.Name = cmp.Or(r.text(name), s.anonymousName)
+		s.IsLocked = r.text(t.column(moodleChangeable)) == "No"
 		b.Students = append(b.Students, s)
 	}
 	if err := b.findMoodleGrades(cmp.Or(named.Grade, moodleGrade)); err != nil {
