@@ -74,7 +74,7 @@ at 450ms crash s1
 	}
 }
 
-func TestTheTipOfACellExplainsOnlyANoOp(t *testing.T) {
+func TestOnlyTheCellOfANoOpDefinesIt(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.must(r.Do("append c1 x a"))
 	r.Pass(time.Second)
