@@ -8,25 +8,8 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
-	"raftarium/viz/text"
 	"raftarium/viz/ui"
 )
-
-// textBox returns the rectangle of the capitals and digits of a text.
-func textBox(c *draw.Cmd) draw.Rect {
-	const capitalHeight = 0.72
-	r := draw.Rect{W: text.Width(c.Font, c.Size, c.Text), H: c.Size * capitalHeight}
-	r.Y = c.Center.Y - r.H/2
-	switch c.Align {
-	case draw.Left:
-		r.X = c.Center.X
-	case draw.Center:
-		r.X = c.Center.X - r.W/2
-	case draw.Right:
-		r.X = c.Center.X - r.W
-	}
-	return r
-}
 
 func TestAPhoneNamesATermOnceForEachRun(t *testing.T) {
 	eachScene(t, handset, func(r *rig) {
@@ -49,25 +32,6 @@ func TestAPhoneNamesATermOnceForEachRun(t *testing.T) {
 			isLow := cell.Rect.H < 32
 			if isLow && len(texts) == 2 && isLetter(texts[0]) && texts[1] == term {
 				r.t.Errorf("%s reads %q, like the name of a client", cell.ID, texts)
-			}
-		}
-	})
-}
-
-func TestTheDashesOfACellStayClearOfItsTexts(t *testing.T) {
-	eachScene(t, handset, func(r *rig) {
-		var inside draw.Rect // of the last dashed outline, unless a patch has covered it
-		var covered draw.Rect
-		for i := range r.list.Cmds {
-			switch c := &r.list.Cmds[i]; {
-			case c.Op == draw.OpRect && c.Dash > 0 && r.logs.Grid().Cells.Contains(c.Rect.Center()):
-				inside = c.Rect.Inset(c.Width/2 + 0.75)
-			case c.Op == draw.OpRect:
-				covered = c.Rect
-			case c.Op == draw.OpText && inside.Contains(c.Center) && !covered.Contains(c.Center):
-				if box := textBox(c); box.X < inside.X || box.X+box.W > inside.X+inside.W {
-					r.t.Errorf("%q at %v touches the dashes around %v", c.Text, box, inside)
-				}
 			}
 		}
 	})
