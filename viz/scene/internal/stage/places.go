@@ -54,7 +54,9 @@ func (st *stage) shore(g *Geometry, set serverSet) {
 			line = append(line, s.at)
 		}
 	}
-	line = append(line, line[0])
+	if len(line) != 2 { // a line that turns back on itself would lack its round end
+		line = append(line, line[0])
+	}
 
 	radius := g.Radius + st.Pt(shoreWidth)
 	ground := st.Theme.Background.Mix(st.Theme.Danger, 0.09)
