@@ -53,7 +53,8 @@ func hasNotArrived(m *message) bool { return !hasArrived(m) }
 
 // isMissing reports whether a message is lost, or has been on its way for long.
 func (e *exchange) isMissing(m *message) bool {
-	return m.Kind == netsim.Lost || !hasArrived(m) && e.now.Sub(m.Sent) >= slowTime
+	isLate := hasNotArrived(m) && e.now.Sub(m.Sent) >= slowTime
+	return m.Kind == netsim.Lost || isLate
 }
 
 // outcome is a kind of reply. Its count stands between the verb and the detail: "refused" 5 times ` as "busy"`.
