@@ -172,10 +172,10 @@ func (f *frame) markComparisons(m article.Mark) error {
 		own := f.view.Server(follower).Raft.Entry(i)
 		equal := own != nil && own.Term == named.Term
 		if equal && m.Kind == article.MarkDifferent {
-			return fmt.Errorf("S%d has the same entry", follower)
+			return fmt.Errorf("the log of S%d has the same entry", follower)
 		}
 		if !equal && m.Kind == article.MarkEqual {
-			return fmt.Errorf("S%d does not have the same entry", follower)
+			return fmt.Errorf("the log of S%d does not have the same entry", follower)
 		}
 		f.comparisons = append(f.comparisons, scene.Comparison{Index: i, Leader: leader, Follower: follower})
 	}
@@ -186,5 +186,5 @@ func (f *frame) entry(id raft.ID, i raft.Index) (*raft.Entry, error) {
 	if s := f.view.Server(id); s != nil && s.Raft.Entry(i) != nil {
 		return s.Raft.Entry(i), nil
 	}
-	return nil, fmt.Errorf("S%d has no entry %d", id, i)
+	return nil, fmt.Errorf("the log of S%d has no entry %d", id, i)
 }
