@@ -10,7 +10,6 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -24,7 +23,7 @@ import (
 
 // submit writes a submission with the reference solution of one exercise in the folder of another,
 // after applying change.
-func submit(t *testing.T, name string, folders map[string]int, change func(file, text string) string) string {
+func submit(t testing.TB, name string, folders map[string]int, change func(file, text string) string) string {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), name)
 	for folder, number := range folders {
@@ -63,7 +62,7 @@ func replace(t *testing.T, in, old, by string) func(file, text string) string {
 	}
 }
 
-func grade(t *testing.T, o Options) []Submission {
+func grade(t testing.TB, o Options) []Submission {
 	t.Helper()
 	if o.Scenarios == "" {
 		o.Scenarios = t.TempDir()
@@ -276,45 +275,36 @@ func TestFilesThatAreNoneAreRefused(t *testing.T) {
 	}
 }
 
-// Limits for the processor time of students' code: for one exercise, so that students run its tests
-// often, and for all exercises. A busy machine hardly increases processor time.
-const (
-	mostOfOne = 4 * time.Second
-	mostOfAll = 25 * time.Second
-)
-
-// The reference solution of each exercise gets full points there. It loses points in the next
-// exercise, because it lacks the next part. Both take a short time.
-func TestEachExerciseAsksForItsOwnPart(t *testing.T) {
-	slow.Test(t, "builds and runs 20 programs")
-	own, behind := map[string]int{}, map[string]int{}
+// submitReference writes a submission with the reference solution of each exercise.
+func submitReference(t testing.TB) string {
+	t.Helper()
+	own := map[string]int{}
 	for _, e := range syllabus.All() {
 		if e.HasReference() {
 			own[e.Name] = e.Number()
 		}
+	}
+	dir := submit(t, "own", own, nil)
+	given := filepath.Join("..", "..", "..", "..", "tests", "exercises", "00-hello")
+	if err := os.CopyFS(filepath.Join(dir, "00-hello"), os.DirFS(given)); err != nil {
+		t.Fatal(err)
+	}
+	right, _ := answers(t)
+	answer(t, dir, right)
+	return dir
+}
+
+// The reference solution of each exercise gets full points there. It loses points in the next
+// exercise, because it lacks the next part.
+func TestEachExerciseAsksForItsOwnPart(t *testing.T) {
+	slow.Test(t, "builds and runs 20 programs")
+	behind := map[string]int{}
+	for _, e := range syllabus.All() {
 		if e.Continues != "" {
 			behind[e.Name] = syllabus.Named(e.Continues).Number()
 		}
 	}
-	ours := submit(t, "own", own, nil)
-	given := filepath.Join("..", "..", "..", "..", "tests", "exercises", "00-hello")
-	if err := os.CopyFS(filepath.Join(ours, "00-hello"), os.DirFS(given)); err != nil {
-		t.Fatal(err)
-	}
-	right, _ := answers(t)
-	answer(t, ours, right)
-	var mu sync.Mutex
-	used := map[string]time.Duration{}
-	all := grade(t, Options{
-		Dirs: []string{ours, submit(t, "behind", behind, nil)},
-		Ended: func(submission, exercise string, p *os.ProcessState) {
-			mu.Lock()
-			defer mu.Unlock()
-			took := p.UserTime() + p.SystemTime()
-			used[submission] += took
-			used[submission+", "+exercise] += took
-		},
-	})
+	all := grade(t, Options{Dirs: []string{submitReference(t), submit(t, "behind", behind, nil)}})
 	if all[0].Points != all[0].Of {
 		t.Errorf("the reference has %d of %d points", all[0].Points, all[0].Of)
 	}
@@ -335,19 +325,6 @@ func TestEachExerciseAsksForItsOwnPart(t *testing.T) {
 			t.Errorf("%s is passed with the parts of exercise %d", name, number)
 		}
 	}
-	if n := len(own) + len(behind) + 2 + 2; len(used) != n {
-		t.Errorf("the time of %d exercises and submissions was measured, want %d: %v", len(used), n, used)
-	}
-	for what, took := range used {
-		t.Logf("%-28s %v", what, took.Round(10*time.Millisecond))
-		most := mostOfAll
-		if strings.Contains(what, ", ") {
-			most = mostOfOne
-		}
-		if took > most {
-			t.Errorf("%s takes %v of processor time, more than %v", what, took, most)
-		}
-	}
 }
 
 // bugsName is the folder of the exercise about seeded bugs.
@@ -355,7 +332,7 @@ const bugsName = "10-find-the-bug"
 
 // answers returns the entries of a file with the right answers about all seeded bugs, and of one
 // without rules.
-func answers(t *testing.T) (right, half string) {
+func answers(t testing.TB) (right, half string) {
 	t.Helper()
 	code := judge.Code()
 	for i := range code.Bugs {
@@ -370,7 +347,7 @@ func answers(t *testing.T) (right, half string) {
 }
 
 // answer writes answers into a submission.
-func answer(t *testing.T, dir, list string) {
+func answer(t testing.TB, dir, list string) {
 	t.Helper()
 	folder := filepath.Join(dir, bugsName)
 	if err := os.MkdirAll(folder, 0o777); err != nil {
