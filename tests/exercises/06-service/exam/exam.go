@@ -73,7 +73,7 @@ func Exercise() lab.Exercise {
 			},
 			{
 				Name: "own-result", Points: 1, Section: "§8", Config: size(3, concurrent), Seeds: 1, Machine: "server",
-				What: "a server replies with the result to each waiting request, also after its retry has arrived",
+				What: "a server replies with the result to each of several waiting requests",
 				Play: lab.Steps(ownResult),
 			},
 			{

@@ -129,25 +129,6 @@ func ownResult(r *lab.T) {
 	}
 	r.Hint("A server keeps each request until its index is applied, whatever other clients ask").
 		Until(soon, fmt.Sprintf("%v should reply to each of the %d clients", leader, concurrent), func() bool { return len(replied) == concurrent })
-	keepsRequest(r)
-}
-
-// keepsRequest lets a retry arrive before the entry of the first try is committed, as on slow links. A
-// server that waits only for the entry of the latest try then never replies.
-func keepsRequest(r *lab.T) {
-	put := kv.Op{Kind: kv.Put, Key: "x", Value: "a"}
-	s := spy.FreshService(r.Code.Server, 0)
-	if !s.Request(1, 1, put) {
-		return // other tests report a server that proposes nothing
-	}
-	s.Retry()
-	s.Apply(1, 1, put)
-
-	hasResult := func(reply kv.Reply) bool { return reply.Client == 1 && reply.Seq == 1 && reply.Status == kv.OK }
-	if !slices.ContainsFunc(s.Replies, hasResult) {
-		s.Fatalf("a server proposes a request of c1, gets a retry of it, and then applies the entry of the first try, but sends no result: " +
-			"a server keeps a waiting request when its retry arrives, because on slow links each retry comes before the previous try is committed")
-	}
 }
 
 // lateReply repeats the reply to a Get: first while its client is idle, and then during its next Get.

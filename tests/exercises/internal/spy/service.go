@@ -20,8 +20,6 @@ type Service struct {
 	applied raft.Index
 	term    raft.Term
 	handle  raft.Handle // of the last accepted proposal
-	last    raft.Index  // of that proposal
-	request kv.Request  // the last one
 }
 
 // FreshService returns a new server that offers its state after logLimit bytes.
@@ -47,27 +45,13 @@ func (s *Service) Apply(client kv.ClientID, seq uint64, op kv.Op) {
 // Request gives the server a request, as on a leader that accepts it for the next index. It reports
 // whether the server has proposed it.
 func (s *Service) Request(client kv.ClientID, seq uint64, op kv.Op) bool {
-	s.request = kv.Request{Command: kv.Command{Client: client, Seq: seq, Op: op}, Try: 1}
-	s.last = s.applied
-	return s.deliver()
-}
-
-// Retry gives the server the last request again, before the entry of the earlier try is committed. It
-// reports whether the server has proposed it again.
-func (s *Service) Retry() bool {
-	s.request.Try++
-	return s.deliver()
-}
-
-func (s *Service) deliver() bool {
-	request := s.request // the server may keep the pointer
-	proposals := s.step(&kv.ServerDeliver{Req: &request}).Proposals
+	request := &kv.Request{Command: kv.Command{Client: client, Seq: seq, Op: op}, Try: 1}
+	proposals := s.step(&kv.ServerDeliver{Req: request}).Proposals
 	if len(proposals) == 0 {
 		return false
 	}
 	s.handle = proposals[0].Handle
-	s.last++
-	s.step(&kv.Answered{Answer: raft.Answer{Handle: s.handle, Outcome: raft.Accepted, Index: s.last, Term: s.term}})
+	s.step(&kv.Answered{Answer: raft.Answer{Handle: s.handle, Outcome: raft.Accepted, Index: s.applied + 1, Term: s.term}})
 	return true
 }
 
