@@ -168,6 +168,7 @@ func chooseARun(t *testing.T, r *rig) {
 	r.emulateMedia("forced-colors", "active")
 	r.read("lesson-6.html")
 	const choice = `.runs:has([data-film="lesson-6.6"]) `
+	r.js(element(choice) + `.scrollIntoView({block: 'center'})`) // a film pauses outside the window
 	r.tapElement(choice + "label:nth-child(2)")
 
 	chosen := figureOf("lesson-6.6")
@@ -223,10 +224,10 @@ func turnThePhone(t *testing.T, r *rig) {
 // keepTextInFrames changes the frames of a film as they arrive, because no film of the book has such a text.
 func keepTextInFrames(_ *testing.T, r *rig) {
 	r.read("lesson-6.html")
-	r.js(`{
+	r.js(`(() => {
 		const add = raftariumFilm;
 		raftariumFilm = (data) => add({ ...data, elements: data.elements.map((e) => e.replace('>Logs<', '>="#00ff00"<')) });
-	}`)
+	})()`)
 	r.tapElement(".play")
 	r.untilTrue(element(".moving > svg") + `?.textContent.includes('="#00ff00"')`)
 }
