@@ -52,8 +52,8 @@ type progress struct {
 	repairStepAt     netsim.Time // last step of a log repair, see Patient
 	catchUpStepAt    netsim.Time // last call of recordCatchUpStep
 	awaitedStepAt    netsim.Time // last step of a follower for which commits have long waited
-	// repairTerms is the number of terms with steps of a repair since the last commit or fault, and
-	// lastRepairTerm the last of them.
+	// repairTerms is the number of terms with steps of a repair since the last commit, fault or RequestVote
+	// from a removed server, and lastRepairTerm the last of them.
 	repairTerms    int
 	lastRepairTerm raft.Term
 
@@ -133,15 +133,28 @@ const maxRepairTerms = 4
 //
 // Each new leader begins a repair again, so its steps count again, but not for ever. Example: S1 goes back
 // from index 500 to 30, gets stuck, and steps down. It wins the next term, and starts at 500 again. So steps
-// count in at most maxRepairTerms terms without a commit. After a change of membership there is no such limit,
-// because a removed server may depose each correct leader (dissertation 4.2.3).
+// count in at most maxRepairTerms terms without a commit.
 func (j *Judge) countsSteps(term raft.Term) bool {
 	p := &j.progress
 	if term > p.lastRepairTerm {
 		p.lastRepairTerm = term
 		p.repairTerms++
 	}
-	return p.repairTerms <= maxRepairTerms || j.configChanges > 0
+	return p.repairTerms <= maxRepairTerms
+}
+
+// recordCandidate records a RequestVote. If the candidate is a removed server, the next leaders may begin a
+// repair again, as after a fault. Such a server gets no heartbeats, so it can depose each correct leader
+// (dissertation 4.2.3). A server also counts as removed while the change that adds or removes it is
+// uncommitted, because the leader may not send to it then.
+func (j *Judge) recordCandidate(id raft.ID) {
+	voters := j.committedConfigs[len(j.committedConfigs)-1].allVoters()
+	if l := j.latestRunningLeader(); l != nil {
+		voters &= l.configs[len(l.configs)-1].allVoters()
+	}
+	if voters&bit(id) == 0 {
+		j.progress.repairTerms = 0
+	}
 }
 
 // recordRepairStep records a step of a log repair in a term.

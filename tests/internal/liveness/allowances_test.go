@@ -82,7 +82,14 @@ func allowances(t *testing.T) []allowance {
 		{
 			"the leader goes back in a log",
 			run(s3Behind + "for 30s\nwithout fast-backup\nat 4s crash s1\nat 4s restart s3\nat 4s put c1 x last\nat 7s expect c1 waits"),
-			ours, stopsGoingBack,
+			ours, stopsGoingBackAt(30),
+		},
+		{
+			"a removed server interrupts each repair",
+			run("servers 4\nclients 5\nworkload append\nlatency 10ms\nfor 40s\nwithout fast-backup pre-vote leader-stickiness\n" +
+				"at 0s timeout s1\nat 0s crash s4\nat 0.3s remove s4\nat 1s crash s3\nat 3s load none\n" +
+				"at 4s crash s1\nat 4s restart s3 s4\nat 4s put c1 x last\nat 11s expect c1 waits\nat 12s crash s4"),
+			ours, stopsGoingBackAt(200),
 		},
 		{
 			"the leader resends old entries",
@@ -108,7 +115,7 @@ func allowances(t *testing.T) []allowance {
 		{
 			"a follower refuses at lower indices",
 			run(s3Behind + "for 16s\nwithout fast-backup\nat 4s crash s1\nat 4s restart s1 s3"),
-			ours, stopsGoingBack,
+			ours, stopsGoingBackAt(30),
 		},
 		{
 			"a follower receives a snapshot",

@@ -113,8 +113,6 @@ func claimsOptimisation(code cluster.Code) cluster.Code {
 
 // Broken Rafts.
 var (
-	// stopsGoingBack repeats its AppendEntries for ever when it has gone back to index 30.
-	stopsGoingBack = ignore(func(_ *raft.Status, m *raft.AppendEntriesReply) bool { return !m.Success && m.Index <= 30 })
 	stopsResending = ignore(func(st *raft.Status, m *raft.AppendEntriesReply) bool {
 		return st.Term > 1 && m.Success && m.Index > 30
 	})
@@ -122,6 +120,11 @@ var (
 	neverWins       = ignore(func(*raft.Status, *raft.RequestVoteReply) bool { return true })
 	learnersAbstain = ignore(func(st *raft.Status, _ *raft.RequestVote) bool { return slices.Contains(st.Config.Learners, st.ID) })
 )
+
+// stopsGoingBackAt repeats its AppendEntries for ever when it has gone back to the given index.
+func stopsGoingBackAt(index raft.Index) change {
+	return ignore(func(_ *raft.Status, m *raft.AppendEntriesReply) bool { return !m.Success && m.Index <= index })
+}
 
 // starvesS3 sends S3 only heartbeats once that has the given index.
 func starvesS3(index raft.Index) change {
