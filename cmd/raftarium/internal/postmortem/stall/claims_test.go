@@ -364,6 +364,16 @@ var replicationClaims = []claim{
 		st := c.status(v.server(0))
 		return !c.ever(v.after(1), never, st.ID, advances) && st.Last() == v.index(2) && st.Commit == v.index(3)
 	}},
+	{`* ha(?:s|ve) not advanced since T either`, func(c *reading, v values) bool {
+		ids := values(digits.FindAllString(v[0], -1))
+		for i := range ids {
+			id := ids.server(i)
+			if c.ever(v.after(1), never, id, advances) || c.status(id).Commit >= c.subjectStatus().Commit {
+				return false
+			}
+		}
+		return true
+	}},
 	{`S leads term N, and has committed up to N`, func(c *reading, v values) bool {
 		c.aboutLeader(v.server(0), v.term(1))
 		return c.leadsNow(v.server(0), v.term(1)) && c.subjectStatus().Commit == v.index(2)

@@ -14,17 +14,32 @@ import (
 // laggingFollower returns a follower that lacks a commit of the leader, or nil. It is the server of the
 // violation, or else a member that is connected to the leader and has not advanced for long.
 func (a *analysis) laggingFollower() *cluster.ServerView {
-	isBehind := func(s *cluster.ServerView) bool { return runs(s) && s.Raft.Commit < a.leader.Raft.Commit }
-	if s := a.server(a.violation.Server); isBehind(s) {
-		return s
-	}
-	for _, id := range a.config(a.leader).Members() {
-		connected := !a.isCut(script.Endpoint{Server: id}, script.Endpoint{Server: a.leader.ID})
-		if s := a.server(id); isBehind(s) && connected && a.isLong(a.servers[id].advancedAt) && a.violation.Server == raft.None {
+	if a.violation.Server != raft.None {
+		if s := a.server(a.violation.Server); a.isBehind(s) {
 			return s
 		}
+		return nil
+	}
+	if stuck := a.stuckFollowers(); len(stuck) > 0 {
+		return a.server(stuck[0])
 	}
 	return nil
+}
+
+// isBehind reports whether a server runs and lacks a commit of the leader.
+func (a *analysis) isBehind(s *cluster.ServerView) bool {
+	return runs(s) && s.Raft.Commit < a.leader.Raft.Commit
+}
+
+// stuckFollowers returns the members that are behind, are connected to the leader, and have not advanced for long.
+func (a *analysis) stuckFollowers() (stuck []raft.ID) {
+	for _, id := range a.config(a.leader).Members() {
+		connected := !a.isCut(script.Endpoint{Server: id}, script.Endpoint{Server: a.leader.ID})
+		if a.isBehind(a.server(id)) && connected && a.isLong(a.servers[id].advancedAt) {
+			stuck = append(stuck, id)
+		}
+	}
+	return stuck
 }
 
 // lagging describes a follower that does not catch up.
@@ -42,7 +57,26 @@ func (a *analysis) lagging(s *cluster.ServerView) Section {
 	if own, leaders := s.Raft.Entry(s.Raft.Last()), leader.Entry(s.Raft.Last()); own != nil && leaders != nil && own.Term != leaders.Term {
 		section.remark(fmt.Sprintf("Entry %d has term %d at %s, and term %d at %s", own.Index, own.Term, name(s.ID), leaders.Term, name(l.server)))
 	}
+	a.addOtherStuckFollowers(&section, s.ID)
 	return section
+}
+
+// addOtherStuckFollowers names the stuck followers besides the described one. If there are any, the cause is
+// more likely at the leader.
+func (a *analysis) addOtherStuckFollowers(section *Section, described raft.ID) {
+	others := slices.DeleteFunc(a.stuckFollowers(), func(id raft.ID) bool { return id == described })
+	if len(others) == 0 {
+		return
+	}
+	var since netsim.Time
+	for _, id := range others {
+		since = max(since, a.servers[id].advancedAt)
+	}
+	verb := "has"
+	if len(others) > 1 {
+		verb = "have"
+	}
+	section.remark(fmt.Sprintf("%s %s not advanced since %s either", list(names(others)), verb, Time(since)))
 }
 
 // replication returns a section without a heading: the messages between a leader and some followers since a time.

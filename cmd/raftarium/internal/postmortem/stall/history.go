@@ -37,7 +37,8 @@ type History struct {
 // serverHistory has the times at which a server last made progress.
 type serverHistory struct {
 	cluster.Glance
-	// advancedAt is the last time at which its log on disk or its commit index grew.
+	hasStarted bool
+	// advancedAt is the last time at which its log on disk or its commit index grew, or else its first start.
 	advancedAt netsim.Time
 	// pendingSince is the last time at which its commit index changed, or at which it stored an entry
 	// after a committed log.
@@ -117,9 +118,10 @@ func (h *History) updateServer(id raft.ID, g cluster.Glance, now netsim.Time) {
 	old := s.Glance
 	s.Glance = g
 
-	if g.Stored > old.Stored || g.Commit > old.Commit {
+	if !s.hasStarted || g.Stored > old.Stored || g.Commit > old.Commit {
 		s.advancedAt = now
 	}
+	s.hasStarted = s.hasStarted || g.Up
 	firstUncommitted := old.Stored <= old.Commit && g.Stored > g.Commit
 	if g.Commit != old.Commit || firstUncommitted {
 		s.pendingSince = now

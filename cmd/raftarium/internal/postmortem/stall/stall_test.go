@@ -73,7 +73,11 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a learner gets nothing": {
 			bug: dropping(func(s raft.Send) bool { return s.To == 4 }), scenario: "at 10ms add s4\n", server: 4,
-			want: []string{"S4 has not advanced", "S4: was sent no AppendEntries"},
+			want: []string{"S4 has not advanced since 0.010s", "S4: was sent no AppendEntries"},
+		},
+		"two learners get nothing": {
+			bug: dropping(func(s raft.Send) bool { return s.To >= 4 }), scenario: "at 10ms add s4\nat 200ms add s5\n", server: 4,
+			want: []string{"S4 has not advanced", "S5 has not advanced since 0.200s either"},
 		},
 		"a server sends no results": {
 			bug: withoutResults, scenario: "at 100ms put c1 x a via s1\nat 100ms put c2 x b\n",
