@@ -11,6 +11,8 @@
 //   - n.log.base is the last index of the snapshot, and n.log.floor that before the first entry in
 //     memory. Both are 0 without snapshots.
 //   - Round numbers the heartbeats of a term. Only reads and snapshots need it.
+//   - Other calls lead to optimisations and extensions, such as waitsForBatch in batch.go, or
+//     isYielding and replyEarly in stall.go. You can skip them at first.
 //
 // Each part has one file:
 //

@@ -29,7 +29,7 @@ import (
 // So the backlog is measured again when the registration is applied. Only the first
 // registration counts, because a faulty client could register again and again.
 //
-// All of this applies only to a Raft without optimisations: see Patient.
+// All of this applies only to a Raft that may lack an optimisation: see Patient.
 
 // backlog has the entries that may precede the request of a waiting client.
 type backlog struct {
@@ -54,8 +54,8 @@ func (j *Judge) waitsInLog(w *clientWait, since, now netsim.Time) bool {
 
 	b := &w.backlog
 	if b.end == 0 || b.since != since {
-		// shrankAt starts at the last commit, or a client whose bound is over would fail at once. That happens
-		// to the second outstanding operation of a client, which the judge watches only after the first.
+		// shrankAt starts at the last commit. Otherwise an operation whose bound is over would fail at once. An
+		// example is the second outstanding operation of a client, which the judge watches only after the first.
 		*b = backlog{since: since, end: j.lastAccepted(), committed: j.committed.n, shrankAt: j.progress.grewAt}
 	}
 	if b.committed < min(b.end, j.committed.n) {

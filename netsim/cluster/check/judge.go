@@ -325,7 +325,7 @@ func (j *Judge) Sent(id, to raft.ID, m raft.Message) {
 	case *raft.RequestVote:
 		if m != nil {
 			j.recordVote(id, s, m.Term, id)
-			j.recordCandidate(id)
+			j.allowForDisruption(id)
 			j.checkTransferCandidate(id, s, m)
 		}
 	case *raft.RequestVoteReply:

@@ -18,6 +18,8 @@ import (
 //   - A candidate needs a majority of the last configuration in its log if it has applied that entry,
 //     and otherwise a majority of the configuration before it. If S2 stores entry 5 and has not applied
 //     it, S2 wins with its own vote and that of S3. Once it has applied entry 5, it needs three votes.
+//     A candidate has at most one such unapplied change, because a leader appends a change only after the
+//     previous one is committed, and a server applies the committed changes before it starts an election.
 //   - An entry needs a majority of the last configuration before its index, because no server can apply
 //     a change before it is committed. So entry 5 itself needs 2 of the 3 old voters, and entry 6 needs
 //     3 of 4.
@@ -62,7 +64,7 @@ func (j *Judge) noteOldMajority() {
 	}
 }
 
-// disksWithLog returns the set of servers whose disks hold a log up to index at.
+// disksWithLog returns the set of servers whose disks agree with the given log up to index at.
 func (j *Judge) disksWithLog(log *hashedLog, at int) (set uint32) {
 	for k := range j.servers {
 		if disk := &j.servers[k].durable; disk.len() >= at && j.chain(disk, at) == j.chain(log, at) {
@@ -151,9 +153,10 @@ func (j *Judge) electsBeforeApplying(set uint32) bool {
 	}
 
 	// A removed server can block an election in the same way, if it has an entry from a later leader.
-	// Example: entry 5, of term 2, removes S4 from the voters S1 to S4. S1 wins term 3, sends entry 6 only
-	// to S4, and crashes. S2 and S3 store entry 5 but have not applied it, so they need the vote of S4. S4
-	// refuses because of entry 6. It has applied its removal, so it starts no election itself.
+	// Example: entry 5, of term 2, removes S4 from the voters S1 to S4. S1 wins term 3 before it has
+	// applied that entry, so it still sends to S4. Only S4 gets its entry 6, and S1 crashes. S2 and S3 store
+	// entry 5 but have not applied it, so they need the vote of S4. S4 refuses because of entry 6. It has
+	// applied its removal, so it starts no election itself.
 	if j.hadLeaderAfter(committed.term) {
 		set &= committed.allVoters()
 	}

@@ -26,8 +26,9 @@ import (
 // a Raft without optimisations (see Patient), each such step restarts the bound. A step that S1 repeats
 // in its term does not, so a repair that goes round in a circle is still a violation.
 //
-// Not detected: endless changes of terms, if each term commits something. For the wait of a single client,
-// see clients.go, and for a client that retries late, see pauses.go.
+// Not detected: endless changes of terms, if each term commits something, or if a removed server interrupts
+// each repair. For the wait of a single client, see clients.go, and for a client that retries late, see
+// pauses.go.
 
 const never = netsim.Time(math.MaxInt64)
 
@@ -52,8 +53,8 @@ type progress struct {
 	repairStepAt     netsim.Time // last step of a log repair, see Patient
 	catchUpStepAt    netsim.Time // last call of recordCatchUpStep
 	awaitedStepAt    netsim.Time // last step of a follower for which commits have long waited
-	// repairTerms is the number of terms with steps of a repair since the last commit, fault or RequestVote
-	// from a removed server, and lastRepairTerm the last of them.
+	// repairTerms is the number of terms with steps of a repair since the last commit, fault or disruption,
+	// and lastRepairTerm the last of them.
 	repairTerms    int
 	lastRepairTerm raft.Term
 
@@ -124,16 +125,17 @@ func (j *Judge) recordRepairedPrefix(s *server, m *raft.AppendEntriesReply) {
 	}
 }
 
-// maxRepairTerms is the number of leaders that may begin a repair, if nothing is committed and no fault
-// happens in between.
+// maxRepairTerms is the number of leaders in a row whose repairs restart the bounds. It is more than one,
+// because an election at a bad moment can interrupt a correct repair.
 const maxRepairTerms = 4
 
 // countsSteps records that a follower takes a step under the leader of a term, and reports whether the step
 // may restart the bounds.
 //
 // Each new leader begins a repair again, so its steps count again, but not for ever. Example: S1 goes back
-// from index 500 to 30, gets stuck, and steps down. It wins the next term, and starts at 500 again. So steps
-// count in at most maxRepairTerms terms without a commit.
+// from index 500 to 30. A bug then makes it ignore all replies, so check-quorum lets it step down. It wins
+// the next term, and starts at 500 again. So steps count only in the first maxRepairTerms terms after a
+// commit, a fault or a disruption (see allowForDisruption).
 func (j *Judge) countsSteps(term raft.Term) bool {
 	p := &j.progress
 	if term > p.lastRepairTerm {
@@ -143,16 +145,18 @@ func (j *Judge) countsSteps(term raft.Term) bool {
 	return p.repairTerms <= maxRepairTerms
 }
 
-// recordCandidate records a RequestVote. If the candidate is a removed server, the next leaders may begin a
-// repair again, as after a fault. Such a server gets no heartbeats, so it can depose each correct leader
-// (dissertation 4.2.3). A server also counts as removed while the change that adds or removes it is
-// uncommitted, because the leader may not send to it then.
-func (j *Judge) recordCandidate(id raft.ID) {
+// allowForDisruption lets the next leaders begin a repair again, if a candidate is no voter in the committed
+// configuration or in the latest one of the leader.
+//
+// Example: S4 was down during its removal, and does not know of it. It gets no heartbeats, so it starts one
+// election after the other. In a Raft without the remedy of dissertation 4.2.3, each of them deposes the
+// leader, and a long repair never ends. That is no bug of the implementation.
+func (j *Judge) allowForDisruption(candidate raft.ID) {
 	voters := j.committedConfigs[len(j.committedConfigs)-1].allVoters()
 	if l := j.latestRunningLeader(); l != nil {
 		voters &= l.configs[len(l.configs)-1].allVoters()
 	}
-	if voters&bit(id) == 0 {
+	if voters&bit(candidate) == 0 {
 		j.progress.repairTerms = 0
 	}
 }
