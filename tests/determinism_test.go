@@ -320,11 +320,8 @@ func emulated(t *testing.T, goarch, emulator string) string {
 func digestProgram(t *testing.T, goos, goarch string) string {
 	t.Helper()
 	program := filepath.Join(t.TempDir(), "digest")
-	args := []string{"build", "-buildvcs=false", "-ldflags=-s -w", "-o", program}
-	if goos == "js" {
-		args = append(args, "-trimpath") // the build of the page has already compiled most packages with this flag
-	}
-	build := exec.CommandContext(t.Context(), "go", append(args, "./tools/digest")...)
+	// The page and the releases are built with -trimpath too, so Go has already compiled most packages.
+	build := exec.CommandContext(t.Context(), "go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", program, "./tools/digest")
 	build.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0", "GOFLAGS=")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("building for %s/%s: %v\n%s", goos, goarch, err, out)

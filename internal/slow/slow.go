@@ -9,14 +9,31 @@ import (
 	"iter"
 	"os"
 	"runtime/debug"
+	"slices"
+	"strings"
 	"testing"
 )
 
 // Variable is the environment variable that adds the slow tests when its value is 1.
 const Variable = "RAFTARIUM_SLOW"
 
-// tagged is true in a build with the tag "slow".
-var tagged bool
+// tagged is true in a build with the tag "slow". A file with that build constraint could set it too. But
+// almost every test imports this package, so Go would compile and vet all tests again for the tag.
+var tagged = hasBuildTag("slow")
+
+// hasBuildTag reports whether the running program was built with a tag.
+func hasBuildTag(tag string) bool {
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		return false
+	}
+	for _, setting := range info.Settings {
+		if setting.Key == "-tags" {
+			return slices.Contains(strings.Split(setting.Value, ","), tag)
+		}
+	}
+	return false
+}
 
 // On reports whether the slow tests run.
 func On() bool { return tagged || os.Getenv(Variable) == "1" }
@@ -51,12 +68,12 @@ func OneIn[T any](n int, repetitions []T) iter.Seq2[int, T] {
 	}
 }
 
-// Main runs the tests of a package that makes much garbage, and ends the process. The default tests
-// collect it rarely, which saves up to half of their time. The slow tests need too much memory for that.
+// Main runs the tests of a package that makes much garbage, and ends the process. It collects the garbage
+// rarely, which saves up to half of the time. The slow tests keep more data, so their heap may grow less.
 // GOGC in the environment has priority.
 func Main(m *testing.M) {
-	if !On() && os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(800)
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(Count(800, 400))
 	}
 	os.Exit(m.Run())
 }

@@ -1,5 +1,0 @@
-//go:build slow
-
-package slow
-
-func init() { tagged = true }
