@@ -108,13 +108,15 @@ type bounded struct {
 	terms int
 }
 
-// search caches the results of survivors.
-type search map[bounded]string
+// search caches the results of its methods.
+type search struct {
+	knownSurvivors, knownWinners map[bounded]string
+}
 
 // survivors returns the entries that every leader of the next terms has. A leader that lacks an
 // entry removes it from all logs, so no other entry is safe.
-func (s search) survivors(st state, terms int) string {
-	if log, ok := s[bounded{st, terms}]; ok {
+func (s *search) survivors(st state, terms int) string {
+	if log, ok := s.knownSurvivors[bounded{st, terms}]; ok {
 		return log
 	}
 	var leaders []string
@@ -134,12 +136,16 @@ func (s search) survivors(st state, terms int) string {
 			common = common[:len(common)-1]
 		}
 	}
-	s[bounded{st, terms}] = common
+	s.knownSurvivors[bounded{st, terms}] = common
 	return common
 }
 
 // winners returns the logs that can lead in the next terms. Only their entries can be committed.
-func winners(st state, terms int) (logs string) {
+func (s *search) winners(st state, terms int) string {
+	if logs, ok := s.knownWinners[bounded{st, terms}]; ok {
+		return logs
+	}
+	logs := ""
 	for k, log := range strings.Split(st.logs, ",") {
 		if reign(st, k, 0) != nil {
 			logs += "," + log
@@ -147,9 +153,10 @@ func winners(st state, terms int) (logs string) {
 	}
 	if terms > 1 {
 		for next := range successors(st, 1) {
-			logs += winners(next, terms-1)
+			logs += s.winners(next, terms-1)
 		}
 	}
+	s.knownWinners[bounded{st, terms}] = logs
 	return logs
 }
 
@@ -171,17 +178,19 @@ func TestAnswersAgreeWithAnExhaustiveSearch(t *testing.T) {
 			}
 			states = next
 		}
-		found, counts := search{}, tally{}
+		found := &search{knownSurvivors: map[bounded]string{}, knownWinners: map[bounded]string{}}
+		counts := tally{}
 		for st := range states {
-			compare(t, st, found.survivors(st, c.ahead), counts)
+			compare(t, found, st, c.ahead, counts)
 		}
-		t.Logf("%d servers: %d states, %d searched: %v", c.servers, len(states), len(found), counts)
+		t.Logf("%d servers: %d states, %d searched: %v", c.servers, len(states), len(found.knownSurvivors), counts)
 		counts.mostlyDecided(t, 2)
 	}
 }
 
-// compare asks each different question about a state.
-func compare(t *testing.T, st state, survivors string, counts tally) {
+// compare asks each different question about a state. The search for lost entries goes some terms ahead.
+func compare(t *testing.T, found *search, st state, ahead int, counts tally) {
+	survivors := found.survivors(st, ahead)
 	logs, sc := strings.Split(st.logs, ","), &script.Scenario{Config: script.DefaultConfig()}
 	c := &sc.Config
 	c.Servers, c.Clients, c.Workload, c.Given.Terms = len(logs), 0, script.NoWorkload, map[raft.ID]raft.Term{}
@@ -207,7 +216,7 @@ func compare(t *testing.T, st state, survivors string, counts tally) {
 				a, err := s.Committable(raft.Index(i+1), term)
 				must(t, err)
 				counts["commit "+string(a.Decision)]++
-				if leads := func(terms int) bool { return strings.Contains(winners(st, terms), ","+log[:i+1]) }; a.Decision == cluster.No && leads(2) || a.Decision != cluster.No && (a.Decision == cluster.Yes) != leads(1) {
+				if leads := func(terms int) bool { return strings.Contains(found.winners(st, terms), ","+log[:i+1]) }; a.Decision == cluster.No && leads(2) || a.Decision != cluster.No && (a.Decision == cluster.Yes) != leads(1) {
 					t.Fatalf("%v: %s %v", st, a.Question, &a)
 				}
 			}

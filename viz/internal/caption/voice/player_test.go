@@ -132,11 +132,12 @@ func (p *player) instant() *voice.Instant {
 	}
 }
 
-// withEntries adds the entries that a list lacks.
+// withEntries adds the entries that a list lacks. The list is sorted by index and term.
 func withEntries(list, more []raft.Entry) []raft.Entry {
+	byIndexAndTerm := func(a, b raft.Entry) int { return cmp.Or(cmp.Compare(a.Index, b.Index), cmp.Compare(a.Term, b.Term)) }
 	for _, e := range more {
-		if !slices.ContainsFunc(list, func(known raft.Entry) bool { return known.Index == e.Index && known.Term == e.Term }) {
-			list = append(list, e)
+		if i, found := slices.BinarySearchFunc(list, e, byIndexAndTerm); !found {
+			list = slices.Insert(list, i, e)
 		}
 	}
 	return list
