@@ -19,7 +19,7 @@ import (
 //     and otherwise a majority of the configuration before it. If S2 stores entry 5 and has not applied
 //     it, S2 wins with its own vote and that of S3. Once it has applied entry 5, it needs three votes.
 //     A candidate has at most one such unapplied change, because a leader appends a change only after the
-//     previous one is committed, and a server applies the committed changes before it starts an election.
+//     previous one is committed, and a server that knows of that commit applies it before it campaigns.
 //   - An entry needs a majority of the last configuration before its index, because no server can apply
 //     a change before it is committed. So entry 5 itself needs 2 of the 3 old voters, and entry 6 needs
 //     3 of 4.
@@ -156,7 +156,7 @@ func (j *Judge) electsBeforeApplying(set uint32) bool {
 	// Example: entry 5, of term 2, removes S4 from the voters S1 to S4. S1 wins term 3 before it has
 	// applied that entry, so it still sends to S4. Only S4 gets its entry 6, and S1 crashes. S2 and S3 store
 	// entry 5 but have not applied it, so they need the vote of S4. S4 refuses because of entry 6. It has
-	// applied its removal, so it starts no election itself.
+	// learned of the commit in term 2 and applied its removal, so it starts no election itself.
 	if j.hadLeaderAfter(committed.term) {
 		set &= committed.allVoters()
 	}

@@ -133,9 +133,9 @@ const maxRepairTerms = 4
 // may restart the bounds.
 //
 // Each new leader begins a repair again, so its steps count again, but not for ever. Example: S1 goes back
-// from index 500 to 30. A bug then makes it ignore all replies, so check-quorum lets it step down. It wins
-// the next term, and starts at 500 again. So steps count only in the first maxRepairTerms terms after a
-// commit, a fault or a disruption (see allowForDisruption).
+// from index 500 to 30. A bug then makes it ignore the refusals, so check-quorum lets it step down. It wins
+// the next term, and starts at 500 again. So steps count only in the first maxRepairTerms terms after the
+// last progress (see recordProgress), fault or disruption (see allowForDisruption).
 func (j *Judge) countsSteps(term raft.Term) bool {
 	p := &j.progress
 	if term > p.lastRepairTerm {
@@ -145,8 +145,8 @@ func (j *Judge) countsSteps(term raft.Term) bool {
 	return p.repairTerms <= maxRepairTerms
 }
 
-// allowForDisruption lets the next leaders begin a repair again, if a candidate is no voter in the committed
-// configuration or in the latest one of the leader.
+// allowForDisruption lets the next leaders begin a repair again, unless the candidate is a voter both in the
+// committed configuration and in the latest one of the leader.
 //
 // Example: S4 was down during its removal, and does not know of it. It gets no heartbeats, so it starts one
 // election after the other. In a Raft without the remedy of dissertation 4.2.3, each of them deposes the
