@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"runtime/debug"
 
@@ -35,7 +36,7 @@ func rebuild(ctx context.Context, dir, from string) (string, error) {
 	}
 
 	program := filepath.Join(from, "program.exe")
-	build, err := gotool.Command(ctx, dir, sameCgo(), "build", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay, "-o", program, ".")
+	build, err := buildCommand(ctx, dir, "-overlay", overlay, "-o", program)
 	if err != nil {
 		return "", err
 	}
@@ -45,15 +46,21 @@ func rebuild(ctx context.Context, dir, from string) (string, error) {
 	return program, nil
 }
 
-// sameCgo returns the cgo setting of this program, so that another build of it can use the same
-// compiled packages.
-func sameCgo() []string {
+// buildCommand returns the command that builds the program in a folder again, with further flags. It
+// repeats the settings of cgo and -trimpath with which this program was built, because only then can Go
+// reuse the compiled packages.
+func buildCommand(ctx context.Context, dir string, flags ...string) (*exec.Cmd, error) {
+	args := []string{"build", "-buildvcs=false", "-ldflags=-s -w"}
+	var settings []string
 	if info, ok := debug.ReadBuildInfo(); ok {
 		for _, s := range info.Settings {
-			if s.Key == "CGO_ENABLED" {
-				return []string{"CGO_ENABLED=" + s.Value}
+			switch s.Key {
+			case "CGO_ENABLED":
+				settings = append(settings, "CGO_ENABLED="+s.Value)
+			case "-trimpath":
+				args = append(args, "-trimpath="+s.Value)
 			}
 		}
 	}
-	return nil
+	return gotool.Command(ctx, dir, settings, append(args, flags...)...)
 }

@@ -53,7 +53,7 @@ func buildWindow(ctx context.Context, e *lab.Exercise, program string) error {
 	if dir == "" {
 		return fmt.Errorf("the window is built when it is first opened, but the folder %s was not found from here: run this inside the course's module", e.Name)
 	}
-	build, err := gotool.Command(ctx, dir, sameCgo(), "build", "-buildvcs=false", "-tags=window", "-ldflags=-s -w", "-o", program, ".")
+	build, err := buildCommand(ctx, dir, "-tags=window", "-o", program)
 	if err != nil {
 		return fmt.Errorf("cannot build the window: %w", err)
 	}
