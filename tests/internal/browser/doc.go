@@ -3,6 +3,9 @@
 // keyboard, and reads the state through window.raftarium. The tests press the real controls.
 // tests/tools/pictures takes the pictures of the documentation with this package.
 //
+// A browser is slow, so test a rule of the interface in viz/app/shell. Add at most one case here, which
+// shows that the page is connected to it.
+//
 // One short test each runs in Firefox and in WebKitGTK, with the mouse of a virtual display.
 //
 // No test waits for a fixed time. A gesture waits for some frames between its parts, because the

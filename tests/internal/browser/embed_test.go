@@ -23,9 +23,9 @@ const embedPage = `<!doctype html><meta name="viewport" content="width=device-wi
 <body style="margin:0;height:3000px"><iframe src="/#s=servers%205&at=1s&embed=1" style="border:0;width:100%;height:560px"></iframe>`
 
 // openEmbed opens a page with a paused embed. Both have one origin, so that scripts can read the embed.
-func openEmbed(t *testing.T, v View) *rig {
+func (r *rig) openEmbed() {
+	t := r.t
 	t.Helper()
-	r := open(t, v, "")
 	site, err := url.Parse(r.base)
 	r.ok(err)
 	host := http.NewServeMux()
@@ -38,7 +38,6 @@ func openEmbed(t *testing.T, v View) *rig {
 	r.ok(err)
 	r.isTrue(`frames[0].raftarium.ready.then(() => true)`)
 	r.isTrue(`!JSON.parse(frames[0].raftarium.state()).playing || frames[0].raftarium.press("button/play")`)
-	return r
 }
 
 // inEmbed returns the middle of a node of the embed.
@@ -65,7 +64,8 @@ func (r *rig) swipeUp(x, y, distance float64) {
 
 func TestInAnEmbedAServerKeepsASwipeAndEmptyGroundScrollsThePage(t *testing.T) {
 	const hasIslands = `(frames[0].raftarium.mirror(), !!frames[0].document.querySelector('[data-id^="stage/side/"]'))`
-	r := openEmbed(t, phone)
+	r := open(t, phone, "")
+	r.openEmbed()
 
 	top, left, right := r.inEmbed("server/1"), r.inEmbed("server/4"), r.inEmbed("server/3")
 	r.swipeUp((left[0]+right[0])/2, left[1], 100)
@@ -102,7 +102,8 @@ func changedPixels(a, b image.Image) (n int) {
 
 func TestATooltipEndsWhenTheMouseLeavesTheEmbed(t *testing.T) {
 	const tooltipPixels = 80 // fewer than those of its text
-	r := openEmbed(t, wide)
+	r := openPainted(t, wide, "")
+	r.openEmbed()
 	picture := func() image.Image {
 		shot, err := r.Shot()
 		r.ok(err)

@@ -2,34 +2,22 @@
 
 package browser
 
-import (
-	"testing"
-	"time"
-)
+import "testing"
 
-// A first visit leads to both futures of a lost reply with the pointer alone.
+// A first visit leads to both futures of a lost reply with a finger alone. The shell's tests also do
+// this on a laptop.
 func TestALostReplyOnAFirstVisit(t *testing.T) {
-	for name, v := range map[string]View{
-		"laptop": {Width: 1366, Height: 657, Scale: small},
-		"phone":  {Width: 390, Height: 664, Scale: small, Touch: true},
-	} {
-		t.Run(name, func(t *testing.T) {
-			r := open(t, v, "")
-			start, press := time.Now(), r.click
-			if v.Touch {
-				press = r.tap
-				r.more("faults")
-			}
-			press("button/lose")
-			press(r.saying("tip/next", "Fire 5 Appends"))
-			r.saying("tip", "The retry did no harm")
-			r.state("no violation", func(s State) bool { return len(s.Verdict.Violations) == 0 })
-			press(r.saying("tip/next", "without the table"))
-			r.saying("tip", "The retry took effect again")
-			if s, futures := r.paused(), r.futures(); len(s.Verdict.Violations) == 0 || len(futures) != 2 {
-				t.Errorf("futures %v, verdict %+v", futures, s.Verdict)
-			}
-			t.Logf("both futures after %v", time.Since(start))
-		})
+	r := open(t, View{Width: 390, Height: 664, Scale: small, Touch: true}, "")
+	r.more("faults")
+	r.tap("button/lose")
+	r.tap(r.saying("tip/next", "Fire 5 Appends"))
+	r.saying("tip", "The retry did no harm")
+	r.state("no violation", func(s State) bool { return len(s.Verdict.Violations) == 0 })
+
+	r.tap(r.saying("tip/next", "without the table"))
+	r.saying("tip", "The retry took effect again")
+	verdict := r.paused().Verdict
+	if futures := r.futures(); len(verdict.Violations) == 0 || len(futures) != 2 {
+		t.Errorf("got the futures %v and the verdict %+v, want two futures and a violation", futures, verdict)
 	}
 }

@@ -4,46 +4,36 @@ package browser
 
 import "testing"
 
-// A first visit shows a partition from the first Append to the retry, with four clicks.
+// A first visit shows a partition from the first Append to the retry, with four clicks. The shell's
+// tests also do this on a phone.
 func TestFourClicksOnAFirstVisit(t *testing.T) {
-	for name, v := range map[string]View{
-		"laptop": {Width: 1366, Height: 657, Scale: small},
-		"phone":  {Width: 390, Height: 664, Scale: small, Touch: true},
-	} {
-		t.Run(name, func(t *testing.T) {
-			r := open(t, v, "")
-			press := r.click
-			if v.Touch {
-				press = r.tap
-			}
-			completed := func(what string, want int) {
-				t.Helper()
-				// A busy machine plays slowly, so the limit is in virtual time.
-				for limit, done := 0.0, 0; done < want; {
-					s := r.state(what, func(s State) bool {
-						done = 0
-						for _, c := range s.Clients {
-							done += int(c.Completed)
-						}
-						return done >= want || s.Time > limit
-					})
-					if limit = s.Time + 0.02; limit > 10 {
-						t.Fatalf("after 10 virtual seconds still not: %s", what)
-					}
+	r := open(t, View{Width: 1366, Height: 657, Scale: small}, "")
+	completed := func(what string, want int) {
+		t.Helper()
+		// A busy machine plays slowly, so the limit is in virtual time.
+		for limit, done := 0.0, 0; done < want; {
+			s := r.state(what, func(s State) bool {
+				done = 0
+				for _, c := range s.Clients {
+					done += int(c.Completed)
 				}
+				return done >= want || s.Time > limit
+			})
+			if limit = s.Time + 0.02; limit > 10 {
+				t.Fatalf("after 10 virtual seconds still not: %s", what)
 			}
-			r.state("a first commit", func(s State) bool { return s.Servers[0].Commit > 0 })
-			press("button/fire")
-			completed("the first Appends", 5)
-			press("button/partition")
-			press("button/fire")
-			// Whether the leaders overlap depends on the instant of the click. The shell's tests check both cases.
-			completed("the Appends of the majority", 9)
-			r.saying("log/", "will be overwritten")
-			press("button/heal")
-			r.saying("cell/", "replaced")
-			completed("the retry", 10)
-			r.state("no violation", func(s State) bool { return len(s.Verdict.Violations) == 0 })
-		})
+		}
 	}
+	r.state("a first commit", func(s State) bool { return s.Servers[0].Commit > 0 })
+	r.click("button/fire")
+	completed("the first Appends", 5)
+	r.click("button/partition")
+	r.click("button/fire")
+	// Whether the leaders overlap depends on the instant of the click. The shell's tests check both cases.
+	completed("the Appends of the majority", 9)
+	r.saying("log/", "will be overwritten")
+	r.click("button/heal")
+	r.saying("cell/", "replaced")
+	completed("the retry", 10)
+	r.state("no violation", func(s State) bool { return len(s.Verdict.Violations) == 0 })
 }

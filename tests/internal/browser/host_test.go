@@ -106,7 +106,9 @@ const keptBuild = `(async () => {
 })()`
 
 func TestHostsAndBrowsersOfOthers(t *testing.T) {
-	r := open(t, desk, "")
+	view := desk
+	view.Script = skipRasterizing // these tests need the offline copy
+	r := openIn(t, quick, view, "")
 	r.part("any content type starts the program", anyContentType)
 	r.part("an update replaces the offline copy as a whole", updateOffline)
 	r.part("the offline copy works with either address of the page", offlineAtEitherAddress)

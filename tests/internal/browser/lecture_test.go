@@ -64,37 +64,32 @@ func TestBackClosesTheLibrary(t *testing.T) {
 	r.until("the run's entry", func() bool { return r.js("String(history.state)") == "null" })
 }
 
+// The shell's tests follow all stops of the introduction.
 func TestTheIntroductionByKeyboardAndScreenReader(t *testing.T) {
 	first := wide
 	first.Settings = ""
 	r := open(t, first, "")
-	r.press("sentence/intro")
-	for i, want := range []string{
-		`give it a word to keep. Press Save "hello".`,
-		"Go on, crash it. Press Crash S1.",
-		"One server is not enough.",
-		"Press Cut the network.",
-		"S1 says cat, and S2 says dog.",
-		"Press Time out S1.",
-		"Press Cut and save.",
-		"One log of three is too few",
-		"two of three is a majority",
-		"as the cut heals. Press Crash S1.",
-		"no server votes for a log behind its own",
-		"Press Read the word.",
-		"Still hello!",
-	} {
-		r.step(fmt.Sprintf("#open=intro&step=%d", i+1))
-		r.until("the announcement "+want, func() bool {
-			return strings.Contains(r.js(`(raftarium.mirror(), document.getElementById('status').textContent)`), want)
+	atStop := func(stop int, announcement string, wantRoles bool) {
+		t.Helper()
+		r.step(fmt.Sprintf("#open=intro&step=%d", stop))
+		r.until("the announcement "+announcement, func() bool {
+			return strings.Contains(r.js(`(raftarium.mirror(), document.getElementById('status').textContent)`), announcement)
 		})
-		const withoutRoles = 5 // stops
 		mirror := r.js(`[...document.querySelectorAll('[data-id]')].map((e) => e.getAttribute('aria-label') + e.textContent).join(' ')`)
-		if namesRoles := strings.Contains(mirror, "follower") || strings.Contains(mirror, "leader"); namesRoles != (i >= withoutRoles) {
-			t.Errorf("at stop %d, the screen reader gets %q", i+1, mirror)
+		namesRoles := strings.Contains(mirror, "follower") || strings.Contains(mirror, "leader")
+		if namesRoles != wantRoles {
+			t.Errorf("at stop %d, the screen reader gets %q; want roles in it: %t", stop, mirror, wantRoles)
 		}
-		r.ok(r.Key(kb.Enter))
 	}
+
+	r.press("sentence/intro")
+	atStop(1, `give it a word to keep. Press Save "hello".`, false)
+	r.ok(r.Key(kb.Enter))
+	atStop(2, "Go on, crash it. Press Crash S1.", false)
+
+	r.js(`location.hash = 'open=intro&step=13'`)
+	atStop(13, "Still hello!", true)
+	r.ok(r.Key(kb.Enter))
 	r.saying("button/library", "Puzzle 1")
 }
 

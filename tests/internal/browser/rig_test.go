@@ -59,8 +59,23 @@ var (
 	phone = View{Width: 390, Height: 700, Scale: small, Touch: true, Settings: Visited}
 )
 
-// open opens the page. fragment is appended to the address.
+// skipRasterizing makes WebGL ignore the calls that change pixels. The program still lays out each frame
+// and sends its triangles.
+const skipRasterizing = `for (const call of ['drawElements', 'clear']) WebGL2RenderingContext.prototype[call] = () => {};`
+
+// skipOfflineCopy hides the service worker from the page, which would store its whole program at each start.
+const skipOfflineCopy = `delete Navigator.prototype.serviceWorker;`
+
+// open opens the page with a canvas that stays blank. Without a GPU, filling its pixels takes most of the
+// time of a test, and most tests read only the state and the nodes. fragment is appended to the address.
 func open(t *testing.T, v View, fragment string) *rig {
+	t.Helper()
+	v.Script += skipRasterizing + skipOfflineCopy
+	return openIn(t, quick, v, fragment)
+}
+
+// openPainted is like open, for a test that looks at the pixels.
+func openPainted(t *testing.T, v View, fragment string) *rig {
 	t.Helper()
 	return openIn(t, quick, v, fragment)
 }
