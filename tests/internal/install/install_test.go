@@ -4,7 +4,6 @@ package install
 
 import (
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -12,46 +11,6 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/web/gotool"
 )
-
-// jobs runs the commands of the installed program, mainly those that build something.
-func (r *rig) jobs(module string) {
-	r.t.Helper()
-	if out := r.raftarium(0, "run", "--for", "1s"); !strings.Contains(out, "digest") {
-		r.t.Errorf("run:\n%s", out)
-	}
-	r.raftarium(0, "hunt", "--seeds", "3")
-	alice := r.submission()
-	if out := r.raftarium(0, "grade", "--exercise", "01-election", alice); !strings.Contains(out, "alice, 30 of 30 points") {
-		r.t.Errorf("grade:\n%s", out)
-	}
-	handout := r.path("handout")
-	r.raftarium(0, "handout", "--with", "1", handout)
-	if got := gotool.Name(handout); got != module {
-		r.t.Errorf("the handout is the module %q, want %q", got, module)
-	}
-	r.run(0, handout, "go", "run", "-tags=headless", "./tests/exercises/00-hello", "check")
-}
-
-// site writes the page and checks that it holds a program.
-func (r *rig) site() {
-	r.t.Helper()
-	dir := r.path("site")
-	r.raftarium(0, "web", "--out", dir, "--url", "https://example.org/raft")
-	if _, err := os.Stat(filepath.Join(dir, "manual", "tutorial.html")); err != nil {
-		r.t.Errorf("the site lacks the manual: %v", err)
-	}
-	page, err := os.ReadFile(filepath.Join(dir, "index.html"))
-	r.ok(err)
-	if !strings.Contains(string(page), `<img alt="" src="data:`) {
-		r.t.Error("the page has no poster")
-	}
-	if !strings.Contains(string(page), `"og:image" content="https://example.org/raft/preview.`) {
-		r.t.Error("the page has no absolute address of its preview")
-	}
-	if list, err := filepath.Glob(filepath.Join(dir, "raftarium.*.wasm")); err != nil || len(list) != 1 {
-		r.t.Errorf("the site has the programs %v, %v", list, err)
-	}
-}
 
 // window opens the window of a student's program on a display that does not exist. The program
 // builds the window first.
@@ -70,6 +29,8 @@ func (r *rig) window() {
 func TestAnInstalledProgramNeedsNoCheckoutAndIgnoresGoSettings(t *testing.T) {
 	slow.Test(t, "installs the program and builds with it")
 	r := newRig(t)
+	// With these settings, the clone and the handout share their compiled packages with other tests.
+	r.set("GOFLAGS=-trimpath", "CGO_ENABLED=0")
 	clone := r.path("clone")
 	r.copy(clone)
 	r.run(0, clone, "go", "install", "./cmd/raftarium")
@@ -85,7 +46,9 @@ func TestAnInstalledProgramNeedsNoCheckoutAndIgnoresGoSettings(t *testing.T) {
 	if out := r.raftarium(0, "try", r.path("class", "alice"), "01-election", "check"); !strings.Contains(out, "30 of 30 points") {
 		t.Errorf("try:\n%s", out)
 	}
-	r.site()
+	if page := r.get(r.servePage() + "manual/tutorial.html"); !strings.Contains(string(page), "<h1") {
+		t.Errorf("the tutorial has no heading:\n%s", page)
+	}
 	r.window()
 
 	// Without modules and without a network, the message contains the reason.

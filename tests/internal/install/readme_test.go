@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -29,9 +28,6 @@ func main() {
 }
 `
 
-// goTest matches a block of a page that has a complete test.
-var goTest = regexp.MustCompile("```go\n(import [^`]*func Test[^`]*)```")
-
 func TestTheLinesOfTheReadmeMakeAnotherModuleUseThisOne(t *testing.T) {
 	slow.Test(t, "builds a program of another module")
 	text, err := os.ReadFile(filepath.Join(top, "README.md"))
@@ -45,7 +41,9 @@ func TestTheLinesOfTheReadmeMakeAnotherModuleUseThisOne(t *testing.T) {
 		t.Fatalf("the README does not state how to use the packages in another module: %q", lines)
 	}
 	r := newRig(t)
-	r.copy(r.path("raftarium"))
+	// The README asks for the path of the checkout. Go has already compiled the packages there.
+	checkout, err := filepath.Abs(top)
+	r.ok(err)
 	mine := r.path("mine")
 	r.write(filepath.Join(mine, "go.mod"), []byte("module mine\n\ngo 1.26.0\n"))
 	r.write(filepath.Join(mine, "main.go"), renamed(t, []byte(user), "raftarium", gotool.Module()))
@@ -62,6 +60,9 @@ func TestTheLinesOfTheReadmeMakeAnotherModuleUseThisOne(t *testing.T) {
 	for line := range strings.Lines(lines) {
 		line, _, _ = strings.Cut(line, "#")
 		words := strings.Fields(line)
+		for i := range words {
+			words[i] = strings.Replace(words[i], "../raftarium", checkout, 1)
+		}
 		r.run(0, mine, words[0], words[1:]...)
 	}
 	r.run(0, mine, "go", "test", "-tags=headless")

@@ -1,25 +1,19 @@
-//go:build slow
+//go:build platforms
 
 package install
 
 import (
 	"archive/tar"
-	"bufio"
 	"compress/gzip"
-	"context"
 	"errors"
 	"io"
-	"net/http"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
 	"runtime"
 	"strings"
 	"testing"
-
-	"raftarium/internal/slow"
 )
 
 // unpack unpacks a .tar.gz file into a folder, without the folders in it.
@@ -44,22 +38,7 @@ func (r *rig) unpack(archive, dir string) {
 	}
 }
 
-// get returns the content at an address.
-func (r *rig) get(url string) []byte {
-	r.t.Helper()
-	res, err := http.Get(url)
-	r.ok(err)
-	defer res.Body.Close()
-	text, err := io.ReadAll(res.Body)
-	r.ok(err)
-	if res.StatusCode != http.StatusOK {
-		r.t.Errorf("%s: %s", url, res.Status)
-	}
-	return text
-}
-
 func TestAReleaseServesThePageWithoutGo(t *testing.T) {
-	slow.Test(t, "builds a release")
 	r := newRig(t)
 	target := "linux/" + runtime.GOARCH
 	if runtime.GOOS == "darwin" {
@@ -90,26 +69,5 @@ func TestAReleaseServesThePageWithoutGo(t *testing.T) {
 	if out := r.raftarium(0, "--version"); !strings.Contains(out, version) || strings.Contains(out, "changes") {
 		t.Errorf("the version is %s", out)
 	}
-
-	ctx, cancel := context.WithCancel(t.Context())
-	cmd := exec.CommandContext(ctx, r.path("bin", "raftarium"), "web", "--no-open", "--addr", "127.0.0.1:0")
-	cmd.Dir, cmd.Env = r.path("empty"), append(r.env, r.settings...)
-	out, err := cmd.StdoutPipe()
-	r.ok(err)
-	r.ok(cmd.Start())
-	defer func() {
-		cancel()
-		_ = cmd.Wait() // the process was killed
-	}()
-	line, err := bufio.NewReader(out).ReadString('\n')
-	r.ok(err)
-	url := regexp.MustCompile(`http://\S+/`).FindString(line)
-	page := r.get(url)
-	if !strings.Contains(string(page), `<img alt="" src="data:`) {
-		t.Error("the page has no poster")
-	}
-	wasm := regexp.MustCompile(`raftarium\.[0-9a-f]+\.wasm`).Find(page)
-	if program := r.get(url + string(wasm)); !strings.HasPrefix(string(program), "\x00asm") {
-		t.Errorf("the page's program %q is no WebAssembly", wasm)
-	}
+	r.servePage()
 }

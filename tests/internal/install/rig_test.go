@@ -1,7 +1,8 @@
-//go:build slow
+//go:build slow || platforms
 
 // Package install tests the program as users get it: installed by the go command, from a checkout
-// that no longer exists or from a git repository, and as the archive of a release.
+// that no longer exists or from a git repository, and as the archive of a release. The tests of
+// releases need the build tag "platforms", and the others the tag "slow".
 package install
 
 import (
@@ -13,6 +14,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strconv"
@@ -23,6 +25,9 @@ import (
 )
 
 const top = "../../.."
+
+// goTest matches a block of a page that has a complete test.
+var goTest = regexp.MustCompile("```go\n(import [^`]*func Test[^`]*)```")
 
 // rig simulates a machine with its own home directory, and settings for the programs that run
 // there.

@@ -1,4 +1,4 @@
-//go:build slow
+//go:build platforms
 
 package install
 
@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"raftarium/internal/slow"
 	"raftarium/web/gotool"
 )
 
@@ -36,8 +35,28 @@ func fileURL(name string) string {
 	return "file:///" + strings.TrimPrefix(filepath.ToSlash(name), "/")
 }
 
+// site writes the page and checks that it holds a program.
+func (r *rig) site() {
+	r.t.Helper()
+	dir := r.path("site")
+	r.raftarium(0, "web", "--out", dir, "--url", "https://example.org/raft")
+	if _, err := os.Stat(filepath.Join(dir, "manual", "tutorial.html")); err != nil {
+		r.t.Errorf("the site lacks the manual: %v", err)
+	}
+	page, err := os.ReadFile(filepath.Join(dir, "index.html"))
+	r.ok(err)
+	if !strings.Contains(string(page), `<img alt="" src="data:`) {
+		r.t.Error("the page has no poster")
+	}
+	if !strings.Contains(string(page), `"og:image" content="https://example.org/raft/preview.`) {
+		r.t.Error("the page has no absolute address of its preview")
+	}
+	if list, err := filepath.Glob(filepath.Join(dir, "raftarium.*.wasm")); err != nil || len(list) != 1 {
+		r.t.Errorf("the site has the programs %v, %v", list, err)
+	}
+}
+
 func TestATaggedReleaseInstallsFromItsAddress(t *testing.T) {
-	slow.Test(t, "tags a release and installs it")
 	r := newRig(t)
 	repository := r.repository()
 	head := r.run(0, repository, "git", "rev-parse", "HEAD")

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/web"
 )
 
@@ -69,5 +70,27 @@ func TestThePosterShowsTheStartAndIsOptional(t *testing.T) {
 		if shown != (failure == nil) || shown == strings.Contains(notes.String(), "my bug") {
 			t.Errorf("with the error %v, the page is %s and the notes are %q", failure, site.Files[0].Data, &notes)
 		}
+	}
+}
+
+func TestAWrittenSiteHasItsProgramAndItsPublishedAddress(t *testing.T) {
+	slow.Test(t, "compiles the runtime for WebAssembly")
+	p := program()
+	p.Package = "./web/testdata/page"
+	site := filepath.Join(t.TempDir(), "site")
+	status, stdout, stderr := command(t.Context(), p, "", false, "web", "--out", site, "--url", "https://example.org/raft")
+	if status != 0 {
+		t.Fatalf("status %d, want 0\n%s\n%s", status, stdout, stderr)
+	}
+
+	page, err := os.ReadFile(filepath.Join(site, "index.html"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want := `"og:image" content="https://example.org/raft/preview.`; !strings.Contains(string(page), want) {
+		t.Errorf("the page lacks %s", want)
+	}
+	if programs, err := filepath.Glob(filepath.Join(site, "raftarium.*.wasm")); err != nil || len(programs) != 1 {
+		t.Errorf("the site has the programs %v (%v), want one", programs, err)
 	}
 }

@@ -1,0 +1,80 @@
+//go:build slow || platforms
+
+package install
+
+import (
+	"bufio"
+	"context"
+	"io"
+	"net/http"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strings"
+
+	"raftarium/web/gotool"
+)
+
+// jobs runs the commands of the installed program, mainly those that build something.
+func (r *rig) jobs(module string) {
+	r.t.Helper()
+	if out := r.raftarium(0, "run", "--for", "1s"); !strings.Contains(out, "digest") {
+		r.t.Errorf("run:\n%s", out)
+	}
+	r.raftarium(0, "hunt", "--seeds", "3")
+	alice := r.submission()
+	if out := r.raftarium(0, "grade", "--exercise", "01-election", alice); !strings.Contains(out, "alice, 30 of 30 points") {
+		r.t.Errorf("grade:\n%s", out)
+	}
+	handout := r.path("handout")
+	r.raftarium(0, "handout", "--with", "1", handout)
+	if got := gotool.Name(handout); got != module {
+		r.t.Errorf("the handout is the module %q, want %q", got, module)
+	}
+	r.run(0, handout, "go", "run", "-tags=headless", "./tests/exercises/00-hello", "check")
+}
+
+// servePage starts `raftarium web`, and checks that it serves the page with its poster and its program.
+// It returns the address of the page. The server ends with the test.
+func (r *rig) servePage() string {
+	r.t.Helper()
+	ctx, cancel := context.WithCancel(r.t.Context())
+	cmd := exec.CommandContext(ctx, r.path("bin", "raftarium"), "web", "--no-open", "--addr", "127.0.0.1:0")
+	cmd.Dir = r.path("empty")
+	cmd.Env = slices.Concat(r.env, r.settings)
+	cmd.Stderr = r.t.Output()
+	out, err := cmd.StdoutPipe()
+	r.ok(err)
+	r.ok(cmd.Start())
+	r.t.Cleanup(func() {
+		cancel()
+		_ = cmd.Wait() // the process was killed
+	})
+
+	line, err := bufio.NewReader(out).ReadString('\n')
+	r.ok(err)
+	url := regexp.MustCompile(`http://\S+/`).FindString(line)
+	page := r.get(url)
+	if !strings.Contains(string(page), `<img alt="" src="data:`) {
+		r.t.Error("the page has no poster")
+	}
+	wasm := regexp.MustCompile(`raftarium\.[0-9a-f]+\.wasm`).Find(page)
+	if program := r.get(url + string(wasm)); !strings.HasPrefix(string(program), "\x00asm") {
+		r.t.Errorf("the page's program %q is no WebAssembly", wasm)
+	}
+	return url
+}
+
+// get returns the content at an address.
+func (r *rig) get(url string) []byte {
+	r.t.Helper()
+	res, err := http.Get(url)
+	r.ok(err)
+	defer res.Body.Close()
+	text, err := io.ReadAll(res.Body)
+	r.ok(err)
+	if res.StatusCode != http.StatusOK {
+		r.t.Errorf("%s: %s", url, res.Status)
+	}
+	return text
+}
