@@ -2,14 +2,7 @@ package tests
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
-	"runtime"
-	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -245,96 +238,4 @@ func TestChaosIsTheSameFromItsJournalAndOverAClone(t *testing.T) {
 			}
 		}
 	})
-}
-
-// TestEveryPlatformGivesTheSameDigests compares the digests of this platform with those of a
-// 32-bit processor, of arm64 and of WebAssembly.
-func TestEveryPlatformGivesTheSameDigests(t *testing.T) {
-	slow.Test(t, "compiles a program for four platforms")
-	t.Parallel()
-	want, err := digestsOf(t, digestProgram(t, runtime.GOOS, runtime.GOARCH))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if n := strings.Count(want, "digest"); n < 6 {
-		t.Fatalf("only %d digests:\n%s", n, want)
-	}
-	same := func(t *testing.T, got, goarch string) {
-		if got != want {
-			t.Errorf("%s:\n%s%s/%s:\n%s", goarch, got, runtime.GOOS, runtime.GOARCH, want)
-		}
-	}
-	t.Run("32 bits", func(t *testing.T) {
-		if runtime.GOOS == "linux" && runtime.GOARCH == "amd64" {
-			got, err := digestsOf(t, digestProgram(t, "linux", "386"))
-			if !errors.Is(err, syscall.ENOEXEC) {
-				if err != nil {
-					t.Fatal(err)
-				}
-				same(t, got, "386")
-				return
-			}
-			t.Log("this kernel runs no 386 programs: arm stands in for it")
-		}
-		same(t, emulated(t, "arm", "qemu-arm"), "arm")
-	})
-	t.Run("arm64", func(t *testing.T) { same(t, emulated(t, "arm64", "qemu-aarch64"), "arm64") })
-	t.Run("wasm", func(t *testing.T) {
-		node, err := exec.LookPath("node")
-		if err != nil {
-			if os.Getenv("RAFTARIUM_REQUIRE_NODE") == "1" {
-				t.Fatal("RAFTARIUM_REQUIRE_NODE=1, but there is no node to run wasm:", err)
-			}
-			t.Skip("wasm is not compared with this platform: there is no node to run it (RAFTARIUM_REQUIRE_NODE=1 makes that an error)")
-		}
-		root, err := exec.CommandContext(t.Context(), "go", "env", "GOROOT").Output()
-		if err != nil {
-			t.Fatal(err)
-		}
-		got, err := digestsOf(t, node, filepath.Join(strings.TrimSpace(string(root)), "lib/wasm/wasm_exec_node.js"), digestProgram(t, "js", "wasm"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		same(t, got, "wasm")
-	})
-}
-
-// emulated returns the output of digest as a Linux program for another processor.
-func emulated(t *testing.T, goarch, emulator string) string {
-	t.Helper()
-	path, err := exec.LookPath(emulator)
-	if err != nil {
-		if os.Getenv("RAFTARIUM_REQUIRE_EMULATOR") == "1" {
-			t.Fatalf("RAFTARIUM_REQUIRE_EMULATOR=1, but there is no %s to run %s programs: %v", emulator, goarch, err)
-		}
-		t.Skipf("%s is not compared with this platform: there is no %s to run it (RAFTARIUM_REQUIRE_EMULATOR=1 makes that an error)", goarch, emulator)
-	}
-	got, err := digestsOf(t, path, digestProgram(t, "linux", goarch))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return got
-}
-
-// digestProgram builds the command digest for a platform.
-func digestProgram(t *testing.T, goos, goarch string) string {
-	t.Helper()
-	program := filepath.Join(t.TempDir(), "digest")
-	// The page and the releases are built with -trimpath too, so Go has already compiled most packages.
-	build := exec.CommandContext(t.Context(), "go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", program, "./tools/digest")
-	build.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=0", "GOFLAGS=")
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("building for %s/%s: %v\n%s", goos, goarch, err, out)
-	}
-	return program
-}
-
-// digestsOf returns the output of a command.
-func digestsOf(t *testing.T, name string, args ...string) (string, error) {
-	t.Helper()
-	out, err := exec.CommandContext(t.Context(), name, args...).CombinedOutput()
-	if err != nil {
-		err = fmt.Errorf("running %s: %w\n%s", filepath.Base(name), err, out)
-	}
-	return string(out), err
 }

@@ -46,8 +46,12 @@ jobs:
     needs: version
     uses: ./.github/workflows/tests.yml
 
+  platforms:
+    needs: version
+    uses: ./.github/workflows/platforms.yml
+
   release:
-    needs: tests
+    needs: [tests, platforms]
     runs-on: ubuntu-latest
     permissions:
       contents: write

@@ -1,0 +1,99 @@
+# The functions that .ci/run and .ci/platforms share. Source this file at the top of the checkout.
+
+# A checkout that belongs to somebody else, or a machine without git, must not end a build.
+export GOFLAGS="${GOFLAGS:-} -buildvcs=false"
+
+tmp=$(mktemp -d)
+# background lists the processes that must end with the script.
+background=()
+cleanup() {
+  [ "${#background[@]}" = 0 ] || kill "${background[@]}" 2>/dev/null || true
+  rm -rf "$tmp"
+}
+trap cleanup EXIT
+
+# step begins a step with the name $1, and records the time of the one before.
+step() {
+  end_step
+  step_name=$1
+  step_start=$SECONDS
+  printf '\n== %s (%ss)\n' "$1" "$SECONDS"
+}
+
+end_step() {
+  [ -z "${step_name:-}" ] || printf '%6d s  %s\n' $((SECONDS - step_start)) "$step_name" >>"$tmp/steps"
+}
+
+# install_packages installs those of the named Debian packages that are missing. In the form
+# PROGRAM:PACKAGE, a program in PATH counts too, wherever it comes from.
+install_packages() {
+  local missing=() name
+  for name in "$@"; do
+    if [[ $name == *:* ]]; then
+      command -v "${name%%:*}" >/dev/null 2>&1 || missing+=("${name##*:}")
+    else
+      dpkg -s "$name" >/dev/null 2>&1 || missing+=("$name")
+    fi
+  done
+  if [ "${#missing[@]}" -gt 0 ]; then
+    apt-get update -qq
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
+  fi
+}
+
+# build_for builds the command for each target, such as linux/arm64. It uses the settings of a release,
+# so that the tests of releases can reuse the compiled packages.
+build_for() {
+  local target
+  for target in "$@"; do
+    if ! GOGC=400 GOOS=${target%/*} GOARCH=${target#*/} CGO_ENABLED=0 go build -trimpath -o /dev/null ./cmd/raftarium; then
+      echo "the command does not build for $target"
+      exit 1
+    fi
+  done
+}
+
+# without_skips runs a command that prints the results of tests, as `go test -v` does. It ends the script
+# if a test fails or is skipped, whatever the reason, or if no test has run.
+without_skips() {
+  local output=$tmp/output
+  if ! "$@" >"$output" 2>&1; then
+    # Messages of a test precede its result; a panic or a build error follows it.
+    grep -E -B40 -A20 -e '--- FAIL' -e '^panic:' -e '^FAIL' "$output" | grep -v -e '^=== ' -e '--- PASS' || cat "$output"
+    exit 1
+  fi
+  grep -E '^ok ' "$output" | tee -a "$tmp/packages" || true
+  if grep -E -A2 '^ *--- SKIP' "$output"; then
+    echo "these tests were skipped; here all must run"
+    exit 1
+  fi
+  if ! grep -q -e '^--- PASS' "$output"; then
+    echo "no test has run: $*"
+    exit 1
+  fi
+}
+
+# list_files lists everything in the checkout, also what git ignores. With the time of the last write, it
+# shows a test that rewrites a file with the same contents.
+list_files() {
+  find . -path ./.git -prune -o -type d -printf '%p/\n' -o -printf '%p (written at %T@)\n' | sort
+}
+list_files >"$tmp/files"
+
+# want_unchanged_checkout ends the script if the checkout has changed since its start.
+want_unchanged_checkout() {
+  if ! list_files | diff "$tmp/files" -; then
+    echo "a test has written, added (>) or removed (<) these files; let it use t.TempDir"
+    exit 1
+  fi
+}
+
+# print_times prints the times of all steps, and of the slowest packages of without_skips.
+print_times() {
+  end_step
+  printf '\n== the times of the steps, on %s cores of%s\n' "$(nproc)" "$(grep -m1 'model name' /proc/cpuinfo | cut -d: -f2)"
+  cat "$tmp/steps"
+  printf '%6d s  in all\n' "$SECONDS"
+  printf '\n== the slowest packages\n'
+  awk '{printf "%6d s  %s\n", $3, $2}' "$tmp/packages" | sort -rn | sed -n 1,10p
+}
