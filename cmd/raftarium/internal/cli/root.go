@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"time"
 
@@ -188,8 +189,7 @@ func completeScenario(_ *cobra.Command, args []string, typed string) ([]string, 
 func noEmptyFlag(cmd *cobra.Command) error {
 	var wrong []error
 	cmd.Flags().Visit(func(f *pflag.Flag) {
-		empty := f.Value.String() == "" && f.Value.Type() == "string" || f.Value.String() == "[]" && f.Value.Type() == "stringSlice"
-		if empty && !f.Hidden {
+		if hasEmptyValue(f) && !f.Hidden {
 			what, _ := pflag.UnquoteUsage(f)
 			wrong = append(wrong, fmt.Errorf("--%s: the value is empty: give a value (%s), or omit the flag", f.Name, what))
 		}
@@ -198,6 +198,18 @@ func noEmptyFlag(cmd *cobra.Command) error {
 		return misuse{errors.Join(wrong...)}
 	}
 	return nil
+}
+
+func hasEmptyValue(f *pflag.Flag) bool {
+	switch f.Value.Type() {
+	case "string":
+		return f.Value.String() == ""
+	case "stringSlice":
+		return f.Value.String() == "[]"
+	case "stringArray": // a flag that can be repeated
+		return slices.Contains(f.Value.(pflag.SliceValue).GetSlice(), "")
+	}
+	return false
 }
 
 // flagError suggests the flag that the user probably meant.

@@ -127,7 +127,6 @@ func run(ctx context.Context, p Program, o runOptions, changed func(string) bool
 	if err := cmp.Or(checkOutputs(o, s.Out), o.picture.check(p.Pictures, changed)); err != nil {
 		return err
 	}
-	o.about = slices.DeleteFunc(o.about, func(value string) bool { return value == "" })
 	onlyPossible := len(o.about) == 1 && isPossible(o.about[0])
 	printsState := o.at != "" || o.until != "" || onlyPossible
 	if o.solve && printsState {
