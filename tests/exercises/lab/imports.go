@@ -41,7 +41,7 @@ func MayNotImport(f *ast.File, exercise string) string {
 		}
 		for _, o := range outside {
 			if name == o || strings.HasPrefix(name, o+"/") {
-				return "imports " + name + ", but a machine does nothing outside of itself: no files, no processes, no network, no way around the compiler"
+				return "imports " + name + ", but your code may not use files, processes or the network, or get around the checks of the compiler"
 			}
 		}
 		if first, _, _ := strings.Cut(name, "/"); name == module || strings.HasPrefix(name, module+"/") || strings.Contains(first, ".") {

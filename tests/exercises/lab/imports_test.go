@@ -17,7 +17,7 @@ func TestAllowedImports(t *testing.T) {
 		{"07-exactly-once", `import c "raftarium/tests/exercises/course"; var server, _ = c.Service()`, "uses c.Service, but"},
 		{"06-service", `import . "raftarium/tests/exercises/course"; var server, _ = Service()`, "uses all of it, but"},
 		{"02-replication", `import "raftarium/tests/exercises/course"`, "contains the solution of 02-replication"},
-		{"01-election", `import "os/exec"`, "imports os/exec, but a machine does nothing outside"},
+		{"01-election", `import "os/exec"`, "imports os/exec, but your code may not use files"},
 		{"01-election", `import "net"`, "imports net, but"},
 		{"01-election", `import "runtime/debug"`, "imports runtime/debug, but"},
 		{"01-election", `import "C"`, "imports C, but"},

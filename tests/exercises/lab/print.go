@@ -41,7 +41,7 @@ func Print(w io.Writer, res *Result) {
 		report.Title = fmt.Sprintf("seed %d", res.Seed)
 	}
 	if res.Small != "" {
-		report.Hint = "the run of these commands was made small: there, " + res.Small
+		report.Hint = "the commands below show a shortened run. There, " + res.Small
 	}
 	res.addCommands(&report)
 	link, body, _ := strings.Cut("\n"+report.Format(w), "\n\n") // in a list, the reason comes first

@@ -89,7 +89,7 @@ func TestAHostileSubmissionHurtsOnlyItself(t *testing.T) {
 	slow.Test(t, "builds a program and waits for its limits")
 	hurtOnlyThemselves(t, []hostile{
 		{"garbage", "node.go", "package main", "package main\nthis is no Go", "it does not compile: node.go:2:1: syntax error"},
-		{"leaves", "node.go", "import (", "import (\n\t\"os\"", "node.go imports os, but a machine does nothing outside"},
+		{"leaves", "node.go", "import (", "import (\n\t\"os\"", "node.go imports os, but your code may not use files"},
 		{"hangs", "election.go", stand, stand + "\tfor {\n\t}\n", "did not come to an end"},
 	})
 }
@@ -102,8 +102,8 @@ func TestEveryKindOfHostileSubmissionHurtsOnlyItself(t *testing.T) {
 		{"blocks", "election.go", stand, stand + "\tselect {}\n", "did not come to an end"},
 		{"panics", "election.go", stand, stand + "\tpanic(\"oh no\")\n", "panic: oh no"},
 		{"exits", "election.go", "import (", "import (\n\t\"log\"", "panic: log.Fatal: no more (election.go:"},
-		{"writes", "node.go", "import (", "import (\n\t\"os/exec\"", "node.go imports os/exec, but a machine does nothing outside"},
-		{"links", "node.go", "import (", "import (\n\t_ \"unsafe\"", "node.go imports unsafe, but a machine does nothing outside"},
+		{"writes", "node.go", "import (", "import (\n\t\"os/exec\"", "node.go imports os/exec, but your code may not use files"},
+		{"links", "node.go", "import (", "import (\n\t_ \"unsafe\"", "node.go imports unsafe, but your code may not use files"},
 		{"has it done", "node.go", "import (", "import (\n\t_ \"" + module + "tests/exercises/course\"", "which contains the solution of 01-election"},
 		{"eats at once", "node.go", "type node struct {", "var _ = func() (eaten [][]byte) { for { eaten = append(eaten, make([]byte, 1<<20)) } }()\n\ntype node struct {", "more than 200 MB of memory"},
 		{"never begins", "node.go", "type node struct {", "var _ = func() int { for {} }()\n\ntype node struct {", "it did not begin with the tests within"},
