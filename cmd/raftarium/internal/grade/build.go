@@ -41,7 +41,7 @@ func (b *builder) build(ctx context.Context, folder, exercise string, headless b
 	}
 	files, err := lab.BuiltFiles(folder)
 	if errors.Is(err, os.ErrNotExist) || err == nil && len(files) == 0 {
-		return "", "nothing was handed in: there is no Go file in " + exercise, nil
+		return "", nothingIn(exercise), nil
 	}
 	if err != nil {
 		return "", err.Error(), nil
@@ -139,6 +139,23 @@ func partOfName(text string) bool {
 
 const unchanged = "nothing was done: the skeleton is unchanged"
 
+func nothingIn(exercise string) string {
+	return "nothing was handed in: there is no Go file in " + exercise
+}
+
+// editedSkeleton returns a better reason for the teacher than why, or "". An unchanged skeleton may be a
+// solution, if the teacher has solved the exercise in this checkout.
+func (b *builder) editedSkeleton(why, exercise string) string {
+	if why != unchanged {
+		return ""
+	}
+	edited := checkout.Edited(b.root, exercise)
+	if len(edited) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("the files are the same as in this checkout, in which %s was edited: grade from a clean one", strings.Join(edited, ", "))
+}
+
 // tokens returns the tokens of a Go file without its comments, which differ between handouts.
 func tokens(text []byte) (list []string) {
 	var s scanner.Scanner
@@ -175,9 +192,6 @@ func (b *builder) refuse(files []string, exercise string) string {
 	}
 	// Exercise 0 needs no changes.
 	if same && !strings.HasPrefix(exercise, "00") {
-		if edited := checkout.Edited(b.root, exercise); len(edited) > 0 {
-			return fmt.Sprintf("the files are the same as in this checkout, in which %s was edited: grade from a clean one", strings.Join(edited, ", "))
-		}
 		return unchanged
 	}
 	return ""

@@ -59,7 +59,8 @@ A submission is a folder or a zip file with one of these:
 If you unpack the download of Moodle or Canvas, download/* is the whole class. With
 --gradebook and --feedback feedback.zip, you get two files to upload there.
 
-If a row says "could not be graded", look at that submission yourself.`,
+Read the last lines of the output. They list each grade that is missing or may be
+wrong, such as a late submission or a zero for a compile error.`,
 		Example: `  raftarium grade --csv grades.csv --feedback feedback download/*
   raftarium grade --gradebook sheet.csv --feedback feedback.zip download/*
   raftarium grade --exercise 01-election,02-replication alice.zip
@@ -131,7 +132,7 @@ func checkSubmissions(args []string) error {
 			return fmt.Errorf("the submission %q: %w", name, err)
 		}
 	}
-	_, _, err := submissionsOf(args)
+	_, _, err := new(download).submissions(args)
 	return err
 }
 
@@ -193,9 +194,6 @@ func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
 		}
 		fmt.Fprintln(diag, note)
 	}
-	if note := differentExercises(all); note != "" {
-		fmt.Fprintln(diag, "note:", note)
-	}
 	// An error in one file must not prevent the others, because the grading is already done.
 	unwritten := []error{o.print(out, all)}
 	for _, file := range o.files() {
@@ -207,6 +205,7 @@ func (o *commandOptions) run(ctx context.Context, out, diag io.Writer) error {
 	if o.roster != nil {
 		unwritten = append(unwritten, o.roster.save(gradedName(o.gradebook), all, o.Exercises, diag))
 	}
+	secondLook{all: all, requested: o.Exercises, roster: o.roster, hasArchive: isZip(o.feedback)}.write(diag)
 	if err := errors.Join(unwritten...); err != nil {
 		return err
 	}
@@ -261,7 +260,7 @@ func (o *commandOptions) saveFeedback(all []Submission, diag io.Writer) error {
 	if err := WriteFeedback(o.feedback, all); err != nil {
 		return fmt.Errorf("--feedback: %w", err)
 	}
-	fmt.Fprintf(diag, "wrote %s of feedback to %s\n", plain.Plural(len(all), "page", "pages"), o.feedback)
+	say(diag, "wrote %s of feedback to %s", plain.Plural(len(all), "page", "pages"), o.feedback)
 	return nil
 }
 
@@ -283,7 +282,7 @@ func (o *commandOptions) checkFeedback() error {
 	if i := slices.IndexFunc(entries, isCode); i >= 0 {
 		return fmt.Errorf("--feedback: found %q, which has %q and may be a submission: %s", o.feedback, entries[i].Name(), example)
 	}
-	if gradebook.OwnerOf(filepath.Base(o.feedback)).Platform == gradebook.Moodle {
+	if gradebook.MoodleOwner(filepath.Base(o.feedback)).Platform == gradebook.Moodle {
 		return fmt.Errorf("--feedback: found %q, which looks like a submission: %s", o.feedback, example)
 	}
 	// The teacher passes this folder on, and the other outputs have the whole class and its seeds.
@@ -312,7 +311,7 @@ func (o *commandOptions) checkOutputs() error {
 			}
 		}
 	}
-	if paths, _, _ := submissionsOf(o.Dirs); o.gradescope != "" && len(paths) > 1 { // checkSubmissions has reported the error
+	if paths, _, _ := new(download).submissions(o.Dirs); o.gradescope != "" && len(paths) > 1 { // checkSubmissions has reported the error
 		wrong = append(wrong, fmt.Errorf("--gradescope: found %d submissions, but the file has the results of one: name only its folder", len(paths)))
 	}
 	if err := errors.Join(wrong...); err != nil {

@@ -70,7 +70,7 @@ func labResults(exercise, reason string) (results []lab.Result) {
 func (b *builder) courseLab(ctx context.Context, o Options, k *task) ([]lab.Result, error) {
 	tree, err := build.Find(k.dir)
 	if err != nil {
-		return labResults(k.name, err.Error()), nil
+		return k.withoutLab(err), nil
 	}
 	if k.name == serviceExercise && !tree.Service().Written {
 		return labResults(k.name, "the submission has no key-value service, or its Clerk sends no RPC"), nil
@@ -111,6 +111,18 @@ func (b *builder) courseLab(ctx context.Context, o Options, k *task) ([]lab.Resu
 		return failures, err
 	})
 	return results, errors.Join(noPictures, err)
+}
+
+// withoutLab returns the results of a task whose lab was not found. With several labs, each of them may be the
+// solution, so there is no grade.
+func (t *task) withoutLab(err error) []lab.Result {
+	results := labResults(t.name, err.Error())
+	labs := findFolders(t.dir, func(dir string) bool { return isFolder(filepath.Join(dir, "labrpc")) })
+	if len(labs) > 1 {
+		t.forStudent = fmt.Sprintf("the submission has %d copies of the lab, such as %q and %q", len(labs), labs[0], labs[1])
+		t.notJudged = mitlab.NamesOf(labTests(t.name))
+	}
+	return results
 }
 
 // testLab runs some tests of a lab, and saves the recordings of their failures in the folder out. nil

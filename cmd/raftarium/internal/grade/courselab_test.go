@@ -114,7 +114,7 @@ func TestPointsDoNotDependOnOtherSubmissions(t *testing.T) {
 	if !reflect.DeepEqual(class[0], alone[0]) || class[1].Of != 160 {
 		t.Errorf("together: %+v and %+v", class[0].Exercises, class[1].Exercises)
 	}
-	if !strings.Contains(notes, `"alice" on lab and "bob" on lab,lab-service`) {
+	if !strings.Contains(oneLine(notes), `"alice" on lab and "bob" on lab,lab-service`) {
 		t.Errorf("the notes are %q", notes)
 	}
 }

@@ -89,7 +89,7 @@ func TestTheTableHasTheStudentsOfAPlatform(t *testing.T) {
 		"download/Ann_101_assignsubmission_file_Bo_102_assignsubmission_file.go": `"Ann",101`,
 		`download/=Müller, "Jo"_5_assignsubmission_file`:                         `"'=Müller, ""Jo""",5`,
 		"download/leeann_LATE_101_2002_work.zip":                                 `"leeann",101`,
-		"download/rossbo_102_2003_part_1_2_node.go":                              `"rossbo",102`,
+		"download/rossbo_102_2003_part_1_node.go":                                `"rossbo",102`,
 		"download/van_damkim_105_2006_work.zip":                                  `"van_damkim",105`,
 		"download/alice.zip":                                                     `,`,
 	} {

@@ -25,8 +25,11 @@ func (t *task) doubt(why string) string {
 	if hasSolution(filepath.Join(t.dir, t.name, "main.go")) {
 		return "the submission " + solutionInMain
 	}
-	if other := otherUpload(t.path); other != "" {
-		return fmt.Sprintf("%s, but the student has also uploaded %q: put the files into one folder", why, other)
+	if t.otherUpload != "" {
+		return fmt.Sprintf("%s, but the student has also uploaded %q, and only one of the two was used", why, t.otherUpload)
+	}
+	if t.hasUncertainFiles {
+		return "the names in the download do not show which Go files belong together, and " + why
 	}
 
 	names := map[string]string{} // by the original name
@@ -76,25 +79,6 @@ func otherFolder(dir, exercise string) string {
 		similar := e.Name() != exercise && strings.Contains(strings.ToLower(e.Name()), exercise)
 		if similar && e.IsDir() && hasLooseFiles(filepath.Join(dir, e.Name())) {
 			return e.Name()
-		}
-	}
-	return ""
-}
-
-// otherUpload returns the name of a file on a course platform that has code of the same student, but
-// belongs to another submission. It returns "" if there is none.
-func otherUpload(path string) string {
-	student, _ := splitPlatformName(filepath.Base(path))
-	if student == "" {
-		return ""
-	}
-	entries, _ := os.ReadDir(filepath.Dir(path)) // a folder that cannot be read has none
-	for _, e := range entries {
-		name := e.Name()
-		owner, _ := splitPlatformName(name)
-		separate := isArchive(name) || (isGoFile(name) && isArchive(path))
-		if owner == student && separate && name != filepath.Base(path) {
-			return name
 		}
 	}
 	return ""

@@ -71,7 +71,7 @@ func TestAFailedBuildGivesNoGradeIfTheSolutionMayBeElsewhere(t *testing.T) {
 		{alone, "ida_1_3_rest.zip", `also uploaded "ida_1_2_node.go"`},
 		{alone, "lee_2_4_node.go", ""},
 	} {
-		k := task{path: filepath.Join(canvas, c.upload), dir: c.dir, name: election}
+		k := task{otherUpload: new(download).otherUpload(filepath.Join(canvas, c.upload)), dir: c.dir, name: election}
 		got := k.doubt("it does not compile")
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("got the advice %q, want %q", got, c.want)

@@ -133,10 +133,7 @@ func (s *Submission) forStudent() *Submission {
 	public.Tests = slices.Clone(s.Tests)
 	for i := range public.Tests {
 		t := &public.Tests[i]
-		t.Reason = clean(t.Reason)
-		if t.graderFault {
-			t.Reason = graderFault
-		}
+		t.Reason = clean(cmp.Or(t.forStudent, t.Reason))
 	}
 	return &public
 }

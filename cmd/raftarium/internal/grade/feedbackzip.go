@@ -9,7 +9,6 @@ import (
 
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
-	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/script/plain"
 )
 
@@ -40,19 +39,19 @@ type archivedPage struct {
 	submission *Submission
 }
 
-// archivedPages returns the pages for the platform's bulk upload, and the names of the submissions that
-// get none. r is nil without --gradebook, which only Canvas allows.
-func archivedPages(all []Submission, r *roster) (pages []archivedPage, omitted []string) {
+// archivedPages returns the pages for the platform's bulk upload, without those whose students are not
+// certain. r is nil without --gradebook, which only Canvas allows.
+func archivedPages(all []Submission, r *roster) (pages []archivedPage) {
 	for i := range all {
 		s := &all[i]
-		isCertain := s.student.Platform == gradebook.Canvas
+		isCertain := s.student.Platform == gradebook.Canvas && s.student.Doubt == ""
 		if r != nil {
-			isCertain = r.matches[i].Doubt == ""
+			// Canvas itself passes the page of a group to its members.
+			isCertain = r.matches[i].Doubt == "" || s.student.IsGroup
 		}
 
 		switch {
 		case !isCertain:
-			omitted = append(omitted, script.Visible(s.Name))
 		case s.student.Platform == gradebook.Moodle:
 			for _, member := range r.matches[i].Students {
 				pages = append(pages, archivedPage{gradebook.MoodleFeedbackName(member), s})
@@ -64,17 +63,16 @@ func archivedPages(all []Submission, r *roster) (pages []archivedPage, omitted [
 			pages = append(pages, archivedPage{gradebook.CanvasFeedbackName(s.student) + ".html", s})
 		}
 	}
-	return pages, omitted
+	return pages
 }
 
 // saveFeedbackArchive writes the archive of --feedback, and says so.
 func saveFeedbackArchive(name string, all []Submission, r *roster, diag io.Writer) error {
-	pages, omitted := archivedPages(all, r)
+	pages := archivedPages(all, r)
 	if err := writeFile(name, func(w io.Writer) error { return writeArchive(w, pages) }); err != nil {
 		return fmt.Errorf("--feedback: %w", err)
 	}
-	fmt.Fprintf(diag, "wrote %s of feedback to %s\n", plain.Plural(len(pages), "page", "pages"), name)
-	writeList(diag, "the archive has no page for these submissions, because their students are not certain:", omitted)
+	say(diag, "wrote %s of feedback to %s", plain.Plural(len(pages), "page", "pages"), name)
 	return nil
 }
 

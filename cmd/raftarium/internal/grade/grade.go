@@ -54,6 +54,8 @@ type Options struct {
 	// Ended is called with each process that ran the tests of an exercise, from several goroutines.
 	// It may be nil.
 	Ended func(submission, exercise string, p *os.ProcessState)
+
+	book *gradebook.Book // decides whose name a file of Canvas has; it may be nil
 }
 
 // Submission is the result of one submission.
@@ -74,6 +76,7 @@ type Submission struct {
 	student            gradebook.Owner // zero unless the submission comes from a course platform
 	unusableForStudent string          // replaces Unusable in the feedback, or is ""
 	redactor           redactor        // for the texts of the feedback
+	copyWarnings       []string        // those of Warnings that are about a second copy
 }
 
 // Exercise is the result of one exercise.
@@ -85,6 +88,8 @@ type Exercise struct {
 	NotGraded int `json:"not_graded,omitempty"`
 	// Reason is the common reason if all tests failed for the same one, such as a compile error.
 	Reason string `json:"reason,omitempty"`
+
+	isUntouched bool // the submission lacks the exercise, or has only its skeleton
 }
 
 // summed returns the sum of an exercise's tests.
@@ -107,8 +112,8 @@ type Test struct {
 	Exercise string `json:"exercise"`
 	lab.Result
 
-	repeat      *repeat // nil if the student cannot repeat the failure
-	graderFault bool    // Reason is a problem of this computer
+	repeat     *repeat // nil if the student cannot repeat the failure
+	forStudent string  // replaces Reason in the feedback, or is ""
 }
 
 // builder builds the programs of submissions.
@@ -151,16 +156,17 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 		exercises = slices.DeleteFunc(exercises, func(e lab.Exercise) bool { return !slices.Contains(o.Exercises, e.Name) })
 	}
 	b := newBuilder(source, temp)
-	paths, names, err := submissionsOf(o.Dirs)
+	d := &download{book: o.book}
+	paths, names, err := d.submissions(o.Dirs)
 	if err != nil {
 		return nil, err
 	}
 
 	all := make([]Submission, len(paths))
-	opener := b.newOpener(o.Exercises)
+	opener := b.newOpener(o.Exercises, d)
 	var tasks []task
 	for i, path := range paths {
-		all[i] = Submission{Name: names[i], Exercises: []Exercise{}, Tests: []Test{}, student: identify(path)}
+		all[i] = Submission{Name: names[i], Exercises: []Exercise{}, Tests: []Test{}, student: d.identify(path)}
 		all[i].redactor = newRedactor(path, o.Seeds, b.root, temp, o.Scenarios)
 		switch found := opener.open(ctx, path); {
 		case found.unusable != "":
@@ -173,8 +179,12 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 				tasks = append(tasks, task{submission: &all[i], path: path, dir: found.lab, name: name})
 			}
 		default:
+			t := task{submission: &all[i], path: path, dir: found.exercises, stray: found.stray, otherUpload: d.otherUpload(path)}
+			t.hasUncertainFiles = isGoFile(path) && all[i].student.Doubt != ""
 			for e := range exercises {
-				tasks = append(tasks, task{submission: &all[i], path: path, dir: found.exercises, stray: found.stray, name: exercises[e].Name, exercise: &exercises[e]})
+				t.name = exercises[e].Name
+				t.exercise = &exercises[e]
+				tasks = append(tasks, t)
 			}
 		}
 	}
@@ -204,11 +214,16 @@ type task struct {
 	name       string
 	exercise   *lab.Exercise // nil for a tree of the MIT labs
 
-	results   []lab.Result
-	failure   error    // the fault of this machine that has prevented all tests, or nil
-	notJudged []string // the tests of misplaced files, and those of a lab at a limit or with unsupported code
-	warnings  []string
-	repeats   map[string]*repeat // by the name of the test
+	otherUpload       string // see [download.otherUpload]
+	hasUncertainFiles bool   // the submission is loose Go files whose names do not show their owner
+
+	results     []lab.Result
+	failure     error    // the fault of this machine that has prevented all tests, or nil
+	notJudged   []string // the tests of misplaced files, and those of a lab at a limit or with unsupported code
+	warnings    []string
+	repeats     map[string]*repeat // by the name of the test
+	forStudent  string             // replaces the reason of all results in the feedback, or is ""
+	isUntouched bool               // see [Exercise]
 }
 
 // gradeAll grades the tasks, several at once.
@@ -274,9 +289,17 @@ func (s *Submission) add(t *task) {
 			s.Warnings = append(s.Warnings, w)
 		}
 	}
+	if t.exercise != nil { // the warnings of a lab are about its code
+		s.copyWarnings = append(s.copyWarnings, t.warnings...)
+	}
+
 	e := summed(t.name, t.results)
+	e.isUntouched = t.isUntouched
 	for _, res := range t.results {
-		test := Test{Exercise: t.name, Result: res, repeat: t.repeats[res.Name], graderFault: t.failure != nil}
+		test := Test{Exercise: t.name, Result: res, repeat: t.repeats[res.Name], forStudent: t.forStudent}
+		if t.failure != nil {
+			test.forStudent = graderFault
+		}
 		if t.failure != nil || slices.Contains(t.notJudged, res.Name) {
 			test.NotGraded = res.Of
 		}
@@ -341,10 +364,7 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 		return nil, err
 	}
 	if why != "" {
-		if advice := t.doubt(why); advice != "" {
-			return t.notGradedFor(advice), nil
-		}
-		return e.Unplayed(why), nil
+		return b.notBuilt(t, why), nil
 	}
 	defer os.Remove(program)
 	sources, err := lab.BuiltFiles(filepath.Join(dir, e.Name))
@@ -411,6 +431,19 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 	}
 	unsaved := lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results)
 	return results, errors.Join(noPictures, noRepeats, unsaved)
+}
+
+// notBuilt returns the results of an exercise whose files have the fault why.
+func (b *builder) notBuilt(t *task, why string) []lab.Result {
+	if advice := t.doubt(why); advice != "" {
+		return t.notGradedFor(advice)
+	}
+	if reason := b.editedSkeleton(why, t.name); reason != "" {
+		t.forStudent = "your files are the same as those in your teacher's copy of the exercise"
+		return t.exercise.Unplayed(reason)
+	}
+	t.isUntouched = why == unchanged || why == nothingIn(t.name)
+	return t.exercise.Unplayed(why)
 }
 
 // buildTime is the time limit of the go command for one program.

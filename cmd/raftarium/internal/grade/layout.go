@@ -24,9 +24,13 @@ type layout struct {
 	lab       string // the folder with a tree of the MIT labs, which may be broken
 	unusable  string // the reason why it has nothing to grade, as the rest of a sentence about it
 	stray     string // the name of a file with a solution outside the folders of the exercises
-	// forStudent replaces unusable in the feedback, if that names a file of another student.
+	// forStudent replaces unusable in the feedback, if that has advice for the teacher, or names a file of
+	// another student.
 	forStudent string
 }
+
+// nameEach is the advice for a submission with several copies of the work.
+const nameEach = ": name each as a submission of its own"
 
 // findLayout looks for the exercises in a folder, such as a clone of the handout, or for a lab. If
 // it finds neither, it returns the zero layout.
@@ -43,7 +47,7 @@ func findLayout(dir string) layout {
 	case 1:
 		return unwrapped(filepath.Join(dir, filepath.FromSlash(found[0])))
 	default:
-		return unusable("has exercises in %d folders, such as %q and %q: name each as a submission of its own", len(found), found[0], found[1])
+		return unusable("has exercises in %d folders, such as %q and %q", len(found), found[0], found[1]).withAdvice(nameEach)
 	}
 }
 
@@ -110,21 +114,23 @@ func firstArchive(dir string) string {
 	return ""
 }
 
-// advice returns the rest of a sentence that says how a submission without exercises may get some, or "".
-func advice(dir string) string {
+// advice returns the rest of a sentence about a submission without exercises, or "". The teacher learns how
+// to grade it, and the student what was wrong.
+func advice(dir string) (forTeacher, forStudent string) {
 	if rename := renaming(dir); rename != "" {
-		return "; " + rename
+		return "; " + rename, "; the name of a folder has the wrong letter case"
 	}
 	if name := firstArchive(dir); name != "" {
-		return fmt.Sprintf("; unpack the archive %q", name)
+		return fmt.Sprintf("; unpack the archive %q", name), fmt.Sprintf("; the grader cannot open the archive %q", name)
 	}
 	switch folders := looseFolders(dir); len(folders) {
 	case 0:
-		return ""
+		return "", ""
 	case 1:
-		return "; " + nameTheExercise
+		return "; " + nameTheExercise, ""
 	default:
-		return fmt.Sprintf("; it has Go files in %d other folders, such as %q and %q", len(folders), folders[0], folders[1])
+		found := fmt.Sprintf("; it has Go files in %d other folders, such as %q and %q", len(folders), folders[0], folders[1])
+		return found, found
 	}
 }
 

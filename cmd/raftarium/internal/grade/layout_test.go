@@ -61,7 +61,8 @@ func TestAFolderWithAnArchiveGetsAdvice(t *testing.T) {
 func TestAFolderInOtherLetterCaseIsNamed(t *testing.T) {
 	for _, folder := range []string{"01-Election", "tests/exercises/01-ELECTION"} {
 		dir := tree(t, "alice", folder)
-		if got, want := advice(dir), `; rename "`+folder+`" to 01-election`; got != want {
+		want := `; rename "` + folder + `" to 01-election`
+		if got, _ := advice(dir); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

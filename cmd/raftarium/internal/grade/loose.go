@@ -46,7 +46,7 @@ const nameTheExercise = "to grade its Go files, name their one exercise with --e
 func (o opener) copyLoose(files []looseFile) layout {
 	switch {
 	case o.exercise == "":
-		return unusable("has no folder of an exercise; %s", nameTheExercise)
+		return unusable("has no folder of an exercise").withAdvice("; " + nameTheExercise)
 	case len(files) == 0:
 		return unusable("is in a folder that cannot be read")
 	case len(files) > maxFiles:

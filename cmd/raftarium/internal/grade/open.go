@@ -3,6 +3,7 @@ package grade
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -15,11 +16,12 @@ type opener struct {
 	temp string // the folder for unpacked and copied files, which the caller removes
 	// exercise is the exercise to which loose Go files belong, or "".
 	exercise string
+	download *download
 }
 
 // newOpener returns an opener for the exercises that the user has requested.
-func (b *builder) newOpener(requested []string) opener {
-	o := opener{root: b.root, temp: b.temp}
+func (b *builder) newOpener(requested []string, d *download) opener {
+	o := opener{root: b.root, temp: b.temp, download: d}
 	if len(requested) == 1 && isExercise(requested[0]) {
 		o.exercise = requested[0]
 	}
@@ -28,6 +30,13 @@ func (b *builder) newOpener(requested []string) opener {
 
 func unusable(format string, args ...any) layout {
 	return layout{unusable: fmt.Sprintf(format, args...)}
+}
+
+// withAdvice continues the reason of an unusable layout with a text that only the teacher gets.
+func (l layout) withAdvice(text string) layout {
+	l.forStudent = cmp.Or(l.forStudent, l.unusable)
+	l.unusable += text
+	return l
 }
 
 // open returns the layout of a submission, which is a folder, a zip file or a Go file. If it could
@@ -48,7 +57,7 @@ func (o opener) open(ctx context.Context, name string) layout {
 	case isGoFile(name):
 		return o.openGoFile(name)
 	case isArchive(name):
-		return unusable("is an archive, but not a zip file: unpack it")
+		return unusable("is an archive, but not a zip file").withAdvice(": unpack it")
 	}
 	return unusable("is not a folder, a zip file or a Go file")
 }
@@ -62,9 +71,9 @@ func (o opener) openFolder(ctx context.Context, dir string) layout {
 	case found != (layout{}) && !foreignLab:
 		return found
 	case len(archives) > 1:
-		return unusable("has %d archives, such as %q and %q: name each as a submission of its own", len(archives), archives[0], archives[1])
+		return unusable("has %d archives, such as %q and %q", len(archives), archives[0], archives[1]).withAdvice(nameEach)
 	case len(archives) == 1 && len(loose) > 0 && o.exercise != "":
-		return unusable("has both Go files and the archive %q: keep only one of them", archives[0])
+		return unusable("has both Go files and the archive %q", archives[0]).withAdvice(": keep only one of them")
 	case len(archives) == 0 || !isZip(archives[0]):
 		return o.openLoose(dir)
 	}
@@ -74,7 +83,8 @@ func (o opener) openFolder(ctx context.Context, dir string) layout {
 	}
 	found = o.openZip(ctx, name)
 	if found.unusable != "" {
-		return unusable("has the archive %q, which %s", archives[0], found.unusable)
+		start := fmt.Sprintf("has the archive %q, which ", archives[0])
+		return layout{unusable: start + found.unusable, forStudent: start + cmp.Or(found.forStudent, found.unusable)}
 	}
 	return found
 }
@@ -89,6 +99,9 @@ func (o opener) openZip(ctx context.Context, name string) layout {
 	var found layout
 	if err := unzip(ctx, name, dir); err != nil {
 		found = unusable("%v", err)
+		if errors.Is(err, errOnlyDeflate) {
+			found = found.withAdvice(": unpack it with another program")
+		}
 	} else {
 		found = findLayout(dir)
 		if found.exercises != "" {
@@ -117,22 +130,32 @@ func (o opener) openZip(ctx context.Context, name string) layout {
 func (o opener) openLoose(dir string) layout {
 	folders := looseFolders(dir)
 	if len(folders) != 1 || o.exercise == "" || renaming(dir) != "" {
-		if o.exercise != "" {
-			return unusable("has no folder %s%s", o.exercise, cmp.Or(advice(dir), ", and no Go files except main.go and tests, which do not count"))
-		}
-		names := exerciseNames()
-		return unusable("has none of the folders %s to %s, and no labrpc of the MIT labs%s", names[0], names[len(names)-1], advice(dir))
+		return o.withoutExercises(dir)
 	}
 	return o.copyLoose(looseFiles(filepath.Join(dir, filepath.FromSlash(folders[0]))))
 }
 
+// withoutExercises returns the unusable layout of a folder in which no exercise was found.
+func (o opener) withoutExercises(dir string) layout {
+	names := exerciseNames()
+	problem := fmt.Sprintf("has none of the folders %s to %s, and no labrpc of the MIT labs", names[0], names[len(names)-1])
+	forTeacher, forStudent := advice(dir)
+	if o.exercise != "" {
+		problem = "has no folder " + o.exercise
+		if forTeacher == "" {
+			problem += ", and no Go files except main.go and tests, which do not count"
+		}
+	}
+	return layout{unusable: problem + forTeacher, forStudent: problem + forStudent}
+}
+
 func (o opener) openGoFile(name string) layout {
 	dir := filepath.Dir(name)
-	if student, _ := splitPlatformName(filepath.Base(name)); student != "" {
-		return o.copyLoose(platformFiles(dir, student))
+	if student, _ := o.download.split(name); student != "" {
+		return o.copyLoose(o.download.goFiles(absolute(dir), student))
 	}
 	for _, other := range looseFiles(dir) {
-		student, _ := splitPlatformName(other.name)
+		student, _ := o.download.split(other.path)
 		if student == "" && other.name != filepath.Base(name) {
 			found := unusable("may belong together with %q: put the Go files of each student into a folder, and name that", other.name)
 			found.forStudent = "is a single Go file, and the grader cannot tell which other files belong to it"

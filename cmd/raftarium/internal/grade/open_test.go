@@ -87,14 +87,14 @@ func open(t *testing.T, name string, exercises ...string) layout {
 		t.Fatal(err)
 	}
 	b := newBuilder(source, t.TempDir())
-	return b.newOpener(exercises).open(t.Context(), name)
+	return b.newOpener(exercises, new(download)).open(t.Context(), name)
 }
 
 // graded returns the names of the files that would be built for an exercise, or else the reason.
 func graded(t *testing.T, found layout, exercise string) string {
 	t.Helper()
 	if found.exercises == "" {
-		return fmt.Sprintf("%+v", found)
+		return found.unusable
 	}
 	if advice := misplaced(found.exercises, exercise); advice != "" {
 		return advice
@@ -289,7 +289,7 @@ func TestADownloadHasOneSubmissionForEachStudent(t *testing.T) {
 		"fox_106_2010_report.pdf", "fox_106_2011_work.rar",
 	)
 	write(t, filepath.Join(dir, "diaz_LATE_104_2012_work.zip"), zipped(t, "node.go"))
-	paths, names, err := submissionsOf(expandPatterns([]string{filepath.Join(dir, "*")}))
+	paths, names, err := new(download).submissions(expandPatterns([]string{filepath.Join(dir, "*")}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -300,12 +300,12 @@ func TestADownloadHasOneSubmissionForEachStudent(t *testing.T) {
 	want := []string{
 		"Ann Lee_101_assignsubmission_file: node.go",
 		"Bo Ek_102_assignsubmission_file: log.go node.go",
-		"Cy Wu_107_assignsubmission_onlinetext_a.png: {exercises: lab: unusable:is not a folder, a zip file or a Go file stray: forStudent:}",
+		"Cy Wu_107_assignsubmission_onlinetext_a.png: is not a folder, a zip file or a Go file",
 		"cole_1030: part-1.go part-2.go",
 		"cole_103: log.go node.go",
 		"diaz_LATE_104_2012_work.zip: node.go",
-		"eng_105: {exercises: lab: unusable:is not a folder, a zip file or a Go file stray: forStudent:}",
-		"fox_106_2011_work.rar: {exercises: lab: unusable:is an archive, but not a zip file: unpack it stray: forStudent:}",
+		"eng_105: is not a folder, a zip file or a Go file",
+		"fox_106_2011_work.rar: is an archive, but not a zip file: unpack it",
 		"van_dam_108: log.go node.go",
 	}
 	if !slices.Equal(got, want) {

@@ -17,26 +17,52 @@ import (
 
 // roster is the table of --gradebook, with the students of each submission.
 type roster struct {
-	book    *gradebook.Book
-	matches []gradebook.Match // in the order of the submissions
+	book     *gradebook.Book
+	matches  []gradebook.Match // in the order of the submissions
+	warnings []string          // about the upload
+
+	// fill sets the other fields.
+	grades    int      // the number of filled cells
+	possible  int      // the points that give the maximum grade
+	replaced  []string // the students who had a grade before, each with both grades
+	protected []string // the students whose cell must not change, each with the reason
 }
 
-// readRoster reads a platform's table, and matches the submissions with it.
-func readRoster(name string, columns gradebook.Columns, owners []gradebook.Owner) (*roster, error) {
+// readRoster reads a platform's table, and matches the submissions among the arguments with it.
+func readRoster(name string, columns gradebook.Columns, args []string) (*roster, error) {
 	f, err := os.Open(name)
 	if err != nil {
 		return nil, err
 	}
 	defer f.Close()
 
-	r := new(roster)
-	if r.book, err = gradebook.Read(f, columns); err == nil {
-		r.matches, err = r.book.Match(owners)
+	book, err := gradebook.Read(f, columns)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", script.Visible(name), err)
 	}
+	r, err := newRoster(book, ownersOf(args, book))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", script.Visible(name), err)
 	}
 	return r, nil
+}
+
+func newRoster(book *gradebook.Book, owners []gradebook.Owner) (*roster, error) {
+	matches, err := book.Match(owners)
+	if err != nil {
+		return nil, err
+	}
+	return &roster{book: book, matches: matches, warnings: slices.Clone(book.Warnings)}, nil
+}
+
+// ownersOf returns the owner of each submission among the arguments. book may be nil.
+func ownersOf(args []string, book *gradebook.Book) (owners []gradebook.Owner) {
+	d := download{book: book}
+	paths, _, _ := d.submissions(args) // checkSubmissions has reported the error
+	for _, path := range paths {
+		owners = append(owners, d.identify(path))
+	}
+	return owners
 }
 
 // gradedName returns the name of the filled table: sheet-graded.csv for sheet.csv.
@@ -44,57 +70,41 @@ func gradedName(table string) string {
 	return strings.TrimSuffix(table, filepath.Ext(table)) + "-graded.csv"
 }
 
-// filling describes the changes of a table.
-type filling struct {
-	grades   int      // the number of filled cells
-	replaced []string // the students who had a grade before, each with both grades
-	possible int      // the points that give the maximum grade
-	skipped  []string // the submissions and students without a grade, each with the reason
-}
-
 // fill enters the grades into the table. requested has the exercises of --exercise.
-func (r *roster) fill(all []Submission, requested []string) (filling, error) {
-	var f filling
+func (r *roster) fill(all []Submission, requested []string) error {
 	for i, match := range r.matches {
 		s := &all[i]
-		if match.Doubt != "" {
-			f.skipped = append(f.skipped, fmt.Sprintf("%q, %s: %s", s.Name, s.Score(), match.Doubt))
-			continue
-		}
-		if reason := s.whyNoGrade(requested); reason != "" {
-			for _, student := range match.Students {
-				f.skipped = append(f.skipped, fmt.Sprintf("%v: %s", student, script.Visible(reason)))
-			}
+		if match.Doubt != "" || s.whyNoGrade(requested) != "" {
 			continue
 		}
 
 		// With a scale for each submission, a student who has solved less could get the same grade.
-		if f.possible != 0 && s.Of != f.possible {
-			return f, fmt.Errorf("found submissions with %d and with %d possible points, but the table needs one scale: select the exercises with --exercise", f.possible, s.Of)
+		if r.possible != 0 && s.Of != r.possible {
+			return fmt.Errorf("found submissions with %d and with %d possible points, but the table needs one scale: select the exercises with --exercise", r.possible, s.Of)
 		}
-		f.possible = s.Of
+		r.possible = s.Of
 		for _, student := range match.Students {
-			r.enter(student, s, &f)
+			r.enter(student, s)
 		}
 	}
-	return f, nil
+	return nil
 }
 
-func (r *roster) enter(student *gradebook.Student, s *Submission, f *filling) {
+func (r *roster) enter(student *gradebook.Student, s *Submission) {
 	before := r.book.Grade(student)
 	if r.book.IsExempt(student) {
-		f.skipped = append(f.skipped, fmt.Sprintf("%v, %s: the cell says %q", student, s.Score(), before))
+		r.protected = append(r.protected, fmt.Sprintf("%v, %s: the cell says %q", student, s.Score(), before))
 		return
 	}
 	if student.IsLocked {
-		f.skipped = append(f.skipped, fmt.Sprintf("%v, %s: the table says that the grade cannot be changed", student, s.Score()))
+		r.protected = append(r.protected, fmt.Sprintf("%v, %s: the table says that the grade cannot be changed", student, s.Score()))
 		return
 	}
 
 	r.book.SetGrade(student, s.Points, s.Of)
-	f.grades++
+	r.grades++
 	if before != "" {
-		f.replaced = append(f.replaced, fmt.Sprintf("%v: %s becomes %s", student, script.Visible(before), r.book.Grade(student)))
+		r.replaced = append(r.replaced, fmt.Sprintf("%v: %s becomes %s", student, script.Visible(before), r.book.Grade(student)))
 	}
 }
 
@@ -111,32 +121,34 @@ func (s *Submission) whyNoGrade(requested []string) string {
 	return ""
 }
 
-// save fills the table and writes it to a file. It then lists the students who have got no grade.
+// save fills the table, writes it to a file, and says so.
 func (r *roster) save(name string, all []Submission, requested []string, diag io.Writer) error {
-	f, err := r.fill(all, requested)
+	err := r.fill(all, requested)
 	if err == nil {
-		err = keepEarlierTable(name, diag)
+		err = r.keepEarlierTable(name, diag)
 	}
 	if err == nil {
 		err = writeFile(name, r.book.Write)
 	}
 	if err != nil {
+		r.replaced = nil
 		return fmt.Errorf("--gradebook: %w", err)
 	}
 
-	fmt.Fprintf(diag, "wrote %s for %s to %s, in the column %q\n", plain.Plural(f.grades, "grade", "grades"), r.book.Platform, name, r.book.Column)
-	if f.grades > 0 && float64(f.possible) != r.book.Maximum {
-		fmt.Fprintf(diag, "the grades are scaled: %s give the table's maximum of %v\n", inPoints(f.possible), r.book.Maximum)
+	say(diag, "wrote %s for %s to %s, in the column %q", plain.Plural(r.grades, "grade", "grades"), r.book.Platform, name, r.book.Column)
+	if r.grades > 0 && float64(r.possible) != r.book.Maximum {
+		say(diag, "the grades are scaled: %s give the table's maximum of %v", inPoints(r.possible), r.book.Maximum)
 	}
-	writeList(diag, "these already had a grade, which is replaced:", f.replaced)
-	writeList(diag, "these got no grade in the table, so look at them yourself:", f.skipped)
-	writeList(diag, "these students have no submission, or only a doubtful one, so their cells are unchanged:", r.withoutSubmission())
 	return nil
 }
 
+// secondUpload is the warning for a table of Moodle that was graded before.
+const secondUpload = "Moodle skips a row that was graded there after the table's download.\n" +
+	`If you have uploaded the earlier grades, tick "Allow updating records that have been modified more recently".`
+
 // keepEarlierTable gives the table of an earlier grading a free name, because the teacher may have entered grades
 // into it by hand.
-func keepEarlierTable(name string, diag io.Writer) error {
+func (r *roster) keepEarlierTable(name string, diag io.Writer) error {
 	if _, err := os.Stat(name); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -148,47 +160,31 @@ func keepEarlierTable(name string, diag io.Writer) error {
 		if err := os.Rename(name, kept); err != nil {
 			return err
 		}
-		fmt.Fprintf(diag, "renamed the earlier %s to %s\n", name, kept)
-		return nil
-	}
-}
 
-// withoutSubmission returns the students who are in no match.
-func (r *roster) withoutSubmission() (students []string) {
-	for _, student := range r.book.Students {
-		if !slices.ContainsFunc(r.matches, func(m gradebook.Match) bool { return slices.Contains(m.Students, student) }) {
-			students = append(students, student.String())
+		say(diag, "renamed the earlier %s to %s", name, kept)
+		if r.book.Platform == gradebook.Moodle {
+			r.warnings = append(r.warnings, secondUpload)
 		}
-	}
-	return students
-}
-
-func writeList(w io.Writer, heading string, items []string) {
-	if len(items) > 0 {
-		fmt.Fprintf(w, "%s\n  %s\n", heading, strings.Join(items, "\n  "))
+		return nil
 	}
 }
 
 // prepareUpload reads the table of --gradebook, and checks that the archive of --feedback can be
 // written. It runs before the grading, because a class takes long.
 func (o *commandOptions) prepareUpload() error {
-	paths, _, _ := submissionsOf(o.Dirs) // checkSubmissions has reported the error
-	var owners []gradebook.Owner
-	for _, path := range paths {
-		owners = append(owners, identify(path))
-	}
-
 	if o.gradebook != "" {
 		var err error
-		if o.roster, err = readRoster(o.gradebook, o.columns, owners); err != nil {
+		if o.roster, err = readRoster(o.gradebook, o.columns, o.Dirs); err != nil {
 			return fmt.Errorf("--gradebook: %w", err)
 		}
+		o.book = o.roster.book
 		return nil
 	}
 	if o.columns != (gradebook.Columns{}) {
 		return errors.New("--grade-column and --group-column need the table, as in --gradebook sheet.csv")
 	}
 
+	owners := ownersOf(o.Dirs, nil)
 	isFrom := func(p gradebook.Platform) bool {
 		return slices.ContainsFunc(owners, func(owner gradebook.Owner) bool { return owner.Platform == p })
 	}

@@ -10,9 +10,47 @@ import (
 	"strings"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
 	"raftarium/tests/exercises/lab"
 )
+
+// identify returns the owner of a name that is alone in its folder.
+func identify(path string) gradebook.Owner {
+	if owner := gradebook.MoodleOwner(path); owner.Platform != "" {
+		return owner
+	}
+	name := filepath.Base(path)
+	return gradebook.CanvasOwners([]string{name}, nil)[name]
+}
+
+// rosterOf matches submissions that have no files with a table.
+func rosterOf(t rapid.TB, table string, columns gradebook.Columns, all ...Submission) *roster {
+	t.Helper()
+	var owners []gradebook.Owner
+	for _, s := range all {
+		owners = append(owners, s.student)
+	}
+	book, err := gradebook.Read(strings.NewReader(table), columns)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := newRoster(book, owners)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+func sampleTable(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("gradebook", "testdata", name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
 
 // scored returns a submission of exercise 1 with some of 30 points.
 func scored(name string, points int) Submission {
@@ -24,25 +62,19 @@ func scored(name string, points int) Submission {
 // upload returns the two files for a platform, and the messages. The pages have their names in the archive.
 func upload(t *testing.T, sample string, columns gradebook.Columns, all ...Submission) (table string, pages map[string]string, said string) {
 	t.Helper()
-	var owners []gradebook.Owner
-	for _, s := range all {
-		owners = append(owners, s.student)
-	}
-	r, err := readRoster(filepath.Join("gradebook", "testdata", sample), columns, owners)
-	if err != nil {
-		t.Fatal(err)
-	}
+	r := rosterOf(t, sampleTable(t, sample), columns, all...)
 
 	var diag strings.Builder
 	tableFile := filepath.Join(t.TempDir(), "graded.csv")
 	archiveFile := filepath.Join(t.TempDir(), "feedback.zip")
 	saved := errors.Join(saveFeedbackArchive(archiveFile, all, r, &diag), r.save(tableFile, all, []string{election}, &diag))
+	secondLook{all: all, requested: []string{election}, roster: r, hasArchive: true}.write(&diag)
 	text, tableErr := os.ReadFile(tableFile)
 	archive, archiveErr := os.ReadFile(archiveFile)
 	if err := errors.Join(saved, tableErr, archiveErr); err != nil {
 		t.Fatal(err)
 	}
-	return string(text), unzipped(t, string(archive)), diag.String()
+	return string(text), unzipped(t, string(archive)), oneLine(diag.String())
 }
 
 func unzipped(t *testing.T, archive string) map[string]string {
@@ -101,7 +133,7 @@ func TestOnlyFinalAndCertainGradesGoToMoodle(t *testing.T) {
 	expectParts(t, said, []string{
 		"wrote 3 grades", "30 points give the table's maximum of 100", `"Bo Ross" (106): 27.50 becomes 100`,
 		`"Team A_103` + file + `", 30 of 30 points: the number 103 belongs to`, `"Pat O'Neil" (104): 2 points could not be graded`,
-		`"Kim van_Dam" (105): The submission is for other exercises`, "unchanged:\n  \"José Müller\" (103)\n",
+		`"Kim van_Dam" (105): The submission is for other exercises`, `given submissions: "José Müller" (103)`,
 	}, nil)
 }
 
@@ -147,11 +179,8 @@ func TestALockedGradeAndAnEarlierTableStay(t *testing.T) {
 	}
 
 	s := scored("Ann Lee_101_assignsubmission_file", 0)
-	r, err := readRoster(path("sheet.csv"), gradebook.Columns{}, []gradebook.Owner{s.student})
-	if err == nil {
-		err = r.save(path("sheet-graded.csv"), []Submission{s}, nil, io.Discard)
-	}
-	if err != nil {
+	r := rosterOf(t, earlier["sheet.csv"], gradebook.Columns{}, s)
+	if err := r.save(path("sheet-graded.csv"), []Submission{s}, nil, io.Discard); err != nil {
 		t.Fatal(err)
 	}
 	for name, want := range map[string]string{
@@ -166,11 +195,8 @@ func TestALockedGradeAndAnEarlierTableStay(t *testing.T) {
 func TestOneTableHasOneScale(t *testing.T) {
 	all := []Submission{scored("Ann Lee_101_assignsubmission_file", 30), scored("Ann Lee_102_assignsubmission_file", 30)}
 	all[1].Of = 60
-	r, err := readRoster("gradebook/testdata/moodle.csv", gradebook.Columns{}, []gradebook.Owner{all[0].student, all[1].student})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := r.fill(all, nil); err == nil || !strings.Contains(err.Error(), "30 and with 60") {
+	r := rosterOf(t, sampleTable(t, "moodle.csv"), gradebook.Columns{}, all...)
+	if err := r.fill(all, nil); err == nil || !strings.Contains(err.Error(), "30 and with 60") {
 		t.Errorf("got the error %v, want one about the two scales", err)
 	}
 }

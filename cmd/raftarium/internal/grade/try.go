@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -56,7 +57,7 @@ func try(ctx context.Context, submission, exercise string, args []string) error 
 	}
 	defer os.RemoveAll(temp)
 	b := newBuilder(source, temp)
-	found := b.newOpener([]string{exercise}).open(ctx, submission)
+	found := b.newOpener([]string{exercise}, new(download)).open(ctx, submission)
 	switch {
 	case found.unusable != "":
 		return bare.Misuse(fmt.Errorf("the submission %q %s", submission, found.unusable))
@@ -72,7 +73,7 @@ func try(ctx context.Context, submission, exercise string, args []string) error 
 		return err
 	}
 	if why != "" {
-		return fmt.Errorf("%s of %s: %s", exercise, submission, why)
+		return fmt.Errorf("%s of %s: %s", exercise, submission, cmp.Or(b.editedSkeleton(why, exercise), why))
 	}
 	if err := b.share(submission, folder, exercise); err != nil {
 		return err

@@ -36,6 +36,9 @@ var (
 	errTooLarge = fmt.Errorf("unpacks to more than %d MB, which is the limit", maxUnpacked>>20)
 )
 
+// errOnlyDeflate ends the error for another compression method.
+var errOnlyDeflate = errors.New("only Deflate is supported")
+
 // zipEntry is a file or a folder to unpack.
 type zipEntry struct {
 	file   *zip.File
@@ -198,7 +201,7 @@ func (e zipEntry) check() error {
 	case e.file.Flags&encryptedFlag != 0:
 		return errors.New("needs a password")
 	case e.file.Method != zip.Store && e.file.Method != zip.Deflate:
-		return fmt.Errorf("uses the compression method %d, but only Deflate is supported: unpack it with another program", e.file.Method)
+		return fmt.Errorf("uses the compression method %d, but %w", e.file.Method, errOnlyDeflate)
 	}
 	return nil
 }

@@ -18,6 +18,9 @@ const canvasMaximum = "Points Possible"
 // assignmentHeading matches a heading such as "Election (2041)". Its group is the title.
 var assignmentHeading = regexp.MustCompile(`^(.*) \(\d+\)\s*$`)
 
+// ignoredHeading matches the words by which Canvas's import takes a column for one of its own totals.
+var ignoredHeading = regexp.MustCompile(`(Current|Final) (Score|Points|Grade)|Override (Score|Grade)`)
+
 func isCanvasHeader(cells []string) bool {
 	return slices.ContainsFunc(canvasHeadings, func(start []string) bool {
 		return len(cells) > len(start) && slices.Equal(cells[:len(start)], start)
@@ -54,6 +57,10 @@ func readCanvas(t *table, named Columns) (*Book, error) {
 	b.Column = t.header[b.gradeColumn]
 	if b.Maximum, err = t.readMaximum(maxima, b.gradeColumn); err != nil {
 		return nil, err
+	}
+	if words := ignoredHeading.FindString(b.Column); words != "" {
+		b.Warnings = append(b.Warnings, fmt.Sprintf("Canvas's import ignores a column with %q in its heading.\n"+
+			"Rename the assignment in Canvas, export the gradebook, and grade again.", words))
 	}
 	return b, nil
 }

@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"cmp"
 	"encoding/csv"
 	"fmt"
 	"maps"
@@ -190,17 +191,35 @@ func download(t *rapid.T, class []person, name func(person) string) (all []submi
 	return rapid.Permutation(all).Draw(t, "order")
 }
 
-// fill returns the filled table, and the match of each submission. err is that of Match.
-func fill(t *rapid.T, file string, named Columns, all []submission) (filled string, matches []Match, err error) {
-	b, err := Read(strings.NewReader(file), named)
+func namesOf(all []submission) (names []string) {
+	for _, s := range all {
+		names = append(names, s.name)
+	}
+	return names
+}
+
+// ownersOf returns the owners of the names in one folder. b may be nil.
+func ownersOf(b *Book, names ...string) (owners []Owner) {
+	canvas := CanvasOwners(names, b)
+	for _, name := range names {
+		owners = append(owners, cmp.Or(MoodleOwner(name), canvas[name]))
+	}
+	return owners
+}
+
+func readBook(t rapid.TB, table string, named Columns) *Book {
+	t.Helper()
+	b, err := Read(strings.NewReader(table), named)
 	if err != nil {
 		t.Fatal(err)
 	}
-	var owners []Owner
-	for _, s := range all {
-		owners = append(owners, OwnerOf("download/"+s.name))
-	}
-	matches, err = b.Match(owners)
+	return b
+}
+
+// fill returns the filled table, and the match of each submission. err is that of Match.
+func fill(t *rapid.T, file string, named Columns, all []submission) (filled string, matches []Match, err error) {
+	b := readBook(t, file, named)
+	matches, err = b.Match(ownersOf(b, namesOf(all)...))
 	for i, m := range matches {
 		for _, s := range m.Students {
 			b.SetGrade(s, all[i].team.points, possible)
@@ -281,15 +300,17 @@ func TestEachStudentInCanvasGetsTheirGradeAndPage(t *testing.T) {
 		all := download(t, class, func(p person) string { return canvasFile(p, rapid.SampledFrom([]string{"", "_LATE"}).Draw(t, "late")) })
 		rows := canvasExport(class, rapid.Bool().Draw(t, "separate names"))
 
-		filled, _, err := fill(t, saved(t, rows), Columns{}, all)
+		file := saved(t, rows)
+		filled, _, err := fill(t, file, Columns{}, all)
 		if err != nil {
 			t.Fatal(err)
 		}
 		expectGrades(t, importIntoCanvas(t, filled, assignment), class)
 		expectOtherCells(t, filled, rows, assignment)
 
-		for _, s := range all {
-			name := CanvasFeedbackName(OwnerOf(s.name)) + ".zip"
+		owners := ownersOf(readBook(t, file, Columns{}), namesOf(all)...)
+		for i, s := range all {
+			name := CanvasFeedbackName(owners[i]) + ".zip"
 			if user, upload := canvasRecipient(name); user != s.team.id || upload != "90"+s.team.id {
 				t.Fatalf("Canvas attaches %q to the upload %q of the user %q, want that of %q", name, upload, user, s.name)
 			}

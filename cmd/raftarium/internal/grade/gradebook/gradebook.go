@@ -35,10 +35,12 @@ type Book struct {
 	Column   string  // the heading of the grades
 	Maximum  float64 // the highest grade
 	Students []*Student
+	// Warnings has the reasons why the upload may go wrong. Each can have several lines.
+	Warnings []string
 
 	table       *table
 	gradeColumn int
-	hasGroups   bool // the download has one submission for each group
+	hasGroups   bool // the table has a column of groups
 }
 
 // Student is a student's row in a [Book].
@@ -47,6 +49,7 @@ type Student struct {
 	ID   string // digits: the participant's number in Moodle, or the user's ID in Canvas
 	// IsLocked means that Moodle would ignore a new grade. It is known only for a worksheet in English.
 	IsLocked bool
+	Status   Status // only in Moodle
 
 	row *row
 	// anonymousName replaces Name in Moodle's download of anonymous submissions, such as "Participant".
@@ -70,10 +73,19 @@ func Read(r io.Reader, named Columns) (*Book, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	read := readMoodle
 	if isCanvasHeader(t.header) {
-		return readCanvas(t, named)
+		read = readCanvas
 	}
-	return readMoodle(t, named)
+	b, err := read(t, named)
+	if err != nil {
+		return nil, t.withEncodingWarning(err)
+	}
+	if t.warning != "" {
+		b.Warnings = append(b.Warnings, t.warning)
+	}
+	return b, nil
 }
 
 // Grade returns the text in a student's cell for the grade.

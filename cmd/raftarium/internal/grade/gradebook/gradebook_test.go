@@ -57,7 +57,7 @@ func TestABadTableGetsAnErrorWithItsPlace(t *testing.T) {
 }
 
 func TestTheMaximumHasManyForms(t *testing.T) {
-	for text, want := range map[string]float64{"20": 20, "12,5": 12.5, "1,000.00": 1000, "1.000,00": 1000, "1\u00a0000,50": 1000.5, "7.50000": 7.5} {
+	for text, want := range map[string]float64{"20": 20, "12,5": 12.5, "1,000.00": 1000, "1.000,00": 1000, "1\u00a0000,50": 1000.5, "7.50000": 7.5, "2,000.000": 2000, "1,000,000": 1e6} {
 		table := "sep=;\nGrades\n\nStudent;ID;Section;Election (1);;\nPoints Possible;;;" + text + "\n;;;\n"
 		b, err := Read(strings.NewReader(table), Columns{})
 		if err != nil || b.Maximum != want {
@@ -86,7 +86,10 @@ func TestADoubtNamesItsReason(t *testing.T) {
 		{moodle, Columns{}, []string{"annlee_101_2002_work.zip"}, "it is from Canvas, but the table is from Moodle"},
 		{foreign, groups, []string{"Pats Ramp;D_101" + suffix}, `[["Ann Lee" (102) "Pat O'Neil" (104)] ]`},
 		{foreign, groups, []string{"Team Süd_7" + suffix, "Standard-Gruppe" + suffix}, "no number of a student or a group"},
-		{foreign, groups, []string{"Ann Lee_101" + suffix}, "the table is one of groups"},
+		{foreign, groups, []string{"Ann Lee_101" + suffix}, `[["Ann Lee" (101)] ]`},
+		{strings.ReplaceAll(foreign, "Team_Süd", "Ann Lee"), groups, []string{"Ann Lee_101" + suffix}, "both a student and a group"},
+		{strings.ReplaceAll(foreign, "Team_Süd", "Ann Lee"), groups, []string{"Pat ONeil_104" + suffix, "Ann Lee_9" + suffix}, "both a student and a group"},
+		{foreign, groups, []string{"Team Süd_7" + suffix, "José Müller_103" + suffix}, "has 2 submissions"},
 		{foreign, Columns{Grade: "Bewertung"}, []string{"Team Süd_101" + suffix}, "name their column with --group-column"},
 		{canvas, Columns{Grade: "Quiz"}, []string{"teama_101_2002_work.zip"}, "enter their grades by hand"},
 	} {
@@ -94,11 +97,7 @@ func TestADoubtNamesItsReason(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var owners []Owner
-		for _, file := range c.files {
-			owners = append(owners, OwnerOf(file))
-		}
-		matches, err := b.Match(owners)
+		matches, err := b.Match(ownersOf(b, c.files...))
 		got := fmt.Sprint(err)
 		if err == nil {
 			last := matches[len(matches)-1]

@@ -66,18 +66,22 @@ func readMoodle(t *table, named Columns) (*Book, error) {
 	}
 
 	submitted := b.findTimeOfSubmission()
+	status := b.findStatus(group)
 	for _, s := range b.Students {
 		s.submittedAt = s.row.text(submitted)
+		s.Status = readStatus(s.row.text(status), s.submittedAt)
 	}
 	return b, nil
 }
+
+func (b *Book) isInEnglish() bool { return b.table.column(moodleIdentifier) >= 0 }
 
 // findTimeOfSubmission returns the column with the times of the submissions, or -1. In all languages, it is
 // the first column after the maximum that has digits.
 func (b *Book) findTimeOfSubmission() int {
 	t := b.table
-	if i := t.column(moodleSubmitted); i >= 0 {
-		return i
+	if b.isInEnglish() {
+		return t.column(moodleSubmitted)
 	}
 	for i := b.gradeColumn + 2; i < len(t.header); i++ {
 		if slices.ContainsFunc(t.rows, func(r *row) bool { return strings.ContainsFunc(r.text(i), unicode.IsDigit) }) {
@@ -110,7 +114,6 @@ func (b *Book) findMoodleGrades(heading string) error {
 		if grade := r.text(b.gradeColumn); strings.ContainsFunc(grade, unicode.IsLetter) {
 			return fmt.Errorf("line %d, column %q: found %q, but the column of the grades has only numbers and empty cells", r.line, b.Column, grade)
 		}
-		r.cells[b.gradeColumn] = withDecimalPoint(r.cells[b.gradeColumn])
 
 		maximum, err := t.readMaximum(r, maximumColumn)
 		if err != nil {
@@ -120,6 +123,12 @@ func (b *Book) findMoodleGrades(heading string) error {
 			return fmt.Errorf("line %d, column %q: found the maximum %v, but the rows above have %v", r.line, t.header[maximumColumn], maximum, b.Maximum)
 		}
 		b.Maximum = maximum
+
+		grade, ok := forMoodle(r.cells[b.gradeColumn], readNumber(r.text(maximumColumn)))
+		if !ok {
+			return fmt.Errorf("line %d, column %q: found the grade %q, which may have decimals or thousands: write it like 1.5 or 1500", r.line, b.Column, grade)
+		}
+		r.cells[b.gradeColumn] = grade
 	}
 	return nil
 }

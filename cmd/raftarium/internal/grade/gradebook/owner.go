@@ -16,25 +16,28 @@ type Owner struct {
 	// the group, which may equal that of an unrelated student.
 	ID string
 
+	IsLate bool // Canvas has marked the name
+	// IsGroup means that the gradebook of Canvas has the number, and the name is like that of a group.
+	IsGroup bool
+	// Doubt is the reason why a name does not show its owner, or "". Name and ID are then empty.
+	Doubt string
+	// Prefix is the part of a name from Canvas that all files of one submission share, such as
+	// leeann_LATE_101. File is the name that the student gave the file.
+	Prefix, File string
+
 	upload string // Canvas's number of the uploaded file
 }
 
-// These patterns match the start of a name in a download.
-var (
-	moodleOwner = regexp.MustCompile(`(?s)^(.+?)_(\d+)_assignsubmission_`)  // Ann Lee_101_assignsubmission_file
-	canvasOwner = regexp.MustCompile(`^(.+?)(?:_LATE|_late)?_(\d+)_(\d+)_`) // leeann_LATE_101_2002_work.zip
-)
+// moodleOwner matches the start of a name such as Ann Lee_101_assignsubmission_file.
+var moodleOwner = regexp.MustCompile(`(?s)^(.+?)_(\d+)_assignsubmission_`)
 
-// OwnerOf returns the owner of a submission, or the zero Owner if its path has no name from a course
-// platform. Moodle's outermost name counts, because the student chooses the names within it.
-func OwnerOf(path string) Owner {
+// MoodleOwner returns the owner of a submission, or the zero Owner if its path has no name from Moodle.
+// The outermost name counts, because the student chooses the names within it.
+func MoodleOwner(path string) Owner {
 	for name := range strings.SplitSeq(filepath.ToSlash(path), "/") {
 		if m := moodleOwner.FindStringSubmatch(name); m != nil {
 			return Owner{Platform: Moodle, Name: m[1], ID: m[2]}
 		}
-	}
-	if m := canvasOwner.FindStringSubmatch(filepath.Base(path)); m != nil {
-		return Owner{Platform: Canvas, Name: m[1], ID: m[2], upload: m[3]}
 	}
 	return Owner{}
 }

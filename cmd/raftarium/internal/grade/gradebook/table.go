@@ -8,9 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
-
-	"golang.org/x/text/encoding/charmap"
 
 	"raftarium/netsim/cluster/script/plain"
 )
@@ -22,8 +19,9 @@ const (
 
 // table is a CSV file without its empty rows, and without the rows above its header.
 type table struct {
-	header []string
-	rows   []*row
+	header  []string
+	rows    []*row
+	warning string // of a guessed encoding, or ""
 }
 
 // row has one cell for each heading.
@@ -44,7 +42,7 @@ func readTable(r io.Reader, isHeader func(first, second []string) bool) (*table,
 	if len(data) > maxSize {
 		return nil, fmt.Errorf("found more than %d MB, which is too much for a table of grades", maxSize>>20)
 	}
-	text := decodeWindows1252(string(data))
+	text, guessed := decodeWindows1252(string(data))
 
 	for _, separator := range ",;\t" {
 		rows, err := readRows(text, separator)
@@ -55,22 +53,18 @@ func readTable(r io.Reader, isHeader func(first, second []string) bool) (*table,
 			if err != nil {
 				return nil, err
 			}
-			return newTable(rows[i].cells, rows[i+1:])
+			return newTable(rows[i].cells, rows[i+1:], guessed)
 		}
 	}
 	return nil, errNoHeader
 }
 
-// decodeWindows1252 decodes the lines that are not UTF-8.
-func decodeWindows1252(text string) string {
-	var decoded strings.Builder
-	for line := range strings.Lines(text) {
-		if !utf8.ValidString(line) {
-			line, _ = charmap.Windows1252.NewDecoder().String(line) // it has a character for each byte
-		}
-		decoded.WriteString(line)
+// withEncodingWarning adds the warning of a guessed encoding to an error, which garbled names may have caused.
+func (t *table) withEncodingWarning(err error) error {
+	if t.warning == "" {
+		return err
 	}
-	return decoded.String()
+	return fmt.Errorf("%w\n%s", err, t.warning)
 }
 
 // readRows returns the rows that are not empty, up to the first error.
@@ -96,7 +90,8 @@ func readRows(text string, separator rune) ([]*row, error) {
 }
 
 // newTable gives all rows the length of the header, because Moodle refuses a file in which they differ.
-func newTable(header []string, rows []*row) (*table, error) {
+// guessed has the characters whose encoding is a guess.
+func newTable(header []string, rows []*row, guessed map[rune]bool) (*table, error) {
 	header = withoutEmptyEnd(header)
 	for _, r := range rows {
 		if n := len(withoutEmptyEnd(r.cells)); n > len(header) {
@@ -106,7 +101,10 @@ func newTable(header []string, rows []*row) (*table, error) {
 		copy(cells, r.cells)
 		r.cells = cells
 	}
-	return &table{header: header, rows: rows}, nil
+
+	t := &table{header: header, rows: rows}
+	t.warning = t.encodingWarning(guessed)
+	return t, nil
 }
 
 func withoutEmptyEnd(cells []string) []string {

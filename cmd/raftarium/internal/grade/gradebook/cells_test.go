@@ -1,0 +1,132 @@
+package gradebook
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/japanese"
+	"golang.org/x/text/encoding/unicode"
+	"pgregory.net/rapid"
+)
+
+const shortHeader = "Identifier;Full name;Grade;Maximum grade;Last modified (grade);Feedback comments\n"
+
+func written(t rapid.TB, b *Book) string {
+	t.Helper()
+	var text strings.Builder
+	if err := b.Write(&text); err != nil {
+		t.Fatal(err)
+	}
+	return text.String()
+}
+
+// Only a table in Unicode gets no warning, and the warning quotes the cell as it is written back.
+func TestAGuessedEncodingGetsAWarning(t *testing.T) {
+	type sample struct {
+		comment  string
+		codePage encoding.Encoding
+	}
+	rapid.Check(t, func(t *rapid.T) {
+		s := rapid.SampledFrom([]sample{
+			{"Świetna praca, dziękuję", charmap.Windows1250}, {"Отлично", charmap.Windows1251}, {"Très bien", charmap.Windows1252},
+			{"Schön", charmap.Macintosh}, {"Grüße", charmap.CodePage850}, {"よくできました", japanese.ShiftJIS},
+		}).Draw(t, "sample")
+		saving := rapid.SampledFrom([]encoding.Encoding{s.codePage, unicode.UTF8, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)}).Draw(t, "encoding")
+		padding := strings.Repeat("good ", rapid.IntRange(0, 30).Draw(t, "padding"))
+		file, err := saving.NewEncoder().String(shortHeader + "Participant 1;Ann;;10;-;\nParticipant 2;Bo;8;10;-;" + padding + s.comment + "\n")
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		b := readBook(t, file, Columns{})
+		comment := strings.TrimPrefix(uploadedRows(t, strings.TrimPrefix(written(t, b), "\ufeff"))[2][5], padding)
+		if saving != s.codePage {
+			if comment != s.comment || len(b.Warnings) > 0 {
+				t.Fatalf("got %q and the warnings %q, want %q and none", comment, b.Warnings, s.comment)
+			}
+			return
+		}
+		quoted := strings.Trim(strconv.Quote(comment), `"`)
+		if got := strings.Join(b.Warnings, ""); !strings.Contains(got, quoted) || !strings.Contains(got, "CSV UTF-8") {
+			t.Fatalf("got the warning %q, want %q and the remedy in it", got, quoted)
+		}
+	})
+}
+
+func TestARefusalNamesAGuessedEncoding(t *testing.T) {
+	file, err := charmap.Windows1251.NewEncoder().String(shortHeader + "Participant 1;Анна;;10;-;\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, err = readBook(t, file, Columns{}).Match(ownersOf(nil, "Анна_1_assignsubmission_file"))
+	if err == nil || !strings.Contains(err.Error(), "CSV UTF-8") {
+		t.Errorf("got the error %v, want the remedy in it", err)
+	}
+}
+
+func TestAnEarlierGradeKeepsItsValue(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		marks := rapid.SampledFrom([][2]string{{",", "."}, {".", ","}, {"\u00a0", ","}, {"'", "."}, {"", "."}, {"", ","}}).Draw(t, "marks")
+		format := func(value float64, decimals int) string {
+			whole, fraction, _ := strings.Cut(strconv.FormatFloat(value, 'f', decimals, 64), ".")
+			if n := len(whole); n > 3 {
+				whole = whole[:n-3] + marks[0] + whole[n-3:]
+			}
+			return strings.TrimSuffix(whole+marks[1]+fraction, marks[1])
+		}
+		most := rapid.SampledFrom([]int{10, 100, 2000, 50_000}).Draw(t, "maximum")
+		decimals := rapid.IntRange(0, 3).Draw(t, "decimals")
+		want := float64(rapid.IntRange(0, most-1).Draw(t, "grade"))
+		if decimals > 0 {
+			want += 0.5
+		}
+
+		table := fmt.Sprintf("%sParticipant 1;Ann;%s;%s;-;\n", shortHeader, format(want, decimals), format(float64(most), 2))
+		filled := written(t, readBook(t, table, Columns{}))
+		if got, ok := importIntoMoodle(t, filled, english, float64(most))["1"]; !ok || got != want {
+			t.Fatalf("Moodle reads %v, want %v. The table was\n%sand is\n%s", got, want, table, filled)
+		}
+	})
+}
+
+func TestAGradeWithTwoMeaningsIsRefused(t *testing.T) {
+	_, err := Read(strings.NewReader(shortHeader+"Participant 1;Ann;1,500;2000;-;\n"), Columns{})
+	if want := `line 2, column "Grade": found the grade "1,500"`; err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got the error %v, want %q", err, want)
+	}
+}
+
+func TestAColumnThatCanvasIgnoresGetsAWarning(t *testing.T) {
+	for title, want := range map[string]int{"Lab Final Grade": 1, "Final Score 2": 1, "Current Points": 1, "Final Project": 0, "final grade": 0} {
+		b := readBook(t, "Student,ID,Section,"+title+" (7)\nPoints Possible,,,10\nAnn,1,A,\n", Columns{})
+		if len(b.Warnings) != want {
+			t.Errorf("%q gives the warnings %q, want %d", title, b.Warnings, want)
+		}
+	}
+}
+
+func TestTheStatusIsFoundInEachLanguage(t *testing.T) {
+	for _, c := range []struct {
+		table string
+		named Columns
+		want  Status
+	}{
+		{
+			"Identifier,Full name,Status,Grade,Maximum grade,Last modified (grade)\nParticipant 1,Ann,Draft (not submitted) - 2 days 1 hour late - Graded,,10,-",
+			Columns{}, Status{Text: "Draft (not submitted) - 2 days 1 hour late - Graded", State: Draft, Lateness: "2 days 1 hour late"},
+		},
+		{"Identifier,Full name,Email address,Grade,Maximum grade,Last modified (grade)\nParticipant 1,Ann,a@b,7,10,3 March", Columns{}, Status{}},
+		{
+			"Tunniste,Nimi,Tila,Ryhmä,Arvosana,Maksimi,Muokattu,Arvioitu\nOsallistuja 1,Ann,Luonnos,A,,10,2.3.2026,-",
+			Columns{Grade: "Arvosana", Group: "Ryhmä"}, Status{Text: "Luonnos", State: Submitted, IsForeign: true},
+		},
+	} {
+		if got := readBook(t, c.table, c.named).Students[0].Status; got != c.want {
+			t.Errorf("got %+v, want %+v for\n%s", got, c.want, c.table)
+		}
+	}
+}

@@ -1,0 +1,71 @@
+package gradebook
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
+)
+
+// decodeWindows1252 decodes the lines that are not UTF-8. guessed has their characters beyond ASCII, which
+// are wrong if the file has another code page.
+func decodeWindows1252(text string) (decoded string, guessed map[rune]bool) {
+	var lines strings.Builder
+	guessed = map[rune]bool{}
+	for line := range strings.Lines(text) {
+		if !utf8.ValidString(line) {
+			line, _ = charmap.Windows1252.NewDecoder().String(line) // it has a character for each byte
+			for _, r := range line {
+				guessed[r] = r >= utf8.RuneSelf
+			}
+		}
+		lines.WriteString(line)
+	}
+	return lines.String(), guessed
+}
+
+// encodingWarning returns "" unless the encoding of a cell is a guess. It quotes the cell with the most
+// different guessed characters, because a letter such as é is the same in several code pages.
+func (t *table) encodingWarning(guessed map[rune]bool) string {
+	cells := slices.Clone(t.header)
+	for _, r := range t.rows {
+		cells = append(cells, r.cells...)
+	}
+
+	isGuessed := func(r rune) bool { return guessed[r] }
+	var example []rune
+	most := 0
+	for _, cell := range cells {
+		found := filter([]rune(cell), isGuessed)
+		slices.Sort(found)
+		if n := len(slices.Compact(found)); n > most {
+			most = n
+			example = []rune(cell)
+		}
+	}
+	if most == 0 {
+		return ""
+	}
+
+	return fmt.Sprintf("the table is not in UTF-8, so grade has guessed Windows-1252:\n%q\n"+
+		"If this cell is garbled, the upload would garble your comments too.\n"+
+		"Then save the table as CSV UTF-8, and grade again.", excerpt(example, slices.IndexFunc(example, isGuessed)))
+}
+
+// excerpt returns the part of a long text around a position, short enough for a line.
+func excerpt(text []rune, position int) string {
+	const length = 60
+	start := max(0, min(position-length/4, len(text)-length))
+	end := min(start+length, len(text))
+
+	part := string(text[start:end])
+	if start > 0 {
+		part = "..." + part
+	}
+	if end < len(text) {
+		part += "..."
+	}
+	return part
+}

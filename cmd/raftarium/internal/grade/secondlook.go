@@ -1,0 +1,273 @@
+package grade
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/grade/gradebook"
+	"raftarium/cmd/raftarium/internal/postmortem"
+	"raftarium/netsim/cluster/script/plain"
+)
+
+// secondLook makes the last lines of the output. They list every grade that may be wrong.
+type secondLook struct {
+	all        []Submission
+	requested  []string // the exercises of --exercise
+	roster     *roster  // nil without --gradebook
+	hasArchive bool     // --feedback names a zip file
+}
+
+// write writes the lists, from the least urgent to the most urgent, so that a long list of harmless
+// cases pushes nothing important off the screen.
+func (l secondLook) write(w io.Writer) {
+	absent, missing := l.withoutSubmission()
+	writeList(w, "no submission found, so the cell is unchanged:", joinToFit(absent))
+	if l.roster != nil {
+		writeList(w, "an earlier grade is replaced:", l.roster.replaced)
+	}
+
+	writeList(w, "grade cannot read these statuses, so check them for drafts and late work:", l.unknownStatuses())
+	writeList(w, "late, but nothing is deducted:", l.late())
+	writeList(w, "not submitted for grading, but graded like the others:", l.drafts())
+	writeList(w, "points lost for a reason that you should check:", l.lostPoints())
+	writeList(w, "submitted according to the table, but not among the given submissions:", missing)
+	writeList(w, "no grade, so look at these yourself:", l.withoutGrade())
+	writeList(w, l.doubtHeading(), l.doubtful())
+
+	for _, warning := range l.warnings() {
+		fmt.Fprintln(w)
+		writeWrapped(w, "", "warning: "+warning)
+	}
+}
+
+// match returns the match of a submission. Without a table, it has no students.
+func (l secondLook) match(i int) gradebook.Match {
+	if l.roster != nil {
+		return l.roster.matches[i]
+	}
+
+	switch owner := l.all[i].student; {
+	case owner.Platform == gradebook.Canvas && owner.Doubt != "":
+		return gradebook.Match{Doubt: owner.Doubt + ": add --gradebook, so that the table decides"}
+	case owner.Platform != gradebook.Canvas && l.hasArchive:
+		return gradebook.Match{Doubt: cmp.Or(owner.Doubt, "its name is not from Canvas")}
+	}
+	return gradebook.Match{}
+}
+
+// students returns the certain or the probable students of a submission.
+func (l secondLook) students(i int) []*gradebook.Student {
+	m := l.match(i)
+	return slices.Concat(m.Students, m.Candidates)
+}
+
+// label names the students of a submission if they are certain, and otherwise the submission.
+func (l secondLook) label(i int) string {
+	if students := l.match(i).Students; len(students) > 0 {
+		return studentList(students)
+	}
+	return fmt.Sprintf("%q", l.all[i].Name)
+}
+
+func studentList(students []*gradebook.Student) string {
+	var names []string
+	for _, s := range students {
+		names = append(names, s.String())
+	}
+	return strings.Join(names, ", ")
+}
+
+// withoutSubmission returns the students to whom no submission belongs. missing has those who have one
+// according to the table, and absent the others.
+func (l secondLook) withoutSubmission() (absent, missing []string) {
+	if l.roster == nil {
+		return nil, nil
+	}
+	hasSubmission := map[*gradebook.Student]bool{}
+	for i := range l.all {
+		for _, s := range l.students(i) {
+			hasSubmission[s] = true
+		}
+	}
+
+	var hidden []string
+	for _, s := range l.roster.book.Students {
+		switch {
+		case hasSubmission[s]:
+		case s.Status.State != gradebook.Submitted && s.Status.State != gradebook.Draft:
+			absent = append(absent, s.String())
+		case strings.HasPrefix(s.Name, "."):
+			hidden = append(hidden, fmt.Sprintf("%v: * skips a name that starts with a dot, so name that folder too", s))
+		default:
+			missing = append(missing, s.String())
+		}
+	}
+	return absent, append(joinToFit(missing), hidden...)
+}
+
+// unknownStatuses returns the statuses that are not in English, with the most frequent one first.
+func (l secondLook) unknownStatuses() (items []string) {
+	const mostNames = 3 // a rarer status gets the names of its students
+	if l.roster == nil {
+		return nil
+	}
+	students := map[string][]*gradebook.Student{}
+	for _, s := range l.roster.book.Students {
+		if s.Status.IsForeign {
+			students[s.Status.Text] = append(students[s.Status.Text], s)
+		}
+	}
+
+	byFrequency := func(a, b string) int {
+		return cmp.Or(cmp.Compare(len(students[b]), len(students[a])), cmp.Compare(a, b))
+	}
+	for _, status := range slices.SortedFunc(maps.Keys(students), byFrequency) {
+		item := fmt.Sprintf("%q: %s", status, plain.Plural(len(students[status]), "student", "students"))
+		if len(students[status]) <= mostNames {
+			item += ", " + studentList(students[status])
+		}
+		items = append(items, item)
+	}
+	return items
+}
+
+func (l secondLook) late() (items []string) {
+	for i := range l.all {
+		if l.all[i].student.IsLate {
+			items = append(items, l.label(i))
+		}
+	}
+	return append(joinToFit(items), l.statuses(func(s gradebook.Status) string { return s.Lateness })...)
+}
+
+// drafts also returns the students who have a submission although the table denies it. The table is then
+// out of date, or the submission belongs to somebody else.
+func (l secondLook) drafts() []string {
+	return l.statuses(func(s gradebook.Status) string {
+		if s.State != gradebook.Draft && s.State != gradebook.NotSubmitted {
+			return ""
+		}
+		return cmp.Or(s.Text, "the table has no time of submission")
+	})
+}
+
+// statuses returns an item for each student with a submission for whose status describe returns a text.
+func (l secondLook) statuses(describe func(gradebook.Status) string) (items []string) {
+	isListed := map[*gradebook.Student]bool{}
+	for i := range l.all {
+		for _, s := range l.students(i) {
+			if text := describe(s.Status); text != "" && !isListed[s] {
+				isListed[s] = true
+				items = append(items, fmt.Sprintf("%v: %s", s, oneLine(text)))
+			}
+		}
+	}
+	return items
+}
+
+func (l secondLook) lostPoints() (items []string) {
+	for i := range l.all {
+		s := &l.all[i]
+		if reasons := s.doubtfulLosses(); len(reasons) > 0 && s.whyNoGrade(l.requested) == "" {
+			items = append(items, fmt.Sprintf("%s, %s:\n%s", l.label(i), s.Score(), strings.Join(reasons, "\n")))
+		}
+	}
+	return items
+}
+
+// doubtfulLosses returns the reasons for lost points that need not be a mistake in the student's Raft: a
+// compile error, a forbidden import, the files of another exercise, or a limit of this computer.
+func (s *Submission) doubtfulLosses() (reasons []string) {
+	var untouched []*Exercise
+	for i := range s.Exercises {
+		switch e := &s.Exercises[i]; {
+		case e.isUntouched:
+			untouched = append(untouched, e)
+		case e.Points == 0:
+			reasons = append(reasons, e.Name+": "+shortened(cmp.Or(e.Reason, "no test passes")))
+		}
+	}
+
+	// Without --exercise, each student lacks all exercises of the coming weeks.
+	if len(untouched) == 1 {
+		reasons = append(reasons, untouched[0].Name+": "+untouched[0].Reason)
+	} else if len(untouched) > 1 {
+		reasons = append(reasons, fmt.Sprintf("%d exercises are missing or unchanged, such as %s", len(untouched), untouched[0].Name))
+	}
+	return slices.Concat(reasons, s.limitNotes(), s.copyWarnings)
+}
+
+func (l secondLook) withoutGrade() (items []string) {
+	for i := range l.all {
+		s := &l.all[i]
+		switch reason := s.whyNoGrade(l.requested); {
+		case s.student.IsGroup: // it has a page, unlike the other doubtful submissions
+			items = append(items, l.describeDoubt(i))
+		case reason != "" && l.match(i).Doubt == "":
+			items = append(items, l.label(i)+":\n"+oneLine(reason))
+		}
+	}
+	if l.roster != nil {
+		items = append(items, l.roster.protected...)
+	}
+	return items
+}
+
+func (l secondLook) doubtHeading() string {
+	const heading = "the student is not certain"
+	switch {
+	case l.roster != nil && l.hasArchive:
+		return heading + ", so no grade and no page:"
+	case l.roster != nil:
+		return heading + ", so no grade:"
+	case l.hasArchive:
+		return heading + ", so no page:"
+	}
+	return heading + ":"
+}
+
+func (l secondLook) doubtful() (items []string) {
+	for i := range l.all {
+		if l.match(i).Doubt != "" && !l.all[i].student.IsGroup {
+			items = append(items, l.describeDoubt(i))
+		}
+	}
+	return items
+}
+
+// describeDoubt returns all that the teacher needs to enter the grade of a submission by hand.
+func (l secondLook) describeDoubt(i int) string {
+	s := &l.all[i]
+	m := l.match(i)
+	lines := []string{fmt.Sprintf("%s, %s:", l.label(i), s.Score()), m.Doubt + "."}
+	if len(m.Candidates) > 0 {
+		lines = append(lines, "This concerns "+studentList(m.Candidates)+".")
+	}
+	if reason := s.whyNoGrade(l.requested); reason != "" {
+		lines = append(lines, oneLine(reason))
+	}
+	return strings.Join(lines, "\n")
+}
+
+// warnings returns the problems of the whole class.
+func (l secondLook) warnings() (warnings []string) {
+	if note := differentExercises(l.all); note != "" {
+		warnings = append(warnings, note)
+	}
+	if l.roster != nil {
+		warnings = append(warnings, l.roster.warnings...)
+	}
+	return warnings
+}
+
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+// shortened returns the beginning of a reason that the output above has in full.
+func shortened(reason string) string {
+	const mostColumns = 120
+	return postmortem.Shorten(oneLine(reason), mostColumns)
+}
