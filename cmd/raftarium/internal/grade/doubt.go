@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"raftarium/tests/exercises/lab"
@@ -79,6 +80,17 @@ func otherFolder(dir, exercise string) string {
 		similar := e.Name() != exercise && strings.Contains(strings.ToLower(e.Name()), exercise)
 		if similar && e.IsDir() && hasLooseFiles(filepath.Join(dir, e.Name())) {
 			return e.Name()
+		}
+	}
+	return ""
+}
+
+// ungradedExercise returns an exercise that has a student's files in dir but was not requested, or "".
+func ungradedExercise(dir string, requested []string) string {
+	for _, name := range exercisesIn(dir) {
+		isGraded := len(requested) == 0 || slices.Contains(requested, name)
+		if !isGraded && hasLooseFiles(filepath.Join(dir, name)) {
+			return name
 		}
 	}
 	return ""

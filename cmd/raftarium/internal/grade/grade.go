@@ -364,7 +364,7 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 		return nil, err
 	}
 	if why != "" {
-		return b.notBuilt(t, why), nil
+		return b.notBuilt(t, why, o.Exercises), nil
 	}
 	defer os.Remove(program)
 	sources, err := lab.BuiltFiles(filepath.Join(dir, e.Name))
@@ -433,8 +433,9 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 	return results, errors.Join(noPictures, noRepeats, unsaved)
 }
 
-// notBuilt returns the results of an exercise whose files have the fault why.
-func (b *builder) notBuilt(t *task, why string) []lab.Result {
+// notBuilt returns the results of an exercise whose files have the fault why. requested has the exercises
+// of --exercise.
+func (b *builder) notBuilt(t *task, why string, requested []string) []lab.Result {
 	if advice := t.doubt(why); advice != "" {
 		return t.notGradedFor(advice)
 	}
@@ -442,7 +443,11 @@ func (b *builder) notBuilt(t *task, why string) []lab.Result {
 		t.forStudent = "your files are the same as those in your teacher's copy of the exercise"
 		return t.exercise.Unplayed(reason)
 	}
+
 	t.isUntouched = why == unchanged || why == nothingIn(t.name)
+	if other := ungradedExercise(t.dir, requested); other != "" && why == nothingIn(t.name) {
+		why = fmt.Sprintf("nothing was handed in for %s, but there are Go files in %s", t.name, other)
+	}
 	return t.exercise.Unplayed(why)
 }
 

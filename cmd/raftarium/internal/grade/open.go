@@ -59,7 +59,7 @@ func (o opener) open(ctx context.Context, name string) layout {
 	case isArchive(name):
 		return unusable("is an archive, but not a zip file").withAdvice(": unpack it")
 	}
-	return unusable("is not a folder, a zip file or a Go file")
+	return unusable("is not a folder, a zip file or a Go file: found %q", filepath.Base(name))
 }
 
 func (o opener) openFolder(ctx context.Context, dir string) layout {
@@ -157,7 +157,7 @@ func (o opener) openGoFile(name string) layout {
 	for _, other := range looseFiles(dir) {
 		student, _ := o.download.split(other.path)
 		if student == "" && other.name != filepath.Base(name) {
-			found := unusable("may belong together with %q: put the Go files of each student into a folder, and name that", other.name)
+			found := unusable("may belong together with %q: put the Go files of each student into a folder, and grade those folders", other.name)
 			found.forStudent = "is a single Go file, and the grader cannot tell which other files belong to it"
 			return found
 		}

@@ -300,11 +300,11 @@ func TestADownloadHasOneSubmissionForEachStudent(t *testing.T) {
 	want := []string{
 		"Ann Lee_101_assignsubmission_file: node.go",
 		"Bo Ek_102_assignsubmission_file: log.go node.go",
-		"Cy Wu_107_assignsubmission_onlinetext_a.png: is not a folder, a zip file or a Go file",
+		"Cy Wu_107_assignsubmission_onlinetext_a.png: is not a folder, a zip file or a Go file: found \"Cy Wu_107_assignsubmission_onlinetext_a.png\"",
 		"cole_1030: part-1.go part-2.go",
 		"cole_103: log.go node.go",
 		"diaz_LATE_104_2012_work.zip: node.go",
-		"eng_105: is not a folder, a zip file or a Go file",
+		`eng_105: is not a folder, a zip file or a Go file: found "eng_105_2008_notes.txt"`,
 		"fox_106_2011_work.rar: is an archive, but not a zip file: unpack it",
 		"van_dam_108: log.go node.go",
 	}

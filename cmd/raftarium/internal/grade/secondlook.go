@@ -32,7 +32,7 @@ func (l secondLook) write(w io.Writer) {
 
 	writeList(w, "grade cannot read these statuses, so check them for drafts and late work:", l.unknownStatuses())
 	writeList(w, "late, but nothing is deducted:", l.late())
-	writeList(w, "not submitted for grading, but graded like the others:", l.drafts())
+	writeList(w, "a draft or not submitted, but graded like the others:", l.drafts())
 	writeList(w, "points lost for a reason that you should check:", l.lostPoints())
 	writeList(w, "submitted according to the table, but not among the given submissions:", missing)
 	writeList(w, "no grade, so look at these yourself:", l.withoutGrade())
@@ -67,8 +67,11 @@ func (l secondLook) students(i int) []*gradebook.Student {
 
 // label names the students of a submission if they are certain, and otherwise the submission.
 func (l secondLook) label(i int) string {
-	if students := l.match(i).Students; len(students) > 0 {
-		return studentList(students)
+	switch m := l.match(i); {
+	case m.IsByGroup:
+		return fmt.Sprintf("%s of the group %q", studentList(m.Students), l.all[i].student.Name)
+	case len(m.Students) > 0:
+		return studentList(m.Students)
 	}
 	return fmt.Sprintf("%q", l.all[i].Name)
 }
@@ -101,7 +104,7 @@ func (l secondLook) withoutSubmission() (absent, missing []string) {
 		case s.Status.State != gradebook.Submitted && s.Status.State != gradebook.Draft:
 			absent = append(absent, s.String())
 		case strings.HasPrefix(s.Name, "."):
-			hidden = append(hidden, fmt.Sprintf("%v: * skips a name that starts with a dot, so name that folder too", s))
+			hidden = append(hidden, fmt.Sprintf("%v: the shell hides this folder, so add download/.[!.]*", s))
 		default:
 			missing = append(missing, s.String())
 		}
@@ -208,13 +211,23 @@ func (l secondLook) withoutGrade() (items []string) {
 		case s.student.IsGroup: // it has a page, unlike the other doubtful submissions
 			items = append(items, l.describeDoubt(i))
 		case reason != "" && l.match(i).Doubt == "":
-			items = append(items, l.label(i)+":\n"+oneLine(reason))
+			items = append(items, l.label(i)+":\n"+oneLine(reason)+l.keptGrades(i))
 		}
 	}
 	if l.roster != nil {
 		items = append(items, l.roster.protected...)
 	}
 	return items
+}
+
+// keptGrades returns a further line for each student of a submission whose cell has an earlier grade.
+func (l secondLook) keptGrades(i int) (lines string) {
+	for _, s := range l.match(i).Students {
+		if grade := l.roster.book.Grade(s); grade != "" {
+			lines += fmt.Sprintf("\n%v keeps the earlier grade %q.", s, grade)
+		}
+	}
+	return lines
 }
 
 func (l secondLook) doubtHeading() string {

@@ -34,8 +34,8 @@ var studentCases = []studentCase{
 	{"No submission", nil, "no submission", ""},
 	{"No submission - Assignment is overdue by: 2 days", nil, "no submission", ""},
 	{submitted + " - 3 days late", fullMarks, "late", "30"},
-	{"Draft (not submitted)", fullMarks, "not submitted", "30"},
-	{"No submission", fullMarks, "not submitted", "30"},
+	{"Draft (not submitted)", fullMarks, "a draft", "30"},
+	{"No submission", fullMarks, "a draft", "30"},
 	{submitted, &lab.Result{Reason: "it does not compile: " + strings.Repeat("node.go:1:1: \x1b[2J错误\n", 20)}, "points lost", "0"},
 	{submitted, &lab.Result{Seed: 1, Reason: "no leader"}, "points lost", "0"},
 	{submitted, &lab.Result{Points: 20, Seed: 1, Limit: "time"}, "points lost", "20"},
@@ -89,10 +89,17 @@ func TestTheLastLinesListEachDoubtfulGrade(t *testing.T) {
 	})
 }
 
+func TestAStudentWithoutAGradeKeepsTheEarlierOne(t *testing.T) {
+	s := Submission{Unusable: "it is empty", student: identify("Bo Ross_106_assignsubmission_file")}
+	_, _, said := upload(t, "moodle.csv", gradebook.Columns{}, s)
+	expectParts(t, said, []string{`it is empty "Bo Ross" (106) keeps the earlier grade "27.50"`}, nil)
+}
+
 func TestForeignStatusesAreCounted(t *testing.T) {
 	_, _, said := upload(t, "moodle-groups-german.csv", gradebook.Columns{Grade: "Bewertung", Group: "Gruppe"},
-		scored("Team Süd_102_assignsubmission_file", 15))
+		scored("Team Süd_102_assignsubmission_file", 0))
 	expectParts(t, said, []string{
+		`"Ann Lee" (101), "José Müller" (103) of the group "Team Süd", 0 of 30`,
 		`unchanged: "Kim van_Dam" (105) `, `"Zur Bewertung abgegeben": 4 students "Keine Abgabe": 1 student, "Kim van_Dam" (105)`,
 		`given submissions: "Ann Lee" (102), "Pat O'Neil" (104)`,
 	}, nil)
@@ -125,7 +132,8 @@ func TestANameWithTwoReadingsNeedsTheTable(t *testing.T) {
 	said, pages := gradeDownload(t, dir)
 	expectPages(t, pages, map[string]string{"for-rossbo_102_2002_feedback.zip": "PK"})
 	expectParts(t, said, []string{
-		"fits the users 2 and 101", `deducted: "rossbo_LATE_102_2002_work.zip"`, "0 of 30 points: 01-election: nothing was handed in",
+		"fits the users 2 and 101", `deducted: "rossbo_LATE_102_2002_work.zip"`,
+		"0 of 30 points: 01-election: nothing was handed in for 01-election, but there are Go files in 02-replication",
 	}, nil)
 
 	table := write(t, filepath.Join(t.TempDir(), "sheet.csv"),

@@ -105,7 +105,7 @@ func isConverted(a, b string) bool {
 func (f *canvasFolder) choose(name string, readings []reading) Owner {
 	possible := filter(readings, func(r reading) bool { return f.rival(name, r) == "" })
 	if len(possible) == 0 {
-		return Owner{Doubt: fmt.Sprintf("it is not from Canvas, because %q has the same numbers", f.rival(name, readings[0]))}
+		return Owner{Doubt: fmt.Sprintf("its name shows no student, because %q has the same numbers", f.rival(name, readings[0]))}
 	}
 	if len(readings) == 1 {
 		return readings[0].Owner

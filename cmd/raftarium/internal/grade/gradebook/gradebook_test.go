@@ -83,7 +83,7 @@ func TestADoubtNamesItsReason(t *testing.T) {
 		{moodle, Columns{}, []string{"Ann Lee_101" + suffix, "Ann Lee_107" + suffix}, "no student with the number 107"},
 		{moodle, Columns{}, []string{"Ann Lee_101" + suffix + "_a.zip", "Ann Lee_101" + suffix + "_b.zip"}, `"Ann Lee" has 2 submissions`},
 		{strings.Replace(moodle, "102", "101", 1), Columns{}, []string{"Ann Lee_101" + suffix}, "the number 101 in 2 rows"},
-		{moodle, Columns{}, []string{"annlee_101_2002_work.zip"}, "it is from Canvas, but the table is from Moodle"},
+		{moodle, Columns{}, []string{"annlee_101_2002_work.zip"}, "like those of Canvas, but the table is from Moodle"},
 		{foreign, groups, []string{"Pats Ramp;D_101" + suffix}, `[["Ann Lee" (102) "Pat O'Neil" (104)] ]`},
 		{foreign, groups, []string{"Team Süd_7" + suffix, "Standard-Gruppe" + suffix}, "no number of a student or a group"},
 		{foreign, groups, []string{"Ann Lee_101" + suffix}, `[["Ann Lee" (101)] ]`},

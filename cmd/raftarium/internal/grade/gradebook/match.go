@@ -11,9 +11,9 @@ type Match struct {
 	Doubt    string     // the reason why nobody gets the grade, or ""
 	// Candidates has the students to whom a doubtful submission probably belongs, if any are known.
 	Candidates []*Student
+	IsByGroup  bool // Students were found by the name of their group
 
-	isByGroup bool // the students were found by the name of their group
-	hasNoRow  bool // the table has neither such a student nor such a group
+	hasNoRow bool // the table has neither such a student nor such a group
 }
 
 func doubt(format string, args ...any) Match { return Match{Doubt: fmt.Sprintf(format, args...)} }
@@ -76,8 +76,8 @@ func doubtMergedGroups(matches []Match, owners []Owner) {
 			continue
 		}
 		for i, m := range matches {
-			if m.isByGroup && m.Students[0].mayBeIn(owner.Name) {
-				matches[i] = doubtAmong(m.Students, "a spreadsheet may have turned the group %q into %q: download the table again, and do not save it",
+			if m.IsByGroup && m.Students[0].mayBeIn(owner.Name) {
+				matches[i] = doubtAmong(m.Students, "a spreadsheet may have turned the group %q into %q: download the table again, and do not open it in a spreadsheet",
 					owner.Name, m.Students[0].group)
 			}
 		}
@@ -99,7 +99,7 @@ func (b *Book) groupAdvice(o Owner) string {
 func (b *Book) match(o Owner, hasIndividuals bool) Match {
 	switch {
 	case o.Platform != "" && o.Platform != b.Platform:
-		return doubt("it is from %s, but the table is from %s", o.Platform, b.Platform)
+		return doubt("its name is like those of %s, but the table is from %s", o.Platform, b.Platform)
 	case o.Doubt != "":
 		return doubt("%s", o.Doubt)
 	case o.Platform == "":
@@ -185,5 +185,5 @@ func (b *Book) matchGroup(name string, members []*Student) Match {
 			return doubtAmong(members, "the table has the number %s in %d rows", s.ID, n)
 		}
 	}
-	return Match{Students: members, isByGroup: true}
+	return Match{Students: members, IsByGroup: true}
 }
