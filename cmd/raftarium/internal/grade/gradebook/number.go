@@ -28,7 +28,10 @@ func readNumber(text string) number {
 	if m == nil {
 		return number{}
 	}
-	whole, mark, decimals := m[1], m[2], m[3]
+
+	whole := m[1]
+	mark := m[2]
+	decimals := m[3]
 	if mark == "" || (len(decimals) == 3 && strings.Contains(whole, mark)) { // as in 1,000,000
 		return number{text: nonDigit.ReplaceAllString(text, "")}
 	}
