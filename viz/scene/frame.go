@@ -32,7 +32,7 @@ type Frame struct {
 	// Scratch is memory that the caller reuses from frame to frame. nil allocates new memory.
 	Scratch *Scratch
 
-	figure *Figure // see SetFigure
+	marked []Thing // see Mark
 }
 
 // Scratch is memory that successive frames share. The zero Scratch is ready for use. It must not be
@@ -73,10 +73,7 @@ func (f *Frame) canvas() *canvas.Canvas {
 	s := f.memory()
 	cv := &s.canvas
 	cv.Style = o.style()
-	cv.Marks = canvas.Marks{Selected: o.Selected, Hover: o.Hover, Causes: o.Causes}
-	if f.figure != nil {
-		cv.Marked = f.figure.Marked
-	}
+	cv.Marks = canvas.Marks{Selected: o.Selected, Hover: o.Hover, Causes: o.Causes, Marked: f.marked}
 	cv.List = f.List
 	cv.Tree = f.Tree
 	cv.Theme = cmp.Or(o.Theme, &ui.Dark)

@@ -45,9 +45,6 @@ func (f *Frame) logsIn(scroll LogScroll) logs.In {
 		Omit:      o.Omit,
 		Series:    o.Series,
 	}
-	if f.figure != nil {
-		in.Figure = &f.figure.Logs
-	}
 	return in
 }
 

@@ -9,12 +9,32 @@ type Direction struct {
 	// Servers has the IDs of the servers that the figure shows, without any client. If it is empty, the figure
 	// shows all servers and clients.
 	Servers []int
-	// Plain draws all cells of the logs alike and with only their terms.
-	Plain bool
+	// Nodes has the rows of the figure, from the top. If it is empty, each server of the figure has one.
+	Nodes []Node
+	RowParts
 	// Alternatives has the requests for all runs among which the reader can choose, so that they get one layout.
 	Alternatives []Request
 	// LongestTimeout, if not 0, asks for a chart of many elections with this limit of the election timeout.
 	LongestTimeout time.Duration
+}
+
+// RowParts has the choices for the rows of a figure that a [View] lacks, because released programs can reach a View.
+type RowParts struct {
+	// Rows draws the rows even without the logs.
+	Rows bool
+	// Plain draws all cells of the logs alike and with only their terms.
+	Plain bool
+	// From is the first index that the logs show, or 0.
+	From int
+	// Key is the only key whose value has a column, or "" for all keys.
+	Key string
+
+	Disk      bool // boxes for the disk and the memory of each server
+	Vote      bool // the term and the vote, on the disk and in memory
+	Snapshots bool // the snapshots, even without the logs
+	Next      bool // the leader's nextIndex for each follower
+	Match     bool // its matchIndex
+	Voters    bool // the lists of voters before and after a change
 }
 
 // Beat is an instant at which a film holds, with a sentence and the things that this sentence is about.
@@ -35,6 +55,11 @@ type Mark struct {
 	Role string
 	// First and Last are indexes of the logs.
 	First, Last int
+	Part        Part
+	// Wrong draws the mark in red, as a part of the harm that the film shows.
+	Wrong bool
+	// Words stand beside the mark.
+	Words string
 }
 
 // MarkKind selects the meaning of a [Mark].
@@ -43,13 +68,30 @@ type MarkKind int
 // The kinds of marks.
 const (
 	MarkNodes     MarkKind = iota // the Nodes themselves
-	MarkWrong                     // the Nodes, as parts of a violation
 	MarkColumn                    // the index First in all logs
 	MarkCopies                    // the same, with the count of the copies of the first node's entry
 	MarkCells                     // the entries from First to Last of the Nodes
 	MarkEqual                     // the entry First of the first node, and the equal entries of the others
 	MarkDifferent                 // the same, but the others have another entry there, or none
 	MarkMessages                  // the latest message from the first node to each other one
+	MarkPart                      // the Part of the Nodes
+)
+
+// Part is a part of a server's row, by its name in a mark.
+type Part string
+
+// The parts. No mark names a list of voters.
+const (
+	PartDisk     Part = "disk"
+	PartMemory   Part = "memory"
+	PartCommit   Part = "commit index"
+	PartValue    Part = "value"
+	PartTable    Part = "session table"
+	PartSnapshot Part = "snapshot"
+	PartNext     Part = "nextIndex"
+	PartMatch    Part = "matchIndex"
+	PartOldList  Part = "old voters"
+	PartNewList  Part = "new voters"
 )
 
 // Node is a server or a client.

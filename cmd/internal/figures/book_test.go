@@ -254,10 +254,10 @@ func TestTheLinkOfAFigureOpensItsMoment(t *testing.T) {
 	}
 }
 
-// placesIn returns the places of the servers and of the cells in a frame, by the IDs of their nodes.
+// placesIn returns the places of the servers on the ring, and of the first column of the logs.
 func placesIn(f *figure, contents frame, narrow bool) map[string]draw.Point {
 	var tree ui.Tree
-	parts := f.parts(&contents.view, narrow, drawLogs)
+	parts := f.parts(&contents, narrow, drawLogs)
 	for i, p := range parts {
 		parts[i].draw = func(frame scene.Frame, area draw.Rect) {
 			frame.Tree = &tree
@@ -268,8 +268,13 @@ func placesIn(f *figure, contents frame, narrow bool) map[string]draw.Point {
 
 	places := map[string]draw.Point{"size": {X: picture.Width, Y: picture.Height}}
 	for _, n := range tree.Nodes {
-		if strings.HasPrefix(n.ID, "server/") || strings.HasPrefix(n.ID, "cell/") {
+		if strings.HasPrefix(n.ID, "server/") {
 			places[n.ID] = n.Rect.Center()
+		}
+	}
+	for _, c := range picture.List.Cmds {
+		if strings.HasPrefix(c.Text, "entry ") && c.Font == draw.Sans && c.Align == draw.Center {
+			places["heading"] = c.Center
 		}
 	}
 	return places
@@ -278,11 +283,7 @@ func placesIn(f *figure, contents frame, narrow bool) map[string]draw.Point {
 // Planning a storyboard also checks that its beats lie within its film, and that their marks are true.
 func TestEachBeatOfTheBookIsTrueAndNothingJumps(t *testing.T) {
 	for _, figure := range bookStoryboards(t) {
-		b, err := lessonOf(t, figure.scenario, figure.request).storyboard(t.Context(), figure.request)
-		if err != nil {
-			t.Errorf("%s: %v", figure.name, err)
-			continue
-		}
+		b := figure.storyboard(t)
 		for _, narrow := range []bool{false, true} {
 			if jumps := jumpsIn(b, narrow); len(jumps) > 0 {
 				t.Errorf("%s, narrow %v: these move: %v", figure.name, narrow, jumps)
@@ -291,13 +292,14 @@ func TestEachBeatOfTheBookIsTrueAndNothingJumps(t *testing.T) {
 	}
 }
 
-// jumpsIn returns the servers and the cells that change their places in a film.
+// jumpsIn returns the things that change their places in a film.
 func jumpsIn(b *storyboard, narrow bool) map[string]string {
 	first := placesIn(&b.figure, b.lastFrame(), narrow)
 	jumps := map[string]string{}
 	var events netsim.EventID
 	_ = b.play(func(contents frame, c cut) {
-		if contents.view.Events == events && !c.atBeat {
+		// Rows have one layout for all frames, so their beats are enough.
+		if !c.atBeat && (contents.view.Events == events || b.hasOnlyRows()) {
 			return
 		}
 		events = contents.view.Events
@@ -338,7 +340,7 @@ func TestTheChoicesOfAFigureAgreeInTheBeatsThatTheyShare(t *testing.T) {
 func TestNoFilmOfTheBookStandsStillBetweenItsBeats(t *testing.T) {
 	var longest time.Duration
 	for _, figure := range slow.OneIn(12, bookStoryboards(t)) {
-		data, _ := recordFilm(t, storyboardOf(t, figure.scenario, figure.request), false)
+		data, _ := recordFilm(t, figure.storyboard(t), false)
 		var passage time.Duration
 		for i, frame := range data.Frames {
 			if slices.Contains(data.Beats, i) {

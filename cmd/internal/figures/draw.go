@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"raftarium/cmd/internal/article"
+	"raftarium/cmd/internal/figures/rows"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -36,13 +37,17 @@ type figure struct {
 	violations bool            // the logs name the violated properties
 	clusters   [][]raft.ID     // the servers of each picture that the ring has room for
 	places     map[raft.ID]int // on the ring
-	rows       []raft.ID       // the servers of all frames
+	servers    []raft.ID       // the servers of all frames
 	// clientRoom keeps the room of the clients free before the first one appears, so that the ring stays still.
 	clientRoom bool
 	// series has the layout of the logs, for a laptop and for a phone. It is nil without a film.
 	series   *[2]scene.LogSeries
 	timeline *timeline
-	logs     *logsLayout // nil unless it is a figure of the book
+
+	inBook bool
+	// rowLayouts has the layout of the rows, for a laptop and for a phone. A figure of the book has them in place of the
+	// visualizer's logs.
+	rowLayouts *[2]*rows.Layout
 }
 
 // makeRoomFor gives the servers of a frame their places on the ring and their rows, and its keys their columns.
@@ -58,9 +63,9 @@ func (f *figure) makeRoomFor(v *cluster.View) {
 	f.clusters = append(f.clusters, servers)
 	f.places = placesFor(f.clusters...)
 
-	f.rows = append(f.rows, servers...)
-	slices.Sort(f.rows)
-	f.rows = slices.Compact(f.rows)
+	f.servers = append(f.servers, servers...)
+	slices.Sort(f.servers)
+	f.servers = slices.Compact(f.servers)
 }
 
 // frame has the contents of one picture.
@@ -68,10 +73,11 @@ type frame struct {
 	view    cluster.View
 	subject scene.Subject
 
-	// The marks of a beat.
+	table *rows.Table // nil without rows
+
+	// The marks of a beat in the ring.
 	marked, wrong []scene.Thing
-	comparisons   []scene.Comparison
-	isHarm        bool // the beat ends a run without a rule
+	notes         []article.Mark // those with words
 }
 
 func (f *frame) marksMessages() bool {
@@ -85,7 +91,7 @@ type part struct {
 }
 
 func (f *figure) picture(contents frame, theme ui.Theme, narrow bool) *picture.Picture {
-	return f.compose(contents, theme, narrow, f.parts(&contents.view, narrow, drawLogs))
+	return f.compose(contents, theme, narrow, f.parts(&contents, narrow, drawLogs))
 }
 
 // measure adds the room that the logs of a frame need to the figure's series.
@@ -100,7 +106,7 @@ func (f *figure) measure(contents frame) {
 
 // visitLogs calls a function with the frame and the area of the logs, and draws nothing.
 func (f *figure) visitLogs(contents frame, narrow bool, visit func(scene.Frame, draw.Rect)) {
-	parts := f.parts(&contents.view, narrow, visit)
+	parts := f.parts(&contents, narrow, visit)
 	logs := 0
 	if f.view.Cluster {
 		logs = 1
@@ -130,8 +136,8 @@ func (f *figure) compose(contents frame, theme ui.Theme, narrow bool, parts []pa
 	frame.Options.Subject = contents.subject
 	frame.Options.Causes = contents.wrong
 	frame.Options.Labels = !contents.marksMessages() // other labels would distract from those of the marked ones
-	if f.logs != nil {
-		scene.SetFigure(&frame, f.sceneFigure(&contents, narrow))
+	if f.inBook {
+		scene.Mark(&frame, contents.marked)
 	} else if f.isLow(narrow) { // there is no room for the count of an entry's copies
 		frame.Options.Subject.Voters = 0
 	}
@@ -174,17 +180,20 @@ func (f *figure) isLow(narrow bool) bool {
 	return shown > 1 && !sideBySide
 }
 
-func (f *figure) parts(v *cluster.View, narrow bool, logs func(scene.Frame, draw.Rect)) (parts []part) {
+func (f *figure) parts(contents *frame, narrow bool, logs func(scene.Frame, draw.Rect)) (parts []part) {
 	low := f.isLow(narrow)
 	if f.view.Cluster {
-		parts = append(parts, part{wideFigure, f.clusterHeight(low) + f.roomBelowClients(narrow), f.drawCluster})
+		drawCluster := func(frame scene.Frame, area draw.Rect) { f.drawCluster(frame, area, contents.notes) }
+		parts = append(parts, part{wideFigure, f.clusterHeight(low) + f.roomBelowClients(narrow), drawCluster})
 	}
-	if f.view.Logs {
+	if f.rowLayouts != nil {
+		parts = append(parts, f.rowsPart(contents.table, narrow))
+	} else if f.view.Logs {
 		parts = append(parts, part{wideFigure, f.logsHeight(narrow), logs})
 	}
 	if f.view.Service {
 		besideCluster := f.view.Cluster && !f.view.Logs
-		sessionsBelow := (narrow || besideCluster) && v.Active > 1
+		sessionsBelow := (narrow || besideCluster) && contents.view.Active > 1
 		parts = append(parts, part{widestTable, f.serviceHeight(low, sessionsBelow), drawService})
 	}
 	if f.view.Time {
@@ -193,16 +202,17 @@ func (f *figure) parts(v *cluster.View, narrow bool, logs func(scene.Frame, draw
 	return parts
 }
 
-func (f *figure) drawCluster(frame scene.Frame, area draw.Rect) {
+func (f *figure) drawCluster(frame scene.Frame, area draw.Rect, notes []article.Mark) {
 	const maxLabels = 6 // of messages in a narrow cluster, where more would cover each other
 	if area.W <= halfCluster && len(frame.View.InFlight) > maxLabels {
 		frame.Options.Labels = false
 	}
 	frame.Options.Subject.Server = raft.None // its ring would look like the shore of an island
-	if f.logs != nil {                       // a beat tells of a duplicate, so the cluster needs no line about it
-		frame.Options.Acted = frame.View.Now + 1
+	if f.inBook {
+		frame.Options.Acted = frame.View.Now + 1 // a beat tells of a duplicate, so the cluster needs no line about it
+		frame.Options.Asking = true              // a tag such as "no majority" would read as something that its server knows
 	}
-	frame.Stage(area)
+	drawRingNotes(frame, frame.Stage(area), area, notes)
 }
 
 func drawLogs(frame scene.Frame, area draw.Rect) {
@@ -248,7 +258,6 @@ func (f *figure) sceneOptions(theme *ui.Theme, narrow bool) scene.Options {
 		Ticks:    !v.Ticks,
 		Remarks:  !v.Remarks,
 		Refusals: !v.Refusals,
-		Accepted: !v.Accepted,
 		Disks:    true,
 	}
 	if f.series != nil {
@@ -289,16 +298,12 @@ func (f *figure) roomBelowClients(narrow bool) float32 {
 }
 
 func (f *figure) logsHeight(narrow bool) float32 {
-	if f.logs != nil {
-		return f.logs.height(narrow)
-	}
-
 	low := f.isLow(narrow)
 	headingAndLegend := 78
-	row := max(72-5*len(f.rows), 40)
+	row := max(72-5*len(f.servers), 40)
 	if low {
 		headingAndLegend = 48
-		row = max(52-5*len(f.rows), 27)
+		row = max(52-5*len(f.servers), 27)
 	}
 	if !low && f.options.Subject.Voters > 0 { // for the count of an entry's copies
 		headingAndLegend += 18
@@ -306,7 +311,7 @@ func (f *figure) logsHeight(narrow bool) float32 {
 	if f.options.Progress { // for the marks of matchIndex and nextIndex
 		row += 10
 	}
-	return float32(headingAndLegend + row*len(f.rows))
+	return float32(headingAndLegend + row*len(f.servers))
 }
 
 // serviceHeight is too low for the logs, which Frame.Service would otherwise add.
@@ -315,9 +320,9 @@ func (f *figure) serviceHeight(low, sessionsBelow bool) float32 {
 	if low && !sessionsBelow {
 		row = 26
 	}
-	height := 90 + row*len(f.rows)
+	height := 90 + row*len(f.servers)
 	if sessionsBelow {
-		height += 40 + 22*len(f.rows)
+		height += 40 + 22*len(f.servers)
 	}
 	return float32(height)
 }

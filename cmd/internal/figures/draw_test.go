@@ -119,13 +119,13 @@ func TestAFigureShowsOnlyItsParts(t *testing.T) {
 				has := func(text string) bool { return strings.Contains(svg, ">"+text+"</text>") }
 				got := article.View{
 					Cluster:  has("waits for S1"),
-					Logs:     has("Logs"),
+					Logs:     has("entry 1"),
 					Service:  has("applied"),
 					Time:     has("message"),
 					Commit:   has("commit"),
 					Values:   has("ab"),
-					Sessions: has("session table"),
-					Ticks:    has("committed in the cluster"),
+					Sessions: has("C1 #1"),
+					Ticks:    has("committed"),
 				}
 				if got != view {
 					t.Errorf("the figure with %d beats shows %+v, want %+v", len(beats), got, view)

@@ -6,61 +6,59 @@ import (
 	"slices"
 
 	"raftarium/cmd/internal/article"
+	"raftarium/cmd/internal/figures/rows"
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/scene"
 )
 
-// mark adds a mark of a beat to a frame that shows some parts. The error says why the mark is not true of the
+// mark checks a mark of a beat, and adds it to the ring of its frame. The error says why the mark is not true of the
 // picture, and continues the sentence "the beat marks this, but".
-func (f *frame) mark(m article.Mark, parts article.View) error {
+func (b *storyboard) mark(f *frame, m article.Mark, beat int) error {
 	for _, n := range m.Nodes {
-		if err := f.checkNode(n, m.Role, parts); err != nil {
+		if err := b.checkNode(&f.view, n, m.Role); err != nil {
 			return err
 		}
 	}
+	if m.Wrong && !b.showsHarm {
+		return errors.New("the run has all rules, and the checkers have found no violation by the last beat")
+	}
 
-	switch m.Kind {
-	case article.MarkNodes:
-		f.marked = append(f.marked, thingsOf(m.Nodes)...)
+	switch {
+	case m.Kind == article.MarkNodes:
+		f.markNodes(m)
 		return nil
-	case article.MarkWrong:
-		return f.markWrong(m.Nodes)
-	case article.MarkMessages:
-		if !parts.Cluster {
-			return errors.New("the figure does not show the cluster")
-		}
+	case m.Kind == article.MarkMessages && b.view.Cluster:
 		return f.markMessages(m.Nodes[0], m.Nodes[1:])
-	}
-
-	if !parts.Logs {
+	case m.Kind == article.MarkMessages && b.hasOnlyRows():
+		_, err := b.arrowsOf(m, beat)
+		return err
+	case m.Kind == article.MarkMessages:
+		return errors.New("the figure shows neither the cluster nor rows")
+	case m.Kind == article.MarkPart:
+		return b.checkPart(&f.view, m)
+	case !b.view.Logs:
 		return errors.New("the figure does not show the logs")
+	case m.First < b.direction.From:
+		return fmt.Errorf("the figure shows the logs from entry %d on", b.direction.From)
 	}
-	switch m.Kind {
-	case article.MarkColumn:
-		return f.markColumn(raft.Index(m.First))
-	case article.MarkCopies:
-		return f.markCopies(raft.ID(m.Nodes[0].ID), raft.Index(m.First))
-	case article.MarkCells:
-		return f.markCells(m)
-	default:
-		return f.markComparisons(m)
-	}
+	return checkEntries(&f.view, m)
 }
 
 // checkNode returns an error unless the picture has a node, in a role if that is not "".
-func (f *frame) checkNode(n article.Node, role string, parts article.View) error {
+func (b *storyboard) checkNode(v *cluster.View, n article.Node, role string) error {
+	lacksRow := b.hasOnlyRows() && !b.history.Shows(rows.Endpoint(n))
 	if n.IsClient {
-		if !parts.Cluster || f.view.Client(kv.ClientID(n.ID)) == nil {
+		showsClients := b.view.Cluster || b.hasOnlyRows()
+		if !showsClients || lacksRow || v.Client(kv.ClientID(n.ID)) == nil {
 			return fmt.Errorf("the picture does not show C%d", n.ID)
 		}
 		return nil
 	}
 
-	s := f.view.Server(raft.ID(n.ID))
-	if s == nil {
+	s := v.Server(raft.ID(n.ID))
+	if s == nil || lacksRow {
 		return fmt.Errorf("the picture does not show S%d", n.ID)
 	}
 	actual := "crashed"
@@ -71,6 +69,17 @@ func (f *frame) checkNode(n article.Node, role string, parts article.View) error
 		return fmt.Errorf("the state of S%d is %q", n.ID, actual)
 	}
 	return nil
+}
+
+func (f *frame) markNodes(m article.Mark) {
+	if m.Wrong {
+		f.wrong = append(f.wrong, thingsOf(m.Nodes)...)
+	} else {
+		f.marked = append(f.marked, thingsOf(m.Nodes)...)
+	}
+	if m.Words != "" {
+		f.notes = append(f.notes, m)
+	}
 }
 
 func thingsOf(nodes []article.Node) (things []scene.Thing) {
@@ -84,29 +93,14 @@ func thingsOf(nodes []article.Node) (things []scene.Thing) {
 	return things
 }
 
-func endpointOf(n article.Node) script.Endpoint {
-	if n.IsClient {
-		return script.Endpoint{Client: kv.ClientID(n.ID)}
-	}
-	return script.Endpoint{Server: raft.ID(n.ID)}
-}
-
-func (f *frame) markWrong(nodes []article.Node) error {
-	if len(f.view.Verdict.Violations) == 0 {
-		return errors.New("the checkers have found no violation so far")
-	}
-	f.wrong = append(f.wrong, thingsOf(nodes)...)
-	return nil
-}
-
 // markMessages marks the latest message from a sender to each receiver. It is in flight, or has just been lost.
 func (f *frame) markMessages(sender article.Node, receivers []article.Node) error {
 	visible := slices.DeleteFunc(slices.Concat(f.view.Lost, f.view.InFlight), func(m cluster.MessageView) bool {
 		return m.Lost && f.view.Now.Sub(m.LostAt) > lossTime
 	})
 	for _, receiver := range receivers {
-		from := endpointOf(sender)
-		to := endpointOf(receiver)
+		from := rows.Endpoint(sender)
+		to := rows.Endpoint(receiver)
 		var latest *cluster.MessageView
 		for i := range visible {
 			if m := &visible[i]; m.From == from && m.To == to && (latest == nil || m.ID > latest.ID) {
@@ -121,70 +115,84 @@ func (f *frame) markMessages(sender article.Node, receivers []article.Node) erro
 	return nil
 }
 
-func (f *frame) markColumn(i raft.Index) error {
-	hasEntry := func(s cluster.ServerView) bool { return s.Raft.Entry(i) != nil }
-	if !slices.ContainsFunc(f.view.Servers, hasEntry) {
-		return fmt.Errorf("no log has an entry %d", i)
+// checkPart returns an error unless the rows of a mark's servers have the part that it names.
+func (b *storyboard) checkPart(v *cluster.View, m article.Mark) error {
+	d := b.direction
+	hasMemory := d.Vote || b.view.Commit || b.view.Values || b.view.Sessions
+	shows := map[article.Part]bool{
+		article.PartDisk:     d.Disk,
+		article.PartMemory:   d.Disk && hasMemory,
+		article.PartCommit:   b.view.Commit,
+		article.PartValue:    b.view.Values,
+		article.PartTable:    b.view.Sessions,
+		article.PartSnapshot: b.view.Logs || d.Snapshots,
+		article.PartNext:     d.Next,
+		article.PartMatch:    d.Match,
 	}
-	f.subject.Index = i
-	return nil
-}
+	if b.history == nil || !shows[m.Part] {
+		return fmt.Errorf("the figure shows no %s", m.Part)
+	}
 
-// markCopies frames the column of a server's entry, and marks and counts the copies of that entry on the voters.
-func (f *frame) markCopies(id raft.ID, i raft.Index) error {
-	e, err := f.entry(id, i)
-	if err != nil {
-		return err
-	}
-	voters := f.view.Config.Voters
-	f.subject = scene.Subject{Server: id, Index: i, Voters: len(voters)}
-	for _, voter := range voters {
-		if own, err := f.entry(voter, i); err == nil && own.Term == e.Term {
-			f.subject.Copies++
-			f.marked = append(f.marked, scene.ThingCell(voter, i))
+	for _, n := range m.Nodes {
+		s := v.Server(raft.ID(n.ID))
+		isOfLeader := m.Part == article.PartNext || m.Part == article.PartMatch
+		if isOfLeader && (v.Leader() == nil || v.Leader() == s) {
+			return fmt.Errorf("no leader has a %s for S%d", m.Part, n.ID)
+		}
+		if m.Part == article.PartSnapshot && s.Raft.Snapshot.Index == 0 {
+			return fmt.Errorf("S%d has no snapshot", n.ID)
 		}
 	}
 	return nil
 }
 
-func (f *frame) markCells(m article.Mark) error {
+// checkEntries returns an error unless the logs have the entries that a mark names.
+func checkEntries(v *cluster.View, m article.Mark) error {
+	first := raft.Index(m.First)
+	switch m.Kind {
+	case article.MarkColumn:
+		if !slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool { return s.Raft.Entry(first) != nil }) {
+			return fmt.Errorf("no log has an entry %d", first)
+		}
+		return nil
+	case article.MarkEqual, article.MarkDifferent:
+		return checkComparisons(v, m)
+	}
+
 	for _, n := range m.Nodes {
-		for i := raft.Index(m.First); i <= raft.Index(m.Last); i++ {
-			if _, err := f.entry(raft.ID(n.ID), i); err != nil {
+		for i := first; i <= max(first, raft.Index(m.Last)); i++ {
+			if _, err := entryOf(v, n, i); err != nil {
 				return err
 			}
-			f.marked = append(f.marked, scene.ThingCell(raft.ID(n.ID), i))
 		}
 	}
 	return nil
 }
 
-func (f *frame) markComparisons(m article.Mark) error {
+func checkComparisons(v *cluster.View, m article.Mark) error {
 	i := raft.Index(m.First)
-	leader := raft.ID(m.Nodes[0].ID)
-	named, err := f.entry(leader, i)
+	named, err := entryOf(v, m.Nodes[0], i)
 	if err != nil {
 		return err
 	}
 
-	for _, n := range m.Nodes[1:] {
-		follower := raft.ID(n.ID)
-		own := f.view.Server(follower).Raft.Entry(i)
-		equal := own != nil && own.Term == named.Term
+	for _, follower := range m.Nodes[1:] {
+		own, err := entryOf(v, follower, i)
+		equal := err == nil && own.Term == named.Term
 		if equal && m.Kind == article.MarkDifferent {
-			return fmt.Errorf("the log of S%d has the same entry", follower)
+			return fmt.Errorf("the log of S%d has the same entry", follower.ID)
 		}
 		if !equal && m.Kind == article.MarkEqual {
-			return fmt.Errorf("the log of S%d does not have the same entry", follower)
+			return fmt.Errorf("the log of S%d does not have the same entry", follower.ID)
 		}
-		f.comparisons = append(f.comparisons, scene.Comparison{Index: i, Leader: leader, Follower: follower})
 	}
 	return nil
 }
 
-func (f *frame) entry(id raft.ID, i raft.Index) (*raft.Entry, error) {
-	if s := f.view.Server(id); s != nil && s.Raft.Entry(i) != nil {
-		return s.Raft.Entry(i), nil
+// entryOf returns an entry of a server that the view has.
+func entryOf(v *cluster.View, server article.Node, i raft.Index) (*raft.Entry, error) {
+	if e := v.Server(raft.ID(server.ID)).Raft.Entry(i); e != nil {
+		return e, nil
 	}
-	return nil, fmt.Errorf("the log of S%d has no entry %d", id, i)
+	return nil, fmt.Errorf("the log of S%d has no entry %d", server.ID, i)
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"raftarium/cmd/internal/article"
+	"raftarium/cmd/internal/figures/rows"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 )
@@ -16,9 +17,8 @@ import (
 const (
 	// passingTime is the time in which a passage goes over everything but the messages that matter.
 	passingTime = time.Second
-	// longestPassage limits a passage with many such messages, and longestLogPassage one that shows no messages.
-	longestPassage    = 4 * time.Second
-	longestLogPassage = 1500 * time.Millisecond
+	// longestPassage limits a passage with many such messages.
+	longestPassage = 4 * time.Second
 	// struckTime shows the first step of an overwrite.
 	struckTime = 800 * time.Millisecond
 )
@@ -33,18 +33,16 @@ func holdTime(beat article.Beat) time.Duration {
 	return look + word*time.Duration(len(strings.Fields(beat.Sentence)))
 }
 
-func (b *storyboard) showsMessages() bool { return b.view.Cluster || b.view.Time }
-
 // pace returns the instants of the frames that lead to each beat.
 func (b *storyboard) pace() [][]netsim.Time {
 	beats := b.direction.Beats
 	passages := make([][]netsim.Time, len(beats))
 	s := b.sessionAt(instantOf(beats[0]))
 	for i := 1; i < len(beats); i++ {
-		if b.showsMessages() {
-			passages[i] = thinnedOut(b.followMessages(s, beats[i]), int(longestPassage/frameTime))
+		if b.hasOnlyRows() {
+			passages[i] = b.followArrows(s, i)
 		} else {
-			passages[i] = eventInstants(s, instantOf(beats[i]))
+			passages[i] = thinnedOut(b.followMessages(s, beats[i]), int(longestPassage/frameTime))
 		}
 	}
 	return passages
@@ -97,7 +95,7 @@ func isMarked(m *cluster.MessageView, beat article.Beat) bool {
 	const flights = 2 // a marked message may have been lost shortly before
 	isRecent := instantOf(beat).Sub(m.Sent) <= flights*m.Due.Sub(m.Sent)
 	return isRecent && slices.ContainsFunc(beat.Marks, func(mark article.Mark) bool {
-		return mark.Kind == article.MarkMessages && endpointOf(mark.Nodes[0]) == m.From
+		return mark.Kind == article.MarkMessages && rows.Endpoint(mark.Nodes[0]) == m.From
 	})
 }
 
@@ -118,6 +116,7 @@ func (b *storyboard) record(narrow bool) (script []byte, err error) {
 	var r reel
 	var passage []reelFrame
 	var shown []int // the elements of the last picture, without its marks
+	var shownTable *rows.Table
 	drawFrame := func(contents frame) []int {
 		elements, drawErr := r.draw(&b.figure, contents, narrow)
 		if err == nil {
@@ -127,23 +126,26 @@ func (b *storyboard) record(narrow bool) (script []byte, err error) {
 	}
 
 	_ = b.play(func(contents frame, c cut) { // makeRoomForAll has checked the marks
+		if !c.atBeat && b.hasOnlyRows() && contents.table.Equal(shownTable) { // this only saves the time to draw it
+			return
+		}
 		elements := drawFrame(contents)
 		if !c.atBeat {
 			if !slices.Equal(elements, shown) { // a film never waits between its beats
-				passage = append(passage, reelFrame{elements: elements, length: b.frameLength(c)})
+				passage = append(passage, reelFrame{elements: elements, length: b.frameLength(contents, c)})
 			}
 			shown = elements
+			shownTable = contents.table
 			return
 		}
 
-		if !b.showsMessages() {
-			shorten(passage, longestLogPassage)
-		}
+		shorten(passage, longestPassage)
 		r.frames = append(r.frames, passage...)
 		r.beats = append(r.beats, len(r.frames))
 		r.frames = append(r.frames, reelFrame{elements: elements, length: holdTime(b.direction.Beats[c.beat])})
 		passage = nil
-		shown = drawFrame(frame{view: contents.view})
+		shownTable = b.unmarkedTable(&contents.view)
+		shown = drawFrame(frame{view: contents.view, table: shownTable})
 	})
 	if err != nil {
 		return nil, err
@@ -151,21 +153,27 @@ func (b *storyboard) record(narrow bool) (script []byte, err error) {
 	return r.script()
 }
 
-func (b *storyboard) frameLength(c cut) time.Duration {
+func (b *storyboard) frameLength(contents frame, c cut) time.Duration {
 	switch {
 	case c.struck:
 		return struckTime
-	case b.showsMessages():
-		return frameTime
+	case b.hasOnlyRows() && !contents.table.HasMessageInFlight():
+		return changeTime
 	}
-	return changeTime
+	return frameTime
 }
 
-// shorten divides a time among the frames of a passage, if they would take longer. An overwrite keeps its time.
-func shorten(passage []reelFrame, total time.Duration) {
+// shorten speeds up a passage that would take longer than limit. An overwrite keeps its time.
+func shorten(passage []reelFrame, limit time.Duration) {
+	var total time.Duration
+	for _, frame := range passage {
+		if frame.length != struckTime {
+			total += frame.length
+		}
+	}
 	for i := range passage {
-		if passage[i].length != struckTime {
-			passage[i].length = min(passage[i].length, total/time.Duration(len(passage)))
+		if frame := &passage[i]; total > limit && frame.length != struckTime {
+			frame.length = time.Duration(float64(frame.length) * float64(limit) / float64(total))
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"raftarium/cmd/internal/article"
+	"raftarium/cmd/internal/figures/rows"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -18,7 +19,9 @@ import (
 type storyboard struct {
 	figure
 	direction *article.Direction
-	lacksRule bool
+	// showsHarm means that the run lacks a rule, or has a violation at the last beat.
+	showsHarm bool
+	history   *rows.History    // nil without rows
 	start     *cluster.Session // at the start of the run
 	hidden    script.Parts     // at the last beat, because the parts of the picture must not change while it plays
 	timers    []shortenedTimer
@@ -69,49 +72,47 @@ func (l *lesson) planStoryboard(ctx context.Context, r article.Request) (*storyb
 		return nil, err
 	}
 
-	b := &storyboard{figure: l.figure(r), direction: d, lacksRule: r.Without != "", start: l.run.Session().Clone()}
+	b := &storyboard{figure: l.figure(r), direction: d, start: l.run.Session().Clone()}
+	b.inBook = true
+	b.view = r.View
+	b.violations = false
 	b.options.Asking = false
 	b.options.Subject = scene.Subject{}
 	b.timers = shortenedTimers(b.start.Clone(), end)
 	b.earlierEvents = b.sessionAt(instantOf(d.Beats[0])).Events()
+	if b.view.Logs || d.Rows {
+		b.history = rows.Record(b.start.Clone(), end, b.rowOptions())
+	}
 	b.passages = b.pace()
 
 	last := b.sessionAt(end)
 	var v cluster.View
 	last.View(&v)
+	b.showsHarm = r.Without != "" || len(v.Verdict.Violations) > 0
 	b.hidden = v.Hidden
 	b.options.Hidden = v.Hidden
 	if b.view.Time {
-		b.timeline = recordTimeline(b.sessionAt(instantOf(d.Beats[0])), travel.Moment{At: end, Events: last.Events()})
+		b.timeline = recordTimeline(b.sessionAt(timelineStart(instantOf(d.Beats[0]), end)), travel.Moment{At: end, Events: last.Events()})
 	}
 	return b, context.Cause(ctx)
 }
 
 // makeRoomForAll chooses a layout that suits all frames of some runs. It returns the first mark that is not true.
 func (b *storyboard) makeRoomForAll(runs []*storyboard) error {
-	b.logs = &logsLayout{plain: b.direction.Plain}
+	var tables []*rows.Table
 	for _, run := range runs {
 		err := run.play(func(contents frame, _ cut) {
 			b.makeRoomFor(&contents.view)
 			b.clientRoom = b.clientRoom || len(contents.view.Clients) > 0
-			b.logs.makeRoomFor(&contents)
+			tables = append(tables, contents.table)
 		})
 		if err != nil {
 			return err
 		}
 	}
-
-	b.series = &[2]scene.LogSeries{}
-	for _, run := range runs {
-		var measured netsim.EventID
-		_ = run.play(func(contents frame, c cut) { // it has found no error above
-			if c.atBeat || contents.view.Events != measured {
-				measured = contents.view.Events
-				b.measure(contents)
-			}
-		})
+	if b.history != nil {
+		b.arrangeRows(tables)
 	}
-	b.measureLogsHeight(b.lastFrame())
 	return nil
 }
 
@@ -153,13 +154,15 @@ func (b *storyboard) play(visit func(frame, cut)) error {
 			advance(s, at)
 			contents := b.frameOf(s, &view)
 			if struck, found := overwrites.firstStep(contents); found && b.view.Logs {
+				struck.table = b.tableOnTheWay(&struck.view, i)
 				visit(struck, cut{beat: i, struck: true})
 			}
+			contents.table = b.tableOnTheWay(&contents.view, i)
 			visit(contents, cut{beat: i})
 		}
 
 		advance(s, instantOf(beat))
-		contents, err := b.frameOfBeat(s, &view, beat)
+		contents, err := b.frameOfBeat(s, &view, i)
 		if err != nil {
 			return err
 		}
@@ -170,16 +173,23 @@ func (b *storyboard) play(visit func(frame, cut)) error {
 }
 
 // lastFrame returns the figure at rest.
-func (b *storyboard) lastFrame() frame {
-	beat := b.direction.Beats[len(b.direction.Beats)-1]
-	contents, _ := b.frameOfBeat(b.sessionAt(instantOf(beat)), new(cluster.View), beat) // makeRoomForAll has checked its marks
+func (b *storyboard) lastFrame() frame { return b.frameAt(len(b.direction.Beats) - 1) }
+
+// frameAt returns the picture of a beat.
+func (b *storyboard) frameAt(beat int) frame {
+	s := b.sessionAt(instantOf(b.direction.Beats[beat]))
+	contents, _ := b.frameOfBeat(s, new(cluster.View), beat) // makeRoomForAll has checked its marks
 	return contents
 }
 
 // frameOf returns the present picture of a session, without marks. It uses the memory of view.
 func (b *storyboard) frameOf(s *cluster.Session, view *cluster.View) frame {
 	s.View(view)
-	contents := frame{view: withServers(*view, b.direction.Servers)}
+	shown := b.direction.Servers
+	if b.hasOnlyRows() { // their counts include the servers without a row
+		shown = nil
+	}
+	contents := frame{view: withServers(*view, shown)}
 	contents.view.Hidden = b.hidden
 	omitOverwrites(&contents.view, b.earlierEvents)
 	showShortened(b.timers, &contents.view)
@@ -187,18 +197,19 @@ func (b *storyboard) frameOf(s *cluster.Session, view *cluster.View) frame {
 }
 
 // frameOfBeat returns the picture of a beat, at whose instant the session is.
-func (b *storyboard) frameOfBeat(s *cluster.Session, view *cluster.View, beat article.Beat) (frame, error) {
+func (b *storyboard) frameOfBeat(s *cluster.Session, view *cluster.View, i int) (frame, error) {
+	beat := b.direction.Beats[i]
 	contents := b.frameOf(s, view)
 	if beat.Before {
 		showNextReplies(&contents.view, s.Clone(), netsim.Time(beat.At))
 	}
 	for _, m := range beat.Marks {
-		if err := contents.mark(m, b.view); err != nil {
+		if err := b.mark(&contents, m, i); err != nil {
 			return contents, fmt.Errorf("the beat at %v marks %q, but %w", beat.At, m.Text, err)
 		}
 	}
 	contents.omitHeartbeats()
-	contents.isHarm = b.lacksRule && instantOf(beat) == b.end()
+	contents.table = b.tableOfBeat(&contents.view, i)
 	return contents, nil
 }
 

@@ -28,6 +28,7 @@ func servers(ids ...int) (nodes []article.Node) {
 func TestAMarkThatIsNotInThePictureIsAnError(t *testing.T) {
 	lesson, _ := scenarios.Find("lesson-4")
 	both := article.View{Cluster: true, Logs: true}
+	logs := article.View{Logs: true}
 	for _, c := range []struct {
 		view article.View
 		mark article.Mark
@@ -37,7 +38,7 @@ func TestAMarkThatIsNotInThePictureIsAnError(t *testing.T) {
 		{both, article.Mark{Nodes: servers(2), Role: "leader"}, `the state of S2 is "follower"`},
 		{both, article.Mark{Nodes: servers(8)}, "does not show S8"},
 		{both, article.Mark{Nodes: []article.Node{{IsClient: true, ID: 1}}}, "does not show C1"},
-		{both, article.Mark{Kind: article.MarkWrong, Nodes: servers(1)}, "no violation"},
+		{both, article.Mark{Wrong: true, Nodes: servers(1)}, "no violation"},
 		{both, article.Mark{Kind: article.MarkColumn, First: 12}, ""},
 		{both, article.Mark{Kind: article.MarkColumn, First: 13}, "no log has an entry 13"},
 		{both, article.Mark{Kind: article.MarkCopies, Nodes: servers(3), First: 5}, "S3 has no entry 5"},
@@ -48,7 +49,11 @@ func TestAMarkThatIsNotInThePictureIsAnError(t *testing.T) {
 		{both, article.Mark{Kind: article.MarkDifferent, Nodes: servers(1, 4), First: 10}, "S4 has the same entry"},
 		{both, article.Mark{Kind: article.MarkMessages, Nodes: servers(1, 2)}, ""},
 		{both, article.Mark{Kind: article.MarkMessages, Nodes: servers(2, 3)}, "no message from s2 to s3"},
-		{article.View{Logs: true}, article.Mark{Kind: article.MarkMessages, Nodes: servers(1, 2)}, "does not show the cluster"},
+		{logs, article.Mark{Kind: article.MarkMessages, Nodes: servers(1, 2)}, ""},
+		{logs, article.Mark{Kind: article.MarkMessages, Nodes: servers(2, 3)}, "no message from s2 to s3"},
+		{logs, article.Mark{Kind: article.MarkPart, Part: article.PartDisk, Nodes: servers(1)}, "shows no disk"},
+		{logs, article.Mark{Kind: article.MarkPart, Part: article.PartSnapshot, Nodes: servers(1)}, "S1 has no snapshot"},
+		{article.View{Time: true}, article.Mark{Kind: article.MarkMessages, Nodes: servers(1, 2)}, "neither the cluster nor rows"},
 		{article.View{Cluster: true}, article.Mark{Kind: article.MarkColumn, First: 1}, "does not show the logs"},
 	} {
 		r := directed(4, c.view, article.Beat{At: 385 * ms, Marks: []article.Mark{c.mark}})
@@ -129,7 +134,7 @@ func TestEachRowSaysWhatItsServerIsAndDoes(t *testing.T) {
 	article.DirectionOf(r).Plain = true
 	svg := storyboardOf(t, lesson, r).poster().Wide.Light
 	for text, want := range map[string]int{
-		"crashed": 1, "candidate": 1, "4 of 7 votes": 1, "votes for S2": 3, "refuses": 2, "longer log": 1, "ends in term 7": 1,
+		"crashed": 1, "candidate": 1, "1 of 7 votes": 1, "votes for S2": 3, "refuses": 2, "longer log": 1, "ends in term 7": 1,
 		"not known to be committed": 0,
 	} {
 		if got := strings.Count(svg, ">"+text+"</text>"); got != want {

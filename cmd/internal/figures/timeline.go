@@ -36,6 +36,13 @@ type serverState struct {
 	term raft.Term
 }
 
+// timelineStart returns the time at which the chart of a film begins. That is before its first beat, so that this beat
+// has no empty chart.
+func timelineStart(firstBeat, end netsim.Time) netsim.Time {
+	const leadShare = 4
+	return max(firstBeat-(end-firstBeat)/leadShare, 0)
+}
+
 // recordTimeline plays a session up to a moment.
 func recordTimeline(s *cluster.Session, end travel.Moment) *timeline {
 	t := &timeline{from: s.Now(), to: end.At}

@@ -89,7 +89,7 @@ var markForms = func() map[article.MarkKind]*regexp.Regexp {
 	form := func(pattern string) *regexp.Regexp { return regexp.MustCompile("^" + expand.Replace(pattern) + "$") }
 	return map[article.MarkKind]*regexp.Regexp{
 		article.MarkNodes:     form(`(?:NODES|(?P<role>leader|candidate|follower|crashed) SERVERS)`),
-		article.MarkWrong:     form(`wrong NODES`),
+		article.MarkPart:      form(`(?P<part>disk|memory|commit index|value|session table|snapshot|nextIndex|matchIndex) of SERVERS`),
 		article.MarkColumn:    form(`entry INDEX`),
 		article.MarkCopies:    form(`copies of entry INDEX of S\d+`),
 		article.MarkCells:     form(`(?:entry|entries) INDEX(?: to (?P<last>\d+))? of SERVERS`),
@@ -107,7 +107,7 @@ func parseMarks(text string) (marks []article.Mark, err error) {
 	for item := range strings.SplitSeq(text, ",") {
 		m, ok := parseMark(strings.TrimSpace(item))
 		if !ok {
-			return nil, fmt.Errorf(`found the mark %q, want one such as "leader S1", "entry 2 of S1 S2", "entry 3 of S1 ≠ S7" or "S1 → S2"`, m.Text)
+			return nil, fmt.Errorf(`found the mark %q, want one such as "leader S1", "entry 2 of S1 S2", "entry 3 of S1 ≠ S7" or "S1 → S2: a few words"`, m.Text)
 		}
 		marks = append(marks, m)
 	}
@@ -118,6 +118,9 @@ var nodeName = regexp.MustCompile(`([SC])(\d+)`)
 
 func parseMark(text string) (m article.Mark, ok bool) {
 	m.Text = text
+	text, m.Words, _ = strings.Cut(text, ": ")
+	text, m.Wrong = strings.CutPrefix(text, "wrong ")
+
 	for kind, form := range markForms { // at most one matches
 		match := form.FindStringSubmatch(text)
 		if match == nil {
@@ -132,6 +135,7 @@ func parseMark(text string) (m article.Mark, ok bool) {
 
 		m.Kind = kind
 		m.Role = part("role")
+		m.Part = article.Part(part("part"))
 		m.First, _ = strconv.Atoi(part("first")) // a missing number is 0
 		m.Last, _ = strconv.Atoi(part("last"))
 		m.Last = max(m.Last, m.First)

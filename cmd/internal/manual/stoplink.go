@@ -8,6 +8,7 @@ import (
 	"maps"
 	"net/url"
 	"path"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -49,20 +50,50 @@ func (l stopLink) step() int {
 // figure returns the request for the figure of the link. Its direction has no beats yet.
 func (l stopLink) figure() (r article.Request, err error) {
 	for key := range l.values {
-		if !slices.Contains([]string{"step", "view", "servers", "without", "default"}, key) {
-			return r, fmt.Errorf("found the key %q, want step, view, servers, without or default", key)
+		if !slices.Contains([]string{"step", "view", "servers", "rows", "from", "key", "without", "default"}, key) {
+			return r, fmt.Errorf("found the key %q, want step, view, servers, rows, from, key, without or default", key)
 		}
 	}
 
 	var d article.Direction
 	r = article.Request{Moment: article.Moment{Step: l.step()}, Without: l.values.Get("without"), Form: article.Poster}
-	if r.View, d.Plain, err = parseView(cmp.Or(l.values.Get("view"), "cluster,logs")); err != nil {
+	if r.View, d.RowParts, err = parseView(cmp.Or(l.values.Get("view"), "cluster,logs")); err != nil {
 		return r, err
 	}
 	if l.values.Has("servers") {
-		d.Servers, err = parseServers(l.values.Get("servers"))
+		if d.Servers, err = parseServers(l.values.Get("servers")); err != nil {
+			return r, err
+		}
 	}
-	return article.Direct(r, &d), err
+	if l.values.Has("rows") {
+		if d.Nodes, err = parseRows(l.values.Get("rows")); err != nil {
+			return r, err
+		}
+	}
+	if from := l.values.Get("from"); from != "" {
+		if d.From, err = strconv.Atoi(from); err != nil || d.From < 1 {
+			return r, fmt.Errorf("found the index %q, want one such as from=2", from)
+		}
+	}
+	d.Key = l.values.Get("key")
+	return article.Direct(r, &d), nil
+}
+
+var rowName = regexp.MustCompile(`^([sc])([1-9]\d?)$`)
+
+func parseRows(text string) (nodes []article.Node, err error) {
+	for name := range strings.SplitSeq(text, ",") {
+		match := rowName.FindStringSubmatch(name)
+		if match == nil {
+			return nil, fmt.Errorf("found the row %q, want a list such as rows=c1,s1,s2", name)
+		}
+		id, _ := strconv.Atoi(match[2]) // it has only digits
+		nodes = append(nodes, article.Node{IsClient: match[1] == "c", ID: id})
+	}
+	if !slices.ContainsFunc(nodes, func(n article.Node) bool { return !n.IsClient }) {
+		return nil, fmt.Errorf("found the rows %q, want a server among them, as in rows=c1,s1,s2", text)
+	}
+	return nodes, nil
 }
 
 func parseServers(text string) (ids []int, err error) {
@@ -78,21 +109,24 @@ func parseServers(text string) (ids []int, err error) {
 }
 
 // parseView reads the names of the parts of a figure, with commas between them.
-func parseView(text string) (v article.View, plain bool, err error) {
+func parseView(text string) (v article.View, rows article.RowParts, err error) {
 	parts := map[string]*bool{
 		"cluster": &v.Cluster, "logs": &v.Logs, "service": &v.Service, "time": &v.Time,
 		"commit": &v.Commit, "values": &v.Values, "sessions": &v.Sessions, "ticks": &v.Ticks,
-		"plain": &plain, "votes": &v.Refusals, "replies": &v.Accepted,
+		"plain": &rows.Plain, "votes": &v.Refusals, "replies": &v.Accepted,
+		"rows": &rows.Rows, "disk": &rows.Disk, "vote": &rows.Vote, "snapshots": &rows.Snapshots,
+		"next": &rows.Next, "match": &rows.Match, "voters": &rows.Voters,
 	}
 	for name := range strings.SplitSeq(text, ",") {
 		if parts[name] == nil {
-			return v, plain, fmt.Errorf("found the view %q, want one of %s", name, strings.Join(slices.Sorted(maps.Keys(parts)), ", "))
+			return v, rows, fmt.Errorf("found the view %q, want one of %s", name, strings.Join(slices.Sorted(maps.Keys(parts)), ", "))
 		}
 		*parts[name] = true
 	}
-	if !v.Cluster && !v.Logs && !v.Service && !v.Time {
-		return v, plain, errors.New("the view has only details of the logs: add logs to it, as in view=logs,commit")
+	if !v.Cluster && !v.Logs && !rows.Rows && !v.Service && !v.Time {
+		return v, rows, errors.New("the view has only details of the logs: add logs to it, as in view=logs,commit")
 	}
 	v.Refusals = v.Refusals || v.Accepted
-	return v, plain, nil
+	rows.Disk = rows.Disk || rows.Vote
+	return v, rows, nil
 }

@@ -20,11 +20,7 @@ func (lt *table) cell(s *cluster.ServerView, i raft.Index, conflicts bool, y flo
 		lt.repeatedCell(e, repeat, startsRun, r)
 	} else {
 		ink := lt.cellBox(s, i, conflicts, r)
-		if lt.isPlain() {
-			lt.boldTerm(e, r, ink)
-		} else {
-			lt.cellTexts(r, e, lt.cellLabel(e), startsRun, ink)
-		}
+		lt.cellTexts(r, e, lt.cellLabel(e), startsRun, ink)
 	}
 
 	me := thing.OfCell(s.ID, i)
@@ -53,9 +49,6 @@ func (lt *table) stroke() float32 { return min(lt.Pt(2), max(lt.height/16, 1)) }
 
 // cellBox draws the shape of one or more entries, and returns the colour for their text.
 func (lt *table) cellBox(s *cluster.ServerView, i raft.Index, conflicts bool, r draw.Rect) (ink draw.Color) {
-	if lt.isPlain() {
-		return lt.plainCell(s, i, r)
-	}
 	th := lt.Theme
 	color := th.Term(s.Raft.Entry(i).Term)
 	radius := lt.radius()

@@ -64,13 +64,6 @@ func TestOnAPhoneNoTextTouchesTheDashesOfItsCell(t *testing.T) {
 					fr := f.Frame(scene.Options{Narrow: true, Whole: true})
 					fr.Logs(area, scene.LogScroll{Follow: true})
 					checkDashes(t, name, fr.List)
-
-					var figure scene.Figure
-					figure.Logs.CellHeight = area.H / 7
-					fr = f.Frame(scene.Options{Narrow: true})
-					scene.SetFigure(fr, &figure)
-					fr.Logs(area, scene.LogScroll{Follow: true})
-					checkDashes(t, "a figure of "+name, fr.List)
 				}
 			}
 		}

@@ -80,9 +80,8 @@ func (lt *table) columnSizes(all float32) (usual, gap float32) {
 func (lt *table) columnWidth(kind columnKind, all, usual, gap float32) float32 {
 	switch kind {
 	case columnCommit:
-		// It yields to the sessions and the states, because the bar in each row shows the commit index too.
-		hasStates := lt.in.Figure != nil && lt.in.Figure.States
-		crowded := (lt.showsSessions() || hasStates) && all < lt.Pt(roomyColumns)
+		// It yields to the sessions, because the bar in each row shows the commit index too.
+		crowded := lt.showsSessions() && all < lt.Pt(roomyColumns)
 		if lt.showsCommitIndex() && !crowded {
 			return usual
 		}
@@ -132,9 +131,6 @@ func (lt *table) besideColumns(all, gap float32) float32 {
 func (lt *table) minCellsWidth(entries float32) float32 {
 	const minCells, pitchCommand = 4, pitchLetter + 8
 	w := lt.Pt(minCells * pitchLetter)
-	if lt.in.Figure != nil { // its author has asked for the column
-		return entries * lt.Pt(pitchTerm)
-	}
 	if entries > maxWholeLog {
 		return w
 	}

@@ -30,7 +30,6 @@ type layout struct {
 	members bool                // columnState has the voters in place of the key's value
 	votes   voteColumn
 	reasons reasonColumn // of refusals, in place of columns
-	statesX float32      // the left edge of the states of a figure
 }
 
 // The sizes of the table, at scale 1.
@@ -90,7 +89,7 @@ func (lt *table) arrange(area draw.Rect) {
 	heading := lt.headingHeight(area)
 	lt.Pitch = 1
 	tooSmall := area.W < lt.Pt(minTableWidth) || area.H < heading+lt.Pt(minRow)
-	if longest == nil || (tooSmall && lt.in.Figure == nil) {
+	if longest == nil || tooSmall {
 		return
 	}
 
@@ -102,14 +101,10 @@ func (lt *table) arrange(area draw.Rect) {
 	base := lt.base()
 	if s := lt.in.Series; s != nil {
 		lt.Key = s.key
-		if s.last-s.base <= maxWholeLog || lt.in.Figure != nil { // longer logs must scroll
+		if s.last-s.base <= maxWholeLog { // longer logs must scroll
 			lt.Last = s.last
 			base = s.base
 		}
-	}
-	if lt.in.Figure != nil {
-		lt.arrangeFigure(area, base)
-		return
 	}
 
 	lt.arrangeRows(area, heading)

@@ -22,7 +22,6 @@ const (
 	markNoOp
 	markConflict
 	markStruck
-	markLost
 	markSkipped
 	markDoubled
 	markMatch
@@ -49,7 +48,7 @@ type legendCursor struct {
 func (lt *table) legend(r draw.Rect) {
 	const wideLegend = 560 // it begins below the first cell
 	unit := lt.Pt(1)
-	if r.W >= lt.Pt(wideLegend) && lt.in.Figure == nil {
+	if r.W >= lt.Pt(wideLegend) {
 		plane.CutLeft(&r, lt.Cells.X-r.X)
 	}
 	c := legendCursor{area: r, at: draw.Point{X: r.X, Y: r.Y + lt.Pt(legendLine/2)}}
@@ -60,12 +59,8 @@ func (lt *table) legend(r draw.Rect) {
 	if len(lt.View.Verdict.Violations) > 0 && !lt.in.Hidden.Tools() && !lt.in.InTurns {
 		lt.legendViolation(&c)
 	}
-	var late marks
-	if lt.in.Figure != nil { // it explains these only once they appear, and at the end, so that no other item moves
-		late = markStruck | markLost | markSkipped | markDoubled
-	}
 	if s := lt.in.Series; s != nil {
-		lt.marks |= s.marks &^ late
+		lt.marks |= s.marks
 	}
 	if lt.in.Live && lt.marks&markSolid != 0 {
 		lt.marks |= markDashed
@@ -73,16 +68,11 @@ func (lt *table) legend(r draw.Rect) {
 	if lt.hasShortLegend(r.H) && lt.marks&markDashed != 0 {
 		lt.marks &^= markSolid | markTick
 	}
-	lt.legendItems(&c, lt.marks&^late)
-	lt.legendItems(&c, lt.marks&late)
-}
-
-func (lt *table) legendItems(c *legendCursor, shown marks) {
 	for mark := markSolid; mark < afterLastMark; mark <<= 1 {
-		if shown&mark == 0 {
+		if lt.marks&mark == 0 {
 			continue
 		}
-		if place, ok := lt.legendItem(c, lt.markLabel(mark), draw.Sans, lt.Theme.Dim); ok {
+		if place, ok := lt.legendItem(&c, lt.markLabel(mark), draw.Sans, lt.Theme.Dim); ok {
 			lt.legendMark(mark, place)
 		}
 	}
@@ -97,7 +87,7 @@ func (lt *table) hasShortLegend(height float32) bool {
 // keepsLegend reports whether the rows become lower for a line of the legend, because a finger cannot point
 // at a cell to learn its meaning.
 func (lt *table) keepsLegend() bool {
-	return lt.Narrow && lt.in.Series == nil && lt.in.Figure == nil && lt.in.Answer == nil && !lt.in.Hidden.Tools() && !lt.in.Pair.Paired
+	return lt.Narrow && lt.in.Series == nil && lt.in.Answer == nil && !lt.in.Hidden.Tools() && !lt.in.Pair.Paired
 }
 
 // legendHasLine reports whether r has room for a line whose middle is at y.
@@ -121,7 +111,6 @@ func (lt *table) legendItem(c *legendCursor, label string, font draw.Font, ink d
 		return draw.Rect{}, false
 	}
 	lt.Text(draw.Point{X: mark.X + legendIndent*unit, Y: c.at.Y}, label, font, canvas.Small, draw.Left, ink)
-	lt.legendEnd = c.at.Y + lt.Pt(legendLine/2)
 	return mark, true
 }
 
@@ -169,8 +158,6 @@ func (lt *table) markLabel(mark marks) string {
 		return conflicting
 	case markStruck:
 		return "overwritten"
-	case markLost:
-		return "committed, and yet overwritten"
 	case markSkipped:
 		return "skipped duplicate"
 	case markDoubled:
@@ -211,15 +198,8 @@ func (lt *table) legendMark(mark marks, r draw.Rect) {
 	case markConflict:
 		lt.List.Box(r, 2*k, 0, th.Warning, 2*k)
 	case markStruck:
-		ink := th.Dim
-		if lt.in.Figure != nil {
-			ink = th.Danger
-		}
-		lt.List.Box(r, 2*k, 0, ink.Fade(0.5), 1)
-		lt.List.Line(ink, k, draw.Point{X: r.X, Y: c.Y + 3*k}, draw.Point{X: r.X + r.W, Y: c.Y - 3*k})
-	case markLost:
-		lt.List.Box(r, 2*k, th.Down, th.Danger, 1.5*k)
-		lt.List.Line(th.Danger, k, draw.Point{X: r.X, Y: r.Y + r.H}, draw.Point{X: r.X + r.W, Y: r.Y})
+		lt.List.Box(r, 2*k, 0, th.Dim.Fade(0.5), 1)
+		lt.List.Line(th.Dim, k, draw.Point{X: r.X, Y: c.Y + 3*k}, draw.Point{X: r.X + r.W, Y: c.Y - 3*k})
 	case markSkipped:
 		lt.List.Box(r, 2*k, 0, th.Dim, 1.5*k)
 	case markDoubled:

@@ -40,8 +40,6 @@ type In struct {
 	Omit Omitted
 	// Series, if not nil, has the room for all frames of a film, of which this is one.
 	Series *Series
-	// Figure, if not nil, makes the logs those of a figure in the book.
-	Figure *Figure
 
 	// Beside is the first row of a table with which the rows align, or empty.
 	Beside draw.Rect
@@ -94,7 +92,6 @@ type table struct {
 	marks     marks      // in use so far
 	frame     draw.Rect  // of the subject's column, or empty
 	badge     draw.Rect  // the count of the subject's copies, or empty
-	legendEnd float32    // the lower edge of the legend, or 0
 }
 
 // Draw draws the logs. The cost depends on the number of visible cells, not on the length of the logs.
@@ -108,7 +105,7 @@ func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) Grid {
 func (lt *table) draw(area draw.Rect) {
 	lt.PointAt(lt.View)
 	lt.Tree.Add(ui.Node{ID: "logs", Role: ui.RoleGroup, Label: "Logs", Rect: area})
-	if lt.in.Hidden.Tools() && lt.in.Figure == nil {
+	if lt.in.Hidden.Tools() {
 		lt.Type = lt.closeUpType(area)
 	}
 	lt.arrange(area)
@@ -120,7 +117,6 @@ func (lt *table) draw(area draw.Rect) {
 	lt.frameColumn(area)
 	lt.heading(draw.Rect{X: lt.left, Y: area.Y, W: lt.right - lt.left, H: lt.Cells.Y - area.Y})
 	lt.serverRows(area)
-	lt.comparisons()
 	below := lt.Cells.Y + lt.Cells.H + lt.badgeRoom()
 	lt.legend(draw.Rect{X: lt.left, Y: below, W: lt.right - lt.left, H: area.Y + area.H - below})
 	lt.List.Clip(draw.Rect{})

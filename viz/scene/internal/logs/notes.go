@@ -58,8 +58,6 @@ func (lt *table) noteOf(s *cluster.ServerView, conflict raft.Index) note {
 	hasEntries := last > 0 && last >= s.Raft.FirstIndex()
 	endsBeforeView := last < lt.from && s.Raft.Incoming.Index < lt.from
 	switch {
-	case lt.in.Figure != nil: // its beats make the remarks
-		return note{}
 	case !known.Field(lt.View, "log"):
 		return note{long: "the recording lacks this log"}
 	case hasEntries && endsBeforeView:

@@ -24,8 +24,6 @@ func overwriteIsRecent(s *cluster.ServerView) bool {
 func (lt *table) besideOverwritten(s *cluster.ServerView, i raft.Index, r draw.Rect) draw.Rect {
 	switch old := facts.Overwritten(s, i); {
 	case old == nil:
-	case lt.in.Figure != nil:
-		return lt.remnantAbove(old, r)
 	case i == lt.wide:
 		return lt.replacement(old, r)
 	case i == lt.in.Subject.Index, overwriteIsRecent(s) && lt.showsRemnantIn(r):
@@ -85,18 +83,11 @@ func (lt *table) replacement(old *raft.Entry, r draw.Rect) draw.Rect {
 }
 
 // struckBox draws the red shape of an overwritten entry, and returns the colour for its texts, which lie above the
-// line through it. In a figure, the shape is solid if the entry was committed.
+// line through it.
 func (lt *table) struckBox(old *raft.Entry, r draw.Rect) (ink draw.Color) {
 	th := lt.Theme
 	fill := th.Panel.Mix(th.Term(old.Term), 0.14)
-	ink = th.Text
-	if lt.in.Figure != nil && lt.View.Ledger.CommittedTerm(old.Index) == old.Term {
-		fill = th.Term(old.Term)
-		ink = th.OnTerm
-		lt.marks |= markLost
-	} else {
-		lt.marks |= markStruck
-	}
+	lt.marks |= markStruck
 
 	stroke := min(lt.stroke(), r.H/12)
 	corner := min(lt.radius(), r.H/4)
@@ -104,7 +95,7 @@ func (lt *table) struckBox(old *raft.Entry, r draw.Rect) (ink draw.Color) {
 	from := draw.Point{X: r.X + corner/2, Y: r.Y + r.H - corner/2}
 	to := draw.Point{X: r.X + r.W - corner/2, Y: r.Y + corner/2}
 	lt.List.Line(th.Danger.Fade(0.75), stroke*0.75, from, to)
-	return ink
+	return th.Text
 }
 
 // shareCell draws an overwritten entry above or beside its successor in the cell r, if both have room. In the
@@ -154,10 +145,6 @@ func (lt *table) truncated(s *cluster.ServerView, from raft.Index, y float32) {
 		}
 		r := lt.span(i, i, y)
 		startsRun := i == from || lt.startsRun(old, facts.Overwritten(s, i-1))
-		if lt.in.Figure != nil {
-			lt.cellTexts(r, old, lt.cellLabel(old), startsRun, lt.struckBox(old, r))
-			continue
-		}
 		ink := lt.struckInk(old)
 		lt.cellTexts(r, old, lt.cellLabel(old), startsRun, ink)
 		lt.strike(old, r, ink)

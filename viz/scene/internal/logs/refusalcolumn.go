@@ -30,9 +30,6 @@ type reasonColumn struct {
 
 // reasonsWidth returns the room that a lesson keeps beside a number of entries, out of a width.
 func (lt *table) reasonsWidth(all, entries float32) float32 {
-	if lt.in.Figure != nil {
-		return 0
-	}
 	if s := lt.in.Series; s != nil {
 		return lt.seriesReasonsWidth(all, entries)
 	}

@@ -23,9 +23,6 @@ type reason struct {
 
 // showsRefusals reports whether the logs explain refusals. They would answer an open question.
 func (lt *table) showsRefusals() bool {
-	if lt.in.Figure != nil { // its states have the refusals
-		return false
-	}
 	return lt.in.Lesson && !lt.in.Omit.Refusals && !lt.in.Asking && lt.in.Answer == nil && !lt.in.Hidden.Roles()
 }
 

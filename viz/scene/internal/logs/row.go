@@ -9,7 +9,6 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/plane"
-	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
 )
 
@@ -65,8 +64,6 @@ func (lt *table) serverRow(s *cluster.ServerView, y float32) {
 	lt.drawReason(why, y)
 	lt.vote(s, y)
 	lt.session(s, y)
-	lt.state(s, y)
-	lt.outlineMarked(s, y)
 }
 
 // rowSize returns the font size of the name and the columns of a row.
@@ -84,9 +81,6 @@ func (lt *table) serverName(s *cluster.ServerView, y, size float32, ink draw.Col
 	star := lt.Pt(size * 0.4)
 	widest := "S00"[:len(name)] // so that all names of a length have one size
 	size = lt.Shrunk(widest, draw.SansBold, size, lt.Cells.X-lt.arrowsLeft-lt.left-2*star-lt.Pt(8))
-	if lt.IsMarked(thing.OfServer(s.ID)) {
-		ink = lt.Theme.Accent
-	}
 	lt.Text(draw.Point{X: lt.left, Y: y}, name, draw.SansBold, size, draw.Left, ink)
 	if facts.Leads(s) && !lt.in.Hidden.Roles() {
 		at := draw.Point{X: lt.left + lt.Width(name, draw.SansBold, size) + star + lt.Pt(3), Y: y}
@@ -178,11 +172,11 @@ func (lt *table) commitBar(s *cluster.ServerView, y float32) {
 	lt.AddSymbol(canvas.Symbol{Kind: canvas.CommitBar, Rect: bar})
 }
 
-// emptySlots draws places for entries. The logs of an exam question and of a figure have none.
+// emptySlots draws places for entries. The logs of an exam question have none.
 func (lt *table) emptySlots(empty slots, y float32) {
 	color := lt.Theme.Background.Mix(lt.Theme.Line, 0.3)
 	switch {
-	case empty.from >= empty.end || lt.in.Answer != nil || lt.in.Figure != nil:
+	case empty.from >= empty.end || lt.in.Answer != nil:
 	case lt.dense:
 		lt.List.Rect(lt.span(empty.from, empty.end-1, y), lt.radius(), color)
 	default:

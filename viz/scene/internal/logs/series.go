@@ -16,7 +16,7 @@ type Omitted struct {
 	Ticks    bool // the marks of the indexes that are committed in the cluster
 	Remarks  bool // the notes on conflicts, and on entries that wait for their commit
 	Refusals bool // the reasons of refusals
-	Accepted bool // in the states of a figure, the replies to the leader's entries, in place of the votes
+	Accepted bool // has no effect; released programs can reach it, so it must stay
 	Disks    bool // the marks of entries that are not on disk yet
 }
 
@@ -30,7 +30,6 @@ type Series struct {
 	key        string
 	label      float32 // see demand.label
 	voters     float32 // the width of the column of voters, or 0
-	states     float32 // the width of the states of a figure
 	reasons    bool    // a row has a refusal, or another reply
 	badge      bool    // a column has the count of its copies
 	marks      marks
@@ -51,9 +50,6 @@ func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) 
 	s.wide = lt.overwrittenSubject() // only the last frame has a subject
 	s.badge = s.badge || !lt.badge.Empty()
 	s.marks |= lt.marks
-	if in.Figure != nil {
-		s.states = max(s.states, lt.measureStates())
-	}
 	if lt.Key != "" {
 		s.key = lt.Key
 	}

@@ -41,6 +41,11 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 		size = 4 * unit
 		opacity *= 0.7
 	}
+	if st.IsMarked(me) {
+		st.wholeArrow(&w)
+	} else if st.marksMessage() {
+		opacity *= faint
+	}
 	color := st.messageColor(m)
 	st.trail(g, &w, along, color.Fade(opacity))
 	if m.Why == "cut" || m.Why == "dropped" {
@@ -50,9 +55,6 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 		st.Cross(at.p, size, color.Fade(opacity))
 	}
 
-	if st.IsMarked(me) {
-		st.List.Circle(at.p, 11*unit+2, 0, st.Theme.Accent, 2)
-	}
 	st.CauseRing(me, at.p, 12*unit)
 	if st.Selected == me || st.carriesHighlighted(m) {
 		st.List.DashedCircle(at.p, 11*unit+2, 0, st.Theme.Text, 1.75, 3, 3)

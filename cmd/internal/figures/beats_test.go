@@ -1,0 +1,208 @@
+package figures
+
+import (
+	"fmt"
+	"io/fs"
+	"iter"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium"
+	"raftarium/cmd/internal/article"
+	"raftarium/docs/scenarios"
+	"raftarium/viz/draw"
+	"raftarium/viz/picture"
+	"raftarium/viz/text"
+	"raftarium/viz/ui"
+)
+
+// plannedStoryboards has the storyboards that a test has planned already, by the name of their figure.
+var plannedStoryboards = map[string]*storyboard{}
+
+func (f bookFigure) storyboard(t *testing.T) *storyboard {
+	t.Helper()
+	if plannedStoryboards[f.name] == nil {
+		b, err := lessonOf(t, f.scenario, f.request).storyboard(t.Context(), f.request)
+		if err != nil {
+			t.Fatalf("%s: %v", f.name, err)
+		}
+		plannedStoryboards[f.name] = b
+	}
+	return plannedStoryboards[f.name]
+}
+
+// beatPicture is the picture of a beat of the book, for a laptop or for a phone.
+type beatPicture struct {
+	*picture.Picture
+	board  *storyboard
+	beat   article.Beat
+	name   string // such as "lesson-7.5, beat 2"
+	narrow bool
+}
+
+func (p beatPicture) String() string { return fmt.Sprintf("%s, %v wide", p.name, p.Width) }
+
+func (p beatPicture) texts() (texts []draw.Cmd) {
+	return slices.DeleteFunc(slices.Clone(p.List.Cmds), func(c draw.Cmd) bool { return c.Op != draw.OpText })
+}
+
+func beatPictures(t *testing.T) iter.Seq[beatPicture] {
+	return func(yield func(beatPicture) bool) {
+		for _, figure := range bookStoryboards(t) {
+			b := figure.storyboard(t)
+			for i, beat := range b.direction.Beats {
+				contents := b.frameAt(i)
+				name := fmt.Sprintf("%s, beat %d", figure.name, i+1)
+				for _, narrow := range []bool{false, true} {
+					if !yield(beatPicture{b.picture(contents, ui.Light, narrow), b, beat, name, narrow}) {
+						return
+					}
+				}
+			}
+		}
+	}
+}
+
+// valuesBySentence returns the texts in backticks of each beat of the book, by its sentence without markup.
+func valuesBySentence() map[string][]string {
+	beatRow := regexp.MustCompile(`(?m)^\| [^|]* ms \| ([^|]*) \|`)
+	code := regexp.MustCompile("`([^`]*)`")
+	values := map[string][]string{}
+	chapters, _ := fs.Glob(raftarium.Source, "docs/book/*.md")
+	for _, chapter := range chapters {
+		source, _ := fs.ReadFile(raftarium.Source, chapter)
+		for _, row := range beatRow.FindAllStringSubmatch(string(source), -1) {
+			sentence := strings.ReplaceAll(row[1], "`", "")
+			for _, value := range code.FindAllStringSubmatch(row[1], -1) {
+				values[sentence] = append(values[sentence], value[1])
+			}
+		}
+	}
+	return values
+}
+
+// unshownNames has the names that a sentence may use although its picture lacks them, each with the reason. A key looks
+// like "lesson-10.6, beat 3: S5". The book needs none, because a server that has left keeps its row.
+var unshownNames = map[string]string{}
+
+var nodeName = regexp.MustCompile(`\b[SC]\d+\b`)
+
+// missingNames returns the servers and the clients of a beat's sentence that its picture lacks, and such values.
+func missingNames(p beatPicture, values []string) (missing []string) {
+	var shown []string
+	for _, c := range p.texts() {
+		// The words of a mark are the author's too, so they prove nothing. Nor is an article the value a.
+		if !slices.ContainsFunc(p.beat.Marks, func(m article.Mark) bool { return m.Words == c.Text }) {
+			shown = append(shown, strings.ReplaceAll(c.Text, "for a ", ""))
+		}
+	}
+	for _, name := range append(nodeName.FindAllString(p.beat.Sentence, -1), values...) {
+		word := regexp.MustCompile(`\b` + regexp.QuoteMeta(name) + `\b`)
+		if !slices.ContainsFunc(shown, word.MatchString) {
+			missing = append(missing, name)
+		}
+	}
+	return missing
+}
+
+func TestANameThatThePictureLacksIsFound(t *testing.T) {
+	lesson, _ := scenarios.Find("lesson-9")
+	beat := article.Beat{At: 430 * ms, Sentence: "C1 and C2 ask S1 and S3.", Marks: []article.Mark{{Nodes: servers(1), Words: "new"}}}
+	r := directed(5, article.View{Logs: true}, beat)
+	article.DirectionOf(r).Nodes = []article.Node{{IsClient: true, ID: 1}, {ID: 1}}
+	b := storyboardOf(t, lesson, r)
+
+	got := missingNames(beatPicture{Picture: b.picture(b.lastFrame(), ui.Light, false), beat: beat}, []string{"old", "new", "a"})
+	if want := []string{"C2", "S3", "new", "a"}; !slices.Equal(got, want) {
+		t.Errorf("the picture lacks %q, want %q", got, want)
+	}
+}
+
+func TestThePictureOfABeatShowsWhatItsSentenceNames(t *testing.T) {
+	values := valuesBySentence()
+	excused := map[string]bool{}
+	checkedValues := 0
+	for p := range beatPictures(t) {
+		checkedValues += len(values[p.beat.Sentence])
+		for _, name := range missingNames(p, values[p.beat.Sentence]) {
+			exception := p.name + ": " + name
+			excused[exception] = true
+			if unshownNames[exception] == "" {
+				t.Errorf("%v lacks %q, which its sentence names: %s", p, name, p.beat.Sentence)
+			}
+		}
+	}
+
+	for exception := range unshownNames {
+		if !excused[exception] {
+			t.Errorf("the exception %q is no longer needed", exception)
+		}
+	}
+	if checkedValues == 0 {
+		t.Error("no sentence names a value, want those in backticks")
+	}
+}
+
+// A window of 390 x 664 also needs room for the sentence and the buttons, and for the control that chooses a run.
+func TestEachPictureOfTheBookFitsAPhone(t *testing.T) {
+	const alone, belowChoice = 445, 400
+	for p := range beatPictures(t) {
+		limit := float32(alone)
+		if len(p.board.direction.Alternatives) > 1 {
+			limit = belowChoice
+		}
+		if p.narrow && p.Height > limit {
+			t.Errorf("%v is %v high, want at most %v", p, p.Height, limit)
+		}
+	}
+}
+
+// inkOf returns the rectangle around the capital letters of a text.
+func inkOf(c draw.Cmd) draw.Rect {
+	r := draw.Rect{W: text.Width(c.Font, c.Size, c.Text), H: text.CapHeight(c.Font, c.Size)}
+	r.X = c.Center.X - r.W*map[draw.Align]float32{draw.Center: 0.5, draw.Right: 1}[c.Align]
+	r.Y = c.Center.Y - r.H/2
+	return r
+}
+
+func TestNoTextOfTheRowsIsCoveredOrCutOff(t *testing.T) {
+	for p := range beatPictures(t) {
+		if !p.board.hasOnlyRows() {
+			continue
+		}
+		texts := p.texts()
+		for i, c := range texts {
+			ink := inkOf(c)
+			if ink.X < 0 || ink.Y < 0 || ink.X+ink.W > p.Width || ink.Y+ink.H > p.Height {
+				t.Errorf("%v: %q is at %v, outside the picture", p, c.Text, ink)
+			}
+			for _, other := range texts[:i] {
+				isDrawnTwice := other.Text == c.Text && other.Center == c.Center
+				if !isDrawnTwice && !ink.Intersect(inkOf(other)).Empty() {
+					t.Errorf("%v: %q covers %q", p, c.Text, other.Text)
+				}
+			}
+		}
+	}
+}
+
+// The chapters say that a leader cannot know whether it still has a majority.
+func TestNoServerOfTheRingIsTaggedWithoutMajority(t *testing.T) {
+	for p := range beatPictures(t) {
+		isTag := func(c draw.Cmd) bool { return c.Text == "no majority" }
+		if p.board.view.Cluster && slices.ContainsFunc(p.texts(), isTag) {
+			t.Errorf(`%v has the tag "no majority"`, p)
+		}
+	}
+}
+
+func TestNoChartOfTheBookBeginsEmpty(t *testing.T) {
+	for _, figure := range bookStoryboards(t) {
+		b := figure.storyboard(t)
+		if first := instantOf(b.direction.Beats[0]); b.timeline != nil && b.timeline.from >= first {
+			t.Errorf("the chart of %s begins at %v, want a time before its first beat at %v", figure.name, b.timeline.from, first)
+		}
+	}
+}

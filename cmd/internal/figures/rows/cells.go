@@ -1,0 +1,168 @@
+package rows
+
+import (
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// cell is an entry of a log.
+type cell struct {
+	index raft.Index
+	term  raft.Term
+	label label
+	// halves has the title of a write on two lines, such as "month" and "=May", for a narrow cell.
+	halves label
+
+	// committed means that the cell's server knows this. For an overwritten entry, it means that the cluster had
+	// committed it.
+	committed bool
+}
+
+// snapshot has the texts of a snapshot. Its index is 0 if there is none.
+type snapshot struct {
+	index            raft.Index
+	term             raft.Term
+	values, sessions string
+}
+
+func (s *snapshot) heading() string {
+	return "snapshot to entry " + number(s.index) + ", " + termWord(s.term)
+}
+
+// cellOf returns the cell of an entry, without the knowledge of any server.
+func (o *Options) cellOf(e *raft.Entry) cell {
+	c := cell{index: e.Index, term: e.Term}
+	if o.Plain {
+		c.label.title = number(e.Term)
+		return c
+	}
+	if !o.besideRing() {
+		c.label.detail = termWord(e.Term)
+	}
+
+	switch e.Kind {
+	case raft.EntryNoOp:
+		c.label.title = "no-op"
+	case raft.EntryConfig:
+		c.label = configLabel(e.Data)
+	default:
+		o.describeCommand(&c, e.Data)
+	}
+	return c
+}
+
+// describeCommand gives a cell the texts of its command. The entries with which a scenario begins may have none.
+func (o *Options) describeCommand(c *cell, data []byte) {
+	if text, isLabel := cluster.Label(data); isLabel {
+		c.label.title = text
+		return
+	}
+	command, err := kv.DecodeCommand(data)
+	if err != nil || command.Client == cluster.GivenClient {
+		return
+	}
+
+	text, valueAt := cluster.AppendShortOperation(nil, &command.Op)
+	c.label.title = string(text)
+	if key := command.Op.Key; valueAt > len(key) {
+		c.halves = label{key, string(text[len(key):])}
+	}
+	if o.Sessions {
+		c.label.detail = requestName(command.Client, command.Seq)
+	}
+}
+
+func configLabel(data []byte) label {
+	config, err := raft.DecodeConfig(data)
+	switch {
+	case err != nil:
+		return label{title: "?"}
+	case len(config.Outgoing) > 0:
+		return label{"joint", "old + new"}
+	case len(config.Learners) == 1:
+		return label{"learner", listOf(config.Learners)}
+	case len(config.Learners) > 1:
+		return label{"learners", listOf(config.Learners)}
+	}
+	return label{"voters", listOf(config.Voters)}
+}
+
+// describeLog gives a row the log of its server, with the entries that the server has overwritten.
+func (h *History) describeLog(r *row, v *cluster.View, s *cluster.ServerView) {
+	o := &h.options
+	if o.Logs || o.Snapshots {
+		r.snapshot = h.servers[s.ID].snapshots[s.Raft.Snapshot.Index]
+	}
+	if !o.Logs {
+		return
+	}
+
+	r.hasEarlier = o.From > 1 && s.Raft.Last() > 0
+	for i := max(s.Raft.FirstIndex(), raft.Index(o.From)); i <= s.Raft.Last(); i++ {
+		c := o.cellOf(s.Raft.Entry(i))
+		c.committed = s.Up && i <= s.Raft.Commit
+		if hasSkipped(v, s, i) {
+			c.label.title = "skipped"
+		}
+		r.cells = append(r.cells, c)
+	}
+	for i := range s.Overwritten {
+		c := o.cellOf(&s.Overwritten[i])
+		c.committed = v.Ledger.CommittedTerm(c.index) == c.term
+		r.overwritten = append(r.overwritten, c)
+	}
+}
+
+// hasSkipped reports whether a server has come to an entry, and has found its request in the session table.
+func hasSkipped(v *cluster.View, s *cluster.ServerView, i raft.Index) bool {
+	return i <= s.KV.Applied && slices.ContainsFunc(v.Service.Repeats, func(x *cluster.Execution) bool {
+		return x.Index == i && s.Outcome(x).Skipped
+	})
+}
+
+// describeProgress gives the row of a follower the numbers that the leader keeps for it. If the leader counts copies
+// that do not exist, the row gets those too.
+func (o *Options) describeProgress(r *row, v *cluster.View, s *cluster.ServerView) {
+	leader := v.Leader()
+	if leader == nil || (!o.Next && !o.Match) {
+		return
+	}
+	for _, peer := range leader.Raft.Peers {
+		if peer.ID != s.ID {
+			continue
+		}
+		r.progress = progress{leader: leader.ID, next: peer.Next, match: peer.Match}
+		for i := s.Raft.Last() + 1; i <= min(peer.Match, leader.Raft.Last()); i++ {
+			r.believed = append(r.believed, o.cellOf(leader.Raft.Entry(i)))
+		}
+	}
+}
+
+func operationText(op kv.Op) string {
+	text, _ := cluster.AppendShortOperation(nil, &op)
+	return string(text)
+}
+
+func requestName(client kv.ClientID, seq uint64) string {
+	return "C" + number(client) + " #" + number(seq)
+}
+
+func valuesText(pairs []kv.KeyValue) (text string) {
+	for _, pair := range pairs {
+		text = joined(", ", text, pair.Key+"="+string(pair.Value))
+	}
+	return text
+}
+
+func sessionsText(sessions []kv.Session) (text string) {
+	for _, s := range sessions {
+		text = joined(", ", text, requestName(s.Client, s.Seq))
+	}
+	if text == "" {
+		return "no session table"
+	}
+	return "sessions: " + text
+}

@@ -1,0 +1,93 @@
+package rows
+
+import (
+	"raftarium/cmd/internal/article"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// column is a column at the right of the logs.
+type column struct {
+	part    article.Part
+	heading label
+	key     string    // of a value
+	list    voterList // of a list of voters
+}
+
+// columns returns the columns of the figure. Those on the disk come first, and those in memory last.
+func (h *History) columns() (columns []column) {
+	o := &h.options
+	if o.Vote {
+		columns = append(columns, column{part: article.PartDisk}, column{part: article.PartMemory})
+	}
+	if o.Commit {
+		columns = append(columns, column{part: article.PartCommit, heading: label{"commit", "index"}})
+	}
+	if o.Values {
+		for _, key := range h.keys {
+			if o.Key == "" || o.Key == key {
+				columns = append(columns, column{part: article.PartValue, heading: label{"value", "of " + key}, key: key})
+			}
+		}
+	}
+	if o.Sessions {
+		columns = append(columns, column{part: article.PartTable, heading: label{"session", "table"}})
+	}
+	if o.Voters {
+		columns = append(columns, h.listColumns()...)
+	}
+	return columns
+}
+
+func (c *column) isList() bool { return c.part == article.PartOldList || c.part == article.PartNewList }
+
+func (c *column) isInMemory() bool { return c.part != article.PartDisk && !c.isList() }
+
+// field returns the text of a server in a column.
+func (h *History) field(c column, v *cluster.View, s *cluster.ServerView) label {
+	switch {
+	case c.isList():
+		return c.member(v, s.ID)
+	case c.part == article.PartDisk:
+		return voteLabel(s.Saved.Term, s.Saved.Vote)
+	case !s.Up && h.options.Disk: // the box of its memory says that
+		return label{}
+	case !s.Up:
+		return label{detail: "lost"}
+	case c.part == article.PartMemory:
+		return voteLabel(s.Raft.Term, s.Raft.Vote)
+	case c.part == article.PartCommit:
+		return label{title: number(s.Raft.Commit)}
+	case c.part == article.PartTable:
+		return tableLabel(s)
+	}
+
+	for _, pair := range s.KV.Keys {
+		if pair.Key == c.key {
+			return label{title: string(pair.Value)}
+		}
+	}
+	return label{detail: "none"}
+}
+
+func voteLabel(term raft.Term, vote raft.ID) label {
+	if vote == raft.None {
+		return label{"no vote", termWord(term)}
+	}
+	return label{"voted for " + serverName(vote), termWord(term)}
+}
+
+// tableLabel returns a session table, with the first client on a line of its own.
+func tableLabel(s *cluster.ServerView) (l label) {
+	if len(s.KV.Sessions) == 0 {
+		return label{detail: "empty"}
+	}
+	for i, session := range s.KV.Sessions {
+		if name := requestName(session.Client, session.Seq); i == 0 {
+			l.title = name
+		} else {
+			l.detail = joined(", ", l.detail, name)
+		}
+	}
+	return l
+}

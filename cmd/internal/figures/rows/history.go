@@ -1,0 +1,156 @@
+package rows
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// History has the facts about a run that the view of a single instant lacks.
+type History struct {
+	options  Options
+	nodes    []script.Endpoint // the rows
+	messages []*Message        // in the order of sending
+	servers  map[raft.ID]*serverHistory
+	keys     []string // all keys of the service, sorted
+	lists    []voterList
+}
+
+type serverHistory struct {
+	joined    netsim.Time
+	savedTerm raft.Term
+	// wiped is the time at which the server lost its disk, or 0.
+	wiped     netsim.Time
+	snapshots map[raft.Index]snapshot
+}
+
+// voterList is a set of voters that the cluster has had or has tried to get.
+type voterList struct {
+	voters []raft.ID
+	since  netsim.Time
+	term   raft.Term // of the leader that has introduced it
+}
+
+// Record plays a session from the start of its run up to end.
+func Record(s *cluster.Session, end netsim.Time, o Options) *History {
+	h := &History{options: o, nodes: o.Nodes, servers: map[raft.ID]*serverHistory{}}
+	known := map[netsim.EventID]*Message{}
+	var v cluster.View
+	for done := false; !done; {
+		done = s.AdvanceWithin(end, 1)
+		s.View(&v)
+		h.recordMessages(&v, known)
+		h.recordVoters(&v)
+		for i := range v.Servers {
+			h.recordServer(s, &v.Servers[i])
+		}
+	}
+
+	if len(h.nodes) == 0 {
+		for _, id := range slices.Sorted(maps.Keys(h.servers)) {
+			h.nodes = append(h.nodes, script.Endpoint{Server: id})
+		}
+	}
+	return h
+}
+
+// Shows reports whether a server or a client has a row.
+func (h *History) Shows(e script.Endpoint) bool { return slices.Contains(h.nodes, e) }
+
+func (h *History) recordMessages(v *cluster.View, known map[netsim.EventID]*Message) {
+	for _, list := range [][]cluster.MessageView{v.InFlight, v.Lost} {
+		for i := range list {
+			m := &list[i]
+			if known[m.ID] == nil {
+				known[m.ID] = h.options.describeMessage(v, m)
+				h.messages = append(h.messages, known[m.ID])
+			}
+			if reply, ok := m.Payload.(*raft.AppendEntriesReply); ok && !m.Lost { // an earlier reply may have brought its news
+				h.options.describeAppendReply(known[m.ID], reply, v.Server(m.To.Server))
+			}
+			if m.Lost {
+				known[m.ID].lost = true
+				known[m.ID].End = m.LostAt
+			}
+		}
+	}
+}
+
+func (h *History) recordVoters(v *cluster.View) {
+	isKnown := func(l voterList) bool { return slices.Equal(l.voters, v.Config.Voters) }
+	if len(v.Config.Voters) == 0 || slices.ContainsFunc(h.lists, isKnown) {
+		return
+	}
+	list := voterList{voters: slices.Clone(v.Config.Voters), since: v.Now}
+	if leader := v.Leader(); leader != nil {
+		list.term = leader.Raft.Term
+	}
+	h.lists = append(h.lists, list)
+}
+
+func (h *History) recordServer(session *cluster.Session, s *cluster.ServerView) {
+	past := h.servers[s.ID]
+	if past == nil {
+		past = &serverHistory{joined: session.Now(), snapshots: map[raft.Index]snapshot{}}
+		h.servers[s.ID] = past
+	}
+
+	if s.Saved.Term < past.savedTerm { // only the loss of a disk lowers the term on it
+		past.wiped = session.Now()
+	}
+	past.savedTerm = s.Saved.Term
+
+	for _, pair := range s.KV.Keys {
+		if at, found := slices.BinarySearch(h.keys, pair.Key); !found {
+			h.keys = slices.Insert(h.keys, at, pair.Key)
+		}
+	}
+
+	index := s.Raft.Snapshot.Index
+	if _, known := past.snapshots[index]; !known && index > 0 {
+		past.snapshots[index] = readSnapshot(session.Clone(), s.ID, s.Raft.Snapshot)
+	}
+}
+
+// readSnapshot returns the contents of the snapshot that a server has just made or received. Only the service can
+// decode it, so this restarts the server in a copy of the run, and looks at the state that it loads.
+func readSnapshot(s *cluster.Session, id raft.ID, status raft.SnapshotStatus) snapshot {
+	var v cluster.View
+	wait := func(d time.Duration) {
+		for end := s.Now().Add(d); !s.AdvanceTo(end); {
+		}
+		s.View(&v)
+	}
+
+	s.View(&v)
+	writes := time.Duration(v.Server(id).Writing + 1)
+	wait(writes * v.Server(id).DiskTime)
+	for _, verb := range []string{"crash ", "restart "} {
+		_, _ = s.Do(verb + id.String()) // after a failure, the check below finds another index
+		wait(0)
+	}
+
+	read := snapshot{index: status.Index, term: status.Term}
+	if loaded := &v.Server(id).KV; loaded.Applied == status.Index {
+		read.values = valuesText(loaded.Keys)
+		read.sessions = sessionsText(loaded.Sessions)
+	}
+	return read
+}
+
+// votesReceived counts the votes that have reached a server in a term, including its own.
+func (h *History) votesReceived(id raft.ID, term raft.Term, now netsim.Time) int {
+	voters := map[script.Endpoint]bool{{Server: id}: true}
+	for _, m := range h.messages {
+		hasArrived := m.End <= now && !m.lost
+		if m.voteIn == term && m.To.Server == id && hasArrived {
+			voters[m.From] = true
+		}
+	}
+	return len(voters)
+}

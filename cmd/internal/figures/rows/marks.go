@@ -1,0 +1,140 @@
+package rows
+
+import (
+	"slices"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+)
+
+// mark is a mark of a beat in one row, or around one column of the logs.
+type mark struct {
+	kind        markKind
+	row         int // for a column, the last row of a server
+	first, last raft.Index
+	part        article.Part
+	tone        tone
+	words       string // stand below the row
+	leader      int    // the other row of a comparison
+}
+
+type markKind int
+
+const (
+	nameMark markKind = iota
+	cellsMark
+	columnMark
+	partMark
+	comparisonMark
+)
+
+func (h *History) addMarks(t *Table, m Moment) {
+	for _, authored := range m.Marks {
+		base := mark{
+			first: raft.Index(authored.First),
+			last:  raft.Index(max(authored.First, authored.Last)),
+			part:  authored.Part,
+			tone:  marked,
+			words: authored.Words,
+		}
+		if authored.Wrong {
+			base.tone = harmful
+		}
+
+		switch authored.Kind {
+		case article.MarkNodes:
+			if h.options.besideRing() { // which has the words
+				base.words = ""
+			}
+			t.markRows(base, nameMark, authored.Nodes)
+		case article.MarkCells:
+			t.markRows(base, cellsMark, authored.Nodes)
+		case article.MarkPart:
+			t.markRows(base, partMark, authored.Nodes)
+		case article.MarkColumn:
+			t.markColumn(base)
+		case article.MarkCopies:
+			h.markCopies(t, base, m.View, m.View.Server(Endpoint(authored.Nodes[0]).Server))
+		case article.MarkEqual, article.MarkDifferent:
+			base.leader = t.rowOf(Endpoint(authored.Nodes[0]))
+			base.tone = refusing
+			if authored.Kind == article.MarkEqual {
+				base.tone = agreeing
+			}
+			t.markRows(base, comparisonMark, authored.Nodes[1:])
+		}
+	}
+}
+
+// markRows adds a mark for each node that has a row. Neighbouring rows share their words, below the last of them.
+func (t *Table) markRows(base mark, kind markKind, nodes []article.Node) {
+	var rows []int
+	for _, n := range nodes {
+		if i := t.rowOf(Endpoint(n)); i >= 0 {
+			rows = append(rows, i)
+		}
+	}
+	for _, i := range rows {
+		m := base
+		m.kind = kind
+		m.row = i
+		if slices.Contains(rows, i+1) {
+			m.words = ""
+		}
+		t.marks = append(t.marks, m)
+	}
+}
+
+func (t *Table) markColumn(m mark) {
+	m.kind = columnMark
+	_, m.row = t.serverRows()
+	t.marks = append(t.marks, m)
+}
+
+// serverRows returns the first and the last row of a server.
+func (t *Table) serverRows() (first, last int) {
+	first = -1
+	for i := range t.rows {
+		if t.rows[i].isClient() {
+			continue
+		}
+		if first < 0 {
+			first = i
+		}
+		last = i
+	}
+	return first, last
+}
+
+// markCopies frames the column of a server's entry, and marks and counts the copies of that entry.
+func (h *History) markCopies(t *Table, m mark, v *cluster.View, owner *cluster.ServerView) {
+	entry := owner.Raft.Entry(m.first)
+	hasCopy := func(s *cluster.ServerView) bool {
+		e := s.Raft.Entry(m.first)
+		return e != nil && e.Term == entry.Term
+	}
+	for i := range t.rows {
+		if s := v.Server(t.rows[i].node.Server); s != nil && hasCopy(s) {
+			t.marks = append(t.marks, mark{kind: cellsMark, row: i, first: m.first, last: m.first, tone: m.tone})
+		}
+	}
+
+	if h.options.Voters {
+		config := owner.Raft.Config
+		if own, err := raft.DecodeConfig(entry.Data); entry.Kind == raft.EntryConfig && err == nil {
+			config = own // the leader may have gone on to the next one
+		}
+		t.addTally("copies of entry "+number(m.first), "stored", v, &config, hasCopy)
+		return
+	}
+
+	copies := 0
+	for _, id := range v.Config.Voters {
+		if s := v.Server(id); s != nil && hasCopy(s) {
+			copies++
+		}
+	}
+	m.words = joined(": ", "on "+number(copies)+" of "+number(len(v.Config.Voters))+" servers", m.words)
+	t.markColumn(m)
+}

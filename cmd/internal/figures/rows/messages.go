@@ -1,0 +1,159 @@
+package rows
+
+import (
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Message is a message of a run, with the words of its arrow.
+type Message struct {
+	From, To script.Endpoint
+	// End is the time of its arrival, or of its loss.
+	Sent, End netsim.Time
+
+	lost    bool
+	routine bool // it tells its receiver nothing new, like most heartbeats
+	label   label
+	tone    tone
+	voteIn  raft.Term // the term of the vote that it grants, or 0
+
+	// The cargo, which slides from row to row.
+	cells    []cell
+	snapshot raft.Index
+}
+
+// Latest returns the message from one row to another that a beat at the time now means: the latest one that was in
+// flight after since. A routine message counts only if there is no other. The result is nil if there is none at all.
+func (h *History) Latest(from, to script.Endpoint, since, now netsim.Time) (latest *Message) {
+	for _, m := range h.messages {
+		if m.From != from || m.To != to || m.Sent > now || m.End < since {
+			continue
+		}
+		if latest == nil || latest.routine || !m.routine {
+			latest = m
+		}
+	}
+	return latest
+}
+
+// News returns the messages between rows that arrive after since and up to until, and are not routine.
+func (h *History) News(since, until netsim.Time) (news []*Message) {
+	for _, m := range h.messages {
+		arrives := !m.lost && since < m.End && m.End <= until
+		if arrives && !m.routine && h.Shows(m.From) && h.Shows(m.To) {
+			news = append(news, m)
+		}
+	}
+	return news
+}
+
+// describeMessage describes a message that has just been sent.
+func (o *Options) describeMessage(v *cluster.View, sent *cluster.MessageView) *Message {
+	m := &Message{From: sent.From, To: sent.To, Sent: sent.Sent, End: sent.Due, tone: marked}
+	receiver := v.Server(sent.To.Server)
+
+	switch p := sent.Payload.(type) {
+	case *kv.Request:
+		m.label = label{operationText(p.Op), o.requestWords(p.Seq, p.Try)}
+	case *kv.Reply:
+		m.label, m.tone = replyLabel(p, v.Client(p.Client))
+	case *raft.RequestVote:
+		m.label = label{"vote for me?", termWord(p.Term)}
+	case *raft.RequestVoteReply:
+		m.label = label{title: "vote refused"}
+		m.tone = refusing
+		if p.Granted {
+			m.label = label{title: "vote granted"}
+			m.tone = agreeing
+			m.voteIn = p.Term
+		}
+	case *raft.AppendEntries:
+		o.describeAppend(m, p, receiver)
+	case *raft.AppendEntriesReply:
+		o.describeAppendReply(m, p, receiver)
+	case *raft.InstallSnapshot:
+		m.label = label{"snapshot", "up to entry " + number(p.LastIndex)}
+		m.snapshot = p.LastIndex
+	default:
+		m.label = label{title: "message"}
+		m.routine = true
+	}
+	return m
+}
+
+// requestWords says whether a try is a retry. It has the request's number once the figure shows session tables.
+func (o *Options) requestWords(seq uint64, try uint32) string {
+	switch {
+	case o.Sessions && try > 1:
+		return "request #" + number(seq) + " again"
+	case o.Sessions:
+		return "request #" + number(seq)
+	case try > 1:
+		return "retry"
+	}
+	return ""
+}
+
+// replyLabel describes the reply to a client, which may be nil.
+func replyLabel(r *kv.Reply, client *cluster.ClientView) (label, tone) {
+	switch {
+	case r.Status != kv.OK && r.Leader != raft.None:
+		return label{"not the leader", "ask " + serverName(r.Leader)}, refusing
+	case r.Status != kv.OK:
+		return label{title: "not the leader"}, refusing
+	case client != nil && client.Op.Kind == kv.Get:
+		return label{title: client.Op.Key + " is " + string(r.Value)}, agreeing
+	}
+	return label{title: "done"}, agreeing
+}
+
+// describeAppend completes the message of an AppendEntries. follower may be nil.
+func (o *Options) describeAppend(m *Message, p *raft.AppendEntries, follower *cluster.ServerView) {
+	for i := range p.Entries {
+		m.cells = append(m.cells, o.cellOf(&p.Entries[i]))
+	}
+
+	switch n := len(m.cells); n {
+	case 0:
+		m.label.title = "heartbeat"
+		m.routine = follower == nil || (follower.Raft.Leader == m.From.Server && wouldAccept(&follower.Raft, p))
+	case 1:
+		m.label.title = "entry " + number(m.cells[0].index)
+	default:
+		m.label.title = "entries " + number(m.cells[0].index) + " to " + number(m.cells[n-1].index)
+	}
+	if o.Accepted {
+		m.label.detail = "after entry " + number(p.PrevIndex) + ", " + termWord(p.PrevTerm)
+	}
+}
+
+// wouldAccept reports whether an AppendEntries passes the checks of a follower.
+func wouldAccept(follower *raft.Status, p *raft.AppendEntries) bool {
+	if p.Term < follower.Term {
+		return false
+	}
+	previous := follower.Entry(p.PrevIndex)
+	return p.PrevIndex < follower.FirstIndex() || (previous != nil && previous.Term == p.PrevTerm)
+}
+
+// describeAppendReply completes the message of a reply to an AppendEntries. leader may be nil.
+func (o *Options) describeAppendReply(m *Message, p *raft.AppendEntriesReply, leader *cluster.ServerView) {
+	if !p.Success {
+		m.label = label{title: "refused"}
+		m.tone = refusing
+		return
+	}
+
+	raisesMatch := func(peer raft.PeerStatus) bool { return peer.ID == m.From.Server && peer.Match < p.Index }
+	m.tone = agreeing
+	m.routine = leader == nil || !slices.ContainsFunc(leader.Raft.Peers, raisesMatch)
+	m.label = label{"accepted", "up to entry " + number(p.Index)}
+	if m.routine {
+		m.label = label{"accepted", termWord(p.Term)}
+	}
+}

@@ -1,0 +1,213 @@
+package rows
+
+import (
+	"raftarium/raft"
+	"raftarium/viz/draw"
+)
+
+func (p *painter) cellRect(row int, i raft.Index) draw.Rect { return p.rect(row, p.cellsSpan(i, i)) }
+
+// logOf draws the log in a row, with the leader's beliefs about it.
+func (p *painter) logOf(i int) {
+	r := &p.table.rows[i]
+	if r.snapshot.index > 0 {
+		p.snapshotBox(&r.snapshot, p.rect(i, p.snapshot))
+		p.deletedEntries(i)
+	}
+	if r.hasEarlier {
+		stub := p.rect(i, span{p.log.x, stubWidth})
+		p.list.Rect(stub, 3, p.theme.Line)
+		p.write(stub.Center().X, stub.Center().Y-3, "…", draw.Center, p.theme.Text)
+	}
+	for _, c := range r.cells {
+		p.cell(c, p.cellRect(i, c.index), r.up)
+	}
+	for _, c := range r.overwritten {
+		box := p.cellRect(i, c.index)
+		if r.cellAt(c.index) != nil {
+			box.Y -= remnantRoom
+			box.H = remnantRoom - 3
+		}
+		p.struckCell(c, box)
+	}
+	for _, c := range r.believed {
+		box := p.cellRect(i, c.index)
+		p.list.DashedBox(box.Inset(1), cornerRadius, 0, p.theme.Dim, 1.25, 1.5, 3)
+		p.write(box.Center().X, box.Center().Y, "no copy", draw.Center, p.theme.Dim)
+	}
+	p.progress(i)
+}
+
+// cell draws an entry. It is solid if its server knows that it is committed, and paler if its server is down.
+func (p *painter) cell(c cell, box draw.Rect, up bool) {
+	th := p.theme
+	colour := p.termColour(c.term)
+	radius := min(cornerRadius, box.W/5)
+	ink := th.Text
+	if !up {
+		ink = th.Dim.Mix(th.Text, 0.4)
+	}
+
+	switch {
+	case p.options.Plain && up:
+		p.list.Rect(box, radius, th.Panel.Mix(colour, 0.34))
+	case p.options.Plain:
+		p.list.Rect(box, radius, th.Panel.Mix(colour, 0.12))
+	case c.committed:
+		p.list.Rect(box, radius, colour)
+		ink = th.OnTerm
+	case up:
+		p.list.DashedBox(box.Inset(1), radius, th.Panel.Mix(colour, 0.12), colour, 1.75, 4, 3)
+	default:
+		p.list.DashedBox(box.Inset(1), radius, th.Panel, th.Panel.Mix(colour, 0.65), 1.75, 4, 3)
+	}
+	p.cellText(c, box, ink)
+}
+
+// cellText writes the label of a cell in the largest size that fits, and splits a title that is too long for any.
+func (p *painter) cellText(c cell, box draw.Rect, ink draw.Color) {
+	const padding, plainText = 4, 16
+	size := p.text
+	if p.options.Plain {
+		size = max(min(plainText, box.W*0.7), smallText)
+	}
+	for size > smallText && boldWidth(c.label.title, size) > box.W-2*padding {
+		size--
+	}
+
+	at := box.Center()
+	if boldWidth(c.label.title, size) > box.W-padding && c.halves.title != "" {
+		p.write(at.X, at.Y-lineHeight/2, c.halves.title, draw.Center, ink)
+		p.writeBold(at.X, at.Y+lineHeight/2, c.halves.detail, size, draw.Center, ink)
+		return
+	}
+	p.writeLabel(at, c.label, size, draw.Center, ink, ink)
+}
+
+// struckCell draws an overwritten entry. It is solid if the entry was committed.
+func (p *painter) struckCell(c cell, box draw.Rect) {
+	th := p.theme
+	fill := th.Panel.Mix(p.termColour(c.term), 0.14)
+	ink := th.Text
+	if c.committed && !p.options.Plain {
+		fill = p.termColour(c.term)
+		ink = th.OnTerm
+	}
+	p.struckBox(box, fill)
+
+	if box.H < p.cellHeight {
+		p.write(box.Center().X, box.Center().Y, c.label.title, draw.Center, ink)
+	} else {
+		p.cellText(c, box, ink)
+	}
+}
+
+func (p *painter) struckBox(box draw.Rect, fill draw.Color) {
+	p.list.Box(box.Inset(0.5), 3, fill, p.theme.Danger, 1.25)
+	from := draw.Point{X: box.X + 2, Y: box.Y + box.H - 2}
+	to := draw.Point{X: box.X + box.W - 2, Y: box.Y + 2}
+	p.list.Line(p.theme.Danger.Fade(0.5), 1.25, from, to)
+}
+
+func (p *painter) snapshotBox(s *snapshot, box draw.Rect) {
+	const lineStep = 15
+	th := p.theme
+	at := box.Center()
+	p.list.Box(box.Inset(0.75), cornerRadius, th.Panel.Mix(p.termColour(s.term), 0.22), th.Text, 1.5)
+	p.write(at.X, at.Y-lineStep, s.heading(), draw.Center, th.Text)
+	p.writeBold(at.X, at.Y, s.values, smallText, draw.Center, th.Text)
+	p.write(at.X, at.Y+lineStep, s.sessions, draw.Center, th.Text)
+}
+
+// deletedEntries labels the room that a snapshot has freed in a row, if the words fit there.
+func (p *painter) deletedEntries(i int) {
+	last := p.table.rows[i].snapshot.index
+	words := label{detail: "entries 1 to " + number(last)}
+	freed := span{x: p.snapshot.end() + p.cellGap}
+	freed.w = p.cellsSpan(last, last).end() - freed.x
+	if freed.w < regularWidth(words.detail) {
+		return
+	}
+	box := p.rect(i, freed)
+	at := box.Center()
+	p.list.DashedBox(box.Inset(1), cornerRadius, 0, p.theme.Down, 1, 2, 3)
+	p.write(at.X, at.Y-lineHeight/2, words.detail, draw.Center, p.theme.Dim)
+	p.write(at.X, at.Y+lineHeight/2, "deleted", draw.Center, p.theme.Dim)
+}
+
+// slides draws the entries and the snapshots that are on their way from one row to another.
+func (p *painter) slides() {
+	for _, s := range p.table.slides {
+		eased := s.covered * s.covered * (3 - 2*s.covered)
+		distance := (p.rows[s.to].cells - p.rows[s.from].cells) * eased
+		for _, c := range s.cells {
+			if p.table.rows[s.from].cellAt(c.index) == nil { // the figure omits its column
+				continue
+			}
+			box := p.cellRect(s.from, c.index)
+			box.Y += distance
+			p.list.Rect(box.Inset(-2), cornerRadius, p.theme.Panel)
+			p.cell(c, box, true)
+		}
+		if s.snapshot.index > 0 {
+			box := p.rect(s.from, p.snapshot)
+			box.Y += distance
+			p.snapshotBox(&s.snapshot, box)
+		}
+	}
+}
+
+// pointer is the place of a number that the leader keeps for a follower: its sign below the log, and its words.
+type pointer struct {
+	sign  draw.Point
+	words string
+	span  // of the words
+}
+
+const wordsBelowSign = 12
+
+// box returns the rectangle around the sign and the words.
+func (t pointer) box() draw.Rect {
+	return draw.Rect{X: t.x - 2, Y: t.sign.Y - 4, W: t.w + 4, H: wordsBelowSign + 11}
+}
+
+func (p *painter) matchPointer(i int) pointer {
+	match := p.table.rows[i].progress.match
+	cell := p.cellRect(i, match)
+	t := pointer{sign: draw.Point{X: cell.X + max(cell.W-5, 4), Y: cell.Y + cell.H + 9}, words: "matchIndex " + number(match)}
+	t.w = boldWidth(t.words, smallText)
+	t.x = max(t.sign.X+5-t.w, p.log.x)
+	return t
+}
+
+func (p *painter) nextPointer(i int) pointer {
+	const gap = 12
+	next := p.table.rows[i].progress.next
+	cell := p.cellRect(i, next)
+	t := pointer{sign: draw.Point{X: cell.Center().X, Y: cell.Y + cell.H + 9}, words: "nextIndex " + number(next)}
+	t.w = boldWidth(t.words, smallText)
+	t.x = t.sign.X - t.w/2
+	if p.options.Match {
+		t.x = max(t.x, p.matchPointer(i).end()+gap)
+	}
+	return t
+}
+
+// progress draws the numbers that the leader keeps for the follower of a row.
+func (p *painter) progress(i int) {
+	if p.table.rows[i].progress.leader == raft.None {
+		return
+	}
+	ink := p.theme.Text
+	if p.options.Match {
+		t := p.matchPointer(i)
+		p.list.Line(ink, 2, draw.Point{X: p.log.x, Y: t.sign.Y}, t.sign)
+		p.list.Circle(t.sign, 4, ink, 0, 0)
+		p.writeBold(t.x, t.sign.Y+wordsBelowSign, t.words, smallText, draw.Left, ink)
+	}
+	if p.options.Next {
+		t := p.nextPointer(i)
+		draw.ArrowHead(p.list, t.sign, draw.Point{Y: -1}, 8, ink)
+		p.writeBold(t.x, t.sign.Y+wordsBelowSign, t.words, smallText, draw.Left, ink)
+	}
+}

@@ -1,0 +1,100 @@
+// Package rows draws the figures of the book in which each server and each client is a row. A chapter chooses the
+// columns: the log, the disk and the memory, the values, the session table, or the lists of voters.
+//
+// A film takes four steps:
+//
+//  1. [Record] plays the run, and keeps the facts that a single view lacks, such as the messages that have arrived.
+//  2. [History.Describe] turns each instant into a [Table], which has the texts of the picture but no coordinates.
+//  3. [Arrange] finds one [Layout] for all tables of the film, so that nothing jumps.
+//  4. [Layout.Draw] paints a table.
+package rows
+
+import (
+	"strconv"
+	"strings"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/kv"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// Options has an author's choices for all frames of a figure.
+type Options struct {
+	article.View
+	article.RowParts
+	// Nodes has the rows, from the top. If it is empty, all servers have one.
+	Nodes []script.Endpoint
+}
+
+// besideRing reports whether the figure also has the ring. That shows the roles, the terms, the clients and the
+// messages, so the rows leave them out.
+func (o *Options) besideRing() bool { return o.Cluster }
+
+// showsVotes reports whether the rows say how each server has answered a candidate.
+func (o *Options) showsVotes() bool { return o.Refusals && !o.Accepted }
+
+// Endpoint returns the server or the client that an author names.
+func Endpoint(n article.Node) script.Endpoint {
+	if n.IsClient {
+		return script.Endpoint{Client: kv.ClientID(n.ID)}
+	}
+	return script.Endpoint{Server: raft.ID(n.ID)}
+}
+
+// label is a text of one or two lines. The title is bold.
+type label struct{ title, detail string }
+
+// tone selects the colour of a text, an arrow or a mark.
+type tone int
+
+const (
+	neutral tone = iota
+	quiet
+	marked
+	agreeing
+	refusing
+	harmful
+)
+
+func number[T ~int | ~uint8 | ~uint16 | ~uint32 | ~uint64](n T) string {
+	return strconv.FormatUint(uint64(n), 10)
+}
+
+func serverName(id raft.ID) string { return "S" + strconv.Itoa(int(id)) }
+
+func nameOf(e script.Endpoint) string {
+	if e.Server == raft.None {
+		return "C" + strconv.Itoa(int(e.Client))
+	}
+	return serverName(e.Server)
+}
+
+// listOf returns the names of some servers, such as "S1 S3", or "S1–S5" for a longer run of neighbours.
+func listOf(ids []raft.ID) string {
+	const shortestRange = 3
+	n := len(ids)
+	isRange := n >= shortestRange
+	var names []string
+	for i, id := range ids {
+		names = append(names, serverName(id))
+		isRange = isRange && id == ids[0]+raft.ID(i)
+	}
+	if isRange {
+		return names[0] + "–" + names[n-1]
+	}
+	return strings.Join(names, " ")
+}
+
+func termWord(term raft.Term) string { return "term " + number(term) }
+
+// joined returns the texts that are not empty, with a separator between them.
+func joined(separator string, texts ...string) string {
+	var kept []string
+	for _, text := range texts {
+		if text != "" {
+			kept = append(kept, text)
+		}
+	}
+	return strings.Join(kept, separator)
+}

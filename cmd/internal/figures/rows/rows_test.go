@@ -1,0 +1,236 @@
+package rows
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/builtin"
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// quietCluster begins a scenario in which S1 leads three servers from 30 ms on, and nothing else happens by itself.
+const quietCluster = `servers 3
+clients 2
+latency 10ms
+election 1h..2h
+workload none
+snapshot 100
+without leader-stickiness pre-vote check-quorum %s
+at 10ms timeout s1
+`
+
+func ms(n int) netsim.Time { return netsim.Time(time.Duration(n) * time.Millisecond) }
+
+func open(t *testing.T, scenario string) *cluster.Session {
+	t.Helper()
+	sc, err := script.Parse(strings.NewReader(scenario), "test.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func viewAt(s *cluster.Session, at netsim.Time) *cluster.View {
+	for !s.AdvanceTo(at) {
+	}
+	var v cluster.View
+	s.View(&v)
+	return &v
+}
+
+// drawn returns the picture of a table that is alone in its figure.
+func drawn(o Options, table *Table) *draw.List {
+	var list draw.List
+	Arrange(o, []*Table{table}, 720, false).Draw(&list, &ui.Light, table, draw.Point{})
+	return &list
+}
+
+func placesOf(list *draw.List, text string) (places []draw.Point) {
+	for _, c := range list.Cmds {
+		if c.Text == text {
+			places = append(places, c.Center)
+		}
+	}
+	return places
+}
+
+func TestRowsShowTheStateOfTheRun(t *testing.T) {
+	const sixWrites = `at 40ms put c1 month January
+at 90ms put c1 month February
+at 140ms put c1 month March
+at 190ms put c1 month April
+at 240ms put c1 month May
+at 290ms put c1 month June
+`
+	const splitElection = `at 60ms add s4 s5
+at 220ms partition s1 s4 s5 | s2 s3
+at 240ms promote s4 s5
+at 320ms timeout s2 s4
+`
+	logs := article.View{Logs: true}
+	withClient := []script.Endpoint{{Client: 1}, {Server: 1}, {Server: 2}, {Server: 3}}
+
+	for _, c := range []struct {
+		name, without, actions string
+		at                     int
+		options                Options
+		want                   map[string]int // how often the picture has each text
+	}{
+		{
+			name: "a saved vote", actions: "at 40ms crash s3", at: 45,
+			options: Options{RowParts: article.RowParts{Disk: true, Vote: true}},
+			want:    map[string]int{"voted for S1": 5, "no vote": 0, "3 of 3 votes": 1, "crashed": 1},
+		},
+		{
+			name: "a vote in memory", without: "persistent-vote", actions: "at 40ms crash s3", at: 45,
+			options: Options{RowParts: article.RowParts{Disk: true, Vote: true}},
+			want:    map[string]int{"voted for S1": 2, "no vote": 3},
+		},
+		{
+			name: "a request", actions: "at 60ms append c1 x a via s1", at: 200,
+			options: Options{View: article.View{Logs: true, Values: true, Sessions: true}, Nodes: withClient},
+			want:    map[string]int{"request #1: append a to x": 1, "has heard “done”": 1, "x+=a": 3, "a": 3, "C1 #1": 6},
+		},
+		{
+			name: "a snapshot", actions: sixWrites, at: 500, options: Options{View: logs},
+			want: map[string]int{"month=May": 3, "sessions: C1 #5": 3, "month=June": 3},
+		},
+		{
+			name: "a snapshot without sessions", without: "sessions-in-snapshot", actions: sixWrites, at: 500, options: Options{View: logs},
+			want: map[string]int{"month=May": 3, "no session table": 3},
+		},
+		{
+			name: "a failed disk", actions: "at 100ms wipe s2", at: 110,
+			options: Options{View: logs, RowParts: article.RowParts{Disk: true}},
+			want:    map[string]int{"disk failed": 1, "no-op": 2},
+		},
+		{
+			name: "a new disk", actions: "at 100ms wipe s2\nat 100ms isolate s2\nat 105ms restart s2", at: 110,
+			options: Options{View: logs, RowParts: article.RowParts{Disk: true}},
+			want:    map[string]int{"disk failed": 0, "new, empty disk": 1},
+		},
+		{
+			name: "a false belief", actions: "at 100ms isolate s1\nat 100ms put c1 y b via s1\nat 120ms corrupt s3 matchIndex 2", at: 121,
+			options: Options{View: logs, RowParts: article.RowParts{Match: true}},
+			want:    map[string]int{"y=b": 1, "no copy": 1, "matchIndex 1": 1, "matchIndex 2": 1, "network cut": 1},
+		},
+		{
+			name: "joint consensus", actions: splitElection, at: 345, options: Options{RowParts: article.RowParts{Voters: true}},
+			want: map[string]int{"2 of 3": 1, "1 of 3": 1, "3 of 5": 1, "unused": 1, "uses both lists": 3, "uses old list": 2},
+		},
+		{
+			name: "a direct change", without: "joint-consensus", actions: splitElection, at: 345,
+			options: Options{RowParts: article.RowParts{Voters: true}},
+			want:    map[string]int{"2 of 3": 1, "1 of 3": 0, "3 of 5": 1, "unused": 2, "leader, term 2": 2},
+		},
+		{
+			name: "a bridge", actions: "at 100ms cut s1 s3", at: 101, options: Options{View: logs},
+			want: map[string]int{"network cut: only S2 is on both sides": 1, "network cut": 0},
+		},
+		{
+			name: "one cut link", actions: "at 100ms cut s1 s2", at: 101, options: Options{View: logs},
+			want: map[string]int{"S1 cannot reach S2": 1, "network cut": 0},
+		},
+	} {
+		s := open(t, fmt.Sprintf(quietCluster, c.without)+c.actions)
+		h := Record(s.Clone(), ms(c.at), c.options)
+		list := drawn(c.options, h.Describe(Moment{View: viewAt(s, ms(c.at))}))
+		for text, want := range c.want {
+			if got := len(placesOf(list, text)); got != want {
+				t.Errorf("%s: the picture has %q %d times, want %d", c.name, text, got, want)
+			}
+		}
+	}
+}
+
+func TestAnEntrySlidesFromItsSenderToItsReceiver(t *testing.T) {
+	o := Options{View: article.View{Logs: true}, Nodes: []script.Endpoint{{Server: 1}, {Server: 3}}}
+	s := open(t, fmt.Sprintf(quietCluster, "")+"at 60ms put c1 x a via s1")
+	h := Record(s.Clone(), ms(85), o)
+	sent := h.News(ms(70), ms(85))
+	if len(sent) != 1 {
+		t.Fatalf("%d messages bring news, want the one with entry 2 for S3", len(sent))
+	}
+
+	var heights []float32
+	for _, at := range []int{72, 75, 78, 81} {
+		places := placesOf(drawn(o, h.Describe(Moment{View: viewAt(s, ms(at)), Messages: sent, Moving: true})), "x=a")
+		if len(places) != 2 {
+			t.Fatalf("at %d ms, the entry is at %v, want the original and one copy", at, places)
+		}
+		heights = append(heights, places[1].Y-places[0].Y)
+	}
+	if heights[0] <= 0 || !slices.IsSorted(heights) || len(slices.Compact(heights)) != 4 {
+		t.Errorf("the copy is %v below the original, want it to move down in each step", heights)
+	}
+}
+
+func TestAMarkMeansTheLatestMessageWithNews(t *testing.T) {
+	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 60ms put c1 x a via s1"), ms(300), Options{})
+	for since, want := range map[int]string{60: "entry 2", 200: "heartbeat"} {
+		if got := h.Latest(script.Endpoint{Server: 1}, script.Endpoint{Server: 2}, ms(since), ms(300)).label.title; got != want {
+			t.Errorf("after %d ms, the message is %q, want %q", since, got, want)
+		}
+	}
+}
+
+// Authors combine details and runs that the book does not have.
+func TestAnyRunCanBeDrawnWithAnyDetails(t *testing.T) {
+	for seed := range uint64(12) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		var o Options
+		for _, detail := range []*bool{
+			&o.Logs, &o.Commit, &o.Values, &o.Sessions, &o.Ticks, &o.Refusals, &o.Accepted,
+			&o.Plain, &o.Disk, &o.Vote, &o.Snapshots, &o.Next, &o.Match, &o.Voters,
+		} {
+			*detail = random.IntN(2) == 0
+		}
+		o.From = random.IntN(4)
+		o.Nodes = []script.Endpoint{{Client: 1}, {Server: 3}, {Server: 1}, {Server: 9}, {Server: 2}}
+
+		s := open(t, fmt.Sprintf("seed %d\nservers 3\nclients 1\nkeys 2\nsnapshot 200\nloss 5%%\nfaults crash,partition\n", seed))
+		h := Record(s.Clone(), ms(800), o)
+		var tables []*Table
+		for at := 1; at < 800; at += 37 {
+			v := viewAt(s, ms(at))
+			inFlight := slices.DeleteFunc(h.News(v.Now, ms(800)), func(m *Message) bool { return m.Sent > v.Now })
+			table := h.Describe(Moment{View: v, Messages: inFlight, Moving: true})
+			checkLogs(t, seed, &o, table, v)
+			tables = append(tables, table)
+		}
+
+		for _, narrow := range []bool{false, true} {
+			layout := Arrange(o, tables, 350, narrow)
+			for _, table := range tables {
+				layout.Draw(new(draw.List), &ui.Dark, table, draw.Point{})
+			}
+		}
+	}
+}
+
+// checkLogs checks that each cell is an entry of its server, and is solid only if the cluster has committed it.
+func checkLogs(t *testing.T, seed uint64, o *Options, table *Table, v *cluster.View) {
+	t.Helper()
+	for _, r := range table.rows {
+		for _, c := range r.cells {
+			isStored := c.index >= raft.Index(o.From) && v.Server(r.node.Server).Raft.Entry(c.index).Term == c.term
+			if !isStored || (c.committed && v.Ledger.CommittedTerm(c.index) != c.term) {
+				t.Errorf("seed %d, at %v: %v has the cell %+v, which its log does not bear out", seed, v.Now, r.node, c)
+			}
+		}
+	}
+}

@@ -1,0 +1,128 @@
+package rows
+
+import (
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// This file has the words with which a row says what its server or client is and does.
+
+func (h *History) clientRow(v *cluster.View, node script.Endpoint) row {
+	r := row{node: node, up: true}
+	c := v.Client(node.Client)
+	if c == nil || (!c.Busy && c.Completed == 0 && !c.GaveUp) {
+		return r
+	}
+
+	operation := operationText(c.Op)
+	if c.Op.Kind == kv.Append { // the first use of += should say what it means
+		operation = "append " + c.Op.Value + " to " + c.Op.Key
+	}
+	r.request = "request: " + operation
+	if h.options.Sessions {
+		r.request = "request #" + number(c.Seq) + ": " + operation
+	}
+
+	switch {
+	case c.Busy:
+		r.state.title = "waits for a reply"
+	case c.GaveUp:
+		r.state.title = "has no reply"
+	case c.LastOp.Kind == kv.Get:
+		r.state.title = "has read " + string(c.Last.Value)
+		r.tone = agreeing
+	default:
+		r.state.title = "has heard “done”"
+		r.tone = agreeing
+	}
+	return r
+}
+
+func (h *History) stateOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
+	o := &h.options
+	if !s.Up {
+		return label{title: "crashed"}, quiet
+	}
+
+	state, t := h.roleOf(v, s)
+	if s.Raft.Role == raft.Follower && o.Accepted {
+		state, t = replyToLeader(s, state, t)
+	}
+	if s.Raft.Role == raft.Follower && o.showsVotes() {
+		state, t = replyToCandidate(v, s, state, t)
+	}
+	if o.Voters && len(h.lists) > 1 && !isLearner(s) {
+		if s.Raft.Role == raft.Leader {
+			state.title += ", " + termWord(s.Raft.Term)
+		}
+		state.detail = h.listsInUse(s)
+	}
+	return state, t
+}
+
+func (h *History) roleOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
+	o := &h.options
+	if isLearner(s) {
+		return label{title: "learner"}, neutral
+	}
+	if s.Raft.Role == raft.Follower {
+		return label{title: "follower"}, quiet
+	}
+
+	state := label{s.Raft.Role.String(), termWord(s.Raft.Term)}
+	asksForVotes := s.Raft.Role == raft.Candidate && o.showsVotes()
+	if asksForVotes || o.Vote { // with Vote, the columns have the term
+		state.detail = number(h.votesReceived(s.ID, s.Raft.Term, v.Now)) + " of " + number(len(s.Raft.Config.Voters)) + " votes"
+	}
+	return state, neutral
+}
+
+// isLearner reports whether a server is a learner, or has joined and has not received any configuration yet.
+func isLearner(s *cluster.ServerView) bool {
+	return len(s.Raft.Config.Voters) == 0 || slices.Contains(s.Raft.Config.Learners, s.ID)
+}
+
+// replyToLeader returns a follower's last reply to an AppendEntries, or else its usual state.
+func replyToLeader(s *cluster.ServerView, usual label, t tone) (label, tone) {
+	refusal := &s.Refusal
+	hasRefused := refusal.From != raft.None
+	switch {
+	case hasRefused && refusal.PrevIndex > s.Raft.Last():
+		return label{"refuses", "no entry " + number(refusal.PrevIndex)}, refusing
+	case hasRefused && refusal.PrevIndex > 0:
+		return label{"refuses", termWord(refusal.OwnTerm) + " ≠ " + number(refusal.PrevTerm)}, refusing
+	case !hasRefused && s.Raft.Leader != raft.None:
+		return label{title: "accepts"}, agreeing
+	}
+	return usual, t
+}
+
+// replyToCandidate returns a follower's reply in an election that has no winner yet, or else its usual state.
+func replyToCandidate(v *cluster.View, s *cluster.ServerView, usual label, t tone) (label, tone) {
+	if refusal := &s.Refusal; refusal.From != raft.None && refusal.PrevIndex == 0 {
+		return label{"refuses", aheadBecause(v, s, v.Server(refusal.From))}, refusing
+	}
+	candidate := v.Server(s.Raft.Vote)
+	if s.Raft.Leader == raft.None && candidate != nil && candidate != s && candidate.Up {
+		return label{title: "votes for " + serverName(candidate.ID)}, agreeing
+	}
+	return usual, t
+}
+
+// aheadBecause says why the log of a voter is more up to date than that of a candidate, which may be nil.
+func aheadBecause(v *cluster.View, voter, candidate *cluster.ServerView) string {
+	own := voter.Raft.Entry(voter.Raft.Last())
+	if own == nil || candidate == nil {
+		return ""
+	}
+	theirs := candidate.Raft.Entry(candidate.Raft.Last())
+	sameTerm := theirs != nil && theirs.Term == own.Term
+	if sameTerm || slices.Contains(v.Without, "compare-last-terms") {
+		return "longer log"
+	}
+	return "ends in " + termWord(own.Term)
+}
