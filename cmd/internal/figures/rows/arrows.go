@@ -63,7 +63,7 @@ func (b *bundle) sharesEnd(a arrow) bool {
 	return !hasOtherSender || !hasOtherReceiver
 }
 
-// words returns a bundle as a line of text, such as "S1 → S2, S3: heartbeat (lost)". A phone has no room beside it.
+// words returns a bundle as a line of text, such as "S1 → S2, S3: heartbeat, lost". A phone has no room beside it.
 func (t *Table) words(b *bundle, width float32) string {
 	var senders, receivers []int
 	for _, a := range b.arrows {
@@ -83,8 +83,12 @@ func (t *Table) words(b *bundle, width float32) string {
 	}
 
 	short := names(senders) + " → " + names(receivers) + ": " + b.label.title
-	for _, details := range []string{joined(", ", b.label.detail, b.status), b.label.detail, b.status} {
-		if line := short + " (" + details + ")"; details != "" && boldWidth(line, smallText) <= width {
+	detailed := short
+	if b.label.detail != "" {
+		detailed += " (" + b.label.detail + ")"
+	}
+	for _, line := range []string{joined(", ", detailed, b.status), detailed} {
+		if boldWidth(line, smallText) <= width {
 			return line
 		}
 	}
@@ -157,7 +161,7 @@ func (p *painter) arrow(a arrow, route []draw.Point) {
 
 	headColour := colour
 	if a.lost {
-		headColour = p.theme.Panel.Mix(colour, 0.45)
+		headColour = p.theme.Panel.Mix(colour, 0.6)
 	}
 	if covered < 1 {
 		p.list.DashedLine(headColour, width*0.75, 2, 3, route...)

@@ -19,6 +19,7 @@ type cell struct {
 	// committed means that the cell's server knows this. For an overwritten entry, it means that the cluster had
 	// committed it.
 	committed bool
+	skipped   bool // the server has applied it as a duplicate, without any effect
 }
 
 // snapshot has the texts of a snapshot. Its index is 0 if there is none.
@@ -96,17 +97,15 @@ func (h *History) describeLog(r *row, v *cluster.View, s *cluster.ServerView) {
 	if o.Logs || o.Snapshots {
 		r.snapshot = h.servers[s.ID].snapshots[s.Raft.Snapshot.Index]
 	}
+	r.hasOmitted = o.omitsEntries() && len(s.Raft.Log) > 0
 	if !o.Logs {
 		return
 	}
 
-	r.hasEarlier = o.From > 1 && s.Raft.Last() > 0
 	for i := max(s.Raft.FirstIndex(), raft.Index(o.From)); i <= s.Raft.Last(); i++ {
 		c := o.cellOf(s.Raft.Entry(i))
 		c.committed = s.Up && i <= s.Raft.Commit
-		if hasSkipped(v, s, i) {
-			c.label.title = "skipped"
-		}
+		c.skipped = hasSkipped(v, s, i)
 		r.cells = append(r.cells, c)
 	}
 	for i := range s.Overwritten {

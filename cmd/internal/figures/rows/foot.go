@@ -27,7 +27,9 @@ type shape int
 const (
 	solidCell shape = iota
 	dashedCell
+	plainCell
 	tick
+	stub
 	belief
 	struckCell // last, because it comes and goes
 	shapeCount
@@ -43,9 +45,13 @@ func (l *Layout) explain(t *Table, s shape) string {
 	case s == solidCell && hasCommits:
 		return "server knows it is committed"
 	case s == dashedCell && hasCommits && (l.narrow || o.besideRing()):
-		return "not known"
+		return "does not know that"
 	case s == dashedCell && hasCommits:
 		return "not known to be committed"
+	case s == plainCell && o.Logs && o.Plain:
+		return "entry with its term"
+	case s == stub && o.omitsEntries():
+		return "other entries"
 	case s == tick && o.Ticks:
 		return "committed"
 	case s == struckCell && slices.ContainsFunc(t.rows, func(r row) bool { return len(r.overwritten) > 0 }):
@@ -134,6 +140,11 @@ func (p *painter) shape(s shape, at draw.Point) {
 		p.list.Rect(box, 3, th.Dim)
 	case s == dashedCell:
 		p.list.DashedBox(box.Inset(0.5), 3, 0, th.Dim, 1.25, 3, 2)
+	case s == plainCell:
+		p.list.Rect(box.Inset(-1), 3, th.Panel.Mix(p.termColour(1), 0.34))
+		p.writeBold(at.X, at.Y, "1", smallText, draw.Center, th.Text)
+	case s == stub:
+		p.stubBox(box)
 	case s == tick:
 		draw.Check(p.list, at, 5, th.OK)
 	case s == struckCell:

@@ -70,8 +70,10 @@ func (h *History) recordMessages(v *cluster.View, known map[netsim.EventID]*Mess
 				known[m.ID] = h.options.describeMessage(v, m)
 				h.messages = append(h.messages, known[m.ID])
 			}
-			if reply, ok := m.Payload.(*raft.AppendEntriesReply); ok && !m.Lost { // an earlier reply may have brought its news
-				h.options.describeAppendReply(known[m.ID], reply, v.Server(m.To.Server))
+			// While a reply is in flight, an earlier one may bring its news.
+			reply, isReply := m.Payload.(*raft.AppendEntriesReply)
+			if to := v.Server(m.To.Server); isReply && !m.Lost && to != nil && to.Raft.Role == raft.Leader {
+				describeAppendReply(known[m.ID], reply, to)
 			}
 			if m.Lost {
 				known[m.ID].lost = true
@@ -143,14 +145,10 @@ func readSnapshot(s *cluster.Session, id raft.ID, status raft.SnapshotStatus) sn
 	return read
 }
 
-// votesReceived counts the votes that have reached a server in a term, including its own.
-func (h *History) votesReceived(id raft.ID, term raft.Term, now netsim.Time) int {
-	voters := map[script.Endpoint]bool{{Server: id}: true}
-	for _, m := range h.messages {
-		hasArrived := m.End <= now && !m.lost
-		if m.voteIn == term && m.To.Server == id && hasArrived {
-			voters[m.From] = true
-		}
-	}
-	return len(voters)
+// hasVoteOf reports whether a server's vote has reached a candidate by now, in the candidate's present term.
+func (h *History) hasVoteOf(candidate, voter *cluster.ServerView, now netsim.Time) bool {
+	return voter == candidate || slices.ContainsFunc(h.messages, func(m *Message) bool {
+		isVote := m.grants && m.From.Server == voter.ID && m.candidate == candidate.ID && m.term == candidate.Raft.Term
+		return isVote && m.End <= now && !m.lost
+	})
 }

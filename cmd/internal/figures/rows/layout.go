@@ -20,7 +20,7 @@ const (
 	wallRoom     = 14
 	tallyHeight  = 22
 	footLine     = 18
-	stubWidth    = 14 // stands for the entries before the first one of a figure
+	stubWidth    = 14 // stands for the entries that a figure leaves out
 	storePadding = 4  // between the box of a disk or a memory and its contents
 )
 
@@ -65,6 +65,7 @@ type Layout struct {
 	log      span
 	slots    []slot
 	snapshot span
+	stub     span
 	fields   []span // by column
 	stateX   float32
 	right    float32
@@ -181,7 +182,7 @@ func labelWidth(l label, size float32) float32 {
 
 // arrangeColumns places the columns, and puts the table in the middle of its width.
 func (l *Layout) arrangeColumns(tables []*Table) {
-	const arrowRoom, labelGap = 12, 8 // beside the lanes
+	const arrowRoom, labelGap = 13, 8 // beside the lanes
 	const plainPitch, narrowestClient = 46, 430
 
 	d := l.measure(tables)
@@ -234,8 +235,12 @@ func (l *Layout) place(x float32, d *demand, pitch float32, columns []column) {
 	if d.snapshot > 0 {
 		l.snapshot.w = d.snapshot + l.padding
 	}
-	if l.options.From > 1 {
-		x += stubWidth + l.cellGap
+	if l.options.omitsEntries() {
+		if !l.options.Logs {
+			x = l.snapshot.end() + l.cellGap
+		}
+		l.stub = span{x, stubWidth}
+		x = l.stub.end() + l.cellGap
 	}
 	for i := range l.slots {
 		s := &l.slots[i]

@@ -20,7 +20,11 @@ type Message struct {
 	routine bool // it tells its receiver nothing new, like most heartbeats
 	label   label
 	tone    tone
-	voteIn  raft.Term // the term of the vote that it grants, or 0
+
+	// A request for a vote and its reply have the candidate and the term of their election.
+	candidate raft.ID
+	term      raft.Term
+	grants    bool
 
 	// The cargo, which slides from row to row.
 	cells    []cell
@@ -45,11 +49,19 @@ func (h *History) Latest(from, to script.Endpoint, since, now netsim.Time) (late
 func (h *History) News(since, until netsim.Time) (news []*Message) {
 	for _, m := range h.messages {
 		arrives := !m.lost && since < m.End && m.End <= until
-		if arrives && !m.routine && h.Shows(m.From) && h.Shows(m.To) {
+		if arrives && !m.routine && h.Shows(m.From) && h.Shows(m.To) && !h.isSuperseded(m, until) {
 			news = append(news, m)
 		}
 	}
 	return news
+}
+
+// isSuperseded reports whether a message belongs to an election whose candidate has tried again by a time. Such an
+// election only sets the scene, and its refusals would seem to contradict the next beat.
+func (h *History) isSuperseded(m *Message, by netsim.Time) bool {
+	return m.candidate != raft.None && slices.ContainsFunc(h.messages, func(later *Message) bool {
+		return later.candidate == m.candidate && later.term > m.term && later.From.Server == m.candidate && later.Sent <= by
+	})
 }
 
 // describeMessage describes a message that has just been sent.
@@ -64,18 +76,22 @@ func (o *Options) describeMessage(v *cluster.View, sent *cluster.MessageView) *M
 		m.label, m.tone = replyLabel(p, v.Client(p.Client))
 	case *raft.RequestVote:
 		m.label = label{"vote for me?", termWord(p.Term)}
+		m.candidate = sent.From.Server
+		m.term = p.Term
 	case *raft.RequestVoteReply:
+		m.candidate = sent.To.Server
+		m.term = p.Term
+		m.grants = p.Granted
 		m.label = label{title: "vote refused"}
 		m.tone = refusing
 		if p.Granted {
 			m.label = label{title: "vote granted"}
 			m.tone = agreeing
-			m.voteIn = p.Term
 		}
 	case *raft.AppendEntries:
 		o.describeAppend(m, p, receiver)
 	case *raft.AppendEntriesReply:
-		o.describeAppendReply(m, p, receiver)
+		describeAppendReply(m, p, receiver)
 	case *raft.InstallSnapshot:
 		m.label = label{"snapshot", "up to entry " + number(p.LastIndex)}
 		m.snapshot = p.LastIndex
@@ -107,7 +123,7 @@ func replyLabel(r *kv.Reply, client *cluster.ClientView) (label, tone) {
 	case r.Status != kv.OK:
 		return label{title: "not the leader"}, refusing
 	case client != nil && client.Op.Kind == kv.Get:
-		return label{title: client.Op.Key + " is " + string(r.Value)}, agreeing
+		return label{title: client.Op.Key + " is " + quoted(r.Value)}, agreeing
 	}
 	return label{title: "done"}, agreeing
 }
@@ -142,7 +158,7 @@ func wouldAccept(follower *raft.Status, p *raft.AppendEntries) bool {
 }
 
 // describeAppendReply completes the message of a reply to an AppendEntries. leader may be nil.
-func (o *Options) describeAppendReply(m *Message, p *raft.AppendEntriesReply, leader *cluster.ServerView) {
+func describeAppendReply(m *Message, p *raft.AppendEntriesReply, leader *cluster.ServerView) {
 	if !p.Success {
 		m.label = label{title: "refused"}
 		m.tone = refusing

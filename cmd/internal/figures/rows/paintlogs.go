@@ -14,10 +14,8 @@ func (p *painter) logOf(i int) {
 		p.snapshotBox(&r.snapshot, p.rect(i, p.snapshot))
 		p.deletedEntries(i)
 	}
-	if r.hasEarlier {
-		stub := p.rect(i, span{p.log.x, stubWidth})
-		p.list.Rect(stub, 3, p.theme.Line)
-		p.write(stub.Center().X, stub.Center().Y-3, "…", draw.Center, p.theme.Text)
+	if r.hasOmitted {
+		p.stubBox(p.rect(i, p.stub))
 	}
 	for _, c := range r.cells {
 		p.cell(c, p.cellRect(i, c.index), r.up)
@@ -38,6 +36,11 @@ func (p *painter) logOf(i int) {
 	p.progress(i)
 }
 
+func (p *painter) stubBox(box draw.Rect) {
+	p.list.Rect(box, 3, p.theme.Line.Mix(p.theme.Down, 0.3))
+	p.write(box.Center().X, box.Center().Y-3, "…", draw.Center, p.theme.Text)
+}
+
 // cell draws an entry. It is solid if its server knows that it is committed, and paler if its server is down.
 func (p *painter) cell(c cell, box draw.Rect, up bool) {
 	th := p.theme
@@ -53,6 +56,8 @@ func (p *painter) cell(c cell, box draw.Rect, up bool) {
 		p.list.Rect(box, radius, th.Panel.Mix(colour, 0.34))
 	case p.options.Plain:
 		p.list.Rect(box, radius, th.Panel.Mix(colour, 0.12))
+	case c.skipped:
+		p.list.Box(box.Inset(1), radius, th.Panel.Mix(colour, 0.3), colour, 1.75)
 	case c.committed:
 		p.list.Rect(box, radius, colour)
 		ink = th.OnTerm
@@ -132,7 +137,7 @@ func (p *painter) deletedEntries(i int) {
 	at := box.Center()
 	p.list.DashedBox(box.Inset(1), cornerRadius, 0, p.theme.Down, 1, 2, 3)
 	p.write(at.X, at.Y-lineHeight/2, words.detail, draw.Center, p.theme.Dim)
-	p.write(at.X, at.Y+lineHeight/2, "deleted", draw.Center, p.theme.Dim)
+	p.write(at.X, at.Y+lineHeight/2, "are deleted", draw.Center, p.theme.Dim)
 }
 
 // slides draws the entries and the snapshots that are on their way from one row to another.
@@ -174,9 +179,9 @@ func (t pointer) box() draw.Rect {
 func (p *painter) matchPointer(i int) pointer {
 	match := p.table.rows[i].progress.match
 	cell := p.cellRect(i, match)
-	t := pointer{sign: draw.Point{X: cell.X + max(cell.W-5, 4), Y: cell.Y + cell.H + 9}, words: "matchIndex " + number(match)}
+	t := pointer{sign: draw.Point{X: cell.X + cell.W - 5, Y: cell.Y + cell.H + 9}, words: "matchIndex " + number(match)}
 	t.w = boldWidth(t.words, smallText)
-	t.x = max(t.sign.X+5-t.w, p.log.x)
+	t.x = max(t.sign.X+5-t.w, p.log.x-9)
 	return t
 }
 
@@ -201,7 +206,7 @@ func (p *painter) progress(i int) {
 	ink := p.theme.Text
 	if p.options.Match {
 		t := p.matchPointer(i)
-		p.list.Line(ink, 2, draw.Point{X: p.log.x, Y: t.sign.Y}, t.sign)
+		p.list.Line(ink, 2, draw.Point{X: min(p.log.x, t.sign.X), Y: t.sign.Y}, t.sign)
 		p.list.Circle(t.sign, 4, ink, 0, 0)
 		p.writeBold(t.x, t.sign.Y+wordsBelowSign, t.words, smallText, draw.Left, ink)
 	}

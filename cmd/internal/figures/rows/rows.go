@@ -10,6 +10,7 @@
 package rows
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -30,6 +31,9 @@ type Options struct {
 // besideRing reports whether the figure also has the ring. That shows the roles, the terms, the clients and the
 // messages, so the rows leave them out.
 func (o *Options) besideRing() bool { return o.Cluster }
+
+// omitsEntries reports whether a stub stands for the entries before From, or for those after a snapshot.
+func (o *Options) omitsEntries() bool { return (o.Logs && o.From > 1) || (o.Snapshots && !o.Logs) }
 
 // showsVotes reports whether the rows say how each server has answered a candidate.
 func (o *Options) showsVotes() bool { return o.Refusals && !o.Accepted }
@@ -70,21 +74,24 @@ func nameOf(e script.Endpoint) string {
 	return serverName(e.Server)
 }
 
-// listOf returns the names of some servers, such as "S1 S3", or "S1–S5" for a longer run of neighbours.
-func listOf(ids []raft.ID) string {
-	const shortestRange = 3
+// listOf returns the names of some servers in little room: "S1 S3", "S1–S5" or "S1, 3, 4".
+func listOf(ids []raft.ID) (list string) {
+	const mostFullNames = 2
 	n := len(ids)
-	isRange := n >= shortestRange
-	var names []string
+	if n > mostFullNames && ids[n-1] == ids[0]+raft.ID(n-1) && slices.IsSorted(ids) {
+		return serverName(ids[0]) + "–" + serverName(ids[n-1])
+	}
 	for i, id := range ids {
-		names = append(names, serverName(id))
-		isRange = isRange && id == ids[0]+raft.ID(i)
+		if i == 0 || n <= mostFullNames {
+			list = joined(" ", list, serverName(id))
+		} else {
+			list += ", " + strconv.Itoa(int(id))
+		}
 	}
-	if isRange {
-		return names[0] + "–" + names[n-1]
-	}
-	return strings.Join(names, " ")
+	return list
 }
+
+func quoted(value []byte) string { return "“" + string(value) + "”" }
 
 func termWord(term raft.Term) string { return "term " + number(term) }
 

@@ -188,6 +188,17 @@ func TestAMarkMeansTheLatestMessageWithNews(t *testing.T) {
 	}
 }
 
+func TestAnElectionThatItsCandidateRepeatsHasNoArrows(t *testing.T) {
+	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 100ms timeout s2\nat 115ms timeout s2"), ms(140), Options{})
+	terms := map[raft.Term]int{}
+	for _, m := range h.News(ms(99), ms(140)) {
+		terms[m.term]++
+	}
+	if terms[2] != 0 || terms[3] != 4 {
+		t.Errorf("the arrows by term are %v, want none in term 2, and two requests and two replies in term 3", terms)
+	}
+}
+
 // Authors combine details and runs that the book does not have.
 func TestAnyRunCanBeDrawnWithAnyDetails(t *testing.T) {
 	for seed := range uint64(12) {

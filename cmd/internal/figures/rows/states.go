@@ -33,7 +33,7 @@ func (h *History) clientRow(v *cluster.View, node script.Endpoint) row {
 	case c.GaveUp:
 		r.state.title = "has no reply"
 	case c.LastOp.Kind == kv.Get:
-		r.state.title = "has read " + string(c.Last.Value)
+		r.state.title = "has read " + quoted(c.Last.Value)
 		r.tone = agreeing
 	default:
 		r.state.title = "has heard “done”"
@@ -69,6 +69,9 @@ func (h *History) roleOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
 	if isLearner(s) {
 		return label{title: "learner"}, neutral
 	}
+	if s.Raft.Role == raft.Follower && !slices.Contains(s.Raft.Config.Members(), s.ID) {
+		return label{title: "removed"}, quiet
+	}
 	if s.Raft.Role == raft.Follower {
 		return label{title: "follower"}, quiet
 	}
@@ -76,7 +79,13 @@ func (h *History) roleOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
 	state := label{s.Raft.Role.String(), termWord(s.Raft.Term)}
 	asksForVotes := s.Raft.Role == raft.Candidate && o.showsVotes()
 	if asksForVotes || o.Vote { // with Vote, the columns have the term
-		state.detail = number(h.votesReceived(s.ID, s.Raft.Term, v.Now)) + " of " + number(len(s.Raft.Config.Voters)) + " votes"
+		votes := 0
+		for i := range v.Servers {
+			if h.hasVoteOf(s, &v.Servers[i], v.Now) {
+				votes++
+			}
+		}
+		state.detail = number(votes) + " of " + number(len(s.Raft.Config.Voters)) + " votes"
 	}
 	return state, neutral
 }

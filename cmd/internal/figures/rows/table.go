@@ -53,7 +53,7 @@ type row struct {
 
 	disk        diskState
 	snapshot    snapshot
-	hasEarlier  bool // the log has entries before those that the figure shows
+	hasOmitted  bool // the log has entries that the figure leaves out
 	cells       []cell
 	overwritten []cell
 	believed    []cell // copies that the leader counts, although they do not exist

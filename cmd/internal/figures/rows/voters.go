@@ -36,7 +36,7 @@ type tally struct {
 	counts []count // by column
 }
 
-// count has the members of a list that have voted for a candidate, or that store an entry.
+// count has the members of a list whose votes a candidate has, or that store an entry.
 type count struct {
 	rows []int
 	have int // includes the members without a row
@@ -46,7 +46,7 @@ type count struct {
 
 func (c *count) isMajority() bool { return c.have >= raft.Quorum(c.of) }
 
-// addVoteTallies counts the votes of each candidate in an election after the change.
+// addVoteTallies counts the votes that have reached each candidate, in an election after the change.
 func (h *History) addVoteTallies(t *Table, v *cluster.View) {
 	if !h.options.Voters || len(h.lists) == 1 {
 		return
@@ -59,7 +59,7 @@ func (h *History) addVoteTallies(t *Table, v *cluster.View) {
 		}
 		words := "for " + serverName(candidate.ID)
 		t.addTally("votes "+words, words, v, &candidate.Raft.Config, func(s *cluster.ServerView) bool {
-			return s.Raft.Vote == candidate.ID && s.Raft.Term == candidate.Raft.Term
+			return h.hasVoteOf(candidate, s, v.Now)
 		})
 	}
 }
