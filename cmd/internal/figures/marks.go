@@ -140,7 +140,7 @@ func (b *storyboard) checkPart(v *cluster.View, m article.Mark) error {
 			return fmt.Errorf("no leader has a %s for S%d", m.Part, n.ID)
 		}
 		if m.Part == article.PartSnapshot && s.Raft.Snapshot.Index == 0 {
-			return fmt.Errorf("S%d has no snapshot", n.ID)
+			return fmt.Errorf("the disk of S%d has no snapshot", n.ID)
 		}
 	}
 	return nil

@@ -94,11 +94,13 @@ func (p *painter) struckCell(c cell, box draw.Rect) {
 	th := p.theme
 	fill := th.Panel.Mix(p.termColour(c.term), 0.14)
 	ink := th.Text
+	strike := th.Danger
 	if c.committed && !p.options.Plain {
 		fill = p.termColour(c.term)
 		ink = th.OnTerm
+		strike = th.OnTerm // red is hard to see on a solid cell
 	}
-	p.struckBox(box, fill)
+	p.struckBox(box, fill, strike)
 
 	if box.H < p.cellHeight {
 		p.write(box.Center().X, box.Center().Y, c.label.title, draw.Center, ink)
@@ -107,11 +109,11 @@ func (p *painter) struckCell(c cell, box draw.Rect) {
 	}
 }
 
-func (p *painter) struckBox(box draw.Rect, fill draw.Color) {
+func (p *painter) struckBox(box draw.Rect, fill, strike draw.Color) {
 	p.list.Box(box.Inset(0.5), 3, fill, p.theme.Danger, 1.25)
 	from := draw.Point{X: box.X + 2, Y: box.Y + box.H - 2}
 	to := draw.Point{X: box.X + box.W - 2, Y: box.Y + 2}
-	p.list.Line(p.theme.Danger.Fade(0.5), 1.25, from, to)
+	p.list.Line(strike.Fade(0.6), 1.25, from, to)
 }
 
 func (p *painter) snapshotBox(s *snapshot, box draw.Rect) {
