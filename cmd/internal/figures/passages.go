@@ -163,17 +163,26 @@ func (b *storyboard) frameLength(contents frame, c cut) time.Duration {
 	return frameTime
 }
 
-// shorten speeds up a passage that would take longer than limit. An overwrite keeps its time.
+// shorten speeds up a passage that would take longer than limit. Its overwrites keep their time, as long as they need
+// no more than half of it.
 func shorten(passage []reelFrame, limit time.Duration) {
-	var total time.Duration
+	var overwrites, others time.Duration
 	for _, frame := range passage {
-		if frame.length != struckTime {
-			total += frame.length
+		if frame.length == struckTime {
+			overwrites += frame.length
+		} else {
+			others += frame.length
 		}
 	}
+
+	forOverwrites := min(overwrites, limit/2)
+	forOthers := min(others, limit-forOverwrites)
 	for i := range passage {
-		if frame := &passage[i]; total > limit && frame.length != struckTime {
-			frame.length = time.Duration(float64(frame.length) * float64(limit) / float64(total))
+		frame := &passage[i]
+		if frame.length == struckTime {
+			frame.length = time.Duration(float64(frame.length) * float64(forOverwrites) / float64(overwrites))
+		} else {
+			frame.length = time.Duration(float64(frame.length) * float64(forOthers) / float64(others))
 		}
 	}
 }

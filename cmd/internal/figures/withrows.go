@@ -159,7 +159,7 @@ func (b *storyboard) followArrows(s *cluster.Session, beat int) (instants []nets
 		now = next
 		instants = append(instants, now)
 	}
-	return thinnedOut(instants, 2*int(longestPassage/frameTime))
+	return thinnedOut(instants, int(longestPassage/frameTime))
 }
 
 // drawRingNotes draws the words of the marks on servers of the ring: above each server, or else below it.
