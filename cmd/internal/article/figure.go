@@ -68,6 +68,8 @@ type Figure struct {
 	Run *Run
 	// File has the contents of a film or a preview. The other fields are then empty.
 	File string
+
+	elections *Elections // see WithElections
 }
 
 // Image has an svg element for each theme.

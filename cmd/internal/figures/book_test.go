@@ -168,7 +168,7 @@ func TestEachChoiceOfTheBookHasTheResultThatItsTextClaims(t *testing.T) {
 
 	got := map[string][]string{}
 	for _, figure := range bookStoryboards(t) {
-		if len(figure.direction().Alternatives) > 2 {
+		if d := figure.direction(); len(d.Alternatives) > 2 && len(d.Beats) > 1 { // an opening has one beat
 			got[figure.scenario.Name] = append(got[figure.scenario.Name], describe(endOf(t, figure.scenario, figure.request)))
 		}
 	}
@@ -374,10 +374,10 @@ func TestEachFigureOfTheBookIsDrawn(t *testing.T) {
 		text, _ := fs.ReadFile(raftarium.Source, chapter)
 		questions += strings.Count(string(text), "[Question]")
 	}
-	const majorities = 2
+	const majorities, emptyCharts = 2, 1
 	figures := bookFigures(t)
 	films := slices.DeleteFunc(slices.Clone(figures), func(f bookFigure) bool { return len(f.direction().Beats) == 1 })
-	for element, want := range map[string]int{"<figure": len(figures) + majorities, "data-film": len(films), `<div class="question"`: questions} {
+	for element, want := range map[string]int{"<figure": len(figures) + majorities + emptyCharts, "data-film": len(films), `<div class="question"`: questions} {
 		if got := strings.Count(page, element); got != want || got == 0 {
 			t.Errorf("the book has %s %d times, want %d", element, got, want)
 		}

@@ -17,18 +17,22 @@ const (
 	piles    = 11                     // the last one has all longer outages
 )
 
-// dotsFigure returns the figure of some outages, which are in the order of their lengths.
+// dotsFigure returns the figure of some outages, which are in the order of their lengths. Without any, it has
+// only the axis and the key.
 func dotsFigure(outages []outage) article.Figure {
 	image := func(narrow bool) article.Image {
 		return article.Image{Light: drawDots(outages, ui.Light, narrow).Inline(""), Dark: drawDots(outages, ui.Dark, narrow).Inline("")}
 	}
-	description := fmt.Sprintf("The first election succeeds in %d of %d runs. %s", countFirstSuccesses(outages), len(outages), averageWords(outages))
+	description := "An empty chart of the time without a leader."
+	if len(outages) > 0 {
+		description = fmt.Sprintf("The first election succeeds in %d of %d runs. %s", countFirstSuccesses(outages), len(outages), averageWords(outages))
+	}
 	return article.Figure{Description: description, Wide: image(false), Narrow: image(true)}
 }
 
 func averageWords(outages []outage) string {
 	words := "On average, the leader is missing for "
-	if outages[len(outages)-1].length == longestOutage { // that run was ended early
+	if hasEndless(outages) {
 		words += "over "
 	}
 	return fmt.Sprintf("%s%.2f s.", words, averageLength(outages).Seconds())
@@ -43,7 +47,7 @@ type dotChart struct {
 }
 
 func drawDots(outages []outage, theme ui.Theme, narrow bool) *picture.Picture {
-	const margin, keyLines, axisRoom = 12, 66, 44
+	const margin, keyLines, axisRoom = 12, 60, 44
 	p := &picture.Picture{Width: wideFigure, Background: theme.Panel}
 	c := dotChart{list: &p.List, theme: theme, pitch: 10}
 	if narrow {
@@ -51,11 +55,14 @@ func drawDots(outages []outage, theme ui.Theme, narrow bool) *picture.Picture {
 		c.pitch = 7
 	}
 	c.plot = draw.Rect{X: margin, Y: keyLines + margin, W: p.Width - 2*margin}
-	c.plot.H = c.pitch * float32((len(outages)+c.dotsInRow()-1)/c.dotsInRow())
+	c.plot.H = c.pitch * float32((electionRuns+c.dotsInRow()-1)/c.dotsInRow())
 	p.Height = c.plot.Y + c.plot.H + axisRoom
 
 	c.key(outages)
 	c.axis()
+	if len(outages) > 0 {
+		c.average(outages)
+	}
 	var heights [piles]int
 	for _, o := range outages {
 		pile := min(int(o.length/pileTime), piles-1)
@@ -96,12 +103,41 @@ func (c *dotChart) key(outages []outage) {
 		at.Y += line
 	}
 
+	runs := func(n int) string {
+		switch {
+		case len(outages) == 0:
+			return "a run"
+		case n == 1:
+			return "1 run"
+		}
+		return fmt.Sprintf("%d runs", n)
+	}
+
 	successes := countFirstSuccesses(outages)
 	c.dot(draw.Point{X: c.plot.X + indent/3, Y: at.Y}, true)
-	write(fmt.Sprintf("%d runs in which the first election succeeds", successes))
+	write(runs(successes) + " in which the first election succeeds")
 	c.dot(draw.Point{X: c.plot.X + indent/3, Y: at.Y}, false)
-	write(fmt.Sprintf("%d runs in which the vote splits", len(outages)-successes))
-	write(averageWords(outages))
+	write(runs(len(outages)-successes) + " in which the vote splits")
+}
+
+// average draws a line at the average outage, with its value above the piles. A longer one than the axis shows is at its end.
+func (c *dotChart) average(outages []outage) {
+	const labelRise, gap, size = 10, 5, 13
+	average := averageLength(outages)
+	x := c.plot.X + c.pileWidth()*min(float32(average)/float32(pileTime), piles)
+	top := c.plot.Y - labelRise
+	c.list.DashedLine(c.theme.Text, 1, 4, 3, draw.Point{X: x, Y: top - gap}, draw.Point{X: x, Y: c.plot.Y + c.plot.H + 2})
+
+	label := "average: "
+	if hasEndless(outages) {
+		label += "over "
+	}
+	label += fmt.Sprintf("%.2f s", average.Seconds())
+	if x < c.plot.Center().X {
+		c.list.Text(draw.Point{X: x + gap, Y: top}, label, draw.SansBold, size, draw.Left, c.theme.Text)
+	} else {
+		c.list.Text(draw.Point{X: x - gap, Y: top}, label, draw.SansBold, size, draw.Right, c.theme.Text)
+	}
 }
 
 func (c *dotChart) axis() {

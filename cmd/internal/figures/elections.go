@@ -36,7 +36,11 @@ func (l *lesson) experiment(ctx context.Context, longestTimeout time.Duration) (
 	if err != nil {
 		return drawn, err
 	}
-	drawn = dotsFigure(outages)
+	drawn = article.WithElections(dotsFigure(outages), &article.Elections{
+		Average:      averageLength(outages),
+		IsLowerBound: hasEndless(outages),
+		Empty:        dotsFigure(nil),
+	})
 	drawn.Run, err = runUpTo(l.code, &sc, l.stops[0].Future, l.stops[0].At)
 	return drawn, err
 }
@@ -97,6 +101,11 @@ func countFirstSuccesses(outages []outage) (n int) {
 		}
 	}
 	return n
+}
+
+// hasEndless reports whether a run was ended before it had a leader.
+func hasEndless(outages []outage) bool {
+	return slices.ContainsFunc(outages, func(o outage) bool { return o.length == longestOutage })
 }
 
 func averageLength(outages []outage) time.Duration {

@@ -44,11 +44,12 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 	}
 	wantInOrder(t, files, "lesson-6.html", "<title>6. Safe?", `og:image" content="https://example.org/raft/manual/lesson-6.png?`,
 		"<main", "Chapter 6", `id="title"`, `data-definition="The leader`,
-		`data-film="lesson-6.1"`, `aria-label="S1: leader."`, "<svg>", `aria-hidden="true">At first`, `aria-hidden="false">Then <code>v&lt;a</code>`, `step=1"`, "</figure>",
+		`data-film="lesson-6.1"`, `aria-label="S1: leader."`, "<svg>", `aria-hidden="true">At first`, `aria-hidden="false">Then <code>v&lt;a</code>`,
+		">Play<", ">Back<", ">2 of 2<", ">Next<", `href="../index.html#open=lesson-6&amp;step=1"`, "</figure>",
 		`id="question-2"`, "Who wins?", `class="choice right"><summary>S2`,
 		`class="runs"`, "checked>With the rule", `class="without">Without it`,
-		`data-film="lesson-6.2"`, `data-parting="1"`, "Shared", "Shared too", "No harm", `step=3"`,
-		`data-film="lesson-6.3"`, `data-parting="1"`, "Shared", "Shared too", "The harm", `href="../index.html#s=`,
+		`data-film="lesson-6.2"`, `data-shared="2"`, "Shared", "Shared too", "No harm", `step=3"`,
+		`data-film="lesson-6.3"`, `data-shared="2"`, "Shared", "Shared too", "The harm", `href="../index.html#s=`,
 		"<figure>", "A still picture",
 		`id="your-turn"`, `<p><a href="../index.html#open=lesson-6&amp;step=5">Finish</a>`, `href="lesson-7.html#the-rule"`,
 		"Answers", "Right: S2")
@@ -72,6 +73,7 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 	link := func(fragment string) string { return figureText("Figure", fragment, "1 ms | A |") }
 	beats := func(rows ...string) string { return figureText("Figure", "step=1", rows...) }
 	choice := figureText("A", "step=1", "1 ms | A |")
+	const opening = "<!-- experiment: opens at 1 ms with \"Choose.\" -->\n\n"
 	for text, want := range map[string]string{
 		link("step=99"):            "has 20 stops",
 		link("step=-1"):            "has 20 stops",
@@ -92,6 +94,13 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 		strings.Repeat(choice, 8):                                   "has 8 choices",
 		choice + strings.Replace(choice, "lesson-6", "lesson-5", 1): "the same scenario",
 		strings.Repeat(link("step=1"), 25):                          "have 25 runs",
+
+		choice + opening:                                              "at least two choices",
+		choice + choice + opening:                                     "needs a table | choice | result |",
+		choice + choice + opening + resultsText("A", "B"):             `with "A" in row 2 of 2`,
+		choice + choice + "<!-- prediction: Choose. -->":              "want a line such as",
+		choice + choice + strings.Replace(opening, "at 1 ms ", "", 1): "the runs share no beat",
+		choice + choice + strings.Replace(opening, "1 ms", "once", 1): `found the time "once"`,
 	} {
 		files, err := Files(withChapter(text), Options{Article: sampleArticle})
 		if err == nil {

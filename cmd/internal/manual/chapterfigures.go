@@ -35,6 +35,8 @@ type stopBlock struct {
 	question bool
 	legend   string // of the control that chooses among the runs, or ""
 	runs     []run  // of a figure
+
+	experiment *experiment // or nil
 }
 
 // run is one of the runs among which the reader of a figure can choose. Most figures have only one.
@@ -65,6 +67,9 @@ func (c *chapter) findStops(document ast.Node, source []byte) error {
 	for i := range c.stops {
 		block := &c.stops[i]
 		if err := block.connectRuns(); err != nil {
+			return fmt.Errorf("%s: %w", block.address, err)
+		}
+		if err := block.readExperiment(source); err != nil {
 			return fmt.Errorf("%s: %w", block.address, err)
 		}
 		for k := range block.runs {
@@ -99,7 +104,7 @@ func (c *chapter) addStop(paragraph ast.Node, a *ast.Link, l stopLink, source []
 		c.stops = append(c.stops, block)
 		return nil
 	case experimentLabel:
-		block.runs, err = readExperiment(l, table, source)
+		block.runs, err = readTimeouts(l, table, source)
 	default:
 		block.runs, err = readRun(l, label, table, source)
 	}
@@ -129,32 +134,6 @@ func readRun(l stopLink, label string, table ast.Node, source []byte) (_ []run, 
 	}
 	r.beats, err = readBeats(table, source)
 	return []run{r}, err
-}
-
-// readExperiment returns a run for each row of a table of election timeouts.
-func readExperiment(l stopLink, table ast.Node, source []byte) (runs []run, err error) {
-	for _, cells := range tableRows(table) {
-		if len(cells) != 2 {
-			break
-		}
-		label := plainText(cells[0], source)
-		longest, err := parseTime(label + "ms")
-		if err != nil {
-			return nil, err
-		}
-		request := article.Request{Moment: article.Moment{Step: l.step()}, Form: article.Poster}
-		runs = append(runs, run{
-			stopLink:  l,
-			label:     label,
-			beats:     []beat{{sentence: cells[1]}},
-			request:   article.Direct(request, &article.Direction{LongestTimeout: longest}),
-			isDefault: label == l.values.Get("default"),
-		})
-	}
-	if runs == nil {
-		return nil, errors.New("an experiment needs a table below its link, with the columns | longest timeout | what happens |")
-	}
-	return runs, nil
 }
 
 // connectRuns completes the requests of a figure. Each further run begins with those beats of the first one that

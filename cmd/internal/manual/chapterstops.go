@@ -71,6 +71,9 @@ func (c *chapter) renderStop(block stopBlock, source []byte) (template.HTML, err
 	for _, r := range block.runs {
 		requests = append(requests, r.request)
 	}
+	if block.experiment != nil {
+		requests = append(requests, block.experiment.openingRequest(block.runs[0]))
+	}
 	drawn, err := c.Article(block.link.scenario, requests)
 	if err != nil {
 		return "", err
@@ -93,6 +96,12 @@ func (c *chapter) renderStop(block stopBlock, source []byte) (template.HTML, err
 	if len(shown.Options) == 1 {
 		return c.render("figure", shown.Options[0].Figure)
 	}
+
+	if block.experiment != nil {
+		block.experiment.addTo(&shown, picturesOf(drawn.Figures[len(block.runs)]))
+	} else if article.ElectionsOf(drawn.Figures[0]) != nil {
+		addAverages(&shown, drawn.Figures)
+	}
 	return c.render("choice", shown)
 }
 
@@ -101,7 +110,7 @@ func (c *chapter) figureOf(r run, drawn article.Figure, source []byte) (*figure,
 	start.Step = r.step()
 	f := newFigure(drawn, r.name, c.editionOf(r.scenario), start)
 	f.Autoplay = c.stem == "book" && !c.whole
-	f.Parting = max(r.shared-1, 0)
+	f.Shared = r.shared
 	for _, b := range r.beats {
 		sentence, err := innerHTML(b.sentence, source)
 		if err != nil {

@@ -36,6 +36,9 @@ func sampleArticle(s scenarios.Scenario, requests []article.Request) (a article.
 		f := article.Figure{Description: "S1: leader.", Wide: image, Narrow: image, HasFilm: r.Form == article.Poster}
 		if d := article.DirectionOf(r); d != nil {
 			f.HasFilm = len(d.Beats) > 1
+			if d.LongestTimeout != 0 {
+				f = article.WithElections(f, &article.Elections{Average: d.LongestTimeout, IsLowerBound: d.LongestTimeout > time.Second})
+			}
 		}
 		f.Line = fmt.Sprintf("from %d to %d%s", r.After.Step, r.Moment.Step, r.Without)
 		f.File = fmt.Sprintf("form %d, %s", r.Form, f.Line)

@@ -13,10 +13,9 @@ const majoritiesMark = "<!-- figure: majorities -->"
 
 // groupsCase is one size of the cluster and of the groups.
 type groupsCase struct {
-	Label    string
 	Size     int // of a group
 	Servers  []groupsServer
-	Sentence string // about the groups that the page begins with
+	Sentence string // about the groups that paper shows
 }
 
 type groupsServer struct {
@@ -25,8 +24,8 @@ type groupsServer struct {
 }
 
 // newGroupsCase returns a case whose groups are as far apart as possible.
-func newGroupsCase(label string, servers, size int, sentence string) groupsCase {
-	c := groupsCase{Label: label, Size: size, Sentence: sentence}
+func newGroupsCase(servers, size int, sentence string) groupsCase {
+	c := groupsCase{Size: size, Sentence: sentence}
 	for id := 1; id <= servers; id++ {
 		c.Servers = append(c.Servers, groupsServer{ID: id, InFirst: id <= size, InSecond: id > servers-size})
 	}
@@ -40,9 +39,15 @@ func (c *chapter) insertMajorities(document ast.Node, source []byte) error {
 		if !isHTML || !strings.HasPrefix(string(comment.Lines().Value(source)), majoritiesMark) {
 			continue
 		}
-		html, err := c.render("majorities", []groupsCase{
-			newGroupsCase("3 of 5 servers", 5, 3, "S3 is in both groups."),
-			newGroupsCase("2 of 4 servers", 4, 2, "No server is in both groups, so each could decide without the other."),
+		html, err := c.render("majorities", map[string]any{
+			"Choice": choice{Name: "majorities", Legend: "Each group has", Options: []option{
+				{Label: "3 of 5 servers", Result: "1 in both", Default: true},
+				{Label: "2 of 4 servers", Result: "none in both"},
+			}},
+			"Cases": []groupsCase{
+				newGroupsCase(5, 3, "S3 is in both groups."),
+				newGroupsCase(4, 2, "No server is in both groups, so each could decide without the other."),
+			},
 		})
 		replaceNodes([]ast.Node{node, node.NextSibling()}, html)
 		return err

@@ -44,7 +44,10 @@ type Options struct {
 var theme embed.FS
 
 // assets lists the styles and scripts. Only the book and the pages of a course load those in the folder "book".
-var assets = []string{"style.css", "page.js", "search.js", "book/film.js", "book/majorities.js", "book/questions.js", "book/words.js", "book/print.js"}
+var assets = []string{
+	"style.css", "page.js", "search.js",
+	"book/film.js", "book/majorities.js", "book/experiments.js", "book/questions.js", "book/words.js", "book/print.js",
+}
 
 const (
 	frontPage      = "index.html"

@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -16,244 +17,437 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// This file has the parts of TestTheManual that are about the book.
+// This file has the part of TestTheManual that is about the book. It depends on no sentence and on no shape of a figure.
 
-// figureOf returns the selector of the figure with a film.
-func figureOf(film string) string { return `figure[data-film="` + film + `"]` }
+// readTheBook loads few chapters, because the server draws a chapter anew for each request. So each test of a page goes
+// on where the one before it has ended.
+func readTheBook(_ *testing.T, r *rig) {
+	r.read("book.html")
+	r.part("the first page starts its film", startByItself)
+
+	r.read("lesson-6.html")
+	r.part("a figure plays in place", playFigures)
+	r.part("Back and Next play the way to a beat", stepWithButtons)
+	r.part("the keyboard steps through a film", stepWithKeys)
+	r.part("a chosen run plays from where the runs part", chooseARun)
+	r.part("a choice and a word answer in place", answerAndLookUp)
+
+	r.emulateMedia("prefers-color-scheme", "dark", "prefers-reduced-motion", "reduce")
+	r.read("book.html")
+	r.part("reduced motion starts no film", stayAtRest)
+	r.resize(zoomedReader)
+	r.part("a low window has room for a picture and its buttons", readZoomed)
+
+	r.resize(phoneReader)
+	r.read("lesson-1.html")
+	r.part("two majorities share a server", pickMajorities)
+	r.read("lesson-2.html")
+	r.part("each timeout keeps its average", compareTimeouts)
+	r.read("lesson-5.html")
+	r.part("paper and a page without scripts show the telling case", showTheTellingCase)
+	r.part("a prediction waits for Next", predictVotes)
+	r.part("the switch takes a rule away", switchARuleOff)
+	r.part("a tap near a dot goes to its beat", tapNearDots)
+	r.part("a swipe over a film scrolls the page", swipeOverAFilm)
+	r.part("a turned phone keeps the place in a film", turnThePhone)
+}
+
+// The selectors of figures.
+const (
+	firstFilm   = "main > figure[data-film]"
+	ruleSwitch  = ".runs:has(.without)"
+	experiment  = ".experiment"
+	secondTrial = experiment + " .option:nth-of-type(2) figure"
+)
 
 // element returns the JavaScript expression for the first element that a selector finds.
 func element(selector string) string { return `document.querySelector('` + selector + `')` }
 
-// sentenceOf returns the JavaScript expression for the sentence that a figure shows.
-func sentenceOf(figure string) string {
-	return element(figure+" .now [aria-hidden=false]") + `.textContent`
+// visible returns the JavaScript expression for the visible elements that a selector finds.
+func visible(selector string) string {
+	return `[...document.querySelectorAll('` + selector + `')].filter((e) => e.checkVisibility({visibilityProperty: true}))`
 }
 
-func (r *rig) emulateMedia(name, value string) {
-	_, err := run(r.Page, func(ctx context.Context, tab *chromedp.Target) (v chromedp.Void, err error) {
-		features := []*emulation.MediaFeature{{Name: name, Value: value}}
-		_, err = cdp.Call(ctx, tab, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features})
-		return v, err
+// emulateMedia takes pairs of a feature and its value. All other features get their usual values.
+func (r *rig) emulateMedia(pairs ...string) {
+	var params emulation.SetEmulatedMediaParams
+	for pair := range slices.Chunk(pairs, 2) {
+		params.Features = append(params.Features, &emulation.MediaFeature{Name: pair[0], Value: pair[1]})
+	}
+	emulate(r, emulation.SetEmulatedMedia, params)
+}
+
+func emulate[Params, Result any](r *rig, command cdp.Command[Params, Result], params Params) {
+	r.t.Helper()
+	_, err := run(r.Page, func(ctx context.Context, tab *chromedp.Target) (Result, error) {
+		return cdp.Call(ctx, tab, command, params)
 	})
 	r.ok(err)
 }
 
-func openAPicture(t *testing.T, r *rig) {
-	r.read("lesson-3.html")
-	const shown = `[...document.querySelector('.figure').children].filter((e) => e.checkVisibility())`
-	if got := r.js(shown + `.map((e) => e.className)`); got != "narrow dark" {
-		t.Errorf("a dark phone shows the pictures %q, want the narrow dark one", got)
+func (r *rig) resize(v View) {
+	options := []chromedp.EmulateViewportOption{chromedp.EmulateScale(v.Scale)}
+	if v.Touch {
+		options = append(options, chromedp.EmulateMobile, chromedp.EmulateTouch)
 	}
-	if got := r.js(shown + `[0].firstChild.getScreenCTM().a >= 1`); got != "true" {
-		t.Error("the picture is scaled down")
-	}
+	_, err := run(r.Page, chromedp.EmulateViewport(int64(v.Width), int64(v.Height), options...))
+	r.ok(err)
+}
 
-	const note = "S1 still leads term 1"
-	r.tapElement(`figcaption a[href$="step=3"]`)
-	r.untilTrue(`location.pathname === '/index.html'`)
-	r.ok(r.Ready())
-	r.until("the note "+note, func() bool {
-		nodes, err := r.Nodes()
-		r.ok(err)
-		return slices.ContainsFunc(nodes, func(n Node) bool { return strings.Contains(n.Label, note) })
+// untilIs waits until a JavaScript expression has a value.
+func (r *rig) untilIs(expression, want string) {
+	r.t.Helper()
+	var got string
+	defer func() {
+		if got != want {
+			r.t.Logf("got %q", got)
+		}
+	}()
+	r.until(fmt.Sprintf("%s is %q", expression, want), func() bool {
+		got = r.js(expression)
+		return got == want
 	})
 }
 
+func (r *rig) number(expression string) float64 {
+	r.t.Helper()
+	n, err := strconv.ParseFloat(r.js(expression), 64)
+	r.ok(err)
+	return n
+}
+
+func (r *rig) beatsOf(figure string) int {
+	return int(r.number(element(figure) + `.querySelectorAll('.beat').length`))
+}
+
+// untilBeat waits until a figure holds at a beat, counted from 1: with its sentence, its number and its place on the slider.
+// The last beat shows the page's own picture.
+func (r *rig) untilBeat(figure string, beat int) {
+	r.t.Helper()
+	last := r.beatsOf(figure)
+	r.untilIs(`((figure) => [
+		[...figure.querySelectorAll('.now:not(.past) .beat')].findIndex((p) =>
+			p.ariaHidden === 'false' && p.textContent === figure.querySelector('input').ariaValueText) + 1,
+		figure.querySelector('.count').textContent,
+		Math.round(figure.querySelector('input').value / 1000 * `+strconv.Itoa(last-1)+`) + 1,
+		!figure.querySelector('.moving'),
+	])(`+element(figure)+`)`,
+		fmt.Sprintf("%d,%[1]d of %d,%[1]d,%[3]t", beat, last, beat == last))
+}
+
+// untilResults waits until an experiment shows a number of results, and its answer is folded or not.
+func (r *rig) untilResults(n int, answer string) {
+	r.t.Helper()
+	r.untilIs(`[`+visible(".options span.result")+`.length, `+element(".answer")+`.open ? 'open' : 'folded']`, fmt.Sprintf("%d,%s", n, answer))
+}
+
+// untilFigure waits until the only visible figure in a part of the page is that of a selector.
+func (r *rig) untilFigure(part, selector string) {
+	r.t.Helper()
+	r.untilIs(visible(part+" figure")+`.map((e) => e.matches('`+selector+`'))`, "true")
+}
+
+// choose picks a run of the page's experiment, counted from 1.
+func (r *rig) choose(n int) {
+	r.js(element(experiment) + `.scrollIntoView()`) // a film pauses outside the window
+	r.tapElement(fmt.Sprintf("%s label:nth-child(%d)", experiment, n))
+}
+
+func startByItself(_ *testing.T, r *rig) {
+	r.untilIs(visible(".playing .moving")+`.length`, "1")
+	r.tapElement(".play")
+	r.untilIs(`[`+visible(".playing")+`.length, `+visible(".moving")+`.length]`, "0,1")
+}
+
+func stayAtRest(_ *testing.T, r *rig) {
+	r.ok(r.Frames(5))
+	r.untilIs(visible(".playing, .moving")+`.length`, "0")
+}
+
 func playFigures(t *testing.T, r *rig) {
-	r.read("lesson-6.html")
 	requestedFilms := func() (films []string) {
 		for _, address := range r.Requests() {
 			name, inManual := strings.CutPrefix(address, r.base)
 			if !inManual && !strings.HasPrefix(address, "data:") {
 				t.Errorf("the chapter requests %s", address)
 			}
-			if film, _, isFilm := strings.Cut(name, ".wide.js"); isFilm {
+			if film, _, isFilm := strings.Cut(name, ".wide.js"); isFilm && strings.HasPrefix(film, "lesson-6") {
 				films = append(films, film)
 			}
 		}
 		return films
 	}
-	r.ok(r.Frames(3))
+	r.js(element(firstFilm+" .figure") + `.scrollIntoView()`)
+	stayAtRest(t, r)
 	if got := requestedFilms(); len(got) > 0 {
 		t.Errorf("the chapter has loaded %v before a click", got)
 	}
 
-	first, second := figureOf("lesson-6.2"), figureOf("lesson-6.3")
-	size := `[` + element(first) + `.offsetWidth, ` + element(first) + `.offsetHeight]`
+	// No film of the book has a text that looks like a colour, so this changes the frames as they arrive.
+	r.js(`((add) => {
+		raftariumFilm = (data) => add({ ...data, elements: data.elements.map((e) => e.replace('</text>', '="#00ff00"</text>')) });
+	})(raftariumFilm)`)
+	size := `[` + element(firstFilm) + `.offsetWidth, ` + element(firstFilm) + `.offsetHeight]`
 	atRest := r.js(size)
-	r.tapElement(first + " .play")
-	r.untilTrue(element(first+".playing .moving > svg text") + ` && ` + sentenceOf(first) + `.includes('has restarted')`)
-	if got := r.js(size); got != atRest {
-		t.Errorf("the figure has the size %s while it plays, want %s", got, atRest)
-	}
+	r.tapElement(firstFilm + " .play")
+	r.untilBeat(firstFilm+".playing", 1)
+	r.untilIs(element(".moving > svg")+`.textContent.includes('="#00ff00"')`, "true")
+	r.untilIs(size, atRest)
 
-	r.js(element(second+" .figure") + `.click()`) // without scrolling, which would stop the first film too
-	r.untilTrue(`!` + element(first+".playing"))
-	r.tapElement(figureOf("lesson-6.1") + " .play")
-	r.untilTrue(element(figureOf("lesson-6.1") + ".playing .moving"))
+	r.js(element(secondTrial+" .figure") + `.click()`) // without scrolling, which would stop the first film too
+	r.untilIs(element(firstFilm)+`.matches('.playing')`, "false")
+	r.tapElement(firstFilm + " .play")
+	r.untilIs(element(firstFilm)+`.matches('.playing')`, "true")
 	r.js(`scrollTo(0, document.body.scrollHeight)`)
-	r.untilTrue(`!` + element(".playing") + ` && ` + element(figureOf("lesson-6.1")+" .moving"))
-	if got, want := requestedFilms(), []string{"lesson-6.2", "lesson-6.3", "lesson-6.1"}; !slices.Equal(got, want) {
-		t.Errorf("the chapter has loaded %v, want %v", got, want)
-	}
+	r.untilIs(`[`+visible(".playing")+`.length, `+visible(".moving")+`.length]`, "0,1")
+
+	want := []string{r.js(element(firstFilm) + `.dataset.film`), r.js(element(secondTrial) + `.dataset.film`)}
+	r.until(fmt.Sprint("the chapter has loaded only ", want), func() bool { return slices.Equal(requestedFilms(), want) })
 }
 
-func stepThroughAFilm(_ *testing.T, r *rig) {
-	r.read("lesson-3.html")
-	figure := figureOf("lesson-3.3")
-	says := func(text string) {
-		r.untilTrue(element(figure+" input") + `.getAttribute('aria-valuetext').includes('` + text + `')`)
+func stepWithButtons(t *testing.T, r *rig) {
+	back, next := firstFilm+" .back", firstFilm+" .next"
+	last := r.beatsOf(firstFilm)
+	pressQuickly := func(button string) {
+		r.js(fmt.Sprintf(`Array.from({length: %d}, () => %s.click())`, last+1, element(button)))
 	}
-	r.js(element(figure+" input") + `.focus()`)
-	r.ok(r.Key(kb.Home))
-	r.untilTrue(element(figure + " .moving"))
-	r.ok(r.Key(kb.ArrowRight))
-	says("The next heartbeat")
-	r.ok(r.Key(kb.ArrowRight))
-	says("so it refuses")
-	r.ok(r.Key(kb.ArrowLeft))
-	says("The next heartbeat")
+	pressQuickly(back)
+	r.untilBeat(firstFilm, 1)
+	r.untilIs(element(back)+`.ariaDisabled`, "true")
+
+	r.js(`(() => {
+		window.wasBetween = false;
+		new MutationObserver(() => { wasBetween ||= Boolean(` + element(".past") + `); }).observe(` + element(firstFilm+" .now") + `, {attributes: true});
+	})()`)
+	r.tapElement(next)
+	r.untilBeat(firstFilm, 2)
+	if r.js(`wasBetween`) != "true" {
+		t.Error("Next has jumped, want it to play the way to the beat")
+	}
+	spoken := fmt.Sprintf("2 of %d. %s", last, r.js(element(firstFilm+" .beat:nth-child(2)")+`.textContent`))
+	r.untilIs(element(".announcer")+`.textContent`, spoken)
+
+	r.tapElement(back)
+	r.untilBeat(firstFilm, 1)
+	r.js(element(firstFilm+" input") + `.focus()`)
 	r.ok(r.Key(kb.End))
-	r.untilTrue(`!` + element(figure+" .moving"))
+	r.untilBeat(firstFilm, last)
+	r.tapElement(next)
+	r.untilBeat(firstFilm, 1)
 }
 
-func swipeOverAFilm(t *testing.T, r *rig) {
-	r.read("lesson-3.html")
-	figure := figureOf("lesson-3.2")
-	r.tapElement(figure + " .play")
-	r.untilTrue(element(figure + " .moving"))
-	if got := r.js(element(figure+" .screen") + `.offsetHeight <= innerHeight`); got != "true" {
-		t.Error("the figure and its controls do not fit on the screen")
+func stepWithKeys(_ *testing.T, r *rig) {
+	r.js(element(firstFilm+" input") + `.focus()`)
+	last := r.beatsOf(firstFilm)
+	for _, step := range []struct {
+		key  string
+		beat int
+	}{{kb.End, last}, {kb.ArrowLeft, last - 1}, {kb.Home, 1}, {kb.ArrowRight, 2}, {kb.ArrowLeft, 1}} {
+		r.ok(r.Key(step.key))
+		r.untilBeat(firstFilm, step.beat)
 	}
-
-	r.js(element(figure+" .figure") + `.scrollIntoView({block: 'center'})`)
-	before := r.js(`Math.round(scrollY)`)
-	const x, from, to = 195, 400, 200
-	r.ok(r.Touch(input.DispatchTouchEventTypeTouchStart, x, from))
-	for y := from; y >= to; y -= 20 {
-		r.ok(r.Touch(input.DispatchTouchEventTypeTouchMove, x, float64(y)))
-	}
-	r.ok(r.Touch(input.DispatchTouchEventTypeTouchEnd))
-	r.untilTrue(fmt.Sprintf(`scrollY > %s + 100`, before))
-}
-
-func openTheBook(t *testing.T, r *rig) {
-	r.read("book.html")
-	r.untilTrue(element(".playing .moving"))
-	r.tapElement(".play")
-	r.untilTrue(`!` + element(".playing") + ` && ` + element(".moving"))
-
-	staysAtRest := func(page string) {
-		r.read(page)
-		r.ok(r.Frames(5))
-		if got := r.js(`Boolean(` + element(".playing") + `)`); got != "false" {
-			t.Errorf("a film of %s starts by itself", page)
-		}
-	}
-	staysAtRest("lesson-2.html")
-	r.emulateMedia("prefers-reduced-motion", "reduce")
-	staysAtRest("book.html")
-}
-
-func switchARuleOff(_ *testing.T, r *rig) {
-	r.emulateMedia("prefers-reduced-motion", "reduce")
-	r.read("lesson-9.html")
-	const shown = `[...document.querySelectorAll('.runs figure')].filter((e) => e.checkVisibility()).map((e) => e.innerText).join()`
-	r.untilTrue(shown + `.includes('waits for S1') && !` + shown + `.includes('reads old')`)
-	r.tapElement(".runs .without")
-	r.untilTrue(shown + `.includes('reads old') && !` + shown + `.includes('waits for S1')`)
 }
 
 func chooseARun(t *testing.T, r *rig) {
 	r.emulateMedia("forced-colors", "active")
-	r.read("lesson-6.html")
-	const choice = `.runs:has([data-film="lesson-6.6"]) `
-	r.js(element(choice) + `.scrollIntoView({block: 'center'})`) // a film pauses outside the window
-	r.tapElement(choice + "label:nth-child(2)")
+	r.untilFigure(experiment, ".opening *")
 
-	chosen := figureOf("lesson-6.6")
-	r.untilTrue(element(chosen+".playing") + `?.checkVisibility() && ` + sentenceOf(chosen) + `.includes('entry 3 reaches S2')`)
+	// The page has the last picture of each run, which must not show while its film loads.
+	const third = experiment + " .option:nth-of-type(3) figure"
+	if got := r.js(element(experiment+" label:nth-child(3)") + `.click() ?? ` + element(third) + `.checkVisibility()`); got != "false" {
+		t.Error("a chosen run shows its end before its film")
+	}
+
+	r.choose(2)
+	r.untilFigure(experiment, secondTrial+".playing")
+	r.untilBeat(secondTrial, max(int(r.number(element(secondTrial)+`.dataset.shared`)), 1))
+	r.untilResults(0, "folded")
+	r.js(element(secondTrial+" input") + `.focus()`)
+	r.ok(r.Key(kb.End))
+	r.untilResults(1, "folded")
+
 	background := func(label string) string {
-		return r.js(`getComputedStyle(` + element(choice+label) + `).backgroundColor`)
+		return r.js(`getComputedStyle(` + element(experiment+" "+label) + `).backgroundColor`)
 	}
 	if got := background("label:nth-child(2)"); got == background("label:nth-child(1)") {
 		t.Errorf("with forced colours, the chosen label and another one both have the background %s", got)
 	}
 }
 
-func pickMajorities(_ *testing.T, r *rig) {
-	r.read("lesson-1.html")
-	says := func(figure, text string) {
-		r.untilTrue(element(figure+" [role=status]") + `.textContent === '` + text + `'`)
-	}
+func answerAndLookUp(_ *testing.T, r *rig) {
+	replies := visible(".choice p") + `.map((e) => e.firstChild.textContent)`
+	r.untilIs(replies, "")
+	r.tapElement(".choice.wrong summary")
+	r.untilIs(replies, "Wrong.")
 
+	definition := visible("#definition") + `.map((e) => e.textContent).join()`
+	r.tapElement(`a[href="glossary.html#majority"]`)
+	r.untilIs(definition+`.includes('more than half') && location.pathname.endsWith('/lesson-6.html')`, "true")
+	r.ok(r.Key(kb.Tab))
+	r.untilIs(definition+`.includes('entry')`, "true")
+	r.ok(r.Key(kb.Escape))
+	r.untilIs(definition, "")
+}
+
+func readZoomed(_ *testing.T, r *rig) {
+	r.js(element(".screen") + `.scrollIntoView()`)
+	r.untilIs(element(".screen")+`.offsetHeight <= innerHeight`, "true")
+	r.untilIs(`['header', '#pages'].every((bar) => document.querySelector(bar).getBoundingClientRect().bottom <= 0)`, "true")
+}
+
+// unfitFigures lists the faults of the figures on a dark phone, for each choice. A figure is as high as its longest
+// sentence needs. readOnAPhone uses it, because that test loads each chapter anyway.
+const unfitFigures = `[...document.querySelectorAll('.opening figure'), ...document.querySelectorAll(':not(.opening) > figure')].flatMap((figure) => {
+	const runs = figure.closest('.runs');
+	const radio = runs?.querySelectorAll('[type=radio]')[[...runs.querySelectorAll('.option figure')].indexOf(figure)];
+	if (radio) radio.checked = true;
+	(runs ?? figure).scrollIntoView();
+
+	const faults = [];
+	const bars = Math.max(document.querySelector('#pages').getBoundingClientRect().bottom, 0);
+	const height = figure.querySelector('.player, .figure:last-child').getBoundingClientRect().bottom - (runs ?? figure).getBoundingClientRect().top;
+	if (!figure.checkVisibility()) faults.push('is hidden');
+	if (bars + height > innerHeight) faults.push('needs ' + (bars + height) + ' pixels of height');
+	if ([...figure.querySelectorAll('.screen, .player')].some((e) => e.scrollWidth > e.clientWidth || e.scrollHeight > e.clientHeight)) faults.push('is cut off');
+	if ([...figure.querySelectorAll('button')].some((e) => e.offsetHeight < 40)) faults.push('has a button that is too low for a finger');
+
+	for (const svg of figure.querySelectorAll('.figure svg')) {
+		if (!svg.checkVisibility()) continue;
+		if (!svg.matches('.narrow.dark > *')) faults.push('shows the picture ' + svg.parentElement.className);
+		if (svg.clientWidth < svg.viewBox.baseVal.width) faults.push('is wider than the phone');
+		if (svg.getScreenCTM().a < 0.8) faults.push('is so high that its picture shrinks to ' + svg.getScreenCTM().a.toFixed(2));
+	}
+	return faults.map((fault) => '\n' + (figure.dataset.film ?? figure.innerText) + ' ' + fault);
+})`
+
+func pickMajorities(_ *testing.T, r *rig) {
 	const five, four = `[data-group-size="3"]`, `[data-group-size="2"]`
-	r.tapElement(five + ` [data-group=second][value=S1]`) // it replaces S3
-	says(five, "S1 is in both groups.")
+	pick := func(figure, group string, servers ...int) {
+		for _, id := range servers {
+			r.js(element(fmt.Sprintf(`%s [data-group=%s][value=S%d]`, figure, group, id)) + `.click()`)
+		}
+	}
+	says := func(text string) { r.untilIs(visible(experiment+" [role=status]")+`[0].textContent`, text) }
+	picked := visible(".groups label:has(:checked)") + `.length`
+
+	says("Pick 3 servers for the first group.")
+	r.untilIs(picked, "0")
+	r.js(`dispatchEvent(new Event('beforeprint'))`)
+	r.untilIs(picked, "6")
+	r.js(`dispatchEvent(new Event('afterprint'))`)
+
+	pick(five, "first", 1, 2, 3)
+	pick(five, "second", 2, 3, 4)
+	says("S2 and S3 are in both groups. Can the groups share fewer?")
+	r.untilResults(0, "folded")
+	r.tapElement(five + ` [data-group=second][value=S5]`) // it replaces S2
+	says("S3 is in both groups.")
+	r.untilResults(1, "folded")
 	r.js(element(five+` [data-group=first][value=S1]`) + `.focus()`)
 	r.ok(r.Key(" "))
-	says(five, "Pick 1 more server for the first group.")
+	says("Pick 1 more server for the first group.")
 
-	r.tapElement(".runs label:nth-child(2)")
-	r.tapElement(four + ` [data-group=second][value=S2]`)
-	says(four, "S2 is in both groups.")
+	r.choose(2)
+	pick(four, "first", 1, 4)
+	pick(four, "second", 2, 3)
+	says("No server is in both groups, so each could decide without the other.")
+	r.untilResults(2, "open")
 }
 
-func turnThePhone(t *testing.T, r *rig) {
-	resize := func(width, height int64) {
-		_, err := run(r.Page, chromedp.EmulateViewport(width, height, chromedp.EmulateScale(small), chromedp.EmulateMobile, chromedp.EmulateTouch))
-		r.ok(err)
+func compareTimeouts(_ *testing.T, r *rig) {
+	r.untilFigure(experiment, ".opening *")
+	for tried := range int(r.number(visible(experiment+" label") + `.length`)) {
+		r.untilResults(tried, "folded")
+		r.choose(tried + 1)
+		r.untilIs(visible(".bar")+`.length`, strconv.Itoa(tried+1))
 	}
-	r.read("lesson-3.html")
-	figure := figureOf("lesson-3.3")
-	r.js(element(figure+" input") + `.focus()`)
-	r.ok(r.Key(kb.ArrowLeft))
-	r.untilTrue(sentenceOf(figure) + `.includes('so it refuses')`)
+	r.untilIs(element(".answer")+`.open`, "true")
+}
 
-	resize(844, 390)
-	r.untilTrue(element(figure+" .moving > svg") + `?.viewBox.baseVal.width > 700 && ` + sentenceOf(figure) + `.includes('so it refuses')`)
+func predictVotes(_ *testing.T, r *rig) {
+	r.emulateMedia() // other runs would now play
+	defer r.emulateMedia("prefers-reduced-motion", "reduce")
+	r.untilFigure(experiment, ".opening *")
+	r.choose(2)
+	r.untilFigure(experiment, secondTrial+":not(.playing)")
+	first := int(r.number(element(secondTrial)+`.dataset.shared`)) + 1
+	r.untilBeat(secondTrial, first)
 
-	r.js(`[...document.querySelectorAll('a[data-definition]')].sort((a, b) => b.offsetLeft - a.offsetLeft)[0].focus()`)
-	resize(390, 664)
-	r.ok(r.Frames(3))
-	if got := r.js(`document.documentElement.scrollWidth`); got != "390" {
-		t.Errorf("after a turn with an open definition, the page has the width %s, want 390", got)
+	r.emulateMedia("prefers-reduced-motion", "reduce")
+	for beat := first + 1; beat <= r.beatsOf(secondTrial); beat++ {
+		r.untilResults(0, "folded")
+		r.tapElement(secondTrial + " .next")
+		r.untilBeat(secondTrial, beat)
 	}
+	r.choose(1)
+	r.untilResults(1, "folded")
+	r.choose(2)
+	r.untilBeat(secondTrial, r.beatsOf(secondTrial))
 }
 
-// keepTextInFrames changes the frames of a film as they arrive, because no film of the book has such a text.
-func keepTextInFrames(_ *testing.T, r *rig) {
-	r.read("lesson-6.html")
-	r.js(`(() => {
-		const add = raftariumFilm;
-		raftariumFilm = (data) => add({ ...data, elements: data.elements.map((e) => e.replace('>Logs<', '>="#00ff00"<')) });
-	})()`)
-	r.tapElement(".play")
-	r.untilTrue(element(".moving > svg") + `?.textContent.includes('="#00ff00"')`)
+func switchARuleOff(_ *testing.T, r *rig) {
+	r.untilFigure(ruleSwitch, ".default:not(.harmful) *")
+	r.tapElement(ruleSwitch + " .without")
+	r.untilFigure(ruleSwitch, ".harmful :not(.playing)")
 }
 
-func readZoomed(t *testing.T, r *rig) {
-	r.read("lesson-2.html")
-	r.js(element(".screen") + `.scrollIntoView()`)
-	const fits = `document.querySelector('.screen').getBoundingClientRect().bottom <= innerHeight`
-	const barsAreGone = `['header', '#pages'].every((bar) => document.querySelector(bar).getBoundingClientRect().bottom <= 0)`
-	if got := r.js(`[` + fits + `, ` + barsAreGone + `].join()`); got != "true,true" {
-		t.Errorf("the figure fits, and the bars have scrolled away: %s, want both", got)
+func tapNearDots(_ *testing.T, r *rig) {
+	r.js(element(firstFilm) + `.scrollIntoView()`)
+	dot := func(beat int, side string) float64 {
+		return r.number(element(fmt.Sprintf("%s .dots i:nth-child(%d)", firstFilm, beat)) + `.getBoundingClientRect().` + side)
 	}
+	const miss = 14 // pixels beside the edge of a dot
+	r.ok(r.QuickTap(dot(2, "left")-miss, dot(2, "top")-miss/2))
+	r.untilBeat(firstFilm, 2)
+	r.ok(r.QuickTap(dot(1, "right")+miss, dot(1, "bottom")))
+	r.untilBeat(firstFilm, 1)
 }
 
-func answerAndLookUp(_ *testing.T, r *rig) {
-	r.read("lesson-6.html")
-	const replies = `[...document.querySelectorAll('.choice p')].filter((e) => e.checkVisibility()).map((e) => e.firstChild.textContent).join()`
-	r.untilTrue(replies + ` === ''`)
-	r.tapElement(".choice.wrong summary")
-	r.untilTrue(replies + ` === 'Wrong.'`)
+func swipeOverAFilm(_ *testing.T, r *rig) {
+	r.tapElement(firstFilm + " .play")
+	r.js(element(firstFilm+".playing .figure") + `.scrollIntoView({block: 'center'})`)
+	before := r.js(`Math.round(scrollY)`)
 
-	definition := element("#definition") + `.checkVisibility() && ` + element("#definition") + `.textContent`
-	r.tapElement(`a[href="glossary.html#majority"]`)
-	r.untilTrue(definition + `.includes('more than half') && location.pathname.endsWith('/lesson-6.html')`)
-	r.ok(r.Key(kb.Tab))
-	r.untilTrue(definition + `.includes('entry')`)
-	r.ok(r.Key(kb.Escape))
-	r.untilTrue(element("#definition") + `.hidden`)
+	const x, from, to = 195, 380, 200
+	r.ok(r.Touch(input.DispatchTouchEventTypeTouchStart, x, from))
+	for y := from; y >= to; y -= 60 {
+		r.ok(r.Touch(input.DispatchTouchEventTypeTouchMove, x, float64(y)))
+	}
+	r.ok(r.Touch(input.DispatchTouchEventTypeTouchEnd))
+	r.untilIs(`scrollY > `+before+` + 100`, "true")
+}
+
+func turnThePhone(_ *testing.T, r *rig) {
+	r.js(element(firstFilm+" input") + `.focus()`)
+	r.ok(r.Key(kb.End, kb.ArrowLeft))
+	beat := r.beatsOf(firstFilm) - 1
+	r.untilBeat(firstFilm, beat)
+
+	r.resize(View{Width: 844, Height: 390, Scale: small, Touch: true})
+	r.untilIs(element(firstFilm+" .moving > svg")+`?.viewBox.baseVal.width > 700`, "true")
+	r.untilBeat(firstFilm, beat)
+
+	// An open definition must not widen the page when the phone is turned back.
+	r.js(visible("a[data-definition]") + `.sort((a, b) => b.offsetLeft - a.offsetLeft)[0].focus()`)
+	r.resize(phoneReader)
+	r.untilIs(`document.documentElement.scrollWidth`, "390")
+}
+
+func showTheTellingCase(t *testing.T, r *rig) {
+	check := func(where string) {
+		got := r.js(`[` + visible(experiment+" figure") + `.map((e) => e.matches('.default *')), ` + visible(".player button") + `.length]`)
+		if want := "true,0"; got != want {
+			t.Errorf("%s, the telling case and the number of buttons are %s, want %s", where, got, want)
+		}
+	}
+	emulate(r, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
+	r.js(`dispatchEvent(new Event('beforeprint'))`)
+	check("on paper")
+	r.untilIs(visible(".answer p")+`.length > 0`, "true")
+	r.js(`dispatchEvent(new Event('afterprint'))`)
+
+	emulate(r, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
+	defer emulate(r, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{})
+	r.emulateMedia()
+	check("without scripts")
 }

@@ -74,18 +74,7 @@ func TestTheManual(t *testing.T) {
 		{"print cuts nothing off", paperReader, printTheManual},
 		{"a phone cuts nothing off", phoneReader, readOnAPhone},
 		{"the lists of a phone fold", phoneReader, foldTheLists},
-		{"a picture follows the theme and opens its stop", phoneReader, openAPicture},
-		{"a figure plays in place", laptopReader, playFigures},
-		{"the keyboard steps through a film", laptopReader, stepThroughAFilm},
-		{"a swipe over a film scrolls the page", phoneReader, swipeOverAFilm},
-		{"only the first page starts its film", laptopReader, openTheBook},
-		{"the switch takes a rule away", phoneReader, switchARuleOff},
-		{"a chosen run plays from where the runs part", laptopReader, chooseARun},
-		{"two majorities share a server", phoneReader, pickMajorities},
-		{"a turned phone keeps the place in a film", phoneReader, turnThePhone},
-		{"a film leaves a text that looks like a colour", laptopReader, keepTextInFrames},
-		{"a low window has room for a picture and its slider", zoomedReader, readZoomed},
-		{"a choice and a word answer in place", laptopReader, answerAndLookUp},
+		{"the book", laptopReader, readTheBook},
 		{"the rules of axe-core on a laptop", laptopReader, manualAccessibility},
 		{"the rules of axe-core on a phone", phoneReader, manualAccessibility},
 	} {
@@ -273,7 +262,7 @@ func printTheManual(_ *testing.T, r *rig) {
 }
 
 func readOnAPhone(_ *testing.T, r *rig) {
-	r.eachPage(cutOff("html, header, .table, .figure", phoneReader))
+	r.eachPage(cutOff("html, header, .table, .figure", phoneReader) + ".concat(" + unfitFigures + ")")
 }
 
 func foldTheLists(t *testing.T, r *rig) {

@@ -21,6 +21,10 @@
 
       const holdAt = (frame) => ({ from: this.starts[frame], to: this.starts[frame] + data.frames[frame].ms });
       this.holds = data.beats?.map(holdAt) ?? [{ from: 0, to: 0 }, { from: this.length, to: this.length }];
+
+      // The steps are the times at which Back, Next and the arrow keys stop: the beats, or else the changes of the caption.
+      const changes = this.starts.filter((_, frame) => frame > 0 && this.caption(frame) !== this.caption(frame - 1));
+      this.steps = [...new Set([...changes, ...this.holds.map((hold) => hold.from)])].sort((a, b) => a - b);
     }
 
     frameAt(time) {
@@ -51,10 +55,23 @@
       return this.data.captions[this.data.frames[frame].caption];
     }
 
-    // stepTimes returns the times at which the arrow keys stop: the beats, or else the changes of the caption.
-    stepTimes() {
-      const changes = this.starts.filter((_, frame) => frame > 0 && this.caption(frame) !== this.caption(frame - 1));
-      return [...changes, ...this.holds.map((hold) => hold.from)].sort((a, b) => a - b);
+    // endOfFrame returns the time at which the frame of a time gives way to the next one.
+    endOfFrame(time) {
+      return this.starts[this.frameAt(time) + 1] ?? this.length;
+    }
+
+    // stepBefore returns the number of the last step that has begun at a time.
+    stepBefore(time) {
+      return this.steps.findLastIndex((step) => step <= time);
+    }
+
+    // neighbour returns the number of the next step after a time (direction 1) or before it (direction -1).
+    // At an end of the film, that is the step of this end.
+    neighbour(time, direction) {
+      const step = this.stepBefore(time);
+      const isAtStep = this.frameAt(time) === this.frameAt(this.steps[step]);
+      if (direction > 0) return Math.min(step + 1, this.steps.length - 1);
+      return isAtStep ? Math.max(step - 1, 0) : step;
     }
 
     // draw fills an svg element with a frame. The film has the number of a colour in place of the colour.
@@ -148,6 +165,17 @@
     }
   }
 
+  // announce has a screen reader speak a text. The sentences themselves are no live regions, because a film that plays
+  // would then talk over the text of the chapter.
+  const announcer = document.createElement('p');
+  announcer.className = 'announcer';
+  announcer.setAttribute('role', 'status');
+  document.querySelector('main').append(announcer);
+
+  function announce(text) {
+    announcer.textContent = text;
+  }
+
   // ---- Playing
 
   let playing = null; // the one Player that plays, or that waits for its film
@@ -158,24 +186,40 @@
     if (latest && !latest.isIntersecting) playing.pause();
   });
 
+  // reportResult tells experiments.js that the reader has seen how the run of a figure ends.
+  function reportResult(figure) {
+    figure.dispatchEvent(new Event('resultshown', { bubbles: true }));
+  }
+
   class Player {
     constructor(figure) {
       this.figure = figure;
       this.picture = figure.querySelector('.figure');
       this.button = figure.querySelector('.play');
       this.slider = figure.querySelector('input');
+      this.back = figure.querySelector('.back');
+      this.count = figure.querySelector('.count');
+      this.next = figure.querySelector('.next');
       this.line = new Line(figure.querySelector('.now'), this.slider);
       this.film = null;
       this.time = Infinity; // at rest, the figure shows the end
       this.frame = -1;
       this.svg = null;
       this.request = 0; // of the next animation frame
+      this.journey = null; // while Back or Next plays the way to a step: its number, and the direction
+      this.press = null; // the place of the last press on the slider, and the time of the film before it
+      this.hasEnded = false; // the reader has seen the end
 
-      const toggle = () => (playing === this ? this.pause() : this.play());
+      const toggle = () => (figure.matches('.playing') ? this.pause() : this.play());
       this.button.addEventListener('click', toggle);
       this.picture.addEventListener('click', toggle);
+      this.back.addEventListener('click', () => this.step(-1));
+      this.next.addEventListener('click', () => this.step(1));
       this.slider.addEventListener('input', () => this.drag());
-      this.slider.addEventListener('keydown', (event) => this.step(event));
+      this.slider.addEventListener('keydown', (event) => this.pressKey(event));
+      this.slider.addEventListener('pointerdown', (event) => { this.press = { x: event.clientX, y: event.clientY, time: this.time }; });
+      this.slider.addEventListener('touchend', (event) => this.tap(event));
+      this.slider.addEventListener('pointercancel', () => this.undoPress());
 
       // A reader who reaches for the controls is about to need the film. A failure shows only when they use them.
       const prepare = () => load(figure).catch(() => {});
@@ -191,7 +235,7 @@
         return true;
       } catch {
         this.pause();
-        this.line.say('The film did not load. Check your connection, and press Play again.');
+        this.line.say('The film did not load. Check your connection, and try again.');
         return false;
       } finally {
         clearTimeout(slow);
@@ -207,21 +251,30 @@
       this.figure.classList.add('playing');
       this.button.textContent = 'Pause';
       if (!await this.ready()) return;
-      if (playing !== this) {
-        this.show(this.time);
+      if (playing !== this) { // the line may still say that the film is loading
+        this.draw(this.time);
         return;
       }
 
       this.show(isChosen ? this.partingTime() : this.resumeTime());
+      this.animate(this.time, this.film.length, 1, () => this.show(Infinity));
+    }
+
+    // animate plays from one time to another, also backwards. It then pauses, and calls arrive.
+    animate(from, to, speed, arrive) {
+      const direction = Math.sign(to - from);
+      let time = from;
       let before = null;
       const advance = (now) => {
         const longestStep = 100; // a slow device shows the film more slowly, and skips no event
-        this.show(this.time + Math.min(now - (before ?? now), longestStep));
+        time += direction * speed * Math.min(now - (before ?? now), longestStep);
         before = now;
-        if (this.time < this.film.length) {
+        if (direction * (to - time) > 0) {
+          this.show(time);
           this.request = requestAnimationFrame(advance);
         } else {
           this.pause();
+          arrive();
         }
       };
       cancelAnimationFrame(this.request);
@@ -234,7 +287,7 @@
 
     partingTime() {
       const glance = 1200; // the reader has met this beat in the other runs
-      const hold = this.film.holds[this.figure.dataset.parting];
+      const hold = this.film.holds[this.figure.dataset.shared - 1];
       return hold ? Math.max(hold.to - glance, hold.from) : 0;
     }
 
@@ -244,6 +297,8 @@
       onScreen.unobserve(this.figure);
       this.figure.classList.remove('playing');
       this.button.textContent = 'Play';
+      this.journey = null;
+      this.showCount();
     }
 
     async drag() {
@@ -252,27 +307,102 @@
       if (await this.ready()) this.show(this.film.timeAt(position));
     }
 
-    // step lets the arrow keys move from beat to beat. With Shift, they move the slider by its usual small steps.
-    async step(event) {
+    // tap takes a tap on the slider to the nearest dot, because a finger cannot hit one. A drag ends at any instant.
+    async tap(event) {
+      const wobble = 10; // pixels
+      const { clientX, clientY } = event.changedTouches[0];
+      const isTap = Math.hypot(clientX - this.press.x, clientY - this.press.y) <= wobble;
+      const dots = [...this.figure.querySelectorAll('.dots i')].map((dot) => dot.getBoundingClientRect());
+      if (!isTap || dots.length === 0) return;
+
+      if (event.cancelable) event.preventDefault(); // a click would follow, and move the slider again
+      const distances = dots.map((dot) => Math.abs(dot.x + dot.width / 2 - clientX));
+      if (await this.ready()) this.jumpTo(distances.indexOf(Math.min(...distances)));
+    }
+
+    // undoPress moves the slider back when a finger on it turns out to scroll the page.
+    async undoPress() {
+      if (await this.ready()) this.draw(this.press.time);
+    }
+
+    // pressKey lets the arrow keys jump from step to step. With Shift, they move the slider by its usual small amounts.
+    async pressKey(event) {
       const direction = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 }[event.key];
       if (!direction || event.shiftKey || event.altKey || event.metaKey) return;
       event.preventDefault();
-      playing?.pause();
-      if (!await this.ready()) return;
-
-      const times = this.film.stepTimes();
-      const now = this.film.starts[this.film.frameAt(this.time)];
-      const next = direction > 0 ? times.find((time) => time > now) : times.findLast((time) => time < now);
-      this.show(next ?? now);
+      if (await this.ready()) this.jumpTo(this.film.neighbour(this.time, direction));
     }
 
+    jumpTo(step) {
+      playing?.pause();
+      this.show(this.film.steps[step]);
+    }
+
+    // step answers Back (direction -1) and Next (direction 1). A figure at rest shows its end, so Next begins anew there.
+    async step(direction) {
+      if (!await this.ready()) return;
+      const restarts = direction > 0 && this.time === Infinity && !this.journey;
+      if (this.journey?.direction === direction) this.jumpTo(this.journey.step); // the reader is quicker than the film
+
+      const step = restarts ? 0 : this.film.neighbour(this.time, direction);
+      const isThere = this.film.frameAt(this.time) === this.film.frameAt(this.film.steps[step]);
+      if (restarts || isThere || reducedMotion.matches) {
+        this.jumpTo(step);
+      } else {
+        this.travelTo(step, direction);
+      }
+      this.announceStep(step);
+    }
+
+    // travelTo plays the way to a neighbouring step, without the holds at its two ends.
+    travelTo(step, direction) {
+      playing?.pause();
+      playing = this;
+      this.journey = { step, direction };
+      this.showCount();
+
+      const { film } = this;
+      const from = direction > 0 ? film.endOfFrame(this.time) : film.starts[film.frameAt(this.time)] - 1;
+      const to = direction > 0 ? film.steps[step] : film.endOfFrame(film.steps[step]) - 1;
+      const longestWay = direction > 0 ? 5000 : 600; // in milliseconds. The way back explains nothing, so it is quick.
+      this.animate(from, to, Math.max(Math.abs(to - from) / longestWay, 1), () => this.jumpTo(step));
+    }
+
+    announceStep(step) {
+      const sentence = this.line.beats[step]?.textContent ?? this.film.caption(this.film.frameAt(this.film.steps[step]));
+      announce(`${this.count.textContent}. ${sentence}`);
+    }
+
+    // showCount shows the number of the present step, or of the one to which the film is on its way.
+    showCount() {
+      if (!this.film) return;
+      const { steps } = this.film;
+      const step = this.journey?.step ?? this.film.stepBefore(this.time);
+      const text = `${step + 1} of ${steps.length}`;
+      if (text !== this.countText) this.count.textContent = text; // the page may have its translation
+      this.countText = text;
+
+      // With the attribute disabled, the button would lose the keyboard's focus.
+      this.back.setAttribute('aria-disabled', this.film.frameAt(this.time) === 0 && !this.journey);
+      this.next.classList.toggle('restarts', this.time === Infinity && !this.journey);
+    }
+
+    // show takes the reader to a time.
     show(time) {
+      this.draw(time);
+      if (time < this.film.length) return;
+      this.hasEnded = true;
+      reportResult(this.figure);
+    }
+
+    draw(time) {
       if (time >= this.film.length) {
         this.rest();
         return;
       }
       this.time = time;
       this.moveSlider(Math.min(this.film.positionAt(time), 0.999));
+      this.showCount();
       const frame = this.film.frameAt(time);
       if (this.film.data.beats) {
         const beat = this.film.holdBefore(time);
@@ -287,6 +417,7 @@
         this.svg = this.picture.querySelector(phone.matches ? '.narrow svg' : '.wide svg').cloneNode(false);
         this.picture.append(this.svg);
         this.picture.classList.add('moving');
+        this.picture.setAttribute('aria-hidden', true); // its description is that of the end
       }
       this.film.draw(this.svg, frame);
     }
@@ -301,6 +432,7 @@
       this.time = Infinity;
       this.removeFrame();
       this.moveSlider(1);
+      this.showCount();
       this.line.rest();
     }
 
@@ -309,6 +441,7 @@
       this.svg?.remove();
       this.svg = null;
       this.picture.classList.remove('moving');
+      this.picture.removeAttribute('aria-hidden');
     }
 
     // redraw keeps the place in the film when the width or the theme changes, because a frame is drawn for one of each.
@@ -329,14 +462,47 @@
     query.addEventListener('change', () => players.forEach((player) => player.redraw()));
   }
 
-  // style.css shows the figure of the chosen run. Its film then shows how that run differs.
-  for (const choice of document.querySelectorAll('.runs')) {
-    const figures = [...choice.querySelectorAll('figure')];
-    choice.querySelectorAll('[type=radio]').forEach((radio, i) => radio.addEventListener('change', () => {
-      playing?.pause();
-      figures.forEach((figure) => players.get(figure)?.rest());
-      if (!reducedMotion.matches) players.get(figures[i])?.play(true);
-    }));
+  // ---- Choosing among runs. style.css shows the figure of the chosen run, and its film then shows how that run differs.
+
+  // tryRun begins a run of an experiment. Its figure at rest is the result, so the opening stays until the film is there.
+  async function tryRun(player, radio) {
+    const option = player.figure.closest('.option');
+    option.classList.add('loading');
+    const isReady = await player.ready();
+    option.classList.remove('loading');
+    if (!isReady || !radio.checked) return;
+
+    if (option.closest('.prediction')) {
+      const firstOwnBeat = Number(player.figure.dataset.shared);
+      player.jumpTo(firstOwnBeat);
+      player.announceStep(firstOwnBeat);
+    } else if (reducedMotion.matches) {
+      player.show(Infinity);
+    } else {
+      player.play(true);
+    }
+  }
+
+  function choose(runs, figure, radio) {
+    playing?.pause();
+    runs.querySelector('.loading')?.classList.remove('loading');
+    runs.querySelectorAll('figure').forEach((other) => players.get(other)?.rest());
+
+    const player = players.get(figure);
+    if (!runs.querySelector('.opening')) {
+      if (!reducedMotion.matches) player?.play(true);
+    } else if (!player) {
+      reportResult(figure); // a still picture
+    } else if (!player.hasEnded) { // a reader who returns to a run wants to compare its end
+      tryRun(player, radio);
+    }
+  }
+
+  for (const runs of document.querySelectorAll('.runs')) {
+    const figures = runs.querySelectorAll('.option figure');
+    runs.querySelectorAll('[type=radio]').forEach((radio, i) => {
+      radio.addEventListener('change', () => choose(runs, figures[i], radio));
+    });
   }
 
   // The film on the first page of the book starts by itself, once, unless the reader has been quicker.

@@ -4,34 +4,74 @@
 
   const list = new Intl.ListFormat('en-GB');
 
-  function sentence(groups, size) {
-    for (const [name, picked] of Object.entries(groups)) {
-      const missing = size - picked.length;
-      if (missing > 0) return `Pick ${missing} more ${missing === 1 ? 'server' : 'servers'} for the ${name} group.`;
+  // Groups is the figure for one size of the cluster. The page has its solution, for paper and for readers without scripts.
+  class Groups {
+    constructor(figure) {
+      this.figure = figure;
+      this.size = Number(figure.dataset.groupSize);
+      this.boxes = [...figure.querySelectorAll('input')];
+      this.status = figure.querySelector('[role=status]');
+      this.solution = this.status.textContent;
+      this.fewestCommon = Math.max(2 * this.size - figure.querySelectorAll('.server').length, 0);
+      this.picked = { first: [], second: [] }; // the checked boxes, with the oldest first
+
+      for (const box of this.boxes) {
+        box.disabled = false;
+        box.addEventListener('change', () => this.toggle(box));
+      }
+      addEventListener('beforeprint', () => this.showSolution());
+      addEventListener('afterprint', () => this.show());
+      this.show();
     }
-    const second = groups.second.map((box) => box.value);
-    const common = groups.first.map((box) => box.value).filter((server) => second.includes(server)).sort();
-    if (common.length === 0) return 'No server is in both groups, so each could decide without the other.';
-    return `${list.format(common)} ${common.length === 1 ? 'is' : 'are'} in both groups.`;
+
+    toggle(box) {
+      const picked = this.picked[box.dataset.group];
+      if (box.checked) {
+        picked.push(box);
+      } else {
+        picked.splice(picked.indexOf(box), 1);
+      }
+      if (picked.length > this.size) picked.shift();
+      this.show();
+
+      if (!this.incompleteGroup() && this.common().length === this.fewestCommon) {
+        this.figure.dispatchEvent(new Event('resultshown', { bubbles: true }));
+      }
+    }
+
+    incompleteGroup() {
+      return Object.keys(this.picked).find((name) => this.picked[name].length < this.size);
+    }
+
+    common() {
+      const second = this.picked.second.map((box) => box.value);
+      return this.picked.first.map((box) => box.value).filter((server) => second.includes(server)).sort();
+    }
+
+    sentence() {
+      const name = this.incompleteGroup();
+      if (name) {
+        const missing = this.size - this.picked[name].length;
+        const more = missing < this.size ? ' more' : '';
+        return `Pick ${missing}${more} ${missing === 1 ? 'server' : 'servers'} for the ${name} group.`;
+      }
+
+      const common = this.common();
+      if (common.length === 0) return 'No server is in both groups, so each could decide without the other.';
+      const fact = `${list.format(common)} ${common.length === 1 ? 'is' : 'are'} in both groups.`;
+      return common.length > this.fewestCommon ? `${fact} Can the groups share fewer?` : fact;
+    }
+
+    show() {
+      for (const box of this.boxes) box.checked = this.picked[box.dataset.group].includes(box);
+      this.status.textContent = this.sentence();
+    }
+
+    showSolution() {
+      for (const box of this.boxes) box.checked = box.defaultChecked;
+      this.status.textContent = this.solution;
+    }
   }
 
-  for (const figure of document.querySelectorAll('figure[data-group-size]')) {
-    const size = Number(figure.dataset.groupSize);
-    const groups = { first: [], second: [] }; // the checked boxes, with the oldest first
-
-    for (const box of figure.querySelectorAll('input')) {
-      const picked = groups[box.dataset.group];
-      if (box.checked) picked.push(box);
-      box.disabled = false;
-      box.addEventListener('change', () => {
-        if (box.checked) {
-          picked.push(box);
-        } else {
-          picked.splice(picked.indexOf(box), 1);
-        }
-        if (picked.length > size) picked.shift().checked = false;
-        figure.querySelector('[role=status]').textContent = sentence(groups, size);
-      });
-    }
-  }
+  for (const figure of document.querySelectorAll('figure[data-group-size]')) new Groups(figure);
 })();

@@ -1,0 +1,143 @@
+package manual
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/yuin/goldmark/ast"
+
+	"raftarium/cmd/internal/article"
+)
+
+// This file turns a figure with several runs into an experiment, which must not give its answer first. It opens with
+// nothing chosen, and experiments.js shows the result of a choice once the reader has seen its run.
+// CONTRIBUTING.md describes the syntax.
+
+// experiment has the additions that make a stopBlock an experiment.
+type experiment struct {
+	prompt       string        // the sentence below the opening picture
+	opensAt      time.Duration // the instant of that picture, or 0 for the last beat that the runs share
+	isPrediction bool          // a chosen run waits at its first own beat
+	results      []string      // of each run, in a word or two
+}
+
+var (
+	experimentStart   = regexp.MustCompile(`^<!-- (experiment|prediction)\b`)
+	experimentComment = regexp.MustCompile(`^<!-- (experiment|prediction): opens (?:at (.+?) )?with "(.+)" -->\s*$`)
+)
+
+// readExperiment reads the comment and the table of results after the runs of a block, if it has them.
+func (b *stopBlock) readExperiment(source []byte) (err error) {
+	comment, isHTML := b.nodes[len(b.nodes)-1].NextSibling().(*ast.HTMLBlock)
+	if !isHTML || !experimentStart.Match(comment.Lines().Value(source)) {
+		return nil
+	}
+	text := strings.TrimSpace(string(comment.Lines().Value(source)))
+	match := experimentComment.FindStringSubmatch(text)
+	if match == nil {
+		return fmt.Errorf(`found %s, want a line such as <!-- experiment: opens at 90 ms with "Choose a server." -->`, text)
+	}
+	if len(b.runs) < 2 {
+		return errors.New("an experiment needs at least two choices")
+	}
+
+	kind, instant := match[1], match[2]
+	e := &experiment{prompt: match[3], isPrediction: kind == "prediction"}
+	if instant != "" {
+		if e.opensAt, err = parseTime(instant); err != nil {
+			return err
+		}
+	} else if b.runs[0].shared == 0 {
+		return errors.New(`the runs share no beat, so the experiment needs an instant, as in "opens at 90 ms with"`)
+	}
+
+	table := comment.NextSibling()
+	rows := tableRows(table)
+	for i, r := range b.runs {
+		if len(rows) != len(b.runs) || len(rows[i]) != 2 || plainText(rows[i][0], source) != r.label {
+			return fmt.Errorf("an experiment needs a table | choice | result | below its comment, with %q in row %d of %d", r.label, i+1, len(b.runs))
+		}
+		e.results = append(e.results, plainText(rows[i][1], source))
+	}
+	b.experiment = e
+	b.nodes = append(b.nodes, comment, table)
+	return nil
+}
+
+// openingRequest returns the request for a still picture of the instant at which the runs part. It has their layout.
+func (e *experiment) openingRequest(first run) article.Request {
+	opening := article.Beat{At: e.opensAt}
+	if e.opensAt == 0 {
+		opening = first.beats[first.shared-1].Beat
+	}
+	opening.Sentence = e.prompt
+
+	d := *article.DirectionOf(first.request)
+	d.Beats = []article.Beat{opening}
+	return article.Direct(first.request, &d)
+}
+
+// addTo gives a choice its opening picture and its results.
+func (e *experiment) addTo(shown *choice, opening *figure) {
+	shown.Opening = opening.withSentence(e.prompt)
+	shown.IsPrediction = e.isPrediction
+	for i, result := range e.results {
+		shown.Options[i].Result = result
+	}
+}
+
+// ---- The experiment with election timeouts, whose results are measured
+
+// readTimeouts returns a run for each row of a table of election timeouts.
+func readTimeouts(l stopLink, table ast.Node, source []byte) (runs []run, err error) {
+	for _, cells := range tableRows(table) {
+		if len(cells) != 2 {
+			break
+		}
+		label := plainText(cells[0], source)
+		longest, err := parseTime(label + "ms")
+		if err != nil {
+			return nil, err
+		}
+		request := article.Request{Moment: article.Moment{Step: l.step()}, Form: article.Poster}
+		runs = append(runs, run{
+			stopLink:  l,
+			label:     label,
+			beats:     []beat{{sentence: cells[1]}},
+			request:   article.Direct(request, &article.Direction{LongestTimeout: longest}),
+			isDefault: label == l.values.Get("default"),
+		})
+	}
+	if runs == nil {
+		return nil, errors.New("an experiment needs a table below its link, with the columns | longest timeout | what happens |")
+	}
+	return runs, nil
+}
+
+// addAverages makes an experiment of a choice among charts of elections. Each result is an average, with a bar.
+func addAverages(shown *choice, charts []article.Figure) {
+	shown.Opening = picturesOf(article.ElectionsOf(charts[0]).Empty).withSentence("Choose a longest timeout to see its runs.")
+	shown.BarsTitle = "Average time without a leader"
+
+	// An average with runs that never got a leader would dwarf the others. So the others set the scale, and a bar that
+	// exceeds it fades out at the top.
+	const longestBar, endlessBar = 75, 100
+	longest := time.Millisecond
+	for _, chart := range charts {
+		if e := article.ElectionsOf(chart); !e.IsLowerBound {
+			longest = max(longest, e.Average)
+		}
+	}
+	for i, chart := range charts {
+		e := article.ElectionsOf(chart)
+		o := &shown.Options[i]
+		o.Result = fmt.Sprintf("%.2f s", e.Average.Seconds())
+		o.Bar = min(int(longestBar*e.Average/longest), endlessBar)
+		if e.IsLowerBound {
+			o.Result = fmt.Sprintf("> %g s", e.Average.Truncate(100*time.Millisecond).Seconds())
+		}
+	}
+}

@@ -1,0 +1,80 @@
+package manual
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/docs/scenarios"
+)
+
+// resultsText returns the table of an experiment's results.
+func resultsText(labels ...string) string {
+	text := "| choice | result |\n|---|---|\n"
+	for _, label := range labels {
+		text += fmt.Sprintf("| %s | %[1]s wins |\n", label)
+	}
+	return text + "\n"
+}
+
+// chapterPage returns the page of a chapter with a text. The description of each figure lists the times of its beats.
+func chapterPage(t *testing.T, text string) map[string][]byte {
+	t.Helper()
+	describe := func(s scenarios.Scenario, requests []article.Request) (article.Article, error) {
+		a, err := sampleArticle(s, requests)
+		for i, r := range requests {
+			for _, b := range article.DirectionOf(r).Beats {
+				a.Figures[i].Description += fmt.Sprintf(" At %v.", b.At)
+			}
+		}
+		return a, err
+	}
+	files, err := Files(withChapter(text), Options{Article: describe})
+	if err != nil {
+		t.Fatal(err)
+	}
+	page, err := files["lesson-6.html"]()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return map[string][]byte{"page": page}
+}
+
+func TestAnExperimentOpensWithNothingChosen(t *testing.T) {
+	runs := figureText("A", "step=1", "2 ms | Shared |", "3 ms | Shared too |", "4 ms | One end |") +
+		figureText("B", "step=2&default", "4 ms | Another end |")
+	for _, c := range []struct{ comment, class, opening string }{
+		{`experiment: opens with "Choose <one>."`, "runs experiment", "3ms"},
+		{`prediction: opens at 1 ms with "Choose <one>."`, "runs experiment prediction", "1ms"},
+	} {
+		files := chapterPage(t, runs+"<!-- "+c.comment+" -->\n\n"+resultsText("A", "B"))
+		wantInOrder(t, files, "page", `class="`+c.class+`"`, `class="result">A wins`, `class="result">B wins`,
+			`class="option"`, "At 2ms. At 3ms. At 4ms.", `class="option default"`, "Another end",
+			`class="opening"`, "<figure>", `leader. At `+c.opening+`."`, "Choose &lt;one&gt;.")
+		if page := string(files["page"]); strings.Contains(page, " checked") || strings.Contains(page, "<table") {
+			t.Errorf("%s: the page has a chosen run or a table, want neither:\n%s", c.comment, page)
+		}
+	}
+}
+
+func TestEachTimeoutHasItsAverageAndABar(t *testing.T) {
+	// The average of a sample is its timeout, and one above a second is a lower bound.
+	files := chapterPage(t, "[Experiment](../scenarios/lesson-6.txt#step=1)\n\n| longest timeout | what happens |\n|---|---|\n"+
+		"| 250 | A |\n| 750 | B |\n| 1490 | C |\n")
+	wantInOrder(t, files, "page", `class="runs experiment bars"`,
+		">0.25 s<", `height="25%"`, ">0.75 s<", `height="75%"`, ">&gt; 1.4 s<", `height="100%"`, `class="opening"`)
+}
+
+func TestEachExperimentOfTheBookHasAFoldedAnswer(t *testing.T) {
+	const answer = `<details class="answer" open>`
+	page := string(buildOne(t, Options{Article: sampleArticle}, wholeBookPage)[wholeBookPage])
+	answers := regexp.MustCompile(`</div>\s*</div>\s*`+answer+`<summary>[^<]*</summary>\s*<p>You should have found`).FindAllString(page, -1)
+
+	for _, text := range []string{`class="runs experiment`, "You should have found", answer} {
+		if got := strings.Count(page, text); got != len(answers) || got == 0 {
+			t.Errorf("the book has %q %d times, want one for each of the %d answers directly below a figure", text, got, len(answers))
+		}
+	}
+}
