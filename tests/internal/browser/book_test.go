@@ -396,8 +396,8 @@ func tapNearDots(_ *testing.T, r *rig) {
 	dot := func(beat int, side string) float64 {
 		return r.number(element(fmt.Sprintf("%s .dots i:nth-child(%d)", firstFilm, beat)) + `.getBoundingClientRect().` + side)
 	}
-	const miss = 14 // pixels beside the edge of a dot
-	r.ok(r.QuickTap(dot(2, "left")-miss, dot(2, "top")-miss/2))
+	const miss = 24 // pixels beside the edge of a dot
+	r.ok(r.QuickTap(dot(2, "left")-miss, dot(2, "top")-miss/4))
 	r.untilBeat(firstFilm, 2)
 	r.ok(r.QuickTap(dot(1, "right")+miss, dot(1, "bottom")))
 	r.untilBeat(firstFilm, 1)

@@ -45,10 +45,13 @@
 
     timeAt(position) {
       const place = position * (this.holds.length - 1);
-      const snap = this.data.beats ? 0.1 : 0; // a finger cannot hit a dot exactly
-      if (Math.abs(place - Math.round(place)) <= snap) return this.holds[Math.round(place)].from;
+      const snap = this.data.beats ? 0.1 : 0; // a hand cannot hit a dot exactly
+      const nearest = this.holds[Math.round(place)].from;
+      if (Math.abs(place - Math.round(place)) <= snap) return nearest;
+
       const i = Math.floor(place);
-      return this.holds[i].to + (place - i) * (this.holds[i + 1].from - this.holds[i].to);
+      const way = this.holds[i + 1].from - this.holds[i].to; // two beats may have no frame between them
+      return way > 0 ? this.holds[i].to + (place - i) * way : nearest;
     }
 
     caption(frame) {
@@ -203,11 +206,12 @@
       this.line = new Line(figure.querySelector('.now'), this.slider);
       this.film = null;
       this.time = Infinity; // at rest, the figure shows the end
+      this.position = 1; // of the slider
       this.frame = -1;
       this.svg = null;
       this.request = 0; // of the next animation frame
       this.journey = null; // while Back or Next plays the way to a step: its number, and the direction
-      this.press = null; // the place of the last press on the slider, and the time of the film before it
+      this.fingerX = null; // the place of a finger that rests on the slider
       this.hasEnded = false; // the reader has seen the end
 
       const toggle = () => (figure.matches('.playing') ? this.pause() : this.play());
@@ -217,9 +221,7 @@
       this.next.addEventListener('click', () => this.step(1));
       this.slider.addEventListener('input', () => this.drag());
       this.slider.addEventListener('keydown', (event) => this.pressKey(event));
-      this.slider.addEventListener('pointerdown', (event) => { this.press = { x: event.clientX, y: event.clientY, time: this.time }; });
-      this.slider.addEventListener('touchend', (event) => this.tap(event));
-      this.slider.addEventListener('pointercancel', () => this.undoPress());
+      if (figure.querySelector('.dots i')) this.watchForTaps();
 
       // A reader who reaches for the controls is about to need the film. A failure shows only when they use them.
       const prepare = () => load(figure).catch(() => {});
@@ -302,27 +304,37 @@
     }
 
     async drag() {
+      if (this.fingerX !== null) { // it may yet turn out to tap, or to scroll the page
+        this.moveSlider(this.position);
+        return;
+      }
       playing?.pause();
       const position = this.slider.value / this.slider.max;
       if (await this.ready()) this.show(this.film.timeAt(position));
     }
 
-    // tap takes a tap on the slider to the nearest dot, because a finger cannot hit one. A drag ends at any instant.
-    async tap(event) {
+    // watchForTaps takes a tap on the slider to the nearest dot, because a finger cannot hit one. A drag ends at any instant.
+    watchForTaps() {
       const wobble = 10; // pixels
-      const { clientX, clientY } = event.changedTouches[0];
-      const isTap = Math.hypot(clientX - this.press.x, clientY - this.press.y) <= wobble;
-      const dots = [...this.figure.querySelectorAll('.dots i')].map((dot) => dot.getBoundingClientRect());
-      if (!isTap || dots.length === 0) return;
-
-      if (event.cancelable) event.preventDefault(); // a click would follow, and move the slider again
-      const distances = dots.map((dot) => Math.abs(dot.x + dot.width / 2 - clientX));
-      if (await this.ready()) this.jumpTo(distances.indexOf(Math.min(...distances)));
+      this.slider.addEventListener('pointerdown', (event) => {
+        this.fingerX = event.pointerType === 'touch' ? event.clientX : null;
+      });
+      this.slider.addEventListener('pointermove', (event) => {
+        if (Math.abs(event.clientX - this.fingerX) > wobble) this.fingerX = null;
+      });
+      this.slider.addEventListener('pointercancel', () => { this.fingerX = null; });
+      this.slider.addEventListener('touchend', (event) => {
+        if (this.fingerX === null) return;
+        if (event.cancelable) event.preventDefault(); // a click would follow, and move the slider again
+        this.goToDotNear(this.fingerX);
+        this.fingerX = null;
+      });
     }
 
-    // undoPress moves the slider back when a finger on it turns out to scroll the page.
-    async undoPress() {
-      if (await this.ready()) this.draw(this.press.time);
+    async goToDotNear(x) {
+      const dots = [...this.figure.querySelectorAll('.dots i')].map((dot) => dot.getBoundingClientRect());
+      const distances = dots.map((dot) => Math.abs(dot.x + dot.width / 2 - x));
+      if (await this.ready()) this.jumpTo(distances.indexOf(Math.min(...distances)));
     }
 
     // pressKey lets the arrow keys jump from step to step. With Shift, they move the slider by its usual small amounts.
@@ -423,6 +435,7 @@
     }
 
     moveSlider(position) {
+      this.position = position;
       this.slider.value = position * this.slider.max;
       this.slider.style.setProperty('--position', position);
     }
