@@ -431,6 +431,9 @@ func turnThePhone(_ *testing.T, r *rig) {
 	r.js(visible("a[data-definition]") + `.sort((a, b) => b.offsetLeft - a.offsetLeft)[0].focus()`)
 	r.resize(phoneReader)
 	r.untilIs(`document.documentElement.scrollWidth`, "390")
+
+	r.resize(View{Width: 320, Height: 568, Scale: small, Touch: true})
+	r.untilIs(visible(".screen, .options label")+`.some((e) => e.scrollWidth > e.clientWidth)`, "false")
 }
 
 func showTheTellingCase(t *testing.T, r *rig) {
