@@ -40,9 +40,9 @@ func (c *chapter) insertMajorities(document ast.Node, source []byte) error {
 			continue
 		}
 		html, err := c.render("majorities", map[string]any{
-			"Choice": choice{Name: "majorities", Legend: "Each group has", Options: []option{
-				{Label: "3 of 5 servers", Result: "1 in both", Default: true},
-				{Label: "2 of 4 servers", Result: "none in both"},
+			"Choice": choice{Name: "majorities", Legend: "Two groups of", Options: []option{
+				{Label: "3 of 5 servers", Result: "share one", Default: true},
+				{Label: "2 of 4 servers", Result: "share none"},
 			}},
 			"Cases": []groupsCase{
 				newGroupsCase(5, 3, "S3 is in both groups."),

@@ -229,11 +229,11 @@ func stepWithButtons(t *testing.T, r *rig) {
 
 	r.tapElement(back)
 	r.untilBeat(firstFilm, 1)
-	r.js(element(firstFilm+" input") + `.focus()`)
-	r.ok(r.Key(kb.End))
+	pressQuickly(next)
 	r.untilBeat(firstFilm, last)
-	r.tapElement(next)
-	r.untilBeat(firstFilm, 1)
+	r.untilIs(element(next)+`.ariaDisabled`, "true")
+	r.ok(r.Key(kb.ArrowLeft)) // Back has the focus
+	r.untilBeat(firstFilm, last-1)
 }
 
 func stepWithKeys(_ *testing.T, r *rig) {
@@ -393,6 +393,8 @@ func switchARuleOff(_ *testing.T, r *rig) {
 
 func tapNearDots(_ *testing.T, r *rig) {
 	r.js(element(firstFilm) + `.scrollIntoView()`)
+	r.tapElement(firstFilm + " .next") // a figure at rest begins anew
+	r.untilBeat(firstFilm, 1)
 	dot := func(beat int, side string) float64 {
 		return r.number(element(fmt.Sprintf("%s .dots i:nth-child(%d)", firstFilm, beat)) + `.getBoundingClientRect().` + side)
 	}

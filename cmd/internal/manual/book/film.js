@@ -212,6 +212,7 @@
       this.request = 0; // of the next animation frame
       this.journey = null; // while Back or Next plays the way to a step: its number, and the direction
       this.fingerX = null; // the place of a finger that rests on the slider
+      this.isStepping = false; // the reader has used Back or Next since the film last played
       this.hasEnded = false; // the reader has seen the end
 
       const toggle = () => (figure.matches('.playing') ? this.pause() : this.play());
@@ -219,6 +220,10 @@
       this.picture.addEventListener('click', toggle);
       this.back.addEventListener('click', () => this.step(-1));
       this.next.addEventListener('click', () => this.step(1));
+      figure.querySelector('.steps').addEventListener('keydown', (event) => {
+        const hasModifier = event.shiftKey || event.altKey || event.metaKey;
+        if (!hasModifier) ({ ArrowLeft: this.back, ArrowRight: this.next })[event.key]?.click();
+      });
       this.slider.addEventListener('input', () => this.drag());
       this.slider.addEventListener('keydown', (event) => this.pressKey(event));
       if (figure.querySelector('.dots i')) this.watchForTaps();
@@ -249,6 +254,7 @@
     async play(isChosen = false) {
       playing?.pause();
       playing = this;
+      this.isStepping = false;
       onScreen.observe(this.figure);
       this.figure.classList.add('playing');
       this.button.textContent = 'Pause';
@@ -350,10 +356,12 @@
       this.show(this.film.steps[step]);
     }
 
-    // step answers Back (direction -1) and Next (direction 1). A figure at rest shows its end, so Next begins anew there.
+    // step answers Back (direction -1) and Next (direction 1). A figure at rest shows its end, so the first Next begins
+    // anew. Later it stops at the end, so that one press too many does not take the result away.
     async step(direction) {
       if (!await this.ready()) return;
-      const restarts = direction > 0 && this.time === Infinity && !this.journey;
+      const restarts = direction > 0 && this.time === Infinity && !this.isStepping;
+      this.isStepping = true;
       if (this.journey?.direction === direction) this.jumpTo(this.journey.step); // the reader is quicker than the film
 
       const step = restarts ? 0 : this.film.neighbour(this.time, direction);
@@ -396,7 +404,9 @@
 
       // With the attribute disabled, the button would lose the keyboard's focus.
       this.back.setAttribute('aria-disabled', this.film.frameAt(this.time) === 0 && !this.journey);
-      this.next.classList.toggle('restarts', this.time === Infinity && !this.journey);
+      const isAtEnd = this.time === Infinity && !this.journey;
+      this.next.setAttribute('aria-disabled', isAtEnd && this.isStepping);
+      this.next.classList.toggle('restarts', isAtEnd && !this.isStepping);
     }
 
     // show takes the reader to a time.
@@ -485,12 +495,10 @@
     option.classList.remove('loading');
     if (!isReady || !radio.checked) return;
 
-    if (option.closest('.prediction')) {
+    if (option.closest('.prediction') || reducedMotion.matches) {
       const firstOwnBeat = Number(player.figure.dataset.shared);
       player.jumpTo(firstOwnBeat);
       player.announceStep(firstOwnBeat);
-    } else if (reducedMotion.matches) {
-      player.show(Infinity);
     } else {
       player.play(true);
     }
