@@ -21,6 +21,10 @@
 
       const holdAt = (frame) => ({ from: this.starts[frame], to: this.starts[frame] + data.frames[frame].ms });
       this.holds = data.beats?.map(holdAt) ?? [{ from: 0, to: 0 }, { from: this.length, to: this.length }];
+
+      // The steps are the times at which Back, Next and the arrow keys stop: the beats, or else the changes of the caption.
+      const changes = this.starts.filter((_, frame) => frame > 0 && this.caption(frame) !== this.caption(frame - 1));
+      this.steps = [...new Set([...changes, ...this.holds.map((hold) => hold.from)])].sort((a, b) => a - b);
     }
 
     frameAt(time) {
@@ -41,20 +45,36 @@
 
     timeAt(position) {
       const place = position * (this.holds.length - 1);
-      const snap = this.data.beats ? 0.1 : 0; // a finger cannot hit a dot exactly
-      if (Math.abs(place - Math.round(place)) <= snap) return this.holds[Math.round(place)].from;
+      const snap = this.data.beats ? 0.1 : 0; // a hand cannot hit a dot exactly
+      const nearest = this.holds[Math.round(place)].from;
+      if (Math.abs(place - Math.round(place)) <= snap) return nearest;
+
       const i = Math.floor(place);
-      return this.holds[i].to + (place - i) * (this.holds[i + 1].from - this.holds[i].to);
+      const way = this.holds[i + 1].from - this.holds[i].to; // two beats may have no frame between them
+      return way > 0 ? this.holds[i].to + (place - i) * way : nearest;
     }
 
     caption(frame) {
       return this.data.captions[this.data.frames[frame].caption];
     }
 
-    // stepTimes returns the times at which the arrow keys stop: the beats, or else the changes of the caption.
-    stepTimes() {
-      const changes = this.starts.filter((_, frame) => frame > 0 && this.caption(frame) !== this.caption(frame - 1));
-      return [...changes, ...this.holds.map((hold) => hold.from)].sort((a, b) => a - b);
+    // endOfFrame returns the time at which the frame of a time gives way to the next one.
+    endOfFrame(time) {
+      return this.starts[this.frameAt(time) + 1] ?? this.length;
+    }
+
+    // stepBefore returns the number of the last step that has begun at a time.
+    stepBefore(time) {
+      return this.steps.findLastIndex((step) => step <= time);
+    }
+
+    // neighbour returns the number of the next step after a time (direction 1) or before it (direction -1).
+    // At an end of the film, that is the step of this end.
+    neighbour(time, direction) {
+      const step = this.stepBefore(time);
+      const isAtStep = this.frameAt(time) === this.frameAt(this.steps[step]);
+      if (direction > 0) return Math.min(step + 1, this.steps.length - 1);
+      return isAtStep ? Math.max(step - 1, 0) : step;
     }
 
     // draw fills an svg element with a frame. The film has the number of a colour in place of the colour.
@@ -148,6 +168,17 @@
     }
   }
 
+  // announce has a screen reader speak a text. The sentences themselves are no live regions, because a film that plays
+  // would then talk over the text of the chapter.
+  const announcer = document.createElement('p');
+  announcer.className = 'announcer';
+  announcer.setAttribute('role', 'status');
+  document.querySelector('main').append(announcer);
+
+  function announce(text) {
+    announcer.textContent = text;
+  }
+
   // ---- Playing
 
   let playing = null; // the one Player that plays, or that waits for its film
@@ -158,24 +189,44 @@
     if (latest && !latest.isIntersecting) playing.pause();
   });
 
+  // reportResult tells experiments.js that the reader has seen how the run of a figure ends.
+  function reportResult(figure) {
+    figure.dispatchEvent(new Event('resultshown', { bubbles: true }));
+  }
+
   class Player {
     constructor(figure) {
       this.figure = figure;
       this.picture = figure.querySelector('.figure');
       this.button = figure.querySelector('.play');
       this.slider = figure.querySelector('input');
+      this.back = figure.querySelector('.back');
+      this.count = figure.querySelector('.count');
+      this.next = figure.querySelector('.next');
       this.line = new Line(figure.querySelector('.now'), this.slider);
       this.film = null;
       this.time = Infinity; // at rest, the figure shows the end
+      this.position = 1; // of the slider
       this.frame = -1;
       this.svg = null;
       this.request = 0; // of the next animation frame
+      this.journey = null; // while Back or Next plays the way to a step: its number, and the direction
+      this.fingerX = null; // the place of a finger that rests on the slider
+      this.isStepping = false; // the reader has used Back or Next since the film last played
+      this.hasEnded = false; // the reader has seen the end
 
-      const toggle = () => (playing === this ? this.pause() : this.play());
+      const toggle = () => (figure.matches('.playing') ? this.pause() : this.play());
       this.button.addEventListener('click', toggle);
       this.picture.addEventListener('click', toggle);
+      this.back.addEventListener('click', () => this.step(-1));
+      this.next.addEventListener('click', () => this.step(1));
+      figure.querySelector('.steps').addEventListener('keydown', (event) => {
+        const hasModifier = event.shiftKey || event.altKey || event.metaKey;
+        if (!hasModifier) ({ ArrowLeft: this.back, ArrowRight: this.next })[event.key]?.click();
+      });
       this.slider.addEventListener('input', () => this.drag());
-      this.slider.addEventListener('keydown', (event) => this.step(event));
+      this.slider.addEventListener('keydown', (event) => this.pressKey(event));
+      if (figure.querySelector('.dots i')) this.watchForTaps();
 
       // A reader who reaches for the controls is about to need the film. A failure shows only when they use them.
       const prepare = () => load(figure).catch(() => {});
@@ -191,7 +242,7 @@
         return true;
       } catch {
         this.pause();
-        this.line.say('The film did not load. Check your connection, and press Play again.');
+        this.line.say('The film did not load. Check your connection, and try again.');
         return false;
       } finally {
         clearTimeout(slow);
@@ -203,25 +254,35 @@
     async play(isChosen = false) {
       playing?.pause();
       playing = this;
+      this.isStepping = false;
       onScreen.observe(this.figure);
       this.figure.classList.add('playing');
       this.button.textContent = 'Pause';
       if (!await this.ready()) return;
-      if (playing !== this) {
-        this.show(this.time);
+      if (playing !== this) { // the line may still say that the film is loading
+        this.draw(this.time);
         return;
       }
 
       this.show(isChosen ? this.partingTime() : this.resumeTime());
+      this.animate(this.time, this.film.length, 1, () => this.show(Infinity));
+    }
+
+    // animate plays from one time to another, also backwards. It then pauses, and calls arrive.
+    animate(from, to, speed, arrive) {
+      const direction = Math.sign(to - from);
+      let time = from;
       let before = null;
       const advance = (now) => {
         const longestStep = 100; // a slow device shows the film more slowly, and skips no event
-        this.show(this.time + Math.min(now - (before ?? now), longestStep));
+        time += direction * speed * Math.min(now - (before ?? now), longestStep);
         before = now;
-        if (this.time < this.film.length) {
+        if (direction * (to - time) > 0) {
+          this.show(time);
           this.request = requestAnimationFrame(advance);
         } else {
           this.pause();
+          arrive();
         }
       };
       cancelAnimationFrame(this.request);
@@ -234,7 +295,7 @@
 
     partingTime() {
       const glance = 1200; // the reader has met this beat in the other runs
-      const hold = this.film.holds[this.figure.dataset.parting];
+      const hold = this.film.holds[this.figure.dataset.shared - 1];
       return hold ? Math.max(hold.to - glance, hold.from) : 0;
     }
 
@@ -244,35 +305,126 @@
       onScreen.unobserve(this.figure);
       this.figure.classList.remove('playing');
       this.button.textContent = 'Play';
+      this.journey = null;
+      this.showCount();
     }
 
     async drag() {
+      if (this.fingerX !== null) { // it may yet turn out to tap, or to scroll the page
+        this.moveSlider(this.position);
+        return;
+      }
       playing?.pause();
       const position = this.slider.value / this.slider.max;
       if (await this.ready()) this.show(this.film.timeAt(position));
     }
 
-    // step lets the arrow keys move from beat to beat. With Shift, they move the slider by its usual small steps.
-    async step(event) {
+    // watchForTaps takes a tap on the slider to the nearest dot, because a finger cannot hit one. A drag ends at any instant.
+    watchForTaps() {
+      const wobble = 10; // pixels
+      this.slider.addEventListener('pointerdown', (event) => {
+        this.fingerX = event.pointerType === 'touch' ? event.clientX : null;
+      });
+      this.slider.addEventListener('pointermove', (event) => {
+        if (Math.abs(event.clientX - this.fingerX) > wobble) this.fingerX = null;
+      });
+      this.slider.addEventListener('pointercancel', () => { this.fingerX = null; });
+      this.slider.addEventListener('touchend', (event) => {
+        if (this.fingerX === null) return;
+        if (event.cancelable) event.preventDefault(); // a click would follow, and move the slider again
+        this.goToDotNear(this.fingerX);
+        this.fingerX = null;
+      });
+    }
+
+    async goToDotNear(x) {
+      const dots = [...this.figure.querySelectorAll('.dots i')].map((dot) => dot.getBoundingClientRect());
+      const distances = dots.map((dot) => Math.abs(dot.x + dot.width / 2 - x));
+      if (await this.ready()) this.jumpTo(distances.indexOf(Math.min(...distances)));
+    }
+
+    // pressKey lets the arrow keys jump from step to step. With Shift, they move the slider by its usual small amounts.
+    async pressKey(event) {
       const direction = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 }[event.key];
       if (!direction || event.shiftKey || event.altKey || event.metaKey) return;
       event.preventDefault();
-      playing?.pause();
-      if (!await this.ready()) return;
-
-      const times = this.film.stepTimes();
-      const now = this.film.starts[this.film.frameAt(this.time)];
-      const next = direction > 0 ? times.find((time) => time > now) : times.findLast((time) => time < now);
-      this.show(next ?? now);
+      if (await this.ready()) this.jumpTo(this.film.neighbour(this.time, direction));
     }
 
+    jumpTo(step) {
+      playing?.pause();
+      this.show(this.film.steps[step]);
+    }
+
+    // step answers Back (direction -1) and Next (direction 1). A figure at rest shows its end, so the first Next begins
+    // anew. Later it stops at the end, so that one press too many does not take the result away.
+    async step(direction) {
+      if (!await this.ready()) return;
+      const restarts = direction > 0 && this.time === Infinity && !this.isStepping;
+      this.isStepping = true;
+      if (this.journey?.direction === direction) this.jumpTo(this.journey.step); // the reader is quicker than the film
+
+      const step = restarts ? 0 : this.film.neighbour(this.time, direction);
+      const isThere = this.film.frameAt(this.time) === this.film.frameAt(this.film.steps[step]);
+      if (restarts || isThere || reducedMotion.matches) {
+        this.jumpTo(step);
+      } else {
+        this.travelTo(step, direction);
+      }
+      this.announceStep(step);
+    }
+
+    // travelTo plays the way to a neighbouring step, without the holds at its two ends.
+    travelTo(step, direction) {
+      playing?.pause();
+      playing = this;
+      this.journey = { step, direction };
+      this.showCount();
+
+      const { film } = this;
+      const from = direction > 0 ? film.endOfFrame(this.time) : film.starts[film.frameAt(this.time)] - 1;
+      const to = direction > 0 ? film.steps[step] : film.endOfFrame(film.steps[step]) - 1;
+      const longestWay = direction > 0 ? 5000 : 600; // in milliseconds. The way back explains nothing, so it is quick.
+      this.animate(from, to, Math.max(Math.abs(to - from) / longestWay, 1), () => this.jumpTo(step));
+    }
+
+    announceStep(step) {
+      const sentence = this.line.beats[step]?.textContent ?? this.film.caption(this.film.frameAt(this.film.steps[step]));
+      announce(`${this.count.textContent}. ${sentence}`);
+    }
+
+    // showCount shows the number of the present step, or of the one to which the film is on its way.
+    showCount() {
+      if (!this.film) return;
+      const { steps } = this.film;
+      const step = this.journey?.step ?? this.film.stepBefore(this.time);
+      const text = `${step + 1} of ${steps.length}`;
+      if (text !== this.countText) this.count.textContent = text; // the page may have its translation
+      this.countText = text;
+
+      // With the attribute disabled, the button would lose the keyboard's focus.
+      this.back.setAttribute('aria-disabled', this.film.frameAt(this.time) === 0 && !this.journey);
+      const isAtEnd = this.time === Infinity && !this.journey;
+      this.next.setAttribute('aria-disabled', isAtEnd && this.isStepping);
+      this.next.classList.toggle('restarts', isAtEnd && !this.isStepping);
+    }
+
+    // show takes the reader to a time.
     show(time) {
+      this.draw(time);
+      if (time < this.film.length) return;
+      this.hasEnded = true;
+      reportResult(this.figure);
+    }
+
+    draw(time) {
       if (time >= this.film.length) {
         this.rest();
         return;
       }
       this.time = time;
       this.moveSlider(Math.min(this.film.positionAt(time), 0.999));
+      this.showCount();
       const frame = this.film.frameAt(time);
       if (this.film.data.beats) {
         const beat = this.film.holdBefore(time);
@@ -287,11 +439,13 @@
         this.svg = this.picture.querySelector(phone.matches ? '.narrow svg' : '.wide svg').cloneNode(false);
         this.picture.append(this.svg);
         this.picture.classList.add('moving');
+        this.picture.setAttribute('aria-hidden', true); // its description is that of the end
       }
       this.film.draw(this.svg, frame);
     }
 
     moveSlider(position) {
+      this.position = position;
       this.slider.value = position * this.slider.max;
       this.slider.style.setProperty('--position', position);
     }
@@ -301,6 +455,7 @@
       this.time = Infinity;
       this.removeFrame();
       this.moveSlider(1);
+      this.showCount();
       this.line.rest();
     }
 
@@ -309,6 +464,7 @@
       this.svg?.remove();
       this.svg = null;
       this.picture.classList.remove('moving');
+      this.picture.removeAttribute('aria-hidden');
     }
 
     // redraw keeps the place in the film when the width or the theme changes, because a frame is drawn for one of each.
@@ -329,14 +485,45 @@
     query.addEventListener('change', () => players.forEach((player) => player.redraw()));
   }
 
-  // style.css shows the figure of the chosen run. Its film then shows how that run differs.
-  for (const choice of document.querySelectorAll('.runs')) {
-    const figures = [...choice.querySelectorAll('figure')];
-    choice.querySelectorAll('[type=radio]').forEach((radio, i) => radio.addEventListener('change', () => {
-      playing?.pause();
-      figures.forEach((figure) => players.get(figure)?.rest());
-      if (!reducedMotion.matches) players.get(figures[i])?.play(true);
-    }));
+  // ---- Choosing among runs. style.css shows the figure of the chosen run, and its film then shows how that run differs.
+
+  // tryRun begins a run of an experiment. Its figure at rest is the result, so the opening stays until the film is there.
+  async function tryRun(player, radio) {
+    const option = player.figure.closest('.option');
+    option.classList.add('loading');
+    const isReady = await player.ready();
+    option.classList.remove('loading');
+    if (!isReady || !radio.checked) return;
+
+    if (option.closest('.prediction') || reducedMotion.matches) {
+      const firstOwnBeat = Number(player.figure.dataset.shared);
+      player.jumpTo(firstOwnBeat);
+      player.announceStep(firstOwnBeat);
+    } else {
+      player.play(true);
+    }
+  }
+
+  function choose(runs, figure, radio) {
+    playing?.pause();
+    runs.querySelector('.loading')?.classList.remove('loading');
+    runs.querySelectorAll('figure').forEach((other) => players.get(other)?.rest());
+
+    const player = players.get(figure);
+    if (!runs.querySelector('.opening')) {
+      if (!reducedMotion.matches) player?.play(true);
+    } else if (!player) {
+      reportResult(figure); // a still picture
+    } else if (!player.hasEnded) { // a reader who returns to a run wants to compare its end
+      tryRun(player, radio);
+    }
+  }
+
+  for (const runs of document.querySelectorAll('.runs')) {
+    const figures = runs.querySelectorAll('.option figure');
+    runs.querySelectorAll('[type=radio]').forEach((radio, i) => {
+      radio.addEventListener('change', () => choose(runs, figures[i], radio));
+    });
   }
 
   // The film on the first page of the book starts by itself, once, unless the reader has been quicker.
