@@ -53,7 +53,7 @@ func serveManual(t *testing.T) string {
 	if !found {
 		t.Fatalf("web printed %q, want its address", line)
 	}
-	return address + "manual/"
+	return cacheInFrontOf(t, address) + "manual/"
 }
 
 func TestTheManual(t *testing.T) {
