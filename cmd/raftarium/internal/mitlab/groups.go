@@ -121,15 +121,15 @@ func (o *outcome) judgeGroups(tolerated []string) (place int) {
 		}
 		f.Finding.Lines = append(f.Finding.Lines, job.Line{Text: where + line, NamesServer: name != ""})
 	}
-	return groups[shown].origin(o.Place)
+	return groups[shown].origin(o.EventsUntilFailure)
 }
 
 // judgeShards judges the operations on all groups, up to the failure of the shown one. It returns the
 // group to show. The outcome gets only the warnings of this verdict.
 func (o *outcome) judgeShards(whole []tape.Event, groups []*group, shown int) int {
-	v := judge.Verdict{Place: len(whole), Tolerance: o.Tolerance}
+	v := judge.Verdict{EventsUntilFailure: len(whole), Tolerance: o.Tolerance}
 	if o.Failure != nil {
-		v.Place = groups[shown].origin(o.Place)
+		v.EventsUntilFailure = groups[shown].origin(o.EventsUntilFailure)
 	}
 	v.CheckService(whole)
 	v.Judged = slices.DeleteFunc(v.Judged, func(p string) bool { return p == job.Progress })
@@ -147,7 +147,7 @@ func (o *outcome) judgeShards(whole []tape.Event, groups []*group, shown int) in
 		line := &v.Failure.Finding.Lines[i]
 		line.Event = copies[line.Event]
 	}
-	v.Place, _ = slices.BinarySearch(g.origins, v.Place)
+	v.EventsUntilFailure, _ = slices.BinarySearch(g.origins, v.EventsUntilFailure)
 	o.Verdict, o.events = v, g.events
 	return v.Group
 }

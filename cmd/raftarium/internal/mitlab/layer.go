@@ -168,10 +168,10 @@ func (r *runner) failedLayer(o *outcome) string {
 // A panic can precede the record of that input, so the tape cannot rule it out.
 func (o *outcome) mayBeMisled(layer string) bool {
 	if layer == judge.ServiceLayer { // a server reads applyCh, and a restarted one also its snapshot
-		return o.Failure.Server != tape.None || slices.ContainsFunc(o.events[:o.Place], func(e tape.Event) bool { return e.Kind == tape.Crash })
+		return o.Failure.Server != tape.None || slices.ContainsFunc(o.events[:o.EventsUntilFailure], func(e tape.Event) bool { return e.Kind == tape.Crash })
 	}
 	// Raft encodes the commands of the service, and trusts the index of its snapshots.
-	return o.Failure.Finding.AboutEncoding || slices.ContainsFunc(o.events[:o.Place], func(e tape.Event) bool {
+	return o.Failure.Finding.AboutEncoding || slices.ContainsFunc(o.events[:o.EventsUntilFailure], func(e tape.Event) bool {
 		return e.State != nil && e.State.Base > 0 || e.Message != nil && e.Message.RPC == tape.InstallSnapshot
 	})
 }

@@ -83,7 +83,7 @@ func (r *runner) save(o *outcome) (string, error) {
 	}
 	if f := o.Failure; f != nil {
 		if rule := f.Finding.Rule; rule == judge.Linearizability || rule == judge.ExactlyOnce {
-			key := keyOf(shown, o.events[o.Place-1].Op)
+			key := keyOf(shown, o.events[o.EventsUntilFailure-1].Op)
 			for _, call := range o.Operations {
 				if call.Op.Key == key {
 					events = append(events, tape.Event{Kind: tape.Contradicts, Server: tape.None, Op: call.Op})
@@ -174,7 +174,7 @@ func (r *runner) property(f *job.Finding) string {
 
 // untilFailure returns the events up to the failure, without the shutdown at the end of a test.
 func untilFailure(o *outcome) []tape.Event {
-	end := o.Place
+	end := o.EventsUntilFailure
 	for i := end - 1; i >= 0 && o.events[i].At >= o.virtual-2*time.Microsecond; i-- {
 		if k := o.events[i].Kind; k == tape.Crash || k == tape.Links {
 			end = i

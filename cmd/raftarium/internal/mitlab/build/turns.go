@@ -40,7 +40,7 @@ var (
 // withoutTurns has the packages and files that only compute, run outside the bubble, or give the turns.
 var withoutTurns = []string{
 	"labgob", "porcupine", "linearizability", "models", "models1", "labrpc/cpu", "labrpc/job", "labrpc/tape", "labrpc/turn",
-	"labrpc/" + job.Prefix + "guard.go", "labrpc/" + job.Prefix + "schedule.go",
+	"labrpc/" + job.Prefix + "watchdog.go", "labrpc/" + job.Prefix + "schedule.go",
 }
 
 // outlines declares the members of the standard library from which programs get channels and maps.

@@ -19,89 +19,89 @@ import (
 // account for the result.
 type diagnosis struct {
 	explanation
-	rule, text string
-	wrong      *operation
-	accesses   []access     // to its key
-	suspects   []*operation // the last writes to its key, newest first
-	log        []execution  // of the writes to its key
+	rule, text   string
+	wrong        *operation
+	accesses     []access     // to its key
+	recentWrites []*operation // the last writes to its key, newest first
+	log          []execution  // of the writes to its key
 }
 
-// maxSuspects limits the number of searches for one explanation.
-const maxSuspects = 60
+// maxRecentWrites limits the number of searches for one explanation.
+const maxRecentWrites = 60
 
 // diagnose explains the result at the position end, where the history ends.
 func diagnose(h *history, end int) *diagnosis {
 	d := &diagnosis{explanation: explanation{history: h, layer: ServiceLayer}, rule: Linearizability}
-	d.wrong = h.operations[slices.IndexFunc(h.operations, func(op *operation) bool { return op.to == end })]
+	d.wrong = h.operations[slices.IndexFunc(h.operations, func(op *operation) bool { return op.returnPos == end })]
 	d.accesses = accesses(slices.DeleteFunc(slices.Clone(h.operations), func(op *operation) bool { return op.call.Op.Key != d.wrong.call.Op.Key }), end)
 	for _, a := range slices.Backward(d.accesses) {
-		if a.op.writes() && len(d.suspects) < maxSuspects {
-			d.suspects = append(d.suspects, a.op)
+		if a.op.writes() && len(d.recentWrites) < maxRecentWrites {
+			d.recentWrites = append(d.recentWrites, a.op)
 		}
 	}
 	d.log = d.executions()
 	for _, explains := range []func() bool{
-		d.invalidError, d.oldResult, d.repeatedValue, d.falseSuccess, d.localRead, d.definiteError, d.repeatedWrite,
-		d.changedVersion, d.clerkSuccess, d.hiddenWrongGroup, d.laterValue, d.lostInMove, d.missingEffect, d.lostState, d.ignoredVersion,
+		d.explainInvalidError, d.explainOldResult, d.explainRepeatedValue, d.explainFalseSuccess, d.explainLocalRead, d.explainDefiniteError, d.explainRepeatedWrite,
+		d.explainChangedVersion, d.explainClerkSuccess, d.explainHiddenWrongGroup, d.explainLaterValue, d.explainLostInMove, d.explainMissingEffect, d.explainLostState, d.explainIgnoredVersion,
 	} {
 		if explains() {
 			break
 		}
 	}
 	if d.text == "" {
-		d.text = "No order of the operations explains this result: " + d.symptom()
-		d.circumstances()
+		d.text = "No order of the operations explains this result: " + d.wrongResultText()
+		d.addCircumstances()
 	}
 	if h.single {
-		d.cause = cmp.Or(withoutLog[d.cause], d.cause)
+		d.cause = cmp.Or(singleServerCauses[d.cause], d.cause)
 	}
-	d.result(d.wrong)
-	d.moves(d.wrong)
-	d.disorder(d.wrong.answered)
+	d.addResult(d.wrong)
+	d.addShardMoves(d.wrong)
+	d.addRaftIrregularities(d.wrong.answeredTry)
 	return d
 }
 
-// circumstances adds the evidence for a result without a cause: the last successful write before it,
+// addCircumstances adds the evidence for a result without a cause: the last successful write before it,
 // a later one with ErrMaybe, the writes that the log repeats, and the snapshots restored since then.
-func (d *diagnosis) circumstances() {
+func (d *diagnosis) addCircumstances() {
 	var first *try // the first entry of that write
 	since := 0
 	undecided := false
-	for _, op := range d.suspects {
-		if op.to > d.wrong.from || !op.returned(tape.OK) && (undecided || !op.returned(tape.Maybe)) {
+	for _, op := range d.recentWrites {
+		if op.returnPos > d.wrong.callPos || !op.returned(tape.OK) && (undecided || !op.returned(tape.Maybe)) {
 			continue
 		}
-		d.story(op)
-		if entries := d.entries(op); len(entries) > 0 {
-			first, since = entries[0], entries[0].rank()
+		d.addOperation(op)
+		if entries := d.committedTries(op); len(entries) > 0 {
+			first, since = entries[0], entries[0].order()
 		}
 		undecided = true
 		if op.returned(tape.OK) {
 			break
 		}
 	}
-	for _, e := range d.before(d.wrong) {
-		if e.retry && e.rank > since {
-			d.story(e.op)
+	for _, e := range d.executionsBefore(d.wrong) {
+		if e.retry && e.order > since {
+			d.addOperation(e.op)
 		}
 	}
-	d.story(d.wrong)
-	t := d.wrong.answered
-	if t == nil || t.life == nil {
+	d.addOperation(d.wrong)
+	t := d.wrong.answeredTry
+	if t == nil || t.incarnation == nil {
 		return
 	}
-	for _, r := range t.life.restores {
-		if t.life.rank(r.index) >= since {
-			d.restored(t.life, r, first.indexIn(t.life))
+	for _, r := range t.incarnation.restores {
+		if t.incarnation.order(r.index) >= since {
+			d.addSnapshot(t.incarnation, r, first.indexIn(t.incarnation))
 		}
 	}
-	if t.start != nil && !t.prompt() {
-		d.outcome(t)
+	if t.start != nil && !t.repliedPromptly() {
+		d.addFateOfEntry(t)
 	}
 }
 
-// legalIf reports whether the history is linearizable after an edit of some operations.
-func (d *diagnosis) legalIf(edit func(*access), operations ...*operation) bool {
+// linearizableIf reports whether the history is linearizable after an edit of some operations.
+func (d *diagnosis) linearizableIf(edit func(*access), operations ...*operation) bool {
 	list := slices.Clone(d.accesses)
 	for i := range list {
 		if slices.Contains(operations, list[i].op) {
@@ -111,38 +111,38 @@ func (d *diagnosis) legalIf(edit func(*access), operations ...*operation) bool {
 	return len(operations) > 0 && search(list) == porcupine.Ok
 }
 
-// undecide lets a write take effect at any time after its call, or never.
-func undecide(a *access) { a.result, a.to = tape.Operation{}, never }
+// makeUndecided lets a write take effect at any time after its call, or never.
+func makeUndecided(a *access) { a.result, a.returnPos = tape.Operation{}, never }
 
-// culprit returns a suspect with a property whose result alone is in the way of a linearization.
+// findConflictingWrite returns a suspect with a property whose result alone is in the way of a linearization.
 // If several are together, it returns one of them. Otherwise it returns nil.
-func (d *diagnosis) culprit(has func(*operation) bool) *operation {
-	list := slices.DeleteFunc(slices.Clone(d.suspects), func(op *operation) bool { return !has(op) })
-	if i := slices.IndexFunc(list, d.lost); i >= 0 { // this needs no search, which many lost Appends would exhaust
+func (d *diagnosis) findConflictingWrite(has func(*operation) bool) *operation {
+	list := slices.DeleteFunc(slices.Clone(d.recentWrites), func(op *operation) bool { return !has(op) })
+	if i := slices.IndexFunc(list, d.isLostAppend); i >= 0 { // this needs no search, which many lost Appends would exhaust
 		return list[i]
 	}
 	for i, op := range list {
-		if d.legalIf(undecide, list[:i+1]...) {
+		if d.linearizableIf(makeUndecided, list[:i+1]...) {
 			return op
 		}
 	}
 	return nil
 }
 
-// lost reports whether the wrong result lacks an earlier Append that no Put can have replaced.
-func (d *diagnosis) lost(op *operation) bool {
-	return op.call.Op.Method == tape.Append && op.result != nil && op.to < d.wrong.from && !strings.Contains(d.wrong.result.Op.Value, op.call.Op.Value) &&
-		!slices.ContainsFunc(d.accesses, func(a access) bool { return a.call.Method == tape.Put && a.to > op.from })
+// isLostAppend reports whether the wrong result lacks an earlier Append that no Put can have replaced.
+func (d *diagnosis) isLostAppend(op *operation) bool {
+	return op.call.Op.Method == tape.Append && op.result != nil && op.returnPos < d.wrong.callPos && !strings.Contains(d.wrong.result.Op.Value, op.call.Op.Value) &&
+		!slices.ContainsFunc(d.accesses, func(a access) bool { return a.call.Method == tape.Put && a.returnPos > op.callPos })
 }
 
-// symptom describes the wrong result. For a value, it adds a correct one: that of the log's order,
+// wrongResultText describes the wrong result. For a value, it adds a correct one: that of the log's order,
 // if possible up to the last Put with a version that is known to have succeeded.
-func (d *diagnosis) symptom() string {
+func (d *diagnosis) wrongResultText() string {
 	text := fmt.Sprintf("%v returned %s", d.wrong, d.wrong.resultText())
-	if d.wrong.writes() && !d.wrong.returnsOld {
+	if d.wrong.writes() && !d.wrong.returnsOldValue {
 		return text + "."
 	}
-	list := d.before(d.wrong)
+	list := d.executionsBefore(d.wrong)
 	if own := slices.IndexFunc(list, func(e execution) bool { return e.op == d.wrong }); own >= 0 {
 		list = list[:own]
 	}
@@ -152,7 +152,7 @@ func (d *diagnosis) symptom() string {
 	}
 	states := []register{register{}.replay(list[:n]), register{}.replay(list)}
 	i := slices.IndexFunc(states, func(r register) bool {
-		return d.legalIf(func(a *access) { a.result = tape.Operation{Status: tape.OK, Value: r.value, Version: r.version} }, d.wrong)
+		return d.linearizableIf(func(a *access) { a.result = tape.Operation{Status: tape.OK, Value: r.value, Version: r.version} }, d.wrong)
 	})
 	if i < 0 {
 		return text + "."
@@ -182,32 +182,32 @@ func excerpt(value, other string) string {
 	return text
 }
 
-// lastWrite adds the last write that has succeeded before the wrong operation.
-func (d *diagnosis) lastWrite() {
-	for _, op := range d.suspects {
-		if op.returned(tape.OK) && op.to < d.wrong.from {
-			if t := op.answered; t != nil && t.start != nil && !d.single {
-				d.add(t.start, "", "%v reaches Start on %s: entry %d", op, d.name(t.start), t.index())
+// addLastWrite adds the last write that has succeeded before the wrong operation.
+func (d *diagnosis) addLastWrite() {
+	for _, op := range d.recentWrites {
+		if op.returned(tape.OK) && op.returnPos < d.wrong.callPos {
+			if t := op.answeredTry; t != nil && t.start != nil && !d.single {
+				d.add(t.start, "", "%v reaches Start on %s: entry %d", op, d.nameOf(t.start), t.index())
 			}
-			d.result(op)
+			d.addResult(op)
 			return
 		}
 	}
 }
 
-func (d *diagnosis) invalidError() bool {
+func (d *diagnosis) explainInvalidError() bool {
 	if d.wrong.findsMissingKey() && search(d.accesses) == porcupine.Ok {
 		d.rule, d.text = job.Contract, fmt.Sprintf("%v returned OK, but the key does not exist. The lab requires ErrNoKey.", d.wrong)
-		d.story(d.wrong)
+		d.addOperation(d.wrong)
 		return true
 	}
-	if d.needlessMaybe(d.wrong) {
+	if d.isNeedlessMaybe(d.wrong) {
 		d.rule, d.cause = job.Contract, NeedlessMaybe
 		d.text = fmt.Sprintf("%v returned ErrMaybe, but its only try got ErrVersion. The lab requires ErrVersion.", d.wrong)
-		d.story(d.wrong)
+		d.addOperation(d.wrong)
 		return true
 	}
-	if !d.wrong.invalid() {
+	if !d.wrong.returnsInvalidError() {
 		return false
 	}
 	allowed := "OK or ErrNoKey"
@@ -215,12 +215,12 @@ func (d *diagnosis) invalidError() bool {
 		allowed = "OK, ErrNoKey, ErrVersion or ErrMaybe"
 	}
 	d.rule, d.text = job.Contract, fmt.Sprintf("%v returned the error %q, but the lab allows only %s.", d.wrong, d.wrong.result.Text, allowed)
-	d.story(d.wrong)
+	d.addOperation(d.wrong)
 	return true
 }
 
-// repeatedValue finds an Append whose value the result has more often than all writes together.
-func (d *diagnosis) repeatedValue() bool {
+// explainRepeatedValue finds an Append whose value the result has more often than all writes together.
+func (d *diagnosis) explainRepeatedValue() bool {
 	for _, a := range d.accesses {
 		count := strings.Count(d.wrong.result.Op.Value, a.call.Value)
 		if a.call.Method != tape.Append || a.call.Value == "" || count < 2 {
@@ -231,50 +231,50 @@ func (d *diagnosis) repeatedValue() bool {
 			written += strings.Count(other.call.Value, a.call.Value)
 		}
 		if written == 1 {
-			d.duplicate(a.op, count)
+			d.reportDuplicate(a.op, count)
 			return true
 		}
 	}
 	return false
 }
 
-// repeatedWrite finds a write with two entries whose second execution explains the result.
-func (d *diagnosis) repeatedWrite() bool {
-	list := d.before(d.wrong)
-	if d.wrong.fits(register{}.replay(list)) {
+// explainRepeatedWrite finds a write with two entries whose second execution explains the result.
+func (d *diagnosis) explainRepeatedWrite() bool {
+	list := d.executionsBefore(d.wrong)
+	if d.wrong.resultFits(register{}.replay(list)) {
 		return false
 	}
 	fits := func(repeats func(execution) bool) bool {
 		states := replayTwice(list, repeats)
-		return slices.ContainsFunc(states[:], d.wrong.fits)
+		return slices.ContainsFunc(states[:], d.wrong.resultFits)
 	}
 	// Either all retries take effect, or only the one that the clerk has accepted.
 	explains := func(repeated ...*operation) bool {
-		all := func(e execution) bool { return slices.Contains(repeated, e.op) && !e.entry.refused() }
-		return fits(all) || fits(func(e execution) bool { return all(e) && e.entry == e.op.answered })
+		all := func(e execution) bool { return slices.Contains(repeated, e.op) && !e.try.refused() }
+		return fits(all) || fits(func(e execution) bool { return all(e) && e.try == e.op.answeredTry })
 	}
-	retried := slices.DeleteFunc(slices.Clone(d.suspects), func(op *operation) bool { return len(d.entries(op)) < 2 })
+	retried := slices.DeleteFunc(slices.Clone(d.recentWrites), func(op *operation) bool { return len(d.committedTries(op)) < 2 })
 	for i, op := range retried {
 		if explains(op) || explains(retried[:i+1]...) {
-			d.duplicate(op, 2)
+			d.reportDuplicate(op, 2)
 			return true
 		}
 	}
 	return false
 }
 
-func (d *diagnosis) duplicate(op *operation, count int) {
+func (d *diagnosis) reportDuplicate(op *operation, count int) {
 	times := "twice"
 	if count > 2 {
 		times = fmt.Sprint(count, " times")
 	}
-	d.rule, d.text = ExactlyOnce, fmt.Sprintf("%v took effect %s: %s", op, times, d.symptom())
-	d.story(op)
-	entries := d.accepted(op)
+	d.rule, d.text = ExactlyOnce, fmt.Sprintf("%v took effect %s: %s", op, times, d.wrongResultText())
+	d.addOperation(op)
+	entries := d.acceptedTries(op)
 	if len(entries) < 2 { // a group has both executed and refused an entry
-		entries = d.entries(op)
+		entries = d.committedTries(op)
 	}
-	if len(entries) < 2 || d.wrong.answered == nil {
+	if len(entries) < 2 || d.wrong.answeredTry == nil {
 		return
 	}
 	first, last := entries[0], entries[len(entries)-1]
@@ -282,28 +282,28 @@ func (d *diagnosis) duplicate(op *operation, count int) {
 		d.cause = ChangedRetry
 		return
 	}
-	if first.indexIn(last.life) == 0 {
+	if first.indexIn(last.incarnation) == 0 {
 		d.cause = AcrossGroups
 		return
 	}
 	// If the reader's server has both entries from a snapshot, any server may have executed them.
-	executors := []*life{d.wrong.answered.life}
-	if !executors[0].executed(last) {
-		executors = d.lives
+	executors := []*incarnation{d.wrong.answeredTry.incarnation}
+	if !executors[0].hasApplied(last) {
+		executors = d.incarnations
 	}
 	d.cause = BothEntries
 	for _, l := range executors {
-		if l.executed(last) && d.restore(l, first.index(), last.index()) {
+		if l.hasApplied(last) && d.addSnapshotBetween(l, first.index(), last.index()) {
 			d.cause = AcrossSnapshot
 			return
 		}
 	}
 }
 
-// unfounded returns the reason why the log does not support the result of an operation, or "".
-func (d *diagnosis) unfounded(op *operation) string {
-	t := op.answered
-	if op.result == nil || op.returned(tape.Maybe) || len(op.tries) == 0 || op.writes() && len(d.entries(op)) > 0 {
+// falseSuccessCause returns the reason why the log does not support the result of an operation, or "".
+func (d *diagnosis) falseSuccessCause(op *operation) string {
+	t := op.answeredTry
+	if op.result == nil || op.returned(tape.Maybe) || len(op.tries) == 0 || op.writes() && len(d.committedTries(op)) > 0 {
 		return ""
 	}
 	// A clerk that retries after a reply has not taken this reply for a success.
@@ -313,74 +313,77 @@ func (d *diagnosis) unfounded(op *operation) string {
 		}
 		return ""
 	}
-	switch apply := t.life.applies[t.index()]; {
-	case apply == nil && t.life.last < t.index(), apply != nil && apply.At > t.reply.At:
+	switch apply := t.incarnation.applies[t.index()]; {
+	case apply == nil && t.incarnation.lastIndex < t.index(), apply != nil && apply.At > t.reply.At:
 		return EarlyReply
-	case t.life.applied[t.index()] != nil && !d.committed(t):
+	case t.incarnation.applied[t.index()] != nil && !d.isCommitted(t):
 		return OtherCommand
 	}
 	return ""
 }
 
-// falseSuccess finds an operation that has returned although its entry was not applied.
-func (d *diagnosis) falseSuccess() bool {
-	op := d.culprit(func(op *operation) bool { return d.unfounded(op) != "" })
+// explainFalseSuccess finds an operation that has returned although its entry was not applied.
+func (d *diagnosis) explainFalseSuccess() bool {
+	op := d.findConflictingWrite(func(op *operation) bool { return d.falseSuccessCause(op) != "" })
 	switch {
 	case op != nil && op != d.wrong:
-		d.text = fmt.Sprintf("%v returned, but has not taken effect: %s", op, d.symptom())
-	case d.unfounded(d.wrong) != "":
-		op, d.text = d.wrong, "An operation has a result that is not from its own entry: "+d.symptom()
-		d.lastWrite()
+		d.text = fmt.Sprintf("%v returned, but has not taken effect: %s", op, d.wrongResultText())
+	case d.falseSuccessCause(d.wrong) != "":
+		op, d.text = d.wrong, "An operation has a result that is not from its own entry: "+d.wrongResultText()
+		d.addLastWrite()
 	default:
 		return false
 	}
-	d.story(op)
-	if d.cause = d.unfounded(op); d.cause == NoEntry {
-		d.arguments(op)
+	d.addOperation(op)
+	if d.cause = d.falseSuccessCause(op); d.cause == NoEntry {
+		d.addArguments(op)
 	} else {
-		d.outcome(op.answered)
+		d.addFateOfEntry(op.answeredTry)
 	}
 	return true
 }
 
-// localRead finds a Get without an entry whose result was correct at an earlier time, at a server
+// explainLocalRead finds a Get without an entry whose result was correct at an earlier time, at a server
 // that lacks a completed write.
-func (d *diagnosis) localRead() bool {
-	t := d.wrong.answered
-	if d.wrong.writes() || t == nil || t.start != nil || len(d.entries(d.wrong)) > 0 || !d.legalIf(func(a *access) { a.from = 0 }, d.wrong) {
+func (d *diagnosis) explainLocalRead() bool {
+	t := d.wrong.answeredTry
+	if d.wrong.writes() || t == nil || t.start != nil || len(d.committedTries(d.wrong)) > 0 || !d.linearizableIf(func(a *access) { a.callPos = 0 }, d.wrong) {
 		return false
 	}
 	applied := 0
-	for index, e := range t.life.applies {
+	for index, e := range t.incarnation.applies {
 		if e.At < t.reply.At {
 			applied = max(applied, index)
 		}
 	}
-	lacks := func(op *operation) bool { e := d.entries(op); return len(e) > 0 && e[0].indexIn(t.life) > applied }
-	if !slices.ContainsFunc(d.suspects, lacks) || d.mayHaveEntry(t) && t.reply.At > t.arrival.At {
+	lacks := func(op *operation) bool {
+		e := d.committedTries(op)
+		return len(e) > 0 && e[0].indexIn(t.incarnation) > applied
+	}
+	if !slices.ContainsFunc(d.recentWrites, lacks) || d.mayHaveEntry(t) && t.reply.At > t.arrival.At {
 		return false
 	}
-	d.cause, d.text = LocalRead, "A read is stale: "+d.symptom()
-	d.lastWrite()
-	d.story(d.wrong)
+	d.cause, d.text = LocalRead, "A read is stale: "+d.wrongResultText()
+	d.addLastWrite()
+	d.addOperation(d.wrong)
 	if applied > 0 {
-		d.add(t.arrival, "", "the last entry that %s has applied is %d", d.name(t.reply), applied)
+		d.add(t.arrival, "", "the last entry that %s has applied is %d", d.nameOf(t.reply), applied)
 	}
 	return true
 }
 
-// laterValue finds an Append that returns the value at its retry, and not that before its first try.
-func (d *diagnosis) laterValue() bool {
-	if !d.wrong.returnsOld || len(d.entries(d.wrong)) < 2 || !d.wrong.fits(register{}.replay(d.before(d.wrong))) {
+// explainLaterValue finds an Append that returns the value at its retry, and not that before its first try.
+func (d *diagnosis) explainLaterValue() bool {
+	if !d.wrong.returnsOldValue || len(d.committedTries(d.wrong)) < 2 || !d.wrong.resultFits(register{}.replay(d.executionsBefore(d.wrong))) {
 		return false
 	}
-	d.cause, d.text = LaterValue, "An Append returns a value from after its first try: "+d.symptom()
-	d.story(d.wrong)
+	d.cause, d.text = LaterValue, "An Append returns a value from after its first try: "+d.wrongResultText()
+	d.addOperation(d.wrong)
 	return true
 }
 
-// lacks describes a result without the effect of a write.
-func (d *diagnosis) lacks(op *operation) string {
+// missingWriteText describes a result without the effect of a write.
+func (d *diagnosis) missingWriteText(op *operation) string {
 	state := "is committed"
 	if d.single {
 		state = "has returned"
@@ -389,102 +392,102 @@ func (d *diagnosis) lacks(op *operation) string {
 	if call := op.call.Op; call.Method == tape.PutIf && call.Value == d.wrong.result.Op.Value && call.Value != "" {
 		part = "its version"
 	}
-	return fmt.Sprintf("%v %s, but a later result lacks %s: %s", op, state, part, d.symptom())
+	return fmt.Sprintf("%v %s, but a later result lacks %s: %s", op, state, part, d.wrongResultText())
 }
 
-// fromState reports whether the result of an operation comes from the state of a server. An empty one can also
+// resultIsFromState reports whether the result of an operation comes from the state of a server. An empty one can also
 // be that of a refusal or a timeout, which the clerk has taken for a success.
-func (op *operation) fromState() bool {
-	t := op.answered
-	return t != nil && t.life != nil && (op.result.Op.Value != "" || t.prompt())
+func (op *operation) resultIsFromState() bool {
+	t := op.answeredTry
+	return t != nil && t.incarnation != nil && (op.result.Op.Value != "" || t.repliedPromptly())
 }
 
-// missingEffect finds a committed write without which the result is correct.
-func (d *diagnosis) missingEffect() bool {
+// explainMissingEffect finds a committed write without which the result is correct.
+func (d *diagnosis) explainMissingEffect() bool {
 	// Another result of a write may be the saved one of an earlier request.
-	if !d.wrong.fromState() || d.wrong.writes() && !d.wrong.returned(tape.NoKey) {
+	if !d.wrong.resultIsFromState() || d.wrong.writes() && !d.wrong.returned(tape.NoKey) {
 		return false
 	}
-	op := d.culprit(func(op *operation) bool {
-		return op != d.wrong && op.returned(tape.OK) && len(d.entries(op)) > 0 && !strings.Contains(d.wrong.result.Op.Value, op.call.Op.Value)
+	op := d.findConflictingWrite(func(op *operation) bool {
+		return op != d.wrong && op.returned(tape.OK) && len(d.committedTries(op)) > 0 && !strings.Contains(d.wrong.result.Op.Value, op.call.Op.Value)
 	})
-	if op = cmp.Or(op, d.skipped()); op == nil {
+	if op = cmp.Or(op, d.findSkippedWrite()); op == nil {
 		return false
 	}
-	d.cause, d.text = NoEffect, d.lacks(op)
-	d.story(op)
-	l, twin := d.wrong.answered.life, d.arguments(op)
-	if index := d.accepted(op)[0].indexIn(l); index > 0 && d.restore(l, index, never) && !twin {
+	d.cause, d.text = NoEffect, d.missingWriteText(op)
+	d.addOperation(op)
+	l, twin := d.wrong.answeredTry.incarnation, d.addArguments(op)
+	if index := d.acceptedTries(op)[0].indexIn(l); index > 0 && d.addSnapshotBetween(l, index, never) && !twin {
 		d.cause = LostState
 	}
-	d.story(d.wrong)
+	d.addOperation(d.wrong)
 	return true
 }
 
-// skipped returns a write whose entry the server of the wrong result has applied, and without which
+// findSkippedWrite returns a write whose entry the server of the wrong result has applied, and without which
 // this result fits. Another server may have shown its effect. It returns nil if there is none.
-func (d *diagnosis) skipped() *operation {
-	list := d.before(d.wrong)
-	if d.wrong.fits(register{}.replay(list)) {
+func (d *diagnosis) findSkippedWrite() *operation {
+	list := d.executionsBefore(d.wrong)
+	if d.wrong.resultFits(register{}.replay(list)) {
 		return nil
 	}
-	for _, op := range d.suspects {
+	for _, op := range d.recentWrites {
 		rest := slices.DeleteFunc(slices.Clone(list), func(e execution) bool { return e.op == op })
-		if e := d.entries(op); len(e) > 0 && d.wrong.answered.life.executed(e[0]) && d.wrong.fits(register{}.replay(rest)) {
+		if e := d.committedTries(op); len(e) > 0 && d.wrong.answeredTry.incarnation.hasApplied(e[0]) && d.wrong.resultFits(register{}.replay(rest)) {
 			return op
 		}
 	}
 	return nil
 }
 
-// lostState finds a restored snapshot whose damage explains the result. Unlike missingEffect, it
+// explainLostState finds a restored snapshot whose damage explains the result. Unlike missingEffect, it
 // allows that earlier results have confirmed the lost writes.
-func (d *diagnosis) lostState() bool {
-	list := d.before(d.wrong)
-	if !d.wrong.fromState() || d.wrong.fits(register{}.replay(list)) {
+func (d *diagnosis) explainLostState() bool {
+	list := d.executionsBefore(d.wrong)
+	if !d.wrong.resultIsFromState() || d.wrong.resultFits(register{}.replay(list)) {
 		return false
 	}
-	l := d.wrong.answered.life
+	l := d.wrong.answeredTry.incarnation
 	for _, r := range slices.Backward(l.restores) {
-		n := sort.Search(len(list), func(i int) bool { return list[i].rank > l.rank(r.index) })
-		if n == 0 || !slices.ContainsFunc(damaged(list[:n]), func(s register) bool { return d.wrong.fits(s.replay(list[n:])) }) {
+		n := sort.Search(len(list), func(i int) bool { return list[i].order > l.order(r.index) })
+		if n == 0 || !slices.ContainsFunc(damagedStates(list[:n]), func(s register) bool { return d.wrong.resultFits(s.replay(list[n:])) }) {
 			continue
 		}
 		last, ok := lastEffective(list[:n])
 		if !ok {
 			continue
 		}
-		d.cause, d.text = LostState, d.lacks(last.op)
-		d.story(last.op)
-		d.restored(l, r, last.entry.indexIn(l))
+		d.cause, d.text = LostState, d.missingWriteText(last.op)
+		d.addOperation(last.op)
+		d.addSnapshot(l, r, last.try.indexIn(l))
 		if slices.ContainsFunc(list[n:], func(e execution) bool { return e.op != last.op && e.op.returned(tape.OK) }) {
-			d.lastWrite() // the damage can undo a write after the snapshot
+			d.addLastWrite() // the damage can undo a write after the snapshot
 		}
-		d.story(d.wrong)
+		d.addOperation(d.wrong)
 		return true
 	}
 	return false
 }
 
-// oldResult finds a handler that replies like one from before a restart, after its server has applied
+// explainOldResult finds a handler that replies like one from before a restart, after its server has applied
 // the entry of that one again. Both requests have the same number since a start of the server.
-func (d *diagnosis) oldResult() bool {
-	t := d.wrong.answered
+func (d *diagnosis) explainOldResult() bool {
+	t := d.wrong.answeredTry
 	if t == nil || t.start == nil {
 		return false
 	}
 	for _, op := range d.operations {
-		for _, old := range d.entries(op) {
-			apply := t.life.applies[old.indexIn(t.life)]
-			if old.life == t.life || old.start.Server != t.start.Server || old.nthArrival != t.nthArrival && old.nthStart != t.nthStart ||
+		for _, old := range d.committedTries(op) {
+			apply := t.incarnation.applies[old.indexIn(t.incarnation)]
+			if old.incarnation == t.incarnation || old.start.Server != t.start.Server || old.nthArrival != t.nthArrival && old.nthStart != t.nthStart ||
 				apply == nil || apply.At < t.start.At || apply.At > t.reply.At || old.reply == nil || old.reply.Text != t.reply.Text {
 				continue
 			}
-			d.cause, d.text = OldResult, fmt.Sprintf("An operation has the result of %v: %s", op, d.symptom())
-			d.story(op)
-			d.add(t.life.boot, "", "%s restarts", d.name(t.start))
-			d.add(apply, "", "%s applies entry %d again: its command is {%s}, and that of entry %d is {%s}", d.name(apply), apply.N, apply.Text, t.index(), t.start.Text)
-			d.story(d.wrong)
+			d.cause, d.text = OldResult, fmt.Sprintf("An operation has the result of %v: %s", op, d.wrongResultText())
+			d.addOperation(op)
+			d.add(t.incarnation.boot, "", "%s restarts", d.nameOf(t.start))
+			d.add(apply, "", "%s applies entry %d again: its command is {%s}, and that of entry %d is {%s}", d.nameOf(apply), apply.N, apply.Text, t.index(), t.start.Text)
+			d.addOperation(d.wrong)
 			return true
 		}
 	}

@@ -109,7 +109,7 @@ func TestAMissingEffectNeedsEvidence(t *testing.T) {
 		value, cause string
 	}{
 		"the only Append is lost":      {1, 0, "", NoEffect},
-		"many Appends are lost":        {2 * maxSuspects, 0, "[0]", NoEffect},
+		"many Appends are lost":        {2 * maxRecentWrites, 0, "[0]", NoEffect},
 		"the handler misses its apply": {1, time.Second, "", ""},
 	} {
 		s := &session{events: []tape.Event{{Kind: tape.Boot, N: 1}}}

@@ -93,9 +93,9 @@ func decisionOn(request *tape.Message, sender int, before, after fullState) deci
 			return accepted
 		}
 	case before.Base < 0 || after.Base < 0 || request.Index < 0:
-	case request.Index > before.log.Last() || conflicts(&before.log, request):
+	case request.Index > before.log.Last() || prevEntryConflicts(&before.log, request):
 		return refused
-	case request.Count() > 0 && !holdsLast(&before.log, request) && holdsLast(&after.log, request):
+	case request.Count() > 0 && !hasLastEntry(&before.log, request) && hasLastEntry(&after.log, request):
 		return accepted
 	}
 	return unclear

@@ -67,9 +67,9 @@ type Failure struct {
 type Verdict struct {
 	// Failure is the first violation or other failure, or nil.
 	// Place is the number of events before it.
-	Failure  *Failure
-	Place    int
-	Warnings []tape.Finding
+	Failure            *Failure
+	EventsUntilFailure int
+	Warnings           []tape.Finding
 	// For the failure of a service, Cause and Layer are set if they are known. Operations has the
 	// Calls of the operations that contradict each other, or of the one that does not return.
 	Cause, Layer string
@@ -89,87 +89,87 @@ type server struct {
 	boot  *tape.Event
 	down  bool
 	// The last state before a crash.
-	oldState *tape.State
-	oldLog   tape.Log
+	stateBeforeCrash *tape.State
+	logBeforeCrash   tape.Log
 	// The last messages that made a promise.
-	termPromise, logPromise *tape.Event
-	applied                 int
-	bootApplied             int         // its field lastApplied after Make, or 0
-	applies                 int         // their number since its start
-	restored                bool        // its service has got a snapshot since its start
-	appliedCommit           *tape.Event // its last commit that needed its own replica, and that it has applied
-	ownCommit               *tape.Event // the same, before the apply
-	forgot                  *tape.Event // a vote that the server lacks since its restart
-	cleared                 *tape.Event // the last state in which it has cleared a vote within a term
-	refusal                 *tape.Event // its last reply to an AppendEntries, if that was a refusal
-	refusals                int         // in a row, with the same prevLogIndex
-	// mismatch is the last success for a request that did not match the log. Alone it proves
+	lastAcceptance, highestAck  *tape.Event
+	applied                     int
+	lastAppliedAtBoot           int         // its field lastApplied after Make, or 0
+	applyCount                  int         // their number since its start
+	restored                    bool        // its service has got a snapshot since its start
+	appliedCommitWithOwnReplica *tape.Event // its last commit that needed its own replica, and that it has applied
+	commitWithOwnReplica        *tape.Event // the same, before the apply
+	voteLostInRestart           *tape.Event // a vote that the server lacks since its restart
+	voteCleared                 *tape.Event // the last state in which it has cleared a vote within a term
+	lastRefusal                 *tape.Event // its last reply to an AppendEntries, if that was a refusal
+	refusalsInARow              int         // in a row, with the same prevLogIndex
+	// successDespiteMismatch is the last success for a request that did not match the log. Alone it proves
 	// nothing, because a reply can have further fields.
-	mismatch *tape.Event
-	// unsettled means that a leader's request has arrived, and its effect was not observed.
-	unsettled  bool
-	leaderTerm int         // the highest term of the leaders' requests that have arrived
-	resumed    stall       // the last one that has ended
-	role       *tape.Event // the last change of its role
-	delivered  *tape.Event // the last delivery
+	successDespiteMismatch *tape.Event
+	// unobservedRequest means that a leader's request has arrived, and its effect was not observed.
+	unobservedRequest bool
+	highestLeaderTerm int         // the highest term of the leaders' requests that have arrived
+	lastEndedStall    stall       // the last one that has ended
+	roleChange        *tape.Event // the last change of its role
+	lastDelivery      *tape.Event // the last delivery
 }
 
 type (
-	ballot   struct{ server, term int }
-	position struct{ index, term int }
+	serverTerm struct{ server, term int }
+	indexTerm  struct{ index, term int }
 )
 
 type judge struct {
-	verdict       *Verdict
-	ordered       bool // the tape has all applies, in the order of their arrival
-	single        bool // the server has no Raft
-	size          int
-	servers       [tape.MaxServers]server
-	sent          []*tape.Event
-	now           *tape.Event
-	failure       *job.Finding
-	reported      *job.Finding // the failure that ends the tape, or nil
-	warnings      []tape.Finding
-	other         bool // the tape has RPCs between servers that are not understood
-	votable       bool // it has vote requests that are
-	unreadReplies bool // it has replies without a readable result
-	restarts      int
-	loss          *job.Line // the fact of the last restart that has lost entries, or nil
-	stalled       []stall   // those that have not ended
+	verdict            *Verdict
+	appliesInOrder     bool // the tape has all applies, in the order of their arrival
+	single             bool // the server has no Raft
+	clusterSize        int
+	servers            [tape.MaxServers]server
+	sent               []*tape.Event
+	event              *tape.Event
+	failure            *job.Finding
+	reported           *job.Finding // the failure that ends the tape, or nil
+	warnings           []tape.Finding
+	sawUnknownRPC      bool // the tape has RPCs between servers that are not understood
+	sawRequestVote     bool // it has vote requests that are
+	sawUnreadableReply bool // it has replies without a readable result
+	restarts           int
+	lostEntries        *job.Line // the fact of the last restart that has lost entries, or nil
+	openStalls         []stall   // those that have not ended
 
-	leaders  map[int]*tape.Event    // the first request of each term's leader
-	votes    map[ballot]*tape.Event // by voter
-	received map[ballot]uint32      // the set of voters, by candidate
-	lastVote [tape.MaxServers]*tape.Event
-	// unrecorded has the granted votes after which votedFor was empty.
-	unrecorded map[*tape.Event]bool
+	leaders          map[int]*tape.Event        // the first request of each term's leader
+	votes            map[serverTerm]*tape.Event // by voter
+	votesReceived    map[serverTerm]uint32      // the set of voters, by candidate
+	lastVoteReceived [tape.MaxServers]*tape.Event
+	// unrecordedVotes has the granted votes after which votedFor was empty.
+	unrecordedVotes map[*tape.Event]bool
 
-	entries   map[position]*stored
-	reached   map[ballot]int // highest index of the requests that a server got in a term
-	committed map[int]commitment
-	commit    int // highest commit index of any server
-	applies   map[int]*tape.Event
-	wire      *wire // nil if the struct shows the log, or the requests cannot be trusted
+	entries         map[indexTerm]*storedEntry
+	highestReceived map[serverTerm]int // highest index of the requests that a server got in a term
+	committed       map[int]committedEntry
+	highestCommit   int // highest commit index of any server
+	applies         map[int]*tape.Event
+	sentLogs        *sentLogs // nil if the struct shows the log, or the requests cannot be trusted
 }
 
 // Check judges the events of a run. It removes unconfirmed values from their states. ours reports
 // that our own driver made the run. If an event of kind Found is not a warning, reported is its finding.
 // A finding with a tolerated rule becomes a warning, and the checks continue after it.
 func Check(events []tape.Event, ours bool, reported *job.Finding, tolerated ...string) Verdict {
-	v := Verdict{Place: len(events), Tolerance: Tolerance{Tolerated: tolerated}}
-	v.Unread, v.UnreadLog = verify(events)
+	v := Verdict{EventsUntilFailure: len(events), Tolerance: Tolerance{Tolerated: tolerated}}
+	v.Unread, v.UnreadLog = eraseUnconfirmed(events)
 	j := &judge{
-		verdict: &v,
-		ordered: ours, reported: reported, leaders: map[int]*tape.Event{}, votes: map[ballot]*tape.Event{}, received: map[ballot]uint32{},
-		entries: map[position]*stored{}, reached: map[ballot]int{}, committed: map[int]commitment{}, applies: map[int]*tape.Event{},
-		unrecorded: map[*tape.Event]bool{},
+		verdict:        &v,
+		appliesInOrder: ours, reported: reported, leaders: map[int]*tape.Event{}, votes: map[serverTerm]*tape.Event{}, votesReceived: map[serverTerm]uint32{},
+		entries: map[indexTerm]*storedEntry{}, highestReceived: map[serverTerm]int{}, committed: map[int]committedEntry{}, applies: map[int]*tape.Event{},
+		unrecordedVotes: map[*tape.Event]bool{},
 	}
 	if slices.Contains(v.Unread, "log") {
-		j.wire = newWire(events)
+		j.sentLogs = newSentLogs(events)
 	}
 	for i := range events {
 		if m := events[i].Message; m != nil {
-			j.other, j.votable = j.other || m.RPC == tape.Other, j.votable || m.RPC == tape.RequestVote
+			j.sawUnknownRPC, j.sawRequestVote = j.sawUnknownRPC || m.RPC == tape.Other, j.sawRequestVote || m.RPC == tape.RequestVote
 		}
 	}
 	for i := range events {
@@ -179,12 +179,12 @@ func Check(events []tape.Event, ours bool, reported *job.Finding, tolerated ...s
 		case v.Failure == nil:
 			j.step(e)
 			if j.failure != nil {
-				j.addCause(j.delay(e))
+				j.addCause(j.delayCause(e))
 				j.addCause(j.restartCause(e))
 				j.dropTolerated()
 			}
 			if j.failure != nil {
-				v.Failure, v.Place = &Failure{At: e.At, Server: e.Server, Finding: j.failure}, i+1
+				v.Failure, v.EventsUntilFailure = &Failure{At: e.At, Server: e.Server, Finding: j.failure}, i+1
 			}
 		}
 	}
@@ -197,10 +197,10 @@ func Check(events []tape.Event, ours bool, reported *job.Finding, tolerated ...s
 	readable := func(property string) bool { return len(UnreadFields(property, v.Unread)) == 0 }
 	judged := map[string]bool{
 		ElectionSafety:     len(j.leaders) > 0,
-		LogMatching:        readable(LogMatching) && len(j.entries) > 0 || j.wire != nil && len(j.wire.entries) > 0,
-		LeaderCompleteness: readable(LeaderCompleteness) && len(j.committed) > 0 || j.wire != nil && len(j.wire.committed) > 0,
+		LogMatching:        readable(LogMatching) && len(j.entries) > 0 || j.sentLogs != nil && len(j.sentLogs.first) > 0,
+		LeaderCompleteness: readable(LeaderCompleteness) && len(j.committed) > 0 || j.sentLogs != nil && len(j.sentLogs.committed) > 0,
 		StateMachineSafety: len(j.applies) > 0,
-		Persistence:        readable(Persistence) && j.restarts > 0 && j.votable && !j.unreadReplies && len(j.leaders) > 0,
+		Persistence:        readable(Persistence) && j.restarts > 0 && j.sawRequestVote && !j.sawUnreadableReply && len(j.leaders) > 0,
 		job.Progress:       ours,
 	}
 	v.Judged = slices.DeleteFunc(Properties(), func(p string) bool { return !judged[p] })
@@ -208,39 +208,39 @@ func Check(events []tape.Event, ours bool, reported *job.Finding, tolerated ...s
 }
 
 func (j *judge) step(e *tape.Event) {
-	switch j.now = e; e.Kind {
+	switch j.event = e; e.Kind {
 	case tape.Boot:
 		s := &j.servers[e.Server]
-		s.oldState, s.oldLog, s.restored, s.down = s.state, s.log, false, false
-		j.size, s.boot, s.state, s.log, s.applied = e.N, e, nil, tape.Log{}, 0
-		s.bootApplied, s.applies = 0, 0
+		s.stateBeforeCrash, s.logBeforeCrash, s.restored, s.down = s.state, s.log, false, false
+		j.clusterSize, s.boot, s.state, s.log, s.applied = e.N, e, nil, tape.Log{}, 0
+		s.lastAppliedAtBoot, s.applyCount = 0, 0
 	case tape.Remark:
 		j.single = j.single || e.Text == job.SingleRemark
 		if e.Text == job.AppliedRemark {
-			j.servers[e.Server].bootApplied = e.N
+			j.servers[e.Server].lastAppliedAtBoot = e.N
 		}
 	case tape.Crash:
 		j.servers[e.Server].down = true
-		j.stalled = slices.DeleteFunc(j.stalled, func(s stall) bool { return s.start.Server == e.Server })
+		j.openStalls = slices.DeleteFunc(j.openStalls, func(s stall) bool { return s.start.Server == e.Server })
 	case tape.Send:
 		j.sent = append(j.sent, e)
-		j.send(e)
+		j.onSend(e)
 	case tape.Deliver:
-		j.servers[e.Server].delivered = e
-		j.deliver(j.sent[e.N])
+		j.servers[e.Server].lastDelivery = e
+		j.onDeliver(j.sent[e.N])
 	case tape.Change:
-		j.change(e)
+		j.onChange(e)
 	case tape.Apply:
-		j.apply(e)
-		j.appliesShown(e)
+		j.checkApply(e)
+		j.checkLeaderApply(e)
 	case tape.Restore:
 		j.servers[e.Server].applied, j.servers[e.Server].restored = e.N, true
 	case tape.Stall:
-		j.stall(e)
+		j.onStall(e)
 	case tape.Found:
 		j.failure = j.reported
 		if j.failure.Rule == job.Progress && !j.single {
-			j.failure.Lines = j.withStandstill(j.failure.Lines)
+			j.failure.Lines = j.withClusterState(j.failure.Lines)
 		} else if j.failure.Rule == job.LogSize && j.servers[e.Server].log.Base >= 0 && j.servers[e.Server].state != nil {
 			log := &j.servers[e.Server].log
 			j.addCause(new(j.fact(e, "", "has the entries %d to %d in its log", log.Base+1, log.Last())))
@@ -282,7 +282,7 @@ func (j *judge) warn(rule, text string, lines ...job.Line) {
 
 // fact returns a line of evidence about the server of an event.
 func (j *judge) fact(e *tape.Event, site, format string, args ...any) job.Line {
-	return newFact(e, site, "%s %s", name(e), fmt.Sprintf(format, args...))
+	return newFact(e, site, "%s %s", nameOf(e), fmt.Sprintf(format, args...))
 }
 
 // newFact returns a line of evidence about an event. site is from the tape, or "". The types of
@@ -293,7 +293,7 @@ func newFact(e *tape.Event, site, format string, args ...any) job.Line {
 		switch arg := arg.(type) {
 		case serverName:
 			l.NamesServer = true
-		case place:
+		case sourcePosition:
 			l.Mentions = append(l.Mentions, job.Call(arg))
 		}
 	}
@@ -301,16 +301,16 @@ func newFact(e *tape.Event, site, format string, args ...any) job.Line {
 }
 
 var (
-	roles      = [...]string{tape.Follower: "follower", tape.Candidate: "candidate", tape.Leader: "leader"}
+	roleNames  = [...]string{tape.Follower: "follower", tape.Candidate: "candidate", tape.Leader: "leader"}
 	leaderRPCs = map[tape.RPC]string{tape.AppendEntries: "AppendEntries", tape.InstallSnapshot: "InstallSnapshot"}
 )
 
 // serverName is the name of a server on the stage.
 type serverName string
 
-func name(e *tape.Event) serverName { return serverName(job.Name(e.Server)) }
+func nameOf(e *tape.Event) serverName { return serverName(job.Name(e.Server)) }
 
-func names(set uint32) string {
+func namesOf(set uint32) string {
 	var list []string
 	for i := range tape.MaxServers {
 		if set>>i&1 == 1 {
@@ -320,71 +320,71 @@ func names(set uint32) string {
 	return strings.Join(list, ", ")
 }
 
-// request returns the request that a message is, or that it answers.
-func (j *judge) request(e *tape.Event) *tape.Message {
+// requestOf returns the request that a message is, or that it answers.
+func (j *judge) requestOf(e *tape.Event) *tape.Message {
 	if e.Message.Request == tape.None {
 		return e.Message
 	}
 	return j.sent[e.Message.Request].Message
 }
 
-func (j *judge) send(e *tape.Event) {
+func (j *judge) onSend(e *tape.Event) {
 	m, s := e.Message, &j.servers[e.Server]
-	s.unsettled = s.unsettled && !m.Fresh
+	s.unobservedRequest = s.unobservedRequest && !m.Fresh
 	if m.RPC == tape.AppendEntries && m.Request != tape.None {
-		if m.OK || s.refusal != nil && j.request(s.refusal).Index != j.request(e).Index {
-			s.refusal, s.refusals = nil, 0
+		if m.OK || s.lastRefusal != nil && j.requestOf(s.lastRefusal).Index != j.requestOf(e).Index {
+			s.lastRefusal, s.refusalsInARow = nil, 0
 		}
 		if !m.OK {
-			s.refusal, s.refusals = e, s.refusals+1
+			s.lastRefusal, s.refusalsInARow = e, s.refusalsInARow+1
 		}
 	}
-	switch request := j.request(e); {
+	switch request := j.requestOf(e); {
 	case m.RPC == tape.Other:
-		j.unreadReplies = j.unreadReplies || request.RPC != tape.Other
+		j.sawUnreadableReply = j.sawUnreadableReply || request.RPC != tape.Other
 	case m == request && m.RPC != tape.RequestVote:
-		j.leads(e)
-		j.shows(e)
+		j.checkLeaderRequest(e)
+		j.checkSentEntries(e)
 	case !m.OK:
 	case m.RPC == tape.RequestVote:
-		j.grants(e, request.Term)
-	case m.RPC == tape.AppendEntries && m.Fresh && conflicts(&s.log, request):
-		s.mismatch = e
-	case m.RPC == tape.AppendEntries && request.Count() > 0 && holdsLast(&s.log, request):
-		s.termPromise = e
-		oldPromiseHolds := s.logPromise != nil && holdsLast(&s.log, j.request(s.logPromise))
-		if !oldPromiseHolds || last(request) > last(j.request(s.logPromise)) {
-			s.logPromise = e
+		j.checkVote(e, request.Term)
+	case m.RPC == tape.AppendEntries && m.Fresh && prevEntryConflicts(&s.log, request):
+		s.successDespiteMismatch = e
+	case m.RPC == tape.AppendEntries && request.Count() > 0 && hasLastEntry(&s.log, request):
+		s.lastAcceptance = e
+		oldPromiseHolds := s.highestAck != nil && hasLastEntry(&s.log, j.requestOf(s.highestAck))
+		if !oldPromiseHolds || lastIndex(request) > lastIndex(j.requestOf(s.highestAck)) {
+			s.highestAck = e
 		}
 	}
 }
 
-func last(m *tape.Message) int { return m.Index + m.Count() }
+func lastIndex(m *tape.Message) int { return m.Index + m.Count() }
 
-func conflicts(log *tape.Log, m *tape.Message) bool {
+func prevEntryConflicts(log *tape.Log, m *tape.Message) bool {
 	e, ok := log.At(m.Index)
 	return ok && m.IndexTerm > 0 && e.Term != m.IndexTerm
 }
 
-// holdsLast reports whether a log has the last entry of a request with entries.
-func holdsLast(log *tape.Log, m *tape.Message) bool {
-	e, ok := log.At(last(m))
-	return ok && e.Term == m.Terms[len(m.Terms)-2] || last(m) <= log.Base
+// hasLastEntry reports whether a log has the last entry of a request with entries.
+func hasLastEntry(log *tape.Log, m *tape.Message) bool {
+	e, ok := log.At(lastIndex(m))
+	return ok && e.Term == m.Terms[len(m.Terms)-2] || lastIndex(m) <= log.Base
 }
 
-func (j *judge) deliver(sent *tape.Event) {
-	m, request := sent.Message, j.request(sent)
-	switch key := (ballot{m.To, request.Term}); {
+func (j *judge) onDeliver(sent *tape.Event) {
+	m, request := sent.Message, j.requestOf(sent)
+	switch key := (serverTerm{m.To, request.Term}); {
 	case m.RPC == tape.RequestVote && m.OK:
-		j.received[key] |= 1 << sent.Server
-		j.lastVote[m.To] = sent
+		j.votesReceived[key] |= 1 << sent.Server
+		j.lastVoteReceived[m.To] = sent
 	case m == request && m.RPC == tape.RequestVote:
 		if s := &j.servers[m.To]; s.state == nil || s.state.Vote != tape.None {
-			s.forgot = nil
+			s.voteLostInRestart = nil
 		}
 	case m == request:
-		j.reached[key] = max(j.reached[key], last(m))
+		j.highestReceived[key] = max(j.highestReceived[key], lastIndex(m))
 		s := &j.servers[m.To]
-		s.unsettled, s.leaderTerm = true, max(s.leaderTerm, m.Term)
+		s.unobservedRequest, s.highestLeaderTerm = true, max(s.highestLeaderTerm, m.Term)
 	}
 }

@@ -17,24 +17,24 @@ const never = math.MaxInt32
 
 // access is an operation on one key, as the search sees it. A diagnosis edits copies of it.
 type access struct {
-	op           *operation
-	call, result tape.Operation
-	from, to     int
-	// reader is the value of a later Get that must begin with the value after this Append, or nil.
+	op                 *operation
+	call, result       tape.Operation
+	callPos, returnPos int
+	// laterGetValue is the value of a later Get that must begin with the value after this Append, or nil.
 	// Without it, the search would try all orders of concurrent Appends.
-	reader *string
-	// returnsOld reports an Append whose result must be the value before it.
-	returnsOld bool
+	laterGetValue *string
+	// returnsOldValue reports an Append whose result must be the value before it.
+	returnsOldValue bool
 }
 
 // accesses returns the operations on a key as they were known at a position of the tape.
 func accesses(operations []*operation, end int) (list []access) {
 	for _, op := range operations {
-		a := access{op: op, call: *op.call.Op, from: op.from, to: never}
-		if op.result != nil && op.to <= end && !op.returned(tape.Maybe) && (!op.doubted || op.returnsOld) {
-			a.result, a.to, a.returnsOld = *op.result.Op, op.to, op.returnsOld && !op.doubted
+		a := access{op: op, call: *op.call.Op, callPos: op.callPos, returnPos: never}
+		if op.result != nil && op.returnPos <= end && !op.returned(tape.Maybe) && (!op.resultIgnored || op.returnsOldValue) {
+			a.result, a.returnPos, a.returnsOldValue = *op.result.Op, op.returnPos, op.returnsOldValue && !op.resultIgnored
 		}
-		if op.from <= end && (op.writes() || a.to != never) {
+		if op.callPos <= end && (op.writes() || a.returnPos != never) {
 			list = append(list, a)
 		}
 	}
@@ -56,35 +56,35 @@ func (r register) step(a *access) (register, bool) {
 		return a.state(), a.call.Version == r.version
 	case a.call.Method == tape.Put:
 		return register{value: a.call.Value}, true
-	case a.returnsOld && a.result.Value != r.value:
+	case a.returnsOldValue && a.result.Value != r.value:
 		return r, false
 	}
 	r.value += a.call.Value
-	return r, a.reader == nil || strings.HasPrefix(*a.reader, r.value)
+	return r, a.laterGetValue == nil || strings.HasPrefix(*a.laterGetValue, r.value)
 }
 
-// fitsLog reports whether the order of the log linearizes the operations on a key without versions.
+// logOrderFits reports whether the order of the log linearizes the operations on a key without versions.
 // It does so for most correct services, and saves the search.
-func (h *history) fitsLog(operations []*operation) bool {
+func (h *history) logOrderFits(operations []*operation) bool {
 	byIndex, left := map[int]*access{}, map[*access]bool{} // left is true for those that need a place
 	for _, a := range accesses(operations, never) {
 		if a.call.Method == tape.PutIf {
 			return false
 		}
-		left[&a] = a.to != never
-		for _, t := range h.entries(a.op) {
-			byIndex[t.rank()] = &a
+		left[&a] = a.returnPos != never
+		for _, t := range h.committedTries(a.op) {
+			byIndex[t.order()] = &a
 		}
 	}
 	var state register
 	latestCall := 0
 	for _, index := range slices.Sorted(maps.Keys(byIndex)) {
 		a := byIndex[index]
-		if _, unplaced := left[a]; !unplaced || a.to < latestCall {
+		if _, unplaced := left[a]; !unplaced || a.returnPos < latestCall {
 			continue
 		}
 		if next, ok := state.step(a); ok { // otherwise, a Get may have the result of its next entry
-			state, latestCall = next, max(latestCall, a.from)
+			state, latestCall = next, max(latestCall, a.callPos)
 			delete(left, a)
 		}
 	}
@@ -103,10 +103,10 @@ func search(list []access) porcupine.CheckResult {
 		return porcupine.Illegal
 	}
 	list = slices.Clone(list)
-	findReaders(list)
+	findLaterGets(list)
 	var history []porcupine.Operation
 	for i := range list {
-		history = append(history, porcupine.Operation{Input: &list[i], Call: int64(list[i].from), Return: int64(list[i].to)})
+		history = append(history, porcupine.Operation{Input: &list[i], Call: int64(list[i].callPos), Return: int64(list[i].returnPos)})
 	}
 	budget := searchBudget + 100*len(list)
 	found := porcupine.CheckOperations(porcupine.Model{
@@ -127,17 +127,17 @@ func search(list []access) porcupine.CheckResult {
 	return porcupine.Unknown
 }
 
-// findReaders gives each Append the next Get as its reader, unless a Put can come between them.
-func findReaders(list []access) {
+// findLaterGets gives each Append the next Get as its reader, unless a Put can come between them.
+func findLaterGets(list []access) {
 	gets := slices.DeleteFunc(slices.Clone(list), func(a access) bool { return a.call.Method != tape.Get })
 	puts := slices.DeleteFunc(slices.Clone(list), func(a access) bool { return a.call.Method != tape.Put })
-	slices.SortFunc(gets, func(a, b access) int { return a.from - b.from })
+	slices.SortFunc(gets, func(a, b access) int { return a.callPos - b.callPos })
 	for i := range list {
 		a := &list[i]
-		next := sort.Search(len(gets), func(k int) bool { return gets[k].from > a.to })
+		next := sort.Search(len(gets), func(k int) bool { return gets[k].callPos > a.returnPos })
 		if a.call.Method == tape.Append && next < len(gets) &&
-			!slices.ContainsFunc(puts, func(p access) bool { return p.to >= a.from && p.from <= gets[next].to }) {
-			a.reader = &gets[next].result.Value
+			!slices.ContainsFunc(puts, func(p access) bool { return p.returnPos >= a.callPos && p.callPos <= gets[next].returnPos }) {
+			a.laterGetValue = &gets[next].result.Value
 		}
 	}
 }
@@ -149,8 +149,8 @@ func firstWrong(operations []*operation) (wrong *operation, decided bool) {
 		return nil, true
 	}
 	returned := slices.DeleteFunc(slices.Clone(operations), func(op *operation) bool { return op.result == nil })
-	slices.SortFunc(returned, func(a, b *operation) int { return a.to - b.to })
-	upTo := func(i int) porcupine.CheckResult { return search(accesses(operations, returned[i].to)) }
+	slices.SortFunc(returned, func(a, b *operation) int { return a.returnPos - b.returnPos })
+	upTo := func(i int) porcupine.CheckResult { return search(accesses(operations, returned[i].returnPos)) }
 	i := sort.Search(len(returned), func(i int) bool { return upTo(i) != porcupine.Ok })
 	if i == len(returned) || upTo(i) != porcupine.Illegal {
 		return nil, false

@@ -32,10 +32,10 @@ func execute(state, call tape.Operation) (next, result tape.Operation) {
 func correctHistory(r *rand.Rand, length int, methods ...tape.Method) (list []access) {
 	var state tape.Operation
 	for i := range length {
-		a := access{op: new(operation), from: 100 + 10*i - r.IntN(25), to: 100 + 10*i + r.IntN(25)}
+		a := access{op: new(operation), callPos: 100 + 10*i - r.IntN(25), returnPos: 100 + 10*i + r.IntN(25)}
 		a.call = tape.Operation{Method: methods[r.IntN(len(methods))], Value: fmt.Sprint(r.IntN(length), ";"), Version: max(state.Version+[]int{-1, -1, 0, 0, 0, 1}[r.IntN(6)], 0)}
 		if state, a.result = execute(state, a.call); a.call.Method != tape.Get && r.IntN(length) == 0 {
-			undecide(&a)
+			makeUndecided(&a)
 		}
 		list = append(list, a)
 	}
@@ -46,7 +46,7 @@ func correctHistory(r *rand.Rand, length int, methods ...tape.Method) (list []ac
 func anyOrder(state tape.Operation, list []access) bool {
 	for i, a := range list {
 		next, result := execute(state, a.call)
-		if (a.to == never || result == a.result) && !slices.ContainsFunc(list, func(b access) bool { return b.to < a.from }) &&
+		if (a.returnPos == never || result == a.result) && !slices.ContainsFunc(list, func(b access) bool { return b.returnPos < a.callPos }) &&
 			anyOrder(next, slices.Concat(list[:i], list[i+1:])) {
 			return true
 		}
@@ -59,13 +59,13 @@ func TestTheSearchAgreesWithTryingAllOrders(t *testing.T) {
 	for seed := range uint64(3000) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		list := correctHistory(r, 7, [][]tape.Method{{tape.Get, tape.Put, tape.Append, tape.Append}, {tape.Get, tape.PutIf}}[seed%2]...)
-		if a := &list[r.IntN(len(list))]; a.to != never {
-			a.from = 80 + r.IntN(100)
-			a.to = a.from + r.IntN(10)
+		if a := &list[r.IntN(len(list))]; a.returnPos != never {
+			a.callPos = 80 + r.IntN(100)
+			a.returnPos = a.callPos + r.IntN(10)
 		}
 		if a := &list[r.IntN(len(list))]; a.result.Status == tape.WrongVersion && seed%3 == 0 {
 			a.result.Status = tape.OK
-		} else if a.call.Method == tape.PutIf && a.to != never && seed%3 == 1 {
+		} else if a.call.Method == tape.PutIf && a.returnPos != never && seed%3 == 1 {
 			a.result.Status = tape.WrongVersion
 		}
 		want := anyOrder(tape.Operation{}, list)
@@ -80,7 +80,7 @@ func TestTheSearchAgreesWithTryingAllOrders(t *testing.T) {
 
 func TestManyConcurrentAppendsAreDecided(t *testing.T) {
 	list := correctHistory(rand.New(rand.NewPCG(1, 0)), 200, tape.Append)
-	get := access{op: new(operation), from: 5000, to: 5001}
+	get := access{op: new(operation), callPos: 5000, returnPos: 5001}
 	for _, a := range list {
 		get.result, _ = execute(get.result, a.call)
 	}
@@ -92,7 +92,7 @@ func TestManyConcurrentAppendsAreDecided(t *testing.T) {
 		t.Errorf("a wrong value: %s", got)
 	}
 	// A Put that can take effect at any time lets all orders of the Appends seem possible.
-	put := access{op: new(operation), call: tape.Operation{Method: tape.Put}, to: never}
+	put := access{op: new(operation), call: tape.Operation{Method: tape.Put}, returnPos: never}
 	if got := search(append(list, get, put)); got != porcupine.Unknown {
 		t.Errorf("beyond the limit: %s", got)
 	}

@@ -28,18 +28,18 @@ type lockCall struct {
 	client       *int // of its Lock; None until an operation shows it
 }
 
-// locks has the calls of the student's Locks.
-type locks struct {
+// lockHistory has the calls of the student's Locks.
+type lockHistory struct {
 	*history
-	calls         []*lockCall
-	holder, rival *lockCall // the first two Acquires that exclude each other
-	hanging       *lockCall
-	end           int // the number of events up to the return of rival
+	calls                []*lockCall
+	holder, secondHolder *lockCall // the first two Acquires that exclude each other
+	hanging              *lockCall
+	eventsUntilViolation int // the number of events up to the return of rival
 }
 
-// readLocks reads the calls up to the first violation.
-func readLocks(events []tape.Event, h *history) *locks {
-	k := &locks{history: h}
+// readLockHistory reads the calls up to the first violation.
+func readLockHistory(events []tape.Event, h *history) *lockHistory {
+	k := &lockHistory{history: h}
 	latest, holders := map[int]*lockCall{}, map[string]*lockCall{} // by Lock, and by name
 	next := 0                                                      // in h.operations
 	for i := range events {
@@ -68,7 +68,7 @@ func readLocks(events []tape.Event, h *history) *locks {
 				continue
 			}
 			if old := holders[name]; old != nil && old.begin.N != e.N {
-				k.holder, k.rival, k.end = old, c, i+1
+				k.holder, k.secondHolder, k.eventsUntilViolation = old, c, i+1
 				return k
 			}
 			holders[name] = c
@@ -99,35 +99,35 @@ func (c *lockCall) String() string {
 
 // checkLocks adds the verdict on the lock. The results of the server in h are correct.
 func (v *Verdict) checkLocks(events []tape.Event, h *history) {
-	k := readLocks(events[:v.Place], h)
+	k := readLockHistory(events[:v.EventsUntilFailure], h)
 	if slices.ContainsFunc(k.calls, func(c *lockCall) bool { return c.method == job.AcquireLock }) {
 		v.Judged = append(v.Judged, MutualExclusion)
 	}
 	switch {
-	case k.rival != nil:
-		end := k.end
-		k = readLocks(events[:end], readHistory(events[:end]))
-		e := k.explainRival()
-		f := &job.Finding{Rule: MutualExclusion, Text: fmt.Sprintf("%v returns, but %s holds this lock.", k.rival, k.holder.owner()), Lines: e.lines()}
+	case k.secondHolder != nil:
+		end := k.eventsUntilViolation
+		k = readLockHistory(events[:end], readHistory(events[:end]))
+		e := k.explainSecondHolder()
+		f := &job.Finding{Rule: MutualExclusion, Text: fmt.Sprintf("%v returns, but %s holds this lock.", k.secondHolder, k.holder.owner()), Lines: e.lines()}
 		if v.tolerate(f) {
 			return
 		}
-		v.Place = end
-		v.Failure = &Failure{At: k.rival.end.At, Server: tape.None, Finding: f}
-		v.attribute(e)
+		v.EventsUntilFailure = end
+		v.Failure = &Failure{At: k.secondHolder.end.At, Server: tape.None, Finding: f}
+		v.adoptCause(e)
 	case k.hanging != nil && v.Failure != nil:
 		v.Failure.Finding.Text = k.hanging.owner() + "'s " + v.Failure.Finding.Text
-		v.explain(k.explainHang())
+		v.addExplanation(k.explainHang())
 	}
 }
 
-// effects returns the Puts of the calls on a lock that have taken effect, in their order.
-func (k *locks) effects(name string) (puts []*operation) {
+// effectivePuts returns the Puts of the calls on a lock that have taken effect, in their order.
+func (k *lockHistory) effectivePuts(name string) (puts []*operation) {
 	var tries []*try
 	owners := map[*try]*operation{}
 	for _, c := range k.calls {
 		for _, op := range c.operations {
-			for _, t := range k.entries(op) {
+			for _, t := range k.committedTries(op) {
 				if c.name == name && op.writes() {
 					tries, owners[t] = append(tries, t), op
 				}
@@ -145,13 +145,13 @@ func (k *locks) effects(name string) (puts []*operation) {
 	return puts
 }
 
-func (k *locks) callOf(op *operation) *lockCall {
+func (k *lockHistory) callOf(op *operation) *lockCall {
 	return k.calls[slices.IndexFunc(k.calls, func(c *lockCall) bool { return slices.Contains(c.operations, op) })]
 }
 
-// lockStory adds a call with its last result and one Put: the last of effects, or else its last one.
+// addLockCall adds a call with its last result and one Put: the last of effects, or else its last one.
 // It reports whether the call has one of effects.
-func (e *explanation) lockStory(c *lockCall, effects []*operation) (effective bool) {
+func (e *explanation) addLockCall(c *lockCall, effects []*operation) (effective bool) {
 	var put, last *operation
 	for _, op := range c.operations {
 		if took := slices.Contains(effects, op); took || op.writes() && !effective {
@@ -163,12 +163,12 @@ func (e *explanation) lockStory(c *lockCall, effects []*operation) (effective bo
 	}
 	e.add(c.begin, "", "%v begins", c)
 	if put != nil && len(put.tries) > 1 {
-		e.story(put)
+		e.addOperation(put)
 	} else if put != nil {
-		e.result(put)
+		e.addResult(put)
 	}
 	if last != nil {
-		e.result(last)
+		e.addResult(last)
 	}
 	if c.end != nil {
 		e.add(c.end, "", "%v returns", c)
@@ -176,43 +176,43 @@ func (e *explanation) lockStory(c *lockCall, effects []*operation) (effective bo
 	return effective
 }
 
-// explainRival explains an Acquire that returns while another client holds the lock.
-func (k *locks) explainRival() *explanation {
-	e, effects := &explanation{history: k.history, layer: LockLayer}, k.effects(k.rival.name)
-	holderWrote := e.lockStory(k.holder, effects)
+// explainSecondHolder explains an Acquire that returns while another client holds the lock.
+func (k *lockHistory) explainSecondHolder() *explanation {
+	e, effects := &explanation{history: k.history, layer: LockLayer}, k.effectivePuts(k.secondHolder.name)
+	holderWrote := e.addLockCall(k.holder, effects)
 	for i, op := range slices.Backward(effects) {
 		if k.callOf(op) == k.holder {
 			if i+1 < len(effects) {
 				e.cause = Overwritten
-				e.add(k.entries(effects[i+1])[0].reply, "", "%v takes effect, in %v", effects[i+1], k.callOf(effects[i+1]))
-				e.lockStory(k.callOf(effects[i+1]), effects)
+				e.add(k.committedTries(effects[i+1])[0].reply, "", "%v takes effect, in %v", effects[i+1], k.callOf(effects[i+1]))
+				e.addLockCall(k.callOf(effects[i+1]), effects)
 			}
 			break
 		}
 	}
-	if !e.lockStory(k.rival, effects) || !holderWrote {
+	if !e.addLockCall(k.secondHolder, effects) || !holderWrote {
 		e.cause = NotAcquired
 	}
 	return e
 }
 
 // explainHang explains a call that does not return by the last Put that has changed the lock.
-func (k *locks) explainHang() *explanation {
-	e, effects := &explanation{history: k.history, layer: LockLayer}, k.effects(k.hanging.name)
+func (k *lockHistory) explainHang() *explanation {
+	e, effects := &explanation{history: k.history, layer: LockLayer}, k.effectivePuts(k.hanging.name)
 	if len(effects) > 0 {
 		last := k.callOf(effects[len(effects)-1])
-		e.lockStory(last, effects)
+		e.addLockCall(last, effects)
 		if last.end == nil {
 			e.cause = StillWaits
 		}
 		for _, c := range k.calls[slices.Index(k.calls, last)+1:] {
 			if last.method == job.AcquireLock && c.method == job.ReleaseLock && c.begin.N == last.begin.N && c.end != nil {
 				e.cause = NotReleased
-				e.lockStory(c, effects)
+				e.addLockCall(c, effects)
 				break
 			}
 		}
 	}
-	e.lockStory(k.hanging, effects)
+	e.addLockCall(k.hanging, effects)
 	return e
 }

@@ -12,14 +12,14 @@ import (
 // The student defines the types of requests and replies, so a tape has their fields as a text like
 // `Key: "k", Seq: 3`. Only this file reads such texts.
 
-// answer has the values of the course's type Err that occur in a reply. The labs use it since 2025.
-type answer struct {
+// replyErrors has the values of the course's type Err that occur in a reply. The labs use it since 2025.
+type replyErrors struct {
 	ok, errVersion, errNoKey, errWrongGroup bool
 }
 
-func readAnswer(reply *tape.Event) answer {
+func readReplyErrors(reply *tape.Event) replyErrors {
 	has := func(err string) bool { return strings.Contains(reply.Text, job.Quote(err)) }
-	return answer{
+	return replyErrors{
 		ok:            has("OK"),
 		errVersion:    has("ErrVersion"),
 		errNoKey:      has("ErrNoKey"),
@@ -27,8 +27,8 @@ func readAnswer(reply *tape.Event) answer {
 	}
 }
 
-// sentBy reports whether a request has the key and the value of the operation.
-func (op *operation) sentBy(request *tape.Event) bool {
+// isCarriedBy reports whether a request has the key and the value of the operation.
+func (op *operation) isCarriedBy(request *tape.Event) bool {
 	return strings.Contains(request.Text, job.Quote(op.call.Op.Key)) && strings.Contains(request.Text, job.Quote(op.call.Op.Value))
 }
 

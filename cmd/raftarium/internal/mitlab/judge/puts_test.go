@@ -93,7 +93,7 @@ func TestTheRepliesToAPutDecideItsCause(t *testing.T) {
 		s.put("a", tape.OK, attempt{0, "OK"})
 		s.put("b", tape.OK, attempt{1, "OK"})
 		c.rest(s)
-		v, text := Verdict{Place: len(s.events)}, ""
+		v, text := Verdict{EventsUntilFailure: len(s.events)}, ""
 		v.CheckService(s.events)
 		if v.Failure != nil {
 			text = fmt.Sprint(v.Failure.Finding.Text, v.Failure.Finding.Lines)

@@ -12,19 +12,19 @@ import (
 // execution is an entry of a write.
 type execution struct {
 	access
-	entry *try // nil for a write that has returned without one
-	rank  int
+	try   *try // nil for a write that has returned without one
+	order int
 	retry bool // the write has an earlier entry
 }
 
 // succeeded reports whether the Clerk or the server has confirmed the write.
 func (e *execution) succeeded() bool {
-	return e.op.returned(tape.OK) || e.entry != nil && e.entry.answer.ok
+	return e.op.returned(tape.OK) || e.try != nil && e.try.replyErrors.ok
 }
 
-// accepted returns the entries of an operation without those that a group has refused, unless it has no others.
-func (h *history) accepted(op *operation) []*try {
-	all := h.entries(op)
+// acceptedTries returns the entries of an operation without those that a group has refused, unless it has no others.
+func (h *history) acceptedTries(op *operation) []*try {
+	all := h.committedTries(op)
 	if list := slices.DeleteFunc(slices.Clone(all), (*try).wrongGroup); len(list) > 0 {
 		return list
 	}
@@ -38,23 +38,23 @@ func (d *diagnosis) executions() (list []execution) {
 		if !a.op.writes() {
 			continue
 		}
-		a.returnsOld = false
-		entries := d.accepted(a.op)
-		if len(entries) == 0 && a.to < d.wrong.from {
+		a.returnsOldValue = false
+		entries := d.acceptedTries(a.op)
+		if len(entries) == 0 && a.returnPos < d.wrong.callPos {
 			list = append(list, execution{a, nil, never, false})
 		}
 		for i, t := range entries {
-			list = append(list, execution{a, t, t.rank(), i > 0})
+			list = append(list, execution{a, t, t.order(), i > 0})
 		}
 	}
-	slices.SortStableFunc(list, func(a, b execution) int { return a.rank - b.rank })
+	slices.SortStableFunc(list, func(a, b execution) int { return a.order - b.order })
 	return list
 }
 
-// before returns the executions that precede the result of an operation.
-func (d *diagnosis) before(op *operation) []execution {
-	if t := op.answered; t != nil && d.committed(t) {
-		return slices.DeleteFunc(slices.Clone(d.log), func(e execution) bool { return e.rank >= t.rank() && e.rank != never })
+// executionsBefore returns the executions that precede the result of an operation.
+func (d *diagnosis) executionsBefore(op *operation) []execution {
+	if t := op.answeredTry; t != nil && d.isCommitted(t) {
+		return slices.DeleteFunc(slices.Clone(d.log), func(e execution) bool { return e.order >= t.order() && e.order != never })
 	}
 	return d.log
 }
@@ -90,8 +90,8 @@ func replayTwice(list []execution, repeats func(execution) bool) (states [2]regi
 	return states
 }
 
-// fits reports whether the result of an operation reveals a state. ErrVersion reveals none: it fits nearly all.
-func (op *operation) fits(r register) bool {
+// resultFits reports whether the result of an operation reveals a state. ErrVersion reveals none: it fits nearly all.
+func (op *operation) resultFits(r register) bool {
 	call, result := op.call.Op, op.result.Op
 	switch {
 	case call.Method != tape.PutIf:
@@ -102,21 +102,21 @@ func (op *operation) fits(r register) bool {
 	return result.Status == tape.NoKey && r.version == 0 && call.Version != 0
 }
 
-// earlier returns the first state, and those before the last of some entries.
-func earlier(list []execution) []register {
+// earlierStates returns the first state, and those before the last of some entries.
+func earlierStates(list []execution) []register {
 	var states []register
 	var r register
 	for i := range list {
 		states, r = append(states, r), r.replay(list[i:i+1])
 	}
-	return append(states[max(len(states)-maxSuspects, 0):], register{})
+	return append(states[max(len(states)-maxRecentWrites, 0):], register{})
 }
 
-// damaged returns the states that a faulty snapshot can have in the place of that after some entries:
+// damagedStates returns the states that a faulty snapshot can have in the place of that after some entries:
 // earlier ones, one without its value, and ones with a lower version.
-func damaged(list []execution) []register {
+func damagedStates(list []execution) []register {
 	r := register{}.replay(list)
-	states := append(earlier(list), register{version: r.version})
+	states := append(earlierStates(list), register{version: r.version})
 	for version := range max(r.version, 1) {
 		states = append(states, register{r.value, version})
 	}

@@ -54,13 +54,13 @@ const (
 	LaterValue = "a retry returns a later value than the first try"
 )
 
-// withoutLog has the names of some causes for the single server.
-var withoutLog = map[string]string{BothEntries: BothTries, NoEntry: NoArrival, NoEffect: LostWrite}
+// singleServerCauses has the names of some causes for the single server.
+var singleServerCauses = map[string]string{BothEntries: BothTries, NoEntry: NoArrival, NoEffect: LostWrite}
 
 // CheckService adds the verdict on the clerks' operations to that of Check. Only calls and results
 // decide it, except in needlessMaybe. The entries, which can be traced wrongly, only explain a failure.
 func (v *Verdict) CheckService(events []tape.Event) {
-	h := readHistory(events[:v.Place])
+	h := readHistory(events[:v.EventsUntilFailure])
 	wrong, decided := h.firstWrong()
 	if h.single && wrong == nil {
 		defer v.checkLocks(events, h)
@@ -84,19 +84,19 @@ func (v *Verdict) CheckService(events []tape.Event) {
 	case v.Failure != nil:
 		for _, op := range h.operations {
 			if op.result == nil && op.is(v.Failure.Finding.Stuck) {
-				v.explain(h.explainWait(op, v.Failure))
+				v.addExplanation(h.explainWait(op, v.Failure))
 				break
 			}
 		}
 	default:
-		v.Warnings = append(v.Warnings, h.lateWaiter()...)
+		v.Warnings = append(v.Warnings, h.lateWaiterWarnings()...)
 	}
 }
 
 // failAtResult makes a wrong result the failure. It returns false if its rule is tolerated. Later
 // results are then not judged, because the state of the service is unknown.
 func (v *Verdict) failAtResult(events []tape.Event, h *history, wrong *operation) bool {
-	d := diagnose(readHistory(events[:wrong.to+1]), wrong.to)
+	d := diagnose(readHistory(events[:wrong.returnPos+1]), wrong.returnPos)
 	if (d.cause == "" || d.cause == LaterValue) && d.rule == Linearizability && wrong.writes() {
 		d = cmp.Or(h.diagnoseLater(events, wrong), d)
 	}
@@ -106,12 +106,12 @@ func (v *Verdict) failAtResult(events []tape.Event, h *history, wrong *operation
 	}
 
 	wrong = d.wrong
-	v.Place = wrong.to + 1
+	v.EventsUntilFailure = wrong.returnPos + 1
 	v.Failure = &Failure{At: wrong.result.At, Server: tape.None, Finding: f}
-	if wrong.answered != nil {
-		v.Failure.Server, v.Group = wrong.answered.reply.Server, d.groups[wrong.answered.reply]
+	if wrong.answeredTry != nil {
+		v.Failure.Server, v.Group = wrong.answeredTry.reply.Server, d.groups[wrong.answeredTry.reply]
 	}
-	v.attribute(&d.explanation)
+	v.adoptCause(&d.explanation)
 	return true
 }
 
@@ -119,61 +119,61 @@ func (v *Verdict) failAtResult(events []tape.Event, h *history, wrong *operation
 // ErrVersion fits nearly all states, but the Get that usually follows reveals one. It returns nil
 // if it finds no cause.
 func (h *history) diagnoseLater(events []tape.Event, first *operation) *diagnosis {
-	next, _ := firstWrong(h.doubt(first))
+	next, _ := firstWrong(h.ignoreResultsFrom(first))
 	if next == nil || next == first {
 		return nil
 	}
-	h = readHistory(events[:next.to+1])
-	first = h.operations[slices.IndexFunc(h.operations, func(op *operation) bool { return op.to == first.to })]
-	h.doubt(first)
-	d := diagnose(h, next.to)
+	h = readHistory(events[:next.returnPos+1])
+	first = h.operations[slices.IndexFunc(h.operations, func(op *operation) bool { return op.returnPos == first.returnPos })]
+	h.ignoreResultsFrom(first)
+	d := diagnose(h, next.returnPos)
 	if d.cause == "" {
 		return nil
 	}
-	d.result(first)
+	d.addResult(first)
 	return d
 }
 
-// doubt ignores the refusals of the Puts on a key and the values of its Appends, from the result of
+// ignoreResultsFrom ignores the refusals of the Puts on a key and the values of its Appends, from the result of
 // first on. It returns the operations on this key.
-func (h *history) doubt(first *operation) (list []*operation) {
+func (h *history) ignoreResultsFrom(first *operation) (list []*operation) {
 	for _, op := range h.operations {
 		if op.call.Op.Key == first.call.Op.Key {
-			op.doubted, list = op.writes() && op.to >= first.to && (!op.returned(tape.OK) || op.returnsOld), append(list, op)
+			op.resultIgnored, list = op.writes() && op.returnPos >= first.returnPos && (!op.returned(tape.OK) || op.returnsOldValue), append(list, op)
 		}
 	}
 	return list
 }
 
-// explain puts an explanation before the lines of the failure.
-func (v *Verdict) explain(e *explanation) {
+// addExplanation puts an explanation before the lines of the failure.
+func (v *Verdict) addExplanation(e *explanation) {
 	v.Failure.Finding.Lines = append(e.lines(), v.Failure.Finding.Lines...)
-	v.attribute(e)
+	v.adoptCause(e)
 }
 
-// attribute takes the cause, the layer and the operations of the failure from its explanation.
-func (v *Verdict) attribute(e *explanation) {
+// adoptCause takes the cause, the layer and the operations of the failure from its explanation.
+func (v *Verdict) adoptCause(e *explanation) {
 	v.Cause, v.Layer, v.Operations = e.cause, e.layer, e.calls
 }
 
 // firstWrong returns the first operation with a wrong result on any key, or nil.
 func (h *history) firstWrong() (first *operation, decided bool) {
 	consider := func(op *operation) {
-		if op != nil && (first == nil || op.to < first.to) {
+		if op != nil && (first == nil || op.returnPos < first.returnPos) {
 			first = op
 		}
 	}
 	byKey := map[string][]*operation{}
 	for _, op := range h.operations {
 		byKey[op.call.Op.Key] = append(byKey[op.call.Op.Key], op)
-		breaksInterface := op.invalid() || op.findsMissingKey() || h.needlessMaybe(op)
+		breaksInterface := op.returnsInvalidError() || op.findsMissingKey() || h.isNeedlessMaybe(op)
 		if breaksInterface {
 			consider(op)
 		}
 	}
 	decided = true
 	for _, operations := range byKey {
-		if h.fitsLog(operations) {
+		if h.logOrderFits(operations) {
 			continue
 		}
 		op, ok := firstWrong(operations)
@@ -188,8 +188,8 @@ func (op *operation) is(other *tape.Operation) bool {
 	return other != nil && other.Client == op.call.Op.Client && other.Seq == op.call.Op.Seq
 }
 
-// invalid reports whether an operation returns an error that the lab does not allow for it.
-func (op *operation) invalid() bool {
+// returnsInvalidError reports whether an operation returns an error that the lab does not allow for it.
+func (op *operation) returnsInvalidError() bool {
 	return op.returned(tape.Uninterpreted) || !op.writes() && (op.returned(tape.WrongVersion) || op.returned(tape.Maybe))
 }
 
@@ -198,10 +198,10 @@ func (op *operation) findsMissingKey() bool {
 	return !op.writes() && op.returned(tape.OK) && op.result.Text != "" && op.result.Op.Version == 0 && op.result.Op.Value == ""
 }
 
-// needlessMaybe reports whether a Put returns ErrMaybe although its only try has got ErrVersion. With
+// isNeedlessMaybe reports whether a Put returns ErrMaybe although its only try has got ErrVersion. With
 // shards, the tape lacks the tries to groups that have not started.
-func (h *history) needlessMaybe(op *operation) bool {
-	return h.groups == nil && op.returned(tape.Maybe) && len(op.tries) == 1 && op.answered != nil && op.answered.answer.errVersion
+func (h *history) isNeedlessMaybe(op *operation) bool {
+	return h.groups == nil && op.returned(tape.Maybe) && len(op.tries) == 1 && op.answeredTry != nil && op.answeredTry.replyErrors.errVersion
 }
 
 // Overdue describes the oldest operation that has not returned for a long time at the end of a run.
@@ -214,11 +214,11 @@ func Overdue(events []tape.Event, end time.Duration) []job.Line {
 		return nil
 	}
 	e, op := &explanation{history: h}, list[0]
-	e.story(op)
+	e.addOperation(op)
 	if h.groups != nil && len(op.tries) > 0 {
-		e.destination(op)
+		e.addDestination(op)
 	}
-	e.moves(op)
+	e.addShardMoves(op)
 	last := job.Line{Kind: job.Fact, At: end, Text: fmt.Sprintf("%v has not returned", op)}
 	if len(list) > 1 {
 		last.Text += fmt.Sprintf(", as the oldest of %d operations", len(list))
@@ -234,7 +234,7 @@ func Overdue(events []tape.Event, end time.Duration) []job.Line {
 func (h *history) explainWait(op *operation, failure *Failure) *explanation {
 	const recently = 10 * time.Second
 	e := &explanation{history: h}
-	e.story(op)
+	e.addOperation(op)
 	if failure.Finding.Rule == job.Deadlock || h.single {
 		return e // the holders of the locks decide the layer, if there are two
 	}
@@ -242,34 +242,34 @@ func (h *history) explainWait(op *operation, failure *Failure) *explanation {
 	if len(op.tries) == 0 {
 		return e
 	}
-	starved := h.starved(op, failure.At-recently)
+	starved := h.committedButNotApplied(op, failure.At-recently)
 	unreached := op.unreachedTries()
 	switch t := op.tries[len(op.tries)-1]; {
 	case len(unreached) > 1 && failure.At-unreached[0].request.At > recently:
 		e.layer = ServiceLayer
 		e.cause = SameServer
-		e.sameServer(op, unreached)
-	case t.start != nil && t.reply == nil && t.life.last >= t.index() && failure.At-t.start.At > recently:
+		e.addUnreachedTries(op, unreached)
+	case t.start != nil && t.reply == nil && t.incarnation.lastIndex >= t.index() && failure.At-t.start.At > recently:
 		e.layer = ServiceLayer
 		e.cause = MissedApply
-		if t.overtaken() {
+		if t.appliedDuringDelay() {
 			e.cause = LateWaiter
 		}
-		e.outcome(t)
+		e.addFateOfEntry(t)
 	case starved != nil:
-		l := starved.life
-		e.add(l.replicated, "", "%s still leads, and entry %d is committed, but its applyCh has got no index after %d", name(l.boot), starved.index(), l.last)
-		if last := l.applies[l.last]; last != nil && namesSite(failure.Finding, job.DecodeSite(last.Site)) {
+		l := starved.incarnation
+		e.add(l.lastAppendEntries, "", "%s still leads, and entry %d is committed, but its applyCh has got no index after %d", nameOf(l.boot), starved.index(), l.lastIndex)
+		if last := l.applies[l.lastIndex]; last != nil && namesSite(failure.Finding, job.DecodeSite(last.Site)) {
 			e.layer = ServiceLayer // Raft waits at its send
 		}
 	case h.lastApply != nil && failure.At-h.lastApply.At < recently:
 		e.layer = ServiceLayer
-		e.add(h.lastApply, "", "Raft still commits: %s applies entry %d", name(h.lastApply), h.lastApply.N)
+		e.add(h.lastApply, "", "Raft still commits: %s applies entry %d", nameOf(h.lastApply), h.lastApply.N)
 	default:
-		if t := h.uncommitted(op, failure.At-recently); t != nil {
-			sent := t.life.replicated
+		if t := h.uncommittedTry(op, failure.At-recently); t != nil {
+			sent := t.incarnation.lastAppendEntries
 			e.layer = RaftLayer
-			e.add(sent, "", "%s still leads, but has not committed entry %d of %s: its leaderCommit is %d", name(sent), t.index(), job.Time(t.start.At), sent.Message.Commit)
+			e.add(sent, "", "%s still leads, but has not committed entry %d of %s: its leaderCommit is %d", nameOf(sent), t.index(), job.Time(t.start.At), sent.Message.Commit)
 		}
 	}
 	if e.layer != UnknownLayer { // the blocked goroutines explain the service, and the states explain Raft
@@ -279,7 +279,7 @@ func (h *history) explainWait(op *operation, failure *Failure) *explanation {
 		})
 	}
 	if e.layer != RaftLayer {
-		e.disorder(op.tries[len(op.tries)-1])
+		e.addRaftIrregularities(op.tries[len(op.tries)-1])
 	}
 	return e
 }
@@ -302,73 +302,73 @@ func (op *operation) unreachedTries() []*try {
 	return op.tries[first:]
 }
 
-// sameServer adds the unreached tries of an operation, and the crash of their server if it is down.
-func (e *explanation) sameServer(op *operation, tries []*try) {
+// addUnreachedTries adds the unreached tries of an operation, and the crash of their server if it is down.
+func (e *explanation) addUnreachedTries(op *operation, tries []*try) {
 	first := tries[0].request
 	var crash *tape.Event
-	for _, l := range e.lives {
+	for _, l := range e.incarnations {
 		if l.boot.Server == first.Server {
 			crash = l.crash // a later life replaces it
 		}
 	}
 	if crash != nil {
-		e.add(crash, "", "%s crashes, and stays down", name(crash))
+		e.add(crash, "", "%s crashes, and stays down", nameOf(crash))
 	}
 	which := fmt.Sprintf("all its %d tries", len(tries))
 	if len(tries) < len(op.tries) {
 		which = fmt.Sprintf("all its tries from try %d on", first.Op.Try)
 	}
-	e.add(first, first.Site, "C%d sends %s to %s, and none arrives", first.Op.Client+1, which, name(first))
+	e.add(first, first.Site, "C%d sends %s to %s, and none arrives", first.Op.Client+1, which, nameOf(first))
 }
 
-// starved returns a try from before a time whose entry is committed, but has not reached the applyCh
+// committedButNotApplied returns a try from before a time whose entry is committed, but has not reached the applyCh
 // of its server, which still leads after that time. Otherwise it returns nil.
-func (h *history) starved(op *operation, at time.Duration) *try {
+func (h *history) committedButNotApplied(op *operation, at time.Duration) *try {
 	for _, t := range op.tries {
-		if h.committed(t) && t.life.applied[t.index()].At < at && t.life.last < t.index() && t.life.replicated != nil && t.life.replicated.At > at {
+		if h.isCommitted(t) && t.incarnation.applied[t.index()].At < at && t.incarnation.lastIndex < t.index() && t.incarnation.lastAppendEntries != nil && t.incarnation.lastAppendEntries.At > at {
 			return t
 		}
 	}
 	return nil
 }
 
-// uncommitted returns a try from before a time whose leader replicates after it without a commit, or nil.
-func (h *history) uncommitted(op *operation, at time.Duration) *try {
+// uncommittedTry returns a try from before a time whose leader replicates after it without a commit, or nil.
+func (h *history) uncommittedTry(op *operation, at time.Duration) *try {
 	for _, t := range op.tries {
-		if t.start == nil || t.start.At > at || t.life.applied[t.index()] != nil {
+		if t.start == nil || t.start.At > at || t.incarnation.applied[t.index()] != nil {
 			continue
 		}
-		if sent := t.life.replicated; sent != nil && sent.At > at && sent.Message.Term == t.start.Op.Term && sent.Message.Commit < t.index() {
+		if sent := t.incarnation.lastAppendEntries; sent != nil && sent.At > at && sent.Message.Term == t.start.Op.Term && sent.Message.Commit < t.index() {
 			return t
 		}
 	}
 	return nil
 }
 
-// overtaken reports whether the entry of a try was applied while the test delayed its handler.
-func (t *try) overtaken() bool {
-	return t.resume != nil && t.life.applies[t.index()] != nil && t.life.applies[t.index()].At < t.resume.At
+// appliedDuringDelay reports whether the entry of a try was applied while the test delayed its handler.
+func (t *try) appliedDuringDelay() bool {
+	return t.delayEnd != nil && t.incarnation.applies[t.index()] != nil && t.incarnation.applies[t.index()].At < t.delayEnd.At
 }
 
-// prompt reports whether the reply to a try directly follows the apply of its entry.
-func (t *try) prompt() bool {
+// repliedPromptly reports whether the reply to a try directly follows the apply of its entry.
+func (t *try) repliedPromptly() bool {
 	const longestPoll = 25 * time.Millisecond
-	if t.start == nil || t.reply == nil || t.life.applies[t.index()] == nil {
+	if t.start == nil || t.reply == nil || t.incarnation.applies[t.index()] == nil {
 		return false
 	}
-	return t.reply.At-t.life.applies[t.index()].At <= longestPoll && !t.overtaken()
+	return t.reply.At-t.incarnation.applies[t.index()].At <= longestPoll && !t.appliedDuringDelay()
 }
 
-// lateWaiter warns of a handler that misses its entry, if a timeout and a retry repair this.
-func (h *history) lateWaiter() []tape.Finding {
+// lateWaiterWarnings warns of a handler that misses its entry, if a timeout and a retry repair this.
+func (h *history) lateWaiterWarnings() []tape.Finding {
 	for _, op := range h.operations {
 		for _, t := range op.tries[:max(len(op.tries)-1, 0)] {
-			if !t.overtaken() || !h.committed(t) || t.reply == nil || t.reply.At-t.resume.At < lateAfter {
+			if !t.appliedDuringDelay() || !h.isCommitted(t) || t.reply == nil || t.reply.At-t.delayEnd.At < lateAfter {
 				continue
 			}
 			e := &explanation{history: h}
-			e.try(t, nil)
-			e.outcome(t)
+			e.addTry(t, nil)
+			e.addFateOfEntry(t)
 			return []tape.Finding{{Rule: "late waiter", Warning: true, Lines: job.Texts(e.lines()), Text: fmt.Sprintf(
 				"A handler misses its entry if that is applied directly after Start. %v needs a retry for this.", op)}}
 		}

@@ -12,7 +12,7 @@ func versionsFit(list []access) bool {
 	// The key has version v from begins[v] to begins[v+1].
 	begins := make([]int, len(puts)+2)
 	for v, put := range puts {
-		begins[v+1] = max(begins[v], put.from)
+		begins[v+1] = max(begins[v], put.callPos)
 	}
 	begins[len(puts)+1] = never
 	for changed := true; changed; {
@@ -25,16 +25,16 @@ func versionsFit(list []access) bool {
 		for _, a := range list {
 			switch v := a.call.Version; {
 			case a.result.Status == tape.NoKey:
-				postpone(1, a.from)
+				postpone(1, a.callPos)
 			case a.result.Status == tape.WrongVersion:
-				if v >= 0 && v <= len(puts) && begins[v+1] > a.to { // it cannot follow its version, so it must precede it
-					postpone(v, a.from)
+				if v >= 0 && v <= len(puts) && begins[v+1] > a.returnPos { // it cannot follow its version, so it must precede it
+					postpone(v, a.callPos)
 				}
-			case a.to == never:
-			case begins[a.state().version] > a.to:
+			case a.returnPos == never:
+			case begins[a.state().version] > a.returnPos:
 				return false
 			default:
-				postpone(a.state().version+1, a.from)
+				postpone(a.state().version+1, a.callPos)
 			}
 		}
 	}
@@ -57,7 +57,7 @@ func effectivePuts(list []access) (puts []*access, ok bool) {
 		if a.result.Status == tape.NoKey && a.call.Method == tape.PutIf && a.call.Version == 0 {
 			return nil, false
 		}
-		if a.to == never || a.result.Status == tape.NoKey || a.result.Status == tape.WrongVersion {
+		if a.returnPos == never || a.result.Status == tape.NoKey || a.result.Status == tape.WrongVersion {
 			continue
 		}
 		s := a.state()
@@ -69,10 +69,10 @@ func effectivePuts(list []access) (puts []*access, ok bool) {
 	for i, a := range list {
 		value, known := values[a.call.Version+1]
 		switch old := chosen[a.call.Version]; {
-		case a.call.Method != tape.PutIf || a.to != never && a.result.Status != tape.OK || known && value != a.call.Value:
-		case old == nil || old.to == never && (a.to != never || a.from < old.from):
+		case a.call.Method != tape.PutIf || a.returnPos != never && a.result.Status != tape.OK || known && value != a.call.Value:
+		case old == nil || old.returnPos == never && (a.returnPos != never || a.callPos < old.callPos):
 			chosen[a.call.Version] = &list[i]
-		case a.to != never:
+		case a.returnPos != never:
 			return nil, false
 		}
 	}

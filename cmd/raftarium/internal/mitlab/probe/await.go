@@ -19,15 +19,15 @@ const (
 // returns at the instant of the Start, before the entry can commit.
 func (d *driver) awaitStart(id int) {
 	reached := make(chan struct{})
-	notify := func(f func(*try)) { defer locked()(); proposed = f }
+	notify := func(f func(*try)) { defer locked()(); onStart = f }
 	notify(func(t *try) {
 		if t == nil || t.op.call.Client == id {
-			proposed = nil
+			onStart = nil
 			close(reached)
 		}
 	})
 	defer notify(nil)
-	for end := now() + optionalWait; now() < end && d.users[id].busy(); {
+	for end := now() + optionalWait; now() < end && d.clients[id].busy(); {
 		select {
 		case <-reached:
 			return
@@ -38,17 +38,17 @@ func (d *driver) awaitStart(id int) {
 
 // await waits for the operations of a user. It requires progress only if the clerk reaches a
 // connected majority and no other server: the lab lets a clerk wait at a leader that is cut off.
-func (d *driver) await(u *user) {
-	if task.Single {
+func (d *driver) await(u *testClient) {
+	if thisJob.Single {
 		d.awaitSingle(u)
 		return
 	}
 	if !u.busy() {
 		return
 	}
-	group := d.majority()
+	group := d.connectedMajority()
 	due := group != nil && !slices.ContainsFunc(d.nodes, func(n *node) bool {
-		return n != nil && slices.Contains(group, n) != (u.cut>>n.id&1 == 0)
+		return n != nil && slices.Contains(group, n) != (u.unreachable>>n.id&1 == 0)
 	})
 	for u.busy() {
 		left := u.unfinished.Load()
@@ -70,7 +70,7 @@ func (d *driver) await(u *user) {
 		for end := now() + stuckAfter; !advances(backupTime); {
 			if now() > end {
 				mu.Lock()
-				stuck(u.last)
+				failWithStuckOperation(u.last)
 			}
 			d.growLog()
 		}
@@ -79,17 +79,17 @@ func (d *driver) await(u *user) {
 
 // growLog lets a further clerk write. It reaches only the leader, and cannot get stuck elsewhere.
 func (d *driver) growLog() {
-	u := d.user(job.Clerks)
-	d.leaders(d.majority())
+	u := d.client(job.Clerks)
+	d.pollLeaders(d.connectedMajority())
 	if !u.busy() {
-		d.request(u, job.Fill)
+		d.enqueueOperation(u, job.Fill)
 	}
 	defer locked()()
-	u.cut = ^(1 << d.leader)
+	u.unreachable = ^(1 << d.leader)
 }
 
-// stuck reports an operation that does not return. op is nil for MakeClerk. The caller holds mu.
-func stuck(op *operation) {
+// failWithStuckOperation reports an operation that does not return. op is nil for MakeClerk. The caller holds mu.
+func failWithStuckOperation(op *operation) {
 	call, server := "MakeClerk", tape.None
 	if op != nil {
 		call = job.Describe(&op.call)
@@ -98,7 +98,7 @@ func stuck(op *operation) {
 		server = t.server
 	}
 	reached := "a connected majority"
-	if task.Single {
+	if thisJob.Single {
 		reached = "its server"
 	}
 	f := job.Finding{Rule: job.Progress, Section: job.ClientSection, Lines: heldLocks(stuckAfter/2, server),
@@ -109,14 +109,14 @@ func stuck(op *operation) {
 	if len(f.Lines) > 0 {
 		f.Rule, f.Section = job.Deadlock, ""
 	}
-	f.Lines = append(f.Lines, goroutines(false, server)...)
-	fail(server, f)
+	f.Lines = append(f.Lines, listGoroutines(false, server)...)
+	failNow(server, f)
 }
 
 // waitingTry returns the last try of an operation if its handler still runs. The caller holds mu.
 func (op *operation) waitingTry() *try {
 	for _, t := range handlers {
-		if t.op == op && t.number == op.tries && t.handler.visible() {
+		if t.op == op && t.number == op.tries && t.handler.isRecorded() {
 			return t
 		}
 	}
@@ -126,15 +126,15 @@ func (op *operation) waitingTry() *try {
 // lastFault is the time of the last change of links or servers. It is guarded by mu.
 var lastFault time.Duration
 
-// patrolClerks looks for a stuck operation in a test of the course. With shards, an operation may
+// checkClerksForHangs looks for a stuck operation in a test of the course. With shards, an operation may
 // also wait for a move. The caller holds mu.
-func patrolClerks() {
+func checkClerksForHangs() {
 	for _, op := range pending {
-		if task.Sharded || !oneHistory() || now()-max(op.began, op.cutOff, lastFault) <= stuckAfter {
+		if thisJob.Sharded || !oneServiceRuns() || now()-max(op.began, op.lastUnreachable, lastFault) <= stuckAfter {
 			continue
 		}
 		if t := op.waitingTry(); t != nil && 2*connectedTo(t.server) > len(current) || op.tries > 0 && connectedTo(0) == len(current) {
-			stuck(op)
+			failWithStuckOperation(op)
 		}
 	}
 }

@@ -11,15 +11,15 @@ import (
 // call is an RPC in progress. Its methods run in the scheduler, except for handle.
 type call struct {
 	*ClientEnd
-	method      string
-	args        reflect.Value
-	request     tape.Message
-	number      int // of the request on the tape, or None
-	try         *try
-	ofOperation bool // its goroutine works for an operation of a clerk
-	handled     bool
-	open        *openCall          // of the handler of a request between servers, or nil
-	done        chan reflect.Value // the reply, or the zero Value
+	method        string
+	args          reflect.Value
+	request       tape.Message
+	messageNumber int // of the request on the tape, or None
+	try           *try
+	ofOperation   bool // its goroutine works for an operation of a clerk
+	handled       bool
+	handlerCall   *openCall          // of the handler of a request between servers, or nil
+	result        chan reflect.Value // the reply, or the zero Value
 }
 
 var messages int // on the tape
@@ -31,23 +31,23 @@ func (e *ClientEnd) Call(method string, args, reply any) bool {
 
 // call is Call with the source location of the request. A duplicate comes from the network, and has none.
 func (e *ClientEnd) call(method string, args, reply any, at site, duplicate bool) bool {
-	running().gate(true)
+	currentServer().blockIfPausedOrCrashed(true)
 	copied, size := clone(reflect.ValueOf(args))
-	c := &call{ClientEnd: e, method: method, args: copied, number: tape.None, done: make(chan reflect.Value, 1)}
+	c := &call{ClientEnd: e, method: method, args: copied, messageNumber: tape.None, result: make(chan reflect.Value, 1)}
 	mu.Lock()
 	e.net.calls++
 	e.net.bytes += int64(size)
-	if e.owner != nil {
+	if e.sender != nil {
 		c.request = readRequest(method, copied)
-		e.owner.touched.Store(true)
-	} else if task.Service {
+		e.sender.mayHaveChanged.Store(true)
+	} else if thisJob.Service {
 		c.try = e.beginTry(copied, at)
-		c.ofOperation = acting().currentOperation() != nil
+		c.ofOperation = currentOwner().currentOperation() != nil
 	}
-	soon(func() { c.send(at, duplicate) })
+	afterStep(func() { c.send(at, duplicate) })
 	mu.Unlock()
-	result := <-c.done
-	running().gate(true)
+	result := <-c.result
+	currentServer().blockIfPausedOrCrashed(true)
 	if result.IsValid() {
 		warnOfReuse(deref(reflect.ValueOf(reply)), at)
 		transfer(result, reflect.ValueOf(reply))
@@ -66,91 +66,91 @@ func warnOfReuse(reply reflect.Value, at site) {
 	}
 }
 
-func recordSend(from *life, to int, m *tape.Message, at string) (number int) {
-	m.To, m.Fresh = to, from.fresh
-	emit(tape.Event{Kind: tape.Send, Server: from.member, Message: m, Site: at})
+func recordSend(from *incarnation, to int, m *tape.Message, at string) (number int) {
+	m.To, m.Fresh = to, from.stateIsFresh
+	emit(tape.Event{Kind: tape.Send, Server: from.globalID, Message: m, Site: at})
 	messages++
 	return messages - 1
 }
 
-func recordDelivery(to *life, number int) {
-	if to.visible() && number != tape.None {
-		emit(tape.Event{Kind: tape.Deliver, Server: to.member, N: number})
-		to.touched.Store(true)
+func recordDelivery(to *incarnation, number int) {
+	if to.isRecorded() && number != tape.None {
+		emit(tape.Event{Kind: tape.Deliver, Server: to.globalID, N: number})
+		to.mayHaveChanged.Store(true)
 		flush() // the receiver may panic
 	}
 }
 
 func (c *call) failAfter(d time.Duration) {
-	after(hop+d, func() { c.done <- reflect.Value{} })
+	afterDelay(baseLatency+d, func() { c.result <- reflect.Value{} })
 }
 
 func (c *call) send(at site, duplicate bool) {
-	switch way := c.upTo(hop+c.net.delay) + c.addedLatency(); {
-	case c.target() == nil:
+	switch way := c.upTo(baseLatency+c.net.maxDelay) + c.addedLatency(); {
+	case c.reachableServer() == nil:
 		c.failAfter(c.upTo(c.net.timeout))
-	case c.draw(1e6) < c.net.loss || c.net.hold.mutes(c.owner):
+	case c.draw(1e6) < c.net.lossPerMillion || c.net.replyHold.dropsRequestsOf(c.sender):
 		c.failAfter(way)
 	default:
-		c.request.Latency = int((hop + way).Microseconds())
-		after(hop+way, c.deliver)
+		c.request.Latency = int((baseLatency + way).Microseconds())
+		afterDelay(baseLatency+way, c.deliver)
 	}
-	if c.owner.visible() {
+	if c.sender.isRecorded() {
 		source := tape.Copy
 		if !duplicate {
 			source = at.String()
 		}
-		c.number = recordSend(c.owner, c.peer, &c.request, source)
+		c.messageNumber = recordSend(c.sender, c.receiverID, &c.request, source)
 	}
 }
 
-// postponed reports whether a receiver is paused, and then tries again later.
-func postponed(l *life, retry func()) bool {
+// postponeIfPaused reports whether a receiver is paused, and then tries again later.
+func postponeIfPaused(l *incarnation, retry func()) bool {
 	if l == nil || l.paused.Load() == nil {
 		return false
 	}
-	after(10*time.Millisecond, retry)
+	afterDelay(10*time.Millisecond, retry)
 	return true
 }
 
 func (c *call) deliver() {
-	s, l := c.target(), lifeAt(c.address())
+	s, l := c.reachableServer(), incarnationAt(c.address())
 	if s == nil {
 		c.failAfter(c.upTo(shortTimeout))
 		return
 	}
-	if postponed(l, c.deliver) {
+	if postponeIfPaused(l, c.deliver) {
 		return
 	}
 	s.calls++
-	c.try.arrive(l, c.method)
-	recordDelivery(l, c.number)
+	c.try.recordArrival(l, c.method)
+	recordDelivery(l, c.messageNumber)
 	if l != nil {
-		l.wrote[job.OK] = site{}
+		l.writeSites[job.OK] = site{}
 	}
-	if l != nil && c.owner != nil { // the handler of a service may wait for a commit
-		c.open = l.beginCall("the handler of " + c.method)
+	if l != nil && c.sender != nil { // the handler of a service may wait for a commit
+		c.handlerCall = l.beginCall("the handler of " + c.method)
 	}
 	go c.handle(s, l)
-	due = append(due, func() { c.watch(s) })
+	due = append(due, func() { c.watchServer(s) })
 }
 
-// watch fails a call whose server becomes unreachable while the handler is blocked.
-func (c *call) watch(s *Server) {
+// watchServer fails a call whose server becomes unreachable while the handler is blocked.
+func (c *call) watchServer(s *Server) {
 	switch {
 	case c.handled:
-	case c.target() != s:
+	case c.reachableServer() != s:
 		c.handled = true
 		c.failAfter(0)
 	default:
-		after(shortTimeout, func() { c.watch(s) })
+		afterDelay(shortTimeout, func() { c.watchServer(s) })
 	}
 }
 
-func (c *call) handle(s *Server, l *life) {
-	l.enter()
+func (c *call) handle(s *Server, l *incarnation) {
+	l.adoptGoroutine()
 	if l != nil && c.try != nil {
-		(&actor{labels: l.actor.labels, life: l, try: c.try}).enter()
+		(&goroutineOwner{labels: l.owner.labels, incarnation: l, try: c.try}).adoptGoroutine()
 	}
 	began := now()
 	reply, size := clone(s.dispatch(c.method, c.args))
@@ -159,54 +159,54 @@ func (c *call) handle(s *Server, l *life) {
 	c.handled = true
 	var at site
 	if l != nil {
-		at = l.wrote[job.OK]
-		l.endCall(c.open)
+		at = l.writeSites[job.OK]
+		l.endCall(c.handlerCall)
 	}
-	soon(func() {
-		c.try.reply(reply)
+	afterStep(func() {
+		c.try.recordReply(reply)
 		c.recordMove(l, reply, now() > began)
 		// The course cuts both directions of an end at once. Our tests also cut single ones.
-		cut := !task.Course && l != nil && c.owner != nil && !l.peers[c.owner.id].enabled
+		cut := !thisJob.Course && l != nil && c.sender != nil && !l.peers[c.sender.id].enabled
 		way := time.Duration(0)
 		switch {
 		case abandoned:
-		case cut || c.target() != s || l != nil && l.dead.Load() || c.draw(1e6) < c.net.loss:
+		case cut || c.reachableServer() != s || l != nil && l.crashed.Load() || c.draw(1e6) < c.net.lossPerMillion:
 			c.failAfter(0)
 		default:
 			c.net.bytes += int64(size)
-			way = hop + c.upTo(hop)
-			if c.draw(100) < c.net.late {
+			way = baseLatency + c.upTo(baseLatency)
+			if c.draw(100) < c.net.latePercent {
 				way += 200*time.Millisecond + c.upTo(c.upTo(2*time.Second))
 			}
 		}
-		c.answer(l, reply, way, at)
+		c.sendReply(l, reply, way, at)
 	})
 }
 
-// answer records a reply and sends it. way is its latency, or 0 if it is lost.
-func (c *call) answer(from *life, reply reflect.Value, way time.Duration, at site) {
+// sendReply records a reply and sends it. way is its latency, or 0 if it is lost.
+func (c *call) sendReply(from *incarnation, reply reflect.Value, way time.Duration, at site) {
 	number := tape.None
-	if c.number != tape.None && from.visible() {
-		m := from.readReply(c.request.RPC, c.number, reply)
+	if c.messageNumber != tape.None && from.isRecorded() {
+		m := from.readReply(c.request.RPC, c.messageNumber, reply)
 		m.Latency = int(way.Microseconds())
-		number = recordSend(from, c.owner.id, &m, at.String())
-		if c.net.promised != nil && m.OK {
-			c.net.promised(c, reply.Type().Elem())
+		number = recordSend(from, c.sender.id, &m, at.String())
+		if c.net.onAcceptedRequest != nil && m.OK {
+			c.net.onAcceptedRequest(c, reply.Type().Elem())
 		}
 	}
 	if way == 0 {
 		return
 	}
-	held := c.net.hold.catches(c.owner)
+	held := c.net.replyHold.holdsBackReplyTo(c.sender)
 	var arrive func()
 	arrive = func() {
-		if held && c.net.hold.blocks(c.owner) {
-			after(pollEvery, arrive)
-		} else if !postponed(c.owner, arrive) {
-			recordDelivery(c.owner, number)
+		if held && c.net.replyHold.isActiveFor(c.sender) {
+			afterDelay(pollEvery, arrive)
+		} else if !postponeIfPaused(c.sender, arrive) {
+			recordDelivery(c.sender, number)
 			c.try.record(tape.ReplyArrives, "", "")
-			c.done <- reply
+			c.result <- reply
 		}
 	}
-	after(way, arrive)
+	afterDelay(way, arrive)
 }

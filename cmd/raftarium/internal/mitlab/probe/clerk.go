@@ -25,30 +25,30 @@ func RegisterService(server, clerk any, pkg string) {
 	startServer, makeClerk, servicePackage = reflect.ValueOf(server), reflect.ValueOf(clerk), pkg
 }
 
-// ofService reports whether a site is in the package of the service, or in one below it.
-func (s site) ofService() bool {
+// inService reports whether a site is in the package of the service, or in one below it.
+func (s site) inService() bool {
 	calls := s.calls()
 	return len(calls) > 0 && strings.HasPrefix(calls[0].File, servicePackage+"/")
 }
 
 // clerk is a Clerk of the student. It is guarded by mu.
 type clerk struct {
-	id, seq int
-	last    *operation
-	cut     int    // in our tests, the set of servers that it cannot reach
-	trap    job.Op // LoseRequest, LoseReply, or else Wait
+	id, seq     int
+	last        *operation
+	unreachable int    // in our tests, the set of servers that it cannot reach
+	plannedLoss job.Op // LoseRequest, LoseReply, or else Wait
 }
 
 // operation is a call of a Clerk. It is guarded by mu.
 type operation struct {
-	call      tape.Operation
-	clerk     *clerk
-	lock      *lockCall // of which it is a part, or nil
-	began     time.Duration
-	cutOff    time.Duration // the last time at which a try had no way to its server
-	tries     int
-	overtaken bool
-	returned  bool
+	call              tape.Operation
+	clerk             *clerk
+	lockCall          *lockCall // of which it is a part, or nil
+	began             time.Duration
+	lastUnreachable   time.Duration // the last time at which a try had no way to its server
+	tries             int
+	delayedAfterStart bool
+	returned          bool
 }
 
 // These variables are guarded by mu.
@@ -58,27 +58,27 @@ var (
 	networks []*Network
 )
 
-// oneHistory reports whether all clerks still use one running service. A test can start another
+// oneServiceRuns reports whether all clerks still use one running service. A test can start another
 // one, with an empty store.
-func oneHistory() bool { return len(networks) == 1 && !networks[0].closed }
+func oneServiceRuns() bool { return len(networks) == 1 && !networks[0].closed }
 
 // ClerkGet is called before Get. The results of Get go to the returned function.
 func ClerkGet(object any, key string) func(...any) {
-	return invoke(object, tape.Operation{Method: tape.Get, Key: key})
+	return beginOperation(object, tape.Operation{Method: tape.Get, Key: key})
 }
 
 // ClerkPut is like ClerkGet. Since 2025, a Put has a version.
 func ClerkPut(object any, key, value string, version ...any) func(...any) {
 	call := tape.Operation{Method: tape.Put, Key: key, Value: value}
 	if len(version) > 0 {
-		call.Method, call.Version = tape.PutIf, number(reflect.ValueOf(version[0]))
+		call.Method, call.Version = tape.PutIf, readInt(reflect.ValueOf(version[0]))
 	}
-	return invoke(object, call)
+	return beginOperation(object, call)
 }
 
 // ClerkAppend is like ClerkGet.
 func ClerkAppend(object any, key, value string) func(...any) {
-	return invoke(object, tape.Operation{Method: tape.Append, Key: key, Value: value})
+	return beginOperation(object, tape.Operation{Method: tape.Append, Key: key, Value: value})
 }
 
 // ClerkPutAppend is like ClerkGet. Usually Put and Append call PutAppend, but a student's test can too.
@@ -95,10 +95,10 @@ func ClerkPutAppend(object, key, value, method any) func(...any) {
 
 func ignoreResults(...any) {}
 
-func invoke(object any, call tape.Operation) func(...any) {
+func beginOperation(object any, call tape.Operation) func(...any) {
 	shard := shardOf(call.Key)
 	defer locked()()
-	if a := acting(); a.life != nil || a.currentOperation() != nil || !oneHistory() {
+	if a := currentOwner(); a.incarnation != nil || a.currentOperation() != nil || !oneServiceRuns() {
 		return ignoreResults // the call is a part of another operation
 	}
 	c := clerks[object]
@@ -109,33 +109,33 @@ func invoke(object any, call tape.Operation) func(...any) {
 	c.seq++
 	call.Client, call.Seq = c.id, c.seq
 	op := &operation{call: call, clerk: c, began: now()}
-	acting().lock.adopt(op)
+	currentOwner().lockCall.addOperation(op)
 	if shard != tape.None {
 		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: shard, Text: job.KeyRemark})
 	}
 	c.last, pending = op, append(pending, op)
 	emit(tape.Event{Kind: tape.Call, Server: tape.None, Op: &call})
-	leave := (&actor{clerk: c, operation: op}).enter()
+	leave := (&goroutineOwner{clerk: c, operation: op}).adoptGoroutine()
 	return func(results ...any) {
 		leave()
 		defer locked()()
 		op.returned, pending = true, slices.DeleteFunc(pending, func(o *operation) bool { return o == op })
-		if oneHistory() {
-			emit(op.result(results))
+		if oneServiceRuns() {
+			emit(op.returnEvent(results))
 		}
 	}
 }
 
 var statuses = map[string]tape.Status{"OK": tape.OK, "ErrNoKey": tape.NoKey, "ErrVersion": tape.WrongVersion, "ErrMaybe": tape.Maybe}
 
-func (op *operation) result(results []any) tape.Event {
+func (op *operation) returnEvent(results []any) tape.Event {
 	o := &tape.Operation{Client: op.call.Client, Seq: op.call.Seq, Status: tape.OK}
 	e := tape.Event{Kind: tape.Return, Server: tape.None, Op: o}
-	if op.call.Method == tape.Get || op.call.Method == tape.Append && task.Single && len(results) == 1 {
+	if op.call.Method == tape.Get || op.call.Method == tape.Append && thisJob.Single && len(results) == 1 {
 		o.Value = reflect.ValueOf(results[0]).String()
 	}
 	if len(results) == 3 {
-		o.Version = number(reflect.ValueOf(results[1]))
+		o.Version = readInt(reflect.ValueOf(results[1]))
 	}
 	if len(results) == 3 || op.call.Method == tape.PutIf {
 		e.Text = reflect.ValueOf(results[len(results)-1]).String()
@@ -145,7 +145,7 @@ func (op *operation) result(results []any) tape.Event {
 }
 
 // currentOperation returns the unfinished operation that a goroutine works for, or nil. The caller holds mu.
-func (a *actor) currentOperation() *operation {
+func (a *goroutineOwner) currentOperation() *operation {
 	op := a.operation
 	if op == nil && a.clerk != nil { // MakeClerk has started the goroutine
 		op = a.clerk.last

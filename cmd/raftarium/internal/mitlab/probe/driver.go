@@ -24,33 +24,33 @@ var startResults = map[int]startResult{} // by command; guarded by mu
 // driver performs the steps of one of our tests.
 type driver struct {
 	workload
-	net      *Network
-	nodes    []*node // nil while a server is down
-	disks    []reflect.Value
-	cut      []int // for each server, the set of those that it cannot reach
-	load     time.Duration
-	nextLoad time.Duration
-	leader   int // the last known one
-	term     int // the highest in the last call of leaders
+	net          *Network
+	nodes        []*node // nil while a server is down
+	persisters   []reflect.Value
+	unreachable  []int // for each server, the set of those that it cannot reach
+	loadInterval time.Duration
+	nextLoad     time.Duration
+	leader       int // the last known one
+	highestTerm  int // the highest in the last call of leaders
 }
 
 func drive() {
-	n := task.Servers
-	d := &driver{net: MakeNetwork(), nodes: make([]*node, n), disks: make([]reflect.Value, n), cut: make([]int, n)}
-	d.random = rng(mix(task.Seed + 1))
+	n := thisJob.Servers
+	d := &driver{net: MakeNetwork(), nodes: make([]*node, n), persisters: make([]reflect.Value, n), unreachable: make([]int, n)}
+	d.random = rng(splitMix(thisJob.Seed + 1))
 	d.versions = map[string]int{}
-	if !task.Service {
+	if !thisJob.Service {
 		d.net.timeout = time.Second
 	}
 	for i := range n {
-		if task.Single {
+		if thisJob.Single {
 			d.startSingle() // its node stays nil, so that no step treats it as a Raft
 		} else {
-			d.disks[i] = makePersister.Call(nil)[0]
+			d.persisters[i] = makePersister.Call(nil)[0]
 			d.restart(i)
 		}
 	}
-	for _, s := range task.Steps {
+	for _, s := range thisJob.Steps {
 		d.perform(s)
 		d.wait(s.Then + 7*time.Microsecond)
 	}
@@ -63,11 +63,11 @@ func drive() {
 func (d *driver) perform(s job.Step) {
 	set := s.Servers
 	if n := len(d.nodes); s.FromLeader {
-		d.leaders(d.nodes)
+		d.pollLeaders(d.nodes)
 		set &= 1<<n - 1
 		set = set<<d.leader | set>>(n-d.leader)
 	}
-	if s.Op >= job.Get || s.Op == job.Agree && task.Service {
+	if s.Op >= job.Get || s.Op == job.Agree && thisJob.Service {
 		d.performForService(s, set)
 		return
 	}
@@ -79,9 +79,9 @@ func (d *driver) perform(s job.Step) {
 			d.submit(d.nodes)
 		}
 	case job.Load:
-		d.load = time.Duration(s.N) * time.Millisecond
+		d.loadInterval = time.Duration(s.N) * time.Millisecond
 	case job.Loss, job.Delay, job.Late:
-		d.disturb(s)
+		d.configureNetwork(s)
 	case job.Stall:
 		stallPercent.Store(int32(s.N))
 	case job.Hold:
@@ -100,36 +100,36 @@ func (d *driver) perform(s job.Step) {
 		d.crashAfter(tape.AppendEntries)
 	default:
 		for i := range d.nodes {
-			d.affect(s, i, set)
+			d.performOnServer(s, i, set)
 		}
-		d.connect()
+		d.updateLinks()
 	}
 }
 
-func (d *driver) disturb(s job.Step) {
+func (d *driver) configureNetwork(s job.Step) {
 	defer locked()()
 	switch s.Op {
 	case job.Loss:
-		d.net.loss = s.N
+		d.net.lossPerMillion = s.N
 	case job.Delay:
-		d.net.delay = time.Duration(s.N) * time.Millisecond
+		d.net.maxDelay = time.Duration(s.N) * time.Millisecond
 	case job.Late:
-		d.net.late = s.N
+		d.net.latePercent = s.N
 	}
 }
 
-// affect performs the part of a step that concerns server i.
-func (d *driver) affect(s job.Step, i, set int) {
+// performOnServer performs the part of a step that concerns server i.
+func (d *driver) performOnServer(s job.Step, i, set int) {
 	switch chosen := set>>i&1 == 1; {
 	case s.Op == job.Heal:
-		d.cut[i] = 0
+		d.unreachable[i] = 0
 	case s.Op == job.Split && chosen:
-		d.cut[i] |= ^set
+		d.unreachable[i] |= ^set
 	case s.Op == job.Split:
-		d.cut[i] |= set
+		d.unreachable[i] |= set
 	case !chosen:
 	case s.Op == job.Cut:
-		d.cut[i] |= s.N
+		d.unreachable[i] |= s.N
 	case s.Op == job.Crash:
 		d.crash(i)
 	case s.Op == job.Restart:
@@ -144,9 +144,9 @@ func (d *driver) affect(s job.Step, i, set int) {
 	}
 }
 
-func (d *driver) reaches(from, to int) bool { return from == to || d.cut[from]>>to&1 == 0 }
+func (d *driver) reaches(from, to int) bool { return from == to || d.unreachable[from]>>to&1 == 0 }
 
-func (d *driver) connect() {
+func (d *driver) updateLinks() {
 	for i := range d.nodes {
 		for k := range d.nodes {
 			d.net.Enable([2]int{i, k}, d.reaches(i, k))
@@ -163,15 +163,15 @@ func (d *driver) restart(i int) {
 		peers[k] = d.net.MakeEnd([2]int{i, k})
 		d.net.Connect([2]int{i, k}, job.Name(k))
 	}
-	d.connect()
+	d.updateLinks()
 	start := startNode
-	if task.Service {
+	if thisJob.Service {
 		start = startService
 	}
-	d.nodes[i] = start(i, peers, d.disks[i])
+	d.nodes[i] = start(i, peers, d.persisters[i])
 	s := MakeServer()
 	s.AddService(MakeService(d.nodes[i].raft))
-	for _, object := range d.nodes[i].objects {
+	for _, object := range d.nodes[i].rpcObjects {
 		s.AddService(MakeService(object))
 	}
 	d.net.AddServer(job.Name(i), s)
@@ -183,10 +183,10 @@ func (d *driver) crash(i int) {
 		return
 	}
 	d.net.DeleteServer(job.Name(i))
-	d.nodes[i], d.disks[i] = nil, copyDisk(d.disks[i])
-	for _, object := range n.objects {
-		if r, ok := object.(interface{ Kill() }); ok && !(task.Service && Processes) {
-			returns(i, "Kill", r.Kill)
+	d.nodes[i], d.persisters[i] = nil, copyPersister(d.persisters[i])
+	for _, object := range n.rpcObjects {
+		if r, ok := object.(interface{ Kill() }); ok && !(thisJob.Service && Processes) {
+			callOrReportDeadlock(i, "Kill", r.Kill)
 		}
 	}
 }
@@ -196,11 +196,11 @@ func (d *driver) crashAfter(rpc tape.RPC) {
 	promised := make(chan int, 1)
 	mu.Lock()
 	var repeat func()
-	d.net.promised = func(c *call, reply reflect.Type) {
+	d.net.onAcceptedRequest = func(c *call, reply reflect.Type) {
 		if c.request.RPC == rpc && (rpc == tape.RequestVote || c.request.Count() > 0) {
-			d.net.promised = nil
+			d.net.onAcceptedRequest = nil
 			repeat = func() { c.call(c.method, c.args.Interface(), reflect.New(reply).Interface(), site{}, true) }
-			after(time.Microsecond, func() { promised <- c.peer })
+			afterDelay(time.Microsecond, func() { promised <- c.receiverID })
 		}
 	}
 	mu.Unlock()
@@ -214,7 +214,7 @@ func (d *driver) crashAfter(rpc tape.RPC) {
 		if rpc == tape.RequestVote { // a duplicate of the request shows whether the server would vote anew
 			Println("the network delivers a duplicate of the vote request to", job.Name(i))
 			go repeat()
-			time.Sleep(4 * hop)
+			time.Sleep(4 * baseLatency)
 		}
 	case <-time.After(3 * time.Second):
 	}
@@ -223,14 +223,14 @@ func (d *driver) crashAfter(rpc tape.RPC) {
 // wait lets time pass, and submits the commands of the load.
 func (d *driver) wait(length time.Duration) {
 	end := now() + length
-	for d.load > 0 && d.nextLoad < end {
+	for d.loadInterval > 0 && d.nextLoad < end {
 		time.Sleep(d.nextLoad - now())
-		if task.Service {
-			d.requestRandom()
+		if thisJob.Service {
+			d.enqueueRandomOperation()
 		} else {
 			d.submit(d.nodes)
 		}
-		d.nextLoad = now() + d.load + 13*time.Microsecond
+		d.nextLoad = now() + d.loadInterval + 13*time.Microsecond
 	}
 	time.Sleep(end - now())
 }
@@ -238,26 +238,26 @@ func (d *driver) wait(length time.Duration) {
 func (n *node) active() bool { return n != nil && n.paused.Load() == nil }
 
 func (n *node) state() (term int, leads bool) {
-	returns(n.id, "GetState", func() { term, leads = n.raft.GetState() })
+	callOrReportDeadlock(n.id, "GetState", func() { term, leads = n.raft.GetState() })
 	return term, leads
 }
 
-// leaders returns the nodes that claim to lead.
-func (d *driver) leaders(among []*node) (list []*node) {
+// pollLeaders returns the nodes that claim to lead.
+func (d *driver) pollLeaders(among []*node) (list []*node) {
 	highest := tape.None
-	d.term = 0
+	d.highestTerm = 0
 	for _, n := range among {
 		if !n.active() {
 			continue
 		}
 		term, leads := n.state()
-		d.term = max(d.term, term)
+		d.highestTerm = max(d.highestTerm, term)
 		if !leads {
 			continue
 		}
 		if term == highest {
 			time.Sleep(time.Second) // their heartbeats give the judge better evidence
-			abort(job.Finding{Rule: "election safety", Section: "§5.2", NamesServer: true, Text: fmt.Sprintf(
+			failAfterStep(job.Finding{Rule: "election safety", Section: "§5.2", NamesServer: true, Text: fmt.Sprintf(
 				"GetState of both %s and %s has reported a leader of term %d.", job.Name(d.leader), job.Name(n.id), term)})
 		}
 		list = append(list, n)
@@ -270,11 +270,11 @@ func (d *driver) leaders(among []*node) (list []*node) {
 
 // submit gives each leader a new command, and reports whether one accepted it.
 func (d *driver) submit(among []*node) (accepted bool) {
-	for _, n := range d.leaders(among) {
+	for _, n := range d.pollLeaders(among) {
 		mu.Lock()
 		lastCommand++
 		mu.Unlock()
-		returns(n.id, "Start", func() {
+		callOrReportDeadlock(n.id, "Start", func() {
 			if index, _, ok := n.raft.Start(lastCommand); ok {
 				defer locked()()
 				accepted, startResults[lastCommand] = true, startResult{n.id, index}

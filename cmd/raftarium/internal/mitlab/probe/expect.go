@@ -19,14 +19,14 @@ const (
 	// electionTime limits the extension of the bound for each server of a group that lacks some servers.
 	// Perhaps only one of them can win, and many Rafts let each new term of the others restart its timer.
 	electionTime = 20 * time.Second
-	// settleTime is longer than the delay of a late reply.
-	settleTime = 2500 * time.Millisecond
+	// lateReplyTime is longer than the delay of a late reply.
+	lateReplyTime = 2500 * time.Millisecond
 )
 
-// majority returns a majority of servers that reach each other reliably, and that no other
+// connectedMajority returns a majority of servers that reach each other reliably, and that no other
 // server can disturb. Raft guarantees progress only then.
-func (d *driver) majority() []*node {
-	if d.net.loss > 0 || d.net.late > 0 || d.net.delay > 0 || stallPercent.Load() > 0 {
+func (d *driver) connectedMajority() []*node {
+	if d.net.lossPerMillion > 0 || d.net.latePercent > 0 || d.net.maxDelay > 0 || stallPercent.Load() > 0 {
 		return nil
 	}
 	active := slices.DeleteFunc(slices.Clone(d.nodes), func(n *node) bool { return !n.active() })
@@ -34,7 +34,7 @@ func (d *driver) majority() []*node {
 		group := slices.DeleteFunc(slices.Clone(active), func(n *node) bool { return !d.reaches(first.id, n.id) })
 		closed := 2*len(group) > len(d.nodes)
 		for _, a := range group {
-			closed = closed && !d.net.hold.blocks(a.life)
+			closed = closed && !d.net.replyHold.isActiveFor(a.incarnation)
 			for _, b := range active {
 				inside := slices.Contains(group, b)
 				closed = closed && d.reaches(a.id, b.id) == inside && d.reaches(b.id, a.id) == inside
@@ -50,7 +50,7 @@ func (d *driver) majority() []*node {
 // expectProgress waits for a leader. With agree, it waits until the whole majority has applied a
 // new command.
 func (d *driver) expectProgress(agree bool) {
-	group := d.majority()
+	group := d.connectedMajority()
 	if group == nil {
 		return
 	}
@@ -58,14 +58,14 @@ func (d *driver) expectProgress(agree bool) {
 	if agree {
 		bound += time.Duration(before+1-firstCommand) * backupTime
 	}
-	lags := func(n *node) bool { defer locked()(); return n.newest <= before }
+	lags := func(n *node) bool { defer locked()(); return n.newestCommand <= before }
 	var led time.Duration // the last time at which the group had a leader
 	end, term := began+bound, 0
 	for retry := began; now() < end; time.Sleep(pollEvery) {
-		if len(d.leaders(group)) > 0 {
+		if len(d.pollLeaders(group)) > 0 {
 			led = now()
-		} else if d.term > term && len(group) < len(d.nodes) {
-			term, end = d.term, min(now(), began+time.Duration(len(group))*electionTime)+bound
+		} else if d.highestTerm > term && len(group) < len(d.nodes) {
+			term, end = d.highestTerm, min(now(), began+time.Duration(len(group))*electionTime)+bound
 		}
 		if led > 0 && (!agree || !slices.ContainsFunc(group, lags)) {
 			return
@@ -78,32 +78,32 @@ func (d *driver) expectProgress(agree bool) {
 	stalled := group[0]
 	if led > began+time.Second { // before that, it may be a leader of an earlier term
 		stalled = group[max(slices.IndexFunc(group, lags), 0)]
-		stalled.enter() // the failure belongs to this server
+		stalled.adoptGoroutine() // the failure belongs to this server
 		f.Section, problem = "§5.3", "no new command has reached the applyCh of "+
-			names(slices.DeleteFunc(slices.Clone(group), func(n *node) bool { return !lags(n) }))
+			serverNames(slices.DeleteFunc(slices.Clone(group), func(n *node) bool { return !lags(n) }))
 	}
-	f.Text = fmt.Sprintf("%s have been connected without loss for %v, but %s.", names(group), (end - began).Round(time.Second), problem)
+	f.Text = fmt.Sprintf("%s have been connected without loss for %v, but %s.", serverNames(group), (end - began).Round(time.Second), problem)
 	mu.Lock()
-	f.Lines = append(heldLocks(time.Second, tape.None), blockedCalls(stalled.life)...)
+	f.Lines = append(heldLocks(time.Second, tape.None), blockedCalls(stalled.incarnation)...)
 	mu.Unlock()
-	abort(f)
+	failAfterStep(f)
 }
 
 // expectStableLeader warns of repeated elections without a fault. The course only warns of them too.
 func (d *driver) expectStableLeader(length time.Duration) {
-	group := d.majority()
+	group := d.connectedMajority()
 	if len(group) < len(d.nodes) {
 		return
 	}
-	time.Sleep(settleTime)
+	time.Sleep(lateReplyTime)
 	d.expectProgress(false)
-	before := d.term
+	before := d.highestTerm
 	time.Sleep(length)
-	d.leaders(group)
-	if d.term > before+1 {
+	d.pollLeaders(group)
+	if d.highestTerm > before+1 {
 		defer locked()()
 		warn("unstable leader", "Servers start elections although nothing fails. Heartbeats should prevent this (§5.2).",
-			fmt.Sprintf("the term rises from %d to %d between %s and %s", before, d.term, job.Time(now()-length), job.Time(now())))
+			fmt.Sprintf("the term rises from %d to %d between %s and %s", before, d.highestTerm, job.Time(now()-length), job.Time(now())))
 	}
 }
 
@@ -113,24 +113,24 @@ const largestState = 2000
 // expectSmallLogs checks the servers whose services have taken snapshots of all but the last commands.
 func (d *driver) expectSmallLogs() {
 	for i, n := range d.nodes {
-		disk, ok := d.disks[i].Interface().(interface{ ReadRaftState() []byte })
+		disk, ok := d.persisters[i].Interface().(interface{ ReadRaftState() []byte })
 		mu.Lock()
-		upToDate := n.active() && n.newest == lastCommand
+		upToDate := n.active() && n.newestCommand == lastCommand
 		mu.Unlock()
 		if !ok || !upToDate || len(disk.ReadRaftState()) <= largestState {
 			continue
 		}
 		time.Sleep(2 * time.Second) // another goroutine may trim the log
 		if size := len(disk.ReadRaftState()); size > largestState {
-			n.enter()
-			abort(job.Finding{Rule: job.LogSize, Section: "§7", NamesServer: true, Text: fmt.Sprintf(
+			n.adoptGoroutine()
+			failAfterStep(job.Finding{Rule: job.LogSize, Section: "§7", NamesServer: true, Text: fmt.Sprintf(
 				"The saved state of %s has %d bytes, although its service calls Snapshot every %d entries. The course allows %d bytes.",
 				job.Name(i), size, snapshotEvery, largestState)})
 		}
 	}
 }
 
-func names(nodes []*node) string {
+func serverNames(nodes []*node) string {
 	var list []string
 	for _, n := range nodes {
 		list = append(list, job.Name(n.id))

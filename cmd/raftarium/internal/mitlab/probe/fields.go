@@ -39,13 +39,13 @@ func layoutOf(t reflect.Type) *layout {
 		layouts[t] = l
 		for f := range job.Fields {
 			if f != job.OK { // readResult applies the mappings of results, which have values
-				l[f] = find(t, byMapping(f))
+				l[f] = findField(t, byMapping(f))
 			}
 			if l[f] == nil {
-				l[f] = find(t, byName(f, f.Matches))
+				l[f] = findField(t, byName(f, f.Matches))
 			}
 			if l[f] == nil && f == job.Log && t.Name() == "Raft" { // its only slice of entries, under any name
-				l[f] = find(t, byName(f, func(string) bool { return true }))
+				l[f] = findField(t, byName(f, func(string) bool { return true }))
 			}
 		}
 	}
@@ -58,7 +58,7 @@ type matcher func(reflect.StructField) []int
 
 func byName(f job.Field, matches func(name string) bool) matcher {
 	return func(sf reflect.StructField) []int {
-		if matches(sf.Name) && fits(f, pointee(sf.Type)) {
+		if matches(sf.Name) && typeFits(f, pointee(sf.Type)) {
 			return sf.Index
 		}
 		return nil
@@ -67,12 +67,12 @@ func byName(f job.Field, matches func(name string) bool) matcher {
 
 func byMapping(f job.Field) matcher {
 	return func(sf reflect.StructField) []int {
-		for _, m := range task.Fields {
+		for _, m := range thisJob.Fields {
 			names := m.Path()
 			if m.Field() != f || names[0] != sf.Name {
 				continue
 			}
-			if rest, t := nested(sf.Type, names[1:]); t != nil && fits(f, t) {
+			if rest, t := nestedField(sf.Type, names[1:]); t != nil && typeFits(f, t) {
 				return slices.Concat(sf.Index, rest)
 			}
 		}
@@ -80,9 +80,9 @@ func byMapping(f job.Field) matcher {
 	}
 }
 
-// nested follows the names of nested fields. It returns the path to the last one and its type without
+// nestedField follows the names of nested fields. It returns the path to the last one and its type without
 // pointers, or nil for both.
-func nested(t reflect.Type, names []string) (path []int, last reflect.Type) {
+func nestedField(t reflect.Type, names []string) (path []int, last reflect.Type) {
 	t = pointee(t)
 	for _, name := range names {
 		if t.Kind() != reflect.Struct {
@@ -98,10 +98,10 @@ func nested(t reflect.Type, names []string) (path []int, last reflect.Type) {
 	return path, t
 }
 
-// find returns the path to the least nested field that matches, if there is only one.
-func find(t reflect.Type, match matcher) []int {
+// findField returns the path to the least nested field that matches, if there is only one.
+func findField(t reflect.Type, match matcher) []int {
 	for depth := 0; depth < 3 && t.Kind() == reflect.Struct; depth++ {
-		if found := search(t, match, depth); len(found) == 1 {
+		if found := findAtDepth(t, match, depth); len(found) == 1 {
 			return found[0]
 		} else if len(found) > 1 {
 			break
@@ -110,8 +110,8 @@ func find(t reflect.Type, match matcher) []int {
 	return nil
 }
 
-// search returns the paths to the matching fields at one depth of nested structs.
-func search(t reflect.Type, match matcher, depth int) (paths [][]int) {
+// findAtDepth returns the paths to the matching fields at one depth of nested structs.
+func findAtDepth(t reflect.Type, match matcher, depth int) (paths [][]int) {
 	for sf := range t.Fields() {
 		inner := pointee(sf.Type)
 		if depth == 0 {
@@ -120,7 +120,7 @@ func search(t reflect.Type, match matcher, depth int) (paths [][]int) {
 			}
 		}
 		if depth > 0 && inner.Kind() == reflect.Struct && inner.PkgPath() == t.PkgPath() && inner != t {
-			for _, rest := range search(inner, match, depth-1) {
+			for _, rest := range findAtDepth(inner, match, depth-1) {
 				paths = append(paths, slices.Concat(sf.Index, rest))
 			}
 		}
@@ -128,13 +128,13 @@ func search(t reflect.Type, match matcher, depth int) (paths [][]int) {
 	return paths
 }
 
-func fits(f job.Field, t reflect.Type) bool {
-	integer := number(reflect.Zero(t)) == 0
+func typeFits(f job.Field, t reflect.Type) bool {
+	integer := readInt(reflect.Zero(t)) == 0
 	switch f {
 	case job.Log:
 		return t.Kind() == reflect.Slice && layoutOf(pointee(t.Elem()))[job.EntryTerm] != nil
 	case job.Next, job.Match:
-		return t.Kind() == reflect.Slice && number(reflect.Zero(t.Elem())) == 0
+		return t.Kind() == reflect.Slice && readInt(reflect.Zero(t.Elem())) == 0
 	case job.OK, job.PreVote:
 		return t.Kind() == reflect.Bool
 	case job.Role:
@@ -164,17 +164,17 @@ func fieldAt(v reflect.Value, path []int) reflect.Value {
 	return deref(v)
 }
 
-func (l *layout) number(v reflect.Value, f job.Field) int { return number(l.get(v, f)) }
+func (l *layout) readInt(v reflect.Value, f job.Field) int { return readInt(l.get(v, f)) }
 
-// number returns an integer, with None for all negative ones. It returns Unknown for other types.
-func number(v reflect.Value) int {
+// readInt returns an integer, with None for all negative ones. It returns Unknown for other types.
+func readInt(v reflect.Value) int {
 	switch {
 	case v.CanInt():
 		return max(int(v.Int()), tape.None)
 	case v.CanUint():
 		return max(int(v.Uint()), tape.None)
 	case v.Kind() == reflect.Struct && v.Type().PkgPath() == "sync/atomic" && v.Type().Name() != "Bool":
-		return number(v.FieldByName("v"))
+		return readInt(v.FieldByName("v"))
 	}
 	return tape.Unknown
 }
@@ -185,7 +185,7 @@ func commandText(v reflect.Value) string {
 	if v = deref(v); v.CanInt() {
 		return strconv.FormatInt(v.Int(), 10)
 	}
-	text := describe(v, 0)
+	text := valueText(v, 0)
 	if len(text) <= longest {
 		return text
 	}
@@ -194,8 +194,8 @@ func commandText(v reflect.Value) string {
 	return fmt.Sprintf("%s…%08x", strings.ToValidUTF8(text[:longest-10], ""), h.Sum32())
 }
 
-// describe returns "" for all values that gob omits.
-func describe(v reflect.Value, depth int) string {
+// valueText returns "" for all values that gob omits.
+func valueText(v reflect.Value, depth int) string {
 	if v = deref(v); !v.IsValid() || depth > 12 {
 		return ""
 	}
@@ -207,26 +207,26 @@ func describe(v reflect.Value, depth int) string {
 	case reflect.Struct:
 		for i := range v.NumField() {
 			if v.Type().Field(i).IsExported() {
-				parts = append(parts, describe(v.Field(i), depth+1))
+				parts = append(parts, valueText(v.Field(i), depth+1))
 			}
 		}
 	case reflect.Slice, reflect.Array:
 		for i := range v.Len() {
-			parts = append(parts, describe(v.Index(i), depth+1))
+			parts = append(parts, valueText(v.Index(i), depth+1))
 		}
 	case reflect.Map:
 		for key, value := range v.Seq2() {
-			parts = append(parts, describe(key, depth+1)+":"+describe(value, depth+1))
+			parts = append(parts, valueText(key, depth+1)+":"+valueText(value, depth+1))
 		}
 		slices.Sort(parts)
 	default:
-		return scalar(v)
+		return scalarText(v)
 	}
 	return strings.TrimRight(strings.Join(parts, ","), ",")
 }
 
-// scalar does not pass v to package fmt, which would call the student's String methods.
-func scalar(v reflect.Value) string {
+// scalarText does not pass v to package fmt, which would call the student's String methods.
+func scalarText(v reflect.Value) string {
 	switch {
 	case v.IsZero():
 		return ""
@@ -247,8 +247,8 @@ func readRequest(method string, args reflect.Value) tape.Message {
 	t := pointee(args.Type())
 	l := layoutOf(t)
 	m := tape.Message{
-		Request: tape.None, Term: l.number(args, job.MessageTerm), Commit: l.number(args, job.MessageCommit),
-		Index: l.number(args, job.MessageIndex), IndexTerm: l.number(args, job.MessageIndexTerm),
+		Request: tape.None, Term: l.readInt(args, job.MessageTerm), Commit: l.readInt(args, job.MessageCommit),
+		Index: l.readInt(args, job.MessageIndex), IndexTerm: l.readInt(args, job.MessageIndexTerm),
 	}
 	_, name, _ := strings.Cut(strings.ToLower(method), ".")
 	pre := l.get(args, job.PreVote)
@@ -260,7 +260,7 @@ func readRequest(method string, args reflect.Value) tape.Message {
 	case strings.Contains(name, "snap") && m.Index >= 0:
 		m.RPC = tape.InstallSnapshot
 	case l[job.OK] != nil: // an answer that travels as a request
-	case vote && plainVote(pointee(args.Type()), pre.IsValid() || isMapped(job.VoteGranted)):
+	case vote && isPlainVote(pointee(args.Type()), pre.IsValid() || isMapped(job.VoteGranted)):
 		m.RPC = tape.RequestVote
 	case vote:
 		warn(job.NotJudged, fmt.Sprintf("checks of votes, because %s has more fields than in Figure 2, and one could mark a pre-vote. If none does, name the result of the reply: --field voteGranted=NAME",
@@ -276,9 +276,9 @@ func readRequest(method string, args reflect.Value) tape.Message {
 	return m
 }
 
-// plainVote reports whether a vote request has at most the four fields of Figure 2, and a flag
+// isPlainVote reports whether a vote request has at most the four fields of Figure 2, and a flag
 // for pre-votes. Another field could mark a vote that does not bind the voter.
-func plainVote(t reflect.Type, flagged bool) bool { return flagged || t.NumField() <= 4 }
+func isPlainVote(t reflect.Type, flagged bool) bool { return flagged || t.NumField() <= 4 }
 
 func readEntries(m *tape.Message, entries reflect.Value) {
 	if !entries.IsValid() || entries.Len() == 0 {
@@ -286,7 +286,7 @@ func readEntries(m *tape.Message, entries reflect.Value) {
 	}
 	l := layoutOf(pointee(entries.Type().Elem()))
 	for i := range entries.Len() {
-		term := l.number(entries.Index(i), job.EntryTerm)
+		term := l.readInt(entries.Index(i), job.EntryTerm)
 		if n := len(m.Terms); n == 0 || m.Terms[n-2] != term {
 			m.Terms = append(m.Terms, term, 0)
 		}
@@ -297,9 +297,9 @@ func readEntries(m *tape.Message, entries reflect.Value) {
 
 func (l *layout) entry(v reflect.Value) tape.Entry {
 	if l[job.Command] == nil {
-		return tape.Entry{Term: l.number(v, job.EntryTerm), Command: "?"}
+		return tape.Entry{Term: l.readInt(v, job.EntryTerm), Command: "?"}
 	}
-	return tape.Entry{Term: l.number(v, job.EntryTerm), Command: commandText(l.get(v, job.Command))}
+	return tape.Entry{Term: l.readInt(v, job.EntryTerm), Command: commandText(l.get(v, job.Command))}
 }
 
 // applyMsg is an ApplyMsg of any version of the course.
@@ -315,11 +315,11 @@ func readApply(v reflect.Value) applyMsg {
 	is := func(name string) bool { f := field(name); return f.Kind() == reflect.Bool && f.Bool() }
 	switch {
 	case is("SnapshotValid") && field("Snapshot").Kind() == reflect.Slice:
-		return applyMsg{isSnapshot: true, index: number(field("SnapshotIndex")), term: number(field("SnapshotTerm")), snapshot: field("Snapshot").Bytes()}
+		return applyMsg{isSnapshot: true, index: readInt(field("SnapshotIndex")), term: readInt(field("SnapshotTerm")), snapshot: field("Snapshot").Bytes()}
 	case is("CommandValid"):
-		return applyMsg{isCommand: true, index: number(field("CommandIndex")), command: commandText(field("Command"))}
+		return applyMsg{isCommand: true, index: readInt(field("CommandIndex")), command: commandText(field("Command"))}
 	case !field("CommandValid").IsValid() && !is("UseSnapshot"): // before 2018
-		return applyMsg{isCommand: true, index: number(field("Index")), command: commandText(field("Command"))}
+		return applyMsg{isCommand: true, index: readInt(field("Index")), command: commandText(field("Command"))}
 	}
 	return applyMsg{}
 }

@@ -26,14 +26,14 @@ var (
 	groupOnTape int
 )
 
-// join returns the member number of a server, and makes room for it in current.
-func join(peers []*ClientEnd, id int) int {
+// joinGroup returns the member number of a server, and makes room for it in current.
+func joinGroup(peers []*ClientEnd, id int) int {
 	g := raftGroup{first: peers[0].address(), size: len(peers)}
-	if len(groups) == 0 && task.Sharded {
+	if len(groups) == 0 && thisJob.Sharded {
 		groupOnTape = tape.None // so that the tape also has the name of the first group
 	}
 	if !slices.Contains(groups, g) {
-		current = append(current, make([]*life, len(groups)*tape.MaxServers+g.size-len(current))...)
+		current = append(current, make([]*incarnation, len(groups)*tape.MaxServers+g.size-len(current))...)
 		groups = append(groups, g)
 	}
 	return slices.Index(groups, g)*tape.MaxServers + id

@@ -23,7 +23,7 @@ func Register(raft, persister any, constants map[string]any) {
 	makeRaft, makePersister = reflect.ValueOf(raft), reflect.ValueOf(persister)
 	for name, value := range constants {
 		role, _ := job.RoleOf(name)
-		if n := number(reflect.ValueOf(value)); n != tape.Unknown {
+		if n := readInt(reflect.ValueOf(value)); n != tape.Unknown {
 			if other, ok := roles[n]; ok && other != role {
 				role = tape.Unknown
 			}
@@ -35,83 +35,83 @@ func Register(raft, persister any, constants map[string]any) {
 // Enter assigns the calling goroutine to a Raft during a call of the service, such as Start.
 func Enter(raft any, method string) (leave func()) {
 	found, ok := byRaft.Load(raft)
-	if !ok || racing && running() == found {
+	if !ok || raceDetectorOn && currentServer() == found {
 		return func() {}
 	}
-	l := found.(*life)
+	l := found.(*incarnation)
 	defer locked()()
-	if l.entered == 0 {
-		l.returned = now()
+	if l.serviceCalls == 0 {
+		l.lastProgress = now()
 	}
-	l.entered++
+	l.serviceCalls++
 	call := l.beginCall(method)
-	restore := l.enter()
+	restore := l.adoptGoroutine()
 	return func() {
 		restore()
 		defer locked()()
-		l.entered, l.returned = l.entered-1, now()
+		l.serviceCalls, l.lastProgress = l.serviceCalls-1, now()
 		l.endCall(call)
 	}
 }
 
 // Writes precedes an assignment to a field.
 func Writes(f job.Field) {
-	if l := running(); l != nil && !racing {
-		l.writes(f, caller(0))
+	if l := currentServer(); l != nil && !raceDetectorOn {
+		l.noteWrite(f, caller(0))
 	}
 }
 
 // Assigns precedes an assignment to any field, which may have a mapping.
 func Assigns(name string) {
-	for _, m := range task.Fields {
+	for _, m := range thisJob.Fields {
 		tracked := m.Field() < job.Tracked && m.Meaning != "entries"
-		if l := running(); tracked && l != nil && !racing && slices.Contains(m.Path(), name) {
-			l.writes(m.Field(), caller(0))
+		if l := currentServer(); tracked && l != nil && !raceDetectorOn && slices.Contains(m.Path(), name) {
+			l.noteWrite(m.Field(), caller(0))
 		}
 	}
 }
 
-func (l *life) writes(f job.Field, at site) {
+func (l *incarnation) noteWrite(f job.Field, at site) {
 	defer locked()()
-	l.wrote[f] = at
-	if f == job.Log && !l.reader.rewritten {
-		l.reader.rewritten, l.firstLogWrite = true, at
+	l.writeSites[f] = at
+	if f == job.Log && !l.reader.logAssigned {
+		l.reader.logAssigned, l.firstLogWrite = true, at
 	}
-	l.touched.Store(true)
-	wake()
+	l.mayHaveChanged.Store(true)
+	wakeScheduler()
 }
 
 // Offer returns the function through which a value passes before it is sent on ch. The channel
 // itself stays in place, because a relay would hide deadlocks.
 func Offer[T any](ch chan<- T) func(T) T {
-	l := running()
+	l := currentServer()
 	if l == nil || reflect.ValueOf(ch).UnsafePointer() != l.applyCh {
 		return func(v T) T { return v }
 	}
 	at := caller(0)
 	return func(v T) T {
-		l.stall(at, job.ApplySend)
+		l.maybeStall(at, job.ApplySend)
 		m := readApply(reflect.ValueOf(v))
 		defer locked()()
 		l.applySite = at
-		serviceReceives := task.Course || task.Service // otherwise our driver receives and records it
+		serviceReceives := thisJob.Course || thisJob.Service // otherwise our driver receives and records it
 		if serviceReceives && m.isCommand {
-			l.offered, highestApplied = m.index, max(highestApplied, m.index)
-			l.record(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command})
-		} else if task.Service && m.isSnapshot && m.index > 0 {
-			l.record(snapshotRemark(l.member, m.snapshot))
-			l.record(tape.Event{Kind: tape.Restore, N: m.index})
+			l.lastSentIndex, highestApplied = m.index, max(highestApplied, m.index)
+			l.recordOnApplyCh(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command})
+		} else if thisJob.Service && m.isSnapshot && m.index > 0 {
+			l.recordOnApplyCh(snapshotRemark(l.globalID, m.snapshot))
+			l.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: m.index})
 		}
 		return v
 	}
 }
 
-// record records an event on the applyCh. The caller holds mu.
-func (l *life) record(e tape.Event) {
-	e.Server, e.Site = l.member, l.applySite.String()
-	l.touched.Store(true)
-	soon(func() {
-		if l.visible() {
+// recordOnApplyCh records an event on the applyCh. The caller holds mu.
+func (l *incarnation) recordOnApplyCh(e tape.Event) {
+	e.Server, e.Site = l.globalID, l.applySite.String()
+	l.mayHaveChanged.Store(true)
+	afterStep(func() {
+		if l.isRecorded() {
 			emit(e)
 		}
 	})
@@ -121,8 +121,8 @@ func (l *life) record(e tape.Event) {
 // time, but would stop virtual time. So it sleeps after many turns at one instant, and then after
 // fewer and fewer.
 type Loop struct {
-	turns, allowed int
-	at             time.Duration
+	iterations, allowed int
+	at                  time.Duration
 }
 
 // Turn is called after each iteration.
@@ -131,8 +131,8 @@ func (p *Loop) Turn() {
 	if t := now(); t != p.at || p.allowed == 0 {
 		*p = Loop{at: t, allowed: most}
 	}
-	p.turns++
-	if p.turns < p.allowed || !started.Load() {
+	p.iterations++
+	if p.iterations < p.allowed || !started.Load() {
 		return
 	}
 	if p.allowed == fewest+1 {
@@ -169,15 +169,15 @@ func DistinctNow() time.Time {
 // relies on time.Since(start) > d afterwards.
 func Sleep(d time.Duration) {
 	time.Sleep(max(d, 50*time.Microsecond) + time.Microsecond)
-	running().gate(false)
+	currentServer().blockIfPausedOrCrashed(false)
 }
 
 // AfterFunc replaces time.AfterFunc, whose goroutine would belong to no server.
 func AfterFunc(d time.Duration, f func()) *time.Timer {
-	l := running()
+	l := currentServer()
 	return time.AfterFunc(d, func() {
-		l.enter()
-		l.gate(false)
+		l.adoptGoroutine()
+		l.blockIfPausedOrCrashed(false)
 		f()
 	})
 }
@@ -186,7 +186,7 @@ func AfterFunc(d time.Duration, f func()) *time.Timer {
 func GOMAXPROCS(int) int { return 1 }
 
 // Random replaces the Reader of crypto/rand.
-var Random io.Reader = random{rand.New(rand.NewSource(int64(mix(task.Seed))))}
+var Random io.Reader = random{rand.New(rand.NewSource(int64(splitMix(thisJob.Seed))))}
 
 type random struct{ source *rand.Rand }
 

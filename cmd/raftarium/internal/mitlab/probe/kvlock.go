@@ -20,10 +20,10 @@ func RegisterLock(f any) { makeLock = reflect.ValueOf(f) }
 
 // kvLock is a Lock of the student. Those with one name exclude each other. It is guarded by mu.
 type kvLock struct {
-	id    int
-	name  string
-	holds bool
-	used  time.Duration // when it last began or ceased to hold
+	id         int
+	name       string
+	held       bool
+	lastChange time.Duration // when it last began or ceased to hold
 }
 
 // lockCall is a call of MakeLock, Acquire or Release. It is guarded by mu.
@@ -47,7 +47,7 @@ func LockMakeLock(_ any, name string) func(...any) {
 	k := &kvLock{id: len(kvLocks), name: name}
 	kvLocks = append(kvLocks, k)
 	mu.Unlock()
-	done := k.call(job.MakeLock)
+	done := k.beginCall(job.MakeLock)
 	return func(results ...any) {
 		done()
 		defer locked()()
@@ -56,49 +56,49 @@ func LockMakeLock(_ any, name string) func(...any) {
 }
 
 // LockAcquire is called before Acquire, and the returned function after it.
-func LockAcquire(object any) func(...any) { return lockOf(object).call(job.AcquireLock) }
+func LockAcquire(object any) func(...any) { return lockOf(object).beginCall(job.AcquireLock) }
 
 // LockRelease is like LockAcquire.
-func LockRelease(object any) func(...any) { return lockOf(object).call(job.ReleaseLock) }
+func LockRelease(object any) func(...any) { return lockOf(object).beginCall(job.ReleaseLock) }
 
 func lockOf(object any) *kvLock { defer locked()(); return byObject[object] }
 
-func (k *kvLock) acquired() bool { defer locked()(); return k.holds }
+func (k *kvLock) acquired() bool { defer locked()(); return k.held }
 
 func (k *kvLock) record(step string) {
 	emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: k.id, Text: job.LockRemark + step + " " + k.name})
 }
 
-func (k *kvLock) call(method string) func(...any) {
+func (k *kvLock) beginCall(method string) func(...any) {
 	defer locked()()
-	if k == nil || acting().lock != nil || !oneHistory() {
+	if k == nil || currentOwner().lockCall != nil || !oneServiceRuns() {
 		return ignoreResults // the call is a part of another one
 	}
 	c := &lockCall{kvLock: k, method: method, began: now()}
 	lockCalls = append(lockCalls, c)
 	if method == job.ReleaseLock {
-		k.holds, k.used = false, now()
+		k.held, k.lastChange = false, now()
 	}
 	k.record(method)
-	leave := (&actor{lock: c}).enter()
+	leave := (&goroutineOwner{lockCall: c}).adoptGoroutine()
 	return func(...any) {
 		leave()
 		defer locked()()
 		lockCalls = slices.DeleteFunc(lockCalls, func(other *lockCall) bool { return other == c })
 		if method == job.AcquireLock {
-			k.holds, k.used = true, now()
+			k.held, k.lastChange = true, now()
 		}
-		if oneHistory() {
+		if oneServiceRuns() {
 			k.record(job.LockReturns)
 		}
 	}
 }
 
-// adopt makes the next operation a part of the call, which may be nil. The caller holds mu.
-func (c *lockCall) adopt(op *operation) {
+// addOperation makes the next operation a part of the call, which may be nil. The caller holds mu.
+func (c *lockCall) addOperation(op *operation) {
 	if slices.Contains(lockCalls, c) {
 		c.operations++
-		op.lock = c
+		op.lockCall = c
 		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: c.id, Text: job.LockRemark + job.LockOperation + " " + lockSite()})
 	}
 }
@@ -109,7 +109,7 @@ func lockSite() string {
 	var calls [16]uintptr
 	n := runtime.Callers(2, calls[:])
 	outsideLock := func(f job.Frame) bool { return path.Base(path.Dir(f.File)) != "lock" }
-	return task.Tree.Site(slices.DeleteFunc(frames(calls[:n]), outsideLock), 1).String()
+	return thisJob.Tree.Site(slices.DeleteFunc(frames(calls[:n]), outsideLock), 1).String()
 }
 
 // backoff returns the additional latency of a request. Many locks poll without a pause.
@@ -120,17 +120,17 @@ func (c *lockCall) backoff() time.Duration {
 	return time.Duration(min(c.operations/4, 100)) * time.Millisecond
 }
 
-// patrolLocks reports a call that does not return although its lock has long had no holder. The
+// checkLockCallsForHangs reports a call that does not return although its lock has long had no holder. The
 // caller holds mu.
-func patrolLocks() {
+func checkLockCallsForHangs() {
 	for _, c := range lockCalls {
 		if now()-max(c.began, lastFault) <= stuckAfter || slices.ContainsFunc(kvLocks, func(k *kvLock) bool {
-			return k.name == c.name && (k.holds || now()-k.used <= stuckAfter)
+			return k.name == c.name && (k.held || now()-k.lastChange <= stuckAfter)
 		}) {
 			continue
 		}
 		c.record(job.LockHangs)
-		fail(tape.None, job.Finding{Rule: job.Progress, Lines: goroutines(false, tape.None),
+		failNow(tape.None, job.Finding{Rule: job.Progress, Lines: listGoroutines(false, tape.None),
 			Text: fmt.Sprintf("%s(%s) has not returned for %v, although no client holds the lock.", c.method, job.Quote(c.name), stuckAfter)})
 	}
 }
@@ -139,14 +139,14 @@ func patrolLocks() {
 const holdTime = 10 * time.Millisecond
 
 // useLock lets a user acquire or release the lock, unless it has already done so.
-func (u *user) useLock(acquire bool) {
+func (u *testClient) useLock(acquire bool) {
 	u.enqueue(func() {
-		set := func(holds bool) { defer locked()(); u.holds = holds }
+		set := func(holds bool) { defer locked()(); u.holdsLock = holds }
 		if !u.lock.IsValid() {
-			u.lock = callWith(job.MakeLock, makeLock, u.object.Interface(), job.LockName)[0]
+			u.lock = callWith(job.MakeLock, makeLock, u.studentClerk.Interface(), job.LockName)[0]
 		}
 		switch {
-		case acquire == u.holds:
+		case acquire == u.holdsLock:
 		case acquire:
 			callWith(job.AcquireLock, u.lock.MethodByName(job.AcquireLock))
 			if k := lockOf(u.lock.Interface()); k == nil || !k.acquired() {

@@ -11,11 +11,11 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// need describes a field that the checks read.
-type need struct {
-	meaning string // its name for --field
-	field   job.Field
-	shape   string // the types that the probe can read
+// neededField describes a field that the checks read.
+type neededField struct {
+	meaning       string // its name for --field
+	field         job.Field
+	readableTypes string // the types that the probe can read
 	// hints are usual parts of its name. A field with more of them is a better guess.
 	hints []string
 }
@@ -26,33 +26,33 @@ const (
 )
 
 var (
-	needTerm         = need{"currentTerm", job.Term, anInteger, []string{"term|epoch", "cur"}}
-	needVote         = need{"votedFor", job.Vote, anInteger, []string{"vote|cho", "for|cand"}}
-	needRole         = need{"role", job.Role, "a string, or an integer with constants like Leader", []string{"role|stat|mode"}}
-	needCommit       = need{"commitIndex", job.Commit, anInteger, []string{"commit|cmt", "ind|idx"}}
-	needLog          = need{"log", job.Log, aLog, []string{"log|entr"}}
-	needBase         = need{"lastIncludedIndex", job.Base, anInteger, []string{"snap|includ", "off|base|first|start|compact|trim|cut", "ind|idx|off|base"}}
-	needEntryTerm    = need{"entryTerm", job.EntryTerm, anInteger, []string{"term|epoch"}}
-	needMessageTerm  = need{"term", job.MessageTerm, anInteger, []string{"term|epoch"}}
-	needEntries      = need{"entries", job.Log, aLog, []string{"log|entr"}}
-	needPrevLogIndex = need{"prevLogIndex", job.MessageIndex, anInteger, []string{"pre|last|before", "ind|idx"}}
-	needLeaderCommit = need{"leaderCommit", job.MessageCommit, anInteger, []string{"commit|cmt"}}
+	needTerm         = neededField{"currentTerm", job.Term, anInteger, []string{"term|epoch", "cur"}}
+	needVote         = neededField{"votedFor", job.Vote, anInteger, []string{"vote|cho", "for|cand"}}
+	needRole         = neededField{"role", job.Role, "a string, or an integer with constants like Leader", []string{"role|stat|mode"}}
+	needCommit       = neededField{"commitIndex", job.Commit, anInteger, []string{"commit|cmt", "ind|idx"}}
+	needLog          = neededField{"log", job.Log, aLog, []string{"log|entr"}}
+	needBase         = neededField{"lastIncludedIndex", job.Base, anInteger, []string{"snap|includ", "off|base|first|start|compact|trim|cut", "ind|idx|off|base"}}
+	needEntryTerm    = neededField{"entryTerm", job.EntryTerm, anInteger, []string{"term|epoch"}}
+	needMessageTerm  = neededField{"term", job.MessageTerm, anInteger, []string{"term|epoch"}}
+	needEntries      = neededField{"entries", job.Log, aLog, []string{"log|entr"}}
+	needPrevLogIndex = neededField{"prevLogIndex", job.MessageIndex, anInteger, []string{"pre|last|before", "ind|idx"}}
+	needLeaderCommit = neededField{"leaderCommit", job.MessageCommit, anInteger, []string{"commit|cmt"}}
 )
 
-type lack struct {
+type missingField struct {
 	in      reflect.Type
 	meaning string
 }
 
-var reportedLacks = map[lack]bool{} // guarded by mu
+var reportedLacks = map[missingField]bool{} // guarded by mu
 
 // require reports whether a struct has a field. If not, it warns and says how to map the field. The
 // caller holds mu.
-func require(t reflect.Type, n need) bool {
+func require(t reflect.Type, n neededField) bool {
 	if layoutOf(t)[n.field] != nil {
 		return true
 	}
-	if key := (lack{t, n.meaning}); !reportedLacks[key] && t.Kind() == reflect.Struct {
+	if key := (missingField{t, n.meaning}); !reportedLacks[key] && t.Kind() == reflect.Struct {
 		reportedLacks[key] = true
 		text, candidates := n.advice(t)
 		warn(job.NotJudged, text, candidates...)
@@ -62,7 +62,7 @@ func require(t reflect.Type, n need) bool {
 
 // requireState warns of the fields that a Raft lacks. It needs lastIncludedIndex only after a snapshot.
 func requireState(raft reflect.Type) {
-	for _, n := range []need{needTerm, needVote, needRole, needCommit, needLog} {
+	for _, n := range []neededField{needTerm, needVote, needRole, needCommit, needLog} {
 		require(raft, n)
 	}
 }
@@ -71,7 +71,7 @@ func requireState(raft reflect.Type) {
 const mostCandidates = 5
 
 // advice names a field that t lacks, and the fields that could be meant. It also returns these as mappings.
-func (n need) advice(t reflect.Type) (text string, candidates []string) {
+func (n neededField) advice(t reflect.Type) (text string, candidates []string) {
 	fields := unusedFields(t, n.field)
 	text = fmt.Sprintf("checks that need %s, because ", n.meaning)
 
@@ -94,9 +94,9 @@ func (n need) advice(t reflect.Type) (text string, candidates []string) {
 		if entry := entryType(f.typ); n.field == job.Log && entry != nil {
 			return needEntryTerm.advice(entry)
 		}
-		return text + fmt.Sprintf("%s.%s has the type %s.\n  lab can read only %s, so --field does not help.", t.Name(), f.path, f.typ, n.shape), nil
+		return text + fmt.Sprintf("%s.%s has the type %s.\n  lab can read only %s, so --field does not help.", t.Name(), f.path, f.typ, n.readableTypes), nil
 	}
-	return text + fmt.Sprintf("%s has no field that could fit.\n  lab can read only %s, so --field does not help.", t.Name(), n.shape), nil
+	return text + fmt.Sprintf("%s has no field that could fit.\n  lab can read only %s, so --field does not help.", t.Name(), n.readableTypes), nil
 }
 
 // entryType returns the element of a slice of structs, or nil for another type.
@@ -108,7 +108,7 @@ func entryType(t reflect.Type) reflect.Type {
 }
 
 // candidates returns the paths of the fields whose type fits, with the best guess first.
-func (n need) candidates(fields []namedField) (paths []string) {
+func (n neededField) candidates(fields []namedField) (paths []string) {
 	fields = slices.DeleteFunc(slices.Clone(fields), func(f namedField) bool { return !n.accepts(f.typ) })
 	slices.SortStableFunc(fields, func(a, b namedField) int { return cmp.Compare(n.score(b), n.score(a)) })
 	for _, f := range fields {
@@ -117,14 +117,14 @@ func (n need) candidates(fields []namedField) (paths []string) {
 	return paths
 }
 
-func (n need) accepts(t reflect.Type) bool {
+func (n neededField) accepts(t reflect.Type) bool {
 	if n.field == job.Role && t.Kind() != reflect.String && len(roles) == 0 {
 		return false // without constants, a number names no role
 	}
-	return fits(n.field, t) && t.PkgPath() != "time"
+	return typeFits(n.field, t) && t.PkgPath() != "time"
 }
 
-func (n need) score(f namedField) (score int) {
+func (n neededField) score(f namedField) (score int) {
 	for _, hint := range n.hints {
 		if regexp.MustCompile("(?i)" + hint).MatchString(f.path) {
 			score++
@@ -144,9 +144,9 @@ func (f namedField) name() string { return f.path[strings.LastIndexByte(f.path, 
 // skeletonFields are the numbers that the course gives every Raft.
 var skeletonFields = []string{"me", "dead"}
 
-// siblings returns the paths of the fields that belong to the same kind of struct as f: a server, an
+// fieldsOfSameKind returns the paths of the fields that belong to the same kind of struct as f: a server, an
 // entry or a message. A layout also has guesses for the other kinds.
-func (l *layout) siblings(f job.Field) [][]int {
+func (l *layout) fieldsOfSameKind(f job.Field) [][]int {
 	switch {
 	case f < job.EntryTerm:
 		return l[:job.EntryTerm]
@@ -160,7 +160,7 @@ func (l *layout) siblings(f job.Field) [][]int {
 // structs within it. wanted is the field that the struct lacks.
 func unusedFields(t reflect.Type, wanted job.Field) (list []namedField) {
 	const deepest = 3 // as in find
-	known := layoutOf(t).siblings(wanted)
+	known := layoutOf(t).fieldsOfSameKind(wanted)
 	var add func(outer reflect.Type, prefix string, index []int)
 	add = func(outer reflect.Type, prefix string, index []int) {
 		for sf := range outer.Fields() {

@@ -32,7 +32,7 @@ func TestAdviceNamesTheMissingFieldAndWhatCouldFit(t *testing.T) {
 
 	for _, c := range []struct {
 		value any
-		need  need
+		need  neededField
 		want  string
 	}{
 		{raft, needBase, "These could fit: snapshotInd, snapshotTerm, votes. [lastIncludedIndex=snapshotInd lastIncludedIndex=snapshotTerm lastIncludedIndex=votes]"},

@@ -13,7 +13,7 @@ const (
 )
 
 const (
-	hop          = 300 * time.Microsecond // a message takes one to two hops
+	baseLatency  = 300 * time.Microsecond // a message takes one to two hops
 	shortTimeout = 100 * time.Millisecond
 )
 
@@ -23,38 +23,38 @@ type Network struct {
 	servers map[any]*Server
 	closed  bool
 
-	loss    int           // of a million messages
-	late    int           // of a hundred replies
-	delay   time.Duration // greatest additional latency
-	timeout time.Duration // longest wait of a call that reaches no server
-	hold    hold
+	lossPerMillion int           // of a million messages
+	latePercent    int           // of a hundred replies
+	maxDelay       time.Duration // greatest additional latency
+	timeout        time.Duration // longest wait of a call that reaches no server
+	replyHold      replyHold
 
-	calls int
-	bytes int64
-	made  uint64 // number of ends
+	calls    int
+	bytes    int64
+	endsMade uint64 // number of ends
 	// promised, if set, is called for each granted vote and each successful append.
-	promised func(c *call, reply reflect.Type)
+	onAcceptedRequest func(c *call, reply reflect.Type)
 }
 
 // ClientEnd is the connection of a client or a peer to one server.
 type ClientEnd struct {
-	net     *Network
-	server  any
-	enabled bool
-	rng            // each end has its own sequence
-	owner   *life  // nil for a client
-	clerk   *clerk // of a client, if it is known
-	peer    int
+	net        *Network
+	serverName any
+	enabled    bool
+	rng                     // each end has its own sequence
+	sender     *incarnation // nil for a client
+	clerk      *clerk       // of a client, if it is known
+	receiverID int
 }
 
-func (e *ClientEnd) address() address { return address{e.net, e.server} }
+func (e *ClientEnd) address() address { return address{e.net, e.serverName} }
 
-// target returns the server that a message reaches now, or nil.
-func (e *ClientEnd) target() *Server {
-	if !e.enabled || e.net.closed || e.owner != nil && e.owner.dead.Load() || e.clerk != nil && e.clerk.cut>>e.peer&1 == 1 {
+// reachableServer returns the server that a message reaches now, or nil.
+func (e *ClientEnd) reachableServer() *Server {
+	if !e.enabled || e.net.closed || e.sender != nil && e.sender.crashed.Load() || e.clerk != nil && e.clerk.unreachable>>e.receiverID&1 == 1 {
 		return nil
 	}
-	return e.net.servers[e.server]
+	return e.net.servers[e.serverName]
 }
 
 // MakeNetwork returns a reliable network.
@@ -77,22 +77,22 @@ func (n *Network) Cleanup() {
 // Reliable switches loss and delays off or on.
 func (n *Network) Reliable(yes bool) {
 	defer locked()()
-	n.loss = 0
-	n.delay = 0
+	n.lossPerMillion = 0
+	n.maxDelay = 0
 	if !yes {
-		n.loss, n.delay = 1e5, SHORTDELAY*time.Millisecond
+		n.lossPerMillion, n.maxDelay = 1e5, SHORTDELAY*time.Millisecond
 	}
 }
 
 // IsReliable returns the setting of Reliable.
-func (n *Network) IsReliable() bool { defer locked()(); return n.loss == 0 }
+func (n *Network) IsReliable() bool { defer locked()(); return n.lossPerMillion == 0 }
 
 // LongReordering lets two thirds of the replies arrive late.
 func (n *Network) LongReordering(yes bool) {
 	defer locked()()
-	n.late = 0
+	n.latePercent = 0
 	if yes {
-		n.late = 67
+		n.latePercent = 67
 	}
 }
 
@@ -111,8 +111,8 @@ func (n *Network) IsLongDelays() bool { defer locked()(); return n.timeout > sho
 // MakeEnd returns a disabled end without a server.
 func (n *Network) MakeEnd(name any) *ClientEnd {
 	defer locked()()
-	n.made++
-	n.ends[name] = &ClientEnd{net: n, rng: rng(mix(mix(task.Seed) + n.made))}
+	n.endsMade++
+	n.ends[name] = &ClientEnd{net: n, rng: rng(splitMix(splitMix(thisJob.Seed) + n.endsMade))}
 	return n.ends[name]
 }
 
@@ -130,7 +130,7 @@ func (n *Network) DeleteEnd(name any) {
 func (n *Network) Connect(end, server any) {
 	defer locked()()
 	if e := n.ends[end]; e != nil {
-		e.server = server
+		e.serverName = server
 	}
 }
 
@@ -139,7 +139,7 @@ func (n *Network) Enable(end any, yes bool) {
 	defer locked()()
 	if e := n.ends[end]; e != nil {
 		e.enabled, relinked = yes, true
-		wake()
+		wakeScheduler()
 	}
 }
 
@@ -147,7 +147,7 @@ func (n *Network) Enable(end any, yes bool) {
 func (n *Network) AddServer(name any, s *Server) {
 	defer locked()()
 	n.servers[name] = s
-	if task.Single {
+	if thisJob.Single {
 		bootSingle(address{n, name})
 	}
 }

@@ -17,22 +17,22 @@ type (
 		GetState() (int, bool)
 		Start(any) (int, int, bool)
 	}
-	snapshotter interface{ Snapshot(int, []byte) }
-	installer   interface {
+	snapshotter          interface{ Snapshot(int, []byte) }
+	conditionalInstaller interface {
 		CondInstallSnapshot(term, index int, snapshot []byte) bool
 	}
 )
 
 // node is a Raft with the service of our tests, or with the student's.
 type node struct {
-	*life
-	raft    labRaft
-	objects []any // with the RPC handlers
+	*incarnation
+	raft       labRaft
+	rpcObjects []any // with the RPC handlers
 	// These fields are guarded by mu.
-	applied int
-	newest  int // the highest applied command: commands are increasing numbers
-	// wrapped means that the service could not read the saved snapshot, and does not know its index.
-	wrapped bool
+	applied       int
+	newestCommand int // the highest applied command: commands are increasing numbers
+	// unreadableSnapshot means that the service could not read the saved snapshot, and does not know its index.
+	unreadableSnapshot bool
 }
 
 // snapshotEvery is the number of entries between snapshots.
@@ -57,11 +57,11 @@ func decodeSnapshot(b []byte) (index, newest int, ok bool) {
 	return index, newest, ok
 }
 
-// returns calls a function of the student's Raft, and reports a deadlock if it does not return.
-func returns(server int, name string, f func()) {
+// callOrReportDeadlock calls a function of the student's Raft, and reports a deadlock if it does not return.
+func callOrReportDeadlock(server int, name string, f func()) {
 	t := time.AfterFunc(stuckAfter, func() {
 		mu.Lock()
-		deadlock(server, name)
+		failWithDeadlock(server, name)
 	})
 	f()
 	t.Stop()
@@ -70,9 +70,9 @@ func returns(server int, name string, f func()) {
 func startNode(id int, peers []*ClientEnd, disk reflect.Value) *node {
 	n := new(node)
 	var saved []byte
-	if d, ok := disk.Interface().(interface{ ReadSnapshot() []byte }); ok && task.Snapshots {
+	if d, ok := disk.Interface().(interface{ ReadSnapshot() []byte }); ok && thisJob.Snapshots {
 		saved = d.ReadSnapshot()
-		n.wrapped = len(saved) > 0 // until restore
+		n.unreadableSnapshot = len(saved) > 0 // until restore
 	}
 	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, makeRaft.Type().In(3).Elem()), 0)
 	made := make(chan struct{})
@@ -94,26 +94,26 @@ func startNode(id int, peers []*ClientEnd, disk reflect.Value) *node {
 			n.apply(readApply(v))
 		}
 	}()
-	returns(id, "Make", func() {
+	callOrReportDeadlock(id, "Make", func() {
 		n.raft, _ = makeRaft.Call([]reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(id), disk, applyCh})[0].Interface().(labRaft)
 	})
 	if n.raft == nil {
-		abort(job.Finding{Rule: job.Unsupported, Text: "The result of Make needs the methods GetState() (int, bool) and Start(any) (int, int, bool)."})
+		failAfterStep(job.Finding{Rule: job.Unsupported, Text: "The result of Make needs the methods GetState() (int, bool) and Start(any) (int, int, bool)."})
 	}
-	n.life, n.objects = peers[id].owner, []any{n.raft}
+	n.incarnation, n.rpcObjects = peers[id].sender, []any{n.raft}
 	close(made)
 	return n
 }
 
 func (n *node) restore(index, newest int) {
 	defer locked()()
-	n.applied, n.newest, n.wrapped = index, newest, false
-	n.record(tape.Event{Kind: tape.Restore, N: index})
+	n.applied, n.newestCommand, n.unreadableSnapshot = index, newest, false
+	n.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: index})
 }
 
 func (n *node) apply(m applyMsg) {
 	switch {
-	case n.dead.Load():
+	case n.crashed.Load():
 	case m.isSnapshot:
 		n.install(m)
 	case m.isCommand:
@@ -125,7 +125,7 @@ func (n *node) install(m applyMsg) {
 	if m.index <= 0 && len(m.snapshot) == 0 {
 		return
 	}
-	if r, ok := n.raft.(installer); ok && !r.CondInstallSnapshot(m.term, m.index, m.snapshot) || n.dead.Load() {
+	if r, ok := n.raft.(conditionalInstaller); ok && !r.CondInstallSnapshot(m.term, m.index, m.snapshot) || n.crashed.Load() {
 		return
 	}
 	index, newest, ok := decodeSnapshot(m.snapshot)
@@ -140,8 +140,8 @@ func (n *node) install(m applyMsg) {
 	mu.Lock()
 	at := n.applySite
 	mu.Unlock()
-	n.enter()
-	abort(job.Finding{
+	n.adoptGoroutine()
+	failAfterStep(job.Finding{
 		Rule: "state machine safety", Section: "§7", Lines: sentOnApplyCh(at), NamesServer: true,
 		Text: fmt.Sprintf("%s applies a snapshot with SnapshotIndex %d, but %s.", job.Name(n.id), m.index, content),
 	})
@@ -156,41 +156,41 @@ func (n *node) execute(m applyMsg) {
 	var command int
 	_, err := fmt.Sscan(m.command, &command)
 	mu.Lock()
-	if n.wrapped && m.index > 1 {
+	if n.unreadableSnapshot && m.index > 1 {
 		warn(job.NotJudged, "the apply order at a restart, because the Persister has the snapshot in an encoding of your own, and our service cannot read its index. The course's newer testers also need the unchanged bytes.")
 		n.applied = m.index - 1
-		n.record(tape.Event{Kind: tape.Restore, N: n.applied})
+		n.recordOnApplyCh(tape.Event{Kind: tape.Restore, N: n.applied})
 	}
-	n.wrapped = false
-	n.record(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command})
+	n.unreadableSnapshot = false
+	n.recordOnApplyCh(tape.Event{Kind: tape.Apply, N: m.index, Text: m.command})
 	next := m.index == n.applied+1
 	if next {
 		n.applied++
 	}
 	if next && err == nil && command <= lastCommand { // others are the Raft's own no-ops
-		n.newest = max(n.newest, command)
+		n.newestCommand = max(n.newestCommand, command)
 	}
-	newest, at := n.newest, n.applySite
+	newest, at := n.newestCommand, n.applySite
 	r, known := startResults[command]
 	delete(startResults, command) // the judge compares the other servers with this one
 	mu.Unlock()
 	if known && r.index != m.index {
-		n.enter()
-		abort(job.Finding{Rule: job.Contract, Lines: sentOnApplyCh(at), NamesServer: true, Text: fmt.Sprintf(
+		n.adoptGoroutine()
+		failAfterStep(job.Finding{Rule: job.Contract, Lines: sentOnApplyCh(at), NamesServer: true, Text: fmt.Sprintf(
 			"%s applies the command %d at index %d, but Start on %s has returned index %d for it.", job.Name(n.id), command, m.index, job.Name(r.server), r.index)})
 	}
-	if r, ok := n.raft.(snapshotter); ok && next && task.Snapshots && m.index%snapshotEvery == 0 {
+	if r, ok := n.raft.(snapshotter); ok && next && thisJob.Snapshots && m.index%snapshotEvery == 0 {
 		r.Snapshot(m.index, encodeSnapshot(m.index, newest))
 	}
 }
 
-// copyDisk returns a Persister with the same contents, which the crashed server cannot write to.
-func copyDisk(disk reflect.Value) reflect.Value {
+// copyPersister returns a Persister with the same contents, which the crashed server cannot write to.
+func copyPersister(disk reflect.Value) reflect.Value {
 	for _, name := range []string{"Copy", "Checkpoint"} {
 		if m := disk.MethodByName(name); m.IsValid() {
 			return m.Call(nil)[0]
 		}
 	}
-	abort(job.Finding{Rule: job.Unsupported, Text: "The Persister has no method Copy or Checkpoint. Restore the course's persister.go."})
+	failAfterStep(job.Finding{Rule: job.Unsupported, Text: "The Persister has no method Copy or Checkpoint. Restore the course's persister.go."})
 	return disk
 }

@@ -20,24 +20,24 @@ type openCall struct {
 }
 
 // beginCall records the start of a call. The caller holds mu.
-func (l *life) beginCall(name string) *openCall {
+func (l *incarnation) beginCall(name string) *openCall {
 	call := &openCall{name: name, since: now()}
-	l.calls = append(l.calls, call)
+	l.openCalls = append(l.openCalls, call)
 	return call
 }
 
 // endCall records the return of a call, which may be nil. The caller holds mu.
-func (l *life) endCall(call *openCall) {
-	if i := slices.Index(l.calls, call); i >= 0 {
-		l.calls = slices.Delete(l.calls, i, i+1)
+func (l *incarnation) endCall(call *openCall) {
+	if i := slices.Index(l.openCalls, call); i >= 0 {
+		l.openCalls = slices.Delete(l.openCalls, i, i+1)
 	}
 }
 
 // longCalls lists the calls that have not returned for long, with one line for each name. The caller holds mu.
-func (l *life) longCalls() (lines []job.Line) {
+func (l *incarnation) longCalls() (lines []job.Line) {
 	count := map[string]int{}
 	var oldest []*openCall
-	for _, call := range l.calls {
+	for _, call := range l.openCalls {
 		if now()-call.since < longCall {
 			break
 		}
@@ -59,8 +59,8 @@ func (l *life) longCalls() (lines []job.Line) {
 
 // blockedCalls lists the long calls of each running server, and the places of that server's goroutines.
 // stalled is a server whose goroutines are listed even without such a call, or nil. The caller holds mu.
-func blockedCalls(stalled *life) (lines []job.Line) {
-	servers := slices.DeleteFunc(slices.Clone(current), func(l *life) bool { return l == nil || l.paused.Load() != nil })
+func blockedCalls(stalled *incarnation) (lines []job.Line) {
+	servers := slices.DeleteFunc(slices.Clone(current), func(l *incarnation) bool { return l == nil || l.paused.Load() != nil })
 	if i := slices.Index(servers, stalled); i > 0 { // a report shows only the first lines
 		servers = slices.Insert(slices.Delete(servers, i, i+1), 0, stalled)
 	}
@@ -72,7 +72,7 @@ func blockedCalls(stalled *life) (lines []job.Line) {
 		}
 		lines = append(lines, calls...)
 		ofServer := func(head string) bool { return strings.Contains(head, l.label) }
-		for _, place := range goroutinesWith(false, ofServer) {
+		for _, place := range listGoroutinesWith(false, ofServer) {
 			place.Text += " on " + job.Name(l.id)
 			place.NamesServer = true
 			lines = append(lines, place)

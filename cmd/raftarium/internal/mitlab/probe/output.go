@@ -22,11 +22,11 @@ const maxOutput, maxLine = 16 << 20, 64 << 10
 var printed int
 
 func (output) Write(b []byte) (int, error) {
-	l := running()
+	l := currentServer()
 	defer locked()()
 	server := tape.None
-	if l.visible() {
-		server = l.member
+	if l.isRecorded() {
+		server = l.globalID
 	} else if l != nil {
 		return len(b), nil
 	}
@@ -53,7 +53,7 @@ func (output) Write(b []byte) (int, error) {
 func calledByStudent() bool {
 	var calls [16]uintptr
 	n := runtime.Callers(2, calls[:])
-	return len(task.Tree.Site(frames(calls[:n]), 1)) > 0
+	return len(thisJob.Tree.Site(frames(calls[:n]), 1)) > 0
 }
 
 // redirected is guarded by mu.

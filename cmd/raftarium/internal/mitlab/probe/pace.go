@@ -21,20 +21,20 @@ var (
 
 // Pace follows a call of Start.
 func Pace() {
-	if strings.Contains(task.Test, "Churn") && running() == nil {
+	if strings.Contains(thisJob.Test, "Churn") && currentServer() == nil {
 		time.Sleep(time.Duration(starts.Add(1)) * 6 * time.Microsecond)
 	}
 }
 
-// pace returns the additional latency of a request. It stays below the usual timeouts of clerks.
-func (c *call) pace() time.Duration {
+// paceLatency returns the additional latency of a request. It stays below the usual timeouts of clerks.
+func (c *call) paceLatency() time.Duration {
 	// A controller sends a few requests for each shard, one after the other, and the course gives it
 	// 2 s for all of them. So only the operations of clerks slow down.
-	fromController := task.Sharded && !c.ofOperation
-	if c.owner != nil || fromController || !task.Course || strings.Contains(task.Test, "Speed") {
+	fromController := thisJob.Sharded && !c.ofOperation
+	if c.sender != nil || fromController || !thisJob.Course || strings.Contains(thisJob.Test, "Speed") {
 		return 0
 	}
-	if task.Single { // its clients make thousands of requests in a second, and the tape has each value
+	if thisJob.Single { // its clients make thousands of requests in a second, and the tape has each value
 		return time.Duration(min(c.net.calls, 500)) * 10 * time.Microsecond
 	}
 	return time.Duration(min(highestApplied, 500)) * 100 * time.Microsecond
@@ -43,8 +43,8 @@ func (c *call) pace() time.Duration {
 // addedLatency returns the latency by which we slow a request down. In a test of the course, it
 // records each new maximum, because that test may miss a deadline. The caller holds mu.
 func (c *call) addedLatency() time.Duration {
-	added := c.pace() + c.try.backoff()
-	if ms := int(added.Milliseconds()); task.Course && ms > recordedLatency {
+	added := c.paceLatency() + c.try.backoff()
+	if ms := int(added.Milliseconds()); thisJob.Course && ms > recordedLatency {
 		recordedLatency = ms
 		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: ms, Text: job.LatencyRemark})
 	}

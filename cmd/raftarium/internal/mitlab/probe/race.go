@@ -2,6 +2,6 @@
 
 package probe
 
-// racing reports that the race detector is on. The probe then does not read the student's structs,
+// raceDetectorOn reports that the race detector is on. The probe then does not read the student's structs,
 // and avoids synchronization that would hide races.
-const racing = true
+const raceDetectorOn = true

@@ -2,4 +2,4 @@
 
 package probe
 
-const racing = false
+const raceDetectorOn = false

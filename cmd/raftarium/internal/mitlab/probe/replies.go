@@ -15,13 +15,13 @@ import (
 var resultMeanings = map[tape.RPC]string{tape.RequestVote: job.VoteGranted, tape.AppendEntries: job.Success}
 
 func isMapped(meaning string) bool {
-	return slices.ContainsFunc(task.Fields, func(m job.Mapping) bool { return m.Meaning == meaning })
+	return slices.ContainsFunc(thisJob.Fields, func(m job.Mapping) bool { return m.Meaning == meaning })
 }
 
 // readReply interprets a reply of l. If its result cannot be read, it becomes an RPC of the kind
 // Other, and the tape gets the values from which package judge may infer the result.
-func (l *life) readReply(rpc tape.RPC, request int, reply reflect.Value) tape.Message {
-	m := tape.Message{RPC: rpc, Request: request, Term: layoutOf(pointee(reply.Type())).number(reply, job.MessageTerm)}
+func (l *incarnation) readReply(rpc tape.RPC, request int, reply reflect.Value) tape.Message {
+	m := tape.Message{RPC: rpc, Request: request, Term: layoutOf(pointee(reply.Type())).readInt(reply, job.MessageTerm)}
 	meaning, known := resultMeanings[rpc], false
 	if m.OK, known = readResult(meaning, reply); known || meaning == "" {
 		return m
@@ -29,9 +29,9 @@ func (l *life) readReply(rpc tape.RPC, request int, reply reflect.Value) tape.Me
 	m.RPC = tape.Other
 	var names []string
 	for _, f := range scalars(reply) {
-		if !position.MatchString(f.Name) || f.Value == "true" || f.Value == "false" {
+		if !identifyingField.MatchString(f.Name) || f.Value == "true" || f.Value == "false" {
 			f.Meaning, names = meaning, append(names, f.Name)
-			emit(tape.Event{Kind: tape.Remark, Server: l.member, Text: job.ReplyRemark + f.String()})
+			emit(tape.Event{Kind: tape.Remark, Server: l.globalID, Text: job.ReplyRemark + f.String()})
 		}
 	}
 	text := fmt.Sprintf("checks that need %s, because %s has no such field.", meaning, pointee(reply.Type()).Name())
@@ -42,18 +42,18 @@ func (l *life) readReply(rpc tape.RPC, request int, reply reflect.Value) tape.Me
 	return m
 }
 
-// position matches the names of fields that identify a term, an entry or a server.
-var position = regexp.MustCompile(`(?i)(term|index|idx|len|length|id|server|peer|from)$`)
+// identifyingField matches the names of fields that identify a term, an entry or a server.
+var identifyingField = regexp.MustCompile(`(?i)(term|index|idx|len|length|id|server|peer|from)$`)
 
 // readResult returns voteGranted or success. Several mappings can name several values for yes.
 func readResult(meaning string, reply reflect.Value) (yes, known bool) {
-	for _, m := range task.Fields {
+	for _, m := range thisJob.Fields {
 		if m.Meaning != meaning {
 			continue
 		}
 		names := m.Path()
 		outer, name := names[:len(names)-1], names[len(names)-1]
-		path, t := nested(reply.Type(), outer)
+		path, t := nestedField(reply.Type(), outer)
 		if t == nil {
 			continue
 		}

@@ -25,12 +25,12 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// task is read before the student's packages are initialized.
-var task, tapeFile = open()
+// thisJob is read before the student's packages are initialized.
+var thisJob, tapeFile = openJob()
 
 // epoch is the start of the run. It depends on the seed, because programs seed their random
 // numbers with the time.
-var epoch = time.Date(2001, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(mix(task.Seed)%(1<<29)) * time.Second)
+var epoch = time.Date(2001, 1, 1, 0, 0, 0, 0, time.UTC).Add(time.Duration(splitMix(thisJob.Seed)%(1<<29)) * time.Second)
 
 var (
 	started atomic.Bool  // the bubble has reached the epoch
@@ -50,11 +50,11 @@ var (
 )
 
 type timer struct {
-	at time.Duration
-	do func()
+	at   time.Duration
+	fire func()
 }
 
-func open() (j job.Job, out *os.File) {
+func openJob() (j job.Job, out *os.File) {
 	in, err := os.Open(job.File)
 	if err != nil {
 		return j, nil // a unit test of this package
@@ -72,10 +72,10 @@ func open() (j job.Job, out *os.File) {
 func init() {
 	if tapeFile != nil {
 		//lint:ignore SA1019 the student's code uses the global source
-		rand.Seed(int64(task.Seed))
+		rand.Seed(int64(thisJob.Seed))
 		log.SetFlags(0)
 		log.SetOutput(Output)
-		go guard()
+		go runWatchdog()
 		go workInRealTime()
 	}
 }
@@ -102,19 +102,19 @@ func finish(failed bool) {
 	flush()
 	finished = true
 	// Nearly every service leaves a goroutine at its applyCh, which is harmless.
-	if !failed && killable && (task.Course || !task.Service) {
+	if !failed && killable && (thisJob.Course || !thisJob.Service) {
 		mu.Unlock()
-		time.Sleep(grace + 2*time.Second)
+		time.Sleep(killGracePeriod + 2*time.Second)
 		mu.Lock()
-		if lines := goroutines(false, tape.None); len(lines) > 0 && !slices.ContainsFunc(lives, func(l *life) bool { return !l.dead.Load() }) {
-			warn(job.Leak, fmt.Sprintf("These goroutines still exist %v after Kill.", grace), job.Texts(lines)...)
+		if lines := listGoroutines(false, tape.None); len(lines) > 0 && !slices.ContainsFunc(incarnations, func(l *incarnation) bool { return !l.crashed.Load() }) {
+			warn(job.Leak, fmt.Sprintf("These goroutines still exist %v after Kill.", killGracePeriod), job.Texts(lines)...)
 		}
 	}
 	quit()
 }
 
-// fail reports a failure and ends the process. The caller holds mu.
-func fail(server int, f job.Finding) {
+// failNow reports a failure and ends the process. The caller holds mu.
+func failNow(server int, f job.Finding) {
 	e, err := f.Encode(server)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -135,7 +135,7 @@ func warn(rule, text string, lines ...string) {
 }
 
 func quit() {
-	warnOfLocks()
+	warnOfLongHolds()
 	flush()
 	os.Exit(0)
 }
@@ -146,14 +146,14 @@ func emit(e tape.Event) {
 		return
 	}
 	e.At = time.Duration(clock.Load())
-	if !guarding {
+	if !watchdogStops {
 		e.At = now()
 	}
 	e.Server = selectGroup(e.Server)
 	unsaved = encoder.Append(unsaved, &e)
 	events++
 	if events == tape.MaxEvents/2 {
-		fail(tape.None, job.Finding{Rule: job.EventLimit, Text: fmt.Sprintf("The run has more than %d events.", events)})
+		failNow(tape.None, job.Finding{Rule: job.EventLimit, Text: fmt.Sprintf("The run has more than %d events.", events)})
 	}
 }
 
@@ -168,28 +168,28 @@ func flush() {
 	unsaved = unsaved[:0]
 }
 
-// after lets the scheduler call do, with mu held. The caller holds mu.
-func after(d time.Duration, do func()) {
+// afterDelay lets the scheduler call do, with mu held. The caller holds mu.
+func afterDelay(d time.Duration, do func()) {
 	at := now() + d
 	timers = slices.Insert(timers, sort.Search(len(timers), func(i int) bool { return timers[i].at > at }), timer{at, do})
 }
 
-// soon lets the scheduler call do at this instant, after it has recorded the servers' states.
+// afterStep lets the scheduler call do at this instant, after it has recorded the servers' states.
 // The caller holds mu.
-func soon(do func()) {
+func afterStep(do func()) {
 	due = append(due, do)
-	wake()
+	wakeScheduler()
 }
 
-// settle records the effects of the last step.
-func settle() {
+// recordStep records the effects of the last step.
+func recordStep() {
 	if reason := turn.Doubted(); reason != "" {
 		warn(job.Unrepeatable, "Runs with one seed can differ, because the seed does not control "+reason+".")
 	}
 	recordLinks()
 	for _, l := range current {
 		if l != nil {
-			l.observe()
+			l.recordState()
 		}
 	}
 	for i := 0; i < len(due); i++ {
@@ -202,36 +202,36 @@ func settle() {
 // courseLimit is the limit of a course test in virtual time, as go test has it in real time.
 const courseLimit = 10 * time.Minute
 
-// deadlock reports a call that has not returned. A lock that is held for long proves nothing: it
+// failWithDeadlock reports a call that has not returned. A lock that is held for long proves nothing: it
 // may only serialize the retries to one peer. The caller holds mu.
-func deadlock(server int, call string) {
+func failWithDeadlock(server int, call string) {
 	var calls []job.Line
 	if server < len(current) && current[server] != nil {
 		calls = current[server].longCalls()
 	}
-	fail(server, job.Finding{
+	failNow(server, job.Finding{
 		Rule: job.Deadlock, Text: fmt.Sprintf("%s on %s has not returned for %v.", call, job.Name(server%tape.MaxServers), stuckAfter),
-		Lines: slices.Concat(heldLocks(time.Second, server), calls, goroutines(false, server)), NamesServer: true,
+		Lines: slices.Concat(heldLocks(time.Second, server), calls, listGoroutines(false, server)), NamesServer: true,
 	})
 }
 
-// patrol looks for a hanging test of the course, once in a virtual second.
-func patrol() {
-	after(time.Second, patrol)
-	if task.Single && !finished && oneHistory() {
-		patrolSingle()
+// checkForHangs looks for a hanging test of the course, once in a virtual second.
+func checkForHangs() {
+	afterDelay(time.Second, checkForHangs)
+	if thisJob.Single && !finished && oneServiceRuns() {
+		checkSingleForHangs()
 	}
-	if finished || !task.Course {
+	if finished || !thisJob.Course {
 		return
 	}
 	for _, l := range current {
-		if l != nil && l.entered > 0 && now()-l.returned > stuckAfter {
-			deadlock(l.member, "A call of GetState, Start or Snapshot")
+		if l != nil && l.serviceCalls > 0 && now()-l.lastProgress > stuckAfter {
+			failWithDeadlock(l.globalID, "A call of GetState, Start or Snapshot")
 		}
 	}
 	noteBlockedCalls()
-	patrolClerks()
+	checkClerksForHangs()
 	if now() > courseLimit {
-		fail(tape.None, job.Finding{Rule: job.CourseTest, Text: "The test has not ended after 10 minutes of virtual time.", Lines: append(heldLocks(stuckAfter, tape.None), goroutines(false, tape.None)...)})
+		failNow(tape.None, job.Finding{Rule: job.CourseTest, Text: "The test has not ended after 10 minutes of virtual time.", Lines: append(heldLocks(stuckAfter, tape.None), listGoroutines(false, tape.None)...)})
 	}
 }

@@ -11,50 +11,50 @@ import (
 )
 
 // Package build makes the goroutines of the probe take turns, like those of the student. It leaves
-// out guard.go, and this file, which gives the turns.
+// out watchdog.go, and this file, which gives the turns.
 
 // Main makes the run and ends the process. tests has the course's tests by name.
 func Main(t *testing.T, tests map[string]func(*testing.T)) {
 	synctest.Test(t, func(t *testing.T) {
 		time.Sleep(time.Until(epoch))
 		kick = make(chan struct{}, 1)
-		turn.Start(mix(task.Seed))
+		turn.Start(splitMix(thisJob.Seed))
 		started.Store(true)
-		after(time.Second, patrol)
-		if task.Sharded {
+		afterDelay(time.Second, checkForHangs)
+		if thisJob.Sharded {
 			emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: job.ShardedRemark})
 		}
-		go schedule()
+		go runScheduler()
 		defer func() {
 			if r := recover(); r != nil {
 				panic(r)
 			}
 			finish(t.Failed())
 		}()
-		if task.Course {
-			tests[task.Test](t)
+		if thisJob.Course {
+			tests[thisJob.Test](t)
 		} else {
 			drive()
 		}
 	})
 }
 
-func wake() {
+func wakeScheduler() {
 	select {
 	case kick <- struct{}{}:
 	default:
 	}
 }
 
-// schedule delivers one message at a time, and waits until all goroutines have blocked again. Only
+// runScheduler delivers one message at a time, and waits until all goroutines have blocked again. Only
 // then does it read states.
-func schedule() {
+func runScheduler() {
 	alarm := time.NewTimer(time.Hour)
 	for {
 		turn.Run()
 		mu.Lock()
 		clock.Store(int64(now()))
-		settle()
+		recordStep()
 		select {
 		case <-kick:
 		default:
@@ -62,11 +62,11 @@ func schedule() {
 		next := timers[0] // patrol is always pending
 		if next.at <= now() {
 			timers = timers[1:]
-			next.do()
+			next.fire()
 			mu.Unlock()
 			continue
 		}
-		if next.at-now() > 2*hop {
+		if next.at-now() > 2*baseLatency {
 			flush() // a timer of the student may fire next, and panic
 		}
 		mu.Unlock()

@@ -13,24 +13,24 @@ import (
 // sending is the state of a goroutine that is blocked in a send.
 const sending = "sending on a channel"
 
-// goroutines lists the places of the goroutines in the student's code: the running ones, or the
+// listGoroutines lists the places of the goroutines in the student's code: the running ones, or the
 // blocked ones. It omits those that wait for a lock, which heldLocks lists. Unless server is None,
 // it also omits those of other servers, and those that the server has left behind in a crash. The caller holds mu.
-func goroutines(running bool, server int) []job.Line {
-	return goroutinesWith(running, func(head string) bool {
+func listGoroutines(running bool, server int) []job.Line {
+	return listGoroutinesWith(running, func(head string) bool {
 		owner, labeled := job.Labeled(head)
-		return server == tape.None || !labeled || (owner == server && !ofEarlierLife(head, server))
+		return server == tape.None || !labeled || (owner == server && !ofEarlierIncarnation(head, server))
 	})
 }
 
-// goroutinesWith is like goroutines, but selects each goroutine by the first line of its stack.
-func goroutinesWith(running bool, selects func(head string) bool) []job.Line {
+// listGoroutinesWith is like goroutines, but selects each goroutine by the first line of its stack.
+func listGoroutinesWith(running bool, selects func(head string) bool) []job.Line {
 	dump := make([]byte, 2<<20)
 	var lines []job.Line
 	for g := range strings.SplitSeq(string(dump[:runtime.Stack(dump, true)]), "\n\n") {
 		head, _, _ := strings.Cut(g, "\n")
 		if strings.Contains(head, "[runn") != running || !running && strings.Contains(g, "RWMutex).acquire(") ||
-			!finished && strings.Contains(g, "life).gate(") {
+			!finished && strings.Contains(g, "incarnation).blockIfPausedOrCrashed(") {
 			continue
 		}
 		if !selects(head) {
@@ -38,7 +38,7 @@ func goroutinesWith(running bool, selects func(head string) bool) []job.Line {
 		}
 		state := "blocked"
 		for _, s := range [][2]string{
-			{"[runn", "running"}, {"life).gate(", "still looping"}, {"Loop).Turn(", "in a loop that never sleeps"},
+			{"[runn", "running"}, {"incarnation).blockIfPausedOrCrashed(", "still looping"}, {"Loop).Turn(", "in a loop that never sleeps"},
 			{"ClientEnd).Call(", "in an RPC"}, {"[chan send", sending}, {"[chan receive", "receiving from a channel"},
 			{"[select", "in a select"}, {"[sleep", "sleeping"}, {"[sync.Cond", "in Cond.Wait"}, {"[sync.WaitGroup", "in WaitGroup.Wait"},
 		} {
@@ -47,21 +47,21 @@ func goroutinesWith(running bool, selects func(head string) bool) []job.Line {
 				break
 			}
 		}
-		if site := task.Tree.Site(job.Stack(g), 2); len(site) > 0 {
+		if site := thisJob.Tree.Site(job.Stack(g), 2); len(site) > 0 {
 			lines = append(lines, job.Line{Text: state, Site: site, Sending: state == sending})
 		}
 	}
-	return counted(lines)
+	return mergeEqualLines(lines)
 }
 
-// ofEarlierLife reports whether a goroutine of a server belongs to the time before its last restart. head is
+// ofEarlierIncarnation reports whether a goroutine of a server belongs to the time before its last restart. head is
 // the first line of its stack.
-func ofEarlierLife(head string, server int) bool {
+func ofEarlierIncarnation(head string, server int) bool {
 	return server < len(current) && current[server] != nil && !strings.Contains(head, current[server].label)
 }
 
-// counted sorts the lines of single goroutines, and merges the equal ones.
-func counted(each []job.Line) (lines []job.Line) {
+// mergeEqualLines sorts the lines of single goroutines, and merges the equal ones.
+func mergeEqualLines(each []job.Line) (lines []job.Line) {
 	slices.SortFunc(each, func(a, b job.Line) int { return strings.Compare(a.String(), b.String()) })
 	for i, l := range each {
 		if i == 0 || l.Text != each[i-1].Text || !slices.Equal(l.Site, each[i-1].Site) {
@@ -95,7 +95,7 @@ func (s site) resolve() *knownSite {
 	if known, ok := knownSites.Load(s); ok {
 		return known.(*knownSite)
 	}
-	calls := task.Tree.Site(frames(slices.Clone(s[:])), 2)
+	calls := thisJob.Tree.Site(frames(slices.Clone(s[:])), 2)
 	known := &knownSite{calls: calls, text: calls.String()}
 	knownSites.Store(s, known)
 	return known

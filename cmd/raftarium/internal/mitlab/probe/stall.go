@@ -15,14 +15,14 @@ const longestStall = 600 * time.Millisecond
 
 var (
 	stallPercent atomic.Int32
-	stallRNG     = rng(mix(^task.Seed)) // guarded by mu
+	stallRNG     = rng(splitMix(^thisJob.Seed)) // guarded by mu
 )
 
-// stall may delay the calling goroutine of l. It never does so within a critical section.
+// maybeStall may delay the calling goroutine of l. It never does so within a critical section.
 // A test of the service delays only the service.
-func (l *life) stall(at site, before string) {
+func (l *incarnation) maybeStall(at site, before string) {
 	percent := int(stallPercent.Load())
-	if percent == 0 || racing || !l.visible() || l.held.Load() > 0 || task.Service && !at.ofService() {
+	if percent == 0 || raceDetectorOn || !l.isRecorded() || l.locksHeld.Load() > 0 || thisJob.Service && !at.inService() {
 		return
 	}
 	mu.Lock()
@@ -34,8 +34,8 @@ func (l *life) stall(at site, before string) {
 	record := func(passed time.Duration) {
 		emit(tape.Event{Kind: tape.Stall, Server: l.id, N: int(passed.Microseconds()), Site: at.String(), Text: before})
 	}
-	soon(func() { record(0) }) // after the state of this step
-	after(length, func() {
+	afterStep(func() { record(0) }) // after the state of this step
+	afterDelay(length, func() {
 		record(length)
 		flush() // the goroutine may panic
 		close(over)

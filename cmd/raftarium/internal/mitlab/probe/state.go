@@ -16,7 +16,7 @@ type stateReader struct {
 	raft, persister reflect.Value
 	locks           []*RWMutex
 	servers         int
-	rewritten       bool // the log was assigned to since the last read
+	logAssigned     bool // the log was assigned to since the last read
 
 	last *tape.State
 	log  tape.Log
@@ -34,19 +34,19 @@ func stateLocks(raft reflect.Value) (list []*RWMutex) {
 	for i := range raft.NumField() {
 		if f := deref(raft.Field(i)); f.CanAddr() && (f.Type() == reflect.TypeFor[Mutex]() || f.Type() == reflect.TypeFor[RWMutex]()) {
 			m := (*RWMutex)(f.Addr().UnsafePointer()) // a Mutex has only this field
-			m.ofState, list = true, append(list, m)
+			m.guardsState, list = true, append(list, m)
 		}
 	}
 	return list
 }
 
-// placeholders is the number of entries in a new server's log: 1 if it begins with a dummy.
-var placeholders = tape.Unknown
+// dummyEntries is the number of entries in a new server's log: 1 if it begins with a dummy.
+var dummyEntries = tape.Unknown
 
 func (r *stateReader) read() (s tape.State, changed bool) {
 	l := layoutOf(pointee(r.raft.Type()))
 	s = tape.State{
-		Term: l.number(r.raft, job.Term), Vote: l.number(r.raft, job.Vote), Commit: l.number(r.raft, job.Commit),
+		Term: l.readInt(r.raft, job.Term), Vote: l.readInt(r.raft, job.Vote), Commit: l.readInt(r.raft, job.Commit),
 		Role: readRole(l.get(r.raft, job.Role)), Base: tape.Unknown,
 	}
 	if s.Vote >= r.servers || s.Vote == tape.Unknown && l[job.Vote] != nil { // a nil pointer
@@ -58,7 +58,7 @@ func (r *stateReader) read() (s tape.State, changed bool) {
 	if entries := l.get(r.raft, job.Log); entries.IsValid() {
 		// This view of an unexported field may be copied from.
 		entries = reflect.NewAt(entries.Type(), entries.Addr().UnsafePointer()).Elem()
-		r.readLog(&s, entries, l.number(r.raft, job.Base))
+		r.readLog(&s, entries, l.readInt(r.raft, job.Base))
 	}
 	was := r.last
 	changed = was == nil || s.Term != was.Term || s.Vote != was.Vote || s.Role != was.Role || s.Commit != was.Commit ||
@@ -74,7 +74,7 @@ func (r *stateReader) read() (s tape.State, changed bool) {
 var roleNames = map[string]int{} // guarded by mu
 
 func readRole(v reflect.Value) int {
-	role, ok := roles[number(v)]
+	role, ok := roles[readInt(v)]
 	if v.Kind() == reflect.String {
 		if role, ok = roleNames[v.String()]; !ok {
 			if role, ok = job.RoleOf(v.String()); ok {
@@ -94,7 +94,7 @@ func (r *stateReader) perServer(v reflect.Value) []int {
 	}
 	list := make([]int, r.servers)
 	for i := range list {
-		list[i] = number(v.Index(i))
+		list[i] = readInt(v.Index(i))
 	}
 	return list
 }
@@ -103,8 +103,8 @@ func (r *stateReader) perServer(v reflect.Value) []int {
 // like lastIncludedIndex.
 func (r *stateReader) base(entries reflect.Value, l *layout, field int) int {
 	if entries.Len() > 0 && l[job.EntryIndex] != nil {
-		if first := l.number(entries.Index(0), job.EntryIndex); first > 0 {
-			return first - 1 + placeholders
+		if first := l.readInt(entries.Index(0), job.EntryIndex); first > 0 {
+			return first - 1 + dummyEntries
 		}
 	}
 	if field != tape.Unknown {
@@ -118,28 +118,28 @@ func (r *stateReader) base(entries reflect.Value, l *layout, field int) int {
 }
 
 func (r *stateReader) readLog(s *tape.State, entries reflect.Value, baseField int) {
-	if placeholders == tape.Unknown {
-		placeholders = entries.Len()
+	if dummyEntries == tape.Unknown {
+		dummyEntries = entries.Len()
 	}
 	l := layoutOf(pointee(entries.Type().Elem()))
 	base := r.base(entries, l, baseField)
-	if placeholders > 1 || base < 0 || base > tape.MaxEvents {
+	if dummyEntries > 1 || base < 0 || base > tape.MaxEvents {
 		return
 	}
 	s.Base = base
-	entries = entries.Slice(min(placeholders, entries.Len()), entries.Len())
+	entries = entries.Slice(min(dummyEntries, entries.Len()), entries.Len())
 	if !r.shadow.IsValid() || base != r.log.Base {
 		r.shadow = reflect.Zero(entries.Type())
 	}
 	same := commonPrefix(r.shadow, entries)
-	if r.rewritten && entries.Type().Elem().Kind() == reflect.Pointer {
+	if r.logAssigned && entries.Type().Elem().Kind() == reflect.Pointer {
 		for i := 0; i < same; i++ {
-			if l.number(entries.Index(i), job.EntryTerm) != r.log.Entries[i].Term {
+			if l.readInt(entries.Index(i), job.EntryTerm) != r.log.Entries[i].Term {
 				same = i
 			}
 		}
 	}
-	r.rewritten, s.Keep = false, same
+	r.logAssigned, s.Keep = false, same
 	if same == entries.Len() && same == r.shadow.Len() {
 		return
 	}

@@ -13,50 +13,50 @@ import (
 // try is one RPC of an operation. It is guarded by mu. Other RPCs have a nil try, whose methods
 // do nothing.
 type try struct {
-	op             *operation
-	number, server int
-	handler        *life // while the handler runs
-	index          int   // of its last entry
-	start          site  // of the call of Start
-	overtakable    bool  // its handler is to be delayed when it holds no lock
+	op              *operation
+	number, server  int
+	handler         *incarnation // while the handler runs
+	index           int          // of its last entry
+	startSite       site         // of the call of Start
+	delayAfterStart bool         // its handler is to be delayed when it holds no lock
 }
 
 // These variables are guarded by mu.
 var (
-	handlers     []*try              // those that run
-	handlerSites = map[string]site{} // by the name of the RPC
-	overtaking   bool
+	handlers      []*try              // those that run
+	handlerSites  = map[string]site{} // by the name of the RPC
+	delayHandlers bool
 	// proposed, if set, is called for each entry that the service appends.
-	proposed func(*try)
+	onStart func(*try)
 )
 
-// serverNumber returns the number of the server that an end leads to, or None. The caller holds mu.
-func (e *ClientEnd) serverNumber() int {
-	if len(lives) == 0 || !lives[0].observed {
+// unshardedReceiver returns the number of the server that an end leads to, or None. The caller holds mu.
+func (e *ClientEnd) unshardedReceiver() int {
+	if len(incarnations) == 0 || !incarnations[0].fitsOnTape {
 		return tape.None
 	}
-	return slices.IndexFunc(lives[0].peers, func(p *ClientEnd) bool { return p.address() == e.address() })
+	return slices.IndexFunc(incarnations[0].peers, func(p *ClientEnd) bool { return p.address() == e.address() })
 }
 
 // beginTry records a request of the calling goroutine's operation, if it has one. The caller holds mu.
 func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
-	op, server := acting().currentOperation(), e.serverNumber()
-	if task.Sharded {
-		server = e.shardServer(op, args)
+	op, server := currentOwner().currentOperation(), e.unshardedReceiver()
+	if thisJob.Sharded {
+		server = e.shardedReceiver(op, args)
 	}
 	if server == tape.None {
 		return nil
 	}
-	e.clerk = acting().clerk
-	e.peer = server % tape.MaxServers
+	e.clerk = currentOwner().clerk
+	e.receiverID = server % tape.MaxServers
 	if op == nil {
 		return nil
 	}
-	op.spring(job.LoseRequest)
+	op.triggerPlannedLoss(job.LoseRequest)
 	op.tries++
-	if e.target() == nil {
-		op.cutOff = now()
-		if task.Single {
+	if e.reachableServer() == nil {
+		op.lastUnreachable = now()
+		if thisJob.Single {
 			lastFault = now()
 		}
 	}
@@ -65,7 +65,7 @@ func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
 	return t
 }
 
-func (t *try) identity() *tape.Operation {
+func (t *try) tapeID() *tape.Operation {
 	if t == nil {
 		return &tape.Operation{Client: tape.None}
 	}
@@ -74,7 +74,7 @@ func (t *try) identity() *tape.Operation {
 
 func (t *try) record(kind tape.Kind, text, at string) {
 	if t != nil {
-		emit(tape.Event{Kind: kind, Server: t.server, Op: t.identity(), Text: text, Site: at})
+		emit(tape.Event{Kind: kind, Server: t.server, Op: t.tapeID(), Text: text, Site: at})
 	}
 }
 
@@ -84,67 +84,67 @@ func (t *try) backoff() time.Duration {
 	switch {
 	case t == nil:
 		return 0
-	case task.Course && now()-t.op.began < progressBound:
-		return t.op.lock.backoff()
+	case thisJob.Course && now()-t.op.began < progressBound:
+		return t.op.lockCall.backoff()
 	}
-	return t.op.lock.backoff() + time.Duration(min(t.number/4, 20))*time.Millisecond
+	return t.op.lockCall.backoff() + time.Duration(min(t.number/4, 20))*time.Millisecond
 }
 
-func (t *try) arrive(l *life, method string) {
-	if t != nil && l.visible() {
+func (t *try) recordArrival(l *incarnation, method string) {
+	if t != nil && l.isRecorded() {
 		t.handler = l
 		handlers = append(handlers, t)
-		if task.Sharded {
-			t.server = l.member // a new group may have got the name
+		if thisJob.Sharded {
+			t.server = l.globalID // a new group may have got the name
 		}
 		t.record(tape.RequestArrives, "", handlerSites[method].String())
-		t.op.spring(job.LoseReply)
+		t.op.triggerPlannedLoss(job.LoseReply)
 	}
 }
 
-func (t *try) reply(v reflect.Value) {
+func (t *try) recordReply(v reflect.Value) {
 	if t == nil {
 		return
 	}
-	if t.handler.visible() {
+	if t.handler.isRecorded() {
 		t.record(tape.Reply, fieldsText(v), "")
 	}
 	t.handler = nil
-	handlers = slices.DeleteFunc(handlers, func(h *try) bool { return !h.handler.visible() })
+	handlers = slices.DeleteFunc(handlers, func(h *try) bool { return !h.handler.isRecorded() })
 }
 
 // Propose is called before Start. The results of Start go to the returned function.
 func Propose(raft, command any) func(index, term int, leads bool) {
 	return func(index, term int, leads bool) {
 		found, _ := byRaft.Load(raft)
-		l, _ := found.(*life)
-		if !leads || !l.visible() || !task.Service || l.member >= tape.MaxServers && !task.Sharded { // see oneHistory
+		l, _ := found.(*incarnation)
+		if !leads || !l.isRecorded() || !thisJob.Service || l.globalID >= tape.MaxServers && !thisJob.Sharded { // see oneHistory
 			return
 		}
 		at := caller(1)
 		mu.Lock()
-		t := proposer(l, reflect.ValueOf(command))
-		o := t.identity()
+		t := proposingTry(l, reflect.ValueOf(command))
+		o := t.tapeID()
 		o.Index, o.Term = index, term
-		emit(tape.Event{Kind: tape.Propose, Server: l.member, Op: o, Text: commandText(reflect.ValueOf(command)), Site: at.String()})
+		emit(tape.Event{Kind: tape.Propose, Server: l.globalID, Op: o, Text: commandText(reflect.ValueOf(command)), Site: at.String()})
 		if t != nil {
-			t.index, t.start, t.overtakable = index, at, overtaking
+			t.index, t.startSite, t.delayAfterStart = index, at, delayHandlers
 		}
-		if proposed != nil {
-			proposed(t)
+		if onStart != nil {
+			onStart(t)
 		}
 		mu.Unlock()
-		awaitOvertaking()
+		delayUntilApplied()
 	}
 }
 
-// proposer returns the try for which the calling goroutine appends a command, or nil. If a
+// proposingTry returns the try for which the calling goroutine appends a command, or nil. If a
 // worker does this for the handlers, the command must have the key and the value of exactly one.
-func proposer(l *life, command reflect.Value) (found *try) {
-	if t := acting().try; t != nil && t.handler == l {
+func proposingTry(l *incarnation, command reflect.Value) (found *try) {
+	if t := currentOwner().try; t != nil && t.handler == l {
 		return t
 	}
-	fields := "," + describe(command, 0) + ","
+	fields := "," + valueText(command, 0) + ","
 	has := func(s string) bool { return s == "" || strings.Contains(fields, ","+s+",") }
 	for _, t := range handlers {
 		if t.handler == l && t.index == 0 && has(t.op.call.Key) && has(t.op.call.Value) {
@@ -157,27 +157,27 @@ func proposer(l *life, command reflect.Value) (found *try) {
 	return found
 }
 
-// awaitOvertaking may delay a handler that has called Start and holds no lock, until its entry is
+// delayUntilApplied may delay a handler that has called Start and holds no lock, until its entry is
 // applied. It does so once for each operation, so that a service can recover by a retry.
-func awaitOvertaking() {
-	a := acting()
-	if a.try == nil || racing || task.Course || a.life.held.Load() > 0 {
+func delayUntilApplied() {
+	a := currentOwner()
+	if a.try == nil || raceDetectorOn || thisJob.Course || a.incarnation.locksHeld.Load() > 0 {
 		return
 	}
 	defer locked()()
 	t, began := a.try, now()
-	if !t.overtakable || t.op.overtaken {
+	if !t.delayAfterStart || t.op.delayedAfterStart {
 		return
 	}
-	t.op.overtaken = true
+	t.op.delayedAfterStart = true
 	record := func() {
-		if a.life.visible() {
-			emit(tape.Event{Kind: tape.Stall, Server: t.server, N: int((now() - began).Microseconds()), Site: t.start.String(), Text: job.AfterStart})
+		if a.incarnation.isRecorded() {
+			emit(tape.Event{Kind: tape.Stall, Server: t.server, N: int((now() - began).Microseconds()), Site: t.startSite.String(), Text: job.AfterStart})
 		}
 	}
 	record()
 	for applied := false; !applied && now()-began < longestStall; {
-		applied = a.life.offered >= t.index // the service gets one more interval to take the entry
+		applied = a.incarnation.lastSentIndex >= t.index // the service gets one more interval to take the entry
 		mu.Unlock()
 		time.Sleep(10 * time.Millisecond)
 		mu.Lock()

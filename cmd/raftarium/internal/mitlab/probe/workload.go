@@ -16,27 +16,27 @@ const snapshotThreshold = 1000
 
 // workload has the clerks of a service test.
 type workload struct {
-	users  [job.Clerks + 1]*user // made on first use; the last one is for await
-	values int                   // number of values that were written
-	random rng
+	clients       [job.Clerks + 1]*testClient // made on first use; the last one is for await
+	valuesWritten int                         // number of values that were written
+	random        rng
 	// versions has the highest known version of each key. It is guarded by mu.
 	versions map[string]int
 }
 
-// user performs operations with one Clerk, one after the other.
-type user struct {
+// testClient performs operations with one Clerk, one after the other.
+type testClient struct {
 	*clerk
-	object     reflect.Value
-	done       chan struct{} // closed after the last operation of its queue
-	unfinished atomic.Int32
-	lock       reflect.Value // made on first use
-	holds      bool          // its queue writes this with mu held
+	studentClerk reflect.Value
+	queueDone    chan struct{} // closed after the last operation of its queue
+	unfinished   atomic.Int32
+	lock         reflect.Value // made on first use
+	holdsLock    bool          // its queue writes this with mu held
 }
 
 // startService starts a server of the service, and its Raft.
 func startService(id int, peers []*ClientEnd, disk reflect.Value) *node {
 	threshold := -1
-	if task.Snapshots {
+	if thisJob.Snapshots {
 		threshold = snapshotThreshold
 	}
 	args := []any{peers, id, disk.Interface(), threshold}
@@ -44,18 +44,18 @@ func startService(id int, peers []*ClientEnd, disk reflect.Value) *node {
 		args = []any{peers, 0, id, disk.Interface(), threshold} // with a group
 	}
 	var result reflect.Value
-	returns(id, "StartKVServer", func() {
+	callOrReportDeadlock(id, "StartKVServer", func() {
 		defer StartService()()
 		result = callWith("StartKVServer", startServer, args...)[0]
 	})
-	n := &node{life: peers[id].owner}
-	if n.life != nil {
+	n := &node{incarnation: peers[id].sender}
+	if n.incarnation != nil {
 		n.raft, _ = n.reader.raft.Interface().(labRaft)
 	}
 	if n.raft == nil {
 		Refuse("StartKVServer does not start a Raft with Make.")
 	}
-	n.objects = objectsOf(result)
+	n.rpcObjects = objectsOf(result)
 	return n
 }
 
@@ -86,10 +86,10 @@ func callWith(name string, f reflect.Value, args ...any) []reflect.Value {
 // versioned reports whether the service has the interface of 2025: a Put with a version, and no Append.
 func versioned() bool { return makeClerk.Type().NumIn() == 2 }
 
-// user returns a user, and starts its Clerk if it is new.
-func (d *driver) user(id int) *user {
-	if d.users[id] != nil {
-		return d.users[id]
+// client returns a user, and starts its Clerk if it is new.
+func (d *driver) client(id int) *testClient {
+	if d.clients[id] != nil {
+		return d.clients[id]
 	}
 	var ends []*ClientEnd
 	var names []string
@@ -106,24 +106,24 @@ func (d *driver) user(id int) *user {
 		}
 		args = []any{MakeClient(d.net), names}
 	}
-	if last := len(args) - 1; task.Single {
+	if last := len(args) - 1; thisJob.Single {
 		args[last] = reflect.ValueOf(args[last]).Index(0).Interface()
 	}
-	u := &user{clerk: &clerk{id: id}}
-	d.users[id] = u
+	u := &testClient{clerk: &clerk{id: id}}
+	d.clients[id] = u
 	time.Sleep(1013 * time.Microsecond) // some clerks take their ID from the clock
 	u.enqueue(func() {                  // MakeClerk may wait for the servers
-		defer (&actor{clerk: u.clerk}).enter()()
-		u.object = reflect.ValueOf(callWith("MakeClerk", makeClerk, args...)[0].Interface())
+		defer (&goroutineOwner{clerk: u.clerk}).adoptGoroutine()()
+		u.studentClerk = reflect.ValueOf(callWith("MakeClerk", makeClerk, args...)[0].Interface())
 		defer locked()()
-		clerks[u.object.Interface()] = u.clerk
+		clerks[u.studentClerk.Interface()] = u.clerk
 	})
 	return u
 }
 
-func (u *user) enqueue(f func()) {
-	previous, done := u.done, make(chan struct{})
-	u.done = done
+func (u *testClient) enqueue(f func()) {
+	previous, done := u.queueDone, make(chan struct{})
+	u.queueDone = done
 	u.unfinished.Add(1)
 	go func() {
 		if previous != nil {
@@ -136,24 +136,24 @@ func (u *user) enqueue(f func()) {
 	}()
 }
 
-func (u *user) busy() bool { return u != nil && u.unfinished.Load() > 0 }
+func (u *testClient) busy() bool { return u != nil && u.unfinished.Load() > 0 }
 
-func (u *user) call(method string, args ...any) []reflect.Value {
+func (u *testClient) call(method string, args ...any) []reflect.Value {
 	seq := func() int { defer locked()(); return u.seq }
 	before := seq()
-	results := callWith("The Clerk's "+method, u.object.MethodByName(method), args...)
+	results := callWith("The Clerk's "+method, u.studentClerk.MethodByName(method), args...)
 	if seq() == before {
 		Refuse(method + " cannot be observed, because it is not a method of *Clerk.")
 	}
 	return results
 }
 
-// request adds an operation to the queue of a user. No value is a part of another.
-func (d *driver) request(u *user, op job.Op) {
+// enqueueOperation adds an operation to the queue of a user. No value is a part of another.
+func (d *driver) enqueueOperation(u *testClient, op job.Op) {
 	key, value := job.Key, ""
 	if op != job.Get {
-		d.values++
-		value = fmt.Sprintf("[%d]", d.values)
+		d.valuesWritten++
+		value = fmt.Sprintf("[%d]", d.valuesWritten)
 	}
 	if op == job.Fill {
 		key, value = job.OtherKey, strings.Repeat(".", snapshotThreshold/10)+value
@@ -179,13 +179,13 @@ func (w *workload) raiseVersion(key string, version int) int {
 	return w.versions[key]
 }
 
-func (w *workload) get(u *user, key string) {
+func (w *workload) get(u *testClient, key string) {
 	if results := u.call("Get", key); len(results) == 3 {
-		w.raiseVersion(key, number(results[1]))
+		w.raiseVersion(key, readInt(results[1]))
 	}
 }
 
-func (w *workload) putVersion(u *user, key, value string, stale bool) {
+func (w *workload) putVersion(u *testClient, key, value string, stale bool) {
 	version := w.raiseVersion(key, 0)
 	if stale && version > 0 {
 		version--
@@ -199,18 +199,18 @@ func (w *workload) putVersion(u *user, key, value string, stale bool) {
 	}
 }
 
-// requestRandom gives one idle user a random operation.
-func (d *driver) requestRandom() {
+// enqueueRandomOperation gives one idle user a random operation.
+func (d *driver) enqueueRandomOperation() {
 	mix := []job.Op{job.Append, job.Append, job.Append, job.Append, job.Get, job.Get, job.Get, job.Put}
 	first := d.random.draw(job.Clerks)
 	for i := range job.Clerks {
-		if id := (first + i) % job.Clerks; d.users[id].busy() {
+		if id := (first + i) % job.Clerks; d.clients[id].busy() {
 			continue
-		} else if u := d.user(id); task.Lock {
+		} else if u := d.client(id); thisJob.Lock {
 			u.useLock(true)
 			u.useLock(false)
 		} else {
-			d.request(u, mix[d.random.draw(len(mix))])
+			d.enqueueOperation(u, mix[d.random.draw(len(mix))])
 		}
 		return
 	}
@@ -220,42 +220,42 @@ func (d *driver) requestRandom() {
 func (d *driver) performForService(s job.Step, set int) {
 	switch s.Op {
 	case job.Agree:
-		for _, u := range d.users[:job.Clerks] {
+		for _, u := range d.clients[:job.Clerks] {
 			d.await(u)
 		}
-		d.request(d.user(0), job.Get)
-		d.await(d.user(0))
+		d.enqueueOperation(d.client(0), job.Get)
+		d.await(d.client(0))
 	case job.Await:
-		d.await(d.users[s.N])
+		d.await(d.clients[s.N])
 	case job.Started:
-		if task.Single {
-			d.awaitLoss(d.user(s.N))
+		if thisJob.Single {
+			d.awaitLoss(d.client(s.N))
 		} else {
 			d.awaitStart(s.N)
 		}
 	case job.LoseRequest, job.LoseReply:
-		u := d.user(s.N)
+		u := d.client(s.N)
 		defer locked()()
-		u.trap = s.Op
+		u.plannedLoss = s.Op
 	case job.Acquire, job.Unlock:
-		d.user(s.N).useLock(s.Op == job.Acquire)
+		d.client(s.N).useLock(s.Op == job.Acquire)
 	case job.Reach:
-		u := d.user(s.N)
+		u := d.client(s.N)
 		defer locked()()
-		u.cut = ^set
+		u.unreachable = ^set
 	case job.Overtake:
 		defer locked()()
-		overtaking = s.N == 1
+		delayHandlers = s.N == 1
 	case job.Snapshotted:
 		d.expectSnapshot()
 	default:
-		d.request(d.user(s.N), s.Op)
+		d.enqueueOperation(d.client(s.N), s.Op)
 	}
 }
 
 // expectSnapshot warns if the following restart cannot test a snapshot.
 func (d *driver) expectSnapshot() {
-	for _, disk := range d.disks {
+	for _, disk := range d.persisters {
 		if len(savedSnapshot(disk.Interface())) > 0 {
 			return
 		}

@@ -17,25 +17,25 @@ const stuckAfter = 45 * time.Second
 // RWMutex replaces sync.RWMutex. A goroutine that waits for a real mutex stops virtual time. One
 // that waits for this one does not.
 type RWMutex struct {
-	mu      sync.Mutex
-	holders []claim
-	queue   []claim
-	listed  bool
-	ofState bool // see stateLocks
+	mu          sync.Mutex
+	holders     []lockRequest
+	queue       []lockRequest
+	contended   bool
+	guardsState bool // see stateLocks
 }
 
-type claim struct {
-	write bool
-	life  *life
-	site  site
-	since time.Duration
-	ready chan struct{}
+type lockRequest struct {
+	write       bool
+	incarnation *incarnation
+	site        site
+	since       time.Duration
+	granted     chan struct{}
 }
 
 // longHold describes the longest time for which a line held a lock.
 type longHold struct {
-	time    time.Duration
-	waiters []job.Line
+	duration time.Duration
+	waiters  []job.Line
 }
 
 // locks has the data for reports. Its mutex is taken last.
@@ -45,47 +45,47 @@ var locks struct {
 	long      map[string]longHold
 }
 
-func (m *RWMutex) free(write bool) bool {
+func (m *RWMutex) available(write bool) bool {
 	return len(m.holders) == 0 || !write && !m.holders[0].write
 }
 
-func (m *RWMutex) admit(c claim) {
+func (m *RWMutex) grant(c lockRequest) {
 	c.since = now()
 	m.holders = append(m.holders, c)
-	if c.life != nil && !racing {
-		c.life.held.Add(1)
+	if c.incarnation != nil && !raceDetectorOn {
+		c.incarnation.locksHeld.Add(1)
 	}
 }
 
 func (m *RWMutex) acquire(write, wait bool, at site) bool {
-	c := claim{write: write, life: running(), site: at}
-	if m.ofState || task.Service {
-		c.life.stall(at, "Lock")
+	c := lockRequest{write: write, incarnation: currentServer(), site: at}
+	if m.guardsState || thisJob.Service {
+		c.incarnation.maybeStall(at, "Lock")
 	}
-	c.life.gate(m.ofState)
+	c.incarnation.blockIfPausedOrCrashed(m.guardsState)
 	m.mu.Lock()
-	if ok := len(m.queue) == 0 && m.free(write); ok || !wait {
+	if ok := len(m.queue) == 0 && m.available(write); ok || !wait {
 		if ok {
-			m.admit(c)
+			m.grant(c)
 		}
 		m.mu.Unlock()
 		return ok
 	}
-	c.ready = make(chan struct{})
+	c.granted = make(chan struct{})
 	m.queue = append(m.queue, c)
-	if !m.listed {
-		m.listed = true
+	if !m.contended {
+		m.contended = true
 		locks.Lock()
 		locks.contended = append(locks.contended, m)
 		locks.Unlock()
 	}
 	m.mu.Unlock()
-	<-c.ready
+	<-c.granted
 	return true
 }
 
 func (m *RWMutex) release(write bool) {
-	defer awaitOvertaking()
+	defer delayUntilApplied()
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if len(m.holders) == 0 || m.holders[0].write != write {
@@ -93,32 +93,32 @@ func (m *RWMutex) release(write bool) {
 	}
 	// Readers are anonymous. The newest one of this server is the likeliest to leave.
 	i := len(m.holders) - 1
-	for i > 0 && m.holders[i].life != running() {
+	for i > 0 && m.holders[i].incarnation != currentServer() {
 		i--
 	}
 	c := m.holders[i]
 	m.holders = slices.Delete(m.holders, i, i+1)
-	if c.life != nil && !racing {
-		c.life.held.Add(-1)
-		c.life.touched.Store(true)
+	if c.incarnation != nil && !raceDetectorOn {
+		c.incarnation.locksHeld.Add(-1)
+		c.incarnation.mayHaveChanged.Store(true)
 	}
-	if d := now() - c.since; d > 0 && (m.ofState || len(m.queue) > 0) && c.life != nil && !c.life.dead.Load() {
-		m.noteLong(c.site.String(), d)
+	if d := now() - c.since; d > 0 && (m.guardsState || len(m.queue) > 0) && c.incarnation != nil && !c.incarnation.crashed.Load() {
+		m.noteLongHold(c.site.String(), d)
 	}
-	for len(m.queue) > 0 && m.free(m.queue[0].write) {
-		m.admit(m.queue[0])
-		close(m.queue[0].ready)
+	for len(m.queue) > 0 && m.available(m.queue[0].write) {
+		m.grant(m.queue[0])
+		close(m.queue[0].granted)
 		m.queue = m.queue[1:]
 	}
 }
 
-// longFrom is the shortest hold that causes a warning.
-const longFrom = 5 * time.Millisecond
+// shortestLongHold is the shortest hold that causes a warning.
+const shortestLongHold = 5 * time.Millisecond
 
-func (m *RWMutex) noteLong(at string, d time.Duration) {
+func (m *RWMutex) noteLongHold(at string, d time.Duration) {
 	locks.Lock()
 	defer locks.Unlock()
-	if at != "" && d >= longFrom && d > locks.long[at].time {
+	if at != "" && d >= shortestLongHold && d > locks.long[at].duration {
 		if locks.long == nil {
 			locks.long = map[string]longHold{}
 		}
@@ -131,13 +131,13 @@ func (m *RWMutex) waiters() []job.Line {
 	for _, c := range m.queue {
 		lines = append(lines, job.Line{Text: "waiting for it", Site: c.site.calls()})
 	}
-	return counted(lines)
+	return mergeEqualLines(lines)
 }
 
 func (m *RWMutex) heldBy(server int) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return slices.ContainsFunc(m.holders, func(c claim) bool { return c.life != nil && c.life.member == server })
+	return slices.ContainsFunc(m.holders, func(c lockRequest) bool { return c.incarnation != nil && c.incarnation.globalID == server })
 }
 
 // heldLocks describes the locks of running servers that have had one holder for some time and
@@ -151,18 +151,18 @@ func heldLocks(least time.Duration, server int) (lines []job.Line) {
 	seen := map[site]bool{}
 	for _, m := range all {
 		m.mu.Lock()
-		needed := slices.ContainsFunc(m.queue, func(c claim) bool { return c.life != nil && !c.life.dead.Load() })
+		needed := slices.ContainsFunc(m.queue, func(c lockRequest) bool { return c.incarnation != nil && !c.incarnation.crashed.Load() })
 		for _, c := range m.holders {
 			if !needed || now()-c.since < least || seen[c.site] || len(c.site.calls()) == 0 {
 				continue
 			}
 			seen[c.site] = true
 			who := "a goroutine"
-			if c.life != nil {
-				who = job.Name(c.life.id)
+			if c.incarnation != nil {
+				who = job.Name(c.incarnation.id)
 			}
 			text := fmt.Sprintf("%s has held a lock since %s", who, job.Time(c.since))
-			lines = append(lines, job.Line{Kind: job.HeldLock, Text: text, Site: c.site.calls(), NamesServer: c.life != nil})
+			lines = append(lines, job.Line{Kind: job.HeldLock, Text: text, Site: c.site.calls(), NamesServer: c.incarnation != nil})
 			lines = append(lines, m.waiters()...)
 		}
 		m.mu.Unlock()
@@ -170,8 +170,8 @@ func heldLocks(least time.Duration, server int) (lines []job.Line) {
 	return lines
 }
 
-func warnOfLocks() {
-	if slices.ContainsFunc(task.Steps, func(s job.Step) bool { return s.Op == job.Overtake }) {
+func warnOfLongHolds() {
+	if slices.ContainsFunc(thisJob.Steps, func(s job.Step) bool { return s.Op == job.Overtake }) {
 		return // a holder may have waited for a handler that the test delays
 	}
 	locks.Lock()
@@ -179,7 +179,7 @@ func warnOfLocks() {
 	var lines []string
 	for _, at := range slices.Sorted(maps.Keys(locks.long)) {
 		h := locks.long[at]
-		lines = append(append(lines, fmt.Sprintf("held for up to %v: %s", h.time.Round(time.Millisecond), at)), job.Texts(h.waiters)...)
+		lines = append(append(lines, fmt.Sprintf("held for up to %v: %s", h.duration.Round(time.Millisecond), at)), job.Texts(h.waiters)...)
 	}
 	if len(lines) > 0 {
 		warn("lock held while waiting", "A goroutine holds a lock during an RPC, a sleep or a channel operation.", lines...)
@@ -205,12 +205,12 @@ func (m *RWMutex) TryRLock() bool { return m.acquire(false, false, caller(0)) }
 func (m *RWMutex) RUnlock() { m.release(false) }
 
 // RLocker is as in package sync.
-func (m *RWMutex) RLocker() sync.Locker { return reader{m} }
+func (m *RWMutex) RLocker() sync.Locker { return readLocker{m} }
 
-type reader struct{ m *RWMutex }
+type readLocker struct{ m *RWMutex }
 
-func (r reader) Lock()   { r.m.acquire(false, true, caller(0)) }
-func (r reader) Unlock() { r.m.release(false) }
+func (r readLocker) Lock()   { r.m.acquire(false, true, caller(0)) }
+func (r readLocker) Unlock() { r.m.release(false) }
 
 // Mutex replaces sync.Mutex.
 type Mutex struct{ rw RWMutex }
@@ -226,20 +226,20 @@ func (m *Mutex) Unlock() { m.rw.release(true) }
 
 // Once replaces sync.Once, which contains a real mutex.
 type Once struct {
-	turn sync.Mutex
+	mu   sync.Mutex
 	done chan struct{}
 }
 
 // Do is as in package sync.
 func (o *Once) Do(f func()) {
-	o.turn.Lock()
+	o.mu.Lock()
 	if done := o.done; done != nil {
-		o.turn.Unlock()
+		o.mu.Unlock()
 		<-done
 		return
 	}
 	o.done = make(chan struct{})
-	o.turn.Unlock()
+	o.mu.Unlock()
 	defer close(o.done)
 	f()
 }

@@ -13,17 +13,17 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// guarding reports that the guard holds mu. It runs outside the bubble and has no virtual clock.
-var guarding bool
+// watchdogStops reports that the guard holds mu. It runs outside the bubble and has no virtual clock.
+var watchdogStops bool
 
-func metric(name string) uint64 {
+func readMetric(name string) uint64 {
 	s := []metrics.Sample{{Name: name}}
 	metrics.Read(s)
 	return s[0].Value.Uint64()
 }
 
-func memory() uint64 {
-	return metric("/memory/classes/heap/objects:bytes") + metric("/memory/classes/heap/stacks:bytes")
+func memoryInUse() uint64 {
+	return readMetric("/memory/classes/heap/objects:bytes") + readMetric("/memory/classes/heap/stacks:bytes")
 }
 
 // These channels are made outside the bubble, so that virtual time stops during a wait for them.
@@ -52,20 +52,20 @@ func RealTime[F any](f F) F {
 	}).Interface().(F)
 }
 
-// guard enforces the limits of time and memory. Its stopwatch ignores the load of the machine.
-func guard() {
+// runWatchdog enforces the limits of time and memory. Its stopwatch ignores the load of the machine.
+func runWatchdog() {
 	debug.SetMaxStack(16 << 20)
 	debug.SetGCPercent(400)
-	debug.SetMemoryLimit(int64(task.Memory / 2))
+	debug.SetMemoryLimit(int64(thisJob.Memory / 2))
 	stop := func(rule, text string) {
 		mu.Lock()
-		guarding = true
-		lines := goroutines(true, tape.None)
+		watchdogStops = true
+		lines := listGoroutines(true, tape.None)
 		if rule == job.EndlessLoop && len(lines) == 0 {
-			rule, lines = job.Unsupported, goroutines(false, tape.None)
+			rule, lines = job.Unsupported, listGoroutines(false, tape.None)
 			text += " None of your code is running. Virtual time stops while a goroutine waits for a file, a socket, or a channel or timer in a package variable."
 		}
-		fail(tape.None, job.Finding{Rule: rule, Text: text, Lines: lines})
+		failNow(tape.None, job.Finding{Rule: rule, Text: text, Lines: lines})
 	}
 
 	stopwatch := cpu.NewStopwatch()
@@ -76,13 +76,13 @@ func guard() {
 		if c := clock.Load(); c != last || outside.Load() {
 			last, moved = c, used
 		}
-		switch longest := max(task.Time/3, time.Second); {
-		case memory() > task.Memory*3/4:
-			stop(job.MemoryLimit, fmt.Sprintf("The run is about to exceed %d MB of memory. --memory allows more.", task.Memory>>20))
+		switch longest := max(thisJob.Time/3, time.Second); {
+		case memoryInUse() > thisJob.Memory*3/4:
+			stop(job.MemoryLimit, fmt.Sprintf("The run is about to exceed %d MB of memory. --memory allows more.", thisJob.Memory>>20))
 		case used-moved > longest:
 			stop(job.EndlessLoop, fmt.Sprintf("Virtual time has stood still for %v.", longest.Round(time.Second)))
-		case used > task.Time:
-			stop(job.TimeLimit, fmt.Sprintf("The run has not ended after %v. --time allows more.", task.Time))
+		case used > thisJob.Time:
+			stop(job.TimeLimit, fmt.Sprintf("The run has not ended after %v. --time allows more.", thisJob.Time))
 		}
 	}
 }

@@ -48,7 +48,7 @@ func (s *Server) dispatch(method string, args reflect.Value) reflect.Value {
 	h, ok := s.handlers[method]
 	mu.Unlock()
 	if !ok {
-		abort(job.Finding{Rule: job.Contract, Text: missingHandler(method)})
+		failAfterStep(job.Finding{Rule: job.Contract, Text: missingHandler(method)})
 	}
 	if want := h.Type().In(0); want != args.Type() {
 		converted := reflect.New(want)
@@ -63,21 +63,21 @@ func (s *Server) dispatch(method string, args reflect.Value) reflect.Value {
 // missingHandler explains why an RPC has no handler.
 func missingHandler(method string) string {
 	const rule = "A handler is an exported method with an argument, a pointer to the reply, and no result."
-	if task.ChangedHandlers {
+	if thisJob.ChangedHandlers {
 		return fmt.Sprintf("You have changed the handlers that labrpc accepts, so go test may run your code. But lab replaces labrpc, "+
 			"and its replacement keeps the course's rule, which the RPC %q does not meet. %s", method, rule)
 	}
 	return fmt.Sprintf("The RPC %q has no handler. %s", method, rule)
 }
 
-// stream passes values of one type through gob. A new stream for each message would spend most of
+// gobStream passes values of one type through gob. A new stream for each message would spend most of
 // a run on compiling decoders.
-type stream struct {
+type gobStream struct {
 	sync.Mutex
-	buffer  bytes.Buffer
-	encoder *gob.Encoder
-	decoder *gob.Decoder
-	header  int // size of the type's description, which the course sends with each message
+	buffer     bytes.Buffer
+	encoder    *gob.Encoder
+	decoder    *gob.Decoder
+	headerSize int // size of the type's description, which the course sends with each message
 }
 
 var streams sync.Map
@@ -92,25 +92,25 @@ func transfer(from, to reflect.Value) (size int) {
 	t := pointee(from.Type())
 	known, ok := streams.Load(t)
 	if !ok {
-		known, _ = streams.LoadOrStore(t, new(stream))
+		known, _ = streams.LoadOrStore(t, new(gobStream))
 		warnOfLowerCase(t, 0)
 	}
-	size, err := known.(*stream).pass(from, to)
+	size, err := known.(*gobStream).transfer(from, to)
 	if err != nil {
-		abort(job.Finding{
+		failAfterStep(job.Finding{
 			Rule: job.Contract, Text: fmt.Sprintf("An RPC cannot carry a %v: %v.", t, err),
-			Lines: []job.Line{{Site: task.Tree.Site(job.Stack(string(debug.Stack())), 2)}},
+			Lines: []job.Line{{Site: thisJob.Tree.Site(job.Stack(string(debug.Stack())), 2)}},
 		})
 	}
 	return size
 }
 
-func (s *stream) pass(from, to reflect.Value) (size int, err error) {
+func (s *gobStream) transfer(from, to reflect.Value) (size int, err error) {
 	s.Lock()
 	defer s.Unlock()
 	if s.encoder == nil {
 		if gob.NewEncoder(&s.buffer).EncodeValue(reflect.New(pointee(from.Type()))) == nil {
-			s.header = s.buffer.Len()
+			s.headerSize = s.buffer.Len()
 		}
 		s.buffer.Reset()
 		s.encoder, s.decoder = gob.NewEncoder(&s.buffer), gob.NewDecoder(&s.buffer)
@@ -118,7 +118,7 @@ func (s *stream) pass(from, to reflect.Value) (size int, err error) {
 	if err := s.encoder.EncodeValue(from); err != nil {
 		return 0, err
 	}
-	size = s.header + s.buffer.Len()
+	size = s.headerSize + s.buffer.Len()
 	return size, s.decoder.DecodeValue(to)
 }
 
@@ -166,7 +166,7 @@ func (s *Server) Direct(method string, args, reply any, closed <-chan struct{}) 
 	copied, _ := clone(reflect.ValueOf(args))
 	done := make(chan reflect.Value, 1)
 	go func() {
-		setLabel(nil)
+		setProfilerLabel(nil)
 		done <- s.dispatch(method, copied)
 	}()
 	select {
@@ -179,4 +179,4 @@ func (s *Server) Direct(method string, args, reply any, closed <-chan struct{}) 
 }
 
 // Refuse ends a run that cannot be judged.
-func Refuse(reason string) { abort(job.Finding{Rule: job.Unsupported, Text: reason}) }
+func Refuse(reason string) { failAfterStep(job.Finding{Rule: job.Unsupported, Text: reason}) }

@@ -18,24 +18,24 @@ func (e *evidence) add(agrees bool) {
 	}
 }
 
-// atLeast adds a value that only grows, and may have grown since the message was made.
-func (e *evidence) atLeast(field, sent int) {
+// addGrowing adds a value that only grows, and may have grown since the message was made.
+func (e *evidence) addGrowing(field, sent int) {
 	if field <= sent {
 		e.add(field == sent)
 	}
 }
 
-func (e evidence) holds() bool { return e.agree > 0 && e.differ == 0 }
+func (e evidence) confirmed() bool { return e.agree > 0 && e.differ == 0 }
 
-// trust has the evidence for each field. The probe finds fields by their names, but a name does
+// fieldEvidence has the evidence for each field. The probe finds fields by their names, but a name does
 // not reveal the conventions: an index may count from 0, from 1, or from the snapshot.
-type trust struct {
-	term, vote, role evidence
-	log              [2]evidence // without a snapshot, and with one
-	commit, relative evidence    // commitIndex as it is, and counted from the snapshot
-	next             evidence
-	// unrecorded is the number of granted votes after which the field votedFor was empty.
-	unrecorded int
+type fieldEvidence struct {
+	term, vote, role       evidence
+	log                    [2]evidence // without a snapshot, and with one
+	commit, relativeCommit evidence    // commitIndex as it is, and counted from the snapshot
+	next                   evidence
+	// unrecordedVotes is the number of granted votes after which the field votedFor was empty.
+	unrecordedVotes int
 	// logConflict describes the first request that contradicts the log of its sender, or is "".
 	logConflict string
 	// offsetUnread means that a state has had a log whose first index is unknown. A later state without a
@@ -43,14 +43,14 @@ type trust struct {
 	offsetUnread bool
 }
 
-// voteHolds reports whether the field votedFor has the number of a server. Another convention shows
+// voteConfirmed reports whether the field votedFor has the number of a server. Another convention shows
 // as a different number. An empty field does not contradict this if it has recorded other votes:
 // it is then the Raft's mistake, which the judge must see.
-func (t *trust) voteHolds() bool {
-	return t.vote.differ == 0 && (t.unrecorded == 0 || t.vote.agree > 0)
+func (t *fieldEvidence) voteConfirmed() bool {
+	return t.vote.differ == 0 && (t.unrecordedVotes == 0 || t.vote.agree > 0)
 }
 
-func gather(events []tape.Event) (t trust) {
+func gatherEvidence(events []tape.Event) (t fieldEvidence) {
 	var states [tape.MaxServers]*tape.State
 	var logs [tape.MaxServers]tape.Log
 	var sent []*tape.Message
@@ -67,33 +67,33 @@ func gather(events []tape.Event) (t trust) {
 			switch sent = append(sent, m); {
 			case s == nil || !m.Fresh || m.RPC == tape.Other:
 			case m.Request == tape.None:
-				t.request(e, s, &logs[e.Server])
+				t.addRequest(e, s, &logs[e.Server])
 			case m.RPC == tape.RequestVote && m.OK && sent[m.Request].Term == s.Term:
-				t.grant(m, s)
+				t.addVote(m, s)
 			}
 		}
 	}
 	return t
 }
 
-func (t *trust) grant(m *tape.Message, s *tape.State) {
+func (t *fieldEvidence) addVote(m *tape.Message, s *tape.State) {
 	if s.Vote == tape.None {
-		t.unrecorded++
+		t.unrecordedVotes++
 	} else {
 		t.vote.add(s.Vote == m.To)
 	}
 }
 
-func (t *trust) request(send *tape.Event, s *tape.State, log *tape.Log) {
+func (t *fieldEvidence) addRequest(send *tape.Event, s *tape.State, log *tape.Log) {
 	m := send.Message
-	t.term.atLeast(s.Term, m.Term)
+	t.term.addGrowing(s.Term, m.Term)
 	if m.RPC != tape.AppendEntries || s.Term != m.Term {
 		return
 	}
 	t.role.add(s.Role == tape.Leader)
 	if m.Commit >= 0 {
-		t.commit.atLeast(s.Commit, m.Commit)
-		t.relative.atLeast(s.Commit+max(s.Base, 0), m.Commit)
+		t.commit.addGrowing(s.Commit, m.Commit)
+		t.relativeCommit.addGrowing(s.Commit+max(s.Base, 0), m.Commit)
 	}
 	if m.To < len(s.Next) {
 		t.next.add(s.Next[m.To] == m.Index+1 || s.Next[m.To] == m.Index+m.Count()+1)
@@ -130,17 +130,17 @@ func describeConflict(send *tape.Event, log *tape.Log) string {
 	default:
 		text = fmt.Sprintf("sends entries after prevLogIndex %d that lab does not find at this place in its log", m.Index)
 	}
-	fact := newFact(send, send.Site, "%s %s", name(send), text).Untimed()
+	fact := newFact(send, send.Site, "%s %s", nameOf(send), text).Untimed()
 	if log.Base > 0 {
 		return fmt.Sprintf("lab assumes that your snapshot ends at index %d, and that your log has a dummy entry now only if it had one at the start. By this reading, %s", log.Base, fact)
 	}
 	return fact
 }
 
-// verify sets all fields of the states to Unknown that the messages do not confirm. It returns
+// eraseUnconfirmed sets all fields of the states to Unknown that the messages do not confirm. It returns
 // their names, and the observation that has made the log unreadable, if there is one.
-func verify(events []tape.Event) (unread []string, unreadLog string) {
-	t := gather(events)
+func eraseUnconfirmed(events []tape.Event) (unread []string, unreadLog string) {
+	t := gatherEvidence(events)
 	var lost [5]bool
 	states := 0
 	for i := range events {
@@ -152,7 +152,7 @@ func verify(events []tape.Event) (unread []string, unreadLog string) {
 		if t.term.differ > 0 || s.Term < 0 {
 			s.Term = tape.Unknown
 		}
-		if !t.voteHolds() || s.Term < 0 {
+		if !t.voteConfirmed() || s.Term < 0 {
 			s.Vote = tape.Unknown
 		}
 		if t.role.differ > t.role.agree || s.Term < 0 {
@@ -161,8 +161,8 @@ func verify(events []tape.Event) (unread []string, unreadLog string) {
 		switch {
 		case s.Commit < 0:
 			s.Commit = tape.Unknown
-		case t.commit.holds() || s.Commit == 0 && t.commit.differ == 0:
-		case t.relative.holds() && s.Base >= 0:
+		case t.commit.confirmed() || s.Commit == 0 && t.commit.differ == 0:
+		case t.relativeCommit.confirmed() && s.Base >= 0:
 			s.Commit += s.Base
 			if s.Base > 0 {
 				s.Next, s.Match = nil, nil
@@ -174,7 +174,7 @@ func verify(events []tape.Event) (unread []string, unreadLog string) {
 			s.Next, s.Match = nil, nil
 		}
 		empty := s.Base == 0 && s.Keep+len(s.Entries) == 0
-		if s.Base < 0 || !empty && !t.log[0].holds() || s.Base > 0 && !t.log[1].holds() {
+		if s.Base < 0 || !empty && !t.log[0].confirmed() || s.Base > 0 && !t.log[1].confirmed() {
 			s.Base, s.Keep, s.Entries = tape.Unknown, 0, nil
 		}
 		for k, v := range [...]int{s.Term, s.Vote, s.Role, s.Commit, s.Base} {

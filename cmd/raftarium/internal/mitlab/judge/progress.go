@@ -9,31 +9,31 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// withStandstill adds the states of the servers to the probe's evidence for a lack of progress. A held lock
+// withClusterState adds the states of the servers to the probe's evidence for a lack of progress. A held lock
 // or a blocked call is the likely cause, and stays first. Without one, the states say more than the goroutines.
-func (j *judge) withStandstill(lines []job.Line) []job.Line {
+func (j *judge) withClusterState(lines []job.Line) []job.Line {
 	blocks := func(l job.Line) bool { return l.Kind == job.HeldLock || l.Kind == job.OpenCall }
 	if slices.ContainsFunc(lines, blocks) {
-		return append(lines, j.standstill()...)
+		return append(lines, j.clusterState()...)
 	}
-	return append(j.standstill(), lines...)
+	return append(j.clusterState(), lines...)
 }
 
-// standstill describes the running servers of a cluster without progress.
-func (j *judge) standstill() []job.Line {
+// clusterState describes the running servers of a cluster without progress.
+func (j *judge) clusterState() []job.Line {
 	lines := j.lastExchange()
-	for i := range min(j.size, tape.MaxServers) {
+	for i := range min(j.clusterSize, tape.MaxServers) {
 		s := &j.servers[i]
 		if s.down {
 			continue
 		}
-		if r := s.refusal; s.refusals > 3 {
-			lines = append(lines, j.fact(r, r.Site, "has refused %d AppendEntries in a row with prevLogIndex %d", s.refusals, j.request(r).Index))
+		if r := s.lastRefusal; s.refusalsInARow > 3 {
+			lines = append(lines, j.fact(r, r.Site, "has refused %d AppendEntries in a row with prevLogIndex %d", s.refusalsInARow, j.requestOf(r).Index))
 		}
 		var parts []string
 		if st := s.state; st != nil {
 			if st.Role >= 0 {
-				parts = append(parts, fmt.Sprintf("%s in term %d", roles[st.Role], st.Term))
+				parts = append(parts, fmt.Sprintf("%s in term %d", roleNames[st.Role], st.Term))
 			}
 			if st.Base >= 0 {
 				parts = append(parts, fmt.Sprint("last index ", s.log.Last()))
@@ -62,7 +62,7 @@ func (j *judge) lastExchange() (lines []job.Line) {
 			request := j.sent[m.Request]
 			lines = append(lines, j.fact(request, request.Site, "sends the last request that gets a reply"))
 			if m.RPC == tape.RequestVote && !m.OK {
-				lines = append(lines, j.fact(e, e.Site, "refuses its vote to %s in term %d", name(request), request.Message.Term))
+				lines = append(lines, j.fact(e, e.Site, "refuses its vote to %s in term %d", nameOf(request), request.Message.Term))
 			}
 			return lines
 		}
