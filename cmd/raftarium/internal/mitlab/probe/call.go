@@ -8,32 +8,49 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// call is an RPC in progress. Its methods run in the scheduler, except for handle.
+// An RPC passes through these functions:
+//
+//	ClientEnd.call   in the sender's goroutine: copies the arguments, and waits for the result
+//	send             in the scheduler: drops the request, or sets a timer for its arrival
+//	deliver          in the scheduler: starts a goroutine for the handler
+//	handle           in that goroutine: calls the student's handler
+//	sendReply        in the scheduler: drops the reply, or sets a timer for its arrival
+//	deliverReply     in the scheduler: gives the reply to the waiting sender
+//
+// If the request or the reply is lost, failAfter ends the sender's wait instead.
+
+// call is an RPC in progress. It is guarded by mu.
 type call struct {
 	*ClientEnd
-	method        string
-	args          reflect.Value
+	method string
+	args   reflect.Value      // a pointer to the receiver's copy
+	result chan reflect.Value // gets the reply, or the zero Value if the call fails
+	// handled means that the handler has returned, or that watchServer has stopped waiting for it.
+	handled bool
+
+	// These fields are for an RPC between the servers of a Raft group.
 	request       tape.Message
-	messageNumber int // of the request on the tape, or None
-	try           *try
-	ofOperation   bool // its goroutine works for an operation of a clerk
-	handled       bool
-	handlerCall   *openCall          // of the handler of a request between servers, or nil
-	result        chan reflect.Value // the reply, or the zero Value
+	messageNumber int       // of the request on the tape, or None
+	handlerCall   *openCall // nil until the handler starts
+
+	// These fields are for the RPC of a client.
+	try         *try // nil if the probe does not follow this request
+	ofOperation bool // the sender works for an operation of a clerk
 }
 
-var messages int // on the tape
-
-// Call sends a request and waits for its reply. It returns false if none arrives.
+// Call sends a request and waits for its reply. It returns false if none arrives. stacks.go has the name
+// of this method.
 func (e *ClientEnd) Call(method string, args, reply any) bool {
 	return e.call(method, args, reply, caller(0), false)
 }
 
-// call is Call with the source location of the request. A duplicate comes from the network, and has none.
+// call implements Call. at is the place of the call in the student's code. duplicate marks a copy of an
+// earlier request, which the network makes and which has no such place.
 func (e *ClientEnd) call(method string, args, reply any, at site, duplicate bool) bool {
 	currentServer().blockIfPausedOrCrashed(true)
 	copied, size := clone(reflect.ValueOf(args))
 	c := &call{ClientEnd: e, method: method, args: copied, messageNumber: tape.None, result: make(chan reflect.Value, 1)}
+
 	mu.Lock()
 	e.net.calls++
 	e.net.bytes += int64(size)
@@ -46,55 +63,54 @@ func (e *ClientEnd) call(method string, args, reply any, at site, duplicate bool
 	}
 	afterStep(func() { c.send(at, duplicate) })
 	mu.Unlock()
+
 	result := <-c.result
 	currentServer().blockIfPausedOrCrashed(true)
-	if result.IsValid() {
-		warnOfReuse(deref(reflect.ValueOf(reply)), at)
-		transfer(result, reflect.ValueOf(reply))
+	if !result.IsValid() {
+		return false
 	}
-	return result.IsValid()
+	warnOfReuse(deref(reflect.ValueOf(reply)), at)
+	transfer(result, reflect.ValueOf(reply))
+	return true
 }
 
-// warnOfReuse replaces the warning of the course's labgob about a reply variable that has values.
+// warnOfReuse warns of a reply variable that already has values, as the course's labgob does. gob omits
+// zero values, so these would not overwrite the old ones.
 func warnOfReuse(reply reflect.Value, at site) {
 	if !reply.IsValid() || reply.IsZero() {
 		return
 	}
-	defer locked()()
-	if fieldsText(reply) != fieldsText(reflect.Zero(reply.Type())) { // an empty slice is harmless
+	mu.Lock()
+	defer mu.Unlock()
+	// The texts are equal for harmless differences, such as an empty slice instead of nil.
+	if fieldsText(reply) != fieldsText(reflect.Zero(reply.Type())) {
 		warn("reused reply", "The reply variable of an RPC already has values. A field keeps its old value if the handler sends false, 0 or \"\".", at.String())
 	}
 }
 
-func recordSend(from *incarnation, to int, m *tape.Message, at string) (number int) {
-	m.To, m.Fresh = to, from.stateIsFresh
-	emit(tape.Event{Kind: tape.Send, Server: from.globalID, Message: m, Site: at})
-	messages++
-	return messages - 1
-}
-
-func recordDelivery(to *incarnation, number int) {
-	if to.isRecorded() && number != tape.None {
-		emit(tape.Event{Kind: tape.Deliver, Server: to.globalID, N: number})
-		to.mayHaveChanged.Store(true)
-		flush() // the receiver may panic
-	}
-}
-
+// failAfter lets the sender's Call return false after baseLatency plus d. The caller holds mu.
 func (c *call) failAfter(d time.Duration) {
 	afterDelay(baseLatency+d, func() { c.result <- reflect.Value{} })
 }
 
+// drawLoss decides at random whether the network loses the request or the reply. The caller holds mu.
+func (c *call) drawLoss() bool { return c.draw(1e6) < c.net.lossPerMillion }
+
+// send decides the fate of the request, and records it. at and duplicate are as in ClientEnd.call.
+// The caller holds mu.
 func (c *call) send(at site, duplicate bool) {
-	switch way := c.upTo(baseLatency+c.net.maxDelay) + c.addedLatency(); {
+	extraLatency := c.upTo(baseLatency+c.net.maxDelay) + c.addedLatency()
+	switch {
 	case c.reachableServer() == nil:
 		c.failAfter(c.upTo(c.net.timeout))
-	case c.draw(1e6) < c.net.lossPerMillion || c.net.replyHold.dropsRequestsOf(c.sender):
-		c.failAfter(way)
+	case c.drawLoss() || c.net.replyHold.dropsRequestsOf(c.sender):
+		c.failAfter(extraLatency)
 	default:
-		c.request.Latency = int((baseLatency + way).Microseconds())
-		afterDelay(baseLatency+way, c.deliver)
+		latency := baseLatency + extraLatency
+		c.request.Latency = int(latency.Microseconds())
+		afterDelay(latency, c.deliver)
 	}
+
 	if c.sender.isRecorded() {
 		source := tape.Copy
 		if !duplicate {
@@ -104,109 +120,155 @@ func (c *call) send(at site, duplicate bool) {
 	}
 }
 
-// postponeIfPaused reports whether a receiver is paused, and then tries again later.
-func postponeIfPaused(l *incarnation, retry func()) bool {
-	if l == nil || l.paused.Load() == nil {
+// postponeIfPaused reports whether the receiver of a message is paused. If so, it lets the scheduler call
+// retry a little later. receiver may be nil. The caller holds mu.
+func postponeIfPaused(receiver *incarnation, retry func()) bool {
+	if receiver == nil || receiver.paused.Load() == nil {
 		return false
 	}
 	afterDelay(10*time.Millisecond, retry)
 	return true
 }
 
+// deliver starts the handler of a request that arrives, if its server is still reachable. The caller holds mu.
 func (c *call) deliver() {
-	s, l := c.reachableServer(), incarnationAt(c.address())
-	if s == nil {
+	server := c.reachableServer()
+	if server == nil {
 		c.failAfter(c.upTo(shortTimeout))
 		return
 	}
-	if postponeIfPaused(l, c.deliver) {
+	receiver := incarnationAt(c.address()) // nil for a server that the probe has not seen start
+	if postponeIfPaused(receiver, c.deliver) {
 		return
 	}
-	s.calls++
-	c.try.recordArrival(l, c.method)
-	recordDelivery(l, c.messageNumber)
-	if l != nil {
-		l.writeSites[job.OK] = site{}
+
+	server.calls++
+	c.try.recordArrival(receiver, c.method)
+	recordDelivery(receiver, c.messageNumber)
+	if receiver != nil {
+		receiver.writeSites[job.OK] = site{} // the reply must not get the line of an earlier handler
+		// The handler of a client's request may rightly wait for a commit, so it is no sign of a deadlock.
+		if c.sender != nil {
+			c.handlerCall = receiver.beginCall("the handler of " + c.method)
+		}
 	}
-	if l != nil && c.sender != nil { // the handler of a service may wait for a commit
-		c.handlerCall = l.beginCall("the handler of " + c.method)
-	}
-	go c.handle(s, l)
-	due = append(due, func() { c.watchServer(s) })
+
+	go c.handle(server, receiver)
+	// This is afterStep without its wakeScheduler, because the scheduler itself is the caller.
+	scheduler.due = append(scheduler.due, func() { c.watchServer(server) })
 }
 
-// watchServer fails a call whose server becomes unreachable while the handler is blocked.
-func (c *call) watchServer(s *Server) {
-	switch {
-	case c.handled:
-	case c.reachableServer() != s:
+// watchServer polls while the handler is blocked, and fails the call if its server becomes unreachable.
+// The caller holds mu.
+func (c *call) watchServer(server *Server) {
+	if c.handled {
+		return
+	}
+	if c.reachableServer() != server {
 		c.handled = true
 		c.failAfter(0)
-	default:
-		afterDelay(shortTimeout, func() { c.watchServer(s) })
+		return
 	}
+	afterDelay(shortTimeout, func() { c.watchServer(server) })
 }
 
-func (c *call) handle(s *Server, l *incarnation) {
-	l.adoptGoroutine()
-	if l != nil && c.try != nil {
-		(&goroutineOwner{labels: l.owner.labels, incarnation: l, try: c.try}).adoptGoroutine()
+// handle calls the student's handler in a new goroutine, which belongs to the receiver. receiver may be nil.
+func (c *call) handle(server *Server, receiver *incarnation) {
+	receiver.adoptGoroutine()
+	if receiver != nil && c.try != nil {
+		owner := &goroutineOwner{labels: receiver.owner.labels, incarnation: receiver, try: c.try}
+		owner.adoptGoroutine()
 	}
 	began := now()
-	reply, size := clone(s.dispatch(c.method, c.args))
-	defer locked()()
-	abandoned := c.handled
+	reply, size := clone(server.dispatch(c.method, c.args))
+
+	mu.Lock()
+	defer mu.Unlock()
+	alreadyFailed := c.handled
 	c.handled = true
-	var at site
-	if l != nil {
-		at = l.writeSites[job.OK]
-		l.endCall(c.handlerCall)
+	var resultSite site // the line that has set voteGranted or success
+	if receiver != nil {
+		resultSite = receiver.writeSites[job.OK]
+		receiver.endCall(c.handlerCall)
 	}
+
 	afterStep(func() {
 		c.try.recordReply(reply)
-		c.recordMove(l, reply, now() > began)
-		// The course cuts both directions of an end at once. Our tests also cut single ones.
-		cut := !thisJob.Course && l != nil && c.sender != nil && !l.peers[c.sender.id].enabled
-		way := time.Duration(0)
+		c.recordMove(receiver, reply, now() > began)
+
+		latency := lostReply
 		switch {
-		case abandoned:
-		case cut || c.reachableServer() != s || l != nil && l.crashed.Load() || c.draw(1e6) < c.net.lossPerMillion:
+		case alreadyFailed:
+			// The sender no longer waits, but the tape still gets the reply.
+		case !c.replyCanReturn(server, receiver) || c.drawLoss():
 			c.failAfter(0)
 		default:
 			c.net.bytes += int64(size)
-			way = baseLatency + c.upTo(baseLatency)
-			if c.draw(100) < c.net.latePercent {
-				way += 200*time.Millisecond + c.upTo(c.upTo(2*time.Second))
-			}
+			latency = c.drawReplyLatency()
 		}
-		c.sendReply(l, reply, way, at)
+		c.sendReply(receiver, reply, latency, resultSite)
 	})
 }
 
-// sendReply records a reply and sends it. way is its latency, or 0 if it is lost.
-func (c *call) sendReply(from *incarnation, reply reflect.Value, way time.Duration, at site) {
+// lostReply is the latency of a reply that never arrives, as in tape.Message.
+const lostReply time.Duration = 0
+
+// replyCanReturn reports whether the server that has handled the request still runs, and has a link back to
+// the sender. The caller holds mu.
+func (c *call) replyCanReturn(server *Server, receiver *incarnation) bool {
+	if c.reachableServer() != server {
+		return false
+	}
+	if receiver == nil {
+		return true
+	}
+	// In the course's labrpc, a reply returns through the end of its request. Our tests also cut single
+	// directions, so there it needs the opposite end too.
+	returnLinkCut := !thisJob.Course && c.sender != nil && !receiver.peers[c.sender.id].enabled
+	return !returnLinkCut && !receiver.crashed.Load()
+}
+
+// drawReplyLatency returns the time in flight of a reply. A late one takes up to 2.2 s longer, as in the
+// course's labrpc. The caller holds mu.
+func (c *call) drawReplyLatency() time.Duration {
+	latency := baseLatency + c.upTo(baseLatency)
+	if c.draw(100) < c.net.latePercent {
+		latency += 200*time.Millisecond + c.upTo(c.upTo(2*time.Second))
+	}
+	return latency
+}
+
+// sendReply records a reply, and sets a timer for its arrival unless latency is lostReply. The caller holds mu.
+func (c *call) sendReply(from *incarnation, reply reflect.Value, latency time.Duration, at site) {
 	number := tape.None
 	if c.messageNumber != tape.None && from.isRecorded() {
 		m := from.readReply(c.request.RPC, c.messageNumber, reply)
-		m.Latency = int(way.Microseconds())
+		m.Latency = int(latency.Microseconds())
 		number = recordSend(from, c.sender.id, &m, at.String())
-		if c.net.onAcceptedRequest != nil && m.OK {
+		if m.OK && c.net.onAcceptedRequest != nil {
 			c.net.onAcceptedRequest(c, reply.Type().Elem())
 		}
 	}
-	if way == 0 {
+
+	if latency != lostReply {
+		heldBack := c.net.replyHold.holdsBackReplyTo(c.sender)
+		afterDelay(latency, func() { c.deliverReply(reply, number, heldBack) })
+	}
+}
+
+// deliverReply gives a reply to the sender of the request. It tries again later if the sender is paused, or
+// if the reply is held back and the hold still lasts. number is that of the reply on the tape, or None.
+// The caller holds mu.
+func (c *call) deliverReply(reply reflect.Value, number int, heldBack bool) {
+	retry := func() { c.deliverReply(reply, number, heldBack) }
+	if heldBack && c.net.replyHold.isActiveFor(c.sender) {
+		afterDelay(pollEvery, retry)
 		return
 	}
-	held := c.net.replyHold.holdsBackReplyTo(c.sender)
-	var arrive func()
-	arrive = func() {
-		if held && c.net.replyHold.isActiveFor(c.sender) {
-			afterDelay(pollEvery, arrive)
-		} else if !postponeIfPaused(c.sender, arrive) {
-			recordDelivery(c.sender, number)
-			c.try.record(tape.ReplyArrives, "", "")
-			c.result <- reply
-		}
+	if postponeIfPaused(c.sender, retry) {
+		return
 	}
-	afterDelay(way, arrive)
+	recordDelivery(c.sender, number)
+	c.try.record(tape.ReplyArrives, "", "")
+	c.result <- reply
 }

@@ -9,218 +9,153 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
+// The driver is the tester of our own tests. It starts the servers, and performs the steps of the job one after
+// the other. job.Op describes each kind of step. These steps of a test are not those of the scheduler: one of them
+// can take seconds. The driver's methods are in several files:
+//
+//	driver.go      the loop over the steps, and the commands for Raft
+//	faults.go      crashes, pauses, partitions and a bad network
+//	replyhold.go   replies that arrive in a later term
+//	expect.go      the requirements on a Raft
+//	workload.go    the operations of clerks
+//	await.go       the waits for these operations
+//	single.go      the server without Raft
+
 const (
-	pollEvery    = 50 * time.Millisecond
+	// pollEvery is the interval at which the driver checks a condition that it waits for.
+	pollEvery = 50 * time.Millisecond
+	// firstCommand is the first command that the driver gives to Start. Each further one is higher by 1.
 	firstCommand = 101
 )
 
-var lastCommand = firstCommand - 1 // guarded by mu; only the driver writes it
-
-// startResult is the result of a successful Start.
-type startResult struct{ server, index int }
-
-var startResults = map[int]startResult{} // by command; guarded by mu
-
-// driver performs the steps of one of our tests.
-type driver struct {
-	workload
-	net          *Network
-	nodes        []*node // nil while a server is down
-	persisters   []reflect.Value
-	unreachable  []int // for each server, the set of those that it cannot reach
-	loadInterval time.Duration
-	nextLoad     time.Duration
-	leader       int // the last known one
-	highestTerm  int // the highest in the last call of leaders
+// commandTable has the commands that the driver has given to Start.
+type commandTable struct {
+	last      int                 // the latest one; only the driver writes it, so it may read it without mu
+	unapplied map[int]startResult // those that a leader has accepted, and no server has applied yet
 }
 
+// startResult says at which index a leader has accepted a command.
+type startResult struct{ server, index int }
+
+// commands is guarded by mu.
+var commands = commandTable{last: firstCommand - 1, unapplied: map[int]startResult{}}
+
+// driver is the state of one of our tests. Its slices have an element for each server. Only the goroutine of
+// the test uses it, except where the fields of workload say otherwise.
+type driver struct {
+	workload
+	net         *Network
+	nodes       []*node // nil while a server is down
+	persisters  []reflect.Value
+	unreachable []int // the bit set of the peers that a server cannot reach
+
+	loadInterval time.Duration // the time between two commands of the background load, or 0 without load
+	nextLoad     time.Duration // the time of its next command
+
+	// pollLeaders sets these fields.
+	leader      int // the ID of the last known leader
+	highestTerm int // among the servers of the last poll
+}
+
+// drive performs one of our tests.
 func drive() {
-	n := thisJob.Servers
-	d := &driver{net: MakeNetwork(), nodes: make([]*node, n), persisters: make([]reflect.Value, n), unreachable: make([]int, n)}
-	d.random = rng(splitMix(thisJob.Seed + 1))
-	d.versions = map[string]int{}
-	if !thisJob.Service {
-		d.net.timeout = time.Second
-	}
-	for i := range n {
+	d := newDriver()
+	for id := range d.nodes {
 		if thisJob.Single {
 			d.startSingle() // its node stays nil, so that no step treats it as a Raft
 		} else {
-			d.persisters[i] = makePersister.Call(nil)[0]
-			d.restart(i)
+			d.persisters[id] = student.makePersister.Call(nil)[0]
+			d.restart(id)
 		}
 	}
-	for _, s := range thisJob.Steps {
-		d.perform(s)
-		d.wait(s.Then + 7*time.Microsecond)
+
+	for _, step := range thisJob.Steps {
+		d.perform(step)
+		d.wait(step.Then + 7*time.Microsecond) // the odd length keeps the next step off the instants of timers
 	}
-	stallPercent.Store(0) // a reduced run may lack this step
-	for i := range n {
-		d.crash(i)
+
+	stalls.percent.Store(0) // a reduced test may lack the step that ends the stalls
+	for id := range d.nodes {
+		d.crash(id)
 	}
 }
 
-func (d *driver) perform(s job.Step) {
-	set := s.Servers
-	if n := len(d.nodes); s.FromLeader {
-		d.pollLeaders(d.nodes)
-		set &= 1<<n - 1
-		set = set<<d.leader | set>>(n-d.leader)
+// newDriver returns a driver with a reliable network, on which all servers are down.
+func newDriver() *driver {
+	d := &driver{
+		workload:    workload{random: rng(splitMix(thisJob.Seed + 1)), versions: map[string]int{}},
+		net:         MakeNetwork(),
+		nodes:       make([]*node, thisJob.Servers),
+		persisters:  make([]reflect.Value, thisJob.Servers),
+		unreachable: make([]int, thisJob.Servers),
 	}
-	if s.Op >= job.Get || s.Op == job.Agree && thisJob.Service {
-		d.performForService(s, set)
+	if !thisJob.Service { // a clerk needs a short timeout, because it tries the servers one after the other
+		d.net.timeout = time.Second
+	}
+	return d
+}
+
+// perform performs one step of the test.
+func (d *driver) perform(step job.Step) {
+	chosen := d.serversOf(step)
+	onlyForService := step.Op >= job.Get // by the order of the constants
+	if onlyForService || (step.Op == job.Agree && thisJob.Service) {
+		d.performForService(step, chosen)
 		return
 	}
-	switch s.Op {
-	case job.Elect, job.Agree:
-		d.expectProgress(s.Op == job.Agree)
+
+	millis := time.Duration(step.N) * time.Millisecond
+	switch step.Op {
+	case job.Elect:
+		d.expectProgress(leaderOnly)
+	case job.Agree:
+		d.expectProgress(leaderAndCommit)
+	case job.Stay:
+		d.expectStableLeader(millis)
+	case job.Trimmed:
+		d.expectSmallLogs()
 	case job.Submit:
-		for range s.N {
+		for range step.N {
 			d.submit(d.nodes)
 		}
 	case job.Load:
-		d.loadInterval = time.Duration(s.N) * time.Millisecond
+		d.loadInterval = millis
 	case job.Loss, job.Delay, job.Late:
-		d.configureNetwork(s)
+		d.configureNetwork(step)
 	case job.Stall:
-		stallPercent.Store(int32(s.N))
+		stalls.percent.Store(int32(step.N))
 	case job.Hold:
-		d.holdReplies(time.Duration(s.N) * time.Millisecond)
+		d.holdReplies(millis)
 	case job.Reelect:
 		d.reelect()
 	case job.Release:
 		d.releaseReplies()
-	case job.Stay:
-		d.expectStableLeader(time.Duration(s.N) * time.Millisecond)
-	case job.Trimmed:
-		d.expectSmallLogs()
 	case job.AtVote:
 		d.crashAfter(tape.RequestVote)
 	case job.AtAck:
 		d.crashAfter(tape.AppendEntries)
 	default:
-		for i := range d.nodes {
-			d.performOnServer(s, i, set)
+		for id := range d.nodes {
+			d.performOnServer(step, id, chosen)
 		}
 		d.updateLinks()
 	}
 }
 
-func (d *driver) configureNetwork(s job.Step) {
-	defer locked()()
-	switch s.Op {
-	case job.Loss:
-		d.net.lossPerMillion = s.N
-	case job.Delay:
-		d.net.maxDelay = time.Duration(s.N) * time.Millisecond
-	case job.Late:
-		d.net.latePercent = s.N
+// serversOf returns the servers that a step names, as a bit set of their IDs. Bits beyond the last server mean nothing.
+func (d *driver) serversOf(step job.Step) int {
+	if !step.FromLeader {
+		return step.Servers
 	}
+	// Bit 0 stands for the leader, so the set is rotated by the leader's ID.
+	d.pollLeaders(d.nodes)
+	size := len(d.nodes)
+	all := (1 << size) - 1
+	set := step.Servers & all
+	return (set << d.leader) | (set >> (size - d.leader))
 }
 
-// performOnServer performs the part of a step that concerns server i.
-func (d *driver) performOnServer(s job.Step, i, set int) {
-	switch chosen := set>>i&1 == 1; {
-	case s.Op == job.Heal:
-		d.unreachable[i] = 0
-	case s.Op == job.Split && chosen:
-		d.unreachable[i] |= ^set
-	case s.Op == job.Split:
-		d.unreachable[i] |= set
-	case !chosen:
-	case s.Op == job.Cut:
-		d.unreachable[i] |= s.N
-	case s.Op == job.Crash:
-		d.crash(i)
-	case s.Op == job.Restart:
-		d.restart(i)
-	case d.nodes[i] != nil:
-		defer locked()()
-		if s.Op == job.Pause && d.nodes[i].paused.CompareAndSwap(nil, new(make(chan struct{}))) {
-			emit(tape.Event{Kind: tape.Pause, Server: i, N: 1})
-		} else if s.Op == job.Resume && d.nodes[i].resume() {
-			emit(tape.Event{Kind: tape.Pause, Server: i})
-		}
-	}
-}
-
-func (d *driver) reaches(from, to int) bool { return from == to || d.unreachable[from]>>to&1 == 0 }
-
-func (d *driver) updateLinks() {
-	for i := range d.nodes {
-		for k := range d.nodes {
-			d.net.Enable([2]int{i, k}, d.reaches(i, k))
-		}
-	}
-}
-
-func (d *driver) restart(i int) {
-	if d.nodes[i] != nil {
-		return
-	}
-	peers := make([]*ClientEnd, len(d.nodes))
-	for k := range peers {
-		peers[k] = d.net.MakeEnd([2]int{i, k})
-		d.net.Connect([2]int{i, k}, job.Name(k))
-	}
-	d.updateLinks()
-	start := startNode
-	if thisJob.Service {
-		start = startService
-	}
-	d.nodes[i] = start(i, peers, d.persisters[i])
-	s := MakeServer()
-	s.AddService(MakeService(d.nodes[i].raft))
-	for _, object := range d.nodes[i].rpcObjects {
-		s.AddService(MakeService(object))
-	}
-	d.net.AddServer(job.Name(i), s)
-}
-
-func (d *driver) crash(i int) {
-	n := d.nodes[i]
-	if n == nil {
-		return
-	}
-	d.net.DeleteServer(job.Name(i))
-	d.nodes[i], d.persisters[i] = nil, copyPersister(d.persisters[i])
-	for _, object := range n.rpcObjects {
-		if r, ok := object.(interface{ Kill() }); ok && !(thisJob.Service && Processes) {
-			callOrReportDeadlock(i, "Kill", r.Kill)
-		}
-	}
-}
-
-// crashAfter restarts the next server that makes a promise, before a later write can save it.
-func (d *driver) crashAfter(rpc tape.RPC) {
-	promised := make(chan int, 1)
-	mu.Lock()
-	var repeat func()
-	d.net.onAcceptedRequest = func(c *call, reply reflect.Type) {
-		if c.request.RPC == rpc && (rpc == tape.RequestVote || c.request.Count() > 0) {
-			d.net.onAcceptedRequest = nil
-			repeat = func() { c.call(c.method, c.args.Interface(), reflect.New(reply).Interface(), site{}, true) }
-			afterDelay(time.Microsecond, func() { promised <- c.receiverID })
-		}
-	}
-	mu.Unlock()
-	if rpc == tape.AppendEntries {
-		d.submit(d.nodes)
-	}
-	select {
-	case i := <-promised:
-		d.crash(i)
-		d.restart(i)
-		if rpc == tape.RequestVote { // a duplicate of the request shows whether the server would vote anew
-			Println("the network delivers a duplicate of the vote request to", job.Name(i))
-			go repeat()
-			time.Sleep(4 * baseLatency)
-		}
-	case <-time.After(3 * time.Second):
-	}
-}
-
-// wait lets time pass, and submits the commands of the load.
+// wait lets virtual time pass, and meanwhile submits the commands or operations of the background load.
 func (d *driver) wait(length time.Duration) {
 	end := now() + length
 	for d.loadInterval > 0 && d.nextLoad < end {
@@ -230,55 +165,66 @@ func (d *driver) wait(length time.Duration) {
 		} else {
 			d.submit(d.nodes)
 		}
-		d.nextLoad = now() + d.loadInterval + 13*time.Microsecond
+		d.nextLoad = now() + d.loadInterval + 13*time.Microsecond // odd, so that the load drifts against the heartbeats
 	}
 	time.Sleep(end - now())
 }
 
-func (n *node) active() bool { return n != nil && n.paused.Load() == nil }
-
-func (n *node) state() (term int, leads bool) {
-	callOrReportDeadlock(n.id, "GetState", func() { term, leads = n.raft.GetState() })
-	return term, leads
-}
-
-// pollLeaders returns the nodes that claim to lead.
-func (d *driver) pollLeaders(among []*node) (list []*node) {
-	highest := tape.None
+// pollLeaders calls GetState on some servers, and returns those that claim to lead, in any term. It skips servers
+// that are down or paused. It ends the run if it sees two leaders of one term.
+func (d *driver) pollLeaders(among []*node) (leaders []*node) {
+	leaderTerm := tape.None // the term of d.leader, once this poll has found a leader
 	d.highestTerm = 0
 	for _, n := range among {
 		if !n.active() {
 			continue
 		}
-		term, leads := n.state()
+		term, isLeader := n.state()
 		d.highestTerm = max(d.highestTerm, term)
-		if !leads {
+		if !isLeader {
 			continue
 		}
-		if term == highest {
-			time.Sleep(time.Second) // their heartbeats give the judge better evidence
-			failAfterStep(job.Finding{Rule: "election safety", Section: "§5.2", NamesServer: true, Text: fmt.Sprintf(
-				"GetState of both %s and %s has reported a leader of term %d.", job.Name(d.leader), job.Name(n.id), term)})
+
+		if term == leaderTerm {
+			failWithTwoLeaders(d.leader, n.id, term)
 		}
-		list = append(list, n)
-		if term > highest {
-			highest, d.leader = term, n.id
+		leaders = append(leaders, n)
+		if term > leaderTerm {
+			leaderTerm = term
+			d.leader = n.id
 		}
 	}
-	return list
+	return leaders
 }
 
-// submit gives each leader a new command, and reports whether one accepted it.
+// failWithTwoLeaders ends a run in which two servers claim to lead the same term.
+func failWithTwoLeaders(first, second, term int) {
+	time.Sleep(time.Second) // their heartbeats give the judge better evidence
+	failAfterStep(job.Finding{
+		Rule:        "election safety",
+		Section:     "§5.2",
+		Text:        fmt.Sprintf("GetState of both %s and %s has reported a leader of term %d.", job.Name(first), job.Name(second), term),
+		NamesServer: true,
+	})
+}
+
+// submit gives a new command to each leader among some servers, and reports whether one has accepted it.
 func (d *driver) submit(among []*node) (accepted bool) {
 	for _, n := range d.pollLeaders(among) {
 		mu.Lock()
-		lastCommand++
+		commands.last++
+		command := commands.last
 		mu.Unlock()
+
 		callOrReportDeadlock(n.id, "Start", func() {
-			if index, _, ok := n.raft.Start(lastCommand); ok {
-				defer locked()()
-				accepted, startResults[lastCommand] = true, startResult{n.id, index}
+			index, _, isLeader := n.raft.Start(command)
+			if !isLeader {
+				return
 			}
+			accepted = true
+			mu.Lock()
+			defer mu.Unlock()
+			commands.unapplied[command] = startResult{n.id, index}
 		})
 	}
 	return accepted

@@ -5,8 +5,9 @@ import (
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
-	"raftarium/netsim/cluster/recording/tape"
 )
+
+// This file replaces the functions that end the process, so that the tape has the reason and its line.
 
 // Exit replaces os.Exit.
 func Exit(status int) { reportExit(fmt.Sprintf("os.Exit(%d)", status)) }
@@ -20,28 +21,17 @@ func Fatalf(format string, a ...any) { reportExit("log.Fatal: " + fmt.Sprintf(fo
 // Fatalln replaces log.Fatalln.
 func Fatalln(a ...any) { reportExit("log.Fatal: " + fmt.Sprintln(a...)) }
 
-func reportExit(how string) {
-	currentServer().blockIfPausedOrCrashed(true)
-	how = strings.Join(strings.Fields(how[:min(len(how), maxLine)]), " ")
-	f := job.Finding{Rule: job.CourseTest, Text: "The tester ends the process with "}
-	if at := caller(1).calls(); len(at) > 0 || !thisJob.Course {
-		f = job.Finding{Rule: job.Exit, Text: "Your code ends the process with ", Lines: []job.Line{{Site: at}}}
-	}
-	f.AddMessage(how)
-	failAfterStep(f)
-}
+// reportExit ends the run with a failure. The course's tester also calls log.Fatal, to fail a test. So the
+// place of the call decides whether the student's code is blamed.
+func reportExit(message string) {
+	currentServer().blockIfPausedOrCrashed(true) // a crashed server can no longer end the run
 
-// failAfterStep ends the run with a failure, after the scheduler has recorded the current step.
-func failAfterStep(f job.Finding) {
-	server := tape.None
-	if l := currentServer(); l.isRecorded() {
-		server = l.globalID
+	calls := caller(1).calls()
+	f := job.Finding{Rule: job.Exit, Text: "Your code ends the process with ", Lines: []job.Line{{Site: calls}}}
+	if thisJob.Course && len(calls) == 0 {
+		f = job.Finding{Rule: job.CourseTest, Text: "The tester ends the process with "}
 	}
-	mu.Lock()
-	if !started.Load() {
-		failNow(server, f)
-	}
-	afterStep(func() { failNow(server, f) })
-	mu.Unlock()
-	select {}
+	oneLine := strings.Join(strings.Fields(truncate(message, maxLine)), " ")
+	f.AddMessage(oneLine)
+	failAfterStep(f)
 }

@@ -10,130 +10,219 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
+// This file has the driver's requirements on a Raft: progress, a stable leader and a small log. The limits of time
+// are generous, because a slow Raft is not a wrong one. Safety is left to the judge.
+
 const (
 	// progressBound is the time that a connected majority has for an election or a commit.
 	progressBound = 10 * time.Second
-	// backupTime extends the bound for each entry. The paper's Raft backs up by one entry for
-	// each heartbeat.
+	// backupTime extends that bound for each command of the run. To repair a follower's log, the paper's Raft backs
+	// up by one entry for each heartbeat.
 	backupTime = 250 * time.Millisecond
-	// electionTime limits the extension of the bound for each server of a group that lacks some servers.
-	// Perhaps only one of them can win, and many Rafts let each new term of the others restart its timer.
+	// electionTime limits the extension of the bound for elections, per server of the majority. See awaitProgress.
 	electionTime = 20 * time.Second
 	// lateReplyTime is longer than the delay of a late reply.
 	lateReplyTime = 2500 * time.Millisecond
 )
 
-// connectedMajority returns a majority of servers that reach each other reliably, and that no other
-// server can disturb. Raft guarantees progress only then.
+// connectedMajority returns a majority of the servers that reach each other reliably, and that no other server can
+// disturb. It returns nil if there is none. Raft guarantees progress only to such a majority.
 func (d *driver) connectedMajority() []*node {
-	if d.net.lossPerMillion > 0 || d.net.latePercent > 0 || d.net.maxDelay > 0 || stallPercent.Load() > 0 {
+	unreliable := d.net.lossPerMillion > 0 || d.net.latePercent > 0 || d.net.maxDelay > 0
+	if unreliable || stalls.percent.Load() > 0 {
 		return nil
 	}
-	active := slices.DeleteFunc(slices.Clone(d.nodes), func(n *node) bool { return !n.active() })
+	active := selectNodes(d.nodes, (*node).active)
 	for _, first := range active {
-		group := slices.DeleteFunc(slices.Clone(active), func(n *node) bool { return !d.reaches(first.id, n.id) })
-		closed := 2*len(group) > len(d.nodes)
-		for _, a := range group {
-			closed = closed && !d.net.replyHold.isActiveFor(a.incarnation)
-			for _, b := range active {
-				inside := slices.Contains(group, b)
-				closed = closed && d.reaches(a.id, b.id) == inside && d.reaches(b.id, a.id) == inside
-			}
-		}
-		if closed {
+		group := selectNodes(active, func(n *node) bool { return d.reaches(first.id, n.id) })
+		if 2*len(group) > len(d.nodes) && d.isUndisturbed(group, active) {
 			return group
 		}
 	}
 	return nil
 }
 
-// expectProgress waits for a leader. With agree, it waits until the whole majority has applied a
-// new command.
-func (d *driver) expectProgress(agree bool) {
+// isUndisturbed reports whether the servers of a group get their replies, have all links among themselves, and have
+// no link to or from any other active server.
+func (d *driver) isUndisturbed(group, active []*node) bool {
+	for _, member := range group {
+		if d.net.replyHold.isActiveFor(member.incarnation) {
+			return false
+		}
+		for _, other := range active {
+			inGroup := slices.Contains(group, other)
+			if d.reaches(member.id, other.id) != inGroup || d.reaches(other.id, member.id) != inGroup {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// progressGoal is the progress that expectProgress requires.
+type progressGoal int
+
+const (
+	leaderOnly      progressGoal = iota // the majority has a leader
+	leaderAndCommit                     // each of its servers has also applied a new command
+)
+
+// progressWait is the state of one call of expectProgress.
+type progressWait struct {
+	group      []*node
+	began      time.Duration
+	deadline   time.Duration
+	oldCommand int           // the last command before the wait
+	lastLeader time.Duration // the last time at which the group had a leader, or 0
+}
+
+// lags reports whether a server has applied no new command.
+func (w *progressWait) lags(n *node) bool {
+	mu.Lock()
+	defer mu.Unlock()
+	return n.newestCommand <= w.oldCommand
+}
+
+// expectProgress waits until the connected majority reaches a goal, and ends the run if that takes too long.
+// Without such a majority, it requires nothing.
+func (d *driver) expectProgress(goal progressGoal) {
 	group := d.connectedMajority()
 	if group == nil {
 		return
 	}
-	began, before, bound := now(), lastCommand, progressBound
-	if agree {
-		bound += time.Duration(before+1-firstCommand) * backupTime
+	w := &progressWait{group: group, began: now(), oldCommand: commands.last}
+	if !d.awaitProgress(w, goal) {
+		w.fail()
 	}
-	lags := func(n *node) bool { defer locked()(); return n.newestCommand <= before }
-	var led time.Duration // the last time at which the group had a leader
-	end, term := began+bound, 0
-	for retry := began; now() < end; time.Sleep(pollEvery) {
-		if len(d.pollLeaders(group)) > 0 {
-			led = now()
-		} else if d.highestTerm > term && len(group) < len(d.nodes) {
-			term, end = d.highestTerm, min(now(), began+time.Duration(len(group))*electionTime)+bound
-		}
-		if led > 0 && (!agree || !slices.ContainsFunc(group, lags)) {
-			return
-		}
-		if agree && now() >= retry && d.submit(group) {
-			retry = now() + 2*time.Second
-		}
+}
+
+// awaitProgress polls the group until it reaches the goal or the deadline passes, and reports whether it has reached
+// the goal. For a commit, it submits a new command every two seconds, because a deposed leader may lose one.
+//
+// If the group lacks some servers, perhaps only one member can win an election. Many Rafts restart that member's
+// timer at each new term of the others, so it may have to wait long for its turn. Therefore each new term without
+// a leader extends the deadline, up to a limit.
+func (d *driver) awaitProgress(w *progressWait, goal progressGoal) bool {
+	bound := progressBound
+	if goal == leaderAndCommit {
+		submitted := w.oldCommand + 1 - firstCommand
+		bound += time.Duration(submitted) * backupTime
 	}
-	f, problem := job.Finding{Rule: job.Progress, Section: "§5.2", NamesServer: true}, "they have no leader"
-	stalled := group[0]
-	if led > began+time.Second { // before that, it may be a leader of an earlier term
-		stalled = group[max(slices.IndexFunc(group, lags), 0)]
-		stalled.adoptGoroutine() // the failure belongs to this server
-		f.Section, problem = "§5.3", "no new command has reached the applyCh of "+
-			serverNames(slices.DeleteFunc(slices.Clone(group), func(n *node) bool { return !lags(n) }))
+	w.deadline = w.began + bound
+	lastExtension := w.began + time.Duration(len(w.group))*electionTime
+
+	seenTerm := 0
+	nextSubmit := w.began
+	for now() < w.deadline {
+		if len(d.pollLeaders(w.group)) > 0 {
+			w.lastLeader = now()
+		} else if d.highestTerm > seenTerm && len(w.group) < len(d.nodes) {
+			seenTerm = d.highestTerm
+			w.deadline = min(now(), lastExtension) + bound
+		}
+
+		hadLeader := w.lastLeader > 0
+		if hadLeader && (goal == leaderOnly || !slices.ContainsFunc(w.group, w.lags)) {
+			return true
+		}
+		if goal == leaderAndCommit && now() >= nextSubmit && d.submit(w.group) {
+			nextSubmit = now() + 2*time.Second
+		}
+		time.Sleep(pollEvery)
 	}
-	f.Text = fmt.Sprintf("%s have been connected without loss for %v, but %s.", serverNames(group), (end - began).Round(time.Second), problem)
+	return false
+}
+
+// fail ends the run because the group has made no progress.
+func (w *progressWait) fail() {
+	f := job.Finding{Rule: job.Progress, Section: "§5.2", NamesServer: true}
+	problem := "they have no leader"
+	suspect := w.group[0]
+	// A leader that was seen only in the first second may be one of an earlier term.
+	if w.lastLeader > w.began+time.Second {
+		lagging := selectNodes(w.group, w.lags)
+		if len(lagging) > 0 {
+			suspect = lagging[0]
+		}
+		suspect.adoptGoroutine() // failAfterStep blames the server of the calling goroutine
+		f.Section = "§5.3"
+		problem = "no new command has reached the applyCh of " + serverNames(lagging)
+	}
+	waited := (w.deadline - w.began).Round(time.Second)
+	f.Text = fmt.Sprintf("%s have been connected without loss for %v, but %s.", serverNames(w.group), waited, problem)
+
 	mu.Lock()
-	f.Lines = append(heldLocks(time.Second, tape.None), blockedCalls(stalled.incarnation)...)
+	f.Lines = append(heldLocks(time.Second, tape.None), blockedCalls(suspect.incarnation)...)
 	mu.Unlock()
 	failAfterStep(f)
 }
 
-// expectStableLeader warns of repeated elections without a fault. The course only warns of them too.
+// expectStableLeader watches a cluster without any fault for a length of time, and warns if it has more than one
+// election. The course only warns of this too.
 func (d *driver) expectStableLeader(length time.Duration) {
 	group := d.connectedMajority()
 	if len(group) < len(d.nodes) {
 		return
 	}
-	time.Sleep(lateReplyTime)
-	d.expectProgress(false)
-	before := d.highestTerm
+	time.Sleep(lateReplyTime) // a late reply from earlier faults may still depose the leader
+	d.expectProgress(leaderOnly)
+	termBefore := d.highestTerm
+
 	time.Sleep(length)
 	d.pollLeaders(group)
-	if d.highestTerm > before+1 {
-		defer locked()()
-		warn("unstable leader", "Servers start elections although nothing fails. Heartbeats should prevent this (§5.2).",
-			fmt.Sprintf("the term rises from %d to %d between %s and %s", before, d.highestTerm, job.Time(now()-length), job.Time(now())))
+	if d.highestTerm <= termBefore+1 {
+		return
 	}
+	mu.Lock()
+	defer mu.Unlock()
+	warn("unstable leader", "Servers start elections although nothing fails. Heartbeats should prevent this (§5.2).",
+		fmt.Sprintf("the term rises from %d to %d between %s and %s", termBefore, d.highestTerm, job.Time(now()-length), job.Time(now())))
 }
 
-// largestState is the limit of the course's snapshot tests, in bytes. Their commands are larger than ours.
+// largestState is the limit of the saved state in the course's snapshot tests, in bytes. Their commands are larger
+// than ours, so a Raft that passes there also passes here.
 const largestState = 2000
 
-// expectSmallLogs checks the servers whose services have taken snapshots of all but the last commands.
+// expectSmallLogs ends the run if a server keeps its log in spite of snapshots. It checks only the servers that have
+// applied the last command, because only their services have surely made snapshots of nearly all entries.
 func (d *driver) expectSmallLogs() {
-	for i, n := range d.nodes {
-		disk, ok := d.persisters[i].Interface().(interface{ ReadRaftState() []byte })
+	for id, n := range d.nodes {
+		persister, readable := d.persisters[id].Interface().(interface{ ReadRaftState() []byte })
 		mu.Lock()
-		upToDate := n.active() && n.newestCommand == lastCommand
+		upToDate := n.active() && n.newestCommand == commands.last
 		mu.Unlock()
-		if !ok || !upToDate || len(disk.ReadRaftState()) <= largestState {
+		if !readable || !upToDate || len(persister.ReadRaftState()) <= largestState {
 			continue
 		}
-		time.Sleep(2 * time.Second) // another goroutine may trim the log
-		if size := len(disk.ReadRaftState()); size > largestState {
-			n.adoptGoroutine()
-			failAfterStep(job.Finding{Rule: job.LogSize, Section: "§7", NamesServer: true, Text: fmt.Sprintf(
-				"The saved state of %s has %d bytes, although its service calls Snapshot every %d entries. The course allows %d bytes.",
-				job.Name(i), size, snapshotEvery, largestState)})
+
+		time.Sleep(2 * time.Second) // another goroutine may still trim the log
+		if size := len(persister.ReadRaftState()); size > largestState {
+			n.fail(job.Finding{
+				Rule:    job.LogSize,
+				Section: "§7",
+				Text: fmt.Sprintf("The saved state of %s has %d bytes, although its service calls Snapshot every %d entries. The course allows %d bytes.",
+					job.Name(id), size, snapshotEvery, largestState),
+				NamesServer: true,
+			})
 		}
 	}
 }
 
-func serverNames(nodes []*node) string {
-	var list []string
+// selectNodes returns those of some nodes that meet a condition.
+func selectNodes(nodes []*node, meets func(*node) bool) (selected []*node) {
 	for _, n := range nodes {
-		list = append(list, job.Name(n.id))
+		if meets(n) {
+			selected = append(selected, n)
+		}
 	}
-	return strings.Join(list, ", ")
+	return selected
+}
+
+// serverNames returns a text like "S1, S3".
+func serverNames(nodes []*node) string {
+	var names []string
+	for _, n := range nodes {
+		names = append(names, job.Name(n.id))
+	}
+	return strings.Join(names, ", ")
 }

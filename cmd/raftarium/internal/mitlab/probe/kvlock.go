@@ -3,7 +3,6 @@ package probe
 import (
 	"fmt"
 	"path"
-	"reflect"
 	"runtime"
 	"slices"
 	"time"
@@ -12,18 +11,27 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// makeLock is the student's MakeLock, as RegisterLock names it.
-var makeLock reflect.Value
+// Since 2025, students build a distributed lock from the Gets and Puts of a clerk of the single server. Its type
+// is called Lock, and has nothing to do with the mutexes in mutex.go. This file records the calls of each Lock
+// as remarks, which judge/lockhistory.go reads.
 
-// RegisterLock names the function MakeLock.
-func RegisterLock(f any) { makeLock = reflect.ValueOf(f) }
+// kvLockTable has the Locks of the run.
+type kvLockTable struct {
+	all      []*kvLock       // by ID
+	byObject map[any]*kvLock // by the student's *Lock
+	calls    []*lockCall     // those that have not returned, the oldest first
+}
 
-// kvLock is a Lock of the student. Those with one name exclude each other. It is guarded by mu.
+// kvLocks is guarded by mu.
+var kvLocks = kvLockTable{byObject: map[any]*kvLock{}}
+
+// kvLock is the probe's record of one Lock. Each client has its own Lock, and those with the same name must
+// exclude each other. It is guarded by mu.
 type kvLock struct {
 	id         int
 	name       string
-	held       bool
-	lastChange time.Duration // when it last began or ceased to hold
+	held       bool          // from the return of Acquire to the call of Release
+	lastChange time.Duration // when held was last set
 }
 
 // lockCall is a call of MakeLock, Acquire or Release. It is guarded by mu.
@@ -31,88 +39,113 @@ type lockCall struct {
 	*kvLock
 	method     string
 	began      time.Duration
-	operations int
+	operations int // number of Gets and Puts that it has made
 }
 
-// These variables are guarded by mu.
-var (
-	kvLocks   []*kvLock
-	byObject  = map[any]*kvLock{}
-	lockCalls []*lockCall // those that have not returned, oldest first
-)
-
-// LockMakeLock is called before MakeLock. Its result goes to the returned function.
+// LockMakeLock is the hook before MakeLock. The new *Lock goes to the returned function.
 func LockMakeLock(_ any, name string) func(...any) {
 	mu.Lock()
-	k := &kvLock{id: len(kvLocks), name: name}
-	kvLocks = append(kvLocks, k)
+	k := &kvLock{id: len(kvLocks.all), name: name}
+	kvLocks.all = append(kvLocks.all, k)
 	mu.Unlock()
-	done := k.beginCall(job.MakeLock)
+
+	endCall := k.beginCall(job.MakeLock)
 	return func(results ...any) {
-		done()
-		defer locked()()
-		byObject[results[0]] = k
+		endCall()
+		mu.Lock()
+		defer mu.Unlock()
+		kvLocks.byObject[results[0]] = k
 	}
 }
 
-// LockAcquire is called before Acquire, and the returned function after it.
+// LockAcquire is the hook before Acquire. object is the *Lock. The returned function runs after Acquire.
 func LockAcquire(object any) func(...any) { return lockOf(object).beginCall(job.AcquireLock) }
 
-// LockRelease is like LockAcquire.
+// LockRelease is the hook before Release, like LockAcquire.
 func LockRelease(object any) func(...any) { return lockOf(object).beginCall(job.ReleaseLock) }
 
-func lockOf(object any) *kvLock { defer locked()(); return byObject[object] }
+// lockOf returns the record of the student's *Lock, or nil if MakeLock has not returned it.
+func lockOf(object any) *kvLock {
+	mu.Lock()
+	defer mu.Unlock()
+	return kvLocks.byObject[object]
+}
 
-func (k *kvLock) acquired() bool { defer locked()(); return k.held }
+// acquired reports whether the probe has seen the Lock's Acquire return, and no Release since then.
+func (k *kvLock) acquired() bool {
+	mu.Lock()
+	defer mu.Unlock()
+	return k.held
+}
 
+// record records a step of the Lock: the name of a method that begins, job.LockReturns or job.LockHangs.
+// The caller holds mu.
 func (k *kvLock) record(step string) {
 	emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: k.id, Text: job.LockRemark + step + " " + k.name})
 }
 
+// beginCall records the call of a method, and assigns the calling goroutine to it. The returned function records
+// its return. k may be nil.
 func (k *kvLock) beginCall(method string) func(...any) {
-	defer locked()()
-	if k == nil || currentOwner().lockCall != nil || !oneServiceRuns() {
-		return ignoreResults // the call is a part of another one
+	mu.Lock()
+	defer mu.Unlock()
+	partOfOtherCall := currentOwner().lockCall != nil
+	if k == nil || partOfOtherCall || !oneServiceRuns() {
+		return ignoreResults
 	}
+
 	c := &lockCall{kvLock: k, method: method, began: now()}
-	lockCalls = append(lockCalls, c)
+	kvLocks.calls = append(kvLocks.calls, c)
 	if method == job.ReleaseLock {
-		k.held, k.lastChange = false, now()
+		k.held = false
+		k.lastChange = now()
 	}
 	k.record(method)
-	leave := (&goroutineOwner{lockCall: c}).adoptGoroutine()
+
+	restoreOwner := (&goroutineOwner{lockCall: c}).adoptGoroutine()
 	return func(...any) {
-		leave()
-		defer locked()()
-		lockCalls = slices.DeleteFunc(lockCalls, func(other *lockCall) bool { return other == c })
-		if method == job.AcquireLock {
-			k.held, k.lastChange = true, now()
-		}
-		if oneServiceRuns() {
-			k.record(job.LockReturns)
-		}
+		restoreOwner()
+		c.end()
 	}
 }
 
-// addOperation makes the next operation a part of the call, which may be nil. The caller holds mu.
+// end records that the call has returned.
+func (c *lockCall) end() {
+	mu.Lock()
+	defer mu.Unlock()
+	kvLocks.calls = slices.DeleteFunc(kvLocks.calls, func(other *lockCall) bool { return other == c })
+	if c.method == job.AcquireLock {
+		c.held = true
+		c.lastChange = now()
+	}
+	if oneServiceRuns() {
+		c.record(job.LockReturns)
+	}
+}
+
+// addOperation records that the operation which is about to begin is a part of the call. It does nothing if c is
+// nil or has returned. The caller holds mu.
 func (c *lockCall) addOperation(op *operation) {
-	if slices.Contains(lockCalls, c) {
-		c.operations++
-		op.lockCall = c
-		emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: c.id, Text: job.LockRemark + job.LockOperation + " " + lockSite()})
+	if !slices.Contains(kvLocks.calls, c) {
+		return
 	}
+	c.operations++
+	op.lockCall = c
+	emit(tape.Event{Kind: tape.Remark, Server: tape.None, N: c.id, Text: job.LockRemark + job.LockOperation + " " + lockSite()})
 }
 
-// lockSite returns the line of the student's lock that calls the Clerk, or "". The stack is deeper
-// than a site, because the tester wraps the Clerk.
+// lockSite returns the line in the student's package lock that is calling the Clerk, or "". It looks deeper than
+// a site, because the tester wraps the Clerk.
 func lockSite() string {
-	var calls [16]uintptr
-	n := runtime.Callers(2, calls[:])
+	var addresses [16]uintptr
+	n := runtime.Callers(2, addresses[:])
 	outsideLock := func(f job.Frame) bool { return path.Base(path.Dir(f.File)) != "lock" }
-	return thisJob.Tree.Site(slices.DeleteFunc(frames(calls[:n]), outsideLock), 1).String()
+	inLock := slices.DeleteFunc(frames(addresses[:n]), outsideLock)
+	return thisJob.Tree.Site(inLock, 1).String()
 }
 
-// backoff returns the additional latency of a request. Many locks poll without a pause.
+// backoff returns an additional latency that grows with the number of the call's operations, because many Locks
+// poll without a pause. c may be nil. The caller holds mu.
 func (c *lockCall) backoff() time.Duration {
 	if c == nil {
 		return 0
@@ -120,43 +153,27 @@ func (c *lockCall) backoff() time.Duration {
 	return time.Duration(min(c.operations/4, 100)) * time.Millisecond
 }
 
-// checkLockCallsForHangs reports a call that does not return although its lock has long had no holder. The
-// caller holds mu.
+// checkLockCallsForHangs ends the run if a call has not returned for long, although there has been no fault and
+// no holder of the lock during that time. The caller holds mu.
 func checkLockCallsForHangs() {
-	for _, c := range lockCalls {
-		if now()-max(c.began, lastFault) <= stuckAfter || slices.ContainsFunc(kvLocks, func(k *kvLock) bool {
-			return k.name == c.name && (k.held || now()-k.lastChange <= stuckAfter)
-		}) {
+	for _, c := range kvLocks.calls {
+		undisturbedSince := max(c.began, servers.lastFault)
+		if now()-undisturbedSince <= stuckAfter || recentlyHeld(c.name) {
 			continue
 		}
 		c.record(job.LockHangs)
-		failNow(tape.None, job.Finding{Rule: job.Progress, Lines: listGoroutines(false, tape.None),
-			Text: fmt.Sprintf("%s(%s) has not returned for %v, although no client holds the lock.", c.method, job.Quote(c.name), stuckAfter)})
+		failNow(tape.None, job.Finding{
+			Rule:  job.Progress,
+			Text:  fmt.Sprintf("%s(%s) has not returned for %v, although no client holds the lock.", c.method, job.Quote(c.name), stuckAfter),
+			Lines: listGoroutines(blockedGoroutines, tape.None),
+		})
 	}
 }
 
-// holdTime is the time for which a user of our tests keeps the lock at least.
-const holdTime = 10 * time.Millisecond
-
-// useLock lets a user acquire or release the lock, unless it has already done so.
-func (u *testClient) useLock(acquire bool) {
-	u.enqueue(func() {
-		set := func(holds bool) { defer locked()(); u.holdsLock = holds }
-		if !u.lock.IsValid() {
-			u.lock = callWith(job.MakeLock, makeLock, u.studentClerk.Interface(), job.LockName)[0]
-		}
-		switch {
-		case acquire == u.holdsLock:
-		case acquire:
-			callWith(job.AcquireLock, u.lock.MethodByName(job.AcquireLock))
-			if k := lockOf(u.lock.Interface()); k == nil || !k.acquired() {
-				Refuse("Acquire cannot be observed, because it is not a method of *Lock.")
-			}
-			set(true)
-			time.Sleep(holdTime)
-		default:
-			set(false)
-			callWith(job.ReleaseLock, u.lock.MethodByName(job.ReleaseLock))
-		}
+// recentlyHeld reports whether a client holds the lock with a name, or has done so within stuckAfter.
+// The caller holds mu.
+func recentlyHeld(name string) bool {
+	return slices.ContainsFunc(kvLocks.all, func(k *kvLock) bool {
+		return k.name == name && (k.held || now()-k.lastChange <= stuckAfter)
 	})
 }

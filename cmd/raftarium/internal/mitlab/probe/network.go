@@ -5,6 +5,9 @@ import (
 	"time"
 )
 
+// This file has the network of labrpc, with the names and methods that the course's testers use. If a new
+// edition of the labs adds a method to labrpc, it belongs here.
+
 // Delays of an unreliable network in ms, under the names that the course's tests use.
 const (
 	SHORTDELAY = 27
@@ -13,45 +16,58 @@ const (
 )
 
 const (
-	baseLatency  = 300 * time.Microsecond // a message takes one to two hops
+	// baseLatency is the shortest time in flight. On a reliable network, a message takes up to twice as long.
+	baseLatency = 300 * time.Microsecond
+	// shortTimeout is the longest wait of a call to an unreachable server, without LongDelays.
 	shortTimeout = 100 * time.Millisecond
 )
 
-// Network connects ends to servers.
+// Network connects ends to servers. It is guarded by mu.
 type Network struct {
-	ends    map[any]*ClientEnd
-	servers map[any]*Server
-	closed  bool
+	ends    map[any]*ClientEnd // by the tester's name
+	servers map[any]*Server    // by the tester's name
+	closed  bool               // the tester has called Cleanup
 
-	lossPerMillion int           // of a million messages
-	latePercent    int           // of a hundred replies
-	maxDelay       time.Duration // greatest additional latency
+	// In our tests, only the driver writes these settings, so it may read them without mu.
+	lossPerMillion int           // share of the requests and replies that are lost
+	latePercent    int           // share of the replies that arrive late
+	maxDelay       time.Duration // greatest additional latency of a request
 	timeout        time.Duration // longest wait of a call that reaches no server
 	replyHold      replyHold
 
-	calls    int
-	bytes    int64
-	endsMade uint64 // number of ends
-	// promised, if set, is called for each granted vote and each successful append.
-	onAcceptedRequest func(c *call, reply reflect.Type)
+	calls    int    // number of requests so far
+	bytes    int64  // size of all requests and replies so far
+	endsMade uint64 // gives each end another seed
+	// onAcceptedRequest, if it is set, is called with mu held for each reply that has voteGranted or success.
+	onAcceptedRequest func(c *call, replyType reflect.Type)
 }
 
-// ClientEnd is the connection of a client or a peer to one server.
+// address is the place of a server. It stays the same when the server restarts.
+type address struct {
+	net  *Network
+	name any // the tester's name for the server
+}
+
+// ClientEnd is the connection of a client or a Raft to one server. It is guarded by mu.
 type ClientEnd struct {
 	net        *Network
 	serverName any
 	enabled    bool
-	rng                     // each end has its own sequence
-	sender     *incarnation // nil for a client
-	clerk      *clerk       // of a client, if it is known
-	receiverID int
+	rng        // decides the losses and latencies of its calls
+
+	sender     *incarnation // the Raft that has got it from Make, or nil for a client
+	clerk      *clerk       // the clerk that uses it, if that is known
+	receiverID int          // the ID of its server within the Raft group, if sender or clerk is set
 }
 
+// address returns the address that the end leads to. The caller holds mu.
 func (e *ClientEnd) address() address { return address{e.net, e.serverName} }
 
-// reachableServer returns the server that a message reaches now, or nil.
+// reachableServer returns the server that a request would reach now, or nil. The caller holds mu.
 func (e *ClientEnd) reachableServer() *Server {
-	if !e.enabled || e.net.closed || e.sender != nil && e.sender.crashed.Load() || e.clerk != nil && e.clerk.unreachable>>e.receiverID&1 == 1 {
+	senderCrashed := e.sender != nil && e.sender.crashed.Load()
+	clerkCutOff := e.clerk != nil && inSet(e.clerk.unreachable, e.receiverID)
+	if !e.enabled || e.net.closed || senderCrashed || clerkCutOff {
 		return nil
 	}
 	return e.net.servers[e.serverName]
@@ -59,37 +75,48 @@ func (e *ClientEnd) reachableServer() *Server {
 
 // MakeNetwork returns a reliable network.
 func MakeNetwork() *Network {
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	n := &Network{ends: map[any]*ClientEnd{}, servers: map[any]*Server{}, timeout: shortTimeout}
-	networks = append(networks, n)
+	servers.networks = append(servers.networks, n)
 	return n
 }
 
-// Cleanup lets all further calls fail.
+// Cleanup crashes all servers, and lets all further calls fail.
 func (n *Network) Cleanup() {
-	defer locked()()
-	n.closed, n.timeout = true, shortTimeout
+	mu.Lock()
+	defer mu.Unlock()
+	n.closed = true
+	n.timeout = shortTimeout
 	for name := range n.servers {
 		crashAt(address{n, name})
 	}
 }
 
-// Reliable switches loss and delays off or on.
+// Reliable switches faults off or on. An unreliable network loses a tenth of the messages, and delays requests.
 func (n *Network) Reliable(yes bool) {
-	defer locked()()
-	n.lossPerMillion = 0
-	n.maxDelay = 0
-	if !yes {
-		n.lossPerMillion, n.maxDelay = 1e5, SHORTDELAY*time.Millisecond
+	mu.Lock()
+	defer mu.Unlock()
+	if yes {
+		n.lossPerMillion = 0
+		n.maxDelay = 0
+	} else {
+		n.lossPerMillion = 100_000
+		n.maxDelay = SHORTDELAY * time.Millisecond
 	}
 }
 
 // IsReliable returns the setting of Reliable.
-func (n *Network) IsReliable() bool { defer locked()(); return n.lossPerMillion == 0 }
+func (n *Network) IsReliable() bool {
+	mu.Lock()
+	defer mu.Unlock()
+	return n.lossPerMillion == 0
+}
 
 // LongReordering lets two thirds of the replies arrive late.
 func (n *Network) LongReordering(yes bool) {
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	n.latePercent = 0
 	if yes {
 		n.latePercent = 67
@@ -98,7 +125,8 @@ func (n *Network) LongReordering(yes bool) {
 
 // LongDelays lets a call to an unreachable server take seconds to fail.
 func (n *Network) LongDelays(yes bool) {
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	n.timeout = shortTimeout
 	if yes {
 		n.timeout = LONGDELAY * time.Millisecond
@@ -106,29 +134,41 @@ func (n *Network) LongDelays(yes bool) {
 }
 
 // IsLongDelays returns the setting of LongDelays.
-func (n *Network) IsLongDelays() bool { defer locked()(); return n.timeout > shortTimeout }
+func (n *Network) IsLongDelays() bool {
+	mu.Lock()
+	defer mu.Unlock()
+	return n.timeout > shortTimeout
+}
 
 // MakeEnd returns a disabled end without a server.
 func (n *Network) MakeEnd(name any) *ClientEnd {
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	n.endsMade++
-	n.ends[name] = &ClientEnd{net: n, rng: rng(splitMix(splitMix(thisJob.Seed) + n.endsMade))}
-	return n.ends[name]
+	end := &ClientEnd{net: n, rng: rng(splitMix(splitMix(thisJob.Seed) + n.endsMade))}
+	n.ends[name] = end
+	return end
 }
 
 // LookupEnd returns the end with a name.
-func (n *Network) LookupEnd(name any) *ClientEnd { defer locked()(); return n.ends[name] }
+func (n *Network) LookupEnd(name any) *ClientEnd {
+	mu.Lock()
+	defer mu.Unlock()
+	return n.ends[name]
+}
 
 // DeleteEnd disables an end and frees its name.
 func (n *Network) DeleteEnd(name any) {
 	n.Enable(name, false)
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	delete(n.ends, name)
 }
 
 // Connect sets the server of an end.
 func (n *Network) Connect(end, server any) {
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	if e := n.ends[end]; e != nil {
 		e.serverName = server
 	}
@@ -136,32 +176,37 @@ func (n *Network) Connect(end, server any) {
 
 // Enable restores or cuts the link of an end.
 func (n *Network) Enable(end any, yes bool) {
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	if e := n.ends[end]; e != nil {
-		e.enabled, relinked = yes, true
+		e.enabled = yes
+		servers.linksChanged = true
 		wakeScheduler()
 	}
 }
 
 // AddServer puts a server on the network.
 func (n *Network) AddServer(name any, s *Server) {
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	n.servers[name] = s
 	if thisJob.Single {
 		bootSingle(address{n, name})
 	}
 }
 
-// DeleteServer crashes a server.
+// DeleteServer removes a server from the network. The testers do this to crash it.
 func (n *Network) DeleteServer(name any) {
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	delete(n.servers, name)
 	crashAt(address{n, name})
 }
 
 // GetCount returns the number of requests that a server has received.
 func (n *Network) GetCount(name any) int {
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	if s := n.servers[name]; s != nil {
 		return s.calls
 	}
@@ -169,7 +214,15 @@ func (n *Network) GetCount(name any) int {
 }
 
 // GetTotalCount returns the number of calls.
-func (n *Network) GetTotalCount() int { defer locked()(); return n.calls }
+func (n *Network) GetTotalCount() int {
+	mu.Lock()
+	defer mu.Unlock()
+	return n.calls
+}
 
 // GetTotalBytes returns the size of all requests and replies.
-func (n *Network) GetTotalBytes() int64 { defer locked()(); return n.bytes }
+func (n *Network) GetTotalBytes() int64 {
+	mu.Lock()
+	defer mu.Unlock()
+	return n.bytes
+}

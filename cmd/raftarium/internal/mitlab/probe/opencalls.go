@@ -10,34 +10,37 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
+// This file keeps track of the calls into a Raft that have not returned. They are evidence in the report
+// of a deadlock, of a lack of progress, or of a failed course test.
+
 // longCall is the time after which a report lists a call that has not returned.
 const longCall = time.Second
 
 // openCall is a call of a Raft that has not returned: a method for the service, or an RPC handler.
 type openCall struct {
-	name  string
+	name  string // as a report shows it
 	since time.Duration
 }
 
-// beginCall records the start of a call. The caller holds mu.
-func (l *incarnation) beginCall(name string) *openCall {
+// beginCall notes the start of a call. The caller holds mu.
+func (inc *incarnation) beginCall(name string) *openCall {
 	call := &openCall{name: name, since: now()}
-	l.openCalls = append(l.openCalls, call)
+	inc.openCalls = append(inc.openCalls, call)
 	return call
 }
 
-// endCall records the return of a call, which may be nil. The caller holds mu.
-func (l *incarnation) endCall(call *openCall) {
-	if i := slices.Index(l.openCalls, call); i >= 0 {
-		l.openCalls = slices.Delete(l.openCalls, i, i+1)
+// endCall notes the return of a call, which may be nil. The caller holds mu.
+func (inc *incarnation) endCall(call *openCall) {
+	if i := slices.Index(inc.openCalls, call); i >= 0 {
+		inc.openCalls = slices.Delete(inc.openCalls, i, i+1)
 	}
 }
 
 // longCalls lists the calls that have not returned for long, with one line for each name. The caller holds mu.
-func (l *incarnation) longCalls() (lines []job.Line) {
+func (inc *incarnation) longCalls() (lines []job.Line) {
 	count := map[string]int{}
-	var oldest []*openCall
-	for _, call := range l.openCalls {
+	var oldest []*openCall // of each name
+	for _, call := range inc.openCalls {
 		if now()-call.since < longCall {
 			break
 		}
@@ -48,7 +51,7 @@ func (l *incarnation) longCalls() (lines []job.Line) {
 	}
 
 	for _, call := range oldest {
-		text := fmt.Sprintf("%s has not returned from %s since %s", job.Name(l.id), call.name, job.Time(call.since))
+		text := fmt.Sprintf("%s has not returned from %s since %s", job.Name(inc.id), call.name, job.Time(call.since))
 		if n := count[call.name]; n > 1 {
 			text += fmt.Sprintf(" (%d calls)", n)
 		}
@@ -57,23 +60,31 @@ func (l *incarnation) longCalls() (lines []job.Line) {
 	return lines
 }
 
-// blockedCalls lists the long calls of each running server, and the places of that server's goroutines.
-// stalled is a server whose goroutines are listed even without such a call, or nil. The caller holds mu.
-func blockedCalls(stalled *incarnation) (lines []job.Line) {
-	servers := slices.DeleteFunc(slices.Clone(current), func(l *incarnation) bool { return l == nil || l.paused.Load() != nil })
-	if i := slices.Index(servers, stalled); i > 0 { // a report shows only the first lines
-		servers = slices.Insert(slices.Delete(servers, i, i+1), 0, stalled)
+// blockedCalls lists the long calls of each server that is neither down nor paused, and the places of that
+// server's goroutines. suspect is a server whose goroutines are listed even without such a call, or nil.
+// The caller holds mu.
+func blockedCalls(suspect *incarnation) (lines []job.Line) {
+	var active []*incarnation
+	for _, inc := range servers.running {
+		if inc == nil || inc.paused.Load() != nil {
+			continue
+		}
+		if inc == suspect { // it comes first, because a report shows only the first lines
+			active = slices.Insert(active, 0, inc)
+		} else {
+			active = append(active, inc)
+		}
 	}
 
-	for _, l := range servers {
-		calls := l.longCalls()
-		if len(calls) == 0 && l != stalled {
+	for _, inc := range active {
+		calls := inc.longCalls()
+		if len(calls) == 0 && inc != suspect {
 			continue
 		}
 		lines = append(lines, calls...)
-		ofServer := func(head string) bool { return strings.Contains(head, l.label) }
-		for _, place := range listGoroutinesWith(false, ofServer) {
-			place.Text += " on " + job.Name(l.id)
+		ofServer := func(header string) bool { return strings.Contains(header, inc.label) }
+		for _, place := range listGoroutinesWith(blockedGoroutines, ofServer) {
+			place.Text += " on " + job.Name(inc.id)
 			place.NamesServer = true
 			lines = append(lines, place)
 		}
@@ -81,20 +92,19 @@ func blockedCalls(stalled *incarnation) (lines []job.Line) {
 	return lines
 }
 
-// lastBlocked describes the blocked calls in the last second of a course test. It is guarded by mu. A test
-// that fails stops its servers before it ends, so the calls cannot be listed then.
-var lastBlocked []job.Line
-
-// noteBlockedCalls renews lastBlocked. The caller holds mu.
+// noteBlockedCalls saves the description of the calls that are blocked now, once in each second of a course
+// test. A test that fails stops its servers before it ends, so the calls cannot be listed then. The caller holds mu.
 func noteBlockedCalls() {
-	if lastBlocked = blockedCalls(nil); len(lastBlocked) > 0 {
-		lastBlocked = append(heldLocks(longCall, tape.None), lastBlocked...)
+	lines := blockedCalls(nil)
+	if len(lines) > 0 {
+		lines = append(heldLocks(longCall, tape.None), lines...)
 	}
+	recorder.blockedCalls = lines
 }
 
 // warnOfBlockedCalls reports the calls that had not returned when a course test failed. The caller holds mu.
 func warnOfBlockedCalls() {
-	if len(lastBlocked) > 0 {
-		warn(job.BlockedCall, "These calls had not returned when the test failed.", job.Texts(lastBlocked)...)
+	if len(recorder.blockedCalls) > 0 {
+		warn(job.BlockedCall, "These calls had not returned when the test failed.", job.Texts(recorder.blockedCalls)...)
 	}
 }

@@ -11,63 +11,75 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Output replaces the standard output, and that of package log.
+// Output replaces the standard output, and that of package log. It puts each line on the tape, so that
+// a report can show it with its time and its server.
 var Output io.Writer = output{}
 
 type output struct{}
 
 // Limits of the recorded output, in bytes.
-const maxOutput, maxLine = 16 << 20, 64 << 10
+const (
+	maxOutput = 16 << 20 // of a run
+	maxWrite  = 1 << 20  // of one print
+	maxLine   = 64 << 10
+	// minLineCost is the least that a line counts towards maxOutput, which thus also limits the number of lines.
+	minLineCost = 64
+)
 
-var printed int
-
+// Write records the lines of b that are not empty. It drops the output of a crashed server, and never fails.
 func (output) Write(b []byte) (int, error) {
-	l := currentServer()
-	defer locked()()
-	server := tape.None
-	if l.isRecorded() {
-		server = l.globalID
-	} else if l != nil {
+	inc := currentServer()
+	mu.Lock()
+	defer mu.Unlock()
+	if inc != nil && !inc.isRecorded() {
 		return len(b), nil
 	}
-	if printed > maxOutput {
+	if recorder.printedBytes > maxOutput {
 		warn("too much output", fmt.Sprintf("The output after the first %d MB of a run is dropped.", maxOutput>>20))
 		return len(b), nil
 	}
-	author := 0
-	if server == tape.None && !calledByStudent() {
-		author = job.TesterPrint
+
+	e := tape.Event{Kind: tape.Print, Server: tape.None}
+	if inc != nil {
+		e.Server = inc.globalID
+	} else if !calledByStudent() {
+		e.N = job.TesterPrint
 	}
-	for line := range strings.Lines(string(b[:min(len(b), 1<<20)])) {
-		if line = strings.TrimSpace(line[:min(len(line), maxLine)]); line != "" {
-			printed += max(len(line), 64)
-			emit(tape.Event{Kind: tape.Print, Server: server, N: author, Text: strings.Clone(line)})
+	for line := range strings.Lines(string(b[:min(len(b), maxWrite)])) {
+		line = strings.TrimSpace(truncate(line, maxLine))
+		if line == "" {
+			continue
 		}
+		recorder.printedBytes += max(len(line), minLineCost)
+		e.Text = strings.Clone(line) // the encoder must not keep the whole print in memory
+		emit(e)
 	}
 	flush() // the last print before a panic is the one that the student needs
 	return len(b), nil
 }
 
-// calledByStudent reports whether the stack has a call in the student's files. A logger makes it
-// deeper than a site.
+// truncate returns the beginning of s, with at most size bytes.
+func truncate(s string, size int) string { return s[:min(len(s), size)] }
+
+// calledByStudent reports whether the stack has a call in the student's files. It looks deeper than a site,
+// because the calls of a logger lie in between.
 func calledByStudent() bool {
-	var calls [16]uintptr
-	n := runtime.Callers(2, calls[:])
-	return len(thisJob.Tree.Site(frames(calls[:n]), 1)) > 0
+	var addresses [16]uintptr
+	n := runtime.Callers(2, addresses[:])
+	return len(thisJob.Tree.Site(frames(addresses[:n]), 1)) > 0
 }
 
-// redirected is guarded by mu.
-var redirected bool
-
-// LogTo returns the destination that the student's code gives to a logger. It records the first one
-// that is not the terminal, because a report would otherwise lack those prints without a reason.
+// LogTo is the hook around the destination that the student's code gives to a logger, and returns it unchanged.
+// It records the first destination that is not the terminal, so that a report can say why it lacks those prints.
 func LogTo(w io.Writer) io.Writer {
-	at := caller(0).calls()
+	calls := caller(0).calls()
 	toTerminal := w == Output || w == os.Stdout || w == os.Stderr
-	defer locked()()
-	if !toTerminal && !redirected && len(at) > 0 {
-		redirected = true
-		emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: job.RedirectRemark + at[0].Position()})
+
+	mu.Lock()
+	defer mu.Unlock()
+	if !toTerminal && !recorder.redirected && len(calls) > 0 {
+		recorder.redirected = true
+		emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: job.RedirectRemark + calls[0].Position()})
 		flush()
 	}
 	return w

@@ -2,4 +2,5 @@
 
 package probe
 
+// raceDetectorOn is described in race.go.
 const raceDetectorOn = false

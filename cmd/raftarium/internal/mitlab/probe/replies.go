@@ -11,71 +11,104 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// resultMeanings has the meaning of the result of each RPC that has one.
+// This file interprets the replies between the servers of a Raft group. The result of a reply is its voteGranted or
+// its success. Some students express it differently, for example by a field Err with the value "OK".
+
+// resultMeanings has the name of the result of each RPC that has one, as --field takes it.
 var resultMeanings = map[tape.RPC]string{tape.RequestVote: job.VoteGranted, tape.AppendEntries: job.Success}
 
+// isMapped reports whether the job has a --field for a meaning.
 func isMapped(meaning string) bool {
 	return slices.ContainsFunc(thisJob.Fields, func(m job.Mapping) bool { return m.Meaning == meaning })
 }
 
-// readReply interprets a reply of l. If its result cannot be read, it becomes an RPC of the kind
-// Other, and the tape gets the values from which package judge may infer the result.
-func (l *incarnation) readReply(rpc tape.RPC, request int, reply reflect.Value) tape.Message {
-	m := tape.Message{RPC: rpc, Request: request, Term: layoutOf(pointee(reply.Type())).readInt(reply, job.MessageTerm)}
-	meaning, known := resultMeanings[rpc], false
-	if m.OK, known = readResult(meaning, reply); known || meaning == "" {
-		return m
+// readReply returns the message for a reply of inc. rpc and request are the kind and the number of the request.
+// If the result cannot be read, the message has the kind tape.Other. The caller holds mu.
+func (inc *incarnation) readReply(rpc tape.RPC, request int, reply reflect.Value) tape.Message {
+	term := layoutOf(pointee(reply.Type())).readInt(reply, job.MessageTerm)
+	meaning := resultMeanings[rpc]
+	yes, readable := readResult(meaning, reply)
+	m := tape.Message{RPC: rpc, Request: request, Term: term, OK: yes}
+
+	if meaning != "" && !readable {
+		m.RPC = tape.Other
+		inc.recordUnreadableReply(meaning, reply)
 	}
-	m.RPC = tape.Other
-	var names []string
-	for _, f := range scalars(reply) {
-		if !identifyingField.MatchString(f.Name) || f.Value == "true" || f.Value == "false" {
-			f.Meaning, names = meaning, append(names, f.Name)
-			emit(tape.Event{Kind: tape.Remark, Server: l.globalID, Text: job.ReplyRemark + f.String()})
-		}
-	}
-	text := fmt.Sprintf("checks that need %s, because %s has no such field.", meaning, pointee(reply.Type()).Name())
-	if len(names) > 0 {
-		text += fmt.Sprintf(" If %s has this meaning, give its value for yes: --field %s=NAME:VALUE", strings.Join(names, " or "), meaning)
-	}
-	warn(job.NotJudged, text)
 	return m
 }
 
 // identifyingField matches the names of fields that identify a term, an entry or a server.
 var identifyingField = regexp.MustCompile(`(?i)(term|index|idx|len|length|id|server|peer|from)$`)
 
-// readResult returns voteGranted or success. Several mappings can name several values for yes.
-func readResult(meaning string, reply reflect.Value) (yes, known bool) {
+// recordUnreadableReply warns of a reply whose result cannot be read. It records each field that could be the result,
+// so that judge/infer.go can find the right one from the behaviour of the server. The caller holds mu.
+func (inc *incarnation) recordUnreadableReply(meaning string, reply reflect.Value) {
+	var candidates []string
+	for _, f := range scalars(reply) {
+		isBool := f.Value == "true" || f.Value == "false"
+		if identifyingField.MatchString(f.Name) && !isBool {
+			continue
+		}
+		f.Meaning = meaning
+		candidates = append(candidates, f.Name)
+		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, Text: job.ReplyRemark + f.String()})
+	}
+
+	text := fmt.Sprintf("checks that need %s, because %s has no such field.", meaning, pointee(reply.Type()).Name())
+	if len(candidates) > 0 {
+		text += fmt.Sprintf(" If %s has this meaning, give its value for yes: --field %s=NAME:VALUE", strings.Join(candidates, " or "), meaning)
+	}
+	warn(job.NotJudged, text)
+}
+
+// readResult returns the result of a reply, and reports whether it is readable. The student's --field takes
+// precedence over a boolean with a usual name. Several mappings can name several values for yes. The caller holds mu.
+func readResult(meaning string, reply reflect.Value) (yes, readable bool) {
 	for _, m := range thisJob.Fields {
 		if m.Meaning != meaning {
 			continue
 		}
-		names := m.Path()
-		outer, name := names[:len(names)-1], names[len(names)-1]
-		path, t := nestedField(reply.Type(), outer)
-		if t == nil {
-			continue
-		}
-		holder := fieldAt(reply, path)
-		if !holder.IsValid() { // behind a nil pointer
-			holder = reflect.Zero(t)
-		}
-		for _, f := range scalars(holder) {
-			if f.Name == name {
-				yes, known = yes || m.Value == f.Value, true
-			}
+		for _, value := range valuesAt(reply, m.Path()) {
+			readable = true
+			yes = yes || value == m.Value
 		}
 	}
-	if ok := layoutOf(pointee(reply.Type())).get(reply, job.OK); !known && ok.IsValid() {
-		return ok.Bool(), true
+	if readable {
+		return yes, true
 	}
-	return yes, known
+
+	result := layoutOf(pointee(reply.Type())).get(reply, job.OK)
+	if !result.IsValid() {
+		return false, false
+	}
+	return result.Bool(), true
 }
 
-// scalars returns the names and values of the booleans, integers and strings in a message.
+// valuesAt returns the value of the field at a path of names, as a text. The list is empty if the reply has no such
+// field, and has several values if embedded structs repeat the name.
+func valuesAt(reply reflect.Value, names []string) (values []string) {
+	last := len(names) - 1
+	path, t := nestedField(reply.Type(), names[:last])
+	if t == nil {
+		return nil
+	}
+	holder := fieldAt(reply, path)
+	if !holder.IsValid() { // gob leaves a pointer nil if all fields behind it are zero
+		holder = reflect.Zero(t)
+	}
+	for _, f := range scalars(holder) {
+		if f.Name == names[last] {
+			values = append(values, f.Value)
+		}
+	}
+	return values
+}
+
+// scalars returns the name and the value of each exported boolean, integer and string in a struct, and in the
+// structs that it embeds.
 func scalars(message reflect.Value) (list []job.Mapping) {
-	if message = deref(message); message.Kind() != reflect.Struct {
+	message = deref(message)
+	if message.Kind() != reflect.Struct {
 		return nil
 	}
 	for f, v := range message.Fields() {

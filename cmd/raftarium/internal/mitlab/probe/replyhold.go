@@ -5,53 +5,78 @@ import (
 	"time"
 )
 
+// A leader must ignore the replies to its requests of an earlier term. To test this, a reply has to be in flight
+// while its receiver loses the leadership and wins it again, which random delays almost never achieve. So our
+// tests arrange it: job.Hold keeps the leader's replies back, other steps depose the leader, job.Reelect lets it
+// win a later term, and job.Release delivers the old replies.
+
 const (
-	// longestReplyHold frees a server that waits for a reply with its lock held.
+	// longestReplyHold ends a hold by itself. This frees a server that waits for a reply with its mutex locked.
 	longestReplyHold = 10 * time.Second
 	// reelectionTime allows several elections.
 	reelectionTime = 5 * time.Second
 )
 
-// replyHold delays the replies to a leader until it leads a later term. Random delays almost never do
-// this. It is guarded by mu, and only the driver writes it.
+// replyHold describes the replies that the network keeps back. The zero value keeps none back. It is guarded by
+// mu. Only the driver writes it, so the driver may read it without mu.
 type replyHold struct {
-	leader                *incarnation
-	sentBefore, releaseAt time.Duration // a reply that is sent before closes arrives after ends
-	favorLeader           bool          // the requests of all other servers are lost
+	leader      *incarnation  // the receiver of the replies
+	sentBefore  time.Duration // the hold affects the replies that are sent before this time
+	releaseAt   time.Duration // they arrive after this time
+	favorLeader bool          // the requests of all other senders are lost, so that only leader can win an election
 }
 
+// holdsBackReplyTo reports whether the hold affects a reply that is sent now.
 func (h *replyHold) holdsBackReplyTo(receiver *incarnation) bool {
 	return receiver == h.leader && now() < h.sentBefore
 }
+
+// isActiveFor reports whether the affected replies to a server must still wait.
 func (h *replyHold) isActiveFor(receiver *incarnation) bool {
 	return receiver == h.leader && now() < h.releaseAt
 }
+
+// dropsRequestsOf reports whether the network loses a request, in order to favor the leader.
 func (h *replyHold) dropsRequestsOf(sender *incarnation) bool {
 	return h.favorLeader && sender != h.leader
 }
 
+// holdReplies keeps back the replies that are sent to the present leader within the next window of time.
 func (d *driver) holdReplies(window time.Duration) {
 	d.pollLeaders(d.nodes)
-	if n := d.nodes[d.leader]; n != nil {
-		defer locked()()
-		d.net.replyHold = replyHold{leader: n.incarnation, sentBefore: now() + window, releaseAt: now() + longestReplyHold}
+	leader := d.nodes[d.leader]
+	if leader == nil {
+		return
 	}
+	mu.Lock()
+	defer mu.Unlock()
+	d.net.replyHold = replyHold{leader: leader.incarnation, sentBefore: now() + window, releaseAt: now() + longestReplyHold}
 }
 
+// releaseReplies ends the hold.
 func (d *driver) releaseReplies() {
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	d.net.replyHold = replyHold{}
 }
 
+// reelect favors the server of the hold until it is a leader again, but at most for reelectionTime.
 func (d *driver) reelect() {
-	h := &d.net.replyHold
-	if !h.leader.isRecorded() {
+	hold := &d.net.replyHold
+	if !hold.leader.isRecorded() { // there is no hold, or its server has crashed
 		return
 	}
-	favor := func(on bool) { defer locked()(); h.favorLeader = on }
-	favor(true)
-	defer favor(false)
-	for end := now() + reelectionTime; now() < end && !slices.Contains(d.pollLeaders(d.nodes), d.nodes[h.leader.id]); {
+	setFavor := func(on bool) {
+		mu.Lock()
+		defer mu.Unlock()
+		hold.favorLeader = on
+	}
+	setFavor(true)
+	defer setFavor(false)
+
+	favored := d.nodes[hold.leader.id]
+	deadline := now() + reelectionTime
+	for now() < deadline && !slices.Contains(d.pollLeaders(d.nodes), favored) {
 		time.Sleep(pollEvery)
 	}
 }

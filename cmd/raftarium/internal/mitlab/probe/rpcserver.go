@@ -1,62 +1,76 @@
 package probe
 
 import (
-	"bytes"
-	"encoding/gob"
 	"fmt"
 	"reflect"
-	"runtime/debug"
-	"strings"
-	"sync"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// Service is an object with RPC handlers.
+// This file has the receiving side of labrpc, which finds and calls the handler of an RPC.
+
+// Service is an object with RPC handlers, such as a Raft.
 type Service struct{ object reflect.Value }
 
 // MakeService returns the service of an object.
 func MakeService(object any) *Service { return &Service{reflect.ValueOf(object)} }
 
-// Server has the handlers at one address.
+// Server has the handlers at one address. It is guarded by mu.
 type Server struct {
-	handlers map[string]reflect.Value
-	calls    int
+	handlers map[string]reflect.Value // by a name like "Raft.RequestVote"
+	calls    int                      // number of received requests
 }
 
 // MakeServer returns a server without services.
 func MakeServer() *Server { return &Server{handlers: map[string]reflect.Value{}} }
 
 // AddService adds the handlers of a service.
-func (s *Server) AddService(v *Service) {
-	defer locked()()
-	t := v.object.Type()
+func (s *Server) AddService(service *Service) {
+	mu.Lock()
+	defer mu.Unlock()
+	t := service.object.Type()
 	for i := range t.NumMethod() {
-		if m := t.Method(i); m.Type.NumIn() == 3 && m.Type.NumOut() == 0 && m.Type.In(2).Kind() == reflect.Pointer {
-			name := pointee(t).Name() + "." + m.Name
-			s.handlers[name], handlerSites[name] = v.object.Method(i), site{m.Func.Pointer() + 1} // a site has return addresses
+		method := t.Method(i)
+		if !isHandler(method.Type) {
+			continue
 		}
+		name := pointee(t).Name() + "." + method.Name
+		s.handlers[name] = service.object.Method(i)
+		// A site consists of return addresses, from which the runtime subtracts 1 to find the line.
+		servers.handlerSites[name] = site{method.Func.Pointer() + 1}
 	}
 }
 
-// GetCount returns the number of received requests.
-func (s *Server) GetCount() int { defer locked()(); return s.calls }
+// isHandler applies the course's rule for handlers to the type of a method: it takes a receiver, the
+// arguments and a pointer to the reply, and has no result.
+func isHandler(method reflect.Type) bool {
+	return method.NumIn() == 3 && method.NumOut() == 0 && method.In(2).Kind() == reflect.Pointer
+}
 
-// dispatch calls a handler. args and the result are pointers.
+// GetCount returns the number of received requests.
+func (s *Server) GetCount() int {
+	mu.Lock()
+	defer mu.Unlock()
+	return s.calls
+}
+
+// dispatch calls a handler, and returns its reply. args and the reply are pointers.
 func (s *Server) dispatch(method string, args reflect.Value) reflect.Value {
 	mu.Lock()
-	h, ok := s.handlers[method]
+	handler, exists := s.handlers[method]
 	mu.Unlock()
-	if !ok {
+	if !exists {
 		failAfterStep(job.Finding{Rule: job.Contract, Text: missingHandler(method)})
 	}
-	if want := h.Type().In(0); want != args.Type() {
-		converted := reflect.New(want)
+
+	// The handler may take its arguments by value, or as another type that gob can convert them to.
+	if wanted := handler.Type().In(0); wanted != args.Type() {
+		converted := reflect.New(wanted)
 		transfer(args, converted)
 		args = converted.Elem()
 	}
-	reply := reflect.New(h.Type().In(1).Elem())
-	h.Call([]reflect.Value{args, reply})
+	reply := reflect.New(handler.Type().In(1).Elem())
+	handler.Call([]reflect.Value{args, reply})
 	return reply
 }
 
@@ -70,103 +84,40 @@ func missingHandler(method string) string {
 	return fmt.Sprintf("The RPC %q has no handler. %s", method, rule)
 }
 
-// gobStream passes values of one type through gob. A new stream for each message would spend most of
-// a run on compiling decoders.
-type gobStream struct {
-	sync.Mutex
-	buffer     bytes.Buffer
-	encoder    *gob.Encoder
-	decoder    *gob.Decoder
-	headerSize int // size of the type's description, which the course sends with each message
-}
-
-var streams sync.Map
-
-// clone returns a pointer to the value that a receiver decodes, and the size of the message.
-func clone(v reflect.Value) (reflect.Value, int) {
-	c := reflect.New(pointee(v.Type()))
-	return c, transfer(v, c)
-}
-
-func transfer(from, to reflect.Value) (size int) {
-	t := pointee(from.Type())
-	known, ok := streams.Load(t)
-	if !ok {
-		known, _ = streams.LoadOrStore(t, new(gobStream))
-		warnOfLowerCase(t, 0)
-	}
-	size, err := known.(*gobStream).transfer(from, to)
-	if err != nil {
-		failAfterStep(job.Finding{
-			Rule: job.Contract, Text: fmt.Sprintf("An RPC cannot carry a %v: %v.", t, err),
-			Lines: []job.Line{{Site: thisJob.Tree.Site(job.Stack(string(debug.Stack())), 2)}},
-		})
-	}
-	return size
-}
-
-func (s *gobStream) transfer(from, to reflect.Value) (size int, err error) {
-	s.Lock()
-	defer s.Unlock()
-	if s.encoder == nil {
-		if gob.NewEncoder(&s.buffer).EncodeValue(reflect.New(pointee(from.Type()))) == nil {
-			s.headerSize = s.buffer.Len()
-		}
-		s.buffer.Reset()
-		s.encoder, s.decoder = gob.NewEncoder(&s.buffer), gob.NewDecoder(&s.buffer)
-	}
-	if err := s.encoder.EncodeValue(from); err != nil {
-		return 0, err
-	}
-	size = s.headerSize + s.buffer.Len()
-	return size, s.decoder.DecodeValue(to)
-}
-
-func warnOfLowerCase(t reflect.Type, depth int) {
-	if t = pointee(t); t.Kind() == reflect.Slice {
-		t = pointee(t.Elem())
-	}
-	if t.Kind() != reflect.Struct || depth > 3 || !strings.Contains(t.PkgPath(), "/") {
-		return
-	}
-	for f := range t.Fields() {
-		if f.IsExported() {
-			warnOfLowerCase(f.Type, depth+1)
-			continue
-		}
-		mu.Lock()
-		warn("lower-case field", "An RPC does not carry fields with lower-case names. They arrive as zero.", t.Name()+"."+f.Name)
-		mu.Unlock()
-	}
-}
-
 // The tester of 2026 starts a process for each server and calls it through sockets. The files in
-// build/tester replace both with the functions below.
+// build/tester replace these processes and sockets, and use the declarations below.
 
-// Programs has the function that starts the services of each program, by the name of its package
-// without a final 1.
+// Programs has the function that starts the services of each server program. The key is the name of its
+// package without a final 1, such as "kvraft" for kvraft1. Only init functions write the map.
 var Programs = map[string]any{}
 
 // SetDispatch lets s use the handlers of another server.
-func (s *Server) SetDispatch(to *Server) { defer locked()(); s.handlers = to.handlers }
+func (s *Server) SetDispatch(to *Server) {
+	mu.Lock()
+	defer mu.Unlock()
+	s.handlers = to.handlers
+}
 
-// Forward is the tester's way from a process to the network. Here, servers have real ends.
+// Forward exists so that the tester compiles. In the course, it passes an RPC from a server's process to
+// the network. Here the servers use their ends directly, so a call of Forward ends the run.
 func (e *ClientEnd) Forward(method string, _ []byte) ([]byte, bool) {
 	Refuse("The tester forwards " + method + " from another process.")
 	return nil, false
 }
 
-// Direct calls a handler without the network. It returns false when closed is closed.
+// Direct replaces a call through a socket. It calls a handler without the network, so the tape does not
+// show the call. It returns false as soon as the channel closed is closed, as for a killed process.
 func (s *Server) Direct(method string, args, reply any, closed <-chan struct{}) bool {
 	select {
 	case <-closed:
 		return false
 	default:
 	}
+
 	copied, _ := clone(reflect.ValueOf(args))
 	done := make(chan reflect.Value, 1)
 	go func() {
-		setProfilerLabel(nil)
+		setProfilerLabel(nil) // the handler does not belong to the caller's server
 		done <- s.dispatch(method, copied)
 	}()
 	select {
@@ -177,6 +128,3 @@ func (s *Server) Direct(method string, args, reply any, closed <-chan struct{}) 
 		return false
 	}
 }
-
-// Refuse ends a run that cannot be judged.
-func Refuse(reason string) { failAfterStep(job.Finding{Rule: job.Unsupported, Text: reason}) }

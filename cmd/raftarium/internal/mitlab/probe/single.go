@@ -9,77 +9,99 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// The first key-value lab has one server, which never crashes, and no Raft.
+// The first key-value lab has a single server, which never crashes, and no Raft. Its only faults are lost
+// messages. This file has the parts of the probe and of the driver that differ for that lab.
 
-// bootSingle begins the life of that server. The caller holds mu.
+// bootSingle begins the incarnation of the single server. There is no Make, so the probe calls this function
+// when the server joins the network, and treats it as a group of one. The caller holds mu.
 func bootSingle(a address) {
 	crashAt(a)
-	l := &incarnation{address: a, fitsOnTape: true, peers: []*ClientEnd{{net: a.net, serverName: a.name, enabled: true}}}
-	l.globalID = joinGroup(l.peers, 0)
-	l.owner = goroutineOwner{labels: [][2]string{{"server", job.Label(l.globalID)}}, incarnation: l}
-	incarnations, current[l.globalID] = append(incarnations, l), l
-	emit(tape.Event{Kind: tape.Boot, Server: l.globalID, N: 1})
-	emit(tape.Event{Kind: tape.Remark, Server: l.globalID, Text: job.SingleRemark})
+	ownEnd := &ClientEnd{net: a.net, serverName: a.name, enabled: true}
+	inc := &incarnation{address: a, fitsOnTape: true, peers: []*ClientEnd{ownEnd}}
+	inc.globalID = joinGroup(inc.peers, 0)
+	inc.owner = goroutineOwner{labels: [][2]string{{"server", job.Label(inc.globalID)}}, incarnation: inc}
+	servers.incarnations = append(servers.incarnations, inc)
+	servers.running[inc.globalID] = inc
+
+	emit(tape.Event{Kind: tape.Boot, Server: inc.globalID, N: 1})
+	emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, Text: job.SingleRemark})
 }
 
-// startSingle starts the server for our tests. The lab has no use for the parameters of StartKVServer.
+// startSingle starts the server for our tests. The lab has no use for the parameters of StartKVServer, so they
+// get empty values.
 func (d *driver) startSingle() {
 	var args []reflect.Value
-	for t := range startServer.Type().Ins() {
-		args = append(args, reflect.Zero(t))
+	for t := range student.startServer.Type().Ins() {
 		if t.Kind() == reflect.Pointer {
-			args[len(args)-1] = reflect.New(t.Elem())
+			args = append(args, reflect.New(t.Elem()))
+		} else {
+			args = append(args, reflect.Zero(t))
 		}
 	}
-	s := MakeServer()
+
+	server := MakeServer()
 	callOrReportDeadlock(0, "StartKVServer", func() {
-		for _, object := range objectsOf(startServer.Call(args)[0]) {
-			s.AddService(MakeService(object))
+		result := student.startServer.Call(args)[0]
+		for _, object := range objectsOf(result) {
+			server.AddService(MakeService(object))
 		}
 	})
-	d.net.AddServer(job.Name(0), s)
+	d.net.AddServer(job.Name(0), server)
 }
 
-// triggerPlannedLoss cuts off the clerk of an operation if the test wants it to lose this kind of message. Of
-// a lock, only the writes matter. The caller holds mu.
+// noPlannedLoss is the value of clerk.plannedLoss if the test has planned none. It is the zero job.Op.
+const noPlannedLoss = job.Wait
+
+// triggerPlannedLoss cuts the clerk of an operation off from the server, if the test has planned this kind of loss
+// for it. The probe calls it with job.LoseRequest before a request leaves, and with job.LoseReply when a request has
+// arrived. The clerk stays cut off until a step job.Reach. The caller holds mu.
 func (op *operation) triggerPlannedLoss(loss job.Op) {
-	if c := op.clerk; c.plannedLoss == loss && (op.lockCall == nil || op.call.Method != tape.Get) {
-		c.plannedLoss, c.unreachable = job.Wait, 1
+	c := op.clerk
+	readOfLock := op.lockCall != nil && op.call.Method == tape.Get // only a lost Put is hard for a Lock
+	if c.plannedLoss == loss && !readOfLock {
+		c.plannedLoss = noPlannedLoss
+		c.unreachable = 1 << 0 // the single server has the ID 0
 	}
 }
 
-// awaitLoss waits until a clerk has lost the message of its trap, or is idle.
-func (d *driver) awaitLoss(u *testClient) {
-	set := func() bool { defer locked()(); return u.plannedLoss != job.Wait }
-	for end := now() + optionalWait; now() < end && u.busy() && set(); {
+// awaitLoss waits until the planned loss of a client has happened, or the client is idle, but at most for
+// optionalWait. Then it cancels the plan.
+func (d *driver) awaitLoss(c *testClient) {
+	stillPlanned := func() bool {
+		mu.Lock()
+		defer mu.Unlock()
+		return c.plannedLoss != noPlannedLoss
+	}
+	deadline := now() + optionalWait
+	for now() < deadline && c.busy() && stillPlanned() {
 		time.Sleep(baseLatency)
 	}
-	defer locked()()
-	u.plannedLoss = job.Wait
+
+	mu.Lock()
+	defer mu.Unlock()
+	c.plannedLoss = noPlannedLoss
 }
 
-// awaitSingle waits for the operations of a user, but only briefly if they need not finish.
-// patrolSingle reports those that hang.
-func (d *driver) awaitSingle(u *testClient) {
-	blocks := func(other *testClient) bool {
-		defer locked()()
-		return other != nil && (other == u || thisJob.Lock) && (other.unreachable&1 == 1 || other.holdsLock && !other.busy())
-	}
-	for end := now() + optionalWait; u.busy() && (now() < end || !slices.ContainsFunc(d.clients[:], blocks)); {
-		time.Sleep(clerkPoll)
-	}
-}
-
-// checkSingleForHangs looks for an operation or a call of the lock that hangs. The caller holds mu.
-func checkSingleForHangs() {
-	slow := false
-	for _, op := range pending {
-		if now()-max(op.began, lastFault) > stuckAfter {
-			failWithStuckOperation(op)
+// awaitSingle waits until a client is idle. If the client has a good reason not to finish, it waits only for
+// optionalWait. Otherwise it needs no limit, because checkSingleForHangs ends a run that hangs.
+func (d *driver) awaitSingle(c *testClient) {
+	// A client cannot finish if it is cut off. In a test of the lock, any other client can be in its way too.
+	isObstacle := func(other *testClient) bool {
+		mu.Lock()
+		defer mu.Unlock()
+		if other == nil || (other != c && !thisJob.Lock) {
+			return false
 		}
-		slow = slow || now()-op.began > stuckAfter/2
+		cutOff := inSet(other.unreachable, 0)
+		keepsLock := other.holdsLock && !other.busy()
+		return cutOff || keepsLock
 	}
-	if !slow { // otherwise, the lock only waits for the server
-		checkLockCallsForHangs()
+
+	deadline := now() + optionalWait
+	for c.busy() {
+		if now() >= deadline && slices.ContainsFunc(d.clients[:], isObstacle) {
+			return
+		}
+		time.Sleep(clerkPoll)
 	}
 }

@@ -7,32 +7,45 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-var (
-	// snapshotIndexes has the index of each snapshot of the service, by the hash of its data. It is 0
-	// if several indexes have that data. It is guarded by mu.
-	snapshotIndexes = map[uint64]int{}
-	snapshotSeed    = maphash.MakeSeed()
-)
+// The probe cannot decode the snapshots of the student's service. But it remembers the index at which the
+// service has made each one. So the judge can tell if Raft later delivers that data with another index.
 
-// Snapshot is called before the Raft's Snapshot. Up to 2020, that method can have other parameters.
+// snapshotTable identifies the snapshots of the service by the hash of their data.
+type snapshotTable struct {
+	hashSeed maphash.Seed
+	indexes  map[uint64]int // by hash; 0 if several indexes have that data
+}
+
+// snapshots is guarded by mu.
+var snapshots = snapshotTable{hashSeed: maphash.MakeSeed(), indexes: map[uint64]int{}}
+
+// Snapshot is the hook before the Raft's method Snapshot. Its parameters are the Raft, the index and the data.
+// Up to 2020, students designed that method themselves, so the last two may have other types.
 func Snapshot(_, first, second any) func(...any) {
 	index, _ := first.(int)
-	if data, ok := second.([]byte); ok {
-		defer locked()()
-		hash := maphash.Bytes(snapshotSeed, data)
-		if old, known := snapshotIndexes[hash]; known && old != index {
-			index = 0
-		}
-		snapshotIndexes[hash] = index
+	data, isData := second.([]byte)
+	if !isData {
+		return ignoreResults
 	}
+
+	mu.Lock()
+	defer mu.Unlock()
+	hash := maphash.Bytes(snapshots.hashSeed, data)
+	if earlier, known := snapshots.indexes[hash]; known && earlier != index {
+		index = 0
+	}
+	snapshots.indexes[hash] = index
 	return ignoreResults
 }
 
-// snapshotRemark returns the event for data that the service gets from Raft. The caller holds mu.
+// snapshotRemark returns the event for a snapshot that the service gets from Raft or from its Persister. The event
+// has the index at which the data was made, or 0 if that is unknown. The caller holds mu.
 func snapshotRemark(server int, data []byte) tape.Event {
-	return tape.Event{Kind: tape.Remark, Server: server, N: snapshotIndexes[maphash.Bytes(snapshotSeed, data)], Text: job.SnapshotRemark}
+	index := snapshots.indexes[maphash.Bytes(snapshots.hashSeed, data)]
+	return tape.Event{Kind: tape.Remark, Server: server, N: index, Text: job.SnapshotRemark}
 }
 
+// savedSnapshot returns the snapshot in a Persister, or nil.
 func savedSnapshot(persister any) []byte {
 	if p, ok := persister.(interface{ ReadSnapshot() []byte }); ok {
 		return p.ReadSnapshot()

@@ -4,113 +4,120 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"sync"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// sending is the state of a goroutine that is blocked in a send.
+// This file lists the student's goroutines for a report. Go offers their stacks only as a text dump, in which
+// each goroutine begins with a header like `goroutine 7 [chan send labels:{...}]:`.
+
+// Parts of a dump that show what a goroutine does. The last four name methods of the probe, so they must
+// change if such a method is renamed.
+const (
+	markRunning = "[runn" // running or runnable
+	markMutex   = "RWMutex).acquire("
+	markStopped = "incarnation).blockIfPausedOrCrashed("
+	markLoop    = "Loop).Turn("
+	markRPC     = "ClientEnd).Call("
+)
+
+// sending is the activity of a goroutine that is blocked in a send.
 const sending = "sending on a channel"
 
-// listGoroutines lists the places of the goroutines in the student's code: the running ones, or the
-// blocked ones. It omits those that wait for a lock, which heldLocks lists. Unless server is None,
-// it also omits those of other servers, and those that the server has left behind in a crash. The caller holds mu.
-func listGoroutines(running bool, server int) []job.Line {
-	return listGoroutinesWith(running, func(head string) bool {
-		owner, labeled := job.Labeled(head)
-		return server == tape.None || !labeled || (owner == server && !ofEarlierIncarnation(head, server))
+// activities has the words of a report for each mark in a goroutine's stack. The first match counts.
+var activities = []struct{ mark, text string }{
+	{markRunning, "running"},
+	{markStopped, "still looping"},
+	{markLoop, "in a loop that never sleeps"},
+	{markRPC, "in an RPC"},
+	{"[chan send", sending},
+	{"[chan receive", "receiving from a channel"},
+	{"[select", "in a select"},
+	{"[sleep", "sleeping"},
+	{"[sync.Cond", "in Cond.Wait"},
+	{"[sync.WaitGroup", "in WaitGroup.Wait"},
+}
+
+// goroutineKind selects the goroutines of a list.
+type goroutineKind int
+
+const (
+	runningGoroutines goroutineKind = iota
+	blockedGoroutines               // without those that wait for a mutex, which heldLocks lists
+)
+
+// listGoroutines returns a line for each place in the student's code at which there are goroutines of a kind.
+// server is a global ID or None. For a server, the list omits the goroutines of other servers and of its own
+// earlier incarnations, but it has those without a server. The caller holds mu.
+func listGoroutines(kind goroutineKind, server int) []job.Line {
+	return listGoroutinesWith(kind, func(header string) bool {
+		owner, hasOwner := job.Labeled(header)
+		if server == tape.None || !hasOwner {
+			return true
+		}
+		return owner == server && !ofEarlierIncarnation(header, server)
 	})
 }
 
-// listGoroutinesWith is like goroutines, but selects each goroutine by the first line of its stack.
-func listGoroutinesWith(running bool, selects func(head string) bool) []job.Line {
+// ofEarlierIncarnation reports whether a goroutine of a server is left from before the server's last restart.
+// The caller holds mu.
+func ofEarlierIncarnation(header string, server int) bool {
+	inc := runningServer(server)
+	return inc != nil && !strings.Contains(header, inc.label)
+}
+
+// listGoroutinesWith is like listGoroutines, but selects each goroutine by its header. The caller holds mu.
+func listGoroutinesWith(kind goroutineKind, selects func(header string) bool) []job.Line {
 	dump := make([]byte, 2<<20)
+	dump = dump[:runtime.Stack(dump, true)]
+
 	var lines []job.Line
-	for g := range strings.SplitSeq(string(dump[:runtime.Stack(dump, true)]), "\n\n") {
-		head, _, _ := strings.Cut(g, "\n")
-		if strings.Contains(head, "[runn") != running || !running && strings.Contains(g, "RWMutex).acquire(") ||
-			!finished && strings.Contains(g, "incarnation).blockIfPausedOrCrashed(") {
+	for stack := range strings.SplitSeq(string(dump), "\n\n") {
+		header, _, _ := strings.Cut(stack, "\n")
+		// A goroutine that the probe has stopped matters only after the test, as a leak.
+		stopped := !recorder.finished && strings.Contains(stack, markStopped)
+		if stopped || !kind.includes(header, stack) || !selects(header) {
 			continue
 		}
-		if !selects(head) {
-			continue
-		}
-		state := "blocked"
-		for _, s := range [][2]string{
-			{"[runn", "running"}, {"incarnation).blockIfPausedOrCrashed(", "still looping"}, {"Loop).Turn(", "in a loop that never sleeps"},
-			{"ClientEnd).Call(", "in an RPC"}, {"[chan send", sending}, {"[chan receive", "receiving from a channel"},
-			{"[select", "in a select"}, {"[sleep", "sleeping"}, {"[sync.Cond", "in Cond.Wait"}, {"[sync.WaitGroup", "in WaitGroup.Wait"},
-		} {
-			if strings.Contains(g, s[0]) {
-				state = s[1]
-				break
-			}
-		}
-		if site := thisJob.Tree.Site(job.Stack(g), 2); len(site) > 0 {
-			lines = append(lines, job.Line{Text: state, Site: site, Sending: state == sending})
+		calls := thisJob.Tree.Site(job.Stack(stack), reportedCalls)
+		if len(calls) > 0 {
+			activity := activityOf(stack)
+			lines = append(lines, job.Line{Text: activity, Site: calls, Sending: activity == sending})
 		}
 	}
 	return mergeEqualLines(lines)
 }
 
-// ofEarlierIncarnation reports whether a goroutine of a server belongs to the time before its last restart. head is
-// the first line of its stack.
-func ofEarlierIncarnation(head string, server int) bool {
-	return server < len(current) && current[server] != nil && !strings.Contains(head, current[server].label)
+// includes reports whether the goroutine with a header and a stack is of this kind.
+func (kind goroutineKind) includes(header, stack string) bool {
+	running := strings.Contains(header, markRunning)
+	if kind == runningGoroutines {
+		return running
+	}
+	return !running && !strings.Contains(stack, markMutex)
 }
 
-// mergeEqualLines sorts the lines of single goroutines, and merges the equal ones.
-func mergeEqualLines(each []job.Line) (lines []job.Line) {
-	slices.SortFunc(each, func(a, b job.Line) int { return strings.Compare(a.String(), b.String()) })
-	for i, l := range each {
-		if i == 0 || l.Text != each[i-1].Text || !slices.Equal(l.Site, each[i-1].Site) {
-			l.Kind = job.Goroutines
-			lines = append(lines, l)
+// activityOf says what the goroutine with a stack is doing.
+func activityOf(stack string) string {
+	for _, a := range activities {
+		if strings.Contains(stack, a.mark) {
+			return a.text
 		}
-		lines[len(lines)-1].Count++
 	}
-	return lines
+	return "blocked"
 }
 
-// site is the top of a stack.
-type site [3]uintptr
-
-// caller returns the site that called the calling function, skip frames further up.
-func caller(skip int) (s site) {
-	runtime.Callers(skip+3, s[:])
-	return s
-}
-
-// knownSite has the calls of a site in the student's files, and their text.
-type knownSite struct {
-	calls job.Site
-	text  string
-}
-
-// knownSites maps a site to its *knownSite.
-var knownSites sync.Map
-
-func (s site) resolve() *knownSite {
-	if known, ok := knownSites.Load(s); ok {
-		return known.(*knownSite)
+// mergeEqualLines takes one line for each goroutine. It sorts them, and merges equal ones into a line with a count.
+func mergeEqualLines(each []job.Line) (merged []job.Line) {
+	slices.SortFunc(each, func(a, b job.Line) int { return strings.Compare(a.String(), b.String()) })
+	for i, line := range each {
+		repeats := i > 0 && line.Text == each[i-1].Text && slices.Equal(line.Site, each[i-1].Site)
+		if !repeats {
+			line.Kind = job.Goroutines
+			merged = append(merged, line)
+		}
+		merged[len(merged)-1].Count++
 	}
-	calls := thisJob.Tree.Site(frames(slices.Clone(s[:])), 2)
-	known := &knownSite{calls: calls, text: calls.String()}
-	knownSites.Store(s, known)
-	return known
-}
-
-func (s site) calls() job.Site { return s.resolve().calls }
-
-func (s site) String() string { return s.resolve().text }
-
-// frames returns the stack for the result of runtime.Callers.
-func frames(calls []uintptr) (stack []job.Frame) {
-	for list, more := runtime.CallersFrames(calls), true; more; {
-		var f runtime.Frame
-		f, more = list.Next()
-		stack = append(stack, job.Frame{Function: f.Function, File: f.File, Line: f.Line})
-	}
-	return stack
+	return merged
 }

@@ -10,84 +10,111 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// stateReader reads the struct of a Raft. Its results are guesses from names: package judge
-// compares them with the messages before it uses them.
+// stateReader reads the state of Figure 2 from the student's Raft struct. Its results are guesses from the names of
+// the fields, so package judge compares them with the messages before it uses them. It is guarded by mu.
 type stateReader struct {
-	raft, persister reflect.Value
-	locks           []*RWMutex
-	servers         int
-	logAssigned     bool // the log was assigned to since the last read
+	raft      reflect.Value // the result of Make
+	persister reflect.Value
+	locks     []*RWMutex // the mutexes that guard the state; see stateLocks
+	servers   int        // the size of the Raft group
 
-	last *tape.State
-	log  tape.Log
-	// shadow is a copy of the student's slice. Comparing memory finds a change at any index, and
-	// is much faster than reading each entry.
+	last        *tape.State // the last changed state that read has returned, or nil
+	log         tape.Log    // the log as the tape has it
+	logAssigned bool        // the student's code has assigned to the log since the last read
+	// shadow is a copy of the student's slice of entries at the last read, without a dummy entry. Comparing its
+	// memory finds a change at any index, and is much faster than reading each entry.
 	shadow reflect.Value
 }
 
-// stateLocks returns the locks that are fields of a Raft. Others, such as one for each peer, do not
-// protect its state.
+// stateLocks returns the mutexes that are fields of a Raft, and marks them. Other mutexes, such as one for each
+// peer, do not guard its state.
 func stateLocks(raft reflect.Value) (list []*RWMutex) {
-	if raft = deref(raft); raft.Kind() != reflect.Struct {
+	raft = deref(raft)
+	if raft.Kind() != reflect.Struct {
 		return nil
 	}
 	for i := range raft.NumField() {
-		if f := deref(raft.Field(i)); f.CanAddr() && (f.Type() == reflect.TypeFor[Mutex]() || f.Type() == reflect.TypeFor[RWMutex]()) {
-			m := (*RWMutex)(f.Addr().UnsafePointer()) // a Mutex has only this field
-			m.guardsState, list = true, append(list, m)
+		field := deref(raft.Field(i))
+		if !field.CanAddr() {
+			continue
+		}
+		if field.Type() == reflect.TypeFor[Mutex]() || field.Type() == reflect.TypeFor[RWMutex]() {
+			m := (*RWMutex)(field.Addr().UnsafePointer()) // a Mutex consists of one RWMutex
+			m.guardsState = true
+			list = append(list, m)
 		}
 	}
 	return list
 }
 
-// dummyEntries is the number of entries in a new server's log: 1 if it begins with a dummy.
-var dummyEntries = tape.Unknown
-
+// read returns the current state, and reports whether it differs from the previous one. A field that cannot be read
+// is tape.Unknown. The caller holds mu.
 func (r *stateReader) read() (s tape.State, changed bool) {
 	l := layoutOf(pointee(r.raft.Type()))
 	s = tape.State{
-		Term: l.readInt(r.raft, job.Term), Vote: l.readInt(r.raft, job.Vote), Commit: l.readInt(r.raft, job.Commit),
-		Role: readRole(l.get(r.raft, job.Role)), Base: tape.Unknown,
+		Term:   l.readInt(r.raft, job.Term),
+		Vote:   l.readInt(r.raft, job.Vote),
+		Commit: l.readInt(r.raft, job.Commit),
+		Role:   readRole(l.get(r.raft, job.Role)),
+		Base:   tape.Unknown,
 	}
-	if s.Vote >= r.servers || s.Vote == tape.Unknown && l[job.Vote] != nil { // a nil pointer
+	// Besides a negative number, students use a nil pointer or a number that is too high for "no vote".
+	nilVote := s.Vote == tape.Unknown && l.has(job.Vote)
+	if nilVote || s.Vote >= r.servers {
 		s.Vote = tape.None
 	}
 	if s.Role == tape.Leader {
-		s.Next, s.Match = r.perServer(l.get(r.raft, job.Next)), r.perServer(l.get(r.raft, job.Match))
+		s.Next = r.perServer(l.get(r.raft, job.Next))
+		s.Match = r.perServer(l.get(r.raft, job.Match))
 	}
 	if entries := l.get(r.raft, job.Log); entries.IsValid() {
-		// This view of an unexported field may be copied from.
+		// Package reflect refuses to copy from an unexported field, but not from this second view of it.
 		entries = reflect.NewAt(entries.Type(), entries.Addr().UnsafePointer()).Elem()
 		r.readLog(&s, entries, l.readInt(r.raft, job.Base))
 	}
-	was := r.last
-	changed = was == nil || s.Term != was.Term || s.Vote != was.Vote || s.Role != was.Role || s.Commit != was.Commit ||
-		s.Base != was.Base || s.Keep != len(r.log.Entries) || len(s.Entries) > 0 ||
-		!slices.Equal(s.Next, was.Next) || !slices.Equal(s.Match, was.Match)
-	if changed {
-		r.last = new(s)
-		r.log.Follow(&s)
+
+	if !r.differsFromLast(&s) {
+		return s, false
 	}
-	return s, changed
+	r.last = new(s)
+	r.log.Follow(&s)
+	return s, true
 }
 
-var roleNames = map[string]int{} // guarded by mu
-
-func readRole(v reflect.Value) int {
-	role, ok := roles[readInt(v)]
-	if v.Kind() == reflect.String {
-		if role, ok = roleNames[v.String()]; !ok {
-			if role, ok = job.RoleOf(v.String()); ok {
-				roleNames[v.String()] = role
-			}
-		}
+// differsFromLast reports whether the tape needs a new state.
+func (r *stateReader) differsFromLast(s *tape.State) bool {
+	last := r.last
+	if last == nil {
+		return true
 	}
+	sameNumbers := s.Term == last.Term && s.Vote == last.Vote && s.Role == last.Role && s.Commit == last.Commit
+	sameLog := s.Base == last.Base && s.Keep == len(r.log.Entries) && len(s.Entries) == 0
+	sameProgress := slices.Equal(s.Next, last.Next) && slices.Equal(s.Match, last.Match)
+	return !sameNumbers || !sameLog || !sameProgress
+}
+
+// readRole returns the role that a string or one of the student's constants denotes, or Unknown. The caller holds mu.
+func readRole(v reflect.Value) int {
+	if v.Kind() != reflect.String {
+		if role, ok := student.roles[readInt(v)]; ok {
+			return role
+		}
+		return tape.Unknown
+	}
+
+	name := v.String()
+	if role, ok := structs.roleNames[name]; ok {
+		return role
+	}
+	role, ok := job.RoleOf(name)
 	if !ok {
 		return tape.Unknown
 	}
+	structs.roleNames[name] = role
 	return role
 }
 
+// perServer reads nextIndex or matchIndex. It returns nil unless the slice has one number for each server.
 func (r *stateReader) perServer(v reflect.Value) []int {
 	if !v.IsValid() || v.Len() != r.servers {
 		return nil
@@ -99,69 +126,93 @@ func (r *stateReader) perServer(v reflect.Value) []int {
 	return list
 }
 
-// base returns the index before the first real entry, or Unknown. field is the value of a field
-// like lastIncludedIndex.
-func (r *stateReader) base(entries reflect.Value, l *layout, field int) int {
-	if entries.Len() > 0 && l[job.EntryIndex] != nil {
-		if first := l.readInt(entries.Index(0), job.EntryIndex); first > 0 {
-			return first - 1 + dummyEntries
+// readLog sets the log of s as a difference from the previous state: Base, Keep and Entries. It leaves s.Base
+// Unknown if it cannot tell the indexes of the entries. lastIncluded is the value of the Raft's field
+// lastIncludedIndex, or Unknown. The caller holds mu.
+func (r *stateReader) readLog(s *tape.State, entries reflect.Value, lastIncluded int) {
+	if structs.dummyEntries == tape.Unknown { // the first server of a run starts without real entries
+		structs.dummyEntries = entries.Len()
+	}
+	entryLayout := layoutOf(pointee(entries.Type().Elem()))
+	base := r.base(entries, entryLayout, lastIncluded)
+	preallocated := structs.dummyEntries > 1
+	if preallocated || base < 0 || base > tape.MaxEvents {
+		return
+	}
+	s.Base = base
+	entries = entries.Slice(min(structs.dummyEntries, entries.Len()), entries.Len())
+
+	if !r.shadow.IsValid() || base != r.log.Base { // a snapshot has shifted the entries
+		r.shadow = reflect.Zero(entries.Type())
+	}
+	unchanged := r.countUnchanged(entries, entryLayout)
+	r.logAssigned = false
+	s.Keep = unchanged
+	if unchanged == entries.Len() && unchanged == r.shadow.Len() {
+		return
+	}
+	r.shadow = reflect.AppendSlice(r.shadow.Slice(0, unchanged), entries.Slice(unchanged, entries.Len()))
+
+	// An entry with other bytes can still be equal, for example after it was received again. It is kept as long as
+	// all entries before it are kept.
+	for i := unchanged; i < entries.Len(); i++ {
+		entry := entryLayout.entry(entries.Index(i))
+		if old, ok := r.log.At(base + 1 + i); ok && old == entry && s.Keep == i {
+			s.Keep++
+		} else {
+			s.Entries = append(s.Entries, entry)
 		}
 	}
-	if field != tape.Unknown {
-		return max(field, 0)
+}
+
+// base returns the index before the first real entry of the log, or Unknown. It prefers the index that is stored
+// in the first element of the slice, and then lastIncluded. The caller holds mu.
+func (r *stateReader) base(entries reflect.Value, entryLayout *layout, lastIncluded int) int {
+	if entries.Len() > 0 && entryLayout.has(job.EntryIndex) {
+		if first := entryLayout.readInt(entries.Index(0), job.EntryIndex); first > 0 {
+			return first - 1 + structs.dummyEntries
+		}
 	}
-	if snapshot := deref(r.persister).FieldByName("snapshot"); snapshot.Kind() == reflect.Slice && snapshot.Len() > 0 {
+	if lastIncluded != tape.Unknown {
+		return max(lastIncluded, 0)
+	}
+
+	// Without either, the probe knows the start of the log only until the first snapshot.
+	snapshot := deref(r.persister).FieldByName("snapshot")
+	if snapshot.Kind() == reflect.Slice && snapshot.Len() > 0 {
 		require(pointee(r.raft.Type()), needBase)
 		return tape.Unknown
 	}
 	return 0
 }
 
-func (r *stateReader) readLog(s *tape.State, entries reflect.Value, baseField int) {
-	if dummyEntries == tape.Unknown {
-		dummyEntries = entries.Len()
-	}
-	l := layoutOf(pointee(entries.Type().Elem()))
-	base := r.base(entries, l, baseField)
-	if dummyEntries > 1 || base < 0 || base > tape.MaxEvents {
-		return
-	}
-	s.Base = base
-	entries = entries.Slice(min(dummyEntries, entries.Len()), entries.Len())
-	if !r.shadow.IsValid() || base != r.log.Base {
-		r.shadow = reflect.Zero(entries.Type())
-	}
-	same := commonPrefix(r.shadow, entries)
+// countUnchanged returns the number of leading entries that are the same as at the last read.
+func (r *stateReader) countUnchanged(entries reflect.Value, entryLayout *layout) int {
+	samePrefix := commonPrefix(r.shadow, entries)
+	// In a slice of pointers, an assignment can change an entry although its pointer stays the same.
 	if r.logAssigned && entries.Type().Elem().Kind() == reflect.Pointer {
-		for i := 0; i < same; i++ {
-			if l.readInt(entries.Index(i), job.EntryTerm) != r.log.Entries[i].Term {
-				same = i
+		for i := range samePrefix {
+			if entryLayout.readInt(entries.Index(i), job.EntryTerm) != r.log.Entries[i].Term {
+				return i
 			}
 		}
 	}
-	r.logAssigned, s.Keep = false, same
-	if same == entries.Len() && same == r.shadow.Len() {
-		return
-	}
-	r.shadow = reflect.AppendSlice(r.shadow.Slice(0, same), entries.Slice(same, entries.Len()))
-	for i := same; i < entries.Len(); i++ {
-		e := l.entry(entries.Index(i))
-		if old, ok := r.log.At(base + 1 + i); ok && old == e && s.Keep == i {
-			s.Keep++
-		} else {
-			s.Entries = append(s.Entries, e)
-		}
-	}
+	return samePrefix
 }
 
-// commonPrefix returns the number of leading elements of two slices that have equal bytes.
+// commonPrefix returns the number of leading elements of two slices that have equal bytes. For speed, it compares
+// large blocks first, and then smaller ones.
 func commonPrefix(a, b reflect.Value) int {
-	n, size := min(a.Len(), b.Len()), int(a.Type().Elem().Size())
-	x, y := unsafe.Slice((*byte)(a.UnsafePointer()), n*size), unsafe.Slice((*byte)(b.UnsafePointer()), n*size)
+	length := min(a.Len(), b.Len())
+	size := int(a.Type().Elem().Size())
+	aBytes := unsafe.Slice((*byte)(a.UnsafePointer()), length*size)
+	bBytes := unsafe.Slice((*byte)(b.UnsafePointer()), length*size)
+	equal := func(from, to int) bool { return bytes.Equal(aBytes[from*size:to*size], bBytes[from*size:to*size]) }
+
 	same := 0
-	for _, step := range [...]int{256, 16, 1} {
-		for same+step <= n && bytes.Equal(x[same*size:(same+step)*size], y[same*size:(same+step)*size]) {
-			same += step
+	for _, block := range [...]int{256, 16, 1} {
+		for same+block <= length && equal(same, same+block) {
+			same += block
 		}
 	}
 	return same

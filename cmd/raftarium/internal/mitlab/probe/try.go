@@ -10,54 +10,56 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// try is one RPC of an operation. It is guarded by mu. Other RPCs have a nil try, whose methods
-// do nothing.
+// try is one RPC that a clerk sends for an operation. The probe records its request, its arrival, the entry that
+// its handler appends with Start, and its reply. The judge uses these events to explain a wrong result.
+//
+// Other RPCs have a nil *try, on which the methods record nothing. A try is guarded by mu.
 type try struct {
-	op              *operation
-	number, server  int
-	handler         *incarnation // while the handler runs
-	index           int          // of its last entry
-	startSite       site         // of the call of Start
-	delayAfterStart bool         // its handler is to be delayed when it holds no lock
+	op      *operation
+	number  int          // within the operation, from 1
+	server  int          // the global ID of its receiver
+	handler *incarnation // that receiver while the handler runs, and otherwise nil
+
+	// Propose sets these fields.
+	index           int  // of its last entry, or 0
+	startSite       site // of the call of Start
+	delayAfterStart bool // delayUntilApplied should delay its handler
 }
 
-// These variables are guarded by mu.
-var (
-	handlers      []*try              // those that run
-	handlerSites  = map[string]site{} // by the name of the RPC
-	delayHandlers bool
-	// proposed, if set, is called for each entry that the service appends.
-	onStart func(*try)
-)
-
-// unshardedReceiver returns the number of the server that an end leads to, or None. The caller holds mu.
+// unshardedReceiver returns the ID of the server that a client's end leads to, or None if that server
+// is not in the first Raft group. The caller holds mu.
 func (e *ClientEnd) unshardedReceiver() int {
-	if len(incarnations) == 0 || !incarnations[0].fitsOnTape {
+	if len(servers.incarnations) == 0 || !servers.incarnations[0].fitsOnTape {
 		return tape.None
 	}
-	return slices.IndexFunc(incarnations[0].peers, func(p *ClientEnd) bool { return p.address() == e.address() })
+	peers := servers.incarnations[0].peers
+	return slices.IndexFunc(peers, func(peer *ClientEnd) bool { return peer.address() == e.address() })
 }
 
-// beginTry records a request of the calling goroutine's operation, if it has one. The caller holds mu.
+// beginTry records a client's request as a try of the calling goroutine's operation. It returns nil if there is
+// no such operation, or if the receiver is unknown. The caller holds mu.
 func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
-	op, server := currentOwner().currentOperation(), e.unshardedReceiver()
+	op := currentOwner().currentOperation()
+	server := e.unshardedReceiver()
 	if thisJob.Sharded {
 		server = e.shardedReceiver(op, args)
 	}
 	if server == tape.None {
 		return nil
 	}
+	// The faults of a clerk also affect its requests outside operations.
 	e.clerk = currentOwner().clerk
-	e.receiverID = server % tape.MaxServers
+	_, e.receiverID = splitGlobalID(server)
 	if op == nil {
 		return nil
 	}
+
 	op.triggerPlannedLoss(job.LoseRequest)
 	op.tries++
 	if e.reachableServer() == nil {
 		op.lastUnreachable = now()
-		if thisJob.Single {
-			lastFault = now()
+		if thisJob.Single { // the other clerks may be waiting for a Lock that this one holds
+			servers.lastFault = now()
 		}
 	}
 	t := &try{op: op, number: op.tries, server: server}
@@ -65,6 +67,7 @@ func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
 	return t
 }
 
+// tapeID returns the numbers that identify the try in an event. The caller holds mu.
 func (t *try) tapeID() *tape.Operation {
 	if t == nil {
 		return &tape.Operation{Client: tape.None}
@@ -72,115 +75,161 @@ func (t *try) tapeID() *tape.Operation {
 	return &tape.Operation{Client: t.op.call.Client, Seq: t.op.call.Seq, Try: t.number}
 }
 
+// record records an event of the try, with a text and a site that may be "". The caller holds mu.
 func (t *try) record(kind tape.Kind, text, at string) {
 	if t != nil {
 		emit(tape.Event{Kind: kind, Server: t.server, Op: t.tapeID(), Text: text, Site: at})
 	}
 }
 
-// backoff returns the additional latency of a try. Many clerks retry without a pause, and would
-// fill the tape while there is no leader. The course's tests keep their timing until they hang.
+// backoff returns an additional latency that grows with the number of the try. Many clerks retry without a pause,
+// and would fill the tape while there is no leader. A test of the course keeps its timing, unless the operation
+// has already taken very long. The caller holds mu.
 func (t *try) backoff() time.Duration {
-	switch {
-	case t == nil:
+	if t == nil {
 		return 0
-	case thisJob.Course && now()-t.op.began < progressBound:
-		return t.op.lockCall.backoff()
 	}
-	return t.op.lockCall.backoff() + time.Duration(min(t.number/4, 20))*time.Millisecond
+	latency := t.op.lockCall.backoff()
+	keepsTiming := thisJob.Course && now()-t.op.began < progressBound
+	if !keepsTiming {
+		latency += time.Duration(min(t.number/4, 20)) * time.Millisecond
+	}
+	return latency
 }
 
-func (t *try) recordArrival(l *incarnation, method string) {
-	if t != nil && l.isRecorded() {
-		t.handler = l
-		handlers = append(handlers, t)
-		if thisJob.Sharded {
-			t.server = l.globalID // a new group may have got the name
-		}
-		t.record(tape.RequestArrives, "", handlerSites[method].String())
-		t.op.triggerPlannedLoss(job.LoseReply)
+// recordArrival records that the handler of the try starts. The caller holds mu.
+func (t *try) recordArrival(receiver *incarnation, method string) {
+	if t == nil || !receiver.isRecorded() {
+		return
 	}
+	t.handler = receiver
+	clerks.handling = append(clerks.handling, t)
+	if thisJob.Sharded {
+		t.server = receiver.globalID // a new group may have got the address in the meantime
+	}
+	t.record(tape.RequestArrives, "", servers.handlerSites[method].String())
+	t.op.triggerPlannedLoss(job.LoseReply)
 }
 
-func (t *try) recordReply(v reflect.Value) {
+// recordReply records that the handler of the try has returned. The caller holds mu.
+func (t *try) recordReply(reply reflect.Value) {
 	if t == nil {
 		return
 	}
 	if t.handler.isRecorded() {
-		t.record(tape.Reply, fieldsText(v), "")
+		t.record(tape.Reply, fieldsText(reply), "")
 	}
 	t.handler = nil
-	handlers = slices.DeleteFunc(handlers, func(h *try) bool { return !h.handler.isRecorded() })
+	// This removes t, and also the tries whose servers have crashed.
+	clerks.handling = slices.DeleteFunc(clerks.handling, func(other *try) bool { return !other.handler.isRecorded() })
 }
 
-// Propose is called before Start. The results of Start go to the returned function.
-func Propose(raft, command any) func(index, term int, leads bool) {
-	return func(index, term int, leads bool) {
-		found, _ := byRaft.Load(raft)
-		l, _ := found.(*incarnation)
-		if !leads || !l.isRecorded() || !thisJob.Service || l.globalID >= tape.MaxServers && !thisJob.Sharded { // see oneHistory
+// waitingTry returns the last try of an operation if its handler still runs, and otherwise nil. op may be nil.
+// The caller holds mu.
+func (op *operation) waitingTry() *try {
+	for _, t := range clerks.handling {
+		if t.op == op && t.number == op.tries && t.handler.isRecorded() {
+			return t
+		}
+	}
+	return nil
+}
+
+// Propose is the hook before the Raft's Start. The results of Start go to the returned function, which records
+// the new entry of a leader, together with the try that it belongs to.
+func Propose(raft, command any) func(index, term int, isLeader bool) {
+	return func(index, term int, isLeader bool) {
+		found, _ := servers.byRaft.Load(raft)
+		leader, _ := found.(*incarnation)
+		if !isLeader || !leader.isRecorded() || !thisJob.Service {
 			return
 		}
-		at := caller(1)
-		mu.Lock()
-		t := proposingTry(l, reflect.ValueOf(command))
-		o := t.tapeID()
-		o.Index, o.Term = index, term
-		emit(tape.Event{Kind: tape.Propose, Server: l.globalID, Op: o, Text: commandText(reflect.ValueOf(command)), Site: at.String()})
-		if t != nil {
-			t.index, t.startSite, t.delayAfterStart = index, at, delayHandlers
+		if group, _ := splitGlobalID(leader.globalID); group > 0 && !thisJob.Sharded {
+			return // a second service; see oneServiceRuns
 		}
-		if onStart != nil {
-			onStart(t)
-		}
-		mu.Unlock()
+
+		at := caller(1) // skips the wrapper that package build has put around Start
+		recordProposal(leader, reflect.ValueOf(command), index, term, at)
 		delayUntilApplied()
 	}
 }
 
-// proposingTry returns the try for which the calling goroutine appends a command, or nil. If a
-// worker does this for the handlers, the command must have the key and the value of exactly one.
-func proposingTry(l *incarnation, command reflect.Value) (found *try) {
-	if t := currentOwner().try; t != nil && t.handler == l {
+// recordProposal records the entry that a leader has appended for a call of Start at a site.
+func recordProposal(leader *incarnation, command reflect.Value, index, term int, at site) {
+	mu.Lock()
+	defer mu.Unlock()
+	t := proposingTry(leader, command)
+	entry := t.tapeID()
+	entry.Index = index
+	entry.Term = term
+	emit(tape.Event{Kind: tape.Propose, Server: leader.globalID, Op: entry, Text: commandText(command), Site: at.String()})
+
+	if t != nil {
+		t.index = index
+		t.startSite = at
+		t.delayAfterStart = clerks.delayHandlers
+	}
+	if clerks.onStart != nil {
+		clerks.onStart(t)
+	}
+}
+
+// proposingTry returns the try for which the calling goroutine appends a command, or nil if that is unclear.
+// Usually the handler itself calls Start. If a worker goroutine does so for the handlers, the command must have
+// the key and the value of exactly one waiting try. The caller holds mu.
+func proposingTry(leader *incarnation, command reflect.Value) (found *try) {
+	if t := currentOwner().try; t != nil && t.handler == leader {
 		return t
 	}
-	fields := "," + valueText(command, 0) + ","
-	has := func(s string) bool { return s == "" || strings.Contains(fields, ","+s+",") }
-	for _, t := range handlers {
-		if t.handler == l && t.index == 0 && has(t.op.call.Key) && has(t.op.call.Value) {
-			if found != nil {
-				return nil
-			}
-			found = t
+
+	values := "," + valueText(command, 0) + ","
+	inCommand := func(s string) bool { return s == "" || strings.Contains(values, ","+s+",") }
+	for _, t := range clerks.handling {
+		awaitsStart := t.handler == leader && t.index == 0
+		if !awaitsStart || !inCommand(t.op.call.Key) || !inCommand(t.op.call.Value) {
+			continue
 		}
+		if found != nil {
+			return nil
+		}
+		found = t
 	}
 	return found
 }
 
-// delayUntilApplied may delay a handler that has called Start and holds no lock, until its entry is
-// applied. It does so once for each operation, so that a service can recover by a retry.
+// delayUntilApplied provokes a common bug: a handler calls Start, and only afterwards prepares to wait for its
+// entry, which may be applied in between. After the step job.Overtake, this function delays such a handler until
+// its entry is applied. It acts as soon as the server holds no mutex, so the probe calls it after Start and after
+// each Unlock. It delays each operation only once, so that a service can recover by a retry.
 func delayUntilApplied() {
-	a := currentOwner()
-	if a.try == nil || raceDetectorOn || thisJob.Course || a.incarnation.locksHeld.Load() > 0 {
+	t := currentOwner().try
+	server := currentServer()
+	if t == nil || raceDetectorOn || thisJob.Course || server.locksHeld.Load() > 0 {
 		return
 	}
-	defer locked()()
-	t, began := a.try, now()
+
+	mu.Lock()
+	defer mu.Unlock()
 	if !t.delayAfterStart || t.op.delayedAfterStart {
 		return
 	}
 	t.op.delayedAfterStart = true
-	record := func() {
-		if a.incarnation.isRecorded() {
-			emit(tape.Event{Kind: tape.Stall, Server: t.server, N: int((now() - began).Microseconds()), Site: t.startSite.String(), Text: job.AfterStart})
+
+	began := now()
+	recordStall := func() {
+		if server.isRecorded() {
+			passed := int((now() - began).Microseconds())
+			emit(tape.Event{Kind: tape.Stall, Server: t.server, N: passed, Site: t.startSite.String(), Text: job.AfterStart})
 		}
 	}
-	record()
-	for applied := false; !applied && now()-began < longestStall; {
-		applied = a.incarnation.lastSentIndex >= t.index // the service gets one more interval to take the entry
+	recordStall()
+	applied := false
+	for !applied && now()-began < longestStall {
+		// One more sleep follows the send on applyCh, so that the service has time to take the entry.
+		applied = server.lastSentIndex >= t.index
 		mu.Unlock()
 		time.Sleep(10 * time.Millisecond)
 		mu.Lock()
 	}
-	record()
+	recordStall()
 }

@@ -13,76 +13,94 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// watchdogStops reports that the guard holds mu. It runs outside the bubble and has no virtual clock.
-var watchdogStops bool
+// This file has the two goroutines that run outside the bubble, in real time. Package build leaves it
+// unchanged, because they take no turns. It finds the file by its name: see withoutTurns there.
 
-func readMetric(name string) uint64 {
-	s := []metrics.Sample{{Name: name}}
-	metrics.Read(s)
-	return s[0].Value.Uint64()
+// watchdogState is the state that these goroutines share with the bubble.
+type watchdogState struct {
+	// endsRun means that the watchdog holds mu, which guards this field, and is recording a failure.
+	endsRun bool
+
+	// RealTime sends a function on work, and waits for workDone. The channels are made outside the
+	// bubble, so virtual time stops during this wait.
+	work     chan func()
+	workDone chan struct{}
+	working  atomic.Bool // such a function is running
 }
 
+var watchdog = watchdogState{work: make(chan func()), workDone: make(chan struct{})}
+
+// runWatchdog ends a run that exceeds its memory or its time, or in which virtual time stands still.
+// Its stopwatch ignores the load of the machine.
+func runWatchdog() {
+	debug.SetMaxStack(16 << 20) // an endless recursion fails long before the memory runs out
+	debug.SetGCPercent(400)
+	debug.SetMemoryLimit(int64(thisJob.Memory / 2))
+
+	longestStandstill := max(thisJob.Time/3, time.Second)
+	stopwatch := cpu.NewStopwatch()
+	var virtualTime int64         // as last seen
+	var lastAdvance time.Duration // the reading of the stopwatch when virtualTime last changed
+	for range time.Tick(50 * time.Millisecond) {
+		used := stopwatch.Read()
+		if t := scheduler.lastStep.Load(); t != virtualTime || watchdog.working.Load() {
+			virtualTime = t
+			lastAdvance = used
+		}
+
+		switch {
+		case memoryInUse() > thisJob.Memory*3/4:
+			failFromWatchdog(job.MemoryLimit, fmt.Sprintf("The run is about to exceed %d MB of memory. --memory allows more.", thisJob.Memory>>20))
+		case used-lastAdvance > longestStandstill:
+			failFromWatchdog(job.EndlessLoop, fmt.Sprintf("Virtual time has stood still for %v.", longestStandstill.Round(time.Second)))
+		case used > thisJob.Time:
+			failFromWatchdog(job.TimeLimit, fmt.Sprintf("The run has not ended after %v. --time allows more.", thisJob.Time))
+		}
+	}
+}
+
+// failFromWatchdog ends the run with a failure that names the running lines of the student's code. If virtual
+// time stands still although no such line runs, there is no endless loop, and the run cannot be judged.
+func failFromWatchdog(rule, text string) {
+	mu.Lock()
+	watchdog.endsRun = true
+	lines := listGoroutines(runningGoroutines, tape.None)
+	if rule == job.EndlessLoop && len(lines) == 0 {
+		rule = job.Unsupported
+		text += " None of your code is running. Virtual time stops while a goroutine waits for a file, a socket, or a channel or timer in a package variable."
+		lines = listGoroutines(blockedGoroutines, tape.None)
+	}
+	failNow(tape.None, job.Finding{Rule: rule, Text: text, Lines: lines})
+}
+
+// memoryInUse returns the size of the heap's objects and of all stacks, in bytes.
 func memoryInUse() uint64 {
 	return readMetric("/memory/classes/heap/objects:bytes") + readMetric("/memory/classes/heap/stacks:bytes")
 }
 
-// These channels are made outside the bubble, so that virtual time stops during a wait for them.
-var (
-	realWork, realDone = make(chan func()), make(chan struct{})
-	outside            atomic.Bool
-)
-
-func workInRealTime() {
-	for f := range realWork {
-		outside.Store(true)
-		f()
-		outside.Store(false)
-		realDone <- struct{}{}
-	}
+func readMetric(name string) uint64 {
+	samples := []metrics.Sample{{Name: name}}
+	metrics.Read(samples)
+	return samples[0].Value.Uint64()
 }
 
-// RealTime returns a function that calls f outside the bubble. The course's check of
-// linearizability needs this: its search may end only by its timeout.
+// RealTime returns a function that calls f outside the bubble. The course's check of linearizability needs
+// this: its search may end only by its timeout, which would never come while the search stops virtual time.
 func RealTime[F any](f F) F {
 	v := reflect.ValueOf(f)
 	return reflect.MakeFunc(v.Type(), func(args []reflect.Value) (results []reflect.Value) {
-		realWork <- func() { results = v.Call(args) }
-		<-realDone
+		watchdog.work <- func() { results = v.Call(args) }
+		<-watchdog.workDone
 		return results
 	}).Interface().(F)
 }
 
-// runWatchdog enforces the limits of time and memory. Its stopwatch ignores the load of the machine.
-func runWatchdog() {
-	debug.SetMaxStack(16 << 20)
-	debug.SetGCPercent(400)
-	debug.SetMemoryLimit(int64(thisJob.Memory / 2))
-	stop := func(rule, text string) {
-		mu.Lock()
-		watchdogStops = true
-		lines := listGoroutines(true, tape.None)
-		if rule == job.EndlessLoop && len(lines) == 0 {
-			rule, lines = job.Unsupported, listGoroutines(false, tape.None)
-			text += " None of your code is running. Virtual time stops while a goroutine waits for a file, a socket, or a channel or timer in a package variable."
-		}
-		failNow(tape.None, job.Finding{Rule: rule, Text: text, Lines: lines})
-	}
-
-	stopwatch := cpu.NewStopwatch()
-	var last int64          // the virtual time
-	var moved time.Duration // the reading of the stopwatch at its last change
-	for range time.Tick(50 * time.Millisecond) {
-		used := stopwatch.Read()
-		if c := clock.Load(); c != last || outside.Load() {
-			last, moved = c, used
-		}
-		switch longest := max(thisJob.Time/3, time.Second); {
-		case memoryInUse() > thisJob.Memory*3/4:
-			stop(job.MemoryLimit, fmt.Sprintf("The run is about to exceed %d MB of memory. --memory allows more.", thisJob.Memory>>20))
-		case used-moved > longest:
-			stop(job.EndlessLoop, fmt.Sprintf("Virtual time has stood still for %v.", longest.Round(time.Second)))
-		case used > thisJob.Time:
-			stop(job.TimeLimit, fmt.Sprintf("The run has not ended after %v. --time allows more.", thisJob.Time))
-		}
+// workInRealTime calls the functions that RealTime passes to it.
+func workInRealTime() {
+	for f := range watchdog.work {
+		watchdog.working.Store(true)
+		f()
+		watchdog.working.Store(false)
+		watchdog.workDone <- struct{}{}
 	}
 }

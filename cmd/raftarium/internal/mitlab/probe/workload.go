@@ -4,51 +4,48 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
+// This file has the driver's steps for a service: it starts the student's servers, and gives operations to clients.
+
 // snapshotThreshold is the maxraftstate of the course's snapshot tests, in bytes.
 const snapshotThreshold = 1000
 
-// workload has the clerks of a service test.
+// extraClient is the ID of the client that growLog uses. No step can name it.
+const extraClient = job.Clerks
+
+// workload is the driver's state for the clients of a service test.
 type workload struct {
-	clients       [job.Clerks + 1]*testClient // made on first use; the last one is for await
-	valuesWritten int                         // number of values that were written
-	random        rng
-	// versions has the highest known version of each key. It is guarded by mu.
+	clients       [job.Clerks + 1]*testClient // by ID; nil until first use
+	valuesWritten int                         // gives each write its own value
+	random        rng                         // chooses the operations of the background load
+	// versions has the highest known version of each key. The goroutines of the clients use it, so it is guarded by mu.
 	versions map[string]int
 }
 
-// testClient performs operations with one Clerk, one after the other.
-type testClient struct {
-	*clerk
-	studentClerk reflect.Value
-	queueDone    chan struct{} // closed after the last operation of its queue
-	unfinished   atomic.Int32
-	lock         reflect.Value // made on first use
-	holdsLock    bool          // its queue writes this with mu held
-}
-
-// startService starts a server of the service, and its Raft.
-func startService(id int, peers []*ClientEnd, disk reflect.Value) *node {
-	threshold := -1
+// startService calls the student's StartKVServer, which starts a server of the service with its Raft.
+func startService(id int, peers []*ClientEnd, persister reflect.Value) *node {
+	maxRaftState := -1 // no snapshots
 	if thisJob.Snapshots {
-		threshold = snapshotThreshold
+		maxRaftState = snapshotThreshold
 	}
-	args := []any{peers, id, disk.Interface(), threshold}
-	if startServer.Type().NumIn() == 5 {
-		args = []any{peers, 0, id, disk.Interface(), threshold} // with a group
+	args := []any{peers, id, persister.Interface(), maxRaftState}
+	if student.startServer.Type().NumIn() == 5 { // since 2025, the second parameter is the gid
+		args = []any{peers, 0, id, persister.Interface(), maxRaftState}
 	}
+
 	var result reflect.Value
 	callOrReportDeadlock(id, "StartKVServer", func() {
-		defer StartService()()
-		result = callWith("StartKVServer", startServer, args...)[0]
+		end := StartService()
+		defer end()
+		result = callWith("StartKVServer", student.startServer, args...)[0]
 	})
-	n := &node{incarnation: peers[id].sender}
+
+	n := &node{incarnation: peers[id].sender} // Boot has set it, if the service has called Make
 	if n.incarnation != nil {
 		n.raft, _ = n.reader.raft.Interface().(labRaft)
 	}
@@ -59,7 +56,8 @@ func startService(id int, peers []*ClientEnd, disk reflect.Value) *node {
 	return n
 }
 
-// objectsOf returns the objects with RPC handlers in the result of StartKVServer.
+// objectsOf returns the objects with RPC handlers in the result of StartKVServer. That is one server, or since 2025
+// a slice of objects.
 func objectsOf(result reflect.Value) (objects []any) {
 	if result.Kind() != reflect.Slice {
 		return []any{result.Interface()}
@@ -70,196 +68,181 @@ func objectsOf(result reflect.Value) (objects []any) {
 	return objects
 }
 
-// callWith calls a function of the course's interface, and converts the arguments to its types.
-func callWith(name string, f reflect.Value, args ...any) []reflect.Value {
-	var values []reflect.Value
-	for i, a := range args {
-		v := reflect.ValueOf(a)
-		if !f.IsValid() || f.Type().NumIn() != len(args) || !v.CanConvert(f.Type().In(i)) {
-			Refuse(name + " is missing, or does not have the parameters of the course's skeleton.")
+// performForService performs a step that only service tests have, or job.Agree in such a test. In most of these
+// steps, N is the ID of a client. chosen is the bit set of the servers that the step names.
+func (d *driver) performForService(step job.Step, chosen int) {
+	switch step.Op {
+	case job.Agree:
+		for _, c := range d.clients[:job.Clerks] {
+			d.await(c)
 		}
-		values = append(values, v.Convert(f.Type().In(i)))
+		reader := d.client(0)
+		d.enqueueOperation(reader, job.Get)
+		d.await(reader)
+	case job.Await:
+		d.await(d.clients[step.N])
+	case job.Started:
+		if thisJob.Single {
+			d.awaitLoss(d.client(step.N))
+		} else {
+			d.awaitStart(step.N)
+		}
+	case job.LoseRequest, job.LoseReply:
+		c := d.client(step.N)
+		mu.Lock()
+		c.plannedLoss = step.Op
+		mu.Unlock()
+	case job.Acquire, job.Unlock:
+		d.client(step.N).useLock(step.Op == job.Acquire)
+	case job.Reach:
+		c := d.client(step.N)
+		mu.Lock()
+		c.unreachable = ^chosen
+		mu.Unlock()
+	case job.Overtake:
+		mu.Lock()
+		clerks.delayHandlers = step.N == 1
+		mu.Unlock()
+	case job.Snapshotted:
+		d.expectSnapshot()
+	default:
+		d.enqueueOperation(d.client(step.N), step.Op)
 	}
-	return f.Call(values)
 }
 
-// versioned reports whether the service has the interface of 2025: a Put with a version, and no Append.
-func versioned() bool { return makeClerk.Type().NumIn() == 2 }
-
-// client returns a user, and starts its Clerk if it is new.
+// client returns the client with an ID. On first use, it connects the client and lets it make its Clerk.
 func (d *driver) client(id int) *testClient {
 	if d.clients[id] != nil {
 		return d.clients[id]
 	}
+	args := d.connectClerk(id)
+	c := &testClient{clerk: &clerk{id: id}}
+	d.clients[id] = c
+	time.Sleep(clockSeedGap)
+	c.enqueue(func() { c.makeClerk(args) }) // as a task, because MakeClerk may wait for the servers
+	return c
+}
+
+// connectClerk gives a client an end to each server, and returns the arguments for the student's MakeClerk.
+func (d *driver) connectClerk(id int) (args []any) {
 	var ends []*ClientEnd
-	var names []string
-	for i := range d.nodes {
-		end := fmt.Sprint("clerk ", id, " to ", i)
-		ends, names = append(ends, d.net.MakeEnd(end)), append(names, job.Name(i))
-		d.net.Connect(end, job.Name(i))
+	var names []string // of the servers
+	for server := range d.nodes {
+		end := fmt.Sprint("clerk ", id, " to ", server)
+		ends = append(ends, d.net.MakeEnd(end))
+		names = append(names, job.Name(server))
+		d.net.Connect(end, job.Name(server))
 		d.net.Enable(end, true)
 	}
-	args := []any{ends}
-	if versioned() {
-		if MakeClient == nil {
-			Refuse("The tester has no function makeClntTo. Restore the course's tester1/clnts.go.")
+
+	if !versioned() {
+		if thisJob.Single {
+			return []any{ends[0]}
 		}
-		args = []any{MakeClient(d.net), names}
+		return []any{ends}
 	}
-	if last := len(args) - 1; thisJob.Single {
-		args[last] = reflect.ValueOf(args[last]).Index(0).Interface()
+	// Since 2025, a Clerk gets the names of the servers, and a client of the tester that makes its ends.
+	if MakeClient == nil {
+		Refuse("The tester has no function makeClntTo. Restore the course's tester1/clnts.go.")
 	}
-	u := &testClient{clerk: &clerk{id: id}}
-	d.clients[id] = u
-	time.Sleep(1013 * time.Microsecond) // some clerks take their ID from the clock
-	u.enqueue(func() {                  // MakeClerk may wait for the servers
-		defer (&goroutineOwner{clerk: u.clerk}).adoptGoroutine()()
-		u.studentClerk = reflect.ValueOf(callWith("MakeClerk", makeClerk, args...)[0].Interface())
-		defer locked()()
-		clerks[u.studentClerk.Interface()] = u.clerk
-	})
-	return u
+	if thisJob.Single {
+		return []any{MakeClient(d.net), names[0]}
+	}
+	return []any{MakeClient(d.net), names}
 }
 
-func (u *testClient) enqueue(f func()) {
-	previous, done := u.queueDone, make(chan struct{})
-	u.queueDone = done
-	u.unfinished.Add(1)
-	go func() {
-		if previous != nil {
-			<-previous
-		}
-		time.Sleep(time.Microsecond) // so that the stage shows the order of the operations
-		f()
-		u.unfinished.Add(-1)
-		close(done)
-	}()
-}
-
-func (u *testClient) busy() bool { return u != nil && u.unfinished.Load() > 0 }
-
-func (u *testClient) call(method string, args ...any) []reflect.Value {
-	seq := func() int { defer locked()(); return u.seq }
-	before := seq()
-	results := callWith("The Clerk's "+method, u.studentClerk.MethodByName(method), args...)
-	if seq() == before {
-		Refuse(method + " cannot be observed, because it is not a method of *Clerk.")
-	}
-	return results
-}
-
-// enqueueOperation adds an operation to the queue of a user. No value is a part of another.
-func (d *driver) enqueueOperation(u *testClient, op job.Op) {
-	key, value := job.Key, ""
+// enqueueOperation gives a client an operation: job.Get, job.Put, job.Append, job.Fill or job.Stale. The values are
+// "[1]", "[2]" and so on. No value is a part of another one, so the judge can find each Append in a result.
+func (d *driver) enqueueOperation(c *testClient, op job.Op) {
+	key := job.Key
+	value := ""
 	if op != job.Get {
 		d.valuesWritten++
 		value = fmt.Sprintf("[%d]", d.valuesWritten)
 	}
 	if op == job.Fill {
-		key, value = job.OtherKey, strings.Repeat(".", snapshotThreshold/10)+value
+		key = job.OtherKey
+		value = strings.Repeat(".", snapshotThreshold/10) + value
 	}
-	u.enqueue(func() {
+
+	c.enqueue(func() {
 		switch {
 		case op == job.Get:
-			d.get(u, key)
+			d.get(c, key)
 		case versioned():
-			d.putVersion(u, key, value, op == job.Stale)
+			d.putVersion(c, key, value, op == job.Stale)
 		case op == job.Append:
-			u.call("Append", key, value)
+			c.call("Append", key, value)
 		default:
-			u.call("Put", key, value)
+			c.call("Put", key, value)
 		}
 	})
 }
 
-// raiseVersion notes that a key has reached a version, and returns its highest known one.
+// raiseVersion notes that a key has reached a version, and returns the highest known version of that key.
 func (w *workload) raiseVersion(key string, version int) int {
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	w.versions[key] = max(w.versions[key], version)
 	return w.versions[key]
 }
 
-func (w *workload) get(u *testClient, key string) {
-	if results := u.call("Get", key); len(results) == 3 {
+// get lets a client read a key, and notes the version if the service has versions.
+func (w *workload) get(c *testClient, key string) {
+	if results := c.call("Get", key); len(results) == 3 { // the value, the version and Err
 		w.raiseVersion(key, readInt(results[1]))
 	}
 }
 
-func (w *workload) putVersion(u *testClient, key, value string, stale bool) {
+// putVersion lets a client write with the highest known version of the key, or on purpose with a wrong one.
+// Unless the Put returns OK, the client then reads the key to learn its version.
+func (w *workload) putVersion(c *testClient, key, value string, wrongVersion bool) {
 	version := w.raiseVersion(key, 0)
-	if stale && version > 0 {
+	if wrongVersion && version > 0 {
 		version--
-	} else if stale {
+	} else if wrongVersion {
 		version++
 	}
-	if statuses[u.call("Put", key, value, version)[0].String()] == tape.OK {
+
+	err := c.call("Put", key, value, version)[0].String()
+	if statuses[err] == tape.OK {
 		w.raiseVersion(key, version+1)
 	} else {
-		w.get(u, key)
+		w.get(c, key)
 	}
 }
 
-// enqueueRandomOperation gives one idle user a random operation.
+// randomOperations has the operations of the background load, each as often as its share.
+var randomOperations = []job.Op{job.Append, job.Append, job.Append, job.Append, job.Get, job.Get, job.Get, job.Put}
+
+// enqueueRandomOperation gives a random operation to a random idle client, if there is one. In a test of the lock,
+// the client acquires and releases the lock instead.
 func (d *driver) enqueueRandomOperation() {
-	mix := []job.Op{job.Append, job.Append, job.Append, job.Append, job.Get, job.Get, job.Get, job.Put}
 	first := d.random.draw(job.Clerks)
 	for i := range job.Clerks {
-		if id := (first + i) % job.Clerks; d.clients[id].busy() {
+		id := (first + i) % job.Clerks
+		if d.clients[id].busy() {
 			continue
-		} else if u := d.client(id); thisJob.Lock {
-			u.useLock(true)
-			u.useLock(false)
+		}
+		c := d.client(id)
+		if thisJob.Lock {
+			c.useLock(true)
+			c.useLock(false)
 		} else {
-			d.enqueueOperation(u, mix[d.random.draw(len(mix))])
+			d.enqueueOperation(c, randomOperations[d.random.draw(len(randomOperations))])
 		}
 		return
 	}
 }
 
-// performForService performs a step that only service tests have. set has the servers of the step.
-func (d *driver) performForService(s job.Step, set int) {
-	switch s.Op {
-	case job.Agree:
-		for _, u := range d.clients[:job.Clerks] {
-			d.await(u)
-		}
-		d.enqueueOperation(d.client(0), job.Get)
-		d.await(d.client(0))
-	case job.Await:
-		d.await(d.clients[s.N])
-	case job.Started:
-		if thisJob.Single {
-			d.awaitLoss(d.client(s.N))
-		} else {
-			d.awaitStart(s.N)
-		}
-	case job.LoseRequest, job.LoseReply:
-		u := d.client(s.N)
-		defer locked()()
-		u.plannedLoss = s.Op
-	case job.Acquire, job.Unlock:
-		d.client(s.N).useLock(s.Op == job.Acquire)
-	case job.Reach:
-		u := d.client(s.N)
-		defer locked()()
-		u.unreachable = ^set
-	case job.Overtake:
-		defer locked()()
-		delayHandlers = s.N == 1
-	case job.Snapshotted:
-		d.expectSnapshot()
-	default:
-		d.enqueueOperation(d.client(s.N), s.Op)
-	}
-}
-
-// expectSnapshot warns if the following restart cannot test a snapshot.
+// expectSnapshot warns if no server has saved a snapshot, because the restart that follows then tests less than it should.
 func (d *driver) expectSnapshot() {
-	for _, disk := range d.persisters {
-		if len(savedSnapshot(disk.Interface())) > 0 {
+	for _, persister := range d.persisters {
+		if len(savedSnapshot(persister.Interface())) > 0 {
 			return
 		}
 	}
-	defer locked()()
+	mu.Lock()
+	defer mu.Unlock()
 	warn("no snapshot", fmt.Sprintf("No server has saved a snapshot with a maxraftstate of %d. The restart does not test snapshots.", snapshotThreshold))
 }

@@ -1,0 +1,91 @@
+package probe
+
+import (
+	"fmt"
+	"reflect"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// This file interprets the requests between the servers of a Raft group. A wrong guess could make the judge accuse
+// a correct Raft, so each doubtful request gets the kind tape.Other, which the judge does not check.
+
+// readRequest returns the message for the arguments of an RPC. method is a name like "Raft.RequestVote".
+// The caller holds mu.
+func readRequest(method string, args reflect.Value) tape.Message {
+	t := pointee(args.Type())
+	l := layoutOf(t)
+	m := tape.Message{
+		RPC:       tape.Other,
+		Request:   tape.None,
+		Term:      l.readInt(args, job.MessageTerm),
+		Index:     l.readInt(args, job.MessageIndex),
+		IndexTerm: l.readInt(args, job.MessageIndexTerm),
+		Commit:    l.readInt(args, job.MessageCommit),
+	}
+
+	_, name, _ := strings.Cut(strings.ToLower(method), ".")
+	named := func(part string) bool { return strings.Contains(name, part) }
+	preVoteFlag := l.get(args, job.PreVote)
+	isPreVote := named("pre") || (preVoteFlag.IsValid() && preVoteFlag.Bool())
+	// Some Rafts answer with an RPC of their own.
+	isAnswer := named("reply") || named("resp") || named("result") || strings.HasSuffix(name, "ack")
+	if isPreVote || isAnswer {
+		return m
+	}
+	if named("vote") || named("append") {
+		require(t, needMessageTerm)
+	}
+	if m.Term < 0 {
+		return m
+	}
+
+	switch {
+	case named("snap") && m.Index >= 0:
+		m.RPC = tape.InstallSnapshot
+	case l.has(job.OK):
+		// A request with a result is also an answer.
+	case named("vote"):
+		if isPlainVote(t, preVoteFlag.IsValid()) {
+			m.RPC = tape.RequestVote
+		} else {
+			warn(job.NotJudged, fmt.Sprintf("checks of votes, because %s has more fields than in Figure 2, and one could mark a pre-vote. "+
+				"If none does, name the result of the reply: --field voteGranted=NAME", t.Name()))
+		}
+	case named("append") || named("heartbeat"):
+		m.RPC = tape.AppendEntries
+		readEntries(&m, l.get(args, job.Log))
+		if named("append") && require(t, needEntries) {
+			require(t, needPrevLogIndex)
+			require(t, needLeaderCommit)
+		}
+	}
+	return m
+}
+
+// isPlainVote reports whether a vote request surely asks for a real vote, and not for a pre-vote, which does not bind
+// the voter. That is so if it has only the four fields of Figure 2, because any other field could mark a pre-vote.
+// It is also so if the probe has found that mark, or if the student has settled the question with --field voteGranted.
+func isPlainVote(t reflect.Type, hasPreVoteFlag bool) bool {
+	return t.NumField() <= 4 || hasPreVoteFlag || isMapped(job.VoteGranted)
+}
+
+// readEntries stores the terms of a request's entries in m, and the command of the last entry. entries may be the
+// zero Value. The caller holds mu.
+func readEntries(m *tape.Message, entries reflect.Value) {
+	if !entries.IsValid() || entries.Len() == 0 {
+		return
+	}
+	l := layoutOf(pointee(entries.Type().Elem()))
+	// m.Terms has pairs of a term and a count: entries of the terms 4, 4, 4, 7 become 4, 3, 7, 1.
+	for i := range entries.Len() {
+		term := l.readInt(entries.Index(i), job.EntryTerm)
+		if n := len(m.Terms); n == 0 || m.Terms[n-2] != term {
+			m.Terms = append(m.Terms, term, 0)
+		}
+		m.Terms[len(m.Terms)-1]++
+	}
+	m.Last = l.entry(entries.Index(entries.Len() - 1)).Command
+}

@@ -1,0 +1,275 @@
+package probe
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"sync"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// This file follows the starts and crashes of the servers, and the links between them.
+
+// serverTable has the servers of the run.
+type serverTable struct {
+	networks     []*Network
+	groups       []raftGroup
+	incarnations []*incarnation  // all that have ever started, the oldest first
+	running      []*incarnation  // by global ID; nil while a server is down
+	byRaft       sync.Map        // maps the result of Make to its *incarnation
+	handlerSites map[string]site // the declaration of each RPC handler, by the name of the RPC
+
+	killable         bool // the tester stops a server by calling its method Kill
+	booting          int  // number of calls of Boot that have not yet added their server
+	startingServices int  // number of calls of StartService that have not ended
+
+	linksChanged bool          // recordLinks has work to do
+	unreachable  map[int]int   // by global ID, the bit set of the peers that a server cannot reach, as on the tape
+	lastFault    time.Duration // the last time at which links or servers changed
+}
+
+// servers is guarded by mu, except for byRaft.
+var servers = serverTable{handlerSites: map[string]site{}, unreachable: map[int]int{}}
+
+// Processes reports that the tester kills a server as a process, with all its goroutines. The file
+// build/tester/daemon.go.txt sets it during initialization.
+var Processes bool
+
+// clockSeedGap separates the starts of two servers or clerks. Many take a random seed or their ID
+// from the clock, and would get equal ones at the same instant.
+const clockSeedGap = 1013 * time.Microsecond
+
+// Boot is the hook before the student's Make, and has the same parameters. It begins a new incarnation,
+// to which the goroutines that Make starts belong. The result of Make goes to the returned function.
+func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft any)) {
+	if !onNetwork(peers, me) {
+		return func(any) {}
+	}
+	var snapshot []byte
+	if thisJob.Service {
+		snapshot = savedSnapshot(persister)
+	}
+
+	mu.Lock()
+	inc := newIncarnation(peers, me, applyCh)
+	crashAt(inc.address) // a tester may restart a server without removing the old one
+	servers.booting++
+	mu.Unlock()
+
+	time.Sleep(clockSeedGap)
+
+	mu.Lock()
+	defer mu.Unlock()
+	servers.booting--
+	inc.addToServers()
+	inc.recordBoot(snapshot)
+	restoreOwner := inc.adoptGoroutine()
+
+	return func(raft any) {
+		mu.Lock()
+		defer mu.Unlock()
+		if servers.startingServices == 0 { // otherwise StartService restores the owner later
+			restoreOwner()
+		}
+		inc.attachRaft(raft, persister)
+	}
+}
+
+// onNetwork reports whether the arguments of Make come from a tester with a network. A student's own
+// unit test may call Make without one.
+func onNetwork(peers []*ClientEnd, me int) bool {
+	hasOwnEnd := me >= 0 && me < len(peers) && peers[me] != nil
+	return hasOwnEnd && peers[0] != nil && peers[0].net != nil
+}
+
+// newIncarnation returns a server for the arguments of Make. The caller holds mu.
+func newIncarnation(peers []*ClientEnd, me int, applyCh any) *incarnation {
+	inc := &incarnation{
+		id:      me,
+		address: peers[me].address(),
+		peers:   peers,
+		applyCh: reflect.ValueOf(applyCh).UnsafePointer(),
+	}
+	inc.owner.incarnation = inc
+	return inc
+}
+
+// addToServers makes inc the sender of its ends. If it fits on the tape, it also gets its global ID and
+// its label, and counts as running. The caller holds mu.
+func (inc *incarnation) addToServers() {
+	servers.incarnations = append(servers.incarnations, inc)
+	for id, end := range inc.peers {
+		end.sender = inc
+		end.receiverID = id
+	}
+	inc.fitsOnTape = len(inc.peers) <= tape.MaxServers
+	if !inc.fitsOnTape {
+		return
+	}
+
+	inc.globalID = joinGroup(inc.peers, inc.id)
+	inc.label = fmt.Sprintf("%s.life_%d.", job.Label(inc.globalID), len(servers.incarnations))
+	inc.owner.labels = [][2]string{{"server", inc.label}}
+	servers.running[inc.globalID] = inc
+	servers.linksChanged = true
+}
+
+// recordBoot records the start of a server. snapshot is the service's snapshot in its Persister, or
+// empty. The caller holds mu.
+func (inc *incarnation) recordBoot(snapshot []byte) {
+	if !inc.fitsOnTape {
+		warn(job.NotJudged, fmt.Sprintf("a Raft group with more than %d servers", tape.MaxServers))
+		return
+	}
+	emit(tape.Event{Kind: tape.Boot, Server: inc.globalID, N: len(inc.peers)})
+	if len(snapshot) > 0 {
+		emit(snapshotRemark(inc.globalID, snapshot))
+	}
+	flush() // Make may panic
+}
+
+// attachRaft connects a server with the result of its Make. From now on, the scheduler reads its state.
+// The caller holds mu.
+func (inc *incarnation) attachRaft(raft, persister any) {
+	_, hasKill := raft.(interface{ Kill() })
+	servers.killable = hasKill && !Processes
+	servers.byRaft.Store(raft, inc)
+
+	inc.reader = stateReader{raft: reflect.ValueOf(raft), persister: reflect.ValueOf(persister), servers: len(inc.peers)}
+	if !raceDetectorOn {
+		inc.inspectRaft()
+	}
+	inc.mayHaveChanged.Store(true)
+	wakeScheduler()
+}
+
+// inspectRaft finds the mutexes of a new Raft, and warns of the fields that it lacks. It also records a
+// lastApplied that Make has restored, which is a common mistake. The caller holds mu.
+func (inc *incarnation) inspectRaft() {
+	raft := inc.reader.raft
+	raftType := pointee(raft.Type())
+	inc.reader.locks = stateLocks(raft)
+	if !thisJob.Single {
+		requireState(raftType)
+	}
+	lastApplied := layoutOf(raftType).readInt(raft, job.Applied)
+	if lastApplied > 0 && inc.isRecorded() {
+		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, N: lastApplied, Text: job.AppliedRemark})
+	}
+}
+
+// StartService is the hook at the start of a service's function that calls Make, such as StartKVServer.
+// From that call of Make until end, new goroutines belong to the same server as the Raft.
+func StartService() (end func()) {
+	restoreOwner := currentServer().adoptGoroutine() // only to remember the present owner
+	mu.Lock()
+	defer mu.Unlock()
+	servers.startingServices++
+
+	return func() {
+		restoreOwner()
+		mu.Lock()
+		defer mu.Unlock()
+		servers.startingServices--
+	}
+}
+
+// runningServer returns the server with a global ID, or nil if it is down or has never started.
+// The caller holds mu.
+func runningServer(globalID int) *incarnation {
+	if globalID >= len(servers.running) {
+		return nil
+	}
+	return servers.running[globalID]
+}
+
+// incarnationAt returns the running server at an address, or nil. The caller holds mu.
+func incarnationAt(a address) *incarnation {
+	for _, inc := range slices.Backward(servers.incarnations) {
+		if inc.address == a && !inc.crashed.Load() {
+			return inc
+		}
+	}
+	return nil
+}
+
+// crashAt crashes the server at an address, if one runs there. The caller holds mu.
+func crashAt(a address) {
+	inc := incarnationAt(a)
+	if inc == nil {
+		return
+	}
+	if inc.fitsOnTape {
+		emit(tape.Event{Kind: tape.Crash, Server: inc.globalID})
+		servers.running[inc.globalID] = nil
+	}
+
+	inc.stopsAt = now()
+	if servers.killable {
+		inc.stopsAt += killGracePeriod
+	}
+	inc.noKnownLocks = len(inc.reader.locks) == 0
+	inc.crashed.Store(true)
+
+	// A Raft without Kill stays in byRaft, so that Enter can stop a goroutine that still calls it.
+	if servers.killable && inc.reader.raft.IsValid() {
+		servers.byRaft.Delete(inc.reader.raft.Interface())
+	}
+	inc.reader = stateReader{}
+	inc.resume()
+}
+
+// recordLinks records the links that have changed. It waits while a server boots, because the tester
+// is then still connecting it. The caller holds mu.
+func recordLinks() {
+	if !servers.linksChanged || servers.booting > 0 {
+		return
+	}
+	servers.linksChanged = false
+	servers.lastFault = now()
+
+	for globalID, inc := range servers.running {
+		if inc == nil {
+			continue
+		}
+		unreachable := inc.unreachablePeers()
+		if unreachable != servers.unreachable[globalID] {
+			servers.unreachable[globalID] = unreachable
+			emit(tape.Event{Kind: tape.Links, Server: globalID, N: unreachable})
+		}
+	}
+}
+
+// unreachablePeers returns the bit set of the peers to which the links of inc are cut. A tester also
+// disables the ends to a crashed server. That is no partition, so such a peer keeps its previous bit.
+// The caller holds mu.
+func (inc *incarnation) unreachablePeers() int {
+	firstOfGroup := inc.globalID - inc.id
+	set := servers.unreachable[inc.globalID]
+	for id, end := range inc.peers {
+		if end.enabled {
+			set &^= 1 << id
+		} else if id != inc.id && servers.running[firstOfGroup+id] != nil {
+			set |= 1 << id
+		}
+	}
+	return set
+}
+
+// connectedTo counts the running servers that have links to and from a server, including that server.
+// It works only with one Raft group. The caller holds mu.
+func connectedTo(server int) (count int) {
+	for other, inc := range servers.running {
+		cut := inSet(servers.unreachable[server], other) || inSet(servers.unreachable[other], server)
+		if inc != nil && !cut {
+			count++
+		}
+	}
+	return count
+}
+
+// inSet reports whether a bit set of servers has the server with an ID.
+func inSet(set, id int) bool { return (set>>id)&1 == 1 }

@@ -1,0 +1,104 @@
+package probe
+
+import (
+	"reflect"
+	"sync/atomic"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+)
+
+// testClient is a client of our service tests. It has one of the student's Clerks, and a queue of tasks, such as
+// operations, which it performs one after the other while the driver goes on.
+type testClient struct {
+	*clerk
+	queueDone  chan struct{} // closed after the last task of its queue; only the driver uses this field
+	unfinished atomic.Int32  // number of tasks in its queue, including the running one
+
+	// Its tasks write these fields.
+	studentClerk reflect.Value // the result of MakeClerk
+	lock         reflect.Value // the result of MakeLock; made on first use
+	holdsLock    bool          // written with mu held, because the driver reads it
+}
+
+// enqueue adds a task to the queue. Each task has its own goroutine, which waits for the previous one.
+func (c *testClient) enqueue(task func()) {
+	previous := c.queueDone
+	done := make(chan struct{})
+	c.queueDone = done
+	c.unfinished.Add(1)
+	go func() {
+		if previous != nil {
+			<-previous
+		}
+		time.Sleep(time.Microsecond) // so that the visualizer shows the order of the operations
+		task()
+		c.unfinished.Add(-1)
+		close(done)
+	}()
+}
+
+// busy reports whether the client has an unfinished task. c may be nil.
+func (c *testClient) busy() bool { return c != nil && c.unfinished.Load() > 0 }
+
+// makeClerk is the first task of each client. The goroutines that the student's MakeClerk starts belong to its clerk.
+func (c *testClient) makeClerk(args []any) {
+	restoreOwner := (&goroutineOwner{clerk: c.clerk}).adoptGoroutine()
+	defer restoreOwner()
+	object := callWith("MakeClerk", student.makeClerk, args...)[0].Interface()
+	c.studentClerk = reflect.ValueOf(object) // the *Clerk itself, even if MakeClerk returns an interface
+
+	mu.Lock()
+	defer mu.Unlock()
+	clerks.byObject[object] = c.clerk
+}
+
+// call calls a method of the student's Clerk, and returns its results. It ends the run if no hook has recorded the
+// operation, because the judge would then pass the service without any evidence.
+func (c *testClient) call(method string, args ...any) []reflect.Value {
+	recorded := func() int {
+		mu.Lock()
+		defer mu.Unlock()
+		return c.seq
+	}
+	before := recorded()
+	results := callWith("The Clerk's "+method, c.studentClerk.MethodByName(method), args...)
+	if recorded() == before {
+		Refuse(method + " cannot be observed, because it is not a method of *Clerk.")
+	}
+	return results
+}
+
+// holdTime is the least time for which a client keeps the lock.
+const holdTime = 10 * time.Millisecond
+
+// useLock adds a task that acquires or releases the student's Lock, unless the client has already done so.
+func (c *testClient) useLock(acquire bool) {
+	c.enqueue(func() {
+		if !c.lock.IsValid() {
+			c.lock = callWith(job.MakeLock, student.makeLock, c.studentClerk.Interface(), job.LockName)[0]
+		}
+		if acquire && !c.holdsLock {
+			c.acquireLock()
+		} else if !acquire && c.holdsLock {
+			c.setHoldsLock(false)
+			callWith(job.ReleaseLock, c.lock.MethodByName(job.ReleaseLock))
+		}
+	})
+}
+
+// acquireLock calls Acquire, and then waits for holdTime. Like call, it ends the run if no hook has recorded the call.
+func (c *testClient) acquireLock() {
+	callWith(job.AcquireLock, c.lock.MethodByName(job.AcquireLock))
+	if k := lockOf(c.lock.Interface()); k == nil || !k.acquired() {
+		Refuse("Acquire cannot be observed, because it is not a method of *Lock.")
+	}
+	c.setHoldsLock(true)
+	time.Sleep(holdTime)
+}
+
+func (c *testClient) setHoldsLock(holds bool) {
+	mu.Lock()
+	defer mu.Unlock()
+	c.holdsLock = holds
+}
