@@ -9,106 +9,151 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// stall is the delay of a goroutine.
+// A broken rule of Raft is often the result of a delay or a restart that the student's code does not expect. This file
+// finds such an event, and adds it to the evidence as the likely cause. It never decides whether a run fails.
+
+// stall is a delay that our test has imposed on one goroutine of a server.
 type stall struct {
-	start, end *tape.Event
-	state      *tape.State // of its server at the start, or nil
+	start *tape.Event
+	end   *tape.Event // nil while it lasts
+	state *tape.State // of its server at the start, or nil
 }
 
+// onStall handles the start of a stall, whose N is 0, or its end, whose N is its length in µs.
 func (j *judge) onStall(e *tape.Event) {
 	s := &j.servers[e.Server]
 	if e.N == 0 {
 		j.openStalls = append(j.openStalls, stall{start: e, state: s.state})
 		return
 	}
-	if i := slices.IndexFunc(j.openStalls, func(o stall) bool {
-		return o.start.Server == e.Server && o.start.Site == e.Site && o.start.At == e.At-time.Duration(e.N)*time.Microsecond
-	}); i >= 0 {
-		s.lastEndedStall = j.openStalls[i]
-		s.lastEndedStall.end, j.openStalls = e, slices.Delete(j.openStalls, i, i+1)
+
+	began := e.At - time.Duration(e.N)*time.Microsecond
+	i := slices.IndexFunc(j.openStalls, func(open stall) bool {
+		return open.start.Server == e.Server && open.start.Site == e.Site && open.start.At == began
+	})
+	if i < 0 { // its server has crashed in between
+		return
 	}
+	s.lastEndedStall = j.openStalls[i]
+	s.lastEndedStall.end = e
+	j.openStalls = slices.Delete(j.openStalls, i, i+1)
+}
+
+// dropStalls forgets the stalls of a server that has crashed.
+func (j *judge) dropStalls(server int) {
+	j.openStalls = slices.DeleteFunc(j.openStalls, func(open stall) bool { return open.start.Server == server })
+}
+
+// delayCause describes a delay that has led to the failure at an event, or returns nil.
+func (j *judge) delayCause(failure *tape.Event) *job.Line {
+	if failure.Server == tape.None {
+		return nil
+	}
+	s := &j.servers[failure.Server]
+
+	// This apply has overtaken another goroutine on the way to applyCh.
+	if failure.Kind == tape.Apply {
+		for _, open := range j.openStalls {
+			if open.start.Server == failure.Server && open.start.Text == job.ApplySend {
+				return j.stallFact(open)
+			}
+		}
+	}
+	// A goroutine has just continued after a stall, perhaps with outdated values.
+	if end := s.lastEndedStall.end; end != nil && end.At == failure.At {
+		return j.stallFact(s.lastEndedStall)
+	}
+	// A message has just arrived, which may be outdated.
+	if s.lastDelivery != nil && s.lastDelivery.At == failure.At {
+		return j.lateMessageCause(s.lastDelivery)
+	}
+	return nil
 }
 
 func (j *judge) stallFact(s stall) *job.Line {
-	state, until := "", ""
-	if s.state != nil && s.state.Role >= 0 {
+	state := ""
+	if hasRole(s.state) {
 		state = fmt.Sprintf("is %s in term %d, and ", roleNames[s.state.Role], s.state.Term)
 	}
+	until := ""
 	if s.end != nil {
 		until = " until " + job.Time(s.end.At)
 	}
 	return new(j.fact(s.start, s.start.Site, "%shas a goroutine that the test delays%s before a %s", state, until, s.start.Text))
 }
 
-// delayCause describes the delay that has led to a failure, if there is one: a goroutine was overtaken
-// on its way to applyCh or has just continued, or a late message has just arrived.
-func (j *judge) delayCause(failure *tape.Event) *job.Line {
-	if failure.Server == tape.None {
-		return nil
-	}
-	for _, s := range j.openStalls {
-		if e := s.start; failure.Kind == tape.Apply && e.Server == failure.Server && e.Text == job.ApplySend {
-			return j.stallFact(s)
-		}
-	}
-	if s := j.servers[failure.Server].lastEndedStall; s.end != nil && s.end.At == failure.At {
-		return j.stallFact(s)
-	}
-	if e := j.servers[failure.Server].lastDelivery; e != nil && e.At == failure.At {
-		return j.lateMessageCause(e)
-	}
-	return nil
-}
-
-// lateAfter is the usual interval between heartbeats.
+// lateAfter is the delay from which a message or a reply counts as late. It is the usual interval between heartbeats.
 const lateAfter = 100 * time.Millisecond
 
+// lateMessageCause describes the delivery of a leader's request from an earlier term, or of a late request or reply.
+// It returns nil for any other delivery.
 func (j *judge) lateMessageCause(delivery *tape.Event) *job.Line {
-	sent := j.sent[delivery.N]
-	request := j.requestOf(sent)
-	kind := leaderRPCs[request.RPC]
-	if st := j.servers[delivery.Server].state; kind != "" && request == sent.Message && st != nil && request.Term < st.Term {
-		return new(j.fact(delivery, "", "is in term %d, and gets an %s of the earlier term %d from %s", st.Term, kind, request.Term, nameOf(sent)))
-	}
-	if kind == "" || request.Index < 0 || delivery.At-sent.At < lateAfter {
+	send := j.sent[delivery.N]
+	request := j.requestOf(send)
+	kind, ofLeader := leaderRPCs[request.RPC]
+	if !ofLeader {
 		return nil
 	}
-	if request != sent.Message {
+
+	state := j.servers[delivery.Server].state
+	if isRequest(send.Message) && state != nil && request.Term < state.Term {
+		return new(j.fact(delivery, "", "is in term %d, and gets an %s of the earlier term %d from %s", state.Term, kind, request.Term, nameOf(send)))
+	}
+
+	if !hasIndex(request) || delivery.At-send.At < lateAfter {
+		return nil
+	}
+	if !isRequest(send.Message) {
 		kind = "reply to an " + kind
 	}
 	return new(j.fact(delivery, "", "gets a late %s of term %d up to index %d, which %s has sent at %s",
-		kind, request.Term, lastIndex(request), nameOf(sent), job.Time(sent.At)))
+		kind, request.Term, lastIndex(request), nameOf(send), job.Time(send.At)))
 }
 
-// restartCause describes a restart that may have led to a failure, if there is one.
+// rulesAfterRestart has the rules that a server can break by restarting with too little state.
+var rulesAfterRestart = []string{LogMatching, LeaderCompleteness, StateMachineSafety, ApplyOrder}
+
+// restartCause describes a restart that may have led to the failure at an event, or returns nil.
 func (j *judge) restartCause(failure *tape.Event) *job.Line {
 	rule := j.failure.Rule
-	if failure.Server == tape.None || !slices.Contains([]string{LogMatching, LeaderCompleteness, StateMachineSafety, ApplyOrder}, rule) {
+	if failure.Server == tape.None || !slices.Contains(rulesAfterRestart, rule) {
 		return nil
 	}
 	s := &j.servers[failure.Server]
-	resumes := rule == ApplyOrder && s.stateBeforeCrash != nil && s.applyCount == 1 // the gap precedes its first apply after a restart
-	if resumes && s.lastAppliedAtBoot == failure.N-1 && s.logBeforeCrash.Base >= 0 && s.lastAppliedAtBoot > s.logBeforeCrash.Base {
-		return new(j.fact(s.boot, "", "restarts with lastApplied %d from its Persister. lastApplied is volatile (Figure 2): a crash erases the service's state, so it needs these entries again", s.lastAppliedAtBoot))
+	snapshotEnd := s.logBeforeCrash.Base
+	gapAfterRestart := rule == ApplyOrder && s.stateBeforeCrash != nil && s.applyCount == 1
+
+	// The server has saved lastApplied, and continues after it although its snapshot ends earlier.
+	continuesAfterLastApplied := s.lastAppliedAtBoot == failure.N-1
+	beyondSnapshot := isReadable(&s.logBeforeCrash) && s.lastAppliedAtBoot > snapshotEnd
+	if gapAfterRestart && continuesAfterLastApplied && beyondSnapshot {
+		return new(j.fact(s.boot, "", "restarts with lastApplied %d from its Persister. lastApplied is volatile (Figure 2): "+
+			"a crash erases the service's state, so it needs these entries again", s.lastAppliedAtBoot))
 	}
-	if j.appliesInOrder && s.logBeforeCrash.Base > 0 && !s.restored && (rule == ApplyOrder || failure.Kind == tape.Found) {
-		return new(j.fact(s.boot, "", "restarts, and its service gets no snapshot, although its log was compacted up to index %d", s.logBeforeCrash.Base))
+
+	// The server has lost its snapshot. That shows as a gap, or the probe finds a snapshot without data.
+	snapshotMissing := j.appliesInOrder && snapshotEnd > 0 && !s.restored
+	if snapshotMissing && (rule == ApplyOrder || failure.Kind == tape.Found) {
+		return new(j.fact(s.boot, "", "restarts, and its service gets no snapshot, although its log was compacted up to index %d", snapshotEnd))
 	}
-	if resumes && j.lostEntries == nil {
+
+	// No log has lost entries, so the server has probably saved lastApplied in a field that the probe does not know.
+	if gapAfterRestart && j.lostEntries == nil {
 		return new(j.fact(s.boot, "", "restarts, and its service loses all entries that are not in a snapshot. lastApplied is volatile (Figure 2)"))
 	}
 	return j.lostEntries
 }
 
-// addCause inserts a line, unless it is nil, into the failure, before the facts of the same or a later time.
-func (j *judge) addCause(line *job.Line) {
-	if line == nil {
+// addCause inserts a fact into the evidence of the failure, before the facts of the same or a later time. It does
+// nothing if cause is nil.
+func (j *judge) addCause(cause *job.Line) {
+	if cause == nil {
 		return
 	}
 	f := j.failure
-	i := slices.IndexFunc(f.Lines, func(old job.Line) bool { return old.Kind == job.Fact && old.At >= line.At })
+	i := slices.IndexFunc(f.Lines, func(l job.Line) bool { return l.Kind == job.Fact && l.At >= cause.At })
 	if i < 0 {
 		i = len(f.Lines)
 	}
-	f.Lines = slices.Insert(f.Lines, i, *line)
+	f.Lines = slices.Insert(f.Lines, i, *cause)
 }

@@ -7,7 +7,13 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// evidence counts how often a guess about a field agrees with the messages.
+// The probe finds the fields of a Raft by their names. But a name does not reveal the student's conventions: an index
+// may count from 0, from 1, or from the snapshot. The messages are more reliable, because they must agree between
+// servers. So before any check, this file compares each message with the state of its sender. For example, the
+// leaderCommit of a request should equal the field that the probe takes for commitIndex. A field that the messages do
+// not confirm is erased from all states, and the checks that need it are skipped.
+
+// evidence counts how often the probe's reading of a field agrees with the messages.
 type evidence struct{ agree, differ int }
 
 func (e *evidence) add(agrees bool) {
@@ -18,39 +24,46 @@ func (e *evidence) add(agrees bool) {
 	}
 }
 
-// addGrowing adds a value that only grows, and may have grown since the message was made.
+// addGrowing compares a field that only grows with its value in a message. A higher field proves nothing, because it
+// may have grown since the message was made.
 func (e *evidence) addGrowing(field, sent int) {
 	if field <= sent {
 		e.add(field == sent)
 	}
 }
 
-func (e evidence) confirmed() bool { return e.agree > 0 && e.differ == 0 }
+// confirmed reports whether some messages agree with the reading, and none differs.
+func (e evidence) confirmed() bool { return e.agree > 0 && !e.contradicted() }
 
-// fieldEvidence has the evidence for each field. The probe finds fields by their names, but a name does
-// not reveal the conventions: an index may count from 0, from 1, or from the snapshot.
+// contradicted reports whether any message differs from the reading.
+func (e evidence) contradicted() bool { return e.differ > 0 }
+
+// mostlyContradicted is the test for a field that may rightly change between the making and the sending of a message.
+func (e evidence) mostlyContradicted() bool { return e.differ > e.agree }
+
+// fieldEvidence has the evidence for each field of the Raft, from all servers of a run.
 type fieldEvidence struct {
-	term, vote, role       evidence
-	log                    [2]evidence // without a snapshot, and with one
-	commit, relativeCommit evidence    // commitIndex as it is, and counted from the snapshot
-	next                   evidence
-	// unrecordedVotes is the number of granted votes after which the field votedFor was empty.
+	term              evidence
+	vote              evidence
+	role              evidence
+	commit            evidence // for commitIndex as it is
+	relativeCommit    evidence // for a commitIndex that counts from the end of the snapshot
+	next              evidence
+	logBeforeSnapshot evidence
+	logAfterSnapshot  evidence // separate, because the probe may misread only the offset
+
+	// unrecordedVotes is the number of granted votes after which votedFor was empty.
 	unrecordedVotes int
 	// logConflict describes the first request that contradicts the log of its sender, or is "".
 	logConflict string
-	// offsetUnread means that a state has had a log whose first index is unknown. A later state without a
-	// saved snapshot may then have a shortened log too, so its indexes prove nothing about the Raft.
+	// offsetUnread means that a state has had a log whose first index is unknown. A later state without a saved
+	// snapshot may then have a shortened log too, so a conflict in its indexes is not the student's fault.
 	offsetUnread bool
 }
 
-// voteConfirmed reports whether the field votedFor has the number of a server. Another convention shows
-// as a different number. An empty field does not contradict this if it has recorded other votes:
-// it is then the Raft's mistake, which the judge must see.
-func (t *fieldEvidence) voteConfirmed() bool {
-	return t.vote.differ == 0 && (t.unrecordedVotes == 0 || t.vote.agree > 0)
-}
-
-func gatherEvidence(events []tape.Event) (t fieldEvidence) {
+// gatherEvidence compares all messages of a tape with the states of their senders.
+func gatherEvidence(events []tape.Event) *fieldEvidence {
+	f := new(fieldEvidence)
 	var states [tape.MaxServers]*tape.State
 	var logs [tape.MaxServers]tape.Log
 	var sent []*tape.Message
@@ -61,130 +74,205 @@ func gatherEvidence(events []tape.Event) (t fieldEvidence) {
 		case tape.Change:
 			states[e.Server] = e.State
 			logs[e.Server].Follow(e.State)
-			t.offsetUnread = t.offsetUnread || e.State.Base == tape.Unknown
+			f.offsetUnread = f.offsetUnread || e.State.Base == tape.Unknown
 		case tape.Send:
-			m, s := e.Message, states[e.Server]
-			switch sent = append(sent, m); {
-			case s == nil || !m.Fresh || m.RPC == tape.Other:
-			case m.Request == tape.None:
-				t.addRequest(e, s, &logs[e.Server])
-			case m.RPC == tape.RequestVote && m.OK && sent[m.Request].Term == s.Term:
-				t.addVote(m, s)
+			m := e.Message
+			sent = append(sent, m)
+			state := states[e.Server]
+			if state == nil || !m.Fresh || m.RPC == tape.Other {
+				continue
+			}
+			if isRequest(m) {
+				f.addRequest(e, state, &logs[e.Server])
+			} else if m.RPC == tape.RequestVote && m.OK && sent[m.Request].Term == state.Term {
+				f.addVote(m, state)
 			}
 		}
 	}
-	return t
+	return f
 }
 
-func (t *fieldEvidence) addVote(m *tape.Message, s *tape.State) {
+// addVote compares a granted vote with the voter's votedFor.
+func (f *fieldEvidence) addVote(vote *tape.Message, s *tape.State) {
 	if s.Vote == tape.None {
-		t.unrecordedVotes++
+		f.unrecordedVotes++
 	} else {
-		t.vote.add(s.Vote == m.To)
+		f.vote.add(s.Vote == vote.To)
 	}
 }
 
-func (t *fieldEvidence) addRequest(send *tape.Event, s *tape.State, log *tape.Log) {
+// voteConfirmed reports whether votedFor can be trusted. Another convention, such as counting from 1, shows as a
+// different number. If the field is empty after a vote, it is either unused or the Raft has a bug. It counts as a
+// bug, which the checks must see, if the field has recorded other votes.
+func (f *fieldEvidence) voteConfirmed() bool {
+	neverUsed := f.unrecordedVotes > 0 && f.vote.agree == 0
+	return !f.vote.contradicted() && !neverUsed
+}
+
+// addRequest compares a request with the state and the log of its sender.
+func (f *fieldEvidence) addRequest(send *tape.Event, s *tape.State, log *tape.Log) {
 	m := send.Message
-	t.term.addGrowing(s.Term, m.Term)
+	f.term.addGrowing(s.Term, m.Term)
 	if m.RPC != tape.AppendEntries || s.Term != m.Term {
 		return
 	}
-	t.role.add(s.Role == tape.Leader)
-	if m.Commit >= 0 {
-		t.commit.addGrowing(s.Commit, m.Commit)
-		t.relativeCommit.addGrowing(s.Commit+max(s.Base, 0), m.Commit)
+
+	f.role.add(s.Role == tape.Leader)
+	if hasLeaderCommit(m) {
+		f.commit.addGrowing(s.Commit, m.Commit)
+		f.relativeCommit.addGrowing(s.Commit+max(s.Base, 0), m.Commit)
 	}
 	if m.To < len(s.Next) {
-		t.next.add(s.Next[m.To] == m.Index+1 || s.Next[m.To] == m.Index+m.Count()+1)
+		// A leader raises nextIndex when the reply arrives, or already when it sends the entries.
+		next := s.Next[m.To]
+		f.next.add(next == m.Index+1 || next == lastIndex(m)+1)
 	}
-	if n := m.Count(); n > 0 && s.Base >= 0 && (m.Index+n > s.Base || m.Index < 0) {
-		e, ok := log.At(m.Index + n)
-		agrees := ok && m.Index >= 0 && e.Term > 0 && e == lastEntry(m)
-		t.log[min(s.Base, 1)].add(agrees)
-		if !agrees && t.logConflict == "" && !t.offsetUnread {
-			t.logConflict = describeConflict(send, log)
-		}
+	if m.Count() > 0 && hasLog(s) {
+		f.addEntries(send, s, log)
 	}
 }
 
-func lastEntry(m *tape.Message) tape.Entry {
-	return tape.Entry{Term: m.Terms[len(m.Terms)-2], Command: m.Last}
+// addEntries checks that the last entry of a request is in the sender's log, at the index that the request implies.
+func (f *fieldEvidence) addEntries(send *tape.Event, s *tape.State, log *tape.Log) {
+	m := send.Message
+	if hasIndex(m) && lastIndex(m) <= s.Base {
+		return // the entry has meanwhile moved into the snapshot
+	}
+	entry, inLog := log.At(lastIndex(m))
+	agrees := hasIndex(m) && inLog && isEntryTerm(entry.Term) && entry == lastEntry(m)
+	if s.Base == 0 {
+		f.logBeforeSnapshot.add(agrees)
+	} else {
+		f.logAfterSnapshot.add(agrees)
+	}
+	if !agrees && f.logConflict == "" && !f.offsetUnread {
+		f.logConflict = describeConflict(send, log)
+	}
 }
 
-// describeConflict says how a request with entries contradicts the log of its sender. It returns ""
-// if the request has no readable prevLogIndex, which the probe reports.
+// describeConflict tells the student how a request with entries contradicts the log of its sender. It returns "" if
+// the request has no readable prevLogIndex, because the probe has already warned of that.
 func describeConflict(send *tape.Event, log *tape.Log) string {
 	m := send.Message
-	first := log.Base + slices.Index(log.Entries, lastEntry(m)) + 2 - m.Count() // the index of the request's first entry
-	var text string
-	switch {
-	case m.Index == tape.Unknown:
+	if m.Index == tape.Unknown {
 		return ""
-	case m.Index == tape.None && m.Terms[0] > 0:
-		text = "sends a command with a negative prevLogIndex, so your first command has index 0, and lab needs 1"
-	case m.Terms[0] <= 0:
+	}
+	// The indexes at which the log has the request's entries. If it lacks the last entry, first is at most log.Base.
+	last := log.Base + 1 + slices.Index(log.Entries, lastEntry(m))
+	first := last - m.Count() + 1
+
+	var text string
+	switch firstTerm := m.Terms[0]; {
+	case !isEntryTerm(firstTerm):
 		text = "sends an entry whose term is not positive"
+	case m.Index == tape.None: // the probe reads each negative number as None
+		text = "sends a command with a negative prevLogIndex, so your first command has index 0, and lab needs 1"
 	case first > log.Base && first != m.Index+1:
 		text = fmt.Sprintf("sends entry %d after prevLogIndex %d", first, m.Index)
 	default:
 		text = fmt.Sprintf("sends entries after prevLogIndex %d that lab does not find at this place in its log", m.Index)
 	}
+
 	fact := newFact(send, send.Site, "%s %s", nameOf(send), text).Untimed()
 	if log.Base > 0 {
-		return fmt.Sprintf("lab assumes that your snapshot ends at index %d, and that your log has a dummy entry now only if it had one at the start. By this reading, %s", log.Base, fact)
+		return fmt.Sprintf("lab assumes that your snapshot ends at index %d, and that your log has a dummy entry now only if it had one at the start. "+
+			"By this reading, %s", log.Base, fact)
 	}
 	return fact
 }
 
-// eraseUnconfirmed sets all fields of the states to Unknown that the messages do not confirm. It returns
-// their names, and the observation that has made the log unreadable, if there is one.
+// eraseUnconfirmed sets each field of the tape's states to Unknown that the messages do not confirm. It returns the
+// names of the fields that are Unknown in any state, and the observation that has made the log unreadable, or "".
 func eraseUnconfirmed(events []tape.Event) (unread []string, unreadLog string) {
-	t := gatherEvidence(events)
-	var lost [5]bool
-	states := 0
+	f := gatherEvidence(events)
+	var states []*tape.State
 	for i := range events {
-		s := events[i].State
-		if s == nil {
-			continue
-		}
-		states++
-		if t.term.differ > 0 || s.Term < 0 {
-			s.Term = tape.Unknown
-		}
-		if !t.voteConfirmed() || s.Term < 0 {
-			s.Vote = tape.Unknown
-		}
-		if t.role.differ > t.role.agree || s.Term < 0 {
-			s.Role = tape.Unknown
-		}
-		switch {
-		case s.Commit < 0:
-			s.Commit = tape.Unknown
-		case t.commit.confirmed() || s.Commit == 0 && t.commit.differ == 0:
-		case t.relativeCommit.confirmed() && s.Base >= 0:
-			s.Commit += s.Base
-			if s.Base > 0 {
-				s.Next, s.Match = nil, nil
-			}
-		default:
-			s.Commit = tape.Unknown
-		}
-		if t.next.differ > t.next.agree {
-			s.Next, s.Match = nil, nil
-		}
-		empty := s.Base == 0 && s.Keep+len(s.Entries) == 0
-		if s.Base < 0 || !empty && !t.log[0].confirmed() || s.Base > 0 && !t.log[1].confirmed() {
-			s.Base, s.Keep, s.Entries = tape.Unknown, 0, nil
-		}
-		for k, v := range [...]int{s.Term, s.Vote, s.Role, s.Commit, s.Base} {
-			lost[k] = lost[k] || v == tape.Unknown
+		if s := events[i].State; s != nil {
+			f.correct(s)
+			states = append(states, s)
 		}
 	}
-	for k, name := range [...]string{"currentTerm", "votedFor", "role", "commitIndex", "log"} {
-		if lost[k] || states == 0 {
-			unread = append(unread, name)
+
+	for _, field := range stateFields {
+		isUnknown := func(s *tape.State) bool { return field.value(s) == tape.Unknown }
+		if len(states) == 0 || slices.ContainsFunc(states, isUnknown) {
+			unread = append(unread, field.name)
 		}
 	}
-	return unread, t.logConflict
+	return unread, f.logConflict
+}
+
+// stateFields has the fields that Verdict.Unread can name.
+var stateFields = []struct {
+	name  string
+	value func(*tape.State) int
+}{
+	{"currentTerm", func(s *tape.State) int { return s.Term }},
+	{"votedFor", func(s *tape.State) int { return s.Vote }},
+	{"role", func(s *tape.State) int { return s.Role }},
+	{"commitIndex", func(s *tape.State) int { return s.Commit }},
+	{"log", func(s *tape.State) int { return s.Base }},
+}
+
+// correct erases the unconfirmed fields of one state. A vote and a role mean nothing without their term.
+func (f *fieldEvidence) correct(s *tape.State) {
+	if !hasTerm(s) || f.term.contradicted() {
+		s.Term = tape.Unknown
+	}
+	if !hasTerm(s) || !f.voteConfirmed() {
+		s.Vote = tape.Unknown
+	}
+	if !hasTerm(s) || f.role.mostlyContradicted() {
+		s.Role = tape.Unknown
+	}
+	f.correctCommit(s)
+	if f.next.mostlyContradicted() {
+		eraseProgress(s)
+	}
+	if !f.logConfirmed(s) {
+		eraseLog(s)
+	}
+}
+
+// correctCommit keeps the commitIndex of a state, converts it if it counts from the snapshot, or erases it.
+func (f *fieldEvidence) correctCommit(s *tape.State) {
+	stillZero := s.Commit == 0 && !f.commit.contradicted()
+	switch {
+	case !hasCommit(s):
+		s.Commit = tape.Unknown
+	case f.commit.confirmed() || stillZero:
+		// It is right as it is.
+	case f.relativeCommit.confirmed() && hasLog(s):
+		s.Commit += s.Base
+		if s.Base > 0 { // nextIndex and matchIndex may count from the snapshot too
+			eraseProgress(s)
+		}
+	default:
+		s.Commit = tape.Unknown
+	}
+}
+
+// logConfirmed reports whether the log of a state can be trusted. An empty log needs no evidence.
+func (f *fieldEvidence) logConfirmed(s *tape.State) bool {
+	if !hasLog(s) {
+		return false
+	}
+	if s.Base > 0 {
+		return f.logBeforeSnapshot.confirmed() && f.logAfterSnapshot.confirmed()
+	}
+	empty := s.Keep+len(s.Entries) == 0
+	return empty || f.logBeforeSnapshot.confirmed()
+}
+
+// eraseLog marks the log of a state as unreadable.
+func eraseLog(s *tape.State) {
+	s.Base = tape.Unknown
+	s.Keep = 0
+	s.Entries = nil
+}
+
+// eraseProgress marks nextIndex and matchIndex as unreadable.
+func eraseProgress(s *tape.State) {
+	s.Next = nil
+	s.Match = nil
 }

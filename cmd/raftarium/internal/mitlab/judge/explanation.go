@@ -10,64 +10,48 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// explanation collects the lines that explain the failure of a service.
+// explanation collects the evidence for the failure of a service or a lock. Each method addX adds the facts on one subject.
+// The methods can be called in any order, and repeatedly, because the facts are sorted and none is added twice.
 type explanation struct {
 	*history
-	cause, layer string
-	facts        []job.Line
-	calls        []*tape.Event // of the operations that it names
+	cause string // see Verdict.Cause
+	layer string // see Verdict.Layer
+	facts []job.Line
+	calls []*tape.Event // the Call events of the operations that the facts name
 }
 
 // add adds a fact, unless the explanation has it. The arguments are those of newFact.
 func (e *explanation) add(event *tape.Event, site, format string, args ...any) {
-	f := newFact(event, site, format, args...)
-	repeats := func(old job.Line) bool {
-		return old.Event == event && old.Text == f.Text && slices.Equal(old.Site, f.Site)
+	fact := newFact(event, site, format, args...)
+	isSame := func(old job.Line) bool {
+		return old.Event == event && old.Text == fact.Text && slices.Equal(old.Site, fact.Site)
 	}
-	if !slices.ContainsFunc(e.facts, repeats) {
-		e.facts = append(e.facts, f)
+	if !slices.ContainsFunc(e.facts, isSame) {
+		e.facts = append(e.facts, fact)
 	}
 }
 
-// lines returns the facts by time. Within an instant, an apply precedes the reply that it causes.
+// lines returns the facts by time. Within an instant they keep the order of their addition, except that replies come last,
+// so that an apply precedes the reply that it causes.
 func (e *explanation) lines() []job.Line {
+	repliesLast := func(l job.Line) int {
+		if l.Event.Kind == tape.Reply {
+			return 1
+		}
+		return 0
+	}
 	return slices.SortedStableFunc(slices.Values(e.facts), func(a, b job.Line) int {
-		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(rank[a.Event.Kind], rank[b.Event.Kind]))
+		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(repliesLast(a), repliesLast(b)))
 	})
 }
 
-var rank = map[tape.Kind]int{tape.Reply: 1}
-
-// sourcePosition is a source position within the text of a fact.
-type sourcePosition job.Call
-
-// sourcePositionOf returns the innermost call in the site of an event.
-func sourcePositionOf(e *tape.Event) sourcePosition {
-	site := job.DecodeSite(e.Site)
-	if len(site) == 0 {
-		return sourcePosition{}
-	}
-	return sourcePosition(site[0])
-}
-
-func (p sourcePosition) String() string { return cmp.Or(job.Call(p).Position(), "unknown line") }
-
-// addOperation adds the tries of an operation that matter, and its result.
+// addOperation adds the call of an operation, its important tries, and its result.
 func (e *explanation) addOperation(op *operation) {
 	e.add(op.call, "", "%v begins", op)
-	shown := e.committedTries(op)
-	if op.result == nil { // it can have an entry for each second of a hang
-		shown = shown[:min(len(shown), 3)]
-	} else if len(shown) > 1 && shown[1].wrongGroup() && shown[0].wrongGroup() { // likewise during a move
-		shown = append(shown[:1:1], slices.DeleteFunc(slices.Clone(shown[1:]), (*try).wrongGroup)...)
-	}
-	if op.answeredTry != nil && op.result != nil {
-		shown = append(shown, op.answeredTry)
-	}
-	shown = append(shown, op.tries[max(len(op.tries)-1, 0):]...)
+	important := op.importantTries()
 	var first *try
 	for _, t := range op.tries {
-		if slices.Contains(shown, t) {
+		if slices.Contains(important, t) {
 			e.addTry(t, first)
 			first = cmp.Or(first, t)
 		}
@@ -75,88 +59,131 @@ func (e *explanation) addOperation(op *operation) {
 	e.addResult(op)
 }
 
-// addTry adds the request and the reply of a try. It compares the arguments with those of first, unless that is nil.
-func (e *explanation) addTry(t, first *try) {
-	server, from := e.nameOf(t.request), sourcePositionOf(t.request)
-	arguments := ""
-	if first != nil {
-		arguments = ", with " + describeDifference(first.arguments().fields, t.arguments().fields) + ","
+// importantTries returns the tries that a report shows, in no order: the committed ones, the one with the result, and the last.
+// It leaves out some committed ones where an operation can have dozens.
+func (op *operation) importantTries() []*try {
+	tries := op.committedTries()
+	hangs := op.result == nil
+	waitsForShard := len(tries) > 1 && tries[0].wrongGroup() && tries[1].wrongGroup()
+	if hangs {
+		tries = tries[:min(len(tries), 3)]
+	} else if waitsForShard {
+		first := tries[0]
+		tries = filter(tries, func(t *try) bool { return t == first || !t.wrongGroup() })
 	}
+
+	if !hangs && op.answeredTry != nil {
+		tries = append(tries, op.answeredTry)
+	}
+	if len(op.tries) > 0 {
+		tries = append(tries, op.lastTry())
+	}
+	return tries
+}
+
+// addTry adds how far the request of a try has come, and its reply. It compares the arguments with those of the try first,
+// unless that is nil.
+func (e *explanation) addTry(t, first *try) {
+	server := e.nameOf(t.request)
+	from := sourcePositionOf(t.request)
+	comparison := ""
+	if first != nil {
+		comparison = ", with " + describeDifference(first.arguments().fields, t.arguments().fields) + ","
+	}
+
 	switch {
 	case e.single && t.arrival != nil:
-		e.add(t.arrival, t.arrival.Site, "%v (%v)%s reaches %s", t, from, arguments, server)
+		e.add(t.arrival, t.arrival.Site, "%v (%v)%s reaches %s", t, from, comparison, server)
 	case t.start != nil:
-		e.add(t.start, "", "%v (%v)%s reaches Start on %s (%v): entry %d", t, from, arguments, server, sourcePositionOf(t.start), t.index())
+		e.add(t.start, "", "%v (%v)%s reaches Start on %s (%v): entry %d", t, from, comparison, server, sourcePositionOf(t.start), t.index())
 	case t.arrival == nil:
-		e.add(t.request, "", "%v (%v)%s has not reached %s", t, from, arguments, server)
+		e.add(t.request, "", "%v (%v)%s has not reached %s", t, from, comparison, server)
 	case e.mayHaveEntry(t):
-		e.add(t.arrival, t.arrival.Site, "%v (%v)%s reaches %s", t, from, arguments, server)
+		e.add(t.arrival, t.arrival.Site, "%v (%v)%s reaches %s", t, from, comparison, server)
 	default:
-		e.add(t.arrival, t.arrival.Site, "%v (%v)%s reaches %s, and gets no entry from Start", t, from, arguments, server)
+		e.add(t.arrival, t.arrival.Site, "%v (%v)%s reaches %s, and gets no entry from Start", t, from, comparison, server)
 	}
-	if t.replyArrived && t.reply != nil {
+
+	if t.reply == nil {
+		return
+	}
+	if t.replyArrived {
 		e.add(t.reply, "", "%s replies to %v with {%s}", server, t, t.reply.Text)
-	} else if t.reply != nil {
+	} else {
 		e.add(t.reply, "", "the reply to %v does not reach the clerk", t)
 	}
 }
 
-// describeDifference describes the arguments of a retry.
+// describeDifference compares the fields of a retry with those of the first try, as in `{Seq: 4} instead of {Seq: 3}`.
 func describeDifference(first, retry []string) string {
 	if slices.Equal(first, retry) {
 		return "equal arguments"
 	}
-	only := func(a, b []string) string {
-		return strings.Join(slices.DeleteFunc(slices.Clone(a), func(f string) bool { return slices.Contains(b, f) }), job.FieldSeparator)
+	onlyIn := func(fields, others []string) string {
+		own := filter(fields, func(f string) bool { return !slices.Contains(others, f) })
+		return strings.Join(own, job.FieldSeparator)
 	}
-	return fmt.Sprintf("{%s} instead of {%s}", only(retry, first), only(first, retry))
+	return fmt.Sprintf("{%s} instead of {%s}", onlyIn(retry, first), onlyIn(first, retry))
 }
 
-// addArguments adds the arguments of a lost write, and the last earlier operation with equal
-// identifiers. It reports whether there is one.
-func (e *explanation) addArguments(op *operation) (twin bool) {
-	t := op.tries[len(op.tries)-1]
-	if entries := e.committedTries(op); len(entries) > 0 {
-		t = entries[0]
+// addArguments adds the arguments of a write that has had no effect. If an earlier operation has sent the same identifiers, the
+// server may have taken the write for a duplicate. addArguments then adds that operation too, and returns true.
+func (e *explanation) addArguments(write *operation) (looksLikeDuplicate bool) {
+	t := write.lastTry()
+	if tries := write.committedTries(); len(tries) > 0 {
+		t = tries[0]
 	}
 	e.add(t.request, "", "%v has the arguments {%s}", t, t.request.Text)
-	other, o := e.sameIdentifiers(op, t)
-	if other != nil {
-		e.add(o.request, "", "%v sends the same identifiers {%s}", other, t.arguments().identifiers)
+
+	other, otherTry := e.sameIdentifiers(write, t)
+	if other == nil {
+		return false
 	}
-	return other != nil
+	e.add(otherTry.request, "", "%v sends the same identifiers {%s}", other, t.arguments().identifiers)
+	return true
 }
 
-// sameIdentifiers returns the last earlier try of another operation with the identifiers of t, or nil.
+// sameIdentifiers looks for a try of another operation than op that has the identifiers of t, and has not arrived later than t.
+// It returns the last such operation with that try, or nil for both.
 func (h *history) sameIdentifiers(op *operation, t *try) (*operation, *try) {
-	own := t.arguments().identifiers
+	identifiers := t.arguments().identifiers
+	if identifiers == "" || t.arrival == nil {
+		return nil, nil
+	}
 	for _, other := range slices.Backward(h.operations) {
-		for _, o := range slices.Backward(other.tries) {
-			if own != "" && other != op && o.arrival != nil && t.arrival != nil && o.arrival.At <= t.arrival.At && o.arguments().identifiers == own {
-				return other, o
+		if other == op {
+			continue
+		}
+		for _, otherTry := range slices.Backward(other.tries) {
+			arrivedBefore := otherTry.arrival != nil && otherTry.arrival.At <= t.arrival.At
+			if arrivedBefore && otherTry.arguments().identifiers == identifiers {
+				return other, otherTry
 			}
 		}
 	}
 	return nil, nil
 }
 
-// addResult adds the end of an operation, if it has one.
+// addResult adds the result of an operation, if it has returned. It also counts the operation as one that the failure concerns.
 func (e *explanation) addResult(op *operation) {
 	if !slices.Contains(e.calls, op.call) {
 		e.calls = append(e.calls, op.call)
 	}
 	if op.result != nil {
-		e.add(op.result, op.lockSite, "%s", strings.TrimSpace(fmt.Sprintf("%v returns %s", op, op.resultText())))
+		text := strings.TrimSpace(fmt.Sprintf("%v returns %s", op, op.resultText()))
+		e.add(op.result, op.lockSite, "%s", text)
 	}
 }
 
+// resultText returns the value that an operation has returned, or else its Err. It is "" for a write in a lab without Err.
 func (op *operation) resultText() string {
-	if op.writes() && !op.returnsOldValue || !op.returned(tape.OK) {
-		return op.result.Text
+	if op.returnsValue() && op.returned(tape.OK) {
+		return valueText(job.Quote(op.result.Op.Value), op.result.Op.Version, op.hasVersionedResult())
 	}
-	return valueText(job.Quote(op.result.Op.Value), op.result.Op.Version, op.result.Text != "")
+	return op.result.Text
 }
 
+// valueText appends the version to a quoted value, if the lab has versions.
 func valueText(quoted string, version int, versioned bool) string {
 	if !versioned {
 		return quoted
@@ -164,66 +191,77 @@ func valueText(quoted string, version int, versioned bool) string {
 	return fmt.Sprint(quoted, " with version ", version)
 }
 
-// addFateOfEntry adds the fate of a try's index on its own server.
+// addFateOfEntry adds what the server of a try has applied at the try's index: its command, another command, or a snapshot.
 func (e *explanation) addFateOfEntry(t *try) {
 	if t.delayEnd != nil {
 		e.add(t.delayBegin, "", "the test delays the handler after Start, when it holds no lock, until %s", job.Time(t.delayEnd.At))
 	}
-	switch apply := t.incarnation.applies[t.index()]; {
+	apply := t.localApply()
+	switch {
 	case apply == nil:
 		e.addSnapshotBetween(t.incarnation, t.index(), never)
 	case apply.Text == t.start.Text:
 		e.add(apply, "", "%s applies entry %d", e.nameOf(apply), apply.N)
 	default:
-		other := "another command"
-		for _, op := range e.operations {
-			if slices.ContainsFunc(e.committedTries(op), func(o *try) bool { return o.indexIn(t.incarnation) == apply.N }) {
-				other = op.String()
-			}
-		}
-		e.add(apply, "", "%s applies entry %d, which is %s", e.nameOf(apply), apply.N, other)
+		e.add(apply, "", "%s applies entry %d, which is %s", e.nameOf(apply), apply.N, e.describeEntry(t.incarnation, apply.N))
 	}
 }
 
-// addSnapshotBetween adds a snapshot that a server has restored, which contains the index from but not the index
-// to. It reports whether there is one.
-func (e *explanation) addSnapshotBetween(l *incarnation, from, to int) bool {
-	for _, r := range l.restores {
-		if from <= r.index && r.index < to {
-			e.addSnapshot(l, r, from)
+// describeEntry names the operation that has committed an index in the log of a server's group, if that is known.
+func (h *history) describeEntry(inc *incarnation, index int) string {
+	for _, op := range slices.Backward(h.operations) {
+		if slices.ContainsFunc(op.committedTries(), func(t *try) bool { return t.indexIn(inc) == index }) {
+			return op.String()
+		}
+	}
+	return "another command"
+}
+
+// addSnapshotBetween adds the first snapshot that a server has restored and that contains the index from, but not the index to.
+// It reports whether there is one.
+func (e *explanation) addSnapshotBetween(inc *incarnation, from, to int) bool {
+	for _, snapshot := range inc.restores {
+		if from <= snapshot.index && snapshot.index < to {
+			e.addSnapshot(inc, snapshot, from)
 			return true
 		}
 	}
 	return false
 }
 
-// addSnapshot adds a snapshot, and names an entry in it unless that is 0.
-func (e *explanation) addSnapshot(l *incarnation, r restoredSnapshot, entry int) {
-	verb, contents := "continues", ""
-	if r.event == l.boot {
+// addSnapshot adds a snapshot that a server has restored. The fact says that it contains the index entry, unless that is 0.
+func (e *explanation) addSnapshot(inc *incarnation, snapshot restoredSnapshot, entry int) {
+	verb := "continues"
+	if snapshot.event == inc.boot {
 		verb = "restarts"
 	}
+	contents := ""
 	if entry > 0 {
 		contents = fmt.Sprint(", which contains entry ", entry)
 	}
-	e.add(r.event, "", "%s %s from a snapshot up to index %d%s", e.nameOf(r.event), verb, r.index, contents)
+	e.add(snapshot.event, "", "%s %s from a snapshot up to index %d%s", e.nameOf(snapshot.event), verb, snapshot.index, contents)
 }
 
-// addRaftIrregularities adds a snapshot with the data of another index, and an irregular message on the applyCh
-// of a try's server. A service may tolerate them, but need not.
+// addRaftIrregularities adds two mistakes of Raft that can make a correct service fail: a snapshot with the data of another index,
+// and a message out of order on the applyCh of a try's server. Some services tolerate them, so either one makes the layer unknown.
+// t may be nil.
 func (e *explanation) addRaftIrregularities(t *try) {
-	if len(e.misplacedSnapshots) > 0 { // later snapshots can carry its effect to any server
-		r := e.misplacedSnapshots[0]
+	if len(e.misplacedSnapshots) > 0 { // on any server, because later snapshots can carry the damage to the others
+		snapshot := e.misplacedSnapshots[0]
 		e.layer = UnknownLayer
-		e.add(r.event, r.event.Site, "on %s, Raft uses the snapshot of index %d as that of index %d", e.nameOf(r.event), r.dataIndex, r.index)
+		e.add(snapshot.event, snapshot.event.Site, "on %s, Raft uses the snapshot of index %d as that of index %d",
+			e.nameOf(snapshot.event), snapshot.dataIndex, snapshot.index)
 	}
+
 	if t == nil || t.incarnation == nil || t.incarnation.outOfOrder == nil {
 		return
 	}
-	m, kind := t.incarnation.outOfOrder, "entry"
-	if m.Kind == tape.Restore {
+	message := t.incarnation.outOfOrder
+	kind := "entry"
+	if message.Kind == tape.Restore {
 		kind = "a snapshot up to index"
 	}
 	e.layer = UnknownLayer
-	e.add(m, m.Site, "Raft on %s sends %s %d on applyCh after index %d", e.nameOf(m), kind, m.N, t.incarnation.indexBeforeOutOfOrder)
+	e.add(message, message.Site, "Raft on %s sends %s %d on applyCh after index %d",
+		e.nameOf(message), kind, message.N, t.incarnation.indexBeforeOutOfOrder)
 }

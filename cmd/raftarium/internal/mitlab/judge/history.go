@@ -1,8 +1,6 @@
 package judge
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -10,173 +8,211 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// history has the operations of the clerks, and the entries that the servers have applied.
+// history has the operations of the clerks with their tries, and the entries that the servers have applied. readHistory
+// builds it from a tape, and decodes the probe's remarks, so that the checks of a service need not read events.
 type history struct {
-	operations   []*operation // in the order of their calls
-	incarnations []*incarnation
-	// untraced has the entries that belong to no known try, such as batches.
-	untraced           []*tape.Event
-	misplacedSnapshots []restoredSnapshot // snapshots whose data belongs to another index
-	lastApply          *tape.Event        // of a new index
-	// single reports a server without Raft. Each reply then stands for an entry that it has applied.
-	single bool
+	operations   []*operation   // in the order of their calls
+	incarnations []*incarnation // in the order of their starts
+
+	untraced           []*tape.Event      // the Propose events that belong to no known try, such as those of batches
+	misplacedSnapshots []restoredSnapshot // see isMisplaced
+	lastApply          *tape.Event        // the last Apply of an index that no server had applied before
+
+	// single reports a server without Raft. The history then pretends that each handler has appended and applied an
+	// entry at the moment of its reply. So the same diagnoses work with and without Raft.
+	single    bool
+	lockSteps []lockStep
+
 	// These fields are only for a sharded service.
-	groups     map[*tape.Event]int // of the events of servers
-	gids       map[int]int         // the tester's numbers of the groups
-	shardMoves []*tape.Event       // the remarks on the calls that move shards
+	sharded    bool
+	groups     map[*tape.Event]int // the number of the Raft group of a server's event
+	gids       map[int]int         // the tester's gid for each such number
+	shardMoves []*tape.Event       // the remarks on the calls that move shards; N is the shard
 }
 
-type operation struct {
-	call, result       *tape.Event // result is nil until it returns
-	callPos, returnPos int         // their positions on the tape, which also order the events of one instant
-	tries              []*try
-	answeredTry        *try   // the last one whose reply has arrived before the result
-	resultIgnored      bool   // the search ignores its result; see doubt
-	shard              int    // of its key, or None
-	lockSite           string // the line of the lock that has called it; only the verdict on a lock sets it
-	returnsOldValue    bool   // it is an Append that returns the value before it
+// historyReader is the state of readHistory.
+type historyReader struct {
+	*history
+	byID      map[operationID]*operation
+	clusters  map[int]*cluster // by the number of the Raft group
+	group     int              // the group of the next events
+	nextShard int              // the shard of the next Call, or None
 }
 
-// try has the events of one request. Those that have not happened are nil.
-type try struct {
-	request, arrival, start, reply *tape.Event
-	delayBegin, delayEnd           *tape.Event  // of its handler after Start
-	incarnation                    *incarnation // of its handler
-	replyArrived                   bool         // its reply
-	nthArrival, nthStart           int          // its numbers within that life
-	// auxiliary marks another RPC of a write's clerk, such as a read or an acknowledgement.
-	auxiliary   bool
-	replyErrors replyErrors // of its reply; zero without one
-	parsed      *arguments  // nil until the first call of arguments
+// operationID identifies an operation in the events of its tries.
+type operationID struct{ client, seq int }
+
+func idOf(e *tape.Event) operationID { return operationID{e.Op.Client, e.Op.Seq} }
+
+// cluster is one Raft group during readHistory.
+type cluster struct {
+	servers [tape.MaxServers]*incarnation // the latest incarnation of each
+	log     *groupLog                     // nil until its first Boot
 }
 
-// incarnation is a server from its start to its crash.
-type incarnation struct {
-	*groupLog
-	boot              *tape.Event
-	crash             *tape.Event // or nil
-	bootSnapshot      bool        // its Persister has a snapshot at its boot
-	snapshotDataIndex int         // the index at which the service has made the next snapshot to restore, or 0
-	applies           map[int]*tape.Event
-	lastIndex         int // the last index on applyCh
-	// mayHaveInstalled reports that Raft may have got a snapshot from a leader. Up to 2020, each solution
-	// has its own way to hand it to the service.
-	mayHaveInstalled bool
-	restores         []restoredSnapshot
-	// outOfOrder is the first message on applyCh that skips a command or goes back. before is the index before it.
-	outOfOrder            *tape.Event
-	indexBeforeOutOfOrder int
-	lastAppendEntries     *tape.Event // its last AppendEntries
-	lastStarted           *try        // the last one that has reached Start
-	// The numbers of tries that have arrived, and that have reached Start.
-	arrivals, starts int
-}
-
-// restoredSnapshot describes a service that continues from a snapshot.
-type restoredSnapshot struct {
-	event            *tape.Event
-	index, dataIndex int
-}
-
+// readHistory returns the history of a tape, or of its beginning.
 func readHistory(events []tape.Event) *history {
-	type cluster struct {
-		lives [tape.MaxServers]*incarnation
-		log   *groupLog
+	r := &historyReader{
+		history:   &history{groups: map[*tape.Event]int{}, gids: map[int]int{}},
+		byID:      map[operationID]*operation{},
+		clusters:  map[int]*cluster{0: {}},
+		nextShard: tape.None,
 	}
-	h, group, shard := &history{gids: map[int]int{}}, 0, tape.None
-	clusters, byID := map[int]*cluster{0: {}}, map[[2]int]*operation{}
-	for i := range events {
-		e, c := &events[i], clusters[group]
-		if h.groups != nil && e.Server != tape.None && e.Kind != tape.Send && e.Kind != tape.Deliver && e.Kind != tape.Change {
-			h.groups[e] = group
-		}
-		switch lives := &c.lives; {
-		case e.Kind == tape.Remark && e.Text == job.ShardedRemark:
-			h.groups = map[*tape.Event]int{}
-		case e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.GroupRemark):
-			group = e.N
-			clusters[group] = cmp.Or(clusters[group], new(cluster))
-			if gid, ok := job.GID(strings.TrimPrefix(e.Text, job.GroupRemark)); ok {
-				h.gids[group] = gid
-			}
-		case e.Kind == tape.Remark && e.Text == job.KeyRemark:
-			shard = e.N
-		case e.Kind == tape.Remark && strings.HasPrefix(e.Text, job.MoveRemark):
-			h.shardMoves = append(h.shardMoves, e)
-		case e.Kind == tape.Boot:
-			if c.log == nil {
-				c.log = &groupLog{applied: map[int]*tape.Event{}}
-				if h.groups != nil {
-					c.log.positions = map[int]int{}
-				}
-			}
-			lives[e.Server] = &incarnation{groupLog: c.log, boot: e, applies: map[int]*tape.Event{}}
-			h.incarnations = append(h.incarnations, lives[e.Server])
-		case e.Kind == tape.Crash:
-			lives[e.Server].crash = e
-		case e.Kind == tape.Call:
-			op := &operation{call: e, callPos: i, shard: shard, returnsOldValue: h.single && e.Op.Method == tape.Append}
-			h.operations, byID[[2]int{e.Op.Client, e.Op.Seq}] = append(h.operations, op), op
-		case e.Kind == tape.Return:
-			op := byID[[2]int{e.Op.Client, e.Op.Seq}]
-			op.result, op.returnPos = e, i
-		case e.Op != nil:
-			h.addTryEvent(byID[[2]int{e.Op.Client, e.Op.Seq}], e, lives[e.Server])
-		case e.Kind == tape.Send:
-			if m := e.Message; m.RPC == tape.AppendEntries && m.Request == tape.None && m.Commit >= 0 {
-				lives[e.Server].lastAppendEntries = e
-			}
-			if m := e.Message; lives[m.To] != nil && m.Request == tape.None && m.Latency > 0 && (m.RPC == tape.InstallSnapshot || m.RPC == tape.Other) {
-				lives[m.To].mayHaveInstalled = true
-			}
-		case e.Kind == tape.Apply:
-			if c.log.positions != nil && c.log.applied[e.N] == nil {
-				c.log.positions[e.N] = i
-			}
-			h.addApply(lives[e.Server], e)
-		case e.Kind == tape.Remark && e.Text == job.SnapshotRemark:
-			l := lives[e.Server]
-			l.bootSnapshot, l.snapshotDataIndex = l.bootSnapshot || e.At == l.boot.At, e.N
-		case e.Kind == tape.Remark && e.Text == job.SingleRemark:
-			h.single = true
-		case e.Kind == tape.Restore:
-			h.addRestore(lives[e.Server], e, e.N)
-		case e.Kind == tape.Stall && e.Text == job.AfterStart:
-			if t := lives[e.Server].lastStarted; e.N == 0 {
-				t.delayBegin = e
-			} else if t.delayBegin != nil {
-				t.delayEnd = e
-			}
-		}
+	for pos := range events {
+		r.read(&events[pos], pos)
 	}
-	return h
+	return r.history
 }
 
-// addTryEvent adds an event of a try.
-func (h *history) addTryEvent(op *operation, e *tape.Event, l *incarnation) {
+// server returns the latest incarnation of a server in the present group, or nil.
+func (r *historyReader) server(id int) *incarnation { return r.clusters[r.group].servers[id] }
+
+// read adds the event at a position of the tape.
+func (r *historyReader) read(e *tape.Event, pos int) {
+	internalToRaft := e.Kind == tape.Send || e.Kind == tape.Deliver || e.Kind == tape.Change // many, and never shown
+	if r.sharded && e.Server != tape.None && !internalToRaft {
+		r.groups[e] = r.group
+	}
+
+	switch e.Kind {
+	case tape.Remark:
+		r.readRemark(e, pos)
+	case tape.Boot:
+		r.readBoot(e)
+	case tape.Crash:
+		r.server(e.Server).crash = e
+	case tape.Send:
+		r.readSend(e)
+	case tape.Apply:
+		inc := r.server(e.Server)
+		if inc.positions != nil && inc.applied[e.N] == nil {
+			inc.positions[e.N] = pos
+		}
+		r.addApply(inc, e)
+	case tape.Restore:
+		r.addRestore(r.server(e.Server), e, e.N)
+	case tape.Stall:
+		r.readStall(e)
+
+	case tape.Call:
+		op := &operation{call: e, callPos: pos, shard: r.nextShard, returnsOldValue: r.single && e.Op.Method == tape.Append}
+		r.operations = append(r.operations, op)
+		r.byID[idOf(e)] = op
+	case tape.Request, tape.RequestArrives, tape.Propose, tape.Reply, tape.ReplyArrives:
+		r.addTryEvent(r.byID[idOf(e)], e, r.server(e.Server))
+	case tape.Return:
+		op := r.byID[idOf(e)]
+		op.result = e
+		op.returnPos = pos
+	}
+}
+
+// readRemark decodes a remark of the probe. Package job describes each kind.
+func (r *historyReader) readRemark(e *tape.Event, pos int) {
+	switch {
+	case e.Text == job.SingleRemark:
+		r.single = true
+	case e.Text == job.ShardedRemark:
+		r.sharded = true
+	case e.Text == job.KeyRemark:
+		r.nextShard = e.N
+	case e.Text == job.SnapshotRemark:
+		inc := r.server(e.Server)
+		inc.snapshotDataIndex = e.N
+		if e.At == inc.boot.At {
+			inc.bootSnapshot = true
+		}
+	case strings.HasPrefix(e.Text, job.GroupRemark):
+		r.group = e.N
+		if r.clusters[r.group] == nil {
+			r.clusters[r.group] = new(cluster)
+		}
+		if gid, ok := job.GID(strings.TrimPrefix(e.Text, job.GroupRemark)); ok {
+			r.gids[r.group] = gid
+		}
+	case strings.HasPrefix(e.Text, job.MoveRemark):
+		r.shardMoves = append(r.shardMoves, e)
+	case strings.HasPrefix(e.Text, job.LockRemark):
+		r.lockSteps = append(r.lockSteps, decodeLockStep(e, pos, len(r.operations)))
+	}
+}
+
+// readBoot begins an incarnation.
+func (r *historyReader) readBoot(e *tape.Event) {
+	c := r.clusters[r.group]
+	if c.log == nil {
+		c.log = &groupLog{applied: map[int]*tape.Event{}}
+		if r.sharded {
+			c.log.positions = map[int]int{}
+		}
+	}
+	inc := &incarnation{groupLog: c.log, boot: e, applies: map[int]*tape.Event{}}
+	c.servers[e.Server] = inc
+	r.incarnations = append(r.incarnations, inc)
+}
+
+// readSend notes a request between servers that shows a working leader, or that may carry a snapshot.
+func (r *historyReader) readSend(e *tape.Event) {
+	m := e.Message
+	if !isRequest(m) {
+		return
+	}
+	if m.RPC == tape.AppendEntries && hasLeaderCommit(m) {
+		r.server(e.Server).lastAppendEntries = e
+	}
+	mayCarrySnapshot := m.RPC == tape.InstallSnapshot || m.RPC == tape.Other
+	if receiver := r.server(m.To); receiver != nil && mayCarrySnapshot && !isDropped(m) {
+		receiver.mayHaveInstalled = true
+	}
+}
+
+// readStall notes the beginning (N is 0) or the end of the delay of a handler after Start.
+func (r *historyReader) readStall(e *tape.Event) {
+	if e.Text != job.AfterStart {
+		return
+	}
+	t := r.server(e.Server).lastStarted
+	if e.N == 0 {
+		t.delayBegin = e
+	} else if t.delayBegin != nil {
+		t.delayEnd = e
+	}
+}
+
+// addTryEvent adds an event of a try to its operation. inc is the server of the event. op is nil for an entry that the
+// probe could not trace to a try.
+func (h *history) addTryEvent(op *operation, e *tape.Event, inc *incarnation) {
 	if op == nil {
 		h.untraced = append(h.untraced, e)
 		return
 	}
 	if e.Kind == tape.Request {
-		op.tries = append(op.tries, &try{request: e, auxiliary: op.writes() && len(op.tries) > 0 && op.isCarriedBy(op.tries[0].request) && !op.isCarriedBy(e)})
+		firstTryCarriesWrite := op.writes() && len(op.tries) > 0 && op.isCarriedBy(op.tries[0].request)
+		op.tries = append(op.tries, &try{request: e, auxiliary: firstTryCarriesWrite && !op.isCarriedBy(e)})
 	}
-	switch t := op.tries[e.Op.Try-1]; e.Kind {
+
+	t := op.tries[e.Op.Try-1]
+	switch e.Kind {
 	case tape.RequestArrives:
-		l.arrivals++
-		t.arrival, t.incarnation, t.nthArrival = e, l, l.arrivals
+		inc.arrivals++
+		t.arrival = e
+		t.incarnation = inc
+		t.nthArrival = inc.arrivals
 	case tape.Propose:
-		if t.start != nil {
+		if t.start != nil { // the handler calls Start again, and a try keeps only its last entry
 			h.untraced = append(h.untraced, t.start)
 		}
-		l.starts++
-		t.start, t.nthStart, l.lastStarted = e, l.starts, t
+		inc.starts++
+		inc.lastStarted = t
+		t.start = e
+		t.nthStart = inc.starts
 	case tape.Reply:
 		t.reply = e
 		t.replyErrors = readReplyErrors(e)
-		if h.single {
-			t.start = &tape.Event{Kind: tape.Propose, At: e.At, Text: t.request.Text, Op: &tape.Operation{Index: l.lastIndex + 1}}
-			h.addApply(l, &tape.Event{Kind: tape.Apply, At: e.At, Text: t.start.Text, N: t.index()})
+		if h.single { // see the comment of this field
+			index := inc.lastIndex + 1
+			t.start = &tape.Event{Kind: tape.Propose, At: e.At, Text: t.request.Text, Op: &tape.Operation{Index: index}}
+			h.addApply(inc, &tape.Event{Kind: tape.Apply, At: e.At, Text: t.request.Text, N: index})
 		}
 	case tape.ReplyArrives:
 		t.replyArrived = true
@@ -187,79 +223,35 @@ func (h *history) addTryEvent(op *operation, e *tape.Event, l *incarnation) {
 	}
 }
 
-func (h *history) addApply(l *incarnation, e *tape.Event) {
-	if l.applied[e.N] == nil {
-		l.applied[e.N], h.lastApply = e, e
-	}
-	// Raft may keep its own entries from the service. So a gap counts only if another server has filled it.
-	switch gap := e.N > l.lastIndex+1 && l.applied[l.lastIndex+1] != nil; {
-	case gap && l.mayHaveInstalled:
-		l.snapshotDataIndex = 0
-		h.addRestore(l, e, e.N-1)
-	case gap && l.lastIndex == 0 && l.bootSnapshot:
-		h.addRestore(l, e, e.N-1)
-	case (gap || e.N <= l.lastIndex) && l.outOfOrder == nil:
-		l.outOfOrder, l.indexBeforeOutOfOrder = e, l.lastIndex
-	}
-	l.applies[e.N], l.lastIndex = e, e.N
+// operationReturningAt returns the operation whose result is at a position of the tape.
+func (h *history) operationReturningAt(pos int) *operation {
+	i := slices.IndexFunc(h.operations, func(op *operation) bool { return op.returnPos == pos })
+	return h.operations[i]
 }
 
-func (h *history) addRestore(l *incarnation, e *tape.Event, index int) {
-	if index < l.lastIndex && l.outOfOrder == nil {
-		l.outOfOrder, l.indexBeforeOutOfOrder = e, l.lastIndex
-	}
-	if l.lastIndex == 0 && l.bootSnapshot && !l.mayHaveInstalled {
-		e = l.boot
-	}
-	r := restoredSnapshot{e, index, l.snapshotDataIndex}
-	l.restores, l.lastIndex = append(l.restores, r), index
-	for i := min(r.dataIndex, index) + 1; r.dataIndex > 0 && i <= max(r.dataIndex, index); i++ {
-		if l.applied[i] != nil {
-			h.misplacedSnapshots = append(h.misplacedSnapshots, r)
-			break
-		}
-	}
+// operationsOn returns the operations on a key, in the order of their calls.
+func (h *history) operationsOn(key string) []*operation {
+	return filter(h.operations, func(op *operation) bool { return op.call.Op.Key == key })
 }
 
-func (op *operation) String() string { return job.Describe(op.call.Op) }
-
-func (op *operation) writes() bool { return op.call.Op.Method != tape.Get }
-
-func (op *operation) returned(s tape.Status) bool {
-	return op.result != nil && op.result.Op.Status == s
-}
-
-// hasApplied reports whether the server has got the entry of a committed try on its applyCh.
-func (l *incarnation) hasApplied(t *try) bool { return l.applies[t.indexIn(l)] != nil }
-
-func (t *try) String() string {
-	return fmt.Sprintf("C%d's try %d", t.request.Op.Client+1, t.request.Op.Try)
-}
-
-func (t *try) index() int { return t.start.Op.Index }
-
-// refused reports whether the reply to a try says that its Put has had no effect.
-func (t *try) refused() bool { return t.replyErrors.errVersion || t.replyErrors.errNoKey }
-
-// mayHaveEntry reports whether the server of a try has appended an untraced entry during its handler.
+// mayHaveEntry reports whether the server of a try has appended an untraced entry while the try's handler ran.
 func (h *history) mayHaveEntry(t *try) bool {
-	return t.arrival != nil && slices.ContainsFunc(h.untraced, func(e *tape.Event) bool {
-		return e.Server == t.arrival.Server && h.groups[e] == h.groups[t.arrival] && e.At >= t.arrival.At && (t.reply == nil || e.At <= t.reply.At)
+	if t.arrival == nil {
+		return false
+	}
+	return slices.ContainsFunc(h.untraced, func(e *tape.Event) bool {
+		sameServer := e.Server == t.arrival.Server && h.groups[e] == h.groups[t.arrival]
+		afterReply := t.reply != nil && e.At > t.reply.At
+		return sameServer && e.At >= t.arrival.At && !afterReply
 	})
 }
 
-// isCommitted reports whether a try has an entry that a server has applied.
-func (h *history) isCommitted(t *try) bool {
-	return t.start != nil && t.incarnation.applied[t.index()] != nil && t.incarnation.applied[t.index()].Text == t.start.Text
-}
-
-// committedTries returns the committed tries of an operation, one for each index, in the order of the log.
-func (h *history) committedTries(op *operation) (list []*try) {
-	for _, t := range slices.Backward(op.tries) { // at one index, the later try has replaced the earlier
-		if h.isCommitted(t) && !t.auxiliary {
-			list = append(list, t)
+// filter returns a new slice with the elements that meet a condition.
+func filter[T any](list []T, keep func(T) bool) (kept []T) {
+	for _, element := range list {
+		if keep(element) {
+			kept = append(kept, element)
 		}
 	}
-	slices.SortStableFunc(list, func(a, b *try) int { return a.order() - b.order() })
-	return slices.CompactFunc(list, func(a, b *try) bool { return a.order() == b.order() })
+	return kept
 }

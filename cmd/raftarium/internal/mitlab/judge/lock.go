@@ -3,11 +3,13 @@ package judge
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
+
+// Mutual exclusion: at most one client holds a lock. A client holds it from the return of its Acquire to the call of its Release.
+// The check needs only these calls. The Puts that they make on the key-value server then explain a violation, or a call that hangs.
 
 // MutualExclusion is the property of the lock.
 const MutualExclusion = "mutual exclusion"
@@ -20,199 +22,168 @@ const (
 	StillWaits  = "a call still waits, although its Put took effect"
 )
 
-// lockCall is a call of MakeLock, Acquire or Release.
-type lockCall struct {
-	method, name string
-	begin, end   *tape.Event // end is nil until it returns
-	operations   []*operation
-	client       *int // of its Lock; None until an operation shows it
-}
+// lockHolders has the Acquire by which a client holds each lock, by the name of the lock.
+type lockHolders map[string]*lockCall
 
-// lockHistory has the calls of the student's Locks.
-type lockHistory struct {
-	*history
-	calls                []*lockCall
-	holder, secondHolder *lockCall // the first two Acquires that exclude each other
-	hanging              *lockCall
-	eventsUntilViolation int // the number of events up to the return of rival
-}
-
-// readLockHistory reads the calls up to the first violation.
-func readLockHistory(events []tape.Event, h *history) *lockHistory {
-	k := &lockHistory{history: h}
-	latest, holders := map[int]*lockCall{}, map[string]*lockCall{} // by Lock, and by name
-	next := 0                                                      // in h.operations
-	for i := range events {
-		e := &events[i]
-		if e.Kind == tape.Call {
-			next++
-		}
-		text, ok := strings.CutPrefix(e.Text, job.LockRemark)
-		if e.Kind != tape.Remark || !ok {
-			continue
-		}
-		switch step, name, _ := strings.Cut(text, " "); step {
-		case job.LockOperation:
-			if c := latest[e.N]; next < len(h.operations) {
-				op := h.operations[next]
-				op.lockSite = name // this step has a site in the place of the name
-				c.operations = append(c.operations, op)
-				*c.client = op.call.Op.Client
-			}
-		case job.LockHangs:
-			k.hanging = latest[e.N]
-		case job.LockReturns:
-			c := latest[e.N]
-			c.end = e
-			if c.method != job.AcquireLock {
-				continue
-			}
-			if old := holders[name]; old != nil && old.begin.N != e.N {
-				k.holder, k.secondHolder, k.eventsUntilViolation = old, c, i+1
-				return k
-			}
-			holders[name] = c
-		default:
-			c := &lockCall{method: step, name: name, begin: e, client: new(tape.None)}
-			if old := latest[e.N]; old != nil {
-				c.client = old.client
-			}
-			if old := holders[name]; step == job.ReleaseLock && old != nil && old.begin.N == e.N {
-				delete(holders, name)
-			}
-			k.calls, latest[e.N] = append(k.calls, c), c
-		}
+// onBegin frees a lock when its holder calls Release.
+func (holders lockHolders) onBegin(call *lockCall) {
+	holder := holders[call.name]
+	if call.method == job.ReleaseLock && holder != nil && holder.object == call.object {
+		delete(holders, call.name)
 	}
-	return k
 }
 
-func (c *lockCall) owner() string {
-	if *c.client == tape.None {
-		return fmt.Sprint("Lock ", c.begin.N+1)
+// onReturn gives a lock to the client whose Acquire returns.
+func (holders lockHolders) onReturn(call *lockCall) {
+	if call.method == job.AcquireLock {
+		holders[call.name] = call
 	}
-	return fmt.Sprint("C", *c.client+1)
 }
 
-func (c *lockCall) String() string {
-	return fmt.Sprintf("%s's %s(%s)", c.owner(), c.method, job.Quote(c.name))
+// conflictWith checks mutual exclusion for a call that returns. If it is an Acquire and another client holds the lock, it returns
+// the Acquire of that client. Otherwise it returns nil.
+func (holders lockHolders) conflictWith(call *lockCall) *lockCall {
+	holder := holders[call.name]
+	if call.method == job.AcquireLock && holder != nil && holder.object != call.object {
+		return holder
+	}
+	return nil
 }
 
-// checkLocks adds the verdict on the lock. The results of the server in h are correct.
+// checkLocks adds the verdict on the lock. h is the history up to any existing failure, and all its results are correct.
 func (v *Verdict) checkLocks(events []tape.Event, h *history) {
-	k := readLockHistory(events[:v.EventsUntilFailure], h)
-	if slices.ContainsFunc(k.calls, func(c *lockCall) bool { return c.method == job.AcquireLock }) {
+	locks := readLockHistory(h)
+	if slices.ContainsFunc(locks.calls, func(c *lockCall) bool { return c.method == job.AcquireLock }) {
 		v.Judged = append(v.Judged, MutualExclusion)
 	}
-	switch {
-	case k.secondHolder != nil:
-		end := k.eventsUntilViolation
-		k = readLockHistory(events[:end], readHistory(events[:end]))
-		e := k.explainSecondHolder()
-		f := &job.Finding{Rule: MutualExclusion, Text: fmt.Sprintf("%v returns, but %s holds this lock.", k.secondHolder, k.holder.owner()), Lines: e.lines()}
-		if v.tolerate(f) {
-			return
-		}
-		v.EventsUntilFailure = end
-		v.Failure = &Failure{At: k.secondHolder.end.At, Server: tape.None, Finding: f}
-		v.adoptCause(e)
-	case k.hanging != nil && v.Failure != nil:
-		v.Failure.Finding.Text = k.hanging.owner() + "'s " + v.Failure.Finding.Text
-		v.addExplanation(k.explainHang())
+
+	if locks.secondHolder != nil {
+		v.failMutualExclusion(events[:locks.eventsUntilViolation])
+	} else if locks.hanging != nil && v.Failure != nil {
+		// The probe's text begins with the call, but does not know its client.
+		v.Failure.Finding.Text = fmt.Sprintf("%v's %s", locks.hanging.object, v.Failure.Finding.Text)
+		v.addExplanation(locks.explainHang())
 	}
 }
 
-// effectivePuts returns the Puts of the calls on a lock that have taken effect, in their order.
-func (k *lockHistory) effectivePuts(name string) (puts []*operation) {
-	var tries []*try
-	owners := map[*try]*operation{}
-	for _, c := range k.calls {
-		for _, op := range c.operations {
-			for _, t := range k.committedTries(op) {
-				if c.name == name && op.writes() {
-					tries, owners[t] = append(tries, t), op
-				}
-			}
-		}
+// failMutualExclusion makes the violation at the end of events the failure, unless its rule is tolerated.
+func (v *Verdict) failMutualExclusion(events []tape.Event) {
+	locks := readLockHistory(readHistory(events)) // read again, so that the explanation has no later events
+	e := locks.explainSecondHolder()
+	f := &job.Finding{
+		Rule:  MutualExclusion,
+		Text:  fmt.Sprintf("%v returns, but %v holds this lock.", locks.secondHolder, locks.holder.object),
+		Lines: e.lines(),
 	}
-	slices.SortFunc(tries, func(a, b *try) int { return a.index() - b.index() })
-	versions := map[string]int{}
-	for _, t := range tries {
-		if call := owners[t].call.Op; call.Version == versions[call.Key] {
-			versions[call.Key]++
-			puts = append(puts, owners[t])
-		}
+	if v.tolerate(f) {
+		return
 	}
-	return puts
+	v.EventsUntilFailure = len(events)
+	v.Failure = &Failure{At: locks.secondHolder.end.At, Server: tape.None, Finding: f}
+	v.adoptCause(e)
 }
 
-func (k *lockHistory) callOf(op *operation) *lockCall {
-	return k.calls[slices.IndexFunc(k.calls, func(c *lockCall) bool { return slices.Contains(c.operations, op) })]
-}
+// explainSecondHolder explains an Acquire that returns while another client holds the lock. Either one of the two Acquires has
+// returned without writing the lock's key, or somebody has overwritten the value of the first holder.
+func (locks *lockHistory) explainSecondHolder() *explanation {
+	e := &explanation{history: locks.history, layer: LockLayer}
+	effective := locks.effectivePuts(locks.secondHolder.name)
 
-// addLockCall adds a call with its last result and one Put: the last of effects, or else its last one.
-// It reports whether the call has one of effects.
-func (e *explanation) addLockCall(c *lockCall, effects []*operation) (effective bool) {
-	var put, last *operation
-	for _, op := range c.operations {
-		if took := slices.Contains(effects, op); took || op.writes() && !effective {
-			put, effective = op, took
-		}
-		if op.result != nil {
-			last = op
-		}
+	e.addLockCall(locks.holder, effective)
+	if put := locks.putAfter(locks.holder, effective); put != nil {
+		e.cause = Overwritten
+		e.add(put.committedTries()[0].reply, "", "%v takes effect, in %v", put, locks.callOf(put))
+		e.addLockCall(locks.callOf(put), effective)
 	}
-	e.add(c.begin, "", "%v begins", c)
-	if put != nil && len(put.tries) > 1 {
-		e.addOperation(put)
-	} else if put != nil {
-		e.addResult(put)
-	}
-	if last != nil {
-		e.addResult(last)
-	}
-	if c.end != nil {
-		e.add(c.end, "", "%v returns", c)
-	}
-	return effective
-}
+	e.addLockCall(locks.secondHolder, effective)
 
-// explainSecondHolder explains an Acquire that returns while another client holds the lock.
-func (k *lockHistory) explainSecondHolder() *explanation {
-	e, effects := &explanation{history: k.history, layer: LockLayer}, k.effectivePuts(k.secondHolder.name)
-	holderWrote := e.addLockCall(k.holder, effects)
-	for i, op := range slices.Backward(effects) {
-		if k.callOf(op) == k.holder {
-			if i+1 < len(effects) {
-				e.cause = Overwritten
-				e.add(k.committedTries(effects[i+1])[0].reply, "", "%v takes effect, in %v", effects[i+1], k.callOf(effects[i+1]))
-				e.addLockCall(k.callOf(effects[i+1]), effects)
-			}
-			break
-		}
-	}
-	if !e.addLockCall(k.secondHolder, effects) || !holderWrote {
+	if locks.holder.lastOf(effective) == nil || locks.secondHolder.lastOf(effective) == nil {
 		e.cause = NotAcquired
 	}
 	return e
 }
 
-// explainHang explains a call that does not return by the last Put that has changed the lock.
-func (k *lockHistory) explainHang() *explanation {
-	e, effects := &explanation{history: k.history, layer: LockLayer}, k.effectivePuts(k.hanging.name)
-	if len(effects) > 0 {
-		last := k.callOf(effects[len(effects)-1])
-		e.addLockCall(last, effects)
-		if last.end == nil {
+// putAfter returns the effective Put that follows the last effective Put of a call. It returns nil if either does not exist.
+func (locks *lockHistory) putAfter(call *lockCall, effective []*operation) *operation {
+	var next *operation
+	for _, put := range slices.Backward(effective) {
+		if locks.callOf(put) == call {
+			return next
+		}
+		next = put
+	}
+	return nil
+}
+
+// explainHang explains a call that does not return although no client holds the lock. It looks at the call that has last changed
+// the lock's key. Either that call has not noticed its own success, or it is an Acquire whose Release has changed nothing.
+func (locks *lockHistory) explainHang() *explanation {
+	e := &explanation{history: locks.history, layer: LockLayer}
+	effective := locks.effectivePuts(locks.hanging.name)
+
+	if len(effective) > 0 {
+		lastWriter := locks.callOf(effective[len(effective)-1])
+		e.addLockCall(lastWriter, effective)
+		if lastWriter.end == nil {
 			e.cause = StillWaits
 		}
-		for _, c := range k.calls[slices.Index(k.calls, last)+1:] {
-			if last.method == job.AcquireLock && c.method == job.ReleaseLock && c.begin.N == last.begin.N && c.end != nil {
-				e.cause = NotReleased
-				e.addLockCall(c, effects)
-				break
-			}
+		if release := locks.releaseOf(lastWriter); release != nil {
+			e.cause = NotReleased
+			e.addLockCall(release, effective)
 		}
 	}
-	e.addLockCall(k.hanging, effects)
+	e.addLockCall(locks.hanging, effective)
 	return e
+}
+
+// releaseOf returns the first Release of the same Lock that follows an Acquire and has returned. It returns nil if there is none,
+// or if the call is no Acquire.
+func (locks *lockHistory) releaseOf(acquire *lockCall) *lockCall {
+	if acquire.method != job.AcquireLock {
+		return nil
+	}
+	for _, call := range locks.calls[slices.Index(locks.calls, acquire)+1:] {
+		if call.method == job.ReleaseLock && call.object == acquire.object && call.end != nil {
+			return call
+		}
+	}
+	return nil
+}
+
+// lastOf returns the call's last operation that is among some operations, or nil.
+func (c *lockCall) lastOf(operations []*operation) *operation {
+	return c.lastOperation(func(op *operation) bool { return slices.Contains(operations, op) })
+}
+
+// lastOperation returns the call's last operation that meets a condition, or nil.
+func (c *lockCall) lastOperation(meets func(*operation) bool) *operation {
+	for _, op := range slices.Backward(c.operations) {
+		if meets(op) {
+			return op
+		}
+	}
+	return nil
+}
+
+// addLockCall adds the beginning and the end of a call. A call that polls can have hundreds of operations, so it adds only two:
+// the last effective Put, or else the last Put, and the last operation that has returned.
+func (e *explanation) addLockCall(call *lockCall, effective []*operation) {
+	e.add(call.begin, "", "%v begins", call)
+
+	put := call.lastOf(effective)
+	if put == nil {
+		put = call.lastOperation((*operation).writes)
+	}
+	if put != nil && len(put.tries) > 1 { // a retry is the usual reason for a lock's mistake
+		e.addOperation(put)
+	} else if put != nil {
+		e.addResult(put)
+	}
+
+	if last := call.lastOperation(func(op *operation) bool { return op.result != nil }); last != nil {
+		e.addResult(last)
+	}
+	if call.end != nil {
+		e.add(call.end, "", "%v returns", call)
+	}
 }

@@ -9,14 +9,15 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// The student defines the types of requests and replies, so a tape has their fields as a text like
-// `Key: "k", Seq: 3`. Only this file reads such texts.
+// The student defines the types of a clerk's requests and replies, so a tape has their fields only as a text like
+// `Key: "k", Seq: 3`. Only this file looks inside such texts.
 
-// replyErrors has the values of the course's type Err that occur in a reply. The labs use it since 2025.
+// replyErrors tells which values of the course's type Err occur in a reply.
 type replyErrors struct {
 	ok, errVersion, errNoKey, errWrongGroup bool
 }
 
+// readReplyErrors reads a Reply event.
 func readReplyErrors(reply *tape.Event) replyErrors {
 	has := func(err string) bool { return strings.Contains(reply.Text, job.Quote(err)) }
 	return replyErrors{
@@ -29,35 +30,39 @@ func readReplyErrors(reply *tape.Event) replyErrors {
 
 // isCarriedBy reports whether a request has the key and the value of the operation.
 func (op *operation) isCarriedBy(request *tape.Event) bool {
-	return strings.Contains(request.Text, job.Quote(op.call.Op.Key)) && strings.Contains(request.Text, job.Quote(op.call.Op.Value))
+	call := op.call.Op
+	return strings.Contains(request.Text, job.Quote(call.Key)) && strings.Contains(request.Text, job.Quote(call.Value))
 }
 
 // arguments describes the fields of a request.
 type arguments struct {
 	fields      []string // each with its name and its value
-	identifiers string   // the fields by which a server can recognize a retry
+	identifiers string   // the fields by which a server can recognize a retry, such as `Clerk: 7, Seq: 3`
 	version     string   // the value of the field Version, or ""
 }
 
 var (
-	// field matches a field in the text of a request.
+	// field matches one field in the text of a request: a name, and then a quoted string or anything up to a comma.
 	field = regexp.MustCompile(`\w+: (…?"([^"\\]|\\.)*"|[^,]*)`)
-	// operand matches the fields that describe an operation, and do not identify it.
+	// operand matches a field that says what an operation does, by its name or its value. All others are identifiers.
 	operand = regexp.MustCompile(`(?i)^(\w*(key|val|value|version|op|operation|type|kind|method|write|append): |\w+: "(get|put|append)"$)`)
 	// versionField matches the version in the text of a request.
 	versionField = regexp.MustCompile(`\bVersion: (\d+)`)
 )
 
-// arguments reads the request of a try at the first call. Most runs pass, and never need this.
+// arguments returns the fields of a try's request. It reads them only on demand, because most runs pass and never need them.
 func (t *try) arguments() *arguments {
 	if t.parsed != nil {
 		return t.parsed
 	}
 	text := t.request.Text
 	identifiers := slices.DeleteFunc(field.FindAllString(text, -1), operand.MatchString)
-	t.parsed = &arguments{fields: strings.Split(text, job.FieldSeparator), identifiers: strings.Join(identifiers, job.FieldSeparator)}
-	if m := versionField.FindStringSubmatch(text); m != nil {
-		t.parsed.version = m[1]
+	t.parsed = &arguments{
+		fields:      strings.Split(text, job.FieldSeparator),
+		identifiers: strings.Join(identifiers, job.FieldSeparator),
+	}
+	if match := versionField.FindStringSubmatch(text); match != nil {
+		t.parsed.version = match[1]
 	}
 	return t.parsed
 }

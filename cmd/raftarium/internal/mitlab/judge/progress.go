@@ -9,63 +9,92 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// withClusterState adds the states of the servers to the probe's evidence for a lack of progress. A held lock
-// or a blocked call is the likely cause, and stays first. Without one, the states say more than the goroutines.
-func (j *judge) withClusterState(lines []job.Line) []job.Line {
-	blocks := func(l job.Line) bool { return l.Kind == job.HeldLock || l.Kind == job.OpenCall }
-	if slices.ContainsFunc(lines, blocks) {
-		return append(lines, j.clusterState()...)
+// The probe decides that a cluster has made no progress, and lists its locks and goroutines. This file adds the facts
+// that the tape has about such a cluster: its last messages and its last states.
+
+// manyRefusals is the number of refusals with one prevLogIndex that suggests a leader which does not lower nextIndex.
+const manyRefusals = 4
+
+// countRefusals counts a follower's refusals of AppendEntries that follow each other and have the same prevLogIndex.
+func (j *judge) countRefusals(reply *tape.Event) {
+	s := &j.servers[reply.Server]
+	if reply.Message.OK {
+		s.lastRefusal = nil
+		s.refusalsInARow = 0
+		return
 	}
-	return append(j.clusterState(), lines...)
+	if s.lastRefusal != nil && j.requestOf(s.lastRefusal).Index != j.requestOf(reply).Index {
+		s.refusalsInARow = 0
+	}
+	s.lastRefusal = reply
+	s.refusalsInARow++
 }
 
-// clusterState describes the running servers of a cluster without progress.
+// withClusterState adds the state of the cluster to the probe's evidence. A held lock or a blocked call is the likely
+// cause, and stays first. Without one, the states come first, because they say more than a list of goroutines.
+func (j *judge) withClusterState(evidence []job.Line) []job.Line {
+	showsBlockage := func(l job.Line) bool { return l.Kind == job.HeldLock || l.Kind == job.OpenCall }
+	if slices.ContainsFunc(evidence, showsBlockage) {
+		return append(evidence, j.clusterState()...)
+	}
+	return append(j.clusterState(), evidence...)
+}
+
+// clusterState describes the last exchange of messages, and each running server.
 func (j *judge) clusterState() []job.Line {
 	lines := j.lastExchange()
-	for i := range min(j.clusterSize, tape.MaxServers) {
-		s := &j.servers[i]
+	for id := range min(j.clusterSize, tape.MaxServers) {
+		s := &j.servers[id]
 		if s.down {
 			continue
 		}
-		if r := s.lastRefusal; s.refusalsInARow > 3 {
-			lines = append(lines, j.fact(r, r.Site, "has refused %d AppendEntries in a row with prevLogIndex %d", s.refusalsInARow, j.requestOf(r).Index))
+		if s.refusalsInARow >= manyRefusals {
+			refusal := s.lastRefusal
+			lines = append(lines, j.fact(refusal, refusal.Site, "has refused %d AppendEntries in a row with prevLogIndex %d",
+				s.refusalsInARow, j.requestOf(refusal).Index))
 		}
-		var parts []string
-		if st := s.state; st != nil {
-			if st.Role >= 0 {
-				parts = append(parts, fmt.Sprintf("%s in term %d", roleNames[st.Role], st.Term))
-			}
-			if st.Base >= 0 {
-				parts = append(parts, fmt.Sprint("last index ", s.log.Last()))
-			}
-			if st.Commit >= 0 {
-				parts = append(parts, fmt.Sprint("commitIndex ", st.Commit))
-			}
-			if st.Next != nil {
-				parts = append(parts, fmt.Sprint("nextIndex ", st.Next))
-			}
-		}
-		text := fmt.Sprintf("last state of %s: %s", job.Name(i), strings.Join(append(parts, fmt.Sprint("applied ", s.applied)), ", "))
+		text := fmt.Sprintf("last state of %s: %s", job.Name(id), s.describeState())
 		lines = append(lines, job.Line{Text: text, NamesServer: true})
 	}
 	return lines
 }
 
-// lastExchange describes the last request with a reply that the network has not dropped.
-func (j *judge) lastExchange() (lines []job.Line) {
+// describeState lists the readable fields of a server's last state, and the last index that it has applied.
+func (s *server) describeState() string {
+	var parts []string
+	if hasRole(s.state) {
+		parts = append(parts, fmt.Sprintf("%s in term %d", roleNames[s.state.Role], s.state.Term))
+	}
+	if hasLog(s.state) {
+		parts = append(parts, fmt.Sprint("last index ", s.log.Last()))
+	}
+	if hasCommit(s.state) {
+		parts = append(parts, fmt.Sprint("commitIndex ", s.state.Commit))
+	}
+	if s.state != nil && s.state.Next != nil {
+		parts = append(parts, fmt.Sprint("nextIndex ", s.state.Next))
+	}
+	parts = append(parts, fmt.Sprint("applied ", s.applied))
+	return strings.Join(parts, ", ")
+}
+
+// lastExchange describes the last request whose reply the network has not dropped. Later requests may come from a
+// server that is cut off, and say nothing about the majority.
+func (j *judge) lastExchange() []job.Line {
 	if len(j.sent) == 0 {
-		return append(lines, job.Line{Text: "no server has sent an RPC"})
+		return []job.Line{{Text: "no server has sent an RPC"}}
 	}
-	// The messages of a server that is cut off say nothing about the majority.
-	for _, e := range slices.Backward(j.sent) {
-		if m := e.Message; m.Request != tape.None && m.Latency > 0 {
-			request := j.sent[m.Request]
-			lines = append(lines, j.fact(request, request.Site, "sends the last request that gets a reply"))
-			if m.RPC == tape.RequestVote && !m.OK {
-				lines = append(lines, j.fact(e, e.Site, "refuses its vote to %s in term %d", nameOf(request), request.Message.Term))
-			}
-			return lines
+	for _, reply := range slices.Backward(j.sent) {
+		m := reply.Message
+		if isRequest(m) || isDropped(m) {
+			continue
 		}
+		request := j.sent[m.Request]
+		lines := []job.Line{j.fact(request, request.Site, "sends the last request that gets a reply")}
+		if m.RPC == tape.RequestVote && !m.OK {
+			lines = append(lines, j.fact(reply, reply.Site, "refuses its vote to %s in term %d", nameOf(request), request.Message.Term))
+		}
+		return lines
 	}
-	return append(lines, job.Line{Text: "no request has got a reply"})
+	return []job.Line{{Text: "no request has got a reply"}}
 }

@@ -6,130 +6,146 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A diagnosis replays the writes to a key in the order of the log, with one assumed mistake. The
-// mistake is a cause if the wrong result fits the state after this replay.
+// A diagnosis replays the writes to a key in the order of the log, with one assumed mistake, such as a retry that takes
+// effect again. That mistake is the cause if the wrong result fits the state after this replay.
 
-// execution is an entry of a write.
+// execution is one committed entry of a write. A write that was retried can have several.
 type execution struct {
 	access
-	try   *try // nil for a write that has returned without one
-	order int
-	retry bool // the write has an earlier entry
+	try   *try // nil for a write that has returned without an entry
+	order int  // its place in the log; see groupLog.order. It is never if there is no entry
+	retry bool // the write has an earlier entry, so a correct service skips this one
 }
 
 // succeeded reports whether the Clerk or the server has confirmed the write.
 func (e *execution) succeeded() bool {
-	return e.op.returned(tape.OK) || e.try != nil && e.try.replyErrors.ok
+	return e.op.returned(tape.OK) || (e.try != nil && e.try.replyErrors.ok)
 }
 
-// acceptedTries returns the entries of an operation without those that a group has refused, unless it has no others.
-func (h *history) acceptedTries(op *operation) []*try {
-	all := h.committedTries(op)
-	if list := slices.DeleteFunc(slices.Clone(all), (*try).wrongGroup); len(list) > 0 {
-		return list
-	}
-	return all
-}
-
-// executions returns the entries of the writes in the order of the log. A write that has returned
-// without an entry comes last.
+// executions returns the entries of the writes to the key, in the order of the log. At the end come the writes that have
+// returned before the wrong operation, but have no entry.
 func (d *diagnosis) executions() (list []execution) {
 	for _, a := range d.accesses {
 		if !a.op.writes() {
 			continue
 		}
-		a.returnsOldValue = false
-		entries := d.acceptedTries(a.op)
-		if len(entries) == 0 && a.returnPos < d.wrong.callPos {
-			list = append(list, execution{a, nil, never, false})
+		a.returnsOldValue = false // in a replay, an Append takes effect whatever it has returned
+		tries := a.op.acceptedTries()
+		if len(tries) == 0 && a.returnPos < d.wrong.callPos {
+			list = append(list, execution{access: a, order: never})
 		}
-		for i, t := range entries {
-			list = append(list, execution{a, t, t.order(), i > 0})
+		for i, t := range tries {
+			list = append(list, execution{access: a, try: t, order: t.order(), retry: i > 0})
 		}
 	}
 	slices.SortStableFunc(list, func(a, b execution) int { return a.order - b.order })
 	return list
 }
 
-// executionsBefore returns the executions that precede the result of an operation.
+// executionsBefore returns the executions that the result of an operation should reflect: those before the entry of its
+// answered try, and those without an entry. If that try has no committed entry, it returns all.
 func (d *diagnosis) executionsBefore(op *operation) []execution {
-	if t := op.answeredTry; t != nil && d.isCommitted(t) {
-		return slices.DeleteFunc(slices.Clone(d.log), func(e execution) bool { return e.order >= t.order() && e.order != never })
+	t := op.answeredTry
+	if t == nil || !t.isCommitted() {
+		return d.log
 	}
-	return d.log
+	return filter(d.log, func(e execution) bool { return e.order < t.order() || e.order == never })
 }
 
-// replay returns the state after a correct service has executed some entries.
+// stateAfter returns the state of a new key after a correct service has executed some entries.
+func stateAfter(list []execution) register { return register{}.replay(list) }
+
+// replay is like stateAfter, but begins in the state r.
 func (r register) replay(list []execution) register {
 	for _, e := range list {
-		if next, ok := r.step(&e.access); ok && !e.retry {
+		if next, possible := r.step(&e.access); possible && !e.retry {
 			r = next
 		}
 	}
 	return r
 }
 
-// replayTwice returns the states that can follow if some retries take effect again.
-// A repeated Put with a version either raises the current version, or sets its own again.
-func replayTwice(list []execution, repeats func(execution) bool) (states [2]register) {
-	for i := range states {
-		r, took := &states[i], map[*operation]bool{}
-		for _, e := range list {
-			next, ok := r.step(&e.access)
-			if e.retry {
-				ok = took[e.op] && repeats(e)
-				if i == 0 && e.call.Method == tape.PutIf {
-					next.version = r.version + 1
-				}
-			}
-			if ok {
-				*r, took[e.op] = next, true
+// statesWithRepeats returns the states after some entries if the retries that repeats selects take effect again. There are
+// two states, because a Put with a version can be repeated in two ways: it raises the present version, or it sets the same
+// version as the first time.
+func statesWithRepeats(list []execution, repeats func(execution) bool) []register {
+	return []register{replayWithRepeats(list, repeats, true), replayWithRepeats(list, repeats, false)}
+}
+
+// replayWithRepeats returns one of the states of statesWithRepeats.
+func replayWithRepeats(list []execution, repeats func(execution) bool, raisesVersion bool) (state register) {
+	tookEffect := map[*operation]bool{}
+	for _, e := range list {
+		next, takesEffect := state.step(&e.access)
+		if e.retry {
+			takesEffect = tookEffect[e.op] && repeats(e)
+			if raisesVersion && e.call.Method == tape.PutIf {
+				next.version = state.version + 1
 			}
 		}
+		if takesEffect {
+			state = next
+			tookEffect[e.op] = true
+		}
 	}
-	return states
+	return state
 }
 
-// resultFits reports whether the result of an operation reveals a state. ErrVersion reveals none: it fits nearly all.
-func (op *operation) resultFits(r register) bool {
+// resultFits reports whether an operation would have its result if it found the key in a state. It is always false for
+// ErrVersion, which nearly every state would explain, so that it is no evidence for any of them.
+func (op *operation) resultFits(state register) bool {
 	call, result := op.call.Op, op.result.Op
-	switch {
-	case call.Method != tape.PutIf:
-		return r == register{result.Value, result.Version}
-	case result.Status == tape.OK:
-		return r.version == call.Version
+	if call.Method != tape.PutIf {
+		return state == register{value: result.Value, version: result.Version}
 	}
-	return result.Status == tape.NoKey && r.version == 0 && call.Version != 0
+	switch result.Status {
+	case tape.OK:
+		return state.version == call.Version
+	case tape.NoKey:
+		return state.version == 0 && call.Version != 0
+	}
+	return false
 }
 
-// earlierStates returns the first state, and those before the last of some entries.
+// fitsAfterAny reports whether the result of an operation fits if a server begins in one of some states, and then correctly
+// executes some entries.
+func (op *operation) fitsAfterAny(states []register, list []execution) bool {
+	return slices.ContainsFunc(states, func(state register) bool { return op.resultFits(state.replay(list)) })
+}
+
+// earlierStates returns the states that lack the last writes of a list: the state before each of its last maxRecentWrites
+// entries, and the empty state.
 func earlierStates(list []execution) []register {
 	var states []register
-	var r register
+	var state register
 	for i := range list {
-		states, r = append(states, r), r.replay(list[i:i+1])
+		states = append(states, state)
+		state = state.replay(list[i : i+1])
 	}
-	return append(states[max(len(states)-maxRecentWrites, 0):], register{})
+	recent := states[max(len(states)-maxRecentWrites, 0):]
+	return append(recent, register{})
 }
 
-// damagedStates returns the states that a faulty snapshot can have in the place of that after some entries:
-// earlier ones, one without its value, and ones with a lower version.
+// damagedStates returns the states that a faulty snapshot can have instead of the state after some entries: an earlier
+// state, the right version without its value, or the right value with a lower version.
 func damagedStates(list []execution) []register {
-	r := register{}.replay(list)
-	states := append(earlierStates(list), register{version: r.version})
-	for version := range max(r.version, 1) {
-		states = append(states, register{r.value, version})
+	right := stateAfter(list)
+	states := append(earlierStates(list), register{version: right.version})
+	for version := range max(right.version, 1) {
+		states = append(states, register{value: right.value, version: version})
 	}
 	return states
 }
 
 // lastEffective returns the last of some entries that changes the state, and reports whether there is one.
-func lastEffective(list []execution) (last execution, ok bool) {
+func lastEffective(list []execution) (last execution, found bool) {
 	var state register
 	for i, e := range list {
 		if next := state.replay(list[i : i+1]); next != state {
-			last, state, ok = e, next, true
+			state = next
+			last = e
+			found = true
 		}
 	}
-	return last, ok
+	return last, found
 }

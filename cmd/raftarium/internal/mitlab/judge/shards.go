@@ -9,7 +9,9 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A sharded service has one history of operations, but a log in each Raft group.
+// A sharded service has one history of operations, but a log in each Raft group. When a shard moves, the later writes to its
+// keys are in another log than the earlier ones. This file orders the entries of all logs, and has the diagnoses and the
+// evidence that only such a service needs.
 
 // The causes that only a sharded service has.
 const (
@@ -17,16 +19,16 @@ const (
 	LostInMove   = "a group lacks a write that another group has acknowledged"
 )
 
-// groupLog has the entries that the servers of one group have applied.
+// groupLog has the entries that the servers of one Raft group have applied. A service without shards has one groupLog.
 type groupLog struct {
-	applied map[int]*tape.Event // the first Apply of each index
-	// positions has the positions of those events on the tape. Unlike indexes, they also order the
-	// entries of different groups. It is nil without shards.
+	applied map[int]*tape.Event // by index, the first Apply on any server
+	// positions has the positions of those events on the tape. Unlike indexes, they also order the entries of different
+	// groups. It is nil without shards.
 	positions map[int]int
 }
 
-// order returns the place of an applied index in the order of all entries. An index that the service
-// has not seen has the place of the one before it.
+// order returns a number by which the entries of all groups can be compared: the index itself, or with shards the position of
+// its first Apply. An index that no service has seen, such as a no-op, has the number of the index before it.
 func (g *groupLog) order(index int) int {
 	if g.positions == nil {
 		return index
@@ -37,143 +39,183 @@ func (g *groupLog) order(index int) int {
 	return g.positions[index]
 }
 
-// order returns the place of a committed try in the order of all entries.
+// order returns the groupLog.order of a committed try's entry.
 func (t *try) order() int { return t.incarnation.order(t.index()) }
 
-// indexIn returns the index of a try's entry if it is in the log of a server's group, and otherwise 0.
-func (t *try) indexIn(l *incarnation) int {
-	if t == nil || t.incarnation.groupLog != l.groupLog {
+// indexIn returns the index of a try's entry if that is in the log of a server's group, and otherwise 0. t may be nil.
+func (t *try) indexIn(inc *incarnation) int {
+	if t == nil || t.incarnation.groupLog != inc.groupLog {
 		return 0
 	}
 	return t.index()
 }
 
-// wrongGroup reports whether a group has refused a try, which it may do after the commit.
-func (t *try) wrongGroup() bool { return t.replyErrors.errWrongGroup }
-
-// explainHiddenWrongGroup finds a write that returns OK, although its last group has refused it.
-func (d *diagnosis) explainHiddenWrongGroup() bool {
-	op := d.findConflictingWrite(func(op *operation) bool {
-		return op.returned(tape.OK) && op.answeredTry != nil && op.answeredTry.wrongGroup() &&
-			!slices.ContainsFunc(op.tries, func(t *try) bool { return !t.auxiliary && t.replyErrors.ok })
-	})
-	if op == nil {
-		return false
-	}
-	d.cause, d.text = ClerkSuccess, fmt.Sprintf("%v returned OK, but %s has replied ErrWrongGroup: %s", op, d.nameOf(op.answeredTry.reply), d.wrongResultText())
-	d.addOperation(op)
-	return true
-}
+// inGroupOf reports whether a try's entry is in the log of a server's group.
+func (t *try) inGroupOf(inc *incarnation) bool { return t.indexIn(inc) > 0 }
 
 // nameOf names the server of an event, with its group if the service is sharded.
 func (h *history) nameOf(e *tape.Event) serverName {
-	if h.groups != nil {
+	if h.sharded {
 		return nameOf(e) + serverName(" of "+h.groupName(e))
 	}
 	return nameOf(e)
 }
 
-// groupName names the group of an event by its gid, or else by the order of the starts.
+// groupName names the group of an event by the tester's gid, or else by the order in which the groups have started.
 func (h *history) groupName(e *tape.Event) string {
-	gid, ok := h.gids[h.groups[e]]
-	if !ok {
+	gid, known := h.gids[h.groups[e]]
+	if !known {
 		gid = h.groups[e] + 1
 	}
 	return fmt.Sprint("group ", gid)
 }
 
-// mayHaveMovedBetween reports whether the shard of an operation may have moved between two committed tries.
+// mayHaveMovedBetween reports whether the shard of an operation may have moved between the entries of two committed tries.
 func (h *history) mayHaveMovedBetween(op *operation, first, second *try) bool {
-	return first.indexIn(second.incarnation) == 0 || slices.ContainsFunc(h.shardMoves, func(m *tape.Event) bool {
-		return m.N == op.shard && m.At >= first.start.At && m.At <= second.incarnation.applied[second.index()].At
+	if !first.inGroupOf(second.incarnation) {
+		return true
+	}
+	return slices.ContainsFunc(h.shardMoves, func(move *tape.Event) bool {
+		return move.N == op.shard && first.start.At <= move.At && move.At <= second.firstApply().At
 	})
 }
 
-// explainLostInMove finds a result that fits the state before the last writes of another group. Of two
-// concurrent Puts, the one with this result can return first.
-func (d *diagnosis) explainLostInMove() bool {
-	if d.groups == nil {
+// explainHiddenWrongGroup finds a write for which the Clerk returns OK, although its last reply was ErrWrongGroup.
+func (d *diagnosis) explainHiddenWrongGroup() bool {
+	op := d.findConflictingWrite(func(op *operation) bool {
+		refused := op.answeredTry != nil && op.answeredTry.wrongGroup()
+		return op.returned(tape.OK) && refused && !op.gotOK()
+	})
+	if op == nil {
 		return false
 	}
-	for _, reader := range []*operation{d.wrong, d.findPutWithWrongVersion()} {
-		// Without any ErrVersion, the group may ignore versions. A snapshot can lose the write too.
-		if reader == nil || !reader.resultIsFromState() || len(reader.answeredTry.incarnation.restores) > 0 || reader.writes() && !d.sawErrVersion() {
+	d.cause = ClerkSuccess
+	d.text = fmt.Sprintf("%v returned OK, but %s has replied ErrWrongGroup: %s", op, d.nameOf(op.answeredTry.reply), d.wrongResultText())
+	d.addOperation(op)
+	return true
+}
+
+// explainLostInMove finds a shard that has arrived at its new group without the last writes of its old group.
+//
+// The witness is the operation whose result shows the loss. Usually that is the wrong operation. But if both groups accept a Put
+// with the same version, the Put of the new group can return first, and the rightful Put then looks wrong.
+func (d *diagnosis) explainLostInMove() bool {
+	if !d.sharded {
+		return false
+	}
+	for _, witness := range []*operation{d.wrong, d.findPutWithWrongVersion()} {
+		if witness == nil || !d.canShowLossInMove(witness) {
 			continue
 		}
-		list := slices.DeleteFunc(slices.Clone(d.executionsBefore(reader)), func(e execution) bool { return e.try == nil || e.try.wrongGroup() })
-		n := len(list)
-		for n > 0 && list[n-1].try.indexIn(reader.answeredTry.incarnation) > 0 {
-			n--
-		}
-		last, ok := lastEffective(list[:n])
-		if !ok || reader.resultFits(register{}.replay(list)) || last.try.indexIn(reader.answeredTry.incarnation) > 0 || !last.succeeded() ||
-			!slices.ContainsFunc(earlierStates(list[:n]), func(s register) bool { return reader.resultFits(s.replay(list[n:])) }) {
+		list := filter(d.executionsBefore(witness), func(e execution) bool { return e.try != nil && !e.try.wrongGroup() })
+		lost, found := findWriteLostInMove(witness, list)
+		if !found || d.mayBeTakenForDuplicate(lost, witness) {
 			continue
 		}
-		// A server may have taken one of the two for a duplicate.
-		if other, _ := d.sameIdentifiers(last.op, last.try); other != nil {
-			continue
+
+		result := d.wrongResultText()
+		if witness.call.Op.Method == tape.PutIf && witness.returned(tape.OK) {
+			result = fmt.Sprintf("%v returned OK, but the key had version %d.", witness, stateAfter(list).version)
 		}
-		if other, _ := d.sameIdentifiers(reader, reader.answeredTry); other != nil && reader.writes() {
-			continue
-		}
-		symptom := d.wrongResultText()
-		if reader.call.Op.Method == tape.PutIf && reader.returned(tape.OK) {
-			symptom = fmt.Sprintf("%v returned OK, but the key had version %d.", reader, register{}.replay(list).version)
-		}
-		d.cause, d.text = LostInMove, fmt.Sprintf("%v is missing in %s, although %s has acknowledged it: %s",
-			last.op, d.groupName(reader.answeredTry.reply), d.groupName(last.try.start), symptom)
-		d.addOperation(last.op)
-		d.addOperation(reader)
+		d.cause = LostInMove
+		d.text = fmt.Sprintf("%v is missing in %s, although %s has acknowledged it: %s",
+			lost.op, d.groupName(witness.answeredTry.reply), d.groupName(lost.try.start), result)
+		d.addOperation(lost.op)
+		d.addOperation(witness)
 		return true
 	}
 	return false
 }
 
-// sawErrVersion reports whether a server has refused a Put for its version.
+// canShowLossInMove reports whether a missing write in the result of an operation would point to a move. It does not if the
+// server has restored a snapshot, which can lose a write too. And a Put proves nothing if the servers may ignore all versions.
+func (d *diagnosis) canShowLossInMove(witness *operation) bool {
+	if !witness.resultIsFromState() || len(witness.answeredTry.incarnation.restores) > 0 {
+		return false
+	}
+	return !witness.writes() || d.sawErrVersion()
+}
+
+// findWriteLostInMove tests whether the result of witness fits only if its group has begun with an outdated copy of the shard.
+// list has the entries before that result. It returns the last successful write of the previous group, which that copy lacks.
+func findWriteLostInMove(witness *operation, list []execution) (lost execution, found bool) {
+	server := witness.answeredTry.incarnation
+	split := len(list)
+	for split > 0 && list[split-1].try.inGroupOf(server) {
+		split--
+	}
+	beforeMove, afterMove := list[:split], list[split:]
+
+	lost, found = lastEffective(beforeMove)
+	if !found || lost.try.inGroupOf(server) || !lost.succeeded() {
+		return execution{}, false
+	}
+	return lost, !witness.resultFits(stateAfter(list)) && witness.fitsAfterAny(earlierStates(beforeMove), afterMove)
+}
+
+// mayBeTakenForDuplicate reports whether the lost write, or a writing witness, has the identifiers of another operation. A server
+// may then have skipped it as a duplicate, and the move is not to blame.
+func (d *diagnosis) mayBeTakenForDuplicate(lost execution, witness *operation) bool {
+	if other, _ := d.sameIdentifiers(lost.op, lost.try); other != nil {
+		return true
+	}
+	other, _ := d.sameIdentifiers(witness, witness.answeredTry)
+	return other != nil && witness.writes()
+}
+
+// sawErrVersion reports whether any server has refused a Put for its version.
 func (h *history) sawErrVersion() bool {
 	return slices.ContainsFunc(h.operations, func(op *operation) bool {
 		return slices.ContainsFunc(op.tries, func(t *try) bool { return t.replyErrors.errVersion })
 	})
 }
 
-// addDestination adds the group to which the last tries of an operation go, and says if it is down.
+// addDestination adds the group to which the last tries of an operation go, and says if that group is down.
 func (e *explanation) addDestination(op *operation) {
-	last, n := op.tries[len(op.tries)-1].request, 1
-	for n < len(op.tries) && e.groups[op.tries[len(op.tries)-n-1].request] == e.groups[last] {
-		n++
+	group := e.groups[op.lastTry().request]
+	i := len(op.tries) - 1
+	for i > 0 && e.groups[op.tries[i-1].request] == group {
+		i--
 	}
-	first := op.tries[len(op.tries)-n].request
+	first := op.tries[i].request
 	e.add(first, "", "from try %d on, C%d calls only %s", first.Op.Try, first.Op.Client+1, e.groupName(first))
-	var crash *tape.Event
-	for _, l := range e.incarnations {
-		if e.groups[l.boot] != e.groups[last] {
-			continue
-		}
-		if l.crash == nil {
-			return
-		}
-		if crash == nil || l.crash.At > crash.At {
-			crash = l.crash
-		}
-	}
-	if crash != nil {
+
+	if crash := e.crashOfGroup(group); crash != nil {
 		e.add(crash, "", "the test stops the last server of %s", e.groupName(crash))
 	}
 }
 
-// maxMoves is the number of calls in two moves of a shard.
+// crashOfGroup returns the crash of a group's last server, or nil if one of its servers still runs.
+func (h *history) crashOfGroup(group int) (last *tape.Event) {
+	for _, inc := range h.incarnations {
+		if h.groups[inc.boot] != group {
+			continue
+		}
+		if inc.crash == nil {
+			return nil
+		}
+		if last == nil || inc.crash.At > last.At {
+			last = inc.crash
+		}
+	}
+	return last
+}
+
+// maxMoves limits the calls that addShardMoves adds. One move has three calls: Freeze, Install and Delete.
 const maxMoves = 6
 
 // addShardMoves adds the last calls that have moved the shard of an operation. It omits repeated ones.
 func (e *explanation) addShardMoves(op *operation) {
-	var list []*tape.Event
-	for _, m := range e.shardMoves {
-		if m.N == op.shard && !slices.ContainsFunc(list, func(old *tape.Event) bool { return old.Text == m.Text && e.groups[old] == e.groups[m] }) {
-			list = append(list, m)
+	var moves []*tape.Event
+	for _, move := range e.shardMoves {
+		sameCall := func(earlier *tape.Event) bool {
+			return earlier.Text == move.Text && e.groups[earlier] == e.groups[move]
+		}
+		if move.N == op.shard && !slices.ContainsFunc(moves, sameCall) {
+			moves = append(moves, move)
 		}
 	}
-	for _, m := range list[max(len(list)-maxMoves, 0):] {
-		e.add(m, "", "shard %d: %s answers %s", m.N, e.nameOf(m), strings.TrimPrefix(m.Text, job.MoveRemark))
+	for _, move := range moves[max(len(moves)-maxMoves, 0):] {
+		e.add(move, "", "shard %d: %s answers %s", move.N, e.nameOf(move), strings.TrimPrefix(move.Text, job.MoveRemark))
 	}
 }

@@ -7,7 +7,8 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Tolerance lets a student look past some findings.
+// Tolerance implements the flag --warn. It turns the failures of some rules into warnings, so that a student can
+// look past a known bug and find the next one.
 type Tolerance struct {
 	// Tolerated has the rules whose findings are only warnings.
 	Tolerated []string
@@ -15,7 +16,8 @@ type Tolerance struct {
 	Warned bool
 }
 
-// Tolerable returns the rules of all failures, except those of runs that are not judged.
+// Tolerable returns the rules that --warn accepts. These are the rules of all failures, except those that leave a run
+// without a verdict, such as a time limit.
 func Tolerable() []string {
 	return []string{
 		OneVote, VoteMajority, LeaderRole, ElectionSafety, Persistence, LogMatching, AppendOnly, Acknowledged, CommitRule,
@@ -24,17 +26,21 @@ func Tolerable() []string {
 	}
 }
 
-// tolerate reports whether the rule of a finding is tolerated. The first such finding of each rule
-// becomes a warning.
+// tolerate reports whether the rule of a finding is tolerated. If so, the first finding of that rule becomes a warning.
 func (v *Verdict) tolerate(f *job.Finding) bool {
 	if !slices.Contains(v.Tolerated, f.Rule) {
 		return false
 	}
 	v.Warned = true
-	if !slices.ContainsFunc(v.Warnings, func(w tape.Finding) bool { return w.Rule == f.Rule }) {
-		w := f.Format()
-		w.Warning = true
-		v.Warnings = append(v.Warnings, *w)
+	if !hasWarning(v.Warnings, f.Rule) {
+		warning := f.Format()
+		warning.Warning = true
+		v.Warnings = append(v.Warnings, *warning)
 	}
 	return true
+}
+
+// hasWarning reports whether one of some warnings has a rule.
+func hasWarning(warnings []tape.Finding, rule string) bool {
+	return slices.ContainsFunc(warnings, func(w tape.Finding) bool { return w.Rule == rule })
 }

@@ -1,0 +1,58 @@
+package judge
+
+import (
+	"cmp"
+	"fmt"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// A fact is a line of evidence about one event. A report shows it with the event's time and with a place in the
+// student's code, as in "1.204s S2 votes for S1 in term 3: raft/raft.go:88 (RequestVote)".
+
+// The words of a fact for the roles, and for the RPCs that only a leader sends.
+var (
+	roleNames  = [...]string{tape.Follower: "follower", tape.Candidate: "candidate", tape.Leader: "leader"}
+	leaderRPCs = map[tape.RPC]string{tape.AppendEntries: "AppendEntries", tape.InstallSnapshot: "InstallSnapshot"}
+)
+
+// fact returns a fact whose text begins with the name of the event's server. site is from the tape, or "".
+func (j *judge) fact(e *tape.Event, site, format string, args ...any) job.Line {
+	return newFact(e, site, "%s %s", nameOf(e), fmt.Sprintf(format, args...))
+}
+
+// newFact returns a fact about an event. site is from the tape, or "". A report must know whether a line names a
+// server or a source position, so pass these as args of the types serverName and sourcePosition.
+func newFact(e *tape.Event, site, format string, args ...any) job.Line {
+	line := job.Line{Kind: job.Fact, At: e.At, Event: e, Site: job.DecodeSite(site), Text: fmt.Sprintf(format, args...)}
+	for _, arg := range args {
+		switch arg := arg.(type) {
+		case serverName:
+			line.NamesServer = true
+		case sourcePosition:
+			line.Mentions = append(line.Mentions, job.Call(arg))
+		}
+	}
+	return line
+}
+
+// serverName is the name of a server in reports and in the visualizer, such as "S1".
+type serverName string
+
+// nameOf returns the name of an event's server.
+func nameOf(e *tape.Event) serverName { return serverName(job.Name(e.Server)) }
+
+// sourcePosition is a file and a line within the text of a fact.
+type sourcePosition job.Call
+
+// sourcePositionOf returns the innermost call in the site of an event.
+func sourcePositionOf(e *tape.Event) sourcePosition {
+	site := job.DecodeSite(e.Site)
+	if len(site) == 0 {
+		return sourcePosition{}
+	}
+	return sourcePosition(site[0])
+}
+
+func (p sourcePosition) String() string { return cmp.Or(job.Call(p).Position(), "unknown line") }

@@ -1,0 +1,105 @@
+package judge
+
+import "raftarium/netsim/cluster/recording/tape"
+
+// incarnation is a server of a service from one start to its crash. It has the facts that explain a wrong result: which
+// entries and snapshots Raft has given to the service there.
+type incarnation struct {
+	*groupLog
+	boot  *tape.Event
+	crash *tape.Event // or nil
+
+	// Its applyCh.
+	applies   map[int]*tape.Event // by index
+	lastIndex int                 // of the last command or snapshot
+	// outOfOrder is the first message that skips a command or goes back, or nil.
+	outOfOrder            *tape.Event
+	indexBeforeOutOfOrder int
+
+	// Its snapshots.
+	restores          []restoredSnapshot
+	bootSnapshot      bool // its Persister had a snapshot at its start
+	mayHaveInstalled  bool // a leader has sent it an InstallSnapshot, or an unknown RPC
+	snapshotDataIndex int  // the dataIndex of the next snapshot that it restores
+
+	// Its work as a leader.
+	lastAppendEntries *tape.Event // the last one with a readable leaderCommit, or nil
+	lastStarted       *try        // the last try that has reached Start
+	arrivals, starts  int         // the numbers of tries that have arrived, and that have reached Start
+}
+
+// restoredSnapshot is a snapshot from which a service continues.
+type restoredSnapshot struct {
+	event     *tape.Event // the Boot if the snapshot is from the Persister, and otherwise the event that shows it
+	index     int         // the last index that Raft claims for it
+	dataIndex int         // the index at which a service has really made its data, or 0 if that is unknown
+}
+
+// hasApplied reports whether the server has got the entry of a committed try as a command on its applyCh.
+func (inc *incarnation) hasApplied(t *try) bool { return inc.applies[t.indexIn(inc)] != nil }
+
+// noteOutOfOrder notes a message on applyCh that does not continue after lastIndex, if it is the first.
+func (inc *incarnation) noteOutOfOrder(e *tape.Event) {
+	if inc.outOfOrder == nil {
+		inc.outOfOrder = e
+		inc.indexBeforeOutOfOrder = inc.lastIndex
+	}
+}
+
+// addApply adds a command on the applyCh of a server.
+//
+// The probe does not see each snapshot that a service restores. A service reads the one in the Persister by itself, and
+// up to 2020 each solution has its own way to pass on one from the leader. So a gap in the indexes counts as a restored
+// snapshot if the server can have one.
+func (h *history) addApply(inc *incarnation, e *tape.Event) {
+	if inc.applied[e.N] == nil {
+		inc.applied[e.N] = e
+		h.lastApply = e
+	}
+
+	// Raft may keep its no-op entries from the service. So a gap counts only if another server has applied that index.
+	gap := e.N > inc.lastIndex+1 && inc.applied[inc.lastIndex+1] != nil
+	switch {
+	case gap && inc.mayHaveInstalled:
+		inc.snapshotDataIndex = 0
+		h.addRestore(inc, e, e.N-1)
+	case gap && inc.lastIndex == 0 && inc.bootSnapshot:
+		h.addRestore(inc, e, e.N-1)
+	case gap || e.N <= inc.lastIndex:
+		inc.noteOutOfOrder(e)
+	}
+	inc.applies[e.N] = e
+	inc.lastIndex = e.N
+}
+
+// addRestore adds a snapshot up to an index, from which the service of a server continues. e is the event that shows it.
+func (h *history) addRestore(inc *incarnation, e *tape.Event, index int) {
+	if index < inc.lastIndex {
+		inc.noteOutOfOrder(e)
+	}
+	snapshot := restoredSnapshot{event: e, index: index, dataIndex: inc.snapshotDataIndex}
+	fromPersister := inc.lastIndex == 0 && inc.bootSnapshot && !inc.mayHaveInstalled
+	if fromPersister {
+		snapshot.event = inc.boot
+	}
+	inc.restores = append(inc.restores, snapshot)
+	inc.lastIndex = index
+
+	if inc.isMisplaced(snapshot) {
+		h.misplacedSnapshots = append(h.misplacedSnapshots, snapshot)
+	}
+}
+
+// isMisplaced reports whether a command lies between the index of a snapshot's data and the index that Raft claims for
+// it. The service then lacks that command, or gets it twice.
+func (inc *incarnation) isMisplaced(s restoredSnapshot) bool {
+	if s.dataIndex <= 0 {
+		return false
+	}
+	for index := min(s.dataIndex, s.index) + 1; index <= max(s.dataIndex, s.index); index++ {
+		if inc.applied[index] != nil {
+			return true
+		}
+	}
+	return false
+}

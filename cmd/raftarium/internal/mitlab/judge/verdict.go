@@ -1,0 +1,90 @@
+package judge
+
+import (
+	"slices"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// The properties of Raft: those of Figure 3, and the persistence of Figure 2.
+const (
+	ElectionSafety     = string(check.ElectionSafety)
+	LogMatching        = string(check.LogMatching)
+	LeaderCompleteness = string(check.LeaderCompleteness)
+	StateMachineSafety = string(check.StateMachineSafety)
+	Persistence        = "persistence"
+)
+
+// The rules that protect a property. They break before the property does, and nearer to the bug.
+const (
+	OneVote      = "one vote per term"
+	VoteMajority = "majority of votes"
+	LeaderRole   = "leader role"
+	AppendOnly   = string(check.LeaderAppendOnly)
+	Acknowledged = "acknowledged entries"
+	CommitRule   = "commit rule"
+	ApplyOrder   = "apply order"
+)
+
+// FallingCommit is the rule of the warning that a server has lowered its commitIndex.
+const FallingCommit = "falling commitIndex"
+
+// Properties returns the properties of Raft that a Verdict can list as judged.
+func Properties() []string {
+	return []string{ElectionSafety, LogMatching, LeaderCompleteness, StateMachineSafety, Persistence, job.Progress}
+}
+
+// neededFields has the fields of the Raft that the complete check of a property reads.
+var neededFields = map[string][]string{
+	LogMatching:        {"log"},
+	LeaderCompleteness: {"log", "commitIndex", "role"},
+	Persistence:        {"log", "currentTerm", "votedFor"},
+}
+
+// UnreadFields returns those of the unread fields that the check of a property needs.
+func UnreadFields(property string, unread []string) (missing []string) {
+	for _, name := range neededFields[property] {
+		if slices.Contains(unread, name) {
+			missing = append(missing, name)
+		}
+	}
+	return missing
+}
+
+// Failure is the finding that ends a run.
+type Failure struct {
+	At      time.Duration
+	Server  int // the server at fault, or tape.None
+	Finding *job.Finding
+}
+
+// Verdict is the result of a tape.
+type Verdict struct {
+	// Failure is the first violation or other failure, or nil.
+	Failure *Failure
+	// EventsUntilFailure is the number of events up to and including the one that shows the failure.
+	// Without a failure, it is the number of all events.
+	EventsUntilFailure int
+	Warnings           []tape.Finding
+
+	// Judged has the properties that were checked in the whole run, and for which the run had data.
+	Judged []string
+	// Unread has the fields of the Raft that the probe did not find, or that the messages do not confirm.
+	Unread []string
+	// UnreadLog is the observation that has made the log unreadable, or "".
+	UnreadLog string
+
+	// The following fields are only for the failure of a service or a lock.
+
+	Cause string // a constant like BothEntries, or "" if it is unknown
+	Layer string // the part of the lab that is at fault: a constant like ServiceLayer, or ""
+	// Operations has the Call events of the operations that contradict each other, or of the one that
+	// does not return.
+	Operations []*tape.Event
+	Group      int // with shards, the Raft group that has served the wrong result
+
+	Tolerance
+}
