@@ -1,6 +1,3 @@
-// Package mitlab runs a student's unmodified Raft for the MIT 6.5840 labs in virtual time. Package
-// build compiles it with package probe, each run is a process that writes a tape, and package
-// judge checks the tape. This package has the tests, the search over seeds, and the reports.
 package mitlab
 
 import (

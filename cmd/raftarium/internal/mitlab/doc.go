@@ -1,0 +1,61 @@
+// Package mitlab runs a student's unmodified Raft for the MIT 6.5840 labs in virtual time. It implements
+// `raftarium lab`, which also tests the services that the labs build on that Raft.
+//
+// This package has our tests, the search over seeds, and the reports. The packages below it do the rest:
+//
+//	build   compiles the student's code with the probe into a test program
+//	probe   runs inside that program, and records its events in a file, the tape
+//	turn    lets the goroutines of that program run in an order that the seed fixes
+//	job     has the types that raftarium and the program exchange
+//	judge   checks a tape
+//
+// # The way of one RPC
+//
+// Suppose that the student's code calls rf.peers[1].Call("Raft.RequestVote", &args, &reply).
+//
+//  1. Package build compiles the code once, with an overlay, so that the student's files stay unchanged.
+//     The overlay has the source of the probe in the place of the course's package labrpc. So this Call is
+//     the probe's ClientEnd.Call. The overlay also inserts hooks, for example around Make, from which the
+//     probe knows the server of each goroutine.
+//  2. For each test and seed, runner.start writes a job.Job to a file, and starts the program as a new process.
+//  3. In that process, Call copies the arguments through gob. It recognizes a RequestVote and its term by
+//     the names of the method and the fields, and then blocks.
+//  4. When all goroutines are blocked, the probe's scheduler reads the sender's Raft struct. It writes a
+//     Change event to the tape if that state is new, and then a Send event. From the seed, it decides whether
+//     the request is lost, and when it arrives.
+//  5. At that virtual time, the scheduler writes a Deliver event, and starts the receiver's handler. The
+//     reply returns in the same way: a Change with the receiver's new votedFor, a Send, and a Deliver.
+//     Then Call returns.
+//  6. When the process has ended, runner.start decodes the tape, and passes the events of each Raft group
+//     to judge.Check.
+//  7. The judge first tests the probe's guesses: is votedFor really the candidate that has got the vote? Then
+//     it checks the events in order. At the Send of the reply, it checks that the server has not voted for
+//     another candidate in this term.
+//  8. If it has, the search reduces the run to fewer steps and servers. The report shows both votes with their
+//     source lines, and the tape becomes a recording for the visualizer.
+//
+// The RPC of a clerk takes the same way, but the probe does not interpret it as a message of Raft. It records the
+// RPC as a try of the clerk's operation, for judge.Verdict.CheckService.
+//
+// # Modes
+//
+// The fields of job.Job select the mode of a run. The first choice is the code under test. The second is the
+// tester: with Course, a test function of the course drives the run, and otherwise the probe performs the Steps of one
+// of our tests.
+//
+//	code under test              fields of the job       our tests         tests of the course
+//	Raft alone                   none                    suite.go          yes
+//	key-value service on Raft    Service                 servicesuite.go   yes
+//	sharded service              Service, Sharded        none              yes
+//	server without Raft          Service, Single         singlesuite.go    yes
+//	lock on that server          Service, Single, Lock   singlesuite.go    yes
+//
+// No other combination of these four fields occurs. The course's tests of any other package, such as rsm, run as
+// Raft alone: the probe then checks each Raft, and does not observe clerks.
+//
+// Two further switches are independent of the table:
+//
+//   - Snapshots lets the service make snapshots. It affects only our tests with a Raft.
+//   - The flag --race builds the program with the race detector, in any mode. The probe then does not read the
+//     Raft struct or delay goroutines, so the judge makes only the checks that need no field of that struct.
+package mitlab
