@@ -16,11 +16,11 @@ func (j *judge) onApply(e *tape.Event) {
 	j.checkApplyOrder(e)
 	j.onLeaderApply(e)
 
-	if j.applies[e.N] == nil {
-		j.applies[e.N] = e
+	if j.firstApplies[e.N] == nil {
+		j.firstApplies[e.N] = e
 	}
 	s := &j.servers[e.Server]
-	s.applied = max(s.applied, e.N)
+	s.appliedUpTo = max(s.appliedUpTo, e.N)
 	s.applyCount++
 	if commit := s.commitWithOwnReplica; commit != nil && e.N >= commit.State.Commit {
 		s.appliedCommitWithOwnReplica = commit
@@ -29,7 +29,7 @@ func (j *judge) onApply(e *tape.Event) {
 
 // checkApply compares a command with the first one that any server has applied at its index.
 func (j *judge) checkApply(e *tape.Event) {
-	if first := j.applies[e.N]; first != nil && first.Text != e.Text {
+	if first := j.firstApplies[e.N]; first != nil && first.Text != e.Text {
 		j.failDifferentCommands(first, e)
 	}
 }
@@ -57,7 +57,7 @@ func (j *judge) checkApplyOrder(e *tape.Event) {
 	if !j.appliesInOrder {
 		return
 	}
-	applied := j.servers[e.Server].applied
+	applied := j.servers[e.Server].appliedUpTo
 	if e.N > applied+1 {
 		text := fmt.Sprintf("%s applies index %d, but its service has the entries only up to index %d.", nameOf(e), e.N, applied)
 		j.fail(ApplyOrder, "§5.3", text, j.applyFact(e))

@@ -13,10 +13,10 @@ import (
 // leaderCommit of a request should equal the field that the probe takes for commitIndex. A field that the messages do
 // not confirm is erased from all states, and the checks that need it are skipped.
 
-// evidence counts how often the probe's reading of a field agrees with the messages.
-type evidence struct{ agree, differ int }
+// agreement counts how often the probe's reading of a field agrees with the messages.
+type agreement struct{ agree, differ int }
 
-func (e *evidence) add(agrees bool) {
+func (e *agreement) add(agrees bool) {
 	if agrees {
 		e.agree++
 	} else {
@@ -26,31 +26,31 @@ func (e *evidence) add(agrees bool) {
 
 // addGrowing compares a field that only grows with its value in a message. A higher field proves nothing, because it
 // may have grown since the message was made.
-func (e *evidence) addGrowing(field, sent int) {
+func (e *agreement) addGrowing(field, sent int) {
 	if field <= sent {
 		e.add(field == sent)
 	}
 }
 
 // confirmed reports whether some messages agree with the reading, and none differs.
-func (e evidence) confirmed() bool { return e.agree > 0 && !e.contradicted() }
+func (e agreement) confirmed() bool { return e.agree > 0 && !e.contradicted() }
 
 // contradicted reports whether any message differs from the reading.
-func (e evidence) contradicted() bool { return e.differ > 0 }
+func (e agreement) contradicted() bool { return e.differ > 0 }
 
 // mostlyContradicted is the test for a field that may rightly change between the making and the sending of a message.
-func (e evidence) mostlyContradicted() bool { return e.differ > e.agree }
+func (e agreement) mostlyContradicted() bool { return e.differ > e.agree }
 
-// fieldEvidence has the evidence for each field of the Raft, from all servers of a run.
-type fieldEvidence struct {
-	term              evidence
-	vote              evidence
-	role              evidence
-	commit            evidence // for commitIndex as it is
-	relativeCommit    evidence // for a commitIndex that counts from the end of the snapshot
-	next              evidence
-	logBeforeSnapshot evidence
-	logAfterSnapshot  evidence // separate, because the probe may misread only the offset
+// fieldAgreement has the evidence for each field of the Raft, from all servers of a run.
+type fieldAgreement struct {
+	term              agreement
+	vote              agreement
+	role              agreement
+	commit            agreement // for commitIndex as it is
+	relativeCommit    agreement // for a commitIndex that counts from the end of the snapshot
+	next              agreement
+	logBeforeSnapshot agreement
+	logAfterSnapshot  agreement // separate, because the probe may misread only the offset
 
 	// unrecordedVotes is the number of granted votes after which votedFor was empty.
 	unrecordedVotes int
@@ -61,9 +61,9 @@ type fieldEvidence struct {
 	offsetUnread bool
 }
 
-// gatherEvidence compares all messages of a tape with the states of their senders.
-func gatherEvidence(events []tape.Event) *fieldEvidence {
-	f := new(fieldEvidence)
+// compareWithMessages compares all messages of a tape with the states of their senders.
+func compareWithMessages(events []tape.Event) *fieldAgreement {
+	f := new(fieldAgreement)
 	var states [tape.MaxServers]*tape.State
 	var logs [tape.MaxServers]tape.Log
 	var sent []*tape.Message
@@ -93,7 +93,7 @@ func gatherEvidence(events []tape.Event) *fieldEvidence {
 }
 
 // addVote compares a granted vote with the voter's votedFor.
-func (f *fieldEvidence) addVote(vote *tape.Message, s *tape.State) {
+func (f *fieldAgreement) addVote(vote *tape.Message, s *tape.State) {
 	if s.Vote == tape.None {
 		f.unrecordedVotes++
 	} else {
@@ -101,16 +101,16 @@ func (f *fieldEvidence) addVote(vote *tape.Message, s *tape.State) {
 	}
 }
 
-// voteConfirmed reports whether votedFor can be trusted. Another convention, such as counting from 1, shows as a
+// voteTrusted reports whether votedFor can be trusted. Another convention, such as counting from 1, shows as a
 // different number. If the field is empty after a vote, it is either unused or the Raft has a bug. It counts as a
 // bug, which the checks must see, if the field has recorded other votes.
-func (f *fieldEvidence) voteConfirmed() bool {
+func (f *fieldAgreement) voteTrusted() bool {
 	neverUsed := f.unrecordedVotes > 0 && f.vote.agree == 0
 	return !f.vote.contradicted() && !neverUsed
 }
 
 // addRequest compares a request with the state and the log of its sender.
-func (f *fieldEvidence) addRequest(send *tape.Event, s *tape.State, log *tape.Log) {
+func (f *fieldAgreement) addRequest(send *tape.Event, s *tape.State, log *tape.Log) {
 	m := send.Message
 	f.term.addGrowing(s.Term, m.Term)
 	if m.RPC != tape.AppendEntries || s.Term != m.Term {
@@ -133,7 +133,7 @@ func (f *fieldEvidence) addRequest(send *tape.Event, s *tape.State, log *tape.Lo
 }
 
 // addEntries checks that the last entry of a request is in the sender's log, at the index that the request implies.
-func (f *fieldEvidence) addEntries(send *tape.Event, s *tape.State, log *tape.Log) {
+func (f *fieldAgreement) addEntries(send *tape.Event, s *tape.State, log *tape.Log) {
 	m := send.Message
 	if hasIndex(m) && lastIndex(m) <= s.Base {
 		return // the entry has meanwhile moved into the snapshot
@@ -181,14 +181,14 @@ func describeConflict(send *tape.Event, log *tape.Log) string {
 	return fact
 }
 
-// eraseUnconfirmed sets each field of the tape's states to Unknown that the messages do not confirm. It returns the
+// eraseDoubtfulFields sets each field of the tape's states to Unknown that the messages do not confirm. It returns the
 // names of the fields that are Unknown in any state, and the observation that has made the log unreadable, or "".
-func eraseUnconfirmed(events []tape.Event) (unread []string, unreadLog string) {
-	f := gatherEvidence(events)
+func eraseDoubtfulFields(events []tape.Event) (unread []string, unreadLog string) {
+	f := compareWithMessages(events)
 	var states []*tape.State
 	for i := range events {
 		if s := events[i].State; s != nil {
-			f.correct(s)
+			f.adjustState(s)
 			states = append(states, s)
 		}
 	}
@@ -214,18 +214,18 @@ var stateFields = []struct {
 	{"log", func(s *tape.State) int { return s.Base }},
 }
 
-// correct erases the unconfirmed fields of one state. A vote and a role mean nothing without their term.
-func (f *fieldEvidence) correct(s *tape.State) {
+// adjustState erases the unconfirmed fields of one state. A vote and a role mean nothing without their term.
+func (f *fieldAgreement) adjustState(s *tape.State) {
 	if !hasTerm(s) || f.term.contradicted() {
 		s.Term = tape.Unknown
 	}
-	if !hasTerm(s) || !f.voteConfirmed() {
+	if !hasTerm(s) || !f.voteTrusted() {
 		s.Vote = tape.Unknown
 	}
 	if !hasTerm(s) || f.role.mostlyContradicted() {
 		s.Role = tape.Unknown
 	}
-	f.correctCommit(s)
+	f.adjustCommit(s)
 	if f.next.mostlyContradicted() {
 		eraseProgress(s)
 	}
@@ -234,8 +234,8 @@ func (f *fieldEvidence) correct(s *tape.State) {
 	}
 }
 
-// correctCommit keeps the commitIndex of a state, converts it if it counts from the snapshot, or erases it.
-func (f *fieldEvidence) correctCommit(s *tape.State) {
+// adjustCommit keeps the commitIndex of a state, converts it if it counts from the snapshot, or erases it.
+func (f *fieldAgreement) adjustCommit(s *tape.State) {
 	stillZero := s.Commit == 0 && !f.commit.contradicted()
 	switch {
 	case !hasCommit(s):
@@ -253,7 +253,7 @@ func (f *fieldEvidence) correctCommit(s *tape.State) {
 }
 
 // logConfirmed reports whether the log of a state can be trusted. An empty log needs no evidence.
-func (f *fieldEvidence) logConfirmed(s *tape.State) bool {
+func (f *fieldAgreement) logConfirmed(s *tape.State) bool {
 	if !hasLog(s) {
 		return false
 	}

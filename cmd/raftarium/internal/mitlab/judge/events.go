@@ -24,7 +24,7 @@ func (j *judge) onEvent(e *tape.Event) {
 	case tape.Apply:
 		j.onApply(e)
 	case tape.Restore:
-		j.servers[e.Server].applied = e.N
+		j.servers[e.Server].appliedUpTo = e.N
 		j.servers[e.Server].restored = true
 	case tape.Stall:
 		j.onStall(e)
@@ -48,7 +48,7 @@ func (j *judge) onBoot(e *tape.Event) {
 	s.log = tape.Log{}
 
 	s.lastAppliedAtBoot = 0
-	s.applied = 0
+	s.appliedUpTo = 0
 	s.applyCount = 0
 	s.restored = false
 }

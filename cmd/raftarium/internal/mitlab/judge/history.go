@@ -85,7 +85,7 @@ func (r *historyReader) read(e *tape.Event, pos int) {
 		r.readSend(e)
 	case tape.Apply:
 		inc := r.server(e.Server)
-		if inc.positions != nil && inc.applied[e.N] == nil {
+		if inc.positions != nil && inc.firstInGroup[e.N] == nil {
 			inc.positions[e.N] = pos
 		}
 		r.addApply(inc, e)
@@ -141,12 +141,12 @@ func (r *historyReader) readRemark(e *tape.Event, pos int) {
 func (r *historyReader) readBoot(e *tape.Event) {
 	c := r.clusters[r.group]
 	if c.log == nil {
-		c.log = &groupLog{applied: map[int]*tape.Event{}}
+		c.log = &groupLog{firstInGroup: map[int]*tape.Event{}}
 		if r.sharded {
 			c.log.positions = map[int]int{}
 		}
 	}
-	inc := &incarnation{groupLog: c.log, boot: e, applies: map[int]*tape.Event{}}
+	inc := &incarnation{groupLog: c.log, boot: e, ownApplies: map[int]*tape.Event{}}
 	c.servers[e.Server] = inc
 	r.incarnations = append(r.incarnations, inc)
 }

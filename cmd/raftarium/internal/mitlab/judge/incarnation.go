@@ -10,8 +10,8 @@ type incarnation struct {
 	crash *tape.Event // or nil
 
 	// Its applyCh.
-	applies   map[int]*tape.Event // by index
-	lastIndex int                 // of the last command or snapshot
+	ownApplies map[int]*tape.Event // by index
+	lastIndex  int                 // of the last command or snapshot
 	// outOfOrder is the first message that skips a command or goes back, or nil.
 	outOfOrder            *tape.Event
 	indexBeforeOutOfOrder int
@@ -36,7 +36,7 @@ type restoredSnapshot struct {
 }
 
 // hasApplied reports whether the server has got the entry of a committed try as a command on its applyCh.
-func (inc *incarnation) hasApplied(t *try) bool { return inc.applies[t.indexIn(inc)] != nil }
+func (inc *incarnation) hasApplied(t *try) bool { return inc.ownApplies[t.indexIn(inc)] != nil }
 
 // noteOutOfOrder notes a message on applyCh that does not continue after lastIndex, if it is the first.
 func (inc *incarnation) noteOutOfOrder(e *tape.Event) {
@@ -52,13 +52,13 @@ func (inc *incarnation) noteOutOfOrder(e *tape.Event) {
 // up to 2020 each solution has its own way to pass on one from the leader. So a gap in the indexes counts as a restored
 // snapshot if the server can have one.
 func (h *history) addApply(inc *incarnation, e *tape.Event) {
-	if inc.applied[e.N] == nil {
-		inc.applied[e.N] = e
+	if inc.firstInGroup[e.N] == nil {
+		inc.firstInGroup[e.N] = e
 		h.lastApply = e
 	}
 
 	// Raft may keep its no-op entries from the service. So a gap counts only if another server has applied that index.
-	gap := e.N > inc.lastIndex+1 && inc.applied[inc.lastIndex+1] != nil
+	gap := e.N > inc.lastIndex+1 && inc.firstInGroup[inc.lastIndex+1] != nil
 	switch {
 	case gap && inc.mayHaveInstalled:
 		inc.snapshotDataIndex = 0
@@ -68,7 +68,7 @@ func (h *history) addApply(inc *incarnation, e *tape.Event) {
 	case gap || e.N <= inc.lastIndex:
 		inc.noteOutOfOrder(e)
 	}
-	inc.applies[e.N] = e
+	inc.ownApplies[e.N] = e
 	inc.lastIndex = e.N
 }
 
@@ -97,7 +97,7 @@ func (inc *incarnation) isMisplaced(s restoredSnapshot) bool {
 		return false
 	}
 	for index := min(s.dataIndex, s.index) + 1; index <= max(s.dataIndex, s.index); index++ {
-		if inc.applied[index] != nil {
+		if inc.firstInGroup[index] != nil {
 			return true
 		}
 	}

@@ -46,7 +46,7 @@ type judge struct {
 	highestReceived map[serverTerm]int     // the highest index in the requests that a server has got in a term
 	committed       map[int]committedEntry // by index
 	highestCommit   int                    // the highest commitIndex that any server has had
-	applies         map[int]*tape.Event    // by index, the first Apply
+	firstApplies    map[int]*tape.Event    // by index, the first Apply
 	sentLogs        *sentLogs              // nil unless the log is unreadable and the requests can stand in for it
 }
 
@@ -90,9 +90,9 @@ type server struct {
 	appliedCommitWithOwnReplica *tape.Event
 
 	// Its applyCh since its last start.
-	applied    int  // the index up to which its service has entries
-	applyCount int  // number of commands
-	restored   bool // its service has got a snapshot
+	appliedUpTo int  // the index up to which its service has entries
+	applyCount  int  // number of commands
+	restored    bool // its service has got a snapshot
 
 	// The possible causes of a failure; see delayCause.
 	lastEndedStall stall
@@ -107,7 +107,7 @@ type server struct {
 // with a tolerated rule becomes a warning, and the checks continue after it.
 func Check(events []tape.Event, ours bool, reported *job.Finding, tolerated ...string) Verdict {
 	v := Verdict{EventsUntilFailure: len(events), Tolerance: Tolerance{Tolerated: tolerated}}
-	v.Unread, v.UnreadLog = eraseUnconfirmed(events)
+	v.Unread, v.UnreadLog = eraseDoubtfulFields(events)
 	j := newJudge(events, &v)
 	j.appliesInOrder = ours
 	j.reported = reported
@@ -148,7 +148,7 @@ func newJudge(events []tape.Event, v *Verdict) *judge {
 		entries:         map[indexTerm]*storedEntry{},
 		highestReceived: map[serverTerm]int{},
 		committed:       map[int]committedEntry{},
-		applies:         map[int]*tape.Event{},
+		firstApplies:    map[int]*tape.Event{},
 	}
 	if slices.Contains(v.Unread, "log") {
 		j.sentLogs = newSentLogs(events)
@@ -183,7 +183,7 @@ func (j *judge) judgedProperties(requiresProgress bool) []string {
 		ElectionSafety:     sawLeader,
 		LogMatching:        fieldsReadable(LogMatching) && len(j.entries) > 0,
 		LeaderCompleteness: fieldsReadable(LeaderCompleteness) && len(j.committed) > 0,
-		StateMachineSafety: len(j.applies) > 0,
+		StateMachineSafety: len(j.firstApplies) > 0,
 		Persistence:        fieldsReadable(Persistence) && j.restarts > 0 && sawVotes && sawLeader,
 		job.Progress:       requiresProgress,
 	}

@@ -63,9 +63,9 @@ type register struct {
 	version int
 }
 
-// step returns the state after an access, and reports whether the access is possible in the state r. It treats a Put with
+// perform returns the state after an access, and reports whether the access is possible in the state r. It treats a Put with
 // a version as one that succeeds, whatever its result.
-func (r register) step(a *access) (register, bool) {
+func (r register) perform(a *access) (register, bool) {
 	switch a.call.Method {
 	case tape.Get:
 		return r, a.state() == r
@@ -107,7 +107,7 @@ func logOrderFits(operations []*operation) bool {
 		if placed[a] || a.returnPos < latestCall {
 			continue
 		}
-		if next, possible := state.step(a); possible {
+		if next, possible := state.perform(a); possible {
 			placed[a] = true
 			state = next
 			latestCall = max(latestCall, a.callPos)
@@ -151,7 +151,7 @@ func searchWithPorcupine(list []access) porcupine.CheckResult {
 	model := porcupine.Model{
 		Init: func() any { return register{} },
 		Step: func(state, input, _ any) (bool, any) {
-			next, possible := state.(register).step(input.(*access))
+			next, possible := state.(register).perform(input.(*access))
 			budget -= 1 + len(next.value)/256 // a long value takes time to copy
 			return possible && budget > 0, next
 		},

@@ -87,7 +87,7 @@ func (v *Verdict) failMutualExclusion(events []tape.Event) {
 // returned without writing the lock's key, or somebody has overwritten the value of the first holder.
 func (locks *lockHistory) explainSecondHolder() *explanation {
 	e := &explanation{history: locks.history, layer: LockLayer}
-	effective := locks.effectivePuts(locks.secondHolder.name)
+	effective := locks.putsThatTookEffect(locks.secondHolder.name)
 
 	e.addLockCall(locks.holder, effective)
 	if put := locks.putAfter(locks.holder, effective); put != nil {
@@ -119,7 +119,7 @@ func (locks *lockHistory) putAfter(call *lockCall, effective []*operation) *oper
 // the lock's key. Either that call has not noticed its own success, or it is an Acquire whose Release has changed nothing.
 func (locks *lockHistory) explainHang() *explanation {
 	e := &explanation{history: locks.history, layer: LockLayer}
-	effective := locks.effectivePuts(locks.hanging.name)
+	effective := locks.putsThatTookEffect(locks.hanging.name)
 
 	if len(effective) > 0 {
 		lastWriter := locks.callOf(effective[len(effective)-1])

@@ -154,9 +154,9 @@ func (locks *lockHistory) callOf(op *operation) *lockCall {
 	return locks.calls[i]
 }
 
-// effectivePuts returns the Puts of the calls on a lock that have taken effect, in that order. The results do not tell this,
+// putsThatTookEffect returns the Puts of the calls on a lock that have taken effect, in that order. The results do not tell this,
 // because a Put may return ErrMaybe. So it replays the tries that the server has handled, and follows the version of each key.
-func (locks *lockHistory) effectivePuts(name string) (puts []*operation) {
+func (locks *lockHistory) putsThatTookEffect(name string) (puts []*operation) {
 	type handledTry struct {
 		put   *operation
 		index int // the server has handled the tries in this order

@@ -121,10 +121,10 @@ func (t *try) isCommitted() bool {
 }
 
 // firstApply returns the first Apply of the try's index on any server of its group, or nil. It may have another command.
-func (t *try) firstApply() *tape.Event { return t.incarnation.applied[t.index()] }
+func (t *try) firstApply() *tape.Event { return t.incarnation.firstInGroup[t.index()] }
 
 // localApply returns the Apply of the try's index on the server of its handler, or nil. It may have another command.
-func (t *try) localApply() *tape.Event { return t.incarnation.applies[t.index()] }
+func (t *try) localApply() *tape.Event { return t.incarnation.ownApplies[t.index()] }
 
 // refused reports whether the reply says that the try's Put has had no effect.
 func (t *try) refused() bool { return t.replyErrors.errVersion || t.replyErrors.errNoKey }

@@ -74,7 +74,7 @@ func (s *server) describeState() string {
 	if s.state != nil && s.state.Next != nil {
 		parts = append(parts, fmt.Sprint("nextIndex ", s.state.Next))
 	}
-	parts = append(parts, fmt.Sprint("applied ", s.applied))
+	parts = append(parts, fmt.Sprint("applied ", s.appliedUpTo))
 	return strings.Join(parts, ", ")
 }
 

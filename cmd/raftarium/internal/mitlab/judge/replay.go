@@ -58,7 +58,7 @@ func stateAfter(list []execution) register { return register{}.replay(list) }
 // replay is like stateAfter, but begins in the state r.
 func (r register) replay(list []execution) register {
 	for _, e := range list {
-		if next, possible := r.step(&e.access); possible && !e.retry {
+		if next, possible := r.perform(&e.access); possible && !e.retry {
 			r = next
 		}
 	}
@@ -76,7 +76,7 @@ func statesWithRepeats(list []execution, repeats func(execution) bool) []registe
 func replayWithRepeats(list []execution, repeats func(execution) bool, raisesVersion bool) (state register) {
 	tookEffect := map[*operation]bool{}
 	for _, e := range list {
-		next, takesEffect := state.step(&e.access)
+		next, takesEffect := state.perform(&e.access)
 		if e.retry {
 			takesEffect = tookEffect[e.op] && repeats(e)
 			if raisesVersion && e.call.Method == tape.PutIf {

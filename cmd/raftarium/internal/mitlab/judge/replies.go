@@ -81,7 +81,7 @@ func (d *diagnosis) explainLocalRead() bool {
 	}
 
 	applied := 0 // the server's last index before the reply
-	for index, apply := range t.incarnation.applies {
+	for index, apply := range t.incarnation.ownApplies {
 		if apply.At < t.reply.At {
 			applied = max(applied, index)
 		}
@@ -117,7 +117,7 @@ func (d *diagnosis) explainOldResult() bool {
 			if !t.mayHaveResultOf(old) {
 				continue
 			}
-			apply := t.incarnation.applies[old.indexIn(t.incarnation)]
+			apply := t.incarnation.ownApplies[old.indexIn(t.incarnation)]
 			d.cause = OldResult
 			d.text = fmt.Sprintf("An operation has the result of %v: %s", op, d.wrongResultText())
 			d.addOperation(op)
@@ -135,7 +135,7 @@ func (d *diagnosis) explainOldResult() bool {
 func (t *try) mayHaveResultOf(old *try) bool {
 	beforeRestart := old.start.Server == t.start.Server && old.incarnation != t.incarnation
 	sameNumber := old.nthArrival == t.nthArrival || old.nthStart == t.nthStart
-	apply := t.incarnation.applies[old.indexIn(t.incarnation)]
+	apply := t.incarnation.ownApplies[old.indexIn(t.incarnation)]
 	appliedWhileWaiting := apply != nil && t.start.At <= apply.At && apply.At <= t.reply.At
 	sameReply := old.reply != nil && old.reply.Text == t.reply.Text
 	return beforeRestart && sameNumber && appliedWhileWaiting && sameReply

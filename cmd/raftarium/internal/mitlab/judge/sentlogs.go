@@ -69,7 +69,7 @@ func newSentLogs(events []tape.Event) *sentLogs {
 		}
 	}
 
-	var indexes evidence
+	var indexes agreement
 	for i := range events {
 		m := events[i].Message
 		if !carriesEntries(m) {

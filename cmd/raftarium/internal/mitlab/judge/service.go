@@ -62,7 +62,7 @@ var singleServerCauses = map[string]string{BothEntries: BothTries, NoEntry: NoAr
 // can trace an entry to the wrong try, so entries only explain a failure.
 func (v *Verdict) CheckService(events []tape.Event) {
 	h := readHistory(events[:v.EventsUntilFailure])
-	wrong, decided := h.firstWrong()
+	wrong, decided := h.firstWrongOnAnyKey()
 	if len(h.operations) > 0 {
 		v.noteJudged(wrong, decided)
 		failed := wrong != nil && v.failAtResult(events, h, wrong)
@@ -76,7 +76,7 @@ func (v *Verdict) CheckService(events []tape.Event) {
 }
 
 // noteJudged adds the properties of a service to Judged, or warns that the search has given up. Its arguments are the
-// results of firstWrong.
+// results of firstWrongOnAnyKey.
 func (v *Verdict) noteJudged(wrong *operation, decided bool) {
 	v.Judged = slices.Compact(append(v.Judged, job.Progress))
 	if decided {
@@ -90,9 +90,9 @@ func (v *Verdict) noteJudged(wrong *operation, decided bool) {
 	}
 }
 
-// firstWrong returns the operation that first returns a wrong result, on any key, or nil. decided is false if the search
+// firstWrongOnAnyKey returns the operation that first returns a wrong result, on any key, or nil. decided is false if the search
 // for some key has reached its limit. Operations on different keys are independent, so it checks each key by itself.
-func (h *history) firstWrong() (first *operation, decided bool) {
+func (h *history) firstWrongOnAnyKey() (first *operation, decided bool) {
 	consider := func(op *operation) {
 		if op != nil && (first == nil || op.returnPos < first.returnPos) {
 			first = op

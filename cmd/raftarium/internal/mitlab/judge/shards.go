@@ -21,7 +21,7 @@ const (
 
 // groupLog has the entries that the servers of one Raft group have applied. A service without shards has one groupLog.
 type groupLog struct {
-	applied map[int]*tape.Event // by index, the first Apply on any server
+	firstInGroup map[int]*tape.Event // by index, the first Apply on any server
 	// positions has the positions of those events on the tape. Unlike indexes, they also order the entries of different
 	// groups. It is nil without shards.
 	positions map[int]int
@@ -33,7 +33,7 @@ func (g *groupLog) order(index int) int {
 	if g.positions == nil {
 		return index
 	}
-	for index > 0 && g.applied[index] == nil {
+	for index > 0 && g.firstInGroup[index] == nil {
 		index--
 	}
 	return g.positions[index]

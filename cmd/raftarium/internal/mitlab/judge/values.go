@@ -10,7 +10,7 @@ import (
 
 // This file gives names to the tests on a tape's states, logs and messages that many checks need.
 
-// A number on a tape is negative if the probe could not read the student's field, or if eraseUnconfirmed has erased
+// A number on a tape is negative if the probe could not read the student's field, or if eraseDoubtfulFields has erased
 // it. The next four functions report whether a field of a state is readable. The state may be nil.
 
 func hasTerm(s *tape.State) bool   { return s != nil && s.Term >= 0 }

@@ -93,7 +93,7 @@ func (e *explanation) findReasonOfWait(op *operation, failure *Failure) {
 		inc := t.incarnation
 		e.add(inc.lastAppendEntries, "", "%s still leads, and entry %d is committed, but its applyCh has got no index after %d",
 			nameOf(inc.boot), t.index(), inc.lastIndex)
-		if send := inc.applies[inc.lastIndex]; send != nil && namesSite(failure.Finding, job.DecodeSite(send.Site)) {
+		if send := inc.ownApplies[inc.lastIndex]; send != nil && namesSite(failure.Finding, job.DecodeSite(send.Site)) {
 			e.layer = ServiceLayer
 		}
 		return

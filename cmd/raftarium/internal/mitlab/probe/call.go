@@ -10,7 +10,7 @@ import (
 
 // An RPC passes through these functions:
 //
-//	ClientEnd.call   in the sender's goroutine: copies the arguments, and waits for the result
+//	roundTrip        in the sender's goroutine: copies the arguments, and waits for the result
 //	send             in the scheduler: drops the request, or sets a timer for its arrival
 //	deliver          in the scheduler: starts a goroutine for the handler
 //	handle           in that goroutine: calls the student's handler
@@ -41,18 +41,18 @@ type call struct {
 // Call sends a request and waits for its reply. It returns false if none arrives. stacks.go has the name
 // of this method.
 func (e *ClientEnd) Call(method string, args, reply any) bool {
-	return e.call(method, args, reply, caller(0), false)
+	return e.roundTrip(method, args, reply, caller(0), false)
 }
 
-// call implements Call. at is the place of the call in the student's code. duplicate marks a copy of an
+// roundTrip implements Call. at is the place of the call in the student's code. duplicate marks a copy of an
 // earlier request, which the network makes and which has no such place.
-func (e *ClientEnd) call(method string, args, reply any, at site, duplicate bool) bool {
+func (e *ClientEnd) roundTrip(method string, args, reply any, at site, duplicate bool) bool {
 	currentServer().blockIfPausedOrCrashed(true)
 	copied, size := clone(reflect.ValueOf(args))
 	c := &call{ClientEnd: e, method: method, args: copied, messageNumber: tape.None, result: make(chan reflect.Value, 1)}
 
 	mu.Lock()
-	e.net.calls++
+	e.net.requests++
 	e.net.bytes += int64(size)
 	if e.sender != nil {
 		c.request = readRequest(method, copied)
@@ -96,7 +96,7 @@ func (c *call) failAfter(d time.Duration) {
 // drawLoss decides at random whether the network loses the request or the reply. The caller holds mu.
 func (c *call) drawLoss() bool { return c.draw(1e6) < c.net.lossPerMillion }
 
-// send decides the fate of the request, and records it. at and duplicate are as in ClientEnd.call.
+// send decides the fate of the request, and records it. at and duplicate are as in roundTrip.
 // The caller holds mu.
 func (c *call) send(at site, duplicate bool) {
 	extraLatency := c.upTo(baseLatency+c.net.maxDelay) + c.addedLatency()
@@ -142,7 +142,7 @@ func (c *call) deliver() {
 		return
 	}
 
-	server.calls++
+	server.requests++
 	c.try.recordArrival(receiver, c.method)
 	recordDelivery(receiver, c.messageNumber)
 	if receiver != nil {

@@ -26,7 +26,7 @@ func Fatalln(a ...any) { reportExit("log.Fatal: " + fmt.Sprintln(a...)) }
 func reportExit(message string) {
 	currentServer().blockIfPausedOrCrashed(true) // a crashed server can no longer end the run
 
-	calls := caller(1).calls()
+	calls := caller(1).studentCalls()
 	f := job.Finding{Rule: job.Exit, Text: "Your code ends the process with ", Lines: []job.Line{{Site: calls}}}
 	if thisJob.Course && len(calls) == 0 {
 		f = job.Finding{Rule: job.CourseTest, Text: "The tester ends the process with "}

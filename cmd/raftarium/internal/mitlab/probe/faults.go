@@ -154,7 +154,7 @@ func (d *driver) crashAfter(rpc tape.RPC) {
 			return
 		}
 		d.net.onAcceptedRequest = nil
-		repeatRequest = func() { c.call(c.method, c.args.Interface(), reflect.New(replyType).Interface(), site{}, true) }
+		repeatRequest = func() { c.roundTrip(c.method, c.args.Interface(), reflect.New(replyType).Interface(), site{}, true) }
 		afterDelay(time.Microsecond, func() { replier <- c.receiverID })
 	}
 	mu.Unlock()

@@ -71,7 +71,7 @@ func (r lockRequest) ofRunningServer() bool {
 func (m *RWMutex) waiters() []job.Line {
 	var lines []job.Line
 	for _, r := range m.queue {
-		lines = append(lines, job.Line{Text: "waiting for it", Site: r.site.calls()})
+		lines = append(lines, job.Line{Text: "waiting for it", Site: r.site.studentCalls()})
 	}
 	return mergeEqualLines(lines)
 }
@@ -122,7 +122,7 @@ func (m *RWMutex) describeHolders(minDuration time.Duration, described map[site]
 		if now()-holder.since < minDuration || described[holder.site] {
 			continue
 		}
-		calls := holder.site.calls()
+		calls := holder.site.studentCalls()
 		if len(calls) == 0 { // the tester holds it
 			continue
 		}

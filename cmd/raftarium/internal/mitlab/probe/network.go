@@ -35,7 +35,7 @@ type Network struct {
 	timeout        time.Duration // longest wait of a call that reaches no server
 	replyHold      replyHold
 
-	calls    int    // number of requests so far
+	requests int    // number of requests so far
 	bytes    int64  // size of all requests and replies so far
 	endsMade uint64 // gives each end another seed
 	// onAcceptedRequest, if it is set, is called with mu held for each reply that has voteGranted or success.
@@ -208,7 +208,7 @@ func (n *Network) GetCount(name any) int {
 	mu.Lock()
 	defer mu.Unlock()
 	if s := n.servers[name]; s != nil {
-		return s.calls
+		return s.requests
 	}
 	return 0
 }
@@ -217,7 +217,7 @@ func (n *Network) GetCount(name any) int {
 func (n *Network) GetTotalCount() int {
 	mu.Lock()
 	defer mu.Unlock()
-	return n.calls
+	return n.requests
 }
 
 // GetTotalBytes returns the size of all requests and replies.

@@ -240,7 +240,7 @@ func (n *node) fail(f job.Finding) {
 
 // sentOnApplyCh returns the evidence for a wrong message on applyCh.
 func sentOnApplyCh(at site) []job.Line {
-	return []job.Line{{Text: "sent on applyCh", Site: at.calls()}}
+	return []job.Line{{Text: "sent on applyCh", Site: at.studentCalls()}}
 }
 
 // active reports whether the server is neither down nor paused. n is nil while it is down.

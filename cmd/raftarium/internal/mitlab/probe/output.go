@@ -72,7 +72,7 @@ func calledByStudent() bool {
 // LogTo is the hook around the destination that the student's code gives to a logger, and returns it unchanged.
 // It records the first destination that is not the terminal, so that a report can say why it lacks those prints.
 func LogTo(w io.Writer) io.Writer {
-	calls := caller(0).calls()
+	calls := caller(0).studentCalls()
 	toTerminal := w == Output || w == os.Stdout || w == os.Stderr
 
 	mu.Lock()

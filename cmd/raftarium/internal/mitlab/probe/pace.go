@@ -44,7 +44,7 @@ func (c *call) paceLatency() time.Duration {
 	// The single server has no log. But its clients make thousands of requests in a second, and the tape
 	// has each value.
 	if thisJob.Single {
-		return time.Duration(min(c.net.calls, 500)) * 10 * time.Microsecond
+		return time.Duration(min(c.net.requests, 500)) * 10 * time.Microsecond
 	}
 	return time.Duration(min(pacing.highestApplied, 500)) * 100 * time.Microsecond
 }

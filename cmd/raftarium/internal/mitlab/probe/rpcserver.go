@@ -18,7 +18,7 @@ func MakeService(object any) *Service { return &Service{reflect.ValueOf(object)}
 // Server has the handlers at one address. It is guarded by mu.
 type Server struct {
 	handlers map[string]reflect.Value // by a name like "Raft.RequestVote"
-	calls    int                      // number of received requests
+	requests int                      // number of received requests
 }
 
 // MakeServer returns a server without services.
@@ -51,7 +51,7 @@ func isHandler(method reflect.Type) bool {
 func (s *Server) GetCount() int {
 	mu.Lock()
 	defer mu.Unlock()
-	return s.calls
+	return s.requests
 }
 
 // dispatch calls a handler, and returns its reply. args and the reply are pointers.

@@ -44,15 +44,15 @@ func (s site) resolve() *knownSite {
 	return known
 }
 
-// calls returns those calls of a site that are in the student's files, the innermost first.
-func (s site) calls() job.Site { return s.resolve().calls }
+// studentCalls returns those calls of a site that are in the student's files, the innermost first.
+func (s site) studentCalls() job.Site { return s.resolve().calls }
 
 // String returns the text of these calls, or "" if there are none.
 func (s site) String() string { return s.resolve().text }
 
 // inService reports whether a site is in the package of the service, or in one below it.
 func (s site) inService() bool {
-	calls := s.calls()
+	calls := s.studentCalls()
 	return len(calls) > 0 && strings.HasPrefix(calls[0].File, student.servicePackage+"/")
 }
 
