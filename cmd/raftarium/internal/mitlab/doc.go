@@ -28,7 +28,7 @@
 //     Then Call returns.
 //  6. When the process has ended, runner.start decodes the tape, and passes the events of each Raft group
 //     to judge.Check.
-//  7. The judge first tests the probe's guesses: is votedFor really the candidate that has got the vote? Then
+//  7. The judge first tests the probe's guesses: does votedFor name the candidate that has got the vote? Then
 //     it checks the events in order. At the Send of the reply, it checks that the server has not voted for
 //     another candidate in this term.
 //  8. If it has, the search reduces the run to fewer steps and servers. The report shows both votes with their
@@ -53,9 +53,34 @@
 // No other combination of these four fields occurs. The course's tests of any other package, such as rsm, run as
 // Raft alone: the probe then checks each Raft, and does not observe clerks.
 //
-// Two further switches are independent of the table:
+// The probe reads Lock only in our tests, where it makes the background load use the lock.
+//
+// These further choices combine with each row:
 //
 //   - Snapshots lets the service make snapshots. It affects only our tests with a Raft.
-//   - The flag --race builds the program with the race detector, in any mode. The probe then does not read the
-//     Raft struct or delay goroutines, so the judge makes only the checks that need no field of that struct.
+//   - The flag --race builds the program with the race detector. The probe then does not read the Raft struct
+//     or delay goroutines, so the judge makes only the checks that need no field of that struct.
+//   - The flag --field tells the probe the meaning of a field, and --warn tells the judge to go past a rule.
+//   - The edition of the labs is no field of the job. The build and the probe recognize it from the code.
+//
+// # A new edition of the labs
+//
+// These places know names, signatures or limits of the course. Where the last column says "silent", a renaming
+// in the course causes no error, and a check, a diagnosis or a slowdown is simply missing.
+//
+//	what the course defines                       where we know it                      if it changes
+//	folders, and the files of the tester          build/tree.go, job/stack.go           error, or wrong lines
+//	methods that get hooks                        build/rewrite.go, build/service.go    often silent
+//	the interface of labrpc                       probe/network.go, rpcserver.go        compile error
+//	a process for each server (2026)              build/tester, probe/rpcserver.go      compile error
+//	the Raft's methods, the tester's snapshots    probe/node.go                         often silent
+//	the fields of ApplyMsg                        probe/applymsg.go                     no progress, or silent
+//	the Persister's methods and its snapshot      probe/faults.go, snapshot.go,         often silent
+//	                                              expect.go, state.go
+//	parameters of StartKVServer and MakeClerk     probe/student.go, workload.go         not judged
+//	the results of a Clerk, the values of Err     probe/clerk.go, judge/message.go      wrong verdict
+//	the folder of the lock                        probe/kvlock.go                       silent
+//	gids, and the RPCs that move shards           probe/groups.go, shards.go            silent
+//	the names of the churn and speed tests        probe/pace.go                         silent
+//	limits of the saved state                     probe/expect.go, workload.go          silent
 package mitlab

@@ -8,7 +8,9 @@ import (
 )
 
 // State machine safety (§5.4.3): no two servers apply different commands at one index. Each server also applies its
-// entries in order, without a gap (§5.3). Both rules need only the messages on applyCh, and no field of the Raft.
+// entries in order, without a gap (§5.3). The judge checks the order only in our tests of Raft alone, because only
+// there does the probe see the messages arrive. Both rules need only the messages on applyCh, and no field of the
+// Raft.
 
 // onApply handles a command on applyCh. e.N is its index.
 func (j *judge) onApply(e *tape.Event) {

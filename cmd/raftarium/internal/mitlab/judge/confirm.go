@@ -7,11 +7,23 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// The probe finds the fields of a Raft by their names. But a name does not reveal the student's conventions: an index
-// may count from 0, from 1, or from the snapshot. The messages are more reliable, because they must agree between
-// servers. So before any check, this file compares each message with the state of its sender. For example, the
-// leaderCommit of a request should equal the field that the probe takes for commitIndex. A field that the messages do
-// not confirm is erased from all states, and the checks that need it are skipped.
+// The probe finds the fields of a Raft by their names. But a name does not reveal the student's conventions: an
+// index may count from 0, from 1, or from the snapshot. The messages are more reliable, because they must agree
+// between servers. So before any check, this file compares each message with the state of its sender. For example,
+// the leaderCommit of a request should equal the field that the probe takes for commitIndex. A doubtful field is
+// erased from all states, and the checks that need it are skipped.
+//
+// The indexes have the most conventions, so they need positive evidence. For the other fields, the lack of a
+// contradiction suffices:
+//
+//	field         compared with                         erased
+//	commitIndex   leaderCommit                          unless some messages agree and none differs
+//	log           the last entry of an AppendEntries    unless some messages agree and none differs
+//	currentTerm   the term of a request                 if any message differs
+//	votedFor      the receiver of a granted vote        if any differs, or if it is empty after all votes
+//	role          the sending of an AppendEntries       if most messages differ
+//	nextIndex     prevLogIndex                          if most messages differ
+//	matchIndex    nothing; it only serves as evidence   together with nextIndex
 
 // agreement counts how often the probe's reading of a field agrees with the messages.
 type agreement struct{ agree, differ int }
@@ -41,7 +53,7 @@ func (e agreement) contradicted() bool { return e.differ > 0 }
 // mostlyContradicted is the test for a field that may rightly change between the making and the sending of a message.
 func (e agreement) mostlyContradicted() bool { return e.differ > e.agree }
 
-// fieldAgreement has the evidence for each field of the Raft, from all servers of a run.
+// fieldAgreement has these counts for each field of the Raft, from all servers of a run.
 type fieldAgreement struct {
 	term              agreement
 	vote              agreement
@@ -56,8 +68,9 @@ type fieldAgreement struct {
 	unrecordedVotes int
 	// logConflict describes the first request that contradicts the log of its sender, or is "".
 	logConflict string
-	// offsetUnread means that a state has had a log whose first index is unknown. A later state without a saved
-	// snapshot may then have a shortened log too, so a conflict in its indexes is not the student's fault.
+	// offsetUnread means that a state has had a log whose first index is unknown. The probe notices a snapshot only
+	// once it is saved. So it may also have misread a log that was trimmed just before that, and must not blame the
+	// student for the resulting conflict.
 	offsetUnread bool
 }
 
@@ -157,7 +170,8 @@ func describeConflict(send *tape.Event, log *tape.Log) string {
 	if m.Index == tape.Unknown {
 		return ""
 	}
-	// The indexes at which the log has the request's entries. If it lacks the last entry, first is at most log.Base.
+	// The indexes at which the log has the request's entries. If it lacks the last entry, Index returns -1, and
+	// first is then at most log.Base, which the switch tests.
 	last := log.Base + 1 + slices.Index(log.Entries, lastEntry(m))
 	first := last - m.Count() + 1
 
@@ -181,7 +195,7 @@ func describeConflict(send *tape.Event, log *tape.Log) string {
 	return fact
 }
 
-// eraseDoubtfulFields sets each field of the tape's states to Unknown that the messages do not confirm. It returns the
+// eraseDoubtfulFields sets each doubtful field of the tape's states to Unknown, by the table above. It returns the
 // names of the fields that are Unknown in any state, and the observation that has made the log unreadable, or "".
 func eraseDoubtfulFields(events []tape.Event) (unread []string, unreadLog string) {
 	f := compareWithMessages(events)
@@ -214,7 +228,7 @@ var stateFields = []struct {
 	{"log", func(s *tape.State) int { return s.Base }},
 }
 
-// adjustState erases the unconfirmed fields of one state. A vote and a role mean nothing without their term.
+// adjustState erases the doubtful fields of one state. A vote and a role mean nothing without their term.
 func (f *fieldAgreement) adjustState(s *tape.State) {
 	if !hasTerm(s) || f.term.contradicted() {
 		s.Term = tape.Unknown

@@ -12,9 +12,9 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// diagnosis explains the first wrong result of a history. It tries a list of known mistakes, each in a method explainX.
-// If its mistake explains the result, such a method sets the text, the cause and perhaps the rule, adds the evidence, and
-// returns true. Otherwise it changes nothing. The methods are in these files:
+// diagnosis explains the first wrong result of a history. It tries a list of known mistakes, each in a method
+// explainX. If its mistake explains the result, such a method sets the text, the cause and perhaps the rule, adds
+// the evidence, and returns true. Otherwise it changes nothing. The methods are in these files:
 //
 //	duplicates.go   a write takes effect twice
 //	lostwrites.go   a committed write is missing
@@ -22,9 +22,11 @@ import (
 //	puts.go         a Put with a version returns the wrong error, or the lab's interface is broken
 //	shards.go       a mistake that needs several Raft groups
 //
-// A suspicious event is no cause by itself, because correct services also have duplicate entries, and reads without Start.
-// So each method also tests that its mistake accounts for the result. It replays the log with this mistake (replay.go), or
-// asks whether the history would be linearizable without a certain result (linearizableIf).
+// A suspicious event is no cause by itself, because correct services also have duplicate entries, and reads without
+// Start. So most methods also test that their mistake accounts for the result. Such a method replays the log with
+// this mistake (replay.go), or asks whether the history would be linearizable without a certain result
+// (linearizableIf). Two rely on the circumstances of the wrong operation alone: explainOldResult, and
+// explainFalseSuccess if that operation has no entry of its own.
 type diagnosis struct {
 	explanation
 	rule string
@@ -69,8 +71,8 @@ func newDiagnosis(h *history, end int) *diagnosis {
 	return d
 }
 
-// explainByKnownMistake tries the known mistakes until one explains the result, and reports whether one does. Several may
-// fit, so those with the most specific evidence come first.
+// explainByKnownMistake tries the known mistakes until one explains the result, and reports whether one does.
+// Several may fit, so those with the most specific evidence come first.
 func (d *diagnosis) explainByKnownMistake() bool {
 	return d.explainInvalidError() ||
 		d.explainOldResult() ||
@@ -118,8 +120,9 @@ func (d *diagnosis) addCircumstances() {
 	}
 }
 
-// addPrecedingWrites adds the last write that has returned OK before the wrong operation, and the last write after it that
-// has returned ErrMaybe. It returns the first committed try of the older of them that has one, or nil.
+// addPrecedingWrites adds the last write that has returned OK before the wrong operation, and the last write after
+// it that has returned ErrMaybe. The further evidence begins at the oldest entry of these writes, so it returns the
+// try of that entry, or nil.
 func (d *diagnosis) addPrecedingWrites() (oldest *try) {
 	addedMaybe := false
 	for _, op := range d.recentWrites {
@@ -164,15 +167,17 @@ func (d *diagnosis) linearizableIf(edit func(*access), operations ...*operation)
 	return len(operations) > 0 && search(edited) == porcupine.Ok
 }
 
-// makeUndecided is an edit that drops the result of a write. The write may then take effect at any time after its call, or never.
+// makeUndecided is an edit that drops the result of a write. The write may then take effect at any time after its
+// call, or never.
 func makeUndecided(a *access) {
 	a.result = tape.Operation{}
 	a.returnPos = never
 }
 
-// findConflictingWrite returns a recent write that is suspicious, and whose result is to blame: without this result, the history
-// would be linearizable. If only several such results together are to blame, it returns the oldest of them. Otherwise it
-// returns nil.
+// findConflictingWrite returns a recent write that is suspicious, and whose result is to blame: without this
+// result, the history would be linearizable. It drops the results of the suspicious writes one after the other, the
+// newest first, and returns the write at which the history becomes linearizable. It returns nil if that never
+// happens.
 func (d *diagnosis) findConflictingWrite(suspicious func(*operation) bool) *operation {
 	suspects := filter(d.recentWrites, suspicious)
 	// A lost Append is obvious without a search, and many of them would exhaust its budget.
@@ -187,8 +192,8 @@ func (d *diagnosis) findConflictingWrite(suspicious func(*operation) bool) *oper
 	return nil
 }
 
-// isLostAppend reports whether op is an Append that has returned before the wrong operation, and whose value the wrong result
-// lacks, although no Put can have replaced it.
+// isLostAppend reports whether op is an Append that has returned before the wrong operation, and whose value the
+// wrong result lacks, although no Put can have replaced it.
 func (d *diagnosis) isLostAppend(op *operation) bool {
 	returnedBefore := op.result != nil && op.returnPos < d.wrong.callPos
 	if op.call.Op.Method != tape.Append || !returnedBefore || d.resultHasValueOf(op) {
@@ -203,8 +208,8 @@ func (d *diagnosis) resultHasValueOf(write *operation) bool {
 	return strings.Contains(d.wrong.result.Op.Value, write.call.Op.Value)
 }
 
-// wrongResultText returns a sentence like `C1's Get("k") returned "[1][1]", not "[1]".` It names a correct value only if it
-// finds one.
+// wrongResultText returns a sentence like `C1's Get("k") returned "[1][1]", not "[1]".` It names a correct value
+// only if it finds one.
 func (d *diagnosis) wrongResultText() string {
 	gotText := d.wrong.resultText()
 	want, found := d.correctState()
@@ -220,8 +225,9 @@ func (d *diagnosis) wrongResultText() string {
 	return fmt.Sprintf("%v returned %s, not %s.", d.wrong, gotText, wantText)
 }
 
-// correctState returns a value and a version that the wrong operation could rightly have returned, from the order of the log.
-// It prefers the state without the last Puts whose success nobody has confirmed, because the student does not expect these.
+// correctState returns a value and a version that the wrong operation could rightly have returned, from the order
+// of the log. It prefers the state without the last Puts whose success nobody has confirmed, because the student
+// does not expect these.
 func (d *diagnosis) correctState() (state register, found bool) {
 	if !d.wrong.returnsValue() {
 		return register{}, false

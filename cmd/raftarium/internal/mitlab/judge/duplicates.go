@@ -10,8 +10,8 @@ import (
 
 // This file has the diagnoses of a service that does not recognize a retry (§8). See diagnosis for their common form.
 
-// explainRepeatedValue finds an Append whose value occurs several times in the wrong result, but only once in all writes.
-// This needs no knowledge of the log.
+// explainRepeatedValue finds an Append whose value occurs several times in the wrong result, but only once in all
+// writes. This needs no knowledge of the log.
 func (d *diagnosis) explainRepeatedValue() bool {
 	for _, a := range d.accesses {
 		value := a.call.Value
@@ -31,8 +31,8 @@ func (d *diagnosis) explainRepeatedValue() bool {
 	return false
 }
 
-// explainRepeatedWrite finds a write with several entries, whose repeated execution gives the wrong result. For example, the
-// retry of a Put overwrites the later Put of another clerk.
+// explainRepeatedWrite finds a write with several entries, whose repeated execution gives the wrong result. For
+// example, the retry of a Put overwrites the later Put of another clerk.
 func (d *diagnosis) explainRepeatedWrite() bool {
 	list := d.executionsBefore(d.wrong)
 	if d.wrong.resultFits(stateAfter(list)) {
@@ -49,8 +49,8 @@ func (d *diagnosis) explainRepeatedWrite() bool {
 	return false
 }
 
-// fitsIfRepeated reports whether the wrong result fits a replay of list in which some writes take effect again. It tries both
-// all their retries, and only the retries whose replies the clerks have got.
+// fitsIfRepeated reports whether the wrong result fits a replay of list in which some writes take effect again. It
+// tries both all their retries, and only the retries whose replies the clerks have got.
 func (d *diagnosis) fitsIfRepeated(list []execution, writes ...*operation) bool {
 	anyRetry := func(e execution) bool { return slices.Contains(writes, e.op) && !e.try.refused() }
 	answeredRetry := func(e execution) bool { return anyRetry(e) && e.try == e.op.answeredTry }
@@ -58,8 +58,8 @@ func (d *diagnosis) fitsIfRepeated(list []execution, writes ...*operation) bool 
 		slices.ContainsFunc(statesWithRepeats(list, answeredRetry), d.wrong.resultFits)
 }
 
-// reportDuplicate completes the diagnosis of a write that has taken effect count times. It sets a cause only if the tape has
-// two entries of that write.
+// reportDuplicate completes the diagnosis of a write that has taken effect count times. It sets a cause only if the
+// tape has two entries of that write.
 func (d *diagnosis) reportDuplicate(op *operation, count int) {
 	times := "twice"
 	if count > 2 {
@@ -89,8 +89,8 @@ func (d *diagnosis) reportDuplicate(op *operation, count int) {
 	}
 }
 
-// addSnapshotBetweenEntries looks for a server that has got the first entry of a write within a snapshot, and has then executed
-// the second entry. It adds that snapshot, and reports whether there is one.
+// addSnapshotBetweenEntries looks for a server that has got the first entry of a write within a snapshot, and has
+// then executed the second entry. It adds that snapshot, and reports whether there is one.
 func (d *diagnosis) addSnapshotBetweenEntries(first, second *try) bool {
 	// The server of the wrong result may have both entries from a snapshot. Any server can then have executed them.
 	servers := d.incarnations
@@ -105,8 +105,8 @@ func (d *diagnosis) addSnapshotBetweenEntries(first, second *try) bool {
 	return false
 }
 
-// explainLaterValue finds an Append of the single server that answers a retry with the present value. It must repeat the reply
-// to the first try instead.
+// explainLaterValue finds an Append of the single server that answers a retry with the present value. It must
+// repeat the reply to the first try instead.
 func (d *diagnosis) explainLaterValue() bool {
 	retriedAppend := d.wrong.returnsOldValue && len(d.wrong.committedTries()) > 1
 	if !retriedAppend || !d.wrong.resultFits(stateAfter(d.executionsBefore(d.wrong))) {

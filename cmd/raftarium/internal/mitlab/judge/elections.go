@@ -7,8 +7,8 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A server counts as the leader of a term from its first AppendEntries or InstallSnapshot in that term. At this request,
-// the judge checks that:
+// A server counts as the leader of a term from its first AppendEntries or InstallSnapshot in that term. At this
+// request, the judge checks that:
 //
 //   - no other server leads the term (election safety, §5.2),
 //   - the votes of a majority have reached the server (§5.2), and
@@ -75,8 +75,8 @@ func (j *judge) checkLeaderRequest(e *tape.Event) {
 	}
 }
 
-// checkLeaderCompleteness checks that the sender of a request has all entries that leaders of earlier terms have committed.
-// It cannot check the entries in its snapshot.
+// checkLeaderCompleteness checks that the sender of a request has all entries that leaders of earlier terms have
+// committed. It cannot check the entries in its snapshot.
 func (j *judge) checkLeaderCompleteness(e *tape.Event) {
 	log := &j.servers[e.Server].log
 	// One index beyond the log suffices to find a log that is too short.

@@ -119,7 +119,7 @@ func (j *judge) onDeliver(e *tape.Event) {
 		j.votesReceived[key] = j.votesReceived[key].with(send.Server)
 		j.lastVoteReceived[m.To] = send
 	case m.RPC == tape.RequestVote && isRequest(m):
-		// A lost vote matters only while votedFor is known to be still empty.
+		// A vote that the server has forgotten in a restart matters only while votedFor is known to be still empty.
 		if receiver.state == nil || receiver.state.Vote != tape.None {
 			receiver.voteLostInRestart = nil
 		}
@@ -130,7 +130,9 @@ func (j *judge) onDeliver(e *tape.Event) {
 	}
 }
 
-// onChange handles a new state of a server.
+// onChange handles a new state of a server. Only the first failure at an event is reported, so the order of the
+// checks matters: a loss in a restart must not count as a removed entry. highestCommit rises last, because
+// onLeaderCommit compares with its old value.
 func (j *judge) onChange(e *tape.Event) {
 	s := &j.servers[e.Server]
 	before, after := s.state, e.State // before is nil for the first state after a start

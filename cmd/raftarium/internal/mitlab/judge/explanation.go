@@ -10,8 +10,9 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// explanation collects the evidence for the failure of a service or a lock. Each method addX adds the facts on one subject.
-// The methods can be called in any order, and repeatedly, because the facts are sorted and none is added twice.
+// explanation collects the evidence for the failure of a service or a lock. Each method addX adds the facts on one
+// subject. The methods can be called in any order, and repeatedly, because the facts are sorted and none is added
+// twice.
 type explanation struct {
 	*history
 	cause string // see Verdict.Cause
@@ -31,8 +32,8 @@ func (e *explanation) add(event *tape.Event, site, format string, args ...any) {
 	}
 }
 
-// lines returns the facts by time. Within an instant they keep the order of their addition, except that replies come last,
-// so that an apply precedes the reply that it causes.
+// lines returns the facts by time. Within an instant they keep the order of their addition, except that replies
+// come last, so that an apply precedes the reply that it causes.
 func (e *explanation) lines() []job.Line {
 	repliesLast := func(l job.Line) int {
 		if l.Event.Kind == tape.Reply {
@@ -59,8 +60,8 @@ func (e *explanation) addOperation(op *operation) {
 	e.addResult(op)
 }
 
-// importantTries returns the tries that a report shows, in no order: the committed ones, the one with the result, and the last.
-// It leaves out some committed ones where an operation can have dozens.
+// importantTries returns the tries that a report shows, in no order: the committed ones, the one with the result,
+// and the last. It leaves out some committed ones where an operation can have dozens.
 func (op *operation) importantTries() []*try {
 	tries := op.committedTries()
 	hangs := op.result == nil
@@ -81,8 +82,8 @@ func (op *operation) importantTries() []*try {
 	return tries
 }
 
-// addTry adds how far the request of a try has come, and its reply. It compares the arguments with those of the try first,
-// unless that is nil.
+// addTry adds how far the request of a try has come, and its reply. It compares the arguments with those of the try
+// first, unless that is nil.
 func (e *explanation) addTry(t, first *try) {
 	server := e.nameOf(t.request)
 	from := sourcePositionOf(t.request)
@@ -126,8 +127,9 @@ func describeDifference(first, retry []string) string {
 	return fmt.Sprintf("{%s} instead of {%s}", onlyIn(retry, first), onlyIn(first, retry))
 }
 
-// addArguments adds the arguments of a write that has had no effect. If an earlier operation has sent the same identifiers, the
-// server may have taken the write for a duplicate. addArguments then adds that operation too, and returns true.
+// addArguments adds the arguments of a write that has had no effect. If an earlier operation has sent the same
+// identifiers, the server may have taken the write for a duplicate. addArguments then adds that operation too, and
+// returns true.
 func (e *explanation) addArguments(write *operation) (looksLikeDuplicate bool) {
 	t := write.lastTry()
 	if tries := write.committedTries(); len(tries) > 0 {
@@ -143,8 +145,8 @@ func (e *explanation) addArguments(write *operation) (looksLikeDuplicate bool) {
 	return true
 }
 
-// sameIdentifiers looks for a try of another operation than op that has the identifiers of t, and has not arrived later than t.
-// It returns the last such operation with that try, or nil for both.
+// sameIdentifiers looks for a try of another operation than op that has the identifiers of t, and has not arrived
+// later than t. It returns the last such operation with that try, or nil for both.
 func (h *history) sameIdentifiers(op *operation, t *try) (*operation, *try) {
 	identifiers := t.arguments().identifiers
 	if identifiers == "" || t.arrival == nil {
@@ -164,7 +166,8 @@ func (h *history) sameIdentifiers(op *operation, t *try) (*operation, *try) {
 	return nil, nil
 }
 
-// addResult adds the result of an operation, if it has returned. It also counts the operation as one that the failure concerns.
+// addResult adds the result of an operation, if it has returned. It also counts the operation as one that the
+// failure concerns.
 func (e *explanation) addResult(op *operation) {
 	if !slices.Contains(e.calls, op.call) {
 		e.calls = append(e.calls, op.call)
@@ -175,7 +178,8 @@ func (e *explanation) addResult(op *operation) {
 	}
 }
 
-// resultText returns the value that an operation has returned, or else its Err. It is "" for a write in a lab without Err.
+// resultText returns the value that an operation has returned, or else its Err. It is "" for a write in a lab
+// without Err.
 func (op *operation) resultText() string {
 	if op.returnsValue() && op.returned(tape.OK) {
 		return valueText(job.Quote(op.result.Op.Value), op.result.Op.Version, op.hasVersionedResult())
@@ -191,7 +195,8 @@ func valueText(quoted string, version int, versioned bool) string {
 	return fmt.Sprint(quoted, " with version ", version)
 }
 
-// addFateOfEntry adds what the server of a try has applied at the try's index: its command, another command, or a snapshot.
+// addFateOfEntry adds what the server of a try has applied at the try's index: its command, another command, or a
+// snapshot.
 func (e *explanation) addFateOfEntry(t *try) {
 	if t.delayEnd != nil {
 		e.add(t.delayBegin, "", "the test delays the handler after Start, when it holds no lock, until %s", job.Time(t.delayEnd.At))
@@ -217,8 +222,8 @@ func (h *history) describeEntry(inc *incarnation, index int) string {
 	return "another command"
 }
 
-// addSnapshotBetween adds the first snapshot that a server has restored and that contains the index from, but not the index to.
-// It reports whether there is one.
+// addSnapshotBetween adds the first snapshot that a server has restored and that contains the index from, but not
+// the index to. It reports whether there is one.
 func (e *explanation) addSnapshotBetween(inc *incarnation, from, to int) bool {
 	for _, snapshot := range inc.restores {
 		if from <= snapshot.index && snapshot.index < to {
@@ -229,7 +234,8 @@ func (e *explanation) addSnapshotBetween(inc *incarnation, from, to int) bool {
 	return false
 }
 
-// addSnapshot adds a snapshot that a server has restored. The fact says that it contains the index entry, unless that is 0.
+// addSnapshot adds a snapshot that a server has restored. The fact says that it contains the index entry, unless
+// that is 0.
 func (e *explanation) addSnapshot(inc *incarnation, snapshot restoredSnapshot, entry int) {
 	verb := "continues"
 	if snapshot.event == inc.boot {
@@ -242,9 +248,9 @@ func (e *explanation) addSnapshot(inc *incarnation, snapshot restoredSnapshot, e
 	e.add(snapshot.event, "", "%s %s from a snapshot up to index %d%s", e.nameOf(snapshot.event), verb, snapshot.index, contents)
 }
 
-// addRaftIrregularities adds two mistakes of Raft that can make a correct service fail: a snapshot with the data of another index,
-// and a message out of order on the applyCh of a try's server. Some services tolerate them, so either one makes the layer unknown.
-// t may be nil.
+// addRaftIrregularities adds two mistakes of Raft that can make a correct service fail: a snapshot with the data of
+// another index, and a message out of order on the applyCh of a try's server. Some services tolerate them, so
+// either one makes the layer unknown. t may be nil.
 func (e *explanation) addRaftIrregularities(t *try) {
 	if len(e.misplacedSnapshots) > 0 { // on any server, because later snapshots can carry the damage to the others
 		snapshot := e.misplacedSnapshots[0]

@@ -72,7 +72,8 @@ func (h *history) addApply(inc *incarnation, e *tape.Event) {
 	inc.lastIndex = e.N
 }
 
-// addRestore adds a snapshot up to an index, from which the service of a server continues. e is the event that shows it.
+// addRestore adds a snapshot up to an index, from which the service of a server continues. e is the event that
+// shows it.
 func (h *history) addRestore(inc *incarnation, e *tape.Event, index int) {
 	if index < inc.lastIndex {
 		inc.noteOutOfOrder(e)

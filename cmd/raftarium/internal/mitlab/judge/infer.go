@@ -29,7 +29,8 @@ type sample struct {
 	values   map[string]string // by the name of the field
 }
 
-// Replies collects such replies from several runs. The key is the meaning of the result: job.VoteGranted or job.Success.
+// Replies collects such replies from several runs. The key is the meaning of the result: job.VoteGranted or
+// job.Success.
 type Replies map[string][]sample
 
 // UnreadReply reports whether an event is the remark with a field of such a reply.
@@ -51,7 +52,7 @@ type replier struct {
 	unanswered    int        // number of requests without a reply
 }
 
-// Add collects the replies of a run. Check must have judged the events, so that their states have only confirmed fields.
+// Add collects the replies of a run. Check must have judged the events, so that their states have no doubtful fields.
 func (r Replies) Add(events []tape.Event) {
 	var servers [tape.MaxServers]replier
 	var sent []*tape.Message
@@ -96,8 +97,9 @@ func (s *replier) receive(delivery tape.Event) {
 	}
 }
 
-// decisionIn returns the decision that a reply of the server stands for. It is unclear unless the reply directly follows
-// its request, because only then is that request the reason for any change of the state. sent has all messages so far.
+// decisionIn returns the decision that a reply of the server stands for. It is unclear unless the reply directly
+// follows its request, because only then is that request the reason for any change of the state. sent has all
+// messages so far.
 func (s *replier) decisionIn(reply tape.Event, sent []*tape.Message) decision {
 	m := reply.Message
 	immediate := s.lastRequest.N == m.Request && s.lastRequest.At == reply.At

@@ -99,12 +99,12 @@ type server struct {
 	lastDelivery   *tape.Event
 }
 
-// Check judges the events of one Raft group. It changes their states: each field that the messages do not confirm
-// becomes Unknown.
+// Check judges the events of one Raft group. It changes their states: each doubtful field becomes Unknown.
 //
 // ours reports that the run is one of our tests of Raft alone, in which the probe itself reads applyCh and requires
-// progress. If the tape ends with an event of the kind Found that is no warning, reported is its finding. A finding
-// with a tolerated rule becomes a warning, and the checks continue after it.
+// progress. It is false for our tests of a service. If the probe has ended the run with a failure, the caller must
+// pass that decoded finding as reported. Otherwise reported is nil. A finding with a tolerated rule becomes a
+// warning, and the checks continue after it.
 func Check(events []tape.Event, ours bool, reported *job.Finding, tolerated ...string) Verdict {
 	v := Verdict{EventsUntilFailure: len(events), Tolerance: Tolerance{Tolerated: tolerated}}
 	v.Unread, v.UnreadLog = eraseDoubtfulFields(events)
@@ -128,7 +128,8 @@ func Check(events []tape.Event, ours bool, reported *job.Finding, tolerated ...s
 	}
 
 	for _, w := range j.warnings {
-		// If one of the other warnings concerns a failure, the evidence of that failure repeats it.
+		// A failure drops the judge's warnings, because its evidence already has those that concern it. No evidence
+		// mentions a falling commitIndex, so that warning stays.
 		if v.Failure == nil || w.Rule == FallingCommit {
 			v.Warnings = append(v.Warnings, w)
 		}

@@ -12,12 +12,13 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// The operations on a key are linearizable if they have an order in which a single server would give the same results,
-// and in which each operation comes after all those that returned before its call. This file looks for such an order in
-// three ways, from cheap to costly: it tries the order of the log, derives the order from versions (versions.go), or lets
-// Porcupine search.
+// The operations on a key are linearizable if they have an order in which a single server would give the same
+// results, and in which each operation comes after all those that returned before its call. This file looks for
+// such an order in three ways, from cheap to costly: it tries the order of the log, derives the order from versions
+// (versions.go), or lets Porcupine search.
 
-// never is the returnPos of an undecided write, which may take effect at any time after its call, or not at all.
+// never is the returnPos of an undecided write, which may take effect at any time after its call, or not at all. It
+// is higher than any position, index or order, so it also serves as an open end for these.
 const never = math.MaxInt32
 
 // access is an operation as the search sees it. A diagnosis edits copies of it, to test whether a result is to blame.
@@ -26,16 +27,18 @@ type access struct {
 	call, result       tape.Operation // result is zero for an undecided write
 	callPos, returnPos int
 	returnsOldValue    bool // it is an Append whose result must be the value before it
-	// laterGetValue is the value of a later Get that must begin with the value after this Append, or nil. It ends a wrong
-	// branch of the search early. Without it, the search would try all orders of concurrent Appends.
+	// laterGetValue is the result of a Get that surely follows this Append, or nil. The value of the key after the
+	// Append must be a prefix of that result. Without this early test, the search would try all orders of
+	// concurrent Appends.
 	laterGetValue *string
 }
 
 // undecided reports whether the access is a write without a result that tells whether it has taken effect.
 func (a *access) undecided() bool { return a.returnPos == never }
 
-// accesses returns the operations on a key as they were known at the position end of the tape. A write is undecided if it
-// had not returned by then, or has returned ErrMaybe. A Get that had not returned is left out, because it has no effect.
+// accesses returns the operations on a key as they were known at the position end of the tape. A write is undecided
+// if it had not returned by then, or has returned ErrMaybe. A Get that had not returned is left out, because it has
+// no effect.
 func accesses(operations []*operation, end int) (list []access) {
 	for _, op := range operations {
 		if op.callPos > end {
@@ -57,14 +60,15 @@ func accesses(operations []*operation, end int) (list []access) {
 	return list
 }
 
-// register is the state of a key. The zero value is a key that does not exist. Only a Put with a version raises version.
+// register is the state of a key. The zero value is a key that does not exist. Only a Put with a version raises
+// version.
 type register struct {
 	value   string
 	version int
 }
 
-// perform returns the state after an access, and reports whether the access is possible in the state r. It treats a Put with
-// a version as one that succeeds, whatever its result.
+// perform returns the state after an access, and reports whether the access is possible in the state r. It treats a
+// Put with a version as one that succeeds, whatever its result.
 func (r register) perform(a *access) (register, bool) {
 	switch a.call.Method {
 	case tape.Get:
@@ -83,8 +87,9 @@ func (r register) perform(a *access) (register, bool) {
 	return r, a.laterGetValue == nil || strings.HasPrefix(*a.laterGetValue, r.value)
 }
 
-// logOrderFits reports whether the order of the committed entries linearizes the operations on a key. It does so for most
-// correct services, which saves the search. False proves nothing, and is also the answer for a key with versions.
+// logOrderFits reports whether the order of the committed entries linearizes the operations on a key. It does so
+// for most correct services, which saves the search. False proves nothing, and is also the answer for a key with
+// versions.
 func logOrderFits(operations []*operation) bool {
 	list := accesses(operations, never)
 	byOrder := map[int]*access{}
@@ -169,8 +174,8 @@ func searchWithPorcupine(list []access) porcupine.CheckResult {
 	return porcupine.Unknown
 }
 
-// findLaterGets sets the laterGetValue of each Append from the first Get that begins after the Append has returned, unless
-// a Put can come between the two.
+// findLaterGets sets the laterGetValue of each Append from the first Get that begins after the Append has returned,
+// unless a Put can come between the two.
 func findLaterGets(list []access) {
 	gets := filter(list, func(a access) bool { return a.call.Method == tape.Get })
 	puts := filter(list, func(a access) bool { return a.call.Method == tape.Put })
@@ -190,8 +195,8 @@ func findLaterGets(list []access) {
 	}
 }
 
-// firstWrong takes the operations on one key, and returns the one whose result first makes them not linearizable, or nil.
-// decided is false if a search has exceeded its budget.
+// firstWrong takes the operations on one key, and returns the one whose result first makes them not linearizable,
+// or nil. decided is false if a search has exceeded its budget.
 func firstWrong(operations []*operation) (wrong *operation, decided bool) {
 	if search(accesses(operations, never)) == porcupine.Ok {
 		return nil, true

@@ -8,8 +8,9 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Mutual exclusion: at most one client holds a lock. A client holds it from the return of its Acquire to the call of its Release.
-// The check needs only these calls. The Puts that they make on the key-value server then explain a violation, or a call that hangs.
+// Mutual exclusion: at most one client holds a lock. A client holds it from the return of its Acquire to the call
+// of its Release. The check needs only these calls. The Puts that they make on the key-value server then explain a
+// violation, or a call that hangs.
 
 // MutualExclusion is the property of the lock.
 const MutualExclusion = "mutual exclusion"
@@ -40,8 +41,8 @@ func (holders lockHolders) onReturn(call *lockCall) {
 	}
 }
 
-// conflictWith checks mutual exclusion for a call that returns. If it is an Acquire and another client holds the lock, it returns
-// the Acquire of that client. Otherwise it returns nil.
+// conflictWith checks mutual exclusion for a call that returns. If it is an Acquire and another client holds the
+// lock, it returns the Acquire of that client. Otherwise it returns nil.
 func (holders lockHolders) conflictWith(call *lockCall) *lockCall {
 	holder := holders[call.name]
 	if call.method == job.AcquireLock && holder != nil && holder.object != call.object {
@@ -50,7 +51,8 @@ func (holders lockHolders) conflictWith(call *lockCall) *lockCall {
 	return nil
 }
 
-// checkLocks adds the verdict on the lock. h is the history up to any existing failure, and all its results are correct.
+// checkLocks adds the verdict on the lock. h is the history up to any existing failure, and all its results are
+// correct.
 func (v *Verdict) checkLocks(events []tape.Event, h *history) {
 	locks := readLockHistory(h)
 	if slices.ContainsFunc(locks.calls, func(c *lockCall) bool { return c.method == job.AcquireLock }) {
@@ -83,8 +85,8 @@ func (v *Verdict) failMutualExclusion(events []tape.Event) {
 	v.adoptCause(e)
 }
 
-// explainSecondHolder explains an Acquire that returns while another client holds the lock. Either one of the two Acquires has
-// returned without writing the lock's key, or somebody has overwritten the value of the first holder.
+// explainSecondHolder explains an Acquire that returns while another client holds the lock. Either one of the two
+// Acquires has returned without writing the lock's key, or somebody has overwritten the value of the first holder.
 func (locks *lockHistory) explainSecondHolder() *explanation {
 	e := &explanation{history: locks.history, layer: LockLayer}
 	effective := locks.putsThatTookEffect(locks.secondHolder.name)
@@ -103,7 +105,8 @@ func (locks *lockHistory) explainSecondHolder() *explanation {
 	return e
 }
 
-// putAfter returns the effective Put that follows the last effective Put of a call. It returns nil if either does not exist.
+// putAfter returns the effective Put that follows the last effective Put of a call. It returns nil if either does
+// not exist.
 func (locks *lockHistory) putAfter(call *lockCall, effective []*operation) *operation {
 	var next *operation
 	for _, put := range slices.Backward(effective) {
@@ -115,8 +118,9 @@ func (locks *lockHistory) putAfter(call *lockCall, effective []*operation) *oper
 	return nil
 }
 
-// explainHang explains a call that does not return although no client holds the lock. It looks at the call that has last changed
-// the lock's key. Either that call has not noticed its own success, or it is an Acquire whose Release has changed nothing.
+// explainHang explains a call that does not return although no client holds the lock. It looks at the call that has
+// last changed the lock's key. Either that call has not noticed its own success, or it is an Acquire whose Release
+// has changed nothing.
 func (locks *lockHistory) explainHang() *explanation {
 	e := &explanation{history: locks.history, layer: LockLayer}
 	effective := locks.putsThatTookEffect(locks.hanging.name)
@@ -136,8 +140,8 @@ func (locks *lockHistory) explainHang() *explanation {
 	return e
 }
 
-// releaseOf returns the first Release of the same Lock that follows an Acquire and has returned. It returns nil if there is none,
-// or if the call is no Acquire.
+// releaseOf returns the first Release of the same Lock that follows an Acquire and has returned. It returns nil if
+// there is none, or if the call is no Acquire.
 func (locks *lockHistory) releaseOf(acquire *lockCall) *lockCall {
 	if acquire.method != job.AcquireLock {
 		return nil
@@ -165,8 +169,8 @@ func (c *lockCall) lastOperation(meets func(*operation) bool) *operation {
 	return nil
 }
 
-// addLockCall adds the beginning and the end of a call. A call that polls can have hundreds of operations, so it adds only two:
-// the last effective Put, or else the last Put, and the last operation that has returned.
+// addLockCall adds the beginning and the end of a call. A call that polls can have hundreds of operations, so it
+// adds only two: the last effective Put, or else the last Put, and the last operation that has returned.
 func (e *explanation) addLockCall(call *lockCall, effective []*operation) {
 	e.add(call.begin, "", "%v begins", call)
 

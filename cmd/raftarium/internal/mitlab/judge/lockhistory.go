@@ -9,8 +9,9 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// Each client makes its own Lock object with MakeLock, and then calls its methods Acquire and Release. All Locks with the same
-// name stand for one lock. The probe records these calls as remarks. This file turns the remarks into a list of calls.
+// Each client makes its own Lock object with MakeLock, and then calls its methods Acquire and Release. All Locks
+// with the same name stand for one lock. The probe records these calls as remarks. This file turns the remarks into
+// a list of calls.
 
 // lockStepKind is the kind of a remark about a Lock.
 type lockStepKind int
@@ -36,7 +37,8 @@ type lockStep struct {
 	site      string // for callOperates: the line of the Lock that calls the Clerk
 }
 
-// decodeLockStep decodes a job.LockRemark at a position of the tape. operationsBefore is the number of Call events before it.
+// decodeLockStep decodes a job.LockRemark at a position of the tape. operationsBefore is the number of Call events
+// before it.
 func decodeLockStep(e *tape.Event, pos, operationsBefore int) lockStep {
 	step := lockStep{event: e, pos: pos, lockID: e.N}
 	word, rest, _ := strings.Cut(strings.TrimPrefix(e.Text, job.LockRemark), " ")
@@ -98,7 +100,8 @@ type lockHistory struct {
 	eventsUntilViolation int // the number of events up to and including that return
 }
 
-// readLockHistory returns the calls in the lock steps of a history. It stops at the first violation of mutual exclusion.
+// readLockHistory returns the calls in the lock steps of a history. It stops at the first violation of mutual
+// exclusion.
 func readLockHistory(h *history) *lockHistory {
 	locks := &lockHistory{history: h}
 	latest := map[int]*lockCall{} // by lockID
@@ -154,8 +157,9 @@ func (locks *lockHistory) callOf(op *operation) *lockCall {
 	return locks.calls[i]
 }
 
-// putsThatTookEffect returns the Puts of the calls on a lock that have taken effect, in that order. The results do not tell this,
-// because a Put may return ErrMaybe. So it replays the tries that the server has handled, and follows the version of each key.
+// putsThatTookEffect returns the Puts of the calls on a lock that have taken effect, in that order. The results do
+// not tell this, because a Put may return ErrMaybe. So it replays the tries that the server has handled, and
+// follows the version of each key.
 func (locks *lockHistory) putsThatTookEffect(name string) (puts []*operation) {
 	type handledTry struct {
 		put   *operation

@@ -10,8 +10,9 @@ import (
 
 // This file has the diagnoses of a service whose state lacks a committed write. See diagnosis for their common form.
 
-// resultIsFromState reports whether the result of an operation shows the state of a server. An empty value may also come from
-// a refusal or a timeout that the clerk has taken for a success, so it counts only if the reply directly follows the apply.
+// resultIsFromState reports whether the result of an operation shows the state of a server. An empty value may also
+// come from a refusal or a timeout that the clerk has taken for a success, so it counts only if the reply directly
+// follows the apply.
 func (op *operation) resultIsFromState() bool {
 	t := op.answeredTry
 	if t == nil || t.incarnation == nil {
@@ -20,10 +21,11 @@ func (op *operation) resultIsFromState() bool {
 	return op.result.Op.Value != "" || t.repliedPromptly()
 }
 
-// explainMissingEffect finds a committed write without which the wrong result would be correct. The service has taken that write
-// for a duplicate, or has lost it in a snapshot.
+// explainMissingEffect finds a committed write without which the wrong result would be correct. The service has
+// taken that write for a duplicate, or has lost it in a snapshot.
 func (d *diagnosis) explainMissingEffect() bool {
-	// Of a write's results, only ErrNoKey surely shows the state. Any other may be the saved result of an earlier request.
+	// Of a write's results, only ErrNoKey surely shows the state. Any other may be the saved result of an earlier
+	// request.
 	showsState := !d.wrong.writes() || d.wrong.returned(tape.NoKey)
 	if !d.wrong.resultIsFromState() || !showsState {
 		return false
@@ -43,8 +45,8 @@ func (d *diagnosis) explainMissingEffect() bool {
 	d.addOperation(missing)
 	looksLikeDuplicate := d.addArguments(missing)
 	server := d.wrong.answeredTry.incarnation
-	index := missing.acceptedTries()[0].indexIn(server)
-	inSnapshot := index > 0 && d.addSnapshotBetween(server, index, never)
+	entry := missing.acceptedTries()[0]
+	inSnapshot := entry.inGroupOf(server) && d.addSnapshotBetween(server, entry.index(), never)
 	if inSnapshot && !looksLikeDuplicate {
 		d.cause = LostState
 	}
@@ -52,8 +54,9 @@ func (d *diagnosis) explainMissingEffect() bool {
 	return true
 }
 
-// findSkippedWrite returns a write whose entry the server of the wrong result has applied, and without which this result fits.
-// Unlike findConflictingWrite, it also finds a write whose effect another server has shown. It returns nil if there is none.
+// findSkippedWrite returns a write whose entry the server of the wrong result has applied, and without which this
+// result fits. Unlike findConflictingWrite, it also finds a write whose effect another server has shown. It returns
+// nil if there is none.
 func (d *diagnosis) findSkippedWrite() *operation {
 	list := d.executionsBefore(d.wrong)
 	if d.wrong.resultFits(stateAfter(list)) {
@@ -73,8 +76,8 @@ func (d *diagnosis) findSkippedWrite() *operation {
 	return nil
 }
 
-// explainLostState finds a restored snapshot whose damage gives the wrong result. Unlike explainMissingEffect, it also covers
-// several lost writes that earlier results have confirmed, and a lost version.
+// explainLostState finds a restored snapshot whose damage gives the wrong result. Unlike explainMissingEffect, it
+// also covers a lost version, and the loss of several writes that earlier Gets have seen.
 func (d *diagnosis) explainLostState() bool {
 	list := d.executionsBefore(d.wrong)
 	if !d.wrong.resultIsFromState() || d.wrong.resultFits(stateAfter(list)) {

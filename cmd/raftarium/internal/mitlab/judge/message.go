@@ -50,7 +50,8 @@ var (
 	versionField = regexp.MustCompile(`\bVersion: (\d+)`)
 )
 
-// arguments returns the fields of a try's request. It reads them only on demand, because most runs pass and never need them.
+// arguments returns the fields of a try's request. It reads them only on demand, because most runs pass and never
+// need them.
 func (t *try) arguments() *arguments {
 	if t.parsed != nil {
 		return t.parsed

@@ -111,7 +111,8 @@ func (t *try) String() string {
 // index returns the index that Start has returned for a try.
 func (t *try) index() int { return t.start.Op.Index }
 
-// isCommitted reports whether any server has applied the try's command at the index that Start has returned.
+// isCommitted reports whether any server has applied the try's command at the index that Start has returned. The
+// judge of a service learns of a commit only in this way.
 func (t *try) isCommitted() bool {
 	if t.start == nil {
 		return false
@@ -120,7 +121,8 @@ func (t *try) isCommitted() bool {
 	return apply != nil && apply.Text == t.start.Text
 }
 
-// firstApply returns the first Apply of the try's index on any server of its group, or nil. It may have another command.
+// firstApply returns the first Apply of the try's index on any server of its group, or nil. It may have another
+// command.
 func (t *try) firstApply() *tape.Event { return t.incarnation.firstInGroup[t.index()] }
 
 // localApply returns the Apply of the try's index on the server of its handler, or nil. It may have another command.

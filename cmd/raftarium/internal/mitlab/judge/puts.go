@@ -10,8 +10,8 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file has the diagnoses for the labs since 2025. See diagnosis for their common form. In these labs, a Put names the
-// version that the key must have, and its Clerk returns one of these values:
+// This file has the diagnoses for the labs since 2025. See diagnosis for their common form. In these labs, a Put
+// names the version that the key must have, and its Clerk returns one of these values:
 //
 //	OK           the Put has taken effect
 //	ErrVersion   it has not, because the key has another version
@@ -42,7 +42,8 @@ func (d *diagnosis) explainInvalidError() bool {
 	return true
 }
 
-// explainDefiniteError finds a Put that returns ErrVersion although an earlier try has taken effect. It should return ErrMaybe.
+// explainDefiniteError finds a Put that returns ErrVersion although an earlier try has taken effect. It should
+// return ErrMaybe.
 func (d *diagnosis) explainDefiniteError() bool {
 	op := d.findConflictingWrite(func(op *operation) bool {
 		return op.returned(tape.WrongVersion) && d.earlierTryTookEffect(op)
@@ -56,8 +57,8 @@ func (d *diagnosis) explainDefiniteError() bool {
 	return true
 }
 
-// earlierTryTookEffect reports whether the first entry of a Put is from another try than the answered one, and precedes the
-// entries of all other recent Puts with the same version.
+// earlierTryTookEffect reports whether the first entry of a Put is from another try than the answered one, and
+// precedes the entries of all other recent Puts with the same version.
 func (d *diagnosis) earlierTryTookEffect(op *operation) bool {
 	tries := op.acceptedTries()
 	if len(tries) == 0 || tries[0] == op.answeredTry {
@@ -81,8 +82,9 @@ func (d *diagnosis) versionAt(write *operation) int {
 	return stateAfter(d.logBeforeFirstEntry(write)).version
 }
 
-// findPutWithWrongVersion returns a Put whose OK is to blame for the wrong result, because the key has another version at its
-// first entry. It returns nil if there is none. The next three diagnoses tell why such a Put has returned OK.
+// findPutWithWrongVersion returns a Put whose OK is to blame for the wrong result, because the key has another
+// version at its first entry. It returns nil if there is none. The next three diagnoses tell why such a Put has
+// returned OK.
 func (d *diagnosis) findPutWithWrongVersion() *operation {
 	return d.findConflictingWrite(func(op *operation) bool {
 		successfulPut := op.call.Op.Method == tape.PutIf && op.returned(tape.OK)
@@ -137,8 +139,8 @@ func (d *diagnosis) explainIgnoredVersion() bool {
 	return true
 }
 
-// addPutAndPredecessor adds a Put, and the write that has made the version which the key has at its entry. It returns the
-// committed try of that write, or nil.
+// addPutAndPredecessor adds a Put, and the write that has made the version which the key has at its entry. It
+// returns the committed try of that write, or nil.
 func (d *diagnosis) addPutAndPredecessor(put *operation) *try {
 	predecessor, found := lastEffective(d.logBeforeFirstEntry(put))
 	if found {

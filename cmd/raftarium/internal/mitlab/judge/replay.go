@@ -22,8 +22,8 @@ func (e *execution) succeeded() bool {
 	return e.op.returned(tape.OK) || (e.try != nil && e.try.replyErrors.ok)
 }
 
-// executions returns the entries of the writes to the key, in the order of the log. At the end come the writes that have
-// returned before the wrong operation, but have no entry.
+// executions returns the entries of the writes to the key, in the order of the log. At the end come the writes that
+// have returned before the wrong operation, but have no entry.
 func (d *diagnosis) executions() (list []execution) {
 	for _, a := range d.accesses {
 		if !a.op.writes() {
@@ -65,9 +65,9 @@ func (r register) replay(list []execution) register {
 	return r
 }
 
-// statesWithRepeats returns the states after some entries if the retries that repeats selects take effect again. There are
-// two states, because a Put with a version can be repeated in two ways: it raises the present version, or it sets the same
-// version as the first time.
+// statesWithRepeats returns the states after some entries if the retries that repeats selects take effect again.
+// There are two states, because a Put with a version can be repeated in two ways: it raises the present version, or
+// it sets the same version as the first time.
 func statesWithRepeats(list []execution, repeats func(execution) bool) []register {
 	return []register{replayWithRepeats(list, repeats, true), replayWithRepeats(list, repeats, false)}
 }
@@ -107,14 +107,14 @@ func (op *operation) resultFits(state register) bool {
 	return false
 }
 
-// fitsAfterAny reports whether the result of an operation fits if a server begins in one of some states, and then correctly
-// executes some entries.
+// fitsAfterAny reports whether the result of an operation fits if a server begins in one of some states, and then
+// correctly executes some entries.
 func (op *operation) fitsAfterAny(states []register, list []execution) bool {
 	return slices.ContainsFunc(states, func(state register) bool { return op.resultFits(state.replay(list)) })
 }
 
-// earlierStates returns the states that lack the last writes of a list: the state before each of its last maxRecentWrites
-// entries, and the empty state.
+// earlierStates returns the states that lack the last writes of a list: the state before each of its last
+// maxRecentWrites entries, and the empty state.
 func earlierStates(list []execution) []register {
 	var states []register
 	var state register

@@ -7,11 +7,11 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A handler must wait until its own entry is applied, and reply with the result of that entry. This file has the diagnoses of a
-// service that replies with something else. See diagnosis for their common form.
+// A handler must wait until its own entry is applied, and reply with the result of that entry. This file has the
+// diagnoses of a service that replies with something else. See diagnosis for their common form.
 
-// explainFalseSuccess finds an operation that has returned although its entry was not applied. That is either an earlier write,
-// which the wrong result lacks, or the wrong operation itself.
+// explainFalseSuccess finds an operation that has returned although its entry was not applied. That is either an
+// earlier write, which the wrong result lacks, or the wrong operation itself.
 func (d *diagnosis) explainFalseSuccess() bool {
 	op := d.findConflictingWrite(func(op *operation) bool { return d.falseSuccessCause(op) != "" })
 	switch {
@@ -66,8 +66,8 @@ func (d *diagnosis) falseSuccessCause(op *operation) string {
 	return ""
 }
 
-// explainLocalRead finds a Get that a server has answered from its own state, without an entry, although it lacked a committed
-// write. A deposed leader does this (§8).
+// explainLocalRead finds a Get that a server has answered from its own state, without an entry, although it lacked
+// a committed write. A deposed leader does this (§8).
 func (d *diagnosis) explainLocalRead() bool {
 	t := d.wrong.answeredTry
 	getWithoutEntry := !d.wrong.writes() && t != nil && t.start == nil && !d.wrong.hasEntry()
@@ -105,8 +105,9 @@ func (d *diagnosis) explainLocalRead() bool {
 	return true
 }
 
-// explainOldResult finds a server that identifies its entries by a counter, which begins again after a restart. When the server
-// applies its old entries again, one of them has the number that a new handler waits for. That handler gets the old result.
+// explainOldResult finds a server that identifies its entries by a counter, which begins again after a restart.
+// When the server applies its old entries again, one of them has the number that a new handler waits for. That
+// handler gets the old result.
 func (d *diagnosis) explainOldResult() bool {
 	t := d.wrong.answeredTry
 	if t == nil || t.start == nil {

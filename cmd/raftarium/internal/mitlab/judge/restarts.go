@@ -61,8 +61,9 @@ func (j *judge) checkVoteSaved(e *tape.Event) {
 	}
 }
 
-// checkCommittedEntrySaved checks a server that restarts with a shorter log. A leader sends no reply for its own entries.
-// But if it has needed its own copy for the majority of a commit, and has applied the entry, it must have saved that copy.
+// checkCommittedEntrySaved checks a server that restarts with a shorter log. A leader sends no reply for its own
+// entries. But if it has needed its own copy for the majority of a commit, and has applied the entry, it must have
+// saved that copy.
 func (j *judge) checkCommittedEntrySaved(e *tape.Event) {
 	s := &j.servers[e.Server]
 	commit := s.appliedCommitWithOwnReplica

@@ -7,9 +7,9 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// If the probe cannot read the log in the student's struct, the requests of each leader still show parts of its log,
-// and its applyCh shows which of these entries it has committed. This file checks leader append-only, leader completeness,
-// log matching and the majority of a commit on this partial knowledge.
+// If the probe cannot read the log in the student's struct, the requests of each leader still show parts of its
+// log, and its applyCh shows which of these entries it has committed. This file checks leader append-only, leader
+// completeness, log matching and the majority of a commit on this partial knowledge.
 
 // sentLogs has the entries that leaders have sent.
 type sentLogs struct {
@@ -164,8 +164,8 @@ func (j *judge) checkSentEntry(index int, entry *sentEntry) {
 	}
 }
 
-// onLeaderApply notes an entry as committed if a leader applies it that has sent it itself. It ignores all other applies,
-// because the judge does not know the log of a follower.
+// onLeaderApply notes an entry as committed if a leader applies it that has sent it itself. It ignores all other
+// applies, because the judge does not know the log of a follower.
 func (j *judge) onLeaderApply(e *tape.Event) {
 	logs := j.sentLogs
 	if logs == nil || j.sawUnknownRPC { // an unknown RPC may have carried entries

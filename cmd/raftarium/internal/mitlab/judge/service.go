@@ -78,7 +78,7 @@ func (v *Verdict) CheckService(events []tape.Event) {
 // noteJudged adds the properties of a service to Judged, or warns that the search has given up. Its arguments are the
 // results of firstWrongOnAnyKey.
 func (v *Verdict) noteJudged(wrong *operation, decided bool) {
-	v.Judged = slices.Compact(append(v.Judged, job.Progress))
+	v.Judged = slices.Compact(append(v.Judged, job.Progress)) // if Check has added it, it is the last one
 	if decided {
 		v.Judged = append(v.Judged, Linearizability, ExactlyOnce)
 	} else if wrong == nil {
@@ -90,8 +90,9 @@ func (v *Verdict) noteJudged(wrong *operation, decided bool) {
 	}
 }
 
-// firstWrongOnAnyKey returns the operation that first returns a wrong result, on any key, or nil. decided is false if the search
-// for some key has reached its limit. Operations on different keys are independent, so it checks each key by itself.
+// firstWrongOnAnyKey returns the operation that first returns a wrong result, on any key, or nil. decided is false
+// if the search for some key has reached its limit. Operations on different keys are independent, so it checks each
+// key by itself.
 func (h *history) firstWrongOnAnyKey() (first *operation, decided bool) {
 	consider := func(op *operation) {
 		if op != nil && (first == nil || op.returnPos < first.returnPos) {
@@ -135,8 +136,9 @@ func (op *operation) findsMissingKey() bool {
 	return op.result.Op.Version == 0 && op.result.Op.Value == ""
 }
 
-// isNeedlessMaybe reports whether a Put returns ErrMaybe although its only try has got ErrVersion. Such a Put has surely
-// had no effect, and the lab requires ErrVersion. With shards the tape can lack tries, so the judge cannot tell.
+// isNeedlessMaybe reports whether a Put returns ErrMaybe although its only try has got ErrVersion. Such a Put has
+// surely had no effect, and the lab requires ErrVersion. With shards the tape can lack tries, so the judge cannot
+// tell.
 func (h *history) isNeedlessMaybe(op *operation) bool {
 	if h.sharded || !op.returned(tape.Maybe) {
 		return false
@@ -144,10 +146,11 @@ func (h *history) isNeedlessMaybe(op *operation) bool {
 	return len(op.tries) == 1 && op.answeredTry != nil && op.answeredTry.replyErrors.errVersion
 }
 
-// failAtResult makes a wrong result the failure, and reports whether it has done so. If the rule is tolerated, there is only
-// a warning. Later results are not judged even then, because the state of the service is unknown.
+// failAtResult makes a wrong result the failure, and reports whether it has done so. If the rule is tolerated,
+// there is only a warning. Later results are not judged even then, because the state of the service is unknown.
 func (v *Verdict) failAtResult(events []tape.Event, h *history, wrong *operation) bool {
 	d := diagnose(readHistory(events[:wrong.returnPos+1]), wrong.returnPos)
+	// An Append that returns a later value may also have taken effect twice, which only the next result shows.
 	causeIsUncertain := d.rule == Linearizability && (d.cause == "" || d.cause == LaterValue)
 	if causeIsUncertain && wrong.writes() {
 		if later := h.diagnoseLater(events, wrong); later != nil {

@@ -9,8 +9,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// A sharded service has one history of operations, but a log in each Raft group. When a shard moves, the later writes to its
-// keys are in another log than the earlier ones. This file orders the entries of all logs, and has the diagnoses and the
+// A sharded service has one history of operations, but a log in each Raft group. This file has the diagnoses and the
 // evidence that only such a service needs.
 
 // The causes that only a sharded service has.
@@ -18,40 +17,6 @@ const (
 	AcrossGroups = "two entries of one operation both took effect, in different groups"
 	LostInMove   = "a group lacks a write that another group has acknowledged"
 )
-
-// groupLog has the entries that the servers of one Raft group have applied. A service without shards has one groupLog.
-type groupLog struct {
-	firstInGroup map[int]*tape.Event // by index, the first Apply on any server
-	// positions has the positions of those events on the tape. Unlike indexes, they also order the entries of different
-	// groups. It is nil without shards.
-	positions map[int]int
-}
-
-// order returns a number by which the entries of all groups can be compared: the index itself, or with shards the position of
-// its first Apply. An index that no service has seen, such as a no-op, has the number of the index before it.
-func (g *groupLog) order(index int) int {
-	if g.positions == nil {
-		return index
-	}
-	for index > 0 && g.firstInGroup[index] == nil {
-		index--
-	}
-	return g.positions[index]
-}
-
-// order returns the groupLog.order of a committed try's entry.
-func (t *try) order() int { return t.incarnation.order(t.index()) }
-
-// indexIn returns the index of a try's entry if that is in the log of a server's group, and otherwise 0. t may be nil.
-func (t *try) indexIn(inc *incarnation) int {
-	if t == nil || t.incarnation.groupLog != inc.groupLog {
-		return 0
-	}
-	return t.index()
-}
-
-// inGroupOf reports whether a try's entry is in the log of a server's group.
-func (t *try) inGroupOf(inc *incarnation) bool { return t.indexIn(inc) > 0 }
 
 // nameOf names the server of an event, with its group if the service is sharded.
 func (h *history) nameOf(e *tape.Event) serverName {
@@ -70,7 +35,8 @@ func (h *history) groupName(e *tape.Event) string {
 	return fmt.Sprint("group ", gid)
 }
 
-// mayHaveMovedBetween reports whether the shard of an operation may have moved between the entries of two committed tries.
+// mayHaveMovedBetween reports whether the shard of an operation may have moved between the entries of two committed
+// tries.
 func (h *history) mayHaveMovedBetween(op *operation, first, second *try) bool {
 	if !first.inGroupOf(second.incarnation) {
 		return true
@@ -97,8 +63,9 @@ func (d *diagnosis) explainHiddenWrongGroup() bool {
 
 // explainLostInMove finds a shard that has arrived at its new group without the last writes of its old group.
 //
-// The witness is the operation whose result shows the loss. Usually that is the wrong operation. But if both groups accept a Put
-// with the same version, the Put of the new group can return first, and the rightful Put then looks wrong.
+// The witness is the operation whose result shows the loss. Usually that is the wrong operation. But if both groups
+// accept a Put with the same version, the Put of the new group can return first, and the rightful Put then looks
+// wrong.
 func (d *diagnosis) explainLostInMove() bool {
 	if !d.sharded {
 		return false
@@ -127,8 +94,9 @@ func (d *diagnosis) explainLostInMove() bool {
 	return false
 }
 
-// canShowLossInMove reports whether a missing write in the result of an operation would point to a move. It does not if the
-// server has restored a snapshot, which can lose a write too. And a Put proves nothing if the servers may ignore all versions.
+// canShowLossInMove reports whether a missing write in the result of an operation would point to a move. It does
+// not if the server has restored a snapshot, which can lose a write too. And a Put proves nothing if the servers
+// may ignore all versions.
 func (d *diagnosis) canShowLossInMove(witness *operation) bool {
 	if !witness.resultIsFromState() || len(witness.answeredTry.incarnation.restores) > 0 {
 		return false
@@ -136,8 +104,9 @@ func (d *diagnosis) canShowLossInMove(witness *operation) bool {
 	return !witness.writes() || d.sawErrVersion()
 }
 
-// findWriteLostInMove tests whether the result of witness fits only if its group has begun with an outdated copy of the shard.
-// list has the entries before that result. It returns the last successful write of the previous group, which that copy lacks.
+// findWriteLostInMove tests whether the result of witness fits only if its group has begun with an outdated copy of
+// the shard. list has the entries before that result. It returns the last successful write of the previous group,
+// which that copy lacks.
 func findWriteLostInMove(witness *operation, list []execution) (lost execution, found bool) {
 	server := witness.answeredTry.incarnation
 	split := len(list)
@@ -153,8 +122,8 @@ func findWriteLostInMove(witness *operation, list []execution) (lost execution, 
 	return lost, !witness.resultFits(stateAfter(list)) && witness.fitsAfterAny(earlierStates(beforeMove), afterMove)
 }
 
-// mayBeTakenForDuplicate reports whether the lost write, or a writing witness, has the identifiers of another operation. A server
-// may then have skipped it as a duplicate, and the move is not to blame.
+// mayBeTakenForDuplicate reports whether the lost write, or a writing witness, has the identifiers of another
+// operation. A server may then have skipped it as a duplicate, and the move is not to blame.
 func (d *diagnosis) mayBeTakenForDuplicate(lost execution, witness *operation) bool {
 	if other, _ := d.sameIdentifiers(lost.op, lost.try); other != nil {
 		return true

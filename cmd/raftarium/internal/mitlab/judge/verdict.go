@@ -9,7 +9,8 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// The properties of Raft: those of Figure 3, and the persistence of Figure 2.
+// The properties of Raft that a report lists: four of Figure 3, and the persistence of Figure 2. The fifth of
+// Figure 3, leader append-only, is checked too, but is listed with the rules below.
 const (
 	ElectionSafety     = string(check.ElectionSafety)
 	LogMatching        = string(check.LogMatching)
@@ -72,7 +73,7 @@ type Verdict struct {
 
 	// Judged has the properties that were checked in the whole run, and for which the run had data.
 	Judged []string
-	// Unread has the fields of the Raft that the probe did not find, or that the messages do not confirm.
+	// Unread has the fields of the Raft that the probe did not find, or that are doubtful; see confirm.go.
 	Unread []string
 	// UnreadLog is the observation that has made the log unreadable, or "".
 	UnreadLog string

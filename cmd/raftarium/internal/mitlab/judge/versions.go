@@ -2,13 +2,13 @@ package judge
 
 import "raftarium/netsim/cluster/recording/tape"
 
-// Since 2025, a Put names the version that the key must have, and raises it by 1. A key that does not exist has version 0.
-// The versions fix the order of the successful Puts, so linearizability needs no search. Only the moments at which the
-// Puts take effect are open. Moments are positions on the tape.
+// Since 2025, a Put names the version that the key must have, and raises it by 1. A key that does not exist has
+// version 0. The versions fix the order of the successful Puts, so linearizability needs no search. Only the
+// moments at which the Puts take effect are open. Moments are positions on the tape.
 
-// versionsFit reports whether the accesses to a key with versions are linearizable. It lets each version begin as early as
-// possible, and postpones a version whenever a result requires that. If a version then begins only after the return of an
-// operation that has seen it, there is no order.
+// versionsFit reports whether the accesses to a key with versions are linearizable. It lets each version begin as
+// early as possible, and postpones a version whenever a result requires that. If a version then begins only after
+// the return of an operation that has seen it, there is no order.
 func versionsFit(list []access) bool {
 	puts, consistent := effectivePuts(list)
 	if !consistent {
@@ -35,7 +35,8 @@ type versionSchedule struct {
 	changed bool  // postpone has moved a version
 }
 
-// newVersionSchedule returns the schedule in which each Put takes effect at its call, or directly after the previous Put.
+// newVersionSchedule returns the schedule in which each Put takes effect at its call, or directly after the
+// previous Put.
 func newVersionSchedule(puts []*access) *versionSchedule {
 	begins := make([]int, len(puts)+2)
 	for v, put := range puts {
@@ -53,8 +54,8 @@ func (s *versionSchedule) postpone(version, until int) {
 	}
 }
 
-// makeRoomFor postpones versions so that the result of an access is right at some moment between its call and its return.
-// It reports false if that would need an earlier version instead.
+// makeRoomFor postpones versions so that the result of an access is right at some moment between its call and its
+// return. It reports false if that would need an earlier version instead.
 func (s *versionSchedule) makeRoomFor(a *access) bool {
 	switch {
 	case a.result.Status == tape.NoKey:
@@ -62,8 +63,8 @@ func (s *versionSchedule) makeRoomFor(a *access) bool {
 		s.postpone(1, a.callPos)
 
 	case a.result.Status == tape.WrongVersion:
-		// The key has another version than the Put names. If that version has not ended by the Put's return, the Put must
-		// come before it begins.
+		// The Put names version v, and was refused. So it acts either after v has ended, or before v begins. If v
+		// ends only after the Put's return, just the second way is left, and v cannot begin before the Put's call.
 		v := a.call.Version
 		everExists := v >= 0 && v < len(s.begins)-1
 		if everExists && s.begins[v+1] > a.returnPos {
@@ -89,8 +90,9 @@ func (a *access) state() register {
 	return register{value: a.call.Value, version: a.call.Version + 1}
 }
 
-// effectivePuts returns the Puts that take effect: puts[v] turns version v into v+1. That is the Put that has returned OK,
-// or else the earliest undecided Put with the right value. consistent is false if the results conflict in every order.
+// effectivePuts returns the Puts that take effect: puts[v] turns version v into v+1. That is the Put that has
+// returned OK, or else the earliest undecided Put with the right value. consistent is false if the results conflict
+// in every order.
 func effectivePuts(list []access) (puts []*access, consistent bool) {
 	values, consistent := observedValues(list)
 	if !consistent {
@@ -128,8 +130,8 @@ func effectivePuts(list []access) (puts []*access, consistent bool) {
 	return puts, true
 }
 
-// observedValues returns the value of each version that a Get has returned or a successful Put has written. consistent is
-// false if a version has two values, or if a result is impossible by itself.
+// observedValues returns the value of each version that a Get has returned or a successful Put has written.
+// consistent is false if a version has two values, or if a result is impossible by itself.
 func observedValues(list []access) (values map[int]string, consistent bool) {
 	values = map[int]string{0: ""}
 	for _, a := range list {

@@ -12,9 +12,10 @@ import (
 // One vote per term (§5.2): a server votes for at most one candidate in a term, even if it restarts in between.
 // A vote is a reply with voteGranted, so the rule needs no field of the Raft.
 //
-// Two kinds of second votes are harmless, and are allowed:
+// Figure 2 forbids any second vote. The judge tolerates two kinds, because they cannot elect a second leader:
 //
-//   - A candidate's vote for itself counts only if it has won. A candidate that has given up may vote again.
+//   - A candidate's vote for itself counts only if it has won. A candidate that gives up may vote for
+//     another one. If it later acts as the leader of that term after all, elections.go checks its majority.
 //   - A server may vote for the leader that the term already has. Some Rafts set votedFor to that leader.
 
 // onVote handles a reply that grants a vote.
@@ -34,7 +35,8 @@ func (j *judge) onVote(e *tape.Event) {
 }
 
 // isVoteInTerm reports whether a reply with voteGranted binds its sender in the term of the request. It does not if
-// the reply has a later term, which deposes the candidate, or if the sender stays in an earlier term, as for a pre-vote.
+// the reply has a later term, which deposes the candidate, or if the sender stays in an earlier term, as for a
+// pre-vote.
 func (j *judge) isVoteInTerm(e *tape.Event, term int) bool {
 	toItself := e.Message.To == e.Server
 	state := j.currentState(e)

@@ -14,8 +14,8 @@ import (
 // recently is the time before a failure in which an event counts as a sign of present activity.
 const recently = 10 * time.Second
 
-// examineWaits explains a failure that names a hanging operation. In a run without a failure, it warns of a handler that
-// has waited in vain.
+// examineWaits explains a failure that names a hanging operation. In a run without a failure, it warns of a handler
+// that has waited in vain.
 func (v *Verdict) examineWaits(h *history) {
 	if h.sharded { // a clerk may rightly wait for a group that is down, or for a shard that moves
 		return
@@ -32,8 +32,8 @@ func (v *Verdict) examineWaits(h *history) {
 	}
 }
 
-// explainWait explains an operation that has not returned at the failure. If it finds the layer at fault, it also removes
-// the evidence on the other layer from the failure.
+// explainWait explains an operation that has not returned at the failure. If it finds the layer at fault, it also
+// removes the evidence on the other layer from the failure.
 func (h *history) explainWait(op *operation, failure *Failure) *explanation {
 	e := &explanation{history: h}
 	e.addOperation(op)
@@ -61,8 +61,8 @@ func (h *history) explainWait(op *operation, failure *Failure) *explanation {
 	return e
 }
 
-// findReasonOfWait follows an operation from the clerk through Raft to its handler, and sets the layer and the cause if it
-// finds the place where the operation is stuck.
+// findReasonOfWait follows an operation from the clerk through Raft to its handler, and sets the layer and the
+// cause if it finds the place where the operation is stuck.
 func (e *explanation) findReasonOfWait(op *operation, failure *Failure) {
 	longAgo := failure.At - recently
 
@@ -93,7 +93,9 @@ func (e *explanation) findReasonOfWait(op *operation, failure *Failure) {
 		inc := t.incarnation
 		e.add(inc.lastAppendEntries, "", "%s still leads, and entry %d is committed, but its applyCh has got no index after %d",
 			nameOf(inc.boot), t.index(), inc.lastIndex)
-		if send := inc.ownApplies[inc.lastIndex]; send != nil && namesSite(failure.Finding, job.DecodeSite(send.Site)) {
+		lastSend := inc.ownApplies[inc.lastIndex]
+		blockedAtSend := lastSend != nil && namesSite(failure.Finding, job.DecodeSite(lastSend.Site))
+		if blockedAtSend {
 			e.layer = ServiceLayer
 		}
 		return
@@ -120,7 +122,8 @@ func namesSite(f *job.Finding, site job.Site) bool {
 	return slices.ContainsFunc(f.Lines, func(l job.Line) bool { return l.Site.Contains(site) })
 }
 
-// unreachedTries returns the last tries of an operation, as far back as they all go to one server and do not arrive there.
+// unreachedTries returns the last tries of an operation, as far back as they all go to one server and do not arrive
+// there.
 func (op *operation) unreachedTries() []*try {
 	first := len(op.tries)
 	for first > 0 {
@@ -170,8 +173,8 @@ func (op *operation) committedButNotApplied(at time.Duration) *try {
 	return nil
 }
 
-// uncommittedTry returns a try that has reached Start before a time, and whose server still leads the same term after that
-// time, with a leaderCommit below the try's index. It returns nil if there is none.
+// uncommittedTry returns a try that has reached Start before a time, and whose server still leads the same term
+// after that time, with a leaderCommit below the try's index. It returns nil if there is none.
 func (op *operation) uncommittedTry(at time.Duration) *try {
 	for _, t := range op.tries {
 		startedBefore := t.start != nil && t.start.At <= at
@@ -186,8 +189,8 @@ func (op *operation) uncommittedTry(at time.Duration) *try {
 	return nil
 }
 
-// lateWaiterWarnings returns a warning for the first handler that has missed its entry during our delay after Start, if a
-// timeout and a retry have repaired this. Otherwise it returns none.
+// lateWaiterWarnings returns a warning for the first handler that has missed its entry during our delay after
+// Start, if a timeout and a retry have repaired this. Otherwise it returns none.
 func (h *history) lateWaiterWarnings() []tape.Finding {
 	for _, op := range h.operations {
 		retried := op.tries[:max(len(op.tries)-1, 0)]
@@ -210,8 +213,8 @@ func (h *history) lateWaiterWarnings() []tape.Finding {
 	return nil
 }
 
-// Overdue describes the oldest operation that has not returned for a long time when a run ends at a limit. It returns nil
-// if there is none. The lines are only a hint, because a test of the course can make a clerk wait.
+// Overdue describes the oldest operation that has not returned for a long time when a run ends at a limit. It
+// returns nil if there is none. The lines are only a hint, because a test of the course can make a clerk wait.
 func Overdue(events []tape.Event, end time.Duration) []job.Line {
 	const long = 20 * time.Second
 	h := readHistory(events)

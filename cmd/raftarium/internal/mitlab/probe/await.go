@@ -17,7 +17,8 @@ const (
 )
 
 // awaitStart waits until a request of a client reaches Start on a leader, or the client is idle, but at most for
-// optionalWait. It returns at the instant of that Start, so that the next step can act before the entry commits.
+// optionalWait. It returns at the instant of that Start, so that the test's next job.Step can act before the entry
+// commits.
 func (d *driver) awaitStart(client int) {
 	started := make(chan struct{})
 	setOnStart(func(t *try) {
@@ -38,7 +39,7 @@ func (d *driver) awaitStart(client int) {
 	}
 }
 
-// setOnStart sets the function that learns of each new entry.
+// setOnStart sets the function that learns of each new entry. It is called with mu held.
 func setOnStart(f func(*try)) {
 	mu.Lock()
 	defer mu.Unlock()
@@ -110,7 +111,8 @@ func (c *testClient) awaitFewerThan(count int32, limit time.Duration) bool {
 }
 
 // growLog lets the extra client write, unless it is still busy with its last write. That client reaches only the
-// leader, so that it cannot get stuck at another server.
+// leader, so that it cannot get stuck at another server. The write begins only when the driver next blocks, and so
+// after this fault is set.
 func (d *driver) growLog() {
 	c := d.client(extraClient)
 	d.pollLeaders(d.connectedMajority())

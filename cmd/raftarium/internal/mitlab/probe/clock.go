@@ -64,7 +64,8 @@ type Loop struct {
 	at         time.Duration // the virtual time of the last iteration
 }
 
-// Turn is the hook after each iteration. stacks.go has the name of this method.
+// Turn is the hook after each iteration, and has nothing to do with package turn. stacks.go has the name of this
+// method.
 func (l *Loop) Turn() {
 	if t := now(); t != l.at || l.allowed == 0 { // the loop is new, or has let time pass by itself
 		*l = Loop{at: t, allowed: mostIterations}

@@ -20,6 +20,9 @@ import (
 //	workload.go    the operations of clerks
 //	await.go       the waits for these operations
 //	single.go      the server without Raft
+//
+// Our tests have only one Raft group. So the ID of a server is also its global ID, and the driver and the stalls
+// use one for the other. A test of ours with several groups would have to tell them apart.
 
 const (
 	// pollEvery is the interval at which the driver checks a condition that it waits for.
@@ -98,7 +101,7 @@ func newDriver() *driver {
 // perform performs one step of the test.
 func (d *driver) perform(step job.Step) {
 	chosen := d.serversOf(step)
-	onlyForService := step.Op >= job.Get // by the order of the constants
+	onlyForService := step.Op >= job.Get // a new job.Op for Raft alone must therefore come before job.Get
 	if onlyForService || (step.Op == job.Agree && thisJob.Service) {
 		d.performForService(step, chosen)
 		return
@@ -171,7 +174,8 @@ func (d *driver) wait(length time.Duration) {
 }
 
 // pollLeaders calls GetState on some servers, and returns those that claim to lead, in any term. It skips servers
-// that are down or paused. It ends the run if it sees two leaders of one term.
+// that are down or paused. It ends the run if a leader has the same term as the newest leader that this poll has
+// found before it.
 func (d *driver) pollLeaders(among []*node) (leaders []*node) {
 	leaderTerm := tape.None // the term of d.leader, once this poll has found a leader
 	d.highestTerm = 0

@@ -16,8 +16,8 @@ import (
 const (
 	// progressBound is the time that a connected majority has for an election or a commit.
 	progressBound = 10 * time.Second
-	// backupTime extends that bound for each command of the run. To repair a follower's log, the paper's Raft backs
-	// up by one entry for each heartbeat.
+	// backupTime extends that bound for each command of the run. To repair a follower's log, a leader may lower
+	// nextIndex by only one entry for each refusal (§5.3), and many retry only with the next heartbeat.
 	backupTime = 250 * time.Millisecond
 	// electionTime limits the extension of the bound for elections, per server of the majority. See awaitProgress.
 	electionTime = 20 * time.Second

@@ -142,7 +142,7 @@ func copyPersister(persister reflect.Value) reflect.Value {
 
 // crashAfter crashes and restarts the next server that grants a vote or acknowledges entries, as rpc selects.
 // It does so directly after the reply, so that the server loses whatever it has not saved before replying.
-// It gives up if no such reply is sent within 3 s.
+// It returns without a crash if no such reply is sent within 3 s. The callback may then still run once, without effect.
 func (d *driver) crashAfter(rpc tape.RPC) {
 	replier := make(chan int, 1)
 	var repeatRequest func()

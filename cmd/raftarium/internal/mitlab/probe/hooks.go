@@ -22,7 +22,7 @@ func Enter(raft any, method string) (leave func()) {
 		return func() {}
 	}
 	inc := found.(*incarnation)
-	if raceDetectorOn && currentServer() == inc { // mu would hide races between the server's goroutines
+	if raceDetectorOn && currentServer() == inc { // a call within the server, where mu would hide races
 		return func() {}
 	}
 
@@ -98,9 +98,10 @@ func Offer[T any](ch chan<- T) func(T) T {
 	}
 }
 
-// noteApplySend notes a message that the server is about to send on applyCh. In our tests of Raft alone,
-// the driver receives the message, and records it in the order of arrival (node.go). In all other tests the
-// probe cannot see the arrival, so it records the message here.
+// noteApplySend notes a message that the server is about to send on applyCh. In our tests of Raft alone, the driver
+// receives the message, and records it in the order of arrival (node.go). In all other tests the probe cannot see
+// the arrival, so it records a command here. It records a snapshot only for a service, because only the diagnosis
+// of a service needs it.
 func (inc *incarnation) noteApplySend(m applyMsg, at site) {
 	mu.Lock()
 	defer mu.Unlock()

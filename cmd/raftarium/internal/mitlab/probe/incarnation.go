@@ -29,15 +29,15 @@ type incarnation struct {
 	// The student's goroutines use these fields without mu.
 	crashed        atomic.Bool
 	stopsAt        time.Duration                 // from then on, its goroutines are stopped; written before crashed
-	noKnownLocks   bool                          // its Raft has no mutex as a field; written before crashed
+	noKnownLocks   bool                          // the probe knows no mutex of its Raft; written before crashed
 	paused         atomic.Pointer[chan struct{}] // nil unless it is paused; resume closes the channel
-	locksHeld      atomic.Int32                  // number of mutexes that its goroutines hold
+	locksHeld      atomic.Int32                  // number of mutexes that its goroutines hold; 0 if raceDetectorOn
 	mayHaveChanged atomic.Bool                   // the scheduler must read its state again
 
 	// mu guards all remaining fields.
 	reader        stateReader
 	stateIsFresh  bool              // the tape has its current state
-	writeSites    [job.Tracked]site // the last assignment to each field
+	writeSites    [job.Tracked]site // the last assignment to each field; job.OK is the result of a reply
 	firstLogWrite site              // since the last read of the log: often one line truncates, and another appends
 	applySite     site              // of the last send on applyCh
 	lastSentIndex int               // the last index that it has sent to the student's service on applyCh
@@ -52,11 +52,13 @@ func (inc *incarnation) isRecorded() bool {
 	return inc != nil && inc.fitsOnTape && !inc.crashed.Load()
 }
 
-// blockIfPausedOrCrashed blocks the calling goroutine while its server is paused, and forever after the
-// server has crashed. Go cannot stop a goroutine from outside, so the probe calls this method whenever the
-// student's code locks a mutex, sleeps or sends an RPC. inc may be nil. stacks.go has the name of this method.
+// blockIfPausedOrCrashed blocks the calling goroutine while its server is paused, and forever once the server has
+// crashed and stopsAt has passed. If the tester calls Kill, that is killGracePeriod after the crash. Go cannot stop
+// a goroutine from outside, so the probe calls this method whenever the student's code locks a mutex, sleeps or
+// sends an RPC. inc may be nil. stacks.go has the name of this method.
 //
-// No goroutine is blocked while the server holds a mutex, because other servers may share that mutex.
+// No goroutine is blocked while the server holds a mutex, because other servers may share that mutex. With the race
+// detector, the probe neither counts nor knows the mutexes, so this exception and the next do not apply.
 //
 // usesRaft means that the goroutine is about to use the Raft's mutex or its network. Other goroutines survive
 // a crash, because they may serve all servers, like a logger that the first Make has started. If the Raft has

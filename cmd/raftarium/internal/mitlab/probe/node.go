@@ -87,7 +87,7 @@ func startNode(id int, peers []*ClientEnd, persister reflect.Value) *node {
 	if n.raft == nil {
 		Refuse("The result of Make needs the methods GetState() (int, bool) and Start(any) (int, int, bool).")
 	}
-	n.incarnation = peers[id].sender // Boot has set it
+	n.incarnation = peers[id].sender // Boot has set it in this goroutine, so it needs no lock
 	n.rpcObjects = []any{n.raft}
 	close(made)
 	return n
@@ -103,7 +103,7 @@ func (n *node) serve(applyCh reflect.Value, made chan struct{}, snapshot []byte)
 	var early []applyMsg
 	for {
 		_, v, open := reflect.Select([]reflect.SelectCase{fromRaft, fromMade})
-		if !open {
+		if !open { // made is closed, or the Raft has closed applyCh
 			break
 		}
 		early = append(early, readApply(v))

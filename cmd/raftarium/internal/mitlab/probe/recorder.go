@@ -59,7 +59,7 @@ func appendEvent(e tape.Event) {
 	recorder.unsaved = recorder.encoder.Append(recorder.unsaved, &e)
 	recorder.events++
 
-	if recorder.events == tape.MaxEvents/2 {
+	if recorder.events == tape.MaxEvents/2 { // leaves room for the events that a recording adds
 		failNow(tape.None, job.Finding{Rule: job.EventLimit, Text: fmt.Sprintf("The run has more than %d events.", recorder.events)})
 	}
 }

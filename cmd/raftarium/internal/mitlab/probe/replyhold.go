@@ -26,17 +26,18 @@ type replyHold struct {
 	favorLeader bool          // the requests of all other senders are lost, so that only leader can win an election
 }
 
-// holdsBackReplyTo reports whether the hold affects a reply that is sent now.
+// holdsBackReplyTo reports whether the hold affects a reply that is sent now. The caller holds mu.
 func (h *replyHold) holdsBackReplyTo(receiver *incarnation) bool {
 	return receiver == h.leader && now() < h.sentBefore
 }
 
-// isActiveFor reports whether the affected replies to a server must still wait.
+// isActiveFor reports whether the affected replies to a server must still wait. The driver may call it without mu.
+// Any other caller holds mu.
 func (h *replyHold) isActiveFor(receiver *incarnation) bool {
 	return receiver == h.leader && now() < h.releaseAt
 }
 
-// dropsRequestsOf reports whether the network loses a request, in order to favor the leader.
+// dropsRequestsOf reports whether the network loses a request, in order to favor the leader. The caller holds mu.
 func (h *replyHold) dropsRequestsOf(sender *incarnation) bool {
 	return h.favorLeader && sender != h.leader
 }

@@ -66,7 +66,7 @@ func readRequest(method string, args reflect.Value) tape.Message {
 }
 
 // isPlainVote reports whether a vote request surely asks for a real vote, and not for a pre-vote, which does not bind
-// the voter. That is so if it has only the four fields of Figure 2, because any other field could mark a pre-vote.
+// the voter. That is so if it has at most four fields, as in Figure 2, because a fifth one could mark a pre-vote.
 // It is also so if the probe has found that mark, or if the student has settled the question with --field voteGranted.
 func isPlainVote(t reflect.Type, hasPreVoteFlag bool) bool {
 	return t.NumField() <= 4 || hasPreVoteFlag || isMapped(job.VoteGranted)

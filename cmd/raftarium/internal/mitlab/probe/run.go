@@ -75,7 +75,8 @@ func finish(failed bool) {
 	flush()
 	recorder.finished = true
 
-	// Nearly every service leaves a goroutine at its applyCh, which is harmless.
+	// Nearly every service leaves a goroutine at its applyCh, which is harmless. So our service tests skip this
+	// check. A test of the course always has it.
 	ourServiceTest := thisJob.Service && !thisJob.Course
 	if !failed && servers.killable && !ourServiceTest {
 		mu.Unlock()

@@ -41,7 +41,7 @@ func Main(t *testing.T, tests map[string]func(*testing.T)) {
 		turn.Start(splitMix(thisJob.Seed))
 		scheduler.started.Store(true)
 
-		// No other goroutine uses the scheduler or the tape yet, so these calls need no lock.
+		// These two calls are made without mu, because the bubble has no other goroutine yet.
 		afterDelay(time.Second, checkForHangs)
 		if thisJob.Sharded {
 			emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: job.ShardedRemark})

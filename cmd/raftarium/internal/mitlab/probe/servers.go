@@ -71,7 +71,9 @@ func Boot(peers []*ClientEnd, me int, persister, applyCh any) (made func(raft an
 	return func(raft any) {
 		mu.Lock()
 		defer mu.Unlock()
-		if servers.startingServices == 0 { // otherwise StartService restores the owner later
+		// Within StartService, the goroutine stays with this server until the service has started too. The counter
+		// is shared by all goroutines, so this assumes that no test starts a service and a bare Raft at once.
+		if servers.startingServices == 0 {
 			restoreOwner()
 		}
 		inc.attachRaft(raft, persister)
@@ -164,7 +166,7 @@ func (inc *incarnation) inspectRaft() {
 // StartService is the hook at the start of a service's function that calls Make, such as StartKVServer.
 // From that call of Make until end, new goroutines belong to the same server as the Raft.
 func StartService() (end func()) {
-	restoreOwner := currentServer().adoptGoroutine() // only to remember the present owner
+	restoreOwner := currentServer().adoptGoroutine() // undoes what Boot will do, at the end
 	mu.Lock()
 	defer mu.Unlock()
 	servers.startingServices++
@@ -214,7 +216,8 @@ func crashAt(a address) {
 	inc.noKnownLocks = len(inc.reader.locks) == 0
 	inc.crashed.Store(true)
 
-	// A Raft without Kill stays in byRaft, so that Enter can stop a goroutine that still calls it.
+	// A Raft without Kill stays in byRaft, so that Enter still assigns a caller's goroutine to this server, whose
+	// next Lock then stops it.
 	if servers.killable && inc.reader.raft.IsValid() {
 		servers.byRaft.Delete(inc.reader.raft.Interface())
 	}

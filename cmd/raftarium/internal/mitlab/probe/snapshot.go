@@ -21,9 +21,9 @@ var snapshots = snapshotTable{hashSeed: maphash.MakeSeed(), indexes: map[uint64]
 
 // Snapshot is the hook before the Raft's method Snapshot. Its parameters are the Raft, the index and the data.
 // Up to 2020, students designed that method themselves, so the last two may have other types.
-func Snapshot(_, first, second any) func(...any) {
-	index, _ := first.(int)
-	data, isData := second.([]byte)
+func Snapshot(_, indexArg, dataArg any) func(...any) {
+	index, _ := indexArg.(int)
+	data, isData := dataArg.([]byte)
 	if !isData {
 		return ignoreResults
 	}

@@ -81,7 +81,7 @@ func (r *stateReader) read() (s tape.State, changed bool) {
 	return s, true
 }
 
-// differsFromLast reports whether the tape needs a new state.
+// differsFromLast reports whether the tape needs a new state. The caller holds mu.
 func (r *stateReader) differsFromLast(s *tape.State) bool {
 	last := r.last
 	if last == nil {
@@ -136,7 +136,7 @@ func (r *stateReader) readLog(s *tape.State, entries reflect.Value, lastIncluded
 	entryLayout := layoutOf(pointee(entries.Type().Elem()))
 	base := r.base(entries, entryLayout, lastIncluded)
 	preallocated := structs.dummyEntries > 1
-	if preallocated || base < 0 || base > tape.MaxEvents {
+	if preallocated || base < 0 || base > tape.MaxEvents { // a tape cannot encode a higher base
 		return
 	}
 	s.Base = base
@@ -170,7 +170,7 @@ func (r *stateReader) readLog(s *tape.State, entries reflect.Value, lastIncluded
 func (r *stateReader) base(entries reflect.Value, entryLayout *layout, lastIncluded int) int {
 	if entries.Len() > 0 && entryLayout.has(job.EntryIndex) {
 		if first := entryLayout.readInt(entries.Index(0), job.EntryIndex); first > 0 {
-			return first - 1 + structs.dummyEntries
+			return first - 1 + structs.dummyEntries // a dummy entry has the last index of the snapshot
 		}
 	}
 	if lastIncluded != tape.Unknown {
@@ -186,7 +186,7 @@ func (r *stateReader) base(entries reflect.Value, entryLayout *layout, lastInclu
 	return 0
 }
 
-// countUnchanged returns the number of leading entries that are the same as at the last read.
+// countUnchanged returns the number of leading entries that are the same as at the last read. The caller holds mu.
 func (r *stateReader) countUnchanged(entries reflect.Value, entryLayout *layout) int {
 	samePrefix := commonPrefix(r.shadow, entries)
 	// In a slice of pointers, an assignment can change an entry although its pointer stays the same.

@@ -36,8 +36,9 @@ func (e *ClientEnd) unshardedReceiver() int {
 	return slices.IndexFunc(peers, func(peer *ClientEnd) bool { return peer.address() == e.address() })
 }
 
-// beginTry records a client's request as a try of the calling goroutine's operation. It returns nil if there is
-// no such operation, or if the receiver is unknown. The caller holds mu.
+// beginTry records a client's request as a try of the calling goroutine's operation. It returns nil if there is no
+// such operation, or if the receiver is unknown. In any case with a known receiver, it also notes the clerk and the
+// receiver in the end, for reachableServer. The caller holds mu.
 func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
 	op := currentOwner().currentOperation()
 	server := e.unshardedReceiver()
@@ -47,7 +48,7 @@ func (e *ClientEnd) beginTry(args reflect.Value, at site) *try {
 	if server == tape.None {
 		return nil
 	}
-	// The faults of a clerk also affect its requests outside operations.
+	// The faults of a clerk also affect its requests outside operations, such as those of MakeClerk.
 	e.clerk = currentOwner().clerk
 	_, e.receiverID = splitGlobalID(server)
 	if op == nil {

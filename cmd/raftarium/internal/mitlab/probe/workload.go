@@ -45,7 +45,8 @@ func startService(id int, peers []*ClientEnd, persister reflect.Value) *node {
 		result = callWith("StartKVServer", student.startServer, args...)[0]
 	})
 
-	n := &node{incarnation: peers[id].sender} // Boot has set it, if the service has called Make
+	// If the service has called Make, Boot has set sender and reader in this goroutine. So they need no lock.
+	n := &node{incarnation: peers[id].sender}
 	if n.incarnation != nil {
 		n.raft, _ = n.reader.raft.Interface().(labRaft)
 	}
@@ -92,7 +93,7 @@ func (d *driver) performForService(step job.Step, chosen int) {
 		mu.Lock()
 		c.plannedLoss = step.Op
 		mu.Unlock()
-	case job.Acquire, job.Unlock:
+	case job.Acquire, job.Unlock: // job.Unlock calls Release; the step job.Release concerns held replies
 		d.client(step.N).useLock(step.Op == job.Acquire)
 	case job.Reach:
 		c := d.client(step.N)
@@ -235,7 +236,8 @@ func (d *driver) enqueueRandomOperation() {
 	}
 }
 
-// expectSnapshot warns if no server has saved a snapshot, because the restart that follows then tests less than it should.
+// expectSnapshot warns if no server has saved a snapshot, because the restart that follows then tests less than it
+// should.
 func (d *driver) expectSnapshot() {
 	for _, persister := range d.persisters {
 		if len(savedSnapshot(persister.Interface())) > 0 {
