@@ -12,10 +12,11 @@ import (
 // One vote per term (§5.2): a server votes for at most one candidate in a term, even if it restarts in between.
 // A vote is a reply with voteGranted, so the rule needs no field of the Raft.
 //
-// Figure 2 forbids any second vote. The judge tolerates two kinds, because they cannot elect a second leader:
+// Figure 2 forbids any second vote. The judge tolerates two kinds, which occur in solutions that are safe:
 //
 //   - A candidate's vote for itself counts only if it has won. A candidate that gives up may vote for
-//     another one. If it later acts as the leader of that term after all, elections.go checks its majority.
+//     another one. That is safe only if it never again counts the votes of that term. If it does, and the
+//     term gets two leaders, elections.go reports that.
 //   - A server may vote for the leader that the term already has. Some Rafts set votedFor to that leader.
 
 // onVote handles a reply that grants a vote.

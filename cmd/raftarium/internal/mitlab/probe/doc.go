@@ -67,7 +67,8 @@
 // while it holds mu. The order of the locks is mu, then RWMutex.mu, then that of mutexes. The mutex of a
 // gobStream is never held together with mu.
 //
-// The functions whose names begin with fail end the process and never return. So their callers do not unlock mu.
+// The functions whose names begin with fail end the process, except for call.failAfter. They never return, so
+// their callers do not unlock mu.
 //
 // # Rules for changes
 //
