@@ -1,4 +1,4 @@
-// Package judge checks the tape of a student's lab: the events that package probe has recorded in one run.
+// Package judge checks the tape of a student's lab. A tape has the events that package probe has recorded in one run.
 // The comment of package mitlab follows one RPC along this way. The judge has three groups of checks.
 //
 // # Raft
