@@ -2,4 +2,5 @@
 
 package probe
 
-const racing = false
+// raceDetectorOn is described in race.go.
+const raceDetectorOn = false
