@@ -1,0 +1,159 @@
+package shell
+
+import (
+	"slices"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/lesson"
+	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/dialog/library"
+	"raftarium/viz/internal/dialog/logeditor"
+	"raftarium/viz/internal/dialog/rulelist"
+	"raftarium/viz/internal/frame/topbar"
+	"raftarium/viz/internal/panel/exam"
+	"raftarium/viz/internal/widget"
+	"raftarium/web/link"
+)
+
+// onScreen names the things that are open. An empty field is a closed thing, or the view of the cluster.
+type onScreen struct{ toast, menu, dialog, drawer, tab string }
+
+func (r *rig) onScreen() (open onScreen) {
+	switch t := r.toast; {
+	case t == nil:
+	case t.Text == "Earlier":
+		open.toast = "earlier"
+	case t.Bad:
+		open.toast = "error"
+	case t.Silent:
+		open.toast = "silent"
+	default:
+		open.toast = "text"
+	}
+	if r.toast.offersUndo() {
+		open.toast += " with Undo"
+	}
+	if r.menu != nil {
+		open.menu = "views"
+	}
+	open.dialog = map[Dialog]string{dialogKeys: "keys", dialogLibrary: "library", dialogMessage: "message"}[r.dialog]
+	open.drawer = map[Drawer]string{drawerDetails: "Details", drawerMore: "More", drawerIfWide: "Details if wide"}[r.drawer]
+	if r.tab != tabCluster {
+		open.tab = views[r.tab].name
+	}
+	return open
+}
+
+// overlays has the intent that opens each overlay, and the field that then has its name.
+var overlays = []struct {
+	name   string
+	intent func() intent
+	field  func(*onScreen) *string
+}{
+	{"", func() intent { return nil }, nil},
+	{"earlier", func() intent { return widget.Say{Text: "Earlier"} }, func(o *onScreen) *string { return &o.toast }},
+	{"views", viewsMenu, func(o *onScreen) *string { return &o.menu }},
+	{"keys", func() intent { return widget.Command("keys") }, func(o *onScreen) *string { return &o.dialog }},
+	{"library", func() intent { return widget.Command("library") }, func(o *onScreen) *string { return &o.dialog }},
+	{"Details", func() intent { return widget.Command("details") }, func(o *onScreen) *string { return &o.drawer }},
+	{"More", func() intent { return widget.Command("more") }, func(o *onScreen) *string { return &o.drawer }},
+	{"histories", func() intent { return widget.Command("histories") }, func(o *onScreen) *string { return &o.tab }},
+}
+
+// wayOfOpening is a way to open a run, with its effect on the screen.
+type wayOfOpening struct {
+	name    string
+	prepare func(*rig) // before the overlay opens; may be nil
+	open    func(*rig)
+	shows   onScreen // if nothing was open before
+	keeps   []string // the overlays that stay
+}
+
+func waysOfOpening(t *testing.T) []wayOfOpening {
+	applies := func(i intent) func(*rig) { return func(r *rig) { r.Apply(i) } }
+	visits := func(l link.Start) func(*rig) { return func(r *rig) { r.OpenAddress(l.Encode(), false) } }
+	listed := func(name string) *scenarios.Scenario {
+		file, ok := scenarios.Find(name)
+		if !ok {
+			t.Fatalf("there is no scenario %s", name)
+		}
+		return &file
+	}
+	edit := func(r *rig) {
+		r.Apply(Paste{"s1: 1 2\ns2: 1\ns3: 1 2\n"})
+		r.Apply(widget.CloseDialog{})
+	}
+	practise := func(r *rig) {
+		r.Apply(library.Practice{})
+		r.Apply(widget.CloseDialog{})
+	}
+	crash := func(r *rig) { r.must(r.Do("crash s1")) }
+	var left link.Start
+	leave := func(r *rig) {
+		r.tell()
+		left = r.host.history[len(r.host.history)-1]
+		r.Apply(library.Open{Scenario: listed("lesson-2")})
+		r.settle()
+	}
+	shelve := func(r *rig) {
+		crash(r)
+		r.Apply(newSeed{7})
+	}
+
+	const plain = "servers 3\n"
+	undoable := onScreen{toast: "text with Undo"}
+	beside := []string{"Details", "More", "histories"}
+	dialogs := []string{"keys", "library"}
+	return []wayOfOpening{
+		{"another seed", nil, applies(newSeed{7}), undoable, slices.Concat(dialogs, beside)},
+		{"start again", nil, applies(rewind{}), undoable, slices.Concat(dialogs, beside)},
+		{"free play from the library", nil, applies(library.FreePlay{}), undoable, beside},
+		{"free play from a lesson", nil, applies(topbar.FreePlay{}), onScreen{}, slices.Concat(dialogs, beside)},
+		{"a file", nil, applies(Open{"a.txt", plain}), undoable, beside},
+		{"a file with stops", nil, applies(Open{"a.txt", listed("lesson-2").Text}), undoable, []string{"histories"}},
+		{"a file with an error", nil, applies(Open{"a.txt", "servers many\n"}), onScreen{dialog: "message"}, append(beside, "earlier")},
+		{"a recording", nil, applies(Open{"a.txt", recordedText()}), onScreen{drawer: "Details if wide"}, []string{"histories"}},
+		{"a lesson", nil, applies(library.Open{Scenario: listed("lesson-2")}), onScreen{}, nil},
+		{"a scenario of the library", nil, applies(library.Open{Scenario: listed("lost-answer")}), onScreen{}, nil},
+		{"the same after an action", crash, applies(library.Open{Scenario: listed("lost-answer")}), undoable, nil},
+		{"a bug", nil, applies(bugreport.Open{Name: "perch"}), onScreen{toast: undoable.toast, drawer: "Details if wide"}, nil},
+		{"the lesson of a rule", nil, applies(rulelist.Watch{Rule: "one-vote-per-term"}), onScreen{}, nil},
+		{"typed logs", edit, applies(logeditor.Start{}), onScreen{toast: "silent with Undo"}, nil},
+		{"the origin of typed logs", edit, applies(logeditor.ShowOrigin{}), onScreen{toast: "silent with Undo"}, []string{"histories"}},
+		{"a practice question", practise, applies(exam.StageQuestion{}), onScreen{}, []string{"histories"}},
+		{"a link", nil, visits(link.Start{Scenario: plain}), onScreen{}, []string{"keys", "Details", "More"}},
+		{"a link to a lesson", nil, visits(link.Start{Open: "lesson-2"}), onScreen{}, []string{"keys"}},
+		{"a link to a recording", nil, visits(link.Start{Scenario: recordedText()}), onScreen{drawer: "Details if wide"}, nil},
+		{"a link with an error", nil, visits(link.Start{Open: "no-such-lesson"}), onScreen{dialog: "message"}, append(beside, "earlier")},
+		{"the browser's Back", leave, func(r *rig) { r.OpenAddress(left.Encode(), false) }, onScreen{}, []string{"Details", "More"}},
+		{"the shelf", shelve, func(r *rig) { r.Apply(shelved(r.shelf[0])) }, onScreen{}, []string{"keys", "Details", "More"}},
+	}
+}
+
+func TestEachWayOfOpeningARunKeepsItsOverlays(t *testing.T) {
+	before := code
+	defer func() { code = before }()
+	code.Bugs = []cluster.Bug{{Name: "perch", Rule: "majority-to-win", Scenario: "servers 4\nbug perch\n"}}
+
+	for _, way := range waysOfOpening(t) {
+		for _, overlay := range overlays {
+			r := openWith(t, laptop, Options{Lesson: lesson.For}).lead()
+			if way.prepare != nil {
+				way.prepare(r)
+				r.Dismiss()
+			}
+			r.Apply(overlay.intent())
+			way.open(r)
+
+			want := way.shows
+			if slices.Contains(way.keeps, overlay.name) {
+				*overlay.field(&want) = overlay.name
+			}
+			if got := r.onScreen(); got != want {
+				t.Errorf("%s, from %q: the screen has %+v, want %+v", way.name, overlay.name, got, want)
+			}
+		}
+	}
+}
