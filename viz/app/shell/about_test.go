@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 )
 
 // browsingHost records the pages that it is asked to show.
@@ -40,8 +41,8 @@ func TestMainMenuLeadsToThePaper(t *testing.T) {
 			t.Errorf("%v: About says %q", size, r.message.Text)
 		}
 		r.click("dialog/ok")
-		if len(host.pages) != 2 || host.pages[0] != "https://raft.github.io/raft.pdf" || r.dialog != noDialog {
-			t.Errorf("%v: the browser shows %q, and dialog %d is open", size, host.pages, r.dialog)
+		if len(host.pages) != 2 || host.pages[0] != "https://raft.github.io/raft.pdf" || r.screen.Dialog() != onscreen.NoDialog {
+			t.Errorf("%v: the browser shows %q, and dialog %d is open", size, host.pages, r.screen.Dialog())
 		}
 		host.err = errors.New("no browser")
 		choose("Read the Raft paper")

@@ -12,6 +12,16 @@ import (
 	"raftarium/viz/scene"
 )
 
+// say shows a toast without an undo.
+func (m *model) say(text string, bad bool) { m.screen.ShowToast(popup.Toast{Text: text, Bad: bad}) }
+
+// sayError shows an error in a toast, unless it is nil.
+func (m *model) sayError(err error) {
+	if err != nil {
+		m.say(err.Error(), true)
+	}
+}
+
 // performAction performs an action. A non-empty group names a control: successive actions of the same
 // control are undone together.
 func (m *model) performAction(a script.Action, group string) {
@@ -22,19 +32,18 @@ func (m *model) performAction(a script.Action, group string) {
 // performActions performs several actions as one. text is that of the toast, or "" for a list of the actions.
 func (m *model) performActions(actions []script.Action, text string) {
 	lines := make([]string, 0, len(actions))
-	m.toast = nil
+	m.screen.DismissToast()
 	for _, a := range actions {
 		if m.act(a, "several") != nil {
 			return
 		}
 		lines = append(lines, a.String())
 	}
-	if len(lines) > 1 {
-		m.toast.Line = strings.Join(lines, "; ")
-		m.toast.Text = "Done: " + lines[0] + ", and " + strconv.Itoa(len(lines)-1) + " more."
+	if text == "" && len(lines) > 1 {
+		text = "Done: " + lines[0] + ", and " + strconv.Itoa(len(lines)-1) + " more."
 	}
-	if len(lines) > 0 && text != "" {
-		m.toast.Text = text
+	if text != "" && len(lines) > 0 {
+		m.screen.Summarize(text, strings.Join(lines, "; "))
 	}
 }
 
@@ -47,15 +56,10 @@ func (undo) apply(m *model) {
 		m.guide.UndoMove()
 		return
 	}
-	actions := 1
-	if t := m.toast; t != nil && t.swap != nil {
-		m.player.Halt()
-		m.replace(*t.swap)
-		m.pause.rewound = m.played
-		m.say("The run from before is back.", false)
+	toast := m.screen.Toast()
+	if toast.Restore != nil {
+		m.perform(toast.Restore)
 		return
-	} else if t != nil {
-		actions = max(t.Undo, 1)
 	}
 	if m.player.Seeking() || m.player.AtQuestion() && m.player.Refuses() {
 		return
@@ -65,7 +69,7 @@ func (undo) apply(m *model) {
 		m.say("There is no action to undo.", false)
 		return
 	}
-	for range actions - 1 {
+	for range toast.Undo - 1 {
 		m.travel.Undo()
 	}
 	m.acts++
@@ -90,7 +94,7 @@ func (m *model) act(a script.Action, key string) error {
 	}
 	if key == "" && m.guide.IsCued(a) {
 		m.setSelected(scene.Thing{})
-		m.toast = nil
+		m.screen.DismissToast()
 		m.guide.Next()
 		return nil
 	}
@@ -111,7 +115,7 @@ func (m *model) act(a script.Action, key string) error {
 	text, err := perform(a)
 	m.player.Refresh()
 	if err != nil {
-		m.toast = newToast(popup.Toast{Text: names.Sentence(err.Error()), Line: a.String(), Bad: true})
+		m.screen.ShowToast(popup.Toast{Text: names.Sentence(err.Error()), Line: a.String(), Bad: true})
 		return err
 	}
 	m.acts++
@@ -119,11 +123,7 @@ func (m *model) act(a script.Action, key string) error {
 	if _, task := m.guide.Task(); m.travel.Current() != future && !task && !m.guide.Pauses() {
 		text = "New future: " + text
 	}
-	t := newToast(popup.Toast{Text: text, Line: a.String(), Group: key, Undo: 1, Silent: true})
-	if key != "" && m.toast != nil && m.toast.Group == key {
-		t.Undo += m.toast.Undo
-	}
-	m.toast = t
+	m.screen.ShowToast(popup.Toast{Text: text, Line: a.String(), Group: key, Undo: 1, Silent: true})
 	m.pause.acted = m.player.Playhead()
 	m.pause.actedInVain = inVain
 	m.followAction(a)
@@ -147,7 +147,7 @@ func (m *model) actLine(line string) error {
 	}
 	err = m.act(a, "")
 	if err != nil {
-		m.toast = nil
+		m.screen.DismissToast()
 	}
 	return err
 }

@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/address"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/player/playback"
@@ -51,16 +52,19 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	left := s.history.Snapshot(old, old.travel)
 	// At the start there is no run to lose, so a valid scenario opens despite other errors.
 	hasRun := l.Scenario != "" || l.Open != ""
+	opened := false
 	if hasRun && (err == nil || first) {
-		err = errors.Join(err, s.startLink(l))
+		openErr := s.openLink(l)
+		opened = openErr == nil
+		err = errors.Join(err, openErr)
 	}
 	isBare := first && !hasRun && err == nil
 	if isBare && reflect.DeepEqual(s.player.Base, setup.FreePlay(s.rules)) {
-		err = s.start(address.Bare(l, s.rules), freePlay)
+		err = s.open(opening{scenario: address.Bare(l, s.rules), name: freePlay})
 	}
 	if err != nil {
 		title := "The run was not opened"
-		if s.travel != old.travel {
+		if opened {
 			title = "The run was opened at its start"
 		}
 		s.Complain(title, err.Error())
@@ -68,7 +72,7 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 		return
 	}
 	back := func() { s.replace(old) }
-	if first || s.travel == old.travel {
+	if first || !opened {
 		back = nil
 	} else if !left.IsAt(l) {
 		s.history.Keep(left)
@@ -80,19 +84,19 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	s.restore(l, f, back)
 }
 
-// startLink opens the scenario that an address contains or names.
-func (m *model) startLink(l link.Start) error {
+// openLink opens the scenario that an address contains or names.
+func (m *model) openLink(l link.Start) error {
 	target, err := address.Resolve(l, m.addressLibrary())
 	if err != nil {
 		return err
 	}
 	text, name := target.Text, target.Name
 	if recording.Is(text) {
-		return m.startRecording(text, name)
+		return m.openRecording(text, name)
 	}
 	sc, err := script.Parse(strings.NewReader(text), "the address")
 	if err == nil {
-		err = m.start(sc, titleOf(name, sc))
+		err = m.open(opening{scenario: sc, name: titleOf(name, sc), from: onscreen.FromLink})
 	}
 	if err != nil {
 		return fmt.Errorf("the address holds a scenario that cannot be opened:\n%w", err)
@@ -105,10 +109,7 @@ func (m *model) startLink(l link.Start) error {
 	if m.origin.listed {
 		m.player.Preview()
 	}
-	if m.browsing() {
-		m.dialog = noDialog
-	}
-	m.toast = nil
+	m.screen.DismissToast()
 	return nil
 }
 

@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/frame/onscreen"
 )
 
 // twoLeaders is a bug whose run violates a property at once, with any message pattern of the
@@ -172,7 +173,7 @@ func TestAnAnswerBelongsToABug(t *testing.T) {
 	}
 	r = open(t, wide)
 	r.Apply(bugreport.OpenAnswer{})
-	if r.dialog != noDialog {
+	if r.screen.Dialog() != onscreen.NoDialog {
 		t.Error("a run without a bug is answered")
 	}
 }

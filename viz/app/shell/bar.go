@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/internal/frame/bar"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
 )
@@ -22,8 +23,8 @@ func (s *Shell) drawBar(f frame) {
 		Alarm:       p.Alarm,
 		AwaitsPlay:  s.awaitsPlay(),
 		CardHasStep: s.cardHasFields(),
-		MoreOpen:    s.drawer == drawerMore,
-		DetailsOpen: s.shownDrawer() == drawerDetails,
+		MoreOpen:    s.screen.Drawer() == onscreen.DrawerMore,
+		DetailsOpen: s.shownDrawer() == onscreen.DrawerDetails,
 	}
 	if s.presenting {
 		in.AwaitsPlay = in.AwaitsPlay || s.proposesPlay()

@@ -12,6 +12,7 @@ import (
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/topbar"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/choices"
@@ -90,8 +91,8 @@ func TestABugIsChosenFromAListThatTellsNoRule(t *testing.T) {
 		}
 		r.click("bug/tench")
 		r.tick(1)
-		if st := r.State(); st.Bug != "tench" || len(st.Servers) != 3 || r.dialog != noDialog {
-			t.Fatalf("the run has bug %q and %d servers, and dialog %d is open", st.Bug, len(st.Servers), r.dialog)
+		if st := r.State(); st.Bug != "tench" || len(st.Servers) != 3 || r.screen.Dialog() != onscreen.NoDialog {
+			t.Fatalf("the run has bug %q and %d servers, and dialog %d is open", st.Bug, len(st.Servers), r.screen.Dialog())
 		}
 		r.click("modified")
 		r.tick(1)
@@ -165,7 +166,7 @@ func TestOnlyTheAnswerNamesTheViolatedPropertyOfABug(t *testing.T) {
 	r.must(r.Pass(2 * time.Second))
 	property := string(r.player.World.Judge().Violations()[0].Property)
 
-	for _, step := range []intent{closeClue{}, hideAlarm{}, widget.ShowExplanation{About: story.Subject{Violation: 1}}, showTab{tabSpace}, present{}, topbar.ShowVerdict{}} {
+	for _, step := range []intent{closeClue{}, hideAlarm{}, widget.ShowExplanation{About: story.Subject{Violation: 1}}, showTab{onscreen.TabSpace}, present{}, topbar.ShowVerdict{}} {
 		r.Apply(step)
 		r.tick(30)
 		shown := r.textsIn(r.areas.Whole)

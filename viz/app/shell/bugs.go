@@ -4,6 +4,7 @@ import (
 	"raftarium/viz/internal/dialog/bugreport"
 	"raftarium/viz/internal/dialog/rulelist"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -21,7 +22,7 @@ func (m *model) findBugs() {
 		m.say("This program has no seeded bugs: they are in the code of raftarium itself.", false)
 		return
 	}
-	showDialog{dialogBugs}.apply(m)
+	showDialog{onscreen.DialogBugs}.apply(m)
 }
 
 // openBug opens the run of a seeded bug.
@@ -31,9 +32,7 @@ func (m *model) openBug(name string) {
 		m.say("There is no seeded bug "+name+".", true)
 		return
 	}
-	m.inNewEntry(func() { Open{Name: "bug:" + b.Name, Text: b.Scenario}.apply(m) })
-	m.drawer = drawerIfWide
-	m.tab = tabCluster
+	m.openInNewEntry(Open{Name: "bug:" + b.Name, Text: b.Scenario}, onscreen.FromBugList)
 }
 
 func (closeClue) apply(m *model) { m.clue = false }
@@ -44,7 +43,7 @@ func (m *model) openAnswer() {
 		m.say("This run has no seeded bug.", true)
 		return
 	}
-	showDialog{dialogAnswer}.apply(m)
+	showDialog{onscreen.DialogAnswer}.apply(m)
 	m.answer.Begin(&m.code, m.view.Bug)
 }
 

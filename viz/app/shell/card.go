@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/dialog/bugreport"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/panel/tips"
@@ -34,8 +35,9 @@ func (s *Shell) fillHeadline() {
 		Bare:   s.hidesTools(),
 	}
 	s.yieldOffer()
-	if s.toast.speaks() {
-		s.headlineIn.Toast = headline.Toast{Text: s.toast.Text, Bad: s.toast.Bad}
+	if s.screen.ToastSpeaks() {
+		toast := s.screen.Toast()
+		s.headlineIn.Toast = headline.Toast{Text: toast.Text, Bad: toast.Bad}
 	}
 }
 
@@ -91,8 +93,8 @@ func (s *Shell) links(list []ui.Button, card string) []ui.Button {
 	default:
 		add(rulesID, showRulesOff{}, name, "without "+strings.Join(s.view.Without, ", "))
 	}
-	if s.toast.offersUndo() {
-		add("toast/undo", undo{}, "Undo", s.toast.Line)
+	if toast := s.screen.Toast(); toast.OffersUndo() {
+		add("toast/undo", undo{}, "Undo", toast.Line)
 	}
 	return list
 }
@@ -128,7 +130,7 @@ func (s *Shell) notice() ui.Node {
 // subject returns the things that the view of the cluster marks. A note also points at the logs beside
 // the service. A toast hides the sentence, and its marks with it.
 func (s *Shell) subject() scene.Subject {
-	marks := s.tab == tabCluster || (s.tab == tabKeys && s.guide.Pauses())
+	marks := s.screen.Tab() == onscreen.TabCluster || (s.screen.Tab() == onscreen.TabKeys && s.guide.Pauses())
 	if !marks || s.headlineIn.Toast.Text != "" {
 		return scene.Subject{}
 	}

@@ -4,6 +4,7 @@ import (
 	"raftarium/netsim/cluster/chart"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/charts"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -11,7 +12,7 @@ import (
 )
 
 // chart returns the chart of the open tab, or charts.None.
-func (m *model) chart() charts.View { return views[m.tab].chart }
+func (m *model) chart() charts.View { return views[m.screen.Tab()].chart }
 
 // timed reports whether the view has a time axis.
 func (m *model) timed() bool { return m.charts.Timed(m.chart()) }
@@ -61,8 +62,8 @@ func (s *Shell) chartsIn() charts.In {
 
 // updateCharts tells the charts about a new tab, and about the pointer over a plot.
 func (s *Shell) updateCharts() {
-	if s.enteredTab != s.tab {
-		s.enteredTab = s.tab
+	if s.enteredTab != s.screen.Tab() {
+		s.enteredTab = s.screen.Tab()
 		s.charts.Enter(len(s.view.Verdict.Violations) > 0)
 		s.dirty = true
 	}
@@ -73,7 +74,7 @@ func (s *Shell) updateCharts() {
 
 // pinch passes the fingers on a plot to the charts. No node receives a pinch.
 func (s *Shell) pinch(fingers []ui.Finger) {
-	onStage := len(fingers) > 0 && s.dialog == noDialog && s.areas.Stage.Contains(fingers[0].At)
+	onStage := len(fingers) > 0 && s.screen.Dialog() == onscreen.NoDialog && s.areas.Stage.Contains(fingers[0].At)
 	if !onStage || !s.timed() {
 		fingers = nil
 	}
@@ -112,7 +113,7 @@ func wholeRun(m *model, _ scene.Window) scene.Window {
 // showCauses opens a view on a violation.
 type showCauses struct {
 	violation int
-	in        tab
+	in        onscreen.Tab
 }
 
 func (i showCauses) apply(m *model) {

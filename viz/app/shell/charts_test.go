@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/charts"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -28,7 +29,7 @@ func charted(t testing.TB, size draw.Point, name, at, key string) *rig {
 	r.Apply(Open{"test", text})
 	r.Apply(headline.Leave{})
 	r.must(r.Seek(at))
-	r.toast = nil
+	r.screen.DismissToast()
 	return r.shows(key)
 }
 
@@ -69,7 +70,7 @@ func TestViewsKeepWindowSelectionAndFilterAndHaveLinks(t *testing.T) {
 	r := charted(t, wide, "figure8-futures", "1.755s", "#")
 	r.click("server/2")
 	r.click("card/details")
-	r.Apply(showDialog{dialogFilter})
+	r.Apply(showDialog{onscreen.DialogFilter})
 	r.pressNodes("filter/kind/elections", "dialog/ok")
 	r.tick(1)
 	at, before := r.node(charts.PlotID).Rect.Center(), *r.charts.Plot()
@@ -208,7 +209,7 @@ func TestEachViewIsSavedAsAPicture(t *testing.T) {
 		r.Apply(charts.SetWindow{From: 16e8, To: 2e9})
 		r.key(";")
 		r.clickAt(r.find("menu/", "as SVG").Rect.Center())
-		if r.host.name != "raftarium-"+views[r.tab].name+".svg" || !strings.Contains(r.host.saved, words) {
+		if r.host.name != "raftarium-"+views[r.screen.Tab()].name+".svg" || !strings.Contains(r.host.saved, words) {
 			t.Errorf("%s lacks %q", r.host.name, words)
 		}
 		if slow.On() {

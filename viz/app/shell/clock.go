@@ -60,11 +60,8 @@ func (m *model) speed() playback.Speed {
 // tick advances the model by one tick. It reports whether the picture may have changed.
 func (m *model) tick() bool {
 	p := m.player
-	changed := m.toast != nil && m.toast.Tick()
-	if changed && m.toast.Over() {
-		m.toast = nil
-	}
-	if m.browsing() { // the run waits while it is hidden
+	changed := m.screen.Tick()
+	if m.screen.Browsing() { // the run waits while it is hidden
 		return m.library.ComputePictures(m.code) || changed
 	}
 	changed = m.useLibraryOfRun() || changed

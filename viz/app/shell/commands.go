@@ -5,6 +5,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/stage"
 	"raftarium/viz/internal/player/choices"
@@ -48,7 +49,7 @@ func init() {
 		{"previous", "Previous notable event", "Shift+ArrowLeft", groupTime, always(toNotable{}), true, ""},
 		{"start", "Go to the start", "Home", groupTime, always(toStart{}), false, ""},
 		{"newest", "Go to the newest instant", "End", groupTime, always(toEnd{}), false, ""},
-		{"time", "Go to a time", ":", groupTime, always(showDialog{dialogTime}), false, ""},
+		{"time", "Go to a time", ":", groupTime, always(showDialog{onscreen.DialogTime}), false, ""},
 		{"slower", "Slower", "[", groupTime, func(m *model) intent { return setSpeed{m.settings.Speed.Step(-1)} }, true, ""},
 		{"faster", "Faster", "]", groupTime, func(m *model) intent { return setSpeed{m.settings.Speed.Step(1)} }, true, ""},
 
@@ -85,26 +86,26 @@ func init() {
 		{"load", "Continuous load", "O", groupClients, operation(choices.OperationIn.NextLoad), false, ""},
 		{"reads", "Get by log, index or lease", "Q", groupClients, nextReads, false, ""},
 
-		{"library", "Library", ">", groupRun, always(showDialog{dialogLibrary}), false, ""},
+		{"library", "Library", ">", groupRun, always(showDialog{onscreen.DialogLibrary}), false, ""},
 		{"link", "Copy link to this moment", "=", groupRun, always(copyLink{}), false, ""},
 		{"frame", "Copy for a web page", "&", groupRun, always(copyFrame{}), false, ""},
 		{"rewind", "Start again without my actions", "Shift+Home", groupRun, always(rewind{}), false, ""},
-		{"rules", "Switch rules off", "M", groupRun, always(showDialog{dialogRules}), false, ""},
+		{"rules", "Switch rules off", "M", groupRun, always(showDialog{onscreen.DialogRules}), false, ""},
 		{"bugs", "Find the bug", "!", groupRun, always(bugreport.OpenList{}), false, ""},
 		{"logs", "Edit the logs", "@", groupRun, always(editLogs{}), false, ""},
-		{"seed", "Choose a seed", "E", groupRun, always(showDialog{dialogSeed}), false, ""},
+		{"seed", "Choose a seed", "E", groupRun, always(showDialog{onscreen.DialogSeed}), false, ""},
 		{"dice", "New seed", "N", groupRun, func(m *model) intent { return newSeed{afterSeed(m.view.Seed)} }, false, ""},
 		{"save", "Save as a scenario", "S", groupRun, always(save{}), false, ""},
 		{"open", "Open a file", "<", groupRun, always(chooseFile{}), false, ""},
-		{"command", "Type an action", "/", groupRun, always(showDialog{dialogCommand}), false, ""},
+		{"command", "Type an action", "/", groupRun, always(showDialog{onscreen.DialogCommand}), false, ""},
 		{"undo", "Undo", "Backspace", groupRun, always(undo{}), false, ""},
 
-		{"details", "Inspector, events and lanes", "_", groupView, always(showDrawer{drawerDetails}), false, ""},
-		{"more", "More actions and settings", "~", groupView, always(showDrawer{drawerMore}), false, ""},
+		{"details", "Inspector, events and lanes", "_", groupView, always(showDrawer{onscreen.DrawerDetails}), false, ""},
+		{"more", "More actions and settings", "~", groupView, always(showDrawer{onscreen.DrawerMore}), false, ""},
 		{"tab", "Next view", "V", groupView, nextTab, false, ""},
-		{"spacetime", "Space-time view", "#", groupView, toggleTab(tabSpace), false, ""},
-		{"histories", "Histories view", "$", groupView, toggleTab(tabHistories), false, ""},
-		{"compare", "Two futures side by side", "%", groupView, toggleTab(tabFutures), false, ""},
+		{"spacetime", "Space-time view", "#", groupView, toggleTab(onscreen.TabSpace), false, ""},
+		{"histories", "Histories view", "$", groupView, toggleTab(onscreen.TabHistories), false, ""},
+		{"compare", "Two futures side by side", "%", groupView, toggleTab(onscreen.TabFutures), false, ""},
 		{"views", "Choose or save a view", ";", groupView, always(viewsMenu()), false, ""},
 		{"zoomout", "Zoom out", "(", groupView, zoom(2), true, ""},
 		{"zoomin", "Zoom in", ")", groupView, zoom(0.5), true, ""},
@@ -121,7 +122,7 @@ func init() {
 		{"present", "Present", "F2", groupView, func(m *model) intent { return present{!m.presenting} }, false, ""},
 		{"shot", "Picture of the window", "F12", groupView, always(screenshot{}), false, ""},
 		{"words", "Explain the words on the screen", `"`, groupView, always(explainWords{}), false, ""},
-		{"keys", "All keys", "?", groupView, always(showDialog{dialogKeys}), false, ""},
+		{"keys", "All keys", "?", groupView, always(showDialog{onscreen.DialogKeys}), false, ""},
 		{"back", "Close or cancel", "Escape", groupView, always(back{}), false, ""},
 	}
 	// The node names are made once, so that a frame allocates none.

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"raftarium/docs/scenarios"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
 )
@@ -41,11 +42,11 @@ func (m *model) onward() widget.Item {
 	case puzzle > 0 && puzzle < len(m.library.Puzzles):
 		return widget.Item{Label: "Next puzzle", Intent: openListed{Scenario: &m.library.Puzzles[puzzle]}}
 	case puzzle > 0:
-		return widget.Item{Label: "All the rules", Intent: showDialog{dialogPuzzleRules}}
+		return widget.Item{Label: "All the rules", Intent: showDialog{onscreen.DialogPuzzleRules}}
 	case m.neighbour(1) != nil:
 		return widget.Item{Label: "Next lesson", Intent: openListed{Scenario: m.neighbour(1)}}
 	}
-	return widget.Item{Label: "Library", Intent: showDialog{dialogLibrary}}
+	return widget.Item{Label: "Library", Intent: showDialog{onscreen.DialogLibrary}}
 }
 
 // chapter returns the link to the chapter of the book that goes with the open lesson or puzzle. It has no
@@ -70,12 +71,12 @@ func continueCourse(m *model) intent {
 	case m.guide.Left() && m.lesson == nil: // the card of a rule would cover the stops
 		return resumeStops{}
 	case m.guide.InLesson():
-		return showDialog{dialogLibrary}
+		return showDialog{onscreen.DialogLibrary}
 	}
 	if l := m.library.DueLesson(&m.course); l != nil {
 		return openListed{l, savedStep}
 	}
-	return showDialog{dialogLibrary}
+	return showDialog{onscreen.DialogLibrary}
 }
 
 // stopsTitle returns the title of the card of the stops.

@@ -10,6 +10,7 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/playback"
 )
 
@@ -151,7 +152,7 @@ func TestTheLibraryPausesTheRunAndSearchesItsScenarios(t *testing.T) {
 	if r.tree.Find("scenario/figure-8") != nil {
 		t.Error("the search keeps Figure 8")
 	}
-	if r.key("Enter"); r.origin.file.Name != "torn-write" || r.dialog != noDialog {
+	if r.key("Enter"); r.origin.file.Name != "torn-write" || r.screen.Dialog() != onscreen.NoDialog {
 		t.Errorf("Enter opens %q", r.origin.file.Name)
 	}
 }

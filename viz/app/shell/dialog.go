@@ -5,33 +5,9 @@ import (
 	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/dialog/bugreport"
 	"raftarium/viz/internal/dialog/logeditor"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/widget"
-)
-
-// Dialog is an element that covers the window and receives all input.
-type Dialog uint8
-
-// The dialogs.
-const (
-	noDialog Dialog = iota
-	dialogKeys
-	dialogRules
-	dialogSeed
-	dialogCommand
-	dialogMessage
-	dialogBugs
-	dialogAnswer
-	dialogOpen
-	dialogTime
-	dialogFutures
-	dialogRename
-	dialogFilter
-	dialogLibrary
-	dialogSearch
-	dialogPractice
-	dialogLogs
-	dialogPuzzleRules
 )
 
 // dialogKind is an entry of the table of dialogs. A dialog has a form, its own drawing, or both.
@@ -47,51 +23,50 @@ var dialogKinds []dialogKind
 
 func init() {
 	dialogKinds = []dialogKind{
-		dialogKeys:     {draw: (*Shell).drawKeys},
-		dialogRules:    {draw: (*Shell).drawRules, grows: true},
-		dialogSeed:     {form: &seedForm},
-		dialogCommand:  {form: &actionForm},
-		dialogMessage:  {draw: (*Shell).drawMessage},
-		dialogBugs:     {draw: (*Shell).drawBugs},
-		dialogAnswer:   {draw: (*Shell).drawAnswer},
-		dialogOpen:     {draw: (*Shell).drawOpen},
-		dialogTime:     {form: &timeForm},
-		dialogFutures:  {draw: (*Shell).drawFutures},
-		dialogPractice: {draw: (*Shell).drawPractice},
-		dialogRename:   {form: &renameForm},
-		dialogFilter:   {draw: (*Shell).drawFilter},
-		dialogLibrary:  {draw: (*Shell).drawLibrary},
-		dialogSearch:   {draw: (*Shell).drawLibrary, form: &searchForm},
-		dialogLogs:     {draw: (*Shell).drawEditor, grows: true},
+		onscreen.DialogKeys:     {draw: (*Shell).drawKeys},
+		onscreen.DialogRules:    {draw: (*Shell).drawRules, grows: true},
+		onscreen.DialogSeed:     {form: &seedForm},
+		onscreen.DialogCommand:  {form: &actionForm},
+		onscreen.DialogMessage:  {draw: (*Shell).drawMessage},
+		onscreen.DialogBugs:     {draw: (*Shell).drawBugs},
+		onscreen.DialogAnswer:   {draw: (*Shell).drawAnswer},
+		onscreen.DialogOpen:     {draw: (*Shell).drawOpen},
+		onscreen.DialogTime:     {form: &timeForm},
+		onscreen.DialogFutures:  {draw: (*Shell).drawFutures},
+		onscreen.DialogPractice: {draw: (*Shell).drawPractice},
+		onscreen.DialogRename:   {form: &renameForm},
+		onscreen.DialogFilter:   {draw: (*Shell).drawFilter},
+		onscreen.DialogLibrary:  {draw: (*Shell).drawLibrary},
+		onscreen.DialogSearch:   {draw: (*Shell).drawLibrary, form: &searchForm},
+		onscreen.DialogLogs:     {draw: (*Shell).drawEditor, grows: true},
 
-		dialogPuzzleRules: {draw: (*Shell).drawPuzzleRules},
+		onscreen.DialogPuzzleRules: {draw: (*Shell).drawPuzzleRules},
 	}
 }
 
-// dialogs is the state of the open dialog.
+// dialogs has the contents of the dialogs.
 type dialogs struct {
-	dialog      Dialog
 	dialogFrame widget.Dialog
 	covered     bool   // the host knows that the library is open
-	ruleToShow  string // the next layout of dialogRules scrolls there
+	ruleToShow  string // the next layout of onscreen.DialogRules scrolls there
 	field       widget.Field
-	message     widget.Message   // of dialogMessage
-	renamed     *travel.Future   // of dialogRename
+	message     widget.Message   // of onscreen.DialogMessage
+	renamed     *travel.Future   // of onscreen.DialogRename
 	answer      bugreport.Answer // kept while other dialogs are open
-	quiz        exam.Practice    // of dialogPractice; kept
-	files       dialog.FileList  // of dialogOpen
+	quiz        exam.Practice    // of onscreen.DialogPractice; kept
+	files       dialog.FileList  // of onscreen.DialogOpen
 	editor      logeditor.Editor
 }
 
 // drawDialog draws the open dialog, which receives all input.
 func (s *Shell) drawDialog() {
-	if s.dialog == noDialog || !s.place(&s.dialogFrame, s.areas.Whole) {
+	if s.screen.Dialog() == onscreen.NoDialog || !s.place(&s.dialogFrame, s.areas.Whole) {
 		return
 	}
 	s.dialogFrame.Window = s.areas.Whole
 	s.on("dialog/close", showDialog{})
 	s.on("dialog/backdrop", showDialog{})
-	k := &dialogKinds[s.dialog]
+	k := &dialogKinds[s.screen.Dialog()]
 	if k.grows && s.presenting && !s.areas.Narrow {
 		s.ctx.Type = s.areas.Scale
 	}
@@ -103,12 +78,11 @@ func (s *Shell) drawDialog() {
 	s.ctx.Type = 0
 }
 
-// showDialog opens a dialog; noDialog closes it.
-type showDialog struct{ Dialog Dialog }
+// showDialog opens a dialog; onscreen.NoDialog closes it.
+type showDialog struct{ Dialog onscreen.Dialog }
 
 func (i showDialog) apply(m *model) {
-	m.menu = nil
-	m.dialog = i.Dialog
+	m.screen.ShowDialog(i.Dialog)
 	m.dialogFrame.Top = 0
 	m.field = widget.Field{}
 	if f := dialogKinds[i.Dialog].form; f != nil && f.initial != nil {
@@ -119,9 +93,8 @@ func (i showDialog) apply(m *model) {
 
 // showMessage opens a dialog with a text.
 func (m *model) showMessage(message widget.Message) {
-	m.dialog = dialogMessage
+	m.screen.ShowDialog(onscreen.DialogMessage)
 	m.message = message
-	m.menu = nil
 	m.dialogFrame.Top = 0
 }
 

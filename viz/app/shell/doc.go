@@ -14,7 +14,9 @@
 //   - the input: pointer.go, keyboard.go and commands.go, with intents.go, which applies the intents of panels
 //   - the layout: layout.go, and a file for each panel that fills its input, such as bar.go or drawer.go
 //   - the table of dialogs: dialog.go, with form.go for those that take a text
-//   - the opening of links, files and new runs: address.go, scenario.go and restart.go
+//   - the opening of links, files and new runs: opening.go, which address.go, scenario.go and restart.go call
+//
+// Package onscreen decides which toast, menu, dialog, drawer and tab are open.
 //
 // Every change of the cluster is a script.Action that goes through travel.Run.Act.
 package shell

@@ -2,23 +2,12 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/eventlog"
 	"raftarium/viz/internal/panel/explanation"
 	"raftarium/viz/internal/panel/inspector"
 	"raftarium/viz/ui"
-)
-
-// Drawer is the panel beside the stage. A phone shows it in the place of the logs, or in that of the cluster
-// if it is about an entry.
-type Drawer uint8
-
-// The drawers.
-const (
-	noDrawer Drawer = iota
-	drawerDetails
-	drawerMore
-	drawerIfWide // Details, unless it would hide the logs
 )
 
 // inspects reports whether the user has chosen a subject for Details.
@@ -28,35 +17,36 @@ func (m *model) inspects() bool {
 
 // showsDetails reports whether Details is open in a layout. A selection opens it.
 func (m *model) showsDetails(phone bool) bool {
-	requested := m.drawer == drawerDetails || m.drawer == drawerIfWide && !phone
-	return m.drawer != drawerMore && (requested || m.inspects())
+	drawer := m.screen.Drawer()
+	requested := drawer == onscreen.DrawerDetails || (drawer == onscreen.DrawerIfWide && !phone)
+	return drawer != onscreen.DrawerMore && (requested || m.inspects())
 }
 
 // shownDrawer returns the drawer of this layout.
-func (s *Shell) shownDrawer() Drawer {
+func (s *Shell) shownDrawer() onscreen.Drawer {
 	switch {
 	case s.presenting || s.hidesTools():
-		return noDrawer
-	case s.drawer == drawerMore:
-		return drawerMore
+		return onscreen.NoDrawer
+	case s.screen.Drawer() == onscreen.DrawerMore:
+		return onscreen.DrawerMore
 	case s.showsDetails(window.Narrow(s.size)):
-		return drawerDetails
+		return onscreen.DrawerDetails
 	}
-	return noDrawer
+	return onscreen.NoDrawer
 }
 
 // showDrawer opens a drawer, or closes it if it is open.
-type showDrawer struct{ Drawer Drawer }
+type showDrawer struct{ Drawer onscreen.Drawer }
 
 func (i showDrawer) apply(m *model) {
 	switch {
-	case i.Drawer == drawerDetails && m.showsDetails(m.phone):
-		m.drawer = noDrawer
+	case i.Drawer == onscreen.DrawerDetails && m.showsDetails(m.phone):
+		m.screen.CloseDrawer()
 		Select{}.apply(m)
-	case m.drawer == i.Drawer:
-		m.drawer = noDrawer
+	case m.screen.Drawer() == i.Drawer:
+		m.screen.CloseDrawer()
 	default:
-		m.drawer = i.Drawer
+		m.screen.OpenDrawer(i.Drawer)
 	}
 }
 
@@ -87,7 +77,7 @@ func (s *Shell) drawExplanation(f frame, r draw.Rect) {
 	}
 	in := explanation.In{Question: s.firstQuestion()}
 	if violation := s.explanation.About().Violation; violation != 0 {
-		in.Causes = []ui.Button{s.causesButton("steps/", violation, tabSpace), s.causesButton("steps/", violation, tabHistories)}
+		in.Causes = []ui.Button{s.causesButton("steps/", violation, onscreen.TabSpace), s.causesButton("steps/", violation, onscreen.TabHistories)}
 	}
 	s.explanation.Draw(s.surface(), f, r, in)
 }

@@ -9,6 +9,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/frame/onscreen"
 )
 
 // The world refuses an action on a named server that it cannot affect, but accepts "all".
@@ -96,7 +97,7 @@ func TestAPhoneShowsAProposedActionLineWithoutScrolling(t *testing.T) {
 	r.tapOn(command("more").node)
 	r.tick(1)
 	r.tapOn(command("command").node)
-	if r.dialog != dialogCommand {
+	if r.screen.Dialog() != onscreen.DialogCommand {
 		t.Errorf("the action line is not open; the sentence is %q", r.sentenceNow().Text)
 	}
 }

@@ -7,7 +7,9 @@ import (
 
 	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/player/setup"
 )
@@ -19,7 +21,10 @@ func small(t *testing.T, size draw.Point) *rig {
 	sc := setup.Initial()
 	sc.Config.Workload = "mixed"
 	sc.Config.Latency.Min, sc.Config.Latency.Max = time.Millisecond, time.Millisecond
-	r.must(r.startWith(sc, freePlay, cluster.Options{Memory: 3 << 20}))
+	played, err := playback.Open(code, sc, travel.Options{Cluster: cluster.Options{Memory: 3 << 20}})
+	r.must(err)
+	r.replace(r.newRun(played, freePlay))
+	r.guide.Begin(code)
 	return r
 }
 
@@ -58,10 +63,10 @@ func TestARunThatEndsForItsMemorySaysSo(t *testing.T) {
 			}
 			now := r.view.Now
 			for _, key := range []string{"Space", "ArrowRight", "Shift+ArrowRight"} {
-				r.toast = nil
+				r.screen.DismissToast()
 				r.key(key)
-				if r.dialog != noDialog || r.player.Playing || r.toast == nil || !strings.Contains(r.toast.Text, "memory") || r.view.Now != now {
-					t.Errorf("%s, then %s: dialog %d, playing %v, toast %+v", name, key, r.dialog, r.player.Playing, r.toast)
+				if r.screen.Dialog() != onscreen.NoDialog || r.player.Playing || !r.screen.HasToast() || !strings.Contains(r.screen.Toast().Text, "memory") || r.view.Now != now {
+					t.Errorf("%s, then %s: dialog %d, playing %v, toast %+v", name, key, r.screen.Dialog(), r.player.Playing, r.screen.Toast())
 				}
 			}
 			r.key("S")

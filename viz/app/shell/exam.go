@@ -5,6 +5,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/player/guide"
@@ -45,9 +46,7 @@ func (m *model) askOutlook(question exam.Ask) {
 	}
 	Select{}.apply(m)
 	m.stage.Cancel()
-	m.tab = tabCluster
-	m.drawer = noDrawer
-	m.toast = nil
+	m.screen.MakeRoomForAnswer()
 	m.logs.Follow()
 	m.outlook = &exam.Outlook{Asked: question, Answer: answer, Remarks: append(p.Base.Warnings(), p.Base.AddedServers())}
 	m.askedAt = p.Playhead()
@@ -60,7 +59,8 @@ func (m *model) showsOutlook() bool {
 		return false
 	}
 	selects := m.selected.Kind != scene.Nothing && !m.byMenu
-	return m.tab == tabCluster && m.drawer == noDrawer && !selects && !m.explanation.IsOpen() && !m.armed()
+	hasRoom := m.screen.Tab() == onscreen.TabCluster && m.screen.Drawer() == onscreen.NoDrawer
+	return hasRoom && !selects && !m.explanation.IsOpen() && !m.armed()
 }
 
 // askNext replaces the open answer with that about another server or cell, if it has a question.
@@ -110,7 +110,7 @@ func (m *model) showDemo() {
 	m.outlook = nil
 	m.acts++
 	m.tips.Close()
-	m.toast = nil
+	m.screen.DismissToast()
 	m.guide.ReplaceStops(demo.Stops)
 	m.guide.PlayDemo(guide.Demo{Title: demo.Title, Last: widget.Item{Label: "Return", Intent: endDemo{m.askedAt}}})
 }
@@ -130,20 +130,19 @@ func (m *model) nextQuestion() {
 		return
 	}
 	m.outlook = nil
-	showDialog{dialogPractice}.apply(m)
+	showDialog{onscreen.DialogPractice}.apply(m)
 }
 
 func (s *Shell) drawPractice() { s.quiz.Draw(s.surface(), &s.dialogFrame, window.Narrow(s.size)) }
 
 // stageQuestion opens the run of the practice question.
 func (m *model) stageQuestion() {
-	before, title := m.travel, m.quiz.Title()
-	m.inNewEntry(func() { Open{Name: title, Text: m.quiz.Logs.Scenario}.apply(m) })
-	if m.travel == before {
+	title := m.quiz.Title()
+	if !m.openInNewEntry(Open{Name: title, Text: m.quiz.Logs.Scenario}, onscreen.FromFile) {
 		return
 	}
 	m.player.Playing = false
-	m.toast = nil
+	m.screen.DismissToast()
 	if m.guide.Active() {
 		m.guide.PlayDemo(guide.Demo{Title: title, Last: widget.Item{Label: "Next question", Intent: exam.NextQuestion{}}})
 	}

@@ -22,9 +22,7 @@ func (m *model) showExplanation(about story.Subject) {
 		return
 	}
 	m.player.Alarm = false
-	if m.drawer == drawerMore {
-		m.drawer = noDrawer
-	}
+	m.screen.CloseMore()
 }
 
 // uncoverCluster closes the details of an entry on a phone, where they have the place of the cluster.

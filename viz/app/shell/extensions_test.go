@@ -15,6 +15,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/disruption"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/panel/tips"
 	"raftarium/viz/internal/widget"
@@ -136,7 +137,7 @@ func TestTheReplayCanBeComparedAndSaved(t *testing.T) {
 	r.perform("isolate "+serverWord(r.follower(0)), "1s", "heal", "200ms")
 	r.click("tip/next")
 	r.awaitTip("still leads")
-	if r.click("tip/next"); r.tab != tabFutures || r.cardNow().ID != headline.SentenceID {
+	if r.click("tip/next"); r.screen.Tab() != onscreen.TabFutures || r.cardNow().ID != headline.SentenceID {
 		t.Error("the comparison does not open")
 	}
 	r.Apply(save{})

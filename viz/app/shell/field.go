@@ -6,6 +6,7 @@ import (
 	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/dialog/logeditor"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
@@ -37,7 +38,7 @@ type Typing struct {
 }
 
 // modeOf returns the keyboard for the field of a dialog, or "" if the dialog has no field.
-func modeOf(d Dialog) string {
+func modeOf(d onscreen.Dialog) string {
 	if f := dialogKinds[d].form; f != nil {
 		return f.mode
 	}
@@ -50,7 +51,7 @@ func (m *model) openField() *widget.Field {
 	switch {
 	case m.dialogHasField():
 		return &m.field
-	case m.cardHasFields() && !m.modal():
+	case m.cardHasFields() && !m.screen.Modal():
 		return m.cards.Field(m.focus)
 	}
 	return nil
@@ -59,7 +60,7 @@ func (m *model) openField() *widget.Field {
 // fieldMode returns the keyboard for the fields on the screen.
 func (m *model) fieldMode() string {
 	if m.dialogHasField() {
-		return modeOf(m.dialog)
+		return modeOf(m.screen.Dialog())
 	}
 	return "text"
 }
@@ -77,7 +78,7 @@ func (s *Shell) setFocus(node string) {
 
 // Typing returns the text field of the last layout. ok is false if there is none.
 func (s *Shell) Typing() (t Typing, ok bool) {
-	if s.dialog == dialogLogs {
+	if s.screen.Dialog() == onscreen.DialogLogs {
 		return s.typingInGrid()
 	}
 	f, n := s.openField(), s.tree.Find(s.focus)
@@ -113,7 +114,7 @@ func (s *Shell) TextAt(p draw.Point) string {
 	if n == nil || n.Disabled {
 		return ""
 	}
-	if s.menu != nil && n.Role != ui.RoleMenuItem { // the tap only closes the menu
+	if s.screen.Menu() != nil && n.Role != ui.RoleMenuItem { // the tap only closes the menu
 		return ""
 	}
 	if n.Role == ui.RoleTextBox {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/scene"
 )
@@ -36,12 +37,12 @@ func TestAPhoneIsToldOfAFieldBeforeItOpens(t *testing.T) {
 	}
 	r.Leave()
 	r.tick(1)
-	if _, ok := r.Typing(); ok || r.dialog != noDialog {
+	if _, ok := r.Typing(); ok || r.screen.Dialog() != onscreen.NoDialog {
 		t.Error("the field is still open after it was left")
 	}
 
 	// While a menu is open, a tap beside it closes it and does nothing else.
-	r.Apply(showMenu{menu{Menu: popup.Menu{Of: scene.ThingServer(1), At: draw.Point{X: 10, Y: 60}}}})
+	r.Apply(showMenu{menu: popup.Menu{Of: scene.ThingServer(1), At: draw.Point{X: 10, Y: 60}}})
 	r.tick(1)
 	if got := at("button/seed"); got != "" {
 		t.Errorf("behind a menu is the keyboard %q", got)
@@ -53,7 +54,7 @@ func TestPhoneKeyboardInputArrives(t *testing.T) {
 	r.Type("crash s1", "")
 	r.Enter()
 	r.did() // no field is open
-	r.Apply(showDialog{dialogCommand})
+	r.Apply(showDialog{onscreen.DialogCommand})
 	r.tick(1)
 	r.Type("cra", "s2\n")
 	if f, _ := r.Typing(); f.Before != "cra" || f.After != "s2" {
@@ -63,10 +64,10 @@ func TestPhoneKeyboardInputArrives(t *testing.T) {
 	r.Enter()
 	r.tick(1)
 	r.did("crash s2")
-	if r.dialog != noDialog {
+	if r.screen.Dialog() != onscreen.NoDialog {
 		t.Error("the dialog is still open")
 	}
-	r.Apply(showDialog{dialogCommand})
+	r.Apply(showDialog{onscreen.DialogCommand})
 	r.tick(1)
 	r.Type(strings.Repeat("\u00e9", maxField), strings.Repeat("x", maxField))
 	if n := len(r.field.Text); n > maxField {
@@ -89,7 +90,7 @@ func TestTabAndEnterFollowTheFocusInEachDialogWithAField(t *testing.T) {
 			r := open(t, laptop).lead()
 			r.renamed = r.travel.Current()
 			r.focus = opener
-			r.Apply(showDialog{Dialog(d)})
+			r.Apply(showDialog{onscreen.Dialog(d)})
 			r.tick(1)
 			r.Type("crash s1", "")
 			for _, step := range [][2]string{
@@ -103,7 +104,7 @@ func TestTabAndEnterFollowTheFocusInEachDialogWithAField(t *testing.T) {
 			}
 			r.key("Enter")
 			r.did()
-			if r.dialog != noDialog {
+			if r.screen.Dialog() != onscreen.NoDialog {
 				t.Errorf("%s: Enter on Close leaves the dialog open", kind.form.prompt.Title)
 			}
 		}
@@ -113,7 +114,7 @@ func TestTabAndEnterFollowTheFocusInEachDialogWithAField(t *testing.T) {
 func TestEnterSubmitsTheTextThatWasJustTyped(t *testing.T) {
 	for _, focus := range []string{"button/more", "dialog/close", "dialog/ok"} {
 		r := open(t, laptop).lead()
-		r.Apply(showDialog{dialogCommand})
+		r.Apply(showDialog{onscreen.DialogCommand})
 		r.tick(1)
 		r.focus = focus
 		r.typeText("crash")
@@ -135,7 +136,7 @@ func TestShiftSelectsAPartOfAField(t *testing.T) {
 		{"Shift+Backspace", "crash éx"},
 	} {
 		r := open(t, laptop)
-		r.Apply(showDialog{dialogCommand})
+		r.Apply(showDialog{onscreen.DialogCommand})
 		r.Type("crash é1", "")
 		for key := range strings.FieldsSeq(c.keys) {
 			r.key(key)
@@ -153,7 +154,7 @@ func TestTypingReplacesTheProposalOfEachDialog(t *testing.T) {
 			continue
 		}
 		r := open(t, laptop)
-		r.Apply(showDialog{Dialog(d)})
+		r.Apply(showDialog{onscreen.Dialog(d)})
 		r.typeText("7")
 		if r.field.Text != "7" {
 			t.Errorf("dialog %d has the text %q", d, r.field.Text)

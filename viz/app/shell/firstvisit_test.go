@@ -13,6 +13,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/setup"
 )
 
@@ -171,8 +172,8 @@ func TestAnAddressWithoutARunKeepsItsSeed(t *testing.T) {
 	for fragment, want := range map[string]uint64{"": setup.FreePlaySeed, "at=1s": 42, "view=space-time": 42} {
 		r := open(t, laptop)
 		r.OpenAddress(fragment, true)
-		if r.view.Seed != want || r.dialog != noDialog {
-			t.Errorf("%q has the seed %d and the dialog %d, want the seed %d", fragment, r.view.Seed, r.dialog, want)
+		if r.view.Seed != want || r.screen.Dialog() != onscreen.NoDialog {
+			t.Errorf("%q has the seed %d and the dialog %d, want the seed %d", fragment, r.view.Seed, r.screen.Dialog(), want)
 		}
 	}
 }
@@ -289,7 +290,7 @@ func TestTheProposalsLeadToTheIntroduction(t *testing.T) {
 			l.click(id)
 			if id == "button/more" {
 				l.click("button/lose")
-				l.Apply(showDrawer{noDrawer})
+				l.Apply(showDrawer{onscreen.NoDrawer})
 			}
 			l.note()
 		}

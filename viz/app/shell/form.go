@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftarium/viz/internal/dialog"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/widget"
 )
 
@@ -25,19 +26,19 @@ const fieldID = dialog.FieldID
 
 // submit submits the text of the open field.
 func (m *model) submit() {
-	open := m.dialog
+	open := m.screen.Dialog()
 	if f := dialogKinds[open].form; f != nil {
 		m.field.Error = f.submit(m, strings.TrimSpace(m.field.Text))
 		if m.field.Error != "" {
 			return
 		}
 	}
-	if m.dialog == open {
-		m.dialog = noDialog
+	if m.screen.Dialog() == open {
+		m.screen.CloseDialog()
 	}
 }
 
-func (d *dialogs) dialogHasField() bool { return dialogKinds[d.dialog].form != nil }
+func (m *model) dialogHasField() bool { return dialogKinds[m.screen.Dialog()].form != nil }
 
 // problem returns the text of an error, or "" for nil.
 func problem(err error) string {
@@ -97,7 +98,7 @@ var renameForm = form{
 		err := m.travel.Rename(m.renamed, text)
 		if err == nil {
 			m.acts++
-			m.dialog = dialogFutures
+			m.screen.ShowDialog(onscreen.DialogFutures)
 		}
 		return problem(err)
 	},

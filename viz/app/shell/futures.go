@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster/travel"
 	"raftarium/viz/internal/dialog"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
 )
@@ -32,7 +33,7 @@ func (m *model) switchFuture(to *travel.Future) {
 func (m *model) enterFuture(f *travel.Future) {
 	now := m.view.Now
 	m.travel.Switch(f)
-	if m.tab == tabFutures && now > f.Until() {
+	if m.screen.Tab() == onscreen.TabFutures && now > f.Until() {
 		m.travel.SeekTime(now)
 	}
 }
@@ -51,7 +52,7 @@ func otherFuture(by int) func(*model) intent {
 
 // renameFuture asks for the name of a future.
 func (m *model) renameFuture(future *travel.Future) {
-	showDialog{dialogRename}.apply(m)
+	showDialog{onscreen.DialogRename}.apply(m)
 	m.renamed = future
 }
 
@@ -84,5 +85,5 @@ func listFutures(m *model) intent {
 	if m.guide.Conceals() {
 		return widget.Say{Text: futuresHidden}
 	}
-	return showDialog{dialogFutures}
+	return showDialog{onscreen.DialogFutures}
 }

@@ -28,8 +28,8 @@ func TestALineAcrossLinksPartitionsTheServers(t *testing.T) {
 	if n := len(r.view.Network.Cuts); n != 12 {
 		t.Errorf("%d directed links are cut, want 12", n)
 	}
-	if r.toast == nil || r.toast.Line != "partition s1 s2 s3 | s4 s5" {
-		t.Errorf("the toast says %+v", r.toast)
+	if !r.screen.HasToast() || r.screen.Toast().Line != "partition s1 s2 s3 | s4 s5" {
+		t.Errorf("the toast says %+v", r.screen.Toast())
 	}
 	r.click("toast/undo")
 	r.did()
@@ -48,8 +48,8 @@ func TestALineAcrossNothingSaysSo(t *testing.T) {
 	p := draw.Point{X: r.areas.Stage.X + 8, Y: r.areas.Stage.Y + r.areas.Stage.H - 40}
 	r.drag(false, p, draw.Point{X: p.X, Y: p.Y - 60})
 	r.did()
-	if r.toast == nil || !strings.Contains(r.toast.Text, "crosses no link") {
-		t.Errorf("the toast says %+v", r.toast)
+	if !r.screen.HasToast() || !strings.Contains(r.screen.Toast().Text, "crosses no link") {
+		t.Errorf("the toast says %+v", r.screen.Toast())
 	}
 }
 
@@ -109,11 +109,11 @@ func TestMenuOffersValidActionsWithTheirLines(t *testing.T) {
 	r := open(t, wide).lead()
 	r.rightClick(r.position(2))
 	r.click("card/other")
-	if r.menu == nil || r.menu.Of != server2() {
-		t.Fatalf("the menu is %+v", r.menu)
+	if r.screen.Menu() == nil || r.screen.Menu().Of != server2() {
+		t.Fatalf("the menu is %+v", r.screen.Menu())
 	}
 	var labels []string
-	for _, it := range r.menuItems(r.menu.list(r.Shell)) {
+	for _, it := range r.menuItems(r.menuList(r.Shell)) {
 		labels = append(labels, it.Label+"="+it.Line)
 		if it.Line != "" {
 			if _, err := script.ParseAction(it.Line); err != nil {
@@ -127,13 +127,13 @@ func TestMenuOffersValidActionsWithTheirLines(t *testing.T) {
 	}
 	r.click("menu/1")
 	r.did("bridge s2")
-	if r.menu != nil {
+	if r.screen.Menu() != nil {
 		t.Error("the menu stays open")
 	}
 	r.rightClick(r.position(2))
 	r.click("card/other")
 	r.key("Escape")
-	if r.menu != nil {
+	if r.screen.Menu() != nil {
 		t.Error("Escape does not close the menu")
 	}
 }
@@ -148,13 +148,13 @@ func TestEveryThingHasAMenuAndEveryEntryWorks(t *testing.T) {
 		for i := range n {
 			r := open(t, wide).lead()
 			thing := thingOf(r, kind)
-			r.Apply(showMenu{menu{Menu: popup.Menu{Of: thing, At: r.areas.Stage.Center()}}})
+			r.Apply(showMenu{menu: popup.Menu{Of: thing, At: r.areas.Stage.Center()}})
 			r.tick(1)
 			it := r.items(thing)[i]
 			before := len(r.lines())
 			r.click("menu/" + strconv.Itoa(i))
 			if it.Line != "" && len(r.lines()) != before+1 {
-				t.Errorf("kind %d: %s did not perform %q: %+v", kind, it.Label, it.Line, r.toast)
+				t.Errorf("kind %d: %s did not perform %q: %+v", kind, it.Label, it.Line, r.screen.Toast())
 			}
 		}
 	}
@@ -274,7 +274,7 @@ func TestSlidersOfHeaderLines(t *testing.T) {
 		n := *r.node(r.more("slider/" + id))
 		y := n.Rect.Center().Y
 		r.drag(false, draw.Point{X: n.Rect.X + 8, Y: y}, draw.Point{X: n.Rect.X + n.Rect.W - 1, Y: y})
-		if text := r.toast.Text; !strings.Contains(text, line) {
+		if text := r.screen.Toast().Text; !strings.Contains(text, line) {
 			t.Errorf("%s: the toast says %q", id, text)
 		}
 		if text, err := r.linked().Text(); err != nil || !strings.Contains(text, "\n"+line+"\n") {
@@ -329,8 +329,8 @@ func TestTheNumberOfServersStartsANewRunOnceItIsLetGo(t *testing.T) {
 	if len(r.view.Servers) != 25 {
 		t.Fatalf("there are %d servers", len(r.view.Servers))
 	}
-	if !strings.Contains(r.toast.Text, "new run") {
-		t.Errorf("the toast says %q", r.toast.Text)
+	if !strings.Contains(r.screen.Toast().Text, "new run") {
+		t.Errorf("the toast says %q", r.screen.Toast().Text)
 	}
 	r.click("toast/undo")
 	if r.player.World != old {

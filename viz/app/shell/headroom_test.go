@@ -14,6 +14,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/disruption"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/panel/cards"
@@ -78,13 +79,13 @@ func (w *placeWatcher) look() {
 func (w *placeWatcher) checkPlaces() {
 	w.t.Helper()
 	_, inTask := w.guide.Task()
-	situation := fmt.Sprint(w.tab)
+	situation := fmt.Sprint(w.screen.Tab())
 	if window.Narrow(w.size) {
 		hasNewClients := w.player.Base.Config.Clients == 0 && len(w.view.Clients) > 0
 		situation += fmt.Sprint(inTask || hasNewClients)
 	}
 	places := fmt.Sprint(w.areas.Stage.Y)
-	if w.tab == tabCluster {
+	if w.screen.Tab() == onscreen.TabCluster {
 		w.endGlide()
 		situation += fmt.Sprint(w.division(), slices.Sorted(maps.Keys(w.serverPlaces())))
 		places += fmt.Sprint(w.serverPlaces())
@@ -133,7 +134,7 @@ func TestNoCardOfTheFirstVisitMovesTheServers(t *testing.T) {
 				r.player.Playing = true
 				w := watchPlaces(r, on)
 				for _, step := range []func(*model) intent{fire, partition, fire, heal, command("crash").intent, loseReply} {
-					w.playUntil(func() bool { return r.toast == nil && r.sentenceNow().Next != 0 || r.hasOffer() })
+					w.playUntil(func() bool { return !r.screen.HasToast() && r.sentenceNow().Next != 0 || r.hasOffer() })
 					r.Apply(step(&r.model))
 					w.look()
 				}

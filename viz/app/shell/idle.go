@@ -15,9 +15,9 @@ func (s *Shell) Idle() bool {
 // busy reports whether [model.tick] has work that may go on for long without a change of the picture.
 func (m *model) busy() bool {
 	switch {
-	case m.toast != nil:
+	case m.screen.HasToast():
 		return true
-	case m.browsing():
+	case m.screen.Browsing():
 		return m.library.ComputesPictures()
 	}
 	p := m.player

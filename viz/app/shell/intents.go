@@ -12,6 +12,7 @@ import (
 	"raftarium/viz/internal/dialog/rulelist"
 	"raftarium/viz/internal/frame/bar"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/frame/rulelesson"
 	"raftarium/viz/internal/frame/topbar"
@@ -85,11 +86,11 @@ func (m *model) performShared(i intent) bool {
 	case widget.OpenPaper:
 		m.perform(dialog.OpenPaper(m.host))
 	case widget.OpenFilter:
-		m.perform(showDialog{dialogFilter})
+		m.perform(showDialog{onscreen.DialogFilter})
 	case widget.CloseDialog:
 		m.perform(showDialog{})
 	case widget.Closing:
-		m.dialog = noDialog
+		m.screen.CloseDialog()
 		m.perform(i.Intent)
 	case widget.Message:
 		m.showMessage(i)
@@ -123,14 +124,14 @@ func (m *model) performForDialog(i intent) bool {
 	case library.Continue:
 		m.perform(openListed{i.Lesson, savedStep})
 	case library.Search:
-		m.perform(showDialog{dialogSearch})
+		m.perform(showDialog{onscreen.DialogSearch})
 	case library.Practice:
 		m.nextQuestion()
 	case library.ShowOther:
 		m.swapLibraries()
 		m.dialogFrame.Top = 0
 	case library.FreePlay:
-		m.dialog = noDialog
+		m.screen.CloseDialog()
 		m.startFreePlay()
 
 	case logeditor.Key:
@@ -215,7 +216,7 @@ func (m *model) performForPanel(i intent) bool {
 		m.perform(widget.Command("fire"))
 		m.play()
 	case tips.ShowValues:
-		m.perform(showTab{tabKeys})
+		m.perform(showTab{onscreen.TabKeys})
 	case tips.CompareFutures:
 		m.compareFutures()
 	case tips.TimeOutWithout:
@@ -272,7 +273,7 @@ func (m *model) performForFrame(i intent) bool {
 		m.guide.Leave()
 
 	case popup.Choose:
-		m.menu = nil
+		m.screen.CloseMenu()
 		m.perform(i.Intent)
 
 	case rulelesson.Switch:
@@ -283,7 +284,7 @@ func (m *model) performForFrame(i intent) bool {
 	case topbar.OpenMenu:
 		m.perform(buttonMenu(topbar.MenuID, ours, (*Shell).programItems))
 	case topbar.ShowView:
-		m.perform(showTab{tab(i)})
+		m.perform(showTab{onscreen.Tab(i)})
 	case topbar.ShowVerdict:
 		m.showVerdict()
 	case topbar.FreePlay:
@@ -312,7 +313,7 @@ func (m *model) performForPlayer(i intent) bool {
 		m.startOperations(i.Action)
 
 	case setup.Change:
-		m.restart(i.Scenario, i.Name, i.Text, i.Line)
+		m.change(i)
 	default:
 		return false
 	}

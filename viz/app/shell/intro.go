@@ -65,5 +65,5 @@ func (openDue) apply(m *model) {
 // leaveForFreePlay ends a lesson with a new run of free play. Its first caption shows at once.
 func (m *model) leaveForFreePlay() {
 	m.startFreePlay()
-	m.toast = nil
+	m.screen.DismissToast()
 }

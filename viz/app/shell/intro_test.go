@@ -113,8 +113,8 @@ func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 			}
 			r.click(want)
 		}
-		if len(stops) != 13 || r.puzzleNumber() != 1 || r.toast != nil || r.tree.Find(introID) != nil || !r.course.Lessons[scenarios.Intro].Done {
-			t.Errorf("%v: after %d stops, the run is %q with the toast %v and the progress %+v", size, len(stops), r.name, r.toast, r.course)
+		if len(stops) != 13 || r.puzzleNumber() != 1 || r.screen.HasToast() || r.tree.Find(introID) != nil || !r.course.Lessons[scenarios.Intro].Done {
+			t.Errorf("%v: after %d stops, the run is %q with the toast %v and the progress %+v", size, len(stops), r.name, r.screen.Toast(), r.course)
 		}
 	}
 }
@@ -153,7 +153,7 @@ func TestEveryWayToDoTheCuedActionCountsAsNext(t *testing.T) {
 		futures := len(r.travel.Futures())
 		c.do(r)
 		if !r.guide.OnTheWay() || len(r.travel.Futures()) != futures || r.acts != 0 {
-			t.Errorf("%s: on the way %v, %d futures, toast %+v", name, r.guide.OnTheWay(), len(r.travel.Futures()), r.toast)
+			t.Errorf("%s: on the way %v, %d futures, toast %+v", name, r.guide.OnTheWay(), len(r.travel.Futures()), r.screen.Toast())
 		}
 	}
 }
@@ -162,7 +162,7 @@ func TestWithoutRolesNoInputLeavesTheScript(t *testing.T) {
 	r := introAt(t, laptop, 5)
 	stays := func(input string) {
 		t.Helper()
-		if !r.guide.At(4) || r.guide.Strayed() || r.modal() || r.card != nil || r.armed() {
+		if !r.guide.At(4) || r.guide.Strayed() || r.screen.Modal() || r.card != nil || r.armed() {
 			t.Fatalf("%s leaves the stop", input)
 		}
 		r.checkHidden(input)

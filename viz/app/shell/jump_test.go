@@ -10,6 +10,7 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/frame/onscreen"
 )
 
 // The world keeps only the newest notes, but the timeline shows all notes of a jump.
@@ -161,7 +162,7 @@ func TestTheHostKeepsARunThatCannotStart(t *testing.T) {
 	r := openWith(t, wide, Options{Scenario: fourServers("no-such-rule")})
 	r.player.Playing = true
 	r.tick(120)
-	if r.dialog == noDialog || r.host.run != "" {
-		t.Errorf("dialog %v, and the host was told\n%s", r.dialog, r.host.run)
+	if r.screen.Dialog() == onscreen.NoDialog || r.host.run != "" {
+		t.Errorf("dialog %v, and the host was told\n%s", r.screen.Dialog(), r.host.run)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
@@ -32,15 +33,15 @@ func (s *Shell) keys(in *ui.Input) {
 	if s.shortcutKeys(in) {
 		return
 	}
-	if s.dialog == dialogLogs {
+	if s.screen.Dialog() == onscreen.DialogLogs {
 		s.editorKeys(in)
 		return
 	}
 	if s.openField() == nil && s.remoteKeys(in) {
 		return
 	}
-	if s.dialog == dialogLibrary && len(in.Runes) > 0 && in.Runes[0] != ' ' { // typing searches
-		s.Apply(showDialog{dialogSearch})
+	if s.screen.Dialog() == onscreen.DialogLibrary && len(in.Runes) > 0 && in.Runes[0] != ' ' { // typing searches
+		s.Apply(showDialog{onscreen.DialogSearch})
 		s.focus = ""
 		if in.Runes[0] == '/' {
 			in.Runes = in.Runes[1:]
@@ -50,16 +51,16 @@ func (s *Shell) keys(in *ui.Input) {
 		s.typing(f, in)
 		return
 	}
-	if s.dialog == dialogAnswer {
+	if s.screen.Dialog() == onscreen.DialogAnswer {
 		s.answerKeys(in)
 	}
-	typed, before, menu := false, s.dialog, s.menu
+	typed, before, menu := false, s.screen.Dialog(), s.screen.Menu()
 	for _, r := range in.Runes {
 		if s.typedKey(r, in) {
 			typed = true
 		}
 	}
-	if typed && (s.dialog != before || s.menu != menu) {
+	if typed && (s.screen.Dialog() != before || s.screen.Menu() != menu) {
 		return // in.Keys contains the key that opened the dialog, which must not act within it
 	}
 	for _, k := range in.Keys {
@@ -96,13 +97,13 @@ func (s *Shell) Shortcut(letter string) bool {
 	case letter == "A" && f != nil:
 		f.SelectAll()
 		s.dirty = true
-	case letter == "S" && s.dialog == noDialog && !s.blank:
-		s.menu = nil
+	case letter == "S" && s.screen.Dialog() == onscreen.NoDialog && !s.blank:
+		s.screen.CloseMenu()
 		s.Apply(save{})
-	case letter == "Z" && s.dialog == dialogLogs:
+	case letter == "Z" && s.screen.Dialog() == onscreen.DialogLogs:
 		s.editor.Undo()
 		s.dirty = true
-	case letter == "Z" && f == nil && !s.modal() && !s.blank:
+	case letter == "Z" && f == nil && !s.screen.Modal() && !s.blank:
 		s.Apply(undo{})
 	default:
 		return false
@@ -129,7 +130,7 @@ func (s *Shell) typedKey(r rune, in *ui.Input) bool {
 // key handles a key by its name.
 func (s *Shell) key(k ui.Key) {
 	s.visible = true
-	modal := s.modal()
+	modal := s.screen.Modal()
 	switch k.Name {
 	case "Tab":
 		s.moveFocus(k.Shift)
@@ -153,7 +154,7 @@ func (s *Shell) key(k ui.Key) {
 		return
 	}
 	presses := k.Name == "Space" || k.Name == "Enter"
-	if s.menu != nil && s.focus == "" && presses {
+	if s.screen.Menu() != nil && s.focus == "" && presses {
 		if n := s.tree.Find(s.under); !k.Repeat && n != nil && n.Role == ui.RoleMenuItem {
 			s.Press(n.ID, false) // the pointer highlights it
 		} else if !k.Repeat {
@@ -162,7 +163,7 @@ func (s *Shell) key(k ui.Key) {
 		return
 	}
 	navigates := strings.HasPrefix(k.Name, "Arrow") || k.Name == "Space"
-	if s.menu != nil && !k.Repeat && !navigates && s.menuKey(k.Name) {
+	if s.screen.Menu() != nil && !k.Repeat && !navigates && s.menuKey(k.Name) {
 		return
 	}
 	if s.card != nil && s.focus == "" && k.Name == "Enter" {
@@ -178,18 +179,18 @@ func (s *Shell) key(k ui.Key) {
 
 // stageKey handles a key while the stage has the focus. It reports whether the key has a meaning.
 func (s *Shell) stageKey(name string, repeat bool) bool {
-	if s.menu != nil || s.dialog == dialogKeys {
+	if s.screen.Menu() != nil || s.screen.Dialog() == onscreen.DialogKeys {
 		return !repeat && s.menuKey(name)
 	}
 	isDigit := len(name) == 1 && name[0] >= '1' && name[0] <= '9'
-	if isDigit && s.dialog == noDialog && s.showsOutlook() {
+	if isDigit && s.screen.Dialog() == onscreen.NoDialog && s.showsOutlook() {
 		if !repeat {
 			s.Apply(askNext{scene.ThingServer(raft.ID(name[0] - '0'))})
 		}
 		return true
 	}
 	onServerCard := cards.Has(s.focus) && !s.cardHasFields()
-	if s.focus != "" && !onServerCard || s.dialog != noDialog {
+	if s.focus != "" && !onServerCard || s.screen.Dialog() != onscreen.NoDialog {
 		return false
 	}
 	if isDigit {
@@ -238,10 +239,10 @@ func (s *Shell) TabInto(back bool) {
 // The focus can only move to visible nodes.
 func (s *Shell) follow() {
 	n := s.tree.Find(s.focus)
-	if n == nil || s.menu != nil || s.card != nil {
+	if n == nil || s.screen.Menu() != nil || s.card != nil {
 		return
 	}
-	if s.dialog == noDialog {
+	if s.screen.Dialog() == onscreen.NoDialog {
 		isControl := n.Role == ui.RoleButton || n.Role == ui.RoleSlider
 		for _, p := range s.placed {
 			if list, ok := p.panel.(widget.Scroller); ok && isControl && p.area.Contains(n.Rect.Center()) {
@@ -288,7 +289,7 @@ func (s *Shell) panelKey(k ui.Key) {
 	if n == nil {
 		s.focus = ui.NextFocus(&s.tree, "", ui.FocusNext)
 		n = s.tree.Find(s.focus)
-		if s.menu != nil {
+		if s.screen.Menu() != nil {
 			return // the first key highlights the first entry
 		}
 	} else if p := s.panelAt(n.Rect.Center()); widget.ScrollByKey(p, n, k) {

@@ -9,6 +9,7 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/stage"
 	"raftarium/viz/internal/player/playback"
@@ -41,13 +42,13 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"ArrowLeft", nil, func(r *rig) bool { return r.view.Events == r.was-1 }},
 		{"Shift+ArrowLeft", nil, func(r *rig) bool { return r.view.Events < r.was && r.atNotable() }},
 		{"Home", nil, func(r *rig) bool { return r.view.Now == 0 && r.travel.End().Events == r.was }},
-		{":", nil, opens(dialogTime)},
-		{"*", nil, opens(dialogFutures)},
-		{">", nil, opens(dialogLibrary)},
+		{":", nil, opens(onscreen.DialogTime)},
+		{"*", nil, opens(onscreen.DialogFutures)},
+		{">", nil, opens(onscreen.DialogLibrary)},
 		{"=", nil, func(r *rig) bool { return strings.HasPrefix(r.host.copied, "http") }},
 		{"ArrowDown", threeFutures, func(r *rig) bool { return r.travel.Current() == r.travel.Futures()[0] }},
 		{"ArrowUp", threeFutures, func(r *rig) bool { return r.travel.Current() == r.travel.Futures()[1] }},
-		{"Shift+Home", nil, func(r *rig) bool { return r.view.Now == 0 && r.toast.swap != nil }},
+		{"Shift+Home", nil, func(r *rig) bool { return r.view.Now == 0 && r.screen.Toast().Restore != nil }},
 		{"P", nil, func(r *rig) bool { return r.stage.Tool() == stage.Slice }},
 		{"G", nil, func(r *rig) bool { return r.stage.Tool() == stage.Lasso }},
 		{"X", nil, func(r *rig) bool { return r.stage.Tool() == stage.OneWay && len(r.stage.Chosen()) == 1 }},
@@ -69,25 +70,29 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"K", nil, func(r *rig) bool { return r.operations.Key() == "y" }},
 		{"O", nil, line("load append 3")},
 		{"Q", nil, line("reads index")},
-		{"M", nil, opens(dialogRules)},
-		{"!", nil, func(r *rig) bool { return r.dialog == noDialog && strings.Contains(r.toast.Text, "no seeded bugs") }},
-		{"@", nil, opens(dialogLogs)},
-		{"E", nil, opens(dialogSeed)},
+		{"M", nil, opens(onscreen.DialogRules)},
+		{"!", nil, func(r *rig) bool {
+			return r.screen.Dialog() == onscreen.NoDialog && strings.Contains(r.screen.Toast().Text, "no seeded bugs")
+		}},
+		{"@", nil, opens(onscreen.DialogLogs)},
+		{"E", nil, opens(onscreen.DialogSeed)},
 		{"N", nil, func(r *rig) bool { return r.view.Seed != setup.FreePlaySeed && r.view.Now == 0 }},
 		{"S", nil, func(r *rig) bool { return strings.Contains(r.host.saved, fmt.Sprintln("seed", setup.FreePlaySeed)) }},
-		{"<", nil, func(r *rig) bool { return r.toast != nil && strings.Contains(r.toast.Text, "Drop a scenario file") }},
-		{"/", nil, opens(dialogCommand)},
+		{"<", nil, func(r *rig) bool {
+			return r.screen.HasToast() && strings.Contains(r.screen.Toast().Text, "Drop a scenario file")
+		}},
+		{"/", nil, opens(onscreen.DialogCommand)},
 		{"Backspace", func(r *rig) { r.key("I") }, func(r *rig) bool { return r.last() == "" && r.view.Events == r.was-1 }},
-		{"#", nil, func(r *rig) bool { return r.tab == tabSpace }},
-		{"$", nil, func(r *rig) bool { return r.tab == tabHistories }},
-		{"%", nil, func(r *rig) bool { return r.tab == tabFutures }},
-		{";", nil, func(r *rig) bool { return r.menu != nil && r.menu.Title == "Views" }},
+		{"#", nil, func(r *rig) bool { return r.screen.Tab() == onscreen.TabSpace }},
+		{"$", nil, func(r *rig) bool { return r.screen.Tab() == onscreen.TabHistories }},
+		{"%", nil, func(r *rig) bool { return r.screen.Tab() == onscreen.TabFutures }},
+		{";", nil, func(r *rig) bool { return r.screen.Menu() != nil && r.screen.Menu().Title == "Views" }},
 		{"(", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:300ms:700ms" }},
 		{")", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:450ms:550ms" }},
 		{"{", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:350ms:550ms" }},
 		{"}", zoomed, func(r *rig) bool { return r.viewLink() == "space-time:450ms:650ms" }},
 		{"0", zoomed, func(r *rig) bool { return r.charts.Window().From == 0 && r.charts.Window().Contains(r.view.Now) }},
-		{"V", nil, func(r *rig) bool { return r.tab == tabKeys }},
+		{"V", nil, func(r *rig) bool { return r.screen.Tab() == onscreen.TabKeys }},
 		{"Enter", nil, func(r *rig) bool { return r.card != nil && r.selected == server2() }},
 		{"End", func(r *rig) { r.key("Home") }, func(r *rig) bool { return r.view.Now == 1e9 }},
 		{"PageUp", longLogs, func(r *rig) bool { return !r.logs.Position().Follow }},
@@ -103,7 +108,7 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		{"F2", nil, func(r *rig) bool { return r.presenting }},
 		{"F12", nil, func(r *rig) bool { return r.TakeScreenshot() && !r.TakeScreenshot() }},
 		{`"`, nil, func(r *rig) bool { return strings.Contains(r.message.Text, "The leader is") }},
-		{"?", nil, opens(dialogKeys)},
+		{"?", nil, opens(onscreen.DialogKeys)},
 		{"Escape", func(r *rig) { r.Dismiss() }, func(r *rig) bool { return r.selected == scene.Thing{} }},
 		{"2", func(r *rig) { r.Apply(Select{}) }, func(r *rig) bool { return r.selected == server2() }},
 	}
@@ -121,7 +126,7 @@ func TestEveryKeyMatchesTheTable(t *testing.T) {
 		r.was = r.view.Events
 		r.key(tt.key)
 		if !tt.then(r) {
-			t.Errorf("%s: toast %+v, did %q", tt.key, r.toast, r.lines())
+			t.Errorf("%s: toast %+v, did %q", tt.key, r.screen.Toast(), r.lines())
 		}
 	}
 	for i := range commands {
@@ -139,10 +144,12 @@ func (r *rig) last() string {
 }
 
 // Dismiss closes the toast, so that Escape acts on the next open element.
-func (r *rig) Dismiss() { r.toast = nil }
+func (r *rig) Dismiss() { r.screen.DismissToast() }
 
 func line(want string) func(*rig) bool { return func(r *rig) bool { return r.last() == want } }
-func opens(d Dialog) func(*rig) bool   { return func(r *rig) bool { return r.dialog == d } }
+func opens(d onscreen.Dialog) func(*rig) bool {
+	return func(r *rig) bool { return r.screen.Dialog() == d }
+}
 
 func longLogs(r *rig) {
 	_ = r.Do("load append 3")
@@ -314,7 +321,7 @@ func TestADialogKeepsTheKeyboard(t *testing.T) {
 	r.key("Space")
 	r.did("without one-vote-per-term", "with one-vote-per-term")
 	r.key("Escape")
-	if r.dialog != noDialog {
+	if r.screen.Dialog() != onscreen.NoDialog {
 		t.Error("Escape does not close the dialog")
 	}
 }
@@ -328,8 +335,8 @@ func TestAnActionCanBeTypedAndItsErrorStaysBesideIt(t *testing.T) {
 	}
 	r.key("Enter")
 	r.did()
-	if r.dialog != dialogCommand || !strings.Contains(r.field.Error, "crash") {
-		t.Errorf("dialog %d says %q", r.dialog, r.field.Error)
+	if r.screen.Dialog() != onscreen.DialogCommand || !strings.Contains(r.field.Error, "crash") {
+		t.Errorf("dialog %d says %q", r.screen.Dialog(), r.field.Error)
 	}
 	for range len("crahs s1") {
 		r.key("Backspace")
@@ -337,7 +344,7 @@ func TestAnActionCanBeTypedAndItsErrorStaysBesideIt(t *testing.T) {
 	r.typeText("crash s1")
 	r.key("Enter")
 	r.did("crash s1")
-	if r.dialog != noDialog {
+	if r.screen.Dialog() != onscreen.NoDialog {
 		t.Error("the dialog stays open")
 	}
 }
@@ -347,14 +354,14 @@ func TestASeedCanBeTyped(t *testing.T) {
 	r.key("E")
 	r.typeText("x")
 	r.key("Enter")
-	if r.field.Error == "" || r.dialog != dialogSeed {
+	if r.field.Error == "" || r.screen.Dialog() != onscreen.DialogSeed {
 		t.Error("a seed that is no number is taken")
 	}
 	r.key("Backspace")
 	r.typeText("7")
 	r.click("dialog/ok")
-	if r.view.Seed != 7 || r.view.Now != 0 || r.dialog != noDialog {
-		t.Errorf("seed %d at %v, dialog %d", r.view.Seed, r.view.Now, r.dialog)
+	if r.view.Seed != 7 || r.view.Now != 0 || r.screen.Dialog() != onscreen.NoDialog {
+		t.Errorf("seed %d at %v, dialog %d", r.view.Seed, r.view.Now, r.screen.Dialog())
 	}
 }
 
@@ -408,12 +415,12 @@ func TestAnActionOfThePageIsLikeAnyOther(t *testing.T) {
 func TestDialogsAreUsedByKeyboardAlone(t *testing.T) {
 	slow.Test(t, "tries each control of each dialog")
 	for _, tt := range []struct {
-		dialog Dialog
+		dialog onscreen.Dialog
 		prefix string
 		want   int
 	}{
-		{dialogRules, "rule/", len(code.Rules())},
-		{dialogKeys, "do/", len(commands) - 1}, // without bugs
+		{onscreen.DialogRules, "rule/", len(code.Rules())},
+		{onscreen.DialogKeys, "do/", len(commands) - 1}, // without bugs
 	} {
 		for _, size := range []draw.Point{wide, phone} {
 			for _, key := range []string{"ArrowDown", "Tab"} {
@@ -428,7 +435,7 @@ func TestDialogsAreUsedByKeyboardAlone(t *testing.T) {
 					}
 				}
 				least := tt.want
-				if key == "ArrowDown" && tt.dialog == dialogKeys && size == wide {
+				if key == "ArrowDown" && tt.dialog == onscreen.DialogKeys && size == wide {
 					least = tt.want/2 - 2 // it has two columns
 				}
 				if len(seen) < least {
@@ -452,8 +459,8 @@ func TestDialogsAreUsedByKeyboardAlone(t *testing.T) {
 func TestTheKeyThatOpensTheActionBoxIsNotAKeyWithinIt(t *testing.T) {
 	r := open(t, wide)
 	r.do(Tick{Devices: ui.Devices{Keys: []ui.Key{{Name: "Slash"}}, Runes: []rune{'/'}}})
-	if r.dialog != dialogCommand {
-		t.Fatalf("/ opened %v", r.dialog)
+	if r.screen.Dialog() != onscreen.DialogCommand {
+		t.Fatalf("/ opened %v", r.screen.Dialog())
 	}
 	if r.focus != "" && r.focus != fieldID {
 		t.Errorf("the focus went to %q", r.focus)
@@ -473,7 +480,7 @@ func TestTheKeyThatOpensTheActionBoxIsNotAKeyWithinIt(t *testing.T) {
 // In a menu, Space presses only a highlighted entry, and the keys beside the entries work.
 func TestKeysInAMenu(t *testing.T) {
 	r := open(t, wide).lead()
-	r.Apply(showMenu{menu{Menu: popup.Menu{Of: server2(), Centered: true}}})
+	r.Apply(showMenu{menu: popup.Menu{Of: server2(), Centered: true}})
 	r.tick(1)
 	r.key("Space")
 	r.key("Enter")
@@ -481,10 +488,10 @@ func TestKeysInAMenu(t *testing.T) {
 	r.did()
 	r.key("Z")
 	r.did("pause s2")
-	if r.menu != nil {
+	if r.screen.Menu() != nil {
 		t.Error("the menu stays open")
 	}
-	r.Apply(showMenu{menu{Menu: popup.Menu{Of: server2(), Centered: true}}})
+	r.Apply(showMenu{menu: popup.Menu{Of: server2(), Centered: true}})
 	r.tick(1)
 	r.key("ArrowDown")
 	r.key("Space")

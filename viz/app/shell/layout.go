@@ -3,6 +3,7 @@ package shell
 import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -63,7 +64,7 @@ func (s *Shell) Layout() bool {
 	}
 	s.list.Rect(a.Whole, 0, c.Theme.Background)
 	switch {
-	case s.browsing():
+	case s.screen.Browsing():
 	case s.blank:
 		c.List.Rect(a.Whole, 0, draw.RGB(0))
 		c.Add(ui.Node{ID: s.on("present/blank", present{true}), Role: ui.RoleButton, Label: "Show the presentation", Rect: a.Whole, Focusable: true})
@@ -93,9 +94,9 @@ func (s *Shell) divideWindow(o *scene.Options) window.Areas {
 	n := &window.Needs{
 		Size:       s.size,
 		Servers:    len(s.view.Servers),
-		Cluster:    s.tab == tabCluster,
-		More:       drawer == drawerMore,
-		Details:    drawer == drawerDetails,
+		Cluster:    s.screen.Tab() == onscreen.TabCluster,
+		More:       drawer == onscreen.DrawerMore,
+		Details:    drawer == onscreen.DrawerDetails,
 		Presenting: s.presenting,
 		Offer:      s.offersIntro(),
 		Inspects:   s.inspects() || s.player.Recording != nil,
@@ -112,7 +113,7 @@ func (s *Shell) divideWindow(o *scene.Options) window.Areas {
 	s.cardParts[0] = s.headlineIn
 	a := window.Divide(c, n)
 
-	showsServers := !a.Logs.Empty() || s.tab == tabKeys || o.Hidden.Has(script.PartLogs)
+	showsServers := !a.Logs.Empty() || s.screen.Tab() == onscreen.TabKeys || o.Hidden.Has(script.PartLogs)
 	tooLow := window.Landscape(s.size) && s.captionIn.ShowsStops() // to keep the room of a question free
 	if !showsServers || (a.Stage.Empty() && a.Inspector.Empty()) || n.Answer != nil || tooLow {
 		return a
@@ -136,7 +137,7 @@ func (s *Shell) drawWindow(f frame) {
 	if s.presenting {
 		f.Options.Hover = scene.Thing{} // the ring of a resting pointer looks like a role
 	}
-	if s.tab < tabSpace {
+	if s.screen.Tab() < onscreen.TabSpace {
 		f.Options.Type = a.Scale
 	}
 	if s.outlook != nil {

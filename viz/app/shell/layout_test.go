@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/panel/more"
@@ -41,25 +42,25 @@ var situations = []staging{
 	{"the card of a server", func(r *rig) { r.Apply(openCard{Of: server2()}) }},
 	{"the card of a client", func(r *rig) { r.Apply(openCard{Of: scene.ThingClient(2)}) }},
 	{"a client retries", func(r *rig) { _ = r.Do("isolate leader"); _ = r.Do("fire 5"); r.Pass(500 * time.Millisecond) }},
-	{"the keys", func(r *rig) { longLogs(r); r.Apply(showTab{tabKeys}) }},
+	{"the keys", func(r *rig) { longLogs(r); r.Apply(showTab{onscreen.TabKeys}) }},
 	{"modified, with a violation", violated},
-	{"details", drawer(drawerDetails)},
-	{"more", drawer(drawerMore)},
+	{"details", drawer(onscreen.DrawerDetails)},
+	{"more", drawer(onscreen.DrawerMore)},
 	{"futures, in the past", func(r *rig) { threeFutures(r); r.Apply(stepBack{}) }},
 	{"a story", func(r *rig) { r.Apply(followCell{scene.ThingCell(2, 1)}); r.settle() }},
-	{"the futures", func(r *rig) { threeFutures(r); r.Apply(showDialog{dialogFutures}) }},
-	{"the filter", func(r *rig) { r.Apply(showDialog{dialogFilter}) }},
-	{"the scenarios", func(r *rig) { r.Apply(showDialog{dialogLibrary}) }},
-	{"a search", func(r *rig) { r.Apply(showDialog{dialogSearch}); r.Type("vote", "") }},
+	{"the futures", func(r *rig) { threeFutures(r); r.Apply(showDialog{onscreen.DialogFutures}) }},
+	{"the filter", func(r *rig) { r.Apply(showDialog{onscreen.DialogFilter}) }},
+	{"the scenarios", func(r *rig) { r.Apply(showDialog{onscreen.DialogLibrary}) }},
+	{"a search", func(r *rig) { r.Apply(showDialog{onscreen.DialogSearch}); r.Type("vote", "") }},
 	{"a question", func(r *rig) { r.quizAt(quizAsk) }},
 	{"a task", func(r *rig) { r.quizAt(quizTask) }},
 	{"a presented question", func(r *rig) { r.quizAt(quizAsk); r.key("F2"); r.key("PageDown") }},
 	{"an answer", func(r *rig) { r.paste(figure8Logs); r.Apply(askLost(2, 2)) }},
 	{"a practice answer", func(r *rig) { r.Apply(exam.NextQuestion{}); r.pressNodes("practice/no") }},
-	{"all keys", func(r *rig) { r.Apply(showDialog{dialogKeys}) }},
-	{"the rules", func(r *rig) { r.Apply(showDialog{dialogRules}) }},
+	{"all keys", func(r *rig) { r.Apply(showDialog{onscreen.DialogKeys}) }},
+	{"the rules", func(r *rig) { r.Apply(showDialog{onscreen.DialogRules}) }},
 	{"a field with an error", func(r *rig) {
-		r.Apply(showDialog{dialogCommand})
+		r.Apply(showDialog{onscreen.DialogCommand})
 		r.Type("partition s1 s1 | s2", "")
 		r.Apply(widget.Submit{})
 	}},
@@ -68,11 +69,11 @@ var situations = []staging{
 	{"one server, no clients", func(r *rig) { r.Apply(SetServers{1}); _ = r.Do("clients 0"); r.Pass(time.Second) }},
 }
 
-func drawer(d Drawer) func(*rig) { return func(r *rig) { r.Apply(showDrawer{d}) } }
+func drawer(d onscreen.Drawer) func(*rig) { return func(r *rig) { r.Apply(showDrawer{d}) } }
 
 // violated opens a run in which each half of the cluster elects a leader.
 func violated(r *rig) {
-	if err := r.start(fourServers("majority-to-win"), "four"); err != nil {
+	if err := r.open(opening{scenario: fourServers("majority-to-win"), name: "four"}); err != nil {
 		r.t.Fatal(err)
 	}
 	for _, l := range []string{"partition s1 s2 | s3 s4", "timeout s1 s3"} {
@@ -152,10 +153,10 @@ func checkLayout(t *testing.T, r *rig) {
 func TestLabelsAreWhole(t *testing.T) {
 	for _, size := range slow.OneIn(3, []draw.Point{wide, {X: 1280, Y: 720}, {X: 1024, Y: 768}, phone}) {
 		for _, s := range situations[:3] {
-			for d := noDrawer; d <= drawerMore; d++ {
+			for d := onscreen.NoDrawer; d <= onscreen.DrawerMore; d++ {
 				r := open(t, size).lead()
 				s.make(r)
-				if d != noDrawer {
+				if d != onscreen.NoDrawer {
 					r.Apply(showDrawer{d})
 				}
 				r.tick(1)
@@ -192,7 +193,7 @@ var phones = []draw.Point{phone, {X: 360, Y: 640}, {X: 568, Y: 320}, {X: 844, Y:
 func TestAFingerCanHitEveryControlOfAPhone(t *testing.T) {
 	slow.Test(t, "lays out each situation")
 	more := append(situations[:len(situations):len(situations)], staging{"a closed violation", func(r *rig) { violated(r); r.Apply(hideAlarm{}) }},
-		staging{"a menu", func(r *rig) { r.Apply(showMenu{menu{Menu: popup.Menu{Of: server2(), Centered: true}}}) }},
+		staging{"a menu", func(r *rig) { r.Apply(showMenu{menu: popup.Menu{Of: server2(), Centered: true}}) }},
 		staging{"a bug", func(r *rig) { r.Apply(Open{Name: "bug.txt", Text: aBug.Scenario}) }},
 		staging{"an answer", func(r *rig) {
 			r.Apply(Open{Name: "bug.txt", Text: aBug.Scenario})
@@ -446,7 +447,7 @@ func TestLargeTypeKeepsServersLarge(t *testing.T) {
 		if r.logs.Grid().Rows < 5 {
 			t.Errorf("%v: the logs are %v high of %v, and show %d rows", window, r.areas.Logs.H, r.size.Y, r.logs.Grid().Rows)
 		}
-		for _, d := range []Drawer{noDrawer, drawerMore} {
+		for _, d := range []onscreen.Drawer{onscreen.NoDrawer, onscreen.DrawerMore} {
 			r.Apply(showDrawer{d})
 			r.tick(2)
 			checkLayout(t, r)
@@ -487,7 +488,7 @@ func TestAPhoneOnItsSideIsDividedSideways(t *testing.T) {
 func TestTheColumnsOfTheKeysBeginWithAHeading(t *testing.T) {
 	r := open(t, wide)
 	r.Apply(closeOffer{}) // its text is behind the dialog
-	r.Apply(showDialog{dialogKeys})
+	r.Apply(showDialog{onscreen.DialogKeys})
 	r.tick(1)
 	first := map[float32]string{} // the uppermost text of each column
 	at := map[float32]float32{}

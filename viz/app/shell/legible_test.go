@@ -8,6 +8,7 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/ui"
 )
 
@@ -84,12 +85,12 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 		least  float64 // the minimum magnification
 	}{{wide, 1.4}, {draw.Point{X: 1280, Y: 800}, 1.2}, {draw.Point{X: 1366, Y: 768}, 1.2}, {draw.Point{X: 1920, Y: 1080}, 1.6}, {draw.Point{X: 1280, Y: 720}, 1.1}, {phone, 1.25}, {draw.Point{X: 360, Y: 640}, 1.15}, {draw.Point{X: 412, Y: 915}, 1.25}, {draw.Point{X: 768, Y: 1024}, 1.5}, {draw.Point{X: 844, Y: 390}, 1.1}} {
 		for _, without := range []bool{false, true} {
-			for d := noDrawer; d <= drawerMore; d++ {
+			for d := onscreen.NoDrawer; d <= onscreen.DrawerMore; d++ {
 				r := open(t, c.window).lead()
 				if without {
 					_ = r.Do("without pre-vote")
 				}
-				if d != noDrawer {
+				if d != onscreen.NoDrawer {
 					if !r.areas.Narrow {
 						continue
 					}
@@ -101,7 +102,7 @@ func TestLargeTypeKeepsAllControls(t *testing.T) {
 				if z := r.Zoom(float64(c.window.X), float64(c.window.Y)); z < c.least {
 					t.Errorf("%v: large type enlarges by %v, want %v", c.window, z, c.least)
 				}
-				if after := r.nameSizes()["S1"] * float32(r.Zoom(float64(c.window.X), float64(c.window.Y))); d == noDrawer && after < 0.8*name {
+				if after := r.nameSizes()["S1"] * float32(r.Zoom(float64(c.window.X), float64(c.window.Y))); d == onscreen.NoDrawer && after < 0.8*name {
 					t.Errorf("%v, modified %v: the name of a server has %v points with large type and %v without", c.window, without, after, name)
 				}
 				now := r.controls()
@@ -123,8 +124,8 @@ func TestLargeTypeNamesAWindowWithoutRoom(t *testing.T) {
 	for size, cramped := range map[draw.Point]bool{laptop: true, wide: false, handset: false} {
 		r := open(t, size)
 		r.key("W")
-		if r.toast.speaks() != cramped {
-			t.Errorf("%v: the toast is %+v", size, r.toast)
+		if r.screen.ToastSpeaks() != cramped {
+			t.Errorf("%v: the toast is %+v", size, r.screen.Toast())
 		}
 	}
 }

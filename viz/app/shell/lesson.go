@@ -5,6 +5,8 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/frame/rulelesson"
 	"raftarium/viz/internal/player/playback"
 )
@@ -22,26 +24,22 @@ func (m *model) watchRule(name string) {
 		m.showError("The scenario about "+name+" was not opened", err.Error())
 		return
 	}
-	m.inNewEntry(func() { m.teach(l, true) })
+	m.sayError(m.inNewEntry(func() error { return m.teach(l, true) }))
 }
 
 // teach opens the scenario of a lesson with its rule off or on, and lets time pass.
-func (m *model) teach(l *rulelesson.Lesson, off bool) {
+func (m *model) teach(l *rulelesson.Lesson, off bool) error {
 	sc, text := l.Run(off)
-	before := m.travel
-	m.restart(sc, l.Rule.Name, text, "")
-	if m.travel == before {
-		return // the run could not be opened, and the toast contains the reason
+	err := m.open(opening{scenario: sc, name: l.Rule.Name, from: onscreen.FromRuleList, toast: popup.Toast{Text: text}})
+	if err != nil {
+		return err
 	}
 	m.beginLesson(l)
 	m.guide.Leave()
-	m.dialog = noDialog
-	m.menu = nil
-	m.drawer = noDrawer
-	m.tab = tabCluster
-	m.toast = nil
+	m.screen.DismissToast()
 	m.player.PassTo(l.From, playback.MaxEvents)
 	m.player.Playing = true
+	return nil
 }
 
 // beginLesson makes the open run the run of a lesson.
@@ -53,7 +51,7 @@ func (m *model) beginLesson(l *rulelesson.Lesson) {
 // switchLesson restarts the scenario of the lesson with the rule switched to the other state.
 func (m *model) switchLesson() {
 	if m.lesson != nil {
-		m.teach(m.lesson, !m.lesson.IsOff(m.view))
+		m.sayError(m.teach(m.lesson, !m.lesson.IsOff(m.view)))
 	}
 }
 

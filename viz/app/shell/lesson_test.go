@@ -13,6 +13,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/rulelist"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/rulelesson"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/widget"
@@ -29,8 +30,8 @@ func watch(t *testing.T, rule string) *rig {
 		r.Apply(rulelist.Watch{Rule: rule})
 	}
 	r.tick(1)
-	if r.lesson == nil || r.lesson.Rule.Name != rule || r.dialog != noDialog {
-		t.Fatalf("lesson %+v, dialog %v, toast %+v", r.lesson, r.dialog, r.toast)
+	if r.lesson == nil || r.lesson.Rule.Name != rule || r.screen.Dialog() != onscreen.NoDialog {
+		t.Fatalf("lesson %+v, dialog %v, toast %+v", r.lesson, r.screen.Dialog(), r.screen.Toast())
 	}
 	return r
 }
@@ -111,8 +112,8 @@ func TestALessonCanBeClosedAndSeenFromTheStart(t *testing.T) {
 		t.Error("the run is gone with its card")
 	}
 	r.Apply(rulelist.Watch{Rule: "no-such-rule"})
-	if r.toast == nil || !r.toast.Bad {
-		t.Errorf("toast %+v", r.toast)
+	if !r.screen.HasToast() || !r.screen.Toast().Bad {
+		t.Errorf("toast %+v", r.screen.Toast())
 	}
 }
 

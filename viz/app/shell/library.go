@@ -8,6 +8,8 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/dialog/library"
+	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/player/setup"
@@ -47,18 +49,16 @@ const (
 )
 
 func (i openListed) apply(m *model) {
-	before := m.travel
-	m.inNewEntry(func() { Open{Name: i.File(), Text: i.Text}.apply(m) })
-	if m.travel == before {
+	replacesActions := m.acts > 0
+	if !m.openInNewEntry(Open{Name: i.File(), Text: i.Text}, onscreen.FromLibrary) {
 		return
 	}
 	m.name = i.Heading()
 	m.origin = origin{file: *i.Scenario, listed: true}
-	m.drawer = noDrawer
-	m.tab = m.firstTab()
-	replacesActions := m.toast.swap != nil && m.toast.swap.acts > 0
-	if !replacesActions || m.presenting || m.guide.InLesson() {
-		m.toast = nil
+	m.screen.ShowTab(m.firstTab())
+	offersActions := replacesActions && m.screen.Toast().OffersUndo()
+	if !offersActions || m.presenting || m.guide.InLesson() {
+		m.screen.DismissToast()
 	}
 	m.enterAt(i.step)
 }
@@ -114,7 +114,8 @@ func (m *model) enterAt(step int) {
 
 // startFreePlay opens the run of a first start.
 func (m *model) startFreePlay() {
-	m.inNewEntry(func() { m.restart(setup.FreePlay(m.rules), freePlay, "A new run with five servers.", "") })
+	o := opening{scenario: setup.FreePlay(m.rules), name: freePlay, toast: popup.Toast{Text: "A new run with five servers."}}
+	m.sayError(m.inNewEntry(func() error { return m.open(o) }))
 	m.player.Playing = true
 }
 
@@ -130,25 +131,22 @@ var searchForm = form{
 	},
 }
 
-// browsing reports whether the library covers the window.
-func (d *dialogs) browsing() bool { return d.dialog == dialogLibrary || d.dialog == dialogSearch }
-
 // ShowLibrary opens or closes the library, after Forward or Back in a browser.
 func (s *Shell) ShowLibrary(open bool) {
 	switch {
 	case open:
-		s.Apply(showDialog{dialogLibrary})
-	case s.browsing():
+		s.Apply(showDialog{onscreen.DialogLibrary})
+	case s.screen.Browsing():
 		s.Apply(showDialog{})
 	}
-	s.covered = s.browsing()
+	s.covered = s.screen.Browsing()
 }
 
 // tellCover tells a host with a history when the library opens or closes. An embedded page adds no entry.
-func (d *dialogs) tellCover(host Host, embedded bool) {
-	history, hasHistory := host.(interface{ CoverRun(covered bool) })
-	if covered := d.browsing() && !embedded; hasHistory && covered != d.covered {
-		d.covered = covered
+func (m *model) tellCover() {
+	history, hasHistory := m.host.(interface{ CoverRun(covered bool) })
+	if covered := m.screen.Browsing() && !m.embedded; hasHistory && covered != m.covered {
+		m.covered = covered
 		history.CoverRun(covered)
 	}
 }
@@ -159,8 +157,8 @@ type SetTour struct{ On bool }
 func (i SetTour) apply(m *model) {
 	switch {
 	case i.On && len(m.library.Lessons) > 0:
-		showDialog{dialogLibrary}.apply(m)
-	case !i.On && m.dialog == dialogLibrary:
+		showDialog{onscreen.DialogLibrary}.apply(m)
+	case !i.On && m.screen.Dialog() == onscreen.DialogLibrary:
 		showDialog{}.apply(m)
 	}
 }
@@ -172,7 +170,7 @@ func (s *Shell) drawLibrary() {
 	if s.origin.listed && s.library.Has(&s.origin.file) {
 		in.Open = s.origin.file.Name
 	}
-	if s.dialog == dialogSearch {
+	if s.screen.Dialog() == onscreen.DialogSearch {
 		in.Field = s.field.View(fieldID)
 	}
 	for _, run := range s.shelf {

@@ -9,6 +9,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/internal/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 )
 
 // coverHost records the calls of CoverRun.
@@ -29,8 +30,8 @@ func TestTheLibraryHasAnEntryInTheHistoryWhileItIsOpen(t *testing.T) {
 	}
 	r.ShowLibrary(false) // Back
 	r.tick(1)
-	if want := []bool{true, false, true}; !slices.Equal(host.calls, want) || r.dialog != noDialog {
-		t.Errorf("got the calls %v and dialog %d, want %v and none", host.calls, r.dialog, want)
+	if want := []bool{true, false, true}; !slices.Equal(host.calls, want) || r.screen.Dialog() != onscreen.NoDialog {
+		t.Errorf("got the calls %v and dialog %d, want %v and none", host.calls, r.screen.Dialog(), want)
 	}
 }
 
@@ -38,8 +39,8 @@ func TestEachNameOfTheLibraryIsAnAddress(t *testing.T) {
 	r := open(t, laptop)
 	for _, sc := range slow.OneIn(5, scenarios.Library()) {
 		r.OpenAddress(sc.Name, false)
-		if got := r.origin.file.Name; got != sc.Name || r.dialog != noDialog {
-			t.Errorf("#%s opens %q with dialog %d", sc.Name, got, r.dialog)
+		if got := r.origin.file.Name; got != sc.Name || r.screen.Dialog() != onscreen.NoDialog {
+			t.Errorf("#%s opens %q with dialog %d", sc.Name, got, r.screen.Dialog())
 		}
 	}
 	r.OpenAddress("lesson-3&step=2", false)

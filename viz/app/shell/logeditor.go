@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/dialog/logeditor"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
@@ -28,7 +29,7 @@ func (editLogs) apply(m *model) {
 // openEditor opens the editor with a copy of g for n servers.
 func (m *model) openEditor(g script.Given, n int) {
 	m.player.Halt()
-	showDialog{dialogLogs}.apply(m)
+	showDialog{onscreen.DialogLogs}.apply(m)
 	m.editor = logeditor.New(g, n)
 }
 
@@ -45,12 +46,16 @@ func (m *model) startFromLogs() {
 	if !m.editor.Valid() {
 		return
 	}
-	sc := m.setup().WithLogs(m.editor.Complete(), len(m.editor.Logs), m.rules)
-	m.inNewEntry(func() { m.restart(sc, freePlay, "A new run from your logs.", "") })
-	m.toast.Silent = !m.toast.Bad // the sentence names the questions
-	m.dialog = noDialog
-	m.drawer = noDrawer
-	m.tab = tabCluster
+	o := opening{
+		scenario: m.setup().WithLogs(m.editor.Complete(), len(m.editor.Logs), m.rules),
+		name:     freePlay,
+		from:     onscreen.FromLogEditor,
+		toast:    popup.Toast{Text: "A new run from your logs.", Silent: true}, // the sentence names the questions
+	}
+	if err := m.inNewEntry(func() error { return m.open(o) }); err != nil {
+		m.sayError(err)
+		m.screen.CloseDialog() // it would cover the toast
+	}
 	m.player.Playing = false
 	m.warnOfLogs()
 }
@@ -58,12 +63,7 @@ func (m *model) startFromLogs() {
 // warnOfLogs shows the warnings on the run, most of which concern its given logs.
 func (m *model) warnOfLogs() {
 	if warnings := m.player.Base.Warnings(); len(warnings) > 0 {
-		if m.toast == nil { // an existing one may offer Undo
-			m.toast = newToast(popup.Toast{})
-		}
-		m.toast.Text = strings.Join(warnings, " ")
-		m.toast.Bad = true
-		m.toast.Silent = false
+		m.screen.Warn(strings.Join(warnings, " "))
 	}
 }
 
@@ -74,15 +74,17 @@ func (m *model) showOrigin() {
 		m.editor.ShowProblem("The logs are possible, but their run cannot be shown.")
 		return
 	}
-	before := m.travel
-	m.inNewEntry(func() { m.restart(a.Demo.Scenario, a.Demo.Title, a.Demo.Title+".", "") })
-	if m.travel == before {
+	o := opening{
+		scenario: a.Demo.Scenario,
+		name:     a.Demo.Title,
+		from:     onscreen.FromLogsOrigin,
+		toast:    popup.Toast{Text: a.Demo.Title + ".", Silent: true},
+	}
+	if err := m.inNewEntry(func() error { return m.open(o) }); err != nil {
+		m.sayError(err)
 		return
 	}
-	m.dialog = noDialog
-	m.drawer = noDrawer
 	m.player.Playing = false
-	m.toast.Silent = true
 	m.guide.PlayDemo(guide.Demo{Title: a.Demo.Title, Last: widget.Item{Label: "Edit logs", Intent: editLogs{}}})
 }
 
@@ -103,7 +105,7 @@ func (s *Shell) editorKeys(in *ui.Input) {
 	}
 	for _, k := range in.Keys {
 		switch {
-		case k.Ctrl || k.Alt || s.dialog != dialogLogs:
+		case k.Ctrl || k.Alt || s.screen.Dialog() != onscreen.DialogLogs:
 		case k.Name == "Tab" || k.Name == "Escape" || !s.inGrid():
 			s.dirty = true
 			s.key(k)

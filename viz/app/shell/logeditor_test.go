@@ -13,6 +13,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/logeditor"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/widget"
 )
@@ -37,7 +38,7 @@ func TestTypedLogsStartAPausedRun(t *testing.T) {
 		r.Apply(widget.Command("logs"))
 		r.tick(1)
 		r.enterKeys(keys)
-		if got := r.player.Base.Config.Given.String(); got != want || r.player.Playing || r.view.Now != 0 || r.dialog != noDialog {
+		if got := r.player.Base.Config.Given.String(); got != want || r.player.Playing || r.view.Now != 0 || r.screen.Dialog() != onscreen.NoDialog {
 			t.Errorf("%q gives %q at %v, want %q in a paused run", keys, got, r.view.Now, want)
 		}
 	}
@@ -96,7 +97,7 @@ func TestRandomEditsKeepTheDraftValid(t *testing.T) {
 	r, random := open(t, editorWindow), rand.New(rand.NewPCG(1, 1))
 	keys := append(strings.Split("0111223 +-c", ""), "Enter", "Backspace", "Delete", "ArrowUp", "ArrowDown", "ArrowLeft", "ArrowRight", "Home", "End")
 	for i := range 3000 {
-		if r.dialog != dialogLogs || i%100 == 0 {
+		if r.screen.Dialog() != onscreen.DialogLogs || i%100 == 0 {
 			r.Apply(editLogs{})
 		}
 		r.Apply(logeditor.Key(keys[random.IntN(len(keys))]))
@@ -143,8 +144,8 @@ func TestEditorAnswersWhetherLogsArePossible(t *testing.T) {
 func TestStageAndAnswersWarnOfImpossibleLogs(t *testing.T) {
 	r := open(t, editorWindow)
 	r.Apply(Open{"i.txt", "servers 3\nlog s1 1 2\nlog s2 1 4\nlog s3 1 3 5\n"})
-	if !r.toast.Bad || !strings.Contains(r.toast.Text, "Raft cannot produce") {
-		t.Errorf("the stage says %q", r.toast.Text)
+	if !r.screen.Toast().Bad || !strings.Contains(r.screen.Toast().Text, "Raft cannot produce") {
+		t.Errorf("the stage says %q", r.screen.Toast().Text)
 	}
 	r.Apply(exam.Ask{About: script.Fact{Kind: script.FactSafe, N: 2, Term: 2}})
 	r.tick(1)
@@ -165,7 +166,7 @@ func TestPastedLogsOpenInTheClusterWithAllSafetyRules(t *testing.T) {
 		},
 		"a scenario without a rule": func(r *rig) { r.OpenAddress("open=election-restriction", true) },
 		"a lesson in Service":       func(r *rig) { r.OpenAddress("open=lock", true) },
-		"another view":              func(r *rig) { r.Apply(showTab{tabSpace}) },
+		"another view":              func(r *rig) { r.Apply(showTab{onscreen.TabSpace}) },
 	} {
 		r := open(t, editorWindow)
 		before(r)
@@ -177,8 +178,8 @@ func TestPastedLogsOpenInTheClusterWithAllSafetyRules(t *testing.T) {
 				t.Errorf("after %s, %s is off", name, rule.Name)
 			}
 		}
-		if got := r.node("sentence/text").Label; got != exam.Invitation || r.tab != tabCluster || len(r.view.Servers) != 3 {
-			t.Errorf("after %s, view %d says %q", name, r.tab, got)
+		if got := r.node("sentence/text").Label; got != exam.Invitation || r.screen.Tab() != onscreen.TabCluster || len(r.view.Servers) != 3 {
+			t.Errorf("after %s, view %d says %q", name, r.screen.Tab(), got)
 		}
 		r.Apply(exam.Ask{About: script.Fact{Kind: script.FactElectable, Server: 2}})
 		if got := r.outlook.Answer.Decision; got != cluster.No {
@@ -195,7 +196,7 @@ func TestInferredTermsFollowALaterEdit(t *testing.T) {
 		t.Fatalf("S2 starts in term %d", term)
 	}
 	r.enterKeys("@//1337//")
-	if term := r.server(2).Raft.Term; r.dialog != noDialog || term != 7 {
+	if term := r.server(2).Raft.Term; r.screen.Dialog() != onscreen.NoDialog || term != 7 {
 		t.Errorf("S2 is in term %d, and the draft is %s", term, r.editor.String())
 	}
 }
@@ -224,7 +225,7 @@ func TestCtrlZTakesBackEachChangeOfTheDraft(t *testing.T) {
 			drafts = append(drafts, r.editor.String())
 		}
 		for _, want := range slices.Backward(slices.Compact(drafts)) {
-			if got := r.editor.String(); got != want || r.dialog != dialogLogs {
+			if got := r.editor.String(); got != want || r.screen.Dialog() != onscreen.DialogLogs {
 				t.Fatalf("seed %d: the draft is %q, want %q", seed, got, want)
 			}
 			r.shortcut("Z")
@@ -248,7 +249,7 @@ func TestTheEditorAndTheRulesGrowInAPresentation(t *testing.T) {
 	for _, size := range []draw.Point{{X: 1024, Y: 768}, {X: 1280, Y: 720}, laptop, {X: 1920, Y: 1080}} {
 		r := open(t, size).paste(figure7Logs)
 		r.Apply(present{true})
-		for _, show := range []intent{showDialog{dialogRules}, editLogs{}} {
+		for _, show := range []intent{showDialog{onscreen.DialogRules}, editLogs{}} {
 			r.Apply(show)
 			r.tick(1)
 			title := slices.IndexFunc(r.list.Cmds, func(c draw.Cmd) bool { return c.Text == r.node("dialog").Label })

@@ -11,13 +11,8 @@ import (
 	"raftarium/viz/scene"
 )
 
-// menu is the open menu.
-type menu struct {
-	popup.Menu
-	// list returns the entries of a menu that a button opened. If it is nil, the menu has the actions
-	// of its thing.
-	list func(*Shell) []widget.Item
-}
+// menuList returns the entries of a menu that a button opened.
+type menuList func(*Shell) []widget.Item
 
 // items lists the possible actions on a thing.
 func (m *model) items(t scene.Thing) []popup.Entry {
@@ -46,7 +41,7 @@ func (m *model) menuItems(entries []widget.Item) (items []popup.Entry) {
 // actionLinesMenu returns the intent that opens the menu with the rarest actions on a server.
 func actionLinesMenu(id raft.ID) intent {
 	list := func(s *Shell) []widget.Item { return s.choices().ActionLines(id) }
-	return showMenu{menu{popup.Menu{Of: scene.ThingServer(id), Centered: true}, list}}
+	return showMenu{popup.Menu{Of: scene.ThingServer(id), Centered: true}, list}
 }
 
 // lineOf returns the action line that an intent performs, or "" if it performs none.
@@ -61,8 +56,8 @@ func lineOf(i intent) string {
 }
 
 // buttonMenu returns the intent that opens a menu beside a button.
-func buttonMenu(button, title string, list func(*Shell) []widget.Item) intent {
-	return showMenu{menu{popup.Menu{Centered: true, Title: title, Button: button}, list}}
+func buttonMenu(button, title string, list menuList) intent {
+	return showMenu{popup.Menu{Centered: true, Title: title, Button: button}, list}
 }
 
 // actionsOf returns the intent that opens the card of a thing, or else its menu. node may be "".
@@ -70,18 +65,22 @@ func actionsOf(node string, m popup.Menu) intent {
 	if hasCard(m.Of) {
 		return openCard{Of: m.Of, Node: node}
 	}
-	return showMenu{menu{Menu: m}}
+	return showMenu{menu: m}
 }
 
-// showMenu opens the menu of a thing.
-type showMenu struct{ Menu menu }
+// showMenu opens a menu. Without a list, it has the actions of its thing.
+type showMenu struct {
+	menu popup.Menu
+	list menuList
+}
 
 func (i showMenu) apply(m *model) {
-	menu := i.Menu
+	menu := i.menu
 	if m.card != nil {
 		m.closeCard()
 	}
-	m.menu = &menu
+	m.screen.OpenMenu(menu)
+	m.menuList = i.list
 	if menu.Of.Kind != scene.Nothing && menu.Of != m.selected {
 		inDetails := m.inspects()
 		m.setSelected(menu.Of)
@@ -90,21 +89,22 @@ func (i showMenu) apply(m *model) {
 }
 
 func (s *Shell) drawMenu() {
-	if s.menu == nil {
+	menu := s.screen.Menu()
+	if menu == nil {
 		return
 	}
 	in := popup.MenuIn{Areas: &s.areas}
-	if s.menu.list == nil {
-		in.Entries = s.items(s.menu.Of)
+	if s.menuList == nil {
+		in.Entries = s.items(menu.Of)
 	} else {
-		in.Entries = s.menuItems(s.menu.list(s))
+		in.Entries = s.menuItems(s.menuList(s))
 	}
 	if len(in.Entries) == 0 {
-		s.menu = nil
+		s.screen.CloseMenu()
 		return
 	}
-	if s.menu.Centered && hasCard(s.menu.Of) {
-		in.Card = s.cardRoom(s.menu.Of.ID())
+	if menu.Centered && hasCard(menu.Of) {
+		in.Card = s.cardRoom(menu.Of.ID())
 	}
-	s.menu.Draw(s.surface(), in)
+	menu.Draw(s.surface(), in)
 }

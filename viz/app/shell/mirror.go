@@ -27,7 +27,7 @@ func (s *Shell) Mirror(scale float64) string {
 	})}
 	// Tab moves from the stage to the first panel, and from the last panel back to the stage. The
 	// next Tab leaves the canvas.
-	modal := s.modal() || s.card != nil
+	modal := s.screen.Modal() || s.card != nil
 	m.Tab = [2]bool{modal || s.focus != "", modal || s.nextStop(false) != ""}
 	return jsonText(m, nil)
 }
@@ -44,8 +44,8 @@ func (s *Shell) status() string {
 		return "Violated: " + string(v.Property) + ". " + v.Text
 	case s.speaker.Waits(s.player):
 		return s.sentenceNow().Text
-	case s.toast != nil:
-		return s.toast.Text
+	case s.screen.HasToast():
+		return s.screen.Toast().Text
 	}
 	if s.guide.Pauses() && !s.player.Playing {
 		praise, _ := s.guide.Task()

@@ -9,6 +9,7 @@ import (
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/frame/bar"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/panel/charts"
 	"raftarium/viz/internal/panel/eventlog"
@@ -50,9 +51,8 @@ type model struct {
 	history      address.History[run]
 	shelf        address.Shelf
 
-	tab         tab
-	enteredTab  tab // the tab of the last tick
-	drawer      Drawer
+	screen      onscreen.State
+	enteredTab  onscreen.Tab // the tab of the last tick
 	headline    headline.Panel
 	cardRest    headline.Panel // the second part of a divided card
 	stage       stage.Panel
@@ -73,15 +73,14 @@ type model struct {
 	askedAt playback.Playhead // the instant for which it holds
 
 	dialogs
-	focus    string // the node with the keyboard's focus; "" is the stage
-	menu     *menu
-	toast    *toast
-	phone    bool   // the last layout was that of a phone
-	touch    bool   // the last press was that of a finger
-	welcomed bool   // the offer of the introduction has ended
-	cramped  bool   // the window has no room for larger type
-	saving   string // the extension of a requested picture of the view
-	shot     bool   // a picture of the window was requested
+	focus    string   // the node with the keyboard's focus; "" is the stage
+	menuList menuList // of the open menu; nil if that has the actions of its thing
+	phone    bool     // the last layout was that of a phone
+	touch    bool     // the last press was that of a finger
+	welcomed bool     // the offer of the introduction has ended
+	cramped  bool     // the window has no room for larger type
+	saving   string   // the extension of a requested picture of the view
+	shot     bool     // a picture of the window was requested
 
 	explaining bool // the definitions of the words on the screen were requested
 
@@ -90,18 +89,12 @@ type model struct {
 	copying *address.Copy // the copy whose result is not known yet, or nil
 }
 
-// modal reports whether a menu or a dialog receives all input.
-func (m *model) modal() bool { return m.menu != nil || m.dialog != noDialog }
-
 // back closes the innermost open element.
 type back struct{}
 
 func (back) apply(m *model) {
 	switch {
-	case m.menu != nil:
-		m.menu = nil
-	case m.dialog != noDialog:
-		m.dialog = noDialog
+	case m.screen.CloseInnermost():
 	case m.showsOutlook():
 		m.outlook = nil
 	case m.card != nil:
@@ -111,10 +104,10 @@ func (back) apply(m *model) {
 		cancelSeek{}.apply(m)
 	case m.player.Alarm:
 		m.player.Alarm = false
-	case m.drawer == drawerMore:
-		m.drawer = noDrawer
-	case m.toast.speaks():
-		m.toast = nil
+	case m.screen.Drawer() == onscreen.DrawerMore:
+		m.screen.CloseDrawer()
+	case m.screen.ToastSpeaks():
+		m.screen.DismissToast()
 	case m.tipNow().Title != "":
 		m.tips.Close()
 	case m.explanation.IsOpen():
@@ -123,8 +116,8 @@ func (back) apply(m *model) {
 		m.setSelected(scene.Thing{})
 		m.frozen = 0
 	default:
-		m.drawer = noDrawer
-		m.toast = nil
+		m.screen.CloseDrawer()
+		m.screen.DismissToast()
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/ui"
 )
@@ -34,7 +35,7 @@ func TestAMonkeyBreaksNothing(t *testing.T) {
 		digest, events := r.view.Digest, r.view.Events
 		again := open(t, size)
 		again.do(Tick{Files: []File{{Name: "again", Text: string(b)}}})
-		if again.dialog != noDialog {
+		if again.screen.Dialog() != onscreen.NoDialog {
 			t.Fatalf("seed %d: the run cannot be read back: %s", seed, again.message.Text)
 		}
 		again.guide.Leave() // the monkey may have ended in a lesson, whose questions would limit the seek
@@ -93,7 +94,7 @@ func TestALongScenarioOpens(t *testing.T) {
 	r.do(Tick{Files: []File{{Name: "long", Text: string(b)}}})
 	r.goTo(2e9)
 	r.tick(1)
-	if r.dialog != noDialog || len(r.lines()) != 2000 {
+	if r.screen.Dialog() != onscreen.NoDialog || len(r.lines()) != 2000 {
 		t.Errorf("%d steps were done: %s", len(r.lines()), r.message.Text)
 	}
 }

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/internal/dialog"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/address"
 )
 
@@ -36,7 +37,7 @@ func (chooseFile) apply(m *model) {
 			return
 		}
 		m.files = dialog.FileList{Folder: folder, Names: names}
-		showDialog{dialogOpen}.apply(m)
+		showDialog{onscreen.DialogOpen}.apply(m)
 	default:
 		m.say("Drop a scenario file on the window to open it.", false)
 	}
@@ -59,7 +60,7 @@ func (m *model) take(f File) {
 		openHistory{text: f.Text}.apply(m)
 		return
 	}
-	m.inNewEntry(func() { Open{f.Name, f.Text}.apply(m) })
+	m.openInNewEntry(Open{f.Name, f.Text}, onscreen.FromFile)
 }
 
 // takeChosen opens the file that the user chose in the dialog of the host.

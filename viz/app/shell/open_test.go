@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 )
 
 // folder is a host with a folder of scenario files.
@@ -42,7 +43,7 @@ func on(t *testing.T, size draw.Point, h Host) *rig {
 	r := open(t, size).lead()
 	r.Shell.host = h
 	if r.areas.Narrow {
-		r.Apply(showDrawer{drawerMore})
+		r.Apply(showDrawer{onscreen.DrawerMore})
 	}
 	r.tick(2)
 	return r
@@ -57,8 +58,8 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 			press = r.tapOn
 		}
 		press(r.more("button/open"))
-		if r.dialog != dialogOpen || !strings.Contains(r.node("files/help").Label, "no scenario file in /home/me") {
-			t.Errorf("%v: an empty folder shows dialog %d", size, r.dialog)
+		if r.screen.Dialog() != onscreen.DialogOpen || !strings.Contains(r.node("files/help").Label, "no scenario file in /home/me") {
+			t.Errorf("%v: an empty folder shows dialog %d", size, r.screen.Dialog())
 		}
 		checkLayout(t, r)
 		press("dialog/close")
@@ -72,7 +73,7 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 		r.tick(1)
 		checkLayout(t, r)
 		press("file/1")
-		if r.dialog != dialogMessage || !strings.Contains(r.message.Title, "gone.txt") || !strings.Contains(r.message.Text, "no such file") {
+		if r.screen.Dialog() != onscreen.DialogMessage || !strings.Contains(r.message.Title, "gone.txt") || !strings.Contains(r.message.Text, "no such file") {
 			t.Errorf("%v: a missing file shows %q: %q", size, r.message.Title, r.message.Text)
 		}
 		press("dialog/close")
@@ -80,8 +81,8 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 		press(r.more("button/open"))
 		r.tick(1)
 		press("file/0")
-		if r.dialog != noDialog || r.name != "new.txt" || len(r.view.Servers) != 3 || r.view.Seed != 7 {
-			t.Errorf("%v: the run is %q with seed %d, dialog %d: %s", size, r.name, r.view.Seed, r.dialog, r.message.Text)
+		if r.screen.Dialog() != onscreen.NoDialog || r.name != "new.txt" || len(r.view.Servers) != 3 || r.view.Seed != 7 {
+			t.Errorf("%v: the run is %q with seed %d, dialog %d: %s", size, r.name, r.view.Seed, r.screen.Dialog(), r.message.Text)
 		}
 	}
 }
@@ -89,8 +90,8 @@ func TestOpenListsTheFilesOfAFolder(t *testing.T) {
 func TestAFolderThatCannotBeReadSaysSo(t *testing.T) {
 	r := on(t, wide, &folder{memory: new(memory), err: errors.New("permission denied")})
 	r.click(r.more("button/open"))
-	if r.dialog != noDialog || !r.toast.Bad || !strings.Contains(r.toast.Text, "permission denied") {
-		t.Errorf("dialog %d, toast %+v", r.dialog, r.toast)
+	if r.screen.Dialog() != onscreen.NoDialog || !r.screen.Toast().Bad || !strings.Contains(r.screen.Toast().Text, "permission denied") {
+		t.Errorf("dialog %d, toast %+v", r.screen.Dialog(), r.screen.Toast())
 	}
 }
 
@@ -100,8 +101,8 @@ func TestOpenAsksTheBrowser(t *testing.T) {
 	r.click(r.more("button/open"))
 	world := r.player.World
 	r.tick(5)
-	if h.asked != 1 || r.dialog != noDialog || r.player.World != world {
-		t.Errorf("asked %d times, dialog %d", h.asked, r.dialog)
+	if h.asked != 1 || r.screen.Dialog() != onscreen.NoDialog || r.player.World != world {
+		t.Errorf("asked %d times, dialog %d", h.asked, r.screen.Dialog())
 	}
 	h.chosen = []File{{Name: "mine.txt", Text: "servers 4\n"}}
 	r.tick(1)
@@ -110,8 +111,8 @@ func TestOpenAsksTheBrowser(t *testing.T) {
 	}
 	h.chosen = []File{{Name: "bad.txt", Text: "servers 4\nat 1s fly s1\n"}}
 	r.tick(1)
-	if r.name != "mine.txt" || r.dialog != dialogMessage || !strings.Contains(r.message.Title, "bad.txt") {
-		t.Errorf("a bad file shows dialog %d %q", r.dialog, r.message.Title)
+	if r.name != "mine.txt" || r.screen.Dialog() != onscreen.DialogMessage || !strings.Contains(r.message.Title, "bad.txt") {
+		t.Errorf("a bad file shows dialog %d %q", r.screen.Dialog(), r.message.Title)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/dialog/logeditor"
 	"raftarium/viz/internal/dialog/rulelist"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/topbar"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/widget"
@@ -21,8 +22,8 @@ import (
 type onScreen struct{ toast, menu, dialog, drawer, tab string }
 
 func (r *rig) onScreen() (open onScreen) {
-	switch t := r.toast; {
-	case t == nil:
+	switch t := r.screen.Toast(); {
+	case !r.screen.HasToast():
 	case t.Text == "Earlier":
 		open.toast = "earlier"
 	case t.Bad:
@@ -32,16 +33,16 @@ func (r *rig) onScreen() (open onScreen) {
 	default:
 		open.toast = "text"
 	}
-	if r.toast.offersUndo() {
+	if r.screen.Toast().OffersUndo() {
 		open.toast += " with Undo"
 	}
-	if r.menu != nil {
+	if r.screen.Menu() != nil {
 		open.menu = "views"
 	}
-	open.dialog = map[Dialog]string{dialogKeys: "keys", dialogLibrary: "library", dialogMessage: "message"}[r.dialog]
-	open.drawer = map[Drawer]string{drawerDetails: "Details", drawerMore: "More", drawerIfWide: "Details if wide"}[r.drawer]
-	if r.tab != tabCluster {
-		open.tab = views[r.tab].name
+	open.dialog = map[onscreen.Dialog]string{onscreen.DialogKeys: "keys", onscreen.DialogLibrary: "library", onscreen.DialogMessage: "message"}[r.screen.Dialog()]
+	open.drawer = map[onscreen.Drawer]string{onscreen.DrawerDetails: "Details", onscreen.DrawerMore: "More", onscreen.DrawerIfWide: "Details if wide"}[r.screen.Drawer()]
+	if r.screen.Tab() != onscreen.TabCluster {
+		open.tab = views[r.screen.Tab()].name
 	}
 	return open
 }

@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
@@ -77,8 +78,8 @@ func TestPracticeExplainsShowsAndContinues(t *testing.T) {
 		t.Errorf("the demonstration ends with %q", text)
 	}
 	r.quiz = exam.NewPractice(r.host) // as on a later visit
-	if r.click("stops/next"); r.dialog != dialogPractice || r.quiz.Logs.Number != 2 {
-		t.Errorf("dialog %d, want question 2", r.dialog)
+	if r.click("stops/next"); r.screen.Dialog() != onscreen.DialogPractice || r.quiz.Logs.Number != 2 {
+		t.Errorf("dialog %d, want question 2", r.screen.Dialog())
 	}
 }
 
@@ -165,7 +166,7 @@ func TestAnAnswerClosesWhenItMayBecomeFalseOrTheStageIsNeeded(t *testing.T) {
 		"Play":         func(r *rig) { r.Apply(playPause{}) },
 		"a step":       func(r *rig) { r.Apply(stepEvent{}) },
 		"an action":    func(r *rig) { r.must(r.Do("crash s5")) },
-		"Details":      func(r *rig) { r.Apply(showDrawer{drawerDetails}) },
+		"Details":      func(r *rig) { r.Apply(showDrawer{onscreen.DrawerDetails}) },
 		"a new run":    func(r *rig) { r.Apply(rewind{}); r.player.Playing = false },
 	} {
 		r := open(t, laptop).paste(figure8Logs)
@@ -250,8 +251,8 @@ func TestADigitAsksAboutAServerAndEscapeClosesTheAnswer(t *testing.T) {
 			r.find("sentence/text", "Can S4 win an election")
 			presenting := r.presenting
 			r.key("Escape")
-			if r.outlook != nil || r.toast.speaks() || r.presenting != presenting {
-				r.t.Errorf("with the focus on %q, Escape leaves the answer %v and the toast %v", focus, r.outlook, r.toast)
+			if r.outlook != nil || r.screen.ToastSpeaks() || r.presenting != presenting {
+				r.t.Errorf("with the focus on %q, Escape leaves the answer %v and the toast %v", focus, r.outlook, r.screen.Toast())
 			}
 		})
 	}

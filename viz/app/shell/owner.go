@@ -27,9 +27,7 @@ func (o owner) Settled() {
 
 func (o owner) Jumped() {
 	m := o.m
-	if m.toast != nil && m.toast.swap == nil {
-		m.toast = nil // it belongs to another instant
-	}
+	m.screen.LeaveInstant()
 	m.frozen = 0
 	m.pause.rewound = m.played
 	m.pause.acted = playback.Playhead{}
@@ -65,13 +63,13 @@ func (o owner) Reached() {
 }
 
 func (o owner) Answered() {
-	o.m.toast = nil
+	o.m.screen.DismissToast()
 	o.m.headline.ScrollTo(0)
 }
 
 func (o owner) Moved(err error) {
 	o.m.acts++
-	o.m.toast = nil
+	o.m.screen.DismissToast()
 	if err != nil {
 		o.m.say(err.Error(), true)
 	}

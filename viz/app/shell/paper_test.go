@@ -13,6 +13,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/library"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/names"
@@ -53,7 +54,7 @@ func TestFreePlayKeepsTheRaftOfThePaperAndItsName(t *testing.T) {
 		linked := open(t, size)
 		linked.OpenAddress(fragment, true)
 		linked.wantPaper("in a link")
-		if linked.view.Digest != r.view.Digest || linked.dialog != noDialog {
+		if linked.view.Digest != r.view.Digest || linked.screen.Dialog() != onscreen.NoDialog {
 			t.Errorf("the link leads to another run")
 		}
 		reopened := openWith(t, size, Options{Scenario: setup.Initial()})
@@ -166,7 +167,7 @@ func TestOnlyTheButtonForLeasesSwitchesTheExtensionsOn(t *testing.T) {
 	r.wantPaper("with Gets by index")
 	r.key("Q")
 	r.find("toast", "extensions are now on")
-	if !r.toast.speaks() {
+	if !r.screen.ToastSpeaks() {
 		t.Error("only screen readers learn of the extensions")
 	}
 	if r.perform("get c1 x", "500ms"); r.view.Reads != kv.ReadsByLease || len(r.view.Without) > 0 || !r.view.Leader().Lease.Running {
@@ -175,7 +176,7 @@ func TestOnlyTheButtonForLeasesSwitchesTheExtensionsOn(t *testing.T) {
 
 	typed := open(t, laptop).lead()
 	typed.perform("reads lease")
-	if text := typed.toast.Text; !strings.Contains(text, "no leases without leader stickiness") {
+	if text := typed.screen.Toast().Text; !strings.Contains(text, "no leases without leader stickiness") {
 		t.Errorf("the line is described as %q", text)
 	}
 	typed.perform("get c1 x", "500ms")

@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/address"
 	"raftarium/viz/ui"
 )
@@ -18,8 +19,8 @@ func (i Paste) apply(m *model) {
 		f.Insert(i.Text[:min(len(i.Text), maxPaste)])
 		return
 	}
-	editing := m.dialog == dialogLogs
-	if !editing && (m.dialog != noDialog || m.presenting) {
+	editing := m.screen.Dialog() == onscreen.DialogLogs
+	if !editing && (m.screen.Dialog() != onscreen.NoDialog || m.presenting) {
 		return
 	}
 	if !editing && address.IsHistory(i.Text) {
@@ -58,7 +59,7 @@ func (s *Shell) pasteKey(in *ui.Input) {
 }
 
 func (m *model) refusePaste(err error) {
-	if text := "Not pasted: " + err.Error() + "."; m.dialog == dialogLogs {
+	if text := "Not pasted: " + err.Error() + "."; m.screen.Dialog() == onscreen.DialogLogs {
 		m.editor.ShowProblem(text)
 	} else {
 		m.say(text, true)

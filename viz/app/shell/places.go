@@ -49,7 +49,7 @@ func (m *model) inRun() link.Start {
 
 // tell updates the address.
 func (m *model) tell() {
-	if r := m.linked(); m.history.Accepts(r) && !m.browsing() {
+	if r := m.linked(); m.history.Accepts(r) && !m.screen.Browsing() {
 		m.history.Replace(m.host, r, m.here())
 		address.NameEntry(m.host, m.name)
 	}
@@ -64,17 +64,18 @@ func (m *model) leave() {
 // visited adds the present place to the history.
 func (m *model) visited() { m.history.Visit(m.host, m.linked(), m.here()) }
 
-// inNewEntry calls open. If that replaces the run, the new one gets its own entry in the history.
-func (m *model) inNewEntry(open func()) {
+// inNewEntry calls a function that opens a run, and returns its error. The new run gets its own entry in the history.
+func (m *model) inNewEntry(open func() error) error {
 	if r := m.linked(); m.history.Accepts(r) {
 		m.history.Replace(m.host, r, m.here())
 	}
 	old := m.history.Snapshot(m.run, m.travel)
-	open()
-	if m.travel != old.State.travel {
-		m.history.Keep(old)
-		m.history.SetPending(true)
+	if err := open(); err != nil {
+		return err
 	}
+	m.history.Keep(old)
+	m.history.SetPending(true)
+	return nil
 }
 
 // returnTo opens the run that was left at an address, and reports whether there is one.
@@ -89,8 +90,7 @@ func (m *model) returnTo(l link.Start) bool {
 	m.history.Resume(left)
 
 	m.presentation = presentation{presenting: l.Present || l.Embed, embedded: l.Embed}
-	m.dialog = noDialog
-	m.toast = nil
+	m.screen.Uncover()
 	m.show(l)
 	m.player.Playing = l.Play
 	return true

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
@@ -98,7 +99,7 @@ func (s *Shell) press(in *ui.Input) {
 	if n != nil {
 		s.pressed = n.ID
 	}
-	if s.menu != nil || s.onlyFollows() && s.panelAt(in.Start) == any(&s.stage) {
+	if s.screen.Menu() != nil || s.onlyFollows() && s.panelAt(in.Start) == any(&s.stage) {
 		return
 	}
 	switch p := s.panelAt(in.Start).(type) {
@@ -133,8 +134,8 @@ func (s *Shell) click(in *ui.Input) {
 		s.guide.FinishTurn()
 	case s.card != nil:
 		s.clickWithCard(n)
-	case n == nil && s.menu != nil:
-		s.menu = nil
+	case n == nil && s.screen.Menu() != nil:
+		s.screen.CloseMenu()
 	case n == nil:
 		s.focus = ""
 		if s.areas.Stage.Contains(in.Start) {
@@ -142,8 +143,8 @@ func (s *Shell) click(in *ui.Input) {
 		}
 	case n.Disabled:
 	default:
-		if s.menu != nil && n.Role != ui.RoleMenuItem {
-			s.menu = nil
+		if s.screen.Menu() != nil && n.Role != ui.RoleMenuItem {
+			s.screen.CloseMenu()
 			return
 		}
 		s.clickNode(n)
@@ -167,7 +168,7 @@ func (s *Shell) notePointer() {
 // openMenu opens the card or the menu of the thing under the pointer.
 func (s *Shell) openMenu(in *ui.Input) {
 	s.drop()
-	if s.dialog != noDialog || s.onlyFollows() {
+	if s.screen.Dialog() != onscreen.NoDialog || s.onlyFollows() {
 		return
 	}
 	t, node := scene.Thing{}, ""

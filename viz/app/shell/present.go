@@ -3,6 +3,7 @@ package shell
 import (
 	"slices"
 
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/ui"
 )
@@ -33,9 +34,7 @@ func (i present) apply(m *model) {
 	m.presenting = i.on
 	m.blank = false
 	if starts {
-		m.dialog = noDialog
-		m.menu = nil
-		m.toast = nil
+		m.screen.Uncover()
 		m.selection = selection{}
 		resumeStops{}.apply(m)
 	}
@@ -46,7 +45,7 @@ func (i present) apply(m *model) {
 // reports whether the tick had one. A remote sends F5 and Escape from one button, so Escape must not
 // end the presentation: the next B would then cut links.
 func (s *Shell) remoteKeys(in *ui.Input) bool {
-	if !s.presenting || s.dialog != noDialog {
+	if !s.presenting || s.screen.Dialog() != onscreen.NoDialog {
 		return false
 	}
 	// Remotes send the keys of an American keyboard, so both the key and the character count.
@@ -67,10 +66,10 @@ func (s *Shell) remoteKeys(in *ui.Input) bool {
 		case k.Name == "F5":
 			s.Apply(present{true})
 		case k.Name != "Escape":
-			s.menu = nil
+			s.screen.CloseMenu()
 			s.Apply(cards.Close{})
 			s.Apply(pageKey(k.Name == "PageDown")(&s.model))
-		case s.menu != nil || s.card != nil || s.armed() || s.showsOutlook():
+		case s.screen.Menu() != nil || s.card != nil || s.armed() || s.showsOutlook():
 			s.Apply(back{})
 		case !s.embedded:
 			s.say("F2 ends the presentation.", false)

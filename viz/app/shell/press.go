@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/panel/more"
 	"raftarium/viz/internal/player/choices"
@@ -84,7 +85,7 @@ func (s *Shell) hidden(id string) intent {
 	}
 	for i, v := range viewTabs {
 		if id == v.Node {
-			return showTab{tab(i)}
+			return showTab{onscreen.Tab(i)}
 		}
 	}
 	return nil

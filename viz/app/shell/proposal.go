@@ -6,6 +6,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/topbar"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/choices"
@@ -48,7 +49,7 @@ func (m *model) proposedControls() voice.Controls {
 func (m *model) mayOfferTimeout() bool {
 	_, task := m.guide.Task()
 	cardHidesSentence := m.sentenceIsHidden() || task || m.showsOutlook() || m.invitesQuestions() || m.player.Alarm
-	return m.tab == tabCluster && !cardHidesSentence
+	return m.screen.Tab() == onscreen.TabCluster && !cardHidesSentence
 }
 
 // timeoutID is the node of the button for the timeout that the sentence proposes.
@@ -89,7 +90,7 @@ func (m *model) proposedNode(now voice.Sentence) string {
 	case voice.TimeOut:
 		return timeoutID
 	case voice.LoseReply:
-		if m.bar.Short() && m.drawer != drawerMore {
+		if m.bar.Short() && m.screen.Drawer() != onscreen.DrawerMore {
 			return command("more").node
 		}
 		return command("lose").node
@@ -103,7 +104,7 @@ func (m *model) proposedNode(now voice.Sentence) string {
 	case voice.FreeDisks:
 		switch {
 		case !m.lacksKeys():
-		case m.drawer == drawerMore:
+		case m.screen.Drawer() == onscreen.DrawerMore:
 			return command("command").node
 		default:
 			return command("more").node

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/player/setup"
@@ -53,7 +54,7 @@ func TestRulesThatAreOffHaveALink(t *testing.T) {
 	r.click("rules/on")
 	r.did("without session-table", "with session-table")
 	r.perform("without election-restriction leader-stickiness pre-vote")
-	if r.click(r.find("rules/off", "3 rules off").ID); r.dialog != dialogRules {
+	if r.click(r.find("rules/off", "3 rules off").ID); r.screen.Dialog() != onscreen.DialogRules {
 		t.Error("the link does not open the rules")
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/bar"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/web/link"
 )
 
@@ -37,8 +38,8 @@ func TestARecordingOpensAndRefusesChanges(t *testing.T) {
 	}
 	r.find("cell/1/1", "101")
 	run := r.travel
-	if r.Apply(newSeed{9}); r.travel != run || !strings.Contains(r.toast.Text, "recording") {
-		t.Errorf("another seed gives %q", r.toast.Text)
+	if r.Apply(newSeed{9}); r.travel != run || !strings.Contains(r.screen.Toast().Text, "recording") {
+		t.Errorf("another seed gives %q", r.screen.Toast().Text)
 	}
 	if text, _ := r.linked().Text(); text != recordedText() {
 		t.Errorf("the run is saved as %q", text)
@@ -94,24 +95,24 @@ func TestTheWayToTheFailureUsesCheckpoints(t *testing.T) {
 }
 
 func TestRecordingsWithClientsHaveAllViews(t *testing.T) {
-	for kind, first := range map[string]tab{"lab": tabHistories, "real": tabCluster} {
+	for kind, first := range map[string]onscreen.Tab{"lab": onscreen.TabHistories, "real": onscreen.TabCluster} {
 		text, err := os.ReadFile("../../../netsim/cluster/recording/testdata/version2-" + kind + ".rec.txt")
 		if err != nil {
 			t.Fatal(err)
 		}
 		r := open(t, draw.Point{X: 1280, Y: 800})
-		if r.Apply(Open{"a.rec.txt", string(text)}); r.tab != first {
-			t.Errorf("%s opens in view %d", kind, r.tab)
+		if r.Apply(Open{"a.rec.txt", string(text)}); r.screen.Tab() != first {
+			t.Errorf("%s opens in view %d", kind, r.screen.Tab())
 		}
 		end := r.player.Recording.End.At
 		for _, at := range []netsim.Time{end, 0, end / 2, end * 7 / 8} {
 			r.Apply(GoTo{At: at, Hold: true})
-			for view := range tab(len(views)) {
+			for view := range onscreen.Tab(len(views)) {
 				r.Apply(showTab{view})
 				r.settle()
 			}
 		}
-		r.Apply(showTab{tabHistories})
+		r.Apply(showTab{onscreen.TabHistories})
 		r.tick(10)
 		r.find("history/finding", map[string]string{"lab": "is not linearizable", "real": "is linearizable"}[kind])
 	}

@@ -26,7 +26,7 @@ func (r *rig) answerTo(i intent) string {
 	case script.Action:
 		if !r.player.World.Accepts(i) {
 			r.Apply(i)
-			return r.toast.Text
+			return r.screen.Toast().Text
 		}
 	}
 	return ""

@@ -4,6 +4,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/caption/disruption"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/tips"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/rule"
@@ -19,7 +20,7 @@ func (m *model) replayWithoutSessions(i tips.ReplayWithoutSessions) {
 		if m.act(script.Without{Rules: []string{rule.SessionTable}}, "") == nil {
 			m.tips.FollowLostReply(i.Since)
 			m.player.Playing = true
-			m.toast = nil
+			m.screen.DismissToast()
 			m.nameFutures()
 		}
 		m.visited()
@@ -68,7 +69,7 @@ func (m *model) startReplay(p disruption.Problem, later []script.Step) {
 		return
 	}
 	m.acts++
-	m.toast = nil
+	m.screen.DismissToast()
 	_ = m.travel.Rename(m.travel.Current(), "with the extensions") // a second replay keeps its automatic name
 	m.charts.CompareWith(m.travel.Current().Parent())
 	m.tips.FollowReplay(m.view.Events, p)
@@ -83,5 +84,5 @@ func (m *model) startReplay(p disruption.Problem, later []script.Step) {
 // compareFutures closes the tip, and shows the futures with and without the session table.
 func (m *model) compareFutures() {
 	m.closeTip()
-	showTab{tabFutures}.apply(m)
+	showTab{onscreen.TabFutures}.apply(m)
 }

@@ -9,6 +9,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/voice"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/playback"
 )
 
@@ -52,7 +53,7 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 				t.Fatalf("seed %d: x is %s after %s, and the tip says %q", seed, r.x(), once, text)
 			}
 			checkLayout(t, r)
-			if r.click("tip/next"); r.tab != tabFutures || r.cardNow().ID != headline.SentenceID {
+			if r.click("tip/next"); r.screen.Tab() != onscreen.TabFutures || r.cardNow().ID != headline.SentenceID {
 				t.Errorf("seed %d: the comparison does not open", seed)
 			}
 			r.key("ArrowUp")

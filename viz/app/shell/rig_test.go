@@ -15,6 +15,7 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/setup"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -255,11 +256,7 @@ func (r *rig) lines() []string {
 func (r *rig) did(want ...string) {
 	r.t.Helper()
 	if got := r.lines(); !slices.Equal(got, want) {
-		toast := ""
-		if r.toast != nil {
-			toast = r.toast.Text
-		}
-		r.t.Fatalf("did %q, want %q (toast %q)", got, want, toast)
+		r.t.Fatalf("did %q, want %q (toast %q)", got, want, r.screen.Toast().Text)
 	}
 }
 
@@ -302,7 +299,8 @@ func (r *rig) settle() {
 
 // unfold opens More with all its sliders.
 func (r *rig) unfold() *rig {
-	r.settings.Folds, r.drawer, r.dirty = "+run +clients +settings", drawerMore, true
+	r.settings.Folds, r.dirty = "+run +clients +settings", true
+	r.screen.OpenDrawer(onscreen.DrawerMore)
 	r.tick(3)
 	return r
 }
@@ -329,7 +327,8 @@ func (r *rig) allUp() bool {
 // more opens More and scrolls a control into view. It returns the control's ID.
 func (r *rig) more(id string) string {
 	r.t.Helper()
-	r.settings.Folds, r.drawer, r.sidebar.Top, r.dirty = "+run +faults +clients +settings", drawerMore, 0, true
+	r.settings.Folds, r.sidebar.Top, r.dirty = "+run +faults +clients +settings", 0, true
+	r.screen.OpenDrawer(onscreen.DrawerMore)
 	r.tick(3)
 	for range 100 {
 		if n := r.tree.Find(id); n != nil && n.Rect.H >= 24 && n.Rect.Y+n.Rect.H < r.areas.Panel.Y+r.areas.Panel.H-0.5 {
@@ -344,7 +343,8 @@ func (r *rig) more(id string) string {
 
 // details opens Details.
 func (r *rig) details() *rig {
-	r.drawer, r.dirty = drawerDetails, true
+	r.screen.OpenDrawer(onscreen.DrawerDetails)
+	r.dirty = true
 	r.tick(1)
 	return r
 }

@@ -7,6 +7,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/dialog/rulelist"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/rule"
 )
 
@@ -26,7 +27,7 @@ func (s *Shell) drawRules() {
 type showRulesOff struct{}
 
 func (showRulesOff) apply(m *model) {
-	showDialog{dialogRules}.apply(m)
+	showDialog{onscreen.DialogRules}.apply(m)
 	if _, preset := m.switches().Name(); !preset {
 		m.ruleToShow = m.switches().FirstOff()
 	}
@@ -52,5 +53,5 @@ type announced struct {
 
 func (i announced) apply(m *model) {
 	m.performActions(i.actions, i.text)
-	m.toast.Silent = false
+	m.screen.Announce(m.screen.Toast().Text)
 }

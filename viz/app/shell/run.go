@@ -3,10 +3,8 @@ package shell
 import (
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/recording"
-	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/viz/internal/dialog/bugreport"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/rulelesson"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/panel/charts"
@@ -65,41 +63,14 @@ func (m *model) replace(r run) {
 	m.run = r
 	m.history.Begin(r.travel)
 	m.selection = selection{}
-	m.menu = nil
+	m.screen.CloseMenu()
 	m.stage = stage.Panel{}
 	m.inspector = inspector.Panel{}
 	m.eventLog = eventlog.Panel{}
 	m.cards = cards.Panel{}
 	m.charts = charts.Panel{}
-	m.enteredTab = tabCluster
+	m.enteredTab = onscreen.TabCluster
 	m.explanation.Close()
 	m.logs.Follow()
 	m.player.Load(r.played)
-}
-
-// start opens sc as the current run. On an error the current run stays.
-func (m *model) start(sc *script.Scenario, name string) error {
-	if recording.Is(sc.Source.Text) {
-		return m.restartRecording(sc)
-	}
-	o := cluster.Options{}
-	if sc.Config.Bug != "" {
-		o.Trace = bugTrace
-	}
-	return m.startWith(sc, name, o)
-}
-
-func (m *model) startWith(sc *script.Scenario, name string, o cluster.Options) error {
-	played, err := playback.Open(m.code, sc, travel.Options{Cluster: o, Clock: m.realTime})
-	if err != nil {
-		return err
-	}
-	r := m.newRun(played, name)
-	r.clue = bugreport.Text(&m.code, sc.Config.Bug) != ""
-	m.replace(r)
-	m.guide.Begin(m.code)
-	if m.guide.Active() {
-		m.drawer = noDrawer // the stops need the logs
-	}
-	return nil
 }

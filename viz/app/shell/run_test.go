@@ -9,6 +9,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/more"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/internal/player/settings"
@@ -50,13 +51,13 @@ func TestASavedRunIsTheSameRun(t *testing.T) {
 		r.Pass(300 * time.Millisecond)
 	}
 	r.key("S")
-	if !strings.HasSuffix(r.host.name, ".txt") || r.toast.Bad {
-		t.Fatalf("saved %q: %+v", r.host.name, r.toast)
+	if !strings.HasSuffix(r.host.name, ".txt") || r.screen.Toast().Bad {
+		t.Fatalf("saved %q: %+v", r.host.name, r.screen.Toast())
 	}
 	digest, now := r.view.Digest, r.view.Now
 	other := open(t, wide)
 	other.do(Tick{Files: []File{{Name: "run.txt", Text: r.host.saved}}})
-	if other.name != "run.txt" || other.dialog != noDialog {
+	if other.name != "run.txt" || other.screen.Dialog() != onscreen.NoDialog {
 		t.Fatalf("the run is %q, dialog %q", other.name, other.message.Text)
 	}
 	other.goTo(now)
@@ -120,11 +121,11 @@ func TestAFileThatIsNoScenarioIsRefusedAndTheRunStays(t *testing.T) {
 	} {
 		r.do(Tick{Files: []File{f}})
 		r.tick(1)
-		if r.player.World != world || r.dialog != dialogMessage || !strings.Contains(r.message.Title, f.Name) || r.message.Text == "" {
-			t.Errorf("%s: dialog %d %q says %q", f.Name, r.dialog, r.message.Title, r.message.Text)
+		if r.player.World != world || r.screen.Dialog() != onscreen.DialogMessage || !strings.Contains(r.message.Title, f.Name) || r.message.Text == "" {
+			t.Errorf("%s: dialog %d %q says %q", f.Name, r.screen.Dialog(), r.message.Title, r.message.Text)
 		}
 		r.click("dialog/ok")
-		if r.dialog != noDialog {
+		if r.screen.Dialog() != onscreen.NoDialog {
 			t.Errorf("%s: the dialog cannot be closed", f.Name)
 		}
 	}
@@ -134,8 +135,8 @@ func TestARunThatCannotBeSavedSaysSo(t *testing.T) {
 	r := open(t, wide)
 	r.host.fails = errors.New("the disk is full")
 	r.key("S")
-	if !r.toast.Bad || !strings.Contains(r.toast.Text, "the disk is full") {
-		t.Errorf("the toast says %+v", r.toast)
+	if !r.screen.Toast().Bad || !strings.Contains(r.screen.Toast().Text, "the disk is full") {
+		t.Errorf("the toast says %+v", r.screen.Toast())
 	}
 }
 
@@ -180,7 +181,7 @@ func TestAViolationStopsTimeAndNamesTheProperty(t *testing.T) {
 	r.click("violation/close")
 	r.find("rules/off", "1 rule off")
 	r.click("verdict")
-	if r.dialog != dialogMessage || !strings.Contains(r.message.Text, "election safety") {
+	if r.screen.Dialog() != onscreen.DialogMessage || !strings.Contains(r.message.Text, "election safety") {
 		t.Errorf("the verdict opens %q", r.message.Text)
 	}
 	r.key("Escape")
@@ -229,7 +230,7 @@ func TestASearchThatFindsNothingEnds(t *testing.T) {
 	if r.player.Seeking() || r.view.Now.Duration() < 30*time.Second {
 		t.Errorf("still searching at %v", r.view.Now)
 	}
-	if !strings.Contains(r.status(), "No election") && r.toast != nil {
+	if !strings.Contains(r.status(), "No election") && r.screen.HasToast() {
 		t.Errorf("the status is %q", r.status())
 	}
 }
@@ -287,8 +288,8 @@ func TestInvalidScenarioFallsBackToTheInitialRun(t *testing.T) {
 	sc := setup.Initial()
 	sc.Config.Servers = 26
 	r := openWith(t, wide, Options{Scenario: sc, Name: "big.txt"})
-	if r.dialog != dialogMessage || len(r.view.Servers) != 5 {
-		t.Errorf("dialog %d, %d servers", r.dialog, len(r.view.Servers))
+	if r.screen.Dialog() != onscreen.DialogMessage || len(r.view.Servers) != 5 {
+		t.Errorf("dialog %d, %d servers", r.screen.Dialog(), len(r.view.Servers))
 	}
 }
 
@@ -326,8 +327,8 @@ func TestClientsThatLeftAreAskedForNothing(t *testing.T) {
 	r.Apply(Select{scene.ThingClient(4)})
 	for _, id := range []string{"put", "fire"} {
 		r.Apply(command(id).intent(&r.model))
-		if r.toast == nil || r.toast.Bad {
-			t.Errorf("%s: %+v", id, r.toast)
+		if !r.screen.HasToast() || r.screen.Toast().Bad {
+			t.Errorf("%s: %+v", id, r.screen.Toast())
 		}
 	}
 	for _, item := range r.items(scene.ThingClient(4)) {

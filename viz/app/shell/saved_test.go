@@ -83,8 +83,8 @@ func TestNamesMatchInBothUnicodeForms(t *testing.T) {
 func TestSkippedDropIsReported(t *testing.T) {
 	r := open(t, wide)
 	r.Apply(Open{"old.txt", "latency 10ms\nat 5ms drop 2 checksum 1"})
-	if r.must(r.Pass(time.Second / 10)); r.toast == nil || !strings.Contains(r.toast.Text, "message 2 is not the one") {
-		t.Errorf("the toast is %+v", r.toast)
+	if r.must(r.Pass(time.Second / 10)); !r.screen.HasToast() || !strings.Contains(r.screen.Toast().Text, "message 2 is not the one") {
+		t.Errorf("the toast is %+v", r.screen.Toast())
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/picture"
 	"raftarium/viz/scene"
@@ -15,7 +16,7 @@ type saveView string
 
 func (i saveView) apply(m *model) {
 	m.saving = string(i)
-	m.menu = nil
+	m.screen.CloseMenu()
 }
 
 // saveItems are the menu entries that save the view.
@@ -29,7 +30,7 @@ func (s *Shell) savePicture() {
 	const pixelsPerPoint = 2
 	var file strings.Builder
 	var err error
-	p, name := s.viewPicture(), "raftarium-"+views[s.tab].name+s.saving
+	p, name := s.viewPicture(), "raftarium-"+views[s.screen.Tab()].name+s.saving
 	switch {
 	case p == nil:
 		err = errors.New("there are no two futures to show")
@@ -53,14 +54,14 @@ func (s *Shell) savePicture() {
 // the window. It returns nil if the view is empty.
 func (s *Shell) viewPicture() *picture.Picture {
 	o := scene.Options{Theme: s.settings.Palette(s.host), Asking: s.player.AtQuestion(), LogsFirst: s.logsFirst()}
-	switch s.tab {
-	case tabCluster:
+	switch s.screen.Tab() {
+	case onscreen.TabCluster:
 		return picture.Slide(s.view, o, "", picture.Width, picture.Height, 16)
-	case tabKeys:
+	case onscreen.TabKeys:
 		return picture.Chart(s.view, o, func(f *scene.Frame, r draw.Rect, _ *scene.Plot) {
 			f.Options.Labels = true
 			f.Service(r, s.values.top)
 		})
 	}
-	return s.charts.Picture(s.chart(), s.view, o, views[s.tab].label)
+	return s.charts.Picture(s.chart(), s.view, o, views[s.screen.Tab()].label)
 }

@@ -8,6 +8,8 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/player/setup"
 )
 
@@ -17,29 +19,45 @@ const freePlay = setup.FreePlayName
 // Open opens the run of a scenario file.
 type Open struct{ Name, Text string }
 
-func (i Open) apply(m *model) {
-	if recording.Is(i.Text) {
-		openRecording(i).apply(m)
-		return
+func (i Open) apply(m *model) { _ = m.openText(i, onscreen.FromFile) } // it shows its error
+
+// openInNewEntry opens a file in a new entry of the history, and reports whether that has worked.
+func (m *model) openInNewEntry(file Open, from onscreen.Source) bool {
+	return m.inNewEntry(func() error { return m.openText(file, from) }) == nil
+}
+
+// openText opens the scenario or the recording in a file. It shows an error, and also returns it.
+func (m *model) openText(file Open, from onscreen.Source) error {
+	refuse := func(err error) error {
+		if err != nil {
+			m.showError(file.Name+" was not opened", err.Error())
+		}
+		return err
 	}
-	sc, err := script.ParseFor(strings.NewReader(i.Text), i.Name, m.code.Known(), nil)
+	if recording.Is(file.Text) {
+		m.player.Halt()
+		return refuse(m.openRecording(file.Text, file.Name))
+	}
+	sc, err := script.ParseFor(strings.NewReader(file.Text), file.Name, m.code.Known(), nil)
 	if err == nil {
 		err = sc.Check(m.code.Known())
 	}
 	if err != nil {
-		m.showError(i.Name+" was not opened", err.Error())
-		return
+		return refuse(err)
 	}
-	before := m.travel
-	m.restart(sc, titleOf(i.Name, sc), "Opened "+i.Name+".", "")
-	if m.travel != before {
-		m.describe(i.Name, i.Text)
-		if warning := m.origin.file.Warning(); warning != "" {
-			m.say("In "+i.Name+", "+warning+".", true)
-		}
+
+	err = m.open(opening{scenario: sc, name: titleOf(file.Name, sc), from: from, toast: popup.Toast{Text: "Opened " + file.Name + "."}})
+	if err != nil {
+		m.sayError(err)
+		m.screen.CloseDialog() // it would cover the toast
+		return err
+	}
+	m.describe(file.Name, file.Text)
+	if warning := m.origin.file.Warning(); warning != "" {
+		m.say("In "+file.Name+", "+warning+".", true)
 	}
 	m.player.Preview()
-	m.dialog = noDialog
+	return nil
 }
 
 // describe recognizes a file of the library by its text. Another lesson gets its title and its
@@ -56,9 +74,7 @@ func (m *model) describe(name, text string) {
 	} else if file := scenarios.New(name, m.player.Base.Source.Text); file.Lesson() || m.guide.Asks() || m.guide.HasTurns() || len(file.Hints()) > 0 { // the decoded text
 		m.origin.file = file
 	}
-	if t := m.firstTab(); t != tabCluster {
-		m.tab = t
-	}
+	m.screen.PreferTab(m.firstTab())
 	if m.origin.file.Summary() != "" {
 		m.name = m.origin.file.Heading()
 	}

@@ -3,6 +3,8 @@ package shell
 import (
 	"strings"
 	"testing"
+
+	"raftarium/viz/internal/frame/onscreen"
 )
 
 func TestTheLibraryAnswersATypedQuestion(t *testing.T) {
@@ -13,7 +15,7 @@ func TestTheLibraryAnswersATypedQuestion(t *testing.T) {
 		t.Errorf("the answer is %q", got)
 	}
 	r.key("Enter")
-	if r.dialog != noDialog || r.name != "Four servers" {
+	if r.screen.Dialog() != onscreen.NoDialog || r.name != "Four servers" {
 		t.Errorf("Enter opens %q", r.name)
 	}
 }

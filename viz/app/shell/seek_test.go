@@ -13,6 +13,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
@@ -102,7 +103,7 @@ func TestGoToATimeMovesThePlayhead(t *testing.T) {
 	r := eventful(t, wide)
 	r.click(r.more("button/time"))
 	r.typeText("1.25")
-	if r.key("Enter"); r.view.Now != 1.25e9 || r.dialog != noDialog {
+	if r.key("Enter"); r.view.Now != 1.25e9 || r.screen.Dialog() != onscreen.NoDialog {
 		t.Errorf("at %v: %s", r.view.Now, r.field.Error)
 	}
 }
@@ -114,7 +115,7 @@ func TestSeekWorksAtFullSpeedAndBehindADialog(t *testing.T) {
 	r.key("Space")
 	r.key("M")
 	r.must(r.SeekEvent(float64(events)))
-	if r.tick(3); r.view.Digest != digest || r.dialog != dialogRules {
+	if r.tick(3); r.view.Digest != digest || r.screen.Dialog() != onscreen.DialogRules {
 		t.Errorf("at event %d, want %d", r.view.Events, events)
 	}
 	for _, n := range []float64{-1, 1.5, math.NaN(), math.Inf(1)} {

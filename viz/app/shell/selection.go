@@ -59,7 +59,7 @@ type Select struct{ Thing scene.Thing }
 
 func (i Select) apply(m *model) {
 	m.setSelected(i.Thing)
-	m.menu = nil
+	m.screen.CloseMenu()
 	m.explanation.Close()
 	if i.Thing.Kind != scene.Message {
 		m.frozen = 0
@@ -86,7 +86,7 @@ func (m *model) forget() {
 	if m.frozen != 0 && m.view.Message(m.frozen) == nil {
 		m.frozen = 0
 	}
-	if m.menu != nil && !m.choices().Exists(m.menu.Of) {
-		m.menu = nil
+	if m.screen.Menu() != nil && !m.choices().Exists(m.screen.Menu().Of) {
+		m.screen.CloseMenu()
 	}
 }

@@ -18,9 +18,7 @@ func (m *model) shelve() {
 
 func (s shelved) apply(m *model) {
 	m.player.Halt()
-	var err error
-	m.inNewEntry(func() { err = m.startLink(s.Start) })
-	if err != nil {
+	if err := m.inNewEntry(func() error { return m.openLink(s.Start) }); err != nil {
 		m.showError("The run was not opened", err.Error())
 		return
 	}

@@ -10,6 +10,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/frame/topbar"
 	"raftarium/viz/internal/frame/window"
@@ -140,11 +141,11 @@ func New(o Options) (*Shell, error) {
 	if sc == nil {
 		sc = setup.FreePlay(s.rules)
 	}
-	if err := s.start(sc, name); err != nil {
+	if err := s.open(opening{scenario: sc, name: name}); err != nil {
 		if o.Scenario == nil {
 			return nil, err
 		}
-		if err2 := s.start(setup.FreePlay(s.rules), freePlay); err2 != nil {
+		if err2 := s.open(opening{scenario: setup.FreePlay(s.rules), name: freePlay}); err2 != nil {
 			return nil, err2
 		}
 		s.showError(cmp.Or(o.Name, "The run")+" was not opened", err.Error())
@@ -157,7 +158,7 @@ func New(o Options) (*Shell, error) {
 		s.enterAt(0)
 	}
 	if o.Scenario == nil && s.library.Custom {
-		s.dialog = dialogLibrary
+		s.screen.ShowDialog(onscreen.DialogLibrary)
 	}
 	s.list = &s.lists[0]
 	return s, nil
@@ -231,7 +232,7 @@ func (s *Shell) step(t *Tick) {
 	}
 	s.fingerDown = in.Touch && in.Down
 	s.handle(&in, t)
-	if s.byMenu && s.menu == nil {
+	if s.byMenu && s.screen.Menu() == nil {
 		s.selected = scene.Thing{}
 		s.byMenu = false
 		s.dirty = true
@@ -259,7 +260,7 @@ func (s *Shell) Elapse() bool {
 	if theme := s.settings.Palette(s.host); s.ctx.Theme != theme {
 		s.dirty = true
 	}
-	s.tellCover(s.host, s.embedded)
+	s.tellCover()
 	if s.tick%tellEvery == 0 || s.history.Pending() {
 		s.tell()
 		s.saveProgress()

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/frame/onscreen"
 )
 
 func TestMoreActionsOffersOnlyPossibleActions(t *testing.T) {
@@ -24,8 +25,8 @@ func TestMoreActionsOffersOnlyPossibleActions(t *testing.T) {
 func TestARuleLeadsToItsPuzzle(t *testing.T) {
 	r := open(t, laptop)
 	r.pressNodes("button/more", "button/rules", "rules/puzzle/election-restriction")
-	if r.origin.file.Name != "puzzle-6" || r.modal() {
-		t.Errorf("the run is %q with dialog %v, want puzzle-6 without one", r.origin.file.Name, r.dialog)
+	if r.origin.file.Name != "puzzle-6" || r.screen.Modal() {
+		t.Errorf("the run is %q with dialog %v, want puzzle-6 without one", r.origin.file.Name, r.screen.Dialog())
 	}
 }
 
@@ -35,7 +36,7 @@ func TestSpaceTimeOpensOnTheLastOperation(t *testing.T) {
 		sent := r.view.Now
 		r.perform("append c1 x A", "3s")
 		r.player.Playing = playing
-		r.Apply(showTab{tabSpace})
+		r.Apply(showTab{onscreen.TabSpace})
 		r.tick(30)
 		if w := r.charts.Window(); !w.Contains(sent) {
 			t.Errorf("playing %v: the window is %v, want it around %v", playing, w, sent)

@@ -50,8 +50,8 @@ func TestADragOfASliderIsOneAction(t *testing.T) {
 	r.did()
 	h.release(1)
 	r.did("loss 100%")
-	if !strings.Contains(r.toast.Line, "loss 100%") {
-		t.Errorf("the toast says %+v", r.toast)
+	if !strings.Contains(r.screen.Toast().Line, "loss 100%") {
+		t.Errorf("the toast says %+v", r.screen.Toast())
 	}
 
 	// While time passes, the value takes effect when the slider is held in one place.
@@ -111,8 +111,8 @@ func TestControlsForANewRunShowTheirLine(t *testing.T) {
 		r := open(t, wide).lead().unfold()
 		do(r)
 		r.tick(1)
-		if r.toast == nil || r.toast.Line != line || r.toast.swap == nil {
-			t.Errorf("%s: the toast is %+v", line, r.toast)
+		if !r.screen.HasToast() || r.screen.Toast().Line != line || r.screen.Toast().Restore == nil {
+			t.Errorf("%s: the toast is %+v", line, r.screen.Toast())
 			continue
 		}
 		if text := r.node("toast").Label + "\n" + r.node("toast/undo").Value; !strings.Contains(text, line) {
@@ -130,7 +130,7 @@ func TestEveryStopOfEverySliderIsAccepted(t *testing.T) {
 		for _, v := range sl.Stops() {
 			r.slide(sl.ID, v)
 			if got := sl.Value(r.sliderRun()); got != v {
-				t.Errorf("%s moves to %d, want %d: %+v", sl.ID, got, v, r.toast)
+				t.Errorf("%s moves to %d, want %d: %+v", sl.ID, got, v, r.screen.Toast())
 			}
 		}
 	}

@@ -84,12 +84,8 @@ type (
 
 func (i setTool) apply(m *model) {
 	m.stage.Toggle(i.Tool, m.selected)
-	if !m.armed() {
-		return
-	}
-	m.tab = tabCluster
-	if m.phone && m.drawer == drawerMore {
-		m.drawer = noDrawer
+	if m.armed() {
+		m.screen.MakeRoomForTool(m.phone)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -17,7 +18,7 @@ import (
 // hiddenParts returns the parts that the lesson hides now. A user who opens a drawer or another view
 // by its key sees everything, including the controls that lead back.
 func (m *model) hiddenParts() script.Parts {
-	if !m.inTurns() && (m.tab != m.firstTab() || m.drawer != noDrawer) {
+	if !m.inTurns() && (m.screen.Tab() != m.firstTab() || m.screen.Drawer() != onscreen.NoDrawer) {
 		return 0
 	}
 	return m.guide.Hidden()
@@ -62,7 +63,7 @@ func (s *Shell) cue() scene.Cue {
 }
 
 // showsCue reports whether the cluster has the button of a "press".
-func (m *model) showsCue() bool { return m.tab == tabCluster && m.guide.Cue() != nil }
+func (m *model) showsCue() bool { return m.screen.Tab() == onscreen.TabCluster && m.guide.Cue() != nil }
 
 // followingCommands are the commands that work while the user can only follow the script.
 var followingCommands = []string{

@@ -34,7 +34,7 @@ func TestStrokesOfOneFrameActAsInSeparateFrames(t *testing.T) {
 		}
 		slow.tick(1)
 		sameDraft := slow.editor.String() == fast.editor.String()
-		if !sameDraft || slow.dialog != fast.dialog || slow.focus != fast.focus || !slices.Equal(slow.lines(), fast.lines()) {
+		if !sameDraft || slow.screen.Dialog() != fast.screen.Dialog() || slow.focus != fast.focus || !slices.Equal(slow.lines(), fast.lines()) {
 			t.Errorf("%q in one frame gives the draft %q, the focus %q and the actions %q; want %q, %q and %q",
 				pressed, slow.editor.String(), slow.focus, slow.lines(), fast.editor.String(), fast.focus, fast.lines())
 		}

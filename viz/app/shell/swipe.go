@@ -14,7 +14,7 @@ func (s *Shell) LeavesSwipe() bool { return s.swiping }
 // offerSwipe leaves a new press in an embed to the page, unless the press has something to drag up or down.
 func (s *Shell) offerSwipe(in *ui.Input) {
 	s.swiping = false
-	if !in.Touch || !s.embedded || s.modal() || s.gesture.Holds {
+	if !in.Touch || !s.embedded || s.screen.Modal() || s.gesture.Holds {
 		return
 	}
 	switch p := s.panelAt(in.Start).(type) {

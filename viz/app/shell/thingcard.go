@@ -36,7 +36,7 @@ type openCard struct {
 
 func (i openCard) apply(m *model) {
 	m.stage.Cancel()
-	m.menu = nil
+	m.screen.CloseMenu()
 	inDetails := m.selectionOpensDetails() // closing Details would move the layout too
 	m.setSelected(i.Of)
 	m.quiet = !inDetails
@@ -80,9 +80,7 @@ func (m *model) sendFromCard(kind kv.Kind) {
 
 // openCardDetails replaces the card with Details.
 func (m *model) openCardDetails() {
-	if m.drawer == drawerMore {
-		m.drawer = noDrawer
-	}
+	m.screen.CloseMore()
 	Select{m.selected}.apply(m)
 }
 
@@ -90,7 +88,7 @@ func (m *model) openCardDetails() {
 func (m *model) openCardMenu() {
 	t := m.selected
 	list := func(s *Shell) []widget.Item { return s.otherActions(t) }
-	m.performFromCard(showMenu{menu{popup.Menu{Of: t, Centered: true}, list}})
+	m.performFromCard(showMenu{popup.Menu{Of: t, Centered: true}, list})
 }
 
 // otherActions returns the actions on a server or a client that its card has no button for.
@@ -134,7 +132,7 @@ const largestCard = 1.8
 func (s *Shell) drawCard() {
 	// On the way of a jump, the selection may be a server that does not exist yet.
 	hasSubject := hasCard(s.selected) && s.choices().Exists(s.selected)
-	if s.modal() || s.armed() || !hasSubject {
+	if s.screen.Modal() || s.armed() || !hasSubject {
 		s.card = nil
 	}
 	if s.card == nil {

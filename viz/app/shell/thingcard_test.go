@@ -12,6 +12,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -39,7 +40,7 @@ func TestAUserWritesAndReadsAnOwnKey(t *testing.T) {
 	r.fill("client/2", "city", "a | b")
 	r.click("card/put")
 	r.did(`put c2 city "a | b"`)
-	if r.tree.Find(cards.ID) != nil || r.shownDrawer() != noDrawer {
+	if r.tree.Find(cards.ID) != nil || r.shownDrawer() != onscreen.NoDrawer {
 		t.Error("the card is still open, or Details is")
 	}
 	r.lead().click("client/2")
@@ -170,7 +171,7 @@ func TestTheCardOfAServerFitsItsState(t *testing.T) {
 
 func TestCardsMoveNothingAndCoverNeitherTheirSubjectNorTheLogs(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset, {X: 1920, Y: 1080}, {X: 844, Y: 390}} {
-		for _, view := range []tab{tabCluster, tabKeys} {
+		for _, view := range []onscreen.Tab{onscreen.TabCluster, onscreen.TabKeys} {
 			r := open(t, size).lead()
 			r.Apply(showTab{view})
 			r.tick(1)
@@ -224,7 +225,7 @@ func TestKeysAndProgramsActOnTheServerOfTheCard(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.click("server/2")
 	r.key("C")
-	if r.card != nil || r.shownDrawer() != noDrawer {
+	if r.card != nil || r.shownDrawer() != onscreen.NoDrawer {
 		t.Error("after the key, the card is open, or Details is")
 	}
 	r.key("C")
@@ -306,7 +307,7 @@ func TestShortcutsInAFieldLeaveTheRunAlone(t *testing.T) {
 // Each stop of Tab is in a panel below the one before, or to its right.
 func TestTabMovesInReadingOrder(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
-		for _, d := range []Drawer{noDrawer, drawerDetails, drawerMore} {
+		for _, d := range []onscreen.Drawer{onscreen.NoDrawer, onscreen.DrawerDetails, onscreen.DrawerMore} {
 			r := open(t, size).lead()
 			r.Apply(showDrawer{d})
 			r.key("C")

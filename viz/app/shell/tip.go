@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/tips"
 	"raftarium/viz/internal/widget"
@@ -20,7 +21,7 @@ func (m *model) tipsIn() tips.In {
 		Rules:       m.rules,
 		Hidden:      teaches || m.presenting || m.view.Bug != "",
 		Playing:     m.player.Playing,
-		ShowsValues: m.tab == tabKeys,
+		ShowsValues: m.screen.Tab() == onscreen.TabKeys,
 		Futures:     len(m.travel.Futures()),
 		Fire:        m.choices().FireLabel(),
 		Lesson:      m.lessonOffer(),
@@ -44,11 +45,10 @@ func (s *Shell) tipCard() headline.Card {
 // followAction lets the tips follow an action.
 func (m *model) followAction(a script.Action) {
 	if line := m.tips.FollowAction(m.tipsIn(), a); line != "" {
-		m.toast.Text = line
-		m.toast.Silent = false
+		m.screen.Announce(line)
 	}
 	if _, losesReply := a.(script.LoseReply); losesReply && m.phone {
-		m.drawer = noDrawer // the tip refers to the logs
+		m.screen.CloseDrawer() // the tip refers to the logs
 	}
 }
 

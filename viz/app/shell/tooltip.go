@@ -7,6 +7,7 @@ import (
 	"raftarium/internal/glossary"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
@@ -70,7 +71,7 @@ func (s *Shell) aimTooltip(in *ui.Input) {
 
 	var subject popup.Subject
 	switch {
-	case s.menu != nil:
+	case s.screen.Menu() != nil:
 	case s.visible && s.focus != "" && s.focus != s.aim.focusThen:
 		subject = s.subjectOf(s.tree.Find(s.focus))
 	case in.Touch && s.asksByTouch(in):
@@ -118,8 +119,8 @@ func (s *Shell) subjectAt(p draw.Point, reach float32) popup.Subject {
 	}
 	onControl := widget.IsControl(n) && n.Role != ui.RoleDialog
 	explainedAsWhole := ofNode != popup.Subject{} && thing.Kind == scene.Nothing
-	inLecture := s.presenting && !s.embedded                                  // the pointer shows things to the audience
-	if onControl || explainedAsWhole || inLecture || s.dialog == dialogKeys { // that list has keys of another kind
+	inLecture := s.presenting && !s.embedded                                                    // the pointer shows things to the audience
+	if onControl || explainedAsWhole || inLecture || s.screen.Dialog() == onscreen.DialogKeys { // that list has keys of another kind
 		return ofNode
 	}
 
@@ -220,14 +221,14 @@ func (s *Shell) drawTooltip() {
 	const windowMargin = 4
 	s.aim.picture = len(s.list.Cmds)
 	s.tip.Area = draw.Rect{}
-	if !s.tip.Due() || s.menu != nil {
+	if !s.tip.Due() || s.screen.Menu() != nil {
 		return
 	}
 
 	text, key := s.definitionOf(s.tip.Subject), ""
 	if text == "" {
 		text, key = s.help(s.tree.Find(s.tip.Subject.Node))
-	} else if s.player.AtQuestion() && !s.browsing() {
+	} else if s.player.AtQuestion() && !s.screen.Browsing() {
 		text = answerFirst
 	}
 	if s.touch {
@@ -259,8 +260,7 @@ type explainWords struct{}
 
 func (explainWords) apply(m *model) {
 	m.explaining = true
-	m.menu = nil
-	m.dialog = noDialog
+	m.screen.ShowDialog(onscreen.NoDialog)
 }
 
 // showWords opens that dialog for the picture that the layout has drawn so far.

@@ -34,7 +34,7 @@ func (s *Shell) drawTop(f frame) {
 		HideVerdict: s.showsWritten(), // the verdict of the run would seem to be about the history
 		Views:       viewTabs,
 		Offered:     s.offeredViews(),
-		Current:     int(s.tab),
+		Current:     int(s.screen.Tab()),
 		Minimal:     s.hidesTools(),
 	}
 	if in.Minimal {

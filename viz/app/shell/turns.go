@@ -43,8 +43,8 @@ func (s *Shell) turnsIn() *turns.In {
 		in.Notes = nil
 	}
 	in.Hints, in.FreshHint = s.guide.Hints()
-	if s.toast.speaks() {
-		in.Toast = s.toast.Text
+	if s.screen.ToastSpeaks() {
+		in.Toast = s.screen.Toast().Text
 	}
 	if in.Over() {
 		in.Chapter = s.chapter()
@@ -125,7 +125,7 @@ func (s *Shell) drawTurns(f frame) {
 
 // keepFocusInTurns gives the focus to the next control when its own has disappeared with a move.
 func (s *Shell) keepFocusInTurns(in *turns.In) {
-	if s.modal() {
+	if s.screen.Modal() {
 		return
 	}
 	if n := s.tree.Find(s.focus); s.focus != "" && (n == nil || n.Disabled) {
@@ -142,5 +142,5 @@ func (s *Shell) keepFocusInTurns(in *turns.In) {
 func (s *Shell) finishesTurn(at draw.Point) bool {
 	attempt := s.guide.Turns()
 	inBars := s.areas.Top.Contains(at) || s.areas.Bar.Contains(at)
-	return attempt != nil && attempt.Running() && !s.guide.AtMoment() && !s.modal() && !inBars
+	return attempt != nil && attempt.Running() && !s.guide.AtMoment() && !s.screen.Modal() && !inBars
 }

@@ -14,6 +14,7 @@ import (
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/turns"
 )
 
@@ -144,7 +145,7 @@ func TestAnAttemptDependsOnlyOnItsMoves(t *testing.T) {
 			if random.IntN(2) == 0 {
 				r.awaitTurn()
 			}
-			if futures := len(r.travel.Futures()); futures != ofScenario+min(len(want), 1) || r.dialog != noDialog {
+			if futures := len(r.travel.Futures()); futures != ofScenario+min(len(want), 1) || r.screen.Dialog() != onscreen.NoDialog {
 				t.Fatalf("seed %d, after %q: %d futures, dialog %q", seed, want, futures, r.message.Text)
 			}
 		}
@@ -174,7 +175,7 @@ func TestAnAttemptInAnOldLinkStillWins(t *testing.T) {
 		r := open(t, laptop)
 		r.OpenAddress(address, true)
 		r.settle()
-		if r.dialog != noDialog || !r.inTurns() {
+		if r.screen.Dialog() != onscreen.NoDialog || !r.inTurns() {
 			t.Fatalf("%s opens with the dialog %q, want its attempt", r.name, r.message.Text)
 		}
 		solution := r.guide.Turns().Task.Solution

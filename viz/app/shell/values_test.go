@@ -10,6 +10,7 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/tips"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
@@ -48,7 +49,7 @@ func openService(t *testing.T, size draw.Point, settings string) *rig {
 		t.Fatalf("the settings %q do not open", settings)
 	}
 	r.player.Playing = false
-	r.Apply(showTab{tabKeys})
+	r.Apply(showTab{onscreen.TabKeys})
 	r.perform("timeout s1", "100ms", "append c2 x A", "200ms")
 	return r
 }
@@ -126,7 +127,7 @@ func TestPointingHighlightsAllPlacesOfAnOperation(t *testing.T) {
 	}
 	r.perform("append c1 x A", "200ms") // the same text in another operation
 	check([]string{"client/1", "piece/1/3", "piece/3/3", "session/2/1", "cell/2/3"}, "client/2", "piece/1/2", "cell/2/2", "cell/2/1")
-	r.Apply(showTab{tabCluster})
+	r.Apply(showTab{onscreen.TabCluster})
 	r.perform("append c1 x B", "15ms")
 	check([]string{"client/1", "cell/1/4", r.find("message/", "AppendEntries from S1").ID}, "client/2", "cell/1/3")
 }
@@ -135,7 +136,7 @@ func TestEachViewShowsADuplicate(t *testing.T) {
 	for _, size := range pageSizes {
 		r := openService(t, size, "")
 		r.perform("lose reply", "append c1 x B", "400ms")
-		for _, i := range []intent{showTab{tabKeys}, showTab{tabCluster}, present{true}, showTab{tabKeys}} {
+		for _, i := range []intent{showTab{onscreen.TabKeys}, showTab{onscreen.TabCluster}, present{true}, showTab{onscreen.TabKeys}} {
 			r.Apply(i)
 			r.Layout()
 			r.wantValues("stage/duplicate", "session table: C1 #1 → ok; the retry gets the saved reply; x is AB")
@@ -192,19 +193,19 @@ func TestLesson8ShowsASkippedEntryInTheServiceView(t *testing.T) {
 		r.Apply(openListed{&file, 6})
 		r.settle()
 		r.wantValues("session/2/1", "#2 → ok")
-		if r.tab != tabCluster {
-			t.Errorf("the lesson opens in view %d, want the cluster", r.tab)
+		if r.screen.Tab() != onscreen.TabCluster {
+			t.Errorf("the lesson opens in view %d, want the cluster", r.screen.Tab())
 		}
-		r.Apply(showTab{tabKeys})
+		r.Apply(showTab{onscreen.TabKeys})
 		r.settle()
 		r.wantValues("cell/2/2", "committed", "cell/2/3", "skipped: a duplicate of entry 2", "piece/2/2", "entry 2")
 		if r.tree.Find("piece/2/3") != nil {
 			t.Error("the skipped entry has a piece")
 		}
-		for _, want := range []tab{tabCluster, tabKeys} {
-			r.tab = want
-			if r.openView(r.viewLink()); r.tab != want {
-				t.Errorf("the link to view %d opens view %d", want, r.tab)
+		for _, want := range []onscreen.Tab{onscreen.TabCluster, onscreen.TabKeys} {
+			r.screen.ShowTab(want)
+			if r.openView(r.viewLink()); r.screen.Tab() != want {
+				t.Errorf("the link to view %d opens view %d", want, r.screen.Tab())
 			}
 		}
 	}
@@ -212,7 +213,7 @@ func TestLesson8ShowsASkippedEntryInTheServiceView(t *testing.T) {
 
 func TestADroppedMessageIsLostWhilePaused(t *testing.T) {
 	r := openService(t, pageSizes[0], "")
-	r.Apply(showTab{tabCluster})
+	r.Apply(showTab{onscreen.TabCluster})
 	r.perform("append c1 x B", "5ms")
 	id := r.find("message/", "Request").ID
 	r.click(id)
@@ -229,7 +230,7 @@ func TestScrollingReachesEverySessionOfALargeService(t *testing.T) {
 	for _, size := range pageSizes {
 		r := open(t, size)
 		r.Apply(SetServers{N: 9})
-		r.lead().Apply(showTab{tabKeys})
+		r.lead().Apply(showTab{onscreen.TabKeys})
 		r.perform("clients 100", "fire 100 x from A", "500ms", "append c1 x "+strings.Repeat("long", 200), "200ms")
 		seen := map[string]bool{}
 		for last := float32(-1); r.values.top > last; r.Layout() {
@@ -281,7 +282,7 @@ func TestADuplicateInAWindowShowsItsOwnReply(t *testing.T) {
 
 func TestALeaderDoesNotKnowOfAMajorityAtOnce(t *testing.T) {
 	r := openService(t, pageSizes[0], "")
-	r.Apply(showTab{tabCluster})
+	r.Apply(showTab{onscreen.TabCluster})
 	r.perform("append c2 x B", "25ms")
 	for _, id := range []string{"cell/1/3", "cell/2/3", "cell/3/3"} {
 		r.find(id, "not committed")
@@ -295,7 +296,7 @@ func TestServiceAlignsEachServerWithItsLog(t *testing.T) {
 	for servers := 1; servers <= 9; servers++ {
 		r := open(t, laptop)
 		r.Apply(SetServers{N: servers})
-		r.lead().Apply(showTab{tabKeys})
+		r.lead().Apply(showTab{onscreen.TabKeys})
 		r.perform("append c1 x A", "500ms")
 		for id := 1; id <= servers; id++ {
 			want := r.node(fmt.Sprint("server/", id)).Rect.Center().Y

@@ -5,6 +5,7 @@ import (
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/internal/dialog"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
@@ -22,9 +23,9 @@ func (s *Shell) alarmCard() headline.Card {
 		why.Kind = ui.Link
 	}
 	if s.player.Violations > 0 {
-		in := tabSpace
+		in := onscreen.TabSpace
 		if v.Property == check.Linearizability {
-			in = tabHistories
+			in = onscreen.TabHistories
 		}
 		c.Buttons = append(c.Buttons, why)
 		if !window.Landscape(s.size) {
@@ -35,7 +36,7 @@ func (s *Shell) alarmCard() headline.Card {
 }
 
 // causesButton returns a button that opens a view on a violation. prefix begins its ID.
-func (s *Shell) causesButton(prefix string, violation int, in tab) ui.Button {
+func (s *Shell) causesButton(prefix string, violation int, in onscreen.Tab) ui.Button {
 	return ui.Button{ID: s.on(prefix+views[in].name, showCauses{violation, in}), Label: views[in].label, Value: "shows the causes", Kind: ui.Link}
 }
 

@@ -9,22 +9,11 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/topbar"
 	"raftarium/viz/internal/panel/charts"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
-)
-
-// tab selects the contents of the stage: it is an index in views.
-type tab uint8
-
-// The tabs. Those from tabSpace on show a whole run.
-const (
-	tabCluster tab = iota
-	tabKeys
-	tabSpace
-	tabHistories
-	tabFutures
 )
 
 // views is the table of the views of the stage. Tabs and links are made from it.
@@ -34,19 +23,19 @@ var views = [...]struct {
 	command string // the command with its key
 	chart   charts.View
 }{
-	tabCluster:   {"cluster", "Cluster", "tab", charts.None},
-	tabKeys:      {"keys", "Service", "tab", charts.None},
-	tabSpace:     {"space-time", "Space-time", "spacetime", charts.SpaceTime},
-	tabHistories: {"histories", "Histories", "histories", charts.Histories},
-	tabFutures:   {"futures", "Two futures", "compare", charts.Futures},
+	onscreen.TabCluster:   {"cluster", "Cluster", "tab", charts.None},
+	onscreen.TabKeys:      {"keys", "Service", "tab", charts.None},
+	onscreen.TabSpace:     {"space-time", "Space-time", "spacetime", charts.SpaceTime},
+	onscreen.TabHistories: {"histories", "Histories", "histories", charts.Histories},
+	onscreen.TabFutures:   {"futures", "Two futures", "compare", charts.Futures},
 }
 
 // drawView draws the view of the open tab.
 func (s *Shell) drawView(f frame, r draw.Rect) {
-	switch s.tab {
-	case tabCluster:
+	switch s.screen.Tab() {
+	case onscreen.TabCluster:
 		s.drawStage(f, r)
-	case tabKeys:
+	case onscreen.TabKeys:
 		if s.place(&s.values, r) {
 			s.values.draw(f, r, s.labels())
 		}
@@ -56,13 +45,13 @@ func (s *Shell) drawView(f frame, r draw.Rect) {
 }
 
 // nextTab returns the intent that shows the next view, in rotation.
-func nextTab(m *model) intent { return showTab{(m.tab + 1) % tab(len(views))} }
+func nextTab(m *model) intent { return showTab{(m.screen.Tab() + 1) % onscreen.Tab(len(views))} }
 
 // toggleTab returns a function that makes the intent for a view or, if it is open, for the cluster.
-func toggleTab(t tab) func(*model) intent {
+func toggleTab(t onscreen.Tab) func(*model) intent {
 	return func(m *model) intent {
-		if m.tab == t {
-			return showTab{tabCluster}
+		if m.screen.Tab() == t {
+			return showTab{onscreen.TabCluster}
 		}
 		return showTab{t}
 	}
@@ -80,7 +69,7 @@ var viewTabs = func() (tabs []topbar.View) {
 // second future.
 func (m *model) offeredViews() int {
 	showsOthers := len(m.travel.Futures()) > 1 && !m.guide.Conceals()
-	if showsOthers || m.tab == tabFutures {
+	if showsOthers || m.screen.Tab() == onscreen.TabFutures {
 		return len(views)
 	}
 	return len(views) - 1
@@ -89,9 +78,9 @@ func (m *model) offeredViews() int {
 // viewsMenu returns the intent that opens the menu of views and pictures.
 func viewsMenu() intent {
 	return buttonMenu(topbar.ViewsID, "Views", func(s *Shell) (items []widget.Item) {
-		for t := range tab(s.offeredViews()) {
-			item := widget.Item{Label: views[t].label, Intent: showTab{t}, Chosen: s.tab == t}
-			if t >= tabSpace { // the first two share a key
+		for t := range onscreen.Tab(s.offeredViews()) {
+			item := widget.Item{Label: views[t].label, Intent: showTab{t}, Chosen: s.screen.Tab() == t}
+			if t >= onscreen.TabSpace { // the first two share a key
 				item.Command = views[t].command
 			}
 			items = append(items, item)
@@ -101,46 +90,43 @@ func viewsMenu() intent {
 }
 
 // showTab selects the contents of the stage.
-type showTab struct{ Tab tab }
+type showTab struct{ Tab onscreen.Tab }
 
-func (i showTab) apply(m *model) {
-	m.tab = i.Tab
-	m.menu = nil
-}
+func (i showTab) apply(m *model) { m.screen.ShowTab(i.Tab) }
 
 // firstTab returns the view in which the open scenario starts.
-func (m *model) firstTab() tab {
+func (m *model) firstTab() onscreen.Tab {
 	if m.player.Recording != nil && m.player.Recording.Code.Playback.Contradiction != nil {
-		return tabHistories
+		return onscreen.TabHistories
 	}
 	if m.origin.file.View() == "service" {
-		return tabKeys
+		return onscreen.TabKeys
 	}
-	return tabCluster
+	return onscreen.TabCluster
 }
 
 // logsFirst reports whether the logs are the subject of the run, and get most of the room.
 func (m *model) logsFirst() bool {
 	aboutLogs := m.origin.file.View() == "logs" || !m.player.Base.Config.Given.IsZero() || m.guide.Demo() != nil
-	return aboutLogs && m.tab == tabCluster
+	return aboutLogs && m.screen.Tab() == onscreen.TabCluster
 }
 
 // viewLink returns the view for a link: "" for the first view, "futures:3" with the number of the other
 // future, or "histories:1.5s:2s:x" with the window and the key. It omits the parts that the user has
 // not chosen.
 func (m *model) viewLink() string {
-	chosen, parts := m.charts.Choices(), []string{views[m.tab].name}
+	chosen, parts := m.charts.Choices(), []string{views[m.screen.Tab()].name}
 	switch other := slices.Index(m.travel.Futures(), chosen.Other); {
-	case m.tab == m.firstTab():
+	case m.screen.Tab() == m.firstTab():
 		return ""
-	case m.tab == tabFutures && other >= 0:
+	case m.screen.Tab() == onscreen.TabFutures && other >= 0:
 		parts = append(parts, strconv.Itoa(other+1))
 	case m.timed() && chosen.Window != nil:
 		for _, at := range [...]netsim.Time{chosen.Window.From, chosen.Window.To} {
 			parts = append(parts, strings.Replace(at.Duration().Round(time.Microsecond).String(), "µ", "u", 1))
 		}
 	}
-	if m.tab == tabHistories && chosen.Key != "" {
+	if m.screen.Tab() == onscreen.TabHistories && chosen.Key != "" {
 		parts = append(append(parts, "", "")[:3], chosen.Key)
 	}
 	return strings.Join(parts, ":")
@@ -149,12 +135,14 @@ func (m *model) viewLink() string {
 // openView shows the result of viewLink. It ignores parts that it cannot read.
 func (m *model) openView(text string) {
 	parts := append(strings.SplitN(text, ":", 4), "", "", "")
-	m.tab = m.firstTab()
+	tab := m.firstTab()
 	for i := range views {
 		if views[i].name == parts[0] {
-			m.tab = tab(i)
+			tab = onscreen.Tab(i)
 		}
 	}
+	m.screen.RestoreTab(tab)
+
 	chosen := charts.Choices{Key: parts[3]}
 	if n, err := strconv.Atoi(parts[1]); err == nil && n >= 1 && n <= len(m.travel.Futures()) {
 		chosen.Other = m.travel.Futures()[n-1]

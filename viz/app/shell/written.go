@@ -3,6 +3,7 @@ package shell
 import (
 	"raftarium/netsim/cluster/history"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/widget"
 )
 
@@ -35,10 +36,8 @@ func (i openHistory) apply(m *model) {
 func (m *model) showWritten(a *history.Answer) {
 	m.player.Halt()
 	m.charts.ShowWritten(a)
-	m.tab = tabHistories
-	m.dialog = noDialog
-	m.menu = nil
-	m.toast = nil
+	m.screen.ShowTab(onscreen.TabHistories)
+	m.screen.Uncover()
 }
 
 // writtenCard has the verdict, in place of the sentence about the run.

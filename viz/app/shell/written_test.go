@@ -7,6 +7,7 @@ import (
 
 	"raftarium/internal/slow"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 )
 
 const staleRead = "C1: |-Wx1-| |-Wx2-|\nC2:                 |-Rx1-|\n"
@@ -16,8 +17,8 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 	run := r.travel
 	r.Apply(Paste{staleRead})
 	r.tick(1)
-	if got := r.node("written/operation/3").Value; r.tab != tabHistories || r.travel != run || !strings.Contains(got, "part of the contradiction") {
-		t.Errorf("tab %d, and the Get is %q", r.tab, got)
+	if got := r.node("written/operation/3").Value; r.screen.Tab() != onscreen.TabHistories || r.travel != run || !strings.Contains(got, "part of the contradiction") {
+		t.Errorf("tab %d, and the Get is %q", r.screen.Tab(), got)
 	}
 	if r.tree.Find("verdict") != nil {
 		t.Error("the verdict of the run is shown above the history")
@@ -41,8 +42,8 @@ func TestAPastedHistoryOpensWithALink(t *testing.T) {
 
 func TestADroppedHistoryOpensOrNamesItsMistake(t *testing.T) {
 	r := open(t, draw.Point{X: 1280, Y: 720})
-	if r.take(File{Name: "h.txt", Text: "c1 0 4 put x 1\nc2 6 5 get x -> 1\n"}); r.dialog != dialogMessage || !strings.Contains(r.message.Text, "line 2: the end 5") {
-		t.Errorf("dialog %d: %s", r.dialog, r.message.Text)
+	if r.take(File{Name: "h.txt", Text: "c1 0 4 put x 1\nc2 6 5 get x -> 1\n"}); r.screen.Dialog() != onscreen.DialogMessage || !strings.Contains(r.message.Text, "line 2: the end 5") {
+		t.Errorf("dialog %d: %s", r.screen.Dialog(), r.message.Text)
 	}
 	r.take(File{Name: "h.txt", Text: "c1 0 4 put x 1\r\nc2 3 6 get x -> ?\r\n"})
 	r.dirty = true

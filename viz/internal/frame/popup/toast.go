@@ -1,6 +1,9 @@
 package popup
 
-import "raftarium/viz/internal/player/playback"
+import (
+	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/widget"
+)
 
 // Toast is the answer to the last command. For a moment, it takes the place of the sentence.
 type Toast struct {
@@ -11,6 +14,8 @@ type Toast struct {
 	Group string // toasts of the same slider replace each other and are undone together
 	// Silent leaves the text to screen readers, because the sentence describes the action.
 	Silent bool
+	// Restore brings back the run that a new one has replaced. It is nil if there is none.
+	Restore widget.Intent
 
 	age int // in ticks
 }
@@ -23,6 +28,9 @@ const (
 
 // Speaks reports whether the headline shows the text. Undo stays longer, and so does an error.
 func (t *Toast) Speaks() bool { return !t.Silent && (t.Bad || t.age < textTicks) }
+
+// OffersUndo reports whether the toast has the link Undo.
+func (t Toast) OffersUndo() bool { return t.Undo > 0 || t.Restore != nil }
 
 // Tick counts a tick, and reports whether the text or the whole toast has just ended.
 func (t *Toast) Tick() (changed bool) {
