@@ -10,6 +10,9 @@ import (
 // LogScroll selects the visible part of the logs.
 type LogScroll = logs.Scroll
 
+// IsOverwrittenID reports whether a node is that of an overwritten entry. Its thing is the cell that it stands in.
+func IsOverwrittenID(node string) bool { return logs.IsOverwrittenID(node) }
+
 // LogGrid describes the layout of the logs, for scrolling and dragging.
 type LogGrid = logs.Grid
 

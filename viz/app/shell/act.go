@@ -25,12 +25,13 @@ func (m *model) sayError(err error) {
 // performAction performs an action. A non-empty group names a control: successive actions of the same
 // control are undone together.
 func (m *model) performAction(a script.Action, group string) {
-	m.card = nil        // the selection stays, so that a second key acts on the same server
+	m.closeCardFor(a)
 	_ = m.act(a, group) // the toast reports an error
 }
 
 // performActions performs several actions as one. text is that of the toast, or "" for a list of the actions.
 func (m *model) performActions(actions []script.Action, text string) {
+	m.closeCard()
 	lines := make([]string, 0, len(actions))
 	m.screen.DismissToast()
 	for _, a := range actions {

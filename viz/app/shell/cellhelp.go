@@ -47,7 +47,7 @@ func (s *Shell) cellHelp(cell scene.Thing) string {
 		sentences = append(sentences, name+" does not know it to be committed, which means final.")
 	}
 	if s.inspectable(cell) && !s.presenting {
-		sentences = append(sentences, "Click it to see what has happened to it.")
+		sentences = append(sentences, "Click it to see how things stand.")
 	}
 	return strings.Join(sentences, " ")
 }

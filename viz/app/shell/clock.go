@@ -112,12 +112,17 @@ func (m *model) scripted() bool {
 	return m.guide.Active() || m.lesson != nil || m.player.Recording != nil || len(m.player.Base.Steps) > 0
 }
 
+// runsForeignCode reports whether a machine of the run is not ours.
+func (m *model) runsForeignCode() bool {
+	c := &m.code
+	return c.Raft.Name != ours || c.Server.Name != ours || c.Client.Name != ours
+}
+
 // sentenceIn returns the input of the sentence. Only free play proposes the next action.
 func (m *model) sentenceIn() speaker.In {
-	p, c := m.player, &m.code
 	return speaker.In{
-		Player:     p,
-		Foreign:    c.Raft.Name != ours || c.Server.Name != ours || c.Client.Name != ours,
+		Player:     m.player,
+		Foreign:    m.runsForeignCode(),
 		Invite:     !m.scripted() && !m.presenting,
 		AwaitsPlay: m.proposesPlay(),
 		Hidden:     m.sentenceIsHidden(),

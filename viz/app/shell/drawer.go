@@ -1,12 +1,16 @@
 package shell
 
 import (
+	"cmp"
+
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/window"
 	"raftarium/viz/internal/panel/eventlog"
 	"raftarium/viz/internal/panel/explanation"
 	"raftarium/viz/internal/panel/inspector"
+	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -75,8 +79,13 @@ func (s *Shell) drawExplanation(f frame, r draw.Rect) {
 	if !s.place(&s.explanation, r) {
 		return
 	}
-	in := explanation.In{Question: s.firstQuestion()}
-	if violation := s.explanation.About().Violation; violation != 0 {
+	var in explanation.In
+	about := s.explanation.About()
+	if cell := s.selected; cell.Kind == scene.Cell && cell.Index == about.Index {
+		term := cmp.Or(about.Term, entrytext.At(s.view, cell.Server, cell.Index, false).Term) // a link may have none
+		in.Question = s.questionAbout(entrytext.Subject{Server: cell.Server, Index: cell.Index, Term: term})
+	}
+	if violation := about.Violation; violation != 0 {
 		in.Causes = []ui.Button{s.causesButton("steps/", violation, onscreen.TabSpace), s.causesButton("steps/", violation, onscreen.TabHistories)}
 	}
 	s.explanation.Draw(s.surface(), f, r, in)

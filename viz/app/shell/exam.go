@@ -4,6 +4,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/window"
@@ -29,6 +30,15 @@ func (m *model) firstQuestion() widget.Item {
 		return all[0]
 	}
 	return widget.Item{}
+}
+
+// questionAbout returns the first question about an entry, or the zero value. An overwritten entry has none.
+func (m *model) questionAbout(entry entrytext.Subject) widget.Item {
+	all := m.questions(scene.ThingCell(entry.Server, entry.Index))
+	if e, overwritten := entry.Find(m.view); e == nil || overwritten || len(all) == 0 {
+		return widget.Item{}
+	}
+	return all[0]
 }
 
 // askOutlook pauses the run and answers a question.

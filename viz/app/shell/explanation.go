@@ -5,7 +5,6 @@ import (
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/raft"
-	"raftarium/viz/internal/player/explanationjob"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
 )
@@ -16,41 +15,28 @@ func (m *model) showExplanation(about story.Subject) {
 		index := raft.Index(about.Seq)
 		about = story.Subject{Index: index, Term: m.view.Ledger.CommittedTerm(index)}
 	}
-	m.explanation.Show(about)
-	if !m.explanation.IsOpen() {
-		m.uncoverCluster()
+	if about == (story.Subject{}) {
+		m.closeExplanation()
 		return
 	}
+	m.explanation.Show(about)
 	m.player.Alarm = false
 	m.screen.CloseMore()
 }
 
-// uncoverCluster closes the details of an entry on a phone, where they have the place of the cluster.
-func (m *model) uncoverCluster() {
-	if m.phone && m.selected.Kind == scene.Cell {
-		Select{}.apply(m)
+// closeExplanation closes the explanation. An entry or an operation is selected only for its explanation, so
+// the inspector must not take the place.
+func (m *model) closeExplanation() {
+	m.explanation.Close()
+	if kind := m.selected.Kind; kind == scene.Cell || kind == scene.Operation {
+		m.setSelected(scene.Thing{})
 	}
 }
 
-// followCell opens the explanation of a log cell. Time does not move. Beside an open answer, it asks about
-// the cell instead. So it does in a presentation of given logs, which has no room for an explanation.
-type followCell struct{ cell scene.Thing }
-
-func (i followCell) apply(m *model) {
-	if m.showsOutlook() {
-		askNext{i.cell}.apply(m)
-		return
-	}
-	questions := m.questions(i.cell)
-	if m.presenting && !m.player.Base.Config.Given.IsZero() && len(questions) > 0 {
-		m.perform(questions[0].Intent)
-		return
-	}
-	Select{i.cell}.apply(m)
-	m.logs.KeepSelected()
-	if about := explanationjob.SubjectOf(m.view, i.cell); about != (story.Subject{}) {
-		m.showExplanation(about)
-		m.explanation.LinkOperation(explanationjob.OperationIn(m.view.Server(i.cell.Server).Raft.Entry(i.cell.Index)))
+// uncoverCluster closes the details of an entry on a phone, where they have the place of the cluster.
+func (m *model) uncoverCluster() {
+	if m.phone && m.selected.Kind == scene.Cell && m.card == nil {
+		Select{}.apply(m)
 	}
 }
 

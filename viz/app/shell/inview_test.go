@@ -12,8 +12,10 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
@@ -131,12 +133,17 @@ func (r *rig) barButtons() map[string]string {
 	return buttons
 }
 
-// checkClickOnCell clicks a cell, checks the effect, and closes the explanation again.
+// checkClickOnCell opens the card of a cell and then its explanation, checks both, and closes them with one click.
 func (r *rig) checkClickOnCell(id string) {
 	r.t.Helper()
-	before := r.barButtons()
+	before, places, detailsOpen := r.barButtons(), r.places(), r.shownDrawer() == onscreen.DrawerDetails
 	r.click(id)
 	r.settle()
+	if !detailsOpen {
+		r.checkEntryCard(id, places)
+		r.click(cards.ExplanationID)
+		r.settle()
+	}
 
 	cell := r.node(id).Rect
 	if n := r.tree.At(cell.Center()); n == nil || n.ID != id || cell.Intersect(r.areas.Logs).Empty() {
@@ -150,8 +157,11 @@ func (r *rig) checkClickOnCell(id string) {
 	}
 	checkLayout(r.t.(*testing.T), r)
 
-	r.Apply(Select{})
+	r.click("story/close")
 	r.tick(1)
+	if !detailsOpen && (r.shownDrawer() != onscreen.NoDrawer || r.card != nil || r.selected.Kind != scene.Nothing) {
+		r.t.Errorf("closing the explanation of %s leaves drawer %d, card %v and selection %v", id, r.shownDrawer(), r.card, r.selected)
+	}
 }
 
 func TestAClickedEntryStaysInViewAndChangesNoButton(t *testing.T) {
@@ -193,13 +203,16 @@ func TestOnAPhoneTheExplanationOfAnEntryLeavesTheLogsInPlace(t *testing.T) {
 	r.perform("1s")
 	before := r.node("cell/2/3").Rect
 	r.tapOn("cell/2/3")
+	r.tapOn(cards.ExplanationID)
 	r.settle()
 	if after := r.node("cell/2/3").Rect; after != before {
 		t.Errorf("the entry moves from %v to %v", before, after)
 	}
 
+	r.tapOn("story/close")
 	for _, id := range []string{"story/close", "button/partition"} {
 		r.tapOn("cell/2/3")
+		r.tapOn(cards.ExplanationID)
 		r.tapOn(id)
 		if r.areas.Stage.Empty() {
 			t.Errorf("after %s, the cluster stays hidden", id)

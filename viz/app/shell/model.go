@@ -111,7 +111,7 @@ func (back) apply(m *model) {
 	case m.tipNow().Title != "":
 		m.tips.Close()
 	case m.explanation.IsOpen():
-		m.explanation.Close()
+		m.closeExplanation()
 	case m.selected.Kind != scene.Nothing:
 		m.setSelected(scene.Thing{})
 		m.frozen = 0

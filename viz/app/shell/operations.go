@@ -16,7 +16,7 @@ func operation(choose func(choices.OperationIn) widget.Intent) func(*model) inte
 // startOperations starts operations of clients. After a rewind it also lets time run, because the user sees
 // no effect until the requests travel.
 func (m *model) startOperations(a script.Action) {
-	m.card = nil
+	m.closeCardFor(a)
 	err := m.act(a, "") // the toast reports an error
 	if err == nil {
 		m.resumeAfterRewind()

@@ -11,6 +11,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
@@ -37,6 +38,7 @@ func TestShowMePlaysAFutureAndReturnsToTheScenario(t *testing.T) {
 	r.tick(1)
 	first, asked := r.travel.Current(), r.travel.Now()
 	r.click("cell/2/2")
+	r.click(cards.ExplanationID)
 	r.click("steps/outlook")
 	if vote := r.node("outlook/vote/1").Label; vote != "S1 votes no: its log ends in a later term (4 > 3)" {
 		t.Errorf("the vote is %q", vote)

@@ -149,6 +149,9 @@ func (s *Shell) click(in *ui.Input) {
 		}
 		s.clickNode(n)
 	}
+	if s.card == nil {
+		s.closeCard() // it ends a selection that has outlasted its card
+	}
 }
 
 // clickNode presses the node under the pointer.

@@ -62,7 +62,7 @@ func (s *Shell) pressThing(t scene.Thing, node string) intent {
 	case scene.Client:
 		return openCard{Of: t, Node: node}
 	case scene.Cell:
-		return followCell{t}
+		return pressCell{t, node}
 	case scene.Operation:
 		return followOperation{t}
 	case scene.Message:

@@ -77,7 +77,7 @@ func (m *model) freeze(message scene.Thing) {
 
 // forget clears references to things that no longer exist.
 func (m *model) forget() {
-	if !m.choices().Exists(m.selected) {
+	if !m.choices().Exists(m.selected) && !m.hasEntryCard() { // an overwritten entry may have no cell
 		m.setSelected(scene.Thing{})
 	}
 	if !m.choices().Exists(m.beforeCell) {

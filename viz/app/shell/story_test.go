@@ -9,6 +9,7 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
 )
 
@@ -16,6 +17,7 @@ func TestALogCellTellsItsStory(t *testing.T) {
 	r := eventful(t, wide)
 	before := r.travel.Now()
 	r.click("cell/2/2")
+	r.click(cards.ExplanationID)
 	if r.settle(); r.travel.Now() != before {
 		t.Fatalf("the selection moves time from %v to %v", before, r.travel.Now())
 	}

@@ -2,10 +2,12 @@ package shell
 
 import (
 	"cmp"
+	"slices"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/frame/window"
@@ -16,19 +18,22 @@ import (
 	"raftarium/viz/ui"
 )
 
-// thingCard is the open card of the selected server or client.
+// thingCard is the open card of the selected server, client or entry.
 type thingCard struct {
 	// node is the node beside which the card stands. A server may have several.
 	node string
 	// byPointer reports that a click or a tap opened the card. The keys then stay with the stage.
 	byPointer bool
 	drawn     bool
+
+	entry        entrytext.Subject // of a cell
+	doubtfulLogs bool              // see entrytext.In; the search for the origin of given logs is too slow for each layout
 }
 
 // hasCard reports whether a thing has a card in place of a menu.
 func hasCard(t scene.Thing) bool { return t.Kind == scene.Server || t.Kind == scene.Client }
 
-// openCard selects a server or a client, and opens its card. Node may be "".
+// openCard selects a thing, and opens its card. Node may be "".
 type openCard struct {
 	Of   scene.Thing
 	Node string
@@ -57,11 +62,25 @@ func (m *model) proposedKey(id kv.ClientID) string {
 	return cmp.Or(last, own, m.logs.Grid().Key, m.operations.Key())
 }
 
-// closeCard closes the card. The selection ends with it, unless Details shows it.
+// closeCard closes the card. The selection ends with it, unless Details shows it, so that no button keeps a
+// target that the user has forgotten.
 func (m *model) closeCard() {
 	m.card = nil
 	if m.quiet {
 		m.setSelected(scene.Thing{})
+	}
+}
+
+// closeCardFor closes the card before an action. If that is aimed at the selected thing, the selection stays
+// until the next click, so that a second key acts on the same thing.
+func (m *model) closeCardFor(a script.Action) {
+	do, isOperation := a.(script.Do)
+	byClient := isOperation && scene.ThingClient(do.Client) == m.selected
+	onServer := m.selected.Kind == scene.Server && slices.Contains(script.ServersOf(a).IDs, m.selected.Server)
+	if byClient || onServer {
+		m.card = nil
+	} else {
+		m.closeCard()
 	}
 }
 
@@ -80,6 +99,10 @@ func (m *model) sendFromCard(kind kv.Kind) {
 
 // openCardDetails replaces the card with Details.
 func (m *model) openCardDetails() {
+	if m.hasEntryCard() {
+		explainEntry(m.card.entry).apply(m)
+		return
+	}
 	m.screen.CloseMore()
 	Select{m.selected}.apply(m)
 }
@@ -131,9 +154,10 @@ const largestCard = 1.8
 // drawCard draws the card of the selection, and moves the focus into it and back.
 func (s *Shell) drawCard() {
 	// On the way of a jump, the selection may be a server that does not exist yet.
-	hasSubject := hasCard(s.selected) && s.choices().Exists(s.selected)
-	if s.screen.Modal() || s.armed() || !hasSubject {
-		s.card = nil
+	hasSubject := s.hasEntryCard() || (hasCard(s.selected) && s.choices().Exists(s.selected))
+	if s.card != nil && (s.screen.Modal() || s.armed() || !hasSubject) {
+		s.closeCard()
+		s.dirty = true // this layout has drawn the selection
 	}
 	if s.card == nil {
 		if cards.Has(s.focus) {
@@ -178,16 +202,25 @@ func (s *Shell) focusCard() {
 // cardIn returns the contents of the open card.
 func (s *Shell) cardIn() cards.In {
 	in := cards.In{
-		Of:           s.selected,
-		OtherActions: len(s.otherActions(s.selected)) > 0,
-		Details:      !s.presenting && !s.hidesTools(),
-		Compact:      s.areas.Narrow,
-		Room:         s.cardRoom(s.card.node),
+		Of:      s.selected,
+		Details: !s.presenting && !s.hidesTools(),
+		Compact: s.areas.Narrow,
+		Room:    s.cardRoom(s.card.node),
 	}
+	given := !s.player.Base.Config.Given.IsZero() // such logs usually come from an exam
+	if s.hasEntryCard() {
+		in.Entry = s.entryText()
+		if given {
+			in.Question = s.questionAbout(s.card.entry)
+		}
+		return in
+	}
+
+	in.OtherActions = len(s.otherActions(s.selected)) > 0
 	if s.player.Recording == nil {
 		in.Actions = s.choices().CardActions(s.selected.Server)
 	}
-	if !s.player.Base.Config.Given.IsZero() { // such logs usually come from an exam
+	if given {
 		in.Question = s.firstQuestion()
 	}
 	return in
@@ -208,7 +241,7 @@ func (s *Shell) cardRoom(node string) cards.Room {
 	case logs == nil:
 	case logs.Rect.X > a.Stage.X+a.Stage.W/4:
 		widest.W = logs.Rect.X
-	case hint != nil && a.Narrow && s.guide.TaskOpen():
+	case hint != nil && a.Narrow && s.guide.TaskOpen() && s.selected.Kind != scene.Cell:
 		widget.CutTop(&widest, min(hint.Rect.Y+hint.Rect.H, a.Stage.Y-margin))
 	default:
 		widest.H = logs.Rect.Y

@@ -195,7 +195,7 @@ func headingWord(node string) popup.Word {
 // a tooltip.
 func (s *Shell) subjectOf(n *ui.Node) popup.Subject {
 	switch {
-	case n == nil:
+	case n == nil || scene.IsOverwrittenID(n.ID): // the tooltip of its cell is about its successor
 	case s.isNoOp(s.scratch.Thing(n.ID)):
 		return popup.Subject{Node: n.ID, Word: popup.Define("no-op")}
 	case headingWord(n.ID) != popup.Word{}:

@@ -32,6 +32,9 @@ var harmless = append([]string{PreVote, Stickiness, CheckQuorum, NoOp}, optimisa
 // IsOptimisation reports whether a rule only saves messages, so that a Raft without it still follows Figure 2.
 func IsOptimisation(name string) bool { return slices.Contains(optimisations, name) }
 
+// IsHarmless reports whether Raft's guarantees hold without a rule.
+func IsHarmless(name string) bool { return slices.Contains(harmless, name) }
+
 // IsOff reports whether a rule is switched off in a view.
 func IsOff(v *cluster.View, name string) bool { return slices.Contains(v.Without, name) }
 
@@ -54,6 +57,6 @@ func Switchable(rules []raft.Rule, names ...string) []string {
 
 // GuaranteesHold reports whether Raft's guarantees hold in a run, so that a text may predict by them.
 func GuaranteesHold(v *cluster.View) bool {
-	lacksRule := slices.ContainsFunc(v.Without, func(name string) bool { return !slices.Contains(harmless, name) })
+	lacksRule := slices.ContainsFunc(v.Without, func(name string) bool { return !IsHarmless(name) })
 	return v.Verdict.Safety && v.Bug == "" && !v.Playback.Lab() && !lacksRule
 }

@@ -13,7 +13,7 @@ type (
 	Send struct{ Kind kv.Kind }
 	// OpenOtherActions replaces the card with the menu of the remaining actions.
 	OpenOtherActions struct{}
-	// OpenDetails replaces the card with Details.
+	// OpenDetails replaces the card with Details, which for an entry show its explanation.
 	OpenDetails struct{}
 	// Close closes the card.
 	Close struct{}

@@ -4,7 +4,7 @@ import "raftarium/viz/draw"
 
 // Room describes the places that a card may take.
 type Room struct {
-	Subject draw.Rect // the server or the client
+	Subject draw.Rect // the server, the client or the entry
 	// Stage is the preferred area. Widest contains it, and also has the parts of the window that a card
 	// may cover if the stage has no room.
 	Stage, Widest draw.Rect
@@ -43,15 +43,20 @@ func (room Room) Place(width, height float32) draw.Rect {
 	return best
 }
 
-// sides returns the rectangles to the right of the subject, to its left, below it and above it.
-func (room Room) sides(width, height float32) [4]draw.Rect {
+// sides returns the rectangles to the right of the subject, to its left, below it and above it. If the subject
+// lies below the room, as an entry may, only the last one points at it.
+func (room Room) sides(width, height float32) []draw.Rect {
 	s := room.Subject
 	x, y := s.Center().X-width/2, s.Center().Y-height/2
-	return [...]draw.Rect{
+	above := draw.Rect{X: x, Y: s.Y - subjectGap - height, W: width, H: height}
+	if s.Y >= room.Widest.Y+room.Widest.H {
+		return []draw.Rect{above}
+	}
+	return []draw.Rect{
 		{X: s.X + s.W + subjectGap, Y: y, W: width, H: height},
 		{X: s.X - subjectGap - width, Y: y, W: width, H: height},
 		{X: x, Y: s.Y + s.H + subjectGap, W: width, H: height},
-		{X: x, Y: s.Y - subjectGap - height, W: width, H: height},
+		above,
 	}
 }
 

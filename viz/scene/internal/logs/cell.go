@@ -40,6 +40,9 @@ func (lt *table) cell(s *cluster.ServerView, i raft.Index, conflicts bool, y flo
 		Value: lt.cellWords(s, i, conflicts),
 		Role:  ui.RoleImage, Rect: whole, Focusable: true, Selected: lt.Selected == me,
 	})
+	if r != whole {
+		lt.addOverwritten(s, i, overwrittenPart(whole, r))
+	}
 }
 
 // startsRun reports whether an entry is the first visible one of its term. before is the entry to its left, or nil.

@@ -162,6 +162,7 @@ func (lt *table) truncated(s *cluster.ServerView, from raft.Index, y float32) {
 		lt.cellTexts(r, old, lt.cellLabel(old), startsRun, ink)
 		lt.strike(old, r, ink)
 		lt.CauseBox(thing.OfCell(s.ID, i), r, lt.radius())
+		lt.addOverwritten(s, i, r)
 	}
 }
 

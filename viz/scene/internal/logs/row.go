@@ -24,11 +24,12 @@ func (lt *table) serverRows(area draw.Rect) {
 	servers := lt.View.Servers
 	top := min(max(lt.in.Scroll.FirstRow, 0), len(servers)-lt.Rows)
 	kept := slices.IndexFunc(servers, func(s cluster.ServerView) bool { return s.ID == lt.keptCell().Server })
-	if kept >= 0 {
+	leader := lt.View.Leader()
+	keptLeads := kept >= 0 && leader == &servers[kept] && lt.Rows > 1
+	if kept >= 0 && !keptLeads {
 		top = min(max(top, kept+1-lt.Rows), kept)
 	}
 	rows := servers[top : top+lt.Rows]
-	leader := lt.View.Leader()
 	for i := range rows {
 		s := &rows[i]
 		if leader != nil && len(rows) > 1 && top+i != kept {
