@@ -54,7 +54,8 @@ func (s *Shell) keys(in *ui.Input) {
 	if s.screen.Dialog() == onscreen.DialogAnswer {
 		s.answerKeys(in)
 	}
-	typed, before, menu := false, s.screen.Dialog(), s.screen.Menu()
+	before, menu := s.screen.Dialog(), s.screen.Menu()
+	typed := false
 	for _, r := range in.Runes {
 		if s.typedKey(r, in) {
 			typed = true
@@ -190,7 +191,8 @@ func (s *Shell) stageKey(name string, repeat bool) bool {
 		return true
 	}
 	onServerCard := cards.Has(s.focus) && !s.cardHasFields()
-	if s.focus != "" && !onServerCard || s.screen.Dialog() != onscreen.NoDialog {
+	onControl := s.focus != "" && !onServerCard
+	if onControl || s.screen.Dialog() != onscreen.NoDialog {
 		return false
 	}
 	if isDigit {

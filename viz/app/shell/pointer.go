@@ -99,7 +99,8 @@ func (s *Shell) press(in *ui.Input) {
 	if n != nil {
 		s.pressed = n.ID
 	}
-	if s.screen.Menu() != nil || s.onlyFollows() && s.panelAt(in.Start) == any(&s.stage) {
+	onLockedStage := s.onlyFollows() && s.panelAt(in.Start) == any(&s.stage)
+	if s.screen.Menu() != nil || onLockedStage {
 		return
 	}
 	switch p := s.panelAt(in.Start).(type) {
