@@ -79,13 +79,13 @@ func TestTheCardOfAnEntryFollowsItThroughTime(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r, cell := afterPartition(t, size)
 		r.click(cell)
-		r.wantCard("This entry is not committed, and it can still be lost. C1 sent F to ")
+		r.wantCard("This entry is not committed, and it can still be lost. C1 sent the write F to ")
 		r.must(r.Advance("1s"))
 		r.wantCard("This entry will be overwritten.")
 
 		r.must(r.Do("heal"))
 		r.must(r.Advance("1s"))
-		r.wantCard("This entry was overwritten, and it is lost for good.")
+		r.wantCard("This entry was overwritten, and it cannot come back.")
 		r.must(r.Seek("1.56s"))
 		r.wantCard("This entry is not committed")
 		r.must(r.Seek("1.2s"))

@@ -207,12 +207,8 @@ func (s *Shell) cardIn() cards.In {
 		Compact: s.areas.Narrow,
 		Room:    s.cardRoom(s.card.node),
 	}
-	given := !s.player.Base.Config.Given.IsZero() // such logs usually come from an exam
 	if s.hasEntryCard() {
 		in.Entry = s.entryText()
-		if given {
-			in.Question = s.questionAbout(s.card.entry)
-		}
 		return in
 	}
 
@@ -220,7 +216,7 @@ func (s *Shell) cardIn() cards.In {
 	if s.player.Recording == nil {
 		in.Actions = s.choices().CardActions(s.selected.Server)
 	}
-	if given {
+	if !s.player.Base.Config.Given.IsZero() { // such logs usually come from an exam
 		in.Question = s.firstQuestion()
 	}
 	return in

@@ -36,11 +36,19 @@ var claims = map[string]func(c card, m []string) bool{
 	`This entry is committed, but Raft promises nothing (after a fault such as a lost disk|once a rule was switched off)`: func(c card, m []string) bool {
 		return c.isCommitted() && c.unsound && strings.Contains(m[0], "disk") == c.view.BrokenAssumptions
 	},
-	`This entry is not committed`: func(c card, _ []string) bool { return !c.isCommitted() },
+	`This entry is not (?:known to be )?committed`: func(c card, _ []string) bool { return !c.isCommitted() },
 	`This entry is not committed, and it can still be lost`: func(c card, _ []string) bool {
 		return !c.isCommitted() && !c.unsound && c.examAllows(c.run.Answer)
 	},
-	`This entry is not committed yet, but it can no longer be lost, because every later leader must have it`: func(c card, _ []string) bool {
+	`This entry is not (?:known to be )?committed, but it can no longer be lost, because a server without it would not get enough votes`: func(c card, _ []string) bool {
+		term := c.view.Servers[0].Raft.Term
+		for i := range c.view.Servers {
+			term = max(term, c.view.Servers[i].Raft.Term)
+		}
+		c.expectAtEnd("in the log of a later leader", func() bool {
+			leader := c.view.Leader()
+			return leader == nil || leader.Raft.Term <= term || c.has(leader) || leader.Raft.Snapshot.Index >= c.entry.Index
+		})
 		return !c.isCommitted() && c.promisesSafety()
 	},
 	`This entry will be overwritten`: func(c card, _ []string) bool {
@@ -53,7 +61,7 @@ var claims = map[string]func(c card, m []string) bool{
 	},
 	`This entry can never be committed`:                   func(c card, _ []string) bool { return c.promisesLoss() },
 	`This entry conflicts with the committed log`:         func(c card, _ []string) bool { return c.has(c.server) && !c.isCommitted() },
-	`This entry was overwritten, and it is lost for good`: func(c card, _ []string) bool { return !c.has(c.server) && c.promisesLoss() },
+	`This entry was overwritten, and it cannot come back`: func(c card, _ []string) bool { return !c.has(c.server) && c.promisesLoss() },
 	`This entry was overwritten(?: on <s>)?`:              func(c card, _ []string) bool { return !c.has(c.server) && !c.isCommitted() },
 	`This entry was overwritten on <s>, but it can still come back`: func(c card, _ []string) bool {
 		committable := func(f script.Fact) (cluster.Answer, error) { return c.run.Committable(raft.Index(f.N), f.Term) }
@@ -66,14 +74,14 @@ var claims = map[string]func(c card, m []string) bool{
 	},
 	`This run has a violation, so the servers may disagree`: func(c card, _ []string) bool { return len(c.view.Verdict.Violations) > 0 },
 
-	`<c> sent (.+) to <creator>`: func(c card, m []string) bool {
+	`<c> sent (?:the write )?(.+) to <creator>`: func(c card, m []string) bool {
 		cmd := c.command()
 		arrived := c.view.Playback != nil || slices.ContainsFunc(c.leaders[c.entry.Term], func(id raft.ID) bool {
 			return c.sent[delivery{cmd.Client, cmd.Seq, id}]
 		})
 		return c.isRequest(m[0], m[1]) && c.isCreator(m[2]) && arrived
 	},
-	`It is a no-op, the empty first entry of <creator>`: func(c card, m []string) bool {
+	`It is a no-op, an empty entry added after the election of <creator>`: func(c card, m []string) bool {
 		before := c.server.Raft.Entry(c.entry.Index - 1)
 		isFirst := before == nil || !c.has(c.server) || before.Term != c.entry.Term || !c.view.Verdict.Safety
 		return c.entry.Kind == raft.EntryNoOp && isFirst && c.isCreator(m[0])
@@ -99,7 +107,7 @@ var claims = map[string]func(c card, m []string) bool{
 		together := m[2] == "" || (int(c.commit().upTo) == number(m[2]) && c.commit().upTo > c.entry.Index)
 		return c.wasCommittedBy(c.entry.Index, m[0], number(m[1])) && together && c.hadStored(m[3])
 	},
-	`(?:The cluster|<s>, the leader of term #,) has committed another entry #`: func(c card, m []string) bool {
+	`(?:The cluster|<s>, the leader of term #,) has committed a different entry at index #`: func(c card, m []string) bool {
 		byLeader := m[0] == "" || c.wasCommittedBy(c.entry.Index, m[0], number(m[1]))
 		return number(m[2]) == int(c.entry.Index) && c.commit().entry.Term != c.entry.Term && byLeader
 	},
@@ -107,6 +115,13 @@ var claims = map[string]func(c card, m []string) bool{
 		rival := c.commits[number(m[2])-1].entry
 		byLeader := m[0] == "" || c.wasCommittedBy(rival.Index, m[0], number(m[1]))
 		return rival.Index < c.entry.Index && int(rival.Term) == number(m[3]) && rival.Term > c.entry.Term && byLeader
+	},
+	`<s> has (?:a different entry at index #|an entry # of term \d+, which no entry of term \d+ may follow), and that entry can no longer be lost`: func(c card, m []string) bool {
+		holder := c.view.Server(raft.ID(number(m[0])))
+		rival := card{c.witness, holder, *holder.Raft.Entry(raft.Index(number(m[1] + m[2])))}
+		sameIndex := m[1] != "" && rival.entry.Index == c.entry.Index && rival.entry.Term != c.entry.Term
+		laterTerm := m[2] != "" && rival.entry.Index < c.entry.Index && rival.entry.Term > c.entry.Term
+		return (sameIndex || laterTerm) && rival.promisesSafety()
 	},
 
 	`It repeats (.+) from <c>, which is already committed as entry #`: func(c card, m []string) bool {
@@ -126,7 +141,7 @@ var claims = map[string]func(c card, m []string) bool{
 	`But (.+) from <c> is committed all the same, as entry #`: func(c card, m []string) bool {
 		return c.isRequest(m[1], m[0]) && c.isCommittedAt(m[2])
 	},
-	`<c> has no result yet, so it retries (.+) until it gets one`: func(c card, m []string) bool {
+	`<c> has no result yet, so it keeps retrying (.+)`: func(c card, m []string) bool {
 		cmd := c.command()
 		c.expectAtEnd("retried", func() bool {
 			client := c.view.Client(cmd.Client)
@@ -144,18 +159,20 @@ var claims = map[string]func(c card, m []string) bool{
 	`<list> ha(?:s|ve) it, but <s>, the leader of term #, may commit it only together with an entry of that term`: func(c card, m []string) bool {
 		return c.areHolders(m[0]) && c.leadsLaterTerm(m[1], m[2]) && c.has(c.view.Leader()) && !c.unsound
 	},
-	`Only <list> ha(?:s|ve) it, and a commit needs # of the # (?:server|voter)s?`: func(c card, m []string) bool {
+	`Only <list> ha(?:s|ve) it, and a commit needs at least # of the # (?:server|voter)s?`: func(c card, m []string) bool {
 		config := &c.view.Config
 		voting := slices.DeleteFunc(ids(m[0]), func(id raft.ID) bool { return !config.IsVoter(id) })
 		isMajority := len(config.Voters) == number(m[2]) && number(m[1]) == len(config.Voters)/2+1 && len(config.Outgoing) == 0
 		return c.areHolders(m[0]) && isMajority && len(voting) < number(m[1]) && !c.unsound
 	},
-	`<list> ha(?:s|ve) it, but <s> could win an election without it`: func(c card, m []string) bool {
+	`<list> ha(?:s|ve) it, but <s> could win an election and overwrite it, because its log ends in the later term #`: func(c card, m []string) bool {
 		rival := c.view.Server(raft.ID(number(m[1])))
 		canWin := func(script.Fact) (cluster.Answer, error) {
 			return c.run.Answer(script.Fact{Kind: script.FactElectable, Server: rival.ID})
 		}
-		return c.areHolders(m[0]) && !c.has(rival) && c.examAllows(canWin)
+		lastTerm := rival.Raft.Entry(rival.Raft.Last()).Term
+		endsLater := int(lastTerm) == number(m[2]) && lastTerm > c.entry.Term
+		return c.areHolders(m[0]) && !c.has(rival) && endsLater && c.examAllows(canWin)
 	},
 	`<list> ha(?:s|ve) it, but only a leader can commit it, and there is none`: func(c card, m []string) bool {
 		return c.areHolders(m[0]) && c.view.Leader() == nil

@@ -55,7 +55,7 @@ func (d *describer) origin() string {
 	c, hasCommand := d.command()
 	switch {
 	case d.entry.Kind == raft.EntryNoOp:
-		return "It is a no-op, the empty first entry of " + from + "."
+		return "It is a no-op, an empty entry added after the election of " + from + "."
 	case d.entry.Kind == raft.EntryConfig:
 		return "It is a configuration" + members(d.entry.Data) + ", added by " + from + "."
 	case !hasCommand:
@@ -67,7 +67,11 @@ func (d *describer) origin() string {
 	case d.Foreign: // another server may have passed the request on
 		return fmt.Sprintf("It holds %s from %s, and was added by %s.", operation(&c.Op), names.Client(c.Client), from)
 	}
-	return fmt.Sprintf("%s sent %s to %s.", names.Client(c.Client), operation(&c.Op), from)
+	request := operation(&c.Op)
+	if c.Op.Kind.Writes() { // "C4 sent I" is hard to read
+		request = "the write " + request
+	}
+	return fmt.Sprintf("%s sent %s to %s.", names.Client(c.Client), request, from)
 }
 
 // recordedCommand returns the sentence with a lab's own text for the command, or "" if there is none.
@@ -147,7 +151,7 @@ func (d *describer) requestFate() string {
 	case !waits:
 		return ""
 	case d.promises && !d.maySendOnce(c.Client):
-		return fmt.Sprintf("%s has no result yet, so it retries %s until it gets one.", name, op)
+		return fmt.Sprintf("%s has no result yet, so it keeps retrying %s.", name, op)
 	}
 	return fmt.Sprintf("%s has no result for %s yet.", name, op)
 }

@@ -119,6 +119,9 @@ func Describe(in In, subject Subject) Text {
 
 	t := d.sentences()
 	t.Title = "Entry " + number(subject.Index) + " of " + d.name()
+	if d.overwritten {
+		t.Title = "Old entry " + number(subject.Index) + " of " + d.name()
+	}
 	return t
 }
 
@@ -138,8 +141,8 @@ func (d *describer) sentences() Text {
 	case !known.WholeRun(v): // the commit may be missing from the records
 		return compose(d.stateInRow(), "", d.origin())
 	}
-	if rival, ok := d.committedRival(); ok {
-		return d.excluded(rival)
+	if reason := d.exclusion(); reason != "" {
+		return d.excluded(reason)
 	}
 	return d.undecided()
 }

@@ -37,25 +37,25 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 	}{
 		{
 			name: "a committed write", scenario: led, at: 400, subject: entry(2, 2, 1),
-			want: "This entry is committed, so it can no longer be lost. C1 sent A to S1, the leader of term 1. " +
+			want: "This entry is committed, so it can no longer be lost. C1 sent the write A to S1, the leader of term 1. " +
 				"S1 committed it in that term, once it knew that S1, S2 and S3 had stored it.",
 		},
 		{
 			name: "a follower that lags", scenario: led + "at 225ms isolate s2\n", at: 400, subject: entry(2, 2, 1),
 			want: "This entry is committed, so it can no longer be lost, although S2 does not know that yet. " +
-				"C1 sent A to S1, the leader of term 1. " +
+				"C1 sent the write A to S1, the leader of term 1. " +
 				"S1 committed it in that term, once it knew that S1, S3 and S4 had stored it.",
 		},
 		{
 			name: "acknowledgements in flight", scenario: led, at: 225, subject: entry(2, 2, 1),
-			want: "This entry is not committed yet, but it can no longer be lost, because every later leader must have it. " +
-				"C1 sent A to S1, the leader of term 1. " +
+			want: "This entry is not committed, but it can no longer be lost, because a server without it would not get enough votes. " +
+				"C1 sent the write A to S1, the leader of term 1. " +
 				"S1, S2, S3, S4 and S5 have it, but S1 does not know yet that a majority has stored it.",
 		},
 		{
 			name: "a no-op", scenario: led, at: 400, subject: entry(1, 1, 1),
 			want: "This entry is committed, so it can no longer be lost. " +
-				"It is a no-op, the empty first entry of S1, the leader of term 1. " +
+				"It is a no-op, an empty entry added after the election of S1, the leader of term 1. " +
 				"S1 committed it in that term, once it knew that S1, S2 and S3 had stored it.",
 		},
 		{
@@ -66,22 +66,28 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "a minority", scenario: split, at: 790, subject: entry(1, 4, 1),
-			want: "This entry is not committed, and it can still be lost. C2 sent F to S1, the leader of term 1. " +
-				"Only S1 and S2 have it, and a commit needs 3 of the 5 servers.",
+			want: "This entry is not committed, and it can still be lost. C2 sent the write F to S1, the leader of term 1. " +
+				"Only S1 and S2 have it, and a commit needs at least 3 of the 5 servers.",
 		},
 		{
 			name: "a new leader that lacks it", scenario: split, at: 825, subject: entry(1, 4, 1),
-			want: "This entry is not committed, and it can still be lost. C2 sent F to S1, the leader of term 1. " +
+			want: "This entry is not committed, and it can still be lost. C2 sent the write F to S1, the leader of term 1. " +
 				"S1 and S2 have it, but S3, the leader of the newer term 2, does not.",
 		},
 		{
+			name: "a rival on a majority", scenario: split, at: 835, subject: entry(1, 4, 1),
+			want: "This entry will be overwritten. S3 has a different entry at index 4, and that entry can no longer be lost. " +
+				"C2 has no result yet, so it keeps retrying F.",
+		},
+		{
 			name: "a conflict", scenario: split, at: 860, subject: entry(1, 4, 1),
-			want: "This entry will be overwritten. S3, the leader of term 2, has committed another entry 4. " +
-				"C2 has no result yet, so it retries F until it gets one.",
+			want: "This entry will be overwritten. S3, the leader of term 2, has committed a different entry at index 4. " +
+				"C2 has no result yet, so it keeps retrying F.",
 		},
 		{
 			name: "overwritten, and committed elsewhere", scenario: split + "at 900ms heal\n", at: 2500, subject: entry(1, 4, 1),
-			want: "This entry was overwritten, and it is lost for good. S3, the leader of term 2, has committed another entry 4. " +
+			want: "This entry was overwritten, and it cannot come back. " +
+				"S3, the leader of term 2, has committed a different entry at index 4. " +
 				"But F from C2 is committed all the same, as entry 5.",
 		},
 		{
@@ -93,7 +99,7 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		{
 			name: "given on a majority", scenario: figure8, subject: entry(2, 2, 2),
 			want: "This entry is not committed, and it can still be lost. It comes from the given logs. " +
-				"S1, S2 and S3 have it, but S5 could win an election without it.",
+				"S1, S2 and S3 have it, but S5 could win an election and overwrite it, because its log ends in the later term 3.",
 		},
 		{
 			name: "given as committed", scenario: figure8, subject: entry(4, 1, 1),
@@ -102,7 +108,7 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "an earlier term", scenario: figure8 + "at 10ms timeout s1\n", at: 40, subject: entry(1, 3, 4),
-			want: "This entry is not committed yet, but it can no longer be lost, because every later leader must have it. " +
+			want: "This entry is not known to be committed, but it can no longer be lost, because a server without it would not get enough votes. " +
 				"It comes from the given logs. " +
 				"S1, S2 and S4 have it, but S1, the leader of term 5, may commit it only together with an entry of that term.",
 		},
@@ -119,13 +125,13 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		{
 			name: "a rule that was off", scenario: led + "at 300ms without persistent-log\nat 310ms with persistent-log\n", at: 400, subject: entry(2, 2, 1),
 			want: "This entry is committed, but Raft promises nothing once a rule was switched off. " +
-				"C1 sent A to S1, the leader of term 1. " +
+				"C1 sent the write A to S1, the leader of term 1. " +
 				"S1 committed it in that term, once it knew that S1, S2 and S3 had stored it.",
 		},
 		{
 			name: "a lost disk", scenario: led + "at 300ms wipe s5\n", at: 400, subject: entry(2, 2, 1),
 			want: "This entry is committed, but Raft promises nothing after a fault such as a lost disk. " +
-				"C1 sent A to S1, the leader of term 1. " +
+				"C1 sent the write A to S1, the leader of term 1. " +
 				"S1 committed it in that term, once it knew that S1, S2 and S3 had stored it.",
 		},
 		{
@@ -134,11 +140,11 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "hidden terms", scenario: led, at: 400, subject: entry(2, 2, 1), in: entrytext.In{HidesTerms: true},
-			want: "S2 has marked this entry as committed. C1 sent A to a leader.",
+			want: "S2 has marked this entry as committed. C1 sent the write A to a leader.",
 		},
 		{
 			name: "before a question", scenario: split, at: 860, subject: entry(1, 4, 1), in: entrytext.In{Secrecy: entrytext.AnswerAhead},
-			want: "S1 has not marked this entry as committed. C2 sent F to S1, the leader of term 1. " +
+			want: "S1 has not marked this entry as committed. C2 sent the write F to S1, the leader of term 1. " +
 				"To keep the lesson's answers secret, the card says no more for now.",
 		},
 		{

@@ -17,6 +17,8 @@ type position struct {
 	term  raft.Term
 }
 
+func (d *describer) position() position { return position{d.entry.Index, d.entry.Term} }
+
 // keepsGuarantees reports whether a text may predict by Raft's guarantees.
 func (in *In) keepsGuarantees() bool {
 	v := in.View
@@ -35,9 +37,9 @@ func (in *In) lackedRule() bool {
 	return slices.ContainsFunc(in.Run.Config().Without, needed) || slices.ContainsFunc(in.View.Without, needed)
 }
 
-// isProvedSafe reports whether the proof behind the exam question shows that no future loses the entry.
-func (d *describer) isProvedSafe() bool {
-	safe, _ := d.Run.Holds(script.Fact{Kind: script.FactSafe, N: int(d.entry.Index), Term: d.entry.Term})
+// isProvedSafe reports whether the proof behind the exam question shows that no future loses an entry.
+func (in *In) isProvedSafe(entry position) bool {
+	safe, _ := in.Run.Holds(script.Fact{Kind: script.FactSafe, N: int(entry.index), Term: entry.term})
 	return safe
 }
 
@@ -49,13 +51,43 @@ func (d *describer) has(s *cluster.ServerView) bool {
 
 func (d *describer) lacks(s *cluster.ServerView) bool { return !d.has(s) }
 
-// committedRival returns a committed entry that excludes the entry: another one at its index or, because the terms
-// of a log never decrease, one of a later term before it.
-func (d *describer) committedRival() (rival position, ok bool) {
+// isExcludedBy reports whether no log can have both the entry and a rival at its index or before it. The terms of a
+// log never decrease, so an earlier entry of a later term is such a rival too.
+func (d *describer) isExcludedBy(rival position) bool {
+	if rival.index == d.entry.Index {
+		return rival.term != d.entry.Term
+	}
+	return rival.term > d.entry.Term
+}
+
+// lastCommitted returns the last committed entry up to the index of the entry, or the zero value.
+func (d *describer) lastCommitted() position {
 	ledger := d.View.Ledger
-	rival.index = raft.Index(sort.Search(int(d.entry.Index), func(i int) bool { return ledger.CommittedTerm(raft.Index(i+1)) == 0 }))
-	rival.term = ledger.CommittedTerm(rival.index)
-	return rival, rival.index == d.entry.Index || rival.term > d.entry.Term
+	index := raft.Index(sort.Search(int(d.entry.Index), func(i int) bool { return ledger.CommittedTerm(raft.Index(i+1)) == 0 }))
+	return position{index, ledger.CommittedTerm(index)}
+}
+
+// safeRival returns an uncommitted entry that excludes the entry and can no longer be lost, and a server that has it.
+// holder is None if there is no such entry.
+func (d *describer) safeRival() (holder raft.ID, rival position) {
+	if !d.promises {
+		return raft.None, position{}
+	}
+	lastCommitted := d.lastCommitted()
+	for i := range d.View.Servers {
+		s := &d.View.Servers[i]
+		for index := lastCommitted.index + 1; index <= d.entry.Index; index++ {
+			e := s.Raft.Entry(index)
+			if e == nil || !d.isExcludedBy(position{index, e.Term}) {
+				continue
+			}
+			if rival := (position{index, e.Term}); d.isProvedSafe(rival) {
+				return s.ID, rival
+			}
+			break // a later entry of this log is no safer
+		}
+	}
+	return raft.None, position{}
 }
 
 // electable returns a selected server that would get a majority of votes by its log (section 5.4.1), or None. It

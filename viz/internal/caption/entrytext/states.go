@@ -10,7 +10,7 @@ import (
 	"raftarium/viz/internal/names"
 )
 
-// This file has the texts for the three states of an entry: committed, excluded by a committed one, or undecided.
+// This file has the texts for the three states of an entry: committed, excluded by a rival, or undecided.
 
 func (d *describer) committed() Text {
 	var end string
@@ -19,7 +19,7 @@ func (d *describer) committed() Text {
 		end = ", so it can no longer be lost" + d.stateOfCopy()
 	case d.View.BrokenAssumptions:
 		end = ", but Raft promises nothing after a fault such as a lost disk"
-	case known.Actions(d.View) && d.lackedRule() && !d.isProvedSafe(): // the log does not need every rule
+	case known.Actions(d.View) && d.lackedRule() && !d.isProvedSafe(d.position()): // the log does not need every rule
 		end = ", but Raft promises nothing once a rule was switched off"
 	default:
 		end = d.stateOfCopy()
@@ -47,7 +47,7 @@ func (d *describer) commitReason() string {
 	if d.givenAsCommitted(d.entry.Index) {
 		return "They state that it was committed before the run."
 	}
-	n := d.commitNote(position{d.entry.Index, d.entry.Term})
+	n := d.commitNote(d.position())
 	if n == nil {
 		return ""
 	}
@@ -65,22 +65,35 @@ func (d *describer) commitReason() string {
 	return fmt.Sprintf("%s committed it in term %d.", leader, n.Term)
 }
 
-// excluded describes an entry that can never be committed, because a rival is.
-func (d *describer) excluded(rival position) Text {
-	committer := "The cluster"
-	if n := d.commitNote(rival); n != nil {
-		committer = fmt.Sprintf("%s, the leader of term %d,", names.Server(n.Server), n.Term)
+// exclusion returns the sentence about a rival that keeps the entry from ever being committed, or "" if there is none.
+func (d *describer) exclusion() string {
+	if rival := d.lastCommitted(); d.isExcludedBy(rival) {
+		committer := "The cluster"
+		if n := d.commitNote(rival); n != nil {
+			committer = fmt.Sprintf("%s, the leader of term %d,", names.Server(n.Server), n.Term)
+		}
+		return committer + " has committed " + d.rivalWords(rival) + "."
 	}
-	reason := fmt.Sprintf("%s has committed another entry %d.", committer, rival.index)
-	if rival.index < d.entry.Index {
-		reason = fmt.Sprintf("%s has committed an entry %d of term %d, which no entry of term %d may follow.", committer, rival.index, rival.term, d.entry.Term)
+	if holder, rival := d.safeRival(); holder != raft.None {
+		return names.Server(holder) + " has " + d.rivalWords(rival) + ", and that entry can no longer be lost."
 	}
+	return ""
+}
 
+func (d *describer) rivalWords(rival position) string {
+	if rival.index == d.entry.Index {
+		return "a different entry at index " + number(rival.index)
+	}
+	return fmt.Sprintf("an entry %d of term %d, which no entry of term %d may follow", rival.index, rival.term, d.entry.Term)
+}
+
+// excluded describes an entry that can never be committed, for a reason.
+func (d *describer) excluded(reason string) Text {
 	getsRepairs := d.server.Standing != cluster.Outside && d.server.Failed == ""
 	verdict, end := "This entry conflicts with the committed log", ""
 	switch {
 	case d.overwritten && d.promises:
-		verdict, end = "This entry was overwritten", ", and it is lost for good"
+		verdict, end = "This entry was overwritten", ", and it cannot come back"
 	case d.overwritten:
 		verdict = "This entry was overwritten"
 	case d.promises && getsRepairs:
@@ -94,9 +107,12 @@ func (d *describer) excluded(rival position) Text {
 	return compose(verdict, end, d.origin(), reason)
 }
 
-// undecided describes an entry that is not committed, and that no committed entry excludes.
+// undecided describes an entry that is not committed, and that no rival excludes.
 func (d *describer) undecided() Text {
 	verdict, end := "This entry is not committed", ""
+	if c, _ := d.command(); c.Client == cluster.GivenClient { // a leader may have committed it before the run
+		verdict = "This entry is not known to be committed"
+	}
 	switch {
 	case d.overwritten:
 		verdict = "This entry was overwritten on " + d.name()
@@ -104,10 +120,10 @@ func (d *describer) undecided() Text {
 			end = ", but it can still come back"
 		}
 	case !d.promises:
-	case d.isProvedSafe():
-		verdict, end = "This entry is not committed yet", ", but it can no longer be lost, because every later leader must have it"
+	case d.isProvedSafe(d.position()):
+		end = ", but it can no longer be lost, because a server without it would not get enough votes"
 	case d.electable(d.lacks) != raft.None:
-		end = ", and it can still be lost"
+		verdict, end = "This entry is not committed", ", and it can still be lost"
 	}
 
 	origin := d.repeat()
@@ -137,7 +153,7 @@ func (d *describer) obstacle() string {
 	leader, voters := d.View.Leader(), d.View.Config.Voters
 	quorum := raft.Quorum(len(voters))
 	votingHolders := slices.DeleteFunc(slices.Clone(holders), func(id raft.ID) bool { return !slices.Contains(voters, id) })
-	rival := d.electable(d.lacks)
+	rival := d.View.Server(d.electable(d.lacks))
 	switch {
 	case !d.promises || d.membershipIsChanging():
 		return copies + "."
@@ -147,9 +163,10 @@ func (d *describer) obstacle() string {
 		return fmt.Sprintf("%s, but %s, the leader of term %d, may commit it only together with an entry of that term.",
 			copies, names.Server(leader.ID), leader.Raft.Term)
 	case len(votingHolders) < quorum:
-		return fmt.Sprintf("Only %s, and a commit needs %d of the %s.", copies, quorum, d.voterCount())
-	case leader == nil && rival != raft.None:
-		return fmt.Sprintf("%s, but %s could win an election without it.", copies, names.Server(rival))
+		return fmt.Sprintf("Only %s, and a commit needs at least %d of the %s.", copies, quorum, d.voterCount())
+	case leader == nil && rival != nil && endOf(rival).term > d.entry.Term:
+		return fmt.Sprintf("%s, but %s could win an election and overwrite it, because its log ends in the later term %d.",
+			copies, names.Server(rival.ID), endOf(rival).term)
 	case leader == nil:
 		return copies + ", but only a leader can commit it, and there is none."
 	case leader.Raft.Term == d.entry.Term:

@@ -40,7 +40,7 @@ type In struct {
 	Entry Entry       // of a cell
 	// Actions are the buttons of a server. One without an intent is disabled.
 	Actions []widget.Item
-	// Question is a further button of a server or an entry, unless its Intent is nil.
+	// Question is a further button of a server, unless its Intent is nil.
 	Question widget.Item
 	// OtherActions and Details show the links of these names. An entry has Explanation in place of Details.
 	OtherActions, Details bool

@@ -30,11 +30,7 @@ const (
 
 // entry returns the title and the rows of an entry's card.
 func (l *layout) entry() (title string, rows []widget.Row) {
-	rows = []widget.Row{l.textRow(), gapRow()}
-	if l.Question.Intent != nil {
-		rows = append(rows, l.buttonRow(l.actionButton(ID+"/question", l.Question)))
-	}
-	return l.Entry.Title, rows
+	return l.Entry.Title, []widget.Row{l.textRow(), gapRow()}
 }
 
 // textRow returns the row with the sentences about an entry.

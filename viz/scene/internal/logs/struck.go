@@ -30,15 +30,18 @@ func (lt *table) addOverwritten(s *cluster.ServerView, i raft.Index, r draw.Rect
 }
 
 // overwrittenPart returns the part of a cell that has the overwritten entry: above its successor, or on either side.
+// The middle of the cell belongs to the successor.
 func overwrittenPart(cell, successor draw.Rect) draw.Rect {
+	const most = 0.45
 	switch {
 	case successor.Y > cell.Y:
-		cell.H -= successor.H
+		cell.H = min(cell.H-successor.H, cell.H*most)
 	case successor.X > cell.X:
-		cell.W = successor.W
+		cell.W = min(successor.W, cell.W*most)
 	default:
-		cell.X += successor.W
-		cell.W -= successor.W
+		width := min(cell.W-successor.W, cell.W*most)
+		cell.X += cell.W - width
+		cell.W = width
 	}
 	return cell
 }
