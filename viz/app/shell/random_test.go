@@ -60,6 +60,7 @@ var starts = []func(u *randomUser){
 	func(u *randomUser) {
 		u.busyRun()
 		u.pressAny("cell/")
+		u.pressAny("card/explanation")
 		u.pressAny("steps/outlook")
 		u.press("outlook/show")
 	},
