@@ -60,11 +60,8 @@ func (m *model) speed() playback.Speed {
 // tick advances the model by one tick. It reports whether the picture may have changed.
 func (m *model) tick() bool {
 	p := m.player
-	changed := m.toast != nil && m.toast.Tick()
-	if changed && m.toast.Over() {
-		m.toast = nil
-	}
-	if m.browsing() { // the run waits while it is hidden
+	changed := m.screen.Tick()
+	if m.screen.Browsing() { // the run waits while it is hidden
 		return m.library.ComputePictures(m.code) || changed
 	}
 	changed = m.useLibraryOfRun() || changed
@@ -115,12 +112,17 @@ func (m *model) scripted() bool {
 	return m.guide.Active() || m.lesson != nil || m.player.Recording != nil || len(m.player.Base.Steps) > 0
 }
 
+// runsForeignCode reports whether a machine of the run is not ours.
+func (m *model) runsForeignCode() bool {
+	c := &m.code
+	return c.Raft.Name != ours || c.Server.Name != ours || c.Client.Name != ours
+}
+
 // sentenceIn returns the input of the sentence. Only free play proposes the next action.
 func (m *model) sentenceIn() speaker.In {
-	p, c := m.player, &m.code
 	return speaker.In{
-		Player:     p,
-		Foreign:    c.Raft.Name != ours || c.Server.Name != ours || c.Client.Name != ours,
+		Player:     m.player,
+		Foreign:    m.runsForeignCode(),
 		Invite:     !m.scripted() && !m.presenting,
 		AwaitsPlay: m.proposesPlay(),
 		Hidden:     m.sentenceIsHidden(),

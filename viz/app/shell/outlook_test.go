@@ -10,6 +10,8 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
+	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/internal/widget"
@@ -36,6 +38,7 @@ func TestShowMePlaysAFutureAndReturnsToTheScenario(t *testing.T) {
 	r.tick(1)
 	first, asked := r.travel.Current(), r.travel.Now()
 	r.click("cell/2/2")
+	r.click(cards.ExplanationID)
 	r.click("steps/outlook")
 	if vote := r.node("outlook/vote/1").Label; vote != "S1 votes no: its log ends in a later term (4 > 3)" {
 		t.Errorf("the vote is %q", vote)
@@ -77,8 +80,8 @@ func TestPracticeExplainsShowsAndContinues(t *testing.T) {
 		t.Errorf("the demonstration ends with %q", text)
 	}
 	r.quiz = exam.NewPractice(r.host) // as on a later visit
-	if r.click("stops/next"); r.dialog != dialogPractice || r.quiz.Logs.Number != 2 {
-		t.Errorf("dialog %d, want question 2", r.dialog)
+	if r.click("stops/next"); r.screen.Dialog() != onscreen.DialogPractice || r.quiz.Logs.Number != 2 {
+		t.Errorf("dialog %d, want question 2", r.screen.Dialog())
 	}
 }
 
@@ -165,7 +168,7 @@ func TestAnAnswerClosesWhenItMayBecomeFalseOrTheStageIsNeeded(t *testing.T) {
 		"Play":         func(r *rig) { r.Apply(playPause{}) },
 		"a step":       func(r *rig) { r.Apply(stepEvent{}) },
 		"an action":    func(r *rig) { r.must(r.Do("crash s5")) },
-		"Details":      func(r *rig) { r.Apply(showDrawer{drawerDetails}) },
+		"Details":      func(r *rig) { r.Apply(showDrawer{onscreen.DrawerDetails}) },
 		"a new run":    func(r *rig) { r.Apply(rewind{}); r.player.Playing = false },
 	} {
 		r := open(t, laptop).paste(figure8Logs)
@@ -250,8 +253,8 @@ func TestADigitAsksAboutAServerAndEscapeClosesTheAnswer(t *testing.T) {
 			r.find("sentence/text", "Can S4 win an election")
 			presenting := r.presenting
 			r.key("Escape")
-			if r.outlook != nil || r.toast.speaks() || r.presenting != presenting {
-				r.t.Errorf("with the focus on %q, Escape leaves the answer %v and the toast %v", focus, r.outlook, r.toast)
+			if r.outlook != nil || r.screen.ToastSpeaks() || r.presenting != presenting {
+				r.t.Errorf("with the focus on %q, Escape leaves the answer %v and the toast %v", focus, r.outlook, r.screen.Toast())
 			}
 		})
 	}

@@ -2,6 +2,7 @@ package shell
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/frame/popup"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
@@ -98,7 +99,8 @@ func (s *Shell) press(in *ui.Input) {
 	if n != nil {
 		s.pressed = n.ID
 	}
-	if s.menu != nil || s.onlyFollows() && s.panelAt(in.Start) == any(&s.stage) {
+	onLockedStage := s.onlyFollows() && s.panelAt(in.Start) == any(&s.stage)
+	if s.screen.Menu() != nil || onLockedStage {
 		return
 	}
 	switch p := s.panelAt(in.Start).(type) {
@@ -133,8 +135,8 @@ func (s *Shell) click(in *ui.Input) {
 		s.guide.FinishTurn()
 	case s.card != nil:
 		s.clickWithCard(n)
-	case n == nil && s.menu != nil:
-		s.menu = nil
+	case n == nil && s.screen.Menu() != nil:
+		s.screen.CloseMenu()
 	case n == nil:
 		s.focus = ""
 		if s.areas.Stage.Contains(in.Start) {
@@ -142,11 +144,14 @@ func (s *Shell) click(in *ui.Input) {
 		}
 	case n.Disabled:
 	default:
-		if s.menu != nil && n.Role != ui.RoleMenuItem {
-			s.menu = nil
+		if s.screen.Menu() != nil && n.Role != ui.RoleMenuItem {
+			s.screen.CloseMenu()
 			return
 		}
 		s.clickNode(n)
+	}
+	if s.card == nil {
+		s.closeCard() // it ends a selection that has outlasted its card
 	}
 }
 
@@ -167,7 +172,7 @@ func (s *Shell) notePointer() {
 // openMenu opens the card or the menu of the thing under the pointer.
 func (s *Shell) openMenu(in *ui.Input) {
 	s.drop()
-	if s.dialog != noDialog || s.onlyFollows() {
+	if s.screen.Dialog() != onscreen.NoDialog || s.onlyFollows() {
 		return
 	}
 	t, node := scene.Thing{}, ""

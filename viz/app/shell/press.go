@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/exam"
 	"raftarium/viz/internal/panel/more"
 	"raftarium/viz/internal/player/choices"
@@ -61,7 +62,7 @@ func (s *Shell) pressThing(t scene.Thing, node string) intent {
 	case scene.Client:
 		return openCard{Of: t, Node: node}
 	case scene.Cell:
-		return followCell{t}
+		return pressCell{t, node}
 	case scene.Operation:
 		return followOperation{t}
 	case scene.Message:
@@ -84,7 +85,7 @@ func (s *Shell) hidden(id string) intent {
 	}
 	for i, v := range viewTabs {
 		if id == v.Node {
-			return showTab{tab(i)}
+			return showTab{onscreen.Tab(i)}
 		}
 	}
 	return nil
