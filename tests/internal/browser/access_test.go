@@ -74,6 +74,9 @@ func accessibilityRules(t *testing.T, r *rig) {
 	r.ok(r.Key(kb.ArrowLeft, "i"))
 	r.ok(r.Frames(settle))
 	r.click("cell/2/2")
+	r.node("card/text")
+	r.axe("the card of an entry")
+	r.click("card/explanation")
 	r.saying("story/0", "")
 	r.axe("a story and two futures")
 	for _, id := range []string{"button/futures", "button/library", "feed/filter"} {

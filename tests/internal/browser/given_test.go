@@ -47,6 +47,7 @@ func TestKeysOfOneFrameActInTheirOrder(t *testing.T) {
 func TestAnAnswerIsShownOnAPhone(t *testing.T) {
 	r := open(t, phone, start("workload none\nlog s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\n"))
 	r.tap("cell/2/2")
+	r.tap("card/explanation")
 	r.tap("steps/outlook")
 	if answer := r.node("outlook/answer").Label; answer != "Yes, although 3 of 5 servers store it." {
 		t.Fatalf("the answer is %q", answer)

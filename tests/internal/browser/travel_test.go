@@ -82,6 +82,7 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 	})
 	r.part("a cell tells its story, and Back and Forward follow the clicks", func(_ *testing.T, r *rig) {
 		r.click("cell/2/3")
+		r.click("card/explanation")
 		line := r.saying("story/0", "")
 		r.at("the same instant", cut)
 		r.click(line)
@@ -172,6 +173,7 @@ func TestTimeTravelByTouch(t *testing.T) {
 	r.tap("button/details")
 	r.state("the future without the crash", func(s State) bool { return s.Servers[2].Up })
 	r.tap("cell/1/2")
+	r.tap("card/explanation")
 	r.node("story/close")
 	r.tap(r.saying("story/0", ""))
 	r.state("the instant of the line", func(s State) bool { return s.Time < 1.2 })
