@@ -55,6 +55,7 @@ func (j *Judge) Require(d *Duties) {
 	}
 	restarts := !p.Judged || d.From != p.From
 	for i := range j.servers {
+		j.servers[i].catchUp.restart()
 		k := &j.servers[i].keepUp
 		k.checked = k.checked && p.Group&d.Group>>i&1 != 0
 		k.judged = k.judged && !restarts && d.Commit == p.Commit && d.KeepUp[i] == p.KeepUp[i]
@@ -63,6 +64,7 @@ func (j *Judge) Require(d *Duties) {
 		}
 	}
 	p.Duties = *d
+	p.disturbedAt = j.now
 	if restarts {
 		p.repairTerms = 0
 	}
@@ -120,7 +122,11 @@ func (j *Judge) watchDuty(since, now netsim.Time, usual, bound time.Duration, fo
 	if now.Sub(since) <= usual || p.stalled {
 		return
 	}
-	late := lateDuty{duty: sentence(format, args), from: since, to: now, cause: cmp.Or(p.Obstacle, "a fault or an election restarted the bound")}
+	cause := "a fault or an election restarted the bound"
+	if max(p.disturbedAt, p.From) <= since {
+		cause = fmt.Sprintf("this usually takes at most %v", usual)
+	}
+	late := lateDuty{duty: sentence(format, args), from: since, to: now, cause: cmp.Or(p.Obstacle, cause)}
 	switch {
 	case now.Sub(max(since, p.shortenedAt)) > bound:
 		p.recordOverdue(late)

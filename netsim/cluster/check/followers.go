@@ -13,8 +13,7 @@ import (
 //     commit index of S2 is 9, and it has applied index 7. It must apply index 9 within the bound.
 //   - While there is a leader and another server has applied more, it takes a step within each bound.
 //     Example: S1 has applied index 500, and S3 only 100. The bound cannot cover all 400 entries, so it starts
-//     again whenever S3 applies or saves something, refuses an AppendEntries at a lower index, or receives
-//     more of a snapshot. The same refusal or the same chunk again is no step.
+//     again whenever S3 applies something, or takes one of the steps in catchup.go.
 //
 // The check runs several times in each bound, so a violation is detected slightly late. A follower that
 // takes steps, but falls further and further behind, is no violation: see lag.go.
@@ -32,30 +31,8 @@ type keepUpState struct {
 	judged   bool
 	judgedAt netsim.Time
 	applied  raft.Index
-	save     raft.SaveSeq
-	steps    uint64
-	longest  int // the greatest length that its log has had
-}
-
-// recordRejection records that a server refuses an AppendEntries. It is a step if the leader is new, or has
-// gone further back than at the last refusal. A higher index is none, because a leader that ignores refusals
-// sends ever higher ones while its log grows.
-func (s *server) recordRejection(m *raft.AppendEntriesReply) {
-	if m.Index < s.refusedAt || m.Term > s.refusedTerm {
-		s.catchUpSteps++
-	}
-	s.refusedAt = m.Index
-	s.refusedTerm = m.Term
-}
-
-// recordSnapshotData records the reply to a chunk of a snapshot. It is a step if the server has more bytes.
-func (s *server) recordSnapshotData(m *raft.InstallSnapshotReply) {
-	// Another leader may have a different snapshot at the same index. Its transfer starts
-	// again.
-	if m.Have > s.snapshotBytes || m.LastIndex != s.snapshotIndex || m.Term != s.snapshotSenderTerm {
-		s.snapshotBytes, s.snapshotIndex, s.snapshotSenderTerm = m.Have, m.LastIndex, m.Term
-		s.catchUpSteps++
-	}
+	// stores and otherSteps are the counts of catchUp.
+	stores, otherSteps uint64
 }
 
 // checkDuties checks that all members keep up, and watches the other duties of the majority.
@@ -71,6 +48,9 @@ func (j *Judge) checkDuties(now netsim.Time) {
 	p.pending = lateDuty{}
 	if led != p.checkedLeaderTerm || p.checkedCommit != j.committed.n {
 		p.catchUpGoal = j.longestLog()
+	}
+	if led != p.checkedLeaderTerm {
+		p.disturbedAt = now
 	}
 	for i := range j.servers {
 		if s := &j.servers[i]; should>>i&1 == 0 || !s.up {
@@ -102,9 +82,10 @@ func (j *Judge) longestLog() (last int) {
 
 // checkKeepsUp checks one member. led and waits are the results of leaderTerm.
 func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Term, waits bool) {
-	p, k := &j.progress, &s.keepUp
+	p, k, c := &j.progress, &s.keepUp, &s.catchUp
+	j.recordLog(s)
 	if !k.checked {
-		*k = keepUpState{checked: true, since: now, applied: s.applied, save: s.lastSeq, steps: s.catchUpSteps, longest: s.requested.len()}
+		*k = keepUpState{checked: true, since: now, applied: s.applied, stores: c.stores, otherSteps: c.otherSteps}
 	}
 	if !k.judged {
 		k.judged, k.judgedAt = p.Judged && now >= p.From, now
@@ -123,21 +104,24 @@ func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Te
 	}
 	sameLeader := led != 0 && led == p.checkedLeaderTerm
 	nothingCommitted := p.checkedCommit == j.committed.n
-	if j.leaderMayAwait(s) && sameLeader && nothingCommitted && j.countsSteps(led) {
+	if j.leaderMayAwait(s, led) && sameLeader && nothingCommitted && j.countsSteps(led) {
 		j.recordCatchUpStep()
 		// Reordered messages cause steps between commits too. These must not excuse a client's wait.
 		if now.Sub(p.grewAt) >= p.Commit/2 {
 			p.awaitedStepAt = now
 		}
 	}
-	k.longest = max(k.longest, s.requested.len())
 
 	if waits {
 		k.since = max(k.since, p.catchUpStepAt)
 	}
+	tookStep := s.applied != k.applied || c.stores != k.stores || c.otherSteps != k.otherSteps
+	k.applied = s.applied
+	k.stores = c.stores
+	k.otherSteps = c.otherSteps
 	switch {
-	case led == 0 || int(s.applied) >= j.committed.n || s.applied != k.applied || s.lastSeq != k.save || s.catchUpSteps != k.steps:
-		k.since, k.applied, k.save, k.steps = now, s.applied, s.lastSeq, s.catchUpSteps
+	case led == 0 || int(s.applied) >= j.committed.n || tookStep:
+		k.since = now
 	case expired(k.since):
 		j.fail(Progress, id, "for %v, while a majority was up and connected and %v with it, %v applied nothing beyond index %d, though the entries up to %d are committed",
 			bound, id, id, s.applied, j.committed.n)
@@ -150,17 +134,19 @@ func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Te
 // until S2 has the other 400, so each of its steps restarts the bound for a commit.
 //
 // Only the entries up to catchUpGoal count, here 500. Retries of clients make the logs grow for ever. If
-// index 501 and later ones counted too, a leader that replicates entries but never commits would pass.
-func (j *Judge) leaderMayAwait(s *server) bool {
-	p, k := &j.progress, &s.keepUp
-	stored := s.requested.len()
-
+// index 501 and later ones counted too, a leader that replicates entries but never commits would pass. So
+// would one whose reordered messages are refused now and then.
+func (j *Judge) leaderMayAwait(s *server, led raft.Term) bool {
+	p, k, c := &j.progress, &s.keepUp, &s.catchUp
 	// On slow links and disks, any Raft may need longer than the bound for a snapshot or for many entries.
-	savedOldEntries := s.lastSeq != k.save && stored < p.catchUpGoal
-	tookStep := s.catchUpSteps != k.steps || savedOldEntries
-	// A Raft without optimisations may send a single entry with each heartbeat, also on quick links.
-	grew := k.longest < stored && stored <= p.catchUpGoal
-	return (p.Slow && tookStep) || (p.allowsSlowRepair && grew)
+	// A Raft without optimisations may take a single step with each heartbeat, also on quick links.
+	if !p.Slow && !p.allowsSlowRepair {
+		return false
+	}
+
+	storedOldEntries := c.stores != k.stores && s.requested.len() <= p.catchUpGoal
+	awaitsOldEntries := c.term <= led && int(c.acknowledged) < p.catchUpGoal
+	return storedOldEntries || (awaitsOldEntries && c.otherSteps != k.otherSteps)
 }
 
 // leaderTerm returns the highest term that a connected server claims to lead, or 0. waits is true if the

@@ -131,15 +131,9 @@ type server struct {
 	accepted     raft.Index
 	performed    []doneSet // operations executed here, by client
 	repair       logRepair // progress of the repair of its log by the latest leader: see progress.go
-	// keepUp and the following fields belong to followers.go.
-	keepUp             keepUpState
-	lag                lag
-	refusedAt          raft.Index // index of the last append that it rejected,
-	refusedTerm        raft.Term  // and its own term at that time
-	snapshotIndex      raft.Index // index of the last snapshot of which it received data,
-	snapshotSenderTerm raft.Term  // the term of its sender,
-	snapshotBytes      uint64     // and the number of bytes received
-	catchUpSteps       uint64
+	keepUp       keepUpState
+	catchUp      catchUp
+	lag          lag
 	// timeoutNowTerms contains the terms in which a leader sent this server a TimeoutNow: see
 	// transfer.go. The list only grows.
 	timeoutNowTerms []raft.Term
@@ -278,7 +272,8 @@ func (s *server) clearVolatile() {
 	s.leaderTerm, s.statusLeaderTerm, s.leading = 0, 0, false
 	s.commit, s.applied = 0, 0
 	s.acceptedTerm, s.accepted = 0, 0
-	s.keepUp.checked, s.snapshotBytes = false, 0
+	s.keepUp.checked = false
+	s.catchUp = catchUp{}
 	clear(s.checkedMatch)
 	clear(s.performed)
 }
@@ -311,12 +306,14 @@ func (j *Judge) Sent(id, to raft.ID, m raft.Message) {
 		}
 		if m != nil && m.Success {
 			j.checkAckIsDurable(id, s, to, m)
+			s.catchUp.recordAcknowledgement(m)
 		} else if m != nil {
-			s.recordRejection(m)
+			j.recordLog(s)
+			s.catchUp.recordRefusal(m)
 		}
 	case *raft.InstallSnapshotReply:
 		if m != nil {
-			s.recordSnapshotData(m)
+			s.catchUp.recordChunk(m)
 		}
 	case *raft.TimeoutNow:
 		if m != nil {

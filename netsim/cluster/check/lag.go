@@ -8,10 +8,9 @@ import (
 	"raftarium/raft"
 )
 
-// The bound of followers.go starts again after each fault, and after each write of the follower, even that
-// of a vote. So a follower can stay behind for ever without a violation. Example: S3 has applied index 100
-// of 500, gets no entries, and saves a new term every second. Or it gets ten entries a second, while the
-// leader commits twenty.
+// The bound of followers.go starts again after each fault, and after each new term of the follower. So a
+// follower can stay behind for ever without a violation. Example: S3 has applied index 100 of 500, gets no
+// entries, and saves a new term every second. Or it gets ten entries a second, while the leader commits twenty.
 //
 // This file sees the first case because a saved term is no step here. It sees the second by the age of the
 // oldest committed entry that the follower has not applied.
@@ -54,7 +53,7 @@ func (j *Judge) watchLag(id raft.ID, s *server, now netsim.Time, led, waits bool
 	if waits {
 		l.stuck = min(l.stuck, now.Sub(p.catchUpStepAt))
 	}
-	if at := (position{s.applied, s.requested.len(), s.snapshotBytes}); at != l.position {
+	if at := (position{s.applied, s.requested.len(), s.catchUp.snapshotBytes}); at != l.position {
 		l.position, l.stuck = at, 0
 	}
 

@@ -24,7 +24,8 @@ import (
 // Example: S1 leads with 500 entries, S3 is down, and S2 has only 100. S1 tries the indices 500, 499 and so on
 // until S2 accepts 100, and may then send the 400 entries one at a time. No fixed bound covers that. So for
 // a Raft without optimisations (see Patient), each such step restarts the bound. A step that S1 repeats
-// in its term does not, so a repair that goes round in a circle is still a violation.
+// in its term does not, so a repair that goes round in a circle is still a violation. This file counts the
+// steps of a term's first repair in the leader's messages. catchup.go counts those of any repair at the follower.
 //
 // Not detected: endless changes of terms, if each term commits something, or if a removed server interrupts
 // each repair. For the wait of a single client, see clients.go, and for a client that retries late, see
@@ -65,6 +66,7 @@ type progress struct {
 	// These times are those of duties.go, which no fault restarts.
 	idleSince, jointSince netsim.Time
 	shortenedAt           netsim.Time // a bound became shorter then
+	disturbedAt           netsim.Time // the duties or the leader changed then
 	// pending is a duty that took unusually long at the last check. overdue is the first one that
 	// exceeded its bound without a violation.
 	pending, overdue lateDuty

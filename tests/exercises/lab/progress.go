@@ -34,10 +34,27 @@ type replication struct {
 	reachedAt netsim.Time // arrival of the last AppendEntries, or 0
 	prevIndex raft.Index  // of that AppendEntries
 
-	acknowledged  raft.Index // the highest
-	refused       raft.Index // the lowest since acknowledged has risen, or 0
-	refuses       bool       // the last reply is a refusal
-	snapshotBytes uint64     // Have in the last InstallSnapshotReply
+	acknowledged raft.Index // the highest
+	refuses      bool       // the last reply is a refusal
+	repair       repair
+}
+
+// repair says how far a follower has got since it last acknowledged more, or since the last fault. Only a
+// step beyond that is progress, because a leader may repeat the same steps for ever.
+type repair struct {
+	refused       raft.Index // the lowest, or 0
+	snapshotIndex raft.Index // the highest
+	snapshotBytes uint64     // the most that it has had of this snapshot
+}
+
+// act records an action. After a fault, a correct leader may have to repeat the steps of a repair.
+func (p *progress) act(a script.Action) {
+	if _, isOperation := a.(script.Do); isOperation {
+		return
+	}
+	for i := range p.followers {
+		p.followers[i].repair = repair{}
+	}
 }
 
 // deliver records a message between two servers.
@@ -58,12 +75,23 @@ func (p *progress) deliver(rec *netsim.Record) {
 			p.at = rec.At
 		}
 	case *raft.InstallSnapshotReply:
-		f := &p.followers[rec.Peer]
-		if m.Have > f.snapshotBytes {
+		if m.Term >= p.term && p.followers[rec.Peer].repair.receives(m) { // a leader may begin its term with a chunk
 			p.at = rec.At
 		}
-		f.snapshotBytes = m.Have
 	}
+}
+
+// receives records the reply to a chunk, and reports whether the follower has more of a snapshot than before.
+func (r *repair) receives(m *raft.InstallSnapshotReply) bool {
+	if m.LastIndex > r.snapshotIndex {
+		r.snapshotIndex = m.LastIndex
+		r.snapshotBytes = 0
+	}
+	if m.LastIndex < r.snapshotIndex || m.Have <= r.snapshotBytes {
+		return false
+	}
+	r.snapshotBytes = m.Have
+	return true
 }
 
 // advances records a reply. It reports whether the leader has gone further back than before, or the
@@ -71,9 +99,9 @@ func (p *progress) deliver(rec *netsim.Record) {
 func (f *replication) advances(m *raft.AppendEntriesReply, old raft.Index) bool {
 	f.refuses = !m.Success
 	if f.refuses {
-		further := m.Index < f.refused
-		if further || f.refused == 0 {
-			f.refused = m.Index
+		further := m.Index < f.repair.refused
+		if further || f.repair.refused == 0 {
+			f.repair.refused = m.Index
 		}
 		return further
 	}
@@ -81,7 +109,7 @@ func (f *replication) advances(m *raft.AppendEntriesReply, old raft.Index) bool 
 	before := f.acknowledged
 	if m.Index > before {
 		f.acknowledged = m.Index
-		f.refused = 0
+		f.repair = repair{}
 	}
 	return catchesUp(before, m.Index, old)
 }
@@ -112,15 +140,23 @@ func (p *progress) sample(s *cluster.Session) {
 	p.newest = longest
 }
 
-// deadline returns the present end of a wait of length d. In the exercises of the course, it moves
-// with each step of progress, up to [CatchUp] after the start. Long pauses of the clients add to both.
+// limit returns the present length of a wait of length d. In the exercises of the course, it grows with each
+// step of progress, up to [CatchUp].
+func (r *Run) limit(start netsim.Time, d time.Duration) time.Duration {
+	if !r.waitsForProgress {
+		return d
+	}
+	// Whole intervals keep the times in reports round.
+	extension := max(r.progress.at.Sub(start)+pollInterval-1, 0).Truncate(pollInterval)
+	return min(d+extension, max(d, CatchUp))
+}
+
+// deadline returns the present end of a wait of length d: its limit, and the time for pauses of the clients.
 func (r *Run) deadline(start netsim.Time, d time.Duration) netsim.Time {
 	if !r.waitsForProgress {
 		return start.Add(d)
 	}
-	// Whole intervals keep the times in reports round.
-	extension := max(r.progress.at.Sub(start)+pollInterval-1, 0).Truncate(pollInterval)
-	return r.driver().Postpone(start.Add(min(d+extension, max(d, CatchUp)) + r.pauseAllowance(d)))
+	return r.driver().Postpone(start.Add(r.limit(start, d) + r.pauseAllowance(d)))
 }
 
 // pauseAllowance returns the time by which long pauses of the clients extend a wait of length d.

@@ -82,6 +82,9 @@ func (r *Run) options() cluster.Options {
 // observe follows the messages.
 func (r *Run) observe(rec *netsim.Record) {
 	r.requests.record(rec)
+	if action, ok := rec.Payload.(script.Action); ok {
+		r.progress.act(action)
+	}
 	if rec.Kind != netsim.Delivery {
 		return
 	}

@@ -192,8 +192,9 @@ func (r *Run) Wants(d time.Duration, what string, instead func() string) error {
 			continue
 		}
 
+		// The wait for a client's last retry does not count, so that the times in reports stay round.
 		l.pauses = r.pauseAllowance(d)
-		l.within = r.Now().Sub(start) - l.pauses
+		l.within = r.limit(start, d)
 		if l.within > d && l.within < CatchUp {
 			l.within = d
 			l.extended = true

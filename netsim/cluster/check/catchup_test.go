@@ -1,0 +1,142 @@
+package check
+
+import (
+	"testing"
+
+	"raftarium/raft"
+)
+
+// eachSecond calls act with some numbers, one in each second.
+func (p *play) eachSecond(act func(n uint64), numbers ...uint64) {
+	for _, n := range numbers {
+		act(n)
+		p.idle(second)
+	}
+}
+
+// refuses lets s3 refuse at some indices in a term, one in each second.
+func (p *play) refuses(term raft.Term, indices ...uint64) {
+	p.eachSecond(func(i uint64) { p.send(3, 1, &raft.AppendEntriesReply{Term: term, Index: raft.Index(i)}) }, indices...)
+}
+
+// receives lets s3 report how many bytes of a snapshot it has, once in each second.
+func (p *play) receives(snapshot raft.Index, bytes ...uint64) {
+	p.eachSecond(func(n uint64) { p.send(3, 1, &raft.InstallSnapshotReply{Term: 1, LastIndex: snapshot, Have: n}) }, bytes...)
+}
+
+// stores lets s3 save some entries of the leader, one in each second.
+func (p *play) stores(indices ...uint64) {
+	p.eachSecond(func(i uint64) { p.save(3, p.states[3], int(i), p.logs[1][i-1]) }, indices...)
+}
+
+func TestOnlyAStepBeyondAllEarlierOnesOfItsRepairCounts(t *testing.T) {
+	fault := func(p *play) { p.require(Duties{Judged: true, From: p.now}) }
+	for name, c := range map[string]struct {
+		steps  func(p *play)
+		stalls bool
+	}{
+		"refusals in a circle": {func(p *play) { p.refuses(1, 9, 8, 7, 9, 8, 7, 9) }, true},
+		"a circle with the same acknowledgement": {func(p *play) {
+			for range 4 {
+				p.send(3, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
+				p.refuses(1, 9, 8)
+			}
+		}, true},
+		"a circle with Saves that change nothing": {func(p *play) {
+			for range 6 {
+				p.save(3, p.states[3], 0)
+				p.refuses(1, 9)
+			}
+		}, true},
+		"two snapshots in turn": {func(p *play) {
+			for range 4 {
+				p.receives(5, 10)
+				p.receives(4, 20)
+			}
+		}, true},
+		"the same entries in a circle": {func(p *play) { p.stores(3, 4, 5, 3, 4, 5, 3) }, true},
+
+		"a second repair after new entries": {func(p *play) {
+			p.refuses(1, 5, 4, 3)
+			p.stores(3)
+			p.refuses(1, 9, 8, 7, 6, 5)
+		}, false},
+		"a second repair after an acknowledgement": {func(p *play) {
+			p.refuses(1, 5, 4, 3)
+			p.send(3, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
+			p.refuses(1, 9, 8, 7, 6, 5)
+		}, false},
+		"a second repair after a fault": {func(p *play) {
+			p.refuses(1, 5, 4, 3)
+			fault(p)
+			p.refuses(1, 9, 8, 7, 6, 5)
+		}, false},
+		"a second repair in a new term": {func(p *play) {
+			p.refuses(1, 5, 4, 3)
+			p.refuses(2, 9, 8, 7, 6, 5)
+		}, false},
+		"a snapshot begins again after a fault": {func(p *play) {
+			p.receives(5, 50, 60)
+			fault(p)
+			p.receives(5, 10, 20, 30, 40, 50)
+		}, false},
+		"a later snapshot": {func(p *play) {
+			p.receives(4, 50, 60)
+			p.receives(5, 10, 20, 30, 40, 50)
+		}, false},
+	} {
+		p := ledWith(Config{})
+		p.commitWith(2, 3)
+		for range 8 {
+			p.commitWith(2)
+		}
+		p.require(Duties{Judged: true})
+		c.steps(p)
+		if v := p.j.Quick(); (v.Progress == No) != c.stalls {
+			t.Errorf("%s: progress is %s, want a stall: %t", name, progressText(v), c.stalls)
+		}
+	}
+}
+
+func TestRefusalsExcuseNoCommitOnceTheFollowerHasTheOldEntries(t *testing.T) {
+	p := ledWith(Config{})
+	p.j.Patient(true)
+	p.require(Duties{Judged: true, Slow: true})
+	for range 6 { // each new entry is refused once, as after reordering
+		p.propose(1, 1, raft.EntryNoOp, nil)
+		p.replicate(1, 1, 3)
+		p.refuses(1, uint64(len(p.logs[1])+1))
+	}
+	if v := p.j.Quick(); v.Progress != No {
+		t.Errorf("progress is %s, want a stall", progressText(v))
+	}
+}
+
+func TestTheRepairsOfFourLeadersInARowGetTime(t *testing.T) {
+	for leaders, want := range map[raft.Term]bool{4: false, 5: true} {
+		p := ledWith(Config{})
+		p.j.Patient(true)
+		p.j.Calm(p.now, all)
+		p.invoke(1, get("y"))
+		for term := raft.Term(2); term < 2+leaders; term++ {
+			p.elect(1, term, 2)
+			probe := func(i uint64) { p.send(1, 3, &raft.AppendEntries{Term: term, PrevIndex: raft.Index(i)}) }
+			probe(9)
+			p.eachSecond(probe, 8, 7, 6)
+		}
+		if v := p.j.Quick(); (v.Progress == No) != want {
+			t.Errorf("%d leaders: progress is %s, want a stall: %t", leaders, progressText(v), want)
+		}
+	}
+}
+
+func TestALongRepairIsNotBlamedOnAFault(t *testing.T) {
+	checkLiveness(t, Config{}, []livenessCase{
+		{"a follower refuses at lower indices", func(p *play) {
+			p.idle(second)
+			p.commitWith(2)
+			p.refuses(1, 9, 8, 7, 6, 5)
+			p.keepCommitting(second)
+		}, "unknown: S3 did not catch up from *: this usually takes at most 2s"},
+	})
+}
