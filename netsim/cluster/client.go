@@ -332,8 +332,8 @@ func (w *World) stepClient(c *client, ev kv.ClientEvent) {
 	for i := 0; i < len(out.Done) && c.failed == ""; i++ {
 		w.finishOperation(c, &out.Done[i])
 	}
-	if w.longestPause > 0 { // most clients have no long timers, and need not pay for this
-		w.reportPause(c, ev, pauseBeforeRetry)
+	if w.allowsPauses() {
+		w.reportPause(c, pauseBeforeRetry)
 	}
 	if withheld {
 		w.giveUp(c, nil)

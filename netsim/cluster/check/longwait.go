@@ -166,6 +166,8 @@ func (j *Judge) longestWait() string {
 	switch {
 	case l.obstacle != "":
 		return text + ": " + l.obstacle
+	case unfinished != nil && unfinished.pauses.mayStillRetry(j.now):
+		return text + fmt.Sprintf(": the run ended while its timer was running, and a client may pause for up to %v", MaxSilence)
 	case l.silence > 0:
 		return text
 	case l.meter.used >= wholeBound:

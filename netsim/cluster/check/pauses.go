@@ -11,33 +11,45 @@ import (
 // The bounds of progress expect a client that retries after the default timeout of 150 ms. A correct
 // client may wait much longer, for example with exponential backoff. The cluster cannot serve a request
 // that it does not get, so such a pause must not count as a stall. But a client that never retries must
-// still be found. Two rules tell them apart.
+// still be found.
 //
-// A running timer postpones the verdict, because the judge cannot know yet whether the client will retry.
-// Example: at 0 s, C1 sends a request to S1, which is down, and sets a timer of 5 s. The bound for a commit
-// ends at 2 s, but the judge waits until 5 s. If C1 then sends nothing, or if it cancels the timer earlier,
-// the stall is a violation at once.
+// So a waiting client may send nothing for up to MaxSilence, as long as one of its timers is running. The
+// number and the lengths of its timers do not matter, because they do not show what the client intends: one
+// timer of 5 s and 500 ticks of 10 ms may both be a timeout.
+//
+// This only postpones the verdict. Example: at 0 s, C1 sends a request to S1, which is down. The bound for
+// a commit ends at 2 s, but C1 has a timer, so the judge waits. The stall is a violation as soon as C1 has
+// no timer left, and at 20 s at the latest.
 //
 // A pause that ends with a retry extends the bounds of this wait, because the client may pause again at
 // each server that it tries. Example: at 5 s, C1 retries with S2. With three servers, it gets time for
 // nine such pauses, so the bound ends at 47 s. If nothing is committed by then, that is a violation.
 // The next operation of C1 has the usual bounds again.
 //
-// Neither rule excuses a leader that has uncommitted entries in its log, or a follower that is behind.
+// No pause excuses a leader that has uncommitted entries in its log, or a follower that is behind.
 
-// MaxPause is the longest timer of a client for which the judge waits.
-const MaxPause = 10 * time.Second
+const (
+	// MaxPause is the longest timer of a client for which the judge waits.
+	MaxPause = 10 * time.Second
+	// MaxSilence is the longest time for which a waiting client may send no request. It has room for a
+	// timeout and a pause of MaxPause each.
+	MaxSilence = 2 * MaxPause
+)
+
+// usualPause is the longest time between two requests of a client with the default timeout and its jitter.
+var usualPause = kv.DefaultClientTiming.Timeout * 5 / 4
 
 // pausesPerServer is the number of pauses that a client gets for each server. One is not enough, because
 // an outdated hint can send the client to the same server again.
 const pausesPerServer = 3
 
-// Pause describes the time in which a client with long timers sends no request. The zero value is that of
+// Pause describes the time in which a waiting client sends no request. The zero value is that of
 // a client without an outstanding operation.
 type Pause struct {
 	// Since is the time of the last request for the client's oldest outstanding operation.
 	Since netsim.Time
-	// Until is the end of a running timer that may lead to a retry, or 0.
+	// Until is the end of the client's last running timer, but at most MaxSilence after Since. It is 0
+	// if no timer runs.
 	Until netsim.Time
 	// TooLong is the length of a running timer that exceeds MaxPause, or 0.
 	TooLong time.Duration
@@ -53,7 +65,8 @@ type clientPauses struct {
 	retriedAt netsim.Time   // the end of the last of these pauses
 }
 
-// SetPause records the pause of a client after one of its steps. A client without long timers needs no call.
+// SetPause records the pause of a client after one of its steps. Without these calls, a client gets no
+// time for pauses.
 func (j *Judge) SetPause(id kv.ClientID, pause Pause) {
 	c := j.client(id)
 	if c == nil {
@@ -155,14 +168,14 @@ func (j *Judge) describeCommitPause() string {
 }
 
 // longestSilence returns the longest time without a request in the wait of a client, which began at start.
-// It returns 0 for a time that is usual, and for a client without long timers.
+// It returns 0 for a time that is usual, and for a client that gets no time for pauses.
 func (c *client) longestSilence(start, now netsim.Time) time.Duration {
 	p := &c.wait.pauses
 	if !p.waits {
 		return 0
 	}
 	longest := max(p.longestSince(start), now.Sub(p.Since))
-	if longest <= kv.DefaultClientTiming.Timeout {
+	if longest <= usualPause {
 		return 0
 	}
 	return longest.Round(time.Millisecond)
@@ -181,11 +194,19 @@ func (j *Judge) describePause(id kv.ClientID, start, now netsim.Time) string {
 	if silence == 0 {
 		return ""
 	}
-	text := fmt.Sprintf("; %v sent no request for %v", displayName(id), silence)
-	if p.TooLong > 0 {
-		text += fmt.Sprintf(", and its timer of %v is longer than the allowed %v", p.TooLong.Round(time.Millisecond), MaxPause)
+	text := fmt.Sprintf("%v sent no request for %v", displayName(id), silence)
+	switch {
+	case p.TooLong > 0:
+		return fmt.Sprintf("; %s, and its timer of %v is longer than the allowed %v", text, p.TooLong.Round(time.Millisecond), MaxPause)
+	case silence >= MaxSilence:
+		return fmt.Sprintf("; a client must retry within %v, but %s", MaxSilence, text)
 	}
-	return text
+	return "; " + text
+}
+
+// mayStillRetry reports whether a client is in an unusually long pause that is still allowed.
+func (p *clientPauses) mayStillRetry(now netsim.Time) bool {
+	return p.Until >= now && now.Sub(p.Since) > usualPause
 }
 
 // describeLongestPause is describePause for a bound of the whole cluster.

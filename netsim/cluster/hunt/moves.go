@@ -235,6 +235,22 @@ func leaveBehind(d *driver, id raft.ID) {
 	d.after(elapsed, func(d *driver, _ raft.ID) { d.act(script.Heal{}) }, id)
 }
 
+// leaveFarBehind lets a follower miss a value of many chunks. The follower is down for so long that the
+// leader no longer keeps entries for it, so it needs a snapshot when it returns.
+func leaveFarBehind(d *driver, id raft.ID) {
+	if id == d.newestLeader() {
+		id = d.otherServer(id)
+	}
+	d.act(script.Crash{Servers: only(id)})
+
+	absence := 2 * d.cfg.Timing.ElectionMax
+	value := d.newValue() + strings.Repeat("a", (2+d.below(12))*d.cfg.Snapshot)
+	d.after(absence, func(d *driver, _ raft.ID) { d.invoke(kv.Op{Kind: kv.Put, Key: shortKey, Value: value}, raft.None) }, id)
+	absence += 2 * d.cfg.Timing.Heartbeat
+	d.after(absence, func(d *driver, id raft.ID) { d.act(script.Restart{Servers: only(id)}) }, id)
+	d.quietUntil = d.nextTick() + ticks(absence+2*d.cfg.Timing.Heartbeat)
+}
+
 // slowLinks delays the messages on most links of a server.
 func slowLinks(d *driver, id raft.ID) {
 	extra := pick(d.dice, d.delay(), d.between(0, d.cfg.Timing.Heartbeat))

@@ -39,6 +39,28 @@ func recoverMajority(d *driver, id raft.ID) {
 	if len(down) > 0 {
 		d.act(script.Crash{Servers: only(down...)})
 	}
+	d.requireService()
+}
+
+// restartDuringSnapshot restarts a follower that has just received a chunk, and ends all other faults. The
+// follower has lost its part of the snapshot, so the same leader must notice that and begin again.
+func restartDuringSnapshot(d *driver, id raft.ID) {
+	if d.violated() {
+		return
+	}
+	d.endAllFaults()
+	restartAtOnce(d, id)
+	d.requireService()
+}
+
+// restartAtChunks makes [restartDuringSnapshot] a reaction to some chunks.
+func restartAtChunks(d *driver) {
+	m := gotKind(raft.KindInstallSnapshot)
+	d.reactions[m] = append(d.reactions[m], reaction{restartDuringSnapshot, 20})
+}
+
+// requireService starts an operation and waits for the recovery. The servers that are down return afterwards.
+func (d *driver) requireService() {
 	d.invoke(kv.Op{Kind: kv.Put, Key: shortKey, Value: d.newValue()}, raft.None)
 
 	reactionsLeft := d.reactionsLeft
@@ -90,14 +112,20 @@ func (d *driver) newestContender() raft.ID {
 }
 
 // awaitRecovery lets time pass until the cluster has recovered, a property is violated, or the checkers
-// require no progress, for example because a pending change has cost the majority.
+// require no progress, for example because a pending change has cost the majority. It also awaits the end of
+// a client's pause, because the checkers postpone their verdict until then.
 func (d *driver) awaitRecovery() {
-	end := d.session.Now().Add(maxRecoveryTime)
+	usualEnd := d.session.Now().Add(maxRecoveryTime)
+	end := usualEnd
 	lastEvent := d.session.Events() + maxRecoveryEvents
 	for d.session.Now() < end && d.session.Events() < lastEvent {
 		d.passTime(d.nextTick() + ticks(d.cfg.Timing.Heartbeat/2))
 		if d.violated() || d.hasRecovered() || !d.session.Judge().IsCalm() {
 			return
+		}
+		if d.session.Now() >= usualEnd && d.session.Judge().AwaitsRetry(usualEnd) {
+			// The verdict on a client comes with the next check of the judge, within one bound.
+			end = max(end, d.session.Now().Add(cluster.ProgressBound))
 		}
 	}
 }

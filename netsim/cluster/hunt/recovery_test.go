@@ -182,3 +182,39 @@ func (m lateStarter) Step(ev raft.Event, out *raft.Effects) {
 		out.Timers = append(out.Timers, raft.Timer{Key: raft.TimerElection, Min: m.firstTimeout, Max: m.firstTimeout + time.Second})
 	}
 }
+
+// neverRewinds lets a leader ignore that a follower has lost its part of a snapshot.
+func neverRewinds(_ *raft.Status, ev raft.Deliver) []raft.Deliver {
+	if reply, ok := ev.Msg.(*raft.InstallSnapshotReply); ok && reply.Have == 0 {
+		return nil
+	}
+	return []raft.Deliver{ev}
+}
+
+func TestChunksFindALeaderThatNeverRestartsASnapshot(t *testing.T) {
+	const seeds = 20
+	o := Default(builtin.Code())
+	o.Subjects = []string{"chunks"}
+	found := 0
+	for seed := range uint64(seeds) {
+		for _, broken := range []bool{false, true} {
+			code := builtin.Code()
+			if broken {
+				code = withFilter(neverRewinds)
+			}
+			s, err := driveShortRun(code, &o, shortSeed(seed+1, 0))
+			if err != nil {
+				t.Fatal(err)
+			}
+			switch v := s.Final(); {
+			case broken && v.Progress == check.No:
+				found++
+			case !v.OK():
+				t.Errorf("seed %d, broken %t: got %+v, want no violation other than the stall of the broken code", seed+1, broken, v.Violations)
+			}
+		}
+	}
+	if want := seeds / 2; found < want {
+		t.Errorf("%d of %d runs find the stall, want at least %d", found, seeds, want)
+	}
+}

@@ -78,6 +78,12 @@ func snapshotOften(d *driver) {
 	reorderMessages(d)
 }
 
+// spreadChunks lets the chunks of a snapshot arrive at different times, so that a fault can fall between them.
+func spreadChunks(d *driver) {
+	d.cfg.Snapshot = script.MinSnapshot
+	d.cfg.Latency.Max += pick(d.dice, 4*time.Millisecond, 10*time.Millisecond)
+}
+
 func reorderMessages(d *driver) {
 	d.cfg.Latency.Max += pick(d.dice, 0, 0, 4*time.Millisecond, 20*time.Millisecond)
 	if d.once(4) {

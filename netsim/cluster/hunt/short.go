@@ -9,7 +9,7 @@ import (
 
 // ShortRuns is the number of short runs of each seed in a hunt with all subjects. Together they take
 // about as long as its long run.
-const ShortRuns = 32
+const ShortRuns = 33
 
 // Trial is the outcome of all runs of one seed.
 type Trial struct {
@@ -28,7 +28,7 @@ type Trial struct {
 
 // Try makes the runs of a seed until one fails, as `raftarium hunt` does: first the long run of
 // [Scenario], and then up to [ShortRuns] short ones, each on one or two subjects. The long run
-// and the subject "recovery" judge progress. Try returns an error if the options or the code are invalid.
+// and the subjects "recovery" and "chunks" judge progress. Try returns an error if the options or the code are invalid.
 func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 	if err := o.checkNames(); err != nil {
 		return Trial{}, err

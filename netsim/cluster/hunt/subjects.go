@@ -170,6 +170,17 @@ var subjects = []subject{
 		crosses:  crossable,
 		recovers: true,
 	},
+	{
+		// Any later election would end a transfer that is stuck, so the run judges progress at once.
+		name:      "chunks",
+		share:     1,
+		applies:   needs(raft.NeedsSnapshots),
+		configure: spreadChunks,
+		prepare:   restartAtChunks,
+		moves:     []move{leaveFarBehind},
+		extras:    []move{writeMany, cut, slowDisk, transfer},
+		recovers:  true,
+	},
 }
 
 // crossable lists the subjects that "pairs" and "recovery" draw from. A further name would change their

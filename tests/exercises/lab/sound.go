@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 )
 
@@ -74,11 +74,12 @@ func sound(r *Run, trouble []string) error {
 	// The second run has different garbage in memory and a different order of maps.
 	var clone *cluster.Session
 	// Clients with long pauses get more time for their first answer.
+	steps := 3*len(trouble) + 6
 	awaitsAnswer := func() bool {
-		mayRetry := r.waitsForProgress && r.Judge().AwaitsRetry(r.Now()) && r.Now().Duration() < 2*check.MaxPause
-		return lacksAnswer(r) && (mayRetry || r.Now().Duration() < r.pauseAllowance(2*soon))
+		end := netsim.Time(max(time.Duration(steps)*step, r.pauseAllowance(2*soon)))
+		return r.waitsForProgress && lacksAnswer(r) && r.Now() < r.driver().Postpone(end)
 	}
-	for i := 0; i < 3*len(trouble)+6 || awaitsAnswer(); i++ {
+	for i := 0; i < steps || awaitsAnswer(); i++ {
 		if i%3 == 2 && i/3 < len(trouble) {
 			_, err1 := r.Session.Do(trouble[i/3])
 			_, err2 := again.Do(trouble[i/3])

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// MaxPause is the longest pause of a client for which a test waits.
+	// MaxPause is the longest timer of a client for which a test waits.
 	MaxPause = check.MaxPause
 	// tryInterval gives the number of tries that a client with long pauses gets in a wait: 20 in a wait of 2 s.
 	tryInterval = 100 * time.Millisecond
@@ -22,7 +22,7 @@ const (
 // so a client that never turns to another server still fails.
 func (r Run) PauseAllowance(d time.Duration) time.Duration {
 	tries := d / tryInterval
-	return max(tries*min(r.Judge().LongestRetryPause(), MaxPause)-d, 0)
+	return max(tries*r.Judge().LongestRetryPause()-d, 0)
 }
 
 // Postpone returns the present end of a wait with the given deadline. It is a little after now while a client
@@ -34,7 +34,7 @@ func (r Run) Postpone(deadline netsim.Time) netsim.Time {
 	return deadline
 }
 
-// ExcessivePause returns a sentence that follows the text of a failed wait, if a client has paused for longer
+// ExcessivePause returns a sentence that follows the text of a failed wait, if a client has set a timer longer
 // than [MaxPause]. Otherwise it returns "".
 func (r Run) ExcessivePause() string {
 	if r.LongestPause() <= MaxPause {

@@ -55,6 +55,8 @@ const (
 	idle = "clients 1\nworkload none\nat 0s timeout s1\n"
 	// s3Behind lets S3 miss all entries of the first 2 s.
 	s3Behind = "servers 3\nclients 5\nworkload append\nlatency 10ms\nat 0s timeout s1\nat 0s crash s3\nat 2s load none\n"
+	// s3BehindOnSlowLinks has links on which the refusals of any Raft restart the bound for a commit.
+	s3BehindOnSlowLinks = s3Behind + "at 3s latency 20ms\n"
 	// s3NeedsSnapshot lets S3 return at 4 s, when it needs a snapshot of many chunks.
 	s3NeedsSnapshot = s3Behind + "keys 10000\nsnapshot 100\nat 3s latency 50ms\nat 4s restart s3\n"
 	// overload has requests that arrive faster than single entries cross the link.
@@ -83,6 +85,19 @@ func allowances(t *testing.T) []allowance {
 			"the leader goes back in a log",
 			run(s3Behind + "for 30s\nwithout fast-backup\nat 4s crash s1\nat 4s restart s3\nat 4s put c1 x last\nat 7s expect c1 waits"),
 			ours, stopsGoingBackAt(30),
+		},
+		{
+			"the leader goes back on a slow link",
+			run(s3BehindOnSlowLinks + "for 20s\nwithout fast-backup\nat 4s crash s1\nat 4s restart s3\nat 6s put c1 x last\nat 8.1s expect c1 waits"),
+			ours, circles(20),
+		},
+		{
+			"the leader repairs a log twice in its term",
+			run("servers 3\nclients 100\nworkload none\nlatency 5ms\ndisk 2ms\nfor 12s\nwithout fast-backup\n" +
+				"at 0s timeout s1\nat 0s crash s3\nat 0.5s fire 10 x\nat 1s crash s1\nat 1s restart s1\nat 1s timeout s2\nat 1.5s restart s3\n" +
+				"at 3s crash s3\nat 3s fire 100 x\nat 3.03s fire 100 x\nat 3.06s fire 100 x\n" +
+				"at 4s restart s3\nat 4s crash s1\nat 4s put c1 x last\nat 6.5s expect c1 waits"),
+			ours, circles(100),
 		},
 		{
 			"a removed server interrupts each repair",
@@ -123,6 +138,16 @@ func allowances(t *testing.T) []allowance {
 			changed(ours, sendsOneChunk), stopsAtChunk,
 		},
 		{
+			"a follower refuses at lower indices on a slow link",
+			run(s3BehindOnSlowLinks + "for 16s\nwithout fast-backup\nat 4s crash s1\nat 4s restart s1 s3"),
+			ours, circles(20),
+		},
+		{
+			"a snapshot begins again after a crash",
+			run(s3NeedsSnapshot + "for 30s\nat 8s crash s3\nat 8s restart s3"),
+			changed(ours, sendsOneChunk), neverRewinds,
+		},
+		{
 			"a follower stores entries before it applies them",
 			run(s3Behind + "for 16s\nat 4s restart s3"),
 			changed(slowRaft, commitsByHeartbeat), starvesS3(30),
@@ -153,8 +178,14 @@ func allowances(t *testing.T) []allowance {
 		},
 		{
 			"a client pauses after its timeout",
-			run("for 12s\n" + firstServerDown + "at 6s expect c1 waits"),
+			run("for 22s\n" + firstServerDown + "at 6s expect c1 waits"),
 			changed(reference(), waits(3*second, backoff), pausesAfterTimeout(3*second)), neverRetries(nil, timers{timer(0, 3*second)}),
+		},
+		{
+			"a client counts its timeout in ticks",
+			run("for 22s\n" + firstServerDown + "at 19s expect c1 waits"),
+			changed(reference(), clientDesign{style: ticks, tick: backoff, timeout: 19 * second, pause: backoff}.change),
+			neverRetries(nil, timers{timer(0, backoff)}),
 		},
 		{
 			"a client waits for a slow refusal",

@@ -117,6 +117,7 @@ var (
 		return st.Term > 1 && m.Success && m.Index > 30
 	})
 	stopsAtChunk    = ignore(func(_ *raft.Status, m *raft.InstallSnapshotReply) bool { return m.Have > 1000 })
+	neverRewinds    = ignore(func(_ *raft.Status, m *raft.InstallSnapshotReply) bool { return m.Have == 0 })
 	neverWins       = ignore(func(*raft.Status, *raft.RequestVoteReply) bool { return true })
 	learnersAbstain = ignore(func(st *raft.Status, _ *raft.RequestVote) bool { return slices.Contains(st.Config.Learners, st.ID) })
 )
@@ -124,6 +125,35 @@ var (
 // stopsGoingBackAt repeats its AppendEntries for ever when it has gone back to the given index.
 func stopsGoingBackAt(index raft.Index) change {
 	return ignore(func(_ *raft.Status, m *raft.AppendEntriesReply) bool { return !m.Success && m.Index <= index })
+}
+
+// circles makes a leader go back by ten entries in the log of S3, and then return to where it began. It does
+// so as soon as S3 refuses at the given index or a later one.
+func circles(from raft.Index) change {
+	return wrapNode(func(m raft.Machine) raft.Machine {
+		var top, step raft.Index
+		ignores := func(_ *raft.Status, ev raft.Event) bool {
+			delivery, ok := ev.(*raft.Deliver)
+			if !ok || delivery.From != 3 {
+				return false
+			}
+			reply, ok := delivery.Msg.(*raft.AppendEntriesReply)
+			if !ok || reply.Success || (top == 0 && reply.Index < from) {
+				return false
+			}
+			top = max(top, reply.Index)
+			step = (step + 1) % 10
+			return true
+		}
+		edit := func(out *raft.Effects) {
+			for i, s := range out.Sends {
+				if m, ok := s.Msg.(*raft.AppendEntries); ok && s.To == 3 && top > 0 {
+					out.Sends[i].Msg = &raft.AppendEntries{Term: m.Term, PrevIndex: top - step, PrevTerm: m.PrevTerm}
+				}
+			}
+		}
+		return editedNode{Machine: m, ignores: ignores, edit: edit}
+	})
 }
 
 // starvesS3 sends S3 only heartbeats once that has the given index.

@@ -8,7 +8,6 @@ import (
 
 	"raftarium/internal/slow"
 	"raftarium/kv"
-	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/hunt"
 )
@@ -26,21 +25,22 @@ func TestTimerWithoutARetryOnlyPostponesTheVerdict(t *testing.T) {
 		at                time.Duration
 		text              string
 	}{
-		"no long timer":        {nil, nil, 3 * second, "operations were outstanding"},
+		"no long timer":        {nil, nil, 3 * second, "C1 sent no request for 2s"},
 		"cancelled at once":    {timers{timer(1, 5*second), cancel}, nil, 3 * second, "C1 sent no request for 2s"},
 		"cancelled later":      {timers{timer(0, 3*second), timer(1, 10*second)}, timers{cancel}, 4 * second, "C1 sent no request for 3s"},
 		"expires":              {timers{timer(1, 10*second)}, nil, 11 * second, "C1 sent no request for 10s"},
 		"too long":             {timers{timer(1, 11*second)}, nil, 3 * second, "its timer of 11s is longer than the allowed 10s"},
-		"expires for ever":     {timers{timer(0, 3*second)}, timers{timer(0, 3*second)}, 7 * second, "C1 sent no request for 6s"},
-		"is replaced for ever": {timers{timer(0, second/10)}, timers{timer(0, second/10), timer(1, 3*second)}, 4100 * time.Millisecond, "C1 sent no request for 3.1s"},
+		"expires for ever":     {timers{timer(0, 3*second)}, timers{timer(0, 3*second)}, 21 * second, "a client must retry within 20s, but C1 sent no request for 20s"},
+		"is replaced for ever": {timers{timer(0, second/10)}, timers{timer(0, second/10), timer(1, 3*second)}, 21 * second, "C1 sent no request for 20s"},
+		"ticks for ever":       {timers{timer(0, second/100)}, timers{timer(0, second/100)}, 21 * second, "C1 sent no request for 20s"},
 	} {
 		code := changed(reference(), neverRetries(c.atInvoke, c.atTimer))
-		v := play(t, code, parse(t, "for 15s\n"+firstServerDown)).Final()
+		v := play(t, code, parse(t, "for 22s\n"+firstServerDown)).Final()
 		if v.Progress != check.No {
 			t.Errorf("%s: got %+v, want a stall", name, v)
 			continue
 		}
-		if got := v.Violations[0]; got.At != netsim.Time(c.at) || !strings.HasSuffix(got.Text, c.text) {
+		if got := v.Violations[0]; got.At.Duration().Round(time.Microsecond) != c.at || !strings.HasSuffix(got.Text, c.text) {
 			t.Errorf("%s: got %q at %v, want %q at %v", name, got.Text, got.At, c.text, c.at)
 		}
 	}
@@ -53,7 +53,7 @@ func TestVerdictNamesALongPause(t *testing.T) {
 		changes []change
 		want    string
 	}{
-		{"4s", []change{client}, "C1 waited for a result from 1s to 4s, and sent no request for 3s of this time"},
+		{"4s", []change{client}, "C1 waited for a result from 1s to 4s, and sent no request for 3s of this time: the run ended while its timer was running, and a client may pause for up to 20s"},
 		{"9s", []change{client}, "and sent no request for 5s of this time"},
 		{"60s", []change{client, staysWithS2}, "it had 45s more, because C1 paused for 5s before a retry"},
 	} {
@@ -86,6 +86,41 @@ func TestPauseExcusesOnlyTheWaitOfItsClient(t *testing.T) {
 		v := play(t, changed(reference(), c.changes...), parse(t, "for 11s\n"+firstServerDown+c.steps)).Final()
 		if v.Progress != check.No {
 			t.Errorf("%s: got %+v, want a stall", name, v)
+		}
+	}
+}
+
+func TestALongPauseOfAnEarlierOperationEarnsNoTime(t *testing.T) {
+	// The first operation has a timeout of 5 s. The second one has 300 ms, and is always sent to S2.
+	client := editClient(func(inner kv.Client, ev kv.ClientEvent, out *kv.ClientEffects) {
+		inner.Step(ev, out)
+		switch {
+		case len(out.Sends) == 0:
+		case out.Sends[0].Req.Op.Key == "x":
+			out.Timers = timers{timer(0, 5*time.Second)}
+		default:
+			out.Sends[0].To = 2
+			out.Timers = timers{timer(0, 300*time.Millisecond)}
+		}
+	})
+	v := play(t, changed(reference(), client), parse(t, "for 14s\n"+firstServerDown+"at 8s put c1 y last\n")).Final()
+	const want = "it had 2.7s more, because C1 paused for 300ms before a retry"
+	if got := stallOf(t, &v); !strings.HasSuffix(got, want) {
+		t.Errorf("got the stall %q, want %q", got, want)
+	}
+}
+
+func TestHuntFindsAClientThatOnlyTicks(t *testing.T) {
+	for _, tick := range []time.Duration{10 * time.Millisecond, 700 * time.Millisecond, check.MaxPause} {
+		code := changed(reference(), neverRetries(nil, timers{timer(0, tick)}))
+		o := hunt.Default(code)
+		o.Subjects = []string{"recovery"}
+		o.MaxEvents = 1 // this ends the long run, which is too short for the verdict
+		for seed := range uint64(slow.Count(1, 3)) {
+			trial, err := hunt.Try(code, o, seed+1)
+			if first, _ := trial.First(); err != nil || first.Property != check.Progress {
+				t.Errorf("ticks of %v, seed %d: got %+v and the error %v, want a stall", tick, seed+1, first, err)
+			}
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/exercises/internal/servicetest"
@@ -106,11 +107,9 @@ func work(r *lab.T, length time.Duration) {
 	// A client with long pauses may have to search for the leader in each of its operations.
 	run := driver.Run{Session: r.Session}
 	firstEnd := r.Now()
-	mayPause := func() bool {
-		return r.Now().Duration() < run.PauseAllowance(5*length) || r.Judge().AwaitsRetry(firstEnd)
-	}
-	for !enough() && mayPause() {
-		r.Wait(length)
+	end := func() netsim.Time { return run.Postpone(max(firstEnd, netsim.Time(run.PauseAllowance(5*length)))) }
+	for !enough() && r.Now() < end() {
+		r.Wait(min(length, end().Sub(r.Now())))
 	}
 	loaded := r.Now()
 
