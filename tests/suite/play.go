@@ -44,10 +44,10 @@ func generic(r *run) {
 		for _, u := range users {
 			got := reader.get(u.key)
 			if err := checkAppends(got, u.number, u.appends); err != nil {
-				r.failValue("after the appends of %s to %s: %w", u.id, u.key, err)
+				u.failAppends(got, "after the appends of %s to %s: %w", u.id, u.key, err)
 			}
 			if string(got) != string(u.want) {
-				r.failValue("%s holds %q, but %s wrote %q", u.key, shorten(got), u.id, shorten(u.want))
+				u.failAppends(got, "%s holds %q, but %s wrote %q", u.key, shorten(got), u.id, shorten(u.want))
 			}
 		}
 	}
@@ -109,6 +109,7 @@ func oneKey(r *run) {
 	reader, users := users[0], users[1:]
 	reader.put(key, "")
 	for _, u := range users {
+		u.key = key
 		u.next = func(u *user) {
 			if u.appends == each {
 				return
@@ -123,14 +124,14 @@ func oneKey(r *run) {
 	length := 0
 	for _, u := range users {
 		if err := checkAppends(got, u.number, each); err != nil {
-			r.failValue("the appends of %s: %w", u.id, err)
+			u.failAppends(got, "the appends of %s: %w", u.id, err)
 		}
 		for j := range each {
 			length += len(appended(u.number, j))
 		}
 	}
-	if length != len(got) {
-		r.failValue("%s holds %d bytes, but only %d were appended: %q", key, len(got), length, shorten(got))
+	if length != len(got) && !r.hasRepeatedWrite() {
+		failf("%s holds %d bytes, but only %d were appended: %q", key, len(got), length, shorten(got))
 	}
 }
 

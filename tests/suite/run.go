@@ -33,6 +33,7 @@ type run struct {
 	draws uint64 // number of random draws for partitions and other choices so far
 
 	atLeastOnce bool // of the code
+	puts        puts
 
 	passed []part
 	part   string        // the scenario line of the current part
@@ -57,20 +58,6 @@ func (r *run) play() {
 		v.Linearizable = check.Yes // the checkers do not judge it in such a run
 	}
 	driver.Must(verdict(v))
-}
-
-// hasRepeatedWrite reports whether a service that may perform a retry again has committed one. The users
-// can then no longer predict their values. See [cluster.Code.AtLeastOnce].
-func (r *run) hasRepeatedWrite() bool {
-	v := r.s.Judge().Quick()
-	return r.atLeastOnce && !v.Judges(check.ExactlyOnce)
-}
-
-// failValue ends the test because a user has read a wrong value, unless a repeated write may have caused it.
-func (r *run) failValue(format string, args ...any) {
-	if !r.hasRepeatedWrite() {
-		failf(format, args...)
-	}
 }
 
 // verdict returns an error unless the verdict is good. Progress may be unknown, because there may

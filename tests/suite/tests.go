@@ -178,7 +178,7 @@ func (t *Test) run(code cluster.Code, seed uint64) (Result, []part, error) {
 		cfg.Latency = netsim.Range{Min: time.Millisecond, Max: 27 * time.Millisecond}
 	}
 	r := &run{test: t, atLeastOnce: code.AtLeastOnce}
-	s, err := cluster.Open(code, &script.Scenario{Config: cfg}, cluster.Options{Trace: -1, Completions: true, Observe: r.seen.observe})
+	s, err := cluster.Open(r.watchPuts(code), &script.Scenario{Config: cfg}, cluster.Options{Trace: -1, Completions: true, Observe: r.seen.observe})
 	if err != nil {
 		return Result{}, nil, err
 	}

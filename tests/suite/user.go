@@ -34,6 +34,8 @@ type user struct {
 	appends int
 	mixed   uint64 // number of operations of the mix so far
 	stop    bool   // start no further operation
+
+	replacedAppends int // number of its Appends that began before the last Put of the key was applied
 }
 
 // begin starts an operation.
@@ -65,8 +67,8 @@ func (u *user) get(key string) []byte {
 
 // expect reads a key and compares its value.
 func (u *user) expect(key, want string) {
-	if got := u.get(key); string(got) != want {
-		u.run.failValue("%s reads %q at %s, want %q", u.id, shorten(got), key, want)
+	if got := u.get(key); string(got) != want && !u.run.isRepeatedPut(key, got) {
+		failf("%s reads %q at %s, want %q", u.id, shorten(got), key, want)
 	}
 }
 
@@ -78,7 +80,7 @@ func (u *user) mix() {
 		u.want = append(u.want, u.op.Value...)
 	case kv.Get:
 		if !bytes.Equal(u.got, u.want) {
-			u.run.failValue("%s reads %q at %s, but its own history predicts %q", u.id, shorten(u.got), u.key, shorten(u.want))
+			u.failAppends(u.got, "%s reads %q at %s, but its own history predicts %q", u.id, shorten(u.got), u.key, shorten(u.want))
 		}
 	}
 	if u.stop {
