@@ -1,6 +1,7 @@
 package cluster_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -53,6 +54,9 @@ func floods(t *testing.T, held bool) {
 	for i, v := range verdict.Violations {
 		if v.Property != check.Contract || !strings.Contains(v.Text, "floods the network") {
 			t.Errorf("violation %d: %+v", i, v)
+		}
+		if want := fmt.Sprintf("in flight are TimeoutNow to S%d", 3-v.Server); !strings.HasSuffix(v.Text, want) {
+			t.Errorf("violation %d: got %q, want %q", i, v.Text, want)
 		}
 	}
 	if s.Events() > 3_000_000 {

@@ -450,7 +450,7 @@ func (w *World) limitFlood(s *server) bool {
 		s.floodCount, s.floodCountFrom = 0, now
 	}
 	if s.floodCount++; s.floodCount > maxFloodMessages {
-		w.fail(s, "floods the network: it sent more than %d messages within %v", maxFloodMessages, window)
+		w.fail(s, "floods the network: it sent more than %d messages within %v%s", maxFloodMessages, window, w.describeFlood(s))
 		return false
 	}
 	if w.sim.Pending() <= networkCapacity {

@@ -106,15 +106,17 @@ func (c *reading) electionTimeouts() int {
 	return c.ranOut(netsim.NodeID(c.row), c.silentSince(), func(key uint64) bool { return raft.TimerKey(key) == raft.TimerElection })
 }
 
-func (c *reading) logIsNewer() bool {
-	key := func(st *raft.Status) []uint64 {
-		term := st.Snapshot.Term
-		if len(st.Log) > 0 {
-			term = st.Log[len(st.Log)-1].Term
-		}
-		return []uint64{uint64(term), uint64(st.Last())}
+// logEnd returns the last term and the last index of a log.
+func logEnd(st *raft.Status) []uint64 {
+	term := st.Snapshot.Term
+	if len(st.Log) > 0 {
+		term = st.Log[len(st.Log)-1].Term
 	}
-	return slices.Compare(key(c.status(c.row)), key(c.subjectStatus())) > 0
+	return []uint64{uint64(term), uint64(st.Last())}
+}
+
+func (c *reading) logIsNewer() bool {
+	return slices.Compare(logEnd(c.status(c.row)), logEnd(c.subjectStatus())) > 0
 }
 
 // wonRounds counts the steps in which the subject has asked, and got enough grants before the next such step.
@@ -197,6 +199,17 @@ var electionClaims = []claim{
 	}},
 	{`was a candidate too in term N`, func(c *reading, v values) bool { return c.sharedTerms()[v.term(0)] }},
 	{`was a candidate too in N of these terms`, func(c *reading, v values) bool { return v.counts(0, len(c.sharedTerms())) }},
+	{`The last request of S had lastLogIndex N and lastLogTerm N`, func(c *reading, v values) bool {
+		sent := c.sentBy(c.subject).where(c.isRequest)
+		if request, ok := sent[len(sent)-1].Payload.(*raft.PreVote); ok {
+			return request.LastIndex == v.index(1) && request.LastTerm == v.term(2)
+		}
+		request := sent[len(sent)-1].Payload.(*raft.RequestVote)
+		return request.LastIndex == v.index(1) && request.LastTerm == v.term(2)
+	}},
+	{`Its log ends at index N, with term N`, func(c *reading, v values) bool {
+		return slices.Equal(logEnd(c.subjectStatus()), []uint64{uint64(v.term(1)), uint64(v.index(0))})
+	}},
 	{`S never got enough grants for a term before it asked again`, func(c *reading, _ values) bool { return c.wonRounds() == 0 }},
 	{`(?:The|With its own [a-z-]+, the) grants were enough TIMES(?:, but S (asked for no real vote|did not become leader))?`, func(c *reading, v values) bool {
 		askedForVotes := len(c.sentBy(c.subject).where(ofKind(raft.KindRequestVote))) > 0
@@ -418,6 +431,12 @@ var replicationClaims = []claim{
 		c.row = v.server(0)
 		last := slices.MaxFunc(c.requests().arrived(), func(x, y *netsim.Record) int { return int(x.ID) - int(y.ID) }).Payload.(*raft.AppendEntries)
 		return last.PrevIndex == v.index(1) && last.Commit == v.index(2)
+	}},
+	{`The last chunk at S had offset N`, func(c *reading, v values) bool {
+		c.row = v.server(0)
+		chunks := c.requests().arrived().where(ofKind(raft.KindInstallSnapshot))
+		last := slices.MaxFunc(chunks, func(x, y *netsim.Record) int { return int(x.ID) - int(y.ID) })
+		return last.Payload.(*raft.InstallSnapshot).Offset == uint64(v.number(1))
 	}},
 	{`The last refusal suggested index N`, func(c *reading, v values) bool {
 		replies := payloads[*raft.AppendEntriesReply](c.replies())

@@ -75,8 +75,10 @@ func (a *analysis) election(lead string, from, named netsim.Time) Section {
 	candidate := c.server
 	statements := []statement{a.candidateState(c)}
 	var grants []message
+	wasRefused := false
 	for _, id := range a.otherVoters(candidate) {
 		e := a.voteExchange(c, id, from)
+		wasRefused = wasRefused || len(filter(e.replies, isGrant)) < len(e.replies)
 		grants = append(grants, filter(e.replies, func(m *message) bool { return isGrant(m) && hasArrived(m) })...)
 		statements = append(statements, a.voter(c, id, &e, from))
 	}
@@ -87,8 +89,27 @@ func (a *analysis) election(lead string, from, named netsim.Time) Section {
 			lead, name(candidate.ID), c.noun(), times(len(c.rounds)), period, majorities(a.config(candidate))),
 		Rows: a.rows(statements),
 	}
+	if wasRefused {
+		section.remark(c.describeLastRequest())
+	}
 	a.remarkOnGrants(&section, c, grants)
 	return section
+}
+
+// describeLastRequest compares the end of the log in the candidate's last request with its real log. The
+// voters see only the request.
+func (c *campaign) describeLastRequest() string {
+	var index raft.Index
+	var term raft.Term
+	switch request := c.rounds[len(c.rounds)-1].Payload.(type) {
+	case *raft.RequestVote:
+		index, term = request.LastIndex, request.LastTerm
+	case *raft.PreVote:
+		index, term = request.LastIndex, request.LastTerm
+	}
+	st := &c.server.Raft
+	return fmt.Sprintf("The last request of %s had lastLogIndex %d and lastLogTerm %d. Its log ends at index %d, with term %d",
+		name(c.server.ID), index, term, st.Last(), lastTerm(st))
 }
 
 // outsiders describes the running servers that a candidate does not count, but whose logs are more up to date.
@@ -129,13 +150,15 @@ func (a *analysis) bestCampaign(from netsim.Time) (best *campaign) {
 
 // compareLogs is positive if the first log is more up to date (§5.4.1).
 func compareLogs(x, y *cluster.ServerView) int {
-	lastTerm := func(st *raft.Status) raft.Term {
-		if e := st.Entry(st.Last()); e != nil {
-			return e.Term
-		}
-		return st.Snapshot.Term
-	}
 	return cmp.Or(cmp.Compare(lastTerm(&x.Raft), lastTerm(&y.Raft)), cmp.Compare(x.Raft.Last(), y.Raft.Last()))
+}
+
+// lastTerm returns the term of the last entry, which may be in the snapshot.
+func lastTerm(st *raft.Status) raft.Term {
+	if e := st.Entry(st.Last()); e != nil {
+		return e.Term
+	}
+	return st.Snapshot.Term
 }
 
 // candidateState describes the candidate itself, if its disk is slow or it has stopped asking.

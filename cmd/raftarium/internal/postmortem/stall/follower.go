@@ -95,8 +95,9 @@ func (a *analysis) replication(l *leadership, followers []raft.ID, from netsim.T
 			st.addDisk(s)
 			isBehind := s.Raft.Commit < leader.Raft.Commit
 			refuses := len(filter(e.replies, isRefusal)) > 1
-			if example == "" && (refuses || (isBehind && len(followers) == 1)) {
-				example = lastAppend(&e, id)
+			getsChunks := len(filter(e.requests, is[*raft.InstallSnapshot])) > 0
+			if example == "" && (refuses || getsChunks || (isBehind && len(followers) == 1)) {
+				example = lastRequest(&e, id)
 			}
 		}
 		statements = append(statements, st)
@@ -108,14 +109,20 @@ func (a *analysis) replication(l *leadership, followers []raft.ID, from netsim.T
 	return section
 }
 
-// lastAppend describes the last AppendEntries that has reached a follower, and the hint in its last reply if
-// that is a refusal. It returns "" if there is none, or if the leader has gone on to a snapshot.
-func lastAppend(e *exchange, follower raft.ID) string {
+// lastRequest describes the last chunk of a snapshot that has reached a follower. Without one, it describes the
+// last AppendEntries, and the hint in the last reply if that is a refusal. It returns "" if nothing has arrived.
+func lastRequest(e *exchange, follower raft.ID) string {
 	arrived := filter(e.requests, hasArrived)
-	if len(arrived) == 0 || len(filter(arrived, is[*raft.InstallSnapshot])) > 0 {
+	if len(arrived) == 0 {
 		return ""
 	}
-	request := arrived[len(arrived)-1].Payload.(*raft.AppendEntries)
+	byArrival := func(x, y message) int { return cmp.Compare(x.ID, y.ID) }
+	if chunks := filter(arrived, is[*raft.InstallSnapshot]); len(chunks) > 0 {
+		chunk := slices.MaxFunc(chunks, byArrival).Payload.(*raft.InstallSnapshot)
+		return fmt.Sprintf("The last chunk at %s had offset %d", name(follower), chunk.Offset)
+	}
+
+	request := slices.MaxFunc(arrived, byArrival).Payload.(*raft.AppendEntries)
 	text := fmt.Sprintf("The last AppendEntries at %s had prevLogIndex %d and leaderCommit %d", name(follower), request.PrevIndex, request.Commit)
 	if n := len(e.replies); n > 0 && isRefusal(&e.replies[n-1]) {
 		if hint := e.replies[n-1].Payload.(*raft.AppendEntriesReply).ConflictIndex; hint != 0 {
@@ -125,7 +132,8 @@ func lastAppend(e *exchange, follower raft.ID) string {
 	return text
 }
 
-// appendExchange returns the entries, heartbeats and snapshots that a follower was sent in a leadership.
+// appendExchange returns the entries, heartbeats and snapshots that a follower was sent in a leadership since
+// a time. Those that were sent earlier count too if they have arrived since then.
 func (a *analysis) appendExchange(l *leadership, follower raft.ID, from netsim.Time) exchange {
 	// Later replies may belong to the next leadership of the same server.
 	until := never
@@ -133,7 +141,8 @@ func (a *analysis) appendExchange(l *leadership, follower raft.ID, from netsim.T
 		until = a.leaderships[i].from
 	}
 	isRequest := func(m *message) bool {
-		return (is[*raft.AppendEntries](m) || is[*raft.InstallSnapshot](m)) && m.Sent >= from && m.Sent < until
+		isRecent := m.Sent >= from || (hasArrived(m) && m.At >= from)
+		return (is[*raft.AppendEntries](m) || is[*raft.InstallSnapshot](m)) && isRecent && m.Sent < until
 	}
 	isReply := func(m *message) bool {
 		return (is[*raft.AppendEntriesReply](m) || is[*raft.InstallSnapshotReply](m)) && m.Sent < until

@@ -27,6 +27,31 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		m, ok := s.Msg.(*raft.InstallSnapshot)
 		return ok && m.Offset > 0
 	})
+	lastTermZero := dropping(func(s raft.Send) bool {
+		if m, ok := s.Msg.(*raft.PreVote); ok {
+			m.LastTerm = 0
+		}
+		return false
+	})
+	// The leader sends entry 2 only once to S2, which ignores it.
+	entryComesOnce := func(code *cluster.Code) {
+		hasEntry2 := func(m raft.Message) bool {
+			request, ok := m.(*raft.AppendEntries)
+			return ok && request.PrevIndex == 1 && len(request.Entries) > 0
+		}
+		copies := 0
+		dropping(func(s raft.Send) bool {
+			if s.To != 2 || !hasEntry2(s.Msg) {
+				return false
+			}
+			copies++
+			return copies > 1
+		})(code)
+		ignoring(func(_ *raft.Status, ev raft.Event) bool {
+			d, ok := ev.(*raft.Deliver)
+			return ok && hasEntry2(d.Msg)
+		})(code)
+	}
 	const needsSnapshot = "snapshot 100\nat 10ms crash s3\nat 10ms load append\nat 900ms load none\nat 1s restart s3\n"
 
 	for name, c := range map[string]struct {
@@ -69,7 +94,15 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a snapshot never ends": {
 			bug: noLaterChunks, scenario: needsSnapshot, server: 3,
-			want: []string{"S3 has not advanced since", "of the snapshot up to", "that it has ", "S1 has entry 2 only in its snapshot"},
+			want: []string{"S3 has not advanced since", "of the snapshot up to", "that it has ", "The last chunk at S3 had offset 0", "S1 has entry 2 only in its snapshot"},
+		},
+		"a request for votes has a wrong term": {
+			bug: lastTermZero, scenario: "at 100ms crash s1\n",
+			want: []string{"had lastLogIndex 1 and lastLogTerm 0. Its log ends at index 1, with term 1"},
+		},
+		"entries arrive after the counts have begun": {
+			bug: entryComesOnce, scenario: "at 100ms put c1 x a via s1\nat 101500us crash s3\n",
+			want: []string{"heartbeats and 1 AppendEntries with entry 2"},
 		},
 		"a learner gets nothing": {
 			bug: dropping(func(s raft.Send) bool { return s.To == 4 }), scenario: "at 10ms add s4\n", server: 4,

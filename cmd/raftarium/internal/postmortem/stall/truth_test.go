@@ -227,9 +227,14 @@ func (c *reading) sentBy(node netsim.NodeID) records {
 	return records(c.messages).where(func(r *netsim.Record) bool { return r.Peer == node && r.Sent >= c.from })
 }
 
-// requests returns the subject's requests to the server of the row.
+// requests returns the subject's requests to the server of the row. A row says what a follower got, so all
+// messages of a leader count that have arrived since the start of the counts.
 func (c *reading) requests() records {
-	return c.sentBy(c.subject).where(func(r *netsim.Record) bool { return r.Node == netsim.NodeID(c.row) && c.isRequest(r) })
+	return records(c.messages).where(func(r *netsim.Record) bool {
+		reachedFollower := ofKind(raft.KindAppendEntries, raft.KindInstallSnapshot)(r) && r.Kind == netsim.Delivery && r.At >= c.from
+		counts := r.Sent >= c.from || reachedFollower
+		return counts && r.Peer == c.subject && r.Node == netsim.NodeID(c.row) && c.isRequest(r)
+	})
 }
 
 // replies returns the replies of the row's server since it got one of the requests.
