@@ -64,9 +64,7 @@ func Examine(ctx context.Context, s Subject) Evidence {
 		e.Waits = r.history.Describe(r.session, &r.view, &r.Violation)
 	}
 	if len(e.Waits) > 0 {
-		if note := s.strictBounds(ctx); note != "" {
-			e.Waits[0].Rows = append(e.Waits[0].Rows, stall.Row{Text: note})
-		}
+		addNote(e.Waits, s.strictBounds(ctx))
 		e.Events = r.stallEvents()
 		e.MarksStall = s.Violation.Index != 0
 	} else {

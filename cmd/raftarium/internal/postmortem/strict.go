@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"raftarium/cmd/raftarium/internal/postmortem/stall"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
@@ -33,6 +34,16 @@ func (s *Subject) strictBounds(ctx context.Context) string {
 			"A client without rules would get more time here for its pauses"
 	}
 	return ""
+}
+
+// addNote adds a sentence to the last section that no terminal leaves out, unless it is "".
+func addNote(waits []stall.Section, note string) {
+	for i := len(waits) - 1; i >= 0 && note != ""; i-- {
+		if !waits[i].Secondary {
+			waits[i].Rows = append(waits[i].Rows, stall.Row{Text: note})
+			return
+		}
+	}
 }
 
 func isOptimisation(r raft.Rule) bool { return r.Kind == raft.Cost }
