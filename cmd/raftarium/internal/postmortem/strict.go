@@ -27,11 +27,11 @@ func (s *Subject) strictBounds(ctx context.Context) string {
 	}
 	if slices.ContainsFunc(s.Code.Raft.Rules, isOptimisation) && s.passesWith(ctx, withoutOptimisations(s.Code)) {
 		return "The bounds are strict, because this Raft declares rules for optimisations. " +
-			"A Raft without such rules would get more time here, for example to repair a log entry by entry"
+			"With an empty field Rules, it would get more time here, for example to repair a log entry by entry"
 	}
 	if len(s.Code.Client.Rules) > 0 && s.passesWith(ctx, withoutClientRules(s.Code)) {
 		return "The bounds are strict, because this client declares rules. " +
-			"A client without rules would get more time here for its pauses"
+			"With an empty field Rules, it would get more time here for its pauses"
 	}
 	return ""
 }

@@ -115,6 +115,9 @@ func logEnd(st *raft.Status) []uint64 {
 	return []uint64{uint64(term), uint64(st.Last())}
 }
 
+// logEnd returns a stated index and the term after it in the form of the function logEnd.
+func (v values) logEnd(i int) []uint64 { return []uint64{uint64(v.term(i + 1)), uint64(v.index(i))} }
+
 func (c *reading) logIsNewer() bool {
 	return slices.Compare(logEnd(c.status(c.row)), logEnd(c.subjectStatus())) > 0
 }
@@ -199,17 +202,22 @@ var electionClaims = []claim{
 	}},
 	{`was a candidate too in term N`, func(c *reading, v values) bool { return c.sharedTerms()[v.term(0)] }},
 	{`was a candidate too in N of these terms`, func(c *reading, v values) bool { return v.counts(0, len(c.sharedTerms())) }},
-	{`The last request of S had lastLogIndex N and lastLogTerm N`, func(c *reading, v values) bool {
+	{`The last request of S had lastLogIndex N and lastLogTerm N(?:, but its log ends at index N, with term N)?`, func(c *reading, v values) bool {
 		sent := c.sentBy(c.subject).where(c.isRequest)
-		if request, ok := sent[len(sent)-1].Payload.(*raft.PreVote); ok {
-			return request.LastIndex == v.index(1) && request.LastTerm == v.term(2)
+		var inRequest []uint64
+		switch request := sent[len(sent)-1].Payload.(type) {
+		case *raft.PreVote:
+			inRequest = []uint64{uint64(request.LastTerm), uint64(request.LastIndex)}
+		case *raft.RequestVote:
+			inRequest = []uint64{uint64(request.LastTerm), uint64(request.LastIndex)}
 		}
-		request := sent[len(sent)-1].Payload.(*raft.RequestVote)
-		return request.LastIndex == v.index(1) && request.LastTerm == v.term(2)
+		inLog := inRequest
+		if v[3] != "" {
+			inLog = v.logEnd(3)
+		}
+		return slices.Equal(inRequest, v.logEnd(1)) && slices.Equal(inLog, logEnd(c.subjectStatus()))
 	}},
-	{`Its log ends at index N, with term N`, func(c *reading, v values) bool {
-		return slices.Equal(logEnd(c.subjectStatus()), []uint64{uint64(v.term(1)), uint64(v.index(0))})
-	}},
+	{`Its log ends at index N, with term N`, func(c *reading, v values) bool { return slices.Equal(logEnd(c.subjectStatus()), v.logEnd(0)) }},
 	{`S never got enough grants for a term before it asked again`, func(c *reading, _ values) bool { return c.wonRounds() == 0 }},
 	{`(?:The|With its own [a-z-]+, the) grants were enough TIMES(?:, but S (asked for no real vote|did not become leader))?`, func(c *reading, v values) bool {
 		askedForVotes := len(c.sentBy(c.subject).where(ofKind(raft.KindRequestVote))) > 0

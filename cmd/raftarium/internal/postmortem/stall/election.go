@@ -108,8 +108,12 @@ func (c *campaign) describeLastRequest() string {
 		index, term = request.LastIndex, request.LastTerm
 	}
 	st := &c.server.Raft
-	return fmt.Sprintf("The last request of %s had lastLogIndex %d and lastLogTerm %d. Its log ends at index %d, with term %d",
-		name(c.server.ID), index, term, st.Last(), lastTerm(st))
+	joint := ". Its"
+	if index != st.Last() || term != lastTerm(st) {
+		joint = ", but its"
+	}
+	return fmt.Sprintf("The last request of %s had lastLogIndex %d and lastLogTerm %d%s log ends at index %d, with term %d",
+		name(c.server.ID), index, term, joint, st.Last(), lastTerm(st))
 }
 
 // outsiders describes the running servers that a candidate does not count, but whose logs are more up to date.

@@ -98,7 +98,7 @@ func TestDescriptionShowsTheBug(t *testing.T) {
 		},
 		"a request for votes has a wrong term": {
 			bug: lastTermZero, scenario: "at 100ms crash s1\n",
-			want: []string{"had lastLogIndex 1 and lastLogTerm 0. Its log ends at index 1, with term 1"},
+			want: []string{"had lastLogIndex 1 and lastLogTerm 0, but its log ends at index 1, with term 1"},
 		},
 		"entries arrive after the counts have begun": {
 			bug: entryComesOnce, scenario: "at 100ms put c1 x a via s1\nat 101500us crash s3\n",
