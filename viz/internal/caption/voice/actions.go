@@ -37,7 +37,9 @@ func (in *Instant) action(n *cluster.Note) fact {
 	}
 	switch n.Action {
 	case script.Fire{}.Verb():
-		return in.fire(n, plain)
+		f := in.fire(n, plain)
+		f.ofRequests = true
+		return f
 	case script.Add{}.Verb(), script.Promote{}.Verb(), script.Demote{}.Verb(), script.Remove{}.Verb():
 		return in.changeRequest(n, plain)
 	case script.Partition{}.Verb(), script.Isolate{}.Verb():
@@ -79,7 +81,9 @@ func (in *Instant) action(n *cluster.Note) fact {
 		}
 	default:
 		if n.Says == cluster.SaysOperationBegins || n.Says == cluster.SaysOperationWaits {
-			return in.invocation(n)
+			f := in.invocation(n)
+			f.ofRequests = true
+			return f
 		}
 	}
 	return plain

@@ -70,6 +70,31 @@ func (in *Instant) election(n *cluster.Note, s *cluster.ServerView) fact {
 	})
 }
 
+// decisiveElection returns the fact of the latest election that may give the cluster the leader that it lacks,
+// or the zero fact. It lasts only while votes are on their way.
+func (in *Instant) decisiveElection() fact {
+	if l := in.Leader(); (l != nil && !in.isCutOff(l)) || !in.electionIsRunning() || in.IsStalled() {
+		return fact{}
+	}
+	for i := range slices.Backward(in.Notes) {
+		n := &in.Notes[i]
+		if in.Now.Sub(n.At) > newsLifetime {
+			break
+		}
+		s := in.Server(n.Server)
+		begins := n.Says == cluster.SaysPreVote || n.Says == cluster.SaysCandidacy
+		if !begins || s == nil || !s.Quorum {
+			continue
+		}
+		if f := in.election(n, s); f.isTrue(in) {
+			f.rank = major
+			f.at = n.At
+			return f
+		}
+	}
+	return fact{}
+}
+
 // splitVote describes an election whose candidates have divided the votes, so that none can win. It begins
 // when the picture shows all votes, and stays until a later election has a winner.
 func (in *Instant) splitVote() fact {

@@ -26,6 +26,8 @@ type fact struct {
 	values []any
 	// lacksQuorum means that it says that its server reaches no majority.
 	lacksQuorum bool
+	// ofRequests means that it says that clients begin operations.
+	ofRequests bool
 	// remedy is the step that ends the wait which it explains, or NoStep.
 	remedy Step
 	// precedesOverwrite means that the log of its server is about to change, which the user should watch.
@@ -164,6 +166,13 @@ func (f fact) repeatsInAStall() bool {
 
 // delaysAResult reports whether a piece of news is less important than a result that is about to arrive.
 func (f fact) delaysAResult() bool { return f.rank < major || f.topic.kind == topicCommit }
+
+// yieldsToElection reports whether a fact only follows an operation on its way. Without a leader that reaches a
+// majority, the fate of that operation depends on the election.
+func (f fact) yieldsToElection() bool {
+	isOutcome := f.topic.kind == topicResult || f.topic.kind == topicExactlyOnce || f.Tone == Violated
+	return !isOutcome && (f.ofRequests || f.Subject.Operation != Operation{})
+}
 
 // pointsAtLogs reports whether the user must find a cell of the logs to understand a piece of news.
 func (f *fact) pointsAtLogs() bool {

@@ -102,6 +102,10 @@ func (v *Voice) Arrive(in *Instant) {
 			chosen = *news
 		}
 	}
+	isOwnEvent := chosen.at == in.Now
+	if election := in.decisiveElection(); election.Text != "" && chosen.yieldsToElection() && !isOwnEvent {
+		chosen = election
+	}
 	v.show(chosen)
 	// The other news is in the past of this instant, so playing on must not tell it.
 	for _, f := range v.queue {
@@ -152,6 +156,7 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 	}
 	v.postponeSuccesses(in)
 	v.dropOvertakenSteps()
+	v.preferElection(in)
 	// The next event is near, and a fact about the state would only flicker between two sentences.
 	eventIsNear := in.isServing() || in.overwriteIsNear() || in.followersCatchUp() || slices.ContainsFunc(in.Clients, in.hasJustBegun)
 	next := v.nextNews()
@@ -178,6 +183,19 @@ func (v *Voice) Play(in *Instant, real time.Duration) {
 		}
 	}
 	v.propose(in)
+}
+
+// preferElection lets a decisive election take the place of the sentences about operations, even of an
+// unread one. An election lasts only two hops, so it cannot wait for its turn.
+func (v *Voice) preferElection(in *Instant) {
+	election := in.decisiveElection()
+	if election.Text == "" {
+		return
+	}
+	v.queue = slices.DeleteFunc(v.queue, fact.yieldsToElection)
+	if v.shown.yieldsToElection() {
+		v.showNews(election)
+	}
 }
 
 // yieldsToState reports whether a fact about the state may replace the shown fact, which is true.
