@@ -48,10 +48,7 @@ func Mentions(text string) []Mention {
 // that it names, or else the first one that was overwritten since the stop before, or else the one about
 // which followers refuse. stops has the stops of the run so far, of which the note is the last.
 func AtNote(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
-	subject := column(v, cmp.Or(namedEntry(text, v), overwrittenSince(v, eventOf(stops, len(stops)-2))))
-	if subject.Index == 0 {
-		subject.Index = refusedEntry(text, v)
-	}
+	subject := cmp.Or(named(text, v), overwritten(v, eventOf(stops, len(stops)-2)), refused(text, v))
 	for _, m := range Mentions(text) {
 		if s := v.Server(m.Server); s != nil && s.Up {
 			subject.Server = s.ID
@@ -65,14 +62,82 @@ func AtNote(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
 // the stops. The question describes an earlier instant, so a refusal or an overwrite matters more than
 // its words.
 func AfterQuestion(text string, v *cluster.View, stops []cluster.Stop) scene.Subject {
-	if index := refusedEntry(text, v); index > 0 {
-		return scene.Subject{Index: index}
-	}
-	return column(v, cmp.Or(overwrittenSince(v, eventOf(stops, len(stops)-1)), namedEntry(text, v)))
+	return cmp.Or(refused(text, v), overwritten(v, eventOf(stops, len(stops)-1)), named(text, v))
 }
 
 // BetweenStops returns the subject while no note shows.
-func BetweenStops(v *cluster.View) scene.Subject { return scene.Subject{Index: refusedEntry("", v)} }
+func BetweenStops(v *cluster.View) scene.Subject { return refused("", v) }
+
+// named returns the subject for the first entry that a text names. If the logs differ there, that is the entry
+// of a server that the text names. A running server comes first, because a crashed one is rarely the actor.
+func named(text string, v *cluster.View) scene.Subject {
+	var running, crashed []raft.ID
+	for _, m := range Mentions(text) {
+		if s := v.Server(m.Server); s != nil && s.Up {
+			running = append(running, m.Server)
+		} else {
+			crashed = append(crashed, m.Server)
+		}
+	}
+	subject := column(v, namedEntry(text, v))
+	subject.Term = DisputedTerm(v, subject.Index, slices.Concat(running, crashed)...)
+	return subject
+}
+
+// overwritten returns the subject for the first entry that a server has overwritten after an event.
+func overwritten(v *cluster.View, event netsim.EventID) scene.Subject {
+	subject := column(v, overwrittenSince(v, event))
+	if !logsDiffer(v, subject.Index) {
+		return subject
+	}
+	for i := range v.Servers {
+		s := &v.Servers[i]
+		at := slices.IndexFunc(s.Overwritten, func(e raft.Entry) bool { return e.Index == subject.Index })
+		if at >= 0 && s.LastOverwrite.Event > event {
+			subject.Term = s.Overwritten[at].Term
+			break
+		}
+	}
+	return subject
+}
+
+// refused returns the subject for the leader's entry because of which followers refuse.
+func refused(text string, v *cluster.View) scene.Subject {
+	index := refusedEntry(text, v)
+	return scene.Subject{Index: index, Term: DisputedTerm(v, index)}
+}
+
+// DisputedTerm chooses between the different entries that the logs have at an index. It returns the term of the
+// entry of the first server that has one, or else that of the leader's. It returns 0 if the logs do not differ.
+func DisputedTerm(v *cluster.View, index raft.Index, servers ...raft.ID) raft.Term {
+	if !logsDiffer(v, index) {
+		return 0
+	}
+	for _, id := range servers {
+		if s := v.Server(id); s != nil && s.Raft.Entry(index) != nil {
+			return s.Raft.Entry(index).Term
+		}
+	}
+	if l := v.Leader(); l != nil && l.Raft.Entry(index) != nil {
+		return l.Raft.Entry(index).Term
+	}
+	return 0
+}
+
+// logsDiffer reports whether two servers have entries of different terms at an index.
+func logsDiffer(v *cluster.View, index raft.Index) bool {
+	var term raft.Term
+	for i := range v.Servers {
+		switch e := v.Servers[i].Raft.Entry(index); {
+		case e == nil:
+		case term != 0 && e.Term != term:
+			return true
+		default:
+			term = e.Term
+		}
+	}
+	return false
+}
 
 // refusedEntry returns the prevLogIndex that the first of the named servers refuses, or else the one
 // that all refusals share, or 0.

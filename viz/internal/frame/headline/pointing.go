@@ -1,6 +1,7 @@
 package headline
 
 import (
+	"cmp"
 	"slices"
 
 	"raftarium/netsim/cluster"
@@ -17,6 +18,7 @@ func (in *Source) pointBySentence(card *Card) {
 	now := &in.Sentence
 	of := now.Subject
 	card.Subject = scene.Subject{Server: of.Server, Index: of.Index, Copies: of.Copies, Voters: of.Voters}
+	card.Subject.Term = cmp.Or(of.Term, pointing.DisputedTerm(in.View, of.Index, of.Server))
 	if of.Operation.Client != 0 {
 		card.Subject.Operation = scene.ThingOperation(of.Operation.Client, of.Operation.Seq)
 	}

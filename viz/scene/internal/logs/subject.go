@@ -1,20 +1,58 @@
 package logs
 
 import (
+	"slices"
+
+	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/ui"
 )
 
+// showsSubject reports whether the subject's index has a column of its own in the view.
+func (lt *table) showsSubject() bool {
+	i := lt.in.Subject.Index
+	return i >= lt.from && i <= lt.to && i > lt.shared && !lt.dense
+}
+
+// subjectHasRival reports whether a row has another entry than the subject at its index. A frame around the
+// column would then include that entry, and perhaps its tick, so the subject's cells get frames instead.
+func (lt *table) subjectHasRival() bool {
+	subject := &lt.in.Subject
+	return subject.Term != 0 && slices.ContainsFunc(lt.View.Servers, func(s cluster.ServerView) bool {
+		e := s.Raft.Entry(subject.Index)
+		return e != nil && e.Term != subject.Term
+	})
+}
+
+// frameCell draws a frame in a server's row at y, if that has the subject or shows its overwrite, and if the
+// column has no frame.
+func (lt *table) frameCell(s *cluster.ServerView, y float32) {
+	if !lt.showsSubject() || !lt.subjectHasRival() {
+		return
+	}
+	i, term := lt.in.Subject.Index, lt.in.Subject.Term
+	present, old := s.Raft.Entry(i), facts.Overwritten(s, i)
+	has := present != nil && present.Term == term
+	had := old != nil && old.Term == term
+	if !has && !had {
+		return
+	}
+
+	distance := min(lt.gap/2+1, (lt.row-lt.height)/2)
+	frame := lt.span(i, i, y).Inset(-distance)
+	lt.List.Box(frame, lt.radius()+distance, 0, lt.Theme.Accent, lt.Pt(2.5))
+}
+
 // frameColumn draws the frame of the subject's column, and its badge. Call it before the heading and
 // the rows, which lie above the frame.
 func (lt *table) frameColumn(area draw.Rect) {
-	i := lt.in.Subject.Index
-	visible := i >= lt.from && i <= lt.to && i > lt.shared
-	if !visible || lt.dense {
+	if !lt.showsSubject() || lt.subjectHasRival() {
 		return
 	}
+	i := lt.in.Subject.Index
 	th := lt.Theme
 	stroke := min(lt.Pt(2), max(lt.gap/2, 1.5))
 	rowGap := lt.row - lt.height - lt.below

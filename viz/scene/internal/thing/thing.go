@@ -63,6 +63,9 @@ type Subject struct {
 	Operation Thing
 	// Index is the column of the logs that has a frame.
 	Index raft.Index
+	// Term is that of the entry at Index. If a row has another entry there, the frames are around the cells of
+	// this entry, and not around the column.
+	Term raft.Term
 	// Copies and Voters are the numbers in the column's badge: "3 of 5". Without Voters there is no badge.
 	Copies, Voters int
 }
