@@ -33,6 +33,7 @@ type Frame struct {
 	Scratch *Scratch
 
 	figure *Figure // see SetFigure
+	focus  Focus   // see SetFocus
 }
 
 // Scratch is memory that successive frames share. The zero Scratch is ready for use. It must not be

@@ -27,6 +27,7 @@ func (f *Frame) stageIn() stage.In {
 	return stage.In{
 		Hidden:     o.hidden(),
 		Subject:    o.Subject,
+		Focus:      f.focus,
 		Glide:      o.Glide,
 		Cue:        o.Cue,
 		HoverID:    o.HoverID,

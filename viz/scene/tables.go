@@ -30,6 +30,7 @@ func (f *Frame) logsIn(scroll LogScroll) logs.In {
 		Scroll:    scroll,
 		Hidden:    o.hidden(),
 		Subject:   o.Subject,
+		Focus:     f.focus,
 		Key:       o.Key,
 		Answer:    o.Answer,
 		Duplicate: f.duplicate(),

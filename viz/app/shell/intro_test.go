@@ -85,7 +85,7 @@ func TestANewVisitorFollowsTheHighlightThroughTheIntroduction(t *testing.T) {
 			when := fmt.Sprintf("%v, stop %d", size, i+1)
 			for r.guide.OnTheWay() || r.Arriving() {
 				r.checkHidden(when)
-				if text := r.node("caption/text").Label; text != "" || !r.hidesTools() {
+				if text := r.node("caption/text").Label; text == "" || !r.hidesTools() {
 					t.Fatalf("on the way to %s, the headline is %q and %v are hidden", when, text, r.hiddenParts())
 				}
 				r.tick(1)

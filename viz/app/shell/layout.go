@@ -46,6 +46,7 @@ func (s *Shell) Layout() bool {
 	f.Options.Causes = s.explanation.Causes(s.view)
 	f.Options.Hidden = s.hiddenParts()
 	f.Options.Cue = s.cue()
+	scene.SetFocus(&f, s.guide.Focus())
 	s.phone = f.Options.Narrow
 	s.commands.HideKeys = s.phone
 	f.Options.LogsFirst = s.logsFirst()
@@ -101,7 +102,7 @@ func (s *Shell) divideWindow(o *scene.Options) window.Areas {
 		Inspects:   s.inspects() || s.player.Recording != nil,
 		OfEntry:    s.selected.Kind == scene.Cell,
 		LogsFirst:  o.LogsFirst,
-		Hidden:     o.Hidden,
+		Hidden:     o.Hidden | s.unmentionedParts(),
 		Timeline:   s.timeline.Height(o),
 		Card:       &s.headlineIn,
 	}
@@ -112,7 +113,7 @@ func (s *Shell) divideWindow(o *scene.Options) window.Areas {
 	s.cardParts[0] = s.headlineIn
 	a := window.Divide(c, n)
 
-	showsServers := !a.Logs.Empty() || s.tab == tabKeys || o.Hidden.Has(script.PartLogs)
+	showsServers := !a.Logs.Empty() || s.tab == tabKeys || n.Hidden.Has(script.PartLogs)
 	tooLow := window.Landscape(s.size) && s.captionIn.ShowsStops() // to keep the room of a question free
 	if !showsServers || (a.Stage.Empty() && a.Inspector.Empty()) || n.Answer != nil || tooLow {
 		return a

@@ -50,6 +50,7 @@ func (o owner) Setting() guide.Setting {
 	m := o.m
 	return guide.Setting{
 		File: &m.origin.file, Name: m.name, Listed: m.origin.listed, Presenting: m.presenting, Embedded: m.embedded,
+		BuiltIn:     m.isBuiltIn() && !m.origin.modified,
 		ActedInVain: m.pause.actedInVain && m.pause.acted == m.player.Playhead(),
 	}
 }

@@ -23,6 +23,14 @@ func (m *model) hiddenParts() script.Parts {
 	return m.guide.Hidden()
 }
 
+// unmentionedParts returns the parts that get no room in the window, because the lesson does not speak of them.
+func (m *model) unmentionedParts() script.Parts {
+	if focus := m.guide.Focus(); !focus.Shows(scene.DetailLogs) {
+		return script.PartLogs
+	}
+	return 0
+}
+
 // hidesTools reports whether the bars have only the controls that follow the stops.
 func (m *model) hidesTools() bool { return m.inTurns() || m.hiddenParts().Has(script.PartTools) }
 

@@ -2,6 +2,7 @@ package guide
 
 import (
 	"slices"
+	"time"
 
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -17,6 +18,32 @@ func (g *Guide) hasPassed(stop int) bool {
 	}
 	v, s := &g.player.View, &g.stops[stop]
 	return g.OnTheWay() || v.Now != s.At && v.Events != s.Event // time alone changes nothing
+}
+
+// watchServers is the caption between two stops if nothing more exact is known.
+const watchServers = "Watch the servers."
+
+// headsForNext reports whether the run plays from a stop to the next one, after Next or after Play.
+func (g *Guide) headsForNext(stop int) bool {
+	return g.OnTheWay() || (g.player.Playing && stop != NoStop && g.hasPassed(stop))
+}
+
+// watchLine returns the caption that a built-in lesson has for the way from a stop to the next one, or "".
+func (g *Guide) watchLine(stop int) string {
+	d, _ := g.direction()
+	line := d.watch[stop+1]
+	if line == "" || !g.leadsTo(stop+1) { // after Play, the run stays in its future
+		return ""
+	}
+	return line
+}
+
+// isWorthWatching reports whether the way from a stop, which takes a virtual time, should play visibly. In a
+// built-in lesson, a short way without a caption only leads to a further remark on the same scene.
+func (g *Guide) isWorthWatching(stop int, way time.Duration) bool {
+	const shortWay = 20 * time.Millisecond
+	d, directed := g.direction()
+	return !directed || stop == NoStop || way > shortWay || g.question(stop) != nil || d.watch[stop+1] != ""
 }
 
 // latestAction returns a sentence about the latest fault, timeout or request after a stop, or "". Its words

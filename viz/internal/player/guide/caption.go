@@ -29,7 +29,7 @@ const (
 	Task          // an open task
 	Question      // an open question
 	Watching      // a question whose result the run is about to show
-	Between       // the latest action of the script between two stops, or no text
+	Between       // between two stops: the thing to watch, or the latest action of the script
 )
 
 // The leads of captions that [Guide.Variants] lists too.
@@ -63,7 +63,11 @@ func (g *Guide) Caption() Caption {
 		// The notes do not describe this future, and one of them may have invited the action.
 		c.Lead = experimentLead
 		c.Text = g.owner.Sentence()
-	case g.Hidden() != 0 && g.OnTheWay() && g.question(stop) == nil: // a beginner watches the servers
+	case g.headsForNext(stop) && g.watchLine(stop) != "":
+		c.Text = g.watchLine(stop)
+		c.Kind = Between
+	case g.Hidden() != 0 && g.OnTheWay() && g.question(stop) == nil: // other words could name hidden parts
+		c.Text = watchServers
 		c.Kind = Between
 	case stop == NoStop:
 		c.Text = cmp.Or(setting.File.Summary(), setting.Name)
@@ -75,7 +79,7 @@ func (g *Guide) Caption() Caption {
 		c.Caption = widget.Caption{Lead: "This run differs from its scenario", Tone: widget.Wrong, Text: g.stops[stop].Failed}
 		c.More = []string{"The notes of the scenario may be false with these settings or this code."}
 	case g.hasPassed(stop):
-		c.Text = g.latestAction(stop)
+		c.Text = cmp.Or(g.latestAction(stop), g.watchLine(stop), watchServers)
 		c.Stale = true
 		c.Kind = Between
 	default:

@@ -25,6 +25,8 @@ type Setting struct {
 	File   *scenarios.Scenario // its comments have the summary and the hints; never nil
 	Name   string              // the name of the run
 	Listed bool                // the library has the file
+	// BuiltIn means that the file is one of raftarium's own, and runs with its own settings.
+	BuiltIn bool
 	// Presenting is the mode for a lecture hall. An embedded presentation is a part of another page.
 	Presenting, Embedded bool
 	// ActedInVain means that the user has just acted, and that nothing has changed.

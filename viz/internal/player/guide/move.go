@@ -35,7 +35,10 @@ func (g *Guide) PlayTo(stop int) {
 		p.Alarm = false
 		g.choicesListed = false
 		g.destination = stop
-		g.pace = g.stops[stop].At.Sub(p.View.Now) / longestWay
+		g.pace = g.stops[stop].At.Sub(p.View.Now)
+		if g.isWorthWatching(stop-1, g.pace) {
+			g.pace /= longestWay
+		}
 		g.owner.Departed()
 	}
 	delete(g.answers, stop)

@@ -37,7 +37,7 @@ func (g *Guide) Hidden() script.Parts {
 }
 
 // leastPace returns the least virtual time of a tick on the way to a stop. While parts are hidden, no
-// caption tells what happens. So the run hurries through its waits, and leaves time to follow each message
+// caption follows the events. So the run hurries through its waits, and leaves time to follow each message
 // that has an effect.
 func (g *Guide) leastPace() time.Duration {
 	const ticksPerHop = playback.TicksPerSecond / 2

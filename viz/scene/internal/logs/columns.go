@@ -10,6 +10,7 @@ import (
 	"raftarium/viz/internal/known"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/focus"
 	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/words"
 	"raftarium/viz/text"
@@ -112,6 +113,7 @@ func (lt *table) stateWidth(all, usual float32) (w float32) {
 			w = max(w, usual, min(voters, all*votersShare))
 		}
 	case lt.in.Omit.Values:
+	case !lt.in.Focus.Shows(focus.Values):
 	case lt.Key != "" && !lt.in.Pair.Paired && known.Service(lt.View): // two futures have a table of their values
 		w = plane.Clamp(all*valueShare, lt.Pt(minValue), lt.Pt(maxValue))
 	}

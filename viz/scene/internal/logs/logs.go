@@ -10,6 +10,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/focus"
 	"raftarium/viz/scene/internal/hidden"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
@@ -20,6 +21,7 @@ type In struct {
 	Scroll  Scroll
 	Hidden  hidden.Parts
 	Subject thing.Subject
+	Focus   focus.Focus
 	// Key is the key whose value the logs show. If it is "", they choose one.
 	Key string
 	// Answer, if not nil, makes the logs those of an exam question, with the votes for its candidate.
@@ -99,7 +101,7 @@ type table struct {
 
 // Draw draws the logs. The cost depends on the number of visible cells, not on the length of the logs.
 func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) Grid {
-	lt := table{Canvas: cv, View: v, in: in}
+	lt := table{Canvas: cv, View: withoutOldOverwrites(v, &in), in: in}
 	lt.draw(area)
 	lt.CellHeight = lt.height
 	return lt.Grid

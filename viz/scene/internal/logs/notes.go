@@ -10,6 +10,7 @@ import (
 	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/focus"
 )
 
 // This file chooses the remark after the end of a log. notetext.go writes it.
@@ -17,6 +18,9 @@ import (
 // conflict returns the first index at which a log has another entry than the committed one, or 0.
 // All later entries of that log conflict too (section 5.3).
 func (lt *table) conflict(s *cluster.ServerView) raft.Index {
+	if !lt.in.Focus.Shows(focus.Conflicts) {
+		return 0
+	}
 	ledger, r := lt.View.Ledger, &s.Raft
 	if ledger == nil || lt.in.Asking || lt.in.Omit.Remarks || r.Last() < r.FirstIndex() {
 		return 0
@@ -118,7 +122,7 @@ func (lt *table) commitNote(s *cluster.ServerView) note {
 
 	// A majority is not enough for an entry of an earlier term (section 5.4.2).
 	if last.Term < s.Raft.Term && !rule.IsOff(lt.View, rule.CurrentTermCommit) {
-		if !rule.Holds(lt.View, rule.CurrentTermCommit) || lt.in.Hidden.Terms() {
+		if !rule.Holds(lt.View, rule.CurrentTermCommit) || lt.in.Hidden.Terms() || !lt.in.Focus.Shows(focus.CommitRule) {
 			return note{}
 		}
 		return note{long: lt.Texts.Begin().Str("needs an entry of term ").Num(uint64(s.Raft.Term)).Str(" to commit").End()}

@@ -1,6 +1,8 @@
 package logs
 
 import (
+	"slices"
+
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -11,6 +13,31 @@ import (
 )
 
 // This file draws the entries that a server had, and no longer has.
+
+// withoutOldOverwrites returns the view, or a copy without the overwritten entries that a lesson has left behind.
+// They would make equal logs look different. A note that returns to an old overwrite keeps it.
+func withoutOldOverwrites(v *cluster.View, in *In) *cluster.View {
+	isOld := func(s cluster.ServerView) bool {
+		return len(s.Overwritten) > 0 && s.LastOverwrite.Event <= in.Focus.Since
+	}
+	if in.Focus.Since == 0 || !slices.ContainsFunc(v.Servers, isOld) {
+		return v
+	}
+
+	own := *v
+	own.Servers = slices.Clone(v.Servers)
+	for i := range own.Servers {
+		if isOld(own.Servers[i]) {
+			own.Servers[i].Overwritten = nil
+		}
+	}
+
+	lostSubject := func(s cluster.ServerView) bool { return facts.Overwritten(&s, in.Subject.Index) != nil }
+	if slices.ContainsFunc(v.Servers, lostSubject) && !slices.ContainsFunc(own.Servers, lostSubject) {
+		return v
+	}
+	return &own
+}
 
 // overwriteIsRecent reports whether a row still shows its overwritten entries. They disappear when
 // the log has grown well beyond them.

@@ -13,6 +13,7 @@ const (
 	reasonsUsual = 150
 	reasonsLeast = 115
 	reasonsPhone = 100 // in a film
+	reasonsWord  = 52  // on a phone, where a row has room for one word
 )
 
 // The sizes of a reason, at scale 1.
@@ -36,8 +37,11 @@ func (lt *table) reasonsWidth(all, entries float32) float32 {
 	if s := lt.in.Series; s != nil {
 		return lt.seriesReasonsWidth(all, entries)
 	}
-	if !lt.in.Lesson || lt.Narrow || lt.in.inPuzzle() || lt.in.Pair.Paired {
+	if !lt.in.Lesson || lt.in.inPuzzle() || lt.in.Pair.Paired {
 		return 0
+	}
+	if lt.Narrow {
+		return lt.wordWidth(all, entries)
 	}
 	if lt.overwrittenSubject() > 0 && !lt.someRefuse() { // the cells move anyway, and need the room
 		return 0
@@ -54,6 +58,17 @@ func (lt *table) reasonsWidth(all, entries float32) float32 {
 	}
 	return 0
 }
+
+// wordWidth is reasonsWidth for a phone. The cells keep the room for their terms.
+func (lt *table) wordWidth(all, entries float32) float32 {
+	if all-min(entries, maxWholeLog)*lt.Pt(pitchTerm) < lt.Pt(reasonsWord) {
+		return 0
+	}
+	return lt.Pt(reasonsWord)
+}
+
+// hasOnlyWords reports whether each reason is a single word.
+func (lt *table) hasOnlyWords() bool { return lt.Narrow && lt.in.Series == nil }
 
 // seriesReasonsWidth is reasonsWidth for the frames of a film. They keep the room only if one of them has a refusal.
 func (lt *table) seriesReasonsWidth(all, entries float32) float32 {
@@ -72,7 +87,10 @@ func (lt *table) seriesReasonsWidth(all, entries float32) float32 {
 // stay, because they decide on majorities.
 func (lt *table) placeReasons() {
 	x := lt.Cells.X + lt.Cells.W + lt.Pt(6)
-	fits := lt.right-x >= lt.Pt(reasonsLeast) && !lt.Narrow
+	fits := lt.right-x >= lt.Pt(reasonsLeast)
+	if lt.hasOnlyWords() {
+		fits = lt.right-lt.Cells.X-lt.Cells.W >= lt.Pt(reasonsWord)-0.5
+	}
 	if lt.in.Series != nil {
 		fits = lt.right-lt.Cells.X-lt.Cells.W >= lt.Pt(reasonsPhone)
 	}
@@ -136,6 +154,12 @@ func (lt *table) fitReason(r reason) (lines []string, size float32) {
 func (lt *table) drawReason(r reason, y float32) {
 	c := &lt.reasons
 	if c.w == 0 || r.title == "" {
+		return
+	}
+	if lt.hasOnlyWords() {
+		if r.refuses {
+			lt.Text(draw.Point{X: c.x, Y: y + lt.height/2}, r.word, draw.SansBold, canvas.Small, draw.Left, lt.Theme.Warning)
+		}
 		return
 	}
 	w, _, titled := lt.reasonRoom()

@@ -12,13 +12,18 @@ import (
 // room from the cells, because a refusal often lasts for one round trip only. This file has their wording, and
 // refusalcolumn.go their layout.
 
-const refusedTitle = "Refused"
+const (
+	refusedTitle = "Refused"
+	refusesWord  = "refuses"
+	noVoteWord   = "no vote"
+)
 
 // reason is the text of a row about a refusal.
 type reason struct {
 	title       string
 	full, brief string
-	refuses     bool // the row is that of the server that refuses
+	refuses     bool   // the row is that of the server that refuses
+	word        string // replaces the other texts of a refusal on a phone
 }
 
 // showsRefusals reports whether the logs explain refusals. They would answer an open question.
@@ -72,14 +77,14 @@ func (lt *table) refusedVote(s *cluster.ServerView) reason {
 		title = "No vote"
 	}
 	if lt.in.Hidden.Terms() {
-		return reason{title: title, full: t.Begin().Server(r.From).Str("'s log is behind").End(), brief: "log is behind", refuses: true}
+		return reason{title: title, full: t.Begin().Server(r.From).Str("'s log is behind").End(), brief: "log is behind", refuses: true, word: noVoteWord}
 	}
-	return reason{title: title, full: lt.withVoter(s.ID, r.Vote.Reason), brief: r.Vote.Brief, refuses: true}
+	return reason{title: title, full: lt.withVoter(s.ID, r.Vote.Reason), brief: r.Vote.Brief, refuses: true, word: noVoteWord}
 }
 
 func (lt *table) refusedEntries(r *cluster.Refusal) reason {
 	t := &lt.Texts
-	why := reason{title: refusedTitle, refuses: true}
+	why := reason{title: refusedTitle, refuses: true, word: refusesWord}
 	switch {
 	case r.OwnTerm == 0:
 		why.brief = t.Begin().Str("no entry ").Num(uint64(r.PrevIndex)).End()

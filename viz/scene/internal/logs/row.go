@@ -8,6 +8,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/focus"
 	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
@@ -163,7 +164,9 @@ func (lt *table) log(s *cluster.ServerView, conflict raft.Index, note note, y fl
 	lt.commitBar(s, y)
 }
 
-func (lt *table) showsCommitIndex() bool { return !lt.in.Hidden.Tools() && !lt.in.Omit.Commit }
+func (lt *table) showsCommitIndex() bool {
+	return !lt.in.Hidden.Tools() && !lt.in.Omit.Commit && lt.in.Focus.Shows(focus.CommitIndex)
+}
 
 // commitBar draws a bar after the entry at a server's commit index.
 func (lt *table) commitBar(s *cluster.ServerView, y float32) {

@@ -19,8 +19,8 @@ func (st *stage) arrange(g *Geometry, area draw.Rect) {
 	st.mem.cuts.Fill(st.View)
 	g.Area = area
 	shared := g.findSides(st.View, &st.mem.cuts, st.in.Glide)
-	if len(st.in.Places) > 0 {
-		g.fixPlaces(st.in.Places)
+	if places := st.in.places(); len(places) > 0 {
+		g.fixPlaces(places)
 		shared = len(g.clients)
 	}
 
@@ -138,7 +138,7 @@ func (a *arranger) placesOn(side int) (places [raft.MaxServers]draw.Point) {
 	d := &a.sides[side]
 	next := 0
 	for i := range a.servers {
-		if place, fixed := a.in.Places[a.servers[i].id]; fixed {
+		if place, fixed := a.in.places()[a.servers[i].id]; fixed {
 			next = place
 		}
 		places[i] = formations[d.servers][d.formation][next%d.servers]

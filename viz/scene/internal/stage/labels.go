@@ -101,7 +101,7 @@ func (st *stage) shownLabel(m *cluster.MessageView) (text string, priority words
 			text = "pre-vote?"
 		}
 	case *raft.AppendEntries:
-		if !st.in.simplified() {
+		if !st.in.simplified() && !st.isMentionedHeartbeat(m) {
 			break
 		}
 		switch e := st.firstOperation(q); {

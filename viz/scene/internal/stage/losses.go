@@ -37,7 +37,7 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 
 	opacity := min(st.lostLeft(m)*1.6, 1)
 	size := crossSize * unit
-	if st.routine(m) && !standsOut {
+	if st.routine(m) && !standsOut && !st.isMentionedHeartbeat(m) {
 		size = 4 * unit
 		opacity *= 0.7
 	}
@@ -110,6 +110,9 @@ func (st *stage) lostLeft(m *cluster.MessageView) float32 {
 	fade := st.in.Fade
 	if fade <= 0 {
 		fade = usualFade
+	}
+	if st.isMentionedHeartbeat(m) { // its cross stays clear until the next heartbeat is lost
+		fade = max(fade, 2*st.View.Timing.Heartbeat)
 	}
 	age := st.View.Now.Sub(m.LostAt)
 	if age < 0 || age >= fade {

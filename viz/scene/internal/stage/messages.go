@@ -73,6 +73,11 @@ func isHeartbeat(m *cluster.MessageView) bool {
 	return ok && len(q.Entries) == 0
 }
 
+// isMentionedHeartbeat reports whether a message is a heartbeat of which the lesson speaks now.
+func (st *stage) isMentionedHeartbeat(m *cluster.MessageView) bool {
+	return st.in.Focus.Heartbeats && isHeartbeat(m)
+}
+
 // routine reports whether a message is a heartbeat, or a reply that tells the leader nothing new.
 func (st *stage) routine(m *cluster.MessageView) bool {
 	switch q := m.Payload.(type) {
@@ -135,6 +140,10 @@ func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
 	case len(beads) > 0:
 		st.trail(g, &w, at.tail, color)
 		st.beads(g, &w, &at, beads, r)
+	case st.isMentionedHeartbeat(m):
+		st.trail(g, &w, at.head, color)
+		st.List.Circle(at.p, r, color, 0, 0)
+		st.Take(plane.Around(at.p, 2*r, g.Area))
 	case st.in.simplified() && isHeartbeat(m): // a beginner must notice it
 		st.trail(g, &w, at.head, color)
 		st.List.Circle(at.p, 4*unit, color, 0, 0)

@@ -13,6 +13,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/focus"
 	"raftarium/viz/scene/internal/hidden"
 	"raftarium/viz/scene/internal/pieces"
 	"raftarium/viz/scene/internal/plane"
@@ -25,6 +26,7 @@ import (
 type In struct {
 	Hidden  hidden.Parts
 	Subject thing.Subject
+	Focus   focus.Focus
 	// Glide moves servers and clients to new places. If it is nil, they are at their places at once.
 	Glide *Glide
 	// Cue is the button for the next action of a lesson.
@@ -43,7 +45,7 @@ type In struct {
 	Fade time.Duration
 	// ButtonRoom is the height that stays free below each server: see [Geometry.ButtonArea].
 	ButtonRoom float32
-	// Places, if not empty, has the fixed place of each server on the ring: see places.go.
+	// Places, if not empty, has the fixed place of each server on the ring of a figure: see places.go.
 	Places map[raft.ID]int
 
 	Labels  bool // writes the contents of messages beside them

@@ -8,6 +8,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/focus"
 	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/words"
 )
@@ -114,6 +115,9 @@ func (st *stage) voteIsNews(s *cluster.ServerView) bool {
 	}
 	if chosen.Raft.Role != raft.Leader {
 		return chosen.Raft.Role == raft.Candidate
+	}
+	if !st.in.Focus.Shows(focus.Votes) {
+		return false
 	}
 	justElected := !commitsInTerm(&chosen.Raft) && !st.in.simplified()
 	isRival := func(other cluster.ServerView) bool {

@@ -29,7 +29,7 @@ func (l *wallLine) stop(w *path, from, to raft.ID) (distance float32, ok bool) {
 // reports whether it has. Their cut links would cross each other on a ring with fixed places.
 func (st *stage) wall(g *Geometry) bool {
 	g.wall = wallLine{}
-	if len(st.in.Places) == 0 {
+	if len(st.in.places()) == 0 {
 		return false
 	}
 	left, right := st.separatedGroups(g)

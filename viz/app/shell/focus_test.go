@@ -1,0 +1,266 @@
+package shell
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/internal/player/guide"
+	"raftarium/viz/scene"
+)
+
+// This file tests that a built-in lesson stands still, shows only the things that it speaks of, and always says
+// what to watch.
+
+// lessonStop returns a shell that rests at a step of a built-in lesson, from 1.
+func lessonStop(t *testing.T, size draw.Point, name string, step int) *rig {
+	t.Helper()
+	r := open(t, size)
+	r.OpenAddress(fmt.Sprintf("open=%s&step=%d", name, step), true)
+	r.settle()
+	return r
+}
+
+// followLesson goes from the first stop to the last one as a student does. It calls onTick after each tick on
+// the way, and onLayout at each stop and after some of these ticks.
+func (r *rig) followLesson(onTick, onLayout func()) {
+	const ticksPerLayout = 30
+	stops := r.guide.Stops()
+	for i, stop := range stops {
+		r.endGlide()
+		onLayout()
+		switch {
+		case i == len(stops)-1:
+			return
+		case stop.Ask != nil:
+			r.Apply(headline.Predict(0))
+		default:
+			r.Apply(headline.Next{})
+		}
+		for ticks := 0; r.guide.OnTheWay() || r.Arriving(); ticks++ {
+			r.Update(Tick{Size: r.size})
+			onTick()
+			if ticks%ticksPerLayout == 0 {
+				r.Layout()
+				onLayout()
+			}
+		}
+		r.settle()
+		if !r.guide.At(i + 1) {
+			r.t.Fatalf("the way from stop %d ends at %v, want it to end at the next stop", i+1, r.view.Now)
+		}
+	}
+}
+
+// The lessons, by their number, that may show a thing. The introduction is 0.
+var (
+	lessonsWithIslands = []int{0, 1, 3, 9, 10, 13}
+	lessonsWithText    = map[string][]int{
+		"needs an entry of term": {6},
+		"will be overwritten":    {3, 4, 6, 14},
+	}
+	lessonsWithNode = map[string][]int{
+		scene.LogsCommitID: {7, 11},
+		scene.LogsValueID:  {0, 1, 7, 8, 9, 11, 12, 14},
+	}
+	lessonsWithoutLogs = []int{2, 13}
+)
+
+func TestALessonStandsStillAndSaysWhatToWatch(t *testing.T) {
+	for number, file := range scenarios.Library()[:15] {
+		for _, size := range laptopAndPhone {
+			isSample := (number == 0 || number == 4 || number == 6) && size == handset
+			if !slow.On() && !isSample {
+				continue
+			}
+			t.Run(fmt.Sprint(file.Name, " ", size), func(t *testing.T) {
+				w := lessonWatcher{rig: lessonStop(t, size, file.Name, 1), number: number, places: map[ringKey]draw.Point{}}
+				w.followLesson(w.checkCaption, func() {
+					w.checkPlaces()
+					w.checkDetails()
+					w.checkRefusals()
+					w.checkHeartbeats()
+				})
+				if want := slices.Contains(lessonsWithIslands, number); w.sawIslands != want {
+					t.Errorf("the lesson has islands: got %v, want %v", w.sawIslands, want)
+				}
+			})
+		}
+	}
+}
+
+// lessonWatcher checks the frames of a lesson.
+type lessonWatcher struct {
+	*rig
+	number     int
+	places     map[ringKey]draw.Point
+	sawIslands bool
+	vagueTicks int // since the last caption that named a thing to watch
+}
+
+// ringKey has all on which the place of a server may depend.
+type ringKey struct {
+	server     raft.ID
+	stage      draw.Rect
+	hasClients bool
+}
+
+func (w *lessonWatcher) checkCaption() {
+	c := w.guide.Caption()
+	if c.Text == "" {
+		w.t.Fatalf("at %v, after stop %d, the caption is empty", w.view.Now, c.Stop+1)
+	}
+	w.vagueTicks++
+	if c.Text != "Watch the servers." {
+		w.vagueTicks = 0
+	}
+	if w.vagueTicks == 2 {
+		w.t.Errorf("the way from stop %d needs a caption of its own", c.Stop+1)
+	}
+}
+
+func (w *lessonWatcher) checkPlaces() {
+	for w.stage.Tick() { // to the end of a glide
+	}
+	w.Layout()
+	g := w.stage.Geometry()
+	w.sawIslands = w.sawIslands || g.Sides() != nil
+	if w.inTurns() || slices.Contains(lessonsWithIslands, w.number) {
+		return
+	}
+	for i := range w.view.Servers {
+		key := ringKey{w.view.Servers[i].ID, g.Area, len(w.view.Clients) > 0}
+		at, _ := g.ServerPos(key.server)
+		if before, seen := w.places[key]; seen && at != before {
+			w.t.Fatalf("at %v, %v has moved from %v to %v", w.view.Now, key.server, before, at)
+		}
+		w.places[key] = at
+	}
+}
+
+func (w *lessonWatcher) checkDetails() {
+	for text, lessons := range lessonsWithText {
+		for _, n := range w.tree.Nodes {
+			if strings.Contains(n.Value, text) && !slices.Contains(lessons, w.number) {
+				w.t.Fatalf("at %v, %s says %q", w.view.Now, n.ID, n.Value)
+			}
+		}
+	}
+	for id, lessons := range lessonsWithNode {
+		if w.tree.Find(id) != nil && !slices.Contains(lessons, w.number) {
+			w.t.Fatalf("at %v, the logs have the column %s", w.view.Now, id)
+		}
+	}
+	wantsLogs := w.inTurns() || !slices.Contains(lessonsWithoutLogs, w.number)
+	if hasLogs := w.tree.Find("logs") != nil; hasLogs != wantsLogs && w.number > 0 {
+		w.t.Fatalf("at %v, the window has the logs: got %v, want %v", w.view.Now, hasLogs, wantsLogs)
+	}
+}
+
+// checkRefusals checks the rows of the lessons about logs that differ.
+func (w *lessonWatcher) checkRefusals() {
+	if !slices.Contains([]int{4, 5, 11}, w.number) || w.guide.Caption().Kind != guide.Note {
+		return
+	}
+	for i := range w.view.Servers {
+		s := &w.view.Servers[i]
+		row := w.node(fmt.Sprint("logs/", int(s.ID)))
+		text := strings.ToLower(strings.Join(w.textsIn(row.Rect), " "))
+		says := strings.Contains(text, "refuse")
+		if refuses := s.Refusal.PrevIndex > 0; says != refuses {
+			w.t.Errorf("at %v, the row of %v reads %q, with the refusal %+v", w.view.Now, s.ID, text, s.Refusal)
+		}
+	}
+}
+
+func (w *lessonWatcher) checkHeartbeats() {
+	c := w.guide.Caption()
+	inFlight := slices.ContainsFunc(w.view.InFlight, func(m cluster.MessageView) bool {
+		request, ok := m.Payload.(*raft.AppendEntries)
+		return ok && len(request.Entries) == 0
+	})
+	if inFlight && strings.Contains(c.Text, "heartbeat") && !w.guide.Focus().Heartbeats {
+		w.t.Errorf("at %v, the heartbeats are faint beside %q", w.view.Now, c.Text)
+	}
+}
+
+func TestOnlyANoteAboutHeartbeatsLabelsThem(t *testing.T) {
+	for _, size := range laptopAndPhone {
+		for _, c := range []struct {
+			lesson string
+			step   int
+			want   bool
+		}{{"lesson-2", 2, true}, {"lesson-4", 2, true}, {"lesson-4", 3, true}, {"lesson-2", 8, false}} {
+			r := lessonStop(t, size, c.lesson, c.step)
+			if got := slices.Contains(r.textsIn(r.areas.Stage), "heartbeat"); got != c.want {
+				t.Errorf("%v, step %d of %s has a label: got %v, want %v", size, c.step, c.lesson, got, c.want)
+			}
+		}
+	}
+}
+
+func TestAnExperimentShowsAllAndGetsIslandsForItsOwnPartition(t *testing.T) {
+	r := lessonStop(t, laptop, "lesson-6", 2)
+	if side := r.node("stage/side/5"); side.Label != "Side of S5" || side.Value != "cut off" {
+		t.Errorf("a screen reader gets the side %+v, want S5 as cut off", side)
+	}
+	before := r.position(5)
+
+	r.must(r.Do("restart s1"))
+	r.endGlide()
+	if got := r.position(5); got != before {
+		t.Errorf("a restart has moved S5 from %v to %v", before, got)
+	}
+	r.node(scene.LogsCommitID)
+
+	r.must(r.Do("partition s1 s2 | s3 s4 s5"))
+	r.endGlide()
+	if sides := r.stage.Geometry().Sides(); len(sides) != 2 {
+		t.Errorf("the user's partition has the islands %v, want two", sides)
+	}
+}
+
+func TestATeachersCopyOfALessonKeepsItsIslandsAndColumns(t *testing.T) {
+	file, _ := scenarios.Find("lesson-6")
+	r := open(t, laptop)
+	r.Apply(Open{Name: file.File(), Text: file.Text + "# my copy\n"})
+	r.Apply(headline.GoToStop(0))
+	r.settle()
+	r.endGlide()
+	if r.stage.Geometry().Sides() == nil || r.tree.Find(scene.LogsValueID) == nil {
+		t.Error("the copy lacks the islands or the values")
+	}
+	r.followLesson(func() {
+		if r.guide.Caption().Text == "" {
+			t.Fatalf("at %v, the caption is empty", r.view.Now)
+		}
+	}, func() {})
+}
+
+func TestAnOverwrittenEntryStaysOnlyWhileALessonSpeaksOfIt(t *testing.T) {
+	for _, c := range []struct {
+		lesson string
+		step   int
+		cell   string
+		want   bool
+	}{
+		{"lesson-4", 6, "cell/7/4", true},
+		{"lesson-4", 7, "cell/7/4", false},
+		{"lesson-4", 8, "cell/5/11", true},
+		{"lesson-4", 8, "cell/7/11", false}, // it lost that entry two stops earlier
+		{"lesson-4", 9, "cell/5/11", false}, // the task
+		{"lesson-6", 6, "cell/2/2", true},   // the note returns to it
+	} {
+		cell := lessonStop(t, laptop, c.lesson, c.step).node(c.cell)
+		if got := strings.Contains(cell.Value, "replaced"); got != c.want {
+			t.Errorf("at step %d of %s, %s is %q, want an overwritten entry: %v", c.step, c.lesson, c.cell, cell.Value, c.want)
+		}
+	}
+}

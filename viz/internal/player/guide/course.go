@@ -1,0 +1,175 @@
+package guide
+
+import (
+	"raftarium/docs/scenarios"
+	"raftarium/viz/scene"
+)
+
+// direction has our choices for the picture and the captions of a built-in lesson. They are not in its file,
+// because the scenario format has no words for them, and because a new action would change its run.
+type direction struct {
+	// islands means that a partition is the subject, so the servers glide to its sides as in free play.
+	// In the other lessons, they keep their places.
+	islands bool
+	// details has the details of the picture that the lesson speaks of. It leaves out the others.
+	details scene.Details
+	// watch has the caption for the way from a stop to the next one. The key is the number of the first, from 1.
+	// A question needs no line, because it stays until its result shows. A short way without a line passes at once.
+	watch map[int]string
+}
+
+// course has the direction of each built-in lesson, by the name of its file.
+var course = map[string]direction{
+	scenarios.Intro: {
+		islands: true,
+		details: scene.DetailLogs | scene.DetailValues | scene.DetailVotes,
+		watch: map[int]string{
+			1:  "Watch your word travel to S1.",
+			2:  "Watch S1 crash, and C1 ask for the word.",
+			3:  "We start again with two servers. Watch S1 send S2 a copy.",
+			4:  "Watch each client write to the server on its own side.",
+			5:  "We start again, now with three servers and Raft.",
+			6:  "Watch S1 ask for votes, and the others answer.",
+			7:  "Watch your word travel to the leader S1.",
+			8:  "Watch S2 store its copy, and confirm it to S1.",
+			9:  "Watch C2 try dog at S3, and then watch the timer of S3.",
+			10: "Watch S1 crash, and S3 ask for votes again.",
+			11: "Watch the timer of S2. When it runs out, S2 asks for votes.",
+			12: "Watch C1 ask the new leader S2 for the word.",
+		},
+	},
+	"lesson-1": {
+		islands: true,
+		details: scene.DetailLogs | scene.DetailValues | scene.DetailVotes,
+		watch: map[int]string{
+			1:  "Watch S1 ask for votes, and the others answer.",
+			2:  "Watch the request of C1 travel to the leader.",
+			3:  "Watch the copies of entry 2 arrive, and the followers confirm them.",
+			4:  "Watch S4 crash, and then C1 append b.",
+			7:  "Watch S3 and S4 restart, and get the entries that they lack.",
+			9:  "Watch the network heal, and a fifth server join.",
+			10: "The five servers are ready for your task.",
+		},
+	},
+	"lesson-2": {
+		details: scene.DetailVotes,
+		watch: map[int]string{
+			1: "Watch the votes return to S5.",
+			2: "Watch S5 crash, and then watch the timers of the others.",
+			3: "Watch S2: whose request reaches it first?",
+			7: "Watch the timers: which one runs out first?",
+		},
+	},
+	"lesson-3": {
+		islands: true,
+		details: scene.DetailLogs | scene.DetailConflicts,
+		watch: map[int]string{
+			6: "Watch entry 3 of S1 and S2 as the network heals.",
+		},
+	},
+	"lesson-4": {
+		details: scene.DetailLogs | scene.DetailConflicts,
+		watch: map[int]string{
+			1: "Watch S1 time out and collect votes.",
+			2: "Watch the heartbeats of S1.",
+			4: "Watch the replies return to S1.",
+			7: "Watch index 11 as a client writes y.",
+			8: "Watch S1 store one more entry, and crash.",
+		},
+	},
+	"lesson-5": {
+		details: scene.DetailLogs | scene.DetailVotes,
+		watch: map[int]string{
+			4: "Watch S2 ask for votes.",
+			5: "Watch S2 copy its log to the others.",
+			8: "Watch S2 and S3 crash.",
+		},
+	},
+	"lesson-6": {
+		details: scene.DetailLogs | scene.DetailConflicts | scene.DetailCommitRule,
+		watch: map[int]string{
+			1: "Watch S1 crash, and S5 win the next election.",
+			2: "Watch S5 crash, and S1 return with its entry 2.",
+		},
+	},
+	"lesson-7": {
+		details: scene.DetailLogs | scene.DetailCommitIndex | scene.DetailValues | scene.DetailVotes,
+		watch: map[int]string{
+			3: "Watch S2 time out and collect votes.",
+			4: "Watch the no-op reach the followers, and the cells turn solid.",
+			5: "Watch S1 and S5 time out together. Both need the vote of S3.",
+		},
+	},
+	"lesson-8": {
+		details: scene.DetailLogs | scene.DetailValues,
+		watch: map[int]string{
+			1: "Watch C1 append b, and then watch the reply.",
+			2: "Watch C1 wait for its reply.",
+			6: "We go back, and switch the session table off. Watch the value of x.",
+			7: "We go back once more. Watch C1 append c while S1 is cut off.",
+		},
+	},
+	"lesson-9": {
+		islands: true,
+		details: scene.DetailLogs | scene.DetailValues,
+		watch: map[int]string{
+			1: "Watch a partition cut off S1, and the others elect a leader.",
+			2: "Watch C2 set x to “new”, and compare the values of x.",
+			5: "Watch the read of C1 as the network heals.",
+		},
+	},
+	"lesson-10": {
+		islands: true,
+		details: scene.DetailLogs | scene.DetailVotes,
+		watch: map[int]string{
+			1: "Watch a partition cut off S2 and S3, and S1 add entry 3.",
+			5: "Watch S1 add the joint entry 3.",
+			7: "We go back before the partition. Watch entry 3 reach all five servers.",
+			8: "We go back once more. Watch S1 add the joint entry, and three servers crash.",
+		},
+	},
+	"lesson-11": {
+		details: scene.DetailLogs | scene.DetailCommitIndex | scene.DetailValues,
+		watch: map[int]string{
+			1: "Watch the AppendEntries that S1 has sent.",
+			2: "Watch the reply of S3, and the triangle below its log.",
+			4: "Watch the dot below the log of S3.",
+			5: "Watch the dots as C1 writes entry 5.",
+			8: "Watch the dot of S3 while S1 is cut off.",
+			9: "We go back to the start. Watch S1 win, crash and restart.",
+		},
+	},
+	"lesson-12": {
+		details: scene.DetailLogs | scene.DetailValues,
+		watch: map[int]string{
+			1: "Watch the logs as C2 writes one month after another.",
+		},
+	},
+	"lesson-13": {
+		islands: true,
+		details: scene.DetailVotes,
+		watch: map[int]string{
+			4: "We go back to the fast network. Watch the term of S3 once it is cut off.",
+			7: "We go back again, and switch pre-vote on. Watch the term of S3.",
+			8: "Watch S1 and S3 as the network heals.",
+		},
+	},
+	"lesson-14": {
+		details: scene.DetailLogs | scene.DetailValues | scene.DetailConflicts | scene.DetailVotes,
+		watch: map[int]string{
+			1: "Watch the log of S2 as its disk fails.",
+			6: "Watch S1 return, and replace S2 with a new server.",
+			7: "We start a new run. Watch S1 win without the vote of S3.",
+		},
+	},
+}
+
+// direction returns the direction of the open lesson. ok is false unless the user follows a built-in one.
+func (g *Guide) direction() (d direction, ok bool) {
+	setting := g.owner.Setting()
+	if !setting.BuiltIn || !g.InLesson() {
+		return direction{}, false
+	}
+	d, ok = course[setting.File.Name]
+	return d, ok
+}

@@ -1,0 +1,24 @@
+package scene
+
+import "raftarium/viz/scene/internal/focus"
+
+// Focus has the differences between the picture of a lesson and that of free play.
+type Focus = focus.Focus
+
+// Details is a set of the details that a [Focus] may leave out.
+type Details = focus.Details
+
+// The details.
+const (
+	DetailLogs        = focus.Logs
+	DetailCommitIndex = focus.CommitIndex
+	DetailValues      = focus.Values
+	DetailConflicts   = focus.Conflicts
+	DetailCommitRule  = focus.CommitRule
+	DetailVotes       = focus.Votes
+	AllDetails        = focus.AllDetails
+)
+
+// SetFocus gives a frame the focus of a lesson. It is not a field of Options, because released programs can reach
+// that type, and so its fields could never change again.
+func SetFocus(f *Frame, lesson Focus) { f.focus = lesson }

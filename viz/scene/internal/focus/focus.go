@@ -1,0 +1,38 @@
+// Package focus describes how a lesson narrows the picture to the things that its notes speak of.
+package focus
+
+import (
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// Focus has the differences between the picture of a lesson and that of free play. The zero Focus has none.
+type Focus struct {
+	// Places, if not empty, has the place of each server on the ring. A partition then moves no server.
+	Places map[raft.ID]int
+	// Unmentioned has the details that the picture leaves out.
+	Unmentioned Details
+	// Since is the event of the previous stop, or 0. A log shows its overwritten entries only if it has lost one
+	// after that event, or if one of them is the subject.
+	Since netsim.EventID
+	// Heartbeats makes heartbeats as visible as other messages.
+	Heartbeats bool
+}
+
+// Details is a set of details of the picture.
+type Details uint8
+
+// The details that a lesson may leave out.
+const (
+	Logs        Details = 1 << iota // the whole table, whose room the cluster gets
+	CommitIndex                     // the bar in each log, and its column
+	Values                          // the column with the value of the key
+	Conflicts                       // the outline and the remark of an entry that differs from the committed one
+	CommitRule                      // the remark that a leader needs an entry of its own term (section 5.4.2)
+	Votes                           // the tag "voted for S1" after S1 has won
+
+	AllDetails = Logs | CommitIndex | Values | Conflicts | CommitRule | Votes
+)
+
+// Shows reports whether the picture has a detail.
+func (f *Focus) Shows(d Details) bool { return f.Unmentioned&d == 0 }
