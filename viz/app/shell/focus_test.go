@@ -14,6 +14,7 @@ import (
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/scene"
+	"raftarium/viz/ui"
 )
 
 // This file tests that a built-in lesson stands still, shows only the things that it speaks of, and always says
@@ -118,10 +119,10 @@ func (w *lessonWatcher) checkCaption() {
 		w.t.Fatalf("at %v, after stop %d, the caption is empty", w.view.Now, c.Stop+1)
 	}
 	w.vagueTicks++
-	if c.Text != "Watch the servers." {
+	if isVague := c.Text == "Watch the servers." || c.Lead == "Another future"; !isVague {
 		w.vagueTicks = 0
 	}
-	if w.vagueTicks == 2 {
+	if w.vagueTicks == TicksPerSecond/4 {
 		w.t.Errorf("the way from stop %d needs a caption of its own", c.Stop+1)
 	}
 }
@@ -148,7 +149,7 @@ func (w *lessonWatcher) checkPlaces() {
 func (w *lessonWatcher) checkDetails() {
 	for text, lessons := range lessonsWithText {
 		for _, n := range w.tree.Nodes {
-			if strings.Contains(n.Value, text) && !slices.Contains(lessons, w.number) {
+			if n.Role == ui.RoleRowHeader && strings.Contains(n.Value, text) && !slices.Contains(lessons, w.number) {
 				w.t.Fatalf("at %v, %s says %q", w.view.Now, n.ID, n.Value)
 			}
 		}

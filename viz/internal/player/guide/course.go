@@ -71,8 +71,6 @@ var course = map[string]direction{
 		details: scene.DetailLogs | scene.DetailConflicts,
 		watch: map[int]string{
 			1: "Watch S1 time out and collect votes.",
-			2: "Watch the heartbeats of S1.",
-			4: "Watch the replies return to S1.",
 			7: "Watch index 11 as a client writes y.",
 			8: "Watch S1 store one more entry, and crash.",
 		},
@@ -90,6 +88,7 @@ var course = map[string]direction{
 		watch: map[int]string{
 			1: "Watch S1 crash, and S5 win the next election.",
 			2: "Watch S5 crash, and S1 return with its entry 2.",
+			9: "We go back to term 4. Watch S1 crash too early again.",
 		},
 	},
 	"lesson-7": {
@@ -131,8 +130,7 @@ var course = map[string]direction{
 	"lesson-11": {
 		details: scene.DetailLogs | scene.DetailCommitIndex | scene.DetailValues,
 		watch: map[int]string{
-			1: "Watch the AppendEntries that S1 has sent.",
-			2: "Watch the reply of S3, and the triangle below its log.",
+			2: "Watch the reply of S3.",
 			4: "Watch the dot below the log of S3.",
 			5: "Watch the dots as C1 writes entry 5.",
 			8: "Watch the dot of S3 while S1 is cut off.",
@@ -143,6 +141,7 @@ var course = map[string]direction{
 		details: scene.DetailLogs | scene.DetailValues,
 		watch: map[int]string{
 			1: "Watch the logs as C2 writes one month after another.",
+			7: "We go back to the time when S3 was down. Watch S1 crash.",
 		},
 	},
 	"lesson-13": {

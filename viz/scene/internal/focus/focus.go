@@ -27,7 +27,7 @@ const (
 	Logs        Details = 1 << iota // the whole table, whose room the cluster gets
 	CommitIndex                     // the bar in each log, and its column
 	Values                          // the column with the value of the key
-	Conflicts                       // the outline and the remark of an entry that differs from the committed one
+	Conflicts                       // the remark that an entry differs from the committed one; its outline stays
 	CommitRule                      // the remark that a leader needs an entry of its own term (section 5.4.2)
 	Votes                           // the tag "voted for S1" after S1 has won
 

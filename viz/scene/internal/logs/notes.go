@@ -18,9 +18,6 @@ import (
 // conflict returns the first index at which a log has another entry than the committed one, or 0.
 // All later entries of that log conflict too (section 5.3).
 func (lt *table) conflict(s *cluster.ServerView) raft.Index {
-	if !lt.in.Focus.Shows(focus.Conflicts) {
-		return 0
-	}
 	ledger, r := lt.View.Ledger, &s.Raft
 	if ledger == nil || lt.in.Asking || lt.in.Omit.Remarks || r.Last() < r.FirstIndex() {
 		return 0
@@ -69,6 +66,8 @@ func (lt *table) noteOf(s *cluster.ServerView, conflict raft.Index) note {
 	case hasEntries && endsBeforeView:
 		return lt.endNote(s, conflict)
 	case lt.in.Asking:
+		return note{}
+	case conflict > 0 && !lt.in.Focus.Shows(focus.Conflicts):
 		return note{}
 	case conflict > 0:
 		return lt.aboutEntry(s, conflict, note{long: lt.fate(s), short: "conflict", warns: true})

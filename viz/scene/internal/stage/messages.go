@@ -78,6 +78,10 @@ func (st *stage) isMentionedHeartbeat(m *cluster.MessageView) bool {
 	return st.in.Focus.Heartbeats && isHeartbeat(m)
 }
 
+// showsRoundTrips reports whether the replies to heartbeats look like other replies. A beginner needs only
+// the heartbeats themselves.
+func (st *stage) showsRoundTrips() bool { return st.in.Focus.Heartbeats && !st.in.simplified() }
+
 // routine reports whether a message is a heartbeat, or a reply that tells the leader nothing new.
 func (st *stage) routine(m *cluster.MessageView) bool {
 	switch q := m.Payload.(type) {
@@ -147,7 +151,7 @@ func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
 	case st.in.simplified() && isHeartbeat(m): // a beginner must notice it
 		st.trail(g, &w, at.head, color)
 		st.List.Circle(at.p, 4*unit, color, 0, 0)
-	case st.routine(m) && !picked:
+	case st.routine(m) && !picked && !st.showsRoundTrips():
 		st.List.Circle(at.p, 3*unit, color.Fade(0.5), 0, 0)
 		return
 	default:
