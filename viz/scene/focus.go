@@ -5,6 +5,9 @@ import "raftarium/viz/scene/internal/focus"
 // Focus has the differences between the picture of a lesson and that of free play.
 type Focus = focus.Focus
 
+// Cells is a range of the entries in a server's log.
+type Cells = focus.Cells
+
 // Details is a set of the details that a [Focus] may leave out.
 type Details = focus.Details
 

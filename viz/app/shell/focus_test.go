@@ -265,3 +265,27 @@ func TestAnOverwrittenEntryStaysOnlyWhileALessonSpeaksOfIt(t *testing.T) {
 		}
 	}
 }
+
+func TestLesson4FramesTheCellsThatItsWordsDescribe(t *testing.T) {
+	for _, size := range laptopAndPhone {
+		for step, want := range map[int]string{
+			2: "cell/1/10 cell/4/10 cell/5/10",
+			4: "cell/5/11 cell/5/12",
+			7: "cell/4/11 cell/5/11 cell/5/12",
+		} {
+			r := lessonStop(t, size, "lesson-4", step)
+			var framed []string
+			for _, n := range r.tree.Nodes {
+				encloses := func(c draw.Cmd) bool {
+					return c.Op == draw.OpRect && c.Stroke == r.Theme().Accent && c.Rect.Contains(n.Rect.Center())
+				}
+				if strings.HasPrefix(n.ID, "cell/") && slices.ContainsFunc(r.List().Cmds, encloses) {
+					framed = append(framed, n.ID)
+				}
+			}
+			if got := strings.Join(framed, " "); got != want {
+				t.Errorf("%v, step %d frames %q, want %q", size, step, got, want)
+			}
+		}
+	}
+}

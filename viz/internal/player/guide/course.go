@@ -13,6 +13,9 @@ type direction struct {
 	islands bool
 	// details has the details of the picture that the lesson speaks of. It leaves out the others.
 	details scene.Details
+	// cells has the cells to frame at a stop whose words do not name them as "entry 3", by its number from 1.
+	// Those of a question must not reveal its answer.
+	cells map[int][]scene.Cells
 	// watch has the caption for the way from a stop to the next one. The key is the number of the first, from 1.
 	// A question needs no line, because it stays until its result shows. A short way without a line passes at once.
 	watch map[int]string
@@ -54,7 +57,7 @@ var course = map[string]direction{
 	"lesson-2": {
 		details: scene.DetailVotes,
 		watch: map[int]string{
-			1: "Watch the votes return to S5.",
+			1: "Watch S5 collect the votes and become the leader.",
 			2: "Watch S5 crash, and then watch the timers of the others.",
 			3: "Watch S2: whose request reaches it first?",
 			7: "Watch the timers: which one runs out first?",
@@ -69,6 +72,12 @@ var course = map[string]direction{
 	},
 	"lesson-4": {
 		details: scene.DetailLogs | scene.DetailConflicts,
+		cells: map[int][]scene.Cells{
+			3: {{Server: 5, From: 11, To: 12}},
+			4: {{Server: 5, From: 11, To: 12}},
+			5: {{Server: 7, From: 4, To: 11}},
+			7: {{Server: 4, From: 11, To: 11}, {Server: 5, From: 11, To: 12}},
+		},
 		watch: map[int]string{
 			1: "Watch S1 time out and collect votes.",
 			7: "Watch index 11 as a client writes y.",
@@ -85,6 +94,10 @@ var course = map[string]direction{
 	},
 	"lesson-6": {
 		details: scene.DetailLogs | scene.DetailConflicts | scene.DetailCommitRule,
+		cells: map[int][]scene.Cells{
+			4: {{Server: 1, From: 2, To: 2}, {Server: 2, From: 2, To: 2}, {Server: 3, From: 2, To: 2}},
+			7: {{Server: 1, From: 3, To: 3}},
+		},
 		watch: map[int]string{
 			1: "Watch S1 crash, and S5 win the next election.",
 			2: "Watch S5 crash, and S1 return with its entry 2.",

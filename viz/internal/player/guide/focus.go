@@ -27,6 +27,9 @@ func (g *Guide) Focus() scene.Focus {
 		if before := g.preceding(); before >= 0 && g.leadsTo(before) {
 			f.Since = g.stops[before].Event
 		}
+		if stop := g.Current(); g.At(stop) {
+			f.Cells = d.cells[stop+1]
+		}
 	}
 	if !d.islands && !g.userHasPartitioned() {
 		f.Places = g.places()

@@ -12,11 +12,19 @@ type Focus struct {
 	Places map[raft.ID]int
 	// Unmentioned has the details that the picture leaves out.
 	Unmentioned Details
+	// Cells, if not empty, has the cells that get a frame in place of the subject's entry.
+	Cells []Cells
 	// Since is the event of the previous stop, or 0. A log shows its overwritten entries only if it has lost one
 	// after that event, or if one of them is the subject.
 	Since netsim.EventID
 	// Heartbeats makes heartbeats as visible as other messages.
 	Heartbeats bool
+}
+
+// Cells is a range of the entries in a server's log. It includes both ends.
+type Cells struct {
+	Server   raft.ID
+	From, To raft.Index
 }
 
 // Details is a set of details of the picture.

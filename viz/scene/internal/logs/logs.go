@@ -101,6 +101,9 @@ type table struct {
 
 // Draw draws the logs. The cost depends on the number of visible cells, not on the length of the logs.
 func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) Grid {
+	if len(in.Focus.Cells) > 0 {
+		in.Subject.Index = 0
+	}
 	lt := table{Canvas: cv, View: withoutOldOverwrites(v, &in), in: in}
 	lt.draw(area)
 	lt.CellHeight = lt.height

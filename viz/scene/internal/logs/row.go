@@ -62,7 +62,7 @@ func (lt *table) serverRow(s *cluster.ServerView, y float32) {
 	lt.rowNodes(s, name, lt.rowWords(s, &values, note, why), y)
 
 	lt.log(s, conflict, note, y)
-	lt.frameCell(s, y)
+	lt.frameCells(s, y)
 	lt.progress(s, y)
 	lt.drawReason(why, y)
 	lt.vote(s, y)

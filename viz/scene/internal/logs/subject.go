@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster"
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/facts"
@@ -27,22 +28,32 @@ func (lt *table) subjectHasRival() bool {
 	})
 }
 
-// frameCell draws a frame in a server's row at y, if that has the subject or shows its overwrite, and if the
-// column has no frame.
-func (lt *table) frameCell(s *cluster.ServerView, y float32) {
-	if !lt.showsSubject() || !lt.subjectHasRival() {
-		return
+// frameCells draws the frames in a server's row at y: those of a lesson's cells, or that of the subject if its
+// column has none.
+func (lt *table) frameCells(s *cluster.ServerView, y float32) {
+	for _, cells := range lt.in.Focus.Cells {
+		from, to := max(cells.From, lt.from), min(cells.To, lt.to)
+		if cells.Server == s.ID && from <= to {
+			lt.frameSpan(from, to, y)
+		}
 	}
+	if lt.showsSubject() && lt.subjectHasRival() && lt.hasOrHadSubject(s) {
+		lt.frameSpan(lt.in.Subject.Index, lt.in.Subject.Index, y)
+	}
+}
+
+// hasOrHadSubject reports whether a server stores the subject's entry, or has overwritten it.
+func (lt *table) hasOrHadSubject(s *cluster.ServerView) bool {
 	i, term := lt.in.Subject.Index, lt.in.Subject.Term
 	present, old := s.Raft.Entry(i), facts.Overwritten(s, i)
 	has := present != nil && present.Term == term
 	had := old != nil && old.Term == term
-	if !has && !had {
-		return
-	}
+	return has || had
+}
 
+func (lt *table) frameSpan(from, to raft.Index, y float32) {
 	distance := min(lt.gap/2+1, (lt.row-lt.height)/2)
-	frame := lt.span(i, i, y).Inset(-distance)
+	frame := lt.span(from, to, y).Inset(-distance)
 	lt.List.Box(frame, lt.radius()+distance, 0, lt.Theme.Accent, lt.Pt(2.5))
 }
 
