@@ -60,6 +60,7 @@ var directions = []direction{
 	{"viz/scene/internal/facts", sceneBase()},
 	{"viz/scene/internal/words", sceneBase("facts")},
 	{"viz/scene/internal/hidden", sceneBase("words")},
+	{"viz/scene/internal/focus", sceneBase()},
 	{"viz/scene/internal/canvas", sceneBase("plane", "thing", "facts", "words")},
 	{"viz/scene/internal/pieces", sceneBase("plane", "thing", "facts", "words", "canvas")},
 	{"viz/scene/internal/plot", sceneBase("plane", "thing", "canvas")},
@@ -86,7 +87,7 @@ func sceneBase(internal ...string) []string {
 
 // viewMayImport returns the packages that every view may import.
 func viewMayImport() []string {
-	return sceneBase("plane", "thing", "facts", "words", "hidden", "canvas", "pieces", "plot", "outline")
+	return sceneBase("plane", "thing", "facts", "words", "hidden", "focus", "canvas", "pieces", "plot", "outline")
 }
 
 // interfaceBase returns the packages that all of viz/internal may import, with further packages.
