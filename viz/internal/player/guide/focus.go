@@ -22,7 +22,9 @@ func (g *Guide) Focus() scene.Focus {
 		f.Since = g.stops[g.Current()].Event
 		return f
 	}
-	if !g.Strayed() { // an experiment may be about anything
+	if g.Strayed() { // an experiment may need any detail, but the return of the logs would move the servers
+		f.Unmentioned = unmentioned & scene.DetailLogs
+	} else {
 		f.Unmentioned = unmentioned
 		if before := g.preceding(); before >= 0 && g.leadsTo(before) {
 			f.Since = g.stops[before].Event
