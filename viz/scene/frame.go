@@ -33,6 +33,7 @@ type Frame struct {
 	Scratch *Scratch
 
 	marked []Thing // see Mark
+	focus  Focus   // see SetFocus
 }
 
 // Scratch is memory that successive frames share. The zero Scratch is ready for use. It must not be

@@ -10,6 +10,7 @@ import (
 	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/focus"
 )
 
 // This file chooses the remark after the end of a log. notetext.go writes it.
@@ -64,6 +65,8 @@ func (lt *table) noteOf(s *cluster.ServerView, conflict raft.Index) note {
 		return lt.endNote(s, conflict)
 	case lt.in.Asking:
 		return note{}
+	case conflict > 0 && !lt.in.Focus.Shows(focus.Conflicts):
+		return note{}
 	case conflict > 0:
 		return lt.aboutEntry(s, conflict, note{long: lt.fate(s), short: "conflict", warns: true})
 	case !s.Up && !known.Disks(lt.View):
@@ -116,7 +119,7 @@ func (lt *table) commitNote(s *cluster.ServerView) note {
 
 	// A majority is not enough for an entry of an earlier term (section 5.4.2).
 	if last.Term < s.Raft.Term && !rule.IsOff(lt.View, rule.CurrentTermCommit) {
-		if !rule.Holds(lt.View, rule.CurrentTermCommit) || lt.in.Hidden.Terms() {
+		if !rule.Holds(lt.View, rule.CurrentTermCommit) || lt.in.Hidden.Terms() || !lt.in.Focus.Shows(focus.CommitRule) {
 			return note{}
 		}
 		return note{long: lt.Texts.Begin().Str("needs an entry of term ").Num(uint64(s.Raft.Term)).Str(" to commit").End()}

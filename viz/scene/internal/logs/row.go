@@ -8,6 +8,7 @@ import (
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/scene/internal/focus"
 	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/ui"
 )
@@ -61,6 +62,7 @@ func (lt *table) serverRow(s *cluster.ServerView, y float32) {
 	lt.rowNodes(s, name, lt.rowWords(s, &values, note, why), y)
 
 	lt.log(s, conflict, note, y)
+	lt.frameCells(s, y)
 	lt.progress(s, y)
 	lt.drawReason(why, y)
 	lt.vote(s, y)
@@ -157,7 +159,9 @@ func (lt *table) log(s *cluster.ServerView, conflict raft.Index, note note, y fl
 	lt.commitBar(s, y)
 }
 
-func (lt *table) showsCommitIndex() bool { return !lt.in.Hidden.Tools() && !lt.in.Omit.Commit }
+func (lt *table) showsCommitIndex() bool {
+	return !lt.in.Hidden.Tools() && !lt.in.Omit.Commit && lt.in.Focus.Shows(focus.CommitIndex)
+}
 
 // commitBar draws a bar after the entry at a server's commit index.
 func (lt *table) commitBar(s *cluster.ServerView, y float32) {
