@@ -37,7 +37,7 @@ type shot struct {
 	// that many violations.
 	until      time.Duration
 	violations int
-	press      string   // the node that is clicked before the picture, or ""
+	press      string   // the nodes that are clicked before the picture, with spaces between them
 	key        string   // the character that is typed before the picture, or ""
 	moves      []string // the nodes of moves that are played before the picture
 	// address replaces scenario and until. It must open a paused run.
@@ -49,7 +49,7 @@ var shots = []shot{
 	{name: "library-wide-dark", address: "open=lesson-6&step=4", press: "button/library"},
 	{name: "question-wide-dark", address: "open=lesson-6&step=4", press: "tab/cluster"},
 	{name: "present-wide-light", address: "open=lesson-6&step=4&present=1", press: "button/later"},
-	{name: "futures-wide-dark", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "cell/3/4"},
+	{name: "futures-wide-dark", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "cell/3/4 card/explanation"},
 	{name: "space-time-wide-dark", scenario: "figure8-futures", until: 1755 * time.Millisecond, press: "button/spacetime"},
 	{name: "two-futures-wide-dark", scenario: "figure-8", until: 2 * time.Second, press: "button/compare"},
 	{name: "histories-wide-dark", scenario: "stale-read", until: time.Second, violations: 1, press: "button/histories"},
@@ -211,9 +211,12 @@ func take(b *browser.Browser, url string, v browser.View, s shot) ([]byte, error
 			return nil, err
 		}
 	}
-	if s.press != "" {
-		if pressed, err := browser.Eval[bool](p, fmt.Sprintf(`raftarium.press(%q)`, s.press)); err != nil || !pressed {
-			return nil, fmt.Errorf("%s cannot be pressed: %w", s.press, err)
+	for id := range strings.FieldsSeq(s.press) {
+		if pressed, err := browser.Eval[bool](p, fmt.Sprintf(`raftarium.press(%q)`, id)); err != nil || !pressed {
+			return nil, fmt.Errorf("%s cannot be pressed: %w", id, err)
+		}
+		if err := p.Frames(2); err != nil { // the next control may be new
+			return nil, err
 		}
 	}
 	// Highlights of new things fade within a second.
