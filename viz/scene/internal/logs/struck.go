@@ -17,9 +17,6 @@ func IsOverwrittenID(node string) bool { return strings.HasPrefix(node, overwrit
 
 // addOverwritten adds the node of an overwritten entry, so that a click can ask about it.
 func (lt *table) addOverwritten(s *cluster.ServerView, i raft.Index, r draw.Rect) {
-	if lt.in.Figure != nil {
-		return
-	}
 	t := &lt.Texts
 	lt.AddThing(thing.OfCell(s.ID, i), ui.Node{
 		ID:    t.Begin().Str(overwrittenPrefix).Num(uint64(s.ID)).Str("/").Num(uint64(i)).End(),
