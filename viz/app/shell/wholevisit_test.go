@@ -52,7 +52,7 @@ func TestFourClicksShowAnOverwriteAndItsRetry(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r := open(t, size)
 		r.click("button/play")
-		r.elapseUntil("a first commit", func() bool { return r.view.Committed > 0 })
+		r.elapseUntil("a first commit", func() bool { return r.view.Ledger.CommittedTerm(1) != 0 })
 		r.click("button/fire")
 		r.elapseUntilResults(5)
 
