@@ -116,6 +116,11 @@ func (d *driver) run(events netsim.EventID) {
 			continue
 		}
 		if !planned && moves == maxMoves {
+			// Step has queued the messages up to this time at a paused server. An earlier recovery would
+			// deliver them too early, unlike its replay.
+			if d.subject.recovers && slices.ContainsFunc(d.glances, func(g cluster.Glance) bool { return g.Paused }) {
+				d.session.Wait(at)
+			}
 			break
 		}
 		d.session.Wait(at)

@@ -218,3 +218,16 @@ func TestChunksFindALeaderThatNeverRestartsASnapshot(t *testing.T) {
 		t.Errorf("%d of %d runs find the stall, want at least %d", found, seeds, want)
 	}
 }
+
+// In this run, a message is on its way to a paused server when the moves end.
+func TestALastRecoveryBesideAPausedServerReplays(t *testing.T) {
+	o := Default(builtin.Code())
+	o.Subjects = []string{"recovery"}
+	s, err := driveShortRun(builtin.Code(), &o, 1396)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r, err := Run(builtin.Code(), scenarioOf(s)); err != nil || r.Digest != s.Digest() {
+		t.Errorf("got the digest %x and the error %v in a replay, want %x", r.Digest, err, s.Digest())
+	}
+}
