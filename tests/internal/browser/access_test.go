@@ -73,10 +73,7 @@ func accessibilityRules(t *testing.T, r *rig) {
 	r.click("tab/cluster")
 	r.ok(r.Key(kb.ArrowLeft, "i"))
 	r.ok(r.Frames(settle))
-	r.click("cell/2/2")
-	r.node("card/text")
-	r.axe("the card of an entry")
-	r.click("card/explanation")
+	r.click("cell/2/2") // Details is open, so the click opens the explanation and not a card
 	r.saying("story/0", "")
 	r.axe("a story and two futures")
 	for _, id := range []string{"button/futures", "button/library", "feed/filter"} {
@@ -95,6 +92,12 @@ func accessibilityRules(t *testing.T, r *rig) {
 	r = open(t, phone, start(quiet))
 	load(r)
 	r.axe("a phone")
+	r.leader()
+	r.ok(r.Call("advance", "200ms"))
+	r.tap("cell/2/1")
+	r.node("card/text")
+	r.axe("the card of an entry")
+	r.tap("card/close")
 	r.tap("button/details")
 	r.axe("the inspector of a phone")
 }

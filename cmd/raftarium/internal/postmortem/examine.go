@@ -64,7 +64,9 @@ func Examine(ctx context.Context, s Subject) Evidence {
 		e.Waits = r.history.Describe(r.session, &r.view, &r.Violation)
 	}
 	if len(e.Waits) > 0 {
-		addNote(e.Waits, s.strictBounds(ctx))
+		if r.disabledRule().Remark == "" { // otherwise the report names that rule as the cause
+			addNote(e.Waits, s.strictBounds(ctx))
+		}
 		e.Events = r.stallEvents()
 		e.MarksStall = s.Violation.Index != 0
 	} else {
