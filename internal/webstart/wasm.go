@@ -40,4 +40,7 @@ var notInlined = []string{
 	"github.com/go-text/...", "golang.org/x/image/font/sfnt", "reflect", "os/...", "syscall", "internal/poll", "bufio", "context",
 	"path/...", "io/fs", "compress/...", "encoding/csv", "encoding/base32", "image/draw", "fmt",
 	moduleName + "/docs/scenarios", moduleName + "/netsim/cluster/bug", moduleName + "/cmd/...",
+	moduleName + "/viz/scene/internal/spacetime", moduleName + "/viz/scene/internal/histories",
+	moduleName + "/viz/scene/internal/timeline", moduleName + "/viz/scene/internal/outline",
+	"github.com/hajimehoshi/ebiten/v2/internal/graphicsdriver/...",
 }
