@@ -103,7 +103,7 @@ func (m *model) openLink(l link.Start) error {
 	}
 	m.describe(name, text)
 	if target.File != nil {
-		m.origin = origin{file: *target.File, listed: true, modified: target.Modified}
+		m.origin = libraryOrigin(target.File, target.Modified)
 		m.useLibraryOfRun()
 	}
 	if m.origin.listed {

@@ -54,7 +54,7 @@ func (i openListed) apply(m *model) {
 		return
 	}
 	m.name = i.Heading()
-	m.origin = origin{file: *i.Scenario, listed: true}
+	m.origin = libraryOrigin(i.Scenario, false)
 	m.screen.ShowTab(m.firstTab())
 	offersActions := replacesActions && m.screen.Toast().OffersUndo()
 	if !offersActions || m.presenting || m.guide.InLesson() {

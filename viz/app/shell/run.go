@@ -40,8 +40,14 @@ type run struct {
 // origin is the file from which a run was opened.
 type origin struct {
 	file     scenarios.Scenario
-	listed   bool // the library has it
-	modified bool // the run has other settings or steps
+	view     string // the result of file.View, which is too slow for each frame
+	listed   bool   // the library has it
+	modified bool   // the run has other settings or steps
+}
+
+// libraryOrigin returns the origin for a file of the library.
+func libraryOrigin(file *scenarios.Scenario, modified bool) origin {
+	return origin{file: *file, view: file.View(), listed: true, modified: modified}
 }
 
 // newRun returns the state of the interface for a run that was just opened.

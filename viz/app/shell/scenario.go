@@ -70,9 +70,10 @@ func (m *model) describe(name, text string) {
 	m.origin = origin{}
 	if i := slices.IndexFunc(m.library.All, func(s scenarios.Scenario) bool { return s.Text == text }); i >= 0 {
 		own, err := script.Parse(strings.NewReader(text), name)
-		m.origin = origin{m.library.All[i], true, err != nil || !reflect.DeepEqual(own.Config, m.player.Base.Config)} // flags may change it
+		modified := err != nil || !reflect.DeepEqual(own.Config, m.player.Base.Config) // flags may change it
+		m.origin = libraryOrigin(&m.library.All[i], modified)
 	} else if file := scenarios.New(name, m.player.Base.Source.Text); file.Lesson() || m.guide.Asks() || m.guide.HasTurns() || len(file.Hints()) > 0 { // the decoded text
-		m.origin.file = file
+		m.origin = origin{file: file, view: file.View()}
 	}
 	m.screen.PreferTab(m.firstTab())
 	if m.origin.file.Summary() != "" {

@@ -99,7 +99,7 @@ func (m *model) firstTab() onscreen.Tab {
 	if m.player.Recording != nil && m.player.Recording.Code.Playback.Contradiction != nil {
 		return onscreen.TabHistories
 	}
-	if m.origin.file.View() == "service" {
+	if m.origin.view == "service" {
 		return onscreen.TabKeys
 	}
 	return onscreen.TabCluster
@@ -107,7 +107,7 @@ func (m *model) firstTab() onscreen.Tab {
 
 // logsFirst reports whether the logs are the subject of the run, and get most of the room.
 func (m *model) logsFirst() bool {
-	aboutLogs := m.origin.file.View() == "logs" || !m.player.Base.Config.Given.IsZero() || m.guide.Demo() != nil
+	aboutLogs := m.origin.view == "logs" || !m.player.Base.Config.Given.IsZero() || m.guide.Demo() != nil
 	return aboutLogs && m.screen.Tab() == onscreen.TabCluster
 }
 
