@@ -130,7 +130,7 @@ func (r *rig) typeQuery(query string) {
 	r.ok(r.Key(kb.Escape, "/"))
 	r.untilTrue(`document.activeElement.matches('[role=search] input')`)
 	r.js(`document.activeElement.select()`) // unlike a keyboard, chromedp types a key that the page has handled
-	r.ok(r.Key(query))
+	r.compose(query)                        // all at once, because each key would start a search
 }
 
 // searchManual types a query, and waits for its first result.
