@@ -42,5 +42,6 @@ var notInlined = []string{
 	moduleName + "/docs/scenarios", moduleName + "/netsim/cluster/bug", moduleName + "/cmd/...",
 	moduleName + "/viz/scene/internal/spacetime", moduleName + "/viz/scene/internal/histories",
 	moduleName + "/viz/scene/internal/timeline", moduleName + "/viz/scene/internal/outline",
-	"github.com/hajimehoshi/ebiten/v2/internal/graphicsdriver/...",
+	"github.com/hajimehoshi/ebiten/v2/internal/graphicsdriver/...", "github.com/hajimehoshi/ebiten/v2/internal/atlas",
+	"github.com/hajimehoshi/ebiten/v2/internal/affine", "github.com/hajimehoshi/ebiten/v2/internal/graphicscommand", "image",
 }
