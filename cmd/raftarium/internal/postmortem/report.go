@@ -127,6 +127,9 @@ func (r *Report) fit(s Style) {
 		r.Events = joinActions(r.Events)
 	}
 	if s.Terminal && !r.fits(s, false) {
+		r.Waits = withoutOptionalRows(r.Waits)
+	}
+	if s.Terminal && !r.fits(s, false) {
 		r.Waits = slices.DeleteFunc(slices.Clone(r.Waits), func(w stall.Section) bool { return w.Secondary || r.MarksStall })
 	}
 
@@ -143,6 +146,14 @@ func (r *Report) fit(s Style) {
 			r.Events = r.Events[:len(r.Events)-1]
 		}
 	}
+}
+
+func withoutOptionalRows(waits []stall.Section) []stall.Section {
+	waits = slices.Clone(waits)
+	for i, w := range waits {
+		waits[i].Rows = slices.DeleteFunc(slices.Clone(w.Rows), func(row stall.Row) bool { return row.Optional })
+	}
+	return waits
 }
 
 // fits reports whether the report fits in a terminal. Unless strict is set, a long command counts as

@@ -90,7 +90,7 @@ func (a *analysis) election(lead string, from, named netsim.Time) Section {
 		Rows: a.rows(statements),
 	}
 	if wasRefused {
-		section.remark(c.describeLastRequest())
+		section.Rows = append(section.Rows, c.describeLastRequest())
 	}
 	a.remarkOnGrants(&section, c, grants)
 	return section
@@ -98,7 +98,7 @@ func (a *analysis) election(lead string, from, named netsim.Time) Section {
 
 // describeLastRequest compares the end of the log in the candidate's last request with its real log. The
 // voters see only the request.
-func (c *campaign) describeLastRequest() string {
+func (c *campaign) describeLastRequest() Row {
 	var index raft.Index
 	var term raft.Term
 	switch request := c.rounds[len(c.rounds)-1].Payload.(type) {
@@ -108,12 +108,14 @@ func (c *campaign) describeLastRequest() string {
 		index, term = request.LastIndex, request.LastTerm
 	}
 	st := &c.server.Raft
+	agrees := index == st.Last() && term == lastTerm(st)
 	joint := ". Its"
-	if index != st.Last() || term != lastTerm(st) {
+	if !agrees {
 		joint = ", but its"
 	}
-	return fmt.Sprintf("The last request of %s had lastLogIndex %d and lastLogTerm %d%s log ends at index %d, with term %d",
+	text := fmt.Sprintf("The last request of %s had lastLogIndex %d and lastLogTerm %d%s log ends at index %d, with term %d",
 		name(c.server.ID), index, term, joint, st.Last(), lastTerm(st))
+	return Row{Text: text, Optional: agrees}
 }
 
 // outsiders describes the running servers that a candidate does not count, but whose logs are more up to date.

@@ -39,7 +39,11 @@ type Section struct {
 }
 
 // Row is a statement about the servers in its label. Without a label, it is a whole sentence.
-type Row struct{ Label, Text string }
+type Row struct {
+	Label, Text string
+	// Optional means that the row shows nothing unusual, so a full terminal may leave it out.
+	Optional bool
+}
 
 func (s *Section) remark(text string) { s.Rows = append(s.Rows, Row{Text: text}) }
 
