@@ -82,7 +82,8 @@ func (j *Judge) longestLog() (last int) {
 
 // checkKeepsUp checks one member. led and waits are the results of leaderTerm.
 func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Term, waits bool) {
-	p, k, c := &j.progress, &s.keepUp, &s.catchUp
+	p := &j.progress
+	k, c := &s.keepUp, &s.catchUp
 	j.recordLog(s)
 	if !k.checked {
 		*k = keepUpState{checked: true, since: now, applied: s.applied, stores: c.stores, otherSteps: c.otherSteps}
@@ -137,7 +138,8 @@ func (j *Judge) checkKeepsUp(id raft.ID, s *server, now netsim.Time, led raft.Te
 // index 501 and later ones counted too, a leader that replicates entries but never commits would pass. So
 // would one whose reordered messages are refused now and then.
 func (j *Judge) leaderMayAwait(s *server, led raft.Term) bool {
-	p, k, c := &j.progress, &s.keepUp, &s.catchUp
+	p := &j.progress
+	k, c := &s.keepUp, &s.catchUp
 	// On slow links and disks, any Raft may need longer than the bound for a snapshot or for many entries.
 	// A Raft without optimisations may take a single step with each heartbeat, also on quick links.
 	if !p.Slow && !p.allowsSlowRepair {
