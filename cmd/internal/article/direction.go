@@ -2,7 +2,8 @@ package article
 
 import "time"
 
-// Direction has an author's instructions for a figure of the book. They replace the automatic captions and pace.
+// Direction has an author's instructions for a figure of the book. They replace the automatic captions and pace. The
+// direction of a teacher's figure has only RowParts.
 type Direction struct {
 	// Beats are in the order of time. A figure with one beat is a still picture.
 	Beats []Beat

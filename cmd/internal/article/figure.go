@@ -70,7 +70,17 @@ type Figure struct {
 	File string
 
 	elections *Elections // see WithElections
+	whyNoRows error      // see WithoutRows
 }
+
+// WithoutRows returns a figure with the reason why it lacks the rows of its request. The field has no exported name: see [Direct].
+func WithoutRows(f Figure, why error) Figure {
+	f.whyNoRows = why
+	return f
+}
+
+// WhyNoRows returns the reason from [WithoutRows], or nil.
+func WhyNoRows(f Figure) error { return f.whyNoRows }
 
 // Image has an svg element for each theme.
 type Image struct{ Light, Dark string }

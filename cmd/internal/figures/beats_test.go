@@ -167,23 +167,31 @@ func inkOf(c draw.Cmd) draw.Rect {
 	return r
 }
 
+// illegibleTexts describes each text of a picture that is cut off or covers another one.
+func illegibleTexts(p *picture.Picture) (faults []string) {
+	texts := beatPicture{Picture: p}.texts()
+	for i, c := range texts {
+		ink := inkOf(c)
+		if ink.X < 0 || ink.Y < 0 || ink.X+ink.W > p.Width || ink.Y+ink.H > p.Height {
+			faults = append(faults, fmt.Sprintf("%q is at %v, outside the picture", c.Text, ink))
+		}
+		for _, other := range texts[:i] {
+			isDrawnTwice := other.Text == c.Text && other.Center == c.Center
+			if !isDrawnTwice && !ink.Intersect(inkOf(other)).Empty() {
+				faults = append(faults, fmt.Sprintf("%q covers %q", c.Text, other.Text))
+			}
+		}
+	}
+	return faults
+}
+
 func TestNoTextOfTheRowsIsCoveredOrCutOff(t *testing.T) {
 	for p := range beatPictures(t) {
 		if !p.board.hasOnlyRows() {
 			continue
 		}
-		texts := p.texts()
-		for i, c := range texts {
-			ink := inkOf(c)
-			if ink.X < 0 || ink.Y < 0 || ink.X+ink.W > p.Width || ink.Y+ink.H > p.Height {
-				t.Errorf("%v: %q is at %v, outside the picture", p, c.Text, ink)
-			}
-			for _, other := range texts[:i] {
-				isDrawnTwice := other.Text == c.Text && other.Center == c.Center
-				if !isDrawnTwice && !ink.Intersect(inkOf(other)).Empty() {
-					t.Errorf("%v: %q covers %q", p, c.Text, other.Text)
-				}
-			}
+		for _, fault := range illegibleTexts(p.Picture) {
+			t.Errorf("%v: %s", p, fault)
 		}
 	}
 }

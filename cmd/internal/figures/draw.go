@@ -20,6 +20,8 @@ const (
 	narrowFigure = 356
 	wideMargin   = 10
 	narrowMargin = 3
+	wideRows     = wideFigure - 2*wideMargin
+	narrowRows   = narrowFigure - 3*narrowMargin
 
 	halfCluster  = 350 // the width of the cluster beside another part
 	smallCluster = 310 // the same for up to three servers
@@ -44,9 +46,9 @@ type figure struct {
 	series   *[2]scene.LogSeries
 	timeline *timeline
 
-	inBook bool
-	// rowLayouts has the layout of the rows, for a laptop and for a phone. A figure of the book has them in place of the
-	// visualizer's logs.
+	inBook  bool
+	history *rows.History // nil without rows
+	// rowLayouts has the layout of the rows, for a laptop and for a phone. They take the place of the visualizer's logs.
 	rowLayouts *[2]*rows.Layout
 }
 
@@ -127,6 +129,9 @@ func (f *figure) compose(contents frame, theme ui.Theme, narrow bool, parts []pa
 	if narrow {
 		p.Width = narrowFigure
 		margin = narrowMargin
+	}
+	if narrow && f.rowLayouts != nil {
+		p.Width += f.rowLayouts[1].Width - narrowRows
 	}
 	p.Height = margin
 	if !f.violations {

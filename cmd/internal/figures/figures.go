@@ -50,6 +50,8 @@ func (l *lesson) draw(ctx context.Context, r article.Request) (drawn article.Fig
 		f, err = l.film(ctx, r)
 	case d.LongestTimeout != 0:
 		return l.experiment(ctx, d.LongestTimeout)
+	case len(d.Beats) == 0:
+		f, err = l.filmWithRows(ctx, r)
 	default:
 		f, err = l.storyboard(ctx, r)
 	}

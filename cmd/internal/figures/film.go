@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/cmd/internal/figures/rows"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -33,6 +34,7 @@ type film struct {
 	first, last *cluster.Session // first is nil for a still figure
 	lastView    cluster.View
 	end         travel.Moment
+	whyNoRows   error // nil unless the lesson has asked for rows in vain
 
 	// The results of plan.
 	shots   []shot
@@ -64,7 +66,7 @@ func (f *film) play(visit func(*cluster.View, shot)) {
 	visit(&view, shot{at: s.Now(), caption: caption})
 
 	atTheEnd := func() bool { return s.Events() >= f.end.Events && s.Now() >= f.end.At }
-	p := pacer{showsMessages: f.view.Cluster, showsRefusals: f.view.Refusals, newsAt: s.Now()}
+	p := pacer{showsMessages: f.showsMessages(), showsRefusals: f.view.Refusals, newsAt: s.Now()}
 	p.holdFor(&view)
 	for !atTheEnd() {
 		step, settles := p.step(&view)
@@ -87,11 +89,25 @@ func (f *film) play(visit func(*cluster.View, shot)) {
 	}
 }
 
+func (f *film) showsMessages() bool { return f.view.Cluster || f.history != nil }
+
 // plan chooses the length of each frame, and finds the room that the frames need.
 func (f *film) plan() {
+	if f.first == nil {
+		return
+	}
 	f.play(func(v *cluster.View, _ shot) { f.makeRoomFor(v) })
 
 	f.series = &[2]scene.LogSeries{}
+	f.planShots(f.measure)
+	f.measure(f.atTheEnd())
+}
+
+// planShots chooses the length of each frame. It calls measure for the frames that may need more room than the one before.
+func (f *film) planShots(measure func(frame)) {
+	if f.first == nil {
+		return
+	}
 	var measured netsim.EventID
 	var first cluster.Stats
 	var firstState string
@@ -101,13 +117,14 @@ func (f *film) plan() {
 			firstState = visibleState(v)
 		}
 		f.shots = append(f.shots, s)
+		if v.Events != measured || f.history != nil { // the arrow of a lost message goes without an event
+			measure(f.onTheWay(v))
+		}
 		if v.Events != measured {
 			measured = v.Events
-			f.measure(f.onTheWay(v))
 			f.moves = f.moves || v.Stats.Messages != first.Messages || len(v.InFlight) > 0 || visibleState(v) != firstState
 		}
 	})
-	f.measure(f.atTheEnd())
 
 	setLengths(f.shots)
 	f.skipped = countSkipped(f.shots)
@@ -182,10 +199,17 @@ func countSkipped(shots []shot) int {
 func (f *film) onTheWay(v *cluster.View) frame {
 	shown := frame{view: *v}
 	shown.view.Hidden = f.lastView.Hidden // the parts of the picture must not change while it plays
+	if f.history != nil {
+		shown.table = f.history.DescribeWithNews(rows.Moment{View: v, Moving: true}, lossTime)
+	}
 	return shown
 }
 
 // atTheEnd returns the contents of the last frame, which is the figure at rest. Only this one marks a column.
 func (f *film) atTheEnd() frame {
-	return frame{view: f.lastView, subject: f.options.Subject}
+	shown := frame{view: f.lastView, subject: f.options.Subject}
+	if f.history != nil {
+		shown.table = f.history.DescribeWithNews(rows.Moment{View: &f.lastView, Marks: f.marksOf(shown.subject)}, lossTime)
+	}
+	return shown
 }

@@ -54,6 +54,16 @@ func (l *lesson) withRulesOf(ctx context.Context, r article.Request) (*lesson, e
 
 // film returns the film that leads to the moment of a request. That of a still figure has only its last frame.
 func (l *lesson) film(ctx context.Context, r article.Request) (*film, error) {
+	f, err := l.openFilm(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	f.plan()
+	return f, context.Cause(ctx)
+}
+
+// openFilm returns a film with its two ends, which has no plan yet.
+func (l *lesson) openFilm(ctx context.Context, r article.Request) (*film, error) {
 	end, err := l.seek(ctx, r.Moment.Step)
 	if err != nil {
 		return nil, err
@@ -79,8 +89,7 @@ func (l *lesson) film(ctx context.Context, r article.Request) (*film, error) {
 		return nil, err
 	}
 	f.first = l.run.Session().Clone()
-	f.plan()
-	return f, context.Cause(ctx)
+	return f, nil
 }
 
 // seek moves the run to a stop, counted from 1.
@@ -152,7 +161,7 @@ func (l *lesson) usualView(o scene.Options) article.View {
 func (l *lesson) runOf(r article.Request) (*article.Run, error) {
 	stop := &l.stops[r.Moment.Step-1]
 	at := stop.At
-	if d := article.DirectionOf(r); d != nil {
+	if d := article.DirectionOf(r); d != nil && len(d.Beats) > 0 {
 		at = instantOf(d.Beats[len(d.Beats)-1])
 	}
 	if at == stop.At && r.Without == "" {

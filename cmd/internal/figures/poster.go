@@ -18,7 +18,7 @@ func (f *film) poster() article.Figure {
 	if f.moves {
 		drawn.Line = f.shots[len(f.shots)-1].caption
 	}
-	return drawn
+	return article.WithoutRows(drawn, f.whyNoRows)
 }
 
 func (b *storyboard) poster() article.Figure {

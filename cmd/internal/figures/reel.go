@@ -69,7 +69,7 @@ func (f *film) record(narrow bool) (script []byte, err error) {
 		switch {
 		case next == len(f.shots):
 			drawn, err = r.draw(&f.figure, f.atTheEnd(), narrow)
-		case f.view.Cluster || v.Events != drawnEvents:
+		case f.showsMessages() || v.Events != drawnEvents:
 			drawn, err = r.draw(&f.figure, f.onTheWay(v), narrow)
 			drawnEvents = v.Events
 		}

@@ -21,7 +21,6 @@ type storyboard struct {
 	direction *article.Direction
 	// showsHarm means that the run lacks a rule, or has a violation at the last beat.
 	showsHarm bool
-	history   *rows.History    // nil without rows
 	start     *cluster.Session // at the start of the run
 	hidden    script.Parts     // at the last beat, because the parts of the picture must not change while it plays
 	timers    []shortenedTimer
@@ -80,19 +79,20 @@ func (l *lesson) planStoryboard(ctx context.Context, r article.Request) (*storyb
 	b.options.Subject = scene.Subject{}
 	b.timers = shortenedTimers(b.start.Clone(), end)
 	b.earlierEvents = b.sessionAt(instantOf(d.Beats[0])).Events()
+	last := b.sessionAt(end)
+	lastMoment := travel.Moment{At: end, Events: last.Events()}
 	if b.view.Logs || d.Rows {
-		b.history = rows.Record(b.start.Clone(), end, b.rowOptions())
+		b.history = rows.Record(b.start.Clone(), lastMoment, b.rowOptions())
 	}
 	b.passages = b.pace()
 
-	last := b.sessionAt(end)
 	var v cluster.View
 	last.View(&v)
 	b.showsHarm = r.Without != "" || len(v.Verdict.Violations) > 0
 	b.hidden = v.Hidden
 	b.options.Hidden = v.Hidden
 	if b.view.Time {
-		b.timeline = recordTimeline(b.sessionAt(timelineStart(instantOf(d.Beats[0]), end)), travel.Moment{At: end, Events: last.Events()})
+		b.timeline = recordTimeline(b.sessionAt(timelineStart(instantOf(d.Beats[0]), end)), lastMoment)
 	}
 	return b, context.Cause(ctx)
 }

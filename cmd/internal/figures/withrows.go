@@ -34,13 +34,13 @@ func (b *storyboard) rowOptions() rows.Options {
 // arrangeRows chooses the layouts that suit the tables of all frames.
 func (b *storyboard) arrangeRows(tables []*rows.Table) {
 	tables = slices.CompactFunc(tables, (*rows.Table).Equal)
-	wide := float32(wideFigure - 2*wideMargin)
+	wide := float32(wideRows)
 	if b.view.Cluster {
 		wide -= b.clusterWidth() + wideMargin
 	}
 	b.rowLayouts = &[2]*rows.Layout{
 		rows.Arrange(b.rowOptions(), tables, wide, false),
-		rows.Arrange(b.rowOptions(), tables, narrowFigure-3*narrowMargin, true),
+		rows.Arrange(b.rowOptions(), tables, narrowRows, true),
 	}
 }
 

@@ -51,26 +51,40 @@ func (b *builder) courseLessons() (pages []*page, err error) {
 		}
 		taken[stem] = true
 
-		requests := lessonRequests(listed.Stops, maxCourseFilms-figures)
+		style, err := figureStyle(s)
+		if err != nil { // a comment must not keep a file from opening
+			b.note("%q gets the usual figures: %v", s.Name, err)
+		}
+		requests := lessonRequests(listed.Stops, style, maxCourseFilms-figures)
 		figures += len(requests)
 		pages = append(pages, b.lessonPage(s, stem, listed.Stops, requests))
 	}
 
-	if figures > maxCourseFilms && b.Notes != nil {
-		fmt.Fprintf(b.Notes, "note: the course has %d figures, but only the first %d get a film; the other %d are still pictures\n",
+	if figures > maxCourseFilms {
+		b.note("the course has %d figures, but only the first %d get a film; the other %d are still pictures",
 			figures, maxCourseFilms, figures-maxCourseFilms)
 	}
 	return pages, nil
 }
 
+// note tells the teacher that the pages of their course lack something.
+func (b *builder) note(format string, args ...any) {
+	if b.Notes != nil {
+		fmt.Fprintf(b.Notes, "note: "+format+"\n", args...)
+	}
+}
+
 // lessonRequests returns a request for each stop that needs a figure. The first ones get a film, up to a number.
-func lessonRequests(stops []article.Stop, films int) (requests []article.Request) {
+func lessonRequests(stops []article.Stop, style article.Request, films int) (requests []article.Request) {
 	var previous article.Moment
 	for i, s := range stops {
 		if s.Repeats {
 			continue
 		}
-		r := article.Request{Moment: article.Moment{Step: i + 1}, After: previous, Form: article.Still}
+		r := style
+		r.Moment = article.Moment{Step: i + 1}
+		r.After = previous
+		r.Form = article.Still
 		if len(requests) < films {
 			r.Form = article.Poster
 		}
@@ -98,6 +112,9 @@ func (b *builder) lessonPage(s scenarios.Scenario, stem string, stops []article.
 		figures := map[int]*figure{}
 		for i, r := range requests {
 			step := r.Moment.Step
+			if why := article.WhyNoRows(drawn.Figures[i]); why != nil {
+				b.note("stop %d of %q gets the usual figure: %v", step, s.Name, why)
+			}
 			figures[step] = newFigure(drawn.Figures[i], filmName(stem, step), b.editionOf(s), link.Start{Open: s.Name, Step: step})
 		}
 		l, _ := arrangeLesson(s, stops, figures)

@@ -34,7 +34,7 @@ type Options struct {
 	// URL is the address at which the site will be published, with a slash at its end, or "". Chats need it for
 	// the picture of a chapter.
 	URL string
-	// Notes, if not nil, gets a line for each limit that a course exceeds.
+	// Notes, if not nil, gets a line for each limit that a course exceeds, and for each view that it cannot have.
 	Notes io.Writer
 }
 

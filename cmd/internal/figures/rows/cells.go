@@ -106,6 +106,10 @@ func (h *History) describeLog(r *row, v *cluster.View, s *cluster.ServerView) {
 		c := o.cellOf(s.Raft.Entry(i))
 		c.committed = s.Up && i <= s.Raft.Commit
 		c.skipped = hasSkipped(v, s, i)
+		if o.Disk && s.Up && i > s.Durable { // the box of the disk is around the whole log
+			c.label.detail = "not saved"
+			c.halves = label{}
+		}
 		r.cells = append(r.cells, c)
 	}
 	for i := range s.Overwritten {

@@ -14,7 +14,7 @@ type column struct {
 	list    voterList // of a list of voters
 }
 
-// columns returns the columns of the figure. Those on the disk come first, and those in memory last.
+// columns returns the columns of the figure. Those on the disk come first, then those in memory, and then the lists.
 func (h *History) columns() (columns []column) {
 	o := &h.options
 	if o.Vote {

@@ -85,12 +85,12 @@ func (l *Layout) arrangeFoot(tables []*Table) (f foot) {
 	}
 
 	left := l.footX()
-	x := l.width // so that the first item begins a line
+	x := l.Width // so that the first item begins a line
 	for s := range shapeCount {
 		if widths[s] == 0 {
 			continue
 		}
-		if x+legendIcon+widths[s] > l.width {
+		if x+legendIcon+widths[s] > l.Width {
 			x = left
 			f.legendLines++
 		}
@@ -115,7 +115,7 @@ func (p *painter) drawFoot() {
 	y := p.footY + footLine/2
 	for i, b := range p.table.bundles() {
 		if i < p.foot.messageLines {
-			p.writeBold(x, y+footLine*float32(i), p.table.words(&b, p.width-x), smallText, draw.Left, p.colour(b.arrows[0].tone))
+			p.writeBold(x, y+footLine*float32(i), p.table.words(&b, p.Width-x), smallText, draw.Left, p.colour(b.arrows[0].tone))
 		}
 	}
 	y += footLine * float32(p.foot.messageLines)

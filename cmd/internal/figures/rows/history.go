@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
 	"raftarium/raft"
 )
 
@@ -33,16 +34,17 @@ type serverHistory struct {
 type voterList struct {
 	voters []raft.ID
 	since  netsim.Time
-	term   raft.Term // of the leader that has introduced it
+	term   raft.Term  // of the leader that has introduced it
+	index  raft.Index // of its entry
 }
 
 // Record plays a session from the start of its run up to end.
-func Record(s *cluster.Session, end netsim.Time, o Options) *History {
+func Record(s *cluster.Session, end travel.Moment, o Options) *History {
 	h := &History{options: o, nodes: o.Nodes, servers: map[raft.ID]*serverHistory{}}
 	known := map[netsim.EventID]*Message{}
 	var v cluster.View
 	for done := false; !done; {
-		done = s.AdvanceWithin(end, 1)
+		done = s.Events() >= end.Events || s.AdvanceWithin(end.At, 1)
 		s.View(&v)
 		h.recordMessages(&v, known)
 		h.recordVoters(&v)
@@ -56,8 +58,32 @@ func Record(s *cluster.Session, end netsim.Time, o Options) *History {
 			h.nodes = append(h.nodes, script.Endpoint{Server: id})
 		}
 	}
+	if o.Clients {
+		h.addClients(&v)
+	}
 	return h
 }
+
+// addClients gives a row to each client that has sent a request. It stands above the servers, unless a partition
+// separates it from the first of them.
+func (h *History) addClients(last *cluster.View) {
+	var above, below []script.Endpoint
+	for i := range last.Clients {
+		client := script.Endpoint{Client: last.Clients[i].ID}
+		if !slices.ContainsFunc(h.messages, func(m *Message) bool { return m.From == client }) {
+			continue
+		}
+		if last.IsCut(client, h.nodes[0]) {
+			below = append(below, client)
+		} else {
+			above = append(above, client)
+		}
+	}
+	h.nodes = slices.Concat(above, h.nodes, below)
+}
+
+// Rows returns the number of rows.
+func (h *History) Rows() int { return len(h.nodes) }
 
 // Shows reports whether a server or a client has a row.
 func (h *History) Shows(e script.Endpoint) bool { return slices.Contains(h.nodes, e) }
@@ -84,15 +110,21 @@ func (h *History) recordMessages(v *cluster.View, known map[netsim.EventID]*Mess
 }
 
 func (h *History) recordVoters(v *cluster.View) {
-	isKnown := func(l voterList) bool { return slices.Equal(l.voters, v.Config.Voters) }
-	if len(v.Config.Voters) == 0 || slices.ContainsFunc(h.lists, isKnown) {
-		return
-	}
 	list := voterList{voters: slices.Clone(v.Config.Voters), since: v.Now}
 	if leader := v.Leader(); leader != nil {
 		list.term = leader.Raft.Term
+		list.index = leader.Raft.ConfigIndex
 	}
-	h.lists = append(h.lists, list)
+
+	// An earlier list also returns when a server wins that lacks the last change. Only a later entry makes it new again.
+	known := h.lists
+	if n := len(known); n > 0 && list.index > known[n-1].index {
+		known = known[n-1:]
+	}
+	isKnown := slices.ContainsFunc(known, func(l voterList) bool { return slices.Equal(l.voters, list.voters) })
+	if len(list.voters) > 0 && !isKnown {
+		h.lists = append(h.lists, list)
+	}
 }
 
 func (h *History) recordServer(session *cluster.Session, s *cluster.ServerView) {

@@ -1,6 +1,7 @@
 package rows
 
 import (
+	"cmp"
 	"slices"
 
 	"raftarium/cmd/internal/article"
@@ -52,12 +53,13 @@ var (
 
 // Layout has the places of the rows and the columns in all frames of a figure.
 type Layout struct {
-	Height float32
+	Width, Height float32
+	// Fits reports whether all texts have enough room.
+	Fits bool
 
 	options Options
 	narrow  bool
 	sizes
-	width float32
 
 	// From left to right.
 	gutter   float32 // the width of the arrows
@@ -99,7 +101,7 @@ type rowPlace struct {
 
 // Arrange returns the layout for all frames of a figure, in a width. narrow selects the sizes of a phone.
 func Arrange(o Options, tables []*Table, width float32, narrow bool) *Layout {
-	l := &Layout{options: o, narrow: narrow, sizes: wideSizes, width: width}
+	l := &Layout{options: o, narrow: narrow, sizes: wideSizes, Width: width}
 	if narrow {
 		l.sizes = narrowSizes
 	}
@@ -123,9 +125,12 @@ func Arrange(o Options, tables []*Table, width float32, narrow bool) *Layout {
 type demand struct {
 	arrowLabels, lanes float32
 	hasSides           bool
-	// cell is the widest text of a cell, and tightCell the same in the smallest font and with split titles.
-	cell, tightCell float32
-	snapshot        float32
+	// cell is the widest text of a cell, tightCell the same in the smallest font, and splitCell also with split titles.
+	cell, tightCell, splitCell float32
+	snapshot                   float32
+	// afterSnapshot is the first index that stands beside a snapshot in some frame, or 0.
+	afterSnapshot raft.Index
+	client        float32
 	// state is the width of a state on two lines, and stateLine that on one.
 	state, stateLine float32
 	fields           []float32
@@ -149,7 +154,9 @@ func (l *Layout) measure(tables []*Table) demand {
 			}
 		}
 		for i := range t.rows {
-			if r := &t.rows[i]; !r.isClient() && !r.absent {
+			if r := &t.rows[i]; r.isClient() {
+				d.client = max(d.client, l.clientWidth(r))
+			} else if !r.absent {
 				l.measureRow(&d, r)
 			}
 		}
@@ -163,13 +170,29 @@ func (l *Layout) measureRow(d *demand, r *row) {
 	for i, field := range r.fields {
 		d.fields[i] = max(d.fields[i], labelWidth(field, l.text))
 	}
-	for _, c := range r.cells {
+	for _, c := range slices.Concat(r.cells, r.overwritten) {
 		d.cell = max(d.cell, labelWidth(c.label, l.text))
 		d.tightCell = max(d.tightCell, labelWidth(c.label, smallText))
+		d.splitCell = max(d.splitCell, labelWidth(cmp.Or(c.halves, c.label), smallText), regularWidth(c.label.detail))
 	}
 	if s := &r.snapshot; s.index > 0 {
 		d.snapshot = max(d.snapshot, regularWidth(s.heading()), regularWidth(s.sessions), boldWidth(s.values, smallText))
+		d.afterSnapshot = min(cmp.Or(d.afterSnapshot, s.index+1), s.index+1)
 	}
+}
+
+// clientWidth returns the width that the card of a client needs.
+func (l *Layout) clientWidth(r *row) float32 {
+	const iconAndMargins = 37
+	texts := boldWidth(l.clientName(r), l.text) + text.Width(draw.Sans, l.text, r.request) + boldWidth(r.state.title, l.text)
+	return iconAndMargins + l.padding + texts
+}
+
+func (l *Layout) clientName(r *row) string {
+	if l.narrow {
+		return nameOf(r.node)
+	}
+	return "client " + nameOf(r.node)
 }
 
 func regularWidth(s string) float32 { return text.Width(draw.Sans, smallText, s) }
@@ -200,26 +223,29 @@ func (l *Layout) arrangeColumns(tables []*Table) {
 	placeFrom := func(x float32) (pitch float32) {
 		pitch = max(d.cell+l.padding+l.cellGap, plainPitch)
 		l.place(x, &d, pitch, tables[0].columns)
-		for l.right > l.width && pitch > smallText {
+		for l.right > l.Width && pitch > smallText {
 			pitch--
 			l.place(x, &d, pitch, tables[0].columns)
 		}
 		return pitch
 	}
 	const leastPadding = 6
-	isTooTight := placeFrom(left) < d.tightCell+leastPadding+l.cellGap || l.right > l.width
+	isTooTight := placeFrom(left) < d.tightCell+leastPadding+l.cellGap || l.right > l.Width
 	if l.narrow && isTooTight && d.state > 0 {
 		l.stacked = true
 		placeFrom(left)
 	}
 
 	var clientRoom float32
-	if slices.ContainsFunc(tables[0].rows, func(r row) bool { return r.isClient() }) {
-		clientRoom = min(left+narrowestClient, l.width)
+	if d.client > 0 {
+		clientRoom = min(left+max(d.client, narrowestClient), l.Width)
 	}
-	shift := float32(int(max(l.width-max(l.right, clientRoom), 0) / 2))
-	placeFrom(left + shift)
+	shift := float32(int(max(l.Width-max(l.right, clientRoom), 0) / 2))
+	cellWidth := placeFrom(left+shift) - l.cellGap
 	l.right = max(l.right, clientRoom+shift)
+
+	cellsFit := len(l.slots) == 0 || cellWidth >= max(d.splitCell, regularWidth("00"))+2
+	l.Fits = cellsFit && l.right <= l.Width && left+d.client <= l.Width
 }
 
 // place sets the x of all columns, from the names on. pitch is the distance between two cells.
@@ -244,6 +270,9 @@ func (l *Layout) place(x float32, d *demand, pitch float32, columns []column) {
 	}
 	for i := range l.slots {
 		s := &l.slots[i]
+		if s.first == d.afterSnapshot {
+			x = max(x, l.snapshot.end()+l.cellGap)
+		}
 		s.span = span{x, pitch - l.cellGap}
 		if s.isGap {
 			s.w = max(s.w, l.snapshot.end()-x)
@@ -251,6 +280,9 @@ func (l *Layout) place(x float32, d *demand, pitch float32, columns []column) {
 		x = s.end() + l.cellGap
 	}
 	l.log.w = max(x-l.cellGap, l.snapshot.end()) - l.log.x
+	if l.options.Disk && !l.options.Vote {
+		l.log.w = max(l.log.w, l.storeHeadingWidth(diskHeading))
+	}
 	x = l.log.end()
 	if l.stacked && l.options.Voters { // the box of a list runs through the lines of the states
 		x = max(x, l.log.x+d.stateLine)
@@ -259,12 +291,17 @@ func (l *Layout) place(x float32, d *demand, pitch float32, columns []column) {
 	l.fields = l.fields[:0]
 	for i, c := range columns {
 		beginsMemory := c.isInMemory() && (i == 0 || !columns[i-1].isInMemory())
-		if l.options.Disk && beginsMemory {
+		if l.options.Disk && (beginsMemory || c.isList()) {
 			x += storePadding + l.columnGap
 		} else if !l.options.Disk && x > l.log.x {
 			x += l.columnGap
 		}
-		l.fields = append(l.fields, span{x, d.fields[i] + l.padding})
+		width := d.fields[i] + l.padding
+		endsMemory := i+1 == len(columns) || !columns[i+1].isInMemory()
+		if l.options.Disk && beginsMemory && endsMemory {
+			width = max(width, l.storeHeadingWidth(memoryHeading))
+		}
+		l.fields = append(l.fields, span{x, width})
 		x = l.fields[i].end()
 	}
 	if l.options.Disk && len(columns) == 0 {

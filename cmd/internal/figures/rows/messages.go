@@ -2,6 +2,7 @@ package rows
 
 import (
 	"slices"
+	"time"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -16,10 +17,11 @@ type Message struct {
 	// End is the time of its arrival, or of its loss.
 	Sent, End netsim.Time
 
-	lost    bool
-	routine bool // it tells its receiver nothing new, like most heartbeats
-	label   label
-	tone    tone
+	lost      bool
+	routine   bool // it tells its receiver nothing new, like most heartbeats
+	heartbeat bool
+	label     label
+	tone      tone
 
 	// A request for a vote and its reply have the candidate and the term of their election.
 	candidate raft.ID
@@ -56,6 +58,22 @@ func (h *History) News(since, until netsim.Time) (news []*Message) {
 	return news
 }
 
+// newsAt returns the messages between rows that are not routine, and are in flight or were lost within lossTime.
+func (h *History) newsAt(now netsim.Time, lossTime time.Duration) (news []*Message) {
+	for _, m := range h.messages {
+		end := m.End
+		if m.lost {
+			end = end.Add(lossTime)
+		}
+		isVisible := m.Sent <= now && now < end
+		isRoutine := m.routine || (m.heartbeat && m.lost)
+		if isVisible && !isRoutine && h.Shows(m.From) && h.Shows(m.To) {
+			news = append(news, m)
+		}
+	}
+	return news
+}
+
 // isSuperseded reports whether a message belongs to an election whose candidate has tried again by a time. Such an
 // election only sets the scene, and its refusals would seem to contradict the next beat.
 func (h *History) isSuperseded(m *Message, by netsim.Time) bool {
@@ -82,24 +100,38 @@ func (o *Options) describeMessage(v *cluster.View, sent *cluster.MessageView) *M
 		m.candidate = sent.To.Server
 		m.term = p.Term
 		m.grants = p.Granted
-		m.label = label{title: "vote refused"}
-		m.tone = refusing
-		if p.Granted {
-			m.label = label{title: "vote granted"}
-			m.tone = agreeing
-		}
+		m.label, m.tone = decisionLabel("vote", p.Granted)
+	case *raft.PreVote:
+		m.label = label{"pre-vote?", termWord(p.Term + 1)}
+	case *raft.PreVoteReply:
+		m.label, m.tone = decisionLabel("pre-vote", p.Granted)
+	case *raft.TimeoutNow:
+		m.label = label{title: "take over"}
 	case *raft.AppendEntries:
 		o.describeAppend(m, p, receiver)
 	case *raft.AppendEntriesReply:
 		describeAppendReply(m, p, receiver)
 	case *raft.InstallSnapshot:
 		m.label = label{"snapshot", "up to entry " + number(p.LastIndex)}
-		m.snapshot = p.LastIndex
+		if uint64(len(p.Data)) < p.Size {
+			m.label.title = "part of snapshot"
+		}
+		if p.Offset+uint64(len(p.Data)) == p.Size { // the receiver has the snapshot only with its last part
+			m.snapshot = p.LastIndex
+		}
 	default:
 		m.label = label{title: "message"}
 		m.routine = true
 	}
 	return m
+}
+
+// decisionLabel describes the reply to a request for a vote or a pre-vote.
+func decisionLabel(request string, granted bool) (label, tone) {
+	if granted {
+		return label{title: request + " granted"}, agreeing
+	}
+	return label{title: request + " refused"}, refusing
 }
 
 // requestWords says whether a try is a retry. It has the request's number once the figure shows session tables.
@@ -118,11 +150,21 @@ func (o *Options) requestWords(seq uint64, try uint32) string {
 // replyLabel describes the reply to a client, which may be nil.
 func replyLabel(r *kv.Reply, client *cluster.ClientView) (label, tone) {
 	switch {
+	case r.Status == kv.Lost:
+		return label{"result unknown", "try again"}, refusing
+	case r.Status == kv.Busy:
+		return label{"busy", "try again"}, refusing
+	case r.Status == kv.Expired:
+		return label{title: "session expired"}, refusing
 	case r.Status != kv.OK && r.Leader != raft.None:
 		return label{"not the leader", "ask " + serverName(r.Leader)}, refusing
 	case r.Status != kv.OK:
 		return label{title: "not the leader"}, refusing
-	case client != nil && client.Op.Kind == kv.Get:
+	case client == nil || client.Seq != r.Seq: // it belongs to an earlier operation, or opens a session
+		return label{title: "reply"}, agreeing
+	case client.Op.Kind == kv.CompareAndSwap:
+		return label{title: cluster.SwapResult(r.Swapped)}, agreeing
+	case client.Op.Kind == kv.Get:
 		return label{title: client.Op.Key + " is " + quoted(r.Value)}, agreeing
 	}
 	return label{title: "done"}, agreeing
@@ -137,6 +179,7 @@ func (o *Options) describeAppend(m *Message, p *raft.AppendEntries, follower *cl
 	switch n := len(m.cells); n {
 	case 0:
 		m.label.title = "heartbeat"
+		m.heartbeat = true
 		m.routine = follower == nil || (follower.Raft.Leader == m.From.Server && wouldAccept(&follower.Raft, p))
 	case 1:
 		m.label.title = "entry " + number(m.cells[0].index)

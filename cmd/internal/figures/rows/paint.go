@@ -240,10 +240,7 @@ func (p *painter) client(i int) {
 	p.list.Rect(draw.Rect{X: head.X - 6, Y: y + 1, W: 12, H: 7}, 3.5, th.Dim)
 
 	x := card.X + 25
-	name := "client " + nameOf(r.node)
-	if p.narrow {
-		name = nameOf(r.node)
-	}
+	name := p.clientName(r)
 	p.writeBold(x, y, name, p.text, draw.Left, th.Text)
 	x += boldWidth(name, p.text) + p.padding*0.6
 

@@ -121,7 +121,7 @@ func (p *painter) note(m mark, taken span) span {
 	if overlaps := place.x < taken.end()+gap && taken.x < place.end()+gap; taken.w > 0 && overlaps {
 		place.x = taken.end() + gap
 	}
-	place.x = min(place.x, p.width-place.w)
+	place.x = min(place.x, p.Width-place.w)
 
 	box := draw.Rect{X: place.x, Y: p.rows[m.row].note + 1, W: place.w, H: noteHeight}
 	tip := draw.Point{X: max(min(x, place.end()-noteHeight/2), place.x+noteHeight/2), Y: box.Y - 5}

@@ -3,16 +3,27 @@ package rows
 import (
 	"slices"
 
+	"raftarium/cmd/internal/article"
 	"raftarium/viz/draw"
 )
 
 // This file draws the two stores of a server, its disk and its memory, as boxes around their columns.
 
+const (
+	diskHeading    = "on disk"
+	memoryHeading  = "in memory"
+	storeIconWidth = 20
+)
+
+func (l *Layout) storeHeadingWidth(words string) float32 {
+	return storeIconWidth + boldWidth(words, l.text)
+}
+
 // diskSpan returns the range of x of the disks.
 func (p *painter) diskSpan() span {
 	end := p.log.end() + storePadding
 	for i, c := range p.table.columns {
-		if !c.isInMemory() {
+		if c.part == article.PartDisk {
 			end = p.fields[i].end()
 		}
 	}
@@ -27,7 +38,11 @@ func (p *painter) memorySpan() span {
 		return span{}
 	}
 	from := p.fields[first].x
-	return span{from, p.fields[len(p.fields)-1].end() - from}
+	last := first
+	for last+1 < len(p.fields) && p.table.columns[last+1].isInMemory() { // lists of voters may follow
+		last++
+	}
+	return span{from, p.fields[last].end() - from}
 }
 
 // storeBox returns the box of a disk or a memory in a row.
@@ -45,18 +60,18 @@ func (p *painter) stores() {
 	if !p.options.Disk {
 		return
 	}
-	const iconWidth, belowTop = 20, 10
+	const belowTop = 10
 	y := p.headingY - p.headingHeight(p.table.columns) + storePadding + belowTop
 	heading := func(s span, words string, icon func(draw.Point)) {
-		x := s.x + (s.w-boldWidth(words, p.text)-iconWidth)/2
+		x := s.x + (s.w-p.storeHeadingWidth(words))/2
 		icon(draw.Point{X: x + 7, Y: y})
-		p.writeBold(x+iconWidth, y, words, p.text, draw.Left, p.theme.Text)
+		p.writeBold(x+storeIconWidth, y, words, p.text, draw.Left, p.theme.Text)
 	}
 
 	memory := p.memorySpan()
-	heading(p.diskSpan(), "on disk", p.diskIcon)
+	heading(p.diskSpan(), diskHeading, p.diskIcon)
 	if memory.w > 0 {
-		heading(memory, "in memory", p.memoryIcon)
+		heading(memory, memoryHeading, p.memoryIcon)
 	}
 	for i := range p.table.rows {
 		if r := &p.table.rows[i]; r.isClient() || r.absent {

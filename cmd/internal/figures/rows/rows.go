@@ -1,5 +1,5 @@
-// Package rows draws the figures of the book in which each server and each client is a row. A chapter chooses the
-// columns: the log, the disk and the memory, the values, the session table, or the lists of voters.
+// Package rows draws the figures in which each server and each client is a row. A chapter of the book or a teacher's lesson
+// chooses the columns: the log, the disk and the memory, the values, the session table, or the lists of voters.
 //
 // A film takes four steps:
 //
@@ -26,6 +26,8 @@ type Options struct {
 	article.RowParts
 	// Nodes has the rows, from the top. If it is empty, all servers have one.
 	Nodes []script.Endpoint
+	// Clients adds a row for each client that sends a request.
+	Clients bool
 }
 
 // besideRing reports whether the figure also has the ring. That shows the roles, the terms, the clients and the

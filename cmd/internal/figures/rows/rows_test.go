@@ -2,6 +2,7 @@ package rows
 
 import (
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -9,9 +10,11 @@ import (
 	"time"
 
 	"raftarium/cmd/internal/article"
+	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/netsim/cluster/travel"
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/viz/draw"
@@ -30,6 +33,9 @@ at 10ms timeout s1
 `
 
 func ms(n int) netsim.Time { return netsim.Time(time.Duration(n) * time.Millisecond) }
+
+// after returns the moment after all events of the first n milliseconds.
+func after(n int) travel.Moment { return travel.Moment{At: ms(n), Events: math.MaxInt32} }
 
 func open(t *testing.T, scenario string) *cluster.Session {
 	t.Helper()
@@ -138,6 +144,24 @@ at 320ms timeout s2 s4
 			want:    map[string]int{"2 of 3": 1, "1 of 3": 0, "3 of 5": 1, "unused": 2, "leader, term 2": 2},
 		},
 		{
+			name: "a change that is undone", actions: "at 60ms demote s3\nat 200ms promote s3", at: 400,
+			options: Options{RowParts: article.RowParts{Voters: true}},
+			want:    map[string]int{"uses new list": 3, "uses old list": 0},
+		},
+		{
+			name: "a slow disk", actions: "at 100ms disk s2 1s\nat 100ms put c1 x a via s1", at: 200,
+			options: Options{View: logs, RowParts: article.RowParts{Disk: true}},
+			want:    map[string]int{"x=a": 3, "not saved": 1},
+		},
+		{
+			name: "a paused server", actions: "at 100ms pause s1", at: 101,
+			want: map[string]int{"paused": 1, "leader": 1},
+		},
+		{
+			name: "a failed compare-and-swap", actions: "at 60ms cas c1 x a b via s1", at: 200, options: Options{Clients: true},
+			want: map[string]int{"has heard “failed”": 1, "has heard “done”": 0},
+		},
+		{
 			name: "a bridge", actions: "at 100ms cut s1 s3", at: 101, options: Options{View: logs},
 			want: map[string]int{"network cut: only S2 is on both sides": 1, "network cut": 0},
 		},
@@ -147,7 +171,7 @@ at 320ms timeout s2 s4
 		},
 	} {
 		s := open(t, fmt.Sprintf(quietCluster, c.without)+c.actions)
-		h := Record(s.Clone(), ms(c.at), c.options)
+		h := Record(s.Clone(), after(c.at), c.options)
 		list := drawn(c.options, h.Describe(Moment{View: viewAt(s, ms(c.at))}))
 		for text, want := range c.want {
 			if got := len(placesOf(list, text)); got != want {
@@ -157,10 +181,26 @@ at 320ms timeout s2 s4
 	}
 }
 
+func TestTheArrowOfAReplyHasItsResult(t *testing.T) {
+	reader := &cluster.ClientView{ClientStatus: kv.ClientStatus{Seq: 2, Op: kv.Op{Kind: kv.Get, Key: "x"}}}
+	for want, reply := range map[string]kv.Reply{
+		"x is “a”":        {Seq: 2, Value: []byte("a")},
+		"reply":           {Seq: 1},
+		"not the leader":  {Seq: 2, Status: kv.NotLeader},
+		"result unknown":  {Seq: 2, Status: kv.Lost},
+		"busy":            {Seq: 2, Status: kv.Busy},
+		"session expired": {Seq: 2, Status: kv.Expired},
+	} {
+		if got, _ := replyLabel(&reply, reader); got.title != want {
+			t.Errorf("the arrow of %+v says %q, want %q", reply, got.title, want)
+		}
+	}
+}
+
 func TestAnEntrySlidesFromItsSenderToItsReceiver(t *testing.T) {
 	o := Options{View: article.View{Logs: true}, Nodes: []script.Endpoint{{Server: 1}, {Server: 3}}}
 	s := open(t, fmt.Sprintf(quietCluster, "")+"at 60ms put c1 x a via s1")
-	h := Record(s.Clone(), ms(85), o)
+	h := Record(s.Clone(), after(85), o)
 	sent := h.News(ms(70), ms(85))
 	if len(sent) != 1 {
 		t.Fatalf("%d messages bring news, want the one with entry 2 for S3", len(sent))
@@ -180,7 +220,7 @@ func TestAnEntrySlidesFromItsSenderToItsReceiver(t *testing.T) {
 }
 
 func TestAMarkMeansTheLatestMessageWithNews(t *testing.T) {
-	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 60ms put c1 x a via s1"), ms(300), Options{})
+	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 60ms put c1 x a via s1"), after(300), Options{})
 	for since, want := range map[int]string{60: "entry 2", 200: "heartbeat"} {
 		if got := h.Latest(script.Endpoint{Server: 1}, script.Endpoint{Server: 2}, ms(since), ms(300)).label.title; got != want {
 			t.Errorf("after %d ms, the message is %q, want %q", since, got, want)
@@ -189,7 +229,7 @@ func TestAMarkMeansTheLatestMessageWithNews(t *testing.T) {
 }
 
 func TestAnElectionThatItsCandidateRepeatsHasNoArrows(t *testing.T) {
-	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 100ms timeout s2\nat 115ms timeout s2"), ms(140), Options{})
+	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 100ms timeout s2\nat 115ms timeout s2"), after(140), Options{})
 	terms := map[raft.Term]int{}
 	for _, m := range h.News(ms(99), ms(140)) {
 		terms[m.term]++
@@ -214,7 +254,7 @@ func TestAnyRunCanBeDrawnWithAnyDetails(t *testing.T) {
 		o.Nodes = []script.Endpoint{{Client: 1}, {Server: 3}, {Server: 1}, {Server: 9}, {Server: 2}}
 
 		s := open(t, fmt.Sprintf("seed %d\nservers 3\nclients 1\nkeys 2\nsnapshot 200\nloss 5%%\nfaults crash,partition\n", seed))
-		h := Record(s.Clone(), ms(800), o)
+		h := Record(s.Clone(), after(800), o)
 		var tables []*Table
 		for at := 1; at < 800; at += 37 {
 			v := viewAt(s, ms(at))

@@ -32,6 +32,10 @@ func (h *History) clientRow(v *cluster.View, node script.Endpoint) row {
 		r.state.title = "waits for a reply"
 	case c.GaveUp:
 		r.state.title = "has no reply"
+	case c.Last.Expired:
+		r.state.title = "has lost its session"
+	case c.LastOp.Kind == kv.CompareAndSwap:
+		r.state.title = "has heard “" + cluster.SwapResult(c.Last.Swapped) + "”"
 	case c.LastOp.Kind == kv.Get:
 		r.state.title = "has read " + quoted(c.Last.Value)
 		r.tone = agreeing
@@ -46,6 +50,9 @@ func (h *History) stateOf(v *cluster.View, s *cluster.ServerView) (label, tone) 
 	o := &h.options
 	if !s.Up {
 		return label{title: "crashed"}, quiet
+	}
+	if s.Paused {
+		return label{"paused", s.Raft.Role.String()}, quiet
 	}
 
 	state, t := h.roleOf(v, s)

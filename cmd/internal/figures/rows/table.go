@@ -135,6 +135,23 @@ func (h *History) Describe(m Moment) *Table {
 	return t
 }
 
+// DescribeWithNews is like Describe, but chooses the messages itself: the latest ones in flight that are not routine. A
+// lost message keeps its arrow for lossTime.
+func (h *History) DescribeWithNews(m Moment, lossTime time.Duration) *Table {
+	const mostBundles = 3 // the words of further arrows would have no room
+
+	t := h.Describe(m)
+	for _, message := range slices.Backward(h.newsAt(m.View.Now, lossTime)) {
+		extended := *t
+		h.addMessage(&extended, message, m)
+		if len(extended.bundles()) > min(mostBundles, len(t.rows)-1) {
+			break
+		}
+		*t = extended
+	}
+	return t
+}
+
 func (h *History) serverRow(v *cluster.View, node script.Endpoint, columns []column) row {
 	r := row{node: node, fields: make([]label, len(columns))}
 	past := h.servers[node.Server]

@@ -1,0 +1,68 @@
+package manual
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/internal/article"
+	"raftarium/docs/scenarios"
+)
+
+func TestALessonAsksForRowsInAComment(t *testing.T) {
+	logs := article.View{Logs: true}
+	for _, c := range []struct {
+		comment string
+		view    article.View
+		parts   article.RowParts
+	}{
+		{comment: ""},
+		{comment: "# view: logs"},
+		{comment: "# view: service"},
+		{"# view: rows", article.View{}, article.RowParts{Rows: true}},
+		{"# view: rows, vote", article.View{}, article.RowParts{Rows: true, Disk: true, Vote: true}},
+		{"# view: rows, disk", logs, article.RowParts{Rows: true, Disk: true}},
+		{"# view: rows next", logs, article.RowParts{Rows: true, Next: true}},
+		{"\ufeff#View： Logs，\u00a0Rows;\r\n", logs, article.RowParts{Rows: true}},
+	} {
+		r, err := figureStyle(scenarios.New("own", c.comment))
+		var parts article.RowParts
+		if d := article.DirectionOf(r); d != nil {
+			parts = d.RowParts
+		}
+		if err != nil || r.View != c.view || parts != c.parts {
+			t.Errorf("%q gives %+v, %+v and the error %v, want %+v and %+v", c.comment, r.View, parts, err, c.view, c.parts)
+		}
+	}
+	for _, detail := range rowDetails {
+		if _, err := figureStyle(scenarios.New("own", "# view: rows, "+detail)); err != nil {
+			t.Errorf("%s: %v", detail, err)
+		}
+	}
+}
+
+func TestATeacherLearnsWhyAFigureHasNoRows(t *testing.T) {
+	var notes strings.Builder
+	o := Options{Notes: &notes}
+	o.Course = []scenarios.Scenario{
+		scenarios.New("typo", "# view: rows, disc"), scenarios.New("short", "# view: disk"), scenarios.New("wide", "# view: rows"),
+	}
+	o.Article = func(s scenarios.Scenario, requests []article.Request) (article.Article, error) {
+		a, err := sampleArticle(s, requests)
+		if len(requests) > 1 && article.DirectionOf(requests[1]) != nil {
+			a.Figures[1] = article.WithoutRows(a.Figures[1], errors.New("too wide"))
+		}
+		return a, err
+	}
+	buildOne(t, o, "course-wide.html")
+
+	for _, want := range []string{
+		`note: "typo" gets the usual figures: rows cannot show "disc"; choose from logs, `,
+		`note: "short" gets the usual figures: the view "disk" needs the word "rows"`,
+		`note: stop 3 of "wide" gets the usual figure: too wide`,
+	} {
+		if !strings.Contains(notes.String(), want) {
+			t.Errorf("the notes are %q, want %q", &notes, want)
+		}
+	}
+}
