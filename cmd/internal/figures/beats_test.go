@@ -206,6 +206,19 @@ func TestNoServerOfTheRingIsTaggedWithoutMajority(t *testing.T) {
 	}
 }
 
+// Without a mark, each message of the ring has a label and no arrow, and may seem to go to the wrong server.
+func TestABeatInTheRingMarksAMessageIfAnyIsInFlight(t *testing.T) {
+	for _, figure := range bookStoryboards(t) {
+		b := figure.storyboard(t)
+		for i, beat := range b.direction.Beats {
+			contents := b.frameAt(i)
+			if b.view.Cluster && len(contents.view.InFlight) > 0 && !contents.marksMessages() {
+				t.Errorf("%s has %d messages in flight, but marks none: %s", figure.name, len(contents.view.InFlight), beat.Sentence)
+			}
+		}
+	}
+}
+
 func TestNoChartOfTheBookBeginsEmpty(t *testing.T) {
 	for _, figure := range bookStoryboards(t) {
 		b := figure.storyboard(t)
