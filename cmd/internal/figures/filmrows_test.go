@@ -55,6 +55,9 @@ func TestATeachersFilmHasRowsWithArrowsAndMarks(t *testing.T) {
 			t.Errorf("the film has no arrow %q", want)
 		}
 	}
+	if hasText(strings.Join(data.Elements, ""), "heartbeat") {
+		t.Error("the film has an arrow for a heartbeat, although only the crashed server needs one")
+	}
 	if got := markup(data, data.Frames[len(data.Frames)-1], data.Light); !strings.HasSuffix(poster, ">"+got+"</svg>") {
 		t.Errorf("the last frame is\n%s\nwant the elements of\n%s", got, poster)
 	}

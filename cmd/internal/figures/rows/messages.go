@@ -59,19 +59,29 @@ func (h *History) News(since, until netsim.Time) (news []*Message) {
 }
 
 // newsAt returns the messages between rows that are not routine, and are in flight or were lost within lossTime.
-func (h *History) newsAt(now netsim.Time, lossTime time.Duration) (news []*Message) {
+func (h *History) newsAt(v *cluster.View, lossTime time.Duration) (news []*Message) {
 	for _, m := range h.messages {
 		end := m.End
 		if m.lost {
 			end = end.Add(lossTime)
 		}
-		isVisible := m.Sent <= now && now < end
+		isVisible := m.Sent <= v.Now && v.Now < end
 		isRoutine := m.routine || (m.heartbeat && m.lost)
-		if isVisible && !isRoutine && h.Shows(m.From) && h.Shows(m.To) {
+		if isVisible && !isRoutine && !isFutile(v, m) && h.Shows(m.From) && h.Shows(m.To) {
 			news = append(news, m)
 		}
 	}
 	return news
+}
+
+// isFutile reports whether the rows already show why a message between two servers cannot arrive.
+func isFutile(v *cluster.View, m *Message) bool {
+	if m.From.Server == raft.None || m.To.Server == raft.None {
+		return false
+	}
+	receiver := v.Server(m.To.Server)
+	isCut := v.IsCut(m.From, m.To) && v.IsCut(m.To, m.From)
+	return isCut || receiver == nil || !receiver.Up
 }
 
 // isSuperseded reports whether a message belongs to an election whose candidate has tried again by a time. Such an

@@ -141,7 +141,7 @@ func (h *History) DescribeWithNews(m Moment, lossTime time.Duration) *Table {
 	const mostBundles = 3 // the words of further arrows would have no room
 
 	t := h.Describe(m)
-	for _, message := range slices.Backward(h.newsAt(m.View.Now, lossTime)) {
+	for _, message := range slices.Backward(h.newsAt(m.View, lossTime)) {
 		extended := *t
 		h.addMessage(&extended, message, m)
 		if len(extended.bundles()) > min(mostBundles, len(t.rows)-1) {
