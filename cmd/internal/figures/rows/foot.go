@@ -31,7 +31,9 @@ const (
 	tick
 	stub
 	belief
-	struckCell // last, because it comes and goes
+	// These are last, because they come and go.
+	struckCell
+	skippedCell
 	shapeCount
 )
 
@@ -56,6 +58,8 @@ func (l *Layout) explain(t *Table, s shape) string {
 		return "committed"
 	case s == struckCell && slices.ContainsFunc(t.rows, func(r row) bool { return len(r.overwritten) > 0 }):
 		return "overwritten"
+	case s == skippedCell && hasCommits && slices.ContainsFunc(t.rows, hasSkippedCell):
+		return "committed, but skipped as a duplicate"
 	case s == belief:
 		for i := range t.rows {
 			if leader := t.rows[i].progress.leader; leader != raft.None {
@@ -64,6 +68,10 @@ func (l *Layout) explain(t *Table, s shape) string {
 		}
 	}
 	return ""
+}
+
+func hasSkippedCell(r row) bool {
+	return slices.ContainsFunc(r.cells, func(c cell) bool { return c.skipped })
 }
 
 func (l *Layout) arrangeFoot(tables []*Table) (f foot) {
@@ -143,6 +151,8 @@ func (p *painter) shape(s shape, at draw.Point) {
 	case s == plainCell:
 		p.list.Rect(box.Inset(-1), 3, th.Panel.Mix(p.termColour(1), 0.34))
 		p.writeBold(at.X, at.Y, "1", smallText, draw.Center, th.Text)
+	case s == skippedCell:
+		p.list.Box(box.Inset(0.5), 3, th.Panel.Mix(th.Dim, 0.3), th.Dim, 1.25)
 	case s == stub:
 		p.stubBox(box)
 	case s == tick:
