@@ -29,10 +29,19 @@ func votesIn(b *proof.Ballot) (votes []Vote) {
 
 // proofCluster describes the world for package proof. The result is valid until the next event.
 func (w *World) proofCluster() *proof.Cluster {
+	// A proof asks for each log many times.
+	logs := map[raft.ID]proof.Log{}
+	logOf := func(id raft.ID) proof.Log {
+		if _, known := logs[id]; !known {
+			logs[id] = w.currentLog(w.serverByID(id))
+		}
+		return logs[id]
+	}
+
 	c := &proof.Cluster{
 		Now: w.Now(), Servers: make([]proof.Server, len(w.servers)), Founders: w.cfg.Servers, Without: w.without,
 		CodeDoubt: w.whyNotStandardRaft(), Judge: w.judge, Undelivered: w.undelivered,
-		Log:        func(id raft.ID) proof.Log { return w.currentLog(w.serverByID(id)) },
+		Log:        logOf,
 		DurableLog: func(id raft.ID) proof.Log { return w.durableLog(w.serverByID(id)) },
 	}
 	for i := range w.servers {

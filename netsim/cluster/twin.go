@@ -69,8 +69,15 @@ func (w *World) stepTwin(s *server, ev raft.Event, out *raft.Effects) {
 		return t
 	}, func() { s.raft.Step(ev, out) }, func(t raft.Machine, want *raft.Effects) bool {
 		t.Step(&raft.SetRules{Without: w.rulesOff()}, new(raft.Effects))
-		return w.sameEffects(want, out) && bytes.Equal(t.AppendState(nil), s.raft.AppendState(nil))
+		return w.sameEffects(want, out) && w.sameState(t, s.raft)
 	})
+}
+
+// sameState reports whether two machines are in the same state. A state has the whole log, so this reuses its memory.
+func (w *World) sameState(a, b interface{ AppendState([]byte) []byte }) bool {
+	w.twinStates[0] = a.AppendState(w.twinStates[0][:0])
+	w.twinStates[1] = b.AppendState(w.twinStates[1][:0])
+	return bytes.Equal(w.twinStates[0], w.twinStates[1])
 }
 
 // sameEffects reports whether the effects of two nodes are equal.
@@ -103,7 +110,7 @@ func (w *World) stepServerTwin(s *server, ev kv.ServerEvent, out *kv.ServerEffec
 		t.Step(&kv.SetRules{Without: w.rulesOff()}, new(kv.ServerEffects))
 		return equalEffects(want.Proposals, out.Proposals) && equalEffects(want.Reads, out.Reads) && equalEffects(want.Replies, out.Replies) &&
 			equalEffects(want.Performed, out.Performed) && equalEffects(want.Compacts, out.Compacts) && want.Refused == out.Refused &&
-			bytes.Equal(t.AppendState(nil), s.kv.AppendState(nil))
+			w.sameState(t, s.kv)
 	})
 }
 
@@ -127,7 +134,7 @@ func (w *World) stepClientTwin(c *client, ev kv.ClientEvent, out *kv.ClientEffec
 	}, func() { c.m.Step(ev, out) }, func(t kv.Client, want *kv.ClientEffects) bool {
 		t.Step(&kv.SetRules{Without: w.rulesOff()}, new(kv.ClientEffects))
 		return equalEffects(want.Timers, out.Timers) && equalEffects(want.Sends, out.Sends) && equalEffects(want.Done, out.Done) &&
-			bytes.Equal(t.AppendState(nil), c.m.AppendState(nil))
+			w.sameState(t, c.m)
 	})
 }
 

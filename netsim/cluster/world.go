@@ -100,6 +100,7 @@ type scratch struct {
 	storeKeys        []kv.KeyValue // cache of committedKeys, as of index storeAt
 	storeAt          raft.Index
 	livenessScratch  liveness.Cluster // see livenessCluster
+	twinStates       [2][]byte        // see sameState
 
 	evDeliver     raft.Deliver
 	evTimer       raft.TimerFired

@@ -66,12 +66,12 @@ func (p *plainHistory) run(o plainOp, keys map[string]plainKey) (result string) 
 
 // valid replays an order. It returns the outcomes, or nil if the order breaks a result or real time.
 func (p *plainHistory) valid(order []int) (outcomes []string) {
-	keys := maps.Clone(p.initial)
 	for i, o := range p.ops {
 		if o.end >= 0 && !slices.Contains(order, i) {
 			return nil
 		}
 	}
+	keys := maps.Clone(p.initial)
 	for n, i := range order {
 		o := p.ops[i]
 		for _, later := range order[n+1:] {

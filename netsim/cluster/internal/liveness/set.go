@@ -48,10 +48,12 @@ func (s Set) size() int { return bits.OnesCount32(uint32(s)) }
 // first returns the lowest ID. The set must not be empty.
 func (s Set) first() raft.ID { return raft.ID(bits.TrailingZeros32(uint32(s)) + 1) }
 
+func (s Set) withoutFirst() Set { return s & (s - 1) }
+
 // all yields the servers in the order of their IDs.
 func (s Set) all() iter.Seq[raft.ID] {
 	return func(yield func(raft.ID) bool) {
-		for rest := s; !rest.isEmpty(); rest = rest.without(rest.first()) {
+		for rest := s; !rest.isEmpty(); rest = rest.withoutFirst() {
 			if !yield(rest.first()) {
 				return
 			}

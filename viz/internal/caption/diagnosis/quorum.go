@@ -1,7 +1,6 @@
 package diagnosis
 
 import (
-	"cmp"
 	"slices"
 
 	"raftarium/kv"
@@ -74,13 +73,19 @@ func (r *Run) connectedMajority(s *cluster.ServerView, passes func(*cluster.Serv
 
 // compareEndpoints is the order of the links in a view.
 func compareEndpoints(a, b script.Endpoint) int {
-	return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.Server, b.Server))
+	if a.Client != b.Client {
+		return int(a.Client) - int(b.Client)
+	}
+	return int(a.Server) - int(b.Server)
 }
 
 // IsCut is View.IsCut with a binary search: a partition of a large run cuts thousands of links.
 func (r *Run) IsCut(from, to script.Endpoint) bool {
 	_, found := slices.BinarySearchFunc(r.Network.Cuts, from, func(c cluster.CutView, from script.Endpoint) int {
-		return cmp.Or(compareEndpoints(c.From, from), compareEndpoints(c.To, to))
+		if c.From != from {
+			return compareEndpoints(c.From, from)
+		}
+		return compareEndpoints(c.To, to)
 	})
 	return found
 }
