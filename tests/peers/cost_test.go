@@ -29,8 +29,6 @@ const (
 	// mostAllocs is the maximum number of allocations per commit for commands that arrive one at a
 	// time.
 	mostAllocs = 4
-	// tries is the number of repetitions if the result exceeds a limit, to exclude a disturbance.
-	tries = 4
 	// again is the number of raftarium's turns for each turn of etcd.
 	again = 3
 )
@@ -63,18 +61,22 @@ func TestCostBesideEtcd(t *testing.T) {
 	}
 	slices.Sort(unsure)
 	names := slices.Clone(unsure)
+	passes := func(name string) bool {
+		keepsRecord := !toldApart || all[name].best() <= reference(name)**slack
+		return !*record && all[name].ratio() <= most(name) && keepsRecord
+	}
 	for try := 0; try < tries && len(unsure) > 0; try++ {
 		for _, turn := range take(t, os.Args[0], unsure) {
 			all[turn.name].add(turn)
 		}
-		if *control != "" && toldApart {
+		// The released code can only raise the reference, so a comparison that passes does not need it.
+		unsure = slices.DeleteFunc(unsure, passes)
+		if *control != "" && toldApart && len(unsure) > 0 {
 			for _, turn := range take(t, *control, unsure) {
 				controls[turn.name].add(turn)
 			}
 		}
-		unsure = slices.DeleteFunc(unsure, func(name string) bool {
-			return !*record && all[name].ratio() <= most(name) && (!toldApart || all[name].best() <= reference(name)**slack)
-		})
+		unsure = slices.DeleteFunc(unsure, passes)
 	}
 	is := map[string]float64{}
 	var table strings.Builder

@@ -10,6 +10,8 @@ const (
 	toldApart = false
 	// pairs is the number of turns of each contender at a time.
 	pairs = 7
+	// tries is the number of repetitions if the result exceeds a limit, to exclude a disturbance.
+	tries = 4
 )
 
 // take takes all turns in this process, because there are no others.

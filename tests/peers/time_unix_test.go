@@ -15,27 +15,27 @@ const (
 	shorter = 1
 	// toldApart reports whether processorTime excludes the time of other processes.
 	toldApart = true
-	// processes is the number of processes that take turns, one after another. pairs is the number
-	// of pairs of turns in each. The same code differs by up to a quarter between processes.
-	processes, pairs = 4, 2
+	// pairs is the number of turns of each contender in a process.
+	pairs = 2
+	// tries is the number of processes in which a result must exceed its limit. The same code differs by
+	// up to a quarter between processes.
+	tries = 16
 )
 
-// take runs processes of this test's program that take turns.
+// take runs a process of this test's program that takes turns.
 func take(t *testing.T, program string, names []string) []turn {
 	var all []turn
-	for range processes {
-		out, err := exec.Command(program, "-test.run", "^TestCostBesideEtcd$", "-turns", strings.Join(names, ",")).CombinedOutput()
-		if err != nil {
-			t.Fatalf("a process that takes turns: %v: %s", err, out)
-		}
-		for line := range strings.Lines(string(out)) {
-			if rest, ok := strings.CutPrefix(line, turnPrefix); ok {
-				one, err := parseTurn(rest)
-				if err != nil {
-					t.Fatalf("a turn %q: %v", line, err)
-				}
-				all = append(all, one)
+	out, err := exec.Command(program, "-test.run", "^TestCostBesideEtcd$", "-turns", strings.Join(names, ",")).CombinedOutput()
+	if err != nil {
+		t.Fatalf("a process that takes turns: %v: %s", err, out)
+	}
+	for line := range strings.Lines(string(out)) {
+		if rest, ok := strings.CutPrefix(line, turnPrefix); ok {
+			one, err := parseTurn(rest)
+			if err != nil {
+				t.Fatalf("a turn %q: %v", line, err)
 			}
+			all = append(all, one)
 		}
 	}
 	return all
