@@ -4,10 +4,13 @@ package browser
 
 import "testing"
 
+// fastClock lets the clock of the page run four times as fast. The program then plays the same ticks in fewer frames.
+const fastClock = `{ const now = performance.now.bind(performance); performance.now = () => 4 * now(); }`
+
 // A first visit shows a partition from the first Append to the retry, with four clicks. The shell's
 // tests also do this on a phone.
 func TestFourClicksOnAFirstVisit(t *testing.T) {
-	r := open(t, View{Width: 1366, Height: 657, Scale: small}, "")
+	r := open(t, View{Width: 1366, Height: 657, Scale: small, Script: fastClock}, "")
 	completed := func(what string, want int) {
 		t.Helper()
 		// A busy machine plays slowly, so the limit is in virtual time.

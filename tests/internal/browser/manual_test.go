@@ -32,7 +32,7 @@ var (
 func serveManual(t *testing.T) string {
 	t.Helper()
 	program := filepath.Join(t.TempDir(), "raftarium.exe")
-	build := exec.CommandContext(t.Context(), "go", "build", "-buildvcs=false", "-o", program, "../../../cmd/raftarium")
+	build := exec.CommandContext(t.Context(), "go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", program, "../../../cmd/raftarium")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}

@@ -65,7 +65,7 @@ func TestTheLinesOfTheReadmeMakeAnotherModuleUseThisOne(t *testing.T) {
 		}
 		r.run(0, mine, words[0], words[1:]...)
 	}
-	r.run(0, mine, "go", "test", "-tags=headless")
+	r.run(0, mine, "go", "test", "-vet=off", "-tags=headless")
 	if out := r.run(0, mine, "go", "run", "-tags=headless", ".", "run", "--for", "1s"); !strings.Contains(out, "digest") {
 		t.Errorf("run:\n%s", out)
 	}

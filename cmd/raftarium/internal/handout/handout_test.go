@@ -336,7 +336,7 @@ func TestTheHandoutBuildsAndRuns(t *testing.T) {
 	dir := write(t, 2, 7)
 	for _, args := range [][]string{
 		{"vet", "./raft", "./kv", "./netsim/...", "./cmd/...", "./tests/...", "./viz/app"},
-		{"test", "./tests/exercises/00-hello", "./tests/exercises/10-find-the-bug"},
+		{"test", "-vet=off", "./tests/exercises/00-hello", "./tests/exercises/10-find-the-bug"},
 		{"run", "-tags=headless", "./tests/exercises/00-hello", "check"},
 	} {
 		if out, err := goTool(t, dir, args...); err != nil {
@@ -347,7 +347,7 @@ func TestTheHandoutBuildsAndRuns(t *testing.T) {
 	if out, err := goTool(t, dir, "run", "-tags=headless", "./tests/exercises/03-persistence", "start", "--from", "reference"); err != nil {
 		t.Fatalf("start: %v\n%s", err, out)
 	}
-	out, err := goTool(t, dir, "test", "./tests/exercises/03-persistence")
+	out, err := goTool(t, dir, "test", "-vet=off", "./tests/exercises/03-persistence")
 	if err == nil || !strings.Contains(out, "acknowledged means durable") {
 		t.Errorf("exercise 3 with the reference for 2: %v\n%s", err, out)
 	}

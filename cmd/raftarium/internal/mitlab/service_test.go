@@ -16,14 +16,19 @@ import (
 	"raftarium/internal/slow"
 )
 
+// labWithAllServices returns one folder for the builds of all services, so that Go compiles the probe once.
+var labWithAllServices = sync.OnceValue(func() string {
+	dir := filepath.Join(scratch, "services")
+	for _, part := range []string{smallLab, smallLab + "/../versioned"} {
+		must(0, os.CopyFS(dir, os.DirFS(part)))
+	}
+	return dir
+})
+
 // builtService returns a function that builds a service of the small lab once.
 func builtService(pkg string) func() (*build.Tree, *build.Program) {
 	return sync.OnceValues(func() (*build.Tree, *build.Program) {
-		dir := filepath.Join(scratch, filepath.Base(pkg))
-		for _, part := range []string{smallLab, smallLab + "/../versioned"} {
-			must(0, os.CopyFS(dir, os.DirFS(part)))
-		}
-		tree := must(build.Find(filepath.Join(dir, pkg)))
+		tree := must(build.Find(filepath.Join(labWithAllServices(), pkg)))
 		return tree, must(tree.Build(context.Background(), build.Options{Package: pkg, Probe: probeSource, Temp: must(os.MkdirTemp(scratch, "build"))}))
 	})
 }

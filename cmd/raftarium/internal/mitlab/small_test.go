@@ -324,9 +324,26 @@ func TestTheReplayCommandFailsUntilTheBugIsFixed(t *testing.T) {
 	}
 }
 
+// reusedDir is like t.TempDir, but takes the path of an earlier test. Go compiles the probe again for each new
+// path, which takes five times as long as the rest of a build.
+func reusedDir(t *testing.T) string {
+	for i := 0; ; i++ {
+		dir := filepath.Join(scratch, fmt.Sprint("reused-", i))
+		err := os.Mkdir(dir, 0o777)
+		if os.IsExist(err) {
+			continue
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { must(0, os.RemoveAll(dir)) })
+		return dir
+	}
+}
+
 // edited returns a copy of the small lab in which texts are replaced.
 func edited(t *testing.T, pairs ...string) string {
-	dir := filepath.Join(t.TempDir(), "my labs", "src")
+	dir := filepath.Join(reusedDir(t), "my labs", "src")
 	if err := os.CopyFS(dir, os.DirFS(smallLab)); err != nil {
 		t.Fatal(err)
 	}
