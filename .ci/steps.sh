@@ -4,10 +4,10 @@
 export GOFLAGS="${GOFLAGS:-} -buildvcs=false"
 
 tmp=$(mktemp -d)
-# background lists the processes that must end with the script.
+# background lists the processes, and with a minus sign the process groups, that must end with the script.
 background=()
 cleanup() {
-  [ "${#background[@]}" = 0 ] || kill "${background[@]}" 2>/dev/null || true
+  [ "${#background[@]}" = 0 ] || kill -- "${background[@]}" 2>/dev/null || true
   rm -rf "$tmp"
 }
 trap cleanup EXIT
@@ -22,6 +22,31 @@ step() {
 
 end_step() {
   [ -z "${step_name:-}" ] || printf '%6d s  %s\n' $((SECONDS - step_start)) "$step_name" >>"$tmp/steps"
+}
+
+# start_side_step runs a command beside the next steps, for work that would leave a core idle. $1 is its name.
+# There can be one such step at a time.
+start_side_step() {
+  side_name=$1
+  shift
+  set -m # for a process group of its own, in which SIGINT is not ignored
+  (
+    start=$SECONDS
+    "$@"
+    printf '%6d s  %s (beside other steps)\n' $((SECONDS - start)) "$side_name" >>"$tmp/steps"
+  ) </dev/null >"$tmp/side" 2>&1 &
+  side_process=$!
+  set +m
+  background+=("-$side_process")
+}
+
+# finish_side_step waits for the side step, prints its output, and ends the script if it has failed.
+finish_side_step() {
+  local status=0
+  step "wait for: $side_name"
+  wait "$side_process" || status=$?
+  cat "$tmp/side"
+  [ "$status" = 0 ] || exit "$status"
 }
 
 # install_packages installs those of the named Debian packages that are missing. In the form
