@@ -43,9 +43,6 @@ func TestAnInstalledProgramNeedsNoCheckoutAndIgnoresGoSettings(t *testing.T) {
 		"GOTOOLCHAIN=go1.21.0", "GOBIN=relative", "GOWORK=",
 	}
 	r.jobs(gotool.Module())
-	if out := r.raftarium(0, "try", r.path("class", "alice"), "01-election", "check"); !strings.Contains(out, "30 of 30 points") {
-		t.Errorf("try:\n%s", out)
-	}
 	if page := r.get(r.servePage() + "manual/tutorial.html"); !strings.Contains(string(page), "<h1") {
 		t.Errorf("the tutorial has no heading:\n%s", page)
 	}

@@ -107,6 +107,10 @@ func TestATaggedReleaseInstallsFromItsAddress(t *testing.T) {
 		t.Errorf("the version is %s", out)
 	}
 	r.jobs(address)
+	// try needs the whole interface, which go install has compiled in the same folder.
+	if out := r.raftarium(0, "try", r.path("class", "alice"), "01-election", "check"); !strings.Contains(out, "30 of 30 points") {
+		t.Errorf("try:\n%s", out)
+	}
 	r.site()
 	r.ok(os.CopyFS(r.path("lab"), os.DirFS(filepath.Join(top, "cmd", "raftarium", "internal", "mitlab", "testdata", "small"))))
 	r.raftarium(0, "lab", r.path("lab"), "--test", "election", "--seed", "1", "--time", "4m")
