@@ -116,6 +116,20 @@ func nextFor(v *cluster.View, leader, follower int) raft.Index {
 	return 0
 }
 
+func TestALeaderIsNotSaidToSendAnEntryThatItHasCompacted(t *testing.T) {
+	s := open(t, config(func(c *script.Config) { c.Snapshot = 200 }), cluster.Options{Narrate: true})
+	do(t, s, "crash s5")
+	s.Advance(time.Second)
+	for _, line := range []string{"load none", "crash all", "restart all", "timeout s1"} {
+		do(t, s, line)
+	}
+	_, from := s.Notes(0)
+	s.Advance(time.Second)
+	if got, want := text(s, from), "goes back to entry 1, which is in its snapshot"; !strings.Contains(got, want) {
+		t.Errorf("the narration lacks %q:\n%s", want, got)
+	}
+}
+
 func TestAReadWithoutConfirmationIsNarratedAsSuch(t *testing.T) {
 	for _, without := range [][]string{nil, {"confirm-before-read"}} {
 		var events strings.Builder

@@ -45,6 +45,7 @@ func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
 		note := Note{Kind: NoteConflict, Says: SaysAppendRefused, Server: s.ID, Peer: from, Term: r.Term, Index: now}
 		note.Because = appendRefusal(r, n.w.TermAt(s.ID, r.Index))
 		note.otherIndex, note.otherTerm = r.Index, r.ConflictTerm
+		note.compacted = now < s.Status.FirstIndex()
 		n.add(note)
 	}
 }

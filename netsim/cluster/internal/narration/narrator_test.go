@@ -51,7 +51,7 @@ var statements = map[cluster.Statement]string{
 	cluster.SaysLeaderStepsDown:    `^SERVER (steps down as leader .* term TERM$|has not heard from a majority|steps down[: ][^a])`,
 	cluster.SaysCandidateStepsDown: `^SERVER steps down (as candidate .*|and follows PEER, the leader of) term TERM$`,
 	cluster.SaysCommit:             `^SERVER commits entry INDEX\b`,
-	cluster.SaysAppendRefused:      `^PEER has refused an AppendEntries of SERVER: .* goes back, and sends entry INDEX next$`,
+	cluster.SaysAppendRefused:      `^PEER has refused an AppendEntries of SERVER: .* goes back(, and sends entry INDEX next| to entry INDEX, which is in its snapshot)$`,
 	cluster.SaysEntriesRemoved:     `^SERVER removes entr(y|ies) INDEX\b`,
 	cluster.SaysCompaction:         `^SERVER compacts entr.*\bINDEX into`,
 	cluster.SaysSnapshotBegins:     `^SERVER is too far behind: PEER sends it a snapshot up to entry INDEX,`,

@@ -53,6 +53,7 @@ type details struct {
 	// otherIndex is the other end of a range of entries that begins or ends at Index. For a refused
 	// AppendEntries it is prevLogIndex, and for a duplicate the skipped entry, or 0.
 	otherIndex raft.Index
+	compacted  bool           // after a refused AppendEntries, the leader has the entry at Index only in its snapshot
 	amount     int            // messages in flight, bytes of a snapshot, records of a write, or tries
 	outcome    raft.Outcome   // of a refused request of the operator
 	property   check.Property // of a violation; "" in a run with a seeded bug

@@ -55,6 +55,9 @@ func appendRefusedText(n *Note) string {
 	default:
 		why = fmt.Sprintf("prevLogIndex was %d", n.otherIndex)
 	}
+	if n.compacted {
+		return fmt.Sprintf("%s: %s; %s goes back to entry %d, which is in its snapshot", appendRefusedBrief(n), why, n.server(), n.Index)
+	}
 	return fmt.Sprintf("%s: %s; %s goes back, and sends entry %d next", appendRefusedBrief(n), why, n.server(), n.Index)
 }
 
