@@ -130,9 +130,7 @@ func (f *figure) compose(contents frame, theme ui.Theme, narrow bool, parts []pa
 		p.Width = narrowFigure
 		margin = narrowMargin
 	}
-	if narrow && f.rowLayouts != nil {
-		p.Width += f.rowLayouts[1].Width - narrowRows
-	}
+	p.Width += f.excessOfRows(narrow)
 	p.Height = margin
 	if !f.violations {
 		contents.view.Verdict.Violations = nil

@@ -24,7 +24,7 @@ const (
 	maxRowEvents = 10_000
 )
 
-var errRowsTooWide = errors.New("its rows would be too wide; leave out a column, or add plain")
+var errRowsTooWide = errors.New("its rows would be too wide; name fewer details in the view, or let the clients write less")
 
 // filmWithRows returns the film for a request that asks for rows. If they cannot show its run, the film has the
 // visualizer's picture, and says why.
@@ -65,7 +65,7 @@ func (f *film) planRows(start *cluster.Session, r article.Request) error {
 		f.view.Refusals = false
 		f.view.Accepted = false
 	}
-	options := rows.Options{View: f.view, RowParts: article.DirectionOf(r).RowParts, Clients: true}
+	options := rows.Options{View: f.view, RowParts: article.DirectionOf(r).RowParts, Automatic: true}
 	f.history = rows.Record(start, f.end, options)
 	if n := f.history.Rows(); n > maxRows {
 		return fmt.Errorf("it has %d servers and clients, and there are rows for %d", n, maxRows)
@@ -83,22 +83,23 @@ func (f *film) planRows(start *cluster.Session, r article.Request) error {
 	return nil
 }
 
-// arrangeRows chooses the layouts that suit some tables, and reports whether there are any. On a phone, the rows may be
+// arrangeRows chooses the layouts that suit some tables, and reports whether there are any. The rows may be somewhat
 // wider than the page, which then scales the picture down.
 func (f *film) arrangeRows(o rows.Options, tables []*rows.Table) bool {
-	const step, widestOnAPhone = 20, narrowRows * 3 / 2
-
-	wide := rows.Arrange(o, tables, wideRows, false)
-	if !wide.Fits {
-		return false
-	}
-	for width := float32(narrowRows); width <= widestOnAPhone; width += step {
-		if narrow := rows.Arrange(o, tables, width, true); narrow.Fits {
-			f.rowLayouts = &[2]*rows.Layout{wide, narrow}
-			return true
+	narrowestLayout := func(from, to float32, narrow bool) *rows.Layout {
+		const step = 20
+		for width := from; width <= to; width += step {
+			if layout := rows.Arrange(o, tables, width, narrow); layout.Fits {
+				return layout
+			}
 		}
+		return nil
 	}
-	return false
+
+	wide := narrowestLayout(wideRows, 1.25*wideRows, false)
+	narrow := narrowestLayout(narrowRows, 1.6*narrowRows, true)
+	f.rowLayouts = &[2]*rows.Layout{wide, narrow}
+	return wide != nil && narrow != nil
 }
 
 // marksOf returns the marks for the subject of a note: a ring around its server, and a frame around its entry.

@@ -44,12 +44,23 @@ func (b *storyboard) arrangeRows(tables []*rows.Table) {
 	}
 }
 
+// excessOfRows returns the width that the rows need beyond that of a usual picture.
+func (f *figure) excessOfRows(narrow bool) float32 {
+	switch {
+	case f.rowLayouts == nil:
+		return 0
+	case narrow:
+		return f.rowLayouts[1].Width - narrowRows
+	}
+	return max(f.rowLayouts[0].Width-wideRows, 0)
+}
+
 func (f *figure) rowsPart(t *rows.Table, narrow bool) part {
 	layout := f.rowLayouts[0]
 	if narrow {
 		layout = f.rowLayouts[1]
 	}
-	return part{wideFigure, layout.Height, func(frame scene.Frame, area draw.Rect) {
+	return part{wideFigure + f.excessOfRows(narrow), layout.Height, func(frame scene.Frame, area draw.Rect) {
 		layout.Draw(frame.List, frame.Options.Theme, t, draw.Point{X: area.X, Y: area.Y})
 	}}
 }

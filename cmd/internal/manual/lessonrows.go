@@ -22,7 +22,7 @@ func figureStyle(s scenarios.Scenario) (article.Request, error) {
 
 	words := strings.FieldsFunc(s.View(), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsPunct(r) })
 	if !slices.Contains(words, "rows") {
-		needsRows := func(word string) bool { return word != "logs" && slices.Contains(rowDetails, word) }
+		needsRows := func(word string) bool { return word == "row" || (word != "logs" && slices.Contains(rowDetails, word)) }
 		if i := slices.IndexFunc(words, needsRows); i >= 0 {
 			return article.Request{}, fmt.Errorf(`the view %q needs the word "rows", as in %s`, words[i], example)
 		}

@@ -20,6 +20,7 @@ type cell struct {
 	// committed it.
 	committed bool
 	skipped   bool // the server has applied it as a duplicate, without any effect
+	unsaved   bool // the figure shows disks, and the entry is only in memory
 }
 
 // snapshot has the texts of a snapshot. Its index is 0 if there is none.
@@ -109,6 +110,7 @@ func (h *History) describeLog(r *row, v *cluster.View, s *cluster.ServerView) {
 		if o.Disk && s.Up && i > s.Durable { // the box of the disk is around the whole log
 			c.label.detail = "not saved"
 			c.halves = label{}
+			c.unsaved = true
 		}
 		r.cells = append(r.cells, c)
 	}

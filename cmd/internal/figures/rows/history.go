@@ -28,6 +28,9 @@ type serverHistory struct {
 	// wiped is the time at which the server lost its disk, or 0.
 	wiped     netsim.Time
 	snapshots map[raft.Index]snapshot
+	// electorates has the configuration with which the server has started an election, by term. Counted by a later
+	// configuration, the votes of a leader could seem to be too few.
+	electorates map[raft.Term]raft.Config
 }
 
 // voterList is a set of voters that the cluster has had or has tried to get.
@@ -58,10 +61,20 @@ func Record(s *cluster.Session, end travel.Moment, o Options) *History {
 			h.nodes = append(h.nodes, script.Endpoint{Server: id})
 		}
 	}
-	if o.Clients {
+	if o.Automatic {
+		h.groupBySides(&v)
 		h.addClients(&v)
 	}
 	return h
+}
+
+// groupBySides orders the servers by the first server that each can reach, so that walls can show a partition.
+func (h *History) groupBySides(last *cluster.View) {
+	side := map[script.Endpoint]int{}
+	for _, node := range h.nodes {
+		side[node] = slices.IndexFunc(h.nodes, func(other script.Endpoint) bool { return !last.IsCut(node, other) })
+	}
+	slices.SortStableFunc(h.nodes, func(a, b script.Endpoint) int { return side[a] - side[b] })
 }
 
 // addClients gives a row to each client that has sent a request. It stands above the servers, unless a partition
@@ -130,7 +143,7 @@ func (h *History) recordVoters(v *cluster.View) {
 func (h *History) recordServer(session *cluster.Session, s *cluster.ServerView) {
 	past := h.servers[s.ID]
 	if past == nil {
-		past = &serverHistory{joined: session.Now(), snapshots: map[raft.Index]snapshot{}}
+		past = &serverHistory{joined: session.Now(), snapshots: map[raft.Index]snapshot{}, electorates: map[raft.Term]raft.Config{}}
 		h.servers[s.ID] = past
 	}
 
@@ -138,6 +151,11 @@ func (h *History) recordServer(session *cluster.Session, s *cluster.ServerView) 
 		past.wiped = session.Now()
 	}
 	past.savedTerm = s.Saved.Term
+
+	if _, known := past.electorates[s.Raft.Term]; !known && s.Raft.Role != raft.Follower {
+		c := &s.Raft.Config
+		past.electorates[s.Raft.Term] = raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing)}
+	}
 
 	for _, pair := range s.KV.Keys {
 		if at, found := slices.BinarySearch(h.keys, pair.Key); !found {
@@ -178,9 +196,9 @@ func readSnapshot(s *cluster.Session, id raft.ID, status raft.SnapshotStatus) sn
 }
 
 // hasVoteOf reports whether a server's vote has reached a candidate by now, in the candidate's present term.
-func (h *History) hasVoteOf(candidate, voter *cluster.ServerView, now netsim.Time) bool {
-	return voter == candidate || slices.ContainsFunc(h.messages, func(m *Message) bool {
-		isVote := m.grants && m.From.Server == voter.ID && m.candidate == candidate.ID && m.term == candidate.Raft.Term
+func (h *History) hasVoteOf(candidate *cluster.ServerView, voter raft.ID, now netsim.Time) bool {
+	return voter == candidate.ID || slices.ContainsFunc(h.messages, func(m *Message) bool {
+		isVote := m.grants && m.From.Server == voter && m.candidate == candidate.ID && m.term == candidate.Raft.Term
 		return isVote && m.End <= now && !m.lost
 	})
 }

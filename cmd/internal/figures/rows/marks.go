@@ -110,12 +110,16 @@ func (t *Table) serverRows() (first, last int) {
 // markCopies frames the column of a server's entry, and marks and counts the copies of that entry.
 func (h *History) markCopies(t *Table, m mark, v *cluster.View, owner *cluster.ServerView) {
 	entry := owner.Raft.Entry(m.first)
-	hasCopy := func(s *cluster.ServerView) bool {
+	hasCopy := func(id raft.ID) bool {
+		s := v.Server(id)
+		if s == nil {
+			return false
+		}
 		e := s.Raft.Entry(m.first)
 		return e != nil && e.Term == entry.Term
 	}
 	for i := range t.rows {
-		if s := v.Server(t.rows[i].node.Server); s != nil && hasCopy(s) {
+		if hasCopy(t.rows[i].node.Server) {
 			t.marks = append(t.marks, mark{kind: cellsMark, row: i, first: m.first, last: m.first, tone: m.tone})
 		}
 	}
@@ -125,13 +129,13 @@ func (h *History) markCopies(t *Table, m mark, v *cluster.View, owner *cluster.S
 		if own, err := raft.DecodeConfig(entry.Data); entry.Kind == raft.EntryConfig && err == nil {
 			config = own // the leader may have gone on to the next one
 		}
-		t.addTally("copies of entry "+number(m.first), "stored", v, &config, hasCopy)
+		t.addTally("copies of entry "+number(m.first), "stored", &config, hasCopy)
 		return
 	}
 
 	copies := 0
 	for _, id := range v.Config.Voters {
-		if s := v.Server(id); s != nil && hasCopy(s) {
+		if hasCopy(id) {
 			copies++
 		}
 	}

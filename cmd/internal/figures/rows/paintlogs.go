@@ -52,6 +52,9 @@ func (p *painter) cell(c cell, box draw.Rect, up bool) {
 	}
 
 	switch {
+	case c.unsaved:
+		p.list.DashedBox(box.Inset(1), radius, th.Panel, th.Warning, 1.25, 1.5, 3)
+		ink = th.Warning
 	case p.options.Plain && up:
 		p.list.Rect(box, radius, th.Panel.Mix(colour, 0.34))
 	case p.options.Plain:

@@ -26,8 +26,9 @@ type Options struct {
 	article.RowParts
 	// Nodes has the rows, from the top. If it is empty, all servers have one.
 	Nodes []script.Endpoint
-	// Clients adds a row for each client that sends a request.
-	Clients bool
+	// Automatic lets the run choose the rows. Each client that sends a request has one, and the servers on one side of
+	// a partition are neighbours.
+	Automatic bool
 }
 
 // besideRing reports whether the figure also has the ring. That shows the roles, the terms, the clients and the

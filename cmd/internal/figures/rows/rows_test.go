@@ -149,6 +149,25 @@ at 320ms timeout s2 s4
 			want:    map[string]int{"uses new list": 3, "uses old list": 0},
 		},
 		{
+			name: "an election before the change", actions: splitElection + "at 400ms heal", at: 800,
+			options: Options{RowParts: article.RowParts{Voters: true}},
+			want:    map[string]int{"uses new list": 5, "2 of 3": 1, "2 of 5": 0, "votes for S4": 0},
+		},
+		{
+			name: "a vote of a server that has left", actions: "at 60ms crash s3\nat 60ms remove s3", at: 300,
+			options: Options{RowParts: article.RowParts{Disk: true, Vote: true}},
+			want:    map[string]int{"3 of 3 votes": 1},
+		},
+		{
+			name: "a candidate with two lists", actions: splitElection, at: 345, options: Options{View: article.View{Refusals: true}},
+			want: map[string]int{"1 of 3 old, 3 of 5 new": 1, "3 of 5 votes": 0},
+		},
+		{
+			name: "two leaders", actions: "at 60ms add s4\nat 200ms partition s1 s4 | s2 s3\nat 210ms timeout s2", at: 300,
+			options: Options{View: article.View{Accepted: true}, Automatic: true},
+			want:    map[string]int{"accepts": 2, "from S1": 1, "network cut": 1},
+		},
+		{
 			name: "a slow disk", actions: "at 100ms disk s2 1s\nat 100ms put c1 x a via s1", at: 200,
 			options: Options{View: logs, RowParts: article.RowParts{Disk: true}},
 			want:    map[string]int{"x=a": 3, "not saved": 1},
@@ -158,7 +177,7 @@ at 320ms timeout s2 s4
 			want: map[string]int{"paused": 1, "leader": 1},
 		},
 		{
-			name: "a failed compare-and-swap", actions: "at 60ms cas c1 x a b via s1", at: 200, options: Options{Clients: true},
+			name: "a failed compare-and-swap", actions: "at 60ms cas c1 x a b via s1", at: 200, options: Options{Automatic: true},
 			want: map[string]int{"has heard “failed”": 1, "has heard “done”": 0},
 		},
 		{

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -31,7 +32,7 @@ func (h *History) clientRow(v *cluster.View, node script.Endpoint) row {
 	case c.Busy:
 		r.state.title = "waits for a reply"
 	case c.GaveUp:
-		r.state.title = "has no reply"
+		r.state.title = "has no result"
 	case c.Last.Expired:
 		r.state.title = "has lost its session"
 	case c.LastOp.Kind == kv.CompareAndSwap:
@@ -57,7 +58,7 @@ func (h *History) stateOf(v *cluster.View, s *cluster.ServerView) (label, tone) 
 
 	state, t := h.roleOf(v, s)
 	if s.Raft.Role == raft.Follower && o.Accepted {
-		state, t = replyToLeader(s, state, t)
+		state, t = replyToLeader(v, s, state, t)
 	}
 	if s.Raft.Role == raft.Follower && o.showsVotes() {
 		state, t = replyToCandidate(v, s, state, t)
@@ -86,15 +87,28 @@ func (h *History) roleOf(v *cluster.View, s *cluster.ServerView) (label, tone) {
 	state := label{s.Raft.Role.String(), termWord(s.Raft.Term)}
 	asksForVotes := s.Raft.Role == raft.Candidate && o.showsVotes()
 	if asksForVotes || o.Vote { // with Vote, the columns have the term
+		state.detail = h.votesOf(s, v.Now)
+	}
+	return state, neutral
+}
+
+// votesOf says how many votes a candidate or a leader has received in its election.
+func (h *History) votesOf(s *cluster.ServerView, now netsim.Time) string {
+	among := func(voters []raft.ID) string {
 		votes := 0
-		for i := range v.Servers {
-			if h.hasVoteOf(s, &v.Servers[i], v.Now) {
+		for _, id := range voters {
+			if h.hasVoteOf(s, id, now) {
 				votes++
 			}
 		}
-		state.detail = number(votes) + " of " + number(len(s.Raft.Config.Voters)) + " votes"
+		return number(votes) + " of " + number(len(voters))
 	}
-	return state, neutral
+
+	electorate := h.servers[s.ID].electorates[s.Raft.Term]
+	if len(electorate.Outgoing) > 0 {
+		return among(electorate.Outgoing) + " old, " + among(electorate.Voters) + " new"
+	}
+	return among(electorate.Voters) + " votes"
 }
 
 // isLearner reports whether a server is a learner, or has joined and has not received any configuration yet.
@@ -103,7 +117,7 @@ func isLearner(s *cluster.ServerView) bool {
 }
 
 // replyToLeader returns a follower's last reply to an AppendEntries, or else its usual state.
-func replyToLeader(s *cluster.ServerView, usual label, t tone) (label, tone) {
+func replyToLeader(v *cluster.View, s *cluster.ServerView, usual label, t tone) (label, tone) {
 	refusal := &s.Refusal
 	hasRefused := refusal.From != raft.None
 	switch {
@@ -112,6 +126,9 @@ func replyToLeader(s *cluster.ServerView, usual label, t tone) (label, tone) {
 	case hasRefused && refusal.PrevIndex > 0:
 		return label{"refuses", termWord(refusal.OwnTerm) + " ≠ " + number(refusal.PrevTerm)}, refusing
 	case !hasRefused && s.Raft.Leader != raft.None:
+		if latest := v.Leader(); latest != nil && latest.ID != s.Raft.Leader {
+			return label{"accepts", "from " + serverName(s.Raft.Leader)}, agreeing
+		}
 		return label{title: "accepts"}, agreeing
 	}
 	return usual, t

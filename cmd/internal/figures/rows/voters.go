@@ -54,19 +54,18 @@ func (h *History) addVoteTallies(t *Table, v *cluster.View) {
 	termOfChange := h.lists[len(h.lists)-1].term
 	for _, node := range h.nodes {
 		candidate := v.Server(node.Server)
-		if candidate == nil || candidate.Raft.Vote != candidate.ID || candidate.Raft.Term <= termOfChange {
+		if candidate == nil || candidate.Raft.Role == raft.Follower || candidate.Raft.Term <= termOfChange {
 			continue
 		}
 		words := "for " + serverName(candidate.ID)
-		t.addTally("votes "+words, words, v, &candidate.Raft.Config, func(s *cluster.ServerView) bool {
-			return h.hasVoteOf(candidate, s, v.Now)
-		})
+		electorate := h.servers[candidate.ID].electorates[candidate.Raft.Term]
+		t.addTally("votes "+words, words, &electorate, func(id raft.ID) bool { return h.hasVoteOf(candidate, id, v.Now) })
 	}
 }
 
 // addTally counts the servers that pass a test, in each list that a configuration uses. It writes words below their
 // names in those lists.
-func (t *Table) addTally(title, words string, v *cluster.View, config *raft.Config, passes func(*cluster.ServerView) bool) {
+func (t *Table) addTally(title, words string, config *raft.Config, passes func(raft.ID) bool) {
 	line := tally{title: title, counts: make([]count, len(t.columns))}
 	for k, c := range t.columns {
 		if !c.isList() || !uses(config, c.list) {
@@ -75,7 +74,7 @@ func (t *Table) addTally(title, words string, v *cluster.View, config *raft.Conf
 		n := &line.counts[k]
 		n.of = len(c.list.voters)
 		for _, id := range c.list.voters {
-			if s := v.Server(id); s == nil || !passes(s) {
+			if !passes(id) {
 				continue
 			}
 			n.have++
