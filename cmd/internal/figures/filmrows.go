@@ -24,7 +24,7 @@ const (
 	maxRowEvents = 10_000
 )
 
-var errRowsTooWide = errors.New("its rows would be too wide; name fewer details in the view, or let the clients write less")
+var errRowsTooWide = errors.New("its rows would be too wide; name fewer details in the view, or use fewer entries")
 
 // filmWithRows returns the film for a request that asks for rows. If they cannot show its run, the film has the
 // visualizer's picture, and says why.
