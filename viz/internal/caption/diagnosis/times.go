@@ -37,7 +37,12 @@ func (r *Run) HasWorkload() bool {
 
 // HasBusyClient reports whether a client waits for a result.
 func (r *Run) HasBusyClient() bool {
-	return slices.ContainsFunc(r.Clients, func(c cluster.ClientView) bool { return c.Busy })
+	for i := range r.Clients {
+		if r.Clients[i].Busy {
+			return true
+		}
+	}
+	return false
 }
 
 // shortestTimeout returns the true length of the shortest election timeout on the clock of a server.

@@ -114,8 +114,7 @@ var totalPattern = regexp.MustCompile(`\d of (\d+) servers`)
 
 // checkTotals checks that a sentence counts "servers" only if it counts all on the stage.
 func (p *player) checkTotals() {
-	m := totalPattern.FindStringSubmatch(p.statement)
-	if m != nil && match(m).number(1) != len(p.view.Servers) {
+	if p.total != nil && p.total.number(1) != len(p.view.Servers) {
 		p.fail("the stage has %d servers", len(p.view.Servers))
 	}
 }

@@ -19,13 +19,24 @@ type phrase struct {
 
 // compose replaces each %v of a format with the next argument. A raft.ID becomes a marked server, a
 // noun may become a marked letter, and a phrase keeps its marks.
-func compose(format string, args ...any) (p phrase) {
+func compose(format string, args ...any) phrase {
+	text := make([]byte, 0, 2*Longest)
+	var marks []Mark
 	for _, arg := range args {
 		before, after, _ := strings.Cut(format, "%v")
-		p = p.then(phrase{text: before}).then(phraseOf(arg))
+		text = append(text, before...)
 		format = after
+
+		inserted := phraseOf(arg)
+		for _, m := range inserted.marks {
+			m.From += len(text)
+			m.To += len(text)
+			marks = append(marks, m)
+		}
+		text = append(text, inserted.text...)
 	}
-	return p.then(phrase{text: format})
+	text = append(text, format...)
+	return phrase{string(text), marks}
 }
 
 // phraseOf returns the phrase of an argument of compose.
@@ -33,27 +44,17 @@ func phraseOf(arg any) phrase {
 	switch arg := arg.(type) {
 	case phrase:
 		return arg
+	case string:
+		return phrase{text: arg}
 	case noun:
 		return arg.phrase()
 	case raft.ID:
-		name := fmt.Sprintf("S%d", arg)
+		name := "S" + strconv.Itoa(int(arg))
 		return phrase{name, []Mark{{To: len(name), Server: arg}}}
 	case kv.ClientID:
 		return phrase{text: fmt.Sprintf("C%d", arg)}
 	}
 	return phrase{text: fmt.Sprint(arg)}
-}
-
-// then returns a phrase that is followed by another one.
-func (p phrase) then(next phrase) phrase {
-	p.marks = slices.Clip(p.marks) // other phrases may share them
-	for _, m := range next.marks {
-		m.From += len(p.text)
-		m.To += len(p.text)
-		p.marks = append(p.marks, m)
-	}
-	p.text += next.text
-	return p
 }
 
 // length returns the number of characters.
@@ -66,7 +67,8 @@ func (p phrase) shortened(most int) phrase {
 	}
 	p.text = string([]rune(p.text)[:most-1])
 	p.marks = slices.DeleteFunc(slices.Clone(p.marks), func(m Mark) bool { return m.To > len(p.text) })
-	return p.then(phrase{text: "\u2026"})
+	p.text += "\u2026"
+	return p
 }
 
 // list joins arguments of compose: "A, B and C".

@@ -60,6 +60,8 @@ type player struct {
 	sentence  voice.Sentence
 	statement string      // the text of the sentence, without its proposal
 	shownAt   netsim.Time // when it appeared
+	proposal  string      // the rest of the text, which may be empty
+	total     match       // of totalPattern in the statement, or nil
 	claim     *claim
 	match     match
 	used      map[string]int // the number of sentences, by claim
@@ -279,7 +281,10 @@ func (p *player) check() {
 	}
 	before := p.sentence
 	p.sentence = p.voice.Sentence()
-	statement, proposal := splitProposal(p.sentence.Text)
+	if p.sentence.Text != before.Text {
+		p.proposal = proposalPattern.FindString(p.sentence.Text)
+	}
+	statement := strings.TrimSuffix(p.sentence.Text, p.proposal)
 	isNew := statement != p.statement || statement == ""
 	if isNew || p.sentence.Text != before.Text {
 		p.protocol = append(p.protocol, fmt.Sprintf("    %v %s", p.view.Now, p.sentence.Text))
@@ -296,6 +301,7 @@ func (p *player) check() {
 		// A proposal can need a shorter wording, and the number of copies can grow.
 		continues := p.claim == earlier && p.statement != "" && p.sentence.Subject.Operation == before.Subject.Operation && p.sentence.Next != before.Next
 		p.statement = statement
+		p.total = totalPattern.FindStringSubmatch(statement)
 		if !continues {
 			p.shownAt = p.view.Now
 			p.used[p.claim.name]++
@@ -311,7 +317,7 @@ func (p *player) check() {
 		p.fail("at %v, the state contradicts the claim %q", p.view.Now, p.claim.name)
 	}
 	p.checkTotals()
-	p.checkProposal(proposal)
+	p.checkProposal(strings.TrimSpace(p.proposal))
 	if isNew || p.sentence.Subject != before.Subject {
 		p.checkMarks()
 		p.checkSubject()

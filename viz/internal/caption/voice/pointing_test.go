@@ -159,12 +159,6 @@ func (p *player) followRemedy() (followed bool) {
 
 var proposalPattern = regexp.MustCompile(` (?:Press [^."]*|Restart a server|Restart S\d+|Resume a server)\.$`)
 
-// splitProposal divides a sentence into its statement and its proposal, which may be empty.
-func splitProposal(text string) (statement, proposal string) {
-	proposal = proposalPattern.FindString(text)
-	return strings.TrimSuffix(text, proposal), strings.TrimSpace(proposal)
-}
-
 // checkProposal checks that the words of a proposal are those of the highlighted step.
 func (p *player) checkProposal(words string) {
 	step, ok := proposals[p.sentence.Next]

@@ -30,7 +30,8 @@ func (in *Instant) state() fact {
 		f.rank, f.topic = background, topic{}
 		f.source = i
 		if f.holds == nil {
-			f.holds = func(in *Instant) bool { return f.isLike(source(in)) }
+			stated := f // if the closure captured f, each empty fact would be allocated too
+			f.holds = func(in *Instant) bool { return stated.isLike(source(in)) }
 		}
 		return f
 	}

@@ -1,7 +1,7 @@
 package guide
 
 import (
-	"regexp"
+	"strings"
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -40,14 +40,17 @@ func (g *Guide) Focus() scene.Focus {
 }
 
 // heartbeatWords matches the names of a heartbeat. It is an AppendEntries without entries.
-var heartbeatWords = regexp.MustCompile(`[Hh]eartbeat|AppendEntries`)
+// mentionsHeartbeats reports whether a text has a word for heartbeats.
+func mentionsHeartbeats(text string) bool {
+	return strings.Contains(text, "heartbeat") || strings.Contains(text, "Heartbeat") || strings.Contains(text, "AppendEntries")
+}
 
 // speaksOfHeartbeats reports whether the current stop mentions heartbeats, or the one to which the run plays.
 func (g *Guide) speaksOfHeartbeats() bool {
 	if !g.Active() || g.Strayed() {
 		return false
 	}
-	mentions := func(stop int) bool { return stop != NoStop && heartbeatWords.MatchString(g.stops[stop].Text) }
+	mentions := func(stop int) bool { return stop != NoStop && mentionsHeartbeats(g.stops[stop].Text) }
 	return mentions(g.Current()) || mentions(g.destination)
 }
 
