@@ -71,7 +71,6 @@ func (p *plainHistory) valid(order []int) (outcomes []string) {
 			return nil
 		}
 	}
-	keys := maps.Clone(p.initial)
 	for n, i := range order {
 		o := p.ops[i]
 		for _, later := range order[n+1:] {
@@ -81,6 +80,11 @@ func (p *plainHistory) valid(order []int) (outcomes []string) {
 				return nil
 			}
 		}
+	}
+
+	keys := maps.Clone(p.initial)
+	for _, i := range order {
+		o := p.ops[i]
 		if got := p.run(o, keys); o.result == "?" {
 			outcomes = append(outcomes, fmt.Sprint(i, "=", got))
 		} else if o.end >= 0 && o.result != "ErrMaybe" && got != o.result {

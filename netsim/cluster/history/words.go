@@ -24,7 +24,11 @@ const (
 )
 
 // oneOf reports whether s is one of the words, in any case.
-func oneOf(s, words string) bool { return slices.Contains(strings.Fields(words), strings.ToLower(s)) }
+func oneOf(s, words string) bool {
+	s = strings.ToLower(s)
+	// Most calls end after the first test, which allocates nothing.
+	return strings.Contains(words, s) && slices.Contains(strings.Fields(words), s)
+}
 
 func (w word) is(words string) bool { return !w.quoted && oneOf(w.text, words) }
 
@@ -45,9 +49,9 @@ func split(line string) (words []word, closed bool) {
 	inWord := false
 	for i := 0; i < len(text); i++ {
 		r := text[i]
-		twoPartArrow := strings.ContainsRune("-=–", r) && i+1 < len(text) && text[i+1] == '>'
+		twoPartArrow := i+1 < len(text) && text[i+1] == '>' && strings.ContainsRune("-=–", r)
 		switch {
-		case beginsLongArrow(text, i):
+		case r == '-' && beginsLongArrow(text, i):
 			i += slices.Index(text[i:], '>')
 			words = append(words, word{text: arrow})
 			inWord = false

@@ -18,6 +18,7 @@ const Bound = 2 * time.Second
 type Network interface {
 	Now() netsim.Time
 	Network() netsim.Network
+	Cuts() []netsim.Cut
 	IsCut(from, to netsim.NodeID) bool
 	Paused(netsim.NodeID) bool
 	Full(netsim.NodeID) bool

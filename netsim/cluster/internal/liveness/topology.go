@@ -43,6 +43,9 @@ func runningServers(net Network, up Set) Set {
 
 // linkedTo returns the servers of a set that are linked to a server or a client.
 func linkedTo(net Network, n netsim.NodeID, servers Set) Set {
+	if len(net.Cuts()) == 0 {
+		return servers
+	}
 	return servers.where(func(id raft.ID) bool {
 		return !net.IsCut(n, nodeOf(id)) && !net.IsCut(nodeOf(id), n)
 	})
