@@ -111,6 +111,24 @@ type bounded struct {
 // search caches the results of its methods.
 type search struct {
 	knownSurvivors, knownWinners map[bounded]string
+	knownWins                    map[candidacy]bool
+}
+
+// candidacy is a server that starts an election in a state.
+type candidacy struct {
+	state
+	server int
+}
+
+// wins reports whether a server wins the next term.
+func (s *search) wins(st state, server int) bool {
+	c := candidacy{st, server}
+	won, ok := s.knownWins[c]
+	if !ok {
+		won = reign(st, server, 0) != nil
+		s.knownWins[c] = won
+	}
+	return won
 }
 
 // survivors returns the entries that every leader of the next terms has. A leader that lacks an
@@ -121,7 +139,7 @@ func (s *search) survivors(st state, terms int) string {
 	}
 	var leaders []string
 	for k, log := range strings.Split(st.logs, ",") {
-		if !slices.Contains(leaders, log) && reign(st, k, 0) != nil {
+		if !slices.Contains(leaders, log) && s.wins(st, k) {
 			leaders = append(leaders, log)
 		}
 	}
@@ -147,7 +165,7 @@ func (s *search) winners(st state, terms int) string {
 	}
 	logs := ""
 	for k, log := range strings.Split(st.logs, ",") {
-		if reign(st, k, 0) != nil {
+		if s.wins(st, k) {
 			logs += "," + log
 		}
 	}
@@ -178,7 +196,7 @@ func TestAnswersAgreeWithAnExhaustiveSearch(t *testing.T) {
 			}
 			states = next
 		}
-		found := &search{knownSurvivors: map[bounded]string{}, knownWinners: map[bounded]string{}}
+		found := &search{knownSurvivors: map[bounded]string{}, knownWinners: map[bounded]string{}, knownWins: map[candidacy]bool{}}
 		counts := tally{}
 		for st := range states {
 			compare(t, found, st, c.ahead, counts)
@@ -210,7 +228,7 @@ func compare(t *testing.T, found *search, st state, ahead int, counts tally) {
 		}
 	}
 	for k, log := range logs {
-		check("server "+log, script.Fact{Kind: script.FactElectable, Server: raft.ID(k + 1)}, reign(st, k, 0) != nil)
+		check("server "+log, script.Fact{Kind: script.FactElectable, Server: raft.ID(k + 1)}, found.wins(st, k))
 		for i, term := range termsOf(log) {
 			if !asked[log[:i+1]] {
 				a, err := s.Committable(raft.Index(i+1), term)
