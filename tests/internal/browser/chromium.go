@@ -88,7 +88,8 @@ func (b *Browser) leave(tab context.Context) {
 // Options configure a browser.
 type Options struct {
 	// Quick disables the optimising WebAssembly compiler. For a page that is open for a few
-	// seconds, optimisation costs more time than it saves.
+	// seconds, optimisation costs more time than it saves. It also disables the back/forward cache,
+	// with which each page gets a new process that compiles the program again.
 	Quick bool
 }
 
@@ -109,7 +110,7 @@ func Start(ctx context.Context, o Options) (*Browser, error) {
 		chromedp.UserDataDir(profile), chromedp.WindowSize(640, 480),
 	}
 	if o.Quick {
-		flags = append(flags, chromedp.Flag("js-flags", "--liftoff-only"))
+		flags = append(flags, chromedp.Flag("js-flags", "--liftoff-only"), chromedp.Flag("disable-features", "BackForwardCache"))
 	}
 	ctx, stop := chromedp.NewExecAllocator(ctx, flags...)
 	ctx, end := chromedp.NewContext(ctx)
