@@ -21,6 +21,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/testdir"
 	"raftarium/tests/exercises/reference"
 )
 
@@ -42,7 +43,7 @@ type rig struct {
 // newRig returns a machine that has only the caches of the go command.
 func newRig(t *testing.T) *rig {
 	t.Helper()
-	r := &rig{t: t, home: t.TempDir(), env: os.Environ()}
+	r := &rig{t: t, home: testdir.For(t, "home"), env: os.Environ()}
 	out, err := exec.CommandContext(t.Context(), "go", "env", "GOCACHE", "GOMODCACHE", "GOPROXY").Output()
 	if err != nil {
 		t.Fatal(err)

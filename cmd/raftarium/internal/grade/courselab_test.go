@@ -12,6 +12,7 @@ import (
 
 	"raftarium/cmd/raftarium/internal/mitlab/build"
 	"raftarium/internal/slow"
+	"raftarium/internal/testdir"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -34,7 +35,7 @@ func TestTheServiceOfALabIsGraded(t *testing.T) {
 // copyLab returns a copy of the small lab, with its service or with a skeleton of it.
 func copyLab(t *testing.T, name string, service bool) string {
 	t.Helper()
-	dir := filepath.Join(t.TempDir(), name)
+	dir := filepath.Join(testdir.For(t, "graded-lab"), name)
 	err := os.CopyFS(dir, os.DirFS("../mitlab/testdata/small"))
 	if err == nil && !service {
 		skeleton := "package kvraft\nfunc MakeClerk(ends []any) any { return nil }\n"

@@ -17,6 +17,7 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
 	"raftarium/internal/slow"
+	"raftarium/internal/testdir"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording"
 	"raftarium/netsim/cluster/recording/tape"
@@ -30,7 +31,7 @@ var scratch string
 
 func TestMain(m *testing.M) {
 	var err error
-	if scratch, err = os.MkdirTemp("", "raftarium-lab-test"); err != nil {
+	if scratch, err = testdir.Make("lab-programs"); err != nil {
 		panic(err)
 	}
 	defer os.RemoveAll(scratch)
@@ -324,26 +325,9 @@ func TestTheReplayCommandFailsUntilTheBugIsFixed(t *testing.T) {
 	}
 }
 
-// reusedDir is like t.TempDir, but takes the path of an earlier test. Go compiles the probe again for each new
-// path, which takes five times as long as the rest of a build.
-func reusedDir(t *testing.T) string {
-	for i := 0; ; i++ {
-		dir := filepath.Join(scratch, fmt.Sprint("reused-", i))
-		err := os.Mkdir(dir, 0o777)
-		if os.IsExist(err) {
-			continue
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { must(0, os.RemoveAll(dir)) })
-		return dir
-	}
-}
-
 // edited returns a copy of the small lab in which texts are replaced.
 func edited(t *testing.T, pairs ...string) string {
-	dir := filepath.Join(reusedDir(t), "my labs", "src")
+	dir := filepath.Join(testdir.For(t, "lab"), "my labs", "src")
 	if err := os.CopyFS(dir, os.DirFS(smallLab)); err != nil {
 		t.Fatal(err)
 	}
