@@ -73,7 +73,20 @@ func failPower(t *testing.T, rounds int, config Config) error {
 	if config.Record {
 		c.checkReplay()
 	}
+	if config.changeEffects != nil {
+		c.stopBrokenServers()
+	}
 	return err
+}
+
+// stopBrokenServers stops servers whose driver acknowledges entries before they are durable. Such a
+// server may have ended already, because it has rightly noticed that it lacks these entries.
+func (c *cluster) stopBrokenServers() {
+	for id := range c.configs {
+		if err := c.stop(id); err != nil {
+			wantError(c.t, err, "lacks entries")
+		}
+	}
 }
 
 // checkReplay stops the servers, and requires a complete replay without a violation.
