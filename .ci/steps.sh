@@ -49,6 +49,10 @@ finish_side_step() {
   [ "$status" = 0 ] || exit "$status"
 }
 
+# window_packages are the arguments of install_packages with which a test can open and operate a window.
+window_packages=(Xvfb:xvfb xdotool:xdotool libgl1-mesa-dri libx11-6 libxext6 libxrender1 libgl1 libegl1 libgles2
+  libxrandr2 libxi6 libxcursor1 libxinerama1)
+
 # install_packages installs those of the named Debian packages that are missing. In the form
 # PROGRAM:PACKAGE, a program in PATH counts too, wherever it comes from.
 install_packages() {

@@ -9,7 +9,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 
@@ -20,47 +19,6 @@ import (
 
 // quiet is a run without any activity except that of the test.
 const quiet = "servers 5\nclients 3\nseed 7\nlatency 4ms..8ms\nworkload none\nfor 0\n"
-
-// built contains the folder of the programs, each of which is built once for all tests.
-var built struct {
-	sync.Mutex
-	dir string
-}
-
-// build builds a command.
-func build(t *testing.T, pkg string) string {
-	t.Helper()
-	built.Lock()
-	defer built.Unlock()
-	if built.dir == "" {
-		dir, err := os.MkdirTemp("", "raftarium-desktop")
-		if err != nil {
-			t.Fatal(err)
-		}
-		built.dir = dir
-	}
-	program := filepath.Join(built.dir, filepath.Base(pkg))
-	if _, err := os.Stat(program); err == nil {
-		return program
-	}
-	if out, err := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s -w", "-o", program, pkg).CombinedOutput(); err != nil {
-		t.Fatalf("go build: %v\n%s", err, out)
-	}
-	return program
-}
-
-func TestMain(m *testing.M) {
-	status := m.Run()
-	if built.dir != "" {
-		_ = os.RemoveAll(built.dir)
-	}
-	os.Exit(status)
-}
-
-const (
-	command  = "../../../cmd/raftarium"
-	exercise = "../../exercises/01-election"
-)
 
 func TestTheWindow(t *testing.T) {
 	canShow(t) // skip before building anything

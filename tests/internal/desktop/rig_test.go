@@ -1,4 +1,4 @@
-//go:build slow
+//go:build slow || platforms
 
 package desktop
 
@@ -338,4 +338,12 @@ func (w *window) press(id string) {
 	}
 	w.lastX, w.lastY = x, y
 	w.click(x, y, "1", 1)
+}
+
+// saying waits for a node with a prefix of its ID and a text, and returns the ID.
+func (w *window) saying(prefix, text string) string {
+	w.t.Helper()
+	return w.node(prefix+" with "+text, func(n node) bool {
+		return strings.HasPrefix(n.ID, prefix) && strings.Contains(n.Label+" "+n.Value, text) && n.Rect[3] > 10
+	}).ID
 }

@@ -5,17 +5,8 @@ package desktop
 import (
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 )
-
-// saying waits for a node with a prefix of its ID and a text, and returns the ID.
-func (w *window) saying(prefix, text string) string {
-	w.t.Helper()
-	return w.node(prefix+" with "+text, func(n node) bool {
-		return strings.HasPrefix(n.ID, prefix) && strings.Contains(n.Label+" "+n.Value, text) && n.Rect[3] > 10
-	}).ID
-}
 
 func TestTimeTravelInTheWindow(t *testing.T) {
 	canShow(t)
