@@ -26,7 +26,7 @@ const (
 // oneOf reports whether s is one of the words, in any case.
 func oneOf(s, words string) bool {
 	s = strings.ToLower(s)
-	// Most calls end after the first test, which allocates nothing.
+	// Most calls end after strings.Contains, which allocates nothing.
 	return strings.Contains(words, s) && slices.Contains(strings.Fields(words), s)
 }
 

@@ -88,8 +88,8 @@ func (b *Browser) leave(tab context.Context) {
 // Options configure a browser.
 type Options struct {
 	// Quick disables the optimising WebAssembly compiler. For a page that is open for a few
-	// seconds, optimisation costs more time than it saves. It also disables the back/forward cache,
-	// with which each page gets a new process that compiles the program again.
+	// seconds, optimisation costs more time than it saves. It also disables the back/forward cache.
+	// With that cache on, each page would get a new process that compiles the program again.
 	Quick bool
 }
 

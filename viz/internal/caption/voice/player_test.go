@@ -60,7 +60,7 @@ type player struct {
 	sentence  voice.Sentence
 	statement string      // the text of the sentence, without its proposal
 	shownAt   netsim.Time // when it appeared
-	proposal  string      // the rest of the text, which may be empty
+	proposal  string      // the text after the statement, which may be empty
 	total     match       // of totalPattern in the statement, or nil
 	claim     *claim
 	match     match

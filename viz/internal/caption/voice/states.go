@@ -30,7 +30,7 @@ func (in *Instant) state() fact {
 		f.rank, f.topic = background, topic{}
 		f.source = i
 		if f.holds == nil {
-			stated := f // if the closure captured f, each empty fact would be allocated too
+			stated := f // capturing f would put it on the heap in every iteration
 			f.holds = func(in *Instant) bool { return stated.isLike(source(in)) }
 		}
 		return f

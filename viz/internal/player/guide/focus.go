@@ -39,8 +39,7 @@ func (g *Guide) Focus() scene.Focus {
 	return f
 }
 
-// heartbeatWords matches the names of a heartbeat. It is an AppendEntries without entries.
-// mentionsHeartbeats reports whether a text has a word for heartbeats.
+// mentionsHeartbeats reports whether a text names a heartbeat, which is an AppendEntries without entries.
 func mentionsHeartbeats(text string) bool {
 	return strings.Contains(text, "heartbeat") || strings.Contains(text, "Heartbeat") || strings.Contains(text, "AppendEntries")
 }
