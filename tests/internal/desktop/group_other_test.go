@@ -1,4 +1,4 @@
-//go:build (slow || platforms) && !unix
+//go:build !unix
 
 package desktop
 
