@@ -30,7 +30,25 @@ type Exercise struct {
 	Partly bool
 	Tests  []Test
 
+	// Steps is the order in which a student writes the solution, with one section of the README for
+	// each. Only the command `next` runs steps, so the following fields change no grade.
+	Steps []Step
+	// Checks are tests without points, which give single events to one machine. Steps can name them.
+	// The solutions of later exercises must still pass them.
+	Checks []Test
+	// Earlier returns the exercise on whose solution this one builds, and may be nil. The last step
+	// repeats the Checks of that exercise, and of those before it.
+	Earlier func() Exercise
+
 	waitsForProgress bool // see Listed
+}
+
+// Step is a small part of an exercise, with one idea. It is done when its tests pass.
+type Step struct {
+	Title string // as in the heading of the README, without the number
+	// Tests names graded tests and checks, in the order in which they run. None of them may need the
+	// code of a later step.
+	Tests []string
 }
 
 // Listed returns e as the exercise in a folder, with its number and its title from package syllabus.

@@ -29,6 +29,8 @@ type Options struct {
 	Sources []string
 	// Whole disables the reduction of failing runs.
 	Whole bool
+	// UntilFailure makes [Exercise.Run] end after the first test that fails.
+	UntilFailure bool
 }
 
 // runs reports whether the options select a test.
@@ -83,6 +85,9 @@ func (e *Exercise) Run(code cluster.Code, o Options, begin func(t *Test, seed ui
 		all = append(all, res)
 		if done != nil {
 			done(res)
+		}
+		if o.UntilFailure && !res.Passed {
+			break
 		}
 	}
 	return all

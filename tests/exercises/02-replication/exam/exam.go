@@ -17,6 +17,8 @@ const soon = 2 * time.Second
 // Exercise returns exercise 2: log replication.
 func Exercise() lab.Exercise {
 	return lab.Listed("02-replication", lab.Exercise{
+		Steps: steps(), Checks: checks(), Earlier: earlier,
+
 		Judged: lab.Logs, Partly: true,
 		Tests: []lab.Test{
 			{

@@ -19,6 +19,8 @@ const limit = 500
 // Exercise returns exercise 5: snapshots.
 func Exercise() lab.Exercise {
 	return lab.Listed("05-snapshots", lab.Exercise{
+		Steps: steps(), Checks: checks(), Earlier: earlier,
+
 		Judged: lab.Raft,
 		Tests: []lab.Test{
 			{

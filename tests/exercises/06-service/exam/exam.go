@@ -21,6 +21,8 @@ const soon = 2 * time.Second
 // Exercise returns exercise 6: the key-value service.
 func Exercise() lab.Exercise {
 	return lab.Listed("06-service", lab.Exercise{
+		Steps: steps(), Checks: checks(), Earlier: earlier,
+
 		// The checkers judge the first two only until a write is repeated: see check.Judge.AtLeastOnce.
 		Judged: []check.Property{check.ExactlyOnce, check.Linearizability, check.StateMachineSafety, check.Progress},
 		Tests: []lab.Test{

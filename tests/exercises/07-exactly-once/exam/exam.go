@@ -19,6 +19,8 @@ const soon = 2 * time.Second
 // Exercise returns exercise 7: exactly once.
 func Exercise() lab.Exercise {
 	return lab.Listed("07-exactly-once", lab.Exercise{
+		Steps: steps(), Checks: checks(), Earlier: earlier,
+
 		Judged: []check.Property{check.ExactlyOnce, check.Linearizability, check.StateMachineSafety, check.Progress},
 		Tests: []lab.Test{
 			{

@@ -19,6 +19,8 @@ const soon = 2 * time.Second
 func Exercise() lab.Exercise {
 	judged := append([]check.Property{check.Linearizability}, lab.Raft...)
 	return lab.Listed("08-reads", lab.Exercise{
+		Steps: steps(), Checks: checks(), Earlier: earlier,
+
 		Judged: judged,
 		Tests: []lab.Test{
 			{

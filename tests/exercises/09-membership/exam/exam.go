@@ -17,6 +17,8 @@ const soon = 2 * time.Second
 // Exercise returns exercise 9: membership changes, one server at a time.
 func Exercise() lab.Exercise {
 	return lab.Listed("09-membership", lab.Exercise{
+		Steps: steps(), Checks: checks(), Earlier: earlier,
+
 		Judged: lab.Raft,
 		Tests: []lab.Test{
 			{

@@ -1,0 +1,245 @@
+package exam
+
+// The checks in this file have no points. They test a leader in the steps that no graded test fits.
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+func firstEntry(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Elect()
+	m := spy.Mismatch{Had: "an empty log, as a candidate in term 1", Got: "the votes of a majority"}
+	if !p.HasLog(1) {
+		m.Mistake = "a new leader did not begin its term with one entry"
+		m.Expected = "a log with one entry, of term 1"
+		m.Found = p.LogInWords()
+		m.Rule = "A new leader first appends an empty entry. The tests see it only if Inspect sets st.Log, without a dummy entry at the start."
+		spy.Fail(m)
+	}
+	if e := p.Status().Log[0]; e.Index != 1 || e.Kind != raft.EntryNoOp {
+		m.Mistake = "the first entry of a leader has a wrong field"
+		m.Expected = fmt.Sprintf("Index 1 and the Kind %q", raft.EntryNoOp)
+		m.Found = fmt.Sprintf("Index %d and the Kind %q", e.Index, e.Kind)
+		m.Rule = "Each entry carries its own index, from 1 on. The empty entry has the Kind raft.EntryNoOp, so that the service skips it."
+		spy.Fail(m)
+	}
+}
+
+func acceptsCommands(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	if out := p.Step(proposal(spy.Handle)); !out.Answered(spy.Handle, raft.NotLeader) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower did not refuse a command",
+			Had:      "the role of a follower",
+			Got:      "Propose with one command",
+			Expected: "an Answer with the proposal's Handle and the Outcome NotLeader",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "Only a leader adds entries. Every other server says so at once, so that the client can try another one.",
+		})
+	}
+
+	p.Elect()
+	first := raft.Proposal{Handle: spy.Handle + 1, Data: []byte("first")}
+	second := raft.Proposal{Handle: spy.Handle + 2, Data: []byte("second")}
+	out := p.Step(&raft.Propose{Proposals: []raft.Proposal{first, second}})
+	m := spy.Mismatch{Had: "its empty entry at index 1, as the leader of term 1", Got: "Propose with two commands"}
+	for i, command := range []raft.Proposal{first, second} {
+		index := raft.Index(i + 2)
+		entry := p.Status().Entry(index)
+		answer := out.Answer(command.Handle)
+		switch {
+		case entry == nil:
+			m.Mistake = "a leader did not append a command"
+			m.Expected = "a log with the terms 1 1 1"
+			m.Found = p.LogInWords()
+			m.Rule = "A leader appends one entry for each proposal, in their order."
+		case entry.Index != index || entry.Term != 1 || entry.Kind != raft.EntryCommand || !slices.Equal(entry.Data, command.Data):
+			m.Mistake = "the entry of a command has a wrong field"
+			m.Expected = fmt.Sprintf("Index %d, Term 1, the Kind %q and the Data %q", index, raft.EntryCommand, command.Data)
+			m.Found = fmt.Sprintf("Index %d, Term %d, the Kind %q and the Data %q", entry.Index, entry.Term, entry.Kind, entry.Data)
+			m.Rule = "An entry has its own index, the leader's term, and the data of its proposal."
+		case !out.Answered(command.Handle, raft.Accepted):
+			m.Mistake = "a leader did not accept a command"
+			m.Expected = "an Answer for each proposal, with its Handle and the Outcome Accepted"
+			m.Found = out.Outcome(command.Handle)
+			m.Rule = "A leader answers at once, so that the service knows for which entry it must wait."
+		case answer.Index != index || answer.Term != 1:
+			m.Mistake = "a leader named the wrong entry in its answer"
+			m.Expected = fmt.Sprintf("Accepted with Index %d and Term 1", index)
+			m.Found = fmt.Sprintf("Accepted with Index %d and Term %d", answer.Index, answer.Term)
+			m.Rule = "The answer has the index and the term of the new entry."
+		default:
+			continue
+		}
+		spy.Fail(m)
+	}
+}
+
+// appliesAlone gives the server time, because it may apply its entries in later steps.
+func appliesAlone(r *lab.T) {
+	p := spy.Alone(r.Code.Raft)
+	out := p.Step(&raft.TimerFired{Key: raft.TimerElection})
+	out.Add(p.Step(proposal(spy.Handle)))
+	for range 3 {
+		out.Add(p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat}))
+	}
+
+	m := spy.Mismatch{Had: "no other server in its cluster", Got: "an election timeout, and Propose with one command"}
+	if commit := p.Status().Commit; commit != 2 {
+		m.Mistake = "a single server did not commit its entries"
+		m.Expected = "the commit index 2"
+		m.Found = fmt.Sprintf("the commit index %d", commit)
+		m.Rule = "Its own copy is a majority of one, so a leader counts the copies whenever it appends. The tests see the result only if Inspect sets st.Commit."
+		spy.Fail(m)
+	}
+
+	var applied []raft.Index
+	for _, a := range out.Applies {
+		for _, e := range a.Entries {
+			applied = append(applied, e.Index)
+		}
+	}
+	if !slices.Equal(applied, []raft.Index{1, 2}) {
+		m.Mistake = "a server did not apply each committed entry once"
+		m.Expected = "the indices [1 2] in Applies"
+		m.Found = fmt.Sprintf("the indices %v", applied)
+		m.Rule = "A server passes each committed entry to its service once and in order, also the empty entry."
+		spy.Fail(m)
+	}
+}
+
+// leaderWithCommand returns a leader of term 1 with two entries, and the messages that it has sent.
+func leaderWithCommand(r *lab.T) (*spy.Probe, *spy.Effects) {
+	p := spy.Fresh(r.Code.Raft)
+	sent := p.Elect()
+	sent.Add(p.Step(proposal(spy.Handle)))
+	return p, sent
+}
+
+func sendsEntries(r *lab.T) {
+	p, sent := leaderWithCommand(r)
+	m := spy.Mismatch{Had: "two entries, as the leader of term 1", Got: "timeouts of its heartbeat timer, and the replies of S2"}
+	hasSentAll := p.Replicate(2, 0, sent, func(out *spy.Effects, acknowledged raft.Index) bool {
+		for _, request := range spy.Sent[*raft.AppendEntries](out, 2) {
+			expectFittingEntries(request, m)
+		}
+		return acknowledged >= 2
+	})
+	if !hasSentAll {
+		m.Mistake = "a leader did not send its entries"
+		m.Expected = "AppendEntries with the entries 1 and 2"
+		m.Found = "no messages that bring S2 both entries"
+		m.Rule = "A leader sends each follower the entries from its nextIndex on. It sets nextIndex before it appends its empty entry."
+		spy.Fail(m)
+	}
+
+	// Only a leader with older entries has a PrevTerm other than 0 in its first message.
+	p, sent = leaderWithOldEntries(r)
+	m = spy.Mismatch{Had: "a log with the terms 1 1 1", Got: "the votes of a majority in a later term"}
+	for _, request := range spy.Sent[*raft.AppendEntries](sent, 2) {
+		expectFittingEntries(request, m)
+		if previous := p.Status().Entry(request.PrevIndex); previous != nil && previous.Term != request.PrevTerm {
+			m.Mistake = "a leader sent a wrong PrevTerm"
+			m.Expected = fmt.Sprintf("PrevTerm %d with PrevIndex %d", previous.Term, previous.Index)
+			m.Found = fmt.Sprintf("PrevTerm %d", request.PrevTerm)
+			m.Rule = "PrevTerm is the term of the leader's entry at PrevIndex."
+			spy.Fail(m)
+		}
+	}
+}
+
+// expectFittingEntries fails in the situation of m, unless the entries of a request follow its PrevIndex.
+func expectFittingEntries(request *raft.AppendEntries, m spy.Mismatch) {
+	if len(request.Entries) == 0 || request.Entries[0].Index == request.PrevIndex+1 {
+		return
+	}
+	first := request.Entries[0].Index
+	m.Mistake = "a leader sent entries that do not follow PrevIndex"
+	m.Expected = fmt.Sprintf("PrevIndex %d, because the first entry is entry %d", first-1, first)
+	m.Found = fmt.Sprintf("PrevIndex %d", request.PrevIndex)
+	m.Rule = "PrevIndex is nextIndex minus 1. Entry 1 is the element 0 of a slice."
+	spy.Fail(m)
+}
+
+func countsCopies(r *lab.T) {
+	p, sent := leaderWithCommand(r)
+	if commit := p.Status().Commit; commit > 0 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader committed an entry that only it has",
+			Had:      "two entries, as the leader of three servers",
+			Got:      "no reply",
+			Expected: "the commit index 0",
+			Found:    fmt.Sprintf("the commit index %d", commit),
+			Rule:     "An entry is committed only when a majority of the servers has it.",
+		})
+	}
+
+	hasCommitted := func(*spy.Effects, raft.Index) bool { return p.Status().Commit == 2 }
+	if !p.Replicate(2, 0, sent, hasCommitted) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader did not commit entries that a majority has",
+			Had:      "two entries, as the leader of three servers",
+			Got:      "a reply of S2 with Success true and Index 2",
+			Expected: "the commit index 2",
+			Found:    fmt.Sprintf("the commit index %d", p.Status().Commit),
+			Rule:     "A leader takes matchIndex from the Index of a reply, and then counts the copies again. Its own copy counts too.",
+		})
+	}
+}
+
+// leaderWithOldEntries returns a new leader with three entries of term 1, and the messages that it has
+// sent. It has written these entries itself, so the check needs no code of a follower.
+func leaderWithOldEntries(r *lab.T) (*spy.Probe, *spy.Effects) {
+	p, _ := leaderWithCommand(r)
+	p.Step(proposal(spy.Handle + 1))
+	p.Depose(3)
+	return p, p.Elect()
+}
+
+func goesBack(r *lab.T) {
+	p, sent := leaderWithOldEntries(r)
+	if !repairs(p, sent, 1) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader did not repair a short log",
+			Had:      p.LogInWords() + ", as a new leader",
+			Got:      "a refusal from S2 for each PrevIndex above 1, because S2 has only entry 1",
+			Expected: "an AppendEntries with PrevIndex 1, and then all later entries",
+			Found:    "no messages that bring S2 all entries",
+			Rule:     "After a refusal, the leader lowers nextIndex and tries again.",
+		})
+	}
+}
+
+// lateRefusals repeats the first refusal more often than the leader has entries.
+func lateRefusals(r *lab.T) {
+	p, sent := leaderWithOldEntries(r)
+	sent.Add(p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat}))
+	requests := spy.Sent[*raft.AppendEntries](sent, 2)
+	if len(requests) == 0 {
+		return // other checks report this
+	}
+
+	const copies = 8
+	refusal := spy.Reply(requests[0], 1)
+	p.Situation = fmt.Sprintf("as a new leader with 4 entries, while the network delivers the same refusal %d times", copies)
+	retries := new(spy.Effects)
+	for range copies {
+		retries.Add(p.Deliver(2, refusal))
+	}
+	if !repairs(p, retries, 1) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "repeated refusals kept a leader from repairing a log",
+			Had:      p.LogInWords() + ", as a new leader",
+			Got:      fmt.Sprintf("the same refusal from S2, %d times", copies),
+			Expected: "an AppendEntries with PrevIndex 1, and then all later entries",
+			Found:    "no messages that bring S2 all entries",
+			Rule:     "A leader ignores a refusal that does not answer its latest attempt, and keeps nextIndex above matchIndex.",
+		})
+	}
+}

@@ -1,0 +1,120 @@
+package exam
+
+// The checks in this file have no points. They test the first steps, in which no graded test can pass yet.
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+var electionTimeout = &raft.TimerFired{Key: raft.TimerElection}
+
+func savesOwnAndGrantedVote(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	own := p.Step(electionTimeout)
+	expectSaved(own, raft.HardState{Term: 1, Vote: 1}, spy.Mismatch{Had: "the term 0, as the follower S1", Got: "TimerFired for TimerElection"})
+
+	granted := p.Deliver(2, &raft.RequestVote{Term: 2})
+	m := spy.Mismatch{Had: "the term 1, as a candidate", Got: "a RequestVote of term 2 from S2"}
+	expectSaved(granted, raft.HardState{Term: 2, Vote: 2}, m)
+
+	for i, s := range slices.Concat(own.Saves, granted.Saves) {
+		if want := raft.SaveSeq(i + 1); s.Seq != want {
+			m.Mistake = "a server gave a Save the wrong number"
+			m.Expected = fmt.Sprintf("Seq %d", want)
+			m.Found = fmt.Sprintf("Seq %d", s.Seq)
+			m.Rule = "A server numbers its saves 1, 2, 3 and so on, from its Start on."
+			spy.Fail(m)
+		}
+	}
+}
+
+// expectSaved fails in the situation of m, unless the last Save in out has the wanted term and vote.
+func expectSaved(out *spy.Effects, want raft.HardState, m spy.Mismatch) {
+	m.Found = "no Save"
+	if n := len(out.Saves); n > 0 {
+		got := out.Saves[n-1].State
+		if got == want {
+			return
+		}
+		m.Found = fmt.Sprintf("a Save with Term %d and Vote %d", got.Term, got.Vote)
+	}
+	m.Mistake = "a server did not save its vote"
+	m.Expected = fmt.Sprintf("a Save with Term %d and Vote %d", want.Term, want.Vote)
+	m.Rule = "A server that forgets its vote in a crash can vote a second time in the same term."
+	spy.Fail(m)
+}
+
+func voteWaits(r *lab.T) {
+	const rule = "A save takes time, and a crash can come first. So the After of a message has the number of the last Save, including a Save of the same step."
+	p := spy.Fresh(r.Code.Raft)
+
+	out := p.StepWithoutDisk(electionTimeout)
+	out.Sends = slices.DeleteFunc(out.Sends, p.Waits)
+	if len(spy.Sent[*raft.RequestVote](out, 2)) > 0 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a candidate asked for votes before its own vote was durable",
+			Had:      "the term 0, as a follower",
+			Got:      "TimerFired for TimerElection",
+			Expected: "a RequestVote that waits for the Save",
+			Found:    "a RequestVote that leaves at once",
+			Rule:     rule,
+		})
+	}
+
+	out = p.StepWithoutDisk(&raft.Deliver{From: 2, Msg: &raft.RequestVote{Term: 2}})
+	out.Sends = slices.DeleteFunc(out.Sends, p.Waits)
+	if out.Granted(2) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a server granted its vote before that vote was durable",
+			Had:      "the term 1, as a candidate",
+			Got:      "a RequestVote of term 2 from S2",
+			Expected: "a reply that waits for the Save",
+			Found:    "a reply that leaves at once",
+			Rule:     rule,
+		})
+	}
+}
+
+func savesLog(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	var disk []raft.Term
+	for _, c := range []struct {
+		got     string
+		from    raft.ID
+		request *raft.AppendEntries
+		want    []raft.Term
+	}{
+		{"the entries 1 to 3 of term 1", 2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)}, []raft.Term{1, 1, 1}},
+		{"entry 4 of term 1", 2, &raft.AppendEntries{Term: 1, PrevIndex: 3, PrevTerm: 1, Entries: spy.Log(1, 1, 1, 1)[3:]}, []raft.Term{1, 1, 1, 1}},
+		{"entry 2 of term 2", 3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 2)[1:]}, []raft.Term{1, 2}},
+	} {
+		m := spy.Mismatch{Had: p.LogInWords(), Got: "AppendEntries with " + c.got}
+		for _, s := range p.Deliver(c.from, c.request).Saves {
+			disk = written(disk, s)
+		}
+		if !slices.Equal(disk, c.want) {
+			m.Mistake = "a follower did not save a change of its log"
+			m.Expected = fmt.Sprintf("the terms %v on its disk", c.want)
+			m.Found = fmt.Sprintf("the terms %v on its disk", disk)
+			m.Rule = "The From of a Save is the first index that has changed, and its Entries are the log from that index on."
+			spy.Fail(m)
+		}
+	}
+}
+
+// written returns the terms of the log on a disk after a Save.
+func written(disk []raft.Term, s raft.Save) []raft.Term {
+	if s.From == 0 {
+		return disk
+	}
+	disk = disk[:min(s.From-1, raft.Index(len(disk)))]
+	for _, e := range s.Entries {
+		disk = append(disk, e.Term)
+	}
+	return disk
+}

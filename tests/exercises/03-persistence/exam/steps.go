@@ -1,0 +1,34 @@
+package exam
+
+import (
+	replication "raftarium/tests/exercises/02-replication/exam"
+	"raftarium/tests/exercises/internal/ladder"
+	"raftarium/tests/exercises/lab"
+)
+
+func earlier() lab.Exercise { return replication.Exercise() }
+
+func steps() []lab.Step {
+	return []lab.Step{
+		{Title: "Save the term and the vote", Tests: []string{"saves-vote", "saves-each-vote"}},
+		{Title: "Let messages wait for the disk", Tests: []string{"vote-waits"}},
+		{Title: "Save the log", Tests: []string{"saves-log", "before-the-answer", "waits-for-disk"}},
+		{Title: "Start from the disk", Tests: []string{"all-crash", "restores-vote", "one-vote", "one-after-another", "torn"}},
+		{Title: "Save a term that you have only heard of", Tests: []string{"term-heard"}},
+		{Title: "Count your own copy only when it is durable", Tests: []string{"alone", "own-copy", "figure-8", "churn", "deterministic", "hunt"}},
+	}
+}
+
+func checks() []lab.Test {
+	return []lab.Test{
+		ladder.Check("saves-vote", "a server saves its vote, also a vote for itself", savesOwnAndGrantedVote),
+		ladder.Check("vote-waits", "a vote leaves a server only when it is durable", voteWaits),
+		ladder.Check("saves-log", "a server saves each change of its log", savesLog),
+
+		// These are parts of graded tests. They stand here again, so that a step can have them earlier,
+		// and so that later exercises repeat them.
+		ladder.Check("saves-each-vote", "a server saves a vote even if its term stays the same", savesVote),
+		ladder.Check("waits-for-disk", "a reply waits for the saves of earlier steps too", waitsForTheDisk),
+		ladder.Check("restores-vote", "a restarted server knows its vote", restoresVote),
+	}
+}

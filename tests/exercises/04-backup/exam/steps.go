@@ -1,0 +1,29 @@
+package exam
+
+import (
+	persistence "raftarium/tests/exercises/03-persistence/exam"
+	"raftarium/tests/exercises/internal/ladder"
+	"raftarium/tests/exercises/lab"
+)
+
+func earlier() lab.Exercise { return persistence.Exercise() }
+
+func steps() []lab.Step {
+	return []lab.Step{
+		{Title: "Say where your log ends", Tests: []string{"names-end"}},
+		{Title: "Name the conflicting term", Tests: []string{"hints", "names-term"}},
+		{Title: "Jump back", Tests: []string{"short-log", "one-long-term", "many-terms"}},
+		{Title: "Do not go back too far", Tests: []string{"next-index", "continues", "late-refusal", "keeps-match", "repeated-refusals", "deterministic", "hunt"}},
+	}
+}
+
+func checks() []lab.Test {
+	return []lab.Test{
+		ladder.Check("names-end", "the refusal of a short log names the index after its end", namesEnd),
+
+		// These repeat graded tests, so that later exercises repeat them too.
+		ladder.Check("names-term", "a refusal names the conflicting term and its first index", hints),
+		ladder.Check("continues", "a leader continues at the index that follows from a refusal", nextIndex),
+		ladder.Check("keeps-match", "a late refusal does not move nextIndex below entries that the follower has", lateRefusal),
+	}
+}

@@ -1,0 +1,210 @@
+package exam
+
+// The checks in this file have no points. They test the first steps, in which no graded test can pass yet.
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+const serviceState = "state"
+
+// compactedFollower returns a follower with the terms 1 1 2 2 3 in its log, whose service has then offered
+// its state at index 3. It also returns the effects of that offer.
+func compactedFollower(r *lab.T) (*spy.Probe, *spy.Effects) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 1, 2, 2, 3), Commit: 4})
+	for i := 0; i < 5 && p.Applied() < 3; i++ { // a server may apply its entries in later steps
+		p.Deliver(2, &raft.AppendEntries{Term: 3, PrevIndex: 5, PrevTerm: 3, Commit: 4})
+	}
+	return p, p.Step(&raft.Compact{Index: 3, State: []byte(serviceState)})
+}
+
+// atCompact is the situation of compactedFollower.
+var atCompact = spy.Mismatch{Had: "a log with the terms 1 1 2 2 3, applied up to index 4", Got: "Compact for index 3"}
+
+// describeSnapshot returns a phrase such as `a snapshot with Index 3, Term 2 and the Data "state"`.
+func describeSnapshot(s *raft.Snapshot) string {
+	if s == nil {
+		return "no snapshot"
+	}
+	return fmt.Sprintf("a snapshot with Index %d, Term %d and the Data %q", s.Index, s.Term, s.Data)
+}
+
+func sameSnapshot(a, b *raft.Snapshot) bool {
+	return a != nil && b != nil && a.Index == b.Index && a.Term == b.Term && slices.Equal(a.Data, b.Data)
+}
+
+// savedSnapshot returns the last snapshot that the effects save, or nil.
+func savedSnapshot(out *spy.Effects) (last *raft.Snapshot) {
+	for _, s := range out.Saves {
+		if s.Snapshot != nil {
+			last = s.Snapshot
+		}
+	}
+	return last
+}
+
+// appliedSnapshot returns the snapshot in the first Apply of the effects, or nil.
+func appliedSnapshot(out *spy.Effects) *raft.Snapshot {
+	if len(out.Applies) == 0 {
+		return nil
+	}
+	return out.Applies[0].Snapshot
+}
+
+func compacts(r *lab.T) {
+	p, _ := compactedFollower(r)
+	m := atCompact
+	switch st := p.Status(); {
+	case !p.HasLog(2, 3):
+		m.Mistake = "a server did not remove the entries that its snapshot covers"
+		m.Expected = "a log with the terms 2 3"
+		m.Found = p.LogInWords()
+		m.Rule = "The snapshot replaces all entries up to its index, including the entry at that index."
+		spy.Fail(m)
+	case st.First != 4 || st.Snapshot.Index != 3:
+		m.Mistake = "a server did not report its snapshot"
+		m.Expected = "st.First = 4 and st.Snapshot.Index = 3"
+		m.Found = fmt.Sprintf("st.First = %d and st.Snapshot.Index = %d", st.First, st.Snapshot.Index)
+		m.Rule = "Inspect reports the index of the first entry in st.Log, and the snapshot before it."
+		spy.Fail(m)
+	}
+
+	p.Situation = "after it has compacted the entries 1 to 3 of 5"
+	out := p.DeliverAndWait(2, &raft.AppendEntries{Term: 3, PrevIndex: 3, PrevTerm: 2, Entries: spy.Log(1, 1, 2, 2, 3, 3)[3:], Commit: 6})
+	if !p.HasLog(2, 3, 3) || !out.Acknowledged(2, 6) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower did not continue its log after a snapshot",
+			Had:      "a snapshot up to index 3 of term 2, and the entries 4 and 5",
+			Got:      "AppendEntries with PrevIndex 3, PrevTerm 2 and the entries 4 to 6",
+			Expected: "a log with the terms 2 3 3, and a reply with Success true and Index 6",
+			Found:    p.LogInWords() + ", and " + out.ReplyInWords(2),
+			Rule:     "Each use of an index must subtract the entries that are gone. The snapshot has the term of its last entry, for the consistency check.",
+		})
+	}
+}
+
+func savesSnapshot(r *lab.T) {
+	_, out := compactedFollower(r)
+	want := &raft.Snapshot{Index: 3, Term: 2, Data: []byte(serviceState)}
+	if got := savedSnapshot(out); !sameSnapshot(got, want) {
+		m := atCompact
+		m.Mistake = "a server did not save its snapshot"
+		m.Expected = "a Save of " + describeSnapshot(want)
+		m.Found = describeSnapshot(got)
+		m.Rule = "The disk drops its old entries only when a Save has a Snapshot. That snapshot has the term of its last entry, and the state of the service."
+		spy.Fail(m)
+	}
+}
+
+func restoresSnapshot(r *lab.T) {
+	stored := &raft.Snapshot{Index: 3, Term: 2, Config: raft.Config{Voters: []raft.ID{1, 2, 3}}, Data: []byte(serviceState)}
+	p := spy.Fresh(r.Code.Raft)
+	p.Situation = "with a snapshot up to index 3 and the entry 4 on its disk"
+	out := p.Step(&raft.Start{
+		ID: 1, Servers: stored.Config.Voters, Timing: raft.DefaultTiming,
+		State: raft.HardState{Term: 2}, Snapshot: stored, Log: spy.Log(1, 1, 2, 2)[3:],
+	})
+
+	m := spy.Mismatch{Had: "crashed", Got: "Start with a snapshot up to index 3, and the entry 4"}
+	switch st := p.Status(); {
+	case !sameSnapshot(appliedSnapshot(out), stored):
+		m.Mistake = "a restarted server did not give its snapshot to the service"
+		m.Expected = "an Apply of " + describeSnapshot(stored)
+		m.Found = describeSnapshot(appliedSnapshot(out))
+		m.Rule = "The service has lost its state in the crash, and the entries that made it are gone. So the first Apply after a Start has the snapshot."
+	case st.Last() != 4 || st.Commit < 3:
+		m.Mistake = "a restarted server did not continue after its snapshot"
+		m.Expected = "the last index 4, and the commit index 3"
+		m.Found = fmt.Sprintf("the last index %d, and the commit index %d", st.Last(), st.Commit)
+		m.Rule = "The log in Start begins after the snapshot. Everything in a snapshot is committed and applied."
+	default:
+		return
+	}
+	spy.Fail(m)
+}
+
+// lateEntries accepts any reply, because a leader also recovers from a refusal.
+func lateEntries(r *lab.T) {
+	p, _ := compactedFollower(r)
+	p.Situation = "with a snapshot up to index 3, and for entries that begin at index 2"
+	p.Deliver(2, &raft.AppendEntries{Term: 3, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 1, 2, 2, 3)[1:], Commit: 4})
+	if !p.HasLog(2, 3) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "entries from before a snapshot changed the log of a follower",
+			Had:      "a snapshot up to index 3, and the entries 4 and 5",
+			Got:      "a late AppendEntries with PrevIndex 1, and the entries 2 to 5",
+			Expected: "a log with the terms 2 3",
+			Found:    p.LogInWords(),
+			Rule:     "The entries in a snapshot are committed, so they equal the leader's. A follower skips them.",
+		})
+	}
+}
+
+func sendsSnapshot(r *lab.T) {
+	p, _ := compactedFollower(r)
+	p.Situation = "as a leader with a snapshot up to index 3, whose follower S2 has an empty log"
+	var sent []*raft.InstallSnapshot
+	p.Replicate(2, 0, p.Elect(), func(out *spy.Effects, _ raft.Index) bool {
+		sent = spy.Sent[*raft.InstallSnapshot](out, 2)
+		return len(sent) > 0
+	})
+
+	m := spy.Mismatch{Had: "a snapshot up to index 3 of term 2, as a new leader", Got: "a refusal from S2, whose log is empty"}
+	term := p.Status().Term
+	switch {
+	case len(sent) == 0:
+		m.Mistake = "a leader did not send its snapshot"
+		m.Expected = "an InstallSnapshot to S2"
+		m.Found = "no such message"
+		m.Rule = "If the entry at a follower's nextIndex is gone, the leader sends its snapshot instead."
+	case sent[0].Term != term || sent[0].LastIndex != 3 || sent[0].LastTerm != 2:
+		m.Mistake = "an InstallSnapshot has a wrong field"
+		m.Expected = fmt.Sprintf("Term %d, LastIndex 3 and LastTerm 2", term)
+		m.Found = fmt.Sprintf("Term %d, LastIndex %d and LastTerm %d", sent[0].Term, sent[0].LastIndex, sent[0].LastTerm)
+		m.Rule = "Term is the leader's own term. LastIndex and LastTerm belong to the last entry that the snapshot covers."
+	default:
+		return
+	}
+	spy.Fail(m)
+}
+
+func installs(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1)})
+	request := snapshot(1, 5)
+	want := &raft.Snapshot{Index: 5, Term: 1, Data: request.Data}
+	out := p.DeliverAndWait(2, request)
+
+	m := spy.Mismatch{Had: "the entries 1 and 2", Got: "InstallSnapshot with LastIndex 5 and LastTerm 1"}
+	switch st := p.Status(); {
+	case st.Last() != 5 || len(st.Log) > 0:
+		m.Mistake = "a follower did not replace its log with a snapshot"
+		m.Expected = "an empty log that begins at index 6"
+		m.Found = fmt.Sprintf("%s that begins at index %d", p.LogInWords(), st.FirstIndex())
+		m.Rule = "The snapshot takes the place of all entries up to LastIndex."
+	case !sameSnapshot(savedSnapshot(out), want):
+		m.Mistake = "a follower did not save the leader's snapshot"
+		m.Expected = "a Save of " + describeSnapshot(want)
+		m.Found = describeSnapshot(savedSnapshot(out))
+		m.Rule = "The follower acknowledges the snapshot, so it must still have it after a crash."
+	case !sameSnapshot(appliedSnapshot(out), want):
+		m.Mistake = "a follower did not give the leader's snapshot to its service"
+		m.Expected = "an Apply of " + describeSnapshot(want)
+		m.Found = describeSnapshot(appliedSnapshot(out))
+		m.Rule = "The service will never get the entries up to LastIndex, so it needs their result."
+	case !out.Acknowledged(2, 5):
+		m.Mistake = "a follower did not acknowledge a snapshot"
+		m.Expected = "an AppendEntriesReply with Success true and Index 5"
+		m.Found = out.ReplyInWords(2)
+		m.Rule = "The reply tells the leader that both logs agree up to LastIndex."
+	default:
+		return
+	}
+	spy.Fail(m)
+}

@@ -1,0 +1,41 @@
+package exam
+
+import (
+	backup "raftarium/tests/exercises/04-backup/exam"
+	"raftarium/tests/exercises/internal/ladder"
+	"raftarium/tests/exercises/lab"
+)
+
+func earlier() lab.Exercise { return backup.Exercise() }
+
+func steps() []lab.Step {
+	return []lab.Step{
+		{Title: "Replace the beginning of the log", Tests: []string{"compacts"}},
+		{Title: "Save the snapshot", Tests: []string{"saves-snapshot"}},
+		{Title: "Restart from the snapshot", Tests: []string{"restores-snapshot"}},
+		{Title: "Accept entries that begin inside the snapshot", Tests: []string{"late-entries"}},
+		{Title: "Send the snapshot", Tests: []string{"sends-snapshot"}},
+		{Title: "Install a snapshot", Tests: []string{"installs"}},
+		{Title: "Treat a snapshot as a message from the leader", Tests: []string{"snapshot-terms", "snapshot-of-leader"}},
+		{Title: "Ignore an old snapshot", Tests: []string{"older-state", "ignores-older", "install", "short-logs", "restart", "conflicting-log"}},
+		{Title: "Keep the entries after a matching snapshot", Tests: []string{
+			"matching-log", "keeps-later-entries", "install-and-crash", "old-snapshots", "churn", "deterministic", "hunt",
+		}},
+	}
+}
+
+func checks() []lab.Test {
+	return []lab.Test{
+		ladder.Check("compacts", "a server removes the beginning of its log, and goes on with the rest", compacts),
+		ladder.Check("saves-snapshot", "a server saves the snapshot that replaces its entries", savesSnapshot),
+		ladder.Check("restores-snapshot", "a restarted server applies its snapshot first", restoresSnapshot),
+		ladder.Check("late-entries", "a follower survives entries that begin inside its snapshot", lateEntries),
+		ladder.Check("sends-snapshot", "a leader sends its snapshot in place of removed entries", sendsSnapshot),
+		ladder.Check("installs", "a follower saves, applies and acknowledges a snapshot", installs),
+
+		// These repeat graded tests, so that later exercises repeat them too.
+		ladder.Check("snapshot-of-leader", "a snapshot is a message from the leader, and stands for its last entry", snapshotTerms),
+		ladder.Check("ignores-older", "a server ignores a snapshot that is older than its state", olderState),
+		ladder.Check("keeps-later-entries", "a follower keeps the entries after a snapshot that matches its log", matchingLog),
+	}
+}

@@ -1,0 +1,143 @@
+package exam
+
+// The checks in this file have no points. They test a client in the steps that no graded test fits.
+
+import (
+	"fmt"
+
+	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+var getX = kv.Op{Kind: kv.Get, Key: "x"}
+
+// invoke starts a Get of x, and returns the client's first request for it.
+func invoke(c *spy.Client) kv.ClientSend {
+	before := len(c.Requests)
+	c.Step(&kv.Invoke{Op: getX})
+	if len(c.Requests) == before && !c.Wait() {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a client did not send its operation",
+			Had:      "no outstanding operation",
+			Got:      "Invoke with a Get of x",
+			Expected: "a request to one server",
+			Found:    "no request",
+			Rule:     "A client sends each new operation to the server that it believes to be the leader. At first, any server will do.",
+		})
+	}
+	return c.Requests[before]
+}
+
+func clientAsks(r *lab.T) {
+	c := spy.FreshClient(r.Code.Client)
+	first := invoke(c)
+	if req := first.Req; req.Client != 1 || req.Op != getX {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a request has a wrong field",
+			Had:      "the ID 1",
+			Got:      "Invoke with a Get of x",
+			Expected: fmt.Sprintf("Client 1, and the Op %+v", getX),
+			Found:    fmt.Sprintf("Client %d, and the Op %+v", req.Client, req.Op),
+			Rule:     "The command of a request has the client's ID, the number of the operation, and the operation.",
+		})
+	}
+
+	c.Reply(first, kv.OK, "a")
+	if len(c.Results) != 1 || string(c.Results[0].Value) != "a" {
+		m := spy.Mismatch{
+			Mistake:  "a client did not report the result of its operation",
+			Had:      "an outstanding Get of x",
+			Got:      `a reply with the Status OK and the Value "a"`,
+			Expected: `one element in Done, with the Value "a"`,
+			Found:    fmt.Sprintf("%d elements in Done", len(c.Results)),
+			Rule:     "An operation ends when the client reports its result in out.Done.",
+		}
+		if len(c.Results) == 1 {
+			m.Found = fmt.Sprintf("the Value %q", c.Results[0].Value)
+		}
+		spy.Fail(m)
+	}
+
+	if second := invoke(c); second.Req.Seq <= first.Req.Seq {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a client did not give its next operation a higher number",
+			Had:      fmt.Sprintf("finished an operation with Seq %d", first.Req.Seq),
+			Got:      "another Invoke",
+			Expected: fmt.Sprintf("a request with Seq %d", first.Req.Seq+1),
+			Found:    fmt.Sprintf("a request with Seq %d", second.Req.Seq),
+			Rule:     "A client numbers its operations, so that each reply can name its operation.",
+		})
+	}
+}
+
+func clientRetries(r *lab.T) {
+	for _, refused := range []bool{false, true} {
+		m := spy.Mismatch{Had: "an outstanding Get of x, and three servers", Got: "no reply to any request"}
+		if refused {
+			m.Got = "the Status NotLeader in the reply to each request"
+		}
+		c := spy.FreshClient(r.Code.Client)
+		asked := map[raft.ID]bool{invoke(c).To: true}
+
+		const enoughTries = 40 // also for a client that picks its servers at random
+		for try := 0; try < enoughTries && len(asked) < 3; try++ {
+			before := len(c.Requests)
+			if refused {
+				c.Reply(c.Requests[before-1], kv.NotLeader, "")
+			}
+			if len(c.Results) > 0 {
+				m.Mistake = "a client reported a result that it does not have"
+				m.Expected = "another request"
+				m.Found = "an element in Done"
+				m.Rule = "Only a reply with the Status OK ends an operation."
+				spy.Fail(m)
+			}
+			if len(c.Requests) == before && !c.Wait() {
+				m.Mistake = "a client did not try again"
+				m.Expected = "another request, when its timer fires"
+				m.Found = "no request, and no running timer"
+				m.Rule = "A request or its reply can get lost. So a client sets its timer with each request, and tries again when it fires."
+				spy.Fail(m)
+			}
+			asked[c.Requests[len(c.Requests)-1].To] = true
+		}
+
+		if len(asked) < 3 {
+			m.Mistake = "a client did not try all servers"
+			m.Expected = "requests to all three servers"
+			m.Found = fmt.Sprintf("requests to only %d", len(asked))
+			m.Rule = "Any of the servers can be the leader, so a client goes on to the next one after a timeout or a refusal."
+			spy.Fail(m)
+		}
+	}
+}
+
+func clientStops(r *lab.T) {
+	c := spy.FreshClient(r.Code.Client)
+	request := invoke(c)
+	c.Reply(request, kv.OK, "a")
+	if c.Wait() {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a client kept sending a finished operation",
+			Had:      "reported the result of its only operation",
+			Got:      "ClientTimerFired",
+			Expected: "no request",
+			Found:    "another request",
+			Rule:     "Each request becomes an entry of the log. So a client cancels its timer when it has the result.",
+		})
+	}
+
+	c.Reply(request, kv.OK, "a")
+	if len(c.Results) > 1 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a client reported one operation twice",
+			Had:      "reported the result of its only operation",
+			Got:      "a second copy of the reply",
+			Expected: "nothing in Done",
+			Found:    "another element in Done",
+			Rule:     "The network can repeat a reply. A client ignores all replies while it has no outstanding operation.",
+		})
+	}
+}

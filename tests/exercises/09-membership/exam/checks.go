@@ -1,0 +1,146 @@
+package exam
+
+// The checks in this file have no points. They test the steps that no graded test fits.
+
+import (
+	"fmt"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+var (
+	founders = raft.Config{Voters: ids(1, 2, 3)}
+	withS4   = raft.Config{Voters: ids(1, 2, 3), Learners: ids(4)}
+)
+
+// describeConfig returns a phrase such as "the voters [s1 s2 s3] and the learners [s4], from index 2".
+func describeConfig(c raft.Config, index raft.Index) string {
+	return fmt.Sprintf("the voters %v and the learners %v, from index %d", c.Voters, c.Learners, index)
+}
+
+// expectConfig fails in the situation of m, unless the server reports a configuration and its index.
+func expectConfig(p *spy.Probe, want raft.Config, index raft.Index, m spy.Mismatch) {
+	st := p.Status()
+	if st.Config.Equal(&want) && st.ConfigIndex == index {
+		return
+	}
+	m.Mistake = "a server does not use the latest configuration in its log"
+	m.Expected = describeConfig(want, index)
+	m.Found = describeConfig(st.Config, st.ConfigIndex)
+	m.Rule = "A configuration counts from the moment at which it is in the log, and only while it is there. The tests see it only if Inspect sets st.Config and st.ConfigIndex."
+	spy.Fail(m)
+}
+
+func readsConfig(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	expectConfig(p, founders, 0, spy.Mismatch{Had: "no state yet", Got: "Start with the servers S1, S2 and S3"})
+
+	log := spy.Log(1, 1)
+	log[1].Kind = raft.EntryConfig
+	log[1].Data = withS4.AppendTo(nil)
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log})
+	expectConfig(p, withS4, 2, spy.Mismatch{Had: "an empty log", Got: "two entries, of which the second adds the learner S4"})
+
+	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 2)[1:]})
+	expectConfig(p, founders, 0, spy.Mismatch{Had: "an entry at index 2 that adds the learner S4", Got: "another entry for index 2"})
+}
+
+// committedLeader returns the leader of term 1, whose empty entry both followers have acknowledged.
+func committedLeader(r *lab.T) *spy.Probe {
+	p := spy.Fresh(r.Code.Raft)
+	sent := p.Elect()
+	for _, follower := range ids(2, 3) {
+		p.Replicate(follower, 0, sent, spy.UpTo(1))
+	}
+	p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat}) // a leader may count copies only now
+	return p
+}
+
+// request gives a leader of committedLeader a change that it must accept, and returns the effects.
+func request(p *spy.Probe, to raft.Config) *spy.Effects {
+	out := p.Step(change(to.Voters, to.Learners))
+	if !accepted(out) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader did not accept a change",
+			Had:      "the voters S1, S2 and S3, as a leader that has committed its whole log",
+			Got:      fmt.Sprintf("ChangeMembership with the voters %v and the learners %v", to.Voters, to.Learners),
+			Expected: "an Answer with the request's Handle and the Outcome Accepted",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "A leader appends the new configuration to its log, and answers at once.",
+		})
+	}
+	return out
+}
+
+func appendsChange(r *lab.T) {
+	p := committedLeader(r)
+	sent := request(p, withS4)
+	m := spy.Mismatch{Had: "one entry, as the leader of S1, S2 and S3", Got: "ChangeMembership that adds the learner S4"}
+	expectConfig(p, withS4, 2, m)
+
+	p.Situation = "as a leader that has just added the learner S4"
+	if !p.Replicate(4, 0, sent, spy.UpTo(2)) {
+		m.Mistake = "a leader did not send its log to a new server"
+		m.Expected = "AppendEntries that bring S4 both entries"
+		m.Found = "no such messages"
+		m.Rule = "A leader sends to all servers of its configuration, also to learners. A new one needs a nextIndex."
+		spy.Fail(m)
+	}
+}
+
+// acknowledgeChange lets both followers store the change at index 2. It returns all effects of the leader.
+func acknowledgeChange(p *spy.Probe, sent *spy.Effects) *spy.Effects {
+	all := new(spy.Effects)
+	for _, follower := range ids(2, 3) {
+		p.Replicate(follower, 1, sent, func(out *spy.Effects, acknowledged raft.Index) bool {
+			if out != sent {
+				all.Add(out)
+			}
+			return acknowledged >= 2 || p.Status().Role != raft.Leader
+		})
+	}
+	if p.Runs(raft.TimerHeartbeat) {
+		all.Add(p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat})) // a leader may count copies only now
+	}
+	return all
+}
+
+func secondAnswer(r *lab.T) {
+	m := spy.Mismatch{Mistake: "an accepted change got no second answer", Had: "accepted a change that adds the learner S4"}
+
+	p := committedLeader(r)
+	if out := acknowledgeChange(p, request(p, withS4)); !out.Answered(spy.Handle, raft.Done) {
+		m.Got = "the acknowledgements of S2 and S3"
+		m.Expected = "an Answer with the request's Handle and the Outcome Done"
+		m.Found = out.Outcome(spy.Handle)
+		m.Rule = "The operator waits until the change is committed, and only the leader can say when it is."
+		spy.Fail(m)
+	}
+
+	p = committedLeader(r)
+	request(p, withS4)
+	if out := p.Depose(2); !out.Answered(spy.Handle, raft.Lost) {
+		m.Got = "a heartbeat from the leader of the next term"
+		m.Expected = "an Answer with the request's Handle and the Outcome Lost"
+		m.Found = out.Outcome(spy.Handle)
+		m.Rule = "A leader that steps down cannot tell whether the change will be committed, so the operator must ask again."
+		spy.Fail(m)
+	}
+}
+
+func removedLeaderStepsDown(r *lab.T) {
+	p := committedLeader(r)
+	acknowledgeChange(p, request(p, raft.Config{Voters: ids(2, 3)}))
+	if st := p.Status(); st.Role == raft.Leader {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a removed leader did not step down",
+			Had:      "appended its own removal at index 2",
+			Got:      "the acknowledgements of both remaining voters",
+			Expected: "a follower with the commit index 2",
+			Found:    fmt.Sprintf("a leader with the commit index %d", st.Commit),
+			Rule:     "A leader that is no longer a voter steps down when that change is committed, so that the voters can elect one of their own.",
+		})
+	}
+}
