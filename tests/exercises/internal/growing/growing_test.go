@@ -1,0 +1,82 @@
+package growing_test
+
+import (
+	"flag"
+	"fmt"
+	"slices"
+	"testing"
+
+	"raftarium/internal/slow"
+	"raftarium/tests/exercises/catalog"
+	"raftarium/tests/exercises/course"
+	"raftarium/tests/exercises/internal/growing"
+	"raftarium/tests/exercises/internal/ladder"
+	"raftarium/tests/exercises/lab"
+)
+
+var seeds = flag.Int("seeds", 3, "the number of further seeds on which a step must pass its own tests")
+
+// eachStep runs a subtest for each step of each exercise.
+func eachStep(t *testing.T, test func(*testing.T, *ladder.Ladder, ladder.Step)) {
+	for _, e := range catalog.All() {
+		l := ladder.Of(&e)
+		for _, step := range l.Steps {
+			t.Run(fmt.Sprintf("%s/%d", e.Name, step.Number), func(t *testing.T) { test(t, l, step) })
+		}
+	}
+}
+
+// firstFailure runs tests in the order of the ladder, as next does, on the solution after a step.
+func firstFailure(l *ladder.Ladder, after int, o lab.Options) (failure lab.Result, found bool) {
+	e := l.Exercise()
+	o.UntilFailure = true
+	o.Whole = true
+	results := e.Run(course.Complete(growing.After(e.Number, after)), o, nil, nil)
+	last := results[len(results)-1]
+	return last, !last.Passed
+}
+
+// A step that is done before its code is written would teach nothing, and next would never show its text.
+func TestAStepFailsBeforeItsCodeIsWritten(t *testing.T) {
+	eachStep(t, func(t *testing.T, l *ladder.Ladder, step ladder.Step) {
+		failure, found := firstFailure(l, step.Number-1, lab.Options{Only: l.TestsOf(step.Number)})
+		if !found {
+			t.Fatal("the tests of the step pass without its code")
+		}
+		if rung, _ := l.Rung(failure.Name); rung.Origin != step {
+			t.Errorf("the first failure is %s, which belongs to %+v: %s", failure.Name, rung.Origin, failure.Reason)
+		}
+		t.Logf("%s: %s", failure.Name, failure.Reason)
+	})
+}
+
+// With the test above, this shows that next names each step before its code is written, and the
+// following one afterwards.
+func TestTheCodeOfAStepPassesAllStepsUpToIt(t *testing.T) {
+	slow.Test(t, "runs all earlier tests after each step")
+	eachStep(t, func(t *testing.T, l *ladder.Ladder, step ladder.Step) {
+		var tests []string
+		for number := 1; number <= step.Number; number++ {
+			tests = append(tests, l.TestsOf(number)...)
+		}
+		if failure, found := firstFailure(l, step.Number, lab.Options{Only: tests}); found {
+			t.Errorf("%s fails on seed %d: %s", failure.Name, failure.Seed, failure.Reason)
+		}
+	})
+}
+
+// A student's code gives other runs than ours, so no step may pass its tests only by the luck of their seeds.
+func TestAStepPassesOnOtherSeeds(t *testing.T) {
+	slow.Test(t, "runs the tests of each step on further seeds")
+	const firstSeed = 101
+	var o lab.Options
+	for i := range *seeds {
+		o.Seeds = append(o.Seeds, uint64(firstSeed+i))
+	}
+	eachStep(t, func(t *testing.T, l *ladder.Ladder, step ladder.Step) {
+		o.Only = slices.DeleteFunc(l.TestsOf(step.Number), func(name string) bool { return name == lab.HuntName })
+		if failure, found := firstFailure(l, step.Number, o); found {
+			t.Errorf("%s fails on seed %d: %s", failure.Name, failure.Seed, failure.Reason)
+		}
+	})
+}
