@@ -8,6 +8,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -21,6 +22,16 @@ import (
 // sources are the student's files in it.
 func refusal(dir, exercise string, sources []string) string {
 	return cmp.Or(lab.Irregular(dir, exercise), lab.Refused(sources, exercise), codeInMain(dir), embedded(sources))
+}
+
+// warnOfGrader says why the grader would give other points than the tests here. refused is a result of
+// refusal, and edited one of editedGivenFiles.
+func warnOfGrader(w io.Writer, refused string, edited []string) {
+	if refused != "" {
+		fmt.Fprintf(w, "The grader gives no points for this code: %s\n", refused)
+	} else if len(edited) > 0 {
+		fmt.Fprintf(w, "warning: you have changed %s. The grader uses the course's files instead, so your code must work with those\n", strings.Join(edited, ", "))
+	}
 }
 
 // codeInMain names a declaration in main.go that is not part of the given file, or returns "".

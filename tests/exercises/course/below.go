@@ -4,12 +4,22 @@ package course
 
 import (
 	"bytes"
-	"go/ast"
+	"errors"
+	"fmt"
 	"go/parser"
 	"go/token"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
 	"reflect"
+	"slices"
+	"strings"
 
+	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/raft"
+	"raftarium/tests/exercises/lab"
 )
 
 // raftFile selects the Raft below a student's service.
@@ -26,8 +36,8 @@ import (
 	"` + reflect.TypeFor[beginOptions]().PkgPath() + `"
 )
 
-// Node returns the Raft below your service. It is the reference solution. To use your own Raft,
-// copy its files into this folder and delete this file.
+// Node returns the Raft below your service. It is the reference solution, if your course provides
+// one. The command start of exercise 6 replaces this file with your own Raft.
 ` + givenNode + "\n"
 
 // isGivenRaft reports whether a file contains only imports and givenNode. The name of the file does
@@ -37,16 +47,90 @@ func isGivenRaft(text []byte) bool {
 	return err == nil && len(f.Decls) == 2 && bytes.Contains(text, []byte("\n"+givenNode))
 }
 
-// declareNode reports whether one of the files declares the function Node.
-func declareNode(files map[string][]byte) bool {
-	for name, text := range files {
-		// After a syntax error, f contains the declarations that could be read.
-		f, _ := parser.ParseFile(token.NewFileSet(), name, text, parser.SkipObjectResolution)
-		for _, d := range f.Decls {
-			if fn, ok := d.(*ast.FuncDecl); ok && fn.Recv == nil && fn.Name.Name == "Node" {
-				return true
-			}
+// noRaft is the name of the placeholder that [Raft] returns in a handout without solutions.
+const noRaft = "none"
+
+// lacksRaft reports whether the service in a folder relies on the Raft of a course that provides none.
+func lacksRaft(dir string) bool {
+	text, err := os.ReadFile(filepath.Join(dir, raftFile))
+	return err == nil && isGivenRaft(text) && Raft().Name == noRaft
+}
+
+// hasService reports whether the value of --from names more than a Raft.
+func hasService(from string) bool {
+	if from == "" {
+		return false
+	}
+	files, err := folder(from)
+	return from == "reference" || (err == nil && declare(files, "Server"))
+}
+
+// addRaft copies a student's Raft from a folder to that of the service, whose own files stay. With force,
+// it replaces the files of an earlier copy.
+func addRaft(from, to string, force bool, w io.Writer) error {
+	node, err := folder(from)
+	if err != nil {
+		return err
+	}
+	if !declare(node, "Node") {
+		return bare.Misuse(fmt.Errorf("%s has no Raft: none of its files declares the function Node", from))
+	}
+	service, err := serviceFiles(to, node, force)
+	if err != nil {
+		return err
+	}
+	if declare(service, "Node") {
+		return bare.Misuse(fmt.Errorf("%s already has a Raft of yours: --force replaces those of its files that %s has too", to, from))
+	}
+	if list := clashes(node, service); len(list) > 0 {
+		return fmt.Errorf("your Raft in %s and the service must become one Go package, but both have:\n  %s\n"+
+			"Rename one of each pair, and run start again. Nothing was changed", filepath.Base(from), strings.Join(list, "\n  "))
+	}
+
+	if _, isOwn := service[raftFile]; !isOwn {
+		if err := os.Remove(filepath.Join(to, raftFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
 		}
 	}
-	return false
+	return writeFiles(to, node, w)
+}
+
+// serviceFiles reads the student's files in a folder that must stay when the files of node arrive.
+func serviceFiles(dir string, node map[string][]byte, force bool) (map[string][]byte, error) {
+	paths, err := lab.StudentFiles(dir)
+	if err != nil {
+		return nil, err
+	}
+	files := map[string][]byte{}
+	for _, path := range paths {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			return nil, err
+		}
+		name := filepath.Base(path)
+		alone := map[string][]byte{name: text}
+		isService := name == "server.go" || name == "client.go" || declare(alone, "Server") || declare(alone, "Client")
+		isReplaced := force && node[name] != nil && !isService
+		isGiven := name == raftFile && isGivenRaft(text)
+		if !isReplaced && !isGiven {
+			files[name] = text
+		}
+	}
+	return files, nil
+}
+
+// clashes describes the files and the declarations that have the same name in a Raft and a service.
+func clashes(node, service map[string][]byte) (list []string) {
+	for _, name := range slices.Sorted(maps.Keys(node)) {
+		if service[name] != nil {
+			list = append(list, "the file "+name)
+		}
+	}
+	inNode, inService := declarations(node), declarations(service)
+	for _, name := range slices.Sorted(maps.Keys(inNode)) {
+		if place, ok := inService[name]; ok {
+			list = append(list, fmt.Sprintf("the name %s, at %s and %s", name, inNode[name], place))
+		}
+	}
+	return list
 }

@@ -6,6 +6,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -14,6 +15,14 @@ import (
 	"raftarium/tests/exercises/lab"
 	"raftarium/web/gotool"
 )
+
+// withoutPrints returns the [lab.Process.Rebuild] for the exercise in dir. It tells the student the reason.
+func withoutPrints(dir string, diag io.Writer) func(context.Context, string) (string, error) {
+	return func(ctx context.Context, from string) (string, error) {
+		fmt.Fprintln(diag, "note: a test took too long, perhaps because of your prints; it runs again without them")
+		return rebuild(ctx, dir, from)
+	}
+}
 
 // rebuild builds the program of the exercise in dir with the student's files from another folder. It
 // returns the name of the program, which is in that folder.

@@ -3,10 +3,12 @@
 package course
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"hash/fnv"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -32,9 +34,10 @@ func begin(e *lab.Exercise) *cobra.Command {
 		from += `, or "reference"`
 		orReference = "\n--from reference uses the reference solution of the previous exercise."
 	}
+	entry := syllabus.Numbered(e.Number)
 	cmd := &cobra.Command{
 		// Other exercises may also start with an existing folder, but the help does not mention it.
-		Hidden: syllabus.Numbered(e.Number).Continues == "",
+		Hidden: entry.Continues == "" && entry.Below == "",
 		Use:    "start",
 		Short:  fmt.Sprintf("Begin exercise %d with your files from the previous exercise", e.Number),
 		Long: `start replaces the skeleton with your Go files from the previous exercise.
@@ -48,7 +51,21 @@ start overwrites your own work only with --force.`,
 			return nil
 		},
 		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE:              func(cmd *cobra.Command, _ []string) error { return start(e, o, cmd.OutOrStdout()) },
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := start(e, o, cmd.OutOrStdout()); err != nil {
+				return err
+			}
+			_, err := fmt.Fprintf(cmd.OutOrStdout(), "For your first step, run\n  %s next --watch\n", e.Command())
+			return err
+		},
+	}
+	if entry.Below != "" {
+		cmd.Short = "Put your own Raft below the service"
+		cmd.Long = fmt.Sprintf(`start copies the Go files of your Raft from %s into this exercise, and
+removes raft.go, which selects the Raft of the course. --from names another folder.
+
+It keeps your server and your client. If they use a name that your Raft uses too,
+start lists these names and changes nothing.`, entry.Below)
 	}
 	cmd.Flags().StringVar(&o.from, "from", "", from+"; the default is your previous exercise")
 	cmd.Flags().BoolVar(&o.force, "force", false, "replace files that you have written")
@@ -61,6 +78,9 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 		return fmt.Errorf("the folder %s was not found from here: run this inside the course's module", e.Name)
 	}
 	entry := syllabus.Numbered(e.Number)
+	if entry.Below != "" && !hasService(o.from) {
+		return addRaft(cmp.Or(o.from, filepath.Join(filepath.Dir(to), entry.Below)), to, o.force, w)
+	}
 	if entry.Continues == "" && o.from == "" {
 		return bare.Misuse(fmt.Errorf("exercise %d begins with the files in its folder: write there", e.Number))
 	}
@@ -88,7 +108,7 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if entry.Kind == syllabus.Service && files[raftFile] == nil && !declareNode(files) {
+	if entry.Kind == syllabus.Service && files[raftFile] == nil && !declare(files, "Node") {
 		files[raftFile] = []byte(givenRaft)
 	}
 	for _, name := range old {
@@ -96,14 +116,17 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 			return err
 		}
 	}
-	var names []string
-	for name, text := range files {
-		names = append(names, name)
-		if err := os.WriteFile(filepath.Join(to, name), text, 0o666); err != nil {
+	return writeFiles(to, files, w)
+}
+
+// writeFiles writes the files with which an exercise begins into its folder, and reports them.
+func writeFiles(to string, files map[string][]byte, w io.Writer) error {
+	names := slices.Sorted(maps.Keys(files))
+	for _, name := range names {
+		if err := os.WriteFile(filepath.Join(to, name), files[name], 0o666); err != nil {
 			return err
 		}
 	}
-	slices.Sort(names)
 	fmt.Fprintf(w, "%s has %s now\n", to, strings.Join(names, ", "))
 	return nil
 }

@@ -45,7 +45,7 @@ func TestTheSkeletonsAreKnown(t *testing.T) {
 
 // start copies a student's solution of the preceding exercise, and refuses a skeleton.
 func TestStartIsOfferedWhereAnExerciseGoesOn(t *testing.T) {
-	for number, offered := range map[int]bool{0: false, 1: false, 2: true, 6: false, 9: true, 10: false} {
+	for number, offered := range map[int]bool{0: false, 1: false, 2: true, 6: true, 9: true, 10: false} {
 		if got := !begin(&lab.Exercise{Number: number}).Hidden; got != offered {
 			t.Errorf("exercise %d offers start: %v", number, got)
 		}

@@ -29,6 +29,8 @@ type Entry struct {
 	Kind  Kind
 	// Continues is the Name of the exercise whose solution is the start of this one, or "".
 	Continues string
+	// Below is the Name of the exercise whose Raft the student can put below the service of this one, or "".
+	Below string
 	// Part is the part of the reference solution that the exercise adds, or "". The build tag
 	// no_PART leaves it out.
 	Part string
@@ -47,17 +49,17 @@ var table = []Entry{
 	{Name: "00-hello", Title: "Hello, raftarium", Kind: Given},
 	{
 		Name: "01-election", Title: "Leader election", Kind: Raft, NoLog: true,
-		Skeletons: map[string][]uint64{"node.go": {0x241d7fa35dffeac0, 0xe97f5b480d5c12ef}},
+		Skeletons: map[string][]uint64{"node.go": {0x241d7fa35dffeac0, 0xe97f5b480d5c12ef, 0x59d04fd2e2d7ffaa}},
 	},
 	{Name: "02-replication", Title: "Log replication", Kind: Raft, Continues: "01-election", Part: "replication"},
 	{Name: "03-persistence", Title: "Persistence", Kind: Raft, Continues: "02-replication", Part: "persistence"},
 	{Name: "04-backup", Title: "Fast backup", Kind: Raft, Continues: "03-persistence", Part: "backup"},
 	{Name: "05-snapshots", Title: "Snapshots", Kind: Raft, Continues: "04-backup", Part: "snapshots", Feature: raft.NeedsSnapshots},
 	{
-		Name: "06-service", Title: "The key-value service", Kind: Service, AtLeastOnce: true,
+		Name: "06-service", Title: "The key-value service", Kind: Service, Below: "05-snapshots", AtLeastOnce: true,
 		Skeletons: map[string][]uint64{
-			"client.go": {0xb8cc3e969519f5ef, 0x5d2590b093b5e35},
-			"server.go": {0x77c11c5f6754ce4e, 0x949a4a0a26d880b6, 0x8ea701dc230c4806},
+			"client.go": {0xb8cc3e969519f5ef, 0x5d2590b093b5e35, 0xae57b434fed1a3b},
+			"server.go": {0x77c11c5f6754ce4e, 0x949a4a0a26d880b6, 0x8ea701dc230c4806, 0xb954fe6662623543},
 		},
 	},
 	{Name: "07-exactly-once", Title: "Exactly once", Kind: Service, Continues: "06-service", Part: "sessions"},

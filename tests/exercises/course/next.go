@@ -1,0 +1,214 @@
+//go:build !js || !viz
+
+package course
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/cmd/raftarium/command/bare"
+	"raftarium/netsim/cluster"
+	"raftarium/tests/exercises/internal/ladder"
+	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/syllabus"
+)
+
+// stepper runs the tests of the steps of an exercise, for the command `next`.
+type stepper struct {
+	ladder   *ladder.Ladder
+	exercise *lab.Exercise // with the tests of the ladder
+	only     int           // the number of the only step to check, or 0 for all
+	dir      string        // the folder of the exercise, or "" if it was not found
+	out      io.Writer
+	diag     io.Writer
+}
+
+// verdict is the result of one run of the steps.
+type verdict struct {
+	passed  int         // the number of tests before the failure
+	failure *lab.Result // of the first test that has failed, or nil
+	prints  string      // the text about the prints of that test, or ""
+	// refused and edited are the arguments of warnOfGrader.
+	refused string
+	edited  []string
+}
+
+func nextCommand(steps *ladder.Ladder, code cluster.Code) *cobra.Command {
+	e := steps.Exercise()
+	s := stepper{ladder: steps, exercise: e}
+	var watches bool
+	var worker lab.Worker
+	selection := lab.Options{UntilFailure: true}
+
+	cmd := &cobra.Command{
+		Use:   "next",
+		Short: "Show the next step of the exercise, and why it is not done yet",
+		Long: `next runs the tests of the steps in the README, in their order. It stops at the
+first step that is not done, and shows where to read about it and how your code
+fails it. It stores nothing, so a step is done whenever its tests pass.
+
+Some steps have additional checks without points. If one of them blocks you, go
+on with --step, which checks a single step. Only check gives the points.
+
+The exit status is 0 if the steps are done, 1 if not, and 2 for invalid arguments.`,
+		Example: fmt.Sprintf("  %[1]s next --watch\n  %[1]s next --step 1", e.Command()),
+		Args: func(cmd *cobra.Command, args []string) error {
+			if len(args) > 0 {
+				return bare.Misuse(fmt.Errorf("found %q, but next takes no arguments; to check one step: --step 1", args[0]))
+			}
+			if cmd.Flags().Changed("step") {
+				return s.checkStepNumber()
+			}
+			return nil
+		},
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if worker.Report != "" {
+				return worker.Run(e, code, selection)
+			}
+			s.dir = lab.Folder(e.Name)
+			s.out = cmd.OutOrStdout()
+			s.diag = cmd.ErrOrStderr()
+			if s.needsStart() {
+				s.printStart()
+				return bare.Status(1)
+			}
+			if watches {
+				return s.watch(cmd.Context())
+			}
+			return s.once(cmd.Context())
+		},
+	}
+
+	f := cmd.Flags()
+	f.SortFlags = false
+	f.BoolVar(&watches, "watch", false, "run again whenever you save a file, until you press Ctrl+C")
+	f.IntVar(&s.only, "step", 0, "check only the step with this `number`")
+	f.StringSliceVar(&selection.Only, lab.FlagTests, nil, "")
+	f.Lookup(lab.FlagTests).Hidden = true
+	addWorkerFlags(f, &worker, &selection)
+	return cmd
+}
+
+func (s *stepper) checkStepNumber() error {
+	count := len(s.ladder.Steps)
+	switch {
+	case count == 0:
+		return bare.Misuse(fmt.Errorf("--step: exercise %d has no steps; to run one test: check --tests %s", s.exercise.Number, s.exercise.Tests[0].Name))
+	case s.only < 1 || s.only > count:
+		return bare.Misuse(fmt.Errorf("--step: found %d, but exercise %d has the steps 1 to %d", s.only, s.exercise.Number, count))
+	}
+	return nil
+}
+
+// needsStart reports whether the exercise lacks the files that the command `start` brings.
+func (s *stepper) needsStart() bool {
+	if s.dir == "" {
+		return false
+	}
+	entry := syllabus.Named(s.exercise.Name)
+	if entry.Continues == "" {
+		return entry.Below != "" && lacksRaft(s.dir)
+	}
+	_, err := folder(s.dir)
+	return errors.Is(err, errSkeleton)
+}
+
+// once checks the code of this program, and ends with the status of the verdict.
+func (s *stepper) once(ctx context.Context) error {
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	v, err := s.run(ctx, self)
+	if err != nil {
+		return err
+	}
+	s.print(v)
+	if v.failure != nil || v.refused != "" {
+		return bare.Status(1)
+	}
+	return nil
+}
+
+// errFirstFailure ends the supervision of the tests, which would otherwise go on after a failure.
+var errFirstFailure = errors.New("a test has failed")
+
+// run lets a program of the exercise run the tests until one fails.
+func (s *stepper) run(ctx context.Context, program string) (*verdict, error) {
+	v := new(verdict)
+	var selection lab.Options
+	if s.only != 0 {
+		selection.Only = s.ladder.TestsOf(s.only)
+	}
+	printed := false
+	process := lab.Process{Program: program, Args: []string{"next"}, Printed: func() { printed = true }}
+	if s.dir != "" {
+		var err error
+		if selection.Sources, err = lab.BuiltFiles(s.dir); err != nil {
+			return nil, err
+		}
+		v.refused = refusal(s.dir, s.exercise.Name, selection.Sources)
+		v.edited = editedGivenFiles(s.dir)
+		process.Rebuild = withoutPrints(s.dir, s.diag)
+	}
+
+	untilFailure, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	var results []lab.Result
+	process.Told = func(res lab.Result) {
+		results = append(results, res)
+		if !res.Passed {
+			stop(errFirstFailure)
+		}
+	}
+	if _, err := lab.Supervise(untilFailure, s.exercise, process, selection); err != nil && !errors.Is(err, errFirstFailure) {
+		return nil, err
+	}
+
+	v.passed = slices.IndexFunc(results, func(res lab.Result) bool { return !res.Passed })
+	if v.passed < 0 {
+		v.passed = len(results)
+		return v, nil
+	}
+	v.failure = &results[v.passed]
+	if v.failure.NotGraded > 0 {
+		return nil, errors.New(v.failure.Reason)
+	}
+
+	scratch := keepScenarios(s.exercise, s.dir, results, s.diag)
+	if printed {
+		v.prints = printsOf(ctx, program, scratch, s.exercise, &selection, v.failure)
+	}
+	return v, nil
+}
+
+// stepsDone returns the number of steps before that of the failure.
+func (s *stepper) stepsDone(v *verdict) int {
+	if v.failure == nil {
+		return len(s.ladder.Steps)
+	}
+	rung, _ := s.ladder.Rung(v.failure.Name)
+	return rung.Step.Number - 1
+}
+
+// readme returns the path of the README of an exercise, relative to the working directory if possible.
+func (s *stepper) readme(exercise string) string {
+	if s.dir == "" {
+		return filepath.Join("tests", "exercises", exercise, "README.md")
+	}
+	path := filepath.Join(filepath.Dir(s.dir), exercise, "README.md")
+	if here, err := os.Getwd(); err == nil {
+		if relative, err := filepath.Rel(here, path); err == nil {
+			return relative
+		}
+	}
+	return path
+}
