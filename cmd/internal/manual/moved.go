@@ -21,6 +21,8 @@ var splitPages = map[string][]string{
 
 // movedSections has the present address of each other section that was moved, renamed or joined with another.
 var movedSections = map[string]string{
+	"00-hello.html#hints":                        "00-hello.html#run-it",
+	"00-hello.html#what-to-do":                   "00-hello.html#run-it",
 	"hunting.html#limits-of-liveness":            "limits.html#limits-of-liveness",
 	"teaching.html#could-not-be-graded":          "grading.html#could-not-be-graded",
 	"teaching.html#gradescope":                   "grading.html#gradescope",
@@ -29,6 +31,17 @@ var movedSections = map[string]string{
 	"teaching.html#pictures-and-handouts":        "teaching.html#pictures-and-worksheets",
 	"teaching.html#submissions":                  "grading.html#submissions",
 	"teaching.html#submissions-for-the-mit-labs": "grading.html#submissions-for-the-mit-labs",
+}
+
+// stepsAnchor is the anchor of the section that has the steps of an exercise.
+const stepsAnchor = "the-steps"
+
+// movedInExercises has the present anchor for each former one of the exercises with steps.
+var movedInExercises = map[string]string{
+	"begin":         stepsAnchor,
+	"what-to-write": stepsAnchor,
+	"hints":         stepsAnchor,
+	"run-it":        "your-points",
 }
 
 // forward leads from an anchor that a page no longer has to the present address of its section.
@@ -52,6 +65,11 @@ func forwardsOf(p *page, pages []*page) (forwards []forward) {
 	for former, address := range movedSections {
 		if anchor, isHere := strings.CutPrefix(former, p.Name+"#"); isHere {
 			add(anchor, address)
+		}
+	}
+	if taken[stepsAnchor] {
+		for former, anchor := range movedInExercises {
+			add(former, p.Name+"#"+anchor)
 		}
 	}
 	for _, other := range pages {

@@ -12,11 +12,15 @@ func Client() kv.ClientImplementation {
 	return kv.ClientImplementation{Name: "mine", New: func() kv.Client { return new(client) }}
 }
 
-// client has at most one outstanding operation. At the start it does not know the leader.
+// client has at most one outstanding operation. At the start it does not know the leader. The comments
+// in this file name the steps of README.md.
 type client struct {
 	id      kv.ClientID
 	servers []raft.ID // the servers that it can send requests to; never write to it
 	timing  kv.ClientTiming
+
+	// Step 1: the operation, its sequence number, and the server to ask.
+	// Step 3: whether the operation is outstanding.
 }
 
 // Step handles one event and appends its effects to out.
@@ -25,11 +29,13 @@ func (c *client) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
 	case *kv.ClientStart:
 		*c = client{id: ev.ID, servers: ev.Servers, timing: ev.Timing}
 	case *kv.Invoke:
-		// A new operation: send a request and set the timer.
+		// Steps 1 and 2: send a request for the new operation, and set the timer.
 	case *kv.ClientDeliver:
-		// A reply. If its status is OK, report the result in out.Done and cancel the timer.
+		// Step 3: ignore a reply to a finished operation.
+		// Steps 1 and 3: if the status is OK, report the result and cancel the timer.
+		// Step 2: after a refusal, shorten the timer.
 	case *kv.ClientTimerFired:
-		// There was no reply in time: retry, perhaps with another server.
+		// Step 2: send the same request to the next server.
 	}
 }
 

@@ -13,11 +13,16 @@ func Server() kv.ServerImplementation {
 }
 
 // server is the service on one server. It proposes the commands of clients to the Raft node,
-// applies the committed entries and sends the replies. Add the state that it needs: the keys and
-// their values, and the open requests.
+// applies the committed entries and sends the replies. The comments in this file name the steps of
+// README.md.
 type server struct {
 	id      raft.ID
 	applied raft.Index
+
+	// Step 4: the handle of the last proposal.
+	// Step 5: the keys and their values.
+	// Step 6: the waiting requests.
+	// Step 10: the limit of the log, and the bytes since the last snapshot.
 }
 
 // Step handles one event and appends its effects to out.
@@ -26,15 +31,16 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	case *kv.ServerStart:
 		*s = server{id: ev.ID}
 	case *kv.ServerDeliver:
-		// A client's request: propose its command, with a new handle. The data must be
-		// ev.Req.Command.AppendTo(nil), because the checkers read the log with kv.DecodeCommand.
+		// Steps 4 and 6: propose the command of the request, and remember the request.
 	case *kv.Answered:
-		// The node's answer to a proposal: accepted at an index, or refused.
+		// Steps 6 and 8: record the index of an accepted request, or tell its client of a refusal.
 	case *kv.Applied:
-		// Committed entries, in order: apply them, and reply to the requests that wait for them.
+		// Steps 5 and 7: perform and report each command.
+		// Steps 6 and 9: reply to the request that waits for each index.
 		s.applied = ev.Entries[len(ev.Entries)-1].Index
+		// Step 10: offer the state if the log has reached its limit.
 	case *kv.Restored:
-		// A state that Compacts produced on this or another server: replace the present state.
+		// Step 10: replace the state with one that this or another server has offered.
 	}
 }
 
@@ -42,6 +48,7 @@ func (s *server) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 // either of them will write.
 func (s *server) Clone() kv.Server {
 	c := *s
+	// Steps 5 and 6: copy the map and the list.
 	return &c
 }
 
@@ -52,4 +59,5 @@ func (s *server) AppendState(b []byte) []byte { return fmt.Appendf(b, "%d %d", s
 func (s *server) Inspect(st *kv.ServerStatus) {
 	st.Reset()
 	st.Applied = s.applied
+	// Step 5: set st.Keys.
 }

@@ -1,0 +1,93 @@
+package catalog_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/tests/exercises/catalog"
+	"raftarium/tests/exercises/internal/ladder"
+	"raftarium/tests/exercises/syllabus"
+)
+
+func TestEachTestBelongsToOneStep(t *testing.T) {
+	for _, e := range catalog.All() {
+		if !syllabus.Named(e.Name).HasReference() {
+			continue
+		}
+		var inSteps, tests []string
+		for _, step := range e.Steps {
+			if len(step.Tests) == 0 {
+				t.Errorf("%s: the step %q has no test", e.Name, step.Title)
+			}
+			inSteps = append(inSteps, step.Tests...)
+		}
+		for _, test := range slices.Concat(e.Tests, e.Checks) {
+			tests = append(tests, test.Name)
+		}
+
+		slices.Sort(inSteps)
+		slices.Sort(tests)
+		if !slices.Equal(inSteps, tests) {
+			t.Errorf("%s: the steps name\n%v, want each test and each check once:\n%v", e.Name, inSteps, tests)
+		}
+		if len(slices.Compact(tests)) != len(e.Tests)+len(e.Checks) {
+			t.Errorf("%s: two tests or checks have the same name", e.Name)
+		}
+	}
+}
+
+func TestChecksHaveNoPoints(t *testing.T) {
+	for _, e := range catalog.All() {
+		for _, check := range e.Checks {
+			if check.Points != 0 {
+				t.Errorf("%s: the check %s has %d points, want 0", e.Name, check.Name, check.Points)
+			}
+		}
+	}
+}
+
+func TestAnExerciseRepeatsTheChecksOfTheOneThatItBuildsOn(t *testing.T) {
+	for _, e := range catalog.All() {
+		entry := syllabus.Named(e.Name)
+		var got string
+		if e.Earlier != nil {
+			got = e.Earlier().Name
+		}
+		if want := entry.Continues + entry.Below; got != want {
+			t.Errorf("%s repeats the checks of %q, want %q", e.Name, got, want)
+		}
+	}
+}
+
+var stepHeading = regexp.MustCompile(`(?m)^### \d+\. .*$`)
+
+func TestTheReadmesHaveTheStepsOfTheCode(t *testing.T) {
+	overview := readme(t, "")
+	for _, e := range catalog.All() {
+		var want []string
+		for _, step := range ladder.Of(&e).Steps {
+			want = append(want, step.Heading())
+		}
+		if got := stepHeading.FindAllString(readme(t, e.Name), -1); !slices.Equal(got, want) {
+			t.Errorf("the README of %s has the steps\n%s\nwant\n%s", e.Name, strings.Join(got, "\n"), strings.Join(want, "\n"))
+		}
+		if row := fmt.Sprintf("(%s) | %d | %d |", e.Name, e.Of(), len(want)); len(want) > 0 && !strings.Contains(overview, row) {
+			t.Errorf("the overview lacks %q", row)
+		}
+	}
+}
+
+// readme returns the README of an exercise, or that of the course for "".
+func readme(t *testing.T, exercise string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("..", exercise, "README.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
