@@ -21,7 +21,7 @@ import (
 )
 
 // printedCommand matches a command of a README, without the explanation after it.
-var printedCommand = regexp.MustCompile(`(?m)^ *go run \./tests/exercises/(\S+) ((?:check|start|run|hunt)(?: \S+)*)`)
+var printedCommand = regexp.MustCompile(`(?m)^ *go run \./tests/exercises/(\S+) ((?:check|next|start|run|hunt)(?: \S+)*)`)
 
 // student works in a handout without references, where the plain service runs above each Raft.
 type student struct {
@@ -60,6 +60,32 @@ func TestTheReadmesWorkInAHandout(t *testing.T) {
 	}
 }
 
+var markdownLink = regexp.MustCompile(`\]\(([^)#]*)[^)]*\)`)
+
+func TestTheReadmesOfAHandoutHaveNoDeadLinks(t *testing.T) {
+	slow.Test(t, "writes a handout")
+	exercises := filepath.Join(write(t), "tests", "exercises")
+	folders := []string{exercises}
+	for _, e := range syllabus.All() {
+		folders = append(folders, filepath.Join(exercises, e.Name))
+	}
+
+	for _, folder := range folders {
+		readme, err := os.ReadFile(filepath.Join(folder, "README.md"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, link := range markdownLink.FindAllStringSubmatch(string(readme), -1) {
+			if strings.HasPrefix(link[1], "https://") {
+				continue
+			}
+			if _, err := os.Stat(filepath.Join(folder, link[1])); err != nil {
+				t.Errorf("the README in %s has a dead link: %v", filepath.Base(folder), err)
+			}
+		}
+	}
+}
+
 // follow runs the commands in the README of an exercise.
 func (s *student) follow(e syllabus.Entry) {
 	readme, err := os.ReadFile(filepath.Join(s.folder(e.Name), "README.md"))
@@ -72,23 +98,30 @@ func (s *student) follow(e syllabus.Entry) {
 	}
 	for _, command := range commands {
 		name, args := command[1], strings.Fields(command[2])
-		if args[0] == "check" && e.HasReference() {
+		if args[0] != "start" && e.HasReference() {
 			s.replace(name, s.solution(e))
 		}
 		switch {
 		case e.Kind == syllabus.Bugs && len(args) == 1:
 			s.fails(name, 1, "nothing was answered", args...)
 		case e.Kind == syllabus.Bugs: // see TestTheHandoutChecksTheFormOfAnswers
-		case slices.Contains(args, "reference"):
-			s.fails(name, cli.StatusMisuse, "--force", args...) // the preceding start has replaced the skeleton
-			s.fails(name, cli.StatusFailed, "was not handed out", append(args, "--force")...)
-		case slices.Equal(args, []string{"hunt"}):
-			s.passes(name, "hunt", "--seeds", "20")
-		case args[len(args)-1] == "NAME":
-			s.passes(name, append(args[:len(args)-1], "deterministic")...)
+		case args[0] == "start" && e.Continues != "":
+			s.fails(name, 1, "not begun", "next")
+			s.passes(name, args...)
+			s.fails(name, cli.StatusMisuse, "--force", "start", "--from", "reference") // start has replaced the skeleton
+			s.fails(name, cli.StatusFailed, "was not handed out", "start", "--from", "reference", "--force")
+		case args[0] == "start":
+			s.fails(name, 1, "needs a Raft", "next")
+			s.passes(name, args...)
+		case args[0] == "next":
+			s.passes(name, "next") // without --watch
 		default:
 			s.passes(name, args...)
 		}
+	}
+	if e.HasReference() { // the README of the course offers these commands for each exercise
+		s.passes(e.Name, "hunt", "--seeds", "20")
+		s.passes(e.Name, "check", "--tests", "deterministic")
 	}
 }
 
