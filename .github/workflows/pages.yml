@@ -28,8 +28,9 @@ jobs:
         name: Read the address of the page (enable Pages if this fails, and start the workflow again)
         uses: actions/configure-pages@v6
 
+  # These are the only tests of the default branch, so they run even if Pages is not enabled.
   tests:
-    needs: address
+    if: github.ref_name == github.event.repository.default_branch
     uses: ./.github/workflows/tests.yml
 
   pages:
