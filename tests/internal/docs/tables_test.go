@@ -3,6 +3,7 @@ package docs
 import (
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"regexp"
 	"slices"
@@ -28,10 +29,12 @@ var referencePages = []string{"scenarios.md", "keys.md", "commands.md", "json.md
 // "end" comments.
 func tables(t *testing.T) map[string]string {
 	own := builtin.Code()
-	return map[string]string{
-		"keys": keys(), "actions": actions(), "settings": settings(t), "rules": rules(&own),
+	all := map[string]string{
+		"keys": keys(), "settings": settings(t), "rules": rules(&own),
 		"limits": limitTable(t), "scenarios": library(),
 	}
+	maps.Copy(all, actionTables(t))
+	return all
 }
 
 // cell escapes text for a cell of a Markdown table.
@@ -71,13 +74,45 @@ func library() string {
 	return b.String()
 }
 
-func actions() string {
-	var b strings.Builder
-	b.WriteString("| line | effect | examples |\n|---|---|---|\n")
+// verbsByPurpose has the verbs of each table of actions, in the order of their rows.
+var verbsByPurpose = map[string]string{
+	"faults of servers":     "crash restart tear pause resume timeout clock",
+	"faults of the network": "partition isolate bridge heal cut mend latency loss duplicate reorder drop lose resend",
+	"faults of disks":       "disk fill free",
+	"faults outside Raft":   "wipe forget corrupt",
+	"actions of clients":    "put append get cas fire load clients expire",
+	"changes":               "add promote demote remove transfer reads without with",
+	"expectations":          "expect when",
+	"actions of lessons":    "note ask press hide",
+	"actions of puzzles":    "move turn goal deadend solution flaw moment",
+}
+
+// actionTables returns a table for each purpose. It fails if a verb has no purpose.
+func actionTables(t *testing.T) map[string]string {
+	t.Helper()
+	unlisted := map[string]script.VerbInfo{}
 	for _, v := range script.Verbs() {
-		fmt.Fprintf(&b, "| %s | %s | %s |\n", code(v.Usage), cell(v.Help), examples(&v))
+		unlisted[v.Name] = v
 	}
-	return b.String()
+
+	tables := map[string]string{}
+	for purpose, names := range verbsByPurpose {
+		table := "| line | effect | examples |\n|---|---|---|\n"
+		for name := range strings.FieldsSeq(names) {
+			v, ok := unlisted[name]
+			if !ok {
+				t.Errorf("verbsByPurpose has %q twice, or there is no such verb", name)
+			}
+			delete(unlisted, name)
+			table += fmt.Sprintf("| %s | %s | %s |\n", code(v.Usage), cell(v.Help), examples(&v))
+		}
+		tables[purpose] = table
+	}
+
+	for name := range unlisted {
+		t.Errorf("the manual lacks the verb %q: add it to verbsByPurpose", name)
+	}
+	return tables
 }
 
 // settings returns the table of the header lines with their default values, which it takes from a

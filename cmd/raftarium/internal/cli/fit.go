@@ -41,7 +41,7 @@ func (p *Program) example(header, line string) string {
 }
 
 // fit adapts the help of a command and its subcommands to the program. It inserts the program's
-// name, replaces the name of a file that only this module has, and drops examples that cannot run.
+// name, replaces a built-in scenario with a file, and drops examples that cannot run.
 func fit(cmd *cobra.Command, p *Program) {
 	var lines []string
 	for line := range strings.Lines(cmd.Example) {
@@ -52,8 +52,8 @@ func fit(cmd *cobra.Command, p *Program) {
 		if rest, ok := strings.CutPrefix(line, "  raftarium"); ok {
 			line = "  " + p.name() + rest
 		}
-		if p.Name != "" { // another module may lack these files
-			line = strings.ReplaceAll(line, "figure8.txt", "my-file.txt")
+		if p.Name != "" { // this scenario tells its story only with our Raft
+			line = strings.ReplaceAll(line, " figure-8 ", " my-file.txt ")
 		}
 		lines = append(lines, strings.TrimRight(line, "\n"))
 	}

@@ -45,8 +45,8 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 		Annotations: map[string]string{aboutAnnotation: aboutValues, statusesAnnotation: runStatuses},
 		Example: `  raftarium run --loss 5% --faults crash,partition --seed 42` +
 			p.example("without", "raftarium run election-restriction --explain") + `
-  raftarium run figure8.txt --explain --about entry:2
-  raftarium run figure8.txt --at 1.6s --picture c.svg` +
+  raftarium run figure-8 --explain --about entry:2
+  raftarium run figure-8 --at 1.6s --picture c.svg` +
 			p.example("without", "raftarium run figure-7 --at 0s --about electable:s3") +
 			p.example("without", "raftarium run lesson-6 --sheet worksheet.html") +
 			p.example("without", "raftarium run puzzle-2 --solve"),
@@ -68,7 +68,7 @@ fifth of the run (at least 2 s), so that the cluster can recover.`,
 	}
 	f.BoolVar(&o.explain, "explain", false, "describe the run in words, with the causes of each violation")
 	f.BoolVar(&o.solve, "solve", false, "try all moves of a puzzle or a lesson's task, and print a shortest win")
-	f.StringArrayVar(&o.about, "about", nil, "explain only this `subject`, like entry:4, or answer an exam question, like electable:s3; --help lists all values")
+	f.StringArrayVar(&o.about, "about", nil, "explain only this `subject`, like entry:4, or answer an exam question, like electable:s3")
 	f.StringVar(&o.at, "at", "", "stop at this `time`, like 2.1s, and print the state")
 	f.StringVar(&o.until, "until", "", "stop at the first `violation` (violation:2 is the second) and print the state")
 	f.BoolVar(&o.json, "json", false, "print one JSON object instead of text")
