@@ -73,6 +73,7 @@ func (b *builder) courseLab(ctx context.Context, o Options, k *task) ([]lab.Resu
 		return k.withoutLab(err), nil
 	}
 	if k.name == serviceExercise && !tree.Service().Written {
+		k.isUntouched = true
 		return labResults(k.name, "the submission has no key-value service, or its Clerk sends no RPC"), nil
 	}
 	b.cache.fill(ctx, labExercise, func(ctx context.Context) error { return tree.FillCache(ctx, b.temp) })

@@ -16,6 +16,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"raftarium/cmd/raftarium/internal/grade/gradebook"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -29,11 +30,19 @@ var feedbackTemplate = template.Must(template.New("feedback").Parse(feedbackSour
 // seed or a command for the grader's computer by mistake.
 type feedbackPage struct {
 	Name, Score string
+	Grade       *platformGrade // nil unless the table of --gradebook has got it
 	Unusable    string
 	NotFinal    bool // some points could not be graded
 	SecretSeeds bool // the points can differ from those of the student's check
 	Exercises   []feedbackExercise
 	Warnings    []string
+}
+
+// platformGrade is a student's grade on the scale of a course platform.
+type platformGrade struct {
+	Platform gradebook.Platform
+	Grade    string // as in the table
+	Maximum  float64
 }
 
 type feedbackExercise struct {
@@ -143,6 +152,7 @@ func (s *Submission) feedback() feedbackPage {
 	page := feedbackPage{
 		Name:     cmp.Or(s.student.Name, s.Name),
 		Score:    s.Score(),
+		Grade:    s.grade,
 		Unusable: s.Unusable,
 		NotFinal: s.NotGraded > 0 || s.Unusable != "",
 		Warnings: s.Warnings,

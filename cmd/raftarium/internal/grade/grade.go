@@ -77,6 +77,9 @@ type Submission struct {
 	unusableForStudent string          // replaces Unusable in the feedback, or is ""
 	redactor           redactor        // for the texts of the feedback
 	copyWarnings       []string        // those of Warnings that are about a second copy
+	archive            string          // see [layout]
+	hasOnlineText      bool            // Moodle's download has a text of the student beside the files
+	grade              *platformGrade  // for the feedback; see [roster.withGrade]
 }
 
 // Exercise is the result of one exercise.
@@ -168,7 +171,10 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 	for i, path := range paths {
 		all[i] = Submission{Name: names[i], Exercises: []Exercise{}, Tests: []Test{}, student: d.identify(path)}
 		all[i].redactor = newRedactor(path, o.Seeds, b.root, temp, o.Scenarios)
-		switch found := opener.open(ctx, path); {
+		all[i].hasOnlineText = hasOnlineText(path, o.Dirs)
+		found := opener.open(ctx, path)
+		all[i].archive = found.archive
+		switch {
 		case found.unusable != "":
 			all[i].Unusable = "it " + found.unusable
 			if found.forStudent != "" {
@@ -201,6 +207,9 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 			return nil, t.failure
 		}
 		t.submission.add(t)
+	}
+	for i := range all {
+		all[i].warnOfArchive()
 	}
 	return all, nil
 }

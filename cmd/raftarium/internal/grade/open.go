@@ -69,13 +69,13 @@ func (o opener) openFolder(ctx context.Context, dir string) layout {
 	foreignLab := found.lab != "" && len(archives) > 0 && len(loose) == 0
 	switch {
 	case found != (layout{}) && !foreignLab:
-		return found
+		return found.besideArchivesIn(dir)
 	case len(archives) > 1:
 		return unusable("has %d archives, such as %q and %q", len(archives), archives[0], archives[1]).withAdvice(nameEach)
 	case len(archives) == 1 && len(loose) > 0 && o.exercise != "":
 		return unusable("has both Go files and the archive %q", archives[0]).withAdvice(": keep only one of them")
 	case len(archives) == 0 || !isZip(archives[0]):
-		return o.openLoose(dir)
+		return o.openLoose(dir).besideArchivesIn(dir)
 	}
 	name := filepath.Join(dir, archives[0])
 	if info, err := os.Lstat(name); err != nil || !info.Mode().IsRegular() {
@@ -119,11 +119,13 @@ func (o opener) openZip(ctx context.Context, name string) layout {
 	if found.exercises == "" {
 		return found
 	}
+	found = found.besideArchivesIn(dir)
 	kept := own + "-exercises"
 	if err := os.Rename(found.exercises, kept); err != nil {
 		return unusable("cannot be unpacked: %v", err)
 	}
-	return layout{exercises: kept, stray: found.stray}
+	found.exercises = kept
+	return found
 }
 
 // openLoose opens a folder that has neither folders of exercises nor a lab.

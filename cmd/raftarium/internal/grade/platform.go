@@ -71,18 +71,23 @@ func (d *download) split(path string) (student, uploaded string) {
 // is the kind of the submission, such as file or onlinetext.
 var moodlePart = regexp.MustCompile(`(?s)^(.*?_assignsubmission_)([a-z]*)`)
 
+// Two kinds of submissions in Moodle.
+const (
+	moodleFiles = "file"
+	moodleText  = "onlinetext"
+)
+
 // withoutOnlineTexts removes the other parts of a Moodle submission that has files. If it has none, its
 // first part remains, so that the student has a row.
 func withoutOnlineTexts(args []string) (kept []string) {
-	const files = "file"
 	hasRow := map[string]bool{}
 	for _, arg := range args {
-		if m := moodlePart.FindStringSubmatch(absolute(arg)); m != nil && m[2] == files {
+		if m := moodlePart.FindStringSubmatch(absolute(arg)); m != nil && m[2] == moodleFiles {
 			hasRow[m[1]] = true
 		}
 	}
 	for _, arg := range args {
-		if m := moodlePart.FindStringSubmatch(absolute(arg)); m != nil && m[2] != files {
+		if m := moodlePart.FindStringSubmatch(absolute(arg)); m != nil && m[2] != moodleFiles {
 			if hasRow[m[1]] {
 				continue
 			}
@@ -91,6 +96,15 @@ func withoutOnlineTexts(args []string) (kept []string) {
 		kept = append(kept, arg)
 	}
 	return kept
+}
+
+// hasOnlineText reports whether the arguments have an online text of the student whose files are at path.
+func hasOnlineText(path string, args []string) bool {
+	own := moodlePart.FindStringSubmatch(absolute(path))
+	if own == nil || own[2] != moodleFiles {
+		return false
+	}
+	return slices.ContainsFunc(args, func(arg string) bool { return strings.HasPrefix(absolute(arg), own[1]+moodleText) })
 }
 
 // studentOf returns the path of a file from a course platform up to the end of the student's name,

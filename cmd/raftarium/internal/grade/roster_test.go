@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -67,7 +68,7 @@ func upload(t *testing.T, sample string, columns gradebook.Columns, all ...Submi
 	var diag strings.Builder
 	tableFile := filepath.Join(t.TempDir(), "graded.csv")
 	archiveFile := filepath.Join(t.TempDir(), "feedback.zip")
-	saved := errors.Join(saveFeedbackArchive(archiveFile, all, r, &diag), r.save(tableFile, all, []string{election}, &diag))
+	saved := errors.Join(r.save(tableFile, all, []string{election}, &diag), saveFeedbackArchive(archiveFile, all, r, &diag))
 	secondLook{all: all, requested: []string{election}, roster: r, hasArchive: true}.write(&diag)
 	text, tableErr := os.ReadFile(tableFile)
 	archive, archiveErr := os.ReadFile(archiveFile)
@@ -125,7 +126,7 @@ func TestOnlyFinalAndCertainGradesGoToMoodle(t *testing.T) {
 	}, nil)
 	expectPages(t, pages, map[string]string{
 		"Ann Lee_101" + file + "/feedback.html":     "Result: 0 of 30",
-		"Ann Lee_102" + file + "/feedback.html":     "Result: 20 of 30",
+		"Ann Lee_102" + file + "/feedback.html":     "Result: 20 of 30 points, which is the grade 66.67 of 100 in Moodle",
 		"Pat O Neil_104" + file + "/feedback.html":  "not final",
 		"Kim van Dam_105" + file + "/feedback.html": "Result: 10 of 10",
 		"Bo Ross_106" + file + "/feedback.html":     "Result: 30 of 30",
@@ -188,6 +189,46 @@ func TestALockedGradeAndAnEarlierTableStay(t *testing.T) {
 	} {
 		if got, err := os.ReadFile(path(name)); !strings.Contains(string(got), want) {
 			t.Errorf("%s has %q (%v), want %q in it", name, got, err, want)
+		}
+	}
+}
+
+func TestAPageStatesOnlyAGradeThatWasSaved(t *testing.T) {
+	const table = "Identifier,Full name,Group,Grade,Maximum grade,Grade can be changed,Last modified (grade)\n" +
+		"Participant 1,Ann Lee,Blue,,100,Yes,-\nParticipant 2,Bo Ross,Blue,40,100,No,-\nParticipant 3,Cy Wu,Red,,100,Yes,-\n"
+	all := []Submission{scored("Blue_7_assignsubmission_file", 15), scored("Red_8_assignsubmission_file", 30)}
+
+	for tableFile, want := range map[string][]string{
+		// The archive has a page for each of the three students, and the folder one for each of the two groups.
+		"graded.csv":         {"50 of 100", "", "100 of 100", "", "100 of 100"},
+		"missing/graded.csv": {"", "", "", "", ""},
+	} {
+		o := commandOptions{feedback: t.TempDir(), roster: rosterOf(t, table, gradebook.Columns{}, all...)}
+		unsaved := o.roster.save(filepath.Join(t.TempDir(), tableFile), all, nil, io.Discard)
+		if err := o.saveFeedback(all, io.Discard); err != nil {
+			t.Fatal(err)
+		}
+
+		var pages []string
+		for _, page := range archivedPages(all, o.roster) {
+			pages = append(pages, pageOf(t, &page.submission))
+		}
+		for _, name := range feedbackNames(all) {
+			page, err := os.ReadFile(filepath.Join(o.feedback, name))
+			if err != nil {
+				t.Fatal(err)
+			}
+			pages = append(pages, string(page))
+		}
+
+		var got []string
+		for _, page := range pages {
+			_, rest, _ := strings.Cut(page, "which is the grade ")
+			grade, _, _ := strings.Cut(rest, " in Moodle")
+			got = append(got, grade)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("after the error %v, the pages state the grades %q, want %q", unsaved, got, want)
 		}
 	}
 }

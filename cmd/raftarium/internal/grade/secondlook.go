@@ -16,9 +16,11 @@ import (
 // secondLook makes the last lines of the output. They list every grade that may be wrong.
 type secondLook struct {
 	all        []Submission
+	args       []string // the submissions as the user has named them
 	requested  []string // the exercises of --exercise
 	roster     *roster  // nil without --gradebook
 	hasArchive bool     // --feedback names a zip file
+	hasTable   bool     // --csv or --gradebook is given
 }
 
 // write writes the lists, from the least urgent to the most urgent, so that a long list of harmless
@@ -30,6 +32,8 @@ func (l secondLook) write(w io.Writer) {
 		writeList(w, "an earlier grade is replaced:", l.roster.replaced)
 	}
 
+	writeList(w, "the name has several pairs of numbers, so check the user, or add --gradebook:", l.guessed())
+	writeList(w, "points lost, and grade has not read the student's online text:", l.unreadTexts())
 	writeList(w, "grade cannot read these statuses, so check them for drafts and late work:", l.unknownStatuses())
 	writeList(w, "late, but nothing is deducted:", l.late())
 	writeList(w, "a draft or not submitted, but graded like the others:", l.drafts())
@@ -110,6 +114,26 @@ func (l secondLook) withoutSubmission() (absent, missing []string) {
 		}
 	}
 	return absent, append(joinToFit(missing), hidden...)
+}
+
+// guessed returns the submissions whose user of Canvas is only probable. With a table, they are doubtful.
+func (l secondLook) guessed() (items []string) {
+	for i := range l.all {
+		if owner := l.all[i].student; owner.IsGuess && l.roster == nil {
+			items = append(items, fmt.Sprintf("%s: taken for the user %s", l.label(i), owner.ID))
+		}
+	}
+	return items
+}
+
+// unreadTexts returns the students who have lost points, and whose online text may say why.
+func (l secondLook) unreadTexts() (items []string) {
+	for i := range l.all {
+		if s := &l.all[i]; s.hasOnlineText && s.hasLostPoints() {
+			items = append(items, l.label(i))
+		}
+	}
+	return joinToFit(items)
 }
 
 // unknownStatuses returns the statuses that are not in English, with the most frequent one first.
@@ -274,7 +298,47 @@ func (l secondLook) warnings() (warnings []string) {
 	if l.roster != nil {
 		warnings = append(warnings, l.roster.warnings...)
 	}
+	if note := exercisesNotBegun(l.all); note != "" && l.hasTable {
+		warnings = append(warnings, note)
+	}
+	// A student's own files can have names like those of Canvas, but hardly those of two students.
+	if advice := wholeDownloadAdvice(l.args, 2); advice != "" {
+		warnings = append(warnings, advice)
+	}
 	return warnings
+}
+
+// exercisesNotBegun returns a warning that names each exercise which counts although no submission has begun
+// it, or "" if there is none.
+func exercisesNotBegun(all []Submission) string {
+	isBegun := map[string]bool{}
+	for i := range all {
+		for _, e := range all[i].Exercises {
+			// An exercise without any grade shows nothing: one misplaced file can put all exercises in doubt.
+			if e.NotGraded < e.Of {
+				isBegun[e.Name] = isBegun[e.Name] || !e.isUntouched
+			}
+		}
+	}
+
+	var begun, notBegun []string
+	for _, name := range slices.Sorted(maps.Keys(isBegun)) {
+		if isBegun[name] {
+			begun = append(begun, name)
+		} else {
+			notBegun = append(notBegun, name)
+		}
+	}
+	if len(notBegun) == 0 {
+		return ""
+	}
+
+	advice := "Name the exercises of this assignment with --exercise, and grade again."
+	if len(begun) > 0 {
+		advice += " To count only the others, write:\n--exercise " + strings.Join(begun, ",")
+	}
+	return fmt.Sprintf("the grades count %s that no submission has begun: %s.\n%s",
+		plain.Plural(len(notBegun), "exercise", "exercises"), strings.Join(notBegun, ", "), advice)
 }
 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

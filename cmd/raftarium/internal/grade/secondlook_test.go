@@ -2,9 +2,11 @@ package grade
 
 import (
 	"archive/zip"
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -140,7 +142,121 @@ func TestANameWithTwoReadingsNeedsTheTable(t *testing.T) {
 		[]byte("Student,ID,Section,Final Grade (7)\nPoints Possible,,,30\nLee Ann,101,A,\nRoss Bo,102,A,\n"))
 	said, pages = gradeDownload(t, dir, "--gradebook", table)
 	expectPages(t, pages, map[string]string{"for-rossbo_102_2002_feedback.zip": "PK", "for-team 2_101_2001_feedback.zip": "PK"})
-	expectParts(t, said, []string{"wrote 1 grade ", `user 101 for the group "team_2"`, `ignores a column with "Final Grade"`}, nil)
+	expectParts(t, said, []string{"wrote 1 grade ", `not to "team_2". If this is a group`, `ignores a column with "Final Grade"`}, nil)
+}
+
+func TestAGroupKeepsItsPageWithAndWithoutTheTable(t *testing.T) {
+	dir := t.TempDir()
+	for _, name := range []string{"blue_101_2001_work.zip", "red_102_2002_01_election.zip"} {
+		write(t, filepath.Join(dir, name), zipped(t, "02-replication/node.go"))
+	}
+	want := map[string]string{"for-blue_101_2001_feedback.zip": "PK", "for-red_102_2002_feedback.zip": "PK"}
+
+	said, pages := gradeDownload(t, dir)
+	expectPages(t, pages, want)
+	expectParts(t, said, []string{`add --gradebook: "red_102_2002_01_election.zip": taken for the user 102 points lost`}, nil)
+
+	table := write(t, filepath.Join(t.TempDir(), "sheet.csv"), []byte("Student,ID,Section,Election (7)\nPoints Possible,,,30\nLee,101,A,\nRoss,102,A,\n"))
+	said, pages = gradeDownload(t, dir, "--gradebook", table)
+	expectPages(t, pages, want)
+	expectParts(t, said, []string{"wrote 0 grades", "enter the grades of its members by hand"}, []string{"add --gradebook"})
+}
+
+func TestATableWarnsOfEachExerciseThatNobodyHasBegun(t *testing.T) {
+	// submission has a letter for each exercise: b if it is begun, u if it is untouched, and n if it has no grade.
+	submission := func(states string) (s Submission) {
+		for i, state := range states {
+			e := Exercise{Name: exerciseNames()[i], Of: 10, isUntouched: state == 'u'}
+			if state == 'n' {
+				e.NotGraded = e.Of
+			}
+			s.Exercises = append(s.Exercises, e)
+		}
+		return s
+	}
+	for _, c := range []struct{ first, second, want string }{
+		{"bu", "ub", ""},
+		{"bn", "bn", ""},
+		{"buu", "ubu", "begun: 02-replication. .* --exercise 00-hello,01-election$"},
+		{"buu", "nnn", "begun: 01-election, 02-replication. .* --exercise 00-hello$"},
+		{"u", "u", "begun: 00-hello. .* with --exercise, and grade again.$"},
+	} {
+		look := secondLook{all: []Submission{submission(c.first), submission(c.second)}, hasTable: true}
+		got := oneLine(strings.Join(look.warnings(), " "))
+		if !regexp.MustCompile(cmp.Or(c.want, "^$")).MatchString(got) {
+			t.Errorf("%s and %s: got the warning %q, want %q", c.first, c.second, got, c.want)
+		}
+	}
+}
+
+func TestEachExampleNamesItsExercises(t *testing.T) {
+	for example := range strings.Lines(Command().Example) {
+		if !strings.Contains(example, "--exercise ") {
+			t.Errorf("got the example %q, want --exercise in it", example)
+		}
+	}
+}
+
+func TestAWholeDownloadIsRecognized(t *testing.T) {
+	moodle := []string{"Ann Lee_1_assignsubmission_file/node.go", "Bo Ross_2_assignsubmission_file/node.go"}
+	canvas := []string{"leeann_101_2001_work.zip", "rossbo_102_2002_node.go"}
+	for _, names := range [][]string{moodle, canvas} {
+		dir := files(t, names...)
+		expectParts(t, wholeDownloadAdvice([]string{dir}, 2), []string{"Name its submissions as ", "/*"}, nil)
+		archive := write(t, filepath.Join(t.TempDir(), "submissions.zip"), zipped(t, names...))
+		expectParts(t, wholeDownloadAdvice([]string{archive}, 2), []string{"unzip ", "download/*"}, nil)
+
+		// Neither the arguments that the advice gives are a download, nor the numbered files of one student.
+		args := append(expandPatterns([]string{filepath.Join(dir, "*")}), files(t, "lab_1_2_node.go", "lab_1_3_log.go"))
+		if got := wholeDownloadAdvice(args, 2); got != "" {
+			t.Errorf("%q: got the advice %q, want none", args, got)
+		}
+	}
+}
+
+func TestAnArchiveWithCodeInASubmissionIsFound(t *testing.T) {
+	code := zipped(t, "work/node.go")
+	for _, c := range []struct {
+		solution, archive string
+		data              []byte
+		isListed          bool
+	}{
+		{"tests/exercises/01-election/node.go", "fixed.zip", code, true},
+		{"tests/exercises/01-election/node.go", "tests/exercises/01-election/fixed.zip", code, true},
+		{"src/node.go", "src/fixed.zip", code, true},
+		{"01-election/node.go", "fixed.rar", []byte("Rar!"), true},
+		{"01-election/node.go", "report.zip", zipped(t, "report.pdf", "main.go", "__MACOSX/node.go"), false},
+	} {
+		dir := files(t, c.solution)
+		write(t, filepath.Join(dir, c.archive), c.data)
+		packed := write(t, filepath.Join(t.TempDir(), "work.zip"), zipFolder(t, dir))
+		for _, name := range []string{dir, packed, filepath.Dir(packed)} {
+			got := open(t, name, election)
+			if got.exercises == "" || (got.archive != "") != c.isListed || (c.isListed && got.archive != c.archive) {
+				t.Errorf("%s beside %s in %s: got %+v, want the archive: %v", c.archive, c.solution, name, got, c.isListed)
+			}
+		}
+	}
+}
+
+func TestAnUnreadArchiveOrTextIsListedOnlyWithLostPoints(t *testing.T) {
+	const files = "Ann_1_assignsubmission_file"
+	args := []string{files, "Ann_1_assignsubmission_onlinetext", "Bo_2_assignsubmission_file", "Cy_3_assignsubmission_onlinetext"}
+	if hasOnlineText(args[2], args) || hasOnlineText(args[3], args) {
+		t.Error("got a text beside the files of Bo or Cy, want none")
+	}
+
+	for points, want := range map[int]int{29: 2, 30: 0} {
+		s := scored(files, points)
+		s.archive = "fixed.zip"
+		s.hasOnlineText = hasOnlineText(files, args)
+		s.warnOfArchive()
+		var said strings.Builder
+		secondLook{all: []Submission{s}}.write(&said)
+		if got := strings.Count(said.String(), files); got != want {
+			t.Errorf("with %d points, the student is in %d lists, want %d:\n%s", points, got, want, &said)
+		}
+	}
 }
 
 func TestTwoStudentsAreNeverOneSubmission(t *testing.T) {

@@ -79,6 +79,30 @@ func unzip(ctx context.Context, name, dir string) error {
 	return nil
 }
 
+// namesInZip returns the paths in a zip file, with slashes, without unpacking it. It leaves out the ignored ones.
+func namesInZip(name string) (names []string, err error) {
+	// Opening a named pipe would block.
+	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
+		return nil, errors.New("is not a regular file")
+	}
+	f, err := os.Open(name)
+	if err != nil {
+		return nil, fmt.Errorf("cannot be read: %w", withoutPath(err))
+	}
+	defer f.Close()
+	archive, err := readDirectory(f)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, file := range archive.File {
+		if e := newZipEntry(file); !e.ignored() {
+			names = append(names, e.name)
+		}
+	}
+	return names, nil
+}
+
 // withoutPath removes the path from an error, because it is private to the staff.
 func withoutPath(err error) error {
 	if e, ok := errors.AsType[*fs.PathError](err); ok {

@@ -58,11 +58,25 @@ func readCanvas(t *table, named Columns) (*Book, error) {
 	if b.Maximum, err = t.readMaximum(maxima, b.gradeColumn); err != nil {
 		return nil, err
 	}
+	b.Warnings = b.canvasWarnings()
+	return b, nil
+}
+
+// canvasWarnings returns the reasons why Canvas may not import the column of the grades as it is.
+func (b *Book) canvasWarnings() (warnings []string) {
 	if words := ignoredHeading.FindString(b.Column); words != "" {
-		b.Warnings = append(b.Warnings, fmt.Sprintf("Canvas's import ignores a column with %q in its heading.\n"+
+		warnings = append(warnings, fmt.Sprintf("Canvas's import ignores a column with %q in its heading.\n"+
 			"Rename the assignment in Canvas, export the gradebook, and grade again.", words))
 	}
-	return b, nil
+
+	hasNoPoints := func(s *Student) bool {
+		return slices.Contains([]string{"complete", "incomplete"}, strings.ToLower(b.Grade(s)))
+	}
+	if i := slices.IndexFunc(b.Students, hasNoPoints); i >= 0 {
+		warnings = append(warnings, fmt.Sprintf("the column %q has the grade %q. In such a column, Canvas's import may drop partial points.\n"+
+			"Let Canvas display the assignment's grade as points, export the gradebook, and grade again.", b.Column, b.Grade(b.Students[i])))
+	}
+	return warnings
 }
 
 // findAssignment returns the column of the assignment with a heading or a title. Without a name, the

@@ -108,32 +108,57 @@ func (f *canvasFolder) choose(name string, readings []reading) Owner {
 		return Owner{Doubt: fmt.Sprintf("its name shows no student, because %q has the same numbers", f.rival(name, readings[0]))}
 	}
 	if len(readings) == 1 {
-		return readings[0].Owner
+		return f.ownerOf(readings[0])
 	}
 	if known := filter(possible, f.hasKnownOwner); len(known) == 1 {
-		return known[0].Owner
-	}
-	if listed := filter(possible, f.hasListedUser); len(listed) == 1 {
-		o := listed[0].Owner
-		// The gradebook lacks the names of groups. Canvas removes a number between two underscores from a
-		// name, so a group's name can add only the one number at its end.
-		o.IsGroup = listed[0].position == 1 && o.Name == readings[0].Prefix
-		if o.IsGroup || listed[0].position == 0 {
-			return o
-		}
+		return f.ownerOf(known[0])
 	}
 
+	// The gradebook lacks the names of groups, so only the numbers can decide. Canvas removes a number between
+	// two underscores from a name, so a group's name can add only the one number at its end.
+	first := readings[0]
+	mayBeOfGroup := func(r reading) bool { return r.position == 0 || (r.position == 1 && r.Name == first.Prefix) }
+	listed := filter(filter(possible, mayBeOfGroup), f.hasListedUser)
+	if len(listed) == 1 {
+		return f.ownerOf(listed[0])
+	}
+
+	if len(listed) == 0 && possible[0].position == 0 && !mayNumberAGroup(first.ID) {
+		first.IsGuess = true
+		return first.Owner
+	}
+	o := undecided(name, readings, possible)
+	o.isListed = len(listed) > 0
+	return o
+}
+
+// mayNumberAGroup reports whether a number is below 100, like the 2 of the group Team_2. A higher one is most
+// likely that of a user.
+func mayNumberAGroup(digits string) bool { return len(strings.TrimLeft(digits, "0")) <= 2 }
+
+// ownerOf returns the owner for the chosen reading of a name.
+func (f *canvasFolder) ownerOf(r reading) Owner {
+	o := r.Owner
+	if f.hasListedUser(r) {
+		hasName := func(s *Student) bool { return s.isNamed(o.Name) }
+		o.IsGroup = !slices.ContainsFunc(f.book.studentsWithID(o.ID), hasName)
+	}
+	return o
+}
+
+// undecided returns the doubtful owner of a name with several readings. possible has those without a rival.
+func undecided(name string, readings, possible []reading) Owner {
 	var users []string
 	for _, r := range readings {
 		users = append(users, r.ID)
 	}
-	undecided := Owner{Platform: Canvas, Prefix: name, File: possible[len(possible)-1].File}
-	undecided.Doubt = "its name fits the users " + strings.Join(users, " and ") + " of Canvas"
-	undecided.IsLate = slices.ContainsFunc(possible, func(r reading) bool { return r.IsLate })
+	o := Owner{Platform: Canvas, Prefix: name, File: possible[len(possible)-1].File}
+	o.Doubt = "its name fits the users " + strings.Join(users, " and ") + " of Canvas"
+	o.IsLate = slices.ContainsFunc(possible, func(r reading) bool { return r.IsLate })
 	if len(possible) == 1 { // the files of a group such as Team_2 stay together
-		undecided.Prefix = possible[0].Prefix
+		o.Prefix = possible[0].Prefix
 	}
-	return undecided
+	return o
 }
 
 // hasKnownOwner reports whether the gradebook or another file has both the name and the number of a reading.

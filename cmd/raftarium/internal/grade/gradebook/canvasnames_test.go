@@ -1,7 +1,9 @@
 package gradebook
 
 import (
+	"cmp"
 	"fmt"
+	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -36,6 +38,7 @@ func TestNoNameFromCanvasGetsAnotherUser(t *testing.T) {
 		}
 		users := map[string]string{} // by the prefix
 		for name, got := range CanvasOwners(names, nil) {
+			got.IsGuess = false
 			if got != want[name] && (got.Doubt == "" || got.ID != "") {
 				t.Fatalf("without the table, %q gives %+v, want a doubt or %+v", name, got, want[name])
 			}
@@ -43,6 +46,80 @@ func TestNoNameFromCanvasGetsAnotherUser(t *testing.T) {
 				t.Fatalf("the users %s and %s share the submission %q", other, want[name].ID, got.Prefix)
 			}
 			users[got.Prefix] = want[name].ID
+		}
+	})
+}
+
+// canvasUpload is a file of a generated download.
+type canvasUpload struct {
+	name, user, prefix string
+	isGroup            bool
+	hasNumberedName    bool // its group has a name like Team_2
+	hasSeveralPairs    bool // of numbers
+}
+
+// drawDownload returns the files of some students and groups, and the gradebook of those who have uploaded them.
+func drawDownload(t *rapid.T) (uploads []canvasUpload, table string) {
+	table = "Student,ID,Section,Election (1)\nPoints Possible,,,10\n"
+	users := rapid.SliceOfNDistinct(rapid.IntRange(100, 1999), 1, 5, rapid.ID).Draw(t, "users")
+	for _, user := range users {
+		first := rapid.StringMatching(`[a-z]{2,5}`).Draw(t, "first")
+		last := rapid.StringMatching(`(van_)?[a-z]{2,5}`).Draw(t, "last")
+		table += fmt.Sprintf("\"%s, %s\",%d,A,\n", last, first, user)
+		group := rapid.StringMatching(`|team\d|team_[1-9]\d?`).Draw(t, "group")
+		late := rapid.SampledFrom([]string{"", "_LATE"}).Draw(t, "late")
+
+		u := canvasUpload{user: fmt.Sprint(user), isGroup: group != ""}
+		u.prefix = cmp.Or(group, last+first) + late + "_" + u.user
+		u.hasNumberedName = strings.Contains(group, "_") && late == ""
+		for range rapid.IntRange(1, 3).Draw(t, "files") {
+			numbers := rapid.StringMatching(`|0?[1-9]_|2026_|lab_[1-9]_[1-9]_|2026_[1-9]_`).Draw(t, "numbers")
+			file := rapid.SampledFrom([]string{"node.go", "election.zip"}).Draw(t, "file")
+			u.name = fmt.Sprintf("%s_%d_%s%s", u.prefix, 3001+len(uploads), numbers, file)
+			u.hasSeveralPairs = numbers != ""
+			uploads = append(uploads, u)
+		}
+	}
+	return uploads, table
+}
+
+func TestNumbersInTheNameOfAFileCostNobodyTheirUpload(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		uploads, table := drawDownload(t)
+		var names []string
+		isConfirmed := map[string]bool{} // the users with a name that has only one reading
+		for _, u := range uploads {
+			names = append(names, u.name)
+			isConfirmed[u.user] = isConfirmed[u.user] || !u.hasSeveralPairs
+		}
+
+		for i, got := range ownersOf(nil, names...) {
+			u := uploads[i]
+			if u.hasNumberedName {
+				if got.ID != "" || got.Doubt == "" {
+					t.Fatalf("without the table, %q gives %+v, want a doubt", u.name, got)
+				}
+			} else if got.ID != u.user || got.Prefix != u.prefix || got.IsGuess == isConfirmed[u.user] {
+				t.Fatalf("without the table, %q gives %+v, want %+v, as a guess unless another file confirms it", u.name, got, u)
+			}
+		}
+
+		// grade advises the table for each guess and each doubt, so the table must settle them all.
+		b := readBook(t, table, Columns{})
+		owners := ownersOf(b, names...)
+		for i, got := range owners {
+			if u := uploads[i]; got.ID != u.user || got.Prefix != u.prefix || got.IsGuess || got.IsGroup != u.isGroup {
+				t.Fatalf("with the table, %q gives %+v, want %+v", u.name, got, u)
+			}
+		}
+		matches, err := b.Match(owners)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, m := range matches {
+			if u := uploads[i]; len(m.Students) > 0 && (u.isGroup || m.Students[0].ID != u.user) {
+				t.Fatalf("the grade of %q goes to %v", u.name, m.Students)
+			}
 		}
 	})
 }
@@ -75,7 +152,10 @@ func TestTheTableDecidesBetweenTheReadingsOfAName(t *testing.T) {
 		{"Lee,101,A,\nTeam,2,A,\n", []string{group}, "2 team_2 false"},
 		{"Lee,101,A,\nRoss,2,A,\n", []string{group, "team_2_101_2002_log.go"}, "101 team_2_101 true"},
 		{"Wu,7,A,\n", []string{group, "team_2_101_2002_log.go"}, " team_2_101 false"},
-		{"Wu,1,A,\n", []string{"lee_101_2001_lab_1_2_work.zip"}, " lee_101_2001_lab_1_2_work.zip false"},
+		{"Wu,1,A,\n", []string{"lee_101_2001_lab_1_2_work.zip"}, "101 lee_101 false"},
+		{"Lee,7,A,\n", []string{"red_7_2001_01_election.zip"}, "7 red_7 true"},
+		{"Lee,101,A,\n", []string{"team_200_101_2001_work.zip"}, "101 team_200_101 true"},
+		{"Lee,101,A,\nRoss,200,A,\n", []string{"team_200_101_2001_work.zip"}, " team_200_101_2001_work.zip false"},
 		{"Wu,7,A,\n", []string{"lee_101_2001_1_node.go", "lee_101_2002_log.go"}, "101 lee_101 false"},
 		{"Wu,7,A,\n", []string{"lee_101_2001_work", "lee_101_2001_work.tar.gz"}, "101 lee_101 false"},
 	} {

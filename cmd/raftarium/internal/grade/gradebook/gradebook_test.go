@@ -91,7 +91,9 @@ func TestADoubtNamesItsReason(t *testing.T) {
 		{strings.ReplaceAll(foreign, "Team_Süd", "Ann Lee"), groups, []string{"Pat ONeil_104" + suffix, "Ann Lee_9" + suffix}, "both a student and a group"},
 		{foreign, groups, []string{"Team Süd_7" + suffix, "José Müller_103" + suffix}, "has 2 submissions"},
 		{foreign, Columns{Grade: "Bewertung"}, []string{"Team Süd_101" + suffix}, "name their column with --group-column"},
-		{canvas, Columns{Grade: "Quiz"}, []string{"teama_101_2002_work.zip"}, "enter their grades by hand"},
+		{canvas, Columns{Grade: "Quiz"}, []string{"teama_101_2002_work.zip"}, "enter the grades of its members by hand"},
+		{canvas, Columns{Grade: "Quiz"}, []string{"team_101_104_2002_work.zip"}, "fits the users 101 and 104 of Canvas: rename the file"},
+		{canvas, Columns{Grade: "Quiz"}, []string{"teama_999_2002_work.zip"}, "no submission belongs to a student of this table"},
 	} {
 		b, err := Read(strings.NewReader(c.table), c.named)
 		if err != nil {

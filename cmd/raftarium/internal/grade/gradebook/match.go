@@ -36,7 +36,7 @@ func (b *Book) Match(owners []Owner) ([]Match, error) {
 	fitsTable := len(owners) == 0
 	for i, o := range owners {
 		matches[i] = b.match(o, hasIndividuals)
-		fitsTable = fitsTable || matches[i].Doubt == "" || o.IsGroup
+		fitsTable = fitsTable || matches[i].Doubt == "" || o.IsGroup || o.isListed
 	}
 	if !fitsTable {
 		err := fmt.Errorf("no submission belongs to a student of this table. For the first one, %s%s", matches[0].Doubt, b.groupAdvice(owners[0]))
@@ -84,13 +84,10 @@ func doubtMergedGroups(matches []Match, owners []Owner) {
 	}
 }
 
-// groupAdvice continues the error for a download that may be one of groups, or returns "".
+// groupAdvice continues the error for a download of Moodle that may be one of groups, or returns "".
 func (b *Book) groupAdvice(o Owner) string {
-	switch {
-	case o.Platform != b.Platform || b.hasGroups:
+	if o.Platform != Moodle || b.Platform != Moodle || b.hasGroups {
 		return ""
-	case b.Platform == Canvas:
-		return ". If these are groups, enter their grades by hand, because Canvas's gradebook does not name their members"
 	}
 	return ". If these are groups, name their column with --group-column. The headings are:" + listHeadings(b.table.header)
 }
@@ -100,12 +97,14 @@ func (b *Book) match(o Owner, hasIndividuals bool) Match {
 	switch {
 	case o.Platform != "" && o.Platform != b.Platform:
 		return doubt("its name is like those of %s, but the table is from %s", o.Platform, b.Platform)
+	case o.isListed:
+		return doubt("%s: rename the file, so that only the user and the upload are numbers between underscores", o.Doubt)
 	case o.Doubt != "":
 		return doubt("%s", o.Doubt)
 	case o.Platform == "":
 		return doubt("its name has no number of a student or a group from %s", b.Platform)
 	case o.IsGroup:
-		return doubt("it seems to be the upload of the user %s for the group %q, and the table does not name the members", o.ID, o.Name)
+		return doubt("%s. If this is a group, enter the grades of its members by hand, because the table does not name them", b.matchStudent(o).Doubt)
 	}
 
 	student := b.matchStudent(o)

@@ -113,6 +113,24 @@ func TestANumberWithAnotherNameGetsNoGrade(t *testing.T) {
 	})
 }
 
+func TestTheTableAndTheFilesMayOrderANameDifferently(t *testing.T) {
+	orders := rapid.SampledFrom([]string{"%[1]s %[2]s", "%[2]s, %[1]s", "%[2]s %[1]s"})
+	rapid.Check(t, func(t *rapid.T) {
+		p := person{id: "101", first: rapid.SampledFrom(firstNames).Draw(t, "first"), last: rapid.SampledFrom(lastNames).Draw(t, "last")}
+		inTable := fmt.Sprintf(orders.Draw(t, "order in the table"), p.first, p.last)
+		inFolder := fmt.Sprintf(orders.Draw(t, "order in the folder"), p.first, p.last)
+		const moodle = "Identifier,Full name,Grade,Maximum grade,Last modified (grade)\nParticipant 101,%q,,10,-\n"
+		const canvas = "Student,ID,Section,Election (1)\nPoints Possible,,,10\n%q,101,A,\n"
+
+		for table, file := range map[string]string{moodle: moodleFolder(inFolder, p.id), canvas: canvasFile(p, "")} {
+			b := readBook(t, fmt.Sprintf(table, inTable), Columns{})
+			if matches, err := b.Match(ownersOf(b, file)); err != nil || len(matches[0].Students) != 1 {
+				t.Fatalf("%q gives %+v and the error %v, want the student %q", file, matches, err, inTable)
+			}
+		}
+	})
+}
+
 func TestAPartOfANameIsNoPrefix(t *testing.T) {
 	b := readBook(t, "Identifier,Full name,Group,Grade,Maximum grade,Last modified (grade)\n"+
 		"Participant 1,Ann Lee,Blue,,10,-\nParticipant 2,Dam,Blue,,10,-\nParticipant 3,van Dam,Red,,10,-\n", Columns{})

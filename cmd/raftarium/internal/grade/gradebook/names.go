@@ -12,7 +12,18 @@ import (
 // isNamed reports whether a name from a download is that of the student, and nothing else.
 func (s *Student) isNamed(name string) bool {
 	key := studentKey(name)
-	return key != "" && (key == studentKey(s.Name) || key == studentKey(s.anonymousName))
+	return key != "" && (slices.Contains(keysInEachOrder(s.Name), key) || key == studentKey(s.anonymousName))
+}
+
+// keysInEachOrder returns the keys of a name whose first or last name may come first. A site chooses that order
+// separately for its tables and its files. The name does not show where its parts meet, so each word may begin
+// it: "Kim van Dam" also has the keys of "van Dam, Kim" and "Dam, Kim van".
+func keysInEachOrder(name string) (keys []string) {
+	words := strings.FieldsFunc(name, func(r rune) bool { return r == ',' || unicode.IsSpace(r) })
+	for i := range words {
+		keys = append(keys, studentKey(strings.Join(slices.Concat(words[i:], words[:i]), " ")))
+	}
+	return keys
 }
 
 // userNames matches a user name of Moodle, or a student's number such as S123, in the name of a file, where

@@ -17,15 +17,20 @@ type Owner struct {
 	ID string
 
 	IsLate bool // Canvas has marked the name
-	// IsGroup means that the gradebook of Canvas has the number, and the name is like that of a group.
+	// IsGroup means that the gradebook of Canvas has the number under another name. The upload for a group
+	// has the name of the group, and the number of the member who has uploaded it.
 	IsGroup bool
+	// IsGuess means that a name from Canvas has several pairs of numbers, and nothing confirms the first one,
+	// from which ID comes.
+	IsGuess bool
 	// Doubt is the reason why a name does not show its owner, or "". Name and ID are then empty.
 	Doubt string
 	// Prefix is the part of a name from Canvas that all files of one submission share, such as
 	// leeann_LATE_101. File is the name that the student gave the file.
 	Prefix, File string
 
-	upload string // Canvas's number of the uploaded file
+	upload   string // Canvas's number of the uploaded file
+	isListed bool   // the name is doubtful, because the gradebook of Canvas has several of its users
 }
 
 // moodleOwner matches the start of a name such as Ann Lee_101_assignsubmission_file.
