@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script"
 )
@@ -77,4 +78,56 @@ func (s scrubber) finding(f *tape.Finding) *tape.Finding {
 		}
 	}
 	return &c
+}
+
+// valuesKept limits the bytes of whole values in a recording. A test of Append makes ever longer values, and each Get
+// returns one of them.
+const valuesKept = 8 << 20
+
+// operationScrubber prepares the events of clients for a recording, in their order.
+type operationScrubber struct {
+	clean          scrubber
+	results        map[string]string // the cache of scrub, because most tries repeat their texts
+	room           int               // the bytes that are left of valuesKept
+	hasChangedData bool              // a key or a value differs from that in the run
+}
+
+func newOperationScrubber(clean scrubber) *operationScrubber {
+	return &operationScrubber{clean: clean, results: map[string]string{}, room: valuesKept}
+}
+
+// event returns the recording's copy of an event that has an operation.
+func (s *operationScrubber) event(e tape.Event) tape.Event {
+	op := *e.Op
+	op.Key = s.scrub(op.Key)
+	op.Value = s.scrub(s.shorten(op.Value))
+	if op != *e.Op {
+		s.hasChangedData = true
+	}
+	e.Op = &op
+
+	if e.Kind != tape.Propose { // the visualizer finds the entry of a Propose by this text
+		e.Text = s.scrub(strings.ReplaceAll(e.Text, job.FieldSeparator, ", "))
+	}
+	return e
+}
+
+// shorten returns a whole value as long as there is room. After that it returns only the end, which has the last
+// appended parts.
+func (s *operationScrubber) shorten(value string) string {
+	const endLength = 64
+	s.room -= len(value)
+	if s.room >= 0 || len(value) <= endLength {
+		return value
+	}
+	return "…" + value[len(value)-endLength:]
+}
+
+func (s *operationScrubber) scrub(text string) string {
+	result, known := s.results[text]
+	if !known {
+		result = s.clean.text(text)
+		s.results[text] = result
+	}
+	return result
 }

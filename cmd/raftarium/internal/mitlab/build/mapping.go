@@ -10,75 +10,124 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// Mapping reads a value of --field, and replaces the name of a constant with its value. It refuses
-// a field or a value that the Raft does not have, because each reply would then count as a refusal.
+// This file checks a value of --field against the student's source, before the build. The probe cannot notice
+// a misspelled name or value: with success=Err:Ok in place of Err:OK, it would take each reply for a refusal.
+
+// Mapping reads a value of --field, such as log=diary or success=Err:OK. It is an error if the Raft's package has no
+// such field, or if that field can never have the value. If the value is the name of a constant, the result has the
+// constant's value instead, because the probe sees only values.
 func (t *Tree) Mapping(text string) (job.Mapping, error) {
 	m, err := job.ParseMapping(text)
 	if err != nil {
 		return m, err
 	}
+
+	source := t.checkRaft()
+	fields := source.fieldsAt(m.Path())
+	if len(fields) == 0 {
+		return m, fmt.Errorf("found %q, but no struct in %s has a field %q", text, t.Raft, m.Name)
+	}
+	if m.Field() != job.OK { // only the result of a reply has a value
+		return m, nil
+	}
+
+	value, found := source.resolveValue(m.Value, fields)
+	if !found {
+		return m, fmt.Errorf("found %q, but your field %s never has the value %q: give the constant or value that means yes, like %s=%s:OK",
+			text, m.Name, m.Value, m.Meaning, m.Name)
+	}
+	m.Value = value
+	return m, nil
+}
+
+// raftSource has the declarations and the expressions of the Raft's package, with their types.
+type raftSource struct {
+	scope *types.Scope // the names at the level of the package
+	info  *types.Info
+}
+
+// checkRaft runs the type checker on the Raft's package, without its tests.
+func (t *Tree) checkRaft() raftSource {
 	c := t.newChecker()
 	c.files[t.Raft] = slices.DeleteFunc(slices.Clone(t.files(t.Raft)), (*file).isTest)
-	c.info.Defs = map[*ast.Ident]types.Object{}
-	scope := c.check(t.Raft).Scope()
-	var kinds types.BasicInfo
+	c.info.Defs = map[*ast.Ident]types.Object{} // the type checker fills only the maps that exist
+	return raftSource{scope: c.check(t.Raft).Scope(), info: &c.info}
+}
+
+// fieldsAt returns the fields to which a path like Previous.Index leads, from any struct. There can be several,
+// because the replies of two RPCs may both have a field Err.
+func (s raftSource) fieldsAt(path []string) (fields []*types.Var) {
+	for _, declared := range s.info.Defs {
+		first, isVariable := declared.(*types.Var)
+		if !isVariable || !first.IsField() || first.Name() != path[0] {
+			continue
+		}
+		if field := nestedField(first, path[1:]); field != nil {
+			fields = append(fields, field)
+		}
+	}
+	return fields
+}
+
+// nestedField follows the names of nested fields from a field. It returns the last one, or nil if one is missing.
+func nestedField(field *types.Var, names []string) *types.Var {
+	for _, name := range names {
+		member, _, _ := types.LookupFieldOrMethod(field.Type(), true, field.Pkg(), name)
+		inner, isField := member.(*types.Var)
+		if !isField {
+			return nil
+		}
+		field = inner
+	}
+	return field
+}
+
+// resolveValue returns the value that the student means with a text, as the probe prints it. The text is the name of
+// a constant, or the value itself. found is false unless one of the fields can have that value.
+func (s raftSource) resolveValue(text string, fields []*types.Var) (value string, found bool) {
+	if named, ok := s.scope.Lookup(text).(*types.Const); ok && fitsAny(named.Val(), fields) {
+		return printed(named.Val()), true
+	}
+	isMeant := func(v constant.Value) bool { return printed(v) == text && fitsAny(v, fields) }
+	return text, slices.ContainsFunc(s.possibleValues(), isMeant)
+}
+
+// possibleValues returns the values that the code may store in a reply: those of its constants and literals. It adds
+// those that need not occur in the source, which are the zero values, and true as the result of a comparison.
+func (s raftSource) possibleValues() []constant.Value {
 	values := []constant.Value{constant.MakeBool(true), constant.MakeBool(false), constant.MakeString(""), constant.MakeInt64(0)}
-	found := false
-	for _, o := range c.info.Defs {
-		if v := fieldAt(o, m.Path()); v != nil {
-			if b, ok := v.Type().Underlying().(*types.Basic); ok {
-				kinds |= b.Info()
-			}
-			found = true
-		} else if named, ok := o.(*types.Const); ok {
+	for _, declared := range s.info.Defs {
+		if named, ok := declared.(*types.Const); ok {
 			values = append(values, named.Val())
 		}
 	}
-	if !found {
-		return m, fmt.Errorf("found %q, but no struct in %s has a field %q", text, t.Raft, m.Name)
-	}
-	if m.Field() != job.OK {
-		return m, nil
-	}
-	if named, ok := scope.Lookup(m.Value).(*types.Const); ok {
-		if value, kind := literal(named.Val()); kind&kinds != 0 {
-			m.Value = value
-			return m, nil
+	for _, expression := range s.info.Types {
+		if expression.Value != nil {
+			values = append(values, expression.Value)
 		}
 	}
-	for _, e := range c.info.Types {
-		if e.Value != nil {
-			values = append(values, e.Value)
-		}
-	}
-	for _, v := range values {
-		if value, kind := literal(v); value == m.Value && kind&kinds != 0 {
-			return m, nil
-		}
-	}
-	return m, fmt.Errorf("found %q, but your field %s never has the value %q: give the constant or value that means yes, like %s=%[2]s:OK", text, m.Name, m.Value, m.Meaning)
+	return values
 }
 
-// fieldAt returns the last of some nested fields, of which o is the first, or nil.
-func fieldAt(o types.Object, names []string) *types.Var {
-	v, ok := o.(*types.Var)
-	if !ok || !v.IsField() || v.Name() != names[0] {
-		return nil
-	}
-	if len(names) == 1 {
-		return v
-	}
-	inner, _, _ := types.LookupFieldOrMethod(v.Type(), true, v.Pkg(), names[1])
-	return fieldAt(inner, names[1:])
-}
-
-// literal returns a constant as the probe prints it, and the kind of field that can have it.
-func literal(v constant.Value) (string, types.BasicInfo) {
+// fitsAny reports whether one of some fields has a type for a value. A result is a string, a bool or an integer.
+func fitsAny(v constant.Value, fields []*types.Var) bool {
+	needed := types.IsInteger
 	switch v.Kind() {
 	case constant.String:
-		return constant.StringVal(v), types.IsString
+		needed = types.IsString
 	case constant.Bool:
-		return v.String(), types.IsBoolean
+		needed = types.IsBoolean
 	}
-	return v.String(), types.IsInteger
+	return slices.ContainsFunc(fields, func(field *types.Var) bool {
+		basic, ok := field.Type().Underlying().(*types.Basic)
+		return ok && basic.Info()&needed != 0
+	})
+}
+
+// printed returns a value as the probe prints it, which is without quotes.
+func printed(v constant.Value) string {
+	if v.Kind() == constant.String {
+		return constant.StringVal(v)
+	}
+	return v.String()
 }

@@ -1,0 +1,205 @@
+package mitlab
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// This file turns the tape of a run into a recording, which the visualizer plays. A student may send it to a tutor, so
+// it must be small, and must not reveal the paths or the account of the student's computer. It has three parts:
+//
+//  1. The header names the test and the seed, and says which properties were checked.
+//  2. The run has the events up to the failure, without the probe's notes for the judge. Each fact of the failure
+//     follows the event that it is about.
+//  3. The failure, if there is one, ends the recording.
+
+// record returns the events of the recording for a run that has some.
+func (r *runner) record(o *outcome) []tape.Event {
+	run := untilFailure(o)
+	firstPrint := startOfOutput(run)
+	clean := r.scrubber()
+
+	events := r.header(o)
+	if firstPrint > 0 {
+		text := fmt.Sprintf("Your output before %.1f s is left out, to keep the file small.", run[firstPrint].At.Seconds())
+		events = append(events, note(tape.Remark, text))
+	}
+	events = append(events, recordRun(run, firstPrint, factsByEvent(o.Failure), clean)...)
+
+	if f := o.Failure; f != nil {
+		events = append(events, contradictions(o, run)...)
+		events = append(events, tape.Event{
+			Kind: tape.Found, At: f.At, Server: f.Server,
+			Text: r.property(f.Finding), Finding: clean.finding(f.Finding.Format()),
+		})
+	}
+	return events
+}
+
+// note returns an event that describes the whole recording, and so has no time and no server.
+func note(kind tape.Kind, text string) tape.Event {
+	return tape.Event{Kind: kind, Server: tape.None, Text: text}
+}
+
+// header returns the first part of a recording.
+func (r *runner) header(o *outcome) []tape.Event {
+	events := []tape.Event{note(tape.Remark, o.test)}
+	if r.single != "" {
+		events = append(events, note(tape.Remark, "This lab has one server and no Raft, so the server has no log."))
+	}
+	if o.sharded {
+		events = append(events, note(tape.Unordered, "This recording shows one group of a sharded service. The verdict covers all groups."))
+	}
+
+	events = append(events, note(tape.Seed, o.config.Value("seed")))
+	for _, property := range o.Judged {
+		events = append(events, note(tape.Judged, property))
+	}
+	for _, field := range o.Unread {
+		events = append(events, note(tape.Unread, field))
+	}
+	return events
+}
+
+// untilFailure returns the events up to the failure, or all events of a run that has passed. A test ends by
+// disconnecting and crashing all servers. The result omits that, because the visualizer would show it as faults.
+func untilFailure(o *outcome) []tape.Event {
+	// The probe waits for a microsecond between this shutdown and the end of the tape.
+	shutdown := o.virtual - 2*time.Microsecond
+
+	end := o.EventsUntilFailure
+	for i := end - 1; i >= 0 && o.events[i].At >= shutdown; i-- {
+		if kind := o.events[i].Kind; kind == tape.Crash || kind == tape.Links {
+			end = i
+		}
+	}
+	return o.events[:end]
+}
+
+// outputPerMinute limits the student's output in a recording, in bytes for each minute of the run.
+const outputPerMinute = 400 << 10
+
+// startOfOutput returns the position in a run from which a recording keeps the student's prints. It keeps the last
+// ones, because they are nearest to the failure.
+func startOfOutput(run []tape.Event) int {
+	minutes := int(run[len(run)-1].At / time.Minute)
+	room := outputPerMinute * max(minutes, 1)
+	for i, e := range slices.Backward(run) {
+		if e.Kind == tape.Print {
+			room -= len(e.Text)
+		}
+		if room <= 0 {
+			return i
+		}
+	}
+	return 0
+}
+
+// factsByEvent returns the facts of a failure as events of the kind Evidence. The key is the address of the event on
+// the tape that a fact is about. f may be nil.
+func factsByEvent(f *judge.Failure) map[*tape.Event][]tape.Event {
+	if f == nil {
+		return nil
+	}
+	facts := map[*tape.Event][]tape.Event{}
+	for _, line := range f.Finding.Lines {
+		if e := line.Event; e != nil {
+			facts[e] = append(facts[e], tape.Event{Kind: tape.Evidence, At: e.At, Server: e.Server, Text: line.Untimed()})
+		}
+	}
+	return facts
+}
+
+// recordRun returns the second part of a recording. It leaves out the prints before the position firstPrint.
+func recordRun(run []tape.Event, firstPrint int, facts map[*tape.Event][]tape.Event, clean scrubber) (events []tape.Event) {
+	operations := newOperationScrubber(clean)
+	for i, e := range run {
+		switch {
+		case e.Kind == tape.Print && i >= firstPrint:
+			e.Text = clean.text(e.Text)
+			events = append(events, e)
+		case e.Op != nil:
+			events = append(events, operations.event(e))
+		case isOfCluster(e.Kind):
+			events = append(events, e)
+		}
+		events = append(events, facts[&run[i]]...)
+	}
+	dropKnownLatencies(events)
+
+	if operations.hasChangedData {
+		const text = "Some keys or values are shortened, or have lost a path or an account name. The verdict covers the original ones."
+		events = append(events, note(tape.Unordered, text))
+	}
+	return events
+}
+
+// isOfCluster reports whether a kind of event shows the servers or their network: a fault, a message, a state, or
+// a message on applyCh. Package tape declares these kinds first.
+func isOfCluster(kind tape.Kind) bool { return kind < tape.Print }
+
+// dropKnownLatencies removes the latency of each message that arrives. The time of its arrival says the same, and
+// random numbers do not compress. The events get copies of the messages, so the tape stays unchanged.
+func dropKnownLatencies(events []tape.Event) {
+	var sent []*tape.Message // by the number of the message
+	for i := range events {
+		switch e := &events[i]; e.Kind {
+		case tape.Send:
+			e.Message = new(*e.Message)
+			sent = append(sent, e.Message)
+		case tape.Deliver:
+			sent[e.N].Latency = 0
+		}
+	}
+}
+
+// contradictions returns an event for each operation that contradicts a service's wrong result, so that the
+// visualizer can mark it. It returns none for another failure. The visualizer shows the history of one key, so
+// operations on other keys are left out.
+func contradictions(o *outcome, run []tape.Event) (events []tape.Event) {
+	if o.rule() != judge.Linearizability && o.rule() != judge.ExactlyOnce {
+		return nil
+	}
+	wrongResult := o.events[o.EventsUntilFailure-1].Op
+	key := keyOf(run, wrongResult)
+	for _, call := range o.Operations {
+		if call.Op.Key == key {
+			events = append(events, tape.Event{Kind: tape.Contradicts, Server: tape.None, Op: call.Op})
+		}
+	}
+	return events
+}
+
+// keyOf returns the key of the operation to which a result belongs, or "". Only its Call has the key.
+func keyOf(run []tape.Event, result *tape.Operation) string {
+	if result == nil {
+		return ""
+	}
+	for _, e := range run {
+		if e.Kind == tape.Call && e.Op.Client == result.Client && e.Op.Seq == result.Seq {
+			return e.Op.Key
+		}
+	}
+	return ""
+}
+
+// clientProgress is the visualizer's name for a call that does not return. The property "progress" would
+// claim that the majority has committed nothing.
+const clientProgress = "client progress"
+
+// property returns the visualizer's name for the property that a finding violates, or "" if the run was not judged.
+func (r *runner) property(f *job.Finding) string {
+	aboutClient := f.Section == job.ClientSection || r.single != ""
+	switch {
+	case status(f.Rule) == statusNotJudged:
+		return ""
+	case f.Rule == job.Progress && aboutClient:
+		return clientProgress
+	}
+	return f.Rule
+}
