@@ -38,6 +38,7 @@ func (r *runner) examine(ctx context.Context, found *outcome) (*Failure, error) 
 	if err != nil || o == found {
 		return f, err
 	}
+	f.endsRun = found.endsAt(found.rule()) // the command with --warn makes the whole run
 	servers := func(o *outcome) string { return plain.Plural(o.config.Servers, "server", "servers") }
 	f.Reduced = fmt.Sprintf("from %.1fs, %s and %s to %.1fs, %s and %s", found.Failure.At.Seconds(),
 		servers(found), plain.Plural(len(steps(found.test, found.config)), "step", "steps"),
@@ -64,6 +65,7 @@ func (r *runner) describe(ctx context.Context, o *outcome) (f *Failure, err erro
 	f.namesServer = shown.UsesNames()
 	f.onlyRaft = r.runsOnlyRaft(o.spec)
 	f.Warn = r.warnCommand(o.rule())
+	f.endsRun = o.endsAt(o.rule())
 	if o.course {
 		f.CourseTest, f.courseText = o.courseResult()
 	}

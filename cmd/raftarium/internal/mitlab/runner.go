@@ -49,6 +49,7 @@ type outcome struct {
 	virtual      time.Duration
 	cpu          time.Duration
 	addedLatency time.Duration // the longest delay that the probe has added to a client's request
+	stepsBegun   int           // in one of our tests
 	groups       int           // number of Raft groups
 	transcript   transcript    // of a failed run
 }
@@ -180,6 +181,7 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 	}
 	all := o.events
 	o.addedLatency = addedLatency(all)
+	o.stepsBegun = stepsBegun(all)
 	place := o.judgeGroups(r.Warn)
 	o.Warnings = append(o.Warnings, testerWarnings(string(output), all)...)
 	if o.Failure != nil && (s.course || r.SavePrints) {

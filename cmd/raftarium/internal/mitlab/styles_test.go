@@ -25,13 +25,16 @@ func variant(t *testing.T, dir, pkg string, tests ...string) *runner {
 	return r
 }
 
+// plainText returns a report as a file gets it.
+func plainText(t *testing.T, r *Report) string { return r.text(t.Context(), postmortem.Style{}) }
+
 func expectReport(t *testing.T, r *runner, status int, texts ...string) *Report {
 	t.Helper()
 	s, _ := searched(t, r)
 	if err := s.conclude(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	text := s.report.text(t.Context(), postmortem.Style{})
+	text := plainText(t, s.report)
 	unwrapped := regexp.MustCompile(`\n {10,}`).ReplaceAllString(text, " ")
 	if missing := slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return strings.Contains(unwrapped, s) }); s.report.Status != status || len(missing) > 0 {
 		t.Fatalf("status %d, want %d and %q in:\n%s", s.report.Status, status, missing, text)

@@ -266,45 +266,6 @@ func isPath(e ast.Expr) bool {
 	return ok
 }
 
-func (r *rewriter) markWrites(list []ast.Stmt) {
-	for _, s := range list {
-		var targets []ast.Expr
-		switch s := s.(type) {
-		case *ast.AssignStmt:
-			targets = s.Lhs
-		case *ast.IncDecStmt:
-			targets = []ast.Expr{s.X}
-		}
-		for _, e := range targets {
-			if index, ok := e.(*ast.IndexExpr); ok {
-				e = index.X
-			}
-			if field, ok := e.(*ast.SelectorExpr); ok {
-				r.insert(s.Pos(), fmt.Sprintf("%s.Assigns(%q);", hook, field.Sel.Name))
-			}
-		}
-		for f := range job.Tracked {
-			if slices.ContainsFunc(targets, func(e ast.Expr) bool { return writes(e, f) }) {
-				r.insert(s.Pos(), fmt.Sprintf("%s.Writes(%d);", hook, f))
-			}
-		}
-	}
-}
-
-// writes reports whether an assignment to an expression changes a field. Of a message, only the
-// result counts.
-func writes(e ast.Expr, f job.Field) bool {
-	switch e := e.(type) {
-	case *ast.IndexExpr:
-		return writes(e.X, f)
-	case *ast.SelectorExpr:
-		owner := strings.ToLower(types.ExprString(e.X))
-		message := slices.ContainsFunc([]string{"arg", "req", "reply", "resp"}, func(s string) bool { return strings.Contains(owner, s) })
-		return f.Matches(e.Sel.Name) && (f == job.OK || !message) || f == job.Log && writes(e.X, f)
-	}
-	return false
-}
-
 // wrapMake renames Make and adds a Make that tells the probe about each new server. So the probe
 // sees the servers of any tester and any service.
 func (r *rewriter) wrapMake(d *ast.FuncDecl) {

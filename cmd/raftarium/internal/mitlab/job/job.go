@@ -132,6 +132,8 @@ const (
 	KeyRemark      = "key"         // the key of the next Call is in shard N
 	MoveRemark     = "move "       // the server has answered a call that moves shard N; its description follows
 	LockRemark     = "lock "       // a step of the Lock number N follows, then a space and the name of the lock, or the site of a LockOperation
+	TermRemark     = "term "       // precedes a Change with a new term; the site of the assignment follows
+	StepRemark     = "step"        // the next Step of one of our tests begins
 	LatencyRemark  = "latency"     // the probe has delayed a client's request by N ms, and none by more
 	RedirectRemark = "redirect "   // the student's code gives a logger another destination than the terminal; the site follows
 )

@@ -144,16 +144,9 @@ func (j *judge) restartCause(failure *tape.Event) *job.Line {
 	return j.lostEntries
 }
 
-// addCause inserts a fact into the evidence of the failure, before the facts of the same or a later time. It does
-// nothing if cause is nil.
+// addCause inserts a fact into the evidence of the failure. It does nothing if cause is nil.
 func (j *judge) addCause(cause *job.Line) {
-	if cause == nil {
-		return
+	if cause != nil {
+		j.failure.Lines = insertFact(j.failure.Lines, *cause)
 	}
-	f := j.failure
-	i := slices.IndexFunc(f.Lines, func(l job.Line) bool { return l.Kind == job.Fact && l.At >= cause.At })
-	if i < 0 {
-		i = len(f.Lines)
-	}
-	f.Lines = slices.Insert(f.Lines, i, *cause)
 }

@@ -1,6 +1,8 @@
 package judge
 
 import (
+	"strings"
+
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
@@ -46,6 +48,7 @@ func (j *judge) onBoot(e *tape.Event) {
 	s.logBeforeCrash = s.log
 	s.state = nil
 	s.log = tape.Log{}
+	s.termRaise = nil
 
 	s.lastAppliedAtBoot = 0
 	s.appliedUpTo = 0
@@ -53,13 +56,15 @@ func (j *judge) onBoot(e *tape.Event) {
 	s.restored = false
 }
 
-// onRemark handles the two remarks of the probe that concern Raft.
+// onRemark handles the remarks of the probe that concern Raft.
 func (j *judge) onRemark(e *tape.Event) {
-	switch e.Text {
-	case job.SingleRemark:
+	switch {
+	case e.Text == job.SingleRemark:
 		j.single = true
-	case job.AppliedRemark:
+	case e.Text == job.AppliedRemark:
 		j.servers[e.Server].lastAppliedAtBoot = e.N
+	case strings.HasPrefix(e.Text, job.TermRemark):
+		j.servers[e.Server].termSite = strings.TrimPrefix(e.Text, job.TermRemark)
 	}
 }
 
@@ -94,11 +99,16 @@ func (j *judge) onSend(e *tape.Event) {
 			j.sawUnreadableReply = true
 		}
 	case isRequest(m) && m.RPC != tape.RequestVote:
+		j.servers[e.Server].refusedVotes = 0
 		j.onLeaderRequest(e)
 		j.checkSentEntries(e)
 	case m.RPC == tape.RequestVote && m.OK:
+		j.servers[e.Server].refusedVotes = 0
 		j.onVote(e)
+	case m.RPC == tape.RequestVote && !isRequest(m):
+		j.countRefusedVote(e)
 	case m.RPC == tape.AppendEntries:
+		j.servers[e.Server].refusedVotes = 0
 		j.countRefusals(e)
 		if m.OK {
 			j.onAppendSuccess(e)
@@ -145,6 +155,10 @@ func (j *judge) onChange(e *tape.Event) {
 	if before == nil || before.Role != after.Role {
 		s.roleChange = e
 	}
+	if hasTerm(before) && after.Term > before.Term {
+		s.termRaise = &termRaise{change: e, before: before, site: s.termSite}
+	}
+	s.termSite = ""
 
 	if before == nil && s.stateBeforeCrash != nil {
 		j.checkRestart(e)

@@ -3,6 +3,7 @@ package judge
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
@@ -35,6 +36,15 @@ func newFact(e *tape.Event, site, format string, args ...any) job.Line {
 		}
 	}
 	return line
+}
+
+// insertFact inserts a fact into some evidence, before the facts of the same or a later time.
+func insertFact(evidence []job.Line, fact job.Line) []job.Line {
+	i := slices.IndexFunc(evidence, func(l job.Line) bool { return l.Kind == job.Fact && l.At >= fact.At })
+	if i < 0 {
+		i = len(evidence)
+	}
+	return slices.Insert(evidence, i, fact)
 }
 
 // serverName is the name of a server in reports and in the visualizer, such as "S1".

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -186,5 +187,59 @@ func TestTheLastVoteOfAnUnelectedLeaderIsOneFact(t *testing.T) {
 	}
 	if got, want := failure.Finding.Lines[0].Text, "in term 0, the last vote that S1 has received"; !strings.HasSuffix(got, want) {
 		t.Errorf("got %q, want it to end with %q", got, want)
+	}
+}
+
+// change gives a server a new state without a log. site is the line that has assigned its term, or "".
+func (r *run) change(server, role, term int, site string) *run {
+	if site != "" {
+		r.events = append(r.events, tape.Event{Kind: tape.Remark, Server: server, Text: job.TermRemark + site})
+	}
+	r.events = append(r.events, tape.Event{Kind: tape.Change, Server: server, State: &tape.State{Term: term, Role: role}})
+	return r
+}
+
+func (r *run) heartbeat(leader, term int) *run {
+	return r.send(leader, tape.Message{RPC: tape.AppendEntries, To: 2, Request: tape.None, Term: term})
+}
+
+func TestALeaderWithoutVotesShowsTheLineThatRaisedItsTerm(t *testing.T) {
+	elected := func() *run {
+		r := newRun().change(0, tape.Follower, 0, "").change(0, tape.Candidate, 1, "raft.go:1")
+		return r.vote(tape.RequestVote, 2, 0, 1).change(0, tape.Leader, 1, "").heartbeat(0, 1)
+	}
+	const raise = "S1 raises its term from 1 to 2, and stays leader"
+	for name, c := range map[string]struct {
+		run  *run
+		want string
+	}{
+		"the only leader": {elected().change(0, tape.Leader, 2, "raft.go:2"), raise + ": raft.go:2"},
+		"a second leader": {elected().vote(tape.RequestVote, 2, 1, 2).heartbeat(1, 2).change(0, tape.Leader, 2, "raft.go:2"), raise + ": raft.go:2"},
+		"an unknown line": {elected().change(0, tape.Leader, 2, ""), raise},
+	} {
+		failure := Check(c.run.heartbeat(0, 2).events, true, nil).Failure
+		if failure == nil || !slices.ContainsFunc(failure.Finding.Lines, func(l job.Line) bool { return l.Untimed() == c.want }) {
+			t.Errorf("%s: got %+v, want the fact %q", name, failure, c.want)
+		}
+	}
+}
+
+func TestOnlyAServerThatStillRefusesEveryVoteShowsItsVotedFor(t *testing.T) {
+	for _, relents := range []bool{false, true} {
+		r := newRun()
+		for term := 1; term <= manyRefusals; term++ {
+			r.change(2, tape.Follower, term, "").vote(tape.RequestVote, 2, 1, term)
+			r.events[len(r.events)-2].Message.OK = false
+		}
+		if relents {
+			r.vote(tape.RequestVote, 2, 0, manyRefusals)
+		}
+		r.events = append(r.events, tape.Event{Kind: tape.Found, Server: tape.None, Finding: new(tape.Finding)})
+
+		lines := job.Texts(Check(r.events, true, &job.Finding{Rule: job.Progress}).Failure.Finding.Lines)
+		const fact = "0.000s S3 has refused 4 votes in a row, the last to S2 in term 4; its votedFor is 0 (S1) in term 4"
+		if got := slices.Contains(lines, fact); got == relents {
+			t.Errorf("with a granted vote %v: got %q, want %q only without one", relents, lines, fact)
+		}
 	}
 }

@@ -12,7 +12,8 @@ import (
 // The probe decides that a cluster has made no progress, and lists its locks and goroutines. This file adds the facts
 // that the tape has about such a cluster: its last messages and its last states.
 
-// manyRefusals is the number of refusals with one prevLogIndex that suggests a leader which does not lower nextIndex.
+// manyRefusals is the number of refusals in a row that suggests a bug: a leader that does not lower nextIndex, or a
+// voter that does not clear votedFor in a new term.
 const manyRefusals = 4
 
 // countRefusals counts a follower's refusals of AppendEntries that follow each other and have the same prevLogIndex.
@@ -30,6 +31,30 @@ func (j *judge) countRefusals(reply *tape.Event) {
 	s.refusalsInARow++
 }
 
+// countRefusedVote counts a reply that refuses a vote.
+func (j *judge) countRefusedVote(reply *tape.Event) {
+	s := &j.servers[reply.Server]
+	s.refusedVotes++
+	s.lastRefusedVote = reply
+	s.stateAtRefusal = j.currentState(reply)
+}
+
+// refusedVotesFact describes a server that refuses every vote. It shows votedFor as the student's own number, because
+// no granted vote may have confirmed that this number is the index of a server.
+func (j *judge) refusedVotesFact(s *server) job.Line {
+	refusal, state := s.lastRefusedVote, s.stateAtRefusal
+	vote := ""
+	switch {
+	case state == nil || state.Vote == tape.Unknown:
+	case hasVoted(state):
+		vote = fmt.Sprintf("; its votedFor is %d (%s) in term %d", state.Vote, job.Name(state.Vote), state.Term)
+	default:
+		vote = fmt.Sprintf("; its votedFor is empty in term %d", state.Term)
+	}
+	return j.fact(refusal, refusal.Site, "has refused %d votes in a row, the last to %s in term %d%s",
+		s.refusedVotes, job.Name(refusal.Message.To), j.requestOf(refusal).Term, vote)
+}
+
 // withClusterState adds the state of the cluster to the probe's evidence. A held lock or a blocked call is the likely
 // cause, and stays first. Without one, the states come first, because they say more than a list of goroutines.
 func (j *judge) withClusterState(evidence []job.Line) []job.Line {
@@ -40,9 +65,15 @@ func (j *judge) withClusterState(evidence []job.Line) []job.Line {
 	return append(j.clusterState(), evidence...)
 }
 
-// clusterState describes the last exchange of messages, and each running server.
+// clusterState describes the last exchange of messages, each server that refuses every vote, and each running server.
 func (j *judge) clusterState() []job.Line {
 	lines := j.lastExchange()
+	for id := range j.servers {
+		if s := &j.servers[id]; !s.down && s.refusedVotes >= manyRefusals {
+			lines = insertFact(lines, j.refusedVotesFact(s))
+		}
+	}
+
 	for id := range min(j.clusterSize, tape.MaxServers) {
 		s := &j.servers[id]
 		if s.down {

@@ -56,6 +56,7 @@ func (e *ClientEnd) roundTrip(method string, args, reply any, at site, duplicate
 	e.net.bytes += int64(size)
 	if e.sender != nil {
 		c.request = readRequest(method, copied)
+		commands.noteRequest(&c.request, copied)
 		e.sender.mayHaveChanged.Store(true)
 	} else if thisJob.Service {
 		c.try = e.beginTry(copied, at)

@@ -3,6 +3,7 @@ package probe
 import (
 	"fmt"
 	"reflect"
+	"strconv"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
@@ -33,8 +34,10 @@ const (
 
 // commandTable has the commands that the driver has given to Start.
 type commandTable struct {
-	last      int                 // the latest one; only the driver writes it, so it may read it without mu
-	unapplied map[int]startResult // those that a leader has accepted, and no server has applied yet
+	last int // the latest one; only the driver writes it, so it may read it without mu
+	// highestSent is the highest one that a request may have contained. It is too high rather than too low.
+	highestSent int
+	unapplied   map[int]startResult // those that a leader has accepted, and no server has applied yet
 }
 
 // startResult says at which index a leader has accepted a command.
@@ -42,6 +45,23 @@ type startResult struct{ server, index int }
 
 // commands is guarded by mu.
 var commands = commandTable{last: firstCommand - 1, unapplied: map[int]startResult{}}
+
+// noteRequest updates highestSent for a request between two servers. args has its arguments, and m their meaning.
+// The caller holds mu.
+func (c *commandTable) noteRequest(m *tape.Message, args reflect.Value) {
+	hasReadableEntries := m.RPC == tape.AppendEntries && layoutOf(pointee(args.Type())).has(job.Log)
+	if m.RPC == tape.RequestVote || (hasReadableEntries && m.Count() == 0) {
+		return
+	}
+
+	// The commands in a log increase, so the last entry has the highest one.
+	command, err := strconv.Atoi(m.Last)
+	isOurs := err == nil && firstCommand <= command && command <= c.last
+	if !isOurs { // a snapshot, a no-op, or a request that the probe cannot read
+		command = c.last
+	}
+	c.highestSent = max(c.highestSent, command)
+}
 
 // driver is the state of one of our tests. Its slices have an element for each server. Only the goroutine of
 // the test uses it, except where the fields of workload say otherwise.
@@ -73,6 +93,7 @@ func drive() {
 	}
 
 	for _, step := range thisJob.Steps {
+		recordStepBegin()
 		d.perform(step)
 		d.wait(step.Then + 7*time.Microsecond) // the odd length keeps the next step off the instants of timers
 	}
@@ -81,6 +102,13 @@ func drive() {
 	for id := range d.nodes {
 		d.crash(id)
 	}
+}
+
+// recordStepBegin records the start of a step, so that a report can say how far a run has come.
+func recordStepBegin() {
+	mu.Lock()
+	defer mu.Unlock()
+	emit(tape.Event{Kind: tape.Remark, Server: tape.None, Text: job.StepRemark})
 }
 
 // newDriver returns a driver with a reliable network, on which all servers are down.

@@ -73,6 +73,7 @@ type progressWait struct {
 	began      time.Duration
 	deadline   time.Duration
 	oldCommand int           // the last command before the wait
+	accepted   int           // the number of times that Start has accepted a command during the wait
 	lastLeader time.Duration // the last time at which the group had a leader, or 0
 }
 
@@ -126,6 +127,7 @@ func (d *driver) awaitProgress(w *progressWait, goal progressGoal) bool {
 			return true
 		}
 		if goal == leaderAndCommit && now() >= nextSubmit && d.submit(w.group) {
+			w.accepted++
 			nextSubmit = now() + 2*time.Second
 		}
 		time.Sleep(pollEvery)
@@ -152,6 +154,10 @@ func (w *progressWait) fail() {
 	f.Text = fmt.Sprintf("%s have been connected without loss for %v, but %s.", serverNames(w.group), waited, problem)
 
 	mu.Lock()
+	// A single command may have been accepted just now, or by a leader that was deposed before it could send it.
+	if w.accepted > 1 && commands.highestSent <= w.oldCommand {
+		f.Text += fmt.Sprintf(" Start has accepted %d commands in this time, but none of them appears in the entries of any request.", w.accepted)
+	}
 	f.Lines = append(heldLocks(time.Second, tape.None), blockedCalls(suspect.incarnation)...)
 	mu.Unlock()
 	failAfterStep(f)

@@ -117,26 +117,32 @@ func nestedField(t reflect.Type, names []string) (path []int, last reflect.Type)
 }
 
 // findField returns the path to the least nested field that matches. It returns nil if there is none, or if
-// several match at that depth. The caller holds mu.
+// several match at that depth. It looks into structs without a type name only if it finds no field elsewhere,
+// because these often have copies or counters, as in `stats struct{ term int }`. The caller holds mu.
 func findField(t reflect.Type, match matcher) []int {
 	if t.Kind() != reflect.Struct {
 		return nil
 	}
-	for depth := range maxNesting {
-		paths := findAtDepth(t, match, depth)
-		if len(paths) == 1 {
-			return paths[0]
-		}
-		if len(paths) > 1 {
-			return nil
+	isOwn := func(inner reflect.Type) bool { return isOwnStruct(inner, t) }
+	isOwnAndNamed := func(inner reflect.Type) bool { return isOwn(inner) && inner.Name() != "" }
+
+	for _, enters := range []func(reflect.Type) bool{isOwnAndNamed, isOwn} {
+		for depth := range maxNesting {
+			paths := findAtDepth(t, match, enters, depth)
+			if len(paths) == 1 {
+				return paths[0]
+			}
+			if len(paths) > 1 {
+				return nil
+			}
 		}
 	}
 	return nil
 }
 
-// findAtDepth returns the paths to the matching fields at one depth. Depth 0 has the fields of t itself.
-// The caller holds mu.
-func findAtDepth(t reflect.Type, match matcher, depth int) (paths [][]int) {
+// findAtDepth returns the paths to the matching fields at one depth. Depth 0 has the fields of t itself. enters
+// selects the nested types in which to look. The caller holds mu.
+func findAtDepth(t reflect.Type, match matcher, enters func(reflect.Type) bool, depth int) (paths [][]int) {
 	for field := range t.Fields() {
 		if depth == 0 {
 			if path := match(field); path != nil {
@@ -144,8 +150,8 @@ func findAtDepth(t reflect.Type, match matcher, depth int) (paths [][]int) {
 			}
 			continue
 		}
-		if inner := pointee(field.Type); isOwnStruct(inner, t) {
-			for _, rest := range findAtDepth(inner, match, depth-1) {
+		if inner := pointee(field.Type); inner != t && enters(inner) {
+			for _, rest := range findAtDepth(inner, match, enters, depth-1) {
 				paths = append(paths, slices.Concat(field.Index, rest))
 			}
 		}
@@ -153,10 +159,11 @@ func findAtDepth(t reflect.Type, match matcher, depth int) (paths [][]int) {
 	return paths
 }
 
-// isOwnStruct reports whether inner is another struct of the same package as outer. The probe does not look
-// into foreign structs, such as a Persister.
+// isOwnStruct reports whether inner is another struct of the same package as outer, or one without a type name, which
+// has no package. The probe does not look into foreign structs, such as a Persister.
 func isOwnStruct(inner, outer reflect.Type) bool {
-	return inner.Kind() == reflect.Struct && inner.PkgPath() == outer.PkgPath() && inner != outer
+	isOwn := inner.Name() == "" || inner.PkgPath() == outer.PkgPath()
+	return inner.Kind() == reflect.Struct && isOwn && inner != outer
 }
 
 // typeFits reports whether the probe can read a field of a type as f. The caller holds mu.

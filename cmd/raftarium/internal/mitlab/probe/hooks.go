@@ -2,13 +2,13 @@ package probe
 
 import (
 	"reflect"
-	"slices"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// This file has the hooks within the package of the student's Raft. build/rewrite.go inserts them.
+// This file has the hooks within the package of the student's Raft. build/rewrite.go inserts them. Those for
+// assignments are in writes.go.
 
 // ignoreResults is the result of a hook that has nothing to do after the student's function.
 func ignoreResults(...any) {}
@@ -43,43 +43,6 @@ func Enter(raft any, method string) (leave func()) {
 		inc.lastProgress = now()
 		inc.endCall(call)
 	}
-}
-
-// Writes is the hook before an assignment to a field that has a usual name for f, such as votedFor.
-// It notes the source line, so that a report can name the line that has made a wrong state.
-func Writes(f job.Field) {
-	if inc := currentServer(); inc != nil && !raceDetectorOn {
-		inc.noteWrite(f, caller(0))
-	}
-}
-
-// Assigns is the hook before an assignment to a field of any name. It acts like Writes if the student
-// has given that name a meaning with --field.
-func Assigns(name string) {
-	inc := currentServer()
-	if inc == nil || raceDetectorOn {
-		return
-	}
-	for _, m := range thisJob.Fields {
-		// The entries of a request count as job.Log too, but they are not the server's log.
-		tracked := m.Field() < job.Tracked && m.Meaning != "entries"
-		if tracked && slices.Contains(m.Path(), name) {
-			inc.noteWrite(m.Field(), caller(0))
-		}
-	}
-}
-
-// noteWrite notes an assignment to a field, and lets the scheduler read the state after this step.
-func (inc *incarnation) noteWrite(f job.Field, at site) {
-	mu.Lock()
-	defer mu.Unlock()
-	inc.writeSites[f] = at
-	if f == job.Log && !inc.reader.logAssigned {
-		inc.reader.logAssigned = true
-		inc.firstLogWrite = at
-	}
-	inc.mayHaveChanged.Store(true)
-	wakeScheduler()
 }
 
 // Offer is the hook in a send statement: package build turns `ch <- v` into `ch <- Offer(ch)(v)`. The returned

@@ -39,6 +39,7 @@ type incarnation struct {
 	stateIsFresh  bool              // the tape has its current state
 	writeSites    [job.Tracked]site // the last assignment to each field; job.OK is the result of a reply
 	firstLogWrite site              // since the last read of the log: often one line truncates, and another appends
+	writesInMake  []write           // they wait for the result of Make, which shows whether they are to the Raft
 	applySite     site              // of the last send on applyCh
 	lastSentIndex int               // the last index that it has sent to the student's service on applyCh
 
@@ -109,6 +110,7 @@ func (inc *incarnation) recordState() {
 	if !inc.stateIsFresh || !inc.mayHaveChanged.Swap(false) {
 		return
 	}
+	inc.recordTermSite()
 	state, changed := inc.reader.read()
 	if !changed {
 		return

@@ -144,6 +144,11 @@ func (inc *incarnation) attachRaft(raft, persister any) {
 	if !raceDetectorOn {
 		inc.inspectRaft()
 	}
+	for _, w := range inc.writesInMake {
+		inc.noteWrite(w)
+	}
+	inc.writesInMake = nil
+
 	inc.mayHaveChanged.Store(true)
 	wakeScheduler()
 }

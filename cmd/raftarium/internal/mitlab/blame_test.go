@@ -1,0 +1,108 @@
+package mitlab
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/cli"
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/judge"
+)
+
+// habits has edits of the small lab that keep the numbers of its lines. The first three are harmless, and BUG selects
+// one of the others.
+var habits = []string{
+	// save copies the state into another struct, and each AppendEntries calls it.
+	"var b bytes.Buffer\n", "var b bytes.Buffer; var page durable; page.Term, page.VotedFor, page.Log = r.Term, r.VotedFor, r.Log\n",
+	`len(u.Entries) > 0 && bug != "unsaved-log"`, "true",
+	// Vote assigns the term a second time.
+	"if current && free &&", "r.Term = a.Term; if current && free &&",
+
+	"known := ", `if bug == "keeps-role" && b.Term > r.Term && b.LastIndex < r.last() { r.Term, r.VotedFor = b.Term, noVote; r.save() }; known := `,
+	"r.role = term, noVote,", `r.role = term, map[bool]int{false: noVote, true: r.VotedFor}[bug == "keeps-vote"],`,
+	"var a Answer\n\tif bug == \"race\"", "var a Answer; if bug == \"no-entries\" { u.Entries = nil }\n\tif bug == \"race\"",
+}
+
+// positionOf returns the place of a text in a file of a lab, such as "raft/raft.go:12".
+func positionOf(t *testing.T, dir, file, text string) string {
+	t.Helper()
+	before, _, found := strings.Cut(string(must(os.ReadFile(filepath.Join(dir, file)))), text)
+	if !found {
+		t.Fatalf("%s has no %q", file, text)
+	}
+	return fmt.Sprintf("%s:%d", file, strings.Count(before, "\n")+1)
+}
+
+func TestAReportNamesTheCauseAndNoCopyOfTheState(t *testing.T) {
+	dir := edited(t, habits...)
+	r := variant(t, dir, "raft")
+	at := func(file, text string) string { return positionOf(t, dir, "raft/"+file, text) }
+	const unsent = "none of them appears in the entries of any request"
+
+	for _, c := range []struct {
+		bug, test      string
+		want, unwanted string
+	}{
+		{"always-truncate", "agreement", at("replication.go", "blame: always-truncate"), "(save)"},
+		{"clears-vote", "persistence", "without a new term: " + at("replication.go", "blame: clears-vote"), "(save)"},
+		{"keeps-role", snapshotTest, "and stays leader: " + at("election.go", "keeps-role"), "the last vote"},
+		{"no-entries", "agreement", unsent, "votes in a row"},
+		{"no-commit", "agreement", "no new command has reached", unsent},
+		{"keeps-vote", "election", "; its votedFor is ", unsent},
+	} {
+		t.Setenv("BUG", c.bug)
+		r.Tests = []string{c.test}
+		s, failed := searched(t, r)
+		got := fmt.Sprint(s.report.Warnings)
+		if failed != nil {
+			got += fmt.Sprint(failed.Failure.Finding.Format())
+		}
+		if !strings.Contains(got, c.want) || strings.Contains(got, c.unwanted) {
+			t.Errorf("%s: got %s, want %q and not %q in it", c.bug, got, c.want, c.unwanted)
+		}
+	}
+}
+
+func TestARunThatWarnCannotContinueIsNotShownAsPassed(t *testing.T) {
+	for _, c := range []struct {
+		bug, test, rule string
+		status          int
+		unchecked       string
+	}{
+		{"erased-snapshot", snapshotTest, judge.StateMachineSafety, cli.StatusUnsafe, "not checked: the rest of snapshots"}, // it fails in its last step
+		{"no-election", "election", job.Progress, cli.StatusNoProgress, " steps of election, with their checks of progress"},
+		{"panic", "election", job.Panic, cli.StatusUnsafe, "not checked: the last "},
+	} {
+		r := small(t, c.bug, 1, c.test)
+		failed := expectReport(t, r, c.status)
+		if text := plainText(t, failed); strings.Contains(text, "--warn") || failed.Tests[0].Failure.Warn == "" {
+			t.Errorf("%s: want a command with --warn only in the JSON, got:\n%s", c.bug, text)
+		}
+
+		r.Warn = []string{c.rule}
+		warned := expectReport(t, r, 0, c.test+"  ENDED EARLY  in 1 of 1 run\n", c.unchecked, "cannot go past this finding: "+c.rule)
+		if text := plainText(t, warned); strings.Contains(text, "passed") || strings.Contains(text, "more seeds") {
+			t.Errorf("%s: want neither a pass nor more seeds in:\n%s", c.bug, text)
+		}
+		if got := warned.Tests[0]; got.Result != Passed || got.Warned != 1 || warned.MoreSeeds == "" {
+			t.Errorf("%s: got %+v and more seeds %q, want the JSON of a run that passes with a warning", c.bug, got, warned.MoreSeeds)
+		}
+	}
+}
+
+func TestAnEarlyEndDescribesTheRunThatHasComeFurthest(t *testing.T) {
+	planned := []job.Step{{Op: job.Elect}, {Op: job.Restart}, {Op: job.Submit}, {Op: job.Trimmed}}
+	var end earlyEnd
+	for seed, begun := range []int{1, 2, 1} {
+		o := &outcome{reported: &job.Finding{Rule: job.Deadlock}, stepsBegun: begun}
+		o.config.Seed = uint64(seed)
+		end.add(o, planned)
+	}
+	const want = "not checked: the last 2 of the 4 steps of crashes, with their checks of log size\n  seed 1 ends at "
+	if got := end.describe("crashes"); !strings.HasPrefix(got, want) || end.runs != 3 {
+		t.Errorf("got %d runs and %q, want 3 and %q", end.runs, got, want)
+	}
+}

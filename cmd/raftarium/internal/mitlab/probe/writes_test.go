@@ -1,0 +1,104 @@
+//go:build slow
+
+package probe
+
+import (
+	"reflect"
+	"testing"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+func TestOnlyAWriteToTheOwnStateCounts(t *testing.T) {
+	type entry struct{ Term int }
+	type raftLog struct{ entries []entry }
+	type server struct {
+		currentTerm int
+		ballot      struct{ votedFor *int }
+		log         *raftLog
+	}
+	own := &server{log: &raftLog{entries: make([]entry, 2)}}
+	copied := *own
+	copiedLog := *own.log
+	otherEntries := make([]entry, 2)
+
+	for name, c := range map[string]struct {
+		write write
+		want  bool
+	}{
+		"the term":                    {write{meaning: job.Term, address: &own.currentTerm}, true},
+		"the term of a copy":          {write{meaning: job.Term, address: &copied.currentTerm}, false},
+		"a struct at the same place":  {write{meaning: job.Term, address: own}, false},
+		"an unknown address":          {write{meaning: job.Term}, false},
+		"a nested vote":               {write{meaning: job.Vote, address: &own.ballot.votedFor}, true},
+		"the vote of a copy":          {write{meaning: job.Vote, address: &copied.ballot.votedFor}, false},
+		"a role that the Raft lacks":  {write{meaning: job.Role, address: &own.currentTerm}, false},
+		"the entries":                 {write{meaning: job.Log, address: &own.log.entries}, true},
+		"the struct around them":      {write{meaning: job.Log, address: &own.log}, true},
+		"a copy of their slice":       {write{meaning: job.Log, address: &copiedLog.entries}, false},
+		"an entry through this slice": {write{meaning: job.Log, address: &copiedLog.entries, isPart: true}, true},
+		"an entry of another slice":   {write{meaning: job.Log, address: &otherEntries, isPart: true}, false},
+	} {
+		if got := c.write.changes(reflect.ValueOf(own)); got != c.want {
+			t.Errorf("%s: got %v, want %v", name, got, c.want)
+		}
+	}
+
+	if w := (write{meaning: job.Log, address: &copiedLog.entries}); w.changes(reflect.ValueOf(new(server))) {
+		t.Error("a write changes a log that does not exist yet")
+	}
+}
+
+func TestAStructWithoutANameHidesNoOtherField(t *testing.T) {
+	type choice struct{ VotedFor int }
+	type durable struct{ Term int }
+	type server struct {
+		Statistics struct{ Term int }
+		Disk       durable
+		Election   struct{ Last choice }
+	}
+	l := layoutOf(reflect.TypeFor[server]())
+	got := [][]int{l[job.Term], l[job.Vote]}
+	if want := [][]int{{1, 0}, {2, 0, 0}}; !reflect.DeepEqual(got, want) {
+		t.Errorf("got the paths %v for the term and the vote, want %v", got, want)
+	}
+}
+
+func TestARequestThatCannotBeReadMayHaveAnyCommand(t *testing.T) {
+	type entry struct {
+		Term    int
+		Command any
+	}
+	type plain struct {
+		Term    int
+		Entries []entry
+	}
+	type packed struct {
+		Term  int
+		Bytes []byte
+	}
+	const last = firstCommand + 5
+	for name, c := range map[string]struct {
+		rpc  tape.RPC
+		args any
+		want int
+	}{
+		"a vote":         {tape.RequestVote, packed{}, 0},
+		"a heartbeat":    {tape.AppendEntries, plain{}, 0},
+		"an old command": {tape.AppendEntries, plain{Entries: []entry{{1, firstCommand}}}, firstCommand},
+		"a final no-op":  {tape.AppendEntries, plain{Entries: []entry{{1, last}, {2, 0}}}, last},
+		"packed entries": {tape.AppendEntries, packed{}, last},
+		"a snapshot":     {tape.InstallSnapshot, packed{}, last},
+		"an unknown RPC": {tape.Other, plain{}, last},
+	} {
+		args := reflect.ValueOf(c.args)
+		m := tape.Message{RPC: c.rpc}
+		readEntries(&m, layoutOf(args.Type()).get(args, job.Log))
+		table := commandTable{last: last}
+		table.noteRequest(&m, args)
+		if table.highestSent != c.want {
+			t.Errorf("%s: got the highest command %d, want %d", name, table.highestSent, c.want)
+		}
+	}
+}
