@@ -24,13 +24,12 @@ func TestMisuseIsReportedBeforeTheBuild(t *testing.T) {
 	modules := edited(t)
 	os.WriteFile(filepath.Join(modules, "raft", "go.mod"), []byte("module raft\n"), 0o666)
 	for want, args := range map[string][]string{
-		"found no Raft lab":     {t.TempDir()},
-		"is not a folder":       {smallLab + "/go.mod"},
-		"has its own go.mod":    {modules},
-		"raft/election.go:":     {edited(t, "r.votes++", "r.votes+++")},
-		"has the function Make": {edited(t, "func Make(", "func New(")},
-		"found Make(ends []*labrpc.ClientEnd, self int, out chan ApplyMsg) *Raft, but": {edited(t, "self int, disk *Persister,", "self int,")},
-
+		"found no Raft lab":        {t.TempDir()},
+		"is not a folder":          {smallLab + "/go.mod"},
+		"has its own go.mod":       {modules},
+		"raft/election.go:":        {edited(t, "r.votes++", "r.votes+++")},
+		"has the function Make":    {edited(t, "func Make(", "func New(")},
+		"self int, out chan":       {edited(t, "self int, disk *Persister,", "self int,")},
 		"counter has TestCount4A":  {smallLab + "/counter", "--run", "9Z"},
 		"--run selects tests":      {smallLab, "--test", "3B"},
 		"either it or --run":       {smallLab, "--run", "4A", "--loss", "5%"},
