@@ -29,6 +29,7 @@ func TestMisuseIsReportedBeforeTheBuild(t *testing.T) {
 		"has its own go.mod":       {modules},
 		"raft/election.go:":        {edited(t, "r.votes++", "r.votes+++")},
 		"has the function Make":    {edited(t, "func Make(", "func New(")},
+		"self int, out chan":       {edited(t, "self int, disk *Persister,", "self int,")},
 		"counter has TestCount4A":  {smallLab + "/counter", "--run", "9Z"},
 		"--run selects tests":      {smallLab, "--test", "3B"},
 		"either it or --run":       {smallLab, "--run", "4A", "--loss", "5%"},
