@@ -149,6 +149,7 @@ func TestTheLibraryAndEachEndLeadToTheBook(t *testing.T) {
 		}
 		r.key(">")
 		follow("library/book", "manual/book.html")
+		follow("library/exercises", "manual/exercises.html")
 		r.OpenAddress("intro&step=99", false)
 		r.settle()
 		follow("stops/chapter", "manual/intro.html")

@@ -69,10 +69,6 @@ func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
 // otherButtons returns the buttons that start a run outside the path, or return to an earlier one.
 func (p *page) otherButtons() []ui.Button {
 	list := []ui.Button{{ID: p.c.On("library/free", FreePlay{}), Label: "Free play"}}
-	if !p.library.Custom {
-		list = append(list, ui.Button{ID: p.c.On("library/book", widget.OpenManual{Page: "book.html"}), Label: "Read the book"})
-		p.c.Explain("library/book", "Raft explained from start to end, with a chapter for each lesson.")
-	}
 	if p.HasBugs {
 		list = append(list, ui.Button{ID: p.c.On("library/bugs", widget.Command("bugs")), Label: "Find the bug"})
 	}

@@ -35,7 +35,7 @@ func wantOnScreen(t *testing.T, s *widgettest.Screen, ids ...string) {
 
 func TestTheFirstScreenShowsTheWholePath(t *testing.T) {
 	l := New(nil, "")
-	buttons := []string{continueID, "library/puzzle", "library/course", "library/manual", "library/free", "library/bugs", "library/practice"}
+	buttons := []string{continueID, "library/puzzle", "library/course", "library/manual", "library/free", "library/bugs", "library/practice", "library/book", "library/exercises"}
 	wantOnScreen(t, showIn(t, &l, phone, nil), buttons...)
 
 	s := showIn(t, &l, laptop, nil)

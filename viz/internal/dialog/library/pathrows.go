@@ -28,12 +28,13 @@ func (p *page) pathRows(width float32) []widget.Row {
 	parts := p.path()
 	rows := []widget.Row{{Height: tileGap, Draw: func(draw.Rect) {}}}
 	if cards, fits := p.cardsRow(parts, width); fits {
-		return slices.Concat(rows, []widget.Row{cards}, p.buttonRows(p.otherButtons(), width))
+		return slices.Concat(rows, []widget.Row{cards}, p.readingRows(width), p.buttonRows(p.otherButtons(), width))
 	}
 
 	for i := range parts {
 		rows = append(rows, p.summaryRow(&parts[i], width))
 	}
+	rows = append(rows, p.readingRows(width)...)
 	rows = append(rows, p.buttonRows(p.otherButtons(), width)...)
 	for i := range parts {
 		if parts[i].intro == nil {
