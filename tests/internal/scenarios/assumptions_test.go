@@ -46,7 +46,7 @@ func TestViolationsNameTheBrokenAssumption(t *testing.T) {
 		property check.Property // "" for a harmless fault
 		text     string
 	}{
-		{"wipe s2; crash s1; restart s2 s3; timeout s3", check.LeaderCompleteness, "stable storage, but S2 lost its disk at 150ms"},
+		{"wipe s2; crash s1; restart s2 s3; timeout s3", check.LeaderCompleteness, "stable storage, but S2 lost its disk at 0.15 s"},
 		{"wipe all; restart all; timeout s2", check.ElectionSafety, "S1, S2 and S3 lost their disks"},
 		{"forget s2 1; crash s1; restart s2 s3", check.LeaderCompleteness, "S2 lost its log from index 2 on"},
 		{"wipe s2; restart all", check.Progress, "S2 lost its disk"},

@@ -16,22 +16,6 @@ func Clock(d time.Duration) string {
 	return string(appendPadded(out, ms%1000, 3))
 }
 
-// ShortClock formats a time in at most seven characters: "0.51 s", "12:30", "3:02 h".
-func ShortClock(d time.Duration) string {
-	sixty := func(n time.Duration) string {
-		return string(appendPadded(append(strconv.AppendInt(nil, int64(n/60), 10), ':'), int64(n%60), 2))
-	}
-	switch {
-	case d < time.Minute:
-		return strconv.FormatFloat(d.Truncate(10*time.Millisecond).Seconds(), 'f', 2, 64) + " s"
-	case d < time.Hour:
-		return sixty(d / time.Second)
-	case d < 100*time.Hour:
-		return sixty(d/time.Minute) + " h"
-	}
-	return strconv.Itoa(int(d/time.Hour)) + " h"
-}
-
 // appendPadded appends n with leading zeros up to a width.
 func appendPadded(b []byte, n int64, width int) []byte {
 	for p := int64(10); width > 1; width-- {

@@ -14,10 +14,6 @@ func TestFormats(t *testing.T) {
 		"S1 S12":   names.Servers([]raft.ID{1, 12}),
 		"C2 → S3":  names.Link(script.Endpoint{Client: 2}, script.Endpoint{Server: 3}),
 		"1:02.045": names.Clock(62045 * time.Millisecond),
-		"59.99 s":  names.ShortClock(time.Minute - 1),
-		"12:05":    names.ShortClock(725 * time.Second),
-		"3:02 h":   names.ShortClock(182 * time.Minute),
-		"120 h":    names.ShortClock(120 * time.Hour),
 	} {
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)

@@ -1,8 +1,8 @@
 package bar
 
 import (
+	"raftarium/internal/timetext"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/ui"
 )
@@ -96,6 +96,6 @@ func (in *In) drawClock(c widget.Surface, r *draw.Rect) {
 	}
 	box := widget.CutRight(r, width)
 	at := draw.Point{X: box.X + clockInset, Y: box.Center().Y}
-	now := names.ShortClock(in.Targets.View.Now.Duration())
+	now := timetext.Short(in.Targets.View.Now.Duration())
 	c.Label(at, c.On("clock", widget.Command("time")), now, draw.Sans, ui.SizeBody, draw.Left, c.Theme.Dim, false)
 }

@@ -1,0 +1,24 @@
+package timetext_test
+
+import (
+	"testing"
+	"time"
+
+	"raftarium/internal/timetext"
+)
+
+func TestShortRoundsDown(t *testing.T) {
+	for d, want := range map[time.Duration]string{
+		0:                 "0.00 s",
+		631653410:         "0.63 s",
+		2309999174:        "2.30 s",
+		time.Minute - 1:   "59.99 s",
+		725 * time.Second: "12:05",
+		182 * time.Minute: "3:02 h",
+		120 * time.Hour:   "120 h",
+	} {
+		if got := timetext.Short(d); got != want {
+			t.Errorf("Short(%v) = %q, want %q", d, got, want)
+		}
+	}
+}
