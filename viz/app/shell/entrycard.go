@@ -1,11 +1,14 @@
 package shell
 
 import (
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/internal/caption/entrytext"
+	"raftarium/viz/internal/caption/pointing"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/player/explanationjob"
+	"raftarium/viz/internal/player/guide"
 	"raftarium/viz/scene"
 )
 
@@ -31,7 +34,7 @@ func (i pressCell) apply(m *model) {
 		m.closeCard()
 		openCard{Of: i.cell, Node: i.node}.apply(m)
 		m.card.entry = entry
-		m.card.doubtfulLogs = given && len(m.player.Base.Warnings()) > 0
+		m.card.covers = m.captionNews()
 		m.logs.KeepSelected()
 	}
 }
@@ -59,23 +62,71 @@ func (m *model) hasEntryCard() bool {
 	return e != nil
 }
 
-// entryText returns the text for the open card of an entry.
-func (m *model) entryText() cards.Entry {
-	notes, _ := m.player.Notes()
+// captionNews identifies the messages in the place of the caption that the user must not miss.
+type captionNews struct {
+	stop  int
+	alarm bool
+	toast string
+}
+
+func (m *model) captionNews() captionNews {
+	news := captionNews{stop: guide.NoStop, alarm: m.player.Alarm}
+	if m.guide.Pauses() {
+		news.stop = m.guide.Current()
+	}
+	if m.screen.ToastSpeaks() {
+		news.toast = m.screen.Toast().Text
+	}
+	return news
+}
+
+// closeCardForNews closes the card of an entry if it would hide a new note, question, violation or toast.
+func (m *model) closeCardForNews() {
+	if !m.hasEntryCard() {
+		return
+	}
+	before, now := m.card.covers, m.captionNews()
+	m.card.covers = now
+	newAlarm := now.alarm && !before.alarm
+	newToast := now.toast != "" && now.toast != before.toast
+	if now.stop != before.stop || newAlarm || newToast {
+		m.closeCard()
+	}
+}
+
+// entryText returns the verdict on an entry of a view, as far as a lesson allows it.
+func (m *model) entryText(v *cluster.View, entry entrytext.Subject) entrytext.Text {
 	in := entrytext.In{
-		Run:          m.player.World,
-		View:         m.view,
-		Notes:        notes,
-		AllNotes:     m.player.HasAllNotes(),
-		Foreign:      m.runsForeignCode(),
-		DoubtfulLogs: m.card.doubtfulLogs,
-		HidesTerms:   m.hiddenParts().Has(script.PartTerms),
+		View:       v,
+		AtQuestion: m.player.AtQuestion(),
+		AskedLater: pointing.Indexes(m.guide.NextQuestion()),
+		HidesTerms: m.hiddenParts().Has(script.PartTerms),
 	}
-	switch {
-	case m.player.AtQuestion():
-		in.Secrecy = entrytext.AtQuestion
-	case m.guide.Conceals() || m.guide.TaskOpen():
-		in.Secrecy = entrytext.AnswerAhead
+	return entrytext.Describe(in, entry)
+}
+
+// fillEntryCard words the open card of an entry for this layout, and lets the picture mark its reason in place of the
+// caption's subject.
+func (s *Shell) fillEntryCard(subject *scene.Subject) {
+	if !s.hasEntryCard() {
+		return
 	}
-	return cards.Entry(entrytext.Describe(in, m.card.entry))
+	s.card.text = s.entryText(s.view, s.card.entry)
+	subject.Reason = &s.card.text.Marks
+	subject.Operation = scene.Thing{}
+}
+
+// drawEntryCard draws the card of an entry in the place of the caption.
+func (s *Shell) drawEntryCard() {
+	text := &s.card.text
+	entry := cards.Entry{
+		Title:       text.Title,
+		Verdict:     text.Verdict,
+		Reason:      text.Reason,
+		Explanation: !s.presenting && !s.hidesTools(),
+		Compact:     s.areas.Narrow,
+		Scale:       s.areas.Scale,
+	}
+	s.place(&s.cards, s.areas.Headline)
+	s.cards.DrawEntry(s.surface(), s.areas.Headline, entry)
 }

@@ -3,14 +3,17 @@ package shell
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/panel/cards"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
+	"raftarium/viz/text"
 	"raftarium/web/link"
 )
 
@@ -28,30 +31,44 @@ func (r *rig) places() map[string]draw.Rect {
 // checkEntryCard checks the open card of a cell. before has the places before the click.
 func (r *rig) checkEntryCard(id string, before map[string]draw.Rect) {
 	r.t.Helper()
-	card, text := r.node(cards.ID).Rect, r.node(cards.TextID).Label
+	card, said := r.node(cards.ID).Rect, r.node(cards.TextID).Label
 	if after := r.places(); !maps.Equal(after, before) {
 		r.t.Errorf("a click on %s moves things from %v to %v", id, before, after)
 	}
-	if seen := card.Intersect(r.areas.Whole); seen.W < card.W-1 || seen.H < card.H-1 {
-		r.t.Errorf("the card of %s at %v leaves the window", id, card)
+	if card.Intersect(r.areas.Headline) != card {
+		r.t.Errorf("the card of %s at %v leaves the place of the caption, %v", id, card, r.areas.Headline)
 	}
-	for _, n := range r.tree.Nodes {
-		inLogs := strings.HasPrefix(n.ID, "cell/") || strings.HasPrefix(n.ID, scene.LogsIndexID)
-		if inLogs && !n.Rect.Intersect(card).Empty() {
-			r.t.Errorf("the card of %s at %v covers %s at %v", id, card, n.ID, n.Rect)
-		}
-	}
+	r.checkCardTextFits()
 	checkLayout(r.t.(*testing.T), r)
 
-	if r.player.AtQuestion() && !strings.HasPrefix(text, "Answer the question first.") {
-		r.t.Errorf("at a question, the card of %s says %q", id, text)
+	if r.player.AtQuestion() && !strings.HasPrefix(said, "Answer the question first.") {
+		r.t.Errorf("at a question, the card of %s says %q", id, said)
 	}
-	if r.guide.Conceals() || r.guide.TaskOpen() {
-		for _, word := range []string{"lost", "will be", "is committed", "not committed", "majority", "come back"} {
-			if strings.Contains(text, word) {
-				r.t.Errorf("before an answer, the card of %s says %q", id, text)
-			}
+	if !r.guide.Conceals() && strings.Contains(said, "question") {
+		r.t.Errorf("without a question, the card of %s says %q", id, said)
+	}
+}
+
+// checkCardTextFits checks that the card draws its whole text inside itself, and clear of the labels of its buttons.
+func (r *rig) checkCardTextFits() {
+	r.t.Helper()
+	card, want := r.node(cards.ID).Rect, r.node(cards.TextID).Label
+	var runs []string
+	var taken []draw.Rect
+	for _, c := range r.list.Cmds {
+		box := draw.Rect{X: c.Center.X, Y: c.Center.Y - c.Size/2, W: text.Width(c.Font, c.Size, c.Text), H: c.Size}
+		if c.Op != draw.OpText || !card.Contains(c.Center) {
+			continue
 		}
+		overlaps := func(other draw.Rect) bool { return !box.Intersect(other).Empty() }
+		if box.Y+box.H > card.Y+card.H || slices.ContainsFunc(taken, overlaps) {
+			r.t.Errorf("%q at %v leaves the card at %v, or covers another text", c.Text, box, card)
+		}
+		taken = append(taken, box)
+		runs = append(runs, c.Text)
+	}
+	if got := strings.Join(runs, " "); !strings.HasPrefix(got, want) {
+		r.t.Errorf("the card draws %q, want %q", got, want)
 	}
 }
 
@@ -73,25 +90,97 @@ func (r *rig) wantCard(start string) {
 	if got := r.node(cards.TextID).Label; !strings.HasPrefix(got, start) {
 		r.t.Errorf("at %v, the card says %q, want %q at its start", r.view.Now, got, start)
 	}
+	r.checkCardTextFits()
 }
 
 func TestTheCardOfAnEntryFollowsItThroughTime(t *testing.T) {
 	for _, size := range []draw.Point{laptop, handset} {
 		r, cell := afterPartition(t, size)
 		r.click(cell)
-		r.wantCard("This entry is not committed, and it can still be lost. C1 sent the write F to ")
+		r.wantCard("F can still be lost. ")
 		r.must(r.Advance("1s"))
-		r.wantCard("This entry will be overwritten.")
+		r.wantCard("F will be overwritten.")
 
 		r.must(r.Do("heal"))
 		r.must(r.Advance("1s"))
-		r.wantCard("This entry was overwritten, and it cannot come back.")
+		r.wantCard("Old entry 7 of S4 was overwritten.")
 		r.must(r.Seek("1.56s"))
-		r.wantCard("This entry is not committed")
+		r.wantCard("F can still be lost.")
 		r.must(r.Seek("1.2s"))
 		if r.settle(); r.card != nil || r.selected.Kind != scene.Nothing {
 			t.Errorf("before the entry exists, its card is %v and the selection %v", r.card, r.selected)
 		}
+	}
+}
+
+// ringedServers returns the servers that have a ring in the accent colour.
+func (r *rig) ringedServers() (ringed []raft.ID) {
+	for _, s := range r.view.Servers {
+		place := r.node(scene.ThingServer(s.ID).ID()).Rect
+		isRing := func(c draw.Cmd) bool {
+			return c.Op == draw.OpCircle && c.Stroke == r.ctx.Theme.Accent && place.Contains(c.Center)
+		}
+		if slices.ContainsFunc(r.list.Cmds, isRing) {
+			ringed = append(ringed, s.ID)
+		}
+	}
+	return ringed
+}
+
+func TestThePictureMarksTheServersOfTheReason(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r, cell := afterPartition(t, size)
+		r.click(cell)
+		r.wantCard("F can still be lost. S1, S2 and S3 lack it, and they could elect a leader without S4 and S5.")
+		if got, want := r.ringedServers(), []raft.ID{1, 2, 3}; !slices.Equal(got, want) {
+			t.Errorf("%v: got rings around %v, want %v", size, got, want)
+		}
+	}
+}
+
+func TestTheLongestVerdictFitsEveryWindow(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset, {X: 360, Y: 640}, {X: 664, Y: 340}, {X: 800, Y: 600}, wide} {
+		r, cell := afterPartition(t, size)
+		r.perform("1s", "wipe s5")
+		r.pressNodes(cell)
+		r.wantCard("F conflicts with a commit. Even a committed entry may be lost")
+		checkLayout(t, r)
+	}
+}
+
+func TestNoEntryIsSafeInLogsThatRaftCannotProduce(t *testing.T) {
+	r := open(t, laptop)
+	r.Apply(Open{"i.txt", "servers 3\nlog s1 1 2\nlog s2 1 4\nlog s3 1 3 5\n"})
+	r.settle()
+	r.pressNodes("cell/1/1")
+	r.wantCard("Entry 1 of S1 is not known to be committed. Even a committed entry may be lost")
+}
+
+func TestALessonWithholdsAVerdictOnlyForItsQuestion(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := lessonStop(t, size, "lesson-6", 3)
+		note := r.node("caption/text").Label
+		r.click("cell/2/1")
+		r.wantCard("Entry 1 of S2 is safe.")
+		r.click("cell/2/2")
+		r.wantCard("S2 has not marked this entry as committed. The next question is about this entry")
+		r.click(cards.CloseID)
+		if r.settle(); r.node("caption/text").Label != note {
+			t.Errorf("after the card, got the note %q, want %q", r.node("caption/text").Label, note)
+		}
+
+		r.click("cell/2/2")
+		r.guide.JumpTo(3)
+		if r.settle(); r.card != nil {
+			t.Error("the card hides the next stop")
+		}
+		r.click("cell/2/2")
+		r.wantCard("Answer the question first.")
+
+		r.key("Escape")
+		r.guide.SkipQuestionsBefore(4)
+		r.click("cell/2/2")
+		r.wantCard("Entry 2 of S2 can still be lost. S5 lacks it and could win an election")
 	}
 }
 
@@ -100,7 +189,7 @@ func TestAClickOnAnOverwrittenEntryAsksAboutThatEntry(t *testing.T) {
 	r.perform("1s", "heal", "100ms")
 	r.endGlide()
 	r.click(strings.Replace(cell, "cell", "overwritten", 1))
-	r.wantCard("This entry was overwritten")
+	r.wantCard("Old entry 7 of S4 was overwritten.")
 	r.click(cards.ExplanationID)
 	if about := r.explanation.About(); about.Index != 7 || about.Term != 1 || r.tree.Find("steps/outlook") != nil {
 		t.Errorf("got the explanation of %+v, want that of entry 7 of term 1 without the question about its successor", about)
@@ -108,7 +197,7 @@ func TestAClickOnAnOverwrittenEntryAsksAboutThatEntry(t *testing.T) {
 
 	r.key("Escape")
 	r.click(cell)
-	r.wantCard("This entry is committed")
+	r.wantCard("Entry 7 of S4 is safe.")
 }
 
 func TestDetailsAndLinksOpenTheExplanationAtOnce(t *testing.T) {

@@ -26,8 +26,10 @@ type thingCard struct {
 	byPointer bool
 	drawn     bool
 
-	entry        entrytext.Subject // of a cell
-	doubtfulLogs bool              // see entrytext.In; the search for the origin of given logs is too slow for each layout
+	// These fields belong to the card of an entry.
+	entry  entrytext.Subject
+	text   entrytext.Text // of the last layout
+	covers captionNews
 }
 
 // hasCard reports whether a thing has a card in place of a menu.
@@ -176,14 +178,23 @@ func (s *Shell) drawCard() {
 	}
 	c := &s.ctx
 	c.Focus = s.focus
-	if !s.areas.Narrow {
-		c.Type = min(widget.BarType*s.areas.Scale, largestCard)
+	if s.hasEntryCard() {
+		s.drawEntryCard()
+	} else {
+		s.drawFloatingCard()
 	}
-	s.place(&s.cards, s.cards.Draw(s.surface(), s.view, s.cardIn()))
-	c.Type = 0
 	if opens && !s.card.byPointer && s.focus != s.cards.NextField() {
 		s.focusCard()
 	}
+}
+
+// drawFloatingCard draws the card of a server or a client beside it.
+func (s *Shell) drawFloatingCard() {
+	if !s.areas.Narrow {
+		s.ctx.Type = min(widget.BarType*s.areas.Scale, largestCard)
+	}
+	s.place(&s.cards, s.cards.Draw(s.surface(), s.view, s.cardIn()))
+	s.ctx.Type = 0
 }
 
 // focusCard moves the focus to the first control of the card.
@@ -199,7 +210,7 @@ func (s *Shell) focusCard() {
 	s.dirty = true
 }
 
-// cardIn returns the contents of the open card.
+// cardIn returns the contents of the open card of a server or a client.
 func (s *Shell) cardIn() cards.In {
 	in := cards.In{
 		Of:      s.selected,
@@ -207,11 +218,6 @@ func (s *Shell) cardIn() cards.In {
 		Compact: s.areas.Narrow,
 		Room:    s.cardRoom(s.card.node),
 	}
-	if s.hasEntryCard() {
-		in.Entry = s.entryText()
-		return in
-	}
-
 	in.OtherActions = len(s.otherActions(s.selected)) > 0
 	if s.player.Recording == nil {
 		in.Actions = s.choices().CardActions(s.selected.Server)
@@ -237,7 +243,7 @@ func (s *Shell) cardRoom(node string) cards.Room {
 	case logs == nil:
 	case logs.Rect.X > a.Stage.X+a.Stage.W/4:
 		widest.W = logs.Rect.X
-	case hint != nil && a.Narrow && s.guide.TaskOpen() && s.selected.Kind != scene.Cell:
+	case hint != nil && a.Narrow && s.guide.TaskOpen():
 		widget.CutTop(&widest, min(hint.Rect.Y+hint.Rect.H, a.Stage.Y-margin))
 	default:
 		widest.H = logs.Rect.Y

@@ -18,8 +18,6 @@ const (
 		"at 10ms timeout s1\nat 200ms append c1 x A via s1\n"
 	// S1 and S2 get F at index 4, and the others elect S3 at 820 ms.
 	split = led + "at 300ms append c2 x B\nat 700ms partition s1 s2 c2 | s3 s4 s5 c1\nat 700ms append c2 x F\nat 800ms timeout s3\n"
-	// S1 crashes before it commits F. C2 retries at S2, whose slow disk has not let it apply F yet.
-	retried = led + "at 300ms append c2 x B\nat 700ms append c2 x F\nat 725ms crash s1\nat 725ms timeout s2\nat 740ms disk 900ms\n"
 
 	figure8 = "workload none\nelection 5s..6s\n" + paper + "log s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\ncommitted 1\n"
 )
@@ -36,120 +34,100 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		want           string
 	}{
 		{
-			name: "a committed write", scenario: led, at: 400, subject: entry(2, 2, 1),
-			want: "This entry is committed, so it can no longer be lost. C1 sent the write A to S1, the leader of term 1. " +
-				"S1 committed it in that term, once it knew that S1, S2 and S3 had stored it.",
+			name: "on all disks", scenario: led, at: 400, subject: entry(2, 2, 1),
+			want: "A is safe. Every server has it on disk, so every new leader has it too.",
 		},
 		{
-			name: "a follower that lags", scenario: led + "at 225ms isolate s2\n", at: 400, subject: entry(2, 2, 1),
-			want: "This entry is committed, so it can no longer be lost, although S2 does not know that yet. " +
-				"C1 sent the write A to S1, the leader of term 1. " +
-				"S1 committed it in that term, once it knew that S1, S3 and S4 had stored it.",
+			name: "on a majority", scenario: led + "at 205ms partition s1 s2 s3 | s4 s5\n", at: 400, subject: entry(2, 2, 1),
+			want: "A is safe. Every new leader needs a vote from S1, S2 or S3, and they refuse a candidate that lacks it.",
 		},
 		{
 			name: "acknowledgements in flight", scenario: led, at: 225, subject: entry(2, 2, 1),
-			want: "This entry is not committed, but it can no longer be lost, because a server without it would not get enough votes. " +
-				"C1 sent the write A to S1, the leader of term 1. " +
-				"S1, S2, S3, S4 and S5 have it, but S1 does not know yet that a majority has stored it.",
+			want: "A is safe, but not committed yet. Every server has it on disk, so every new leader has it too.",
 		},
 		{
-			name: "a no-op", scenario: led, at: 400, subject: entry(1, 1, 1),
-			want: "This entry is committed, so it can no longer be lost. " +
-				"It is a no-op, an empty entry added after the election of S1, the leader of term 1. " +
-				"S1 committed it in that term, once it knew that S1, S2 and S3 had stored it.",
+			name: "only in memory", scenario: led + "at 200ms disk 50ms\n", at: 225, subject: entry(2, 2, 1),
+			want: "A can still be lost. No server has it on disk.",
 		},
 		{
-			name: "a configuration", scenario: led + "at 300ms remove s5\n", at: 600, subject: entry(1, 3, 1),
-			want: "This entry is committed, so it can no longer be lost. " +
-				"It is a configuration with the voters S1, S2, S3 and S4, added by S1, the leader of term 1. " +
-				"S1 committed it in that term, once it knew that S1, S2 and S3 had stored it.",
+			name: "on the leader's disk only", scenario: led + "at 200ms disk 50ms\n", at: 265, subject: entry(2, 2, 1),
+			want: "A can still be lost. S2, S3, S4 and S5 lack it on disk, and they could elect a leader without S1.",
 		},
 		{
 			name: "a minority", scenario: split, at: 790, subject: entry(1, 4, 1),
-			want: "This entry is not committed, and it can still be lost. C2 sent the write F to S1, the leader of term 1. " +
-				"Only S1 and S2 have it, and a commit needs at least 3 of the 5 servers.",
+			want: "F can still be lost. S3, S4 and S5 lack it, and they could elect a leader without S1 and S2.",
 		},
 		{
 			name: "a new leader that lacks it", scenario: split, at: 825, subject: entry(1, 4, 1),
-			want: "This entry is not committed, and it can still be lost. C2 sent the write F to S1, the leader of term 1. " +
-				"S1 and S2 have it, but S3, the leader of the newer term 2, does not.",
+			want: "F can still be lost. S3, S4 and S5 lack it, and they could keep S3 as their leader without S1 and S2.",
 		},
 		{
-			name: "a rival on a majority", scenario: split, at: 835, subject: entry(1, 4, 1),
-			want: "This entry will be overwritten. S3 has a different entry at index 4, and that entry can no longer be lost. " +
-				"C2 has no result yet, so it keeps retrying F.",
+			name: "an uncommitted rival on a majority", scenario: split, at: 835, subject: entry(1, 4, 1),
+			want: "F will be overwritten. S3, S4 and S5 have another entry at index 4, and that one is safe.",
 		},
 		{
-			name: "a conflict", scenario: split, at: 860, subject: entry(1, 4, 1),
-			want: "This entry will be overwritten. S3, the leader of term 2, has committed a different entry at index 4. " +
-				"C2 has no result yet, so it keeps retrying F.",
+			name: "a rival at an earlier index", scenario: split + "at 900ms mend c1 s1\nat 900ms append c1 x G via s1\n", at: 960, subject: entry(1, 5, 1),
+			want: "G will be overwritten. S3, S4 and S5 have the safe entry 4 of term 2, which no entry of term 1 may follow.",
 		},
 		{
 			name: "overwritten, and committed elsewhere", scenario: split + "at 900ms heal\n", at: 2500, subject: entry(1, 4, 1),
-			want: "This entry was overwritten, and it cannot come back. " +
-				"S3, the leader of term 2, has committed a different entry at index 4. " +
-				"But F from C2 is committed all the same, as entry 5.",
+			want: "Old entry 4 of S1 was overwritten. S1, S2, S3, S4 and S5 have another entry at index 4, and that one is safe.",
 		},
 		{
-			name: "a repeated write", scenario: retried, at: 5000, subject: entry(2, 6, 2),
-			want: "This entry is committed, so it can no longer be lost. " +
-				"It repeats F from C2, which is already committed as entry 4. " +
-				"The servers find the request in their session tables and skip this entry, so the write takes effect only once.",
+			name: "a removed server", scenario: split + "at 900ms remove s2\n", at: 1200, subject: entry(2, 4, 1),
+			want: "F can never be committed. S3, S4 and S5 have another entry at index 4, and that one is safe.",
 		},
 		{
-			name: "given on a majority", scenario: figure8, subject: entry(2, 2, 2),
-			want: "This entry is not committed, and it can still be lost. It comes from the given logs. " +
-				"S1, S2 and S3 have it, but S5 could win an election and overwrite it, because its log ends in the later term 3.",
+			name: "an earlier term on a majority", scenario: figure8, subject: entry(2, 2, 2),
+			want: "Entry 2 of S2 can still be lost. S5 lacks it and could win an election, because its log ends in the later term 3.",
 		},
 		{
-			name: "given as committed", scenario: figure8, subject: entry(4, 1, 1),
-			want: "This entry is committed, so it can no longer be lost, although S4 does not know that yet. " +
-				"It comes from the given logs. They state that it was committed before the run.",
+			name: "an earlier term on a minority", scenario: figure8, subject: entry(5, 2, 3),
+			want: "Entry 2 of S5 can still be lost. S1, S2, S3 and S4 lack it, and they could elect S1 without S5.",
 		},
 		{
-			name: "an earlier term", scenario: figure8 + "at 10ms timeout s1\n", at: 40, subject: entry(1, 3, 4),
-			want: "This entry is not known to be committed, but it can no longer be lost, because a server without it would not get enough votes. " +
-				"It comes from the given logs. " +
-				"S1, S2 and S4 have it, but S1, the leader of term 5, may commit it only together with an entry of that term.",
+			name: "an earlier term with a later entry", scenario: figure8 + "at 5ms partition s1 s2 s3 | s4 s5\nat 10ms timeout s1\n", at: 400, subject: entry(2, 2, 2),
+			want: "Entry 2 of S2 is safe. S1, S2 and S3 have entry 4 of the later term 5, so no server without it can win an election.",
 		},
 		{
-			name: "an earlier term, committed", scenario: figure8 + "at 10ms timeout s1\n", at: 400, subject: entry(1, 3, 4),
-			want: "This entry is committed, so it can no longer be lost. It comes from the given logs. " +
-				"S1 committed it in term 5, together with its own entry 4, which S1, S3 and S4 had stored.",
+			name: "an earlier term without a rival", scenario: "workload none\nlog s1 1 2\nlog s2 1 1\nlog s3 1\nservers 4\n", subject: entry(3, 1, 1),
+			want: "Entry 1 of S3 is safe. Every new leader needs a vote from S1, S2 or S3, and no log without it ends in a later term.",
 		},
 		{
-			name: "impossible logs", scenario: figure8, subject: entry(4, 1, 1), in: entrytext.In{DoubtfulLogs: true},
-			want: "This entry is committed, although S4 does not know that yet. It comes from the given logs. " +
-				"They state that it was committed before the run.",
+			name: "a change of membership", scenario: led + "at 300ms isolate s1\nat 300ms remove s5\n", at: 400, subject: entry(1, 3, 1),
+			want: "Entry 3 of S1 can still be lost.",
 		},
 		{
 			name: "a rule that was off", scenario: led + "at 300ms without persistent-log\nat 310ms with persistent-log\n", at: 400, subject: entry(2, 2, 1),
-			want: "This entry is committed, but Raft promises nothing once a rule was switched off. " +
-				"C1 sent the write A to S1, the leader of term 1. " +
-				"S1 committed it in that term, once it knew that S1, S2 and S3 had stored it.",
+			want: "A is committed. Even a committed entry may be lost, because a rule of Raft was switched off.",
 		},
 		{
-			name: "a lost disk", scenario: led + "at 300ms wipe s5\n", at: 400, subject: entry(2, 2, 1),
-			want: "This entry is committed, but Raft promises nothing after a fault such as a lost disk. " +
-				"C1 sent the write A to S1, the leader of term 1. " +
-				"S1 committed it in that term, once it knew that S1, S2 and S3 had stored it.",
+			name: "a rule that is off from the start", scenario: "without election-restriction\nlog s1 1\n", subject: entry(1, 1, 1),
+			want: "Entry 1 of S1 is not known to be committed. Even a committed entry may be lost, because a rule of Raft was switched off.",
 		},
 		{
-			name: "foreign code", scenario: led, at: 400, subject: entry(2, 2, 1), in: entrytext.In{Foreign: true},
-			want: "This entry is committed. It holds A from C1, and was added by S1, the leader of term 1.",
+			name: "a rule of the service that is off", scenario: led + "at 300ms without session-table\n", at: 400, subject: entry(2, 2, 1),
+			want: "A is safe. Every server has it on disk, so every new leader has it too.",
 		},
 		{
-			name: "hidden terms", scenario: led, at: 400, subject: entry(2, 2, 1), in: entrytext.In{HidesTerms: true},
-			want: "S2 has marked this entry as committed. C1 sent the write A to a leader.",
+			name: "a lost disk", scenario: split + "at 900ms wipe s5\n", at: 950, subject: entry(1, 4, 1),
+			want: "F conflicts with a commit. Even a committed entry may be lost, because this run breaks an assumption of Raft, such as intact disks.",
 		},
 		{
-			name: "before a question", scenario: split, at: 860, subject: entry(1, 4, 1), in: entrytext.In{Secrecy: entrytext.AnswerAhead},
-			want: "S1 has not marked this entry as committed. C2 sent the write F to S1, the leader of term 1. " +
-				"To keep the lesson's answers secret, the card says no more for now.",
+			name: "before a question about it", scenario: split, at: 790, subject: entry(1, 4, 1), in: entrytext.In{AskedLater: []raft.Index{4}},
+			want: "S1 has not marked this entry as committed. The next question is about this entry, so its verdict comes after your answer.",
 		},
 		{
-			name: "at a question", scenario: split, at: 860, subject: entry(1, 4, 1), in: entrytext.In{Secrecy: entrytext.AtQuestion},
-			want: "Answer the question first. This card could give the answer away.",
+			name: "committed before a question about it", scenario: led, at: 400, subject: entry(2, 2, 1), in: entrytext.In{AskedLater: []raft.Index{2}},
+			want: "A is safe. Every server has it on disk, so every new leader has it too.",
+		},
+		{
+			name: "hidden terms", scenario: figure8, subject: entry(2, 2, 2), in: entrytext.In{HidesTerms: true},
+			want: "Entry 2 of S2 can still be lost.",
+		},
+		{
+			name: "at a question", scenario: split, at: 860, subject: entry(1, 4, 1), in: entrytext.In{AtQuestion: true},
+			want: "Answer the question first. This card could give the answer away. Close it to see the question again.",
 		},
 	}
 	for _, tt := range tests {
@@ -160,11 +138,8 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		run.AdvanceTo(netsim.Time(tt.at * time.Millisecond))
 
 		in := tt.in
-		in.Run = run
 		in.View = new(cluster.View)
 		run.View(in.View)
-		in.Notes, _ = run.Notes(0)
-		in.AllNotes = true
 		if got := entrytext.Describe(in, tt.subject).String(); got != tt.want {
 			t.Errorf("%s:\ngot  %s\nwant %s", tt.name, got, tt.want)
 		}

@@ -3,7 +3,6 @@ package entrytext_test
 import (
 	"fmt"
 	"maps"
-	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
@@ -12,141 +11,11 @@ import (
 	"time"
 
 	"raftarium/internal/slow"
-	"raftarium/kv"
-	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/recording"
-	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
-	"raftarium/raft"
 	"raftarium/tests/builtin"
-	"raftarium/viz/internal/caption/entrytext"
-	"raftarium/viz/internal/widget/widgettest"
 )
-
-// witness follows a run event by event, and keeps the facts by which the sentences are checked. It reads no notes.
-type witness struct {
-	t       *testing.T
-	rng     *rand.Rand
-	run     *cluster.Session
-	view    cluster.View
-	leaders map[raft.Term][]raft.ID
-	commits []commit // the first one of each index, from index 1 on
-	sent    map[delivery]bool
-	// unsound reports that a needed rule has been off, or that a disk was lost.
-	unsound bool
-	atEnd   []func()        // checks of predictions
-	used    map[string]bool // the patterns of the claims that some sentence has matched
-	proofs  int             // the number of exam answers that the run may still ask for
-}
-
-// commit is the step in which a server raised its commit index beyond that of all others.
-type commit struct {
-	entry  raft.Entry
-	by     raft.ID // None if the given logs state it
-	term   raft.Term
-	upTo   raft.Index
-	stored []raft.ID // the servers with the entry at upTo on their disks
-}
-
-type delivery struct {
-	client kv.ClientID
-	seq    uint64
-	to     raft.ID
-}
-
-func newWitness(t *testing.T, seed uint64, used map[string]bool) *witness {
-	return &witness{
-		t: t, rng: rand.New(rand.NewPCG(seed, 1)), used: used, proofs: 4,
-		leaders: map[raft.Term][]raft.ID{}, sent: map[delivery]bool{},
-	}
-}
-
-func (w *witness) open(text string) {
-	observe := func(r *netsim.Record) {
-		if q, ok := r.Payload.(*kv.Request); ok && r.Kind != netsim.Lost {
-			w.sent[delivery{q.Client, q.Seq, raft.ID(r.Node)}] = true
-		}
-	}
-	sc := widgettest.Parse(w.t, text)
-	run, err := cluster.Open(builtin.Code(), sc, cluster.Options{Narrate: true, Observe: observe})
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	w.run = run
-	for i := range sc.Config.Given.Committed {
-		w.commits = append(w.commits, commit{entry: raft.Entry{Index: i + 1, Term: sc.Config.Given.CommittedLog()[i]}})
-	}
-	w.observe()
-}
-
-func (w *witness) observe() {
-	w.run.View(&w.view)
-	for i := range w.view.Servers {
-		s := &w.view.Servers[i]
-		if s.Up && s.Raft.Role == raft.Leader && !slices.Contains(w.leaders[s.Raft.Term], s.ID) {
-			w.leaders[s.Raft.Term] = append(w.leaders[s.Raft.Term], s.ID)
-		}
-		for index := raft.Index(len(w.commits) + 1); s.Up && index <= s.Raft.Commit; index++ {
-			c := commit{entry: raft.Entry{Index: index, Term: w.view.Ledger.CommittedTerm(index)}, by: s.ID, term: s.Raft.Term, upTo: s.Raft.Commit}
-			if e := s.Raft.Entry(index); e != nil {
-				c.entry = *e
-			}
-			for k := range w.view.Servers {
-				id := w.view.Servers[k].ID
-				if term, compacted := w.run.OnDisk(id, c.upTo); compacted || term == c.term {
-					c.stored = append(c.stored, id)
-				}
-			}
-			w.commits = append(w.commits, c)
-		}
-	}
-}
-
-// pass lets time pass, and checks all cards at some of its events.
-func (w *witness) pass(d time.Duration, oneIn int) {
-	for end := w.run.Now().Add(d); w.run.World.Step(end); {
-		w.observe()
-		if w.rng.IntN(oneIn) == 0 {
-			w.checkCards()
-		}
-	}
-}
-
-// do performs actions. It ignores those that do not fit the state of the run.
-func (w *witness) do(lines string) {
-	for line := range strings.SplitSeq(lines, ";") {
-		a, err := script.ParseAction(line)
-		if err != nil {
-			w.t.Fatal(err)
-		}
-		_, err = w.run.Act(a)
-		w.observe()
-		switchedOff := err == nil && a.Verb() == "without"
-		w.unsound = w.unsound || switchedOff || w.view.BrokenAssumptions
-	}
-}
-
-// checkCards checks the cards of the last entries of each row, and those of its overwritten ones. Of the many entries
-// that a server knows to be committed, it takes a sample.
-func (w *witness) checkCards() {
-	all, total := w.run.Notes(0)
-	notes := all[max(len(all)-[]int{10, 60, 500}[w.rng.IntN(3)], 0):]
-	in := entrytext.In{Run: w.run, View: &w.view, Notes: notes, AllNotes: len(notes) == total}
-	for i := range w.view.Servers {
-		s := &w.view.Servers[i]
-		for _, e := range slices.Concat(s.Raft.Log[max(len(s.Raft.Log)-8, 0):], s.Overwritten) {
-			subject := entrytext.Subject{Server: s.ID, Index: e.Index, Term: e.Term}
-			isCommon := e.Index <= s.Raft.Commit && w.view.Playback == nil
-			if isCommon && w.rng.IntN(8) > 0 {
-				continue
-			}
-			if found, _ := subject.Find(&w.view); found != nil {
-				w.checkCard(card{w, s, *found}, entrytext.Describe(in, subject))
-			}
-		}
-	}
-}
 
 const paper = "without pre-vote leader-stickiness check-quorum\n"
 
@@ -162,7 +31,11 @@ var settings = []struct {
 	{"snapshots", paper + "snapshot 150\n", nil},
 	{"sessions", "sessions 2\n", []string{"expire c1"}},
 	{"membership", "", []string{"add s6", "add s7 joint", "remove s%d", "remove leader", "demote s%d", "promote all", "remove s%d joint", "isolate leader; fire 3 x"}},
+	{"four servers", "servers 4\n" + paper, []string{"partition s1 s2 c1 | s3 s4 c2 c3"}},
 	{"wiped disks", paper, []string{"wipe s%d; restart all"}},
+	{"a wiped disk changes sides", paper, []string{
+		"partition s1 s2 c1 | s3 s4 s5 c2 c3; fire 3 x", "wipe s3; restart all; partition s1 s2 s3 c1 | s4 s5 c2 c3",
+	}},
 	{"rules off", paper, []string{"without election-restriction", "with election-restriction", "without current-term-commit", "without majority-to-commit"}},
 	{"no session table", "loss 15%\n", []string{"without session-table", "without session-table; lose reply"}},
 	{"given logs", paper + "log s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\ncommitted 1\n", nil},
@@ -173,51 +46,79 @@ var commonActions = []string{
 	"heal", "heal", "crash leader", "crash s%d", "restart all", "restart all", "timeout s%d",
 }
 
-func TestEachSentenceIsTrueInGeneratedRuns(t *testing.T) {
-	used := map[string]bool{}
+func randomHeader(seed uint64) string {
+	return fmt.Sprintf("clients 3\nworkload none\nlatency 4ms..16ms\nseed %d\n", seed)
+}
+
+// playRandomly performs random ones of the common and some further actions, and then repairs all faults.
+func (w *witness) playRandomly(further []string) {
+	w.readScreen()
+	w.pass(350*time.Millisecond, 10)
+
+	actions := slices.Concat(commonActions, further, further)
+	for range 30 {
+		server := fmt.Sprint(1 + w.rng.IntN(5))
+		w.do(strings.ReplaceAll(actions[w.rng.IntN(len(actions))], "%d", server))
+		w.pass([]time.Duration{12, 25, 60, 300}[w.rng.IntN(4)]*time.Millisecond, 15)
+	}
+	w.finish()
+}
+
+// With -v, this test prints how often it has checked each sentence.
+func TestTheScreenIsRightAboutEntriesInGeneratedRuns(t *testing.T) {
+	counts := map[string]int{}
 	for _, setting := range settings {
-		for seed := range uint64(slow.Count(2, 12)) {
+		for seed := range uint64(slow.Count(2, 20)) {
 			t.Run(fmt.Sprint(setting.name, " ", seed), func(t *testing.T) {
-				w := newWitness(t, seed, used)
-				w.open(fmt.Sprintf("servers 5\nclients 3\nworkload none\nlatency 4ms..16ms\nseed %d\n", seed) + setting.header)
-				w.checkCards()
-				w.pass(350*time.Millisecond, 10)
-
-				actions := slices.Concat(commonActions, setting.actions, setting.actions)
-				for range 30 {
-					server := fmt.Sprint(1 + w.rng.IntN(5))
-					w.do(strings.ReplaceAll(actions[w.rng.IntN(len(actions))], "%d", server))
-					w.pass([]time.Duration{12, 25, 60, 300}[w.rng.IntN(4)]*time.Millisecond, 15)
-				}
-
-				w.do("heal; restart all; resume all; loss 0%; put c1 z last")
-				w.pass(3*time.Second, 300)
-				for _, check := range w.atEnd {
-					check()
-				}
+				w := newWitness(t, seed, counts)
+				w.open(randomHeader(seed) + setting.header)
+				w.playRandomly(setting.actions)
 			})
 		}
 	}
-
-	// An old leader is removed while it holds an entry that nobody will overwrite.
-	w := newWitness(t, 0, used)
-	w.open("servers 3\nworkload none\n" + paper + "election 1s..2s\n")
-	for _, lines := range []string{"timeout s1", "isolate s1; append c1 x A via s1; timeout s2", "remove s1 force"} {
-		w.do(lines)
-		w.pass(200*time.Millisecond, 1)
+	// Not every rule protects the logs, so the screen still predicts without some of them.
+	for seed, rule := range slow.OneIn(12, builtin.Code().Raft.Rules) {
+		t.Run("without "+rule.Name, func(t *testing.T) {
+			w := newWitness(t, uint64(seed), counts)
+			w.open(randomHeader(uint64(seed)))
+			w.do("without " + rule.Name)
+			w.playRandomly(nil)
+		})
+	}
+	for _, rare := range rareRuns {
+		t.Run(rare.name, func(t *testing.T) {
+			w := newWitness(t, 0, counts)
+			w.open("workload none\nelection 1h..2h\n" + paper + rare.header)
+			for _, lines := range rare.steps {
+				w.do(lines)
+				w.pass(200*time.Millisecond, 1)
+			}
+		})
 	}
 
-	if !slow.On() {
-		return
+	for _, name := range slices.Sorted(maps.Keys(counts)) {
+		t.Logf("%7d %s", counts[name], name)
 	}
 	for _, pattern := range slices.Sorted(maps.Keys(claims)) {
-		if !used[pattern] {
+		if slow.On() && counts[pattern] == 0 {
 			t.Errorf("no run has a sentence for the claim %q", pattern)
 		}
 	}
 }
 
-// A recording lacks facts, so its cards predict nothing, and name no commit.
+// rareRuns has the situations that generated runs seldom reach.
+var rareRuns = []struct {
+	name, header string
+	steps        []string
+}{
+	{"an old leader is removed", "servers 3\n", []string{"timeout s1", "isolate s1; append c1 x A via s1; timeout s2", "remove s1 force"}},
+	{"an erased disk gives an old leader its majority", "", []string{
+		"timeout s4", "partition s1 s2 s3 | s4 s5; append c1 x D via s4; timeout s2", "wipe s3; restart s3", "partition s1 s2 | s3 s4 s5; timeout s5",
+	}},
+	{"Figure 8", "log s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\n", []string{"crash s1; timeout s5", "timeout s5", "restart s1"}},
+}
+
+// A recording lacks facts, so its screen predicts nothing.
 func TestTheCardsOfRecordingsPromiseNothing(t *testing.T) {
 	paths, _ := filepath.Glob("../../../../netsim/cluster/recording/testdata/*.rec.txt")
 	for _, path := range paths {
@@ -234,20 +135,17 @@ func TestTheCardsOfRecordingsPromiseNothing(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		w := newWitness(t, 1, map[string]bool{})
-		w.unsound = true
+		w := newWitness(t, 1, map[string]int{})
 		for event := run.Now().Events; event <= run.Now().Events; event++ {
 			run.AdvanceTo(travel.Moment{Events: event + 1, At: rec.End.At}, 1_000_000)
 			w.run = run.Session()
 			w.observe()
-			w.checkCards()
+			w.readScreen()
 		}
-		for pattern := range w.used {
-			if strings.Contains(pattern, "committed it") {
-				t.Errorf("%s: a card explains a commit with %q", path, pattern)
-			}
+		if len(w.safe)+len(w.doomed) > 0 {
+			t.Errorf("%s: the screen calls %v safe and %v lost, want no prediction", path, w.safe, w.doomed)
 		}
-		if len(w.used) == 0 {
+		if w.counts["cards"] == 0 {
 			t.Errorf("%s has no card", path)
 		}
 	}

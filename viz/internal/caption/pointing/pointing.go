@@ -167,16 +167,22 @@ func eventOf(stops []cluster.Stop, stop int) netsim.EventID {
 	return stops[stop].Event
 }
 
+// Indexes returns the indexes of the entries that a text names, in its order.
+func Indexes(text string) (list []raft.Index) {
+	for _, match := range entryName.FindAllStringSubmatch(text, -1) {
+		if number, err := strconv.ParseUint(match[1], 10, 64); err == nil {
+			list = append(list, raft.Index(number))
+		}
+	}
+	return list
+}
+
 // namedEntry returns the first index that a text names and a log has, or 0.
 func namedEntry(text string, v *cluster.View) raft.Index {
-	for _, match := range entryName.FindAllStringSubmatch(text, -1) {
-		number, err := strconv.ParseUint(match[1], 10, 64)
-		if err != nil {
-			continue
-		}
+	for _, index := range Indexes(text) {
 		for i := range v.Servers {
-			if v.Servers[i].Raft.Entry(raft.Index(number)) != nil {
-				return raft.Index(number)
+			if v.Servers[i].Raft.Entry(index) != nil {
+				return index
 			}
 		}
 	}

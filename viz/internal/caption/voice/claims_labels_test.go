@@ -59,7 +59,8 @@ var logLabels = map[string]func(labelled) bool{
 	`needs an entry of term # to commit`: func(l labelled) bool {
 		return l.leads() && l.server.Raft.Term == l.term(1) && l.lastEntry().Term < l.term(1)
 	},
-	`will be overwritten|conflicts with a commit`: func(l labelled) bool { return l.firstConflict() != 0 },
+	`conflicts with a commit`:                    func(l labelled) bool { return l.firstConflict() != 0 },
+	`will be overwritten|can never be committed`: func(l labelled) bool { return l.firstConflict() != 0 || l.hasSafeRival() },
 	`learner`: func(l labelled) bool { return l.server.Standing == cluster.Learner },
 	`entry # is not skipped: a duplicate of entry #`: func(l labelled) bool { return l.effects(l.index(1)) > 1 },
 	`entry # is skipped: a duplicate of entry #`:     func(l labelled) bool { return l.effects(l.index(1)) < l.tries(l.index(1)) },
@@ -105,6 +106,18 @@ func (l labelled) firstConflict() raft.Index {
 		}
 	}
 	return 0
+}
+
+// hasSafeRival reports whether another server has a safe entry at an index where this one has another entry.
+func (l labelled) hasSafeRival() bool {
+	for i := range l.view.Servers {
+		for _, e := range l.view.Servers[i].Raft.Log {
+			if own := l.server.Raft.Entry(e.Index); own != nil && own.Term != e.Term && l.view.IsSafe(e.Index, e.Term) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // appended returns the value of the Append at an index. Each one has its own.

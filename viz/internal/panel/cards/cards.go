@@ -1,7 +1,7 @@
 // Package cards has the cards that a click on a server, a client or a log entry opens.
 //
-// A card shows the state of its subject and its common actions. It floats beside the subject, so that
-// it never moves the layout. At most one card is open.
+// The card of a server or a client shows its state and its common actions, and floats beside it. The card of an
+// entry takes the place of the caption. So no card moves the layout. At most one card is open.
 package cards
 
 import (
@@ -36,13 +36,12 @@ type Panel struct {
 
 // In has all that a card may read beside the view.
 type In struct {
-	Of    scene.Thing // a server, a client or a cell of the view
-	Entry Entry       // of a cell
+	Of scene.Thing // a server or a client of the view
 	// Actions are the buttons of a server. One without an intent is disabled.
 	Actions []widget.Item
 	// Question is a further button of a server, unless its Intent is nil.
 	Question widget.Item
-	// OtherActions and Details show the links of these names. An entry has Explanation in place of Details.
+	// OtherActions and Details show the links of these names.
 	OtherActions, Details bool
 	// Compact selects the low layout of a phone.
 	Compact bool
@@ -71,14 +70,11 @@ func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
 	width := c.Size(wideWidth)
 	if in.Compact {
 		width = compactWidth
-	} else if in.Of.Kind == scene.Cell {
-		width = c.Size(entryWidth)
 	}
 	card := p.arrange(c, v, in, width)
 	// A low card of full width may have no room above or below its subject, but a narrow one beside it.
 	beside := in.Room.widthBeside()
-	onStage := in.Of.Kind != scene.Cell
-	if in.Compact && onStage && !in.Room.suits(card.rect) && beside >= leastWidth {
+	if in.Compact && !in.Room.suits(card.rect) && beside >= leastWidth {
 		narrower := p.arrange(c, v, in, min(beside, width))
 		if in.Room.suits(narrower.rect) {
 			card = narrower
@@ -109,12 +105,9 @@ func (p *Panel) arrange(c widget.Surface, v *cluster.View, in In, width float32)
 	l := &layout{In: in, c: c, view: v, width: min(width, in.Room.Widest.W) - 2*c.Size(padding)}
 	var title string
 	var rows []widget.Row
-	switch in.Of.Kind {
-	case scene.Server:
+	if in.Of.Kind == scene.Server {
 		title, rows = l.server(v.Server(in.Of.Server))
-	case scene.Cell:
-		title, rows = l.entry()
-	default:
+	} else {
 		title, rows = l.client(p, v.Client(in.Of.Client))
 	}
 	links := l.headLinks()
@@ -151,12 +144,16 @@ const titleSize = ui.SizeBody + 1
 // headLinks returns the links that are always beside the title.
 func (l *layout) headLinks() (links []ui.Button) {
 	c := l.c
-	if l.Details && l.Of.Kind == scene.Cell {
-		links = append(links, ui.Button{ID: c.On(ExplanationID, OpenDetails{}), Label: "Explanation", Kind: ui.Link})
-	} else if l.Details {
+	if l.Details {
 		links = append(links, ui.Button{ID: c.On(ID+"/details", OpenDetails{}), Label: "Details", Kind: ui.Link})
 	}
-	return append(links, ui.Button{ID: c.On(CloseID, Close{}), Label: "Close", Key: "Escape", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet})
+	return append(links, closeButton(c))
+}
+
+func closeButton(c widget.Surface) ui.Button {
+	b := widget.CloseButton(c.On(CloseID, Close{}))
+	b.Key = "Escape"
+	return b
 }
 
 // linksWidth returns the width that links take from the title. The cross has its own margin.

@@ -15,63 +15,154 @@ const (
 	ExplanationID = ID + "/explanation"
 )
 
-// Entry is the text of an entry's card.
+// Entry has the contents of an entry's card.
 type Entry struct {
-	Title string
-	// Verdict is the bold start of the text, and Rest follows it without a space.
-	Verdict, Rest string
+	Title string // for screen readers
+	// Verdict is bold, and Reason follows it.
+	Verdict, Reason string
+	// Explanation shows the link of that name.
+	Explanation bool
+	// Compact selects the layout of a phone.
+	Compact bool
+	Scale   float32 // of the caption
 }
 
-// The sizes of an entry's card, in points before scaling.
-const (
-	entryWidth = 340
-	entryType  = ui.SizeBody + 1
-)
-
-// entry returns the title and the rows of an entry's card.
-func (l *layout) entry() (title string, rows []widget.Row) {
-	return l.Entry.Title, []widget.Row{l.textRow(), gapRow()}
+// entrySizes has the measures of an entry's card, in points.
+type entrySizes struct {
+	margin  draw.Point // around the card
+	padding float32    // at the left and the right of its text
+	largest float32    // font size
 }
 
-// textRow returns the row with the sentences about an entry.
-func (l *layout) textRow() widget.Row {
-	c := l.c
-	lines := l.wrapEntry()
-	step := text.LineHeight(c.Size(entryType))
-	return widget.Row{Height: step * float32(len(lines)), Draw: func(r draw.Rect) {
-		c.Add(ui.Node{ID: TextID, Role: ui.RoleText, Label: l.Entry.Verdict + l.Entry.Rest, Rect: r})
-		for _, line := range lines {
-			at := draw.Point{X: r.X, Y: widget.CutTop(&r, step).Center().Y}
-			if line.bold != "" {
-				c.Text(at, line.bold, draw.SansBold, entryType, draw.Left, 0, c.Theme.Text)
-				at.X += c.Width(draw.SansBold, entryType, line.bold)
-			}
-			if line.plain != "" {
-				c.Text(at, line.plain, draw.Sans, entryType, draw.Left, 0, c.Theme.Text)
-			}
-		}
-	}}
-}
+// leastEntryType is the smallest font size of an entry's card, in points.
+const leastEntryType = 12
 
-// textLine is a line with a bold part and a plain part after it. Either may be empty.
-type textLine struct{ bold, plain string }
-
-// wrapEntry breaks the text into lines. It measures all of it as bold up to the line on which the verdict ends.
-func (l *layout) wrapEntry() (lines []textLine) {
-	size := l.c.Size(entryType)
-	rest, boldLeft := l.Entry.Verdict+l.Entry.Rest, len(l.Entry.Verdict)
-	for rest != "" {
-		font := draw.Sans
-		if boldLeft > 0 {
-			font = draw.SansBold
-		}
-		line := text.Wrap(font, size, rest, l.width)[0]
-		bold := min(max(boldLeft, 0), len(line))
-		lines = append(lines, textLine{line[:bold], line[bold:]})
-
-		after := strings.TrimLeft(rest[len(line):], " ")
-		boldLeft -= len(rest) - len(after)
-		rest = after
+func (e *Entry) sizes() entrySizes {
+	if e.Compact {
+		return entrySizes{margin: draw.Point{X: 4, Y: 2}, padding: 10, largest: 16 * e.Scale}
 	}
-	return lines
+	return entrySizes{margin: draw.Point{X: 12, Y: 6}, padding: 12, largest: 21 * e.Scale}
+}
+
+// DrawEntry draws the card of an entry into the area of the caption. Its text has the largest type that fits.
+func (p *Panel) DrawEntry(c widget.Surface, area draw.Rect, e Entry) {
+	const radius = 10
+	k := e.sizes()
+	card := draw.Rect{X: area.X + k.margin.X, Y: area.Y + k.margin.Y, W: area.W - 2*k.margin.X, H: area.H - 2*k.margin.Y}
+	c.List.Box(card, radius, c.Theme.Panel, c.Theme.Line, 1)
+	c.Add(ui.Node{ID: ID, Role: ui.RoleDialog, Label: e.Title, Rect: card})
+	p.firstControl = CloseID
+
+	var buttons []ui.Button
+	if e.Explanation {
+		buttons = append(buttons, ui.Button{ID: c.On(ExplanationID, OpenDetails{}), Label: "Explanation", Kind: ui.Link})
+	}
+	buttons = append(buttons, closeButton(c))
+	flow := textFlow{area: draw.Rect{X: card.X + k.padding, Y: card.Y, W: card.W - 2*k.padding, H: card.H}}
+	flow.buttons = e.placeButtons(c, card, buttons)
+
+	c.Add(ui.Node{ID: TextID, Role: ui.RoleText, Label: strings.TrimSpace(e.Verdict + " " + e.Reason), Rect: flow.area})
+	size, runs := flow.fit(&e, k.largest)
+	for _, run := range runs {
+		c.List.Text(run.at, run.text, run.font, size, draw.Left, c.Theme.Text)
+	}
+
+	row := flow.buttons
+	for _, b := range buttons {
+		c.Button(widget.CutLeft(&row, c.ButtonWidth(b)), b)
+		target := &c.Tree.Find(b.ID).Rect // on a phone, it grows towards the text
+		target.H = max(target.H, c.ControlHeight())
+	}
+}
+
+// placeButtons returns the visible rectangle of the buttons. A phone has them beside the first line only, because
+// the reason needs the whole width.
+func (e *Entry) placeButtons(c widget.Surface, card draw.Rect, buttons []ui.Button) draw.Rect {
+	const compactHeight = 24
+	var width float32
+	for _, b := range buttons {
+		width += c.ButtonWidth(b)
+	}
+	if e.Compact {
+		return draw.Rect{X: card.X + card.W - width, Y: card.Y, W: width, H: compactHeight}
+	}
+	height := c.ControlHeight()
+	return draw.Rect{X: card.X + card.W - width - widget.Gap, Y: card.Center().Y - height/2, W: width, H: height}
+}
+
+// textFlow breaks the text of an entry's card into lines that pass its buttons.
+type textFlow struct{ area, buttons draw.Rect }
+
+// textRun is a part of a line in one font.
+type textRun struct {
+	text string
+	font draw.Font
+	at   draw.Point // its left end, in the middle of the line
+}
+
+// fit returns the largest font size at which the text fits into the area, with the text's runs. On a phone, the reason
+// begins a new line if that costs no size.
+func (f *textFlow) fit(e *Entry, largest float32) (size float32, runs []textRun) {
+	for size = largest; size >= leastEntryType; size-- {
+		for _, newLine := range []bool{e.Compact, false} {
+			if runs = f.place(e, size, newLine); runs != nil {
+				return size, runs
+			}
+		}
+	}
+	runs, _ = f.wrap(e, leastEntryType, f.area.Y, false)
+	return leastEntryType, runs
+}
+
+// place returns the runs of the text at a font size, or nil if it does not fit. The text is centred, and its place
+// decides which lines pass the buttons, so place tries each number of lines.
+func (f *textFlow) place(e *Entry, size float32, newLine bool) []textRun {
+	step := text.LineHeight(size)
+	for lines := 1; float32(lines)*step <= f.area.H; lines++ {
+		top := f.area.Center().Y - float32(lines)*step/2
+		if e.Compact { // the first line is beside the buttons
+			top = max(min(top, f.buttons.Center().Y-step/2), f.area.Y)
+		}
+		if runs, used := f.wrap(e, size, top, newLine); used <= lines {
+			return runs
+		}
+	}
+	return nil
+}
+
+// wrap returns the runs of the text at a font size, and the number of their lines. The first line begins at top.
+// With newLine, the reason begins a line.
+func (f *textFlow) wrap(e *Entry, size, top float32, newLine bool) (runs []textRun, lines int) {
+	step := text.LineHeight(size)
+	at := draw.Point{X: f.area.X, Y: top + step/2}
+	lines = 1
+	for _, part := range []textRun{{text: e.Verdict, font: draw.SansBold}, {text: e.Reason, font: draw.Sans}} {
+		startsRun := true
+		for _, word := range strings.Fields(part.text) {
+			width := text.Width(part.font, size, word)
+			breaks := (newLine && startsRun) || at.X+width > f.lineEnd(at.Y, size)
+			if breaks && at.X > f.area.X {
+				at = draw.Point{X: f.area.X, Y: at.Y + step}
+				lines++
+				startsRun = true
+			}
+			if startsRun {
+				runs = append(runs, textRun{text: word, font: part.font, at: at})
+			} else {
+				runs[len(runs)-1].text += " " + word
+			}
+			startsRun = false
+			at.X += width + text.Advance(part.font, size, ' ')
+		}
+	}
+	return runs, lines
+}
+
+// lineEnd returns the right end of a line whose middle is at y.
+func (f *textFlow) lineEnd(y, size float32) float32 {
+	passesButtons := y-size/2 < f.buttons.Y+f.buttons.H-size/4 && y+size/2 > f.buttons.Y
+	if passesButtons {
+		return f.buttons.X
+	}
+	return f.area.X + f.area.W
 }

@@ -4,7 +4,7 @@ import "raftarium/viz/draw"
 
 // Room describes the places that a card may take.
 type Room struct {
-	Subject draw.Rect // the server, the client or the entry
+	Subject draw.Rect // the server or the client
 	// Stage is the preferred area. Widest contains it, and also has the parts of the window that a card
 	// may cover if the stage has no room.
 	Stage, Widest draw.Rect
@@ -44,7 +44,7 @@ func (room Room) Place(width, height float32) draw.Rect {
 }
 
 // sides returns the rectangles to the right of the subject, to its left, below it and above it. If the subject
-// lies below the room, as an entry may, only the last one points at it.
+// lies below the room, as a row of the logs may, only the last one points at it.
 func (room Room) sides(width, height float32) []draw.Rect {
 	s := room.Subject
 	x, y := s.Center().X-width/2, s.Center().Y-height/2

@@ -60,6 +60,14 @@ func (g *Guide) conceal() {
 // would reveal the answer.
 func (g *Guide) Conceals() bool { return g.Active() && g.openQuestion != NoStop }
 
+// NextQuestion returns the text of the first question that waits for its answer, or "".
+func (g *Guide) NextQuestion() string {
+	if !g.Conceals() {
+		return ""
+	}
+	return g.stops[g.openQuestion].Text
+}
+
 // Reveals reports whether a future may show the answer to the open question.
 func (g *Guide) Reveals(f *travel.Future) bool {
 	open := g.openQuestion

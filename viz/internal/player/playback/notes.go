@@ -42,10 +42,5 @@ func (p *Player) Notes() (past, ahead []cluster.Note) {
 	return c.notes[:c.next], c.notes[c.next:]
 }
 
-// HasAllNotes reports whether the last result of Notes begins with the first note of the run.
-func (p *Player) HasAllNotes() bool {
-	return !p.Dragging && !p.notes.pending && p.notes.next < notesBefore
-}
-
 // NotesPending reports whether the last result of Notes lacks some notes. Survey computes them.
 func (r *Run) NotesPending() bool { return r.notes.pending }

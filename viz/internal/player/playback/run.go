@@ -43,6 +43,8 @@ type Run struct {
 	skipped  int            // the number of skipped steps up to the playhead
 	toldFull bool           // the user was told that the run has ended: see checkFull
 	trouble  string         // the last problem with the machines that the user was told about
+
+	doubtfulLogs bool // the run starts from given logs that Raft may be unable to produce
 }
 
 // Open starts the run of a scenario. It sets the observer of the options itself.
@@ -53,7 +55,8 @@ func Open(code cluster.Code, sc *script.Scenario, o travel.Options) (*Run, error
 	if err != nil {
 		return nil, err
 	}
-	return &Run{Travel: t, Base: sc, lanes: l}, nil
+	doubtfulLogs := !sc.Config.Given.IsZero() && len(sc.Warnings()) > 0
+	return &Run{Travel: t, Base: sc, lanes: l, doubtfulLogs: doubtfulLogs}, nil
 }
 
 // OpenRecording starts the run that plays a recording back.

@@ -19,8 +19,9 @@ import (
 
 // The notes about a conflict.
 const (
-	doomed      = "will be overwritten"
-	conflicting = "conflicts with a commit"
+	doomed         = "will be overwritten"
+	neverCommitted = "can never be committed"
+	conflicting    = "conflicts with a commit"
 )
 
 // scaled returns a length at the scale of some options.
@@ -92,16 +93,18 @@ func TestAnOverwriteIsPredictedOnlyIfItIsCertain(t *testing.T) {
 	}{
 		"correct Raft":       {func(*scenetest.Cluster) {}, doomed},
 		"without pre-vote":   {func(f *scenetest.Cluster) { f.View.Without = []string{"pre-vote"} }, doomed},
-		"without a rule":     {func(f *scenetest.Cluster) { f.View.Without = []string{"election-restriction"} }, conflicting},
+		"without a rule":     {func(f *scenetest.Cluster) { f.View.RuleWasOff = true }, conflicting},
+		"a lost disk":        {func(f *scenetest.Cluster) { f.View.BrokenAssumptions = true }, conflicting},
+		"another Raft":       {func(f *scenetest.Cluster) { f.View.RaftName = "mine" }, conflicting},
 		"a seeded bug":       {func(f *scenetest.Cluster) { f.View.Bug = "smelt" }, conflicting},
 		"a violation":        {func(f *scenetest.Cluster) { f.View.Verdict.Safety = false }, conflicting},
-		"a removed server":   {func(f *scenetest.Cluster) { f.Server(3).Standing = cluster.Outside }, conflicting},
+		"a removed server":   {func(f *scenetest.Cluster) { f.Server(3).Standing = cluster.Outside }, neverCommitted},
 		"no commit in place": {func(f *scenetest.Cluster) { f.View.Ledger = scenetest.Agreed(scenetest.Log(firstBurst)) }, ""},
 	} {
 		f := twoLeaders()
 		c.change(f)
 		fr, _ := logsOf(f, scene.Options{}, laptopLogs)
-		for _, note := range []string{doomed, conflicting} {
+		for _, note := range []string{doomed, neverCommitted, conflicting} {
 			if got := textsInRow(fr, 3); strings.Contains(strings.Join(got, " "), note) != (note == c.want) {
 				t.Errorf("%s: the row has %q, want the note %q", name, got, c.want)
 			}

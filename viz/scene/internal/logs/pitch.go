@@ -108,7 +108,7 @@ func (lt *table) measureDemand(base raft.Index) demand {
 	}
 	for i := range lt.View.Servers {
 		s := &lt.View.Servers[i]
-		if c := lt.conflict(s); c > 0 && s.Standing != cluster.Outside {
+		if c := lt.committedConflict(s); c > 0 && s.Standing != cluster.Outside {
 			d.conflict = min(d.conflict, c)
 			d.columns = max(d.columns, int(s.Raft.Last()-base)+noteColumns)
 		}

@@ -14,8 +14,22 @@ import (
 
 // showsSubject reports whether the subject's index has a column of its own in the view.
 func (lt *table) showsSubject() bool {
-	i := lt.in.Subject.Index
+	return lt.in.Subject.Reason == nil && lt.hasColumn(lt.in.Subject.Index)
+}
+
+func (lt *table) hasColumn(i raft.Index) bool {
 	return i >= lt.from && i <= lt.to && i > lt.shared && !lt.dense
+}
+
+// reasonBand draws the band behind a server's row at y, if the reason on the card of an entry names the server.
+func (lt *table) reasonBand(s *cluster.ServerView, y float32) {
+	if !lt.in.Subject.Reason.Names(s.ID) {
+		return
+	}
+	margin := lt.Pt(5)
+	overhang := min(lt.Pt(4), (lt.row-lt.height)/2)
+	band := draw.Rect{X: lt.left - margin, Y: y - overhang, W: lt.right - lt.left + 2*margin, H: lt.height + 2*overhang}
+	lt.List.Rect(band, lt.radius(), lt.Theme.Accent.Fade(0.16))
 }
 
 // subjectHasRival reports whether a row has another entry than the subject at its index. A frame around the
@@ -29,8 +43,14 @@ func (lt *table) subjectHasRival() bool {
 }
 
 // frameCells draws the frames in a server's row at y: those of a lesson's cells, or that of the subject if its
-// column has none.
+// column has none. The frame of a reason replaces both.
 func (lt *table) frameCells(s *cluster.ServerView, y float32) {
+	if reason := lt.in.Subject.Reason; reason != nil {
+		if reason.Names(s.ID) && s.Raft.Entry(reason.Index) != nil && lt.hasColumn(reason.Index) {
+			lt.frameSpan(reason.Index, reason.Index, y)
+		}
+		return
+	}
 	for _, cells := range lt.in.Focus.Cells {
 		from, to := max(cells.From, lt.from), min(cells.To, lt.to)
 		if cells.Server == s.ID && from <= to {

@@ -75,6 +75,9 @@ func (st *stage) rings(g *Geometry, s *cluster.ServerView, c draw.Point, r float
 // subjectRing draws the ring of the subject around a server, unless it has the ring of the user.
 func (st *stage) subjectRing(g *Geometry, id raft.ID, c draw.Point, r float32) {
 	isNamed := st.in.Subject.Server == id && !g.hasShore(g.server(id)) // the ring would cover the shore
+	if reason := st.in.Subject.Reason; reason != nil {
+		isNamed = reason.Names(id)
+	}
 	isSubject := isNamed || st.IsMarked(thing.OfServer(id))
 	if !isSubject || st.Picked(thing.OfServer(id)) {
 		return
