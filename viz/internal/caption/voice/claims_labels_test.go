@@ -60,7 +60,7 @@ var logLabels = map[string]func(labelled) bool{
 		return l.leads() && l.server.Raft.Term == l.term(1) && l.lastEntry().Term < l.term(1)
 	},
 	`conflicts with a commit`:                    func(l labelled) bool { return l.firstConflict() != 0 },
-	`will be overwritten|can never be committed`: func(l labelled) bool { return l.firstConflict() != 0 || l.hasSafeRival() },
+	`will be overwritten|can never be committed`: func(l labelled) bool { return l.firstConflict() != 0 || l.firstSafeRival() != 0 },
 	`learner`: func(l labelled) bool { return l.server.Standing == cluster.Learner },
 	`entry # is not skipped: a duplicate of entry #`: func(l labelled) bool { return l.effects(l.index(1)) > 1 },
 	`entry # is skipped: a duplicate of entry #`:     func(l labelled) bool { return l.effects(l.index(1)) < l.tries(l.index(1)) },
@@ -108,16 +108,16 @@ func (l labelled) firstConflict() raft.Index {
 	return 0
 }
 
-// hasSafeRival reports whether another server has a safe entry at an index where this one has another entry.
-func (l labelled) hasSafeRival() bool {
-	for i := range l.view.Servers {
-		for _, e := range l.view.Servers[i].Raft.Log {
-			if own := l.server.Raft.Entry(e.Index); own != nil && own.Term != e.Term && l.view.IsSafe(e.Index, e.Term) {
-				return true
+// firstSafeRival returns the first index at which another log has a different entry that is safe, or 0.
+func (l labelled) firstSafeRival() raft.Index {
+	for _, own := range l.server.Raft.Log {
+		for i := range l.view.Servers {
+			if e := l.view.Servers[i].Raft.Entry(own.Index); e != nil && e.Term != own.Term && l.view.IsSafe(e.Index, e.Term) {
+				return own.Index
 			}
 		}
 	}
-	return false
+	return 0
 }
 
 // appended returns the value of the Append at an index. Each one has its own.
@@ -229,7 +229,7 @@ func (r *labelReader) checkLogs(v *cluster.View) {
 func (r *labelReader) checkInFrame(label string, l labelled) {
 	want := label
 	if label != "learner" && !strings.HasPrefix(label, "entry ") {
-		want = fmt.Sprint("entry ", cmp.Or(l.firstConflict(), l.server.Raft.Last()), " ", label)
+		want = fmt.Sprint("entry ", cmp.Or(l.firstConflict(), l.firstSafeRival(), l.server.Raft.Last()), " ", label)
 	}
 	if got := remarks(l.view, l.server.Raft.Last()+1)[l.server.ID]; got != want {
 		r.t.Fatalf("at %v, in the frame after the log of %v: got %q, want %q", l.view.Now.Duration(), l.server.ID, got, want)
