@@ -44,7 +44,7 @@ type Run struct {
 	toldFull bool           // the user was told that the run has ended: see checkFull
 	trouble  string         // the last problem with the machines that the user was told about
 
-	doubtfulLogs bool // the run starts from given logs that Raft may be unable to produce
+	impossibleLogs bool // see hasImpossibleLogs; its search is too slow for each view
 }
 
 // Open starts the run of a scenario. It sets the observer of the options itself.
@@ -55,8 +55,16 @@ func Open(code cluster.Code, sc *script.Scenario, o travel.Options) (*Run, error
 	if err != nil {
 		return nil, err
 	}
-	doubtfulLogs := !sc.Config.Given.IsZero() && len(sc.Warnings()) > 0
-	return &Run{Travel: t, Base: sc, lanes: l, doubtfulLogs: doubtfulLogs}, nil
+	return &Run{Travel: t, Base: sc, lanes: l, impossibleLogs: hasImpossibleLogs(sc)}, nil
+}
+
+// hasImpossibleLogs reports whether a scenario starts from given logs that Raft cannot produce.
+func hasImpossibleLogs(sc *script.Scenario) bool {
+	if sc.Config.Given.IsZero() {
+		return false
+	}
+	origin, err := sc.Origin()
+	return err == nil && origin.Impossible
 }
 
 // OpenRecording starts the run that plays a recording back.
