@@ -33,7 +33,7 @@ func (r *runner) save(o *outcome) (string, error) {
 }
 
 // fileName returns the name for a file about a run, such as backup-2-warn-commit-rule.rec.txt. It includes the
-// findings of --warn, because the student still needs the files of the failure that --warn goes past.
+// findings of --warn. Otherwise a run with --warn would overwrite the files of the failure that it goes past.
 func (r *runner) fileName(s spec, ending string) string {
 	name := fmt.Sprintf("%s-%d", s.test, s.config.Seed)
 	if len(r.Warn) > 0 {

@@ -11,10 +11,14 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// scrubber removes paths outside the tree, account names and terminal codes from a text.
+// scrubber removes private details from the texts of a recording, because students share these files. With
+// the tree /home/ann/lab, "/home/ann/lab/raft/raft.go" becomes "raft/raft.go", "/home/ann/notes.txt" becomes
+// "<path>", and "ann" becomes "<user>". It also removes the codes that colour a terminal.
 type scrubber struct {
-	colors, root, path *regexp.Regexp
-	accounts           []*regexp.Regexp
+	colors   *regexp.Regexp
+	root     *regexp.Regexp // the folder of the student's tree, with the separator after it
+	path     *regexp.Regexp // any other absolute path; its first group is the character before that path
+	accounts []*regexp.Regexp
 }
 
 func (r *runner) scrubber() scrubber {
@@ -24,29 +28,59 @@ func (r *runner) scrubber() scrubber {
 
 // newScrubber returns a scrubber that ignores the case of names, as Windows and macOS do.
 func newScrubber(root, home string, accounts ...string) scrubber {
-	const separator = `[\\/]+` // %q doubles a backslash
-	literal := func(s string) string { return regexp.QuoteMeta(strings.ToValidUTF8(s, "\uFFFD")) }
-	folders := func(path, between string) string {
-		return `(?i:` + strings.Join(regexp.MustCompile(`/+`).Split(literal(strings.ReplaceAll(path, `\`, "/")), -1), between) + `)`
-	}
-	// A space, quote or bracket ends a path, except in the name of a known folder.
-	known := separator + folders(strings.Trim(root+"/"+home, `\/`), "|")
-	start := `(^|[\s"'\x60=:;,<>|@(\[{])(?:(?:[A-Za-z]:)?` + known + `|[A-Za-z]:[\\/]|\\\\|/+[\pL_.])`
-	if len(home) > 1 {
-		start += "|" + folders(home, separator)
-	}
 	s := scrubber{
 		colors: regexp.MustCompile(`\x1b\[[0-9;]*[a-zA-Z]`),
-		root:   regexp.MustCompile(folders(root, separator) + separator),
-		path:   regexp.MustCompile(`(?:` + start + `)(?:` + known + `|[^\s"')\]}])*`),
+		root:   regexp.MustCompile(exactPath(root) + separator),
+		path:   regexp.MustCompile(absolutePath(root, home)),
 	}
 	s.path.Longest()
+
 	for _, name := range union(nil, accounts) {
 		if len(name) > 1 {
-			s.accounts = append(s.accounts, regexp.MustCompile(`(?i)(^|[^\pL\d])`+literal(name)+`($|[^\pL\d])`))
+			wholeWord := `(?i)(^|[^\pL\d])` + literal(name) + `($|[^\pL\d])`
+			s.accounts = append(s.accounts, regexp.MustCompile(wholeWord))
 		}
 	}
 	return s
+}
+
+// separator is the pattern between two folders of a path. It may repeat, because %q doubles a backslash.
+const separator = `[\\/]+`
+
+// literal returns the pattern that matches only a text.
+func literal(text string) string { return regexp.QuoteMeta(strings.ToValidUTF8(text, "\uFFFD")) }
+
+// folderPatterns returns the pattern for each folder of a path. The first is empty if the path begins with a separator.
+func folderPatterns(path string) []string {
+	withSlashes := strings.ReplaceAll(path, `\`, "/")
+	return regexp.MustCompile(`/+`).Split(literal(withSlashes), -1)
+}
+
+// exactPath returns the pattern for one path, with either kind of separator.
+func exactPath(path string) string {
+	return `(?i:` + strings.Join(folderPatterns(path), separator) + `)`
+}
+
+// absolutePath returns the pattern for an absolute path in a text. A space, a quote or a bracket ends a path,
+// unless it is in the name of a folder of root or home, as in C:\Users\Ann Lee\notes.txt.
+func absolutePath(root, home string) string {
+	knownFolders := folderPatterns(strings.Trim(root+"/"+home, `\/`))
+	knownFolder := separator + `(?i:` + strings.Join(knownFolders, "|") + `)`
+
+	const before = `(^|[\s"'\x60=:;,<>|@(\[{])` // so that "and/or" is no path
+	beginnings := []string{
+		`(?:[A-Za-z]:)?` + knownFolder,
+		`[A-Za-z]:[\\/]`, // a drive
+		`\\\\`,           // a share of Windows
+		`/+[\pL_.]`,
+	}
+	start := before + `(?:` + strings.Join(beginnings, "|") + `)`
+	if len(home) > 1 { // the home folder counts wherever it stands
+		start += "|" + exactPath(home)
+	}
+
+	rest := `(?:` + knownFolder + `|[^\s"')\]}])*`
+	return `(?:` + start + `)` + rest
 }
 
 func (s scrubber) withoutPaths(text string) string {

@@ -27,7 +27,7 @@ func (t *Tree) Mapping(text string) (job.Mapping, error) {
 	if len(fields) == 0 {
 		return m, fmt.Errorf("found %q, but no struct in %s has a field %q", text, t.Raft, m.Name)
 	}
-	if m.Field() != job.OK { // only the result of a reply has a value
+	if m.Field() != job.OK { // only the field for the result of a reply also names the constant that means success
 		return m, nil
 	}
 
