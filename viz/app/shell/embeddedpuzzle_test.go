@@ -1,0 +1,49 @@
+package shell
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
+	"raftarium/viz/draw"
+)
+
+// The sizes are those of the frame in a chapter of the book, on a laptop and on a phone.
+func TestAnEmbeddedPuzzleCountsOnlyOnceItIsSolved(t *testing.T) {
+	puzzles := slices.DeleteFunc(scenarios.All(), func(s scenarios.Scenario) bool { return s.Topic() != scenarios.Puzzles })
+	for _, file := range slow.OneIn(4, puzzles) {
+		for _, size := range []draw.Point{{X: 928, Y: 540}, {X: 390, Y: 624}} {
+			t.Run(fmt.Sprint(file.Name, size), func(t *testing.T) {
+				r := open(t, size)
+				r.OpenAddress("embed=1&play=0&step=99&open="+file.Name, true)
+				r.tick(2)
+				solution := r.guide.Turns().Task.Solution
+				for _, move := range solution {
+					if got := r.library.LoadProgress(r.host); len(got.Lessons) > 0 {
+						t.Errorf("before %s, the progress is %+v, want none", move, got)
+					}
+					r.checkMoveButtons("before " + move)
+					r.playMoves(move)
+				}
+
+				r.checkText("after the win")
+				got := r.library.LoadProgress(r.host)
+				if mark := got.Lessons[file.Name]; !mark.Done || mark.Moves != len(solution) || got.Last != "" {
+					t.Errorf("the progress is %+v, want only this puzzle, done in %d moves", got, len(solution))
+				}
+			})
+		}
+	}
+}
+
+func TestAnEmbeddedLessonKeepsNoProgress(t *testing.T) {
+	r := open(t, laptop)
+	r.OpenAddress("embed=1&step=99&open=lesson-9", true)
+	r.tick(2)
+	r.playMoves(r.guide.Turns().Task.Solution...)
+	if got := r.library.LoadProgress(r.host); len(got.Lessons) > 0 {
+		t.Errorf("the progress is %+v, want none", got)
+	}
+}
