@@ -34,7 +34,7 @@ func TestALessonAsksForRowsInAComment(t *testing.T) {
 			t.Errorf("%q gives %+v, %+v and the error %v, want %+v and %+v", c.comment, r.View, parts, err, c.view, c.parts)
 		}
 	}
-	for _, detail := range rowDetails {
+	for _, detail := range article.RowDetails {
 		if _, err := figureStyle(scenarios.New("own", "# view: rows, "+detail)); err != nil {
 			t.Errorf("%s: %v", detail, err)
 		}
@@ -44,9 +44,7 @@ func TestALessonAsksForRowsInAComment(t *testing.T) {
 func TestATeacherLearnsWhyAFigureHasNoRows(t *testing.T) {
 	var notes strings.Builder
 	o := Options{Notes: &notes}
-	o.Course = []scenarios.Scenario{
-		scenarios.New("typo", "# view: rows, disc"), scenarios.New("short", "# view: disk"), scenarios.New("wide", "# view: rows"),
-	}
+	o.Course = []scenarios.Scenario{scenarios.New("typo", "# view: rows, disc"), scenarios.New("wide", "# view: rows")}
 	o.Article = func(s scenarios.Scenario, requests []article.Request) (article.Article, error) {
 		a, err := sampleArticle(s, requests)
 		if len(requests) > 1 && article.DirectionOf(requests[1]) != nil {
@@ -56,13 +54,8 @@ func TestATeacherLearnsWhyAFigureHasNoRows(t *testing.T) {
 	}
 	buildOne(t, o, "course-wide.html")
 
-	for _, want := range []string{
-		`note: "typo" gets the usual figures: rows cannot show "disc"; choose from logs, `,
-		`note: "short" gets the usual figures: the view "disk" needs the word "rows"`,
-		`note: stop 3 of "wide" gets the usual figure: too wide`,
-	} {
-		if !strings.Contains(notes.String(), want) {
-			t.Errorf("the notes are %q, want %q", &notes, want)
-		}
+	// The command reports the typo when it reads the file.
+	if got, want := notes.String(), `note: stop 3 of "wide" gets the usual figure: too wide`+"\n"; got != want {
+		t.Errorf("the notes are %q, want %q", got, want)
 	}
 }

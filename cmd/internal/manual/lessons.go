@@ -51,10 +51,7 @@ func (b *builder) courseLessons() (pages []*page, err error) {
 		}
 		taken[stem] = true
 
-		style, err := figureStyle(s)
-		if err != nil { // a comment must not keep a file from opening
-			b.note("%q gets the usual figures: %v", s.Name, err)
-		}
+		style, _ := figureStyle(s) // the command has reported a wrong comment, which must not keep a file from opening
 		requests := lessonRequests(listed.Stops, style, maxCourseFilms-figures)
 		figures += len(requests)
 		pages = append(pages, b.lessonPage(s, stem, listed.Stops, requests))

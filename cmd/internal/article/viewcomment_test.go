@@ -1,0 +1,44 @@
+package article
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+)
+
+func TestAWrongViewGetsANote(t *testing.T) {
+	const wrongKey = `must begin with "view:"`
+	for comment, want := range map[string]string{
+		"# view: rows, disc":         `rows cannot show "disc"; choose from logs, `,
+		"# view: rows, log":          `rows cannot show "log"`,
+		"# view: disk":               `the view "disk" needs the word "rows"`,
+		"# view: row":                `the view "row" needs the word "rows"`,
+		"# view: servise":            `there is no view "servise"`,
+		"# views: rows, logs":        `the comment "# views: rows, logs" ` + wrongKey,
+		"# veiw: rows, dsik":         wrongKey,
+		"# view rows":                wrongKey,
+		"#View = service\r\n":        wrongKey,
+		"servers 3 # vew: logs disk": wrongKey,
+	} {
+		words, err := RowWords(scenarios.New("own", comment))
+		if words != nil || err == nil || !strings.HasPrefix(err.Error(), `"own" gets the usual figures: `) || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q gives %q and the error %v, want no words and %q", comment, words, err, want)
+		}
+	}
+}
+
+func TestProseAndRightViewsGetNoNote(t *testing.T) {
+	files := scenarios.All()
+	for _, comment := range []string{
+		"# view: cluster", "# view: Rows", "# view", "# View logs of S1 before the crash", "# Views: what does a follower see?",
+		"# new rows", "# review: logs", "# view: rows\n# views: logs",
+	} {
+		files = append(files, scenarios.New(comment, comment))
+	}
+	for _, file := range files {
+		if _, err := RowWords(file); err != nil {
+			t.Error(err)
+		}
+	}
+}
