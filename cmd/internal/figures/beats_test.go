@@ -12,6 +12,8 @@ import (
 	"raftarium"
 	"raftarium/cmd/internal/article"
 	"raftarium/docs/scenarios"
+	"raftarium/netsim"
+	"raftarium/tests/builtin"
 	"raftarium/viz/draw"
 	"raftarium/viz/picture"
 	"raftarium/viz/text"
@@ -187,7 +189,7 @@ func illegibleTexts(p *picture.Picture) (faults []string) {
 
 func TestNoTextOfTheRowsIsCoveredOrCutOff(t *testing.T) {
 	for p := range beatPictures(t) {
-		if !p.board.hasOnlyRows() {
+		if !p.board.hasOnlyRows() && p.board.operations == nil {
 			continue
 		}
 		for _, fault := range illegibleTexts(p.Picture) {
@@ -224,6 +226,64 @@ func TestNoChartOfTheBookBeginsEmpty(t *testing.T) {
 		b := figure.storyboard(t)
 		if first := instantOf(b.direction.Beats[0]); b.timeline != nil && b.timeline.from >= first {
 			t.Errorf("the chart of %s begins at %v, want a time before its first beat at %v", figure.name, b.timeline.from, first)
+		}
+	}
+}
+
+func TestTheChoicesOfAFigureShareTheirAxisOfTime(t *testing.T) {
+	axes := map[article.Request][2]netsim.Time{} // by the first choice
+	compared := 0
+	for _, figure := range bookStoryboards(t) {
+		b := figure.storyboard(t)
+		if b.timeline == nil {
+			continue
+		}
+		got := [2]netsim.Time{b.timeline.from, b.timeline.to}
+		if want, known := axes[b.direction.Alternatives[0]]; known {
+			compared++
+			if got != want {
+				t.Errorf("the axis of %s is %v, want that of its first choice, %v", figure.name, got, want)
+			}
+		}
+		axes[b.direction.Alternatives[0]] = got
+	}
+	if compared == 0 {
+		t.Error("no choice has an axis of time, want that of chapter 13")
+	}
+}
+
+// textsOfBeat returns the places of the texts in the picture of the beat whose sentence has a phrase.
+func textsOfBeat(t *testing.T, phrase string) map[string]draw.Rect {
+	t.Helper()
+	for p := range beatPictures(t) {
+		if strings.Contains(p.beat.Sentence, phrase) {
+			places := map[string]draw.Rect{}
+			for _, c := range p.texts() {
+				places[c.Text] = inkOf(c)
+			}
+			return places
+		}
+	}
+	t.Fatalf("no beat says %q", phrase)
+	return nil
+}
+
+func TestTheStaleReadBeginsAfterTheWriteHasEnded(t *testing.T) {
+	places := textsOfBeat(t, "its read began after the write")
+	done, read, result := places["hears “done”"], places["get x"], places["reads “old”"]
+	if done.Empty() || result.Empty() || read.X <= done.X+done.W {
+		t.Errorf("the write ends at %v, and the read is at %v with its result at %v, want both at the right of that end", done, read, result)
+	}
+}
+
+func TestThePictureOfAPuzzleShowsItsTaskWithoutTheTopBar(t *testing.T) {
+	f, err := screenFigure(t.Context(), builtin.Code(), "open=puzzle-1&step=3&embed=1")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, svg := range []string{f.Wide.Light, f.Wide.Dark, f.Narrow.Light, f.Narrow.Dark} {
+		if !strings.Contains(svg, "Make the bill show") || strings.Contains(svg, "Puzzle 1") {
+			t.Errorf("variant %d lacks the task, or has the title of the top bar: %s", i, svg)
 		}
 	}
 }

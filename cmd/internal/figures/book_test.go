@@ -40,6 +40,10 @@ var findBookFigures = sync.OnceValues(func() (all []bookFigure, err error) {
 	var count int
 	files, err := manual.Files(raftarium.Source, manual.Options{
 		Article: func(s scenarios.Scenario, requests []article.Request) (article.Article, error) {
+			if s.Topic() == scenarios.Puzzles { // its picture is no figure
+				stops := append(make([]article.Stop, 20), article.Stop{Task: &article.Task{}})
+				return article.Article{Stops: stops, Figures: make([]article.Figure, len(requests))}, nil
+			}
 			for _, r := range requests {
 				count++
 				all = append(all, bookFigure{fmt.Sprintf("%s.%d", chapter, count), s, r})
@@ -376,10 +380,10 @@ func TestEachFigureOfTheBookIsDrawn(t *testing.T) {
 		text, _ := fs.ReadFile(raftarium.Source, chapter)
 		questions += strings.Count(string(text), "[Question]")
 	}
-	const majorities, emptyCharts = 2, 1
+	const majorities, emptyCharts, puzzles = 2, 1, 9
 	figures := bookFigures(t)
 	films := slices.DeleteFunc(slices.Clone(figures), func(f bookFigure) bool { return len(f.direction().Beats) == 1 })
-	for element, want := range map[string]int{"<figure": len(figures) + majorities + emptyCharts, "data-film": len(films), `<div class="question"`: questions} {
+	for element, want := range map[string]int{"<figure": len(figures) + majorities + emptyCharts, "data-film": len(films), `<div class="question"`: questions, `class="poster"`: puzzles} {
 		if got := strings.Count(page, element); got != want || got == 0 {
 			t.Errorf("the book has %s %d times, want %d", element, got, want)
 		}

@@ -10,15 +10,17 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file draws the outages of many elections as piles of dots, above an axis of time.
+// This file draws the outages of many elections as piles of dots. Each pile has a box and a range of times, and no axis
+// runs below them, because the place of a dot within its pile means nothing.
 
 const (
 	pileTime = 200 * time.Millisecond // the range of the outages in one pile
 	piles    = 11                     // the last one has all longer outages
+	pileGap  = 4                      // between two boxes, in pixels
 )
 
 // dotsFigure returns the figure of some outages, which are in the order of their lengths. Without any, it has
-// only the axis and the key.
+// only the boxes and the key.
 func dotsFigure(outages []outage) article.Figure {
 	image := func(narrow bool) article.Image {
 		return article.Image{Light: drawDots(outages, ui.Light, narrow).Inline(""), Dark: drawDots(outages, ui.Dark, narrow).Inline("")}
@@ -47,22 +49,19 @@ type dotChart struct {
 }
 
 func drawDots(outages []outage, theme ui.Theme, narrow bool) *picture.Picture {
-	const margin, keyLines, axisRoom = 12, 60, 44
+	const margin, keyLines, axisRoom = 12, 60, 54
 	p := &picture.Picture{Width: wideFigure, Background: theme.Panel}
 	c := dotChart{list: &p.List, theme: theme, pitch: 10}
 	if narrow {
 		p.Width = narrowFigure
-		c.pitch = 7
+		c.pitch = 6.5
 	}
 	c.plot = draw.Rect{X: margin, Y: keyLines + margin, W: p.Width - 2*margin}
 	c.plot.H = c.pitch * float32((electionRuns+c.dotsInRow()-1)/c.dotsInRow())
 	p.Height = c.plot.Y + c.plot.H + axisRoom
 
 	c.key(outages)
-	c.axis()
-	if len(outages) > 0 {
-		c.average(outages)
-	}
+	c.boxes()
 	var heights [piles]int
 	for _, o := range outages {
 		pile := min(int(o.length/pileTime), piles-1)
@@ -74,7 +73,7 @@ func drawDots(outages []outage, theme ui.Theme, narrow bool) *picture.Picture {
 
 func (c *dotChart) pileWidth() float32 { return c.plot.W / piles }
 
-func (c *dotChart) dotsInRow() int { return int((c.pileWidth() - 2) / c.pitch) }
+func (c *dotChart) dotsInRow() int { return int((c.pileWidth() - pileGap) / c.pitch) }
 
 // place returns the middle of the n-th dot in a pile.
 func (c *dotChart) place(pile, n int) draw.Point {
@@ -118,43 +117,31 @@ func (c *dotChart) key(outages []outage) {
 	write(runs(successes) + " in which the first election succeeds")
 	c.dot(draw.Point{X: c.plot.X + indent/3, Y: at.Y}, false)
 	write(runs(len(outages)-successes) + " in which the vote splits")
-}
-
-// average draws a line at the average outage, with its value above the piles. A longer one than the axis shows is at its end.
-func (c *dotChart) average(outages []outage) {
-	const labelRise, gap, size = 10, 5, 13
-	average := averageLength(outages)
-	x := c.plot.X + c.pileWidth()*min(float32(average)/float32(pileTime), piles)
-	top := c.plot.Y - labelRise
-	c.list.DashedLine(c.theme.Text, 1, 4, 3, draw.Point{X: x, Y: top - gap}, draw.Point{X: x, Y: c.plot.Y + c.plot.H + 2})
-
-	label := "average: "
-	if hasEndless(outages) {
-		label += "over "
-	}
-	label += fmt.Sprintf("%.2f s", average.Seconds())
-	if x < c.plot.Center().X {
-		c.list.Text(draw.Point{X: x + gap, Y: top}, label, draw.SansBold, size, draw.Left, c.theme.Text)
-	} else {
-		c.list.Text(draw.Point{X: x - gap, Y: top}, label, draw.SansBold, size, draw.Right, c.theme.Text)
+	if len(outages) > 0 {
+		at.X = c.plot.X
+		c.list.Text(at, averageWords(outages), draw.SansBold, size, draw.Left, c.theme.Text)
 	}
 }
 
-func (c *dotChart) axis() {
-	const labelEvery = 2 // piles
-	y := c.plot.Y + c.plot.H + 2
-	label := func(x float32, text string, align draw.Align) {
-		c.list.Text(draw.Point{X: x, Y: y + 14}, text, draw.Sans, smallText, align, c.theme.Dim)
+// boxes draws the box of each pile, with its range of times below it.
+func (c *dotChart) boxes() {
+	const lineHeight = 14
+	bottom := c.plot.Y + c.plot.H + 2
+	label := func(x, line float32, text string) {
+		c.list.Text(draw.Point{X: x, Y: bottom + lineHeight*line}, text, draw.Sans, smallText, draw.Center, c.theme.Dim)
 	}
+	seconds := func(pile int) string { return fmt.Sprintf("%.1f", (pileTime * time.Duration(pile)).Seconds()) }
 
-	c.list.Line(c.theme.Dim, 1, draw.Point{X: c.plot.X, Y: y}, draw.Point{X: c.plot.X + c.plot.W, Y: y})
 	for pile := range piles {
-		x := c.plot.X + c.pileWidth()*float32(pile)
-		c.list.Line(c.theme.Dim, 1, draw.Point{X: x, Y: y}, draw.Point{X: x, Y: y + 4})
-		if pile%labelEvery == 0 && pile < piles-1 {
-			label(x, fmt.Sprintf("%g s", (pileTime*time.Duration(pile)).Seconds()), draw.Center)
+		box := draw.Rect{X: c.plot.X + c.pileWidth()*float32(pile) + pileGap/2, Y: c.plot.Y - 2, W: c.pileWidth() - pileGap, H: c.plot.H + 4}
+		c.list.Rect(box, 3, c.theme.Raised)
+		if x := box.Center().X; pile < piles-1 {
+			label(x, 0.8, seconds(pile)+"–")
+			label(x, 1.8, seconds(pile+1))
+		} else {
+			label(x, 0.8, "over")
+			label(x, 1.8, seconds(pile))
 		}
 	}
-	label(c.plot.X+c.plot.W, "over 2 s", draw.Right)
-	c.list.Text(draw.Point{X: c.plot.Center().X, Y: y + 31}, "time without a leader", draw.Sans, smallText, draw.Center, c.theme.Dim)
+	label(c.plot.Center().X, 3, "time without a leader, in seconds")
 }

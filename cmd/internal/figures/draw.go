@@ -45,6 +45,8 @@ type figure struct {
 	// series has the layout of the logs, for a laptop and for a phone. It is nil without a film.
 	series   *[2]scene.LogSeries
 	timeline *timeline
+	// operations is nil unless the figure shows the operations of the clients along an axis of time.
+	operations *operations
 
 	inBook  bool
 	history *rows.History // nil without rows
@@ -77,7 +79,7 @@ type frame struct {
 
 	table *rows.Table // nil without rows
 
-	// The marks of a beat in the ring.
+	// The marks of a beat in the ring, or among the operations.
 	marked, wrong []scene.Thing
 	notes         []article.Mark // those with words
 }
@@ -201,6 +203,9 @@ func (f *figure) parts(contents *frame, narrow bool, logs func(scene.Frame, draw
 	}
 	if f.view.Time {
 		parts = append(parts, part{wideFigure, f.timeline.height(low), f.timeline.draw})
+	}
+	if f.operations != nil {
+		parts = append(parts, f.operations.part(contents.notes))
 	}
 	return parts
 }

@@ -48,6 +48,8 @@ func (l *lesson) draw(ctx context.Context, r article.Request) (drawn article.Fig
 	switch d := article.DirectionOf(r); {
 	case d == nil:
 		f, err = l.film(ctx, r)
+	case d.Screen != "":
+		return screenFigure(ctx, l.code, d.Screen)
 	case d.LongestTimeout != 0:
 		return l.experiment(ctx, d.LongestTimeout)
 	case len(d.Beats) == 0:

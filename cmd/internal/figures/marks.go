@@ -16,6 +16,9 @@ import (
 // mark checks a mark of a beat, and adds it to the ring of its frame. The error says why the mark is not true of the
 // picture, and continues the sentence "the beat marks this, but".
 func (b *storyboard) mark(f *frame, m article.Mark, beat int) error {
+	if m.Kind == article.MarkMajority && b.history != nil { // it may name a server that has left
+		return b.history.CheckMajority(m)
+	}
 	for _, n := range m.Nodes {
 		if err := b.checkNode(&f.view, n, m.Role); err != nil {
 			return err
@@ -50,7 +53,7 @@ func (b *storyboard) mark(f *frame, m article.Mark, beat int) error {
 func (b *storyboard) checkNode(v *cluster.View, n article.Node, role string) error {
 	lacksRow := b.hasOnlyRows() && !b.history.Shows(rows.Endpoint(n))
 	if n.IsClient {
-		showsClients := b.view.Cluster || b.hasOnlyRows()
+		showsClients := b.view.Cluster || b.hasOnlyRows() || b.operations != nil
 		if !showsClients || lacksRow || v.Client(kv.ClientID(n.ID)) == nil {
 			return fmt.Errorf("the picture does not show C%d", n.ID)
 		}
@@ -109,6 +112,9 @@ func (f *frame) markMessages(sender article.Node, receivers []article.Node) erro
 		}
 		if latest == nil {
 			return fmt.Errorf("no message from %v to %v is in flight or has just been lost", from, to)
+		}
+		if !latest.Lost && f.view.IsCut(from, to) { // its whole arrow would say that it arrives
+			return fmt.Errorf("the message from %v to %v is on a cut link: choose the instant of its loss", from, to)
 		}
 		f.marked = append(f.marked, scene.ThingMessage(latest.ID))
 	}

@@ -24,6 +24,9 @@ func (f *film) poster() article.Figure {
 func (b *storyboard) poster() article.Figure {
 	drawn := b.posterOf(b.lastFrame())
 	drawn.HasFilm = len(b.direction.Beats) > 1
+	if b.operations != nil {
+		drawn.Description = b.operations.describe()
+	}
 	return drawn
 }
 

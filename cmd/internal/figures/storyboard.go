@@ -10,6 +10,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/raft"
 	"raftarium/viz/picture"
 	"raftarium/viz/scene"
 )
@@ -91,8 +92,12 @@ func (l *lesson) planStoryboard(ctx context.Context, r article.Request) (*storyb
 	b.showsHarm = r.Without != "" || len(v.Verdict.Violations) > 0
 	b.hidden = v.Hidden
 	b.options.Hidden = v.Hidden
+	from, to := timeAxis(d)
 	if b.view.Time {
-		b.timeline = recordTimeline(b.sessionAt(timelineStart(instantOf(d.Beats[0]), end)), lastMoment)
+		b.timeline = recordTimeline(b.sessionAt(from), lastMoment, to)
+	}
+	if d.Operations {
+		b.operations = recordOperations(b.sessionAt(from), end, to)
 	}
 	return b, context.Cause(ctx)
 }
@@ -201,7 +206,7 @@ func (b *storyboard) frameOfBeat(s *cluster.Session, view *cluster.View, i int) 
 	beat := b.direction.Beats[i]
 	contents := b.frameOf(s, view)
 	if beat.Before {
-		showNextReplies(&contents.view, s.Clone(), netsim.Time(beat.At))
+		showNextDecisions(&contents.view, s.Clone(), netsim.Time(beat.At))
 	}
 	for _, m := range beat.Marks {
 		if err := b.mark(&contents, m, i); err != nil {
@@ -213,13 +218,19 @@ func (b *storyboard) frameOfBeat(s *cluster.Session, view *cluster.View, i int) 
 	return contents, nil
 }
 
-// showNextReplies gives each server of v the refusal that it has at a later instant. A follower checks a message and
-// changes its log in one step. The picture before that step thus shows the old log with the result of the check.
-func showNextReplies(v *cluster.View, s *cluster.Session, at netsim.Time) {
+// showNextDecisions gives each server of v the decision with which it changes its log at a later instant. A follower
+// checks a message and overwrites in one step, and a leader commits an entry and deletes it for a snapshot in one step.
+// The picture before that step thus shows the old log with the result of the check, or with the commit.
+func showNextDecisions(v *cluster.View, s *cluster.Session, at netsim.Time) {
 	var later cluster.View
 	advance(s, at)
 	s.View(&later)
 	for i := range v.Servers {
-		v.Servers[i].Refusal = later.Server(v.Servers[i].ID).Refusal
+		now, next := &v.Servers[i], later.Server(v.Servers[i].ID)
+		now.Refusal = next.Refusal
+		compacts := next.Raft.Snapshot.Index > now.Raft.Snapshot.Index && next.Raft.Role == raft.Leader
+		if compacts {
+			now.Raft.Commit = next.Raft.Commit
+		}
 	}
 }

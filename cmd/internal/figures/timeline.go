@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"raftarium/cmd/internal/article"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/travel"
@@ -36,16 +37,23 @@ type serverState struct {
 	term raft.Term
 }
 
-// timelineStart returns the time at which the chart of a film begins. That is before its first beat, so that this beat
-// has no empty chart.
-func timelineStart(firstBeat, end netsim.Time) netsim.Time {
+// timeAxis returns the times at which the chart of a film begins and ends. It begins before the first beat, so that this
+// beat has no empty chart. All choices of a figure have the same axis, so that an event has one place in all of them.
+func timeAxis(d *article.Direction) (from, to netsim.Time) {
 	const leadShare = 4
-	return max(firstBeat-(end-firstBeat)/leadShare, 0)
+	from = instantOf(d.Beats[0])
+	to = instantOf(d.Beats[len(d.Beats)-1])
+	for _, other := range d.Alternatives {
+		beats := article.DirectionOf(other).Beats
+		from = min(from, instantOf(beats[0]))
+		to = max(to, instantOf(beats[len(beats)-1]))
+	}
+	return max(from-(to-from)/leadShare, 0), to
 }
 
-// recordTimeline plays a session up to a moment.
-func recordTimeline(s *cluster.Session, end travel.Moment) *timeline {
-	t := &timeline{from: s.Now(), to: end.At}
+// recordTimeline plays a session up to a moment. The axis ends at the time to, which may be later.
+func recordTimeline(s *cluster.Session, end travel.Moment, to netsim.Time) *timeline {
+	t := &timeline{from: s.Now(), to: to}
 	latest := map[raft.ID]int{}      // the latest period of each server
 	sent := map[netsim.EventID]int{} // the place of each message
 	var v cluster.View
@@ -64,7 +72,7 @@ func recordTimeline(s *cluster.Session, end travel.Moment) *timeline {
 				t.periods[k].to = v.Now
 			}
 			latest[server.ID] = len(t.periods)
-			t.periods = append(t.periods, period{server.ID, v.Now, t.to, state})
+			t.periods = append(t.periods, period{server.ID, v.Now, end.At, state})
 		}
 
 		for _, m := range slices.Concat(v.InFlight, v.Lost) {

@@ -90,6 +90,7 @@ var markForms = func() map[article.MarkKind]*regexp.Regexp {
 	return map[article.MarkKind]*regexp.Regexp{
 		article.MarkNodes:     form(`(?:NODES|(?P<role>leader|candidate|follower|crashed) SERVERS)`),
 		article.MarkPart:      form(`(?P<part>disk|memory|commit index|value|session table|snapshot|nextIndex|matchIndex) of SERVERS`),
+		article.MarkMajority:  form(`majority SERVERS of the (?P<part>old voters|new voters)`),
 		article.MarkColumn:    form(`entry INDEX`),
 		article.MarkCopies:    form(`copies of entry INDEX of S\d+`),
 		article.MarkCells:     form(`(?:entry|entries) INDEX(?: to (?P<last>\d+))? of SERVERS`),

@@ -17,6 +17,7 @@ import (
 const (
 	wholeBookPage = "whole-book.html"
 	titleAnchor   = "title"
+	findAnchor    = "find" // of the advice for a reader who searches without scripts
 )
 
 // part is a Markdown file of the book: its first page, a chapter or the glossary.
@@ -74,6 +75,7 @@ func (p part) number() (string, bool) { return strings.CutPrefix(p.stem, "lesson
 func (b *builder) book() (group, error) {
 	g := group{Title: "Read the book", Long: true}
 	whole := &page{Name: wholeBookPage, Title: "The whole book", Description: "All chapters on one page, for printing.", Book: true}
+	whole.SearchWithoutScript = wholeBookPage + "#" + findAnchor
 	for _, part := range bookParts() {
 		c := chapter{builder: b, part: part}
 		p, err := b.convert(part.file, c.findStops)
@@ -84,6 +86,10 @@ func (b *builder) book() (group, error) {
 		p.Description = part.description
 		p.Sections[0].Anchor = titleAnchor
 		p.Book = true
+		p.SearchWithoutScript = whole.SearchWithoutScript
+		if part.lesson.Name != "" {
+			p.Kind = "chapter"
+		}
 		p.draw = func() (template.HTML, error) { return b.partBody(part, false) }
 		if number, numbered := part.number(); numbered {
 			p.Title = number + ". " + p.Title
@@ -93,7 +99,12 @@ func (b *builder) book() (group, error) {
 	}
 
 	whole.draw = func() (template.HTML, error) {
+		advice, err := b.render("find", findAnchor)
+		if err != nil {
+			return "", err
+		}
 		var all strings.Builder
+		all.WriteString(string(advice))
 		for _, part := range bookParts() {
 			body, err := b.partBody(part, true)
 			if err != nil {
@@ -124,6 +135,8 @@ type chapter struct {
 	whole bool  // the text is for the whole book
 	asked []int // the steps of the lesson's questions that the chapter has shown so far
 
+	hasTurn bool // it has a section "Your turn"
+
 	stops     []stopBlock // in the order of the text
 	questions []*stop     // that the chapter has shown so far
 }
@@ -148,6 +161,10 @@ func (c *chapter) edit(document ast.Node, source []byte) error {
 		case *ast.Link:
 			c.defineWord(n)
 			c.keepInside(n)
+		case *ast.FencedCodeBlock:
+			if origin, isParagraph := n.NextSibling().(*ast.Paragraph); isParagraph { // it names the quoted file
+				origin.SetAttributeString("class", []byte("origin"))
+			}
 		}
 	}
 	answers, err := c.render("answers", c.questions)
@@ -192,7 +209,7 @@ func (c *chapter) anchor(own string) string {
 func anchorInWholeBook(stem, anchor string) string { return strings.TrimSuffix(stem+"-"+anchor, "-") }
 
 // anchorHeading makes the anchor of a heading unique in the whole book. The title and the task also get the
-// anchors that they have in the page of any lesson.
+// anchors that they have in the page of any lesson. In a chapter without a puzzle, the task is in "Try it".
 func (c *chapter) anchorHeading(n *ast.Heading, source []byte) {
 	own, _ := n.AttributeString("id")
 	id := c.anchor(string(own.([]byte)))
@@ -202,8 +219,12 @@ func (c *chapter) anchorHeading(n *ast.Heading, source []byte) {
 		id, alias = c.stem, id
 	case n.Level == 1:
 		id, alias = titleAnchor, id
+	case plainText(n, source) == "Your turn":
+		c.hasTurn = true
 	case plainText(n, source) == "Try it":
-		alias = c.anchor("your-turn")
+		if !c.hasTurn {
+			alias = c.anchor("your-turn")
+		}
 		n.SetAttributeString("class", []byte("try"))
 	}
 

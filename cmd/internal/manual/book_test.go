@@ -3,6 +3,7 @@ package manual
 import (
 	"fmt"
 	"io/fs"
+	"maps"
 	"reflect"
 	"regexp"
 	"slices"
@@ -69,6 +70,39 @@ func TestALinkThatStandsAloneBecomesAFigureOrAQuestion(t *testing.T) {
 	}
 }
 
+func TestChaptersOneToNineHaveAPuzzleAfterTheirRule(t *testing.T) {
+	files := buildOnce(t)
+	for i, number := range []int{3, 4, 5, 8, 6, 12, 7, 1, 2} {
+		name := fmt.Sprintf("lesson-%d.html", i+1)
+		address := fmt.Sprintf("../index.html#open=puzzle-%d&amp;step=", number)
+		wantInOrder(t, files, name, `id="the-rule"`, `<h2 id="your-turn"`, `data-address="`+address, "embed=1&amp;play=0",
+			`class="poster" href="`+address, "A puzzle. Break it.", "<svg>", "<dialog", `id="in-the-code"`)
+		if page := string(files[name]); strings.Contains(page, "<iframe") || strings.Count(page, `id="your-turn"`) != 1 {
+			t.Errorf("%s has a frame before the click, or the anchor your-turn twice", name)
+		}
+	}
+	wantInOrder(t, buildOne(t, Options{}, "lesson-8.html"), "lesson-8.html", `<a href="../index.html#open=puzzle-1&amp;step=3">Play the puzzle</a>`)
+}
+
+func TestATeachersFileDoesNotReplaceThePuzzleOfAChapter(t *testing.T) {
+	for own, want := range map[string]string{"Puzzle-1": "#s=", "other": "#open=puzzle-1"} {
+		files := buildOne(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New(own, "")}}, "lesson-8.html")
+		wantInOrder(t, files, "lesson-8.html", `data-address="../index.html`+want)
+	}
+}
+
+func TestTheBookTheExercisesAndACourseHaveThePageOfAnEssay(t *testing.T) {
+	files := maps.Clone(buildOnce(t))
+	maps.Copy(files, buildOne(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New("a", ""), scenarios.New("b", "")}}, "course-a.html"))
+	for name, next := range map[string]string{"lesson-8.html": "Next chapter", "01-election.html": "Next exercise", "course-a.html": "Next lesson"} {
+		wantInOrder(t, files, name, "essay.css", `<body class="essay">`, "<summary>Contents", `id="pages"`, `id="search"`, next, "</header>")
+	}
+	wantInOrder(t, files, "lesson-8.html", `<noscript><a href="whole-book.html#find">Search`)
+	if page := string(files["teaching.html"]); strings.Contains(page, "essay") {
+		t.Error("teaching.html has the page of an essay, want that of the manual")
+	}
+}
+
 func TestWrongFiguresAreErrors(t *testing.T) {
 	link := func(fragment string) string { return figureText("Figure", fragment, "1 ms | A |") }
 	beats := func(rows ...string) string { return figureText("Figure", "step=1", rows...) }
@@ -81,6 +115,9 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 		link("step=1&view=commit"): "add logs to it",
 		link("step=1&form=1s"):     `found the key "form"`,
 		link("step=1&servers=1"):   `found the server "1"`,
+
+		"[Play the puzzle](../scenarios/lesson-6.txt#step=1)\n": "has no task",
+		"[Play the puzzle](../scenarios/puzzle-1.txt#step=4)\n": "want the task at step 3",
 
 		"[Figure](../scenarios/lesson-6.txt#step=1)\n":     "needs a table of beats",
 		"[Experiment](../scenarios/lesson-6.txt#step=1)\n": "an experiment needs a table",
@@ -116,16 +153,17 @@ func TestMarksAreRead(t *testing.T) {
 	s := func(id int) article.Node { return article.Node{ID: id} }
 	c1 := article.Node{IsClient: true, ID: 1}
 	for text, want := range map[string]article.Mark{
-		"S1 C1":                   {Nodes: []article.Node{s(1), c1}},
-		"crashed S12":             {Nodes: []article.Node{s(12)}, Role: "crashed"},
-		"wrong C1":                {Wrong: true, Nodes: []article.Node{c1}},
-		"wrong disk of S3: no S1": {Kind: article.MarkPart, Part: article.PartDisk, Wrong: true, Words: "no S1", Nodes: []article.Node{s(3)}},
-		"entry 3":                 {Kind: article.MarkColumn, First: 3, Last: 3},
-		"copies of entry 3 of S2": {Kind: article.MarkCopies, Nodes: []article.Node{s(2)}, First: 3, Last: 3},
-		"entries 4 to 10 of S7":   {Kind: article.MarkCells, Nodes: []article.Node{s(7)}, First: 4, Last: 10},
-		"entry 3 of S1 = S4 S5":   {Kind: article.MarkEqual, Nodes: []article.Node{s(1), s(4), s(5)}, First: 3, Last: 3},
-		"entry 3 of S1 ≠ S7":      {Kind: article.MarkDifferent, Nodes: []article.Node{s(1), s(7)}, First: 3, Last: 3},
-		"C1 → S2":                 {Kind: article.MarkMessages, Nodes: []article.Node{c1, s(2)}},
+		"S1 C1":                            {Nodes: []article.Node{s(1), c1}},
+		"crashed S12":                      {Nodes: []article.Node{s(12)}, Role: "crashed"},
+		"wrong C1":                         {Wrong: true, Nodes: []article.Node{c1}},
+		"wrong disk of S3: no S1":          {Kind: article.MarkPart, Part: article.PartDisk, Wrong: true, Words: "no S1", Nodes: []article.Node{s(3)}},
+		"entry 3":                          {Kind: article.MarkColumn, First: 3, Last: 3},
+		"copies of entry 3 of S2":          {Kind: article.MarkCopies, Nodes: []article.Node{s(2)}, First: 3, Last: 3},
+		"entries 4 to 10 of S7":            {Kind: article.MarkCells, Nodes: []article.Node{s(7)}, First: 4, Last: 10},
+		"entry 3 of S1 = S4 S5":            {Kind: article.MarkEqual, Nodes: []article.Node{s(1), s(4), s(5)}, First: 3, Last: 3},
+		"entry 3 of S1 ≠ S7":               {Kind: article.MarkDifferent, Nodes: []article.Node{s(1), s(7)}, First: 3, Last: 3},
+		"majority S1 S2 of the new voters": {Kind: article.MarkMajority, Part: article.PartNewList, Nodes: []article.Node{s(1), s(2)}},
+		"C1 → S2":                          {Kind: article.MarkMessages, Nodes: []article.Node{c1, s(2)}},
 	} {
 		want.Text = text
 		if got, ok := parseMark(text); !ok || !reflect.DeepEqual(got, want) {

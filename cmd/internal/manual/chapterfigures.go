@@ -10,13 +10,13 @@ import (
 	"raftarium/cmd/internal/article"
 )
 
-// This file finds the figures and the questions in the Markdown of a chapter, and chapterstops.go renders them.
-// CONTRIBUTING.md describes their syntax.
+// This file finds the figures, the questions and the puzzles in the Markdown of a chapter, and chapterstops.go renders
+// them. CONTRIBUTING.md describes their syntax.
 
 const (
 	// maxChapterFigures is the number of runs that the figures of a chapter can have.
 	maxChapterFigures = 24
-	// maxChoices is the number of runs of one figure for which style.css has a rule.
+	// maxChoices is the number of runs of one figure for which figures.css has a rule.
 	maxChoices = 7
 )
 
@@ -25,14 +25,16 @@ const (
 	questionLabel   = "Question"
 	figureLabel     = "Figure"
 	experimentLabel = "Experiment"
+	puzzleLabel     = "Play the puzzle"
 )
 
-// stopBlock is a part of a chapter that becomes a question or a figure.
+// stopBlock is a part of a chapter that becomes a question, a puzzle or a figure.
 type stopBlock struct {
 	nodes    []ast.Node // the links and their tables
 	link     stopLink   // the first one
 	address  string     // its destination, for an error message
 	question bool
+	puzzle   bool
 	legend   string // of the control that chooses among the runs, or ""
 	runs     []run  // of a figure
 
@@ -99,8 +101,9 @@ func (c *chapter) addStop(paragraph ast.Node, a *ast.Link, l stopLink, source []
 	label := plainText(a, source)
 	table := paragraph.NextSibling()
 	switch label {
-	case questionLabel:
-		block.question = true
+	case questionLabel, puzzleLabel:
+		block.question = label == questionLabel
+		block.puzzle = label == puzzleLabel
 		c.stops = append(c.stops, block)
 		return nil
 	case experimentLabel:
@@ -124,7 +127,7 @@ func (c *chapter) addStop(paragraph ast.Node, a *ast.Link, l stopLink, source []
 }
 
 func (b *stopBlock) endsBefore(node ast.Node) bool {
-	return !b.question && b.nodes[len(b.nodes)-1].NextSibling() == node
+	return len(b.runs) > 0 && b.nodes[len(b.nodes)-1].NextSibling() == node
 }
 
 func readRun(l stopLink, label string, table ast.Node, source []byte) (_ []run, err error) {
@@ -139,7 +142,7 @@ func readRun(l stopLink, label string, table ast.Node, source []byte) (_ []run, 
 // connectRuns completes the requests of a figure. Each further run begins with those beats of the first one that
 // come before its own.
 func (b *stopBlock) connectRuns() error {
-	if b.question {
+	if len(b.runs) == 0 {
 		return nil
 	}
 	if len(b.runs) > maxChoices {

@@ -44,7 +44,7 @@ func (c *chapter) addDrawnFiles() *picture {
 	return &picture{Name: name + "?" + c.editionOf(shown.scenario), Width: article.PreviewWidth, Height: article.PreviewHeight}
 }
 
-// insertStop replaces a block with its figure or its question. If the program cannot draw, the Markdown stays.
+// insertStop replaces a block with its figure, its question or its puzzle. If the program cannot draw, the Markdown stays.
 func (c *chapter) insertStop(block stopBlock, source []byte) error {
 	if c.Article == nil {
 		return nil
@@ -67,6 +67,9 @@ func replaceNodes(nodes []ast.Node, html template.HTML) {
 }
 
 func (c *chapter) renderStop(block stopBlock, source []byte) (template.HTML, error) {
+	if block.puzzle {
+		return c.renderPuzzle(block.link)
+	}
 	var requests []article.Request
 	for _, r := range block.runs {
 		requests = append(requests, r.request)
@@ -109,7 +112,8 @@ func (c *chapter) figureOf(r run, drawn article.Figure, source []byte) (*figure,
 	start := c.builtIn(r.scenario)
 	start.Step = r.step()
 	f := newFigure(drawn, r.name, c.editionOf(r.scenario), start)
-	f.Autoplay = c.stem == "book" && !c.whole
+	opensPart := r.name == filmName("book", 1) || r.name == filmName("intro", 1)
+	f.Autoplay = opensPart && !c.whole
 	f.Shared = r.shared
 	for _, b := range r.beats {
 		sentence, err := innerHTML(b.sentence, source)

@@ -80,6 +80,9 @@ var audiences = []struct {
 	}},
 }
 
+// exercisesFolder has the documents that are read from start to end, and so get the layout of a chapter.
+const exercisesFolder = "tests/exercises/"
+
 // titles has the titles of the pages whose heading does not name their subject.
 var titles = map[string]string{"README.md": "Overview and installation"}
 
@@ -121,6 +124,10 @@ func (b *builder) addGroups() error {
 			}
 			p.Title = cmp.Or(titles[d.file], p.Title)
 			p.Description = d.description
+			p.Book = strings.HasPrefix(d.file, exercisesFolder)
+			if p.Book && d.file != exercisesFolder+"README.md" {
+				p.Kind = "exercise"
+			}
 			g.Pages = append(g.Pages, p)
 		}
 		b.groups = append(b.groups, g)

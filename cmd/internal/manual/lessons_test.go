@@ -30,6 +30,9 @@ func sampleArticle(s scenarios.Scenario, requests []article.Request) (a article.
 	if _, ours := scenarios.Find(s.Name); ours && s.Text != "" { // a chapter may ask at any stop of its real lesson
 		a.Stops = slices.Repeat([]article.Stop{question}, 20)
 	}
+	if s.Topic() == scenarios.Puzzles {
+		a.Stops = []article.Stop{{Text: "A note"}, {Text: "Another note"}, {Text: "Break it.", Task: &article.Task{}}}
+	}
 
 	for _, r := range requests {
 		image := article.Image{Light: "<svg></svg>", Dark: "<svg></svg>"}

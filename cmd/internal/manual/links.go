@@ -89,7 +89,7 @@ func (b *builder) addPicture(n *ast.Image, file string) error {
 	return nil
 }
 
-// insertDiagram replaces a picture with the contents of its SVG file, so that style.css can give it the colours of the page.
+// insertDiagram replaces a picture with the contents of its SVG file, so that essay.css can give it the colours of the page.
 func (b *builder) insertDiagram(n *ast.Image, file string) error {
 	svg, err := fs.ReadFile(b.source, file)
 	if err != nil {

@@ -34,7 +34,7 @@ type Options struct {
 	// URL is the address at which the site will be published, with a slash at its end, or "". Chats need it for
 	// the picture of a chapter.
 	URL string
-	// Notes, if not nil, gets a line for each limit that a course exceeds, and for each view that it cannot have.
+	// Notes, if not nil, gets a line for each limit that a course exceeds, and for each figure that cannot have rows.
 	Notes io.Writer
 }
 
@@ -43,10 +43,22 @@ type Options struct {
 //go:embed *.html *.css *.js book
 var theme embed.FS
 
-// assets lists the styles and scripts. Only the book and the pages of a course load those in the folder "book".
+// assets lists the styles and scripts. Only the pages with the layout of a chapter load those in the folder "book".
 var assets = []string{
 	"style.css", "page.js", "search.js",
+	"book/essay.css", "book/figures.css", "book/present.css", "book/puzzle.css",
 	"book/film.js", "book/majorities.js", "book/experiments.js", "book/questions.js", "book/words.js", "book/print.js",
+	"book/present.js", "book/save.js", "book/puzzle.js",
+}
+
+// bookAssets returns the names of the files from the folder "book" that have an extension.
+func bookAssets(extension string) (names []string) {
+	for _, asset := range assets {
+		if name, ofBook := strings.CutPrefix(asset, "book/"); ofBook && path.Ext(name) == extension {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 const (
@@ -63,6 +75,12 @@ type page struct {
 	Sections    []*section // the first one has the title
 	Book        bool       // it has the layout of a chapter
 	Preview     *picture   // for chats, or nil
+
+	// Kind is "chapter", "lesson" or "exercise" for a page of a series, and otherwise "". The header of the page
+	// before it uses this word.
+	Kind string
+	// SearchWithoutScript is the address that stands in for the search if scripts are off, or "".
+	SearchWithoutScript string
 
 	Previous, Next *page
 
@@ -92,6 +110,8 @@ type layout struct {
 	Folder     string // the address of the manual's folder, or ""
 	Edition    string
 	Forwards   []forward
+
+	BookStyles, BookScripts []string
 }
 
 type builder struct {
@@ -197,6 +217,8 @@ func (b *builder) writePage(p page) (_ []byte, err error) {
 		}
 	}
 	l := layout{page: &p, Groups: b.groups, Repository: parseSource(b.Source).home, Edition: b.edition, Forwards: forwardsOf(&p, b.pages)}
+	l.BookStyles = bookAssets(".css")
+	l.BookScripts = bookAssets(".js")
 	if b.URL != "" {
 		l.Folder = b.URL + "manual/"
 	}

@@ -108,7 +108,7 @@ func opens(fragment string, o Options) bool {
 	start, err := link.Parse(fragment)
 	if start.Open != "" {
 		_, found := scenarios.Find(start.Open)
-		if len(o.Course) > 0 {
+		if len(o.Course) > 0 && !strings.HasPrefix(start.Open, "puzzle-") { // see puzzleStart
 			return start.Open == o.Course[0].Name
 		}
 		return found

@@ -24,6 +24,9 @@ func realQuestions(s scenarios.Scenario) (stops []article.Stop, err error) {
 		if p.Ask != nil {
 			stop.Choices = []article.Choice{}
 		}
+		if p.Task {
+			stop.Task = &article.Task{}
+		}
 		stops = append(stops, stop)
 	}
 	return stops, err

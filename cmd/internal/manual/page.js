@@ -31,7 +31,7 @@
   }
   keepInView(pages.querySelector('[aria-current]'));
 
-  // ---- On a phone, one list is open at a time, and a click elsewhere or on a link closes it
+  // ---- Where the lists fold, one is open at a time, and a click elsewhere or on a link closes it
 
   const folds = all('.fold');
   addEventListener('click', (event) => {
@@ -46,8 +46,7 @@
   });
   for (const fold of folds) {
     fold.addEventListener('toggle', () => {
-      const current = fold.parentElement.querySelector('[aria-current]');
-      if (fold.open && current) keepInView(current);
+      if (fold.open) fold.parentElement.querySelectorAll('[aria-current]').forEach(keepInView);
     });
   }
 
@@ -85,7 +84,7 @@
   // ---- Paper cannot unfold a hint
 
   addEventListener('beforeprint', () => {
-    const folded = all('main details:not([open], .choice)');
+    const folded = all('main details:not([open], .choice, .save)');
     folded.forEach((details) => { details.open = true; });
     addEventListener('afterprint', () => folded.forEach((details) => { details.open = false; }), { once: true });
   });

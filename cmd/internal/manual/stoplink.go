@@ -115,7 +115,7 @@ func parseView(text string) (v article.View, rows article.RowParts, err error) {
 		"commit": &v.Commit, "values": &v.Values, "sessions": &v.Sessions, "ticks": &v.Ticks,
 		"plain": &rows.Plain, "votes": &v.Refusals, "replies": &v.Accepted,
 		"rows": &rows.Rows, "disk": &rows.Disk, "vote": &rows.Vote, "snapshots": &rows.Snapshots,
-		"next": &rows.Next, "match": &rows.Match, "voters": &rows.Voters,
+		"next": &rows.Next, "match": &rows.Match, "voters": &rows.Voters, "operations": &rows.Operations,
 	}
 	for name := range strings.SplitSeq(text, ",") {
 		if parts[name] == nil {
@@ -123,7 +123,7 @@ func parseView(text string) (v article.View, rows article.RowParts, err error) {
 		}
 		*parts[name] = true
 	}
-	if !v.Cluster && !v.Logs && !rows.Rows && !v.Service && !v.Time {
+	if !v.Cluster && !v.Logs && !rows.Rows && !rows.Operations && !v.Service && !v.Time {
 		return v, rows, errors.New("the view has only details of the logs: add logs to it, as in view=logs,commit")
 	}
 	v.Refusals = v.Refusals || v.Accepted

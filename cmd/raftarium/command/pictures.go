@@ -12,6 +12,7 @@ import (
 	_ "raftarium/cmd/raftarium/failure/pictures" // reports of violations have pictures
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/netsim/cluster/travel"
+	"raftarium/viz/draw"
 	"raftarium/viz/picture"
 	"raftarium/viz/picture/sheet"
 	_ "raftarium/viz/text/system" // captions in any script
@@ -66,6 +67,16 @@ func writeSheet(ctx context.Context, w io.Writer, d cli.Drawing) (warning string
 		return "", err
 	}
 	return s.Failed, s.WriteHTML(w)
+}
+
+// writeFirstScreen writes the first frame of the page as an SVG image.
+func writeFirstScreen(ctx context.Context, w io.Writer, screen cli.Screen) error {
+	size := draw.Point{X: float32(screen.Width), Y: float32(screen.Height)}
+	p, err := figures.Screen(ctx, screen.Code, screen.Address, size, screen.Dark)
+	if err != nil {
+		return err
+	}
+	return p.WriteSVG(w)
 }
 
 func drawArticle(ctx context.Context, d cli.Drawing) (article.Article, error) {

@@ -31,6 +31,12 @@ func readTheBook(_ *testing.T, r *rig) {
 	r.part("the keyboard steps through a film", stepWithKeys)
 	r.part("a chosen run plays from where the runs part", chooseARun)
 	r.part("a choice and a word answer in place", answerAndLookUp)
+	r.part("the contents and the search open from the header", openTheHeader)
+
+	r.emulateMedia("prefers-reduced-motion", "reduce")
+	r.read("lesson-8.html")
+	r.part("a remote goes through a presented figure", presentAFigure)
+	r.part("a saved picture is that of its beat", saveAPicture)
 
 	r.emulateMedia("prefers-color-scheme", "dark", "prefers-reduced-motion", "reduce")
 	r.read("book.html")
@@ -126,7 +132,7 @@ func (r *rig) untilBeat(figure string, beat int) {
 	r.t.Helper()
 	last := r.beatsOf(figure)
 	r.untilIs(`((figure) => [
-		[...figure.querySelectorAll('.now:not(.past) .beat')].findIndex((p) =>
+		[...figure.querySelectorAll('.now:not([aria-busy=true]) .beat')].findIndex((p) =>
 			p.ariaHidden === 'false' && p.textContent === figure.querySelector('input').ariaValueText) + 1,
 		figure.querySelector('.count').textContent,
 		Math.round(figure.querySelector('input').value / 1000 * `+strconv.Itoa(last-1)+`) + 1,
@@ -215,20 +221,28 @@ func stepWithButtons(t *testing.T, r *rig) {
 	r.untilBeat(firstFilm, 1)
 	r.untilIs(element(back)+`.ariaDisabled`, "true")
 
-	r.js(`(() => {
-		window.wasBetween = false;
-		new MutationObserver(() => { wasBetween ||= Boolean(` + element(".past") + `); }).observe(` + element(firstFilm+" .now") + `, {attributes: true});
-	})()`)
-	r.tapElement(next)
-	r.untilBeat(firstFilm, 2)
-	if r.js(`wasBetween`) != "true" {
-		t.Error("Next has jumped, want it to play the way to the beat")
+	// onTheWay collects the sentence and the count of each frame between two beats.
+	r.js(`((figure) => {
+		window.onTheWay = new Set();
+		new MutationObserver(() => {
+			const beat = [...figure.querySelectorAll('[aria-busy=true] .beat')].findIndex((p) => p.ariaHidden === 'false');
+			if (beat >= 0) onTheWay.add('sentence ' + (beat + 1) + ', ' + figure.querySelector('.count').textContent);
+		}).observe(figure, {attributes: true, subtree: true});
+	})(` + element(firstFilm) + `)`)
+	wantOnTheWay := func(button string, beat int) {
+		t.Helper()
+		r.js(`onTheWay.clear()`)
+		r.tapElement(button)
+		r.untilBeat(firstFilm, beat)
+		if got, want := r.js(`[...onTheWay]`), fmt.Sprintf("sentence %d, %[1]d of %d", beat, last); got != want {
+			t.Errorf("on the way to beat %d, the figure shows %q, want %q", beat, got, want)
+		}
 	}
+	wantOnTheWay(next, 2)
 	spoken := fmt.Sprintf("2 of %d. %s", last, r.js(element(firstFilm+" .beat:nth-child(2)")+`.textContent`))
 	r.untilIs(element(".announcer")+`.textContent`, spoken)
 
-	r.tapElement(back)
-	r.untilBeat(firstFilm, 1)
+	wantOnTheWay(back, 1)
 	pressQuickly(next)
 	r.untilBeat(firstFilm, last)
 	r.untilIs(element(next)+`.ariaDisabled`, "true")
@@ -292,7 +306,7 @@ func answerAndLookUp(_ *testing.T, r *rig) {
 func readZoomed(_ *testing.T, r *rig) {
 	r.js(element(".screen") + `.scrollIntoView()`)
 	r.untilIs(element(".screen")+`.offsetHeight <= innerHeight`, "true")
-	r.untilIs(`['header', '#pages'].every((bar) => document.querySelector(bar).getBoundingClientRect().bottom <= 0)`, "true")
+	r.untilIs(element("header")+`.getBoundingClientRect().bottom <= 0`, "true")
 }
 
 // unfitFigures lists the faults of the figures on a dark phone, for each choice. A figure is as high as its longest
@@ -304,12 +318,12 @@ const unfitFigures = `[...document.querySelectorAll('.opening figure'), ...docum
 	(runs ?? figure).scrollIntoView();
 
 	const faults = [];
-	const bars = Math.max(document.querySelector('#pages').getBoundingClientRect().bottom, 0);
+	const bars = Math.max(document.querySelector('header').getBoundingClientRect().bottom, 0);
 	const height = figure.querySelector('.player, .figure:last-child').getBoundingClientRect().bottom - (runs ?? figure).getBoundingClientRect().top;
 	if (!figure.checkVisibility()) faults.push('is hidden');
 	if (bars + height > innerHeight) faults.push('needs ' + (bars + height) + ' pixels of height');
 	if ([...figure.querySelectorAll('.screen, .player')].some((e) => e.scrollWidth > e.clientWidth || e.scrollHeight > e.clientHeight)) faults.push('is cut off');
-	if ([...figure.querySelectorAll('button')].some((e) => e.offsetHeight < 40)) faults.push('has a button that is too low for a finger');
+	if ([...figure.querySelectorAll('button')].some((e) => e.checkVisibility() && e.offsetHeight < 40)) faults.push('has a button that is too low for a finger');
 
 	for (const svg of figure.querySelectorAll('.figure svg')) {
 		if (!svg.checkVisibility()) continue;

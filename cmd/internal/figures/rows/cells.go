@@ -96,7 +96,7 @@ func configLabel(data []byte) label {
 func (h *History) describeLog(r *row, v *cluster.View, s *cluster.ServerView) {
 	o := &h.options
 	if o.Logs || o.Snapshots {
-		r.snapshot = h.servers[s.ID].snapshots[s.Raft.Snapshot.Index]
+		r.snapshot = h.snapshotOf(s.ID, s.Raft.Snapshot.Index)
 	}
 	r.hasOmitted = o.omitsEntries() && len(s.Raft.Log) > 0
 	if !o.Logs {
@@ -119,6 +119,15 @@ func (h *History) describeLog(r *row, v *cluster.View, s *cluster.ServerView) {
 		c.committed = v.Ledger.CommittedTerm(c.index) == c.term
 		r.overwritten = append(r.overwritten, c)
 	}
+}
+
+// snapshotOf returns a snapshot of a server. It has its session table only in a figure that shows such tables.
+func (h *History) snapshotOf(id raft.ID, index raft.Index) snapshot {
+	s := h.servers[id].snapshots[index]
+	if !h.options.Sessions {
+		s.sessions = ""
+	}
+	return s
 }
 
 // hasSkipped reports whether a server has come to an entry, and has found its request in the session table.

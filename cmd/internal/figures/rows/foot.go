@@ -42,7 +42,7 @@ const legendIcon = 17 // the room of the shape before its words
 // explain returns the words of the legend for a shape, or "" if the table does not have it.
 func (l *Layout) explain(t *Table, s shape) string {
 	o := &l.options
-	hasCommits := o.Logs && !o.Plain
+	hasCommits := o.showsCommits()
 	switch {
 	case s == solidCell && hasCommits:
 		return "server knows it is committed"

@@ -21,6 +21,7 @@ const (
 	wallRoom     = 14
 	tallyHeight  = 22
 	footLine     = 18
+	snapshotLine = 17
 	stubWidth    = 14 // stands for the entries that a figure leaves out
 	storePadding = 4  // between the box of a disk or a memory and its contents
 )
@@ -176,7 +177,7 @@ func (l *Layout) measureRow(d *demand, r *row) {
 		d.splitCell = max(d.splitCell, labelWidth(cmp.Or(c.halves, c.label), smallText), regularWidth(c.label.detail))
 	}
 	if s := &r.snapshot; s.index > 0 {
-		d.snapshot = max(d.snapshot, regularWidth(s.heading()), regularWidth(s.sessions), boldWidth(s.values, smallText))
+		d.snapshot = max(d.snapshot, regularWidth(s.heading()), regularWidth(s.sessions), boldWidth(s.values, l.text))
 		d.afterSnapshot = min(cmp.Or(d.afterSnapshot, s.index+1), s.index+1)
 	}
 }
@@ -377,9 +378,9 @@ func withEvenGaps(demands []rowDemand, t *Table) []rowDemand {
 }
 
 func (l *Layout) arrangeRows(tables []*Table, demands []rowDemand) {
-	const snapshotHeight, margin = 50, 4
+	const snapshotPadding, margin = 12, 4
 	if l.snapshot.w > 0 {
-		l.cellHeight = snapshotHeight
+		l.cellHeight = snapshotLine*l.snapshotLines() + snapshotPadding
 	}
 	var inset float32 // of a row in its box
 	if l.options.Disk && l.log.w > 0 {
@@ -441,6 +442,14 @@ func (l *Layout) arrangeRows(tables []*Table, demands []rowDemand) {
 	l.footY = y
 	l.foot = l.arrangeFoot(tables)
 	l.Height = y + l.foot.height()
+}
+
+// snapshotLines returns the number of lines in a snapshot: its heading, its values, and perhaps its session table.
+func (l *Layout) snapshotLines() float32 {
+	if l.options.Sessions {
+		return 3
+	}
+	return 2
 }
 
 func (l *Layout) heightOf(isClient bool) float32 {

@@ -52,6 +52,8 @@ func (h *History) addMarks(t *Table, m Moment) {
 			t.markRows(base, cellsMark, authored.Nodes)
 		case article.MarkPart:
 			t.markRows(base, partMark, authored.Nodes)
+		case article.MarkMajority:
+			t.markMajority(authored)
 		case article.MarkColumn:
 			t.markColumn(base)
 		case article.MarkCopies:

@@ -1,8 +1,6 @@
 package rows
 
 import (
-	"slices"
-
 	"raftarium/cmd/internal/article"
 	"raftarium/raft"
 	"raftarium/viz/draw"
@@ -115,10 +113,6 @@ func (p *painter) headings() {
 		p.writeBold(p.nameX+2, y, "logs", smallText, draw.Left, th.Dim)
 	}
 	for i, s := range p.slots {
-		isOutsideSnapshot := func(r row) bool { return !r.isClient() && r.snapshot.index < s.last }
-		if !slices.ContainsFunc(p.table.rows, isOutsideSnapshot) { // a snapshot is narrower than its entries
-			continue
-		}
 		x := s.x + s.w/2
 		index := number(s.first)
 		if s.first != s.last {

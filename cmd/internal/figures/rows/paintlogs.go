@@ -11,8 +11,7 @@ func (p *painter) cellRect(row int, i raft.Index) draw.Rect { return p.rect(row,
 func (p *painter) logOf(i int) {
 	r := &p.table.rows[i]
 	if r.snapshot.index > 0 {
-		p.snapshotBox(&r.snapshot, p.rect(i, p.snapshot))
-		p.deletedEntries(i)
+		p.snapshotBox(&r.snapshot, p.snapshotRect(i, r.snapshot.index))
 	}
 	if r.hasOmitted {
 		p.stubBox(p.rect(i, p.stub))
@@ -47,7 +46,7 @@ func (p *painter) cell(c cell, box draw.Rect, up bool) {
 	colour := p.termColour(c.term)
 	radius := min(cornerRadius, box.W/5)
 	ink := th.Text
-	if !up {
+	if !up && !p.options.Disk {
 		ink = th.Dim.Mix(th.Text, 0.4)
 	}
 
@@ -55,6 +54,8 @@ func (p *painter) cell(c cell, box draw.Rect, up bool) {
 	case c.unsaved:
 		p.list.DashedBox(box.Inset(1), radius, th.Panel, th.Warning, 1.25, 1.5, 3)
 		ink = th.Warning
+	case p.options.Disk: // a crash does not change it, and its line sets it off from the grey of the disk
+		p.list.Box(box, radius, th.Panel.Mix(colour, 0.34), th.Panel, 1.5)
 	case p.options.Plain && up:
 		p.list.Rect(box, radius, th.Panel.Mix(colour, 0.34))
 	case p.options.Plain:
@@ -98,7 +99,7 @@ func (p *painter) struckCell(c cell, box draw.Rect) {
 	fill := th.Panel.Mix(p.termColour(c.term), 0.14)
 	ink := th.Text
 	strike := th.Danger
-	if c.committed && !p.options.Plain {
+	if c.committed && p.options.showsCommits() {
 		fill = p.termColour(c.term)
 		ink = th.OnTerm
 		strike = th.OnTerm // red is hard to see on a solid cell
@@ -119,30 +120,23 @@ func (p *painter) struckBox(box draw.Rect, fill, strike draw.Color) {
 	p.list.Line(strike.Fade(0.6), 1.25, from, to)
 }
 
-func (p *painter) snapshotBox(s *snapshot, box draw.Rect) {
-	const lineStep = 15
-	th := p.theme
-	at := box.Center()
-	p.list.Box(box.Inset(0.75), cornerRadius, th.Panel.Mix(p.termColour(s.term), 0.22), th.Text, 1.5)
-	p.write(at.X, at.Y-lineStep, s.heading(), draw.Center, th.Text)
-	p.writeBold(at.X, at.Y, s.values, smallText, draw.Center, th.Text)
-	p.write(at.X, at.Y+lineStep, s.sessions, draw.Center, th.Text)
+// snapshotRect returns the place of a snapshot in a row. It covers the columns of the entries that it has replaced, so
+// that the next entry stands beside it.
+func (p *painter) snapshotRect(row int, last raft.Index) draw.Rect {
+	covered := p.snapshot
+	covered.w = max(covered.w, p.cellsSpan(last, last).end()-covered.x)
+	return p.rect(row, covered)
 }
 
-// deletedEntries labels the room that a snapshot has freed in a row, if the words fit there.
-func (p *painter) deletedEntries(i int) {
-	last := p.table.rows[i].snapshot.index
-	words := label{detail: "entries 1 to " + number(last)}
-	freed := span{x: p.snapshot.end() + p.cellGap}
-	freed.w = p.cellsSpan(last, last).end() - freed.x
-	if freed.w < regularWidth(words.detail) {
-		return
-	}
-	box := p.rect(i, freed)
+func (p *painter) snapshotBox(s *snapshot, box draw.Rect) {
+	th := p.theme
+	p.list.Box(box.Inset(0.75), cornerRadius, th.Panel.Mix(p.termColour(s.term), 0.22), th.Text, 1.5)
+
 	at := box.Center()
-	p.list.DashedBox(box.Inset(1), cornerRadius, 0, p.theme.Down, 1, 2, 3)
-	p.write(at.X, at.Y-lineHeight/2, words.detail, draw.Center, p.theme.Dim)
-	p.write(at.X, at.Y+lineHeight/2, "are deleted", draw.Center, p.theme.Dim)
+	at.Y -= snapshotLine * (p.snapshotLines() - 1) / 2
+	p.write(at.X, at.Y, s.heading(), draw.Center, th.Text)
+	p.writeBold(at.X, at.Y+snapshotLine, s.values, p.text, draw.Center, th.Text)
+	p.write(at.X, at.Y+2*snapshotLine, s.sessions, draw.Center, th.Text)
 }
 
 // slides draws the entries and the snapshots that are on their way from one row to another.
@@ -160,7 +154,7 @@ func (p *painter) slides() {
 			p.cell(c, box, true)
 		}
 		if s.snapshot.index > 0 {
-			box := p.rect(s.from, p.snapshot)
+			box := p.snapshotRect(s.from, s.snapshot.index)
 			box.Y += distance
 			p.snapshotBox(&s.snapshot, box)
 		}

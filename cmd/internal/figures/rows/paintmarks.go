@@ -2,6 +2,7 @@ package rows
 
 import (
 	"raftarium/cmd/internal/article"
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/ui"
 )
@@ -40,7 +41,7 @@ func (p *painter) target(m mark) draw.Rect {
 	case article.PartMemory:
 		return p.storeBox(m.row, p.memorySpan()).Inset(1)
 	case article.PartSnapshot:
-		return p.rect(m.row, p.snapshot)
+		return p.snapshotRect(m.row, p.table.rows[m.row].snapshot.index)
 	case article.PartNext:
 		return p.nextPointer(m.row).box()
 	case article.PartMatch:
@@ -67,8 +68,10 @@ func (p *painter) marks() {
 			p.list.Box(box.Inset(-1), 4, p.colour(m.tone).Fade(0.1), p.colour(m.tone), 1.5)
 		case m.kind == comparisonMark:
 			p.comparison(m)
+		case m.kind == cellsMark:
+			p.outlineCells(m.row, m.first, m.last, m.tone)
 		case m.kind != columnMark:
-			p.outline(box, m.tone)
+			p.outline(box, m.tone, false)
 		}
 	}
 
@@ -80,9 +83,29 @@ func (p *painter) marks() {
 	}
 }
 
-func (p *painter) outline(box draw.Rect, t tone) {
+// outlineCells draws a line around some cells of a row. The line is stronger than their own, so it must say the same: it
+// has dashes around the cells that have them.
+func (p *painter) outlineCells(row int, first, last raft.Index, t tone) {
+	isDashed := func(i raft.Index) bool {
+		c := p.table.rows[row].cellAt(i)
+		return c != nil && (c.unsaved || (p.options.showsCommits() && !c.committed))
+	}
+	for i := first; i <= last; i++ {
+		if i == last || isDashed(i+1) != isDashed(i) {
+			p.outline(p.rect(row, p.cellsSpan(first, i)), t, isDashed(i))
+			first = i + 1
+		}
+	}
+}
+
+func (p *painter) outline(box draw.Rect, t tone, dashed bool) {
 	distance := min(p.cellGap/2, 2)
 	radius := min(cornerRadius, box.W/3)
+	if dashed { // it replaces the dashes of the cells, because two rows of dashes would blur into a solid line
+		p.list.Box(box.Inset(0.5), radius, 0, p.theme.Panel, 3.5)
+		p.list.DashedBox(box.Inset(0.5-distance/2), radius, 0, p.colour(t), markWidth, 6, 4)
+		return
+	}
 	p.list.Box(box.Inset(1.5-distance), radius, 0, p.theme.Panel, 2) // sets the line off from a cell of a similar colour
 	p.list.Box(box.Inset(-distance), radius+distance, 0, p.colour(t), markWidth)
 }
@@ -91,8 +114,8 @@ func (p *painter) outline(box draw.Rect, t tone) {
 func (p *painter) comparison(m mark) {
 	radius := p.text/2 + 1.5
 	box := p.target(m)
-	p.outline(p.cellRect(m.leader, m.first), marked)
-	p.outline(box, m.tone)
+	p.outlineCells(m.leader, m.first, m.first, marked)
+	p.outlineCells(m.row, m.first, m.last, m.tone)
 
 	at := draw.Point{X: box.X + box.W + radius/3, Y: box.Y + radius/3}
 	above := p.cellRect(m.leader, m.first)

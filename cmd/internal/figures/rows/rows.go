@@ -38,6 +38,10 @@ func (o *Options) besideRing() bool { return o.Cluster }
 // omitsEntries reports whether a stub stands for the entries before From, or for those after a snapshot.
 func (o *Options) omitsEntries() bool { return (o.Logs && o.From > 1) || (o.Snapshots && !o.Logs) }
 
+// showsCommits reports whether a cell says that its server knows it to be committed. That knowledge is only in memory, so
+// the cells in the box of a disk are plain, and stay the same in a crash.
+func (o *Options) showsCommits() bool { return o.Logs && !o.Plain && !o.Disk }
+
 // showsVotes reports whether the rows say how each server has answered a candidate.
 func (o *Options) showsVotes() bool { return o.Refusals && !o.Accepted }
 

@@ -88,6 +88,7 @@ at 240ms promote s4 s5
 at 320ms timeout s2 s4
 `
 	logs := article.View{Logs: true}
+	withSessions := article.View{Logs: true, Sessions: true}
 	withClient := []script.Endpoint{{Client: 1}, {Server: 1}, {Server: 2}, {Server: 3}}
 
 	for _, c := range []struct {
@@ -113,10 +114,14 @@ at 320ms timeout s2 s4
 		},
 		{
 			name: "a snapshot", actions: sixWrites, at: 500, options: Options{View: logs},
-			want: map[string]int{"month=May": 3, "sessions: C1 #5": 3, "month=June": 3},
+			want: map[string]int{"month=May": 3, "sessions: C1 #5": 0, "month=June": 3},
 		},
 		{
-			name: "a snapshot without sessions", without: "sessions-in-snapshot", actions: sixWrites, at: 500, options: Options{View: logs},
+			name: "a snapshot with its sessions", actions: sixWrites, at: 500, options: Options{View: withSessions},
+			want: map[string]int{"month=May": 3, "sessions: C1 #5": 3},
+		},
+		{
+			name: "a snapshot without sessions", without: "sessions-in-snapshot", actions: sixWrites, at: 500, options: Options{View: withSessions},
 			want: map[string]int{"month=May": 3, "no session table": 3},
 		},
 		{
@@ -196,6 +201,59 @@ at 320ms timeout s2 s4
 			if got := len(placesOf(list, text)); got != want {
 				t.Errorf("%s: the picture has %q %d times, want %d", c.name, text, got, want)
 			}
+		}
+	}
+}
+
+func TestTheCellsOfADiskShowNeitherACommitNorACrash(t *testing.T) {
+	o := Options{View: article.View{Logs: true}, RowParts: article.RowParts{Disk: true}, Nodes: []script.Endpoint{{Server: 1}}}
+	s := open(t, fmt.Sprintf(quietCluster, "")+"at 60ms put c1 x a via s1\nat 200ms crash s1\nat 210ms isolate s1\nat 210ms restart s1")
+	h := Record(s.Clone(), after(220), o)
+	var first []draw.Cmd
+	for _, at := range []int{75, 150, 205, 220} { // saved, committed, crashed and restarted
+		table := h.Describe(Moment{View: viewAt(s, ms(at))})
+		var list draw.List
+		p := painter{Layout: Arrange(o, []*Table{table}, 720, false), table: table, list: &list, theme: &ui.Light}
+		p.cell(*table.rows[0].cellAt(2), draw.Rect{W: 80, H: 36}, table.rows[0].up)
+		if first == nil {
+			first = list.Cmds
+		}
+		if !slices.Equal(list.Cmds, first) {
+			t.Errorf("at %d ms, the cell is %+v, want %+v", at, list.Cmds, first)
+		}
+	}
+}
+
+func TestTheMarkOfAnUncommittedEntryHasDashes(t *testing.T) {
+	o := Options{View: article.View{Logs: true}}
+	s := open(t, fmt.Sprintf(quietCluster, "")+"at 60ms put c1 x a via s1")
+	h := Record(s.Clone(), after(75), o)
+	both := article.Mark{Kind: article.MarkCells, Nodes: []article.Node{{ID: 1}}, First: 1, Last: 2}
+
+	var got []bool
+	for _, c := range drawn(o, h.Describe(Moment{View: viewAt(s, ms(75)), Marks: []article.Mark{both}})).Cmds {
+		if c.Stroke == ui.Light.Accent && c.Width == markWidth {
+			got = append(got, c.Dash > 0)
+		}
+	}
+	if want := []bool{false, true}; !slices.Equal(got, want) {
+		t.Errorf("the outlines have dashes: %v, want %v for the committed entry 1 and the uncommitted entry 2", got, want)
+	}
+}
+
+func TestAMarkedMajorityMustBeOne(t *testing.T) {
+	h := Record(open(t, fmt.Sprintf(quietCluster, "")+"at 60ms demote s3"), after(200), Options{RowParts: article.RowParts{Voters: true}})
+	for _, c := range []struct {
+		list article.Part
+		a, b int
+		want bool
+	}{
+		{article.PartOldList, 2, 3, true}, {article.PartNewList, 1, 2, true},
+		{article.PartNewList, 2, 3, false}, {article.PartOldList, 2, 2, false},
+	} {
+		err := h.CheckMajority(article.Mark{Part: c.list, Nodes: []article.Node{{ID: c.a}, {ID: c.b}}})
+		if (err == nil) != c.want {
+			t.Errorf("S%d and S%d of the %s give the error %v, want a majority: %v", c.a, c.b, c.list, err, c.want)
 		}
 	}
 }

@@ -223,7 +223,7 @@ func (h *History) addMessage(t *Table, message *Message, m Moment) {
 			to:       a.to,
 			covered:  share(max(message.Sent, m.Since), message.End, now),
 			cells:    message.cells,
-			snapshot: h.servers[message.From.Server].snapshots[message.snapshot],
+			snapshot: h.snapshotOf(message.From.Server, message.snapshot),
 		})
 	}
 }

@@ -1,6 +1,7 @@
 package rows
 
 import (
+	"fmt"
 	"slices"
 
 	"raftarium/cmd/internal/article"
@@ -85,6 +86,47 @@ func (t *Table) addTally(title, words string, config *raft.Config, passes func(r
 		}
 	}
 	t.tallies = append(t.tallies, line)
+}
+
+// majorityTitle names the tally of the majorities that an author has chosen, one of each list.
+const majorityTitle = "a majority"
+
+// markMajority counts the servers of a mark in the list that it names.
+func (t *Table) markMajority(m article.Mark) {
+	at := slices.IndexFunc(t.tallies, func(line tally) bool { return line.title == majorityTitle })
+	if at < 0 {
+		at = len(t.tallies)
+		t.tallies = append(t.tallies, tally{title: majorityTitle, counts: make([]count, len(t.columns))})
+	}
+
+	k := slices.IndexFunc(t.columns, func(c column) bool { return c.part == m.Part })
+	n := count{have: len(m.Nodes), of: len(t.columns[k].list.voters)}
+	for _, node := range m.Nodes {
+		n.rows = append(n.rows, t.rowOf(Endpoint(node)))
+	}
+	t.tallies[at].counts[k] = n
+}
+
+// CheckMajority returns an error unless the servers of a mark have rows, and are a majority of the list that it names.
+func (h *History) CheckMajority(m article.Mark) error {
+	columns := h.columns()
+	k := slices.IndexFunc(columns, func(c column) bool { return c.part == m.Part })
+	if k < 0 {
+		return fmt.Errorf("the figure shows no %s", m.Part)
+	}
+
+	voters := columns[k].list.voters
+	named := map[article.Node]bool{}
+	for _, node := range m.Nodes {
+		if e := Endpoint(node); !h.Shows(e) || !slices.Contains(voters, e.Server) {
+			return fmt.Errorf("the picture does not show S%d among the %s", node.ID, m.Part)
+		}
+		named[node] = true
+	}
+	if len(named) != len(m.Nodes) || len(named) < raft.Quorum(len(voters)) {
+		return fmt.Errorf("a majority needs %d different servers", raft.Quorum(len(voters)))
+	}
+	return nil
 }
 
 // uses reports whether a configuration needs a majority of a list.

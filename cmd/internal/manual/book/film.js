@@ -2,7 +2,7 @@
 (() => {
   'use strict';
 
-  const phone = matchMedia('(max-width: 40rem)'); // as in style.css
+  const phone = matchMedia('(max-width: 40rem)'); // as in figures.css
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 
@@ -34,6 +34,12 @@
     // holdBefore returns the number of the last hold that has begun at a time.
     holdBefore(time) {
       return this.holds.findLastIndex((hold) => hold.from <= time);
+    }
+
+    // beatAt returns the number of the beat that a time shows, or to which it leads.
+    beatAt(time) {
+      const frame = this.frameAt(time);
+      return this.data.beats.findIndex((beat) => beat >= frame);
     }
 
     positionAt(time) {
@@ -139,17 +145,17 @@
       this.lastText = this.text;
     }
 
-    // showBeat shows the sentence of a beat. It is pale once the picture has moved on.
-    showBeat(beat, isPast) {
+    // showBeat shows the sentence of a beat. The line is busy while the picture is still on its way there.
+    showBeat(beat, isOnTheWay) {
       this.select(this.beats.at(beat));
-      this.element.classList.toggle('past', isPast);
+      this.element.setAttribute('aria-busy', isOnTheWay);
     }
 
     say(text) {
       if (text !== this.text) this.spoken.textContent = text;
       this.text = text;
       this.select(this.spoken);
-      this.element.classList.remove('past');
+      this.element.setAttribute('aria-busy', false);
     }
 
     rest() {
@@ -176,6 +182,8 @@
   document.querySelector('main').append(announcer);
 
   function announce(text) {
+    const parent = document.querySelector('.presentation') ?? document.querySelector('main'); // a dialog mutes all else
+    if (announcer.parentElement !== parent) parent.append(announcer);
     announcer.textContent = text;
   }
 
@@ -227,6 +235,10 @@
       this.slider.addEventListener('input', () => this.drag());
       this.slider.addEventListener('keydown', (event) => this.pressKey(event));
       if (figure.querySelector('.dots i')) this.watchForTaps();
+
+      // present.js and save.js send these.
+      figure.addEventListener('rewind', () => this.rewind());
+      figure.addEventListener('hold', () => this.hold());
 
       // A reader who reaches for the controls is about to need the film. A failure shows only when they use them.
       const prepare = () => load(figure).catch(() => {});
@@ -356,6 +368,23 @@
       this.show(this.film.steps[step]);
     }
 
+    // rewind takes a figure at rest to its first step.
+    async rewind() {
+      this.figure.classList.add('loading');
+      const isReady = await this.ready();
+      this.figure.classList.remove('loading');
+      if (isReady && this.time === Infinity) this.jumpTo(0);
+    }
+
+    // hold stops the film with the picture that belongs to its sentence.
+    hold() {
+      if (this.film?.data.beats && this.time !== Infinity) {
+        this.jumpTo(this.shownStep());
+      } else {
+        this.pause();
+      }
+    }
+
     // step answers Back (direction -1) and Next (direction 1). A figure at rest shows its end, so the first Next begins
     // anew. Later it stops at the end, so that one press too many does not take the result away.
     async step(direction) {
@@ -380,6 +409,7 @@
       playing = this;
       this.journey = { step, direction };
       this.showCount();
+      if (this.film.data.beats) this.line.showBeat(step, true);
 
       const { film } = this;
       const from = direction > 0 ? film.endOfFrame(this.time) : film.starts[film.frameAt(this.time)] - 1;
@@ -393,12 +423,16 @@
       announce(`${this.count.textContent}. ${sentence}`);
     }
 
-    // showCount shows the number of the present step, or of the one to which the film is on its way.
+    // shownStep returns the step whose sentence the line shows. Between two beats, that is the one to which the film
+    // is going, because its sentence says what to watch.
+    shownStep() {
+      if (this.journey) return this.journey.step;
+      return this.film.data.beats ? this.film.beatAt(this.time) : this.film.stepBefore(this.time);
+    }
+
     showCount() {
       if (!this.film) return;
-      const { steps } = this.film;
-      const step = this.journey?.step ?? this.film.stepBefore(this.time);
-      const text = `${step + 1} of ${steps.length}`;
+      const text = `${this.shownStep() + 1} of ${this.film.steps.length}`;
       if (text !== this.countText) this.count.textContent = text; // the page may have its translation
       this.countText = text;
 
@@ -427,7 +461,7 @@
       this.showCount();
       const frame = this.film.frameAt(time);
       if (this.film.data.beats) {
-        const beat = this.film.holdBefore(time);
+        const beat = this.shownStep();
         this.line.showBeat(beat, frame !== this.film.data.beats[beat]);
       } else {
         this.line.say(this.film.caption(frame));
@@ -485,7 +519,7 @@
     query.addEventListener('change', () => players.forEach((player) => player.redraw()));
   }
 
-  // ---- Choosing among runs. style.css shows the figure of the chosen run, and its film then shows how that run differs.
+  // ---- Choosing among runs. figures.css shows the figure of the chosen run, and its film then shows how that run differs.
 
   // tryRun begins a run of an experiment. Its figure at rest is the result, so the opening stays until the film is there.
   async function tryRun(player, radio) {
@@ -495,7 +529,7 @@
     option.classList.remove('loading');
     if (!isReady || !radio.checked) return;
 
-    if (option.closest('.prediction') || reducedMotion.matches) {
+    if (option.closest('.prediction, .presentation') || reducedMotion.matches) {
       const firstOwnBeat = Number(player.figure.dataset.shared);
       player.jumpTo(firstOwnBeat);
       player.announceStep(firstOwnBeat);
@@ -510,7 +544,9 @@
     runs.querySelectorAll('figure').forEach((other) => players.get(other)?.rest());
 
     const player = players.get(figure);
-    if (!runs.querySelector('.opening')) {
+    if (player && runs.closest('.presentation')) { // a lecturer sets the pace, also in a run that they have shown before
+      tryRun(player, radio);
+    } else if (!runs.querySelector('.opening')) {
       if (!reducedMotion.matches) player?.play(true);
     } else if (!player) {
       reportResult(figure); // a still picture
@@ -526,7 +562,8 @@
     });
   }
 
-  // The film on the first page of the book starts by itself, once, unless the reader has been quicker.
+  // The film at the top of the book's first page, or of the introduction, starts by itself. It does so once, unless the
+  // reader has been quicker.
   const opening = document.querySelector('figure[data-autoplay]');
   if (opening && !reducedMotion.matches) {
     const mostlyVisible = 0.5;

@@ -1,0 +1,79 @@
+// Saves the picture that a figure shows, as an SVG file or as a PNG file.
+(() => {
+  'use strict';
+
+  const pngScale = 3; // a figure then fills a slide of 1920 x 1080 pixels without blur
+
+  // pictureOf returns a copy of the visible picture that needs nothing of the page. Its title is the sentence below it.
+  function pictureOf(figure) {
+    const svg = [...figure.querySelectorAll('.figure svg')].find((variant) => variant.getClientRects().length > 0).cloneNode(true);
+    const sentence = figure.querySelector('.now > :not([aria-hidden=true])')?.textContent;
+    const title = document.createElementNS(svg.namespaceURI, 'title');
+    title.textContent = sentence || figure.querySelector('.figure').getAttribute('aria-label');
+    svg.prepend(title);
+    return svg;
+  }
+
+  const textOf = (svg) => `<?xml version="1.0" encoding="UTF-8"?>\n${new XMLSerializer().serializeToString(svg)}\n`;
+
+  const formats = {
+    svg: async (svg) => new Blob([textOf(svg)], { type: 'image/svg+xml' }),
+
+    png: async (svg) => {
+      const image = new Image();
+      image.src = `data:image/svg+xml,${encodeURIComponent(textOf(svg))}`;
+      await image.decode();
+
+      const canvas = document.createElement('canvas');
+      canvas.width = pngScale * image.naturalWidth;
+      canvas.height = pngScale * image.naturalHeight;
+      canvas.getContext('2d').drawImage(image, 0, 0, canvas.width, canvas.height);
+      return new Promise((resolve) => canvas.toBlob(resolve));
+    },
+  };
+
+  const figures = [...document.querySelectorAll('figure')];
+
+  // nameOf returns a name such as "lesson-8-figure-2-step-3", so that the files of a film sort in its order.
+  function nameOf(figure) {
+    const page = decodeURIComponent(location.pathname.split('/').pop()).replace(/\.html$/, '');
+    const name = `${page}-figure-${figures.indexOf(figure) + 1}`;
+    const step = figure.querySelector('.count')?.textContent.match(/\d+/);
+    return step ? `${name}-step-${step[0]}` : name;
+  }
+
+  async function save(figure, format) {
+    figure.dispatchEvent(new Event('hold'));
+    const link = document.createElement('a');
+    link.download = `${nameOf(figure)}.${format}`;
+    link.href = URL.createObjectURL(await formats[format](pictureOf(figure)));
+    link.click();
+    setTimeout(() => URL.revokeObjectURL(link.href), 10000);
+  }
+
+  const menus = [...document.querySelectorAll('figure .save')];
+  for (const menu of menus) {
+    const figure = menu.closest('figure');
+    const summary = menu.querySelector('summary');
+    summary.addEventListener('click', () => figure.dispatchEvent(new Event('hold')));
+    menu.addEventListener('keydown', (event) => {
+      if (event.key !== 'Escape' || !menu.open) return;
+      event.preventDefault();
+      menu.open = false;
+      summary.focus();
+    });
+    for (const button of menu.querySelectorAll('button')) {
+      button.addEventListener('click', () => {
+        menu.open = false;
+        summary.focus({ preventScroll: true });
+        save(figure, button.value);
+      });
+    }
+  }
+
+  addEventListener('click', (event) => {
+    for (const menu of menus) {
+      if (!menu.contains(event.target)) menu.open = false;
+    }
+  });
+})();

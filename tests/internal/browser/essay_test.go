@@ -1,0 +1,137 @@
+//go:build slow
+
+package browser
+
+import (
+	"bytes"
+	"encoding/base64"
+	"encoding/xml"
+	"image/png"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// This file has the parts of TestTheManual that are about the header of a chapter, and about the links below a figure.
+
+func openTheHeader(_ *testing.T, r *rig) {
+	openLists := visible("#contents .list") + `.length`
+	r.untilIs(openLists, "0")
+	r.tapElement("#contents summary")
+	r.untilIs(openLists, "2")
+	r.tapElement(`#outline a[href="#the-rule"]`)
+	r.untilIs(`[location.hash, `+openLists+`]`, "#the-rule,0")
+
+	r.tapElement("#search input")
+	r.compose("exit status")
+	r.untilIs(visible("#results a")+`.length > 0`, "true")
+	r.ok(r.Key(kb.Escape))
+	r.untilIs(element("header .onward")+`.getAttribute('href')`, "lesson-7.html")
+}
+
+func presentAFigure(t *testing.T, r *rig) {
+	const withRule, without = ".presentation .default figure", ".presentation .harmful figure"
+	r.js(element(ruleSwitch) + `.scrollIntoView()`)
+	place := `Math.round(` + element(ruleSwitch) + `.getBoundingClientRect().top)`
+	r.js(element(ruleSwitch+" .present") + `.scrollIntoView({block: 'nearest'})`)
+	before := r.js(place)
+
+	r.tapElement(ruleSwitch + " .present")
+	r.untilBeat(withRule, 1)
+	r.untilIs(`((box) => box.width === innerWidth && box.height === innerHeight)(`+element(".presentation")+`.getBoundingClientRect())`, "true")
+	r.untilIs(element(withRule+" .moving > svg")+`.getScreenCTM().a > 1.2`, "true")
+
+	last := r.beatsOf(withRule)
+	for _, step := range []struct {
+		keys []string
+		beat int
+	}{
+		{[]string{kb.PageDown}, 2},
+		{[]string{kb.ArrowRight}, 3},
+		{[]string{kb.PageUp}, 2},
+		{[]string{kb.F5, "b", kb.PageDown}, 2}, // a key first ends the black screen
+		{[]string{" "}, 3},
+	} {
+		r.ok(r.Key(step.keys...))
+		r.untilBeat(withRule, step.beat)
+	}
+	for beat := 4; beat <= last; beat++ {
+		r.ok(r.Key(kb.PageDown))
+		r.untilBeat(withRule, beat)
+	}
+	r.ok(r.Key(kb.PageDown))
+	r.untilFigure(".presentation", without)
+	r.untilBeat(without, int(r.number(element(without)+`.dataset.shared`))+1)
+
+	r.tapElement(".presentation .close")
+	r.untilIs(`[Boolean(`+element(".presentation figure")+`), document.fullscreenElement, document.activeElement.className]`, "false,,present")
+	if got := r.js(place); got != before {
+		t.Errorf("after the presentation, the figure is %s pixels below the top of the window, want %s", got, before)
+	}
+}
+
+// savedFile presses a button of the menu Save, and returns the file that the page offers.
+func (r *rig) savedFile(figure, format string) (name string, data []byte) {
+	r.t.Helper()
+	r.js(`(() => {
+		window.saved = '';
+		let file;
+		URL.createObjectURL = (blob) => { file = blob; return 'about:blank'; };
+		HTMLAnchorElement.prototype.click = function () {
+			const reader = new FileReader();
+			reader.onload = () => { saved = this.download + ' ' + reader.result; };
+			reader.readAsDataURL(file);
+		};
+	})()`)
+	r.tapElement(figure + " .save summary")
+	r.tapElement(figure + " .save [value=" + format + "]")
+	r.untilIs(`saved !== ''`, "true")
+
+	name, address, _ := strings.Cut(r.js(`saved`), " ")
+	_, encoded, _ := strings.Cut(address, ",")
+	data, err := base64.StdEncoding.DecodeString(encoded)
+	r.ok(err)
+	return name, data
+}
+
+func saveAPicture(t *testing.T, r *rig) {
+	r.tapElement(firstFilm + " .next")
+	r.untilBeat(firstFilm, 1)
+	// The slider is now between the first two beats, below the sentence of the second.
+	r.js(`((slider) => { slider.value = 250; slider.dispatchEvent(new Event('input')); })(` + element(firstFilm+" input") + `)`)
+	r.untilIs(element(firstFilm+" .now")+`.ariaBusy`, "true")
+
+	name, data := r.savedFile(firstFilm, "svg")
+	r.untilBeat(firstFilm, 2)
+	var svg struct {
+		XMLName xml.Name `xml:"http://www.w3.org/2000/svg svg"`
+		Width   float64  `xml:"width,attr"`
+		Title   string   `xml:"title"`
+		Texts   []string `xml:"text"`
+		Rects   []struct {
+			Fill string `xml:"fill,attr"`
+		} `xml:"rect"`
+	}
+	r.ok(xml.Unmarshal(data, &svg))
+	if want := "lesson-8-figure-1-step-2.svg"; name != want {
+		t.Errorf("the file is called %s, want %s", name, want)
+	}
+	if want := r.js(element(firstFilm+" .beat:nth-child(2)") + `.textContent`); svg.Title != want {
+		t.Errorf("the title is %q, want %q", svg.Title, want)
+	}
+	if got, want := strings.Join(svg.Texts, ""), r.js(element(firstFilm+" .moving > svg")+`.textContent`); got != want || got == "" {
+		t.Errorf("the file has the texts %q, want %q", got, want)
+	}
+	if len(svg.Rects) == 0 || svg.Rects[0].Fill != "#ffffff" {
+		t.Errorf("the file begins with the rectangles %v, want a white background", svg.Rects)
+	}
+
+	_, data = r.savedFile(firstFilm, "png")
+	picture, err := png.Decode(bytes.NewReader(data))
+	r.ok(err)
+	_, _, _, alpha := picture.At(1, 1).RGBA()
+	if got := picture.Bounds().Dx(); float64(got) != 3*svg.Width || alpha != 0xffff {
+		t.Errorf("the PNG is %d wide, and its corner has the opacity %d, want %v and an opaque one", got, alpha, 3*svg.Width)
+	}
+}

@@ -1,0 +1,99 @@
+//go:build slow
+
+package browser
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// This file has the parts of TestTheManual that play a puzzle inside a chapter. The shell's tests solve all puzzles in
+// the sizes of that frame.
+
+// withPuzzles returns a view in which the visualizer starts quickly, and its turns take no time.
+func withPuzzles(v View) View {
+	v.Script = skipRasterizing + skipOfflineCopy
+	v.Calm = true
+	return v
+}
+
+// puzzleNode returns the JavaScript expression for a node of the puzzle that runs, or for nothing while it loads.
+func puzzleNode(id string) string {
+	return fmt.Sprintf(`(frames[0]?.raftarium?.mirror?.(), frames[0]?.document.querySelector('[data-id=%q]'))`, id)
+}
+
+// clickInPuzzle waits for a node of the puzzle, and clicks its middle.
+func (r *rig) clickInPuzzle(id string) {
+	r.t.Helper()
+	r.untilIs(`Boolean(`+puzzleNode(id)+`)`, "true")
+	at := r.inEmbed(id)
+	corner := element(".puzzle iframe") + `.getBoundingClientRect()`
+	r.ok(r.Click(at[0]+r.number(corner+`.x`), at[1]+r.number(corner+`.y`)))
+}
+
+func (r *rig) untilPuzzleSays(text string) {
+	r.t.Helper()
+	r.untilIs(puzzleNode("task/title")+`?.textContent.includes('`+text+`')`, "true")
+}
+
+func solveInTheChapter(t *testing.T, r *rig) {
+	r.read("lesson-8.html")
+	r.js(element(".puzzle") + `.scrollIntoView()`)
+	r.ok(r.Frames(3))
+	for _, address := range r.Requests() {
+		if !strings.HasPrefix(address, r.base) && !strings.HasPrefix(address, "data:") {
+			t.Errorf("before the click, the chapter requests %s", address)
+		}
+	}
+
+	layout := `[scrollY, document.body.scrollHeight, history.length]`
+	before := r.js(layout)
+	r.tapElement(".poster")
+	r.untilPuzzleSays("Make the bill show")
+	r.untilIs(`Boolean(`+puzzleNode("button/library")+`)`, "false")
+
+	for i, move := range []string{"move/lose-the-next-reply", "move/c1-pays"} {
+		r.clickInPuzzle(move)
+		r.untilIs(`Boolean(`+puzzleNode(fmt.Sprint("task/move/", i+1))+`)`, "true")
+		r.clickInPuzzle("task/title") // it finishes the turn
+	}
+	r.untilPuzzleSays("You broke it in 2 moves")
+	r.untilIs(`JSON.parse(localStorage.getItem('raftarium.course')).lessons['puzzle-1'].done`, "true")
+	r.clickInPuzzle("task/real")
+	r.clickInPuzzle("moment/switch")
+	r.clickInPuzzle("task/finish")
+	r.untilPuzzleSays("Real Raft holds")
+	if got := r.js(layout); got != before {
+		t.Errorf("the position, the height and the history of the page are %s, want %s", got, before)
+	}
+
+	r.until("Tab leaves the puzzle", func() bool {
+		r.ok(r.Key(kb.Tab))
+		return r.isTrue(`document.activeElement.matches('.puzzle .close')`)
+	})
+	top := r.js(`scrollY`)
+	r.wheel(r.number(`innerWidth / 2 - 300`), r.number(`innerHeight / 2`), 200)
+	r.untilIs(`scrollY > `+top, "true")
+
+	r.js(`localStorage.removeItem('raftarium.course')`) // other tests share the browser
+}
+
+func playOnAPhone(_ *testing.T, r *rig) {
+	r.read("whole-book.html")
+	r.js(element(".poster") + `.scrollIntoView({block: 'center'})`)
+	before := r.js(`scrollY`)
+	r.tapElement(".poster")
+	r.untilIs(`((box) => [box.width, box.bottom, box.height > 600])(`+element(".puzzle iframe")+`.getBoundingClientRect())`, "390,664,true")
+	r.tapElement(".puzzle .close")
+	r.untilIs(`[frames.length, scrollY, document.activeElement.className]`, "0,"+before+",poster")
+
+	// Only a larger window lets the reader reach a second puzzle while one runs.
+	r.resize(laptopReader)
+	for i := range 2 {
+		r.js(fmt.Sprintf(`document.querySelectorAll('.poster')[%d].click()`, i))
+		r.untilIs(`[...document.querySelectorAll('.puzzle')].flatMap((e, i) => e.querySelector('iframe') ? [i] : [])`, fmt.Sprint(i))
+	}
+}
