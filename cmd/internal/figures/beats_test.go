@@ -276,6 +276,23 @@ func TestTheStaleReadBeginsAfterTheWriteHasEnded(t *testing.T) {
 	}
 }
 
+func TestAMessageThatIsLostInTheRingEndsInItsCross(t *testing.T) {
+	checked := 0
+	for p := range beatPictures(t) {
+		if !strings.Contains(p.beat.Sentence, "It only asks for a pre-vote") {
+			continue
+		}
+		checked++
+		isArrowHead := func(c draw.Cmd) bool { return c.Op == draw.OpPolygon && c.Fill == ui.Light.Accent }
+		if slices.ContainsFunc(p.List.Cmds, isArrowHead) {
+			t.Errorf("%v has the head of an arrow, although the server that asks is cut off", p)
+		}
+	}
+	if checked == 0 {
+		t.Error("no beat has the lost pre-votes of chapter 13")
+	}
+}
+
 func TestThePictureOfAPuzzleShowsItsTaskWithoutTheTopBar(t *testing.T) {
 	f, err := screenFigure(t.Context(), builtin.Code(), "open=puzzle-1&step=3&embed=1")
 	if err != nil {

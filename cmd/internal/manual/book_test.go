@@ -97,7 +97,7 @@ func TestTheBookTheExercisesAndACourseHaveThePageOfAnEssay(t *testing.T) {
 	for name, next := range map[string]string{"lesson-8.html": "Next chapter", "01-election.html": "Next exercise", "course-a.html": "Next lesson"} {
 		wantInOrder(t, files, name, "essay.css", `<body class="essay">`, "<summary>Contents", `id="pages"`, `id="search"`, next, "</header>")
 	}
-	wantInOrder(t, files, "lesson-8.html", `<noscript><a href="whole-book.html#find">Search`)
+	wantInOrder(t, files, "lesson-8.html", `<a class="find" href="whole-book.html#find">Search`)
 	if page := string(files["teaching.html"]); strings.Contains(page, "essay") {
 		t.Error("teaching.html has the page of an essay, want that of the manual")
 	}

@@ -37,8 +37,11 @@ func presentAFigure(t *testing.T, r *rig) {
 	r.js(element(ruleSwitch+" .present") + `.scrollIntoView({block: 'nearest'})`)
 	before := r.js(place)
 
+	// Other tests use the same window of the browser, so it must keep its size.
+	r.js(`Element.prototype.requestFullscreen = async function () { window.fillsTheScreen = this.className; }`)
 	r.tapElement(ruleSwitch + " .present")
 	r.untilBeat(withRule, 1)
+	r.untilIs(`window.fillsTheScreen`, "presentation")
 	r.untilIs(`((box) => box.width === innerWidth && box.height === innerHeight)(`+element(".presentation")+`.getBoundingClientRect())`, "true")
 	r.untilIs(element(withRule+" .moving > svg")+`.getScreenCTM().a > 1.2`, "true")
 
@@ -65,7 +68,7 @@ func presentAFigure(t *testing.T, r *rig) {
 	r.untilBeat(without, int(r.number(element(without)+`.dataset.shared`))+1)
 
 	r.tapElement(".presentation .close")
-	r.untilIs(`[Boolean(`+element(".presentation figure")+`), document.fullscreenElement, document.activeElement.className]`, "false,,present")
+	r.untilIs(`[Boolean(`+element(".presentation figure")+`), document.activeElement.className]`, "false,present")
 	if got := r.js(place); got != before {
 		t.Errorf("after the presentation, the figure is %s pixels below the top of the window, want %s", got, before)
 	}

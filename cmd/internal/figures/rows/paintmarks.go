@@ -102,7 +102,7 @@ func (p *painter) outline(box draw.Rect, t tone, dashed bool) {
 	distance := min(p.cellGap/2, 2)
 	radius := min(cornerRadius, box.W/3)
 	if dashed { // it replaces the dashes of the cells, because two rows of dashes would blur into a solid line
-		p.list.Box(box.Inset(0.5), radius, 0, p.theme.Panel, 3.5)
+		p.list.Box(box.Inset(0.5), radius, 0, p.theme.Panel, 3)
 		p.list.DashedBox(box.Inset(0.5-distance/2), radius, 0, p.colour(t), markWidth, 6, 4)
 		return
 	}

@@ -31,13 +31,14 @@
     figure.dispatchEvent(new Event('rewind'));
   }
 
-  function putBack() {
+  async function putBack() {
     const { element, gap, top } = shown;
     presentation.querySelectorAll('figure').forEach((figure) => figure.dispatchEvent(new Event('hold')));
     gap.replaceWith(element);
+    if (document.fullscreenElement) await document.exitFullscreen(); // until then, the page takes no focus
+
     scrollBy(0, element.getBoundingClientRect().top - top);
     [...element.querySelectorAll('.present')].find((button) => button.offsetParent)?.focus({ preventScroll: true });
-    if (document.fullscreenElement) document.exitFullscreen();
   }
 
   // go moves one beat on (direction 1) or back (direction -1). Past an end of a run, it takes the neighbouring choice.

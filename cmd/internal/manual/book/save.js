@@ -4,6 +4,10 @@
 
   const pngScale = 3; // a figure then fills a slide of 1920 x 1080 pixels without blur
 
+  // A browser stretches each text to the width that it has in the layout, but many other programs do not. These fonts
+  // have nearly that width by themselves.
+  const fonts = "Arial, Helvetica, 'Liberation Sans', 'DejaVu Sans Condensed', sans-serif";
+
   // pictureOf returns a copy of the visible picture that needs nothing of the page. Its title is the sentence below it.
   function pictureOf(figure) {
     const svg = [...figure.querySelectorAll('.figure svg')].find((variant) => variant.getClientRects().length > 0).cloneNode(true);
@@ -11,6 +15,7 @@
     const title = document.createElementNS(svg.namespaceURI, 'title');
     title.textContent = sentence || figure.querySelector('.figure').getAttribute('aria-label');
     svg.prepend(title);
+    svg.setAttribute('font-family', fonts);
     return svg;
   }
 

@@ -42,7 +42,7 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 		opacity *= 0.7
 	}
 	if st.IsMarked(me) {
-		st.wholeArrow(&w)
+		st.markedLine(&w, along) // an arrow that went on past the cross would say that the message arrives
 	} else if st.marksMessage() {
 		opacity *= faint
 	}
