@@ -47,3 +47,16 @@ func TestAnEmbeddedLessonKeepsNoProgress(t *testing.T) {
 		t.Errorf("the progress is %+v, want none", got)
 	}
 }
+
+// Chapter 4 opens its puzzle at the first of two notes.
+func TestPlayLeadsAnEmbeddedPuzzleThroughItsNotes(t *testing.T) {
+	r := open(t, draw.Point{X: 928, Y: 540})
+	r.OpenAddress("embed=1&play=0&step=1&open=puzzle-8", true)
+	r.tick(2)
+	for stop := 1; stop <= 2; stop++ {
+		r.click("stops/next")
+		r.restsAt(stop)
+	}
+	r.tick(2)
+	r.wantTaskTitle("Make one server apply cat")
+}
