@@ -51,10 +51,7 @@ func (b *builder) courseLessons() (pages []*page, err error) {
 		}
 		taken[stem] = true
 
-		style, err := figureStyle(s)
-		if err != nil { // a comment must not keep a file from opening
-			b.note("%q gets the usual figures: %v", s.Name, err)
-		}
+		style, _ := figureStyle(s) // the command has reported a wrong comment, which must not keep a file from opening
 		requests := lessonRequests(listed.Stops, style, maxCourseFilms-figures)
 		figures += len(requests)
 		pages = append(pages, b.lessonPage(s, stem, listed.Stops, requests))
@@ -104,6 +101,7 @@ func (b *builder) lessonPage(s scenarios.Scenario, stem string, stops []article.
 
 	l, sections := arrangeLesson(s, stops, nil)
 	p := &page{Name: stem + ".html", Title: l.Title, Description: cmp.Or(l.Summary, l.Teaches, stops[0].Text), Sections: sections, Book: true}
+	p.Kind = "lesson"
 	p.draw = func() (template.HTML, error) {
 		drawn, err := b.Article(s, requests)
 		if err != nil {
