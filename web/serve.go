@@ -16,7 +16,9 @@ const RawSizeHeader = "X-Raw-Size"
 
 // Serve serves the site to requests for the host of ln, and closes ln. It returns nil when
 // ctx ends.
-func Serve(ctx context.Context, ln net.Listener, s *Site) error {
+func Serve(ctx context.Context, ln net.Listener, s *Site) error { return serve(ctx, ln, s) }
+
+func serve(ctx context.Context, ln net.Listener, s http.Handler) error {
 	names := hostsOf(ln)
 	srv := &http.Server{
 		Handler:           names.guard(s),

@@ -1,0 +1,150 @@
+package web
+
+import (
+	"context"
+	_ "embed"
+	"encoding/json"
+	"fmt"
+	"html/template"
+	"maps"
+	"net"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+
+	"raftarium/internal/webstart"
+)
+
+// ServeRebuilding builds a site and serves it, as [Serve] does. If a browser requests the page after a Go file of
+// the program has changed, it builds the site again. Meanwhile the page says so, and it shows the error of a build.
+//
+// o names the program, and build makes its site. ready is called once, when the first site is complete. An error
+// of the first build ends ServeRebuilding.
+func ServeRebuilding(ctx context.Context, ln net.Listener, o Options, build func(context.Context) (*Site, error), ready func()) error {
+	defer ln.Close()
+	ctx, cancel := context.WithCancel(ctx)
+	b := &rebuilder{ctx: ctx, build: build, folders: o.sourceFolders}
+	defer b.builds.Wait()
+	defer cancel()
+
+	b.rebuild()
+	if b.err != nil {
+		return b.err
+	}
+	ready()
+	return serve(ctx, ln, b)
+}
+
+// rebuilder serves the site of the present source.
+type rebuilder struct {
+	ctx     context.Context // ends the builds
+	build   func(context.Context) (*Site, error)
+	folders func(context.Context) []string // lists the folders with the source
+	builds  sync.WaitGroup
+
+	mu       sync.Mutex
+	site     *Site // of the last build without an error
+	err      error // of the last build
+	source   sourceState
+	building bool
+}
+
+// ServeHTTP serves the site, or a notice in place of an outdated page.
+func (b *rebuilder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	isPage := r.Method == http.MethodGet && (r.URL.Path == "/" || r.URL.Path == "/"+indexName)
+
+	b.mu.Lock()
+	if isPage && !b.building && b.source.hasChanged() {
+		b.building = true
+		b.builds.Go(b.rebuild)
+	}
+	site := b.site
+	err := b.err
+	building := b.building
+	b.mu.Unlock()
+
+	switch {
+	case isPage && building:
+		writeNotice(w, "")
+	case isPage && err != nil:
+		writeNotice(w, err.Error())
+	default:
+		site.ServeHTTP(w, r)
+	}
+}
+
+func (b *rebuilder) rebuild() {
+	source := readSourceState(b.folders(b.ctx)) // before the build, so that a change during it counts
+	site, err := b.build(b.ctx)
+
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.source = source
+	b.building = false
+	b.err = err
+	if err == nil {
+		b.site = site
+	}
+}
+
+//go:embed page/building.html
+var noticeText string
+
+var noticeTemplate = template.Must(template.New("notice").Parse(noticeText))
+
+// writeNotice answers with the error of a build, or with a page that waits for the build if that is "".
+//
+// The answer must come at once and have the status 200. Otherwise the service worker shows its copy of the old page.
+func writeNotice(w http.ResponseWriter, failure string) {
+	w.Header().Set("Content-Type", "text/html; charset=utf-8")
+	w.Header().Set("Cache-Control", "no-store")
+	w.Header().Set("X-Content-Type-Options", "nosniff")
+	_ = noticeTemplate.Execute(w, failure) // only the connection can fail
+}
+
+// sourceState has the size and the time of each Go file in some folders.
+type sourceState struct {
+	folders []string
+	files   map[string]string
+}
+
+func readSourceState(folders []string) sourceState {
+	state := sourceState{folders: folders, files: map[string]string{}}
+	for _, folder := range folders {
+		entries, _ := os.ReadDir(folder) // a missing folder has no files, which is a change too
+		for _, entry := range entries {
+			name := filepath.Join(folder, entry.Name())
+			isSource := strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go")
+			if info, err := os.Stat(name); isSource && err == nil {
+				state.files[name] = fmt.Sprint(info.Size(), info.ModTime().UnixNano())
+			}
+		}
+	}
+	return state
+}
+
+func (s sourceState) hasChanged() bool { return !maps.Equal(s.files, readSourceState(s.folders).files) }
+
+// sourceFolders returns the folders whose files the user may edit: those of the program's packages, unless they
+// come from the cache of modules, and those of an overlay. It omits errors, because the build reports them.
+func (o Options) sourceFolders(ctx context.Context) (folders []string) {
+	dir, err := o.dir()
+	if err != nil {
+		return nil
+	}
+	const editable = `{{if .Module}}{{if or .Module.Main .Module.Replace}}{{.Dir}}{{end}}{{end}}`
+	list, _ := goCommand{dir: dir}.run(ctx, webstart.WasmSettings, "list", "-e", "-deps", "-tags="+o.Tags, "-f", editable, o.Package)
+	folders = strings.FieldsFunc(list, func(r rune) bool { return r == '\n' || r == '\r' })
+
+	var overlay struct{ Replace map[string]string }
+	if text, err := os.ReadFile(os.Getenv(OverlayVariable)); err == nil && json.Unmarshal(text, &overlay) == nil {
+		for _, file := range overlay.Replace {
+			if file != "" { // "" removes a file
+				folders = append(folders, filepath.Dir(file))
+			}
+		}
+	}
+	return folders
+}

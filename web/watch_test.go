@@ -1,0 +1,81 @@
+package web
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestAReloadAfterAChangeNeverGetsTheOldPage(t *testing.T) {
+	dir := t.TempDir()
+	save := func(name, text string) {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	sites := map[string]*Site{"first": testSite(t, "first"), "the second": testSite(t, "second")}
+	b := &rebuilder{ctx: t.Context(), folders: func(context.Context) []string { return []string{dir} }}
+	b.build = func(context.Context) (*Site, error) {
+		text, _ := os.ReadFile(filepath.Join(dir, "node.go"))
+		if site := sites[string(text)]; site != nil {
+			return site, nil
+		}
+		return nil, errors.New("node.go:1: unexpected " + string(text))
+	}
+	// The service worker would replace an answer with another status by the old page.
+	reload := func(want string) {
+		t.Helper()
+		answer := httptest.NewRecorder()
+		b.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/", nil))
+		if answer.Code != http.StatusOK || !strings.Contains(answer.Body.String(), want) {
+			t.Errorf("got the status %d and\n%.1500s\nwant %q", answer.Code, answer.Body, want)
+		}
+		b.builds.Wait()
+	}
+	const waits = "location.reload()"
+
+	save("node.go", "first")
+	b.rebuild()
+	save("notes.txt", "no source")
+	reload(sites["first"].Build)
+
+	save("node.go", "<script>")
+	reload(waits)
+	reload("node.go:1: unexpected &lt;script&gt;")
+
+	save("node.go", "the second")
+	reload(waits)
+	reload(sites["the second"].Build)
+
+	save("log.go", "a new file")
+	reload(waits)
+	reload(sites["the second"].Build)
+}
+
+func TestTheWatchedFoldersAreThoseOfTheProgram(t *testing.T) {
+	dir, err := filepath.EvalSymlinks(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, text := range map[string]string{
+		"go.mod":         "module mine\n",
+		"main.go":        "package main\nimport (_ \"fmt\"; _ \"mine/log\")\nfunc main() { does not compile",
+		"log/log.go":     "package log\n",
+		"other/other.go": "package other\n",
+	} {
+		file := filepath.Join(dir, name)
+		if err := errors.Join(os.MkdirAll(filepath.Dir(file), 0o777), os.WriteFile(file, []byte(text), 0o666)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	got := Options{Dir: dir, Package: "mine"}.sourceFolders(t.Context())
+	if want := []string{filepath.Join(dir, "log"), dir}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
