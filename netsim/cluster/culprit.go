@@ -84,5 +84,5 @@ func belowZeroHint(with any) string {
 	if !ok || !strings.Contains(err.Error(), "out of range") || !strings.Contains(err.Error(), "18446744073709551") {
 		return ""
 	}
-	return ". That is an index below 0, shown as an unsigned number: has nextIndex fallen to 0, or is 1 subtracted from an index that is 0?"
+	return ". That is an index below 0, shown as an unsigned number: does an entry lack its Index, has nextIndex fallen to 0, or is 1 subtracted from an index that is 0?"
 }

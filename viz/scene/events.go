@@ -48,5 +48,8 @@ func (f *Frame) StoryLine(r draw.Rect, l *story.Line) (clock, words string) {
 // when it changes.
 func (f *Frame) Pill(area draw.Rect) { verdict.Draw(f.canvas(), f.View, area) }
 
+// FailedTestPill is like Pill, for a run in which a test has found a failure that the checkers do not see.
+func (f *Frame) FailedTestPill(area draw.Rect) { verdict.DrawFailedTest(f.canvas(), area) }
+
 // Defence returns the meaning of a property's violation and a hint for its inspection.
 func Defence(p check.Property) string { return verdict.Defence(p) }

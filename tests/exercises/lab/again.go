@@ -65,7 +65,7 @@ func (r *T) olderTerm(client kv.ClientID, spread bool) {
 			return false
 		}
 		if e := s.Raft.Entry(s.Raft.Commit); e != nil && e.Term < s.Raft.Term {
-			r.Fatalf("%v leads term %d and has committed index %d, which is of term %d: by counting, a leader commits only entries of its own term, and with them all before (§5.4.2)", l, s.Raft.Term, e.Index, e.Term)
+			r.AtEntry(l, e.Index).Fatalf("%v leads term %d and has committed index %d, which is of term %d: by counting, a leader commits only entries of its own term, and with them all before (§5.4.2)", l, s.Raft.Term, e.Index, e.Term)
 		}
 		return s.Raft.Commit == s.Raft.Last()
 	})
@@ -139,7 +139,8 @@ func (r *T) leadAgain(late bool) {
 	}
 	r.Always(length, func() error {
 		if now := &r.Server(old).Raft; now.Commit > commit {
-			return fmt.Errorf("%v leads term %d and has committed index %d, which of 5 servers only it and %v can have. %v had that index in term %d, with an entry that it has since lost: a leader resets matchIndex in each term, and answers of older terms tell nothing", old, now.Term, now.Commit, most[0], held, term)
+			err := fmt.Errorf("%v leads term %d and has committed index %d, which of 5 servers only it and %v can have. %v had that index in term %d, with an entry that it has since lost: a leader resets matchIndex in each term, and answers of older terms tell nothing", old, now.Term, now.Commit, most[0], held, term)
+			return AtEntry(old, now.Commit, err)
 		}
 		return nil
 	})

@@ -126,8 +126,8 @@ type Result struct {
 	// Replay is the command that shows the failure in the visualizer.
 	Replay string `json:"replay,omitempty"`
 	// Scenario is the failing run. It is reduced as far as possible in a short time, or complete if
-	// only the test itself can detect the failure. At is the time of the failure, as a value for
-	// --at.
+	// only the test itself can detect the failure. A comment in it has the message of the test. At is
+	// the time of the failure, as a value for --at.
 	Scenario string `json:"scenario,omitempty"`
 	At       string `json:"at,omitempty"`
 	// Violation is the number of the failure among the violations of Scenario, from 1. It is 0 if

@@ -180,7 +180,7 @@ func Keep(dir string, show func(file string) string, results []Result) error {
 		if err := os.WriteFile(file, []byte(res.Scenario), 0o666); err != nil {
 			return fmt.Errorf("the scenario of a failure: %w", err)
 		}
-		res.Replay = fmt.Sprintf("%s --at %s", show(file), res.moment())
+		res.Replay = fmt.Sprintf("%s --at %s", show(file), res.At)
 		drawn, err := res.Pictures.Keep(file)
 		if err != nil {
 			return err

@@ -77,8 +77,8 @@ func TestWhoWaitsForALeaderIsToldWhatShows(t *testing.T) {
 					t.Errorf("it does not say %q: %s", want, res.Reason)
 				}
 			}
-			// A scenario that only the test itself can judge must contain that remark.
-			if late := strings.Contains(res.Reason, "that is still not so"); strings.HasPrefix(res.Scenario, "# The test elects of x found this run wrong") != late {
+			// The file may be used without the report, so it must have the message.
+			if strings.Contains(res.Scenario, "# failed test: elects\n# message: ") == res.Passed {
 				t.Errorf("the scenario is\n%s", res.Scenario)
 			}
 			if res.Passed != (c.want == nil) {

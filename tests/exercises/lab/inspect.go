@@ -1,14 +1,12 @@
 package lab
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
@@ -170,33 +168,24 @@ func missingFields(code cluster.Code, sc *script.Scenario) (ofNode, ofServer []s
 	return nodes.missing(), servers.missing(), misled
 }
 
-// mayDependOnInspect reports whether an incomplete Inspect can cause the error of a test. The checkers
-// judge effects, except that of exactly once, which also compares the keys of each server.
-func mayDependOnInspect(err error) bool {
-	if v, ok := errors.AsType[*violation](err); ok {
-		return v.Property == check.ExactlyOnce
-	}
-	_, unsound := errors.AsType[*Unsound](err)
-	return !unsound
-}
-
-// withMissingFields returns the reason of a failure, after the fields that Inspect has left out in its run.
-func withMissingFields(reason string, code cluster.Code, sc *script.Scenario) string {
+// inspectFault describes the fields that Inspect has left out in a run, or returns "". If sufficient is set,
+// the reason that the test has found would only mislead.
+func inspectFault(code cluster.Code, sc *script.Scenario) (fault string, sufficient bool) {
 	ofNode, ofServer, misled := missingFields(code, sc)
 	if misled != "" {
-		return misled
+		return misled, true
 	}
 	machine, fields := "node", ofNode
 	if len(fields) == 0 {
 		machine, fields = "service's server", ofServer
 	}
 	if len(fields) == 0 {
-		return reason
+		return "", false
 	}
 	cause := fmt.Sprintf("Inspect of your %s never sets %s, although its steps show that it should. The tests see the state only through Inspect",
 		machine, strings.Join(fields, ", "))
 	if slices.Contains(fields, roleField) { // the reason would claim that there was no election
-		return cause + ", so they find no candidate and no leader"
+		return cause + ", so they find no candidate and no leader", true
 	}
-	return cause + ", so complete it first. Without that, this test finds: " + reason
+	return cause + ", so complete it first", false
 }

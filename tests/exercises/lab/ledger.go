@@ -39,9 +39,11 @@ func (r *Run) Owed() error {
 		case !p.accepted:
 			return fmt.Errorf("%v has not answered a command that it was handed: each proposal gets an Answer at once, Accepted or NotLeader", p.server)
 		case p.other:
-			return fmt.Errorf("%v had accepted a command at index %d in term %d, but what it has applied there is not that command: Accepted tells the index of the command's own entry", p.server, p.index, p.term)
+			err := fmt.Errorf("%v had accepted a command at index %d in term %d, but what it has applied there is not that command: Accepted tells the index of the command's own entry", p.server, p.index, p.term)
+			return AtEntry(p.server, p.index, err)
 		case p.taken != 0:
-			return fmt.Errorf("%v had accepted a command at index %d in term %d, and has applied an entry of term %d there instead, but has never answered Lost: a proposal that loses its place gets a second Answer", p.server, p.index, p.term, p.taken)
+			err := fmt.Errorf("%v had accepted a command at index %d in term %d, and has applied an entry of term %d there instead, but has never answered Lost: a proposal that loses its place gets a second Answer", p.server, p.index, p.term, p.taken)
+			return AtEntry(p.server, p.index, err)
 		}
 	}
 	return nil

@@ -9,6 +9,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/tests/builtin"
+	"raftarium/tests/exercises/internal/spy"
 )
 
 func TestAViolationOpensInTheProgramOfTheStudent(t *testing.T) {
@@ -24,7 +25,7 @@ func TestAViolationOpensInTheProgramOfTheStudent(t *testing.T) {
 	}
 	var b strings.Builder
 	Print(&b, &results[0])
-	for _, want := range []string{".raft' --at violation\n", "`try 'a b' logs web` runs: http", "&about=violation:1&", "logs run '" + dir} {
+	for _, want := range []string{".raft' --at " + results[0].At + "\n", "`try 'a b' logs web` runs: http", "&at=" + results[0].At + "&event=", "logs run '" + dir} {
 		if !strings.Contains(b.String(), want) {
 			t.Errorf("%q is missing in\n%s", want, &b)
 		}
@@ -66,5 +67,54 @@ FAIL never, seed 1, at 0.010s: it should happen; 10ms later, that is still not s
 `
 	if b.String() != want || !strings.HasSuffix(res.Reason, "follows nobody in term 0. Why? Look.") {
 		t.Errorf("the reason is %q, and the report%s", res.Reason, &b)
+	}
+}
+
+func TestTheLogsOfAReportHaveTheIndexOfItsMessage(t *testing.T) {
+	e := Exercise{Tests: []Test{{Name: "early", Points: 1, Config: Settings("clients 1"), Play: Steps(func(r *T) {
+		r.Appends(time.Second, 0, 30)
+		r.AtEntry(2, 5).Fatalf("s2 has a wrong entry at index 5")
+	})}}}
+	res := e.Run(builtin.Code(), Options{}, nil, nil)[0]
+	var b strings.Builder
+	PrintReport(&b, &res)
+	for _, want := range []string{"  index   3   4   5   6", "\n                 ^^^"} {
+		if !strings.Contains(b.String(), want) {
+			t.Errorf("%q is missing in%s", want, &b)
+		}
+	}
+}
+
+func TestAMismatchIsReportedAsItsEvents(t *testing.T) {
+	e := Exercise{Tests: []Test{{Name: "last-new-entry", Points: 1, Play: Steps(func(*T) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower committed an entry that may be wrong",
+			Had:      "the entries 1 to 11, and the commit index 2",
+			Got:      "AppendEntries of a new leader: PrevIndex 1, entry 2, Commit 4",
+			Expected: "the commit index 2",
+			Found:    "the commit index 4",
+			Rule:     "The message shows only that the logs agree up to entry 2. So a follower raises its commit index at most to the last entry in the message.",
+		})
+	})}}}
+	res := e.Run(builtin.Code(), Options{}, nil, nil)[0]
+	var report, inList strings.Builder
+	PrintReport(&report, &res)
+	const want = `
+In the test last-new-entry, a follower committed an entry that may be wrong.
+
+  it had    the entries 1 to 11, and the commit index 2
+  it got    AppendEntries of a new leader: PrevIndex 1, entry 2, Commit 4
+  expected  the commit index 2
+  found     the commit index 4
+
+The message shows only that the logs agree up to entry 2. So a follower raises
+its commit index at most to the last entry in the message.
+`
+	if report.String() != want {
+		t.Errorf("got%swant%s", &report, want)
+	}
+	Print(&inList, &res)
+	if want := "\n        found     the commit index 4\n"; !strings.Contains(inList.String(), want) || !res.Directed {
+		t.Errorf("got\n%swant a directed failure with %q", &inList, want)
 	}
 }

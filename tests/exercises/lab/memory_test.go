@@ -32,3 +32,23 @@ func TestThreeWorkersAtTheMemoryLimitEndAnExercise(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEarlyStopNamesTheTestsThatWereNotRun(t *testing.T) {
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := Exercise{Tests: []Test{{Name: "a"}, {Name: "b"}, {Name: "c"}, {Name: "d"}}}
+	p := Process{Program: self, Args: []string{"hang"}, Limits: Limits{Memory: 1 << 20}, StopEarly: true}
+	results, err := Supervise(t.Context(), &e, p, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var got strings.Builder
+	PrintNotRun(&got, results[:2])
+	PrintNotRun(&got, results)
+	if want := "Not run, because earlier tests have reached a limit: c, d.\n"; got.String() != want {
+		t.Errorf("got %q, want %q", &got, want)
+	}
+}

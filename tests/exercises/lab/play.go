@@ -1,20 +1,12 @@
 package lab
 
 import (
-	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
-	"time"
 
-	"raftarium/cmd/raftarium/failure"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/hunt"
-	"raftarium/netsim/cluster/script"
-	"raftarium/tests/exercises/internal/spy"
-	"raftarium/web/link"
 )
 
 // Options configure a run of an exercise.
@@ -94,94 +86,34 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 	if err == nil {
 		return nil
 	}
-	if r.Session == nil {
-		res := t.failed(seed, err.Error())
+	res := t.failed(seed, err.Error())
+	if r.Session == nil { // the run could not begin
 		return &res
 	}
-	reason := err.Error()
-	if u, ok := errors.AsType[*Unsound](err); ok {
-		reason += next(reason, Suspects(o.Sources, u.kind))
-	} else {
-		reason += next(reason, Forbidden(o.Sources))
-	}
-	reason += next(reason, r.standInNote())
-	res := t.failed(seed, reason)
-	if v := violationOf(err); v != nil {
-		res.Property = v.Property
-	}
-	_, probed := errors.AsType[*spy.Failure](err)
-	res.Directed = probed || errors.Is(err, r.fault)
+
 	if e.Partly { // the link must count violations as the program of the exercise does
 		code.Judged = e.Judged
 	}
-	sc, at := r.driver().Recorded(), r.Now().Duration()
-	if f, ok := errors.AsType[*Finding](err); ok {
-		res.Points, res.Seed = f.Points, 0
-		if f.Scenario == nil {
-			return &res
+	f := newFailedTest(r, err)
+	res.Property = f.property()
+	res.Directed = f.probe != nil || errors.Is(err, r.fault)
+	f.diagnose(o.Sources)
+	res.Reason = f.reason()
+
+	switch {
+	case f.finding != nil:
+		res.addFinding(f.finding)
+	case f.probe != nil: // it happened outside the run
+		res.report = f.probeReport(&res)
+	case r.standIn != "": // the student's program cannot open this run
+		res.report = f.runReport(&res, f.describe())
+	default:
+		if !o.Whole {
+			res.Small = f.reduce(effort)
 		}
-		res.Seed = f.Scenario.Config.Seed
-		var text bytes.Buffer
-		if _, err := f.Scenario.WriteTo(&text); err == nil {
-			res.Scenario, res.At = text.String(), f.At
-			res.locate(code, f.Scenario, f)
-		}
-		return &res
-	}
-	if f, ok := errors.AsType[*courseFailure](err); ok {
-		sc, at = f.Scenario, f.Scenario.Config.For
-	}
-	if timed, ok := errors.AsType[*timedError](err); ok {
-		at = timed.at // the run continues for a moment after a listener of Tap has found a fault
-	}
-	if v, ok := errors.AsType[*violation](err); ok {
-		at = v.At.Duration()
-	}
-	if mayDependOnInspect(err) {
-		res.Reason = withMissingFields(res.Reason, r.Code, sc)
-	}
-	if probed {
-		return &res // it happened outside the run
-	}
-	if r.standIn != "" {
-		res.report = r.explain(&res, err, failedRun{scenario: sc, at: at})
-		return &res
-	}
-	whole := sc
-	if !o.Whole {
-		if sc, at = r.smaller(err, sc, at, effort); sc != whole {
-			res.Small = r.instead(err, sc)
-		}
-	}
-	var text bytes.Buffer
-	if _, ok := errors.AsType[*violation](err); !ok {
-		// The file may be used without this report, so it must explain itself.
-		fmt.Fprintf(&text, "# The test %s of %s found this run wrong: it must hold that %s.\n", t.Name, e.Name, strings.ReplaceAll(strings.TrimSuffix(t.What, "."), "\n", " "))
-		fmt.Fprintln(&text, "# That is what check expects; run knows nothing of it, and may find that all is well.")
-	}
-	if _, unwritten := sc.WriteTo(&text); unwritten == nil {
-		res.Scenario, res.At = text.String(), strings.Replace(at.String(), "µ", "u", 1)
-		res.locate(code, sc, err)
-		res.report = r.explain(&res, err, failedRun{sc, at, sc != whole})
+		f.addRun(&res, code)
 	}
 	return &res
-}
-
-// locate sets the link to the failure: one event before its violation, or else at its time.
-func (res *Result) locate(code cluster.Code, sc *script.Scenario, why error) {
-	var start link.Start
-	if f, ok := errors.AsType[*courseFailure](why); ok && len(f.Violations) > 0 {
-		start, res.Violation = failure.First(code, sc, f.Violations[0].Property)
-	} else if v, ok := errors.AsType[*violation](why); ok {
-		start, res.Violation = failure.First(code, sc, v.Property)
-	}
-	if res.Violation == 0 {
-		at, _ := time.ParseDuration(res.At) // a finding without a time opens at the start
-		start = link.Start{Scenario: res.Scenario, At: at}
-	} else if p, err := failure.Draw(context.Background(), code, sc, res.Violation, start.Until); err == nil {
-		res.Pictures = p
-	}
-	res.Link = failure.Link(start)
 }
 
 // guarded runs play and converts a panic to an error, because a student's machine may report

@@ -15,18 +15,34 @@ func PrintLine(w io.Writer, res *Result) {
 		return
 	}
 	if res.notRun {
-		fmt.Fprintf(w, "FAIL   0/%-2d  %s was not run: first fix the tests that ended the process\n", res.Of, res.Name)
+		label := fmt.Sprintf("FAIL   0/%-2d  ", res.Of)
+		fmt.Fprint(w, failure.Paragraph(w, label, res.Name+" was not run: first fix the tests that ended the process"))
 		return
 	}
 	mark := "ok  "
 	if !res.Passed {
 		mark = "FAIL"
 	}
-	fmt.Fprintf(w, "%s  %2d/%-2d  %s: %s", mark, res.Points, res.Of, res.Name, res.What)
+	text := res.Name + ": " + res.What
 	if res.Section != "" {
-		fmt.Fprintf(w, " (%s)", res.Section)
+		text += " (" + res.Section + ")"
 	}
-	fmt.Fprintln(w)
+	fmt.Fprint(w, failure.Paragraph(w, fmt.Sprintf("%s  %2d/%-2d  ", mark, res.Points, res.Of), text))
+}
+
+// PrintNotRun names the tests that were not run because earlier ones have reached a limit. It writes nothing
+// if all have run.
+func PrintNotRun(w io.Writer, results []Result) {
+	var names []string
+	for i := range results {
+		if results[i].notRun {
+			names = append(names, results[i].Name)
+		}
+	}
+	if len(names) > 0 {
+		text := "Not run, because earlier tests have reached a limit: " + strings.Join(names, ", ") + "."
+		fmt.Fprint(w, failure.Paragraph(w, "", text))
+	}
 }
 
 // Print writes a result for a list: its line, and below it the reason of a failure and its commands.
@@ -39,6 +55,10 @@ func Print(w io.Writer, res *Result) {
 	report := failure.Report{Title: "reason", Text: res.Reason, Indent: len(indent)}
 	if res.Seed != 0 {
 		report.Title = fmt.Sprintf("seed %d", res.Seed)
+	}
+	if res.report != nil && len(res.report.Facts) > 0 {
+		report = *res.report
+		report.Indent = len(indent)
 	}
 	if res.Small != "" {
 		report.Hint = "the commands below show a shortened run. There, " + res.Small
@@ -92,17 +112,9 @@ func (res *Result) pictureLines() (lines string) {
 	return lines
 }
 
-// moment returns the value of --at that opens the failure.
-func (res *Result) moment() string {
-	if res.Violation > 0 {
-		return failure.At(res.Violation)
-	}
-	return res.At
-}
-
 // replayParts returns the program and the file in Replay. Both are "" if it has another form.
 func (res *Result) replayParts() (program, file string) {
-	shown, ok := strings.CutSuffix(res.Replay, " --at "+res.moment())
+	shown, ok := strings.CutSuffix(res.Replay, " --at "+res.At)
 	if !ok {
 		return "", ""
 	}

@@ -169,24 +169,32 @@ func tooSlow(limit time.Duration, samples []string) line {
 }
 
 // lastSeen returns a sentence with the present position of a machine's step, from the stack traces
-// of all goroutines. It returns "" if no step is in progress. In a stack trace, the innermost
-// function is first. Each function is followed by a line with its file and line number.
+// of all goroutines. It returns "" if no step is in progress.
 func lastSeen(stacks string) string {
 	for _, goroutine := range strings.Split(stacks, "\n\n") {
 		if !strings.Contains(goroutine, "lab.(*Exercise).play(") {
 			continue
 		}
-		list := strings.Split(goroutine, "\n")
-		for i, function := range list[:len(list)-1] {
-			name, _, called := cutLast(function, "(")
-			where, number, ok := cutLast(list[i+1], ":")
-			if !called || !ok || !strings.HasPrefix(where, "\t") || !cluster.OfMachine(name) {
-				continue
-			}
-			number, _, _ = strings.Cut(number, " ")
-			if line, err := strconv.Atoi(number); err == nil && name != "main.main" {
-				return " It was last seen at " + cluster.Place(name, strings.TrimSpace(where), line)
-			}
+		if place := innermostPlace(goroutine); place != "" {
+			return " It was last seen at " + place
+		}
+	}
+	return ""
+}
+
+// innermostPlace returns the first position of a machine in the stack trace of a goroutine, or "". The innermost
+// function is first. Each function is followed by a line with its file and line number.
+func innermostPlace(trace string) string {
+	list := strings.Split(trace, "\n")
+	for i, function := range list[:len(list)-1] {
+		name, _, called := cutLast(function, "(")
+		where, number, ok := cutLast(list[i+1], ":")
+		if !called || !ok || !strings.HasPrefix(where, "\t") || !cluster.OfMachine(name) {
+			continue
+		}
+		number, _, _ = strings.Cut(number, " ")
+		if line, err := strconv.Atoi(number); err == nil && name != "main.main" {
+			return cluster.Place(name, strings.TrimSpace(where), line)
 		}
 	}
 	return ""

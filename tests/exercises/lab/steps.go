@@ -46,6 +46,11 @@ func (t *T) Rule(rule string) *T {
 	return t.Explain(func(err error) error { return &hinted{err, rule} })
 }
 
+// AtEntry returns a T whose errors are about an index in the log of a server, as by [AtEntry].
+func (t *T) AtEntry(server raft.ID, index raft.Index) *T {
+	return t.Explain(func(err error) error { return AtEntry(server, index, err) })
+}
+
 func (t *T) must(err error) {
 	if err != nil {
 		driver.Must(t.explain(err))

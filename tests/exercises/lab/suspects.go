@@ -32,15 +32,21 @@ func Forbidden(files []string) string {
 	return ""
 }
 
-// places lists suspicious places. With certain set, it lists only forbidden statements.
-func places(files []string, kind Symptom, certain bool) string {
+// parseFiles parses Go files, and omits those with an error.
+func parseFiles(names []string) (*token.FileSet, []*ast.File) {
 	set := token.NewFileSet()
-	var parsed []*ast.File
-	for _, name := range files {
+	var files []*ast.File
+	for _, name := range names {
 		if f, err := parser.ParseFile(set, name, nil, parser.SkipObjectResolution); err == nil {
-			parsed = append(parsed, f)
+			files = append(files, f)
 		}
 	}
+	return set, files
+}
+
+// places lists suspicious places. With certain set, it lists only forbidden statements.
+func places(files []string, kind Symptom, certain bool) string {
+	set, parsed := parseFiles(files)
 	maps := mapNames(parsed)
 	var found []string
 	if !certain && kind != RunsPart {

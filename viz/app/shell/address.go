@@ -77,6 +77,10 @@ func (s *Shell) OpenAddress(fragment string, first bool) {
 	} else if !left.IsAt(l) {
 		s.history.Keep(left)
 	}
+	if opened && s.failed != nil {
+		s.openAtFailure(l, back)
+		return
+	}
 	f := s.travel.Current()
 	if l.Scenario == "" && l.Step > 0 && l.Step <= len(s.guide.Stops()) {
 		f = s.guide.Future(l.Step - 1)

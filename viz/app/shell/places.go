@@ -21,6 +21,7 @@ func (m *model) linked() address.Run {
 		Listed:   m.hasAddressName(),
 		BuiltIn:  m.isBuiltIn() && m.hasAddressName(),
 		Modified: m.origin.modified,
+		Failure:  m.failureInFile(),
 		Playing:  m.player.Playing,
 		Moving:   m.player.Seeking() || m.player.Dragging,
 		Embedded: m.embedded,

@@ -119,7 +119,7 @@ func (s *Shell) highlightedID() string {
 	_, task := s.guide.Task()
 	cardHasStep := s.showsCue() || slices.ContainsFunc(s.headlineIn.Buttons, func(b ui.Button) bool { return b.Kind == ui.Primary })
 	examHidesSentence := s.showsOutlook() || s.invitesQuestions()
-	if task || cardHasStep || examHidesSentence {
+	if task || cardHasStep || examHidesSentence || s.showsFailure() {
 		return ""
 	}
 	return s.proposed

@@ -57,6 +57,10 @@ func (m *model) openText(file Open, from onscreen.Source) error {
 		m.say("In "+file.Name+", "+warning+".", true)
 	}
 	m.player.Preview()
+	if m.failed != nil {
+		m.screen.DismissToast() // it would replace the name of the test
+		m.visitFailure(nil)
+	}
 	return nil
 }
 
@@ -79,4 +83,5 @@ func (m *model) describe(name, text string) {
 	if m.origin.file.Summary() != "" {
 		m.name = m.origin.file.Heading()
 	}
+	m.readFailedTest()
 }

@@ -32,6 +32,7 @@ func (s *Shell) drawTop(f frame) {
 		HasTurns:    s.guide.HasTurns(),
 		LargeType:   s.settings.Large,
 		HideVerdict: s.showsWritten(), // the verdict of the run would seem to be about the history
+		TestFailed:  s.onlyTestFails(),
 		Views:       viewTabs,
 		Offered:     s.offeredViews(),
 		Current:     int(s.screen.Tab()),

@@ -12,6 +12,7 @@ import (
 
 	"raftarium/cmd/raftarium/failure"
 	"raftarium/docs/scenarios"
+	"raftarium/internal/failedtest"
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
@@ -97,6 +98,9 @@ func opening(ctx context.Context, p Program, o openOptions, s Streams) (Opening,
 		if o.at != "" {
 			start.At, start.Events, start.Digest, start.Step = out.At, 0, "", 0
 		}
+	case out.Scenario != nil && failedtest.Read(out.Scenario.Source.Text) != nil: // an address leads to the failure
+		out.Address = link.Start{Scenario: out.Scenario.Source.Text, At: out.At}.Encode()
+		return out, nil
 	default:
 		// By its name, a lesson has its place in the course and its saved progress.
 		if built, ok := builtIn(o.scenario); ok && slices.ContainsFunc(scenarios.Library(), func(s scenarios.Scenario) bool { return s.Name == built.Name }) {

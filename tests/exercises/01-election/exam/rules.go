@@ -47,7 +47,7 @@ func timer(r *lab.T) {
 // keepsTimer gives a follower messages that must not delay its election. With logs, such a delay lets
 // candidates that cannot win hold back the only server that can.
 func keepsTimer(r *lab.T) {
-	const rule = "a follower restarts it only when it grants a vote or hears from the leader of its term"
+	const rule = "A follower restarts its election timer only when it grants a vote or hears from the leader of its term."
 	p := spy.Fresh(r.Code.Raft)
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
 	p.Deliver(2, &raft.AppendEntries{Term: 1})
@@ -58,10 +58,24 @@ func keepsTimer(r *lab.T) {
 	replies := spy.Sent[*raft.RequestVoteReply](out, 3)
 	granted := len(replies) > 0 && replies[0].Granted
 	if !granted && out.SetsTimer(raft.TimerElection) {
-		p.Fatalf("a follower does not grant a vote, but restarts its election timer: %s", rule)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower restarted its election timer without granting a vote",
+			Had:      "the term 1, in which it has voted for itself and follows s2",
+			Got:      "a RequestVote of term 1 from s3",
+			Expected: "no change of the timer",
+			Found:    "a restart of TimerElection",
+			Rule:     rule,
+		})
 	}
 	if p.Deliver(3, &raft.RequestVoteReply{Term: 2}).SetsTimer(raft.TimerElection) {
-		p.Fatalf("a follower learns of a newer term from a late RequestVoteReply, and restarts its election timer: %s", rule)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower that only learns of a newer term restarted its election timer",
+			Had:      "the term 1, in which it follows s2",
+			Got:      "a late RequestVoteReply of term 2",
+			Expected: "no change of the timer",
+			Found:    "a restart of TimerElection",
+			Rule:     rule,
+		})
 	}
 }
 
@@ -87,23 +101,34 @@ func countsOnce(r *lab.T) {
 // votesOnce asks for a second vote in a term, before and after the winner's first heartbeat.
 func votesOnce(r *lab.T) {
 	voter := spy.Fresh(r.Code.Raft)
-	voter.Situation = "after it has voted for s2"
 	if !voter.Deliver(2, &raft.RequestVote{Term: 1}).Granted(2) {
 		return // a server may ignore candidates right after its start
 	}
 	candidate := spy.Fresh(r.Code.Raft)
-	candidate.Situation = "after it has voted for itself"
 	candidate.Step(&raft.TimerFired{Key: raft.TimerElection})
 
-	const rule = "a server votes for at most one candidate in each term, and forgets its vote only in a new term"
-	for _, p := range []*spy.Probe{voter, candidate} {
+	expectRefusal := func(p *spy.Probe, had string) {
 		if p.Deliver(3, &raft.RequestVote{Term: 1}).Granted(3) {
-			p.Fatalf("a server votes for s3 in the same term: %s", rule)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a server voted twice in one term",
+				Had:      had,
+				Got:      "a RequestVote of term 1 from s3",
+				Expected: "no vote for s3",
+				Found:    "a granted vote",
+				Rule:     "A server votes for at most one candidate in each term, and forgets its vote only in a new term.",
+			})
 		}
-		p.Deliver(2, &raft.AppendEntries{Term: 1})
-		if p.Deliver(3, &raft.RequestVote{Term: 1}).Granted(3) {
-			p.Fatalf("a server gets a heartbeat of s2, and then votes for s3 in the same term: %s", rule)
-		}
+	}
+	for _, c := range []struct {
+		probe *spy.Probe
+		had   string
+	}{
+		{voter, "voted for s2 in term 1"},
+		{candidate, "voted for itself in term 1"},
+	} {
+		expectRefusal(c.probe, c.had)
+		c.probe.Deliver(2, &raft.AppendEntries{Term: 1})
+		expectRefusal(c.probe, c.had+", and then received a heartbeat of s2")
 	}
 }
 
@@ -115,17 +140,24 @@ func countsOwnTerm(r *lab.T) {
 	p.Deliver(2, &raft.RequestVoteReply{Term: 1, Granted: true})
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
 	for _, c := range []struct {
-		what  string
-		from  raft.ID
-		reply *raft.RequestVoteReply
+		had, got string
+		from     raft.ID
+		reply    *raft.RequestVoteReply
 	}{
-		{"one vote of term 2, and had one in term 1", 3, &raft.RequestVoteReply{Term: 2, Granted: true}},
-		{"one vote of term 2 and a late one of term 1", 4, &raft.RequestVoteReply{Term: 1, Granted: true}},
-		{"one vote and one refusal", 5, &raft.RequestVoteReply{Term: 2}},
+		{"its own vote of term 2, and that of s2 in term 1", "the vote of s3 in term 2", 3, &raft.RequestVoteReply{Term: 2, Granted: true}},
+		{"its own vote and that of s3 in term 2", "a late vote of term 1 from s4", 4, &raft.RequestVoteReply{Term: 1, Granted: true}},
+		{"its own vote and that of s3 in term 2", "a refusal of term 2 from s5", 5, &raft.RequestVoteReply{Term: 2}},
 	} {
 		p.Deliver(c.from, c.reply)
 		if p.Status().Role == raft.Leader {
-			p.Fatalf("a candidate of five in term 2 gets %s, and leads: it counts only the granted votes of its present term", c.what)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a candidate won with two votes of five",
+				Had:      c.had,
+				Got:      c.got,
+				Expected: "a candidate",
+				Found:    "a leader",
+				Rule:     "A candidate counts only the granted votes of its present term.",
+			})
 		}
 	}
 }
@@ -143,13 +175,20 @@ func knowsLeader(r *lab.T) {
 		what  string
 		event raft.Event
 	}{
-		{"gets a RequestVote of the next term", &raft.Deliver{From: 3, Msg: &raft.RequestVote{Term: term + 1}}},
-		{"starts an election", &raft.TimerFired{Key: raft.TimerElection}},
+		{"a RequestVote of the next term", &raft.Deliver{From: 3, Msg: &raft.RequestVote{Term: term + 1}}},
+		{"TimerFired of its election timer", &raft.TimerFired{Key: raft.TimerElection}},
 	} {
 		p := r.Tap.Copy(2)
 		p.Step(c.event)
 		if st := p.Status(); st.Term > term && st.Leader != raft.None {
-			p.Fatalf("a follower of s1 in term %d %s, and reports %v as the leader of term %d: a server forgets the leader when its term changes", term, c.what, st.Leader, st.Term)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a server still reported a leader after its term had changed",
+				Had:      fmt.Sprintf("the term %d, in which it follows s1", term),
+				Got:      c.what,
+				Expected: fmt.Sprintf("no leader in term %d", st.Term),
+				Found:    fmt.Sprintf("%v as the leader", st.Leader),
+				Rule:     "A server forgets the leader when its term changes.",
+			})
 		}
 	}
 	yieldsToLeader(r)
@@ -161,7 +200,14 @@ func yieldsToLeader(r *lab.T) {
 	p.Step(&raft.TimerFired{Key: raft.TimerElection})
 	p.Deliver(2, &raft.AppendEntries{Term: 1})
 	if role := p.Status().Role; role != raft.Follower {
-		p.Fatalf("a candidate in term 1 gets an AppendEntries of term 1 from s2, and is then a %v: a candidate that hears from the leader of its own term has lost the election, and becomes a follower", role)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a candidate did not accept the winner of its election",
+			Had:      "the role of a candidate in term 1",
+			Got:      "an AppendEntries of term 1 from s2",
+			Expected: "a follower",
+			Found:    fmt.Sprintf("a %v", role),
+			Rule:     "A candidate that hears from the leader of its own term has lost the election, and becomes a follower.",
+		})
 	}
 }
 
@@ -169,28 +215,34 @@ func yieldsToLeader(r *lab.T) {
 func oldTerms(r *lab.T) {
 	oneLeader(r)
 	const term = 7
-	const rule = "a request of an older term changes nothing, and its reply refuses it with the newer term"
 	for _, request := range []raft.Message{&raft.RequestVote{Term: term - 1}, &raft.AppendEntries{Term: term - 1}} {
 		p := spy.Fresh(r.Code.Raft)
 		p.Follow(2, &raft.AppendEntries{Term: term})
 		out := p.Deliver(3, request)
-		fail := func(does string) {
-			p.Fatalf("a follower of s2 in term %d gets %v of term %d from s3, and %s: %s", term, request.Kind(), term-1, does, rule)
+		fail := func(expected, found string) {
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a follower mishandled a request of an older term",
+				Had:      fmt.Sprintf("the term %d, in which it follows s2", term),
+				Got:      fmt.Sprintf("%v of term %d from s3", request.Kind(), term-1),
+				Expected: expected,
+				Found:    found,
+				Rule:     "A request of an older term changes nothing, and its reply refuses it with the newer term.",
+			})
 		}
 		votes, appends := spy.Sent[*raft.RequestVoteReply](out, 3), spy.Sent[*raft.AppendEntriesReply](out, 3)
 		switch st := p.Status(); {
 		case len(votes)+len(appends) == 0:
-			fail("sends no reply")
+			fail("a refusal", "no reply")
 		case len(votes) > 0 && votes[0].Granted:
-			fail("grants its vote")
+			fail("a refusal", "a granted vote")
 		case len(appends) > 0 && appends[0].Success:
-			fail("replies with Success")
+			fail("a refusal", "a reply with Success")
 		case len(votes) > 0 && votes[0].Term != term, len(appends) > 0 && appends[0].Term != term:
-			fail("replies with another term than its own")
+			fail(fmt.Sprintf("a refusal with the term %d", term), "a refusal with another term")
 		case st.Term != term || st.Leader != 2:
-			fail(fmt.Sprintf("then follows %v in term %d", st.Leader, st.Term))
+			fail("the same term and leader", fmt.Sprintf("the term %d, and the leader %v", st.Term, st.Leader))
 		case out.SetsTimer(raft.TimerElection):
-			fail("restarts its election timer")
+			fail("no change of its election timer", "a restart of TimerElection")
 		}
 	}
 	newerTerms(r)
@@ -208,10 +260,18 @@ func newerTerms(r *lab.T) {
 		leader.Elect()
 
 		for _, p := range []*spy.Probe{candidate, leader} {
-			role := p.Status().Role
+			before := p.Status()
+			had := fmt.Sprintf("the role of a %v in term %d", before.Role, before.Term)
 			p.Deliver(2, m)
 			if st := p.Status(); st.Role != raft.Follower || st.Term != term {
-				p.Fatalf("a %v gets %v of the newer term %d, and is then a %v in term %d: a request or reply with a newer term makes every server a follower in that term", role, m.Kind(), term, st.Role, st.Term)
+				spy.Fail(spy.Mismatch{
+					Mistake:  "a server did not give way to a newer term",
+					Had:      had,
+					Got:      fmt.Sprintf("%v of term %d", m.Kind(), term),
+					Expected: fmt.Sprintf("a follower in term %d", term),
+					Found:    fmt.Sprintf("a %v in term %d", st.Role, st.Term),
+					Rule:     "A request or reply with a newer term makes every server a follower in that term.",
+				})
 			}
 		}
 	}

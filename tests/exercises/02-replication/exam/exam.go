@@ -161,7 +161,8 @@ func noMajority(r *lab.T) {
 	r.Do("append c1 x 2.")
 	r.Always(time.Second, func() error {
 		if now := r.Server(leader).Raft.Commit; now > commit {
-			return fmt.Errorf("%v reaches no other server, but has committed index %d: it takes a majority to commit", leader, now)
+			err := fmt.Errorf("%v reaches no other server, but has committed index %d: it takes a majority to commit", leader, now)
+			return lab.AtEntry(leader, now, err)
 		}
 		if len(r.Busy(1)) == 0 {
 			return errors.New("c1 has its answer, though no majority has its entry")
@@ -203,7 +204,7 @@ func restriction(r *lab.T) {
 		r.Wait(lab.Millis(60))
 		for _, id := range behind {
 			if s := r.Server(id); s.Raft.Role == raft.Leader {
-				r.Fatalf("%v leads term %d, but it lacks entries that are committed: its log ends at index %d", id, s.Raft.Term, s.Raft.Last())
+				r.AtEntry(id, s.Raft.Last()).Fatalf("%v leads term %d, but it lacks entries that are committed: its log ends at index %d", id, s.Raft.Term, s.Raft.Last())
 			}
 		}
 	}

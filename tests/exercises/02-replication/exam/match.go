@@ -1,6 +1,8 @@
 package exam
 
 import (
+	"fmt"
+
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
@@ -19,7 +21,14 @@ func matchFromReply(p *spy.Probe, followers []raft.ID) {
 		p.Deliver(id, &raft.AppendEntriesReply{Term: term, Success: true, Index: acknowledged})
 	}
 	if commit := p.Status().Commit; commit > acknowledged {
-		p.Fatalf("a leader appends an entry, and then gets late replies that acknowledge only index %d. It commits index %d, which no follower has. Does it take matchIndex from the reply (Index), and not from the end of its own log?", acknowledged, commit)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader committed an entry that no follower has",
+			Had:      fmt.Sprintf("the lead, and a new entry at index %d", acknowledged+1),
+			Got:      fmt.Sprintf("late replies that acknowledge only index %d", acknowledged),
+			Expected: fmt.Sprintf("the commit index %d", acknowledged),
+			Found:    fmt.Sprintf("the commit index %d", commit),
+			Rule:     "The log of the leader may have grown since it sent the request. Does it take matchIndex from the reply (Index), and not from the end of its own log?",
+		})
 	}
 }
 
@@ -36,7 +45,14 @@ func forgetsMatch(r *lab.T) {
 	acknowledged := p.Status().Last()
 	p.Deliver(3, &raft.AppendEntries{Term: 2, Entries: spy.Log(2, 2, 2, 2, 2, 2)})
 	if !repairs(p, p.Elect(), 1) {
-		p.Fatalf("s2 acknowledges index %d to s1 in term 1. The leader of term 2 replaces these entries, and leaves s2 with one entry. s1 gets all votes in term 3, but does not repair the log of s2. Does a new leader reset nextIndex and matchIndex?", acknowledged)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader did not repair the log of a follower after it was elected again",
+			Had:      fmt.Sprintf("led term 1, in which s2 acknowledged index %d. The leader of term 2 replaced these entries, and left s2 with one entry", acknowledged),
+			Got:      "all votes in term 3, and then the replies of s2",
+			Expected: "all its entries on s2",
+			Found:    "that s2 never gets them",
+			Rule:     "A follower may lose entries that it has acknowledged in an earlier term. Does a new leader reset nextIndex and matchIndex?",
+		})
 	}
 }
 
@@ -51,7 +67,14 @@ func ignoresOldReplies(r *lab.T) {
 		p.Deliver(id, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
 	}
 	if commit := p.Status().Commit; commit > 0 {
-		p.Fatalf("a leader of term 3 gets late replies of term 1, for entries that it has replaced since, and commits index %d: it ignores replies of earlier terms", commit)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader counted replies of an earlier term",
+			Had:      "the lead of term 3 among five servers, and other entries than when it led term 1",
+			Got:      "two late AppendEntriesReply of term 1, with Success and Index 2",
+			Expected: "the commit index 0",
+			Found:    fmt.Sprintf("the commit index %d", commit),
+			Rule:     "These replies acknowledge entries that the leader has replaced since. So it ignores replies of earlier terms.",
+		})
 	}
 }
 

@@ -73,7 +73,7 @@ func oldTail(r *lab.T) {
 		}
 		r.Wait(lab.Millis(15))
 		if s := r.Server(old); s.Raft.Role == raft.Leader && s.Raft.Term > term && electedBefore(&s.Raft, committed) {
-			r.Fatalf("%v leads term %d with a log that ends at index %d, but its last entry has an older term than a committed entry: the log that ends in the later term is the newer one; length decides only if the last terms are equal", old, s.Raft.Term, s.Raft.Last())
+			r.AtEntry(old, s.Raft.Last()).Fatalf("%v leads term %d with a log that ends at index %d, but its last entry has an older term than a committed entry: the log that ends in the later term is the newer one; length decides only if the last terms are equal", old, s.Raft.Term, s.Raft.Last())
 		}
 	}
 	r.Elected(soon)

@@ -26,20 +26,49 @@ func answers(r *lab.T) {
 
 	p := r.Tap.Copy(follower)
 	if out := p.Step(propose); !out.Answered(spy.Handle, raft.NotLeader) {
-		p.Fatalf("a proposal to a follower gets %s: a server that does not lead answers NotLeader at once", out.Outcome(spy.Handle))
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower did not refuse a proposal",
+			Had:      "the role of a follower",
+			Got:      "Propose with one command",
+			Expected: "the answer NotLeader",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "A server that does not lead answers NotLeader at once.",
+		})
 	}
 
 	p = r.Tap.Copy(leader)
 	index, term := p.Status().Last()+1, p.Status().Term
+	had := fmt.Sprintf("the lead of term %d, and a log that ends at index %d", term, index-1)
 	out := p.Step(propose)
 	if !out.Answered(spy.Handle, raft.Accepted) {
-		p.Fatalf("a proposal to a leader gets %s: a leader answers Accepted at once", out.Outcome(spy.Handle))
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader did not accept a proposal",
+			Had:      had,
+			Got:      "Propose with one command",
+			Expected: "the answer Accepted",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "A leader answers Accepted at once.",
+		})
 	}
 	if a := out.Answer(spy.Handle); a.Index != index || a.Term != term {
-		p.Fatalf("a leader of term %d appends a command at index %d, and answers with index %d and term %d: Accepted has the index and the term of the entry", term, index, a.Index, a.Term)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader named another entry in its answer to a proposal",
+			Had:      had,
+			Got:      "Propose with one command",
+			Expected: fmt.Sprintf("Accepted with index %d and term %d", index, term),
+			Found:    fmt.Sprintf("index %d and term %d", a.Index, a.Term),
+			Rule:     "Accepted has the index and the term of the new entry.",
+		})
 	}
 	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost) {
-		p.Fatalf("a leader accepts a proposal and steps down before it applies the entry, and the proposal then gets %s: it needs a second answer, Lost", out.Outcome(spy.Handle))
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader stepped down and did not give up its proposal",
+			Had:      fmt.Sprintf("the lead of term %d, and an accepted proposal that it has not applied yet", term),
+			Got:      fmt.Sprintf("an AppendEntries of term %d", term+1),
+			Expected: "the answer Lost",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "Another leader may replace the entry, and the service waits for it. So it needs a second answer, Lost.",
+		})
 	}
 }
 
@@ -74,7 +103,8 @@ func oldEntries(r *lab.T) {
 	r.Tap.Node = func(id raft.ID, _ raft.Event, _ *raft.Effects) error {
 		st := r.Tap.Status(id)
 		if e := st.Entry(st.Commit); st.Role == raft.Leader && st.Commit > commit && e != nil && e.Term < st.Term {
-			return fmt.Errorf("%v leads term %d and has committed index %d, which is of term %d: by counting, a leader commits only entries of its own term, and with them all before (§5.4.2)", id, st.Term, e.Index, e.Term)
+			err := fmt.Errorf("%v leads term %d and has committed index %d, which is of term %d: by counting, a leader commits only entries of its own term, and with them all before (§5.4.2)", id, st.Term, e.Index, e.Term)
+			return lab.AtEntry(id, e.Index, err)
 		}
 		return nil
 	}
@@ -99,16 +129,31 @@ func lastNewEntry(r *lab.T) {
 	end, last := st.Commit, st.Last()
 	previous, entry := st.Entry(end-1), st.Entry(end)
 	if previous == nil || entry == nil {
-		r.Fatalf("%v has committed index %d, but should have committed the first entry of its term and an operation", old, end)
+		r.AtEntry(old, end).Fatalf("%v has committed index %d, but should have committed the first entry of its term and an operation", old, end)
 	}
 	m := &raft.AppendEntries{Term: st.Term + 1, PrevIndex: previous.Index, PrevTerm: previous.Term, Entries: []raft.Entry{*entry}, Commit: end + 2}
 	p.Deliver(r.Others(old)[0], m)
-	gets := fmt.Sprintf("a server with uncommitted entries at the indices %d to %d gets an AppendEntries of a new leader, with the matching entry %d and the commit index %d", end+1, last, end, m.Commit)
+	had := fmt.Sprintf("the entries 1 to %d, and the commit index %d", last, end)
+	got := fmt.Sprintf("AppendEntries of a new leader: PrevIndex %d, entry %d, Commit %d", m.PrevIndex, end, m.Commit)
 	switch st := p.Status(); {
 	case st.Commit > end:
-		p.Fatalf("%s. It commits index %d, whose entry may differ from the leader's: a follower limits its commit index to the last entry in the message", gets, st.Commit)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower committed an entry that may be wrong",
+			Had:      had,
+			Got:      got,
+			Expected: fmt.Sprintf("the commit index %d", end),
+			Found:    fmt.Sprintf("the commit index %d", st.Commit),
+			Rule:     fmt.Sprintf("The message shows only that the logs agree up to entry %d. So a follower raises its commit index at most to the last entry in the message.", end),
+		})
 	case st.Last() < last:
-		p.Fatalf("%s. Its log then ends at index %d: a follower removes entries only if one conflicts with the leader's", gets, st.Last())
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower removed entries that may be committed",
+			Had:      had,
+			Got:      got,
+			Expected: fmt.Sprintf("a log that still ends at index %d", last),
+			Found:    fmt.Sprintf("a log that ends at index %d", st.Last()),
+			Rule:     "A message may be late, or have only some of the leader's entries. So a follower removes entries only if one conflicts with the leader's.",
+		})
 	}
 
 	p = spy.Fresh(r.Code.Raft)
@@ -116,7 +161,14 @@ func lastNewEntry(r *lab.T) {
 	before := p.Status().Commit
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1), Commit: 4})
 	if now := p.Status().Commit; now < before {
-		p.Fatalf("a follower with the commit index %d gets the entries 1 and 2 again, with the commit index 4. It lowers its commit index to %d: a commit index never decreases, even if the minimum of Figure 2 is lower", before, now)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower lowered its commit index",
+			Had:      fmt.Sprintf("the entries 1 to 4, and the commit index %d", before),
+			Got:      "AppendEntries: PrevIndex 0, the entries 1 and 2 again, Commit 4",
+			Expected: fmt.Sprintf("the commit index %d", before),
+			Found:    fmt.Sprintf("the commit index %d", now),
+			Rule:     "A committed entry stays committed. So a commit index never decreases, even if the minimum of Figure 2 is lower.",
+		})
 	}
 	consistencyCheck(r)
 	removesTail(r)
@@ -129,14 +181,20 @@ func removesTail(r *lab.T) {
 	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1)})
 	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 2)[1:]})
 	if last := p.Status().Last(); last > 2 {
-		p.Fatalf("a follower with the terms 1 1 1 1 in its log gets an entry of term 2 for index 2. Its log then ends at index %d, not at 2: %s", last, spy.TruncationRule)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower kept old entries after a conflict",
+			Had:      "a log with the terms 1 1 1 1",
+			Got:      "AppendEntries: PrevIndex 1, PrevTerm 1, and an entry of term 2 for index 2",
+			Expected: "a log that ends at index 2",
+			Found:    fmt.Sprintf("a log that ends at index %d", last),
+			Rule:     "The entries after a wrong one are wrong too. So " + spy.TruncationRule + ".",
+		})
 	}
 }
 
 // refusalRestartsTimer gives a follower single messages of its leader that fail the consistency check.
 // In a run, fast backup hides a missing restart, because the repair ends before the timer fires.
 func refusalRestartsTimer(r *lab.T) {
-	const rule = "every AppendEntries of the current leader restarts it, also a refused one, or the follower deposes the leader that is repairing its log"
 	leaderLog := spy.Log(1, 1, 2, 2, 2)
 	for _, previous := range leaderLog[2:4] { // the follower has another term there, or no entry
 		for entries := range raft.Index(2) {
@@ -150,7 +208,14 @@ func refusalRestartsTimer(r *lab.T) {
 			end := previous.Index + entries
 			m := &raft.AppendEntries{Term: 2, PrevIndex: previous.Index, PrevTerm: previous.Term, Entries: leaderLog[previous.Index:end:end]}
 			if !p.Deliver(3, m).SetsTimer(raft.TimerElection) {
-				p.Fatalf("a follower with the terms 1 1 1 in its log refuses an AppendEntries of its leader with PrevIndex %d and PrevTerm %d, and does not restart its election timer: %s", m.PrevIndex, m.PrevTerm, rule)
+				spy.Fail(spy.Mismatch{
+					Mistake:  "a follower did not restart its election timer at a message of its leader",
+					Had:      "a log with the terms 1 1 1, and the leader s3",
+					Got:      fmt.Sprintf("AppendEntries of s3, which it must refuse: PrevIndex %d, PrevTerm %d", m.PrevIndex, m.PrevTerm),
+					Expected: "a restart of TimerElection",
+					Found:    "no restart",
+					Rule:     "The timer must not fire while the leader repairs the log. So every AppendEntries of the current leader restarts it, also a refused one.",
+				})
 			}
 		}
 	}
@@ -158,27 +223,38 @@ func refusalRestartsTimer(r *lab.T) {
 
 // consistencyCheck gives messages with and without entries to a follower with three entries of term 1.
 func consistencyCheck(r *lab.T) {
-	const (
-		check = "a follower refuses unless it has the entry at PrevIndex with PrevTerm, also if the message has no entries"
-		index = "the Index of a reply is PrevIndex plus the number of entries, or PrevIndex in a refusal"
-	)
+	const had = "a log with the terms 1 1 1"
 	leaderLog := spy.Log(1, 1, 2, 2, 2)
 	for previous := 1; previous < len(leaderLog); previous++ {
 		for entries := range 2 {
 			p := spy.Fresh(r.Code.Raft)
 			p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
+			p.Situation = "with the terms 1 1 1 in its log"
 			end := previous + entries
 			m := &raft.AppendEntries{Term: 2, PrevIndex: raft.Index(previous), PrevTerm: leaderLog[previous-1].Term, Entries: leaderLog[previous:end:end]}
-			p.Situation = fmt.Sprintf("with the terms 1 1 1 in its log, and for an AppendEntries with PrevIndex %d, PrevTerm %d and %s",
-				m.PrevIndex, m.PrevTerm, []string{"no entries", "one entry"}[entries])
+			request := fmt.Sprintf("AppendEntries: PrevIndex %d, PrevTerm %d, %s", m.PrevIndex, m.PrevTerm, []string{"no entries", "one entry"}[entries])
 
 			want := spy.Reply(m, 2)
 			for _, got := range spy.Sent[*raft.AppendEntriesReply](p.Deliver(3, m), 3) {
 				if got.Success != want.Success {
-					p.Fatalf("a follower replies with Success %t: %s", got.Success, check)
+					spy.Fail(spy.Mismatch{
+						Mistake:  "a follower got the consistency check wrong",
+						Had:      had,
+						Got:      request,
+						Expected: spy.Reaction(want.Success),
+						Found:    spy.Reaction(got.Success),
+						Rule:     "A follower refuses unless it has the entry at PrevIndex with PrevTerm, also if the message has no entries.",
+					})
 				}
 				if got.Index != want.Index {
-					p.Fatalf("a follower replies with Success %t and Index %d: %s", got.Success, got.Index, index)
+					spy.Fail(spy.Mismatch{
+						Mistake:  "a follower replied with the wrong Index",
+						Had:      had,
+						Got:      request,
+						Expected: fmt.Sprintf("%s, and Index %d", spy.Reaction(want.Success), want.Index),
+						Found:    fmt.Sprintf("Index %d", got.Index),
+						Rule:     "The Index of a reply is PrevIndex plus the number of entries, or PrevIndex in a refusal.",
+					})
 				}
 			}
 		}
@@ -188,16 +264,15 @@ func consistencyCheck(r *lab.T) {
 // comparesLogs tries the election restriction on a server whose last entry is not committed.
 func comparesLogs(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
-	p.Situation = "with the terms 1 2 2 in its log"
+	p.Situation = "with the terms 1 2 2"
 	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 2, 2), Commit: 1})
-	p.ExpectLogEnd(3, 2, "the log with the later last term is more up to date, and with equal terms the longer one (§5.4.1)")
+	p.ExpectLogEnd(3, 2, "The log with the later last term is more up to date, and with equal terms the longer one (§5.4.1).")
 	refusalKeepsTimer(r)
 }
 
 // refusalKeepsTimer lets a candidate with an outdated log ask a follower that has not voted. In a run, a
 // restart of the timer only delays the election of a server that can win.
 func refusalKeepsTimer(r *lab.T) {
-	const rule = "a voter restarts it only when it grants its vote, or a candidate that cannot win holds back the servers that can (Figure 2)"
 	for _, term := range []raft.Term{2, 3} {
 		p := spy.Fresh(r.Code.Raft)
 		p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
@@ -205,7 +280,14 @@ func refusalKeepsTimer(r *lab.T) {
 
 		out := p.Deliver(3, &raft.RequestVote{Term: term, LastIndex: 2, LastTerm: 1})
 		if !out.Granted(3) && out.SetsTimer(raft.TimerElection) {
-			p.Fatalf("a follower with the terms 1 1 1 in its log refuses a candidate of term %d with LastIndex 2 and LastTerm 1, but restarts its election timer: %s", term, rule)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a follower refused a candidate, but restarted its election timer",
+				Had:      "a log with the terms 1 1 1, and no vote in term 2",
+				Got:      fmt.Sprintf("RequestVote of term %d: LastIndex 2, LastTerm 1", term),
+				Expected: "no change of the timer",
+				Found:    "a restart of TimerElection",
+				Rule:     "A voter restarts its timer only when it grants its vote. Otherwise a candidate that cannot win holds back the servers that can (Figure 2).",
+			})
 		}
 	}
 }
@@ -223,7 +305,7 @@ func half(r *lab.T) {
 	r.Do("append c1 x 1. via %v", leader)
 	r.Rule("A majority is more than half of all servers").Always(lab.Millis(100), func() error {
 		if now := r.Server(leader).Raft.Commit; now > commit {
-			return fmt.Errorf("%v reaches only %v, and has committed index %d: two of four servers are no majority", leader, others[2], now)
+			return lab.AtEntry(leader, now, fmt.Errorf("%v reaches only %v, and has committed index %d: two of four servers are no majority", leader, others[2], now))
 		}
 		return nil
 	})

@@ -52,7 +52,14 @@ func restoresVote(r *lab.T) {
 	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 5, Vote: 2}, nil)
 	for _, reply := range spy.Sent[*raft.RequestVoteReply](p.Deliver(3, &raft.RequestVote{Term: 5}), 3) {
 		if reply.Granted {
-			p.Fatalf("a server starts from a disk with a vote for s2 in term 5, and then votes for s3 in term 5. Does it restore both the term and the vote from Start.State?")
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a server voted twice in one term, before and after a restart",
+				Had:      "a disk with a vote for s2 in term 5",
+				Got:      "Start, and then a RequestVote of term 5 from s3",
+				Expected: "no vote for s3",
+				Found:    "a granted vote",
+				Rule:     "A vote must outlast a crash. Does the server restore both the term and the vote from Start.State?",
+			})
 		}
 	}
 }
@@ -60,14 +67,21 @@ func restoresVote(r *lab.T) {
 // waitsForTheDisk repeats requests during a write. Their second step changes nothing, but its reply
 // depends on the write of the first.
 func waitsForTheDisk(r *lab.T) {
-	const rule = "a message that depends on unsaved state waits for its save, also if an earlier step has requested that save"
+	const rule = "A message that depends on unsaved state waits for its save, also if an earlier step has requested that save."
 	for _, request := range []raft.Message{&raft.RequestVote{Term: 1}, &raft.AppendEntries{Term: 1, Entries: spy.Log(1)}} {
 		p := spy.Fresh(r.Code.Raft)
 		for _, copies := range []string{"once", "twice"} {
 			out := p.StepWithoutDisk(&raft.Deliver{From: 2, Msg: request})
 			out.Sends = slices.DeleteFunc(out.Sends, p.Waits)
 			if out.Granted(2) || out.Acknowledged(2, 1) {
-				p.Fatalf("a server gets %v %s, and agrees before any of its saves is durable: %s", request.Kind(), copies, rule)
+				spy.Fail(spy.Mismatch{
+					Mistake:  "a server agreed before its disk had the change",
+					Had:      "an empty disk, which completes no write",
+					Got:      fmt.Sprintf("%v of term 1, %s", request.Kind(), copies),
+					Expected: "a reply that waits for the save",
+					Found:    "a reply that leaves at once",
+					Rule:     rule,
+				})
 			}
 		}
 	}
@@ -76,7 +90,14 @@ func waitsForTheDisk(r *lab.T) {
 	out := p.StepWithoutDisk(&raft.TimerFired{Key: raft.TimerElection})
 	out.Sends = slices.DeleteFunc(out.Sends, p.Waits)
 	if len(spy.Sent[*raft.RequestVote](out, 2)) > 0 {
-		p.Fatalf("a candidate sends RequestVote before its own vote is durable: %s", rule)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a candidate asked for votes before its own vote was durable",
+			Had:      "an empty disk, which completes no write",
+			Got:      "TimerFired of its election timer",
+			Expected: "a RequestVote that waits for the save",
+			Found:    "a RequestVote that leaves at once",
+			Rule:     rule,
+		})
 	}
 }
 
@@ -86,6 +107,13 @@ func savesVote(r *lab.T) {
 	out := p.Deliver(2, &raft.RequestVote{Term: 5})
 	hasVote := func(s raft.Save) bool { return s.State.Vote == 2 }
 	if out.Granted(2) && !slices.ContainsFunc(out.Saves, hasVote) {
-		p.Fatalf("a server in term 5 votes for s2 in term 5, and requests no Save with that vote: a vote must be durable even if the term stays the same")
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a server voted and did not save its vote",
+			Had:      "the term 5 on its disk, and no vote",
+			Got:      "a RequestVote of term 5 from s2",
+			Expected: "a Save with the vote for s2",
+			Found:    "a granted vote without such a Save",
+			Rule:     "A vote must be durable even if the term stays the same.",
+		})
 	}
 }

@@ -53,22 +53,43 @@ func hints(r *lab.T) {
 	for _, previous := range []raft.Index{7, 8, 6, 4, 2, 9, 12} {
 		p := follower(r, log)
 		m := &raft.AppendEntries{Term: 9, PrevIndex: previous, PrevTerm: 8}
-		gets := fmt.Sprintf("a follower whose log has the terms %v gets an AppendEntries with PrevIndex %d and PrevTerm %d", log, m.PrevIndex, m.PrevTerm)
+		had := fmt.Sprintf("a log with the terms %v", log)
+		request := fmt.Sprintf("AppendEntries: PrevIndex %d, PrevTerm %d", m.PrevIndex, m.PrevTerm)
 		replies := spy.Sent[*raft.AppendEntriesReply](p.Deliver(2, m), 2)
 		if len(replies) == 0 || replies[0].Success {
-			p.Fatalf("%s, and sends no refusal", gets)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a follower did not refuse a message that does not match its log",
+				Had:      had,
+				Got:      request,
+				Expected: "a refusal",
+				Found:    "none",
+				Rule:     "A follower refuses unless it has the entry at PrevIndex with PrevTerm.",
+			})
 		}
 		got, want := replies[0], log.reply(m)
-		rule := "a refusal contains the follower's term at that index and the first index of that term"
+		rule := "A refusal contains the follower's term at PrevIndex and the first index of that term."
 		if want.ConflictTerm == 0 {
-			rule = "if the log is too short, a refusal contains the term 0 and the last index plus 1"
+			rule = "If the log is too short, a refusal contains the term 0 and the last index plus 1."
 		}
 		if got.ConflictTerm != want.ConflictTerm || got.ConflictIndex != want.ConflictIndex {
-			p.Fatalf("%s. It refuses with ConflictTerm %d and ConflictIndex %d, not %d and %d: %s",
-				gets, got.ConflictTerm, got.ConflictIndex, want.ConflictTerm, want.ConflictIndex, rule)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a follower described its log wrongly in a refusal",
+				Had:      had,
+				Got:      request,
+				Expected: fmt.Sprintf("ConflictTerm %d and ConflictIndex %d", want.ConflictTerm, want.ConflictIndex),
+				Found:    fmt.Sprintf("ConflictTerm %d and ConflictIndex %d", got.ConflictTerm, got.ConflictIndex),
+				Rule:     rule,
+			})
 		}
 		if got.Index != want.Index {
-			p.Fatalf("%s. It refuses with Index %d: Index repeats PrevIndex, and so identifies the attempt", gets, got.Index)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a follower refused with the wrong Index",
+				Had:      had,
+				Got:      request,
+				Expected: fmt.Sprintf("Index %d", want.Index),
+				Found:    fmt.Sprintf("Index %d", got.Index),
+				Rule:     "In a refusal, Index repeats PrevIndex, and so identifies the attempt.",
+			})
 		}
 	}
 }
@@ -81,7 +102,14 @@ func elected(r *lab.T) (*spy.Probe, *raft.AppendEntries) {
 	p := follower(r, leaderLog)
 	m := attempt(p, p.Elect())
 	if m == nil {
-		p.Fatalf("a server with the terms %v in its log gets all votes, but sends no AppendEntries", leaderLog)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a new leader sent nothing to a follower",
+			Had:      fmt.Sprintf("a log with the terms %v", leaderLog),
+			Got:      "all votes, and then TimerFired of its heartbeat timer",
+			Expected: "an AppendEntries for s2 with entries or a PrevIndex",
+			Found:    "none",
+			Rule:     "A leader sends each follower the entries from its nextIndex on.",
+		})
 	}
 	return p, m
 }
@@ -106,24 +134,46 @@ func nextIndex(r *lab.T) {
 		next raft.Index
 		rule string
 	}{
-		{terms{1, 1, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2}, 6, "a leader that has entries of that term continues after the last of them"},
-		{terms{1, 1, 2, 2, 2, 3, 3, 3, 3, 3, 3, 3}, 7, "a leader that has entries of that term continues after the last of them"},
-		{terms{1, 1, 2, 2, 2, 3, 4, 4, 4, 4, 4, 4}, 7, "a leader without entries of that term continues at ConflictIndex"},
-		{terms{1, 1, 2}, 4, "if the follower's log is too short, a leader continues at ConflictIndex"},
+		{terms{1, 1, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2}, 6, "A leader that has entries of ConflictTerm continues after the last of them."},
+		{terms{1, 1, 2, 2, 2, 3, 3, 3, 3, 3, 3, 3}, 7, "A leader that has entries of ConflictTerm continues after the last of them."},
+		{terms{1, 1, 2, 2, 2, 3, 4, 4, 4, 4, 4, 4}, 7, "A leader without entries of ConflictTerm continues at ConflictIndex."},
+		{terms{1, 1, 2}, 4, "If the follower's log is too short, a leader continues at ConflictIndex."},
 	} {
 		p, first := elected(r)
 		refusal := c.log.reply(first)
-		gets := fmt.Sprintf("a new leader with the terms %v in its log gets a refusal of PrevIndex %d, with ConflictTerm %d and ConflictIndex %d",
-			leaderLog, refusal.Index, refusal.ConflictTerm, refusal.ConflictIndex)
+		had := fmt.Sprintf("a log with the terms %v", leaderLog)
+		got := fmt.Sprintf("a refusal of PrevIndex %d: ConflictTerm %d, ConflictIndex %d", refusal.Index, refusal.ConflictTerm, refusal.ConflictIndex)
+		expected := fmt.Sprintf("another attempt, from index %d on", c.next)
 		if refusal.Success {
-			p.Fatalf("a new leader with %d entries begins at index %d: nextIndex begins after the leader's last entry (Figure 2)", len(leaderLog), first.PrevIndex+1)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a new leader began too early in its log",
+				Had:      had,
+				Got:      "all votes",
+				Expected: fmt.Sprintf("a first attempt from index %d on", len(leaderLog)+1),
+				Found:    fmt.Sprintf("an attempt from index %d on", first.PrevIndex+1),
+				Rule:     "In a new term, nextIndex begins after the leader's last entry (Figure 2).",
+			})
 		}
 		second := attempt(p, p.Deliver(2, refusal))
 		if second == nil {
-			p.Fatalf("%s, and does not try again", gets)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a leader did not try again after a refusal",
+				Had:      had,
+				Got:      got,
+				Expected: expected,
+				Found:    "no further attempt",
+				Rule:     c.rule,
+			})
 		}
 		if second.PrevIndex+1 != c.next {
-			p.Fatalf("%s. It continues at index %d, not %d: %s", gets, second.PrevIndex+1, c.next, c.rule)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a leader continued at the wrong index after a refusal",
+				Had:      had,
+				Got:      got,
+				Expected: expected,
+				Found:    fmt.Sprintf("an attempt from index %d on", second.PrevIndex+1),
+				Rule:     c.rule,
+			})
 		}
 	}
 }
@@ -136,7 +186,14 @@ func lateRefusal(r *lab.T) {
 	var match raft.Index
 	for tries := 0; int(match) <= len(leaderLog); tries++ {
 		if m == nil || tries == 50 {
-			p.Fatalf("a new leader with the terms %v in its log does not repair a log with the terms 1 1 2", leaderLog)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a new leader did not repair a short log",
+				Had:      fmt.Sprintf("a log with the terms %v", leaderLog),
+				Got:      "all votes, and then the replies of a follower with the terms 1 1 2",
+				Expected: "all its entries on the follower",
+				Found:    "that the follower never gets them",
+				Rule:     "After a refusal, a leader lowers nextIndex and tries again, until the follower has its whole log.",
+			})
 		}
 		reply := log.reply(m)
 		if reply.Success {
@@ -152,8 +209,14 @@ func lateRefusal(r *lab.T) {
 	for _, refusal := range refusals {
 		m := attempt(p, p.Deliver(2, refusal))
 		if m != nil && m.PrevIndex < match && len(m.Entries) > 0 {
-			p.Fatalf("a follower has acknowledged index %d, and then its earlier refusal of PrevIndex %d arrives again. The leader sends the entries from index %d on once more: it ignores late refusals, and nextIndex stays greater than matchIndex",
-				match, refusal.Index, m.PrevIndex+1)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a leader went back because of a late refusal",
+				Had:      fmt.Sprintf("the lead, and a follower that has acknowledged index %d", match),
+				Got:      fmt.Sprintf("that follower's earlier refusal of PrevIndex %d again", refusal.Index),
+				Expected: fmt.Sprintf("no entries up to index %d", match),
+				Found:    fmt.Sprintf("the entries from index %d on once more", m.PrevIndex+1),
+				Rule:     "A leader knows that the follower has these entries. So it ignores late refusals, and nextIndex stays greater than matchIndex.",
+			})
 		}
 	}
 }

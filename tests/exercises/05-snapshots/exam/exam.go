@@ -121,7 +121,7 @@ func restart(r *lab.T) {
 		r.DoAll("crash all", "restart all")
 		for id := range raft.ID(3) {
 			if s := r.Server(id + 1); s.KV.Applied < s.Raft.Snapshot.Index || s.Raft.Snapshot.Index == 0 {
-				r.Fatalf("%v has started from a disk with a snapshot, but its service has applied no more than index %d, and Inspect shows a snapshot of index %d: a node that starts should Apply its snapshot first", id+1, s.KV.Applied, s.Raft.Snapshot.Index)
+				r.AtEntry(id+1, s.Raft.Snapshot.Index).Fatalf("%v has started from a disk with a snapshot, but its service has applied no more than index %d, and Inspect shows a snapshot of index %d: a node that starts should Apply its snapshot first", id+1, s.KV.Applied, s.Raft.Snapshot.Index)
 			}
 		}
 		r.Prefix("after crash number %d: ", round+1).Ask(2, soon, "append", fmt.Sprintf("y %d.", round))
@@ -137,7 +137,7 @@ func install(r *lab.T) {
 	r.Do("isolate %v", out)
 	puts(r, 60)
 	if first := r.Server(leader).Raft.FirstIndex(); first < 20 {
-		r.Fatalf("the log of %v still begins at index %d after 60 operations: it should have been compacted", leader, first)
+		r.AtEntry(leader, first).Fatalf("the log of %v still begins at index %d after 60 operations: it should have been compacted", leader, first)
 	}
 	r.Do("heal")
 	r.Prefix("after the heal, when %v lacks entries that the leader has compacted: ", out).

@@ -40,18 +40,34 @@ func similarEntry(r *lab.T) {
 	for _, other := range []kv.Command{{Client: 1, Seq: 1}, {Client: 2, Seq: 2}} {
 		s := spy.FreshService(r.Code.Server, 0)
 		proposed := s.Request(1, 2, kv.Op{Kind: kv.Put, Key: "x", Value: "a"})
+		const had = "a request with operation 2 of c1, which waits for its index"
+		got := fmt.Sprintf("Applied with operation %d of %v at that index", other.Seq, other.Client)
 		s.NextTerm()
 		s.Apply(other.Client, other.Seq, kv.Op{Kind: kv.Get, Key: "x"})
 		for _, reply := range s.Replies {
 			if reply.Client == 1 && reply.Seq == 2 && reply.Status == kv.OK {
-				s.Fatalf("a server waits for operation 2 of c1, applies operation %d of %v at that index, and replies OK: it replies with a result only if the applied entry is the proposed one", other.Seq, other.Client)
+				spy.Fail(spy.Mismatch{
+					Mistake:  "a server reported success for an operation that it never applied",
+					Had:      had,
+					Got:      got,
+					Expected: "no result for the request",
+					Found:    "the reply OK",
+					Rule:     "Another leader may replace an entry. So a server replies with a result only if the applied entry is the proposed one.",
+				})
 			}
 		}
 
 		s.Lose()
 		refuses := func(reply kv.Reply) bool { return reply.Client == 1 && reply.Status != kv.OK }
 		if proposed && !slices.ContainsFunc(s.Replies, refuses) {
-			s.Fatalf("a server waits for a request of c1, applies another entry at that index, and gets the answer Lost. It should refuse that request, but sends no refusal: the reply is Lost")
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a server did not refuse a request whose entry was replaced",
+				Had:      had,
+				Got:      got + ", and then the answer Lost",
+				Expected: "a refusal",
+				Found:    "none",
+				Rule:     "The client must learn that it should try again, so the reply is Lost.",
+			})
 		}
 	}
 }
@@ -94,7 +110,7 @@ func logLimit(r *lab.T) {
 	r.DoAll("crash s1", "restart s1")
 	r.Wait(lab.Millis(1))
 	if s := r.Server(1); s.KV.Applied < s.Raft.Snapshot.Index {
-		r.Fatalf("s1 has restored the state at index %d, but reports the applied index %d: Restored also sets the applied index", s.Raft.Snapshot.Index, s.KV.Applied)
+		r.AtEntry(1, s.Raft.Snapshot.Index).Fatalf("s1 has restored the state at index %d, but reports the applied index %d: Restored also sets the applied index", s.Raft.Snapshot.Index, s.KV.Applied)
 	}
 }
 

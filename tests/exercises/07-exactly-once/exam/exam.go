@@ -161,7 +161,7 @@ func inSnapshots(r *lab.T) {
 	offers.ExpectSnapshot(r, 40)
 	r.DoAll("crash all", "restart all")
 	if first := r.Server(1).Raft.FirstIndex(); first < 10 {
-		r.Fatalf("the log of s1 still begins at index %d after 40 operations: it should have been compacted", first)
+		r.AtEntry(1, first).Fatalf("the log of s1 still begins at index %d after 40 operations: it should have been compacted", first)
 	}
 	deaf(r, "mend", 1)
 	r.Answered(soon, 1)

@@ -43,7 +43,14 @@ func oldEntries(r *lab.T) {
 	for i, seq := range log {
 		s.Apply(1, seq, operations[seq])
 		if value := s.Value("x"); i >= len(operations) && value != "abc" {
-			s.Fatalf(`a client reads x, puts "a", and appends "b" and "c". A server applies these operations in the order %v, and has %q at x. %s`, log[:i+1], value, skipsOldWrites)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a server performed an old operation again",
+				Had:      `the operations 1 to 4 of a client: it reads x, puts "a", and appends "b" and "c"`,
+				Got:      fmt.Sprintf("these operations in its log in the order %v", log[:i+1]),
+				Expected: `"abc" at x`,
+				Found:    fmt.Sprintf("%q at x", value),
+				Rule:     skipsOldWrites + ".",
+			})
 		}
 	}
 }
@@ -77,7 +84,14 @@ func repeatedGet(r *lab.T) {
 	}
 	for _, reply := range s.Replies {
 		if reply.Seq == 2 && reply.Status == kv.OK && string(reply.Value) != "a" {
-			s.Fatalf(`a client puts "a" and sends the same Get twice. A reply has the value %q: a repeated Get needs its value too`, reply.Value)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a server answered a repeated Get with the wrong value",
+				Had:      `"a" at x`,
+				Got:      "the same Get of x twice",
+				Expected: `the value "a" in each reply`,
+				Found:    fmt.Sprintf("the value %q", reply.Value),
+				Rule:     "The first reply may be lost, so a repeated Get needs its value too.",
+			})
 		}
 	}
 }

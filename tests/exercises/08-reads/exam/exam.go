@@ -106,7 +106,7 @@ func noEntry(r *lab.T) {
 			}
 		}
 		if now := r.Server(leader).Raft.Last(); now != last {
-			r.Fatalf("the log of %v ends at index %d, and ended at index %d before three Gets: a Get should leave no entry", leader, now, last)
+			r.AtEntry(leader, now).Fatalf("the log of %v ends at index %d, and ended at index %d before three Gets: a Get should leave no entry", leader, now, last)
 		}
 	}
 }

@@ -37,7 +37,8 @@ func forbidStaleReads(r *lab.T, writer kv.ClientID, reader raft.ID, rule string)
 		}
 		for _, a := range out.Answers {
 			if later[a.Handle] && a.Outcome == raft.Done && max(a.Index, r.Tap.Status(id).Commit) < written {
-				return fmt.Errorf("%v answers a read with index %d, but the Put at index %d had completed before the read arrived: %s", id, a.Index, written, rule)
+				err := fmt.Errorf("%v answers a read with index %d, but the Put at index %d had completed before the read arrived: %s", id, a.Index, written, rule)
+				return lab.AtEntry(id, written, err)
 			}
 		}
 		return nil
@@ -73,7 +74,14 @@ func waitsForCommit(r *lab.T) {
 		p.Replicate(2, followerEnd, p.Step(&raft.Read{Handle: spy.Handle}), func(out *spy.Effects, _ raft.Index) bool {
 			a := out.Answer(spy.Handle)
 			if a != nil && a.Outcome == raft.Done && max(a.Index, p.Applied()) < 2 {
-				p.Fatalf("a new leader has two entries, and knows only the first to be committed. It answers a read with index %d, although the old leader may have committed both: a leader must have committed an entry of its own term, and answers with its commit index after that", a.Index)
+				spy.Fail(spy.Mismatch{
+					Mistake:  "a new leader allowed a read on a state that may be stale",
+					Had:      "the lead of a new term, and two older entries, of which it knows only the first to be committed",
+					Got:      "a Read, and then the replies of a follower",
+					Expected: "Done with an index of at least 2",
+					Found:    fmt.Sprintf("Done with index %d", a.Index),
+					Rule:     "The old leader may have committed both entries. So a leader must have committed an entry of its own term, and answers with its commit index after that.",
+				})
 			}
 			return a != nil
 		})
@@ -90,7 +98,14 @@ func earlierMessages(r *lab.T) {
 		out.Add(p.Deliver(2, spy.Reply(m, 1)))
 	}
 	if out.Answered(spy.Handle, raft.Done) {
-		p.Fatalf("a leader sends a heartbeat, gets a read, and answers it with no other reply than that to the heartbeat: a read needs a majority of replies to messages that were sent after it arrived")
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader confirmed a read with a reply to an earlier message",
+			Had:      "the lead, and a heartbeat in flight",
+			Got:      "a Read, and then only the reply to that heartbeat",
+			Expected: "no answer yet",
+			Found:    "the answer Done",
+			Rule:     "A read needs a majority of replies to messages that were sent after it arrived.",
+		})
 	}
 }
 
@@ -129,7 +144,14 @@ func oldRound(r *lab.T) {
 	p.Follow(2, &raft.AppendEntries{Term: 3})
 	for _, reply := range spy.Sent[*raft.AppendEntriesReply](p.Deliver(2, &raft.AppendEntries{Term: 1, Round: round}), 2) {
 		if reply.Round == round {
-			p.Fatalf("a follower in term 3 refuses a late AppendEntries of term 1, and repeats its Round. The sender leads term 3 by now, and would take that for a confirmation: such a refusal has only the term")
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a follower repeated the Round of a message from an older term",
+				Had:      "the term 3",
+				Got:      fmt.Sprintf("a late AppendEntries of term 1, with Round %d", round),
+				Expected: "a refusal without that Round",
+				Found:    fmt.Sprintf("a refusal with Round %d", round),
+				Rule:     "The sender leads term 3 by now, and would take the Round for a confirmation. So such a refusal has only the term.",
+			})
 		}
 	}
 }
@@ -141,15 +163,36 @@ func answers(r *lab.T) {
 
 	p := r.Tap.Copy(follower)
 	if out := p.Step(read); !out.Answered(spy.Handle, raft.NotLeader, raft.Lost) {
-		p.Fatalf("a read at a follower gets %s: a server that does not lead answers NotLeader", out.Outcome(spy.Handle))
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower did not refuse a read",
+			Had:      "the role of a follower",
+			Got:      "a Read",
+			Expected: "the answer NotLeader",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "A server that does not lead answers NotLeader.",
+		})
 	}
 
 	p = r.Tap.Copy(leader)
 	if out := p.Step(read); out.Answer(spy.Handle) != nil {
-		p.Fatalf("a read at a leader gets %s before any follower has replied: a leader first confirms its leadership with a majority", out.Outcome(spy.Handle))
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader answered a read before any follower had replied",
+			Had:      "the role of a leader",
+			Got:      "a Read",
+			Expected: "no answer yet",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "Another server may lead by now. So a leader first confirms its leadership with a majority.",
+		})
 	}
 	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost, raft.NotLeader) {
-		p.Fatalf("a leader steps down before it has confirmed a read, and the read gets %s: the answer is Lost", out.Outcome(spy.Handle))
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader stepped down and did not give up its read",
+			Had:      "the lead, and a read that no follower has confirmed",
+			Got:      "an AppendEntries of the next term",
+			Expected: "the answer Lost",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "A former leader can no longer confirm the read, so the answer is Lost.",
+		})
 	}
 }
 

@@ -140,7 +140,8 @@ func learner(r *lab.T) {
 	_, _ = r.Session.Do("timeout s4")
 	r.Always(700*time.Millisecond, func() error {
 		if now := r.Server(leader).Raft.Commit; now > before {
-			return fmt.Errorf("%v has committed index %d, but it reaches no other voter: a learner does not count", leader, now)
+			err := fmt.Errorf("%v has committed index %d, but it reaches no other voter: a learner does not count", leader, now)
+			return lab.AtEntry(leader, now, err)
 		}
 		if s := r.Server(4); s.Raft.Role != raft.Follower {
 			return fmt.Errorf("s4 is a %v, but a learner should not start an election", s.Raft.Role)
@@ -178,7 +179,8 @@ func remove(r *lab.T) {
 	r.Do("append c1 x no.")
 	r.Always(700*time.Millisecond, func() error {
 		if l := r.Leader(); l != raft.None && r.Server(l).Raft.Commit > before {
-			return fmt.Errorf("%v has committed index %d, but of the two voters %v one is down", l, r.Server(l).Raft.Commit, left)
+			err := fmt.Errorf("%v has committed index %d, but of the two voters %v one is down", l, r.Server(l).Raft.Commit, left)
+			return lab.AtEntry(l, r.Server(l).Raft.Commit, err)
 		}
 		return nil
 	})
@@ -206,7 +208,7 @@ func removedButNeeded(r *lab.T) {
 	r.DoAll(fmt.Sprintf("cut %v -> %s", leader, lab.Names(left...)), fmt.Sprintf("remove %v", leader))
 	r.Wait(lab.Millis(50)) // for the disk write
 	if now := r.Server(leader).Raft.Last(); now <= before {
-		r.Fatalf("%v leads and was asked to leave, but its log ends at index %d as before", leader, now)
+		r.AtEntry(leader, now).Fatalf("%v leads and was asked to leave, but its log ends at index %d as before", leader, now)
 	}
 	r.DoAll(fmt.Sprintf("crash %v", leader), "heal", fmt.Sprintf("restart %v", leader))
 	r.Hint("Whose log is the more up to date here? Until that entry is committed, may the removed server start an election?").
@@ -288,7 +290,7 @@ func remembers(r *lab.T) {
 				r.Ask(1, soon, "put", fmt.Sprintf("y value-%d", i))
 			}
 			if s := r.Server(r.Leader()); s.Raft.FirstIndex() < 8 {
-				r.Fatalf("the log of %v still begins at index %d after 30 operations: it should have been compacted", s.ID, s.Raft.FirstIndex())
+				r.AtEntry(s.ID, s.Raft.FirstIndex()).Fatalf("the log of %v still begins at index %d after 30 operations: it should have been compacted", s.ID, s.Raft.FirstIndex())
 			}
 		}
 		caughtUp(r) // a commit shows only that a majority has the configuration on disk

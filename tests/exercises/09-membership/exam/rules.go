@@ -42,7 +42,6 @@ func oneVoter(r *lab.T) {
 	addLearners(r)
 	leader := r.Elected(soon)
 	other := leader%3 + 1
-	const rule = "a change of more than one voter is Invalid, because the old and the new majority then need no server in common"
 	for _, c := range []struct {
 		what    string
 		request *raft.ChangeMembership
@@ -53,13 +52,20 @@ func oneVoter(r *lab.T) {
 	} {
 		p := r.Tap.Copy(leader)
 		if out := p.Step(c.request); !out.Answered(spy.Handle, raft.Invalid) {
-			p.Fatalf("a request to %s at once gets %s from a leader of three: %s", c.what, out.Outcome(spy.Handle), rule)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a leader did not refuse a change of several voters",
+				Had:      "the lead of three voters, and the learners s4 and s5",
+				Got:      fmt.Sprintf("a request to %s at once", c.what),
+				Expected: "the answer Invalid",
+				Found:    out.Outcome(spy.Handle),
+				Rule:     "The old and the new majority would need no server in common. So a change of more than one voter is Invalid.",
+			})
 		}
 	}
 }
 
 func newVoter(r *lab.T) {
-	const rule = "a new voter must be a learner that has caught up"
+	const rule = "A server without the log cannot help to commit. So a new voter must be a learner that has caught up."
 	r.Appends(soon, 0, 20)
 	r.DoAll("add s4", "pause s4")
 	config(r, ids(1, 2, 3), ids(4))
@@ -67,11 +73,25 @@ func newVoter(r *lab.T) {
 	leader := r.Elected(soon)
 	p := r.Tap.Copy(leader)
 	if out := p.Step(change(ids(1, 2, 3, 4), nil)); !out.Answered(spy.Handle, raft.Busy) {
-		p.Fatalf("a request to promote a learner that has none of the leader's more than 20 entries gets %s: %s. Until then the answer is Busy, so that the operator asks again", out.Outcome(spy.Handle), rule)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader did not postpone the promotion of a learner that is behind",
+			Had:      "the lead, more than 20 entries, and the learner s4, which has none of them",
+			Got:      "a request to promote s4",
+			Expected: "the answer Busy",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     rule + " Until then the answer is Busy, so that the operator asks again.",
+		})
 	}
 	p = r.Tap.Copy(leader)
 	if accepted(p.Step(change(ids(1, 2, 3, 5), ids(4)))) {
-		p.Fatalf("a leader accepts a request for a new voter that is no learner: %s", rule)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader accepted a new voter that is no learner",
+			Had:      "the lead of s1, s2 and s3, and the learner s4",
+			Got:      "a request to make s5 a voter",
+			Expected: "a refusal",
+			Found:    "an accepted change",
+			Rule:     rule,
+		})
 	}
 }
 
@@ -92,7 +112,7 @@ func learnersElect(r *lab.T) {
 
 // votesAnyway asks for the votes of servers that lack the candidate's latest configuration.
 func votesAnyway(r *lab.T) {
-	const rule = "a server answers a request for its vote without looking at its configuration, because the candidate may have a newer one"
+	const rule = "A server answers a request for its vote without looking at its configuration, because the candidate may have a newer one."
 	withLearner := raft.Config{Voters: ids(1, 2, 3), Learners: ids(4)}
 	log := spy.Log(1, 1)
 	log[1].Kind = raft.EntryConfig
@@ -101,13 +121,27 @@ func votesAnyway(r *lab.T) {
 	learner := spy.Joining(r.Code.Raft)
 	learner.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log, Commit: 2})
 	if !learner.Grants(3, 3, 1) {
-		learner.Fatalf("a learner hears no leader, but does not vote for a candidate whose log is longer, and may contain the learner's promotion: %s", rule)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a learner did not vote for a candidate that may know of its promotion",
+			Had:      "a configuration in which it is a learner, and no leader for a long time",
+			Got:      "a RequestVote of a new term from s3, whose log is longer",
+			Expected: "a granted vote",
+			Found:    "no vote",
+			Rule:     rule,
+		})
 	}
 
 	voter := spy.Fresh(r.Code.Raft)
 	voter.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log[:1:1], Commit: 1})
 	if !voter.Grants(4, 3, 1) {
-		voter.Fatalf("a voter hears no leader, but does not vote for s4, whose log is longer, and may contain the promotion of s4: %s", rule)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a voter did not vote for a candidate that may have been promoted",
+			Had:      "a configuration without s4, and no leader for a long time",
+			Got:      "a RequestVote of a new term from s4, whose log is longer",
+			Expected: "a granted vote",
+			Found:    "no vote",
+			Rule:     rule,
+		})
 	}
 }
 
@@ -129,35 +163,90 @@ func answers(r *lab.T) {
 
 	p := r.Tap.Copy(follower)
 	if out := p.Step(promotion); !out.Answered(spy.Handle, raft.NotLeader) {
-		p.Fatalf("a request for a change at a follower gets %s: a server that does not lead answers NotLeader", out.Outcome(spy.Handle))
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower did not refuse a change",
+			Had:      "the role of a follower",
+			Got:      "ChangeMembership",
+			Expected: "the answer NotLeader",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "A server that does not lead answers NotLeader.",
+		})
 	}
 	p.Elect()
 	if out := p.Step(change(ids(1, 2, 3), nil)); !out.Answered(spy.Handle, raft.Busy) {
-		p.Fatalf("a request for a change at a new leader gets %s: a leader answers Busy until it has committed an entry of its term", out.Outcome(spy.Handle))
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a new leader did not postpone a change",
+			Had:      "the lead, but no committed entry of its term",
+			Got:      "ChangeMembership",
+			Expected: "the answer Busy",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "A leader answers Busy until it has committed an entry of its term.",
+		})
 	}
 
 	p = r.Tap.Copy(leader)
 	if out := p.Step(promotion); !out.Answered(spy.Handle, raft.Accepted) {
-		p.Fatalf("a request to promote a learner that has caught up gets %s before any follower has replied: the leader answers Accepted", out.Outcome(spy.Handle))
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader gave the wrong first answer to a change",
+			Had:      "the lead, and the learner s4, which has caught up",
+			Got:      "a request to promote s4, and no reply of a follower yet",
+			Expected: "the answer Accepted",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "When it appends the entry of a change, the leader answers Accepted.",
+		})
 	}
 	second := change(ids(1, 2, 3, 4), ids(5))
 	second.Handle++
 	if out := p.Step(second); !out.Answered(second.Handle, raft.Busy) {
-		p.Fatalf("a request for a change gets %s while the last change is not committed: the answer is Busy", out.Outcome(second.Handle))
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader did not postpone a second change",
+			Had:      "the lead, and a change that is not committed",
+			Got:      "a request for another change",
+			Expected: "the answer Busy",
+			Found:    out.Outcome(second.Handle),
+			Rule:     "Until the last change is committed, the answer is Busy.",
+		})
 	}
 	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost) {
-		p.Fatalf("a leader accepts a change and steps down before it is committed, and the request then gets %s: it needs a second answer, Lost", out.Outcome(spy.Handle))
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader stepped down and did not give up its change",
+			Had:      "the lead, and an accepted change that is not committed",
+			Got:      "an AppendEntries of the next term",
+			Expected: "the answer Lost",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "Another leader may replace the entry, and the operator waits for it. So it needs a second answer, Lost.",
+		})
 	}
 }
 
 // appendPromotion lets the copy of a leader append the promotion of s4, which no other server gets.
 func appendPromotion(p *spy.Probe) {
+	had := "the lead, and the learner s4, which has caught up"
+	if p.Situation != "" {
+		had += ", " + p.Situation
+	}
+	const got = "a request to promote s4"
+
 	out := p.Step(change(ids(1, 2, 3, 4), ids(5)))
 	if !accepted(out) {
-		p.Fatalf("a request to promote a learner that has caught up gets %s: the leader answers Accepted", out.Outcome(spy.Handle))
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader did not accept a valid change",
+			Had:      had,
+			Got:      got,
+			Expected: "the answer Accepted",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "When it appends the entry of a change, the leader answers Accepted.",
+		})
 	}
 	if c := p.Status().Config; !slices.Equal(c.Voters, ids(1, 2, 3, 4)) {
-		p.Fatalf("a leader has appended the promotion of s4, but has the voters %v: a server uses the latest configuration in its log, committed or not", c.Voters)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader did not use the configuration that it has appended",
+			Had:      had,
+			Got:      got,
+			Expected: "the voters [s1 s2 s3 s4]",
+			Found:    fmt.Sprintf("the voters %v", c.Voters),
+			Rule:     "A server uses the latest configuration in its log, committed or not.",
+		})
 	}
 }
 
@@ -169,16 +258,31 @@ func returns(r *lab.T) {
 	last, term := before.Last(), before.Term
 	p := r.Tap.Copy(leader)
 	appendPromotion(p)
+	had := fmt.Sprintf("the uncommitted promotion of s4 at index %d, in term %d", last+1, term)
 	heartbeat := &raft.AppendEntries{Term: term + 1, PrevIndex: last + 1, PrevTerm: term + 1, Commit: last + 1}
 	p.Deliver(leader%3+1, heartbeat)
-	if p.Status().Commit > last {
-		p.Fatalf("a server has appended the promotion of s4, and commits it at the heartbeat of a new leader that has another entry there: the consistency check also applies to a message without entries (exercise 2)")
+	if commit := p.Status().Commit; commit > last {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a server committed a configuration that the new leader does not have",
+			Had:      had,
+			Got:      fmt.Sprintf("a heartbeat of a new leader: PrevIndex %d, PrevTerm %d, Commit %d", heartbeat.PrevIndex, heartbeat.PrevTerm, heartbeat.Commit),
+			Expected: fmt.Sprintf("a commit index of at most %d", last),
+			Found:    fmt.Sprintf("the commit index %d", commit),
+			Rule:     "The consistency check also applies to a message without entries (exercise 2).",
+		})
 	}
 
 	replacement := raft.Entry{Term: term + 1, Index: last + 1, Kind: raft.EntryNoOp}
 	p.Deliver(leader%3+1, &raft.AppendEntries{Term: term + 1, PrevIndex: last, PrevTerm: term, Entries: []raft.Entry{replacement}})
 	if c := p.Status().Config; !slices.Equal(c.Voters, ids(1, 2, 3)) {
-		p.Fatalf("a new leader replaces the entry that promotes s4, but the server still has the voters %v: a server that removes entries returns to the latest configuration in the rest of its log", c.Voters)
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a server kept a configuration whose entry was replaced",
+			Had:      had,
+			Got:      "AppendEntries of a new leader, with a no-op for that index",
+			Expected: "the voters [s1 s2 s3]",
+			Found:    fmt.Sprintf("the voters %v", c.Voters),
+			Rule:     "A server that removes entries returns to the latest configuration in the rest of its log.",
+		})
 	}
 }
 
@@ -214,7 +318,14 @@ func inSnapshots(r *lab.T) {
 	compact := &raft.Compact{Index: r.Server(leader).KV.Applied, State: []byte("state")}
 	for _, s := range p.Step(compact).Saves {
 		if s.Snapshot != nil && !slices.Equal(s.Snapshot.Config.Voters, ids(1, 2, 3)) {
-			p.Fatalf("a leader compacts its log up to an index before the uncommitted promotion of s4, and saves the voters %v in the snapshot: a snapshot has the configuration at its own index", s.Snapshot.Config.Voters)
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a leader saved a later configuration in its snapshot",
+				Had:      "the lead, and the uncommitted promotion of s4 at the end of its log",
+				Got:      "Compact of an index before that promotion",
+				Expected: "a snapshot with the voters [s1 s2 s3]",
+				Found:    fmt.Sprintf("the voters %v", s.Snapshot.Config.Voters),
+				Rule:     "A snapshot has the configuration at its own index.",
+			})
 		}
 	}
 
@@ -236,7 +347,14 @@ func sendsSnapshotConfig(r *lab.T) {
 		snapshots := spy.Sent[*raft.InstallSnapshot](out, 2)
 		for _, m := range snapshots {
 			if len(m.Config.Learners) > 0 {
-				p.Fatalf("a leader appends the learner s4 after its snapshot, and then sends that snapshot with the configuration %q: InstallSnapshot has the configuration at the last index of the snapshot", m.Config.String())
+				spy.Fail(spy.Mismatch{
+					Mistake:  "a leader sent its snapshot with a later configuration",
+					Had:      "the lead, a snapshot without learners, and a later entry that adds the learner s4",
+					Got:      "the refusal of a follower with an empty log",
+					Expected: fmt.Sprintf("InstallSnapshot with the configuration %q", stored.String()),
+					Found:    fmt.Sprintf("the configuration %q", m.Config.String()),
+					Rule:     "InstallSnapshot has the configuration at the last index of the snapshot.",
+				})
 			}
 		}
 		return len(snapshots) > 0

@@ -57,7 +57,8 @@ func RequirePerformed(r *lab.T, rule string) {
 			isWrite := e.Kind == raft.EntryCommand && err == nil && c.Op.Kind != kv.Get
 			reports := func(p kv.Performed) bool { return p.Client == c.Client && p.Seq == c.Seq }
 			if isWrite && !slices.ContainsFunc(out.Performed, reports) {
-				return fmt.Errorf("%v has applied index %d, which has operation %d of %v, but Performed does not report it: %s", id, e.Index, c.Seq, c.Client, rule)
+				err := fmt.Errorf("%v has applied index %d, which has operation %d of %v, but Performed does not report it: %s", id, e.Index, c.Seq, c.Client, rule)
+				return lab.AtEntry(id, e.Index, err)
 			}
 		}
 		return nil
@@ -107,8 +108,14 @@ func ExpectEqualBytes(r *lab.T) {
 
 		for k, offer := range s.Offers[:min(len(s.Offers), len(first))] {
 			if offer.Index == first[k].Index && !bytes.Equal(offer.State, first[k].State) {
-				s.Fatalf("two servers apply the same entries, but offer different bytes for their state: equal states must have equal bytes. " +
-					"Does the encoding follow the order of a map? That order is random in a range loop and in encoding/gob, so sort the keys first")
+				spy.Fail(spy.Mismatch{
+					Mistake:  "two servers offered different bytes for the same state",
+					Had:      "an empty store, like another server",
+					Got:      fmt.Sprintf("the same %d entries as that server", offer.Index),
+					Expected: "the same bytes in Compacts",
+					Found:    "other bytes",
+					Rule:     "Equal states must have equal bytes. Does the encoding follow the order of a map? That order is random in a range loop and in encoding/gob, so sort the keys first.",
+				})
 			}
 		}
 	}

@@ -3,6 +3,7 @@ package spy
 import (
 	"fmt"
 
+	"raftarium/netsim/cluster"
 	"raftarium/tests/internal/driver"
 )
 
@@ -11,7 +12,7 @@ type Mismatch struct {
 	// Mistake is a clause without a period: "a follower committed an entry that may be wrong".
 	Mistake string
 	// Had is the state before the event, and Got is the event. Both are phrases, such as "the term 7,
-	// and no vote" and "a RequestVote of term 6 from S3".
+	// and no vote" and "a RequestVote of term 6 from S3". Had may be "".
 	Had, Got string
 	// Expected and Found are phrases too, such as "a refusal" and "a granted vote".
 	Expected, Found string
@@ -21,6 +22,33 @@ type Mismatch struct {
 
 // Fail ends the steps of a test with a [Failure] that reports m.
 func Fail(m Mismatch) {
-	text := fmt.Sprintf("%s. It had %s, and got %s. Expected %s, but found %s. %s", m.Mistake, m.Had, m.Got, m.Expected, m.Found, m.Rule)
-	driver.Must(&Failure{text})
+	events := "It got " + m.Got
+	if m.Had != "" {
+		events = fmt.Sprintf("It had %s, and got %s", m.Had, m.Got)
+	}
+	text := fmt.Sprintf("%s. %s. Expected %s, but found %s. %s", m.Mistake, events, m.Expected, m.Found, m.Rule)
+	driver.Must(&Failure{text: text, mismatch: &m})
+}
+
+// failAtPanic ends the steps of a test after a machine has panicked. Call it from the function that recovers.
+func failAtPanic(had, got string, cause any) {
+	Fail(Mismatch{
+		Mistake:  "a server panicked",
+		Had:      had,
+		Got:      got,
+		Expected: "a step that returns",
+		Found:    fmt.Sprintf("panic: %v (%s)", cause, cluster.PanicPlaces()),
+		Rule:     "A server must handle this event too, because it can occur in a correct cluster.",
+	})
+}
+
+// Mismatch returns the argument of the [Fail] that has caused the failure, or nil.
+func (f *Failure) Mismatch() *Mismatch { return f.mismatch }
+
+// Reaction describes the reply of a server to a request, for [Mismatch.Expected] and [Mismatch.Found].
+func Reaction(success bool) string {
+	if success {
+		return "a reply with Success"
+	}
+	return "a refusal"
 }

@@ -4,6 +4,7 @@ package spy
 // sends at once or with its next heartbeat.
 
 import (
+	"fmt"
 	"slices"
 
 	"raftarium/raft"
@@ -99,11 +100,24 @@ func UpTo(index raft.Index) func(*Effects, raft.Index) bool {
 }
 
 // ExpectLogEnd checks that the node uses the end of its log in elections, as a candidate and as a
-// voter (§5.4.1). The log must end with the given entry, whose index and term must be at least 2.
+// voter (§5.4.1). The log must end with the given entry, whose index and term must be at least 2. rule
+// is a whole sentence.
 func (p *Probe) ExpectLogEnd(index raft.Index, term raft.Term, rule string) {
+	had := fmt.Sprintf("a log that ends with index %d of term %d", index, term)
+	if p.Situation != "" {
+		had += ", " + p.Situation
+	}
+
 	for _, m := range Sent[*raft.RequestVote](p.Silence(), 2) {
 		if m.LastIndex != index || m.LastTerm != term {
-			p.Fatalf("a server asks for votes with LastIndex %d and LastTerm %d, not %d and %d: %s", m.LastIndex, m.LastTerm, index, term, rule)
+			Fail(Mismatch{
+				Mistake:  "a candidate described the end of its log wrongly",
+				Had:      had,
+				Got:      "TimerFired of its election timer",
+				Expected: fmt.Sprintf("a RequestVote with LastIndex %d and LastTerm %d", index, term),
+				Found:    fmt.Sprintf("LastIndex %d and LastTerm %d", m.LastIndex, m.LastTerm),
+				Rule:     rule,
+			})
 		}
 	}
 
@@ -118,11 +132,26 @@ func (p *Probe) ExpectLogEnd(index raft.Index, term raft.Term, rule string) {
 		{index - 1, term + 1, true},
 		{index + 1, term - 1, false},
 	} {
+		got := fmt.Sprintf("a RequestVote of a new term, with LastIndex %d and LastTerm %d", c.index, c.term)
 		switch granted := p.Grants(3, c.index, c.term); {
 		case granted && !c.upToDate:
-			p.Fatalf("a server votes for a candidate with LastIndex %d and LastTerm %d: %s", c.index, c.term, rule)
+			Fail(Mismatch{
+				Mistake:  "a server voted for a candidate whose log is less up to date",
+				Had:      had,
+				Got:      got,
+				Expected: "no vote",
+				Found:    "a granted vote",
+				Rule:     rule,
+			})
 		case !granted && c.upToDate:
-			p.Fatalf("a server does not vote in a new term for a candidate with LastIndex %d and LastTerm %d: %s", c.index, c.term, rule)
+			Fail(Mismatch{
+				Mistake:  "a server did not vote for a candidate whose log is up to date",
+				Had:      had,
+				Got:      got,
+				Expected: "a granted vote",
+				Found:    "no vote",
+				Rule:     rule,
+			})
 		}
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"reflect"
 	"slices"
 
-	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/tests/internal/driver"
 )
@@ -13,7 +12,7 @@ import (
 // Probe is a node outside a run, to which a test gives single events. Its disk completes each write at
 // once. A test must give it only events that the contract and Figure 2 allow.
 type Probe struct {
-	// Situation describes the earlier events, such as "after a restart". It begins each failure.
+	// Situation describes the earlier events, such as "after a restart". It begins the text of Fatalf.
 	Situation string
 
 	id      raft.ID
@@ -27,7 +26,10 @@ type Probe struct {
 }
 
 // Failure is the error of a probe. No scenario can repeat it, so its text describes the events.
-type Failure struct{ text string }
+type Failure struct {
+	text     string
+	mismatch *Mismatch // nil after Fatalf
+}
 
 // Error returns the description.
 func (f *Failure) Error() string { return f.text }
@@ -59,13 +61,13 @@ func Restarted(code raft.Implementation, state raft.HardState, snapshot *raft.Sn
 	return p
 }
 
-// Fatalf ends the steps of a test with a [Failure].
+// Fatalf ends the steps of a test with a [Failure]. For a wrong reaction to an event, [Fail] gives a better report.
 func (p *Probe) Fatalf(format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
 	if p.Situation != "" {
 		text = p.Situation + ", " + text
 	}
-	driver.Must(&Failure{text})
+	driver.Must(&Failure{text: text})
 }
 
 // Status returns the state of the node. It is valid until the next step.
@@ -99,7 +101,11 @@ func (p *Probe) Step(ev raft.Event) *Effects {
 func (p *Probe) StepWithoutDisk(ev raft.Event) *Effects {
 	defer func() {
 		if cause := recover(); cause != nil {
-			p.Fatalf("a server panics at %s: %v (%s)", describe(ev), cause, cluster.PanicPlaces())
+			had := ""
+			if p.Situation != "" {
+				had = "its state " + p.Situation
+			}
+			failAtPanic(had, describe(ev), cause)
 		}
 	}()
 	out := new(Effects)
@@ -163,10 +169,17 @@ func (p *Probe) Deliver(from raft.ID, m raft.Message) *Effects {
 // Follow gives the node a request from the leader of a newer term, and checks that it adopts the term. A
 // later failure can then say that the node is in that term.
 func (p *Probe) Follow(leader raft.ID, m raft.Message) *Effects {
+	before := p.term
 	out := p.Deliver(leader, m)
 	if term := p.Status().Term; term < m.MessageTerm() {
-		p.Fatalf("a server gets %v of the newer term %d from %v, and is then in term %d: a request with a newer term makes every server a follower in that term",
-			m.Kind(), m.MessageTerm(), leader, term)
+		Fail(Mismatch{
+			Mistake:  "a server did not adopt a newer term",
+			Had:      fmt.Sprintf("the term %d", before),
+			Got:      fmt.Sprintf("%v of the newer term %d from %v", m.Kind(), m.MessageTerm(), leader),
+			Expected: fmt.Sprintf("the term %d", m.MessageTerm()),
+			Found:    fmt.Sprintf("the term %d", term),
+			Rule:     "A request with a newer term makes every server a follower in that term.",
+		})
 	}
 	return out
 }

@@ -40,6 +40,7 @@ type In struct {
 	HasTurns    bool   // the run has a task in turns
 	LargeType   bool
 	HideVerdict bool
+	TestFailed  bool // the failure of a test replaces the verdict
 
 	Views   []View
 	Offered int // the number of views that have a tab now
@@ -194,7 +195,11 @@ func (p *painter) drawVerdict(r draw.Rect) {
 	}
 	p.c.On("verdict", ShowVerdict{})
 	p.f.Options.Type = p.c.Type
-	p.f.Pill(r)
+	if p.TestFailed {
+		p.f.FailedTestPill(r)
+	} else {
+		p.f.Pill(r)
+	}
 	p.f.Options.Type = 0
 }
 

@@ -18,9 +18,15 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	closer := ui.Button{ID: c.On("story/close", widget.ShowExplanation{}), Label: "Close the explanation", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
 	c.Button(widget.CutRight(&head, head.H), closer)
 	c.Text(draw.Point{X: head.X + 12, Y: head.Y + head.H/2}, title, draw.SansBold, 15, draw.Left, head.W-12, c.Theme.Text)
+	if in.PlayViolation != nil {
+		drawNextViolation(c, &r, in.PlayViolation)
+	}
 	r = p.drawLinks(c, f, r, in)
 	if len(p.job.Lines) > 0 {
 		p.drawSteps(c, f, r)
+		return
+	}
+	if in.PlayViolation != nil {
 		return
 	}
 	text := "It has not happened in this future."
@@ -28,6 +34,21 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 		text = "Searching the run…"
 	}
 	c.Label(draw.Point{X: r.X + 12, Y: r.Y + 10}, "story/none", text, draw.Sans, ui.SizeSmall, draw.Left, c.Theme.Dim, false)
+}
+
+// drawNextViolation takes the top of r for the news that the violation is the next event, and for its button.
+func drawNextViolation(c widget.Surface, r *draw.Rect, play widget.Intent) {
+	const text, margin = "The violation is the next event.", 12
+	button := ui.Button{ID: c.On("story/play", play), Label: "Play it", Kind: ui.Primary}
+	row := widget.MiddleRow(widget.CutTop(r, c.ControlHeight()+widget.Gap), c.ControlHeight(), margin)
+	at := widget.CutRight(&row, c.ButtonWidth(button))
+
+	row.W -= widget.Gap
+	height := c.ParagraphHeight(row.W, text, draw.SansBold, ui.SizeSmall)
+	words := draw.Rect{X: row.X, Y: row.Center().Y - height/2, W: row.W, H: height}
+	c.Paragraph(words, text, draw.SansBold, ui.SizeSmall, c.Theme.Danger)
+	c.Add(ui.Node{ID: "story/next", Role: ui.RoleText, Label: text, Rect: words})
+	c.Button(at, button)
 }
 
 // drawLinks draws the links at the bottom of r as far as they have room, and returns the rest of r.

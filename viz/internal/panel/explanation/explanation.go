@@ -37,6 +37,8 @@ type In struct {
 	Question widget.Item
 	// Causes has the buttons that open the charts on the violation of the story, if it is about one.
 	Causes []ui.Button
+	// PlayViolation executes the next event, if that is the violation of the story. Otherwise it is nil.
+	PlayViolation widget.Intent
 }
 
 // Show opens a story. The zero subject closes the panel.

@@ -39,6 +39,7 @@ type Run struct {
 	lanes    *lanes
 	notes    noteCache
 	final    finalVerdict
+	next     nextEvent      // see ViolationIsNext
 	lesson   *lessonVerdict // nil unless the run is the lesson of a rule
 	skipped  int            // the number of skipped steps up to the playhead
 	toldFull bool           // the user was told that the run has ended: see checkFull

@@ -167,6 +167,8 @@ func (lt *table) labelWidth(s *cluster.ServerView, i raft.Index) float32 {
 func (lt *table) requiredColumns(entries int, conflict raft.Index, scroll Scroll) int {
 	sinceConflict := int(lt.Last + 1 - conflict)
 	switch {
+	case lt.failedCell().Index > 0: // it must stay legible
+		return 0
 	case facts.UnderLoad(lt.View):
 		lag := lt.View.Active * 5 / 4 // a follower lacks up to one entry of each client
 		losesLetters := float32(lag)*lt.Pt(pitchLetter) > lt.Cells.W
@@ -250,6 +252,8 @@ func (lt *table) firstColumn(base raft.Index, scroll Scroll) float32 {
 	switch {
 	case !scroll.Follow:
 		first = min(plane.Whole(max(scroll.First, 0)+0.5), first)
+	case lt.failedCell().Index > 0:
+		first = min(first, max(plane.Whole(float32(lt.failedCell().Index)-lt.Columns/2), 0))
 	case lt.needsSubject():
 		first = min(first, float32(lt.in.Subject.Index-1))
 	}

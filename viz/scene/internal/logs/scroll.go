@@ -14,6 +14,9 @@ func (lt *table) keptCell() thing.Thing {
 	if lt.in.Scroll.KeepSelected && lt.Selected.Kind == thing.Cell {
 		return lt.Selected
 	}
+	if lt.in.Scroll.Follow {
+		return lt.failedCell()
+	}
 	return thing.Thing{}
 }
 

@@ -15,7 +15,7 @@ import (
 // showsSubject reports whether the subject's index has a column of its own in the view.
 func (lt *table) showsSubject() bool {
 	i := lt.in.Subject.Index
-	return i >= lt.from && i <= lt.to && i > lt.shared && !lt.dense
+	return i >= lt.from && i <= lt.to && i > lt.shared && !lt.dense && !lt.in.Subject.Failed
 }
 
 // subjectHasRival reports whether a row has another entry than the subject at its index. A frame around the

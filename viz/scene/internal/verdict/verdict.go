@@ -59,15 +59,26 @@ func summary(view *cluster.View) (string, mood) {
 // Draw draws the verdict at the right end of an area. It is a status, which a screen reader announces
 // when it changes.
 func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect) {
+	full, mood := summary(v)
+	short := [...]string{good: "no violation", open: "undecided", bad: "violation"}[mood]
+	drawStatus(cv, area, full, short, mood)
+}
+
+// DrawFailedTest is like Draw, for a run in which a test has failed.
+func DrawFailedTest(cv *canvas.Canvas, area draw.Rect) {
+	drawStatus(cv, area, "test failed", "failed", bad)
+}
+
+// drawStatus draws a verdict. short replaces full if that has no room, or if all is well.
+func drawStatus(cv *canvas.Canvas, area draw.Rect, full, short string, mood mood) {
 	const signRoom = 34
 	th := cv.Theme
-	full, mood := summary(v)
 	color := [...]draw.Color{good: th.OK, open: th.Dim, bad: th.Danger}[mood]
 	widthWith := func(s string) float32 { return cv.Width(s, draw.SansBold, canvas.Body) + cv.Pt(signRoom) }
 
 	shown := full
 	if mood == good || widthWith(full) > area.W {
-		shown = [...]string{good: "no violation", open: "undecided", bad: "violation"}[mood]
+		shown = short
 	}
 	w := widthWith(shown)
 	if w > area.W { // the sign and the colour remain

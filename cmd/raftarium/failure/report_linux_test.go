@@ -1,0 +1,44 @@
+package failure
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/cmd/raftarium/internal/cli/tty/ttytest"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/tests/builtin"
+)
+
+func TestATerminalGetsTextsAtItsWidthAndCommandsOnOneLine(t *testing.T) {
+	t.Setenv("NO_COLOR", "1")
+	screen, terminal := ttytest.Open(t)
+	long := strings.Repeat("word ", 60)
+	command := "go run " + strings.Repeat("folder/ ", 30) + "end"
+	report := Report{Title: "FAIL a", Text: long, Hint: long, Open: command}
+	report.Examine(builtin.Code(), &script.Scenario{Config: script.DefaultConfig()}, check.Violation{At: netsim.Time(time.Second)})
+	facts := Report{Text: long, Facts: []Fact{{Label: "found", Text: long}}, Conclusion: long}
+
+	for _, width := range []int{50, 80, 130} {
+		ttytest.Resize(t, screen, width)
+		for _, text := range []string{report.Format(terminal), facts.Format(terminal), Paragraph(terminal, "FAIL  ", long)} {
+			widest := 0
+			for line := range strings.Lines(text) {
+				if !strings.Contains(line, command) {
+					widest = max(widest, len(line)-len("\n"))
+				}
+			}
+			if widest > width || widest < width-len("word ") {
+				t.Errorf("the widest row has %d columns, want about %d:\n%s", widest, width, text)
+			}
+		}
+		if !strings.Contains(report.Format(terminal), command) {
+			t.Errorf("at %d columns, the command is broken", width)
+		}
+	}
+	if got := Paragraph(nil, "FAIL  ", long); got != "FAIL  "+long+"\n" {
+		t.Errorf("a script gets %q, want one line", got)
+	}
+}

@@ -1,0 +1,107 @@
+package lab
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/tests/internal/driver"
+)
+
+// A slip is a mistake in the use of Go, and not in Raft. It makes many tests fail, each with a hint about a rule
+// that the student has understood. So the description of a slip replaces the reason. It never changes points.
+
+// slip describes a slip that explains the failure, or returns "".
+func (f *failedTest) slip(sources []string) string {
+	if found := valueReceivers(sources); found != "" {
+		return found
+	}
+	if found := missingIndex(f.run.Code, f.scenario); found != "" {
+		return found
+	}
+	if f.probe != nil { // its events are not in the scenario
+		return missingIndex(f.run.Code, firstEntries(f.run.exercise))
+	}
+	return ""
+}
+
+// firstEntries returns a short run in which a leader appends its first entries.
+func firstEntries(e *Exercise) *script.Scenario {
+	sc := &script.Scenario{Config: driver.Config(3, 1)}
+	sc.Config.For = time.Second
+	if slices.Contains(e.Judged, check.LogMatching) { // the node of an earlier exercise takes no commands
+		sc.Config.Clients = 1
+		put := script.Do{Client: 1, Op: kv.Op{Kind: kv.Put, Key: "x", Value: "a"}}
+		sc.Steps = []script.Step{{Action: put}}
+	}
+	return sc
+}
+
+// missingIndex repeats a run, and describes the first entry that a node has created without its index. It
+// returns "" if there is none.
+func missingIndex(code cluster.Code, sc *script.Scenario) string {
+	// maxEvents bounds the replay of a flood. The first entries come much earlier.
+	const maxEvents = 20_000
+	var found *raft.Entry
+	newNode := code.Raft.New
+	code.Raft.New = func() raft.Machine { return indexAudit{newNode(), &found} }
+	s, err := cluster.Open(code, sc, cluster.Options{Trace: -1, NoHistory: true})
+	if err != nil {
+		return ""
+	}
+	for ended := false; !ended && found == nil && s.Events() < maxEvents; {
+		ended = s.AdvanceWithin(netsim.Time(sc.Config.For), 100)
+	}
+	if found == nil {
+		return ""
+	}
+	return fmt.Sprintf("the index of an entry is missing: your node has created %s of term %d whose field Index is 0. "+
+		"Go sets an omitted field to 0, so give each new raft.Entry its Index: that of the last entry plus 1", entryKinds[found.Kind], found.Term)
+}
+
+// entryKinds has the words for an entry of each kind.
+var entryKinds = map[raft.EntryKind]string{
+	raft.EntryCommand: "an entry for a command",
+	raft.EntryNoOp:    "a no-op",
+	raft.EntryConfig:  "an entry for a configuration",
+}
+
+// indexAudit is a node that records the first entry without an index. It is for a run without clones.
+type indexAudit struct {
+	raft.Machine
+	found **raft.Entry
+}
+
+// Step performs a step. It also looks at the effects of a step that panics, because the slip often causes that.
+func (a indexAudit) Step(ev raft.Event, out *raft.Effects) {
+	defer a.examine(out)
+	a.Machine.Step(ev, out)
+}
+
+func (a indexAudit) examine(out *raft.Effects) {
+	var st raft.Status
+	a.Inspect(&st)
+	a.record(st.Log)
+	for _, save := range out.Saves {
+		a.record(save.Entries)
+	}
+	for _, send := range out.Sends {
+		if m, ok := send.Msg.(*raft.AppendEntries); ok {
+			a.record(m.Entries)
+		}
+	}
+}
+
+func (a indexAudit) record(entries []raft.Entry) {
+	// An entry without a term too is a dummy at the start of the log: see missingFields.
+	i := slices.IndexFunc(entries, func(e raft.Entry) bool { return e.Index == 0 && e.Term != 0 && entryKinds[e.Kind] != "" })
+	if i >= 0 && *a.found == nil {
+		*a.found = new(entries[i])
+	}
+}
