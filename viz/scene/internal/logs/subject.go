@@ -14,7 +14,7 @@ import (
 
 // showsSubject reports whether the subject's index has a column of its own in the view.
 func (lt *table) showsSubject() bool {
-	return lt.in.Subject.Reason == nil && lt.hasColumn(lt.in.Subject.Index)
+	return lt.in.Subject.Reason == nil && !lt.in.Subject.Failed && lt.hasColumn(lt.in.Subject.Index)
 }
 
 func (lt *table) hasColumn(i raft.Index) bool {
