@@ -22,7 +22,7 @@
 //	transfer.go      leadership transfers
 //	exactlyonce.go   each write takes effect once, section 8; sessions.go has the sessions
 //	witness.go       linearizability, by the order of the log; linear.go tries all other orders
-//	progress.go      the cluster does not stall
+//	progress.go      the cluster does not stall; steps.go gives time to a follower that catches up
 //
 // The files use these words:
 //

@@ -55,7 +55,7 @@ func (j *Judge) Require(d *Duties) {
 	}
 	restarts := !p.Judged || d.From != p.From
 	for i := range j.servers {
-		j.servers[i].catchUp.restart()
+		j.servers[i].catchUp.Fault()
 		k := &j.servers[i].keepUp
 		k.checked = k.checked && p.Group&d.Group>>i&1 != 0
 		k.judged = k.judged && !restarts && d.Commit == p.Commit && d.KeepUp[i] == p.KeepUp[i]
@@ -65,6 +65,7 @@ func (j *Judge) Require(d *Duties) {
 	}
 	p.Duties = *d
 	p.disturbedAt = j.now
+	p.catchUpGoal = j.longestLog()
 	if restarts {
 		p.repairTerms = 0
 	}

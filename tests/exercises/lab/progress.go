@@ -3,6 +3,7 @@ package lab
 import (
 	"time"
 
+	"raftarium/internal/catchup"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
@@ -12,10 +13,9 @@ import (
 // sampleInterval is the virtual time between two looks at the servers' state.
 const sampleInterval = 200 * time.Millisecond
 
-// progress notices when a new leader appears, or a server that is behind takes a step to catch up.
-//
-// A log that merely grows is no progress, because the retries of a waiting client make it grow for
-// ever. So a step counts only if it concerns an old entry, which some log had two samples ago.
+// progress notices when a new leader appears, or a server that is behind takes a step to catch up. Package
+// catchup defines the steps. One wait of a test may span many commits, so its goal moves on: it is the last entry
+// that some log had two samples ago.
 type progress struct {
 	at   netsim.Time // of the last step
 	term raft.Term   // of the newest leader
@@ -34,17 +34,8 @@ type replication struct {
 	reachedAt netsim.Time // arrival of the last AppendEntries, or 0
 	prevIndex raft.Index  // of that AppendEntries
 
-	acknowledged raft.Index // the highest
-	refuses      bool       // the last reply is a refusal
-	repair       repair
-}
-
-// repair says how far a follower has got since it last acknowledged more, or since the last fault. Only a
-// step beyond that is progress, because a leader may repeat the same steps for ever.
-type repair struct {
-	refused       raft.Index // the lowest, or 0
-	snapshotIndex raft.Index // the highest
-	snapshotBytes uint64     // the most that it has had of this snapshot
+	refuses bool // the last reply is a refusal
+	steps   catchup.Tracker
 }
 
 // act records an action. After a fault, a correct leader may have to repeat the steps of a repair.
@@ -53,7 +44,7 @@ func (p *progress) act(a script.Action) {
 		return
 	}
 	for i := range p.followers {
-		p.followers[i].repair = repair{}
+		p.followers[i].steps.Fault()
 	}
 }
 
@@ -71,51 +62,24 @@ func (p *progress) deliver(rec *netsim.Record) {
 			p.followers[rec.Node].prevIndex = m.PrevIndex
 		}
 	case *raft.AppendEntriesReply:
-		if m.Term == p.term && p.followers[rec.Peer].advances(m, p.old) {
-			p.at = rec.At
+		if f := &p.followers[rec.Peer]; m.Term == p.term {
+			f.refuses = !m.Success
+			p.record(f.steps.Reply(m), rec.At)
 		}
 	case *raft.InstallSnapshotReply:
-		if m.Term >= p.term && p.followers[rec.Peer].repair.receives(m) { // a leader may begin its term with a chunk
-			p.at = rec.At
+		if m.Term >= p.term { // a leader may begin its term with a chunk
+			p.record(p.followers[rec.Peer].steps.ChunkReply(m), rec.At)
 		}
 	}
 }
 
-// receives records the reply to a chunk, and reports whether the follower has more of a snapshot than before.
-func (r *repair) receives(m *raft.InstallSnapshotReply) bool {
-	if m.LastIndex > r.snapshotIndex {
-		r.snapshotIndex = m.LastIndex
-		r.snapshotBytes = 0
+// record notes the time of a step that extends the waits.
+func (p *progress) record(step catchup.Step, now netsim.Time) {
+	wait := catchup.Wait{Goal: p.old, Graded: true}
+	if wait.Counts(step) {
+		p.at = now
 	}
-	if m.LastIndex < r.snapshotIndex || m.Have <= r.snapshotBytes {
-		return false
-	}
-	r.snapshotBytes = m.Have
-	return true
 }
-
-// advances records a reply. It reports whether the leader has gone further back than before, or the
-// follower has acknowledged a further entry up to the index old.
-func (f *replication) advances(m *raft.AppendEntriesReply, old raft.Index) bool {
-	f.refuses = !m.Success
-	if f.refuses {
-		further := m.Index < f.repair.refused
-		if further || f.repair.refused == 0 {
-			f.repair.refused = m.Index
-		}
-		return further
-	}
-
-	before := f.acknowledged
-	if m.Index > before {
-		f.acknowledged = m.Index
-		f.repair = repair{}
-	}
-	return catchesUp(before, m.Index, old)
-}
-
-// catchesUp reports whether an index has risen from below the index old.
-func catchesUp(before, now, old raft.Index) bool { return before < old && now > before }
 
 // sample looks for old entries that were committed or applied, if the last look is long enough ago.
 func (p *progress) sample(s *cluster.Session) {
@@ -129,9 +93,8 @@ func (p *progress) sample(s *cluster.Session) {
 	for i := range p.view.Servers {
 		server := &p.view.Servers[i]
 		id := server.ID
-		if catchesUp(p.commit[id], server.Raft.Commit, p.old) || catchesUp(p.applied[id], server.KV.Applied, p.old) {
-			p.at = s.Now()
-		}
+		p.record(catchup.Apply(p.commit[id], server.Raft.Commit), s.Now()) // the service may apply them later
+		p.record(catchup.Apply(p.applied[id], server.KV.Applied), s.Now())
 		p.commit[id] = server.Raft.Commit
 		p.applied[id] = server.KV.Applied
 		longest = max(longest, server.Raft.Last())

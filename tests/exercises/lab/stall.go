@@ -149,7 +149,7 @@ func (r *Run) behind(leader raft.ID) []raft.ID {
 	for _, id := range r.Others(leader) {
 		f := &r.progress.followers[id]
 		switch {
-		case !r.Server(id).Up || f.acknowledged >= old:
+		case !r.Server(id).Up || f.steps.Acknowledged() >= old:
 		case r.isRecent(f.reachedAt):
 			reached = append(reached, id)
 		default:
@@ -186,7 +186,7 @@ func (r *Run) attempts(leader, id raft.ID) string {
 	case f.refuses:
 		return fmt.Sprintf("; %v refuses, and the leader tries from %d on", id, f.prevIndex+1)
 	}
-	return fmt.Sprintf("; %v has acknowledged index %d, and the leader tries from %d on", id, f.acknowledged, f.prevIndex+1)
+	return fmt.Sprintf("; %v has acknowledged index %d, and the leader tries from %d on", id, f.steps.Acknowledged(), f.prevIndex+1)
 }
 
 // misdirected returns a sentence about a waiting client that has not asked the leader recently, or "".

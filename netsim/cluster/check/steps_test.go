@@ -19,6 +19,11 @@ func (p *play) refuses(term raft.Term, indices ...uint64) {
 	p.eachSecond(func(i uint64) { p.send(3, 1, &raft.AppendEntriesReply{Term: term, Index: raft.Index(i)}) }, indices...)
 }
 
+// acknowledges lets s3 acknowledge some indices in term 1, one in each second.
+func (p *play) acknowledges(indices ...uint64) {
+	p.eachSecond(func(i uint64) { p.send(3, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: raft.Index(i)}) }, indices...)
+}
+
 // receives lets s3 report how many bytes of a snapshot it has, once in each second.
 func (p *play) receives(snapshot raft.Index, bytes ...uint64) {
 	p.eachSecond(func(n uint64) { p.send(3, 1, &raft.InstallSnapshotReply{Term: 1, LastIndex: snapshot, Have: n}) }, bytes...)
@@ -55,15 +60,26 @@ func TestOnlyAStepBeyondAllEarlierOnesOfItsRepairCounts(t *testing.T) {
 			}
 		}, true},
 		"the same entries in a circle": {func(p *play) { p.stores(3, 4, 5, 3, 4, 5, 3) }, true},
+		"the same acknowledgements in a circle": {func(p *play) {
+			p.stores(3, 4)
+			p.acknowledges(4, 1, 2, 3, 1, 2, 3, 1)
+		}, true},
 
+		"acknowledgements of entries that it has": {func(p *play) {
+			for index := 3; index <= 8; index++ {
+				p.save(3, p.states[3], index, p.logs[1][index-1])
+			}
+			p.acknowledges(3, 4, 5, 6, 7, 8)
+		}, false},
 		"a second repair after new entries": {func(p *play) {
 			p.refuses(1, 5, 4, 3)
 			p.stores(3)
 			p.refuses(1, 9, 8, 7, 6, 5)
 		}, false},
 		"a second repair after an acknowledgement": {func(p *play) {
-			p.refuses(1, 5, 4, 3)
-			p.send(3, 1, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
+			p.stores(3)
+			p.refuses(1, 6, 5, 4)
+			p.acknowledges(3)
 			p.refuses(1, 9, 8, 7, 6, 5)
 		}, false},
 		"a second repair after a fault": {func(p *play) {
@@ -127,6 +143,24 @@ func TestTheRepairsOfFourLeadersInARowGetTime(t *testing.T) {
 		if v := p.j.Quick(); (v.Progress == No) != want {
 			t.Errorf("%d leaders: progress is %s, want a stall: %t", leaders, progressText(v), want)
 		}
+	}
+}
+
+func TestAFollowersStallCountsFromItsLastStep(t *testing.T) {
+	p := ledWith(Config{})
+	p.commitWith(2)
+	p.require(Duties{Judged: true})
+	p.refuses(1, 9)
+	p.send(3, 1, &raft.AppendEntriesReply{Term: 1, Index: 8})
+	want := p.now
+	p.refuses(1, 9, 8, 9)
+
+	violations := p.j.Violations()
+	if got := p.j.AdvancedAt(3); got != want || len(violations) != 1 || violations[0].At.Sub(got) < DefaultBound {
+		t.Errorf("got a last step at %v and the violations %+v, want one at %v and a stall a bound later", got, violations, want)
+	}
+	if got := p.j.AdvancedAt(9); got != 0 {
+		t.Errorf("got a step at %v for an unknown server, want 0", got)
 	}
 }
 
