@@ -35,7 +35,7 @@ func (a *analysis) isBehind(s *cluster.ServerView) bool {
 func (a *analysis) stuckFollowers() (stuck []raft.ID) {
 	for _, id := range a.config(a.leader).Members() {
 		connected := !a.isCut(script.Endpoint{Server: id}, script.Endpoint{Server: a.leader.ID})
-		if a.isBehind(a.server(id)) && connected && a.isLong(a.servers[id].advancedAt) {
+		if a.isBehind(a.server(id)) && connected && a.isLong(a.judge.AdvancedAt(id)) {
 			stuck = append(stuck, id)
 		}
 	}
@@ -45,7 +45,7 @@ func (a *analysis) stuckFollowers() (stuck []raft.ID) {
 // lagging describes a follower that does not catch up.
 func (a *analysis) lagging(s *cluster.ServerView) Section {
 	leader, l := &a.leader.Raft, a.leadership()
-	since := a.servers[s.ID].advancedAt
+	since := a.judge.AdvancedAt(s.ID)
 	from := a.countFrom(max(since, l.from))
 	section := a.replication(l, []raft.ID{s.ID}, from)
 	section.Heading = fmt.Sprintf("%s has not advanced since %s: its log ends at %d, and its commitIndex is %d. %s leads term %d, and has committed up to %d. Since %s:",
@@ -70,7 +70,7 @@ func (a *analysis) addOtherStuckFollowers(section *Section, described raft.ID) {
 	}
 	var since netsim.Time
 	for _, id := range others {
-		since = max(since, a.servers[id].advancedAt)
+		since = max(since, a.judge.AdvancedAt(id))
 	}
 	verb := "has"
 	if len(others) > 1 {

@@ -38,8 +38,8 @@ type History struct {
 type serverHistory struct {
 	cluster.Glance
 	hasStarted bool
-	// advancedAt is the last time at which its log on disk or its commit index grew, or else its first start.
-	advancedAt netsim.Time
+	// grewAt is the last time at which its log on disk or its commit index grew, or else its first start.
+	grewAt netsim.Time
 	// pendingSince is the last time at which its commit index changed, or at which it stored an entry
 	// after a committed log.
 	pendingSince netsim.Time
@@ -119,7 +119,7 @@ func (h *History) updateServer(id raft.ID, g cluster.Glance, now netsim.Time) {
 	s.Glance = g
 
 	if !s.hasStarted || g.Stored > old.Stored || g.Commit > old.Commit {
-		s.advancedAt = now
+		s.grewAt = now
 	}
 	s.hasStarted = s.hasStarted || g.Up
 	firstUncommitted := old.Stored <= old.Commit && g.Stored > g.Commit

@@ -94,7 +94,7 @@ func (a *analysis) acknowledgedByMajority() (highest raft.Index) {
 // them reply, because a read waits for their replies too.
 func (a *analysis) idleLeader() Section {
 	st, l := &a.leader.Raft, a.leadership()
-	since := max(l.from, a.servers[l.server].advancedAt)
+	since := max(l.from, a.servers[l.server].grewAt)
 	from := a.countFrom(since)
 	var section Section
 	idle := a.isLong(since) && st.Commit >= st.Last()

@@ -119,6 +119,7 @@ func clientIgnoring[Event kv.ClientEvent](code *cluster.Code) {
 // run is a finished run with its description. It also has a log of its own, without the shortcuts of a History.
 type run struct {
 	view     cluster.View
+	judge    *check.Judge
 	sections []Section
 
 	events   []netsim.Record
@@ -180,6 +181,7 @@ func play(t *testing.T, b bug, text string, v check.Violation) *run {
 	}
 
 	s.View(&r.view)
+	r.judge = s.Judge()
 	r.waiting = s.Outstanding(nil)
 	r.sections = history.Describe(s, &r.view, &v)
 	return r

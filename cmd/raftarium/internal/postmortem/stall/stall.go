@@ -51,6 +51,7 @@ func (s *Section) remark(text string) { s.Rows = append(s.Rows, Row{Text: text})
 type analysis struct {
 	*History
 	view      *cluster.View
+	judge     *check.Judge
 	violation *check.Violation
 	messages  []message
 	leader    *cluster.ServerView // see findLeader
@@ -64,7 +65,7 @@ type analysis struct {
 // result is empty unless there is a long wait that no crash or cut link accounts for.
 func (h *History) Describe(s *cluster.Session, view *cluster.View, v *check.Violation) []Section {
 	h.addFlights(s)
-	a := analysis{History: h, view: view, violation: v, messages: h.messages(), hasWindow: s.Config().Window > 1}
+	a := analysis{History: h, view: view, judge: s.Judge(), violation: v, messages: h.messages(), hasWindow: s.Config().Window > 1}
 	a.leader = a.findLeader()
 	a.waits = a.findWaits(s.Outstanding(nil))
 	if v.Property == "" && !a.showsStall() {
@@ -199,7 +200,7 @@ func (a *analysis) stalledSince() netsim.Time {
 		since = min(since, a.waits[0].since)
 	}
 	if id := a.violation.Server; id != raft.None {
-		since = min(since, a.servers[id].advancedAt)
+		since = min(since, a.judge.AdvancedAt(id))
 	}
 	return since
 }

@@ -1,6 +1,7 @@
 package stall
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -151,6 +152,32 @@ func scenario(lines string) string {
 		actions = "at " + actions
 	}
 	return settings + start + actions
+}
+
+func TestAFollowersStallCountsFromTheStepOfTheVerdict(t *testing.T) {
+	// The leader goes back in the log of S3 until it ignores the refusals. The log of S3 does not change meanwhile.
+	stopsGoingBack := ignoring(func(_ *raft.Status, ev raft.Event) bool {
+		d, ok := ev.(*raft.Deliver)
+		if !ok {
+			return false
+		}
+		reply, ok := d.Msg.(*raft.AppendEntriesReply)
+		return ok && !reply.Success && reply.Index <= 30
+	})
+	const lines = "without fast-backup\nat 10ms crash s3\nat 10ms load append\nat 500ms load none\nat 600ms transfer s2\nat 700ms restart s3\n"
+	text := strings.Replace(scenario(lines), "for 2520ms", "for 4s", 1)
+	r := play(t, stopsGoingBack, text, check.Violation{Property: check.Progress, Server: 3})
+
+	lastStep := r.messages[slices.IndexFunc(r.messages, func(m *netsim.Record) bool {
+		reply, ok := m.Payload.(*raft.AppendEntriesReply)
+		return ok && !reply.Success && reply.Index == 30
+	})].Sent
+	if want := "S3 has not advanced since " + Time(lastStep); !strings.Contains(r.text(), want) {
+		t.Errorf("got\n%swant %q", r.text(), want)
+	}
+	if got := r.judge.Violations(); len(got) == 0 || got[0].Server != 3 || got[0].At.Sub(lastStep) < check.DefaultBound {
+		t.Errorf("got the violations %+v, want a stall of S3 a bound after %v", got, lastStep)
+	}
 }
 
 func TestTheClientOfTheViolationIsDescribed(t *testing.T) {
