@@ -5,6 +5,11 @@
 //
 // This program is only a starter with few imports, so that it soon prints its first line. It then
 // builds the WebAssembly and the web server at the same time, and runs the server.
+//
+// The server runs a third program, which draws the book, at each request for a chapter or a film. Both
+// native builds keep the user's compiler settings, so that they reuse the packages that "go run" has
+// compiled. The starter ends with "go run", the server ends with the starter, and both kill the compilers
+// that they have started.
 package main
 
 import (

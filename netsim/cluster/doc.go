@@ -9,6 +9,30 @@
 // The package depends on the contracts in raft and kv, not on their algorithms. A [Code]
 // supplies the implementations.
 //
+// # Decisions
+//
+//   - The observer has no effect on the run. The packages in the folder internal get values or a read-only
+//     interface, and have no way back to the world.
+//   - A Save is one record of the disk, so a snapshot, the Raft state and the change of the log become
+//     durable together.
+//   - Entries never change after their creation. So messages, disks and clones share them, and a clone is
+//     cheap.
+//   - A machine's state has no absolute time and no event number, so that two ways to the same situation
+//     have the same hash.
+//   - The journal has only the actions of the user. A "when" and the retries of the operator are part of
+//     the world's state, so a replay repeats them.
+//   - The world, and not the client, sends a request to the server that "via" names. It also writes given
+//     logs to the disks. So both work with any machines. With registered sessions, such a client still
+//     registers first, at any server and with retries.
+//   - Exam answers use proofs and examples, because a search of all states has millions of them after three
+//     timeouts. The search for an example tries one further election, for up to 60,000 events. The slow
+//     tests in tests/internal/given compare the answers with an exhaustive search of small clusters.
+//   - view.go declares the [View], and fillview.go overwrites it from the world, so new state needs a line
+//     in both.
+//   - For unfinished machines, [Code.Judged] names the properties that count, and [Code.Features] limits
+//     the hunt. The tests of the exercises and the seeded bugs do not check that a server reports the last
+//     configuration in its log.
+//
 // # Files
 //
 // Start at world.go and session.go. The other files, by subject:

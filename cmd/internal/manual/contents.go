@@ -62,7 +62,7 @@ var audiences = []struct {
 		{"docs/reference.md", "The index of the next eight pages."},
 		{"docs/scenarios.md", "The settings, actions and facts of a scenario file."},
 		{"docs/notation.md", "How to write logs, histories, lessons and puzzles."},
-		{"docs/limits.md", "The limits and rare cases of each tool."},
+		{"docs/limits.md", "What to do if a tool refuses something, or stops early."},
 		{"docs/keys.md", "The keyboard shortcuts of the visualizer."},
 		{"docs/commands.md", "All commands and flags, and the exit statuses."},
 		{"docs/json.md", "The fields of each JSON output."},
@@ -74,7 +74,7 @@ var audiences = []struct {
 	}},
 	{title: "Contribute", documents: []document{
 		{"CONTRIBUTING.md", "Report a bug, run the tests and add a feature."},
-		{"docs/design.md", "One Append on its way through all packages."},
+		{"docs/design.md", "The layers, the way of one Append, and the rules for all code."},
 		{"docs/packages.md", "The purpose of each Go package."},
 		{"docs/testing.md", "What the tests cover, and how to publish."},
 	}},

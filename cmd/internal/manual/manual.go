@@ -1,6 +1,11 @@
 // Package manual turns the Markdown files of the manual, and the lessons, into the HTML pages of the site.
 //
 // Only our two programs may import it, so that other modules do not need its Markdown parser.
+//
+// The address of a film ends with a hash of its scenario and of the source that draws it. A browser thus
+// never plays an old film below a new picture, and a page need not record its films to name them. A page
+// has the last frame of each film, so that a chapter reads well without scripts and on paper. A puzzle in a
+// chapter is a picture until the reader clicks, and then the real visualizer in a frame.
 package manual
 
 import (

@@ -21,6 +21,12 @@ var splitPages = map[string][]string{
 
 // movedSections has the present address of each other section that was moved, renamed or joined with another.
 var movedSections = map[string]string{
+	"design.html#packages":                       "design.html#the-layers",
+	"design.html#tasks-in-turns":                 "design.html#time-travel",
+	"design.html#the-films-of-the-book":          "design.html#the-interface",
+	"design.html#the-views":                      "design.html#the-interface",
+	"design.html#the-world":                      "design.html#the-way-of-an-append",
+	"limits.html#steps-of-a-repair":              "hunting.html#when-a-follower-advances",
 	"00-hello.html#hints":                        "00-hello.html#run-it",
 	"00-hello.html#what-to-do":                   "00-hello.html#run-it",
 	"hunting.html#limits-of-liveness":            "limits.html#limits-of-liveness",

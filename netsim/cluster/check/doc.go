@@ -40,4 +40,15 @@
 //   - The model is the judge's own key-value store, which executes the committed log.
 //   - A tick is a step of the judge's counter of invocations, first applications and returns. Unlike
 //     the time, it also orders the events of one instant.
+//
+// Linearizability has two checkers. The first takes the order of the log, in linear time. Porcupine then
+// searches for any order, for up to 250 operations from the start of each key, and for histories that the
+// first does not accept. Of each key, the first 20,000 operations count. A Get without a log entry may
+// return any value that the key had while it was in flight, within the last 256 writes. Otherwise Porcupine
+// runs at once, so that a stale read stops time when it returns.
+//
+// Membership comes from the logs. An elected server needs a majority by the latest configuration of an
+// earlier term in its log. An applied entry must be durable on a majority of a configuration in its
+// leader's log: the one in force at the entry, or a later one. For example, a leader that has appended the
+// removal of a server commits earlier entries without it.
 package check

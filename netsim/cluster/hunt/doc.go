@@ -15,4 +15,10 @@
 // network. The same property must still be violated first.
 //
 // All functions depend only on their arguments, so callers can run seeds in parallel.
+//
+// Of the short runs, only those of the subjects recovery and chunks judge progress. After a change of
+// membership, a correct Raft without pre-vote can need a long time to elect a leader. So if a run has such
+// a change and no PreVote message, a stall without a leader counts only if no election ends it within
+// another 20 s. With leases, a short run never forces a timeout before the minimum election timeout,
+// because a lease assumes that no timer expires earlier.
 package hunt

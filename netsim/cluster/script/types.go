@@ -3,6 +3,14 @@
 //
 // A scenario file has header lines ([Config]), followed by actions with their times. Parsing
 // never panics. Each [Error] names the line, the column, the input found and the valid input.
+//
+// The copies of a "resend" arrive within the link's latency. Loss, bandwidth and a present cut do not
+// affect them, but a new cut drops them.
+//
+// A "when" tests its fact at once, and then after every event. Its action is the next event, and lines that
+// trigger together act in their order. "when violation" does not see a violation that appears only in the
+// final verdict. A violation that "expect violation" finds does not change the exit status of a run. A
+// later one changes it only if its status is a lower number.
 package script
 
 import (

@@ -5,6 +5,25 @@
 // Each exercise of a submission is built in the place of the same exercise in this checkout. It
 // runs in its own process with limits for time and memory. The points of a submission do not
 // depend on the other submissions.
+//
+// The build lays the student's files over ours with -overlay. A submission that could mean two sets of
+// files is not graded, because a guess could give a wrong grade. Likewise, a name that could mean two
+// students matches nobody. secondlook.go lists each such case at the end of the output.
+//
+// # Rare cases
+//
+//   - Tests that have no result after ten times --time by the clock, and at least five minutes, could not
+//     be graded. In JUnit, such a test is an error.
+//   - Hidden files are ignored, and so are files that Go does not build. A zip file with a path that leads
+//     out of its folder is refused.
+//   - A submission that has only the Go files of a service runs on the reference Raft.
+//   - If an exercise has a second copy and the first passes no test, the exercise could not be graded.
+//   - With --seeds-from, the test hunt uses eight seeds in a row, from the largest one on.
+//   - For a page of feedback, the grader looks for a public failure with the default seeds, and then with
+//     the seeds up to 20. It skips a secret seed among them.
+//   - The table of --gradebook has grades with two decimals, in UTF-8 with commas. A worksheet of Moodle
+//     with a grade such as 1,500 is refused, unless its maximum shows whether that is 1.5 or 1500.
+//   - In a CSV file, a name that starts like a formula gets an apostrophe.
 package grade
 
 import (

@@ -83,4 +83,27 @@
 //	gids, and the RPCs that move shards           probe/groups.go, shards.go            silent
 //	the names of the churn and speed tests        probe/pace.go                         silent
 //	limits of the saved state                     probe/expect.go, workload.go          silent
+//
+// # Not checked, and not shown
+//
+//   - If a Raft saves its snapshot in an encoding of its own, the first apply after a restart is not
+//     checked.
+//   - If one entry holds several operations, or the Clerk sends from a goroutine of its own, a report can
+//     lack the tries and the cause.
+//   - With the versioned Put, a snapshot that loses the table of duplicates is not noticed. That is usually
+//     harmless.
+//   - The operations of the tests in rsm are not seen, nor those on a test's second network. In that
+//     folder, the lab's own tests of 4A run until the Clerk sends RPCs, and our service tests from then on.
+//   - For the single server, the lab's own tests of memory are skipped. For the sharded service, only the
+//     lab's own test checks that clerks make progress.
+//   - Nothing warns of a run that depends on addresses, or on the order in which gob or reflect go through
+//     a map.
+//   - A recording has only the RPCs of the paper and the first 100 clerks, and not the values and sessions
+//     of the service.
+//   - The service tests of 2026 were tried only with an adapted service of 2025. On Windows, a printed
+//     command with a $ in a path works only in PowerShell.
+//
+// The service tests restore and faults, and a run with --for, set maxraftstate to 1000, and the others set
+// it to -1. A handler may wait until another entry takes its index, so while an operation is overdue, our
+// tests let a sixth clerk write to another key. In a service, time.Now().UnixNano() differs with each call.
 package mitlab

@@ -2,6 +2,10 @@
 
 // Package driver runs the machines of raft/core and kv/server with a clock, a disk and
 // sockets. One goroutine owns the machines (loop.go). All others only move bytes.
+//
+// The driver adds the checks that a simulation does not need: identities, signed sessions and checksums. A
+// leader turns a conditional HTTP write into one compare-and-swap (conditions.go), because its log
+// determines the value that the entry will meet.
 package driver
 
 import (

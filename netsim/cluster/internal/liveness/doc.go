@@ -89,4 +89,21 @@
 // that is over 2 s behind. A follower whose own link or disk is slower than the majority's may be further
 // behind, by the time that these need. A transfer of leadership that does not end rules out Yes too, and
 // so does a change of membership that is given up.
+//
+// # Allowances for slow code
+//
+// tests/internal/liveness/allowances_test.go lists every case in which the checkers give more time. Each
+// has correct code that needs it, and broken code that must still get the verdict No.
+//
+//   - Silence: the pause of a client postpones the verdict, as docs/limits.md describes. No silence excuses
+//     a leader that does not commit the entries in its log.
+//   - Retry: if a silence of over 187 ms ends with a retry, the bounds of that operation grow by three
+//     times its longest silence for each server.
+//   - Backlog: a client may wait while the entries before its request are committed, and twice if it must
+//     first register a session.
+//   - Repair: commits may wait while a follower that they need takes steps. At most four leaders in a row
+//     get this time. The count starts again after a fault, and when a removed server starts an election.
+//
+// A client that lists any rule gets neither silence nor retry. A Raft that has rules for optimisations, and
+// has them all on, does not get backlog. It gets repair only where elections are slow or can be disturbed.
 package liveness
