@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/cmd/raftarium/failure"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
@@ -28,9 +29,10 @@ func refusal(dir, exercise string, sources []string) string {
 // refusal, and edited one of editedGivenFiles.
 func warnOfGrader(w io.Writer, refused string, edited []string) {
 	if refused != "" {
-		fmt.Fprintf(w, "The grader gives no points for this code: %s\n", refused)
+		fmt.Fprint(w, failure.Paragraph(w, "", "The grader gives no points for this code: "+refused))
 	} else if len(edited) > 0 {
-		fmt.Fprintf(w, "warning: you have changed %s. The grader uses the course's files instead, so your code must work with those\n", strings.Join(edited, ", "))
+		text := fmt.Sprintf("you have changed %s. The grader uses the course's files instead, so your code must work with those", strings.Join(edited, ", "))
+		fmt.Fprint(w, failure.Paragraph(w, "warning: ", text))
 	}
 }
 

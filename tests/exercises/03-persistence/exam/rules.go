@@ -34,7 +34,7 @@ func ownCopy(r *lab.T) {
 }
 
 func alone(r *lab.T) {
-	counting := r.Rule("A single server is a majority by itself and gets no replies, so it counts its vote and its copies when Saved reports them")
+	counting := r.Rule("A single server is a majority by itself and gets no replies, so it counts its own copies when Saved reports them")
 	counting.Appends(soon, 0, 2)
 	r.DoAll("crash s1", "restart s1")
 	counting.Everywhere(soon, "x", lab.Numbers(2))

@@ -132,7 +132,7 @@ func restoresSnapshot(r *lab.T) {
 // lateEntries accepts any reply, because a leader also recovers from a refusal.
 func lateEntries(r *lab.T) {
 	p, _ := compactedFollower(r)
-	p.Situation = "with a snapshot up to index 3, and for entries that begin at index 2"
+	p.Situation = "with a snapshot up to index 3, and the entries 4 and 5"
 	p.Deliver(2, &raft.AppendEntries{Term: 3, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 1, 2, 2, 3)[1:], Commit: 4})
 	if !p.HasLog(2, 3) {
 		spy.Fail(spy.Mismatch{
