@@ -67,7 +67,12 @@ func (w *watcher) round(ctx context.Context) {
 		w.printChange(v)
 		w.print(v)
 	}
-	fmt.Fprintln(w.out, "\nWaiting until you save a file. Ctrl+C ends this command.")
+
+	purpose := "" // in a low terminal, the name of the step has scrolled away
+	if step := w.done + 1; step > 0 && step <= len(w.ladder.Steps) {
+		purpose = fmt.Sprintf(" for step %d", step)
+	}
+	fmt.Fprintf(w.out, "\nWaiting until you save a file%s. Ctrl+C ends this command.\n", purpose)
 }
 
 func (w *watcher) buildAndRun(ctx context.Context) (*verdict, error) {
