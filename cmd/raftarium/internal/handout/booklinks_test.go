@@ -7,7 +7,7 @@ import (
 )
 
 func TestLinksToTheBookLeadToTheSiteOrBecomeText(t *testing.T) {
-	const readme = "See ([chapter 2](../../docs/book/lesson-2.md#the-rule)), [the book](../../docs/book/README.md) and [exercise 2](../02-replication)."
+	const readme = "See ([chapter 2](../../../docs/book/lesson-2.md#the-rule)), [the book](../../../docs/book/README.md) and [exercise 2](../02-replication)."
 	site, err := web.ParseURL("https://example.org/a>b/index.html")
 	if err != nil {
 		t.Fatal(err)
