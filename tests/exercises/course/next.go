@@ -3,18 +3,19 @@
 package course
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"github.com/spf13/cobra"
 
 	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/netsim/cluster"
+	checker "raftarium/netsim/cluster/check"
 	"raftarium/tests/exercises/internal/ladder"
 	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
@@ -34,11 +35,15 @@ type stepper struct {
 type verdict struct {
 	passed  int         // the number of tests before the failure
 	failure *lab.Result // of the first test that has failed, or nil
-	prints  string      // the text about the prints of that test, or ""
+	cause   *lab.Result // of a check of an earlier exercise that fails too, or nil
+	prints  string      // the text about the prints of the reported test, or ""
 	// refused and edited are the arguments of warnOfGrader.
 	refused string
 	edited  []string
 }
+
+// reported returns the result that the student should read, or nil if all tests pass.
+func (v *verdict) reported() *lab.Result { return cmp.Or(v.cause, v.failure) }
 
 func nextCommand(steps *ladder.Ladder, code cluster.Code) *cobra.Command {
 	e := steps.Exercise()
@@ -160,34 +165,60 @@ func (s *stepper) run(ctx context.Context, program string) (*verdict, error) {
 		process.Rebuild = withoutPrints(s.dir, s.diag)
 	}
 
-	untilFailure, stop := context.WithCancelCause(ctx)
+	var err error
+	if v.passed, v.failure, err = s.untilFailure(ctx, process, selection); err != nil || v.failure == nil {
+		return v, err
+	}
+	if s.mayHaveEarlierCause(v.failure) {
+		selection.Only = s.ladder.EarlierChecks()
+		_, earlier, err := s.untilFailure(ctx, process, selection)
+		if err != nil {
+			return nil, err
+		}
+		// Any other failure may come from the unfinished work of this exercise, such as a service that does not reply yet.
+		if earlier != nil && earlier.Directed {
+			v.cause = earlier
+		}
+	}
+
+	reported := []lab.Result{*v.reported()}
+	scratch := keepScenarios(s.exercise, s.dir, reported, s.diag)
+	*v.reported() = reported[0] // with the name of its scenario
+	if printed {
+		v.prints = printsOf(ctx, program, scratch, s.exercise, &selection, v.reported())
+	}
+	return v, nil
+}
+
+// untilFailure runs tests until one fails. It returns the number of tests that have passed, and the failure or nil.
+func (s *stepper) untilFailure(ctx context.Context, process lab.Process, selection lab.Options) (passed int, failure *lab.Result, err error) {
+	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
-	var results []lab.Result
 	process.Told = func(res lab.Result) {
-		results = append(results, res)
-		if !res.Passed {
+		switch {
+		case failure != nil:
+		case res.Passed:
+			passed++
+		default:
+			failure = &res
 			stop(errFirstFailure)
 		}
 	}
-	if _, err := lab.Supervise(untilFailure, s.exercise, process, selection); err != nil && !errors.Is(err, errFirstFailure) {
-		return nil, err
+	if _, err := lab.Supervise(ctx, s.exercise, process, selection); err != nil && !errors.Is(err, errFirstFailure) {
+		return 0, nil, err
 	}
+	if failure != nil && failure.NotGraded > 0 {
+		return 0, nil, errors.New(failure.Reason)
+	}
+	return passed, failure, nil
+}
 
-	v.passed = slices.IndexFunc(results, func(res lab.Result) bool { return !res.Passed })
-	if v.passed < 0 {
-		v.passed = len(results)
-		return v, nil
-	}
-	v.failure = &results[v.passed]
-	if v.failure.NotGraded > 0 {
-		return nil, errors.New(v.failure.Reason)
-	}
-
-	scratch := keepScenarios(s.exercise, s.dir, results, s.diag)
-	if printed {
-		v.prints = printsOf(ctx, program, scratch, s.exercise, &selection, v.failure)
-	}
-	return v, nil
+// mayHaveEarlierCause reports whether the checks of the earlier exercises may explain a failure. A whole cluster
+// needs all their rules. For example, a double vote can break a guarantee in a test of snapshots.
+func (s *stepper) mayHaveEarlierCause(failure *lab.Result) bool {
+	rung, _ := s.ladder.Rung(failure.Name)
+	breaksGuarantee := failure.Property != "" && failure.Property != checker.Contract && !failure.Directed
+	return breaksGuarantee && s.only == 0 && rung.Origin == rung.Step && len(s.ladder.EarlierChecks()) > 0
 }
 
 // stepsDone returns the number of steps before that of the failure.

@@ -65,6 +65,19 @@ func TestTheCodeOfAStepPassesAllStepsUpToIt(t *testing.T) {
 	})
 }
 
+// next may run the earlier checks at any step, and then trusts a failure that names a rule.
+func TestAnUnfinishedExerciseBreaksNoEarlierRule(t *testing.T) {
+	eachStep(t, func(t *testing.T, l *ladder.Ladder, step ladder.Step) {
+		checks := l.EarlierChecks()
+		if len(checks) == 0 {
+			return
+		}
+		if failure, found := firstFailure(l, step.Number-1, lab.Options{Only: checks}); found && failure.Directed {
+			t.Errorf("%s fails: %s", failure.Name, failure.Reason)
+		}
+	})
+}
+
 // A student's code gives other runs than ours, so no step may pass its tests only by the luck of their seeds.
 func TestAStepPassesOnOtherSeeds(t *testing.T) {
 	slow.Test(t, "runs the tests of each step on further seeds")

@@ -118,6 +118,16 @@ func (l *Ladder) TestsOf(step int) (names []string) {
 	return names
 }
 
+// EarlierChecks returns the names of the checks of the earlier exercises.
+func (l *Ladder) EarlierChecks() (names []string) {
+	for _, r := range l.Rungs {
+		if r.Origin != r.Step {
+			names = append(names, r.Test.Name)
+		}
+	}
+	return names
+}
+
 // Exercise returns the exercise with the tests of the rungs, in their order. An exercise without steps
 // keeps its tests.
 func (l *Ladder) Exercise() *lab.Exercise {
