@@ -30,7 +30,9 @@ func (n *Narrator) noteRole(s Server, role raft.Role, term raft.Term, votes []ra
 // noteWin narrates a won election. votes are those of the candidacy before this event.
 func (n *Narrator) noteWin(s Server, votes []raft.ID) {
 	note := Note{Kind: NoteLeader, Says: SaysWin, Because: becauseVotesReceived, Server: s.ID, Term: s.Status.Term}
-	note.count(n.votersFor(s, votes))
+	if len(votes) > 0 { // for a machine that reports no votes, the last one would seem to be the only one
+		note.count(n.votersFor(s, votes))
+	}
 	if m, ok := n.received(s).(*raft.RequestVoteReply); ok && m.Granted && m.Term != note.Term && !n.run.SeededBug {
 		note.third, note.otherTerm = raft.ID(n.w.Event().Peer), m.Term
 	}
