@@ -163,7 +163,7 @@ func TestALessonWithholdsAVerdictOnlyForItsQuestion(t *testing.T) {
 		r.click("cell/2/1")
 		r.wantCard("Entry 1 of S2 is safe.")
 		r.click("cell/2/2")
-		r.wantCard("S2 has not marked this entry as committed. The next question is about this entry")
+		r.wantCard("S2 has not marked this entry as committed. The next question is about this index")
 		r.click(cards.CloseID)
 		if r.settle(); r.node("caption/text").Label != note {
 			t.Errorf("after the card, got the note %q, want %q", r.node("caption/text").Label, note)

@@ -87,7 +87,14 @@ var claims = map[string]func(c card, m []string) bool{
 		term := c.endOnDisk(winner[0]).term
 		endsLater := int(term) == number(m[1]) && term > c.entry.term
 		lacks := c.noneStores(winner) && !has(c.view.Server(winner[0]), c.entry)
-		return lacks && endsLater && c.winsAmong(winner[0], c.view.Config.Voters) && c.marks(winner)
+		leads := c.view.Leader() != nil && c.view.Leader().ID == winner[0]
+		return lacks && endsLater && !leads && c.winsAmong(winner[0], c.view.Config.Voters) && c.marks(winner)
+	},
+	`<s> lacks it and is the leader of the later term #`: func(c card, m []string) bool {
+		named := ids(m[0])
+		s := c.view.Server(named[0])
+		leads := s.Up && s.Raft.Role == raft.Leader && int(s.Raft.Term) == number(m[1]) && s.Raft.Term > c.entry.term
+		return leads && !has(s, c.entry) && c.winsAmong(s.ID, c.view.Config.Voters) && c.marks(named)
 	},
 
 	// The reasons why it is never committed.
@@ -103,7 +110,7 @@ var claims = map[string]func(c card, m []string) bool{
 
 	// The reasons why there is no prediction.
 	`Even a committed entry may be lost, because a rule of Raft was switched off`: func(c card, _ []string) bool { return c.unsound },
-	`Even a committed entry may be lost, because this run breaks an assumption of Raft, such as intact disks`: func(c card, _ []string) bool {
+	`Even a committed entry may be lost, because this run breaks an assumption of Raft, for example by wiping a disk`: func(c card, _ []string) bool {
 		return c.run.Judge().BrokenAssumptions() != ""
 	},
 }

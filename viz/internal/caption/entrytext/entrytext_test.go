@@ -111,11 +111,11 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "a lost disk", scenario: split + "at 900ms wipe s5\n", at: 950, subject: entry(1, 4, 1),
-			want: "F conflicts with a commit. Even a committed entry may be lost, because this run breaks an assumption of Raft, such as intact disks.",
+			want: "F conflicts with a commit. Even a committed entry may be lost, because this run breaks an assumption of Raft, for example by wiping a disk.",
 		},
 		{
 			name: "before a question about it", scenario: split, at: 790, subject: entry(1, 4, 1), in: entrytext.In{AskedLater: []raft.Index{4}},
-			want: "S1 has not marked this entry as committed. The next question is about this entry, so its verdict comes after your answer.",
+			want: "S1 has not marked this entry as committed. The next question is about this index, so the verdict comes after your answer.",
 		},
 		{
 			name: "committed before a question about it", scenario: led, at: 400, subject: entry(2, 2, 1), in: entrytext.In{AskedLater: []raft.Index{2}},

@@ -71,6 +71,9 @@ func (d *describer) reason(r fate.Reason) string {
 	case fate.MajorityLacksIt:
 		return d.lackingMajority(r)
 	case fate.LaterLog:
+		if leader := d.View.Leader(); leader != nil && leader.ID == r.Winner {
+			return fmt.Sprintf("%s lacks it and is the leader of the later term %d.", all, leader.Raft.Term)
+		}
 		return fmt.Sprintf("%s lacks it and could win an election, because its log ends in the later term %d.", all, r.Entry.Term)
 	case fate.SafeRival:
 		holders := all + byCount(r.Servers, " has", " have")
@@ -115,7 +118,7 @@ func Caveat(v *cluster.View) string {
 	case fate.OtherCode:
 		return "The code of this run may have a bug, so even a committed entry may be lost."
 	case fate.BrokenAssumption:
-		return "Even a committed entry may be lost, because this run breaks an assumption of Raft, such as intact disks."
+		return "Even a committed entry may be lost, because this run breaks an assumption of Raft, for example by wiping a disk."
 	case fate.RuleWasOff:
 		return "Even a committed entry may be lost, because a rule of Raft was switched off."
 	case fate.Violation:
