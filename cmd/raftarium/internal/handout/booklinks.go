@@ -15,7 +15,9 @@ var bookLink = regexp.MustCompile(`\[([^\[\]]+)\]\((?:\.\./)+docs/book/([\w-]+)\
 func redirectBookLinks(readme []byte, site *url.URL) []byte {
 	return bookLink.ReplaceAllFunc(readme, func(link []byte) []byte {
 		parts := bookLink.FindSubmatch(link)
-		text, page, anchor := parts[1], string(parts[2]), parts[3]
+		text := parts[1]
+		page := string(parts[2])
+		anchor := parts[3]
 		if site == nil {
 			return text
 		}
