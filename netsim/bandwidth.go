@@ -65,24 +65,24 @@ func (b Bandwidth) Time(bytes int) time.Duration {
 	return scaled(time.Duration(bytes), 8*uint64(time.Second), uint64(b))
 }
 
-// line is the queue of a directed link.
-type line struct {
-	free    Time // end of the last transmission
-	arrives Time // arrival of the last message, without the delay of reordering
+// linkQueue is the queue of a directed link with a limited bandwidth.
+type linkQueue struct {
+	idleFrom    Time // end of the last transmission
+	lastArrival Time // arrival of the last message, without the delay of reordering
 }
 
-func (s *Sim) line(from, to NodeID) *line {
+func (s *Sim) linkQueue(from, to NodeID) *linkQueue {
 	nd := &s.nodes[from]
-	for len(nd.lines) <= int(to) {
-		nd.lines = append(nd.lines, line{})
+	for len(nd.linkQueues) <= int(to) {
+		nd.linkQueues = append(nd.linkQueues, linkQueue{})
 	}
-	return &nd.lines[to]
+	return &nd.linkQueues[to]
 }
 
 // Backlog returns the time that a link needs to transmit the messages in its queue.
 func (s *Sim) Backlog(from, to NodeID) time.Duration {
-	if lines := s.nodes[from].lines; int(to) < len(lines) {
-		return max(lines[to].free.Sub(s.now), 0)
+	if queues := s.nodes[from].linkQueues; int(to) < len(queues) {
+		return max(queues[to].idleFrom.Sub(s.now), 0)
 	}
 	return 0
 }
@@ -92,21 +92,25 @@ func (s *Sim) Backlog(from, to NodeID) time.Duration {
 // latency. Only Network.Reorder changes the order of such messages. The queue has no limit, as
 // the sender of a TCP connection sees it, and a cut empties it.
 func (s *Sim) SendSized(from, to NodeID, payload any, digest uint64, bytes int, cause EventID) EventID {
-	s.messages++
 	s.remember(from, to, payload, digest)
-	s.largest = max(s.largest, bytes)
-	number, lat, fate := s.messages, s.Latency(from, to), s.fate(from, to, digest)
-	leaves := s.now
+	s.largestMessage = max(s.largestMessage, bytes)
+	latency := s.Latency(from, to)
+	random := s.messageRandom(from, to, digest)
+
+	departure := s.now
 	if !s.IsCut(from, to) {
-		l, way := s.line(from, to), Time(lat.at(fate))
-		l.free = min(max(l.free, s.now).Add(s.net.Bandwidth.Time(bytes)), horizon)
-		l.arrives = max(l.arrives, l.free+way)
-		leaves = l.arrives - way
+		q := s.linkQueue(from, to)
+		start := max(q.idleFrom, s.now)
+		q.idleFrom = min(start.Add(s.net.Bandwidth.Time(bytes)), maxEventTime)
+
+		// A message with a short latency departs later, so that it does not overtake the one before.
+		flightTime := Time(latency.at(random))
+		q.lastArrival = max(q.lastArrival, q.idleFrom+flightTime)
+		departure = q.lastArrival - flightTime
 	}
-	i, it := s.queue.place()
-	it.kind, it.why, it.copy = Delivery, NotLost, false
-	it.node, it.peer, it.number, it.cause = to, from, number, cause
-	it.sent, it.digest, it.payload = s.now, digest, payload
-	s.sendWithFaults(i, it, leaves, lat, fate)
+
+	i, it := s.queue.allocate()
+	number := s.initMessage(it, from, to, payload, digest, cause)
+	s.sendWithFaults(i, it, departure, latency, random)
 	return number
 }

@@ -8,7 +8,7 @@ import (
 
 // arrivals returns the times and the payloads of all deliveries.
 func arrivals(s *Sim) (times []time.Duration, payloads []int) {
-	for ev := (Event{}); s.Next(horizon, &ev); {
+	for ev := (Event{}); s.Next(maxEventTime, &ev); {
 		if ev.Kind == Delivery {
 			times, payloads = append(times, s.Now().Duration()), append(payloads, ev.Payload.(int))
 		}

@@ -102,7 +102,7 @@ func (s *Sim) SetClock(n NodeID, d Drift) {
 		t := &nd.timers[key]
 		if left := t.deadline.Sub(s.now); t.armed && t.deadline < never && left > 0 {
 			rest := scaled(left, uint64(int64(Always)+int64(before)), uint64(int64(Always)+int64(d)))
-			if Time(rest) > horizon-s.now {
+			if Time(rest) > maxEventTime-s.now {
 				t.total, t.deadline = rest, never
 				continue
 			}
@@ -163,7 +163,7 @@ func (s *Sim) MaxDisk() time.Duration {
 func (s *Sim) SetFull(n NodeID, full bool) {
 	nd := &s.nodes[n]
 	nd.hardware.full = full
-	if !full && !nd.disk.busy && nd.disk.pending > nd.disk.writing {
+	if !full && !nd.disk.busy && nd.disk.hasBacklog() {
 		s.startWrite(n)
 	}
 }

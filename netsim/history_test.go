@@ -14,7 +14,7 @@ func resent(s *Sim, from, to NodeID) (payloads []int) {
 	const cause = 1 << 40
 	s.Resend(from, to, cause)
 	var ev Event
-	for s.Next(horizon, &ev) {
+	for s.Next(maxEventTime, &ev) {
 		if ev.Cause == cause && ev.Kind == Delivery && ev.Peer == from && ev.Node == to && ev.Flight().Copy {
 			payloads = append(payloads, ev.Payload.(int))
 		}

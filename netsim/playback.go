@@ -14,18 +14,15 @@ func (s *Sim) SendRecordedCopy(from, to NodeID, payload any, digest uint64, caus
 }
 
 func (s *Sim) sendRecorded(from, to NodeID, payload any, digest uint64, cause EventID, latency, lostAfter time.Duration) *item {
-	s.messages++
-	i, it := s.queue.place()
-	it.kind, it.why, it.copy = Delivery, NotLost, false
-	it.node, it.peer, it.number, it.cause = to, from, s.messages, cause
-	it.sent, it.digest, it.payload = s.now, digest, payload
-	it.due = s.now + Time(latency)
-	it.at = it.due
+	i, it := s.queue.allocate()
+	s.initMessage(it, from, to, payload, digest, cause)
+	it.arriveAt(s.now + Time(latency))
 	if lostAfter > 0 {
-		it.kind, it.why, it.at = Lost, LostRandomly, s.now+Time(lostAfter)
+		why := LostRandomly
 		if s.IsCut(from, to) {
-			it.why = LostCut
+			why = LostCut
 		}
+		it.loseAt(s.now+Time(lostAfter), why)
 	}
 	s.queue.enter(i, it)
 	return it

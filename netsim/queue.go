@@ -56,31 +56,20 @@ type ref struct {
 // numbers.
 const indexBits = 24
 
-func (a ref) less(b ref) bool { return a.at < b.at || a.at == b.at && a.tail < b.tail }
-
-// item is a future event.
-type item struct {
-	kind    Kind
-	why     Loss
-	copy    bool
-	live    bool // in use; false for a free or a removed item
-	node    NodeID
-	peer    NodeID
-	key     int32
-	epoch   uint32
-	gen     uint32
-	number  EventID // of a message
-	cause   EventID
-	sent    Time
-	at      Time
-	due     Time // time at which a lost message would have arrived
-	digest  uint64
-	payload any
+// less reports whether a sorts before b.
+func (a ref) less(b ref) bool {
+	if a.at != b.at {
+		return a.at < b.at
+	}
+	return a.tail < b.tail
 }
 
-// place returns a free item and its position. The item is zero except for the fields that
+// isEnd reports whether a is lastRef, which refers to no item.
+func (a *ref) isEnd() bool { return a.tail == lastRef.tail }
+
+// allocate returns a free item and its position. The item is zero except for the fields that
 // [queue.release] does not clear. The pointer is valid until the next call.
-func (q *queue) place() (uint32, *item) {
+func (q *queue) allocate() (uint32, *item) {
 	if n := len(q.free); n > 0 {
 		i := q.free[n-1]
 		q.free = q.free[:n-1]
@@ -98,25 +87,34 @@ func (q *queue) enter(i uint32, it *item) {
 	r := ref{it.at, q.seq<<indexBits | uint64(i)}
 	switch {
 	case it.kind == Delivery && r.at >= q.lanes[1].last:
-		q.line(1, r)
+		q.addToLane(1, r)
 	case it.kind == Delivery && r.at >= q.lanes[2].last:
-		q.line(2, r)
+		q.addToLane(2, r)
 	case it.kind == Written && r.at >= q.lanes[0].last:
-		q.line(0, r)
+		q.addToLane(0, r)
 	default:
-		q.up(r)
+		q.addToHeap(r)
 	}
 }
 
 // push adds a copy of an item.
 func (q *queue) push(it item) {
-	i, place := q.place()
-	*place = it
-	q.enter(i, place)
+	i, stored := q.allocate()
+	*stored = it
+	q.enter(i, stored)
 }
 
-// line appends a reference to a lane. It must not sort before the last one.
-func (q *queue) line(k int, r ref) {
+// remove takes the item at a position out of the order, and returns it. Its reference stays in the
+// queue, and leads to an item that is no longer live.
+func (q *queue) remove(i uint32) item {
+	it := q.slab[i]
+	q.slab[i].live = false
+	q.slab[i].payload = nil
+	return it
+}
+
+// addToLane appends a reference to a lane. It must not sort before the last one.
+func (q *queue) addToLane(k int, r ref) {
 	l := &q.lanes[k]
 	if len(l.refs) == 0 {
 		q.first[1+k] = r
@@ -128,8 +126,8 @@ func (q *queue) line(k int, r ref) {
 	l.last = r.at
 }
 
-// up adds a reference to the heap.
-func (q *queue) up(r ref) {
+// addToHeap adds a reference to the heap.
+func (q *queue) addToHeap(r ref) {
 	q.heap = append(q.heap, lastRef)
 	h, i := q.heap, len(q.heap)-pad-1
 	for i > 0 {
@@ -150,8 +148,8 @@ func (q *queue) least() *ref {
 	return &q.first[q.from]
 }
 
-// place returns the item's position in the slab.
-func (a *ref) place() uint32 { return uint32(a.tail & (1<<indexBits - 1)) }
+// position returns the item's position in the slab.
+func (a *ref) position() uint32 { return uint32(a.tail & (1<<indexBits - 1)) }
 
 // pop removes the reference that least returned last. Its item stays readable until
 // release.
@@ -166,7 +164,9 @@ func (q *queue) pop() {
 		q.first[q.from] = l.refs[l.head]
 		return
 	}
-	l.refs, l.head, l.last = l.refs[:0], 0, 0
+	l.refs = l.refs[:0]
+	l.head = 0
+	l.last = 0
 	q.first[q.from] = lastRef
 }
 
@@ -174,7 +174,7 @@ func (q *queue) pop() {
 func (q *queue) takeUntil(t Time) []item {
 	var items []item
 	for r := q.least(); r.at <= t && *r != lastRef; r = q.least() {
-		i := r.place()
+		i := r.position()
 		if q.slab[i].live {
 			items = append(items, q.slab[i])
 		}
@@ -217,10 +217,11 @@ func leastOf(four *[4]ref) int {
 
 // before returns 1 if a sorts before b, and 0 otherwise. Times are never negative.
 func (a *ref) before(b *ref) uint64 {
-	return one(uint64(a.at) < uint64(b.at)+one(a.tail < b.tail))
+	return oneIf(uint64(a.at) < uint64(b.at)+oneIf(a.tail < b.tail))
 }
 
-func one(v bool) uint64 {
+// oneIf returns 1 for true, and 0 for false.
+func oneIf(v bool) uint64 {
 	if v {
 		return 1
 	}
@@ -231,7 +232,10 @@ func one(v bool) uint64 {
 // other fields are set by each new event that uses them.
 func (q *queue) release(i uint32) {
 	it := &q.slab[i]
-	it.live, it.peer, it.digest, it.payload = false, 0, 0, nil
+	it.live = false
+	it.peer = 0
+	it.digest = 0
+	it.payload = nil
 	q.free = append(q.free, i)
 }
 

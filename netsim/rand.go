@@ -3,7 +3,7 @@ package netsim
 import "math/bits"
 
 // Random draws do not come from a stream. Each is a hash of the seed and of its purpose.
-// So an additional message or client does not change the fate of any other, and a forked
+// So an additional message or client does not change the latency or the loss of any other, and a forked
 // run differs only by the changes made to it.
 
 // Domain separates the draws for different purposes.

@@ -1,7 +1,6 @@
 package netsim
 
 import (
-	"errors"
 	"fmt"
 	"math/bits"
 	"strconv"
@@ -53,7 +52,7 @@ func ParseRatio(s string) (Ratio, error) {
 		return 0, fmt.Errorf("%q is not a percentage: write it like 5%% or 0.1%%", s)
 	}
 	n, err := strconv.ParseUint(whole+frac+strings.Repeat("0", 4-len(frac)), 10, 32)
-	if errors.Is(err, strconv.ErrRange) || err == nil && n > uint64(Always) {
+	if n > uint64(Always) { // also after an overflow, for which ParseUint returns its maximum
 		return 0, fmt.Errorf("%q is more than 100%%", s)
 	}
 	if err != nil {

@@ -1,0 +1,98 @@
+package netsim
+
+import "slices"
+
+// sameInstantCounts counts equal messages over the same link at the current instant, so that each
+// gets random bits of its own. It is a hash table in which all slots of earlier instants count
+// as free. So it is never cleared, and its size depends on the largest number of messages
+// at one instant.
+type sameInstantCounts struct {
+	slots []messageCount // the length is a power of two
+}
+
+// messageCount counts the messages with one key. A slot is in use only if until is the instant
+// after the current one.
+type messageCount struct {
+	key   uint64
+	until Time // sending time plus one, so that a zero slot is free
+	times uint64
+}
+
+const (
+	// initialSlots is enough for the usual number of messages at one instant.
+	initialSlots = 32
+	// maxProbes is the number of slots that a key can have, from its first slot on.
+	maxProbes = 8
+)
+
+func newSameInstantCounts() sameInstantCounts {
+	return sameInstantCounts{make([]messageCount, initialSlots)}
+}
+
+// count counts a message sent now, and returns the number of earlier ones with this key
+// at this instant. No key leaves its slot within an instant. So if the first slot of a
+// key is free, the key is not in the table.
+func (c *sameInstantCounts) count(key uint64, now Time) uint64 {
+	if slot := &c.slots[key&uint64(len(c.slots)-1)]; slot.until != now+1 {
+		*slot = messageCount{key: key, until: now + 1, times: 1}
+		return 0
+	}
+	return c.search(key, now)
+}
+
+// search implements count for a key whose first slot is in use.
+func (c *sameInstantCounts) search(key uint64, now Time) uint64 {
+	slot := c.slot(key, now)
+	for slot == nil {
+		c.grow(now)
+		slot = c.slot(key, now)
+	}
+	if slot.until != now+1 {
+		*slot = messageCount{key: key, until: now + 1}
+	}
+	slot.times++
+	return slot.times - 1
+}
+
+// slot returns the slot of a key, or a free one for it, or nil if there is none.
+func (c *sameInstantCounts) slot(key uint64, now Time) *messageCount {
+	for i := range uint64(maxProbes) {
+		if s := &c.slots[(key+i)&uint64(len(c.slots)-1)]; s.until != now+1 || s.key == key {
+			return s
+		}
+	}
+	return nil
+}
+
+// grow increases the number of slots.
+func (c *sameInstantCounts) grow(now Time) {
+	old := *c
+	for size := 2 * len(old.slots); !c.refill(&old, now, size); size *= 2 {
+	}
+}
+
+// refill moves the counts of the current instant to a new table of the given size. It
+// returns false if they do not fit.
+func (c *sameInstantCounts) refill(old *sameInstantCounts, now Time, size int) bool {
+	c.slots = make([]messageCount, size)
+	for _, s := range old.slots {
+		if s.until != now+1 {
+			continue
+		}
+		slot := c.slot(s.key, now)
+		if slot == nil {
+			return false
+		}
+		*slot = s
+	}
+	return true
+}
+
+// clone returns a copy. If there are no counts of the current instant, the copy has the
+// initial size.
+func (c *sameInstantCounts) clone(now Time) sameInstantCounts {
+	if !slices.ContainsFunc(c.slots, func(s messageCount) bool { return s.until == now+1 }) {
+		return newSameInstantCounts()
+	}
+	return sameInstantCounts{slices.Clone(c.slots)}
+}
