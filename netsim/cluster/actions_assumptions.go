@@ -67,9 +67,11 @@ func planCorrupt(w *World, a script.Corrupt) (effect, error) {
 	if i < 0 || a.Follower == leader.id {
 		return nil, fmt.Errorf("%s is no follower of the leader %s: name another server", a.Follower, leader.id)
 	}
-	field, most, match, next := "nextIndex", st.Last()+1, st.Peers[i].Match, a.Index
+	field, most := "nextIndex", st.Last()+1
+	match, next := st.Peers[i].Match, a.Index
 	if a.Match {
-		field, most, match, next = "matchIndex", st.Last(), a.Index, max(st.Peers[i].Next, a.Index+1)
+		field, most = "matchIndex", st.Last()
+		match, next = a.Index, max(st.Peers[i].Next, a.Index+1)
 	}
 	if a.Index > most {
 		return nil, fmt.Errorf("the log of the leader %s ends at index %d: name a %s up to %d", leader.id, st.Last(), field, most)

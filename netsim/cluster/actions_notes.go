@@ -8,7 +8,7 @@ import (
 )
 
 // noteVerbs are the actions that add a user's sentence to the narration, or stage a lesson.
-var noteVerbs = []verb{harmless(planNote), harmless(planAsk), harmless(planHide), harmless(planPress)}
+var noteVerbs = []verb{nonFault(planNote), nonFault(planAsk), nonFault(planHide), nonFault(planPress)}
 
 // Stop is a note or a question of a run. A lecture pauses there.
 type Stop struct {

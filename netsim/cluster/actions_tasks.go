@@ -4,13 +4,13 @@ import "raftarium/netsim/cluster/script"
 
 // taskVerbs are the actions that describe a task in turns. Package lecture reads them from the journal.
 var taskVerbs = []verb{
-	harmless(planTaskLine[script.Move]).withFormerMembers(),
-	harmless(planTaskLine[script.Turn]),
-	harmless(planTaskLine[script.Goal]).withFormerMembers(),
-	harmless(planTaskLine[script.DeadEnd]).withFormerMembers(),
-	harmless(planTaskLine[script.Solution]),
-	harmless(planTaskLine[script.Flaw]),
-	harmless(planTaskLine[script.Moment]),
+	nonFault(planTaskLine[script.Move]).withFormerMembers(),
+	nonFault(planTaskLine[script.Turn]),
+	nonFault(planTaskLine[script.Goal]).withFormerMembers(),
+	nonFault(planTaskLine[script.DeadEnd]).withFormerMembers(),
+	nonFault(planTaskLine[script.Solution]),
+	nonFault(planTaskLine[script.Flaw]),
+	nonFault(planTaskLine[script.Moment]),
 }
 
 func planTaskLine[A script.Action](w *World, a A) (effect, error) {

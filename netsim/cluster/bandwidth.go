@@ -47,6 +47,8 @@ func (w *World) receiveLimited(s *server) {
 }
 
 func carriesData(m raft.Message) bool {
-	a, ok := m.(*raft.AppendEntries)
-	return ok && len(a.Entries) > 0 || m.Kind() == raft.KindInstallSnapshot
+	if a, ok := m.(*raft.AppendEntries); ok {
+		return len(a.Entries) > 0
+	}
+	return m.Kind() == raft.KindInstallSnapshot
 }

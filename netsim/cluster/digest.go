@@ -3,6 +3,7 @@ package cluster
 import (
 	"raftarium/kv"
 	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 )
 
@@ -84,6 +85,20 @@ func digestReply(m *kv.Reply) uint64 {
 	h := netsim.Fold(netsim.Fold(foldReply, uint64(m.Client)), m.Seq)
 	h = netsim.Fold(h, uint64(m.Leader)<<24|uint64(m.Status)<<16|uint64(m.By)<<8|bit(m.Swapped)<<1|bit(m.Duplicate))
 	return netsim.Fold(netsim.Fold(h, uint64(m.Index)), netsim.Digest(m.Value))
+}
+
+// foldEvent mixes an event into the digest of a run. The small fields share a word with a large one, which
+// saves steps of the hash.
+func foldEvent(h uint64, at netsim.Time, kind netsim.Kind, node, peer netsim.NodeID, content uint64) uint64 {
+	h = netsim.Fold(h, uint64(at)^uint64(kind)<<56)
+	return netsim.Fold(h, content^uint64(node)<<48^uint64(peer)<<40)
+}
+
+// foldViolation mixes a violation into the digest of a run. It omits the text, so that better words keep the digest.
+func foldViolation(h uint64, v *check.Violation) uint64 {
+	h = netsim.Fold(h, uint64(v.At))
+	h = netsim.Fold(h, uint64(v.Event)<<8^uint64(v.Server))
+	return foldString(h, string(v.Property))
 }
 
 // foldString mixes a string into a digest, its length included.

@@ -105,7 +105,7 @@ func (w *World) installSnapshot(s *server, snapshot *raft.Snapshot) {
 	}
 	w.judge.Installed(s.id, snapshot)
 	w.obs.installing(s, snapshot)
-	w.stepServer(s, &kv.Restored{Index: snapshot.Index, State: snapshot.Data})
+	w.stepService(s, &kv.Restored{Index: snapshot.Index, State: snapshot.Data})
 	if !s.up {
 		return
 	}

@@ -35,22 +35,24 @@
 //
 // # Files
 //
-// Start at world.go and session.go. The other files, by subject:
+// Start at world.go, events.go and session.go. The other files, by subject:
 //
-//   - the machines: code.go, server.go, client.go, and state.go for the clone and the encoding of a server
+//   - the implementations: code.go
+//   - servers: server.go, effects.go, service.go, status.go, and state.go for the clone and the encoding
+//   - clients: client.go, operations.go, workload.go, pauses.go
 //   - disks: disk.go, disklog.go, saving.go, tornwrite.go, given.go
 //   - quick restarts: sharedlog.go, checkpoint.go
-//   - messages: digest.go, bandwidth.go, via.go
+//   - messages: digest.go, bandwidth.go, flood.go, via.go
 //   - actions: actions.go, and actions_SUBJECT.go for each subject, such as actions_links.go
 //   - random faults: schedule.go, plan.go
-//   - membership: membership.go, operator.go, changewait.go, lastconfig.go
+//   - membership: membership.go, operator.go, changerequest.go, changewait.go, lastconfig.go
 //   - facts for conditions and tasks: facts.go, goalfacts.go
 //   - the verdict: progress.go, final.go, culprit.go; limit.go ends a run that needs too much memory
 //   - the observer and its records: observer.go, output.go, records.go, ledger.go, executions.go,
 //     overwritten.go, refusals.go
 //   - the narration: note.go, notebook.go, narrated.go, actionnote.go, words.go
 //   - the view: view.go, fillview.go, refresh.go, viewlog.go, lookup.go, glance.go
-//   - questions about given logs: answer.go, answer_SUBJECT.go, proofs.go, director.go
-//   - rules that are switched off: bug.go, twin.go, explain.go, swap.go
+//   - questions about given logs: answer.go, answer_SUBJECT.go, proofs.go, examplesearch.go
+//   - rules that are switched off: bug.go, comparison.go, explain.go, swap.go
 //   - recordings: playback.go, playback_clients.go
 package cluster

@@ -2,9 +2,56 @@ package cluster
 
 import (
 	"fmt"
+	"time"
 
+	"raftarium/netsim"
 	"raftarium/raft"
 )
+
+// If each message causes several others, a run never ends and exhausts memory. But many messages
+// in flight do not prove a bug: high latency, short timeouts and duplicates also cause them.
+const (
+	// crowdedEvents is the number of pending events above which the messages of each node are counted.
+	// Most runs with 25 servers and high latency stay below it.
+	crowdedEvents = 1 << 17
+	// maxFloodMessages is the limit of one node's messages within a time window: see limitFlood.
+	maxFloodMessages = 1 << 16
+	// networkCapacity is the capacity of the network. Further messages are lost.
+	networkCapacity = 1 << 20
+)
+
+// floodCounter counts the messages that a node sends into a crowded network within a window of time.
+type floodCounter struct {
+	messages int
+	since    netsim.Time
+}
+
+// limitFlood counts a message that a node sends into a crowded network, and stops a node that
+// exceeds maxFloodMessages. It returns false if the node was stopped or the network is full.
+//
+//go:noinline
+func (w *World) limitFlood(s *server) bool {
+	window := min(max(w.cfg.Timing.Heartbeat, time.Millisecond), 100*time.Millisecond)
+	if now := w.sim.Now(); s.flood.messages == 0 || now.Sub(s.flood.since) >= window {
+		s.flood = floodCounter{since: now}
+	}
+	s.flood.messages++
+	if s.flood.messages > maxFloodMessages {
+		w.fail(s, "floods the network: it sent more than %d messages within %v%s", maxFloodMessages, window, w.describeFlood(s))
+		return false
+	}
+	if w.sim.Pending() <= networkCapacity {
+		return true
+	}
+
+	w.obs.messageDiscarded()
+	if !w.networkFull {
+		w.networkFull = true
+		w.obs.networkOverflowed()
+		w.updateLiveness() // progress is no longer required
+	}
+	return false
+}
 
 // describeFlood returns a clause with the most frequent kind and receiver among a server's messages in
 // flight, or "" if it has none.

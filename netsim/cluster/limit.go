@@ -14,10 +14,10 @@ import (
 // memoryLimit is the limit of a run's memory, in bytes, 0 if there is none.
 func (o *Options) memoryLimit() int {
 	switch {
-	case o.Memory < 0 || o.Memory == 0 && !o.Narrate:
-		return 0
 	case o.Memory > 0:
 		return o.Memory
+	case o.Memory < 0 || !o.Narrate:
+		return 0
 	}
 	return DefaultMemory
 }

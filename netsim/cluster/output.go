@@ -15,7 +15,9 @@ func (w *World) View(v *View) { w.obs.view(v) }
 // Stats returns the counters of the run.
 func (w *World) Stats() Stats {
 	s := w.obs.stats
-	s.Events, s.Messages, s.Committed = uint64(w.event), uint64(w.sim.Messages()), max(w.committed, w.cfg.Given.Committed)
+	s.Events = uint64(w.event)
+	s.Messages = uint64(w.sim.Messages())
+	s.Committed = max(w.committed, w.cfg.Given.Committed)
 	return s
 }
 

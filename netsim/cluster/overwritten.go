@@ -27,7 +27,11 @@ const overwrittenKept = 1024
 func (o overwritten) after(d *disk, sv *raft.Save) (list overwritten, from raft.Index) {
 	for i := sv.From; i > 0 && i <= d.last(); i++ {
 		old, k := d.entry(i), int(i-sv.From)
-		if old == nil || k < len(sv.Entries) && sv.Entries[k].Term == old.Term && bytes.Equal(sv.Entries[k].Data, old.Data) {
+		if old == nil {
+			continue
+		}
+		rewritten := k < len(sv.Entries) && sv.Entries[k].Term == old.Term && bytes.Equal(sv.Entries[k].Data, old.Data)
+		if rewritten {
 			continue
 		}
 		if from == 0 {

@@ -23,7 +23,9 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 		}
 	}
 	w.obs.saving(s, sv)
-	s.lastSave, s.lastBase, s.lastLog = sv.Seq, base, last
+	s.lastSave = sv.Seq
+	s.lastBase = base
+	s.lastLog = last
 	if sv.From > 0 {
 		s.lastLog = sv.From + raft.Index(len(sv.Entries)) - 1
 	}
@@ -134,7 +136,7 @@ func (w *World) releaseEffects(s *server) {
 	if s.up {
 		s.heldSends = s.heldSends[:n]
 	}
-	w.propose(s)
+	w.passToNode(s)
 }
 
 func (w *World) releaseAnswers(s *server) {
@@ -147,4 +149,22 @@ func (w *World) releaseAnswers(s *server) {
 		s.heldAnswers = slices.Delete(s.heldAnswers, i, i+1)
 		w.answer(s, &a)
 	}
+}
+
+// extendByOne extends a list by one element, which the caller must overwrite. This avoids the copy
+// that append makes.
+func extendByOne[T any](list []T) []T {
+	if n := len(list); n < cap(list) {
+		return list[:n+1]
+	}
+	var zero T
+	return append(list, zero)
+}
+
+// dropFirst returns a list without its first n elements.
+func dropFirst[T any](list []T, n int) []T {
+	if n == len(list) {
+		return list[:0] // the common case
+	}
+	return list[:copy(list, list[n:])]
 }

@@ -22,7 +22,8 @@ func HealAt(length time.Duration) time.Duration {
 // the end. They depend only on the configuration. A run with loss is healed even without faults.
 // The schedule is empty for a run with neither, or without an end.
 func Schedule(cfg script.Config) []script.Step {
-	if cfg.For <= 0 || len(cfg.Faults) == 0 && cfg.Loss == 0 {
+	faultless := len(cfg.Faults) == 0 && cfg.Loss == 0
+	if cfg.For <= 0 || faultless {
 		return nil
 	}
 	heal := netsim.Time(HealAt(cfg.For))

@@ -77,7 +77,7 @@ func (m *Monitor) accessToMajority(o *observation, c *Client, reached, possibleL
 // has no bound or a much longer one.
 func (m *Monitor) applyLeaderBound(o *observation, c *Client, reached Set, a *check.Access) {
 	l := &m.leader
-	reachesLeader := l.exists() && reached.has(l.id)
+	reachesLeader := l.exists() && reached.Has(l.id)
 	if !reachesLeader || !o.isReliable() || o.starvationObstacle() != "" {
 		return
 	}

@@ -44,7 +44,7 @@ func (d *diskTracker) update(c *Cluster) {
 
 // endWrite records the end of a write, and reports whether it began on a slower disk.
 func (d *diskTracker) endWrite(id raft.ID) bool {
-	if !d.inSlowWrite.has(id) {
+	if !d.inSlowWrite.Has(id) {
 		return false
 	}
 	d.times[id-1] = 0 // the next update takes the present speed, even if another write has begun

@@ -138,7 +138,7 @@ func (o *observation) replicationTiming(leader, follower raft.ID) timing {
 		latency: o.latencyBetween(nodeOf(leader), SetOf(follower)),
 		disk:    forever,
 	}
-	if o.healthy.has(follower) {
+	if o.healthy.Has(follower) {
 		t.disk = o.disks.of(follower)
 	}
 	return t.withClock(o.Net.Clock(nodeOf(leader)))

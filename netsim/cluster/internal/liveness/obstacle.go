@@ -166,7 +166,7 @@ func (o *observation) slowLinkObstacle(c *Client) string {
 		return ""
 	}
 	near := o.healthy.where(func(id raft.ID) bool { return o.usualLatency(c.Node, id) <= kv.DefaultClientTiming.Timeout })
-	if near.has(o.Leader) || !o.healthy.has(o.Leader) || !o.isMajority(near) {
+	if near.Has(o.Leader) || !o.healthy.Has(o.Leader) || !o.isMajority(near) {
 		return ""
 	}
 	leader := SetOf(o.Leader)

@@ -34,10 +34,11 @@ func (s Set) intersect(other Set) Set { return s & other }
 
 func (s Set) minus(other Set) Set { return s &^ other }
 
-func (s Set) has(id raft.ID) bool { return s>>(id-1)&1 != 0 }
+// Has reports whether the set contains a server.
+func (s Set) Has(id raft.ID) bool { return s>>(id-1)&1 != 0 }
 
 // hasNode reports whether a node of the network is a server of the set. The node may be a client.
-func (s Set) hasNode(n netsim.NodeID) bool { return n <= raft.MaxServers && s.has(raft.ID(n)) }
+func (s Set) hasNode(n netsim.NodeID) bool { return n <= raft.MaxServers && s.Has(raft.ID(n)) }
 
 func (s Set) subsetOf(other Set) bool { return s.minus(other).isEmpty() }
 

@@ -33,7 +33,7 @@ func (m *Monitor) setUsualBound(o *observation, c *Client, reached Set, a *check
 	l := &m.leader
 	leader := l.timing
 	leader.latency = o.weighted(leader.latency)
-	leaderServes := l.exists() && reached.has(l.id) && max(leader.latency, leader.disk) <= quickest.latency
+	leaderServes := l.exists() && reached.Has(l.id) && max(leader.latency, leader.disk) <= quickest.latency
 	var work time.Duration
 	switch {
 	case leaderServes:

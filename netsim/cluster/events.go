@@ -1,0 +1,258 @@
+package cluster
+
+import (
+	"fmt"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/internal/mark"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+)
+
+// This file is the main loop of a world. It takes the next event from the network, and passes it to the
+// server or the client at which it happens.
+
+// Kinds of events beside those of netsim.
+const (
+	// KindAction is an action. The record's payload is the script.Action.
+	KindAction = mark.KindAction
+	// KindStart is the start of the run.
+	KindStart = mark.KindStart
+)
+
+// Step makes the next event happen if it is due by limit, and reports whether
+// there was one.
+func (w *World) Step(limit netsim.Time) bool {
+	if w.Triggering() {
+		if limit < w.Now() {
+			return false
+		}
+		w.runTrigger()
+		return true
+	}
+
+	if w.outOfMemory || !w.sim.Next(limit, &w.currentEvent) {
+		return false
+	}
+	w.execute()
+	if len(w.scriptState.armed) > 0 {
+		w.checkTriggers()
+	}
+	return true
+}
+
+// NextAt returns the earliest possible time of the next event.
+func (w *World) NextAt() (netsim.Time, bool) {
+	if w.Triggering() {
+		return w.Now(), true
+	}
+	return w.sim.Peek()
+}
+
+// Choices appends all events that may happen next, regardless of their times.
+func (w *World) Choices(buf []netsim.Choice) []netsim.Choice { return w.sim.Choices(buf) }
+
+// Take makes one of the Choices happen now, without moving time. Triggered actions follow at once.
+func (w *World) Take(c netsim.Choice) {
+	w.sim.Take(c, &w.currentEvent)
+	w.execute()
+	w.checkTriggers()
+	for w.Triggering() {
+		w.runTrigger()
+	}
+}
+
+// run carries out events until none is due by limit, and then returns true. It returns false
+// after a new violation, the event last, or a panic of a machine. It is faster than repeated
+// Steps, because it defers only one call. It does not watch the facts of "when".
+func (w *World) run(limit netsim.Time, violations int, last netsim.EventID) bool {
+	defer w.recoverEvent()
+	for !w.outOfMemory && w.sim.Next(limit, &w.currentEvent) {
+		w.executeCurrent()
+		if len(w.judge.Violations()) > violations || w.event >= last {
+			return false
+		}
+	}
+	return true
+}
+
+// execute carries out the event that the simulation yielded. If the machine at which it
+// happens panics, that machine is stopped.
+func (w *World) execute() {
+	defer w.recoverEvent()
+	w.executeCurrent()
+}
+
+// executeCurrent carries out the current event. The caller must defer recoverEvent.
+func (w *World) executeCurrent() {
+	ev := &w.currentEvent
+	receiverIsDown := ev.Kind == netsim.Delivery && isServerNode(ev.Node) && !w.servers[ev.Node-1].up
+	if receiverIsDown {
+		ev.Lose(netsim.LostDown, w.sim.Now())
+	}
+	beginsTraceChunk := w.event%recordsInChunk == 0 && w.opt.Trace >= 0
+	if beginsTraceChunk && w.cloned {
+		w.renewEffects()
+	}
+
+	// An event has a key or a digest, and the other one is 0.
+	w.beginEvent(w.sim.Now(), ev.Kind, ev.Node, ev.Peer, ev.Key^ev.Digest)
+	w.obs.event(ev)
+	if w.opt.VerifyMessages && ev.Kind == netsim.Delivery {
+		w.verifyMessage(ev)
+	}
+	w.dispatch(ev)
+
+	if len(w.operator.changes) > 0 || w.hasUnseenConfig() || w.obs.violations < len(w.judge.Violations()) {
+		w.concludeEvent()
+	}
+}
+
+// beginEvent numbers an event, informs the judge and updates the digest. content is a hash of the
+// event's message, timer or action.
+func (w *World) beginEvent(at netsim.Time, kind netsim.Kind, node, peer netsim.NodeID, content uint64) {
+	w.event++
+	w.judge.At(at, w.event)
+	w.digest = foldEvent(w.digest, at, kind, node, peer, content)
+}
+
+// concludeEvent handles the membership changes and violations that an event caused.
+func (w *World) concludeEvent() {
+	w.operator.finishChanges()
+	if w.hasUnseenConfig() {
+		w.handleNewConfig()
+	}
+	w.obs.judged()
+}
+
+// recoverEvent recovers from a panic and stops the machine of the current event.
+func (w *World) recoverEvent() {
+	r := recover()
+	if r == nil {
+		return
+	}
+	if n := w.currentEvent.Node; isServerNode(n) {
+		w.fail(&w.servers[n-1], "%s", panicText(r))
+	} else {
+		w.failClient(w.client(n), "%s", panicText(r))
+	}
+	w.concludeEvent()
+}
+
+// isServerNode reports whether a node of the network belongs to a server. The nodes of the clients and
+// of the operator follow those of the servers.
+func isServerNode(n netsim.NodeID) bool { return n <= script.MaxServers }
+
+// dispatch passes an event to its machine.
+func (w *World) dispatch(ev *netsim.Event) {
+	switch ev.Kind {
+	case netsim.Delivery:
+		if isServerNode(ev.Node) {
+			w.deliverToServer(ev)
+		} else {
+			w.deliverToClient(ev)
+		}
+	case netsim.Lost:
+		w.obs.messageLost(ev)
+	case netsim.Timer:
+		w.fireTimer(ev)
+	case netsim.Written:
+		if w.liveness.Written(ev.Node) {
+			w.updateLiveness()
+		}
+		w.makeDurable(&w.servers[ev.Node-1], raft.SaveSeq(ev.Key))
+	}
+}
+
+// fireTimer passes a timeout to the owner of the timer.
+func (w *World) fireTimer(ev *netsim.Event) {
+	switch {
+	case isServerNode(ev.Node):
+		s := &w.servers[ev.Node-1]
+		s.lastTimeout = ev.Waited
+		w.evTimer.Key = raft.TimerKey(ev.Key)
+		w.evTimer.DiskFull = w.sim.Full(s.node)
+		w.driveRaft(s, &w.evTimer)
+	case ev.Node == operatorNode:
+		w.operator.retry()
+	default:
+		w.evClientTimer.Key = int(ev.Key)
+		w.driveClient(w.client(ev.Node), &w.evClientTimer)
+	}
+}
+
+// deliverToClient passes a server's reply to a client.
+func (w *World) deliverToClient(ev *netsim.Event) {
+	reply, ok := ev.Payload.(*kv.Reply)
+	if !ok {
+		return
+	}
+	c := w.client(ev.Node)
+	if reply.Status != kv.OK && w.refusedVia(c, reply) {
+		return
+	}
+
+	from := raft.ID(ev.Peer)
+	w.evReply.From = from
+	w.evReply.Reply = reply
+	w.obs.replied(c, from, reply)
+	w.driveClient(c, &w.evReply)
+}
+
+// deliverToServer passes a client's request to the service, or a message of Raft to the node.
+func (w *World) deliverToServer(ev *netsim.Event) {
+	s := &w.servers[ev.Node-1]
+	from := raft.ID(ev.Peer)
+
+	// The first two cases cover most messages. Testing for a concrete type is much faster than
+	// testing for an interface.
+	switch m := ev.Payload.(type) {
+	case *raft.AppendEntries:
+		w.deliverRaft(s, from, m)
+	case *raft.AppendEntriesReply:
+		w.deliverRaft(s, from, m)
+	case *kv.Request:
+		if w.code.Playback != nil {
+			// In a recording, the node's player has all steps of the server, and any event makes it play the next.
+			w.driveRaft(s, &w.evTimer)
+			return
+		}
+		w.evRequest.Req = m
+		w.driveService(s, &w.evRequest)
+	case raft.Message:
+		w.deliverRaft(s, from, m)
+	}
+}
+
+// deliverRaft delivers a Raft message to a node.
+func (w *World) deliverRaft(s *server, from raft.ID, m raft.Message) {
+	ev := &w.evDeliver
+	ev.From = from
+	ev.Msg = m
+	ev.DiskFull = w.sim.Full(s.node)
+	ev.DiskSlow = w.sim.WriteLasts(s.node, w.cfg.Timing.Heartbeat)
+
+	w.obs.delivering(s, from, m)
+	if w.cfg.Bandwidth != 0 {
+		w.receiveLimited(s)
+	} else {
+		w.driveRaft(s, ev)
+	}
+	w.obs.delivered(s, from, m)
+}
+
+// verifyMessage reports a violation if a message was modified after it was sent.
+func (w *World) verifyMessage(ev *netsim.Event) {
+	if w.digestOf(ev.Payload) == ev.Digest {
+		return
+	}
+	from, to := endpoint(ev.Peer), endpoint(ev.Node)
+	w.report(check.Contract, from.Server, fmt.Sprintf("a message of %s to %s was modified after it was sent", from, to))
+}
+
+// report reports a violation in the current event. server is raft.None if a client is at fault.
+func (w *World) report(broken check.Property, server raft.ID, text string) {
+	w.judge.Report(check.Violation{Property: broken, At: w.sim.Now(), Event: w.event, Server: server, Text: text})
+}

@@ -1,0 +1,157 @@
+package cluster
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/raft"
+)
+
+// operation is an operation of a client that has not finished. It comes from an action, such as
+// "append c1 x A", or from the workload.
+type operation struct {
+	op    kv.Op
+	seq   uint64      // of its last request; 0 before the first
+	since netsim.Time // its start
+	route
+	byAction bool // not of the workload
+	timedOut bool // one of its requests had no reply in time
+	silence  silence
+}
+
+// appendOperations appends the state of a list of operations.
+func appendOperations(b []byte, list []operation) []byte {
+	b = binary.AppendUvarint(b, uint64(len(list)))
+	for i := range list {
+		o := &list[i]
+		command := kv.Command{Op: o.op, Seq: o.seq}
+		b = command.AppendTo(b)
+		b = append(b, byte(o.via), byte(o.chosen))
+	}
+	return b
+}
+
+// window returns the limit of outstanding operations for each client.
+func (w *World) window() int { return max(w.cfg.Window, 1) }
+
+// Busy reports whether a client has an operation outstanding or waiting.
+func (w *World) Busy(id kv.ClientID) bool {
+	if !w.hasClient(id) {
+		return false
+	}
+	c := &w.clients[id-1]
+	return len(c.outstanding) > 0 || len(c.queue) > 0
+}
+
+// invoke queues an operation for a client, and starts it if the window has room.
+func (w *World) invoke(c *client, op kv.Op, via raft.ID) {
+	c.queue = append(c.queue, operation{op: op, route: route{via: via}})
+	w.wakeClient(c)
+}
+
+// wakeClients starts the next operations of all active clients.
+func (w *World) wakeClients() {
+	for i := range w.clients[:w.activeClients] {
+		w.wakeClient(&w.clients[i])
+	}
+}
+
+// wakeClient calls startOperations and recovers from a panic of the machine.
+func (w *World) wakeClient(c *client) {
+	defer w.recoverClient(c)
+	w.startOperations(c)
+}
+
+// maxOpsPerEvent bounds how many operations a client may finish within one event.
+const maxOpsPerEvent = 1000
+
+// startOperations starts operations until the client's window is full. Those of actions come before
+// those of the workload. The caller must recover from a panic of the machine.
+func (w *World) startOperations(c *client) {
+	for round := 0; len(c.outstanding) < w.window() && c.failed == ""; round++ {
+		if round == maxOpsPerEvent {
+			w.failClient(c, "finishes operations without end within one event")
+			return
+		}
+		queued := len(c.queue) > 0
+		if !queued && !w.hasWorkloadFor(c) {
+			return
+		}
+
+		now := w.sim.Now()
+		c.outstanding = append(c.outstanding, operation{since: now, byAction: queued, silence: silence{since: now}})
+		o := &c.outstanding[len(c.outstanding)-1]
+		if queued {
+			o.op = c.queue[0].op
+			o.route = c.queue[0].route
+			c.queue = slices.Delete(c.queue, 0, 1)
+		} else {
+			w.drawOperation(c, &o.op)
+		}
+
+		w.judge.Invoked(c.id, o.op)
+		w.evInvoke.Op = o.op
+		w.stepClient(c, &w.evInvoke)
+	}
+}
+
+// recordRequest finds the operation of a request and records its sequence number. The machine does
+// not name the operation. So recordRequest prefers one with the same number, then the oldest equal
+// one without a number, then any equal one.
+func (c *client) recordRequest(r *kv.Request) *operation {
+	var found *operation
+	for i := range c.outstanding {
+		o := &c.outstanding[i]
+		if o.seq == r.Seq {
+			return o
+		}
+		if o.op != r.Op {
+			continue
+		}
+		firstWithoutNumber := o.seq == 0 && found != nil && found.seq != 0
+		if found == nil || firstWithoutNumber {
+			found = o
+		}
+	}
+
+	if found != nil {
+		found.seq = r.Seq
+	}
+	return found
+}
+
+// finishOperation passes a client's result to the judge and the observer.
+func (w *World) finishOperation(c *client, r *kv.Result) {
+	o, ok := c.takeFinished(r.Seq, w.window())
+	if !ok {
+		w.failClient(c, "finishes an operation that is not outstanding")
+		return
+	}
+	if o.givenUp {
+		c.gaveUp = true
+		c.completedAtGiveUp = c.completed
+		w.judge.Abandoned(c.id, o.sent)
+		return
+	}
+
+	c.completed++
+	c.last = *r
+	c.lastOp = o.op
+	w.judge.Returned(c.id, r)
+	w.obs.returned(c, &o, r)
+}
+
+// takeFinished removes and returns the outstanding operation with a sequence number. With a window of 1,
+// a client need not report that number, because it has only one operation.
+func (c *client) takeFinished(seq uint64, window int) (o operation, ok bool) {
+	for i := range c.outstanding {
+		if c.outstanding[i].seq == seq || window == 1 {
+			o = c.outstanding[i]
+			c.outstanding = slices.Delete(c.outstanding, i, i+1)
+			return o, true
+		}
+	}
+	return o, false
+}

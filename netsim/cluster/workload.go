@@ -1,0 +1,88 @@
+package cluster
+
+import (
+	"strconv"
+
+	"raftarium/kv"
+	"raftarium/netsim"
+	"raftarium/netsim/cluster/script"
+)
+
+// The workload is the stream of random operations that clients start without any action.
+
+// domainWorkload separates the random numbers of the workload from all others.
+const domainWorkload = netsim.DomainUser
+
+// valuesPerBatch is the number of values that share one allocation.
+const valuesPerBatch = 64
+
+// workloadSource counts a client's operations of the workload, and makes their values. Operation 7 of
+// client 3 has the value "3.7 ". All values are unique, so the result of a Get identifies the writes.
+type workloadSource struct {
+	count uint64 // number of operations so far
+
+	// One string holds the values of valuesPerBatch operations, which saves an allocation for each.
+	batch     string
+	batchEnd  uint64                     // number of the first operation after the batch
+	valueEnds [valuesPerBatch + 1]uint16 // offsets of the values in batch
+}
+
+// value returns the value for the client's latest operation.
+func (s *workloadSource) value(id kv.ClientID) string {
+	if s.count >= s.batchEnd {
+		s.makeBatch(id)
+	}
+	k := valuesPerBatch - (s.batchEnd - s.count)
+	return s.batch[s.valueEnds[k]:s.valueEnds[k+1]]
+}
+
+// makeBatch makes the values of the client's operations from the latest one on.
+func (s *workloadSource) makeBatch(id kv.ClientID) {
+	b := make([]byte, 0, valuesPerBatch*16)
+	for i := range uint64(valuesPerBatch) {
+		b = strconv.AppendUint(b, uint64(id), 10)
+		b = append(b, '.')
+		b = strconv.AppendUint(b, s.count+i, 10)
+		b = append(b, ' ')
+		s.valueEnds[i+1] = uint16(len(b))
+	}
+	s.batch = string(b)
+	s.batchEnd = s.count + valuesPerBatch
+}
+
+// hasWorkloadFor reports whether a client starts operations by itself.
+func (w *World) hasWorkloadFor(c *client) bool {
+	switchedOff := w.load.Workload == script.NoWorkload || w.load.Workload == ""
+	return !switchedOff && int(c.id) <= w.activeClients
+}
+
+// drawOperation writes the client's next operation of the workload to op.
+func (w *World) drawOperation(c *client, op *kv.Op) {
+	const (
+		forKey  = 1
+		forKind = 2
+		kinds   = 3 // Get, Put and Append
+	)
+	c.workload.count++
+	random := netsim.Draw(w.cfg.Seed, domainWorkload, uint64(c.id), c.workload.count, 0)
+
+	keys := uint64(max(w.load.Keys, 1))
+	op.Key = KeyName(int(netsim.Below(netsim.Mix(random, forKey), keys)))
+	op.Kind = kv.Append
+	if w.load.Workload == script.Mixed {
+		op.Kind = kv.Get + kv.Kind(netsim.Below(netsim.Mix(random, forKind), kinds))
+	}
+	if op.Kind != kv.Get {
+		op.Value = c.workload.value(c.id)
+	}
+}
+
+// KeyName is the name of the workload's i-th key, from 0: x, y, z, a to w, and
+// then k26, k27 and so on.
+func KeyName(i int) string {
+	const letters = "xyzabcdefghijklmnopqrstuvw"
+	if i < len(letters) {
+		return letters[i : i+1]
+	}
+	return "k" + strconv.Itoa(i)
+}
