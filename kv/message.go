@@ -132,7 +132,9 @@ func DecodeReply(b []byte) (Reply, error) {
 		Index:  raft.Index(d.uvarint("index", 64)),
 	}
 	flags := d.byte("way to read", 0xff, "log, index and lease")
-	r.By, r.Duplicate, r.Swapped = Reads(flags&^swappedFlag>>1), flags&duplicateFlag != 0, flags&swappedFlag != 0
+	r.By = Reads((flags &^ swappedFlag) >> 1)
+	r.Duplicate = flags&duplicateFlag != 0
+	r.Swapped = flags&swappedFlag != 0
 	if r.By > ReadsByLease {
 		d.fail("way to read is not one of log, index and lease")
 	}

@@ -20,7 +20,12 @@ func (e *Effects) NewSave() *Save {
 	}
 	e.Saves = e.Saves[:n+1]
 	s := &e.Saves[n]
-	s.Seq, s.State.Term, s.State.Vote, s.Snapshot, s.From, s.Entries, s.Quiet = 0, 0, None, nil, 0, nil, false
+	s.Seq = 0
+	s.State = HardState{}
+	s.Snapshot = nil
+	s.From = 0
+	s.Entries = nil
+	s.Quiet = false
 	s.Extra = nil
 	return s
 }
@@ -34,7 +39,9 @@ func (e *Effects) NewApply() *Apply {
 	}
 	e.Applies = e.Applies[:n+1]
 	a := &e.Applies[n]
-	a.After, a.Snapshot, a.Entries = 0, nil, nil
+	a.After = 0
+	a.Snapshot = nil
+	a.Entries = nil
 	return a
 }
 

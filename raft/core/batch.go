@@ -11,7 +11,7 @@ import "raftarium/raft"
 // arrives (pipelining, dissertation, 10.2.2).
 func (n *Node) waitsForBatch(p *progress) bool {
 	last := n.log.last()
-	if p.state != raft.PeerReplicate || p.next <= n.log.floor || last-p.next >= minBatch-1 {
+	if p.state != raft.PeerReplicate || p.next <= n.log.compactedUpTo || last-p.next >= minBatch-1 {
 		return false
 	}
 	fits := n.fitsOneAppend(p.next) || n.batchEnd(p.next, last) == last
@@ -28,7 +28,10 @@ func (n *Node) allWaitForBatch() bool {
 			continue
 		}
 		p := &n.peers[i]
-		if p.inFlight == 0 || p.state != raft.PeerReplicate || p.next != checked && !n.waitsForBatch(p) {
+		if p.inFlight == 0 || p.state != raft.PeerReplicate {
+			return false
+		}
+		if p.next != checked && !n.waitsForBatch(p) {
 			return false
 		}
 		checked = p.next

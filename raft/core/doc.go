@@ -8,8 +8,8 @@
 //   - observeTerm (node.go) adopts a higher term before a message is handled.
 //   - n.save requests a write. afterState and afterEntries name the write that a message waits for.
 //   - "from" and "to" of type int are positions in n.servers, not IDs.
-//   - n.log.base is the last index of the snapshot, and n.log.floor is the index before the first
-//     entry in memory. Both are 0 without snapshots.
+//   - n.log.base is the last index of the snapshot, and n.log.compactedUpTo is the index before the
+//     first entry in memory. Both are 0 without snapshots.
 //   - Round numbers the heartbeats of a term. Only reads and snapshots need it.
 //   - Other calls lead to optimisations and extensions, such as waitsForBatch in batch.go, or
 //     isYielding and replyEarly in stall.go. You can skip them at first.

@@ -56,9 +56,9 @@ func (n *Node) AppendState(b []byte) []byte {
 	num(uint64(n.log.base))
 	num(uint64(n.log.baseTerm))
 	num(uint64(n.log.last()))
-	num(uint64(n.log.floor))
-	num(uint64(n.log.floorTerm))
-	for part := range n.log.after(n.log.floor) {
+	num(uint64(n.log.compactedUpTo))
+	num(uint64(n.log.compactedTerm))
+	for part := range n.log.after(n.log.compactedUpTo) {
 		for i := range part {
 			b = part[i].AppendTo(b)
 		}
@@ -172,41 +172,61 @@ func appendSnapshot(b []byte, s *raft.Snapshot) []byte {
 // inspectSnapshot overwrites *st with the description of s, which may be nil.
 func inspectSnapshot(st *raft.SnapshotStatus, s *raft.Snapshot) {
 	if s == nil {
-		st.Index, st.Term, st.Size = 0, 0, 0
+		*st = raft.SnapshotStatus{}
 		return
 	}
-	st.Index, st.Term, st.Size = s.Index, s.Term, len(s.Data)
+	*st = raft.SnapshotStatus{Index: s.Index, Term: s.Term, Size: len(s.Data)}
 }
 
 // Inspect overwrites *st. The checkers call it after every step. So it writes each field
 // in place, and rare state costs time only when there is some.
 func (n *Node) Inspect(st *raft.Status) {
-	st.ID, st.Role, st.Term, st.Vote, st.Leader = n.id, n.role, n.term, n.vote, n.leader
-	st.Commit, st.Applied = n.commit, n.applied
-	st.Log, st.First = nil, n.log.base+1
+	st.ID = n.id
+	st.Role = n.role
+	st.Term = n.term
+	st.Vote = n.vote
+	st.Leader = n.leader
+	st.Sticky = n.ignoresVoteRequests()
+
+	st.Commit = n.commit
+	st.Applied = n.applied
+	st.First = n.log.base + 1
+	st.Log = nil
 	if !st.NoLog {
 		st.Log = n.log.whole()
 	}
-	st.Snapshot.Index, st.Snapshot.Term, st.Snapshot.Size = 0, 0, 0
-	st.Incoming.Index, st.Incoming.Term, st.Incoming.Size, st.Have = 0, 0, 0, 0
-	st.Sticky = n.ignoresVoteRequests()
-	st.LastSave, st.DurableSave = n.disk.lastSeq, n.disk.durableSeq
-	st.Uncommitted, st.UncommittedLimit, st.Window = n.uncommitted, n.limits.Uncommitted, window
-	st.Transferee, st.Yielding = n.transfer.to, n.isYielding()
+	st.LastSave = n.disk.lastSeq
+	st.DurableSave = n.disk.durableSeq
+
+	st.Uncommitted = n.uncommitted
+	st.UncommittedLimit = n.limits.Uncommitted
+	st.Window = window
+	st.Transferee = n.transfer.to
+	st.Yielding = n.isYielding()
+
 	at := n.configInForce()
-	st.ConfigIndex, st.Quorum = at.index, raft.Quorum(bits.OnesCount32(n.voters))
+	st.ConfigIndex = at.index
+	st.Quorum = raft.Quorum(bits.OnesCount32(n.voters))
 	st.Config.Voters = at.config.Voters
 	st.Config.Outgoing = at.config.Outgoing
 	st.Config.Learners = at.config.Learners
-	st.Votes = st.Votes[:0]
-	st.PreVotes = st.PreVotes[:0]
-	st.Without = st.Without[:0]
+
 	st.Peers = st.Peers[:0]
-	st.Reads, st.Lease, st.LeaseEnds = 0, false, 0
+	st.Reads = 0
+	st.Lease, st.LeaseEnds = false, 0
 	if n.role == raft.Leader {
 		n.inspectLeader(st)
 	}
-	if uint64(n.votes|n.preVotes)|uint64(n.incoming.index) != 0 || !n.rulesOff.AllOn() || n.snapshot != nil || n.id == raft.None {
+
+	st.Snapshot = raft.SnapshotStatus{}
+	st.Incoming = raft.SnapshotStatus{}
+	st.Have = 0
+	st.Votes = st.Votes[:0]
+	st.PreVotes = st.PreVotes[:0]
+	st.Without = st.Without[:0]
+	hasVotes := n.votes|n.preVotes != 0
+	hasSnapshot := n.snapshot != nil || n.incoming.index != 0
+	if hasVotes || hasSnapshot || !n.rulesOff.AllOn() || n.id == raft.None {
 		n.inspectOptional(st)
 	}
 }
@@ -224,7 +244,7 @@ func (n *Node) inspectOptional(st *raft.Status) {
 	}
 	inspectSnapshot(&st.Snapshot, n.snapshot)
 	if in := &n.incoming; in.index != 0 {
-		st.Incoming.Index, st.Incoming.Term, st.Incoming.Size = in.index, in.term, int(in.size)
+		st.Incoming = raft.SnapshotStatus{Index: in.index, Term: in.term, Size: int(in.size)}
 		st.Have = len(in.data)
 	}
 	n.inspectVotes(st)
@@ -260,19 +280,25 @@ func (n *Node) inspectVotes(st *raft.Status) {
 }
 
 func (n *Node) inspectPeers(st *raft.Status) {
-	peers, servers, self := n.peers, n.servers[:len(n.peers)], n.self
+	peers := n.peers
+	servers := n.servers[:len(peers)] // the equal length saves a bounds check
 	list, k := slices.Grow(st.Peers, len(peers))[:len(peers)], 0
 	for i := range peers {
-		if i == self {
+		if i == n.self {
 			continue
 		}
 		p, to := &peers[i], &list[k]
 		k++
-		to.ID, to.Match, to.Next, to.InFlight = servers[i], p.match, p.next, p.inFlight
-		to.Active, to.State, to.Sent = p.active, p.state, int(p.ackedBytes)
+		to.ID = servers[i]
+		to.Match = p.match
+		to.Next = p.next
+		to.InFlight = p.inFlight
+		to.Active = p.active
+		to.State = p.state
+		to.Sent = int(p.ackedBytes)
 		to.Silent, to.CaughtUp = false, true
 		if !p.active || !p.reachedLastGoal || p.writeAge > 0 { // rare in a healthy cluster
-			to.Silent, to.CaughtUp = !p.recentlyActive() && !p.firstInterval, p.caughtUp()
+			to.Silent, to.CaughtUp = p.isSilent(), p.caughtUp()
 		}
 		inspectSnapshot(&to.Snapshot, p.snapshot)
 	}

@@ -25,11 +25,11 @@ type entryLog struct {
 	base     raft.Index
 	baseTerm raft.Term // of the entry at base; 0 if base is 0
 
-	// floor is at most base. The snapshot covers the entries between the two, but a
-	// leader keeps them in memory for followers that lag a little. These would otherwise
-	// need the whole snapshot.
-	floor     raft.Index
-	floorTerm raft.Term // of the entry at floor
+	// compactedUpTo is the last index that has left the memory. It is at most base. The
+	// snapshot covers the entries between the two, but a leader keeps them for followers
+	// that lag a little. These would otherwise need the whole snapshot.
+	compactedUpTo raft.Index
+	compactedTerm raft.Term // of the entry at compactedUpTo
 
 	older    []piece // pieces before tail, none of them empty
 	tail     piece   // the last piece, empty only if the log is
@@ -63,7 +63,7 @@ func newLog(base raft.Index, term raft.Term, entries []raft.Entry) entryLog {
 	for n < len(entries) && entries[n].Index == base+raft.Index(n+1) {
 		n++
 	}
-	l := entryLog{base: base, baseTerm: term, floor: base, floorTerm: term, tail: piece{prevIndex: base}}
+	l := entryLog{base: base, baseTerm: term, compactedUpTo: base, compactedTerm: term, tail: piece{prevIndex: base}}
 	for part := range slices.Chunk(entries[:n], maxPiece) {
 		l.beginPiece(slices.Clone(part))
 	}
@@ -89,9 +89,9 @@ func (l *entryLog) earlierTerm(i raft.Index) raft.Term {
 	switch {
 	case i == l.base:
 		return l.baseTerm
-	case i == l.floor:
-		return l.floorTerm
-	case i < l.floor || i > l.last():
+	case i == l.compactedUpTo:
+		return l.compactedTerm
+	case i < l.compactedUpTo || i > l.last():
 		return 0
 	}
 	return l.piece(i).from(i)[0].Term
@@ -106,7 +106,7 @@ func (l *entryLog) piece(i raft.Index) *piece {
 }
 
 // between returns the entries from lo to hi, both inclusive, and none if hi < lo. lo must
-// be above floor, and hi at most last. The caller may keep the result, but not write to
+// be above compactedUpTo, and hi at most last. The caller may keep the result, but not write to
 // it.
 func (l *entryLog) between(lo, hi raft.Index) []raft.Entry { return slices.Clip(l.toSend(lo, hi)) }
 
@@ -141,7 +141,7 @@ func (l *entryLog) join(lo, hi raft.Index) []raft.Entry {
 }
 
 // after yields the entries after index i in order, one piece at a time. i is at least
-// floor.
+// compactedUpTo.
 func (l *entryLog) after(i raft.Index) iter.Seq[[]raft.Entry] {
 	return func(yield func([]raft.Entry) bool) {
 		for k := range l.older {
@@ -168,30 +168,32 @@ func (l *entryLog) whole() []raft.Entry {
 }
 
 // compact records that a snapshot covers the entries up to i, and removes those up to
-// floor from memory. floor is at most i and not below the former floor. i may be after
-// the end of the log.
-func (l *entryLog) compact(i, floor raft.Index) {
-	if floor >= l.last() {
+// upTo from memory. upTo lies between l.compactedUpTo and i. i may be after the end of
+// the log.
+func (l *entryLog) compact(i, upTo raft.Index) {
+	if upTo >= l.last() {
 		*l = newLog(i, l.term(i), nil)
 		return
 	}
-	l.base, l.baseTerm, l.floor, l.floorTerm = i, l.term(i), floor, l.term(floor)
+	baseTerm, compactedTerm := l.term(i), l.term(upTo)
+	l.base, l.baseTerm = i, baseTerm
+	l.compactedUpTo, l.compactedTerm = upTo, compactedTerm
 	l.joined = nil
-	gone := sort.Search(len(l.older), func(k int) bool { return l.older[k].end() > floor })
+	gone := sort.Search(len(l.older), func(k int) bool { return l.older[k].end() > upTo })
 	l.older = slices.Clone(l.older[gone:]) // clones still read the old slice
 	if len(l.older) > 0 {
-		l.older[0].dropUpTo(floor)
+		l.older[0].dropUpTo(upTo)
 	} else {
-		l.tail.dropUpTo(floor)
+		l.tail.dropUpTo(upTo)
 	}
 }
 
-// floorWithinSize returns the lowest index, but at least floor, for which the entries after it up to
+// lowestWithinSize returns the lowest index, but at least lowest, for which the entries after it up to
 // i take at most size bytes.
-func (l *entryLog) floorWithinSize(floor, i raft.Index, size int) raft.Index {
-	for i > floor {
+func (l *entryLog) lowestWithinSize(lowest, i raft.Index, size int) raft.Index {
+	for i > lowest {
 		p := l.piece(i)
-		for ; i > max(floor, p.prevIndex); i-- {
+		for ; i > max(lowest, p.prevIndex); i-- {
 			if size -= len(p.from(i)[0].Data); size < 0 {
 				return i
 			}

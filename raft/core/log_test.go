@@ -141,7 +141,7 @@ func TestTheLogEqualsANaiveOne(t *testing.T) {
 
 func TestReachedByQuorumEqualsANaiveCount(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		numbers := rapid.SliceOfN(rapid.Uint64Range(0, 9), 1, maxPlaces).Draw(t, "numbers")
+		numbers := rapid.SliceOfN(rapid.Uint64Range(0, 9), 1, maxPeers).Draw(t, "numbers")
 		all := uint32(1)<<len(numbers) - 1
 		n := &Node{
 			voters:   rapid.Uint32Range(0, all).Draw(t, "voters"),

@@ -132,7 +132,10 @@ func (m *merger) stepService(s *server, step *record.Step) {
 
 func (t try) result() *tape.Operation {
 	o, r := onTape(&t.Command, t.number), t.reply
-	o.Status, o.Value, o.Index, o.Leader = statuses[r.Status], string(r.Value), int(r.Index), int(r.Leader)
+	o.Status = statuses[r.Status]
+	o.Value = string(r.Value)
+	o.Index = int(r.Index)
+	o.Leader = int(r.Leader)
 	o.Duplicate, o.ReadIndex = r.Duplicate, r.By == kv.ReadsByIndex
 	o.Old = ""
 	comparisonFailed := r.Status == kv.OK && t.Op.Kind == kv.CompareAndSwap && !r.Swapped
@@ -274,7 +277,8 @@ func (m *merger) release(s *session) {
 // arrival to its first result. Its client saw a longer interval, so this is the stricter check.
 func (m *merger) settle() {
 	for _, t := range m.replied {
-		o, at, r := t.result(), m.slots[t.Client-1], t.reply
+		o, r := t.result(), t.reply
+		at := m.slots[t.Client-1]
 		m.emit(t.server, tape.Event{Kind: tape.ReplyArrives, Op: o})
 		if at.open == t.operation && r.Status == kv.OK {
 			at.open = nil
@@ -283,9 +287,10 @@ func (m *merger) settle() {
 			}
 			m.emit(nil, tape.Event{Kind: tape.Return, Op: o})
 		}
+		registrationRefused := t.Op.Kind == kv.Register && !t.logged
 		if t.session.single {
 			m.endTry(t)
-		} else if r.Status == kv.Expired || t.Op.Kind == kv.Register && !t.logged {
+		} else if r.Status == kv.Expired || registrationRefused {
 			m.release(t.session)
 		} else if t.Op.Kind == kv.Register && at.open == t.operation {
 			m.giveUp(at)
@@ -341,7 +346,9 @@ func (m *merger) entry(e *raft.Entry) entry {
 		c.Client = in.slot.id
 		made.Data = c.AppendTo(nil)
 	case op != nil && op.Op == c.Op:
-		made.Data, made.op, op.logged = op.AppendTo(nil), op, true
+		made.Data = op.AppendTo(nil)
+		made.op = op
+		op.logged = true
 	default:
 		made.Kind, made.Data = raft.EntryNoOp, cluster.LabelData(script.Visible(fmt.Sprintf("%.40s", c.Op)))
 		if !m.judged {
@@ -359,7 +366,9 @@ func (m *merger) performed(s *server, e *raft.Entry, p kv.Performed) {
 		if op.executed = op.executed || !p.Duplicate; !op.executed && !m.judged && m.sessions[c.Session] != nil && m.sessions[c.Session].disordered {
 			m.gap("the checkers cannot follow entry %d: the requests of its session are out of order", e.Index)
 		}
-		c, p.Client, p.Seq = op.Command, op.Client, op.Seq
+		c = op.Command
+		p.Client = op.Client
+		p.Seq = op.Seq
 		if m.judge.Performed(s.id, &p); c.Op.Kind == kv.Register && m.sessions[e.Index] == nil {
 			m.sessions[e.Index] = op.session
 		}

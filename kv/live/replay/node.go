@@ -135,8 +135,16 @@ func (m *merger) start(s *server, ev *raft.Start) {
 	if s.inGap {
 		s.omitUnheard()
 	}
-	s.up, s.inGap, s.ending, s.unheard, s.waiting = true, false, nil, nil, map[kv.ClientID]try{}
-	s.disks, s.detail, s.changes, s.snapshots = []diskState{{}}, tape.Detail{}, 0, nil
+	s.up = true
+	s.inGap = false
+	s.ending = nil
+	s.unheard = nil
+	s.waiting = map[kv.ClientID]try{}
+	s.disks = []diskState{{}}
+	s.detail = tape.Detail{}
+	s.changes = 0
+	s.snapshots = nil
+
 	log := m.translate(ev.Log)
 	m.judge.StartedFrom(s.id, ev.State, ev.Snapshot, log)
 	m.emit(s, tape.Event{Kind: tape.Boot})
@@ -152,7 +160,9 @@ func (m *merger) save(s *server, save *raft.Save) {
 	if save.From > 0 {
 		d.last = save.From - 1 + raft.Index(len(save.Entries))
 	}
-	d.HardState, d.save, d.changes = save.State, save.Seq, s.changes+1
+	d.HardState = save.State
+	d.save = save.Seq
+	d.changes = s.changes + 1
 	s.disks = append(s.disks, d)
 	m.writeState(s, save)
 }

@@ -153,8 +153,11 @@ func (m *merger) awaitsSender(s *server) bool {
 		return false
 	}
 	from, sent := &m.servers[d.From-1], s.next.Sent
-	return from.process != nil && from.next.Time <= sent ||
-		slices.ContainsFunc(from.held, func(h heldSend) bool { return h.time == sent }) ||
+	senderIsBehind := from.process != nil && from.next.Time <= sent
+	if senderIsBehind {
+		return true
+	}
+	return slices.ContainsFunc(from.held, func(h heldSend) bool { return h.time == sent }) ||
 		slices.ContainsFunc(from.files, func(f file) bool { return f.begins <= sent })
 }
 
@@ -211,7 +214,9 @@ func isInput(s *record.Step) bool {
 // begin opens a server's next record.
 func (m *merger) begin(s *server) (err error) {
 	f := s.files[0]
-	s.files, s.number, s.offset = s.files[1:], f.Number, f.offset
+	s.files = s.files[1:]
+	s.number = f.Number
+	s.offset = f.offset
 	if s.process, err = f.open(); err != nil {
 		return err
 	}
@@ -274,7 +279,9 @@ func (m *merger) endChecks() {
 	if m.judged {
 		return
 	}
-	m.judged, m.Verdict, m.Checked = true, m.judge.Final(), m.Length
+	m.judged = true
+	m.Verdict = m.judge.Final()
+	m.Checked = m.Length
 	m.judge.Defer()
 	if all := m.Verdict.Violations; len(all) > 0 {
 		rule := string(all[0].Property)

@@ -1,7 +1,7 @@
 // Package bug solves seeded bugs (cluster.Bug) and grades answers. A solution names the violated
 // property, the first faulty event, and the missing rule.
 //
-// Solutions are computed. Each machine runs beside a twin that has the same state and follows
+// Solutions are computed. Each machine runs beside a copy that has the same state and follows
 // the rule. An event is faulty if the two behave differently.
 package bug
 

@@ -19,8 +19,11 @@ func isDiagramRow(line string) bool {
 		return false
 	}
 	afterBar := []rune(line[i:])[1:]
+	if len(afterBar) > 0 && isStroke(afterBar[0]) {
+		return true
+	}
 	words, _ := split(blankOut(string(afterBar), isStroke))
-	return len(afterBar) > 0 && isStroke(afterBar[0]) || len(words) > 0 && isVerb(words[0])
+	return len(words) > 0 && isVerb(words[0])
 }
 
 // widths describes how an editor shows the characters that have no fixed width.
@@ -46,7 +49,11 @@ func (w widths) after(column int, r rune) int {
 	return column + 1
 }
 
-func isEastAsian(r rune) bool { return r >= 0x2e80 && r <= 0xd7af || r >= 0xff00 && r <= 0xff60 }
+func isEastAsian(r rune) bool {
+	inScript := r >= 0x2e80 && r <= 0xd7af
+	fullWidthForm := r >= 0xff00 && r <= 0xff60
+	return inScript || fullWidthForm
+}
 
 // checkColumns refuses a diagram in which the order of two operations depends on the editor.
 func (how reading) checkColumns(h *History, all []string) error {

@@ -30,7 +30,11 @@ func Generate(number uint64) *Answer {
 		if a, _ := h.decide(fullBudget); a.Linearizable != want {
 			continue
 		}
-		if a := h.Check(); want == check.No && a.anomaly == g.anomaly || want == check.Yes && needsReordering(a) {
+		a := h.Check()
+		if want == check.No && a.anomaly == g.anomaly {
+			return a
+		}
+		if want == check.Yes && needsReordering(a) {
 			return a
 		}
 	}

@@ -61,7 +61,8 @@ func isKeylessShortForm(w word) bool {
 	verb, rest, ok := cutInitial(w)
 	value := string(rest)
 	capital := strings.ToUpper(verb.text) == verb.text // unlike "wait"
-	return ok && (isDigits(value) || value == "?" || oneOf(value, emptyWords) || capital && isLettersOnly(value))
+	namedValue := capital && isLettersOnly(value)
+	return ok && (isDigits(value) || value == "?" || oneOf(value, emptyWords) || namedValue)
 }
 
 // expand replaces a short form at the start of an operation with separate words.

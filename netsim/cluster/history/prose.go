@@ -28,7 +28,8 @@ func (r *reader) readProse(number int, line string) error {
 		// A long sentence may well explain "Wx1" or "put". In a short line, they are a damaged operation.
 		earlyInShortLine := i < 6 && len(words) < 12
 		_, verb := verbs[strings.ToLower(w.text)]
-		likeCall := verb && len(w.text) > 1 && (hasDigits || i < 2 && len(words) < 6)
+		opensShortLine := i < 2 && len(words) < 6
+		likeCall := verb && len(w.text) > 1 && (hasDigits || opensShortLine)
 		if earlyInShortLine && (isUnmistakableShortForm(w) || likeCall) {
 			return notAnOperation(line)
 		}

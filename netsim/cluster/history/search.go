@@ -96,7 +96,8 @@ func (h *History) searchKey(key string, ops []Op, goal searchGoal, remaining *bu
 	for _, list := range append(s.results, s.finalValues) {
 		slices.Sort(list)
 	}
-	return s, *remaining >= 0 || s.found && goal == firstOrder
+	reachedGoal := s.found && goal == firstOrder
+	return s, reachedGoal || *remaining >= 0
 }
 
 // relateOperations computes required, predecessors and overwrites.
@@ -143,8 +144,8 @@ func (s *search) visit(n node) (solvable bool) {
 			*s.budget -= budget(len(values)) // also those that lead to visited nodes take time
 		}
 		for _, value := range values {
-			finished := solvable && s.goal == firstOrder || *s.budget < 0
-			if finished {
+			reachedGoal := solvable && s.goal == firstOrder
+			if reachedGoal || *s.budget < 0 {
 				break
 			}
 			if s.visitAfter(n, move{i, value}) {

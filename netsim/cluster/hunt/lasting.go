@@ -93,7 +93,9 @@ func servers(ids ...raft.ID) script.Target {
 func (s *schedule) lastingSettings(o *Options) {
 	cfg, t := &s.cfg, &s.cfg.Timing
 	scale := pick[time.Duration](s.dice, 1, 1, 2, 5, 20, 30)
-	t.Heartbeat, t.ElectionMin, t.ElectionMax = scale*t.Heartbeat, scale*t.ElectionMin, scale*t.ElectionMax
+	t.Heartbeat *= scale
+	t.ElectionMin *= scale
+	t.ElectionMax *= scale
 	// Slower links would split votes too often, even more so in a large cluster.
 	share := pick(s.dice, 2, 2, 5, 20)
 	if scale == 1 { // cluster.ProgressBound applies too, and allows fewer elections

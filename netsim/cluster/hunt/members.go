@@ -56,7 +56,9 @@ func (s *schedule) members(at time.Duration) time.Duration {
 	s.changing = true
 	const ms = time.Millisecond
 	ids, way := s.roles(), s.way()
-	a, b, c, d, e := ids[0], ids[1], ids[2], ids[3], ids[4]
+	a, b := ids[0], ids[1]
+	c, d := ids[2], ids[3]
+	e := ids[4]
 	partition := func(at time.Duration, groups ...[]raft.ID) {
 		var named [][]script.Endpoint
 		for _, g := range groups {

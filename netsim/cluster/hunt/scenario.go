@@ -83,7 +83,9 @@ func Default(code cluster.Code) Options {
 		if r.Needs != "" && (ofRaft || r.Needs == raft.NeedsSessions) && !slices.Contains(o.Features, r.Needs) {
 			o.Features = append(o.Features, r.Needs)
 		}
-		leases = leases || ofRaft && r.Needs == raft.NeedsReads
+		if ofRaft && r.Needs == raft.NeedsReads {
+			leases = true
+		}
 		// Rules for membership and for size limits stay on.
 		if r.Kind == raft.Cost && r.Needs != raft.NeedsMembership && r.Needs != raft.NeedsLimits {
 			o.Spared = append(o.Spared, r.Name)
@@ -109,7 +111,10 @@ const long = 10 * time.Second
 func Scenario(o Options, seed uint64) *script.Scenario {
 	d := &dice{seed: seed}
 	cfg := script.DefaultConfig()
-	cfg.Seed, cfg.Servers, cfg.Clients, cfg.For = seed, o.Servers, o.Clients, o.For
+	cfg.Seed = seed
+	cfg.Servers = o.Servers
+	cfg.Clients = o.Clients
+	cfg.For = o.For
 	cfg.Without = slices.Clone(o.Without)
 	cfg.Keys = pick(d, 1, 1, 2, 4, 16)
 	if d.once(4) {

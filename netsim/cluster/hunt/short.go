@@ -67,7 +67,9 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 			continue
 		}
 		t.Result = replay
-		t.Seed, t.Scenario, t.Short = seed, found, true
+		t.Seed = seed
+		t.Scenario = found
+		t.Short = true
 	}
 	return t, nil
 }

@@ -28,7 +28,10 @@ func once(tell story) fault {
 // elections as in Figure 2, and one entry in each message.
 func (s *schedule) repeatStory(tell story) {
 	s.cfg.Latency = netsim.Range{Min: time.Millisecond, Max: time.Duration(2+s.below(3)) * time.Millisecond}
-	s.cfg.Disk, s.cfg.Duplicate, s.cfg.Reorder, s.cfg.Timing = 200*time.Microsecond, 0, 0, raft.DefaultTiming
+	s.cfg.Disk = 200 * time.Microsecond
+	s.cfg.Duplicate = 0
+	s.cfg.Reorder = 0
+	s.cfg.Timing = raft.DefaultTiming
 	s.add(0, script.Loss{})
 	s.spare(func(rule string) bool {
 		return slices.Contains(sharing, rule) || slices.Contains(later, rule) || s.once(4)
@@ -121,7 +124,9 @@ func (s *schedule) lateReplies(at time.Duration) time.Duration {
 		return at
 	}
 	ids, way := s.roles(), s.way()
-	a, b, c, rest := ids[0], ids[1], script.Target{IDs: ids[2:3]}, ids[2:]
+	a, b := ids[0], ids[1]
+	rest := ids[2:]
+	c := script.Target{IDs: rest[:1]}
 	former := script.Target{IDs: []raft.ID{a}}
 	mend := func(at time.Duration, who raft.ID) {
 		for _, id := range rest {

@@ -36,7 +36,10 @@ const latency = 8 * time.Millisecond
 
 func config(servers int) script.Config {
 	c := script.DefaultConfig()
-	c.Servers, c.Clients, c.Workload, c.Latency = servers, 1, script.NoWorkload, netsim.Exactly(latency)
+	c.Servers = servers
+	c.Clients = 1
+	c.Workload = script.NoWorkload
+	c.Latency = netsim.Exactly(latency)
 	return c
 }
 

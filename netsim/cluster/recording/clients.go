@@ -48,7 +48,9 @@ func (p *clientPlayer) Inspect(st *kv.ClientStatus) {
 	s := p.steps[0]
 	*st = kv.ClientStatus{ID: p.id, Window: max(len(s.open), 1), Outstanding: st.Outstanding[:0]}
 	if o := s.latest; o != nil {
-		st.Op, st.Seq, st.Session = o.Op, o.Seq, o.Session
+		st.Op = o.Op
+		st.Seq = o.Seq
+		st.Session = o.Session
 	}
 	for _, o := range s.open {
 		if o.Op.Kind == kv.Register {
@@ -56,7 +58,12 @@ func (p *clientPlayer) Inspect(st *kv.ClientStatus) {
 		} else {
 			st.Outstanding = append(st.Outstanding, o)
 			if !st.Busy {
-				st.Busy, st.Op, st.Seq, st.Try, st.Server, st.Resting = true, o.Op, o.Seq, o.Try, o.Server, o.Resting
+				st.Busy = true
+				st.Op = o.Op
+				st.Seq = o.Seq
+				st.Try = o.Try
+				st.Server = o.Server
+				st.Resting = o.Resting
 			}
 		}
 	}
@@ -214,7 +221,9 @@ func (b *builder) request(op *operation, m messageID, e *tape.Event) {
 	r := &kv.Request{Command: op.Command, Try: uint32(m.try)}
 	s.Request, b.playback.Texts[r] = b.depart(m, e.Server, r), b.visible(e.Text)
 	o := s.edit(op)
-	o.Try, o.Server, o.Resting = r.Try, s.Request.Server, false
+	o.Try = r.Try
+	o.Server = s.Request.Server
+	o.Resting = false
 }
 
 func (b *builder) reply(op *operation, m messageID, e *tape.Event) {

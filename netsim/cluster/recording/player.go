@@ -134,12 +134,23 @@ func (p *player) Inspect(st *raft.Status) {
 		return
 	}
 	s := p.states.at(p.steps.at(p.current).state)
-	st.ID, st.Role, st.Term, st.Vote, st.Leader = p.id, s.role, s.term, s.vote, s.leader
-	st.Commit, st.Applied, st.Log, st.First = s.commit, s.applied, s.log, s.snapshot.Index+1
+	st.ID = p.id
+	st.Role = s.role
+	st.Term = s.term
+	st.Vote = s.vote
+	st.Leader = s.leader
+
+	st.Commit = s.commit
+	st.Applied = s.applied
+	st.Log = s.log
+	st.First = s.snapshot.Index + 1
 	st.Snapshot = raft.SnapshotStatus{Index: s.snapshot.Index, Term: s.snapshot.Term}
-	st.Quorum, st.LastSave, st.DurableSave = raft.Quorum(p.servers), p.saved, p.saved
+	st.LastSave, st.DurableSave = p.saved, p.saved
+
+	st.Quorum = raft.Quorum(p.servers)
 	if d := s.detail; d != nil {
-		st.Config, st.ConfigIndex, st.Quorum = d.config, d.configIndex, raft.Quorum(len(d.config.Voters))
+		st.Config, st.ConfigIndex = d.config, d.configIndex
+		st.Quorum = raft.Quorum(len(d.config.Voters))
 		st.PreVotes = append(st.PreVotes, d.preVotes...)
 	}
 	for i := range p.servers {

@@ -134,7 +134,9 @@ func (s *service) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 	case *kv.ServerStart:
 		s.id = ev.ID
 	case *kv.Restored:
-		s.applied, s.keys, s.sessions = ev.Index, nil, nil
+		s.applied = ev.Index
+		s.keys = nil
+		s.sessions = nil
 		for _, o := range s.executions[executed{s.id, ev.Index, true}] {
 			s.execute(o)
 		}

@@ -129,14 +129,19 @@ type server struct {
 
 func (b *builder) finish(source script.Source) {
 	cfg := script.DefaultConfig()
-	cfg.Servers, cfg.Clients, cfg.Workload, cfg.Disk, cfg.For = len(b.servers), len(b.clientSteps), script.NoWorkload, 0, 0
+	cfg.Servers = len(b.servers)
+	cfg.Clients = len(b.clientSteps)
+	cfg.Workload = script.NoWorkload
+	cfg.Disk = 0
+	cfg.For = 0
 	cfg.Window, cfg.Sessions = max(cfg.Window, b.window), min(b.sessions, script.MaxSessions)
 	cfg.Seed, cfg.Latency = b.seed, netsim.Range{Min: time.Millisecond, Max: time.Millisecond}
 	b.Scenario = &script.Scenario{Config: cfg, Steps: b.actions, Set: map[string]bool{}, Source: source}
 	b.End = travel.Moment{Events: 1 << 40, At: b.now}
 	b.addStep(b.now)
 	// The machines must not keep the builder in memory.
-	track, servers, steps, operations := b.track, b.servers, b.clientSteps, b.operations
+	track, servers := b.track, b.servers
+	steps, operations := b.clientSteps, b.operations
 	empty := service{executions: b.executions, limit: b.sessions}
 	const name = "recording"
 	b.Code = cluster.Code{
@@ -287,7 +292,9 @@ func (b *builder) boot(s *server) {
 	b.act(script.Restart{Servers: s.target()})
 	old := s.state
 	b.start(s, &state{term: old.term, vote: old.vote, snapshot: old.snapshot, log: old.log})
-	s.down, b.open, b.stale = false, s.id, true
+	b.open = s.id
+	b.stale = true
+	s.down = false
 	s.saved, s.saveCounts = 0, nil
 }
 
@@ -323,7 +330,9 @@ func (b *builder) annotate(e *tape.Event) {
 		b.Remarks = append(b.Remarks, text)
 	case e.Kind == tape.Found:
 		f := e.Finding
-		f.Rule, f.Section, f.Text = b.visible(f.Rule), b.visible(f.Section), b.visible(f.Text)
+		f.Rule = b.visible(f.Rule)
+		f.Section = b.visible(f.Section)
+		f.Text = b.visible(f.Text)
 		for i := range f.Lines {
 			f.Lines[i] = b.visible(f.Lines[i])
 		}

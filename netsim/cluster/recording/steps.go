@@ -17,14 +17,20 @@ func term(n int) raft.Term   { return raft.Term(max(n, 0)) }
 // enter moves a server to a term.
 func (st *state) enter(t raft.Term) {
 	if t != st.term {
-		st.term, st.role, st.vote, st.leader, st.votes = t, raft.Follower, raft.None, raft.None, 0
+		st.term = t
+		st.role = raft.Follower
+		st.vote = raft.None
+		st.leader = raft.None
+		st.votes = 0
 	}
 }
 
 func (b *builder) change(s *server, to *tape.State) {
 	oldTerm, oldVote := s.state.term, s.state.vote
 	st := b.edit(s)
-	s.noTerm, s.noRole, s.noCommit = to.Term < 0, to.Role < 0, to.Commit < 0
+	s.noTerm = to.Term < 0
+	s.noRole = to.Role < 0
+	s.noCommit = to.Commit < 0
 	if !s.noTerm {
 		if b.playback.Real() {
 			st.term = term(to.Term) // it keeps the Details
@@ -56,7 +62,9 @@ func (b *builder) change(s *server, to *tape.State) {
 	if !s.noCommit {
 		st.commit = index(to.Commit)
 	}
-	st.commit, st.applied, st.next, st.match = min(st.commit, st.last()), min(st.applied, st.last()), to.Next, to.Match
+	st.commit = min(st.commit, st.last())
+	st.applied = min(st.applied, st.last())
+	st.next, st.match = to.Next, to.Match
 	if save.Snapshot != nil || save.From != 0 || st.term != oldTerm || st.vote != oldVote {
 		save.State = raft.HardState{Term: st.term, Vote: st.vote}
 		*b.saves.add() = save
@@ -177,22 +185,30 @@ func (b *builder) send(s *server, m *tape.Message, duplicate bool) {
 	if m.Request != tape.None {
 		request = b.flights.at(row(m.Request))
 	}
-	if m.RPC == tape.Other || s.down || raft.ID(m.To+1) == s.id || m.To >= len(b.servers) || request != nil && (request.reply || request.is(tape.Other)) {
+	badReceiver := raft.ID(m.To+1) == s.id || m.To >= len(b.servers)
+	badRequest := request != nil && (request.reply || request.is(tape.Other))
+	if m.RPC == tape.Other || s.down || badReceiver || badRequest {
 		b.flights.add() // it keeps the numbers of later messages
 		return
 	}
 	b.step(s)
 	f := b.flights.add()
-	f.from, f.to, f.term = uint8(s.id), uint8(m.To+1), term(m.Term)
+	f.from, f.to = uint8(s.id), uint8(m.To+1)
+	f.term = term(m.Term)
 	f.step, f.latency = b.steps.rows-1, time.Duration(m.Latency)*time.Microsecond
 	if request == nil {
-		f.rpc, f.index, f.indexTerm, f.commit = uint8(m.RPC), uint32(index(m.Index)), term(m.IndexTerm), uint32(index(m.Commit))
+		f.rpc = uint8(m.RPC)
+		f.index, f.indexTerm = uint32(index(m.Index)), term(m.IndexTerm)
+		f.commit = uint32(index(m.Commit))
 		if m.RPC == tape.AppendEntries && len(m.Terms) > 0 {
 			f.batch = b.batches.rows
 			*b.batches.add() = b.entries(s.state, m)
 		}
 	} else {
-		f.rpc, f.index, f.reply, f.ok = request.rpc, request.index, true, m.OK
+		f.rpc = request.rpc
+		f.index = request.index
+		f.reply = true
+		f.ok = m.OK
 		if m.OK {
 			f.index += uint32(len(*b.batches.at(request.batch)))
 		}

@@ -121,6 +121,10 @@ func (t *table[T]) add() *T {
 func (t *track) addStep(at netsim.Time) *step {
 	s := t.steps.add()
 	s.timer = cluster.TimerPlayback
-	s.at, s.flights, s.saves, s.applies, s.remarks = at, t.flights.rows, t.saves.rows, t.applies.rows, t.remarks.rows
+	s.at = at
+	s.flights = t.flights.rows
+	s.saves = t.saves.rows
+	s.applies = t.applies.rows
+	s.remarks = t.remarks.rows
 	return s
 }

@@ -113,7 +113,8 @@ func (Corrupt) format() int { return 4 }
 const corruptForm = "`corrupt` takes a follower and a nextIndex from 1 or a matchIndex from 0, like `corrupt s2 nextIndex 1`"
 
 func (a Corrupt) check(run limits) *Error {
-	if a.Index == 0 && !a.Match || a.Index > maxIndex {
+	nextIndexZero := a.Index == 0 && !a.Match
+	if nextIndexZero || a.Index > maxIndex {
 		return at(fmt.Sprint(a.Index), 1, corruptForm)
 	}
 	return checkEndpoint(Endpoint{Server: a.Follower}, 1, run)

@@ -124,7 +124,8 @@ func (s *Scenario) placeHeader(err *Error) {
 			continue
 		}
 		if col := locate(line, l.pos, err.word, err.nth); col != 0 {
-			err.File, err.Line, err.Column = s.Source.Name, n, column(col)
+			err.File = s.Source.Name
+			err.Line, err.Column = n, column(col)
 		}
 	}
 }

@@ -112,7 +112,10 @@ func (p *picture) has(id raft.ID, c Cell) bool { return p.termOf(Cell{id, c.Inde
 
 // newer reports whether a log that ends with a is more up-to-date than one that ends with b.
 func (p *picture) newer(a, b Cell) bool {
-	return p.termOf(a) > p.termOf(b) || p.termOf(a) == p.termOf(b) && a.Index > b.Index
+	if p.termOf(a) != p.termOf(b) {
+		return p.termOf(a) > p.termOf(b)
+	}
+	return a.Index > b.Index
 }
 
 // best returns the end of the most up-to-date log.
@@ -235,7 +238,8 @@ func (p *picture) unelected() *Contradiction {
 		if len(p.servers)-len(refusing)-len(behind) >= p.quorum {
 			continue
 		}
-		cells, log, others := p.copies(first), "an empty log", ""
+		cells := p.copies(first)
+		log, others := "an empty log", ""
 		for _, id := range refusing {
 			cells = append(cells, p.lastBefore(id, term))
 		}

@@ -27,7 +27,8 @@ func (s *standardizer) filler(i int) bool {
 	case "to":
 		return !next.endpoint() || s.verb == "transfer"
 	case "from":
-		return !next.endpoint() || s.verb == "cut" && i > 0
+		withinCut := s.verb == "cut" && i > 0
+		return !next.endpoint() || withinCut
 	}
 	return p.is(",", ";", "=", "&", "and", `"`, "'", "`", "(", ")", "[", "]", "{", "}", "the")
 }

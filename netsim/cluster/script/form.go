@@ -96,7 +96,9 @@ func appendCharacters(chars []char, line string) []char {
 
 // invisible reports whether a character has no width and no meaning between words.
 func invisible(r rune) bool {
-	return r >= utf8.RuneSelf && unicode.Is(unicode.Cf, r) || r >= 0xfe00 && r <= 0xfe0f
+	formatting := r >= utf8.RuneSelf && unicode.Is(unicode.Cf, r)
+	variationSelector := r >= 0xfe00 && r <= 0xfe0f
+	return formatting || variationSelector
 }
 
 // isGap reports whether a character separates words.

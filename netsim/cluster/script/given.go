@@ -162,7 +162,8 @@ func (g Given) checkLimits(n int) (header string, err *Error) {
 		return "log", absent(raft.ID(len(g.Logs)))
 	}
 	for i, log := range g.Logs {
-		if len(log) > MaxGivenEntries || len(log) > 0 && (slices.Min(log) < 1 || slices.Max(log) > MaxGivenTerm) {
+		badTerm := len(log) > 0 && (slices.Min(log) < 1 || slices.Max(log) > MaxGivenTerm)
+		if len(log) > MaxGivenEntries || badTerm {
 			return "log", at(raft.ID(i+1).String(), 1, "a given log has at most %d entries, with terms from 1 to %d", MaxGivenEntries, MaxGivenTerm)
 		}
 	}

@@ -142,7 +142,8 @@ func (g Given) termsOfLeadersRun(n int, latest raft.Term) string {
 // also counts where the default terms are too low, because the voters have adopted the leader's term.
 func (s *Scenario) withLeaders(o Origin) Origin {
 	labels, checked := s.Config.Given.leadersOrigin(s.Config.Servers, s.Source.readRows().leaders)
-	if !checked || o.Impossible && !labels.Possible {
+	staysImpossible := o.Impossible && !labels.Possible
+	if !checked || staysImpossible {
 		return o
 	}
 	return labels

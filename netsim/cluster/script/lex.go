@@ -130,7 +130,8 @@ func (l *lexer) nextAny() token {
 		if r >= utf8.RuneSelf {
 			r, n = utf8.DecodeRuneInString(l.line[l.pos:])
 		}
-		if r == '|' || unicode.IsSpace(r) || r == '-' && strings.HasPrefix(l.line[l.pos:], "->") {
+		arrow := r == '-' && strings.HasPrefix(l.line[l.pos:], "->")
+		if r == '|' || unicode.IsSpace(r) || arrow {
 			break
 		}
 		if r == '"' {
@@ -207,7 +208,10 @@ func (l *lexer) hash() bool {
 // line if there is none.
 func commentIn(line string, from int) int {
 	for i := from; i < len(line); i++ {
-		if line[i] != '#' || i+1 < len(line) && isDigit(rune(line[i+1])) {
+		if line[i] != '#' {
+			continue
+		}
+		if i+1 < len(line) && isDigit(rune(line[i+1])) {
 			continue
 		}
 		if r, _ := utf8.DecodeLastRuneInString(line[:i]); i > from && unicode.IsSpace(r) {

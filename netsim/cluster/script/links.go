@@ -270,7 +270,8 @@ func (s *standardizer) groups() *Error {
 		p := s.list[i]
 		switch {
 		case p.is("(", "[", "{", "|", "/", "||"):
-			if !bar || p.text == "|" && i > 0 && s.list[i-1].text == "|" {
+			secondBar := p.text == "|" && i > 0 && s.list[i-1].text == "|"
+			if !bar || secondBar {
 				s.word("|", p.at)
 			}
 			bar = true

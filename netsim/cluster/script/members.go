@@ -195,7 +195,7 @@ func (p *parser) change(with func(t Target, joint, force bool) action) (action, 
 			joint = true
 		case word == "force" && forcible && !force:
 			force = true
-		case word == "joint" || word == "force" && forcible:
+		case word == "joint", word == "force" && forcible:
 			return nil, p.fail(t, "that word is there already")
 		case joint || force:
 			return nil, p.fail(t, "nothing more fits after `"+clip(p.line[p.start:t.off])+"`")

@@ -80,7 +80,9 @@ func (p *parser) freeText(what string) (string, *Error) {
 		if p.next().kind == tokEnd {
 			return t.text, nil
 		}
-		p.pos, p.err, p.comment = at, nil, 0
+		p.pos = at
+		p.err = nil
+		p.comment = 0
 	}
 	text := p.tail()
 	if text == "" {

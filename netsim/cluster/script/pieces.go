@@ -46,7 +46,7 @@ func (f *form) appendPieces(list []piece, chars []char) []piece {
 			gap = true
 			i++
 			continue
-		case r == '#' || r == '/' && i+1 < len(chars) && chars[i+1].r == '/':
+		case r == '#', r == '/' && i+1 < len(chars) && chars[i+1].r == '/':
 			return list
 		case isDigit(r), startsFraction(chars, i):
 			i = numberEnd(chars, i)
@@ -82,14 +82,16 @@ func (f *form) appendPieces(list []piece, chars []char) []piece {
 // startsFraction reports whether a number without its leading zero begins at i, as in "loss=.5%".
 func startsFraction(chars []char, i int) bool {
 	r := chars[i].r
-	if r != '.' && r != ',' || i+1 == len(chars) || !isDigit(chars[i+1].r) {
+	isPoint := r == '.' || r == ','
+	if !isPoint || i+1 == len(chars) || !isDigit(chars[i+1].r) {
 		return false
 	}
 	if i == 0 {
 		return r == '.'
 	}
 	before := chars[i-1].r
-	return unicode.IsSpace(before) || strings.ContainsRune("=:;+-~@([{", before) || r == '.' && strings.ContainsRune(`,"'`, before)
+	pointInList := r == '.' && strings.ContainsRune(`,"'`, before)
+	return unicode.IsSpace(before) || strings.ContainsRune("=:;+-~@([{", before) || pointInList
 }
 
 // lowered returns characters in lower case. typed is their part of the line.
@@ -138,7 +140,8 @@ func wordEnd(chars []char, i int) int {
 		if unicode.IsLetter(r) || isDigit(r) || r == '_' {
 			continue
 		}
-		if r != '-' || i+1 == len(chars) || !unicode.IsLetter(chars[i+1].r) && !isDigit(chars[i+1].r) {
+		innerHyphen := r == '-' && i+1 < len(chars) && (unicode.IsLetter(chars[i+1].r) || isDigit(chars[i+1].r))
+		if !innerHyphen {
 			break
 		}
 	}

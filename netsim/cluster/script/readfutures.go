@@ -72,8 +72,9 @@ func branchingForm(line string) *form {
 			l.next()
 			nameEnd = l.pos
 		}
+		separates := isGap(c.r) || c.r == ':'
 		switch {
-		case c.at < nameEnd || !isGap(c.r) && c.r != ':':
+		case c.at < nameEnd || !separates:
 			f.add(line[c.at:c.end()], c.at)
 		case invisible(c.r):
 		case i == 0 || !isDigit(chars[i-1].r) || !startsWithUnit(line[c.end():]):

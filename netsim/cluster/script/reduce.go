@@ -47,7 +47,8 @@ func Smaller(a Action) []Action {
 // smallerTargets leaves out one server at a time.
 func smallerTargets(a aimed) (list []Action) {
 	t := a.target()
-	if len(t.IDs) == 0 || len(t.IDs) == 1 && !t.Leader {
+	single := len(t.IDs) == 1 && !t.Leader
+	if len(t.IDs) == 0 || single {
 		return nil
 	}
 	if t.Leader {

@@ -26,7 +26,7 @@ func logLine(line string) (string, *Error) {
 	hasRowPunctuation := strings.ContainsAny(line, "[(|:")
 	plainLogLine := (strings.HasPrefix(line, "log ") || strings.HasPrefix(line, "log\t")) && !strings.ContainsAny(line, "[(")
 	switch {
-	case row.ID == raft.None && err == nil || isHeader(line):
+	case row.ID == raft.None && err == nil, isHeader(line):
 		return "", nil
 	case err == nil:
 		return fmt.Sprintf("log %v %s", row.ID, strings.Trim(fmt.Sprint(row.Log), "[]")), nil
@@ -88,7 +88,8 @@ func isPicture(text string) bool {
 		line = strings.TrimRight(line, "\n")
 		l := lexer{line: line}
 		first, second := l.next().lower(), l.next().lower()
-		if first == "at" || lookup(headers, first) != nil && (first != "log" || isName(second)) || isHeader(line) {
+		setting := lookup(headers, first) != nil && (first != "log" || isName(second))
+		if first == "at" || setting || isHeader(line) {
 			return false
 		}
 		if _, err := ParseStep(line); err == nil {

@@ -232,7 +232,9 @@ func (f *file) readForm(form *form) *Error {
 // parseLine parses a line into f.reading. With full, an error has no text.
 func (f *file) parseLine(line string, full bool) *Error {
 	r := &f.reading
-	r.parser, r.name, r.timed = parser{}, "", false
+	r.parser = parser{}
+	r.name = ""
+	r.timed = false
 	r.line, r.full = line, full
 	return f.parse(r)
 }

@@ -89,7 +89,7 @@ func (p *parser) hide() (action, *Error) {
 			name := word.lower()
 			i := slices.Index(partNames, name)
 			switch {
-			case none || name == "none" && a.Parts != 0:
+			case none, name == "none" && a.Parts != 0:
 				return nil, p.fail(word, "`none` stands alone")
 			case name == "none":
 				none = true

@@ -40,7 +40,7 @@ func western(text string) string {
 			case accented < 2 && strings.ContainsRune(westernLetters, unicode.ToLower(r)):
 				accented++
 			case strings.ContainsRune(westernJoiners, r):
-			case !strings.ContainsRune(westernSigns, r) || letter(i-1) && letter(i+1) || accented > 0 && r == '–':
+			case !strings.ContainsRune(westernSigns, r), letter(i-1) && letter(i+1), accented > 0 && r == '–':
 				return text
 			}
 			b.WriteRune(r)

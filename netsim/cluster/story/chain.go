@@ -71,7 +71,8 @@ type Cause struct {
 // and reports whether earlier ones are missing.
 func Chain(records []netsim.Record, m Marks) (causes []Cause, cut bool) {
 	for i := 0; i < len(records); {
-		text, rules, n := cluster.Describe(&records[i]), m[records[i].ID], 1
+		text, rules := cluster.Describe(&records[i]), m[records[i].ID]
+		n := 1
 		for i+n < len(records) && cluster.Describe(&records[i+n]) == text && slices.Equal(m[records[i+n].ID], rules) {
 			n++
 		}

@@ -136,8 +136,8 @@ func (e *entry) store(t *Teller, r *netsim.Record, s *cluster.ServerView) {
 	onDisk, compacted := t.s.OnDisk(s.ID, e.index)
 	// A snapshot contains the committed entries. The ledger lacks those of which a recording has no apply.
 	known := t.view.Ledger.CommittedTerm(e.index)
-	inSnapshot := (compacted || s.Raft.Snapshot.Index >= e.index) && (e.committed || !e.lost) &&
-		(known == e.term || known == 0 && (e.committed || old.logged))
+	presumed := known == 0 && (e.committed || old.logged)
+	inSnapshot := (compacted || s.Raft.Snapshot.Index >= e.index) && (e.committed || !e.lost) && (known == e.term || presumed)
 	sameTerm := inLog != nil && inLog.Term == e.term
 	if sameTerm {
 		now.differs = !bytes.Equal(inLog.Data, e.data)
@@ -145,7 +145,8 @@ func (e *entry) store(t *Teller, r *netsim.Record, s *cluster.ServerView) {
 		now.differs = false
 	}
 	now.logged = !now.differs && (sameTerm || inSnapshot)
-	now.stored = !now.differs && (onDisk == e.term || compacted && inSnapshot)
+	inStoredSnapshot := compacted && inSnapshot
+	now.stored = !now.differs && (onDisk == e.term || inStoredSnapshot)
 	switch {
 	case now.differs && !old.differs:
 		e.differ(t, r, s, old.logged)
@@ -204,7 +205,8 @@ func (e *entry) count(t *Teller, r *netsim.Record, s *cluster.ServerView, compac
 	if compacted {
 		l.explain("It is part of a snapshot.")
 	}
-	if e.majority || copies(voters) < raft.Quorum(len(voters)) || len(old) > 0 && copies(old) < raft.Quorum(len(old)) {
+	lacksOldMajority := len(old) > 0 && copies(old) < raft.Quorum(len(old))
+	if e.majority || copies(voters) < raft.Quorum(len(voters)) || lacksOldMajority {
 		return
 	}
 	e.majority = true
@@ -247,7 +249,9 @@ func (e *entry) decide(t *Teller, r *netsim.Record, highest raft.Index) {
 	}
 	// Terms never decrease along a log, so a later term at a lower index also excludes the entry.
 	at := min(e.index, highest)
-	if term := t.view.Ledger.CommittedTerm(at); term > e.term || at == e.index && term != 0 && term != e.term {
+	term := t.view.Ledger.CommittedTerm(at)
+	replaced := at == e.index && term != 0 && term != e.term
+	if term > e.term || replaced {
 		e.lost = true
 		t.tell(r, Dropped, actor(r), fmt.Sprintf("%slost, because an entry of term %d is committed at index %d", e.label, term, at))
 	}
@@ -273,7 +277,7 @@ func by(r *netsim.Record) string {
 func (e *entry) apply(t *Teller, r *netsim.Record) {
 	var newest *cluster.ServerView
 	verb := "applied"
-	running, behind, missing := 0, 0, 0
+	var running, behind, missing int
 	for i := range t.view.Servers {
 		s := &t.view.Servers[i]
 		h := &e.held[s.ID]
@@ -307,7 +311,7 @@ func (e *entry) apply(t *Teller, r *netsim.Record) {
 		return
 	case !e.applied:
 		e.result(t, t.tell(r, Applied, newest.ID, e.label+"applied on "+words.Upper(newest.ID)), newest)
-	case e.widely || behind == 0 && running < 2:
+	case e.widely, behind == 0 && running < 2:
 		t.tell(r, Applied, newest.ID, e.label+verb+" on "+words.Upper(newest.ID))
 	case behind == 0:
 		t.tell(r, Applied, newest.ID, fmt.Sprintf("%s%s on all %d servers that run", e.label, verb, running))

@@ -62,14 +62,17 @@ func (w *incident) observe(t *Teller, r *netsim.Record) {
 		}
 	}
 	message := r.Kind == netsim.Delivery || r.Kind == netsim.Lost
+	sentByEvent := message && uint64(r.Number) > w.sent[0] && uint64(r.Number) <= w.sent[1]
 	switch {
 	case r.ID == w.event && len(w.past) > 0:
 		w.tellCauses(t)
-	case r.ID > w.event && (r.Cause == w.event || message && uint64(r.Number) > w.sent[0] && uint64(r.Number) <= w.sent[1]):
+	case r.ID > w.event && (r.Cause == w.event || sentByEvent):
 		w.effects++
 		e.tell(t, "Effect: ")
 	}
-	w.done = w.effects == eventEffects || r.ID >= w.event+eventReach || r.ID == w.event && r.Kind == netsim.Lost
+
+	withoutEffects := r.ID == w.event && r.Kind == netsim.Lost
+	w.done = w.effects == eventEffects || r.ID >= w.event+eventReach || withoutEffects
 }
 
 func (w *incident) tellCauses(t *Teller) {

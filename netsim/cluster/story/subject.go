@@ -85,7 +85,11 @@ func (s Subject) begun(v *cluster.View) bool {
 	}
 	for i := range v.Servers {
 		st := &v.Servers[i].Raft
-		if s.Elected != 0 && st.Term >= s.Elected || s.Index != 0 && (st.Last()+margin >= s.Index || s.Term != 0 && st.Term > s.Term) {
+		if s.Elected != 0 && st.Term >= s.Elected {
+			return true
+		}
+		pastItsTerm := s.Term != 0 && st.Term > s.Term
+		if s.Index != 0 && (st.Last()+margin >= s.Index || pastItsTerm) {
 			return true
 		}
 	}
@@ -127,7 +131,7 @@ func ParseSubject(text string) (Subject, error) {
 	}
 	var s Subject
 	switch {
-	case parts[0] == "entry" && (len(parts) == 2 || len(parts) == 3 && number(2) > 0):
+	case parts[0] == "entry" && len(parts) == 2, parts[0] == "entry" && len(parts) == 3 && number(2) > 0:
 		s = Subject{Index: raft.Index(number(1)), Term: raft.Term(number(2))}
 	case parts[0] == "violation" && len(parts) == 2 && number(1) <= 1<<15:
 		s = Subject{Violation: int(number(1))}

@@ -17,8 +17,8 @@ import (
 const (
 	// window is the maximum distance, in events, between an event and the first cause of its chain.
 	window = 1 << 15
-	// twinCost is the cost of an event that is compared with a rule on, in ordinary events.
-	twinCost = 16
+	// comparisonCost is the cost of an event that is compared with a rule on, in ordinary events.
+	comparisonCost = 16
 )
 
 // inquiry makes the story of a violation in up to three passes over the run. They find the
@@ -143,7 +143,7 @@ func (q *inquiry) mark(t *Teller) int {
 	if t.s.Events() >= q.violation.Event || t.step() == nil {
 		q.finish(t)
 	} else if q.compares(t.s.Events()) {
-		return twinCost
+		return comparisonCost
 	}
 	return 1
 }

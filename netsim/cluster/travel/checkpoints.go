@@ -134,7 +134,8 @@ func (r *Run) keep(c *cursor, t *target) {
 		f.checkpoints = append(f.checkpoints, cp)
 	default:
 		r.near = append(r.near, cp)
-		for len(r.near) > nearCount || len(r.near) > 1 && weight(r.near) > r.budget/8 {
+		tooLarge := func() bool { return len(r.near) > 1 && weight(r.near) > r.budget/8 }
+		for len(r.near) > nearCount || tooLarge() {
 			r.near = slices.Delete(r.near, 0, 1)
 		}
 	}
@@ -224,7 +225,8 @@ func (r *Run) dropOne(shared map[*Future]netsim.EventID) bool {
 				}
 			}
 			if gap < least {
-				from, place, least = f, i, gap
+				from, place = f, i
+				least = gap
 			}
 		}
 	}

@@ -100,7 +100,8 @@ func (c *cursor) notesOf(event netsim.EventID) []cluster.Note {
 	from := sort.Search(len(all), func(i int) bool { return all[i].ID >= event })
 	to := sort.Search(len(all), func(i int) bool { return all[i].ID > event })
 	// A session drops its oldest notes, perhaps in the middle of an event.
-	if from == to || from == 0 && event != c.session.Events() && c.noted-len(all) > c.firstNote {
+	mayBeIncomplete := from == 0 && event != c.session.Events() && c.noted-len(all) > c.firstNote
+	if from == to || mayBeIncomplete {
 		return nil
 	}
 	return all[from:to]

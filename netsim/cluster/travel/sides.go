@@ -50,7 +50,9 @@ func agreeWithout(p, q script.Partition, endpoints []script.Endpoint, but script
 		i, k := groupOf(p, e), groupOf(q, e)
 		to, hasTo := forth[i]
 		from, hasFrom := back[k]
-		if hasTo && to != k || hasFrom && from != i {
+		leavesItsGroup := hasTo && to != k
+		joinsOtherGroup := hasFrom && from != i
+		if leavesItsGroup || joinsOtherGroup {
 			return false
 		}
 		forth[i], back[k] = k, i

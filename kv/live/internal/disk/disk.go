@@ -211,51 +211,84 @@ func (d *Disk) SetIdentity(id *identity.Identity) error {
 
 // Write stores the saves in one transaction.
 func (d *Disk) Write(saves []raft.Save) error {
-	var replaced []string
-	err := d.update(func(log *bbolt.Bucket) (err error) {
-		h, trim := &d.head, trimBatch
-		for _, s := range saves {
-			h.Term, h.Vote = s.State.Term, s.State.Vote
-			if s.Snapshot != nil {
-				if s.Snapshot.Index < h.Snapshot.Index {
-					return fmt.Errorf("snapshot %d is older than the stored one", s.Snapshot.Index)
-				}
-				d.forget(0, min(h.Last, s.Snapshot.Index)-h.Snapshot.Index)
-				if h.Snapshot.Name != "" {
-					replaced = append(replaced, h.Snapshot.Name)
-				}
-				if h.Snapshot, err = d.storeSnapshot(s.Snapshot); err != nil {
-					return err
-				}
-				h.Last = max(h.Last, s.Snapshot.Index)
+	var replaced []string // files of older snapshots, which are needed until the transaction commits
+	err := d.update(func(log *bbolt.Bucket) error {
+		added := 0
+		for i := range saves {
+			s := &saves[i]
+			if old := d.head.Snapshot.Name; s.Snapshot != nil && old != "" {
+				replaced = append(replaced, old)
 			}
-			if s.From == 0 {
-				continue
-			}
-			d.forget(s.From-1-h.Snapshot.Index, h.Last-h.Snapshot.Index)
-			for ; h.Last >= s.From; h.Last-- {
-				if err := log.Delete(indexKey(h.Last)); err != nil {
-					return err
-				}
-			}
-			if err := d.putEntries(log, s.Entries); err != nil {
+			if err := d.putSave(log, s); err != nil {
 				return err
 			}
-			h.Last += raft.Index(len(s.Entries))
-			trim += len(s.Entries)
+			if s.From != 0 {
+				added += len(s.Entries)
+			}
 		}
-		for ; trim > 0 && d.trimmed < h.Snapshot.Index && err == nil; trim-- {
-			d.trimmed++
-			err = log.Delete(indexKey(d.trimmed))
-		}
-		return err
+		return d.trim(log, trimBatch+added)
 	})
-	if err == nil {
-		for _, name := range replaced {
-			d.remove(name)
+	if err != nil {
+		return err
+	}
+
+	for _, name := range replaced {
+		d.remove(name)
+	}
+	return nil
+}
+
+// putSave adds one save to a transaction.
+func (d *Disk) putSave(log *bbolt.Bucket, s *raft.Save) error {
+	h := &d.head
+	h.Term = s.State.Term
+	h.Vote = s.State.Vote
+	if s.Snapshot != nil {
+		if err := d.replaceSnapshot(s.Snapshot); err != nil {
+			return err
 		}
 	}
-	return err
+	if s.From == 0 {
+		return nil
+	}
+
+	d.forget(s.From-1-h.Snapshot.Index, h.Last-h.Snapshot.Index)
+	for ; h.Last >= s.From; h.Last-- {
+		if err := log.Delete(indexKey(h.Last)); err != nil {
+			return err
+		}
+	}
+	if err := d.putEntries(log, s.Entries); err != nil {
+		return err
+	}
+	h.Last += raft.Index(len(s.Entries))
+	return nil
+}
+
+// replaceSnapshot stores a snapshot in a file, and makes the head refer to it.
+func (d *Disk) replaceSnapshot(s *raft.Snapshot) (err error) {
+	h := &d.head
+	if s.Index < h.Snapshot.Index {
+		return fmt.Errorf("snapshot %d is older than the stored one", s.Index)
+	}
+	d.forget(0, min(h.Last, s.Index)-h.Snapshot.Index)
+	h.Snapshot, err = d.storeSnapshot(s)
+	if err != nil {
+		return err
+	}
+	h.Last = max(h.Last, s.Index)
+	return nil
+}
+
+// trim deletes up to limit entries that the snapshot covers.
+func (d *Disk) trim(log *bbolt.Bucket, limit int) error {
+	for ; limit > 0 && d.trimmed < d.head.Snapshot.Index; limit-- {
+		d.trimmed++
+		if err := log.Delete(indexKey(d.trimmed)); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // forget removes a range of d.sums.

@@ -56,7 +56,9 @@ func (d *Disk) storeSnapshot(s *raft.Snapshot) (file snapshotFile, err error) {
 	} else {
 		file, err = d.writeSnapshot(s.Data)
 	}
-	file.Index, file.Term, file.Config = s.Index, s.Term, s.Config.AppendTo(nil)
+	file.Index = s.Index
+	file.Term = s.Term
+	file.Config = s.Config.AppendTo(nil)
 	return file, err
 }
 

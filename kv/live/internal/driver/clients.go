@@ -261,7 +261,9 @@ func (l *loop) get(r *request) {
 	if l.Record && r.Session != (wire.Session{}) {
 		name = string(r.Session[:])
 	}
-	r.Session, r.Seq, r.Value = wire.Session{}, l.readSeq, name
+	r.Session = wire.Session{}
+	r.Seq = l.readSeq
+	r.Value = name
 	l.forward(client, r)
 }
 
@@ -276,8 +278,10 @@ func (l *loop) register(r *request) {
 		l.respond(r, kv.Busy, overloaded)
 		return
 	}
-	// ClientIDs repeat after 2^31 entries. The nonce does not.
-	r.Session, r.Seq, r.Key, r.Value = wire.Session{}, 1, "", strconv.FormatUint(uint64(index), 10)
+	r.Session = wire.Session{}
+	r.Seq = 1
+	r.Key = ""
+	r.Value = strconv.FormatUint(uint64(index), 10) // a nonce, because ClientIDs repeat after 2^31 entries
 	l.forward(clientOf(index), r)
 	l.submit()
 }
@@ -327,7 +331,9 @@ func (l *loop) admit(r *request) (status kv.Status, reason string) {
 	replaces := r.Kind != kv.Append
 	if len(r.Value) > wire.MaxValue { // a conditional Append
 		return wire.TooLarge, valueTooLarge(len(r.Value))
-	} else if l.state.Role != raft.Leader || r.Value == "" || replaces && len(r.Key)+len(r.Value) <= free {
+	}
+	surelyFits := replaces && len(r.Key)+len(r.Value) <= free
+	if l.state.Role != raft.Leader || r.Value == "" || surelyFits {
 		return kv.OK, ""
 	}
 	size := kvserver.ValueSize(l.service, r.Key)
@@ -399,7 +405,9 @@ func (l *loop) route(out *kv.ServerEffects) {
 			l.respond(&r, kv.OK, string(l.sign(reply.Index)))
 		default:
 			response := l.respond(&r, reply.Status, "")
-			response.Value, response.Duplicate, response.Swapped = reply.Value, reply.Duplicate, reply.Swapped
+			response.Value = reply.Value
+			response.Duplicate = reply.Duplicate
+			response.Swapped = reply.Swapped
 		}
 	}
 	// The service does not reply to a request that became stale in the log. A retry learns

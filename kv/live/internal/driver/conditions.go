@@ -99,7 +99,8 @@ func (c condition) evaluate(value []byte) (match, noneMatch bool) {
 		} else if tag == "" {
 			tag = etag(value)
 		}
-		return slices.Contains(tags, tag) || weak && slices.Contains(tags, "W/"+tag)
+		matchesWeakly := weak && slices.Contains(tags, "W/"+tag)
+		return matchesWeakly || slices.Contains(tags, tag)
 	}
 	return len(c.Match) == 0 || names(c.Match, false), !names(c.NoneMatch, true)
 }

@@ -278,7 +278,9 @@ func (l *loop) handOver() {
 		}
 		if entries := r.apply.Entries; len(entries) > 0 {
 			last := &entries[len(entries)-1]
-			l.logBytes, l.applied, l.appliedTerm = l.logBytes+size(entries), last.Index, last.Term
+			l.logBytes += size(entries)
+			l.applied = last.Index
+			l.appliedTerm = last.Term
 			l.applyBindings(entries)
 			l.stepService(&kv.Applied{Entries: entries})
 		}
@@ -330,7 +332,9 @@ func (l *loop) submit() {
 		l.step(&raft.Propose{Proposals: l.proposals})
 	}
 	clear(l.proposals)
-	l.reads, l.proposals, l.proposed = l.reads[:0], l.proposals[:0], 0
+	l.proposals = l.proposals[:0]
+	l.proposed = 0
+	l.reads = l.reads[:0]
 	l.node.Inspect(&l.state)
 }
 
@@ -344,7 +348,10 @@ func (l *loop) release() {
 	}
 	if write {
 		l.writes <- l.saves
-		l.saves, l.unsaved, l.writing, l.writeBegan = nil, 0, true, l.now
+		l.saves = nil
+		l.unsaved = 0
+		l.writing = true
+		l.writeBegan = l.now
 	} else if l.unsaved > maxUnsaved {
 		l.stop(fmt.Errorf("the disk of %s is too slow: %d MiB of entries wait for it", l.Data, l.unsaved>>20))
 	}
@@ -408,7 +415,8 @@ func (l *loop) compact() {
 	last := l.state.Snapshot
 	limit := max(l.minLog, last.Size/8)
 	shrunk := (last.Size-l.minLog)/2 > kvserver.StoreSize(l.service) && l.state.Applied > last.Index
-	if l.compacting || l.logBytes < limit && !shrunk {
+	worthwhile := l.logBytes >= limit || shrunk
+	if l.compacting || !worthwhile {
 		return
 	}
 	// A random head start keeps the servers from writing their snapshots at the same time.

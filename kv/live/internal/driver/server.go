@@ -92,7 +92,9 @@ type server struct {
 
 // Run runs a server until ctx ends, or until it must stop with an error.
 func Run(ctx context.Context, c Config) error {
-	c.sessions, c.minLog, c.maxStore = cmp.Or(c.sessions, maxSessions), cmp.Or(c.minLog, minLog), cmp.Or(c.maxStore, maxStore)
+	c.sessions = cmp.Or(c.sessions, maxSessions)
+	c.minLog = cmp.Or(c.minLog, minLog)
+	c.maxStore = cmp.Or(c.maxStore, maxStore)
 	s := &server{Config: c, messages: make(chan message, maxMessages), requests: make(chan request, maxRequests), warned: map[string]time.Time{}}
 	s.stallLimit = cmp.Or(c.stallLimit, max(5*time.Second, 10*c.Timing.ElectionMin))
 	s.connections = connectionLimit(openFilesLimit())

@@ -20,7 +20,9 @@ type metrics struct {
 
 // publish updates the links, and the status that other goroutines read.
 func (l *loop) publish() {
-	st, me, old := &l.state, l.identity.Load(), l.status.Load()
+	me := l.identity.Load()
+	old := l.status.Load()
+	st := &l.state
 	l.node.Inspect(st)
 	role, members := st.Role.String(), old.Members
 	if slices.Contains(st.Config.Learners, l.ID) {

@@ -97,7 +97,9 @@ func (me *Identity) With(members map[raft.ID]Member) *Identity {
 	next.Members = map[raft.ID]Member{}
 	maps.Copy(next.Members, me.Members)
 	for id, m := range members {
-		if known, ok := me.Members[id]; !ok || m.Disk == known.Disk && m.Moves > known.Moves {
+		known, ok := me.Members[id]
+		hasMoved := m.Disk == known.Disk && m.Moves > known.Moves
+		if !ok || hasMoved {
 			next.Members[id] = m
 		}
 	}
@@ -140,7 +142,10 @@ func (me *Identity) Join(addresses map[raft.ID]string, peers map[raft.ID]*Identi
 		case known.Disk != me.Disk:
 			return nil, "", lostDisk(me.Server)
 		default:
-			next.Cluster, next.Secret, next.Founders, next.Members = peer.Cluster, peer.Secret, peer.Founders, peer.Members
+			next.Cluster = peer.Cluster
+			next.Secret = peer.Secret
+			next.Founders = peer.Founders
+			next.Members = peer.Members
 			return &next, "", nil
 		}
 	}

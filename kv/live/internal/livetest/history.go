@@ -64,7 +64,7 @@ func (h *History) operate(ctx context.Context, guess string) string {
 	op := kv.Op{Kind: kv.Get, Key: fmt.Sprint("key", n/operationsPerKey)}
 	switch text := fmt.Sprintf("(%d)", n%operationsPerKey); {
 	case guess != "":
-		op.Kind, op.Old, op.Value = kv.CompareAndSwap, guess, guess+text
+		op = kv.Op{Kind: kv.CompareAndSwap, Key: op.Key, Old: guess, Value: guess + text}
 	case n%4 != 0 && n/(operationsPerKey/4)%2 == 0: // Appends would let most comparisons fail
 		op.Kind, op.Value = kv.Append, text
 	}

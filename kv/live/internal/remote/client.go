@@ -208,35 +208,13 @@ type Report struct {
 // has the servers that replied and the members that did not, by ID. If no member replied,
 // it has all addresses.
 func (c *Client) Status(ctx context.Context) []Report {
-	var reports []Report
+	reports := c.askAll(ctx)
+
 	var newest, leader wire.Status
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	begun, giveUp := time.Now(), time.AfterFunc(time.Hour, cancel)
-	defer giveUp.Stop()
-	results := make(chan Report)
-	for asked := 0; ; {
-		c.mu.Lock()
-		endpoints := c.endpoints
-		c.mu.Unlock()
-		for _, e := range endpoints[asked:] {
-			go func() {
-				conn, status, err := c.dial(ctx, e.address)
-				if err == nil {
-					conn.Close()
-				}
-				results <- Report{Status: status, Address: e.address, Err: err}
-			}()
-		}
-		if asked = len(endpoints); len(reports) == asked {
-			break
-		}
-		r := <-results
-		reports = append(reports, r)
+	for _, r := range reports {
 		if r.Err != nil {
 			continue
 		}
-		giveUp.Reset(statusTimeout + 4*time.Since(begun)) // longer on a slow network
 		if r.Commit >= newest.Commit {
 			newest = r.Status
 		}
@@ -245,31 +223,81 @@ func (c *Client) Status(ctx context.Context) []Report {
 		}
 	}
 	for i := range reports {
-		r := &reports[i]
-		for id, address := range newest.Members {
-			if r.ID == raft.None && r.Address == address {
-				r.ID = id
-			}
-		}
-		for _, lag := range leader.Lags {
-			if lag.ID == r.ID {
-				r.Lag = lag.Entries
-			}
-		}
+		reports[i].complete(&newest, &leader)
 	}
+
 	slices.SortFunc(reports, func(a, b Report) int {
 		return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(b.Disk, a.Disk), cmp.Compare(a.Address, b.Address))
 	})
 	if newest.ID == raft.None {
 		return reports
 	}
+
 	// A server can have several addresses. One that replied sorts first.
 	reports = slices.DeleteFunc(reports, func(r Report) bool { return r.ID == raft.None })
-	reports = slices.CompactFunc(reports, func(a, b Report) bool { return a.ID == b.ID && (a.Disk == b.Disk || a.Disk == "" || b.Disk == "") })
+	reports = slices.CompactFunc(reports, isSameServer)
 	for i := range reports {
 		if r := &reports[i]; r.Err == nil && newest.Members[r.ID] == "" {
 			r.Role = "removed" // a leader does not tell the server that it removes
 		}
 	}
 	return reports
+}
+
+// askAll returns a report for each known address, in the order of the replies. A reply can add further addresses.
+func (c *Client) askAll(ctx context.Context) (reports []Report) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	begun := time.Now()
+	giveUp := time.AfterFunc(time.Hour, cancel)
+	defer giveUp.Stop()
+
+	results := make(chan Report)
+	asked := 0
+	for {
+		c.mu.Lock()
+		endpoints := c.endpoints
+		c.mu.Unlock()
+		for _, e := range endpoints[asked:] {
+			go func() { results <- c.ask(ctx, e.address) }()
+		}
+		asked = len(endpoints)
+		if len(reports) == asked {
+			return reports
+		}
+
+		r := <-results
+		reports = append(reports, r)
+		if r.Err == nil {
+			giveUp.Reset(statusTimeout + 4*time.Since(begun)) // longer on a slow network
+		}
+	}
+}
+
+// ask returns the report of the server at an address.
+func (c *Client) ask(ctx context.Context, address string) Report {
+	conn, status, err := c.dial(ctx, address)
+	if err == nil {
+		conn.Close()
+	}
+	return Report{Status: status, Address: address, Err: err}
+}
+
+// complete adds facts that only other servers know: the ID of a server that did not reply, and its lag.
+func (r *Report) complete(newest, leader *wire.Status) {
+	for id, address := range newest.Members {
+		if r.ID == raft.None && r.Address == address {
+			r.ID = id
+		}
+	}
+	for _, lag := range leader.Lags {
+		if lag.ID == r.ID {
+			r.Lag = lag.Entries
+		}
+	}
+}
+
+// isSameServer reports whether two reports describe one server. The disk of a server that did not reply is unknown.
+func isSameServer(a, b Report) bool {
+	return a.ID == b.ID && (a.Disk == b.Disk || a.Disk == "" || b.Disk == "")
 }

@@ -64,8 +64,10 @@ func (s Security) Check(address string) error {
 
 // Loopback reports whether a host is localhost or a loopback address.
 func Loopback(host string) bool {
-	ip, err := netip.ParseAddr(host)
-	return strings.EqualFold(host, "localhost") || err == nil && ip.IsLoopback()
+	if ip, err := netip.ParseAddr(host); err == nil {
+		return ip.IsLoopback()
+	}
+	return strings.EqualFold(host, "localhost")
 }
 
 // Protect lets a listener require a client certificate, if TLS is configured.
@@ -74,6 +76,8 @@ func (s Security) Protect(l net.Listener) net.Listener {
 		return l
 	}
 	c := s.TLS.Clone()
-	c.ClientAuth, c.ClientCAs, c.NextProtos = tls.RequireAndVerifyClientCert, c.RootCAs, nil
+	c.ClientAuth = tls.RequireAndVerifyClientCert
+	c.ClientCAs = c.RootCAs
+	c.NextProtos = nil
 	return tls.NewListener(l, c)
 }

@@ -31,7 +31,9 @@ func highestServer(text string) (highest int) {
 	before := ""
 	for _, token := range tokens(text) {
 		word := strings.TrimRight(token, "0123456789")
-		if n, ok := number(token[len(word):]); ok && (oneOf(word, "s n server node") || word == "" && oneOf(before, "server node")) {
+		n, ok := number(token[len(word):])
+		followsNoun := word == "" && oneOf(before, "server node")
+		if ok && (oneOf(word, "s n server node") || followsNoun) {
 			highest = max(highest, n)
 		}
 		before = token
@@ -45,12 +47,11 @@ func kindOf(label string) (kind, int) {
 	label = strings.TrimSuffix(strings.TrimSuffix(label, " log"), "'s")
 	word := strings.TrimRight(label, "0123456789")
 	n, counted := number(label[len(word):])
-	last := len(label) - 1
 	switch {
 	case counted && slices.Contains(serverWords, strings.TrimRight(word, " _-")):
 		return numbered, n
-	case last >= 0 && label[last] >= 'a' && label[last] <= 'z' && (last == 0 || label[last-1] == ' ' && slices.Contains(serverWords, label[:last-1])):
-		return lettered, int(label[last]-'a') + 1
+	case isLetterLabel(label):
+		return lettered, int(label[len(label)-1]-'a') + 1
 	}
 	for _, w := range roleWords {
 		if rest, ok := strings.CutPrefix(label, w); ok && highestServer(rest) > 0 { // "leader S3"
@@ -82,7 +83,8 @@ func (r *row) cutTerm(text string) (label, rest string, ok bool) {
 	rest = strings.TrimLeft(after, "0123456789")
 	term := after[:len(after)-len(rest)]
 	rest, colon := strings.CutPrefix(strings.TrimLeft(rest, " "), ":")
-	if k, _ := kindOf(label); k == other || strings.Contains(label, ":") || term == "" || !ok && !colon {
+	isMarked := ok || colon
+	if k, _ := kindOf(label); k == other || strings.Contains(label, ":") || term == "" || !isMarked {
 		return "", "", false
 	}
 	r.setTerm(term)
@@ -180,9 +182,23 @@ func statedSize(words []string) int {
 		if !ok {
 			n = slices.Index(strings.Fields("one two three four five six seven eight nine"), word) + 1
 		}
-		if n > 0 && (i > 0 && words[i-1] == "n" || i+1 < len(words) && oneOf(words[i+1], "servers nodes replicas peers server node") && n > 1) {
+		valueOfN := i > 0 && words[i-1] == "n"
+		countsServers := n > 1 && i+1 < len(words) && oneOf(words[i+1], "servers nodes replicas peers server node")
+		if n > 0 && (valueOfN || countsServers) {
 			return n
 		}
 	}
 	return 0
+}
+
+// isLetterLabel reports whether a label names a server by a letter, as in "a" or "server a".
+func isLetterLabel(label string) bool {
+	last := len(label) - 1
+	if last < 0 || label[last] < 'a' || label[last] > 'z' {
+		return false
+	}
+	if last == 0 {
+		return true
+	}
+	return label[last-1] == ' ' && slices.Contains(serverWords, label[:last-1])
 }

@@ -106,16 +106,20 @@ func newRow(line string) row {
 	end := strings.IndexAny(text, "|\t[")
 	first, after, _ := strings.Cut(strings.ReplaceAll(text, "\t", " "), " ")
 	beforeTerm, afterTerm, hasTerm := r.cutTerm(spellTerm(text))
+	mark := func(before, after string) {
+		label, rest = before, after
+		r.marked = true
+	}
 	switch colon := strings.IndexAny(text, ":="); {
 	case hasTerm:
-		label, rest, r.marked = beforeTerm, afterTerm, true
+		mark(beforeTerm, afterTerm)
 	case colon > 0:
-		label, rest, r.marked = text[:colon], text[colon+1:], true
+		mark(text[:colon], text[colon+1:])
 	case (strings.HasSuffix(first, ")") || strings.HasSuffix(first, ".")) && !strings.ContainsAny(first, ",;") && !strings.Contains(after, "("):
-		label, rest, r.marked = first, text[len(first):], true
+		mark(first, text[len(first):])
 	case strings.IndexFunc(text, unicode.IsLetter) != 0:
 	case end > 0 && len(strings.Fields(text[:end])) <= 2:
-		label, rest, r.marked = text[:end], text[end:], true
+		mark(text[:end], text[end:])
 	default:
 		label = text[:strings.IndexAny(text+" ", " ,;")]
 		if next := strings.Fields(after); len(next) > 0 && len(label) > 1 && slices.Contains(serverWords, label) {

@@ -54,7 +54,8 @@ func applyStatements(around, rows []row) (others []row, remarks []string) {
 		server, _ := number(s.server)
 		term, hasTerm := number(s.term)
 		i := slices.IndexFunc(rows, func(r row) bool { return r.hasServerNumber() && r.number == server })
-		if i < 0 || term > MaxTerm || hasTerm && rows[i].hasTerm && rows[i].term != raft.Term(term) {
+		contradictsRow := i >= 0 && hasTerm && rows[i].hasTerm && rows[i].term != raft.Term(term)
+		if i < 0 || term > MaxTerm || contradictsRow {
 			others = append(others, line)
 			continue
 		}

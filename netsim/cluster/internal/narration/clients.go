@@ -176,7 +176,10 @@ func (n *Narrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome string) {
 	if r.Expired {
 		note.Because = becauseSessionExpired
 	} else {
-		note.Index, note.Line, note.value, note.amount = r.Index, outcome, r.Value, int(r.Tries)
+		note.Index = r.Index
+		note.Line = outcome
+		note.value = r.Value
+		note.amount = int(r.Tries)
 	}
 	if op.Kind == kv.CompareAndSwap {
 		note.effect = swapEffect(r.Swapped)

@@ -48,7 +48,9 @@ func (n *Narrator) explainCommit(s Server, note *Note) {
 // CommitReason returns a clause that explains the entry at a leader's commit index, right after
 // the commit. It returns "" if the state of the server does not show the reason.
 func CommitReason(w World, s Server) string {
-	if st := s.Status; st.Role != raft.Leader || st.ConfigIndex > st.Commit || st.ConfigIndex > 0 && w.ConfigOnApply(s.ID) {
+	st := s.Status
+	configMayLag := st.ConfigIndex > 0 && w.ConfigOnApply(s.ID)
+	if st.Role != raft.Leader || st.ConfigIndex > st.Commit || configMayLag {
 		return "" // another configuration may have decided
 	}
 	m := findMajority(w, s, &s.Status.Config)
@@ -75,7 +77,8 @@ func findMajority(w World, s Server, c *raft.Config) majority {
 		voters = w.Servers()
 	}
 	m := majority{acknowledgers(w, s, voters), acknowledgers(w, s, c.Outgoing)}
-	if m.voters == nil || len(c.Outgoing) > 0 && m.outgoing == nil {
+	lacksOldMajority := len(c.Outgoing) > 0 && m.outgoing == nil
+	if m.voters == nil || lacksOldMajority {
 		return majority{}
 	}
 	return m
@@ -98,7 +101,9 @@ func acknowledgers(w World, s Server, voters []raft.ID) []raft.ID {
 	for _, id := range voters {
 		known := id == s.ID
 		for i := range st.Peers {
-			known = known || st.Peers[i].ID == id && st.Peers[i].Match >= st.Commit
+			if p := &st.Peers[i]; p.ID == id && p.Match >= st.Commit {
+				known = true
+			}
 		}
 		if known && w.Stores(id, st.Commit, st.Term) {
 			ids = append(ids, id)

@@ -89,29 +89,7 @@ func DescribeMessage(payload any) string {
 		}
 		return fmt.Sprintf("heartbeat after %d (term %d), commit %d, term %d", m.PrevIndex, m.PrevTerm, m.Commit, m.Term)
 	case *raft.AppendEntriesReply:
-		if m.Success {
-			return fmt.Sprintf("stored up to %d, term %d", m.Index, m.Term)
-		}
-		if m.Round == mark.Recorded {
-			return fmt.Sprintf("refused the AppendEntries after %d, my term is %d", m.Index, m.Term)
-		}
-		if m.RefusesTerm() && m.Round != 0 { // the round is the cause of a stale read
-			return fmt.Sprintf("refused: the request of round %d is of an earlier term, my term is %d", m.Round, m.Term)
-		}
-		if m.RefusesTerm() {
-			return fmt.Sprintf("refused: the request is of an earlier term, my term is %d", m.Term)
-		}
-		if m.ConflictIndex == 0 && m.ConflictTerm == 0 { // without a hint, the reply gives no reason
-			return fmt.Sprintf("refused the AppendEntries after %d, my term is %d", m.Index, m.Term)
-		}
-		from := ""
-		if m.ConflictIndex != 0 {
-			from = fmt.Sprintf(" (try from %d)", m.ConflictIndex)
-		}
-		if m.ConflictTerm != 0 {
-			return fmt.Sprintf("refused: my entry %d is of term %d%s, my term is %d", m.Index, m.ConflictTerm, from, m.Term)
-		}
-		return fmt.Sprintf("refused: I have no entry %d%s, my term is %d", m.Index, from, m.Term)
+		return describeAppendReply(m)
 	case *raft.InstallSnapshot:
 		if m.Size == 0 { // a recording has no data
 			return fmt.Sprintf("the snapshot up to %d (term %d), term %d", m.LastIndex, m.LastTerm, m.Term)
@@ -119,13 +97,7 @@ func DescribeMessage(payload any) string {
 		return fmt.Sprintf("%s of the snapshot up to %d (term %d), bytes %d-%d of %d, term %d",
 			chunkText(chunkOf(m)), m.LastIndex, m.LastTerm, m.Offset, m.Offset+uint64(len(m.Data)), m.Size, m.Term)
 	case *raft.InstallSnapshotReply:
-		if m.Offset == mark.Recorded {
-			return fmt.Sprintf("reply to the snapshot up to %d, my term is %d", m.LastIndex, m.Term)
-		}
-		if m.RefusesTerm() {
-			return fmt.Sprintf("refused: the snapshot is from the leader of an earlier term, my term is %d", m.Term)
-		}
-		return fmt.Sprintf("I have %s of the snapshot up to %d, my term is %d", words.Count(m.Have, "byte"), m.LastIndex, m.Term)
+		return describeSnapshotReply(m)
 	case *kv.Request:
 		return fmt.Sprintf("%s (number %d, try %d)", OpText(m.Op), m.Seq, m.Try)
 	case *kv.Reply:
@@ -156,4 +128,40 @@ func DescribeMessage(payload any) string {
 func OpText(o kv.Op) string {
 	var memory [64]byte
 	return string(words.Escape(script.Visible).AppendOperation(memory[:0], &o))
+}
+
+func describeAppendReply(m *raft.AppendEntriesReply) string {
+	if m.Success {
+		return fmt.Sprintf("stored up to %d, term %d", m.Index, m.Term)
+	}
+	if m.Round == mark.Recorded {
+		return fmt.Sprintf("refused the AppendEntries after %d, my term is %d", m.Index, m.Term)
+	}
+	if m.RefusesTerm() && m.Round != 0 { // the round is the cause of a stale read
+		return fmt.Sprintf("refused: the request of round %d is of an earlier term, my term is %d", m.Round, m.Term)
+	}
+	if m.RefusesTerm() {
+		return fmt.Sprintf("refused: the request is of an earlier term, my term is %d", m.Term)
+	}
+	if m.ConflictIndex == 0 && m.ConflictTerm == 0 { // without a hint, the reply gives no reason
+		return fmt.Sprintf("refused the AppendEntries after %d, my term is %d", m.Index, m.Term)
+	}
+	from := ""
+	if m.ConflictIndex != 0 {
+		from = fmt.Sprintf(" (try from %d)", m.ConflictIndex)
+	}
+	if m.ConflictTerm != 0 {
+		return fmt.Sprintf("refused: my entry %d is of term %d%s, my term is %d", m.Index, m.ConflictTerm, from, m.Term)
+	}
+	return fmt.Sprintf("refused: I have no entry %d%s, my term is %d", m.Index, from, m.Term)
+}
+
+func describeSnapshotReply(m *raft.InstallSnapshotReply) string {
+	if m.Offset == mark.Recorded {
+		return fmt.Sprintf("reply to the snapshot up to %d, my term is %d", m.LastIndex, m.Term)
+	}
+	if m.RefusesTerm() {
+		return fmt.Sprintf("refused: the snapshot is from the leader of an earlier term, my term is %d", m.Term)
+	}
+	return fmt.Sprintf("I have %s of the snapshot up to %d, my term is %d", words.Count(m.Have, "byte"), m.LastIndex, m.Term)
 }

@@ -62,7 +62,9 @@ func (n *Narrator) noteStepDown(s Server, role raft.Role, term raft.Term) {
 	case checksQuorum:
 		note.Because, note.waited = BecauseNoQuorum, n.w.Waited(s.ID)
 	case message != nil && st.Leader == sender:
-		note.Because, note.Peer, note.otherTerm = BecauseLeaderFound, sender, leadersTerm(message, st.Term)
+		note.Because = BecauseLeaderFound
+		note.Peer = sender
+		note.otherTerm = leadersTerm(message, st.Term)
 	}
 	n.add(note)
 }

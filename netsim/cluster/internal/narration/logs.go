@@ -8,7 +8,8 @@ import (
 // Save narrates a save that removes entries. last is the last index before it.
 func (n *Narrator) Save(s Server, sv *raft.Save, last raft.Index) {
 	// The first save of a recorded process only repeats the disk at its start.
-	if sv.From == 0 || sv.From > last || sv.Seq == 1 && n.run.Real {
+	repeatsDisk := sv.Seq == 1 && n.run.Real
+	if sv.From == 0 || sv.From > last || repeatsDisk {
 		return
 	}
 	note := Note{Kind: NoteConflict, Says: SaysEntriesRemoved, Server: s.ID, Term: sv.State.Term, Index: sv.From}
@@ -75,7 +76,9 @@ func (n *Narrator) Tear(id raft.ID, asked, written int) {
 	case written == asked:
 		note.Says = saysWriteUnconfirmed
 	default:
-		note.Says, note.amount, note.intact = SaysTornWrite, asked, written
+		note.Says = SaysTornWrite
+		note.amount = asked
+		note.intact = written
 	}
 	n.add(note)
 }

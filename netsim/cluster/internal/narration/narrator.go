@@ -96,7 +96,9 @@ func (n *Narrator) ReleaseAction() {
 
 // Action fills in the reserved note.
 func (n *Narrator) Action(note Note) {
-	note.ID, note.At, note.Kind = n.w.Events(), n.w.Now(), NoteAction
+	note.ID = n.w.Events()
+	note.At = n.w.Now()
+	note.Kind = NoteAction
 	n.newest = note
 	n.book.Replace(n.action, &n.newest)
 	if note.Action == (script.Timeout{}).Verb() {
@@ -110,7 +112,8 @@ func (n *Narrator) Action(note Note) {
 func (n *Narrator) Remember(st *raft.Status) {
 	was := &n.was
 	was.applied, was.yielding = st.Applied, st.Yielding
-	was.role, was.term, was.commit, was.config = st.Role, st.Term, st.Commit, st.ConfigIndex
+	was.role, was.term = st.Role, st.Term
+	was.commit, was.config = st.Commit, st.ConfigIndex
 	was.preVoting, was.votes = len(st.PreVotes) > 0, append(was.votes[:0], st.Votes...)
 	was.joint.Outgoing = append(was.joint.Outgoing[:0], st.Config.Outgoing...)
 	if len(was.joint.Outgoing) > 0 {

@@ -100,7 +100,7 @@ func snapshotChunkText(n *Note) string {
 // size.
 func chunkText(c chunk) string {
 	switch {
-	case c.size == 0 || c.offset == 0 && c.size >= c.total:
+	case c.size == 0, c.offset == 0 && c.size >= c.total:
 		return "all in one chunk"
 	case c.offset+c.size >= c.total:
 		return "the last chunk"

@@ -62,7 +62,8 @@ func (s *search) isDominated(level int, st *state) bool {
 // dominates reports whether a has all the choices of b, possibly after renaming servers.
 func (s *search) dominates(a, b *state) bool {
 	s.budget--
-	if !b.created.subsetOf(a.created) || b.committed && !a.committed {
+	lacksCommit := b.committed && !a.committed
+	if lacksCommit || !b.created.subsetOf(a.created) {
 		return false
 	}
 	// The counts refute most pairs, and cost much less than a matching.

@@ -130,7 +130,10 @@ func (s *search) tryAppends(level int, st state, el election) bool {
 	}
 	// An overwritten log of the tree is exact only with a single entry after its surviving prefix.
 	wouldBeInexact := s.tree[el.electedWith].overwritten
-	if s.mode == noOverwrites || s.mode == singleOverwrites && wouldBeInexact {
+	if s.mode == noOverwrites {
+		return false
+	}
+	if s.mode == singleOverwrites && wouldBeInexact {
 		return false
 	}
 	el.appendedTo = s.findOverwritten(s.tree[el.appendedTo].survivingPrefix, el.term)
@@ -140,7 +143,9 @@ func (s *search) tryAppends(level int, st state, el election) bool {
 
 // tryVoters tries an election with each majority of voters, and the levels after it.
 func (s *search) tryVoters(level int, st state, el election) bool {
-	span, sent, voterLogs := &s.spans[level], s.leaderPrefixes(el.appendedTo, st.created), s.tree[el.electedWith].voterLogs
+	span := &s.spans[level]
+	sent := s.leaderPrefixes(el.appendedTo, st.created)
+	voterLogs := s.tree[el.electedWith].voterLogs
 	// A server that has voted must have had a suitable log, which leaves it fewer choices afterwards.
 	unrestricted, afterVote := slices.Clone(st.logs), make([]set, len(st.logs))
 	for i, logs := range st.logs {
@@ -168,7 +173,10 @@ func (s *search) tryVoters(level int, st state, el election) bool {
 		s.run = append(s.run, el)
 		after := state{logs: logs, created: st.created, committed: st.committed}
 		mayCommit := !st.committed && span.commitPoint != 0
-		if mayCommit && s.tryCommit(level, after, el.leader) || s.visit(next, after) {
+		if mayCommit && s.tryCommit(level, after, el.leader) {
+			return true
+		}
+		if s.visit(next, after) {
 			return true
 		}
 		s.run = s.run[:len(s.run)-1]

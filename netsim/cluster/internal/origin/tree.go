@@ -33,7 +33,10 @@ func lastTerm(log []raft.Term) raft.Term {
 // mayVote reports whether the election restriction allows a vote (§5.4.1).
 func mayVote(voter, candidate []raft.Term) bool {
 	v, c := lastTerm(voter), lastTerm(candidate)
-	return v < c || v == c && len(voter) <= len(candidate)
+	if v != c {
+		return v < c
+	}
+	return len(voter) <= len(candidate)
 }
 
 func isPrefix(prefix, log []raft.Term) bool {

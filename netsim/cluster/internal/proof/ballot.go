@@ -65,7 +65,8 @@ func (c *Cluster) Ballot(candidate raft.ID) Ballot { return c.ballot(candidate, 
 func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) (b Ballot) {
 	s := c.server(candidate)
 	config, _ := c.configOf(s)
-	stands := config.IsVoter(s.ID) || slices.Contains(c.Without, rulename.OnlyVotersStand) && s.Joined
+	standsWithoutVote := slices.Contains(c.Without, rulename.OnlyVotersStand) && s.Joined
+	stands := config.IsVoter(s.ID) || standsWithoutVote
 	if !stands && !c.wasVoter(s) && s.Status.Role != raft.Candidate {
 		return Ballot{Text: words.Name(s.ID) + " is not a voter in its configuration, so it starts no election (§6)"}
 	}
@@ -86,9 +87,12 @@ func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) (b Ballot) {
 			b.Granted = append(b.Granted, id)
 		}
 	}
-	b.Wins, b.Open, b.Text = stands, true, words.Name(s.ID)+" gets"
+	b.Wins = stands
+	b.Open = true
+	b.Text = words.Name(s.ID) + " gets"
 	for i, voters := range [][]raft.ID{config.Voters, config.Outgoing} {
-		if len(voters) == 0 || i > 0 && slices.Contains(c.Without, rulename.BothMajorities) {
+		ignored := i > 0 && slices.Contains(c.Without, rulename.BothMajorities)
+		if len(voters) == 0 || ignored {
 			break
 		}
 		if i > 0 {
@@ -124,14 +128,16 @@ func (c *Cluster) wasVoter(s *Server) bool {
 			return true
 		}
 	}
-	return int(s.ID) <= c.Founders || s.Snapshot != nil && s.Snapshot.Config.IsVoter(s.ID) ||
+	inSnapshot := s.Snapshot != nil && s.Snapshot.Config.IsVoter(s.ID)
+	return int(s.ID) <= c.Founders || inSnapshot ||
 		slices.ContainsFunc(s.Saves, func(sv raft.Save) bool { return sv.Snapshot != nil || slices.ContainsFunc(sv.Entries, lists) })
 }
 
 // mayHaveVoted reports whether a vote from the past may still count for a candidate.
 func mayHaveVoted(voter, candidate *Server) bool {
 	v, own := voter.Status, candidate.Status
-	return candidate.Up && own.Role == raft.Candidate && (v.Term > own.Term || v.Term == own.Term && v.Vote == candidate.ID)
+	hasVoted := v.Term == own.Term && v.Vote == candidate.ID
+	return candidate.Up && own.Role == raft.Candidate && (hasVoted || v.Term > own.Term)
 }
 
 // BallotDoubt returns the reason why a server may win although its ballot fails, or "".

@@ -8,77 +8,132 @@ import (
 	"raftarium/raft"
 )
 
-// Doomed tries to prove that no future commits an entry. It returns the proof, or the obstacle.
+// Doomed tries to prove that no future commits an entry. It returns the proof, or the reason why it has
+// found none. At least one server must have the entry.
+//
+// There are two proofs: the entry conflicts with one that cannot be lost, or no server that has it can
+// ever win an election.
 func (c *Cluster) Doomed(e Position) (proved bool, text string) {
 	if doubt := c.Doubt(); doubt != "" {
 		return false, doubt
 	}
 	holders := c.Holders(e)
-	own := c.Log(holders[0])
-	if !own.Has(e) {
-		own = c.DurableLog(holders[0])
+	if proved, text := c.conflictsWithSafeEntry(e, holders[0]); proved {
+		return true, text
 	}
-	for _, id := range c.present() {
-		log := c.Log(id)
-		if i := min(e.Index, log.Last); i > 0 && log.TermAt(i) != own.TermAt(i) {
-			for i > 1 && log.TermAt(i-1) != own.TermAt(i-1) {
-				i--
-			}
-			rival := Position{i, log.TermAt(i)}
-			if safe, why := c.Safe(rival); safe {
-				return true, fmt.Sprintf("no log can have both this entry and %v, which cannot be lost: %s", rival, why)
-			}
-		}
-	}
-	return c.outvoted(e, holders)
+	return c.holdersCannotWin(e, holders)
 }
 
-// outvoted tries to prove that no server with an entry can ever lead.
+// conflictsWithSafeEntry tries to prove that another log has a safe entry that excludes e. holder is a
+// server that has e, in memory or on its disk.
 //
-// A log is ahead if it is more up-to-date than all logs with the entry. If the other logs are no
-// majority, each future leader is ahead. It may send only a prefix of its log, and so replace a
-// log that is ahead with one that is not. That cannot happen if all logs that are ahead have the
-// same prefix that is not ahead.
-func (c *Cluster) outvoted(e Position, holders []raft.ID) (proved bool, text string) {
+// All logs with e agree up to its index (Log Matching, §5.3). So if another log differs from the
+// holder's at or before that index, no log can have both e and the differing entry.
+func (c *Cluster) conflictsWithSafeEntry(e Position, holder raft.ID) (proved bool, text string) {
+	own := c.Log(holder)
+	if !own.Has(e) {
+		own = c.DurableLog(holder)
+	}
+
+	for _, id := range c.present() {
+		other := c.Log(id)
+		differsAt := func(i raft.Index) bool { return i > 0 && other.TermAt(i) != own.TermAt(i) }
+		i := min(e.Index, other.Last)
+		if !differsAt(i) {
+			continue
+		}
+		// The first differing entry has the most copies, so it is the most likely to be safe.
+		for differsAt(i - 1) {
+			i--
+		}
+
+		rival := Position{i, other.TermAt(i)}
+		if safe, why := c.Safe(rival); safe {
+			return true, fmt.Sprintf("no log can have both this entry and %v, which cannot be lost: %s", rival, why)
+		}
+	}
+	return false, ""
+}
+
+// holdersCannotWin tries to prove that no server with an entry can ever lead.
+//
+// Call a log "ahead" if it is more up-to-date than every log with the entry. A server whose log is ahead
+// refuses to vote for a holder (§5.4.1). So if the other servers are no majority, no holder can win now.
+//
+// The proof must also cover later elections. A future leader is ahead, but it may send only a prefix of its
+// log before it crashes. For example, the holders end in term 3, S1 has the terms 1 4, and S2 has 1 2 5. If
+// S2 sends only its entry 2, S1 then has 1 2, and votes for a holder. This cannot happen if all logs that are
+// ahead are equal up to the entry that puts them ahead.
+func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, text string) {
 	if c.Judge.Reconfigured() > 0 {
 		return false, "the membership has changed"
 	}
-	var best Position
-	for _, id := range holders {
-		if end := c.Log(id).End(); end.newer(best) {
-			best = end
-		}
-	}
-	ahead := among(c.known(), func(id raft.ID) bool { return c.Log(id).End().newer(best) })
-	if len(c.known())-len(ahead) >= raft.Quorum(len(c.known())) {
+
+	servers := c.known()
+	holdersEnd := c.mostUpToDateEnd(holders)
+	ahead := among(servers, func(id raft.ID) bool { return c.Log(id).End().newer(holdersEnd) })
+	if len(servers)-len(ahead) >= raft.Quorum(len(servers)) {
 		return false, "a server with the entry may get a majority of votes"
 	}
-	var stems []Position
-	for _, id := range c.known() {
-		s, log := c.server(id), c.Log(id)
-		switch {
-		case len(s.Saves) > 0 || log.End() != c.DurableLog(id).End() || len(c.pendingTerms()) > 0:
+
+	// The logs show the future only if nothing is changing them, and no earlier election can still succeed.
+	for _, id := range servers {
+		if c.logMayChange(id) {
 			return false, "entries are on their way to a server or a disk"
-		case slices.Contains(ahead, id):
-			i := log.Last
-			for i > 0 && (Position{i, log.TermAt(i)}).newer(best) {
-				i--
-			}
-			stems = append(stems, Position{i, log.TermAt(i)})
-		case s.campaigns():
+		}
+		if !slices.Contains(ahead, id) && c.server(id).leadsOrCampaigns() {
 			return false, words.Name(id) + " leads or is a candidate"
 		}
 	}
-	if len(slices.Compact(stems)) > 1 {
-		return false, "no server with the entry can win now, but a later leader may replace a voter's log with a less up-to-date one"
+
+	for _, id := range ahead {
+		if c.lastEntryNotAhead(id, holdersEnd) != c.lastEntryNotAhead(ahead[0], holdersEnd) {
+			return false, "no server with the entry can win now, but a later leader may replace a voter's log with a less up-to-date one"
+		}
 	}
 	return true, fmt.Sprintf("no server with %v can win an election: %s %s a more up-to-date log, and the others are no majority "+
 		"(election restriction, §5.4.1). No later leader can change that, and a leader commits only entries of its own log",
 		e, words.Names(ahead), words.ByCount(len(ahead), "has", "have"))
 }
 
-func (p Position) newer(q Position) bool {
-	return p.Term > q.Term || p.Term == q.Term && p.Index > q.Index
+// mostUpToDateEnd returns the last entry of the most up-to-date log among some servers.
+func (c *Cluster) mostUpToDateEnd(servers []raft.ID) (newest Position) {
+	for _, id := range servers {
+		if end := c.Log(id).End(); end.newer(newest) {
+			newest = end
+		}
+	}
+	return newest
 }
 
-func (s *Server) campaigns() bool { return s.leading() || s.Up && s.Status.Role == raft.Candidate }
+// logMayChange reports whether a server has an unfinished write, or any server has entries on the way to it.
+func (c *Cluster) logMayChange(id raft.ID) bool {
+	writing := len(c.server(id).Saves) > 0 || c.Log(id).End() != c.DurableLog(id).End()
+	return writing || len(c.pendingTerms()) > 0
+}
+
+// lastEntryNotAhead returns the end of the longest prefix of a server's log that is not more up-to-date
+// than a log that ends with the given entry.
+func (c *Cluster) lastEntryNotAhead(id raft.ID, end Position) Position {
+	log := c.Log(id)
+	for i := log.Last; ; i-- {
+		p := Position{i, log.TermAt(i)}
+		if i == 0 || !p.newer(end) {
+			return p
+		}
+	}
+}
+
+// newer reports whether a log that ends with p is more up-to-date than one that ends with q (§5.4.1).
+func (p Position) newer(q Position) bool {
+	if p.Term != q.Term {
+		return p.Term > q.Term
+	}
+	return p.Index > q.Index
+}
+
+// leadsOrCampaigns reports whether a server is a leader, or a candidate that is up.
+func (s *Server) leadsOrCampaigns() bool {
+	campaigns := s.Up && s.Status.Role == raft.Candidate
+	return campaigns || s.leading()
+}

@@ -32,12 +32,15 @@ func (c *Cluster) SafeWhileDown(e Position) bool {
 	up, ok := c.up()
 	keepers := c.Keepers(e, up)
 	others := among(up, func(id raft.ID) bool { return !slices.Contains(keepers, id) })
-	if !ok || c.Judge.CommittedTerm(e.Index) != 0 || len(c.pendingTerms()) > 0 || slices.ContainsFunc(others, func(id raft.ID) bool { return c.server(id).campaigns() }) {
+	if !ok || c.Judge.CommittedTerm(e.Index) != 0 || len(c.pendingTerms()) > 0 || slices.ContainsFunc(others, func(id raft.ID) bool { return c.server(id).leadsOrCampaigns() }) {
 		return false
 	}
 	quorum := raft.Quorum(len(c.known()))
 	later := func(id raft.ID) bool { return max(c.Log(id).End().Term, c.DurableLog(id).End().Term) > e.Term }
-	return len(up) < quorum || len(others) < quorum && !slices.ContainsFunc(others, later)
+	if len(up) < quorum {
+		return true
+	}
+	return len(others) < quorum && !slices.ContainsFunc(others, later)
 }
 
 // TooFewUp reports whether the servers that are up cannot commit an entry: none of them has it, or
@@ -45,5 +48,7 @@ func (c *Cluster) SafeWhileDown(e Position) bool {
 func (c *Cluster) TooFewUp(e Position) bool {
 	up, ok := c.up()
 	lacking := len(c.pendingTerms()) == 0 && !slices.ContainsFunc(c.Holders(e), func(id raft.ID) bool { return c.server(id).Up })
-	return ok && (lacking || len(up) < raft.Quorum(len(c.known())) && !slices.ContainsFunc(up, func(id raft.ID) bool { return c.server(id).campaigns() }))
+	mayLead := func(id raft.ID) bool { return c.server(id).leadsOrCampaigns() }
+	noLeaderPossible := len(up) < raft.Quorum(len(c.known())) && !slices.ContainsFunc(up, mayLead)
+	return ok && (lacking || noLeaderPossible)
 }

@@ -110,10 +110,14 @@ func (c *Cluster) configsApplyLate() bool {
 
 // membershipOpen reports whether servers may count majorities in different ways.
 func (c *Cluster) membershipOpen() bool {
-	return c.configsApplyLate() || c.Judge.Reconfigured() > 0 && slices.ContainsFunc(c.known(), func(id raft.ID) bool {
+	if c.configsApplyLate() {
+		return true
+	}
+	return c.Judge.Reconfigured() > 0 && slices.ContainsFunc(c.known(), func(id raft.ID) bool {
 		s := c.server(id)
 		config, committed := c.configOf(s)
-		return !committed || !s.Away && len(config.Outgoing) > 0
+		inJointConsensus := !s.Away && len(config.Outgoing) > 0
+		return !committed || inJointConsensus
 	})
 }
 
@@ -196,7 +200,7 @@ func (c *Cluster) FindEntry(index raft.Index, term raft.Term, question string) (
 	switch slices.Sort(terms); {
 	case terms == nil:
 		return Position{}, fmt.Errorf("no log has an entry at index %d at %v", index, c.Now)
-	case term == 0 && len(terms) == 1 || slices.Contains(terms, term):
+	case term == 0 && len(terms) == 1, slices.Contains(terms, term):
 		return Position{index, cmp.Or(term, terms[0])}, nil
 	}
 	list := make([]string, len(terms))

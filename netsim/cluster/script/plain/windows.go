@@ -41,15 +41,18 @@ func windowsLine(line string) string {
 		if i+1 < len(line) {
 			after = line[i+1]
 		}
+		const openingQuote, closingQuote = 0x93, 0x94
 		switch s, known := punctuation[c]; {
 		case (c == 0xb5 || c == 0xe6) && digit(before) && (after == 's' || after == 'S'):
 			b.WriteString("µ") // 0xe6 in the code pages of DOS
 		case !known || before >= utf8.RuneSelf || after >= utf8.RuneSelf:
 			return line // two in a row are a letter of an Asian code page
-		case c == 0x93 && (open || !gap(before)) || c == 0x94 && (!open || !gap(after)):
+		case c == openingQuote && (open || !gap(before)), c == closingQuote && (!open || !gap(after)):
 			return line // both are letters in the code pages of DOS
 		default:
-			open = c == 0x93 || open && c != 0x94
+			if c == openingQuote || c == closingQuote {
+				open = c == openingQuote
+			}
 			b.WriteString(s)
 		}
 	}
