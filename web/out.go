@@ -8,7 +8,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"path"
-	"slices"
 	"strings"
 )
 
@@ -53,11 +52,11 @@ func CheckOut(dir string) (err error) {
 		err = errors.New(dir + " is a file: name a new or an empty directory")
 	}
 	if err != nil {
-		return fmt.Errorf("cannot write the site: %w", err)
+		return cannotWrite(err)
 	}
 	root, err := os.OpenRoot(dir)
 	if err != nil {
-		return fmt.Errorf("cannot write the site: %w", err)
+		return cannotWrite(err)
 	}
 	defer func() { err = errors.Join(err, root.Close()) }()
 	_, err = formerIn(root, dir)
@@ -83,11 +82,11 @@ func formerIn(root *os.Root, dir string) (manifest, error) {
 // usable at each moment. It refuses a directory that contains other files.
 func (s *Site) Write(dir string) (err error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return fmt.Errorf("cannot write the site: %w", err)
+		return cannotWrite(err)
 	}
 	root, err := os.OpenRoot(dir)
 	if err != nil {
-		return fmt.Errorf("cannot write the site: %w", err)
+		return cannotWrite(err)
 	}
 	defer func() { err = errors.Join(err, root.Close()) }()
 
@@ -95,65 +94,96 @@ func (s *Site) Write(dir string) (err error) {
 	if err != nil {
 		return err
 	}
+	files := fixedFirst(s.Files)
+	list, err := manifestText(s.Build, files)
+	if err != nil {
+		return cannotWrite(err)
+	}
+
 	// The order is: files with a hash in their name, the page that refers to them, and the
 	// manifest. Files that only the former site had are removed last.
-	files := slices.Clone(s.Files)
-	slices.SortStableFunc(files, func(a, b *File) int {
-		switch {
-		case a.Fixed == b.Fixed:
-			return 0
-		case a.Fixed:
-			return -1
+	if err := replace(root, begunName, list); err != nil {
+		return cannotWrite(err)
+	}
+	written, err := writeFiles(root, files)
+	if err != nil {
+		return err
+	}
+	if err := replace(root, manifestName, list); err != nil {
+		return cannotWrite(err)
+	}
+	if err := removeFormerFiles(root, old, written); err != nil {
+		return fmt.Errorf("cannot remove the files of the previous site: %w", err)
+	}
+
+	// Another process that writes the same site may have removed the file.
+	if err := root.Remove(begunName); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return cannotWrite(err)
+	}
+	return nil
+}
+
+func cannotWrite(err error) error { return fmt.Errorf("cannot write the site: %w", err) }
+
+// fixedFirst returns a copy of files that begins with those whose contents never change.
+func fixedFirst(files []*File) []*File {
+	var fixed, others []*File
+	for _, f := range files {
+		if f.Fixed {
+			fixed = append(fixed, f)
+		} else {
+			others = append(others, f)
 		}
-		return 1
-	})
-	m := manifest{Build: s.Build}
+	}
+	return append(fixed, others...)
+}
+
+// manifestText returns the contents of the manifest of a site.
+func manifestText(build string, files []*File) ([]byte, error) {
+	m := manifest{Build: build}
 	for _, f := range files {
 		m.Files = append(m.Files, manifestFile{f.Name, f.Fixed})
 	}
 	text, err := json.MarshalIndent(m, "", "\t")
-	if err != nil {
-		return fmt.Errorf("cannot write the site: %w", err)
+	return append(text, '\n'), err
+}
+
+// writeFiles writes files with their compressed forms, and returns the names of all that it wrote.
+func writeFiles(root *os.Root, files []*File) (written map[string]bool, err error) {
+	type form struct {
+		suffix string
+		data   []byte
 	}
-	text = append(text, '\n')
-	if err := replace(root, begunName, text); err != nil {
-		return fmt.Errorf("cannot write the site: %w", err)
-	}
-	written := map[string]bool{}
+	written = map[string]bool{}
 	for _, f := range files {
 		f, err := f.complete()
 		if err != nil {
-			return err
+			return nil, err
 		}
-		for _, form := range [...]struct {
-			suffix string
-			data   []byte
-		}{{brotliSuffix, f.Brotli}, {gzipSuffix, f.Gzip}, {"", f.Data}} {
+		for _, form := range []form{{brotliSuffix, f.Brotli}, {gzipSuffix, f.Gzip}, {"", f.Data}} {
 			if form.data == nil {
 				continue
 			}
 			if err := replace(root, f.Name+form.suffix, form.data); err != nil {
-				return fmt.Errorf("cannot write the site: %w", err)
+				return nil, cannotWrite(err)
 			}
 			written[f.Name+form.suffix] = true
 		}
 	}
-	if err := replace(root, manifestName, text); err != nil {
-		return fmt.Errorf("cannot write the site: %w", err)
-	}
+	return written, nil
+}
+
+// removeFormerFiles removes the files of a former site, except those that were just written.
+func removeFormerFiles(root *os.Root, old manifest, written map[string]bool) error {
 	for _, f := range old.Files {
 		for _, suffix := range []string{"", brotliSuffix, gzipSuffix} {
 			if written[f.Name+suffix] {
 				continue
 			}
 			if err := root.Remove(f.Name + suffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
-				return fmt.Errorf("cannot remove the files of the previous site: %w", err)
+				return err
 			}
 		}
-	}
-	// Another process that writes the same site may have removed the file.
-	if err := root.Remove(begunName); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("cannot write the site: %w", err)
 	}
 	return nil
 }

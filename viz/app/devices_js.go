@@ -37,7 +37,7 @@ func (d *devices) read(g *game) shell.Tick {
 	}
 	d.stroked = false
 	t := d.state(g)
-	t.Interrupted = g.around.interrupted()
+	t.Interrupted = g.platform.interrupted()
 	t.Files = droppedFiles()
 	return t
 }
@@ -56,7 +56,7 @@ func (d *devices) state(g *game) shell.Tick {
 }
 
 func (d *devices) listen(g *game) {
-	h := g.around.(*pageHost)
+	h := g.platform.(*pageHost)
 	canvas := js.Global().Get("document").Call("querySelector", "canvas")
 	for name, handle := range map[string]func(*game, js.Value){
 		"keydown":   d.keyDown,
@@ -74,7 +74,7 @@ func (d *devices) listen(g *game) {
 // point gives an event to the shell.
 func (g *game) point(t shell.Tick) {
 	if g.shell.Point(t) {
-		g.fresh = true
+		g.needsPaint = true
 	}
 }
 
@@ -139,12 +139,12 @@ func (d *devices) wheel(g *game, event js.Value) {
 	framed := event.Get("framed").Truthy() // see web/page/input.js
 	if framed {
 		g.point(t) // a new highlight under the pointer must not count as scrolling
-		g.fresh = g.shell.Layout() || g.fresh
+		g.needsPaint = g.shell.Layout() || g.needsPaint
 	}
 	t.Wheel = draw.Point{X: float32(x) * wheelStep, Y: float32(y) * wheelStep}
 	g.point(t)
 	if framed && g.shell.Layout() {
-		g.fresh = true
+		g.needsPaint = true
 		event.Set("used", true)
 	}
 }

@@ -27,7 +27,7 @@ func (d *devices) read(g *game) shell.Tick {
 	t.LeftPressed = inpututil.IsMouseButtonJustPressed(ebiten.MouseButtonLeft)
 	t.LeftRelease = inpututil.IsMouseButtonJustReleased(ebiten.MouseButtonLeft)
 	t.RightPressed = inpututil.IsMouseButtonJustPressed(ebiten.MouseButtonRight)
-	t.Interrupted = g.around.interrupted()
+	t.Interrupted = g.platform.interrupted()
 	t.Shift = ebiten.IsKeyPressed(ebiten.KeyShift)
 	x, y := ebiten.Wheel()
 	if t.Shift && x == 0 { // most browsers do this themselves

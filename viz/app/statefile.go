@@ -20,7 +20,7 @@ type stateFile struct {
 const stateEvery = 6
 
 func (f *stateFile) write(g *game) {
-	if f.name == "" || g.tick < f.next || !g.painted || g.shell.Arriving() {
+	if f.name == "" || g.tick < f.next || !g.hasFirstFrame || g.shell.Arriving() {
 		return
 	}
 	f.next = g.tick - g.tick%stateEvery + stateEvery

@@ -49,9 +49,9 @@ func (h *pageHost) tellTyping(g *game) {
 // may come before the next frame, and the page must know which element gets it.
 func (g *game) showInput() {
 	if g.shell.Layout() {
-		g.fresh = true
+		g.needsPaint = true
 	}
-	h := g.around.(*pageHost)
+	h := g.platform.(*pageHost)
 	if h.typing != "" && h.retell == 0 { // a click may have taken the focus from the page's field
 		h.retell = g.tick
 	}

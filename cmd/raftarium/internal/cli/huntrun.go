@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"sync"
 	"time"
 
 	"raftarium/cmd/raftarium/internal/postmortem"
@@ -104,100 +103,42 @@ func (t *tracker) hunt(ctx context.Context, p Program) error {
 	t.summary = huntSummary{
 		Summary: true, Hunt: t.command, From: t.o.from, Seeds: t.o.seeds, Shard: t.part.String(), Failed: []uint64{},
 	}
-	type outcome struct {
-		i   uint64
-		r   hunt.Trial
-		err error
-	}
-	var mu sync.Mutex // guards next and end
-	next, end := uint64(0), t.size()
-	// take returns the next seed for a worker.
-	take := func() (uint64, bool) {
-		mu.Lock()
-		defer mu.Unlock()
-		if next >= end || ctx.Err() != nil {
-			return 0, false
-		}
-		next++
-		return next - 1, true
-	}
-	outcomes := make(chan outcome)
-	var workers sync.WaitGroup
-	for range min(uint64(t.o.jobs), t.size()) { // more workers would be idle
-		workers.Go(func() {
-			for i, ok := take(); ok; i, ok = take() {
-				r, err := await(ctx, func() (hunt.Trial, error) { return hunt.Try(p.Code, t.h, t.seed(i)) })
-				if err == errInterrupted {
-					return
-				}
-				if (err != nil || r.Failed()) && !t.o.keepGoing {
-					// Seeds after a failure are not needed, but seeds before it are.
-					mu.Lock()
-					end = min(end, i+1)
-					mu.Unlock()
-				}
-				outcomes <- outcome{i, r, err}
-			}
-		})
-	}
-	go func() {
-		workers.Wait()
-		close(outcomes)
-	}()
-
+	queue := &seedQueue{end: t.size()}
+	outcomes := t.startWorkers(ctx, p, queue)
 	watched, done := context.WithCancel(ctx)
 	defer done()
 	memory := guardMemory(ctx).watch(watched)
-	early := map[uint64]outcome{} // results that are ahead of their turn
+
+	order := outcomeOrder{early: map[uint64]seedOutcome{}}
 	var err, full error
-	stopped := false
-	for turn := uint64(0); ; {
-		var out outcome
-		ok := false
+	for running := true; running; {
 		select {
-		case out, ok = <-outcomes:
+		case out, ok := <-outcomes:
+			running = ok
+			if ok {
+				err = cmp.Or(err, t.takeInOrder(out, &order, queue))
+				t.progress()
+			}
 		case full = <-memory:
+			running = false
 		}
-		if !ok {
-			break
-		}
-		early[out.i] = out
-		for {
-			out, ok := early[turn]
-			if !ok || stopped {
-				break
-			}
-			delete(early, turn)
-			turn++
-			if err = out.err; err == nil {
-				err = t.take(&out.r)
-			}
-			if stopped = err != nil || out.r.Failed() && !t.o.keepGoing; stopped {
-				mu.Lock()
-				end = min(end, turn)
-				mu.Unlock()
-			}
-		}
-		t.progress()
 	}
 	t.clear()
-	if err != nil {
+
+	tried := fmt.Sprintf("%d of %s", t.summary.Tried, count(t.size(), "seed"))
+	switch {
+	case err != nil:
 		return err
-	}
-	if full != nil {
+	case full != nil:
 		// Do not wait for the runs in progress. They end by themselves or with the process.
-		mu.Lock()
-		end = 0
-		mu.Unlock()
+		queue.endBefore(0)
 		go func() {
 			for range outcomes {
 			}
 		}()
-		t.interrupted = fmt.Errorf("stopped after %d of %s: %w; or run fewer seeds at a time with --jobs", t.summary.Tried, count(t.size(), "seed"), full)
-		return nil
-	}
-	if ctx.Err() != nil && !stopped && t.summary.Tried < t.size() {
-		t.interrupted = fmt.Errorf("interrupted after %d of %s", t.summary.Tried, count(t.size(), "seed"))
+		t.interrupted = fmt.Errorf("stopped after %s: %w; or run fewer seeds at a time with --jobs", tried, full)
+	case ctx.Err() != nil && !order.stopped && t.summary.Tried < t.size():
+		t.interrupted = fmt.Errorf("interrupted after %s", tried)
 	}
 	return nil
 }
