@@ -47,8 +47,12 @@
 // return any value that the key had while it was in flight, within the last 256 writes. Otherwise Porcupine
 // runs at once, so that a stale read stops time when it returns.
 //
-// Membership comes from the logs. An elected server needs a majority by the latest configuration of an
-// earlier term in its log. An applied entry must be durable on a majority of a configuration in its
-// leader's log: the one in force at the entry, or a later one. For example, a leader that has appended the
-// removal of a server commits earlier entries without it.
+// Membership comes from the logs. An elected server needs a majority by the latest configuration that it
+// had as a candidate (candidacy.go). An applied entry must be durable on a majority of a configuration
+// that its leader had: the one in force at the entry, or a later one. For example, a leader that has appended
+// the removal of a server commits earlier entries without it.
+//
+// The judge sees a message, an answer or an applied entry only when it takes effect, which may be long after
+// the step that caused it. So a rule must not derive a fact about that step from the present logs. Store the
+// fact when it happens.
 package check

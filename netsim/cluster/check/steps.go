@@ -12,8 +12,8 @@ import (
 //   - Each step restarts the bound of the follower itself (followers.go).
 //   - While a leader commits nothing, a step towards the entries that existed at the last commit, election or fault
 //     restarts the bound for a commit. The next check of followers.go does that, because it knows the leader.
-//   - While a new leader repairs the log that it had at its election, a step restarts all bounds at once, also
-//     those of the clients. This applies only to a Raft that may lack an optimisation: see Patient.
+//   - While a new leader repairs or applies the log that it had at its election, a step restarts all bounds at once,
+//     also those of the clients. This applies only to a Raft that may lack an optimisation: see Patient.
 
 // catchUp is the record of a server's steps.
 type catchUp struct {
@@ -70,6 +70,29 @@ func (j *Judge) recordStore(s *server) {
 	if end := j.chain(&s.requested, last); end != c.logEnd {
 		c.logEnd = end
 		j.recordStep(s, c.Store(raft.Index(last)))
+	}
+}
+
+// recordElectionGoal records the end of the log that a new leader may have to repair. Its first message does not
+// show that, because a heartbeat may name any index that the follower has, such as 0.
+func (j *Judge) recordElectionGoal(c *candidacy) {
+	if !j.hadLeaderAfter(c.term) { // otherwise its first message has waited for the disk
+		j.progress.electionGoal = c.lastIndex + 1
+	}
+}
+
+// recordApply records that a server applies the entries up to an index.
+//
+// A server that applies its log in small batches may need any time for that after a restart. If it leads, its
+// clients have to wait, and perhaps no server applies a new entry. So these steps count like those of a repair.
+func (j *Judge) recordApply(s *server, upTo raft.Index) {
+	step := catchup.Apply(s.applied, upTo)
+	j.recordStep(s, step)
+
+	p := &j.progress
+	repeatsOldEntries := step.Kind == catchup.Applied && upTo < min(p.electionGoal, raft.Index(j.committed.n))
+	if p.allowsSlowRepair && s.leading && repeatsOldEntries && !j.hadLeaderAfter(s.statusLeaderTerm) {
+		j.recordRepairStep(s.statusLeaderTerm)
 	}
 }
 

@@ -174,3 +174,67 @@ func TestALongRepairIsNotBlamedOnAFault(t *testing.T) {
 		}, "unknown: S3 did not catch up from *: this usually takes at most 2s"},
 	})
 }
+
+// applies lets a server apply its log up to some indices, one in each second.
+func (p *play) applies(id raft.ID, indices ...uint64) {
+	p.eachSecond(func(i uint64) { p.apply(int(i), id) }, indices...)
+}
+
+func TestAServerThatAppliesInBatchesGetsTimeWhileItMoves(t *testing.T) {
+	// restarted lets a server restart with nine committed entries.
+	restarted := func(id raft.ID) *play {
+		p := ledWith(Config{})
+		p.j.Patient(true)
+		for range 8 {
+			p.commitWith(2, 3)
+		}
+		p.crash(id)
+		p.start(id)
+		p.knows(id, 9)
+		p.require(Duties{Judged: true})
+		return p
+	}
+	follower := func() *play { return restarted(3) }
+	leader := func() *play {
+		p := restarted(1)
+		p.elect(1, 2, 2, 3)
+		p.commits(1, 2, 9)
+		return p
+	}
+
+	for name, c := range map[string]struct {
+		play    func() *play
+		id      raft.ID
+		indices []uint64
+		stalls  bool
+	}{
+		"a follower moves": {follower, 3, []uint64{1, 2, 3, 4, 5, 6}, false},
+		"a follower stops": {follower, 3, []uint64{1, 2, 2, 2, 2, 2}, true},
+		"a leader moves":   {leader, 1, []uint64{1, 2, 3, 4, 5, 6}, false},
+		"a leader stops":   {leader, 1, []uint64{1, 2, 2, 2, 2, 2}, true},
+	} {
+		p := c.play()
+		p.applies(c.id, c.indices...)
+		if v := p.j.Quick(); (v.Progress == No) != c.stalls {
+			t.Errorf("%s: progress is %s, want a stall: %t", name, progressText(v), c.stalls)
+		}
+	}
+}
+
+func TestTheGoalOfARepairIsTheLogOfTheCandidate(t *testing.T) {
+	p := ledWith(Config{})
+	p.j.Patient(true)
+	for range 8 {
+		p.commitWith(2)
+	}
+	p.elect(1, 2, 2) // its first message has the PrevIndex 0
+
+	for index := 2; index <= len(p.logs[1]); index++ {
+		p.save(3, raft.HardState{Term: 2}, index, p.logs[1][index-1])
+		p.send(3, 1, &raft.AppendEntriesReply{Term: 2, Success: true, Index: raft.Index(index)})
+		want := index > 2 && index <= 9 // the first acknowledgement repairs nothing
+		if got := p.j.Nearer() == p.now; got != want {
+			t.Errorf("index %d: got a step of the repair: %t, want %t", index, got, want)
+		}
+	}
+}
