@@ -70,7 +70,7 @@ func TestAClonedJudgeKnowsTheOtherSide(t *testing.T) {
 	p := led()
 	c := p.j.Clone()
 	c.At(p.now+5, p.event+5)
-	c.fail(Contract, 1, "of the clone alone").cite(c.moment(), "the same")
+	c.findings.fail(Contract, 1, "of the clone alone").cite(c.now, "the same")
 	p.send(2, 3, &raft.AppendEntries{Term: 1})
 	c.At(p.now+9, p.event+9)
 	c.Sent(2, 3, &raft.AppendEntries{Term: 1})

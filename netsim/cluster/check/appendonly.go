@@ -13,11 +13,12 @@ import "raftarium/raft"
 // includes the Save. Before it, the log ended at index last, with the chain hash end.
 func (j *Judge) checkAppendOnly(id raft.ID, s *server, save *raft.Save, last int, end uint64) {
 	term := save.State.Term
-	if term == 0 || s.leaderTerm != term && s.statusLeaderTerm != term {
+	leads := s.leaderTerm == term || s.statusLeaderTerm == term
+	if term == 0 || !leads {
 		return
 	}
-	if s.requested.len() < last || j.chain(&s.requested, last) != end {
-		j.fail(LeaderAppendOnly, id, "%v, which leads term %d, changed its own log from index %d on, where it ended at index %d",
+	if s.requested.len() < last || j.record.chain(&s.requested, last) != end {
+		j.findings.fail(LeaderAppendOnly, id, "%v, which leads term %d, changed its own log from index %d on, where it ended at index %d",
 			id, term, save.From, last).locate(save.From)
 	}
 }

@@ -25,7 +25,7 @@ type candidacy struct {
 
 // recordCandidacy returns the candidacy of a server in a term. The first call for a term records it: at the first
 // RequestVote or, for the only voter of a cluster, at its first sign of leadership.
-func (j *Judge) recordCandidacy(id raft.ID, s *server, term raft.Term) *candidacy {
+func (rec *record) recordCandidacy(id raft.ID, s *server, term raft.Term) *candidacy {
 	for k := range s.candidacies {
 		if s.candidacies[k].term == term {
 			return &s.candidacies[k]
@@ -34,7 +34,7 @@ func (j *Judge) recordCandidacy(id raft.ID, s *server, term raft.Term) *candidac
 
 	// The server has left its earlier terms, so it can no longer win them.
 	s.candidacies = slices.DeleteFunc(s.candidacies, func(c candidacy) bool {
-		votes := j.votesFor(id, c.term)
+		votes := rec.votesFor(id, c.term)
 		return c.term < term && !c.config.isQuorum(votes) && !c.previous.isQuorum(votes)
 	})
 	c := candidacy{term: term, lastIndex: raft.Index(s.requested.len()), applied: s.applied}
@@ -45,8 +45,8 @@ func (j *Judge) recordCandidacy(id raft.ID, s *server, term raft.Term) *candidac
 
 // recordRequestVote records the candidacy in a RequestVote. The message has the end of the log even if the server
 // saves nothing.
-func (j *Judge) recordRequestVote(id raft.ID, s *server, m *raft.RequestVote) {
-	c := j.recordCandidacy(id, s, m.Term)
+func (rec *record) recordRequestVote(id raft.ID, s *server, m *raft.RequestVote) {
+	c := rec.recordCandidacy(id, s, m.Term)
 	c.lastIndex = max(c.lastIndex, m.LastIndex)
 }
 
@@ -75,10 +75,10 @@ func (c *candidacy) setConfigs(configs []configuration) {
 }
 
 // electionConfig returns the configuration by which the votes for a leader count.
-func (j *Judge) electionConfig(r *leadership, votes uint32) configuration {
-	s := &j.servers[r.leader-1]
-	c := j.recordCandidacy(r.leader, s, r.term)
-	if !j.configOnApply {
+func (rec *record) electionConfig(r *leadership, votes uint32) configuration {
+	s := &rec.servers[r.leader-1]
+	c := rec.recordCandidacy(r.leader, s, r.term)
+	if !rec.configOnApply {
 		return c.config
 	}
 
@@ -86,7 +86,7 @@ func (j *Judge) electionConfig(r *leadership, votes uint32) configuration {
 	// alone does not show this, because a sole voter can win, commit and apply before it sends any message. So
 	// the entry must also have been committed before this leadership began.
 	includesConfig := func(applied raft.Index) bool {
-		return c.config.index <= min(j.clampIndex(applied), r.committedBefore)
+		return c.config.index <= min(clampIndex(applied), r.committedBefore)
 	}
 	switch {
 	case includesConfig(c.applied):

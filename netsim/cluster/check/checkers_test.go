@@ -91,7 +91,7 @@ func TestPropertiesListsAllThatAreDeclared(t *testing.T) {
 
 func TestViolationHasTimeServerAndProperty(t *testing.T) {
 	p := led()
-	led := p.j.leaderships[0].since
+	led := p.j.record.leaderships[0].since
 	p.pass(time.Second)
 	p.now = p.now.Add(-time.Microsecond)
 	p.send(2, 3, &raft.AppendEntries{Term: 1})

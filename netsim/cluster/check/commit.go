@@ -17,5 +17,5 @@ func (j *Judge) checkCommit(id raft.ID, s *server, commit raft.Index) {
 
 //go:noinline
 func (j *Judge) failRegression(id raft.ID, from, to raft.Index) {
-	j.fail(CommitMonotonic, id, "the commit index of %v went back from %d to %d", id, from, to).locate(from)
+	j.findings.fail(CommitMonotonic, id, "the commit index of %v went back from %d to %d", id, from, to).locate(from)
 }

@@ -22,7 +22,17 @@
 //	transfer.go      leadership transfers
 //	exactlyonce.go   each write takes effect once, section 8; sessions.go has the sessions
 //	witness.go       linearizability, by the order of the log; linear.go tries all other orders
-//	progress.go      the cluster does not stall; steps.go gives time to a follower that catches up
+//	progress.go      the cluster does not stall; the rules are in internal/progress
+//
+// The judge (judge.go, operations.go, verdict.go) has four parts, each with its own state and its own clone:
+//
+//	record.go          the logs, terms and votes of the servers, the committed log, and the leaders
+//	service.go         the operations of the clients, and a model of the store; it reads the record
+//	internal/progress  the deadlines; it reads the other parts through progressrun.go
+//	findings.go        the violations
+//
+// The rules of safety are methods of the judge, because they have no state of their own. They update the record as
+// they check it: log matching, for example, runs for each entry in the middle of a Save.
 //
 // The files use these words:
 //

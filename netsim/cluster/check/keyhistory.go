@@ -30,7 +30,7 @@ type KeyHistory struct {
 	// Adopted means that the proof is the failure at the end of a recording.
 	Adopted bool
 
-	judge       *Judge
+	service     *service
 	key         int
 	recordsRead int // number of the judge's records that were looked at
 	search      *ordering
@@ -43,7 +43,7 @@ type Call struct {
 	// which it takes effect there. If possible, this is the instant of its first application.
 	Rank  int
 	Point netsim.Time
-	r     *record
+	r     *historyOp
 }
 
 // Client returns the client of the operation.
@@ -59,13 +59,12 @@ func (c *Call) Writes() bool { return !c.r.reads() }
 // Precedes reports whether the operation returned before another was invoked, also within one instant.
 func (c *Call) Precedes(next *Call) bool { return c.r.ret < next.r.call }
 
-// Keys returns the keys in the order of their first use, and those of them whose results the order of
-// the log does not explain.
-func (j *Judge) Keys() (all, suspect []string) {
-	for i := range j.model.keys {
-		k := &j.model.keys[i]
+// keys implements [Judge.Keys].
+func (svc *service) keys() (all, suspect []string) {
+	for i := range svc.model.keys {
+		k := &svc.model.keys[i]
 		all = append(all, k.name)
-		if j.recordedVerdict.refutes(k.name) {
+		if svc.recordedVerdict.refutes(k.name) {
 			suspect = slices.Insert(suspect, 0, k.name)
 		} else if k.rejected {
 			suspect = append(suspect, k.name)
@@ -74,15 +73,14 @@ func (j *Judge) Keys() (all, suspect []string) {
 	return all, suspect
 }
 
-// KeyHistory starts the history of a key. The judge must get no further event until Work has returned
-// true. It needs Config.KeepHistory.
-func (j *Judge) KeyHistory(key string) *KeyHistory {
-	k, used := j.model.names[key]
+// keyHistory implements [Judge.KeyHistory].
+func (svc *service) keyHistory(key string) *KeyHistory {
+	k, used := svc.model.names[key]
 	if !used {
 		return &KeyHistory{Key: key, Linearizable: Yes}
 	}
-	state := &j.model.keys[k]
-	return &KeyHistory{Key: key, Truncated: state.fullAtTick > 0, Calls: make([]Call, 0, state.records+len(j.clients)), judge: j, key: k}
+	state := &svc.model.keys[k]
+	return &KeyHistory{Key: key, Truncated: state.fullAtTick > 0, Calls: make([]Call, 0, state.records+len(svc.clients)), service: svc, key: k}
 }
 
 // Work continues for about so many steps, and reports whether the history is complete.
@@ -105,17 +103,17 @@ func (h *KeyHistory) Work(steps int) (done bool) {
 
 // collect takes the next record of the judge, or starts the search. It returns its cost.
 func (h *KeyHistory) collect() int {
-	j := h.judge
-	if h.recordsRead < j.history.n {
-		if r := tableRef(&j.history, h.recordsRead); int(r.key) == h.key && !j.recordedVerdict.hides(r) {
+	svc := h.service
+	if h.recordsRead < svc.history.n {
+		if r := tableRef(&svc.history, h.recordsRead); int(r.key) == h.key && !svc.recordedVerdict.hides(r) {
 			h.insert(r)
 		}
 		h.recordsRead++
 		return 1
 	}
-	for k := range j.clients {
-		for i := range j.clients[k].ops {
-			if o := &j.clients[k].ops[i]; o.open && o.key == h.key && (!h.Truncated || o.callTick < j.model.keys[h.key].fullAtTick) {
+	for k := range svc.clients {
+		for i := range svc.clients[k].ops {
+			if o := &svc.clients[k].ops[i]; o.open && o.key == h.key && (!h.Truncated || o.callTick < svc.model.keys[h.key].fullAtTick) {
 				r := pendingRecord(kv.ClientID(k+1), o)
 				h.insert(&r)
 			}
@@ -137,25 +135,27 @@ type lateWrite struct {
 // maxLateWrites is the number of such writes that a key keeps.
 const maxLateWrites = 256
 
-func (j *Judge) recordLateWrite(k *keyState, c *client, number uint32) {
-	for i := range j.clients {
-		if &j.clients[i] == c && j.cfg.KeepHistory && len(k.lateWrites) < maxLateWrites {
-			k.lateWrites = append(slices.Clip(k.lateWrites), lateWrite{kv.ClientID(i + 1), number, j.tick, j.now})
+func (svc *service) recordLateWrite(k *keyState, c *client, number uint32) {
+	for i := range svc.clients {
+		if &svc.clients[i] == c && svc.keepsHistory && len(k.lateWrites) < maxLateWrites {
+			k.lateWrites = append(slices.Clip(k.lateWrites), lateWrite{kv.ClientID(i + 1), number, svc.tick, svc.now.At})
 		}
 	}
 }
 
 // insert adds a record at its place, which is near the end.
-func (h *KeyHistory) insert(r *record) {
-	if late := h.judge.model.keys[h.key].lateWrites; r.pending() {
+func (h *KeyHistory) insert(r *historyOp) {
+	if late := h.service.model.keys[h.key].lateWrites; r.pending() {
 		if i := slices.IndexFunc(late, func(b lateWrite) bool { return b.client == r.client && b.number == r.number }); i >= 0 {
 			r = new(*r)
-			r.appliedTick, r.appliedAt, r.swapped = late[i].tick, late[i].at, r.kind == kv.CompareAndSwap
+			r.appliedTick, r.appliedAt = late[i].tick, late[i].at
+			r.swapped = r.kind == kv.CompareAndSwap
 		}
 	}
-	if full := h.judge.model.keys[h.key].fullAtTick; h.Truncated && r.ret > full {
+	if full := h.service.model.keys[h.key].fullAtTick; h.Truncated && r.ret > full {
 		cut := *r // its result may depend on operations that were not kept
-		cut.ret, cut.retAt, r = noReturn, never, &cut
+		cut.ret, cut.retAt = noReturn, never
+		r = &cut
 	}
 	i := len(h.Calls)
 	for i > 0 && h.Calls[i-1].r.call > r.call {
@@ -181,7 +181,9 @@ func (h *KeyHistory) advance() int {
 	case answer == Yes:
 		h.setOrder(s.path)
 	case answer == No && h.Proof == nil && !h.prove(s.blocked):
-		h.Linearizable, h.reduction, cost = "", h.newReduction(s.blocked), cost+len(h.Calls)
+		h.Linearizable = "" // the reduction still has work
+		h.reduction = h.newReduction(s.blocked)
+		cost += len(h.Calls)
 	}
 	return cost
 }
@@ -199,7 +201,9 @@ func (h *KeyHistory) setOrder(path []move) {
 			middle += (c.r.retAt - c.r.callAt) / 2
 		}
 		at = min(at, c.r.retAt)
-		h.Order[k], c.Rank, c.Point = m.call, k+1, min(at, cmp.Or(c.r.appliedAt, middle))
+		h.Order[k] = m.call
+		c.Rank = k + 1
+		c.Point = min(at, cmp.Or(c.r.appliedAt, middle))
 		if !c.r.reads() { // a read must not move the write before it: the forward pass moves the read instead
 			at = c.Point
 		}
@@ -224,11 +228,11 @@ func (h *KeyHistory) Operation(i int) Operation {
 // Seq returns the first sequence number of Calls[i], or 0 if its client has sent no request.
 func (h *KeyHistory) Seq(i int) uint64 {
 	r := h.Calls[i].r
-	if r.client == h.judge.givenClient {
+	if r.client == h.service.givenClient {
 		return uint64(r.number)
 	}
-	seqs := &h.judge.clients[r.client-1].seqs
-	earlier := max(int(r.number)-1-h.judge.cfg.Window, 0)
+	seqs := &h.service.clients[r.client-1].seqs
+	earlier := max(int(r.number)-1-h.service.window, 0)
 	k := min(earlier, seqs.n)
 	for k > 0 && int(tableRef(seqs, k-1).number) > earlier { // an operation without a request has no entry
 		k--

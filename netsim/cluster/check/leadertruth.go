@@ -28,7 +28,7 @@ func (j *Judge) checkMatchIndices(id raft.ID, s *server, st *raft.Status) {
 
 // checkMatchIndex checks a leader's match index for a follower.
 func (j *Judge) checkMatchIndex(id raft.ID, s *server, term raft.Term, p *raft.PeerStatus) {
-	if p.ID < 1 || int(p.ID) > len(j.servers) || p.ID == id {
+	if p.ID < 1 || int(p.ID) > len(j.record.servers) || p.ID == id {
 		return
 	}
 	for int(p.ID) > len(s.checkedMatch) {
@@ -38,12 +38,12 @@ func (j *Judge) checkMatchIndex(id raft.ID, s *server, term raft.Term, p *raft.P
 		return
 	}
 	s.checkedMatch[p.ID-1] = p.Match
-	f := &j.servers[p.ID-1]
+	f := &j.record.servers[p.ID-1]
 	if p.Match == 0 || f.state.Term > term {
 		return
 	}
 	at := int(p.Match)
-	if p.Match > raft.Index(f.durable.len()) || !j.matchesLeaderLog(s, at, &f.durable) {
+	if p.Match > raft.Index(f.durable.len()) || !j.record.matchesLeaderLog(s, at, &f.durable) {
 		j.failMatchIndex(id, term, p, f)
 	}
 }
@@ -51,10 +51,10 @@ func (j *Judge) checkMatchIndex(id raft.ID, s *server, term raft.Term, p *raft.P
 //go:noinline
 func (j *Judge) failMatchIndex(id raft.ID, term raft.Term, p *raft.PeerStatus, f *server) {
 	if p.Match > raft.Index(f.durable.len()) {
-		j.fail(LeaderTruth, id, "%v, leader of term %d, believes that %v has entries up to index %d, but its durable log ends at index %d",
+		j.findings.fail(LeaderTruth, id, "%v, leader of term %d, believes that %v has entries up to index %d, but its durable log ends at index %d",
 			id, term, p.ID, p.Match, f.durable.len()).locate(p.Match)
 		return
 	}
-	j.fail(LeaderTruth, id, "%v, leader of term %d, believes that the log of %v equals its own up to index %d, but it differs",
+	j.findings.fail(LeaderTruth, id, "%v, leader of term %d, believes that the log of %v equals its own up to index %d, but it differs",
 		id, term, p.ID, p.Match).locate(p.Match)
 }

@@ -53,7 +53,8 @@ func newOrdering(calls []Call) *ordering {
 	last := n
 	for i := range n + 1 {
 		if i == n || calls[i].r.kind != kv.Get || !calls[i].r.pending() {
-			s.next[last], s.prev[i], last = int32(i), int32(last), i
+			s.next[last], s.prev[i] = int32(i), int32(last)
+			last = i
 		}
 	}
 	return s
@@ -102,8 +103,11 @@ func (s *ordering) step() (answer Answer, cost int) {
 // nothing, so a later place cannot be better. A CompareAndSwap without a result is tried only where it
 // would succeed.
 func (s *ordering) choose() (choice, due, cost int) {
-	choice, due, cost = -1, -1, 2
-	head, limit, now := len(s.calls), uint64(noReturn), s.val.digest()
+	choice, due = -1, -1
+	cost = 2
+	head := len(s.calls)
+	limit := uint64(noReturn) // the earliest return among the remaining operations
+	now := s.val.digest()
 	for i := int(s.next[head]); i != head && s.calls[i].r.call < limit; i, cost = int(s.next[i]), cost+1 {
 		r := s.calls[i].r
 		if r.ret < limit {
@@ -123,13 +127,18 @@ func (s *ordering) choose() (choice, due, cost int) {
 }
 
 func (s *ordering) push(i int) {
-	s.path, s.lastFailed, s.pathHash = append(s.path, move{i, s.val}), -1, s.pathHash^finishHash(mixHash(rootChain, uint64(i)))
+	s.path = append(s.path, move{i, s.val})
+	s.pathHash ^= hashCall(i)
+	s.lastFailed = -1
 	s.next[s.prev[i]], s.prev[s.next[i]] = s.next[i], s.prev[i]
 	s.val = s.valueAfter(s.calls[i].r)
 }
 
+// hashCall returns the part of pathHash for a call. The parts are combined by XOR, so their order does not matter.
+func hashCall(i int) uint64 { return finishHash(mixHash(rootChain, uint64(i))) }
+
 // valueAfter returns the value that an operation would leave.
-func (s *ordering) valueAfter(r *record) (v valueHash) {
+func (s *ordering) valueAfter(r *historyOp) (v valueHash) {
 	if !r.replaces() {
 		v = s.val
 	}
@@ -141,6 +150,9 @@ func (s *ordering) valueAfter(r *record) (v valueHash) {
 
 func (s *ordering) pop() {
 	m := s.path[len(s.path)-1]
-	s.path, s.lastFailed, s.pathHash, s.val = s.path[:len(s.path)-1], m.call, s.pathHash^finishHash(mixHash(rootChain, uint64(m.call))), m.before
+	s.path = s.path[:len(s.path)-1]
+	s.pathHash ^= hashCall(m.call)
+	s.lastFailed = m.call
+	s.val = m.before
 	s.next[s.prev[m.call]], s.prev[s.next[m.call]] = int32(m.call), int32(m.call)
 }

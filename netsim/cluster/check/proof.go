@@ -31,8 +31,8 @@ const (
 )
 
 // keepRejectedResult keeps the result of a Get for a proof.
-func (j *Judge) keepRejectedResult(o *operation, result []byte) {
-	if k := &j.model.keys[o.key]; j.cfg.KeepHistory && len(k.rejectedResults) < maxRejectedResults {
+func (svc *service) keepRejectedResult(o *operation, result []byte) {
+	if k := &svc.model.keys[o.key]; svc.keepsHistory && len(k.rejectedResults) < maxRejectedResults {
 		k.rejectedResults = append(slices.Clip(k.rejectedResults), rejectedResult{o.callTick, string(result)})
 	}
 }
@@ -47,7 +47,7 @@ func (h *KeyHistory) prove(get int) bool {
 func (h *KeyHistory) wholeResult(i int) (result string, known bool) {
 	g := h.Calls[i].r
 	result = string(g.tail[:g.tailLen])
-	for _, d := range h.judge.model.keys[h.key].rejectedResults {
+	for _, d := range h.service.model.keys[h.key].rejectedResults {
 		if d.call == g.call {
 			result = d.result
 		}
@@ -100,7 +100,8 @@ func (h *KeyHistory) gapText(first, second int) string {
 // considers only the operations that began after the last such Put had returned. A CompareAndSwap
 // counts as a Put, unless it has failed.
 func (h *KeyHistory) proveStale(get int, result string) bool {
-	g, base, baseRet := h.Calls[get].r, -1, uint64(0)
+	g := h.Calls[get].r
+	base, baseRet := -1, uint64(0)
 	for i, c := range h.Calls {
 		if r := c.r; r.replaces() && r.call < g.ret && r.ret > baseRet && strings.HasPrefix(result, r.value) {
 			base, baseRet = i, r.ret

@@ -49,7 +49,8 @@ func (h *KeyHistory) newReduction(get int) *reduction {
 	last := h.Calls[get].r.ret
 	var candidates []int
 	for i, c := range slices.Backward(h.Calls) {
-		if c.r.ret > last || len(candidates) >= maxCandidates && i != get {
+		hasRoom := len(candidates) < maxCandidates || i == get
+		if c.r.ret > last || !hasRoom {
 			continue
 		}
 		if result, known := h.wholeResult(i); known && len(result) <= longestResult {
@@ -67,7 +68,10 @@ func (h *KeyHistory) newReduction(get int) *reduction {
 	}
 	for i, c := range h.Calls {
 		seen := func(k int) bool {
-			return k == i || c.r.kind != kv.Get && (compares || strings.Contains(d.results[k], c.r.value))
+			if k == i {
+				return true
+			}
+			return c.r.kind != kv.Get && (compares || strings.Contains(d.results[k], c.r.value))
 		}
 		if c.r.call < last && slices.ContainsFunc(candidates, seen) {
 			d.pool = append(d.pool, i)

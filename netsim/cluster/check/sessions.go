@@ -37,10 +37,6 @@ type sessionUse struct {
 	active   bool // it has had an operation
 }
 
-// ReusesSessions declares that a repeated registration gets the session of the first one, and opens no
-// new session. See [kv.ServerStatus].ReusesSessions.
-func (j *Judge) ReusesSessions() { j.sessions.reuses = true }
-
 func (t *sessions) clone() sessions {
 	// expired only grows.
 	return sessions{reuses: t.reuses, list: slices.Clone(t.list), expired: slices.Clip(t.expired)}
@@ -90,16 +86,13 @@ func (t *sessions) use(id, index raft.Index) bool {
 
 // inSession checks a server's decision about a command's session, and reports whether the
 // command should take effect.
-func (j *Judge) inSession(id raft.ID, p *kv.Performed) bool {
-	if p.Kind == kv.Register || p.Kind == kv.Expire {
-		return true
-	}
-	_, expired := slices.BinarySearch(j.sessions.expired, p.Index)
+func (svc *service) inSession(id raft.ID, p *kv.Performed) bool {
+	_, expired := slices.BinarySearch(svc.sessions.expired, p.Index)
 	switch {
 	case expired && !p.Expired:
-		j.fail(ExactlyOnce, id, "%v performed, at index %d, a command of %v with sequence number %d, whose session had ended by then", id, p.Index, p.Client, p.Seq).locate(p.Index)
+		svc.findings.fail(ExactlyOnce, id, "%v performed, at index %d, a command of %v with sequence number %d, whose session had ended by then", id, p.Index, p.Client, p.Seq).locate(p.Index)
 	case !expired && p.Expired:
-		j.fail(ExactlyOnce, id, "%v skipped the command of %v with sequence number %d at index %d as one of a session that had ended, but it had not", id, p.Client, p.Seq, p.Index).locate(p.Index)
+		svc.findings.fail(ExactlyOnce, id, "%v skipped the command of %v with sequence number %d at index %d as one of a session that had ended, but it had not", id, p.Client, p.Seq, p.Index).locate(p.Index)
 	}
 	return !expired && !p.Expired
 }

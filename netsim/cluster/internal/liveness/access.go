@@ -9,7 +9,7 @@ import (
 	"raftarium/raft"
 )
 
-// This file decides which clients must be served, and how soon. check/clients.go checks it.
+// This file decides which clients must be served, and how soon. check/internal/progress/clients.go checks it.
 
 const (
 	// electionTimeouts is the number of election timeouts in which an old leader steps down and

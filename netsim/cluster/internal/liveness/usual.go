@@ -11,7 +11,7 @@ import (
 )
 
 // This file sets the usual bound: the longest wait of a client that still allows the verdict Yes.
-// check/longwait.go checks it. It also sets the election bound, which check/leaderless.go checks.
+// check/internal/progress/longwait.go checks it. It also sets the election bound, which check/internal/progress/leaderless.go checks.
 //
 // The client bound of access.go cannot serve for this. It must cover all that a correct Raft may do,
 // so it grows with the faults of any server that may lead. Such a fault would then excuse a stall

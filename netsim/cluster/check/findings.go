@@ -1,0 +1,163 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/netsim/cluster/internal/words"
+	"raftarium/raft"
+)
+
+// maxPerProperty is the maximum number of violations stored for each property, so that many
+// of one kind do not hide the others.
+const maxPerProperty = 8
+
+// findings collects the violations of a run.
+type findings struct {
+	now *Moment // the judge's
+
+	judged   []Property                // see Config.Judged
+	unjudged [1 + len(properties)]bool // by propertyIndex
+
+	violations        []Violation                // the first few of each property; only grows
+	violationCounts   [1 + len(properties)]uint8 // of these, by propertyIndex
+	brokenAssumptions assumptions
+
+	// These flags also cover the violations that were not stored.
+	unsafe          bool
+	notExactlyOnce  bool
+	notLinearizable bool
+	stalled         bool
+}
+
+func newFindings(owner *Judge, judged []Property) findings {
+	f := findings{now: &owner.now, judged: judged}
+	for _, p := range properties {
+		f.unjudged[propertyIndex(p)] = judged != nil && p != Contract && !slices.Contains(judged, p)
+	}
+	return f
+}
+
+// clone returns the findings for a clone of the judge.
+func (f *findings) clone(owner *Judge) findings {
+	c := *f
+	c.now = &owner.now
+	c.violations = slices.Clip(f.violations)
+	return c
+}
+
+// propertyIndex returns the position of a property in lists. 0 is for the properties of other
+// checkers.
+func propertyIndex(p Property) int { return 1 + slices.Index(properties[:], p) }
+
+// judges reports whether violations of a property count.
+func (f *findings) judges(p Property) bool { return !f.unjudged[propertyIndex(p)] }
+
+// stopJudging ends the checks of some properties, and removes them from Verdict.Judged.
+func (f *findings) stopJudging(ended ...Property) {
+	judged := f.judged
+	if judged == nil {
+		judged = properties[:]
+	}
+	f.judged = slices.DeleteFunc(slices.Clone(judged), func(p Property) bool {
+		return slices.Contains(ended, p) || p == Contract // Contract is never listed
+	})
+	for _, p := range ended {
+		f.unjudged[propertyIndex(p)] = true
+	}
+}
+
+// isFlawless reports whether there is no violation so far, and all properties are checked.
+func (f *findings) isFlawless() bool {
+	return len(f.violations) == 0 && !f.unsafe && !f.notExactlyOnce && f.judged == nil
+}
+
+// add adds a complete violation.
+func (f *findings) add(v Violation) {
+	if f.count(v.Property) {
+		f.violations = append(f.violations, f.withBrokenAssumptions(v))
+	}
+}
+
+// report is like add, but a violation without an event gets the present time and event.
+func (f *findings) report(v Violation) {
+	if v.Event == 0 {
+		v.At = f.now.At
+		v.Event = f.now.Event
+	}
+	f.add(v)
+}
+
+// fail adds a violation at the present event. A broken machine can cause millions of them, so fail formats the
+// text only if the violation is stored, and otherwise returns nil.
+func (f *findings) fail(p Property, id raft.ID, format string, args ...any) *Violation {
+	if !f.count(p) {
+		return nil
+	}
+	v := Violation{Property: p, At: f.now.At, Event: f.now.Event, Server: id, Text: sentence(format, args)}
+	f.violations = append(f.violations, f.withBrokenAssumptions(v))
+	return &f.violations[len(f.violations)-1]
+}
+
+// count updates the verdict after a violation, and reports whether there is room to store it.
+func (f *findings) count(p Property) bool {
+	if !f.judges(p) {
+		return false
+	}
+	switch p {
+	case ExactlyOnce:
+		f.notExactlyOnce = true
+	case Linearizability:
+		f.notLinearizable = true
+	case Progress, ChangeEnds:
+		f.stalled = true
+	default:
+		f.unsafe = true
+	}
+
+	stored := &f.violationCounts[propertyIndex(p)]
+	if *stored >= maxPerProperty || len(f.violations) >= MaxViolations {
+		return false
+	}
+	*stored++
+	return true
+}
+
+// locate sets the log index of a violation, and returns the violation. v is nil if fail did not store
+// it.
+func (v *Violation) locate(index raft.Index) *Violation {
+	if v != nil {
+		v.Index = index
+	}
+	return v
+}
+
+// cite adds the earlier event that contradicts the violation.
+func (v *Violation) cite(m Moment, format string, args ...any) {
+	if v != nil {
+		v.Against = Against{m, sentence(format, args)}
+	}
+}
+
+// sentence formats the text of a violation, with the names of servers and clients.
+func sentence(format string, args []any) string {
+	for i, arg := range args {
+		args[i] = displayName(arg)
+	}
+	return fmt.Sprintf(format, args...)
+}
+
+// displayName returns the name of a server or client in the interface, such as S3 (the action
+// language has s3). It returns other values unchanged.
+func displayName(arg any) any {
+	switch id := arg.(type) {
+	case raft.ID:
+		if id != raft.None {
+			return words.Upper(id)
+		}
+	case kv.ClientID:
+		return words.Upper(id)
+	}
+	return arg
+}

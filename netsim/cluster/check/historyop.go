@@ -1,0 +1,61 @@
+package check
+
+import (
+	"raftarium/kv"
+	"raftarium/netsim"
+)
+
+// historyOp is an operation in the history.
+type historyOp struct {
+	client  kv.ClientID
+	number  uint32
+	key     int32
+	kind    kv.Kind
+	tailLen uint8 // number of bytes used in tail
+	// swapped is the result of a CompareAndSwap: the client's, or the model's if it is pending.
+	swapped    bool
+	value, old string
+	// call and ret are ticks of the judge, which order the events.
+	call, ret     uint64
+	callAt, retAt netsim.Time
+	event         netsim.EventID // event of the return
+	resultDigest  digest         // result of a read
+	tail          [24]byte       // end of a read's result
+	appliedTick   uint64         // see operation
+	appliedAt     netsim.Time
+}
+
+// noReturn is the ret of an operation without a result, and never is its retAt.
+const (
+	noReturn             = 1<<63 - 1
+	never    netsim.Time = noReturn
+)
+
+func (r *historyOp) pending() bool { return r.ret == noReturn }
+
+// reads reports whether the operation leaves the value unchanged in every order: it is a Get, or a
+// CompareAndSwap that has failed.
+func (r *historyOp) reads() bool {
+	comparisonFailed := r.kind == kv.CompareAndSwap && !r.swapped && !r.pending()
+	return r.kind == kv.Get || comparisonFailed
+}
+
+// replaces reports whether the operation may replace the whole value.
+func (r *historyOp) replaces() bool { return r.kind != kv.Append && !r.reads() }
+
+// applied reports whether the operation took effect in the log. A failed comparison does not count.
+func (r *historyOp) applied() bool {
+	return r.appliedTick != 0 && (r.kind != kv.CompareAndSwap || r.swapped)
+}
+
+// op returns the operation on a key of this name.
+func (r *historyOp) op(key string) kv.Op {
+	return kv.Op{Kind: r.kind, Key: key, Value: r.value, Old: r.old}
+}
+
+func (r *historyOp) setTail(b []byte) {
+	if len(b) > len(r.tail) {
+		b = b[len(b)-len(r.tail):]
+	}
+	r.tailLen = uint8(copy(r.tail[:], b))
+}
