@@ -116,8 +116,11 @@ func (j *Judge) recordReply(s *server, m *raft.AppendEntriesReply) {
 	// The first acknowledgement of a term repairs nothing. Otherwise a cluster that only keeps changing its leader
 	// would seem to make progress.
 	acknowledgesMore := step.Kind == catchup.Acknowledged && step.From > 0
+	// recordProbe misses that a leader goes back if its heartbeats name a lower index, so the refusals count too.
+	refusesLower := step.Kind == catchup.LowerRefusal
+	repairs := acknowledgesMore || refusesLower
 	sinceElection := catchup.Wait{Goal: j.progress.electionGoal}
-	if j.progress.allowsSlowRepair && acknowledgesMore && sinceElection.Counts(step) {
+	if j.progress.allowsSlowRepair && repairs && sinceElection.Counts(step) {
 		j.recordRepairStep(m.Term)
 	}
 }

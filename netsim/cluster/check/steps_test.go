@@ -238,3 +238,23 @@ func TestTheGoalOfARepairIsTheLogOfTheCandidate(t *testing.T) {
 		}
 	}
 }
+
+func TestALeaderGoesBackAlthoughItsHeartbeatsNameIndexZero(t *testing.T) {
+	p := ledWith(Config{})
+	p.j.Patient(true)
+	for range 8 {
+		p.commitWith(2)
+	}
+	p.elect(1, 2, 3) // its first message has the PrevIndex 0
+
+	for i, c := range []struct {
+		index  raft.Index
+		isStep bool
+	}{{9, false}, {8, true}, {7, true}, {9, false}, {8, false}, {6, true}} {
+		p.send(1, 3, &raft.AppendEntries{Term: 2, PrevIndex: c.index})
+		p.send(3, 1, &raft.AppendEntriesReply{Term: 2, Index: c.index})
+		if got := p.j.Nearer() == p.now; got != c.isStep {
+			t.Errorf("refusal %d, at index %d: got a step of the repair: %t, want %t", i, c.index, got, c.isStep)
+		}
+	}
+}
