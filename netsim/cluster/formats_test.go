@@ -15,7 +15,7 @@ import (
 
 // A released program must refuse a file with a later verb by its format, and ask for a newer version.
 func TestReleasedFormatsGainNoVerb(t *testing.T) {
-	const releasedFormat, releasedVerbs = 8, 54
+	const releasedFormat, releasedVerbs = 9, 55
 	n := 0
 	for _, verb := range script.Verbs() {
 		if slices.ContainsFunc(examplesOf(t, verb), func(a script.Action) bool {
