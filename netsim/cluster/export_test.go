@@ -56,9 +56,3 @@ func (b *FactsBook) Replace(number int, n *narration.Note) {
 
 // PublicNote words the facts of a note.
 var PublicNote = publicNote
-
-// Detached returns a view without its way back to the world, so that reflect.DeepEqual compares only what it shows.
-func Detached(v View) View {
-	v.world = nil
-	return v
-}

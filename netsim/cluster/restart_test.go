@@ -76,7 +76,7 @@ func TestARestartThatSharesIsLikeOneThatDoesNot(t *testing.T) {
 			var x, y cluster.View
 			a.View(&x)
 			b.View(&y)
-			if a.Digest() != b.Digest() || !reflect.DeepEqual(cluster.Detached(x), cluster.Detached(y)) {
+			if a.Digest() != b.Digest() || !reflect.DeepEqual(x, y) {
 				t.Errorf("after %d entries the states differ", a.Stats().Committed)
 			}
 			if x, y := a.Final(), b.Final(); !reflect.DeepEqual(x, y) {
