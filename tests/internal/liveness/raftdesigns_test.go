@@ -5,13 +5,13 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/check"
 	"raftarium/raft"
 	"raftarium/tests/exercises/lab"
 )
 
 // This file makes Rafts from seeds, for rafts_test.go. Each is the reference Raft with another way to replicate
-// its log. The reference still holds the elections, checks the entries and advances the commit index.
+// its log, and with a pacing (raftpacing_test.go). The reference still counts the votes, checks the entries and
+// advances the commit index.
 
 // backup is the way in which a leader goes back after a refusal.
 type backup string
@@ -44,8 +44,19 @@ const (
 	inHeartbeatsOnly announcement = "in messages without entries"
 )
 
+// heartbeat is the message with which a leader keeps its followers.
+type heartbeat string
+
+const (
+	nextMessage  heartbeat = "the next message of the replication"
+	atMatchIndex heartbeat = "an empty message at matchIndex" // as in etcd
+	atIndexZero  heartbeat = "an empty message at index 0"    // as in hashicorp/raft
+)
+
 // raftDesign is a correct way to replicate a log.
 type raftDesign struct {
+	pacing    pacing
+	heartbeat heartbeat
 	backup    backup
 	saves     saving
 	announces announcement
@@ -62,12 +73,14 @@ type raftDesign struct {
 	ignoresMatchIndex bool // it may go back below matchIndex, which Figure 2 allows
 	resumesSnapshot   bool // it goes on with the bytes that the follower has, instead of starting again
 	finishesSnapshot  bool // it does not switch to a later snapshot during a transfer
+	informsRemoved    bool // it sends to a removed server until the removal is committed
 }
 
 func drawRaft(random *rand.Rand) raftDesign {
-	const unlimited = 1 << 20
 	flip := func() bool { return pick(random, false, true) }
 	d := raftDesign{
+		pacing:    drawPacing(random),
+		heartbeat: pick(random, nextMessage, atMatchIndex, atIndexZero),
 		backup:    pick(random, byOne, byHalves, exponentially, byTerms, byHint, toTheStart),
 		saves:     pick(random, savesChanges, savesChanges, savesWholeLog, savesEachReply, savesNothing),
 		announces: pick(random, inEachMessage, afterEachCommit, inHeartbeatsOnly),
@@ -85,6 +98,7 @@ func drawRaft(random *rand.Rand) raftDesign {
 		ignoresMatchIndex: flip(),
 		resumesSnapshot:   flip(),
 		finishesSnapshot:  flip(),
+		informsRemoved:    flip(),
 	}
 	// Such a leader sends much of its log again after each reordered message. With single entries, that can take hours.
 	goesFarBack := d.ignoresMatchIndex && (d.backup == toTheStart || d.backup == byHalves)
@@ -97,9 +111,10 @@ func drawRaft(random *rand.Rand) raftDesign {
 // code returns the machines of a design. All servers share the defect, so they cannot be cloned.
 func (d raftDesign) code(bug *defect) cluster.Code {
 	code := wrapNode(func(m raft.Machine) raft.Machine { return &generatedRaft{Machine: m, design: d, bug: bug} })(reference())
-	code.Judged = check.Properties()
+	code = d.pacing.wrap(code, bug)
 	if d.saves == savesNothing {
 		code.Judged = lab.Logs
+		code.Features = nil
 	}
 	return code
 }
@@ -115,6 +130,8 @@ const (
 	goesBackInCircle  defectKind = "goes back in a circle"
 	neverCommits      defectKind = "replicates but never commits"
 	keepsLosingLeader defectKind = "leaders keep being replaced"
+	stopsApplying     defectKind = "stops applying"
+	acknowledgesEarly defectKind = "acknowledges before its write is durable"
 )
 
 // lagging is the follower that needs a repair.
@@ -136,6 +153,17 @@ func (b *defect) blocksSending(to raft.ID) bool {
 	return to == lagging && b.is(stopsSending, sendsInCircle, keepsLosingLeader)
 }
 
+// blocksApplying reports whether the lagging follower would get past the wall with an Apply.
+func (b *defect) blocksApplying(id raft.ID, a *raft.Apply) bool {
+	if id != lagging || !b.is(stopsApplying) {
+		return false
+	}
+	if len(a.Entries) > 0 {
+		return a.Entries[len(a.Entries)-1].Index >= b.wall
+	}
+	return a.Snapshot != nil && a.Snapshot.Index >= b.wall
+}
+
 // generatedRaft replaces the messages and the Saves of the reference.
 type generatedRaft struct {
 	raft.Machine
@@ -148,7 +176,8 @@ type generatedRaft struct {
 	referenceSaves []raft.SaveSeq
 
 	ledTerm    raft.Term
-	heartbeats int // in that term
+	heartbeats int    // in that term
+	round      uint64 // of the reference's last AppendEntries, by which it confirms reads
 	followers  []*followerState
 	// hasFailed means that the defect has acted. Replies then cause no messages, because an endless exchange
 	// would end as a flood, and not as a stall.
@@ -178,22 +207,39 @@ func (n *generatedRaft) Step(ev raft.Event, out *raft.Effects) {
 		n.lead(ev, n.status.Commit > commitBefore, out)
 	}
 
-	last := raft.SaveSeq(len(n.referenceSaves))
+	// Only promises wait for the disk. The pacing may delay the other effects.
 	for i := range out.Sends {
-		out.Sends[i].After = last
+		s := &out.Sends[i]
+		s.After = 0
+		if isPromise(*s) {
+			s.After = raft.SaveSeq(len(n.referenceSaves))
+		}
 	}
 	for i := range out.Applies {
-		out.Applies[i].After = last
+		out.Applies[i].After = 0
 	}
 	for i := range out.Answers {
-		out.Answers[i].After = last
+		out.Answers[i].After = 0
 	}
+}
+
+// isPromise reports whether a message is a vote or an acknowledgement. A RequestVote is the candidate's own vote.
+func isPromise(s raft.Send) bool {
+	if reply, ok := s.Msg.(*raft.RequestVoteReply); ok {
+		return reply.Granted
+	}
+	return s.Msg.Kind() == raft.KindRequestVote || acknowledgement(s) != nil
 }
 
 // stepReference lets the reference take a step, and drops the messages that it sends as a leader.
 func (n *generatedRaft) stepReference(ev raft.Event, out *raft.Effects) {
 	n.Machine.Step(ev, out)
 	n.Inspect(&n.status)
+	for _, s := range out.Sends {
+		if m, ok := s.Msg.(*raft.AppendEntries); ok {
+			n.round = m.Round
+		}
+	}
 	out.Sends = slices.DeleteFunc(out.Sends, func(s raft.Send) bool {
 		return s.Msg.Kind() == raft.KindAppendEntries || s.Msg.Kind() == raft.KindInstallSnapshot
 	})
@@ -258,10 +304,7 @@ func (n *generatedRaft) completeChunkReply(ev raft.Event, out *raft.Effects) {
 
 // save replaces the Save of the reference, which makes at most one in each step.
 func (n *generatedRaft) save(out *raft.Effects) {
-	acknowledges := slices.ContainsFunc(out.Sends, func(s raft.Send) bool {
-		reply, ok := s.Msg.(*raft.AppendEntriesReply)
-		return ok && reply.Success
-	})
+	acknowledges := slices.ContainsFunc(out.Sends, func(s raft.Send) bool { return acknowledgement(s) != nil })
 	if n.design.saves == savesEachReply && acknowledges && len(out.Saves) == 0 {
 		out.Saves = append(out.Saves, raft.Save{State: raft.HardState{Term: n.status.Term, Vote: n.status.Vote}})
 	}
@@ -290,20 +333,26 @@ func (n *generatedRaft) save(out *raft.Effects) {
 // lead sends the messages of a leader after an event.
 func (n *generatedRaft) lead(ev raft.Event, committed bool, out *raft.Effects) {
 	sendsToAll := committed && n.design.announces == afterEachCommit
-	if n.ledTerm != n.status.Term {
-		n.beginTerm()
+	beginsTerm := n.ledTerm != n.status.Term
+	if beginsTerm {
+		n.ledTerm = n.status.Term
+		n.heartbeats = 0
+		n.followers = nil
+	}
+	n.updateFollowers()
+	if _, isTimer := ev.(*raft.TimerFired); isTimer || beginsTerm {
+		n.sendHeartbeats(out)
 		sendsToAll = true
 	}
 
 	switch ev := ev.(type) {
 	case *raft.TimerFired:
 		n.countHeartbeat()
-		sendsToAll = true
-	case *raft.Propose:
+	case *raft.Propose, *raft.ChangeMembership, *raft.Read:
 		sendsToAll = sendsToAll || n.design.sendsOnProposal
 	case *raft.Deliver:
-		f := n.followers[slices.IndexFunc(n.followers, func(f *followerState) bool { return f.id == ev.From })]
-		sendsAtOnce := ev.Msg.MessageTerm() == n.ledTerm && n.handleReply(f, ev.Msg)
+		f := n.follower(ev.From)
+		sendsAtOnce := f != nil && ev.Msg.MessageTerm() == n.ledTerm && n.handleReply(f, ev.Msg)
 		if sendsAtOnce && !sendsToAll && !n.hasFailed {
 			n.send(f, out)
 		}
@@ -315,13 +364,51 @@ func (n *generatedRaft) lead(ev raft.Event, committed bool, out *raft.Effects) {
 	}
 }
 
-func (n *generatedRaft) beginTerm() {
-	n.ledTerm = n.status.Term
-	n.heartbeats = 0
-	n.followers = nil
+// updateFollowers follows the configuration of the reference.
+func (n *generatedRaft) updateFollowers() {
 	for _, p := range n.status.Peers {
-		n.followers = append(n.followers, &followerState{id: p.ID, next: n.status.Last(), probing: true})
+		if n.follower(p.ID) == nil {
+			n.followers = append(n.followers, &followerState{id: p.ID, next: n.status.Last(), probing: true})
+		}
 	}
+	if n.design.informsRemoved && n.status.ConfigIndex > n.status.Commit {
+		return
+	}
+	n.followers = slices.DeleteFunc(n.followers, func(f *followerState) bool {
+		return !slices.ContainsFunc(n.status.Peers, func(p raft.PeerStatus) bool { return p.ID == f.id })
+	})
+}
+
+// follower returns the state for a server, or nil.
+func (n *generatedRaft) follower(id raft.ID) *followerState {
+	for _, f := range n.followers {
+		if f.id == id {
+			return f
+		}
+	}
+	return nil
+}
+
+// sendHeartbeats sends the heartbeats of a design that separates them from the replication.
+func (n *generatedRaft) sendHeartbeats(out *raft.Effects) {
+	if n.design.heartbeat == nextMessage || n.isSilent() {
+		return
+	}
+	for _, f := range n.followers {
+		m := raft.AppendEntries{Term: n.ledTerm, Round: n.round}
+		if matched := n.status.Entry(f.match); matched != nil && n.design.heartbeat == atMatchIndex {
+			m.PrevIndex = matched.Index
+			m.PrevTerm = matched.Term
+			m.Commit = min(n.status.Commit, f.match)
+		}
+		out.SendAppendEntries(f.id, 0, m)
+	}
+}
+
+// isSilent reports whether the defect makes the leader stop sending, so that it is replaced.
+func (n *generatedRaft) isSilent() bool {
+	const heartbeatsOfBrokenLeader = 15
+	return n.bug.kind == keepsLosingLeader && n.heartbeats > heartbeatsOfBrokenLeader
 }
 
 func (n *generatedRaft) countHeartbeat() {
@@ -353,6 +440,9 @@ func (n *generatedRaft) handleReply(f *followerState, m raft.Message) bool {
 // advance handles an acknowledgement, and reports whether it allows the leader to send further entries.
 func (n *generatedRaft) advance(f *followerState, index raft.Index) bool {
 	isNews := index > f.match || index >= f.next
+	if f.snapshot != nil && !isNews {
+		return false // the reply to a heartbeat does not end the transfer
+	}
 	f.match = max(f.match, index)
 	if index >= f.next-1 {
 		isNews = isNews || f.probing
@@ -422,8 +512,7 @@ func (n *generatedRaft) advanceInSnapshot(f *followerState, m *raft.InstallSnaps
 
 // send sends one message to a follower.
 func (n *generatedRaft) send(f *followerState, out *raft.Effects) {
-	const heartbeatsOfBrokenLeader = 15
-	if n.bug.kind == keepsLosingLeader && n.heartbeats > heartbeatsOfBrokenLeader {
+	if n.isSilent() {
 		return
 	}
 	if f.id == lagging {
@@ -434,7 +523,7 @@ func (n *generatedRaft) send(f *followerState, out *raft.Effects) {
 		return
 	}
 
-	m := raft.AppendEntries{Term: n.ledTerm, PrevIndex: f.next - 1, PrevTerm: n.status.Snapshot.Term, Commit: n.status.Commit}
+	m := raft.AppendEntries{Term: n.ledTerm, PrevIndex: f.next - 1, PrevTerm: n.status.Snapshot.Term, Commit: n.status.Commit, Round: n.round}
 	if previous := n.status.Entry(m.PrevIndex); previous != nil {
 		m.PrevTerm = previous.Term
 	}

@@ -1,6 +1,7 @@
 package liveness
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -17,23 +18,25 @@ import (
 
 // No correct way to repair a log may get the verdict NO, and each repair that stops or runs in a circle must get
 // it. This test generates such Rafts (raftdesigns_test.go) and their scenarios from seeds.
+// rafthunt_test.go gives them other faults.
 // For a larger search: go test ./tests/internal/liveness -run GeneratedRaft -rafts 1000 -v | tail
 
 var raftCount = flag.Int("rafts", 0, "the number of generated Rafts, or 0 for a few")
 
-var defectKinds = []defectKind{noDefect, stopsSending, sendsInCircle, stopsGoingBack, goesBackInCircle, neverCommits, keepsLosingLeader}
+// raftSeeds returns the number of generated Rafts: that of the flag, or else the usual one.
+func raftSeeds(usual int) uint64 { return uint64(cmp.Or(*raftCount, usual)) }
+
+var defectKinds = []defectKind{
+	noDefect, stopsSending, sendsInCircle, stopsGoingBack, goesBackInCircle, neverCommits, keepsLosingLeader, stopsApplying,
+}
 
 func TestGeneratedRaftStallsOnlyIfItIsBroken(t *testing.T) {
-	count := slow.Count(12, 60)
-	if *raftCount > 0 {
-		count = *raftCount
-	}
 	verdicts := map[defectKind]map[check.Answer]int{}
 	for _, kind := range defectKinds {
 		verdicts[kind] = map[check.Answer]int{}
 	}
 
-	for seed := range uint64(count) {
+	for seed := range raftSeeds(slow.Count(12, 60)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			design := drawRaft(random)
@@ -68,9 +71,11 @@ func damagesFor(d raftDesign) []damage {
 }
 
 // defectsFor returns a third of the defects. Three turns in a row get all of them.
-func defectsFor(turn int) []defectKind {
-	first := 1 + turn%3
-	return []defectKind{defectKinds[first], defectKinds[first+3]}
+func defectsFor(turn int) (kinds []defectKind) {
+	for i := 1 + turn%3; i < len(defectKinds); i += 3 {
+		kinds = append(kinds, defectKinds[i])
+	}
+	return kinds
 }
 
 // absence is the fault during which the follower misses entries.
@@ -297,7 +302,7 @@ func (r *repairRun) isIdle() bool {
 }
 
 func (r *repairRun) isRepaired() bool {
-	return r.isIdle() && r.Glance(lagging).Commit == r.leader().Raft.Commit
+	return r.isIdle() && r.server(lagging).Raft.Applied == r.leader().Raft.Commit
 }
 
 func (r *repairRun) server(id raft.ID) *cluster.ServerView {
