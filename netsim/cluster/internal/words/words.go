@@ -1,4 +1,4 @@
-// Package words formats names, lists and plurals for the messages of all layers.
+// Package words formats names, lists and plurals for the messages of the simulation.
 package words
 
 import (
