@@ -75,7 +75,7 @@ func (f *findings) isFlawless() bool {
 
 // add adds a complete violation.
 func (f *findings) add(v Violation) {
-	if f.count(v.Property) {
+	if f.admit(v.Property) {
 		f.violations = append(f.violations, f.withBrokenAssumptions(v))
 	}
 }
@@ -92,7 +92,7 @@ func (f *findings) report(v Violation) {
 // fail adds a violation at the present event. A broken machine can cause millions of them, so fail formats the
 // text only if the violation is stored, and otherwise returns nil.
 func (f *findings) fail(p Property, id raft.ID, format string, args ...any) *Violation {
-	if !f.count(p) {
+	if !f.admit(p) {
 		return nil
 	}
 	v := Violation{Property: p, At: f.now.At, Event: f.now.Event, Server: id, Text: sentence(format, args)}
@@ -100,8 +100,8 @@ func (f *findings) fail(p Property, id raft.ID, format string, args ...any) *Vio
 	return &f.violations[len(f.violations)-1]
 }
 
-// count updates the verdict after a violation, and reports whether there is room to store it.
-func (f *findings) count(p Property) bool {
+// admit updates the verdict after a violation, and reports whether there is room to store it.
+func (f *findings) admit(p Property) bool {
 	if !f.judges(p) {
 		return false
 	}

@@ -47,7 +47,7 @@ func (j *Judge) Returned(id kv.ClientID, r *kv.Result) {
 		return
 	}
 
-	ended := progress.Operation{CallAt: o.callAt, Awaited: o.isAwaited()}
+	ended := progress.Operation{CallAt: o.callAt, WasAwaited: o.isAwaited()}
 	if r.Expired {
 		j.service.checkExpiry(id, o)
 		j.progress.Expired(id, ended)

@@ -60,10 +60,11 @@ func (c *Cluster) conflictsWithSafeEntry(e Position, holder raft.ID) (proved boo
 // Call a log "ahead" if it is more up-to-date than every log with the entry. A server whose log is ahead
 // refuses to vote for a holder (§5.4.1). So if the other servers are no majority, no holder can win now.
 //
-// The proof must also cover later elections. A future leader is ahead, but it may send only a prefix of its
-// log before it crashes. For example, the holders end in term 3, S1 has the terms 1 4, and S2 has 1 2 5. If
-// S2 sends only its entry 2, S1 then has 1 2, and votes for a holder. This cannot happen if all logs that are
-// ahead are equal up to the entry that puts them ahead.
+// The proof must also cover later elections. The next leader needs a vote from a server that is ahead, so it is
+// ahead itself. But it may send only a prefix of its log before it crashes. For example, the holders' logs end in
+// term 3, the entries of S1 have the terms 1 4, and those of S2 the terms 1 2 5. If S2 leads and sends only its
+// second entry, S1 has the terms 1 2, and votes for a holder. This cannot happen if all logs that are ahead share
+// the entries before the first one that puts them ahead: a leader can then only overwrite such an entry with another.
 func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, text string) {
 	if c.Judge.Reconfigured() > 0 {
 		return false, "the membership has changed"
@@ -77,8 +78,9 @@ func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, 
 	}
 
 	// The logs show the future only if nothing is changing them, and no earlier election can still succeed.
+	entriesInFlight := len(c.pendingTerms()) > 0
 	for _, id := range servers {
-		if c.logMayChange(id) {
+		if entriesInFlight || c.isWriting(id) {
 			return false, "entries are on their way to a server or a disk"
 		}
 		if !slices.Contains(ahead, id) && c.server(id).leadsOrCampaigns() {
@@ -106,10 +108,9 @@ func (c *Cluster) mostUpToDateEnd(servers []raft.ID) (newest Position) {
 	return newest
 }
 
-// logMayChange reports whether a server has an unfinished write, or any server has entries on the way to it.
-func (c *Cluster) logMayChange(id raft.ID) bool {
-	writing := len(c.server(id).Saves) > 0 || c.Log(id).End() != c.DurableLog(id).End()
-	return writing || len(c.pendingTerms()) > 0
+// isWriting reports whether a server has an unfinished write, or a log in memory that its disk lacks.
+func (c *Cluster) isWriting(id raft.ID) bool {
+	return len(c.server(id).Saves) > 0 || c.Log(id).End() != c.DurableLog(id).End()
 }
 
 // lastEntryNotAhead returns the end of the longest prefix of a server's log that is not more up-to-date

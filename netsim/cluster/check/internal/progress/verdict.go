@@ -29,13 +29,13 @@ func (m *Monitor) Proven() bool {
 		return false
 	}
 	lateClient := m.longestWait.length > 0 || m.clientStalls()
-	lateMajority := m.pending.exists() || m.overdue.exists()
+	lateMajority := m.currentDelay.exists() || m.overdue.exists()
 	return !lateClient && !lateMajority && !m.lateElection().exists()
 }
 
 // DescribeDelay describes the delay that rules out the verdict Yes, or returns "".
 func (m *Monitor) DescribeDelay() string {
-	return cmp.Or(m.describeLongestWait(), m.overdue.String(), m.pending.String(), m.lateElection().String())
+	return cmp.Or(m.describeLongestWait(), m.overdue.String(), m.currentDelay.String(), m.lateElection().String())
 }
 
 // DescribeOpenChange describes a change of membership that has waited too long at the end of a run, or returns "".
