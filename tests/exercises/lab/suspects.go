@@ -17,7 +17,16 @@ const maxSuspects = 6
 // Suspects searches Go files for possible causes of a symptom and returns a sentence with their
 // places, or "". It only compares names, so it may report correct code.
 func Suspects(files []string, kind Symptom) string {
-	if found := places(files, kind, false); found != "" {
+	set, parsed := parseFiles(files)
+	s := search{set: set, packageVariables: kind != StateHides}
+	if kind == RunsPart {
+		s.mapOrder = true
+		s.maps = mapNames(parsed)
+	} else {
+		s.found = fieldSuspects(set, parsed, kind == StateHides)
+	}
+
+	if found := s.places(parsed); found != "" {
 		return "Look at: " + found
 	}
 	return ""
@@ -26,7 +35,9 @@ func Suspects(files []string, kind Symptom) string {
 // Forbidden searches Go files for statements that are forbidden in every machine, and returns a
 // sentence with their places, or "".
 func Forbidden(files []string) string {
-	if found := places(files, RunsPart, true); found != "" {
+	set, parsed := parseFiles(files)
+	s := search{set: set}
+	if found := s.places(parsed); found != "" {
 		return "A machine reads no clock, draws no random numbers and starts no goroutine, but " + found
 	}
 	return ""
@@ -44,66 +55,103 @@ func parseFiles(names []string) (*token.FileSet, []*ast.File) {
 	return set, files
 }
 
-// places lists suspicious places. With certain set, it lists only forbidden statements.
-func places(files []string, kind Symptom, certain bool) string {
-	set, parsed := parseFiles(files)
-	maps := mapNames(parsed)
-	var found []string
-	if !certain && kind != RunsPart {
-		found = fieldSuspects(set, parsed, kind == StateHides)
-	}
-	ordered := false // the order of a map does not matter in this function
-	add := func(n ast.Node, what string) {
-		p := set.Position(n.Pos())
-		if text := fmt.Sprintf("%s:%d %s", filepath.Base(p.Filename), p.Line, what); !slices.Contains(found, text) {
-			found = append(found, text)
+// The names that a search looks for.
+var (
+	forbiddenImports = []string{"math/rand", "math/rand/v2", "crypto/rand", "sync", "sync/atomic"}
+	clockFunctions   = []string{"Now", "Since", "Until", "After", "Sleep", "NewTimer", "Tick"} // of package time
+	mapIterators     = []string{"Keys", "Values", "All"}                                       // of package maps
+)
+
+// search collects suspicious places in Go files. It always looks for the statements that are forbidden in every
+// machine, and its fields select further suspects.
+type search struct {
+	set *token.FileSet
+
+	packageVariables bool
+	mapOrder         bool            // look for code that depends on the order of a map
+	maps             map[string]bool // a result of mapNames, for mapOrder
+
+	orderIsHarmless bool     // in the function that the search has entered last
+	found           []string // such as "node.go:12 starts a goroutine"
+}
+
+// places searches files, and returns the first places that it has found as a text, or "".
+func (s *search) places(files []*ast.File) string {
+	for _, f := range files {
+		s.checkImports(f)
+		s.checkPackageVariables(f)
+		for node := range ast.Preorder(f) {
+			s.checkNode(node)
 		}
 	}
-	for _, f := range parsed {
-		for _, imp := range f.Imports {
-			if path, _ := strconv.Unquote(imp.Path.Value); slices.Contains([]string{"math/rand", "math/rand/v2", "crypto/rand", "sync", "sync/atomic"}, path) {
-				add(imp, "imports "+path)
-			}
+
+	if more := len(s.found) - maxSuspects; more > 0 {
+		return fmt.Sprintf("%s, and %d more", strings.Join(s.found[:maxSuspects], "; "), more)
+	}
+	return strings.Join(s.found, "; ")
+}
+
+func (s *search) checkImports(f *ast.File) {
+	for _, spec := range f.Imports {
+		path, _ := strconv.Unquote(spec.Path.Value)
+		if slices.Contains(forbiddenImports, path) {
+			s.add(spec, "imports "+path)
 		}
-		for _, d := range f.Decls {
-			if g, ok := d.(*ast.GenDecl); ok && isVariable(g) && !certain && kind != StateHides {
-				add(g, "has a package variable")
-			}
+	}
+}
+
+func (s *search) checkPackageVariables(f *ast.File) {
+	if !s.packageVariables {
+		return
+	}
+	for _, decl := range f.Decls {
+		if general, ok := decl.(*ast.GenDecl); ok && isVariable(general) {
+			s.add(general, "has a package variable")
 		}
-		ast.Inspect(f, func(n ast.Node) bool {
-			if fn, ok := n.(*ast.FuncDecl); ok {
-				// Inspect does not affect a run, and sorted data have a fixed order.
-				ordered = fn.Name.Name == "Inspect" || sorts(fn)
-			}
-			switch n := n.(type) {
-			case *ast.GoStmt:
-				add(n, "starts a goroutine")
-			case *ast.ChanType:
-				add(n, "uses a channel")
-			case *ast.RangeStmt:
-				if maps[lastName(n.X)] && !certain && kind == RunsPart && !ordered {
-					add(n, "ranges over a map")
-				}
-			case *ast.SelectorExpr:
-				x, ok := n.X.(*ast.Ident)
-				if ok && x.Name == "time" && slices.Contains([]string{"Now", "Since", "Until", "After", "Sleep", "NewTimer", "Tick"}, n.Sel.Name) {
-					add(n, "uses time."+n.Sel.Name)
-				}
-				if ok && x.Name == "maps" && !certain && kind == RunsPart && !ordered && slices.Contains([]string{"Keys", "Values", "All"}, n.Sel.Name) {
-					add(n, "takes the elements of a map in its order")
-				}
-			}
-			return true
-		})
 	}
-	if len(found) == 0 {
-		return ""
+}
+
+func (s *search) checkNode(node ast.Node) {
+	switch node := node.(type) {
+	case *ast.FuncDecl:
+		// Inspect does not affect a run, and sorted data have a fixed order.
+		s.orderIsHarmless = node.Name.Name == "Inspect" || sorts(node)
+	case *ast.GoStmt:
+		s.add(node, "starts a goroutine")
+	case *ast.ChanType:
+		s.add(node, "uses a channel")
+	case *ast.RangeStmt:
+		if s.suspectsMapOrder() && s.maps[lastName(node.X)] {
+			s.add(node, "ranges over a map")
+		}
+	case *ast.SelectorExpr:
+		if qualifier(node) == "time" && slices.Contains(clockFunctions, node.Sel.Name) {
+			s.add(node, "uses time."+node.Sel.Name)
+		}
+		iteratesMap := qualifier(node) == "maps" && slices.Contains(mapIterators, node.Sel.Name)
+		if iteratesMap && s.suspectsMapOrder() {
+			s.add(node, "takes the elements of a map in its order")
+		}
 	}
-	rest := ""
-	if n := len(found) - maxSuspects; n > 0 {
-		found, rest = found[:maxSuspects], fmt.Sprintf(", and %d more", n)
+}
+
+func (s *search) suspectsMapOrder() bool { return s.mapOrder && !s.orderIsHarmless }
+
+// add records a finding, unless its line already has the same one.
+func (s *search) add(node ast.Node, finding string) {
+	position := s.set.Position(node.Pos())
+	text := fmt.Sprintf("%s:%d %s", filepath.Base(position.Filename), position.Line, finding)
+	if !slices.Contains(s.found, text) {
+		s.found = append(s.found, text)
 	}
-	return strings.Join(found, "; ") + rest
+}
+
+// qualifier returns the name before the dot, such as time for time.Now. It returns "" for a longer expression.
+func qualifier(e *ast.SelectorExpr) string {
+	if id, ok := e.X.(*ast.Ident); ok {
+		return id.Name
+	}
+	return ""
 }
 
 // isVariable reports whether a declaration has a variable with a name other than _.
@@ -116,57 +164,71 @@ func isVariable(g *ast.GenDecl) bool {
 
 // sorts reports whether a function sorts something.
 func sorts(f *ast.FuncDecl) bool {
-	found := false
-	ast.Inspect(f, func(n ast.Node) bool {
-		if s, ok := n.(*ast.SelectorExpr); ok {
-			x, ok := s.X.(*ast.Ident)
-			found = found || ok && (x.Name == "sort" || x.Name == "slices" && strings.HasPrefix(s.Sel.Name, "Sort"))
+	for node := range ast.Preorder(f) {
+		selector, ok := node.(*ast.SelectorExpr)
+		if !ok {
+			continue
 		}
-		return true
-	})
-	return found
+		pkg := qualifier(selector)
+		sortsSlice := pkg == "slices" && strings.HasPrefix(selector.Sel.Name, "Sort")
+		if pkg == "sort" || sortsSlice {
+			return true
+		}
+	}
+	return false
 }
 
 // mapNames returns the names of all fields and variables that are maps.
 func mapNames(files []*ast.File) map[string]bool {
 	names := map[string]bool{}
-	isMap := func(e ast.Expr) bool {
-		switch e := e.(type) {
-		case *ast.MapType:
-			return true
-		case *ast.CompositeLit:
-			_, ok := e.Type.(*ast.MapType)
-			return ok
-		case *ast.CallExpr:
-			if len(e.Args) > 0 {
-				_, ok := e.Args[0].(*ast.MapType)
-				return ok
+	for _, f := range files {
+		for node := range ast.Preorder(f) {
+			for _, name := range declaredMaps(node) {
+				names[name] = true
 			}
 		}
-		return false
-	}
-	for _, f := range files {
-		ast.Inspect(f, func(n ast.Node) bool {
-			switch n := n.(type) {
-			case *ast.Field:
-				for _, id := range n.Names {
-					names[id.Name] = names[id.Name] || isMap(n.Type)
-				}
-			case *ast.ValueSpec:
-				for _, id := range n.Names {
-					names[id.Name] = names[id.Name] || n.Type != nil && isMap(n.Type)
-				}
-			case *ast.AssignStmt:
-				for i, x := range n.Lhs {
-					if i < len(n.Rhs) && isMap(n.Rhs[i]) {
-						names[lastName(x)] = true
-					}
-				}
-			}
-			return true
-		})
 	}
 	return names
+}
+
+// declaredMaps returns the names that a node declares as maps, or to which it assigns a new map.
+func declaredMaps(node ast.Node) (names []string) {
+	var declared []*ast.Ident
+	switch node := node.(type) {
+	case *ast.Field:
+		if isMap(node.Type) {
+			declared = node.Names
+		}
+	case *ast.ValueSpec:
+		if isMap(node.Type) {
+			declared = node.Names
+		}
+	case *ast.AssignStmt:
+		for i, target := range node.Lhs {
+			if i < len(node.Rhs) && isMap(node.Rhs[i]) {
+				names = append(names, lastName(target))
+			}
+		}
+	}
+
+	for _, id := range declared {
+		names = append(names, id.Name)
+	}
+	return names
+}
+
+// isMap reports whether an expression, which may be nil, is the type of a map or makes a map.
+func isMap(e ast.Expr) bool {
+	switch made := e.(type) {
+	case *ast.CompositeLit:
+		e = made.Type
+	case *ast.CallExpr: // make(map[K]V)
+		if len(made.Args) > 0 {
+			e = made.Args[0]
+		}
+	}
+	_, ok := e.(*ast.MapType)
+	return ok
 }
 
 // lastName returns the last name in an expression: votes for n.votes.
