@@ -3,223 +3,221 @@ package lab
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
-	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/raft"
-	"raftarium/tests/internal/driver"
 )
-
-// soon is the time without progress after which a wait ends. It allows several elections.
-const soon = 2 * time.Second
-
-// CatchUp is the time limit for the repair of long logs, and for a wait that progress extends. Figure 2
-// allows a leader to go back, or to send, only one entry with each heartbeat.
-const CatchUp = time.Minute
-
-// OlderTerm makes servers leader that have an uncommitted entry of an earlier term. In the first
-// case only the leader has the entry, in the second its followers have it too. The leader must not
-// commit the entry by counting replicas (§5.4.2). It must commit it soon without a new request,
-// however. The client is idle before and after.
-func (r *Run) OlderTerm(client kv.ClientID) error {
-	return Steps(func(r *T) {
-		r.olderTerm(client, false)
-		r.olderTerm(client, true)
-	})(r)
-}
-
-func (r *T) olderTerm(client kv.ClientID, spread bool) {
-	r.Ask(client, soon, "append", fmt.Sprintf("z%t a.", spread))
-	old := r.Elected(soon)
-	before := r.Server(old).Raft
-	term, last, commit := before.Term, before.Last(), before.Commit
-	others := r.Others(old)
-	few := others[:raft.Quorum(len(others)+1)-1] // the smallest majority, together with the old leader
-	// A round trip takes ten times as long as the interval between two checks.
-	const trip = 20 * time.Millisecond
-	lines := []string{fmt.Sprintf("latency %v", trip/2), fmt.Sprintf("partition %v %v", old, client)}
-	if spread {
-		lines[1] += " " + Names(few...)
-		for _, id := range few {
-			lines = append(lines, fmt.Sprintf("cut %v -> %v", id, old)) // the old leader does not learn that they have the entry
-		}
-	}
-	r.DoAll(append(lines, fmt.Sprintf("append %v z%t b.", client, spread))...)
-	r.Until(soon, fmt.Sprintf("%v, the leader until now, should accept its client's request", old), func() bool {
-		return r.Server(old).Raft.Last() > last
-	})
-	r.Wait(trip)
-	// A server starts an election that it cannot win. The old leader learns about the new term.
-	alone := "partition"
-	for _, id := range others {
-		alone += fmt.Sprintf(" %v |", id)
-	}
-	r.Do("%s %v | %v", alone, old, client)
-	r.Timeout(few...)
-	r.Wait(trip)
-	r.Do("partition %v %s | %v", old, Names(few...), client)
-	r.Explain(r.explainUncommitted).Until(2*soon, "a new leader should commit what is in its log, though no client asks for anything", func() bool {
-		l := r.Leader()
-		s := r.Server(l)
-		if l == raft.None || s.Raft.Term <= term || s.Raft.Commit <= commit {
-			return false
-		}
-		if e := s.Raft.Entry(s.Raft.Commit); e != nil && e.Term < s.Raft.Term {
-			r.AtEntry(l, e.Index).Fatalf("%v leads term %d and has committed index %d, which is of term %d: by counting, a leader commits only entries of its own term, and with them all before (§5.4.2)", l, s.Raft.Term, e.Index, e.Term)
-		}
-		return s.Raft.Commit == s.Raft.Last()
-	})
-	r.DoAll("latency 1ms..10ms", "heal")
-	r.Answered(soon, client)
-}
-
-// explainUncommitted adds the state of the log and a likely cause to the error of a missing commit.
-func (r *Run) explainUncommitted(err error) error {
-	return Hint(r.Stands(err), "%s", r.NoEntryOfItsOwn())
-}
-
-// NoEntryOfItsOwn returns an explanation if the leader has no entry of its own term. Otherwise, or
-// without a leader, it returns "".
-func (r *Run) NoEntryOfItsOwn() string {
-	return driver.NoEntryOfItsTerm(r.See())
-}
 
 // LeadAgain makes one of five servers leader a second time. Another server had its entries and has
 // replaced them in the meantime. The leader must therefore not use its former match index for that
 // server. With late set, the replies of that server arrive only in the second term. All clients are
 // idle before and after.
-func (r *Run) LeadAgain(late bool) error { return Steps(func(r *T) { r.leadAgain(late) })(r) }
-
-func (r *T) leadAgain(late bool) {
-	key := fmt.Sprintf("again%t", late)
-	r.Ask(1, soon, "append", key+" a.")
-	old := r.Elected(soon)
-	held, most := r.Others(old)[0], r.Others(old)[1:]
-	term, clients := r.Server(old).Raft.Term, r.Config().Clients
-	r.strand(old, held, most, late)
-	answered := r.Now()
-	// Messages in flight are lost if their link is cut. This link carries the replies.
-	apart := []string{fmt.Sprintf("cut %v -> %v", old, held)}
-	if !late {
-		apart = append(apart, fmt.Sprintf("cut %v -> %v", held, old))
-	}
-	// The other servers continue without the two, then with the follower, and then with the old
-	// leader.
-	r.DoAll(apart...)
-	r.Prefix("in the majority, ").Ask(1, soon, "append", key+" c.")
-	with := slices.Clone(most)
-	for _, id := range []raft.ID{held, old} {
-		r.DoAll(links("mend", id, most)...)
-		with = append(with, id)
-		slices.Sort(with)
-		r.level(with)
-		if r.Leader() == held { // the old leader would learn about it late
-			r.lead(most[0])
-			r.level(with)
-		}
-		r.Everywhere(soon, key, "a.c.", id)
-	}
-	r.DoAll(links("cut", held, most)...)
-	r.lead(old)
-	// The old leader reaches one server, so that its new entries stay on these two.
-	alone := append(links("cut", old, most[1:]), links("cut", most[0], most[1:])...)
-	for _, id := range r.Others(old) {
-		alone = append(alone, fmt.Sprintf("cut c1 %v", id))
-	}
-	alone = append(alone, fmt.Sprintf("mend c1 %v", old))
-	r.DoAll(append(alone, "append c1 "+key+" d.")...)
-	before := r.Server(old).Raft
-	last, commit := before.Last(), before.Commit
-	r.Until(soon, fmt.Sprintf("%v, the leader until now, should accept its client's request", old), func() bool {
-		return r.Server(old).Raft.Last() > last
-	})
-	length := Millis(200)
-	if late {
-		length = max(length, answered.Add(long+Millis(20)).Sub(r.Now()))
-	}
-	r.Always(length, func() error {
-		if now := &r.Server(old).Raft; now.Commit > commit {
-			err := fmt.Errorf("%v leads term %d and has committed index %d, which of 5 servers only it and %v can have. %v had that index in term %d, with an entry that it has since lost: a leader resets matchIndex in each term, and answers of older terms tell nothing", old, now.Term, now.Commit, most[0], held, term)
-			return AtEntry(old, now.Commit, err)
-		}
-		return nil
-	})
-	r.DoAll(fmt.Sprintf("latency %v %v 1ms..10ms", old, held), "heal", fmt.Sprintf("clients %d", clients))
-	if late { // delayed messages must not disturb later tests
-		r.Wait(long)
-	}
-	r.Answered(soon)
+func (r *Run) LeadAgain(late bool) error {
+	return Steps(func(t *T) {
+		test := leadAgainTest{T: t, lateReplies: late, key: fmt.Sprintf("again%t", late)}
+		test.play()
+	})(r)
 }
 
-// long is the delay of messages that must arrive in a later term.
-const long = 5 * time.Second
+// lateReplyDelay is the latency of replies that must arrive in a later term.
+const lateReplyDelay = 5 * time.Second
 
-// strand makes a leader of five write entries that only one other server receives.
-func (r *T) strand(old, held raft.ID, most []raft.ID, late bool) {
-	const clients = 10
-	lines := []string{fmt.Sprintf("clients %d", clients), fmt.Sprintf("partition %v", old)}
-	for c := 2; c <= clients; c++ {
-		lines[1] += fmt.Sprintf(" c%d", c)
-		lines = append(lines, fmt.Sprintf("append c%d other b.", c))
-	}
-	lines[1] += fmt.Sprintf(" | %v | c1 %s", held, Names(most...))
-	lines = append(lines, fmt.Sprintf("mend %v -> %v", old, held))
-	if !late {
-		lines = append(lines, fmt.Sprintf("mend %v -> %v", held, old))
-	}
-	last := r.Server(old).Raft.Last()
-	r.DoAll(lines...)
-	r.Until(soon, fmt.Sprintf("%v, the leader until now, should accept its clients' requests", old), func() bool {
-		return r.Server(old).Raft.Last() >= last+clients-1
-	})
-	if late {
-		// Heartbeats with all entries are in flight, and their replies are delayed.
-		beat := r.Config().Timing.Heartbeat + Millis(10)
-		r.Do("latency %v %v %v", old, held, beat)
-		r.Wait(beat)
-		r.DoAll(fmt.Sprintf("mend %v -> %v", held, old), fmt.Sprintf("latency %v %v %v", old, held, long))
-	}
-	r.Wait(Millis(70))
-	r.Do("clients 1")
+// leadAgainTest is one run of [Run.LeadAgain]. With S1 as the leader and S2 as the follower, it goes like this:
+//
+//  1. S1 appends nine entries, and only S2 stores them. So the match index of S2 is high.
+//  2. S3, S4 and S5 elect another leader, which replaces these entries on S2 and on S1.
+//  3. S1 leads again, and appends an entry that reaches only S3.
+//
+// Two of five servers have that entry. If S1 still believes the old match index of S2, it counts three copies,
+// and commits the entry.
+type leadAgainTest struct {
+	*T
+	lateReplies bool   // the follower's replies of the first term arrive in the leader's second term
+	key         string // of the Appends of C1
+
+	leader    raft.ID
+	follower  raft.ID
+	majority  []raft.ID // the other three servers
+	firstTerm raft.Term // of the leader
+	// repliedBy is the time by which the follower has sent its replies of the first term.
+	repliedBy netsim.Time
 }
 
-// level waits until servers have the whole log of a leader and all of it is committed.
-func (r *T) level(ids []raft.ID) {
-	r.Explain(r.explainUncommitted).Until(CatchUp, fmt.Sprintf("%s should come to hold, and commit, all of the log of a leader", Names(ids...)), func() bool {
-		l := r.followed()
-		if l == raft.None {
+func (t *leadAgainTest) play() {
+	t.Ask(1, soon, "append", t.key+" a.")
+	t.leader = t.Elected(soon)
+	others := t.Others(t.leader)
+	t.follower = others[0]
+	t.majority = others[1:]
+	t.firstTerm = t.Server(t.leader).Raft.Term
+	clients := t.Config().Clients
+
+	t.replicateToFollowerOnly()
+	t.replaceEntries()
+	t.setLinks("cut", t.follower, t.majority)
+	t.elect(t.leader)
+	t.expectNoCommitOfTwoCopies()
+
+	t.Do("latency %v %v 1ms..10ms", t.leader, t.follower)
+	t.Do("heal")
+	t.Do("clients %d", clients)
+	if t.lateReplies { // delayed messages must not disturb later tests
+		t.Wait(lateReplyDelay)
+	}
+	t.Answered(soon)
+}
+
+// replicateToFollowerOnly makes the leader append entries that only the follower receives. They are so many that
+// the log of the leader's second term ends before the last of them.
+func (t *leadAgainTest) replicateToFollowerOnly() {
+	const entries = 9
+	lastIndex := t.Server(t.leader).Raft.Last()
+	var writers []string // one for each entry; C1 stays with the majority
+	for i := range entries {
+		writers = append(writers, fmt.Sprintf("c%d", i+2))
+	}
+
+	t.Do("clients %d", 1+entries)
+	t.Do("partition %v %s | %v | c1 %s", t.leader, strings.Join(writers, " "), t.follower, Names(t.majority...))
+	for _, client := range writers {
+		t.Do("append %s other b.", client)
+	}
+	t.Do("mend %v -> %v", t.leader, t.follower)
+	if !t.lateReplies {
+		t.Do("mend %v -> %v", t.follower, t.leader)
+	}
+	t.awaitEntry(t.leader, lastIndex+entries, "its clients' requests")
+
+	if t.lateReplies {
+		t.delayReplies()
+	}
+	t.Wait(Millis(70))
+	t.Do("clients 1") // the writers must not retry
+	t.repliedBy = t.Now()
+}
+
+// delayReplies makes the follower acknowledge the entries with replies that arrive much later. A link has one
+// latency for both directions. So the test first lets a heartbeat with all entries get in flight, and then raises
+// the latency before the follower replies.
+func (t *leadAgainTest) delayReplies() {
+	overOneHeartbeat := t.Config().Timing.Heartbeat + Millis(10)
+	t.Do("latency %v %v %v", t.leader, t.follower, overOneHeartbeat)
+	t.Wait(overOneHeartbeat)
+
+	t.Do("mend %v -> %v", t.follower, t.leader)
+	t.Do("latency %v %v %v", t.leader, t.follower, lateReplyDelay)
+}
+
+// replaceEntries lets the majority commit another entry. It then connects the follower and the old leader to
+// the majority, one after the other, so that both lose the entries of the first term.
+func (t *leadAgainTest) replaceEntries() {
+	t.Do("cut %v -> %v", t.leader, t.follower)
+	if !t.lateReplies { // a cut would destroy the replies in flight
+		t.Do("cut %v -> %v", t.follower, t.leader)
+	}
+	t.Prefix("in the majority, ").Ask(1, soon, "append", t.key+" c.")
+
+	connected := slices.Clone(t.majority)
+	for _, id := range []raft.ID{t.follower, t.leader} {
+		t.setLinks("mend", id, t.majority)
+		connected = append(connected, id)
+		slices.Sort(connected)
+		t.awaitCommittedLogs(connected)
+
+		if t.Leader() == t.follower { // its link to the old leader is cut or slow
+			t.elect(t.majority[0])
+			t.awaitCommittedLogs(connected)
+		}
+		t.Everywhere(soon, t.key, "a.c.", id)
+	}
+}
+
+// expectNoCommitOfTwoCopies gives the leader an entry that reaches only one other server, and checks that the
+// leader does not commit it.
+func (t *leadAgainTest) expectNoCommitOfTwoCopies() {
+	reachable := t.majority[0]
+	unreachable := t.majority[1:]
+	t.setLinks("cut", t.leader, unreachable)
+	t.setLinks("cut", reachable, unreachable)
+	for _, id := range t.Others(t.leader) {
+		t.Do("cut c1 %v", id)
+	}
+	t.Do("mend c1 %v", t.leader)
+
+	t.Do("append c1 %s d.", t.key)
+	before := t.Server(t.leader).Raft
+	t.awaitEntry(t.leader, before.Last()+1, "its client's request")
+
+	duration := Millis(200)
+	if t.lateReplies {
+		arrival := t.repliedBy.Add(lateReplyDelay + Millis(20))
+		duration = max(duration, arrival.Sub(t.Now()))
+	}
+	t.Always(duration, func() error {
+		now := &t.Server(t.leader).Raft
+		if now.Commit <= before.Commit {
+			return nil
+		}
+		err := fmt.Errorf("%v leads term %d and has committed index %d, which of 5 servers only it and %v can have. "+
+			"%v had that index in term %d, with an entry that it has since lost: "+
+			"a leader resets matchIndex in each term, and answers of older terms tell nothing",
+			t.leader, now.Term, now.Commit, reachable, t.follower, t.firstTerm)
+		return AtEntry(t.leader, now.Commit, err)
+	})
+}
+
+// setLinks performs the action "cut" or "mend" on the links between a server and others.
+func (t *T) setLinks(verb string, id raft.ID, others []raft.ID) {
+	for _, other := range others {
+		t.Do("%s %v %v", verb, id, other)
+	}
+}
+
+// awaitEntry waits until the log of a leader reaches an index. requests names the cause, for the error.
+func (t *T) awaitEntry(leader raft.ID, index raft.Index, requests string) {
+	expectation := fmt.Sprintf("%v, the leader until now, should accept %s", leader, requests)
+	t.Until(soon, expectation, func() bool { return t.Server(leader).Raft.Last() >= index })
+}
+
+// awaitCommittedLogs waits until servers have the whole log of a leader, and have committed all of it.
+func (t *T) awaitCommittedLogs(servers []raft.ID) {
+	expectation := fmt.Sprintf("%s should come to hold, and commit, all of the log of a leader", Names(servers...))
+	t.Explain(t.explainUncommitted).Until(CatchUp, expectation, func() bool {
+		leader := t.followed()
+		if leader == raft.None {
 			return false
 		}
-		last := r.Server(l).Raft.Last()
-		return !slices.ContainsFunc(ids, func(id raft.ID) bool {
-			s := &r.Server(id).Raft
-			return s.Commit != last || s.Last() != last
-		})
-	})
-}
-
-// lead makes a server leader that has all committed entries, and waits until its whole log is
-// committed.
-func (r *T) lead(id raft.ID) {
-	for k := 0; k < 8 && r.followed() != id; k++ {
-		if r.Leader() != id {
-			r.Timeout(id)
+		lastIndex := t.Server(leader).Raft.Last()
+		differs := func(id raft.ID) bool {
+			state := &t.Server(id).Raft
+			return state.Commit != lastIndex || state.Last() != lastIndex
 		}
-		r.Wait(Millis(60))
-	}
-	if r.Leader() != id {
-		r.Campaign(id)
-	}
-	r.Explain(r.explainUncommitted).Until(soon, fmt.Sprintf("%v, a candidate with all committed entries, should win and commit its whole log", id), func() bool {
-		s := &r.Server(id).Raft
-		return r.followed() == id && s.Commit == s.Last()
+		return !slices.ContainsFunc(servers, differs)
 	})
 }
 
-// links returns the action lines that cut or restore the links between a server and others.
-func links(verb string, id raft.ID, others []raft.ID) (lines []string) {
-	for _, o := range others {
-		lines = append(lines, fmt.Sprintf("%s %v %v", verb, id, o))
+// elect makes a server leader, and waits until it has committed its whole log. The server must have all
+// committed entries.
+func (t *T) elect(id raft.ID) {
+	const maxElections = 8 // another server may be a candidate at the same time
+	for range maxElections {
+		if t.followed() == id {
+			break
+		}
+		if t.Leader() != id {
+			t.Timeout(id)
+		}
+		t.Wait(Millis(60))
 	}
-	return lines
+	if t.Leader() != id {
+		t.Campaign(id) // unlike Timeout, it explains a server that starts no election
+	}
+
+	expectation := fmt.Sprintf("%v, a candidate with all committed entries, should win and commit its whole log", id)
+	t.Explain(t.explainUncommitted).Until(soon, expectation, func() bool {
+		state := &t.Server(id).Raft
+		return t.followed() == id && state.Commit == state.Last()
+	})
 }

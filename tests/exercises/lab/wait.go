@@ -16,6 +16,13 @@ import (
 // pollInterval is the virtual time between two checks of a condition.
 const pollInterval = 2 * time.Millisecond
 
+// soon is the time without progress after which a wait ends. It allows several elections.
+const soon = 2 * time.Second
+
+// CatchUp is the time limit for the repair of long logs, and for a wait that progress extends. Figure 2
+// allows a leader to go back, or to send, only one entry with each heartbeat.
+const CatchUp = time.Minute
+
 // late is the error of a condition that did not become true in time.
 type late struct {
 	what   string        // the condition, as a sentence
