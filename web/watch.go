@@ -19,6 +19,7 @@ import (
 
 // ServeRebuilding builds a site and serves it, as [Serve] does. If a browser requests the page after a Go file of
 // the program has changed, it builds the site again. Meanwhile the page says so, and it shows the error of a build.
+// After an error, each reload builds again, because the cure may be in any file, such as go.mod.
 //
 // o names the program, and build makes its site. ready is called once, when the first site is complete. An error
 // of the first build ends ServeRebuilding.
@@ -49,6 +50,9 @@ type rebuilder struct {
 	err      error // of the last build
 	source   sourceState
 	building bool
+	// errShown means that a page has shown err. The page that waits for a build reloads itself, and that request
+	// must get the error instead of starting another build.
+	errShown bool
 }
 
 // ServeHTTP serves the site, or a notice in place of an outdated page.
@@ -56,9 +60,13 @@ func (b *rebuilder) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	isPage := r.Method == http.MethodGet && (r.URL.Path == "/" || r.URL.Path == "/"+indexName)
 
 	b.mu.Lock()
-	if isPage && !b.building && b.source.hasChanged() {
-		b.building = true
-		b.builds.Go(b.rebuild)
+	if isPage && !b.building {
+		if b.errShown || b.source.hasChanged() {
+			b.building = true
+			b.builds.Go(b.rebuild)
+		} else {
+			b.errShown = b.err != nil
+		}
 	}
 	site := b.site
 	err := b.err
@@ -84,6 +92,7 @@ func (b *rebuilder) rebuild() {
 	b.source = source
 	b.building = false
 	b.err = err
+	b.errShown = false
 	if err == nil {
 		b.site = site
 	}

@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -56,6 +57,30 @@ func TestAReloadAfterAChangeNeverGetsTheOldPage(t *testing.T) {
 	save("log.go", "a new file")
 	reload(waits)
 	reload(sites["the second"].Build)
+}
+
+func TestEachReloadOfAnErrorBuildsAgain(t *testing.T) {
+	site := testSite(t, "cured")
+	builds := 0
+	b := &rebuilder{ctx: t.Context(), folders: func(context.Context) []string { return nil }}
+	b.build = func(context.Context) (*Site, error) {
+		builds++
+		if builds < 3 { // the cure is in no watched file
+			return nil, fmt.Errorf("error of build %d", builds)
+		}
+		return site, nil
+	}
+
+	b.rebuild()
+	const waits = "location.reload()"
+	for i, want := range []string{"error of build 1", waits, "error of build 2", waits, site.Build, site.Build} {
+		answer := httptest.NewRecorder()
+		b.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, "/", nil))
+		b.builds.Wait()
+		if !strings.Contains(answer.Body.String(), want) {
+			t.Fatalf("request %d got\n%.1500s\nwant %q", i+1, answer.Body, want)
+		}
+	}
 }
 
 func TestTheWatchedFoldersAreThoseOfTheProgram(t *testing.T) {
