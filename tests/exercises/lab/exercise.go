@@ -84,6 +84,7 @@ type Test struct {
 	Ledger bool
 	// Machine is "server" or "client" if the test judges only that machine of a service. The test then
 	// passes if it does so with a simple machine in place of the other one, or with both of the student's.
+	// With "raft", it judges only the Raft below a service, so simple machines replace both.
 	Machine string
 	// Play performs the actions of the test and returns an error if a requirement is not met.
 	// [Steps] makes it from a scenario without error handling.

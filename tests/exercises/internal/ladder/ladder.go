@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/syllabus"
 )
 
 // Step is a step of an exercise, with its place in the course.
@@ -79,11 +80,17 @@ func earlierChecks(e *lab.Exercise, step Step) []Rung {
 	}
 	earlier := e.Earlier()
 	rungs := earlierChecks(&earlier, step)
+
+	// Some checks of a Raft need a cluster, in which a mistake of the student's service could fail them.
+	isBelowService := syllabus.Named(earlier.Name).Kind == syllabus.Raft && syllabus.Named(step.Exercise).Kind == syllabus.Service
 	for i, s := range earlier.Steps {
 		origin := Step{Exercise: earlier.Name, Number: i + 1, Title: s.Title}
 		for _, name := range s.Tests {
 			if check, ok := find(earlier.Checks, name); ok {
 				check.Name = fmt.Sprintf("ex%d-%s", earlier.Number, name) // names are unique only within an exercise
+				if isBelowService {
+					check.Machine = "raft"
+				}
 				rungs = append(rungs, Rung{Test: check, Step: step, Origin: origin})
 			}
 		}
