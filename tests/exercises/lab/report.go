@@ -8,10 +8,8 @@ import (
 	"log"
 	"os"
 	"regexp"
-	"runtime"
 	"runtime/debug"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -143,17 +141,6 @@ func tooMuchMemory(limit uint64) string {
 	return fmt.Sprintf("it took more than %d MB of memory", limit>>20)
 }
 
-// sampleStacks returns the stack traces of all goroutines at several instants.
-func sampleStacks() []string {
-	samples := make([]string, 15)
-	text := make([]byte, 1<<20)
-	for i := range samples {
-		samples[i] = string(text[:runtime.Stack(text, true)])
-		time.Sleep(time.Millisecond)
-	}
-	return samples
-}
-
 // printingInStep matches the stack trace of one goroutine if a Step has called package fmt, log or slog.
 var printingInStep = regexp.MustCompile(`(?m)^(fmt|log|log/slog)\..*\n(.+\n)*?.*\.Step\(`)
 
@@ -162,42 +149,10 @@ func tooSlow(limit time.Duration, samples []string) line {
 	reason := fmt.Sprintf("it did not come to an end within %v", limit)
 	printing := slices.DeleteFunc(slices.Clone(samples), func(s string) bool { return !printingInStep.MatchString(s) })
 	if 2*len(printing) <= len(samples) {
-		return line{Limit: timeLimit, Dies: reason + ": does a Step loop, or block, for ever?" + lastSeen(samples[0])}
+		return line{Limit: timeLimit, Dies: reason + ": does a Step loop, or block, for ever?" + lastSeen(samples)}
 	}
 	reason += ", and was busy with prints or the formatting of text: remove them, or end the loop around them."
-	return line{Limit: timeLimit, Printing: true, Dies: reason + lastSeen(printing[0])}
-}
-
-// lastSeen returns a sentence with the present position of a machine's step, from the stack traces
-// of all goroutines. It returns "" if no step is in progress.
-func lastSeen(stacks string) string {
-	for _, goroutine := range strings.Split(stacks, "\n\n") {
-		if !strings.Contains(goroutine, "lab.(*Exercise).play(") {
-			continue
-		}
-		if place := innermostPlace(goroutine); place != "" {
-			return " It was last seen at " + place
-		}
-	}
-	return ""
-}
-
-// innermostPlace returns the first position of a machine in the stack trace of a goroutine, or "". The innermost
-// function is first. Each function is followed by a line with its file and line number.
-func innermostPlace(trace string) string {
-	list := strings.Split(trace, "\n")
-	for i, function := range list[:len(list)-1] {
-		name, _, called := cutLast(function, "(")
-		where, number, ok := cutLast(list[i+1], ":")
-		if !called || !ok || !strings.HasPrefix(where, "\t") || !cluster.OfMachine(name) {
-			continue
-		}
-		number, _, _ = strings.Cut(number, " ")
-		if line, err := strconv.Atoi(number); err == nil && name != "main.main" {
-			return cluster.Place(name, strings.TrimSpace(where), line)
-		}
-	}
-	return ""
+	return line{Limit: timeLimit, Printing: true, Dies: reason + lastSeen(printing[:1])} // one sample gives the line of the print
 }
 
 // cutLast is strings.Cut at the last occurrence of sep.

@@ -1,0 +1,45 @@
+package lab
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// sampleOf returns the trace of a test in which a student's functions run. Each is "NAME:LINE", the outermost first.
+func sampleOf(calls string) string {
+	trace := "raftarium/tests/exercises/internal/spy.(*Probe).Step(0x1)\n\t/src/probe.go:9 +0x1\n" +
+		"raftarium/tests/exercises/lab.(*Exercise).play(0x1)\n\t/src/play.go:9 +0x1\n" +
+		"main.main()\n\t/src/main.go:9 +0x1\n"
+	for call := range strings.FieldsSeq(calls) {
+		function, line, _ := strings.Cut(call, ":")
+		if !strings.Contains(function, ".") {
+			function = "main." + function
+		}
+		trace = fmt.Sprintf("%s(0x1)\n\t/src/node.go:%s +0x1\n%s", function, line, trace)
+	}
+	return "goroutine 7 [running]:\nmain.other(0x1)\n\t/src/node.go:1 +0x1\n\ngoroutine 1 [runnable]:\n" + trace
+}
+
+func TestATimeLimitNamesTheFunctionThatStaysOnTheStack(t *testing.T) {
+	for _, c := range []struct {
+		stacks []string
+		want   string
+	}{
+		{[]string{"Step:1 loop:20 others:30", "Step:1 loop:20"}, "node.go:20, in loop"},
+		{[]string{"Step:1 loop:20 others:30", "Step:1 loop:20 termAt:40"}, "node.go:20, in loop"},
+		{[]string{"Step:1 loop:20 others:30", "Step:1 loop:21 others:30"}, "node.go:20, in loop"},
+		{[]string{"Step:1 loop:20 slices.Sort:5", "Step:1 loop:20 slices.Sort:5"}, "node.go:20, in loop"},
+		{[]string{"Step:1 slices.SortFunc:5 loop:20", "Step:1 slices.SortFunc:5 loop:22"}, "node.go:20, in loop"},
+		{[]string{"Step:1 blocks:20", "Step:1 blocks:20"}, "node.go:20, in blocks"},
+		{[]string{"Step:1 slow:20", "Clone:50"}, "node.go:20, in slow"},
+	} {
+		var samples []string
+		for _, stack := range c.stacks {
+			samples = append(samples, sampleOf(stack))
+		}
+		if got := tooSlow(1, samples).Dies; !strings.HasSuffix(got, " It was last seen at "+c.want) {
+			t.Errorf("for %q, got %q, want the place %s", c.stacks, got, c.want)
+		}
+	}
+}
