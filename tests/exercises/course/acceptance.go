@@ -25,15 +25,17 @@ func refusal(dir, exercise string, sources []string) string {
 	return cmp.Or(lab.Irregular(dir, exercise), lab.Refused(sources, exercise), codeInMain(dir), embedded(sources))
 }
 
-// warnOfGrader says why the grader would give other points than the tests here. refused is a result of
-// refusal, and edited one of editedGivenFiles.
-func warnOfGrader(w io.Writer, refused string, edited []string) {
-	if refused != "" {
-		fmt.Fprint(w, failure.Paragraph(w, "", "The grader gives no points for this code: "+refused))
-	} else if len(edited) > 0 {
-		text := fmt.Sprintf("you have changed %s. The grader uses the course's files instead, so your code must work with those", strings.Join(edited, ", "))
-		fmt.Fprint(w, failure.Paragraph(w, "warning: ", text))
+// graderWarning says why the grader would give other points than the tests here, or returns "". It formats the
+// text for a destination.
+func (c studentCode) graderWarning(destination io.Writer) string {
+	if c.refused != "" {
+		return failure.Paragraph(destination, "", "The grader gives no points for this code: "+c.refused)
 	}
+	if len(c.edited) > 0 {
+		text := fmt.Sprintf("you have changed %s. The grader uses the course's files instead, so your code must work with those", strings.Join(c.edited, ", "))
+		return failure.Paragraph(destination, "warning: ", text)
+	}
+	return ""
 }
 
 // codeInMain names a declaration in main.go that is not part of the given file, or returns "".

@@ -37,9 +37,9 @@ type verdict struct {
 	failure *lab.Result // of the first test that has failed, or nil
 	cause   *lab.Result // of a check of an earlier exercise that fails too, or nil
 	prints  string      // the text about the prints of the reported test, or ""
-	// refused and edited are the arguments of warnOfGrader.
-	refused string
-	edited  []string
+	// regression is nil unless an earlier version of the code has finished the step of the failure.
+	regression *regression
+	studentCode
 }
 
 // reported returns the result that the student should read, or nil if all tests pass.
@@ -57,7 +57,10 @@ func nextCommand(steps *ladder.Ladder, code cluster.Code) *cobra.Command {
 		Short: "Show the next step of the exercise, and why it is not done yet",
 		Long: `next runs the tests of the steps in the README, in their order. It stops at the
 first step that is not done, and shows where to read about it and how your code
-fails it. It stores nothing, so a step is done whenever its tests pass.
+fails it. A step is done whenever its tests pass.
+
+next remembers the version of your code that got furthest, in your user's cache.
+If a change breaks a finished step, it names the lines that you have changed.
 
 Some steps have additional checks without points. If one of them blocks you, go
 on with --step, which checks a single step. Only check gives the points.
@@ -78,10 +81,11 @@ The exit status is 0 if the steps are done, 1 if not, and 2 for invalid argument
 			if worker.Report != "" {
 				return worker.Run(e, code, selection)
 			}
-			s.dir = lab.Folder(e.Name)
+			s.dir = exerciseFolder(e.Name)
 			s.out = cmd.OutOrStdout()
 			s.diag = cmd.ErrOrStderr()
 			if s.needsStart() {
+				forgetFurthest(s.dir)
 				s.printStart()
 				return bare.Status(1)
 			}
@@ -115,7 +119,7 @@ func (s *stepper) checkStepNumber() error {
 
 // needsStart reports whether the exercise lacks the files that the command `start` brings.
 func (s *stepper) needsStart() bool {
-	if s.dir == "" {
+	if s.dir == "" || submission() != "" {
 		return false
 	}
 	entry := syllabus.Named(s.exercise.Name)
@@ -132,10 +136,12 @@ func (s *stepper) once(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	files := readVersion(s.dir)
 	v, err := s.run(ctx, self)
 	if err != nil {
 		return err
 	}
+	v.regression = s.compareWithFurthest(files, v)
 	s.print(v)
 	if v.failure != nil || v.refused != "" {
 		return bare.Status(1)
@@ -148,24 +154,21 @@ var errFirstFailure = errors.New("a test has failed")
 
 // run lets a program of the exercise run the tests until one fails.
 func (s *stepper) run(ctx context.Context, program string) (*verdict, error) {
-	v := new(verdict)
-	var selection lab.Options
+	code, err := examineCode(s.dir, s.exercise.Name)
+	if err != nil {
+		return nil, err
+	}
+	v := &verdict{studentCode: code}
+	selection := lab.Options{Sources: code.sources}
 	if s.only != 0 {
 		selection.Only = s.ladder.TestsOf(s.only)
 	}
 	printed := false
-	process := lab.Process{Program: program, Args: []string{"next"}, Printed: func() { printed = true }}
+	process := lab.Process{Program: program, Args: []string{"next"}, StillRunning: s.printStillRunning, Printed: func() { printed = true }}
 	if s.dir != "" {
-		var err error
-		if selection.Sources, err = lab.BuiltFiles(s.dir); err != nil {
-			return nil, err
-		}
-		v.refused = refusal(s.dir, s.exercise.Name, selection.Sources)
-		v.edited = editedGivenFiles(s.dir)
 		process.Rebuild = withoutPrints(s.dir, s.diag)
 	}
 
-	var err error
 	if v.passed, v.failure, err = s.untilFailure(ctx, process, selection); err != nil || v.failure == nil {
 		return v, err
 	}
@@ -221,7 +224,7 @@ func (s *stepper) mayHaveEarlierCause(failure *lab.Result) bool {
 	return breaksGuarantee && s.only == 0 && rung.Origin == rung.Step && len(s.ladder.EarlierChecks()) > 0
 }
 
-// stepsDone returns the number of steps before that of the failure.
+// stepsDone returns the number of steps before that of the failure, or of all steps without a failure.
 func (s *stepper) stepsDone(v *verdict) int {
 	if v.failure == nil {
 		return len(s.ladder.Steps)

@@ -31,7 +31,14 @@ func rebuild(ctx context.Context, dir, from string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	replaced, err := lab.StudentFiles(dir)
+	if err != nil {
+		return "", err
+	}
 	replace := map[string]string{}
+	for _, name := range replaced {
+		replace[name] = "" // a submission need not have a file of this name
+	}
 	for _, name := range files {
 		replace[filepath.Join(dir, filepath.Base(name))] = name
 	}

@@ -73,6 +73,9 @@ start lists these names and changes nothing.`, entry.Below)
 }
 
 func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
+	if err := refuseForSubmission("start", e); err != nil {
+		return err
+	}
 	to := lab.Folder(e.Name)
 	if to == "" {
 		return fmt.Errorf("the folder %s was not found from here: run this inside the course's module", e.Name)
@@ -121,6 +124,7 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 
 // writeFiles writes the files with which an exercise begins into its folder, and reports them.
 func writeFiles(to string, files map[string][]byte, w io.Writer) error {
+	forgetFurthest(to)
 	names := slices.Sorted(maps.Keys(files))
 	for _, name := range names {
 		if err := os.WriteFile(filepath.Join(to, name), files[name], 0o666); err != nil {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"raftarium/tests/exercises/lab"
 	"raftarium/web/gotool"
 )
 
@@ -19,10 +20,14 @@ type watcher struct {
 	*stepper
 	program string // the file of the latest build
 	done    int    // the steps that were done at the last verdict, or -1 before the first
+	step    string // the title and the place of the step that failed at the last verdict, or ""
 }
 
 // watch checks the student's files after each save, until ctx ends.
 func (s *stepper) watch(ctx context.Context) error {
+	if err := refuseForSubmission("--watch", s.exercise); err != nil {
+		return err
+	}
 	if s.dir == "" {
 		return fmt.Errorf("the folder %s was not found from here: run this inside the course's module", s.exercise.Name)
 	}
@@ -57,22 +62,32 @@ func (s *stepper) watch(ctx context.Context) error {
 
 // round builds and checks the present files. It prints nothing more once ctx has ended.
 func (w *watcher) round(ctx context.Context) {
+	files := readVersion(w.dir) // before the build, because a later save ends this round
 	v, err := w.buildAndRun(ctx)
 	if ctx.Err() != nil {
 		return
 	}
+	terminal := screenOf(w.out)
 	if err != nil {
-		fmt.Fprintln(w.out, err)
-	} else {
-		w.printChange(v)
-		w.print(v)
+		fmt.Fprint(w.out, terminal.page(w.step, []string{err.Error() + "\n"}, ""))
+		return
 	}
 
-	purpose := "" // in a low terminal, the name of the step has scrolled away
-	if step := w.done + 1; step > 0 && step <= len(w.ladder.Steps) {
-		purpose = fmt.Sprintf(" for step %d", step)
+	v.regression = w.compareWithFurthest(files, v)
+	w.printFinished(v)
+	w.step = ""
+	if v.failure == nil {
+		w.print(v)
+		fmt.Fprint(w.out, "\n"+waitingLine)
+		return
 	}
-	fmt.Fprintf(w.out, "\nWaiting until you save a file%s. Ctrl+C ends this command.\n", purpose)
+
+	if rung, hasStep := w.ladder.Rung(v.failure.Name); hasStep {
+		w.step = w.describe(rung.Step) + "\n"
+	}
+	w.printProgress(v) // only this may leave a low screen
+	reports := lab.ReportForms(w.out, v.reported())
+	fmt.Fprint(w.out, terminal.page(w.introduceFailure(v), reports, v.graderWarning(w.out)))
 }
 
 func (w *watcher) buildAndRun(ctx context.Context) (*verdict, error) {
@@ -93,15 +108,15 @@ func (w *watcher) buildAndRun(ctx context.Context) (*verdict, error) {
 	return w.run(ctx, w.program)
 }
 
-// printChange says which steps the last save has finished or broken.
-func (w *watcher) printChange(v *verdict) {
+// printFinished says which steps the last save has finished.
+func (w *watcher) printFinished(v *verdict) {
 	if w.only != 0 || len(w.ladder.Steps) == 0 {
 		return
 	}
 	before := w.done
 	w.done = w.stepsDone(v)
-	if change := describeChange(before, w.done); before >= 0 && change != "" {
-		fmt.Fprintf(w.out, "%s\n\n", change)
+	if sentence := describeFinished(before, w.done); before >= 0 && sentence != "" {
+		fmt.Fprintf(w.out, "%s\n\n", sentence)
 	}
 }
 

@@ -3,6 +3,7 @@ package lab
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"raftarium/cmd/raftarium/failure"
@@ -78,13 +79,34 @@ func PrintReport(w io.Writer, res *Result) { PrintReportBelow(w, res, 0) }
 
 // PrintReportBelow is like [PrintReport], and also leaves room for some rows above the report.
 func PrintReportBelow(w io.Writer, res *Result, rows int) {
+	report := res.wholeReport()
+	report.Closing += rows
+	fmt.Fprint(w, res.pictureLines()+report.Format(w))
+}
+
+// ReportForms returns the text that [PrintReport] would write to a destination, and then ever shorter forms of
+// it. These lack the command that explains the run, and more and more of the evidence.
+func ReportForms(destination io.Writer, res *Result) []string {
+	report := res.wholeReport()
+	forms := []string{res.pictureLines() + report.Format(destination)}
+
+	const screenRows = 24
+	report.Explain = ""
+	for ; report.Closing < screenRows; report.Closing++ {
+		forms = append(forms, res.pictureLines()+report.Format(destination))
+	}
+	return slices.Compact(forms)
+}
+
+// wholeReport returns the report of a failure with its commands. It leaves room for the sum of the points.
+func (res *Result) wholeReport() failure.Report {
 	report := res.bareReport()
 	if res.report != nil {
 		report = *res.report
 	}
-	report.Closing = 2 + rows
+	report.Closing = 2
 	res.addCommands(&report)
-	fmt.Fprint(w, res.pictureLines()+report.Format(w))
+	return report
 }
 
 // bareReport returns the report of a failure without a run.

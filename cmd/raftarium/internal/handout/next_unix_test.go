@@ -6,6 +6,7 @@ import (
 	"bufio"
 	"bytes"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"os/exec"
@@ -111,6 +112,10 @@ func TestNextWatchesAStudentsMistakesAndEndsWithoutLeavingAProcess(t *testing.T)
 	saveStep1("out.SetTimer(raft.TimerElection, n.timing.ElectionMin, n.timing.ElectionMax)")
 	w.wantVerdict("You have finished step 1.", "1 of 12 steps done", "Step 2. Become a candidate")
 	awaitEnd()
+
+	saveStep1("// no timer")
+	line := 1 + bytes.Count(skeleton[:bytes.Index(skeleton, []byte("// Step 1: set"))], []byte("\n"))
+	w.wantVerdict("0 of 12 steps done", "a change has broken step 1", fmt.Sprintf("\n  node.go:%d\n", line))
 
 	awaitEnd = startLoop()
 	if err := cmd.Process.Signal(syscall.SIGTERM); err != nil { // a test in the background may ignore SIGINT

@@ -1,0 +1,73 @@
+package course
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// lines returns a file with one word on each line. "_" is an empty line.
+func lines(words string) string {
+	return strings.NewReplacer(" ", "\n", "_", "").Replace(words) + "\n"
+}
+
+func TestChangedPlacesHaveTheLinesOfThePresentFile(t *testing.T) {
+	for _, c := range []struct{ before, now, want string }{
+		{lines("a b c"), lines("a b c"), ""},
+		{"a := 1\nb\n", "\r\n\ta  :=  1\r\n\r\nb", ""},
+		{lines("a b c"), lines("a x c"), "n.go:2"},
+		{lines("a b c"), lines("_ a x _ y b c z"), "n.go:3-5, n.go:8"},
+		{lines("a b c"), lines("_ a c"), "n.go:2 (lines removed below it)"},
+		{lines("a b c"), lines("a b"), "n.go:2 (lines removed below it)"},
+		{lines("a b c"), lines("c"), "n.go (lines removed at its top)"},
+		{lines("a"), "", "n.go (lines removed at its top)"},
+		{lines("a b"), "a\n++ new\n@@ -7,1 +9,1 @@\nb\n", "n.go:2-3"},
+	} {
+		got := strings.Join(changedPlaces(version{"n.go": c.before}, version{"n.go": c.now}), ", ")
+		if got != c.want {
+			t.Errorf("from %q to %q: got %q, want %q", c.before, c.now, got, c.want)
+		}
+	}
+}
+
+func TestChangedPlacesIncludeNewAndRemovedFiles(t *testing.T) {
+	got := changedPlaces(version{"kept.go": lines("a"), "old.go": lines("b")}, version{"kept.go": lines("a"), "new.go": lines("c d")})
+	if want := []string{"new.go:1-2", "old.go (removed)"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestChangesCoverExactlyTheNewLines(t *testing.T) {
+	for seed := range uint64(300) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		var before, now []byte
+		var want []int
+		index := 0
+		for i := range random.IntN(100) {
+			line := fmt.Appendln(nil, "line", i)
+			switch random.IntN(12) {
+			case 0:
+				before = append(before, line...)
+				continue
+			case 1:
+				want = append(want, index)
+			default:
+				before = append(before, line...)
+			}
+			now = append(now, line...)
+			index++
+		}
+
+		var got []int
+		for _, c := range changesBetween(before, now) {
+			for i := c.start; i < c.end; i++ {
+				got = append(got, i)
+			}
+		}
+		if !slices.Equal(got, want) {
+			t.Fatalf("seed %d: got the new lines %v, want %v", seed, got, want)
+		}
+	}
+}

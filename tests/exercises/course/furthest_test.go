@@ -1,0 +1,117 @@
+package course
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"raftarium/tests/exercises/internal/ladder"
+	"raftarium/tests/exercises/lab"
+)
+
+// learner is a student who runs `next` in exercise 2, which has two steps here.
+type learner struct {
+	t *testing.T
+	stepper
+}
+
+func newLearner(t *testing.T) *learner {
+	cache := t.TempDir()
+	for _, variable := range []string{"XDG_CACHE_HOME", "HOME", "LocalAppData"} {
+		t.Setenv(variable, cache)
+	}
+	classroom(t, map[string]string{"01-election/node.go": ownRaft}, "01-election", "02-replication")
+	steps := ladder.Of(twoSteps())
+	return &learner{t, stepper{ladder: steps, exercise: steps.Exercise(), dir: lab.Folder("02-replication")}}
+}
+
+// next checks the regression that `next` finds for a text of node.go that finishes some steps. want is "" for none.
+func (l *learner) next(text string, done int, want string) {
+	l.t.Helper()
+	v := new(verdict)
+	if done < len(l.ladder.Steps) {
+		v.failure = &lab.Result{Name: l.ladder.TestsOf(done + 1)[0]}
+	}
+	got := ""
+	if r := l.compareWithFurthest(version{"node.go": text}, v); r != nil {
+		got = fmt.Sprint(r.finished, r.changes)
+	}
+	if got != want {
+		l.t.Errorf("for %q with %d steps, got the regression %q, want %q", text, done, got, want)
+	}
+}
+
+func TestABreakNamesTheChangesSinceTheLastVersionThatGotFurthest(t *testing.T) {
+	l := newLearner(t)
+	l.next(lines("a"), 0, "")
+	l.next(lines("a b"), 1, "")
+	l.next(lines("a b c"), 1, "")
+	l.next(lines("a b c x"), 0, "1 [node.go:4]")
+	l.next(lines("y a b c x"), 0, "1 [node.go:1 node.go:5]")
+	l.next(lines("a b c d"), 2, "")
+	l.next(lines("a b c z"), 1, "2 [node.go:4]")
+}
+
+func TestTheSameLinesAreNoBreak(t *testing.T) {
+	l := newLearner(t)
+	l.next(lines("a b"), 2, "")
+	l.next(lines("a _ b"), 1, "")
+	l.next(lines("a b c"), 1, "") // these lines never finished step 2 for certain
+}
+
+func TestASingleStepUsesTheMemoryButDoesNotChangeIt(t *testing.T) {
+	l := newLearner(t)
+	l.next(lines("a"), 1, "")
+	l.only = 2
+	l.next(lines("a b"), 2, "")
+	l.next(lines("a c"), 1, "")
+	l.only = 1
+	l.next(lines("a c"), 0, "1 [node.go:2]")
+}
+
+func TestNextWorksWithoutItsMemory(t *testing.T) {
+	replaceWith := func(text string) func(*learner) error {
+		return func(l *learner) error { return os.WriteFile(furthestFile(l.dir), []byte(text), 0o600) }
+	}
+	for name, lose := range map[string]func(*learner) error{
+		"missing":        func(l *learner) error { return os.Remove(furthestFile(l.dir)) },
+		"truncated":      replaceWith(`{"done":2,"fil`),
+		"without files":  replaceWith(`{"done":2}`),
+		"too many steps": replaceWith(`{"done":3,"files":{"node.go":"a"}}`),
+		"start":          func(l *learner) error { return start(l.exercise, beginOptions{}, io.Discard) },
+		"skeleton": func(l *learner) error {
+			l.next(readVersion(l.dir)["node.go"], 0, "")
+			return nil
+		},
+		"another course": func(l *learner) error {
+			l.dir = filepath.Join(l.t.TempDir(), l.exercise.Name)
+			return nil
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := newLearner(t)
+			l.next(lines("a"), 2, "")
+			if err := lose(l); err != nil {
+				t.Fatal(err)
+			}
+			l.next(lines("b"), 1, "")
+			l.next(lines("c"), 0, "1 [node.go:1]")
+		})
+	}
+}
+
+func TestAnExerciseIsTheSkeletonUntilOneOfItsFilesIsWritten(t *testing.T) {
+	for exercise, file := range map[string]string{"01-election": "node.go", "02-replication": "node.go", "06-service": "client.go"} {
+		files := readVersion(filepath.Join("..", exercise))
+		files["other.go"] = ownRaft
+		if !files.isSkeleton(exercise) {
+			t.Errorf("the given files of %s are no skeleton", exercise)
+		}
+		files[file] = "package main\n"
+		if files.isSkeleton(exercise) {
+			t.Errorf("%s is still the skeleton with another %s", exercise, file)
+		}
+	}
+}
