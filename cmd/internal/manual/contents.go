@@ -32,7 +32,7 @@ var audiences = []struct {
 		{"docs/exams.md", "Check and generate questions on logs and histories."},
 	}},
 	{title: "Write your own Raft", long: true, documents: []document{
-		{"tests/exercises/README.md", "How to work on an exercise, and how to debug it."},
+		{"tests/exercises/README.md", "Get the course, and learn how to work on an exercise."},
 		{"tests/exercises/00-hello/README.md", "Run the tests, and meet the tools."},
 		{"tests/exercises/01-election/README.md", "Terms, votes and heartbeats."},
 		{"tests/exercises/02-replication/README.md", "Append entries, repair logs and commit."},
@@ -44,6 +44,7 @@ var audiences = []struct {
 		{"tests/exercises/08-reads/README.md", "Answer a Get without a log entry."},
 		{"tests/exercises/09-membership/README.md", "Add and remove servers while the cluster runs."},
 		{"tests/exercises/10-find-the-bug/README.md", "Trace a user's report to the missing rule."},
+		{"tests/exercises/finale/README.md", "Kill the leader of a real cluster that runs your own code."},
 	}},
 	{title: "Debug an MIT 6.5840 lab", documents: []document{
 		{"docs/labs.md", "Test your unmodified code, and watch its failures."},
@@ -118,7 +119,7 @@ func (b *builder) addGroups() error {
 	for _, a := range audiences {
 		g := group{Title: a.title, Long: a.long}
 		for _, d := range a.documents {
-			p, err := b.convert(d.file, nil)
+			p, err := b.convert(d.file, b.addDoors)
 			if err != nil {
 				return fmt.Errorf("%s: %w", d.file, err)
 			}

@@ -1,10 +1,11 @@
 package manual
 
 import (
-	"fmt"
 	"net/url"
 	"regexp"
 	"strings"
+
+	"raftarium/cmd/internal/marked"
 )
 
 // repository describes the address of the source files.
@@ -46,12 +47,10 @@ const (
 func (b *builder) readmeForSite(readme string) (string, error) {
 	parts := map[string]string{"page": "", "start": siteStart, "installation": parseSource(b.Source).installation(), "module": siteModule}
 	for name, part := range parts {
-		before, rest, _ := strings.Cut(readme, "<!-- begin "+name+" -->")
-		_, after, found := strings.Cut(rest, "<!-- end "+name+" -->")
-		if !found {
-			return "", fmt.Errorf("the marks of the part %q are missing", name)
+		var err error
+		if readme, err = marked.Replace(readme, name, part); err != nil {
+			return "", err
 		}
-		readme = before + part + after
 	}
 	return readme, nil
 }

@@ -66,6 +66,9 @@ func (b *builder) convert(file string, edit func(document ast.Node, source []byt
 // read returns the Markdown of a page.
 func (b *builder) read(file string) ([]byte, error) {
 	source, err := fs.ReadFile(b.source, file)
+	if err == nil && file == exercisesReadme {
+		return b.exercisesForSite(source)
+	}
 	if err != nil || file != "README.md" {
 		return source, err
 	}

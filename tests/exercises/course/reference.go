@@ -15,5 +15,10 @@ func Reference(number int) (map[string][]byte, error) {
 	if from == "" {
 		return nil, fmt.Errorf("exercise %d begins with the files in its folder", number)
 	}
-	return reference.Files(syllabus.Named(from).Number(), "main")
+	return solution(from)
+}
+
+// solution returns the reference solution of an exercise.
+func solution(name string) (map[string][]byte, error) {
+	return reference.Files(syllabus.Named(name).Number(), "main")
 }

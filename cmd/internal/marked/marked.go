@@ -1,0 +1,17 @@
+// Package marked replaces the parts of a Markdown file that differ between a checkout, the site and a handout.
+package marked
+
+import (
+	"fmt"
+	"strings"
+)
+
+// Replace replaces the marks "<!-- begin NAME -->" and "<!-- end NAME -->", and the text between them.
+func Replace(text, name, part string) (string, error) {
+	before, rest, _ := strings.Cut(text, "<!-- begin "+name+" -->")
+	_, after, found := strings.Cut(rest, "<!-- end "+name+" -->")
+	if !found {
+		return "", fmt.Errorf("the marks of the part %q are missing", name)
+	}
+	return before + part + after, nil
+}

@@ -1,0 +1,61 @@
+package handout
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/internal/marked"
+	"raftarium/tests/exercises/syllabus"
+)
+
+// courseReadme is the first page of the exercises.
+const courseReadme = "tests/exercises/README.md"
+
+// courseReadme copies the first page of the exercises, and lets it name only the solutions of this handout.
+func (w *writer) courseReadme(with []int) {
+	text, err := os.ReadFile(filepath.Join(w.root, filepath.FromSlash(courseReadme)))
+	if err != nil {
+		w.err = append(w.err, err)
+		return
+	}
+	readme, err := marked.Replace(string(text), "solutions", describeSolutions(with))
+	if err != nil {
+		w.err = append(w.err, fmt.Errorf("%s: %w", courseReadme, err))
+		return
+	}
+	w.write(courseReadme, redirectBookLinks([]byte(readme), w.site))
+}
+
+// describeSolutions returns Markdown about the reference solutions of the exercises with these numbers.
+func describeSolutions(with []int) string {
+	if len(with) == 0 {
+		return "This handout has no solutions. If you cannot finish an exercise that a later one needs, ask your teacher."
+	}
+	lines := []string{"**This handout has these solutions**, which you can read, or use in place of your own:", ""}
+	for _, e := range syllabus.All() {
+		if slices.Contains(with, e.Number()) {
+			lines = append(lines, fmt.Sprintf("- [Exercise %d](reference/%s). %s", e.Number(), e.Name, howToGoOn(e)))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// howToGoOn returns the sentences that say how a student continues from the solution of an exercise.
+func howToGoOn(solved syllabus.Entry) string {
+	var ways []string
+	for _, e := range syllabus.All() {
+		if e.Continues == solved.Name {
+			ways = append(ways, fmt.Sprintf("To begin exercise %d with it, run `go run ./tests/exercises/%s start --from reference`.", e.Number(), e.Name))
+		}
+		if e.Below == solved.Name {
+			ways = append(ways, fmt.Sprintf("Exercise %d runs on a given Raft if you leave out its `start`.", e.Number()))
+		}
+	}
+	if len(ways) == 0 { // the last service and the last Raft
+		return "To begin the finale with it, run `go run ./tests/exercises/finale start --from reference`."
+	}
+	return strings.Join(ways, " ")
+}

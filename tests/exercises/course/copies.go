@@ -1,0 +1,164 @@
+//go:build !js || !viz
+
+package course
+
+import (
+	"errors"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"reflect"
+	"slices"
+
+	"raftarium/tests/exercises/lab"
+)
+
+// The Raft and the service become two packages below the finale. They come from different exercises, so
+// they may well use the same name for different things.
+const (
+	nodePackage    = "node"
+	servicePackage = "service"
+)
+
+// machinesFile connects the two packages with the program of the finale. The course has no such file, so
+// that it builds without them.
+const machinesFile = "machines.go"
+
+// machinesText has the path of the finale's package as its argument.
+const machinesText = `// The command start has written this file. If the code in node or service no longer compiles,
+// delete this file, and start works again.
+
+package main
+
+import (
+	"%[1]s/node"
+	"%[1]s/service"
+)
+
+func init() {
+	code.Raft = node.Node()
+	code.Server = service.Server()
+	code.Client = service.Client()
+}
+`
+
+// hasCopies reports whether the folder of the finale has a Raft or a service, which the student may have changed.
+func hasCopies(dir string) bool {
+	node, _ := lab.StudentFiles(filepath.Join(dir, nodePackage)) // a missing folder has no files
+	service, _ := lab.StudentFiles(filepath.Join(dir, servicePackage))
+	return len(node)+len(service) > 0
+}
+
+// writeCopies writes a Raft and a service into the folder of the finale.
+func writeCopies(dir string, node, service map[string][]byte) error {
+	if err := writePackage(filepath.Join(dir, nodePackage), node, "Node"); err != nil {
+		return err
+	}
+	if err := writePackage(filepath.Join(dir, servicePackage), service, "Server", "Client"); err != nil {
+		return err
+	}
+	exercises := path.Dir(reflect.TypeFor[origin]().PkgPath())
+	text := fmt.Appendf(nil, machinesText, path.Join(exercises, finaleFolder))
+	return os.WriteFile(filepath.Join(dir, machinesFile), text, 0o666)
+}
+
+// writePackage replaces the Go files in a folder with those files that the named functions need. Only the name
+// of their package changes.
+func writePackage(dir string, files map[string][]byte, functions ...string) error {
+	parsed := map[string]*ast.File{}
+	for name, text := range files {
+		file, err := parser.ParseFile(token.NewFileSet(), name, text, parser.SkipObjectResolution)
+		if err != nil {
+			return err
+		}
+		parsed[name] = file
+	}
+
+	old, err := lab.StudentFiles(dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		err = os.Mkdir(dir, 0o777)
+	}
+	for _, name := range old {
+		err = errors.Join(err, os.Remove(name))
+	}
+	if err != nil {
+		return err
+	}
+
+	for _, name := range neededFiles(parsed, functions) {
+		file := parsed[name]
+		before := files[name][:file.Name.Pos()-file.FileStart]
+		after := files[name][file.Name.End()-file.FileStart:]
+		text := slices.Concat(before, []byte(filepath.Base(dir)), after)
+		if err := os.WriteFile(filepath.Join(dir, name), text, 0o666); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// neededFiles returns the files that declare the names, and all files on which these depend. So the service
+// comes without the older Raft in its folder. It compares only names, and may thus include a file too many.
+func neededFiles(files map[string]*ast.File, names []string) (needed []string) {
+	wanted := map[string]bool{"init": true}
+	for _, name := range names {
+		wanted[name] = true
+	}
+	isWanted := func(name string) bool { return wanted[name] }
+
+	for grown := true; grown; {
+		grown = false
+		for _, name := range slices.Sorted(maps.Keys(files)) {
+			if !slices.Contains(needed, name) && slices.ContainsFunc(providedNames(files[name]), isWanted) {
+				needed = append(needed, name)
+				addUsedNames(wanted, files[name])
+				grown = true
+			}
+		}
+	}
+	return needed
+}
+
+// providedNames returns the names that a file declares, and those of the types to which it adds methods.
+func providedNames(file *ast.File) []string {
+	names := map[string]bool{}
+	for _, id := range topLevelNames(file) {
+		names[id.Name] = true
+	}
+	for _, declaration := range file.Decls {
+		if function, ok := declaration.(*ast.FuncDecl); ok && function.Recv != nil {
+			for _, receiver := range function.Recv.List {
+				addUsedNames(names, receiver.Type)
+			}
+		}
+	}
+	delete(names, "_")
+	return slices.Collect(maps.Keys(names))
+}
+
+// addUsedNames adds the names in a piece of code that may refer to a declaration of its package.
+func addUsedNames(names map[string]bool, code ast.Node) {
+	ast.Inspect(code, func(node ast.Node) bool {
+		switch node := node.(type) {
+		case *ast.File: // without the name of its package
+			for _, declaration := range node.Decls {
+				addUsedNames(names, declaration)
+			}
+		case *ast.SelectorExpr:
+			addUsedNames(names, node.X)
+		case *ast.Field:
+			addUsedNames(names, node.Type)
+		case *ast.Ident:
+			names[node.Name] = true
+		default:
+			return true
+		}
+		return false
+	})
+}

@@ -1,0 +1,52 @@
+//go:build !js || !viz
+
+package course
+
+import (
+	"fmt"
+	"log"
+	"os"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/cmd/raftarium/command/bare"
+	"raftarium/netsim/cluster"
+	"raftarium/tests/exercises/internal/prints"
+	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/syllabus"
+)
+
+// finaleFolder has the last chapter of the course. It has no number and no points, so the syllabus lacks it.
+const finaleFolder = "finale"
+
+// finaleService is the exercise whose service runs in the finale.
+const finaleService = "07-exactly-once"
+
+// finaleRafts lists the exercises whose Raft can run in the finale, the latest first.
+var finaleRafts = []string{"09-membership", "08-reads", finaleService, "05-snapshots"}
+
+// Finale is the program of the last chapter: a complete raftarium with the given code and further commands.
+// It adds the command `start`, which is the only one that works while the code is empty.
+func Finale(e lab.Exercise, code cluster.Code, commands ...*cobra.Command) {
+	needsNoCode := func(arg string) bool { return slices.Contains([]string{"start", "help", "--help", "-h"}, arg) }
+	if code.Raft.New == nil && !slices.ContainsFunc(os.Args[1:], needsNoCode) {
+		fmt.Fprintf(os.Stderr, "The finale needs your Raft and your service. To copy them, run\n  %s start\n", e.Command())
+		os.Exit(1)
+	}
+
+	prints.PanicOnFatal(log.Default())
+	code = held(&e, Complete(code))
+	program := bare.Program{Code: code, Name: e.Command(), Window: window(&e, code)}
+	bare.Main(program, append(commands, joinCommand(&e))...)
+}
+
+// printFinale points to the finale at the end of the last exercise about the service, and of the last one about Raft.
+func (s *stepper) printFinale() {
+	if s.exercise.Name != finaleService && s.exercise.Name != finaleRafts[0] {
+		return
+	}
+	fmt.Fprintf(s.out, "\nThe finale runs your Raft and your service of exercise %d as a real cluster.\n", syllabus.Named(finaleService).Number())
+	fmt.Fprintf(s.out, "Read    %s\n", s.readme(finaleFolder))
+	fmt.Fprintf(s.out, "Begin   go run ./tests/exercises/%s start\n", finaleFolder)
+}

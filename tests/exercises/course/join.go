@@ -1,0 +1,236 @@
+//go:build !js || !viz
+
+package course
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/cmd/raftarium/command/bare"
+	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/syllabus"
+)
+
+// joinCommand returns the command `start` of the finale.
+func joinCommand(e *lab.Exercise) *cobra.Command {
+	var o beginOptions
+	cmd := &cobra.Command{
+		Use:   "start",
+		Short: "Copy your Raft and your service into the finale",
+		Long: `start copies your service from exercise 7, and your latest Raft that gets all
+points in exercise 5, 7, 8 or 9.
+
+--from names another folder. If that has only a Raft or only a service, the other
+part is chosen as usual. --from reference uses the solutions that your course
+provides.
+
+start replaces its earlier copies only with --force.`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) > 0 {
+				return bare.Misuse(fmt.Errorf("found %q, but start takes no arguments", args[0]))
+			}
+			return nil
+		},
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			dir := lab.Folder(finaleFolder)
+			if dir == "" {
+				return fmt.Errorf("the folder %s was not found from here: run this inside the course's module", finaleFolder)
+			}
+			j := joiner{dir: dir, out: cmd.OutOrStdout(), grade: pointsIn}
+			if err := j.join(cmd.Context(), o); err != nil {
+				return err
+			}
+			_, err := fmt.Fprintf(j.out, "To start the first server, run\n  %s server 1\n", e.Command())
+			return err
+		},
+	}
+	cmd.Flags().StringVar(&o.from, "from", "", "the `folder` with a Raft, a service or both, or \"reference\"")
+	cmd.Flags().BoolVar(&o.force, "force", false, "replace the earlier copies, with any changes that you have made in them")
+	return cmd
+}
+
+// joiner chooses the Raft and the service of the finale.
+type joiner struct {
+	dir   string // the folder of the finale
+	out   io.Writer
+	grade func(ctx context.Context, dir string) (points, of int, err error)
+
+	node, service *origin // nil until it is chosen
+}
+
+// origin is a set of files that declares a Raft, a service or both.
+type origin struct {
+	name  string // for the student
+	files map[string][]byte
+}
+
+func (j *joiner) join(ctx context.Context, o beginOptions) error {
+	if !o.force && hasCopies(j.dir) {
+		return bare.Misuse(errors.New("the finale already has a Raft and a service: --force replaces them"))
+	}
+	if err := j.chooseFrom(o.from); err != nil {
+		return err
+	}
+	if j.service == nil {
+		if err := j.chooseOwnService(); err != nil {
+			return withReferenceAdvice(err, o.from, finaleService)
+		}
+	}
+	if j.node == nil {
+		if err := j.chooseOwnRaft(ctx); err != nil {
+			return withReferenceAdvice(err, o.from, referenceRaft())
+		}
+	}
+
+	if err := writeCopies(j.dir, j.node.files, j.service.files); err != nil {
+		return err
+	}
+	fmt.Fprintf(j.out, "%s/%s has the Raft from %s.\n", finaleFolder, nodePackage, j.node.name)
+	fmt.Fprintf(j.out, "%s/%s has the service from %s.\n", finaleFolder, servicePackage, j.service.name)
+	return nil
+}
+
+// chooseFrom takes the parts that the value of --from offers.
+func (j *joiner) chooseFrom(from string) error {
+	switch from {
+	case "":
+		return nil
+	case "reference":
+		j.node = referenceOf(referenceRaft())
+		j.service = referenceOf(finaleService)
+		if j.node == nil && j.service == nil {
+			return errors.New("no reference for the finale was handed out: without --from, start copies your own solutions")
+		}
+		return nil
+	}
+
+	files, err := folder(from)
+	if err != nil {
+		return err
+	}
+	if hasOwnRaft(files) {
+		j.node = &origin{name: from, files: files}
+	}
+	if hasWholeService(files) {
+		j.service = &origin{name: from, files: files}
+	}
+	if j.node == nil && j.service == nil {
+		return bare.Misuse(fmt.Errorf("--from: %s has neither a Raft nor a service: its files must declare Node, or Server and Client", from))
+	}
+	return nil
+}
+
+func (j *joiner) chooseOwnService() error {
+	files, err := folder(j.exercise(finaleService))
+	if err != nil {
+		return err
+	}
+	if !hasWholeService(files) {
+		return fmt.Errorf("%s has no service: its files must declare Server and Client", finaleService)
+	}
+	j.service = &origin{name: finaleService, files: files}
+	return nil
+}
+
+// chooseOwnRaft takes the latest Raft that gets all points, because that of a later exercise may be half done.
+func (j *joiner) chooseOwnRaft(ctx context.Context) error {
+	for _, name := range finaleRafts {
+		files, err := folder(j.exercise(name))
+		if err != nil || !hasOwnRaft(files) {
+			continue // the student has not begun it
+		}
+		fmt.Fprintf(j.out, "Checking %s: ", name)
+		points, of, err := j.grade(ctx, j.exercise(name))
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+		if err != nil {
+			fmt.Fprintln(j.out, err)
+			continue
+		}
+		fmt.Fprintf(j.out, "%d of %d points\n", points, of)
+		if points == of {
+			j.node = &origin{name: name, files: files}
+			return nil
+		}
+	}
+	return errors.New("you have no Raft that gets all points in exercise 5, 7, 8 or 9: finish one of them first")
+}
+
+// exercise returns the folder of an exercise.
+func (j *joiner) exercise(name string) string { return filepath.Join(filepath.Dir(j.dir), name) }
+
+func hasOwnRaft(files map[string][]byte) bool {
+	return declare(files, "Node") && !isGivenRaft(files[raftFile])
+}
+
+func hasWholeService(files map[string][]byte) bool {
+	return declare(files, "Server") && declare(files, "Client")
+}
+
+// referenceOf returns the reference solution of an exercise, or nil if the course does not provide it.
+func referenceOf(exercise string) *origin {
+	if exercise == "" {
+		return nil
+	}
+	files, err := solution(exercise)
+	if err != nil {
+		return nil
+	}
+	return &origin{name: "the reference solution of " + exercise, files: files}
+}
+
+// referenceRaft returns the latest exercise whose reference solution is a Raft for the finale, or "".
+func referenceRaft() string {
+	for _, name := range finaleRafts {
+		if syllabus.Named(name).Kind == syllabus.Raft && referenceOf(name) != nil {
+			return name
+		}
+	}
+	return ""
+}
+
+// withReferenceAdvice adds to the error about a missing part, if the reference solution of an exercise can replace it.
+func withReferenceAdvice(err error, from, exercise string) error {
+	if from != "" || referenceOf(exercise) == nil {
+		return err
+	}
+	return fmt.Errorf("%w, or begin with --from reference", err)
+}
+
+// pointsIn builds the program of the exercise in a folder, and runs its graded tests.
+func pointsIn(ctx context.Context, dir string) (points, of int, err error) {
+	temp, err := os.MkdirTemp("", "raftarium-start")
+	if err != nil {
+		return 0, 0, err
+	}
+	defer os.RemoveAll(temp)
+	program := filepath.Join(temp, "program.exe")
+	build, err := buildCommand(ctx, dir, "-o", program)
+	if err != nil {
+		return 0, 0, err
+	}
+	if build.Run() != nil {
+		return 0, 0, errors.New("it does not compile")
+	}
+
+	check := exec.CommandContext(ctx, program, "check", "--json")
+	check.Dir = dir
+	output, checkErr := check.Output() // lost points are an error too
+	var results []lab.Result
+	if err := json.Unmarshal(output, &results); err != nil {
+		return 0, 0, fmt.Errorf("its check has no result: %w", cmp.Or(checkErr, err))
+	}
+	points, of = lab.Sum(results)
+	return points, of, nil
+}

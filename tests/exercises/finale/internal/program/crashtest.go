@@ -1,0 +1,214 @@
+//go:build !js || !viz
+
+package program
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/tests/exercises/finale/internal/driver"
+)
+
+const (
+	phaseLength  = 2 * time.Second  // the time for which the clients append between two faults
+	waitLimit    = 30 * time.Second // for an election or another sign of progress
+	pollInterval = 20 * time.Millisecond
+)
+
+func testCommand(code cluster.Code) *cobra.Command {
+	return &cobra.Command{
+		Use:   "test",
+		Short: "Kill the servers of a real cluster, and check that nothing is lost",
+		Long: `test starts three servers as processes, and lets several clients append. It kills
+and restarts first the leader, and then all servers. At the end it checks that
+each confirmed Append has taken effect exactly once.
+
+It takes about ten seconds. It uses a temporary folder and free ports, so it does
+not disturb a cluster of your own.
+
+The exit status is 0 if the cluster passes, 1 if not, and 2 for invalid arguments.`,
+		Args:              takesArguments(),
+		ValidArgsFunction: cobra.NoFileCompletions,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			t := crashTest{code: code, phase: phaseLength, out: cmd.OutOrStdout()}
+			return t.run(cmd.Context())
+		},
+	}
+}
+
+// crashTest is one run of the command test.
+type crashTest struct {
+	code  cluster.Code
+	phase time.Duration
+	out   io.Writer
+
+	cluster driver.Cluster
+	servers map[raft.ID]*process // the running ones
+	clients workload
+	fail    context.CancelCauseFunc // ends the test with an error
+}
+
+// run plays the test in a temporary cluster, and removes all its processes and files.
+func (t *crashTest) run(interrupt context.Context) (err error) {
+	if t.cluster.Ports, err = freePorts(); err != nil {
+		return err
+	}
+	if t.cluster.Folder, err = os.MkdirTemp("", "raftarium-finale"); err != nil {
+		return err
+	}
+	var ctx context.Context
+	ctx, t.fail = context.WithCancelCause(interrupt)
+	t.servers = map[raft.ID]*process{}
+	defer func() {
+		t.fail(nil)
+		t.kill(driver.Servers...)
+		t.clients.running.Wait()
+		// Ctrl+C also reaches the servers, whose end is then no finding.
+		err = errors.Join(cmp.Or(context.Cause(interrupt), err), os.RemoveAll(t.cluster.Folder))
+	}()
+
+	began := time.Now()
+	for _, phase := range []func(context.Context) error{t.begin, t.killLeader, t.killAll} {
+		if err := phase(ctx); err != nil {
+			return err
+		}
+	}
+	return t.check(ctx, time.Since(began))
+}
+
+func (t *crashTest) begin(ctx context.Context) error {
+	fmt.Fprintf(t.out, "Starting %d servers, and %d clients that append.\n", len(driver.Servers), testClients)
+	if err := t.start(driver.Servers...); err != nil {
+		return err
+	}
+	t.clients.start(ctx, t.cluster, t.code.Client, t.fail)
+	return t.letClientsWork(ctx)
+}
+
+func (t *crashTest) killLeader(ctx context.Context) error {
+	old, err := t.awaitLeader(ctx)
+	if err != nil {
+		return err
+	}
+	t.report("Killing %v, the leader of term %d.", old.ID, old.Term)
+	t.kill(old.ID)
+	if err := t.letClientsWork(ctx); err != nil {
+		return err
+	}
+
+	leader, err := t.awaitLeader(ctx)
+	if err != nil {
+		return err
+	}
+	t.report("%v leads term %d. Restarting %v.", leader.ID, leader.Term, old.ID)
+	if err := t.start(old.ID); err != nil {
+		return err
+	}
+	hasCaughtUp := func() bool {
+		status, err := t.cluster.Ask(ctx, old.ID)
+		return err == nil && status.Commit >= leader.Commit
+	}
+	if err := t.await(ctx, fmt.Sprintf("%v has not caught up", old.ID), hasCaughtUp); err != nil {
+		return err
+	}
+	return t.letClientsWork(ctx)
+}
+
+func (t *crashTest) killAll(ctx context.Context) error {
+	t.report("Killing and restarting all servers.")
+	t.kill(driver.Servers...)
+	if err := t.start(driver.Servers...); err != nil {
+		return err
+	}
+	return t.letClientsWork(ctx)
+}
+
+// check lets the clients read their keys, and gives the verdict. They have appended for the given duration.
+func (t *crashTest) check(ctx context.Context, duration time.Duration) error {
+	t.report("Reading all keys.")
+	t.clients.finishing.Store(true)
+	hasFinished := func() bool { return t.clients.finished.Load() == testClients }
+	if err := t.await(ctx, "the clients have not read their keys", hasFinished); err != nil {
+		return err
+	}
+	if err := t.clients.damage.err(); err != nil {
+		return err
+	}
+
+	confirmed := t.clients.confirmed.Load()
+	fmt.Fprintf(t.out, "\nok: each of the %d confirmed Appends is there exactly once.\n", confirmed)
+	fmt.Fprintf(t.out, "Your cluster made %.0f Appends in a second, including its elections.\n", float64(confirmed)/duration.Seconds())
+	return nil
+}
+
+// report prints the next action, after the number of confirmed Appends.
+func (t *crashTest) report(format string, args ...any) {
+	fmt.Fprintf(t.out, "%7d confirmed. %s\n", t.clients.confirmed.Load(), fmt.Sprintf(format, args...))
+}
+
+func (t *crashTest) start(servers ...raft.ID) error {
+	for _, id := range servers {
+		p, err := startProcess(t.cluster, id, t.fail)
+		if err != nil {
+			return fmt.Errorf("cannot start %v: %w", id, err)
+		}
+		t.servers[id] = p
+	}
+	return nil
+}
+
+// kill kills those of the servers that run. It waits for their end only afterwards, so that they die together.
+func (t *crashTest) kill(servers ...raft.ID) {
+	var killed []*process
+	for _, id := range servers {
+		if p := t.servers[id]; p != nil {
+			p.kill()
+			killed = append(killed, p)
+			delete(t.servers, id)
+		}
+	}
+	for _, p := range killed {
+		<-p.ended
+	}
+}
+
+// letClientsWork waits until the cluster confirms new Appends, and then for the length of a phase.
+func (t *crashTest) letClientsWork(ctx context.Context) error {
+	earlier := t.clients.confirmed.Load() + testClients // a reply to each client may be on its way
+	isWorking := func() bool { return t.clients.confirmed.Load() > earlier }
+	if err := t.await(ctx, "the cluster confirms no Appends", isWorking); err != nil {
+		return err
+	}
+	return sleep(ctx, t.phase)
+}
+
+func (t *crashTest) awaitLeader(ctx context.Context) (leader driver.Status, err error) {
+	err = t.await(ctx, "there is no leader", func() bool {
+		leader = askAll(ctx, t.cluster).leader()
+		return leader.ID != raft.None
+	})
+	return leader, err
+}
+
+// await waits until a condition holds. problem describes the state in which it does not.
+func (t *crashTest) await(ctx context.Context, problem string, holds func() bool) error {
+	deadline := time.Now().Add(waitLimit)
+	for !holds() {
+		if time.Now().After(deadline) {
+			return fmt.Errorf("after %v, %s:\n%v", waitLimit, problem, askAll(ctx, t.cluster))
+		}
+		if err := sleep(ctx, pollInterval); err != nil {
+			return err
+		}
+	}
+	return nil
+}
