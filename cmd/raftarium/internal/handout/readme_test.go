@@ -65,7 +65,7 @@ var markdownLink = regexp.MustCompile(`\]\(([^)#]*)[^)]*\)`)
 func TestTheReadmesOfAHandoutHaveNoDeadLinks(t *testing.T) {
 	slow.Test(t, "writes a handout")
 	exercises := filepath.Join(write(t), "tests", "exercises")
-	folders := []string{exercises}
+	folders := []string{exercises, filepath.Join(exercises, "finale")}
 	for _, e := range syllabus.All() {
 		folders = append(folders, filepath.Join(exercises, e.Name))
 	}

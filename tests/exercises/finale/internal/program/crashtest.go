@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -29,8 +30,9 @@ func testCommand(code cluster.Code) *cobra.Command {
 		Use:   "test",
 		Short: "Kill the servers of a real cluster, and check that nothing is lost",
 		Long: `test starts three servers as processes, and lets several clients append. It kills
-and restarts first the leader, and then all servers. At the end it checks that
-each confirmed Append has taken effect exactly once.
+and restarts first the leader, and then all servers. It also loses the first
+"done" of each client. At the end it checks that each confirmed Append has taken
+effect exactly once.
 
 It takes about ten seconds. It uses a temporary folder and free ports, so it does
 not disturb a cluster of your own.
@@ -113,13 +115,6 @@ func (t *crashTest) killLeader(ctx context.Context) error {
 	if err := t.start(old.ID); err != nil {
 		return err
 	}
-	hasCaughtUp := func() bool {
-		status, err := t.cluster.Ask(ctx, old.ID)
-		return err == nil && status.Commit >= leader.Commit
-	}
-	if err := t.await(ctx, fmt.Sprintf("%v has not caught up", old.ID), hasCaughtUp); err != nil {
-		return err
-	}
 	return t.letClientsWork(ctx)
 }
 
@@ -141,6 +136,9 @@ func (t *crashTest) check(ctx context.Context, duration time.Duration) error {
 		return err
 	}
 	if err := t.clients.damage.err(); err != nil {
+		return err
+	}
+	if err := t.awaitFollowers(ctx); err != nil {
 		return err
 	}
 
@@ -197,6 +195,16 @@ func (t *crashTest) awaitLeader(ctx context.Context) (leader driver.Status, err 
 		return leader.ID != raft.None
 	})
 	return leader, err
+}
+
+// awaitFollowers waits until all servers have caught up. The clients would not notice one that never does.
+func (t *crashTest) awaitFollowers(ctx context.Context) error {
+	leader, err := t.awaitLeader(ctx)
+	if err != nil {
+		return err
+	}
+	isBehind := func(a answer) bool { return a.err != nil || a.status.Commit < leader.Commit }
+	return t.await(ctx, "a server has not caught up", func() bool { return !slices.ContainsFunc(askAll(ctx, t.cluster), isBehind) })
 }
 
 // await waits until a condition holds. problem describes the state in which it does not.

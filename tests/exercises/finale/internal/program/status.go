@@ -110,7 +110,7 @@ func (s survey) obstacle() string {
 	case !s.hasMajority() && slices.ContainsFunc(s, isForeign):
 		return "other servers have its ports, so give all commands the same --data and --port"
 	case len(running) == 0:
-		return "no server answers"
+		return "no server answers, so start the servers, or check --port"
 	case !s.hasMajority():
 		return fmt.Sprintf("only %v answers, but a majority is %d of the %d servers", running[0].id, raft.Quorum(len(s)), len(s))
 	case s.leader().ID == raft.None:

@@ -33,7 +33,7 @@ type workload struct {
 func (w *workload) start(ctx context.Context, c driver.Cluster, code kv.ClientImplementation, failed func(error)) {
 	for number := range testClients {
 		w.running.Go(func() {
-			err := catchPanic(func() error { return w.work(ctx, c, code.New(), number) })
+			err := catchPanic(func() error { return w.work(ctx, c, &losesFirstResult{Client: code.New()}, number) })
 			if err != nil {
 				failed(fmt.Errorf("a client has stopped: %w", err))
 			}
@@ -75,4 +75,19 @@ func (w *workload) work(ctx context.Context, c driver.Cluster, machine kv.Client
 	}
 	w.finished.Add(1)
 	return nil
+}
+
+// losesFirstResult is a client that never gets the first reply with the status OK. A crash loses such a
+// reply only by chance, and without one the test might not need the session table.
+type losesFirstResult struct {
+	kv.Client
+	lost bool
+}
+
+func (c *losesFirstResult) Step(ev kv.ClientEvent, out *kv.ClientEffects) {
+	if d, ok := ev.(*kv.ClientDeliver); ok && d.Reply.Status == kv.OK && !c.lost {
+		c.lost = true
+		return
+	}
+	c.Client.Step(ev, out)
 }

@@ -1,0 +1,69 @@
+//go:build slow
+
+package handout
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/internal/slow"
+)
+
+func TestTheFinalePassesWithTheReference(t *testing.T) {
+	slow.Test(t, "runs a real cluster for ten seconds")
+	s := student{t: t, dir: write(t, 7, 9), bin: t.TempDir()}
+	s.build("finale")
+	s.fails("finale", 1, "finale start", "test")
+	s.passes("finale", "start", "--from", "reference")
+
+	s.build("finale")
+	s.passes("finale", "run", "--for", "2s")
+	if out, status := s.run("finale", "test"); status != 0 || !strings.Contains(out, "is there exactly once") {
+		t.Errorf("test has status %d, want 0 and its verdict:\n%s", status, out)
+	}
+}
+
+func TestAHandoutLacksTheMachinesOfATeachersFinale(t *testing.T) {
+	w := writer{root: t.TempDir(), dir: t.TempDir()}
+	finale := filepath.Join("tests", "exercises", "finale")
+	given := []string{"README.md", "main.go", "internal/driver/disk.go"}
+	all := slices.Concat(given, []string{"machines.go", "node/node.go", "service/server.go"})
+	checkout := writer{dir: filepath.Join(w.root, finale)}
+	for _, name := range all {
+		checkout.write(name, nil)
+	}
+
+	w.finale()
+	for _, name := range all {
+		_, err := os.Stat(filepath.Join(w.dir, finale, name))
+		if want := slices.Contains(given, name); (err == nil) != want {
+			t.Errorf("%s was handed out: %t, want %t", name, err == nil, want)
+		}
+	}
+}
+
+func TestAHandoutNamesOnlyItsOwnSolutions(t *testing.T) {
+	slow.Test(t, "writes handouts")
+	solution := regexp.MustCompile(`\]\((reference[^)]*)\)|(\S+) start --from reference`)
+	for want, with := range map[string][]int{
+		"": nil,
+		"reference/02-replication 03-persistence":                          {2},
+		"reference/05-snapshots 08-reads reference/07-exactly-once finale": {7, 5},
+	} {
+		readme, err := os.ReadFile(filepath.Join(write(t, with...), courseReadme))
+		if err != nil {
+			t.Fatal(err)
+		}
+		var named []string
+		for _, match := range solution.FindAllStringSubmatch(string(readme), -1) {
+			named = append(named, match[1]+strings.TrimPrefix(match[2], "./tests/exercises/"))
+		}
+		if got := strings.Join(named, " "); got != want {
+			t.Errorf("with %v, the README names %q, want %q", with, got, want)
+		}
+	}
+}
