@@ -47,14 +47,15 @@ func TestAHandoutLacksTheMachinesOfATeachersFinale(t *testing.T) {
 }
 
 func TestAHandoutNamesOnlyItsOwnSolutions(t *testing.T) {
-	slow.Test(t, "writes handouts")
 	solution := regexp.MustCompile(`\]\((reference[^)]*)\)|(\S+) start --from reference`)
 	for want, with := range map[string][]int{
 		"": nil,
 		"reference/02-replication 03-persistence":                          {2},
 		"reference/05-snapshots 08-reads reference/07-exactly-once finale": {7, 5},
 	} {
-		readme, err := os.ReadFile(filepath.Join(write(t, with...), courseReadme))
+		w := writer{root: root, dir: t.TempDir()}
+		w.courseReadme(with)
+		readme, err := os.ReadFile(filepath.Join(w.dir, courseReadme))
 		if err != nil {
 			t.Fatal(err)
 		}

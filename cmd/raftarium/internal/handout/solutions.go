@@ -54,8 +54,8 @@ func howToGoOn(solved syllabus.Entry) string {
 			ways = append(ways, fmt.Sprintf("Exercise %d runs on a given Raft if you leave out its `start`.", e.Number()))
 		}
 	}
-	if len(ways) == 0 { // the last service and the last Raft
-		return "To begin the finale with it, run `go run ./tests/exercises/finale start --from reference`."
+	if solved.Number() == 7 || solved.Number() == 9 { // the last service and the last Raft
+		ways = append(ways, "To begin the finale with it, run `go run ./tests/exercises/finale start --from reference`.")
 	}
 	return strings.Join(ways, " ")
 }
