@@ -128,7 +128,7 @@ func (s *Server) stepNode(ev raft.Event) {
 }
 
 // stepService gives an event to the service. It sends the replies, and queues the other effects
-// as events for the node.
+// as events for the node. There are no Reads among them, because each Get goes through the log.
 func (s *Server) stepService(ev kv.ServerEvent) {
 	if s.failure != nil {
 		return
@@ -219,6 +219,7 @@ func (s *Server) finishWrite(err error) {
 	s.events = append(s.events, &raft.Saved{Seq: s.durable})
 }
 
+// updateStatus inspects the node, for the terminal and for new connections.
 func (s *Server) updateStatus() {
 	var node raft.Status
 	s.Node.Inspect(&node)
