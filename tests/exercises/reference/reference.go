@@ -1,6 +1,6 @@
 // Package reference contains the reference solutions of the exercises. There is one complete Raft
-// and one complete service, divided into parts. The solution of an exercise consists of the parts
-// up to that exercise.
+// and one complete service, divided into parts. The solution of an exercise consists of its own part,
+// and of the parts of the exercises that it continues.
 package reference
 
 import (
@@ -19,7 +19,7 @@ import (
 var sources embed.FS
 
 // Files returns the files that solve an exercise, by name. They form one package with the name pkg.
-// It contains the parts up to this exercise and omits the others.
+// It contains the parts of this exercise and of those that it continues, and omits the others.
 func Files(number int, pkg string) (map[string][]byte, error) {
 	files := map[string][]byte{}
 	switch syllabus.Numbered(number).Kind {
@@ -37,7 +37,7 @@ func add(files map[string][]byte, dir string, number int, pkg string) error {
 	if err != nil {
 		return err
 	}
-	all := syllabus.All()
+	lineage := syllabus.Numbered(number).Lineage()
 	for _, f := range list {
 		name := strings.TrimSuffix(f.Name(), ".go")
 		if name == "doc" {
@@ -52,8 +52,8 @@ func add(files map[string][]byte, dir string, number int, pkg string) error {
 		if !off {
 			of = strings.TrimPrefix(tag, "!no_")
 		}
-		i := slices.IndexFunc(all, func(e syllabus.Entry) bool { return e.Part == of })
-		if of != "" && i >= 0 && (number < all[i].Number()) != off {
+		hasPart := slices.ContainsFunc(lineage, func(e syllabus.Entry) bool { return e.Part == of })
+		if of != "" && hasPart == off { // a file with the tag no_PART takes the place of a missing part
 			continue
 		}
 		_, rest, _ := bytes.Cut(text, []byte("\n"))
