@@ -9,10 +9,12 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
+// exercises is the folder of the exercises in a checkout.
+const exercises = "tests/exercises"
+
 // Edited returns the students' files of an exercise that differ from the last commit, as paths
 // below tests/exercises. "" means all exercises. Without git or a repository, the result is empty.
 func Edited(root, exercise string) []string {
-	const exercises = "tests/exercises"
 	// The paths in a diff are relative to the root of the repository unless --relative is set. The
 	// module may be in a subfolder.
 	git := exec.Command("git", "diff", "--name-only", "--relative", "-z", "HEAD", "--", path.Join(exercises, exercise))
