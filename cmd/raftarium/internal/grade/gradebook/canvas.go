@@ -27,6 +27,17 @@ func isCanvasHeader(cells []string) bool {
 	})
 }
 
+// hasCanvasHeadings is like isCanvasHeader, and also accepts another order or letter case. We do not read such a
+// table, because Canvas would not import it again.
+func hasCanvasHeadings(cells []string) bool {
+	isMissing := func(heading string) bool {
+		return !slices.ContainsFunc(cells, func(cell string) bool { return sameHeading(cell, heading) })
+	}
+	return slices.ContainsFunc(canvasHeadings, func(start []string) bool {
+		return len(cells) > len(start) && !slices.ContainsFunc(start, isMissing)
+	})
+}
+
 func readCanvas(t *table, named Columns) (*Book, error) {
 	if named.Group != "" {
 		return nil, errors.New("found a gradebook of Canvas, but --group-column is only for Moodle")

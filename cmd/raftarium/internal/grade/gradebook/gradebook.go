@@ -64,7 +64,7 @@ func (s *Student) String() string { return fmt.Sprintf("%q (%s)", s.Name, s.ID) 
 // Read reads the table of either platform, also after a spreadsheet has saved it.
 func Read(r io.Reader, named Columns) (*Book, error) {
 	t, err := readTable(r, func(first, second []string) bool {
-		return isCanvasHeader(first) || isMoodleHeader(first, second)
+		return hasCanvasHeadings(first) || isMoodleHeader(first, second)
 	})
 	if errors.Is(err, errNoHeader) {
 		return nil, errors.New(`found no table of students, but expected a CSV file: Moodle's grading worksheet, ` +
@@ -77,6 +77,9 @@ func Read(r io.Reader, named Columns) (*Book, error) {
 	read := readMoodle
 	if isCanvasHeader(t.header) {
 		read = readCanvas
+	} else if !isMoodleHeader(t.header, t.rows[0].cells) {
+		return nil, fmt.Errorf(`found the headings of Canvas in another order or letter case, but they must begin with "Student" and "ID", `+
+			`or with "LastName", "FirstName" and "ID": export the gradebook again. The headings are:%s`, listHeadings(t.header))
 	}
 	b, err := read(t, named)
 	if err != nil {

@@ -48,6 +48,9 @@ func TestABadTableGetsAnErrorWithItsPlace(t *testing.T) {
 		{changed(canvas, "20.00", "0.00"), election, `line 3, column "Election (2041)": found "0.00"`},
 		{changed(canvas, "Points Possible", ""), election, `no row "Points Possible"`},
 		{changed(canvas, ",104,", ",1.27E+17,"), election, `line 7, column "ID"`},
+		{changed(canvas, "Student,ID", "ID,Student"), election, "another order or letter case"},
+		{changed(canvas, "Student,ID", "student,id"), election, "another order or letter case"},
+		{"Section,ID,FirstName,LastName,Election (1)\n,,,Points Possible,20\nDS 1,101,Ann,Lee,\n", election, "another order or letter case"},
 		{canvas, Columns{Group: "Section"}, "only for Moodle"},
 	} {
 		if _, err := Read(strings.NewReader(c.table), c.named); err == nil || !strings.Contains(err.Error(), c.want) {
