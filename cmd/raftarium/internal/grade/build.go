@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"go/parser"
-	"go/scanner"
 	"go/token"
 	"os"
 	"path/filepath"
@@ -156,19 +155,6 @@ func (b *builder) editedSkeleton(why, exercise string) string {
 	return fmt.Sprintf("the files are the same as in this checkout, in which %s was edited: grade from a clean one", strings.Join(edited, ", "))
 }
 
-// tokens returns the tokens of a Go file without its comments, which differ between handouts.
-func tokens(text []byte) (list []string) {
-	var s scanner.Scanner
-	s.Init(token.NewFileSet().AddFile("", -1, len(text)), text, nil, 0)
-	for {
-		_, kind, literal := s.Scan()
-		if kind == token.EOF {
-			return list
-		}
-		list = append(list, kind.String()+literal)
-	}
-}
-
 // refuse returns the reason why files are not built at all, "" if they are.
 func (b *builder) refuse(files []string, exercise string) string {
 	same := true
@@ -179,7 +165,7 @@ func (b *builder) refuse(files []string, exercise string) string {
 		}
 		text = withOwnImports(text)
 		given, err := os.ReadFile(filepath.Join(b.root, "tests", "exercises", exercise, filepath.Base(name)))
-		same = same && err == nil && slices.Equal(tokens(given), tokens(text))
+		same = same && err == nil && tokens(given) == tokens(text)
 		f, _ := parser.ParseFile(token.NewFileSet(), name, text, parser.SkipObjectResolution)
 		if f == nil {
 			continue // the compiler reports the error

@@ -49,10 +49,18 @@ type feedbackExercise struct {
 	Name, Score string
 	// Reason is the common reason of all tests, which then have no entries. Command shows it, or is "".
 	Reason, Command string
-	Note            string // on its commands, or ""
-	FixFirst        string // the name of the first failure, if there are others
+	Note            string        // on its commands, or ""
+	FixFirst        *firstFailure // may be nil
 	Failures        []feedbackGroup
 	Passed          []feedbackTest
+}
+
+// firstFailure is the test with which the student should begin.
+type firstFailure struct {
+	Name      string
+	Step      int // 0 if the exercise has no steps
+	StepTitle string
+	HasOthers bool // further tests have failed
 }
 
 // feedbackGroup has the tests that have failed for one cause.
@@ -176,6 +184,7 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 		if t.repeat != nil {
 			t.Reason = clean(t.repeat.Reason)
 			t.Property = t.repeat.Property
+			t.Directed = t.repeat.Directed
 			t.Small = t.repeat.Small
 			t.Pictures = t.repeat.Pictures
 		}
@@ -192,11 +201,14 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 		return shown
 	}
 
+	exam := cmp.Or(e.exam, new(lab.Exercise)) // a lab has no steps
 	alike := sameCause
 	isIndependent := hasKind(e.Name, syllabus.Bugs) // each test is about another bug
 	if !isIndependent {
 		alike = sameCauseOrHint
-		slices.SortStableFunc(public.Tests, func(a, b Test) int { return cmp.Compare(a.rank(), b.rank()) })
+		slices.SortStableFunc(public.Tests, func(a, b Test) int {
+			return cmp.Or(cmp.Compare(a.rank(), b.rank()), exam.CompareFailures(&a.Result, &b.Result))
+		})
 	}
 	for _, tests := range public.failuresOf(e.Name, alike) {
 		group := feedbackGroup{First: tests[0].feedback(clean), AlsoFails: alsoFails(tests, "your code")}
@@ -205,8 +217,8 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 		}
 		shown.Failures = append(shown.Failures, group)
 	}
-	if len(shown.Failures) > 1 && !isIndependent && !shown.Failures[0].First.NotGraded {
-		shown.FixFirst = shown.Failures[0].First.Name
+	if !isIndependent {
+		shown.FixFirst = fixFirst(shown.Failures, exam)
 	}
 	if len(shown.Failures) > 0 && hasKind(e.Name, syllabus.Service) {
 		shown.Note = "If your service runs on the course's Raft, a command below can give another run, because the grader has a more complete Raft than your handout."
@@ -214,17 +226,31 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 	return shown
 }
 
-// rank orders the failures on a page, from the lowest rank on. Like the student's check, the page begins
-// with a test that saw a single step break a rule, because the other failures are often its consequences.
+// fixFirst returns the first of the sorted failures, or nil if the page has nothing to say about it.
+func fixFirst(failures []feedbackGroup, exam *lab.Exercise) *firstFailure {
+	if len(failures) == 0 || failures[0].First.NotGraded {
+		return nil
+	}
+	first := &firstFailure{Name: failures[0].First.Name}
+	first.HasOthers = len(failures) > 1 || len(failures[0].Others) > 0
+	first.Step = exam.StepOf(first.Name)
+	if first.Step > 0 {
+		first.StepTitle = exam.Steps[first.Step-1].Title
+	} else if !first.HasOthers {
+		return nil
+	}
+	return first
+}
+
+// rank orders the failures on a page, from the lowest rank on. The page begins with those that the
+// student's check shows too.
 func (t *Test) rank() int {
 	switch {
 	case t.NotGraded > 0:
-		return 4
-	case t.repeat == nil:
 		return 3
-	case t.repeat.furtherSeed:
+	case t.repeat == nil:
 		return 2
-	case !t.repeat.Directed:
+	case t.repeat.furtherSeed:
 		return 1
 	}
 	return 0

@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,6 +17,7 @@ import (
 	"raftarium/cmd/raftarium/failure"
 	"raftarium/internal/slow"
 	"raftarium/netsim/cluster/check"
+	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -186,6 +188,38 @@ func TestAPageOrdersAndFoldsFailures(t *testing.T) {
 	}
 }
 
+// Whichever tests fail, the page begins with one of the earliest step, and within it with a directed one.
+func TestAPageBeginsWithTheEarliestStep(t *testing.T) {
+	exams := slices.DeleteFunc(catalog.All(), func(e lab.Exercise) bool { return len(e.Steps) == 0 })
+	rapid.Check(t, func(t *rapid.T) {
+		exam := &exams[rapid.IntRange(0, len(exams)-1).Draw(t, "exercise")]
+		k := task{name: exam.Name, exercise: exam}
+		for _, test := range exam.Tests {
+			res := lab.Result{Name: test.Name, Of: 1, Seed: 1, Reason: test.Name}
+			res.Passed = rapid.Bool().Draw(t, "passed")
+			res.Directed = rapid.Bool().Draw(t, "directed")
+			k.results = append(k.results, res)
+		}
+		k.repeats, _ = findRepeats(exerciseRepeats(exam, k.results), nil, nil) // without secret seeds, nothing can fail
+		s := &Submission{Name: "alice"}
+		s.add(&k)
+		page := readable(pageOf(t, s))
+
+		for i, step := range exam.Steps {
+			failed := slices.DeleteFunc(slices.Clone(k.results), func(res lab.Result) bool {
+				return res.Passed || !slices.Contains(step.Tests, res.Name)
+			})
+			if len(failed) > 0 {
+				first := failed[max(0, slices.IndexFunc(failed, func(res lab.Result) bool { return res.Directed }))]
+				advice := fmt.Sprintf("Fix <b>%s</b> first. This test belongs to step %d ", first.Name, i+1)
+				expectParts(t, page, []string{advice, step.Title}, nil)
+				return
+			}
+		}
+		expectParts(t, page, nil, []string{"Fix <b>"})
+	})
+}
+
 func TestAPageOffersOnlyARunThatExists(t *testing.T) {
 	offer := []string{"how to watch the run"}
 	expectParts(t, pageOf(t, failing(lab.Result{Name: "a", Reason: "x", Scenario: "servers 3"})), offer, nil)
@@ -201,8 +235,11 @@ func TestThePagesOfTypicalMistakes(t *testing.T) {
 	panics := submit(t, "panics", in, replace(t, "election.go", stand, stand+"panic(1)\n"))
 	all := grade(t, Options{Dirs: []string{truncates, panics}, Exercises: []string{replication}, Feedback: true})
 
-	if got := outline(&all[0]); !strings.HasPrefix(got, "last-new-entry;") || strings.Count(got, ";") > 3 {
-		t.Errorf("got the failures %q, want last-new-entry and at most three further groups", got)
+	// agreement belongs to an earlier step than last-new-entry, which names the mistake.
+	got := outline(&all[0])
+	isInOrder := strings.HasPrefix(got, "agreement, ") && strings.Contains(got, "; last-new-entry;")
+	if !isInOrder || strings.Count(got, ";") > 3 {
+		t.Errorf("got the failures %q, want agreement, last-new-entry and at most two further groups", got)
 	}
 	expectParts(t, outline(&all[1]), []string{"because your code panics"}, []string{";"})
 }

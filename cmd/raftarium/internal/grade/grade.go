@@ -8,7 +8,8 @@
 //
 // The build lays the student's files over ours with -overlay. A submission that could mean two sets of
 // files is not graded, because a guess could give a wrong grade. Likewise, a name that could mean two
-// students matches nobody. secondlook.go lists each such case at the end of the output.
+// students matches nobody. secondlook.go lists each such case at the end of the output. Only
+// its lists compare submissions, with each other and with our solutions, and they change no points.
 //
 // # Rare cases
 //
@@ -74,7 +75,8 @@ type Options struct {
 	// It may be nil.
 	Ended func(submission, exercise string, p *os.ProcessState)
 
-	book *gradebook.Book // decides whose name a file of Canvas has; it may be nil
+	book            *gradebook.Book // decides whose name a file of Canvas has; it may be nil
+	findsFreePoints bool            // see [builder.markFreePoints]
 }
 
 // Submission is the result of one submission.
@@ -111,7 +113,10 @@ type Exercise struct {
 	// Reason is the common reason if all tests failed for the same one, such as a compile error.
 	Reason string `json:"reason,omitempty"`
 
-	isUntouched bool // the submission lacks the exercise, or has only its skeleton
+	isUntouched bool          // the submission lacks the exercise, or has only its skeleton
+	exam        *lab.Exercise // nil for a tree of the MIT labs
+	code        fingerprint   // zero unless the student's files were built
+	origin      origin        // of the points
 }
 
 // summed returns the sum of an exercise's tests.
@@ -214,6 +219,9 @@ func Run(ctx context.Context, o Options) ([]Submission, error) {
 		}
 	}
 	b.gradeAll(ctx, o, tasks)
+	if o.findsFreePoints {
+		b.markFreePoints(ctx, o, tasks)
+	}
 	if ctx.Err() != nil {
 		return nil, context.Cause(ctx)
 	}
@@ -245,13 +253,17 @@ type task struct {
 	otherUpload       string // see [download.otherUpload]
 	hasUncertainFiles bool   // the submission is loose Go files whose names do not show their owner
 
-	results     []lab.Result
-	failure     error    // the fault of this machine that has prevented all tests, or nil
-	notJudged   []string // the tests of misplaced files, and those of a lab at a limit or with unsupported code
-	warnings    []string
-	repeats     map[string]*repeat // by the name of the test
-	forStudent  string             // replaces the reason of all results in the feedback, or is ""
-	isUntouched bool               // see [Exercise]
+	results    []lab.Result
+	failure    error    // the fault of this machine that has prevented all tests, or nil
+	notJudged  []string // the tests of misplaced files, and those of a lab at a limit or with unsupported code
+	warnings   []string
+	repeats    map[string]*repeat // by the name of the test
+	forStudent string             // replaces the reason of all results in the feedback, or is ""
+
+	// See [Exercise] for these fields.
+	isUntouched bool
+	code        fingerprint
+	origin      origin
 }
 
 // gradeAll grades the tasks, several at once.
@@ -323,6 +335,9 @@ func (s *Submission) add(t *task) {
 
 	e := summed(t.name, t.results)
 	e.isUntouched = t.isUntouched
+	e.exam = t.exercise
+	e.code = t.code
+	e.origin = t.origin
 	for _, res := range t.results {
 		test := Test{Exercise: t.name, Result: res, repeat: t.repeats[res.Name], forStudent: t.forStudent}
 		if t.failure != nil {
@@ -396,6 +411,9 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 	}
 	defer os.Remove(program)
 	sources, err := lab.BuiltFiles(filepath.Join(dir, e.Name))
+	if err == nil {
+		t.code, err = readFingerprint(sources)
+	}
 	if err != nil { // the files existed during the build
 		return e.Unplayed(err.Error()), nil
 	}

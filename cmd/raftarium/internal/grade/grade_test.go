@@ -325,6 +325,7 @@ func TestEachExerciseAsksForItsOwnPart(t *testing.T) {
 			t.Errorf("%s is passed with the parts of exercise %d", name, number)
 		}
 	}
+	expectFreePointsInManual(t, all[1])
 }
 
 // bugsName is the folder of the exercise about seeded bugs.

@@ -27,7 +27,9 @@ type secondLook struct {
 // cases pushes nothing important off the screen.
 func (l secondLook) write(w io.Writer) {
 	absent, missing := l.withoutSubmission()
-	writeList(w, "no submission found, so the cell is unchanged:", joinToFit(absent))
+	blank, kept := l.byCell(absent)
+	writeList(w, l.blankHeading(), joinToFit(blank))
+	writeList(w, "no submission found, so the cell is unchanged:", kept)
 	if l.roster != nil {
 		writeList(w, "an earlier grade is replaced:", l.roster.replaced)
 	}
@@ -37,6 +39,8 @@ func (l secondLook) write(w io.Writer) {
 	writeList(w, "grade cannot read these statuses, so check them for drafts and late work:", l.unknownStatuses())
 	writeList(w, "late, but nothing is deducted:", l.late())
 	writeList(w, "a draft or not submitted, but graded like the others:", l.drafts())
+	writeList(w, "equal code, apart from comments and layout:", l.equalCode())
+	writeList(w, "only free points, which our solution of the preceding exercise gets too:", l.onlyFreePoints())
 	writeList(w, "points lost for a reason that you should check:", l.lostPoints())
 	writeList(w, "submitted according to the table, but not among the given submissions:", missing)
 	writeList(w, "no grade, so look at these yourself:", l.withoutGrade())
@@ -90,7 +94,7 @@ func studentList(students []*gradebook.Student) string {
 
 // withoutSubmission returns the students to whom no submission belongs. missing has those who have one
 // according to the table, and absent the others.
-func (l secondLook) withoutSubmission() (absent, missing []string) {
+func (l secondLook) withoutSubmission() (absent []*gradebook.Student, missing []string) {
 	if l.roster == nil {
 		return nil, nil
 	}
@@ -106,7 +110,7 @@ func (l secondLook) withoutSubmission() (absent, missing []string) {
 		switch {
 		case hasSubmission[s]:
 		case s.Status.State != gradebook.Submitted && s.Status.State != gradebook.Draft:
-			absent = append(absent, s.String())
+			absent = append(absent, s)
 		case strings.HasPrefix(s.Name, "."):
 			hidden = append(hidden, fmt.Sprintf("%v: the shell hides this folder, so add download/.[!.]*", s))
 		default:
@@ -114,6 +118,26 @@ func (l secondLook) withoutSubmission() (absent, missing []string) {
 		}
 	}
 	return absent, append(joinToFit(missing), hidden...)
+}
+
+// byCell divides students without a submission into those whose cell is blank, and the others.
+func (l secondLook) byCell(absent []*gradebook.Student) (blank, kept []string) {
+	for _, s := range absent {
+		if grade := l.roster.book.Grade(s); grade != "" {
+			kept = append(kept, fmt.Sprintf("%v keeps %q", s, grade))
+		} else {
+			blank = append(blank, s.String())
+		}
+	}
+	return blank, kept
+}
+
+func (l secondLook) blankHeading() string {
+	const heading = "no submission found, so the cell stays blank"
+	if l.roster != nil && l.roster.book.Platform == gradebook.Canvas {
+		return heading + ". Canvas leaves a blank out of the\nstudent's total, so enter 0 if the assignment must count:"
+	}
+	return heading + ":"
 }
 
 // guessed returns the submissions whose user of Canvas is only probable. With a table, they are doubtful.

@@ -97,6 +97,16 @@ func TestAStudentWithoutAGradeKeepsTheEarlierOne(t *testing.T) {
 	expectParts(t, said, []string{`it is empty "Bo Ross" (106) keeps the earlier grade "27.50"`}, nil)
 }
 
+func TestACellWithoutASubmissionIsExplained(t *testing.T) {
+	const table = "Student,ID,Section,Election (7)\nPoints Possible,,,30\nLee,101,A,\nRoss,102,A,\nWu,103,A,EX\n"
+	all := []Submission{scored("lee_101_2001_work.zip", 30)}
+	var said strings.Builder
+	secondLook{all: all, roster: rosterOf(t, table, gradebook.Columns{}, all...)}.write(&said)
+	expectParts(t, oneLine(said.String()), []string{
+		"stays blank. Canvas leaves a blank out of the student's total", `must count: "Ross" (102) no submission`, `unchanged: "Wu" (103) keeps "EX"`,
+	}, []string{"Lee"})
+}
+
 func TestForeignStatusesAreCounted(t *testing.T) {
 	_, _, said := upload(t, "moodle-groups-german.csv", gradebook.Columns{Grade: "Bewertung", Group: "Gruppe"},
 		scored("Team Süd_102_assignsubmission_file", 0))

@@ -1,0 +1,75 @@
+package grade
+
+import (
+	"crypto/sha256"
+	"go/ast"
+	"go/parser"
+	"go/scanner"
+	"go/token"
+	"slices"
+	"strings"
+)
+
+// fingerprint identifies the code of an exercise. It does not depend on comments, on the layout, on the order of
+// the declarations, or on their division into files.
+type fingerprint [sha256.Size]byte
+
+// fingerprintOf returns the fingerprint of some Go files. It leaves out the imports, because
+// they follow from the division into files. It also leaves out the choice of the course's Raft for a service.
+func fingerprintOf(files [][]byte) fingerprint {
+	var declarations []string
+	for _, text := range files {
+		declarations = append(declarations, declarationsIn(text)...)
+	}
+	declarations = slices.DeleteFunc(declarations, func(d string) bool { return d == givenRaft })
+	slices.Sort(declarations)
+	return sha256.Sum256([]byte(strings.Join(declarations, "\x00\x00")))
+}
+
+// givenRaft is the declaration in the file raftChoice, in the form of declarationsIn.
+var givenRaft = tokens([]byte("func Node() raft.Implementation { return course.Raft() }"))
+
+// declarationsIn returns the tokens of each declaration in a Go file, except for its imports.
+func declarationsIn(text []byte) (declarations []string) {
+	set := token.NewFileSet()
+	file, err := parser.ParseFile(set, "", text, parser.SkipObjectResolution)
+	if err != nil { // a build tag has hidden this file from the compiler
+		return nil
+	}
+	for _, d := range file.Decls {
+		if general, ok := d.(*ast.GenDecl); ok && general.Tok == token.IMPORT {
+			continue
+		}
+		start := set.Position(d.Pos()).Offset
+		end := set.Position(d.End()).Offset
+		declarations = append(declarations, tokens(text[start:end]))
+	}
+	return declarations
+}
+
+// tokens returns Go code without its comments and its layout. The tokens are separated by zero bytes, which Go
+// code cannot contain.
+func tokens(text []byte) string {
+	var s scanner.Scanner
+	s.Init(token.NewFileSet().AddFile("", -1, len(text)), text, nil, 0)
+	var list []string
+	previous := token.ILLEGAL
+	for {
+		_, kind, literal := s.Scan()
+		if kind == token.EOF {
+			return strings.Join(list, "\x00")
+		}
+		if kind == token.SEMICOLON {
+			literal = "" // it is a line break if the scanner has inserted the semicolon
+		}
+
+		// A separator before a closing bracket only shows that the bracket has its own line.
+		followsSeparator := previous == token.COMMA || previous == token.SEMICOLON
+		isClosing := kind == token.RBRACE || kind == token.RPAREN || kind == token.RBRACK
+		if followsSeparator && isClosing {
+			list = list[:len(list)-1]
+		}
+		list = append(list, kind.String()+literal)
+		previous = kind
+	}
+}

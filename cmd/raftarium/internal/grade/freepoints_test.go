@@ -1,0 +1,83 @@
+package grade
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"raftarium/internal/slow"
+	"raftarium/tests/exercises/lab"
+	"raftarium/tests/exercises/syllabus"
+)
+
+// expectFreePointsInManual checks the table of free points. idle has the solution of the preceding exercise
+// in each folder.
+func expectFreePointsInManual(t *testing.T, idle Submission) {
+	t.Helper()
+	manual, err := os.ReadFile("../../../../docs/grading.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range idle.Exercises {
+		preceding := syllabus.Named(e.Name).Continues
+		row := fmt.Sprintf("| %s | %s | %d of %d |", e.Name, preceding, e.Points, e.Of)
+		if preceding != "" && !strings.Contains(string(manual), row) {
+			t.Errorf("grading.md lacks the row %q", row)
+		}
+	}
+}
+
+func TestOneTestBeyondTheBaselineIsOwnWork(t *testing.T) {
+	results := func(points ...int) (list []lab.Result) {
+		for _, p := range points {
+			list = append(list, lab.Result{Points: p})
+		}
+		return list
+	}
+	baseline := results(5, 3, 0)
+	for _, c := range []struct {
+		results, baseline []lab.Result
+		want              origin
+	}{
+		{results(5, 3, 0), baseline, freePoints},
+		{results(0, 3, 0), baseline, freePoints},
+		{results(0, 0, 1), baseline, ownWork}, // although it has fewer points
+		{results(5, 3, 0), nil, unknownOrigin},
+	} {
+		if got := originOf(c.results, c.baseline); got != c.want {
+			t.Errorf("%+v has the origin %d, want %d", c.results, got, c.want)
+		}
+	}
+}
+
+// Two students have only copied the published solution of exercise 6, and one has handed in ours of exercise 7.
+func TestTheTeacherAloneHearsOfFreePointsAndEqualCode(t *testing.T) {
+	slow.Test(t, "builds four programs")
+	const exercise = "07-exactly-once"
+	pages := t.TempDir()
+	var out, diag strings.Builder
+	cmd := Command()
+	cmd.SetOut(&out)
+	cmd.SetErr(&diag)
+	cmd.SetArgs([]string{
+		"--exercise", exercise, "--scenarios", t.TempDir(), "--json", "--feedback", pages,
+		submit(t, "ann", map[string]int{exercise: 6}, nil),
+		submit(t, "bo", map[string]int{exercise: 6}, nil),
+		submit(t, "cy", map[string]int{exercise: 7}, nil),
+	})
+	runErr := cmd.ExecuteContext(t.Context()) // it reports the lost points
+
+	expectParts(t, oneLine(diag.String()), []string{
+		`layout: 07-exactly-once: "cy" our solution of 07-exactly-once only free points`,
+		`gets too: "ann": 07-exactly-once: `, `points "bo": 07-exactly-once: `,
+	}, []string{`"cy":`, "note:"})
+	for _, name := range []string{"ann", "cy"} {
+		page, err := os.ReadFile(filepath.Join(pages, name+".html"))
+		if err != nil {
+			t.Fatal(runErr, err)
+		}
+		expectParts(t, string(page)+out.String(), nil, []string{"our solution", "free points", "equal code"})
+	}
+}
