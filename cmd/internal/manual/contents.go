@@ -27,8 +27,9 @@ var audiences = []struct {
 		{"docs/questions.md", "Short answers, each with a run that shows it."},
 	}},
 	{title: "Teach", documents: []document{
-		{"docs/teaching.md", "A plan for a week, lectures, worksheets and your own lessons."},
+		{"docs/teaching.md", "A plan for four weeks, lectures, worksheets and your own lessons."},
 		{"docs/grading.md", "Grade the exercises, also with Moodle, Canvas or Gradescope."},
+		{"docs/own-exercises.md", "Change the tests of an exercise, or add an exercise."},
 		{"docs/exams.md", "Check and generate questions on logs and histories."},
 	}},
 	{title: "Write your own Raft", long: true, documents: []document{

@@ -34,6 +34,7 @@ var movedSections = map[string]string{
 	"teaching.html#gradescope":                   "grading.html#gradescope",
 	"teaching.html#grading":                      "grading.html#grading",
 	"teaching.html#marks-for-the-seeded-bugs":    "grading.html#marks-for-the-seeded-bugs",
+	"teaching.html#one-week":                     "teaching.html#four-weeks",
 	"teaching.html#pictures-and-handouts":        "teaching.html#pictures-and-worksheets",
 	"teaching.html#submissions":                  "grading.html#submissions",
 	"teaching.html#submissions-for-the-mit-labs": "grading.html#submissions-for-the-mit-labs",

@@ -1,0 +1,218 @@
+//go:build slow
+
+package handout
+
+import (
+	"bytes"
+	"errors"
+	"io/fs"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+
+	"raftarium"
+	"raftarium/cmd/raftarium/internal/grade"
+	"raftarium/internal/slow"
+	"raftarium/tests/exercises/reference"
+)
+
+// These tests follow the instructions that the manual gives to teachers.
+
+var codeBlock = regexp.MustCompile("(?ms)^```[a-z]*\n(.*?)^```$")
+
+// block returns the first block of code in a page of the manual that contains a text.
+func block(t *testing.T, page, text string) string {
+	t.Helper()
+	markdown, err := fs.ReadFile(raftarium.Source, "docs/"+page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, m := range codeBlock.FindAllStringSubmatch(strings.ReplaceAll(string(markdown), "\r", ""), -1) {
+		if strings.Contains(m[1], text) {
+			return m[1]
+		}
+	}
+	t.Fatalf("%s has no code with %q", page, text)
+	return ""
+}
+
+// filesBelow returns the contents of all files below a folder, by their relative names.
+func filesBelow(t *testing.T, dir string) map[string][]byte {
+	t.Helper()
+	files := map[string][]byte{}
+	err := fs.WalkDir(os.DirFS(dir), ".", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() {
+			files[name], err = os.ReadFile(filepath.Join(dir, name))
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return files
+}
+
+func expectFiles(t *testing.T, dir string, want map[string][]byte) {
+	t.Helper()
+	got := filesBelow(t, dir)
+	for _, name := range slices.Sorted(maps.Keys(want)) {
+		if !bytes.Equal(got[name], want[name]) {
+			t.Errorf("%s is missing or has other contents than expected", name)
+		}
+	}
+	if len(got) != len(want) {
+		t.Errorf("got %d files in %s, want %d", len(got), dir, len(want))
+	}
+}
+
+// execute runs a program in a folder, and returns its output. A failure is only logged, because the
+// tests judge the results.
+func execute(t *testing.T, dir string, words ...string) string {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), words[0], words[1:]...)
+	cmd.Dir = dir
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Logf("%q: %v\n%s", words, err, out)
+	}
+	return string(out)
+}
+
+// executeHere runs a command of this program, and returns all its output together with its error.
+func executeHere(t *testing.T, cmd *cobra.Command, args ...string) (string, error) {
+	var out strings.Builder
+	cmd.SetArgs(args)
+	cmd.SetOut(&out)
+	cmd.SetErr(&out)
+	err := cmd.ExecuteContext(t.Context())
+	return out.String(), err
+}
+
+func expectText(t *testing.T, got string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(got, part) {
+			t.Errorf("want %q in:\n%s", part, got)
+		}
+	}
+}
+
+// After the update, the student has the new handout, but with their own work.
+func TestPublishedSolutionsKeepTheStudentsWork(t *testing.T) {
+	slow.Test(t, "writes two handouts, and compiles an exercise")
+	own := write(t)
+	outside := filepath.Dir(own)
+	const node = "tests/exercises/01-election/node.go"
+	work := []byte("package main // a week of work\n")
+	if err := os.WriteFile(filepath.Join(own, node), work, 0o666); err != nil {
+		t.Fatal(err)
+	}
+
+	teacher := strings.Split(block(t, "teaching.md", "tar -cf"), "\n")
+	args := strings.Fields(teacher[0])[2:] // after "raftarium handout"
+	newer := filepath.Join(outside, args[len(args)-1])
+	args[len(args)-1] = newer
+	out, err := executeHere(t, Command(), args...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	expectText(t, out, "only reference, course and README.md")
+	execute(t, outside, strings.Fields(teacher[1])...)
+
+	student := strings.Split(block(t, "teaching.md", "tar -xf"), "\n")
+	expectText(t, rootReadme, student[0])
+	execute(t, own, strings.Fields(student[0])...)
+	want := filesBelow(t, newer)
+	want[node] = work
+	expectFiles(t, own, want)
+
+	if out, err := goTool(t, own, strings.Fields(student[1])[1:]...); err != nil {
+		t.Errorf("%s: %v\n%s", student[1], err, out)
+	}
+}
+
+// addOwnExercise follows the steps 1 to 4 of the manual in a copy of the source.
+func addOwnExercise(t *testing.T, source string) {
+	t.Helper()
+	const page = "own-exercises.md"
+	exercises := filepath.Join(source, "tests", "exercises")
+	ours := filesBelow(t, exercises)
+	renamed := func(name string) string {
+		return strings.ReplaceAll(string(ours["02-replication/"+name]), "02-replication", "11-quorum")
+	}
+	insertBefore := func(name, place, line string) string {
+		if !bytes.Contains(ours[name], []byte(place)) {
+			t.Fatalf("%s has no %q", name, place)
+		}
+		return strings.Replace(string(ours[name]), place, "\n"+line+place, 1)
+	}
+
+	imported, listed, _ := strings.Cut(block(t, page, "quorum.Exercise"), "\n")
+	ours["catalog/catalog.go"] = []byte(insertBefore("catalog/catalog.go", "\n)\n", imported))
+	err := os.MkdirAll(filepath.Join(exercises, "11-quorum", "exam"), 0o777)
+	for name, text := range map[string]string{
+		"11-quorum/main.go":      renamed("main.go"),
+		"11-quorum/node.go":      renamed("node.go"),
+		"11-quorum/exam/exam.go": block(t, page, "package exam"),
+		"11-quorum/README.md":    block(t, page, "# 11."),
+		"syllabus/syllabus.go":   insertBefore("syllabus/syllabus.go", "\n}\n\n// All ", block(t, page, "Continues:")),
+		"catalog/catalog.go":     insertBefore("catalog/catalog.go", "\n\t}\n}", listed),
+	} {
+		text = strings.ReplaceAll(text, `"raftarium/`, `"`+module) // a published copy has another path
+		err = errors.Join(err, os.WriteFile(filepath.Join(exercises, name), []byte(text), 0o666))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestATeacherAddsAnExercise(t *testing.T) {
+	slow.Test(t, "builds raftarium and an exercise")
+	dir := t.TempDir()
+	source := filepath.Join(dir, "source")
+	if err := os.CopyFS(source, raftarium.Source); err != nil {
+		t.Fatal(err)
+	}
+	addOwnExercise(t, source)
+
+	// This test's own program is the one that the teacher has not built again.
+	t.Chdir(source)
+	out, err := executeHere(t, Command(), filepath.Join(dir, "early"))
+	if err != nil {
+		t.Error(err)
+	}
+	expectText(t, out, "warning: this program cannot grade", "warning: the handout lacks 11-quorum")
+	out, _ = executeHere(t, grade.Command(), "--exercise", "01-election", filepath.Join(dir, "early"))
+	expectText(t, out, "Error: this program cannot grade", "syllabus/syllabus.go", "go install ./cmd/raftarium")
+
+	if out, err := goTool(t, source, "build", "-buildvcs=false", "-tags=headless", "-ldflags=-s -w", "-o", dir, "./cmd/raftarium"); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	program := filepath.Join(dir, "raftarium")
+	course := filepath.Join(dir, "raft-course")
+	out = execute(t, source, program, "handout", "--with", "1,11", course)
+	if strings.Contains(out, "warning") {
+		t.Errorf("got a warning from the new program:\n%s", out)
+	}
+	expectText(t, out, "has no solution of 11-quorum")
+	election, err := reference.Files(1, "reference")
+	if err != nil {
+		t.Fatal(err)
+	}
+	expectFiles(t, filepath.Join(course, "tests/exercises/reference/11-quorum"), election)
+	expectText(t, execute(t, source, program, "grade", "--exercise", "11-quorum", "--scenarios", t.TempDir(), course), "11-quorum: 0 of 10 points")
+
+	for line := range strings.Lines(block(t, "own-exercises.md", "11-quorum check")) {
+		if strings.HasPrefix(line, "go run") {
+			out, _ = goTool(t, course, strings.Fields(line)[1:]...) // check reports the lost points
+		}
+	}
+	expectText(t, out, "still leads after 2 s", "2 of 10 points")
+}
