@@ -11,20 +11,38 @@ import (
 	"raftarium/cmd/internal/article"
 	"raftarium/cmd/internal/manual"
 	"raftarium/cmd/raftarium/command"
+	"raftarium/cmd/raftarium/command/bare"
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/grade"
 	"raftarium/cmd/raftarium/internal/handout"
 	"raftarium/cmd/raftarium/internal/mitlab"
 	"raftarium/cmd/raftarium/internal/serve"
-	"raftarium/web"
 )
 
 func main() {
-	web.Carry(raftarium.Source)
-	cli.Manual = func(o cli.ManualOptions) (map[string]func() ([]byte, error), error) {
-		return manual.Files(raftarium.Source, manual.Options(o))
+	code := ourCode()
+	program := bare.Program{
+		Code:     code,
+		Package:  "./cmd/raftarium",
+		Window:   command.Window(command.Program{Code: code}),
+		Pictures: command.Pictures(),
+		Bundle:   cli.NewBundle(raftarium.Source, cli.Manual{Files: manualFiles, Sections: manualSections}),
 	}
-	cli.ManualSections = func() ([]article.Section, error) { return manual.Sections(raftarium.Source) }
-	command.Main(command.Program{Code: ourCode(), Package: "./cmd/raftarium"}, mitlab.Command(), grade.Command(), grade.TryCommand(), handout.Command(),
-		serve.Command(), serve.KVCommand(), serve.ReplayCommand())
+
+	// Every program has the commands of package cli, such as run, hunt and web. Only ours has these.
+	bare.Main(program,
+		mitlab.Command(),
+		grade.Command(),
+		grade.TryCommand(),
+		handout.Command(),
+		serve.Command(),
+		serve.KVCommand(),
+		serve.ReplayCommand(),
+	)
 }
+
+func manualFiles(o cli.ManualOptions) (map[string]func() ([]byte, error), error) {
+	return manual.Files(raftarium.Source, manual.Options(o))
+}
+
+func manualSections() ([]article.Section, error) { return manual.Sections(raftarium.Source) }

@@ -9,6 +9,7 @@ import (
 
 	"raftarium/cmd/internal/article"
 	"raftarium/cmd/internal/figures"
+	"raftarium/cmd/raftarium/command/bare"
 	_ "raftarium/cmd/raftarium/failure/pictures" // reports of violations have pictures
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/netsim/cluster/travel"
@@ -22,7 +23,9 @@ import (
 // pngScale is the number of pixels per point in a PNG file, enough for print.
 const pngScale = 2
 
-func pictures() cli.Pictures {
+// Pictures returns the functions that draw the pictures of a program, for [bare.Program]. It returns the zero value in
+// a build without graphics.
+func Pictures() bare.Pictures {
 	p := cli.Pictures{Picture: writePicture, Sheet: writeSheet, Lesson: drawArticle, FirstScreen: writeFirstScreen}
 	for _, v := range picture.Views() {
 		p.Views = append(p.Views, v.Name)

@@ -11,5 +11,5 @@ import (
 // Window returns nil: this variant has no window.
 func Window(Program) func(context.Context, bare.Opening) error { return nil }
 
-// pictures returns the zero value: this variant has no graphics.
-func pictures() bare.Pictures { return bare.Pictures{} }
+// Pictures returns the zero value: this variant has no graphics.
+func Pictures() bare.Pictures { return bare.Pictures{} }

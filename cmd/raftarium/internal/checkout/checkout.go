@@ -1,4 +1,4 @@
-// Package checkout detects changes in the checkout that a command uses.
+// Package checkout finds the checkout that a command uses, and detects changes in it.
 package checkout
 
 import (

@@ -29,7 +29,7 @@ prints all frequent questions.`,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			query := strings.TrimSpace(strings.Join(args, " "))
-			pages, err := searchPages(p.name(), cmd.Root())
+			pages, err := searchPages(p.name(), p.Bundle.manual, cmd.Root())
 			if err != nil {
 				return err
 			}
@@ -49,18 +49,18 @@ prints all frequent questions.`,
 }
 
 // searchPages returns the commands of a program, and then the sections of its manual.
-func searchPages(program string, root *cobra.Command) (pages []scenarios.Page, err error) {
+func searchPages(program string, manual Manual, root *cobra.Command) (pages []scenarios.Page, err error) {
 	for _, cmd := range root.Commands() {
 		if cmd.IsAvailableCommand() {
 			result := fmt.Sprintf("The command %s\n  %s.\n  how to use it: %s %[1]s --help\n", cmd.Name(), cmd.Short, program)
 			pages = append(pages, scenarios.Page{Heading: cmd.Name(), Context: cmd.Short, Text: cmd.Long, Result: result})
 		}
 	}
-	if ManualSections == nil {
+	if manual.Sections == nil {
 		return pages, nil
 	}
 
-	sections, err := ManualSections()
+	sections, err := manual.Sections()
 	if err != nil {
 		return nil, fmt.Errorf("reading the manual: %w", err)
 	}

@@ -39,6 +39,7 @@ import (
 	"sync"
 	"time"
 
+	"raftarium/cmd/raftarium/internal/checkout"
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/grade/gradebook"
 	"raftarium/tests/exercises/catalog"
@@ -169,7 +170,7 @@ func newBuilder(source web.Source, temp string) builder {
 // Run grades submissions. The results are in the order of the arguments, each with all tests in the
 // order of the exercises. An error means that nothing could be graded.
 func Run(ctx context.Context, o Options) ([]Submission, error) {
-	source, err := web.FindSource()
+	source, err := checkout.Find()
 	if err != nil {
 		return nil, fmt.Errorf("grading needs the source of raftarium: %w", err)
 	}
