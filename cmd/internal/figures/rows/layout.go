@@ -257,54 +257,13 @@ func (l *Layout) place(x float32, d *demand, pitch float32, columns []column) {
 		x += storePadding
 	}
 
-	l.log.x = x
-	l.snapshot = span{x: x}
-	if d.snapshot > 0 {
-		l.snapshot.w = d.snapshot + l.padding
-	}
-	if l.options.omitsEntries() {
-		if !l.options.Logs {
-			x = l.snapshot.end() + l.cellGap
-		}
-		l.stub = span{x, stubWidth}
-		x = l.stub.end() + l.cellGap
-	}
-	for i := range l.slots {
-		s := &l.slots[i]
-		if s.first == d.afterSnapshot {
-			x = max(x, l.snapshot.end()+l.cellGap)
-		}
-		s.span = span{x, pitch - l.cellGap}
-		if s.isGap {
-			s.w = max(s.w, l.snapshot.end()-x)
-		}
-		x = s.end() + l.cellGap
-	}
-	l.log.w = max(x-l.cellGap, l.snapshot.end()) - l.log.x
-	if l.options.Disk && !l.options.Vote {
-		l.log.w = max(l.log.w, l.storeHeadingWidth(diskHeading))
-	}
+	l.placeLog(x, d, pitch)
 	x = l.log.end()
 	if l.stacked && l.options.Voters { // the box of a list runs through the lines of the states
 		x = max(x, l.log.x+d.stateLine)
 	}
 
-	l.fields = l.fields[:0]
-	for i, c := range columns {
-		beginsMemory := c.isInMemory() && (i == 0 || !columns[i-1].isInMemory())
-		if l.options.Disk && (beginsMemory || c.isList()) {
-			x += storePadding + l.columnGap
-		} else if !l.options.Disk && x > l.log.x {
-			x += l.columnGap
-		}
-		width := d.fields[i] + l.padding
-		endsMemory := i+1 == len(columns) || !columns[i+1].isInMemory()
-		if l.options.Disk && beginsMemory && endsMemory {
-			width = max(width, l.storeHeadingWidth(memoryHeading))
-		}
-		l.fields = append(l.fields, span{x, width})
-		x = l.fields[i].end()
-	}
+	x = l.placeFields(x, d, columns)
 	if l.options.Disk && len(columns) == 0 {
 		x += storePadding
 	}
@@ -317,6 +276,69 @@ func (l *Layout) place(x float32, d *demand, pitch float32, columns []column) {
 	if d.hasSides {
 		l.right += l.sidesWidth
 	}
+}
+
+// placeLog places the log, which begins at x, with its snapshot, its stub and its slots.
+func (l *Layout) placeLog(x float32, d *demand, pitch float32) {
+	l.log.x = x
+	l.snapshot = span{x: x}
+	if d.snapshot > 0 {
+		l.snapshot.w = d.snapshot + l.padding
+	}
+
+	if l.options.omitsEntries() {
+		if !l.options.Logs {
+			x = l.snapshot.end() + l.cellGap
+		}
+		l.stub = span{x, stubWidth}
+		x = l.stub.end() + l.cellGap
+	}
+
+	for i := range l.slots {
+		s := &l.slots[i]
+		if s.first == d.afterSnapshot {
+			x = max(x, l.snapshot.end()+l.cellGap)
+		}
+		s.span = span{x, pitch - l.cellGap}
+		if s.isGap {
+			s.w = max(s.w, l.snapshot.end()-x)
+		}
+		x = s.end() + l.cellGap
+	}
+
+	l.log.w = max(x-l.cellGap, l.snapshot.end()) - l.log.x
+	if l.options.Disk && !l.options.Vote {
+		l.log.w = max(l.log.w, l.storeHeadingWidth(diskHeading))
+	}
+}
+
+// placeFields places the columns that follow the log from x on, and returns the x at which they end.
+func (l *Layout) placeFields(x float32, d *demand, columns []column) float32 {
+	hasStores := l.options.Disk // the disk and the memory each have a box
+
+	l.fields = l.fields[:0]
+	for i, c := range columns {
+		followsMemory := i > 0 && columns[i-1].isInMemory()
+		precedesMemory := i+1 < len(columns) && columns[i+1].isInMemory()
+		beginsMemory := c.isInMemory() && !followsMemory
+
+		beginsBox := beginsMemory || c.isList()
+		if hasStores && beginsBox {
+			x += storePadding + l.columnGap
+		} else if !hasStores && x > l.log.x {
+			x += l.columnGap
+		}
+
+		width := d.fields[i] + l.padding
+		isAloneInMemory := beginsMemory && !precedesMemory
+		if hasStores && isAloneInMemory {
+			width = max(width, l.storeHeadingWidth(memoryHeading))
+		}
+
+		l.fields = append(l.fields, span{x, width})
+		x = l.fields[i].end()
+	}
+	return x
 }
 
 // slotsOf returns the columns of the logs, without their places.
