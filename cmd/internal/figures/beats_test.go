@@ -198,6 +198,31 @@ func TestNoTextOfTheRowsIsCoveredOrCutOff(t *testing.T) {
 	}
 }
 
+// A slide gives the empty sides of a picture no room, so the sentence or the edge of the screen would cover a text there.
+func TestTheTextsOfAPictureLieWithinItsUsedWidth(t *testing.T) {
+	narrowed := 0
+	for p := range beatPictures(t) {
+		used := p.board.usedWidth()
+		if p.narrow || used == 0 {
+			continue
+		}
+		if used < p.Width {
+			narrowed++
+		}
+
+		left := (p.Width - used) / 2
+		right := left + used
+		for _, c := range p.texts() {
+			if ink := inkOf(c); ink.X < left || ink.X+ink.W > right {
+				t.Errorf("%v has %q at %v, want it between %v and %v", p, c.Text, ink, left, right)
+			}
+		}
+	}
+	if narrowed == 0 {
+		t.Error("all pictures use their whole width, want less for short rows")
+	}
+}
+
 // The chapters say that a leader cannot know whether it still has a majority.
 func TestNoServerOfTheRingIsTaggedWithoutMajority(t *testing.T) {
 	for p := range beatPictures(t) {

@@ -25,6 +25,7 @@ const (
 
 	halfCluster  = 350 // the width of the cluster beside another part
 	smallCluster = 310 // the same for up to three servers
+	loneCluster  = 560 // the width that the cluster uses if it has no clients, and is the only part
 	widestTable  = 560 // of the service, whose columns would otherwise be far apart
 )
 
@@ -170,6 +171,24 @@ func (f *figure) compose(contents frame, theme ui.Theme, narrow bool, parts []pa
 func (p part) drawInMiddle(frame scene.Frame, area draw.Rect) {
 	width := min(area.W, p.maxWidth)
 	p.draw(frame, draw.Rect{X: area.X + (area.W-width)/2, Y: area.Y + (area.H-p.height)/2, W: width, H: p.height})
+}
+
+// usedWidth returns the width of the part in the middle of a wide picture in which its frames draw. A slide enlarges
+// that part. The result is 0 if the frames may use the whole width.
+func (f *figure) usedWidth() float32 {
+	if f.view.Service || f.view.Time || f.operations != nil {
+		return 0
+	}
+
+	hasOnlyRows := f.rowLayouts != nil && !f.view.Cluster
+	hasOnlyRing := f.rowLayouts == nil && !f.view.Logs
+	switch {
+	case hasOnlyRows:
+		return f.rowLayouts[0].UsedWidth() + 2*wideMargin
+	case hasOnlyRing && !f.clientRoom: // clients stand at the left edge
+		return loneCluster
+	}
+	return 0
 }
 
 // isLow reports whether the parts of the picture are lower than usual. Parts below each other must fit on the

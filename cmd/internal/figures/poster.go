@@ -2,6 +2,7 @@ package figures
 
 import (
 	"bytes"
+	"fmt"
 	"image"
 	"image/draw"
 	"image/png"
@@ -35,9 +36,13 @@ func (f *figure) posterOf(contents frame) article.Figure {
 	described.Options.Sessions = f.view.Sessions || f.view.Service
 
 	image := func(narrow bool) article.Image {
+		attributes := ""
+		if used := f.usedWidth(); used > 0 && !narrow {
+			attributes = fmt.Sprintf(`data-used-width="%.0f"`, used)
+		}
 		return article.Image{
-			Light: f.picture(contents, ui.Light, narrow).Inline(""),
-			Dark:  f.picture(contents, ui.Dark, narrow).Inline(""),
+			Light: f.picture(contents, ui.Light, narrow).Inline(attributes),
+			Dark:  f.picture(contents, ui.Dark, narrow).Inline(attributes),
 		}
 	}
 	return article.Figure{Description: described.Description(), Wide: image(false), Narrow: image(true)}

@@ -11,6 +11,7 @@ import (
 type foot struct {
 	messageLines, cutLines, legendLines int
 	legend                              []legendItem
+	right                               float32 // the end of the longest line of cut links or of the legend
 }
 
 func (f *foot) height() float32 { return footLine * float32(f.messageLines+f.cutLines+f.legendLines) }
@@ -86,6 +87,7 @@ func (l *Layout) arrangeFoot(tables []*Table) (f foot) {
 		}
 		if t.cuts != "" {
 			f.cutLines = 1
+			f.right = max(f.right, l.footX()+regularWidth(t.cuts))
 		}
 		for s := range shapeCount {
 			widths[s] = max(widths[s], regularWidth(l.explain(t, s)))
@@ -103,6 +105,7 @@ func (l *Layout) arrangeFoot(tables []*Table) (f foot) {
 			f.legendLines++
 		}
 		f.legend = append(f.legend, legendItem{shape: s, x: x, line: f.legendLines - 1})
+		f.right = max(f.right, x+legendIcon+widths[s])
 		x += legendIcon + widths[s] + itemGap
 	}
 	return f

@@ -63,6 +63,7 @@ type Layout struct {
 	sizes
 
 	// From left to right.
+	left     float32 // where the words of the arrows begin
 	gutter   float32 // the width of the arrows
 	nameX    float32
 	log      span
@@ -120,6 +121,12 @@ func Arrange(o Options, tables []*Table, width float32, narrow bool) *Layout {
 		l.arrangeRows(tables, demands)
 	}
 	return l
+}
+
+// UsedWidth returns the width of the part in the middle that the rows and the lines below them occupy in any frame.
+func (l *Layout) UsedWidth() float32 {
+	emptySide := min(l.left, l.Width-l.right, l.Width-l.foot.right)
+	return l.Width - 2*max(emptySide, 0)
 }
 
 // demand has the widths that the frames need.
@@ -243,6 +250,7 @@ func (l *Layout) arrangeColumns(tables []*Table) {
 	}
 	shift := float32(int(max(l.Width-max(l.right, clientRoom), 0) / 2))
 	cellWidth := placeFrom(left+shift) - l.cellGap
+	l.left = shift
 	l.right = max(l.right, clientRoom+shift)
 
 	cellsFit := len(l.slots) == 0 || cellWidth >= max(d.splitCell, regularWidth("00"))+2
