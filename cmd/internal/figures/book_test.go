@@ -167,6 +167,7 @@ func TestEachChoiceOfTheBookHasTheResultThatItsTextClaims(t *testing.T) {
 	}
 	want := map[string][]string{
 		"candidates": {"s2, term 1", "no leader, term 1", "s4, term 1", "s5, term 1", "no leader, term 1", "no leader, term 1"},
+		"crashes":    {"s2, term 1", "s1, term 1", "no leader, term 1"},
 		"old-entry":  {"s5, term 3", "s5, term 3", "no leader, term 2"},
 	}
 
@@ -178,6 +179,18 @@ func TestEachChoiceOfTheBookHasTheResultThatItsTextClaims(t *testing.T) {
 	}
 	if !maps.EqualFunc(got, want, slices.Equal) {
 		t.Errorf("the choices end with %q, want %q", got, want)
+	}
+}
+
+func TestTheClientOfTheIntroductionReadsItsWordUnlessTwoServersCrash(t *testing.T) {
+	var got []string
+	for _, figure := range bookStoryboards(t) {
+		if figure.scenario.Name == "crashes" && len(figure.direction().Beats) > 1 { // an opening has one beat
+			got = append(got, string(endOf(t, figure.scenario, figure.request).Clients[0].Last.Value))
+		}
+	}
+	if want := []string{"hello", "hello", ""}; !slices.Equal(got, want) {
+		t.Errorf("C1 reads %q, want %q", got, want)
 	}
 }
 

@@ -84,6 +84,29 @@ func TestChaptersOneToNineHaveAPuzzleAfterTheirRule(t *testing.T) {
 	wantInOrder(t, buildOne(t, Options{}, "lesson-8.html"), "lesson-8.html", `<a href="../index.html#open=puzzle-1&amp;step=3">Play the puzzle</a>`)
 }
 
+func TestTheBookOffersEachPuzzleOnce(t *testing.T) {
+	page := string(buildOne(t, Options{}, wholeBookPage)[wholeBookPage])
+	offers := map[string]int{}
+	for _, match := range regexp.MustCompile(`href="[^"]*#open=(puzzle-\d+)`).FindAllStringSubmatch(page, -1) {
+		offers[match[1]]++
+	}
+	for _, s := range scenarios.Library() {
+		if s.Topic() == scenarios.Puzzles && offers[s.Name] != 1 {
+			t.Errorf("the book has %d links to %s, want 1", offers[s.Name], s.Name)
+		}
+	}
+}
+
+func TestTheIntroductionOpensWithAnExperiment(t *testing.T) {
+	page := string(buildOnce(t)["intro.html"])
+	if !regexp.MustCompile(`</h1>\s*<div class="runs experiment">`).MatchString(page) {
+		t.Error("the title of the introduction has no experiment directly below it")
+	}
+	if strings.Contains(page, "data-autoplay") {
+		t.Error("a film of the introduction starts by itself, want it to wait for the reader's choice")
+	}
+}
+
 func TestATeachersFileDoesNotReplaceThePuzzleOfAChapter(t *testing.T) {
 	for own, want := range map[string]string{"Puzzle-1": "#s=", "other": "#open=puzzle-1"} {
 		files := buildOne(t, Options{Article: sampleArticle, Course: []scenarios.Scenario{scenarios.New(own, "")}}, "lesson-8.html")

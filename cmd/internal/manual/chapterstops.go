@@ -112,8 +112,8 @@ func (c *chapter) figureOf(r run, drawn article.Figure, source []byte) (*figure,
 	start := c.builtIn(r.scenario)
 	start.Step = r.step()
 	f := newFigure(drawn, r.name, c.editionOf(r.scenario), start)
-	opensPart := r.name == filmName("book", 1) || r.name == filmName("intro", 1)
-	f.Autoplay = opensPart && !c.whole
+	opensBook := r.name == filmName("book", 1)
+	f.Autoplay = opensBook && !c.whole
 	f.Shared = r.shared
 	for _, b := range r.beats {
 		sentence, err := innerHTML(b.sentence, source)
