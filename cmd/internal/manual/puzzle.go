@@ -14,6 +14,7 @@ import (
 
 // puzzle is the input of the template of a puzzle that the reader plays in a chapter.
 type puzzle struct {
+	Name    string // under which the visualizer stores that it is solved
 	Title   string
 	Picture *figure // of its task
 
@@ -41,7 +42,7 @@ func (c *chapter) renderPuzzle(l stopLink) (template.HTML, error) {
 	if err != nil {
 		return "", err
 	}
-	p := puzzle{Title: l.scenario.Heading(), Picture: picturesOf(drawn.Figures[0])}
+	p := puzzle{Name: l.scenario.Name, Title: l.scenario.Heading(), Picture: picturesOf(drawn.Figures[0])}
 	p.Picture.Description = "A puzzle. " + listed.Stops[task-1].Text
 
 	start := c.puzzleStart(l.scenario)

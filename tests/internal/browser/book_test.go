@@ -309,15 +309,31 @@ func readZoomed(_ *testing.T, r *rig) {
 	r.untilIs(element("header")+`.getBoundingClientRect().bottom <= 0`, "true")
 }
 
-// unfitFigures lists the faults of the figures on a dark phone, for each choice. A figure is as high as its longest
-// sentence needs. readOnAPhone uses it, because that test loads each chapter anyway.
-const unfitFigures = `[...document.querySelectorAll('.opening figure'), ...document.querySelectorAll(':not(.opening) > figure')].flatMap((figure) => {
+// faultsOfFigures returns an expression that shows each figure with each of its choices, and lists its faults. The
+// statements of check see figure and runs, and add to faults.
+func faultsOfFigures(check string) string {
+	return `[...document.querySelectorAll('.opening figure'), ...document.querySelectorAll(':not(.opening) > figure')].flatMap((figure) => {
 	const runs = figure.closest('.runs');
 	const radio = runs?.querySelectorAll('[type=radio]')[[...runs.querySelectorAll('.option figure')].indexOf(figure)];
 	if (radio) radio.checked = true;
 	(runs ?? figure).scrollIntoView();
 
 	const faults = [];
+	` + check + `
+	return faults.map((fault) => '\n' + (figure.dataset.film ?? figure.innerText) + ' ' + fault);
+})`
+}
+
+// tooTallFigures lists the figures that a laptop does not show whole, with their choices and their links.
+var tooTallFigures = faultsOfFigures(`
+	const excess = figure.getBoundingClientRect().bottom - innerHeight;
+	if (excess > 0) faults.push('ends ' + excess + ' pixels below the window');
+	const scale = [...figure.querySelectorAll('.figure svg')].find((svg) => svg.checkVisibility())?.getScreenCTM().a;
+	if (scale < 0.8) faults.push('is so high that its picture shrinks to ' + scale.toFixed(2));`)
+
+// unfitFigures lists the faults of the figures on a dark phone. A figure is as high as its longest sentence needs.
+// readOnAPhone uses it, because that test loads each chapter anyway.
+var unfitFigures = faultsOfFigures(`
 	const bars = Math.max(document.querySelector('header').getBoundingClientRect().bottom, 0);
 	const height = figure.querySelector('.player, .figure:last-child').getBoundingClientRect().bottom - (runs ?? figure).getBoundingClientRect().top;
 	if (!figure.checkVisibility()) faults.push('is hidden');
@@ -330,9 +346,26 @@ const unfitFigures = `[...document.querySelectorAll('.opening figure'), ...docum
 		if (!svg.matches('.narrow.dark > *')) faults.push('shows the picture ' + svg.parentElement.className);
 		if (svg.clientWidth < svg.viewBox.baseVal.width) faults.push('is wider than the phone');
 		if (svg.getScreenCTM().a < 0.8) faults.push('is so high that its picture shrinks to ' + svg.getScreenCTM().a.toFixed(2));
+	}`)
+
+func crashTheLeader(t *testing.T, r *rig) {
+	const firstTrial = experiment + " .option figure"
+	r.read("intro.html")
+	r.untilIs(element(".opening .now")+`.getBoundingClientRect().bottom <= innerHeight`, "true")
+
+	r.tapElement(experiment + " label")
+	for beat := 2; beat <= r.beatsOf(firstTrial); beat++ {
+		r.untilBeat(firstTrial, beat)
+		r.tapElement(firstTrial + " .next")
 	}
-	return faults.map((fault) => '\n' + (figure.dataset.film ?? figure.innerText) + ' ' + fault);
-})`
+	r.untilIs(visible(".options span.result")+`.map((e) => e.textContent)`, "goes on")
+
+	for _, address := range r.Requests() {
+		if !strings.HasPrefix(address, r.base) && !strings.HasPrefix(address, "data:") {
+			t.Errorf("the introduction requests %s, want nothing of the visualizer", address)
+		}
+	}
+}
 
 func pickMajorities(_ *testing.T, r *rig) {
 	const five, four = `[data-group-size="3"]`, `[data-group-size="2"]`

@@ -13,7 +13,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// This file has the parts of TestTheManual that are about the header of a chapter, and about the links below a figure.
+// This file has the parts of TestTheManual that are about the header of a chapter, and about saving a figure.
 
 func openTheHeader(_ *testing.T, r *rig) {
 	openLists := visible("#contents .list") + `.length`
@@ -28,50 +28,6 @@ func openTheHeader(_ *testing.T, r *rig) {
 	r.untilIs(visible("#results a")+`.length > 0`, "true")
 	r.ok(r.Key(kb.Escape))
 	r.untilIs(element("header .onward")+`.getAttribute('href')`, "lesson-7.html")
-}
-
-func presentAFigure(t *testing.T, r *rig) {
-	const withRule, without = ".presentation .default figure", ".presentation .harmful figure"
-	r.js(element(ruleSwitch) + `.scrollIntoView()`)
-	place := `Math.round(` + element(ruleSwitch) + `.getBoundingClientRect().top)`
-	r.js(element(ruleSwitch+" .present") + `.scrollIntoView({block: 'nearest'})`)
-	before := r.js(place)
-
-	// Other tests use the same window of the browser, so it must keep its size.
-	r.js(`Element.prototype.requestFullscreen = async function () { window.fillsTheScreen = this.className; }`)
-	r.tapElement(ruleSwitch + " .present")
-	r.untilBeat(withRule, 1)
-	r.untilIs(`window.fillsTheScreen`, "presentation")
-	r.untilIs(`((box) => box.width === innerWidth && box.height === innerHeight)(`+element(".presentation")+`.getBoundingClientRect())`, "true")
-	r.untilIs(element(withRule+" .moving > svg")+`.getScreenCTM().a > 1.2`, "true")
-
-	last := r.beatsOf(withRule)
-	for _, step := range []struct {
-		keys []string
-		beat int
-	}{
-		{[]string{kb.PageDown}, 2},
-		{[]string{kb.ArrowRight}, 3},
-		{[]string{kb.PageUp}, 2},
-		{[]string{kb.F5, "b", kb.PageDown}, 2}, // a key first ends the black screen
-		{[]string{" "}, 3},
-	} {
-		r.ok(r.Key(step.keys...))
-		r.untilBeat(withRule, step.beat)
-	}
-	for beat := 4; beat <= last; beat++ {
-		r.ok(r.Key(kb.PageDown))
-		r.untilBeat(withRule, beat)
-	}
-	r.ok(r.Key(kb.PageDown))
-	r.untilFigure(".presentation", without)
-	r.untilBeat(without, int(r.number(element(without)+`.dataset.shared`))+1)
-
-	r.tapElement(".presentation .close")
-	r.untilIs(`[Boolean(`+element(".presentation figure")+`), document.activeElement.className]`, "false,present")
-	if got := r.js(place); got != before {
-		t.Errorf("after the presentation, the figure is %s pixels below the top of the window, want %s", got, before)
-	}
 }
 
 // savedFile presses a button of the menu Save, and returns the file that the page offers.

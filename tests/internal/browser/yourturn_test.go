@@ -51,6 +51,8 @@ func solveInTheChapter(t *testing.T, r *rig) {
 
 	layout := `[scrollY, document.body.scrollHeight, history.length]`
 	before := r.js(layout)
+	posterSays := visible(".poster b") + `.map((e) => e.textContent)`
+	r.untilIs(posterSays, "Play the puzzle")
 	r.tapElement(".poster")
 	r.untilPuzzleSays("Make the bill show")
 	r.untilIs(`Boolean(`+puzzleNode("button/library")+`)`, "false")
@@ -77,6 +79,12 @@ func solveInTheChapter(t *testing.T, r *rig) {
 	top := r.js(`scrollY`)
 	r.wheel(r.number(`innerWidth / 2 - 300`), r.number(`innerHeight / 2`), 200)
 	r.untilIs(`scrollY > `+top, "true")
+
+	const solved = "✓ Solved. Play it again"
+	r.tapElement(".puzzle .close")
+	r.untilIs(posterSays, solved)
+	r.read("lesson-8.html")
+	r.untilIs(posterSays, solved)
 
 	r.js(`localStorage.removeItem('raftarium.course')`) // other tests share the browser
 }

@@ -1,5 +1,5 @@
 // Keeps the results of an experiment that the reader has seen, and folds its answer until they have seen all of them.
-// A figure reports with the event "resultshown" that it has shown its result.
+// A figure reports with the event "resultshown" that it has shown its result, and slides.js sends "restart".
 (() => {
   'use strict';
 
@@ -14,6 +14,12 @@
       if (label.matches('.seen')) return;
       label.classList.add('seen');
       if (answer && labels.every((other) => other.matches('.seen'))) answer.open = true;
+    });
+
+    // A lecturer who has rehearsed must not show the results first.
+    experiment.addEventListener('restart', () => {
+      for (const label of labels) label.classList.remove('seen');
+      if (answer) answer.open = false;
     });
   }
 })();

@@ -236,14 +236,16 @@
       this.slider.addEventListener('keydown', (event) => this.pressKey(event));
       if (figure.querySelector('.dots i')) this.watchForTaps();
 
-      // present.js and save.js send these.
-      figure.addEventListener('rewind', () => this.rewind());
-      figure.addEventListener('hold', () => this.hold());
+      // A reader who reaches for the controls is about to need the film.
+      figure.querySelector('.player').addEventListener('pointerenter', () => this.prepare());
+      figure.querySelector('.player').addEventListener('focusin', () => this.prepare());
 
-      // A reader who reaches for the controls is about to need the film. A failure shows only when they use them.
-      const prepare = () => load(figure).catch(() => {});
-      figure.querySelector('.player').addEventListener('pointerenter', prepare);
-      figure.querySelector('.player').addEventListener('focusin', prepare);
+      figure.player = this; // for slides.js and save.js
+    }
+
+    // prepare loads the film ahead of its use. A failure shows only when the reader needs the film.
+    prepare() {
+      load(this.figure).catch(() => {});
     }
 
     // ready loads the film, and reports whether that has worked.
@@ -368,12 +370,46 @@
       this.show(this.film.steps[step]);
     }
 
-    // rewind takes a figure at rest to its first step.
-    async rewind() {
+    // resumeStep returns the step at which a presentation of this figure begins.
+    resumeStep() {
+      return this.time === Infinity ? 0 : this.shownStep();
+    }
+
+    // begin shows a step on a slide. A number beyond the end of the film means its last step.
+    async begin(step) {
       this.figure.classList.add('loading');
       const isReady = await this.ready();
       this.figure.classList.remove('loading');
-      if (isReady && this.time === Infinity) this.jumpTo(0);
+      if (!isReady) return;
+
+      this.isStepping = true;
+      this.jumpTo(Math.min(step, this.film.steps.length - 1));
+      this.announceStep(this.shownStep());
+    }
+
+    // advance takes one step on a slide, but not back beyond firstStep. It reports whether there was such a step.
+    async advance(direction, firstStep) {
+      if (!this.film) return false; // it did not load, which must not end the lecture
+      const limit = direction > 0 ? this.film.steps.length - 1 : firstStep;
+      if (this.journey?.step === limit) { // a quick lecturer must not skip the result
+        this.jumpTo(limit);
+        return true;
+      }
+
+      const framesToLimit = direction * (this.film.frameAt(this.film.steps[limit]) - this.film.frameAt(this.time));
+      if (framesToLimit > 0) await this.step(direction);
+      return framesToLimit > 0;
+    }
+
+    // leave ends a slide. The page goes on from the last slide of a presentation, and shows all other figures at rest.
+    leave(isLast) {
+      this.hold();
+      this.isStepping = false;
+      if (isLast) {
+        this.showCount();
+      } else {
+        this.rest();
+      }
     }
 
     // hold stops the film with the picture that belongs to its sentence.
@@ -529,7 +565,7 @@
     option.classList.remove('loading');
     if (!isReady || !radio.checked) return;
 
-    if (option.closest('.prediction, .presentation') || reducedMotion.matches) {
+    if (option.closest('.prediction') || reducedMotion.matches) {
       const firstOwnBeat = Number(player.figure.dataset.shared);
       player.jumpTo(firstOwnBeat);
       player.announceStep(firstOwnBeat);
@@ -539,19 +575,18 @@
   }
 
   function choose(runs, figure, radio) {
+    if (runs.closest('.presentation')) return; // present.js shows the slide of that run
     playing?.pause();
     runs.querySelector('.loading')?.classList.remove('loading');
     runs.querySelectorAll('figure').forEach((other) => players.get(other)?.rest());
 
     const player = players.get(figure);
-    if (player && runs.closest('.presentation')) { // a lecturer sets the pace, also in a run that they have shown before
-      tryRun(player, radio);
-    } else if (!runs.querySelector('.opening')) {
+    if (!runs.querySelector('.opening')) {
       if (!reducedMotion.matches) player?.play(true);
-    } else if (!player) {
-      reportResult(figure); // a still picture
-    } else if (!player.hasEnded) { // a reader who returns to a run wants to compare its end
+    } else if (player && !player.hasEnded) {
       tryRun(player, radio);
+    } else { // it is a still picture, or the reader returns to a run to compare its end
+      reportResult(figure);
     }
   }
 
@@ -562,8 +597,7 @@
     });
   }
 
-  // The film at the top of the book's first page, or of the introduction, starts by itself. It does so once, unless the
-  // reader has been quicker.
+  // The film at the top of the book's first page starts by itself. It does so once, unless the reader has been quicker.
   const opening = document.querySelector('figure[data-autoplay]');
   if (opening && !reducedMotion.matches) {
     const mostlyVisible = 0.5;

@@ -22,6 +22,8 @@
       addEventListener('beforeprint', () => this.showSolution());
       addEventListener('afterprint', () => this.show());
       this.show();
+
+      figure.player = this; // for slides.js
     }
 
     toggle(box) {
@@ -33,10 +35,15 @@
       }
       if (picked.length > this.size) picked.shift();
       this.show();
+      this.reportIfSolved();
+    }
 
-      if (!this.incompleteGroup() && this.common().length === this.fewestCommon) {
-        this.figure.dispatchEvent(new Event('resultshown', { bubbles: true }));
-      }
+    isSolved() {
+      return !this.incompleteGroup() && this.common().length === this.fewestCommon;
+    }
+
+    reportIfSolved() {
+      if (this.isSolved()) this.figure.dispatchEvent(new Event('resultshown', { bubbles: true }));
     }
 
     incompleteGroup() {
@@ -71,6 +78,29 @@
       for (const box of this.boxes) box.checked = box.defaultChecked;
       this.status.textContent = this.solution;
     }
+
+    // On a slide, the figure has two steps: the empty groups, and the solution. These methods are those of a Player in film.js.
+
+    resumeStep() {
+      return 0;
+    }
+
+    begin(step) {
+      const boxes = step > 0 ? this.boxes.filter((box) => box.defaultChecked) : [];
+      for (const name of Object.keys(this.picked)) this.picked[name] = boxes.filter((box) => box.dataset.group === name);
+      this.show();
+      this.reportIfSolved();
+    }
+
+    advance(direction) {
+      const hasStep = direction > 0 ? !this.isSolved() : this.boxes.some((box) => box.checked);
+      if (hasStep) this.begin(direction > 0 ? 1 : 0);
+      return hasStep;
+    }
+
+    prepare() {}
+
+    leave() {}
   }
 
   for (const figure of document.querySelectorAll('figure[data-group-size]')) new Groups(figure);

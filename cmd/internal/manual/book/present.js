@@ -1,55 +1,97 @@
-// Fills the screen with one figure, and lets the keys of a presenter's remote go through its beats.
+// Fills the screen with the slides of a chapter, and lets the keys of a presenter's remote go through them.
+// slides.js makes the slides.
 (() => {
   'use strict';
 
   // A modal dialog keeps the focus. It cannot go to full screen itself, so the element inside it does.
   const dialog = document.createElement('dialog');
   dialog.className = 'presenting';
-  dialog.setAttribute('aria-label', 'Presentation of a figure');
-  dialog.innerHTML = '<div class="presentation" tabindex="-1" autofocus><button type="button" class="close">Close</button></div>';
+  dialog.setAttribute('aria-label', 'Presentation');
+  dialog.innerHTML = `<div class="presentation" tabindex="-1" autofocus>
+    <div class="slide"><div class="words" aria-live="polite"></div></div>
+    <div class="navigation">
+      <button type="button" class="close">Close</button>
+      <span class="section" dir="auto"></span>
+      <button type="button" class="back">Back</button>
+      <button type="button" class="next">Next</button>
+    </div>
+    <progress aria-label="Slides"></progress>
+  </div>`;
   document.querySelector('main').append(dialog);
   const presentation = dialog.firstElementChild;
+  const [stage, navigation, progress] = presentation.children;
 
-  // The figure moves into the dialog with its choices, and so keeps its state and its listeners.
-  let shown = null; // {element, gap, top}: its stand-in on the page, and its distance from the top of the window
+  let slides = [];
+  let shown = null; // one of the slides, or null while the dialog is closed
+  let origin = null; // {source, top}: the element at which the presentation began, and its distance from the top of the window
 
-  const visibleFigure = () => [...presentation.querySelectorAll('figure')].find((figure) => figure.offsetParent);
-  const choices = () => [...presentation.querySelectorAll('[type=radio]')];
+  // A press waits for the film of the press before it, so that none is lost on a slow network.
+  let pending = Promise.resolve();
 
-  function open(figure) {
-    const element = figure.closest('.runs') ?? figure;
-    const { top, height } = element.getBoundingClientRect();
-    const gap = document.createElement('div');
-    gap.style.height = `${height}px`;
-    shown = { element, gap, top };
-    element.replaceWith(gap);
-    presentation.prepend(element);
+  function enqueue(action) {
+    const slidesAtPress = slides;
+    const actUnlessClosed = () => shown && slides === slidesAtPress && action();
+    pending = pending.then(actUnlessClosed).catch(reportError);
+  }
+
+  function open(button) {
+    slides = window.raftariumSlides(button.closest('.part, main'));
+    const first = slides.find((slide) => slide.figure?.contains(button)) ?? slides[0];
+    origin = { source: first.source, top: first.source.getBoundingClientRect().top };
+
     presentation.classList.remove('blank');
-
     dialog.showModal();
     presentation.requestFullscreen?.().catch(() => {}); // without it, the dialog still fills the window
-    figure.dispatchEvent(new Event('rewind'));
+    pending = show(first, 'here');
   }
 
-  async function putBack() {
-    const { element, gap, top } = shown;
-    presentation.querySelectorAll('figure').forEach((figure) => figure.dispatchEvent(new Event('hold')));
-    gap.replaceWith(element);
+  // show puts a slide on the stage, at one of the places that slides.js lists.
+  async function show(slide, place) {
+    const wasBeside = stage.matches('.beside');
+    const isAnotherRun = slide.source === shown?.source;
+    shown?.unmount(false);
+    shown = slide;
+    slide.mount(stage);
+    if (isAnotherRun) { // the picture must keep its place, so that the audience can compare the runs
+      stage.classList.toggle('beside', wasBeside);
+    } else {
+      slide.arrange();
+    }
+    if (!presentation.contains(document.activeElement)) presentation.focus();
+
+    const index = slides.indexOf(slide);
+    navigation.querySelector('.section').textContent = slide.heading;
+    progress.max = slides.length;
+    progress.value = index + 1;
+
+    await slide.begin(place);
+    slides[index + 1]?.figure?.player?.prepare();
+  }
+
+  // go moves one step on (direction 1) or back (direction -1). Past an end of a slide, it shows the neighbouring one.
+  async function go(direction) {
+    if (await shown.advance(direction) || !shown) return;
+    const neighbour = slides[slides.indexOf(shown) + direction];
+    if (neighbour) await show(neighbour, direction > 0 ? 'start' : 'end');
+  }
+
+  // returnToPage shows the place in the page from which the last slide came.
+  async function returnToPage() {
+    const { source, figure } = shown;
+    shown.unmount(true);
+    shown = null;
+    stage.querySelector('.words').replaceChildren();
     if (document.fullscreenElement) await document.exitFullscreen(); // until then, the page takes no focus
 
-    scrollBy(0, element.getBoundingClientRect().top - top);
-    [...element.querySelectorAll('.present')].find((button) => button.offsetParent)?.focus({ preventScroll: true });
-  }
-
-  // go moves one beat on (direction 1) or back (direction -1). Past an end of a run, it takes the neighbouring choice.
-  function go(direction) {
-    if (presentation.querySelector('.loading')) return;
-    const button = visibleFigure().querySelector(direction > 0 ? '.next:not(.restarts)' : '.back');
-    if (button && button.getAttribute('aria-disabled') !== 'true') {
-      button.click();
+    for (let fold = source.closest('details'); fold; fold = fold.parentElement.closest('details')) fold.open = true;
+    if (source === origin.source) {
+      scrollBy(0, source.getBoundingClientRect().top - origin.top);
     } else {
-      choices()[choices().findIndex((radio) => radio.checked) + direction]?.click();
+      source.scrollIntoView({ block: figure ? 'start' : 'center' });
     }
+
+    if (!figure) source.tabIndex = -1;
+    (figure?.querySelector('.present') ?? source).focus({ preventScroll: true });
   }
 
   const directions = { PageDown: 1, ArrowRight: 1, ArrowDown: 1, ' ': 1, PageUp: -1, ArrowLeft: -1, ArrowUp: -1 };
@@ -69,17 +111,26 @@
     if (blanks || presentation.matches('.blank')) {
       presentation.classList.toggle('blank');
     } else if (direction) {
-      go(direction);
+      enqueue(() => go(direction));
     }
   }
 
-  for (const button of document.querySelectorAll('figure .present')) {
-    button.addEventListener('click', () => open(button.closest('figure')));
+  for (const button of document.querySelectorAll('.present')) {
+    button.addEventListener('click', () => open(button));
   }
   addEventListener('keydown', (event) => { if (dialog.open) pressKey(event); }, { capture: true });
-  presentation.querySelector('.close').addEventListener('click', () => dialog.close());
+  addEventListener('resize', () => shown?.arrange());
+  navigation.querySelector('.back').addEventListener('click', () => enqueue(() => go(-1)));
+  navigation.querySelector('.next').addEventListener('click', () => enqueue(() => go(1)));
+  navigation.querySelector('.close').addEventListener('click', () => dialog.close());
   presentation.addEventListener('pointerdown', () => presentation.classList.remove('blank'));
-  dialog.addEventListener('close', putBack);
+  dialog.addEventListener('close', returnToPage);
+
+  // The lecturer can also choose a run with the mouse, for example the one that the audience asks for.
+  stage.addEventListener('change', (event) => {
+    const chosen = slides.find((slide) => slide.radio === event.target);
+    if (chosen) pending = show(chosen, 'start');
+  });
 
   // In full screen, the browser takes Escape for itself.
   document.addEventListener('fullscreenchange', () => {

@@ -60,6 +60,26 @@
     });
   }
 
+  // storedBookmarks returns the reader's progress by the name of the scenario. The visualizer's library stores it.
+  function storedBookmarks() {
+    try {
+      return JSON.parse(localStorage.getItem('raftarium.course'))?.lessons ?? {};
+    } catch {
+      return {}; // storage is forbidden, or the text is damaged
+    }
+  }
+
+  function markSolved() {
+    const bookmarks = storedBookmarks();
+    for (const puzzle of document.querySelectorAll('.puzzle')) {
+      const isSolved = bookmarks[puzzle.dataset.name]?.done === true;
+      puzzle.querySelector('.unsolved').hidden = isSolved;
+      puzzle.querySelector('.solved').hidden = !isSolved;
+    }
+  }
+  addEventListener('storage', markSolved); // the frame of a puzzle, or another tab, has stored something
+  addEventListener('pageshow', markSolved); // the page has loaded, or the reader has come back to it
+
   // A phone that was turned during the puzzle has laid the page out anew.
   function isOutOfView(element) {
     const { top, bottom } = element.getBoundingClientRect();

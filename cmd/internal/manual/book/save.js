@@ -48,7 +48,7 @@
   }
 
   async function save(figure, format) {
-    figure.dispatchEvent(new Event('hold'));
+    figure.player?.hold();
     const link = document.createElement('a');
     link.download = `${nameOf(figure)}.${format}`;
     link.href = URL.createObjectURL(await formats[format](pictureOf(figure)));
@@ -60,7 +60,7 @@
   for (const menu of menus) {
     const figure = menu.closest('figure');
     const summary = menu.querySelector('summary');
-    summary.addEventListener('click', () => figure.dispatchEvent(new Event('hold')));
+    summary.addEventListener('click', () => figure.player?.hold());
     menu.addEventListener('keydown', (event) => {
       if (event.key !== 'Escape' || !menu.open) return;
       event.preventDefault();

@@ -1,0 +1,223 @@
+//go:build slow
+
+package browser
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// This file has the parts of TestTheManual that present a chapter, or a teacher's lesson, as slides.
+
+// present presses the button Present in a part of the page.
+func (r *rig) present(part string) {
+	r.t.Helper()
+	// Other tests use the same window of the browser, so it must keep its size.
+	r.js(`Element.prototype.requestFullscreen = async function () { window.fillsTheScreen = this.className; }`)
+	r.tapElement(part + " .present")
+}
+
+// slideText waits for the film of the present slide. It returns the number of the slide and the text that it shows.
+func (r *rig) slideText() string {
+	r.t.Helper()
+	r.untilIs(`Boolean(`+element(".slide .loading")+`)`, "false")
+	isCutOff := `(e) => e.scrollHeight > e.clientHeight + 1 || e.getBoundingClientRect().right > innerWidth`
+	text := r.js(`[` + element("progress") + `.value, ` + element(".slide") + `.innerText.replace(/\s+/g, ' ')]`)
+	if r.isTrue(visible(".slide .words, .slide .player") + `.some(` + isCutOff + `)`) {
+		r.t.Errorf("this slide is cut off: %s", text)
+	}
+	return text
+}
+
+// pressToTheEnd presses a key until the presentation stays as it is, and returns the text of each step.
+func (r *rig) pressToTheEnd(key string) (steps []string) {
+	r.t.Helper()
+	for text := r.slideText(); len(steps) == 0 || text != steps[len(steps)-1]; text = r.slideText() {
+		steps = append(steps, text)
+		r.ok(r.Key(key))
+	}
+	return steps
+}
+
+// presentAll goes through the page from its title, and back. PageDown must reach the text of each element that a selector
+// finds in the page, and PageUp must visit the same slides. It returns the text of each step.
+func (r *rig) presentAll(selector string) []string {
+	r.t.Helper()
+	texts := `[...document.querySelectorAll('main :is(` + selector + `)')].map((e) => e.textContent.trim().replace(/\s+/g, ' '))`
+	wanted := strings.Split(r.js(texts+`.join('\n')`), "\n")
+
+	r.present("main")
+	forwards := r.pressToTheEnd(kb.PageDown)
+	for _, want := range wanted {
+		if want == "" || !strings.Contains(strings.Join(forwards, "\n"), want) {
+			r.t.Errorf("no slide shows %q", want)
+		}
+	}
+
+	numbersOf := func(steps []string) (numbers []string) {
+		for _, step := range steps {
+			number, _, _ := strings.Cut(step, ",")
+			numbers = append(numbers, number)
+		}
+		return numbers
+	}
+	backwards := r.pressToTheEnd(kb.PageUp)
+	slices.Reverse(backwards)
+	if got, want := numbersOf(backwards), numbersOf(forwards); !slices.Equal(got, want) {
+		r.t.Errorf("PageUp visits the slides %v, want %v", got, want)
+	}
+	return forwards
+}
+
+// pressUntil presses PageDown until the slide has an element.
+func (r *rig) pressUntil(selector string) {
+	r.t.Helper()
+	r.until("a slide with "+selector, func() bool {
+		r.ok(r.Key(kb.PageDown))
+		r.slideText()
+		return r.isTrue(visible(".slide "+selector) + `.length > 0`)
+	})
+}
+
+// untilReturnedTo waits until the page shows all of an element, which has the focus.
+func (r *rig) untilReturnedTo(selector string) {
+	r.t.Helper()
+	r.untilIs(`((e) => {
+		const {top, bottom} = e?.getBoundingClientRect() ?? {};
+		return top >= 0 && bottom <= innerHeight && e.checkVisibility() && e.contains(document.activeElement);
+	})(`+element(selector)+`)`, "true")
+}
+
+func presentAChapter(t *testing.T, r *rig) {
+	r.read("lesson-6.html")
+	steps := r.presentAll("h1, .beat, .question > p:first-child, .choice p, blockquote, .answer p")
+	question := slices.IndexFunc(steps, func(step string) bool { return strings.Contains(step, "How many disks") })
+	if question < 0 || strings.Contains(steps[question], "Right.") {
+		t.Errorf("step %d has the question, want it without its answer: %q", question, steps)
+	}
+
+	r.pressUntil(".figure")
+	sentence := element(".slide .now") + `.getBoundingClientRect()`
+	r.untilIs(sentence+`.left > innerWidth / 2`, "true")
+	r.untilIs(element(".slide .moving > svg")+`.getScreenCTM().a > 1.3`, "true")
+
+	r.pressUntil(".opening")
+	r.untilResults(0, "folded") // although the first pass has shown them
+	r.ok(r.Key(kb.Escape))
+	r.untilReturnedTo(experiment)
+	r.untilIs(element(firstFilm+" .moving")+` === null`, "true")
+}
+
+func presentOnAPhone(_ *testing.T, r *rig) {
+	r.read("lesson-1.html")
+	r.presentAll(".beat, .choice p, blockquote, .answer p, span.result")
+	r.pressUntil("blockquote")
+	r.tapElement(".presentation .close")
+	r.untilReturnedTo("blockquote")
+}
+
+func presentWithoutFilms(_ *testing.T, r *rig) {
+	r.read("lesson-9.html")
+	r.js(`document.querySelectorAll('[data-film]').forEach((figure) => { figure.dataset.film = 'missing'; })`)
+	r.presentAll(".choice p, blockquote")
+}
+
+// teachersLesson has each kind of stop: a note, a question with a note that explains it, and a task.
+const teachersLesson = `"needs raftarium format 3"
+# Three servers: how many may crash?
+# topic: Course
+# teaches: One server of three is no majority.
+# hint: Press Restart on a grey server.
+servers 3
+clients 1
+without pre-vote leader-stickiness check-quorum
+workload none
+for 1s
+
+at 10ms  timeout s1
+at 60ms  note S1 leads.
+at 100ms ask "S2 and S3 crash. Can S1 commit?" "Yes" "It needs two copies." | right "No" "It is one of three."
+at 110ms crash s2 s3
+at 120ms put c1 x a
+at 250ms note C1 waits, because one server is not a majority.
+at 260ms when value x a note A majority stores the entry, and it is committed.
+at 260ms note Get the entry committed.
+`
+
+// writeCourse returns a folder with teachersLesson.
+func writeCourse(t *testing.T) string {
+	t.Helper()
+	folder := t.TempDir()
+	if err := os.WriteFile(filepath.Join(folder, "crashes.txt"), []byte(teachersLesson), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return folder
+}
+
+func presentALesson(_ *testing.T, r *rig) {
+	r.read("course-crashes.html")
+	r.presentAll("h1, .stop > p, .question > p:first-child, .question details > p, .moral")
+
+	// The note that explains the question is folded in the page.
+	r.pressUntil(".choice p")
+	r.pressUntil("figure")
+	r.ok(r.Key(kb.Escape))
+	r.untilReturnedTo(".question figure")
+}
+
+func presentAFigure(t *testing.T, r *rig) {
+	const withRule, without = ".presentation .default figure", ".presentation .harmful figure"
+	r.js(element(ruleSwitch) + `.scrollIntoView()`)
+	place := `Math.round(` + element(ruleSwitch) + `.getBoundingClientRect().top)`
+	r.js(element(ruleSwitch+" .present") + `.scrollIntoView({block: 'nearest'})`)
+	before := r.js(place)
+
+	r.present(ruleSwitch)
+	r.untilBeat(withRule, 1)
+	r.untilIs(`window.fillsTheScreen`, "presentation")
+	r.untilIs(`((box) => box.width === innerWidth && box.height === innerHeight)(`+element(".presentation")+`.getBoundingClientRect())`, "true")
+	r.untilIs(element(withRule+" .moving > svg")+`.getScreenCTM().a > 1.2`, "true")
+
+	last := r.beatsOf(withRule)
+	for _, step := range []struct {
+		keys []string
+		beat int
+	}{
+		{[]string{kb.PageDown}, 2},
+		{[]string{kb.ArrowRight}, 3},
+		{[]string{kb.PageUp}, 2},
+		{[]string{kb.F5, "b", kb.PageDown}, 2}, // a key first ends the black screen
+		{[]string{" "}, 3},
+	} {
+		r.ok(r.Key(step.keys...))
+		r.untilBeat(withRule, step.beat)
+	}
+	for beat := 4; beat <= last; beat++ {
+		r.ok(r.Key(kb.PageDown))
+		r.untilBeat(withRule, beat)
+	}
+	r.ok(r.Key(kb.PageDown))
+	r.untilFigure(".presentation", without)
+	r.untilBeat(without, int(r.number(element(without)+`.dataset.shared`))+1)
+
+	r.tapElement(".slide label")
+	r.untilBeat(withRule, 1)
+	r.tapElement(".navigation .next")
+	r.untilBeat(withRule, 2)
+
+	r.tapElement(".presentation .close")
+	r.untilIs(`[Boolean(`+element(".presentation figure")+`), document.activeElement.className]`, "false,present")
+	if got := r.js(place); got != before {
+		t.Errorf("after the presentation, the figure is %s pixels below the top of the window, want %s", got, before)
+	}
+
+	r.present(ruleSwitch)
+	r.untilBeat(withRule, 2) // a remote sends Escape by accident
+	r.ok(r.Key(kb.Escape))
+	r.untilIs(`document.activeElement.className`, "present")
+}
