@@ -115,3 +115,30 @@ func TestRandomFaultsOutsideTheModel(t *testing.T) {
 		}
 	}
 }
+
+func TestAViolationNamesTheLostDisksThatMayHaveCausedIt(t *testing.T) {
+	const header = "servers 5\nlatency 5ms\nworkload none\nelection 1h..2h\nwithout pre-vote leader-stickiness\nfor 1s\nat 10ms timeout s4\n"
+	for steps, want := range map[string]string{
+		// Only its own disk makes a server forget its vote.
+		"wipe s2; wipe s3; restart all; timeout s2":               "S2 lost its disk at 0.10 s",
+		"wipe s3; wipe s2; restart all; timeout s2":               "S2 lost its disk at 0.11 s",
+		"wipe s2 s3; forget s1 1; restart all; timeout s2":        "S2 and S3 lost their disks at 0.10 s",
+		"corrupt s1 nextIndex 1; wipe s2; restart s2; timeout s2": "S2 lost its disk at 0.11 s",
+		// The new leader lacks a committed entry because of its voters.
+		"crash s4 s5; forget s1 1; forget s2 1; forget s3 1; restart s1 s2 s3; timeout s1": "S1 lost its log from index 1 on at 0.11 s, " +
+			"S2 lost its log from index 1 on at 0.12 s, and S3 lost its log from index 1 on at 0.13 s",
+	} {
+		text := header
+		for i, step := range strings.Split(steps, "; ") {
+			at := 100 + 10*min(i, strings.Count(steps, ";")-1) // no heartbeat follows the restart
+			text += fmt.Sprintf("at %dms %s\n", at, step)
+		}
+		var got string
+		if all := playPastViolations(t, text).Final().Violations; len(all) > 0 {
+			got = all[0].Text
+		}
+		if !strings.HasSuffix(got, "Raft assumes stable storage, but "+want) {
+			t.Errorf("%s: got %q, want it to end with %q", steps, got, want)
+		}
+	}
+}
