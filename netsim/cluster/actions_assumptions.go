@@ -45,6 +45,7 @@ func (w *World) loseData(s *server, event string) {
 	}
 	s.statusFromDisk()
 	w.obs.assumptionBroken()
+	w.obs.logLost(s)
 	w.judge.LostData(s.id, s.disk.state, s.disk.last(), event)
 }
 
