@@ -75,7 +75,7 @@ var operationClaims = []claim{
 			})
 			return p.isRecent(timer) && replied.ID == 0
 		}},
-	{name: "retries at the leader", pattern: `(?:COUNT requests|(.+)) timed out and (?:was|were) retried. S#'s majority can commit (?:it|them)`,
+	{name: "retries at the leader", pattern: `(?:COUNT requests|(.+)) timed out and were retried. S# has begun to commit them`,
 		happened: func(p *player, m match) bool {
 			retried := p.timedOutOperations()
 			for _, noun := range nounsOf(m[2]) {
@@ -88,7 +88,9 @@ var operationClaims = []claim{
 		},
 		holds: func(p *player, m match) bool {
 			l := p.server(m.server(3))
-			return runsAndLeads(l) && p.hasQuorum(l) && (m[2] == "" || !p.hasExecutedAll(m[2]))
+			isExecuted := func(noun string) bool { return p.lastExecution(noun) != nil }
+			isHalfDone := slices.ContainsFunc(nounsOf(m[2]), isExecuted) && !p.hasExecutedAll(m[2])
+			return runsAndLeads(l) && p.hasQuorum(l) && (m[2] == "" || isHalfDone)
 		}},
 	{name: "committed retries", pattern: `(?:COUNT requests|(.+)) timed out and (?:was|were) retried. S# committed (?:it|them)`,
 		happened: func(p *player, m match) bool {
