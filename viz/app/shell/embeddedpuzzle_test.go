@@ -60,3 +60,42 @@ func TestPlayLeadsAnEmbeddedPuzzleThroughItsNotes(t *testing.T) {
 	r.tick(2)
 	r.wantTaskTitle("Make one server apply cat")
 }
+
+// checkLatestMove checks that the list shows all of the latest move, and paints nothing over it.
+func (r *rig) checkLatestMove() {
+	r.t.Helper()
+	attempt := r.guide.Turns()
+	if _, freshHint := r.guide.Hints(); freshHint || len(attempt.Moves) == 0 {
+		return
+	}
+	list, move := r.node("task/list").Rect, r.node(fmt.Sprint("task/move/", len(attempt.Moves)))
+	text := slices.IndexFunc(r.list.Cmds, func(c draw.Cmd) bool { return c.Op == draw.OpText && c.Text == move.Label })
+	coversMove := func(c draw.Cmd) bool {
+		return c.Op == draw.OpRect && c.Rect.W > list.W/2 && overlaps(c.Rect, move.Rect.Inset(1))
+	}
+	if !r.drawsWhole(move.Label+" "+move.Value, list) || slices.ContainsFunc(r.list.Cmds[text:], coversMove) {
+		r.t.Errorf("the list at %v does not show all of %q at %v", list, move.Label, move.Rect)
+	}
+}
+
+func TestAnEmbeddedPuzzleShowsItsLatestMoveWhole(t *testing.T) {
+	for puzzle := 12; puzzle > 0; puzzle -= slow.Count(5, 1) {
+		for _, size := range []draw.Point{{X: 928, Y: 540}, {X: 760, Y: 480}, {X: 390, Y: 624}} {
+			t.Run(fmt.Sprint(puzzle, size), func(t *testing.T) {
+				r := open(t, size)
+				r.OpenAddress(fmt.Sprint("embed=1&play=0&step=99&open=puzzle-", puzzle), true)
+				r.tick(2)
+				r.playRandomly(uint64(puzzle), 6, r.checkLatestMove)
+
+				if len(r.guide.Turns().Moves) > 0 {
+					r.click("stops/back")
+					r.settle()
+				}
+				for _, move := range r.guide.Turns().Task.Solution {
+					r.playMoves(move)
+					r.checkLatestMove()
+				}
+			})
+		}
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"raftarium/netsim/cluster/lecture"
+	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/window"
@@ -29,6 +30,7 @@ func (s *Shell) turnsIn() *turns.In {
 		Narrow: window.Narrow(s.size), LogsFirst: s.logsFirst(), Scale: window.Scale(s.size, false),
 	}
 	in.FewestAfterWin = s.origin.file.HidesFewestMoves()
+	in.NextWasAboveBar = in.Narrow && !window.Landscape(s.size) && !s.guide.Hidden().Has(script.PartTools)
 	in.Effects, in.FirstMoves = s.guide.Effects()
 	in.TurnViews = s.guide.TurnViews()
 	in.SkipReasons = s.guide.SkipReasons()

@@ -23,6 +23,18 @@ const (
 	followUpID = "task/followup"
 )
 
+const (
+	startAgainLabel = "Start again"
+	readAgainLabel  = "Read again"
+)
+
+func (in *In) solutionLabel() string {
+	if in.Narrow {
+		return "Solution"
+	}
+	return "Show a solution"
+}
+
 func (in *In) barHeight(c widget.Surface) float32 {
 	if in.Narrow {
 		return c.ControlHeight() + 8
@@ -41,6 +53,10 @@ func (in *In) drawBar(c widget.Surface, r draw.Rect, moves []ui.Button) {
 		main, _ = in.fittingButtons(c, r.W)
 		side = nil // the tray has them
 	}
+	if in.playerChooses() {
+		in.drawInFixedPlaces(c, &r, main)
+		main = nil
+	}
 	for len(side) > 0 && lineWidth(c, slices.Concat(main, moves, side)) > r.W {
 		side = side[:len(side)-1]
 	}
@@ -49,6 +65,40 @@ func (in *In) drawBar(c widget.Surface, r draw.Rect, moves []ui.Button) {
 	widget.CutLeft(&r, min(r.W-lineWidth(c, moves), 4*widget.Gap))
 	drawLine(c, &r, moves)
 	drawLine(c, &right, side)
+}
+
+// nextWidth returns the width that the button Next had before the task, in a row of a width.
+func (in *In) nextWidth(row float32) float32 {
+	const usual, shareOnPhone = 140, 0.37
+	if in.Narrow {
+		return max(usual, row*shareOnPhone)
+	}
+	return usual
+}
+
+// drawInFixedPlaces cuts the three buttons of an open task from the left of a row. Their widths do not depend on their
+// labels. Undo covers the place that Next had before the task, so one click too many meets a disabled button.
+func (in *In) drawInFixedPlaces(c widget.Surface, row *draw.Rect, buttons []ui.Button) {
+	widths := [...]float32{
+		in.nextWidth(row.W) - widget.Gap,
+		max(labelWidth(c, startAgainLabel), labelWidth(c, readAgainLabel)),
+		labelWidth(c, in.solutionLabel()),
+	}
+	for i, b := range buttons {
+		c.Button(widget.CutLeft(row, widths[i]), b)
+		widget.CutLeft(row, widget.Gap)
+	}
+}
+
+// ItemsWithoutButton returns the ways out of an open task for which the bar in a tree has had no room.
+func (in *In) ItemsWithoutButton(tree *ui.Tree) (items []widget.Item) {
+	if in.Onward.Intent != nil && !in.Over() && tree.Find(onwardID) == nil {
+		items = append(items, widget.Item{Label: "Skip the task", Intent: in.Onward.Intent})
+	}
+	if in.Exit.Intent != nil && tree.Find(exitID) == nil {
+		items = append(items, in.Exit)
+	}
+	return items
 }
 
 // fittingButtons divides the main buttons into those that have room in a bar of a width, and the others.
@@ -96,7 +146,7 @@ func (in *In) offersFollowUp() bool { return in.FollowUp != nil && !in.ShowsFoll
 func (in *In) watched() bool { return in.Replay != nil && !in.Real }
 
 func (in *In) playingButtons(c widget.Surface) []ui.Button {
-	again := button(c, againID, "Start again", StartAgain{})
+	again := button(c, againID, startAgainLabel, StartAgain{})
 	if in.AtMoment {
 		return in.momentButtons(c)
 	}
@@ -109,12 +159,12 @@ func (in *In) playingButtons(c widget.Surface) []ui.Button {
 	}
 	if len(in.Moves) == 0 {
 		undo.Disabled = true
-		again = button(c, againID, "Read again", Back{})
+		again = button(c, againID, readAgainLabel, Back{})
 		again.Disabled = in.First
 	}
 	hint := button(c, hintID, "Hint", Hint{})
 	if !in.HintDue {
-		hint = button(c, hintID, "Show a solution", PlaySolution{})
+		hint = button(c, hintID, in.solutionLabel(), PlaySolution{})
 	}
 	return []ui.Button{undo, again, hint}
 }

@@ -34,16 +34,20 @@ func (in *In) Divide(c widget.Surface, r draw.Rect) (a Areas) {
 // divideUpright stacks the cluster, the logs, the list and the tray.
 func (in *In) divideUpright(c widget.Surface, r draw.Rect, a *Areas) {
 	width := r.W - 2*in.margin()
-	usualList := max((r.H-in.usualTrayHeight(c, width))*0.17, 3.3*lineHeight(c))
+	listLines := float32(3.3)
+	if in.Task.IsPuzzle() { // with the room that the logs can spare, a move and its dead end fit
+		listLines = 5
+	}
+	usualList := max((r.H-in.usualTrayHeight(c, width))*0.17, listLines*lineHeight(c))
 	usualRest := r.H - in.usualTrayHeight(c, width) - usualList
 	usualLogs := min(in.logsHeight(26, 28), usualRest*0.48)
 
 	a.tray = widget.CutBottom(&r, in.trayHeight(c, width))
 	a.notice = widget.CutBottom(&r, in.noticeHeight(c, r.W))
-	leastList := in.newestHeight(c, width)
+	wholeList, leastList := in.newestHeight(c, width)
 	leastLogs := min(in.logsHeight(22, 15), usualLogs)
 	a.Stage = widget.CutTop(&r, min(usualRest-usualLogs, r.H-leastList-leastLogs))
-	a.Logs = widget.CutTop(&r, min(usualLogs, r.H-leastList))
+	a.Logs = widget.CutTop(&r, min(usualLogs, max(r.H-wholeList, leastLogs)))
 	a.List = r
 	for _, area := range []*draw.Rect{&a.Stage, &a.tray, &a.notice, &a.List} {
 		*area = widget.MiddleRow(*area, area.H, in.margin())
@@ -67,13 +71,20 @@ func (in *In) divideWide(c widget.Surface, r draw.Rect, a *Areas) {
 	widget.CutRight(&r, 8)
 
 	const sideMargin, topMargin = 10, 2 // of the list
+	const lowArea = 420                 // at scale 1, as in the frame of a puzzle in the book
 	leastLogs := in.logsHeight(40, 34)
-	if in.Task.IsPuzzle() { // its cells are as high as those of free play
+	switch {
+	case !in.Task.IsPuzzle():
+	case r.H < lowArea*in.Scale:
+		leastLogs = in.logsHeight(40, 46)
+	default: // its cells are as high as those of free play
 		leastLogs = in.logsHeight(40, 62)
 	}
 	leastLogs = min(leastLogs, r.H*0.65)
 	aboveList := r.H - in.wideListHeight(c, r.W-2*sideMargin) - 2*topMargin
-	a.Logs = widget.CutTop(&r, min(max(aboveList, leastLogs), in.logsHeight(70, 76)))
+	newest, _ := in.newestHeight(c, r.W-2*sideMargin)
+	aboveNewest := r.H - newest - 2*topMargin
+	a.Logs = widget.CutTop(&r, min(max(aboveList, leastLogs), in.logsHeight(70, 76), aboveNewest))
 	a.List = widget.MiddleRow(r, r.H-2*topMargin, sideMargin)
 }
 

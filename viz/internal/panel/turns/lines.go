@@ -21,6 +21,11 @@ func buttonWidth(c widget.Surface, b ui.Button) float32 {
 	return max(c.ButtonWidth(b)+1, ui.TouchLeast)
 }
 
+// labelWidth returns the width of a button with a bold label.
+func labelWidth(c widget.Surface, label string) float32 {
+	return buttonWidth(c, ui.Button{Label: label, Strong: true})
+}
+
 // wrap divides buttons into lines of a width. Each line has at least one.
 func wrap(c widget.Surface, list []ui.Button, width float32) (lines [][]ui.Button) {
 	for len(list) > 0 {

@@ -15,12 +15,15 @@ type entry struct {
 	id, name, text string
 	color          draw.Color // of the text
 	mark           draw.Color // of the move in which the rule acts or of an added one, and otherwise 0
+	isHint         bool
 }
+
+const deadEndID = "task/deadend"
 
 // listed identifies the contents of the list.
 type listed struct {
 	entries int
-	last    entry
+	newest  entry
 	height  float32
 }
 
@@ -90,13 +93,13 @@ func (in *In) entries(th *ui.Theme) []entry {
 		return list
 	}
 	if in.DeadEnd != "" {
-		list = append(list, entry{id: "task/deadend", name: "Dead end", text: in.DeadEnd, color: th.Warning})
+		list = append(list, entry{id: deadEndID, name: "Dead end", text: in.DeadEnd, color: th.Warning})
 	}
 
 	var hints []entry
 	for i, hint := range in.Hints {
 		number := strconv.Itoa(i + 1)
-		hints = append(hints, entry{id: "task/hint/" + number, name: "Hint " + number, text: hint, color: th.Accent})
+		hints = append(hints, entry{id: "task/hint/" + number, name: "Hint " + number, text: hint, color: th.Accent, isHint: true})
 	}
 	switch {
 	case !in.Narrow:
@@ -139,12 +142,10 @@ func (in *In) wideListHeight(c widget.Surface, width float32) float32 {
 
 	list := in.entries(c.Theme)
 	if !in.ShowsFollowUp {
-		list = list[:min(len(in.Moves)+len(in.Skipped), moves)]
+		list = in.moveEntries(c.Theme)
+		list = list[:min(len(list), moves)]
 	}
-	var actual float32
-	for _, height := range in.heights(c, list, width) {
-		actual += height
-	}
+	actual := sum(in.heights(c, list, width))
 	return listHeadingHeight(c) + max(guess, actual) + 1 // so that no rounding makes it scroll
 }
 
@@ -184,13 +185,40 @@ func (in *In) heights(c widget.Surface, list []entry, width float32) (heights []
 	return heights
 }
 
-// newestHeight returns the height that a list of a width needs to show its newest sentence completely.
-func (in *In) newestHeight(c widget.Surface, width float32) float32 {
+func sum(heights []float32) (total float32) {
+	for _, height := range heights {
+		total += height
+	}
+	return total
+}
+
+// newest returns the range of the entries that must show whole: a fresh hint, or else the latest move with its
+// dead end. The list must not be empty.
+func (in *In) newest(list []entry) (from, end int) {
+	end = len(list)
+	for !in.FreshHint && end > 1 && list[end-1].isHint {
+		end--
+	}
+	if list[end-1].id == deadEndID {
+		return max(end-2, 0), end
+	}
+	return end - 1, end
+}
+
+// newestHeight returns the height that a list of a width needs to show its newest entries whole, and
+// the height of the last of them.
+func (in *In) newestHeight(c widget.Surface, width float32) (all, last float32) {
 	list := in.entries(c.Theme)
 	if len(list) == 0 || (in.AtMoment && in.Narrow) {
-		return 0
+		return 0, 0
 	}
-	return in.heights(c, list, width)[len(list)-1]
+	from, end := in.newest(list)
+	heights := in.heights(c, list, width)
+	all = sum(heights[from:end])
+	if !in.Narrow {
+		all += listHeadingHeight(c)
+	}
+	return all, heights[end-1]
 }
 
 // drawList draws the played moves and the hints. It scrolls to each new entry.
@@ -205,25 +233,43 @@ func (p *Panel) drawList(c widget.Surface, r draw.Rect, in *In) {
 	if len(list) == 0 || r.H < lineHeight(c) {
 		return
 	}
-	if now := (listed{len(list), list[len(list)-1], r.H}); now != p.listed {
+	heights := in.heights(c, list, r.W)
+	p.hidden = offsetShowing(heights, r.H)
+	_, end := in.newest(list)
+	if now := (listed{len(list), list[end-1], r.H}); now != p.listed {
 		p.listed = now
-		p.top = widget.ScrollEnd
+		p.top = offsetShowing(heights[:end], r.H)
 	}
+	p.top = min(max(p.top, 0), p.hidden)
 
+	c.Add(ui.Node{ID: "task/list", Role: ui.RoleGroup, Label: "Played moves", Rect: r})
+	defer c.Unclip(c.Clip(r))
 	nameWidth := in.nameWidth(c, list, r.W)
-	drawRow := func(i int, row draw.Rect) {
-		row.W = r.W - scrollBar
-		list[i].draw(c, row, nameWidth)
-	}
-	area := ui.ScrollArea{ID: "task/list", Label: "Played moves", Offset: p.top, Heights: in.heights(c, list, r.W)}
-	scroll := c.Scroll
-	if in.Narrow {
-		scroll = func(r draw.Rect, area ui.ScrollArea, row func(int, draw.Rect)) float32 {
-			return scrollPlainly(c, r, area, row)
+	for i := range list {
+		row := draw.Rect{X: r.X, Y: r.Y + sum(heights[:i]) - p.top, W: r.W - scrollBar, H: heights[i]}
+		if row.Intersect(r).H > tolerance {
+			list[i].draw(c, row, nameWidth)
 		}
 	}
-	p.hidden = scroll(r, area, drawRow)
-	p.top = min(max(p.top, 0), p.hidden)
+	if p.hidden > 0 {
+		total := p.hidden + r.H
+		thumb := draw.Rect{X: r.X + r.W - 6, Y: r.Y + r.H*p.top/total, W: 4, H: r.H * r.H / total}
+		c.List.Rect(thumb, 2, c.Theme.Dim.Fade(0.6))
+	}
+}
+
+// tolerance is a height that may be the result of rounding, in points.
+const tolerance = 0.5
+
+// offsetShowing returns the least scroll position at which some room shows the end of entries with these heights.
+// It is the start of an entry, so that the list shows no half of one, unless the last one is higher than the room.
+func offsetShowing(heights []float32, room float32) float32 {
+	for i := range heights {
+		if sum(heights[i:]) <= room+tolerance {
+			return sum(heights[:i])
+		}
+	}
+	return sum(heights) - room
 }
 
 // draw draws an entry with its name at the left of its text. Without a width, the name is above it.
@@ -240,29 +286,6 @@ func (e *entry) draw(c widget.Surface, r draw.Rect, nameWidth float32) {
 	}
 	c.Text(draw.Point{X: name.X, Y: name.Y + lineHeight(c)/2}, e.name, draw.SansBold, listType, draw.Left, name.W, c.Theme.Text)
 	c.Paragraph(r, e.text, draw.Sans, listType, e.color)
-}
-
-// scrollPlainly is like [ui.Context.Scroll], without the faded edges. In the low list of a phone, they
-// would hide half of the newest entry.
-func scrollPlainly(c widget.Surface, r draw.Rect, area ui.ScrollArea, row func(int, draw.Rect)) (most float32) {
-	c.Add(ui.Node{ID: area.ID, Role: ui.RoleGroup, Label: area.Label, Rect: r})
-	defer c.Unclip(c.Clip(r))
-	total := area.Height()
-	most = max(total-r.H, 0)
-	offset := min(max(area.Offset, 0), most)
-
-	y := r.Y - offset
-	for i, height := range area.Heights {
-		if y < r.Y+r.H && y+height > r.Y {
-			row(i, draw.Rect{X: r.X, Y: y, W: r.W, H: height})
-		}
-		y += height
-	}
-	if most > 1 {
-		thumb := draw.Rect{X: r.X + r.W - 6, Y: r.Y + r.H*offset/total, W: 4, H: r.H * r.H / total}
-		c.List.Rect(thumb, 2, c.Theme.Dim.Fade(0.6))
-	}
-	return most
 }
 
 func (in *In) drawListHeading(c widget.Surface, r draw.Rect) {

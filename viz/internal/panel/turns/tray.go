@@ -2,6 +2,7 @@ package turns
 
 import (
 	"slices"
+	"strings"
 
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/raft"
@@ -11,111 +12,109 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The tray has the moves if they have no room below the servers.
+// The tray has the moves if they have no room below the servers. Each move of the task has a fixed slot, which is
+// empty while the move is not offered. Otherwise a finger that is on its way would hit another button.
 
-// trayLine is a line of buttons. Its title has the part of their names that they share, or is "".
-type trayLine struct {
-	title   string
-	buttons []ui.Button
-}
+// splitType is the font size of a label in two lines, before the scale.
+const splitType = 12
 
-// trayType is the font size of the titles, before the scale.
-const trayType = 13
-
-func (l *trayLine) titleWidth(c widget.Surface) float32 {
-	if l.title == "" {
-		return 0
+// splitLabel returns the label of a move in two lines, with its server in the second. A move of no server has
+// only the first.
+func (m offer) splitLabel(move *lecture.Move) (first, second string) {
+	if move.Place.Server == raft.None {
+		return move.Name, ""
 	}
-	return c.Width(draw.SansBold, trayType, l.title) + widget.Gap + 2
+	second, found := strings.CutPrefix(move.Name, move.Label+" ")
+	if !found {
+		second = names.Server(move.Place.Server)
+	}
+	return move.Label, second + m.suffix(move)
 }
 
-func (l *trayLine) fits(c widget.Surface, width float32) bool {
-	return l.titleWidth(c)+lineWidth(c, l.buttons) <= width
-}
+// longestLabels words each move as in the position that gives it the longest label.
+var longestLabels = offer{instead: true}
 
-// fewServers is the largest number of servers that each get a line of a narrow tray.
-const fewServers = 3
-
-// narrowTray is the width below which the buttons of a line share a title.
-const narrowTray = 600
-
-// trayLines arranges moves in a tray of a width.
-func (m offer) trayLines(c widget.Surface, width float32, servers int) (lines []trayLine) {
-	rest := m
-	switch {
-	case width >= narrowTray:
-	case servers <= fewServers:
-		if lines = m.linesByServer(c, width); lines != nil {
-			return lines
+// leastWidth returns the width in which each move of a slot is legible.
+func (s slot) leastWidth(c widget.Surface) float32 {
+	const padding = 8
+	width := float32(ui.TouchLeast)
+	for _, move := range s {
+		first, second := longestLabels.splitLabel(move)
+		if second == "" {
+			width = max(width, labelWidth(c, first))
+			continue
 		}
-	default:
-		lines, rest = m.linesByLabel(c, width)
+		width = max(width, c.Width(draw.SansBold, splitType, first)+padding, c.Width(draw.SansBold, splitType, second)+padding)
 	}
-
-	var all []ui.Button
-	for _, g := range rest.groups() {
-		all = append(all, rest.buttons(c, g.moves, false)...)
-	}
-	for _, line := range wrap(c, all, width) {
-		lines = append(lines, trayLine{buttons: line})
-	}
-	return lines
+	return width
 }
 
-// linesByServer returns a line for each server, or nil if a move has no server or a line is too long.
-func (m offer) linesByServer(c widget.Surface, width float32) (lines []trayLine) {
-	for _, g := range m.groups() {
-		line := trayLine{names.Server(g.place.Server), m.buttons(c, g.moves, true)}
-		if g.place.Server == raft.None || !line.fits(c, width) {
-			return nil
-		}
-		lines = append(lines, line)
+// fullWidth returns the width in which each label of a slot needs only one line.
+func (s slot) fullWidth(c widget.Surface) (width float32) {
+	for _, move := range s {
+		width = max(width, labelWidth(c, move.Name+longestLabels.suffix(move)))
 	}
-	return lines
+	return width
 }
 
-// linesByLabel returns a line for each move that many servers offer, and the other moves.
-func (m offer) linesByLabel(c widget.Surface, width float32) (lines []trayLine, rest offer) {
-	rest = m
-	for _, first := range m.moves {
-		differs := func(move *lecture.Move) bool { return move.Label != first.Label || move.Place.Server == raft.None }
-		same := slices.DeleteFunc(slices.Clone(rest.moves), differs)
-		line := trayLine{m.label(first), m.buttons(c, same, true)}
-		for i, move := range same {
-			line.buttons[i].Label = names.Server(move.Place.Server)
-		}
-		if len(same) >= fewServers && line.fits(c, width) {
-			lines = append(lines, line)
-			rest.moves = slices.DeleteFunc(slices.Clone(rest.moves), func(move *lecture.Move) bool { return !differs(move) })
-		}
+// trayLine is a line of slots.
+type trayLine []slot
+
+func (l trayLine) width(c widget.Surface, ofSlot func(slot, widget.Surface) float32) float32 {
+	width := widget.Gap * float32(len(l)-1)
+	for _, s := range l {
+		width += ofSlot(s, c)
 	}
-	return lines, rest
+	return width
 }
 
+// trayLines arranges the slots in a tray of a width. A group that does not fit beside the one before begins a line.
 func (in *In) trayLines(c widget.Surface, width float32) (lines []trayLine) {
+	fitsIntoLast := func(slots ...slot) bool {
+		return len(lines) > 0 && slices.Concat(lines[len(lines)-1], slots).width(c, slot.leastWidth) <= width
+	}
+	for _, group := range in.slotGroups() {
+		if !fitsIntoLast(group...) {
+			lines = append(lines, trayLine{group[0]})
+			group = group[1:]
+		}
+		for _, s := range group {
+			if !fitsIntoLast(s) {
+				lines = append(lines, nil)
+			}
+			lines[len(lines)-1] = append(lines[len(lines)-1], s)
+		}
+	}
+
+	// The place of Next stays empty, because one tap too many would play a move.
+	if in.NextWasAboveBar && len(lines) > 0 && lines[len(lines)-1].width(c, slot.fullWidth) > width-in.nextWidth(width) {
+		lines = append(lines, nil)
+	}
+	return lines
+}
+
+// finalLines returns the buttons of a finished task for which the bar of a phone has no room.
+func (in *In) finalLines(c widget.Surface, width float32) [][]ui.Button {
 	if !in.Over() || !in.Narrow {
-		return in.offer().trayLines(c, width, len(in.View.Servers))
+		return nil
 	}
 	_, others := in.fittingButtons(c, width)
-	for _, line := range wrap(c, slices.Concat(others, in.sideButtons(c)), width) {
-		lines = append(lines, trayLine{buttons: line})
-	}
-	return lines
+	return wrap(c, slices.Concat(others, in.sideButtons(c)), width)
 }
+
+// playerChooses reports whether the player has further moves to choose.
+func (in *In) playerChooses() bool { return in.Replay == nil && !in.Over() }
 
 func (in *In) trayHeight(c widget.Surface, width float32) float32 {
-	return float32(len(in.trayLines(c, width))) * pitch(c)
+	if in.playerChooses() {
+		return in.usualTrayHeight(c, width)
+	}
+	return float32(len(in.finalLines(c, width))) * pitch(c)
 }
 
-// usualTrayHeight returns the room that the tray keeps during the whole task. With many servers, later
-// positions often have more moves than the first one, so it has a spare line.
+// usualTrayHeight returns the room of the tray while the player chooses moves.
 func (in *In) usualTrayHeight(c widget.Surface, width float32) float32 {
-	servers := len(in.View.Servers)
-	lines := len(offer{moves: in.FirstMoves, instead: true}.trayLines(c, width, servers))
-	if servers > fewServers {
-		lines++
-	}
-	return float32(max(lines, 1)) * pitch(c)
+	return float32(len(in.trayLines(c, width))) * pitch(c)
 }
 
 func (in *In) drawTray(c widget.Surface, r draw.Rect) {
@@ -123,13 +122,64 @@ func (in *In) drawTray(c widget.Surface, r draw.Rect) {
 		return
 	}
 	c.Add(ui.Node{ID: "moves", Role: ui.RoleGroup, Label: "Moves", Rect: r})
-	for _, line := range in.trayLines(c, r.W) {
+	nextRow := func() draw.Rect {
 		row := widget.CutTop(&r, pitch(c))
 		row.H = min(row.H, c.ControlHeight())
-		title := widget.CutLeft(&row, line.titleWidth(c))
-		if line.title != "" {
-			c.Text(draw.Point{X: title.X + 2, Y: title.Center().Y}, line.title, draw.SansBold, trayType, draw.Left, 0, c.Theme.Text)
-		}
-		drawLine(c, &row, line.buttons)
+		return row
 	}
+
+	for _, line := range in.finalLines(c, r.W) {
+		row := nextRow()
+		drawLine(c, &row, line)
+	}
+	if !in.playerChooses() {
+		return
+	}
+	lines := in.trayLines(c, r.W)
+	for i, line := range lines {
+		row := nextRow()
+		if in.NextWasAboveBar && i == len(lines)-1 {
+			widget.CutLeft(&row, in.nextWidth(r.W))
+		}
+		in.offer().drawSlots(c, row, line)
+	}
+}
+
+// drawSlots draws the offered moves of a line. Its slots grow by the same factor to fill the row.
+func (m offer) drawSlots(c widget.Surface, row draw.Rect, line trayLine) {
+	const largestStretch = 1.7
+	ofSlot := slot.fullWidth
+	splits := line.width(c, ofSlot) > row.W
+	if splits {
+		ofSlot = slot.leastWidth
+	}
+	gaps := widget.Gap * float32(len(line)-1)
+	stretch := min((row.W-gaps)/(line.width(c, ofSlot)-gaps), largestStretch)
+
+	for _, s := range line {
+		place := widget.CutLeft(&row, ofSlot(s, c)*stretch)
+		widget.CutLeft(&row, widget.Gap)
+		i := slices.IndexFunc(s, func(move *lecture.Move) bool { return slices.Contains(m.moves, move) })
+		if i >= 0 {
+			m.drawMove(c, place, s[i], splits)
+		}
+	}
+}
+
+// drawMove draws the button of a move. With splits, the label of a server's move has two lines.
+func (m offer) drawMove(c widget.Surface, r draw.Rect, move *lecture.Move, splits bool) {
+	b := m.buttons(c, []*lecture.Move{move}, false)[0]
+	first, second := m.splitLabel(move)
+	if !splits || second == "" {
+		c.Button(r, b)
+		return
+	}
+
+	b.Name = b.Label
+	b.Label = ""
+	c.Button(r, b)
+	middle := r.Center()
+	offset := c.Size(splitType) * 0.65
+	c.Text(draw.Point{X: middle.X, Y: middle.Y - offset}, first, draw.SansBold, splitType, draw.Center, r.W, c.Theme.Accent)
+	c.Text(draw.Point{X: middle.X, Y: middle.Y + offset}, second, draw.SansBold, splitType, draw.Center, r.W, c.Theme.Accent)
 }

@@ -1,0 +1,114 @@
+package shell
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/frame/headline"
+	"raftarium/viz/ui"
+)
+
+// tasksInTurns returns the names of the files in the library that end with a task in turns.
+func tasksInTurns() (names []string) {
+	for _, file := range scenarios.Library() {
+		if strings.Contains(file.Text, " solution ") {
+			names = append(names, file.Name)
+		}
+	}
+	return names
+}
+
+// playRandomly plays moves and asks for hints, and calls look at the start and after each step of the open task.
+func (r *rig) playRandomly(seed uint64, steps int, look func()) {
+	random := rand.New(rand.NewPCG(seed, 0))
+	for range steps {
+		attempt := r.guide.Turns()
+		if attempt.Over() || len(attempt.Offered) == 0 {
+			return
+		}
+		look()
+		if random.IntN(3) == 0 && r.guide.HintDue() {
+			r.click("stops/hint")
+			r.tick(1)
+			look()
+		}
+		r.playMoves(attempt.Offered[random.IntN(len(attempt.Offered))].Name)
+	}
+}
+
+func TestOnAPhoneEachButtonOfATaskKeepsItsPlace(t *testing.T) {
+	for i, name := range slow.OneIn(3, tasksInTurns()) {
+		for _, size := range []draw.Point{handset, {X: 360, Y: 640}}[:slow.Count(1, 2)] {
+			t.Run(fmt.Sprint(name, size), func(t *testing.T) {
+				r := openTurns(t, size, name)
+				places := map[string]draw.Rect{}
+				r.playRandomly(uint64(i), 7, func() {
+					r.checkMoveButtons(name)
+					for _, n := range r.tree.Nodes {
+						if n.Role != ui.RoleButton {
+							continue
+						}
+						if before, known := places[n.ID]; known && before != n.Rect {
+							t.Errorf("%s moves from %v to %v", n.ID, before, n.Rect)
+						}
+						places[n.ID] = n.Rect
+					}
+				})
+			})
+		}
+	}
+}
+
+func TestOneClickTooManyOnNextDoesNothingInATask(t *testing.T) {
+	for _, name := range slow.OneIn(3, tasksInTurns()) {
+		for _, size := range laptopAndPhone {
+			r := openTurns(t, size, name)
+			task := r.guide.Current()
+			r.Apply(headline.GoToStop(task - 1))
+			r.settle()
+			next := r.tree.Find("stops/next")
+			if next == nil { // a question precedes the task
+				continue
+			}
+			place := next.Rect
+
+			r.Apply(headline.GoToStop(task))
+			r.settle()
+			for _, n := range r.tree.Nodes {
+				if n.Role == ui.RoleButton && !n.Disabled && overlaps(n.Rect, place) {
+					t.Errorf("%s, %v: %q is at the place of Next", name, size, n.Label)
+				}
+			}
+		}
+	}
+}
+
+func TestAPhoneOffersEachWayOutOfATask(t *testing.T) {
+	for _, size := range []draw.Point{handset, {X: 320, Y: 568}} {
+		for _, label := range []string{"Skip", "Leave"} {
+			r := openTurns(t, size, "lesson-1")
+			prefix := "stops/"
+			if !r.drawsWhole(label, r.areas.Bar) {
+				r.tapOn("menu/program")
+				prefix = "menu/"
+			}
+			r.tapOn(r.find(prefix, label).ID)
+			if r.settle(); r.inTurns() {
+				t.Errorf("%v: %s does not leave the task", size, label)
+			}
+		}
+	}
+}
+
+// A phone lists only a fresh hint, so its list can be shorter than the attempt.
+func TestAPhoneOnItsSideShowsAHintAfterSeveralMoves(t *testing.T) {
+	r := openTurns(t, draw.Point{X: 664, Y: 390}, "puzzle-12")
+	r.playMoves(r.guide.Turns().Task.Solution[:3]...)
+	r.click("stops/hint")
+	r.node("task/hint/1")
+}
