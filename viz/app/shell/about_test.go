@@ -2,6 +2,7 @@ package shell
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
@@ -66,5 +67,34 @@ func TestVerdictExplainsItsLinesAndCallsNothingUnknown(t *testing.T) {
 	r.click("verdict")
 	if !strings.Contains(r.message.Text, "Progress: not decided, because a client is waiting") {
 		t.Errorf("a crashed cluster has the verdict:\n%s", r.message.Text)
+	}
+}
+
+func TestTheFirstPageLeadsToTheBookIfTheSiteHasIt(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset, {X: 360, Y: 640}, {X: 664, Y: 390}} {
+		r := open(t, size)
+		r.click("menu/program")
+		for _, n := range r.tree.Nodes {
+			if strings.Contains(strings.ToLower(n.Label), "book") {
+				t.Errorf("%v: a site without the book has %q", size, n.Label)
+			}
+		}
+		r.key("Escape")
+
+		host := &manualHost{}
+		host.Host = r.Shell.host
+		r.Shell.host = host
+		r.checkText("with the book")
+		checkLayout(t, r)
+		r.node("welcome/text")
+		r.click("welcome/book")
+		r.click("menu/program")
+		if last := r.find("menu/", "About").Rect; size == handset && last.Y+last.H > size.Y {
+			t.Errorf("%v: the menu ends below the screen", size)
+		}
+		r.click(r.find("menu/", "Read the book").ID)
+		if want := []string{"manual/book.html", "manual/book.html"}; !slices.Equal(host.pages, want) {
+			t.Errorf("%v: the browser shows %q, want %q", size, host.pages, want)
+		}
 	}
 }

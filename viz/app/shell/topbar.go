@@ -61,7 +61,10 @@ func (d puzzleDots) Draw(c widget.Surface, r draw.Rect) { d.library.DrawDots(c, 
 // programItems lists the commands that do not change the run. A phone has no buttons for Lessons and Share.
 func (s *Shell) programItems() (items []widget.Item) {
 	if dialog.HasManual(s.host) {
-		items = append(items, widget.Item{Label: "Manual", Intent: widget.OpenManual{Page: "index.html"}})
+		items = append(items, dialog.BookItem, widget.Item{Label: "Manual", Intent: widget.OpenManual{Page: "index.html"}})
+	}
+	if s.inTurns() {
+		items = append(items, s.turnsIn().ItemsWithoutButton(&s.tree)...)
 	}
 	if s.areas.Narrow || s.hidesTools() {
 		items = append(items, widget.Item{Command: "library", Label: "Lessons"}, widget.Item{Command: "link", Label: "Share"})

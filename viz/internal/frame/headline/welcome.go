@@ -17,30 +17,39 @@ var welcomeTexts = [...]string{
 	"Raft keeps servers in agreement, even when some of them crash.",
 	"Raft keeps servers in agreement.",
 	"Raft makes servers agree.",
+	"New to Raft?",
 }
 
 // WelcomeIn has the contents of the welcome strip.
 type WelcomeIn struct {
 	Start, Close string // the IDs of the buttons, which the shell binds
+	Book         string // likewise, or "" if the site has no book
 	Narrow       bool   // the layout of a phone
 }
 
-// DrawWelcome draws the strip that tells a new visitor what Raft is, and offers the introduction.
+// DrawWelcome draws the strip that tells a new visitor what Raft is, and offers the introduction and the book.
 func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
 	c.List.Rect(r, 0, c.Theme.Panel.Mix(c.Theme.Accent, 0.12))
 	start := ui.Button{ID: in.Start, Label: "New to Raft? Start here", Strong: true, Centered: true}
+	book := ui.Button{ID: in.Book, Label: "Read the book", Kind: ui.Link}
 	margin, size := float32(24), float32(15)
 	if in.Narrow {
 		start.Label = "Start here"
+		book.Name = book.Label
+		book.Label = "Book"
 		margin, size = 14, ui.SizeBody
 	}
 	c.Add(ui.Node{ID: "welcome", Role: ui.RoleGroup, Label: "Welcome", Rect: r})
 	widget.CutLeft(&r, margin)
 	end := widget.CutRight(&r, WelcomeHeight)
 	width := c.ButtonWidth(start) + widget.Gap
+	var bookWidth float32
+	if in.Book != "" {
+		bookWidth = c.ButtonWidth(book) + widget.Gap
+	}
 
 	for _, sentence := range welcomeTexts {
-		if w := c.Width(draw.Sans, size, sentence) + margin; w <= r.W-width {
+		if w := c.Width(draw.Sans, size, sentence) + margin; w <= r.W-width-bookWidth {
 			text := widget.CutLeft(&r, w)
 			c.Text(draw.Point{X: text.X, Y: text.Center().Y}, sentence, draw.Sans, size, draw.Left, 0, c.Theme.Text)
 			c.Add(ui.Node{ID: "welcome/text", Role: ui.RoleText, Label: sentence, Rect: text})
@@ -50,6 +59,11 @@ func DrawWelcome(c widget.Surface, r draw.Rect, in WelcomeIn) {
 
 	face := drawWelcomeButton(c, widget.CutLeft(&r, width), start)
 	c.List.Box(face, 6, 0, c.Theme.Accent, 1.5)
+	if in.Book != "" {
+		place := widget.CutLeft(&r, bookWidth)
+		widget.CutLeft(&place, widget.Gap)
+		drawWelcomeButton(c, place, book)
+	}
 	if !in.Narrow { // a drawer shortens the strip, and must not move the button
 		end.X = r.X
 	}
