@@ -97,10 +97,11 @@ func (m *model) closeCardForNews() {
 // entryText returns the verdict on an entry of a view, as far as a lesson allows it.
 func (m *model) entryText(v *cluster.View, entry entrytext.Subject) entrytext.Text {
 	in := entrytext.In{
-		View:       v,
-		AtQuestion: m.player.AtQuestion(),
-		AskedLater: pointing.Indexes(m.guide.NextQuestion()),
-		HidesTerms: m.hiddenParts().Has(script.PartTerms),
+		View:         v,
+		AtQuestion:   m.player.AtQuestion(),
+		AskedLater:   pointing.Indexes(m.guide.NextQuestion()),
+		HidesTerms:   m.hiddenParts().Has(script.PartTerms),
+		OtherService: m.code.Server.Name != ours,
 	}
 	return entrytext.Describe(in, entry)
 }

@@ -114,11 +114,11 @@ func TestTheCardOfAnEntryFollowsItThroughTime(t *testing.T) {
 }
 
 // ringedServers returns the servers that have a ring in the accent colour.
-func (r *rig) ringedServers() (ringed []raft.ID) {
+func (r *rig) ringedServers(color draw.Color) (ringed []raft.ID) {
 	for _, s := range r.view.Servers {
 		place := r.node(scene.ThingServer(s.ID).ID()).Rect
 		isRing := func(c draw.Cmd) bool {
-			return c.Op == draw.OpCircle && c.Stroke == r.ctx.Theme.Accent && place.Contains(c.Center)
+			return c.Op == draw.OpCircle && c.Stroke == color && place.Contains(c.Center)
 		}
 		if slices.ContainsFunc(r.list.Cmds, isRing) {
 			ringed = append(ringed, s.ID)
@@ -132,8 +132,17 @@ func TestThePictureMarksTheServersOfTheReason(t *testing.T) {
 		r, cell := afterPartition(t, size)
 		r.click(cell)
 		r.wantCard("F can still be lost. S1, S2 and S3 lack it, and they could elect a leader without S4 and S5.")
-		if got, want := r.ringedServers(), []raft.ID{1, 2, 3}; !slices.Equal(got, want) {
-			t.Errorf("%v: got rings around %v, want %v", size, got, want)
+		if got, want := r.ringedServers(r.ctx.Theme.Warning), []raft.ID{1, 2, 3}; !slices.Equal(got, want) {
+			t.Errorf("%v: got the rings of a missing entry around %v, want %v", size, got, want)
+		}
+		if got := r.ringedServers(r.ctx.Theme.Accent); got != nil {
+			t.Errorf("%v: got the rings of a stored entry around %v, want none", size, got)
+		}
+
+		r.click("cell/1/2")
+		r.wantCard("D is safe. Every server has it")
+		if got, want := r.ringedServers(r.ctx.Theme.Accent), []raft.ID{1, 2, 3, 4, 5}; !slices.Equal(got, want) {
+			t.Errorf("%v: got the rings of a stored entry around %v, want %v", size, got, want)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -197,5 +198,37 @@ func TestAnArmedLossLeavesABlockedClusterToTheSentence(t *testing.T) {
 		r.perform("2s", "append c1 x A")
 		r.player.Playing = true
 		r.awaitTip("reply is lost")
+	}
+}
+
+// A crash of the leader during a burst makes several clients retry at almost the same time.
+func TestTheSessionTableShowsTheRetryOfTheCaption(t *testing.T) {
+	retries := 0
+	for _, tab := range []string{"tab/cluster", "tab/keys"} {
+		for delay := 20; delay <= 50; delay += slow.Count(15, 3) {
+			r := open(t, laptop).lead()
+			r.click(tab)
+			r.perform("fire 5 x", fmt.Sprint(delay, "ms"), "crash leader")
+			r.player.Playing = true
+			for end := r.view.Now.Add(time.Second); r.view.Now < end; {
+				r.model.tick()
+				caption := r.sentenceNow()
+				if !strings.Contains(caption.Text, "session table") {
+					continue
+				}
+				r.Layout()
+				shown := r.tree.Find("stage/duplicate")
+				if shown == nil {
+					continue
+				}
+				retries++
+				if client := caption.Subject.Operation.Client; !strings.Contains(shown.Value, fmt.Sprintf("C%d #", client)) {
+					t.Fatalf("%s, crash after %d ms: the caption is %q, but the picture has %q", tab, delay, caption.Text, shown.Value)
+				}
+			}
+		}
+	}
+	if retries == 0 {
+		t.Error("no picture shows the retry of its caption")
 	}
 }

@@ -40,6 +40,11 @@ const (
 	SafeRival // Servers have Entry, which is safe, and no log can have both
 )
 
+// ServersLackIt reports whether the servers of the reason lack the entry. Otherwise they have it.
+func (r *Reason) ServersLackIt() bool {
+	return r.Kind == MajorityLacksIt || r.Kind == LaterLog || r.Kind == SafeRival
+}
+
 // Why returns the reason for the fate that [Of] has returned for an entry. It returns none if no short reason is
 // certain, as during a change of membership.
 func Why(v *cluster.View, e *raft.Entry, f Fate) Reason {

@@ -1,11 +1,13 @@
 package entrytext_test
 
 import (
+	"bytes"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -28,15 +30,22 @@ var placeholders = strings.NewReplacer(
 // claims has the check for each sentence, by its pattern. m has the parts that the pattern captures.
 var claims = map[string]func(c card, m []string) bool{
 	// The verdicts.
-	`<entry> is safe`:                        func(c card, _ []string) bool { return c.promiseSafety(c.entry, "card") },
-	`<entry> is safe, but not committed yet`: func(c card, _ []string) bool { return c.promiseSafety(c.entry, "card") && !c.isCommitted() },
-	`<entry> can still be lost`:              func(c card, _ []string) bool { return !c.isCommitted() && c.examAllowsLoss() },
-	`<entry> will be overwritten`:            func(c card, _ []string) bool { return c.promiseOverwrite(c.server, c.entry, "card") },
-	`<entry> can never be committed`:         func(c card, _ []string) bool { return c.promiseLoss(c.entry, "card") },
-	`<entry> was overwritten`:                func(c card, _ []string) bool { return !has(c.server, c.entry) && c.promiseLoss(c.entry, "card") },
-	`<entry> is committed`:                   func(c card, _ []string) bool { return c.isCommitted() },
-	`<entry> is not committed`:               func(c card, _ []string) bool { return !c.isCommitted() },
-	`<entry> is not known to be committed`:   func(c card, _ []string) bool { return !c.isCommitted() },
+	`<entry> is safe`: func(c card, _ []string) bool { return c.promiseSafety(c.entry, "card") && !c.hidesRepeat() },
+	`<entry> is safe, but not committed yet`: func(c card, _ []string) bool {
+		return c.promiseSafety(c.entry, "card") && !c.isCommitted() && !c.hidesRepeat()
+	},
+	`<entry> is safe, but (will be|was) skipped`: func(c card, m []string) bool {
+		isApplied := c.server.KV.Applied >= c.entry.index
+		c.skips[c.entry] = c.promise("skipped", "card")
+		return c.promiseSafety(c.entry, "card") && isApplied == (m[0] == "was")
+	},
+	`<entry> can still be lost`:            func(c card, _ []string) bool { return !c.isCommitted() && c.examAllowsLoss() },
+	`<entry> will be overwritten`:          func(c card, _ []string) bool { return c.promiseOverwrite(c.server, c.entry, "card") },
+	`<entry> can never be committed`:       func(c card, _ []string) bool { return c.promiseLoss(c.entry, "card") },
+	`<entry> was overwritten`:              func(c card, _ []string) bool { return !has(c.server, c.entry) && c.promiseLoss(c.entry, "card") },
+	`<entry> is committed`:                 func(c card, _ []string) bool { return c.isCommitted() },
+	`<entry> is not committed`:             func(c card, _ []string) bool { return !c.isCommitted() },
+	`<entry> is not known to be committed`: func(c card, _ []string) bool { return !c.isCommitted() },
 	`<entry> conflicts with a commit`: func(c card, _ []string) bool {
 		differs := func(e raft.Entry) bool {
 			committed := c.view.Ledger.CommittedTerm(e.Index)
@@ -66,6 +75,12 @@ var claims = map[string]func(c card, m []string) bool{
 		later := positionOf(m[1], m[2])
 		follows := later.index > c.entry.index && later.term > c.entry.term
 		return follows && c.allStore(ids(m[0]), c.entry) && c.protect(ids(m[0]), later) && c.promiseSafety(later, "reason")
+	},
+
+	// The reasons of a second copy.
+	`It repeats the request in entry #(?:, and the session table lets a request take effect only once)?`: func(c card, m []string) bool {
+		first := raft.Index(number(m[0]))
+		return c.repeats(c.server.Raft.Entry(first)) || first <= c.server.Raft.Snapshot.Index
 	},
 
 	// The reasons why it can be lost.
@@ -189,8 +204,27 @@ func ids(list string) (all []raft.ID) {
 func (c card) isRow(server string) bool { return number(server) == int(c.server.ID) }
 func (c card) isCommitted() bool        { return c.view.Ledger.CommittedTerm(c.entry.index) == c.entry.term }
 
-// marks reports whether the picture marks exactly these servers.
-func (c card) marks(servers []raft.ID) bool { return slices.Equal(c.text.Marks.Servers, servers) }
+// repeats reports whether the card's entry has the write of an earlier entry, which may be nil.
+func (c card) repeats(earlier *raft.Entry) bool {
+	if earlier == nil || earlier.Index >= c.entry.index || !has(c.server, c.entry) {
+		return false
+	}
+	own := c.server.Raft.Entry(c.entry.index)
+	command, err := kv.DecodeCommand(own.Data)
+	isWrite := err == nil && command.Op.Kind.Writes() && command.Client != cluster.GivenClient
+	return isWrite && bytes.Equal(earlier.Data, own.Data)
+}
+
+// hidesRepeat reports whether the card is silent about an earlier copy of its entry in the same log.
+func (c card) hidesRepeat() bool {
+	isRepeat := slices.ContainsFunc(c.server.Raft.Log, func(e raft.Entry) bool { return c.repeats(&e) })
+	return isRepeat && !strings.HasPrefix(c.text.Reason, "It repeats")
+}
+
+// marks reports whether the picture marks exactly these servers, and whether the mark tells if they have the entry.
+func (c card) marks(servers []raft.ID) bool {
+	return slices.Equal(c.text.Marks.Servers, servers) && c.text.Marks.Lacks == c.noneStores(servers)
+}
 
 func (c card) termOnDisk(id raft.ID, index raft.Index) raft.Term {
 	term, compacted := c.run.OnDisk(id, index)

@@ -19,6 +19,9 @@ const (
 	// S1 and S2 get F at index 4, and the others elect S3 at 820 ms.
 	split = led + "at 300ms append c2 x B\nat 700ms partition s1 s2 c2 | s3 s4 s5 c1\nat 700ms append c2 x F\nat 800ms timeout s3\n"
 
+	// S1 crashes before it has committed B at index 3, and its successor S2 appends the retry at index 5.
+	retried = led + "at 300ms append c1 x B\nat 325ms crash s1\nat 440ms timeout s2\n"
+
 	figure8 = "workload none\nelection 5s..6s\n" + paper + "log s1 1 2 4\nlog s2 1 2\nlog s3 1 2\nlog s4 1\nlog s5 1 3\ncommitted 1\n"
 )
 
@@ -108,6 +111,18 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		{
 			name: "a rule of the service that is off", scenario: led + "at 300ms without session-table\n", at: 400, subject: entry(2, 2, 1),
 			want: "A is safe. Every server has it on disk, so every new leader has it too.",
+		},
+		{
+			name: "a second copy", scenario: retried, at: 495, subject: entry(2, 5, 2),
+			want: "Entry 5 of S2 is safe, but will be skipped. It repeats the request in entry 3, and the session table lets a request take effect only once.",
+		},
+		{
+			name: "an applied second copy", scenario: retried, at: 600, subject: entry(2, 5, 2),
+			want: "Entry 5 of S2 is safe, but was skipped. It repeats the request in entry 3, and the session table lets a request take effect only once.",
+		},
+		{
+			name: "a second copy without the session table", scenario: retried + "at 490ms without session-table\n", at: 495, subject: entry(2, 5, 2),
+			want: "Entry 5 of S2 is safe, but not committed yet. It repeats the request in entry 3.",
 		},
 		{
 			name: "a lost disk", scenario: split + "at 900ms wipe s5\n", at: 950, subject: entry(1, 4, 1),

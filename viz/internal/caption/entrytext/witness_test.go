@@ -49,8 +49,8 @@ type witness struct {
 	exams   int            // the number of exam answers that the run may still ask for
 
 	// The predictions since the last fault that excuses them.
-	safe, doomed map[position]promise
-	overwrites   map[cell]promise
+	safe, doomed, skips map[position]promise
+	overwrites          map[cell]promise
 
 	scratch scene.Scratch
 }
@@ -70,6 +70,7 @@ func newWitness(t *testing.T, seed uint64, counts map[string]int) *witness {
 	return &witness{
 		t: t, rng: rand.New(rand.NewPCG(seed, 1)), counts: counts, exams: 4,
 		safe: map[position]promise{}, doomed: map[position]promise{}, overwrites: map[cell]promise{},
+		skips: map[position]promise{},
 	}
 }
 
@@ -110,6 +111,7 @@ func (w *witness) do(lines string) {
 			w.unsound = true
 			clear(w.safe)
 			clear(w.doomed)
+			clear(w.skips)
 			clear(w.overwrites)
 		}
 		w.observe()
@@ -120,6 +122,11 @@ func (w *witness) do(lines string) {
 // first commit of an index.
 func (w *witness) observe() {
 	w.run.View(&w.view)
+	for _, x := range w.view.Service.Executions {
+		if p, promised := w.skips[position{x.Index, x.Term}]; promised && !x.Skipped {
+			w.fail("entry %d took effect, although %s called it skipped", x.Index, p.source)
+		}
+	}
 	for i := range w.view.Servers {
 		s := &w.view.Servers[i]
 		if !s.Up {

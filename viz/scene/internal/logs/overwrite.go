@@ -39,6 +39,23 @@ func withoutOldOverwrites(v *cluster.View, in *In) *cluster.View {
 	return &own
 }
 
+// latestOverwrite returns the first index of the overwrite that must stay in view, or 0. Under load, the logs must
+// follow their ends instead.
+func (lt *table) latestOverwrite() (from raft.Index) {
+	since := lt.in.OverwritesSince
+	if since == 0 || lt.in.Answer != nil || lt.in.Subject.Failed || facts.UnderLoad(lt.View) {
+		return 0
+	}
+	for i := range lt.View.Servers {
+		s := &lt.View.Servers[i]
+		if last := s.LastOverwrite; last.Event >= since && facts.Overwritten(s, last.From) != nil {
+			since = last.Event
+			from = last.From
+		}
+	}
+	return from
+}
+
 // overwriteIsRecent reports whether a row still shows its overwritten entries. They disappear when
 // the log has grown well beyond them.
 func overwriteIsRecent(s *cluster.ServerView) bool {
@@ -53,7 +70,7 @@ func (lt *table) besideOverwritten(s *cluster.ServerView, i raft.Index, r draw.R
 	case old == nil:
 	case i == lt.wide:
 		return lt.replacement(old, r)
-	case i == lt.in.Subject.Index, overwriteIsRecent(s) && lt.showsRemnantIn(r):
+	case i == lt.in.Subject.Index, lt.overwrite > 0 && i >= lt.overwrite, overwriteIsRecent(s) && lt.showsRemnantIn(r):
 		return lt.shareCell(old, s.Raft.Entry(i), r)
 	}
 	return r
@@ -70,18 +87,20 @@ func (lt *table) showsRemnantIn(cell draw.Rect) bool {
 // arrowRoom is the room of the arrow in a wide column, as a part of the pitch.
 const arrowRoom = 0.3
 
-// overwrittenSubject returns the subject's index if a server has replaced its entry there, and otherwise 0.
+// overwrittenSubject returns the index of the subject, or else of the latest overwrite, if a server has replaced
+// its entry there. Otherwise it returns 0.
 func (lt *table) overwrittenSubject() raft.Index {
 	if s := lt.in.Series; s != nil {
 		return s.wide
 	}
-	i := lt.in.Subject.Index
 	if lt.in.Pair.Paired || lt.in.Answer != nil || facts.UnderLoad(lt.View) {
 		return 0
 	}
-	for k := range lt.View.Servers {
-		if s := &lt.View.Servers[k]; facts.Overwritten(s, i) != nil && s.Raft.Entry(i) != nil {
-			return i
+	for _, i := range [...]raft.Index{lt.in.Subject.Index, lt.overwrite} {
+		for k := range lt.View.Servers {
+			if s := &lt.View.Servers[k]; facts.Overwritten(s, i) != nil && s.Raft.Entry(i) != nil {
+				return i
+			}
 		}
 	}
 	return 0

@@ -53,6 +53,7 @@ func (lt *table) countColumns(base raft.Index, scroll Scroll) (columns int, extr
 	}
 	lt.label = d.label
 	required := lt.requiredColumns(entries, d.conflict, scroll)
+	required = max(required, lt.columnsSinceOverwrite())
 	extra = lt.widenSubject(required)
 
 	columns = max(lt.legibleColumns(entries, d, extra), required)
@@ -184,6 +185,17 @@ func (lt *table) requiredColumns(entries int, conflict raft.Index, scroll Scroll
 	return 0
 }
 
+// columnsSinceOverwrite returns the number of columns from the latest overwrite to the ends of the logs. It returns
+// 0 if they would lose their letters. The logs then show the overwrite, and not their ends.
+func (lt *table) columnsSinceOverwrite() int {
+	const leastPitch = 22
+	columns := int(lt.Last + 1 - lt.overwrite)
+	if lt.overwrite == 0 || (float32(columns)+1+arrowRoom)*lt.Pt(leastPitch) > lt.Cells.W {
+		return 0
+	}
+	return columns
+}
+
 // widenSubject makes the subject's column wide, if it has an overwritten entry and the required columns stay
 // legible. It returns the extra room, in columns.
 func (lt *table) widenSubject(required int) (extra float32) {
@@ -256,6 +268,8 @@ func (lt *table) firstColumn(base raft.Index, scroll Scroll) float32 {
 		first = min(first, max(plane.Whole(float32(lt.failedCell().Index)-lt.Columns/2), 0))
 	case lt.needsSubject():
 		first = min(first, float32(lt.in.Subject.Index-1))
+	case lt.overwrite > 0:
+		first = min(first, float32(lt.overwrite-1))
 	}
 	if scroll.Follow || lt.shared > 0 {
 		first = max(first, float32(base))

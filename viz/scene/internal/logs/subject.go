@@ -29,7 +29,11 @@ func (lt *table) reasonBand(s *cluster.ServerView, y float32) {
 	margin := lt.Pt(5)
 	overhang := min(lt.Pt(4), (lt.row-lt.height)/2)
 	band := draw.Rect{X: lt.left - margin, Y: y - overhang, W: lt.right - lt.left + 2*margin, H: lt.height + 2*overhang}
-	lt.List.Rect(band, lt.radius(), lt.Theme.Accent.Fade(0.16))
+	if lt.in.Subject.Reason.Lacks {
+		lt.List.DashedBox(band, lt.radius(), 0, lt.Theme.Warning, lt.Pt(1.5), lt.Pt(8), lt.Pt(5))
+	} else {
+		lt.List.Rect(band, lt.radius(), lt.Theme.Accent.Fade(0.16))
+	}
 }
 
 // subjectHasRival reports whether a row has another entry than the subject at its index. A frame around the

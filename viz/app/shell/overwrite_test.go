@@ -1,0 +1,81 @@
+package shell
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/internal/slow"
+	"raftarium/viz/draw"
+)
+
+// overwrittenNodes returns the IDs of the overwritten entries that the logs show.
+func (r *rig) overwrittenNodes() (ids []string) {
+	for _, n := range r.tree.Nodes {
+		if strings.HasPrefix(n.ID, "overwritten/") {
+			ids = append(ids, n.ID)
+		}
+	}
+	return ids
+}
+
+// afterOverwrite returns the first visit long after Heal, with a number of bursts during its partition.
+func afterOverwrite(t *testing.T, size draw.Point, bursts int) *rig {
+	r, _ := afterPartition(t, size)
+	for range bursts - 1 {
+		r.perform("1s", "fire 5 x")
+	}
+	r.perform("1s", "heal", "5s")
+	r.endGlide()
+	return r
+}
+
+func TestTheLatestOverwriteStaysUntilTheNextAction(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset, {X: 360, Y: 640}, {X: 900, Y: 640}} {
+		for _, bursts := range []int{1, 3, 8} {
+			t.Run(fmt.Sprint(size, bursts), func(t *testing.T) {
+				r := afterOverwrite(t, size, bursts)
+				r.player.Playing = true
+				r.tick(TicksPerSecond / 2)
+				if !r.player.Playing {
+					t.Error("the overwrite pauses the run")
+				}
+				if got := r.textsIn(r.node("overwritten/4/7").Rect); !slices.Contains(got, "F") {
+					t.Errorf("the overwritten entry shows %q, want F", got)
+				}
+				r.checkText("after the overwrite")
+
+				places := r.places()
+				r.tapOn("overwritten/4/7")
+				r.wantCard("Old entry 7 of S4 was overwritten.")
+				r.checkEntryCard("overwritten/4/7", places)
+
+				r.perform("fire 5 x", "1s", "fire 5 x", "1s")
+				r.node(fmt.Sprint("cell/4/", r.view.Leader().Raft.Last()))
+				if got := r.overwrittenNodes(); got != nil {
+					t.Errorf("after further actions, the logs still show %q", got)
+				}
+			})
+		}
+	}
+}
+
+// An entry that a server has replaced may stand only beside its successor.
+func TestALostDiskBringsBackNoOverwrittenEntry(t *testing.T) {
+	for seed := range uint64(slow.Count(6, 40)) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		r := afterOverwrite(t, wide, 1)
+		loss := "wipe s4"
+		if seed > 0 {
+			loss = fmt.Sprint("forget s4 ", 1+random.IntN(int(r.server(4).Raft.Last())))
+		}
+		for _, line := range []string{loss, "restart s4", "20ms"} {
+			r.perform(line)
+			if r.tree.Find("overwritten/4/7") != nil && r.server(4).Raft.Last() < 7 {
+				t.Errorf("after %q and %q, S4 shows an overwritten entry beyond its last index %d", loss, line, r.server(4).Raft.Last())
+			}
+		}
+	}
+}
