@@ -89,7 +89,7 @@ func TestTheFirstPageLeadsToTheBookIfTheSiteHasIt(t *testing.T) {
 		r.node("welcome/text")
 		r.click("welcome/book")
 		r.click("menu/program")
-		if last := r.find("menu/", "About").Rect; size == handset && last.Y+last.H > size.Y {
+		if last := r.find("menu/", "About").Rect; last.Y+last.H > size.Y {
 			t.Errorf("%v: the menu ends below the screen", size)
 		}
 		r.click(r.find("menu/", "Read the book").ID)

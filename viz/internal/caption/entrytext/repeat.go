@@ -70,5 +70,5 @@ func (d *describer) firstCopy() (first raft.Index, execution *cluster.Execution)
 // hasRequest reports whether an entry has the request of a command.
 func hasRequest(e *raft.Entry, c *kv.Command) bool {
 	own, err := kv.DecodeCommand(e.Data)
-	return err == nil && own.Client == c.Client && own.Seq == c.Seq
+	return e.Kind == raft.EntryCommand && err == nil && own.Client == c.Client && own.Seq == c.Seq
 }

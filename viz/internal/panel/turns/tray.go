@@ -147,7 +147,7 @@ func (in *In) drawTray(c widget.Surface, r draw.Rect) {
 
 // drawSlots draws the offered moves of a line. Its slots grow by the same factor to fill the row.
 func (m offer) drawSlots(c widget.Surface, row draw.Rect, line trayLine) {
-	const largestStretch = 1.7
+	const largestStretch = 2
 	ofSlot := slot.fullWidth
 	splits := line.width(c, ofSlot) > row.W
 	if splits {
