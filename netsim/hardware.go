@@ -9,6 +9,9 @@ import (
 	"time"
 )
 
+// This file has the properties in which the machines of the nodes differ: the speed of the clock, and the
+// speed and the free space of the disk.
+
 // Drift is the error of a clock's speed, in parts per million. It is positive for a fast
 // clock, negative for a slow one, and 0 for an exact one.
 type Drift int32
@@ -22,29 +25,33 @@ const (
 // ParseDrift parses a drift from -90% to +900%, with at most four decimals, such as
 // "+10%", "-0.5%" or "0%".
 func ParseDrift(s string) (Drift, error) {
-	bad := fmt.Errorf("%q is not a clock drift: write it like +10%% or -0.5%%", s)
-	num, ok := strings.CutSuffix(s, "%")
-	if !ok && num != "0" {
-		return 0, bad
+	malformed := fmt.Errorf("%q is not a clock drift: write it like +10%% or -0.5%%", s)
+	number, ok := strings.CutSuffix(s, "%")
+	if !ok && number != "0" {
+		return 0, malformed
 	}
+
 	sign := int64(1)
-	if rest, slow := strings.CutPrefix(num, "-"); slow {
-		sign, num = -1, rest
+	if rest, slow := strings.CutPrefix(number, "-"); slow {
+		sign, number = -1, rest
 	} else {
-		num = strings.TrimPrefix(num, "+")
+		number = strings.TrimPrefix(number, "+")
 	}
-	whole, frac, _ := strings.Cut(num, ".")
-	if len(frac) > 4 || whole == "" {
-		return 0, bad
+
+	// A percentage with exactly four decimals has the digits of its parts per million: 0.5% is 0.5000%, or 5000.
+	whole, decimals, _ := strings.Cut(number, ".")
+	if len(decimals) > 4 || whole == "" {
+		return 0, malformed
 	}
-	n, err := strconv.ParseUint(whole+frac+strings.Repeat("0", 4-len(frac)), 10, 31)
+	magnitude, err := strconv.ParseUint(whole+decimals+strings.Repeat("0", 4-len(decimals)), 10, 31)
+	perMillion := sign * int64(magnitude)
 	switch {
 	case err != nil && !errors.Is(err, strconv.ErrRange):
-		return 0, bad
-	case err != nil || sign*int64(n) < int64(MinDrift) || sign*int64(n) > int64(MaxDrift):
+		return 0, malformed
+	case err != nil || perMillion < int64(MinDrift) || perMillion > int64(MaxDrift):
 		return 0, fmt.Errorf("%q is out of range: a clock's drift is from %v to %v", s, MinDrift, MaxDrift)
 	}
-	return Drift(sign * int64(n)), nil
+	return Drift(perMillion), nil
 }
 
 // String returns the drift in the format of ParseDrift, with its sign: "+10%".
@@ -59,11 +66,14 @@ func (d Drift) String() string {
 }
 
 // True returns the real time in which a clock of this drift counts the duration counted,
-// which must not be negative. The result is rounded down, but is at least 1 ns for a
-// positive duration.
+// which must not be negative. For example, a timer of 300 ms takes 200 ms on a clock at +50%.
+// The result is rounded down, but is at least 1 ns for a positive duration.
 func (d Drift) True(counted time.Duration) time.Duration {
-	return scaled(counted, uint64(Always), uint64(int64(Always)+int64(d)))
+	return scaled(counted, uint64(Always), d.speed())
 }
+
+// speed returns the speed of a clock in parts per million of the true speed, which is Always.
+func (d Drift) speed() uint64 { return uint64(int64(Always) + int64(d)) }
 
 // scaled returns d*num/den without overflow. Its maximum is the longest duration.
 func scaled(d time.Duration, num, den uint64) time.Duration {
@@ -71,7 +81,7 @@ func scaled(d time.Duration, num, den uint64) time.Duration {
 		return d
 	}
 	hi, lo := bits.Mul64(uint64(d), num)
-	if hi >= den {
+	if hi >= den { // the quotient needs more than 64 bits
 		return time.Duration(never)
 	}
 	q, _ := bits.Div64(hi, lo, den)
@@ -93,24 +103,30 @@ type hardware struct {
 // changes accordingly.
 func (s *Sim) SetClock(n NodeID, d Drift) {
 	nd := &s.nodes[n]
-	before := nd.hardware.clock
+	oldDrift := nd.hardware.clock
 	nd.hardware.clock = d
-	if before == d {
+	if oldDrift == d {
 		return
 	}
+
 	for key := range nd.timers {
 		t := &nd.timers[key]
-		if left := t.deadline.Sub(s.now); t.armed && t.deadline < never && left > 0 {
-			rest := scaled(left, uint64(int64(Always)+int64(before)), uint64(int64(Always)+int64(d)))
-			if Time(rest) > maxEventTime-s.now {
-				t.total, t.deadline = rest, never
-				continue
-			}
-			t.total += rest - left
-			t.deadline = s.now.Add(rest)
-			if t.deadline < t.queuedAt {
-				s.queueTimer(n, key, t)
-			}
+		oldLeft := t.deadline.Sub(s.now)
+		expiresLater := t.armed && t.deadline < never && oldLeft > 0
+		if !expiresLater {
+			continue
+		}
+		newLeft := scaled(oldLeft, oldDrift.speed(), d.speed())
+		if Time(newLeft) > maxEventTime-s.now {
+			t.total = newLeft
+			t.deadline = never
+			continue
+		}
+
+		t.total += newLeft - oldLeft
+		t.deadline = s.now.Add(newLeft)
+		if t.deadline < t.queuedAt { // a later deadline keeps its item: see timer
+			s.queueTimer(n, key, t)
 		}
 	}
 }
@@ -130,7 +146,8 @@ func (s *Sim) Clocks() (slowest, fastest Drift) {
 // SetDisk sets the duration of durable writes on one node, from the next write on.
 func (s *Sim) SetDisk(n NodeID, d time.Duration) {
 	h := &s.nodes[n].hardware
-	h.ownDisk, h.disk = true, d
+	h.ownDisk = true
+	h.disk = d
 }
 
 // ResetDisks makes all disks use Network.Disk again.
@@ -150,11 +167,11 @@ func (s *Sim) DiskTime(n NodeID) time.Duration {
 
 // MaxDisk returns the duration of a durable write on the slowest disk.
 func (s *Sim) MaxDisk() time.Duration {
-	most := s.net.Disk
+	longest := s.net.Disk
 	for i := range s.nodes {
-		most = max(most, s.DiskTime(NodeID(i)))
+		longest = max(longest, s.DiskTime(NodeID(i)))
 	}
-	return most
+	return longest
 }
 
 // SetFull sets whether the disk of a node is full. On a full disk, no write starts:

@@ -2,21 +2,26 @@ package netsim
 
 import "slices"
 
+// A network may duplicate a message, and deliver the copy much later. To simulate that, each directed link
+// keeps a history of its recent messages, and [Sim.Resend] sends them again.
+
 // ResendLimit is the number of distinct messages that [Sim.Resend] repeats at most. Saved runs depend
 // on it, so it must never change. It covers three seconds of default heartbeats, which is enough for
 // several terms, and keeps the history of the busiest cluster at a few megabytes.
 const ResendLimit = 64
 
-// historyRoom is the length at which a history drops its duplicates and its oldest messages. Doing
-// so for each message would slow down all runs, although few of them resend anything. Much more room
-// would slow them down too, because the histories of all links then outgrow the processor's cache.
-const historyRoom = 2 * ResendLimit
+// maxHistoryLength is the length at which a history drops its duplicates and its oldest messages.
+// Doing so for each message would slow down all runs, although few of them resend anything. A much
+// higher limit would slow them down too, because the histories of all links then outgrow the
+// processor's cache.
+const maxHistoryLength = 2 * ResendLimit
 
 // history has the recent messages of a directed link, oldest first. It contains at least the last
 // ResendLimit distinct ones. Clones share a history only if it is short and has no spare capacity, so
 // that the next message moves it to new memory.
 type history []sentMessage
 
+// sentMessage is a message in a history. Messages with equal digests count as equal.
 type sentMessage struct {
 	digest  uint64
 	payload any
@@ -28,6 +33,8 @@ func (s *Sim) remember(from, to NodeID, payload any, digest uint64) {
 	if int(to) >= len(links) || len(links[to]) == cap(links[to]) {
 		links = s.makeRoom(from, to)
 	}
+
+	// There is capacity now, so this is append without its code for growth.
 	n := len(links[to])
 	links[to] = links[to][:n+1]
 	links[to][n] = sentMessage{digest, payload}
@@ -41,12 +48,14 @@ func (s *Sim) makeRoom(from, to NodeID) []history {
 	if missing := int(to) + 1 - len(nd.histories); missing > 0 {
 		nd.histories = append(nd.histories, make([]history, missing)...)
 	}
+
 	h := nd.histories[to]
-	if len(h) == historyRoom {
+	if len(h) == maxHistoryLength {
 		var buf [ResendLimit]sentMessage
 		nd.histories[to] = append(h[:0], h.distinct(&buf)...)
 	} else {
-		nd.histories[to] = append(make(history, 0, min(4*len(h)+8, historyRoom)), h...)
+		capacity := min(4*len(h)+8, maxHistoryLength)
+		nd.histories[to] = append(make(history, 0, capacity), h...)
 	}
 	return nd.histories
 }
@@ -54,8 +63,11 @@ func (s *Sim) makeRoom(from, to NodeID) []history {
 // distinct returns the last ResendLimit distinct messages, oldest first, in the memory of buf. Of
 // equal messages, the last one counts.
 func (h history) distinct(buf *[ResendLimit]sentMessage) history {
-	// seen is a hash table with linear probing. A slot has a position in buf plus one, or 0.
+	// seen is a hash table with linear probing. A slot has a position in buf plus one, or 0. Its
+	// index is a uint8, so the probing wraps around by itself. At most a quarter of the slots are used.
 	var seen [256]uint8
+
+	// Go from the newest message to the oldest, and fill buf from its end.
 	first := len(buf)
 	for i := len(h) - 1; i >= 0 && first > 0; i-- {
 		slot := uint8(h[i].digest)
@@ -98,10 +110,10 @@ func (s *Sim) Resend(from, to NodeID, cause EventID) int {
 		return 0
 	}
 	var buf [ResendLimit]sentMessage
-	old := s.nodes[from].histories[to].distinct(&buf)
+	originals := s.nodes[from].histories[to].distinct(&buf)
 	latency := s.Latency(from, to)
-	gap := Time(max(latency.Max-latency.Min, 0)) / Time(len(old))
-	for i, m := range old {
+	gap := Time(max(latency.Max-latency.Min, 0)) / Time(len(originals))
+	for i, m := range originals {
 		s.messages++
 		due := s.now.Add(latency.Min) + Time(i)*gap
 		s.queue.push(item{
@@ -109,5 +121,5 @@ func (s *Sim) Resend(from, to NodeID, cause EventID) int {
 			sent: s.now, at: due, due: due, digest: m.digest, payload: m.payload,
 		})
 	}
-	return len(old)
+	return len(originals)
 }

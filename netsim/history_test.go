@@ -47,7 +47,7 @@ func TestResendRepeatsTheLastDistinctMessagesOfEachClone(t *testing.T) {
 		kinds := 1 + r.IntN(3*ResendLimit)
 		for range 40 {
 			l := links[r.IntN(len(links))]
-			for range r.IntN(2*historyRoom) >> r.IntN(10) {
+			for range r.IntN(2*maxHistoryLength) >> r.IntN(10) {
 				l.send(r.IntN(kinds), seed%2 == 0)
 			}
 			l.sim.Cut(1, 2, r.IntN(2) == 0)

@@ -1,22 +1,34 @@
 package netsim
 
-// queue orders future events by time and then by sequence number. It moves only 16-byte
-// references into a slab, and allocates no more memory once the slab is large enough.
-// Many events are added in the order of their times: messages over links with one
-// latency, and writes on disks of one speed. They wait in first-in, first-out lanes. All
-// others are in a 4-ary heap.
+// queue is a priority queue of future events. It orders them by time, and those with equal times in the order
+// in which they were added. Every event of a run passes through it, so it is built for speed:
+//
+//   - The items stay in place in a slab, and only references of 16 bytes are sorted. Once the slab is large
+//     enough, the queue allocates no more memory.
+//   - Many events are added in the order of their times, such as messages over links with one latency. They
+//     need no sorting, so they wait in first-in, first-out lanes. All others are in a 4-ary heap.
+//
+// The next event is the earliest of four references: the first of the heap, and the first of each lane.
+//
+// To add an event, call allocate, fill in the item, and call enter. To take one, call least and pop, read
+// the item, and call release.
 type queue struct {
 	first [1 + lanes]ref // first reference of the heap and of each lane, or lastRef if empty
 	from  int            // the position in first of the earliest reference: see least
-	heap  []ref          // followed by pad references equal to lastRef
+	heap  []ref          // followed by heapPadding references equal to lastRef
 	lanes [lanes]lane
 	slab  []item
-	free  []uint32
-	seq   uint64
+	free  []uint32 // the unused positions of slab
+	seq   uint64   // the number of items that have entered
 }
 
-// lanes is the number of lanes: one for disks, and two for messages.
-const lanes = 3
+// The lanes. A message that is too early for the first of its lanes may still fit the second.
+const (
+	writeLane = iota
+	firstMessageLane
+	secondMessageLane
+	lanes // their number; with the heap, they must be four for leastOf
+)
 
 // lane is a list of references in increasing order.
 type lane struct {
@@ -25,11 +37,11 @@ type lane struct {
 	last Time // time of the last reference, 0 if there is none
 }
 
-// pad is the number of lastRef references at the end of the heap, so that pop always
-// finds a complete group of four.
-const pad = 4
+// heapPadding is the number of lastRef references at the end of the heap, so that popHeap
+// always finds four children to compare.
+const heapPadding = 4
 
-// lastRef sorts after all others.
+// lastRef is a sentinel that sorts after all other references.
 var lastRef = ref{never, 1<<64 - 1}
 
 func newQueue() queue {
@@ -38,7 +50,7 @@ func newQueue() queue {
 
 // len returns the number of items in the queue, including those that were removed early.
 func (q *queue) len() int {
-	n := len(q.heap) - pad
+	n := len(q.heap) - heapPadding
 	for i := range q.lanes {
 		n += len(q.lanes[i].refs) - q.lanes[i].head
 	}
@@ -46,7 +58,8 @@ func (q *queue) len() int {
 }
 
 // ref is a reference to an item. tail contains the sequence number, and in the lowest
-// indexBits bits the item's position in the slab.
+// indexBits bits the item's position in the slab. Sequence numbers are unique, so
+// comparing two tails compares these numbers.
 type ref struct {
 	at   Time
 	tail uint64
@@ -86,12 +99,12 @@ func (q *queue) enter(i uint32, it *item) {
 	q.seq++
 	r := ref{it.at, q.seq<<indexBits | uint64(i)}
 	switch {
-	case it.kind == Delivery && r.at >= q.lanes[1].last:
-		q.addToLane(1, r)
-	case it.kind == Delivery && r.at >= q.lanes[2].last:
-		q.addToLane(2, r)
-	case it.kind == Written && r.at >= q.lanes[0].last:
-		q.addToLane(0, r)
+	case it.kind == Delivery && r.at >= q.lanes[firstMessageLane].last:
+		q.addToLane(firstMessageLane, r)
+	case it.kind == Delivery && r.at >= q.lanes[secondMessageLane].last:
+		q.addToLane(secondMessageLane, r)
+	case it.kind == Written && r.at >= q.lanes[writeLane].last:
+		q.addToLane(writeLane, r)
 	default:
 		q.addToHeap(r)
 	}
@@ -119,6 +132,7 @@ func (q *queue) addToLane(k int, r ref) {
 	if len(l.refs) == 0 {
 		q.first[1+k] = r
 	} else if len(l.refs) == cap(l.refs) && l.head > len(l.refs)/2 {
+		// More than half of the full lane is popped, so reuse that memory instead of growing.
 		l.refs = l.refs[:copy(l.refs, l.refs[l.head:])]
 		l.head = 0
 	}
@@ -126,23 +140,24 @@ func (q *queue) addToLane(k int, r ref) {
 	l.last = r.at
 }
 
-// addToHeap adds a reference to the heap.
+// addToHeap adds a reference to the heap. It starts at the end, and moves up past all later parents.
 func (q *queue) addToHeap(r ref) {
 	q.heap = append(q.heap, lastRef)
-	h, i := q.heap, len(q.heap)-pad-1
+	h := q.heap
+	i := len(h) - heapPadding - 1
 	for i > 0 {
-		p := (i - 1) / 4
-		if !r.less(h[p]) {
+		parent := (i - 1) / 4
+		if !r.less(h[parent]) {
 			break
 		}
-		h[i] = h[p]
-		i = p
+		h[i] = h[parent]
+		i = parent
 	}
 	h[i] = r
 	q.first[0] = h[0]
 }
 
-// least returns the earliest reference, or lastRef if the queue is empty.
+// least returns the earliest reference, or lastRef if the queue is empty. It remembers its place for pop.
 func (q *queue) least() *ref {
 	q.from = leastOf(&q.first)
 	return &q.first[q.from]
@@ -184,24 +199,26 @@ func (q *queue) takeUntil(t Time) []item {
 	return items
 }
 
-// popHeap removes the first reference of the heap.
+// popHeap removes the first reference of the heap. The last one takes its place, and moves down past all
+// earlier children. The children of position i are at 4*i+1 to 4*i+4.
 func (q *queue) popHeap() {
 	h := q.heap
-	n := len(h) - pad - 1
-	last := h[n]
-	h[n] = lastRef
-	q.heap = h[:n+pad]
+	remaining := len(h) - heapPadding - 1
+	last := h[remaining]
+	h[remaining] = lastRef
+	q.heap = h[:remaining+heapPadding]
+
 	i := 0
-	for c := 1; c < n; c = 4*i + 1 {
-		four := (*[4]ref)(h[c:])
-		m := leastOf(four)
-		if four[m].before(&last) == 0 {
+	for firstChild := 1; firstChild < remaining; firstChild = 4*i + 1 {
+		children := (*[4]ref)(h[firstChild:])
+		earliest := leastOf(children)
+		if children[earliest].before(&last) == 0 {
 			break
 		}
-		h[i] = four[m]
-		i = c + m
+		h[i] = children[earliest]
+		i = firstChild + earliest
 	}
-	if n > 0 {
+	if remaining > 0 {
 		h[i] = last
 	}
 	q.first[0] = h[0]
@@ -211,11 +228,17 @@ func (q *queue) popHeap() {
 // processor could not predict them, and WebAssembly code from the Go compiler uses a jump
 // table for each.
 func leastOf(four *[4]ref) int {
-	a, b := four[1].before(&four[0]), 2|four[3].before(&four[2])
-	return int(a ^ (a^b)&-four[b&3].before(&four[a&3]))
+	left := four[1].before(&four[0])      // the earlier one of 0 and 1
+	right := 2 | four[3].before(&four[2]) // the earlier one of 2 and 3
+
+	// The mask has all bits if right is earlier, and otherwise none. "&3" spares the bounds checks.
+	mask := -four[right&3].before(&four[left&3])
+	return int(left ^ (left^right)&mask)
 }
 
-// before returns 1 if a sorts before b, and 0 otherwise. Times are never negative.
+// before is less without a branch: it returns 1 if a sorts before b, and 0 otherwise. Adding 1 to the time
+// of b turns "<" into "<=", which is right if a has the lower tail. Times are never negative, so the
+// unsigned sum cannot overflow.
 func (a *ref) before(b *ref) uint64 {
 	return oneIf(uint64(a.at) < uint64(b.at)+oneIf(a.tail < b.tail))
 }
@@ -246,7 +269,8 @@ func (q *queue) clone() queue {
 	c.free = append([]uint32(nil), q.free...)
 	for i := range c.lanes {
 		l := &c.lanes[i]
-		l.refs, l.head = append([]ref(nil), l.refs[l.head:]...), 0
+		l.refs = append([]ref(nil), l.refs[l.head:]...)
+		l.head = 0
 	}
 	return c
 }

@@ -5,6 +5,12 @@ import "math/bits"
 // Random draws do not come from a stream. Each is a hash of the seed and of its purpose.
 // So an additional message or client does not change the latency or the loss of any other, and a forked
 // run differs only by the changes made to it.
+//
+// For example, the duration of a timer is a hash of the seed, domainTimer, the node with the timer's key, the
+// node's epoch, and the number of times that the timer was set.
+//
+// The large constants in this file are odd numbers with well-mixed bits, and have no other meaning. Every
+// saved run depends on them and on the order of the steps, so neither may change.
 
 // Domain separates the draws for different purposes.
 type Domain uint64
@@ -18,30 +24,33 @@ const (
 )
 
 // Draw returns 64 uniform bits. They depend only on the arguments, and are the same on
-// all platforms.
+// all platforms. a, b and c identify the draw within its domain, such as a client and the
+// number of its operation. Pass 0 for those that you do not need.
 func Draw(seed uint64, d Domain, a, b, c uint64) uint64 {
-	return d.base(seed).draw(a, b, c)
+	return d.hash(seed).draw(a, b, c)
 }
 
-// base is the part of a draw that depends only on the seed and the domain. It can be kept
-// for many draws.
-type base uint64
+// A draw has three stages, so that a caller can keep the result of the first two for further draws:
+// Domain.hash, domainHash.key and drawKey.draw.
 
-func (d Domain) base(seed uint64) base {
-	return base(Mix(seed^0x9e3779b97f4a7c15, uint64(d)*0xd6e8feb86659fd93))
+// domainHash is the part of a draw that depends only on the seed and the domain.
+type domainHash uint64
+
+func (d Domain) hash(seed uint64) domainHash {
+	return domainHash(Mix(seed^0x9e3779b97f4a7c15, uint64(d)*0xd6e8feb86659fd93))
 }
 
-func (h base) draw(a, b, c uint64) uint64 { return h.key(a, b).draw(c) }
+func (h domainHash) draw(a, b, c uint64) uint64 { return h.key(a, b).draw(c) }
 
-// key is the part of a draw that depends on all arguments except the last.
-type key uint64
+// drawKey is the part of a draw that depends on all arguments except the last.
+type drawKey uint64
 
-func (h base) key(a, b uint64) key {
+func (h domainHash) key(a, b uint64) drawKey {
 	x := Mix(uint64(h)^a, 0xa0761d6478bd642f)
-	return key(Mix(x^b, 0xe7037ed1a0b428db))
+	return drawKey(Mix(x^b, 0xe7037ed1a0b428db))
 }
 
-func (k key) draw(c uint64) uint64 { return Mix(uint64(k)^c, 0x8ebc6af09c88c6e3) }
+func (k drawKey) draw(c uint64) uint64 { return Mix(uint64(k)^c, 0x8ebc6af09c88c6e3) }
 
 // Mix hashes two words into one. It combines both halves of a 128-bit product, and ends
 // with an avalanche step, so that a zero factor loses no information.
@@ -53,7 +62,8 @@ func Mix(a, b uint64) uint64 {
 	return x ^ x>>29
 }
 
-// Below maps 64 uniform bits to a number from 0 to n-1. n must not be 0.
+// Below maps 64 uniform bits to a number from 0 to n-1. n must not be 0. It reads u as a
+// fraction of 2^64 and multiplies it by n, which is faster than a remainder.
 func Below(u, n uint64) uint64 {
 	hi, _ := bits.Mul64(u, n)
 	return hi
@@ -82,25 +92,27 @@ func Digest(b []byte) uint64 {
 		}
 		return h
 	}
-	// The remaining bytes are read together with some earlier ones, which are shifted
-	// out. This is faster than a loop over single bytes.
-	last, left := word(b[len(b)-8:]), len(b)%8
+
+	// The bytes after the last whole word are read together with some earlier ones, which
+	// are shifted out below. This is faster than a loop over single bytes.
+	last := littleEndian(b[len(b)-8:])
+	extraBytes := len(b) % 8
 	for len(b) >= 16 {
-		h = Fold(Fold(h, word(b)), word(b[8:]))
+		h = Fold(Fold(h, littleEndian(b)), littleEndian(b[8:]))
 		b = b[16:]
 	}
 	if len(b) >= 8 {
-		h = Fold(h, word(b))
+		h = Fold(h, littleEndian(b))
 	}
-	if left > 0 {
-		h = Fold(h, last>>(64-8*left))
+	if extraBytes > 0 {
+		h = Fold(h, last>>(64-8*extraBytes))
 	}
 	return h
 }
 
-// word reads eight bytes in little-endian order.
-func word(b []byte) uint64 {
-	_ = b[7]
+// littleEndian reads eight bytes as a word.
+func littleEndian(b []byte) uint64 {
+	_ = b[7] // one bounds check for all eight bytes
 	return uint64(b[0]) | uint64(b[1])<<8 | uint64(b[2])<<16 | uint64(b[3])<<24 |
 		uint64(b[4])<<32 | uint64(b[5])<<40 | uint64(b[6])<<48 | uint64(b[7])<<56
 }

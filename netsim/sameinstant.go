@@ -2,21 +2,28 @@ package netsim
 
 import "slices"
 
-// sameInstantCounts counts equal messages over the same link at the current instant, so that each
-// gets random bits of its own. It is a hash table in which all slots of earlier instants count
-// as free. So it is never cleared, and its size depends on the largest number of messages
-// at one instant.
+// sameInstantCounts counts equal messages over the same link at the current instant.
+//
+// The latency and the loss of a message are a hash of its link, its contents and the time: see rand.go. If S1
+// sends the same heartbeat to S2 twice at one instant, both would always arrive together or be lost together.
+// So the number of earlier equal messages is part of the hash too.
+//
+// The type is a hash table with linear probing, in which all slots of earlier instants count as free. So it
+// is never cleared, and its size depends on the largest number of messages at one instant.
 type sameInstantCounts struct {
 	slots []messageCount // the length is a power of two
 }
 
-// messageCount counts the messages with one key. A slot is in use only if until is the instant
-// after the current one.
+// messageCount is a slot of the table. It counts the messages with one key, which is a hash of their link
+// and their contents.
 type messageCount struct {
 	key   uint64
-	until Time // sending time plus one, so that a zero slot is free
+	until Time // sending time plus one, so that a zero slot is free even at time 0
 	times uint64
 }
+
+// isFree reports whether the slot is unused, or was used at an earlier instant.
+func (m *messageCount) isFree(now Time) bool { return m.until != now+1 }
 
 const (
 	// initialSlots is enough for the usual number of messages at one instant.
@@ -33,7 +40,7 @@ func newSameInstantCounts() sameInstantCounts {
 // at this instant. No key leaves its slot within an instant. So if the first slot of a
 // key is free, the key is not in the table.
 func (c *sameInstantCounts) count(key uint64, now Time) uint64 {
-	if slot := &c.slots[key&uint64(len(c.slots)-1)]; slot.until != now+1 {
+	if slot := &c.slots[key&uint64(len(c.slots)-1)]; slot.isFree(now) {
 		*slot = messageCount{key: key, until: now + 1, times: 1}
 		return 0
 	}
@@ -47,7 +54,7 @@ func (c *sameInstantCounts) search(key uint64, now Time) uint64 {
 		c.grow(now)
 		slot = c.slot(key, now)
 	}
-	if slot.until != now+1 {
+	if slot.isFree(now) {
 		*slot = messageCount{key: key, until: now + 1}
 	}
 	slot.times++
@@ -57,17 +64,19 @@ func (c *sameInstantCounts) search(key uint64, now Time) uint64 {
 // slot returns the slot of a key, or a free one for it, or nil if there is none.
 func (c *sameInstantCounts) slot(key uint64, now Time) *messageCount {
 	for i := range uint64(maxProbes) {
-		if s := &c.slots[(key+i)&uint64(len(c.slots)-1)]; s.until != now+1 || s.key == key {
+		if s := &c.slots[(key+i)&uint64(len(c.slots)-1)]; s.isFree(now) || s.key == key {
 			return s
 		}
 	}
 	return nil
 }
 
-// grow increases the number of slots.
+// grow doubles the number of slots, repeatedly if the counts of the current instant do not fit.
 func (c *sameInstantCounts) grow(now Time) {
 	old := *c
-	for size := 2 * len(old.slots); !c.refill(&old, now, size); size *= 2 {
+	size := 2 * len(old.slots)
+	for !c.refill(&old, now, size) {
+		size *= 2
 	}
 }
 
@@ -76,7 +85,7 @@ func (c *sameInstantCounts) grow(now Time) {
 func (c *sameInstantCounts) refill(old *sameInstantCounts, now Time, size int) bool {
 	c.slots = make([]messageCount, size)
 	for _, s := range old.slots {
-		if s.until != now+1 {
+		if s.isFree(now) {
 			continue
 		}
 		slot := c.slot(s.key, now)
@@ -91,7 +100,7 @@ func (c *sameInstantCounts) refill(old *sameInstantCounts, now Time, size int) b
 // clone returns a copy. If there are no counts of the current instant, the copy has the
 // initial size.
 func (c *sameInstantCounts) clone(now Time) sameInstantCounts {
-	if !slices.ContainsFunc(c.slots, func(s messageCount) bool { return s.until == now+1 }) {
+	if !slices.ContainsFunc(c.slots, func(s messageCount) bool { return !s.isFree(now) }) {
 		return newSameInstantCounts()
 	}
 	return sameInstantCounts{slices.Clone(c.slots)}
