@@ -26,22 +26,23 @@ const (
 // obstacle is the result of settingsObstacle.
 func (m *Monitor) setAccess(o *observation, j Judge, obstacle string) {
 	possibleLeaders := o.Voters.where(func(id raft.ID) bool { return o.isMajority(o.links.Of(id)) })
-	var previous Set
-	var shared check.Access
+	var previousReached Set
+	var common check.Access // of all clients in a row that reach the same servers
 	for i := range o.Clients {
 		c := &o.Clients[i]
 		reached := linkedTo(o.Net, c.Node, firstServers(o.Servers))
 		// Most clients have the same links, and the search for a majority is costly.
-		sameAsPrevious := i > 0 && reached == previous && o.uniformLatency > 0
+		sameAsPrevious := i > 0 && reached == previousReached && o.uniformLatency > 0
 		if !sameAsPrevious {
-			shared = m.accessToMajority(o, c, reached, possibleLeaders, obstacle)
-			m.applyLeaderBound(o, c, reached, &shared)
-			m.setUsualBound(o, c, reached, &shared)
-			shared.Obstacle = m.withCongestion(o, both(o.slowLinkObstacle(c), shared.Obstacle))
-			shared.Majority = uint32(o.votersAmong(Set(shared.Majority)))
-			previous = reached
+			common = m.accessToMajority(o, c, reached, possibleLeaders, obstacle)
+			m.applyLeaderBound(o, c, reached, &common)
+			m.setUsualBound(o, c, reached, &common)
+			common.Obstacle = m.withCongestion(o, joinObstacles(o.slowLinkObstacle(c), common.Obstacle))
+			common.Majority = uint32(o.votersAmong(Set(common.Majority)))
+			previousReached = reached
 		}
-		a := shared
+
+		a := common
 		a.Distant = !o.isNear(c)
 		if c.Stopped {
 			a.Bound = 0
@@ -76,14 +77,15 @@ func (m *Monitor) accessToMajority(o *observation, c *Client, reached, possibleL
 // applyLeaderBound gives a client that reaches the stable leader a bound without elections, if it
 // has no bound or a much longer one.
 func (m *Monitor) applyLeaderBound(o *observation, c *Client, reached Set, a *check.Access) {
-	l := &m.leader
-	reachesLeader := l.exists() && reached.Has(l.id)
+	leader := &m.leader
+	reachesLeader := leader.exists() && reached.Has(leader.id)
 	if !reachesLeader || !o.isReliable() || o.starvationObstacle() != "" {
 		return
 	}
-	t := l.timing.withLatency(o.latencyBetween(c.Node, SetOf(l.id)))
+
+	t := leader.timing.withLatency(o.latencyBetween(c.Node, SetOf(leader.id)))
 	needsFullDisk := t.disk == forever
-	from := max(l.since, m.settledAt)
+	from := max(leader.since, m.settledAt)
 	bound := roundUp(t.timeoutAllowance() + o.serviceTime(t))
 	// Each new leader restarts this bound, so it would miss a cluster that keeps changing leaders.
 	// The bound with elections does not, and stays unless it is much longer.
@@ -91,15 +93,16 @@ func (m *Monitor) applyLeaderBound(o *observation, c *Client, reached Set, a *ch
 	if needsFullDisk || hasSimilarBound {
 		return
 	}
-	a.Majority = cmp.Or(a.Majority, uint32(l.group.intersect(o.healthy)))
+
+	a.Majority = cmp.Or(a.Majority, uint32(leader.group.intersect(o.healthy)))
 	a.From = from
 	a.Bound = bound
-	electedSinceLastFault := l.since > m.changedAt
+	electedSinceLastFault := leader.since > m.changedAt
 	switch {
 	case t.meetsRequirement():
 		a.Obstacle = ""
 	case !electedSinceLastFault: // otherwise the obstacle to the election explains the wait better
-		a.Obstacle = l.timing.leaderObstacle()
+		a.Obstacle = leader.timing.leaderObstacle()
 	}
 }
 

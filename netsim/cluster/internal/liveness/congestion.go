@@ -19,8 +19,8 @@ func (m *Monitor) Congested(net Network, timeouts raft.Timing, from, to netsim.N
 		return true
 	}
 	backlog := net.Backlog(from, to)
-	harmless := min(timeouts.ElectionMin/2, Bound/16)
-	if backlog <= harmless || net.Now() < m.nextCongestionCheckAt {
+	negligible := min(timeouts.ElectionMin/2, Bound/16)
+	if backlog <= negligible || net.Now() < m.nextCongestionCheckAt {
 		return false
 	}
 	m.nextCongestionCheckAt = net.Now().Add(Bound / 8)

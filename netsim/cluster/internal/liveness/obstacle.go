@@ -19,8 +19,10 @@ import (
 // clients, or returns "".
 func (m *Monitor) Obstacle(c *Cluster) string {
 	o := observe(c, &m.disks.times)
-	if !slices.ContainsFunc(c.Clients, func(client Client) bool { return client.Waited >= Bound }) {
-		return cmp.Or(o.majorityObstacle(), o.networkObstacle()) // nobody starves
+	hasWaitedLong := func(client Client) bool { return client.Waited >= Bound }
+	if !slices.ContainsFunc(c.Clients, hasWaitedLong) {
+		// No client starves, so the settings that allow starvation are no obstacle.
+		return cmp.Or(o.majorityObstacle(), o.networkObstacle())
 	}
 	return cmp.Or(o.majorityObstacle(), o.settingsObstacle())
 }
@@ -45,9 +47,9 @@ func (o *observation) majorityObstacle() string {
 // change of membership, that need not be a majority.
 func (o *observation) hasMajorityOfPresentVoters() bool {
 	voters := o.Voters.minus(o.Nonvoters)
-	plain := *o.Cluster
-	plain.Majority = func(set uint32) bool { return Set(set).intersect(voters).size() >= raft.Quorum(voters.size()) }
-	return !plain.connectedMajority(&o.links, o.healthy).isEmpty()
+	simpleMajority := *o.Cluster
+	simpleMajority.Majority = func(set uint32) bool { return Set(set).intersect(voters).size() >= raft.Quorum(voters.size()) }
+	return !simpleMajority.connectedMajority(&o.links, o.healthy).isEmpty()
 }
 
 // settingsObstacle names the property of the network or the setting that keeps a majority from
@@ -58,15 +60,15 @@ func (o *observation) settingsObstacle() string {
 
 // networkObstacle names lost messages, and timeouts that do not fit.
 func (o *observation) networkObstacle() string {
-	tight := o.timingObstacle()
+	timeouts := o.timingObstacle()
 	if o.network.Loss == 0 {
-		return tight
+		return timeouts
 	}
-	return both(o.network.Loss.String()+" of messages are lost", tight)
+	return joinObstacles(o.network.Loss.String()+" of messages are lost", timeouts)
 }
 
-// both joins two obstacles, of which either may be the reason for a wait. Each may be "".
-func both(first, second string) string {
+// joinObstacles joins two obstacles, of which either may be the reason for a wait. Each may be "".
+func joinObstacles(first, second string) string {
 	if first == "" || second == "" {
 		return first + second
 	}
@@ -77,7 +79,7 @@ func both(first, second string) string {
 func (o *observation) timingObstacle() string {
 	t := o.election
 	switch {
-	case !t.electionsFitWell(o.Servers) && t.stretched().electionsFitWell(o.Servers):
+	case !t.electionsFitWell(o.Servers) && t.withAllClocksSlow().electionsFitWell(o.Servers):
 		return t.slowClockObstacle()
 	case !t.electionsFitWell(o.Servers):
 		return o.electionObstacle()
@@ -113,9 +115,9 @@ func (o *observation) majorityWithQuickestDisks() Set {
 	return quickest
 }
 
-// stretched returns the timing if all clocks are as slow as the slowest, unless one is fast. A timing
+// withAllClocksSlow returns the timing if all clocks are as slow as the slowest, unless one is fast. A timing
 // cannot tell whether any clock is right.
-func (t timing) stretched() timing {
+func (t timing) withAllClocksSlow() timing {
 	if t.fastestClock == 0 {
 		t.fastestClock = t.slowestClock
 	}
@@ -131,7 +133,7 @@ func (t timing) slowClockObstacle() string {
 
 // heartbeatObstacle describes heartbeats that arrive too late to prevent an election.
 func (t timing) heartbeatObstacle() string {
-	if t.stretched().heartbeatsFit() {
+	if t.withAllClocksSlow().heartbeatsFit() {
 		return t.slowClockObstacle()
 	}
 	return fmt.Sprintf("heartbeats every %v are too rare for election timeouts from %v%s (§5.6)", t.Heartbeat, t.ElectionMin, t.describeClocks())

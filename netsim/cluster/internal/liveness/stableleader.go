@@ -54,6 +54,7 @@ func (l *stableLeader) update(o *observation, fault Fault) {
 	if newPeriod || fault >= Disruption || gainedServer || faultWhileSettling {
 		l.mustStayFrom = o.now.Add(3*groupTiming.longestTimeout() + 2*groupTiming.disk)
 	}
+
 	l.id = o.Leader
 	l.term = o.LeaderTerm
 	l.group = group

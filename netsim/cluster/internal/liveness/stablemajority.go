@@ -35,16 +35,20 @@ func (m *stableMajority) update(o *observation, fault Fault, staleHeartbeatsUnti
 		m.exists = true
 		m.unchangedSince = o.now
 	}
-	boundRuns := m.mustElect && fault == noFault
+
+	// The bound continues if it ran before this call, and no fault has restarted it.
+	boundContinues := m.mustElect && fault == noFault
 	m.timing = o.timingOf(o.isolatedMajority)
 	m.mustElect = m.timing.meetsRequirement() && !m.timing.hasLongTimeouts()
-	if m.mustElect != boundRuns {
+	boundStartsOrEnds := m.mustElect != boundContinues
+	if boundStartsOrEnds {
 		m.unchangedSince = max(m.unchangedSince, o.now)
 	}
-	if !boundRuns {
+	if !boundContinues {
 		m.unchangedSince = max(m.unchangedSince, staleHeartbeatsUntil)
 		m.mustElectFrom = max(o.now, staleHeartbeatsUntil)
 	}
+
 	if m.mustElect {
 		election := m.timing.electionTime(o.isolatedMajority.size(), o.Voters.size())
 		m.splitVoteTime = max(election-Bound, 0)

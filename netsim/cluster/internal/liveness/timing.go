@@ -140,16 +140,17 @@ func (t timing) electionTime(available, voters int) time.Duration {
 // first candidate's request is on its way. With 13 of 25 servers and the default settings, that
 // fails in about 60 % of the elections. Each spare voter makes up for one rival.
 func (t timing) splitVotePermille(available, voters int) int64 {
+	// 700 and 1000 give permille, and the added nanosecond prevents a division by zero.
 	withSpareVoters := int64(t.roundTrip() / (t.timeoutSpread()/700 + 1))
 
 	quorum := raft.Quorum(voters)
 	spare := max(available-quorum, 0)
-	rival := int64(t.roundTrip() / 2 / (t.timeoutSpread()/1000 + 1))
-	unopposed := int64(1000)
+	rivalPermille := int64(t.roundTrip() / 2 / (t.timeoutSpread()/1000 + 1))
+	unopposedPermille := int64(1000)
 	for range quorum - spare {
-		unopposed = unopposed * (1000 - rival) / 1000
+		unopposedPermille = unopposedPermille * (1000 - rivalPermille) / 1000
 	}
-	return min(max(withSpareVoters, 1000-unopposed), 999)
+	return min(max(withSpareVoters, 1000-unopposedPermille), 999)
 }
 
 // String describes the slowest link, the slowest disk and the wrong clocks.

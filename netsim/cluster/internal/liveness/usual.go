@@ -11,18 +11,20 @@ import (
 )
 
 // This file sets the usual bound: the longest wait of a client that still allows the verdict Yes.
-// check/internal/progress/longwait.go checks it. It also sets the election bound, which check/internal/progress/leaderless.go checks.
+// check/internal/progress/longwait.go checks it. It also sets the election bound, which
+// check/internal/progress/leaderless.go checks.
 //
 // The client bound of access.go cannot serve for this. It must cover all that a correct Raft may do,
 // so it grows with the faults of any server that may lead. Such a fault would then excuse a stall
 // that it has not caused. The usual bound depends only on the quickest majority of the client.
 
-// leastWork is the smallest part of the usual bound for messages and writes.
-const leastWork = 250 * time.Millisecond
+// minIOTime is the smallest part of the usual bound for messages and writes.
+const minIOTime = 250 * time.Millisecond
 
 // setUsualBound adds the usual bound to the access of a client that reaches some servers.
 func (m *Monitor) setUsualBound(o *observation, c *Client, reached Set, a *check.Access) {
-	// Clocks do not count. A wait that a wrong clock causes is not usual.
+	// The latency of quickest stands for the slowest message or write of the quickest majority. Clocks do
+	// not count, because a wait that a wrong clock causes is not usual.
 	quickest := timing{Timing: o.Config.Timing, network: o.network, latency: forever}
 	candidates := reached.intersect(o.healthy)
 	// A leader can also serve without such a majority, if its followers are not linked to each other.
@@ -32,24 +34,27 @@ func (m *Monitor) setUsualBound(o *observation, c *Client, reached Set, a *check
 
 	l := &m.leader
 	leader := l.timing
-	leader.latency = o.weighted(leader.latency)
-	leaderServes := l.exists() && reached.Has(l.id) && max(leader.latency, leader.disk) <= quickest.latency
-	var work time.Duration
+	leader.latency = o.weightedLatency(leader.latency)
+	leaderIsAsQuick := max(leader.latency, leader.disk) <= quickest.latency
+	leaderServes := l.exists() && reached.Has(l.id) && leaderIsAsQuick
+	var ioTime time.Duration
 	switch {
 	case leaderServes:
 		toLeader := quickest
 		toLeader.latency = min(o.usualLatency(c.Node, l.id), quickest.latency)
-		work = o.workOfLeader(toLeader, leader)
+		ioTime = o.ioTimeOfLeader(toLeader, leader)
 	case quickest.roundTrip() <= quickest.shortestTimeout():
 		const electionRoundTrips = 3 // pre-votes, votes, and the new leader's first entry
-		work = electionRoundTrips*quickest.roundTrip() + o.workOfLeader(quickest, quickest)
+		ioTime = electionRoundTrips*quickest.roundTrip() + o.ioTimeOfLeader(quickest, quickest)
 	default:
 		// The majority is too slow to elect a leader, so its delays are not what the client waits for.
 	}
-	a.UsualBound = roundUp(quickest.timeoutAllowance() + o.searchTime() + max(work, leastWork))
+
+	a.UsualBound = roundUp(quickest.timeoutAllowance() + o.searchTime() + max(ioTime, minIOTime))
 	if a.Bound > 0 {
 		a.UsualBound = min(a.UsualBound, a.Bound)
 	}
+
 	leaderHangs := l.exists() && leader.disk > quickest.latency && !l.timing.meetsRequirement()
 	if leaderHangs {
 		a.Takeover = takeoverTimeouts * quickest.longestTimeout()
@@ -68,9 +73,9 @@ func (o *observation) electionBound() time.Duration {
 	return max(Bound, electionTimeouts*withRightClocks.longestTimeout())
 }
 
-// workOfLeader returns the time for the messages and writes with which a leader serves a client.
+// ioTimeOfLeader returns the time for the messages and writes with which a leader serves a client.
 // client is the timing of the client's link, and majority that of the leader's fastest majority.
-func (c *Cluster) workOfLeader(client, majority timing) time.Duration {
+func (c *Cluster) ioTimeOfLeader(client, majority timing) time.Duration {
 	const requests = 2 // the client may have to register a session first
 	// A commit takes a round trip and two writes, because a write may wait for an earlier one.
 	commits := time.Duration(requests + c.operationsAhead())
@@ -114,9 +119,10 @@ func (o *observation) slowServerLinks() []slowLink {
 	if o.uniformLatency > 0 || o.slowPairs != nil {
 		return o.slowPairs
 	}
-	o.slowPairs = []slowLink{}
+	o.slowPairs = []slowLink{} // not nil, so that an empty result is cached too
 	for a := range o.running.all() {
-		for b := range o.links.Of(a).minus(firstServers(int(a))).all() {
+		higherIDs := o.links.Of(a).minus(firstServers(int(a))) // so that each pair occurs once
+		for b := range higherIDs.all() {
 			if o.latencyBetween(nodeOf(a), SetOf(b)) > o.ordinaryLatency {
 				o.slowPairs = append(o.slowPairs, slowLink{a, b, o.usualLatency(nodeOf(a), b)})
 			}
@@ -127,13 +133,13 @@ func (o *observation) slowServerLinks() []slowLink {
 
 // usualLatency returns the weighted latency between a node and a server.
 func (o *observation) usualLatency(n netsim.NodeID, server raft.ID) time.Duration {
-	return o.weighted(o.latencyBetween(n, SetOf(server)))
+	return o.weightedLatency(o.latencyBetween(n, SetOf(server)))
 }
 
-// weighted returns a latency in which an explicit delay of reordered messages is weighted by its
+// weightedLatency returns a latency in which an explicit delay of reordered messages is weighted by its
 // probability. Otherwise "reorder 0.001% 10s..20s" would excuse a wait of minutes, although it hardly
 // ever delays a message.
-func (o *observation) weighted(latency time.Duration) time.Duration {
+func (o *observation) weightedLatency(latency time.Duration) time.Duration {
 	if o.network.Reorder == 0 {
 		return latency
 	}
