@@ -26,11 +26,15 @@ func (v Vote) String() string {
 	return words.Name(v.Server) + " votes no: " + v.Reason
 }
 
-// configOf returns the configuration of a server, and whether it is committed.
+// configOf returns the configuration of a server, and whether it is committed. For a server that is down
+// or reports none, it is the last one on the disk: in the log, in the snapshot, or else the initial one.
 func (c *Cluster) configOf(s *Server) (config raft.Config, committed bool) {
-	if i := s.Status.ConfigIndex; s.Up && len(s.Status.Config.Voters) > 0 {
+	if s.Up && len(s.Status.Config.Voters) > 0 {
+		i := s.Status.ConfigIndex
 		return s.Status.Config, i == 0 || c.Log(s.ID).TermAt(i) == c.Judge.CommittedTerm(i)
 	}
+
+	// If the membership has never changed, the log has no configuration and needs no search.
 	for i := s.Stored; i > s.base() && c.Judge.Reconfigured() > 0; i-- {
 		if e := s.Disk.Entry(i); e.Kind == raft.EntryConfig {
 			if config, err := raft.DecodeConfig(e.Data); err == nil {
@@ -44,34 +48,33 @@ func (c *Cluster) configOf(s *Server) (config raft.Config, committed bool) {
 	return raft.Config{Voters: script.FirstServers(c.Founders)}, true
 }
 
-// among returns the servers of a list that meet a condition.
-func among(ids []raft.ID, meets func(raft.ID) bool) []raft.ID {
-	return slices.DeleteFunc(slices.Clone(ids), func(id raft.ID) bool { return !meets(id) })
-}
-
 // Ballot is the result of an election in a new term, with the present logs, in which every voter
 // is up and replies.
 type Ballot struct {
-	Votes   []Vote
-	Granted []raft.ID
+	Votes   []Vote    // one for each voter; nil if the candidate cannot start an election
+	Granted []raft.ID // the voters that vote yes
 	Wins    bool
-	Open    bool // the votes do not suffice, but the server may win in another way
-	Text    string
+	// Open matters if Wins is false. It means that the server may win in another way: with votes that it
+	// got earlier, or as a former voter that does not know of its removal.
+	Open bool
+	Text string // such as "S2 gets 2 of 5 votes and needs 3"
 }
 
 // Ballot returns the ballot of a candidate.
 func (c *Cluster) Ballot(candidate raft.ID) Ballot { return c.ballot(candidate, nil) }
 
+// ballot returns the ballot of a candidate that gets no vote from the servers in down.
 func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) (b Ballot) {
 	s := c.server(candidate)
 	config, _ := c.configOf(s)
-	standsWithoutVote := slices.Contains(c.Without, rulename.OnlyVotersStand) && s.Joined
-	stands := config.IsVoter(s.ID) || standsWithoutVote
-	if !stands && !c.wasVoter(s) && s.Status.Role != raft.Candidate {
+	campaignsAsNonvoter := slices.Contains(c.Without, rulename.OnlyVotersStand) && s.Joined
+	mayCampaign := config.IsVoter(s.ID) || campaignsAsNonvoter
+	if !mayCampaign && !c.wasVoter(s) && s.Status.Role != raft.Candidate {
 		return Ballot{Text: words.Name(s.ID) + " is not a voter in its configuration, so it starts no election (§6)"}
 	}
-	own := c.Log(s.ID).End()
-	for _, id := range among(config.Members(), config.IsVoter) {
+
+	candidateEnd := c.Log(s.ID).End()
+	for _, id := range filter(config.Members(), config.IsVoter) {
 		var v Vote
 		switch {
 		case slices.Contains(down, id):
@@ -79,7 +82,7 @@ func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) (b Ballot) {
 		case id == s.ID:
 			v = grant("it is the candidate", "the candidate")
 		default:
-			v = VoteOn(c.Log(id).End(), own, c.Without)
+			v = VoteOn(c.Log(id).End(), candidateEnd, c.Without)
 		}
 		v.Server = id
 		b.Votes = append(b.Votes, v)
@@ -87,27 +90,32 @@ func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) (b Ballot) {
 			b.Granted = append(b.Granted, id)
 		}
 	}
-	b.Wins = stands
+
+	// In joint consensus, the candidate needs a majority of the new voters and one of the old (§6).
+	b.Wins = mayCampaign
 	b.Open = true
 	b.Text = words.Name(s.ID) + " gets"
 	for i, voters := range [][]raft.ID{config.Voters, config.Outgoing} {
-		ignored := i > 0 && slices.Contains(c.Without, rulename.BothMajorities)
+		isOld := i > 0
+		ignored := isOld && slices.Contains(c.Without, rulename.BothMajorities)
 		if len(voters) == 0 || ignored {
 			break
 		}
-		if i > 0 {
+		if isOld {
 			b.Text += "; in the old configuration, it gets"
 		}
+
 		need := raft.Quorum(len(voters))
 		if slices.Contains(c.Without, rulename.MajorityToWin) {
 			need = max(len(voters)/2, 1)
 		}
-		got := among(voters, func(id raft.ID) bool { return slices.Contains(b.Granted, id) })
-		possible := among(voters, func(id raft.ID) bool { return slices.Contains(got, id) || mayHaveVoted(c.server(id), s) })
-		b.Wins, b.Open = b.Wins && len(got) >= need, b.Open && len(possible) >= need
+		got := filter(voters, func(id raft.ID) bool { return slices.Contains(b.Granted, id) })
+		possible := filter(voters, func(id raft.ID) bool { return slices.Contains(got, id) || mayHaveVoted(c.server(id), s) })
+		b.Wins = b.Wins && len(got) >= need
+		b.Open = b.Open && len(possible) >= need
 		b.Text += fmt.Sprintf(" %d of %s and needs %d", len(got), words.Count(len(voters), "vote"), need)
 	}
-	if !stands {
+	if !mayCampaign {
 		b.Text += "; it is not a voter now"
 	}
 	return b
@@ -116,7 +124,7 @@ func (c *Cluster) ballot(candidate raft.ID, down []raft.ID) (b Ballot) {
 // wasVoter reports whether an earlier configuration of a server may list it as a voter. It then
 // campaigns until it knows that the change is committed, and again after a restart.
 func (c *Cluster) wasVoter(s *Server) bool {
-	lists := func(e raft.Entry) bool {
+	listsAsVoter := func(e raft.Entry) bool {
 		if e.Kind != raft.EntryConfig {
 			return false
 		}
@@ -124,20 +132,24 @@ func (c *Cluster) wasVoter(s *Server) bool {
 		return err == nil && config.IsVoter(s.ID)
 	}
 	for i := s.base() + 1; i <= s.Stored; i++ {
-		if lists(*s.Disk.Entry(i)) {
+		if listsAsVoter(*s.Disk.Entry(i)) {
 			return true
 		}
 	}
+
+	isFounder := int(s.ID) <= c.Founders
 	inSnapshot := s.Snapshot != nil && s.Snapshot.Config.IsVoter(s.ID)
-	return int(s.ID) <= c.Founders || inSnapshot ||
-		slices.ContainsFunc(s.Saves, func(sv raft.Save) bool { return sv.Snapshot != nil || slices.ContainsFunc(sv.Entries, lists) })
+	mayListAsVoter := func(sv raft.Save) bool { return sv.Snapshot != nil || slices.ContainsFunc(sv.Entries, listsAsVoter) }
+	return isFounder || inSnapshot || slices.ContainsFunc(s.Saves, mayListAsVoter)
 }
 
-// mayHaveVoted reports whether a vote from the past may still count for a candidate.
+// mayHaveVoted reports whether a vote from the past may still count for a candidate. A voter in a later
+// term has forgotten its vote in the candidate's term, and its reply may still be on the way.
 func mayHaveVoted(voter, candidate *Server) bool {
-	v, own := voter.Status, candidate.Status
-	hasVoted := v.Term == own.Term && v.Vote == candidate.ID
-	return candidate.Up && own.Role == raft.Candidate && (hasVoted || v.Term > own.Term)
+	term := candidate.Status.Term
+	campaigns := candidate.Up && candidate.Status.Role == raft.Candidate
+	hasVoted := voter.Status.Term == term && voter.Status.Vote == candidate.ID
+	return campaigns && (hasVoted || voter.Status.Term > term)
 }
 
 // BallotDoubt returns the reason why a server may win although its ballot fails, or "".
@@ -154,7 +166,7 @@ func (c *Cluster) BallotDoubt(id raft.ID) string {
 		switch payload.(type) {
 		case *raft.AppendEntries, *raft.AppendEntriesReply, *raft.InstallSnapshot, *raft.InstallSnapshotReply,
 			*raft.PreVote, *raft.PreVoteReply, *raft.TimeoutNow:
-		case raft.Message:
+		case raft.Message: // a vote, a request for one, or a type of another Raft
 			return c.Doubt()
 		}
 	}
@@ -173,6 +185,7 @@ func refuse(reason, brief string) Vote { return Vote{Reason: reason, Brief: brie
 
 // VoteOn returns the result of CompareLogs as a vote without its server.
 func VoteOn(voter, candidate Position, off []string) Vote {
+	// tie and briefTie begin the reason if the lengths decide.
 	tie, briefTie := "its last entry has the same term", "same term, "
 	switch {
 	case slices.Contains(off, rulename.ElectionRestriction):
@@ -190,6 +203,7 @@ func VoteOn(voter, candidate Position, off []string) Vote {
 		terms := fmt.Sprintf("%d < %d", voter.Term, candidate.Term)
 		return grant("its log ends in an earlier term ("+terms+")", "last term "+terms)
 	}
+
 	switch {
 	case voter.Index > candidate.Index:
 		lengths := fmt.Sprintf("%d > %d", voter.Index, candidate.Index)

@@ -1,10 +1,16 @@
-// Package proof decides from the logs of a cluster whether a server can win an election, and
-// whether an entry can still be lost. It only reads a description of the cluster.
+// Package proof decides from the logs of a cluster whether a server can win an election (ballot.go),
+// whether an entry can still be lost (safety.go), and whether it can still be committed (doomed.go). It
+// only reads a description of the cluster.
+//
+// A proof covers all futures in which servers crash, restart and time out, and links fail and heal. Disks
+// keep their contents. The proofs are incomplete: if one fails, its claim may still be true. Package cluster
+// then searches for a run that shows the opposite.
 package proof
 
 import (
 	"fmt"
 	"iter"
+	"slices"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/check"
@@ -74,8 +80,9 @@ func (c *Cluster) server(id raft.ID) *Server {
 	return &c.Servers[id-1]
 }
 
-// known returns all servers, including those that have left.
-func (c *Cluster) known() (ids []raft.ID) {
+// everJoined returns all servers, including those that have left the network. Such a server keeps its disk,
+// and a restart brings it back. So a proof must use this list to exclude what any server may do later.
+func (c *Cluster) everJoined() (ids []raft.ID) {
 	for i := range c.Servers {
 		if s := &c.Servers[i]; s.Joined {
 			ids = append(ids, s.ID)
@@ -84,12 +91,18 @@ func (c *Cluster) known() (ids []raft.ID) {
 	return ids
 }
 
-// present returns the servers on the network.
-func (c *Cluster) present() []raft.ID {
-	return among(c.known(), func(id raft.ID) bool { return !c.server(id).Away })
+// onNetwork returns the servers that have not left the network, whether they are up or down. The user sees
+// only these, so a question is about their entries, and an answer names them as the holders.
+func (c *Cluster) onNetwork() []raft.ID {
+	return filter(c.everJoined(), func(id raft.ID) bool { return !c.server(id).Away })
 }
 
-// Position identifies an entry.
+// filter returns the servers of a list that meet a condition.
+func filter(ids []raft.ID, meets func(raft.ID) bool) []raft.ID {
+	return slices.DeleteFunc(slices.Clone(ids), func(id raft.ID) bool { return !meets(id) })
+}
+
+// Position identifies an entry by its index and its term (Log Matching, §5.3).
 type Position struct {
 	Index raft.Index
 	Term  raft.Term

@@ -35,7 +35,7 @@ func (c *Cluster) conflictsWithSafeEntry(e Position, holder raft.ID) (proved boo
 		own = c.DurableLog(holder)
 	}
 
-	for _, id := range c.present() {
+	for _, id := range c.onNetwork() {
 		other := c.Log(id)
 		differsAt := func(i raft.Index) bool { return i > 0 && other.TermAt(i) != own.TermAt(i) }
 		i := min(e.Index, other.Last)
@@ -70,9 +70,9 @@ func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, 
 		return false, "the membership has changed"
 	}
 
-	servers := c.known()
+	servers := c.everJoined()
 	holdersEnd := c.mostUpToDateEnd(holders)
-	ahead := among(servers, func(id raft.ID) bool { return c.Log(id).End().newer(holdersEnd) })
+	ahead := filter(servers, func(id raft.ID) bool { return c.Log(id).End().isMoreUpToDate(holdersEnd) })
 	if len(servers)-len(ahead) >= raft.Quorum(len(servers)) {
 		return false, "a server with the entry may get a majority of votes"
 	}
@@ -101,7 +101,7 @@ func (c *Cluster) holdersCannotWin(e Position, holders []raft.ID) (proved bool, 
 // mostUpToDateEnd returns the last entry of the most up-to-date log among some servers.
 func (c *Cluster) mostUpToDateEnd(servers []raft.ID) (newest Position) {
 	for _, id := range servers {
-		if end := c.Log(id).End(); end.newer(newest) {
+		if end := c.Log(id).End(); end.isMoreUpToDate(newest) {
 			newest = end
 		}
 	}
@@ -119,14 +119,14 @@ func (c *Cluster) lastEntryNotAhead(id raft.ID, end Position) Position {
 	log := c.Log(id)
 	for i := log.Last; ; i-- {
 		p := Position{i, log.TermAt(i)}
-		if i == 0 || !p.newer(end) {
+		if i == 0 || !p.isMoreUpToDate(end) {
 			return p
 		}
 	}
 }
 
-// newer reports whether a log that ends with p is more up-to-date than one that ends with q (§5.4.1).
-func (p Position) newer(q Position) bool {
+// isMoreUpToDate reports whether a log that ends with p is more up-to-date than one that ends with q (§5.4.1).
+func (p Position) isMoreUpToDate(q Position) bool {
 	if p.Term != q.Term {
 		return p.Term > q.Term
 	}

@@ -17,7 +17,9 @@ func (c *Cluster) Doubt() string {
 		return text
 	}
 	for _, v := range c.Judge.Violations() {
-		if v.Property != check.Progress && v.Property != check.ExactlyOnce && v.Property != check.Linearizability {
+		// A stall or a wrong result for a client does not show that the logs break a rule.
+		sparesLogs := v.Property == check.Progress || v.Property == check.ExactlyOnce || v.Property == check.Linearizability
+		if !sparesLogs {
 			return "the run violates " + string(v.Property)
 		}
 	}
@@ -26,7 +28,7 @@ func (c *Cluster) Doubt() string {
 
 // Holders returns the servers that have an entry, in memory or on disk.
 func (c *Cluster) Holders(e Position) []raft.ID {
-	return among(c.present(), func(id raft.ID) bool {
+	return filter(c.onNetwork(), func(id raft.ID) bool {
 		return c.Log(id).Has(e) || c.DurableLog(id).Has(e)
 	})
 }
@@ -43,18 +45,25 @@ func (c *Cluster) Holders(e Position) []raft.ID {
 // By induction, as in §5.4.3: the majority rejects leaders of earlier terms, and by 2 and 3 no
 // other leader removes the anchor. A new leader needs a vote from the majority, so its log is at
 // least as up-to-date as the anchor. By 2 and Log Matching, such a log contains the anchor.
+//
+// Example: in Figure 8 (c) of the paper, entry 2 of term 2 is on a majority. It is no anchor, because the
+// log of S5 lacks it and ends in term 3. In (e), entry 3 of term 4 is an anchor, and makes entry 2 safe.
 func (c *Cluster) Safe(e Position) (proved bool, text string) {
 	if doubt := c.Doubt(); doubt != "" {
 		return false, doubt
 	}
-	if term := c.Judge.CommittedTerm(e.Index); term == e.Term {
+	committedTerm := c.Judge.CommittedTerm(e.Index)
+	if committedTerm == e.Term {
 		return true, fmt.Sprintf("%v is committed, so every later leader has it (Leader Completeness, §5.4.3)", e)
-	} else if term != 0 {
-		return false, fmt.Sprintf("%v is committed in its place", Position{e.Index, term})
 	}
-	if c.membershipOpen() {
+	if committedTerm != 0 {
+		return false, fmt.Sprintf("%v is committed in its place", Position{e.Index, committedTerm})
+	}
+	if c.membershipIsChanging() {
 		return false, "a change of membership is not complete"
 	}
+
+	// text is the obstacle for the last anchor that has failed.
 	text = fmt.Sprintf("%v is not on the disks of a majority", e)
 	for _, id := range c.Holders(e) {
 		log := c.Log(id)
@@ -65,37 +74,45 @@ func (c *Cluster) Safe(e Position) (proved bool, text string) {
 				continue // the entry before it is a better anchor
 			}
 			keepers := c.Keepers(anchor, config.Voters)
-			if len(config.Voters)-len(keepers) >= raft.Quorum(len(config.Voters)) {
+			othersAreMajority := len(config.Voters)-len(keepers) >= raft.Quorum(len(config.Voters))
+			if othersAreMajority {
 				break
 			}
-			if text = c.threat(anchor, config.Voters, keepers); text != "" {
+			text = c.threat(anchor, config.Voters, keepers)
+			if text != "" {
 				continue
 			}
-			half := len(keepers) < raft.Quorum(len(config.Voters))
-			if half && c.mayReconfigureWithout(anchor) {
+			onlyHalf := len(keepers) < raft.Quorum(len(config.Voters))
+			if onlyHalf && c.mayReconfigureWithout(anchor) {
 				text = fmt.Sprintf("%v is on only half of the voters, and a change of membership could make the others a majority", anchor)
 				continue
 			}
-			what := e.String()
-			if anchor != e {
-				what = fmt.Sprintf("%v is followed by %v, which", e, anchor)
-			}
-			if half {
-				return true, fmt.Sprintf("%s is on half of the voters (%s), and no log without it ends in a later term. "+
-					"They refuse every candidate that lacks it, and the others are no majority (§5.4.1)", what, words.Names(keepers))
-			}
-			return true, fmt.Sprintf("%s is on a majority (%s), and no log without it ends in a later term. "+
-				"So this majority refuses every candidate that lacks it (election restriction, §5.4.1)", what, words.Names(keepers))
+			return true, anchorProof(e, anchor, keepers, onlyHalf)
 		}
 	}
 	return false, text
+}
+
+// anchorProof words the proof that an anchor makes the entry e safe. onlyHalf means that the keepers of
+// the anchor are exactly half of the voters.
+func anchorProof(e, anchor Position, keepers []raft.ID, onlyHalf bool) string {
+	subject := e.String()
+	if anchor != e {
+		subject = fmt.Sprintf("%v is followed by %v, which", e, anchor)
+	}
+	if onlyHalf {
+		return fmt.Sprintf("%s is on half of the voters (%s), and no log without it ends in a later term. "+
+			"They refuse every candidate that lacks it, and the others are no majority (§5.4.1)", subject, words.Names(keepers))
+	}
+	return fmt.Sprintf("%s is on a majority (%s), and no log without it ends in a later term. "+
+		"So this majority refuses every candidate that lacks it (election restriction, §5.4.1)", subject, words.Names(keepers))
 }
 
 // mayReconfigureWithout reports whether a log without the anchor may get an uncommitted
 // configuration: from the leader of an earlier term, from a message, or from its own disk. The
 // majorities of that configuration overlap each present majority, but not each half.
 func (c *Cluster) mayReconfigureWithout(anchor Position) bool {
-	return c.Judge.Reconfigured() > 0 || slices.ContainsFunc(c.present(), func(id raft.ID) bool {
+	return c.Judge.Reconfigured() > 0 || slices.ContainsFunc(c.onNetwork(), func(id raft.ID) bool {
 		s := c.server(id)
 		return s.leading() && s.Status.Term < anchor.Term
 	})
@@ -103,17 +120,17 @@ func (c *Cluster) mayReconfigureWithout(anchor Position) bool {
 
 // configsApplyLate reports whether a configuration can change while all logs stay as they are.
 func (c *Cluster) configsApplyLate() bool {
-	return c.Judge.Reconfigured() > 0 && slices.ContainsFunc(c.known(), func(id raft.ID) bool {
+	return c.Judge.Reconfigured() > 0 && slices.ContainsFunc(c.everJoined(), func(id raft.ID) bool {
 		return c.server(id).ConfigOnApply
 	})
 }
 
-// membershipOpen reports whether servers may count majorities in different ways.
-func (c *Cluster) membershipOpen() bool {
+// membershipIsChanging reports whether servers may count majorities in different ways.
+func (c *Cluster) membershipIsChanging() bool {
 	if c.configsApplyLate() {
 		return true
 	}
-	return c.Judge.Reconfigured() > 0 && slices.ContainsFunc(c.known(), func(id raft.ID) bool {
+	return c.Judge.Reconfigured() > 0 && slices.ContainsFunc(c.everJoined(), func(id raft.ID) bool {
 		s := c.server(id)
 		config, committed := c.configOf(s)
 		inJointConsensus := !s.Away && len(config.Outgoing) > 0
@@ -123,37 +140,40 @@ func (c *Cluster) membershipOpen() bool {
 
 // Keepers returns the voters that have an entry now, and after a crash at any point of their writes.
 func (c *Cluster) Keepers(e Position, voters []raft.ID) []raft.ID {
-	return among(voters, func(id raft.ID) bool {
+	return filter(voters, func(id raft.ID) bool {
 		s := c.server(id)
-		return c.DurableLog(s.ID).Has(e) && c.Log(s.ID).Has(e) &&
-			!slices.ContainsFunc(s.Saves, func(sv raft.Save) bool { return sv.From != 0 && sv.From <= e.Index })
+		overwrites := func(sv raft.Save) bool { return sv.From != 0 && sv.From <= e.Index }
+		return c.DurableLog(s.ID).Has(e) && c.Log(s.ID).Has(e) && !slices.ContainsFunc(s.Saves, overwrites)
 	})
 }
 
-// threat checks conditions 2 and 3 of an anchor. It describes the first that fails, or returns "".
+// threat checks conditions 2 and 3 of an anchor: see Safe. It describes the first that fails, or returns "".
 func (c *Cluster) threat(anchor Position, voters, keepers []raft.ID) string {
-	var cleared []raft.Term // their leaders had the anchor
-	for _, id := range c.known() {
+	var termsWithAnchor []raft.Term // the terms whose leaders had the anchor
+	for _, id := range c.everJoined() {
 		s := c.server(id)
 		log := c.Log(s.ID)
 		for _, l := range []Log{log, c.DurableLog(s.ID)} {
 			if term := l.End().Term; l.Has(anchor) {
-				cleared = append(cleared, term)
+				termsWithAnchor = append(termsWithAnchor, term)
 			} else if term > anchor.Term {
 				return fmt.Sprintf("%s lacks %v, and its log ends in the later term %d", words.Name(id), anchor, term)
 			}
 		}
-		possible := among(voters, func(v raft.ID) bool { return !slices.Contains(keepers, v) || mayHaveVoted(c.server(v), s) })
+
+		possibleVotes := filter(voters, func(v raft.ID) bool { return !slices.Contains(keepers, v) || mayHaveVoted(c.server(v), s) })
 		switch {
 		case log.Has(anchor) && s.leading():
-			cleared = append(cleared, s.Status.Term)
+			termsWithAnchor = append(termsWithAnchor, s.Status.Term)
 		case log.Has(anchor) || s.Status.Term <= anchor.Term:
-		case s.leading() || len(possible) >= raft.Quorum(len(voters)):
+			// It has the anchor, or needs a new election to get a later term.
+		case s.leading() || len(possibleVotes) >= raft.Quorum(len(voters)):
 			return fmt.Sprintf("%s lacks %v, and may still append entries of term %d", words.Name(id), anchor, s.Status.Term)
 		}
 	}
+
 	for _, term := range c.pendingTerms() {
-		if term > anchor.Term && !slices.Contains(cleared, term) {
+		if term > anchor.Term && !slices.Contains(termsWithAnchor, term) {
 			return "entries from the leader of a later term may still be in flight"
 		}
 	}
@@ -190,19 +210,22 @@ func (c *Cluster) pendingTerms() (terms []raft.Term) {
 // question is the word for the example in an error.
 func (c *Cluster) FindEntry(index raft.Index, term raft.Term, question string) (Position, error) {
 	var terms []raft.Term
-	for _, id := range c.present() {
+	for _, id := range c.onNetwork() {
 		for _, l := range []Log{c.Log(id), c.DurableLog(id)} {
 			if index >= 1 && index <= l.Last && !slices.Contains(terms, l.TermAt(index)) {
 				terms = append(terms, l.TermAt(index))
 			}
 		}
 	}
-	switch slices.Sort(terms); {
+	slices.Sort(terms)
+
+	switch {
 	case terms == nil:
 		return Position{}, fmt.Errorf("no log has an entry at index %d at %v", index, c.Now)
 	case term == 0 && len(terms) == 1, slices.Contains(terms, term):
 		return Position{index, cmp.Or(term, terms[0])}, nil
 	}
+
 	list := make([]string, len(terms))
 	for i, t := range terms {
 		list[i] = fmt.Sprint(t)
