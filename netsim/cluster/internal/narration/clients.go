@@ -18,32 +18,40 @@ func (n *Narrator) Request(c kv.ClientID, snd *kv.ClientSend) {
 // Reply narrates a registration or a refusal. It ignores replies that the client no longer
 // waits for. st is the status of the client before the reply.
 func (n *Narrator) Reply(c kv.ClientID, st *kv.ClientStatus, from raft.ID, r *kv.Reply) {
-	now := waitsFor(st, r.Seq)
-	if now == nil {
+	call := waitsFor(st, r.Seq)
+	if call == nil {
 		return
 	}
+
 	note := Note{Kind: NoteClient, Server: from, Client: c, Seq: r.Seq}
-	registered := r.Status == kv.OK && now.Op.Kind == kv.Register
+	registered := r.Status == kv.OK && call.Op.Kind == kv.Register
 	switch {
 	case r.Status == mark.Uninterpreted, r.Status != kv.OK && n.run.Recorded:
-		note.Says, note.reply = saysReply, r
-	case registered && (n.lacks(rulename.RegisterThroughLog) || n.run.SeededBug):
-		note.Says, note.session.id = saysSessionGiven, r.Index
+		note.Says = saysReply
+		note.reply = r
+	case registered && (n.isRuleOff(rulename.RegisterThroughLog) || n.run.SeededBug):
+		note.Says = saysSessionGiven
+		note.session.id = r.Index
 	case registered:
-		note.Says, note.Index = saysSessionRegistered, r.Index
-	case r.Status == kv.OK || now.Server != from || now.Resting:
-		return
+		note.Says = saysSessionRegistered
+		note.Index = r.Index
+	case r.Status == kv.OK || call.Server != from || call.Resting:
+		return // it is a result, which Done narrates, or a stale refusal
 	case r.Status == kv.Busy:
-		note.Says, note.Because = SaysRequestRefused, becauseBusy
+		note.Says = SaysRequestRefused
+		note.Because = becauseBusy
 	case r.Status == kv.NotLeader && r.Leader != raft.None:
-		note.Says, note.Peer = SaysRedirect, r.Leader
+		note.Says = SaysRedirect
+		note.Peer = r.Leader
 		if n.w.Server(from).Status.Transferee == r.Leader {
 			note.Because = BecauseLeading
 		}
 	case r.Status == kv.NotLeader:
-		note.Says, note.Because = SaysRequestRefused, becauseNotLeader
+		note.Says = SaysRequestRefused
+		note.Because = becauseNotLeader
 	case r.Status == kv.Lost:
-		note.Says, note.Because = SaysRequestRefused, becauseLostTrack
+		note.Says = SaysRequestRefused
+		note.Because = becauseLostTrack
 	default:
 		return
 	}
@@ -96,10 +104,11 @@ func (n *Narrator) Performed(s Server, p *kv.Performed, gaveUp bool) {
 func (n *Narrator) noteSessionEnd(s Server, p *kv.Performed) {
 	note := Note{Kind: NoteClient, Says: saysSessionEvicted, Server: s.ID, Index: p.Index, Named: clientSet(p.Client, p.EndedOf)}
 	note.session = sessionDetails{id: p.Ended, owner: p.EndedOf, client: p.Client}
-	serversMayDiffer := n.lacks(rulename.ExpireThroughLog) || n.lacks(rulename.RegisterThroughLog) || n.run.SeededBug
+	serversMayDiffer := n.isRuleOff(rulename.ExpireThroughLog) || n.isRuleOff(rulename.RegisterThroughLog) || n.run.SeededBug
 	switch {
 	case p.Kind == kv.Expire:
-		note.Says, note.Named = saysSessionEnded, clientSet(p.EndedOf)
+		note.Says = saysSessionEnded
+		note.Named = clientSet(p.EndedOf)
 	case !serversMayDiffer:
 		note.Because = becauseLeastRecentlyUsed
 	}
@@ -110,42 +119,46 @@ func (n *Narrator) noteSessionEnd(s Server, p *kv.Performed) {
 func (n *Narrator) noteSkipped(s Server, p *kv.Performed, gaveUp bool) {
 	note := Note{Kind: NoteDuplicate, Says: SaysDuplicate, Server: s.ID, Client: p.Client, Seq: p.Seq}
 	note.otherIndex = p.Index
+
+	// The table skips every request that is not newer than the last one of its client. That proves an earlier
+	// execution only if the client goes on to its next request after such an execution, and never without one.
 	first := n.w.FirstEntry(p.Client, p.Seq)
-	mayHaveMovedOn := gaveUp || n.lacks(rulename.OneSequenceNumber) || n.lacks(rulename.AnswerAfterCommit) || n.lacks(rulename.CheckAppliedEntry)
+	mayHaveMovedOn := gaveUp || n.isRuleOff(rulename.OneSequenceNumber) || n.isRuleOff(rulename.AnswerAfterCommit) || n.isRuleOff(rulename.CheckAppliedEntry)
 	if first == p.Index || mayHaveMovedOn { // the operation may have had no effect
 		note.Because = becauseNotNewer
 	} else {
-		note.Index, note.effect = first, n.firstEffect(p.Client, p.Seq, p.Kind, first)
+		note.Index = first
+		note.result = n.firstResult(p.Client, p.Seq, p.Kind, first)
 	}
 	n.add(note)
 }
 
-// effect is the result of an executed operation.
-type effect uint8
+// opResult is the result of an executed operation, as far as a sentence needs it.
+type opResult uint8
 
 const (
-	effectApplied     effect = iota // it is no compare-and-swap
-	effectSwapped                   // a compare-and-swap has succeeded
-	effectNotSwapped                // it has failed
-	effectUnknownSwap               // the run no longer remembers its result
+	resultApplied     opResult = iota // it is no compare-and-swap
+	resultSwapped                     // a compare-and-swap has succeeded
+	resultNotSwapped                  // it has failed
+	resultUnknownSwap                 // the run no longer remembers its result
 )
 
-func swapEffect(swapped bool) effect {
+func resultOfSwap(swapped bool) opResult {
 	if swapped {
-		return effectSwapped
+		return resultSwapped
 	}
-	return effectNotSwapped
+	return resultNotSwapped
 }
 
-// firstEffect returns the result of the first execution of an operation. entry is 0 if it is unknown.
-func (n *Narrator) firstEffect(c kv.ClientID, seq uint64, kind kv.Kind, entry raft.Index) effect {
+// firstResult returns the result of the first execution of an operation. entry is 0 if it is unknown.
+func (n *Narrator) firstResult(c kv.ClientID, seq uint64, kind kv.Kind, entry raft.Index) opResult {
 	if kind != kv.CompareAndSwap {
-		return effectApplied
+		return resultApplied
 	}
 	if swapped, known := n.w.Swapped(c, seq, entry); known {
-		return swapEffect(swapped)
+		return resultOfSwap(swapped)
 	}
-	return effectUnknownSwap
+	return resultUnknownSwap
 }
 
 // FromSession narrates a repeated request that gets its reply from the session table.
@@ -153,7 +166,7 @@ func (n *Narrator) FromSession(s Server, r *kv.Reply) {
 	note := Note{Kind: NoteDuplicate, Says: SaysDuplicate, Server: s.ID, Index: r.Index, Client: r.Client, Seq: r.Seq}
 	note.role = s.Status.Role
 	if request, ok := n.received(s).(*kv.Request); ok {
-		note.effect = n.firstEffect(r.Client, r.Seq, request.Op.Kind, r.Index)
+		note.result = n.firstResult(r.Client, r.Seq, request.Op.Kind, r.Index)
 		if request.Try > 1 {
 			note.Because = BecauseRetry
 		}
@@ -182,7 +195,7 @@ func (n *Narrator) Done(c kv.ClientID, op kv.Op, r *kv.Result, outcome string) {
 		note.amount = int(r.Tries)
 	}
 	if op.Kind == kv.CompareAndSwap {
-		note.effect = swapEffect(r.Swapped)
+		note.result = resultOfSwap(r.Swapped)
 	}
 	n.add(note)
 }
@@ -241,7 +254,8 @@ func (n *Narrator) Served(s Server, r *kv.Reply, lease time.Duration) {
 	inEventOfRequest := ok && request.Client == r.Client && request.Seq == r.Seq
 	switch {
 	case r.By == kv.ReadsByLease:
-		note.Because, note.leaseEnds = becauseLease, n.w.Now().Add(lease)
+		note.Because = becauseLease
+		note.leaseEnds = n.w.Now().Add(lease)
 	case inEventOfRequest && !n.run.SeededBug: // with a seeded bug, this would reveal the solution
 		note.Because = becauseUnconfirmed
 	default:

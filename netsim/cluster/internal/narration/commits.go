@@ -23,25 +23,29 @@ func (n *Narrator) noteCommit(s Server, role raft.Role, commit raft.Index) {
 // explainCommit adds the reason for a commit to its note. If the commit rule does not explain it, the
 // note only lists the disks that have the entry.
 func (n *Narrator) explainCommit(s Server, note *Note) {
-	w, st := n.w, s.Status
+	w := n.w
+	st := s.Status
 	if n.run.Volatile {
 		return // these machines need not use their disks
 	}
-	if st.ConfigIndex > n.was.applied && w.ConfigOnApply(s.ID) {
+	if st.ConfigIndex > n.previous.applied && w.ConfigOnApply(s.ID) {
 		note.Because = becausePreviousConfig
 		return
 	}
+
 	config := &st.Config
-	if len(n.was.joint.Outgoing) > 0 { // the commit may have ended joint consensus
-		config = &n.was.joint
+	if len(n.previous.joint.Outgoing) > 0 { // the commit may have ended joint consensus
+		config = &n.previous.joint
 	}
 	if m := findMajority(w, s, config); m.voters != nil && !n.run.SeededBug {
 		m.explain(note)
 		return
 	}
+
 	if term := w.TermAt(s.ID, st.Commit); term != 0 {
-		note.Because, note.otherTerm = becauseOnDisks, term
-		note.count(slices.DeleteFunc(w.Servers(), func(id raft.ID) bool { return !w.Stores(id, st.Commit, term) }))
+		note.Because = becauseOnDisks
+		note.otherTerm = term
+		note.listServers(slices.DeleteFunc(w.Servers(), func(id raft.ID) bool { return !w.Stores(id, st.Commit, term) }))
 	}
 }
 
@@ -87,9 +91,10 @@ func findMajority(w World, s Server, c *raft.Config) majority {
 // explain makes the majority the reason in the note of a commit.
 func (m majority) explain(note *Note) {
 	note.Because = BecauseMajorityStored
-	note.count(m.voters)
+	note.listServers(m.voters)
 	if m.outgoing != nil {
-		note.Because, note.outgoing = BecauseJointMajorities, m.outgoing
+		note.Because = BecauseJointMajorities
+		note.outgoing = m.outgoing
 		note.Named.addServers(m.outgoing)
 	}
 }
@@ -97,15 +102,16 @@ func (m majority) explain(note *Note) {
 // acknowledgers returns the voters of which a leader knows that they store the entry at its commit
 // index, or nil if they are no majority.
 func acknowledgers(w World, s Server, voters []raft.ID) []raft.ID {
-	st, ids := s.Status, make([]raft.ID, 0, 8)
+	st := s.Status
+	ids := make([]raft.ID, 0, 8)
 	for _, id := range voters {
-		known := id == s.ID
+		acknowledged := id == s.ID
 		for i := range st.Peers {
 			if p := &st.Peers[i]; p.ID == id && p.Match >= st.Commit {
-				known = true
+				acknowledged = true
 			}
 		}
-		if known && w.Stores(id, st.Commit, st.Term) {
+		if acknowledged && w.Stores(id, st.Commit, st.Term) {
 			ids = append(ids, id)
 		}
 	}

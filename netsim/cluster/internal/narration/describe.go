@@ -33,31 +33,39 @@ func Describe(r *netsim.Record) string {
 	case netsim.Lost:
 		return fmt.Sprintf("lost on the way from %s to %s (%s): %s", from, to, r.Why, DescribeMessage(r.Payload))
 	case netsim.Timer:
-		if r.Node == mark.Operator {
-			return "the operator checks a change of membership"
-		}
-		if r.Node > script.MaxServers && r.Key == mark.TimerClientPlayback {
-			return to + " continues"
-		}
-		if _, ok := r.Payload.(mark.Pause); ok {
-			return to + "'s pause before a retry ends"
-		}
-		if r.Node > script.MaxServers {
-			return to + "'s request times out"
-		}
-		switch key := raft.TimerKey(r.Key); {
-		case key == mark.TimerPlayback:
-			return to + " acts on a timer or a call"
-		case key == mark.TimerSynced:
-			return to + "'s disk completes a write"
-		case key >= mark.TimerRecorded && key < mark.TimerRecorded+mark.TimerPlayback:
-			return fmt.Sprintf("%s's %s timer runs out", to, key-mark.TimerRecorded)
-		}
-		return fmt.Sprintf("%s's %s timer runs out", to, raft.TimerKey(r.Key))
+		return describeTimer(r, to)
 	case netsim.Written:
 		return fmt.Sprintf("%s's disk has made save %d durable", to, r.Key)
 	}
 	return r.Kind.String()
+}
+
+// describeTimer describes the expiry of a timer. owner is the name of its server or client.
+func describeTimer(r *netsim.Record, owner string) string {
+	isClient := r.Node > script.MaxServers
+	_, isBackoff := r.Payload.(mark.Pause)
+	switch {
+	case r.Node == mark.Operator:
+		return "the operator checks a change of membership"
+	case isClient && r.Key == mark.TimerClientPlayback:
+		return owner + " continues"
+	case isBackoff:
+		return owner + "'s pause before a retry ends"
+	case isClient:
+		return owner + "'s request times out"
+	}
+
+	key := raft.TimerKey(r.Key)
+	inRecordedRange := key >= mark.TimerRecorded && key < mark.TimerRecorded+mark.TimerPlayback
+	switch {
+	case key == mark.TimerPlayback:
+		return owner + " acts on a timer or a call"
+	case key == mark.TimerSynced:
+		return owner + "'s disk completes a write"
+	case inRecordedRange:
+		key -= mark.TimerRecorded
+	}
+	return fmt.Sprintf("%s's %s timer runs out", owner, key)
 }
 
 // DescribeMessage returns a short description of a raft.Message, *kv.Request or *kv.Reply.

@@ -9,14 +9,14 @@ import (
 	"raftarium/raft"
 )
 
-// noteRole tells what became of a server.
-// votes are those of its candidacy before this event.
+// noteRole narrates a change of a server's role or term. role, term and votes are those before the step.
 func (n *Narrator) noteRole(s Server, role raft.Role, term raft.Term, votes []raft.ID) {
 	st := s.Status
 	switch {
 	case n.run.Recorded:
 		n.noteRecordedRole(s, role, term)
 	case st.Role == role && role != raft.Follower && st.Term > term && !startsElection(n.received(s)):
+		// A leader or a candidate has adopted a higher term, and has not stepped down as §5.1 requires.
 		n.add(Note{Says: saysTermIgnored, Server: s.ID, Term: st.Term})
 	case st.Role == raft.Candidate && (role != raft.Candidate || st.Term != term):
 		n.noteCandidacy(s, role, term)
@@ -31,10 +31,14 @@ func (n *Narrator) noteRole(s Server, role raft.Role, term raft.Term, votes []ra
 func (n *Narrator) noteWin(s Server, votes []raft.ID) {
 	note := Note{Kind: NoteLeader, Says: SaysWin, Because: becauseVotesReceived, Server: s.ID, Term: s.Status.Term}
 	if len(votes) > 0 { // for a machine that reports no votes, the last one would seem to be the only one
-		note.count(n.votersFor(s, votes))
+		note.listServers(n.votersFor(s, votes))
 	}
-	if m, ok := n.received(s).(*raft.RequestVoteReply); ok && m.Granted && m.Term != note.Term && !n.run.SeededBug {
-		note.third, note.otherTerm = raft.ID(n.w.Event().Peer), m.Term
+
+	reply, isVote := n.received(s).(*raft.RequestVoteReply)
+	countsVoteOfOtherTerm := isVote && reply.Granted && reply.Term != note.Term
+	if countsVoteOfOtherTerm && !n.run.SeededBug {
+		note.third = raft.ID(n.w.Event().Peer)
+		note.otherTerm = reply.Term
 	}
 	n.add(note)
 }
@@ -42,17 +46,22 @@ func (n *Narrator) noteWin(s Server, votes []raft.ID) {
 // noteStepDown narrates that a leader or a candidate becomes a follower. role and term are those
 // before the step. It gives a reason only if the event shows it, because the machine may be anyone's.
 func (n *Narrator) noteStepDown(s Server, role raft.Role, term raft.Term) {
-	st, ev := s.Status, n.w.Event()
-	message, sender := n.received(s), raft.ID(ev.Peer)
+	st := s.Status
+	ev := n.w.Event()
+	message := n.received(s)
+	sender := raft.ID(ev.Peer)
 	key := raft.TimerKey(ev.Key)
+
 	sameTerm := st.Term == term
 	leaderTimer := role == raft.Leader && sameTerm && ev.Kind == netsim.Timer && ev.Node == s.node()
 	checksQuorum := leaderTimer && (key == raft.TimerQuorum || key == raft.TimerHeartbeat) // etcd counts heartbeats
 	removed := len(st.Config.Voters) > 0 && !st.Config.IsVoter(s.ID) && st.ConfigIndex <= st.Commit
+
 	note := Note{Kind: NoteStepDown, Says: stepDown(role), Server: s.ID, Term: st.Term}
 	switch {
 	case st.Term > term && message != nil:
-		note.Because, note.otherTerm = BecauseHigherTerm, term
+		note.Because = BecauseHigherTerm
+		note.otherTerm = term
 	case role == raft.Leader && sameTerm && removed:
 		note.Because = becauseRemoved
 	case checksQuorum && n.w.DiskFull(s.ID):
@@ -60,7 +69,8 @@ func (n *Narrator) noteStepDown(s Server, role raft.Role, term raft.Term) {
 	case checksQuorum && key == raft.TimerHeartbeat:
 		note.Because = BecauseNoQuorum
 	case checksQuorum:
-		note.Because, note.waited = BecauseNoQuorum, n.w.Waited(s.ID)
+		note.Because = BecauseNoQuorum
+		note.waited = n.w.Waited(s.ID)
 	case message != nil && st.Leader == sender:
 		note.Because = BecauseLeaderFound
 		note.Peer = sender
@@ -77,7 +87,8 @@ func stepDown(role raft.Role) Statement {
 	return SaysLeaderStepsDown
 }
 
-// noteYield narrates that a leader begins or ceases to yield.
+// noteYield narrates that a leader begins or ceases to yield: it stops its heartbeats while disks hang, so
+// that another server can take over. yielded is the state before the step.
 func (n *Narrator) noteYield(s Server, yielded bool) {
 	switch st := s.Status; {
 	case st.Yielding && !yielded:
@@ -119,7 +130,8 @@ func (n *Narrator) noteCandidacy(s Server, role raft.Role, term raft.Term) {
 	case nil:
 		n.explainTimeout(&note, role, term)
 	case *raft.TimeoutNow:
-		note.Because, note.Peer = becauseTransfer, raft.ID(n.w.Event().Peer)
+		note.Because = becauseTransfer
+		note.Peer = raft.ID(n.w.Event().Peer)
 	default:
 		note.Because = becausePreVoteWon
 	}
@@ -129,34 +141,40 @@ func (n *Narrator) noteCandidacy(s Server, role raft.Role, term raft.Term) {
 // explainTimeout adds the reason for the election timeout of a note's server, which had a role and a
 // term. A faulty machine can time out as the leader, or without a silence of the leader.
 func (n *Narrator) explainTimeout(note *Note, role raft.Role, term raft.Term) {
-	heard, forced := n.heardLeader[note.Server], n.forced[note.Server]
-	heardSinceTimerWasSet := heard.event > n.w.Event().Cause
+	heard := n.leaderContact[note.Server]
+	forced := n.forcedTimeout[note.Server]
+	heardSinceTimerWasSet := heard.event > n.w.Event().Cause // the cause of a timeout is the event that set the timer
 	note.waited = n.w.Waited(note.Server)
 	switch {
 	case forced.event != 0 && forced.at == n.w.Now():
 		note.Because = becauseForcedTimeout
 	case role == raft.Candidate:
-		note.Because, note.otherTerm = BecauseElectionFailed, term
+		note.Because = BecauseElectionFailed
+		note.otherTerm = term
 	case role == raft.Leader, heardSinceTimerWasSet && n.run.SeededBug:
 		note.Because = becauseTimeout
 	case heardSinceTimerWasSet:
 		note.Because = becauseTimeoutDespiteLeader
 	default:
 		// The silence can be longer than the timer: a vote or a restart sets that anew, and a pause delays it.
-		note.Because, note.waited = BecauseNoLeader, n.w.Now().Sub(heard.at)
+		note.Because = BecauseNoLeader
+		note.waited = n.w.Now().Sub(heard.at)
 	}
 }
 
 // notePreVote narrates the start of a pre-vote. again means that the previous one failed.
 func (n *Narrator) notePreVote(s Server, again bool) {
-	st, ev := s.Status, n.w.Event()
-	if len(st.PreVotes) == 0 ||
-		ev.Kind != netsim.Timer || ev.Node != s.node() || raft.TimerKey(ev.Key) != raft.TimerElection {
+	st := s.Status
+	ev := n.w.Event()
+	electionTimeout := ev.Kind == netsim.Timer && ev.Node == s.node() && raft.TimerKey(ev.Key) == raft.TimerElection
+	if len(st.PreVotes) == 0 || !electionTimeout {
 		return
 	}
+
 	note := Note{Says: SaysPreVote, Server: s.ID, Term: st.Term}
 	if again {
-		note.Because, note.waited = BecausePreVoteFailed, n.w.Waited(s.ID)
+		note.Because = BecausePreVoteFailed
+		note.waited = n.w.Waited(s.ID)
 	} else {
 		note.Kind = NoteElection
 		n.explainTimeout(&note, st.Role, st.Term)
@@ -194,7 +212,8 @@ func (n *Narrator) noteSticky(s Server, note Note) {
 	case st.Role == raft.Leader:
 		note.Because = BecauseLeading
 	case st.Leader != raft.None: // it knows none after a restart or a forced timeout
-		note.Because, note.third = becauseLeaderHeard, st.Leader
+		note.Because = becauseLeaderHeard
+		note.third = st.Leader
 		note.Named.Add(script.Endpoint{Server: st.Leader})
 	}
 	n.add(note)
@@ -206,23 +225,31 @@ func (n *Narrator) Transfer(s Server, a *raft.Answer) {
 	note := Note{Server: s.ID, Term: s.Status.Term}
 	switch a.Outcome {
 	case raft.Done:
-		note.Says, note.Peer = saysTransferDone, a.Leader
+		note.Says = saysTransferDone
+		note.Peer = a.Leader
 	case raft.Aborted:
-		note.Says, note.Peer = saysTransferAborted, s.Status.Transferee
+		note.Says = saysTransferAborted
+		note.Peer = s.Status.Transferee
 	case raft.Lost:
-		note.Says, note.Peer = saysTransferLost, s.Status.Transferee
+		note.Says = saysTransferLost
+		note.Peer = s.Status.Transferee
 	default: // s is not the leader or is busy, or the target is not a voter
-		note.Says, note.outcome = SaysTransferRefused, a.Outcome
+		note.Says = SaysTransferRefused
+		note.outcome = a.Outcome
 	}
 	n.add(note)
 }
 
 // noteRecordedRole narrates a new role. A recording does not reveal the reason for it.
 func (n *Narrator) noteRecordedRole(s Server, role raft.Role, term raft.Term) {
-	switch st, ev := s.Status, n.w.Event(); {
-	case len(st.PreVotes) > 0 && ev.Kind == netsim.Timer && raft.TimerKey(ev.Key) == mark.TimerRecorded+raft.TimerElection:
+	st := s.Status
+	ev := n.w.Event()
+	electionTimeout := ev.Kind == netsim.Timer && raft.TimerKey(ev.Key) == mark.TimerRecorded+raft.TimerElection
+	switch {
+	case len(st.PreVotes) > 0 && electionTimeout:
 		n.add(Note{Kind: NoteElection, Says: SaysPreVote, Server: s.ID, Term: st.Term})
 	case st.Role == role && (st.Term == term || role == raft.Follower):
+		// Nothing has changed, or only the term of a follower.
 	case st.Role == raft.Candidate:
 		n.add(Note{Kind: NoteElection, Says: SaysCandidacy, Server: s.ID, Term: st.Term})
 	case st.Role == raft.Leader:

@@ -46,6 +46,7 @@ func (s *Endpoints) Add(e script.Endpoint) {
 
 // Has reports whether the set contains a server or a client.
 func (s Endpoints) Has(e script.Endpoint) bool {
+	// Adding a member changes nothing. Neither does an invalid ID, which even leaves an empty set empty.
 	with := s
 	with.Add(e)
 	var alone Endpoints

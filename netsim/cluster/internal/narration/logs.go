@@ -39,16 +39,20 @@ func (n *Narrator) Delivered(s Server, from raft.ID, m raft.Message) {
 		n.keepRefusal(s, from, m)
 	}
 	r, ok := m.(*raft.AppendEntriesReply)
-	if !ok || r.Success || n.was.next == 0 {
+	if !ok || r.Success || n.previous.next == 0 {
 		return
 	}
-	if now := nextFor(s, from); now != 0 && now < n.was.next {
-		note := Note{Kind: NoteConflict, Says: SaysAppendRefused, Server: s.ID, Peer: from, Term: r.Term, Index: now}
-		note.Because = appendRefusal(r, n.w.TermAt(s.ID, r.Index))
-		note.otherIndex, note.otherTerm = r.Index, r.ConflictTerm
-		note.compacted = now < s.Status.FirstIndex()
-		n.add(note)
+	next := nextFor(s, from)
+	if next == 0 || next >= n.previous.next {
+		return
 	}
+
+	note := Note{Kind: NoteConflict, Says: SaysAppendRefused, Server: s.ID, Peer: from, Term: r.Term, Index: next}
+	note.Because = appendRefusal(r, n.w.TermAt(s.ID, r.Index))
+	note.otherIndex = r.Index
+	note.otherTerm = r.ConflictTerm
+	note.compacted = next < s.Status.FirstIndex()
+	n.add(note)
 }
 
 // appendRefusal returns the reason for which a follower refused an AppendEntries. term is that of the
@@ -86,7 +90,8 @@ func (n *Narrator) Tear(id raft.ID, asked, written int) {
 // Compact narrates a log compaction. base is the last index of the previous snapshot.
 func (n *Narrator) Compact(s Server, c *raft.Compact, base raft.Index) {
 	note := Note{Says: SaysCompaction, Server: s.ID, Term: s.Status.Term, Index: c.Index}
-	note.otherIndex, note.amount = base+1, len(c.State)
+	note.otherIndex = base + 1
+	note.amount = len(c.State)
 	n.add(note)
 }
 
@@ -100,7 +105,8 @@ func (n *Narrator) Install(s Server, snapshot *raft.Snapshot, own bool) {
 	case own:
 		note.Says = saysSnapshotRestored
 	default:
-		note.Says, note.Term = SaysSnapshotInstalled, s.Status.Term
+		note.Says = SaysSnapshotInstalled
+		note.Term = s.Status.Term
 	}
 	n.add(note)
 }

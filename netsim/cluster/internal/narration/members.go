@@ -56,17 +56,18 @@ type configDetails struct {
 // open reports whether the change of an action is still pending.
 func (n *Narrator) Change(c *Change, open func(netsim.EventID) bool) {
 	note := Note{Says: SaysMembershipChange, Server: c.Leader, Term: c.Term, Line: c.Reason}
-	note.count(c.IDs)
+	note.listServers(c.IDs)
 	note.change = changeDetails{c.Noun, c.Stage, c.Index}
 	if c.Stage == Completed {
 		note.config = n.copyConfig(c.Config)
 	}
+
 	text := stageText(&note)
-	if n.told[c.Event] == text {
+	if n.changeTexts[c.Event] == text {
 		return
 	}
-	maps.DeleteFunc(n.told, func(event netsim.EventID, _ string) bool { return !open(event) })
-	n.told[c.Event] = text
+	maps.DeleteFunc(n.changeTexts, func(event netsim.EventID, _ string) bool { return !open(event) })
+	n.changeTexts[c.Event] = text
 	n.add(note)
 }
 
@@ -83,7 +84,7 @@ func (n *Narrator) noteConfig(s Server, before raft.Index) {
 func members(c *raft.Config) Endpoints { return serverSet(c.Voters, c.Outgoing, c.Learners) }
 
 func (n *Narrator) copyConfig(c *raft.Config) *configDetails {
-	ruleOff := n.lacks(rulename.BothMajorities) || n.lacks(rulename.MajorityToCommit) || n.lacks(rulename.MajorityToWin)
+	ruleOff := n.isRuleOff(rulename.BothMajorities) || n.isRuleOff(rulename.MajorityToCommit) || n.isRuleOff(rulename.MajorityToWin)
 	return &configDetails{
 		Config:         raft.Config{Voters: slices.Clone(c.Voters), Outgoing: slices.Clone(c.Outgoing), Learners: slices.Clone(c.Learners)},
 		bothMajorities: !ruleOff && !n.run.SeededBug,

@@ -12,22 +12,28 @@ import (
 
 // Narrator writes the narration of a run. Each of its methods for an event adds the notes about
 // this event, if there are any.
+//
+// A machine does not say what it has done. So the narrator compares the status of a server before and after
+// each step: the world calls Remember with the old status, and Status with the new one. For example, a
+// candidate that is now a leader has won its election.
 type Narrator struct {
-	w      World
-	run    Run
-	book   Notebook
-	was    before
-	action int // number of the note of the current action
-	// newest is the last note. A local variable would cost an allocation for each note.
-	newest Note
-	// told has the last sentence about each membership change, by the event of its action.
-	told    map[netsim.EventID]string
-	refused map[request]refused
-	// heardLeader has the last event in which each server got a message of a leader that it must follow. Its
-	// time is later if the server has led since.
-	heardLeader [script.MaxServers + 1]moment
-	// forced has the last action that made the election timer of each server run out.
-	forced [script.MaxServers + 1]moment
+	w    World
+	run  Run
+	book Notebook
+
+	// The state of the current event.
+	previous previousState
+	action   int  // number of the note of the current action
+	newest   Note // the last note; a local variable would cost an allocation for each note
+
+	// changeTexts has the last sentence about each membership change, by the event of its action.
+	changeTexts  map[netsim.EventID]string
+	voteRefusals map[voteRequest]voteRefusal
+	// leaderContact has the last event in which each server got a message of a leader that it must follow, by
+	// ID. Its time is later if the server has led since.
+	leaderContact [script.MaxServers + 1]moment
+	// forcedTimeout has the last action that made the election timer of each server run out, by ID.
+	forcedTimeout [script.MaxServers + 1]moment
 }
 
 // moment is an event with its time. The zero value is the start of the run.
@@ -38,27 +44,36 @@ type moment struct {
 
 func (n *Narrator) now() moment { return moment{n.w.Events(), n.w.Now()} }
 
-// before is the state of a server before its current step.
-type before struct {
-	role           raft.Role
-	term           raft.Term
-	commit, config raft.Index
-	applied        raft.Index
-	preVoting      bool
-	yielding       bool
-	votes          []raft.ID
-	joint          raft.Config // the configuration, if it has Outgoing
-	next           raft.Index  // a leader's next index for the sender of the current message
+// previousState is the state of a server before its current step.
+type previousState struct {
+	role        raft.Role
+	term        raft.Term
+	commit      raft.Index
+	configIndex raft.Index
+	applied     raft.Index
+	preVoting   bool
+	yielding    bool
+	votes       []raft.ID
+	joint       raft.Config // the configuration, if it has Outgoing
+	next        raft.Index  // a leader's next index for the sender of the current message
 }
 
 // New returns the narrator of a run that begins.
 func New(w World, run Run, book Notebook) *Narrator {
-	return &Narrator{w: w, run: run, book: book, told: map[netsim.EventID]string{}, refused: map[request]refused{}}
+	return &Narrator{w: w, run: run, book: book, changeTexts: map[netsim.EventID]string{}, voteRefusals: map[voteRequest]voteRefusal{}}
 }
 
 // Clone returns a narrator in the same state for another world.
 func (n *Narrator) Clone(w World, book Notebook) *Narrator {
-	return &Narrator{w: w, run: n.run, book: book, told: maps.Clone(n.told), refused: maps.Clone(n.refused), heardLeader: n.heardLeader, forced: n.forced}
+	return &Narrator{
+		w:             w,
+		run:           n.run,
+		book:          book,
+		changeTexts:   maps.Clone(n.changeTexts),
+		voteRefusals:  maps.Clone(n.voteRefusals),
+		leaderContact: n.leaderContact,
+		forcedTimeout: n.forcedTimeout,
+	}
 }
 
 // Remark adds a given sentence. id may be None.
@@ -67,12 +82,13 @@ func (n *Narrator) Remark(id raft.ID, text string) { n.add(Note{Server: id, Line
 // add writes a note about the current event.
 func (n *Narrator) add(note Note) {
 	n.newest = note
-	n.newest.ID, n.newest.At = n.w.Events(), n.w.Now()
+	n.newest.ID = n.w.Events()
+	n.newest.At = n.w.Now()
 	n.book.Write(&n.newest)
 }
 
-// lacks reports whether a rule is openly off. A sentence must not reveal a seeded bug.
-func (n *Narrator) lacks(rule string) bool { return slices.Contains(n.w.Without(), rule) }
+// isRuleOff reports whether a rule is openly off. It ignores the rule of a seeded bug, which no sentence may reveal.
+func (n *Narrator) isRuleOff(rule string) bool { return slices.Contains(n.w.Without(), rule) }
 
 // received returns the message that a server receives in the current event, or nil.
 func (n *Narrator) received(s Server) any {
@@ -103,40 +119,44 @@ func (n *Narrator) Action(note Note) {
 	n.book.Replace(n.action, &n.newest)
 	if note.Action == (script.Timeout{}).Verb() {
 		for _, id := range note.Named.Servers() {
-			n.forced[id] = n.now()
+			n.forcedTimeout[id] = n.now()
 		}
 	}
 }
 
 // Remember keeps a server's status before the world reads the new one.
 func (n *Narrator) Remember(st *raft.Status) {
-	was := &n.was
-	was.applied, was.yielding = st.Applied, st.Yielding
-	was.role, was.term = st.Role, st.Term
-	was.commit, was.config = st.Commit, st.ConfigIndex
-	was.preVoting, was.votes = len(st.PreVotes) > 0, append(was.votes[:0], st.Votes...)
-	was.joint.Outgoing = append(was.joint.Outgoing[:0], st.Config.Outgoing...)
-	if len(was.joint.Outgoing) > 0 {
-		was.joint.Voters = append(was.joint.Voters[:0], st.Config.Voters...)
+	previous := &n.previous
+	previous.applied = st.Applied
+	previous.yielding = st.Yielding
+	previous.role = st.Role
+	previous.term = st.Term
+	previous.commit = st.Commit
+	previous.configIndex = st.ConfigIndex
+	previous.preVoting = len(st.PreVotes) > 0
+	previous.votes = append(previous.votes[:0], st.Votes...)
+	previous.joint.Outgoing = append(previous.joint.Outgoing[:0], st.Config.Outgoing...)
+	if len(previous.joint.Outgoing) > 0 {
+		previous.joint.Voters = append(previous.joint.Voters[:0], st.Config.Voters...)
 	}
 }
 
 // Status narrates the differences between a server's status and the remembered one.
 func (n *Narrator) Status(s Server) {
-	was := &n.was
-	if was.role == raft.Leader { // its own leadership is no silence
-		n.heardLeader[s.ID].at = n.w.Now()
+	previous := &n.previous
+	if previous.role == raft.Leader { // its own leadership is no silence
+		n.leaderContact[s.ID].at = n.w.Now()
 	}
-	n.notePreVote(s, was.preVoting)
-	n.noteConfig(s, was.config)
-	n.noteRole(s, was.role, was.term, was.votes)
-	n.noteYield(s, was.yielding)
-	n.noteCommit(s, was.role, was.commit)
+	n.notePreVote(s, previous.preVoting)
+	n.noteConfig(s, previous.configIndex)
+	n.noteRole(s, previous.role, previous.term, previous.votes)
+	n.noteYield(s, previous.yielding)
+	n.noteCommit(s, previous.role, previous.commit)
 }
 
 // Delivery narrates votes, snapshot chunks and stale AppendEntries on their arrival.
 func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
-	n.was.next = nextFor(s, from)
+	n.previous.next = nextFor(s, from)
 	switch m := m.(type) {
 	case *raft.RequestVote:
 		if !m.Transfer {
@@ -146,34 +166,41 @@ func (n *Narrator) Delivery(s Server, from raft.ID, m raft.Message) {
 		n.noteSticky(s, Note{Peer: from, PreVote: true})
 	case *raft.PreVoteReply:
 		if len(s.Status.PreVotes) > 0 && m.Asked == s.Status.Term {
-			n.noteVote(request{from, s.ID, true}, m.Asked, m.Granted)
+			n.noteVote(voteRequest{voter: from, candidate: s.ID, preVote: true}, m.Asked, m.Granted)
 		}
 	case *raft.RequestVoteReply:
 		if s.Status.Role == raft.Candidate && m.Term == s.Status.Term {
-			n.noteVote(request{from, s.ID, false}, m.Term, m.Granted)
+			n.noteVote(voteRequest{voter: from, candidate: s.ID}, m.Term, m.Granted)
 		}
 	case *raft.InstallSnapshot:
-		n.hearLeader(s, m.Term)
+		n.recordLeaderContact(s, m.Term)
 		n.noteChunk(s, from, m)
 	case *raft.AppendEntries:
-		n.hearLeader(s, m.Term)
-		if len(m.Entries) == 0 || m.Term >= s.Status.Term {
-			return
+		n.recordLeaderContact(s, m.Term)
+		if len(m.Entries) > 0 && m.Term < s.Status.Term {
+			n.noteStaleAppend(s, from, m.Term)
 		}
-		note := Note{Says: saysLateAppend, Server: s.ID, Peer: from, Term: m.Term}
-		note.otherTerm = s.Status.Term
-		// The sender may have stepped down since it sent the message.
-		if l := n.w.Server(from); l.Up && l.Status.Role == raft.Leader && l.Status.Term == m.Term {
-			note.Says = saysStaleLeader
-		}
-		n.add(note)
 	}
 }
 
-// hearLeader records that a server gets a message from the leader of a term.
-func (n *Narrator) hearLeader(s Server, term raft.Term) {
+// noteStaleAppend narrates the arrival of entries from the leader of an earlier term.
+func (n *Narrator) noteStaleAppend(s Server, from raft.ID, term raft.Term) {
+	note := Note{Says: saysLateAppend, Server: s.ID, Peer: from, Term: term}
+	note.otherTerm = s.Status.Term
+
+	// The sender may have stepped down since it sent the message.
+	sender := n.w.Server(from)
+	stillLeads := sender.Up && sender.Status.Role == raft.Leader && sender.Status.Term == term
+	if stillLeads {
+		note.Says = saysStaleLeader
+	}
+	n.add(note)
+}
+
+// recordLeaderContact records that a server gets a message from the leader of a term.
+func (n *Narrator) recordLeaderContact(s Server, term raft.Term) {
 	if term >= s.Status.Term {
-		n.heardLeader[s.ID] = n.now()
+		n.leaderContact[s.ID] = n.now()
 	}
 }
 

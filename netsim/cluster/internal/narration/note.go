@@ -43,7 +43,7 @@ type Note struct {
 // details has the facts that only the wording needs. Package cluster does not keep them. No slice
 // or pointer refers to memory that the world changes later.
 type details struct {
-	// servers lists the servers that the sentence counts, as a machine reports them: see Note.count.
+	// servers lists the servers that the sentence names, as a machine reports them: see Note.listServers.
 	servers []raft.ID
 	// third is a server beside Server and Peer: the leader that Server has heard from, or the voter
 	// whose vote of otherTerm a winner counts.
@@ -71,7 +71,7 @@ type details struct {
 	config *configDetails
 
 	role      raft.Role // of a server that answers from its session table
-	effect    effect    // of a result, or of the first try of a duplicate
+	result    opResult  // of an operation, or of the first try of a duplicate
 	value     []byte    // the result of a Get
 	leaseEnds netsim.Time
 	reply     *kv.Reply
@@ -79,8 +79,8 @@ type details struct {
 	session   sessionDetails
 }
 
-// count sets the servers that the sentence lists, and adds them to Named.
-func (n *Note) count(ids []raft.ID) {
+// listServers sets the servers that the sentence lists, and adds them to Named.
+func (n *Note) listServers(ids []raft.ID) {
 	n.servers = ids
 	n.Named.addServers(ids)
 }

@@ -15,6 +15,7 @@ type Notebook interface {
 	DropLast()
 	// Replace replaces the note with a number.
 	Replace(number int, note *Note)
-	// PrecedeEffects moves the newest note before the other notes of an event about a server.
+	// PrecedeEffects moves the newest note before the other notes of an event about a server. A commit
+	// is noticed only after its entries are applied, but the reader must learn of it first.
 	PrecedeEffects(netsim.EventID, raft.ID)
 }

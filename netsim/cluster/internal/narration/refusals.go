@@ -25,7 +25,8 @@ type voterState struct {
 
 // explainRefusal is Refusal without the wording.
 func explainRefusal(voter *raft.Status, end proof.Position, m *raft.RequestVote, off []string) (Reason, *voterState) {
-	state := &voterState{voter.Term, voter.Vote, end, proof.Position{Index: m.LastIndex, Term: m.LastTerm}}
+	candidateEnd := proof.Position{Index: m.LastIndex, Term: m.LastTerm}
+	state := &voterState{term: voter.Term, vote: voter.Vote, end: end, candidateEnd: candidateEnd}
 	voted := voter.Term == m.Term && voter.Vote != raft.None && !slices.Contains(off, rulename.OneVotePerTerm)
 	switch {
 	case voter.Term > m.Term:
@@ -43,7 +44,8 @@ func explainRefusal(voter *raft.Status, end proof.Position, m *raft.RequestVote,
 // compareLogs returns the way in which the voter's log is more up to date. It returns BecauseUnstated
 // if it is not, or if the servers do not compare logs.
 func (v *voterState) compareLogs(off []string) Reason {
-	switch granted, _ := proof.CompareLogs(v.end, v.candidateEnd, off); {
+	granted, _ := proof.CompareLogs(v.end, v.candidateEnd, off)
+	switch {
 	case granted:
 		return BecauseUnstated
 	case slices.Contains(off, rulename.CompareLastTerms):
@@ -52,43 +54,46 @@ func (v *voterState) compareLogs(off []string) Reason {
 	return becauseNewerLog
 }
 
-// request identifies the vote requests or the pre-votes of a candidate to a voter.
-type request struct {
+// voteRequest identifies the vote requests or the pre-votes of a candidate to a voter.
+type voteRequest struct {
 	voter, candidate raft.ID
 	preVote          bool
 }
 
-// refused is the reason for the refusal of the last such request. The narrator keeps it until the
+// voteRefusal is the reason for the refusal of the last such request. The narrator keeps it until the
 // reply arrives, because the voter's state may have changed by then.
-type refused struct {
+type voteRefusal struct {
 	term    raft.Term
 	because Reason
 	voter   *voterState // immutable
 }
 
-// keepRefusal keeps the reason against a request that a server has just handled.
+// keepRefusal records why a server would refuse the vote request that it has just handled. noteVote uses
+// the reason only if the reply turns out to be a refusal.
 func (n *Narrator) keepRefusal(s Server, from raft.ID, m raft.Message) {
 	switch m := m.(type) {
 	case *raft.RequestVote:
 		// The reply to a stale request has a later term, so it must not replace an earlier reason.
 		if s.Status.Term == m.Term && s.Status.Vote != from {
 			because, voter := explainRefusal(s.Status, n.w.LogEnd(s.ID), m, n.w.Without())
-			n.refused[request{s.ID, from, false}] = refused{m.Term, because, voter}
+			n.voteRefusals[voteRequest{voter: s.ID, candidate: from}] = voteRefusal{m.Term, because, voter}
 		}
 	case *raft.PreVote:
 		voter := &voterState{end: n.w.LogEnd(s.ID), candidateEnd: proof.Position{Index: m.LastIndex, Term: m.LastTerm}}
-		n.refused[request{s.ID, from, true}] = refused{m.Term, voter.compareLogs(n.w.Without()), voter}
+		request := voteRequest{voter: s.ID, candidate: from, preVote: true}
+		n.voteRefusals[request] = voteRefusal{m.Term, voter.compareLogs(n.w.Without()), voter}
 	}
 }
 
 // noteVote narrates the reply to a request of a term. A refusal gets the kept reason.
-func (n *Narrator) noteVote(r request, term raft.Term, granted bool) {
+func (n *Narrator) noteVote(r voteRequest, term raft.Term, granted bool) {
 	note := Note{Says: SaysVote, Server: r.candidate, Peer: r.voter, Term: term}
 	note.preVote = r.preVote
 	if !granted {
 		note.Says = SaysVoteRefused
-		if kept := n.refused[r]; kept.term == term {
-			note.Because, note.voter = kept.because, kept.voter
+		if kept := n.voteRefusals[r]; kept.term == term {
+			note.Because = kept.because
+			note.voter = kept.voter
 		}
 	}
 	n.add(note)

@@ -58,7 +58,7 @@ func resultText(n *Note) string {
 	case kv.Get:
 		text += " is " + quotedEnd(n.value)
 	case kv.CompareAndSwap:
-		text += " " + effectText(n.effect)
+		text += " " + resultVerb(n.result)
 	}
 	text += n.Line
 	if n.amount > 1 {
@@ -70,6 +70,7 @@ func resultText(n *Note) string {
 // quotedEnd quotes at most the last 24 bytes of a value.
 func quotedEnd(value []byte) string {
 	from := max(0, len(value)-24)
+	// Do not begin in the middle of a character.
 	for from > 0 && from < len(value) && !utf8.RuneStart(value[from]) {
 		from++
 	}
@@ -80,15 +81,15 @@ func quotedEnd(value []byte) string {
 	return strconv.Quote(end)
 }
 
-// effectText returns the verb for an effect. A compare-and-swap that fails does not "take effect".
-func effectText(e effect) string {
-	switch e {
-	case effectApplied:
+// resultVerb returns the verb for a result. A compare-and-swap that fails does not "take effect".
+func resultVerb(r opResult) string {
+	switch r {
+	case resultApplied:
 		return "took effect"
-	case effectUnknownSwap:
+	case resultUnknownSwap:
 		return "was executed"
 	}
-	return words.SwapResult(e == effectSwapped)
+	return words.SwapResult(r == resultSwapped)
 }
 
 func givenUpText(n *Note) string {

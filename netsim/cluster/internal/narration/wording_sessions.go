@@ -24,9 +24,9 @@ func duplicateText(n *Note) string {
 // firstExecution returns the predicate for the first try of a duplicate: "took effect in entry 2".
 func firstExecution(n *Note) string {
 	if n.Index == 0 {
-		return effectText(n.effect) + " before"
+		return resultVerb(n.result) + " before"
 	}
-	return effectText(n.effect) + " in entry " + words.Digits(n.Index)
+	return resultVerb(n.result) + " in entry " + words.Digits(n.Index)
 }
 
 func sessionGivenText(n *Note) string {
