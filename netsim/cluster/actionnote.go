@@ -5,8 +5,8 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// actionNote returns the fields of an action's note that the action itself determines. Its effect
-// adds the others through the observer, such as the server that "leader" stands for.
+// actionNote returns the fields of an action's note that the action itself determines. Its
+// actionFunc adds the others through the observer, such as the server that "leader" stands for.
 func actionNote(a script.Action) narration.Note {
 	note := narration.Note{Action: a.Verb()}
 	if _, trigger := a.(script.When); trigger || script.Commentary(a) {

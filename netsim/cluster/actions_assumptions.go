@@ -13,7 +13,7 @@ import (
 // assumptionVerbs are the faults outside Raft's model. Random faults and hunts do not use them.
 var assumptionVerbs = []verb{fault(planWipe), fault(planForget), fault(planCorrupt)}
 
-func planWipe(w *World, a script.Wipe) (effect, error) {
+func planWipe(w *World, a script.Wipe) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, anyServer)
 	return func() string {
 		w.each(ids, func(s *server) {
@@ -24,14 +24,14 @@ func planWipe(w *World, a script.Wipe) (effect, error) {
 	}, err
 }
 
-func planForget(w *World, a script.Forget) (effect, error) {
+func planForget(w *World, a script.Forget) (actionFunc, error) {
 	s := &w.servers[a.Server-1]
-	n := s.disk.log.len()
-	if a.Entries > n {
-		return nil, fmt.Errorf("the log on the disk of %s has %s: name at most that many, or use `wipe %[1]s`", s.id, words.Plural(n, "entry", "entries"))
+	length := s.disk.log.len()
+	if a.Entries > length {
+		return nil, fmt.Errorf("the log on the disk of %s has %s: name at most that many, or use `wipe %[1]s`", s.id, words.Plural(length, "entry", "entries"))
 	}
 	return func() string {
-		s.disk.log.truncate(n - a.Entries)
+		s.disk.log.truncate(length - a.Entries)
 		lost := fmt.Sprintf("lost its log from index %d on", s.disk.last()+1)
 		w.loseData(s, name(s.id)+" "+lost)
 		return name(s.id) + " is down and has " + lost
@@ -53,7 +53,7 @@ type corruptible interface {
 	CorruptProgress(follower raft.ID, match, next raft.Index)
 }
 
-func planCorrupt(w *World, a script.Corrupt) (effect, error) {
+func planCorrupt(w *World, a script.Corrupt) (actionFunc, error) {
 	leader := w.leader()
 	if leader == nil {
 		return nil, fmt.Errorf("there is no leader at %v: wait for an election", w.Now())
@@ -62,28 +62,32 @@ func planCorrupt(w *World, a script.Corrupt) (effect, error) {
 	if !ok {
 		return nil, errors.New("this Raft cannot overwrite its indices: it needs the method CorruptProgress(follower raft.ID, match, next raft.Index)")
 	}
+
 	st := leader.readStatus()
 	i := slices.IndexFunc(st.Peers, func(p raft.PeerStatus) bool { return p.ID == a.Follower })
 	if i < 0 || a.Follower == leader.id {
 		return nil, fmt.Errorf("%s is no follower of the leader %s: name another server", a.Follower, leader.id)
 	}
-	field, most := "nextIndex", st.Last()+1
+
+	// The action sets one of the two indices. A new matchIndex also raises nextIndex above it.
+	field, highest := "nextIndex", st.Last()+1
 	match, next := st.Peers[i].Match, a.Index
 	if a.Match {
-		field, most = "matchIndex", st.Last()
+		field, highest = "matchIndex", st.Last()
 		match, next = a.Index, max(st.Peers[i].Next, a.Index+1)
 	}
-	if a.Index > most {
-		return nil, fmt.Errorf("the log of the leader %s ends at index %d: name a %s up to %d", leader.id, st.Last(), field, most)
+	if a.Index > highest {
+		return nil, fmt.Errorf("the log of the leader %s ends at index %d: name a %s up to %d", leader.id, st.Last(), field, highest)
 	}
-	return func() (event string) {
+
+	return func() (description string) {
 		defer w.recoverServer(leader)
-		event = fmt.Sprintf("%s's %s for %s was set to %d", name(leader.id), field, name(a.Follower), a.Index)
+		description = fmt.Sprintf("%s's %s for %s was set to %d", name(leader.id), field, name(a.Follower), a.Index)
 		w.obs.actsOn([]raft.ID{leader.id})
 		w.obs.assumptionBroken()
-		w.judge.Corrupted(leader.id, a.Follower, match, event)
+		w.judge.Corrupted(leader.id, a.Follower, match, description)
 		node.CorruptProgress(a.Follower, match, next)
 		w.inspect(leader)
-		return event
+		return description
 	}, nil
 }

@@ -10,7 +10,7 @@ import (
 // diskVerbs are the actions on the disks of servers.
 var diskVerbs = []verb{degradation(planDisk), degradation(planSlowDisk), fault(planTear), fault(planFill), fault(planFree)}
 
-func planDisk(w *World, a script.Disk) (effect, error) {
+func planDisk(w *World, a script.Disk) (actionFunc, error) {
 	return func() string {
 		w.sim.ResetDisks()
 		setNetwork(w, func(n *netsim.Network) { n.Disk = a.Write })
@@ -18,7 +18,7 @@ func planDisk(w *World, a script.Disk) (effect, error) {
 	}, nil
 }
 
-func planSlowDisk(w *World, a script.SlowDisk) (effect, error) {
+func planSlowDisk(w *World, a script.SlowDisk) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, anyServer)
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.SetDisk(s.node, a.Write) })
@@ -26,12 +26,12 @@ func planSlowDisk(w *World, a script.SlowDisk) (effect, error) {
 	}, err
 }
 
-func planTear(w *World, a script.Tear) (effect, error) {
+func planTear(w *World, a script.Tear) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, mustBeUp)
 	return func() string {
 		w.each(ids, func(s *server) {
-			asked, written := w.tearWrite(s)
-			w.obs.writeTorn(s.id, asked, written)
+			records, intact := w.tearWrite(s)
+			w.obs.writeTorn(s.id, records, intact)
 		})
 		if len(ids) == 0 {
 			return "Every server is down already"
@@ -40,7 +40,7 @@ func planTear(w *World, a script.Tear) (effect, error) {
 	}, err
 }
 
-func planFill(w *World, a script.Fill) (effect, error) {
+func planFill(w *World, a script.Fill) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, func(s *server) string { return require(!w.sim.Full(s.node), "has a full disk already") })
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.SetFull(s.node, true) })
@@ -48,7 +48,7 @@ func planFill(w *World, a script.Fill) (effect, error) {
 	}, err
 }
 
-func planFree(w *World, a script.Free) (effect, error) {
+func planFree(w *World, a script.Free) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, func(s *server) string { return require(w.sim.Full(s.node), "has room on its disk") })
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.SetFull(s.node, false) })

@@ -15,7 +15,7 @@ var linkVerbs = []verb{
 	fault(planPartition), degradation(planIsolate), fault(planBridge), degradation(planCut), fault(planMend), fault(planHeal),
 }
 
-func planPartition(w *World, a script.Partition) (effect, error) {
+func planPartition(w *World, a script.Partition) (actionFunc, error) {
 	return func() string {
 		w.obs.actsOn(w.serverIDs()) // the unnamed ones form a group too
 		partition(w, a.Groups)
@@ -26,32 +26,43 @@ func planPartition(w *World, a script.Partition) (effect, error) {
 // partition cuts the links between groups and restores those within them. Unnamed servers form
 // one more group. Unnamed clients keep their links.
 func partition(w *World, groups [][]script.Endpoint) {
-	group := map[netsim.NodeID]int{}
+	group := map[netsim.NodeID]int{} // from 1 on, so that unnamed nodes have 0
 	for g, members := range groups {
 		for _, e := range members {
 			group[nodeOf(e)] = g + 1
 		}
 	}
+
 	for i := range w.servers {
-		a := w.servers[i].node
 		if w.servers[i].offNetwork {
 			continue
 		}
+		node := w.servers[i].node
 		for j := range w.servers {
-			if b := w.servers[j].node; a != b && !w.servers[j].offNetwork {
-				w.sim.Cut(a, b, group[a] != group[b])
+			other := w.servers[j].node
+			if other != node && !w.servers[j].offNetwork {
+				separated := group[node] != group[other]
+				w.sim.Cut(node, other, separated)
 			}
 		}
 		for j := range w.clients {
-			if c := w.clients[j].node; group[c] != 0 {
-				w.sim.Cut(a, c, group[a] != group[c])
-				w.sim.Cut(c, a, group[a] != group[c])
+			client := w.clients[j].node
+			if group[client] != 0 {
+				separated := group[node] != group[client]
+				w.cutBothWays(node, client, separated)
 			}
 		}
 	}
 }
 
-// partitionText returns the predicate for a partition of the given servers.
+// cutBothWays cuts both directions between two nodes, or restores them if cut is false.
+func (w *World) cutBothWays(a, b netsim.NodeID, cut bool) {
+	w.sim.Cut(a, b, cut)
+	w.sim.Cut(b, a, cut)
+}
+
+// partitionText returns the predicate for a partition of the given servers, such as "cuts S1 and S2
+// from S3". It overwrites servers.
 func partitionText(groups [][]script.Endpoint, servers []raft.ID) string {
 	parts := make([]string, len(groups))
 	for i, g := range groups {
@@ -67,6 +78,7 @@ func partitionText(groups [][]script.Endpoint, servers []raft.ID) string {
 	case 2:
 		return "cuts " + parts[0] + " from " + parts[1]
 	}
+
 	named := slices.Concat(groups...)
 	unnamed := slices.DeleteFunc(servers, func(id raft.ID) bool { return slices.Contains(named, script.Endpoint{Server: id}) })
 	if len(unnamed) > 0 {
@@ -75,52 +87,53 @@ func partitionText(groups [][]script.Endpoint, servers []raft.ID) string {
 	return fmt.Sprintf("cuts the network into %d parts: %s", len(parts), strings.Join(parts, "; "))
 }
 
-func planIsolate(w *World, a script.Isolate) (effect, error) {
+func planIsolate(w *World, a script.Isolate) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, anyServer)
 	if err == nil && len(ids) == len(w.serverIDs()) {
 		return nil, fmt.Errorf("no server is left to isolate %s from: leave a server out", names(ids))
 	}
 	return func() string {
 		w.obs.actsOn(ids)
-		separate(w, ids)
+		isolate(w, ids)
 		return names(ids) + byCount(len(ids), " is", " are") + " isolated"
 	}, err
 }
 
-// separate cuts a group of servers from all others, and leaves other links alone.
-func separate(w *World, ids []raft.ID) {
+// isolate cuts a group of servers from all others, and leaves other links alone.
+func isolate(w *World, ids []raft.ID) {
 	for i := range w.servers {
 		for _, id := range ids {
 			if other := w.servers[i].id; !w.servers[i].offNetwork && !slices.Contains(ids, other) {
-				w.sim.Cut(serverNode(id), serverNode(other), true)
-				w.sim.Cut(serverNode(other), serverNode(id), true)
+				w.cutBothWays(serverNode(id), serverNode(other), true)
 			}
 		}
 	}
 }
 
-func planBridge(w *World, a script.Bridge) (effect, error) {
+func planBridge(w *World, a script.Bridge) (actionFunc, error) {
 	return func() string {
 		bridge(w, a.Server)
 		return "The network has two halves, connected through " + name(a.Server) + " only"
 	}, nil
 }
 
+// bridge divides the other servers into two halves that reach each other only through one server. It
+// restores all other links between servers.
 func bridge(w *World, id raft.ID) {
 	others := slices.DeleteFunc(w.serverIDs(), func(o raft.ID) bool { return o == id })
 	half := (len(others) + 1) / 2
 	for i, a := range others {
 		for j, b := range others {
 			if a != b {
-				w.sim.Cut(serverNode(a), serverNode(b), (i < half) != (j < half))
+				inDifferentHalves := (i < half) != (j < half)
+				w.sim.Cut(serverNode(a), serverNode(b), inDifferentHalves)
 			}
 		}
-		w.sim.Cut(serverNode(a), serverNode(id), false)
-		w.sim.Cut(serverNode(id), serverNode(a), false)
+		w.cutBothWays(serverNode(a), serverNode(id), false)
 	}
 }
 
-func planCut(w *World, a script.Cut) (effect, error) {
+func planCut(w *World, a script.Cut) (actionFunc, error) {
 	from, to := nodeOf(a.From), nodeOf(a.To)
 	wasCut := w.sim.IsCut(from, to) && (a.OneWay || w.sim.IsCut(to, from))
 	return func() string {
@@ -129,7 +142,7 @@ func planCut(w *World, a script.Cut) (effect, error) {
 	}, noEffectIf(wasCut)
 }
 
-func planMend(w *World, a script.Mend) (effect, error) {
+func planMend(w *World, a script.Mend) (actionFunc, error) {
 	from, to := nodeOf(a.From), nodeOf(a.To)
 	wasCut := w.sim.IsCut(from, to) || (!a.OneWay && w.sim.IsCut(to, from))
 	return func() string {
@@ -141,6 +154,7 @@ func planMend(w *World, a script.Mend) (effect, error) {
 	}, noEffectIf(!wasCut)
 }
 
+// setLink cuts a link, or restores it if cut is false.
 func setLink(w *World, from, to script.Endpoint, oneWay, cut bool) {
 	w.sim.Cut(nodeOf(from), nodeOf(to), cut)
 	if !oneWay {
@@ -148,7 +162,7 @@ func setLink(w *World, from, to script.Endpoint, oneWay, cut bool) {
 	}
 }
 
-func planHeal(w *World, _ script.Heal) (effect, error) {
+func planHeal(w *World, _ script.Heal) (actionFunc, error) {
 	cuts := w.sim.Cuts()
 	return func() string {
 		if len(cuts) == 0 {

@@ -13,7 +13,7 @@ var messageVerbs = []verb{
 	fault(planDrop), fault(planLoseReply), fault(planResend), fault(planLatency), fault(planLoss), fault(planDuplicate), fault(planReorder),
 }
 
-func planDrop(w *World, a script.Drop) (effect, error) {
+func planDrop(w *World, a script.Drop) (actionFunc, error) {
 	if !w.sim.InTransit(a.Message) {
 		return nil, fmt.Errorf("there is no message %d in flight", a.Message)
 	}
@@ -26,8 +26,9 @@ func planDrop(w *World, a script.Drop) (effect, error) {
 	}, nil
 }
 
-// messageChecksum identifies a message in flight in any run, or is 0 if there is none. It has at most
-// five digits, to keep links short.
+// messageChecksum identifies a message in flight in any run, or is 0 if there is none. The number of a
+// message is not enough: with other code or earlier actions, a saved "drop" would hit another message of that
+// number. The checksum has at most five digits, to keep the web address of a run short.
 func (w *World) messageChecksum(number netsim.EventID) uint32 {
 	for f := range w.sim.Flights {
 		if f.Number == number {
@@ -55,9 +56,10 @@ func unpinned(a script.Action) script.Action {
 	return a
 }
 
-func planLatency(w *World, a script.Latency) (effect, error) {
+func planLatency(w *World, a script.Latency) (actionFunc, error) {
 	return func() string {
-		if a.From == a.To {
+		allLinks := a.From == a.To // the action names no link
+		if allLinks {
 			if a.Range != w.sim.Network().Latency { // otherwise the links keep their own latencies
 				w.obs.latencySet(false)
 			}
@@ -72,21 +74,21 @@ func planLatency(w *World, a script.Latency) (effect, error) {
 	}, nil
 }
 
-func planLoss(w *World, a script.Loss) (effect, error) {
+func planLoss(w *World, a script.Loss) (actionFunc, error) {
 	return func() string {
 		setNetwork(w, func(n *netsim.Network) { n.Loss = a.Ratio })
 		return a.Ratio.String() + " of all messages are lost"
 	}, nil
 }
 
-func planDuplicate(w *World, a script.Duplicate) (effect, error) {
+func planDuplicate(w *World, a script.Duplicate) (actionFunc, error) {
 	return func() string {
 		setNetwork(w, func(n *netsim.Network) { n.Duplicate = a.Ratio })
 		return a.Ratio.String() + " of all messages arrive twice"
 	}, nil
 }
 
-func planReorder(w *World, a script.Reorder) (effect, error) {
+func planReorder(w *World, a script.Reorder) (actionFunc, error) {
 	return func() string {
 		setNetwork(w, func(n *netsim.Network) { n.Reorder, n.Detour = a.Ratio, a.Detour })
 		text := a.Ratio.String() + " of all messages get an extra delay"

@@ -23,29 +23,29 @@ type Stop struct {
 // Stops returns the notes and questions so far, with any Options. The slice is read-only.
 func (w *World) Stops() []Stop { return slices.Clip(w.scriptState.stops) }
 
-func planNote(w *World, a script.Note) (effect, error) {
+func planNote(w *World, a script.Note) (actionFunc, error) {
 	return func() string { return w.addStop(a.Text, nil) }, nil
 }
 
-func planAsk(w *World, a script.Ask) (effect, error) {
+func planAsk(w *World, a script.Ask) (actionFunc, error) {
 	return func() string { return w.addStop(a.Question, &a) }, nil
 }
 
-func planHide(w *World, a script.Hide) (effect, error) {
+func planHide(w *World, a script.Hide) (actionFunc, error) {
 	return func() string {
 		w.scriptState.hidden = a.Parts
 		return "Hidden parts of the visualizer: " + a.Parts.String()
 	}, nil
 }
 
-func planPress(_ *World, a script.Press) (effect, error) {
+func planPress(_ *World, a script.Press) (actionFunc, error) {
 	return func() string { return "The learner presses " + script.Caption(a.Label) }, nil
 }
 
 // addStop records the current action as a stop, and returns its caption.
 func (w *World) addStop(text string, ask *script.Ask) string {
-	c := &w.scriptState
+	state := &w.scriptState
 	text = script.Caption(text)
-	c.stops = append(c.stops, Stop{Event: w.event, At: w.Now(), Text: text, Ask: ask, Triggered: c.cause != 0, Hidden: c.hidden})
+	state.stops = append(state.stops, Stop{Event: w.event, At: w.Now(), Text: text, Ask: ask, Triggered: state.cause != 0, Hidden: state.hidden})
 	return text
 }

@@ -11,23 +11,22 @@ import (
 	"raftarium/raft"
 )
 
-// planLoseReply loses the first result that would reach a waiting client. If none is in flight,
-// the action waits for one.
-func planLoseReply(w *World, a script.LoseReply) (effect, error) {
+// The action "lose reply" shows why a service needs sessions (§8). The cluster executes an operation, but the
+// client never gets the result, and so it retries. The action loses only a reply that would complete an
+// operation, and never a redirect or another refusal.
+//
+// If such a reply is in flight, the action drops it. Otherwise the action waits in World.repliesToLose, and
+// loseReply drops the next one that a server sends. The observer then follows the retry: see LostReply.
+
+func planLoseReply(w *World, a script.LoseReply) (actionFunc, error) {
 	return func() string {
-		var first netsim.Flight
-		for _, f := range w.sim.InFlight(nil) {
-			r, ok := f.Payload.(*kv.Reply)
-			if ok && f.Lost == netsim.NotLost && w.matchesReply(a, r) && (first.Number == 0 || f.Due < first.Due) {
-				first = f
-			}
+		if reply, found := w.firstReplyInFlight(a); found {
+			w.obs.actsOnLink(reply.From, reply.To)
+			w.sim.DropOnTheWay(reply.Payload)
+			return fmt.Sprintf("%s's reply to %s will be lost", name(raft.ID(reply.From)), endpointName(endpoint(reply.To)))
 		}
-		if first.Number != 0 {
-			w.obs.actsOnLink(first.From, first.To)
-			w.sim.DropOnTheWay(first.Payload)
-			return fmt.Sprintf("%s's reply to %s will be lost", name(raft.ID(first.From)), endpointName(endpoint(first.To)))
-		}
-		w.repliesToLose = append(slices.Clip(w.repliesToLose), a)
+
+		w.repliesToLose = append(slices.Clip(w.repliesToLose), a) // a copy, because clones share the list
 		if a.Client != 0 {
 			return fmt.Sprintf("The next reply to C%d will be lost", a.Client)
 		}
@@ -35,17 +34,33 @@ func planLoseReply(w *World, a script.LoseReply) (effect, error) {
 	}, nil
 }
 
-// matchesReply reports whether an action applies to a reply.
+// firstReplyInFlight returns the reply that would arrive first, among those to which an action applies.
+func (w *World) firstReplyInFlight(a script.LoseReply) (first netsim.Flight, found bool) {
+	for _, f := range w.sim.InFlight(nil) {
+		r, isReply := f.Payload.(*kv.Reply)
+		if !isReply || f.Lost != netsim.NotLost || !w.matchesReply(a, r) {
+			continue
+		}
+		if !found || f.Due < first.Due {
+			first = f
+			found = true
+		}
+	}
+	return first, found
+}
+
+// matchesReply reports whether an action applies to a reply. An action without a client applies to all clients.
 func (w *World) matchesReply(a script.LoseReply, r *kv.Reply) bool {
-	return (a.Client == 0 || a.Client == r.Client) && w.completedBy(r) != nil
+	matchesClient := a.Client == 0 || a.Client == r.Client
+	return matchesClient && w.completedBy(r) != nil
 }
 
 // completedBy returns the outstanding operation that a reply would complete, or nil.
 func (w *World) completedBy(r *kv.Reply) *operation {
-	open := w.clients[r.Client-1].outstanding
-	for i := range open {
-		if open[i].seq == r.Seq && r.Status == kv.OK {
-			return &open[i]
+	outstanding := w.clients[r.Client-1].outstanding
+	for i := range outstanding {
+		if outstanding[i].seq == r.Seq && r.Status == kv.OK {
+			return &outstanding[i]
 		}
 	}
 	return nil
@@ -54,17 +69,26 @@ func (w *World) completedBy(r *kv.Reply) *operation {
 // loseReply loses a reply that was just sent, if an action waits for it.
 func (w *World) loseReply(r *kv.Reply) {
 	i := slices.IndexFunc(w.repliesToLose, func(a script.LoseReply) bool { return w.matchesReply(a, r) })
-	if i >= 0 && w.sim.DropOnTheWay(r) {
-		w.repliesToLose = slices.Concat(w.repliesToLose[:i], w.repliesToLose[i+1:])
-		w.liveness.Disturb(liveness.Disruption)
-		w.updateLiveness()
+	if i < 0 {
+		return
 	}
+	dropped := w.sim.DropOnTheWay(r)
+	if !dropped {
+		return // the network loses this reply anyway, so the action waits for the next
+	}
+
+	w.repliesToLose = slices.Concat(w.repliesToLose[:i], w.repliesToLose[i+1:])
+	// The fault happens only now, so the cluster gets new time to make progress.
+	w.liveness.Disturb(liveness.Disruption)
+	w.updateLiveness()
 }
 
-// LosesReply reports whether an action has yet to lose its reply.
+// LosesReply reports whether an action has yet to lose its reply. That is so while it waits for a reply,
+// and while the dropped reply is still on its way to the point of its loss.
 func (w *World) LosesReply() bool {
 	for f := range w.sim.Flights {
-		if r, ok := f.Payload.(*kv.Reply); ok && f.Lost == netsim.LostDropped && w.completedBy(r) != nil {
+		r, isReply := f.Payload.(*kv.Reply)
+		if isReply && f.Lost == netsim.LostDropped && w.completedBy(r) != nil {
 			return true
 		}
 	}
@@ -73,17 +97,18 @@ func (w *World) LosesReply() bool {
 
 // LostReply describes a result that an action dropped, and the fate of the client's retry.
 type LostReply struct {
-	Event  netsim.EventID // of the loss; 0 if no reply was dropped
-	From   raft.ID
+	Event netsim.EventID // of the loss; 0 if no reply was dropped
+	From  raft.ID        // the server that sent the reply
+	// Client, Seq and Op are the operation that the reply would have completed.
 	Client kv.ClientID
 	Seq    uint64
 	Op     kv.Op
 	Index  raft.Index // of the operation's entry, according to the reply
-	// Recognized is the first later event in which a session table stopped a retry, or 0. By is
-	// the server of that table. Skipped is the log entry of the retry, or 0 if it has none.
+
+	// Recognized is the first later event in which a session table recognized a retry as a duplicate, or 0.
 	Recognized netsim.EventID
-	By         raft.ID
-	Skipped    raft.Index
+	By         raft.ID    // the server of that table
+	Skipped    raft.Index // the log entry of that retry, or 0 if it got none
 	// Repeated is the first later event in which the write took effect again, or 0.
 	Repeated netsim.EventID
 	// Waits means that the operation is still outstanding.
@@ -92,7 +117,10 @@ type LostReply struct {
 
 // LostReply returns the last result that "lose reply" or "drop" kept from a client that retries.
 func (w *World) LostReply() LostReply {
-	l := w.obs.lostReply
-	l.Waits = l.Event != 0 && w.completedBy(&kv.Reply{Client: l.Client, Seq: l.Seq}) != nil
-	return l
+	lost := w.obs.lostReply
+	if lost.Event != 0 {
+		reply := kv.Reply{Client: lost.Client, Seq: lost.Seq, Status: kv.OK}
+		lost.Waits = w.completedBy(&reply) != nil
+	}
+	return lost
 }

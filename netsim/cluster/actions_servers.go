@@ -15,7 +15,7 @@ var serverVerbs = []verb{
 	fault(planTimeout), fault(planTransfer), fault(planClock),
 }
 
-func planCrash(w *World, a script.Crash) (effect, error) {
+func planCrash(w *World, a script.Crash) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, mustBeUp)
 	return func() string {
 		w.each(ids, w.crash)
@@ -28,17 +28,17 @@ func planCrash(w *World, a script.Crash) (effect, error) {
 
 func mustBeUp(s *server) string { return require(s.up, "is down already: restart it first") }
 
-func planRestart(w *World, a script.Restart) (effect, error) {
+func planRestart(w *World, a script.Restart) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, func(s *server) string { return require(!s.up, "is up already: crash it first") })
 	return func() string {
-		back := false
+		anyRejoins := false
 		w.each(ids, func(s *server) {
-			back = back || s.offNetwork
+			anyRejoins = anyRejoins || s.offNetwork
 			s.offNetwork = false
 			w.obs.restarting(s)
 			w.start(s)
 		})
-		if back {
+		if anyRejoins {
 			w.announceServers()
 		}
 		if p := w.code.Playback; p.Real() && len(ids) == 1 {
@@ -48,7 +48,7 @@ func planRestart(w *World, a script.Restart) (effect, error) {
 	}, err
 }
 
-func planPause(w *World, a script.Pause) (effect, error) {
+func planPause(w *World, a script.Pause) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, func(s *server) string {
 		return cmp.Or(
 			require(s.up, "is down: a crashed server cannot be paused"),
@@ -60,13 +60,13 @@ func planPause(w *World, a script.Pause) (effect, error) {
 	}, err
 }
 
-func planResume(w *World, a script.Resume) (effect, error) {
+func planResume(w *World, a script.Resume) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, func(s *server) string { return require(w.sim.Paused(s.node), "is not paused") })
 	return func() string {
 		w.each(ids, func(s *server) {
 			defer w.recoverServer(s)
 			w.sim.Resume(s.node)
-			if s.reportedSave < s.durable {
+			if s.reportedSave < s.durable { // its disk has continued during the pause
 				w.reportSaved(s)
 			}
 		})
@@ -74,7 +74,7 @@ func planResume(w *World, a script.Resume) (effect, error) {
 	}, err
 }
 
-func planTimeout(w *World, a script.Timeout) (effect, error) {
+func planTimeout(w *World, a script.Timeout) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, func(s *server) string {
 		_, _, running := w.sim.TimerLeft(s.node, int(raft.TimerElection))
 		return require(running && !w.sim.Paused(s.node), "has no running election timer: name a follower or candidate that is up and not paused")
@@ -88,11 +88,12 @@ func planTimeout(w *World, a script.Timeout) (effect, error) {
 	}, err
 }
 
-func planTransfer(w *World, a script.Transfer) (effect, error) {
+func planTransfer(w *World, a script.Transfer) (actionFunc, error) {
 	return func() string {
 		leader := w.leader()
 		w.obs.actsOn([]raft.ID{leader.id})
-		leader.transferTarget, leader.transferTerm = a.To, leader.status.Term
+		leader.transferTarget = a.To
+		leader.transferTerm = leader.status.Term
 		w.runRaft(leader, &raft.TransferLeadership{Handle: transferHandle, To: a.To})
 		return name(leader.id) + " is asked to transfer leadership to " + name(a.To)
 	}, refuseTransfer(w, a.To)
@@ -101,17 +102,18 @@ func planTransfer(w *World, a script.Transfer) (effect, error) {
 // refuseTransfer returns an error if leadership cannot be transferred to a server now. An
 // unreachable target is valid; the leader aborts that transfer.
 func refuseTransfer(w *World, to raft.ID) error {
-	leader, heir := w.leader(), &w.servers[to-1]
+	leader := w.leader()
+	target := &w.servers[to-1]
 	switch {
 	case leader == nil:
 		return fmt.Errorf("there is no leader at %v: wait for an election", w.Now())
-	case leader == heir:
+	case leader == target:
 		return fmt.Errorf("%s leads already: name another server", to)
 	case standing(w.config(), to) != Voter:
 		return fmt.Errorf("%s has no vote, so it cannot lead: name a voter", to)
-	case !heir.up:
+	case !target.up:
 		return fmt.Errorf("%s is down: restart it first", to)
-	case w.sim.Paused(heir.node):
+	case w.sim.Paused(target.node):
 		return fmt.Errorf("%s is paused: resume it first", to)
 	case w.sim.Paused(leader.node):
 		return fmt.Errorf("%s, which leads, is paused: resume it first", leader.id)
@@ -121,7 +123,7 @@ func refuseTransfer(w *World, to raft.ID) error {
 	return nil
 }
 
-func planClock(w *World, a script.Clock) (effect, error) {
+func planClock(w *World, a script.Clock) (actionFunc, error) {
 	ids, err := w.targets(a.Servers, anyServer)
 	return func() string {
 		w.each(ids, func(s *server) { w.sim.SetClock(s.node, a.Drift) })

@@ -13,7 +13,8 @@ var taskVerbs = []verb{
 	nonFault(planTaskLine[script.Moment]),
 }
 
-func planTaskLine[A script.Action](w *World, a A) (effect, error) {
+// planTaskLine plans a line of a task. It changes nothing in the world, and only has to be in the journal.
+func planTaskLine[A script.Action](w *World, a A) (actionFunc, error) {
 	return func() string {
 		w.obs.omitNarration()
 		return "The next task has a line `" + a.Verb() + "`"

@@ -15,19 +15,21 @@ import (
 // that takes half a heartbeat interval, so that appends do not starve heartbeats.
 func batchLimitOf(cfg *script.Config) int {
 	batch := raft.DefaultLimits.Batch
-	full, allowed := cfg.Bandwidth.Time(batch), cfg.Timing.Heartbeat/2
-	if full <= allowed {
+	needed := cfg.Bandwidth.Time(batch)
+	allowed := cfg.Timing.Heartbeat / 2
+	if needed <= allowed {
 		return 0
 	}
-	return max(int(time.Duration(batch)*allowed/full), 1)
+	return max(int(time.Duration(batch)*allowed/needed), 1)
 }
 
 // sendLimited puts a message into the queue of its link.
 func (w *World) sendLimited(s *server, to raft.ID, m raft.Message, cause netsim.EventID) {
-	digest, before := w.digestToSend(m), w.sim.MaxLatency()
+	digest := w.digestToSend(m)
+	oldMaxLatency := w.sim.MaxLatency()
 	w.buf = m.AppendTo(w.buf[:0])
 	w.sim.SendSized(s.node, serverNode(to), m, digest, len(w.buf), cause)
-	if w.sim.MaxLatency() != before { // the largest message counts for the timing requirement
+	if w.sim.MaxLatency() != oldMaxLatency { // the largest message counts for the timing requirement
 		w.updateLiveness()
 	}
 }
@@ -36,16 +38,20 @@ func (w *World) sendLimited(s *server, to raft.ID, m raft.Message, cause netsim.
 // message has waited in a queue and brings new entries or a new part of a snapshot, the bounds of
 // progress start again. So they do while the queue is long. Copies of old data earn no time.
 func (w *World) receiveLimited(s *server) {
-	saves, have := s.lastSave, s.status.Have
+	oldSave := s.lastSave
+	oldSnapshotBytes := s.status.Have
 	waited := w.sim.Now().Sub(w.currentEvent.Sent) > w.sim.MaxLatency()
 	w.driveRaft(s, &w.evDeliver)
-	news := waited && carriesData(w.evDeliver.Msg) && (s.lastSave != saves || s.status.Have > have)
-	if news || w.liveness.Congested(w.sim, w.cfg.Timing, serverNode(w.evDeliver.From), s.node) {
+
+	tookData := s.lastSave != oldSave || s.status.Have > oldSnapshotBytes
+	newDataWaited := waited && carriesData(w.evDeliver.Msg) && tookData
+	if newDataWaited || w.liveness.Congested(w.sim, w.cfg.Timing, serverNode(w.evDeliver.From), s.node) {
 		w.liveness.Disturb(liveness.Congestion)
 		w.updateLiveness()
 	}
 }
 
+// carriesData reports whether a message has entries or a part of a snapshot.
 func carriesData(m raft.Message) bool {
 	if a, ok := m.(*raft.AppendEntries); ok {
 		return len(a.Entries) > 0

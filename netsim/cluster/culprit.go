@@ -8,6 +8,9 @@ import (
 	"strings"
 )
 
+// If a machine panics, the violation names the places in its code, and omits those of the simulation. This
+// file finds them in the stack.
+
 // module is the path of the module that this package belongs to. A copy may have another.
 var module = strings.TrimSuffix(reflect.TypeFor[World]().PkgPath(), "/netsim/cluster")
 
@@ -45,10 +48,10 @@ func Place(function, file string, line int) string {
 
 // panicText describes a machine's panic and its position. Call it from the function that
 // recovers, while the stack is still that of the panic.
-func panicText(with any) string {
-	text := fmt.Sprintf("panic: %v", with)
+func panicText(recovered any) string {
+	text := fmt.Sprintf("panic: %v", recovered)
 	if places := PanicPlaces(); places != "" {
-		return fmt.Sprintf("%s (%s)%s", text, places, belowZeroHint(with))
+		return fmt.Sprintf("%s (%s)%s", text, places, belowZeroHint(recovered))
 	}
 	return text
 }
@@ -61,6 +64,9 @@ const maxPanicFrames = 8
 func PanicPlaces() string {
 	var pcs [64]uintptr
 	frames := runtime.CallersFrames(pcs[:runtime.Callers(0, pcs[:])])
+
+	// The stack has the function that recovers, runtime.gopanic, the machine, and then the code that called
+	// the machine. Only the frames between gopanic and that caller count.
 	var places []string
 	panicking := false
 	for len(places) < maxPanicFrames {
@@ -79,9 +85,10 @@ func PanicPlaces() string {
 
 // belowZeroHint explains a panic with an index close to the largest number: an unsigned index fell
 // below 0. For other panics it returns "". The runtime has the index only in its message.
-func belowZeroHint(with any) string {
-	err, ok := with.(runtime.Error)
-	if !ok || !strings.Contains(err.Error(), "out of range") || !strings.Contains(err.Error(), "18446744073709551") {
+func belowZeroHint(recovered any) string {
+	const nearMaxUint64 = "18446744073709551" // the digits of 2^64-1 without the last three
+	err, ok := recovered.(runtime.Error)
+	if !ok || !strings.Contains(err.Error(), "out of range") || !strings.Contains(err.Error(), nearMaxUint64) {
 		return ""
 	}
 	return ". That is an index below 0, shown as an unsigned number: does an entry lack its Index, has nextIndex fallen to 0, or is 1 subtracted from an index that is 0?"

@@ -9,14 +9,16 @@ import (
 
 // The digest of a message is a 64-bit hash of its contents. For speed, the most frequent types
 // are hashed field by field: in WebAssembly, encoding them took a tenth of a run. The others are
-// encoded first.
+// encoded first. Small fields are shifted into one word, which saves steps of the hash.
+//
+// The latency and the loss of a message depend on its digest. So a change here changes all saved runs.
 
 // The initial hash value for each type.
 const (
-	foldAppend uint64 = iota + 1
-	foldAppendReply
-	foldRequest
-	foldReply
+	initialAppend uint64 = iota + 1
+	initialAppendReply
+	initialRequest
+	initialReply
 )
 
 // digestOf is the digest of a payload.
@@ -38,7 +40,7 @@ func (w *World) digestMessage(m raft.Message) uint64 {
 	case *raft.AppendEntries:
 		return digestAppend(m)
 	case *raft.AppendEntriesReply:
-		h := netsim.Fold(foldAppendReply, uint64(m.Term)<<1|bit(m.Success))
+		h := netsim.Fold(initialAppendReply, uint64(m.Term)<<1|bit(m.Success))
 		h = netsim.Fold(netsim.Fold(h, uint64(m.Index)), m.Round)
 		return netsim.Fold(netsim.Fold(h, uint64(m.ConflictTerm)), uint64(m.ConflictIndex))
 	}
@@ -54,13 +56,14 @@ func (w *World) digestToSend(m raft.Message) uint64 {
 		return w.digestMessage(m)
 	}
 	if a != w.lastAppend {
-		w.lastAppend, w.lastAppendDigest = a, digestAppend(a)
+		w.lastAppend = a
+		w.lastAppendDigest = digestAppend(a)
 	}
 	return w.lastAppendDigest
 }
 
 func digestAppend(m *raft.AppendEntries) uint64 {
-	h := netsim.Fold(netsim.Fold(foldAppend, uint64(m.Term)), uint64(m.PrevIndex))
+	h := netsim.Fold(netsim.Fold(initialAppend, uint64(m.Term)), uint64(m.PrevIndex))
 	h = netsim.Fold(netsim.Fold(h, uint64(m.PrevTerm)), uint64(m.Commit))
 	h = netsim.Fold(netsim.Fold(h, m.Round), uint64(len(m.Entries)))
 	for i := range m.Entries {
@@ -72,17 +75,17 @@ func digestAppend(m *raft.AppendEntries) uint64 {
 }
 
 func digestRequest(m *kv.Request) uint64 {
-	h := netsim.Fold(netsim.Fold(foldRequest, uint64(m.Client)), m.Seq)
+	h := netsim.Fold(netsim.Fold(initialRequest, uint64(m.Client)), m.Seq)
 	h = netsim.Fold(netsim.Fold(h, uint64(m.Session)), m.Lowest)
 	h = netsim.Fold(h, uint64(m.Try)<<8|uint64(m.Op.Kind))
-	if m.Op.Old != "" {
+	if m.Op.Old != "" { // only a CompareAndSwap has it
 		h = foldString(h, m.Op.Old)
 	}
 	return foldString(foldString(h, m.Op.Key), m.Op.Value)
 }
 
 func digestReply(m *kv.Reply) uint64 {
-	h := netsim.Fold(netsim.Fold(foldReply, uint64(m.Client)), m.Seq)
+	h := netsim.Fold(netsim.Fold(initialReply, uint64(m.Client)), m.Seq)
 	h = netsim.Fold(h, uint64(m.Leader)<<24|uint64(m.Status)<<16|uint64(m.By)<<8|bit(m.Swapped)<<1|bit(m.Duplicate))
 	return netsim.Fold(netsim.Fold(h, uint64(m.Index)), netsim.Digest(m.Value))
 }
@@ -105,14 +108,16 @@ func foldViolation(h uint64, v *check.Violation) uint64 {
 func foldString(h uint64, s string) uint64 {
 	word := uint64(len(s))
 	for i := range len(s) {
-		if i&7 == 7 {
-			h, word = netsim.Fold(h, word), 0
+		if i&7 == 7 { // the word is full
+			h = netsim.Fold(h, word)
+			word = 0
 		}
 		word = word<<8 | uint64(s[i])
 	}
 	return netsim.Fold(h, word)
 }
 
+// bit returns 1 for true, and 0 for false.
 func bit(v bool) uint64 {
 	if v {
 		return 1

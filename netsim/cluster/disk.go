@@ -38,14 +38,17 @@ func (d *disk) store(pool *chunkPool, sv *raft.Save) {
 	d.state = sv.State
 	d.extra = sv.Extra
 	if snap := sv.Snapshot; snap != nil {
+		// The entries after the snapshot stay, if the log has any.
 		rest := diskLog{base: snap.Index}
 		if base := d.base(); snap.Index >= base && snap.Index < d.last() {
 			rest = d.log.from(int(snap.Index - base))
 		}
-		d.snapshot, d.log = snap, rest
+		d.snapshot = snap
+		d.log = rest
 		pool.dropUpTo(snap.Index)
 	}
-	if sv.From == 0 {
+
+	if sv.From == 0 { // the save does not change the log
 		return
 	}
 	d.log.truncate(int(sv.From - d.base() - 1))
@@ -63,6 +66,7 @@ func (w *World) store(s *server, sv *raft.Save) {
 		h = netsim.Fold(netsim.Fold(h, uint64(sv.Snapshot.Index)), netsim.Digest(sv.Snapshot.Data))
 	}
 	w.digest = netsim.Fold(h, uint64(sv.From)<<8^uint64(s.id))
+
 	w.obs.storing(s, sv)
 	s.disk.store(w.chunkPool, sv)
 }

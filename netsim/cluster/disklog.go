@@ -13,14 +13,19 @@ import (
 const chunkLength = 128
 
 // diskLog is the log on a disk. It consists of chunks, because copying a growing slice would
-// dominate its cost. The disks of a world share equal chunks. A written entry never changes.
+// dominate its cost.
+//
+// The logs of a cluster are mostly equal, so they share their chunks. The first disk that stores an entry
+// writes it into a chunk, and the others find it there and only increase their length. A written entry never
+// changes. A log that needs another entry in its place continues in a copy of the chunk: see fork.
 type diskLog struct {
-	base   raft.Index // of the snapshot before it
-	n      int
+	base   raft.Index   // of the snapshot before it
+	n      int          // number of entries
 	chunks []*diskChunk // this log owns the slice, but may share the chunks
 }
 
-// diskChunk holds the entries of indexes that follow a multiple of chunkLength, one by one.
+// diskChunk has the places for chunkLength consecutive entries. Chunk 0 is for the indexes 1 to 128, chunk 1
+// for 129 to 256, and so on. A log that begins after a snapshot may leave the first places empty.
 type diskChunk struct {
 	pool    *chunkPool // identifies the world that may append to this chunk
 	number  raft.Index
@@ -30,7 +35,7 @@ type diskChunk struct {
 
 // chunkPool holds the newest chunks of a world, so that its disks can share them.
 type chunkPool struct {
-	chunks    [16]*diskChunk
+	chunks    [16]*diskChunk // by their numbers, modulo the length
 	sharedLog sharedLog
 }
 
@@ -44,25 +49,28 @@ func (pool *chunkPool) dropUpTo(i raft.Index) {
 	}
 }
 
-// chunk returns the shared chunk with a number if a log can continue at its position k, and
+// chunk returns the shared chunk with a number if a log can continue at a place in it, and
 // otherwise a new chunk.
-func (pool *chunkPool) chunk(number raft.Index, k int) *diskChunk {
-	if c := pool.chunks[number%raft.Index(len(pool.chunks))]; c != nil && c.number == number && c.from <= k && k <= c.n {
+func (pool *chunkPool) chunk(number raft.Index, place int) *diskChunk {
+	c := pool.chunks[number%raft.Index(len(pool.chunks))]
+	if c != nil && c.number == number && c.from <= place && place <= c.n {
 		return c
 	}
-	return pool.add(&diskChunk{number: number, from: k, n: k})
+	return pool.add(&diskChunk{number: number, from: place, n: place})
 }
 
+// add gives a new chunk its memory, and makes it the shared one for its number.
 func (pool *chunkPool) add(c *diskChunk) *diskChunk {
-	c.pool, c.entries = pool, make([]raft.Entry, chunkLength)
+	c.pool = pool
+	c.entries = make([]raft.Entry, chunkLength)
 	pool.chunks[c.number%raft.Index(len(pool.chunks))] = c
 	return c
 }
 
-// fork returns a new chunk with a copy of c.entries[lo:k].
-func (pool *chunkPool) fork(c *diskChunk, lo, k int) *diskChunk {
-	own := pool.add(&diskChunk{number: c.number, from: lo, n: k})
-	copy(own.entries[lo:k], c.entries[lo:k])
+// fork returns a new chunk with a copy of c.entries[start:end].
+func (pool *chunkPool) fork(c *diskChunk, start, end int) *diskChunk {
+	own := pool.add(&diskChunk{number: c.number, from: start, n: end})
+	copy(own.entries[start:end], c.entries[start:end])
 	return own
 }
 
@@ -72,21 +80,26 @@ func (l *diskLog) len() int { return l.n }
 func (l *diskLog) append(pool *chunkPool, entries []raft.Entry) {
 	for i := range entries {
 		e := &entries[i]
-		at := l.base + raft.Index(l.n)
-		k := int(at % chunkLength)
-		if k == 0 || l.n == 0 {
-			l.chunks = append(l.chunks, pool.chunk(at/chunkLength, k))
+		last := l.base + raft.Index(l.n) // the index before e
+		place := int(last % chunkLength)
+		if place == 0 || l.n == 0 {
+			l.chunks = append(l.chunks, pool.chunk(last/chunkLength, place))
 		}
+
+		// Only the world that owns a chunk may write to it, and only at its first free place.
 		c := l.chunks[len(l.chunks)-1]
-		if c.pool != pool || k != c.n {
-			if c.pool == pool && k < c.n && sameEntry(&c.entries[k], e) {
+		if c.pool != pool || place != c.n {
+			storedByOtherDisk := c.pool == pool && place < c.n && sameEntry(&c.entries[place], e)
+			if storedByOtherDisk {
 				l.n++
 				continue
 			}
-			c = pool.fork(c, int((max(at-raft.Index(k), l.base))%chunkLength), k)
+			firstPlace := int(max(last-raft.Index(place), l.base) % chunkLength) // of this log in the chunk
+			c = pool.fork(c, firstPlace, place)
 			l.chunks[len(l.chunks)-1] = c
 		}
-		c.entries[k] = *e
+
+		c.entries[place] = *e
 		c.n++
 		l.n++
 	}

@@ -51,12 +51,13 @@ type DuplicateView struct {
 	Answered bool
 }
 
-// executionsKept is small, because each checkpoint keeps up to twice as many alive.
+// executionsKept is small, because each kept clone of a world holds up to twice as many.
 const executionsKept = 256
 
 // clone returns a copy that shares the lists, which only grow.
 func (v ServiceView) clone() ServiceView {
-	v.Executions, v.Repeats = slices.Clip(v.Executions), slices.Clip(v.Repeats)
+	v.Executions = slices.Clip(v.Executions)
+	v.Repeats = slices.Clip(v.Repeats)
 	return v
 }
 
@@ -72,21 +73,28 @@ func (v *ServiceView) Find(client kv.ClientID, seq uint64) *Execution {
 
 // keepExecution records a command if s is the first server to apply it.
 func (o *observer) keepExecution(s *server, p *kv.Performed) {
-	w, entries := o.w, o.w.evApplied.Entries
-	if p.Index <= w.committed || len(entries) == 0 || p.Index-entries[0].Index >= raft.Index(len(entries)) {
+	w := o.w
+	entries := w.evApplied.Entries
+	if p.Index <= w.committed || len(entries) == 0 {
 		return
 	}
-	entry := &entries[p.Index-entries[0].Index]
+	position := p.Index - entries[0].Index // unsigned, so an earlier index is out of range too
+	if position >= raft.Index(len(entries)) {
+		return
+	}
+	entry := &entries[position]
 	command, err := kv.DecodeCommand(entry.Data)
 	if err != nil {
 		return // another service has its own encoding
 	}
+
 	e := &Execution{Command: command, Index: entry.Index, Term: entry.Term, Skipped: p.Duplicate || p.Expired, Swapped: p.Swapped}
 	o.service.Executions = appendRecent(o.service.Executions, e)
 	o.service.hasSwaps = o.service.hasSwaps || e.Op.Kind == kv.CompareAndSwap
 	if !e.Op.Kind.Writes() || p.Expired {
 		return
 	}
+
 	// The judge also recognizes a retry with a new sequence number.
 	if first := w.judge.FirstEntry(e.Client, e.Seq); first != 0 && first < e.Index {
 		e.First = first
@@ -126,6 +134,8 @@ func (o *observer) keepAnswer(s *server, r *kv.Reply) {
 	}
 }
 
+// appendRecent appends to a list that keeps at least the last executionsKept elements. It drops older ones
+// by a copy, because clones and views share the list.
 func appendRecent(list []*Execution, e *Execution) []*Execution {
 	if len(list) == 2*executionsKept {
 		list = slices.Clone(list[executionsKept:])

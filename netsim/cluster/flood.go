@@ -61,7 +61,7 @@ func (w *World) describeFlood(s *server) string {
 		to   raft.ID
 	}
 	counts := map[class]int{}
-	var most class
+	var commonest class
 	total := 0
 	for _, f := range w.sim.InFlight(nil) {
 		m, isRaft := f.Payload.(raft.Message)
@@ -71,13 +71,13 @@ func (w *World) describeFlood(s *server) string {
 		c := class{m.Kind(), raft.ID(f.To)}
 		counts[c]++
 		total++
-		if counts[c] > counts[most] {
-			most = c
+		if counts[c] > counts[commonest] {
+			commonest = c
 		}
 	}
 
 	if total == 0 {
 		return ""
 	}
-	return fmt.Sprintf("; %d of its %d messages in flight are %v to %s", counts[most], total, most.kind, name(most.to))
+	return fmt.Sprintf("; %d of its %d messages in flight are %v to %s", counts[commonest], total, commonest.kind, name(commonest.to))
 }

@@ -39,7 +39,8 @@ func (w *World) writeGiven() {
 // endStickiness lets a server with a given disk vote at once. After a real restart it must wait,
 // because a leader may hold a lease. Here no leader runs.
 func (w *World) endStickiness(s *server) {
-	if _, _, running := w.sim.TimerLeft(s.node, int(raft.TimerStickiness)); running && !w.cfg.Given.IsZero() {
+	_, _, running := w.sim.TimerLeft(s.node, int(raft.TimerStickiness))
+	if running && !w.cfg.Given.IsZero() {
 		w.sim.CancelTimer(s.node, int(raft.TimerStickiness))
 		w.runRaft(s, &raft.TimerFired{Key: raft.TimerStickiness})
 	}

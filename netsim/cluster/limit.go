@@ -35,19 +35,20 @@ const (
 
 // size estimates the memory that the run takes, in bytes.
 func (w *World) size() int {
-	judge, commands, values := w.judge.Size()
-	entries := 0
+	judgeBytes, commandBytes, valueBytes := w.judge.Size()
+	longestLog := 0
 	for i := range w.servers {
-		entries = max(entries, w.servers[i].disk.log.len())
+		longestLog = max(longestLog, w.servers[i].disk.log.len())
 	}
-	each := entryBytes
+
+	bytesPerEntry := entryBytes
 	if w.opt.Narrate {
-		each += viewEntryBytes * len(w.servers)
+		bytesPerEntry += viewEntryBytes * len(w.servers)
 	}
-	if n := int(w.committed); entries < n {
-		commands = commands / n * entries // a snapshot stands for the others
+	if committed := int(w.committed); longestLog < committed {
+		commandBytes = commandBytes / committed * longestLog // a snapshot stands for the others
 	}
-	return judge + entries*each + commands*commandCopies + values*2*len(w.servers)
+	return judgeBytes + longestLog*bytesPerEntry + commandBytes*commandCopies + valueBytes*2*len(w.servers)
 }
 
 // limitMemory ends the run if it takes too much memory. last is the last index committed.

@@ -8,7 +8,8 @@ import (
 
 // Server returns the server with an ID, or nil. Servers that have left leave gaps in the IDs.
 func (v *View) Server(id raft.ID) *ServerView {
-	if i := int(id) - 1; i >= 0 && i < len(v.Servers) && v.Servers[i].ID == id { // a frame asks for each peer and vote
+	// A frame asks for each peer and vote, so first try the position that the server has without gaps.
+	if i := int(id) - 1; i >= 0 && i < len(v.Servers) && v.Servers[i].ID == id {
 		return &v.Servers[i]
 	}
 	for i := range v.Servers {

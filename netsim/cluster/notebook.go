@@ -18,7 +18,7 @@ type notebook struct {
 	list    []Note
 	shared  bool // another world reads list: do not move its elements
 	dropped int  // notes that are no longer kept
-	copied  int  // notes copied since the notebook was made or cloned
+	copied  int  // notes copied since the notebook was made or cloned; only tests read it
 }
 
 // clone returns a notebook with the same notes for another world, whose first note copies
@@ -26,7 +26,8 @@ type notebook struct {
 func (n *notebook) clone() notebook {
 	n.shared = true
 	c := *n
-	c.list, c.copied = slices.Clip(n.list), 0
+	c.list = slices.Clip(n.list)
+	c.copied = 0
 	return c
 }
 
@@ -34,7 +35,8 @@ func (n *notebook) clone() notebook {
 func (n *notebook) Keep(from netsim.EventID) {
 	i, _ := slices.BinarySearchFunc(n.list, from, func(one Note, id netsim.EventID) int { return cmp.Compare(one.ID, id) })
 	if i > 0 {
-		n.list, n.shared = slices.Clone(n.list[i:]), false
+		n.list = slices.Clone(n.list[i:])
+		n.shared = false
 		n.dropped += i
 		n.copied += len(n.list)
 	}
@@ -58,7 +60,8 @@ func (n *notebook) dropOldest() {
 	n.dropped += notesKept / 4
 	n.copied += len(kept)
 	if n.shared {
-		n.list, n.shared = make([]Note, 0, notesKept), false
+		n.list = make([]Note, 0, notesKept)
+		n.shared = false
 	}
 	n.list = append(n.list[:0], kept...)
 }
@@ -79,7 +82,8 @@ func (n *notebook) Since(from int) []Note {
 func (n *notebook) PrecedeEffects(event netsim.EventID, id raft.ID) {
 	for i := len(n.list) - 1; i > 0; i-- {
 		earlier := &n.list[i-1]
-		if earlier.ID != event || earlier.Server != id || earlier.Kind == NoteCommit || earlier.Kind == NoteLeader {
+		isCause := earlier.Kind == NoteCommit || earlier.Kind == NoteLeader
+		if earlier.ID != event || earlier.Server != id || isCause {
 			return
 		}
 		*earlier, n.list[i] = n.list[i], *earlier

@@ -26,10 +26,11 @@ const overwrittenKept = 1024
 // index that the save overwrites, or 0.
 func (o overwritten) after(d *disk, sv *raft.Save) (list overwritten, from raft.Index) {
 	for i := sv.From; i > 0 && i <= d.last(); i++ {
-		old, k := d.entry(i), int(i-sv.From)
+		old := d.entry(i)
 		if old == nil {
 			continue
 		}
+		k := int(i - sv.From)
 		rewritten := k < len(sv.Entries) && sv.Entries[k].Term == old.Term && bytes.Equal(sv.Entries[k].Data, old.Data)
 		if rewritten {
 			continue
@@ -43,6 +44,7 @@ func (o overwritten) after(d *disk, sv *raft.Save) (list overwritten, from raft.
 			o = slices.Insert(o, at, *old)
 		}
 	}
+
 	if sv.Snapshot != nil {
 		at, _ := o.find(sv.Snapshot.Index + 1)
 		o = o[at:]

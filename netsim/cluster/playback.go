@@ -13,7 +13,9 @@ import (
 	"raftarium/raft"
 )
 
-// Playback describes a recording that a world plays back: see package recording.
+// Playback describes a recording that a world plays back: see package recording. In place of a Raft node,
+// each server then has a [Player], which repeats the recorded steps. A recording comes from a solution of a
+// lab of MIT 6.5840, or from real servers.
 type Playback struct {
 	// Start returns the machine of a server that starts at a time.
 	Start func(raft.ID, netsim.Time) Player
@@ -101,14 +103,17 @@ func (w *World) Evidence() []Note { return w.evidence }
 // the recorded program.
 const TimerPlayback = mark.TimerPlayback
 
-// In a real run, the timer of the next step names its cause.
+// In a recording of real servers, the key of the timer for the next step names the cause of that step.
 const (
-	TimerSynced   = mark.TimerSynced   // the end of a write
-	TimerRecorded = mark.TimerRecorded // plus the key of the node's timer
+	// TimerSynced is the end of a write.
+	TimerSynced = mark.TimerSynced
+	// TimerRecorded is the base of a range of keys. For example, TimerRecorded+raft.TimerHeartbeat is
+	// the expiry of the node's heartbeat timer.
+	TimerRecorded = mark.TimerRecorded
 )
 
-// Recorded marks a recorded reply, which has no details such as the reason for a refusal. It is
-// the Round of an AppendEntriesReply, and the Offset of an InstallSnapshotReply.
+// Recorded marks a recorded reply, which has no details such as the reason for a refusal. It is a
+// sentinel for the Round of an AppendEntriesReply, and for the Offset of an InstallSnapshotReply.
 const Recorded = mark.Recorded
 
 // labelMark begins the data of an entry that is only a text. No kv.Command begins with it.
@@ -133,39 +138,46 @@ func (w *World) stepPlayer(s *server, ev raft.Event, out *raft.Effects) {
 	case *raft.Start:
 		s.raft = w.code.Playback.Start(s.id, w.sim.Now())
 	}
-	p := s.raft.(Player)
-	p.Step(ev, out)
-	r := p.Remarks()
+	player := s.raft.(Player)
+	player.Step(ev, out)
+	remarks := player.Remarks()
+
+	// The messages have their recorded fates, so they bypass carryOut.
 	for i, snd := range out.Sends {
 		send := (*netsim.Sim).SendRecorded
-		if len(r.Copies) > 0 && r.Copies[0] == i {
-			send, r.Copies = (*netsim.Sim).SendRecordedCopy, r.Copies[1:]
+		if len(remarks.Copies) > 0 && remarks.Copies[0] == i {
+			send = (*netsim.Sim).SendRecordedCopy
+			remarks.Copies = remarks.Copies[1:]
 		}
-		latency, lostAfter := p.Flight(snd.Msg)
+		latency, lostAfter := player.Flight(snd.Msg)
 		send(w.sim, s.node, serverNode(snd.To), snd.Msg, uint64(snd.Msg.MessageTerm()), w.event, latency, lostAfter)
 	}
 	out.Sends = out.Sends[:0]
-	if r.Synced > s.durable {
+
+	if remarks.Synced > s.durable {
+		// The write may include the saves of this step, so they cannot wait for carryOut.
 		if !w.saveAndSetTimers(s, out) {
 			return
 		}
-		out.Saves, out.Timers = out.Saves[:0], out.Timers[:0]
-		w.makeDurable(s, r.Synced)
+		out.Saves = out.Saves[:0]
+		out.Timers = out.Timers[:0]
+		w.makeDurable(s, remarks.Synced)
 	}
-	for _, t := range r.Replies {
+	for _, t := range remarks.Replies {
 		w.sendRecordedReply(s, t)
 	}
-	for _, text := range r.Evidence {
+
+	for _, text := range remarks.Evidence {
 		note := narration.Note{ID: w.event, At: w.sim.Now(), Server: s.id, Line: text}
 		w.evidence = append(slices.Clip(w.evidence), publicNote(&note))
 	}
 	if n := w.obs.narrator; n != nil {
-		for _, text := range slices.Concat(r.Notes, r.Evidence) {
+		for _, text := range slices.Concat(remarks.Notes, remarks.Evidence) {
 			n.Remark(s.id, text)
 		}
 	}
-	if r.Failure != nil {
-		w.judge.Adopt(*r.Failure)
-		w.judge.AdoptProof(w.code.Playback.Contradiction, r.Failure.Text+".")
+	if remarks.Failure != nil {
+		w.judge.Adopt(*remarks.Failure)
+		w.judge.AdoptProof(w.code.Playback.Contradiction, remarks.Failure.Text+".")
 	}
 }

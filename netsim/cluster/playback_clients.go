@@ -42,6 +42,7 @@ func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
 	}
 	c.m.Step(ev, &w.clientOut)
 	step := c.m.(ClientPlayer).Played()
+
 	if call := step.Call; call != nil {
 		c.outstanding = append(c.outstanding, operation{op: call.Op, seq: call.Seq, since: w.sim.Now()})
 		w.judge.Invoked(c.id, call.Op)
@@ -54,7 +55,8 @@ func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
 	}
 	if r := step.Result; r != nil && r.Expired {
 		c.takeFinished(r.Seq, w.window())
-		c.gaveUp, c.completedAtGiveUp = true, c.completed
+		c.gaveUp = true
+		c.completedAtGiveUp = c.completed
 		w.judge.Abandoned(c.id, r.Seq)
 	} else if r != nil {
 		w.finishOperation(c, r)
@@ -67,7 +69,9 @@ func (w *World) stepClientPlayer(c *client, ev kv.ClientEvent) {
 // sendRecordedReply sends a reply of a server in a recording.
 func (w *World) sendRecordedReply(s *server, t *Transit) {
 	r := t.Payload.(*kv.Reply)
-	if _, asked := w.currentEvent.Payload.(*kv.Request); asked && r.Duplicate && w.currentEvent.Kind == netsim.Delivery {
+	_, isRequest := w.currentEvent.Payload.(*kv.Request)
+	answersAtOnce := isRequest && w.currentEvent.Kind == netsim.Delivery
+	if r.Duplicate && answersAtOnce {
 		w.obs.answeredFromSession(s, r)
 	} else if r.By != kv.ReadsByLog {
 		w.obs.readServed(s, r)

@@ -8,21 +8,22 @@ const recordsInChunk = 256
 // maxRecords limits the records of a run.
 const maxRecords = 1 << 24
 
-// records keeps the newest records of a run. They are in chunks, which a world shares with
-// its clones. A clone copies the pointers to the chunks, and later the records of the chunk
-// that it continues.
+// records is the trace: a ring buffer with the records of the newest events. The record of event 1 is at
+// place 0 of chunk 0. A world shares the chunks with its clones, so a clone is cheap: it copies the pointers
+// to the chunks, and later the records of the one chunk that it continues.
 type records struct {
-	ring  []recordChunk // chunk k is at place k modulo chunks; the ring grows to that length
-	limit int           // number of records that are kept, a power of two
-	last  netsim.EventID
+	ring  []recordChunk  // chunk k is at place k modulo chunks; the ring grows to that length
+	limit int            // number of records that are kept, a power of two
+	last  netsim.EventID // of the newest record
 	from  netsim.EventID // earlier records were dropped
 	// current is the chunk of the last record. With currentIsShared, another world writes the next
 	// records in it.
 	current         *[recordsInChunk]netsim.Record
 	currentIsShared bool
-	copied          int // records that this world copied from others
+	copied          int // records that this world copied from others; only tests read it
 }
 
+// recordChunk is a place in the ring.
 type recordChunk struct {
 	at     *[recordsInChunk]netsim.Record
 	shared bool // another world reads it: do not use it again for new records
@@ -39,76 +40,80 @@ func newRecords(limit int) records {
 }
 
 // chunks is the number of chunks that hold limit records, at whatever place the last one is.
-func (t *records) chunks() int { return (t.limit+recordsInChunk-1)/recordsInChunk + 1 }
+func (r *records) chunks() int { return (r.limit+recordsInChunk-1)/recordsInChunk + 1 }
 
 // next returns the place of the next record. The caller writes all of its fields: it may hold
 // an old record. The pointer is valid until the next call.
-func (t *records) next() *netsim.Record {
-	i := t.last % recordsInChunk
-	if i == 0 || t.currentIsShared {
-		t.nextChunk(int(i))
+func (r *records) next() *netsim.Record {
+	i := r.last % recordsInChunk
+	if i == 0 || r.currentIsShared {
+		r.nextChunk(int(i))
 	}
-	t.last++
-	return &t.current[i]
+	r.last++
+	return &r.current[i]
 }
 
 // nextChunk provides a chunk in which this world may write from place i on.
-func (t *records) nextChunk(i int) {
-	k := int(t.last/recordsInChunk) % t.chunks()
-	if k >= len(t.ring) {
-		t.ring = append(t.ring, make([]recordChunk, k+1-len(t.ring))...)
+func (r *records) nextChunk(i int) {
+	k := int(r.last/recordsInChunk) % r.chunks()
+	if k >= len(r.ring) {
+		r.ring = append(r.ring, make([]recordChunk, k+1-len(r.ring))...)
 	}
-	c := &t.ring[k]
+	c := &r.ring[k]
+
+	// A start in the middle continues the chunk of another world, so it needs a copy of the records before i.
 	if i > 0 || c.at == nil || c.shared {
 		*c = recordChunk{at: new([recordsInChunk]netsim.Record)}
 	}
 	if i > 0 {
-		t.copied += copy(c.at[:i], t.current[:i])
+		r.copied += copy(c.at[:i], r.current[:i])
 	}
-	t.current, t.currentIsShared = c.at, false
+	r.current = c.at
+	r.currentIsShared = false
 }
 
 // get returns the record of an event, if it is kept. The pointer is valid until the next call
 // of next.
-func (t *records) get(id netsim.EventID) (*netsim.Record, bool) {
-	if id == 0 || id > t.last || id < t.from || t.last-id >= netsim.EventID(t.limit) {
+func (r *records) get(id netsim.EventID) (*netsim.Record, bool) {
+	if id == 0 || id > r.last || id < r.from || r.last-id >= netsim.EventID(r.limit) {
 		return nil, false
 	}
-	c := t.ring[int((id-1)/recordsInChunk)%t.chunks()].at
+	c := r.ring[int((id-1)/recordsInChunk)%r.chunks()].at
 	return &c[(id-1)%recordsInChunk], true
 }
 
 // keep drops all but the newest n records, and the chunks that hold none of those.
-func (t *records) keep(n int) {
-	if n >= t.limit || netsim.EventID(n) >= t.last {
+func (r *records) keep(n int) {
+	if n >= r.limit || netsim.EventID(n) >= r.last {
 		return
 	}
-	t.from = max(t.from, t.last+1-netsim.EventID(n))
-	ring := make([]recordChunk, len(t.ring))
-	for k := (t.from - 1) / recordsInChunk; k*recordsInChunk < t.last; k++ {
-		i := int(k) % t.chunks()
-		ring[i] = t.ring[i]
+	r.from = max(r.from, r.last+1-netsim.EventID(n))
+	ring := make([]recordChunk, len(r.ring))
+	for k := (r.from - 1) / recordsInChunk; k*recordsInChunk < r.last; k++ {
+		i := int(k) % r.chunks()
+		ring[i] = r.ring[i]
 	}
-	t.ring = ring
+	r.ring = ring
 }
 
-// emptied returns a list that continues the numbers of t, without its records and its memory.
-func (t *records) emptied() records {
-	c := records{limit: t.limit, last: t.last, from: t.last + 1, currentIsShared: true}
-	if t.last%recordsInChunk != 0 {
+// emptied returns a list that continues the numbers of r, without its records and its memory.
+func (r *records) emptied() records {
+	c := records{limit: r.limit, last: r.last, from: r.last + 1, currentIsShared: true}
+	if r.last%recordsInChunk != 0 {
 		c.current = new([recordsInChunk]netsim.Record)
-		c.nextChunk(int(t.last % recordsInChunk))
+		c.nextChunk(int(r.last % recordsInChunk))
 	}
 	return c
 }
 
 // clone returns a list of the same records for another world.
-func (t *records) clone() records {
-	for i := range t.ring {
-		t.ring[i].shared = true
+func (r *records) clone() records {
+	for i := range r.ring {
+		r.ring[i].shared = true
 	}
-	c := *t
-	c.ring = append([]recordChunk(nil), t.ring...)
-	c.currentIsShared, c.copied = true, 0
+	c := *r
+	c.ring = append([]recordChunk(nil), r.ring...)
+	c.currentIsShared = true
+	c.copied = 0
 	return c
 }

@@ -6,13 +6,19 @@ import (
 	"raftarium/raft"
 )
 
+// A node asks for a durable write with a raft.Save, and marks the effects that must wait for it. For example,
+// a follower saves new entries, and its reply waits for that save. The world checks the save and starts the
+// write. When the disk is done, makeDurable stores the save, and releaseEffects sends the reply. A crash
+// before that loses both.
+
 // save starts a durable write. If the save is invalid, it stops the server and returns false.
 func (w *World) save(s *server, sv *raft.Save) bool {
 	base, last := s.lastBase, s.lastLog
-	plain := sv.Seq == s.lastSave+1 && sv.Snapshot == nil && sv.From > base && sv.From <= last+1
-	if !plain {
+	onlyWritesEntries := sv.Seq == s.lastSave+1 && sv.Snapshot == nil && sv.From > base && sv.From <= last+1
+	if !onlyWritesEntries {
 		var ok bool
-		if base, last, ok = w.checkSave(s, sv); !ok {
+		base, last, ok = w.checkSave(s, sv)
+		if !ok {
 			return false
 		}
 	}
@@ -22,6 +28,7 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 			return false
 		}
 	}
+
 	w.obs.saving(s, sv)
 	s.lastSave = sv.Seq
 	s.lastBase = base
@@ -30,6 +37,7 @@ func (w *World) save(s *server, sv *raft.Save) bool {
 		s.lastLog = sv.From + raft.Index(len(sv.Entries)) - 1
 	}
 	w.judge.Saving(s.id, sv)
+
 	s.saves = extendByOne(s.saves)
 	s.saves[len(s.saves)-1] = *sv
 	if !w.code.Playback.Real() { // see Remarks.Synced
@@ -53,6 +61,7 @@ func (w *World) checkSave(s *server, sv *raft.Save) (base, last raft.Index, ok b
 		w.fail(s, "saves a snapshot of index 0, but a snapshot covers at least entry 1")
 		return 0, 0, false
 	}
+
 	base, last = s.lastBase, s.lastLog
 	if sv.Snapshot != nil {
 		i := sv.Snapshot.Index
@@ -62,10 +71,11 @@ func (w *World) checkSave(s *server, sv *raft.Save) (base, last raft.Index, ok b
 		}
 		base = i
 		last = max(last, i)
-		if i < s.lastBase {
+		if i < s.lastBase { // an older snapshot replaces the whole log
 			last = i
 		}
 	}
+
 	switch {
 	case sv.From > last+1:
 		w.fail(s, "saves entries from %d, but its log ends at %d", sv.From, last)
@@ -79,7 +89,8 @@ func (w *World) checkSave(s *server, sv *raft.Save) (base, last raft.Index, ok b
 
 // makeDurable makes saves durable, up to seq.
 func (w *World) makeDurable(s *server, seq raft.SaveSeq) {
-	n, quiet := 0, true
+	n := 0
+	quiet := true // the node needs no event Saved for any of these saves
 	for n < len(s.saves) && s.saves[n].Seq <= seq {
 		w.store(s, &s.saves[n])
 		quiet = quiet && s.saves[n].Quiet
@@ -88,8 +99,10 @@ func (w *World) makeDurable(s *server, seq raft.SaveSeq) {
 	s.saves = dropFirst(s.saves, n)
 	s.durable = seq
 	w.judge.Saved(s.id, seq)
+
 	switch {
 	case w.sim.Paused(s.node):
+		// The node learns of the saves when it resumes.
 	case quiet:
 		s.reportedSave = seq
 		w.releaseEffects(s)
@@ -124,6 +137,7 @@ func (w *World) releaseEffects(s *server) {
 	if len(s.heldAnswers) > 0 {
 		w.releaseAnswers(s)
 	}
+
 	n := 0 // number of messages that still wait
 	for i := 0; s.up && i < len(s.heldSends); i++ {
 		if h := &s.heldSends[i]; h.After <= s.durable {
@@ -139,6 +153,8 @@ func (w *World) releaseEffects(s *server) {
 	w.passToNode(s)
 }
 
+// releaseAnswers passes on the answers whose saves are durable. It removes each one first, because passing
+// it on may stop the server, which empties the list.
 func (w *World) releaseAnswers(s *server) {
 	for i := 0; i < len(s.heldAnswers); {
 		a := s.heldAnswers[i]

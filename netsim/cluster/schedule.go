@@ -12,6 +12,19 @@ import (
 // domainSchedule separates the random numbers of the schedule from all others.
 const domainSchedule = netsim.DomainUser + 1
 
+// The purposes of the random numbers for one fault. Each number is a hash of its purpose, so the order of
+// the draws does not matter. Saved runs depend on these values.
+const (
+	forGap     = 0
+	forLength  = 1
+	forVariant = 2
+	forCount   = 3
+	forDetail  = 4  // such as the kind of a disk's fault, or the size of a drift
+	forAmount  = 5  // the time of a slow write, or the sign of a drift
+	forServers = 16 // and the following numbers, one for each try
+	forLinks   = 32 // likewise, with 64 numbers for each link
+)
+
 // HealAt returns the time at which random faults and loss end. The last fifth of a run, and at
 // least 2 s, has none.
 func HealAt(length time.Duration) time.Duration {
@@ -26,11 +39,13 @@ func Schedule(cfg script.Config) []script.Step {
 	if cfg.For <= 0 || faultless {
 		return nil
 	}
+
 	heal := netsim.Time(HealAt(cfg.For))
 	var steps []script.Step
 	for i, f := range cfg.Faults {
 		steps = append(steps, drawFamily(cfg, f, uint64(i), heal)...)
 	}
+
 	add := func(a script.Action) { steps = append(steps, script.Step{At: heal, Action: a}) }
 	if len(cfg.Faults) > 0 {
 		add(script.Heal{})
@@ -58,15 +73,18 @@ func repairActions(cfg script.Config) (list []script.Action) {
 	return list
 }
 
-// drawFamily draws the faults of one family. Faults alternate with short calm periods.
-func drawFamily(cfg script.Config, f script.Fault, n uint64, end netsim.Time) []script.Step {
+// drawFamily draws the faults of one family, such as crashes, up to the time end. position is that of the
+// family in Config.Faults. Faults alternate with short periods without one.
+func drawFamily(cfg script.Config, f script.Fault, position uint64, end netsim.Time) []script.Step {
 	var steps []script.Step
 	var at netsim.Time
 	for i := uint64(0); ; i++ {
-		draw := func(what uint64) uint64 { return netsim.Draw(cfg.Seed, domainSchedule, n<<32|i, what, uint64(len(f))) }
-		// A calm spell of 0.2 to 2 s, then a fault that lasts 0.1 to 2 s.
-		at = at.Add(200*time.Millisecond + time.Duration(netsim.Below(draw(0), uint64(1800*time.Millisecond))))
-		until := at.Add(100*time.Millisecond + time.Duration(netsim.Below(draw(1), uint64(1900*time.Millisecond))))
+		draw := func(purpose uint64) uint64 {
+			return netsim.Draw(cfg.Seed, domainSchedule, position<<32|i, purpose, uint64(len(f)))
+		}
+		// A gap of 0.2 to 2 s, then a fault that lasts 0.1 to 2 s.
+		at = at.Add(200*time.Millisecond + time.Duration(netsim.Below(draw(forGap), uint64(1800*time.Millisecond))))
+		until := at.Add(100*time.Millisecond + time.Duration(netsim.Below(draw(forLength), uint64(1900*time.Millisecond))))
 		if until >= end {
 			return steps
 		}
@@ -81,87 +99,116 @@ func drawFamily(cfg script.Config, f script.Fault, n uint64, end netsim.Time) []
 	}
 }
 
-// drawFault returns the actions that start and end one random fault.
-func drawFault(cfg script.Config, f script.Fault, draw func(uint64) uint64) (on, off []script.Action) {
-	servers := cfg.Servers
-	some := func(what uint64, n int) script.Target {
-		var t script.Target
-		picked := map[raft.ID]bool{}
-		for i := uint64(0); len(t.IDs) < n; i++ {
-			id := raft.ID(netsim.Below(draw(what+i), uint64(servers)) + 1)
-			if !picked[id] {
-				picked[id] = true
-				t.IDs = append(t.IDs, id)
-			}
+// faultDraw returns 64 random bits for a purpose within one fault.
+type faultDraw func(purpose uint64) uint64
+
+// below returns a number from 0 to n-1.
+func (draw faultDraw) below(purpose uint64, n int) int {
+	return int(netsim.Below(draw(purpose), uint64(n)))
+}
+
+// distinct returns n different servers of a cluster. It uses the purposes from first on.
+func (draw faultDraw) distinct(first uint64, n, servers int) []raft.ID {
+	var ids []raft.ID
+	for purpose := first; len(ids) < n; purpose++ {
+		id := raft.ID(1 + draw.below(purpose, servers))
+		if !slices.Contains(ids, id) {
+			ids = append(ids, id)
 		}
-		return t
 	}
+	return ids
+}
+
+// upToHalf returns at least one server of a cluster, and at most half of them, rounded up.
+func (draw faultDraw) upToHalf(servers int) script.Target {
+	n := 1 + draw.below(forCount, (servers+1)/2)
+	return script.Target{IDs: draw.distinct(forServers, n, servers)}
+}
+
+// leaderOrUpToHalf returns the leader in a third of all cases, and otherwise the result of upToHalf.
+func (draw faultDraw) leaderOrUpToHalf(servers int) script.Target {
+	if draw.below(forVariant, 3) == 0 {
+		return script.Target{Leader: true}
+	}
+	return draw.upToHalf(servers)
+}
+
+// drawFault returns the actions that start and end one random fault.
+func drawFault(cfg script.Config, f script.Fault, draw faultDraw) (on, off []script.Action) {
 	all := script.Target{All: true}
+	pair := func(start, end script.Action) (on, off []script.Action) {
+		return []script.Action{start}, []script.Action{end}
+	}
+
 	switch f {
 	case script.FaultCrash:
-		switch netsim.Below(draw(2), 4) {
-		case 0: // the current leader
-			return []script.Action{script.Crash{Servers: script.Target{Leader: true}}}, []script.Action{script.Restart{Servers: all}}
-		case 1: // all of them
-			return []script.Action{script.Crash{Servers: all}}, []script.Action{script.Restart{Servers: all}}
-		}
-		t := some(16, 1+int(netsim.Below(draw(3), uint64((servers+1)/2))))
-		return []script.Action{script.Crash{Servers: t}}, []script.Action{script.Restart{Servers: all}}
-	case script.FaultPause:
-		t := some(16, 1+int(netsim.Below(draw(3), uint64((servers+1)/2))))
-		if netsim.Below(draw(2), 3) == 0 {
+		var t script.Target
+		switch draw.below(forVariant, 4) {
+		case 0:
 			t = script.Target{Leader: true}
-		}
-		return []script.Action{script.Pause{Servers: t}}, []script.Action{script.Resume{Servers: all}}
-	case script.FaultDisk:
-		t := some(16, 1+int(netsim.Below(draw(3), uint64((servers+1)/2))))
-		if netsim.Below(draw(2), 3) == 0 {
-			t = script.Target{Leader: true}
-		}
-		switch netsim.Below(draw(4), 3) {
-		case 0: // a crash during a write
-			return []script.Action{script.Tear{Servers: t}}, []script.Action{script.Restart{Servers: all}}
 		case 1:
-			return []script.Action{script.Fill{Servers: t}}, []script.Action{script.Free{Servers: all}}
+			t = all
+		default:
+			t = draw.upToHalf(cfg.Servers)
 		}
-		slow := time.Millisecond * time.Duration(1+netsim.Below(draw(5), 100))
-		return []script.Action{script.SlowDisk{Servers: t, Write: slow}}, []script.Action{script.Disk{Write: cfg.Disk}}
+		return pair(script.Crash{Servers: t}, script.Restart{Servers: all})
+
+	case script.FaultPause:
+		return pair(script.Pause{Servers: draw.leaderOrUpToHalf(cfg.Servers)}, script.Resume{Servers: all})
+
+	case script.FaultDisk:
+		t := draw.leaderOrUpToHalf(cfg.Servers)
+		switch draw.below(forDetail, 3) {
+		case 0: // a crash during a write
+			return pair(script.Tear{Servers: t}, script.Restart{Servers: all})
+		case 1:
+			return pair(script.Fill{Servers: t}, script.Free{Servers: all})
+		}
+		slow := time.Millisecond * time.Duration(1+draw.below(forAmount, 100))
+		return pair(script.SlowDisk{Servers: t, Write: slow}, script.Disk{Write: cfg.Disk})
+
 	case script.FaultClock:
-		t := some(16, 1+int(netsim.Below(draw(3), uint64((servers+1)/2))))
-		drift := netsim.Drift(1+netsim.Below(draw(4), 25)) * netsim.Drift(netsim.Percent(1))
-		if draw(5)&1 == 0 {
+		drift := netsim.Drift(netsim.Percent(1 + draw.below(forDetail, 25)))
+		if draw(forAmount)&1 == 0 {
 			drift = -drift
 		}
-		return []script.Action{script.Clock{Servers: t, Drift: drift}}, []script.Action{script.Clock{Servers: all}}
+		return pair(script.Clock{Servers: draw.upToHalf(cfg.Servers), Drift: drift}, script.Clock{Servers: all})
 	}
-	// A partition, of one of several kinds.
-	heal := []script.Action{script.Heal{}}
-	if servers == 1 {
+
+	on = drawPartition(cfg.Servers, draw)
+	if on == nil {
 		return nil, nil
 	}
-	switch netsim.Below(draw(2), 5) {
-	case 0:
-		return []script.Action{script.Isolate{Servers: script.Target{Leader: true}}}, heal
-	case 1:
-		if servers >= 3 {
-			return []script.Action{script.Bridge{Server: some(16, 1).IDs[0]}}, heal
-		}
-	case 2: // some links are cut in one direction only
-		for i := range uint64(1 + netsim.Below(draw(3), uint64(servers))) {
-			pair := some(32+64*i, 2).IDs
-			on = append(on, script.Cut{From: script.Endpoint{Server: pair[0]}, To: script.Endpoint{Server: pair[1]}, OneWay: true})
-		}
-		return on, heal
+	return on, []script.Action{script.Heal{}}
+}
+
+// drawPartition returns the actions that cut links in one of several ways, or nil if it cuts none.
+func drawPartition(servers int, draw faultDraw) (cuts []script.Action) {
+	if servers == 1 {
+		return nil
 	}
-	// A fair coin for each server.
+	switch variant := draw.below(forVariant, 5); {
+	case variant == 0:
+		return []script.Action{script.Isolate{Servers: script.Target{Leader: true}}}
+	case variant == 1 && servers >= 3:
+		return []script.Action{script.Bridge{Server: draw.distinct(forServers, 1, servers)[0]}}
+	case variant == 2: // some links are cut in one direction only
+		for i := range uint64(1 + draw.below(forCount, servers)) {
+			ends := draw.distinct(forLinks+64*i, 2, servers)
+			cuts = append(cuts, script.Cut{From: script.Endpoint{Server: ends[0]}, To: script.Endpoint{Server: ends[1]}, OneWay: true})
+		}
+		return cuts
+	}
+
+	// One random bit for each server selects its side.
 	var groups [2][]script.Endpoint
-	u := draw(4)
+	sides := draw(forDetail)
 	for i := range servers {
-		g := u >> i & 1
-		groups[g] = append(groups[g], script.Endpoint{Server: raft.ID(i + 1)})
+		side := sides >> i & 1
+		groups[side] = append(groups[side], script.Endpoint{Server: raft.ID(i + 1)})
 	}
 	if len(groups[0]) == 0 || len(groups[1]) == 0 {
-		return nil, nil
+		return nil
 	}
-	return []script.Action{script.Partition{Groups: groups[:]}}, heal
+	return []script.Action{script.Partition{Groups: groups[:]}}
 }

@@ -11,7 +11,8 @@ import (
 // clone returns a copy of the server. failure describes a panic in a machine's Clone.
 func (s *server) clone() (c server, failure string) {
 	c = *s
-	c.raft, c.kv = nil, nil
+	c.raft = nil
+	c.kv = nil
 	c.disk.log = s.disk.log.clone()
 	c.saves = slices.Clone(s.saves)
 	c.heldApplies = slices.Clone(s.heldApplies)
@@ -22,9 +23,12 @@ func (s *server) clone() (c server, failure string) {
 	c.status.Peers = slices.Clone(s.status.Peers)
 	c.status.Without = slices.Clone(s.status.Without)
 	if !s.up {
-		c.status.Log, c.status.NoLog = nil, true // see statusWithLog
+		c.status.Log = nil
+		c.status.NoLog = true // see statusWithLog
 		return c, ""
 	}
+
+	// The old status may refer to the memory of the original node, so read it from the clone.
 	c.status = raft.Status{NoLog: true}
 	return c, callMachine("Clone", func() {
 		c.raft, c.kv = s.raft.Clone(), s.kv.Clone()
@@ -46,74 +50,79 @@ func callMachine(method string, call func()) (failure string) {
 // appendState appends all of the server that affects later steps. Each part has
 // its length in front or says itself where it ends.
 func (s *server) appendState(b []byte) []byte {
-	num := func(v uint64) { b = binary.AppendUvarint(b, v) }
-	if s.up {
-		num(1)
-		b = appendFramed(b, s.raft)
-		b = appendFramed(b, s.kv)
-	} else {
-		num(0)
+	number := func(v uint64) { b = binary.AppendUvarint(b, v) }
+	data := func(bytes []byte) {
+		number(uint64(len(bytes)))
+		b = append(b, bytes...)
 	}
 	entries := func(list []raft.Entry) {
-		num(uint64(len(list)))
+		number(uint64(len(list)))
 		for i := range list {
 			b = list[i].AppendTo(b)
 		}
 	}
-	num(uint64(s.disk.state.Term))
-	num(uint64(s.disk.state.Vote))
 	snapshot := func(snap *raft.Snapshot) {
 		if snap == nil {
-			num(0)
+			number(0)
 			return
 		}
-		num(uint64(snap.Index))
-		num(uint64(snap.Term))
+		number(uint64(snap.Index))
+		number(uint64(snap.Term))
 		b = snap.Config.AppendTo(b)
-		num(uint64(len(snap.Data)))
-		b = append(b, snap.Data...)
+		data(snap.Data)
 	}
-	extra := func(data []byte) {
-		num(uint64(len(data)))
-		b = append(b, data...)
+
+	// The machines.
+	number(bit(s.up))
+	if s.up {
+		b = appendFramed(b, s.raft)
+		b = appendFramed(b, s.kv)
 	}
+
+	// The disk.
+	number(uint64(s.disk.state.Term))
+	number(uint64(s.disk.state.Vote))
 	snapshot(s.disk.snapshot)
-	extra(s.disk.extra)
-	num(uint64(s.disk.log.len()))
+	data(s.disk.extra)
+	number(uint64(s.disk.log.len()))
 	for e := range s.disk.log.each() {
 		b = e.AppendTo(b)
 	}
-	num(uint64(s.durable - s.reportedSave))
-	num(uint64(len(s.saves)))
+
+	// The saves that the node has yet to learn of.
+	number(uint64(s.durable - s.reportedSave))
+	number(uint64(len(s.saves)))
 	for i := range s.saves {
 		sv := &s.saves[i]
-		num(uint64(sv.State.Term))
-		num(uint64(sv.State.Vote))
+		number(uint64(sv.State.Term))
+		number(uint64(sv.State.Vote))
 		snapshot(sv.Snapshot)
-		num(uint64(sv.From))
+		number(uint64(sv.From))
 		entries(sv.Entries)
-		extra(sv.Extra)
-		num(bit(sv.Quiet))
+		data(sv.Extra)
+		number(bit(sv.Quiet))
 	}
-	num(uint64(len(s.heldApplies)))
+
+	// The effects that wait for a save.
+	number(uint64(len(s.heldApplies)))
 	for i := range s.heldApplies {
-		num(uint64(s.heldApplies[i].after))
+		number(uint64(s.heldApplies[i].after))
 		snapshot(s.heldApplies[i].snapshot)
 		entries(s.heldApplies[i].entries)
 	}
-	num(uint64(len(s.heldAnswers)))
+	number(uint64(len(s.heldAnswers)))
 	for i := range s.heldAnswers {
 		a := &s.heldAnswers[i]
 		for _, v := range [...]uint64{
 			uint64(a.After), uint64(a.Handle), uint64(a.Outcome), uint64(a.Index), uint64(a.Term), uint64(a.Leader),
 		} {
-			num(v)
+			number(v)
 		}
 	}
-	num(uint64(len(s.heldSends)))
+	number(uint64(len(s.heldSends)))
 	for i := range s.heldSends {
-		num(uint64(s.heldSends[i].After))
-		num(uint64(s.heldSends[i].To))
+		number(uint64(s.heldSends[i].After))
+		number(uint64(s.heldSends[i].To))
 		b = s.heldSends[i].Msg.AppendTo(b)
 	}
 	return b
@@ -121,12 +130,14 @@ func (s *server) appendState(b []byte) []byte {
 
 // appendFramed appends the state of a machine with its length in front.
 func appendFramed(b []byte, m interface{ AppendState([]byte) []byte }) []byte {
-	at := len(b)
-	b = append(b, 0, 0, 0, 0)
+	const lengthSize = 4
+	start := len(b)
+	b = append(b, 0, 0, 0, 0) // room for the length
 	state := b
-	if failure := callMachine("AppendState", func() { state = m.AppendState(b) }); failure != "" {
+	failure := callMachine("AppendState", func() { state = m.AppendState(b) })
+	if failure != "" {
 		state = append(b, failure...)
 	}
-	binary.LittleEndian.PutUint32(state[at:], uint32(len(state)-at-4))
+	binary.LittleEndian.PutUint32(state[start:], uint32(len(state)-start-lengthSize))
 	return state
 }

@@ -7,6 +7,9 @@ import (
 	"raftarium/raft"
 )
 
+// A torn write is a crash in the middle of a write, as in a power failure. A write can contain several saves,
+// each as one record with a checksum. The records before the first damaged one survive.
+
 // domainTear separates the random numbers of torn writes from all others.
 const domainTear = netsim.DomainUser + 2
 
@@ -36,8 +39,10 @@ func intactRecords(saves []raft.Save, draw uint64) int {
 	for i := range saves {
 		file = appendRecord(file, &saves[i])
 	}
+
+	// The damage begins at end.
 	end := uint64(len(file))
-	if netsim.Below(netsim.Mix(draw, 1), 4) > 0 { // otherwise the write completed
+	if netsim.Below(netsim.Mix(draw, 1), 4) > 0 { // in one of four cases, the write completes
 		end = netsim.Below(netsim.Mix(draw, 2), end)
 	}
 	for i := end; i < uint64(len(file)); i++ {
@@ -46,6 +51,7 @@ func intactRecords(saves []raft.Save, draw uint64) int {
 			file[i] = byte(netsim.Mix(draw, i))
 		}
 	}
+
 	n := 0
 	for len(file) > 0 {
 		rest, ok := readRecord(file)
@@ -64,7 +70,7 @@ const recordHeaderSize = 4 + 8
 
 // appendRecord appends a save as a record.
 func appendRecord(file []byte, sv *raft.Save) []byte {
-	at := len(file)
+	start := len(file)
 	file = append(file, make([]byte, recordHeaderSize)...)
 	for _, v := range [...]uint64{uint64(sv.Seq), uint64(sv.State.Term), uint64(sv.State.Vote), uint64(sv.From), uint64(len(sv.Entries))} {
 		file = binary.AppendUvarint(file, v)
@@ -78,9 +84,10 @@ func appendRecord(file []byte, sv *raft.Save) []byte {
 		file = append(snap.Config.AppendTo(file), snap.Data...)
 	}
 	file = append(file, sv.Extra...)
-	body := file[at+recordHeaderSize:]
-	binary.LittleEndian.PutUint32(file[at:], uint32(len(body)))
-	binary.LittleEndian.PutUint64(file[at+4:], netsim.Digest(body)|1)
+
+	body := file[start+recordHeaderSize:]
+	binary.LittleEndian.PutUint32(file[start:], uint32(len(body)))
+	binary.LittleEndian.PutUint64(file[start+4:], netsim.Digest(body)|1)
 	return file
 }
 

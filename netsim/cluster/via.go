@@ -7,11 +7,12 @@ import (
 	"raftarium/raft"
 )
 
-// An operation with "via" has one request. The world enforces this, so that it works with every
-// client machine: it redirects the first request and withholds a retry. If a machine sends a request
-// to several servers in one step, only the first copy counts. After a timeout or a refusal, the world
-// ends the machine's call with a made-up reply. The judge never sees that result, so the operation
-// stays open in the history.
+// An operation with "via", as in "put c1 x A via s2", has one request, which goes to that server. The
+// world enforces this, so that it works with every client machine: it redirects the first request and
+// withholds a retry. If a machine sends a request to several servers in one step, only the first copy counts.
+//
+// After a timeout or a refusal, the world ends the machine's call with a made-up reply. The judge never sees
+// that result, so the operation stays open in the history.
 
 // route is the state of an operation with "via". It is zero for other operations.
 type route struct {
@@ -23,11 +24,14 @@ type route struct {
 
 // redirect applies the route to a request, and reports whether the request is sent.
 func (r *route) redirect(snd *kv.ClientSend) bool {
-	if r.givenUp = r.chosen != raft.None; !r.givenUp {
+	isRetry := r.chosen != raft.None
+	r.givenUp = isRetry
+	if !isRetry {
 		r.sent = snd.Req.Seq
 	}
-	r.chosen, snd.To = snd.To, r.via
-	return !r.givenUp
+	r.chosen = snd.To
+	snd.To = r.via
+	return !isRetry
 }
 
 // routed returns the outstanding operation with "via" that has a sequence number, or nil.
