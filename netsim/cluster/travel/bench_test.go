@@ -74,7 +74,7 @@ func BenchmarkMoves(b *testing.B) {
 		goTo(r, benchLength)
 		frames(b, r, nearEvery, func(int) {
 			r.SeekEvent(r.Now().Events - 1)
-			r.finish()
+			r.finishSeek()
 		})
 	})
 }
@@ -94,7 +94,7 @@ func BenchmarkFullSpeed(b *testing.B) {
 		runtime.GC()
 		journal += measure(func() {
 			r := open(b, benchRun)
-			r.fallBack("no checkpoints")
+			r.giveUpCheckpoints("no checkpoints")
 			play(r, benchLength)
 		})
 		runtime.GC()
@@ -116,7 +116,7 @@ func BenchmarkMemory(b *testing.B) {
 					act(b, r, "fire 1")
 					play(r, r.Now().At+20*second)
 				}
-				n := len(r.near)
+				n := len(r.nearby)
 				for _, f := range r.futures {
 					n += len(f.checkpoints)
 				}
@@ -149,7 +149,7 @@ func branched(t testing.TB, length netsim.Time, futures int) *Run {
 // release drops all checkpoints and returns the number of bytes that only they held.
 func release(r *Run) int {
 	before := reachable()
-	r.fallBack("released")
+	r.giveUpCheckpoints("released")
 	defer runtime.KeepAlive(r)
 	return before - reachable()
 }

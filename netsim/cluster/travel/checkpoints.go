@@ -10,6 +10,11 @@ import (
 	"raftarium/netsim/cluster"
 )
 
+// There are two kinds of checkpoints. A lasting one is taken every keepEvery events, when a future is
+// computed, and belongs to that future. A nearby one is taken by the playhead, mostly on the last part of
+// a seek, so that the next step back is fast. All of them share one budget of memory. If they exceed it,
+// trimCheckpoints drops some, and a seek then replays more events.
+
 const (
 	// keepEvery is the number of events between checkpoints, before any is dropped.
 	keepEvery = 4096
@@ -39,8 +44,8 @@ const (
 type checkpoint struct {
 	session     *cluster.Session
 	fingerprint uint64 // of the original
-	bytes       int    // estimate
-	trail       *trail
+	bytes       int    // estimate of its own memory
+	trail       *trail // of the cursor that took it
 }
 
 // trail is the range of events that one cursor has computed. Its checkpoints share memory.
@@ -51,29 +56,35 @@ func newTrail(event netsim.EventID) *trail { return &trail{event, event} }
 // bytes estimates the lists of chunks that a clone copies once, when it continues.
 func (t *trail) bytes() int { return int(t.from * 2 / 3) }
 
-// reach estimates the last event whose entries a checkpoint keeps alive. It shares lists with its
-// original, which continues to fill their spare capacity.
-func (c *checkpoint) reach() netsim.EventID {
+// lastEventKeptAlive estimates the last event whose entries a checkpoint keeps from the garbage collector.
+// It shares lists with its original, which continues to fill their spare capacity.
+func (c *checkpoint) lastEventKeptAlive() netsim.EventID {
 	return min(c.trail.to, c.session.Events()*5/4+16*keepEvery)
 }
 
 // store has the state of the checkpoints, apart from those that the futures hold.
 type store struct {
-	near   []*checkpoint // around the playhead in the current future, oldest first
+	nearby []*checkpoint // around the playhead in the current future, oldest first
 	budget int           // in bytes
 }
 
-// latest returns the last checkpoint of a future for which ok is true, or nil.
-func (r *Run) latest(f *Future, ok func(*cluster.Session) bool) (best *checkpoint) {
-	for p, last := f.computed(), allEvents; p != nil && best == nil; p, last = p.parent, p.fork.Events {
-		list := p.checkpoints
-		if n := sort.Search(len(list), func(i int) bool { return list[i].session.Events() > last || !ok(list[i].session) }); n > 0 {
+// latestCheckpoint returns the last checkpoint of a future for which ok is true, or nil. ok must be
+// true up to some event, and false from there on.
+func (r *Run) latestCheckpoint(f *Future, ok func(*cluster.Session) bool) (best *checkpoint) {
+	lastShared := allEvents // the checkpoints of an ancestor count only up to the fork
+	for holder := f.nearestForked(); holder != nil && best == nil; holder = holder.parent {
+		list := holder.checkpoints
+		tooLate := func(i int) bool { return list[i].session.Events() > lastShared || !ok(list[i].session) }
+		if n := sort.Search(len(list), tooLate); n > 0 {
 			best = list[n-1]
 		}
+		lastShared = holder.fork.Events
 	}
+
 	if f == r.Current() {
-		for _, c := range r.near {
-			if (best == nil || c.session.Events() > best.session.Events()) && ok(c.session) {
+		for _, c := range r.nearby {
+			isLater := best == nil || c.session.Events() > best.session.Events()
+			if isLater && ok(c.session) {
 				best = c
 			}
 		}
@@ -86,7 +97,7 @@ func (r *Run) restore(f *Future, from *checkpoint) *cursor {
 	if from != nil {
 		if s := from.session.Clone(); fingerprint(s) == from.fingerprint {
 			c := r.newCursor(f, s)
-			c.cloned = true
+			c.isClone = true
 			return c
 		}
 		r.wrongClone(from.session.Events())
@@ -98,48 +109,57 @@ func (r *Run) restore(f *Future, from *checkpoint) *cursor {
 	return r.newCursor(f, s)
 }
 
-// keep takes a checkpoint at a cursor if one is due. A replay has its own copy of all entries
-// since its start. Its checkpoints would keep that copy alive, so they stay only for a while.
-func (r *Run) keep(c *cursor, t *target) {
+// takeCheckpoint takes a checkpoint at a cursor if one is due. It is a lasting one only if the future has
+// none that late. Otherwise the cursor is a replay, which has its own copy of all entries since its start.
+// Its checkpoints would keep that copy alive, so they are only nearby ones.
+func (r *Run) takeCheckpoint(c *cursor, t *target) {
 	if r.journalOnly() {
 		return
 	}
 	event := c.session.Events()
 	c.trail.to = event
 	f := c.future.owner(event)
-	regular := event%keepEvery == 0
-	lasting := regular && (len(f.checkpoints) == 0 || f.checkpoints[len(f.checkpoints)-1].session.Events() < event)
-	if !lasting {
-		wanted := regular
-		if r.seek != nil {
-			wanted = event+nearEvents > t.Events || t.At.Sub(c.session.Now()) < nearTime
-		}
-		if c != r.head || !wanted {
-			return
-		}
-		if known := r.latest(c.future, func(s *cluster.Session) bool { return s.Events() <= event }); known != nil && known.session.Events() == event {
-			return
-		}
+	afterAllOthers := len(f.checkpoints) == 0 || f.checkpoints[len(f.checkpoints)-1].session.Events() < event
+	lasting := event%keepEvery == 0 && afterAllOthers
+	if !lasting && !r.wantsNearbyCheckpoint(c, t) {
+		return
 	}
-	c.copied = true
+
+	c.hasClones = true
 	before := allocated()
 	cp := &checkpoint{session: r.timedClone(c.session), trail: c.trail}
 	cp.bytes = int(allocated()-before) + pinnedBytes
 	cp.fingerprint = fingerprint(c.session)
 	cp.session.Follow(cp.session.Taken(), nil)
+
 	switch {
-	case r.journalOnly():
+	case r.journalOnly(): // timedClone has just given up all checkpoints
 		return
 	case lasting:
 		f.checkpoints = append(f.checkpoints, cp)
 	default:
-		r.near = append(r.near, cp)
-		tooLarge := func() bool { return len(r.near) > 1 && weight(r.near) > r.budget/8 }
-		for len(r.near) > nearCount || tooLarge() {
-			r.near = slices.Delete(r.near, 0, 1)
+		r.nearby = append(r.nearby, cp)
+		tooLarge := func() bool { return len(r.nearby) > 1 && checkpointMemory(r.nearby) > r.budget/8 }
+		for len(r.nearby) > nearCount || tooLarge() {
+			r.nearby = slices.Delete(r.nearby, 0, 1)
 		}
 	}
-	r.thin()
+	r.trimCheckpoints()
+}
+
+// wantsNearbyCheckpoint reports whether the cursor is the playhead, at an event that should have a
+// checkpoint and has none.
+func (r *Run) wantsNearbyCheckpoint(c *cursor, t *target) bool {
+	event := c.session.Events()
+	due := event%keepEvery == 0
+	if r.seek != nil {
+		due = event+nearEvents > t.Events || t.At.Sub(c.session.Now()) < nearTime
+	}
+	if c != r.head || !due {
+		return false
+	}
+	known := r.latestCheckpoint(c.future, func(s *cluster.Session) bool { return s.Events() <= event })
+	return known == nil || known.session.Events() != event
 }
 
 // allocated returns the number of bytes that the program has allocated. Only a measurement can
@@ -150,7 +170,8 @@ func allocated() uint64 {
 	return sample[0].Value.Uint64()
 }
 
-func weight(list []*checkpoint) (bytes int) {
+// checkpointMemory estimates the bytes of a list of checkpoints. Neighbours from one cursor share some.
+func checkpointMemory(list []*checkpoint) (bytes int) {
 	for i, c := range list {
 		bytes += c.bytes
 		if i == 0 || c.trail != list[i-1].trail {
@@ -162,78 +183,106 @@ func weight(list []*checkpoint) (bytes int) {
 
 func distance(a, b netsim.EventID) netsim.EventID { return max(a, b) - min(a, b) }
 
-// thin drops checkpoints until the others fit the budget.
-func (r *Run) thin() {
+// trimCheckpoints drops checkpoints until the others fit the budget. The logs that checkpoints keep alive
+// outside the current future should take at most a third of it.
+func (r *Run) trimCheckpoints() {
 	shared := map[*Future]netsim.EventID{} // the last event that each shares with the current future
-	for f, last := r.Current().computed(), allEvents; f != nil; f, last = f.parent, f.fork.Events {
-		shared[f] = last
+	lastShared := allEvents
+	for f := r.Current().nearestForked(); f != nil; f = f.parent {
+		shared[f] = lastShared
+		lastShared = f.fork.Events
 	}
+
 	for {
-		own, foreign, largest := r.weigh(shared)
-		switch {
-		case largest != nil && foreign > r.budget/3:
+		own, foreign, largest := r.estimateMemory(shared)
+		if largest != nil && foreign > r.budget/3 {
+			// The newest checkpoint keeps the longest logs alive.
 			n := len(largest.checkpoints)
 			largest.checkpoints = slices.Delete(largest.checkpoints, n-1, n)
-		case own+min(foreign, r.budget*3/4) <= r.budget || !r.dropOne(shared):
+			continue
+		}
+		// The checkpoints themselves may always take a quarter of the budget.
+		if own+min(foreign, r.budget*3/4) <= r.budget {
+			return
+		}
+		if !r.dropCheckpoint(shared) {
 			return
 		}
 	}
 }
 
-// weigh estimates the memory of the checkpoints themselves, and that of the logs and histories
-// that they keep alive outside the current future. largest has the most of the latter.
-func (r *Run) weigh(shared map[*Future]netsim.EventID) (own, foreign int, largest *Future) {
-	own = weight(r.near)
-	reach := map[*Future]netsim.EventID{} // the last event that checkpoints of descendants contain
-	most := 0
-	for _, f := range slices.Backward(r.futures) {
-		own += weight(f.checkpoints)
-		from, last := max(shared[f], f.fork.Events), reach[f]
+// estimateMemory returns the bytes of the checkpoints themselves (own), and those of the logs and histories
+// that they keep alive outside the current future (foreign). largest is the future with the most foreign
+// bytes among those that can spare their newest checkpoint, or nil. shared is as in trimCheckpoints.
+func (r *Run) estimateMemory(shared map[*Future]netsim.EventID) (own, foreign int, largest *Future) {
+	own = checkpointMemory(r.nearby)
+	keptByChildren := map[*Future]netsim.EventID{} // the last event that checkpoints of descendants contain
+	largestBytes := 0
+	for _, f := range slices.Backward(r.futures) { // children come before their parents
+		own += checkpointMemory(f.checkpoints)
+
+		// The events of f after from are outside the current future, and those up to last are kept alive.
+		from := max(shared[f], f.fork.Events)
+		last := keptByChildren[f]
 		if n := len(f.checkpoints); n > 0 {
 			newest := f.checkpoints[n-1]
-			last = max(last, min(newest.reach(), f.end.Events))
-			needed := newest.session.Events() <= shared[f] && (f.parent == nil || shared[f] == allEvents ||
-				distance(newest.session.Events(), r.head.session.Events()) < nearCount*keepEvery)
-			if bytes := int(last-min(from, last)) * eventBytes; bytes > most && !needed {
-				most, largest = bytes, f
+			last = max(last, min(newest.lastEventKeptAlive(), f.end.Events))
+
+			inCurrentFuture := newest.session.Events() <= shared[f]
+			isRootOrCurrent := f.parent == nil || shared[f] == allEvents
+			nearPlayhead := distance(newest.session.Events(), r.head.session.Events()) < nearCount*keepEvery
+			needed := inCurrentFuture && (isRootOrCurrent || nearPlayhead)
+			if bytes := bytesOfEvents(from, last); bytes > largestBytes && !needed {
+				largest = f
+				largestBytes = bytes
 			}
 		}
 		if last > 0 {
-			foreign += int(last-min(from, last)) * eventBytes
-			reach[f.parent] = max(reach[f.parent], f.fork.Events)
+			foreign += bytesOfEvents(from, last)
+			keptByChildren[f.parent] = max(keptByChildren[f.parent], f.fork.Events)
 		}
 	}
 	return own, foreign, largest
 }
 
-// dropOne drops the checkpoint that leaves the smallest gap. Gaps count more in the current
+// bytesOfEvents estimates the growth of logs and history after the event from, up to the event last.
+func bytesOfEvents(from, last netsim.EventID) int { return int(last-min(from, last)) * eventBytes }
+
+// dropCheckpoint drops the checkpoint that leaves the smallest gap. Gaps count more in the current
 // future, and most at the playhead. It returns false if there is no checkpoint.
-func (r *Run) dropOne(shared map[*Future]netsim.EventID) bool {
-	var from *Future
-	place, least := 0, allEvents
+func (r *Run) dropCheckpoint(shared map[*Future]netsim.EventID) bool {
+	const currentFutureWeight, playheadWeight = 4, 1024
+	var holder *Future // of the best checkpoint to drop
+	place := 0
+	smallestGap := allEvents
 	for _, f := range r.futures {
-		before, current := f.checkpointAtFork(), shared[f]
+		previous := f.checkpointAtFork()
 		for i, c := range f.checkpoints {
-			gap := max(f.end.Events, c.session.Events()) + keepEvery - before
+			event := c.session.Events()
+			next := max(f.end.Events, event) + keepEvery
 			if i+1 < len(f.checkpoints) {
-				gap = f.checkpoints[i+1].session.Events() - before
+				next = f.checkpoints[i+1].session.Events()
 			}
-			if before = c.session.Events(); before <= current {
-				gap *= 4
-				if distance(before, r.head.session.Events()) < nearEvents {
-					gap *= 1024
+			gap := next - previous
+			previous = event
+
+			if event <= shared[f] {
+				gap *= currentFutureWeight
+				if distance(event, r.head.session.Events()) < nearEvents {
+					gap *= playheadWeight
 				}
 			}
-			if gap < least {
-				from, place = f, i
-				least = gap
+			if gap < smallestGap {
+				holder, place = f, i
+				smallestGap = gap
 			}
 		}
 	}
-	if from != nil {
-		from.checkpoints = slices.Delete(from.checkpoints, place, place+1)
+
+	if holder != nil {
+		holder.checkpoints = slices.Delete(holder.checkpoints, place, place+1)
 	}
-	return from != nil
+	return holder != nil
 }
 
 // checkpointAtFork returns the event of the last checkpoint up to the fork of f, or 0.

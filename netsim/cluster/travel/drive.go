@@ -17,8 +17,8 @@ type trip struct {
 
 	// future receives the new events. It is an ancestor of the cursor's future until their fork is found.
 	future *Future
-	// expected lists the futures that will fork from it, at moments that are not computed yet.
-	expected []*Future
+	// unforked lists the futures that will fork from it, at moments that are not computed yet.
+	unforked []*Future
 	// violations is the number of violations at the start.
 	violations int
 }
@@ -35,7 +35,7 @@ func (r *Run) drive(c *cursor, t *target, budget *int) outcome {
 	p := trip{run: r, cursor: c, target: t, budget: budget, violations: len(c.session.Judge().Violations())}
 	p.findFuture()
 	defer func() {
-		if r.usable(c) || len(r.unseen) > 0 {
+		if r.usable(c) || len(r.unobservedNotes) > 0 {
 			r.observe(c, p.future)
 		}
 	}()
@@ -45,13 +45,13 @@ func (r *Run) drive(c *cursor, t *target, budget *int) outcome {
 			return result
 		}
 	}
-	return spoiled
+	return needsNewCursor
 }
 
-// findFuture sets future and expected.
+// findFuture sets the fields future and unforked.
 func (p *trip) findFuture() {
-	p.future = p.cursor.future.computed()
-	p.expected = p.run.expected(p.future)
+	p.future = p.cursor.future.nearestForked()
+	p.unforked = p.run.unforkedFutures(p.future)
 }
 
 // advance moves the cursor by at most one event.
@@ -68,14 +68,16 @@ func (p *trip) advance() outcome {
 	}
 
 	ahead := s.Ahead()
-	if hasAllEvents || len(ahead) > 0 || len(p.expected) > 0 {
-		s.Wait(min(t.At, nextFork(c, p.expected)))
+	// Move the clock first, because a step or a fork may be due before the next event.
+	if hasAllEvents || len(ahead) > 0 || len(p.unforked) > 0 {
+		s.Wait(min(t.At, nextForkTime(c, p.unforked)))
 		if p.findsFork() {
 			p.findFuture()
 			return onTheWay
 		}
 	}
 
+	// The next event is the next step of the plan if that is due, and otherwise the world's own.
 	transitions := s.Transitions()
 	triggered := s.Triggering()
 	actionIsDue := len(ahead) > 0 && s.Due(&ahead[0])
@@ -90,7 +92,7 @@ func (p *trip) advance() outcome {
 		if hasAllEvents {
 			// The target's moment ends at this action, and this cursor has now passed it.
 			t.At = s.Now()
-			c.spoiled = true
+			c.overshot = true
 		}
 	case !s.World.Step(t.At):
 		return c.idle(t)
@@ -104,16 +106,16 @@ func (p *trip) advance() outcome {
 func (p *trip) mustStop(hasAllEvents bool) bool {
 	t, s := p.target, p.cursor.session
 	atLastEvent := t.atEvent && hasAllEvents
-	atFork := t.fork && p.future == p.cursor.future
+	atFork := t.stopAtFork && p.future == p.cursor.future
 	return atLastEvent || atFork || s.Now() > t.At || s.Full() != nil
 }
 
-// findsFork reports whether an expected future forks at the cursor. Forks lie only beyond the known part.
+// findsFork reports whether an unforked future forks at the cursor. Forks lie only beyond the known part.
 func (p *trip) findsFork() bool {
-	if len(p.expected) == 0 || p.cursor.moment().Before(p.future.end) {
+	if len(p.unforked) == 0 || p.cursor.moment().Before(p.future.end) {
 		return false
 	}
-	return p.run.findForks(p.cursor, p.expected)
+	return p.run.findForks(p.cursor, p.unforked)
 }
 
 // afterEvent records the cursor's last event, and decides whether to stop there. changed says that the
@@ -125,20 +127,20 @@ func (p *trip) afterEvent(changed bool) outcome {
 		r.observe(c, p.future)
 	}
 	if p.shouldKeepCheckpoint() {
-		r.keep(c, p.target)
-		if c.session.Events() == keepEvery+nearEvery {
+		r.takeCheckpoint(c, p.target)
+		if c.session.Events() == keepEvery+nearEvery { // the first checkpoint now has events to compare with
 			r.observe(c, p.future)
-			r.probe(p.future)
+			r.testClone(p.future)
 		}
 	}
 
 	t := p.target
 	switch {
 	case !r.usable(c):
-		return spoiled
+		return needsNewCursor
 	case t.notable != 0 && c.session.Events() >= t.notable && m&markNotable != 0:
 		return arrived
-	case t.violation && len(c.session.Judge().Violations()) > p.violations:
+	case t.stopAtViolation && len(c.session.Judge().Violations()) > p.violations:
 		return paused
 	}
 	return onTheWay
@@ -171,6 +173,6 @@ func (c *cursor) idle(t *target) outcome {
 	}
 	// The search for an event has consumed the timers of paused servers ahead of the clock.
 	*t = target{Moment: c.moment()}
-	c.spoiled = true
-	return spoiled
+	c.overshot = true
+	return needsNewCursor
 }

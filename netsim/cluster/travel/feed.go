@@ -17,19 +17,20 @@ const (
 	recordsKept = 128
 )
 
-// feed recomputes notes and records of the current future that the playhead does not have.
+// feed supplies the event log of the interface. The session of the playhead has only its recent notes
+// and records. A second cursor recomputes the others of the current future, and the feed caches them.
 type feed struct {
 	reader   *cursor
-	worked   int // events of the last call of Work, which count towards the next call of Notes
-	cutShort bool
+	worked   int              // events of the last call of Work, which count towards the next call of Notes
+	cutShort bool             // see NotesPending
 	lists    [][]cluster.Note // reused by Notes
 	notes    map[netsim.EventID][]cluster.Note
 	records  map[netsim.EventID]netsim.Record
 }
 
-// Notes returns the notes of so many narrated events up to the playhead and after it.
-// notes[next:] are ahead. The work of a call is limited, and none is done during a seek. The list
-// may therefore have only the notes nearest to the playhead: see NotesPending.
+// Notes returns the notes around the playhead. before and after are the numbers of narrated events up to
+// the playhead and after it, and notes[next:] belong to the latter. The work of a call is limited, and none
+// is done during a seek. The list may therefore have only the notes nearest to the playhead: see NotesPending.
 func (r *Run) Notes(before, after int) (notes []cluster.Note, next int) {
 	return r.NotesInto(nil, before, after)
 }
@@ -43,21 +44,32 @@ func (r *Run) NotesInto(old []cluster.Note, before, after int) (notes []cluster.
 	if r.seek != nil {
 		budget = 0
 	}
-	r.cutShort, r.worked = false, 0
-	lists := r.lists[:0]
+	r.cutShort = false
+	r.worked = 0
+
+	lists := r.lists[:0] // the notes of each event
 	add := func(event netsim.EventID) bool {
 		list, ok := r.notesOf(event, &budget)
-		lists, r.cutShort = append(lists, list), r.cutShort || !ok
+		lists = append(lists, list)
+		r.cutShort = r.cutShort || !ok
 		return ok
 	}
 	f, now := r.Current(), r.head.session.Events()
-	for e := f.previous(now, markNoted); e != 0 && before > 0 && add(e); e = f.previous(e-1, markNoted) {
-		before, next = before-1, next+len(lists[len(lists)-1])
+	for e := f.previous(now, markNoted); e != 0 && before > 0; e = f.previous(e-1, markNoted) {
+		if !add(e) {
+			break
+		}
+		before--
+		next += len(lists[len(lists)-1])
 	}
 	slices.Reverse(lists)
-	for e := f.following(now, markNoted); e != 0 && after > 0 && add(e); e = f.following(e, markNoted) {
+	for e := f.following(now, markNoted); e != 0 && after > 0; e = f.following(e, markNoted) {
+		if !add(e) {
+			break
+		}
 		after--
 	}
+
 	total := 0
 	for _, list := range lists {
 		total += len(list)
@@ -100,7 +112,7 @@ func (c *cursor) notesOf(event netsim.EventID) []cluster.Note {
 	from := sort.Search(len(all), func(i int) bool { return all[i].ID >= event })
 	to := sort.Search(len(all), func(i int) bool { return all[i].ID > event })
 	// A session drops its oldest notes, perhaps in the middle of an event.
-	mayBeIncomplete := from == 0 && event != c.session.Events() && c.noted-len(all) > c.firstNote
+	mayBeIncomplete := from == 0 && event != c.session.Events() && c.nextNote-len(all) > c.firstNote
 	if from == to || mayBeIncomplete {
 		return nil
 	}
@@ -110,7 +122,7 @@ func (c *cursor) notesOf(event netsim.EventID) []cluster.Note {
 // read lets the reader compute an event, and reports whether the budget sufficed.
 func (r *Run) read(event netsim.EventID, budget *int) bool {
 	before, t := eventTarget(event-1), eventTarget(event)
-	r.reader = r.approach(r.reader, r.Current(), &before)
+	r.reader = r.nearestCursor(r.reader, r.Current(), &before)
 	return r.proceed(&r.reader, &t, budget)
 }
 
@@ -120,19 +132,25 @@ func (r *Run) Record(event netsim.EventID) (netsim.Record, bool) {
 	if rec, ok := r.head.session.Trace(event); ok {
 		return *rec, true
 	}
-	if rec, ok := r.records[event]; ok || event == 0 || event > r.End().Events || r.opt.Cluster.Trace < 0 {
-		return rec, ok
+	if rec, ok := r.records[event]; ok {
+		return rec, true
 	}
+	if event == 0 || event > r.End().Events || r.opt.Cluster.Trace < 0 {
+		return netsim.Record{}, false
+	}
+
 	var rec *netsim.Record
 	if r.reader != nil && r.usable(r.reader) {
 		rec, _ = r.reader.session.Trace(event)
 	}
-	if budget := unlimited; rec == nil && r.read(event, &budget) {
+	budget := unlimited
+	if rec == nil && r.read(event, &budget) {
 		rec, _ = r.reader.session.Trace(event)
 	}
 	if rec == nil {
 		return netsim.Record{}, false
 	}
+
 	if r.records == nil || len(r.records) == recordsKept {
 		r.records = map[netsim.EventID]netsim.Record{}
 	}

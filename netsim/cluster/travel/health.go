@@ -8,6 +8,10 @@ import (
 	"raftarium/netsim/cluster"
 )
 
+// The machines may be a student's, so time travel cannot trust them. It detects a Clone that is wrong or
+// slow, and a machine that is not deterministic. In each case it gives up all checkpoints, and
+// [Run.Trouble] tells the user why.
+
 const (
 	// compareUntil is the last event at which the whole state of a clone is compared with its
 	// original. The cost grows with the logs; later clones are checked by their events only.
@@ -22,12 +26,13 @@ const (
 
 // health records the defects of the machines that affect time travel.
 type health struct {
-	badClone string         // the reason why the run has no checkpoints, or ""
-	diverged netsim.EventID // first event that differed between two runs from the start, or 0
-	probed   bool
-	slow     int // number of slow clones in a row
+	badClone    string         // the reason why the run has no checkpoints, or ""
+	diverged    netsim.EventID // first event that differed between two runs from the start, or 0
+	cloneTested bool           // testClone has run
+	slow        int            // number of slow clones in a row
 }
 
+// journalOnly reports whether the run has given up checkpoints, so that it replays from the start.
 func (h *health) journalOnly() bool { return h.badClone != "" }
 
 // Trouble describes a defect of the machines that affects time travel, or returns "".
@@ -42,9 +47,10 @@ func (r *Run) Trouble() string {
 	return ""
 }
 
-// fallBack gives up all checkpoints.
-func (r *Run) fallBack(reason string) {
-	r.badClone, r.near = reason, nil
+// giveUpCheckpoints gives up all checkpoints.
+func (r *Run) giveUpCheckpoints(reason string) {
+	r.badClone = reason
+	r.nearby = nil
 	clear(r.notes)
 	for _, f := range r.futures {
 		f.checkpoints = nil
@@ -52,16 +58,17 @@ func (r *Run) fallBack(reason string) {
 }
 
 func (r *Run) wrongClone(event netsim.EventID) {
-	r.fallBack(fmt.Sprintf("A machine's Clone returns a wrong copy: it differs from the original at event %d", event))
+	r.giveUpCheckpoints(fmt.Sprintf("A machine's Clone returns a wrong copy: it differs from the original at event %d", event))
 }
 
 // mismatch handles an event that differs from its mark in f. It reports whether the event
 // replaces the mark. Only two runs without clones prove that a machine is not deterministic.
 func (r *Run) mismatch(c *cursor, f *Future) bool {
 	event := c.session.Events()
-	pure := !c.cloned && !c.copied
+	replayWithoutClones := !c.isClone && !c.hasClones
+	markWithoutClones := f.firstEventByClone == 0 || event < f.firstEventByClone
 	switch {
-	case pure && (f.fromClone == 0 || event < f.fromClone):
+	case replayWithoutClones && markWithoutClones:
 		if r.diverged == 0 || event < r.diverged {
 			r.diverged = event
 			r.wrongClone(event) // the checkpoints belong to another run
@@ -69,7 +76,7 @@ func (r *Run) mismatch(c *cursor, f *Future) bool {
 	case !r.journalOnly():
 		r.wrongClone(event)
 	}
-	return pure
+	return replayWithoutClones
 }
 
 // fingerprint returns a hash that is equal for a session and a correct clone.
@@ -80,19 +87,20 @@ func fingerprint(s *cluster.Session) uint64 {
 	return netsim.Fold(s.Digest(), netsim.Digest(s.AppendState(nil)))
 }
 
-// probe replays some events from the first checkpoint, once. So a wrong Clone shows before a clone
+// testClone replays some events from the first checkpoint, once. So a wrong Clone shows before a clone
 // computes new events, which have no marks to compare with.
-func (r *Run) probe(f *Future) {
-	if r.probed {
+func (r *Run) testClone(f *Future) {
+	if r.cloneTested {
 		return
 	}
-	first := r.latest(f, func(s *cluster.Session) bool { return s.Events() <= keepEvery })
+	first := r.latestCheckpoint(f, func(s *cluster.Session) bool { return s.Events() <= keepEvery })
 	if first == nil {
 		return
 	}
-	r.probed = true
-	if c := r.restore(f, first); c.cloned {
-		t, budget := eventTarget(min(first.session.Events()+nearEvery, f.End().Events)), unlimited
+	r.cloneTested = true
+	if c := r.restore(f, first); c.isClone {
+		t := eventTarget(min(first.session.Events()+nearEvery, f.End().Events))
+		budget := unlimited
 		r.drive(c, &t, &budget)
 	}
 }
@@ -106,8 +114,12 @@ func (r *Run) timedClone(s *cluster.Session) *cluster.Session {
 	c := s.Checkpoint()
 	if r.opt.Clock()-start <= slowClone+slowPerEvent*time.Duration(s.Events()) {
 		r.slow = 0
-	} else if r.slow++; r.slow == slowClones {
-		r.fallBack("A machine's Clone is too slow for checkpoints: it seems to replay its events instead of copying its state")
+		return c
+	}
+
+	r.slow++
+	if r.slow == slowClones {
+		r.giveUpCheckpoints("A machine's Clone is too slow for checkpoints: it seems to replay its events instead of copying its state")
 	}
 	return c
 }

@@ -14,8 +14,8 @@ func (r *Run) Limit(f *Future, m Moment) { r.limit = limit{f, m} }
 // Horizon returns the limit of the current future. ok is false if it has none.
 func (r *Run) Horizon() (m Moment, ok bool) { return r.limit.Moment, r.limit.future == r.Current() }
 
-// within returns m, or the limit of the current future if that is earlier.
-func (r *Run) within(m Moment) Moment {
+// clampToLimit returns m, or the limit of the current future if that is earlier.
+func (r *Run) clampToLimit(m Moment) Moment {
 	if l, ok := r.Horizon(); ok {
 		return Moment{min(m.Events, l.Events), min(m.At, l.At)}
 	}

@@ -7,9 +7,9 @@ import "raftarium/netsim"
 type mark uint16
 
 const (
-	markNoted mark = 1 << iota // the event has notes
-	markNotable
-	markFlags = markNoted | markNotable
+	markNoted   mark = 1 << iota // the event has notes
+	markNotable                  // one of its notes is notable, so SeekNotable stops at it
+	markFlags   = markNoted | markNotable
 )
 
 // record handles the event that a cursor has just computed. It adds the mark of a new event to
@@ -17,28 +17,31 @@ const (
 func (r *Run) record(c *cursor, f *Future) mark {
 	digest := c.session.Digest()
 	m := mark(digest^digest>>48) &^ markFlags
-	notes, next := c.session.Notes(c.noted)
-	c.noted, c.eventAt = next, c.session.Now()
+	notes, next := c.session.Notes(c.nextNote)
+	c.nextNote = next
+	c.eventAt = c.session.Now()
 	for i := range notes {
 		m |= markNoted
 		if notes[i].Notable() {
 			m |= markNotable
 		}
 	}
+
 	event := c.session.Events()
 	f = f.owner(event)
-	if i := int(event - f.fork.Events - 1); i < len(f.marks) {
+	if i := int(event - f.fork.Events - 1); i < len(f.marks) { // the event is known
 		if f.marks[i] != m && r.mismatch(c, f) {
 			f.marks[i] = m
 		}
 		return m
 	}
+
 	f.marks = append(f.marks, m)
-	if c.cloned && f.fromClone == 0 {
-		f.fromClone = event
+	if c.isClone && f.firstEventByClone == 0 {
+		f.firstEventByClone = event
 	}
 	if len(notes) > 0 {
-		r.unseen = append(r.unseen, notes...)
+		r.unobservedNotes = append(r.unobservedNotes, notes...)
 	}
 	return m
 }
@@ -59,7 +62,8 @@ func (f *Future) previous(from netsim.EventID, flag mark) netsim.EventID {
 
 // following returns the first computed event after the given one that has a flag, or 0.
 func (f *Future) following(after netsim.EventID, flag mark) (found netsim.EventID) {
-	f = f.computed()
+	f = f.nearestForked()
+	// Each ancestor has earlier events, so its result replaces that of its child.
 	for last := f.end.Events; last > after; f, last = f.parent, f.fork.Events {
 		for e := max(after, f.fork.Events); e < last; e++ {
 			if f.marks[e-f.fork.Events]&flag != 0 {

@@ -12,27 +12,33 @@ const ReplayUnit = nearEvery
 // pass the end of the future.
 type Replay struct {
 	*cluster.Session
-	future *Future
-	steps  []script.Step // of the future when the replay began
-	cloned bool
+	future  *Future
+	steps   []script.Step // of the future when the replay began
+	isClone bool
 }
 
 // Replay returns the session with the shortest way to an instant of a future: old, which may be nil,
 // or a new one. before reports whether a session has not passed the instant, as in Copy. An action in
 // the future makes old useless.
 func (r *Run) Replay(old *Replay, f *Future, before func(*cluster.Session) bool) *Replay {
-	from := r.latest(f, func(s *cluster.Session) bool { return s.Events()%ReplayUnit == 0 && before(s) })
-	if old != nil && old.follows(f) && !(old.cloned && r.journalOnly()) && before(old.Session) &&
-		(from == nil || from.session.Events() <= old.Events()+nearEvery) {
-		return old
+	from := r.latestCheckpoint(f, func(s *cluster.Session) bool { return s.Events()%ReplayUnit == 0 && before(s) })
+	if old != nil && old.follows(f) {
+		distrusted := old.isClone && r.journalOnly()
+		checkpointIsNearer := from != nil && from.session.Events() > old.Events()+nearEvery
+		if !distrusted && before(old.Session) && !checkpointIsNearer {
+			return old
+		}
 	}
 	c := r.restore(f, from)
-	return &Replay{c.session, f, f.steps, c.cloned}
+	return &Replay{Session: c.session, future: f, steps: f.steps, isClone: c.isClone}
 }
 
 // follows reports whether the replay has the present steps of f. An action replaces their list.
 func (p *Replay) follows(f *Future) bool {
-	return p.future == f && len(p.steps) == len(f.steps) && (len(f.steps) == 0 || &p.steps[0] == &f.steps[0])
+	if p.future != f || len(p.steps) != len(f.steps) {
+		return false
+	}
+	return len(f.steps) == 0 || &p.steps[0] == &f.steps[0]
 }
 
 // Recorded reports whether the run plays back a recording.

@@ -42,7 +42,7 @@ func TestAnActionInThePastStartsAFuture(t *testing.T) {
 		t.Errorf("differences: %v", c.Differences)
 	}
 	r.Switch(old)
-	r.finish()
+	r.finishSeek()
 	equal(t, "end of the old future", r.Session().Digest(), digest)
 	equal(t, "name", r.Name(next), "what if S1 and S2 had paused")
 	must(t, r.Rename(next, " slow "))
@@ -80,10 +80,10 @@ func TestUndo(t *testing.T) {
 func TestUndoKeepsTheNextStepOfItsInstantInPlace(t *testing.T) {
 	r := open(t, "for 0")
 	r.SeekEvent(50)
-	r.finish()
+	r.finishSeek()
 	r = open(t, fmt.Sprintf("at %v event 50 crash s1\nat %[1]v crash s2", r.Now().At))
 	r.SeekEvent(51)
-	r.finish()
+	r.finishSeek()
 	r.Undo()
 	equal(t, "digest", goTo(r, second), straight(t, r.Scenario(), second))
 	equal(t, "event of the step", r.Scenario().Steps[0].Event, 50)
@@ -96,14 +96,14 @@ func TestNotableEventsAreTheSameInBothDirections(t *testing.T) {
 	for r.Now().At < 30*second {
 		events = append(events, r.Now().Events)
 		r.SeekNotable(true)
-		r.finish()
+		r.finishSeek()
 	}
 	if len(events) < 7 { // the start, two elections, three commits, the crash
 		t.Fatalf("notable events: %v", events)
 	}
 	for _, want := range slices.Backward(events) {
 		r.SeekNotable(false)
-		r.finish()
+		r.finishSeek()
 		equal(t, "event", r.Now().Events, want)
 	}
 }
@@ -114,7 +114,7 @@ func TestASeekShowsProgressAndCanBeCancelled(t *testing.T) {
 	r.Work(250)
 	equal(t, "progress", fmt.Sprint(r.Seeking()), "250 true")
 	r.Cancel()
-	r.finish()
+	r.finishSeek()
 	r.Extend(2 * second)
 	r.Survey(unlimited)
 	equal(t, "playhead", r.Now().Events, 251)

@@ -41,21 +41,22 @@ func changeOfSides(before script.Action, after script.Partition) (subject, parti
 }
 
 // agreeWithout reports whether two partitions group the endpoints alike, apart from one.
-func agreeWithout(p, q script.Partition, endpoints []script.Endpoint, but script.Endpoint) bool {
-	forth, back := map[int]int{}, map[int]int{}
+func agreeWithout(p, q script.Partition, endpoints []script.Endpoint, except script.Endpoint) bool {
+	// The partitions may number their groups differently, so match the groups one to one.
+	groupInQ, groupInP := map[int]int{}, map[int]int{}
 	for _, e := range endpoints {
-		if e == but {
+		if e == except {
 			continue
 		}
 		i, k := groupOf(p, e), groupOf(q, e)
-		to, hasTo := forth[i]
-		from, hasFrom := back[k]
+		to, hasTo := groupInQ[i]
+		from, hasFrom := groupInP[k]
 		leavesItsGroup := hasTo && to != k
 		joinsOtherGroup := hasFrom && from != i
 		if leavesItsGroup || joinsOtherGroup {
 			return false
 		}
-		forth[i], back[k] = k, i
+		groupInQ[i], groupInP[k] = k, i
 	}
 	return true
 }

@@ -41,7 +41,7 @@ func TestEventNumberDoesNotChangeTheForkOrEndOfAFuture(t *testing.T) {
 		r = open(t, text)
 		goTo(r, 5*second)
 		r.Switch(r.futures[1])
-		r.finish()
+		r.finishSeek()
 		equal(t, "time after a switch", r.Now().At, 4*second)
 	}
 }
