@@ -9,32 +9,35 @@ import (
 // domain separates the random numbers of a hunt from all others.
 const domain = netsim.DomainUser + 3
 
-// dice is a stream of random numbers for one seed.
+// dice is a stream of random numbers. Each is a hash of the seed, the stream and the number of the draw.
 type dice struct {
-	seed, n uint64
-	stream  uint64 // separates sequences with equal seeds
+	seed   uint64
+	draws  uint64 // so far
+	stream uint64 // separates sequences with equal seeds
 }
 
-// fork returns a separate stream for a name and a number. It draws nothing from d, so the use of one
-// fork changes neither d nor another fork.
-func (d *dice) fork(name string, number int) *dice {
+// substream returns a separate stream for a name and a number. It draws nothing from d, so the use of one
+// substream changes neither d nor another substream.
+func (d *dice) substream(name string, number int) *dice {
 	named := netsim.Mix(netsim.Digest([]byte(name)), d.stream)
 	return &dice{seed: d.seed, stream: netsim.Mix(named, uint64(number))}
 }
 
 func (d *dice) next() uint64 {
-	d.n++
-	return netsim.Draw(d.seed, domain, d.n, 0, d.stream)
+	d.draws++
+	return netsim.Draw(d.seed, domain, d.draws, 0, d.stream)
 }
 
+// below draws a number from 0 to limit-1. It returns 0 if limit is not positive.
 func (d *dice) below(limit int) int { return int(netsim.Below(d.next(), uint64(max(limit, 1)))) }
 
-// once returns true with probability 1/n.
-func (d *dice) once(n int) bool { return d.below(n) == 0 }
+// oneIn returns true with probability 1/n.
+func (d *dice) oneIn(n int) bool { return d.below(n) == 0 }
 
-// between draws a duration, in steps of a microsecond.
+// between draws a duration from lo to hi inclusive, in steps of a microsecond.
 func (d *dice) between(lo, hi time.Duration) time.Duration {
 	return lo + time.Duration(d.below(int((hi-lo)/time.Microsecond)+1))*time.Microsecond
 }
 
+// pick draws one of its arguments. One that is listed twice is twice as likely.
 func pick[T any](d *dice, of ...T) T { return of[d.below(len(of))] }

@@ -16,47 +16,50 @@ const (
 	// badDiskTimeouts is the number of election timeouts by which these runs are longer: a leader
 	// takes a while to tell a hanging disk from a slow one.
 	badDiskTimeouts = 30
-	// hanging is a write time that outlasts any run.
-	hanging = 1000 * time.Hour
+	// hangingWrite is a write time that outlasts any run.
+	hangingWrite = 1000 * time.Hour
 )
 
+// drawsBadDisks reports whether the long run of a seed has slow or hanging disks.
 func drawsBadDisks(o *Options, seed uint64) bool {
 	selected := seed%badDisksEvery == 0 && seed%lastingEvery != 0
 	return selected && o.usesKind(badDisksKind) && o.supports(raft.NeedsSlowDisks)
 }
 
-// badDisks draws the faults of a run with bad disks. The first leader is out[0].
-func (s *schedule) badDisks(out, majority []raft.ID) {
-	if s.cfg.Timing == raft.DefaultTiming && s.once(2) { // with longer timeouts, the judge's bound outlasts the run
-		s.slowQuorum(out, majority)
+// badDisks draws the faults of a run with bad disks. The first leader is minority[0].
+func (s *schedule) badDisks(minority, majority []raft.ID) {
+	if s.cfg.Timing == raft.DefaultTiming && s.oneIn(2) { // with longer timeouts, the judge's bound outlasts the run
+		s.slowQuorum(minority, majority)
 		return
 	}
 	timeout := s.cfg.Timing.ElectionMax
-	if s.leases() { // the run has no forced timeout
-		s.put(3*timeout, script.Transfer{To: out[0]})
+	if s.readsByLease() { // the run has no forced timeout
+		s.addAtAnyTime(3*timeout, script.Transfer{To: minority[0]})
 	}
-	if s.once(3) {
+	if s.oneIn(3) {
 		s.slowWrites()
 		s.unrepairedFaults(majority)
 	}
-	if !s.once(4) {
-		s.bareQuorum(slices.Concat(out, majority))
+	if !s.oneIn(4) {
+		s.bareQuorum(slices.Concat(minority, majority))
 	}
-	first := s.below(len(out)) // this disk is bad in any case
-	for i, id := range out {
-		if i != first && s.once(2) {
+
+	certain := s.below(len(minority)) // this disk is bad in any case
+	for i, id := range minority {
+		if i != certain && s.oneIn(2) {
 			continue
 		}
-		t, at := servers(id), s.end-s.between(0, timeout)
-		s.put(at, script.SlowDisk{Servers: t, Write: pick(s.dice, hanging, hanging, s.between(s.cfg.Timing.Heartbeat, 20*timeout))})
+		t := only(id)
+		at := s.end - s.between(0, timeout)
+		s.addAtAnyTime(at, script.SlowDisk{Servers: t, Write: pick(s.dice, hangingWrite, hangingWrite, s.between(s.cfg.Timing.Heartbeat, 20*timeout))})
 		switch s.below(6) {
 		case 0: // it returns far behind, and must store many entries or a snapshot
-			s.put(s.between(0, timeout), script.Crash{Servers: t})
-			s.put(at, script.Restart{Servers: t})
+			s.addAtAnyTime(s.between(0, timeout), script.Crash{Servers: t})
+			s.addAtAnyTime(at, script.Restart{Servers: t})
 		case 1: // it loses a write during which it has replied
 			at += s.between(0, 12*timeout)
-			s.put(at, script.Crash{Servers: t})
-			s.put(at+s.between(0, timeout), script.Restart{Servers: t})
+			s.addAtAnyTime(at, script.Crash{Servers: t})
+			s.addAtAnyTime(at+s.between(0, timeout), script.Restart{Servers: t})
 		}
 	}
 }
@@ -65,24 +68,24 @@ func (s *schedule) badDisks(out, majority []raft.ID) {
 func (s *schedule) slowWrites() {
 	timeout := s.cfg.Timing.ElectionMax
 	for range 1 + s.below(s.cfg.Servers) {
-		s.put(s.between(timeout, 2*timeout), script.SlowDisk{Servers: servers(s.server()), Write: s.between(s.cfg.Timing.Heartbeat, timeout)})
+		s.addAtAnyTime(s.between(timeout, 2*timeout), script.SlowDisk{Servers: sortedTarget(s.server()), Write: s.between(s.cfg.Timing.Heartbeat, timeout)})
 	}
-	s.put(s.end-timeout-time.Microsecond, script.Disk{Write: s.cfg.Disk})
+	s.addAtAnyTime(s.end-timeout-time.Microsecond, script.Disk{Write: s.cfg.Disk})
 }
 
 // slowQuorum makes so many disks slow that each commit needs a slow follower, whichever server
 // leads. No election can succeed then, so the cluster serves only while it keeps its leader.
-func (s *schedule) slowQuorum(out, majority []raft.ID) {
+func (s *schedule) slowQuorum(minority, majority []raft.ID) {
 	timeout := s.cfg.Timing.ElectionMax
 	s.cfg.Reorder = 0 // late replies could cost the leader its quorum
 	slow := slices.Clone(majority[:2+s.below(len(majority)-1)])
-	for _, id := range out {
-		if s.once(2) {
-			s.put(0, script.Crash{Servers: servers(id)})
+	for _, id := range minority {
+		if s.oneIn(2) {
+			s.addAtAnyTime(0, script.Crash{Servers: sortedTarget(id)})
 		} else {
 			slow = append(slow, id)
 		}
 	}
 	// There must be a leader by then, even after many split votes.
-	s.put(s.end+12*timeout, script.SlowDisk{Servers: servers(slow...), Write: s.between(2*timeout, 4*timeout)})
+	s.addAtAnyTime(s.end+12*timeout, script.SlowDisk{Servers: sortedTarget(slow...), Write: s.between(2*timeout, 4*timeout)})
 }

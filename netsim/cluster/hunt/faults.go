@@ -24,23 +24,23 @@ const (
 func (s *schedule) faults(o *Options) {
 	candidates := o.kindsWith((*kind).hasFault)
 	present := s.presentKinds(candidates)
-	pace := pick(s.dice, 40*time.Millisecond, 80*time.Millisecond, 200*time.Millisecond, 600*time.Millisecond)
+	meanGap := pick(s.dice, 40*time.Millisecond, 80*time.Millisecond, 200*time.Millisecond, 600*time.Millisecond)
 	switch s.below(8) {
 	case 0: // one kind alone, undisturbed
 		if solo, _ := s.lottery(candidates, soloRound); solo != nil {
 			present = []*kind{solo}
-			pace = 400 * time.Millisecond
+			meanGap = 400 * time.Millisecond
 		}
-	case 1, 2:
-		solo, stream := s.lottery(o.kindsWith((*kind).hasStory), soloRound)
-		if solo != nil && !s.leases() { // stories force timeouts
-			s.drawFrom(stream, func() { s.repeatStory(solo.story) })
+	case 1, 2: // one sequence, repeated
+		solo, stream := s.lottery(o.kindsWith((*kind).hasSequence), soloRound)
+		if solo != nil && !s.readsByLease() { // sequences force timeouts
+			s.drawFrom(stream, func() { s.repeatSequence(solo.sequence) })
 			return
 		}
 	}
 
 	round := firstFaultRound
-	for at := s.between(100*time.Millisecond, 500*time.Millisecond); at < s.end; at += s.between(5*time.Millisecond, 2*pace) {
+	for at := s.between(100*time.Millisecond, 500*time.Millisecond); at < s.end; at += s.between(5*time.Millisecond, 2*meanGap) {
 		switch s.below(8) {
 		case 0:
 			s.add(at, script.Heal{})
@@ -64,7 +64,7 @@ func (s *schedule) presentKinds(candidates []*kind) []*kind {
 		if k.rare {
 			percent = rarePercent
 		}
-		if s.fork(k.name, presenceRound).below(100) < percent {
+		if s.substream(k.name, presenceRound).below(100) < percent {
 			present = append(present, k)
 		}
 	}
@@ -81,11 +81,15 @@ func endpoint(id raft.ID) script.Endpoint { return script.Endpoint{Server: id} }
 
 // target draws the leader, or one or two servers.
 func (s *schedule) target() script.Target {
-	if s.once(3) {
-		return leader
+	if s.oneIn(3) {
+		return currentLeader
 	}
-	t := script.Target{IDs: []raft.ID{s.server()}}
-	if second := s.server(); second != t.IDs[0] && s.once(2) {
+	return s.oneOrTwoServers()
+}
+
+func (s *schedule) oneOrTwoServers() script.Target {
+	t := only(s.server())
+	if second := s.server(); second != t.IDs[0] && s.oneIn(2) {
 		t.IDs = append(t.IDs, second)
 	}
 	return t
@@ -94,30 +98,35 @@ func (s *schedule) target() script.Target {
 // faultDuration draws the duration of a fault. Half of the results are near the election timeout; the
 // others are much shorter or longer.
 func (s *schedule) faultDuration() time.Duration {
-	e := s.cfg.Timing.ElectionMax
-	return pick(s.dice, s.between(time.Millisecond, e/4), s.between(e/4, 2*e), s.between(e/4, 2*e), s.between(2*e, 8*e))
+	timeout := s.cfg.Timing.ElectionMax
+	return pick(s.dice,
+		s.between(time.Millisecond, timeout/4),
+		s.between(timeout/4, 2*timeout),
+		s.between(timeout/4, 2*timeout),
+		s.between(2*timeout, 8*timeout),
+	)
 }
 
-func (s *schedule) elections(at time.Duration) {
-	t := script.Target{IDs: []raft.ID{s.server()}}
-	if second := s.server(); second != t.IDs[0] && s.once(2) {
-		t.IDs = append(t.IDs, second)
-	}
-	s.add(at, script.Timeout{Servers: t})
+// Each of the following methods is a fault: it adds the steps for the given time, and usually its repair.
+
+// timeouts lets one or two servers start an election.
+func (s *schedule) timeouts(at time.Duration) {
+	s.add(at, script.Timeout{Servers: s.oneOrTwoServers()})
 }
 
 func (s *schedule) crashes(at time.Duration) {
 	t := s.target()
-	if s.once(8) {
+	if s.oneIn(8) {
 		t = all
 	}
 	s.add(at, script.Crash{Servers: t})
 	s.add(at+s.faultDuration(), script.Restart{Servers: all})
 }
 
-func (s *schedule) tears(at time.Duration) {
+// tornWrites crashes servers in the middle of a write.
+func (s *schedule) tornWrites(at time.Duration) {
 	t := s.target()
-	if s.once(8) {
+	if s.oneIn(8) {
 		t = all
 	}
 	s.add(at, script.Tear{Servers: t})
@@ -151,7 +160,8 @@ func (s *schedule) isolations(at time.Duration) {
 	s.add(at+s.faultDuration(), script.Heal{})
 }
 
-func (s *schedule) oneWays(at time.Duration) {
+// oneWayCuts cuts some links in one direction.
+func (s *schedule) oneWayCuts(at time.Duration) {
 	for range 1 + s.below(s.cfg.Servers) {
 		if a, b := s.server(), s.server(); a != b {
 			s.add(at, script.Cut{From: endpoint(a), To: endpoint(b), OneWay: true})
@@ -160,6 +170,7 @@ func (s *schedule) oneWays(at time.Duration) {
 	s.add(at+s.faultDuration(), script.Heal{})
 }
 
+// bridges divides the servers into two groups, which only one server connects.
 func (s *schedule) bridges(at time.Duration) {
 	if s.cfg.Servers >= 3 {
 		s.add(at, script.Bridge{Server: s.server()})
@@ -183,8 +194,8 @@ func (s *schedule) lateMessages(at time.Duration) {
 			s.add(until, script.Latency{From: endpoint(a), To: endpoint(b), Range: s.cfg.Latency})
 		}
 	}
-	if s.once(2) { // another server starts that term
-		s.add(until, script.Timeout{Servers: script.Target{IDs: []raft.ID{a%raft.ID(s.cfg.Servers) + 1}}})
+	if s.oneIn(2) { // another server starts that term
+		s.add(until, script.Timeout{Servers: only(a%raft.ID(s.cfg.Servers) + 1)})
 	}
 }
 
@@ -194,7 +205,7 @@ func (s *schedule) slowDisks(at time.Duration) {
 	slow := s.between(5*time.Millisecond, s.cfg.Timing.ElectionMin)
 	s.add(at, script.SlowDisk{Servers: t, Write: slow})
 	until := at + s.faultDuration()
-	if s.once(2) {
+	if s.oneIn(2) {
 		down := at + s.between(0, 4*slow)
 		s.add(down, script.Crash{Servers: t})
 		s.add(down+s.faultDuration(), script.Restart{Servers: all})
@@ -203,30 +214,33 @@ func (s *schedule) slowDisks(at time.Duration) {
 	s.add(until, script.Disk{Write: s.cfg.Disk})
 }
 
+// fullDisks fills disks for a while, and sometimes crashes their servers at the end.
 func (s *schedule) fullDisks(at time.Duration) {
 	t := s.target()
 	s.add(at, script.Fill{Servers: t})
 	until := at + s.faultDuration()
-	if s.once(3) {
+	if s.oneIn(3) {
 		s.add(until, script.Crash{Servers: t})
 		s.add(until+s.faultDuration(), script.Restart{Servers: all})
 	}
 	s.add(until, script.Free{Servers: all})
 }
 
+// clocks lets some clocks run too fast or too slow for a while.
 func (s *schedule) clocks(at time.Duration) {
-	most := 30
-	if s.leases() {
-		most = 4 // leases allow clock rates to differ by 10 %
+	maxPercent := 30
+	if s.readsByLease() {
+		maxPercent = 4 // leases allow clock rates to differ by 10 %
 	}
-	drift := netsim.Drift(1+s.below(most)) * netsim.Drift(netsim.Percent(1))
-	if s.once(2) {
+	drift := netsim.Drift(1+s.below(maxPercent)) * netsim.Drift(netsim.Percent(1))
+	if s.oneIn(2) {
 		drift = -drift
 	}
 	s.add(at, script.Clock{Servers: s.target(), Drift: drift})
 	s.add(at+4*s.faultDuration(), script.Clock{Servers: all})
 }
 
+// bursts lets several clients write to one key at once.
 func (s *schedule) bursts(at time.Duration) {
 	if s.cfg.Clients > 0 {
 		s.add(at, script.Fire{N: 1 + s.below(s.cfg.Clients), Key: "x"})

@@ -12,8 +12,8 @@ type kind struct {
 	name string
 	// fault adds one fault to a long run. It may be nil.
 	fault fault
-	// story is repeated in a long run that has no other faults. It may be nil.
-	story story
+	// sequence is repeated in a long run that has no other faults. It may be nil.
+	sequence faultSequence
 	// rare puts the fault into fewer long runs, in which it is twice as frequent as another one.
 	rare bool
 	// moves are for the short runs of the subject "mixed".
@@ -30,12 +30,12 @@ const (
 
 // kinds lists all kinds of faults. After a change, renew the table of tests/tools/seeds.
 var kinds = []kind{
-	{name: "timeouts", fault: (*schedule).elections},
+	{name: "timeouts", fault: (*schedule).timeouts},
 	{name: "crashes", fault: (*schedule).crashes, moves: []move{crash, restartAtOnce, restartAll}},
-	{name: "torn-writes", fault: (*schedule).tears, moves: []move{tear}},
+	{name: "torn-writes", fault: (*schedule).tornWrites, moves: []move{tear}},
 	{name: "partitions", fault: (*schedule).partitions, moves: []move{split}},
 	{name: "isolations", fault: (*schedule).isolations, moves: []move{leaveBehind}},
-	{name: "cuts", fault: (*schedule).oneWays, moves: []move{cut}},
+	{name: "cuts", fault: (*schedule).oneWayCuts, moves: []move{cut}},
 	{name: "bridges", fault: (*schedule).bridges},
 	{name: "pauses", fault: (*schedule).pauses, moves: []move{pause}},
 	{name: "late-messages", fault: (*schedule).lateMessages, moves: []move{slowLinks}},
@@ -46,10 +46,10 @@ var kinds = []kind{
 	{name: "bursts", fault: (*schedule).bursts, moves: []move{writeMany}},
 	{name: "transfers", fault: (*schedule).transfers, moves: []move{transfer, depose}},
 	{name: "late-votes", fault: (*schedule).lateVotes},
-	{name: "short-terms", fault: (*schedule).shortReigns},
-	{name: "figure-8", fault: once((*schedule).figure8), story: (*schedule).figure8},
-	{name: "late-replies", fault: once((*schedule).lateReplies), story: (*schedule).lateReplies},
-	{name: "membership", fault: (*schedule).changes, story: (*schedule).members, rare: true, moves: []move{changeMembers}},
+	{name: "short-terms", fault: (*schedule).shortTerms},
+	{name: "figure-8", fault: asFault((*schedule).figure8), sequence: (*schedule).figure8},
+	{name: "late-replies", fault: asFault((*schedule).lateReplies), sequence: (*schedule).lateReplies},
+	{name: "membership", fault: (*schedule).changeMembership, sequence: (*schedule).changeDuringPartition, rare: true, moves: []move{changeMembers}},
 	{name: "expired-sessions", moves: []move{expire}},
 	{name: lockKind, moves: []move{swap}},
 	{name: lastingKind},
@@ -71,9 +71,9 @@ func (o *Options) kindsWith(part func(*kind) bool) []*kind {
 	return list
 }
 
-func (k *kind) hasFault() bool { return k.fault != nil }
-func (k *kind) hasStory() bool { return k.story != nil }
-func (k *kind) hasMoves() bool { return len(k.moves) > 0 }
+func (k *kind) hasFault() bool    { return k.fault != nil }
+func (k *kind) hasSequence() bool { return k.sequence != nil }
+func (k *kind) hasMoves() bool    { return len(k.moves) > 0 }
 
 // lottery draws one of some kinds, and returns it with its stream for this round. Each kind draws a
 // ticket, and the highest wins. So a further kind wins some rounds and leaves the others unchanged,
@@ -81,7 +81,7 @@ func (k *kind) hasMoves() bool { return len(k.moves) > 0 }
 func (d *dice) lottery(among []*kind, round int) (winner *kind, stream *dice) {
 	var highest uint64
 	for _, k := range among {
-		own := d.fork(k.name, round)
+		own := d.substream(k.name, round)
 		ticket := own.next()
 		if k.rare && round >= firstFaultRound {
 			ticket = max(ticket, own.next())

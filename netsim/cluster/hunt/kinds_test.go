@@ -113,7 +113,7 @@ func TestAdditionsLeaveTheRunsOfANamedHuntUnchanged(t *testing.T) {
 				markerFault(s, at)
 				return at
 			}
-			insert(t, &kinds, len(kinds)*halves/2, kind{name: "marker", fault: markerFault, story: markerStory, moves: []move{markerMove}})
+			insert(t, &kinds, len(kinds)*halves/2, kind{name: "marker", fault: markerFault, sequence: markerStory, moves: []move{markerMove}})
 			unnamed := Default(builtin.Code())
 			if !slices.ContainsFunc(longRunsOf(unnamed), hasMarker) || !slices.ContainsFunc(shortRunsOf(t, unnamed), hasMarker) {
 				t.Error("a hunt without names lacks the new kind in its long runs or in its short runs")

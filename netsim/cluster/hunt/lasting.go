@@ -18,16 +18,19 @@ import (
 // so that the usual numbers of shards get equal shares.
 const lastingEvery = 7
 
+// drawsLasting reports whether the long run of a seed has lasting faults.
 func drawsLasting(o *Options, seed uint64) bool {
 	return seed%lastingEvery == 0 && o.usesKind(lastingKind)
 }
 
-// lasting draws the settings and the steps of a run with lasting faults.
-func (s *schedule) lasting(o *Options) {
+// lastingFaults draws the settings and the steps of a run with lasting faults.
+func (s *schedule) lastingFaults(o *Options) {
 	s.lastingSettings(o)
 	timeout := s.cfg.Timing.ElectionMax
 	// The rest of the run must exceed the judge's bound for a client.
-	rest := 16*timeout + time.Duration(o.Servers)*500*time.Millisecond + time.Duration(o.Clients*s.cfg.Window)*timeout/4 + time.Second
+	forServers := time.Duration(o.Servers) * 500 * time.Millisecond
+	forOperations := time.Duration(o.Clients*s.cfg.Window) * timeout / 4
+	rest := 16*timeout + forServers + forOperations + time.Second
 	badDisks := drawsBadDisks(o, s.seed)
 	if badDisks {
 		rest += badDiskTimeouts * timeout
@@ -35,78 +38,81 @@ func (s *schedule) lasting(o *Options) {
 	s.end = max(s.between(4*timeout, 8*timeout), (o.For-rest)/2)
 	s.cfg.For = max(o.For, (s.end + rest).Truncate(time.Second))
 
-	ids := s.roles()
-	if s.once(2) { // neighbours fail together, because clients try the servers in this order
+	ids := s.shuffledServers()
+	if s.oneIn(2) { // neighbours fail together, because clients try the servers in this order
 		for i := 1; i < len(ids); i++ {
 			ids[i] = ids[i-1]%raft.ID(len(ids)) + 1
 		}
 	}
 	faulty := len(ids) - raft.Quorum(len(ids))
-	if faulty > 1 && s.once(4) {
+	if faulty > 1 && s.oneIn(4) {
 		faulty = 1 + s.below(faulty)
 	}
-	out, majority := ids[:faulty], ids[faulty:]
-	s.add(0, script.Timeout{Servers: servers(ids[0])}) // the first leader is outside the majority
-	// Without these rules, only a majority that is cut off from the others must serve.
-	tolerant := !slices.ContainsFunc(later, func(rule string) bool {
+	minority, majority := ids[:faulty], ids[faulty:]
+	s.add(0, script.Timeout{Servers: sortedTarget(ids[0])}) // the first leader is outside the majority
+
+	// Without the extensions of elections, a faulty server can hold up the majority for ever. So only a
+	// majority that is cut off from the others must then serve.
+	hasExtensions := !slices.ContainsFunc(electionExtensions, func(rule string) bool {
 		return !slices.Contains(o.Spared, rule) || slices.Contains(o.Without, rule)
 	})
-	if badDisks && len(out) > 0 && tolerant {
-		s.badDisks(out, majority)
+	if badDisks && len(minority) > 0 && hasExtensions {
+		s.badDisks(minority, majority)
 		return
 	}
-	if len(out) == 0 || s.once(3) {
+	if len(minority) == 0 || s.oneIn(3) {
 		s.unrepairedFaults(majority)
 	}
-	if len(out) == 0 {
+	if len(minority) == 0 {
 		return
 	}
-	switch kind := s.below(6); {
-	case kind < 2 || !tolerant:
-		if tolerant && s.once(2) { // the old leader never steps down
+
+	switch variant := s.below(6); {
+	case variant < 2 || !hasExtensions:
+		if hasExtensions && s.oneIn(2) { // the old leader never steps down
 			s.add(0, script.Without{Rules: []string{rulename.CheckQuorum}})
 		}
-		s.put(s.end, script.Isolate{Servers: servers(out...)})
-	case kind == 2:
+		s.addAtAnyTime(s.end, script.Isolate{Servers: sortedTarget(minority...)})
+	case variant == 2:
 		for range 1 + s.below(2*len(ids)) {
-			s.lastingCut(endpoint(pick(s.dice, out...)), endpoint(s.server()))
+			s.lastingCut(endpoint(pick(s.dice, minority...)), endpoint(s.server()))
 		}
 	default:
 		s.bareQuorum(ids)
 	}
-	for _, id := range out {
-		if s.once(2) {
+
+	for _, id := range minority {
+		if s.oneIn(2) {
 			s.lastingFault(id)
 		}
-		if o.Clients > 0 && s.once(3) {
+		if o.Clients > 0 && s.oneIn(3) {
 			s.lastingCut(endpoint(id), script.Endpoint{Client: kv.ClientID(1 + s.below(o.Clients))})
 		}
 	}
 }
 
-func servers(ids ...raft.ID) script.Target {
-	return script.Target{IDs: slices.Sorted(slices.Values(ids))}
-}
-
 // lastingSettings draws slow links, long timeouts and few sessions, within the range in which each
 // client must be served. The timeout of clients is fixed, so slow links cause many retries.
 func (s *schedule) lastingSettings(o *Options) {
-	cfg, t := &s.cfg, &s.cfg.Timing
+	cfg := &s.cfg
+	t := &cfg.Timing
+
 	scale := pick[time.Duration](s.dice, 1, 1, 2, 5, 20, 30)
 	t.Heartbeat *= scale
 	t.ElectionMin *= scale
 	t.ElectionMax *= scale
 	// Slower links would split votes too often, even more so in a large cluster.
-	share := pick(s.dice, 2, 2, 5, 20)
+	divisor := pick(s.dice, 2, 2, 5, 20)
 	if scale == 1 { // cluster.ProgressBound applies too, and allows fewer elections
-		share = 10
+		divisor = 10
 	}
-	cfg.Latency.Max = (t.ElectionMin / time.Duration(share*max(raft.Quorum(o.Servers), 3))).Truncate(100 * time.Microsecond)
+	cfg.Latency.Max = (t.ElectionMin / time.Duration(divisor*max(raft.Quorum(o.Servers), 3))).Truncate(100 * time.Microsecond)
 	cfg.Disk = min(cfg.Disk, cfg.Latency.Max/4)
 	cfg.Latency.Min = cfg.Latency.Max / 5 * pick[time.Duration](s.dice, 1, 4)
 	cfg.Reorder = min(cfg.Reorder, netsim.Percent(10))
-	cfg.Uncommitted, cfg.Sessions = 0, 0
-	if slices.Contains(o.Features, raft.NeedsSessions) && s.once(2) {
+	cfg.Uncommitted = 0
+	cfg.Sessions = 0
+	if slices.Contains(o.Features, raft.NeedsSessions) && s.oneIn(2) {
 		cfg.Sessions = o.Clients
 	}
 }
@@ -114,23 +120,24 @@ func (s *schedule) lastingSettings(o *Options) {
 // unrepairedFaults draws faults of all servers. At their end, it repairs only the majority and
 // the links of the clients to it.
 func (s *schedule) unrepairedFaults(majority []raft.ID) {
-	some := []fault{
-		(*schedule).elections, (*schedule).crashes, (*schedule).tears, (*schedule).partitions, (*schedule).oneWays,
+	faults := []fault{
+		(*schedule).timeouts, (*schedule).crashes, (*schedule).tornWrites, (*schedule).partitions, (*schedule).oneWayCuts,
 		(*schedule).bridges, (*schedule).pauses, (*schedule).fullDisks, (*schedule).transfers,
 	}
 	timeout := s.cfg.Timing.ElectionMax
 	for at := timeout; at < s.end; at += s.between(time.Millisecond, timeout) {
-		pick(s.dice, some...)(s, at)
+		pick(s.dice, faults...)(s, at)
 	}
+
 	for i, id := range majority {
-		s.put(s.end, script.Free{Servers: servers(id)})
-		s.put(s.end, script.Resume{Servers: servers(id)})
-		s.put(s.end, script.Restart{Servers: servers(id)})
+		s.addAtAnyTime(s.end, script.Free{Servers: sortedTarget(id)})
+		s.addAtAnyTime(s.end, script.Resume{Servers: sortedTarget(id)})
+		s.addAtAnyTime(s.end, script.Restart{Servers: sortedTarget(id)})
 		for _, other := range majority[:i] {
-			s.put(s.end, script.Mend{From: endpoint(id), To: endpoint(other)})
+			s.addAtAnyTime(s.end, script.Mend{From: endpoint(id), To: endpoint(other)})
 		}
 		for c := range kv.ClientID(s.cfg.Clients) {
-			s.put(s.end, script.Mend{From: endpoint(id), To: script.Endpoint{Client: c + 1}})
+			s.addAtAnyTime(s.end, script.Mend{From: endpoint(id), To: script.Endpoint{Client: c + 1}})
 		}
 	}
 }
@@ -145,28 +152,29 @@ func (s *schedule) bareQuorum(ids []raft.ID) {
 
 // lastingCut cuts a link in one direction or in both.
 func (s *schedule) lastingCut(a, b script.Endpoint) {
-	if s.once(2) {
+	if s.oneIn(2) {
 		a, b = b, a
 	}
 	if a != b {
-		s.put(s.end, script.Cut{From: a, To: b, OneWay: s.once(2)})
+		s.addAtAnyTime(s.end, script.Cut{From: a, To: b, OneWay: s.oneIn(2)})
 	}
 }
 
 // lastingFault gives a server a fault, shortly before the links are cut.
 func (s *schedule) lastingFault(id raft.ID) {
-	t, timeout := servers(id), s.cfg.Timing.ElectionMax
+	t := only(id)
+	timeout := s.cfg.Timing.ElectionMax
 	at := s.end - s.between(0, timeout)
 	switch s.below(6) {
 	case 0:
-		s.put(at, pick[script.Action](s.dice, script.Crash{Servers: t}, script.Pause{Servers: t}))
+		s.addAtAnyTime(at, pick[script.Action](s.dice, script.Crash{Servers: t}, script.Pause{Servers: t}))
 	case 1:
-		s.put(at, script.SlowDisk{Servers: t, Write: s.cfg.Latency.Max / 2})
+		s.addAtAnyTime(at, script.SlowDisk{Servers: t, Write: s.cfg.Latency.Max / 2})
 	case 2, 3:
-		s.put(at, script.Fill{Servers: t})
+		s.addAtAnyTime(at, script.Fill{Servers: t})
 	default: // it returns far behind, and cannot store the missing entries or the snapshot
-		s.put(s.between(0, timeout), script.Crash{Servers: t})
-		s.put(at, script.Fill{Servers: t})
-		s.put(at, script.Restart{Servers: t})
+		s.addAtAnyTime(s.between(0, timeout), script.Crash{Servers: t})
+		s.addAtAnyTime(at, script.Fill{Servers: t})
+		s.addAtAnyTime(at, script.Restart{Servers: t})
 	}
 }

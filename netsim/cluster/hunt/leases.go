@@ -21,10 +21,12 @@ func breaksLeases(code cluster.Code, sc *script.Scenario) bool {
 
 	isTimeout := func(st script.Step) bool { return st.Action.Verb() == script.Timeout{}.Verb() }
 	for slices.ContainsFunc(s.Ahead(), isTimeout) {
+		// Run up to the next step, but do not perform it yet.
 		next := s.Ahead()[0]
 		for s.World.Step(next.At - 1) {
 		}
 		s.Wait(next.At)
+
 		if timeout, ok := next.Action.(script.Timeout); ok {
 			for _, id := range timeout.Servers.IDs {
 				if s.Now() < s.EarliestTimeout(id) {

@@ -41,7 +41,7 @@ type Minimal struct {
 func Minimize(code cluster.Code, sc *script.Scenario, property check.Property, effort Effort, tell func(Minimal) bool) (Minimal, error) {
 	var stalls *stallFilter // made from the first run, which is the given one
 	givenBreaksLeases := breaksLeases(code, sc)
-	m, ok := minimize(sc, func(sc *script.Scenario) (check.Violation, uint64, bool) {
+	fails := func(sc *script.Scenario) (check.Violation, uint64, bool) {
 		s, err := cluster.Open(code, sc, cluster.Options{Trace: -1})
 		if err != nil {
 			return check.Violation{}, 0, false // a simplification went too far
@@ -64,7 +64,9 @@ func Minimize(code cluster.Code, sc *script.Scenario, property check.Property, e
 		}
 		ok, controlEvents := stalls.accepts(sc, s)
 		return first, events + controlEvents, ok
-	}, effort, tell)
+	}
+
+	m, ok := minimize(sc, fails, effort, tell)
 	if !ok {
 		return m, fmt.Errorf("the run of seed %d does not violate %s first", sc.Config.Seed, property)
 	}
@@ -90,14 +92,16 @@ func MinimizeFor(sc *script.Scenario, wrong Judge, effort Effort, tell func(Mini
 
 // minimize reduces a run while it fails. It reports whether the original run fails.
 func minimize(sc *script.Scenario, fails func(*script.Scenario) (check.Violation, uint64, bool), effort Effort, tell func(Minimal) bool) (Minimal, bool) {
-	m := minimizer{fails: fails, left: int64(effort), tell: tell}
+	m := minimizer{fails: fails, effortLeft: int64(effort), tell: tell}
 	m.best.Scenario = clone(sc)
 	if !m.try(m.best.Scenario) {
 		return m.best, false
 	}
+	// Each reduction below changes the best run, and keeps the change if the run still fails. One can make
+	// another possible, so they repeat until a whole round gains nothing.
 	m.shorten()
-	m.tail()
-	for before := -1; before != m.size() && m.left > 0; {
+	m.keepLastSteps()
+	for before := -1; before != m.size() && m.effortLeft > 0; {
 		before = m.size()
 		m.shorten()
 		m.dropSteps()
@@ -105,23 +109,23 @@ func minimize(sc *script.Scenario, fails func(*script.Scenario) (check.Violation
 		m.fewerServers()
 		m.simplerNetwork()
 		m.fewerNames()
-		m.sooner()
+		m.shortenGaps()
 		m.roundTimes()
 		if before == m.size() {
 			m.dropPair()
 		}
 	}
-	m.best.Exhausted = m.left <= 0
+	m.best.Exhausted = m.effortLeft <= 0
 	return m.best, true
 }
 
 // minimizer is the state of a search. best is the smallest failing run so far.
 type minimizer struct {
 	// fails runs a scenario up to its failure, and also returns the number of events.
-	fails func(*script.Scenario) (check.Violation, uint64, bool)
-	left  int64 // remaining effort
-	best  Minimal
-	tell  func(Minimal) bool
+	fails      func(*script.Scenario) (check.Violation, uint64, bool)
+	effortLeft int64 // remaining effort
+	best       Minimal
+	tell       func(Minimal) bool // reports progress: see Minimize
 }
 
 // clone copies a scenario so that its steps and configuration can be changed.
@@ -144,13 +148,14 @@ func (m *minimizer) size() int {
 // try runs a scenario, and keeps it as the best one if it fails.
 func (m *minimizer) try(sc *script.Scenario) bool {
 	first, events, ok := m.fails(sc)
-	m.left -= int64(events) + 1000
+	m.effortLeft -= int64(events) + 1000 // even a run without events costs effort
 	m.best.Runs++
 	if ok {
 		m.best.Scenario, m.best.First = sc, first
 	}
-	if m.tell != nil && (ok || m.best.Runs%16 == 0) && !m.tell(m.best) {
-		m.left = 0
+	reportIsDue := ok || m.best.Runs%16 == 0
+	if m.tell != nil && reportIsDue && !m.tell(m.best) {
+		m.effortLeft = 0 // the caller has ended the search
 	}
 	return ok
 }
@@ -169,9 +174,9 @@ func firstViolation(s *cluster.Session) (v check.Violation, ok bool) {
 	return v, len(list) > 0
 }
 
-// change tries the best run with a change.
+// change tries the best run with a change, and reports whether it still fails. It is then the new best run.
 func (m *minimizer) change(f func(*script.Scenario)) bool {
-	if m.left <= 0 {
+	if m.effortLeft <= 0 {
 		return false
 	}
 	sc := clone(m.best.Scenario)
@@ -179,56 +184,63 @@ func (m *minimizer) change(f func(*script.Scenario)) bool {
 	return m.try(sc)
 }
 
-// reseeds is the number of other seeds that changeSeed tries.
+// reseeds is the number of other seeds that changeWithSeeds tries.
 const reseeds = 12
 
-// changeSeed is like change, but also tries other seeds, because a smaller scenario often fails
+// changeWithSeeds is like change, but also tries other seeds, because a smaller scenario often fails
 // only with another seed.
-func (m *minimizer) changeSeed(f func(*script.Scenario)) bool {
+func (m *minimizer) changeWithSeeds(f func(*script.Scenario)) bool {
 	if m.change(f) {
 		return true
 	}
 	for seed := range uint64(reseeds) {
-		if m.change(func(sc *script.Scenario) { f(sc); sc.Config.Seed = seed + 1 }) {
+		withOtherSeed := func(sc *script.Scenario) {
+			f(sc)
+			sc.Config.Seed = seed + 1
+		}
+		if m.change(withOtherSeed) {
 			return true
 		}
 	}
 	return false
 }
 
-// tail tries to keep only the last few steps and to move them earlier, because most early faults
+// keepLastSteps tries to keep only the last few steps and to move them earlier, because most early faults
 // do not contribute to the failure. It keeps the steps at time 0, which set up the run.
-func (m *minimizer) tail() {
-	first := 0
+func (m *minimizer) keepLastSteps() {
+	setup := 0 // the number of steps at time 0
 	for _, st := range m.best.Scenario.Steps {
 		if st.At > 0 {
 			break
 		}
-		first++
+		setup++
 	}
+
 	for _, keep := range []int{0, 1, 2, 4, 8, 12, 16, 24, 32, 48} {
-		n := len(m.best.Scenario.Steps)
-		if keep+first >= n {
+		if setup+keep >= len(m.best.Scenario.Steps) {
 			return
 		}
-		if m.changeSeed(func(sc *script.Scenario) {
-			last := sc.Steps[n-keep:]
-			sc.Steps = append(sc.Steps[:first], last...)
-			if keep == 0 {
-				return
-			}
-			// Leave time for the first election.
-			last = sc.Steps[first:]
-			by := max(last[0].At-netsim.Time(2*sc.Config.Timing.ElectionMax), 0)
-			for i := range last {
-				last[i].At -= by
-			}
-			sc.Config.For -= by.Duration()
-		}) {
+		if m.changeWithSeeds(func(sc *script.Scenario) { dropMiddleSteps(sc, setup, keep) }) {
 			m.shorten()
 			return
 		}
 	}
+}
+
+// dropMiddleSteps keeps only so many steps at the start and at the end, and moves the latter earlier.
+func dropMiddleSteps(sc *script.Scenario, atStart, atEnd int) {
+	sc.Steps = append(sc.Steps[:atStart], sc.Steps[len(sc.Steps)-atEnd:]...)
+	if atEnd == 0 {
+		return
+	}
+
+	// Leave time for the first election.
+	last := sc.Steps[atStart:]
+	shift := max(last[0].At-netsim.Time(2*sc.Config.Timing.ElectionMax), 0)
+	for i := range last {
+		last[i].At -= shift
+	}
+	sc.Config.For -= shift.Duration()
 }
 
 // shorten ends the run soon after the violation.
@@ -255,11 +267,11 @@ func (m *minimizer) dropSteps() {
 	for size := (len(m.best.Scenario.Steps) + 1) / 2; size > 0; {
 		dropped := false
 		// Start at the end, because later steps affect fewer events.
-		for end := len(m.best.Scenario.Steps); end > 0 && m.left > 0; {
+		for end := len(m.best.Scenario.Steps); end > 0 && m.effortLeft > 0; {
 			from := max(end-size, 0)
 			try := m.change
 			if len(m.best.Scenario.Steps) <= fewSteps {
-				try = m.changeSeed
+				try = m.changeWithSeeds
 			}
 			if try(func(sc *script.Scenario) { sc.Steps = slices.Delete(sc.Steps, from, end) }) {
 				dropped = true
@@ -267,8 +279,10 @@ func (m *minimizer) dropSteps() {
 			}
 			end = min(from, len(m.best.Scenario.Steps))
 		}
-		if size = min(size, len(m.best.Scenario.Steps)); size == 1 && dropped {
-			continue
+
+		size = min(size, len(m.best.Scenario.Steps))
+		if size == 1 && dropped {
+			continue // a step that was needed before may now be superfluous
 		}
 		size /= 2
 	}
@@ -286,10 +300,11 @@ func (m *minimizer) dropPair() {
 	}
 	for second := range n {
 		for first := range second {
-			if m.change(func(sc *script.Scenario) {
+			dropBoth := func(sc *script.Scenario) {
 				sc.Steps = slices.Delete(sc.Steps, second, second+1)
 				sc.Steps = slices.Delete(sc.Steps, first, first+1)
-			}) {
+			}
+			if m.change(dropBoth) {
 				return
 			}
 		}
@@ -298,7 +313,7 @@ func (m *minimizer) dropPair() {
 
 func (m *minimizer) fewerClients() {
 	for n := range m.best.Scenario.Config.Clients {
-		if m.changeSeed(func(sc *script.Scenario) { withClients(sc, n) }) {
+		if m.changeWithSeeds(func(sc *script.Scenario) { withClients(sc, n) }) {
 			m.shorten()
 			return
 		}
@@ -307,7 +322,7 @@ func (m *minimizer) fewerClients() {
 
 func (m *minimizer) fewerServers() {
 	for n := 2; n < m.best.Scenario.Config.Servers; n++ {
-		if m.changeSeed(func(sc *script.Scenario) { withServers(sc, n) }) {
+		if m.changeWithSeeds(func(sc *script.Scenario) { withServers(sc, n) }) {
 			m.shorten()
 			return
 		}
@@ -316,25 +331,25 @@ func (m *minimizer) fewerServers() {
 
 // simplerNetwork tries the default or the simplest value for each setting.
 func (m *minimizer) simplerNetwork() {
-	d := script.DefaultConfig()
-	for _, simpler := range []struct {
-		name, value string
-	}{
-		{"loss", "0%"}, {"duplicate", "0%"}, {"reorder", "0%"}, {"latency", "1ms"}, {"latency", d.Value("latency")}, {"disk", d.Value("disk")},
+	defaults := script.DefaultConfig()
+	simplerSettings := []struct{ name, value string }{
+		{"loss", "0%"}, {"duplicate", "0%"}, {"reorder", "0%"}, {"latency", "1ms"}, {"latency", defaults.Value("latency")}, {"disk", defaults.Value("disk")},
 		// Config.Value returns "" for these defaults.
 		{"bandwidth", "unlimited"}, {"snapshot", "none"}, {"sessions", "implicit"}, {"window", "1"}, {"uncommitted", "default"}, {"reads", "log"},
-		{"keys", "1"}, {"workload", string(script.Appends)}, {"heartbeat", d.Value("heartbeat")}, {"election", d.Value("election")},
-	} {
+		{"keys", "1"}, {"workload", string(script.Appends)}, {"heartbeat", defaults.Value("heartbeat")}, {"election", defaults.Value("election")},
+	}
+
+	for _, simpler := range simplerSettings {
 		next := m.best.Scenario.Config
-		now := next.Value(simpler.name)
-		if simpler.name == "latency" && now == "1ms" {
+		current := next.Value(simpler.name)
+		if simpler.name == "latency" && current == "1ms" { // that is simpler than the default
 			continue
 		}
 		// Skip invalid values, and values that change nothing.
-		if next.Set(simpler.name, simpler.value) != nil || next.Value(simpler.name) == now {
+		if next.Set(simpler.name, simpler.value) != nil || next.Value(simpler.name) == current {
 			continue
 		}
-		if m.changeSeed(func(sc *script.Scenario) { _ = sc.Config.Set(simpler.name, simpler.value) }) {
+		if m.changeWithSeeds(func(sc *script.Scenario) { _ = sc.Config.Set(simpler.name, simpler.value) }) {
 			m.shorten()
 		}
 	}
@@ -352,8 +367,8 @@ func (m *minimizer) fewerNames() {
 	}
 }
 
-// sooner shortens the gaps between steps.
-func (m *minimizer) sooner() {
+// shortenGaps shortens the gaps between steps.
+func (m *minimizer) shortenGaps() {
 	for i := 0; i < len(m.best.Scenario.Steps); i++ {
 		steps := m.best.Scenario.Steps
 		gap := steps[i].At
@@ -364,11 +379,12 @@ func (m *minimizer) sooner() {
 			continue
 		}
 		for _, by := range []netsim.Time{gap, gap * 9 / 10, gap / 2} {
-			if m.changeSeed(func(sc *script.Scenario) {
+			moveEarlier := func(sc *script.Scenario) {
 				for k := i; k < len(sc.Steps); k++ {
 					sc.Steps[k].At -= by
 				}
-			}) {
+			}
+			if m.changeWithSeeds(moveEarlier) {
 				m.shorten()
 				break
 			}
@@ -376,34 +392,38 @@ func (m *minimizer) sooner() {
 	}
 }
 
-// roundTimes moves steps to rounder times.
+// roundTimes moves steps to rounder times: all together if the run then still fails, and otherwise one by one.
 func (m *minimizer) roundTimes() {
-	for _, unit := range []netsim.Time{netsim.Time(100 * time.Millisecond), netsim.Time(10 * time.Millisecond), netsim.Time(time.Millisecond), netsim.Time(100 * time.Microsecond)} {
-		rough := func(st script.Step) bool { return st.At%unit != 0 }
-		if !slices.ContainsFunc(m.best.Scenario.Steps, rough) {
+	for _, duration := range []time.Duration{100 * time.Millisecond, 10 * time.Millisecond, time.Millisecond, 100 * time.Microsecond} {
+		unit := netsim.Time(duration)
+		unrounded := func(st script.Step) bool { return st.At%unit != 0 }
+		if !slices.ContainsFunc(m.best.Scenario.Steps, unrounded) {
 			return
 		}
-		round := func(sc *script.Scenario, from, to int) {
-			for i := from; i < to; i++ {
-				at := (sc.Steps[i].At + unit/2) / unit * unit
-				if i > 0 {
-					at = max(at, sc.Steps[i-1].At)
-				}
-				if i+1 < len(sc.Steps) {
-					at = min(at, sc.Steps[i+1].At)
-				}
-				sc.Steps[i].At = at
-			}
-		}
+
 		n := len(m.best.Scenario.Steps)
-		if m.changeSeed(func(sc *script.Scenario) { round(sc, 0, n) }) {
+		if m.changeWithSeeds(func(sc *script.Scenario) { roundSteps(sc, 0, n, unit) }) {
 			m.shorten()
 			return
 		}
 		for i := range n {
-			if i < len(m.best.Scenario.Steps) && rough(m.best.Scenario.Steps[i]) {
-				m.change(func(sc *script.Scenario) { round(sc, i, i+1) })
+			if i < len(m.best.Scenario.Steps) && unrounded(m.best.Scenario.Steps[i]) {
+				m.change(func(sc *script.Scenario) { roundSteps(sc, i, i+1, unit) })
 			}
 		}
+	}
+}
+
+// roundSteps rounds the times of sc.Steps[from:to] to a unit. No step passes its neighbours.
+func roundSteps(sc *script.Scenario, from, to int, unit netsim.Time) {
+	for i := from; i < to; i++ {
+		at := (sc.Steps[i].At + unit/2) / unit * unit
+		if i > 0 {
+			at = max(at, sc.Steps[i-1].At)
+		}
+		if i+1 < len(sc.Steps) {
+			at = min(at, sc.Steps[i+1].At)
+		}
+		sc.Steps[i].At = at
 	}
 }

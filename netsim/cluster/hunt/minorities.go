@@ -9,17 +9,18 @@ import (
 
 // Moves that cut off or stop a group of servers, without which the others are still a majority.
 
-// drawMinority draws such a group. It prefers one server, spares another, and takes each further one
-// with a probability of two thirds if it can. It can always take a learner. Both arguments may be None.
-func (d *driver) drawMinority(preferred, spared raft.ID) []raft.ID {
-	var order []raft.ID
-	var rest uint32
+// drawMinority draws such a group. It tries the server preferred first, and never takes the server excluded.
+// It tries each other one with a probability of two thirds, and takes it if the rest is still a majority.
+// So it can always take a learner. Both arguments may be None.
+func (d *driver) drawMinority(preferred, excluded raft.ID) []raft.ID {
+	var order []raft.ID // the servers to try, shuffled
+	var rest uint32     // the servers outside the group: see serverBit
 	for id := raft.ID(1); int(id) <= len(d.glances); id++ {
 		if d.session.Glance(id).Away {
 			continue
 		}
 		rest |= serverBit(id)
-		if id != preferred && id != spared && !d.once(3) {
+		if id != preferred && id != excluded && !d.oneIn(3) {
 			order = slices.Insert(order, d.below(len(order)+1), id)
 		}
 	}
@@ -52,7 +53,7 @@ func deposeWithMinority(d *driver, id raft.ID) {
 	}
 	before := d.session.Events()
 	d.act(script.Transfer{To: id})
-	if d.session.Events() > before {
+	if d.session.Events() > before { // the session has accepted the transfer
 		d.after(d.cfg.Latency.Max, func(d *driver, _ raft.ID) { d.separate(d.drawMinority(leader, id)...) }, leader)
 	}
 }
@@ -65,12 +66,12 @@ func changeWithoutMinority(d *driver, id raft.ID) {
 		return
 	}
 	d.separate(minority...)
-	if d.once(2) {
+	if d.oneIn(2) {
 		id = pick(d.dice, minority...)
 	}
 	before := d.session.Events()
 	d.act(script.Promote{Servers: only(id), Force: true})
-	if d.session.Events() == before { // it is no learner
+	if d.session.Events() == before { // the session has refused, because the server is no learner
 		changeMembers(d, id)
 	}
 }

@@ -29,7 +29,7 @@ func (d *driver) repairLater(repair script.Action) {
 		return
 	}
 	duration := d.delay() + d.delay()
-	if d.once(4) { // long enough for an election
+	if d.oneIn(4) { // long enough for an election
 		duration += 2 * d.cfg.Timing.ElectionMin
 	}
 	d.repairedAt = max(d.repairedAt, d.nextTick()+ticks(duration))
@@ -87,13 +87,13 @@ func (d *driver) resend(from, to script.Endpoint) {
 // peers draws the other ends of some links of a server: a client, one server, or enough servers for a
 // majority.
 func (d *driver) peers(id raft.ID) []script.Endpoint {
-	if d.once(6) && d.cfg.Clients > 0 {
+	if d.oneIn(6) && d.cfg.Clients > 0 {
 		return []script.Endpoint{{Client: d.anyClient()}}
 	}
 	var ends []script.Endpoint
-	for other := range raft.ID(len(d.glances)) {
-		if other+1 != id && !d.glances[other].Away && !d.once(4) {
-			ends = append(ends, endpoint(other+1))
+	for i, g := range d.glances {
+		if other := raft.ID(i + 1); other != id && !g.Away && !d.oneIn(4) {
+			ends = append(ends, endpoint(other))
 		}
 	}
 	return ends
@@ -119,7 +119,7 @@ func timeOutIfAllowed(d *driver, id raft.ID) {
 
 // timeoutDelay returns the time until a server may time out.
 func (d *driver) timeoutDelay(id raft.ID) time.Duration {
-	if !d.leases() {
+	if !d.readsByLease() {
 		return 0
 	}
 	return d.session.EarliestTimeout(id).Sub(d.session.Now())
@@ -131,7 +131,7 @@ func replaceLeader(d *driver, _ raft.ID) {
 	leader := d.newestLeader()
 	d.separate(leader)
 	successor := d.otherServer(leader)
-	disturbance := pick[move](d.dice, restartAtOnce, resendOneLink, pick(d.dice, d.deck...))
+	disturbance := pick[move](d.dice, restartAtOnce, resendOneLink, pick(d.dice, d.movePool...))
 	d.after(d.between(0, d.cfg.Timing.Heartbeat), disturbance, d.otherServer(successor))
 	d.after(0, timeOut, successor)
 	d.quietUntil = d.nextTick() + ticks(d.timeoutDelay(successor))
@@ -148,7 +148,7 @@ func campaign(d *driver, id raft.ID) {
 	}
 	d.separate(minority...)
 	timeOut(d, id)
-	if d.once(2) { // it may have missed a term
+	if d.oneIn(2) { // it may have missed a term
 		d.after(0, timeOut, id)
 	}
 }
@@ -156,7 +156,7 @@ func campaign(d *driver, id raft.ID) {
 // transfer hands the leadership over, often to a former leader: only a server that leads twice can
 // mistake the replies of its first term.
 func transfer(d *driver, id raft.ID) {
-	if len(d.leaders) > 0 && d.once(2) {
+	if len(d.leaders) > 0 && d.oneIn(2) {
 		id = pick(d.dice, d.leaders...)
 	}
 	if leader := d.newestLeader(); id == leader {
@@ -171,7 +171,7 @@ func depose(d *driver, id raft.ID) {
 	leader := d.newestLeader()
 	before := d.session.Events()
 	transfer(d, id)
-	if d.session.Events() > before {
+	if d.session.Events() > before { // the session has accepted the transfer
 		d.after(d.cfg.Latency.Max, isolate, leader)
 	}
 }
@@ -185,10 +185,10 @@ func isolate(d *driver, id raft.ID) {
 
 func cut(d *driver, id raft.ID) {
 	from, to := endpoint(id), endpoint(d.otherServer(id))
-	if d.once(2) {
+	if d.oneIn(2) {
 		from, to = to, from
 	}
-	d.act(script.Cut{From: from, To: to, OneWay: d.once(2)})
+	d.act(script.Cut{From: from, To: to, OneWay: d.oneIn(2)})
 	d.repairLater(script.Mend{From: from, To: to})
 }
 
@@ -245,7 +245,8 @@ func leaveFarBehind(d *driver, id raft.ID) {
 
 	absence := 2 * d.cfg.Timing.ElectionMax
 	value := d.newValue() + strings.Repeat("a", (2+d.below(12))*d.cfg.Snapshot)
-	d.after(absence, func(d *driver, _ raft.ID) { d.invoke(kv.Op{Kind: kv.Put, Key: shortKey, Value: value}, raft.None) }, id)
+	put := kv.Op{Kind: kv.Put, Key: shortKey, Value: value}
+	d.after(absence, func(d *driver, _ raft.ID) { d.invoke(put, raft.None) }, id)
 	absence += 2 * d.cfg.Timing.Heartbeat
 	d.after(absence, func(d *driver, id raft.ID) { d.act(script.Restart{Servers: only(id)}) }, id)
 	d.quietUntil = d.nextTick() + ticks(absence+2*d.cfg.Timing.Heartbeat)
@@ -275,8 +276,8 @@ func restartAtOnce(d *driver, id raft.ID) {
 	d.act(script.Restart{Servers: only(id)})
 }
 
-// restartAndStand restarts a server, which then starts an election as early as it may.
-func restartAndStand(d *driver, id raft.ID) {
+// restartAndTimeOut restarts a server, which then starts an election as early as it may.
+func restartAndTimeOut(d *driver, id raft.ID) {
 	restartAtOnce(d, id)
 	timeOut(d, id)
 	d.quietUntil = d.nextTick() + ticks(d.timeoutDelay(id))
@@ -309,7 +310,7 @@ func slowDisk(d *driver, id raft.ID) {
 
 // changeMembers adds, promotes, demotes or removes servers.
 func changeMembers(d *driver, id raft.ID) {
-	if !d.options.supports(raft.NeedsMembership) || d.leases() {
+	if !d.options.supports(raft.NeedsMembership) || d.readsByLease() {
 		return
 	}
 	newcomer := raft.ID(d.cfg.Servers + 1 + d.below(extraServers))
@@ -317,14 +318,14 @@ func changeMembers(d *driver, id raft.ID) {
 	case 0:
 		d.act(script.Add{Servers: only(newcomer)})
 	case 1:
-		d.act(script.Promote{Servers: all, Joint: d.once(4)})
+		d.act(script.Promote{Servers: all, Joint: d.oneIn(4)})
 	case 2:
 		d.act(script.Add{Servers: only(newcomer)})
 		d.act(script.Promote{Servers: only(newcomer)})
 	case 3, 4:
 		d.remove(id)
 	case 5, 6:
-		d.act(script.Demote{Servers: only(id), Joint: d.once(4), Force: !d.once(4)})
+		d.act(script.Demote{Servers: only(id), Joint: d.oneIn(4), Force: !d.oneIn(4)})
 		d.repairLater(script.Promote{Servers: only(id)})
 	default:
 		d.remove(id, d.otherServer(id))
@@ -333,7 +334,7 @@ func changeMembers(d *driver, id raft.ID) {
 
 // remove takes servers out of the cluster for a while.
 func (d *driver) remove(ids ...raft.ID) {
-	d.act(script.Remove{Servers: only(ids...), Joint: d.once(4), Force: !d.once(4)})
+	d.act(script.Remove{Servers: only(ids...), Joint: d.oneIn(4), Force: !d.oneIn(4)})
 	for _, id := range ids {
 		d.repairLater(script.Add{Servers: only(id)})
 		d.after(d.repairedAt.Sub(d.session.Now()), promote, id)
@@ -349,7 +350,7 @@ func shrink(d *driver, id raft.ID) {
 		return
 	}
 	second := id
-	if d.once(2) {
+	if d.oneIn(2) {
 		second = d.otherServer(id)
 	}
 	var others []raft.ID
@@ -362,12 +363,13 @@ func shrink(d *driver, id raft.ID) {
 		return
 	}
 
-	demote := d.once(3)
-	for group := range slices.Chunk(others, pick(d.dice, 1, len(others))) {
+	demote := d.oneIn(3)
+	groupSize := pick(d.dice, 1, len(others))
+	for group := range slices.Chunk(others, groupSize) {
 		if demote {
-			d.act(script.Demote{Servers: only(group...), Joint: d.once(4), Force: true})
+			d.act(script.Demote{Servers: only(group...), Joint: d.oneIn(4), Force: true})
 		} else {
-			d.act(script.Remove{Servers: only(group...), Joint: d.once(4), Force: true})
+			d.act(script.Remove{Servers: only(group...), Joint: d.oneIn(4), Force: true})
 		}
 	}
 }
@@ -416,6 +418,7 @@ func (d *driver) invoke(op kv.Op, via raft.ID) {
 	}
 }
 
+// write starts a Put or an Append. If the server leads, it gets the only request.
 func write(d *driver, id raft.ID) {
 	op := kv.Op{Kind: pick(d.dice, kv.Put, kv.Append), Key: shortKey, Value: d.newValue()}
 	if d.glances[id-1].Role != raft.Leader {
@@ -427,6 +430,7 @@ func write(d *driver, id raft.ID) {
 // writeMany fills the log, so that servers make snapshots and followers fall behind.
 func writeMany(d *driver, _ raft.ID) { d.act(script.Fire{N: d.cfg.Clients, Key: shortKey}) }
 
+// read starts a Get. If the server leads, it gets the only request.
 func read(d *driver, id raft.ID) {
 	if d.glances[id-1].Role != raft.Leader {
 		id = raft.None
@@ -453,7 +457,7 @@ func fillWindow(d *driver, _ raft.ID) {
 	}
 	for range d.cfg.Window {
 		op := kv.Op{Kind: kv.Append, Key: shortKey, Value: d.newValue()}
-		if d.options.supports(raft.NeedsCompareAndSwap) && d.once(2) {
+		if d.options.supports(raft.NeedsCompareAndSwap) && d.oneIn(2) {
 			op = d.lockOperation()
 		}
 		d.act(script.Do{Client: client, Op: op})
@@ -469,10 +473,11 @@ func swap(d *driver, _ raft.ID) {
 // lockOperation draws a compare-and-swap that takes or releases a lock.
 func (d *driver) lockOperation() kv.Op {
 	op := kv.Op{Kind: kv.CompareAndSwap, Key: "lock", Value: "held"}
-	if d.once(2) {
+	if d.oneIn(2) {
 		op.Old, op.Value = op.Value, op.Old
 	}
 	return op
 }
 
+// expire ends the session of a client.
 func expire(d *driver, _ raft.ID) { d.act(script.Expire{Client: d.anyClient()}) }

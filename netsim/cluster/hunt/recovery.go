@@ -32,7 +32,7 @@ func recoverMajority(d *driver, id raft.ID) {
 		return
 	}
 	d.endAllFaults()
-	if d.once(2) { // a leader then no longer tells the others its term or its commit index
+	if d.oneIn(2) { // a leader then no longer tells the others its term or its commit index
 		restartAll(d, id)
 	}
 	down := d.drawMinority(pick(d.dice, id, id, d.newestContender()), raft.None)
@@ -65,17 +65,17 @@ func (d *driver) requireService() {
 
 	reactionsLeft := d.reactionsLeft
 	d.awaitRecovery()
-	d.agenda = nil // the driver does not react while it waits
+	d.plannedMoves = nil // the driver does not react while it waits
 	d.reactionsLeft = reactionsLeft
 
 	d.repairedAt = d.session.Now()
 	d.after(0, func(d *driver, _ raft.ID) { d.act(script.Restart{Servers: all}) }, raft.None)
-	d.waitForNextMove()
+	d.scheduleNextMove()
 }
 
 // endAllFaults restores the servers, the rules and the network, and drops all planned moves.
 func (d *driver) endAllFaults() {
-	d.agenda = nil
+	d.plannedMoves = nil
 	d.openRepairs = nil
 	repairs := []script.Action{script.Heal{}, script.Resume{Servers: all}, script.Restart{Servers: all}}
 	for _, repair := range repairs {
@@ -92,10 +92,10 @@ func (d *driver) endAllFaults() {
 		d.act(script.Reorder{})
 		d.cfg.Reorder = 0
 	}
-	if len(d.spared) > 0 {
-		slices.Sort(d.spared)
-		d.act(script.With{Rules: slices.Compact(d.spared)})
-		d.spared = nil
+	if len(d.disabledRules) > 0 {
+		slices.Sort(d.disabledRules)
+		d.act(script.With{Rules: slices.Compact(d.disabledRules)})
+		d.disabledRules = nil
 	}
 }
 
@@ -202,11 +202,11 @@ func interruptElections(d *driver, _ raft.ID) {
 
 	// The followers refuse a candidate until they have missed their leader for the minimum timeout.
 	candidate := d.otherServer(leader)
-	oneWay := d.cfg.Latency.Max + d.cfg.Disk
-	elapsed := max(d.session.EarliestTimeout(candidate).Sub(d.session.Now()), 0) + oneWay
+	hop := d.cfg.Latency.Max + d.cfg.Disk
+	elapsed := max(d.session.EarliestTimeout(candidate).Sub(d.session.Now()), 0) + hop
 	for range 1 + d.below(3) {
 		d.after(elapsed, timeOut, candidate)
-		elapsed += d.cfg.Latency.Max + d.between(oneWay, 2*oneWay)
+		elapsed += d.cfg.Latency.Max + d.between(hop, 2*hop)
 	}
 	d.after(elapsed, recoverMajority, candidate)
 	d.quietUntil = d.nextTick() + ticks(elapsed)
@@ -215,15 +215,15 @@ func interruptElections(d *driver, _ raft.ID) {
 // interruptChange adds a learner, changes the membership again while some servers are cut off, and
 // recovers at some point of that change. The servers then often disagree on the configuration.
 func interruptChange(d *driver, _ raft.ID) {
-	if !d.options.supports(raft.NeedsMembership) || d.leases() {
+	if !d.options.supports(raft.NeedsMembership) || d.readsByLease() {
 		return
 	}
 	newcomer := raft.ID(d.cfg.Servers + 1 + d.below(extraServers))
 	d.act(script.Add{Servers: only(newcomer)})
 
-	oneWay := d.cfg.Latency.Max + d.cfg.Disk
-	change := 8 * oneWay // the learner has usually caught up by then
-	interruption := change + d.between(0, 6*oneWay)
+	hop := d.cfg.Latency.Max + d.cfg.Disk
+	change := 8 * hop // the learner has usually caught up by then
+	interruption := change + d.between(0, 6*hop)
 	d.after(change, changeWithoutMinority, newcomer)
 	d.after(interruption, recoverMajority, d.newestLeader())
 	d.quietUntil = d.nextTick() + ticks(interruption)

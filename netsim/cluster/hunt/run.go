@@ -56,8 +56,13 @@ func runWithin(code cluster.Code, sc *script.Scenario, events uint64) (Result, e
 	if err != nil {
 		return Result{}, err
 	}
-	end, last := netsim.Time(sc.Config.For), netsim.EventID(cmp.Or(events, unlimited))
-	for s.Events() < last && !s.AdvanceWithin(end, last-s.Events()) {
+
+	end := netsim.Time(sc.Config.For)
+	last := netsim.EventID(cmp.Or(events, unlimited))
+	for s.Events() < last {
+		if s.AdvanceWithin(end, last-s.Events()) { // it also stops at each violation
+			break
+		}
 	}
 	return Result{
 		Seed: sc.Config.Seed, Verdict: s.Final(), Events: uint64(s.Events()),

@@ -25,7 +25,7 @@ func (d *driver) drawSettings() {
 	d.cfg.Latency = netsim.Exactly(pick(d.dice, time.Millisecond, time.Millisecond, 5*time.Millisecond))
 	d.cfg.Disk = pick(d.dice, 0, 200*time.Microsecond, 2*time.Millisecond)
 	d.cfg.Reads = pick(d.dice, kv.ReadsByLog, kv.ReadsByIndex)
-	if d.once(4) {
+	if d.oneIn(4) {
 		d.cfg.Snapshot = script.MinSnapshot
 	}
 
@@ -45,7 +45,7 @@ func threeToFiveServers(d *driver) { d.cfg.Servers = pick(d.dice, 3, 4, 4, 5) }
 // are slower than the network, so that a request can arrive while a write is in progress.
 func fewestServers(d *driver) {
 	d.cfg.Servers = pick(d.dice, 1, 2)
-	if d.options.supports(raft.NeedsMembership) && d.once(3) {
+	if d.options.supports(raft.NeedsMembership) && d.oneIn(3) {
 		d.cfg.Servers = 3
 	}
 	d.cfg.Reads = pick(d.dice, kv.ReadsByLog, kv.ReadsByIndex, kv.ReadsByLease)
@@ -86,7 +86,7 @@ func spreadChunks(d *driver) {
 
 func reorderMessages(d *driver) {
 	d.cfg.Latency.Max += pick(d.dice, 0, 0, 4*time.Millisecond, 20*time.Millisecond)
-	if d.once(4) {
+	if d.oneIn(4) {
 		d.cfg.Reorder = netsim.Percent(5 + d.below(25))
 	}
 }
@@ -95,7 +95,7 @@ func reorderMessages(d *driver) {
 func smallSessions(d *driver) {
 	d.cfg.Snapshot = pick(d.dice, 0, script.MinSnapshot, script.MinSnapshot)
 	d.cfg.Window = 1 + d.below(4)
-	if d.once(3) {
+	if d.oneIn(3) {
 		d.cfg.Sessions = 1 + d.below(d.cfg.Clients)
 	}
 }
@@ -109,20 +109,20 @@ func mixSettings(d *driver) {
 
 // The following settings are actions, so that [Minimize] can remove them.
 
-// spareRules switches some rules of the kind Cost off, most often those that make elections rare.
-func spareRules(d *driver) {
+// disableOptimisations switches some rules of the kind Cost off, most often those that make elections rare.
+func disableOptimisations(d *driver) {
 	var rules []string
-	withoutExtensions := !d.once(4)
+	withoutExtensions := !d.oneIn(4)
 	for _, rule := range d.options.Spared {
-		drawn := d.once(3) || (withoutExtensions && slices.Contains(later, rule))
-		neededByLeases := d.leases() && rule == rulename.LeaderStickiness
+		drawn := d.oneIn(3) || (withoutExtensions && slices.Contains(electionExtensions, rule))
+		neededByLeases := d.readsByLease() && rule == rulename.LeaderStickiness
 		if drawn && !neededByLeases && !slices.Contains(d.options.Without, rule) {
 			rules = append(rules, rule)
 		}
 	}
 	if len(rules) > 0 {
 		d.act(script.Without{Rules: rules})
-		d.spared = append(d.spared, rules...)
+		d.disabledRules = append(d.disabledRules, rules...)
 	}
 }
 
@@ -136,13 +136,13 @@ func addLearners(d *driver) {
 	}
 }
 
-// roughen may switch rules off, lose messages and add a workload.
-func roughen(d *driver) {
-	spareRules(d)
-	if d.once(4) {
+// addDisorder may switch rules off, lose messages and add a workload.
+func addDisorder(d *driver) {
+	disableOptimisations(d)
+	if d.oneIn(4) {
 		d.act(script.Loss{Ratio: netsim.Percent(2 + d.below(20))})
 	}
-	if d.once(4) {
+	if d.oneIn(4) {
 		d.act(script.Load{Workload: pick(d.dice, script.Mixed, script.Appends)})
 	}
 }
@@ -150,7 +150,7 @@ func roughen(d *driver) {
 // driftClocks lets the clocks of some runs differ as much as leases allow: with errors of 4.7 %, none
 // runs 10 % faster than another.
 func driftClocks(d *driver) {
-	if d.once(2) {
+	if d.oneIn(2) {
 		return
 	}
 	most := netsim.Drift(netsim.Percent(47) / 10)

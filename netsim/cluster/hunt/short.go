@@ -40,6 +40,7 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 		return Trial{}, err
 	}
 	t := Trial{Result: result, Scenario: long, AllEvents: result.Events}
+
 	for runs := o.shortRuns(); t.ShortRuns < runs && !t.Failed(); t.ShortRuns++ {
 		runSeed := shortSeed(seed, t.ShortRuns)
 		s, err := driveShortRun(code, &o, runSeed)
@@ -50,7 +51,9 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 		if !hasFinding(s) || isSlowElection(code, s) {
 			continue
 		}
-		if s, err = shortestVariant(code, &o, s); err != nil {
+
+		s, err = shortestVariant(code, &o, s)
+		if err != nil {
 			return t, err
 		}
 		found := scenarioOf(s)
@@ -66,6 +69,7 @@ func Try(code cluster.Code, o Options, seed uint64) (Trial, error) {
 		if isStall(first.Property) && !subjectOf(&o, runSeed).recovers { // the file would not show the finding first
 			continue
 		}
+
 		t.Result = replay
 		t.Seed = seed
 		t.Scenario = found

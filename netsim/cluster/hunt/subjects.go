@@ -22,7 +22,8 @@ type subject struct {
 	moves, extras []move
 	// mixesKinds adds the moves of the hunt's kinds of faults, like extras.
 	mixesKinds bool
-	repairs    repairPolicy
+	// repairs says when the faults of a run end.
+	repairs repairPolicy
 	// resendPercent is the percentage of runs that react to some moments with old messages.
 	resendPercent int
 	// reactiveFaults is the highest number of moments at which a fault strikes, such as each election.
@@ -63,7 +64,7 @@ var subjects = []subject{
 		name:           "logs",
 		share:          4,
 		configure:      threeOrFiveServers,
-		prepare:        spareRules,
+		prepare:        disableOptimisations,
 		moves:          []move{split, timeOut, campaign, campaign, write},
 		extras:         []move{repairAll, restartAtOnce, resendBothWays, writeMany, read, transfer},
 		repairs:        byMove,
@@ -98,7 +99,7 @@ var subjects = []subject{
 		share:          2,
 		applies:        needs(raft.NeedsSnapshots),
 		configure:      snapshotOften,
-		prepare:        spareRules,
+		prepare:        disableOptimisations,
 		moves:          []move{leaveBehind, writeLarge, writeMany, cut, resendBothWays},
 		extras:         []move{timeOut, isolate, changeMembers, restartAtOnce, slowDisk, tear, transfer},
 		reactiveFaults: 1,
@@ -109,7 +110,7 @@ var subjects = []subject{
 		share:          2,
 		applies:        needs(raft.NeedsMembership),
 		configure:      threeToFiveServers,
-		prepare:        spareRules,
+		prepare:        disableOptimisations,
 		moves:          []move{changeMembers, changeWhileIsolated, campaign, timeOut, split},
 		extras:         []move{write, read, restartAtOnce, resendBothWays, transfer},
 		reactiveFaults: 2,
@@ -129,7 +130,7 @@ var subjects = []subject{
 		name:           "mixed",
 		share:          2,
 		configure:      mixSettings,
-		prepare:        roughen,
+		prepare:        addDisorder,
 		moves:          []move{write, read, timeOut, isolate},
 		mixesKinds:     true,
 		reactiveFaults: 3,
@@ -141,7 +142,7 @@ var subjects = []subject{
 		name:          "edges",
 		share:         3,
 		configure:     fewestServers,
-		moves:         []move{write, write, read, read, shrink, grow, split, restartAndStand, restartAll},
+		moves:         []move{write, write, read, read, shrink, grow, split, restartAndTimeOut, restartAll},
 		extras:        []move{shrink, grow, timeOut, transfer, crash, tear, pause, slowDisk, writeLarge, swap},
 		probed:        []moment{elected, becameCandidate, enteredTerm, restarted, committed},
 		resendPercent: 25,
@@ -187,6 +188,7 @@ var subjects = []subject{
 // runs. "mixed" is a cross already, and "elections" would give most runs leases, which rule out other moves.
 var crossable = []string{"leaders", "logs", "leases", "snapshots", "membership", "sessions", "edges", "minorities"}
 
+// needs returns the function applies for a subject that is about a feature.
 func needs(f raft.Feature) func(*Options) bool {
 	return func(o *Options) bool { return o.supports(f) }
 }
@@ -224,7 +226,7 @@ func subjectOf(o *Options, seed uint64) *subject {
 	}
 	substitutes := slices.DeleteFunc(turns, func(s *subject) bool { return !o.canRun(s) })
 	d := dice{seed: seed}
-	return pick(d.fork("substitute", 0), substitutes...)
+	return pick(d.substream("substitute", 0), substitutes...)
 }
 
 // drawMoves returns the moves of one run.
@@ -232,7 +234,7 @@ func (s *subject) drawMoves(d *dice, o *Options) []move {
 	moves := slices.Concat(s.moves, drawExtras(d, s.extras))
 	if s.mixesKinds {
 		for _, k := range o.kindsWith((*kind).hasMoves) {
-			moves = append(moves, drawExtras(d.fork(k.name, presenceRound), k.moves)...)
+			moves = append(moves, drawExtras(d.substream(k.name, presenceRound), k.moves)...)
 		}
 	}
 	return moves
@@ -242,7 +244,7 @@ func (s *subject) drawMoves(d *dice, o *Options) []move {
 func drawExtras(d *dice, moves []move) []move {
 	var drawn []move
 	for _, m := range moves {
-		if d.once(3) {
+		if d.oneIn(3) {
 			drawn = append(drawn, m)
 		}
 	}
