@@ -12,14 +12,16 @@ import (
 const (
 	// ChainLength is the maximum number of causes in a chain.
 	ChainLength = 25
-	// ChainReach is the number of events to collect for a chain. Repeated events are one cause.
+	// ChainReach is the number of events to collect for a chain. It is larger than ChainLength, because
+	// equal events in a row count as one cause.
 	ChainReach = 8 * ChainLength
 	// MarkReach is the maximum length of a run, in events, that is searched for the first effect
 	// of a disabled rule. The search copies the acting machine at each event.
 	MarkReach = 20_000
 )
 
-// Marks contains, for each event, the disabled rules that would have changed it.
+// Marks contains, for each event, the disabled rules that would have changed it. A mark points the reader
+// to the event at which a missing rule has done its damage.
 type Marks map[netsim.EventID][]string
 
 // Mark returns the marks for the differences in a run: all of them, and the first one of each rule.
@@ -71,14 +73,17 @@ type Cause struct {
 // and reports whether earlier ones are missing.
 func Chain(records []netsim.Record, m Marks) (causes []Cause, cut bool) {
 	for i := 0; i < len(records); {
-		text, rules := cluster.Describe(&records[i]), m[records[i].ID]
+		text := cluster.Describe(&records[i])
+		rules := m[records[i].ID]
+		repeats := func(r *netsim.Record) bool { return cluster.Describe(r) == text && slices.Equal(m[r.ID], rules) }
 		n := 1
-		for i+n < len(records) && cluster.Describe(&records[i+n]) == text && slices.Equal(m[records[i+n].ID], rules) {
+		for i+n < len(records) && repeats(&records[i+n]) {
 			n++
 		}
 		causes = append(causes, Cause{Records: records[i : i+n], Text: text, Without: rules})
 		i += n
 	}
+
 	if n := len(causes) - ChainLength; n > 0 {
 		return causes[n:], true
 	}

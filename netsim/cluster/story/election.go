@@ -26,8 +26,9 @@ type election struct {
 func (e *election) over() bool { return e.ended }
 
 func (e *election) observe(t *Teller, r *netsim.Record) {
-	e.message(t, r)
-	active := false
+	e.tellMessage(t, r)
+
+	active := false // a server is a candidate or the leader in this term
 	for i := range t.view.Servers {
 		s := &t.view.Servers[i]
 		now := raft.Follower
@@ -36,10 +37,11 @@ func (e *election) observe(t *Teller, r *netsim.Record) {
 		}
 		if old := e.role[s.ID]; old != now {
 			e.role[s.ID] = now
-			e.change(t, r, s, old, now)
+			e.tellRoleChange(t, r, s, old, now)
 		}
 		active = active || now != raft.Follower
 	}
+
 	if active || e.winnable(&t.view) {
 		return
 	}
@@ -51,37 +53,38 @@ func (e *election) observe(t *Teller, r *netsim.Record) {
 
 // winnable reports whether enough voters have not left the term.
 func (e *election) winnable(v *cluster.View) bool {
-	n := 0
+	remaining := 0
 	for _, id := range v.Config.Voters {
 		if s := v.Server(id); s == nil || s.Raft.Term <= e.term {
-			n++
+			remaining++
 		}
 	}
+	// Without this rule, a minority can elect a leader.
 	if slices.Contains(v.Without, rulename.MajorityToWin) {
-		return n >= max(1, len(v.Config.Voters)/2)
+		return remaining >= max(1, len(v.Config.Voters)/2)
 	}
-	return n >= raft.Quorum(len(v.Config.Voters))
+	return remaining >= raft.Quorum(len(v.Config.Voters))
 }
 
-// message tells of votes, refusals and their loss.
-func (e *election) message(t *Teller, r *netsim.Record) {
+// tellMessage tells of votes, refusals and their loss.
+func (e *election) tellMessage(t *Teller, r *netsim.Record) {
 	from, to := raft.ID(r.Peer), raft.ID(r.Node)
 	switch m := r.Payload.(type) {
 	case *raft.RequestVote:
 		switch s := t.view.Server(to); {
 		case m.Term != e.term || s == nil:
 		case r.Kind == netsim.Lost:
-			t.repeat(r, Other, from, fmt.Sprintf("%s's vote request to %s %s", words.Upper(from), words.Upper(to), lost(r)))
+			t.tellRepeated(r, Other, from, fmt.Sprintf("%s's vote request to %s %s", words.Upper(from), words.Upper(to), lossText(r)))
 		case s.Raft.Term == e.term && s.Raft.Vote == from:
-			t.once(r, Voted, to, fmt.Sprintf("%s votes for %s", words.Upper(to), words.Upper(from)))
+			t.tellOnce(r, Voted, to, fmt.Sprintf("%s votes for %s", words.Upper(to), words.Upper(from)))
 		default:
-			t.once(r, Voted, to, fmt.Sprintf("%s does not vote for %s%s", words.Upper(to), words.Upper(from), refusal(&s.Raft, m)))
+			t.tellOnce(r, Voted, to, fmt.Sprintf("%s does not vote for %s%s", words.Upper(to), words.Upper(from), refusal(&s.Raft, m)))
 		}
 	case *raft.RequestVoteReply:
 		switch {
 		case m.Term != e.term || !m.Granted:
 		case r.Kind == netsim.Lost:
-			t.repeat(r, Other, from, fmt.Sprintf("%s's vote for %s %s", words.Upper(from), words.Upper(to), lost(r)))
+			t.tellRepeated(r, Other, from, fmt.Sprintf("%s's vote for %s %s", words.Upper(from), words.Upper(to), lossText(r)))
 		case !slices.Contains(e.votes[to], words.Upper(from)):
 			e.votes[to] = append(e.votes[to], words.Upper(from))
 		}
@@ -97,15 +100,15 @@ func refusal(st *raft.Status, m *raft.RequestVote) string {
 	return narration.Refusal(st, end, m, st.Without)
 }
 
-// change tells of a server's new role.
-func (e *election) change(t *Teller, r *netsim.Record, s *cluster.ServerView, old, now raft.Role) {
+// tellRoleChange tells of a server's new role.
+func (e *election) tellRoleChange(t *Teller, r *netsim.Record, s *cluster.ServerView, old, now raft.Role) {
 	name := words.Upper(s.ID)
 	switch {
 	case keepsRole(r, s) && (old == raft.Follower || s.Raft.Term > e.term):
 		e.won = e.won || now == raft.Leader
 		t.tell(r, Other, s.ID, fmt.Sprintf("%s sees term %d but stays %v", name, s.Raft.Term, s.Raft.Role))
 	case now == raft.Candidate:
-		t.tell(r, Other, s.ID, fmt.Sprintf("%s %sstarts an election in term %d", name, occasion(r), e.term))
+		t.tell(r, Other, s.ID, fmt.Sprintf("%s %sstarts an election in term %d", name, candidacyCause(r), e.term))
 	case now == raft.Leader:
 		e.won = true
 		l := t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", name, e.term))
@@ -144,8 +147,8 @@ func keepsRole(r *netsim.Record, s *cluster.ServerView) bool {
 	return r.Kind == netsim.Delivery && s.Up && s.Raft.Role != raft.Follower
 }
 
-// occasion returns the words for the event in which a server becomes a candidate.
-func occasion(r *netsim.Record) string {
+// candidacyCause returns the words for the event in which a server becomes a candidate.
+func candidacyCause(r *netsim.Record) string {
 	switch r.Payload.(type) {
 	case *raft.PreVoteReply:
 		return "wins a pre-vote and "

@@ -23,18 +23,20 @@ func Commentary(r *netsim.Record) bool {
 		return false
 	}
 	a, ok := r.Payload.(script.Action)
-	_, when := a.(script.When)
-	return ok && (when || script.Commentary(a))
+	_, isWhen := a.(script.When)
+	return ok && (isWhen || script.Commentary(a))
 }
 
-// incident follows one event: its chain of causes, and the messages and saves that it causes.
-type incident struct {
-	event   netsim.EventID
-	past    []narrated // consecutive events up to it
-	sent    [2]uint64  // the number of messages before it and after it
-	noted   int        // number of the next note
-	effects int
-	done    bool
+// eventWatcher follows one event: its chain of causes, and the messages and saves that it causes.
+type eventWatcher struct {
+	event netsim.EventID
+	past  []narrated // consecutive events up to it
+	// Messages are numbered in the order of sending. Those that leave in the event have numbers above
+	// sentBefore, up to sentAfter.
+	sentBefore, sentAfter uint64
+	nextNote              int // number of the next note
+	effects               int // number of effects told so far
+	done                  bool
 }
 
 // narrated is an event with its last sentence in the narration.
@@ -43,26 +45,29 @@ type narrated struct {
 	note string
 }
 
-func (w *incident) over() bool { return w.done }
+func (w *eventWatcher) over() bool { return w.done }
 
-func (w *incident) observe(t *Teller, r *netsim.Record) {
+func (w *eventWatcher) observe(t *Teller, r *netsim.Record) {
 	e := narrated{Record: *r}
-	notes, next := t.s.Notes(w.noted)
-	w.noted = next
+	notes, next := t.session.Notes(w.nextNote)
+	w.nextNote = next
 	for _, n := range notes {
 		e.note = n.Text
 	}
-	if r.Kind == resumed && r.ID == 1 {
+	if r.Kind == kindInitialState && r.ID == 1 { // the start of the run is a cause too
 		e = narrated{Record: netsim.Record{ID: 1, Kind: cluster.KindStart}}
 	}
+
 	if r.ID <= w.event {
-		w.sent = [2]uint64{w.sent[1], t.s.Stats().Messages}
-		if e.Kind != resumed && r.ID+eventReach > w.event {
+		w.sentBefore = w.sentAfter
+		w.sentAfter = t.session.Stats().Messages
+		if e.Kind != kindInitialState && r.ID+eventReach > w.event {
 			w.past = append(w.past, e)
 		}
 	}
-	message := r.Kind == netsim.Delivery || r.Kind == netsim.Lost
-	sentByEvent := message && uint64(r.Number) > w.sent[0] && uint64(r.Number) <= w.sent[1]
+
+	isMessage := r.Kind == netsim.Delivery || r.Kind == netsim.Lost
+	sentByEvent := isMessage && uint64(r.Number) > w.sentBefore && uint64(r.Number) <= w.sentAfter
 	switch {
 	case r.ID == w.event && len(w.past) > 0:
 		w.tellCauses(t)
@@ -75,16 +80,22 @@ func (w *incident) observe(t *Teller, r *netsim.Record) {
 	w.done = w.effects == eventEffects || r.ID >= w.event+eventReach || withoutEffects
 }
 
-func (w *incident) tellCauses(t *Teller) {
-	first, id := w.past[0].ID, w.event
-	for ; id >= first && len(t.lines) < eventCauses; id = w.past[id-first].Cause {
-		if e := &w.past[id-first]; id == w.event {
+// tellCauses adds the lines for the event and its chain of causes, the earliest first.
+func (w *eventWatcher) tellCauses(t *Teller) {
+	first := w.past[0].ID
+	id := w.event
+	for id >= first && len(t.lines) < eventCauses {
+		e := &w.past[id-first]
+		if id == w.event {
 			e.tell(t, "This event: ").Kind = Proposed
 		} else {
 			e.tell(t, "")
 		}
+		id = e.Cause
 	}
-	if slices.Reverse(t.lines); id != 0 {
+
+	slices.Reverse(t.lines)
+	if id != 0 {
 		t.lines[0].explain("Its earlier causes are left out.")
 	}
 	w.past = nil

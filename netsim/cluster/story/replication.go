@@ -12,11 +12,12 @@ import (
 	"raftarium/raft"
 )
 
-// stride is the number of events between two copies of the session in the search for an entry.
-const stride = 8192
+// copyInterval is the number of events between two copies of the session in the search for an entry.
+const copyInterval = 8192
 
-// search looks for an entry. The story begins earlier, with the operation in the entry, so the
-// search returns to a copy of the session.
+// search looks for an entry. The story begins earlier, with the operation in the entry, but only the entry
+// says which operation that is. So the search then returns to an earlier copy of the session, and hands
+// over to a replication.
 type search struct {
 	copies []*cluster.Session // the start, and the newest two
 }
@@ -24,11 +25,13 @@ type search struct {
 func (*search) over() bool { return false }
 
 func (f *search) observe(t *Teller, r *netsim.Record) {
-	if r.Kind == resumed || r.ID%stride == 0 {
-		if f.copies = append(f.copies, t.copy()); len(f.copies) > 3 {
+	if r.Kind == kindInitialState || r.ID%copyInterval == 0 {
+		f.copies = append(f.copies, t.cloneSession())
+		if len(f.copies) > 3 {
 			f.copies = slices.Delete(f.copies, 1, 2)
 		}
 	}
+
 	_, found := t.about.entryIn(&t.view)
 	if found == nil {
 		return
@@ -36,12 +39,15 @@ func (f *search) observe(t *Teller, r *netsim.Record) {
 	t.about.Term = found.Term
 	c, ok := command(found)
 	if !ok {
-		t.w = &replication{}
-		t.w.observe(t, r)
+		t.watcher = &replication{}
+		t.watcher.observe(t, r)
 		return
 	}
+
+	// Return to the newest copy that is certain to precede the operation.
+	opSubject := Subject{Client: c.Client, Seq: c.Seq}
 	i := len(f.copies) - 1
-	for i > 0 && !(Subject{Client: c.Client, Seq: c.Seq}).Before(f.copies[i]) {
+	for i > 0 && !opSubject.Before(f.copies[i]) {
 		i--
 	}
 	t.watch(f.copies[i], &replication{expected: true, op: &operation{client: c.Client, seq: c.Seq}})
@@ -73,18 +79,20 @@ type replication struct {
 	entries []*entry
 	// expected means that the entry is still to come. A late request can cause one after the answer.
 	expected bool
-	before   [script.MaxServers + 1]standing // by ID, after the previous event
+	before   [script.MaxServers + 1]serverState // by ID, after the previous event
 }
 
-// standing is the part of a server's state that explains a delay.
-type standing struct {
-	known, up bool
-	leads     raft.Term // 0 if it does not lead
-	last      raft.Index
+// serverState is the part of a server's state that explains a delay.
+type serverState struct {
+	known, up  bool
+	leaderTerm raft.Term // 0 if it does not lead
+	lastIndex  raft.Index
 }
 
 func (p *replication) over() bool {
-	return !p.expected && (p.op == nil || p.op.answered) && !slices.ContainsFunc(p.entries, func(e *entry) bool { return !e.over })
+	operationIsOver := p.op == nil || p.op.answered
+	hasOpenEntry := slices.ContainsFunc(p.entries, func(e *entry) bool { return !e.over })
+	return !p.expected && operationIsOver && !hasOpenEntry
 }
 
 // waits reports whether the story has begun and its result is open.
@@ -97,12 +105,14 @@ func (p *replication) waits(t *Teller) bool {
 
 func (p *replication) observe(t *Teller, r *netsim.Record) {
 	if p.waits(t) {
-		p.circumstances(t, r)
+		p.tellFaultsAndLeaders(t, r)
 	}
 	if p.op != nil {
-		p.op.observe(t, r, t.about.Index == 0 || len(p.entries) == 0)
+		// The story of an entry leaves out the tries after its proposal.
+		withTries := t.about.Index == 0 || len(p.entries) == 0
+		p.op.observe(t, r, withTries)
 	}
-	p.find(t, r)
+	p.findEntries(t, r)
 	for _, e := range p.entries {
 		if !e.over {
 			e.observe(t, r, len(p.entries) > 1)
@@ -113,59 +123,65 @@ func (p *replication) observe(t *Teller, r *netsim.Record) {
 	}
 	for i := range t.view.Servers {
 		s := &t.view.Servers[i]
-		p.before[s.ID] = standingOf(s)
+		p.before[s.ID] = stateOf(s)
 	}
 }
 
-func standingOf(s *cluster.ServerView) standing {
-	now := standing{known: true, up: s.Up, last: s.Raft.Last()}
+func stateOf(s *cluster.ServerView) serverState {
+	now := serverState{known: true, up: s.Up, lastIndex: s.Raft.Last()}
 	if leads(s) {
-		now.leads = s.Raft.Term
+		now.leaderTerm = s.Raft.Term
 	}
 	return now
 }
 
-// circumstances tells of faults and changes of leader.
-func (p *replication) circumstances(t *Teller, r *netsim.Record) {
-	if text := fault(r); text != "" {
+// tellFaultsAndLeaders tells of faults and changes of leader.
+func (p *replication) tellFaultsAndLeaders(t *Teller, r *netsim.Record) {
+	if text := faultText(r); text != "" {
 		t.tell(r, Other, raft.None, text)
 	}
 	for i := range t.view.Servers {
 		s := &t.view.Servers[i]
-		switch old, now := p.before[s.ID], standingOf(s); {
+		switch old, now := p.before[s.ID], stateOf(s); {
 		case !old.known:
 		case old.up && !now.up:
 			t.tell(r, Stopped, s.ID, words.Upper(s.ID)+" "+t.view.Playback.Transition(s.ID, r.At, false))
 		case !old.up && now.up:
 			t.tell(r, Other, s.ID, words.Upper(s.ID)+" "+t.view.Playback.Transition(s.ID, r.At, true))
-		case now.leads > old.leads && old.leads != 0:
-			t.tell(r, Other, s.ID, fmt.Sprintf("%s sees term %d but stays leader", words.Upper(s.ID), now.leads))
-		case now.leads > old.leads:
-			t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", words.Upper(s.ID), now.leads))
-		case now.leads < old.leads && r.Kind == netsim.Timer && raft.TimerKey(r.Key) == raft.TimerQuorum:
+		case now.leaderTerm > old.leaderTerm && old.leaderTerm != 0:
+			t.tell(r, Other, s.ID, fmt.Sprintf("%s sees term %d but stays leader", words.Upper(s.ID), now.leaderTerm))
+		case now.leaderTerm > old.leaderTerm:
+			t.tell(r, Elected, s.ID, fmt.Sprintf("%s wins term %d", words.Upper(s.ID), now.leaderTerm))
+		case now.leaderTerm < old.leaderTerm && r.Kind == netsim.Timer && raft.TimerKey(r.Key) == raft.TimerQuorum:
 			t.tell(r, Stopped, s.ID, words.Upper(s.ID)+" steps down: it has not heard from a majority that can store entries")
-		case now.leads < old.leads:
+		case now.leaderTerm < old.leaderTerm:
 			t.tell(r, Stopped, s.ID, words.Upper(s.ID)+" steps down")
 		}
 	}
 }
 
-// find adds the entries of the story that a leader has just appended.
-func (p *replication) find(t *Teller, r *netsim.Record) {
+// findEntries adds the entries of the story that a leader has just appended.
+func (p *replication) findEntries(t *Teller, r *netsim.Record) {
 	if t.about.Index != 0 {
 		if s, e := t.about.entryIn(&t.view); e != nil && len(p.entries) == 0 {
-			p.entries, p.expected = append(p.entries, propose(t, r, s.ID, *e)), false
+			p.entries = append(p.entries, tellProposal(t, r, s.ID, *e))
+			p.expected = false
 		}
 		return
 	}
-	for i := 0; p.op.invoked && i < len(t.view.Servers); i++ {
+
+	// An operation has one entry for each of its requests that a leader has proposed.
+	if !p.op.invoked {
+		return
+	}
+	for i := range t.view.Servers {
 		s := &t.view.Servers[i]
 		if !leads(s) || !p.before[s.ID].known {
 			continue
 		}
-		for at := p.before[s.ID].last + 1; at <= s.Raft.Last(); at++ {
+		for at := p.before[s.ID].lastIndex + 1; at <= s.Raft.Last(); at++ {
 			if c, ok := command(s.Raft.Entry(at)); ok && c.Client == p.op.client && c.Seq == p.op.seq {
-				p.entries = append(p.entries, propose(t, r, s.ID, *s.Raft.Entry(at)))
+				p.entries = append(p.entries, tellProposal(t, r, s.ID, *s.Raft.Entry(at)))
 			}
 		}
 	}

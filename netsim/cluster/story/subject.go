@@ -48,8 +48,8 @@ func (s Subject) Title() string {
 	return fmt.Sprintf("Explanation of entry %d", s.Index)
 }
 
-// Before reports whether the story is certain to begin after the present of a session. The first
-// cause of a violation may be the start of the run.
+// Before reports whether a session is certain to be before the beginning of the story, so that a Teller
+// can start from it. For a violation it is always false, because its first cause may be the start of the run.
 func (s Subject) Before(at *cluster.Session) bool {
 	if s.Violation != 0 {
 		return false
@@ -62,9 +62,9 @@ func (s Subject) Before(at *cluster.Session) bool {
 	return !s.begun(&v)
 }
 
-// margin is the number of entries before an entry from which its story looks for the first tries of
+// entryMargin is the number of entries before an entry from which its story looks for the first tries of
 // its operation.
-const margin = 256
+const entryMargin = 256
 
 // highestUsed returns the highest sequence number that a client may have used. Each operation takes
 // one number, and one more if it registers a session.
@@ -89,7 +89,7 @@ func (s Subject) begun(v *cluster.View) bool {
 			return true
 		}
 		pastItsTerm := s.Term != 0 && st.Term > s.Term
-		if s.Index != 0 && (st.Last()+margin >= s.Index || pastItsTerm) {
+		if s.Index != 0 && (st.Last()+entryMargin >= s.Index || pastItsTerm) {
 			return true
 		}
 	}
@@ -113,12 +113,13 @@ func (s Subject) String() string {
 	return fmt.Sprintf("entry:%d", s.Index)
 }
 
-const subjects = "write `entry:4` for the entry at index 4, `entry:4:2` for the one of term 2, `operation:c1:3` for the third operation of C1, `term:5` for the elections of term 5, `event:120` for one event, or `violation:1` for the first violation"
+const subjectSyntax = "write `entry:4` for the entry at index 4, `entry:4:2` for the one of term 2, `operation:c1:3` for the third operation of C1, `term:5` for the elections of term 5, `event:120` for one event, or `violation:1` for the first violation"
 
 // ParseSubject reads a subject: "entry:4", "entry:4:2" (of term 2), "operation:c1:3" (the third
 // operation of C1), "term:5", "event:120" or "violation:1". Letter case does not matter.
 func ParseSubject(text string) (Subject, error) {
 	parts := strings.Split(strings.ToLower(strings.TrimSpace(text)), ":")
+	// number returns a part as a number, or 0 if it is none.
 	number := func(i int) uint64 {
 		if i >= len(parts) {
 			return 0
@@ -129,11 +130,13 @@ func ParseSubject(text string) (Subject, error) {
 		}
 		return n
 	}
+
+	const maxNumber = 1 << 15 // of a violation or a client
 	var s Subject
 	switch {
 	case parts[0] == "entry" && len(parts) == 2, parts[0] == "entry" && len(parts) == 3 && number(2) > 0:
 		s = Subject{Index: raft.Index(number(1)), Term: raft.Term(number(2))}
-	case parts[0] == "violation" && len(parts) == 2 && number(1) <= 1<<15:
+	case parts[0] == "violation" && len(parts) == 2 && number(1) <= maxNumber:
 		s = Subject{Violation: int(number(1))}
 	case parts[0] == "event" && len(parts) == 2:
 		s = Subject{Event: netsim.EventID(number(1))}
@@ -141,15 +144,16 @@ func ParseSubject(text string) (Subject, error) {
 		s = Subject{Elected: raft.Term(number(1))}
 	case (parts[0] == "operation" || parts[0] == "op") && len(parts) == 3:
 		parts[1] = strings.TrimPrefix(strings.TrimSpace(parts[1]), "c")
-		if n := number(1); n <= 1<<15 {
+		if n := number(1); n <= maxNumber {
 			s = Subject{Client: kv.ClientID(n), Seq: number(2)}
 		}
 		if s.Client == 0 || s.Seq == 0 {
 			s = Subject{}
 		}
 	}
+
 	if s == (Subject{}) {
-		return s, fmt.Errorf("%q names nothing to tell about: %s", text, subjects)
+		return s, fmt.Errorf("%q names nothing to tell about: %s", text, subjectSyntax)
 	}
 	return s, nil
 }

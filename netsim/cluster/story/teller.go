@@ -43,25 +43,30 @@ const (
 	Applied        // a server applied the entry
 	Answered       // the client has its reply
 	Violated       // a checker found a violation
-	Departed       // a disabled rule would have changed this cause of a violation
+	Departed       // the run departs from Raft: a disabled rule would have changed this cause of a violation
 	Proposed       // a leader appended the entry to its log
 )
 
-// resumed is the kind of the record that stands for the state in which a watcher begins.
-const resumed = ^netsim.Kind(0)
+// kindInitialState is the kind of a made-up record, which a watcher gets before the first real event.
+// It lets the watcher see the state in which it begins.
+const kindInitialState = ^netsim.Kind(0)
 
-// Teller makes the story of a subject.
+// Teller makes the story of a subject. It steps a session of its own, and shows each event to a watcher,
+// which adds lines. There is one watcher for each kind of subject: election, eventWatcher, and replication
+// for an entry or an operation. A violation needs several passes over the run, and has an inquiry instead.
 type Teller struct {
-	s     *cluster.Session
-	until netsim.EventID
-	about Subject
-	view  cluster.View // after the last event, as far as [cluster.World.Refresh] updates it
-	lines []Line
-	fold  int  // the first line that a repetition may join
-	idle  bool // the run has no further event, unless an action causes one
+	session *cluster.Session
+	until   netsim.EventID // the last event to look at
+	about   Subject
+	view    cluster.View // after the last event, as far as [cluster.World.Refresh] updates it
+	lines   []Line
+	// firstRepeatable is the first line that a repetition may join. It follows the last proposal, so
+	// that each entry of an operation has its own lines.
+	firstRepeatable int
+	idle            bool // the run has no further event, unless an action causes one
 
-	w       watcher
-	inquiry *inquiry // in place of w, for a violation
+	watcher watcher
+	inquiry *inquiry // in place of the watcher, for a violation
 }
 
 // watcher follows a subject through the events, and adds lines.
@@ -75,12 +80,12 @@ type watcher interface {
 // New returns a Teller for the events after the present of s, up to the event until. It takes over
 // s, which must keep a trace: pass a clone. See also [Subject.Before].
 func New(s *cluster.Session, about Subject, until netsim.EventID) *Teller {
-	t := &Teller{s: s, until: until, about: about}
+	t := &Teller{session: s, until: until, about: about}
 	switch {
 	case about.Violation != 0:
 		t.inquiry = newInquiry(s)
 	case about.Event != 0:
-		t.watch(s, &incident{event: about.Event})
+		t.watch(s, &eventWatcher{event: about.Event})
 	case about.Elected != 0:
 		t.watch(s, &election{term: about.Elected})
 	case about.Client != 0:
@@ -93,16 +98,17 @@ func New(s *cluster.Session, about Subject, until netsim.EventID) *Teller {
 
 // watch starts a watcher at the present of a session.
 func (t *Teller) watch(s *cluster.Session, w watcher) {
-	t.s, t.w = s, w
+	t.session = s
+	t.watcher = w
 	s.View(&t.view)
-	w.observe(t, &netsim.Record{ID: s.Events(), At: s.Now(), Kind: resumed})
+	w.observe(t, &netsim.Record{ID: s.Events(), At: s.Now(), Kind: kindInitialState})
 }
 
 // Lines returns the steps in the order of their events.
 func (t *Teller) Lines() []Line { return t.lines }
 
-// At returns the number of events up to which the Teller has come. After the end of Work, it
-// is less than until only if the story is final.
+// At returns the number of events up to which the Teller has come. After the end of Work, it is less than
+// the argument until of New only if the story is final: later events would add no line.
 func (t *Teller) At() netsim.EventID {
 	if q := t.inquiry; q != nil && q.violation.Event > 0 {
 		return q.violation.Event - 1
@@ -110,14 +116,14 @@ func (t *Teller) At() netsim.EventID {
 	if t.idle {
 		return t.until
 	}
-	return t.s.Events()
+	return t.session.Events()
 }
 
 // step returns the next event, or nil at the end.
 func (t *Teller) step() *netsim.Record {
-	for before := t.s.Events(); before < t.until && t.s.Step(); {
-		if t.s.Events() > before {
-			r, _ := t.s.Trace(t.s.Events())
+	for before := t.session.Events(); before < t.until && t.session.Step(); {
+		if t.session.Events() > before {
+			r, _ := t.session.Trace(t.session.Events())
 			return r
 		}
 	}
@@ -125,9 +131,9 @@ func (t *Teller) step() *netsim.Record {
 	return nil
 }
 
-// copy returns a copy of the session without its trace.
-func (t *Teller) copy() *cluster.Session {
-	c := t.s.Clone()
+// cloneSession returns a copy of the session without its trace.
+func (t *Teller) cloneSession() *cluster.Session {
+	c := t.session.Clone()
 	c.KeepLast(0)
 	return c
 }
@@ -137,35 +143,35 @@ func (t *Teller) Work(events int) (done bool) {
 	if t.inquiry != nil {
 		return t.inquiry.work(t, events)
 	}
-	for ; events > 0 && !t.w.over(); events-- {
+	for ; events > 0 && !t.watcher.over(); events-- {
 		r := t.step()
 		if r == nil {
 			return true
 		}
-		t.s.Refresh(&t.view, r)
-		t.w.observe(t, r)
+		t.session.Refresh(&t.view, r)
+		t.watcher.observe(t, r)
 	}
-	return t.w.over()
+	return t.watcher.over()
 }
 
-// tell adds a line.
+// tell adds a line. The result is valid until the next line is added.
 func (t *Teller) tell(r *netsim.Record, kind Kind, server raft.ID, text string) *Line {
 	t.lines = append(t.lines, Line{At: r.At, Event: r.ID, Kind: kind, Server: server, Text: text, Times: 1})
 	return &t.lines[len(t.lines)-1]
 }
 
-// once adds a line, unless an equal one was told since the last proposal. Then it returns that one.
-func (t *Teller) once(r *netsim.Record, kind Kind, server raft.ID, text string) (earlier *Line) {
-	if i := slices.IndexFunc(t.lines[t.fold:], func(l Line) bool { return l.Text == text }); i >= 0 {
-		return &t.lines[t.fold+i]
+// tellOnce adds a line, unless an equal one was told since the last proposal. Then it returns that one.
+func (t *Teller) tellOnce(r *netsim.Record, kind Kind, server raft.ID, text string) (earlier *Line) {
+	if i := slices.IndexFunc(t.lines[t.firstRepeatable:], func(l Line) bool { return l.Text == text }); i >= 0 {
+		return &t.lines[t.firstRepeatable+i]
 	}
 	t.tell(r, kind, server, text)
 	return nil
 }
 
-// repeat is like once, but counts the repetitions.
-func (t *Teller) repeat(r *netsim.Record, kind Kind, server raft.ID, text string) {
-	if l := t.once(r, kind, server, text); l != nil {
+// tellRepeated is like tellOnce, but counts the repetitions.
+func (t *Teller) tellRepeated(r *netsim.Record, kind Kind, server raft.ID, text string) {
+	if l := t.tellOnce(r, kind, server, text); l != nil {
 		l.Times++
 		l.Detail = "The last time is at " + seconds(r.At) + "."
 	}

@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	// window is the maximum distance, in events, between an event and the first cause of its chain.
-	window = 1 << 15
+	// causeWindow is the maximum distance, in events, between an event and the first cause of its chain.
+	causeWindow = 1 << 15
 	// comparisonCost is the cost of an event that is compared with a rule on, in ordinary events.
 	comparisonCost = 16
 )
@@ -26,17 +26,17 @@ const (
 type inquiry struct {
 	// pass does the work for one event and returns its cost. It is nil when the story is complete.
 	pass      func(t *Teller) (cost int)
-	copies    []*cluster.Session // the start, and then one for each window
+	copies    []*cluster.Session // the start, and then one for each causeWindow
 	violation check.Violation
 	recent    []netsim.Record // a ring, by event number
-	// chain leads to the violation, and other to the event that it contradicts.
-	chain, other []netsim.Record
-	inChains     map[netsim.EventID]bool
-	disabled     bool // a rule is openly off in some part of the run
+	// chain leads to the violation, and contradictedChain to the event that it contradicts.
+	chain, contradictedChain []netsim.Record
+	inChains                 map[netsim.EventID]bool // the events of both chains
+	hasDisabledRule          bool                    // a rule is off in some part of the run, other than by a seeded bug
 }
 
 func newInquiry(s *cluster.Session) *inquiry {
-	q := &inquiry{copies: []*cluster.Session{s.Clone()}, disabled: len(s.Config().Without) > 0}
+	q := &inquiry{copies: []*cluster.Session{s.Clone()}, hasDisabledRule: len(s.Config().Without) > 0}
 	q.pass = q.find
 	return q
 }
@@ -48,27 +48,30 @@ func (q *inquiry) work(t *Teller, events int) (done bool) {
 	return q.pass == nil
 }
 
-// find runs up to the violation.
+// find is the first pass. It runs up to the violation.
 func (q *inquiry) find(t *Teller) int {
-	list := t.s.Judge().Violations()
+	list := t.session.Judge().Violations()
 	if len(list) < t.about.Violation {
 		if r := t.step(); r != nil {
 			if _, off := r.Payload.(script.Without); off {
-				q.disabled = true
+				q.hasDisabledRule = true
 			}
-			if r.ID%window == 0 {
-				q.copies = append(q.copies, t.copy())
+			if r.ID%causeWindow == 0 {
+				q.copies = append(q.copies, t.cloneSession())
 			}
 			return 1
 		}
-		list = finalViolations(t.s)
+		list = finalViolations(t.session)
 	}
 	if len(list) < t.about.Violation {
-		q.pass, q.copies = nil, nil
+		q.pass = nil // the run has no such violation
+		q.copies = nil
 		return 1
 	}
-	q.violation, q.pass = list[t.about.Violation-1], q.collect
-	q.recent = make([]netsim.Record, min(window, q.violation.Event+1))
+
+	q.violation = list[t.about.Violation-1]
+	q.pass = q.collect
+	q.recent = make([]netsim.Record, min(causeWindow, q.violation.Event+1))
 	q.rewind(t)
 	return 1
 }
@@ -76,7 +79,11 @@ func (q *inquiry) find(t *Teller) int {
 // finalViolations includes the violations that only the last check of a run finds. It returns nil
 // unless the session is at the end of its scenario.
 func finalViolations(s *cluster.Session) []check.Violation {
-	if end := netsim.Time(s.Config().For); s.Now() > end || !s.AdvanceWithin(end, 1) {
+	end := netsim.Time(s.Config().For)
+	if s.Now() > end {
+		return nil
+	}
+	if reachedEnd := s.AdvanceWithin(end, 1); !reachedEnd {
 		return nil
 	}
 	return s.Final().Violations
@@ -86,40 +93,43 @@ func finalViolations(s *cluster.Session) []check.Violation {
 func (q *inquiry) rewind(t *Teller) {
 	first := min(cmp.Or(q.violation.Against.Event, q.violation.Event), q.violation.Event)
 	i := len(q.copies) - 1
-	for i > 0 && q.copies[i].Events()+window > first {
+	for i > 0 && q.copies[i].Events()+causeWindow > first {
 		i--
 	}
-	t.s = q.copies[i].Clone()
+	t.session = q.copies[i].Clone()
 }
 
-// collect keeps the recent events, and follows their causes back from the two events of the
+// collect is the second pass. It keeps the recent events, and follows their causes back from the two events of the
 // violation.
 func (q *inquiry) collect(t *Teller) int {
-	now := t.s.Events()
-	if r, ok := t.s.Trace(now); ok {
+	now := t.session.Events()
+	if r, ok := t.session.Trace(now); ok {
 		*q.slot(now) = *r
 	}
 	if now == q.violation.Against.Event {
-		q.other = q.causes(now)
+		q.contradictedChain = q.causes(now)
 	}
 	if now < q.violation.Event && t.step() != nil {
 		return 1
 	}
+
 	q.chain = q.causes(q.violation.Event)
-	if !q.disabled {
+	if !q.hasDisabledRule {
 		q.finish(t)
 		return 1
 	}
+
 	q.inChains = map[netsim.EventID]bool{}
-	for _, r := range slices.Concat(q.chain, q.other) {
+	for _, r := range slices.Concat(q.chain, q.contradictedChain) {
 		q.inChains[r.ID] = true
 	}
 	q.rewind(t)
-	t.s.Compare(q.compares)
+	t.session.Compare(q.compares)
 	q.pass = q.mark
 	return 1
 }
 
+// slot returns the place of an event in the ring. A later event may have overwritten it, so check its ID.
 func (q *inquiry) slot(id netsim.EventID) *netsim.Record {
 	return &q.recent[id%netsim.EventID(len(q.recent))]
 }
@@ -138,11 +148,11 @@ func (q *inquiry) compares(id netsim.EventID) bool {
 	return q.violation.Event <= MarkReach || q.inChains[id]
 }
 
-// mark repeats the run with comparisons.
+// mark is the third pass. It repeats the run, and compares events with their results under the disabled rules.
 func (q *inquiry) mark(t *Teller) int {
-	if t.s.Events() >= q.violation.Event || t.step() == nil {
+	if t.session.Events() >= q.violation.Event || t.step() == nil {
 		q.finish(t)
-	} else if q.compares(t.s.Events()) {
+	} else if q.compares(t.session.Events()) {
 		return comparisonCost
 	}
 	return 1
@@ -151,25 +161,31 @@ func (q *inquiry) mark(t *Teller) int {
 // finish merges the two chains by time, and ends them with the violation.
 func (q *inquiry) finish(t *Teller) {
 	v := &q.violation
-	marks, first := Mark(t.s.Config(), t.s.Differences())
+	marks, first := Mark(t.session.Config(), t.session.Differences())
 	causes, cut := Chain(q.chain, marks)
+	// The chains may share their first events, which the story tells only once.
 	for _, c := range causes {
-		q.other = slices.DeleteFunc(q.other, func(r netsim.Record) bool {
+		q.contradictedChain = slices.DeleteFunc(q.contradictedChain, func(r netsim.Record) bool {
 			return slices.ContainsFunc(c.Records, func(told netsim.Record) bool { return told.ID == r.ID })
 		})
 	}
-	others, _ := Chain(q.other, marks)
+	others, _ := Chain(q.contradictedChain, marks)
 	causes = append(causes, others...)
+
 	// If the missing rule prevents an event, no chain leads through its effect.
-	if v.Event <= MarkReach && !slices.ContainsFunc(causes, func(c Cause) bool { return len(c.Without) > 0 }) {
+	chainsHaveMark := slices.ContainsFunc(causes, func(c Cause) bool { return len(c.Without) > 0 })
+	if v.Event <= MarkReach && !chainsHaveMark {
 		causes = append(causes, q.marksOutsideChains(marks, first)...)
 	}
+
+	// Make the lines: the causes, the contradicted event, the evidence, and the violation.
 	for _, c := range causes {
 		t.lines = append(t.lines, c.line())
 	}
 	if cut {
 		t.lines[0].explain("Its earlier causes are left out.")
 	}
+
 	if a := &v.Against; a.Event != 0 {
 		l := Line{At: a.At, Event: a.Event, Text: a.Text, Detail: "The violation contradicts this.", Times: 1, Contradicted: true}
 		if i := slices.IndexFunc(t.lines, func(l Line) bool { return l.Event == a.Event }); i >= 0 {
@@ -177,12 +193,13 @@ func (q *inquiry) finish(t *Teller) {
 		}
 		t.lines = append(t.lines, l)
 	}
-	for _, e := range t.s.Evidence() {
+	for _, e := range t.session.Evidence() {
 		t.lines = append(t.lines, Line{At: e.At, Event: e.ID, Server: e.Server, Text: e.Text, Times: 1})
 	}
+
 	title := "violation of " + v.Property.InSentence()
 	switch {
-	case t.s.Config().Bug != "": // the user must find the property
+	case t.session.Config().Bug != "": // the user must find the property
 		title = "violation of a property"
 	case !slices.Contains(check.Properties(), v.Property): // of a recording
 		title = "failure: " + v.Property.InSentence()
@@ -190,7 +207,7 @@ func (q *inquiry) finish(t *Teller) {
 	slices.SortStableFunc(t.lines, func(a, b Line) int { return cmp.Compare(a.Event, b.Event) })
 	t.lines = append(t.lines, Line{At: v.At, Event: v.Event, Kind: Violated, Server: v.Server, Times: 1,
 		Text: title, Detail: v.Text})
-	*q = inquiry{violation: *v}
+	*q = inquiry{violation: *v} // this ends the passes, and frees their memory
 }
 
 // marksOutsideChains returns the causes for the Suspects of the violation.

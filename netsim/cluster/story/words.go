@@ -10,11 +10,11 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// tail shortens a long value to its end, where appends are.
-func tail(value string) string {
-	const most = 24
-	if r := []rune(value); len(r) > most {
-		return "…" + string(r[len(r)-most:])
+// shortValue shortens a long value to its end, where appends are.
+func shortValue(value string) string {
+	const maxRunes = 24
+	if r := []rune(value); len(r) > maxRunes {
+		return "…" + string(r[len(r)-maxRunes:])
 	}
 	return value
 }
@@ -24,8 +24,8 @@ func seconds(t netsim.Time) string {
 	return fmt.Sprintf("%d.%03d s", ms/1000, ms%1000)
 }
 
-// lost returns the predicate for a lost message, with the reason.
-func lost(r *netsim.Record) string {
+// lossText returns the end of a sentence about a lost message, with the reason.
+func lossText(r *netsim.Record) string {
 	switch r.Why.String() {
 	case "cut":
 		return "is lost: the link is cut"
@@ -35,9 +35,9 @@ func lost(r *netsim.Record) string {
 	return "is lost"
 }
 
-// fault describes an action that can delay an operation, or end its delay. It returns "" for other
+// faultText describes an action that can delay an operation, or end its delay. It returns "" for other
 // events. Crashes and restarts are told from the states of the servers.
-func fault(r *netsim.Record) string {
+func faultText(r *netsim.Record) string {
 	if r.Kind != cluster.KindAction {
 		return ""
 	}
@@ -54,8 +54,8 @@ func fault(r *netsim.Record) string {
 	return ""
 }
 
-// absent names the servers that are down or paused, in sentences that follow another one.
-func absent(v *cluster.View) (text string) {
+// absentServers names the servers that are down or paused, in sentences that follow another one.
+func absentServers(v *cluster.View) (text string) {
 	var down, paused []string
 	for i := range v.Servers {
 		if s := &v.Servers[i]; !s.Up {
