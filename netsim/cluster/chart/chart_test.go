@@ -88,7 +88,7 @@ func TestATapeHasTheEventsOfAnyRangeInBoundedMemory(t *testing.T) {
 	for _, i := range rng.Perm(17) {
 		from, to := netsim.Time(i)*3*second, netsim.Time(i+1)*3*second
 		checkRange(t, load(t, &tape, run, run.End(), from, to), records, from, to)
-		if full = full || len(tape.pages) == mostPages; len(tape.pages) > mostPages {
+		if full = full || len(tape.pages) == maxPages; len(tape.pages) > maxPages {
 			t.Fatalf("the tape keeps %d pages", len(tape.pages))
 		}
 	}
