@@ -19,8 +19,8 @@ type clientStep struct {
 	cluster.ClientStep
 	at        netsim.Time
 	delivered bool             // a reply causes it
-	open      []kv.Outstanding // immutable
-	latest    *operation
+	open      []kv.Outstanding // the outstanding operations; steps share the list, so change it only through edit
+	latest    *operation       // the last one that the client has begun, or nil
 }
 
 // clientPlayer repeats the steps of a client.
@@ -92,7 +92,7 @@ type inTransit struct {
 
 // clients is the builder's state of the clients.
 type clients struct {
-	clientSteps [][]*clientStep
+	clientSteps [][]*clientStep // by ID-1
 	operations  map[operationID]*operation
 	flying      map[messageID]inTransit
 	window      int // the most outstanding operations of one client
@@ -111,7 +111,7 @@ var (
 
 func commandOf(o *tape.Operation) kv.Command {
 	op := kv.Op{Kind: kinds[o.Method], Key: o.Key, Value: o.Value, Old: o.Old}
-	return kv.Command{Client: kv.ClientID(o.Client + 1), Seq: uint64(o.Seq), Op: op, Session: index(o.Session)}
+	return kv.Command{Client: kv.ClientID(o.Client + 1), Seq: uint64(o.Seq), Op: op, Session: toIndex(o.Session)}
 }
 
 // swapped reports whether a result is that of a successful CompareAndSwap.
@@ -119,29 +119,33 @@ func swapped(kind kv.Kind, s tape.Status) bool { return kind == kv.CompareAndSwa
 
 // addClient handles an event of an operation. It ignores one whose earlier events are missing.
 func (b *builder) addClient(e *tape.Event) {
-	b.room -= 4 + (len(e.Op.Key)+len(e.Op.Value)+len(e.Op.Old))/textPerEntry
+	b.workLeft -= 4 + (len(e.Op.Key)+len(e.Op.Value)+len(e.Op.Old))/textPerEntry
 	id := operationID{e.Op.Client, e.Op.Seq}
-	switch op, try := b.operations[id], e.Op.Try; {
+	requestID := messageID{operationID: id, try: e.Op.Try}
+	replyID := messageID{operationID: id, try: e.Op.Try, reply: true}
+
+	switch op := b.operations[id]; {
 	case op == nil:
 		if e.Kind == tape.Call {
 			b.call(id, e.Op)
 		}
 	case e.Kind == tape.Request:
-		b.request(op, messageID{id, try, false}, e)
+		b.request(op, requestID, e)
 	case e.Kind == tape.ReplyArrives:
-		b.receive(op, messageID{id, try, true})
+		b.receive(op, replyID)
 	case e.Kind == tape.Return:
 		b.result(op, e)
 	case e.Kind == tape.Contradicts:
 		b.playback.Contradiction = append(b.playback.Contradiction, op.Command)
-	case e.Server == tape.None || b.servers[e.Server].down:
+	case e.Server == tape.None || b.servers[e.Server].down: // the remaining kinds need a running server
 	case e.Kind == tape.Reply:
-		b.reply(op, messageID{id, try, true}, e)
+		b.reply(op, replyID, e)
 	case e.Kind == tape.RequestArrives:
-		if m, s := (messageID{id, try, false}), &b.servers[e.Server]; b.flying[m].Transit != nil && b.flying[m].Server == s.id {
-			b.open = raft.None
+		s := &b.servers[e.Server]
+		if request := b.flying[requestID]; request.Transit != nil && request.Server == s.id {
+			b.currentServer = raft.None
 			b.step(s).delivered = true
-			b.arrive(m)
+			b.arrive(requestID)
 		}
 	}
 }
@@ -151,9 +155,10 @@ func (b *builder) lastStep(c kv.ClientID) *clientStep {
 	return steps[len(steps)-1]
 }
 
+// newStep adds a step of a client. Unless a reply causes it (delivered), the step before it waits for a timer.
 func (b *builder) newStep(c kv.ClientID, delivered bool) *clientStep {
 	old := b.lastStep(c)
-	s := &clientStep{at: b.tick(), delivered: delivered, open: old.open, latest: old.latest}
+	s := &clientStep{at: b.nextTime(), delivered: delivered, open: old.open, latest: old.latest}
 	if !delivered {
 		old.Wait = s.at.Sub(old.at)
 	}
@@ -161,8 +166,8 @@ func (b *builder) newStep(c kv.ClientID, delivered bool) *clientStep {
 	return s
 }
 
-// unfinished reports whether a step is the newest of this instant, and has no reaction yet.
-func (b *builder) unfinished(s *clientStep) bool {
+// awaitsReaction reports whether a step is the newest of this instant, and has no reaction yet.
+func (b *builder) awaitsReaction(s *clientStep) bool {
 	return s.at == b.now && b.now >= netsim.Time(b.at) && s.Request == nil && s.Result == nil
 }
 
@@ -180,6 +185,7 @@ func (s *clientStep) find(op *operation) int {
 	return slices.IndexFunc(s.open, func(o kv.Outstanding) bool { return o.Seq == op.Seq })
 }
 
+// call begins an operation, unless it exceeds the limits of the simulation.
 func (b *builder) call(id operationID, o *tape.Operation) {
 	op := &operation{Command: commandOf(o), call: o}
 	for len(b.clientSteps) < min(int(op.Client), script.MaxClients) {
@@ -196,8 +202,10 @@ func (b *builder) call(id operationID, o *tape.Operation) {
 	if op.Op.Kind != kv.Register {
 		s.Call = &op.Command
 	}
-	s.open, s.latest = append(slices.Clip(s.open), kv.Outstanding{Op: op.Op, Seq: op.Seq, Session: op.Session}), op
-	b.operations[id], b.window = op, max(b.window, len(s.open))
+	s.open = append(slices.Clip(s.open), kv.Outstanding{Op: op.Op, Seq: op.Seq, Session: op.Session})
+	s.latest = op
+	b.operations[id] = op
+	b.window = max(b.window, len(s.open))
 }
 
 // depart returns a message of the current step. It is lost unless it arrives.
@@ -207,19 +215,22 @@ func (b *builder) depart(m messageID, server int, payload any) *cluster.Transit 
 	return t
 }
 
+// arrive gives a message in flight its real latency.
 func (b *builder) arrive(m messageID) {
 	f := b.flying[m]
-	f.Latency, f.LostAfter = b.now.Sub(f.sent), 0
+	f.Latency = b.now.Sub(f.sent)
+	f.LostAfter = 0
 	delete(b.flying, m)
 }
 
 func (b *builder) request(op *operation, m messageID, e *tape.Event) {
 	s := b.lastStep(op.Client)
-	if !b.unfinished(s) {
+	if !b.awaitsReaction(s) {
 		s = b.newStep(op.Client, false)
 	}
 	r := &kv.Request{Command: op.Command, Try: uint32(m.try)}
-	s.Request, b.playback.Texts[r] = b.depart(m, e.Server, r), b.visible(e.Text)
+	s.Request = b.depart(m, e.Server, r)
+	b.playback.Texts[r] = b.visible(e.Text)
 	o := s.edit(op)
 	o.Try = r.Try
 	o.Server = s.Request.Server
@@ -229,10 +240,11 @@ func (b *builder) request(op *operation, m messageID, e *tape.Event) {
 func (b *builder) reply(op *operation, m messageID, e *tape.Event) {
 	o := e.Op
 	status, known := statuses[o.Status]
-	r := &kv.Reply{Client: op.Client, Seq: op.Seq, Status: status, Value: []byte(o.Value), Index: index(o.Index), Leader: raft.ID(o.Leader), Duplicate: o.Duplicate}
+	r := &kv.Reply{Client: op.Client, Seq: op.Seq, Status: status, Value: []byte(o.Value), Index: toIndex(o.Index), Leader: raft.ID(o.Leader), Duplicate: o.Duplicate}
 	r.Swapped = swapped(op.Op.Kind, o.Status)
 	if !known {
-		r.Status, r.Value = cluster.Uninterpreted, []byte(b.visible(e.Text))
+		r.Status = cluster.Uninterpreted
+		r.Value = []byte(b.visible(e.Text))
 	} else if o.ReadIndex {
 		r.By = kv.ReadsByIndex
 	}
@@ -244,21 +256,24 @@ func (b *builder) receive(op *operation, m messageID) {
 	if b.flying[m].Transit == nil {
 		return
 	}
-	if o := b.newStep(op.Client, true).edit(op); int(o.Try) == m.try {
+	o := b.newStep(op.Client, true).edit(op)
+	if int(o.Try) == m.try { // the client no longer waits for its newest try
 		o.Resting = true
 	}
 	b.arrive(m)
 }
 
+// result ends an operation, in the step that has received its reply if that is still possible.
 func (b *builder) result(op *operation, e *tape.Event) {
 	s := b.lastStep(op.Client)
 	i := s.find(op)
 	if i < 0 {
 		return
 	}
-	if !s.delivered || !b.unfinished(s) {
+	if !s.delivered || !b.awaitsReaction(s) {
 		s = b.newStep(op.Client, false)
 	}
+
 	switch name := b.visible(e.Text); {
 	case op.call.Method == tape.PutIf:
 		op.outcome = fmt.Sprintf("if version %d: %s", op.call.Version, name)
@@ -268,9 +283,10 @@ func (b *builder) result(op *operation, e *tape.Event) {
 		op.outcome = name
 	}
 	if op.Op.Kind != kv.Register {
+		wasExecuted := e.Op.Status == tape.OK || e.Op.Status == tape.Mismatch
 		s.Result = &kv.Result{
-			Seq: op.Seq, Value: []byte(e.Op.Value), Index: index(e.Op.Index), Tries: s.open[i].Try,
-			Expired: e.Op.Status != tape.OK && e.Op.Status != tape.Mismatch && op.outcome == "",
+			Seq: op.Seq, Value: []byte(e.Op.Value), Index: toIndex(e.Op.Index), Tries: s.open[i].Try,
+			Expired: !wasExecuted && op.outcome == "",
 			Swapped: swapped(op.Op.Kind, e.Op.Status),
 		}
 	}
@@ -284,9 +300,9 @@ type proposal struct {
 	index int
 }
 
-// trace gives the entries of known operations the data of these operations, so that stories and
+// findProposals gives the entries of known operations the data of these operations, so that stories and
 // highlights find them. It is a pass of its own, because a Propose follows its entry on the tape.
-func (b *builder) trace(data []byte) error {
+func (b *builder) findProposals(data []byte) error {
 	calls := map[operationID]*tape.Operation{}
 	return tape.Scan(data, func(e *tape.Event) error {
 		if e.Kind == tape.Call && e.Op.Client < script.MaxClients {
@@ -295,14 +311,17 @@ func (b *builder) trace(data []byte) error {
 		if e.Kind != tape.Propose {
 			return nil
 		}
+
 		var command []byte
 		if call := calls[operationID{e.Op.Client, e.Op.Seq}]; call != nil {
 			command = new(commandOf(call)).AppendTo(nil)
-			b.playback.Texts[&command[0]], b.labelOf[&command[0]] = b.visible(e.Text), b.label(e.Text)
+			b.playback.Texts[&command[0]] = b.visible(e.Text)
+			b.labelOf[&command[0]] = b.label(e.Text)
 		}
-		if b.room -= 1 + (len(command)+len(e.Text))/textPerEntry; b.room < 0 {
+		if !b.spend(1 + (len(command)+len(e.Text))/textPerEntry) {
 			return errTooLarge
 		}
+
 		entry := tape.Entry{Term: e.Op.Term, Command: e.Text}
 		b.proposed[proposal{entry, e.Op.Index}] = command
 		if other, seen := b.proposed[proposal{entry, 0}]; seen && !slices.Equal(other, command) {

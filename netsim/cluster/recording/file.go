@@ -6,6 +6,14 @@
 // base64 of a zlib stream, which contains events in the encoding of package tape. Version 2 adds
 // the kinds of events from tape.Call on. Version 3 adds compare-and-swap. A run has the
 // oldest version that can hold it.
+//
+// A recording plays in the ordinary simulation, so all views work on it. [Read] converts its events into
+// a scenario and into machines that decide nothing: each player repeats the recorded steps of one server
+// or client, and tells the world the recorded latency of each message. Crashes and changes of links
+// become actions of the scenario.
+//
+// A run of real processes has exact messages and states. A run of a lab has only the fields that could be
+// read from the student's code, so the builder infers some of the others from the messages.
 package recording
 
 import (
@@ -45,16 +53,16 @@ func unwrap(text string) string {
 	}
 	text = strings.ReplaceAll(plain.Text([]byte(text)), "\u00a0", " ")
 	for line := range strings.Lines(text) {
-		if strings.HasPrefix(strings.TrimLeftFunc(line, decoration), magic) {
-			return strings.TrimLeftFunc(text, decoration)
+		if strings.HasPrefix(strings.TrimLeftFunc(line, isDecoration), magic) {
+			return strings.TrimLeftFunc(text, isDecoration)
 		}
 		text = text[len(line):]
 	}
 	return ""
 }
 
-// decoration reports whether mail and chat programs put a character around lines.
-func decoration(r rune) bool {
+// isDecoration reports whether mail and chat programs put a character around lines.
+func isDecoration(r rune) bool {
 	return r == '>' || r == '`' || unicode.IsSpace(r) || unicode.Is(unicode.Cf, r)
 }
 
@@ -72,20 +80,24 @@ func Encode(events []tape.Event) []byte {
 		}
 		data = e.Append(data, &events[i])
 	}
+
 	var packed bytes.Buffer
 	z := zlib.NewWriter(&packed)
 	z.Write(data) // writes to a buffer do not fail
 	z.Close()
+
+	const bytesPerLine = 57 // 76 characters of base64, as in a mail
 	file := []byte(magic + strconv.Itoa(version) + "\n")
-	for line := range slices.Chunk(packed.Bytes(), 57) {
+	for line := range slices.Chunk(packed.Bytes(), bytesPerLine) {
 		file = append(base64.StdEncoding.AppendEncode(file, line), '\n')
 	}
 	return file
 }
 
+// versionOf returns the version in the first line of an unwrapped text.
 func versionOf(text string) string {
 	head, _, _ := strings.Cut(text, "\n")
-	_, version, _ := strings.Cut(strings.TrimFunc(head, decoration), magic)
+	_, version, _ := strings.Cut(strings.TrimFunc(head, isDecoration), magic)
 	return version
 }
 
@@ -95,11 +107,13 @@ func unpack(text string) ([]byte, error) {
 	if v := versionOf(text); v != "1" && v != "2" && v != "3" {
 		return nil, fmt.Errorf("it has version %.10q, but this raftarium reads the versions 1 to 3", v)
 	}
+
 	packed, err := base64.StdEncoding.DecodeString(strings.TrimSpace(body))
 	if err != nil {
 		// Other text may follow the data. The zlib stream has its own end and checksum.
-		packed, _ = base64.StdEncoding.DecodeString(strings.Join(strings.FieldsFunc(body, decoration), ""))
+		packed, _ = base64.StdEncoding.DecodeString(strings.Join(strings.FieldsFunc(body, isDecoration), ""))
 	}
+
 	z, err := zlib.NewReader(bytes.NewReader(packed))
 	if err != nil {
 		return nil, tape.ErrDamaged

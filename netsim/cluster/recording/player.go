@@ -14,51 +14,60 @@ import (
 
 // player repeats the steps of a server from a start to its crash.
 type player struct {
-	*track  // nil before the start
-	id      raft.ID
-	servers int
-	current row
-	saved   raft.SaveSeq
-	sent    []sent // in the current step
-	asked   int    // position in sent of the last message that Flight found
+	*track    // nil before the start
+	id        raft.ID
+	servers   int
+	current   row           // of its last step
+	saved     raft.SaveSeq  // number of its last save
+	sent      []sentMessage // in the current step
+	lastFound int           // position in sent of the last message that Flight found
 }
 
-type sent struct {
+type sentMessage struct {
 	message raft.Message
 	*flight
 }
 
+// Step repeats the effects of the next step. It need not look at the event, because the world gives the
+// player exactly the recorded messages and timers, in their order.
 func (p *player) Step(ev raft.Event, out *raft.Effects) {
 	if _, starts := ev.(*raft.Start); !starts {
 		p.current = p.steps.at(p.current).next
 	}
+
 	s, end := p.steps.at(p.current), p.steps.at(p.current+1)
 	for i := s.saves; i < end.saves; i++ {
 		p.saved++
 		save := *p.saves.at(i)
-		save.Seq, save.Quiet = p.saved, true
+		save.Seq = p.saved
+		save.Quiet = true
 		out.Saves = append(out.Saves, save)
 	}
 	for i := s.applies; i < end.applies; i++ {
 		out.Applies = append(out.Applies, *p.applies.at(i))
 	}
-	p.sent, p.asked = p.sent[:0], 0
+
+	p.sent = p.sent[:0]
+	p.lastFound = 0
 	for i := s.flights; i < end.flights; i++ {
 		if f := p.flights.at(i); !f.is(tape.Other) {
 			m := p.message(f)
-			p.sent = append(p.sent, sent{m, f})
+			p.sent = append(p.sent, sentMessage{m, f})
 			out.Send(raft.ID(f.to), 0, m)
 		}
 	}
+
+	// If no message causes the next step, a timer must.
 	if next := p.steps.at(s.next); s.next != 0 && !next.delivered {
 		d := next.at.Sub(s.at)
 		out.Timers = append(out.Timers, raft.Timer{Key: next.timer, Min: d, Max: d})
 	}
 }
 
+// message makes the Raft message of a flight.
 func (p *player) message(f *flight) raft.Message {
 	switch i := raft.Index(f.index); {
-	case f.rpc == exact:
+	case f.rpc == exactRPC:
 		return *p.messages.at(f.batch)
 	case f.is(tape.AppendEntries) && f.reply:
 		return &raft.AppendEntriesReply{Term: f.term, Success: f.ok, Index: i, Round: cluster.Recorded}
@@ -75,12 +84,13 @@ func (p *player) message(f *flight) raft.Message {
 	}
 }
 
+// Flight returns the recorded latency of a message of the current step. lostAfter is 0 if it arrives.
 func (p *player) Flight(m raft.Message) (latency, lostAfter time.Duration) {
 	// The world asks in the order of sending, so the search is short even in a flood of messages.
-	for n := len(p.sent); n > 0 && p.sent[p.asked].message != m; n-- {
-		p.asked = (p.asked + 1) % len(p.sent)
+	for n := len(p.sent); n > 0 && p.sent[p.lastFound].message != m; n-- {
+		p.lastFound = (p.lastFound + 1) % len(p.sent)
 	}
-	switch f := p.sent[p.asked]; {
+	switch f := p.sent[p.lastFound]; {
 	case f.arrives:
 		return f.latency, 0
 	case f.latency > 0:
@@ -89,8 +99,10 @@ func (p *player) Flight(m raft.Message) (latency, lostAfter time.Duration) {
 	return time.Millisecond, time.Millisecond / 2
 }
 
+// Remarks returns the remarks of the current step.
 func (p *player) Remarks() (all cluster.Remarks) {
-	for i, end := p.steps.at(p.current).remarks, p.steps.at(p.current+1).remarks; i < end; i++ {
+	s, end := p.steps.at(p.current), p.steps.at(p.current+1)
+	for i := s.remarks; i < end.remarks; i++ {
 		switch r := p.remarks.at(i); {
 		case r.kind == tape.Found:
 			all.Failure = r.failure
@@ -130,7 +142,8 @@ func (p *player) AppendState(b []byte) []byte {
 }
 
 func (p *player) Inspect(st *raft.Status) {
-	if st.Reset(); p.track == nil {
+	st.Reset()
+	if p.track == nil {
 		return
 	}
 	s := p.states.at(p.steps.at(p.current).state)
@@ -158,8 +171,9 @@ func (p *player) Inspect(st *raft.Status) {
 		if s.role == raft.Candidate && (id == p.id || s.votes>>id&1 == 1) {
 			st.Votes = append(st.Votes, id)
 		}
-		if s.role == raft.Leader && id != p.id && i < min(len(s.next), len(s.match)) && (s.detail == nil || s.next[i] > 0) {
-			st.Peers = append(st.Peers, raft.PeerStatus{ID: id, Next: index(s.next[i]), Match: index(s.match[i]), Active: true, State: raft.PeerReplicate})
+		hasIndexes := i < min(len(s.next), len(s.match)) && (s.detail == nil || s.next[i] > 0)
+		if s.role == raft.Leader && id != p.id && hasIndexes {
+			st.Peers = append(st.Peers, raft.PeerStatus{ID: id, Next: toIndex(s.next[i]), Match: toIndex(s.match[i]), Active: true, State: raft.PeerReplicate})
 		}
 	}
 }

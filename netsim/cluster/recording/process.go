@@ -17,15 +17,15 @@ import (
 // members returns the servers of a set.
 func (b *builder) members(set int) (ids []raft.ID) {
 	for i := range b.servers {
-		if set>>i&1 == 1 {
+		if hasServer(set, i) {
 			ids = append(ids, raft.ID(i+1))
 		}
 	}
 	return ids
 }
 
-// found begins a run whose servers are down until their first Boot.
-func (b *builder) found(e *tape.Event) {
+// addFounders begins a run whose servers are down until their first Boot.
+func (b *builder) addFounders(e *tape.Event) {
 	b.bootAll(e.Server + 1)
 	b.playback.Founders = b.members(e.N)
 	for i := range b.servers {
@@ -37,7 +37,7 @@ func (b *builder) found(e *tape.Event) {
 // absence is the reason why a server is down from a time on.
 type absence struct {
 	at     netsim.Time
-	reason int
+	reason int // tape.Killed, Stopped or Unrecorded
 }
 
 // absenceAt implements cluster.Playback.Absence.
@@ -52,35 +52,39 @@ func (s *server) absenceAt(at netsim.Time) string {
 	return "not recorded"
 }
 
+// addProcess handles an event of a kind that only real processes have.
 func (b *builder) addProcess(s *server, e *tape.Event) error {
 	switch e.Kind {
 	case tape.Transmit:
 		return b.transmit(s, e)
 	case tape.Timeout:
-		b.open = raft.None
+		b.currentServer = raft.None
 		b.step(s).timer = cluster.TimerRecorded + raft.TimerKey(uint(e.N)%uint(cluster.TimerPlayback))
 	case tape.Synced:
-		b.open = raft.None
+		b.currentServer = raft.None
 		b.step(s).timer = cluster.TimerSynced
 		if e.N >= 1 && e.N <= len(s.saveCounts) {
 			*b.remarks.add() = remark{kind: tape.Synced, synced: s.saveCounts[e.N-1]}
 		}
 	case tape.Details:
-		d, st := e.Detail, b.edit(s)
-		st.leader, st.votes = raft.ID(min(d.Leader+1, len(b.servers))), uint32(d.Votes<<1)
+		d := e.Detail
+		st := b.edit(s)
+		// The tape numbers the servers from 0, and IDs begin at 1.
+		st.leader = raft.ID(min(d.Leader+1, len(b.servers)))
+		st.votes = uint32(d.Votes << 1)
 		st.detail = &detail{
 			config:      raft.Config{Voters: b.members(d.Voters), Outgoing: b.members(d.Outgoing), Learners: b.members(d.Learners)},
-			configIndex: index(d.ConfigIndex), preVotes: b.members(d.PreVotes),
+			configIndex: toIndex(d.ConfigIndex), preVotes: b.members(d.PreVotes),
 		}
-		b.terms[index(d.Base)] = term(d.BaseTerm)
-		b.room -= len(b.servers)
+		b.terms[toIndex(d.Base)] = toTerm(d.BaseTerm)
+		b.workLeft -= len(b.servers)
 	case tape.Execute:
-		at := executed{s.id, index(e.Op.Index), false}
+		at := executed{server: s.id, index: toIndex(e.Op.Index)}
 		b.executions[at] = []*tape.Operation{e.Op}
-		b.room -= 4 + (len(e.Op.Value)+len(e.Op.Old))/textPerEntry
+		b.workLeft -= 4 + (len(e.Op.Value)+len(e.Op.Old))/textPerEntry
 	case tape.Holds:
 		b.executions[s.restored] = append(b.executions[s.restored], e.Op)
-		b.room -= 4 + len(e.Op.Value)/textPerEntry
+		b.workLeft -= 4 + len(e.Op.Value)/textPerEntry
 	}
 	return nil
 }
@@ -92,12 +96,13 @@ type detail struct {
 	preVotes    []raft.ID
 }
 
+// transmit adds a message of a real process. Its entries come from the sender's log.
 func (b *builder) transmit(s *server, e *tape.Event) error {
 	if e.Text == "" {
 		b.flights.add() // it keeps the numbers of later messages
 		return nil
 	}
-	b.room -= 1 + len(e.Text)/textPerEntry
+	b.workLeft -= 1 + len(e.Text)/textPerEntry
 	m, err := raft.DecodeMessage([]byte(e.Text))
 	if to := e.Message.To; err != nil || to == e.Server || to >= len(b.servers) {
 		return tape.ErrDamaged
@@ -106,7 +111,7 @@ func (b *builder) transmit(s *server, e *tape.Event) error {
 		a.Entries = b.entries(s.state, e.Message)
 	}
 	b.step(s)
-	*b.flights.add() = flight{rpc: exact, from: uint8(s.id), to: uint8(e.Message.To + 1), step: b.steps.rows - 1, batch: b.messages.rows}
+	*b.flights.add() = flight{rpc: exactRPC, from: uint8(s.id), to: uint8(e.Message.To + 1), step: b.steps.rows - 1, batch: b.messages.rows}
 	*b.messages.add() = m
 	return nil
 }
@@ -137,32 +142,34 @@ func (s *service) Step(ev kv.ServerEvent, out *kv.ServerEffects) {
 		s.applied = ev.Index
 		s.keys = nil
 		s.sessions = nil
-		for _, o := range s.executions[executed{s.id, ev.Index, true}] {
+		for _, o := range s.executions[executed{server: s.id, index: ev.Index, snapshot: true}] {
 			s.execute(o)
 		}
 	case *kv.Applied:
 		for i := range ev.Entries {
 			s.applied = ev.Entries[i].Index
-			for _, o := range s.executions[executed{s.id, s.applied, false}] {
+			for _, o := range s.executions[executed{server: s.id, index: s.applied}] {
 				out.Performed = append(out.Performed, s.execute(o))
 			}
 		}
 	}
 }
 
-func (s *service) session(id raft.Index) (int, bool) {
+// findSession returns the position of a session, or the one at which it belongs, and whether it exists.
+func (s *service) findSession(id raft.Index) (int, bool) {
 	return slices.BinarySearchFunc(s.sessions, id, func(s kv.Session, id raft.Index) int { return cmp.Compare(s.ID, id) })
 }
 
+// execute applies the recorded outcome of an operation to the values and the sessions.
 func (s *service) execute(o *tape.Operation) kv.Performed {
 	c := commandOf(o)
-	p := kv.Performed{Index: index(o.Index), Client: c.Client, Seq: c.Seq, Kind: c.Op.Kind, Duplicate: o.Duplicate, Expired: o.Status == tape.Expired}
+	p := kv.Performed{Index: toIndex(o.Index), Client: c.Client, Seq: c.Seq, Kind: c.Op.Kind, Duplicate: o.Duplicate, Expired: o.Status == tape.Expired}
 	p.Swapped = swapped(p.Kind, o.Status)
-	if i, ok := s.session(index(o.Ended)); ok {
+	if i, ok := s.findSession(toIndex(o.Ended)); ok {
 		p.Ended, p.EndedOf = s.sessions[i].ID, s.sessions[i].Client
 		s.sessions = slices.Delete(s.sessions, i, i+1)
 	}
-	i, known := s.session(c.Session)
+	i, known := s.findSession(c.Session)
 	if known {
 		s.sessions[i].Used = p.Index
 	}
@@ -196,6 +203,7 @@ func (s *service) Clone() kv.Server {
 	c := *s
 	c.keys, c.sessions = slices.Clone(s.keys), slices.Clone(s.sessions)
 	for i := range c.keys {
+		// An Append in the clone must not write into the spare capacity of the original.
 		c.keys[i].Value = slices.Clip(c.keys[i].Value)
 	}
 	return &c
@@ -205,6 +213,8 @@ func (s *service) AppendState(b []byte) []byte { return binary.AppendUvarint(b, 
 
 func (s *service) Inspect(st *kv.ServerStatus) {
 	st.Reset()
-	st.Applied, st.SessionLimit = s.applied, s.limit
-	st.Keys, st.Sessions = append(st.Keys, s.keys...), append(st.Sessions, s.sessions...)
+	st.Applied = s.applied
+	st.SessionLimit = s.limit
+	st.Keys = append(st.Keys, s.keys...)
+	st.Sessions = append(st.Sessions, s.sessions...)
 }

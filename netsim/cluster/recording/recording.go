@@ -59,15 +59,22 @@ func Read(text, name string) (*Recording, error) {
 // build reads a tape.
 func build(data []byte, source script.Source) (*Recording, error) {
 	b := &builder{
-		Recording: new(Recording), track: &track{starts: map[start]row{}},
-		judged: []check.Property{}, room: maxWork, terms: map[raft.Index]raft.Term{}, labels: map[string][]byte{},
-		playback: &cluster.Playback{Texts: map[any]string{}},
-		clients:  clients{operations: map[operationID]*operation{}, flying: map[messageID]inTransit{}},
-		proposed: map[proposal][]byte{}, labelOf: map[*byte][]byte{}, executions: map[executed][]*tape.Operation{},
+		Recording:  new(Recording),
+		track:      &track{starts: map[start]row{}},
+		clients:    clients{operations: map[operationID]*operation{}, flying: map[messageID]inTransit{}},
+		judged:     []check.Property{},
+		playback:   &cluster.Playback{Texts: map[any]string{}},
+		workLeft:   maxWork,
+		terms:      map[raft.Index]raft.Term{},
+		labels:     map[string][]byte{},
+		proposed:   map[proposal][]byte{},
+		labelOf:    map[*byte][]byte{},
+		executions: map[executed][]*tape.Operation{},
 	}
-	b.batches.add()
-	if versionOf(source.Text) != "1" {
-		if err := b.trace(data); err != nil {
+	b.batches.add() // row 0 stands for no entries
+
+	if versionOf(source.Text) != "1" { // version 1 has no operations of clients
+		if err := b.findProposals(data); err != nil {
 			return nil, err
 		}
 	}
@@ -93,40 +100,45 @@ type builder struct {
 	playback *cluster.Playback
 	seed     uint64
 
-	at   time.Duration // of the current event on the tape
-	now  netsim.Time   // of the last step or action
-	open raft.ID       // the server of the newest step, if further events of this instant belong to that step
-	// relinked means that the links have changed since the last action on them.
-	relinked    bool
-	stale       bool // a server has restarted, and its links on the stage may be out of date
-	room        int  // the rest of maxWork
-	annotations int
-	applied     raft.Index               // the highest of all servers so far
-	terms       map[raft.Index]raft.Term // of compacted entries
-	labels      map[string][]byte        // data of entries, by command
-	proposed    map[proposal][]byte      // see trace
-	labelOf     map[*byte][]byte         // of the data in proposed
-	executions  map[executed][]*tape.Operation
-	sessions    int // limit of the session table
+	at            time.Duration // of the current event on the tape
+	now           netsim.Time   // of the last step or action
+	currentServer raft.ID       // the server of the newest step, if further events of this instant belong to that step
+
+	linksChanged  bool // since the last action on the links
+	justRestarted bool // a server has restarted in this instant, and its links in the scenario may be out of date
+
+	workLeft    int // the rest of maxWork; negative if the file is too large
+	annotations int // see maxAnnotations
+
+	applied    raft.Index                     // the highest of all servers so far
+	terms      map[raft.Index]raft.Term       // of compacted entries
+	labels     map[string][]byte              // data of entries, by command
+	proposed   map[proposal][]byte            // see findProposals
+	labelOf    map[*byte][]byte               // of the data in proposed
+	executions map[executed][]*tape.Operation // for the service
+	sessions   int                            // limit of the session table
 }
 
+// server is the builder's state of one server.
 type server struct {
-	id          raft.ID
-	down        bool
-	last        *step
-	state       *state // of the last step
-	cuts, shown int    // sets of unreachable servers: on the tape, and on the stage
-	noTerm      bool   // the term comes from messages
-	noRole      bool
-	noCommit    bool
+	id                 raft.ID
+	down               bool
+	last               *step  // its newest step
+	state              *state // of the last step
+	cuts, scenarioCuts int    // sets of unreachable servers: on the tape, and in the scenario so far
+
+	// The fields that could not be read from a lab's code. The term and the role then come from messages,
+	// and the commit index from applies.
+	noTerm, noRole, noCommit bool
 
 	// Of a real process.
 	absences   []absence
 	saved      raft.SaveSeq
 	saveCounts []raft.SaveSeq // saved after each Change
-	restored   executed
+	restored   executed       // the snapshot of the last Restore
 }
 
+// finish makes the scenario and the code of the recording.
 func (b *builder) finish(source script.Source) {
 	cfg := script.DefaultConfig()
 	cfg.Servers = len(b.servers)
@@ -134,11 +146,14 @@ func (b *builder) finish(source script.Source) {
 	cfg.Workload = script.NoWorkload
 	cfg.Disk = 0
 	cfg.For = 0
-	cfg.Window, cfg.Sessions = max(cfg.Window, b.window), min(b.sessions, script.MaxSessions)
-	cfg.Seed, cfg.Latency = b.seed, netsim.Range{Min: time.Millisecond, Max: time.Millisecond}
+	cfg.Window = max(cfg.Window, b.window)
+	cfg.Sessions = min(b.sessions, script.MaxSessions)
+	cfg.Seed = b.seed
+	cfg.Latency = netsim.Range{Min: time.Millisecond, Max: time.Millisecond}
 	b.Scenario = &script.Scenario{Config: cfg, Steps: b.actions, Set: map[string]bool{}, Source: source}
-	b.End = travel.Moment{Events: 1 << 40, At: b.now}
-	b.addStep(b.now)
+	b.End = travel.Moment{Events: 1 << 40, At: b.now} // more events than any recording has, so the time decides
+	b.addStep(b.now)                                  // it ends the effects of the last step
+
 	// The machines must not keep the builder in memory.
 	track, servers := b.track, b.servers
 	steps, operations := b.clientSteps, b.operations
@@ -151,6 +166,7 @@ func (b *builder) finish(source script.Source) {
 		Judged:   b.judged,
 		Playback: b.playback,
 	}
+
 	b.playback.Start = func(id raft.ID, at netsim.Time) cluster.Player {
 		return &player{track: track, id: id, servers: len(servers), current: track.starts[start{id, at}]}
 	}
@@ -163,23 +179,26 @@ func (b *builder) finish(source script.Source) {
 	}
 }
 
-// tick returns the time of a new step or action. Distinct times fix their order in the world.
-func (b *builder) tick() netsim.Time {
-	b.now, b.open = max(b.now.Add(time.Microsecond), netsim.Time(b.at)), raft.None
+// nextTime returns the time of a new step or action. Distinct times fix their order in the world.
+func (b *builder) nextTime() netsim.Time {
+	b.now = max(b.now.Add(time.Microsecond), netsim.Time(b.at))
+	b.currentServer = raft.None
 	return b.now
 }
 
 func (b *builder) act(a script.Action) {
-	b.actions = append(b.actions, script.Step{At: b.tick(), Action: a})
+	b.actions = append(b.actions, script.Step{At: b.nextTime(), Action: a})
 }
 
-// step returns the step of a server to which the current event belongs.
+// step returns the step of a server to which the current event belongs. Events of one server that follow
+// each other in one instant share a step, such as a vote and its reply. Otherwise it adds a step.
 func (b *builder) step(s *server) *step {
-	if b.open != s.id {
+	if b.currentServer != s.id {
 		old := s.last
 		old.next = b.steps.rows
-		s.last = b.addStep(b.tick())
-		s.last.state, b.open = old.state, s.id
+		s.last = b.addStep(b.nextTime())
+		s.last.state = old.state
+		b.currentServer = s.id
 	}
 	return s.last
 }
@@ -194,7 +213,8 @@ func (b *builder) edit(s *server) *state {
 
 // setState gives the last step of a server its own copy of a state.
 func (b *builder) setState(s *server, st *state) {
-	s.last.state, s.last.edited = b.states.rows, true
+	s.last.state = b.states.rows
+	s.last.edited = true
 	s.state = b.states.add()
 	*s.state = *st
 }
@@ -206,25 +226,40 @@ func (b *builder) start(s *server, st *state) {
 	b.setState(s, st)
 }
 
-func (b *builder) add(e *tape.Event) error {
-	if b.stale && e.At != b.at {
-		b.stale, b.relinked = false, true
+// advanceTo prepares for the next event of the tape. The Links events that follow each other in one instant
+// describe one change of the network, so its actions wait for the first other event.
+func (b *builder) advanceTo(e *tape.Event) {
+	newInstant := e.At != b.at
+	if b.justRestarted && newInstant {
+		b.justRestarted = false
+		b.linksChanged = true
 	}
-	if b.relinked && (e.Kind != tape.Links || e.At != b.at) {
+	if b.linksChanged && (e.Kind != tape.Links || newInstant) {
 		b.relink()
 	}
-	if e.At != b.at {
-		b.at, b.open = e.At, raft.None
+	if newInstant {
+		b.at = e.At
+		b.currentServer = raft.None
 	}
-	if e.Kind == tape.Boot && b.servers == nil && e.N >= 1 && e.N <= tape.MaxServers {
-		b.bootAll(e.N)
-	} else if e.Kind == tape.Founders && b.servers == nil {
-		b.found(e)
+}
+
+// add handles the next event of the tape. The file may come from anywhere, so add refuses an event that
+// the recorded run cannot have, such as a step of a server that is down.
+func (b *builder) add(e *tape.Event) error {
+	b.advanceTo(e)
+	if b.servers == nil {
+		if e.Kind == tape.Boot && e.N >= 1 && e.N <= tape.MaxServers {
+			b.bootAll(e.N)
+		} else if e.Kind == tape.Founders {
+			b.addFounders(e)
+		}
 	}
+
+	isDuplicate := e.Kind == tape.Send && e.Site == tape.Copy // the network makes it, even if the sender is down
 	switch {
 	case e.Server >= len(b.servers):
 		return tape.ErrDamaged
-	case e.Kind >= tape.Transmit:
+	case e.Kind >= tape.Transmit: // only real processes have these kinds
 		if !b.playback.Real() || b.servers[e.Server].down || b.addProcess(&b.servers[e.Server], e) != nil {
 			return tape.ErrDamaged
 		}
@@ -234,29 +269,31 @@ func (b *builder) add(e *tape.Event) error {
 		b.addClient(e)
 	case e.Kind >= tape.Print:
 		b.annotate(e)
-	case e.Kind != tape.Boot && b.servers[e.Server].down && (e.Kind != tape.Send || e.Site != tape.Copy):
+	case e.Kind != tape.Boot && b.servers[e.Server].down && !isDuplicate:
 		return tape.ErrDamaged
 	case e.Kind == tape.Send:
-		b.send(&b.servers[e.Server], e.Message, e.Site == tape.Copy)
+		b.send(&b.servers[e.Server], e.Message, isDuplicate)
 	case e.Kind == tape.Deliver:
 		b.deliver(&b.servers[e.Server], b.flights.at(row(e.N)))
 	default:
-		b.addRare(e)
+		b.addServerEvent(e)
 	}
-	if b.room < 0 || b.annotations > maxAnnotations || len(b.actions) > script.MaxSteps {
+
+	if b.workLeft < 0 || b.annotations > maxAnnotations || len(b.actions) > script.MaxSteps {
 		return errTooLarge
 	}
 	return nil
 }
 
-// addRare handles the events of a server other than messages.
-func (b *builder) addRare(e *tape.Event) {
+// addServerEvent handles the events of a server other than messages.
+func (b *builder) addServerEvent(e *tape.Event) {
 	switch s := &b.servers[e.Server]; e.Kind {
 	case tape.Boot:
 		b.boot(s)
 	case tape.Crash:
 		b.act(script.Crash{Servers: s.target()})
-		s.down, s.absences = true, append(s.absences, absence{b.now, e.N})
+		s.down = true
+		s.absences = append(s.absences, absence{at: b.now, reason: e.N})
 	case tape.Pause:
 		if e.N == 1 {
 			b.act(script.Pause{Servers: s.target()})
@@ -264,19 +301,22 @@ func (b *builder) addRare(e *tape.Event) {
 			b.act(script.Resume{Servers: s.target()})
 		}
 	case tape.Links:
-		s.cuts, b.relinked = e.N&(1<<len(b.servers)-1)&^(1<<e.Server), true
+		otherServers := b.allServers() &^ (1 << e.Server)
+		s.cuts = e.N & otherServers
+		b.linksChanged = true
 	case tape.Change:
 		b.change(s, e.State)
 	case tape.Apply:
 		b.apply(s, e)
 	case tape.Restore:
-		s.restored = executed{s.id, index(e.N), true}
+		s.restored = executed{server: s.id, index: toIndex(e.N), snapshot: true}
 		delete(b.executions, s.restored)
 	}
 }
 
 func (s *server) target() script.Target { return script.Target{IDs: []raft.ID{s.id}} }
 
+// bootAll creates the servers, each with its first step.
 func (b *builder) bootAll(servers int) {
 	b.servers = make([]server, servers)
 	for i := range b.servers {
@@ -285,6 +325,7 @@ func (b *builder) bootAll(servers int) {
 	}
 }
 
+// boot restarts a server. It keeps its term, its vote, its snapshot and its log.
 func (b *builder) boot(s *server) {
 	if !s.down {
 		return // the world starts all servers at once
@@ -292,18 +333,25 @@ func (b *builder) boot(s *server) {
 	b.act(script.Restart{Servers: s.target()})
 	old := s.state
 	b.start(s, &state{term: old.term, vote: old.vote, snapshot: old.snapshot, log: old.log})
-	b.open = s.id
-	b.stale = true
+	b.currentServer = s.id
+	b.justRestarted = true
 	s.down = false
-	s.saved, s.saveCounts = 0, nil
+	s.saved = 0
+	s.saveCounts = nil
 }
 
 // visible escapes a text, and counts the work. Above the limit, it returns "".
 func (b *builder) visible(text string) string {
-	if b.room -= 1 + len(text)/textPerEntry; b.room < 0 {
+	if !b.spend(1 + len(text)/textPerEntry) {
 		return ""
 	}
 	return script.Visible(text)
+}
+
+// spend counts work, and reports whether the file is still within maxWork.
+func (b *builder) spend(work int) bool {
+	b.workLeft -= work
+	return b.workLeft >= 0
 }
 
 // annotate handles the events that may belong to no server.
@@ -347,13 +395,13 @@ func (b *builder) annotate(e *tape.Event) {
 
 // remark adds an event to a step of its server, or else of any running server.
 func (b *builder) remark(e *tape.Event, failure *check.Violation) {
-	by := e.Server
-	if by == tape.None || b.servers[by].down {
-		by = slices.IndexFunc(b.servers, func(s server) bool { return !s.down })
+	owner := e.Server
+	if owner == tape.None || b.servers[owner].down {
+		owner = slices.IndexFunc(b.servers, func(s server) bool { return !s.down })
 	}
-	if by >= 0 {
-		b.step(&b.servers[by])
+	if owner >= 0 {
+		b.step(&b.servers[owner])
 		*b.remarks.add() = remark{kind: e.Kind, server: raft.ID(e.Server + 1), text: e.Text, failure: failure}
-		b.room -= len(e.Text) / textPerEntry
+		b.workLeft -= len(e.Text) / textPerEntry
 	}
 }

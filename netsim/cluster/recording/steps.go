@@ -11,11 +11,14 @@ import (
 	"raftarium/raft"
 )
 
-func index(n int) raft.Index { return raft.Index(min(max(n, 0), 2*tape.MaxEvents)) }
-func term(n int) raft.Term   { return raft.Term(max(n, 0)) }
+// This file turns the events of servers into the states and effects of their steps.
 
-// enter moves a server to a term.
-func (st *state) enter(t raft.Term) {
+// toIndex and toTerm convert a number from the tape, which may be tape.Unknown or out of range.
+func toIndex(n int) raft.Index { return raft.Index(min(max(n, 0), 2*tape.MaxEvents)) }
+func toTerm(n int) raft.Term   { return raft.Term(max(n, 0)) }
+
+// enterTerm moves a server to a term.
+func (st *state) enterTerm(t raft.Term) {
 	if t != st.term {
 		st.term = t
 		st.role = raft.Follower
@@ -25,17 +28,20 @@ func (st *state) enter(t raft.Term) {
 	}
 }
 
+// change gives a server a new state from the tape. The tape has no saves, so change derives one from the
+// difference to the old state.
 func (b *builder) change(s *server, to *tape.State) {
 	oldTerm, oldVote := s.state.term, s.state.vote
 	st := b.edit(s)
 	s.noTerm = to.Term < 0
 	s.noRole = to.Role < 0
 	s.noCommit = to.Commit < 0
+
 	if !s.noTerm {
 		if b.playback.Real() {
-			st.term = term(to.Term) // it keeps the Details
+			st.term = toTerm(to.Term) // it keeps the Details
 		}
-		st.enter(term(to.Term))
+		st.enterTerm(toTerm(to.Term))
 	}
 	if !s.noRole {
 		st.role = raft.Role(to.Role)
@@ -49,9 +55,12 @@ func (b *builder) change(s *server, to *tape.State) {
 	if to.Vote >= 0 && to.Vote < len(b.servers) {
 		st.vote = raft.ID(to.Vote + 1)
 	}
+
 	// The tape can have a compaction before the applies of the same instant. The first snapshot of
 	// an entry comes from the server's own service, so this server has applied the entry.
-	if base := index(to.Base); base > max(b.applied, st.done()) && base <= st.last() && !b.playback.Real() {
+	base := toIndex(to.Base)
+	compactsUnapplied := base > max(b.applied, st.lastAppliedOrCompacted()) && base <= st.last()
+	if compactsUnapplied && !b.playback.Real() {
 		b.applyUpTo(st, base)
 	}
 	save := b.changeLog(st, to)
@@ -59,13 +68,16 @@ func (b *builder) change(s *server, to *tape.State) {
 		save = raft.Save{Snapshot: st.snapshot, From: st.snapshot.Index + 1, Entries: slices.Clip(st.log)}
 		*b.remarks.add() = remark{kind: tape.Synced, synced: 1}
 	}
+
 	if !s.noCommit {
-		st.commit = index(to.Commit)
+		st.commit = toIndex(to.Commit)
 	}
 	st.commit = min(st.commit, st.last())
 	st.applied = min(st.applied, st.last())
 	st.next, st.match = to.Next, to.Match
-	if save.Snapshot != nil || save.From != 0 || st.term != oldTerm || st.vote != oldVote {
+
+	logChanged := save.Snapshot != nil || save.From != 0
+	if logChanged || st.term != oldTerm || st.vote != oldVote {
 		save.State = raft.HardState{Term: st.term, Vote: st.vote}
 		*b.saves.add() = save
 		s.saved++
@@ -73,8 +85,10 @@ func (b *builder) change(s *server, to *tape.State) {
 	if b.playback.Real() {
 		s.saveCounts = append(s.saveCounts, s.saved)
 	}
-	if st.applied < st.snapshot.Index {
-		st.applied, b.applied = st.snapshot.Index, max(b.applied, st.snapshot.Index)
+
+	if st.applied < st.snapshot.Index { // the service takes over the snapshot
+		st.applied = st.snapshot.Index
+		b.applied = max(b.applied, st.snapshot.Index)
 		b.applies.add().Snapshot = st.snapshot
 	}
 }
@@ -82,8 +96,9 @@ func (b *builder) change(s *server, to *tape.State) {
 // changeLog updates a log, and returns the save that does the same to the world's disk. The stage
 // shows that disk while a server is down.
 func (b *builder) changeLog(st *state, to *tape.State) (save raft.Save) {
-	old, base := *st, index(to.Base)
-	var kept []raft.Entry
+	old := *st
+	base := toIndex(to.Base)
+	var kept []raft.Entry // the old entries after the new snapshot
 	if base >= old.snapshot.Index && base <= old.last() {
 		kept = old.log[base-old.snapshot.Index:]
 		if base > old.snapshot.Index && b.terms[base] == 0 {
@@ -94,32 +109,43 @@ func (b *builder) changeLog(st *state, to *tape.State) (save raft.Save) {
 		st.snapshot = &raft.Snapshot{Index: base, Term: b.terms[base]}
 		save.Snapshot = st.snapshot
 	}
-	// After a restart, the tape repeats the whole log.
-	keep, added := min(to.Keep, len(kept)), to.Entries
-	for len(added) > 0 && keep < len(kept) && kept[keep].Term == term(added[0].Term) && bytes.Equal(kept[keep].Data, b.entry(added[0], kept[keep].Index).Data) {
-		keep, added = keep+1, added[1:]
+
+	// After a restart, the tape repeats the whole log. Entries that the log already has are no change.
+	keep := min(to.Keep, len(kept))
+	added := to.Entries
+	isSame := func(have raft.Entry, e tape.Entry) bool {
+		return have.Term == toTerm(e.Term) && bytes.Equal(have.Data, b.entry(e, have.Index).Data)
 	}
+	for len(added) > 0 && keep < len(kept) && isSame(kept[keep], added[0]) {
+		keep++
+		added = added[1:]
+	}
+
 	st.log = kept
 	if keep < len(kept) {
-		st.log, b.room = slices.Clip(kept[:keep]), b.room-keep
+		st.log = slices.Clip(kept[:keep]) // earlier states share the array, so the next append must copy it
+		b.workLeft -= keep
 	}
 	for _, e := range added {
 		st.log = append(st.log, b.entry(e, st.last()+1))
 	}
 	if keep < len(kept) || len(added) > 0 || base < old.snapshot.Index {
-		save.From, save.Entries = base+raft.Index(keep)+1, slices.Clip(st.log[keep:])
+		save.From = base + raft.Index(keep) + 1
+		save.Entries = slices.Clip(st.log[keep:])
 	}
 	return save
 }
 
 // entry returns the entry of a log at an index.
 func (b *builder) entry(e tape.Entry, i raft.Index) raft.Entry {
-	made := raft.Entry{Term: term(e.Term), Index: i, Data: b.label(e.Command)}
+	made := raft.Entry{Term: toTerm(e.Term), Index: i, Data: b.label(e.Command)}
 	if b.playback.Real() && len(made.Data) > 0 {
 		made.Kind, made.Data = raft.EntryKind(made.Data[0]), made.Data[1:]
 	}
-	command, traced := b.proposed[proposal{e, int(i)}]
-	if !traced {
+
+	// The entry of a known operation has the data of that operation: see findProposals.
+	command, known := b.proposed[proposal{e, int(i)}]
+	if !known {
 		command = b.proposed[proposal{e, 0}]
 	}
 	if command != nil {
@@ -130,7 +156,7 @@ func (b *builder) entry(e tape.Entry, i raft.Index) raft.Entry {
 
 // label returns the data of an entry with a command. All logs share it.
 func (b *builder) label(command string) []byte {
-	if b.room -= 1 + len(command)/textPerEntry; b.room < 0 {
+	if !b.spend(1 + len(command)/textPerEntry) {
 		return nil
 	}
 	data, known := b.labels[command]
@@ -149,27 +175,33 @@ func (b *builder) label(command string) []byte {
 // from the service.
 func (b *builder) apply(s *server, e *tape.Event) {
 	if b.playback.Real() {
-		if st, i := b.edit(s), index(e.N); i > st.done() && i <= st.last() {
+		st := b.edit(s)
+		if i := toIndex(e.N); i > st.lastAppliedOrCompacted() && i <= st.last() {
 			b.applyUpTo(st, i)
 			st.applied = i
 		}
 		return
 	}
-	const mostNoOps = 1000
-	old, data := s.state, b.label(e.Text)
-	first, last := max(index(e.N), old.done()+1), min(old.last(), old.done()+mostNoOps)
-	if first > index(e.N) && !s.noCommit {
+
+	const maxNoOps = 1000
+	old := s.state
+	data := b.label(e.Text)
+	first := max(toIndex(e.N), old.lastAppliedOrCompacted()+1)
+	last := min(old.last(), old.lastAppliedOrCompacted()+maxNoOps)
+	if first > toIndex(e.N) && !s.noCommit {
 		last = min(last, old.commit) // a repeated apply must not commit a later entry with an equal command
 	}
 	for i := first; i <= last; i++ {
-		if has := old.log[i-old.snapshot.Index-1].Data; bytes.Equal(has, data) || bytes.Equal(b.labelOf[&has[0]], data) {
+		inLog := old.log[i-old.snapshot.Index-1].Data
+		if bytes.Equal(inLog, data) || bytes.Equal(b.labelOf[&inLog[0]], data) {
 			st := b.edit(s)
 			b.applyUpTo(st, i)
-			st.applied, st.commit = i, max(st.commit, i)
+			st.applied = i
+			st.commit = max(st.commit, i)
 			return
 		}
 		if (i-first)%16 == 15 { // a comparison costs less than a copy
-			b.room -= 1 + len(data)/1024
+			b.workLeft -= 1 + len(data)/1024
 		}
 	}
 }
@@ -177,9 +209,11 @@ func (b *builder) apply(s *server, e *tape.Event) {
 // applyUpTo adds the effect that applies the next entries of a log.
 func (b *builder) applyUpTo(st *state, last raft.Index) {
 	base := st.snapshot.Index
-	b.applies.add().Entries, b.applied = slices.Clip(st.log[st.done()-base:last-base]), max(b.applied, last)
+	b.applies.add().Entries = slices.Clip(st.log[st.lastAppliedOrCompacted()-base : last-base])
+	b.applied = max(b.applied, last)
 }
 
+// send adds a message of a lab. It counts as lost unless a Deliver follows.
 func (b *builder) send(s *server, m *tape.Message, duplicate bool) {
 	var request *flight
 	if m.Request != tape.None {
@@ -194,17 +228,18 @@ func (b *builder) send(s *server, m *tape.Message, duplicate bool) {
 	b.step(s)
 	f := b.flights.add()
 	f.from, f.to = uint8(s.id), uint8(m.To+1)
-	f.term = term(m.Term)
-	f.step, f.latency = b.steps.rows-1, time.Duration(m.Latency)*time.Microsecond
+	f.term = toTerm(m.Term)
+	f.step = b.steps.rows - 1
+	f.latency = time.Duration(m.Latency) * time.Microsecond
 	if request == nil {
 		f.rpc = uint8(m.RPC)
-		f.index, f.indexTerm = uint32(index(m.Index)), term(m.IndexTerm)
-		f.commit = uint32(index(m.Commit))
+		f.index, f.indexTerm = uint32(toIndex(m.Index)), toTerm(m.IndexTerm)
+		f.commit = uint32(toIndex(m.Commit))
 		if m.RPC == tape.AppendEntries && len(m.Terms) > 0 {
 			f.batch = b.batches.rows
 			*b.batches.add() = b.entries(s.state, m)
 		}
-	} else {
+	} else { // a reply of Figure 2 has no index, so it takes that of its request
 		f.rpc = request.rpc
 		f.index = request.index
 		f.reply = true
@@ -213,28 +248,30 @@ func (b *builder) send(s *server, m *tape.Message, duplicate bool) {
 			f.index += uint32(len(*b.batches.at(request.batch)))
 		}
 	}
+
 	f.copy = duplicate
 	if duplicate {
 		return // it says nothing about the present state of its sender
 	}
 	if s.noTerm && f.term > s.state.term {
-		b.edit(s).enter(f.term)
+		b.edit(s).enterTerm(f.term)
 		b.saves.add().State.Term = f.term // the stage shows the disk while the server is down
 	}
 	b.infer(s, m)
 }
 
-// infer takes the leader from a message, and the role if the struct does not have it.
+// infer takes the leader from a message that a server sends, and also its role if the lab's code does not show it.
 func (b *builder) infer(s *server, m *tape.Message) {
 	st := s.state
 	role, leader := st.role, st.leader
 	switch {
-	case m.Request != tape.None:
-		if m.RPC != tape.RequestVote && b.flights.at(row(m.Request)).term == st.term && (s.noRole || role != raft.Leader) {
+	case m.Request != tape.None: // a reply
+		answersLeader := m.RPC != tape.RequestVote && b.flights.at(row(m.Request)).term == st.term
+		if answersLeader && (s.noRole || role != raft.Leader) {
 			role, leader = raft.Follower, raft.ID(m.To+1)
 		}
-	case term(m.Term) != st.term || !s.noRole:
-	case m.RPC != tape.RequestVote:
+	case toTerm(m.Term) != st.term || !s.noRole: // the request is of another term, or the role is known
+	case m.RPC != tape.RequestVote: // only a leader sends entries and snapshots
 		role, leader = raft.Leader, s.id
 	case leader == raft.None:
 		role = raft.Candidate
@@ -249,30 +286,36 @@ func (b *builder) infer(s *server, m *tape.Message) {
 
 // entries returns the entries of an AppendEntries, from the log of its sender if that has them.
 func (b *builder) entries(st *state, m *tape.Message) (list []raft.Entry) {
-	n, from := m.Count(), m.Index-int(st.snapshot.Index)
-	if from >= 0 && from <= len(st.log)-n && st.log[from+n-1].Term == term(m.Terms[len(m.Terms)-2]) {
+	// m.Terms has pairs of a term and a number of entries.
+	n := m.Count()
+	from := m.Index - int(st.snapshot.Index) // position of the first entry in st.log
+	withinLog := from >= 0 && from <= len(st.log)-n
+	if withinLog && st.log[from+n-1].Term == toTerm(m.Terms[len(m.Terms)-2]) {
 		return slices.Clip(st.log[from : from+n])
 	}
+
 	// The tape has only the terms of these entries.
-	if b.room -= n; b.room < 0 {
+	if !b.spend(n) {
 		return nil
 	}
 	list = make([]raft.Entry, 0, n)
 	for i := 0; i < len(m.Terms); i += 2 {
 		for range m.Terms[i+1] {
-			list = append(list, raft.Entry{Term: term(m.Terms[i]), Index: index(m.Index) + raft.Index(len(list)) + 1})
+			list = append(list, raft.Entry{Term: toTerm(m.Terms[i]), Index: toIndex(m.Index) + raft.Index(len(list)) + 1})
 		}
 	}
 	return list
 }
 
+// deliver adds the step in which a server receives a message. Only now is the latency of the message known.
 func (b *builder) deliver(s *server, f *flight) {
-	b.open = raft.None
+	b.currentServer = raft.None
 	if raft.ID(f.to) != s.id || f.arrives {
 		return
 	}
 	b.step(s).delivered = true
-	f.arrives, f.latency = true, b.now.Sub(b.steps.at(f.step).at)
+	f.arrives = true
+	f.latency = b.now.Sub(b.steps.at(f.step).at)
 	if f.is(tape.RequestVote) && f.ok && f.term == s.state.term {
 		b.edit(s).votes |= 1 << f.from
 	}

@@ -56,16 +56,16 @@ type state struct {
 	commit, applied raft.Index
 	snapshot        *raft.Snapshot // never nil
 	log             []raft.Entry
-	next, match     []int
-	detail          *detail
+	next, match     []int   // nextIndex and matchIndex of a leader, by ID-1
+	detail          *detail // nil in a lab
 }
 
 func (s *state) last() raft.Index { return s.snapshot.Index + raft.Index(len(s.log)) }
 
-// done returns the last index that is applied or compacted.
-func (s *state) done() raft.Index { return max(s.applied, s.snapshot.Index) }
+// lastAppliedOrCompacted returns the last index that is applied or compacted.
+func (s *state) lastAppliedOrCompacted() raft.Index { return max(s.applied, s.snapshot.Index) }
 
-// flight is a message with its fate.
+// flight is a recorded message, with its latency and whether it arrives. Its fields are those of tape.Message.
 type flight struct {
 	term, indexTerm raft.Term
 	// latency is the planned one if the message does not arrive, and 0 if it is dropped at once.
@@ -77,15 +77,17 @@ type flight struct {
 	from, to      uint8 // each a raft.ID
 	reply, ok     bool
 	arrives       bool
-	copy          bool // see tape.Copy
+	copy          bool // the network has duplicated an earlier message: see tape.Copy
 }
 
-// exact is the rpc of a Transmit. Its batch is a row of messages.
-const exact = 0xff
+// exactRPC is the rpc of a message of a real process (tape.Transmit). The batch of such a flight is a row
+// of track.messages, which has the whole message.
+const exactRPC = 0xff
 
 func (f *flight) is(rpc tape.RPC) bool { return tape.RPC(f.rpc) == rpc }
 
-// remark is a Print, an Evidence, a Found, a Gap, a Reply or a Synced.
+// remark is an effect of a step that raft.Effects cannot express. Its kind is tape.Print, Evidence, Found,
+// Gap, Reply or Synced.
 type remark struct {
 	kind    tape.Kind
 	server  raft.ID // None for the test
