@@ -44,7 +44,7 @@ const (
 type Part struct {
 	Right  bool `json:"right"`
 	Points int  `json:"points"`
-	Of     int  `json:"of"`
+	Of     int  `json:"of"` // the possible points
 	// Hint explains a wrong answer without revealing the solution.
 	Hint string `json:"hint,omitempty"`
 }
@@ -132,12 +132,16 @@ func (s *Solution) Grade(code cluster.Code, a Answer) (Marks, error) {
 	return m, s.gradeRule(&m.Rule, code, a.Rule)
 }
 
-func (p *Part) right() { p.Right, p.Points = true, p.Of }
+// markRight gives the part all its points.
+func (p *Part) markRight() {
+	p.Right = true
+	p.Points = p.Of
+}
 
 func (s *Solution) gradeProperty(p *Part, given check.Property) {
 	switch given {
 	case s.Violation.Property:
-		p.right()
+		p.markRight()
 	case "":
 		p.Hint = "no property was named: run the scenario, and look at the first violation"
 	default:
@@ -149,18 +153,19 @@ func (s *Solution) gradeProperty(p *Part, given check.Property) {
 	}
 }
 
+// gradeEvent grades the event of an answer. Its hint says in which direction to search.
 func (s *Solution) gradeEvent(p *Part, given netsim.EventID) {
 	inChain, afterWrong := s.placeInChains(given)
-	wrong := slices.Contains(s.Wrong, given)
-	late := given > s.right[0]
+	isFaulty := slices.Contains(s.Wrong, given)
+	late := given > s.fullCredit[0]
 	switch {
-	case slices.Contains(s.right, given):
-		p.right()
+	case slices.Contains(s.fullCredit, given):
+		p.markRight()
 	case given == 0:
 		p.Hint = "no event was named: follow the causes of the violation back, and check each event against the rules of Raft"
 	case given > s.Violation.Event:
 		p.Hint = fmt.Sprintf("that is after the violation, which shows in event %d", s.Violation.Event)
-	case afterWrong || (late && wrong):
+	case afterWrong || (late && isFaulty):
 		p.Points = p.Of / 2
 		p.Hint = "an earlier event is already wrong: look earlier"
 		if s.Caused {
@@ -193,10 +198,12 @@ func (s *Solution) placeInChains(id netsim.EventID) (inChain, afterWrong bool) {
 	return inChain, afterWrong
 }
 
+// gradeRule grades the rule of an answer. For another rule than the missing one, it runs the scenario without
+// that rule in place of the bug. An equal run counts as right, because the student cannot tell the two apart.
 func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 	switch given {
 	case s.Rule.Name:
-		p.right()
+		p.markRight()
 		return nil
 	case "":
 		p.Hint = "no rule was named: choose one from the list of rules"
@@ -206,6 +213,7 @@ func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 		p.Hint = err.Error()
 		return nil
 	}
+
 	sc, err := Scenario(code, s.bug)
 	if err != nil {
 		return err
@@ -218,12 +226,13 @@ func (s *Solution) gradeRule(p *Part, code cluster.Code, given string) error {
 	if err != nil {
 		return err
 	}
-	list := toViolation(other, netsim.Time(sc.Config.For))
+
+	list := runToViolation(other, netsim.Time(sc.Config.For))
 	switch {
 	case len(list) == 0:
 		p.Hint = fmt.Sprintf("without %s this scenario runs differently, and nothing is violated", given)
 	case other.Digest() == s.digest && list[0] == s.Violation:
-		p.right() // both rules give the same run
+		p.markRight() // both rules give the same run
 	case list[0].Property == s.Violation.Property:
 		p.Hint = fmt.Sprintf("without %s the same property is violated, but differently: in event %d", given, list[0].Event)
 	default:

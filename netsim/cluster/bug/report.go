@@ -23,15 +23,15 @@ type Report struct {
 // Explanation is the solution of a bug, as a report shows it.
 type Explanation struct {
 	Property  check.Property `json:"property"`
-	Violation string         `json:"violation"`
-	In        netsim.EventID `json:"violation_event"`
-	Event     netsim.EventID `json:"event"`
-	Happened  string         `json:"happened"`
-	Caused    bool           `json:"in_chain"`
+	Violation string         `json:"violation"`       // its text
+	In        netsim.EventID `json:"violation_event"` // the event in which the violation shows
+	Event     netsim.EventID `json:"event"`           // see Solution.First
+	Happened  string         `json:"happened"`        // describes Event
+	Caused    bool           `json:"in_chain"`        // see Solution.Caused
 	Rule      string         `json:"rule"`
-	Section   string         `json:"section"`
-	Summary   string         `json:"summary"`
-	Holds     bool           `json:"holds_with_the_rule"`
+	Section   string         `json:"section"`             // the source of the rule
+	Summary   string         `json:"summary"`             // of the rule
+	Holds     bool           `json:"holds_with_the_rule"` // see Solution.Holds
 }
 
 // Mark grades an answer that passed Answer.Check. It adds the solution if the answer is correct
@@ -42,13 +42,15 @@ func Mark(code cluster.Code, b *cluster.Bug, a Answer, explain bool) (*Report, e
 		return nil, err
 	}
 	r := &Report{Bug: b.Name, Of: Points, answer: a}
-	if r.Marks, err = sol.Grade(code, a); err != nil {
+	r.Marks, err = sol.Grade(code, a)
+	if err != nil {
 		return nil, err
 	}
 	r.Points = r.Marks.Points()
 	if !explain && !r.Full() {
 		return r, nil
 	}
+
 	holds, err := sol.Holds(code)
 	if err != nil {
 		return nil, err
@@ -72,10 +74,10 @@ type Told struct {
 // solution if there is one.
 func (r *Report) Words() []Told {
 	var out []Told
-	say := func(indent int, format string, args ...any) {
+	addLine := func(indent int, format string, args ...any) {
 		out = append(out, Told{fmt.Sprintf(format, args...), indent})
 	}
-	part := func(name, given string, p *Part) {
+	addPart := func(name, given string, p *Part) {
 		mark := "right"
 		switch {
 		case p.Right:
@@ -87,41 +89,45 @@ func (r *Report) Words() []Told {
 		if given == "" {
 			given = "-"
 		}
-		say(0, "%-9s  %d/%d  %s: %s", name, p.Points, p.Of, given, mark)
+		addLine(0, "%-9s  %d/%d  %s: %s", name, p.Points, p.Of, given, mark)
 		if p.Hint != "" {
-			say(16, "%s", p.Hint)
+			addLine(16, "%s", p.Hint)
 		}
 	}
+
 	event := ""
 	if r.answer.Event != 0 {
 		event = fmt.Sprint(r.answer.Event)
 	}
-	part("property", string(r.answer.Property), &r.Property)
-	part("event", event, &r.Event)
-	part("rule", r.answer.Rule, &r.Rule)
-	say(0, "%d of %d points", r.Points, r.Of)
+	addPart("property", string(r.answer.Property), &r.Property)
+	addPart("event", event, &r.Event)
+	addPart("rule", r.answer.Rule, &r.Rule)
+	addLine(0, "%d of %d points", r.Points, r.Of)
+
 	s := r.Solution
 	if s == nil {
 		return out
 	}
-	say(0, "")
-	say(0, "violated: %s, in event %d", s.Property, s.In)
-	say(4, "%s", s.Violation)
+	addLine(0, "")
+	addLine(0, "violated: %s, in event %d", s.Property, s.In)
+	addLine(4, "%s", s.Violation)
+
 	where := "the first wrong event among its causes"
 	if !s.Caused {
 		where = "the first wrong event of the run"
 	}
-	say(0, "%s: %d", where, s.Event)
-	say(4, "%s", s.Happened)
+	addLine(0, "%s: %d", where, s.Event)
+	addLine(4, "%s", s.Happened)
 	if r.Event.Right && r.answer.Event != s.Event {
-		say(4, "Your event %d is right too: it is the first wrong one of another chain of causes, or of the run.", r.answer.Event)
+		addLine(4, "Your event %d is right too: it is the first wrong one of another chain of causes, or of the run.", r.answer.Event)
 	}
-	say(0, "missing: %s, %s", s.Rule, s.Section)
-	say(4, "%s", s.Summary)
+
+	addLine(0, "missing: %s, %s", s.Rule, s.Section)
+	addLine(4, "%s", s.Summary)
 	if s.Holds {
-		say(0, "With the rule on, the same scenario violates nothing.")
+		addLine(0, "With the rule on, the same scenario violates nothing.")
 	} else {
-		say(0, "With the rule on, the same scenario violates something else.")
+		addLine(0, "With the rule on, the same scenario violates something else.")
 	}
 	return out
 }

@@ -23,10 +23,11 @@ type Solution struct {
 	// Violation is the first violation of the run.
 	Violation check.Violation
 	Rule      raft.Rule // the missing rule
-	// First is the earliest faulty event in Chain and in the chain of causes of the event that the
-	// violation contradicts, and then Caused is true. If neither chain has one, or the violation is
-	// a stall, First is the first faulty event of the run.
-	First  netsim.Record
+	// First is the event that the student must find. It is the earliest faulty event in Chain and in the
+	// chain of causes of the event that the violation contradicts. If neither chain has one, or the
+	// violation is a stall, it is the first faulty event of the run.
+	First netsim.Record
+	// Caused reports that First is in one of these chains.
 	Caused bool
 	// Chain is the chain of causes of the violation, the first cause first, up to the
 	// event during which it showed.
@@ -36,16 +37,16 @@ type Solution struct {
 
 	// chains has Chain and the chain of the contradicted event, which may be empty. A stall has no chains.
 	chains [][]netsim.Record
-	// right lists the events that earn all points, in order. First is one of them.
-	right []netsim.EventID
+	// fullCredit lists the events that earn all points, in order. First is one of them.
+	fullCredit []netsim.EventID
 
-	bug    *cluster.Bug
-	digest uint64
-	trace  *cluster.Session
+	bug     *cluster.Bug
+	digest  uint64           // of the run up to the violation
+	session *cluster.Session // at the violation, with a trace of all events
 }
 
-// traced is the length of the trace. It exceeds the number of events in any bug's run.
-const traced = 1 << 20
+// traceLength is the length of the trace. It exceeds the number of events in any bug's run.
+const traceLength = 1 << 20
 
 // Scenario reads the scenario of a bug.
 func Scenario(code cluster.Code, b *cluster.Bug) (*script.Scenario, error) {
@@ -73,16 +74,21 @@ func Solve(code cluster.Code, b *cluster.Bug) (*Solution, error) {
 	if at := slices.IndexFunc(rules, func(r raft.Rule) bool { return r.Name == b.Rule }); at >= 0 {
 		s.Rule = rules[at]
 	}
-	if s.trace, err = cluster.Open(code, sc, cluster.Options{Trace: traced, Twins: true}); err != nil {
+
+	// With Twins, each machine runs beside a copy that follows the rule. Departures lists their differences.
+	s.session, err = cluster.Open(code, sc, cluster.Options{Trace: traceLength, Twins: true})
+	if err != nil {
 		return nil, fmt.Errorf("the bug %s: %w", b.Name, err)
 	}
-	list := toViolation(s.trace, netsim.Time(sc.Config.For))
+	list := runToViolation(s.session, netsim.Time(sc.Config.For))
 	if len(list) == 0 {
 		return nil, fmt.Errorf("the scenario of the bug %s violates nothing", b.Name)
 	}
-	s.Violation, s.digest = list[0], s.trace.Digest()
-	s.Chain = s.trace.Causes(s.Violation.Event, traced)
-	for _, id := range s.trace.Departures() {
+
+	s.Violation = list[0]
+	s.digest = s.session.Digest()
+	s.Chain = s.session.Causes(s.Violation.Event, traceLength)
+	for _, id := range s.session.Departures() {
 		if id <= s.Violation.Event {
 			s.Wrong = append(s.Wrong, id)
 		}
@@ -90,44 +96,44 @@ func Solve(code cluster.Code, b *cluster.Bug) (*Solution, error) {
 	if len(s.Wrong) == 0 {
 		return nil, fmt.Errorf("in the scenario of the bug %s no machine breaks the rule", b.Name)
 	}
-	s.choose()
+	s.chooseFirst()
 	return &s, nil
 }
 
-// toViolation runs a session up to its first violation, or to its end.
-func toViolation(s *cluster.Session, end netsim.Time) []check.Violation {
+// runToViolation runs a session up to its first violation, or to its end.
+func runToViolation(s *cluster.Session, end netsim.Time) []check.Violation {
 	if !s.AdvanceTo(end) {
 		return s.Judge().Violations()
 	}
 	return s.Final().Violations
 }
 
-// choose picks the first wrong event, and the other events that earn all points.
+// chooseFirst picks the first wrong event, and the other events that earn all points.
 //
 // A violation often consists of two events, such as the elections of two leaders, and a student may
 // follow the causes of either. So the first wrong event of each chain is right. If the violation's own
 // chain has none, the first one of the run is right too.
-func (s *Solution) choose() {
-	if !stall(s.Violation.Property) {
-		s.chains = [][]netsim.Record{s.Chain, s.trace.Causes(s.Violation.Against.Event, traced)}
+func (s *Solution) chooseFirst() {
+	if !isStall(s.Violation.Property) {
+		s.chains = [][]netsim.Record{s.Chain, s.session.Causes(s.Violation.Against.Event, traceLength)}
 	}
 	for _, chain := range s.chains {
 		if id := s.firstWrong(chain); id != 0 {
-			s.right = append(s.right, id)
+			s.fullCredit = append(s.fullCredit, id)
 		}
 	}
 
 	first := s.Wrong[0]
-	s.Caused = len(s.right) > 0
+	s.Caused = len(s.fullCredit) > 0
 	if s.Caused {
-		first = slices.Min(s.right)
+		first = slices.Min(s.fullCredit)
 	}
 	s.First = s.event(first)
 
 	if !s.Caused || s.firstWrong(s.Chain) == 0 {
-		s.right = append(s.right, s.Wrong[0])
+		s.fullCredit = append(s.fullCredit, s.Wrong[0])
 	}
-	slices.Sort(s.right)
+	slices.Sort(s.fullCredit)
 }
 
 // firstWrong returns the first faulty event of a chain, or 0.
@@ -140,12 +146,12 @@ func (s *Solution) firstWrong(chain []netsim.Record) netsim.EventID {
 	return 0
 }
 
-// stall reports whether p is a liveness property.
-func stall(p check.Property) bool { return p == check.Progress || p == check.ChangeEnds }
+// isStall reports whether p is a liveness property.
+func isStall(p check.Property) bool { return p == check.Progress || p == check.ChangeEnds }
 
 // event is the record of an event of the run.
 func (s *Solution) event(id netsim.EventID) netsim.Record {
-	if r, ok := s.trace.Trace(id); ok {
+	if r, ok := s.session.Trace(id); ok {
 		return *r
 	}
 	return netsim.Record{ID: id} // unreachable: the trace holds the whole run
