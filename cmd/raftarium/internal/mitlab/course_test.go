@@ -63,6 +63,19 @@ func TestTheServiceOfAKilledProcessStops(t *testing.T) {
 	}
 }
 
+func TestATesterThatOurFilesDoNotFitIsNotBlamedOnTheStudent(t *testing.T) {
+	slow.Test(t, "compiles a lab")
+	dir := edited(t)
+	must(0, os.CopyFS(dir, os.DirFS(smallLab+"/../processes")))
+	tester := string(must(os.ReadFile(dir + "/tester1/tester.go")))
+	writeFiles(t, dir, "tester1/tester.go", strings.ReplaceAll(tester, "SnapshotSize", "SnapshotBytes"))
+
+	status, out := command(t, dir, "--run", "4B")
+	if status != statusNotJudged || !strings.Contains(out, "does not know this version of the course's tester") || strings.Contains(out, "restore") {
+		t.Errorf("got status %d and\n%s\nwant an unknown tester", status, out)
+	}
+}
+
 func TestAShardedServiceIsFollowedIntoItsGroups(t *testing.T) {
 	r := variant(t, smallLab+"/shardkv", "shardkv", "TestMove")
 	r.CoursePackage = "shardkv"

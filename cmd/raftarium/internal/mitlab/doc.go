@@ -72,7 +72,7 @@
 //	folders, and the files of the tester          build/tree.go, job/stack.go           error, or wrong lines
 //	methods that get hooks                        build/rewrite.go, build/service.go    often silent
 //	the interface of labrpc                       probe/network.go, rpcserver.go        compile error
-//	a process for each server (2026)              build/tester, probe/rpcserver.go      compile error
+//	a process for each server (2026)              build/tester*, probe/rpcserver.go     unknown tester
 //	the Raft's methods, the tester's snapshots    probe/node.go                         often silent
 //	the fields of ApplyMsg                        probe/applymsg.go                     no progress, or silent
 //	the Persister's methods and its snapshot      probe/faults.go, snapshot.go,         often silent
@@ -92,8 +92,9 @@
 //     lack the tries and the cause.
 //   - With the versioned Put, a snapshot that loses the table of duplicates is not noticed. That is usually
 //     harmless.
-//   - The operations of the tests in rsm are not seen, nor those on a test's second network. In that
+//   - The operations of the tests in rsm are not judged, nor those on a test's second network. In that
 //     folder, the lab's own tests of 4A run until the Clerk sends RPCs, and our service tests from then on.
+//   - A deadlock is missed if no call waits for it, or if it begins in the last second before a crash.
 //   - For the single server, the lab's own tests of memory are skipped. For the sharded service, only the
 //     lab's own test checks that clerks make progress.
 //   - Nothing warns of a run that depends on addresses, or on the order in which gob or reflect go through

@@ -9,6 +9,7 @@ import (
 	"raftarium/cmd/raftarium/internal/cli"
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 	"raftarium/cmd/raftarium/internal/mitlab/judge"
+	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/netsim/cluster/script/plain"
 )
 
@@ -62,6 +63,7 @@ func (r *runner) describe(ctx context.Context, o *outcome) (f *Failure, err erro
 	clean := r.scrubber()
 	f.Finding = *clean.finding(shown.Format())
 	f.facts, f.index = factsOf(&shown, clean), shown.Index
+	f.outdatedStates = clean.finding(&tape.Finding{Lines: job.Texts(o.Failure.OutdatedStates)}).Lines
 	f.namesServer = shown.UsesNames()
 	f.onlyRaft = r.runsOnlyRaft(o.spec)
 	f.Warn = r.warnCommand(o.rule())

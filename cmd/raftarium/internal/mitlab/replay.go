@@ -2,6 +2,7 @@ package mitlab
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -70,6 +71,19 @@ func (r *runner) moreSeedsCommand() string {
 	}
 	seeds := min(max(factor*len(r.Seeds), replaySeeds), maxSeeds)
 	return r.command(append(words, "--seeds", strconv.Itoa(seeds)), r.Time, r.Warn)
+}
+
+// courseCommand returns the command that runs the course's own tests. It returns "" if the runs were such tests, or
+// if the tree has none.
+func (r *runner) courseCommand() string {
+	const everyTest = "Test"
+	if r.CoursePackage != "" {
+		return ""
+	}
+	if _, _, err := r.Tree.CourseTests(regexp.MustCompile(everyTest)); err != nil {
+		return ""
+	}
+	return r.command([]string{"--run", everyTest}, r.Time, r.Warn)
 }
 
 // command returns a command with the flags that select some runs, and with the user's settings.

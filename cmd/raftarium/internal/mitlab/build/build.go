@@ -3,7 +3,6 @@ package build
 import (
 	"cmp"
 	"context"
-	_ "embed" // for the files of the tester
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -21,13 +20,6 @@ import (
 	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster/recording/tape"
 	"raftarium/web/gotool"
-)
-
-var (
-	//go:embed tester/daemon.go.txt
-	daemonSource string
-	//go:embed tester/sockrpc.go.txt
-	socketSource string
 )
 
 // EntryPoint is the test function that makes a run.
@@ -49,14 +41,18 @@ type Program struct {
 // CompileError has the compiler's messages, with file names relative to the root of the tree.
 type CompileError struct {
 	Messages string
-	// Ours means that the code compiles without the replacements of raftarium.
+	// Ours means that the replacements of raftarium cause the error, and not the student's code.
 	Ours bool
+
+	unknownTester bool // these replacements do not fit the course's own files
 }
 
 // Error returns the messages below a heading, without the control characters of quoted code.
 func (e *CompileError) Error() string {
 	heading := "the code does not compile:\n"
-	if e.Ours {
+	if e.unknownTester {
+		heading = "lab does not know this version of the course's tester:\n"
+	} else if e.Ours {
 		heading = "your code compiles with go test, but not with the parts that raftarium replaces:\n"
 	}
 	return heading + regexp.MustCompile(`[^\P{Cc}\n\t]`).ReplaceAllString(e.Messages, "\uFFFD")
@@ -120,18 +116,18 @@ func (t *Tree) moduleOverlay() map[string]string {
 func (t *Tree) overlay(o Options) (map[string]string, error) {
 	files := t.moduleOverlay()
 	add := func(pkg, name, text string) { files[filepath.Join(t.Root, pkg, job.Prefix+name)] = text }
-	service := t.observed(o.Package)
+	observed := observedCode{service: t.observed(o.Package), rsm: slices.ContainsFunc(t.closure(o.Package), isRSM)}
 	for _, pkg := range t.closure(o.Package) {
 		if err := t.syntax(pkg); err != nil {
 			return nil, err
 		}
 		for _, f := range t.files(pkg) {
 			switch {
-			case pkg == "labrpc", pkg == "tester1/sockrpc", pkg == "tester1" && strings.HasPrefix(filepath.Base(f.path), "daemon"),
+			case pkg == "labrpc", pkg == "tester1/sockrpc", isDaemonFile(pkg, f),
 				f.isTest() && (pkg != o.Package || strings.HasSuffix(f.ast.Name.Name, "_test")):
 				files[f.path] = ""
 			case f.err == nil:
-				files[f.path] = t.rewrite(pkg, service, f)
+				files[f.path] = t.rewrite(pkg, observed, f)
 			}
 		}
 	}
@@ -161,7 +157,7 @@ func (t *Tree) overlay(o Options) (map[string]string, error) {
 		}
 	}
 	if t.processes() {
-		add("tester1", "daemon.go", adapt.Replace(daemonSource))
+		add("tester1", "daemon.go", adapt.Replace(t.daemonSource()))
 		add("tester1/sockrpc", "sockrpc.go", adapt.Replace(socketSource))
 	}
 	add(o.Package, "test.go", t.entryPoint(o.Package))
@@ -219,18 +215,19 @@ func (t *Tree) explain(out string, backing map[string]string, compilesUnchanged 
 	// The hooks shift the columns, so these are omitted.
 	place := regexp.MustCompile(`(^\s*| at )(.+?\.go):(\d+)(:\d+)?`)
 	var lines []string
-	ours, theirs := false, false
+	var files []string // those that the messages name
 	for line := range strings.Lines(out) {
 		for _, m := range place.FindAllStringSubmatch(line, -1) {
 			name := filepath.ToSlash(strings.TrimPrefix(cmp.Or(backing[filepath.Base(m[2])], m[2]), t.Root+string(filepath.Separator)))
 			line = strings.Replace(line, m[0], m[1]+name+":"+m[3], 1)
-			ours, theirs = ours || job.OfCourse(name), theirs || !job.OfCourse(name)
+			files = append(files, name)
 		}
 		if !strings.HasPrefix(line, "#") && !strings.HasPrefix(line, "FAIL") && !strings.HasPrefix(line, "go: downloading") && len(lines) < 20 {
 			lines = append(lines, strings.NewReplacer(hook+".", "", turn+".", "", job.Prefix+"Make", "Make").Replace(line))
 		}
 	}
 	text := strings.TrimSpace(strings.Join(lines, ""))
+	inStudentCode := !all(files, job.OfCourse)
 	switch {
 	case strings.Contains(out, "requires cgo") || strings.Contains(out, "C compiler"):
 		return errors.New("--race needs a C compiler on this system: install gcc, or leave out --race")
@@ -240,11 +237,16 @@ func (t *Tree) explain(out string, backing map[string]string, compilesUnchanged 
 		text += "\n" + t.downloadAdvice(out)
 	case strings.Contains(out, "inconsistent vendoring"):
 		return fmt.Errorf("the folder vendor does not match go.mod: run `go mod vendor` in %s, or remove the folder", t.Root)
-	case !ours && !theirs:
+	case len(files) == 0:
 		return fmt.Errorf("the go command fails:\n%s", text)
+	case all(files, isAddedToTester):
+		return unknownTester(text)
 	case compilesUnchanged():
+		if all(files, isInTester) {
+			return unknownTester(text)
+		}
 		return &CompileError{Messages: text + "\n" + replacementAdvice(out), Ours: true}
-	case !theirs || strings.Contains(out, "labrpc."):
+	case !inStudentCode || strings.Contains(out, "labrpc."):
 		text += "\nraftarium replaces labrpc, and needs the course's tester. If you changed labrpc, config.go or another file of the course, restore it."
 	}
 	return &CompileError{Messages: text}

@@ -74,8 +74,14 @@ func (t *Tree) newRewriter(pkg string, f *file) *rewriter {
 	return r
 }
 
-// rewrite returns the text of a file with its hooks. service is the package of the service under test, or "".
-func (t *Tree) rewrite(pkg, service string, f *file) string {
+// observedCode describes the layers above Raft in a test program.
+type observedCode struct {
+	service string // the package of the service under test, or ""
+	rsm     bool   // the program has the package rsm
+}
+
+// rewrite returns the text of a file with its hooks.
+func (t *Tree) rewrite(pkg string, observed observedCode, f *file) string {
 	r := t.newRewriter(pkg, f)
 	r.insert(f.ast.Name.End(), fmt.Sprintf("; import %s %q", hook, t.prefix+"/labrpc"))
 	r.tail["var _ "+hook+".Loop"] = true
@@ -99,15 +105,40 @@ func (t *Tree) rewrite(pkg, service string, f *file) string {
 		r.tail[fmt.Sprintf("func init() { %s.Programs[%q] = %s }", hook, strings.TrimSuffix(path.Base(pkg), "1"), d.Name.Name)] = true
 	}
 	for _, d := range f.ast.Decls {
-		if d, ok := d.(*ast.FuncDecl); ok && pkg == "tester1" && d.Name.Name == "MakeGroup" && d.Recv != nil && d.Body != nil {
-			r.wrapMethod(d, "MakeGroup")
+		if d, ok := d.(*ast.FuncDecl); ok && d.Recv.NumFields() == 1 && d.Body != nil {
+			r.observeMethod(d, observed)
 		}
 	}
-	if service != "" {
-		r.observeService(service)
+	if observed.service != "" {
+		r.observeService(observed.service)
 	}
 	return r.text()
 }
+
+// observeMethod wraps a method whose calls the probe follows even without a service.
+func (r *rewriter) observeMethod(d *ast.FuncDecl, observed observedCode) {
+	name := d.Name.Name
+	owner := types.ExprString(d.Recv.List[0].Type)
+	parameters := fieldTypes(d.Type.Params)
+	results := d.Type.Results.NumFields()
+
+	savesSnapshot := (name == "Save" || name == "SaveStateAndSnapshot") && slices.Equal(parameters, []string{"[]byte", "[]byte"})
+	isStart := r.pkg == r.tree.Raft && owner == "*Raft" && name == "Start" && len(parameters) == 1 && results == 3
+	isSubmit := isRSM(r.pkg) && r.own() && name == "Submit" && len(parameters) == 1 && results == 2
+	switch {
+	case r.pkg == "tester1" && name == "MakeGroup":
+		r.wrapMethod(d, "MakeGroup")
+	case owner == "*Persister" && savesSnapshot:
+		r.wrapMethod(d, "Save")
+	case isStart && (observed.service != "" || observed.rsm):
+		r.wrapMethod(d, "Propose")
+	case isSubmit && owner == "*RSM":
+		r.wrapMethod(d, "Submit")
+	}
+}
+
+// isRSM reports whether a package is the replicated state machine of the labs since 2025.
+func isRSM(pkg string) bool { return path.Base(pkg) == "rsm" }
 
 // completeImports gives the packages of the tree their paths in the module.
 func (r *rewriter) completeImports() {

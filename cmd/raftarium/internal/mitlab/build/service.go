@@ -127,7 +127,7 @@ func (t *Tree) declares(pkg, name string, parameters ...int) bool {
 }
 
 // observeService inserts the hooks for the service in a package: they report the calls of its
-// Clerk and its Lock, of Start and of Snapshot, and give the probe its constructors.
+// Clerk and its Lock and of Snapshot, and give the probe its constructors.
 func (r *rewriter) observeService(service string) {
 	for _, d := range r.file.ast.Decls {
 		d, ok := d.(*ast.FuncDecl)
@@ -139,8 +139,6 @@ func (r *rewriter) observeService(service string) {
 			name = types.ExprString(d.Recv.List[0].Type) + "." + name
 		}
 		switch signature := fmt.Sprint(name, "/", d.Type.Params.NumFields()); {
-		case r.pkg == r.tree.Raft && signature == "*Raft.Start/1" && d.Type.Results.NumFields() == 3:
-			r.wrapMethod(d, "Propose")
 		case r.pkg == r.tree.Raft && signature == "*Raft.Snapshot/2":
 			r.wrapMethod(d, "Snapshot")
 		case r.pkg == "tester1" && signature == "makeClntTo/2":

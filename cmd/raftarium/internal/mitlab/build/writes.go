@@ -10,9 +10,9 @@ import (
 	"raftarium/cmd/raftarium/internal/mitlab/job"
 )
 
-// A report names the line that has changed a server's term, vote, role, log or commitIndex. This file puts a hook
-// before each assignment that may do so. A name alone does not show that: page.Log = rf.Log only reads the log. So
-// the hook gets the address of the field, and the probe compares it with the server's own.
+// A report names the line that has changed a server's term, vote, role, log, commitIndex or nextIndex. This file puts
+// a hook before each assignment that may do so. A name alone does not show that: page.Log = rf.Log only reads the log.
+// So the hook gets the address of the field, and the probe compares it with the server's own.
 
 // markWrites inserts the hooks for the assignments among some statements.
 func (r *rewriter) markWrites(list []ast.Stmt) {
@@ -45,21 +45,26 @@ func (r *rewriter) markWrite(s ast.Stmt, target ast.Expr) {
 		r.insert(s.Pos(), fmt.Sprintf("%s.Assigns(%q, %s);", hook, field.Sel.Name, hookArguments(field, target)))
 	}
 
-	for f := range job.Tracked {
-		if field := writtenField(target, f); field != nil {
+	for f := range job.Fields {
+		if field := writtenField(target, f); field != nil && f.IsTracked() {
 			r.insert(s.Pos(), fmt.Sprintf("%s.Writes(%d, %s);", hook, f, hookArguments(field, target)))
 		}
 	}
 }
 
-// hookArguments returns the address of a field, and whether an assignment to target changes only a part of it. The
-// address is nil if the field is behind a call or an index, which the hook must not evaluate a second time.
+// hookArguments returns the address of a field, whether an assignment to target changes only a part of it, and the
+// index if that part is an element. The address and the index are nil if they need a call or another expression that
+// the hook must not evaluate a second time.
 func hookArguments(field *ast.SelectorExpr, target ast.Expr) string {
 	address := "nil"
 	if isPath(field) {
 		address = "&" + types.ExprString(field)
 	}
-	return fmt.Sprintf("%s, %t", address, target != ast.Expr(field))
+	index := "nil"
+	if element, ok := target.(*ast.IndexExpr); ok && element.X == ast.Expr(field) && isPath(element.Index) {
+		index = types.ExprString(element.Index)
+	}
+	return fmt.Sprintf("%s, %t, %s", address, target != ast.Expr(field), index)
 }
 
 // writtenField returns the field with a usual name for f that an assignment to target changes, or nil. Of a

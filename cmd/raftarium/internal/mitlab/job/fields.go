@@ -9,8 +9,8 @@ import (
 // Field is the meaning of a struct field.
 type Field int
 
-// The fields of a server, of an entry and of a message. Assignments to those before Tracked are
-// reported with their source locations.
+// The fields of a server, of an entry and of a message. A server has one source location for the
+// assignments to each field before Tracked.
 const (
 	Term Field = iota
 	Vote
@@ -34,6 +34,10 @@ const (
 
 	Tracked = Base
 )
+
+// IsTracked reports whether the probe notes the source locations of assignments to the field. For Next, it notes one
+// for each peer.
+func (f Field) IsTracked() bool { return f < Tracked || f == Next }
 
 // patterns has the usual names of each field, in lower case and without underscores.
 var patterns = sync.OnceValue(func() (list [Fields]*regexp.Regexp) {

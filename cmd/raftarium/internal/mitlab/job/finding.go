@@ -31,6 +31,8 @@ type Finding struct {
 	AboutEncoding bool
 	// FromTest reports that a test of the course has ended and failed. Lines has its messages.
 	FromTest bool
+	// AfterPass reports that the probe has found the failure after a test of the course had passed.
+	AfterPass bool
 }
 
 // AddMessage appends a message of Go, the tester or the student to the text, and reads its facts.

@@ -63,6 +63,18 @@ func Stack(dump string) (stack []Frame) {
 	return stack
 }
 
+var createdBy = regexp.MustCompile(`(?m)^created by (\S+).*\n\s+(.+\.go):(\d+)`)
+
+// Creator reads the go statement that has started a goroutine from its dump. It returns that one frame, or none.
+func Creator(dump string) []Frame {
+	m := createdBy.FindStringSubmatch(dump)
+	if m == nil {
+		return nil
+	}
+	line, _ := strconv.Atoi(m[3]) // it consists of digits
+	return []Frame{{m[1], m[2], line}}
+}
+
 // Label returns the profiler label for the goroutines of a server. The runtime prints it in the
 // first line of a stack, with quotes and brackets that differ between versions of Go.
 func Label(server int) string { return Prefix + "server_" + strconv.Itoa(server) }

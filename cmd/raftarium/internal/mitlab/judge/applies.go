@@ -43,7 +43,7 @@ func (j *judge) failDifferentCommands(first, second *tape.Event) {
 		prevLogIndex := j.requestOf(reply).Index
 		evidence = append(evidence, j.fact(reply, reply.Site, "replies with success, but its entry %d does not match prevLogTerm", prevLogIndex))
 	}
-	if hasCommit(s.state) {
+	if hasCommit(s.presentState()) {
 		evidence = append(evidence, j.fact(second, s.state.CommitSite, "has commitIndex %d", s.state.Commit))
 	}
 	evidence = append(evidence, j.applyFact(second))
@@ -62,10 +62,23 @@ func (j *judge) checkApplyOrder(e *tape.Event) {
 	applied := j.servers[e.Server].appliedUpTo
 	if e.N > applied+1 {
 		text := fmt.Sprintf("%s applies index %d, but its service has the entries only up to index %d.", nameOf(e), e.N, applied)
-		j.fail(ApplyOrder, "§5.3", text, j.applyFact(e))
+		j.fail(ApplyOrder, "§5.3", text, j.skipEvidence(e)...)
 	} else if e.N <= applied {
 		j.warn("repeated apply", "A server applies an index that its service already has. The course's newer snapshot tests fail for this.", j.applyFact(e))
 	}
+}
+
+// skipEvidence describes an apply that skips an index. If several goroutines were about to send on applyCh, it names
+// their go statements.
+func (j *judge) skipEvidence(apply *tape.Event) []job.Line {
+	evidence := []job.Line{j.applyFact(apply)}
+	for _, remark := range j.servers[apply.Server].senders {
+		if remark.N == apply.N {
+			const text = "several goroutines send on applyCh, and can overtake each other; this go statement starts one"
+			evidence = append(evidence, job.Line{Text: text, Site: siteOfRemark(remark)})
+		}
+	}
+	return evidence
 }
 
 func (j *judge) applyFact(apply *tape.Event) job.Line {

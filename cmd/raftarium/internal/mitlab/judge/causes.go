@@ -23,7 +23,7 @@ type stall struct {
 func (j *judge) onStall(e *tape.Event) {
 	s := &j.servers[e.Server]
 	if e.N == 0 {
-		j.openStalls = append(j.openStalls, stall{start: e, state: s.state})
+		j.openStalls = append(j.openStalls, stall{start: e, state: s.presentState()})
 		return
 	}
 
@@ -95,7 +95,7 @@ func (j *judge) lateMessageCause(delivery *tape.Event) *job.Line {
 		return nil
 	}
 
-	state := j.servers[delivery.Server].state
+	state := j.servers[delivery.Server].presentState()
 	if isRequest(send.Message) && state != nil && request.Term < state.Term {
 		return new(j.fact(delivery, "", "is in term %d, and gets an %s of the earlier term %d from %s", state.Term, kind, request.Term, nameOf(send)))
 	}
@@ -142,6 +142,23 @@ func (j *judge) restartCause(failure *tape.Event) *job.Line {
 		return new(j.fact(s.boot, "", "restarts, and its service loses all entries that are not in a snapshot. lastApplied is volatile (Figure 2)"))
 	}
 	return j.lostEntries
+}
+
+// explainByReplacedEntry explains a failed test of the course, or a panic, by a Submit of rsm that has returned OK for
+// a replaced entry. A panic must follow at once, as it does if the result has the wrong type.
+func (j *judge) explainByReplacedEntry(failure *tape.Event) {
+	remark := j.replaced
+	if remark == nil || (j.failure.Rule == job.Panic && remark.At != failure.At) {
+		return
+	}
+	fact := j.fact(remark, siteOfRemark(remark).String(),
+		"returns OK from Submit, but it has applied another command at index %d, which Start had returned to this call", remark.N)
+	j.failure.Lines = slices.Insert(j.failure.Lines, 0, fact)
+	if j.failure.FromTest {
+		j.failure.Text = "The test fails. Submit has given a caller the result of another command, which took its index (§5.3)."
+	}
+	j.verdict.Cause = OtherCommand
+	j.verdict.Layer = ServiceLayer
 }
 
 // addCause inserts a fact into the evidence of the failure. It does nothing if cause is nil.

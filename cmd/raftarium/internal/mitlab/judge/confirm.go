@@ -200,16 +200,20 @@ func describeConflict(send *tape.Event, log *tape.Log) string {
 func eraseDoubtfulFields(events []tape.Event) (unread []string, unreadLog string) {
 	f := compareWithMessages(events)
 	var states []*tape.State
+	judgeable := 0 // the number of states that were not read behind a held lock
 	for i := range events {
 		if s := events[i].State; s != nil {
 			f.adjustState(s)
 			states = append(states, s)
+			judgeable++
+		} else if isLockedRemark(&events[i]) {
+			judgeable--
 		}
 	}
 
 	for _, field := range stateFields {
 		isUnknown := func(s *tape.State) bool { return field.value(s) == tape.Unknown }
-		if len(states) == 0 || slices.ContainsFunc(states, isUnknown) {
+		if judgeable == 0 || slices.ContainsFunc(states, isUnknown) {
 			unread = append(unread, field.name)
 		}
 	}

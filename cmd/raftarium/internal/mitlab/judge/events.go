@@ -48,12 +48,15 @@ func (j *judge) onBoot(e *tape.Event) {
 	s.logBeforeCrash = s.log
 	s.state = nil
 	s.log = tape.Log{}
-	s.termRaise = nil
+	s.termRaises = nil
+	s.outdated = nil
+	s.nextIndexSites = [tape.MaxServers]string{}
 
 	s.lastAppliedAtBoot = 0
 	s.appliedUpTo = 0
 	s.applyCount = 0
 	s.restored = false
+	s.senders = nil
 }
 
 // onRemark handles the remarks of the probe that concern Raft.
@@ -65,7 +68,26 @@ func (j *judge) onRemark(e *tape.Event) {
 		j.servers[e.Server].lastAppliedAtBoot = e.N
 	case strings.HasPrefix(e.Text, job.TermRemark):
 		j.servers[e.Server].termSite = strings.TrimPrefix(e.Text, job.TermRemark)
+	case strings.HasPrefix(e.Text, job.NextRemark):
+		j.servers[e.Server].nextIndexSites[e.N] = strings.TrimPrefix(e.Text, job.NextRemark)
+	case strings.HasPrefix(e.Text, job.SenderRemark):
+		j.servers[e.Server].senders = append(j.servers[e.Server].senders, e)
+	case strings.HasPrefix(e.Text, job.OutdatedRemark):
+		j.servers[e.Server].outdated = e
+	case e.Text == job.UpToDateRemark:
+		j.servers[e.Server].outdated = nil
+	case isLockedRemark(e):
+		j.servers[e.Server].locked = e
+		j.servers[e.Server].outdated = nil
+	case strings.HasPrefix(e.Text, job.ReplacedRemark):
+		j.replaced = e
 	}
+}
+
+// siteOfRemark returns the site that follows the first word of a remark.
+func siteOfRemark(remark *tape.Event) job.Site {
+	_, site, _ := strings.Cut(remark.Text, " ")
+	return job.DecodeSite(site)
 }
 
 // requestOf returns the request that the message of a Send is, or that it answers.
@@ -152,11 +174,15 @@ func (j *judge) onChange(e *tape.Event) {
 	}
 	s.state = after
 	s.log.Follow(after)
+	if s.locked != nil {
+		return // the state may be half updated
+	}
+
 	if before == nil || before.Role != after.Role {
 		s.roleChange = e
 	}
 	if hasTerm(before) && after.Term > before.Term {
-		s.termRaise = &termRaise{change: e, before: before, site: s.termSite}
+		s.termRaises = append(s.termRaises, &termRaise{change: e, before: before, site: s.termSite})
 	}
 	s.termSite = ""
 
@@ -205,6 +231,8 @@ func (j *judge) onReportedFailure(e *tape.Event) {
 		if !j.single {
 			j.failure.Lines = j.withClusterState(j.failure.Lines)
 		}
+	case job.CourseTest, job.Panic:
+		j.explainByReplacedEntry(e)
 	case job.LogSize:
 		if s := &j.servers[e.Server]; s.state != nil && isReadable(&s.log) {
 			fact := j.fact(e, "", "has the entries %d to %d in its log", s.log.Base+1, s.log.Last())

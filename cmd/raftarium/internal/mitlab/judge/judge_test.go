@@ -74,6 +74,27 @@ func TestOnlyConfirmedFactsAccuse(t *testing.T) {
 	}
 }
 
+func TestTheLineThatMadeALeadersTermIsNamedAfterFurtherRaises(t *testing.T) {
+	r := newRun().vote(tape.RequestVote, 2, 0, 1)
+	raise := func(term, role int, site string) {
+		r.events = append(r.events,
+			tape.Event{Kind: tape.Remark, Text: job.TermRemark + site},
+			tape.Event{Kind: tape.Change, State: &tape.State{Term: term, Role: role}})
+	}
+	raise(1, tape.Leader, "a.go:1 (campaign)")
+	raise(2, tape.Leader, "a.go:2 (Vote)")
+	raise(3, tape.Leader, "a.go:3 (Append)")
+	raise(4, tape.Candidate, "a.go:1 (campaign)")
+	r.send(0, tape.Message{RPC: tape.AppendEntries, To: 2, Request: tape.None, Term: 3})
+
+	got := strings.Join(job.Texts(Check(r.events, true, nil).Failure.Finding.Lines), "\n")
+	for _, want := range []string{"from 1 to 2, and stays leader: a.go:2", "from 2 to 3, and stays leader: a.go:3"} {
+		if !strings.Contains(got, want) || strings.Contains(got, "campaign") {
+			t.Errorf("got\n%s\nwant %q, and no later raise", got, want)
+		}
+	}
+}
+
 func TestAMisreadLogIsRemovedAndNotJudged(t *testing.T) {
 	r := newRun().state(0, tape.Leader, "a").replicate(0, 5)
 	v := Check(r.events, false, nil)

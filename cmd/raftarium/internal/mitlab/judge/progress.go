@@ -29,6 +29,7 @@ func (j *judge) countRefusals(reply *tape.Event) {
 	}
 	s.lastRefusal = reply
 	s.refusalsInARow++
+	s.refusedNextIndexSite = j.servers[reply.Message.To].nextIndexSites[reply.Server]
 }
 
 // countRefusedVote counts a reply that refuses a vote.
@@ -80,14 +81,24 @@ func (j *judge) clusterState() []job.Line {
 			continue
 		}
 		if s.refusalsInARow >= manyRefusals {
-			refusal := s.lastRefusal
-			lines = append(lines, j.fact(refusal, refusal.Site, "has refused %d AppendEntries in a row with prevLogIndex %d",
-				s.refusalsInARow, j.requestOf(refusal).Index))
+			lines = append(lines, j.refusalLines(s)...)
 		}
-		text := fmt.Sprintf("last state of %s: %s", job.Name(id), s.describeState())
+		text := fmt.Sprintf("last state of %s: %s%s", job.Name(id), s.describeState(), s.lockNote())
 		lines = append(lines, job.Line{Text: text, NamesServer: true})
 	}
 	return lines
+}
+
+// refusalLines describes a follower that keeps refusing AppendEntries, and names the line that has set its nextIndex.
+func (j *judge) refusalLines(s *server) []job.Line {
+	refusal := s.lastRefusal
+	lines := []job.Line{j.fact(refusal, refusal.Site, "has refused %d AppendEntries in a row with prevLogIndex %d",
+		s.refusalsInARow, j.requestOf(refusal).Index)}
+	if s.refusedNextIndexSite == "" {
+		return lines
+	}
+	text := fmt.Sprintf("the last write of %s to its nextIndex for %s", job.Name(refusal.Message.To), nameOf(refusal))
+	return append(lines, job.Line{Text: text, Site: job.DecodeSite(s.refusedNextIndexSite), NamesServer: true})
 }
 
 // describeState lists the readable fields of a server's last state, and the last index that it has applied.

@@ -30,8 +30,10 @@ type call struct {
 
 	// These fields are for an RPC between the servers of a Raft group.
 	request       tape.Message
-	messageNumber int       // of the request on the tape, or None
-	handlerCall   *openCall // nil until the handler starts
+	messageNumber int               // of the request on the tape, or None
+	handlerCall   *openCall         // nil until the handler starts
+	timing        *requestTiming    // nil until the request is on the tape
+	snapshot      *snapshotTransfer // of an InstallSnapshot, or nil
 
 	// These fields are for the RPC of a client.
 	try         *try // nil if the probe does not follow this request
@@ -91,7 +93,16 @@ func warnOfReuse(reply reflect.Value, at site) {
 
 // failAfter lets the sender's Call return false after baseLatency plus d. The caller holds mu.
 func (c *call) failAfter(d time.Duration) {
-	afterDelay(baseLatency+d, func() { c.result <- reflect.Value{} })
+	afterDelay(baseLatency+d, func() { c.finish(reflect.Value{}) })
+}
+
+// finish lets the sender's Call return with a reply, or with the zero Value for a failure. The caller holds mu.
+func (c *call) finish(reply reflect.Value) {
+	if c.timing != nil {
+		c.timing.returned = now()
+		c.timing.answered = reply.IsValid()
+	}
+	c.result <- reply
 }
 
 // drawLoss decides at random whether the network loses the request or the reply. The caller holds mu.
@@ -116,8 +127,20 @@ func (c *call) send(at site, duplicate bool) {
 		source := tape.Copy
 		if !duplicate {
 			source = at.String()
+			c.noteRequest(at)
 		}
 		c.messageNumber = recordSend(c.sender, c.receiverID, &c.request, source)
+	}
+}
+
+// noteRequest notes the facts about a request between two servers that can later explain a failure. The caller holds mu.
+func (c *call) noteRequest(at site) {
+	c.noteTiming(at)
+	switch c.request.RPC {
+	case tape.AppendEntries:
+		c.sender.recordNextIndexSite(c.receiverID)
+	case tape.InstallSnapshot:
+		c.snapshot = c.snapshotTransfer(at)
 	}
 }
 
@@ -148,6 +171,9 @@ func (c *call) deliver() {
 	recordDelivery(receiver, c.messageNumber)
 	if receiver != nil {
 		receiver.writeSites[job.OK] = site{} // the reply must not get the line of an earlier handler
+		if c.snapshot != nil {
+			receiver.lastInstall = c.snapshot
+		}
 		// The handler of a client's request may rightly wait for a commit, so it is no sign of a deadlock.
 		if c.sender != nil {
 			c.handlerCall = receiver.beginCall("the handler of " + c.method)
@@ -191,6 +217,9 @@ func (c *call) handle(server *Server, receiver *incarnation) {
 	if receiver != nil {
 		resultSite = receiver.writeSites[job.OK]
 		receiver.endCall(c.handlerCall)
+		if c.handlerCall != nil {
+			receiver.lastReply = now()
+		}
 	}
 
 	afterStep(func() {
@@ -271,5 +300,5 @@ func (c *call) deliverReply(reply reflect.Value, number int, heldBack bool) {
 	}
 	recordDelivery(c.sender, number)
 	c.try.record(tape.ReplyArrives, "", "")
-	c.result <- reply
+	c.finish(reply)
 }

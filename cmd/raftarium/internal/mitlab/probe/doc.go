@@ -16,9 +16,9 @@
 //
 //	at initialization   Register, RegisterService, RegisterLock, RegisterShards
 //	in the Raft         Boot, Enter, Writes, Assigns, Offer, Propose, Snapshot, Pace
-//	in a service        StartService, ClerkGet, ClerkPut, ClerkAppend, ClerkPutAppend
+//	in a service        StartService, Submit, ClerkGet, ClerkPut, ClerkAppend, ClerkPutAppend
 //	in the lock         LockMakeLock, LockAcquire, LockRelease
-//	in the tester       MakeGroup, RealTime
+//	in the tester       MakeGroup, Save, RealTime
 //	anywhere            Loop.Turn, LogTo
 //
 // A run is either a test of the course, or one of our own tests. The driver (driver.go) performs
@@ -51,6 +51,9 @@
 //	kvLocks     the Locks of the lock lab, and their calls      mu
 //	structs     guesses about the student's struct types        mu
 //	snapshots   the snapshots that the service has made         mu
+//	saves       the snapshots in the Persisters                 mu
+//	submissions the calls of Submit in rsm                      mu
+//	heartbeats  the intervals between the requests of leaders   mu
 //	commands    the commands that the driver has submitted      mu
 //	stalls      the random delays of goroutines                 mu
 //	pacing      the slowdown of fast clients                    mu

@@ -99,6 +99,7 @@ func drive() {
 	}
 
 	stalls.percent.Store(0) // a reduced test may lack the step that ends the stalls
+	checkForDeadlocks()
 	for id := range d.nodes {
 		d.crash(id)
 	}

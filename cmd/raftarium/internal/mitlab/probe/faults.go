@@ -62,6 +62,7 @@ func (n *node) pauseOrResume(op job.Op) {
 		emit(tape.Event{Kind: tape.Pause, Server: n.id, N: 1})
 	}
 	if op == job.Resume && n.resume() {
+		n.delayedUntil = max(n.delayedUntil, now())
 		emit(tape.Event{Kind: tape.Pause, Server: n.id, N: 0})
 	}
 }

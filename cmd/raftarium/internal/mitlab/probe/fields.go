@@ -170,7 +170,12 @@ func isOwnStruct(inner, outer reflect.Type) bool {
 func typeFits(f job.Field, t reflect.Type) bool {
 	switch f {
 	case job.Log:
-		return t.Kind() == reflect.Slice && layoutOf(pointee(t.Elem())).has(job.EntryTerm)
+		if t.Kind() != reflect.Slice {
+			return false
+		}
+		entry := pointee(t.Elem())
+		isPeer := entry == reflect.TypeFor[ClientEnd]() // the probe's own fields in it must not pass for a term
+		return !isPeer && layoutOf(entry).has(job.EntryTerm)
 	case job.Next, job.Match:
 		return t.Kind() == reflect.Slice && isInteger(t.Elem())
 	case job.OK, job.PreVote:

@@ -65,18 +65,21 @@ func callOrReportDeadlock(server int, name string, f func()) {
 // failWithDeadlock ends the run because a call on a server has not returned. Only such a call proves
 // a deadlock. A lock that is held for long does not, because it may only serialize the retries to one
 // peer. The caller holds mu.
-func failWithDeadlock(server int, call string) {
+func failWithDeadlock(server int, call string) { failNow(server, deadlockFinding(server, call)) }
+
+// deadlockFinding describes a server on which a call does not return. The caller holds mu.
+func deadlockFinding(server int, call string) job.Finding {
 	var openCalls []job.Line
 	if inc := runningServer(server); inc != nil {
 		openCalls = inc.longCalls()
 	}
 	_, id := splitGlobalID(server)
-	failNow(server, job.Finding{
+	return job.Finding{
 		Rule:        job.Deadlock,
 		Text:        fmt.Sprintf("%s on %s has not returned for %v.", call, job.Name(id), stuckAfter),
 		Lines:       slices.Concat(heldLocks(time.Second, server), openCalls, listGoroutines(blockedGoroutines, server)),
 		NamesServer: true,
-	})
+	}
 }
 
 // checkClerksForHangs ends a course test if an operation has not returned for long, although no fault

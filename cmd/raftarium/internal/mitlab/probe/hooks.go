@@ -69,6 +69,8 @@ func (inc *incarnation) noteApplySend(m applyMsg, at site) {
 	mu.Lock()
 	defer mu.Unlock()
 	inc.applySite = at
+	inc.recordSenders(m)
+	inc.noteReplacedSubmissions(m)
 
 	switch {
 	case m.isCommand && (thisJob.Course || thisJob.Service):

@@ -32,17 +32,25 @@ type incarnation struct {
 	noKnownLocks   bool                          // the probe knows no mutex of its Raft; written before crashed
 	paused         atomic.Pointer[chan struct{}] // nil unless it is paused; resume closes the channel
 	locksHeld      atomic.Int32                  // number of mutexes that its goroutines hold; 0 if raceDetectorOn
+	firstLock      site                          // of the oldest of these mutexes; only the goroutine with the turn uses it
 	mayHaveChanged atomic.Bool                   // the scheduler must read its state again
 
 	// mu guards all remaining fields.
 	reader        stateReader
 	stateIsFresh  bool              // the tape has its current state
+	isOutdated    bool              // the tape says that its state has changed behind a held lock
 	writeSites    [job.Tracked]site // the last assignment to each field; job.OK is the result of a reply
 	firstLogWrite site              // since the last read of the log: often one line truncates, and another appends
 	writesInMake  []write           // they wait for the result of Make, which shows whether they are to the Raft
 	applySite     site              // of the last send on applyCh
 	lastSentIndex int               // the last index that it has sent to the student's service on applyCh
 
+	nextIndexWrites  []nextIndexWrite  // by peer
+	highestOnApplyCh int               // the highest index that it has offered on applyCh, or that its service has restored
+	lastInstall      *snapshotTransfer // the last InstallSnapshot that has reached it, or nil
+	delayedUntil     time.Duration     // the end of its last stall or pause
+
+	lastReply    time.Duration // when one of its RPC handlers last returned
 	serviceCalls int           // number of running calls of GetState, Start, Snapshot and CondInstallSnapshot
 	lastProgress time.Duration // when such a call last returned, or began while no other was running
 	openCalls    []*openCall   // those calls and the running RPC handlers, the oldest first
@@ -107,15 +115,18 @@ func (inc *incarnation) stateIsLocked() bool {
 func (inc *incarnation) recordState() {
 	makeReturned := inc.reader.raft.IsValid()
 	inc.stateIsFresh = !raceDetectorOn && makeReturned && !inc.stateIsLocked()
+	inc.recordOutdated()
 	if !inc.stateIsFresh || !inc.mayHaveChanged.Swap(false) {
 		return
 	}
 	inc.recordTermSite()
-	state, changed := inc.reader.read()
-	if !changed {
-		return
+	if state, changed := inc.reader.read(); changed {
+		inc.recordChange(state)
 	}
+}
 
+// recordChange records a new state with the lines that have made it. The caller holds mu.
+func (inc *incarnation) recordChange(state tape.State) {
 	state.VoteSite = inc.writeSites[job.Vote].String()
 	state.RoleSite = inc.writeSites[job.Role].String()
 	state.CommitSite = inc.writeSites[job.Commit].String()
@@ -132,6 +143,7 @@ func (inc *incarnation) recordOnApplyCh(e tape.Event) {
 	e.Server = inc.globalID
 	e.Site = inc.applySite.String()
 	inc.mayHaveChanged.Store(true)
+	inc.highestOnApplyCh = max(inc.highestOnApplyCh, e.N)
 	afterStep(func() {
 		if inc.isRecorded() {
 			emit(e)

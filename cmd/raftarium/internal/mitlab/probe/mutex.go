@@ -46,7 +46,9 @@ func (m *RWMutex) grant(r lockRequest) {
 	r.since = now()
 	m.holders = append(m.holders, r)
 	if r.incarnation != nil && !raceDetectorOn {
-		r.incarnation.locksHeld.Add(1)
+		if r.incarnation.locksHeld.Add(1) == 1 {
+			r.incarnation.firstLock = r.site
+		}
 	}
 }
 

@@ -58,6 +58,8 @@ type ClientEnd struct {
 	sender     *incarnation // the Raft that has got it from Make, or nil for a client
 	clerk      *clerk       // the clerk that uses it, if that is known
 	receiverID int          // the ID of its server within the Raft group, if sender or clerk is set
+
+	lastRequest *requestTiming // of that Raft, or nil
 }
 
 // address returns the address that the end leads to. The caller holds mu.

@@ -169,13 +169,13 @@ func (n *node) install(m applyMsg) {
 		content = fmt.Sprintf("its %d bytes are not a snapshot that the service made", len(m.snapshot))
 	}
 	mu.Lock()
-	at := n.applySite
+	evidence := append(n.originOf(m), sentOnApplyCh(n.applySite)...)
 	mu.Unlock()
 	n.fail(job.Finding{
 		Rule:        "state machine safety",
 		Section:     "§7",
 		Text:        fmt.Sprintf("%s applies a snapshot with SnapshotIndex %d, but %s.", job.Name(n.id), m.index, content),
-		Lines:       sentOnApplyCh(at),
+		Lines:       evidence,
 		NamesServer: true,
 	})
 }
@@ -216,6 +216,9 @@ func (n *node) execute(m applyMsg) {
 
 	snapshotIsDue := thisJob.Snapshots && inOrder && m.index%snapshotEvery == 0
 	if r, ok := n.raft.(snapshotter); ok && snapshotIsDue {
+		mu.Lock()
+		n.forgetSave()
+		mu.Unlock()
 		r.Snapshot(m.index, encodeSnapshot(m.index, newestCommand))
 	}
 }

@@ -27,6 +27,7 @@ type goroutineOwner struct {
 	clerk       *clerk       // it belongs to this clerk
 	operation   *operation   // it performs this operation of the clerk
 	lockCall    *lockCall    // it performs this call of a Lock
+	submission  *submission  // it performs this call of Submit
 }
 
 // noOwner stands for the goroutines of the tester and of the probe.

@@ -64,6 +64,9 @@ func init() {
 // finish ends the process after the test has returned. failed is the result of the test.
 func finish(failed bool) {
 	time.Sleep(time.Microsecond) // lets the scheduler record the last step
+	if thisJob.Course && !failed {
+		checkForDeadlocks()
+	}
 
 	mu.Lock()
 	end := tape.Event{Kind: tape.Finished, Server: tape.None}
@@ -104,6 +107,9 @@ func failNow(server int, f job.Finding) {
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
+	}
+	if f.Rule != job.EventLimit { // the tape has no room for more
+		recordLockedStates()
 	}
 	emit(e)
 	quit()

@@ -20,6 +20,7 @@ type serverTable struct {
 	incarnations []*incarnation  // all that have ever started, the oldest first
 	running      []*incarnation  // by global ID; nil while a server is down
 	byRaft       sync.Map        // maps the result of Make to its *incarnation
+	blocked      []blockedServer // those that may have deadlocked
 	handlerSites map[string]site // the declaration of each RPC handler, by the name of the RPC
 
 	killable         bool // the tester stops a server by calling its method Kill
@@ -94,6 +95,8 @@ func newIncarnation(peers []*ClientEnd, me int, applyCh any) *incarnation {
 		address: peers[me].address(),
 		peers:   peers,
 		applyCh: reflect.ValueOf(applyCh).UnsafePointer(),
+
+		nextIndexWrites: make([]nextIndexWrite, len(peers)),
 	}
 	inc.owner.incarnation = inc
 	return inc
@@ -209,6 +212,7 @@ func crashAt(a address) {
 	if inc == nil {
 		return
 	}
+	inc.noteIfBlocked()
 	if inc.fitsOnTape {
 		emit(tape.Event{Kind: tape.Crash, Server: inc.globalID})
 		servers.running[inc.globalID] = nil

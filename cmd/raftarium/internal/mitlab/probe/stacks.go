@@ -12,14 +12,15 @@ import (
 // This file lists the student's goroutines for a report. Go offers their stacks only as a text dump, in which
 // each goroutine begins with a header like `goroutine 7 [chan send labels:{...}]:`.
 
-// Parts of a dump that show what a goroutine does. The last four name methods of the probe, so they must
-// change if such a method is renamed.
+// Parts of a dump that show what a goroutine does. The last five name functions of the probe, so they must
+// change if such a function is renamed.
 const (
 	markRunning = "[runn" // running or runnable
 	markMutex   = "RWMutex).acquire("
 	markStopped = "incarnation).blockIfPausedOrCrashed("
 	markLoop    = "Loop).Turn("
 	markRPC     = "ClientEnd).Call("
+	markOffer   = ".Offer["
 )
 
 // sending is the activity of a goroutine that is blocked in a send.
@@ -69,11 +70,8 @@ func ofEarlierIncarnation(header string, server int) bool {
 
 // listGoroutinesWith is like listGoroutines, but selects each goroutine by its header. The caller holds mu.
 func listGoroutinesWith(kind goroutineKind, selects func(header string) bool) []job.Line {
-	dump := make([]byte, 2<<20)
-	dump = dump[:runtime.Stack(dump, true)]
-
 	var lines []job.Line
-	for stack := range strings.SplitSeq(string(dump), "\n\n") {
+	for _, stack := range allStacks() {
 		header, _, _ := strings.Cut(stack, "\n")
 		// A goroutine that the probe has stopped matters only after the test, as a leak.
 		stopped := !recorder.finished && strings.Contains(stack, markStopped)
@@ -87,6 +85,13 @@ func listGoroutinesWith(kind goroutineKind, selects func(header string) bool) []
 		}
 	}
 	return mergeEqualLines(lines)
+}
+
+// allStacks returns the stack of each goroutine, beginning with the calling one.
+func allStacks() []string {
+	dump := make([]byte, 2<<20)
+	dump = dump[:runtime.Stack(dump, true)]
+	return strings.Split(string(dump), "\n\n")
 }
 
 // includes reports whether the goroutine with a header and a stack is of this kind.

@@ -41,6 +41,7 @@ func (inc *incarnation) maybeStall(at site, action string) {
 		return
 	}
 	length := time.Millisecond + stalls.random.upTo(stalls.random.upTo(longestStall)) // two draws favor short stalls
+	inc.delayedUntil = max(inc.delayedUntil, now()+length)
 	over := make(chan struct{})
 	// The tape gets one event at the start of the stall, and one with its length at the end.
 	record := func(passed time.Duration) {

@@ -142,14 +142,18 @@ func Propose(raft, command any) func(index, term int, isLeader bool) {
 	return func(index, term int, isLeader bool) {
 		found, _ := servers.byRaft.Load(raft)
 		leader, _ := found.(*incarnation)
-		if !isLeader || !leader.isRecorded() || !thisJob.Service {
+		if !isLeader || !leader.isRecorded() {
+			return
+		}
+		at := caller(1) // skips the wrapper that package build has put around Start
+		currentOwner().submission.noteStart(leader, reflect.ValueOf(command), index, at)
+
+		if !thisJob.Service {
 			return
 		}
 		if group, _ := splitGlobalID(leader.globalID); group > 0 && !thisJob.Sharded {
 			return // a second service; see oneServiceRuns
 		}
-
-		at := caller(1) // skips the wrapper that package build has put around Start
 		recordProposal(leader, reflect.ValueOf(command), index, term, at)
 		delayUntilApplied()
 	}

@@ -16,29 +16,30 @@ type write struct {
 	meaning job.Field
 	address any  // a pointer to that field, or nil if it is unknown
 	isPart  bool // the assignment changes only a part of the field, such as one entry
+	index   any  // of the element that it changes, or nil if that is unknown
 	at      site
 }
 
 // Writes is the hook before an assignment to a field that has a usual name for f, such as votedFor. The other
 // parameters are those of write.
-func Writes(f job.Field, address any, isPart bool) {
+func Writes(f job.Field, address any, isPart bool, index any) {
 	if inc := currentServer(); inc != nil && !raceDetectorOn {
-		inc.beforeWrite(write{f, address, isPart, caller(0)})
+		inc.beforeWrite(write{f, address, isPart, index, caller(0)})
 	}
 }
 
 // Assigns is the hook before an assignment to a field of any name. It acts like Writes if the student
 // has given that name a meaning with --field.
-func Assigns(name string, address any, isPart bool) {
+func Assigns(name string, address any, isPart bool, index any) {
 	inc := currentServer()
 	if inc == nil || raceDetectorOn {
 		return
 	}
 	for _, m := range thisJob.Fields {
 		// The entries of a request count as job.Log too, but they are not the server's log.
-		tracked := m.Field() < job.Tracked && m.Meaning != "entries"
+		tracked := m.Field().IsTracked() && m.Meaning != "entries"
 		if tracked && slices.Contains(m.Path(), name) {
-			inc.beforeWrite(write{m.Field(), address, isPart, caller(0)})
+			inc.beforeWrite(write{m.Field(), address, isPart, index, caller(0)})
 		}
 	}
 }
@@ -47,6 +48,11 @@ func Assigns(name string, address any, isPart bool) {
 func (inc *incarnation) beforeWrite(w write) {
 	mu.Lock()
 	defer mu.Unlock()
+	if w.meaning == job.Next {
+		inc.noteNextIndexWrite(w)
+		return
+	}
+
 	switch {
 	case w.meaning == job.OK: // the result of a reply is no part of the state
 		inc.writeSites[job.OK] = w.at

@@ -65,6 +65,17 @@ func TestAStructWithoutANameHidesNoOtherField(t *testing.T) {
 	}
 }
 
+func TestThePeersAreNoLog(t *testing.T) {
+	type entry struct{ Term int }
+	type Raft struct {
+		Peers []*ClientEnd
+		Diary []entry
+	}
+	if got, want := layoutOf(reflect.TypeFor[Raft]())[job.Log], []int{1}; !reflect.DeepEqual(got, want) {
+		t.Errorf("got the path %v for the log, want %v", got, want)
+	}
+}
+
 func TestARequestThatCannotBeReadMayHaveAnyCommand(t *testing.T) {
 	type entry struct {
 		Term    int

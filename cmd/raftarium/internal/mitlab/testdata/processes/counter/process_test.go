@@ -19,6 +19,9 @@ func TestRestart4B(t *testing.T) {
 		if tester.Start("other1d"); other.Limit != -1 {
 			t.Fatalf("the other program has the flag %d", other.Limit)
 		}
+		if !tester.CanAnnotate() {
+			t.Fatal("the process has no connection to the tester")
+		}
 		total := 0
 		tester.Run(network, disks, func(all []*tester.DaemonClnt) {
 			for try := 0; total == 0; try++ {

@@ -16,9 +16,15 @@ type (
 	Persister  struct{ *raft.Persister }
 )
 
-var rpcc, _ = (*sockrpc.RPCClnt)(nil), sockrpc.NewRPCSrv("tester")
+var _ = sockrpc.NewRPCSrv("tester")
 
-func newTesterClnt(c *sockrpc.RPCClnt) *TesterClnt { return (*TesterClnt)(c) }
+// The private names differ from those of the course, which changes them.
+var annotations *sockrpc.RPCClnt
+
+// CanAnnotate reports whether a process has its connection to the tester.
+func CanAnnotate() bool { return annotations != nil }
+
+func clientFor(c *sockrpc.RPCClnt) *TesterClnt { return (*TesterClnt)(c) }
 
 func (p *Persister) Checkpoint() *Persister { return &Persister{p.Copy()} }
 func (p *Persister) RaftStateSize() int     { return len(p.ReadRaftState()) }

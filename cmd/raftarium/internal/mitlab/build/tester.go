@@ -1,0 +1,100 @@
+package build
+
+import (
+	_ "embed" // for the files of the tester
+	"go/ast"
+	"go/token"
+	"go/types"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+)
+
+// Since 2026, the tester starts a process for each server, and the files in the folder tester replace these processes.
+// The course changes its tester during a term. So our files use only those of its types and methods that are
+// exported, and this file finds the other declarations by their types.
+
+var (
+	//go:embed tester/daemon.go.txt
+	daemonTemplate string
+	//go:embed tester/sockrpc.go.txt
+	socketSource string
+)
+
+// connectionType is the type of a connection from a server's process to the tester.
+const connectionType = "*sockrpc.RPCClnt"
+
+// daemonSource returns the file that replaces the tester's processes.
+func (t *Tree) daemonSource() string {
+	source := daemonTemplate
+	if d := t.function("tester1", makesTesterClient); d != nil {
+		source = strings.ReplaceAll(source, "newTesterClnt", d.Name.Name)
+	}
+
+	var addresses []string
+	for _, f := range t.files("tester1") {
+		if !f.isTest() && !isDaemonFile("tester1", f) {
+			addresses = append(addresses, connectionAddresses(f.ast)...)
+		}
+	}
+	return strings.ReplaceAll(source, "CONNECTIONS", strings.Join(addresses, ", "))
+}
+
+// isDaemonFile reports whether daemonSource replaces a file of a package.
+func isDaemonFile(pkg string, f *file) bool {
+	return pkg == "tester1" && strings.HasPrefix(filepath.Base(f.path), "daemon")
+}
+
+// makesTesterClient reports whether a function makes a TesterClnt from a connection.
+func makesTesterClient(d *ast.FuncDecl) bool {
+	if d.Recv != nil || d.Type.Results == nil {
+		return false
+	}
+	takesConnection := slices.Equal(fieldTypes(d.Type.Params), []string{connectionType})
+	return takesConnection && slices.Equal(fieldTypes(d.Type.Results), []string{"*TesterClnt"})
+}
+
+// connectionAddresses returns an expression like &rpcc for each package variable in a file that has a connection.
+func connectionAddresses(f *ast.File) (addresses []string) {
+	for _, d := range f.Decls {
+		d, ok := d.(*ast.GenDecl)
+		if !ok || d.Tok != token.VAR {
+			continue
+		}
+		for _, spec := range d.Specs {
+			variables := spec.(*ast.ValueSpec)
+			if variables.Type == nil || types.ExprString(variables.Type) != connectionType {
+				continue
+			}
+			for _, name := range variables.Names {
+				if name.Name != "_" {
+					addresses = append(addresses, "&"+name.Name)
+				}
+			}
+		}
+	}
+	return addresses
+}
+
+// isInTester reports whether a file, relative to the root, is in the tester of 2025 or later.
+func isInTester(file string) bool { return strings.HasPrefix(file, "tester1/") }
+
+// isAddedToTester reports whether a file, relative to the root, is one that we add to that tester.
+func isAddedToTester(file string) bool {
+	return isInTester(file) && strings.HasPrefix(path.Base(file), job.Prefix)
+}
+
+// all reports whether each of some files meets a condition.
+func all(files []string, meets func(string) bool) bool {
+	return !slices.ContainsFunc(files, func(file string) bool { return !meets(file) })
+}
+
+// unknownTester returns the error for a tester that our files do not fit. messages are those of the compiler.
+func unknownTester(messages string) *CompileError {
+	const advice = "These errors are not in your solution. If tester1 and labrpc are as the course has handed them out, " +
+		"use go test for now, and report this message and the date of your handout as a bug of raftarium."
+	return &CompileError{Messages: messages + "\n" + advice, Ours: true, unknownTester: true}
+}

@@ -1,0 +1,66 @@
+package probe
+
+import (
+	"reflect"
+
+	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/netsim/cluster/recording/tape"
+)
+
+// If a follower keeps refusing AppendEntries, the mistake is usually in the line that sets its nextIndex. That line may
+// assign the same value again and again, so the states do not show it. This file follows the assignments themselves.
+
+// nextIndexWrite is the last assignment to the nextIndex of one peer.
+type nextIndexWrite struct {
+	at       site // zero if it is unknown
+	isNew    bool // the leader has sent no AppendEntries to the peer since then
+	value    int  // of nextIndex at the last AppendEntries
+	recorded site // the site that the tape has
+}
+
+// noteNextIndexWrite notes an assignment to nextIndex, or to one of its elements. The caller holds mu.
+func (inc *incarnation) noteNextIndexWrite(w write) {
+	if !inc.reader.raft.IsValid() || !w.changes(inc.reader.raft) {
+		return
+	}
+	peer := tape.Unknown
+	if w.index != nil {
+		peer = readInt(reflect.ValueOf(w.index))
+	}
+
+	for id := range inc.nextIndexWrites {
+		last := &inc.nextIndexWrites[id]
+		if !w.isPart || id == peer {
+			last.at = w.at
+			last.isNew = true
+		} else if peer == tape.Unknown { // it may be this element
+			last.at = site{}
+		}
+	}
+}
+
+// recordNextIndexSite records the last assignment to a peer's nextIndex, if the tape has another one. An AppendEntries
+// to that peer must follow. The caller holds mu.
+func (inc *incarnation) recordNextIndexSite(peer int) {
+	r := &inc.reader
+	if raceDetectorOn || !r.raft.IsValid() {
+		return
+	}
+	nextIndex := layoutOf(pointee(r.raft.Type())).get(r.raft, job.Next)
+	if !nextIndex.IsValid() || nextIndex.Len() != r.servers {
+		return
+	}
+
+	last := &inc.nextIndexWrites[peer]
+	value := readInt(nextIndex.Index(peer))
+	if value != last.value && !last.isNew { // a change without a hook, such as one through a pointer
+		last.at = site{}
+	}
+	last.value = value
+	last.isNew = false
+
+	if last.at != last.recorded {
+		last.recorded = last.at
+		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, N: peer, Text: job.NextRemark + last.at.String()})
+	}
+}
