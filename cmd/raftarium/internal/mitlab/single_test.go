@@ -156,3 +156,11 @@ func TestTheCommandNamesThePartThatItTests(t *testing.T) {
 		}
 	}
 }
+
+func TestASingleServerMayImportTheRaft(t *testing.T) {
+	dir := writeFiles(t, withVersions(t), "kvsrv1/disk.go", "package kvsrv\nimport \"course/raft\"\nvar _ *raft.Persister")
+	tree := must(build.Find(dir))
+	if server, lock := tree.Single(); server != "kvsrv1" || lock != lockPackage || tree.IsService(server) {
+		t.Errorf("got the single server %q and the lock %q, want kvsrv1, which is no service on Raft, and its lock", server, lock)
+	}
+}

@@ -49,7 +49,8 @@ func (t *Tree) Service() (s Service) {
 
 // IsService reports whether a package has the course's interface of a key-value service on the Raft.
 func (t *Tree) IsService(pkg string) bool {
-	return t.declares(pkg, "StartKVServer", 4, 5) && t.declares(pkg, "MakeClerk", 1, 2) && slices.Contains(t.closure(pkg), t.Raft)
+	hasInterface := t.declares(pkg, "StartKVServer", 4, 5) && t.declares(pkg, "MakeClerk", 1, 2)
+	return hasInterface && slices.Contains(t.closure(pkg), t.Raft) && !t.isSingle(pkg)
 }
 
 // Single returns the packages of the key-value server without Raft and of its lock, preferably
@@ -67,10 +68,24 @@ func (t *Tree) Single() (server, lock string) {
 
 // isSingle reports whether a package has the course's interface of a key-value server without Raft.
 func (t *Tree) isSingle(pkg string) bool {
-	return t.declares(pkg, "StartKVServer", 0, 4, 5) && !slices.Contains(t.closure(pkg), t.Raft) && t.function(pkg, func(d *ast.FuncDecl) bool {
-		list := fieldTypes(d.Type.Params)
-		return d.Name.Name == "MakeClerk" && (len(list) == 1 || len(list) == 2) && !strings.HasPrefix(list[len(list)-1], "[]")
-	}) != nil
+	if !t.declares(pkg, "StartKVServer", 0, 4, 5) {
+		return false
+	}
+	makeClerk := t.function(pkg, func(d *ast.FuncDecl) bool {
+		count := d.Type.Params.NumFields()
+		return d.Name.Name == "MakeClerk" && (count == 1 || count == 2)
+	})
+	if makeClerk == nil {
+		return false
+	}
+
+	parameters := fieldTypes(makeClerk.Type.Params)
+	servers := parameters[len(parameters)-1]
+	// The first handout of 2025 imports the Raft for its Persister. Its clerk still gets the name of only one server.
+	if slices.Contains(t.closure(pkg), t.Raft) {
+		return servers == "string"
+	}
+	return !strings.HasPrefix(servers, "[]")
 }
 
 // isLock reports whether a package has the course's lock, with tests that use the single server.
