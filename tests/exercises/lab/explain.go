@@ -1,6 +1,7 @@
 package lab
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"raftarium/netsim/cluster/check"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
 )
 
 // description is the message of a failure for the run that the student gets to see. Unlike Result.Reason, it
@@ -71,6 +73,7 @@ func (f *failedTest) describeViolation(d *description) {
 		f.run.markUnapplied(&d.place)
 	} else {
 		d.hint = joinSentences(strings.TrimPrefix(found.more, ". "), d.hint)
+		d.hint = cmp.Or(d.hint, meanings[found.Property])
 	}
 	d.text = strings.Replace(d.text, f.violation.Error(), sentence, 1)
 }
@@ -111,6 +114,9 @@ func (f *failedTest) runReport(res *Result, d description) *failure.Report {
 	}
 	report.Text = d.text
 	report.Hint = d.hint
+	if remarked, ok := errors.AsType[*spy.Remarked](f.err); ok {
+		report.Remark = remarked.Remark
+	}
 	// A student's machines may report a state that cannot be drawn. The report then lacks the logs.
 	_ = guarded(f.run, func(r *Run) error {
 		report.Examine(r.Code, f.scenario, d.place)

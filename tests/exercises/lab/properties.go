@@ -18,3 +18,13 @@ var (
 	// Everything adds the properties of the service.
 	Everything = append([]check.Property{check.ExactlyOnce, check.Linearizability}, Raft...)
 )
+
+// meanings explains the names of the properties, which the course teaches only in its last exercise.
+var meanings = map[check.Property]string{
+	check.ElectionSafety:     "Election safety means that a term has at most one leader, and that a server votes only once in it",
+	check.LeaderAppendOnly:   "Leader append-only means that a leader never removes or replaces its own entries",
+	check.LogMatching:        "Log matching means that two logs with the same index and term are equal up to there",
+	check.LeaderCompleteness: "Leader completeness means that each new leader has all committed entries",
+	check.StateMachineSafety: "State machine safety means that all servers apply the same entries, in the same order",
+	check.AckDurable:         "A vote or an entry must be on the disk before anyone relies on it",
+}

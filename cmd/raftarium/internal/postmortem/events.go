@@ -40,6 +40,12 @@ func (r *replay) events() []Event {
 	var list selection
 	list.add(r.disabledRule())
 	list.add(r.wrongResult()...)
+	if r.Remark != "" {
+		list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysCommit && n.Index == r.Violation.Index })...)
+		list.add(r.latest(1, func(n *cluster.Note) bool { return n.Says == cluster.SaysWin })...)
+		list.add(r.latest(fewFaults, isFault)...)
+		return list
+	}
 	if r.stalled() {
 		last := r.latest(stallNotes, r.concernsStall)
 		list.add(last[:min(len(last), 1)]...)

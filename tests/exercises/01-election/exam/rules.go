@@ -215,7 +215,7 @@ func yieldsToLeader(r *lab.T) {
 func oldTerms(r *lab.T) {
 	oneLeader(r)
 	const term = 7
-	for _, request := range []raft.Message{&raft.RequestVote{Term: term - 1}, &raft.AppendEntries{Term: term - 1}} {
+	for _, request := range []raft.Message{&raft.AppendEntries{Term: term - 1}, &raft.RequestVote{Term: term - 1}} {
 		p := spy.Fresh(r.Code.Raft)
 		p.Follow(2, &raft.AppendEntries{Term: term})
 		out := p.Deliver(3, request)

@@ -13,12 +13,14 @@ func steps() []lab.Step {
 		{Title: "Give one vote in each term", Tests: []string{"grants"}},
 		{Title: "Count the votes", Tests: []string{"wins", "wins-alone", "no-majority", "two-halves", "many-elections"}},
 		{Title: "Wait after you vote", Tests: []string{"timer", "keeps-timer"}},
-		{Title: "Announce the victory", Tests: []string{"one-leader", "yields", "split-votes"}},
+		{Title: "Announce the victory", Tests: []string{"announces", "follows", "yields", "votes-once", "one-leader", "split-votes"}},
 		{Title: "Keep sending heartbeats", Tests: []string{"stays", "quiet"}},
 		{Title: "Refuse older terms", Tests: []string{"old-terms", "next-leader", "compares-terms"}},
 		{Title: "Let a former leader try again", Tests: []string{"steps-down"}},
 		{Title: "Forget the leader of an old term", Tests: []string{"knows-leader"}},
-		{Title: "Count each vote once", Tests: []string{"counts-once", "votes-once", "counts-own-term", "late-words", "deterministic", "hunt"}},
+		{Title: "Count each vote once", Tests: []string{
+			"repeated-vote", "counts-own-term", "clones-votes", "counts-once", "late-words", "deterministic", "hunt",
+		}},
 	}
 }
 
@@ -30,6 +32,10 @@ func checks() []lab.Test {
 		ladder.Check("grants", "a server adopts a newer term, and grants one vote in it", grantsOneVote),
 		ladder.Check("wins", "a candidate with the votes of a majority becomes leader", wins),
 		ladder.Check("wins-alone", "a single server elects itself", winsAlone),
+		ladder.Check("announces", "a new leader sends heartbeats at once, and names itself as the leader", announces),
+		ladder.Check("follows", "a heartbeat restarts the timer of a follower, and tells it the leader", follows),
+		ladder.Check("repeated-vote", "a candidate counts a repeated reply once", repeatedVote),
+		ladder.Check("clones-votes", "a candidate and its clone do not share their list of votes", clonesVotes),
 
 		// These are parts of graded tests. They stand here again, so that later exercises repeat them.
 		ladder.Check("keeps-timer", "a refusal or a newer term does not restart a follower's timer", keepsTimer),

@@ -4,6 +4,7 @@ package exam
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
@@ -54,6 +55,36 @@ func learnsCommit(r *lab.T) {
 			Rule:     "A follower cannot count copies, so it learns from the leader which entries are committed.",
 		})
 	}
+
+	const rule = "A follower can commit and apply only entries that it has, so its commit index stops at its last index."
+	p.Situation = "with the entries 1 to 3"
+	p.PanicRule = rule
+	p.Deliver(2, &raft.AppendEntries{Term: 1, PrevIndex: 3, PrevTerm: 1, Commit: 9})
+	if commit := p.Status().Commit; commit > 3 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower committed entries that it does not have",
+			Had:      "the entries 1 to 3",
+			Got:      "AppendEntries without entries, and with Commit 9",
+			Expected: "a commit index of at most 3",
+			Found:    fmt.Sprintf("the commit index %d", commit),
+			Rule:     rule,
+		})
+	}
+}
+
+func repliesToGap(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	out := p.DeliverAndWait(2, &raft.AppendEntries{Term: 1, PrevIndex: 2, PrevTerm: 1})
+	if len(spy.Sent[*raft.AppendEntriesReply](out, 2)) == 0 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower did not tell its leader of a gap",
+			Had:      "an empty log",
+			Got:      "AppendEntries with PrevIndex 2",
+			Expected: "a reply with Success false and Index 2",
+			Found:    "no reply",
+			Rule:     "The leader tries an earlier place only when it gets a refusal.",
+		})
+	}
 }
 
 func replacesConflicts(r *lab.T) {
@@ -79,5 +110,60 @@ func replacesConflicts(r *lab.T) {
 		m.Found = p.LogInWords()
 		m.Rule = "A follower removes entries only at a conflict. It has acknowledged entry 3, and the leader may have committed it."
 		spy.Fail(m)
+	}
+
+	m = spy.Mismatch{Had: p.LogInWords(), Got: "AppendEntries with PrevIndex 2, and entry 3 of term 3"}
+	p.Deliver(2, &raft.AppendEntries{Term: 3, PrevIndex: 2, PrevTerm: 2, Entries: spy.Log(1, 2, 3)[2:]})
+	if !p.HasLog(1, 2, 3) {
+		m.Mistake = "a follower did not replace its last entry"
+		m.Expected = "a log with the terms 1 2 3"
+		m.Found = p.LogInWords()
+		m.Rule = "Each entry of a log can conflict with the leader's, also the last one."
+		spy.Fail(m)
+	}
+}
+
+// clipsLog replaces entries that the follower has sent as a leader.
+func clipsLog(r *lab.T) {
+	p, sent := leaderWithCommand(r)
+	sent.Add(p.Step(heartbeatTimeout))
+	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 2)[1:]})
+
+	for _, request := range spy.Sent[*raft.AppendEntries](sent, 2) {
+		if slices.ContainsFunc(request.Entries, func(e raft.Entry) bool { return e.Term == 2 }) {
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a server changed a message that is still in flight",
+				Had:      "sent its two entries of term 1 to S2, as the leader",
+				Got:      "AppendEntries of the next leader, with an entry of term 2 for index 2",
+				Expected: "only entries of term 1 in the old message to S2",
+				Found:    "the entry of term 2 in that message",
+				Rule:     "A message shares its entries with the log. So clip the log with slices.Clip when you shorten it, and the next append gets new memory.",
+			})
+		}
+	}
+}
+
+// equalLogs lets one server ask another one for its vote, so it does not depend on the fields that a voter compares.
+func equalLogs(r *lab.T) {
+	withLog := func() *spy.Probe {
+		p := spy.Fresh(r.Code.Raft)
+		p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1)})
+		return p
+	}
+	requests := spy.Sent[*raft.RequestVote](withLog().Silence(), 2)
+	if len(requests) == 0 {
+		return // exercise 1 reports this
+	}
+
+	request := requests[0]
+	if !withLog().Grants(3, request.LastIndex, request.LastTerm) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a server refused a candidate with the same log",
+			Had:      "a log with the terms 1 1 1",
+			Got:      fmt.Sprintf("the RequestVote that your code sends for this log: LastIndex %d, LastTerm %d", request.LastIndex, request.LastTerm),
+			Expected: "a granted vote",
+			Found:    "no vote",
+			Rule:     "A candidate fills in each field that a voter compares: LastIndex, and from step 11 on also LastTerm. An equal log is good enough for a vote.",
+		})
 	}
 }

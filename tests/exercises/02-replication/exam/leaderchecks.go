@@ -11,6 +11,8 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
+var heartbeatTimeout = &raft.TimerFired{Key: raft.TimerHeartbeat}
+
 func firstEntry(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Elect()
@@ -87,7 +89,7 @@ func appliesAlone(r *lab.T) {
 	out := p.Step(&raft.TimerFired{Key: raft.TimerElection})
 	out.Add(p.Step(proposal(spy.Handle)))
 	for range 3 {
-		out.Add(p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat}))
+		out.Add(p.Step(heartbeatTimeout))
 	}
 
 	m := spy.Mismatch{Had: "no other server in its cluster", Got: "an election timeout, and Propose with one command"}
@@ -96,6 +98,10 @@ func appliesAlone(r *lab.T) {
 		m.Expected = "the commit index 2"
 		m.Found = fmt.Sprintf("the commit index %d", commit)
 		m.Rule = "Its own copy is a majority of one, so a leader counts the copies whenever it appends. The tests see the result only if Inspect sets st.Commit."
+		if len(out.Saves) > 0 { // a later exercise repeats the check
+			m.Got += ", and Saved for each save"
+			m.Rule = "Its own copy is a majority of one. From step 6 of exercise 3 on, a leader counts the copies again after each Saved."
+		}
 		spy.Fail(m)
 	}
 
@@ -193,6 +199,106 @@ func countsCopies(r *lab.T) {
 	}
 }
 
+// countsLongerLogs loses the first message to S2, so that the two followers acknowledge different indices.
+func countsLongerLogs(r *lab.T) {
+	p := spy.FreshOfFive(r.Code.Raft)
+	hasFirst := p.Replicate(3, 0, p.Elect(), spy.UpTo(1))
+	hasSecond := p.Replicate(2, 0, p.Step(proposal(spy.Handle)), spy.UpTo(2))
+	p.Step(heartbeatTimeout) // a leader may count copies only now
+	if commit := p.Status().Commit; hasFirst && hasSecond && commit != 1 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader did not commit exactly the entries that a majority has",
+			Had:      "two entries, as the leader of five servers",
+			Got:      "replies with Success: from S3 with Index 1, and from S2 with Index 2",
+			Expected: "the commit index 1",
+			Found:    fmt.Sprintf("the commit index %d", commit),
+			Rule:     "Three servers have entry 1, and only two have entry 2. A server counts for each index up to its matchIndex.",
+		})
+	}
+}
+
+func sendsProgress(r *lab.T) {
+	p, sent := leaderWithCommand(r)
+	p.Replicate(2, 0, sent, spy.UpTo(2))
+	p.Step(heartbeatTimeout) // a leader may count copies only now
+	if p.Status().Commit != 2 {
+		return // countsCopies reports this
+	}
+
+	m := spy.Mismatch{Had: "two committed entries, which S2 has acknowledged", Got: "TimerFired for TimerHeartbeat"}
+	for _, request := range spy.Sent[*raft.AppendEntries](p.Step(heartbeatTimeout), 2) {
+		switch {
+		case request.Commit != 2:
+			m.Mistake = "a leader did not send its commit index"
+			m.Expected = "AppendEntries with Commit 2"
+			m.Found = fmt.Sprintf("Commit %d", request.Commit)
+			m.Rule = "A follower learns only from the field Commit which entries it may apply."
+			spy.Fail(m)
+		case len(request.Entries) > 0:
+			m.Mistake = "a leader sent acknowledged entries again"
+			m.Expected = "AppendEntries without entries"
+			m.Found = fmt.Sprintf("the entries from index %d on", request.PrevIndex+1)
+			m.Rule = "After a reply with Success, a leader raises nextIndex to the Index of that reply plus 1."
+			spy.Fail(m)
+		}
+	}
+}
+
+func onlyLeadersCount(r *lab.T) {
+	p, _ := leaderWithCommand(r)
+	p.Depose(3)
+	p.Deliver(2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 2})
+	if commit := p.Status().Commit; commit > 0 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower counted copies",
+			Had:      "led term 1 with two entries, and then become a follower in term 2",
+			Got:      "a late AppendEntriesReply of S2, with Success true and Index 2",
+			Expected: "the commit index 0",
+			Found:    fmt.Sprintf("the commit index %d", commit),
+			Rule:     "A reply can arrive after its receiver has stepped down, and the new leader may have changed the logs since. So only a leader handles an AppendEntriesReply.",
+		})
+	}
+}
+
+func onlyLeadersRetry(r *lab.T) {
+	p, sent := leaderWithOldEntries(r)
+	requests := spy.Sent[*raft.AppendEntries](sent, 2)
+	if len(requests) == 0 {
+		return // it waits for its heartbeat timer
+	}
+
+	refusal := spy.Reply(requests[0], 0)
+	refusal.Success = false
+	refusal.Term++
+	if out := p.Deliver(2, refusal); len(spy.Sent[*raft.AppendEntries](out, 2)) > 0 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a former leader sent entries",
+			Had:      fmt.Sprintf("the lead of term %d", requests[0].Term),
+			Got:      fmt.Sprintf("a refusal from S2, with the newer term %d", refusal.Term),
+			Expected: "a follower that sends nothing",
+			Found:    "another AppendEntries to S2",
+			Rule:     "The newer term ends the lead, and S2 would take the sender for the leader of that term. So only a leader handles an AppendEntriesReply.",
+		})
+	}
+}
+
+// clonesProgress gives a leader and its clone different commands and replies. Later steps add more state that
+// these events change, and the check covers that too.
+func clonesProgress(r *lab.T) {
+	const had = "the lead of three servers"
+	p := spy.Fresh(r.Code.Raft)
+	sent := p.Elect()
+	for i := range raft.Handle(3) {
+		other := &raft.Propose{Proposals: []raft.Proposal{{Handle: spy.Handle - 1, Data: []byte("other")}}}
+		sent.Add(p.Fork(had, "a command, while the clone got another one", proposal(spy.Handle+i), other))
+	}
+
+	for _, request := range spy.Sent[*raft.AppendEntries](sent, 2) {
+		reply := &raft.Deliver{From: 2, Msg: spy.Reply(request, p.Status().Last())}
+		p.Fork(had, "a reply of S2 with Success", reply, heartbeatTimeout)
+	}
+}
+
 // leaderWithOldEntries returns a new leader with three entries of term 1, and the messages that it has
 // sent. It has written these entries itself, so the check needs no code of a follower.
 func leaderWithOldEntries(r *lab.T) (*spy.Probe, *spy.Effects) {
@@ -219,7 +325,7 @@ func goesBack(r *lab.T) {
 // lateRefusals repeats the first refusal more often than the leader has entries.
 func lateRefusals(r *lab.T) {
 	p, sent := leaderWithOldEntries(r)
-	sent.Add(p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat}))
+	sent.Add(p.Step(heartbeatTimeout))
 	requests := spy.Sent[*raft.AppendEntries](sent, 2)
 	if len(requests) == 0 {
 		return // other checks report this
@@ -228,6 +334,7 @@ func lateRefusals(r *lab.T) {
 	const copies = 8
 	refusal := spy.Reply(requests[0], 1)
 	p.Situation = fmt.Sprintf("as a new leader with 4 entries, while the network delivers the same refusal %d times", copies)
+	p.PanicRule = "If a leader goes back for each copy of a refusal, nextIndex falls below 1. So it goes back only if the refusal answers its latest attempt."
 	retries := new(spy.Effects)
 	for range copies {
 		retries.Add(p.Deliver(2, refusal))
@@ -240,6 +347,51 @@ func lateRefusals(r *lab.T) {
 			Expected: "an AppendEntries with PrevIndex 1, and then all later entries",
 			Found:    "no messages that bring S2 all entries",
 			Rule:     "A leader ignores a refusal that does not answer its latest attempt, and keeps nextIndex above matchIndex.",
+		})
+	}
+}
+
+// stopsAtStart gives a leader a refusal with the Index 0 while it tries PrevIndex 0. A follower sends such a
+// refusal when it gets a late message from the leader's earlier term.
+func stopsAtStart(r *lab.T) {
+	p, sent := leaderWithOldEntries(r)
+	p.Replicate(2, 0, sent, func(out *spy.Effects, _ raft.Index) bool {
+		return slices.ContainsFunc(spy.Sent[*raft.AppendEntries](out, 2), func(m *raft.AppendEntries) bool { return m.PrevIndex == 0 })
+	})
+
+	const rule = "A follower also refuses a late message from the leader's earlier term, and that refusal has the Index 0. So nextIndex never goes below matchIndex plus 1."
+	p.Situation = "as a leader that has gone back to PrevIndex 0 for S2"
+	p.PanicRule = rule
+	if !repairs(p, p.Deliver(2, &raft.AppendEntriesReply{Term: p.Status().Term}), 0) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader did not repair an empty log",
+			Had:      "gone back to PrevIndex 0 for S2",
+			Got:      "a refusal from S2 with the Index 0",
+			Expected: "an AppendEntries with PrevIndex 0, and all entries",
+			Found:    "no messages that bring S2 all entries",
+			Rule:     rule,
+		})
+	}
+}
+
+func keepsOpenProposals(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	sent := p.Elect()
+	p.Step(proposal(spy.Handle))
+	requests := spy.Sent[*raft.AppendEntries](sent, 2)
+	if len(requests) == 0 {
+		return // it waits for its heartbeat timer
+	}
+
+	p.Deliver(2, spy.Reply(requests[0], 0))
+	if out := p.Depose(3); !out.Answered(spy.Handle, raft.Lost) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader forgot a proposal that it had not applied",
+			Had:      "accepted a proposal at index 2, of which no follower has a copy",
+			Got:      "the reply of S2 to its first message, and then a heartbeat of the next term",
+			Expected: "the answer Lost",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "A leader removes a proposal from its list only when it applies the index of that proposal.",
 		})
 	}
 }

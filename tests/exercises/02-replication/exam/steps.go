@@ -18,16 +18,23 @@ func steps() []lab.Step {
 		{Title: "Commit and apply", Tests: []string{"applies", "alone"}},
 		{Title: "Send the entries", Tests: []string{"sends"}},
 		{Title: "Store the entries", Tests: []string{"stores"}},
-		{Title: "Count the copies", Tests: []string{"counts-copies", "learns-commit", "agreement", "together", "economy", "half"}},
-		{Title: "Find the place where two logs agree", Tests: []string{"refuses-gap", "refusal-restarts-timer", "goes-back"}},
-		{Title: "Ignore late refusals", Tests: []string{"late-refusals"}},
-		{Title: "Remove conflicting entries", Tests: []string{"replaces", "removes-tail"}},
-		{Title: "Do not elect a server that is behind", Tests: []string{"one-cut-off", "only-one", "far-behind", "refusal-keeps-timer"}},
-		{Title: "Compare the last terms first", Tests: []string{"old-tail", "restriction", "compares-logs", "no-majority", "next-leader"}},
-		{Title: "Say when a command may be lost", Tests: []string{"answers", "lost", "second-answer"}},
+		{Title: "Count the copies", Tests: []string{
+			"counts-copies", "counts-longer-logs", "only-leaders-count", "sends-progress", "learns-commit", "clones-progress",
+			"agreement", "together", "economy", "half",
+		}},
+		{Title: "Find the place where two logs agree", Tests: []string{"refuses-gap", "replies-to-gap", "refusal-restarts-timer", "goes-back", "only-leaders-retry"}},
+		{Title: "Ignore late refusals", Tests: []string{"late-refusals", "stops-at-start"}},
+		{Title: "Remove conflicting entries", Tests: []string{"replaces", "removes-tail", "clips-log"}},
+		{Title: "Do not elect a server that is behind", Tests: []string{
+			"short-log-wins", "equal-logs", "refusal-keeps-timer", "one-cut-off", "only-one", "far-behind",
+		}},
+		{Title: "Compare the last terms first", Tests: []string{"long-log-wins", "compares-logs", "old-tail", "restriction", "no-majority", "next-leader"}},
+		{Title: "Say when a command may be lost", Tests: []string{"answers", "keeps-open-proposals", "lost", "second-answer"}},
 		{Title: "Commit only what the leader has confirmed", Tests: []string{"last-new-entry", "limits-commit"}},
 		{Title: "Count copies only in your own term", Tests: []string{"old-entries", "no-old-commit"}},
-		{Title: "Ignore replies of earlier terms", Tests: []string{"rejoin", "forgets-match", "ignores-old-replies", "rough", "deterministic", "hunt"}},
+		{Title: "Ignore replies of earlier terms", Tests: []string{
+			"late-reply", "ignores-old-replies", "forgets-match", "rejoin", "rough", "deterministic", "hunt",
+		}},
 	}
 }
 
@@ -44,6 +51,20 @@ func checks() []lab.Test {
 		ladder.Check("goes-back", "a leader tries earlier entries after a refusal", goesBack),
 		ladder.Check("late-refusals", "repeated refusals do not keep a leader from repairing a log", lateRefusals),
 		ladder.Check("replaces", "a follower replaces an entry that conflicts with the leader's, and no other", replacesConflicts),
+		ladder.Check("counts-longer-logs", "a follower that has acknowledged a later entry counts for the earlier ones too", countsLongerLogs),
+		ladder.Check("only-leaders-count", "a former leader does not count a late acknowledgement", onlyLeadersCount),
+		ladder.Check("sends-progress", "a leader sends its commit index, and no entries that the follower has acknowledged", sendsProgress),
+		ladder.Check("replies-to-gap", "a follower replies to entries that do not continue its log", repliesToGap),
+		ladder.Check("stops-at-start", "a refusal does not take nextIndex below 1", stopsAtStart),
+		ladder.Check("only-leaders-retry", "a former leader sends nothing after a refusal", onlyLeadersRetry),
+		ladder.Check("clones-progress", "a leader and its clone share nothing that a step changes", clonesProgress),
+		ladder.Check("clips-log", "a follower that replaces entries does not change messages in flight", clipsLog),
+		ladder.Check("keeps-open-proposals", "a leader remembers a proposal while it applies earlier entries", keepsOpenProposals),
+		ladder.Check("equal-logs", "a server votes for a candidate whose log equals its own", equalLogs),
+
+		scripted("short-log-wins", "a server that has missed a confirmed write does not overwrite it", shortLogWins, 3, 1),
+		scripted("long-log-wins", "an old leader with a long log does not overwrite a confirmed write", longLogWins, 3, 4),
+		scripted("late-reply", "a reply of an earlier term commits nothing", lateReplyCounts, 5, 3),
 
 		// These are parts of graded tests. They stand here again, so that a step can have them earlier,
 		// and so that later exercises repeat them.

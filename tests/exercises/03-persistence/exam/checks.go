@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test the first steps, in which no graded test can pass yet.
+// The checks in this file have no points. They test the steps that no graded test fits.
 
 import (
 	"fmt"
@@ -117,4 +117,66 @@ func written(disk []raft.Term, s raft.Save) []raft.Term {
 		disk = append(disk, e.Term)
 	}
 	return disk
+}
+
+// restoresLog shows the damage of a missing restore in the smallest run that has it.
+func restoresLog(r *lab.T) {
+	r.Timeout(1)
+	r.Ask(1, soon, "put", "x paid")
+	index := r.See().Clients[0].Last.Index
+	leader := r.Leader()
+	r.DoAll("crash all", "restart all")
+
+	hasWrite := func(id raft.ID) bool { return r.Server(id).Raft.Last() >= index }
+	if !slices.ContainsFunc(r.Others(), hasWrite) {
+		r.AtEntry(leader, index).Fatalf(`a confirmed write is lost. S%d committed entry %d, and C1 heard "done". Then all servers crashed and restarted, and now no log has that entry`, leader, index)
+	}
+}
+
+func appliesWhenDurable(r *lab.T) {
+	p := spy.Alone(r.Code.Raft)
+	lastSave := raft.SaveSeq(len(p.Step(electionTimeout).Saves))
+	out := p.StepWithoutDisk(&raft.Propose{Proposals: []raft.Proposal{{Handle: spy.Handle, Data: []byte("command")}}})
+
+	isCommand := func(e raft.Entry) bool { return e.Kind == raft.EntryCommand }
+	for _, a := range out.Applies {
+		if a.After <= lastSave && slices.ContainsFunc(a.Entries, isCommand) {
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a leader applied a command that no disk has",
+				Had:      "the lead of a cluster of one server",
+				Got:      "Propose with one command, and no Saved yet",
+				Expected: "nothing in Applies",
+				Found:    "the command in Applies",
+				Rule:     `The client now hears "done", and a crash would lose its write. So a leader counts its own copy only when Saved has reported it.`,
+			})
+		}
+	}
+}
+
+// leadsWhenDurable gives a single server a disk that is slower than its election timer.
+func leadsWhenDurable(r *lab.T) {
+	p := spy.Alone(r.Code.Raft)
+	expectCandidate := func(got string) {
+		if st := p.Status(); st.Role == raft.Leader {
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a server won before its own vote was durable",
+				Had:      "no other server in its cluster",
+				Got:      got,
+				Expected: "a candidate",
+				Found:    fmt.Sprintf("the leader of term %d", st.Term),
+				Rule:     "After a crash now, it would lead the same term again, and could write other entries with the same index and term. So it wins only when Saved reports the save of its vote.",
+			})
+		}
+	}
+
+	first := p.StepWithoutDisk(electionTimeout)
+	expectCandidate("TimerFired for TimerElection, and no Saved yet")
+	if len(first.Saves) == 0 || !p.Runs(raft.TimerElection) {
+		return
+	}
+	p.StepWithoutDisk(electionTimeout)
+	p.StepWithoutDisk(&raft.Saved{Seq: first.Saves[0].Seq})
+	if p.Status().Term > 1 {
+		expectCandidate("TimerFired for TimerElection twice, and then Saved only for its vote of term 1")
+	}
 }

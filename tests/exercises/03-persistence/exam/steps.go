@@ -13,9 +13,11 @@ func steps() []lab.Step {
 		{Title: "Save the term and the vote", Tests: []string{"saves-vote", "saves-each-vote"}},
 		{Title: "Let messages wait for the disk", Tests: []string{"vote-waits"}},
 		{Title: "Save the log", Tests: []string{"saves-log", "before-the-answer", "waits-for-disk"}},
-		{Title: "Start from the disk", Tests: []string{"all-crash", "restores-vote", "one-vote", "one-after-another", "torn"}},
+		{Title: "Start from the disk", Tests: []string{"restores-log", "restores-vote", "all-crash", "one-vote", "one-after-another", "torn"}},
 		{Title: "Save a term that you have only heard of", Tests: []string{"term-heard"}},
-		{Title: "Count your own copy only when it is durable", Tests: []string{"alone", "own-copy", "figure-8", "churn", "deterministic", "hunt"}},
+		{Title: "Count your own copy only when it is durable", Tests: []string{
+			"applies-durable", "leads-durable", "alone", "own-copy", "figure-8", "churn", "deterministic", "hunt",
+		}},
 	}
 }
 
@@ -24,6 +26,9 @@ func checks() []lab.Test {
 		ladder.Check("saves-vote", "a server saves its vote, also a vote for itself", savesOwnAndGrantedVote),
 		ladder.Check("vote-waits", "a vote leaves a server only when it is durable", voteWaits),
 		ladder.Check("saves-log", "a server saves each change of its log", savesLog),
+		ladder.Check("restores-log", "a confirmed write survives a crash of all servers", restoresLog, "clients 1"),
+		ladder.Check("applies-durable", "a single server applies an entry only when it is durable", appliesWhenDurable),
+		ladder.Check("leads-durable", "a single server leads only when its vote is durable", leadsWhenDurable),
 
 		// These are parts of graded tests. They stand here again, so that a step can have them earlier,
 		// and so that later exercises repeat them.

@@ -1,6 +1,6 @@
 package exam
 
-// The checks in this file have no points. They test the first steps, in which no graded test can pass yet.
+// The checks in this file have no points. They test the steps that no graded test fits.
 
 import (
 	"fmt"
@@ -89,6 +89,49 @@ func compacts(r *lab.T) {
 	}
 }
 
+func compactsOnce(r *lab.T) {
+	const rule = "A server ignores a Compact for an index that its snapshot already covers."
+	p, _ := compactedFollower(r)
+	p.Situation = "with a snapshot up to index 3"
+	p.PanicRule = rule
+	p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
+	if index := p.Status().Snapshot.Index; index != 3 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a server replaced its snapshot with an older one",
+			Had:      "a snapshot up to index 3",
+			Got:      "a late Compact for index 2",
+			Expected: "st.Snapshot.Index = 3",
+			Found:    fmt.Sprintf("st.Snapshot.Index = %d", index),
+			Rule:     rule,
+		})
+	}
+}
+
+// searchesStop makes both searches of exercise 4 reach the beginning of a compacted log.
+func searchesStop(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 1, 1, 3), Commit: 2})
+	if p.Applied() < 2 {
+		return // it applies later, so no service could ask for the compaction yet
+	}
+	p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
+	p.Situation = "with a snapshot up to index 2 of term 1, and the entries 3 and 4 of the terms 1 and 3"
+	p.PanicRule = "The entries of the snapshot are gone, so a search for a conflicting term must stop before it reaches them."
+	p.Elect()
+	p.Deliver(2, &raft.AppendEntriesReply{Term: p.Status().Term, Index: 4, ConflictTerm: 2, ConflictIndex: 4})
+
+	if p.Deliver(3, &raft.AppendEntries{Term: p.Status().Term + 1, PrevIndex: 3, PrevTerm: 2}).Acknowledged(3, 0) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower with a snapshot skipped the consistency check",
+			Had:      "a snapshot up to index 2, and an entry of term 1 at index 3",
+			Got:      "AppendEntries with PrevIndex 3 and PrevTerm 2",
+			Expected: spy.Reaction(false),
+			Found:    spy.Reaction(true),
+			Rule:     "The consistency check still applies to each PrevIndex after the snapshot.",
+		})
+	}
+}
+
 func savesSnapshot(r *lab.T) {
 	_, out := compactedFollower(r)
 	want := &raft.Snapshot{Index: 3, Term: 2, Data: []byte(serviceState)}
@@ -133,6 +176,7 @@ func restoresSnapshot(r *lab.T) {
 func lateEntries(r *lab.T) {
 	p, _ := compactedFollower(r)
 	p.Situation = "with a snapshot up to index 3, and the entries 4 and 5"
+	p.PanicRule = "The entries up to index 3 are gone, so the follower cannot look up their terms. They are committed, so it lets the consistency check pass, and skips them."
 	p.Deliver(2, &raft.AppendEntries{Term: 3, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 1, 2, 2, 3)[1:], Commit: 4})
 	if !p.HasLog(2, 3) {
 		spy.Fail(spy.Mismatch{
@@ -146,16 +190,18 @@ func lateEntries(r *lab.T) {
 	}
 }
 
+// sendsSnapshot lets a follower lack only the last entry of the snapshot, which is the easiest case to miss.
 func sendsSnapshot(r *lab.T) {
 	p, _ := compactedFollower(r)
-	p.Situation = "as a leader with a snapshot up to index 3, whose follower S2 has an empty log"
+	p.Situation = "as a leader with a snapshot up to index 3, whose follower S2 has the entries 1 and 2"
+	p.PanicRule = "S2 needs entry 3, which the leader has removed. If the entry at a follower's nextIndex is gone, the leader sends its snapshot instead."
 	var sent []*raft.InstallSnapshot
-	p.Replicate(2, 0, p.Elect(), func(out *spy.Effects, _ raft.Index) bool {
+	p.Replicate(2, 2, p.Elect(), func(out *spy.Effects, _ raft.Index) bool {
 		sent = spy.Sent[*raft.InstallSnapshot](out, 2)
 		return len(sent) > 0
 	})
 
-	m := spy.Mismatch{Had: "a snapshot up to index 3 of term 2, as a new leader", Got: "a refusal from S2, whose log is empty"}
+	m := spy.Mismatch{Had: "a snapshot up to index 3 of term 2, as a new leader", Got: "a refusal from S2, whose log ends at index 2"}
 	term := p.Status().Term
 	switch {
 	case len(sent) == 0:
@@ -172,6 +218,20 @@ func sendsSnapshot(r *lab.T) {
 		return
 	}
 	spy.Fail(m)
+}
+
+func sendsEntriesAfterSnapshot(r *lab.T) {
+	p, _ := compactedFollower(r)
+	if !p.Replicate(2, 4, p.Elect(), spy.UpTo(6)) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader did not send entries that it still has",
+			Had:      "a snapshot up to index 3, and the entries 4 to 6, as a new leader",
+			Got:      "a refusal from S2, whose log ends at index 4",
+			Expected: "AppendEntries with the entries 5 and 6",
+			Found:    "no such message",
+			Rule:     "A leader sends its snapshot only if nextIndex is at most the index of that snapshot.",
+		})
+	}
 }
 
 func installs(r *lab.T) {
@@ -203,6 +263,32 @@ func installs(r *lab.T) {
 		m.Expected = "an AppendEntriesReply with Success true and Index 5"
 		m.Found = out.ReplyInWords(2)
 		m.Rule = "The reply tells the leader that both logs agree up to LastIndex."
+	default:
+		return
+	}
+	spy.Fail(m)
+}
+
+func discardsLog(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: spy.Log(1, 1, 1, 1, 1)})
+	request := snapshot(2, 3)
+	request.LastTerm = 2
+	out := p.Deliver(3, request)
+
+	removesTail := func(s raft.Save) bool { return s.From != 0 && int(s.From)+len(s.Entries) <= 4 }
+	m := spy.Mismatch{Had: "a log with the terms 1 1 1 1 1", Got: "InstallSnapshot with LastIndex 3 and LastTerm 2"}
+	switch {
+	case !p.HasLog():
+		m.Mistake = "a follower kept entries that conflict with a snapshot"
+		m.Expected = "an empty log"
+		m.Found = p.LogInWords()
+		m.Rule = "Its entry 3 has another term than the snapshot, so the entries after it are wrong too."
+	case !slices.ContainsFunc(out.Saves, removesTail):
+		m.Mistake = "a follower left discarded entries on its disk"
+		m.Expected = "a Save with From 4, and without entries"
+		m.Found = "no Save that removes the entries 4 and 5"
+		m.Rule = "With a snapshot, the disk removes only the entries that it covers. The others would come back after a crash."
 	default:
 		return
 	}

@@ -10,12 +10,12 @@ func earlier() lab.Exercise { return backup.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{
-		{Title: "Replace the beginning of the log", Tests: []string{"compacts"}},
+		{Title: "Replace the beginning of the log", Tests: []string{"compacts", "compacts-once", "searches"}},
 		{Title: "Save the snapshot", Tests: []string{"saves-snapshot"}},
 		{Title: "Restart from the snapshot", Tests: []string{"restores-snapshot"}},
 		{Title: "Accept entries that begin inside the snapshot", Tests: []string{"late-entries"}},
-		{Title: "Send the snapshot", Tests: []string{"sends-snapshot"}},
-		{Title: "Install a snapshot", Tests: []string{"installs"}},
+		{Title: "Send the snapshot", Tests: []string{"sends-snapshot", "sends-entries"}},
+		{Title: "Install a snapshot", Tests: []string{"installs", "discards-log"}},
 		{Title: "Treat a snapshot as a message from the leader", Tests: []string{"snapshot-terms", "snapshot-of-leader"}},
 		{Title: "Ignore an old snapshot", Tests: []string{"older-state", "ignores-older", "install", "short-logs", "restart", "conflicting-log"}},
 		{Title: "Keep the entries after a matching snapshot", Tests: []string{
@@ -32,6 +32,10 @@ func checks() []lab.Test {
 		ladder.Check("late-entries", "a follower survives entries that begin inside its snapshot", lateEntries),
 		ladder.Check("sends-snapshot", "a leader sends its snapshot in place of removed entries", sendsSnapshot),
 		ladder.Check("installs", "a follower saves, applies and acknowledges a snapshot", installs),
+		ladder.Check("compacts-once", "a server ignores a Compact that its snapshot covers", compactsOnce),
+		ladder.Check("searches", "the searches for a conflicting term stop at the snapshot", searchesStop),
+		ladder.Check("sends-entries", "a leader sends entries to a follower that needs nothing of its snapshot", sendsEntriesAfterSnapshot),
+		ladder.Check("discards-log", "a follower discards a log that conflicts with a snapshot, also on its disk", discardsLog),
 
 		// These repeat graded tests, so that later exercises repeat them too.
 		ladder.Check("snapshot-of-leader", "a snapshot is a message from the leader, and stands for its last entry", snapshotTerms),

@@ -114,6 +114,26 @@ func clientRetries(r *lab.T) {
 	}
 }
 
+func keepsNumber(r *lab.T) {
+	c := spy.FreshClient(r.Code.Client)
+	first := invoke(c).Req.Seq
+	c.Wait()
+	c.Reply(c.Requests[len(c.Requests)-1], kv.Lost, "")
+	c.Wait()
+	for _, retry := range c.Requests {
+		if retry.Req.Seq != first {
+			spy.Fail(spy.Mismatch{
+				Mistake:  "a client gave a retry a new number",
+				Had:      fmt.Sprintf("an outstanding Get of x with Seq %d", first),
+				Got:      "a timeout, and then a refusal",
+				Expected: fmt.Sprintf("Seq %d in each request", first),
+				Found:    fmt.Sprintf("a request with Seq %d", retry.Req.Seq),
+				Rule:     "The number belongs to the operation, and not to the try. In exercise 7, a server recognises a retry by that number.",
+			})
+		}
+	}
+}
+
 func clientStops(r *lab.T) {
 	c := spy.FreshClient(r.Code.Client)
 	request := invoke(c)

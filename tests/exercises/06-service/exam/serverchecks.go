@@ -152,3 +152,77 @@ func refuses(r *lab.T) {
 	m.Rule = "Without a refusal, the client loses a whole timeout at each server that does not lead."
 	spy.Fail(m)
 }
+
+func clonesRequests(r *lab.T) {
+	const had = "requests that wait for their entries"
+	request := func(client kv.ClientID) *kv.ServerDeliver {
+		return &kv.ServerDeliver{Req: &kv.Request{Command: kv.Command{Client: client, Seq: 1, Op: putA}, Try: 1}}
+	}
+	s := spy.FreshService(r.Code.Server, 0)
+	accepted := &kv.Answered{Answer: raft.Answer{Handle: propose(s, 1).Handle, Outcome: raft.Accepted, Index: 1, Term: 1}}
+	s.Fork(had, "the answer Accepted", accepted, accepted)
+	for client := kv.ClientID(2); client <= 4; client++ {
+		s.Fork(had, "a request, while the clone got another one", request(client), request(9))
+	}
+}
+
+// smallLimit is a LogLimit that the entries of applyPuts exceed several times.
+const smallLimit = 100
+
+// applyPuts gives the server 40 entries, each with a Put of "a" at x.
+func applyPuts(s *spy.Service) {
+	for seq := range uint64(40) {
+		s.Apply(1, seq+1, putA)
+	}
+}
+
+func offersState(r *lab.T) {
+	s := spy.FreshService(r.Code.Server, smallLimit)
+	applyPuts(s)
+	if len(s.Offers) == 0 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a server did not offer its state",
+			Had:      fmt.Sprintf("a LogLimit of %d bytes", smallLimit),
+			Got:      "40 entries, which have several times that size",
+			Expected: "an element in Compacts",
+			Found:    "nothing in Compacts",
+			Rule:     "Raft can shorten its log only if the service offers its state. So a server adds up the sizes of the entries that it applies.",
+		})
+	}
+}
+
+func noLimit(r *lab.T) {
+	s := spy.FreshService(r.Code.Server, 0)
+	applyPuts(s)
+	if len(s.Offers) > 0 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a server offered its state although its log has no limit",
+			Had:      "a LogLimit of 0",
+			Got:      "Applied",
+			Expected: "nothing in Compacts",
+			Found:    fmt.Sprintf("a state for index %d in Compacts", s.Offers[0].Index),
+			Rule:     `A LogLimit of 0 means "never".`,
+		})
+	}
+}
+
+func restoresState(r *lab.T) {
+	leader := spy.FreshService(r.Code.Server, smallLimit)
+	applyPuts(leader)
+	if len(leader.Offers) == 0 {
+		return // offersState reports this
+	}
+
+	s := spy.FreshService(r.Code.Server, smallLimit)
+	s.Restore(leader.Offers[0])
+	if value := s.Value("x"); value != "a" {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a server did not take over a restored state",
+			Had:      "no keys",
+			Got:      `Restored with a state that your server has offered, in which x is "a"`,
+			Expected: `the value "a" at x`,
+			Found:    fmt.Sprintf("the value %q", value),
+			Rule:     "The entries of a snapshot are gone, so its state must have all values, and Restored must decode them.",
+		})
+	}
+}

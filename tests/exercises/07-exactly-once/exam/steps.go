@@ -3,6 +3,7 @@ package exam
 import (
 	service "raftarium/tests/exercises/06-service/exam"
 	"raftarium/tests/exercises/internal/ladder"
+	"raftarium/tests/exercises/internal/servicetest"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -10,17 +11,21 @@ func earlier() lab.Exercise { return service.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{
-		{Title: "Recognise a retry", Tests: []string{"lost-answer", "after-a-crash", "repeated-get", "one-server"}},
+		{Title: "Recognise a retry", Tests: []string{"lost-answer", "repeated-get", "clones-table", "after-a-crash", "one-server"}},
 		{Title: "Recognise a late request", Tests: []string{
 			"old-requests", "old-entries", "duplicate", "doubled", "two-leaders", "TestUnreliableOneKey", "TestPersistConcurrentUnreliable",
 		}},
-		{Title: "Put the table into the snapshots", Tests: []string{"in-snapshots", "churn", "deterministic", "hunt"}},
+		{Title: "Put the table into the snapshots", Tests: []string{"restores-table", "in-snapshots", "churn", "deterministic", "hunt"}},
 	}
 }
 
-// checks returns parts of graded tests, which give single events to one server.
+// checks returns tests that give single events to one server.
 func checks() []lab.Test {
 	return []lab.Test{
+		ladder.Check("clones-table", "a server and its clone do not share their session table", servicetest.ExpectIndependentState),
+		ladder.Check("restores-table", "a server that starts from a snapshot skips a retry", restoresTable),
+
+		// These are parts of graded tests.
 		ladder.Check("repeated-get", "a repeated Get has its value", repeatedGet),
 		ladder.Check("old-entries", "a server skips each write that is not newer than its client's last operation", oldEntries),
 	}

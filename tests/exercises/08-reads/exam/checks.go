@@ -1,8 +1,10 @@
 package exam
 
-// The check in this file has no points. It tests the first step, whose graded test does not need a refusal.
+// The checks in this file have no points. They test the steps that no graded test fits.
 
 import (
+	"fmt"
+
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
@@ -19,5 +21,55 @@ func refusesRead(r *lab.T) {
 			Found:    out.Outcome(spy.Handle),
 			Rule:     "A follower may lack the latest writes, so only a leader answers reads.",
 		})
+	}
+}
+
+// openRead gives a read to the leader of a cluster of a size, whose followers have its log. It returns the
+// leader, and a reply that confirms the read. The reply is nil if the leader has not waited for one.
+func openRead(r *lab.T, size raft.ID) (*spy.Probe, *raft.AppendEntriesReply) {
+	p := spy.FreshOf(r.Code.Raft, size)
+	sent := p.Elect()
+	for follower := raft.ID(2); follower <= size; follower++ {
+		p.Replicate(follower, 0, sent, spy.UpTo(1))
+	}
+
+	out := p.Step(&raft.Read{Handle: spy.Handle})
+	out.Add(p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat})) // a read may wait for the next heartbeat
+	requests := spy.Sent[*raft.AppendEntries](out, 2)
+	if len(requests) == 0 || out.Answer(spy.Handle) != nil {
+		return p, nil
+	}
+	return p, spy.Reply(requests[len(requests)-1], 1)
+}
+
+func confirmsOnce(r *lab.T) {
+	p, reply := openRead(r, 5)
+	if reply == nil {
+		return // the test old-leader shows the damage
+	}
+	out := p.Deliver(2, reply)
+	out.Add(p.Deliver(2, reply))
+	if out.Answered(spy.Handle, raft.Done) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a leader answered a read that only two of five servers have confirmed",
+			Had:      "the lead of five servers, and an open read",
+			Got:      "two replies of S2, and none of any other follower",
+			Expected: "no answer yet",
+			Found:    "the answer Done",
+			Rule:     "The other three servers may have a new leader. So each server confirms a read only once, however often it replies.",
+		})
+	}
+}
+
+// clonesReads needs a large cluster, because a short slice may have no spare room that two appends could share.
+func clonesReads(r *lab.T) {
+	const size = 9
+	p, reply := openRead(r, size)
+	if reply == nil {
+		return
+	}
+	for id := raft.ID(2); id <= 5; id++ {
+		got := fmt.Sprintf("a reply of S%d, while the clone got one of S%d", id, size)
+		p.Fork("the lead of nine servers, and an open read", got, &raft.Deliver{From: id, Msg: reply}, &raft.Deliver{From: size, Msg: reply})
 	}
 }

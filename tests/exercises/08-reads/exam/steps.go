@@ -11,9 +11,9 @@ func earlier() lab.Exercise { return snapshots.Exercise() }
 func steps() []lab.Step {
 	return []lab.Step{
 		{Title: "Answer a read", Tests: []string{"no-entry", "refuses-read"}},
-		{Title: "Ask a majority first", Tests: []string{"old-leader", "confirmed", "alone"}},
+		{Title: "Ask a majority first", Tests: []string{"confirms-once", "old-leader", "clones-reads", "confirmed", "alone"}},
 		{Title: "Give up your reads when you step down", Tests: []string{"answers", "lost", "read-lost"}},
-		{Title: "Count only replies to later messages", Tests: []string{"confirms-again", "later-messages", "old-round", "no-old-round"}},
+		{Title: "Count only replies to later messages", Tests: []string{"later-messages", "old-round", "no-old-round", "confirms-again"}},
 		{Title: "Wait for a commit in your own term", Tests: []string{"own-term", "waits-for-commit", "new-leader", "churn", "deterministic", "hunt"}},
 	}
 }
@@ -22,6 +22,8 @@ func checks() []lab.Test {
 	cluster := []string{"clients 3", "reads index", "latency 10ms"}
 	return []lab.Test{
 		ladder.Check("refuses-read", "a follower refuses a read", refusesRead),
+		ladder.Check("confirms-once", "each server confirms a read only once", confirmsOnce),
+		ladder.Check("clones-reads", "a leader and its clone do not share the confirmations of a read", clonesReads),
 
 		// These are parts of graded tests. They stand here again, so that the next exercise repeats them.
 		ladder.Check("read-lost", "a leader that steps down answers its open reads with Lost", answers, cluster...),

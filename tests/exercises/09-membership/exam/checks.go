@@ -90,6 +90,79 @@ func appendsChange(r *lab.T) {
 	}
 }
 
+func refusesChange(r *lab.T) {
+	if out := spy.Fresh(r.Code.Raft).Step(change(withS4.Voters, withS4.Learners)); !out.Answered(spy.Handle, raft.NotLeader) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower did not refuse a change",
+			Had:      "the role of a follower",
+			Got:      "ChangeMembership that adds the learner S4",
+			Expected: "an Answer with the request's Handle and the Outcome NotLeader",
+			Found:    out.Outcome(spy.Handle),
+			Rule:     "A change is an entry, and only a leader adds entries.",
+		})
+	}
+}
+
+// followerIn returns a follower of term 1 that has committed a configuration at index 2.
+func followerIn(r *lab.T, config raft.Config) *spy.Probe {
+	log := spy.Log(1, 1)
+	log[1].Kind = raft.EntryConfig
+	log[1].Data = config.AppendTo(nil)
+	p := spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log, Commit: 2})
+	return p
+}
+
+// countsVoters lets two servers agree, which are a majority of the three founders, but not of four voters.
+func countsVoters(r *lab.T) {
+	fail := func(mistake, got, expected, found string) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  mistake,
+			Had:      "the voters S1 to S4, in a cluster that began with three",
+			Got:      got,
+			Expected: expected,
+			Found:    found,
+			Rule:     "Two of four voters are no majority. Each count must use n.config.Voters, and not n.servers.",
+		})
+	}
+	p := followerIn(r, raft.Config{Voters: ids(1, 2, 3, 4)})
+	p.Step(&raft.TimerFired{Key: raft.TimerElection})
+	p.Deliver(2, &raft.RequestVoteReply{Term: p.Status().Term, Granted: true})
+	if p.Status().Role == raft.Leader {
+		fail("a candidate won without a majority", "an election timeout, and the vote of S2", "a candidate", "a leader")
+	}
+
+	sent := p.Elect()
+	p.Replicate(2, 2, sent, spy.UpTo(3))
+	if commit := p.Status().Commit; commit > 2 {
+		fail("a leader committed an entry without a majority", "all votes, and then only the acknowledgement of S2 for its no-op", "the commit index 2", fmt.Sprintf("the commit index %d", commit))
+	}
+
+	p.Replicate(3, 2, sent, spy.UpTo(3))
+	isDone := func(out *spy.Effects, _ raft.Index) bool { return out.Answered(spy.Handle, raft.Done) }
+	if p.Replicate(2, 3, p.Step(&raft.Read{Handle: spy.Handle}), isDone) {
+		fail("a leader answered a read without a majority", "a Read, and then only replies of S2", "no answer yet", "the answer Done")
+	}
+}
+
+func leadsAllMembers(r *lab.T) {
+	const rule = "A new leader needs a nextIndex for each member of its configuration, and not only for n.servers."
+	p := followerIn(r, withS4)
+	p.Situation = "with an entry that adds the learner S4"
+	p.PanicRule = rule
+
+	if !p.Replicate(4, 2, p.Elect(), spy.UpTo(3)) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a new leader did not send its entries to a server that has joined earlier",
+			Had:      "an entry of the previous leader that adds the learner S4",
+			Got:      "the votes of a majority",
+			Expected: "AppendEntries that bring S4 the new no-op",
+			Found:    "no such messages",
+			Rule:     rule,
+		})
+	}
+}
+
 // acknowledgeChange lets both followers store the change at index 2. It returns all effects of the leader.
 func acknowledgeChange(p *spy.Probe, sent *spy.Effects) *spy.Effects {
 	all := new(spy.Effects)

@@ -61,8 +61,10 @@ func (n *node) startElection(out *raft.Effects) {
 		}
 	}
 	if n.at.has(1, 5) {
-		n.voters = nil
-		n.countVote(n.id, out)
+		n.voters = []raft.ID{n.id}
+	}
+	if n.at.has(1, 5) && !n.at.has(3, 6) {
+		n.checkVictory(out)
 	}
 }
 
@@ -97,11 +99,11 @@ func (n *node) requestVoteReply(from raft.ID, m *raft.RequestVoteReply, out *raf
 	if n.at.has(1, 12) && isRepeatedOrOld {
 		return
 	}
-	n.countVote(from, out)
+	n.voters = append(n.voters, from)
+	n.checkVictory(out)
 }
 
-func (n *node) countVote(from raft.ID, out *raft.Effects) {
-	n.voters = append(n.voters, from)
+func (n *node) checkVictory(out *raft.Effects) {
 	hasWon := len(n.voters) >= raft.Quorum(len(n.servers))
 	if n.at.has(9, 4) {
 		hasWon = n.isMajority(func(id raft.ID) bool { return slices.Contains(n.voters, id) })

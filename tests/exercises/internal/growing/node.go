@@ -64,7 +64,7 @@ func (n *node) Step(ev raft.Event, out *raft.Effects) {
 	case *raft.Propose:
 		n.propose(ev.Proposals, out)
 	case *raft.Saved:
-		n.saved(ev.Seq)
+		n.saved(ev.Seq, out)
 	case *raft.Compact:
 		n.compact(ev)
 	case *raft.Read:
@@ -150,6 +150,9 @@ func (n *node) Inspect(st *raft.Status) {
 	st.Term = n.term
 	st.Vote = n.vote
 	st.Leader = n.leader
+	if n.role == raft.Candidate && n.at.has(1, 12) {
+		st.Votes = append(st.Votes, n.voters...)
+	}
 	st.Log = n.log
 	st.Commit = n.commit
 	st.Applied = n.applied

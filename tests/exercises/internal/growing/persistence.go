@@ -54,9 +54,12 @@ func (n *node) restore(ev *raft.Start) {
 	n.log = slices.Clip(ev.Log)
 }
 
-func (n *node) saved(seq raft.SaveSeq) {
+func (n *node) saved(seq raft.SaveSeq, out *raft.Effects) {
 	for len(n.writing) > 0 && n.writing[0].seq <= seq {
 		n.ownMatch = n.writing[0].last
 		n.writing = n.writing[1:]
+	}
+	if n.at.has(3, 6) && n.role == raft.Candidate && seq == n.saves {
+		n.checkVictory(out)
 	}
 }

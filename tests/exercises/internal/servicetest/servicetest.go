@@ -120,3 +120,12 @@ func ExpectEqualBytes(r *lab.T) {
 		}
 	}
 }
+
+// ExpectIndependentState checks that applying a command changes no clone of the server.
+func ExpectIndependentState(r *lab.T) {
+	s := spy.FreshService(r.Code.Server, 0)
+	for seq := range uint64(3) {
+		applied := s.NextEntry(1, seq+1, kv.Op{Kind: kv.Append, Key: "x", Value: "a"})
+		s.Fork(fmt.Sprintf("the value %q at x", s.Value("x")), "Applied with an Append of C1", applied, applied)
+	}
+}

@@ -10,11 +10,7 @@ import (
 )
 
 // Alone returns a probe with a new node that is the only server of its cluster.
-func Alone(code raft.Implementation) *Probe {
-	p := &Probe{id: 1, machine: code.New()}
-	p.Step(&raft.Start{ID: 1, Servers: []raft.ID{1}, Timing: raft.DefaultTiming})
-	return p
-}
+func Alone(code raft.Implementation) *Probe { return FreshOf(code, 1) }
 
 // Runs reports whether a timer of the node is running.
 func (p *Probe) Runs(key raft.TimerKey) bool { return slices.Contains(p.timers, key) }

@@ -1,6 +1,7 @@
 package spy
 
 import (
+	"cmp"
 	"fmt"
 
 	"raftarium/netsim/cluster"
@@ -31,15 +32,13 @@ func Fail(m Mismatch) {
 }
 
 // failAtPanic ends the steps of a test after a machine has panicked. Call it from the function that recovers.
-func failAtPanic(had, got string, cause any) {
-	Fail(Mismatch{
-		Mistake:  "a server panicked",
-		Had:      had,
-		Got:      got,
-		Expected: "a step that returns",
-		Found:    fmt.Sprintf("panic: %v (%s)", cause, cluster.PanicPlaces()),
-		Rule:     "A server must handle this event too, because it can occur in a correct cluster.",
-	})
+// m has the situation, and may have a rule.
+func failAtPanic(m Mismatch, cause any) {
+	m.Mistake = "a server panicked"
+	m.Expected = "a step that returns"
+	m.Found = fmt.Sprintf("panic: %v (%s)", cause, cluster.PanicPlaces())
+	m.Rule = cmp.Or(m.Rule, "A server must handle this event too, because it can occur in a correct cluster.")
+	Fail(m)
 }
 
 // Mismatch returns the argument of the [Fail] that has caused the failure, or nil.

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
 	"raftarium/tests/internal/driver"
 )
@@ -14,6 +15,8 @@ import (
 type Probe struct {
 	// Situation describes the earlier events, such as "after a restart". It begins the text of Fatalf.
 	Situation string
+	// PanicRule ends the report of a panic. It states the rule without which the next events make a node panic.
+	PanicRule string
 
 	id      raft.ID
 	machine raft.Machine
@@ -41,9 +44,16 @@ func (t *Tap) Copy(id raft.ID) *Probe { return &Probe{id: id, machine: t.nodes[i
 func Fresh(code raft.Implementation) *Probe { return Restarted(code, raft.HardState{}, nil) }
 
 // FreshOfFive is like [Fresh], with five servers.
-func FreshOfFive(code raft.Implementation) *Probe {
+func FreshOfFive(code raft.Implementation) *Probe { return FreshOf(code, 5) }
+
+// FreshOf is like [Fresh], with any number of servers.
+func FreshOf(code raft.Implementation, size raft.ID) *Probe {
+	var servers []raft.ID
+	for id := range size {
+		servers = append(servers, id+1)
+	}
 	p := &Probe{id: 1, machine: code.New()}
-	p.Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3, 4, 5}, Timing: raft.DefaultTiming})
+	p.Step(&raft.Start{ID: 1, Servers: servers, Timing: raft.DefaultTiming})
 	return p
 }
 
@@ -105,7 +115,7 @@ func (p *Probe) StepWithoutDisk(ev raft.Event) *Effects {
 			if p.Situation != "" {
 				had = "its state " + p.Situation
 			}
-			failAtPanic(had, describe(ev), cause)
+			failAtPanic(Mismatch{Had: had, Got: describe(ev), Rule: p.PanicRule}, cause)
 		}
 	}()
 	out := new(Effects)
@@ -156,6 +166,10 @@ func describe(ev raft.Event) string {
 	var input any = ev
 	if d, ok := ev.(*raft.Deliver); ok {
 		input = d.Msg
+	}
+	if m, ok := input.(*raft.AppendEntries); ok { // the fields of its entries would fill the report
+		return fmt.Sprintf("AppendEntries{Term:%d PrevIndex:%d PrevTerm:%d Commit:%d} with %s",
+			m.Term, m.PrevIndex, m.PrevTerm, m.Commit, plain.Plural(len(m.Entries), "entry", "entries"))
 	}
 	value := reflect.ValueOf(input).Elem()
 	return fmt.Sprintf("%s%+v", value.Type().Name(), value)

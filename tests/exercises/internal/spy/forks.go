@@ -1,0 +1,75 @@
+package spy
+
+// A fork gives a machine and its clone different events. A run never does that to the votes of a candidate,
+// so the graded test of clones misses some shared slices.
+
+import (
+	"bytes"
+	"slices"
+
+	"raftarium/kv"
+	"raftarium/raft"
+)
+
+// Fork gives the node an event, and gives another one to a clone from before that event. It fails if either
+// step changes the other node. had and got are those of the [Mismatch]. Fork returns the effects of the node.
+func (p *Probe) Fork(had, got string, event, other raft.Event) (out *Effects) {
+	clone := *p
+	clone.machine = p.machine.Clone()
+	clone.timers = slices.Clone(p.timers)
+	expectIndependent(had, got,
+		branch{p.machine, func() { out = p.Step(event) }},
+		branch{clone.machine, func() { clone.Step(other) }},
+	)
+	return out
+}
+
+// Fork is like [Probe.Fork], for the server of a service.
+func (s *Service) Fork(had, got string, event, other kv.ServerEvent) {
+	clone := &Service{server: s.server.Clone()}
+	expectIndependent(had, got,
+		branch{s.server, func() { s.step(event) }},
+		branch{clone.server, func() { clone.step(other) }},
+	)
+}
+
+// branch is one of the two machines of a fork, with its next step.
+type branch struct {
+	machine interface{ AppendState([]byte) []byte }
+	step    func()
+}
+
+func expectIndependent(had, got string, original, clone branch) {
+	m := Mismatch{
+		Mistake:  "a server and its clone share memory",
+		Had:      had,
+		Got:      "a call of Clone, and then " + got,
+		Expected: "two servers that do not affect each other",
+		Rule:     "Clone must copy each slice and map that a step writes to, also those inside the elements of a slice. Use slices.Clone and maps.Clone.",
+	}
+	if clone.changesDuring(original.step) {
+		m.Found = "that a step of the server changed the clone"
+		Fail(m)
+	}
+	if original.changesDuring(clone.step) {
+		m.Found = "that a step of the clone changed the server"
+		Fail(m)
+	}
+}
+
+// changesDuring reports whether the step of another machine changes the state of this one. It reports false if
+// AppendState follows the order of a map, because Clone is then not to blame.
+func (b branch) changesDuring(step func()) bool {
+	before := b.machine.AppendState(nil)
+	step()
+	after := b.machine.AppendState(nil)
+	if bytes.Equal(before, after) {
+		return false
+	}
+	for range 200 { // a map with two keys has the other order about once in eight times
+		if !bytes.Equal(b.machine.AppendState(nil), after) {
+			return false
+		}
+	}
+	return true
+}
