@@ -65,68 +65,34 @@ func Sound(points int, config func(*script.Config), trouble ...string) Test {
 // step is the virtual time between two comparisons of the runs.
 const step = 100 * time.Millisecond
 
+// stepsPerAction is the length of a round of the test. A round makes a new clone after its second step, and
+// performs an action before its third.
+const stepsPerAction = 3
+
+// twinRuns is a run with two others that must stay equal to it.
+type twinRuns struct {
+	run *Run
+	// again is a second run of the seed. It has different garbage in memory, and a different order of maps.
+	again *cluster.Session
+	found verdict          // of the watched machines of again
+	clone *cluster.Session // of run, or nil before the first one
+}
+
 func sound(r *Run, trouble []string) error {
-	var found verdict
-	again, err := cluster.Open(watch(r.Code, &found), &script.Scenario{Config: r.Config()}, cluster.Options{Trace: -1, VerifyMessages: true})
-	if err != nil {
+	t := &twinRuns{run: r}
+	options := cluster.Options{Trace: -1, VerifyMessages: true}
+	var err error
+	if t.again, err = cluster.Open(watch(r.Code, &t.found), &script.Scenario{Config: r.Config()}, options); err != nil {
 		return err
 	}
-	// The second run has different garbage in memory and a different order of maps.
-	var clone *cluster.Session
-	// Clients with long pauses get more time for their first answer.
-	steps := 3*len(trouble) + 6
-	awaitsAnswer := func() bool {
-		end := netsim.Time(max(time.Duration(steps)*step, r.pauseAllowance(2*soon)))
-		return r.waitsForProgress && lacksAnswer(r) && r.Now() < r.driver().Postpone(end)
-	}
-	for i := 0; i < steps || awaitsAnswer(); i++ {
-		if i%3 == 2 && i/3 < len(trouble) {
-			_, err1 := r.Session.Do(trouble[i/3])
-			_, err2 := again.Do(trouble[i/3])
-			if (err1 == nil) != (err2 == nil) {
-				return runsDiffer(r, again)
-			}
-			if clone != nil {
-				if _, err3 := clone.Do(trouble[i/3]); (err1 == nil) != (err3 == nil) {
-					return cloneDiffers(r)
-				}
-			}
-		}
-		if err := r.Wait(step); err != nil {
+
+	steps := stepsPerAction * (len(trouble) + 2)
+	for i := 0; i < steps || awaitsAnswer(r, steps); i++ {
+		if err := t.performStep(i, trouble); err != nil {
 			return err
 		}
-		for end := r.Now(); again.Now() < end; {
-			again.AdvanceTo(end)
-		}
-		if found.err != nil {
-			return fmt.Errorf("by %v, %w", r.Now(), found.err)
-		}
-		if r.Digest() != again.Digest() || !bytes.Equal(r.AppendState(nil), again.AppendState(nil)) {
-			return runsDiffer(r, again)
-		}
-		if clone != nil {
-			before := r.AppendState(nil)
-			for end := r.Now(); clone.Now() < end; {
-				clone.AdvanceTo(end)
-			}
-			if !bytes.Equal(before, r.AppendState(nil)) {
-				return unsound(ClonesPart, "what a clone did changed its original, by %v", r.Now())
-			}
-			if clone.Digest() != r.Digest() || !bytes.Equal(clone.AppendState(nil), before) {
-				return cloneDiffers(r)
-			}
-		}
-		if i%3 == 1 && !r.marked { // a server that restarts in a clone would print twice
-			before := r.AppendState(nil)
-			clone = r.Clone()
-			if !bytes.Equal(clone.AppendState(nil), before) {
-				return unsound(ClonesPart, "a clone made at %v differs from its original: AppendState returns different bytes", r.Now())
-			}
-			if !bytes.Equal(before, r.AppendState(nil)) {
-				return unsound(RunsPart, "AppendState returns different bytes each time at %v, though nothing happened in between", r.Now())
-			}
-		}
 	}
+
 	if r.Stats().Elections == 0 {
 		return fmt.Errorf("the runs cannot be compared: in %v no server started an election", r.Now())
 	}
@@ -134,6 +100,104 @@ func sound(r *Run, trouble []string) error {
 		return fmt.Errorf("the runs cannot be compared: in %v no client got an answer%s", r.Now(), r.driver().ExcessivePause())
 	}
 	return nil
+}
+
+// performStep performs the step with a number, from 0, in all runs.
+func (t *twinRuns) performStep(number int, trouble []string) error {
+	round, phase := number/stepsPerAction, number%stepsPerAction
+	if phase == 2 && round < len(trouble) {
+		if err := t.do(trouble[round]); err != nil {
+			return err
+		}
+	}
+
+	if err := t.run.Wait(step); err != nil {
+		return err
+	}
+	if err := t.advanceSecondRun(); err != nil {
+		return err
+	}
+	if err := t.advanceClone(); err != nil {
+		return err
+	}
+
+	if phase == 1 && !t.run.marked { // a server that restarts in a clone would print twice
+		return t.renewClone()
+	}
+	return nil
+}
+
+// do performs an action in all runs. The action may be impossible, but then it must be so in all of them.
+func (t *twinRuns) do(action string) error {
+	succeeds := func(s *cluster.Session) bool {
+		_, err := s.Do(action)
+		return err == nil
+	}
+	succeeded := succeeds(t.run.Session)
+	if succeeds(t.again) != succeeded {
+		return runsDiffer(t.run, t.again)
+	}
+	if t.clone != nil && succeeds(t.clone) != succeeded {
+		return cloneDiffers(t.run)
+	}
+	return nil
+}
+
+// advanceSecondRun lets the second run catch up with the first one, and compares them.
+func (t *twinRuns) advanceSecondRun() error {
+	r := t.run
+	catchUp(t.again, r.Now())
+	if t.found.err != nil {
+		return fmt.Errorf("by %v, %w", r.Now(), t.found.err)
+	}
+	if r.Digest() != t.again.Digest() || !bytes.Equal(r.AppendState(nil), t.again.AppendState(nil)) {
+		return runsDiffer(r, t.again)
+	}
+	return nil
+}
+
+// advanceClone lets the clone, if there is one, catch up with its original, and compares them.
+func (t *twinRuns) advanceClone() error {
+	if t.clone == nil {
+		return nil
+	}
+	r := t.run
+	before := r.AppendState(nil)
+	catchUp(t.clone, r.Now())
+	if !bytes.Equal(before, r.AppendState(nil)) {
+		return unsound(ClonesPart, "what a clone did changed its original, by %v", r.Now())
+	}
+	if t.clone.Digest() != r.Digest() || !bytes.Equal(t.clone.AppendState(nil), before) {
+		return cloneDiffers(r)
+	}
+	return nil
+}
+
+func (t *twinRuns) renewClone() error {
+	r := t.run
+	before := r.AppendState(nil)
+	t.clone = r.Clone()
+	if !bytes.Equal(t.clone.AppendState(nil), before) {
+		return unsound(ClonesPart, "a clone made at %v differs from its original: AppendState returns different bytes", r.Now())
+	}
+	if !bytes.Equal(before, r.AppendState(nil)) {
+		return unsound(RunsPart, "AppendState returns different bytes each time at %v, though nothing happened in between", r.Now())
+	}
+	return nil
+}
+
+// catchUp advances a session to a time. AdvanceTo alone would stop at each violation.
+func catchUp(s *cluster.Session, end netsim.Time) {
+	for s.Now() < end {
+		s.AdvanceTo(end)
+	}
+}
+
+// awaitsAnswer reports whether the test goes on beyond its planned number of steps. Clients with long pauses get
+// more time for their first answer.
+func awaitsAnswer(r *Run, steps int) bool {
+	end := netsim.Time(max(time.Duration(steps)*step, r.pauseAllowance(2*soon)))
+	return r.waitsForProgress && lacksAnswer(r) && r.Now() < r.driver().Postpone(end)
 }
 
 // lacksAnswer reports whether the run has clients, of which none has completed an operation.

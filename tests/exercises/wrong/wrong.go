@@ -17,12 +17,13 @@
 // solution, which must occur exactly once. Lines with a plus replace it. A solution may have
 // several edits in several files. Each "loses" line names a test that must lose its points, with a
 // part of the expected message. "keeps" names tests that must not lose points, because they test
-// something else. A line that begins with # is a comment. A solution without "loses" is a correct
-// design that differs from the reference.
+// something else. Both may also name a check without points. A line that begins with # is a comment.
+// A solution without "loses" is a correct design that differs from the reference.
 package wrong
 
 import (
 	"embed"
+	"errors"
 	"fmt"
 	"io/fs"
 	"regexp"
@@ -63,65 +64,88 @@ func Of(exercise string) ([]Solution, error) {
 var goodName = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 
 // parse parses the wrong solutions of an exercise.
-func parse(exercise, text string) (all []Solution, err error) {
-	file, before := "", "" // the first character of the line before
+func parse(exercise, text string) ([]Solution, error) {
+	p := parser{exercise: exercise}
 	for number, line := range strings.Split(text, "\n") {
-		bad := func(format string, args ...any) error {
-			return fmt.Errorf("%s.txt:%d: %s", exercise, number+1, fmt.Sprintf(format, args...))
+		if err := p.parseLine(line); err != nil {
+			return nil, fmt.Errorf("%s.txt:%d: %w", exercise, number+1, err)
 		}
-		if name, ok := strings.CutPrefix(line, "== "); ok {
-			if !goodName.MatchString(name) {
-				return nil, bad("%q is not a valid solution name: use lower-case letters, digits, and hyphens between them", name)
-			}
-			all, file, before = append(all, Solution{Exercise: exercise, Name: name}), "", ""
-			continue
-		}
-		if line == "" || line[0] == '#' {
-			before = ""
-			continue
-		}
-		if len(all) == 0 {
-			return nil, bad("a solution begins with == and its name, found %q", line)
-		}
-		s := &all[len(all)-1]
-		word, rest, _ := strings.Cut(line, " ")
-		switch {
-		case line[0] == '-' || line[0] == '+':
-			if file == "" {
-				return nil, bad("a line `in FILE` must say which file is changed")
-			}
-			if line[0] == '-' && before != "-" {
-				s.Edits = append(s.Edits, Edit{File: file})
-			}
-			if len(s.Edits) == 0 || s.Edits[len(s.Edits)-1].File != file {
-				return nil, bad("added lines must replace other lines: write the lines with a minus first")
-			}
-			e := &s.Edits[len(s.Edits)-1]
-			if line[0] == '-' {
-				e.Old += line[1:] + "\n"
-			} else {
-				e.New += line[1:] + "\n"
-			}
-			before = line[:1]
-			continue
-		case word == "in":
-			file = rest
-		case word == "loses":
-			test, says, ok := strings.Cut(rest, ": ")
-			if !ok || says == "" {
-				return nil, bad("a test that loses points is given as `loses TEST: WHAT THE REASON SAYS`")
-			}
-			s.Loses = append(s.Loses, Loss{test, says})
-		case word == "keeps":
-			s.Keeps = append(s.Keeps, strings.Split(rest, ", ")...)
-		case s.Why == "":
-			s.Why = line
-		default:
-			return nil, bad("%q is not one of in, -, +, loses, keeps", line)
-		}
-		before = ""
+		p.afterMinus = strings.HasPrefix(line, "-")
 	}
-	return all, nil
+	return p.solutions, nil
+}
+
+// parser holds the state between the lines of a file of solutions.
+type parser struct {
+	exercise   string
+	solutions  []Solution
+	file       string // named by the last "in" line of the present solution, or ""
+	afterMinus bool   // the previous line began with a minus
+}
+
+func (p *parser) parseLine(line string) error {
+	if name, ok := strings.CutPrefix(line, "== "); ok {
+		return p.beginSolution(name)
+	}
+	if line == "" || line[0] == '#' {
+		return nil
+	}
+	if len(p.solutions) == 0 {
+		return fmt.Errorf("a solution begins with == and its name, found %q", line)
+	}
+
+	s := &p.solutions[len(p.solutions)-1]
+	word, rest, _ := strings.Cut(line, " ")
+	switch {
+	case line[0] == '-' || line[0] == '+':
+		return p.addToEdit(s, line)
+	case word == "in":
+		p.file = rest
+	case word == "loses":
+		test, says, _ := strings.Cut(rest, ": ")
+		if says == "" {
+			return errors.New("a test that loses points is given as `loses TEST: WHAT THE REASON SAYS`")
+		}
+		s.Loses = append(s.Loses, Loss{test, says})
+	case word == "keeps":
+		s.Keeps = append(s.Keeps, strings.Split(rest, ", ")...)
+	case s.Why == "":
+		s.Why = line
+	default:
+		return fmt.Errorf("%q is not one of in, -, +, loses, keeps", line)
+	}
+	return nil
+}
+
+func (p *parser) beginSolution(name string) error {
+	if !goodName.MatchString(name) {
+		return fmt.Errorf("%q is not a valid solution name: use lower-case letters, digits, and hyphens between them", name)
+	}
+	p.solutions = append(p.solutions, Solution{Exercise: p.exercise, Name: name})
+	p.file = ""
+	return nil
+}
+
+// addToEdit handles a line with a minus or a plus. The first minus of a row begins a new edit.
+func (p *parser) addToEdit(s *Solution, line string) error {
+	if p.file == "" {
+		return errors.New("a line `in FILE` must say which file is changed")
+	}
+	isMinus := line[0] == '-'
+	if isMinus && !p.afterMinus {
+		s.Edits = append(s.Edits, Edit{File: p.file})
+	}
+	if len(s.Edits) == 0 || s.Edits[len(s.Edits)-1].File != p.file {
+		return errors.New("added lines must replace other lines: write the lines with a minus first")
+	}
+
+	edit := &s.Edits[len(s.Edits)-1]
+	if isMinus {
+		edit.Old += line[1:] + "\n"
+	} else {
+		edit.New += line[1:] + "\n"
+	}
+	return nil
 }
 
 // Files returns the files of the solution, in a package with the given name.

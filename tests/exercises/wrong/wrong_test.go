@@ -37,6 +37,7 @@ func TestWrongSolutionsLosePointsWhereTheyShould(t *testing.T) {
 		if syllabus.Named(e.Name).Kind == syllabus.Bugs {
 			continue
 		}
+		e.Tests = slices.Concat(e.Tests, e.Checks) // as in the program
 		list, err := Of(e.Name)
 		if err != nil {
 			t.Error(err)

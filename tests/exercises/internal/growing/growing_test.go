@@ -1,12 +1,15 @@
 package growing_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"raftarium/internal/slow"
+	"raftarium/netsim/cluster/hunt"
 	"raftarium/tests/exercises/catalog"
 	"raftarium/tests/exercises/course"
 	"raftarium/tests/exercises/internal/growing"
@@ -15,6 +18,7 @@ import (
 )
 
 var seeds = flag.Int("seeds", 3, "the number of further seeds on which a step must pass its own tests")
+var huntSeeds = flag.Uint64("hunt", 0, "the number of seeds on which the solution of each exercise must pass its hunt; 0 is a few")
 
 // eachStep runs a subtest for each step of each exercise.
 func eachStep(t *testing.T, test func(*testing.T, *ladder.Ladder, ladder.Step)) {
@@ -92,4 +96,54 @@ func TestAStepPassesOnOtherSeeds(t *testing.T) {
 			t.Errorf("%s fails on seed %d: %s", failure.Name, failure.Seed, failure.Reason)
 		}
 	})
+}
+
+// The command hunt uses more faults than the graded test of that name, and a student who has followed the texts
+// must not fail it.
+func TestAFinishedExercisePassesItsHunt(t *testing.T) {
+	lastSeed := cmp.Or(*huntSeeds, uint64(slow.Count(1, 8)))
+	for _, e := range catalog.All() {
+		if len(e.Steps) == 0 {
+			continue
+		}
+		t.Run(e.Name, func(t *testing.T) {
+			code := e.Taught(course.Complete(growing.After(e.Number, len(e.Steps))))
+			if e.Partly { // as in the program of the exercise
+				code.Judged = e.Judged
+			}
+			for seed := uint64(1); seed <= lastSeed; seed++ {
+				trial, err := hunt.Try(code, hunt.Default(code), seed)
+				if err != nil {
+					t.Fatal(err)
+				}
+				if v, failed := trial.First(); failed {
+					t.Errorf("seed %d violates %s: %s", seed, v.Property, v.Text)
+				}
+			}
+		})
+	}
+}
+
+// These checks pass if a run takes another course than planned, so a change of the simulation could disarm them.
+func TestAStepShowsItsDamageInASmallRun(t *testing.T) {
+	exercises := catalog.All()
+	for _, c := range []struct {
+		exercise, step int
+		want           []string
+	}{
+		{2, 10, []string{"a confirmed write is lost", "^^^ this was the committed entry of term 1", "S1 commits entry 2", "S3 wins term 2"}},
+		{2, 11, []string{"a confirmed write is lost", "^^^ this was the committed entry of term 2", "S2 commits entry 3", "S1 wins term 3"}},
+		{2, 15, []string{"late reply of term 1", "^^^ committed with only 2 of 5 copies", "earlier messages from S2 to S1"}},
+		{3, 4, []string{"a confirmed write is lost", "S1, S2 and S3 restart"}},
+	} {
+		l := ladder.Of(&exercises[c.exercise])
+		failure, _ := firstFailure(l, c.step-1, lab.Options{Only: l.TestsOf(c.step)})
+		var report strings.Builder
+		lab.PrintReport(&report, &failure)
+		for _, want := range c.want {
+			if !strings.Contains(report.String(), want) {
+				t.Errorf("step %d.%d: got\n%s\nwant it to contain %q", c.exercise, c.step, &report, want)
+			}
+		}
+	}
 }
