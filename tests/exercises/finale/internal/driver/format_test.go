@@ -1,0 +1,31 @@
+package driver
+
+import (
+	"os"
+	"path/filepath"
+	"reflect"
+	"testing"
+
+	"raftarium/raft"
+)
+
+// Students keep their data folders, so every later driver must open this one. Never write the sample again.
+func TestADataFolderOfFormat1Opens(t *testing.T) {
+	folder := t.TempDir()
+	if err := os.CopyFS(folder, os.DirFS("testdata/format-1")); err != nil {
+		t.Fatal(err)
+	}
+
+	want := raft.Save{
+		State:    raft.HardState{Term: 2, Vote: 3},
+		Snapshot: &raft.Snapshot{Index: 2, Term: 1, Data: []byte("ab")},
+		From:     1,
+		Entries:  []raft.Entry{{Index: 3, Term: 1, Data: []byte("c")}, {Index: 4, Term: 2, Data: []byte("d")}},
+	}
+	if got := mustOpen(t, filepath.Join(folder, "s1")); !reflect.DeepEqual(got.Saved, want) || got.CutOff {
+		t.Errorf("the disk has %+v, want %+v without a cut", got, want)
+	}
+	if id, err := newClientID(filepath.Join(folder, "clients")); id != 2 || err != nil {
+		t.Errorf("a new client gets %v, %v; want c2, because the sample has used c1", id, err)
+	}
+}
