@@ -7,33 +7,39 @@ import (
 	"strings"
 )
 
+// People often write a command beside the term of an entry, as in "S1: 1(x=2) 1(y=3)". The logs keep only
+// the terms. But two different commands with the same index and term violate Log Matching, so this file
+// remembers the commands and compares them between the rows.
+
 // annotation is ignored text in parentheses after an entry, such as the command in "1(x=2)".
 type annotation struct {
-	text  string
-	later int // the number of entries after it
+	text         string
+	entriesAfter int // the number of entries after it
 	// inline is false for text after the end of a row, which may describe the server instead.
 	inline bool
 }
 
-// annotate records an ignored remark if it follows an entry.
+// annotate records a remark in parentheses as the annotation of the entry before it. It does nothing if
+// no entry precedes the remark.
 func (r *row) annotate(m remark) {
 	end := len(strings.TrimRight(r.text, " "))
 	cellsStart := end - len(strings.TrimRight(r.cells, " "))
 	if m.offset <= cellsStart || !hasDigit(r.text[cellsStart:m.offset]) {
 		return
 	}
-	later := len(slices.DeleteFunc(strings.FieldsFunc(r.text[m.offset:], separates), func(w string) bool { return !hasDigit(w) }))
+	wordsAfter := strings.FieldsFunc(r.text[m.offset:], isSeparator)
+	entriesAfter := len(slices.DeleteFunc(wordsAfter, func(w string) bool { return !hasDigit(w) }))
 	if r.hasPairs() {
-		later /= 2
+		entriesAfter /= 2 // each entry has two numbers
 	}
 	attached := hasDigit(r.text[m.offset-1 : m.offset])
-	r.annotations = append(r.annotations, annotation{m.text, later, attached || later > 0})
+	r.annotations = append(r.annotations, annotation{m.text, entriesAfter, attached || entriesAfter > 0})
 }
 
 // command returns the annotation of the entry Log[i], or "".
 func (r *Row) command(i int) string {
 	for _, a := range r.annotations {
-		if a.later == len(r.Log)-1-i {
+		if a.entriesAfter == len(r.Log)-1-i {
 			return a.text
 		}
 	}
@@ -50,9 +56,11 @@ var (
 	assignment   = regexp.MustCompile(`^[a-z]=`)
 )
 
-// CompareCommands looks for entries with the same index and term, but different commands. conflict has
-// sentences on the first such pair, or is "". If the texts need not be commands, as in "1 (committed)",
-// the sentences are in doubts instead.
+// CompareCommands looks for two entries with the same index and term, but different commands.
+//
+// conflict describes the first pair whose texts are certainly commands: both are assignments such as
+// "x=2", and one of the rows has an annotation among its entries. Other texts may be mere notes, as in "1
+// (committed)". If a pair meets only one of the two conditions, doubts describes it instead.
 func CompareCommands(rows []Row) (conflict string, doubts []string) {
 	const rule = "A leader creates only one entry at an index in its term (Log Matching, §5.3)."
 	for k, b := range rows {

@@ -6,6 +6,10 @@ import (
 	"strings"
 )
 
+// Some exams write an entry as two numbers with a dot, such as "2.1". Either number can be the term. This
+// file tries the known notations, and uses the first one that fits every entry: in "1.1 1.2 2.1", the
+// right number can only count the entries of a term.
+
 // dottedEntry is an entry such as "2.1".
 type dottedEntry struct{ left, right int }
 
@@ -16,7 +20,7 @@ type notation struct {
 	term func(log []dottedEntry, i int) (term int, fits bool)
 }
 
-// notations has the usual one first.
+// notations lists the notations in the order in which they are tried. The usual one is the first.
 var notations = []notation{
 	{"TERM.NUMBER, where the number counts the entries of the term", func(log []dottedEntry, i int) (int, bool) {
 		firstOfTerm := slices.IndexFunc(log, func(e dottedEntry) bool { return e.left == log[i].left })
@@ -61,6 +65,7 @@ func readDotted(rows []row, logs [][]dottedEntry) (words [][]string, remark stri
 	return nil, "", err
 }
 
+// read returns the terms of the logs in this notation, or an error for the first entry that does not fit.
 func (n notation) read(rows []row, logs [][]dottedEntry) (words [][]string, err error) {
 	words = make([][]string, len(logs))
 	for k, log := range logs {

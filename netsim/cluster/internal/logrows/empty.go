@@ -6,12 +6,15 @@ import (
 	"strings"
 )
 
+// This file handles lines without entries: empty lines, and the horizontal rules of tables. Most of them
+// are only layout, but the line ",," between two rows of a spreadsheet is a server with an empty log.
+
 // cellBorders are the characters between the cells of a spreadsheet that was saved or copied.
 const cellBorders = ",;\t"
 
 // isEmpty reports whether a line has nothing but blanks and the borders of cells.
 func isEmpty(line string) bool {
-	return strings.Trim(strings.Map(narrow, line), " "+cellBorders) == ""
+	return strings.Trim(strings.Map(normalize, line), " "+cellBorders) == ""
 }
 
 // placeEmptyRows decides which empty lines are servers with empty logs, and returns sentences on them.
@@ -47,10 +50,10 @@ func placeEmptyRows(rows, empty []row) (all []row, remarks []string) {
 	return rows, remarks
 }
 
-// isRule reports whether a line is a horizontal rule of a table. A row of dashes can also be an empty
+// isTableRule reports whether a line is a horizontal rule of a table. A row of dashes can also be an empty
 // log, so short dashes between bars count only below the first row, where Markdown has its rule.
-func isRule(line string, rowsAbove int) bool {
-	line = strings.Map(narrow, line)
+func isTableRule(line string, rowsAbove int) bool {
+	line = strings.Map(normalize, line)
 	if strings.Trim(line, "-=+|: \t┌┬┐├┼┤└┴┘") != "" {
 		return false
 	}

@@ -11,8 +11,13 @@ import (
 	"raftarium/raft"
 )
 
+// A label is the text before the entries of a row, such as "S2", "(b)" or "leader for term 8". This file
+// reads from the label, and from remarks in parentheses, which server the row describes, its current
+// term, and whether it leads or has crashed.
+
 const termExample = "like `S1 (term 2): 1 1 2`"
 
+// oneOf reports whether word is in a list of words that blanks separate.
 func oneOf(word, words string) bool { return slices.Contains(strings.Fields(words), word) }
 
 func hasDigit(text string) bool { return strings.ContainsAny(text, "0123456789") }
@@ -23,7 +28,7 @@ func hasAny(text string, parts ...string) bool {
 
 // tokens returns the words and numbers of a text, in lower case.
 func tokens(text string) []string {
-	return strings.FieldsFunc(strings.Map(narrow, text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	return strings.FieldsFunc(strings.Map(normalize, text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }
 
 // highestServer returns the highest number in the names of servers in a text, or 0.
@@ -46,9 +51,9 @@ func kindOf(label string) (kind, int) {
 	label = strings.TrimPrefix(strings.Trim(label, " \t().|,-•"), "log ")
 	label = strings.TrimSuffix(strings.TrimSuffix(label, " log"), "'s")
 	word := strings.TrimRight(label, "0123456789")
-	n, counted := number(label[len(word):])
+	n, hasNumber := number(label[len(word):])
 	switch {
-	case counted && slices.Contains(serverWords, strings.TrimRight(word, " _-")):
+	case hasNumber && slices.Contains(serverWords, strings.TrimRight(word, " _-")):
 		return numbered, n
 	case isLetterLabel(label):
 		return lettered, int(label[len(label)-1]-'a') + 1
@@ -56,11 +61,19 @@ func kindOf(label string) (kind, int) {
 	for _, w := range roleWords {
 		if rest, ok := strings.CutPrefix(label, w); ok && highestServer(rest) > 0 { // "leader S3"
 			return kindOf(rest)
-		} else if ok && !strings.HasPrefix(rest, "s") && !hasAny(strings.TrimPrefix(rest, "-"), "-", ",", "&", "/", " and ", " to ") {
+		} else if ok && !namesSeveral(rest) {
 			return role, 0
 		}
 	}
 	return other, 0
+}
+
+// namesSeveral reports whether the text after a role makes it stand for several servers, as in
+// "followers" or "follower 1-3".
+func namesSeveral(afterRole string) bool {
+	isPlural := strings.HasPrefix(afterRole, "s")
+	isList := hasAny(strings.TrimPrefix(afterRole, "-"), "-", ",", "&", "/", " and ", " to ")
+	return isPlural || isList
 }
 
 // setTerm records the current term of the row's server.
@@ -134,14 +147,16 @@ func (r *row) readRemark(text string) {
 
 var errOneServer = errors.New("a row has the label of one server: write rows like `S4: 1 1` and `S5: 1 1`")
 
-// renamed returns a sentence with the servers of the labels that have no number, or nil.
-func renamed(rows []row) []string {
+// labelRemarks returns a sentence that says which server each label without a number has become, such as
+// "Alice is S1, Bob is S2." It returns nil if there is nothing to say.
+func labelRemarks(rows []row) []string {
 	var parts []string
 	for i, r := range rows {
 		if r.kind == unlabelled || r.kind == numbered || len(rows) == 1 {
 			continue
 		}
 		name := r.name
+		// Restore the user's capitals, unless the change of case has changed the length of the line.
 		if at := strings.Index(strings.ToLower(r.typed), name); at >= 0 && len(strings.ToLower(r.typed)) == len(r.typed) {
 			name = r.typed[at : at+len(name)]
 		}
@@ -159,7 +174,7 @@ func renamed(rows []row) []string {
 // checkSkipped refuses ignored text that describes a further server, or states current terms.
 func checkSkipped(skipped, rows []row) error {
 	for _, r := range skipped {
-		text := strings.Map(narrow, r.typed)
+		text := strings.Map(normalize, r.typed)
 		if hasDigit(text) && hasAny(text, "currentterm", "current term", "in term", "at term") && !strings.Contains(text, "?") {
 			return r.fail("%.30q seems to state a current term: write it in each row, %s, or begin the line with #", r.typed, termExample)
 		}

@@ -12,6 +12,9 @@ import (
 	"raftarium/raft"
 )
 
+// This file splits one line into a label, cells and remarks, and the cells into entries. In "S2
+// (crashed): 1, 1, 2", the label is "S2", the remark is "crashed", and the rest are the cells.
+
 // kind is the form of a row's label.
 type kind uint8
 
@@ -25,24 +28,24 @@ const (
 
 // row is a line, split into its label and its cells.
 type row struct {
-	line        int
-	whole       string // without its comment
-	typed       string // also without its outer blanks
-	text        string // whole in ASCII and lower case, with blanks for its remarks
-	name        string // the label
-	kind        kind
-	number      int  // of a numbered or lettered label
-	marked      bool // punctuation ends the label
-	cells       string
-	remarks     []string
-	annotations []annotation
-	starred     bool      // a * stands beside an entry
-	ruled       bool      // it is the head of a Markdown table
-	term        raft.Term // the current term, if hasTerm is set
-	hasTerm     bool
-	leader      bool  // the label or a remark says so
-	down        bool  // a remark says that the server has crashed
-	err         error // in a remark
+	line           int    // its number, from 1
+	whole          string // the line without its comment
+	typed          string // whole without its outer blanks, for quotations
+	text           string // whole in ASCII and lower case, with blanks for its remarks
+	name           string // the label
+	kind           kind
+	number         int      // of a numbered or lettered label
+	punctuated     bool     // punctuation ends the label
+	cells          string   // the text after the label
+	remarks        []string // those that had no effect
+	annotations    []annotation
+	starred        bool      // a * stands beside an entry
+	aboveTableRule bool      // a rule follows it, as below the head of a Markdown table
+	term           raft.Term // the current term, if hasTerm is set
+	hasTerm        bool
+	leader         bool  // the label or a remark says so
+	down           bool  // a remark says that the server has crashed
+	err            error // in a remark
 }
 
 var (
@@ -50,8 +53,9 @@ var (
 	roleWords   = []string{"leader", "follower", "candidate"}
 )
 
-// narrow maps the full-width forms, blanks and dashes of documents to ASCII.
-func narrow(r rune) rune {
+// normalize maps a character to lower case, and the full-width forms, blanks and dashes of documents to
+// ASCII. It returns -1 for the marks of Markdown and the byte order mark, so that strings.Map drops them.
+func normalize(r rune) rune {
 	switch {
 	case r >= '！' && r <= '～':
 		return unicode.ToLower(r - '！' + '!')
@@ -93,40 +97,43 @@ func withoutQuotes(line string) string {
 	return line
 }
 
-// newRow splits a line.
+// newRow splits a line into its label, its cells and its remarks.
 func newRow(line string) row {
 	line, _, _ = strings.Cut(strings.TrimRight(line, "\r\n"), "#")
 	line = withoutQuotes(line)
 	r := row{whole: line, typed: strings.TrimSpace(line)}
 	var remarks []remark
-	r.text, remarks = cutRemarks(bracketTerm(strings.Map(narrow, line)))
+	r.text, remarks = cutRemarks(bracketTerm(strings.Map(normalize, line)))
+
+	// Find the end of the label.
 	text := strings.TrimPrefix(strings.Trim(r.text, " "), "|")
 	label, rest := "", text
 	text = strings.TrimLeft(text, " \t")
-	end := strings.IndexAny(text, "|\t[")
+	border := strings.IndexAny(text, "|\t[")
 	first, after, _ := strings.Cut(strings.ReplaceAll(text, "\t", " "), " ")
 	beforeTerm, afterTerm, hasTerm := r.cutTerm(spellTerm(text))
-	mark := func(before, after string) {
+	splitAt := func(before, after string) {
 		label, rest = before, after
-		r.marked = true
+		r.punctuated = true
 	}
 	switch colon := strings.IndexAny(text, ":="); {
-	case hasTerm:
-		mark(beforeTerm, afterTerm)
-	case colon > 0:
-		mark(text[:colon], text[colon+1:])
-	case (strings.HasSuffix(first, ")") || strings.HasSuffix(first, ".")) && !strings.ContainsAny(first, ",;") && !strings.Contains(after, "("):
-		mark(first, text[len(first):])
-	case strings.IndexFunc(text, unicode.IsLetter) != 0:
-	case end > 0 && len(strings.Fields(text[:end])) <= 2:
-		mark(text[:end], text[end:])
-	default:
+	case hasTerm: // "leader for term 8  1 1"
+		splitAt(beforeTerm, afterTerm)
+	case colon > 0: // "S1: 1 1"
+		splitAt(text[:colon], text[colon+1:])
+	case (strings.HasSuffix(first, ")") || strings.HasSuffix(first, ".")) && !strings.ContainsAny(first, ",;") && !strings.Contains(after, "("): // "(a) 1 1"
+		splitAt(first, text[len(first):])
+	case strings.IndexFunc(text, unicode.IsLetter) != 0: // "1 1" has no label
+	case border > 0 && len(strings.Fields(text[:border])) <= 2: // "S1 | 1 | 1"
+		splitAt(text[:border], text[border:])
+	default: // "S1 1 1", or "server 1 1 1", whose label has two words
 		label = text[:strings.IndexAny(text+" ", " ,;")]
 		if next := strings.Fields(after); len(next) > 0 && len(label) > 1 && slices.Contains(serverWords, label) {
 			label = text[:len(label)+strings.Index(text[len(label):], next[0])+len(strings.TrimRight(next[0], ",;"))]
 		}
 		rest = text[len(label):]
 	}
+
 	r.cells = rest
 	if label != "" {
 		if rest = strings.TrimLeft(rest, " "); rest != "" && strings.Contains(",;|\t", rest[:1]) {
@@ -156,7 +163,7 @@ func (r *row) hasStarredEntry() bool {
 	labelWidth := len([]rune(strings.TrimRight(r.text, " "))) - len([]rune(r.cells))
 	for i, c := range r.whole {
 		if c != '*' {
-			if narrow(c) >= 0 {
+			if normalize(c) >= 0 {
 				labelWidth--
 			}
 			continue
@@ -171,7 +178,7 @@ func (r *row) hasStarredEntry() bool {
 // dropFullStop removes the full stop after a log, as in "S1: 1, 1, 2.". Several dots stand for entries.
 func (r *row) dropFullStop() {
 	cells, hasStop := strings.CutSuffix(r.cells, ".")
-	isTitle := r.kind == other && !r.marked
+	isTitle := r.kind == other && !r.punctuated
 	if !hasStop || isTitle || hasLetter(cells) || strings.HasSuffix(strings.TrimSpace(cells), ".") {
 		return
 	}
@@ -228,9 +235,9 @@ func cutRemarks(text string) (without string, remarks []remark) {
 	}
 }
 
-func separates(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",;|[](){}", r) }
+func isSeparator(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(",;|[](){}", r) }
 
-func (r *row) words() []string { return strings.FieldsFunc(r.cells, separates) }
+func (r *row) words() []string { return strings.FieldsFunc(r.cells, isSeparator) }
 
 // countsUp reports whether words count from 1.
 func countsUp(words []string) bool {
@@ -242,7 +249,7 @@ func countsUp(words []string) bool {
 	return len(words) > 0
 }
 
-// numeric reports whether the cells are at least so many numbers, and no words.
+// numeric reports whether the cells have no letters, and at least the given number of numbers.
 func (r *row) numeric(least int) bool {
 	return len(tokens(r.cells)) >= least && !hasLetter(r.cells)
 }
@@ -264,18 +271,20 @@ func (r *row) entries(pairs bool) ([]string, error) {
 		for i, word := range words {
 			columns[i%2] = append(columns[i%2], word)
 		}
-		even := !slices.ContainsFunc(strings.Split(r.cells, "(")[1:], func(g string) bool { return len(strings.FieldsFunc(g, separates)) != 2 })
+		allArePairs := !slices.ContainsFunc(strings.Split(r.cells, "(")[1:], func(g string) bool { return len(strings.FieldsFunc(g, isSeparator)) != 2 })
 		for i, indexes := range columns {
-			if even && len(words) == 2*groups && countsUp(indexes) {
+			if allArePairs && len(words) == 2*groups && countsUp(indexes) {
 				return columns[1-i], nil
 			}
 		}
 		return nil, errors.New("pairs need indexes that count from 1, like `(1,1) (2,1) (3,2)`")
 	} else if groups == 1 && len(words) == 2 && slices.Contains(words, "1") {
 		return nil, errors.New("this can be two terms, or an index and a term: write only the terms, like `1 1`")
-	} else if _, inside, ok := strings.Cut(r.cells, "("); ok && len(words) > len(strings.FieldsFunc(strings.Split(inside, ")")[0], separates)) {
+	} else if _, inside, ok := strings.Cut(r.cells, "("); ok && len(words) > len(strings.FieldsFunc(strings.Split(inside, ")")[0], isSeparator)) {
 		return nil, errors.New("a number in brackets may be no entry: remove it, or write a current term " + termExample)
 	}
+
+	// Split the text at the borders of cells and not at blanks, so that an empty cell remains visible.
 	borders := ",;|"
 	if !strings.ContainsAny(r.cells, borders) {
 		borders = "\t"
@@ -291,24 +300,26 @@ func (r *row) entries(pairs bool) ([]string, error) {
 		return c
 	}, text)
 	words = nil
-	filled := 0
+	filledCells := 0
 	for cell := range strings.SplitSeq(cells, ",") {
-		in := strings.FieldsFunc(cell, separates)
-		if len(in) == 0 {
-			in = []string{"-"}
+		cellWords := strings.FieldsFunc(cell, isSeparator)
+		if len(cellWords) == 0 {
+			cellWords = []string{"-"}
 		} else if hasDigit(cell) {
-			filled++
+			filledCells++
 		}
-		words = append(words, in...)
+		words = append(words, cellWords...)
 	}
-	empty := func(word string) bool { return strings.Trim(word, "-_") == "" || word == "empty" }
-	for len(words) > 0 && empty(words[len(words)-1]) {
+
+	// Empty cells after the last entry only fill the table. An earlier one would be a hole in the log.
+	isEmptyCell := func(word string) bool { return strings.Trim(word, "-_") == "" || word == "empty" }
+	for len(words) > 0 && isEmptyCell(words[len(words)-1]) {
 		words = words[:len(words)-1]
 	}
-	if i := slices.IndexFunc(words, empty); i >= 0 {
+	if i := slices.IndexFunc(words, isEmptyCell); i >= 0 {
 		return nil, fmt.Errorf("index %d is empty, but %w", i+1, ErrHole)
 	}
-	if filled > 1 && len(words) > filled && borders != "\t" && !slices.ContainsFunc(words, hasLetter) {
+	if filledCells > 1 && len(words) > filledCells && borders != "\t" && !slices.ContainsFunc(words, hasLetter) {
 		return nil, errors.New("a cell with several terms seems to be the log, and the others seem to be no entries: write only the terms, like `S1: 1 1 2`")
 	}
 	return words, nil

@@ -9,6 +9,10 @@ import (
 	"raftarium/raft"
 )
 
+// An exam often states a fact in a sentence beside the logs, such as "S1 is the leader for term 3" or "S2
+// has crashed". This file recognises a few such sentences, and treats each like a label of that server's
+// row.
+
 var (
 	shortTerm = regexp.MustCompile(`\b((?:leader|leads|follower|candidate)(?: in| of| for| at)?) +t ?=? ?(\d+)\b`)
 
