@@ -1,8 +1,9 @@
 package origin
 
-// The search does not know which of its servers becomes which server of the picture. It calls its own
-// ones slots. Servers with equal current terms are interchangeable, so a bipartite matching assigns
-// them at the end. This saves a factor of up to 5! for five servers.
+// Servers with equal current terms are interchangeable: if a run ends with the logs of S1 and S2
+// swapped, then swapping their names gives the run that we want. So the search works with nameless
+// servers, called slots, and a bipartite matching assigns a server of the picture to each slot at the
+// end. For five servers, this saves a factor of up to 120.
 
 // noServer marks a free slot.
 const noServer = -1
@@ -12,8 +13,8 @@ func (s *search) matchesPicture(logs []set) bool {
 	return s.match(func(server, slot int) bool { return logs[slot].has(s.finalLogs[server]) })
 }
 
-// match reports whether each server fits a slot of its own, with the same current term. The result is
-// then in s.serverOfSlot.
+// match reports whether each server can get a slot of its own that fits it and has the same current term.
+// It leaves the assignment in s.serverOfSlot.
 func (s *search) match(fits func(server, slot int) bool) bool {
 	for slot := range s.serverOfSlot {
 		s.serverOfSlot[slot] = noServer
@@ -34,7 +35,7 @@ func (s *search) augment(server int, fits func(server, slot int) bool, tried *se
 		if tried.has(slot) || s.Terms[slot] != s.Terms[server] || !fits(server, slot) {
 			continue
 		}
-		*tried |= only(slot)
+		*tried |= singleton(slot)
 		if occupant := s.serverOfSlot[slot]; occupant == noServer || s.augment(occupant, fits, tried) {
 			s.serverOfSlot[slot] = server
 			return true

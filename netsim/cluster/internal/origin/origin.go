@@ -1,4 +1,5 @@
 // Package origin decides whether Raft, as in Figure 2 of the paper, can produce a picture of logs.
+// A picture is the logs of all servers at one instant, as in Figure 7.
 //
 // A server's term never falls, and a message has an effect on a log only in its own term. So every
 // run can be reordered term by term. In each term, at most one leader wins with a majority of logs
@@ -62,13 +63,14 @@ func Decide(p Picture) Result {
 		return s.possible()
 	}
 	// Higher current terms only add runs, so one search with high terms refutes all candidates.
-	general := p
+	withHighTerms := p
 	if p.Terms == nil {
-		general.Terms = slices.Repeat([]raft.Term{highestTerm(p) + longestGap + 1}, len(p.Logs))
+		withHighTerms.Terms = slices.Repeat([]raft.Term{highestTerm(p) + longestGap + 1}, len(p.Logs))
 	}
-	if s, found := runSearch(general, superset, fullSteps); !found && s.budget > 0 {
+	if s, found := runSearch(withHighTerms, superset, fullSteps); !found && s.budget > 0 { // the search was complete
 		return s.impossible()
 	}
+	// A run of the mode superset need not be a real one, so look for a real run.
 	for _, candidate := range candidates {
 		for _, m := range []mode{noOverwrites, singleOverwrites} {
 			if s, found := runSearch(candidate, m, fullSteps/2/len(candidates)); found {

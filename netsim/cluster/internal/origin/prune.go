@@ -6,13 +6,17 @@ import (
 	"raftarium/raft"
 )
 
-// This file ends the branches of a search that cannot find a new run.
+// This file ends the branches of a search that cannot find a new run. A branch ends if it has lost an
+// entry that the picture needs, if another branch already had all of its choices, or if even an
+// optimistic estimate of the remaining terms cannot reach the picture.
 
-// countHolders computes st.heldByMoreThan.
+// countHolders counts for each log how many servers can have it, and stores the counts in
+// st.heldByMoreThan.
 func (st *state) countHolders() {
 	clear(st.heldByMoreThan[:])
 	for _, carry := range st.logs {
-		// This adds 1 to a unary counter for each log at once.
+		// Each log that this server can have moves up by one: if more than k servers had it, now more
+		// than k+1 have it. The bit operations do this for all logs at once.
 		for k, held := range st.heldByMoreThan {
 			st.heldByMoreThan[k] = held | carry
 			carry &= held
@@ -28,8 +32,8 @@ func (s *search) hasLostEntry(level int, held set) bool {
 	})
 }
 
-// hasEquivalentServer reports whether an earlier server has the same choices as one. Electing the
-// later one would only repeat the search with other names.
+// hasEquivalentServer reports whether a server with a lower number has the same possible logs and the
+// same current term as server. Electing server would then only repeat the search with other names.
 func (s *search) hasEquivalentServer(logs []set, server int) bool {
 	for i := range server {
 		if logs[i] == logs[server] && s.Terms[i] == s.Terms[server] {
@@ -83,10 +87,11 @@ func (s *search) isDeadEnd(level int, st *state) bool {
 	}
 	logs := slices.Clone(st.logs)
 	var elected, sent set // the logs with which a server can win, and those that these leaders can send
+	// Elect every log that may win, and let every server receive from it, until no server gains a log.
 	for grown := true; grown; {
 		for candidate := range ((st.heldByMoreThan[0] | sent) &^ elected).all() {
 			if s.mayBeElected(candidate, logs) {
-				elected |= only(candidate)
+				elected |= singleton(candidate)
 				sent |= s.maySend(level, candidate, st.created)
 			}
 		}
@@ -123,7 +128,7 @@ func (s *search) maySend(level, leaderLog int, created set) set {
 		l := &s.tree[i]
 		sameBranch := l.overwritten && l.survivingPrefix == s.tree[leaderLog].survivingPrefix
 		if sameBranch && (created.has(i) || l.lastTerm() >= s.spans[level].term) {
-			sent |= only(i)
+			sent |= singleton(i)
 		}
 	}
 	return sent

@@ -6,6 +6,11 @@ import (
 	"raftarium/raft"
 )
 
+// This file searches for a run that ends with the picture. It goes through the terms in order, and for
+// each one tries every leader, its appends, and every majority of voters: visit calls tryLeaders,
+// tryAppends and tryVoters, which calls visit for the next term. A level is a position in search.spans,
+// which is usually one term.
+
 // mode selects the runs that a search considers.
 type mode uint8
 
@@ -53,8 +58,8 @@ type search struct {
 	matchedLogs bool // some run ends with the picture's logs, so only its commit is missing
 }
 
-// runSearch reports whether a search in a mode finds a run. Without one, it is complete if budget is
-// left.
+// runSearch reports whether a search in a mode finds a run within budget steps. If it finds none,
+// s.budget > 0 means that it has tried all runs of the mode.
 func runSearch(p Picture, m mode, budget int) (s *search, found bool) {
 	s = &search{Picture: p, mode: m, budget: budget, serverOfSlot: make([]int, len(p.Logs))}
 	if !s.buildModel() {
@@ -62,11 +67,11 @@ func runSearch(p Picture, m mode, budget int) (s *search, found bool) {
 		return s, false
 	}
 	s.seen = make([][]*state, len(s.spans))
-	emptyLogs := slices.Repeat([]set{only(0)}, len(p.Logs))
+	emptyLogs := slices.Repeat([]set{singleton(0)}, len(p.Logs))
 	return s, s.visit(0, state{logs: emptyLogs, committed: len(p.Committed) == 0})
 }
 
-// visit reports whether the picture can follow a state at the start of a level.
+// visit reports whether a run can lead from the state st, at the start of a level, to the picture.
 func (s *search) visit(level int, st state) bool {
 	st.countHolders()
 	s.budget -= len(st.logs) + level
@@ -80,7 +85,7 @@ func (s *search) visit(level int, st state) bool {
 		return matches && st.committed
 	}
 	if s.isUnboundedEnd(level) {
-		st.created = ^set(0)
+		st.created = ^set(0) // all logs
 	}
 	if s.isDominated(level, &st) {
 		return false
@@ -104,7 +109,7 @@ func (s *search) tryLeaders(level int, st *state) bool {
 			continue
 		}
 		if span.survives {
-			logs &= only(span.electedWith)
+			logs &= singleton(span.electedWith)
 		}
 		for log := range logs.all() {
 			if st.dominated {
@@ -137,7 +142,7 @@ func (s *search) tryAppends(level int, st state, el election) bool {
 		return false
 	}
 	el.appendedTo = s.findOverwritten(s.tree[el.appendedTo].survivingPrefix, el.term)
-	st.created |= only(el.appendedTo)
+	st.created |= singleton(el.appendedTo)
 	return s.tryVoters(level, st, el)
 }
 
@@ -154,9 +159,9 @@ func (s *search) tryVoters(level int, st state, el election) bool {
 			afterVote[i] = s.receive(logs&voterLogs, sent)
 		}
 	}
-	unrestricted[el.leader] = only(el.appendedTo)
+	unrestricted[el.leader] = singleton(el.appendedTo)
 	if s.isUnboundedEnd(level) {
-		unrestricted[el.leader] |= only(el.electedWith)
+		unrestricted[el.leader] |= singleton(el.electedWith)
 		if noNewLog := slices.EqualFunc(unrestricted, st.logs, set.subsetOf); noNewLog {
 			return false
 		}
@@ -207,9 +212,10 @@ func (s *search) tryMajorities(unrestricted, restricted []set, try func(logs []s
 	for i := range servers {
 		if missing > 0 && restricted[i] == unrestricted[i] {
 			missing--
-			chosen |= only(i)
+			chosen |= singleton(i)
 		}
 	}
+	// A follower that is interchangeable with one that the same loop has passed needs no branch either.
 	repeatsChoice := func(from, i int) bool {
 		for k := from; k < i; k++ {
 			if unrestricted[k] == unrestricted[i] && restricted[k] == restricted[i] && s.Terms[k] == s.Terms[i] {
@@ -230,7 +236,7 @@ func (s *search) tryMajorities(unrestricted, restricted []set, try func(logs []s
 		}
 		for i := from; i <= servers-missing && s.budget > 0; i++ {
 			eligible := restricted[i] != 0 && !chosen.has(i)
-			if eligible && !repeatsChoice(from, i) && choose(i+1, missing-1, chosen|only(i)) {
+			if eligible && !repeatsChoice(from, i) && choose(i+1, missing-1, chosen|singleton(i)) {
 				return true
 			}
 		}
@@ -264,7 +270,7 @@ func (s *search) leaderPrefixes(leaderLog int, created set) set {
 	}
 	for older := range (created & l.voterLogs).all() {
 		if s.tree[older].survivingPrefix == l.survivingPrefix {
-			prefixes |= only(older)
+			prefixes |= singleton(older)
 		}
 	}
 	return prefixes

@@ -5,15 +5,17 @@ import (
 	"math/bits"
 )
 
-// set is a set of small numbers: positions in the tree of logs, or servers.
+// set is a set of numbers below 64, with one bit for each. The numbers are positions in the tree of logs,
+// or servers. So | is the union, & the intersection, and &^ the difference.
 type set uint64
 
 // setCapacity limits the size of the tree.
 const setCapacity = 64
 
-func only(i int) set { return 1 << i }
+// singleton returns the set that contains only i.
+func singleton(i int) set { return 1 << i }
 
-func (s set) has(i int) bool          { return s&only(i) != 0 }
+func (s set) has(i int) bool          { return s&singleton(i) != 0 }
 func (s set) subsetOf(other set) bool { return s&^other == 0 }
 func (s set) size() int               { return bits.OnesCount64(uint64(s)) }
 

@@ -6,6 +6,9 @@ import (
 	"raftarium/raft"
 )
 
+// This file builds the finite model that the search explores. It has two parts: the tree of the logs that
+// a server can have during a run, and the list of the terms in which a leader can be elected.
+
 // treeLog is a log that a server can have during a run. By Log Matching, the logs of a run form a
 // tree. The search refers to a log by its position in search.tree, and the empty log is the first.
 //
@@ -32,9 +35,9 @@ func lastTerm(log []raft.Term) raft.Term {
 
 // mayVote reports whether the election restriction allows a vote (§5.4.1).
 func mayVote(voter, candidate []raft.Term) bool {
-	v, c := lastTerm(voter), lastTerm(candidate)
-	if v != c {
-		return v < c
+	voterTerm, candidateTerm := lastTerm(voter), lastTerm(candidate)
+	if voterTerm != candidateTerm {
+		return voterTerm < candidateTerm
 	}
 	return len(voter) <= len(candidate)
 }
@@ -80,7 +83,7 @@ func (s *search) buildModel() bool {
 	for _, i := range s.finalLogs {
 		extended := slices.ContainsFunc(s.finalLogs, func(k int) bool { return k != i && s.tree[i].extensions.has(k) })
 		if !extended {
-			s.leaves |= only(i)
+			s.leaves |= singleton(i)
 		}
 	}
 	return true
@@ -135,13 +138,13 @@ func (s *search) relateLogs() {
 		for k := range s.tree {
 			b := &s.tree[k]
 			if isPrefix(b.log, a.log) {
-				a.prefixes |= only(k)
-				b.extensions |= only(i)
+				a.prefixes |= singleton(k)
+				b.extensions |= singleton(i)
 			}
 			// An overwritten log has any length, so it can be as long as each log of its last term.
 			mayBeLonger := a.overwritten && a.lastTerm() == b.lastTerm()
 			if mayVote(b.log, a.log) || mayBeLonger {
-				a.voterLogs |= only(k)
+				a.voterLogs |= singleton(k)
 			}
 		}
 	}
@@ -191,7 +194,8 @@ func (s *search) spanOf(term raft.Term) termSpan {
 	span := termSpan{term: term}
 	for i, l := range s.tree {
 		if l.lastTerm() == term && len(l.log) > len(s.tree[span.appendedTo].log) {
-			span.survives, span.appendedTo = true, i
+			span.survives = true
+			span.appendedTo = i
 		}
 	}
 	if !span.survives {
