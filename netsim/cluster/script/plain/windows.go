@@ -5,29 +5,33 @@ import (
 	"unicode/utf8"
 )
 
+// A file in a Windows code page does not say which one it uses, so its letters cannot be decoded. But
+// often its only bytes beyond ASCII are quotes and dashes that a word processor has put in, and these are
+// the same in all of those code pages. This file decodes them.
+
 // punctuation has the bytes that mean the same in all Windows code pages of one byte.
 var punctuation = map[byte]string{
 	0x85: "…", 0x91: "‘", 0x92: "’", 0x93: "“", 0x94: "”", 0x96: "–", 0x97: "—", 0xa0: "\u00a0",
 }
 
-// windows decodes the punctuation of the Windows code pages in the lines that have no
+// decodeWindowsPunctuation decodes the punctuation of the Windows code pages in the lines that have no
 // other bytes beyond ASCII. Letters differ between code pages, and stay as they are.
-func windows(text string) string {
+func decodeWindowsPunctuation(text string) string {
 	var b strings.Builder
 	b.Grow(len(text))
 	for line := range strings.Lines(text) {
 		if !utf8.ValidString(line) {
-			line = windowsLine(line)
+			line = decodeWindowsLine(line)
 		}
 		b.WriteString(line)
 	}
 	return b.String()
 }
 
-// windowsLine decodes a line if each of its bytes beyond ASCII has one possible meaning.
-func windowsLine(line string) string {
+// decodeWindowsLine decodes a line if each of its bytes beyond ASCII has one possible meaning.
+func decodeWindowsLine(line string) string {
 	var b strings.Builder
-	open := false // a double quote
+	inQuotes := false
 	for i := range len(line) {
 		c := line[i]
 		if c < utf8.RuneSelf {
@@ -43,26 +47,26 @@ func windowsLine(line string) string {
 		}
 		const openingQuote, closingQuote = 0x93, 0x94
 		switch s, known := punctuation[c]; {
-		case (c == 0xb5 || c == 0xe6) && digit(before) && (after == 's' || after == 'S'):
+		case (c == 0xb5 || c == 0xe6) && isDigit(before) && (after == 's' || after == 'S'):
 			b.WriteString("µ") // 0xe6 in the code pages of DOS
 		case !known || before >= utf8.RuneSelf || after >= utf8.RuneSelf:
 			return line // two in a row are a letter of an Asian code page
-		case c == openingQuote && (open || !gap(before)), c == closingQuote && (!open || !gap(after)):
+		case c == openingQuote && (inQuotes || !mayAdjoinQuote(before)), c == closingQuote && (!inQuotes || !mayAdjoinQuote(after)):
 			return line // both are letters in the code pages of DOS
 		default:
 			if c == openingQuote || c == closingQuote {
-				open = c == openingQuote
+				inQuotes = c == openingQuote
 			}
 			b.WriteString(s)
 		}
 	}
-	if open {
+	if inQuotes {
 		return line
 	}
 	return b.String()
 }
 
-func digit(b byte) bool { return b >= '0' && b <= '9' }
+func isDigit(b byte) bool { return b >= '0' && b <= '9' }
 
-// gap reports whether a byte can stand beside a quoted word.
-func gap(b byte) bool { return strings.IndexByte(" \t\n,;:|()#", b) >= 0 }
+// mayAdjoinQuote reports whether a byte can stand beside a quoted word.
+func mayAdjoinQuote(b byte) bool { return strings.IndexByte(" \t\n,;:|()#", b) >= 0 }
