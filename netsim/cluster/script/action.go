@@ -14,8 +14,9 @@ type Action interface {
 	String() string
 }
 
-// action is implemented by the actions of this package. The file of each subject, such as
-// servers.go, has their types, methods and lines in the table of verbs.
+// action is implemented by the actions of this package. Each subject has a file, such as servers.go, with
+// the types of its actions, their methods, and their entries in the table of verbs. An action gains
+// further abilities through small optional interfaces, such as [targeted] and [versioned].
 type action interface {
 	Action
 	// check returns the reason why the action does not fit a run, or nil.
@@ -24,9 +25,9 @@ type action interface {
 
 var ownPackage = reflect.TypeFor[limits]().PkgPath()
 
-// known returns an action of this package. Pointers to actions, and types that embed one,
-// have the same methods, but no run can carry them out.
-func known(a Action) (action, bool) {
+// ownAction returns a as an action of this package, if it is one. A pointer to an action, or a foreign
+// type that embeds one, has the same methods. But no run can carry it out, so it does not count.
+func ownAction(a Action) (action, bool) {
 	t := reflect.TypeOf(a)
 	if t == nil || t.PkgPath() != ownPackage {
 		return nil, false
@@ -46,37 +47,38 @@ func Check(a Action, servers []raft.ID, clients int, rules []string) error {
 }
 
 func check(a Action, run limits) *Error {
-	if a, ok := known(a); ok {
+	if a, ok := ownAction(a); ok {
 		return a.check(run)
 	}
 	return &Error{Want: fmt.Sprintf("%T is no action that this language knows", a)}
 }
 
-// limits has the valid arguments of an action in a run.
+// limits says which servers, clients and rules an action may name at some point of a run.
 type limits struct {
-	servers []raft.ID // in increasing order
-	clients int
-	rules   []string // nil: any name is valid
-	open    bool     // the limits of all runs, not of a certain one
-	full    bool     // only the number of further errors matters, not their texts
+	servers     []raft.ID // in increasing order
+	clients     int
+	rules       []string // nil: any name is valid
+	open        bool     // the limits of all runs, not of a certain one
+	noErrorText bool     // only the number of further errors matters, not their texts
 }
 
+// anyRun has the widest limits. The parser uses them, because it does not know the run yet.
 var anyRun = limits{servers: FirstServers(MaxServers), clients: MaxClients, open: true}
 
-// aimed is implemented by actions that have servers as their target.
-type aimed interface {
+// targeted is implemented by actions that have servers as their target.
+type targeted interface {
 	action
 	worded
 	target() Target
-	// aim returns the same action on other servers.
-	aim(at Target) action
+	// withTarget returns the same action on other servers.
+	withTarget(at Target) action
 }
 
-// linked is implemented by actions that need certain servers and clients. The list is
+// hasEndpoints is implemented by actions that need certain servers and clients. The list is
 // empty for an action on all links.
-type linked interface {
+type hasEndpoints interface {
 	action
-	ends() []Endpoint
+	endpoints() []Endpoint
 }
 
 // resizing is implemented by actions that change the servers or clients that later steps can

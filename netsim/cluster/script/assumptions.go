@@ -7,13 +7,16 @@ import (
 	"raftarium/raft"
 )
 
+// This file has the faults that Raft does not promise to survive: a disk that loses its contents, and a
+// leader whose memory is overwritten. They let a user see what depends on Raft's assumptions.
+
 // assumptionVerbs are the faults outside Raft's model.
 var assumptionVerbs = []VerbInfo{
 	{
 		Name: "wipe", Usage: "wipe SERVER... | leader | all",
 		Help:     "Stop servers and empty their disks; Raft does not tolerate this.",
 		Examples: []string{"wipe s2", "wipe leader"},
-		meant:    []string{"erase", "amnesia"},
+		synonyms: []string{"erase", "amnesia"},
 		read:     onServers(Wipe{}),
 		traits:   Traits{Crashes: true},
 	},
@@ -21,7 +24,7 @@ var assumptionVerbs = []VerbInfo{
 		Name: "forget", Usage: "forget SERVER N",
 		Help:     "Stop a server and delete the last N entries from its disk; Raft does not tolerate this.",
 		Examples: []string{"forget s2 1"},
-		meant:    []string{"truncate"},
+		synonyms: []string{"truncate"},
 		read:     (*parser).forget,
 		traits:   Traits{Crashes: true},
 	},
@@ -29,7 +32,7 @@ var assumptionVerbs = []VerbInfo{
 		Name: "corrupt", Usage: "corrupt SERVER nextIndex|matchIndex INDEX",
 		Help:     "Overwrite the leader's nextIndex or matchIndex for a follower.",
 		Examples: []string{"corrupt s2 nextIndex 1", "corrupt s2 matchIndex 1"},
-		meant:    []string{"nextindex", "matchindex"},
+		synonyms: []string{"nextindex", "matchindex"},
 		read:     (*parser).corrupt,
 	},
 }
@@ -52,7 +55,7 @@ func (a Wipe) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Wipe) target() Target { return a.Servers }
 
-func (Wipe) aim(at Target) action { return Wipe{at} }
+func (Wipe) withTarget(at Target) action { return Wipe{at} }
 
 // Forget deletes the last entries from a server's disk: "forget s2 1". A running server crashes.
 // It keeps its term, its vote and its snapshot.
@@ -73,12 +76,12 @@ const forgetForm = "`forget` takes a server and the number of lost entries, at l
 
 func (a Forget) check(run limits) *Error {
 	if a.Entries < 1 || a.Entries > maxIndex {
-		return at(strconv.Itoa(a.Entries), 1, forgetForm)
+		return errorAt(strconv.Itoa(a.Entries), 1, forgetForm)
 	}
 	return checkEndpoint(Endpoint{Server: a.Server}, 1, run)
 }
 
-func (a Forget) ends() []Endpoint { return []Endpoint{{Server: a.Server}} }
+func (a Forget) endpoints() []Endpoint { return []Endpoint{{Server: a.Server}} }
 
 // forget reads "s2 1".
 func (p *parser) forget() (action, *Error) {
@@ -115,12 +118,12 @@ const corruptForm = "`corrupt` takes a follower and a nextIndex from 1 or a matc
 func (a Corrupt) check(run limits) *Error {
 	nextIndexZero := a.Index == 0 && !a.Match
 	if nextIndexZero || a.Index > maxIndex {
-		return at(fmt.Sprint(a.Index), 1, corruptForm)
+		return errorAt(fmt.Sprint(a.Index), 1, corruptForm)
 	}
 	return checkEndpoint(Endpoint{Server: a.Follower}, 1, run)
 }
 
-func (a Corrupt) ends() []Endpoint { return []Endpoint{{Server: a.Follower}} }
+func (a Corrupt) endpoints() []Endpoint { return []Endpoint{{Server: a.Follower}} }
 
 // corrupt reads "s2 nextIndex 1" or "s2 matchIndex 1".
 func (p *parser) corrupt() (action, *Error) {

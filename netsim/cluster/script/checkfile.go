@@ -6,18 +6,22 @@ import (
 	"strings"
 )
 
+// This file checks a whole scenario after parsing, when flags have had their chance to change the
+// configuration. Only then is it known whether "crash s7" names a server of the run. A step remembers
+// only its line number, so the column of an error is found by reading that line again.
+
 // Check validates the scenario. It reports unknown servers, clients and rules, values of Config
 // that are out of range, and decreasing times. Without known, it does not check the names of rules
 // and bugs. Call it after flags have changed Config. The error is an *[Errors], with lines and
 // columns if the scenario was parsed from a file.
 func (s *Scenario) Check(known *Known) error {
 	var errs Errors
-	wrong := s.Config.check(known)
-	for _, err := range wrong {
+	configErrors := s.Config.check(known)
+	for _, err := range configErrors {
 		s.placeHeader(err)
 	}
-	slices.SortStableFunc(wrong, func(a, b *Error) int { return cmp.Compare(a.Line, b.Line) })
-	for _, err := range wrong {
+	slices.SortStableFunc(configErrors, func(a, b *Error) int { return cmp.Compare(a.Line, b.Line) })
+	for _, err := range configErrors {
 		errs.add(err)
 	}
 	s.checkSteps(s.Steps, known, &errs)
@@ -29,7 +33,7 @@ func (s *Scenario) Check(known *Known) error {
 			s.checkSteps(f.Steps, known, &errs)
 		}
 	}
-	return errs.or()
+	return errs.errOrNil()
 }
 
 // checkSteps adds the errors in the steps of one future.
@@ -38,7 +42,7 @@ func (s *Scenario) checkSteps(steps []Step, known *Known, errs *Errors) {
 	var before Step
 	for _, step := range steps {
 		if step.At < before.At {
-			errs.add(&Error{File: s.Source.Name, Line: step.Line, Found: shown(durationString(step.At.Duration())),
+			errs.add(&Error{File: s.Source.Name, Line: step.Line, Found: quoteShort(durationString(step.At.Duration())),
 				Want: "the step before is at " + durationString(before.At.Duration()) + ", and times never go back"})
 		}
 		before = step
@@ -56,7 +60,7 @@ func (s *Scenario) checkStep(step Step, run *limits, errs *Errors) {
 	if errs.More == maxCounted {
 		return
 	}
-	run.full = len(errs.List) == maxErrors
+	run.noErrorText = len(errs.List) == maxErrors
 	if err := check(step.Action, *run); err != nil {
 		if len(errs.List) < maxErrors { // finding the position scans the file
 			s.place(err, step)
@@ -68,12 +72,12 @@ func (s *Scenario) checkStep(step Step, run *limits, errs *Errors) {
 	}
 }
 
-// asRead returns a line of a file in the form in which it was read, and a function that
+// lineAsParsed returns a line of a file in the form in which it was read, and a function that
 // turns the columns of that form into those of the file.
-func asRead(line string) (string, func(int) int) {
+func lineAsParsed(line string) (string, func(int) int) {
 	line = strings.TrimRight(line, "\n")
 	f := file{Scenario: Scenario{Config: DefaultConfig()}}
-	if f.parse(&reading{parser: parser{lexer: lexer{line: line}, full: true}}) != nil {
+	if f.parse(&reading{parser: parser{lexer: lexer{line: line}, noErrorText: true}}) != nil {
 		if row, _ := logLine(line); row != "" {
 			return row, func(col int) int { return min(col, 1) }
 		}
@@ -95,7 +99,7 @@ func (s *Scenario) place(err *Error, step Step) {
 	n := 0
 	for line := range strings.Lines(s.Source.Text) {
 		if n++; n == step.Line {
-			line, column := asRead(line)
+			line, column := lineAsParsed(line)
 			p := parser{lexer: lexer{line: line}}
 			if _, bad := p.prefix(); bad == nil {
 				err.Column = column(locate(line, p.pos, err.word, err.nth))
@@ -114,7 +118,7 @@ func (s *Scenario) placeHeader(err *Error) {
 	n := 0
 	for line := range strings.Lines(s.Source.Text) {
 		n++
-		line, column := asRead(line)
+		line, column := lineAsParsed(line)
 		l := lexer{line: line}
 		first := l.next()
 		if first.lower() == "at" {

@@ -13,6 +13,10 @@ import (
 	"raftarium/raft"
 )
 
+// This file has the actions of clients, such as "put c1 x 1" and "fire 5", and those that change the
+// clients and their workload. Each action has a type, a method of parser that reads its line, and
+// sometimes a method of standardizer that accepts other spellings (see standard.go).
+
 // clientVerbs are the operations of clients and the actions on clients.
 var clientVerbs = []VerbInfo{
 	{
@@ -26,7 +30,7 @@ var clientVerbs = []VerbInfo{
 		Name: "put", Usage: "put CLIENT KEY VALUE [via SERVER]",
 		Help:     "Have a client set a key's value.",
 		Examples: []string{"put c1 x 1", `put c1 x ""`},
-		meant:    []string{"set", "write"},
+		synonyms: []string{"set", "write"},
 		read:     operation(kv.Put),
 		standard: (*standardizer).update,
 	},
@@ -34,7 +38,7 @@ var clientVerbs = []VerbInfo{
 		Name: "get", Usage: "get CLIENT KEY [via SERVER]",
 		Help:     "Have a client read a key's value.",
 		Examples: []string{"get c1 x"},
-		meant:    []string{"read"},
+		synonyms: []string{"read"},
 		read:     operation(kv.Get),
 		standard: (*standardizer).get,
 	},
@@ -42,7 +46,7 @@ var clientVerbs = []VerbInfo{
 		Name: "cas", Usage: "cas CLIENT KEY OLD NEW [via SERVER]",
 		Help:     `Have a client set a key's value to NEW if it is OLD (compare-and-swap). A missing key has the value "".`,
 		Examples: []string{`cas c1 lock "" c1`, "cas c1 x 1 2"},
-		meant:    []string{"swap", "compare-and-swap"},
+		synonyms: []string{"swap", "compare-and-swap"},
 		read:     operation(kv.CompareAndSwap),
 		standard: (*standardizer).swap,
 	},
@@ -57,7 +61,7 @@ var clientVerbs = []VerbInfo{
 		Name: "load", Usage: "load append|mixed|none [KEYS]",
 		Help:     "Set the workload of idle clients, and its number of keys.",
 		Examples: []string{"load mixed 16", "load append 1", "load none"},
-		meant:    []string{"workload"},
+		synonyms: []string{"workload"},
 		read:     (*parser).load,
 	},
 	{
@@ -70,7 +74,7 @@ var clientVerbs = []VerbInfo{
 		Name: "expire", Usage: "expire CLIENT",
 		Help:     "Have the leader propose that a client's session ends; for runs with `sessions`.",
 		Examples: []string{"expire c1"},
-		meant:    []string{"forget", "logout"},
+		synonyms: []string{"forget", "logout"},
 		read:     (*parser).expire,
 	},
 }
@@ -126,10 +130,10 @@ func (a Do) check(run limits) *Error {
 		return &Error{Want: "an operation is one of get, put, append and cas, not " + a.Op.Kind.String()}
 	}
 	if a.Op.Kind != kv.CompareAndSwap && a.Op.Old != "" {
-		return at(a.Op.Old, 1, "only a cas has an old value")
+		return errorAt(a.Op.Old, 1, "only a cas has an old value")
 	}
 	if a.Op.Kind == kv.Get && a.Op.Value != "" {
-		return at(a.Op.Value, 1, "a get has no value")
+		return errorAt(a.Op.Value, 1, "a get has no value")
 	}
 	if err := checkEndpoint(Endpoint{Client: a.Client}, 1, run); err != nil || a.Via == raft.None {
 		return err
@@ -137,7 +141,7 @@ func (a Do) check(run limits) *Error {
 	return checkEndpoint(Endpoint{Server: a.Via}, 1, run)
 }
 
-func (a Do) ends() []Endpoint {
+func (a Do) endpoints() []Endpoint {
 	if a.Via != raft.None {
 		return []Endpoint{{Client: a.Client}, {Server: a.Via}}
 	}
@@ -187,18 +191,18 @@ func (Fire) clause() (string, string) { return "the clients", "appended" }
 
 func (a Fire) check(run limits) *Error {
 	if a.N < 1 {
-		return at(fmt.Sprint(a.N), 1, "at least 1 client has to fire")
+		return errorAt(fmt.Sprint(a.N), 1, "at least 1 client has to fire")
 	}
 	if a.N > run.clients {
-		return at(fmt.Sprint(a.N), 1, "%s", clientsExist(run))
+		return errorAt(fmt.Sprint(a.N), 1, "%s", clientsExist(run))
 	}
 	if a.From != "" && tokenNumber(a.From) == 0 {
-		return at(a.From, 1, wantToken)
+		return errorAt(a.From, 1, wantToken)
 	}
 	return nil
 }
 
-// only reduces N to the number of the clients that take part.
+// only reduces N to the number of the clients that take part, or returns nil if none does.
 func (a Fire) only(takesPart func(Endpoint) bool) Action {
 	n := 0
 	for i := range a.N {
@@ -231,6 +235,7 @@ func (p *parser) fire() (action, *Error) {
 	return f, err
 }
 
+// fire rewrites the number of clients, and copies the key as it was typed.
 func (s *standardizer) fire() *Error {
 	if len(s.list) == 0 || s.list[0].kind != pieceNumber {
 		return s.words()
@@ -271,10 +276,10 @@ func (a Load) String() string {
 
 func (a Load) check(limits) *Error {
 	if !slices.Contains(workloads, a.Workload) {
-		return at(string(a.Workload), 1, "a workload is `append`, `mixed` or `none`")
+		return errorAt(string(a.Workload), 1, "a workload is `append`, `mixed` or `none`")
 	}
 	if a.Keys < 0 || a.Keys > MaxKeys {
-		return at(fmt.Sprint(a.Keys), 1, "a load goes over 1 to %d keys", MaxKeys)
+		return errorAt(fmt.Sprint(a.Keys), 1, "a load goes over 1 to %d keys", MaxKeys)
 	}
 	return nil
 }
@@ -324,13 +329,13 @@ func (a Expire) clause() (string, string) { return words.Upper(a.Client), "lost 
 
 func (a Expire) check(run limits) *Error { return checkEndpoint(Endpoint{Client: a.Client}, 1, run) }
 
-func (a Expire) ends() []Endpoint { return []Endpoint{{Client: a.Client}} }
+func (a Expire) endpoints() []Endpoint { return []Endpoint{{Client: a.Client}} }
 
 // expire reads "c1".
 func (p *parser) expire() (action, *Error) {
 	e, err := p.endpoint(p.next(), "the client whose session is to end")
 	if err == nil && e.Client == 0 {
-		err = at(e.String(), 1, "only a client has a session, %s", p.verb.like())
+		err = errorAt(e.String(), 1, "only a client has a session, %s", p.verb.likeExamples())
 		p.place(err, p.start)
 	}
 	return Expire{e.Client}, err
@@ -349,12 +354,12 @@ func (s *standardizer) operation(n int) *Error {
 	}
 	client := s.list[0]
 	end := client.end
-	if s.name(0) == 2 {
+	if s.name(0) == 2 { // the name has two pieces, as in "client 1"
 		end = s.list[1].end
 	}
 	rest := s.from(end)
 	if len(rest) > 0 && strings.ContainsRune(",;", rest[0].r) {
-		rest = apart(rest[1:], rest[0].r, n)
+		rest = separatorsToBlanks(rest[1:], rest[0].r, n)
 	}
 	return s.texts(rest, n)
 }
@@ -380,7 +385,7 @@ func (p *parser) operation(kind kv.Kind) (action, *Error) {
 		return nil, err
 	}
 	if e.Client == 0 {
-		return nil, p.fail(t, "only clients do operations, "+p.verb.like())
+		return nil, p.fail(t, "only clients do operations, "+p.verb.likeExamples())
 	}
 	d.Client = e.Client
 	if d.Op.Key, err = p.text(what); err != nil {
@@ -395,7 +400,7 @@ func (p *parser) operation(kind kv.Kind) (action, *Error) {
 			return nil, err
 		}
 	}
-	p.blanks()
+	p.skipBlanks()
 	valueAt := p.pos
 	if d.Op.Value, err = p.text(what); err != nil {
 		return nil, err
@@ -412,7 +417,7 @@ func (p *parser) operation(kind kv.Kind) (action, *Error) {
 		}
 		l := lexer{line: p.line, pos: valueAt}
 		return nil, p.fail(t, "a value that is more than one word is written in quotes: `"+
-			clip(p.line[p.start:valueAt])+" "+clip(strconv.Quote(strings.Trim(l.tail(), "\"'“”„‟«»‘’‚")))+"`")
+			shorten(p.line[p.start:valueAt])+" "+shorten(strconv.Quote(strings.Trim(l.tail(), "\"'“”„‟«»‘’‚")))+"`")
 	}
 	return d, nil
 }
@@ -437,8 +442,8 @@ func (p *parser) via() (raft.ID, *Error) {
 	return e.Server, err
 }
 
-// apart replaces each separator between n texts with a blank.
-func apart(chars []char, sep rune, n int) []char {
+// separatorsToBlanks replaces the first n-1 separators, which stand between n texts, with blanks.
+func separatorsToBlanks(chars []char, sep rune, n int) []char {
 	chars = slices.Clone(chars)
 	for i := range chars {
 		if n > 1 && chars[i].r == sep {
@@ -451,7 +456,7 @@ func apart(chars []char, sep rune, n int) []char {
 
 // text reads a key or a value.
 func (p *parser) text(what string) (string, *Error) {
-	if p.blanks(); p.hash() {
+	if p.skipBlanks(); p.hashStartsWord() {
 		start := p.pos
 		for p.pos++; p.pos < len(p.line); p.pos++ {
 			if r, _ := utf8.DecodeRuneInString(p.line[p.pos:]); unicode.IsSpace(r) {

@@ -10,13 +10,16 @@ import (
 	"raftarium/netsim"
 )
 
+// This file converts between the fields of a [Config] and their text. A header line such as "latency
+// 1ms..10ms" and the flag of the same name share one syntax, so both are read here.
+
 // Set parses the value of a header line or flag into c: Set("latency", "1ms..10ms"). On an
 // error, which is an *[Error], c is unchanged.
 func (c *Config) Set(name, value string) error {
 	lower := strings.ToLower(name)
 	header := lookup(headers, lower)
 	if header == nil {
-		return &Error{Found: shown(name), Want: unknownHeader(lower, name)}
+		return &Error{Found: quoteShort(name), Want: unknownHeader(lower, name)}
 	}
 	p, err := newParser(value)
 	if err == nil {
@@ -28,12 +31,12 @@ func (c *Config) Set(name, value string) error {
 		if ambiguous != nil {
 			err = ambiguous
 		} else if form.changed() {
-			_, again := (&parser{lexer: lexer{line: string(form.text)}}).header(c)
-			if again == nil {
+			_, formErr := (&parser{lexer: lexer{line: string(form.text)}}).header(c)
+			if formErr == nil {
 				return nil
 			}
-			again.Column = form.column(again.Column) - len(lower) - 1
-			err = later(err, again)
+			formErr.Column = form.column(formErr.Column) - len(lower) - 1 // in value, without the name
+			err = rightmostError(err, formErr)
 		}
 	}
 	err.Column = 0
@@ -127,7 +130,7 @@ func (c *Config) written(name string) string {
 // ParseConfigLine reads a header line such as "latency 1ms..10ms" into c and
 // returns its first word. On an error, an *[Error], c is as before.
 func ParseConfigLine(c *Config, line string) (name string, err error) {
-	return tolerant(line, aHeader, func(p *parser) (string, *Error) { return p.header(c) })
+	return parseTolerantly(line, aHeader, func(p *parser) (string, *Error) { return p.header(c) })
 }
 
 // header reads a header line. The name is known even where its value is wrong.
@@ -138,7 +141,7 @@ func (p *parser) header(c *Config) (name string, err *Error) {
 		return "", p.fail(t, "a header line belongs here, like `servers 5`")
 	}
 	if p.verb = lookup(headers, t.lower()); p.verb == nil {
-		if p.full {
+		if p.noErrorText {
 			return "", new(Error)
 		}
 		return "", p.fail(t, unknownHeader(t.lower(), p.line))
@@ -167,6 +170,7 @@ func (p *parser) config(c *Config) *Error {
 	return nil
 }
 
+// value reads the value of the header line p.verb into its field of c.
 func (p *parser) value(c *Config) (err *Error) {
 	switch p.verb.Name {
 	case "servers":
@@ -231,13 +235,13 @@ func (p *parser) bandwidth() (netsim.Bandwidth, *Error) {
 	t := p.next()
 	b, err := netsim.ParseBandwidth(t.lower())
 	if err != nil {
-		return 0, p.needs(t, bandwidths)
+		return 0, p.needs(t, validBandwidths)
 	}
 	return b, nil
 }
 
-// bandwidths describes the valid values of the header line "bandwidth".
-const bandwidths = "bits per second from 1kbit to 1000Gbit, or `unlimited`"
+// validBandwidths describes the valid values of the header line "bandwidth".
+const validBandwidths = "bits per second from 1kbit to 1000Gbit, or `unlimited`"
 
 // bug reads the name of a seeded bug, or "none".
 func (p *parser) bug() (string, *Error) {
@@ -251,18 +255,20 @@ func (p *parser) bug() (string, *Error) {
 	return "", p.needs(t, "the name of a seeded bug, like perch, or `none`")
 }
 
-// limit reads a number, or the word that stands for 0.
-func (p *parser) limit(zero string, least, most int, of string) (int, *Error) {
-	return p.limitIn(p.next(), zero, least, most, of)
+// limit reads a number from least to most, or the word zero, which stands for 0. unit names the things
+// that the number counts, for the error.
+func (p *parser) limit(zero string, least, most int, unit string) (int, *Error) {
+	return p.limitIn(p.next(), zero, least, most, unit)
 }
 
-func (p *parser) limitIn(t token, zero string, least, most int, of string) (int, *Error) {
+// limitIn is like limit, for a token that has already been read.
+func (p *parser) limitIn(t token, zero string, least, most int, unit string) (int, *Error) {
 	if t.lower() == zero {
 		return 0, nil
 	}
 	n, err := strconv.ParseUint(t.lower(), 10, 31)
 	if err != nil || int(n) < least || int(n) > most {
-		return 0, p.needs(t, fmt.Sprintf("a number of %s from %d to %d, or `%s`", of, least, most, zero))
+		return 0, p.needs(t, fmt.Sprintf("a number of %s from %d to %d, or `%s`", unit, least, most, zero))
 	}
 	return int(n), nil
 }

@@ -8,6 +8,11 @@ import (
 	"raftarium/raft"
 )
 
+// A scenario may start with given logs, and a user can write logs that Raft never produces. This file
+// looks for a rule of the paper that they break, and explains it. For example, "1 2" and "2 2" break Log
+// Matching: they agree at index 2, but differ before it. These checks are quick and can miss a
+// contradiction; origin.go has the search for a run.
+
 // Cell is an entry in the given log of a server.
 type Cell struct {
 	Server raft.ID
@@ -46,7 +51,7 @@ func (g Given) Contradiction(n int) *Contradiction {
 
 func (g Given) contradiction(n int) *Contradiction {
 	p := newPicture(g, n)
-	for _, find := range []func() *Contradiction{p.fallingTerm, p.mismatch, p.secondLeader, p.unelected, p.unsafeCommit} {
+	for _, find := range []func() *Contradiction{p.fallingTerm, p.logMismatch, p.secondLeader, p.impossibleElection, p.unsafeCommit} {
 		if c := find(); c != nil {
 			return c
 		}
@@ -110,8 +115,8 @@ func (p *picture) lastBefore(id raft.ID, term raft.Term) Cell {
 // has reports whether a server has a copy of an entry.
 func (p *picture) has(id raft.ID, c Cell) bool { return p.termOf(Cell{id, c.Index}) == p.termOf(c) }
 
-// newer reports whether a log that ends with a is more up-to-date than one that ends with b.
-func (p *picture) newer(a, b Cell) bool {
+// moreUpToDate reports whether a log that ends with a is more up-to-date than one that ends with b.
+func (p *picture) moreUpToDate(a, b Cell) bool {
 	if p.termOf(a) != p.termOf(b) {
 		return p.termOf(a) > p.termOf(b)
 	}
@@ -121,21 +126,21 @@ func (p *picture) newer(a, b Cell) bool {
 // best returns the end of the most up-to-date log.
 func (p *picture) best() (best Cell) {
 	for _, id := range p.servers {
-		if p.newer(p.last(id), best) {
+		if p.moreUpToDate(p.last(id), best) {
 			best = p.last(id)
 		}
 	}
 	return best
 }
 
-// those returns the servers that meet a condition.
-func (p *picture) those(meets func(raft.ID) bool) []raft.ID {
+// serversWhere returns the servers that meet a condition.
+func (p *picture) serversWhere(meets func(raft.ID) bool) []raft.ID {
 	return slices.DeleteFunc(slices.Clone(p.servers), func(id raft.ID) bool { return !meets(id) })
 }
 
 // reached returns the servers whose current term is at least term.
 func (p *picture) reached(term raft.Term) []raft.ID {
-	return p.those(func(id raft.ID) bool { return p.current[id-1] >= term })
+	return p.serversWhere(func(id raft.ID) bool { return p.current[id-1] >= term })
 }
 
 // copies returns all copies of an entry.
@@ -161,6 +166,7 @@ func serverList(ids []raft.ID) string {
 	return oneOf(words, "and")
 }
 
+// fallingTerm finds a log whose terms decrease, or an entry from a term that its server has not reached.
 func (p *picture) fallingTerm() *Contradiction {
 	for c, term := range p.cells {
 		if before := p.termOf(c.previous()); term < before {
@@ -177,9 +183,10 @@ func (p *picture) fallingTerm() *Contradiction {
 	return nil
 }
 
-func (p *picture) mismatch() *Contradiction {
+// logMismatch finds two logs that share an entry, but not the entry before it.
+func (p *picture) logMismatch() *Contradiction {
 	for a, term := range p.cells {
-		for _, id := range p.servers[a.Server:] {
+		for _, id := range p.servers[a.Server:] { // the servers after a.Server
 			if b := (Cell{id, a.Index}); p.has(id, a) && !p.has(id, a.previous()) {
 				return contradiction(ruleMatching, []Cell{b.previous(), b, a.previous(), a},
 					"S%d and S%d both have term %d at index %d, so their logs must be equal up to there. They differ at index %d.",
@@ -190,6 +197,7 @@ func (p *picture) mismatch() *Contradiction {
 	return nil
 }
 
+// secondLeader finds a term whose entries begin at different indexes in two logs.
 func (p *picture) secondLeader() *Contradiction {
 	for c, term := range p.cells {
 		if first := p.first[term]; p.termOf(c.previous()) != term && c.Index != first.Index {
@@ -204,25 +212,27 @@ func (p *picture) secondLeader() *Contradiction {
 // couldVote reports whether a server can have voted for the leader whose first entry is given.
 func (p *picture) couldVote(id raft.ID, first Cell) bool {
 	term, current := p.termOf(first), p.current[id-1]
-	old := p.lastBefore(id, term)
-	if !p.newer(old, first.previous()) {
+	olderEntry := p.lastBefore(id, term)
+	if !p.moreUpToDate(olderEntry, first.previous()) {
 		return current >= term
 	}
 	// The entry forbids the vote, unless a later leader sent it afterwards, as in Figure 8 (c).
 	// That leader need not have left an entry of its own.
 	for later := term + 1; later <= current; later++ {
-		start, visible := p.first[later]
-		if !visible {
+		start, hasEntries := p.first[later]
+		if !hasEntries {
 			return len(p.reached(later)) >= p.quorum
 		}
-		if p.has(start.Server, old) {
+		if p.has(start.Server, olderEntry) {
 			return true
 		}
 	}
 	return false
 }
 
-func (p *picture) unelected() *Contradiction {
+// impossibleElection finds a term that has entries, although its leader cannot have had a majority: too
+// few servers have reached the term, or too many had a more up-to-date log.
+func (p *picture) impossibleElection() *Contradiction {
 	terms := slices.Sorted(maps.Keys(p.first))
 	for _, term := range terms {
 		if reached := p.reached(term); len(reached) < p.quorum {
@@ -233,8 +243,8 @@ func (p *picture) unelected() *Contradiction {
 	}
 	for _, term := range terms {
 		first := p.first[term]
-		refusing := p.those(func(id raft.ID) bool { return p.current[id-1] >= term && !p.couldVote(id, first) })
-		behind := p.those(func(id raft.ID) bool { return p.current[id-1] < term })
+		refusing := p.serversWhere(func(id raft.ID) bool { return p.current[id-1] >= term && !p.couldVote(id, first) })
+		behind := p.serversWhere(func(id raft.ID) bool { return p.current[id-1] < term })
 		if len(p.servers)-len(refusing)-len(behind) >= p.quorum {
 			continue
 		}
@@ -256,8 +266,12 @@ func (p *picture) unelected() *Contradiction {
 	return nil
 }
 
-// unsafeCommit checks Committed. A leader commits an entry with one of its own term, at the same
-// index or later. That entry stays on a majority, and precedes all entries of higher terms.
+// unsafeCommit finds a reason why the entries up to index Committed cannot be committed.
+//
+// A leader commits an entry by storing an entry of its own term, at the same index or later, on a
+// majority (§5.4.2). Call that entry the anchor. It stays on a majority, and every log with a later term
+// contains it. So the most up-to-date log must have an entry at or after Committed that meets both
+// conditions.
 func (p *picture) unsafeCommit() *Contradiction {
 	if p.Committed == 0 {
 		return nil
@@ -274,21 +288,25 @@ func (p *picture) unsafeCommit() *Contradiction {
 		if cells == nil {
 			return contradiction(ruleCompleteness, nil, "Index %d is committed, but no log is that long.", p.Committed)
 		}
-		return p.losable(cells, best.Server)
+		return p.explainLoss(cells, best.Server)
 	}
+
+	// Try each possible anchor. A rival is a server whose log is more up-to-date, but lacks the anchor.
 	var rival raft.ID
 	anchor := entry
 	for ; anchor.Index <= best.Index && len(p.copies(anchor)) >= p.quorum; anchor.Index++ {
-		rivals := p.those(func(id raft.ID) bool { return p.newer(p.last(id), anchor) && !p.has(id, anchor) })
+		rivals := p.serversWhere(func(id raft.ID) bool { return p.moreUpToDate(p.last(id), anchor) && !p.has(id, anchor) })
 		if len(rivals) == 0 {
 			return nil
 		}
 		rival = rivals[0]
 	}
+
+	// There is no anchor. The rest only chooses the clearest explanation.
 	if rival != raft.None {
 		for _, id := range p.servers {
 			if !p.has(id, entry) && len(p.voters(id)) >= p.quorum {
-				return p.losable(p.copies(entry), id)
+				return p.explainLoss(p.copies(entry), id)
 			}
 		}
 		anchor = anchor.previous()
@@ -299,7 +317,7 @@ func (p *picture) unsafeCommit() *Contradiction {
 	}
 	for _, id := range p.servers {
 		if other := (Cell{id, p.Committed}); p.termOf(other) != 0 && len(p.copies(other)) >= p.quorum {
-			return p.losable(p.copies(other), best.Server)
+			return p.explainLoss(p.copies(other), best.Server)
 		}
 	}
 	return contradiction(ruleCompleteness, p.copies(entry),
@@ -309,11 +327,11 @@ func (p *picture) unsafeCommit() *Contradiction {
 
 // voters returns the servers whose logs let them vote for a candidate.
 func (p *picture) voters(candidate raft.ID) []raft.ID {
-	return p.those(func(id raft.ID) bool { return !p.newer(p.last(id), p.last(candidate)) })
+	return p.serversWhere(func(id raft.ID) bool { return !p.moreUpToDate(p.last(id), p.last(candidate)) })
 }
 
-// losable explains that a server can win without the committed entry.
-func (p *picture) losable(copies []Cell, winner raft.ID) *Contradiction {
+// explainLoss returns the contradiction that winner can be elected without the committed entry.
+func (p *picture) explainLoss(copies []Cell, winner raft.ID) *Contradiction {
 	return contradiction(ruleCompleteness, append(copies, p.last(winner)),
 		"The committed entry at index %d can be lost. S%d does not have it, and can win an election with the votes of %s.",
 		p.Committed, winner, serverList(p.voters(winner)))

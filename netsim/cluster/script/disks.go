@@ -2,20 +2,23 @@ package script
 
 import "time"
 
+// This file has the disk faults that Raft must survive: slow writes, a crash in the middle of a write,
+// and a full disk. assumptions.go has those that it need not survive.
+
 // diskVerbs are the actions on disks.
 var diskVerbs = []VerbInfo{
 	{
 		Name: "disk", Usage: "disk [SERVER...|leader|all] DURATION",
 		Help:     "Set how long a durable write takes, on every disk or on some.",
 		Examples: []string{"disk 5ms", "disk s1 20ms"},
-		meant:    []string{"fsync"},
+		synonyms: []string{"fsync"},
 		read:     (*parser).disk,
 	},
 	{
 		Name: "tear", Usage: "tear SERVER... | leader | all",
 		Help:     "Stop servers during a write, of which the disk holds a part.",
 		Examples: []string{"tear s1", "tear leader"},
-		meant:    []string{"torn", "rip"},
+		synonyms: []string{"torn", "rip"},
 		read:     onServers(Tear{}),
 		traits:   Traits{Crashes: true},
 	},
@@ -23,14 +26,14 @@ var diskVerbs = []VerbInfo{
 		Name: "fill", Usage: "fill SERVER... | leader | all",
 		Help:     "Fill disks, so that writes wait.",
 		Examples: []string{"fill s1", "fill leader"},
-		meant:    []string{"full"},
+		synonyms: []string{"full"},
 		read:     onServers(Fill{}),
 	},
 	{
 		Name: "free", Usage: "free SERVER... | leader | all",
 		Help:     "Undo fill: make room on disks.",
 		Examples: []string{"free s1", "free all"},
-		meant:    []string{"empty", "room"},
+		synonyms: []string{"empty", "room"},
 		read:     onServers(Free{}),
 	},
 }
@@ -72,7 +75,7 @@ func (a SlowDisk) check(run limits) *Error {
 
 func (a SlowDisk) target() Target { return a.Servers }
 
-func (a SlowDisk) aim(at Target) action {
+func (a SlowDisk) withTarget(at Target) action {
 	a.Servers = at
 	return a
 }
@@ -95,7 +98,7 @@ func (a Tear) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Tear) target() Target { return a.Servers }
 
-func (Tear) aim(at Target) action { return Tear{at} }
+func (Tear) withTarget(at Target) action { return Tear{at} }
 
 // Fill fills the disks of servers: "fill s1". New writes to a full disk wait. A crash does not
 // free space.
@@ -113,7 +116,7 @@ func (a Fill) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Fill) target() Target { return a.Servers }
 
-func (Fill) aim(at Target) action { return Fill{at} }
+func (Fill) withTarget(at Target) action { return Fill{at} }
 
 // Free undoes Fill: "free s1", "free all".
 type Free struct{ Servers Target }
@@ -130,7 +133,7 @@ func (a Free) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Free) target() Target { return a.Servers }
 
-func (Free) aim(at Target) action { return Free{at} }
+func (Free) withTarget(at Target) action { return Free{at} }
 
 // disk reads "5ms" or "s1 20ms".
 func (p *parser) disk() (action, *Error) {

@@ -5,6 +5,10 @@ import (
 	"io"
 )
 
+// A file may have 16 MB of steps that all name a server which does not exist. Storing them only to refuse
+// them would waste memory. So a large file is read twice, and the first pass checks each step without
+// keeping it.
+
 // ParseFor is like [Parse], for a caller that will change the configuration with adjust and then
 // call [Scenario.Check] with known. adjust may be nil. For a large file, ParseFor already returns
 // the errors of that check, so that an invalid file does not fill the memory with its steps. The
@@ -53,5 +57,5 @@ func (c *earlyCheck) result(f *file) error {
 	if c.failed != nil {
 		return c.failed
 	}
-	return c.errs.or()
+	return c.errs.errOrNil()
 }

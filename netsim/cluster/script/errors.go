@@ -9,6 +9,9 @@ import (
 	"raftarium/netsim/cluster/script/plain"
 )
 
+// An error of this package says where the mistake is, what was found, and what would be valid. This file
+// has the types for one error and for the errors of a file, and helpers that word them.
+
 // Error is one mistake in a line or an action, with its position, the input found, and the valid
 // input.
 type Error struct {
@@ -71,9 +74,9 @@ func (e *Error) Header() string {
 	return e.header
 }
 
-// later returns the error that is further to the right, the first if there is no
-// difference: more of the line before it was understood.
-func later(a, b *Error) *Error {
+// rightmostError returns the error with the higher column, or a if the columns are equal. Of two attempts
+// to read a line, the one that came further has understood more, so its error is more useful.
+func rightmostError(a, b *Error) *Error {
 	if b.Column > a.Column {
 		return b
 	}
@@ -130,16 +133,16 @@ func (e *Errors) add(one *Error) {
 	}
 }
 
-// or returns e as an error, or nil if there is none.
-func (e *Errors) or() error {
+// errOrNil returns e as an error, or nil if there is none.
+func (e *Errors) errOrNil() error {
 	if len(e.List) == 0 {
 		return nil
 	}
 	return e
 }
 
-// shown quotes and shortens a word for an error.
-func shown(word string) string {
+// quoteShort quotes and shortens a word for an error.
+func quoteShort(word string) string {
 	const most = 40
 	if utf8.RuneCountInString(word) > most {
 		word = string([]rune(word)[:most]) + "…"
@@ -160,21 +163,20 @@ func oneOf(words []string, last string) string {
 	return strings.Join(words[:len(words)-1], ", ") + " " + last + " " + words[len(words)-1]
 }
 
-// Nearest returns the candidate that was most likely meant by word, or "" if none
-// is close. About a third of the letters may differ, two of five, and "_" counts as "-".
-// Of equally close ones it is the first.
+// Nearest returns the candidate that was most likely meant by word, or "" if none is close. About a third
+// of the letters may differ, and "_" counts as "-". Of equally close candidates, it returns the first.
 func Nearest(word string, candidates []string) string {
 	word = strings.ReplaceAll(word, "_", "-")
-	best, bestAt := "", max(1, (len(word)+1)/3)+1
+	best, bestDistance := "", max(1, (len(word)+1)/3)+1
 	if len(word) > 64 { // too long for a typing mistake
 		return ""
 	}
 	for _, c := range candidates {
-		if max(len(c)-len(word), len(word)-len(c)) >= bestAt {
+		if max(len(c)-len(word), len(word)-len(c)) >= bestDistance {
 			continue
 		}
-		if d := plain.Distance(word, c); d < bestAt && d < len(c) {
-			best, bestAt = c, d
+		if distance := plain.Distance(word, c); distance < bestDistance && distance < len(c) {
+			best, bestDistance = c, distance
 		}
 	}
 	return best

@@ -2,22 +2,25 @@ package script
 
 import "strings"
 
-// fenced reports whether a line begins or ends a block of code in Markdown.
-func fenced(line string) bool {
+// A scenario that was copied from a chat or a Markdown page often stands in a block of code, between two
+// fences (lines of ``` or ~~~), with prose around it. This file removes the fences and the prose.
+
+// isFence reports whether a line begins or ends a block of code in Markdown.
+func isFence(line string) bool {
 	line = strings.TrimFunc(line, isGap)
 	return strings.HasPrefix(line, "```") || strings.HasPrefix(line, "~~~")
 }
 
-// unfenced removes the prose around blocks of code, as in an answer that was copied from a
+// keepCodeBlocks removes the prose around blocks of code, as in an answer that was copied from a
 // chat. It leaves the text as it is if a line of the prose could be one of the scenario.
 // The lines keep their numbers.
-func unfenced(text string) string {
+func keepCodeBlocks(text string) string {
 	if !strings.Contains(text, "```") && !strings.Contains(text, "~~~") {
 		return text
 	}
 	fences := 0
 	for line := range strings.Lines(text) {
-		if fenced(line) {
+		if isFence(line) {
 			fences++
 		}
 	}
@@ -29,7 +32,7 @@ func unfenced(text string) string {
 	inside, f := false, file{Scenario: Scenario{Config: DefaultConfig()}}
 	for line := range strings.Lines(text) {
 		switch {
-		case fenced(line):
+		case isFence(line):
 			inside = !inside
 		case inside:
 			b.WriteString(line)

@@ -6,18 +6,21 @@ import (
 	"strings"
 )
 
-// filler reports whether piece i means nothing at its place. Any other piece stays in the line, so
-// that the parser refuses it: "crash s1 to s3" is not "crash s1 s3".
-func (s *standardizer) filler(i int) bool {
+// People add words and punctuation that the language does not need, as in "crash s1, s2 and s3". This
+// file decides which of these fillers the standardizer may drop without changing the meaning of a line.
+
+// isFiller reports whether the piece s.list[i] means nothing at its place. Any other piece stays in the
+// line, so that the parser refuses it: "crash s1 to s3" is not "crash s1 s3".
+func (s *standardizer) isFiller(i int) bool {
 	p, next := s.list[i], piece{kind: pieceSign}
 	if i+1 < len(s.list) {
 		next = s.list[i+1]
 	}
 	switch p.text {
 	case ".":
-		return next.kind != pieceNumber
+		return next.kind != pieceNumber // otherwise it may be a decimal point
 	case "+":
-		return next.kind == pieceWord
+		return next.kind == pieceWord // before a number, it is a sign
 	case "by":
 		return s.verb == "clock"
 	case "<->":
@@ -43,7 +46,8 @@ func (s *standardizer) takesLink() bool {
 	return s.verb == "cut" || s.verb == "mend" || s.verb == "latency"
 }
 
-// consecutive reports whether two names, such as s4 and s5, are the same as a pair and as a range.
+// consecutive reports whether the name b follows the name a, as s5 follows s4. "s4-s5" then means the
+// same servers, whether it is a pair or a range.
 func consecutive(a, b string) bool {
 	n, err := strconv.Atoi(a[1:])
 	return err == nil && b == a[:1]+strconv.Itoa(n+1)

@@ -7,6 +7,10 @@ import (
 	"unicode/utf8"
 )
 
+// The standardizer (standard.go) turns a line such as "loss = 5 %" into its standard form, "loss 5%".
+// This file has the buffer for the result. It remembers where each byte came from, so that an error in
+// the rewritten line can point to a column of the line that the user typed.
+
 // form is a line in the standard form of the language, as [Action.String] and
 // [Scenario.WriteTo] write it, made from a line that a person typed in another form.
 type form struct {
@@ -113,16 +117,19 @@ var typographic = map[rune]string{
 	'“': `"`, '”': `"`, '„': `"`, '‟': `"`, '«': `"`, '»': `"`, '‘': "'", '’': "'", '‚': "'", '´': "'",
 }
 
+// escape begins a control sequence of a terminal.
+const escape = 0x1b
+
 // syntax replaces typographic and full-width characters, and removes invisible ones. Do not use
 // it on keys, values or notes. The result is valid until the next call.
 func (f *form) syntax(chars []char) []char {
-	if !slices.ContainsFunc(chars, func(c char) bool { return c.r >= utf8.RuneSelf || c.r == 0x1b }) {
+	if !slices.ContainsFunc(chars, func(c char) bool { return c.r >= utf8.RuneSelf || c.r == escape }) {
 		return chars
 	}
 	out := f.plain[:0]
 	for i := 0; i < len(chars); i++ {
 		c := chars[i]
-		if c.r == 0x1b && i+1 < len(chars) && chars[i+1].r == '[' { // colours of a terminal
+		if c.r == escape && i+1 < len(chars) && chars[i+1].r == '[' { // colours of a terminal
 			for i += 2; i < len(chars) && (chars[i].r < '@' || chars[i].r > '~'); i++ {
 			}
 			continue

@@ -11,6 +11,9 @@ import (
 	"raftarium/netsim"
 )
 
+// A user can go back in a run and act differently. Each such branch is called a future, and together they
+// form a tree. This file checks that tree and writes it to a file; readfutures.go reads it.
+
 // Limits of a run with futures.
 const (
 	MaxFutures = 256
@@ -59,10 +62,15 @@ func (s Step) In(steps []Step) bool {
 // SharedSteps returns the number of equal steps at the start of two lists.
 func SharedSteps(a, b []Step) int {
 	n := 0
-	for n < min(len(a), len(b)) && a[n].At == b[n].At && a[n].Event == b[n].Event && a[n].Action.String() == b[n].Action.String() {
+	for n < min(len(a), len(b)) && sameStep(a[n], b[n]) {
 		n++
 	}
 	return n
+}
+
+// sameStep reports whether two steps are equal apart from their line numbers.
+func sameStep(a, b Step) bool {
+	return a.At == b.At && a.Event == b.Event && a.Action.String() == b.Action.String()
 }
 
 var (
@@ -73,7 +81,7 @@ var (
 // CheckName returns an error if a text cannot be the name of a future.
 func CheckName(name string) error {
 	if utf8.RuneCountInString(name) > MaxName || !printable(name) {
-		return &Error{Found: shown(name), Want: nameRule}
+		return &Error{Found: quoteShort(name), Want: nameRule}
 	}
 	return nil
 }
@@ -91,7 +99,7 @@ func (s *Scenario) checkTree() *Error {
 		case f.Parent < 0 || f.Parent >= max(i, 1):
 			return &Error{Want: fmt.Sprintf("future %d must branch from an earlier one, not from %d", i+1, f.Parent+1)}
 		case CheckName(f.Name) != nil:
-			return &Error{Found: shown(f.Name), Want: nameRule}
+			return &Error{Found: quoteShort(f.Name), Want: nameRule}
 		case f.Until < 0 || f.Until.Duration() > MaxDuration:
 			return &Error{Want: fmt.Sprintf("future %d must end between 0s and %s", i+1, durationString(MaxDuration))}
 		}
@@ -143,7 +151,7 @@ func firstDifference(a, b []Step) netsim.Time {
 // Misfits returns the indices of the steps that [Scenario.Check] refuses because they name a
 // server or a client that the run does not have at their time.
 func (s *Scenario) Misfits() (list []int) {
-	run := limits{servers: FirstServers(min(s.Config.Servers, MaxServers)), clients: s.Config.Clients, full: true}
+	run := limits{servers: FirstServers(min(s.Config.Servers, MaxServers)), clients: s.Config.Clients, noErrorText: true}
 	for i, step := range s.Steps {
 		if check(step.Action, run) != nil {
 			list = append(list, i)

@@ -11,6 +11,10 @@ import (
 	"raftarium/raft"
 )
 
+// A run usually starts with empty disks. Header lines such as "log s1 1 1 2", "term s1 5" and "committed
+// 2" give it other ones, so that a scenario can begin at a figure of the paper. This file reads, checks
+// and prints these lines.
+
 // Given describes the disks at the start of a run. The zero value means empty disks. Copies of a
 // [Config] share its slices and its map, so replace them instead of changing them.
 type Given struct {
@@ -30,11 +34,11 @@ const (
 
 var givenHeaders = []VerbInfo{
 	{Name: "log", Usage: "log SERVER TERM...", Help: "The log of a server at the start, as the term of each entry.",
-		Examples: []string{"log s1 1 1 2 4"}, meant: []string{"entries"}},
+		Examples: []string{"log s1 1 1 2 4"}, synonyms: []string{"entries"}},
 	{Name: "term", Usage: "term SERVER N", Help: "The current term of a server at the start.",
-		Examples: []string{"term s1 5"}, meant: []string{"currentterm"}},
+		Examples: []string{"term s1 5"}, synonyms: []string{"currentterm"}},
 	{Name: "committed", Usage: "committed INDEX", Help: "The last committed index at the start.",
-		Examples: []string{"committed 2"}, meant: []string{"commit", "commitindex"}},
+		Examples: []string{"committed 2"}, synonyms: []string{"commit", "commitindex"}},
 }
 
 // IsZero reports whether nothing is given.
@@ -64,13 +68,13 @@ func (g Given) Term(id raft.ID) raft.Term {
 // voters have voted for the server with the most entries of that term.
 func (g Given) Vote(id raft.ID, n int) raft.ID {
 	p, term := newPicture(g, n), g.Term(id)
-	first, led := p.first[term]
-	if !led || len(p.reached(term)) == n || !p.couldVote(id, first) {
+	first, hasEntries := p.first[term]
+	if !hasEntries || len(p.reached(term)) == n || !p.couldVote(id, first) {
 		return raft.None
 	}
 	leader := first.Server
 	for _, s := range p.servers {
-		if p.newer(p.lastBefore(s, term+1), p.lastBefore(leader, term+1)) {
+		if p.moreUpToDate(p.lastBefore(s, term+1), p.lastBefore(leader, term+1)) {
 			leader = s
 		}
 	}
@@ -123,7 +127,8 @@ func (p *parser) given(g *Given) *Error {
 		n, err := p.number(0, MaxGivenTerm)
 		terms := map[raft.ID]raft.Term{}
 		maps.Copy(terms, g.Terms)
-		terms[e.Server], g.Terms = raft.Term(n), terms
+		terms[e.Server] = raft.Term(n)
+		g.Terms = terms
 		return err
 	}
 	logs := make([][]raft.Term, max(len(g.Logs), int(e.Server)))
@@ -156,7 +161,7 @@ func (g Given) checkLimits(n int) (header string, err *Error) {
 		return "", nil
 	}
 	absent := func(id raft.ID) *Error {
-		return at(id.String(), 1, "%s: write `servers %d`", serversExist(limits{servers: FirstServers(n)}), id)
+		return errorAt(id.String(), 1, "%s: write `servers %d`", serversExist(limits{servers: FirstServers(n)}), id)
 	}
 	if len(g.Logs) > n {
 		return "log", absent(raft.ID(len(g.Logs)))
@@ -164,7 +169,7 @@ func (g Given) checkLimits(n int) (header string, err *Error) {
 	for i, log := range g.Logs {
 		badTerm := len(log) > 0 && (slices.Min(log) < 1 || slices.Max(log) > MaxGivenTerm)
 		if len(log) > MaxGivenEntries || badTerm {
-			return "log", at(raft.ID(i+1).String(), 1, "a given log has at most %d entries, with terms from 1 to %d", MaxGivenEntries, MaxGivenTerm)
+			return "log", errorAt(raft.ID(i+1).String(), 1, "a given log has at most %d entries, with terms from 1 to %d", MaxGivenEntries, MaxGivenTerm)
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(g.Terms)) {
@@ -172,7 +177,7 @@ func (g Given) checkLimits(n int) (header string, err *Error) {
 			return "term", absent(id)
 		}
 		if g.Terms[id] > MaxGivenTerm {
-			return "term", at(id.String(), 1, "a given term is at most %d", MaxGivenTerm)
+			return "term", errorAt(id.String(), 1, "a given term is at most %d", MaxGivenTerm)
 		}
 	}
 	return "", nil
@@ -207,7 +212,8 @@ func (g Given) table(n int, marked []Cell) string {
 	longest, highest := 0, 0
 	for _, log := range g.Logs {
 		for i, term := range log {
-			longest, highest = max(longest, i+1), max(highest, i+1, int(term))
+			longest = max(longest, i+1)
+			highest = max(highest, i+1, int(term))
 		}
 	}
 	width := len(strconv.Itoa(highest))

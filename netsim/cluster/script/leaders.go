@@ -9,6 +9,9 @@ import (
 	"raftarium/raft"
 )
 
+// A row of given logs may claim that its server leads, as in "S1 (leader, term 3): 1 1 2". This file
+// checks whether such labels can be true, and words the warnings about labels that a run does not follow.
+
 // leadersOrigin answers whether Raft can produce the logs of n servers so that the servers with the label
 // "leader" lead their current terms. checked is false if no such server has a stated term.
 //
@@ -38,9 +41,9 @@ func (g Given) leadersOrigin(n int, labelled []raft.ID) (o Origin, checked bool)
 			claim, ruleCompleteness, latest)}, true
 	}
 	o = extended.origin(n, false)
-	run, real := g.withoutLeadersEntries(o.Run, leaders)
+	run, isRealRun := g.withoutLeadersEntries(o.Run, leaders)
 	switch {
-	case o.Possible && real:
+	case o.Possible && isRealRun:
 		reason := g.termsOfLeadersRun(n, latest) + " It is also possible that " + claim + "."
 		return Origin{Possible: true, Reason: reason, Terms: o.Terms, Run: run, Leaders: leaders}, true
 	case !o.Impossible:
@@ -80,7 +83,7 @@ func (g Given) falseLeader(n int, leaders []raft.ID) string {
 // withLeadersEntries returns the disks after each leader has appended an entry. Voters adopt the term of
 // their candidate, so servers without a stated term get the latest term of any leader or entry.
 func (g Given) withLeadersEntries(n int, leaders []raft.ID) (extended Given, latest raft.Term) {
-	latest = Given{Logs: g.Logs}.Term(1)
+	latest = Given{Logs: g.Logs}.Term(1) // the highest term of an entry
 	for _, id := range leaders {
 		latest = max(latest, g.Terms[id])
 	}

@@ -8,6 +8,9 @@ import (
 	"unicode/utf8"
 )
 
+// The lexer splits one line into tokens: bare words, quoted words, "|" and "->". A # at the start of a
+// word usually begins a comment. For example, `cut s1 -> s2 # one way` has four tokens.
+
 type tokenKind uint8
 
 const (
@@ -42,7 +45,7 @@ func (t token) found() string {
 	if t.kind == tokEnd {
 		return "the end of the line"
 	}
-	return shown(t.text)
+	return quoteShort(t.text)
 }
 
 // lexer splits a line into tokens. After a mistake, it sets err and yields only tokEnd.
@@ -50,7 +53,7 @@ type lexer struct {
 	line    string
 	pos     int
 	err     *Error
-	comment int // the column in bytes at which a comment starts; 0 if none was found
+	comment int // 1 + the byte offset of the comment, or 0 if none was found
 }
 
 func (l *lexer) fail(off int, found, want string) token {
@@ -83,16 +86,17 @@ func (l *lexer) commentAt(off int) bool {
 	return off == 0 || unicode.IsSpace(r)
 }
 
-// next reads a word.
+// next reads the next token.
 func (l *lexer) next() token {
-	// Most words consist of ASCII letters and digits, between single blanks.
+	// This is a fast path for the usual word, which has only ASCII characters from '.' to 'z', between
+	// single blanks. That range excludes quotes, "#", "|" and the "-" of an arrow.
 	line, start := l.line, l.pos
 	if start < len(line) && line[start] == ' ' {
 		start++
 	}
 	end, upper := start, false
 	for ; end < len(line) && line[end] >= '.' && line[end] <= 'z'; end++ {
-		upper = upper || line[end]-'A' <= 'Z'-'A'
+		upper = upper || ('A' <= line[end] && line[end] <= 'Z')
 	}
 	switch {
 	case start == len(line):
@@ -167,7 +171,7 @@ func (l *lexer) quoted() token {
 	l.pos += len(raw)
 	if rest := l.line[l.pos:]; rest != "" && rest[0] != '|' && !strings.HasPrefix(rest, "->") {
 		if r, _ := utf8.DecodeRuneInString(rest); !unicode.IsSpace(r) {
-			return l.fail(l.pos, shown(string(r))+" right after a quote",
+			return l.fail(l.pos, quoteShort(string(r))+" right after a quote",
 				`a blank belongs between two words, and a quote inside a word is written \"`)
 		}
 	}
@@ -189,15 +193,15 @@ func (l *lexer) badQuote() token {
 	return l.fail(l.pos, "a quote that is never closed", `a quoted word ends with a quote, like "two words"`)
 }
 
-// blanks skips blanks, but not a comment.
-func (l *lexer) blanks() {
+// skipBlanks skips blanks, but not a comment.
+func (l *lexer) skipBlanks() {
 	rest := l.line[l.pos:]
 	l.pos += len(rest) - len(strings.TrimLeftFunc(rest, unicode.IsSpace))
 }
 
-// hash reports whether a # at pos begins a word rather than a comment, in a place where
+// hashStartsWord reports whether a # at pos begins a word rather than a comment, in a place where
 // a word is needed.
-func (l *lexer) hash() bool {
+func (l *lexer) hashStartsWord() bool {
 	rest, ok := strings.CutPrefix(l.line[l.pos:], "#")
 	r, _ := utf8.DecodeRuneInString(rest)
 	return ok && rest != "" && r != '#' && !unicode.IsSpace(r)
@@ -224,9 +228,9 @@ func commentIn(line string, from int) int {
 // tail reads the rest of the line as text that needs no quotes: trimmed and without a
 // comment.
 func (l *lexer) tail() string {
-	l.blanks()
+	l.skipBlanks()
 	start := l.pos
-	if strings.HasPrefix(l.line[start:], "#") && !l.hash() {
+	if strings.HasPrefix(l.line[start:], "#") && !l.hashStartsWord() {
 		l.skip()
 		return ""
 	}
@@ -246,22 +250,22 @@ func (l *lexer) tail() string {
 	return text
 }
 
-// plainOnly is the error text for an invalid encoding.
-const plainOnly = "only text in UTF-8 or UTF-16 can be read: save the file as UTF-8"
+// wantUTF8 is the error text for an invalid encoding.
+const wantUTF8 = "only text in UTF-8 or UTF-16 can be read: save the file as UTF-8"
 
-// notText returns an error if a line contains bytes that are not text.
-func notText(line string) *Error {
+// checkEncoding returns an error if a line contains bytes that are not text.
+func checkEncoding(line string) *Error {
 	if utf8.ValidString(line) && strings.IndexByte(line, 0) < 0 {
 		return nil
 	}
 	for i, r := range line {
 		switch {
 		case r == 0:
-			return &Error{Column: column(line, i), Found: "a NUL byte", Want: plainOnly}
+			return &Error{Column: column(line, i), Found: "a NUL byte", Want: wantUTF8}
 		case r == utf8.RuneError:
 			if _, n := utf8.DecodeRuneInString(line[i:]); n == 1 {
 				return &Error{Column: column(line, i), Found: fmt.Sprintf("the byte 0x%02x", line[i]),
-					Want: plainOnly}
+					Want: wantUTF8}
 			}
 		}
 	}

@@ -8,13 +8,16 @@ import (
 	"raftarium/raft"
 )
 
+// This file has the actions that change who can reach whom. "cut" and "mend" name a single link, while
+// "partition", "isolate", "bridge" and "heal" change many links at once.
+
 // linkVerbs are the actions that cut and mend links.
 var linkVerbs = []VerbInfo{
 	{
 		Name: "partition", Usage: "partition ENDPOINT... | ENDPOINT...",
 		Help:     "Cut all links between groups of servers. Those not named form one more group.",
 		Examples: []string{"partition s1 s2 | s3 s4 s5", "partition s1"},
-		meant:    []string{"split", "slice"},
+		synonyms: []string{"split", "slice"},
 		read:     (*parser).partition,
 		traits:   Traits{Cuts: true, Mends: true, Divides: true},
 		standard: (*standardizer).groups,
@@ -23,7 +26,7 @@ var linkVerbs = []VerbInfo{
 		Name: "isolate", Usage: "isolate SERVER... | leader",
 		Help:     "Cut servers, as one group, from all other servers.",
 		Examples: []string{"isolate s1 s2", "isolate leader"},
-		meant:    []string{"disconnect"},
+		synonyms: []string{"disconnect"},
 		read:     onServers(Isolate{}),
 		traits:   Traits{Cuts: true, Divides: true},
 	},
@@ -38,7 +41,7 @@ var linkVerbs = []VerbInfo{
 		Name: "cut", Usage: "cut FROM [->] TO",
 		Help:     "Cut the link between two endpoints; with -> one way only.",
 		Examples: []string{"cut s1 s2", "cut s1 -> s2", "cut c1 s2"},
-		meant:    []string{"break", "sever", "unlink"},
+		synonyms: []string{"break", "sever", "unlink"},
 		read:     (*parser).cut,
 		traits:   Traits{Cuts: true},
 	},
@@ -46,7 +49,7 @@ var linkVerbs = []VerbInfo{
 		Name: "mend", Usage: "mend FROM [->] TO",
 		Help:     "Undo cut: join two endpoints again; with -> one way only.",
 		Examples: []string{"mend s1 s2", "mend s1 -> s2"},
-		meant:    []string{"connect", "reconnect", "join", "uncut"},
+		synonyms: []string{"connect", "reconnect", "join", "uncut"},
 		read:     (*parser).mend,
 		traits:   Traits{Mends: true},
 	},
@@ -54,7 +57,7 @@ var linkVerbs = []VerbInfo{
 		Name: "heal", Usage: "heal",
 		Help:     "Mend every link.",
 		Examples: []string{"heal"},
-		meant:    []string{"repair", "fix", "unite"},
+		synonyms: []string{"repair", "fix", "unite"},
 		read:     func(*parser) (action, *Error) { return Heal{}, nil },
 		traits:   Traits{Mends: true},
 	},
@@ -88,7 +91,7 @@ func (Partition) clause() (string, string) { return "the network", "been partiti
 
 func (a Partition) check(run limits) *Error {
 	if len(a.Groups) == 0 {
-		return &Error{Want: "`partition` takes at least one group, " + lookup(verbs, "partition").like()}
+		return &Error{Want: "`partition` takes at least one group, " + lookup(verbs, "partition").likeExamples()}
 	}
 	seen := make(map[Endpoint]bool)
 	for _, group := range a.Groups {
@@ -97,7 +100,7 @@ func (a Partition) check(run limits) *Error {
 		}
 		for _, e := range group {
 			if seen[e] {
-				return at(e.String(), 2, "it is in a group already: an endpoint is on one side only")
+				return errorAt(e.String(), 2, "it is in a group already: an endpoint is on one side only")
 			}
 			seen[e] = true
 			if err := checkEndpoint(e, 1, run); err != nil {
@@ -125,13 +128,13 @@ func (a Partition) only(takesPart func(Endpoint) bool) Action {
 // smaller removes one client at a time. Without clients, it removes the last group, because
 // servers outside all groups form a group.
 func (a Partition) smaller() (list []Action) {
-	clients := false
+	hasClients := false
 	for g := range a.Groups {
 		for i, e := range a.Groups[g] {
 			if e.Client == 0 {
 				continue
 			}
-			clients = true
+			hasClients = true
 			groups := slices.Clone(a.Groups)
 			groups[g] = slices.Delete(slices.Clone(groups[g]), i, i+1)
 			if len(groups[g]) > 0 {
@@ -139,7 +142,7 @@ func (a Partition) smaller() (list []Action) {
 			}
 		}
 	}
-	if n := len(a.Groups); n > 1 && !clients {
+	if n := len(a.Groups); n > 1 && !hasClients {
 		list = append(list, Partition{a.Groups[:n-1]})
 	}
 	return list
@@ -159,14 +162,14 @@ func (a Isolate) clause() (string, string) { return a.Servers.subject(), "been c
 
 func (a Isolate) check(run limits) *Error {
 	if a.Servers.All {
-		return at("all", 1, "at least one server must stay outside the isolated group; `partition s1 | s2 | s3` separates them all")
+		return errorAt("all", 1, "at least one server must stay outside the isolated group; `partition s1 | s2 | s3` separates them all")
 	}
 	return checkTarget(a.Servers, run)
 }
 
 func (a Isolate) target() Target { return a.Servers }
 
-func (Isolate) aim(at Target) action { return Isolate{at} }
+func (Isolate) withTarget(at Target) action { return Isolate{at} }
 
 // Bridge divides the other servers, in order, into two halves. Only this server has links to
 // both: "bridge s3".
@@ -182,18 +185,18 @@ func (a Bridge) clause() (string, string) { return words.Name(a.Server), "been t
 
 func (a Bridge) check(run limits) *Error {
 	if len(run.servers) < 3 {
-		return at(a.Server.String(), 1, "a bridge needs a server on each side, and this run has %d", len(run.servers))
+		return errorAt(a.Server.String(), 1, "a bridge needs a server on each side, and this run has %d", len(run.servers))
 	}
 	return checkEndpoint(Endpoint{Server: a.Server}, 1, run)
 }
 
-func (a Bridge) ends() []Endpoint { return []Endpoint{{Server: a.Server}} }
+func (a Bridge) endpoints() []Endpoint { return []Endpoint{{Server: a.Server}} }
 
 // bridge reads "s3".
 func (p *parser) bridge() (action, *Error) {
 	e, err := p.endpoint(p.next(), "a server")
 	if err == nil && e.Client != 0 {
-		err = at(e.String(), 1, "only a server can be a bridge, %s", p.verb.like())
+		err = errorAt(e.String(), 1, "only a server can be a bridge, %s", p.verb.likeExamples())
 		p.place(err, p.start)
 	}
 	return Bridge{e.Server}, err
@@ -216,7 +219,7 @@ func (a Cut) clause() (string, string) { return linkSubject(a.From, a.To, a.OneW
 
 func (a Cut) check(run limits) *Error { return checkLink(a.From, a.To, run) }
 
-func (a Cut) ends() []Endpoint { return []Endpoint{a.From, a.To} }
+func (a Cut) endpoints() []Endpoint { return []Endpoint{a.From, a.To} }
 
 func (p *parser) cut() (action, *Error) {
 	from, to, oneWay, err := p.link()
@@ -239,7 +242,7 @@ func (a Mend) clause() (string, string) { return linkSubject(a.From, a.To, a.One
 
 func (a Mend) check(run limits) *Error { return checkLink(a.From, a.To, run) }
 
-func (a Mend) ends() []Endpoint { return []Endpoint{a.From, a.To} }
+func (a Mend) endpoints() []Endpoint { return []Endpoint{a.From, a.To} }
 
 func (p *parser) mend() (action, *Error) {
 	from, to, oneWay, err := p.link()
@@ -265,28 +268,28 @@ func (s *standardizer) groups() *Error {
 		return &Error{Column: column(s.typed, s.list[0].at), Found: "names with different separators",
 			Want: "a bar separates the groups, like `partition s1 s2 | s3 s4 s5`"}
 	}
-	bar := true // no second bar is needed
+	atGroupStart := true // so an opening bracket needs no bar
 	for i := 0; i < len(s.list); {
 		p := s.list[i]
 		switch {
 		case p.is("(", "[", "{", "|", "/", "||"):
 			secondBar := p.text == "|" && i > 0 && s.list[i-1].text == "|"
-			if !bar || secondBar {
+			if !atGroupStart || secondBar {
 				s.word("|", p.at)
 			}
-			bar = true
+			atGroupStart = true
 			i++
 			continue
-		case p.is(")", "]", "}") && !bar && slices.ContainsFunc(s.list[i:], piece.endpoint):
+		case p.is(")", "]", "}") && !atGroupStart && slices.ContainsFunc(s.list[i:], piece.endpoint):
 			s.word("|", p.at)
-			bar = true
+			atGroupStart = true
 			i++
 			continue
-		case s.filler(i):
+		case s.isFiller(i):
 			i++
 			continue
 		}
-		bar = false
+		atGroupStart = false
 		next, err := s.argument(i)
 		if err != nil {
 			return s.ambiguous(err)
@@ -347,13 +350,13 @@ func checkLink(from, to Endpoint, run limits) *Error {
 		return err
 	}
 	if from == to {
-		return at(to.String(), 2, "a link has two different ends")
+		return errorAt(to.String(), 2, "a link has two different ends")
 	}
 	if err := checkEndpoint(to, 1, run); err != nil {
 		return err
 	}
 	if from.Client != 0 && to.Client != 0 {
-		return at(to.String(), 1, "there is no link between two clients: one end is a server")
+		return errorAt(to.String(), 1, "there is no link between two clients: one end is a server")
 	}
 	return nil
 }

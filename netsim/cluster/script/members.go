@@ -5,35 +5,39 @@ import (
 	"strings"
 )
 
+// This file has the actions that change the membership. A server joins as a learner, which gets the log
+// but does not vote ("add"), and then becomes a voter ("promote"). "demote" and "remove" undo these
+// steps.
+
 // memberVerbs are the actions that change the membership of the cluster.
 var memberVerbs = []VerbInfo{
 	{
 		Name: "add", Usage: "add SERVER... [joint]",
 		Help:     "Have servers join the cluster as learners: they get the log and have no vote.",
 		Examples: []string{"add s6", "add s6 s7"},
-		meant:    []string{"enlarge", "grow", "learner"},
-		read:     changing(func(t Target, joint, _ bool) action { return Add{t, joint} }),
+		synonyms: []string{"enlarge", "grow", "learner"},
+		read:     onMembers(func(t Target, joint, _ bool) action { return Add{t, joint} }),
 	},
 	{
 		Name: "promote", Usage: "promote SERVER... | all [joint] [force]",
 		Help:     "Make learners voters, once they have caught up; all selects every learner. With force, also if a learner has not caught up.",
 		Examples: []string{"promote s6", "promote s6 joint", "promote s6 force"},
-		meant:    []string{"upgrade", "voter"},
-		read:     changing(func(t Target, joint, force bool) action { return Promote{t, joint, force} }),
+		synonyms: []string{"upgrade", "voter"},
+		read:     onMembers(func(t Target, joint, force bool) action { return Promote{t, joint, force} }),
 	},
 	{
 		Name: "demote", Usage: "demote SERVER... | leader [joint] [force]",
 		Help:     "Turn voters into learners. With force, also if too few of the remaining voters reply.",
 		Examples: []string{"demote s2", "demote leader", "demote s2 force"},
-		meant:    []string{"downgrade"},
-		read:     changing(func(t Target, joint, force bool) action { return Demote{t, joint, force} }),
+		synonyms: []string{"downgrade"},
+		read:     onMembers(func(t Target, joint, force bool) action { return Demote{t, joint, force} }),
 	},
 	{
 		Name: "remove", Usage: "remove SERVER... | leader [joint] [force]",
 		Help:     "Take servers out of the cluster; they run on until they are crashed. With force, also if too few of the remaining voters answer.",
 		Examples: []string{"remove s2", "remove leader", "remove s2 force"},
-		meant:    []string{"delete", "evict", "expel", "leave", "shrink"},
-		read:     changing(func(t Target, joint, force bool) action { return Remove{t, joint, force} }),
+		synonyms: []string{"delete", "evict", "expel", "leave", "shrink"},
+		read:     onMembers(func(t Target, joint, force bool) action { return Remove{t, joint, force} }),
 	},
 }
 
@@ -54,14 +58,14 @@ func (a Add) clause() (string, string) { return a.Servers.subject(), "been added
 
 func (a Add) check(limits) *Error {
 	if a.Servers.Leader || a.Servers.All {
-		return at(a.Servers.String(), 1, "a new server needs an ID: name it, like `add s6`")
+		return errorAt(a.Servers.String(), 1, "a new server needs an ID: name it, like `add s6`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
 
 func (a Add) target() Target { return a.Servers }
 
-func (a Add) aim(at Target) action {
+func (a Add) withTarget(at Target) action {
 	a.Servers = at
 	return a
 }
@@ -95,14 +99,14 @@ func (a Promote) clause() (string, string) { return a.Servers.subject(), "been p
 
 func (a Promote) check(limits) *Error {
 	if a.Servers.Leader {
-		return at("leader", 1, "a leader votes already: name a learner, like `promote s6`, or write `promote all`")
+		return errorAt("leader", 1, "a leader votes already: name a learner, like `promote s6`, or write `promote all`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
 
 func (a Promote) target() Target { return a.Servers }
 
-func (a Promote) aim(at Target) action {
+func (a Promote) withTarget(at Target) action {
 	a.Servers = at
 	return a
 }
@@ -128,14 +132,14 @@ func (a Demote) clause() (string, string) { return a.Servers.subject(), "been de
 
 func (a Demote) check(limits) *Error {
 	if a.Servers.All {
-		return at("all", 1, "one voter must remain: name the servers to demote, like `demote s1 s2`")
+		return errorAt("all", 1, "one voter must remain: name the servers to demote, like `demote s1 s2`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
 
 func (a Demote) target() Target { return a.Servers }
 
-func (a Demote) aim(at Target) action {
+func (a Demote) withTarget(at Target) action {
 	a.Servers = at
 	return a
 }
@@ -161,20 +165,20 @@ func (a Remove) clause() (string, string) { return a.Servers.subject(), "been re
 
 func (a Remove) check(limits) *Error {
 	if a.Servers.All {
-		return at("all", 1, "one voter must remain: name the servers to remove, like `remove s1 s2`")
+		return errorAt("all", 1, "one voter must remain: name the servers to remove, like `remove s1 s2`")
 	}
 	return checkTarget(a.Servers, anyRun)
 }
 
 func (a Remove) target() Target { return a.Servers }
 
-func (a Remove) aim(at Target) action {
+func (a Remove) withTarget(at Target) action {
 	a.Servers = at
 	return a
 }
 
-// changing returns the function that reads a change of membership.
-func changing(with func(t Target, joint, force bool) action) func(*parser) (action, *Error) {
+// onMembers returns the function that reads a change of membership.
+func onMembers(with func(t Target, joint, force bool) action) func(*parser) (action, *Error) {
 	return func(p *parser) (action, *Error) { return p.change(with) }
 }
 
@@ -198,7 +202,7 @@ func (p *parser) change(with func(t Target, joint, force bool) action) (action, 
 		case word == "joint", word == "force" && forcible:
 			return nil, p.fail(t, "that word is there already")
 		case joint || force:
-			return nil, p.fail(t, "nothing more fits after `"+clip(p.line[p.start:t.off])+"`")
+			return nil, p.fail(t, "nothing more fits after `"+shorten(p.line[p.start:t.off])+"`")
 		case forcible:
 			_, err = p.endpoint(t, "servers, and perhaps `joint` or `force`")
 			return nil, err
@@ -210,6 +214,7 @@ func (p *parser) change(with func(t Target, joint, force bool) action) (action, 
 	return with(target, joint, force), nil
 }
 
+// joint returns the end of a line that asks for joint consensus, or "".
 func joint(wanted bool) string {
 	if wanted {
 		return " joint"
@@ -217,6 +222,7 @@ func joint(wanted bool) string {
 	return ""
 }
 
+// force returns the end of a line that forces a change, or "".
 func force(wanted bool) string {
 	if wanted {
 		return " force"

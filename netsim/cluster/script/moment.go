@@ -8,6 +8,9 @@ import (
 	"raftarium/raft"
 )
 
+// In a puzzle, the player breaks a Raft that lacks one rule. The line "moment" has two sentences about
+// the decision that this rule would have changed: one for the flawed Raft, and one for the real one.
+
 // decidingServer is the placeholder in the sentences of a [Moment].
 const decidingServer = "{server}"
 
@@ -56,7 +59,7 @@ func (a Moment) check(limits) *Error {
 	}
 	for _, found := range placeholder.FindAllString(a.Without+"\n"+a.With, -1) {
 		if found != decidingServer {
-			return at(found, 1, "the only placeholder is %s, like `%s`", decidingServer, momentExample)
+			return errorAt(found, 1, "the only placeholder is %s, like `%s`", decidingServer, momentExample)
 		}
 	}
 	return nil

@@ -10,6 +10,10 @@ import (
 	"raftarium/raft"
 )
 
+// In a task in turns, the player chooses a move, the cluster runs for a while, and the player chooses
+// again. This file has the line "move", which offers moves, and the line "solution", which lists moves
+// that win. tasks.go has the other lines of a task.
+
 // standardMoves has the names of the moves that need no label. All but "wait" are verbs.
 var standardMoves = []string{"isolate", "heal", "timeout", "crash", "restart", "wipe", "promote", "transfer", "wait"}
 
@@ -57,7 +61,7 @@ func (a Move) check(run limits) *Error {
 		return err
 	}
 	if !isMove(a.Action.Verb()) {
-		return at(a.Action.Verb(), 1, noMove)
+		return errorAt(a.Action.Verb(), 1, noMove)
 	}
 	if do, isOperation := a.Action.(Do); a.ViaLeader && (!isOperation || do.Via != raft.None) {
 		return &Error{Want: "`via leader` belongs to an operation, like " + moveExample}
@@ -84,7 +88,7 @@ func checkStandardMoves(names []string) *Error {
 	}
 	for _, name := range names {
 		if !slices.Contains(standardMoves, name) {
-			return at(name, 1, "%s", unknownMove(name))
+			return errorAt(name, 1, "%s", unknownMove(name))
 		}
 	}
 	return nil
@@ -102,9 +106,9 @@ func checkMoveLabel(label string) *Error {
 	case blank(label):
 		return &Error{Want: "a move needs a label, like " + moveExample}
 	case n > maxMoveLabel:
-		return at(label, 1, "a label has at most %d characters, like %s", maxMoveLabel, moveExample)
+		return errorAt(label, 1, "a label has at most %d characters, like %s", maxMoveLabel, moveExample)
 	case strings.ContainsAny(label, moveSeparators):
-		return at(label, 1, "a label has no comma or semicolon, like %s", moveExample)
+		return errorAt(label, 1, "a label has no comma or semicolon, like %s", moveExample)
 	}
 	return nil
 }
@@ -147,13 +151,13 @@ func (s *standardizer) move() *Error {
 		return nil
 	}
 	rest := s.from(s.list[0].at)
-	if closing[rest[0].r] == "" {
+	if closingQuotes[rest[0].r] == "" {
 		return s.words()
 	}
 	end := s.sentenceEnd(rest)
 	s.oneText(rest[:end])
 	s.list = s.appendPieces(nil, rest[end:])
-	s.pass(":", "=", ",", ";")
+	s.skipAny(":", "=", ",", ";")
 	if len(s.list) > 0 && !isMove(s.list[0].text) {
 		return s.statement(nil) // the parser refuses it
 	}
@@ -203,8 +207,8 @@ func (p *parser) solution() (action, *Error) {
 	return a, err
 }
 
-// solution puts a list in quotes that begins with a quote, such as `"Cut off S1", "Time out S2".` Its
-// own quotes stay, because the names of moves match without them.
+// solution puts quotes around a whole list that begins with a quote, such as `"Cut off S1", "Time out
+// S2".` The inner quotes can stay, because they are ignored when the names of moves are compared.
 func (s *standardizer) solution() *Error {
 	if len(s.list) == 0 || !s.list[0].is(`"`, "'") {
 		return s.note()

@@ -5,13 +5,16 @@ import (
 	"strings"
 )
 
+// A note is a sentence for the reader of a run, and changes nothing in the cluster. This file reads
+// notes, and tells other packages which actions are only such commentary.
+
 // noteVerbs are the actions without an effect.
 var noteVerbs = []VerbInfo{
 	{
 		Name: "note", Usage: "note TEXT",
 		Help:     "Add a sentence to the narration; a lecture stops there.",
 		Examples: []string{"note S1 cannot reach anybody"},
-		meant:    []string{"comment", "say", "echo", "print"},
+		synonyms: []string{"comment", "say", "echo", "print"},
 		read:     (*parser).note,
 		standard: (*standardizer).note,
 	},
@@ -19,7 +22,7 @@ var noteVerbs = []VerbInfo{
 		Name: "ask", Usage: "ask QUESTION CHOICE REPLY | right CHOICE REPLY ...",
 		Help:     "Ask a question with two to five choices, of which one is right.",
 		Examples: []string{`ask "Can entry 2 be lost?" "No" "It is of term 2." | right "Yes" "S5 can win."`},
-		meant:    []string{"question", "quiz"},
+		synonyms: []string{"question", "quiz"},
 		read:     (*parser).ask,
 		standard: (*standardizer).sentences,
 	},
@@ -46,8 +49,12 @@ func (Note) check(limits) *Error { return nil }
 func (s *standardizer) note() *Error {
 	// A separator touches the verb or stands alone. In "note :)" it is text.
 	rest := trimmed(s.rest)
-	if len(rest) > 0 && strings.ContainsRune(":=,;", rest[0].r) && (rest[0] == s.rest[0] || len(rest) == 1 || isGap(rest[1].r)) {
-		rest = trimmed(rest[1:])
+	if len(rest) > 0 && strings.ContainsRune(":=,;", rest[0].r) {
+		touchesVerb := rest[0] == s.rest[0]
+		standsAlone := len(rest) == 1 || isGap(rest[1].r)
+		if touchesVerb || standsAlone {
+			rest = trimmed(rest[1:])
+		}
 	}
 	if len(rest) == 0 {
 		return nil
@@ -70,7 +77,7 @@ func (p *parser) note() (action, *Error) {
 // freeText reads the rest of the line, or a quoted text. A text that only begins with a quoted
 // word keeps its quotes.
 func (p *parser) freeText(what string) (string, *Error) {
-	p.blanks()
+	p.skipBlanks()
 	at := p.pos
 	if quoted(p.line[at:]) {
 		t := p.next()
@@ -80,6 +87,7 @@ func (p *parser) freeText(what string) (string, *Error) {
 		if p.next().kind == tokEnd {
 			return t.text, nil
 		}
+		// More follows the quoted word, so go back and read the whole line as plain text.
 		p.pos = at
 		p.err = nil
 		p.comment = 0

@@ -11,6 +11,10 @@ import (
 	"raftarium/raft"
 )
 
+// This file answers the question "can Raft produce these logs?" for a scenario. It first tries the quick
+// checks of contradiction.go, and then lets package origin search for a run. It also turns the answer
+// into warnings, with advice if other current terms would make the logs possible.
+
 // Origin says whether Raft can produce given logs. If neither Possible nor Impossible is set, the
 // question is not decided.
 type Origin struct {
@@ -53,11 +57,13 @@ func (s *Scenario) Origin() (Origin, error) {
 	return s.withLeaders(o), nil
 }
 
-// origin decides the logs of n servers with their current terms or, if free, with any.
-func (g Given) origin(n int, free bool) Origin {
+// origin decides whether Raft can produce the logs of n servers. With anyTerms, it ignores their current
+// terms, and accepts any.
+func (g Given) origin(n int, anyTerms bool) Origin {
 	p, servers := origin.Picture{Committed: g.CommittedLog()}, FirstServers(n)
-	if free {
-		// To the necessary conditions, all terms above those of the logs are alike.
+	if anyTerms {
+		// The checks of contradiction.go treat all terms above those of the logs alike, so one stands
+		// for all.
 		above := Given{Logs: g.Logs}.Term(1) + 1
 		g.Terms = map[raft.ID]raft.Term{}
 		for _, id := range servers {
@@ -69,7 +75,7 @@ func (g Given) origin(n int, free bool) Origin {
 	}
 	for _, id := range servers {
 		p.Logs = append(p.Logs, g.Log(id))
-		if !free {
+		if !anyTerms {
 			p.Terms = append(p.Terms, g.Term(id))
 		}
 	}

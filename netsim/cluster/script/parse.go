@@ -10,6 +10,10 @@ import (
 	"raftarium/raft"
 )
 
+// This file parses a single line: an action such as "crash s1", or a step, which is an action with its
+// time. The parser accepts only the standard form. If that fails, the standardizer (standard.go) rewrites
+// the line, and the parser tries once more.
+
 // maxLine is the longest line that is read, in bytes.
 const maxLine = 64 << 10
 
@@ -21,45 +25,45 @@ const MaxDuration = 1000 * time.Hour
 // such as "latency 8 - 16 ms" or "crash s1, s2", is read if it has only one meaning. The
 // error is an *[Error]. Whether the servers exist in a certain run is for [Check] to say.
 func ParseAction(line string) (Action, error) {
-	return tolerant(line, anAction, (*parser).action)
+	return parseTolerantly(line, anAction, (*parser).action)
 }
 
 // ParseStep reads one step, such as "at 1.5s crash leader", as tolerantly as
 // [ParseAction]. The error is an *[Error].
 func ParseStep(line string) (Step, error) {
-	return tolerant(line, anStep, (*parser).step)
+	return parseTolerantly(line, aStep, (*parser).step)
 }
 
-// tolerant reads a line as it is or, if that fails, in its standard form.
-func tolerant[T any](line string, where place, read func(*parser) (T, *Error)) (T, error) {
-	var none T
+// parseTolerantly reads a line as it is or, if that fails, in its standard form.
+func parseTolerantly[T any](line string, where place, read func(*parser) (T, *Error)) (T, error) {
+	var zero T
 	p, err := newParser(line)
 	if err != nil {
-		return none, err
+		return zero, err
 	}
-	v, err := read(p)
+	result, err := read(p)
 	if err == nil {
-		return v, nil
+		return result, nil
 	}
 	form, ambiguous := standard(p.line, where)
 	switch {
 	case ambiguous != nil:
-		return none, ambiguous
+		return zero, ambiguous
 	case !form.changed():
-		return none, err
+		return zero, err
 	}
-	v, again := read(&parser{lexer: lexer{line: string(form.text)}})
-	if again != nil {
-		again.Column = form.column(again.Column)
-		return none, later(err, again)
+	result, formErr := read(&parser{lexer: lexer{line: string(form.text)}})
+	if formErr != nil {
+		formErr.Column = form.column(formErr.Column)
+		return zero, rightmostError(err, formErr)
 	}
-	return v, nil
+	return result, nil
 }
 
 // newParser returns a parser, or an error if the input is not one line of text.
 func newParser(line string) (*parser, *Error) {
 	line = strings.TrimRight(line, "\r\n")
-	if err := notText(line); err != nil {
+	if err := checkEncoding(line); err != nil {
 		return nil, err
 	}
 	if i := strings.IndexByte(line, '\n'); i >= 0 {
@@ -82,10 +86,10 @@ func tooLong(line string) *Error {
 // parser reads the words of one line.
 type parser struct {
 	lexer
-	full  bool      // errors need no text: see file.read
-	start int       // where the action or header line starts
-	verb  *VerbInfo // the current verb or header, for errors
-	whens int       // number of "when" so far
+	noErrorText bool      // the caller only asks whether the line is valid, so errors may be empty
+	start       int       // where the action or header line starts
+	verb        *VerbInfo // the current verb or header, for errors
+	whens       int       // number of "when" so far
 
 	inMove    bool // the action is that of a [Move]
 	viaLeader bool // it ends with "via leader"
@@ -101,7 +105,7 @@ func (p *parser) fail(t token, want string) *Error {
 	if t.kind == tokEnd && p.err != nil {
 		return p.err
 	}
-	if p.full {
+	if p.noErrorText {
 		return new(Error)
 	}
 	return &Error{Column: column(p.line, t.off), Found: t.found(), Want: want}
@@ -109,10 +113,10 @@ func (p *parser) fail(t token, want string) *Error {
 
 // needs returns an error at a token, with the expected input and the verb's examples.
 func (p *parser) needs(t token, what string) *Error {
-	if p.full {
+	if p.noErrorText {
 		return p.fail(t, "")
 	}
-	return p.fail(t, "`"+p.verb.Name+"` takes "+what+", "+p.verb.like())
+	return p.fail(t, "`"+p.verb.Name+"` takes "+what+", "+p.verb.likeExamples())
 }
 
 // place sets the column of an error that was found after parsing. It searches from a byte
@@ -131,10 +135,10 @@ func (p *parser) finish() *Error {
 	switch {
 	case t.kind == tokEnd && p.err == nil:
 		return nil
-	case p.full:
+	case p.noErrorText:
 		return p.fail(t, "")
 	}
-	return p.fail(t, "nothing more fits after `"+clip(p.line[p.start:t.off])+"`")
+	return p.fail(t, "nothing more fits after `"+shorten(p.line[p.start:t.off])+"`")
 }
 
 // prefix reads the time and the optional event number of a step.
@@ -189,7 +193,7 @@ func (p *parser) action() (Action, *Error) {
 	}
 	p.start = t.off
 	if p.verb = lookup(verbs, t.lower()); p.verb == nil {
-		if p.full {
+		if p.noErrorText {
 			return nil, new(Error)
 		}
 		return nil, p.fail(t, unknownVerb(t.lower()))
@@ -209,6 +213,7 @@ func (p *parser) action() (Action, *Error) {
 	return a, nil
 }
 
+// digits reports whether s has at least one character, and only digits.
 func digits(s string) bool {
 	for i := range len(s) {
 		if !isDigit(rune(s[i])) {

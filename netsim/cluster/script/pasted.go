@@ -10,6 +10,9 @@ import (
 	"raftarium/raft"
 )
 
+// This file reads text that a user has pasted as a set of logs. The text may be a table from an exam or a
+// whole scenario. Only the disks are taken from it, and remarks tell the user how it was read.
+
 // PastedLogs is the result of [ReadLogs].
 type PastedLogs struct {
 	Given   Given    // one log for each server, or the only row
@@ -17,8 +20,9 @@ type PastedLogs struct {
 	Remarks []string // sentences on the labels, on ignored text, and on the reading of digits and terms
 }
 
-// ReadLogs reads the header lines of a scenario, or a row of terms for each server. Unlike [Parse],
-// it accepts a single row and arbitrary labels, and refuses a hole unless tabs may only align a `log` line.
+// ReadLogs reads the header lines of a scenario, or a row of terms for each server. Unlike [Parse], it
+// accepts a single row and arbitrary labels. It refuses a log with a hole, except in a `log` line with
+// successive tabs, which may only align the terms.
 func ReadLogs(text string) (PastedLogs, error) {
 	if len(text) > logrows.MaxText || !hasHeaders(text) {
 		return readPastedPicture(text)

@@ -7,6 +7,10 @@ import (
 	"unicode"
 )
 
+// The standardizer splits a line more finely than the lexer does, because people leave out blanks or add
+// them. Both "8-16ms" and "8 - 16 ms" become the pieces 8, -, 16 and ms. This file splits a line into
+// pieces, and reads numbers with their units from them.
+
 type pieceKind uint8
 
 const (
@@ -148,27 +152,28 @@ func wordEnd(chars []char, i int) int {
 	return i
 }
 
-// number reads a number with any separators, as the language writes it. It fails where a
-// separator could be a decimal point or one of thousands.
+// number returns a number in the form of the language: "1_000" becomes "1000", and "1,5" becomes "1.5".
+// It returns an error for a number such as "1,500", whose comma can be a decimal point or a separator of
+// thousands.
 func (p piece) number() (string, *Error) {
 	if whole, fraction, point := strings.Cut(p.text, "."); digits(whole) && (!point || digits(fraction)) {
 		return p.text, nil
 	}
 	parts := strings.FieldsFunc(p.text, func(r rune) bool { return !isDigit(r) })
-	sep := strings.IndexFunc(p.text, func(r rune) bool { return !isDigit(r) })
-	mark := p.text[sep]
-	grouped := len(parts[0]) <= 3 && parts[0] != "0"
+	firstSeparator := strings.IndexFunc(p.text, func(r rune) bool { return !isDigit(r) })
+	separator := p.text[firstSeparator]
+	inThousands := len(parts[0]) <= 3 && parts[0] != "0"
 	for i, part := range parts[1:] {
 		at := len(strings.Join(parts[:i+1], ".")) // each separator is one byte
-		grouped = grouped && len(part) == 3 && p.text[at] == mark
+		inThousands = inThousands && len(part) == 3 && p.text[at] == separator
 	}
 	switch {
-	case grouped && (len(parts) > 2 || mark == '_' || mark == '\''):
+	case inThousands && (len(parts) > 2 || separator == '_' || separator == '\''):
 		return strings.Join(parts, ""), nil
-	case len(parts) > 2 || mark == '_' || mark == '\'':
+	case len(parts) > 2 || separator == '_' || separator == '\'':
 		return p.text, nil
-	case grouped && mark == ',':
-		return "", &Error{Found: shown(p.text),
+	case inThousands && separator == ',':
+		return "", &Error{Found: quoteShort(p.text),
 			Want: fmt.Sprintf("that can be %s or %s.%s: write one of the two", strings.Join(parts, ""), parts[0], parts[1])}
 	}
 	return parts[0] + "." + parts[1], nil

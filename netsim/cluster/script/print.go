@@ -10,6 +10,9 @@ import (
 	"raftarium/netsim"
 )
 
+// This file formats steps, durations and texts. A line must read back to the same value, so a key, a
+// value or a note gets quotes whenever the parser would otherwise misread it.
+
 // String is the step's line in a scenario file: "at 1.5s crash s1" or, with an
 // exact place, "at 1.5s event 8123 crash s1".
 func (s Step) String() string {

@@ -6,6 +6,9 @@ import (
 	"strings"
 )
 
+// A lesson can ask a multiple-choice question with the line "ask". Each choice has a reply, which tells
+// the learner why that choice is right or wrong.
+
 // Limits of the choices of a question.
 const (
 	MinChoices = 2
@@ -51,24 +54,24 @@ func (a Ask) check(limits) *Error {
 	if len(a.Choices) < MinChoices || len(a.Choices) > MaxChoices {
 		return &Error{Want: choicesRule}
 	}
-	rights, empty := 0, blank(a.Question)
+	rightChoices, hasBlankText := 0, blank(a.Question)
 	for i, c := range a.Choices {
-		empty = empty || blank(c.Text) || blank(c.Reply)
+		hasBlankText = hasBlankText || blank(c.Text) || blank(c.Reply)
 		if c.Right {
-			rights++
+			rightChoices++
 		}
 		for _, earlier := range a.Choices[:i] {
 			if earlier.Text == c.Text {
-				return at(c.Text, 2, "the question has that choice already")
+				return errorAt(c.Text, 2, "the question has that choice already")
 			}
 		}
 	}
 	switch {
-	case empty:
+	case hasBlankText:
 		return &Error{Want: "a question, its choices and their replies each need a text"}
-	case rights == 0:
+	case rightChoices == 0:
 		return &Error{Found: "no right choice", Want: oneRight, word: "ask"}
-	case rights > 1:
+	case rightChoices > 1:
 		return &Error{Found: "a second right choice", Want: oneRight, word: "right", nth: 2}
 	}
 	return nil

@@ -7,9 +7,12 @@ import (
 	"unicode/utf8"
 )
 
-// Editors and phones put typographic quotes in place of straight ones. Each opening quote
-// has those that can close it; a language may use one sign for both.
-var closing = map[rune]string{
+// Editors and phones replace straight quotes with typographic ones, so "two words" may arrive as “two
+// words” or „two words“. This file reads such a word as if it had straight quotes.
+
+// closingQuotes maps each opening quote to the typographic quotes that can close it. Some languages use
+// the same sign at both ends.
+var closingQuotes = map[rune]string{
 	'"': "“”„‟", '“': "”“", '”': "”", '„': "“”", '‟': "”", '«': "»", '»': "«", '＂': "＂",
 	'‘': "’", '‚': "‘’",
 }
@@ -17,29 +20,29 @@ var closing = map[rune]string{
 // quoted reports whether a text begins with a quote.
 func quoted(s string) bool {
 	r, _ := utf8.DecodeRuneInString(s)
-	return closing[r] != ""
+	return closingQuotes[r] != ""
 }
 
 // quotation reads a word in typographic quotes from the beginning of a line, and returns
 // its length in bytes with the quotes. Escapes are those of straight quotes.
 func quotation(line string) (text string, n int, ok bool) {
 	first, size := utf8.DecodeRuneInString(line)
-	ends := closing[first]
+	ends := closingQuotes[first]
 	if ends == "" {
 		return "", 0, false
 	}
-	if text, n, ok = closed(line, size, ends); !ok && first != '"' && strings.Count(line[size:], `"`) == 1 {
-		return closed(line, size, `"`) // the editor changed the first quote only
+	if text, n, ok = readUntilQuote(line, size, ends); !ok && first != '"' && strings.Count(line[size:], `"`) == 1 {
+		return readUntilQuote(line, size, `"`) // the editor changed the first quote only
 	}
 	return text, n, ok
 }
 
-// closed reads a quoted word up to one of the quotes that can end it.
-func closed(line string, start int, ends string) (text string, n int, ok bool) {
+// readUntilQuote reads a quoted word up to one of the quotes that can end it.
+func readUntilQuote(line string, start int, ends string) (text string, n int, ok bool) {
 	escaped := false
 	for i := start; i < len(line); {
 		r, width := utf8.DecodeRuneInString(line[i:])
-		if !escaped && strings.ContainsRune(ends, r) && ended(line[i+width:]) {
+		if !escaped && strings.ContainsRune(ends, r) && canEndWord(line[i+width:]) {
 			return unescaped(line[start:i]), i + width, true
 		}
 		escaped = r == '\\' && !escaped
@@ -48,8 +51,9 @@ func closed(line string, start int, ends string) (text string, n int, ok bool) {
 	return "", 0, false
 }
 
-// ended reports whether a quoted word can end in front of a text.
-func ended(after string) bool {
+// canEndWord reports whether a quoted word can end before the text after: at the end of the line, a
+// blank, a bar or an arrow.
+func canEndWord(after string) bool {
 	r, _ := utf8.DecodeRuneInString(after)
 	return after == "" || unicode.IsSpace(r) || r == '|' || strings.HasPrefix(after, "->")
 }

@@ -10,6 +10,10 @@ import (
 	"raftarium/netsim"
 )
 
+// This file reads the line that names the format of a file, and the lines that begin its futures (the
+// branches of a run). After "future 2 from 1 at 1.5s", the new future has the steps of future 1 before
+// 1.5s, and then the steps on the following lines.
+
 const (
 	formatWords = "needs raftarium format "
 	// formatLine starts a file with futures. It is one quoted word, so that a program that knows
@@ -21,14 +25,14 @@ const (
 // branching is the state of reading the futures of a file. The steps of the newest future are in
 // file.Steps.
 type branching struct {
-	format2   bool // the file names format 2 or a later one
-	hopeless  bool // the remaining lines cannot be understood
-	currentAt int  // line of the current future, or 0
-	stepCount int  // of the futures before the newest
+	format2        bool // the file names format 2 or a later one
+	cannotContinue bool // the remaining lines cannot be understood
+	currentAt      int  // line of the current future, or 0
+	stepCount      int  // of the futures before the newest
 }
 
-// readBranching reads a line if it names the format or starts a future.
-func (f *file) readBranching(line string) (is bool, err *Error) {
+// readBranching reads a line if it names the format or starts a future. handled is false for other lines.
+func (f *file) readBranching(line string) (handled bool, err *Error) {
 	if len(line) < len("needs") || strings.EqualFold(line[:3], "at ") {
 		return false, nil
 	}
@@ -51,7 +55,8 @@ func (f *file) readBranching(line string) (is bool, err *Error) {
 		return false, nil
 	}
 	if err != nil {
-		f.hopeless, err.Column = true, form.column(err.Column)
+		f.cannotContinue = true
+		err.Column = form.column(err.Column)
 	}
 	return true, err
 }
@@ -60,7 +65,7 @@ func (f *file) readBranching(line string) (is bool, err *Error) {
 // colons, unusual blanks and blanks before units. A quoted name stays as it is.
 func branchingForm(line string) *form {
 	f := &form{typed: line}
-	chars := undecorated(appendCharacters(nil, line))
+	chars := stripMarkup(appendCharacters(nil, line))
 	if len(chars) == 0 {
 		return f
 	}
@@ -92,6 +97,8 @@ func startsWithUnit(text string) bool {
 	return text != "" && !isDigit(rune(text[0])) && isTime("1"+text)
 }
 
+// readFormat reads the number in the token "needs raftarium format N", and refuses a format that is too
+// new.
 func (f *file) readFormat(p *parser, t token) *Error {
 	version := strings.TrimPrefix(strings.ToLower(t.text), formatWords)
 	number, overflow := strconv.Atoi(version)
@@ -147,7 +154,7 @@ func (f *file) readFuture(p *parser, first token) (err *Error) {
 		return p.fail(t, "the line of a future is like `future 1 until 4s` or "+futureExample)
 	}
 	f.beginFuture(future, from)
-	return f.room(p, first, 0)
+	return f.checkStepLimit(p, first, 0)
 }
 
 // optional reads the next token if it has this kind and, for a bare word, this text.
@@ -161,7 +168,8 @@ func (p *parser) optional(kind tokenKind, word string) (token, bool) {
 	return t, true
 }
 
-// origin reads "from N at TIME" after so many futures, and returns the index of the parent.
+// origin reads "from N at TIME", and returns the index of the parent. futures is the number of futures so
+// far.
 func (p *parser) origin(futures int) (parent int, from netsim.Time, err *Error) {
 	if t := p.next(); t.lower() != "from" {
 		return 0, 0, p.fail(t, "`from` and the number of the parent belong here, like "+futureExample)
@@ -209,12 +217,12 @@ func (f *file) beginFuture(future Future, from netsim.Time) {
 	}
 }
 
-// room returns an error if the given number of new steps would take a file with futures above MaxSteps.
-func (f *file) room(p *parser, at token, more int) *Error {
+// checkStepLimit returns an error if the given number of new steps would take a file with futures above MaxSteps.
+func (f *file) checkStepLimit(p *parser, at token, more int) *Error {
 	if !f.format2 || f.stepCount+len(f.Steps)+more <= MaxSteps {
 		return nil
 	}
-	f.hopeless = true
+	f.cannotContinue = true
 	return &Error{Column: column(p.line, at.off), Want: fmt.Sprintf("the futures of a run have at most %d actions together, and these have more", MaxSteps)}
 }
 

@@ -2,6 +2,9 @@ package script
 
 import "raftarium/kv"
 
+// Servers can answer a Get in three ways: through an entry in the log, after the leader has confirmed
+// with a majority that it still leads (ReadIndex), or under a lease. The action "reads" selects one.
+
 // readVerbs are the actions on the method that servers use for Gets.
 var readVerbs = []VerbInfo{
 	{

@@ -6,27 +6,30 @@ import (
 	"raftarium/raft"
 )
 
+// A failing scenario is easier to understand if it is small. The search for a smaller one tries fewer
+// servers and weaker actions, and this file supplies both variants of an action.
+
 // Only returns the part of an action that concerns certain servers and clients: "crash s1 s4"
 // becomes "crash s1" where s4 does not take part. It returns nil if nothing is left, as of
 // "cut s1 s4". The search for a smaller scenario uses it.
 func Only(a Action, takesPart func(Endpoint) bool) Action {
-	own, _ := known(a)
+	own, _ := ownAction(a)
 	switch own := own.(type) {
 	case divisible:
 		return own.only(takesPart)
-	case linked:
-		for _, e := range own.ends() {
+	case hasEndpoints:
+		for _, e := range own.endpoints() {
 			if !takesPart(e) {
 				return nil
 			}
 		}
-	case aimed:
+	case targeted:
 		t := own.target()
 		t.IDs = slices.DeleteFunc(slices.Clone(t.IDs), func(id raft.ID) bool { return !takesPart(Endpoint{Server: id}) })
 		if len(t.IDs) == 0 && !t.Leader && !t.All {
 			return nil
 		}
-		return own.aim(t)
+		return own.withTarget(t)
 	}
 	return a
 }
@@ -34,40 +37,40 @@ func Only(a Action, takesPart func(Endpoint) bool) Action {
 // Smaller lists the actions that have a little less effect than an action: "crash s1 s2" has
 // "crash s2" and "crash s1".
 func Smaller(a Action) []Action {
-	own, _ := known(a)
+	own, _ := ownAction(a)
 	switch own := own.(type) {
 	case reducible:
 		return own.smaller()
-	case aimed:
+	case targeted:
 		return smallerTargets(own)
 	}
 	return nil
 }
 
 // smallerTargets leaves out one server at a time.
-func smallerTargets(a aimed) (list []Action) {
+func smallerTargets(a targeted) (list []Action) {
 	t := a.target()
 	single := len(t.IDs) == 1 && !t.Leader
 	if len(t.IDs) == 0 || single {
 		return nil
 	}
 	if t.Leader {
-		list = append(list, a.aim(Target{IDs: t.IDs}))
+		list = append(list, a.withTarget(Target{IDs: t.IDs}))
 	}
 	for i := range t.IDs {
-		list = append(list, a.aim(Target{Leader: t.Leader, IDs: slices.Delete(slices.Clone(t.IDs), i, i+1)}))
+		list = append(list, a.withTarget(Target{Leader: t.Leader, IDs: slices.Delete(slices.Clone(t.IDs), i, i+1)}))
 	}
 	return list
 }
 
-// divisible is implemented by actions that concern servers and clients other than as [linked]
-// and [aimed].
+// divisible is implemented by actions that have their own way to leave out servers and clients for
+// [Only], such as a partition.
 type divisible interface {
 	action
 	only(takesPart func(Endpoint) bool) Action
 }
 
-// reducible is implemented by actions that can have less effect other than on fewer servers.
+// reducible is implemented by actions that list their own weaker variants for [Smaller].
 type reducible interface {
 	action
 	smaller() []Action

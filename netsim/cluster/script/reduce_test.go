@@ -80,17 +80,17 @@ func TestActionsTellTheServersAndClientsThatTheyName(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			_, isAimed := a.(aimed)
-			_, isLinked := a.(linked)
+			_, isTargeted := a.(targeted)
+			_, namesEndpoints := a.(hasEndpoints)
 			_, isDivisible := a.(divisible)
 			for _, f := range reflect.VisibleFields(reflect.TypeOf(a)) {
 				switch f.Type {
 				case reflect.TypeFor[Target]():
-					if !isAimed {
+					if !isTargeted {
 						t.Errorf("%T has a target and no methods target and aim", a)
 					}
 				case reflect.TypeFor[Endpoint](), reflect.TypeFor[raft.ID](), reflect.TypeFor[kv.ClientID]():
-					if !isLinked && !isDivisible {
+					if !namesEndpoints && !isDivisible {
 						t.Errorf("%T names a server or client and has no method ends or only", a)
 					}
 				}

@@ -5,6 +5,9 @@ import (
 	"slices"
 )
 
+// A task has only one turn length, solution, flaw and moment. A second such line silently replaces the
+// first, which is probably a mistake of the author, so this file warns about it.
+
 // oncePerTask reports whether a task has only one line of this kind, so that a second one replaces the first.
 func oncePerTask(a Action) bool {
 	switch a.(type) {

@@ -14,7 +14,7 @@ func (Resend) format() int { return 6 }
 
 func (a Resend) check(run limits) *Error { return checkLink(a.From, a.To, run) }
 
-func (a Resend) ends() []Endpoint { return []Endpoint{a.From, a.To} }
+func (a Resend) endpoints() []Endpoint { return []Endpoint{a.From, a.To} }
 
 // resend reads "s2 -> s3". It requires the arrow, because "s2 s3" means both directions in `cut`.
 func (p *parser) resend() (action, *Error) {
@@ -24,7 +24,7 @@ func (p *parser) resend() (action, *Error) {
 		return nil, err
 	}
 	if t := p.next(); t.kind != tokArrow {
-		return nil, p.fail(t, "`resend` takes one direction of a link, with an arrow, "+p.verb.like())
+		return nil, p.fail(t, "`resend` takes one direction of a link, with an arrow, "+p.verb.likeExamples())
 	}
 	to, err := p.endpoint(p.next(), what)
 	return Resend{from, to}, err
@@ -37,7 +37,7 @@ func (s *standardizer) direction() *Error {
 		case p.is("to"):
 			s.word("->", p.at)
 			i++
-		case p.is("from") && i == 0, s.filler(i):
+		case p.is("from") && i == 0, s.isFiller(i):
 			i++
 		default:
 			next, err := s.argument(i)

@@ -9,6 +9,10 @@ import (
 	"raftarium/raft"
 )
 
+// Users may write given logs as rows, such as "S1: [1,1,2]", instead of the header line "log s1 1 1 2".
+// Rows can stand among the header lines of a scenario, or make up a whole file, which is then called a
+// picture. Package logrows reads the rows, and this file turns them into a scenario.
+
 // isHeader reports whether a line is a valid header line, as it is or in its standard form.
 func isHeader(line string) bool {
 	f := file{Scenario: Scenario{Config: DefaultConfig()}}
@@ -40,6 +44,7 @@ func logLine(line string) (string, *Error) {
 // readRow reads the header line for a row, and the row's current term.
 func (f *file) readRow(line, header string) *Error {
 	if words := strings.Fields(line); !strings.EqualFold(words[0], "log") {
+		// Pad with empty lines, so that errors about f.rows have the line numbers of the file.
 		f.rows += strings.Repeat("\n", f.line-1-strings.Count(f.rows, "\n")) + line + "\n"
 	}
 	err := f.read(header)
@@ -58,10 +63,10 @@ func (f *file) endRows() {
 		return
 	}
 	err := &Error{File: f.Source.Name, Line: strings.Count(f.rows, "\n"), Column: 1}
-	p, wrong := logrows.Read(f.rows)
-	if e, ok := errors.AsType[*logrows.Error](wrong); ok && errors.Is(e, logrows.ErrHole) {
+	picture, readErr := logrows.Read(f.rows)
+	if e, ok := errors.AsType[*logrows.Error](readErr); ok && errors.Is(e, logrows.ErrHole) {
 		err.Line, err.Want = e.Line, e.Err.Error()
-	} else if p.Digits {
+	} else if picture.Digits {
 		err.Want = "digits without blanks can be one term or several: write `S1: 1 2`, or `S1: [12]`"
 	}
 	for _, id := range FirstServers(len(f.Config.Given.Logs)) {

@@ -7,13 +7,17 @@ import (
 	"raftarium/netsim/cluster/internal/words"
 )
 
+// A scenario can switch off a rule of the algorithm, such as the election restriction, to show what the
+// rule prevents. This package knows only the form of a rule's name. The caller supplies the names that
+// exist, in [Known].
+
 // ruleVerbs are the actions on rules of the algorithm.
 var ruleVerbs = []VerbInfo{
 	{
 		Name: "without", Usage: "without RULE...",
 		Help:     "Switch rules of the algorithm off.",
 		Examples: []string{"without election-restriction"},
-		meant:    []string{"disable"},
+		synonyms: []string{"disable"},
 		read: func(p *parser) (action, *Error) {
 			rules, err := p.rules(false)
 			return Without{rules}, err
@@ -23,7 +27,7 @@ var ruleVerbs = []VerbInfo{
 		Name: "with", Usage: "with RULE...",
 		Help:     "Switch rules on again.",
 		Examples: []string{"with election-restriction"},
-		meant:    []string{"enable"},
+		synonyms: []string{"enable"},
 		read: func(p *parser) (action, *Error) {
 			rules, err := p.rules(false)
 			return With{rules}, err
@@ -42,7 +46,7 @@ func (a Without) String() string { return "without " + strings.Join(a.Rules, " "
 
 func (a Without) clause() (string, string) { return words.List(a.Rules), "been off" }
 
-func (a Without) check(run limits) *Error { return checkRules(a.Rules, run.rules, run.full) }
+func (a Without) check(run limits) *Error { return checkRules(a.Rules, run.rules, run.noErrorText) }
 
 // With enables rules again: "with election-restriction".
 type With struct{ Rules []string }
@@ -55,7 +59,7 @@ func (a With) String() string { return "with " + strings.Join(a.Rules, " ") }
 
 func (a With) clause() (string, string) { return words.List(a.Rules), "been on" }
 
-func (a With) check(run limits) *Error { return checkRules(a.Rules, run.rules, run.full) }
+func (a With) check(run limits) *Error { return checkRules(a.Rules, run.rules, run.noErrorText) }
 
 // rules returns the names of all rules, or nil if names are not checked.
 func (k *Known) rules() []string {
@@ -73,9 +77,9 @@ func isRule(s string) bool {
 	return s != "" && strings.Trim(s, "abcdefghijklmnopqrstuvwxyz0123456789-_") == "" && s[0] != '-'
 }
 
-// checkRules checks names of rules. With full, its errors have no text, because the search for
-// a similar name is slow.
-func checkRules(rules, known []string, full bool) *Error {
+// checkRules checks a list of rule names against the known ones, unless known is nil. With noErrorText,
+// the error for an unknown name is empty, because the search for a similar name is slow.
+func checkRules(rules, known []string, noErrorText bool) *Error {
 	if len(rules) == 0 {
 		return &Error{Want: "at least one name of a rule belongs here"}
 	}
@@ -85,22 +89,22 @@ func checkRules(rules, known []string, full bool) *Error {
 		seen[r] = true
 		switch {
 		case !isRule(r):
-			return at(r, 1, "a rule has a name like election-restriction")
+			return errorAt(r, 1, "a rule has a name like election-restriction")
 		case twice:
-			return at(r, 2, "that rule is named already")
+			return errorAt(r, 2, "that rule is named already")
 		case known == nil || slices.Contains(known, r):
 			continue
 		}
-		if full {
+		if noErrorText {
 			return new(Error)
 		}
 		if len(known) == 0 { // such a program has no command `rules`
-			return at(r, 1, "this program has no rules to switch off")
+			return errorAt(r, 1, "this program has no rules to switch off")
 		}
 		if m := Nearest(r, known); m != "" {
-			return at(r, 1, "no rule has that name; did you mean `%s`?", m)
+			return errorAt(r, 1, "no rule has that name; did you mean `%s`?", m)
 		}
-		return at(r, 1, "no rule has that name; the command `rules` lists them")
+		return errorAt(r, 1, "no rule has that name; the command `rules` lists them")
 	}
 	return nil
 }

@@ -13,6 +13,10 @@ import (
 	"raftarium/netsim/cluster/script/plain"
 )
 
+// This file reads a whole scenario file. It first undoes what editors, chats and spreadsheets have done
+// to the text. Then it parses each line by itself, and checks it against the lines before: header lines
+// come first and only once, and times never decrease.
+
 // MaxFile is the size limit of a scenario file, in bytes. The address of a page has the
 // same limit.
 const MaxFile = 16 << 20
@@ -34,10 +38,13 @@ func parseFile(r io.Reader, name string, early *earlyCheck) (*Scenario, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", cmp.Or(name, "scenario"), err)
 	}
-	if err := refuse(data, name); err != nil {
+	if err := refuseNonScenario(data, name); err != nil {
 		return nil, &Errors{List: []*Error{err}}
 	}
-	text, lost := rejoined(unfenced(western(plain.Text(data))))
+
+	text := decodeWestern(plain.Text(data))
+	text = keepCodeBlocks(text)
+	text, lost := undoSpreadsheet(text)
 	if lost != nil {
 		lost.File = name
 		return nil, &Errors{List: []*Error{lost}}
@@ -77,7 +84,7 @@ func (s Source) read(keep bool, early *earlyCheck) (*Scenario, error) {
 	f.readLines(s.Text)
 	f.endFutures()
 	f.endRows()
-	if err := f.errs.or(); err != nil {
+	if err := f.errs.errOrNil(); err != nil {
 		return nil, err
 	}
 	if early != nil {
@@ -94,7 +101,8 @@ func (f *file) readLines(text string) {
 		f.line++
 		if err := f.read(strings.TrimSuffix(line, "\n")); err != nil {
 			err.File, err.Line = f.Source.Name, f.line
-			if f.errs.add(err); f.errs.More == maxCounted || err.Want == plainOnly || f.hopeless {
+			f.errs.add(err)
+			if f.errs.More == maxCounted || err.Want == wantUTF8 || f.cannotContinue {
 				return
 			}
 		}
@@ -117,8 +125,8 @@ func readAll(r io.Reader) ([]byte, error) {
 	return data[:n+more], err
 }
 
-// refuse returns an error for a file that is too large, empty or of another format.
-func refuse(data []byte, name string) *Error {
+// refuseNonScenario returns an error for a file that is too large, empty or of another format.
+func refuseNonScenario(data []byte, name string) *Error {
 	if len(data) > MaxFile {
 		return &Error{File: name, Want: fmt.Sprintf("a scenario file has at most %d MB, and this one is longer", MaxFile>>20)}
 	}
@@ -171,7 +179,7 @@ func (f *file) read(line string) *Error {
 	if err := tooLong(line); err != nil {
 		return err
 	}
-	if is, err := f.readBranching(line); is {
+	if handled, err := f.readBranching(line); handled {
 		return err
 	}
 	// Texts of errors are slow to compute. They are not needed for a line with a valid standard
@@ -179,37 +187,37 @@ func (f *file) read(line string) *Error {
 	r := &f.reading
 	err := f.parseLine(line, true)
 	if err != nil && f.stepsAt == 0 && len(f.errs.List) < maxErrors {
-		if row, wrong := logLine(line); wrong != nil {
-			f.hopeless = wrong.Want == logrows.ErrLabel.Error()
-			return wrong
+		if row, rowErr := logLine(line); rowErr != nil {
+			f.cannotContinue = rowErr.Want == logrows.ErrLabel.Error()
+			return rowErr
 		} else if row != "" {
-			if unknown := notText(strings.Split(line, "#")[0]); unknown != nil {
-				return unknown
+			if encodingErr := checkEncoding(strings.Split(line, "#")[0]); encodingErr != nil {
+				return encodingErr
 			}
 			return f.readRow(line, row)
 		}
 	}
-	r.full = len(f.errs.List) == maxErrors
+	r.noErrorText = len(f.errs.List) == maxErrors
 	// Bytes of an unknown encoding do no harm in a comment.
-	unknown := notText(line)
-	if err == nil && r.comment != 0 && unknown != nil && unknown.Column >= column(line, r.comment-1) {
-		unknown = nil
+	encodingErr := checkEncoding(line)
+	if err == nil && r.comment != 0 && encodingErr != nil && encodingErr.Column >= column(line, r.comment-1) {
+		encodingErr = nil
 	}
-	if err != nil && !r.full {
+	if err != nil && !r.noErrorText {
 		form, ambiguous := f.form.rewrite(line, inFile)
 		if ambiguous != nil {
 			return ambiguous
 		}
-		if form.changed() && (unknown == nil || notText(string(form.text)) == nil) {
+		if form.changed() && (encodingErr == nil || checkEncoding(string(form.text)) == nil) {
 			return f.readForm(form)
 		}
 		err = f.parseLine(line, false)
 	}
-	if unknown != nil {
-		return unknown
+	if encodingErr != nil {
+		return encodingErr
 	}
-	if early := f.take(r); early != nil {
-		return early
+	if orderErr := f.addLine(r); orderErr != nil {
+		return orderErr
 	}
 	return err
 }
@@ -217,25 +225,25 @@ func (f *file) read(line string) *Error {
 // readForm reads the standard form of a line in place of the line, which is invalid as typed.
 func (f *file) readForm(form *form) *Error {
 	stepsAt, lastAt := f.stepsAt, f.lastAt
-	again := f.parseLine(string(form.text), false)
-	if early := f.take(&f.reading); early != nil {
-		again = early
+	formErr := f.parseLine(string(form.text), false)
+	if orderErr := f.addLine(&f.reading); orderErr != nil {
+		formErr = orderErr
 	}
-	if again == nil {
+	if formErr == nil {
 		return nil
 	}
-	again.Column = form.column(again.Column)
+	formErr.Column = form.column(formErr.Column)
 	before := file{Scenario: f.Scenario, stepsAt: stepsAt, lastAt: lastAt}
-	return later(before.parseLine(form.typed, false), again)
+	return rightmostError(before.parseLine(form.typed, false), formErr)
 }
 
-// parseLine parses a line into f.reading. With full, an error has no text.
-func (f *file) parseLine(line string, full bool) *Error {
+// parseLine parses a line into f.reading. With noErrorText, an error may be empty.
+func (f *file) parseLine(line string, noErrorText bool) *Error {
 	r := &f.reading
 	r.parser = parser{}
 	r.name = ""
 	r.timed = false
-	r.line, r.full = line, full
+	r.line, r.noErrorText = line, noErrorText
 	return f.parse(r)
 }
 
@@ -255,7 +263,7 @@ func (f *file) parse(r *reading) (err *Error) {
 		r.step.Line = f.line
 		r.step.Action, err = r.action()
 		return err
-	case f.stepsAt != 0 && r.full:
+	case f.stepsAt != 0 && r.noErrorText:
 		return new(Error)
 	case f.stepsAt != 0:
 		return r.fail(r.first, f.misplaced(word, r.line))
@@ -265,10 +273,10 @@ func (f *file) parse(r *reading) (err *Error) {
 	return err
 }
 
-// take adds a line to the scenario. It checks the order of lines even if the line has another
+// addLine adds a line to the scenario. It checks the order of lines even if the line has another
 // error, so that one mistake does not hide another. It compares a step only with the previous one,
 // so that one mistyped time gives one error.
-func (f *file) take(r *reading) *Error {
+func (f *file) addLine(r *reading) *Error {
 	switch {
 	case f.stepsAt == 0 && r.first.lower() == "at":
 		f.stepsAt = f.line
@@ -288,7 +296,7 @@ func (f *file) take(r *reading) *Error {
 		return nil
 	}
 	s := r.step
-	if err := f.room(&r.parser, r.first, 1); err != nil {
+	if err := f.checkStepLimit(&r.parser, r.first, 1); err != nil {
 		return err
 	}
 	before := f.lastAt
@@ -322,14 +330,14 @@ func (f *file) misplaced(word, line string) string {
 	now := durationString(f.lastAt.At.Duration())
 	switch {
 	case lookup(verbs, word) != nil:
-		return "an action needs its time: write `at " + now + " " + clip(line) + "`"
+		return "an action needs its time: write `at " + now + " " + shorten(line) + "`"
 	case lookup(headers, word) != nil:
 		return fmt.Sprintf("that says what a run is: it belongs above line %d, where the steps begin", f.stepsAt)
 	}
 	if isTime(word) {
-		return "a step starts with `at`: write `at " + clip(line) + "`"
+		return "a step starts with `at`: write `at " + shorten(line) + "`"
 	}
-	if m := meant(word, verbs); m != "" {
+	if m := suggestName(word, verbs); m != "" {
 		return "a step starts with its time; did you mean `at " + now + " " + m + " ...`?"
 	}
 	return "a step starts with its time, like `at " + now + " crash s1`"

@@ -326,8 +326,8 @@ func TestVerbsDescribeEveryAction(t *testing.T) {
 				t.Errorf("example %q of %s is %v, %v", ex, v.Name, a, err)
 			}
 		}
-		for _, m := range v.meant {
-			if got := meant(m, verbs); got != v.Name {
+		for _, m := range v.synonyms {
+			if got := suggestName(m, verbs); got != v.Name {
 				t.Errorf("%s is taken for %q, want %s", m, got, v.Name)
 			}
 		}

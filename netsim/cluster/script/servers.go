@@ -9,13 +9,17 @@ import (
 	"raftarium/raft"
 )
 
+// This file has the actions on single servers or groups of them: crashes, pauses, forced timeouts, a
+// transfer of leadership, and the drift of clocks. Most take a [Target], so that "crash leader" means the
+// server that leads at the time of the action.
+
 // serverVerbs are the actions on servers.
 var serverVerbs = []VerbInfo{
 	{
 		Name: "crash", Usage: "crash SERVER... | leader | all",
 		Help:     "Stop servers; they keep only their durable state.",
 		Examples: []string{"crash s1", "crash leader", "crash all"},
-		meant:    []string{"kill", "stop", "down", "fail"},
+		synonyms: []string{"kill", "stop", "down", "fail"},
 		read:     onServers(Crash{}),
 		traits:   Traits{Crashes: true},
 	},
@@ -23,7 +27,7 @@ var serverVerbs = []VerbInfo{
 		Name: "restart", Usage: "restart SERVER... | all",
 		Help:     "Start crashed servers again from their disks.",
 		Examples: []string{"restart s1", "restart all"},
-		meant:    []string{"start", "up", "boot", "recover", "revive"},
+		synonyms: []string{"start", "up", "boot", "recover", "revive"},
 		read:     onServers(Restart{}),
 		traits:   Traits{Restarts: true},
 	},
@@ -31,35 +35,35 @@ var serverVerbs = []VerbInfo{
 		Name: "pause", Usage: "pause SERVER... | leader | all",
 		Help:     "Freeze servers; incoming messages wait.",
 		Examples: []string{"pause s1", "pause leader"},
-		meant:    []string{"freeze", "suspend"},
+		synonyms: []string{"freeze", "suspend"},
 		read:     onServers(Pause{}),
 	},
 	{
 		Name: "resume", Usage: "resume SERVER... | leader | all",
 		Help:     "Undo pause.",
 		Examples: []string{"resume s1", "resume all"},
-		meant:    []string{"unpause", "continue", "thaw"},
+		synonyms: []string{"unpause", "continue", "thaw"},
 		read:     onServers(Resume{}),
 	},
 	{
 		Name: "timeout", Usage: "timeout SERVER...",
 		Help:     "Let election timers run out now, together.",
 		Examples: []string{"timeout s1 s2"},
-		meant:    []string{"elect", "campaign"},
+		synonyms: []string{"elect", "campaign"},
 		read:     onServers(Timeout{}),
 	},
 	{
 		Name: "transfer", Usage: "transfer SERVER",
 		Help:     "Have the leader hand its leadership to a server.",
 		Examples: []string{"transfer s3"},
-		meant:    []string{"handover", "yield", "abdicate"},
+		synonyms: []string{"handover", "yield", "abdicate"},
 		read:     (*parser).transfer,
 	},
 	{
 		Name: "clock", Usage: "clock SERVER...|leader|all PERCENT",
 		Help:     "Let clocks, and so timers, run fast or slow.",
 		Examples: []string{"clock s1 +10%", "clock s2 -5%", "clock all 0%"},
-		meant:    []string{"drift", "skew", "rate"},
+		synonyms: []string{"drift", "skew", "rate"},
 		read:     (*parser).clock,
 	},
 }
@@ -80,7 +84,7 @@ func (a Crash) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Crash) target() Target { return a.Servers }
 
-func (Crash) aim(at Target) action { return Crash{at} }
+func (Crash) withTarget(at Target) action { return Crash{at} }
 
 // Restart starts crashed servers with the data on their disks: "restart s1", "restart all".
 // "restart leader" is an error: a crashed server does not lead.
@@ -96,14 +100,14 @@ func (a Restart) clause() (string, string) { return a.Servers.subject(), "restar
 
 func (a Restart) check(run limits) *Error {
 	if a.Servers.Leader {
-		return at("leader", 1, "a crashed server does not lead: name it, like `restart s1`, or write `restart all`")
+		return errorAt("leader", 1, "a crashed server does not lead: name it, like `restart s1`, or write `restart all`")
 	}
 	return checkTarget(a.Servers, run)
 }
 
 func (a Restart) target() Target { return a.Servers }
 
-func (Restart) aim(at Target) action { return Restart{at} }
+func (Restart) withTarget(at Target) action { return Restart{at} }
 
 // Pause freezes servers. Messages to them wait until Resume: "pause s1".
 type Pause struct{ Servers Target }
@@ -120,7 +124,7 @@ func (a Pause) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Pause) target() Target { return a.Servers }
 
-func (Pause) aim(at Target) action { return Pause{at} }
+func (Pause) withTarget(at Target) action { return Pause{at} }
 
 // Resume undoes Pause: "resume s1", "resume all".
 type Resume struct{ Servers Target }
@@ -137,7 +141,7 @@ func (a Resume) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Resume) target() Target { return a.Servers }
 
-func (Resume) aim(at Target) action { return Resume{at} }
+func (Resume) withTarget(at Target) action { return Resume{at} }
 
 // Timeout makes the election timers of servers expire now, at the same time:
 // "timeout s1 s2".
@@ -155,7 +159,7 @@ func (a Timeout) check(run limits) *Error { return checkTarget(a.Servers, run) }
 
 func (a Timeout) target() Target { return a.Servers }
 
-func (Timeout) aim(at Target) action { return Timeout{at} }
+func (Timeout) withTarget(at Target) action { return Timeout{at} }
 
 // Transfer makes the leader transfer its leadership to another server: "transfer s3".
 type Transfer struct{ To raft.ID }
@@ -170,18 +174,18 @@ func (a Transfer) clause() (string, string) { return words.Name(a.To), "been ask
 
 func (a Transfer) check(run limits) *Error {
 	if len(run.servers) < 2 {
-		return at(a.To.String(), 1, "a transfer needs a second server: this run has 1 server")
+		return errorAt(a.To.String(), 1, "a transfer needs a second server: this run has 1 server")
 	}
 	return checkEndpoint(Endpoint{Server: a.To}, 1, run)
 }
 
-func (a Transfer) ends() []Endpoint { return []Endpoint{{Server: a.To}} }
+func (a Transfer) endpoints() []Endpoint { return []Endpoint{{Server: a.To}} }
 
 // transfer reads "s3".
 func (p *parser) transfer() (action, *Error) {
 	e, err := p.endpoint(p.next(), "the server that is to lead")
 	if err == nil && e.Client != 0 {
-		err = at(e.String(), 1, "only a server can lead, %s", p.verb.like())
+		err = errorAt(e.String(), 1, "only a server can lead, %s", p.verb.likeExamples())
 		p.place(err, p.start)
 	}
 	return Transfer{e.Server}, err
@@ -204,14 +208,14 @@ func (a Clock) clause() (string, string) { return lineClause(a) }
 
 func (a Clock) check(run limits) *Error {
 	if a.Drift < netsim.MinDrift || a.Drift > netsim.MaxDrift {
-		return at(a.Drift.String(), 1, "a drift is from %v to %v", netsim.MinDrift, netsim.MaxDrift)
+		return errorAt(a.Drift.String(), 1, "a drift is from %v to %v", netsim.MinDrift, netsim.MaxDrift)
 	}
 	return checkTarget(a.Servers, run)
 }
 
 func (a Clock) target() Target { return a.Servers }
 
-func (a Clock) aim(at Target) action {
+func (a Clock) withTarget(at Target) action {
 	a.Servers = at
 	return a
 }

@@ -8,21 +8,25 @@ import (
 	"unicode/utf8"
 )
 
-// stagingVerbs are the actions that tell the visualizer how to present a lesson. They have no effect
-// on the cluster, and they are no stops.
+// This file has two actions that tell the visualizer how to present a lesson. "hide" removes parts of the
+// display that the lesson has not explained yet, and "press" lets the learner start the next action with
+// a button.
+
+// stagingVerbs are the actions that present a lesson. They have no effect on the cluster, and the lesson
+// does not pause at them as it does at a note.
 var stagingVerbs = []VerbInfo{
 	{
 		Name: "hide", Usage: "hide PART...|none",
 		Help:     "Hide roles, terms, logs or tools in a lesson, until the next `hide`.",
 		Examples: []string{"hide terms logs", "hide none"},
-		meant:    []string{"show", "reveal", "unhide"},
+		synonyms: []string{"show", "reveal", "unhide"},
 		read:     (*parser).hide,
 	},
 	{
 		Name: "press", Usage: "press LABEL",
 		Help:     "Give the next action a button, which the learner presses at the stop before it.",
 		Examples: []string{"press Crash S1"},
-		meant:    []string{"button", "click"},
+		synonyms: []string{"button", "click"},
 		read:     (*parser).press,
 		standard: (*standardizer).note,
 	},

@@ -10,6 +10,10 @@ import (
 	"raftarium/raft"
 )
 
+// Actions name the servers and clients that they concern in two ways. An [Endpoint] is one fixed server
+// or client, such as "s1" or "c2". A [Target] is a set of servers that may depend on the moment, such as
+// "leader" or "all".
+
 // Endpoint is a server or a client; exactly one of the two is set.
 type Endpoint struct {
 	Server raft.ID
@@ -42,7 +46,7 @@ func (p *parser) endpoint(t token, what string) (Endpoint, *Error) {
 		return Endpoint{Client: kv.ClientID(n)}, nil
 	}
 	if digits(name) {
-		return Endpoint{}, p.fail(t, fmt.Sprintf("names start with a letter: `s%[1]s` is a server and `c%[1]s` a client", clip(name)))
+		return Endpoint{}, p.fail(t, fmt.Sprintf("names start with a letter: `s%[1]s` is a server and `c%[1]s` a client", shorten(name)))
 	}
 	return Endpoint{}, p.needs(t, what)
 }
@@ -52,20 +56,23 @@ func isName(word string) bool {
 	return len(word) >= 2 && (word[0] == 's' || word[0] == 'c') && digits(word[1:])
 }
 
+// checkEndpoint returns an error if the run does not have e. nth says which occurrence of the name in the
+// line the error points to.
 func checkEndpoint(e Endpoint, nth int, run limits) *Error {
 	switch {
 	case e.Server != 0 && e.Client != 0:
-		return at(e.Server.String()+" and "+e.Client.String(), 1, "an endpoint is a server or a client")
+		return errorAt(e.Server.String()+" and "+e.Client.String(), 1, "an endpoint is a server or a client")
 	case e.Client != 0:
 		if int64(e.Client) > int64(run.clients) {
-			return at(e.String(), nth, "%s", clientsExist(run))
+			return errorAt(e.String(), nth, "%s", clientsExist(run))
 		}
 	case !slices.Contains(run.servers, e.Server):
-		return at(e.String(), nth, "%s", serversExist(run))
+		return errorAt(e.String(), nth, "%s", serversExist(run))
 	}
 	return nil
 }
 
+// serversExist returns the error text that lists the servers of a run.
 func serversExist(run limits) string {
 	n := len(run.servers)
 	switch {
@@ -85,6 +92,7 @@ func serversExist(run limits) string {
 	return "this run has " + oneOf(words, "and")
 }
 
+// clientsExist returns the error text that lists the clients of a run.
 func clientsExist(run limits) string {
 	switch {
 	case run.open:
@@ -143,7 +151,7 @@ func (p *parser) target() (target Target, after token, err *Error) {
 	for {
 		t := p.next()
 		name := t.lower()
-		some := target.IDs != nil || target.Leader || target.All
+		hasServers := target.IDs != nil || target.Leader || target.All
 		switch {
 		case name == "leader":
 			if target.Leader {
@@ -152,7 +160,7 @@ func (p *parser) target() (target Target, after token, err *Error) {
 			target.Leader = true
 		case name == "all":
 			target.All = true
-		case some && (t.kind == tokEnd || !isName(name)):
+		case hasServers && (t.kind == tokEnd || !isName(name)):
 			return target, t, nil
 		default:
 			e, err := p.endpoint(t, "servers")
@@ -173,7 +181,7 @@ func (p *parser) target() (target Target, after token, err *Error) {
 func checkTarget(t Target, run limits) *Error {
 	if t.All {
 		if t.Leader || len(t.IDs) > 0 {
-			return at("all", 1, "`all` stands alone: it includes every server")
+			return errorAt("all", 1, "`all` stands alone: it includes every server")
 		}
 		return nil
 	}
@@ -182,7 +190,7 @@ func checkTarget(t Target, run limits) *Error {
 	}
 	for i, id := range t.IDs {
 		if slices.Contains(t.IDs[:i], id) {
-			return at(id.String(), 2, "it is named already")
+			return errorAt(id.String(), 2, "it is named already")
 		}
 		if err := checkEndpoint(Endpoint{Server: id}, 1, run); err != nil {
 			return err
@@ -193,7 +201,7 @@ func checkTarget(t Target, run limits) *Error {
 
 // onServers returns the function that reads the servers of an action, up to the end of the
 // line.
-func onServers(a aimed) func(*parser) (action, *Error) {
+func onServers(a targeted) func(*parser) (action, *Error) {
 	return func(p *parser) (action, *Error) {
 		target, t, err := p.target()
 		if err == nil && t.kind != tokEnd {
@@ -202,6 +210,6 @@ func onServers(a aimed) func(*parser) (action, *Error) {
 		if err != nil {
 			return nil, err
 		}
-		return a.aim(target), nil
+		return a.withTarget(target), nil
 	}
 }

@@ -7,6 +7,10 @@ import (
 	"time"
 )
 
+// A task in turns is a small game in a scenario: the player chooses a move, the cluster runs for one
+// turn, and the player wins once the facts of a goal hold. This file has the lines that describe such a
+// task, apart from those in moves.go and moment.go.
+
 // taskVerbs are the actions that describe a task in turns. They stand before its note, and have no effect
 // on the cluster. Package lecture plays the task.
 var taskVerbs = []VerbInfo{
@@ -14,7 +18,7 @@ var taskVerbs = []VerbInfo{
 		Name: "move", Usage: "move NAME...|LABEL ACTION",
 		Help:     "Offer standard moves, or one with your own label, in a task in turns.",
 		Examples: []string{"move isolate timeout", `move "C1 pays" put c1 x paid via leader`},
-		meant:    []string{"offer"},
+		synonyms: []string{"offer"},
 		read:     (*parser).move,
 		standard: (*standardizer).move,
 	},
@@ -28,7 +32,7 @@ var taskVerbs = []VerbInfo{
 		Name: "goal", Usage: "goal FACT [and FACT...] TEXT",
 		Help:     "End a task in turns with this text, if the facts hold after a turn.",
 		Examples: []string{`goal c1 done and copies paid 0 "The payment is in no log."`},
-		meant:    []string{"win"},
+		synonyms: []string{"win"},
 		read: func(p *parser) (action, *Error) {
 			o, err := p.outcome()
 			return Goal(o), err
@@ -39,7 +43,7 @@ var taskVerbs = []VerbInfo{
 		Name: "deadend", Usage: "deadend FACT [and FACT...] TEXT",
 		Help:     "Tell the player that the goal is out of reach, if the facts hold after a turn.",
 		Examples: []string{`deadend c2 done "C2 has already read."`},
-		meant:    []string{"dead", "stuck"},
+		synonyms: []string{"dead", "stuck"},
 		read: func(p *parser) (action, *Error) {
 			o, err := p.outcome()
 			return DeadEnd(o), err
@@ -50,7 +54,7 @@ var taskVerbs = []VerbInfo{
 		Name: "solution", Usage: "solution MOVE, MOVE...",
 		Help:     "List moves that reach the goal of a task in turns.",
 		Examples: []string{"solution Cut off S1, Time out S2, C1 pays at S2"},
-		meant:    []string{"solve"},
+		synonyms: []string{"solve"},
 		read:     (*parser).solution,
 		standard: (*standardizer).solution,
 	},
@@ -92,7 +96,7 @@ func (Turn) format() int { return 8 }
 
 func (a Turn) check(limits) *Error {
 	if a.Length < shortestTurn || a.Length > longestTurn {
-		return at(durationString(a.Length), 1, "a turn takes %v to %v, like `turn 500ms`", shortestTurn, longestTurn)
+		return errorAt(durationString(a.Length), 1, "a turn takes %v to %v, like `turn 500ms`", shortestTurn, longestTurn)
 	}
 	return nil
 }

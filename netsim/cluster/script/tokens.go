@@ -11,6 +11,7 @@ const (
 
 // Token returns the token with a number from 1: "A" to "Z", "Aa" to "Zz", "Aaa" and so on.
 func Token(n int) string {
+	// Tokens count like the columns of a spreadsheet: in base 26, without a digit for zero.
 	var b []byte
 	for ; n > 0; n = (n - 1) / letters {
 		b = append([]byte{'a' + byte((n-1)%letters)}, b...)
@@ -28,7 +29,8 @@ func tokenNumber(text string) (n int) {
 		if i == tokenLength || text[i]-first >= letters {
 			return 0
 		}
-		n, first = n*letters+int(text[i]-first)+1, 'a'
+		n = n*letters + int(text[i]-first) + 1
+		first = 'a' // only the first letter is a capital
 	}
 	return n
 }

@@ -38,15 +38,15 @@ func Crashes(a Action) bool {
 // ServersOf returns the servers of an action that has no other arguments, such as "crash leader" or
 // "transfer s3". For other actions, it returns the zero Target, which selects no server.
 func ServersOf(a Action) Target {
-	own, ok := known(a)
+	own, ok := ownAction(a)
 	if !ok || reflect.TypeOf(a).NumField() != 1 {
 		return Target{}
 	}
-	if own, ok := own.(aimed); ok {
+	if own, ok := own.(targeted); ok {
 		return own.target()
 	}
-	if own, ok := own.(linked); ok && reflect.TypeOf(a).Field(0).Type == reflect.TypeFor[raft.ID]() {
-		return Target{IDs: []raft.ID{own.ends()[0].Server}}
+	if own, ok := own.(hasEndpoints); ok && reflect.TypeOf(a).Field(0).Type == reflect.TypeFor[raft.ID]() {
+		return Target{IDs: []raft.ID{own.endpoints()[0].Server}}
 	}
 	return Target{}
 }
@@ -54,12 +54,12 @@ func ServersOf(a Action) Target {
 // EndpointsOf returns the servers and clients that an action names outside a [Target], such as the
 // ends of a link.
 func EndpointsOf(a Action) []Endpoint {
-	own, _ := known(a)
+	own, _ := ownAction(a)
 	switch own := own.(type) {
 	case Partition:
 		return slices.Concat(own.Groups...)
-	case linked:
-		return own.ends()
+	case hasEndpoints:
+		return own.endpoints()
 	}
 	return nil
 }

@@ -9,6 +9,9 @@ import (
 	"raftarium/raft"
 )
 
+// This file checks that the values of a [Config] are within their limits. Actions that set the same
+// values during a run, such as "loss 5%", share these checks.
+
 var (
 	workloads = []Workload{NoWorkload, Appends, Mixed}
 	faults    = []Fault{FaultCrash, FaultPartition, FaultPause, FaultDisk, FaultClock}
@@ -23,21 +26,21 @@ func FirstServers(n int) []raft.ID {
 	return ids
 }
 
-// at returns an error about the nth occurrence of a word in the action's line.
-func at(word string, nth int, format string, args ...any) *Error {
-	return &Error{Found: shown(word), Want: fmt.Sprintf(format, args...), word: word, nth: nth}
+// errorAt returns an error about the nth occurrence of a word in the action's line.
+func errorAt(word string, nth int, format string, args ...any) *Error {
+	return &Error{Found: quoteShort(word), Want: fmt.Sprintf(format, args...), word: word, nth: nth}
 }
 
 func checkCount(what string, n, lo, hi int) *Error {
 	if n < lo || n > hi {
-		return at(fmt.Sprint(n), 1, "a run has %d to %d %s", lo, hi, what)
+		return errorAt(fmt.Sprint(n), 1, "a run has %d to %d %s", lo, hi, what)
 	}
 	return nil
 }
 
 func checkRatio(r netsim.Ratio) *Error {
 	if r > netsim.Always {
-		return at(r.String(), 1, "no percentage here is more than 100%%")
+		return errorAt(r.String(), 1, "no percentage here is more than 100%%")
 	}
 	return nil
 }
@@ -50,14 +53,14 @@ func checkLatency(r netsim.Range) *Error {
 		return err
 	}
 	if r.Max < minLatency {
-		return at(rangeString(r), 1, "a message takes some time: at least %s", durationString(minLatency))
+		return errorAt(rangeString(r), 1, "a message takes some time: at least %s", durationString(minLatency))
 	}
 	return nil
 }
 
 func checkRange(r netsim.Range, least time.Duration) *Error {
 	if r.Max < r.Min {
-		return at(rangeString(r), 1, "the shorter duration comes first")
+		return errorAt(rangeString(r), 1, "the shorter duration comes first")
 	}
 	if err := checkDuration(r.Min, least); err != nil {
 		return err
@@ -67,7 +70,7 @@ func checkRange(r netsim.Range, least time.Duration) *Error {
 
 func checkDuration(d, least time.Duration) *Error {
 	if d < least || d > MaxDuration {
-		return at(durationString(d), 1, "it must be from %s to %s", durationString(least), durationString(MaxDuration))
+		return errorAt(durationString(d), 1, "it must be from %s to %s", durationString(least), durationString(MaxDuration))
 	}
 	return nil
 }
@@ -85,7 +88,7 @@ func (c *Config) Check(known *Known) error {
 	for _, err := range c.check(known) {
 		errs.add(err)
 	}
-	return errs.or()
+	return errs.errOrNil()
 }
 
 // check returns the errors with header set.
@@ -105,7 +108,7 @@ func (c *Config) checkSettings(known *Known) errorList {
 	errs.add("duplicate", checkRatio(c.Duplicate))
 	errs.add("reorder", checkRatio(c.Reorder))
 	if b := c.Bandwidth; b != 0 && (b < netsim.MinBandwidth || b > netsim.MaxBandwidth) {
-		errs.add("bandwidth", at(b.String(), 1, "a link carries %s", bandwidths))
+		errs.add("bandwidth", errorAt(b.String(), 1, "a link carries %s", validBandwidths))
 	}
 	errs.add("disk", checkDuration(c.Disk, 0))
 	errs.add("for", checkDuration(c.For, 0))
@@ -116,14 +119,14 @@ func (c *Config) checkSettings(known *Known) errorList {
 		errs.add("bug", checkBug(c.Bug, known))
 	}
 	if !slices.Contains(workloads, c.Workload) {
-		errs.add("workload", at(string(c.Workload), 1, "a workload is `append`, `mixed` or `none`"))
+		errs.add("workload", errorAt(string(c.Workload), 1, "a workload is `append`, `mixed` or `none`"))
 	}
 	errs.add("keys", checkCount("keys", c.Keys, 1, MaxKeys))
 	errs.add("faults", checkFaults(c.Faults))
 	errs.add("heartbeat", checkDuration(c.Timing.Heartbeat, minTimer))
 	errs.add("election", checkRange(netsim.Range{Min: c.Timing.ElectionMin, Max: c.Timing.ElectionMax}, minTimer))
 	if n := c.Snapshot; n != 0 && (n < MinSnapshot || n > MaxSnapshot) {
-		errs.add("snapshot", at(fmt.Sprint(n), 1, "a log is compacted at %d to %d bytes, or never (0)", MinSnapshot, MaxSnapshot))
+		errs.add("snapshot", errorAt(fmt.Sprint(n), 1, "a log is compacted at %d to %d bytes, or never (0)", MinSnapshot, MaxSnapshot))
 	}
 	errs.add("reads", checkReads(c.Reads))
 	errs.add("sessions", checkCount("sessions", c.Sessions, 0, MaxSessions))
@@ -149,16 +152,16 @@ func (l *errorList) add(header string, err *Error) {
 func checkBug(name string, known *Known) *Error {
 	switch {
 	case !isRule(name):
-		return at(name, 1, "a bug has a name like perch")
+		return errorAt(name, 1, "a bug has a name like perch")
 	case known == nil || slices.Contains(known.Bugs, name):
 		return nil
 	case len(known.Bugs) == 0:
-		return at(name, 1, "this program has no seeded bugs: they are in the code of raftarium itself")
+		return errorAt(name, 1, "this program has no seeded bugs: they are in the code of raftarium itself")
 	}
 	if m := Nearest(name, known.Bugs); m != "" {
-		return at(name, 1, "no seeded bug has that name; did you mean `%s`?", m)
+		return errorAt(name, 1, "no seeded bug has that name; did you mean `%s`?", m)
 	}
-	return at(name, 1, "no seeded bug has that name; there are %s", oneOf(known.Bugs, "and"))
+	return errorAt(name, 1, "no seeded bug has that name; there are %s", oneOf(known.Bugs, "and"))
 }
 
 // minTimer keeps servers from doing nothing but run their timers.
@@ -167,10 +170,10 @@ const minTimer = 100 * time.Microsecond
 func checkFaults(list []Fault) *Error {
 	for i, f := range list {
 		if !slices.Contains(faults, f) {
-			return at(string(f), 1, "a random fault is `crash`, `partition`, `pause`, `disk` or `clock`")
+			return errorAt(string(f), 1, "a random fault is `crash`, `partition`, `pause`, `disk` or `clock`")
 		}
 		if slices.Contains(list[:i], f) {
-			return at(string(f), 2, "that fault is named already")
+			return errorAt(string(f), 2, "that fault is named already")
 		}
 	}
 	return nil

@@ -5,6 +5,10 @@ import (
 	"strings"
 )
 
+// The first word of a line is a verb, such as "crash", or the name of a header line, such as "servers".
+// This file has the tables of both. The parser, the help texts and the suggestions for misspelled words
+// all use these tables.
+
 // VerbInfo describes an action or a header line, for help, completion and reference pages.
 type VerbInfo struct {
 	Name     string   // the first word, as in [Action.Verb]
@@ -12,8 +16,8 @@ type VerbInfo struct {
 	Help     string   // one sentence
 	Examples []string // lines that parse; at least one
 
-	meant  []string // other words for it, which errors correct
-	traits Traits   // of all its actions
+	synonyms []string // the parser refuses these words, but suggests Name
+	traits   Traits   // of all its actions
 	// read reads the arguments of an action. It is nil for a header line.
 	read func(*parser) (action, *Error)
 	// standard rewrites the arguments in their standard form. It is nil for arguments that
@@ -41,49 +45,49 @@ var headers = slices.Concat(settings, givenHeaders)
 // settings are the header lines with one value, which a flag can also set.
 var settings = []VerbInfo{
 	{Name: "servers", Usage: "servers N", Help: "How many servers there are, 1 to 25.",
-		Examples: []string{"servers 5"}, meant: []string{"nodes", "peers", "cluster", "size"}},
+		Examples: []string{"servers 5"}, synonyms: []string{"nodes", "peers", "cluster", "size"}},
 	{Name: "clients", Usage: "clients N", Help: "How many clients there are, 0 to 100.",
 		Examples: []string{"clients 3"}},
 	{Name: "seed", Usage: "seed N", Help: "The seed of all random numbers.",
-		Examples: []string{"seed 42"}, meant: []string{"random"}, standard: (*standardizer).number},
+		Examples: []string{"seed 42"}, synonyms: []string{"random"}, standard: (*standardizer).number},
 	{Name: "latency", Usage: "latency RANGE", Help: "How long messages travel.",
-		Examples: []string{"latency 1ms..10ms", "latency 5ms"}, meant: []string{"delay", "jitter"}},
+		Examples: []string{"latency 1ms..10ms", "latency 5ms"}, synonyms: []string{"delay", "jitter"}},
 	{Name: "loss", Usage: "loss PERCENT", Help: "The percentage of messages that are lost.",
-		Examples: []string{"loss 5%"}, meant: []string{"unreliable"}},
+		Examples: []string{"loss 5%"}, synonyms: []string{"unreliable"}},
 	{Name: "duplicate", Usage: "duplicate PERCENT", Help: "The percentage of messages that arrive twice.",
-		Examples: []string{"duplicate 1%"}, meant: []string{"dup", "duplication"}},
+		Examples: []string{"duplicate 1%"}, synonyms: []string{"dup", "duplication"}},
 	{Name: "reorder", Usage: "reorder PERCENT", Help: "The percentage of messages that are delayed and overtaken.",
-		Examples: []string{"reorder 1%"}, meant: []string{"reordering"}},
+		Examples: []string{"reorder 1%"}, synonyms: []string{"reordering"}},
 	{Name: "bandwidth", Usage: "bandwidth RATE|unlimited", Help: "The bits per second on each link between servers; further messages queue up.",
-		Examples: []string{"bandwidth 10Mbit", "bandwidth unlimited"}, meant: []string{"throughput", "rate"}},
+		Examples: []string{"bandwidth 10Mbit", "bandwidth unlimited"}, synonyms: []string{"throughput", "rate"}},
 	{Name: "disk", Usage: "disk DURATION", Help: "How long a durable write takes.",
-		Examples: []string{"disk 200us"}, meant: []string{"fsync"}},
+		Examples: []string{"disk 200us"}, synonyms: []string{"fsync"}},
 	{Name: "for", Usage: "for DURATION", Help: "How long the run lasts; 0 sets no end.",
-		Examples: []string{"for 30s"}, meant: []string{"duration", "length", "until", "time"}},
+		Examples: []string{"for 30s"}, synonyms: []string{"duration", "length", "until", "time"}},
 	{Name: "without", Usage: "without RULE...", Help: "Which rules of the algorithm are switched off, or none.",
-		Examples: []string{"without election-restriction"}, meant: []string{"disable"}},
+		Examples: []string{"without election-restriction"}, synonyms: []string{"disable"}},
 	{Name: "bug", Usage: "bug NAME|none", Help: "Which seeded bug the code has: one rule is off, and nothing says which.",
-		Examples: []string{"bug perch", "bug none"}, meant: []string{"mistake"}},
+		Examples: []string{"bug perch", "bug none"}, synonyms: []string{"mistake"}},
 	{Name: "workload", Usage: "workload append|mixed|none", Help: "The operations that idle clients start.",
-		Examples: []string{"workload mixed"}, meant: []string{"load"}},
+		Examples: []string{"workload mixed"}, synonyms: []string{"load"}},
 	{Name: "keys", Usage: "keys N", Help: "The number of keys in the workload, 1 to 10000.",
 		Examples: []string{"keys 16"}, standard: (*standardizer).number},
 	{Name: "faults", Usage: "faults crash,partition,pause,disk,clock", Help: "Which random faults happen; or none.",
-		Examples: []string{"faults crash,partition", "faults none"}, meant: []string{"chaos", "nemesis"}},
+		Examples: []string{"faults crash,partition", "faults none"}, synonyms: []string{"chaos", "nemesis"}},
 	{Name: "heartbeat", Usage: "heartbeat DURATION", Help: "The interval between a leader's heartbeats.",
 		Examples: []string{"heartbeat 50ms"}},
 	{Name: "election", Usage: "election RANGE", Help: "How long a server waits for a leader before it asks for votes.",
 		Examples: []string{"election 150ms..300ms"}},
 	{Name: "snapshot", Usage: "snapshot BYTES|none", Help: "The log size, in bytes, at which a server makes a snapshot and compacts its log.",
-		Examples: []string{"snapshot 1000", "snapshot none"}, meant: []string{"compact", "compaction"}, standard: (*standardizer).number},
+		Examples: []string{"snapshot 1000", "snapshot none"}, synonyms: []string{"compact", "compaction"}, standard: (*standardizer).number},
 	{Name: "sessions", Usage: "sessions N|registered|implicit", Help: "Clients register sessions, and servers keep the N most recently used. Implicit sessions never expire.",
-		Examples: []string{"sessions 3", "sessions registered", "sessions implicit"}, meant: []string{"session", "register"}},
+		Examples: []string{"sessions 3", "sessions registered", "sessions implicit"}, synonyms: []string{"session", "register"}},
 	{Name: "window", Usage: "window N", Help: "How many operations a client has outstanding at most, 1 to 16.",
-		Examples: []string{"window 4"}, meant: []string{"outstanding", "pipeline"}},
+		Examples: []string{"window 4"}, synonyms: []string{"outstanding", "pipeline"}},
 	{Name: "uncommitted", Usage: "uncommitted BYTES|default", Help: "The limit of a leader's uncommitted bytes; above it, the leader refuses clients as busy.",
-		Examples: []string{"uncommitted 200", "uncommitted default"}, meant: []string{"busy", "backpressure"}, standard: (*standardizer).number},
+		Examples: []string{"uncommitted 200", "uncommitted default"}, synonyms: []string{"busy", "backpressure"}, standard: (*standardizer).number},
 	{Name: "reads", Usage: "reads log|index|lease", Help: "How servers answer a Get: by an entry in the log, by asking a majority, or by a lease.",
-		Examples: []string{"reads index", "reads lease"}, meant: []string{"readindex", "lease"}},
+		Examples: []string{"reads index", "reads lease"}, synonyms: []string{"readindex", "lease"}},
 }
 
 // Verbs returns a copy of the table of actions, sorted by name.
@@ -97,7 +101,7 @@ func Headers() []VerbInfo { return cloneInfos(settings) }
 // It returns "" if there is none.
 func HeaderMeant(word string) string {
 	for _, h := range settings {
-		if slices.Contains(h.meant, strings.ToLower(word)) {
+		if slices.Contains(h.synonyms, strings.ToLower(word)) {
 			return h.Name
 		}
 	}
@@ -113,6 +117,7 @@ func cloneInfos(infos []VerbInfo) []VerbInfo {
 	return out
 }
 
+// lookup returns the entry with a name, or nil.
 func lookup(infos []VerbInfo, name string) *VerbInfo {
 	for i := range infos {
 		if v := &infos[i]; len(v.Name) == len(name) && v.Name[0] == name[0] && v.Name == name {
@@ -130,18 +135,18 @@ func names(infos []VerbInfo) []string {
 	return out
 }
 
-// meant returns the most probable name for a synonym or a misspelled word, or "".
-func meant(word string, infos []VerbInfo) string {
+// suggestName returns the most probable name for a synonym or a misspelled word, or "".
+func suggestName(word string, infos []VerbInfo) string {
 	for _, v := range infos {
-		if slices.Contains(v.meant, word) {
+		if slices.Contains(v.synonyms, word) {
 			return v.Name
 		}
 	}
 	return Nearest(word, names(infos))
 }
 
-// like returns the examples for an error: like `cut s1 s2` or `cut s1 -> s2`.
-func (v *VerbInfo) like() string {
+// likeExamples returns the examples for an error: like `cut s1 s2` or `cut s1 -> s2`.
+func (v *VerbInfo) likeExamples() string {
 	quoted := make([]string, len(v.Examples))
 	for i, ex := range v.Examples {
 		quoted[i] = "`" + ex + "`"
@@ -157,7 +162,7 @@ func unknownVerb(word string) string {
 	if lookup(headers, word) != nil {
 		return "that setting cannot change during a run: it belongs above the first `at` line"
 	}
-	if m := meant(word, verbs); m != "" {
+	if m := suggestName(word, verbs); m != "" {
 		return "no action has that name; did you mean `" + m + "`?"
 	}
 	return "no action has that name; there are " + oneOf(names(verbs), "and")
@@ -166,23 +171,23 @@ func unknownVerb(word string) string {
 // unknownHeader returns the error text for a word in the place of a header line's name.
 func unknownHeader(word string, line string) string {
 	if lookup(verbs, word) != nil {
-		return "an action needs its time: write `at 1s " + clip(line) + "`"
+		return "an action needs its time: write `at 1s " + shorten(line) + "`"
 	}
 	if isTime(word) {
-		return "a step starts with `at`: write `at " + clip(line) + "`"
+		return "a step starts with `at`: write `at " + shorten(line) + "`"
 	}
-	if m := meant(word, headers); m != "" {
+	if m := suggestName(word, headers); m != "" {
 		return "no header line starts like that; did you mean `" + m + "`?"
 	}
-	if m := meant(word, verbs); m != "" {
+	if m := suggestName(word, verbs); m != "" {
 		return "no line starts like that; did you mean the action `" + m + "`, with its time in front: `at 1s " + m + " ...`?"
 	}
 	return "no header line starts like that; there are " + oneOf(names(headers), "and") +
 		", and after them lines like `at 1.5s crash s1`"
 }
 
-// clip shortens a line for an error.
-func clip(line string) string {
+// shorten returns the first 40 characters of a line for an error, with single blanks.
+func shorten(line string) string {
 	const most = 40
 	line = strings.Join(strings.Fields(line), " ")
 	if r := []rune(line); len(r) > most {

@@ -6,6 +6,9 @@ import (
 	"io"
 )
 
+// This file writes a scenario as text. The language has grown over several numbered formats. A file names
+// the oldest format that has all of its lines, so that older programs can read it if possible.
+
 // WriteTo writes the scenario as a file from which [Parse] reads the same Config and Steps, apart
 // from their Line. It writes all of Config, so that the file does not depend on defaults. If a
 // value is out of range or a time decreases, it returns an error and writes nothing.
@@ -116,6 +119,7 @@ func writableSteps(steps []Step) error {
 	return nil
 }
 
+// counter counts the bytes that pass to w, for the result of WriteTo.
 type counter struct {
 	w io.Writer
 	n int64
