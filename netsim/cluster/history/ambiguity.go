@@ -7,10 +7,14 @@ import (
 	"strings"
 )
 
+// Some texts have two meanings. "Rab" can read the value ab, or the value b of the key a. In "get x ->
+// 1." the full stop can belong to the value. This file picks the more likely reading, and keeps the other
+// one, so that the answer can warn if it would give another verdict.
+
 // alternative is another reading of the same text. An answer mentions it if its verdict differs.
 type alternative struct {
 	history *History
-	// The note is: difference, the other verdict, and advice.
+	// The note consists of difference, then the verdict of this reading, and then advice.
 	difference, advice string
 }
 
@@ -21,16 +25,16 @@ func declaresKeyless(line string) bool {
 }
 
 // readWithOrWithoutKeys reads the lines with keys if it can, and otherwise without.
-func readWithOrWithoutKeys(all []string, opLimit int) (*History, reading, error) {
+func readWithOrWithoutKeys(lines []string, opLimit int) (*History, reading, error) {
 	withKeys := reading{opLimit: opLimit, widths: plainWidths}
 	withoutKeys := reading{opLimit: opLimit, widths: plainWidths, keyless: true}
-	if slices.ContainsFunc(all, func(line string) bool { return len(line) <= maxLine && declaresKeyless(line) }) {
+	if slices.ContainsFunc(lines, func(line string) bool { return len(line) <= maxLine && declaresKeyless(line) }) {
 		withoutKeys.declared = true
-		h, err := withoutKeys.read(all)
+		h, err := withoutKeys.read(lines)
 		return h, withoutKeys, err
 	}
-	keyed, keyedErr := withKeys.read(all)
-	keyless, keylessErr := withoutKeys.read(all)
+	keyed, keyedErr := withKeys.read(lines)
+	keyless, keylessErr := withoutKeys.read(lines)
 	if keyedErr == nil {
 		if keylessErr == nil {
 			keyed.addKeylessAlternative(keyless)
@@ -42,7 +46,7 @@ func readWithOrWithoutKeys(all []string, opLimit int) (*History, reading, error)
 			return nil, withKeys, err
 		}
 		// The reading that understands more operations is the intended one, so its error is the true cause.
-		if withoutKeys.countOperations(all) > withKeys.countOperations(all) {
+		if withoutKeys.countOperations(lines) > withKeys.countOperations(lines) {
 			return nil, withoutKeys, keylessErr
 		}
 		return nil, withKeys, keyedErr
@@ -105,13 +109,13 @@ func (h *History) addKeylessAlternative(keyless *History) {
 
 // resolvePunctuation decides whether punctuation at the end of a word, as in `get x -> 1.`, belongs to
 // the value. h is the history in which it does.
-func resolvePunctuation(h *History, all []string, how reading) *History {
+func resolvePunctuation(h *History, lines []string, how reading) *History {
 	if h.punctuated.line == 0 {
 		return h
 	}
 	place := h.punctuated
 	how.dropsPunctuation = true
-	without, err := how.read(all)
+	without, err := how.read(lines)
 	if err == nil && !h.writesPunctuation() {
 		// No write can have produced such a result, so the punctuation belongs to a sentence.
 		without.noteReading("%s in line %d is read without its punctuation.", quoteStart(place.text), place.line)

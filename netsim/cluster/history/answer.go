@@ -8,6 +8,10 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
+// This file turns the searches of search.go into an answer. For a "yes", it merges the orders of all keys
+// into one, and gives each operation a linearization point. For a "no", it reduces the results to a few
+// that contradict each other, which are called the proof.
+
 // Answer is the answer to "Is this history linearizable?". It refers to operations by their index in Ops.
 type Answer struct {
 	*History
@@ -101,20 +105,20 @@ func (h *History) checkWithin(limit budget) *Answer {
 // is yes, it returns the key that prevents it.
 func (h *History) decide(limit budget) (a *Answer, key string) {
 	a = &Answer{History: h, Linearizable: check.Yes}
-	for n, k := range h.Keys {
-		ops, index := h.opsOn(k)
+	for position, current := range h.Keys {
+		ops, index := h.opsOn(current)
 		// One hard key must not use up the budget, because a later key may have a contradiction.
-		share := limit / budget(min(len(h.Keys)-n, 4))
+		share := limit / budget(min(len(h.Keys)-position, 4))
 		remaining := share
-		s, complete := h.searchKey(k, ops, firstOrder, &remaining)
+		s, complete := h.searchKey(current, ops, firstOrder, &remaining)
 		limit -= share - max(remaining, 0)
 		switch {
 		case !complete:
-			a.Linearizable, key = check.Unknown, k
+			a.Linearizable, key = check.Unknown, current
 		case !s.found:
-			return &Answer{History: h, Linearizable: check.No}, k
+			return &Answer{History: h, Linearizable: check.No}, current
 		default:
-			a.addSteps(s, index, h.initial[k])
+			a.addSteps(s, index, h.initial[current])
 		}
 	}
 	if a.Linearizable != check.Yes {
@@ -123,11 +127,12 @@ func (h *History) decide(limit budget) (a *Answer, key string) {
 	return a, key
 }
 
-// addSteps adds the order of a key, with the earliest possible points.
+// addSteps adds the order that a search has found for one key, with the earliest possible points. index
+// maps the operations of the search to Ops, and now is the initial state of the key.
 func (a *Answer) addSteps(s *search, index []int, now state) {
 	at := Time(0)
 	for _, m := range s.order {
-		o := s.ops[m.op].writing(m.value)
+		o := s.ops[m.op].withValue(m.value)
 		next, reply := o.apply(now)
 		at = max(at, o.Start)
 		step := Step{Op: index[m.op], Point: at, Value: next.text(s.versioned)}
@@ -188,6 +193,8 @@ func (a *Answer) spreadPoints() {
 			deadline := min(a.Ops[later.Op].End, historyEnd)
 			maxDelay = min(maxDelay, (deadline-point)/Time(k+2))
 		}
+		// Take the roundest time within that share: a whole number if there is one, else tenths, and so
+		// on.
 		for precision := unit; precision > 0; precision /= 10 {
 			if rounded := (point + maxDelay) / precision * precision; rounded > point {
 				point = rounded

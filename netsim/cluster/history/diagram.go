@@ -9,6 +9,10 @@ import (
 	"unicode"
 )
 
+// This file reads a history that is drawn in text, with one row for each client. In "C1: |--Wx1--|", C1
+// writes 1 to x, and the columns of the two bars are the start and the end of that operation. The dashes
+// between the bars are called strokes.
+
 func isBar(r rune) bool    { return strings.ContainsRune("|│├┤[]", r) }
 func isStroke(r rune) bool { return strings.ContainsRune("-–—−─_=", r) }
 
@@ -78,16 +82,16 @@ func (how reading) checkColumns(h *History, all []string) error {
 // splitAtBars returns the times of the bars in a line, and the texts before, between and after them.
 func (w widths) splitAtBars(line string) (bars []Time, texts []string) {
 	line, _, _ = strings.Cut(line, " #")
-	from, column := 0, 0
+	textStart, column := 0, 0
 	for i, r := range line {
 		if isBar(r) {
 			bars = append(bars, Time(column+1)*unit)
-			texts = append(texts, line[from:i])
-			from = i + len(string(r))
+			texts = append(texts, line[textStart:i])
+			textStart = i + len(string(r))
 		}
 		column = w.after(column, r)
 	}
-	return bars, append(texts, line[from:])
+	return bars, append(texts, line[textStart:])
 }
 
 // readLabel returns the client in the text before the first bar, or "".

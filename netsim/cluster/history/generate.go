@@ -10,6 +10,9 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
+// This file generates practice questions by trial and error. It draws random diagrams and solves each,
+// until one has the wanted answer. A "no" must also show the wanted kind of anomaly.
+
 // The text of a generated question, and the legend of its diagram.
 const (
 	Question = "Is this history linearizable?"
@@ -49,6 +52,7 @@ type generator struct {
 // below returns the next random number from 0 to n-1.
 func (g *generator) below(n int) int {
 	g.draws++
+	// The two constants only scramble the bits. Other ones would change the question of every number.
 	return int(netsim.Below(netsim.Mix(netsim.Mix(g.seed, 0xd1b54a32d192ed03)^g.draws, 0x8ebc6af09c88c6e3), uint64(n)))
 }
 
@@ -98,7 +102,8 @@ func (g *generator) labels() []string {
 	return labels
 }
 
-// diagram draws random intervals for three clients. No two bars share a column.
+// diagram draws a diagram for three clients. In each round, a random client either ends its current
+// operation or starts the next one. No two bars share a column.
 func (g *generator) diagram() string {
 	var rows, inFlight [3]string // inFlight has the label of each client's current operation
 	var start [3]int             // the column of its first bar
@@ -106,30 +111,30 @@ func (g *generator) diagram() string {
 	column := 0
 	unanswered := -1 // the client whose write got no reply; it starts no further operation
 	for len(labels) > 0 || inFlight != [3]string{} {
-		switch c := g.below(3); {
-		case inFlight[c] != "":
-			column = max(column+2, start[c]+len(inFlight[c])+3)
-			dashes := column - start[c] - 1 - len(inFlight[c])
+		switch client := g.below(3); {
+		case inFlight[client] != "":
+			column = max(column+2, start[client]+len(inFlight[client])+3)
+			dashes := column - start[client] - 1 - len(inFlight[client])
 			end := "|"
-			if unanswered < 0 && inFlight[c][0] != 'R' && g.below(8) == 0 {
-				unanswered = c
+			if unanswered < 0 && inFlight[client][0] != 'R' && g.below(8) == 0 {
+				unanswered = client
 				end = "..."
 			}
-			rows[c] += strings.Repeat("-", dashes/2) + inFlight[c] + strings.Repeat("-", dashes-dashes/2) + end
-			inFlight[c] = ""
-		case len(labels) > 0 && c != unanswered:
+			rows[client] += strings.Repeat("-", dashes/2) + inFlight[client] + strings.Repeat("-", dashes-dashes/2) + end
+			inFlight[client] = ""
+		case len(labels) > 0 && client != unanswered:
 			column += 2
-			rows[c] += strings.Repeat(" ", column-len(rows[c])) + "|"
-			inFlight[c] = labels[0]
-			start[c] = column
+			rows[client] += strings.Repeat(" ", column-len(rows[client])) + "|"
+			inFlight[client] = labels[0]
+			start[client] = column
 			labels = labels[1:]
 		}
 	}
 	used := slices.DeleteFunc(rows[:], func(row string) bool { return row == "" })
 	sort.SliceStable(used, func(i, k int) bool { return strings.Index(used[i], "|") < strings.Index(used[k], "|") })
-	var b strings.Builder
-	for c, row := range used {
-		fmt.Fprintf(&b, "C%d:%s\n", c+1, row[1:])
+	var out strings.Builder
+	for client, row := range used {
+		fmt.Fprintf(&out, "C%d:%s\n", client+1, row[1:])
 	}
-	return b.String()
+	return out.String()
 }

@@ -8,6 +8,10 @@ import (
 	"strings"
 )
 
+// A key starts empty unless the history says otherwise. The explicit form is "initial x 0", but an exam
+// more often writes "Initially, x = 0" or only "x = 0". This file reads these forms, and adds a note
+// whenever it has to guess.
+
 const initialWords = "initial initially init"
 
 // readInitial reads the words after "initial": keys, each with a value and perhaps a version.
@@ -121,9 +125,9 @@ func assignedPairs(line string) (pairs []word) {
 	signs := strings.Count(line, "=")
 	switch {
 	case !closed || signs == 0:
-	case len(words) == 2*signs:
+	case len(words) == 2*signs: // "x = 0 and y = 1"
 		return words
-	case len(words) == signs+1:
+	case len(words) == signs+1: // "x = y = 0"
 		for _, name := range words[:signs] {
 			pairs = append(pairs, name, words[signs])
 		}

@@ -5,6 +5,10 @@ import (
 	"strings"
 )
 
+// In a diagram, an operation without a reply ends in "...". People also mark it with a cross, as in
+// "|--Wx1--X", or with a remark such as "(timed out)". This file recognises these marks. They matter
+// because such an operation may take effect at any later time, or never.
+
 const noReplyPhrases = `(?:the |client |request |it )*` +
 	`(?:time[sd]?[ -]?out|no (?:reply|response|answer|ack)|(?:reply |response )?lost|crash(?:ed|es)?|pending|unanswered|never return(?:ed|s)|did not return)`
 

@@ -9,6 +9,10 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
+// An answer can depend on something that the text leaves open, such as the initial value of a key. The
+// notes below the answer name these assumptions, so that a user can see whether the program has answered
+// the question that they meant.
+
 // otherVerdicts completes the note on an alternative reading.
 var otherVerdicts = map[check.Answer]string{
 	check.Yes:     "the history is linearizable",
@@ -64,28 +68,28 @@ func (a *Answer) addNotes(limit budget) {
 
 // guessInitial returns "initial" lines for the values that Gets return and no operation writes, and the
 // history with these lines.
-func (h *History) guessInitial() (lines []string, with *History) {
-	with = new(*h)
-	with.initial = maps.Clone(h.initial)
-	for _, g := range h.Ops {
-		_, stated := with.initial[g.Key]
+func (h *History) guessInitial() (lines []string, guessed *History) {
+	guessed = new(*h)
+	guessed.initial = maps.Clone(h.initial)
+	for _, get := range h.Ops {
+		_, stated := guessed.initial[get.Key]
 		// Appends can compose many values, but a 0 is the usual initial value of an exam.
-		mayProduce := func(w Op) bool {
-			composes := w.Kind == Append && g.Result != "0"
-			return w.Key == g.Key && w.Kind != Get && (w.Value == g.Result || w.writesUnknown || composes)
+		mayProduce := func(write Op) bool {
+			composes := write.Kind == Append && get.Result != "0"
+			return write.Key == get.Key && write.Kind != Get && (write.Value == get.Result || write.writesUnknown || composes)
 		}
-		readsValue := g.Kind == Get && g.Result != ""
-		if !readsValue || stated || h.versioned(g.Key) || slices.ContainsFunc(h.Ops, mayProduce) {
+		readsValue := get.Kind == Get && get.Result != ""
+		if !readsValue || stated || h.versioned(get.Key) || slices.ContainsFunc(h.Ops, mayProduce) {
 			continue
 		}
-		with.initial[g.Key] = state{value: g.Result}
+		guessed.initial[get.Key] = state{value: get.Result}
 		line := "`initial "
-		if g.Key != noKey {
-			line += quoteIfNeeded(g.Key) + " "
+		if get.Key != noKey {
+			line += quoteIfNeeded(get.Key) + " "
 		}
-		lines = append(lines, line+quoteIfNeeded(g.Result)+"`")
+		lines = append(lines, line+quoteIfNeeded(get.Result)+"`")
 	}
-	return lines, with
+	return lines, guessed
 }
 
 // overlapOfOneClient returns two operations with replies that one client has at once, or 0 and 0.

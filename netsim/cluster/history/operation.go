@@ -8,6 +8,10 @@ import (
 	"unicode"
 )
 
+// This file reads one operation from its words, for tables and diagrams alike. The long form is like "put
+// x 1" or "get x -> 1". A short form is a single word: "Wx1" writes 1 to x, "Rx1" reads 1 from x, and
+// "Ax1" appends 1. In a history without keys, they are "W1", "R1" and "A1".
+
 var verbs = map[string]Kind{
 	"get": Get, "read": Get, "r": Get, "put": Put, "write": Put, "set": Put, "w": Put, "append": Append, "a": Append,
 	"cas": CAS, "compare-and-swap": CAS, "compareandswap": CAS, "compare-and-set": CAS, "compareandset": CAS,
@@ -19,9 +23,9 @@ func isVerb(w word) bool {
 	return ok || expandShortForm(w) != nil
 }
 
-// cutInitial splits a word that begins with W, R or A into this verb and the rest. ok is false for other
+// cutVerbLetter splits a word that begins with W, R or A into this verb and the rest. ok is false for other
 // words, and for whole verbs such as "Read".
-func cutInitial(w word) (verb word, rest []rune, ok bool) {
+func cutVerbLetter(w word) (verb word, rest []rune, ok bool) {
 	text := []rune(w.text)
 	_, wholeVerb := verbs[strings.ToLower(w.text)]
 	if wholeVerb || len(text) < 2 || !strings.ContainsRune("WRAwra", text[0]) {
@@ -34,7 +38,7 @@ func cutInitial(w word) (verb word, rest []rune, ok bool) {
 // for another word. A value of several small letters does not count, because any misspelt verb has that
 // shape, such as "Apend".
 func expandShortForm(w word) []word {
-	verb, rest, ok := cutInitial(w)
+	verb, rest, ok := cutVerbLetter(w)
 	if !ok || !unicode.IsLetter(rest[0]) {
 		return nil
 	}
@@ -58,17 +62,17 @@ func isUnmistakableShortForm(w word) bool {
 // isKeylessShortForm reports whether a word is like "W1", "Ryx" or "R?". A mix of letters and digits, such
 // as "Wx1", has a key.
 func isKeylessShortForm(w word) bool {
-	verb, rest, ok := cutInitial(w)
+	verb, rest, ok := cutVerbLetter(w)
 	value := string(rest)
 	capital := strings.ToUpper(verb.text) == verb.text // unlike "wait"
 	namedValue := capital && isLettersOnly(value)
 	return ok && (isDigits(value) || value == "?" || oneOf(value, emptyWords) || namedValue)
 }
 
-// expand replaces a short form at the start of an operation with separate words.
-func (r *reader) expand(words []word) []word {
+// expandFirstWord replaces a short form at the start of an operation with separate words.
+func (r *reader) expandFirstWord(words []word) []word {
 	first := words[0]
-	verb, rest, ok := cutInitial(first)
+	verb, rest, ok := cutVerbLetter(first)
 	switch {
 	case !ok:
 		return words
@@ -90,12 +94,12 @@ func (r *reader) expand(words []word) []word {
 
 // expandSentence is like expand, but also accepts a full stop after a short form, as in "Rx1.".
 func (r *reader) expandSentence(line int, words []word) []word {
-	expanded := r.expand(words)
+	expanded := r.expandFirstWord(words)
 	form := strings.TrimRight(words[0].text, ".!")
 	if isVerb(expanded[0]) || form == words[0].text || words[0].quoted {
 		return expanded
 	}
-	without := r.expand(append([]word{{text: form}}, words[1:]...))
+	without := r.expandFirstWord(append([]word{{text: form}}, words[1:]...))
 	if len(without) == len(words) {
 		return expanded
 	}
@@ -199,14 +203,14 @@ func (r *reader) handlePunctuation(line int, words []word) []word {
 
 // readArguments reads the key, the values and the version of an operation, and returns the other words.
 func (r *reader) readArguments(o *Op, words []word) (rest []word, err error) {
-	count := [...]int{Get: 0, Put: 1, Append: 1, CAS: 2}[o.Kind]
+	argCount := [...]int{Get: 0, Put: 1, Append: 1, CAS: 2}[o.Kind]
 	if !r.keyless {
-		count++
+		argCount++
 	}
-	if len(words) < count || slices.ContainsFunc(words[:count], isArrow) {
+	if len(words) < argCount || slices.ContainsFunc(words[:argCount], isArrow) {
 		return nil, fmt.Errorf("an argument is missing: write it like %s", r.example(o.Kind))
 	}
-	args, rest := words[:count], words[count:]
+	args, rest := words[:argCount], words[argCount:]
 	if o.Kind == Put && !r.keyless {
 		o.Version, rest = parseVersion(rest)
 		if o.Version != noVersion {
@@ -214,7 +218,7 @@ func (r *reader) readArguments(o *Op, words []word) (rest []word, err error) {
 		}
 	}
 	for i, w := range args {
-		isValueOfPut := o.Kind == Put && i == count-1
+		isValueOfPut := o.Kind == Put && i == argCount-1
 		if w.is("?") && !isValueOfPut {
 			return nil, fmt.Errorf("only a result, or the value of a Put without a version, can be ?: write it like %s", r.example(o.Kind))
 		}
@@ -223,14 +227,14 @@ func (r *reader) readArguments(o *Op, words []word) (rest []word, err error) {
 		o.Key = args[0].text
 	}
 	if o.Kind == CAS {
-		o.Old = args[count-2].value()
+		o.Old = args[argCount-2].value()
 	}
 	switch {
 	case o.Kind == Get:
-	case args[count-1].is("?"):
+	case args[argCount-1].is("?"):
 		o.writesUnknown = true
 	default:
-		o.Value = args[count-1].value()
+		o.Value = args[argCount-1].value()
 	}
 	return rest, nil
 }

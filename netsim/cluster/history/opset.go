@@ -32,7 +32,8 @@ func (s opSet) has(i int) bool { return i/8 < len(s) && s[i/8]>>(i%8)&1 != 0 }
 
 func (s opSet) with(i int) opSet { return opSet(setBit([]byte(s), i)) }
 
-// contains starts with the latest operations, because a search lacks those most often.
+// contains reports whether t is a subset of s. It compares the latest operations first, because a search
+// lacks those most often.
 func (s opSet) contains(t opSet) bool {
 	if len(t) > len(s) {
 		return false
@@ -45,4 +46,5 @@ func (s opSet) contains(t opSet) bool {
 	return true
 }
 
+// word returns the 64 bits that begin at a byte offset.
 func (s opSet) word(at int) uint64 { return binary.LittleEndian.Uint64([]byte(s[at : at+wordSize])) }

@@ -1,7 +1,8 @@
 package history
 
-// If the search of a whole key reaches its limit, a part of the results may still have no order.
-// Further results only exclude more orders, so the whole history then has none either.
+// The search for an order of a key may reach its limit. This file then tries to refute a part of the
+// history: a single Get, or the first results. That suffices for a "no", because further results only
+// exclude more orders.
 
 // refuteOneGet looks for a Get that contradicts the writes alone, such as a stale read. If it finds
 // one, that Get becomes the proof. It needs no search, so many overlapping operations do no harm.

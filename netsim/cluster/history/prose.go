@@ -7,6 +7,10 @@ import (
 	"unicode"
 )
 
+// A history that was copied from an exam has other text around it, such as a title or the question. This
+// file decides whether a line may be ignored. It refuses a line that may be a mistyped operation or an
+// initial value, because dropping it could change the answer.
+
 // readProse skips the heading of a table, and text such as a title or the question. It refuses text that
 // could change the answer.
 func (r *reader) readProse(number int, line string) error {

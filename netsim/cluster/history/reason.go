@@ -6,6 +6,10 @@ import (
 	"strings"
 )
 
+// The search only says that no order exists. This file says why, in sentences such as "Put(x,1) returned
+// before the Get began, so the Get must see it". It works out which writes make up the value of each Get,
+// and looks for a conflict between that and the times of the operations.
+
 // anomaly is the kind of a contradiction. The generator of questions selects histories by it.
 type anomaly uint8
 
@@ -137,8 +141,8 @@ func (h *History) versionUsedTwice(ops []int) (version int, found bool) {
 const maxChainSteps = 2000
 
 // findChains returns up to two chains that give the value of a Get, which suffices to tell whether one is
-// unique. With repeat, they may use an Append several times. complete is false at a limit of work.
-func (e *explainer) findChains(get int, repeat bool) (chains []chain, complete bool) {
+// unique. With mayRepeat, they may use an Append several times. complete is false at a limit of work.
+func (e *explainer) findChains(get int, mayRepeat bool) (chains []chain, complete bool) {
 	steps := maxChainSteps
 	// The last write of c has the value part, which must be the next part of the result.
 	var extend func(c chain, part, rest string)
@@ -161,7 +165,7 @@ func (e *explainer) findChains(get int, repeat bool) (chains []chain, complete b
 					return
 				}
 				e.remaining -= budget(len(c))
-				if repeat || !slices.Contains(c, w) {
+				if mayRepeat || !slices.Contains(c, w) {
 					extend(append(c, w), e.Ops[w].Value, rest)
 				}
 			}
@@ -275,10 +279,10 @@ func (e *explainer) whyBefore(a, b, disputed int) precedence {
 		if get == disputed {
 			continue
 		}
-		c := e.chains[get]
-		e.remaining -= budget(4 + len(c))
-		placeOfA := slices.Index(c, a)
-		placeOfB := slices.Index(c, b)
+		seen := e.chains[get]
+		e.remaining -= budget(4 + len(seen))
+		placeOfA := slices.Index(seen, a)
+		placeOfB := slices.Index(seen, b)
 		sawA := placeOfA >= 0
 		sawB := placeOfB >= 0
 		switch {

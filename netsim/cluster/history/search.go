@@ -5,6 +5,10 @@ import (
 	"strings"
 )
 
+// This file searches for a linearization of the operations on one key. It builds an order one operation
+// at a time. An operation can come next if all that returned before its start are already in the order,
+// and if it gives its stated result there. If none can, the search goes back and tries another.
+
 // node stands for all prefixes of a linearization that have the same operations and lead to the same
 // state. They have the same continuations, so the search visits only one of them.
 type node struct {
@@ -162,7 +166,7 @@ func (s *search) visitAfter(n node, m move) (solvable bool) {
 	i := m.op
 	o := &s.ops[i]
 	if o.writesUnknown {
-		o = o.writing(m.value)
+		o = o.withValue(m.value)
 	}
 	next, reply := o.apply(n.state)
 	if !s.versioned {

@@ -6,6 +6,9 @@ import (
 	"strings"
 )
 
+// This file reads a history that is written as a table. Each row has a client, a start, an end and an
+// operation, as in "c1 0 4 put x 1". The end "-" means that no reply came.
+
 // cells is like split, for a row of a table. It joins a name such as "Client 1", and removes the quotes
 // that a spreadsheet puts around a row or its cells.
 func cells(line string) (words []word, closed bool) {

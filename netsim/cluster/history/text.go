@@ -8,7 +8,11 @@ import (
 	"raftarium/netsim/cluster/check"
 )
 
-// joinWords joins items as in "a, b and c". Above the limit most, it counts the others, but never a single one.
+// This file words an [Answer] for the user: the verdict, and then the order or the contradiction that
+// justifies it.
+
+// joinWords joins items as in "a, b and c". It names only the first most items, and counts the rest, as
+// in "a, b and 3 others". A single further item is named too.
 func joinWords(items []string, conjunction string, most int) string {
 	if len(items) > most+1 {
 		items = append(slices.Clone(items[:most]), fmt.Sprint(len(items)-most, " others"))
@@ -30,11 +34,11 @@ func (a *Answer) Verdict() string {
 	return "It is unknown whether this history is linearizable."
 }
 
-// mostResults is the number of results that an explanation lists of a long proof.
-const mostResults = 8
+// maxListedResults is the number of results that an explanation lists of a long proof.
+const maxListedResults = 8
 
 // Explanation returns the paragraphs that follow the verdict. The items of a list begin with two spaces.
-// It names about so many values of each list of outcomes.
+// A list of possible values is cut off after about most values.
 func (a *Answer) Explanation(most int) (lines []string) {
 	add := func(format string, args ...any) { lines = append(lines, fmt.Sprintf(format, args...)) }
 	outcomes := func(subject string, o Outcomes) {
@@ -74,10 +78,10 @@ func (a *Answer) Explanation(most int) (lines []string) {
 		add("This order explains all results:")
 	}
 	shown := a.Proof
-	if len(shown) > mostResults+1 {
+	if len(shown) > maxListedResults+1 {
 		// The last results complete the contradiction.
-		shown = shown[len(shown)-mostResults:]
-		add("  %d earlier results, and", len(a.Proof)-mostResults)
+		shown = shown[len(shown)-maxListedResults:]
+		add("  %d earlier results, and", len(a.Proof)-maxListedResults)
 	}
 	for _, i := range shown {
 		o := &a.Ops[i]

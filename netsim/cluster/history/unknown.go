@@ -2,6 +2,9 @@ package history
 
 import "slices"
 
+// A history may hide the value of a write, as in "put x ?". The search cannot try every string, so this
+// file lists the few values that can make a difference.
+
 // unknownValue stands for a value that occurs nowhere in the history. No text can contain it, because the
 // reader refuses control characters. Sentences show it as unknownText.
 const (
@@ -39,8 +42,8 @@ func candidateValues(ops []Op) []string {
 	return values
 }
 
-// writing returns the operation with a value in the place of its "?".
-func (o *Op) writing(value string) *Op {
+// withValue returns the operation with a value in the place of its "?".
+func (o *Op) withValue(value string) *Op {
 	known := *o
 	known.Value = value
 	return &known

@@ -8,6 +8,9 @@ import (
 	"unicode"
 )
 
+// This file splits a line into words, and reads times, versions and quoted values. Most punctuation only
+// separates words, so "Put(x,1)" and "put x 1" have the same three words.
+
 // word is a word of a line. Quotes remove its special meanings.
 type word struct {
 	text   string
