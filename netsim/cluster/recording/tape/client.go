@@ -1,5 +1,8 @@
 package tape
 
+// A tape can also show the clients of a key-value service. This file has the data of their events, from
+// the call of an operation over each try (one request to one server) to its return, and codes that data.
+
 // Method is the type of a client's operation.
 type Method int
 
@@ -63,16 +66,19 @@ func (c *codec) arguments(o *Operation) {
 	}
 }
 
+// operation codes an event about a client's operation. Each kind of event has only the fields that it
+// uses.
 func (c *codec) operation(e *Event) {
 	if e.Op == nil {
 		e.Op = new(Operation)
 	}
-	o, lowest := e.Op, 0
+	o, lowestClient := e.Op, 0
 	if e.Kind == Propose || e.Kind >= Execute {
-		lowest = None
+		lowestClient = None
 	}
-	c.bad = c.bad || (e.Server == None) != (e.Kind == Call || e.Kind == Return || e.Kind == Contradicts)
-	o.Client = c.within(o.Client, lowest, MaxEvents)
+	hasNoServer := e.Kind == Call || e.Kind == Return || e.Kind == Contradicts
+	c.damaged = c.damaged || (e.Server == None) != hasNoServer
+	o.Client = c.within(o.Client, lowestClient, MaxEvents)
 	o.Seq = c.within(o.Seq, 0, maxInt)
 	o.Try = c.within(o.Try, 0, maxInt)
 	c.text(&e.Text)
@@ -80,7 +86,7 @@ func (c *codec) operation(e *Event) {
 	switch e.Kind {
 	case Call:
 		o.Method = Method(c.within(int(o.Method), 0, int(CompareAndSwap)))
-		c.bad = c.bad || o.Method == Expire
+		c.damaged = c.damaged || o.Method == Expire
 		c.arguments(o)
 		c.number(&o.Version)
 		c.number(&o.Session)
@@ -88,7 +94,7 @@ func (c *codec) operation(e *Event) {
 		o.Method = Method(c.within(int(o.Method), 0, int(CompareAndSwap)))
 		o.Status = Status(c.within(int(o.Status), 0, int(Mismatch)))
 		c.arguments(o)
-		c.near(&o.Index)
+		c.logIndex(&o.Index)
 		c.number(&o.Session)
 		c.number(&o.Ended)
 		c.flag(&o.Duplicate)
@@ -101,7 +107,7 @@ func (c *codec) operation(e *Event) {
 		c.flag(&o.Duplicate)
 		c.flag(&o.ReadIndex)
 	case Propose:
-		c.near(&o.Index)
+		c.logIndex(&o.Index)
 		c.number(&o.Term)
 	}
 }

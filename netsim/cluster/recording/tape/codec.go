@@ -6,6 +6,10 @@ import (
 	"time"
 )
 
+// This file has the binary format of a tape. Each type has one method of codec that serves both
+// directions: c.number(&m.Term) appends the term when encoding, and sets it when decoding. So the encoder
+// and the decoder cannot disagree about the layout. "To code" a value means either of the two.
+
 // Limits of a tape.
 const (
 	MaxEvents = 4 << 20
@@ -22,8 +26,8 @@ type Encoder struct{ c codec }
 
 // Append appends the next event to b.
 func (e *Encoder) Append(b []byte, ev *Event) []byte {
-	if e.c.numbers == nil {
-		e.c.numbers = map[string]int{"": 0}
+	if e.c.textNumbers == nil {
+		e.c.textNumbers = map[string]int{"": 0}
 	}
 	e.c.b = b
 	e.c.event(ev)
@@ -49,11 +53,11 @@ func Decode(b []byte) (events []Event, err error) {
 // Scan is like Decode, but calls visit for each event until it returns an error. It reuses the
 // Event, Message and State, but not their slices: in the page, new memory costs more than decoding.
 func Scan(b []byte, visit func(*Event) error) error {
-	c := codec{b: b, reads: true, texts: []string{""}}
+	c := codec{b: b, decoding: true, texts: []string{""}}
 	var e Event
 	for n := 0; c.left() > 0; n++ {
 		e = Event{}
-		if c.event(&e); c.bad || n == MaxEvents {
+		if c.event(&e); c.damaged || n == MaxEvents {
 			return ErrDamaged
 		}
 		if err := visit(&e); err != nil {
@@ -63,31 +67,38 @@ func Scan(b []byte, visit func(*Event) error) error {
 	return nil
 }
 
-// codec reads or writes, so that one function defines the layout of each type. Numbers are
-// varints. A text is written once, and later by its number.
+// codec is the state of an encoder or a decoder. Numbers are varints. A text is written once, and later
+// referred to by its number.
 type codec struct {
-	b            []byte
-	read         int // number of bytes
-	reads, bad   bool
-	numbers      map[string]int
-	texts        []string
-	at           time.Duration
-	messages     int
-	index        int // the last log index: others are near it
+	b           []byte
+	read        int // the number of bytes of b that are decoded
+	decoding    bool
+	damaged     bool           // the decoded data is invalid
+	textNumbers map[string]int // of the texts so far, when encoding
+	texts       []string       // by their numbers, when decoding
+
+	// Times, messages and log indexes are coded relative to these values, which keeps the numbers small.
+	at       time.Duration // of the last event
+	messages int           // the number of messages so far
+	index    int           // the last log index
+
+	// Scan reuses this memory for each event.
 	spareMessage Message
 	spareState   State
 }
 
 func (c *codec) left() int { return len(c.b) - c.read }
 
-func (c *codec) wide(v int64) int64 {
-	if !c.reads {
+// varint codes a number without limits. When decoding, it ignores v and returns the number that it has
+// read.
+func (c *codec) varint(v int64) int64 {
+	if !c.decoding {
 		c.b = binary.AppendVarint(c.b, v)
 		return v
 	}
 	v, n := binary.Varint(c.b[c.read:])
 	if n <= 0 {
-		c.bad = true
+		c.damaged = true
 		return 0
 	}
 	c.read += n
@@ -96,17 +107,18 @@ func (c *codec) wide(v int64) int64 {
 
 // within codes a number that must be from low to high.
 func (c *codec) within(v, low, high int) int {
-	if !c.reads {
-		return int(c.wide(int64(v)))
+	if !c.decoding {
+		return int(c.varint(int64(v)))
 	}
 	// Most numbers have one byte, and calls are slow in WebAssembly.
 	if i := c.read; uint(i) < uint(len(c.b)) && c.b[i] < 0x80 {
-		v, c.read = int(c.b[i]>>1)^-int(c.b[i]&1), i+1
+		v = int(c.b[i]>>1) ^ -int(c.b[i]&1) // the lowest bit is the sign, as in binary.Varint
+		c.read = i + 1
 	} else {
-		v = int(c.wide(0))
+		v = int(c.varint(0))
 	}
 	if v < low || v > high {
-		c.bad = true
+		c.damaged = true
 		return low
 	}
 	return v
@@ -114,7 +126,8 @@ func (c *codec) within(v, low, high int) int {
 
 func (c *codec) number(v *int) { *v = c.within(*v, -maxInt-1, maxInt) }
 
-func (c *codec) near(v *int) {
+// logIndex codes a log index as its difference from the previous one.
+func (c *codec) logIndex(v *int) {
 	c.index += c.within(*v-c.index, -maxInt-1, maxInt)
 	*v = c.index
 }
@@ -127,31 +140,35 @@ func (c *codec) flag(v *bool) {
 	*v = c.within(n, 0, 1) == 1
 }
 
+// text codes a known text as its number, and a new one as its negative length, followed by its bytes.
 func (c *codec) text(s *string) {
-	if !c.reads {
-		n, known := c.numbers[*s]
+	if !c.decoding {
+		n, known := c.textNumbers[*s]
 		if known {
 			c.number(&n)
 			return
 		}
-		c.numbers[*s] = len(c.numbers)
-		c.wide(int64(-len(*s)))
+		c.textNumbers[*s] = len(c.textNumbers)
+		c.varint(int64(-len(*s)))
 		c.b = append(c.b, *s...)
 		return
 	}
 	switch n := c.within(0, -c.left(), len(c.texts)-1); {
-	case c.bad || -n > c.left():
-		c.bad = true
+	case c.damaged || -n > c.left():
+		c.damaged = true
 	case n >= 0:
 		*s = c.texts[n]
 	default:
-		*s, c.read = string(c.b[c.read:c.read-n]), c.read-n
+		length := -n
+		*s = string(c.b[c.read : c.read+length])
+		c.read += length
 		c.texts = append(c.texts, *s)
 	}
 }
 
+// list codes the length of a list, and then its elements with each.
 func list[T any](c *codec, l *[]T, each func(*codec, *T)) {
-	if n := c.within(len(*l), 0, min(c.left(), MaxEvents)); c.reads && n > 0 {
+	if n := c.within(len(*l), 0, min(c.left(), MaxEvents)); c.decoding && n > 0 {
 		*l = make([]T, n)
 	}
 	for i := range *l {
@@ -170,14 +187,14 @@ func made[T any](p **T, spare *T) *T {
 
 func (c *codec) event(e *Event) {
 	e.Kind = Kind(c.within(int(e.Kind), 0, int(kinds)-1))
-	lowest := 0
+	lowestServer := 0
 	if e.Kind >= Print && e.Kind < Transmit && e.Kind != Founders {
-		lowest = None
+		lowestServer = None
 	}
-	e.Server = c.within(e.Server, lowest, MaxServers-1)
-	step := c.wide(max(e.At-c.at, 0).Microseconds())
-	c.bad = c.bad || step < 0 || step > (maxTime-c.at).Microseconds()
-	c.at += time.Duration(step) * time.Microsecond
+	e.Server = c.within(e.Server, lowestServer, MaxServers-1)
+	elapsed := c.varint(max(e.At-c.at, 0).Microseconds())
+	c.damaged = c.damaged || elapsed < 0 || elapsed > (maxTime-c.at).Microseconds()
+	c.at += time.Duration(elapsed) * time.Microsecond
 	e.At = c.at
 	switch e.Kind {
 	case Send:
@@ -197,7 +214,7 @@ func (c *codec) event(e *Event) {
 	case Change:
 		c.state(made(&e.State, &c.spareState))
 	case Apply, Restore, Stall:
-		c.near(&e.N)
+		c.logIndex(&e.N)
 		c.text(&e.Site)
 		c.text(&e.Text)
 	case Call, Request, RequestArrives, Propose, Reply, ReplyArrives, Return, Contradicts, Execute, Holds:
@@ -219,28 +236,30 @@ func (c *codec) event(e *Event) {
 func (c *codec) message(m *Message) {
 	m.RPC = RPC(c.within(int(m.RPC), 0, int(InstallSnapshot)))
 	m.To = c.within(m.To, 0, MaxServers-1)
-	back := 0
+
+	// A reply says how many messages ago its request was sent. A request has 0 here.
+	sinceRequest := 0
 	if m.Request != None {
-		back = c.messages - m.Request
+		sinceRequest = c.messages - m.Request
 	}
-	back = c.within(back, 0, c.messages)
-	m.Request = c.messages - back
+	sinceRequest = c.within(sinceRequest, 0, c.messages)
+	m.Request = c.messages - sinceRequest
 	c.messages++
 	c.number(&m.Term)
 	c.flag(&m.Fresh)
 	m.Latency = c.within(m.Latency, 0, 1<<30)
-	if back > 0 {
+	if sinceRequest > 0 {
 		c.flag(&m.OK)
 		return
 	}
 	m.Request = None
 	c.number(&m.IndexTerm)
-	c.near(&m.Index)
-	c.near(&m.Commit)
+	c.logIndex(&m.Index)
+	c.logIndex(&m.Commit)
 	list(c, &m.Terms, (*codec).number)
-	c.bad = c.bad || len(m.Terms)%2 != 0
+	c.damaged = c.damaged || len(m.Terms)%2 != 0
 	for i := 1; i < len(m.Terms); i += 2 {
-		c.bad = c.bad || m.Terms[i] < 1 || m.Terms[i] > MaxEvents
+		c.damaged = c.damaged || m.Terms[i] < 1 || m.Terms[i] > MaxEvents
 	}
 	c.text(&m.Last)
 }
@@ -254,11 +273,11 @@ func (c *codec) state(s *State) {
 	c.text(&s.LogSite)
 	c.text(&s.CommitSite)
 	s.Base = c.within(s.Base, Unknown, MaxEvents)
-	c.near(&s.Keep)
-	c.bad = c.bad || s.Keep < 0 || s.Keep > MaxEvents
-	c.near(&s.Commit)
-	list(c, &s.Next, (*codec).near)
-	list(c, &s.Match, (*codec).near)
+	c.logIndex(&s.Keep)
+	c.damaged = c.damaged || s.Keep < 0 || s.Keep > MaxEvents
+	c.logIndex(&s.Commit)
+	list(c, &s.Next, (*codec).logIndex)
+	list(c, &s.Match, (*codec).logIndex)
 	list(c, &s.Entries, func(c *codec, e *Entry) {
 		c.number(&e.Term)
 		c.text(&e.Command)

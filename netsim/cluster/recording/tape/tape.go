@@ -1,6 +1,6 @@
 // Package tape defines the observed events of a Raft that runs outside the simulation, and their
 // binary encoding. It imports only the standard library, because it is also compiled into the
-// observed program.
+// observed program. A tape is the sequence of these events for one run.
 //
 // Servers are numbered from 0, as in the course labs.
 package tape
