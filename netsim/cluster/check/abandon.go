@@ -8,7 +8,10 @@ import (
 	"raftarium/raft"
 )
 
-// abandon implements [Judge.Abandoned].
+// A client may give up an operation and go on with the next one. The request may still reach the log
+// later. This file decides whether such a late command takes effect in the model.
+
+// abandon records that a client gives up an operation, which stays in the history without a result.
 func (svc *service) abandon(id kv.ClientID, c *client, o *operation) {
 	o.open = false
 	c.abandoned = append(c.abandoned, o.number)

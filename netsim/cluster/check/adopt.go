@@ -29,9 +29,10 @@ func (j *Judge) Adopt(v Violation) {
 
 // recordedVerdict has the findings of a recording about its histories.
 type recordedVerdict struct {
-	recorded          bool
-	proof             []kv.Command
-	reason, unordered string
+	recorded  bool         // the run is a playback: see Defer
+	proof     []kv.Command // see AdoptProof
+	reason    string       // for proof
+	unordered string       // the reason of OmitOrders, or ""
 }
 
 // AdoptProof records that some operations of a recording contradict each other, for the given reason.
@@ -47,29 +48,29 @@ func (j *Judge) OmitOrders(reason string) { j.service.recordedVerdict.unordered 
 // hides reports whether a KeyHistory omits a record, because it is a recorded Get without a result. A
 // real client leaves such a Get behind each time that a server redirects it, and the Get says nothing
 // about the key.
-func (a *recordedVerdict) hides(r *historyOp) bool {
-	return a.recorded && r.kind == kv.Get && r.pending()
+func (recording *recordedVerdict) hides(r *historyOp) bool {
+	return recording.recorded && r.kind == kv.Get && r.pending()
 }
 
 // refutes reports whether the recording has a proof that the history of a key is not linearizable.
-func (a *recordedVerdict) refutes(key string) bool {
-	return len(a.proof) > 0 && a.proof[len(a.proof)-1].Op.Key == key
+func (recording *recordedVerdict) refutes(key string) bool {
+	return len(recording.proof) > 0 && recording.proof[len(recording.proof)-1].Op.Key == key
 }
 
 // useRecordedVerdict completes a history if the recording decides it.
 func (h *KeyHistory) useRecordedVerdict() {
-	a := &h.service.recordedVerdict
-	if a.unordered != "" {
-		h.Linearizable, h.Reason = Unknown, a.unordered
+	recording := &h.service.recordedVerdict
+	if recording.unordered != "" {
+		h.Linearizable, h.Reason = Unknown, recording.unordered
 	}
-	if !a.refutes(h.Key) {
+	if !recording.refutes(h.Key) {
 		return
 	}
 	h.Linearizable = No
-	h.Reason = a.reason
+	h.Reason = recording.reason
 	h.Adopted = true
 	for i, call := range h.Calls {
-		if slices.ContainsFunc(a.proof, func(c kv.Command) bool { return c.Client == call.r.client && c.Seq == h.Seq(i) }) {
+		if slices.ContainsFunc(recording.proof, func(c kv.Command) bool { return c.Client == call.r.client && c.Seq == h.Seq(i) }) {
 			h.Proof = append(h.Proof, i)
 		}
 	}

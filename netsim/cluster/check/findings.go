@@ -9,6 +9,10 @@ import (
 	"raftarium/raft"
 )
 
+// Every checker reports through this file. It stores the first few violations of each property, and drops
+// those of properties that are not judged. A typical call is fail(...).locate(index).cite(...), which
+// adds the log index and the earlier event that the violation contradicts.
+
 // maxPerProperty is the maximum number of violations stored for each property, so that many
 // of one kind do not hide the others.
 const maxPerProperty = 8

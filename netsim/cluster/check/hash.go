@@ -84,16 +84,17 @@ func (v valueHash) equals(s string) bool {
 	return v.n == uint64(len(s)) && v.digest() == valueOf(s).digest()
 }
 
+// write appends bytes to the hashed string.
 func (v *valueHash) write(b []byte) {
-	k := v.n & 7
+	tailBytes := v.n & 7
 	v.n += uint64(len(b))
-	if k != 0 {
-		for len(b) > 0 && k < 8 {
-			v.tail |= uint64(b[0]) << (8 * k)
+	if tailBytes != 0 { // complete the last word first
+		for len(b) > 0 && tailBytes < 8 {
+			v.tail |= uint64(b[0]) << (8 * tailBytes)
 			b = b[1:]
-			k++
+			tailBytes++
 		}
-		if k < 8 {
+		if tailBytes < 8 {
 			return
 		}
 		v.hash, v.tail = mixHash(v.hash, v.tail), 0

@@ -5,7 +5,9 @@ import (
 	"raftarium/netsim"
 )
 
-// historyOp is an operation in the history.
+// historyOp is an operation in the history, which the searches for a linearization read. A long run has
+// very many, so it does not keep the whole result of a Get: a hash serves for comparisons, and the last
+// bytes for messages.
 type historyOp struct {
 	client  kv.ClientID
 	number  uint32
@@ -53,6 +55,7 @@ func (r *historyOp) op(key string) kv.Op {
 	return kv.Op{Kind: r.kind, Key: key, Value: r.value, Old: r.old}
 }
 
+// setTail keeps the last bytes of a Get's result.
 func (r *historyOp) setTail(b []byte) {
 	if len(b) > len(r.tail) {
 		b = b[len(b)-len(r.tail):]

@@ -83,7 +83,8 @@ func (svc *service) keyHistory(key string) *KeyHistory {
 	return &KeyHistory{Key: key, Truncated: state.fullAtTick > 0, Calls: make([]Call, 0, state.records+len(svc.clients)), service: svc, key: k}
 }
 
-// Work continues for about so many steps, and reports whether the history is complete.
+// Work continues the computation for about the given number of steps, and reports whether the history is
+// complete.
 func (h *KeyHistory) Work(steps int) (done bool) {
 	for steps > 0 && h.Linearizable == "" {
 		switch {
@@ -135,6 +136,7 @@ type lateWrite struct {
 // maxLateWrites is the number of such writes that a key keeps.
 const maxLateWrites = 256
 
+// recordLateWrite records that the model executes a write whose client no longer waits for it.
 func (svc *service) recordLateWrite(k *keyState, c *client, number uint32) {
 	for i := range svc.clients {
 		if &svc.clients[i] == c && svc.keepsHistory && len(k.lateWrites) < maxLateWrites {
@@ -145,6 +147,7 @@ func (svc *service) recordLateWrite(k *keyState, c *client, number uint32) {
 
 // insert adds a record at its place, which is near the end.
 func (h *KeyHistory) insert(r *historyOp) {
+	// A write without a result may have been applied after its record was stored.
 	if late := h.service.model.keys[h.key].lateWrites; r.pending() {
 		if i := slices.IndexFunc(late, func(b lateWrite) bool { return b.client == r.client && b.number == r.number }); i >= 0 {
 			r = new(*r)
@@ -153,9 +156,9 @@ func (h *KeyHistory) insert(r *historyOp) {
 		}
 	}
 	if full := h.service.model.keys[h.key].fullAtTick; h.Truncated && r.ret > full {
-		cut := *r // its result may depend on operations that were not kept
-		cut.ret, cut.retAt = noReturn, never
-		r = &cut
+		withoutResult := *r // its result may depend on operations that were not kept
+		withoutResult.ret, withoutResult.retAt = noReturn, never
+		r = &withoutResult
 	}
 	i := len(h.Calls)
 	for i > 0 && h.Calls[i-1].r.call > r.call {
@@ -245,7 +248,7 @@ func (h *KeyHistory) Seq(i int) uint64 {
 	return 0
 }
 
-// ValueAfter returns the value of the key after so many operations of Order. Of a long value, it
+// ValueAfter returns the value of the key after the first rank operations of Order. Of a long value, it
 // returns the last 24 bytes.
 func (h *KeyHistory) ValueAfter(rank int) (end string) {
 	for _, i := range slices.Backward(h.Order[:rank]) {

@@ -16,6 +16,7 @@ import "raftarium/raft"
 //
 // Not detected: a wrong matchIndex that the status does not show.
 
+// checkMatchIndices checks each match index in a leader's status that has changed since the last check.
 func (j *Judge) checkMatchIndices(id raft.ID, s *server, st *raft.Status) {
 	for k := range st.Peers {
 		p := &st.Peers[k]
@@ -27,34 +28,34 @@ func (j *Judge) checkMatchIndices(id raft.ID, s *server, st *raft.Status) {
 }
 
 // checkMatchIndex checks a leader's match index for a follower.
-func (j *Judge) checkMatchIndex(id raft.ID, s *server, term raft.Term, p *raft.PeerStatus) {
-	if p.ID < 1 || int(p.ID) > len(j.record.servers) || p.ID == id {
+func (j *Judge) checkMatchIndex(id raft.ID, leader *server, term raft.Term, peer *raft.PeerStatus) {
+	if peer.ID < 1 || int(peer.ID) > len(j.record.servers) || peer.ID == id {
 		return
 	}
-	for int(p.ID) > len(s.checkedMatch) {
-		s.checkedMatch = append(s.checkedMatch, 0)
+	for int(peer.ID) > len(leader.checkedMatch) {
+		leader.checkedMatch = append(leader.checkedMatch, 0)
 	}
-	if p.Match == s.checkedMatch[p.ID-1] {
+	if peer.Match == leader.checkedMatch[peer.ID-1] {
 		return
 	}
-	s.checkedMatch[p.ID-1] = p.Match
-	f := &j.record.servers[p.ID-1]
-	if p.Match == 0 || f.state.Term > term {
+	leader.checkedMatch[peer.ID-1] = peer.Match
+	follower := &j.record.servers[peer.ID-1]
+	if peer.Match == 0 || follower.state.Term > term {
 		return
 	}
-	at := int(p.Match)
-	if p.Match > raft.Index(f.durable.len()) || !j.record.matchesLeaderLog(s, at, &f.durable) {
-		j.failMatchIndex(id, term, p, f)
+	at := int(peer.Match)
+	if peer.Match > raft.Index(follower.durable.len()) || !j.record.matchesLeaderLog(leader, at, &follower.durable) {
+		j.failMatchIndex(id, term, peer, follower)
 	}
 }
 
 //go:noinline
-func (j *Judge) failMatchIndex(id raft.ID, term raft.Term, p *raft.PeerStatus, f *server) {
-	if p.Match > raft.Index(f.durable.len()) {
+func (j *Judge) failMatchIndex(id raft.ID, term raft.Term, peer *raft.PeerStatus, follower *server) {
+	if peer.Match > raft.Index(follower.durable.len()) {
 		j.findings.fail(LeaderTruth, id, "%v, leader of term %d, believes that %v has entries up to index %d, but its durable log ends at index %d",
-			id, term, p.ID, p.Match, f.durable.len()).locate(p.Match)
+			id, term, peer.ID, peer.Match, follower.durable.len()).locate(peer.Match)
 		return
 	}
 	j.findings.fail(LeaderTruth, id, "%v, leader of term %d, believes that the log of %v equals its own up to index %d, but it differs",
-		id, term, p.ID, p.Match).locate(p.Match)
+		id, term, peer.ID, peer.Match).locate(peer.Match)
 }

@@ -44,6 +44,7 @@ const (
 	maxProofs        = 8
 )
 
+// newOrdering starts a search. It leaves out the Gets without a result, which need no place in the order.
 func newOrdering(calls []Call) *ordering {
 	n := len(calls)
 	s := &ordering{
@@ -75,20 +76,24 @@ func (s *ordering) priority(i int) uint64 {
 
 // step extends the order by an operation, or takes some back. The answer is "" until the search ends.
 func (s *ordering) step() (answer Answer, cost int) {
-	choice, due, cost := s.choose()
+	choice, firstToReturn, cost := s.choose()
 	s.steps += cost
 	state := mixHash(s.pathHash, s.val.digest().hash)
 	switch {
-	case due < 0 && (choice < 0 || !s.calls[choice].r.applied()):
+	// All operations with a result are in the order, and the next choice is no applied write.
+	case firstToReturn < 0 && (choice < 0 || !s.calls[choice].r.applied()):
 		return Yes, cost
 	case len(s.failedStates) >= maxFailedStates || s.steps >= maxOrderingSteps:
 		return Unknown, cost
 	case choice >= 0 && !s.failedStates[state]:
 		s.push(choice)
 		return "", cost
-	case choice < 0 && (s.blocked < 0 || s.calls[due].r.ret > s.calls[s.blocked].r.ret):
-		s.blocked = due
+	// This attempt has come further than all earlier ones.
+	case choice < 0 && (s.blocked < 0 || s.calls[firstToReturn].r.ret > s.calls[s.blocked].r.ret):
+		s.blocked = firstToReturn
 	}
+
+	// Take operations back up to and including the last write. A read has no alternative: see choose.
 	s.failedStates[state] = true
 	for len(s.path) > 0 {
 		if s.pop(); !s.calls[s.lastFailed].r.reads() {
@@ -114,11 +119,12 @@ func (s *ordering) choose() (choice, due, cost int) {
 			due, limit = i, r.ret
 		}
 		switch {
+		// A read that fits the present value.
 		case r.kind == kv.Get && r.resultDigest == now, r.kind == kv.CompareAndSwap && r.reads() && !s.val.equals(r.old):
 			return i, due, cost
-		case r.reads(), r.kind == kv.CompareAndSwap && !s.val.equals(r.old):
-		case s.lastFailed >= 0 && s.priority(i) <= s.priority(s.lastFailed):
-		case s.resultPrefixes != nil && r.pending() && !s.resultPrefixes[s.valueAfter(r).digest()]:
+		case r.reads(), r.kind == kv.CompareAndSwap && !s.val.equals(r.old): // it does not fit here
+		case s.lastFailed >= 0 && s.priority(i) <= s.priority(s.lastFailed): // already tried here
+		case s.resultPrefixes != nil && r.pending() && !s.resultPrefixes[s.valueAfter(r).digest()]: // no Get saw it
 		case choice < 0 || s.priority(i) < s.priority(choice):
 			choice = i
 		}
@@ -126,6 +132,7 @@ func (s *ordering) choose() (choice, due, cost int) {
 	return choice, due, cost
 }
 
+// push appends a call to the order, and unlinks it from the remaining calls.
 func (s *ordering) push(i int) {
 	s.path = append(s.path, move{i, s.val})
 	s.pathHash ^= hashCall(i)
@@ -148,6 +155,7 @@ func (s *ordering) valueAfter(r *historyOp) (v valueHash) {
 	return v
 }
 
+// pop undoes the last push.
 func (s *ordering) pop() {
 	m := s.path[len(s.path)-1]
 	s.path = s.path[:len(s.path)-1]

@@ -55,7 +55,8 @@ func (h *KeyHistory) wholeResult(i int) (result string, known bool) {
 	return result, g.kind == kv.Get && uint64(len(result)) == g.resultDigest.n
 }
 
-// setProof sets the proof. It ignores the index -1.
+// setProof stores the operations of a proof, without the index -1, and the sentence that explains it. It
+// returns true, so that a rule can return its result.
 func (h *KeyHistory) setProof(calls []int, format string, args ...any) bool {
 	h.Proof, h.Reason = slices.DeleteFunc(calls, func(i int) bool { return i < 0 }), fmt.Sprintf(format, args...)
 	slices.Sort(h.Proof)
@@ -100,26 +101,26 @@ func (h *KeyHistory) gapText(first, second int) string {
 // considers only the operations that began after the last such Put had returned. A CompareAndSwap
 // counts as a Put, unless it has failed.
 func (h *KeyHistory) proveStale(get int, result string) bool {
-	g := h.Calls[get].r
-	base, baseRet := -1, uint64(0)
+	stale := h.Calls[get].r
+	lastPut, lastPutReturn := -1, uint64(0)
 	for i, c := range h.Calls {
-		if r := c.r; r.replaces() && r.call < g.ret && r.ret > baseRet && strings.HasPrefix(result, r.value) {
-			base, baseRet = i, r.ret
+		if r := c.r; r.replaces() && r.call < stale.ret && r.ret > lastPutReturn && strings.HasPrefix(result, r.value) {
+			lastPut, lastPutReturn = i, r.ret
 		}
 	}
-	read := -1
-	for i := get - 1; i >= max(get-proofReach, 0) && h.Calls[i].r.call > baseRet; i-- {
+	earlierGet := -1
+	for i := get - 1; i >= max(get-proofReach, 0) && h.Calls[i].r.call > lastPutReturn; i-- {
 		switch r := h.Calls[i].r; {
-		case r.ret > g.call:
+		case r.ret > stale.call:
 		case r.replaces(), r.kind == kv.Append && !strings.Contains(result, r.value):
-			return h.setProof([]int{base, i, get}, "%s returned before %s began (%s), so the Get must see it. But the Get %s, and no later Put explains this.",
-				h.name(i), h.name(get), h.gapText(i, get), g.result())
-		case r.kind == kv.Get && read < 0 && (r.resultDigest.n > g.resultDigest.n || valueOf(result[:r.resultDigest.n]).digest() != r.resultDigest):
-			read = i
+			return h.setProof([]int{lastPut, i, get}, "%s returned before %s began (%s), so the Get must see it. But the Get %s, and no later Put explains this.",
+				h.name(i), h.name(get), h.gapText(i, get), stale.result())
+		case r.kind == kv.Get && earlierGet < 0 && (r.resultDigest.n > stale.resultDigest.n || valueOf(result[:r.resultDigest.n]).digest() != r.resultDigest):
+			earlierGet = i
 		}
 	}
-	return read >= 0 && h.setProof([]int{base, read, get}, "%s %s. %s began after that (%s) and %s. No write can lead from the first value to the second.",
-		h.name(read), h.Calls[read].r.result(), h.name(get), h.gapText(read, get), g.result())
+	return earlierGet >= 0 && h.setProof([]int{lastPut, earlierGet, get}, "%s %s. %s began after that (%s) and %s. No write can lead from the first value to the second.",
+		h.name(earlierGet), h.Calls[earlierGet].r.result(), h.name(get), h.gapText(earlierGet, get), stale.result())
 }
 
 // proveGarbled looks for a proof that the writes cannot produce the result of a Get. It splits the
@@ -127,10 +128,10 @@ func (h *KeyHistory) proveStale(get int, result string) bool {
 // that nobody wrote, "aab" for a write that appears twice, and "ba" for the order. It gives up if a
 // part could come from several writes.
 func (h *KeyHistory) proveGarbled(get int, result string) bool {
-	g, writers := h.Calls[get].r, map[string][]int{}
+	read, writers := h.Calls[get].r, map[string][]int{}
 	var lengths []int
 	for i, c := range h.Calls {
-		if r := c.r; !r.reads() && r.call < g.ret && r.value != "" {
+		if r := c.r; !r.reads() && r.call < read.ret && r.value != "" {
 			writers[r.value] = append(writers[r.value], i)
 			if !slices.Contains(lengths, len(r.value)) {
 				lengths = append(lengths, len(r.value))
@@ -139,26 +140,26 @@ func (h *KeyHistory) proveGarbled(get int, result string) bool {
 	}
 	used, latest := map[int]bool{}, -1
 	for rest := result; rest != ""; {
-		var found []int
+		var candidates []int
 		for _, n := range lengths {
 			if n <= len(rest) {
-				found = append(found, writers[rest[:n]]...)
+				candidates = append(candidates, writers[rest[:n]]...)
 			}
 		}
-		if len(found) != 1 {
-			return len(found) == 0 && h.setProof([]int{get}, "%s %s. The writes that began before its return cannot make this value.", h.name(get), g.result())
+		if len(candidates) != 1 {
+			return len(candidates) == 0 && h.setProof([]int{get}, "%s %s. The writes that began before its return cannot make this value.", h.name(get), read.result())
 		}
-		w := h.Calls[found[0]].r
-		switch i := found[0]; {
+		write := h.Calls[candidates[0]].r
+		switch i := candidates[0]; {
 		case used[i]:
-			return h.setProof([]int{i, get}, "%s %s. This contains %s twice, but an operation takes effect once.", h.name(get), g.result(), h.name(i))
-		case latest >= 0 && w.ret < h.Calls[latest].r.call:
+			return h.setProof([]int{i, get}, "%s %s. This contains %s twice, but an operation takes effect once.", h.name(get), read.result(), h.name(i))
+		case latest >= 0 && write.ret < h.Calls[latest].r.call:
 			return h.setProof([]int{i, latest, get}, "%s returned before %s began (%s). But the result of %s has them in the opposite order.",
 				h.name(i), h.name(latest), h.gapText(i, latest), h.name(get))
-		case latest < 0 || w.call > h.Calls[latest].r.call:
+		case latest < 0 || write.call > h.Calls[latest].r.call:
 			latest = i
 		}
-		used[found[0]], rest = true, rest[len(w.value):]
+		used[candidates[0]], rest = true, rest[len(write.value):]
 	}
 	return false
 }

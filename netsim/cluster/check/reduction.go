@@ -45,16 +45,16 @@ func (h *KeyHistory) newReduction(get int) *reduction {
 			get = i
 		}
 	}
-	d := &reduction{get: get, results: map[int]string{}, resultPrefixes: map[digest]bool{}}
-	last := h.Calls[get].r.ret
+	red := &reduction{get: get, results: map[int]string{}, resultPrefixes: map[digest]bool{}}
+	lastReturn := h.Calls[get].r.ret
 	var candidates []int
 	for i, c := range slices.Backward(h.Calls) {
 		hasRoom := len(candidates) < maxCandidates || i == get
-		if c.r.ret > last || !hasRoom {
+		if c.r.ret > lastReturn || !hasRoom {
 			continue
 		}
 		if result, known := h.wholeResult(i); known && len(result) <= longestResult {
-			d.addResult(i, result)
+			red.addResult(i, result)
 		} else if c.r.kind == kv.Get {
 			continue
 		}
@@ -62,25 +62,26 @@ func (h *KeyHistory) newReduction(get int) *reduction {
 	}
 	slices.Reverse(candidates)
 	// A comparison can depend on a write that no Get sees.
-	compares := slices.ContainsFunc(h.Calls, func(c Call) bool { return c.r.kind == kv.CompareAndSwap })
-	if compares {
-		d.resultPrefixes = nil
+	hasCAS := slices.ContainsFunc(h.Calls, func(c Call) bool { return c.r.kind == kv.CompareAndSwap })
+	if hasCAS {
+		red.resultPrefixes = nil
 	}
 	for i, c := range h.Calls {
-		seen := func(k int) bool {
+		mayMatterTo := func(k int) bool {
 			if k == i {
 				return true
 			}
-			return c.r.kind != kv.Get && (compares || strings.Contains(d.results[k], c.r.value))
+			return c.r.kind != kv.Get && (hasCAS || strings.Contains(red.results[k], c.r.value))
 		}
-		if c.r.call < last && slices.ContainsFunc(candidates, seen) {
-			d.pool = append(d.pool, i)
+		if c.r.call < lastReturn && slices.ContainsFunc(candidates, mayMatterTo) {
+			red.pool = append(red.pool, i)
 		}
 	}
-	d.try(h.Calls, candidates)
-	return d
+	red.try(h.Calls, candidates)
+	return red
 }
 
+// addResult records the result of a Get, and the hash of each of its prefixes.
 func (d *reduction) addResult(get int, result string) {
 	var v valueHash
 	d.results[get], d.resultPrefixes[v.digest()] = result, true
@@ -106,31 +107,31 @@ func (d *reduction) try(all []Call, returned []int) {
 
 // reduce makes one step of the reduction, and returns its cost.
 func (h *KeyHistory) reduce() int {
-	d := h.reduction
-	answer, cost := d.search.step()
+	red := h.reduction
+	answer, cost := red.search.step()
 	switch {
-	case answer == "" && d.search.steps < trialSteps:
+	case answer == "" && red.search.steps < trialSteps:
 		return cost
 	case answer == No:
-		d.kept = d.trial
+		red.kept = red.trial // still no order, so the proof needs only these operations
 	default:
-		d.needed++
+		red.needed++ // an order may exist without this return, so the operation stays
 	}
-	if d.needed < len(d.kept) {
-		d.try(h.Calls, slices.Concat(d.kept[:d.needed], d.kept[d.needed+1:]))
-		return cost + len(d.pool)
+	if red.needed < len(red.kept) {
+		red.try(h.Calls, slices.Concat(red.kept[:red.needed], red.kept[red.needed+1:]))
+		return cost + len(red.pool)
 	}
 	h.Linearizable = No
-	if d.kept == nil {
-		h.describeNeighbors(d.get)
+	if red.kept == nil {
+		h.describeNeighbors(red.get)
 		return cost
 	}
-	const words = "%s %s. No order explains %s, even if each unmarked write may take effect late or never."
+	const format = "%s %s. No order explains %s, even if each unmarked write may take effect late or never."
 	what := "this together with the other marked operations"
-	if len(d.kept) == 1 {
+	if len(red.kept) == 1 {
 		what = "this"
 	}
-	last := slices.MaxFunc(d.kept, func(a, b int) int { return cmp.Compare(h.Calls[a].r.ret, h.Calls[b].r.ret) })
-	h.setProof(d.kept, words, h.name(last), h.Calls[last].r.result(), what)
+	last := slices.MaxFunc(red.kept, func(a, b int) int { return cmp.Compare(h.Calls[a].r.ret, h.Calls[b].r.ret) })
+	h.setProof(red.kept, format, h.name(last), h.Calls[last].r.result(), what)
 	return cost
 }

@@ -52,6 +52,8 @@ func (t *sessions) open(limit int, c *kv.Command, index raft.Index) {
 	if limit == 0 {
 		return
 	}
+	// A registration is a repetition if it has the client and the nonce of a session. Without a nonce,
+	// this holds only until that session has had an operation.
 	repeated := slices.IndexFunc(t.list, func(s sessionUse) bool {
 		return s.client == c.Client && s.nonce == c.Op.Value && !(s.nonce == "" && s.active)
 	})

@@ -11,8 +11,9 @@ const (
 	recentChunks = 3
 )
 
-// table is a list that can be cloned quickly: clones share its chunks until one of them
-// writes to a chunk.
+// table is a list that can be cloned quickly, because a clone of the judge must not copy lists that
+// grow with the run. The elements are in chunks of chunkLen. Clones share a chunk until one of them
+// writes to it, and thereby gets its own copy (copy on write).
 //
 // It has functions in place of methods. Go compiles the methods of a generic type again in every
 // package that can reach the type, and nearly all packages reach a [Judge].
@@ -36,6 +37,7 @@ type tableChunk[T any] struct {
 
 func tableGet[T any](t *table[T], i int) T { return *tableRef(t, i) }
 
+// tableRef returns a pointer to an element, only for reading, because clones may share its memory.
 func tableRef[T any](t *table[T], i int) *T {
 	k := i >> chunkBits
 	if k < len(t.old) {

@@ -8,6 +8,10 @@ import (
 	"raftarium/netsim/cluster/check/internal/progress"
 )
 
+// This file turns the findings into a verdict, in three levels of effort. Quick only reads what the
+// checkers have found so far. Final also searches for linearizations and lost writes. FinalWith also
+// considers the state of the network at the end of the run.
+
 // Report adds a violation that another checker found. If v has no time and event, Report
 // sets the current ones.
 func (j *Judge) Report(v Violation) { j.findings.report(v) }
