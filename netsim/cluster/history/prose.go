@@ -30,6 +30,7 @@ func (r *reader) readProse(number int, line string) error {
 			return fmt.Errorf("%s seems to state an initial value: write it like `initial x 0`, or begin the line with #", quoteStart(strings.TrimSpace(line)))
 		}
 		// A long sentence may well explain "Wx1" or "put". In a short line, they are a damaged operation.
+		// A verb is an ordinary word too, so without a number, it counts only at the start of a very short line.
 		earlyInShortLine := i < 6 && len(words) < 12
 		_, verb := verbs[strings.ToLower(w.text)]
 		opensShortLine := i < 2 && len(words) < 6

@@ -39,9 +39,10 @@ func (b *builder) change(s *server, to *tape.State) {
 
 	if !s.noTerm {
 		if b.playback.Real() {
-			st.term = toTerm(to.Term) // it keeps the Details
+			st.term = toTerm(to.Term) // a real server records its leader and its votes, so they need no reset
+		} else {
+			st.enterTerm(toTerm(to.Term))
 		}
-		st.enterTerm(toTerm(to.Term))
 	}
 	if !s.noRole {
 		st.role = raft.Role(to.Role)
@@ -124,7 +125,7 @@ func (b *builder) changeLog(st *state, to *tape.State) (save raft.Save) {
 	st.log = kept
 	if keep < len(kept) {
 		st.log = slices.Clip(kept[:keep]) // earlier states share the array, so the next append must copy it
-		b.workLeft -= keep
+		b.spend(keep)
 	}
 	for _, e := range added {
 		st.log = append(st.log, b.entry(e, st.last()+1))
@@ -193,6 +194,7 @@ func (b *builder) apply(s *server, e *tape.Event) {
 	}
 	for i := first; i <= last; i++ {
 		inLog := old.log[i-old.snapshot.Index-1].Data
+		// The entry of a known operation has other data than its label. All logs share that data, so its address is a key.
 		if bytes.Equal(inLog, data) || bytes.Equal(b.labelOf[&inLog[0]], data) {
 			st := b.edit(s)
 			b.applyUpTo(st, i)
@@ -200,8 +202,9 @@ func (b *builder) apply(s *server, e *tape.Event) {
 			st.commit = max(st.commit, i)
 			return
 		}
-		if (i-first)%16 == 15 { // a comparison costs less than a copy
-			b.workLeft -= 1 + len(data)/1024
+		const comparisonsPerCopy, bytesPerCopy = 16, 1024 // maxWork counts copies of entries, and a comparison costs less
+		if (i-first+1)%comparisonsPerCopy == 0 {
+			b.spend(1 + len(data)/bytesPerCopy)
 		}
 	}
 }

@@ -115,8 +115,8 @@ func (o *observation) majorityWithQuickestDisks() Set {
 	return quickest
 }
 
-// withAllClocksSlow returns the timing if all clocks are as slow as the slowest, unless one is fast. A timing
-// cannot tell whether any clock is right.
+// withAllClocksSlow returns the timing if all clocks are as slow as the slowest, unless one is fast. The range
+// of a timing's clocks always includes 0, so a fastestClock of 0 means only that no clock is fast.
 func (t timing) withAllClocksSlow() timing {
 	if t.fastestClock == 0 {
 		t.fastestClock = t.slowestClock

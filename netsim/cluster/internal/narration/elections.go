@@ -36,7 +36,7 @@ func (n *Narrator) noteWin(s Server, votes []raft.ID) {
 
 	reply, isVote := n.received(s).(*raft.RequestVoteReply)
 	countsVoteOfOtherTerm := isVote && reply.Granted && reply.Term != note.Term
-	if countsVoteOfOtherTerm && !n.run.SeededBug {
+	if countsVoteOfOtherTerm && !n.run.SeededBug { // with a seeded bug, this would reveal the solution
 		note.third = raft.ID(n.w.Event().Peer)
 		note.otherTerm = reply.Term
 	}
