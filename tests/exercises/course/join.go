@@ -27,7 +27,8 @@ func joinCommand(e *lab.Exercise) *cobra.Command {
 		Use:   "start",
 		Short: "Copy your Raft and your service into the finale",
 		Long: `start copies your service from exercise 7, and your latest Raft that gets all
-points in exercise 5, 7, 8 or 9.
+points in exercise 5, 7, 8 or 9. If you have none, and your service runs on the
+Raft that your course provides, it takes that one.
 
 --from names another folder. If that has only a Raft or only a service, the other
 part is chosen as usual. --from reference uses the solutions that your course
@@ -164,7 +165,21 @@ func (j *joiner) chooseOwnRaft(ctx context.Context) error {
 			return nil
 		}
 	}
+
+	// A student may have skipped the Raft, and written only the service.
+	if j.usesGivenRaft() {
+		j.node = referenceOf(referenceRaft())
+	}
+	if j.node != nil {
+		return nil
+	}
 	return errors.New("you have no Raft that gets all points in exercise 5, 7, 8 or 9: finish one of them first")
+}
+
+// usesGivenRaft reports whether the service of exercise 7 runs on the Raft that the course provides.
+func (j *joiner) usesGivenRaft() bool {
+	files, err := folder(j.exercise(finaleService))
+	return err == nil && isGivenRaft(files[raftFile])
 }
 
 // exercise returns the folder of an exercise.

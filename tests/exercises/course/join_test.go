@@ -73,12 +73,11 @@ func TestTheFinaleTakesTheLatestRaftWithAllPoints(t *testing.T) {
 
 func TestTheFinaleNeedsFinishedWorkOfTheStudent(t *testing.T) {
 	for want, files := range map[string]map[string]string{
-		"is still the skeleton": {"05-snapshots/node.go": raftOf("5")},
-		// Exercise 7 has all points, but with the Raft of the course.
-		"no Raft that gets all points": {finaleService + "/server.go": ownService, "09-membership/node.go": raftOf("9")},
+		"is still the skeleton":        {"05-snapshots/node.go": raftOf("5")},
+		"no Raft that gets all points": {finaleService + "/server.go": ownService, finaleService + "/node.go": raftOf("7")},
 	} {
 		t.Run(want, func(t *testing.T) {
-			err := finaleRoom(t, files, "05-snapshots", finaleService).join(t.Context(), beginOptions{})
+			err := finaleRoom(t, files, "05-snapshots").join(t.Context(), beginOptions{})
 			if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "--from reference") {
 				t.Errorf("got %v, want %q and the advice to use the reference", err, want)
 			}
@@ -86,6 +85,22 @@ func TestTheFinaleNeedsFinishedWorkOfTheStudent(t *testing.T) {
 				t.Errorf("start has written %v, want nothing", written)
 			}
 		})
+	}
+}
+
+func TestTheFinaleKeepsTheGivenRaftBelowAnOwnService(t *testing.T) {
+	files := map[string]string{finaleService + "/server.go": ownService, "09-membership/node.go": raftOf("9")}
+	j := finaleRoom(t, files, finaleService)
+	var out strings.Builder
+	j.out = &out
+	if err := j.join(t.Context(), beginOptions{}); err != nil {
+		t.Fatal(err)
+	}
+
+	wantInFile(t, "finale/node/membership.go", "func (n *node) change(")
+	wantInFile(t, "finale/service/server.go", "func Client() {}")
+	if !strings.Contains(out.String(), "the Raft from the reference solution") {
+		t.Errorf("got %q, want the origin of the Raft", &out)
 	}
 }
 

@@ -144,10 +144,10 @@ func TestAWriteWithoutAResultMayTakeEffect(t *testing.T) {
 func TestAServerDescribesItsDisk(t *testing.T) {
 	term := raft.HardState{Term: 2}
 	for want, disk := range map[string]*driver.Disk{
-		"s3 starts with an empty disk\n":             {},
-		"s3 starts from its disk: term 2, 1 entry\n": {Saved: raft.Save{State: term, Entries: make([]raft.Entry, 1)}},
-		"a snapshot up to index 9, and then 0":       {Saved: raft.Save{State: term, Snapshot: &raft.Snapshot{Index: 9}}},
-		"its last write, which was cut off":          {CutOff: true},
+		"s3 starts with an empty disk\n":               {},
+		"s3 starts from its disk: term 2, 1 entry\n":   {Saved: raft.Save{State: term, Entries: make([]raft.Entry, 1)}},
+		"a snapshot up to index 9, and then 0":         {Saved: raft.Save{State: term, Snapshot: &raft.Snapshot{Index: 9}}},
+		"the last write on its disk, which is cut off": {CutOff: true},
 	} {
 		if got := describeDisk(3, disk); !strings.Contains(got, want) {
 			t.Errorf("got %q, want it to contain %q", got, want)
