@@ -163,7 +163,7 @@ func onlySkeleton(files []string) error {
 			return err
 		}
 		if !isSkeleton(name, text) && !isGivenRaft(text) {
-			return bare.Misuse(fmt.Errorf("%s is no longer the skeleton: --force replaces it", name))
+			return bare.Misuse(fmt.Errorf("%s is no longer the skeleton: --force replaces it, and keeps no copy", name))
 		}
 	}
 	return nil

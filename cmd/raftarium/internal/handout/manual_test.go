@@ -209,6 +209,15 @@ func TestATeacherAddsAnExercise(t *testing.T) {
 	expectFiles(t, filepath.Join(course, "tests/exercises/reference/11-quorum"), election)
 	expectText(t, execute(t, source, program, "grade", "--exercise", "11-quorum", "--scenarios", t.TempDir(), course), "11-quorum: 0 of 10 points")
 
+	// The student has the early handout, which lacks the exercise, and gets only the update.
+	student := filepath.Join(dir, "early")
+	update := strings.Split(block(t, "own-exercises.md", "update.tar"), "\n")
+	execute(t, dir, append([]string{program}, strings.Fields(update[0])[1:]...)...)
+	execute(t, dir, strings.Fields(update[1])...)
+	execute(t, student, "tar", "-xf", "../update.tar", "-C", "tests/exercises")
+	out, _ = goTool(t, student, "run", "./tests/exercises/11-quorum", "next")
+	expectText(t, out, "Exercise 11, check quorum: not begun")
+
 	for line := range strings.Lines(block(t, "own-exercises.md", "11-quorum check")) {
 		if strings.HasPrefix(line, "go run") {
 			out, _ = goTool(t, course, strings.Fields(line)[1:]...) // check reports the lost points
