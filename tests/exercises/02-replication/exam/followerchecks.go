@@ -32,8 +32,13 @@ func storesEntries(r *lab.T) {
 			m.Rule = "A follower appends the entries that it lacks. It skips those that it has, because a leader sends an entry until it is acknowledged."
 			spy.Fail(m)
 		}
-		if last := raft.Index(len(c.want)); !out.Acknowledged(2, last) {
+		last := raft.Index(len(c.want))
+		claimsTooMuch := out.Acknowledged(2, last+1)
+		if claimsTooMuch || !out.Acknowledged(2, last) {
 			m.Mistake = "a follower did not acknowledge its entries"
+			if claimsTooMuch {
+				m.Mistake = "a follower acknowledged an entry that it does not have"
+			}
 			m.Expected = fmt.Sprintf("a reply with Success true and Index %d", last)
 			m.Found = out.ReplyInWords(2)
 			m.Rule = "The Index of a successful reply is PrevIndex plus the number of entries in the request."
