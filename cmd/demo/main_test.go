@@ -86,7 +86,7 @@ func TestTheStarterLinksNoServer(t *testing.T) {
 // The first start is quick only if it compiles nothing of the simulation or the interface natively.
 func TestTheServerLinksOnlyThePageAndTheManual(t *testing.T) {
 	allowed := []string{ // with the small packages that the list of scenarios needs
-		"cmd/demo/internal/server", "internal/webstart", "cmd/internal/manual", "cmd/internal/article", "internal/glossary",
+		"cmd/demo/internal/server", "internal/webstart", "cmd/internal/manual", "cmd/internal/article", "cmd/internal/marked", "internal/glossary",
 		"docs/scenarios", "netsim/cluster/script/plain", "netsim/cluster/internal/words", "raft", "kv", "kv/internal/varint",
 	}
 	ours, others := dependencies(t, serverPackage)
