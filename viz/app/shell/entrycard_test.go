@@ -103,7 +103,7 @@ func TestTheCardOfAnEntryFollowsItThroughTime(t *testing.T) {
 
 		r.must(r.Do("heal"))
 		r.must(r.Advance("1s"))
-		r.wantCard("Old entry 7 of S4 was overwritten.")
+		r.wantCard("Old entry 7 of S4 was never committed, and was overwritten.")
 		r.must(r.Seek("1.56s"))
 		r.wantCard("F can still be lost.")
 		r.must(r.Seek("1.2s"))
@@ -198,7 +198,7 @@ func TestAClickOnAnOverwrittenEntryAsksAboutThatEntry(t *testing.T) {
 	r.perform("1s", "heal", "100ms")
 	r.endGlide()
 	r.click(strings.Replace(cell, "cell", "overwritten", 1))
-	r.wantCard("Old entry 7 of S4 was overwritten.")
+	r.wantCard("Old entry 7 of S4 was never committed, and was overwritten.")
 	r.click(cards.ExplanationID)
 	if about := r.explanation.About(); about.Index != 7 || about.Term != 1 || r.tree.Find("steps/outlook") != nil {
 		t.Errorf("got the explanation of %+v, want that of entry 7 of term 1 without the question about its successor", about)

@@ -49,7 +49,7 @@ func TestTheLatestOverwriteStaysUntilTheNextAction(t *testing.T) {
 
 				places := r.places()
 				r.tapOn("overwritten/4/7")
-				r.wantCard("Old entry 7 of S4 was overwritten.")
+				r.wantCard("Old entry 7 of S4 was never committed, and was overwritten.")
 				r.checkEntryCard("overwritten/4/7", places)
 
 				r.perform("fire 5 x", "1s", "fire 5 x", "1s")

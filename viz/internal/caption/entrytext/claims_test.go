@@ -39,13 +39,13 @@ var claims = map[string]func(c card, m []string) bool{
 		c.skips[c.entry] = c.promise("skipped", "card")
 		return c.promiseSafety(c.entry, "card") && isApplied == (m[0] == "was")
 	},
-	`<entry> can still be lost`:            func(c card, _ []string) bool { return !c.isCommitted() && c.examAllowsLoss() },
-	`<entry> will be overwritten`:          func(c card, _ []string) bool { return c.promiseOverwrite(c.server, c.entry, "card") },
-	`<entry> can never be committed`:       func(c card, _ []string) bool { return c.promiseLoss(c.entry, "card") },
-	`<entry> was overwritten`:              func(c card, _ []string) bool { return !has(c.server, c.entry) && c.promiseLoss(c.entry, "card") },
-	`<entry> is committed`:                 func(c card, _ []string) bool { return c.isCommitted() },
-	`<entry> is not committed`:             func(c card, _ []string) bool { return !c.isCommitted() },
-	`<entry> is not known to be committed`: func(c card, _ []string) bool { return !c.isCommitted() },
+	`<entry> can still be lost`:                        func(c card, _ []string) bool { return !c.isCommitted() && c.examAllowsLoss() },
+	`<entry> will be overwritten`:                      func(c card, _ []string) bool { return c.promiseOverwrite(c.server, c.entry, "card") },
+	`<entry> can never be committed`:                   func(c card, _ []string) bool { return c.promiseLoss(c.entry, "card") },
+	`<entry> was never committed, and was overwritten`: func(c card, _ []string) bool { return !has(c.server, c.entry) && c.promiseLoss(c.entry, "card") },
+	`<entry> is committed`:                             func(c card, _ []string) bool { return c.isCommitted() },
+	`<entry> is not committed`:                         func(c card, _ []string) bool { return !c.isCommitted() },
+	`<entry> is not known to be committed`:             func(c card, _ []string) bool { return !c.isCommitted() },
 	`<entry> conflicts with a commit`: func(c card, _ []string) bool {
 		differs := func(e raft.Entry) bool {
 			committed := c.view.Ledger.CommittedTerm(e.Index)

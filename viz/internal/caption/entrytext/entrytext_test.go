@@ -74,7 +74,7 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "overwritten, and committed elsewhere", scenario: split + "at 900ms heal\n", at: 2500, subject: entry(1, 4, 1),
-			want: "Old entry 4 of S1 was overwritten. S1, S2, S3, S4 and S5 have another entry at index 4, and that one is safe.",
+			want: "Old entry 4 of S1 was never committed, and was overwritten. S1, S2, S3, S4 and S5 have another entry at index 4, and that one is safe.",
 		},
 		{
 			name: "a removed server", scenario: split + "at 900ms remove s2\n", at: 1200, subject: entry(2, 4, 1),

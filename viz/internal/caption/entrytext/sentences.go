@@ -25,7 +25,7 @@ func (d *describer) verdict(f fate.Fate) string {
 	case f == fate.NeverCommitted:
 		return name + " can never be committed."
 	case f == fate.Gone:
-		return name + " was overwritten."
+		return name + " was never committed, and was overwritten."
 	case f == fate.Committed:
 		return name + " is committed."
 	case f == fate.Conflicting:
