@@ -81,7 +81,7 @@ func TestGeneratedRaftPassesScenariosThatMisleadCheckers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	forEachRaft(t, slow.Count(20, 50), func(t *testing.T, seed uint64, g generated, verdicts map[string]int) {
+	forEachRaft(t, slow.Count(40, 60), func(t *testing.T, seed uint64, g generated, verdicts map[string]int) {
 		if !g.saves {
 			return // the scenarios have crashes or changes of membership
 		}
