@@ -129,8 +129,15 @@ func (j *Judge) recordReply(s *server, m *raft.AppendEntriesReply) {
 func (j *Judge) recordChunkReply(s *server, m *raft.InstallSnapshotReply) {
 	step := s.catchUp.ChunkReply(m)
 	j.recordStep(s, step)
-	if step.Kind == catchup.Chunk {
-		s.catchUp.snapshotBytes = m.Have
+	if step.Kind != catchup.Chunk {
+		return
+	}
+	s.catchUp.snapshotBytes = m.Have
+
+	// A leader that commits makes ever later snapshots, so chunks repair its log only before its first commit.
+	awaitsFirstCommit := raft.Index(j.committed.n) < j.progress.electionGoal
+	if j.progress.allowsSlowRepair && awaitsFirstCommit {
+		j.recordRepairStep(m.Term)
 	}
 }
 

@@ -258,3 +258,24 @@ func TestALeaderGoesBackAlthoughItsHeartbeatsNameIndexZero(t *testing.T) {
 		}
 	}
 }
+
+func TestChunksRepairTheLogOfALeaderOnlyBeforeItsFirstCommit(t *testing.T) {
+	p := ledWith(Config{})
+	p.j.Patient(true)
+	p.commitWith(2)
+	p.elect(1, 2, 2)
+	check := func(have uint64, want bool) {
+		t.Helper()
+		p.chunk(2, have)
+		if got := p.j.Nearer() == p.now; got != want {
+			t.Errorf("%d bytes: got a step of the repair: %t, want %t", have, got, want)
+		}
+	}
+
+	check(10, true)
+	check(10, false)
+	check(20, true)
+	p.replicate(1, 2, 2)
+	p.apply(3, 1)
+	check(30, false)
+}
