@@ -22,18 +22,6 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
-// writeFiles writes executable files below a folder, which it returns. pairs has names and texts.
-func writeFiles(t *testing.T, dir string, pairs ...string) string {
-	t.Helper()
-	for pair := range slices.Chunk(pairs, 2) {
-		name := filepath.Join(dir, pair[0])
-		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o777), os.WriteFile(name, []byte(pair[1]), 0o777)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	return dir
-}
-
 // replaceGo puts a shell script into PATH as the go command.
 func replaceGo(t *testing.T, text string) {
 	t.Setenv("PATH", writeFiles(t, t.TempDir(), "go", "#!/bin/sh\n"+text)+":"+os.Getenv("PATH"))

@@ -2,6 +2,7 @@ package mitlab
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -353,4 +354,16 @@ func TestAGOPATHTreeWithUnusualNamesIsNotJudgedAndNotChanged(t *testing.T) {
 	if status, out = command(t, dir); status != 2 || !strings.Contains(out, "\nraft/election.go:36: r.vtoes undefined") {
 		t.Errorf("status %d:\n%s", status, out)
 	}
+}
+
+// writeFiles writes executable files below a folder, which it returns. pairs has names and texts.
+func writeFiles(t *testing.T, dir string, pairs ...string) string {
+	t.Helper()
+	for pair := range slices.Chunk(pairs, 2) {
+		name := filepath.Join(dir, pair[0])
+		if err := errors.Join(os.MkdirAll(filepath.Dir(name), 0o777), os.WriteFile(name, []byte(pair[1]), 0o777)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
 }
