@@ -9,11 +9,11 @@ import (
 	"raftarium/viz/scene/internal/thing"
 )
 
-// PointAt finds the operations to highlight: those under the pointer, or else those of the selection. A view
-// that shows operations calls it first.
+// PointAt finds the operations to highlight: those under the pointer, or else those of the selection, unless
+// its card marks them. A view that shows operations calls it first.
 func (cv *Canvas) PointAt(v *cluster.View) {
 	cv.pointed = cv.appendOperations(cv.pointed[:0], v, cv.Hover)
-	if len(cv.pointed) == 0 {
+	if len(cv.pointed) == 0 && !cv.HasMarked() {
 		cv.pointed = cv.appendOperations(cv.pointed, v, cv.Selected)
 	}
 }

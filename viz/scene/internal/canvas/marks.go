@@ -14,12 +14,15 @@ type Marks struct {
 	Selected, Hover thing.Thing
 	// Causes are the things that led to a violation.
 	Causes []thing.Thing
-	// Marked are the things that the sentence of a figure is about.
+	// Marked are the things that a card or a beat of the book is about. They replace the subject of the caption.
 	Marked []thing.Thing
 }
 
-// IsMarked reports whether the sentence of a figure is about a thing.
+// IsMarked reports whether a card or a beat of the book is about a thing.
 func (m *Marks) IsMarked(t thing.Thing) bool { return slices.Contains(m.Marked, t) }
+
+// HasMarked reports whether any thing is marked.
+func (m *Marks) HasMarked() bool { return len(m.Marked) > 0 }
 
 // Picked reports whether a thing is selected or under the pointer.
 func (m *Marks) Picked(t thing.Thing) bool { return m.Selected == t || m.Hover == t }

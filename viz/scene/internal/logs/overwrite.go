@@ -225,3 +225,7 @@ func (lt *table) strike(e *raft.Entry, r draw.Rect, ink draw.Color) {
 	lt.List.Line(ink.Fade(0.8), lt.Pt(1), draw.Point{X: r.X + 2, Y: middle + rise}, draw.Point{X: r.X + r.W - 2, Y: middle - rise})
 	lt.marks |= markStruck
 }
+
+func (lt *table) shownOverwritten(s *cluster.ServerView, i raft.Index) *raft.Entry {
+	return facts.Overwritten(s, i)
+}

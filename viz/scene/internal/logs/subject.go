@@ -9,31 +9,15 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
 )
 
-// showsSubject reports whether the subject's index has a column of its own in the view.
+// showsSubject reports whether the subject's index has a column of its own in the view, and gets a frame.
 func (lt *table) showsSubject() bool {
-	return lt.in.Subject.Reason == nil && !lt.in.Subject.Failed && lt.hasColumn(lt.in.Subject.Index)
-}
-
-func (lt *table) hasColumn(i raft.Index) bool {
-	return i >= lt.from && i <= lt.to && i > lt.shared && !lt.dense
-}
-
-// reasonBand draws the band behind a server's row at y, if the reason on the card of an entry names the server.
-func (lt *table) reasonBand(s *cluster.ServerView, y float32) {
-	if !lt.in.Subject.Reason.Names(s.ID) {
-		return
-	}
-	margin := lt.Pt(5)
-	overhang := min(lt.Pt(4), (lt.row-lt.height)/2)
-	band := draw.Rect{X: lt.left - margin, Y: y - overhang, W: lt.right - lt.left + 2*margin, H: lt.height + 2*overhang}
-	if lt.in.Subject.Reason.Lacks {
-		lt.List.DashedBox(band, lt.radius(), 0, lt.Theme.Warning, lt.Pt(1.5), lt.Pt(8), lt.Pt(5))
-	} else {
-		lt.List.Rect(band, lt.radius(), lt.Theme.Accent.Fade(0.16))
-	}
+	i := lt.in.Subject.Index
+	hasColumn := i >= lt.from && i <= lt.to && i > lt.shared && !lt.dense
+	return hasColumn && !lt.HasMarked() && !lt.in.Subject.Failed
 }
 
 // subjectHasRival reports whether a row has another entry than the subject at its index. A frame around the
@@ -47,11 +31,13 @@ func (lt *table) subjectHasRival() bool {
 }
 
 // frameCells draws the frames in a server's row at y: those of a lesson's cells, or that of the subject if its
-// column has none. The frame of a reason replaces both.
+// column has none. The frames of marked things replace both.
 func (lt *table) frameCells(s *cluster.ServerView, y float32) {
-	if reason := lt.in.Subject.Reason; reason != nil {
-		if reason.Names(s.ID) && s.Raft.Entry(reason.Index) != nil && lt.hasColumn(reason.Index) {
-			lt.frameSpan(reason.Index, reason.Index, y)
+	if lt.HasMarked() {
+		for i := max(lt.from, lt.shared+1); i <= lt.to && !lt.dense; i++ {
+			if lt.cellIsMarked(s, i) {
+				lt.frameSpan(i, i, y)
+			}
 		}
 		return
 	}
@@ -64,6 +50,18 @@ func (lt *table) frameCells(s *cluster.ServerView, y float32) {
 	if lt.showsSubject() && lt.subjectHasRival() && lt.hasOrHadSubject(s) {
 		lt.frameSpan(lt.in.Subject.Index, lt.in.Subject.Index, y)
 	}
+}
+
+// cellIsMarked reports whether a server's cell is marked, or the operation of an entry that the cell shows.
+func (lt *table) cellIsMarked(s *cluster.ServerView, i raft.Index) bool {
+	isMarked := func(e *raft.Entry) bool {
+		if e == nil {
+			return false
+		}
+		op := lt.Entries.Decode(e).ID
+		return lt.IsMarked(thing.OfCell(s.ID, i)) || lt.IsMarked(thing.OfOperation(op.Client, op.Seq))
+	}
+	return isMarked(s.Raft.Entry(i)) || isMarked(lt.shownOverwritten(s, i))
 }
 
 // hasOrHadSubject reports whether a server stores the subject's entry, or has overwritten it.

@@ -67,7 +67,7 @@ func (a *arranger) clientRow(box draw.Rect, n int) draw.Rect {
 
 	reserved := min(row.H, a.Pt(cardForms[0].most.Y))
 	taken := max(a.shared.rect.H, reserved) + a.Pt(8)
-	if len(a.in.Places) > 0 { // a figure must show the messages between a client and the server below it
+	if a.in.isFigure() { // a figure must show the messages between a client and the server below it
 		taken += a.Pt(messageRoom)
 	}
 	box.Y += taken

@@ -92,7 +92,7 @@ func (st *stage) train(list []bead, m *cluster.MessageView) []bead {
 // beads places the beads of a message behind its tip. A bead that would cover a text has no letter.
 func (st *stage) beads(g *Geometry, w *path, at *spot, beads []bead, r float32) {
 	ops := st.mem.carried[:0]
-	someStandOut := st.Highlights() || st.in.Subject.Operation.Kind == thing.Operation
+	someStandOut := st.Highlights() || st.subjectOperation().Kind == thing.Operation
 	if at.lettered && someStandOut {
 		ops = st.Entries.AppendCarried(ops, at.m)
 		st.mem.carried = ops
@@ -149,7 +149,7 @@ const (
 // weightOf returns the weight of an operation's letter. While the user points at an operation, the
 // subject stresses none.
 func (st *stage) weightOf(op facts.OpID) letterWeight {
-	subject := &st.in.Subject.Operation
+	subject := st.subjectOperation()
 	switch {
 	case subject.Kind != thing.Operation || st.Highlights():
 		return letterUsual

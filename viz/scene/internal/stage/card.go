@@ -69,7 +69,7 @@ func (st *stage) cardContents(c *cluster.ClientView, p *clientPlace) {
 	}
 
 	state := st.clientState(c, p)
-	isOnlyMark := st.in.InTurns || len(st.in.Places) > 0 // a puzzle and a figure mark no other clients
+	isOnlyMark := st.in.InTurns || st.in.isFigure() // a puzzle and a figure mark no other clients
 	if isOnlyMark && st.IsCause(thing.OfClient(c.ID)) {
 		state.color = st.Theme.Danger
 	}

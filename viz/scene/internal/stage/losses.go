@@ -41,9 +41,9 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 		size = 4 * unit
 		opacity *= 0.7
 	}
-	if st.IsMarked(me) {
+	if st.tracesMessages() && st.IsMarked(me) {
 		st.markedLine(&w, along) // an arrow that went on past the cross would say that the message arrives
-	} else if st.marksMessage() {
+	} else if st.tracesMessages() {
 		opacity *= faint
 	}
 	color := st.messageColor(m)
@@ -56,9 +56,7 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 	}
 
 	st.CauseRing(me, at.p, 12*unit)
-	if st.Selected == me || st.carriesHighlighted(m) {
-		st.List.DashedCircle(at.p, 11*unit+2, 0, st.Theme.Text, 1.75, 3, 3)
-	}
+	st.messageRing(me, at.p, 11*unit+2, st.Selected == me || st.carriesHighlighted(m))
 	st.Take(plane.Around(at.p, 12*unit, g.Area))
 	if st.labelsMessages() || st.IsMarked(me) {
 		st.addLossLabel(&at, opacity)

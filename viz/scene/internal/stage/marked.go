@@ -14,9 +14,30 @@ const faint = 0.3
 // arrowMargin is the gap between the line of a marked message and a server.
 const arrowMargin = 3
 
-// marksMessage reports whether a beat of the book is about a message.
-func (st *stage) marksMessage() bool {
-	return slices.ContainsFunc(st.Marked, func(t thing.Thing) bool { return t.Kind == thing.Message })
+// subjectOperation returns the operation whose letter stands out, or the zero Thing.
+func (st *stage) subjectOperation() thing.Thing {
+	if !st.HasMarked() {
+		return st.in.Subject.Operation
+	}
+	if i := slices.IndexFunc(st.Marked, func(t thing.Thing) bool { return t.Kind == thing.Operation }); i >= 0 {
+		return st.Marked[i]
+	}
+	return thing.Thing{}
+}
+
+// tracesMessages reports whether a beat of the book is about a message. The still picture then shows its whole path.
+func (st *stage) tracesMessages() bool {
+	return st.in.isFigure() && slices.ContainsFunc(st.Marked, func(t thing.Thing) bool { return t.Kind == thing.Message })
+}
+
+// messageRing draws the ring of a message that is marked, or at which the user points.
+func (st *stage) messageRing(me thing.Thing, at draw.Point, r float32, pointedAt bool) {
+	switch {
+	case st.IsMarked(me):
+		st.List.Circle(at, r, 0, st.Theme.Accent, st.Pt(2.5))
+	case pointedAt:
+		st.List.DashedCircle(at, r, 0, st.Theme.Text, 1.75, 3, 3)
+	}
 }
 
 // wholeArrow draws the path of a marked message from its sender to its receiver. A message that pauses on its way would

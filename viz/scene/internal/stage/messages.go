@@ -137,11 +137,12 @@ func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
 	me := thing.OfMessage(m.ID)
 	picked := st.Picked(me) || st.IsCause(me) || st.IsMarked(me)
 	color := st.messageColor(m)
-	if st.IsMarked(me) {
+	if st.tracesMessages() {
+		if !st.IsMarked(me) {
+			st.List.Circle(at.p, 3.5*unit, color.Fade(faint), 0, 0)
+			return
+		}
 		st.wholeArrow(&w)
-	} else if st.marksMessage() {
-		st.List.Circle(at.p, 3.5*unit, color.Fade(faint), 0, 0)
-		return
 	}
 	if m.Copy { // a duplicate has a faint second shape behind it
 		st.List.Circle(w.at(at.tail-r), r, color.Fade(0.35), 0, 0)
@@ -168,9 +169,7 @@ func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
 
 	ring := max(r, 8*unit) + 5
 	highlighted := !at.lettered && st.carriesHighlighted(m) // a letter has its own ring
-	if highlighted || st.Picked(me) {
-		st.List.DashedCircle(at.p, ring, 0, st.Theme.Text, 1.75, 3, 3)
-	}
+	st.messageRing(me, at.p, ring, highlighted || st.Picked(me))
 	st.CauseRing(me, at.p, ring)
 	if picked || st.wantsLabel(g, &at) {
 		st.addLabel(&at, picked)

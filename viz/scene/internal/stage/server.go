@@ -74,22 +74,13 @@ func (st *stage) rings(g *Geometry, s *cluster.ServerView, c draw.Point, r float
 
 // subjectRing draws the ring of the subject around a server, unless it has the ring of the user.
 func (st *stage) subjectRing(g *Geometry, id raft.ID, c draw.Point, r float32) {
-	isNamed := st.in.Subject.Server == id && !g.hasShore(g.server(id)) // the ring would cover the shore
-	reason := st.in.Subject.Reason
-	if reason != nil {
-		isNamed = reason.Names(id)
-	}
+	isNamed := st.in.Subject.Server == id && !st.HasMarked() && !g.hasShore(g.server(id)) // the ring would cover the shore
 	isSubject := isNamed || st.IsMarked(thing.OfServer(id))
 	if !isSubject || st.Picked(thing.OfServer(id)) {
 		return
 	}
 	st.List.Clip(draw.Rect{}) // the highest server has no room for the ring
-	radius, stroke := r+st.subjectGap(r), max(r*0.05, 2)
-	if reason != nil && reason.Lacks {
-		st.List.DashedCircle(c, radius, 0, st.Theme.Warning, stroke, st.Pt(8), st.Pt(5))
-	} else {
-		st.List.Circle(c, radius, 0, st.Theme.Accent, stroke)
-	}
+	st.List.Circle(c, r+st.subjectGap(r), 0, st.Theme.Accent, max(r*0.05, 2))
 	st.List.Clip(g.Area)
 }
 
