@@ -11,11 +11,11 @@ func TestALostReplyOnAFirstVisit(t *testing.T) {
 	r.more("faults")
 	r.tap("button/lose")
 	r.tap(r.saying("tip/next", "Fire 5 Appends"))
-	r.saying("tip", "The retry did no harm")
+	r.saying("tip", "was applied only once")
 	r.state("no violation", func(s State) bool { return len(s.Verdict.Violations) == 0 })
 
 	r.tap(r.saying("tip/next", "without the table"))
-	r.saying("tip", "The retry took effect again")
+	r.saying("tip", "was applied again")
 	verdict := r.paused().Verdict
 	if futures := r.futures(); len(verdict.Violations) == 0 || len(futures) != 2 {
 		t.Errorf("got the futures %v and the verdict %+v, want two futures and a violation", futures, verdict)

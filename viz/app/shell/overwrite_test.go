@@ -49,7 +49,7 @@ func TestTheLatestOverwriteStaysUntilTheNextAction(t *testing.T) {
 
 				places := r.places()
 				r.tapOn("overwritten/4/7")
-				r.wantCard("Old entry 7 of S4 was never committed, and was overwritten.")
+				r.wantCard("F was overwritten at index 7, retried, and applied once at index ")
 				r.checkEntryCard("overwritten/4/7", places)
 
 				r.perform("fire 5 x", "1s", "fire 5 x", "1s")

@@ -117,7 +117,8 @@ func (m *model) proposedNode(now voice.Sentence) string {
 // card has its own step.
 func (s *Shell) highlightedID() string {
 	_, task := s.guide.Task()
-	cardHasStep := s.showsCue() || slices.ContainsFunc(s.headlineIn.Buttons, func(b ui.Button) bool { return b.Kind == ui.Primary })
+	isPrimary := func(b ui.Button) bool { return b.Kind == ui.Primary }
+	cardHasStep := s.showsCue() || slices.ContainsFunc(s.headlineIn.Buttons, isPrimary) || slices.ContainsFunc(s.captionCard.Buttons, isPrimary)
 	examHidesSentence := s.showsOutlook() || s.invitesQuestions()
 	if task || cardHasStep || examHidesSentence || s.showsFailure() {
 		return ""

@@ -12,11 +12,19 @@ import (
 
 // This file starts the futures that the tips offer.
 
-// replayWithoutSessions starts a future in which the session table is off just before an event needs it.
-// Everything up to that event is the same run.
+// replayWithoutSessions starts a future in which the session table is off, and plays the retry. The future
+// begins at the loss of the reply. If the user has acted between that and the retry, it begins after the last such
+// action, so that the table is the only difference between the two futures.
 func (m *model) replayWithoutSessions(i tips.ReplayWithoutSessions) {
+	start := i.Lost
+	for _, step := range m.player.World.Performed() {
+		if step.Event < i.Recognized {
+			start = max(start, step.Event)
+		}
+	}
+
 	m.leave()
-	m.player.JumpToEvent(i.Recognized-1, playback.Arrival{Arrived: func() {
+	m.player.JumpToEvent(start, playback.Arrival{Arrived: func() {
 		if m.act(script.Without{Rules: []string{rule.SessionTable}}, "") == nil {
 			m.tips.FollowLostReply(i.Since)
 			m.player.Playing = true

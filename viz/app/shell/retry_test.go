@@ -1,7 +1,7 @@
 package shell
 
 import (
-	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -9,20 +9,25 @@ import (
 	"raftarium/internal/slow"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/caption/voice"
-	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/playback"
 )
 
-// awaitTip lets ticks pass until a tip has a title, for at most 15 s of the user's time.
+// awaitTip lets ticks pass until a tip has a text in its bold sentence, for at most 15 s of the user's time.
 func (r *rig) awaitTip(title string) string {
 	r.t.Helper()
-	for i := 0; i < 15*TicksPerSecond && !strings.Contains(r.tipNow().Title, title); i++ {
+	for i := 0; i < 15*TicksPerSecond && !strings.Contains(r.tipNow().Verdict, title); i++ {
 		r.Update(Tick{Size: r.size})
 	}
 	r.Layout()
 	r.find("tip", title)
 	return r.node("tip/text").Label
+}
+
+// showsTip reports whether the screen has the card of a tip.
+func (r *rig) showsTip() bool {
+	r.Layout()
+	return r.tree.Find("tip") != nil
 }
 
 // x returns the leader's value of the first key.
@@ -42,19 +47,19 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 			}
 			r.click("button/lose")
 			r.click("tip/next")
-			r.awaitTip("reply is lost")
+			r.awaitTip("is lost")
 			token := r.player.World.LostReply().Op.Value
-			if text := r.awaitTip("no harm"); !strings.Contains(text, "The Append of "+token+" took effect once") || !strings.Contains(text, r.x()) || len(r.x()) != 5 {
+			if text := r.awaitTip("only once"); !strings.Contains(text, " retried, but "+token+" was applied only once.") || len(r.x()) != 5 {
 				t.Fatalf("seed %d: x is %s, and the tip says %q", seed, r.x(), text)
 			}
 			checkLayout(t, r)
 			once := r.x()
 			r.click("tip/next")
-			if text := r.awaitTip("again"); r.x() != once+token || !strings.Contains(text, r.x()) || r.player.Playing {
+			if text := r.awaitTip("applied again"); r.x() != once+token || !strings.Contains(text, r.x()) || r.player.Playing {
 				t.Fatalf("seed %d: x is %s after %s, and the tip says %q", seed, r.x(), once, text)
 			}
 			checkLayout(t, r)
-			if r.click("tip/next"); r.screen.Tab() != onscreen.TabFutures || r.cardNow().ID != headline.SentenceID {
+			if r.click("tip/next"); r.screen.Tab() != onscreen.TabFutures || r.showsTip() {
 				t.Errorf("seed %d: the comparison does not open", seed)
 			}
 			r.key("ArrowUp")
@@ -65,24 +70,26 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 	}
 }
 
-func TestBothLastTipsOfALostReplyLeadToTheDueLesson(t *testing.T) {
+func TestTheLastTipOfALostReplyLeadsToTheDueLesson(t *testing.T) {
 	slow.Test(t, "plays the first visit frame by frame")
 	for _, size := range []draw.Point{laptop, {X: 1000, Y: 700}, handset, {X: 388, Y: 664}, {X: 360, Y: 640}, {X: 320, Y: 568}} {
-		for _, replays := range []bool{false, true} {
-			r := open(t, size).lead()
-			r.perform("lose reply")
-			r.click("tip/next")
-			r.awaitTip("no harm")
-			if replays {
-				r.click("tip/next")
-				r.awaitTip("again")
-			}
+		r := open(t, size).lead()
+		r.perform("lose reply")
+		r.click("tip/next")
+		for _, phase := range []string{"only once", "applied again"} {
+			r.awaitTip(phase)
 			checkLayout(t, r)
-			r.node("tip/next")
-			r.click("tip/lesson")
-			if title := r.stopsTitle(); title != "Introduction" || r.tipNow().Title != "" {
-				t.Errorf("at %v, the tip opens %q", size, title)
+			r.checkCardTextFits("tip")
+			if phase == "only once" {
+				r.click("tip/next")
 			}
+		}
+		if size.X < 360 { // there is room for one button only
+			continue
+		}
+		r.click("tip/other")
+		if title := r.stopsTitle(); title != "Introduction" || r.showsTip() {
+			t.Errorf("at %v, the tip opens %q", size, title)
 		}
 	}
 }
@@ -90,14 +97,14 @@ func TestBothLastTipsOfALostReplyLeadToTheDueLesson(t *testing.T) {
 func TestAnArmedLossLeavesOtherActionsToTheSentence(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.click("button/lose")
-	r.find("tip/text", "Press "+r.node("tip/next").Label+".")
+	r.find("tip/next", "Fire 5 Appends")
 	r.click("button/crash")
-	if r.cardNow().ID != headline.SentenceID {
-		t.Fatalf("the tip %q hides the crash", r.tipNow().Title)
+	if r.showsTip() {
+		t.Fatalf("the tip %q hides the crash", r.tipNow().Verdict)
 	}
 	r.perform("1s", "append c1 x A")
 	r.player.Playing = true
-	if text := r.awaitTip("reply is lost"); !strings.Contains(text, "its Append of A took effect") {
+	if text := r.awaitTip("is lost"); !strings.Contains(text, "C1 cannot know whether A was applied") {
 		t.Errorf("the tip says %q", text)
 	}
 }
@@ -106,15 +113,15 @@ func TestAnActionAfterTheLossBringsTheSentenceBack(t *testing.T) {
 	r := open(t, laptop).lead()
 	r.perform("lose reply", "append c2 x A")
 	r.player.Playing = true
-	r.awaitTip("reply is lost")
+	r.awaitTip("is lost")
 	r.click("button/crash")
-	if r.cardNow().ID != headline.SentenceID {
-		t.Fatalf("the tip %q hides the crash", r.tipNow().Title)
+	if r.showsTip() {
+		t.Fatalf("the tip %q hides the crash", r.tipNow().Verdict)
 	}
 	r.perform("2s")
-	r.awaitTip("no harm")
+	r.awaitTip("only once")
 	r.click("tip/next")
-	r.awaitTip("Without the session table")
+	r.awaitTip("no server recognizes it")
 }
 
 func TestADroppedReplyIsExplainedToo(t *testing.T) {
@@ -130,11 +137,11 @@ func TestADroppedReplyIsExplainedToo(t *testing.T) {
 		}
 	}
 	r.key("Space")
-	r.awaitTip("reply is lost")
+	r.awaitTip("is lost")
 	r.find("note/", "reply to C1 is lost")
-	r.awaitTip("no harm")
+	r.awaitTip("only once")
 	r.find("note/", "from its session table")
-	if r.key("L"); r.cardNow().ID != headline.SentenceID {
+	if r.key("L"); r.showsTip() {
 		t.Error("the tip outlives the next action")
 	}
 }
@@ -147,11 +154,11 @@ func TestTheTipFollowsARetryIntoTheLogOfANewLeader(t *testing.T) {
 		r.must(r.Do(line))
 	}
 	r.player.Playing, r.settings.Speed = true, playback.InitialSpeed
-	if text := r.awaitTip("no harm"); !strings.Contains(text, "skipped entry 2") {
+	if text := r.awaitTip("only once"); !strings.Contains(text, "skipped the copy at index 2") {
 		t.Error(text)
 	}
 	r.click("tip/next")
-	if r.awaitTip("again"); r.x() != "AA" {
+	if r.awaitTip("applied again"); r.x() != "AA" {
 		t.Errorf("x is %s", r.x())
 	}
 }
@@ -179,7 +186,7 @@ func TestTheTipOfARetriedSwapStatesItsResult(t *testing.T) {
 		r := open(t, wide).lead()
 		r.perform("put c1 x old", "500ms", "lose reply c1", line)
 		r.player.Playing = true
-		if text := r.awaitTip("no harm"); !strings.Contains(text, "executed once, and "+want) || strings.Contains(text, "took effect") {
+		if text := r.awaitTip("only once"); !strings.Contains(text, "The comparison "+want) || strings.Contains(text, "took effect") {
 			t.Errorf("after %s, the tip says %q", line, text)
 		}
 	}
@@ -189,46 +196,113 @@ func TestAnArmedLossLeavesABlockedClusterToTheSentence(t *testing.T) {
 	for _, fault := range []string{"crash s1 s2 s3", "pause all", "partition s1 s2 | s3 s4 | s5", "loss 100%"} {
 		r := open(t, laptop).lead()
 		r.perform(fault, "lose reply", "2s")
-		if r.tipNow().Title != "" || r.sentenceNow().Next == voice.NoStep || r.sentenceNow().Next == voice.Fire {
-			t.Errorf("after %q, the tip is %q, and the sentence %q", fault, r.tipNow().Text, r.sentenceNow().Text)
+		if r.tipNow().Verdict != "" || r.sentenceNow().Next == voice.NoStep || r.sentenceNow().Next == voice.Fire {
+			t.Errorf("after %q, the tip is %q, and the sentence %q", fault, r.tipNow().String(), r.sentenceNow().Text)
 		}
 		for _, remedy := range []string{"restart all", "resume all", "heal", "loss 0%"} {
 			r.perform(remedy)
 		}
 		r.perform("2s", "append c1 x A")
 		r.player.Playing = true
-		r.awaitTip("reply is lost")
+		r.awaitTip("is lost")
 	}
 }
 
-// A crash of the leader during a burst makes several clients retry at almost the same time.
-func TestTheSessionTableShowsTheRetryOfTheCaption(t *testing.T) {
-	retries := 0
-	for _, tab := range []string{"tab/cluster", "tab/keys"} {
-		for delay := 20; delay <= 50; delay += slow.Count(15, 3) {
-			r := open(t, laptop).lead()
-			r.click(tab)
-			r.perform("fire 5 x", fmt.Sprint(delay, "ms"), "crash leader")
-			r.player.Playing = true
-			for end := r.view.Now.Add(time.Second); r.view.Now < end; {
-				r.model.tick()
-				caption := r.sentenceNow()
-				if !strings.Contains(caption.Text, "session table") {
-					continue
+func TestTheReplayWithoutTheTablePlaysTheRetry(t *testing.T) {
+	for seed := range uint64(slow.Count(2, 8)) {
+		r := open(t, laptop)
+		r.Apply(newSeed{seed})
+		r.lead().perform("lose reply")
+		r.click("tip/next")
+		r.awaitTip("only once")
+		lost := r.player.World.LostReply()
+		r.click("tip/next")
+
+		ticks := map[string]int{} // for which the user sees each step
+		for i := 0; i < 30*TicksPerSecond && !r.tipNow().Violated; i++ {
+			r.Update(Tick{Size: r.size})
+			if !r.client(lost.Client).TimedOut {
+				ticks["the wait"]++
+			}
+			for _, m := range r.view.InFlight {
+				if m.From.Client == lost.Client {
+					ticks["the retry"]++
+					break
 				}
-				r.Layout()
-				shown := r.tree.Find("stage/duplicate")
-				if shown == nil {
-					continue
-				}
-				retries++
-				if client := caption.Subject.Operation.Client; !strings.Contains(shown.Value, fmt.Sprintf("C%d #", client)) {
-					t.Fatalf("%s, crash after %d ms: the caption is %q, but the picture has %q", tab, delay, caption.Text, shown.Value)
-				}
+			}
+			if leader := r.view.Leader(); leader.Raft.Last() > leader.Raft.Commit && r.client(lost.Client).TimedOut {
+				ticks["the second entry"]++
+			}
+		}
+		for _, step := range []string{"the wait", "the retry", "the second entry"} {
+			if got, want := ticks[step], TicksPerSecond*2/3; got < want {
+				t.Errorf("seed %d: the replay shows %s for %d ticks, want at least %d", seed, step, got, want)
+			}
+		}
+		if !r.tipNow().Violated {
+			t.Errorf("seed %d: the replay ends with %q, want the violation", seed, r.tipNow())
+		}
+	}
+}
+
+// The network duplicates requests, so a session table may meet one although its client has not retried.
+func TestTheCardOfALostReplyNamesARetryOnlyIfTheClientSentOne(t *testing.T) {
+	seen := map[bool]int{}
+	for seed := range uint64(6) {
+		r := open(t, laptop)
+		r.Apply(newSeed{seed})
+		r.lead()
+		leader := serverWord(r.leader())
+		r.perform("append c1 x A", "500ms", "lose reply", "append c1 x B", "100ms")
+		if seed%2 == 0 {
+			r.perform("resend c1 -> " + leader)
+		}
+		for !strings.Contains(r.tipNow().Verdict, "only once") && r.view.Now < 3e9 {
+			r.Apply((*model).stepEvent)
+		}
+		hasRetried := r.client(1).Try > 1
+		seen[hasRetried]++
+		if got := r.tipNow().Verdict; strings.Contains(got, "retried") != hasRetried || !strings.Contains(got, "only once") {
+			t.Errorf("seed %d: C1 is at try %d, and the card says %q", seed, r.client(1).Try, got)
+		}
+	}
+	if seen[true] == 0 || seen[false] == 0 {
+		t.Errorf("got the cases %v, want some with a retry and some without", seen)
+	}
+}
+
+func TestALostReplyMovesNothingAndHasOneCard(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		r := open(t, size).lead()
+		r.perform("fire 5 x", "500ms")
+		stage, logs := r.areas.Stage, r.areas.Logs
+		r.perform("lose reply", "append c4 x N")
+		r.player.Playing = true
+		for _, phase := range []string{"The reply to C4 is lost.", "C4 retries N.", "C4 retried, but N was applied only once."} {
+			r.awaitTip(phase)
+			r.checkCardTextFits("tip")
+			if r.areas.Stage != stage || r.areas.Logs != logs || r.tree.Find("sentence/text") != nil {
+				t.Errorf("at %v, %q moves the picture, or has a second text", size, phase)
+			}
+			if got := r.textsIn(r.node("client/4").Rect); phase == "C4 retries N." && size == laptop && !slices.Contains(got, "retries") {
+				t.Errorf("the box of C4 says %q, want retries", got)
 			}
 		}
 	}
-	if retries == 0 {
-		t.Error("no picture shows the retry of its caption")
+}
+
+func TestTheKeyboardAndTheBackgroundReachTheCardOfALostReply(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.perform("lose reply")
+	for range 12 {
+		if r.key("Tab"); strings.HasPrefix(r.focus, "tip/") {
+			break
+		}
+	}
+	if !strings.HasPrefix(r.focus, "tip/") {
+		t.Errorf("Tab ends at %q, want a button of the card", r.focus)
+	}
+	if r.clickAt(r.areas.Stage.Center()); r.showsTip() {
+		t.Error("the card outlasts a click on the background")
 	}
 }

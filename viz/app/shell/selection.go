@@ -1,7 +1,6 @@
 package shell
 
 import (
-	"raftarium/netsim"
 	"raftarium/viz/internal/player/choices"
 	"raftarium/viz/scene"
 )
@@ -10,10 +9,9 @@ import (
 type selection struct {
 	selected scene.Thing
 	hover    scene.Thing
-	frozen   netsim.EventID // the message on which the run was paused, 0 if none
-	byMenu   bool           // the thing is selected only while its menu is open
-	quiet    bool           // a card has selected the thing, so it does not open Details
-	card     *thingCard     // the open card of the selected thing, or nil
+	byMenu   bool       // the thing is selected only while its menu is open
+	quiet    bool       // a card has selected the thing, so it does not open Details
+	card     *thingCard // the open card of the selected thing, or nil
 	// beforeCell is the target of the commands at the time when a cell was selected.
 	beforeCell scene.Thing
 }
@@ -61,18 +59,6 @@ func (i Select) apply(m *model) {
 	m.setSelected(i.Thing)
 	m.screen.CloseMenu()
 	m.explanation.Close()
-	if i.Thing.Kind != scene.Message {
-		m.frozen = 0
-	}
-}
-
-// freeze pauses the run on a message.
-func (m *model) freeze(message scene.Thing) {
-	m.setSelected(message)
-	m.player.Halt()
-	m.pause.chosen = true
-	m.frozen = message.Message
-	m.explanation.Close()
 }
 
 // forget clears references to things that no longer exist.
@@ -82,9 +68,6 @@ func (m *model) forget() {
 	}
 	if !m.choices().Exists(m.beforeCell) {
 		m.beforeCell = scene.Thing{}
-	}
-	if m.frozen != 0 && m.view.Message(m.frozen) == nil {
-		m.frozen = 0
 	}
 	if m.screen.Menu() != nil && !m.choices().Exists(m.screen.Menu().Of) {
 		m.screen.CloseMenu()

@@ -9,11 +9,8 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/frame/headline"
 	"raftarium/viz/internal/panel/logs"
 	"raftarium/viz/internal/panel/stage"
-	"raftarium/viz/internal/panel/tips"
-	"raftarium/viz/scene"
 )
 
 // lostShown is the real time for which a lost message stays visible.
@@ -48,26 +45,6 @@ func (m *model) lastActionTime() netsim.Time {
 		return 0
 	}
 	return lastAction(m.player.World.Performed()).At
-}
-
-// tellsOfAnotherOperation reports whether the text above the picture is about another operation than the latest
-// duplicate. Several clients may retry at once, and the session table of one would seem to explain the other.
-func (s *Shell) tellsOfAnotherOperation() bool {
-	duplicate := s.view.Service.Duplicate.Of
-	if duplicate == nil {
-		return false
-	}
-	var told scene.Thing
-	switch {
-	case s.hasEntryCard():
-		told = s.card.text.Retry
-	case s.headlineIn.ID == tips.ID:
-		lost := s.player.World.LostReply()
-		told = scene.ThingOperation(lost.Client, lost.Seq)
-	case s.headlineIn.ID == headline.SentenceID:
-		told = s.headlineIn.Subject.Operation
-	}
-	return told.Client != 0 && told != scene.ThingOperation(duplicate.Client, duplicate.Seq)
 }
 
 // overwritesSince returns the event from which an overwrite stays in view: that of the last action. It is 0 if

@@ -12,7 +12,6 @@ import (
 	"raftarium/docs/scenarios"
 	"raftarium/internal/slow"
 	"raftarium/netsim"
-	"raftarium/viz/internal/caption/entrytext"
 	"raftarium/viz/internal/dialog/library"
 	"raftarium/viz/internal/frame/headline"
 	"raftarium/web/link"
@@ -100,7 +99,7 @@ func TestNoInputPassesAnOpenQuestion(t *testing.T) {
 	keys := []string{"End", "Home", "Space", "ArrowRight", "ArrowLeft", "Shift+ArrowRight", "PageDown", "PageUp", "ArrowDown", "V", "]"}
 	for seed := range uint64(slow.Count(1, 4)) {
 		rng, r := rand.New(rand.NewPCG(seed, 1)), open(t, wide).quizAt(quizAnswer)
-		r.Apply(explainEntry(entrytext.At(r.view, 1, 2, false))) // a story that knows later events
+		r.explainCell(1, 2) // a story that knows later events
 		r.settle()
 		r.Apply(headline.GoToStop(quizAsk))
 		for range 40 {

@@ -18,7 +18,7 @@ import (
 	"raftarium/viz/ui"
 )
 
-// thingCard is the open card of the selected server, client or entry.
+// thingCard is the open card of the selected server, client, entry or message.
 type thingCard struct {
 	// node is the node beside which the card stands. A server may have several.
 	node string
@@ -26,10 +26,8 @@ type thingCard struct {
 	byPointer bool
 	drawn     bool
 
-	// These fields belong to the card of an entry.
-	entry  entrytext.Subject
-	text   entrytext.Text // of the last layout
-	covers captionNews
+	entry  entrytext.Subject // of the card of an entry
+	covers captionNews       // of a card in the place of the caption
 }
 
 // hasCard reports whether a thing has a card in place of a menu.
@@ -102,7 +100,9 @@ func (m *model) sendFromCard(kind kv.Kind) {
 // openCardDetails replaces the card with Details.
 func (m *model) openCardDetails() {
 	if m.hasEntryCard() {
-		explainEntry(m.card.entry).apply(m)
+		entry := m.card.entry
+		Select{m.selected}.apply(m)
+		m.explain(entry)
 		return
 	}
 	m.screen.CloseMore()
@@ -116,7 +116,7 @@ func (m *model) openCardMenu() {
 	m.performFromCard(showMenu{popup.Menu{Of: t, Centered: true}, list})
 }
 
-// otherActions returns the actions on a server or a client that its card has no button for.
+// otherActions returns the actions on a thing that its card has no button for.
 func (m *model) otherActions(t scene.Thing) []widget.Item {
 	if m.player.Recording != nil {
 		return nil
@@ -156,7 +156,7 @@ const largestCard = 1.8
 // drawCard draws the card of the selection, and moves the focus into it and back.
 func (s *Shell) drawCard() {
 	// On the way of a jump, the selection may be a server that does not exist yet.
-	hasSubject := s.hasEntryCard() || (hasCard(s.selected) && s.choices().Exists(s.selected))
+	hasSubject := s.hasCaptionCard() || (hasCard(s.selected) && s.choices().Exists(s.selected))
 	if s.card != nil && (s.screen.Modal() || s.armed() || !hasSubject) {
 		s.closeCard()
 		s.dirty = true // this layout has drawn the selection
@@ -178,8 +178,8 @@ func (s *Shell) drawCard() {
 	}
 	c := &s.ctx
 	c.Focus = s.focus
-	if s.hasEntryCard() {
-		s.drawEntryCard()
+	if s.hasCaptionCard() {
+		s.drawCaptionCard()
 	} else {
 		s.drawFloatingCard()
 	}
@@ -202,9 +202,9 @@ func (s *Shell) focusCard() {
 	switch {
 	case s.cardHasFields():
 		s.focus = s.cards.NextField()
-	case s.visible:
+	case s.visible && !s.hasCaptionCard():
 		s.focus = s.cards.FirstControl()
-	default: // a program has opened it, and Space must not press a fault whose focus ring is hidden
+	default: // Space must not press a fault that the user has not chosen
 		s.focus = cards.CloseID
 	}
 	s.dirty = true

@@ -8,12 +8,9 @@ import (
 	"time"
 
 	"raftarium/docs/scenarios"
-	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
-	"raftarium/viz/internal/panel/tips"
 	"raftarium/viz/internal/widget"
-	"raftarium/viz/scene"
 )
 
 var pageSizes = []draw.Point{{X: 1366, Y: 657}, {X: 390, Y: 664}}
@@ -92,16 +89,13 @@ func TestOtherKeysDoNotHideTheKeyOfTheButtons(t *testing.T) {
 	}
 }
 
-func TestAPieceOpensItsStoryWithoutMovingTime(t *testing.T) {
+func TestAPieceOpensTheCardOfItsEntry(t *testing.T) {
 	r := openService(t, pageSizes[0], "")
 	now := r.view.Now
 	r.click("piece/2/2")
-	r.tick(10)
-	if r.explanation.About() != (story.Subject{Client: 2, Seq: 1}) || len(r.explanation.Job().Lines) == 0 || r.view.Now != now {
-		t.Errorf("story %+v with %d lines at %v", r.explanation.About(), len(r.explanation.Job().Lines), r.view.Now)
-	}
-	if got := scene.ParseThing(r.selected.ID()); got != scene.ThingOperation(2, 1) {
-		t.Errorf("a link selects %+v", got)
+	r.wantCard("A is committed at index 2.")
+	if r.shownDrawer() != onscreen.NoDrawer || r.view.Now != now {
+		t.Errorf("got the drawer %d at %v, want none at %v", r.shownDrawer(), r.view.Now, now)
 	}
 }
 
@@ -130,44 +124,6 @@ func TestPointingHighlightsAllPlacesOfAnOperation(t *testing.T) {
 	r.Apply(showTab{onscreen.TabCluster})
 	r.perform("append c1 x B", "15ms")
 	check([]string{"client/1", "cell/1/4", r.find("message/", "AppendEntries from S1").ID}, "client/2", "cell/1/3")
-}
-
-func TestEachViewShowsADuplicate(t *testing.T) {
-	for _, size := range pageSizes {
-		r := openService(t, size, "")
-		r.perform("lose reply", "append c1 x B", "400ms")
-		for _, i := range []intent{showTab{onscreen.TabKeys}, showTab{onscreen.TabCluster}, present{true}, showTab{onscreen.TabKeys}} {
-			r.Apply(i)
-			r.Layout()
-			r.wantValues("stage/duplicate", "session table: C1 #1 → ok; the retry gets the saved reply; x is AB")
-		}
-		if r.perform("append c1 x C", "200ms"); r.tree.Find("stage/duplicate") != nil {
-			t.Error("the duplicate outlasts its session row")
-		}
-	}
-}
-
-func TestADuplicateCoversNoServerAndLeavesWithTheNextAction(t *testing.T) {
-	for _, size := range []draw.Point{laptop, handset, wide} {
-		r := open(t, size).lead()
-		r.perform("lose reply", "append c1 x A")
-		r.player.Playing = true
-		r.awaitTip("no harm")
-		for _, i := range []intent{widget.Say{}, tips.Close{}} {
-			r.Apply(i)
-			r.Layout()
-			foot, radius := r.node("stage/duplicate").Rect, r.stage.Geometry().Radius
-			for id := range r.view.Servers {
-				if ring := r.position(id+1).Y + radius*1.17; ring > foot.Y {
-					t.Errorf("at %v, the ring of S%d ends at %v, below %v", size, id+1, ring, foot.Y)
-				}
-			}
-		}
-		r.perform("1ms", "crash leader")
-		if r.tree.Find("stage/duplicate") != nil {
-			t.Errorf("at %v, the duplicate outlasts a crash", size)
-		}
-	}
 }
 
 func TestADoubledPieceIsRed(t *testing.T) {
@@ -260,8 +216,8 @@ func TestLesson8ShowsNothingStaleOnTheWayToItsTask(t *testing.T) {
 			t.Fatalf("x is %s, and the caption says %q", r.x(), text)
 		}
 	}
-	if _, task := r.guide.Task(); !task || r.tree.Find("stage/duplicate") != nil {
-		t.Error("the task about request 3 must not show the duplicate of request 2")
+	if _, task := r.guide.Task(); !task {
+		t.Error("the lesson does not reach its task")
 	}
 }
 
@@ -272,12 +228,6 @@ func TestASessionKeepsItsReplyAfterManyOtherCommands(t *testing.T) {
 	}
 	r.perform("30s")
 	r.wantValues("session/1/1", "#520 ok", "session/1/2", "#1 → ok")
-}
-
-func TestADuplicateInAWindowShowsItsOwnReply(t *testing.T) {
-	r := openService(t, pageSizes[0], "window 4")
-	r.perform("lose reply", "append c2 x B", "5ms", "append c2 x C", "500ms")
-	r.find("stage/duplicate", "C2 #2 → ok")
 }
 
 func TestALeaderDoesNotKnowOfAMajorityAtOnce(t *testing.T) {

@@ -37,13 +37,8 @@ const (
 
 	// The reason for a doomed entry.
 
-	SafeRival // Servers have Entry, which is safe, and no log can have both
+	SafeRival // Entry is safe, and no log can have both
 )
-
-// ServersLackIt reports whether the servers of the reason lack the entry. Otherwise they have it.
-func (r *Reason) ServersLackIt() bool {
-	return r.Kind == MajorityLacksIt || r.Kind == LaterLog || r.Kind == SafeRival
-}
 
 // Why returns the reason for the fate that [Of] has returned for an entry. It returns none if no short reason is
 // certain, as during a change of membership.
@@ -52,7 +47,7 @@ func Why(v *cluster.View, e *raft.Entry, f Fate) Reason {
 	var r Reason
 	switch {
 	case f.IsDoomed():
-		r = whyDoomed(v, entry)
+		r = Reason{Kind: SafeRival, Entry: rivalOf(v, entry)}
 	case membershipIsChanging(v):
 	case f == Safe:
 		r = whySafe(v, entry)
@@ -64,19 +59,6 @@ func Why(v *cluster.View, e *raft.Entry, f Fate) Reason {
 		leadsLaterTerm := s.Up && s.Raft.Role == raft.Leader && s.Raft.Term > entry.Term
 		return leadsLaterTerm || end(&s).Term > entry.Term
 	})
-	return r
-}
-
-func whyDoomed(v *cluster.View, entry Position) Reason {
-	r := Reason{Kind: SafeRival, Entry: rivalOf(v, entry)}
-	for i := range v.Servers {
-		if id := v.Servers[i].ID; hasOnDisk(v, id, r.Entry) {
-			r.Servers = append(r.Servers, id)
-		}
-	}
-	if len(r.Servers) == 0 {
-		return Reason{}
-	}
 	return r
 }
 

@@ -2,6 +2,7 @@ package entrytext_test
 
 import (
 	"bytes"
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -19,33 +20,33 @@ type card struct {
 	*witness
 	server *cluster.ServerView
 	entry  position
+	own    *raft.Entry
 	text   entrytext.Text
 }
 
-// In a pattern, these stand for a number, a server, a list of servers, and the name of the entry.
+// In a pattern, these stand for a number, a server, a list of servers, the name of the card's entry, and that of
+// any entry.
 var placeholders = strings.NewReplacer(
-	"#", `(\d+)`, "<s>", `S(\d+)`, "<list>", `(S\d+(?:(?:,| and| or) S\d+)*)`, "<entry>", `(?:[A-Z]|Append I|(?:Old entry|Entry) \d+ of S\d+)`,
+	"#", `(\d+)`, "<s>", `S(\d+)`, "<list>", `(S\d+(?:(?:,| and| or) S\d+)*)`, "<entry>", `(?:[^,]+?)`, "<name>", `([^,]+?)`,
 )
 
 // claims has the check for each sentence, by its pattern. m has the parts that the pattern captures.
 var claims = map[string]func(c card, m []string) bool{
 	// The verdicts.
-	`<entry> is safe`: func(c card, _ []string) bool { return c.promiseSafety(c.entry, "card") && !c.hidesRepeat() },
-	`<entry> is safe, but not committed yet`: func(c card, _ []string) bool {
-		return c.promiseSafety(c.entry, "card") && !c.isCommitted() && !c.hidesRepeat()
+	`<entry> can no longer be lost, but no server knows that yet`: func(c card, _ []string) bool {
+		knows := func(s cluster.ServerView) bool { return s.Up && s.Raft.Commit >= c.entry.index }
+		return c.promiseSafety(c.entry, "card") && !slices.ContainsFunc(c.view.Servers, knows)
 	},
-	`<entry> is safe, but (will be|was) skipped`: func(c card, m []string) bool {
-		isApplied := c.server.KV.Applied >= c.entry.index
-		c.skips[c.entry] = c.promise("skipped", "card")
-		return c.promiseSafety(c.entry, "card") && isApplied == (m[0] == "was")
+	`<entry> can still be lost(?:, although # of # (?:server|voter)s have it)?`: func(c card, m []string) bool {
+		voters := c.view.Config.Voters
+		copies := len(slices.DeleteFunc(slices.Clone(voters), func(id raft.ID) bool { return c.noneStores([]raft.ID{id}) }))
+		countIsRight := m[0] == "" || (number(m[0]) == copies && number(m[1]) == len(voters) && 2*copies > len(voters))
+		return countIsRight && !c.isCommitted() && c.examAllowsLoss()
 	},
-	`<entry> can still be lost`:                        func(c card, _ []string) bool { return !c.isCommitted() && c.examAllowsLoss() },
-	`<entry> will be overwritten`:                      func(c card, _ []string) bool { return c.promiseOverwrite(c.server, c.entry, "card") },
-	`<entry> can never be committed`:                   func(c card, _ []string) bool { return c.promiseLoss(c.entry, "card") },
-	`<entry> was never committed, and was overwritten`: func(c card, _ []string) bool { return !has(c.server, c.entry) && c.promiseLoss(c.entry, "card") },
-	`<entry> is committed`:                             func(c card, _ []string) bool { return c.isCommitted() },
-	`<entry> is not committed`:                         func(c card, _ []string) bool { return !c.isCommitted() },
-	`<entry> is not known to be committed`:             func(c card, _ []string) bool { return !c.isCommitted() },
+	`<entry> will be overwritten`:          func(c card, _ []string) bool { return c.promiseOverwrite(c.server, c.entry, "card") },
+	`<entry> can never be committed`:       func(c card, _ []string) bool { return c.promiseLoss(c.entry, "card") },
+	`No leader has committed <entry> yet`:  func(c card, _ []string) bool { return !c.isCommitted() },
+	`<entry> is not known to be committed`: func(c card, _ []string) bool { return !c.isCommitted() },
 	`<entry> conflicts with a commit`: func(c card, _ []string) bool {
 		differs := func(e raft.Entry) bool {
 			committed := c.view.Ledger.CommittedTerm(e.Index)
@@ -53,7 +54,18 @@ var claims = map[string]func(c card, m []string) bool{
 		}
 		return has(c.server, c.entry) && slices.ContainsFunc(c.server.Raft.Log, differs)
 	},
-	`<s> has overwritten this entry`:  func(c card, m []string) bool { return c.isRow(m[0]) && !has(c.server, c.entry) },
+	`<name> was overwritten at index # on <s>`: func(c card, m []string) bool { return c.wasOverwritten(m[0], m[1]) && c.isRow(m[2]) },
+	`<name> was overwritten at index #(, and retried)?`: func(c card, m []string) bool {
+		return c.wasOverwritten(m[0], m[1]) && (m[2] == "" || c.hasRetried())
+	},
+	`<name> was overwritten at index #(, retried)?, and applied (?:once at index #|twice|\d+ times)`: func(c card, m []string) bool {
+		return c.wasOverwritten(m[0], m[1]) && (m[2] == "" || c.hasRetried()) && c.wasApplied(m[3])
+	},
+	`<name> is in the log (twice|\d+ times|more than once), and was applied (?:once at index #|twice|\d+ times)`: func(c card, m []string) bool {
+		copies := len(c.committedCopies())
+		countIsRight := m[1] == "more than once" || copies == cmp.Or(number(digits.FindString(m[1])), 2)
+		return c.names(m[0], c.own) && c.isCommitted() && copies > 1 && countIsRight && c.wasApplied(m[2])
+	},
 	`This entry is in the log of <s>`: func(c card, m []string) bool { return c.isRow(m[0]) && has(c.server, c.entry) },
 	`<s> has (not )?marked this entry as committed`: func(c card, m []string) bool {
 		return c.isRow(m[0]) && has(c.server, c.entry) && (m[1] == "") == (c.server.Raft.Commit >= c.entry.index)
@@ -61,7 +73,7 @@ var claims = map[string]func(c card, m []string) bool{
 
 	// The reasons why an entry is safe.
 	`Every (?:server|voter) has it on disk, so every new leader has it too`: func(c card, _ []string) bool {
-		return c.allStore(c.view.Config.Voters, c.entry) && c.marks(c.view.Config.Voters)
+		return c.allStore(c.view.Config.Voters, c.entry)
 	},
 	`Every new leader needs a vote from <list>, (?:and they refuse|which refuses) a candidate that lacks it`: func(c card, m []string) bool {
 		leader := c.view.Leader()
@@ -77,10 +89,24 @@ var claims = map[string]func(c card, m []string) bool{
 		return follows && c.allStore(ids(m[0]), c.entry) && c.protect(ids(m[0]), later) && c.promiseSafety(later, "reason")
 	},
 
-	// The reasons of a second copy.
-	`It repeats the request in entry #(?:, and the session table lets a request take effect only once)?`: func(c card, m []string) bool {
-		first := raft.Index(number(m[0]))
-		return c.repeats(c.server.Raft.Entry(first)) || first <= c.server.Raft.Snapshot.Index
+	// The servers that know of a commit, or store an entry.
+	`Every server knows that`:      func(c card, _ []string) bool { return len(c.knowing()) == len(c.view.Servers) },
+	`No running server knows that`: func(c card, _ []string) bool { return len(c.knowing()) == 0 },
+	`<list> knows? that(?:\. <list> do(?:es)? not know it yet)?`: func(c card, m []string) bool {
+		knows := func(id raft.ID) bool { return slices.Contains(c.knowing(), id) }
+		return slices.Equal(ids(m[0]), c.knowing()) && !slices.ContainsFunc(ids(m[1]), knows)
+	},
+	`It is in the logs? of <list>`: func(c card, m []string) bool {
+		isWrong := func(s cluster.ServerView) bool { return has(&s, c.entry) != slices.Contains(ids(m[0]), s.ID) }
+		return !slices.ContainsFunc(c.view.Servers, isWrong)
+	},
+
+	// The fate of a second copy.
+	`(?:C# retried, and t|T)he session table skipped (this|the) copy at index #`: func(c card, m []string) bool {
+		return (m[0] == "" || c.hasRetried()) && c.isLaterCopy(m[1], m[2])
+	},
+	`(?:C# retried, and t|T)(his|he) copy at index # was applied again`: func(c card, m []string) bool {
+		return (m[0] == "" || c.hasRetried()) && c.isLaterCopy("t"+m[1], m[2]) && !c.view.Verdict.ExactlyOnce
 	},
 
 	// The reasons why it can be lost.
@@ -95,7 +121,7 @@ var claims = map[string]func(c card, m []string) bool{
 		}
 		leads := m[3] == "" || int(c.view.Leader().ID) == number(m[3])
 		return c.noneStores(lacking) && c.allStore(others, c.entry) && inMemory == (m[1] != "") &&
-			areAllVoters && slices.ContainsFunc(lacking, couldWin) && leads && c.marks(lacking)
+			areAllVoters && slices.ContainsFunc(lacking, couldWin) && leads
 	},
 	`<s> lacks it and could win an election, because its log ends in the later term #`: func(c card, m []string) bool {
 		winner := ids(m[0])
@@ -103,24 +129,41 @@ var claims = map[string]func(c card, m []string) bool{
 		endsLater := int(term) == number(m[1]) && term > c.entry.term
 		lacks := c.noneStores(winner) && !has(c.view.Server(winner[0]), c.entry)
 		leads := c.view.Leader() != nil && c.view.Leader().ID == winner[0]
-		return lacks && endsLater && !leads && c.winsAmong(winner[0], c.view.Config.Voters) && c.marks(winner)
+		return lacks && endsLater && !leads && c.winsAmong(winner[0], c.view.Config.Voters)
 	},
 	`<s> lacks it and is the leader of the later term #`: func(c card, m []string) bool {
 		named := ids(m[0])
 		s := c.view.Server(named[0])
 		leads := s.Up && s.Raft.Role == raft.Leader && int(s.Raft.Term) == number(m[1]) && s.Raft.Term > c.entry.term
-		return leads && !has(s, c.entry) && c.winsAmong(s.ID, c.view.Config.Voters) && c.marks(named)
+		return leads && !has(s, c.entry) && c.winsAmong(s.ID, c.view.Config.Voters)
 	},
 
-	// The reasons why it is never committed.
-	`<list> ha(?:s|ve) another entry at index #, and that one is safe`: func(c card, m []string) bool {
-		rival := position{c.entry.index, c.termOnDisk(ids(m[0])[0], c.entry.index)}
-		return number(m[1]) == int(rival.index) && rival != c.entry && c.holdRival(ids(m[0]), rival)
+	// The commit of the card's entry, or of the one that excludes it.
+	`(?:Another copy of )?<name> is committed at index #(?:, and no entry of the earlier term # may follow it)?`: func(c card, m []string) bool {
+		committed, seen := c.committed[raft.Index(number(m[1]))]
+		at := position{raft.Index(number(m[1])), c.view.Ledger.CommittedTerm(raft.Index(number(m[1])))}
+		isOwn := strings.HasPrefix(c.text.Verdict, m[0]+" is committed")
+		if at.term == 0 || (seen && !c.names(m[0], &committed)) {
+			return false
+		}
+		if isOwn {
+			hasCaveat := strings.Contains(c.text.Reason, "may be lost") || strings.Contains(c.text.Reason, "nothing is certain")
+			return at == c.entry && !c.hidesRepeat() && (hasCaveat || c.promiseSafety(at, "card"))
+		}
+		return c.isExcludedBy(at, m[2])
 	},
-	`<list> ha(?:s|ve) the safe entry # of term #, which no entry of term # may follow`: func(c card, m []string) bool {
-		rival := positionOf(m[1], m[2])
-		excludes := rival.index < c.entry.index && rival.term > c.entry.term
-		return excludes && number(m[3]) == int(c.entry.term) && c.holdRival(ids(m[0]), rival)
+	`(?:Another copy of )?<name> at index # can no longer be lost(?:, and no entry of the earlier term # may follow it)?`: func(c card, m []string) bool {
+		return slices.ContainsFunc(c.view.Servers, func(s cluster.ServerView) bool {
+			e := s.Raft.Entry(raft.Index(number(m[1])))
+			if e == nil || !c.names(m[0], e) || !c.view.IsSafe(e.Index, e.Term) {
+				return false
+			}
+			rival := position{e.Index, e.Term}
+			return c.isExcludedBy(rival, m[2]) && c.promiseSafety(rival, "reason")
+		})
+	},
+	`<s> now has <name> at index #`: func(c card, m []string) bool {
+		return c.isRow(m[0]) && number(m[2]) == int(c.entry.index) && c.names(m[1], c.server.Raft.Entry(c.entry.index))
 	},
 
 	// The reasons why there is no prediction.
@@ -168,6 +211,9 @@ func parse(sentence string) parsed {
 }
 
 func (c card) check() {
+	if text := c.text.String(); strings.Contains(text, "safe") || strings.Contains(text, "not committed") {
+		c.fail("got %q, want a card without the words safe and not committed", text)
+	}
 	for i, sentence := range []string{c.text.Verdict, c.text.Reason} {
 		if i > 0 && sentence == "" {
 			break
@@ -204,26 +250,96 @@ func ids(list string) (all []raft.ID) {
 func (c card) isRow(server string) bool { return number(server) == int(c.server.ID) }
 func (c card) isCommitted() bool        { return c.view.Ledger.CommittedTerm(c.entry.index) == c.entry.term }
 
-// repeats reports whether the card's entry has the write of an earlier entry, which may be nil.
-func (c card) repeats(earlier *raft.Entry) bool {
-	if earlier == nil || earlier.Index >= c.entry.index || !has(c.server, c.entry) {
-		return false
+// names reports whether a name fits an entry. An entry that only snapshots cover has no more than its term.
+func (c card) names(name string, e *raft.Entry) bool {
+	if kind, term, byTerm := strings.Cut(strings.ToLower(name), " of term "); byTerm {
+		kinds := map[string]raft.EntryKind{"the no-op": raft.EntryNoOp, "the configuration": raft.EntryConfig, "the entry": e.Kind}
+		return kinds[kind] == e.Kind && number(term) == int(e.Term)
 	}
-	own := c.server.Raft.Entry(c.entry.index)
-	command, err := kv.DecodeCommand(own.Data)
-	isWrite := err == nil && command.Op.Kind.Writes() && command.Client != cluster.GivenClient
-	return isWrite && bytes.Equal(earlier.Data, own.Data)
+	command, err := kv.DecodeCommand(e.Data)
+	return err == nil && name == entrytext.Name(&command.Op)
 }
 
-// hidesRepeat reports whether the card is silent about an earlier copy of its entry in the same log.
+func (c card) wasOverwritten(name, index string) bool {
+	return c.names(name, c.own) && number(index) == int(c.entry.index) && !has(c.server, c.entry)
+}
+
+// isExcludedBy reports whether no log can have a rival together with the card's entry. term is that in the sentence
+// about a rival at an earlier index.
+func (c card) isExcludedBy(rival position, term string) bool {
+	if term == "" {
+		return rival.index == c.entry.index && rival != c.entry
+	}
+	return rival.index < c.entry.index && rival.term > c.entry.term && number(term) == int(c.entry.term)
+}
+
+func (c card) knowing() (knowing []raft.ID) {
+	for _, s := range c.view.Servers {
+		if s.Up && s.Raft.Commit >= c.entry.index {
+			knowing = append(knowing, s.ID)
+		}
+	}
+	return knowing
+}
+
+func (c card) command() kv.Command {
+	command, _ := kv.DecodeCommand(c.own.Data)
+	return command
+}
+
+// hasRetried reports whether the client has sent its request again without a redirect.
+func (c card) hasRetried() bool { return c.retried[request{c.command().Client, c.command().Seq}] }
+
+// committedCopies returns the indexes of the committed entries with the request of the card, in order. Without the
+// rule one-sequence-number, a retry has a later number.
+func (c card) committedCopies() (indexes []raft.Index) {
+	own := c.command()
+	renumbers := slices.Contains(c.view.Without, "one-sequence-number")
+	for index, e := range c.committed {
+		other, err := kv.DecodeCommand(e.Data)
+		sameNumber := other.Seq == own.Seq || (renumbers && c.invoked[request{other.Client, other.Seq}] == c.invoked[request{own.Client, own.Seq}])
+		if err == nil && e.Kind == raft.EntryCommand && other.Client == own.Client && sameNumber {
+			indexes = append(indexes, index)
+		}
+	}
+	slices.Sort(indexes)
+	return indexes
+}
+
+func (c card) isLaterCopy(article, index string) bool {
+	at := raft.Index(number(index))
+	return slices.Index(c.committedCopies(), at) > 0 && (article == "this") == (at == c.entry.index)
+}
+
+// wasApplied checks a write against the values of the servers. It has taken effect once, at an index, or else
+// several times if index is "".
+func (c card) wasApplied(index string) bool {
+	copies, op := c.committedCopies(), c.command().Op
+	if index == "" {
+		return len(copies) > 1 && !c.view.Verdict.ExactlyOnce
+	}
+	writers := map[request]bool{} // of the same text
+	for _, e := range c.committed {
+		if other, err := kv.DecodeCommand(e.Data); err == nil && strings.Contains(other.Op.Value, op.Value) {
+			writers[request{other.Client, other.Seq}] = true
+		}
+	}
+	for _, s := range c.view.Servers {
+		for _, k := range s.KV.Keys {
+			if k.Key == op.Key && bytes.Count(k.Value, []byte(op.Value)) > len(writers) {
+				return false
+			}
+		}
+	}
+	return len(copies) > 0 && int(copies[0]) == number(index)
+}
+
+// hidesRepeat reports whether a write has several committed copies, of which a card that only says "committed"
+// is silent. A write whose session has expired has no effect at all.
 func (c card) hidesRepeat() bool {
-	isRepeat := slices.ContainsFunc(c.server.Raft.Log, func(e raft.Entry) bool { return c.repeats(&e) })
-	return isRepeat && !strings.HasPrefix(c.text.Reason, "It repeats")
-}
-
-// marks reports whether the picture marks exactly these servers, and whether the mark tells if they have the entry.
-func (c card) marks(servers []raft.ID) bool {
-	return slices.Equal(c.text.Marks.Servers, servers) && c.text.Marks.Lacks == c.noneStores(servers)
+	own := c.command()
+	hasEffect := c.view.Service.Find(own.Client, own.Seq) != nil && c.view.Playback == nil
+	return own.Op.Kind.Writes() && own.Client != cluster.GivenClient && hasEffect && len(c.committedCopies()) > 1
 }
 
 func (c card) termOnDisk(id raft.ID, index raft.Index) raft.Term {
@@ -261,14 +377,14 @@ func (c card) endsWithout() (ends []position) {
 	return ends
 }
 
-// protect reports whether the marked servers have an anchor on their disks, every majority includes one of them,
+// protect reports whether the servers have an anchor on their disks, every majority includes one of them,
 // and each of them refuses every log without the card's entry.
 func (c card) protect(servers []raft.ID, anchor position) bool {
 	config := &c.view.Config
 	others := slices.DeleteFunc(slices.Clone(config.Voters), func(id raft.ID) bool { return slices.Contains(servers, id) })
 	overlapEveryMajority := len(others) <= len(config.Voters)/2 && len(config.Outgoing) == 0
 	refuseAll := !slices.ContainsFunc(c.endsWithout(), func(end position) bool { return !anchor.isAfter(end) })
-	return overlapEveryMajority && refuseAll && c.allStore(servers, anchor) && c.marks(servers)
+	return overlapEveryMajority && refuseAll && c.allStore(servers, anchor)
 }
 
 // winsAmong reports whether a candidate would get a majority from some voters alone, by their disks.
@@ -278,10 +394,6 @@ func (c card) winsAmong(candidate raft.ID, voters []raft.ID) bool {
 	}
 	votes := slices.DeleteFunc(slices.Clone(voters), refuses)
 	return len(votes) > len(c.view.Config.Voters)/2 && len(c.view.Config.Outgoing) == 0
-}
-
-func (c card) holdRival(servers []raft.ID, rival position) bool {
-	return c.allStore(servers, rival) && c.marks(servers) && c.promiseSafety(rival, "reason")
 }
 
 // examAllowsLoss reports whether the exam's answer does not contradict the loss of the entry. The exam plays the loss

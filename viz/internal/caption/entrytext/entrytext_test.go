@@ -1,6 +1,8 @@
 package entrytext_test
 
 import (
+	"reflect"
+	"strings"
 	"testing"
 	"time"
 
@@ -9,6 +11,7 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/caption/entrytext"
+	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/widget/widgettest"
 )
 
@@ -38,15 +41,20 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 	}{
 		{
 			name: "on all disks", scenario: led, at: 400, subject: entry(2, 2, 1),
-			want: "A is safe. Every server has it on disk, so every new leader has it too.",
+			want: "A is committed at index 2. Every server knows that.",
 		},
 		{
 			name: "on a majority", scenario: led + "at 205ms partition s1 s2 s3 | s4 s5\n", at: 400, subject: entry(2, 2, 1),
-			want: "A is safe. Every new leader needs a vote from S1, S2 or S3, and they refuse a candidate that lacks it.",
+			want: "A is committed at index 2. S1, S2 and S3 know that. S4 and S5 do not know it yet.",
+		},
+		{
+			name: "on a majority, before the replies arrive", scenario: led + "at 205ms partition s1 s2 s3 | s4 s5\n", at: 225, subject: entry(2, 2, 1),
+			want: "A can no longer be lost, but no server knows that yet. " +
+				"Every new leader needs a vote from S1, S2 or S3, and they refuse a candidate that lacks it.",
 		},
 		{
 			name: "acknowledgements in flight", scenario: led, at: 225, subject: entry(2, 2, 1),
-			want: "A is safe, but not committed yet. Every server has it on disk, so every new leader has it too.",
+			want: "A can no longer be lost, but no server knows that yet. Every server has it on disk, so every new leader has it too.",
 		},
 		{
 			name: "only in memory", scenario: led + "at 200ms disk 50ms\n", at: 225, subject: entry(2, 2, 1),
@@ -66,63 +74,72 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "an uncommitted rival on a majority", scenario: split, at: 835, subject: entry(1, 4, 1),
-			want: "F will be overwritten. S3, S4 and S5 have another entry at index 4, and that one is safe.",
+			want: "F will be overwritten. The no-op of term 2 at index 4 can no longer be lost.",
 		},
 		{
 			name: "a rival at an earlier index", scenario: split + "at 900ms mend c1 s1\nat 900ms append c1 x G via s1\n", at: 960, subject: entry(1, 5, 1),
-			want: "G will be overwritten. S3, S4 and S5 have the safe entry 4 of term 2, which no entry of term 1 may follow.",
+			want: "G will be overwritten. The no-op of term 2 is committed at index 4, and no entry of the earlier term 1 may follow it.",
 		},
 		{
 			name: "overwritten, and committed elsewhere", scenario: split + "at 900ms heal\n", at: 2500, subject: entry(1, 4, 1),
-			want: "Old entry 4 of S1 was never committed, and was overwritten. S1, S2, S3, S4 and S5 have another entry at index 4, and that one is safe.",
+			want: "F was overwritten at index 4, retried, and applied once at index 5. The no-op of term 2 is committed at index 4.",
 		},
 		{
 			name: "a removed server", scenario: split + "at 900ms remove s2\n", at: 1200, subject: entry(2, 4, 1),
-			want: "F can never be committed. S3, S4 and S5 have another entry at index 4, and that one is safe.",
+			want: "F can never be committed. The no-op of term 2 is committed at index 4.",
 		},
 		{
 			name: "an earlier term on a majority", scenario: figure8, subject: entry(2, 2, 2),
-			want: "Entry 2 of S2 can still be lost. S5 lacks it and could win an election, because its log ends in the later term 3.",
+			want: "Entry 2 of term 2 can still be lost, although 3 of 5 servers have it. S5 lacks it and could win an election, because its log ends in the later term 3.",
 		},
 		{
 			name: "an earlier term on a minority", scenario: figure8, subject: entry(5, 2, 3),
-			want: "Entry 2 of S5 can still be lost. S1, S2, S3 and S4 lack it, and they could elect S1 without S5.",
+			want: "Entry 2 of term 3 can still be lost. S1, S2, S3 and S4 lack it, and they could elect S1 without S5.",
 		},
 		{
 			name: "an earlier term with a later entry", scenario: figure8 + "at 5ms partition s1 s2 s3 | s4 s5\nat 10ms timeout s1\n", at: 400, subject: entry(2, 2, 2),
-			want: "Entry 2 of S2 is safe. S1, S2 and S3 have entry 4 of the later term 5, so no server without it can win an election.",
+			want: "The entry of term 2 is committed at index 2. S1, S2 and S3 know that. S4 and S5 do not know it yet.",
 		},
 		{
 			name: "an earlier term without a rival", scenario: "workload none\nlog s1 1 2\nlog s2 1 1\nlog s3 1\nservers 4\n", subject: entry(3, 1, 1),
-			want: "Entry 1 of S3 is safe. Every new leader needs a vote from S1, S2 or S3, and no log without it ends in a later term.",
+			want: "Entry 1 of term 1 can no longer be lost, but no server knows that yet. Every new leader needs a vote from S1, S2 or S3, and no log without it ends in a later term.",
 		},
 		{
 			name: "a change of membership", scenario: led + "at 300ms isolate s1\nat 300ms remove s5\n", at: 400, subject: entry(1, 3, 1),
-			want: "Entry 3 of S1 can still be lost.",
+			want: "The configuration of term 1 can still be lost. It is in the log of S1.",
 		},
 		{
 			name: "a rule that was off", scenario: led + "at 300ms without persistent-log\nat 310ms with persistent-log\n", at: 400, subject: entry(2, 2, 1),
-			want: "A is committed. Even a committed entry may be lost, because a rule of Raft was switched off.",
+			want: "A is committed at index 2. Even a committed entry may be lost, because a rule of Raft was switched off.",
 		},
 		{
 			name: "a rule that is off from the start", scenario: "without election-restriction\nlog s1 1\n", subject: entry(1, 1, 1),
-			want: "Entry 1 of S1 is not known to be committed. Even a committed entry may be lost, because a rule of Raft was switched off.",
+			want: "Entry 1 of term 1 is not known to be committed. Even a committed entry may be lost, because a rule of Raft was switched off.",
 		},
 		{
 			name: "a rule of the service that is off", scenario: led + "at 300ms without session-table\n", at: 400, subject: entry(2, 2, 1),
-			want: "A is safe. Every server has it on disk, so every new leader has it too.",
+			want: "A is committed at index 2. Every server knows that.",
 		},
 		{
 			name: "a second copy", scenario: retried, at: 495, subject: entry(2, 5, 2),
-			want: "Entry 5 of S2 is safe, but will be skipped. It repeats the request in entry 3, and the session table lets a request take effect only once.",
+			want: "This copy of B can no longer be lost, but no server knows that yet. Every new leader needs a vote from S2, S3, S4 or S5, and they refuse a candidate that lacks it.",
 		},
 		{
 			name: "an applied second copy", scenario: retried, at: 600, subject: entry(2, 5, 2),
-			want: "Entry 5 of S2 is safe, but was skipped. It repeats the request in entry 3, and the session table lets a request take effect only once.",
+			want: "B is in the log twice, and was applied once at index 3. C1 retried, and the session table skipped this copy at index 5.",
 		},
 		{
-			name: "a second copy without the session table", scenario: retried + "at 490ms without session-table\n", at: 495, subject: entry(2, 5, 2),
-			want: "Entry 5 of S2 is safe, but not committed yet. It repeats the request in entry 3.",
+			name: "the first of two copies", scenario: retried, at: 600, subject: entry(2, 3, 1),
+			want: "B is in the log twice, and was applied once at index 3. C1 retried, and the session table skipped the copy at index 5.",
+		},
+		{
+			name: "a duplicate of the network after a redirect", at: 600, subject: entry(1, 4, 1),
+			scenario: led + "at 300ms without session-table\nat 300ms append c2 x B\nat 400ms resend c2 -> s1\n",
+			want:     "B is in the log twice, and was applied twice. This copy at index 4 was applied again.",
+		},
+		{
+			name: "a second copy without the session table", scenario: retried + "at 490ms without session-table\n", at: 600, subject: entry(2, 5, 2),
+			want: "B is in the log twice, and was applied twice. C1 retried, and this copy at index 5 was applied again.",
 		},
 		{
 			name: "a lost disk", scenario: split + "at 900ms wipe s5\n", at: 950, subject: entry(1, 4, 1),
@@ -134,11 +151,11 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "committed before a question about it", scenario: led, at: 400, subject: entry(2, 2, 1), in: entrytext.In{AskedLater: []raft.Index{2}},
-			want: "A is safe. Every server has it on disk, so every new leader has it too.",
+			want: "A is committed at index 2. Every server knows that.",
 		},
 		{
 			name: "hidden terms", scenario: figure8, subject: entry(2, 2, 2), in: entrytext.In{HidesTerms: true},
-			want: "Entry 2 of S2 can still be lost.",
+			want: "Entry 2 can still be lost, although 3 of 5 servers have it.",
 		},
 		{
 			name: "at a question", scenario: split, at: 860, subject: entry(1, 4, 1), in: entrytext.In{AtQuestion: true},
@@ -155,8 +172,35 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		in := tt.in
 		in.View = new(cluster.View)
 		run.View(in.View)
+		in.Notes, _ = run.Notes(0)
 		if got := entrytext.Describe(in, tt.subject).String(); got != tt.want {
 			t.Errorf("%s:\ngot  %s\nwant %s", tt.name, got, tt.want)
 		}
+	}
+}
+
+func TestTheTextOfEachMessageNamesItsEndsAndItsFields(t *testing.T) {
+	const scenario = "servers 3\nworkload append\nsnapshot 150\nloss 5%\nat 0s timeout s1\nat 1s isolate s3\nat 3s heal\nat 4s transfer s3\nat 4.5s transfer s1\n"
+	run, err := cluster.Open(builtin.Code(), widgettest.Parse(t, scenario), cluster.Options{Narrate: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var view cluster.View
+	kinds := map[reflect.Type]bool{}
+	for run.World.Step(netsim.Time(5 * time.Second)) {
+		run.View(&view)
+		for _, m := range view.InFlight {
+			kinds[reflect.TypeOf(m.Payload)] = true
+			got := entrytext.DescribeMessage(entrytext.In{View: &view}, &m)
+			rest, namesSender := strings.CutPrefix(got.Verdict, names.Endpoint(m.From)+" ")
+			isSpecific := !strings.Contains(rest, "a message") && !strings.Contains(rest, "%")
+			if !namesSender || !strings.Contains(rest, names.Endpoint(m.To)) || !isSpecific || got.Reason == "" {
+				t.Fatalf("got %q for %+v, want its sender, its receiver, its kind and its fields", got, m)
+			}
+		}
+	}
+	if got, want := len(kinds), 11; got != want {
+		t.Errorf("got %d kinds of messages, want %d: %v", got, want, kinds)
 	}
 }

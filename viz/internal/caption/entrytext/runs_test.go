@@ -27,6 +27,8 @@ var settings = []struct {
 	{"partitions and crashes", paper, nil},
 	{"no no-op", "without leader-noop pre-vote leader-stickiness check-quorum\n", nil},
 	{"lost replies", "loss 15%\nduplicate 10%\n", []string{"lose reply", "get c2 x", "put c3 y 7", "append c1 x v via s%d"}},
+	{"a duplicating network", "duplicate 50%\n", []string{"resend c1 -> s%d", "resend c2 -> s%d"}},
+	{"duplicates without the session table", "duplicate 30%\n", []string{"without session-table", "with session-table"}},
 	{"slow disks", paper + "disk 15ms\n", []string{"tear s%d", "pause s%d", "resume all"}},
 	{"snapshots", paper + "snapshot 150\n", nil},
 	{"sessions", "sessions 2\n", []string{"expire c1"}},

@@ -14,37 +14,50 @@ import (
 
 // verdict returns the sentence for a fate.
 func (d *describer) verdict(f fate.Fate) string {
-	name := d.entryName()
+	name := d.copyName()
 	switch {
-	case f == fate.Safe && !d.isCommitted() && !d.isGiven(): // a leader may have committed a given entry before the run
-		return name + " is safe, but not committed yet."
+	case f == fate.Conflicting:
+		return name + " conflicts with a commit."
+	case d.isCommitted():
+		return opening(d.isCommittedAt(d.entry))
 	case f == fate.Safe:
-		return name + " is safe."
+		return name + " can no longer be lost, but no server knows that yet."
 	case f == fate.WillBeOverwritten:
 		return name + " will be overwritten."
 	case f == fate.NeverCommitted:
 		return name + " can never be committed."
-	case f == fate.Gone:
-		return name + " was never committed, and was overwritten."
-	case f == fate.Committed:
-		return name + " is committed."
-	case f == fate.Conflicting:
-		return name + " conflicts with a commit."
-	case d.overwritten && (f != fate.CanBeLost || !d.someLogHasIt()):
-		return d.serverName() + " has overwritten this entry."
 	case f == fate.CanBeLost:
-		return name + " can still be lost."
-	case d.isGiven():
+		return name + " can still be lost" + d.despiteMajority() + "."
+	case d.isGiven(): // a leader may have committed it before the run
 		return name + " is not known to be committed."
 	}
-	return name + " is not committed."
+	return "No leader has committed " + d.copyNoun() + " yet."
+}
+
+// isCommittedAt returns the sentence about a committed entry, without a capital letter.
+func (d *describer) isCommittedAt(e *raft.Entry) string {
+	return fmt.Sprintf("%s is committed at index %d.", d.noun(e), e.Index)
+}
+
+// despiteMajority returns the clause about a majority that has the entry on disk, or "". That is the surprise of
+// Figure 8.
+func (d *describer) despiteMajority() string {
+	voters := d.View.Config.Voters
+	copies := len(d.servers(func(s *cluster.ServerView) bool {
+		return slices.Contains(voters, s.ID) && d.View.DurableTerm(s.ID, d.entry.Index) == d.entry.Term
+	}))
+	if copies < raft.Quorum(len(voters)) || !d.View.Settled {
+		return ""
+	}
+	return fmt.Sprintf(", although %d of %d %ss have it", copies, len(voters), d.voterNoun())
 }
 
 // stateInRow returns a sentence that needs only the server's own row.
 func (d *describer) stateInRow() string {
-	switch s := d.server; {
+	s := d.server
+	switch {
 	case d.overwritten:
-		return d.serverName() + " has overwritten this entry."
+		return d.overwrittenInRow()
 	case !s.Up || !known.Field(d.View, "commitIndex"):
 		return "This entry is in the log of " + d.serverName() + "."
 	case d.entry.Index <= s.Raft.Commit:
@@ -53,8 +66,20 @@ func (d *describer) stateInRow() string {
 	return d.serverName() + " has not marked this entry as committed."
 }
 
-// reason returns the sentence for a reason, or "".
-func (d *describer) reason(r fate.Reason) string {
+func (d *describer) overwrittenInRow() string {
+	return fmt.Sprintf("%s was overwritten at index %d on %s.", opening(d.noun(d.entry)), d.entry.Index, d.serverName())
+}
+
+// reason returns the line below the verdict for a fate, or "".
+func (d *describer) reason(f fate.Fate) string {
+	if d.isCommitted() {
+		return d.knowledge()
+	}
+	r := fate.Why(d.View, d.entry, f)
+	if d.HidesTerms && r.OfEarlierTerm {
+		return ""
+	}
+
 	const needsVote = "Every new leader needs a vote from "
 	oneOf, all := serverList(r.Servers, "or"), serverList(r.Servers, "and")
 	switch r.Kind {
@@ -76,14 +101,63 @@ func (d *describer) reason(r fate.Reason) string {
 		}
 		return fmt.Sprintf("%s lacks it and could win an election, because its log ends in the later term %d.", all, r.Entry.Term)
 	case fate.SafeRival:
-		holders := all + byCount(r.Servers, " has", " have")
-		if r.Entry.Index == d.entry.Index {
-			return fmt.Sprintf("%s another entry at index %d, and that one is safe.", holders, r.Entry.Index)
-		}
-		return fmt.Sprintf("%s the safe entry %d of term %d, which no entry of term %d may follow.",
-			holders, r.Entry.Index, r.Entry.Term, d.entry.Term)
+		return d.exclusion(r.Entry)
 	}
-	return ""
+	return d.holders()
+}
+
+// knowledge names the servers that know of the commit, and those that have yet to learn of it.
+func (d *describer) knowledge() string {
+	knows := func(s *cluster.ServerView) bool { return s.Up && s.Raft.Commit >= d.entry.Index }
+	knowing := d.servers(knows)
+	learning := d.servers(func(s *cluster.ServerView) bool { return s.Up && !knows(s) && s.Standing != cluster.Outside })
+	switch len(knowing) {
+	case len(d.View.Servers):
+		return "Every server knows that."
+	case 0:
+		return "No running server knows that."
+	}
+
+	line := serverList(knowing, "and") + byCount(knowing, " knows", " know") + " that."
+	if len(learning) > 0 {
+		line += " " + serverList(learning, "and") + byCount(learning, " does", " do") + " not know it yet."
+	}
+	return line
+}
+
+// holders names the servers whose logs have the entry, or returns "".
+func (d *describer) holders() string {
+	holders := d.servers(d.has)
+	if len(holders) == 0 {
+		return ""
+	}
+	return "It is in the " + byCount(holders, "log", "logs") + " of " + serverList(holders, "and") + "."
+}
+
+// exclusion returns the sentence about a final entry that no log can have together with this one.
+func (d *describer) exclusion(rival fate.Position) string {
+	e := d.find(rival)
+	sentence := d.isCommittedAt(e)
+	if !fate.IsCommitted(d.View, rival) {
+		sentence = fmt.Sprintf("%s at index %d can no longer be lost.", d.noun(e), e.Index)
+	}
+	if isOfClient(&d.command) && hasRequest(e, &d.command) {
+		sentence = "another copy of " + sentence
+	}
+	if rival.Index < d.entry.Index {
+		sentence = strings.TrimSuffix(sentence, ".") + fmt.Sprintf(", and no entry of the earlier term %d may follow it.", d.entry.Term)
+	}
+	return opening(sentence)
+}
+
+// find returns the entry at a position. It has no command if only snapshots still cover it.
+func (d *describer) find(p fate.Position) *raft.Entry {
+	for i := range d.View.Servers {
+		if s := &d.View.Servers[i]; fate.Has(s, p) {
+			return s.Raft.Entry(p.Index)
+		}
+	}
+	return &raft.Entry{Index: p.Index, Term: p.Term, Kind: raft.EntryCommand}
 }
 
 // lackingMajority returns the sentence about a majority that lacks the entry.
@@ -135,7 +209,7 @@ func (d *describer) voterNoun() string {
 	return "voter"
 }
 
-// longestList is the largest number of servers that a sentence names. The picture marks them in any case.
+// longestList is the largest number of servers that a sentence names.
 const longestList = 7
 
 // serverList returns "S1, S2 and S3" or "13 servers". With the conjunction "or", the latter is "one of 13 servers".

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -49,10 +51,22 @@ type witness struct {
 	exams   int            // the number of exam answers that the run may still ask for
 
 	// The predictions since the last fault that excuses them.
-	safe, doomed, skips map[position]promise
-	overwrites          map[cell]promise
+	safe, doomed map[position]promise
+	overwrites   map[cell]promise
+
+	// The facts that the witness collects by itself, from the logs and the states of the clients.
+	committed map[raft.Index]raft.Entry
+	retried   map[request]bool
+	invoked   map[request]netsim.Time
+	tries     map[request]uint32
+	redirects map[netsim.EventID]bool // the replies in flight that name a leader
 
 	scratch scene.Scratch
+}
+
+type request struct {
+	client kv.ClientID
+	seq    uint64
 }
 
 // promise is the first prediction about an entry.
@@ -70,7 +84,8 @@ func newWitness(t *testing.T, seed uint64, counts map[string]int) *witness {
 	return &witness{
 		t: t, rng: rand.New(rand.NewPCG(seed, 1)), counts: counts, exams: 4,
 		safe: map[position]promise{}, doomed: map[position]promise{}, overwrites: map[cell]promise{},
-		skips: map[position]promise{},
+		committed: map[raft.Index]raft.Entry{}, retried: map[request]bool{}, invoked: map[request]netsim.Time{},
+		tries: map[request]uint32{}, redirects: map[netsim.EventID]bool{},
 	}
 }
 
@@ -111,7 +126,6 @@ func (w *witness) do(lines string) {
 			w.unsound = true
 			clear(w.safe)
 			clear(w.doomed)
-			clear(w.skips)
 			clear(w.overwrites)
 		}
 		w.observe()
@@ -122,15 +136,14 @@ func (w *witness) do(lines string) {
 // first commit of an index.
 func (w *witness) observe() {
 	w.run.View(&w.view)
-	for _, x := range w.view.Service.Executions {
-		if p, promised := w.skips[position{x.Index, x.Term}]; promised && !x.Skipped {
-			w.fail("entry %d took effect, although %s called it skipped", x.Index, p.source)
-		}
-	}
+	w.observeClients()
 	for i := range w.view.Servers {
 		s := &w.view.Servers[i]
 		if !s.Up {
 			continue
+		}
+		for index := s.Raft.Commit; s.Raft.Entry(index) != nil && w.committed[index].Term == 0; index-- {
+			w.committed[index] = *s.Raft.Entry(index)
 		}
 		for entry, p := range w.doomed {
 			if has(s, entry) && s.Raft.Commit >= entry.index {
@@ -143,6 +156,31 @@ func (w *witness) observe() {
 			if mustHaveIt && !has(s, entry) && s.Raft.Snapshot.Index < entry.index {
 				w.fail("S%d lacks entry %d of term %d, which %s called safe", s.ID, entry.index, entry.term, p.source)
 			}
+		}
+	}
+}
+
+// observeClients records a retry if a client begins a further try in an event that delivers no redirect.
+func (w *witness) observeClients() {
+	redirected := false
+	for id := range w.redirects {
+		redirected = redirected || w.view.Message(id) == nil
+	}
+	clear(w.redirects)
+	for _, m := range w.view.InFlight {
+		if reply, ok := m.Payload.(*kv.Reply); ok && reply.Status == kv.NotLeader && reply.Leader != raft.None {
+			w.redirects[m.ID] = true
+		}
+	}
+
+	for _, c := range w.view.Clients {
+		for _, call := range append([]kv.Outstanding{c.Registration}, c.Outstanding...) {
+			r := request{c.ID, call.Seq}
+			if call.Try > max(w.tries[r], 1) && !redirected {
+				w.retried[r] = true
+			}
+			w.tries[r] = call.Try
+			w.invoked[r] = c.Since
 		}
 	}
 }
@@ -206,7 +244,8 @@ func (w *witness) readScreen() {
 
 func (w *witness) cardOf(s *cluster.ServerView, e *raft.Entry) card {
 	subject := entrytext.Subject{Server: s.ID, Index: e.Index, Term: e.Term}
-	return card{w, s, position{e.Index, e.Term}, entrytext.Describe(entrytext.In{View: &w.view}, subject)}
+	notes, _ := w.run.Notes(0)
+	return card{w, s, position{e.Index, e.Term}, e, entrytext.Describe(entrytext.In{View: &w.view, Notes: notes}, subject)}
 }
 
 // readRow records the prediction in the words of a row. They are about its last entry at least, so the card of that

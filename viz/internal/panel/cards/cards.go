@@ -1,7 +1,7 @@
-// Package cards has the cards that a click on a server, a client or a log entry opens.
+// Package cards has the cards that a click on a server, a client, a log entry or a message opens.
 //
-// The card of a server or a client shows its state and its common actions, and floats beside it. The card of an
-// entry takes the place of the caption. So no card moves the layout. At most one card is open.
+// The card of a server or a client shows its state and its common actions, and floats beside it. Every other card
+// is a [Card], which takes the place of the caption. So no card moves the layout.
 package cards
 
 import (
@@ -147,11 +147,11 @@ func (l *layout) headLinks() (links []ui.Button) {
 	if l.Details {
 		links = append(links, ui.Button{ID: c.On(ID+"/details", OpenDetails{}), Label: "Details", Kind: ui.Link})
 	}
-	return append(links, closeButton(c))
+	return append(links, closeButton(c, ID, Close{}))
 }
 
-func closeButton(c widget.Surface) ui.Button {
-	b := widget.CloseButton(c.On(CloseID, Close{}))
+func closeButton(c widget.Surface, card string, i widget.Intent) ui.Button {
+	b := widget.CloseButton(c.On(card+"/close", i))
 	b.Key = "Escape"
 	return b
 }
@@ -184,7 +184,7 @@ func (l *layout) headRow(title string, links []ui.Button) widget.Row {
 }
 
 func (l *layout) otherActions() ui.Button {
-	return ui.Button{ID: l.c.On(ID+"/other", OpenOtherActions{}), Label: "Other actions", Kind: ui.Link}
+	return ui.Button{ID: l.c.On(OtherID, OpenOtherActions{}), Label: "Other actions", Kind: ui.Link}
 }
 
 // footRow returns the row with the link to the other actions.

@@ -29,14 +29,17 @@ func (in In) ignoredTip(a script.Timeout) Tip {
 	if len(asking) == 0 || sticky == 0 || willing >= raft.Quorum(len(voters)) {
 		return Tip{}
 	}
-	t := Tip{
-		Title: "Other servers ignore " + names.Servers(asking),
-		Text:  "A server ignores vote requests while it believes that a leader is alive. This rule, leader stickiness (§6), is not in Figure 2 of the paper.",
-	}
+	var t Tip
+	t.Verdict = ignoredBy(a) + "."
+	t.Reason = "A server ignores vote requests while it believes that a leader is alive. This rule, leader stickiness (§6), is not in Figure 2."
 	on := rule.Switchable(in.Rules, rule.PreVote, rule.Stickiness, rule.CheckQuorum, rule.NoOp)
 	on = slices.DeleteFunc(on, func(name string) bool { return rule.IsOff(in.View, name) })
 	if len(on) > 0 {
 		t.Next = widget.Item{Label: "Try it with Figure 2 only", Intent: TimeOutWithout{on, a}}
 	}
 	return t
+}
+
+func ignoredBy(a script.Timeout) string {
+	return "Other servers ignore " + names.Servers(a.Servers.IDs)
 }

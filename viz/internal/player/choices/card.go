@@ -35,10 +35,13 @@ func (in In) CardActions(id raft.ID) []widget.Item {
 	return []widget.Item{crash, timeout, isolate, pause}
 }
 
-// cardCommands are the commands that the cards of servers and clients have as buttons.
-var cardCommands = []string{"crash", "timeout", "isolate", "pause", "append", "put", "get"}
+// cardCommands are the commands that the cards have as buttons.
+var cardCommands = []string{"crash", "timeout", "isolate", "pause", "append", "put", "get", "drop"}
 
-// OtherActions is [In.Menu] for a server or a client, without the buttons of its card.
+// OtherActions is [In.Menu] for a server, a client or a message, without the entries that its card makes needless.
 func (in In) OtherActions(t scene.Thing, further []widget.Item) []widget.Item {
-	return slices.DeleteFunc(in.Menu(t, further), func(item widget.Item) bool { return slices.Contains(cardCommands, item.Command) })
+	return slices.DeleteFunc(in.Menu(t, further), func(item widget.Item) bool {
+		_, opensCard := item.Intent.(Freeze)
+		return opensCard || slices.Contains(cardCommands, item.Command)
+	})
 }

@@ -8,7 +8,7 @@ import (
 
 // The intents of the choices that are no plain action.
 type (
-	// Freeze pauses the run and selects a message.
+	// Freeze pauses the run and opens the card of a message.
 	Freeze struct{ Message scene.Thing }
 	// OpenActionLines opens the menu of [In.ActionLines].
 	OpenActionLines struct{ Server raft.ID }

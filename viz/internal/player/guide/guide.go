@@ -41,8 +41,6 @@ type Owner interface {
 	Sentence() string
 	// Retell returns a note in the words of free play, without a prediction.
 	Retell(n *cluster.Note) string
-	// Departed reports that the run begins to play to a stop.
-	Departed()
 	// Reached reports that the run has paused at a stop.
 	Reached()
 	// Answered reports that the user has answered or skipped the open question.

@@ -45,7 +45,6 @@ func (o *quietOwner) Setting() guide.Setting      { return guide.Setting{File: &
 func (o *quietOwner) Halted()                     { o.guide.Interrupt() }
 func (*quietOwner) Sentence() string              { return "" }
 func (*quietOwner) Retell(n *cluster.Note) string { return n.Text }
-func (*quietOwner) Departed()                     {}
 func (*quietOwner) Reached()                      {}
 func (*quietOwner) Answered()                     {}
 func (*quietOwner) Moved(error)                   {}

@@ -39,7 +39,6 @@ func (g *Guide) PlayTo(stop int) {
 		if g.isWorthWatching(stop-1, g.pace) {
 			g.pace /= longestWay
 		}
-		g.owner.Departed()
 	}
 	delete(g.answers, stop)
 	g.conceal()

@@ -73,7 +73,7 @@ func (ins *inspector) entryStateRow(s *cluster.ServerView, i raft.Index) {
 	case facts.IsCommitted(ins.View, s, i):
 		ins.addIn("state", "committed, unknown here", th.Warning)
 	default:
-		ins.addIn("state", "not committed", th.Warning)
+		ins.addIn("state", "not known to be committed", th.Warning)
 	}
 }
 

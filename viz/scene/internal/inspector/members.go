@@ -38,7 +38,7 @@ func (ins *inspector) describeMembers(s *cluster.ServerView) {
 	if s.Raft.ConfigIndex > 0 {
 		t.Begin().Str("entry ").Num(uint64(s.Raft.ConfigIndex))
 		if s.Raft.ConfigIndex > s.Raft.Commit {
-			t.Str(", not committed")
+			t.Str(", commit unknown")
 		}
 		ins.add("since", t.End())
 	}

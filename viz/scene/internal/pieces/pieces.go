@@ -1,5 +1,5 @@
 // Package pieces draws a value as the pieces that its Puts and Appends wrote. The view of the service has them in
-// its table, and the stage in the line about a duplicate.
+// its table.
 package pieces
 
 import (
@@ -22,8 +22,6 @@ type Painter struct {
 	View *cluster.View
 	// Clip is the visible part of the values. Nodes end there.
 	Clip draw.Rect
-
-	subject facts.OpID // of a duplicate; if set, only its pieces name their client
 }
 
 // Memory is reused by successive frames. The zero Memory is ready for use.
@@ -60,8 +58,8 @@ func (pp *Painter) SetKey(key string) []*cluster.Execution {
 }
 
 // Value draws a server's value as pieces, and after them the pieces up to index latest that the server lacks. If
-// not all have room, it draws the last ones. prefix starts the IDs of their nodes. It returns the number of pieces.
-func (pp *Painter) Value(prefix string, s *cluster.ServerView, value []byte, latest raft.Index, r draw.Rect) int {
+// not all have room, it draws the last ones. It returns the number of pieces.
+func (pp *Painter) Value(s *cluster.ServerView, value []byte, latest raft.Index, r draw.Rect) int {
 	space := pp.Pt(gap)
 	l := layout{value: value, applied: s.KV.Applied, stacked: r.H >= pp.Pt(stackedHeight)}
 	height := min(r.H, pp.Pt(flatHeight))
@@ -86,7 +84,7 @@ func (pp *Painter) Value(prefix string, s *cluster.ServerView, value []byte, lat
 			at.X = r.X
 			at.Y = at.Y + height + space
 		}
-		pp.piece(prefix, s, &p, at, l.stacked)
+		pp.piece(s, &p, at, l.stacked)
 		at.X += at.W + space
 	}
 	return len(pp.pieces)
@@ -111,7 +109,7 @@ func (pp *Painter) countMissing(l *layout, r *draw.Rect) {
 	r.W = r.W - pp.Width(lacks, draw.Sans, canvas.Small) - 2*pp.Pt(gap)
 }
 
-func (pp *Painter) piece(prefix string, s *cluster.ServerView, p *piece, r draw.Rect, stacked bool) {
+func (pp *Painter) piece(s *cluster.ServerView, p *piece, r draw.Rect, stacked bool) {
 	th := pp.Theme
 	t := &pp.Texts
 	radius := pp.Pt(4)
@@ -140,7 +138,7 @@ func (pp *Painter) piece(prefix string, s *cluster.ServerView, p *piece, r draw.
 	}
 	pp.Highlight(facts.OpID{Client: p.Client, Seq: p.Seq}, r, radius)
 	pp.AddNode(thing.OfOperation(p.Client, p.Seq), ui.Node{
-		ID:    t.Begin().Str(prefix).Num(uint64(s.ID)).Str("/").Num(uint64(p.Index)).End(),
+		ID:    t.Begin().Str("piece/").Num(uint64(s.ID)).Str("/").Num(uint64(p.Index)).End(),
 		Label: t.Begin().Str("Piece on ").Server(s.ID).End(), Value: description, Rect: r,
 	})
 }

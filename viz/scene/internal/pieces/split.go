@@ -9,7 +9,6 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/words"
 	"raftarium/viz/text"
@@ -110,9 +109,6 @@ func (pp *Painter) measure(x *cluster.Execution, missing bool, w float32, stacke
 }
 
 func (pp *Painter) clientLabel(x *cluster.Execution, missing bool) string {
-	if pp.subject.Client != 0 && pp.subject != (facts.OpID{Client: x.Client, Seq: x.Seq}) {
-		return ""
-	}
 	t := pp.Texts.Begin().Client(x.Client)
 	switch {
 	case x.Doubled():

@@ -3,8 +3,6 @@ package stage
 import (
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
-	"raftarium/viz/scene/internal/pieces"
 	"raftarium/viz/ui"
 )
 
@@ -12,23 +10,13 @@ import (
 const roomForFoot = 160
 
 // footMargin is the room below the ring or the islands, at scale 1. With their padding, it holds the
-// foot line or a duplicate. It is there without them too, so that they do not move the servers.
+// foot line. It is there without one too, so that the line does not move the servers.
 const footMargin = 16
 
-// foot draws the hint, a recent duplicate, or the configurations of joint consensus.
+// foot draws the hint, or the configurations of joint consensus.
 func (st *stage) foot(area draw.Rect) {
-	const lineHeight, duplicateWidth = 18, 300
+	const lineHeight = 18
 	row := draw.Rect{X: area.X + st.Pt(6), Y: area.Y + area.H - st.Pt(lineHeight), W: area.W - st.Pt(12), H: st.Pt(lineHeight)}
-	showsDuplicate := st.in.Duplicate != nil && st.in.Hint == "" && !facts.UnderLoad(st.View)
-	if showsDuplicate && area.H >= st.Pt(roomForFoot) && row.W >= st.Pt(duplicateWidth) {
-		row.Y -= st.Pt(4)
-		row.H = st.Pt(21)
-		values := pieces.Painter{Canvas: st.Canvas, View: st.View, Memory: &st.mem.pieces, Clip: row}
-		values.Duplicate(st.in.Duplicate, row)
-		st.Take(row)
-		return
-	}
-
 	line, short := st.in.Hint, ""
 	color := st.Theme.Dim
 	if c := &st.View.Config; line == "" && inJoint(st.View) && !st.in.Hidden.Roles() {

@@ -6,7 +6,6 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
-	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
@@ -22,7 +21,7 @@ type label struct {
 	text     string
 	color    draw.Color
 	priority words.Priority
-	from     script.Endpoint // the sender of the message
+	m        *cluster.MessageView
 	placed   bool
 }
 
@@ -55,7 +54,7 @@ func (st *stage) selfEvident(at *spot) bool {
 
 // addLabel asks for the label of a message in flight, if it has one. That of a picked message comes first.
 func (st *stage) addLabel(at *spot, picked bool) {
-	l := label{at: at.p, dir: at.d, color: st.Theme.Text, from: at.m.From}
+	l := label{at: at.p, dir: at.d, color: st.Theme.Text, m: at.m}
 	l.text, l.priority = st.shownLabel(at.m)
 	if st.IsMarked(thing.OfMessage(at.m.ID)) {
 		l.text = st.markedLabel(at.m, l.text)
@@ -150,7 +149,7 @@ func (st *stage) placeLabels(g *Geometry) {
 			if l.priority != priority {
 				continue
 			}
-			repeats := func(o label) bool { return o.placed && o.from == l.from && o.text == l.text }
+			repeats := func(o label) bool { return o.placed && o.m.From == l.m.From && o.text == l.text }
 			if st.Narrow && slices.ContainsFunc(st.mem.labels, repeats) {
 				continue
 			}
@@ -196,6 +195,7 @@ func (st *stage) placeLabel(g *Geometry, l *label) bool {
 		if free && !st.struckThrough(r) {
 			st.Text(at, l.text, draw.Sans, size, align, l.color)
 			st.Take(r)
+			st.addMessagePart(l.m, "label", r)
 			return true
 		}
 	}

@@ -68,7 +68,7 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 func (st *stage) addLossLabel(at *spot, opacity float32) {
 	const maxNamedLosses = 4
 	m := at.m
-	l := label{at: at.p, dir: at.d, from: m.From}
+	l := label{at: at.p, dir: at.d, m: m}
 	switch {
 	case st.IsMarked(thing.OfMessage(m.ID)):
 		l.text = "lost"

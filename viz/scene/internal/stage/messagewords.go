@@ -9,8 +9,8 @@ import (
 	"raftarium/viz/scene/internal/words"
 )
 
-// messageWords lists the contents of a message for a screen reader, with the names of Figure 2.
-func messageWords(t *words.Builder, m *cluster.MessageView) string {
+// MessageWords lists the contents of a message for its card and for a screen reader, with the names of Figure 2.
+func MessageWords(t *words.Builder, m *cluster.MessageView) string {
 	t.Begin()
 	switch q := m.Payload.(type) {
 	case *kv.Request:

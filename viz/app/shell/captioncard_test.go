@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"raftarium/internal/slow"
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/frame/onscreen"
@@ -14,6 +15,7 @@ import (
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/text"
+	"raftarium/viz/ui"
 	"raftarium/web/link"
 )
 
@@ -28,17 +30,22 @@ func (r *rig) places() map[string]draw.Rect {
 	return places
 }
 
-// checkEntryCard checks the open card of a cell. before has the places before the click.
+// checkEntryCard checks the open card of a cell or a message. before has the places before the click.
 func (r *rig) checkEntryCard(id string, before map[string]draw.Rect) {
 	r.t.Helper()
 	card, said := r.node(cards.ID).Rect, r.node(cards.TextID).Label
 	if after := r.places(); !maps.Equal(after, before) {
 		r.t.Errorf("a click on %s moves things from %v to %v", id, before, after)
 	}
-	if card.Intersect(r.areas.Headline) != card {
-		r.t.Errorf("the card of %s at %v leaves the place of the caption, %v", id, card, r.areas.Headline)
+	place := r.areas.Headline
+	if r.areas.Narrow {
+		place.Y = 0
+		place.H += r.areas.Top.H
 	}
-	r.checkCardTextFits()
+	if card.Intersect(place) != card {
+		r.t.Errorf("the card of %s at %v leaves the place of the caption, %v", id, card, place)
+	}
+	r.checkCardTextFits(cards.ID)
 	checkLayout(r.t.(*testing.T), r)
 
 	if r.player.AtQuestion() && !strings.HasPrefix(said, "Answer the question first.") {
@@ -50,12 +57,13 @@ func (r *rig) checkEntryCard(id string, before map[string]draw.Rect) {
 }
 
 // checkCardTextFits checks that the card draws its whole text inside itself, and clear of the labels of its buttons.
-func (r *rig) checkCardTextFits() {
+func (r *rig) checkCardTextFits(id string) {
 	r.t.Helper()
-	card, want := r.node(cards.ID).Rect, r.node(cards.TextID).Label
+	card, want := r.node(id).Rect, r.node(id+"/text").Label
+	isCard := func(c draw.Cmd) bool { return c.Op == draw.OpRect && c.Rect == card }
 	var runs []string
 	var taken []draw.Rect
-	for _, c := range r.list.Cmds {
+	for _, c := range r.list.Cmds[slices.IndexFunc(r.list.Cmds, isCard):] {
 		box := draw.Rect{X: c.Center.X, Y: c.Center.Y - c.Size/2, W: text.Width(c.Font, c.Size, c.Text), H: c.Size}
 		if c.Op != draw.OpText || !card.Contains(c.Center) {
 			continue
@@ -67,7 +75,7 @@ func (r *rig) checkCardTextFits() {
 		taken = append(taken, box)
 		runs = append(runs, c.Text)
 	}
-	if got := strings.Join(runs, " "); !strings.HasPrefix(got, want) {
+	if got := strings.Join(runs, " "); !strings.Contains(got, want) {
 		r.t.Errorf("the card draws %q, want %q", got, want)
 	}
 }
@@ -84,13 +92,19 @@ func afterPartition(t *testing.T, size draw.Point) (r *rig, cellOfF string) {
 	return r, cellOfF
 }
 
+// explainCell opens the explanation of an entry by way of its card.
+func (r *rig) explainCell(server raft.ID, index raft.Index) {
+	r.Apply(pressCell{cell: scene.ThingCell(server, index)})
+	r.Apply(cards.OpenDetails{})
+}
+
 func (r *rig) wantCard(start string) {
 	r.t.Helper()
 	r.settle()
 	if got := r.node(cards.TextID).Label; !strings.HasPrefix(got, start) {
 		r.t.Errorf("at %v, the card says %q, want %q at its start", r.view.Now, got, start)
 	}
-	r.checkCardTextFits()
+	r.checkCardTextFits(cards.ID)
 }
 
 func TestTheCardOfAnEntryFollowsItThroughTime(t *testing.T) {
@@ -103,7 +117,7 @@ func TestTheCardOfAnEntryFollowsItThroughTime(t *testing.T) {
 
 		r.must(r.Do("heal"))
 		r.must(r.Advance("1s"))
-		r.wantCard("Old entry 7 of S4 was never committed, and was overwritten.")
+		r.wantCard("F was overwritten at index 7, retried, and applied once at index 12. The no-op of term 3 is committed at index 7.")
 		r.must(r.Seek("1.56s"))
 		r.wantCard("F can still be lost.")
 		r.must(r.Seek("1.2s"))
@@ -113,37 +127,113 @@ func TestTheCardOfAnEntryFollowsItThroughTime(t *testing.T) {
 	}
 }
 
-// ringedServers returns the servers that have a ring in the accent colour.
-func (r *rig) ringedServers(color draw.Color) (ringed []raft.ID) {
-	for _, s := range r.view.Servers {
-		place := r.node(scene.ThingServer(s.ID).ID()).Rect
-		isRing := func(c draw.Cmd) bool {
-			return c.Op == draw.OpCircle && c.Stroke == color && place.Contains(c.Center)
-		}
-		if slices.ContainsFunc(r.list.Cmds, isRing) {
-			ringed = append(ringed, s.ID)
-		}
-	}
-	return ringed
+// isFramed reports whether a node has a frame or a ring in the accent colour.
+func (r *rig) isFramed(id string) bool {
+	place := r.node(id).Rect
+	return slices.ContainsFunc(r.list.Cmds, func(c draw.Cmd) bool {
+		surrounds := c.Op == draw.OpRect && c.Rect.Contains(place.Center()) && c.Rect.W < 2*place.W
+		encircles := c.Op == draw.OpCircle && place.Contains(c.Center)
+		return c.Stroke == r.ctx.Theme.Accent && (surrounds || encircles)
+	})
 }
 
-func TestThePictureMarksTheServersOfTheReason(t *testing.T) {
-	for _, size := range []draw.Point{laptop, handset} {
-		r, cell := afterPartition(t, size)
-		r.click(cell)
-		r.wantCard("F can still be lost. S1, S2 and S3 lack it, and they could elect a leader without S4 and S5.")
-		if got, want := r.ringedServers(r.ctx.Theme.Warning), []raft.ID{1, 2, 3}; !slices.Equal(got, want) {
-			t.Errorf("%v: got the rings of a missing entry around %v, want %v", size, got, want)
+func TestThePictureFramesTheCopiesAndTheClientOfACard(t *testing.T) {
+	r := afterOverwrite(t, laptop, 1)
+	r.click("overwritten/4/7")
+	r.move(draw.Point{})
+	for id, want := range map[string]bool{
+		"cell/4/7": true, "cell/5/7": true, "cell/1/12": true, "client/1": true,
+		"cell/1/7": false, "cell/1/11": false, "client/2": false, "server/4": false,
+	} {
+		if got := r.isFramed(id); got != want {
+			t.Errorf("the frame of %s is %v, want %v", id, got, want)
 		}
-		if got := r.ringedServers(r.ctx.Theme.Accent); got != nil {
-			t.Errorf("%v: got the rings of a stored entry around %v, want none", size, got)
-		}
+	}
+}
 
-		r.click("cell/1/2")
-		r.wantCard("D is safe. Every server has it")
-		if got, want := r.ringedServers(r.ctx.Theme.Accent), []raft.ID{1, 2, 3, 4, 5}; !slices.Equal(got, want) {
-			t.Errorf("%v: got the rings of a stored entry around %v, want %v", size, got, want)
+// messageParts returns the nodes of all messages: their heads, their further letters and their labels.
+func (r *rig) messageParts() (parts []ui.Node) {
+	for _, n := range r.tree.Nodes {
+		if r.scratch.Thing(n.ID).Kind == scene.Message {
+			parts = append(parts, n)
 		}
+	}
+	return parts
+}
+
+func TestAClickOnAMessageOpensItsCardAndMovesNothing(t *testing.T) {
+	for _, size := range []draw.Point{laptop, handset} {
+		for _, details := range []bool{false, true} {
+			r := open(t, size).lead()
+			if details {
+				r.details()
+			}
+			r.perform("fire 5 x")
+			for range slow.Count(3, 12) {
+				r.perform("7ms")
+				for _, n := range r.messageParts() {
+					if r.tree.Find(n.ID) == nil { // the label of the selection has taken its room
+						continue
+					}
+					places, drawer := r.places(), r.shownDrawer()
+					r.pressNodes(n.ID)
+					r.tick(1)
+					r.checkEntryCard(n.ID, places)
+					if r.shownDrawer() != drawer || r.player.Playing {
+						t.Errorf("%s changes the drawer from %d to %d, or the run plays", n.ID, drawer, r.shownDrawer())
+					}
+					r.key("Escape")
+				}
+			}
+		}
+	}
+}
+
+func TestEachLetterOfAMessageRespondsToAClick(t *testing.T) {
+	clicks := 0
+	r := open(t, laptop).lead()
+	follower := serverWord(r.follower(0))
+	r.perform("crash "+follower, "fire 5 x from A", "500ms", "restart "+follower)
+	r.endGlide()
+	for range 60 {
+		r.perform("2ms")
+		geometry := r.stage.Geometry()
+		for _, c := range slices.Clone(r.list.Cmds) {
+			isLetter := c.Op == draw.OpText && len(c.Text) == 1 && c.Text >= "A" && c.Text <= "E"
+			onClient := func(n ui.Node) bool { return strings.HasPrefix(n.ID, "client/") && n.Rect.Contains(c.Center) }
+			if !isLetter || !geometry.Area.Contains(c.Center) || slices.ContainsFunc(r.tree.Nodes, onClient) {
+				continue
+			}
+			if n := r.tree.At(c.Center); n != nil && strings.HasPrefix(n.ID, "part/") {
+				clicks++
+			}
+			r.clickAt(c.Center)
+			if r.selected.Kind != scene.Message || r.card == nil {
+				t.Fatalf("at %v, a click on the letter %s selects %+v, want the card of a message", r.view.Now, c.Text, r.selected)
+			}
+			r.key("Escape")
+		}
+	}
+	if clicks == 0 {
+		t.Error("no message had a second letter")
+	}
+}
+
+func TestTheCardOfAMessageDropsIt(t *testing.T) {
+	r := openService(t, laptop, "")
+	r.Apply(showTab{onscreen.TabCluster})
+	r.perform("append c2 x D", "15ms")
+	r.click(r.find("message/", "AppendEntries from S1 to S2").ID)
+	r.wantCard("S1 sends D to S2 in an AppendEntries. term 1, prevLogIndex 2, prevLogTerm 1, entries 3, leaderCommit 2")
+	message := r.selected
+
+	r.click(cards.OtherID)
+	r.find("menu/0", "Cut S1 → S2")
+	r.key("Escape")
+	r.click(message.ID())
+	r.click(cards.DropID)
+	if !r.view.Message(message.Message).Lost || r.card != nil {
+		t.Errorf("after Drop, got the card %v and the message %+v, want no card and a lost message", r.card, r.view.Message(message.Message))
 	}
 }
 
@@ -157,12 +247,12 @@ func TestTheLongestVerdictFitsEveryWindow(t *testing.T) {
 	}
 }
 
-func TestNoEntryIsSafeInLogsThatRaftCannotProduce(t *testing.T) {
+func TestNoEntryIsFinalInLogsThatRaftCannotProduce(t *testing.T) {
 	r := open(t, laptop)
 	r.Apply(Open{"i.txt", "servers 3\nlog s1 1 2\nlog s2 1 4\nlog s3 1 3 5\n"})
 	r.settle()
 	r.pressNodes("cell/1/1")
-	r.wantCard("Entry 1 of S1 is not known to be committed. Even a committed entry may be lost")
+	r.wantCard("Entry 1 of term 1 is not known to be committed. Even a committed entry may be lost")
 }
 
 func TestALessonWithholdsAVerdictOnlyForItsQuestion(t *testing.T) {
@@ -170,7 +260,7 @@ func TestALessonWithholdsAVerdictOnlyForItsQuestion(t *testing.T) {
 		r := lessonStop(t, size, "lesson-6", 3)
 		note := r.node("caption/text").Label
 		r.click("cell/2/1")
-		r.wantCard("Entry 1 of S2 is safe.")
+		r.wantCard("v=0 is committed at index 1.")
 		r.click("cell/2/2")
 		r.wantCard("S2 has not marked this entry as committed. The next question is about this index")
 		r.click(cards.CloseID)
@@ -189,7 +279,7 @@ func TestALessonWithholdsAVerdictOnlyForItsQuestion(t *testing.T) {
 		r.key("Escape")
 		r.guide.SkipQuestionsBefore(4)
 		r.click("cell/2/2")
-		r.wantCard("Entry 2 of S2 can still be lost. S5 lacks it and could win an election")
+		r.wantCard("v=a can still be lost, although 3 of 5 servers have it. S5 lacks it and could win an election")
 	}
 }
 
@@ -198,7 +288,7 @@ func TestAClickOnAnOverwrittenEntryAsksAboutThatEntry(t *testing.T) {
 	r.perform("1s", "heal", "100ms")
 	r.endGlide()
 	r.click(strings.Replace(cell, "cell", "overwritten", 1))
-	r.wantCard("Old entry 7 of S4 was never committed, and was overwritten.")
+	r.wantCard("F was overwritten at index 7")
 	r.click(cards.ExplanationID)
 	if about := r.explanation.About(); about.Index != 7 || about.Term != 1 || r.tree.Find("steps/outlook") != nil {
 		t.Errorf("got the explanation of %+v, want that of entry 7 of term 1 without the question about its successor", about)
@@ -206,13 +296,13 @@ func TestAClickOnAnOverwrittenEntryAsksAboutThatEntry(t *testing.T) {
 
 	r.key("Escape")
 	r.click(cell)
-	r.wantCard("Entry 7 of S4 is safe.")
+	r.wantCard("The no-op of term 3 is committed at index 7.")
 }
 
-func TestDetailsAndLinksOpenTheExplanationAtOnce(t *testing.T) {
+func TestDetailsAndLinksShowTheExplanationAtOnce(t *testing.T) {
 	r, cell := afterPartition(t, laptop)
 	r.details().click(cell)
-	if r.card != nil || !r.explanation.IsOpen() {
+	if r.card == nil || !r.explanation.IsOpen() {
 		t.Errorf("beside Details, a click opens the card %v and the explanation %+v", r.card, r.explanation.About())
 	}
 	if r.click("story/close"); r.shownDrawer() != onscreen.DrawerDetails || r.inspects() {
