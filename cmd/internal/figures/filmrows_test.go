@@ -40,7 +40,7 @@ func TestATeachersFilmHasRowsWithArrowsAndMarks(t *testing.T) {
 	const lesson = smallLesson + "at 100ms crash s3\nat 200ms note S1 has committed entry 2."
 	f := rowsFilmOf(t, lesson, article.View{Logs: true, Values: true}, article.RowParts{Disk: true})
 	poster := f.poster().Wide.Light
-	for _, want := range []string{"on disk", "in memory", "client C1", "has heard “done”", "paid", "on 2 of 3 servers"} {
+	for _, want := range []string{"on disk", "in memory", "client C1", "has heard “done”", "paid", "on 2 of 3"} {
 		if !hasText(poster, want) {
 			t.Errorf("the figure lacks %q", want)
 		}

@@ -29,8 +29,9 @@ func TestAPhoneNamesATermOnceForEachRun(t *testing.T) {
 				r.t.Errorf("%s begins term %s, but shows only %q", cell.ID, term, texts)
 			}
 			isLetter := func(s string) bool { return len(s) == 1 && s >= "A" && s <= "Z" }
+			isShared := r.tree.Find(strings.Replace(cell.ID, "cell", "overwritten", 1)) != nil // the letter has its own box
 			isLow := cell.Rect.H < 32
-			if isLow && len(texts) == 2 && isLetter(texts[0]) && texts[1] == term {
+			if isLow && len(texts) == 2 && isLetter(texts[0]) && texts[1] == term && !isShared {
 				r.t.Errorf("%s reads %q, like the name of a client", cell.ID, texts)
 			}
 		}
@@ -40,10 +41,10 @@ func TestAPhoneNamesATermOnceForEachRun(t *testing.T) {
 func TestAPhoneSaysWhatADashedCellMeans(t *testing.T) {
 	eachScene(t, handset, func(r *rig) {
 		hasDashes := slices.ContainsFunc(r.cells(), func(n ui.Node) bool {
-			return strings.Contains(n.Value, "not committed") || strings.Contains(n.Value, "beyond its commit index")
+			return strings.Contains(n.Value, "not known to be committed") || strings.Contains(n.Value, "beyond its commit index")
 		})
 		texts := r.textsIn(r.areas.Logs)
-		explained := slices.Contains(texts, "not known to be committed") || slices.Contains(texts, "not yet")
+		explained := slices.Contains(texts, "not known to be committed") || slices.Contains(texts, "does not know")
 		namesViolation := r.tree.Find("logs/violation") != nil // in the place of the legend
 		if hasDashes && !explained && !namesViolation {
 			r.t.Errorf("at %v, the logs in %v have dashed cells, but no legend", r.view.Now.Duration(), r.areas.Logs)

@@ -30,7 +30,7 @@ func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
 					badge := r.checkBadge()
 					badges[badge] = true
 					heading := r.tree.Find(fmt.Sprint("index/", r.subject().Index))
-					if badge == "2 of 5" && heading != nil && heading.Value == "committed" {
+					if badge == "on 2 of 5" && heading != nil && heading.Value == "committed" {
 						t.Fatalf("%v: the column of two copies has a tick", size)
 					}
 				}
@@ -86,7 +86,7 @@ func (r *rig) checkBadge() string {
 		}
 	}
 	column := r.node(fmt.Sprintf("index/%d", subject.Index)).Rect
-	if badge.Value != fmt.Sprintf("%d of 5", copies) || !badge.Rect.Contains(draw.Point{X: column.Center().X, Y: badge.Rect.Y}) {
+	if badge.Value != fmt.Sprintf("on %d of 5", copies) || !badge.Rect.Contains(draw.Point{X: column.Center().X, Y: badge.Rect.Y}) {
 		r.t.Errorf("%q: the badge %q is at %v, for %d copies at %v", r.headlineIn.Text, badge.Value, badge.Rect, copies, column)
 	}
 	return badge.Value

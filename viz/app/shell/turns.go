@@ -86,7 +86,7 @@ func (s *Shell) drawPuzzleState(r draw.Rect) bool {
 func (s *Shell) drawTurns(f frame) {
 	a, r := &s.areas, s.areas.Whole
 	in := s.turnsIn()
-	f.View = s.turns.ClusterView(in)
+	f.View = in.View
 	in.Grid = f.ButtonGrid()
 	if !s.presenting {
 		a.Top = widget.CutTop(&r, window.TopHeight)
@@ -103,11 +103,10 @@ func (s *Shell) drawTurns(f frame) {
 	f.Options.ButtonRoom = parts.ButtonRoom
 	f.Options.Causes = in.Damage()
 	f.Options.Selected = scene.Thing{}
-	in.DrawCluster(s.surface(), func() *scene.Geometry {
+	in.DrawCluster(s.surface(), *f, func(f frame) *scene.Geometry {
 		s.drawStage(f, a.Stage)
 		return s.stage.Geometry()
 	})
-	f.View = in.View
 	if in.ShowsLogs() {
 		f.Options.Subject.Index = in.LostIndex()
 		s.drawLogs(f, a.Logs)

@@ -135,7 +135,7 @@ func TestANoteFramesItsEntryAndAQuestionDoesNot(t *testing.T) {
 		`ask "Is entry 2 safe?" right "Yes" "So." | "No" "Why?"`: false,
 	} {
 		front, _ := pages(t, run+"at 200ms "+stop+"\n")
-		if strings.Contains(front, ">2 of 3<") != counts {
+		if strings.Contains(front, ">on 2 of 3<") != counts {
 			t.Errorf("%s: the picture counts the copies: %v", stop, !counts)
 		}
 	}

@@ -47,16 +47,14 @@ func (l *Layout) explain(t *Table, s shape) string {
 	switch {
 	case s == solidCell && hasCommits:
 		return "server knows it is committed"
-	case s == dashedCell && hasCommits && (l.narrow || o.besideRing()):
-		return "does not know that"
 	case s == dashedCell && hasCommits:
-		return "not known to be committed"
+		return "does not know"
 	case s == plainCell && o.Logs && o.Plain:
 		return "entry with its term"
 	case s == stub && o.omitsEntries():
 		return "other entries"
 	case s == tick && o.Ticks:
-		return "committed"
+		return "a leader has committed it"
 	case s == struckCell && slices.ContainsFunc(t.rows, func(r row) bool { return len(r.overwritten) > 0 }):
 		return "overwritten"
 	case s == skippedCell && hasCommits && slices.ContainsFunc(t.rows, hasSkippedCell):

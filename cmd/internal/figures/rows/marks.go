@@ -141,6 +141,6 @@ func (h *History) markCopies(t *Table, m mark, v *cluster.View, owner *cluster.S
 			copies++
 		}
 	}
-	m.words = joined(": ", "on "+number(copies)+" of "+number(len(v.Config.Voters))+" servers", m.words)
+	m.words = joined(": ", "on "+number(copies)+" of "+number(len(v.Config.Voters)), m.words)
 	t.markColumn(m)
 }

@@ -14,42 +14,40 @@ import (
 
 // This file adds the panel's marks to the picture of the cluster.
 
-// DrawCluster calls drawScene, which draws the cluster and returns its places, or nil. It then puts the
-// islands and the ring of the deciding server beneath that picture, so that they cross no text.
-func (in *In) DrawCluster(c widget.Surface, drawScene func() *scene.Geometry) {
-	first := len(c.List.Cmds)
-	g := drawScene()
-	if g == nil {
+// DrawCluster calls drawScene, which draws the cluster of a frame and returns its places, or nil. At the moment of
+// a rule, it marks the deciding server.
+func (in *In) DrawCluster(c widget.Surface, f scene.Frame, drawScene func(*scene.Frame) *scene.Geometry) {
+	if !in.AtMoment {
+		drawScene(&f)
 		return
 	}
-	picture := slices.Clone(c.List.Cmds[first:])
-	c.List.Cmds = c.List.Cmds[:first]
-
-	defer in.scaled(c)()
-	in.drawIslands(c, g)
-	if in.AtMoment {
-		in.drawRing(c, g)
+	quiet := *f.View // other messages would distract from the decision
+	quiet.InFlight = nil
+	quiet.Lost = nil
+	f.View = &quiet
+	scene.Mark(&f, []scene.Thing{scene.ThingServer(in.Moment.Server)})
+	if g := drawScene(&f); g != nil {
+		in.addDecider(c, g)
 	}
-	c.List.Cmds = append(c.List.Cmds, picture...)
 }
 
-// ringRadius returns the radius of the ring around the deciding server.
-func ringRadius(g *scene.Geometry) float32 { return g.Radius + max(g.Radius*0.12, 4) }
+// ringRadius returns the room of a server with its rings.
+func ringRadius(g *scene.Geometry) float32 { return g.Radius + max(g.Radius*0.2, 5) }
 
-func (in *In) drawRing(c widget.Surface, g *scene.Geometry) {
+// addDecider adds the node of the deciding server.
+func (in *In) addDecider(c widget.Surface, g *scene.Geometry) {
 	if at, ok := g.ServerPos(in.Moment.Server); ok {
-		c.List.Circle(at, ringRadius(g), 0, c.Theme.Accent, 3)
 		c.Add(ui.Node{ID: "moment/server", Role: ui.RoleText, Label: names.Server(in.Moment.Server) + " decides", Rect: square(at, ringRadius(g))})
 	}
 }
 
 // freePlace returns the rectangle of a size in the cluster's area that is nearest to a point, and covers no
-// server and no client.
+// server, client or heading.
 func (in *In) freePlace(c widget.Surface, g *scene.Geometry, size, near draw.Point) (best draw.Rect, found bool) {
-	var taken []draw.Rect
+	taken := g.Headings()
 	for i := range in.View.Servers {
 		at, _ := g.ServerPos(in.View.Servers[i].ID)
-		disc := square(at, shoreRadius(g))
+		disc := square(at, ringRadius(g))
 		disc.H += c.Size(8) // its tag
 		taken = append(taken, disc)
 	}

@@ -40,7 +40,7 @@ func (in *In) Damage() (things []scene.Thing) {
 }
 
 // LostIndex returns the index at which a won puzzle has overwritten an entry that counted, or 0. The logs
-// show that entry at full size.
+// frame that column.
 func (in *In) LostIndex() raft.Index {
 	damage := in.Damage()
 	for i := range in.View.Servers {

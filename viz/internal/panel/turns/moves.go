@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
@@ -24,9 +25,18 @@ type offer struct {
 }
 
 func (in *In) offer() offer {
-	isAlone := func(side []raft.ID) bool { return len(side) == 1 }
-	all := sides(in.View)
-	return offer{moves: in.Offered, instead: len(all) > 1 && slices.ContainsFunc(all, isAlone)}
+	return offer{moves: in.Offered, instead: hasIsolatedServer(in.View)}
+}
+
+// hasIsolatedServer reports whether a server has lost its links to all others, in both directions.
+func hasIsolatedServer(v *cluster.View) bool {
+	isIsolated := func(s cluster.ServerView) bool {
+		return !slices.ContainsFunc(v.Servers, func(other cluster.ServerView) bool {
+			a, b := script.Endpoint{Server: s.ID}, script.Endpoint{Server: other.ID}
+			return a != b && !(v.IsCut(a, b) && v.IsCut(b, a))
+		})
+	}
+	return len(v.Servers) > 1 && slices.ContainsFunc(v.Servers, isIsolated)
 }
 
 // lastAction returns the action that characterizes a move.

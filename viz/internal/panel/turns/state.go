@@ -324,7 +324,7 @@ func chipWidths(c widget.Surface, texts []float32, room draw.Point) (widths []fl
 	return widths
 }
 
-// draw draws a vote or an entry. An unsaved one is not dashed, because in the logs that means "not committed".
+// draw draws a vote or an entry. An unsaved one is not dashed, because in the logs that means "not known to be committed".
 func (ch chip) draw(c widget.Surface, r draw.Rect) {
 	const largeType, noteType = 16, 11
 	th := c.Theme

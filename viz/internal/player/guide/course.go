@@ -105,7 +105,7 @@ var course = map[string]direction{
 		},
 	},
 	"lesson-7": {
-		details: scene.DetailLogs | scene.DetailCommitIndex | scene.DetailValues | scene.DetailVotes,
+		details: scene.DetailLogs | scene.DetailValues | scene.DetailVotes,
 		watch: map[int]string{
 			3: "Watch S2 time out and collect votes.",
 			4: "Watch the no-op reach the followers, and the cells turn solid.",
@@ -141,7 +141,7 @@ var course = map[string]direction{
 		},
 	},
 	"lesson-11": {
-		details: scene.DetailLogs | scene.DetailCommitIndex | scene.DetailValues,
+		details: scene.DetailLogs | scene.DetailValues,
 		watch: map[int]string{
 			2: "Watch the reply of S3.",
 			4: "Watch the dot below the log of S3.",

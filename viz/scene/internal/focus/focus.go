@@ -32,14 +32,13 @@ type Details uint8
 
 // The details that a lesson may leave out.
 const (
-	Logs        Details = 1 << iota // the whole table, whose room the cluster gets
-	CommitIndex                     // the bar in each log, and its column
-	Values                          // the column with the value of the key
-	Conflicts                       // the remark that an entry differs from the committed one; its outline stays
-	CommitRule                      // the remark that a leader needs an entry of its own term (section 5.4.2)
-	Votes                           // the tag "voted for S1" after S1 has won
+	Logs       Details = 1 << iota // the whole table, whose room the cluster gets
+	Values                         // the column with the value of the key
+	Conflicts                      // the remark that an entry differs from the committed one; its outline stays
+	CommitRule                     // the remark that a leader needs an entry of its own term (section 5.4.2)
+	Votes                          // the tag "voted for S1" after S1 has won
 
-	AllDetails = Logs | CommitIndex | Values | Conflicts | CommitRule | Votes
+	AllDetails = Logs | Values | Conflicts | CommitRule | Votes
 )
 
 // Shows reports whether the picture has a detail.

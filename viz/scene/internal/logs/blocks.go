@@ -75,7 +75,7 @@ func (lt *table) runs(s *cluster.ServerView, from, to, conflict raft.Index, y fl
 		r := lt.span(from, i, y)
 		ink := lt.cellBox(s, i, conflict > 0 && i >= conflict, r)
 		if !lt.in.Hidden.Terms() {
-			lt.FirstFit(r.Inset(max(lt.Pt(1), lt.stroke())), draw.Sans, ink, lt.termWord(term), lt.termNumber(term))
+			lt.FirstFit(r.Inset(max(lt.Pt(1), lt.stroke())), draw.Sans, ink, lt.termNumber(term))
 		}
 		from = i + 1
 	}

@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"strconv"
 	"unicode/utf8"
 
@@ -8,6 +9,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/plane"
 )
 
@@ -31,8 +33,8 @@ func (lt *table) termWord(term raft.Term) string {
 	return lt.Texts.Begin().Str("term ").Num(uint64(term)).End()
 }
 
-// cellTexts writes the label of an entry above its term, or beside it in a low cell. A cell without
-// room for the label has only the term. startsRun means that the cell to the left has another term.
+// cellTexts writes the label of an entry above its term. A low cell has the term on a tab, and only if startsRun
+// says that the cell to the left has another term. A cell without room for the label has only the term.
 func (lt *table) cellTexts(r draw.Rect, e *raft.Entry, label string, startsRun bool, ink draw.Color) {
 	if lt.in.Hidden.Terms() {
 		lt.labelAlone(r, label, ink)
@@ -41,49 +43,52 @@ func (lt *table) cellTexts(r draw.Rect, e *raft.Entry, label string, startsRun b
 	stacked := r.H >= lt.Pt(stackedHeight)
 	room := lt.textRoom(r)
 	term := lt.termNumber(e.Term)
-	spelled := false
-	if word := lt.termWord(e.Term); label != "" && lt.termWordFits(word, stacked, room) {
-		term = word
-		spelled = true
+	spelled := lt.spelled && label != ""
+	if spelled {
+		term = lt.termWord(e.Term)
 	}
-	if !stacked && spelled {
-		room -= lt.Width(term, draw.Sans, canvas.Small) + lt.Pt(termMargin)
+
+	// The half below an overwritten entry has one line: for the command, or else for the term.
+	isLowerHalf := r.H < lt.height
+	if isLowerHalf && e.Kind == raft.EntryNoOp {
+		label = ""
 	}
 	shown := lt.fitLabel(e, lt.styleLabel(r, e, label, stacked), room)
 
 	switch {
 	case stacked && lt.Entries.Decode(e).ID.Client == cluster.GivenClient: // its term is all that it has
 		lt.numberAlone(r, term, draw.SansBold, shown.size, ink)
-	case shown.text == "" && stacked && spelled: // a bare number would read as a value
+	case shown.text == "" && spelled:
 		lt.Text(r.Center(), term, draw.Sans, canvas.Small, draw.Center, ink)
 	case shown.text == "", stacked && lt.Width(term, draw.Sans, canvas.Small) > room:
 		lt.termAlone(r, e.Term, shown.size, ink)
 	case stacked:
 		lt.labelAboveTerm(r, shown, room, term, ink)
-	case spelled:
-		lt.lowLabel(r.X+lt.Pt(labelMargin), r, shown, room, ink)
-		lt.Text(draw.Point{X: r.X + r.W - lt.Pt(termMargin), Y: r.Center().Y}, term, draw.Sans, canvas.Small, draw.Right, ink)
-	case startsRun:
+	case startsRun && !lt.stacked():
 		lt.labelAfterTab(r, e, label, ink)
 	default:
 		lt.lowLabel(r.X+lt.Pt(labelMargin), r, shown, room, ink)
 	}
 }
 
-// The distances of the texts in a low cell from its edges, at scale 1. They keep the texts clear of the dashes.
-const (
-	labelMargin = 2.5
-	termMargin  = 4
-)
+// labelMargin keeps the label of a low cell clear of its dashes, at scale 1.
+const labelMargin = 2.5
 
-// termWordFits reports whether a cell has room for "term 3" in place of "3".
-func (lt *table) termWordFits(word string, stacked bool, room float32) bool {
-	const minLabel, space = 36, 12
-	w := lt.Width(word, draw.Sans, canvas.Small)
-	if stacked {
-		return w <= room
+// termWordFits reports whether every visible cell has room for "term 3" in place of "3".
+func (lt *table) termWordFits() bool {
+	if !lt.stacked() || lt.dense {
+		return false
 	}
-	return max(lt.label, lt.Pt(minLabel))+w+lt.Pt(space) <= room
+	var highest raft.Term
+	for i := range lt.View.Servers {
+		s := &lt.View.Servers[i]
+		for index := lt.from; index <= lt.to; index++ {
+			if e := cmp.Or(s.Raft.Entry(index), facts.Overwritten(s, index)); e != nil {
+				highest = max(highest, e.Term)
+			}
+		}
+	}
+	return lt.Width(lt.termWord(highest), draw.Sans, canvas.Small) <= lt.textRoom(lt.span(lt.from, lt.from, 0))
 }
 
 // styleLabel gives a label the largest font size that suits its cell.

@@ -69,3 +69,27 @@ func TestOnAPhoneNoTextTouchesTheDashesOfItsCell(t *testing.T) {
 		}
 	}
 }
+
+func TestAllCellsOfATableWriteTheirTermInOneWay(t *testing.T) {
+	f := equalLogs("8:no-op 8:x+=A 9:x+=B 100:no-op 100:x+=C")
+	tablesByForm := map[bool]int{}
+	for width := float32(300); width < 700; width += 5 {
+		for _, height := range []float32{90, 300} {
+			fr, grid := logsOf(f, scene.Options{}, draw.Rect{W: width, H: height})
+			spelled := 0
+			for _, text := range textsInRow(fr, 1) {
+				if strings.HasPrefix(text, "term ") {
+					spelled++
+				}
+			}
+			mayBeSpelled := grid.CellHeight >= 32 && spelled == min(int(grid.Columns), 5)
+			if spelled > 0 && !mayBeSpelled {
+				t.Errorf("%v x %v: got the row %q, want the word \"term\" below every command or nowhere", width, height, textsInRow(fr, 1))
+			}
+			tablesByForm[spelled > 0]++
+		}
+	}
+	if len(tablesByForm) != 2 {
+		t.Errorf("got these numbers of tables with and without the word: %v, want both forms", tablesByForm)
+	}
+}

@@ -57,7 +57,11 @@ func (lt *table) arrangeColumns(entries float32) {
 	if lt.besideColumns(all, gap) < lt.Pt(pitchTerm) { // not even one cell has room
 		clear(lt.columns[:])
 	}
-	lt.Cells.W = min(lt.besideColumns(all, gap), all-lt.reasonsWidth(all, entries))
+	besideCommit := all
+	if w := lt.columns[columnCommit].w; w > 0 { // it stays while the reasons replace the other columns
+		besideCommit -= w + gap
+	}
+	lt.Cells.W = min(lt.besideColumns(all, gap), besideCommit-lt.reasonsWidth(besideCommit, entries))
 
 	x := lt.Cells.X + lt.Cells.W + gap
 	for kind := range lt.columns {
@@ -81,9 +85,7 @@ func (lt *table) columnSizes(all float32) (usual, gap float32) {
 func (lt *table) columnWidth(kind columnKind, all, usual, gap float32) float32 {
 	switch kind {
 	case columnCommit:
-		// It yields to the sessions, because the bar in each row shows the commit index too.
-		crowded := lt.showsSessions() && all < lt.Pt(roomyColumns)
-		if lt.showsCommitIndex() && !crowded {
+		if lt.showsCommitIndex() {
 			return usual
 		}
 	case columnState:

@@ -42,7 +42,7 @@ func TestACrashUncommitsNothing(t *testing.T) {
 			"cell/2/18": false, // stored on two of five
 			"cell/4/15": false, // an entry of an old leader that was replaced
 		} {
-			if said := got[cell]; said == "" || strings.Contains(said, "not committed") == committed {
+			if said := got[cell]; said == "" || strings.Contains(said, "not known to be committed") == committed {
 				t.Errorf("%s crashed: %s is %q, want committed: %v", name, cell, said, committed)
 			}
 		}
@@ -56,10 +56,10 @@ func TestAnEntryInThePlaceOfACommittedOneIsNotCommitted(t *testing.T) {
 	s.Up, s.Raft.Term = true, 9
 	s.Raft.Log = append(s.Raft.Log[:12:12], scenetest.Entry(13, 9, "no-op"))
 	got := cells(f)
-	if said := got["cell/5/13"]; !strings.Contains(said, "not committed") {
+	if said := got["cell/5/13"]; !strings.Contains(said, "not known to be committed") {
 		t.Errorf("the no-op of s5 is %q", said)
 	}
-	if said := got["cell/3/13"]; said == "" || strings.Contains(said, "not committed") {
+	if said := got["cell/3/13"]; said == "" || strings.Contains(said, "not known to be committed") {
 		t.Errorf("the committed entry of s3 is %q", said)
 	}
 }

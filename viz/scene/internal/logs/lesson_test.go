@@ -2,6 +2,7 @@ package logs_test
 
 import (
 	"fmt"
+	"math"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -11,7 +12,9 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
+	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/scenetest"
+	"raftarium/viz/ui"
 )
 
 // cellOf returns the rectangle of a server's entry, or an empty one.
@@ -31,28 +34,37 @@ func equalLogs(entries string) *scenetest.Cluster {
 	return f
 }
 
-func TestAFramedOverwriteGetsTwoCells(t *testing.T) {
+func TestAnOverwriteTakesHalfOfAnOrdinaryCell(t *testing.T) {
 	for seed := range uint64(200) {
 		rng := rand.New(rand.NewPCG(seed, 1))
-		last := 2 + rng.IntN(30)
+		last := 3 + rng.IntN(30)
 		index := raft.Index(last - rng.IntN(2))
 		f := equalLogs(strings.Repeat("3:x+=N ", last))
 		f.Server(2).Overwritten = scenetest.Log(strings.Repeat("2:x+=Q ", last))[index-1 : index]
-		area, o := laptopLogs, scene.Options{Subject: scene.Subject{Index: index}, Lesson: rng.IntN(2) == 0}
-		if rng.IntN(2) == 0 {
-			area, o.Narrow = phoneLogs, true
-		}
+		o := scene.Options{Subject: scene.Subject{Index: index}, Lesson: rng.IntN(2) == 0}
+		area := draw.Rect{W: 360 + 400*rng.Float32(), H: 80 + 250*rng.Float32()}
+		o.Narrow = area.W < 450
 		fr, grid := logsOf(f, o, area)
-		wide, before := cellOf(fr, 2, index), cellOf(fr, 2, index-1)
-		if index > 1 && (wide.W < 2*before.W || before.X+before.W > wide.X) || !slices.Contains(textsInRow(fr, 2), "Q") {
-			t.Fatalf("seed %d: the cell %v follows %v, in the row %q", seed, wide, before, textsInRow(fr, 2))
+
+		cell, before := cellOf(fr, 2, index), cellOf(fr, 2, index-1)
+		if math.Abs(float64(cell.W-before.W)) > 0.01 {
+			t.Fatalf("seed %d: the cell is %v wide, want %v like its neighbour", seed, cell.W, before.W)
+		}
+		half := cell
+		if cell.H >= 28 {
+			half.H /= 2
+		} else {
+			half.W /= 2
+		}
+		isRedBox := func(c draw.Cmd) bool {
+			return c.Op == draw.OpRect && c.Stroke == ui.Dark.Danger && plane.Inside(c.Rect, half) && c.Rect.W*c.Rect.H > half.W*half.H/2
+		}
+		isLetter := func(c draw.Cmd) bool { return c.Text == "Q" && half.Contains(c.Center) }
+		if !slices.ContainsFunc(fr.List.Cmds, isRedBox) || !slices.ContainsFunc(fr.List.Cmds, isLetter) {
+			t.Fatalf("seed %d: the half %v lacks the red box or its letter; the row is %q", seed, half, textsInRow(fr, 2))
 		}
 		if end := cellOf(fr, 1, raft.Index(last)); end.Empty() || end.X+end.W > grid.Cells.X+grid.Cells.W {
 			t.Fatalf("seed %d: the last cell is %v in %v", seed, end, grid.Cells)
-		}
-		o.Subject.Index = 0
-		if fr, grid = logsOf(f, o, area); cellOf(fr, 2, index).W > grid.Pitch {
-			t.Fatalf("seed %d: the column is wide without its frame", seed)
 		}
 	}
 }

@@ -323,7 +323,7 @@ func TestTheLegendOfALiveRunStandsStillDuringACommit(t *testing.T) {
 		f := scenetest.New(1, 1, 0)
 		f.Log(1, scenetest.Log("1:x+=a 1:x+=b"), commit)
 		fr, _ := logsOf(f, scene.Options{Live: true}, laptopLogs)
-		i := slices.IndexFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Text == "committed in the cluster" })
+		i := slices.IndexFunc(fr.List.Cmds, func(c draw.Cmd) bool { return c.Text == "a leader has committed it" })
 		if i < 0 {
 			t.Fatalf("the legend lacks the tick:\n%s", scenetest.SaidIn(fr.List))
 		}

@@ -19,7 +19,7 @@ const (
 	pitchTerm   = 16 // of cells that show only their term
 	pitchLetter = 29 // of cells with a letter and a term
 	pitchAmple  = 40 // that cells keep before texts beside them get more room
-	pitchLow    = 58 // of low cells, whose term is beside the label
+	pitchLow    = 58 // of low cells, with room for the tab of a term
 )
 
 // demand describes the room that the entries near the end of the logs ask for.
@@ -32,20 +32,20 @@ type demand struct {
 
 // arrangeCells chooses the width of the cells and the visible indexes. base is the number of entries without a column.
 func (lt *table) arrangeCells(base raft.Index, scroll Scroll) {
-	columns, extra := lt.countColumns(base, scroll)
+	columns := lt.countColumns(base, scroll)
 	if int(lt.Last-base) > columns {
 		lt.reserveArrows()
-		columns, extra = lt.countColumns(base, scroll)
+		columns = lt.countColumns(base, scroll)
 	}
-	lt.setPitch(columns, extra)
+	lt.setPitch(columns)
 
 	lt.First = lt.firstColumn(base, scroll)
 	lt.from = raft.Index(lt.First) + 1
 	lt.to = lt.from + raft.Index(columns) - 1
 }
 
-// countColumns returns the number of visible indexes, and the extra room of a wide column, in columns.
-func (lt *table) countColumns(base raft.Index, scroll Scroll) (columns int, extra float32) {
+// countColumns returns the number of visible indexes.
+func (lt *table) countColumns(base raft.Index, scroll Scroll) int {
 	entries := int(lt.Last - base)
 	d := lt.measureDemand(base)
 	if s := lt.in.Series; s != nil {
@@ -54,13 +54,12 @@ func (lt *table) countColumns(base raft.Index, scroll Scroll) (columns int, extr
 	lt.label = d.label
 	required := lt.requiredColumns(entries, d.conflict, scroll)
 	required = max(required, lt.columnsSinceOverwrite())
-	extra = lt.widenSubject(required)
 
-	columns = max(lt.legibleColumns(entries, d, extra), required)
+	columns := max(lt.legibleColumns(entries, d), required)
 	if lt.in.Series != nil && entries <= maxWholeLog {
-		columns = lt.seriesColumns(entries, extra)
+		columns = lt.seriesColumns(entries)
 	}
-	return max(min(columns, lt.columnsAt(pitchLeast)), 1), extra
+	return max(min(columns, lt.columnsAt(pitchLeast)), 1)
 }
 
 // columnsAt returns the number of columns that have room at a pitch at scale 1.
@@ -145,7 +144,8 @@ func (lt *table) measureLabels(s *cluster.ServerView, d *demand) {
 
 // labelWidth returns the width that the texts of a server's entry ask for.
 func (lt *table) labelWidth(s *cluster.ServerView, i raft.Index) float32 {
-	const maxLabel, minLongValue, digit = 84, 24, 7
+	const maxLabel, minLongValue, digit = 96, 24, 7
+	const maxHalf, halfPadding = 40, 7 // of a cell that an overwritten entry shares
 	e := s.Raft.Entry(i)
 	w := min(lt.Width(lt.cellLabel(e), draw.SansBold, canvas.Small), lt.Pt(maxLabel))
 
@@ -158,8 +158,9 @@ func (lt *table) labelWidth(s *cluster.ServerView, i raft.Index) float32 {
 	if e.Term > 9 && !lt.stacked() {
 		w += lt.Pt(digit)
 	}
-	if old := facts.Overwritten(s, i); old != nil && overwriteIsRecent(s) && lt.height < lt.Pt(twoLinesHeight) {
-		w += lt.struckWidth(old) // it stands beside its successor
+	if old := facts.Overwritten(s, i); old != nil && overwriteIsRecent(s) && !lt.splitsAcross() {
+		half := min(lt.Width(lt.narrowLabel(old).Text, draw.SansBold, canvas.Small), lt.Pt(maxHalf)) + lt.Pt(halfPadding)
+		w = max(w, 2*half-lt.padding())
 	}
 	return w
 }
@@ -188,31 +189,18 @@ func (lt *table) requiredColumns(entries int, conflict raft.Index, scroll Scroll
 // columnsSinceOverwrite returns the number of columns from the latest overwrite to the ends of the logs. It returns
 // 0 if they would lose their letters. The logs then show the overwrite, and not their ends.
 func (lt *table) columnsSinceOverwrite() int {
-	const leastPitch = 22
+	const pitchWithLetter = 22
+	leastPitch := max(lt.Pt(pitchWithLetter), lt.pitchForBoth())
 	columns := int(lt.Last + 1 - lt.overwrite)
-	if lt.overwrite == 0 || (float32(columns)+1+arrowRoom)*lt.Pt(leastPitch) > lt.Cells.W {
+	if lt.overwrite == 0 || float32(columns)*leastPitch > lt.Cells.W {
 		return 0
 	}
 	return columns
 }
 
-// widenSubject makes the subject's column wide, if it has an overwritten entry and the required columns stay
-// legible. It returns the extra room, in columns.
-func (lt *table) widenSubject(required int) (extra float32) {
-	const minColumns, minPitch = 2, pitchTerm + 2
-	i := lt.overwrittenSubject()
-	pitch := lt.Cells.W / (float32(max(required, minColumns)) + 1 + arrowRoom)
-	if i == 0 || pitch < lt.Pt(minPitch) {
-		lt.wide = 0
-		return 0
-	}
-	lt.wide = i
-	return 1 + arrowRoom
-}
-
 // legibleColumns returns the number of columns that meets a demand as far as the labels keep their room.
-func (lt *table) legibleColumns(entries int, d demand, extra float32) int {
-	fitting := func(pitch float32) int { return int(lt.Cells.W/pitch - extra) }
+func (lt *table) legibleColumns(entries int, d demand) int {
+	fitting := func(pitch float32) int { return int(lt.Cells.W / pitch) }
 	columns := max(fitting(max(lt.usualPitch(), d.label+lt.padding())), 1)
 
 	if missing := d.columns - columns; missing > 0 {
@@ -222,7 +210,7 @@ func (lt *table) legibleColumns(entries int, d demand, extra float32) int {
 		columns = max(min(inSteps, most), columns)
 	}
 	if lt.in.Lesson && lt.in.Answer == nil && !facts.UnderLoad(lt.View) {
-		columns = min(columns, lt.lessonColumns(max(entries, d.columns-1), extra))
+		columns = min(columns, lt.lessonColumns(max(entries, d.columns-1)))
 	}
 	return columns
 }
@@ -230,23 +218,23 @@ func (lt *table) legibleColumns(entries int, d demand, extra float32) int {
 // lessonColumns returns the number of columns in which a lesson shows a number of entries: one or two more,
 // unless the cells would be too wide for their height. The number grows in steps of two, so that every other
 // entry moves nothing.
-func (lt *table) lessonColumns(entries int, extra float32) int {
+func (lt *table) lessonColumns(entries int) int {
 	const maxAspect, minColumns = 1.6, 3
 	widest := max(lt.height*maxAspect, lt.Pt(pitchLow))
-	columns := max(int((lt.Cells.W-extra*widest)/widest), minColumns)
+	columns := max(int(lt.Cells.W/widest), minColumns)
 	for columns <= entries {
 		columns += 2
 	}
 	return columns
 }
 
-// setPitch divides the width of the cells among a number of columns and the extra room of a wide one.
-func (lt *table) setPitch(columns int, extra float32) {
+// setPitch divides the width of the cells among a number of columns.
+func (lt *table) setPitch(columns int) {
 	const (
 		gapShare, minGap, maxGap = 0.11, 3, 7
 		rounding                 = 0.01
 	)
-	pitch := lt.Cells.W / (float32(columns) + extra)
+	pitch := lt.Cells.W / float32(columns)
 	lt.Columns = float32(columns)
 	lt.dense = pitch < lt.Pt(pitchTerm)-rounding
 	if lt.dense {

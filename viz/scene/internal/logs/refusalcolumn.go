@@ -40,9 +40,6 @@ func (lt *table) reasonsWidth(all, entries float32) float32 {
 	if lt.Narrow {
 		return lt.wordWidth(all, entries)
 	}
-	if lt.overwrittenSubject() > 0 && !lt.someRefuse() { // the cells move anyway, and need the room
-		return 0
-	}
 	pitch := lt.Pt(pitchAmple)
 	if lt.Key == "" { // the cells have only their terms
 		pitch = lt.Pt(pitchTerm + 8)
@@ -80,21 +77,25 @@ func (lt *table) seriesReasonsWidth(all, entries float32) float32 {
 	return plane.Clamp(all-entries*lt.Pt(pitch), lt.Pt(reasonsPhone), lt.Pt(reasonsAmple))
 }
 
-// placeReasons replaces the columns with the reasons, if a server has one and they have room. The voters
-// stay, because they decide on majorities.
+// placeReasons replaces the columns after the commit index with the reasons, if a server has one and they have room.
+// The voters stay, because they decide on majorities.
 func (lt *table) placeReasons() {
-	x := lt.Cells.X + lt.Cells.W + lt.Pt(6)
+	left := lt.Cells.X + lt.Cells.W
+	if commit := lt.columns[columnCommit]; commit.w > 0 {
+		left = commit.x + commit.w
+	}
+	x := left + lt.Pt(6)
 	fits := lt.right-x >= lt.Pt(reasonsLeast)
 	if lt.hasOnlyWords() {
-		fits = lt.right-lt.Cells.X-lt.Cells.W >= lt.Pt(reasonsWord)-0.5
+		fits = lt.right-left >= lt.Pt(reasonsWord)-0.5
 	}
 	if lt.in.Series != nil {
-		fits = lt.right-lt.Cells.X-lt.Cells.W >= lt.Pt(reasonsPhone)
+		fits = lt.right-left >= lt.Pt(reasonsPhone)-0.5
 	}
 	if !fits || lt.in.inPuzzle() || lt.members || !lt.hasReasons() {
 		return
 	}
-	clear(lt.columns[:])
+	clear(lt.columns[columnCommit+1:])
 	c := &lt.reasons
 	c.x = x
 	c.w = lt.right - x

@@ -26,7 +26,6 @@ type Omitted struct {
 type Series struct {
 	servers    []raft.ID // one for each row, in order
 	last, base raft.Index
-	wide       raft.Index // see layout.wide
 	key        string
 	label      float32 // see demand.label
 	voters     float32 // the width of the column of voters, or 0
@@ -47,7 +46,6 @@ func (s *Series) Add(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In) 
 	s.base = min(s.base, lt.base())
 	s.last = max(s.last, lt.Last)
 	s.label = max(s.label, lt.label)
-	s.wide = lt.overwrittenSubject() // only the last frame has a subject
 	s.badge = s.badge || !lt.badge.Empty()
 	s.marks |= lt.marks
 	if lt.Key != "" {
@@ -101,12 +99,12 @@ func (lt *table) rowOf(id raft.ID) float32 {
 }
 
 // seriesColumns returns the number of columns for a number of entries. Short logs get more columns than entries, so
-// that their cells do not become wider than their labels need. extra is the room of a wide column.
-func (lt *table) seriesColumns(entries int, extra float32) int {
+// that their cells do not become wider than their labels need.
+func (lt *table) seriesColumns(entries int) int {
 	const maxAspect, usualColumns = 1.6, 7
 	if lt.below > 0 { // nextIndex is often the one after the leader's log
 		entries++
 	}
 	pitch := max(lt.height*maxAspect, lt.Pt(pitchLow), lt.in.Series.label+lt.padding(), lt.Cells.W/usualColumns)
-	return max(int(lt.Cells.W/pitch-extra), entries)
+	return max(int(lt.Cells.W/pitch), entries)
 }

@@ -94,7 +94,7 @@ func (lt *table) frameColumn(area draw.Rect) {
 	frame.H = min(cellsEnd+min(rowGap, lt.Pt(9))+stroke/2, area.Y+area.H-stroke/2) - frame.Y
 
 	count, size := lt.placeBadge(area, frame.Center().X, cellsEnd)
-	if lt.badge.Y > cellsEnd { // the frame ends behind the badge
+	if count != "" { // the frame ends behind the badge
 		frame.H = lt.badge.Y + lt.badge.H*0.8 - frame.Y
 	}
 	lt.frame = frame
@@ -110,23 +110,19 @@ func (lt *table) frameColumn(area draw.Rect) {
 }
 
 // placeBadge sets the badge of the column whose middle is at x, and returns its text, or "", and its font
-// size. The badge is below the cells, which end at cellsEnd. Without room there, it takes the place of the
-// index in the heading.
+// size. The badge is below the cells, which end at cellsEnd. It gives way to the name of a violation.
 func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string, size float32) {
-	const minHeight, usualHeight, largeHeight = 17, 18, 24
+	const minHeight, usualHeight, largeHeight = 15, 18, 24
 	subject := &lt.in.Subject
 	if subject.Voters == 0 || lt.subjectHasLost() {
 		return "", 0
 	}
-	count = lt.Texts.Begin().Num(uint64(subject.Copies)).Str(" of ").Num(uint64(subject.Voters)).End()
+	count = lt.Texts.Begin().Str("on ").Num(uint64(subject.Copies)).Str(" of ").Num(uint64(subject.Voters)).End()
 
 	top := cellsEnd + min(lt.Pt(7), max(lt.row-lt.height-lt.below, lt.Pt(4))/2)
 	room := area.Y + area.H - top
-	legendHasViolation := len(lt.View.Verdict.Violations) > 0
-	coversLegend := lt.hasShortLegend(room)
-	if room < lt.Pt(minHeight) || legendHasViolation || coversLegend {
-		top = area.Y
-		room = lt.Cells.Y - area.Y - lt.Pt(2)
+	if room < lt.Pt(minHeight) || lt.namesViolation() {
+		return "", 0
 	}
 
 	size = canvas.Small
@@ -134,12 +130,31 @@ func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string, 
 	height := min(room, lt.Pt(usualHeight))
 	if lt.stacked() && room >= lt.Pt(largeHeight) {
 		size = 15
-		padding = lt.Pt(32)
+		padding = lt.Pt(24)
 		height = lt.Pt(largeHeight)
 	}
 	badge := draw.Rect{W: max(lt.Width(count, draw.SansBold, size)+padding, lt.Pitch+padding/2), H: height}
 	lt.badge = plane.Centred(badge, draw.Point{X: x, Y: top + height/2}, area)
+	if lt.hasShortLegend(area.Y + area.H - lt.Cells.Y - lt.Cells.H) {
+		lt.moveBadgeOffLegend()
+	}
 	return count, size
+}
+
+// moveBadgeOffLegend moves the badge aside if the first item of the legend, which shares its line, would have room on
+// neither side of it. The badge stays below its column.
+func (lt *table) moveBadgeOffLegend() {
+	item := lt.Width(notKnownCommitted, draw.Sans, canvas.Small) + lt.Pt(legendIndent+legendSpacing) + 1
+	toRight := lt.left + item - lt.badge.X
+	toLeft := lt.badge.X + lt.badge.W + item - lt.right
+	distance := min(toRight, toLeft)
+	if distance <= 0 || distance >= lt.badge.W/2 {
+		return
+	}
+	if toLeft < toRight {
+		distance = -distance
+	}
+	lt.badge.X += distance
 }
 
 // subjectHasLost reports whether the cluster has committed another entry at the index of the subject. A count
@@ -153,10 +168,6 @@ func (lt *table) subjectHasLost() bool {
 	committed := v.Ledger.CommittedTerm(subject.Index)
 	return e != nil && committed != 0 && e.Term != committed
 }
-
-// underBadge reports whether the badge covers a part of r. A text there is left out, so that no other
-// text moves.
-func (lt *table) underBadge(r draw.Rect) bool { return plane.Overlap(lt.badge, r) }
 
 // interruptFrame removes the frame of the column behind a label in r, so that it strikes no word through.
 func (lt *table) interruptFrame(r draw.Rect) {

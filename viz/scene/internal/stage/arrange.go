@@ -19,8 +19,8 @@ func (st *stage) arrange(g *Geometry, area draw.Rect) {
 	st.mem.cuts.Fill(st.View)
 	g.Area = area
 	shared := g.findSides(st.View, &st.mem.cuts, st.in.Glide)
-	if places := st.in.places(); len(places) > 0 {
-		g.fixPlaces(places)
+	if st.in.keepsPlaces() {
+		g.fixPlaces(st.in.places())
 		shared = len(g.clients)
 	}
 
@@ -36,6 +36,7 @@ func (st *stage) arrange(g *Geometry, area draw.Rect) {
 		a.arrangeServers(box)
 	}
 	g.placeClients()
+	st.enclose(g)
 }
 
 // arrangeSharedClients deals the cards of the n clients that belong to no island, and returns the rest of box. They

@@ -49,6 +49,7 @@ func (g *Geometry) hasTwinIslands() bool {
 // divide sets the rectangles of the sides and the radius of the servers.
 func (a *arranger) divide(box draw.Rect, d division, maxRadius float32) {
 	gap := min(a.Pt(28), box.H*0.06)
+	a.gap = gap
 	first, rest := box, box
 	if d.left {
 		first.W = (box.W - gap) * d.share

@@ -7,14 +7,14 @@ import (
 )
 
 // A task in turns has buttons below each server. This file puts the servers into two rows, which leave
-// room for them. The view has no partition then, because the task draws its islands where the servers stand.
+// room for them.
 
 const rowCount = 2
 
 // The sizes of the rows, at scale 1.
 const (
 	rowGap     = 14
-	aboveDisc  = 22 // for the shore of an island
+	aboveDisc  = 22 // for the line of a partition
 	belowDisc  = 16 // for a tag
 	maxRowDisc = 56 // the radius
 )

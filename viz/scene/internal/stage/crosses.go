@@ -27,27 +27,28 @@ func (st *stage) hasRoomForCross(g *Geometry, p draw.Point) bool {
 }
 
 // messagePath returns the path of a message. One that is blocked ends at a place with room for a cross, if the
-// shore has such a place nearby.
+// line between two islands has such a place nearby.
 func (st *stage) messagePath(g *Geometry, m *cluster.MessageView) (w path, ok bool) {
 	const steps, stepSize = 12, 5 // to each side, and in units
 	w, ok = g.path(m.From, m.To)
-	if !ok || !w.blocked || st.hasRoomForCross(g, w.at(w.length)) {
+	if !ok || !w.blocked || !g.partitioned() || st.hasRoomForCross(g, w.at(w.length)) {
 		return w, ok
 	}
 
 	from, _ := g.port(m.From)
-	shore := g.shoreLine(from.side)
+	to, _ := g.port(m.To)
+	lines := g.linesAround(from.side, to.side)
 	end := w.at(w.length)
-	end = draw.Point{X: plane.Clamp(end.X, shore.X, shore.X+shore.W), Y: plane.Clamp(end.Y, shore.Y, shore.Y+shore.H)}
+	end = draw.Point{X: plane.Clamp(end.X, lines.X, lines.X+lines.W), Y: plane.Clamp(end.Y, lines.Y, lines.Y+lines.H)}
 	along := draw.Point{X: 1}
-	if min(end.X-shore.X, shore.X+shore.W-end.X) < min(end.Y-shore.Y, shore.Y+shore.H-end.Y) {
+	if min(end.X-lines.X, lines.X+lines.W-end.X) < min(end.Y-lines.Y, lines.Y+lines.H-end.Y) {
 		along = draw.Point{Y: 1}
 	}
 	for i := range steps {
 		for _, way := range [...]float32{1, -1} {
 			p := plane.Shifted(end, along, way*float32(i+1)*stepSize*st.unit(g), 0)
-			if shore.Inset(-1).Contains(p) && st.hasRoomForCross(g, p) {
-				return g.pathToShore(m.From, p), true
+			if lines.Inset(-1).Contains(p) && st.hasRoomForCross(g, p) {
+				return g.pathToLine(m.From, p), true
 			}
 		}
 	}

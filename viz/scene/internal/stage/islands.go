@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/plane"
@@ -11,7 +12,7 @@ import (
 // islandColors returns the colours of the heading and of the ground of a side. ok means that it can commit.
 func (st *stage) islandColors(ok bool) (heading, tint draw.Color) {
 	switch th := st.Theme; {
-	case st.in.Asking || st.in.Hidden.Roles():
+	case !st.showsMajorities():
 		return th.Dim, th.Dim
 	case ok:
 		return th.OK, th.OK.Mix(draw.RGB(0x3fb68b), 0.7)
@@ -20,16 +21,18 @@ func (st *stage) islandColors(ok bool) (heading, tint draw.Color) {
 	}
 }
 
-// island draws the ground of a side and returns the colour of its heading.
-func (st *stage) island(d *side, ok bool, opacity float32) draw.Color {
-	color, tint := st.islandColors(ok)
-	st.List.Box(d.rect, st.islandRadius(d), tint.Fade(0.09*opacity), tint.Fade(0.45*opacity), 1.25)
-	return color
+// groundOpacity is the opacity of the tint of a side.
+const groundOpacity = 0.1
+
+// island draws the ground of a side.
+func (st *stage) island(d *side, ok bool, opacity float32) {
+	_, tint := st.islandColors(ok)
+	st.List.Box(d.rect, st.islandRadius(d), tint.Fade(groundOpacity*opacity), tint.Fade(0.45*opacity), 1.25)
 }
 
 func (st *stage) islandRadius(d *side) float32 { return min(st.Pt(18), d.rect.H/5) }
 
-// islands draws the sides of a partition, and the cut between the first one and the others. While
+// islands draws the sides of a partition, and the lines between them. While
 // a server is held above another island, the headings count the servers after the drop.
 func (st *stage) islands(g *Geometry, opacity float32) {
 	if !g.partitioned() {
@@ -43,28 +46,33 @@ func (st *stage) islands(g *Geometry, opacity float32) {
 			continue
 		}
 		m := st.majorityOf(&d, preview)
-		color := st.island(&d, m.commits, opacity)
+		st.island(&d, m.commits, opacity)
 		if gl := st.in.Glide; gl != nil && gl.held.Kind != thing.Nothing && d.rect.Contains(gl.at) {
 			st.List.Box(d.rect, radius, 0, st.Theme.Accent, 2)
 		}
 		if !st.in.Asking {
-			st.islandHeading(g, &d, m, color)
+			st.headIsland(g, &d, m, opacity)
 		}
 	}
-	st.cutBetween(g, g.sides[0].rect, g.sides[1].rect, st.Theme.Danger.Fade(opacity))
+	st.cutLines(g, opacity)
+	st.dragHint(g)
 }
 
-func (st *stage) islandHeading(g *Geometry, d *side, m majority, color draw.Color) {
+// headIsland gives an island its heading, or only its count if that has no room.
+func (st *stage) headIsland(g *Geometry, d *side, m majority, opacity float32) {
 	const largest = 14
-	if st.in.Hidden.Roles() {
-		m.heading = "cut off from the other servers"
+	st.sideNode(g, d, st.spokenHeading(m), d.rect)
+
+	color, tint := st.islandColors(m.commits)
+	h := heading{color: color, ground: st.Theme.Background.Mix(tint, groundOpacity*opacity)}
+	h.size = plane.Clamp(d.head.H/st.Pt(1.55), canvas.Small, largest)
+	h.lines[0] = st.fitting(d.head.W, draw.SansBold, h.size, m.heading, m.count)
+	h.rect = st.headingSize(&h)
+	h.rect.X = d.head.X - headingPadding
+	h.rect.Y = d.head.Center().Y - h.rect.H/2
+	if h.lines[0] != "" && !g.passesOver(h.rect) && st.hasItsServers(g, d) {
+		st.addHeading(g, h)
 	}
-	size := plane.Clamp(d.head.H/st.Pt(1.55), canvas.Small, largest)
-	line := st.TextRect(draw.Point{X: d.head.X, Y: d.head.Center().Y}, st.Width(m.heading, draw.SansBold, size), size, draw.Left)
-	if !d.head.Empty() && !g.passesOver(line.Intersect(d.head)) && st.hasItsServers(g, d) {
-		st.caption(d.head, draw.SansBold, size, color, m.heading, m.count)
-	}
-	st.sideNode(g, d, m.heading, d.rect)
 }
 
 // hasItsServers reports whether an island has its own servers and no others, apart from one that the user holds.
@@ -79,33 +87,43 @@ func (st *stage) hasItsServers(g *Geometry, d *side) bool {
 	return true
 }
 
-// cutBetween draws the line between two islands. A horizontal one has a hint in its middle, if that has room.
-func (st *stage) cutBetween(g *Geometry, first, next draw.Rect, red draw.Color) {
-	const (
-		hint          = "Drag a server or a client to the other side"
-		hintHeight    = 20
-		maxHintShare  = 0.8
-		shorterByEach = 6 // than the islands, at each end
-	)
-	line := func(from, to draw.Point) { st.List.DashedLine(red, st.Pt(2), st.Pt(5), st.Pt(6), from, to) }
-	if next.X > first.X {
-		x := (first.X + first.W + next.X) / 2
-		line(draw.Point{X: x, Y: first.Y + shorterByEach}, draw.Point{X: x, Y: first.Y + first.H - shorterByEach})
-		return
-	}
+// cutLine draws the line of a partition.
+func (st *stage) cutLine(opacity float32, points ...draw.Point) {
+	st.List.DashedLine(st.Theme.Danger.Fade(opacity), st.Pt(2), st.Pt(5), st.Pt(6), points...)
+}
 
-	mid := draw.Point{X: first.Center().X, Y: (first.Y + first.H + next.Y) / 2}
-	w := st.Width(hint, draw.Sans, canvas.Small)
-	hintFits := next.Y-first.Y-first.H >= st.Pt(hintHeight) && w < first.W*maxHintShare
-	var halfGap float32
-	place := st.TextRect(mid, w, canvas.Small, draw.Center)
-	if st.in.Live && hintFits && !g.passesOver(place) && st.hasItsServers(g, &g.sides[0]) {
-		halfGap = w/2 + st.Pt(14)
-		st.Text(mid, hint, draw.Sans, canvas.Small, draw.Center, st.Theme.Dim)
-		st.Take(place)
+// cutLines draws a line at the left of each island, and one above it, if another island is there.
+func (st *stage) cutLines(g *Geometry, opacity float32) {
+	const shorter = 6 // than the island, at each end
+	first, second := g.sides[0].rect, g.sides[1].rect
+	for i := 1; i < len(g.sides); i++ {
+		r := g.sides[i].rect
+		left, top := r.X-g.gap/2, r.Y-g.gap/2
+		if r.X > second.X {
+			left += g.gap / 4
+		}
+		if r.Y > second.Y {
+			top += g.gap / 4
+		}
+		if r.X > first.X {
+			st.cutLine(opacity, draw.Point{X: left, Y: r.Y + shorter}, draw.Point{X: left, Y: r.Y + r.H - shorter})
+		}
+		if r.Y > first.Y {
+			st.cutLine(opacity, draw.Point{X: r.X + shorter, Y: top}, draw.Point{X: r.X + r.W - shorter, Y: top})
+		}
 	}
-	for _, way := range [...]float32{-1, 1} {
-		line(draw.Point{X: mid.X + way*(first.W/2-shorterByEach), Y: mid.Y}, draw.Point{X: mid.X + way*halfGap, Y: mid.Y})
+}
+
+// dragHint writes a hint after the heading of the second island, if that has room.
+func (st *stage) dragHint(g *Geometry) {
+	const hint = "Drag a server or a client to the other side"
+	d := &g.sides[1]
+	at := draw.Point{X: d.head.X + d.head.W, Y: d.head.Center().Y}
+	r := st.TextRect(at, st.Width(hint, draw.Sans, canvas.Small), canvas.Small, draw.Right)
+	hasRoom := r.W < d.head.W && st.Free(r.Inset(-st.Pt(8))) && !g.covers(r.Inset(-2), raft.None)
+	if st.in.Live && hasRoom && !g.moving {
+		st.Text(at, hint, draw.Sans, canvas.Small, draw.Right, st.Theme.Dim)
+		st.Take(r)
 	}
 }
 

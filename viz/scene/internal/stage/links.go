@@ -14,7 +14,6 @@ const maxMarkedCuts = 16
 
 // links draws the cut links that no island shows, and adds the nodes of the links between servers.
 func (st *stage) links(g *Geometry) {
-	walled := st.wall(g)
 	strength := maxMarkedCuts / float32(max(st.countCutLinks(g), maxMarkedCuts))
 	for _, s := range g.servers {
 		for _, t := range g.servers {
@@ -24,7 +23,7 @@ func (st *stage) links(g *Geometry) {
 			there := st.mem.cuts.Cut(s.id, t.id)
 			back := st.mem.cuts.Cut(t.id, s.id)
 			drawnFromOtherEnd := back && s.id > t.id
-			if there && s.sharesSide(t) && !drawnFromOtherEnd && !walled {
+			if there && s.sharesSide(t) && !drawnFromOtherEnd {
 				st.cutLink(g, script.Endpoint{Server: s.id}, script.Endpoint{Server: t.id}, back, strength)
 			}
 			st.linkEnd(g, s, t, there, back)

@@ -12,6 +12,7 @@ import (
 // majority says whether a side has a majority.
 type majority struct {
 	heading string // "Minority: 2 of 5"
+	verdict string // "Minority:"
 	count   string // "2 of 5"
 	commits bool   // the side can commit
 }
@@ -29,24 +30,24 @@ func (st *stage) majorityOf(d *side, preview bool) majority {
 	m := majority{commits: connected && voters.majority()}
 
 	t := st.Texts.Begin()
-	verdict := "No majority: "
+	m.verdict = "No majority:"
 	switch {
 	case len(config.Outgoing) > 0:
 		old := st.tally(d, config.Outgoing)
 		old.write(t.Str("C-old ")).Str(", C-new ")
 		m.commits = m.commits && old.majority()
 		if m.commits {
-			verdict = "Both majorities: "
+			m.verdict = "Both majorities:"
 		}
 	case m.commits:
-		verdict = "Majority: "
+		m.verdict = "Majority:"
 	case voters.majority(): // cuts within the side
-		verdict = "No connected majority: "
+		m.verdict = "No connected majority:"
 	case 2*voters.here < voters.all:
-		verdict = "Minority: "
+		m.verdict = "Minority:"
 	}
 	m.count = voters.write(t).End()
-	m.heading = t.Begin().Str(verdict).Str(m.count).End()
+	m.heading = t.Begin().Str(m.verdict).Str(" ").Str(m.count).End()
 	return m
 }
 

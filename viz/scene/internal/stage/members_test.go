@@ -16,7 +16,7 @@ func TestMembershipRolesAreLabelled(t *testing.T) {
 		"server/7": "C-new only, follower, currentTerm 1, commitIndex 3, last index 4",
 		"server/9": "learner, follower, currentTerm 1, commitIndex 3, last index 4",
 		"cell/4/3": "configuration of S1 S2 S4–S6 +S9, term 1, committed",
-		"cell/4/4": "configuration of S1 S2 S4–S6 & S4–S8 +S9, term 1, not committed",
+		"cell/4/4": "configuration of S1 S2 S4–S6 & S4–S8 +S9, term 1, not known to be committed",
 	} {
 		if n := p.Tree.Find(id); n == nil || n.Value != want {
 			t.Errorf("%s says %+v, want %q", id, n, want)

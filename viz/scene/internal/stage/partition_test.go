@@ -68,16 +68,17 @@ func TestABridgeIsNoPartition(t *testing.T) {
 	}
 }
 
-func TestAMessageToTheOtherSideEndsAtTheShore(t *testing.T) {
+func TestAMessageToTheOtherSideEndsAtTheLine(t *testing.T) {
 	f := scenetest.Divided(2, 0, 3, 2)
 	f.Lose("s1", "s4", 50, 10, "cut", &raft.AppendEntries{Term: 1})
 	f.Lose("s4", "s2", 10, 10, "cut", &raft.AppendEntries{Term: 1})
 	f.Lose("c1", "s3", 50, 10, "cut", &kv.Request{})
 	f.Send("s3", "s5", 90, &raft.AppendEntries{Term: 1})
-	_, mem := drawStage(f.Frame(scene.Options{}), scenetest.Laptop)
+	fr := f.Frame(scene.Options{})
+	_, mem := drawStage(fr, scenetest.Laptop)
 	for _, spot := range mem.Spots() {
-		if island := spot.Sender.Island; !island.Contains(spot.At) || island.Inset(20).Contains(spot.At) {
-			t.Errorf("the message from %v ends at %v, off the shore of %v", spot.Message.From, spot.At, island)
+		if !nearALine(partitionLines(fr), spot.At, 8) {
+			t.Errorf("the message from %v ends at %v, off the line %v", spot.Message.From, spot.At, partitionLines(fr))
 		}
 	}
 	if n := len(mem.Spots()); n != 4 {

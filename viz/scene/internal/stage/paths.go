@@ -16,7 +16,7 @@ import (
 type path struct {
 	start, dir draw.Point
 	length     float32
-	blocked    bool // it ends at the shore of the sender's island, or at the wall
+	blocked    bool // it ends at the line of a partition
 	bends      [3]bend
 }
 
@@ -72,27 +72,30 @@ func (g *Geometry) path(from, to script.Endpoint) (w path, ok bool) {
 
 	w.blocked = a.side != b.side && a.side != noSide && b.side != noSide
 	if w.blocked {
-		toShore := plane.Exit(w.start, w.dir, g.shoreLine(a.side))
-		w.length = plane.Clamp(toShore, g.Radius*minBlocked, w.length)
-	}
-	if toWall, stops := g.wall.stop(&w, from.Server, to.Server); stops {
-		w.blocked = true
-		w.length = plane.Clamp(toWall-g.Radius*minBlocked, g.Radius*minBlocked, w.length)
+		toLine := plane.Exit(w.start, w.dir, g.linesAround(a.side, b.side))
+		w.length = plane.Clamp(toLine, g.Radius*minBlocked, w.length)
 	}
 	if len(g.servers) <= maxServersForBends {
 		g.bend(&w, from.Server, to.Server, g.groundOf(a.side, b.side))
 	}
+	if toLine, crosses := g.crossing(&w, from.Server, to.Server); crosses {
+		w.blocked = true
+		w.length = toLine
+	}
 	return w, true
 }
 
-// shoreLine returns the rectangle at whose edges the blocked paths of an island end.
-func (g *Geometry) shoreLine(side int) draw.Rect {
-	const inset = 0.17 // in radii
-	return g.sides[side].rect.Inset(g.Radius * inset)
+// linesAround returns the rectangle at whose edges the paths from one island to another end. The lines of the
+// partition run there.
+func (g *Geometry) linesAround(from, to int) draw.Rect {
+	if from == 0 || to == 0 {
+		return g.sides[from].rect.Inset(-g.gap / 2)
+	}
+	return g.sides[from].rect.Inset(-g.gap / 4)
 }
 
-// pathToShore returns the blocked path from an endpoint on the stage to a point.
-func (g *Geometry) pathToShore(from script.Endpoint, end draw.Point) path {
+// pathToLine returns the blocked path from an endpoint on the stage to a point.
+func (g *Geometry) pathToLine(from script.Endpoint, end draw.Point) path {
 	a, _ := g.port(from)
 	w := path{dir: plane.Direction(a.at, end), blocked: true}
 	w.start = plane.Shifted(a.at, w.dir, a.clearance, 0)
@@ -160,8 +163,8 @@ func (w *path) travelled(m *cluster.MessageView, now netsim.Time) float32 {
 	if m.Lost {
 		now = m.LostAt
 	}
-	endsAtShore := w.blocked && m.Why == "cut" // also if the cut began during the flight
-	if m.Due <= m.Sent || endsAtShore {
+	endsAtLine := w.blocked && m.Why == "cut" // also if the cut began during the flight
+	if m.Due <= m.Sent || endsAtLine {
 		return 1
 	}
 	t := float32(float64(now-m.Sent) / float64(m.Due-m.Sent))

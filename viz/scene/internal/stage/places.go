@@ -1,135 +1,204 @@
 package stage
 
 import (
+	"cmp"
 	"slices"
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/plane"
 )
 
-// In a figure and in most lessons, each server has a fixed place on the ring, so that a reader can compare the
-// pictures of a series. A partition moves nothing, and this file draws its islands where their servers stand.
+// In a figure, in a task in turns and in most lessons, each server keeps its place, so that a reader can compare the
+// pictures of a series, and a button stays under the pointer. The line of a partition then encloses the minority.
 
-// places returns the fixed places of a figure or of a lesson. It is empty if servers glide to their islands.
+// places returns the fixed places of a figure or of a lesson. Without them, servers stand in the order of their IDs.
 func (in *In) places() map[raft.ID]int {
-	if len(in.Places) > 0 {
+	if in.isFigure() {
 		return in.Places
 	}
 	return in.Focus.Places
 }
 
-// fixPlaces joins the sides to one ring that has all places. It keeps the sides as shores.
+// keepsPlaces reports whether a partition moves no server.
+func (in *In) keepsPlaces() bool { return len(in.places()) > 0 || in.InTurns || in.ButtonRoom > 0 }
+
+// fixPlaces joins the sides to one ring that has all places. Each server remembers its side as its group.
 func (g *Geometry) fixPlaces(places map[raft.ID]int) {
-	var all serverSet
+	ring := side{servers: len(g.servers)}
 	for i := range g.servers {
 		p := &g.servers[i]
-		p.shore = g.sides[p.side].set
+		p.group = g.sides[p.side].set
 		p.side = 0
-		all |= p.shore
-	}
-	if len(g.servers) == 2 { // their one cut link says more than two islands
-		g.servers[0].shore = all
-		g.servers[1].shore = all
+		ring.set |= p.group
 	}
 	for i := range g.clients {
 		g.clients[i].side = noSide
 	}
-
-	ring := side{set: all}
 	for _, place := range places {
 		ring.servers = max(ring.servers, place+1)
 	}
 	g.sides = append(g.sides[:0], ring)
 }
 
-// shores encloses each side of a partition, except one that is larger than all others.
-func (st *stage) shores(g *Geometry) {
-	if len(st.in.Focus.Places) > 0 { // a lesson has no room for the shore above its highest server
-		st.List.Clip(draw.Rect{})
-		defer st.List.Clip(g.Area)
-	}
+// enclosure is the line of a partition around some servers.
+type enclosure struct {
+	side   serverSet
+	inside serverSet // all servers of the side, or one of them
+	line   [outlineCorners]draw.Point
+}
+
+// enclose finds the line around each group that has at most half of the servers. If that line would run through
+// another server, each server of the group gets its own.
+func (st *stage) enclose(g *Geometry) {
+	g.enclosures = g.enclosures[:0]
+	radius := st.enclosureRadius(g)
 	for _, first := range g.servers {
-		if first.shore.first() == first.id && g.hasShore(&first) {
-			st.shore(g, first.shore)
+		group := first.group
+		if group.first() != first.id || 2*group.size() > len(g.servers) {
+			continue
+		}
+
+		near := g.outline(group, radius+g.Radius/2)
+		isInTheWay := func(s serverPlace) bool { return !group.has(s.id) && plane.Within(s.home, near[:]) }
+		if !slices.ContainsFunc(g.servers, isInTheWay) {
+			g.enclosures = append(g.enclosures, enclosure{side: group, inside: group, line: g.outline(group, radius)})
+			continue
+		}
+		for _, s := range g.servers {
+			if own := setOf(s.id); group.has(s.id) {
+				g.enclosures = append(g.enclosures, enclosure{side: group, inside: own, line: g.outline(own, radius)})
+			}
 		}
 	}
 }
 
-// hasShore reports whether [stage.shores] encloses a server.
-func (g *Geometry) hasShore(s *serverPlace) bool {
-	notSmaller := func(p serverPlace) bool { return p.shore != s.shore && p.shore.size() >= s.shore.size() }
-	return slices.ContainsFunc(g.servers, notSmaller)
+// enclosureRadius returns the distance from the middle of a server to its enclosure, with room for the subject's ring.
+func (st *stage) enclosureRadius(g *Geometry) float32 {
+	return g.Radius + st.subjectGap(g.Radius) + max(g.Radius*0.1, 4)
 }
 
-// shore draws the ground below a set of servers, with a label where that has room.
-func (st *stage) shore(g *Geometry, set serverSet) {
-	var line []draw.Point
-	for _, s := range g.servers {
-		if set.has(s.id) {
-			line = append(line, s.at)
+// enclosureOf returns the enclosure around a server, or nil.
+func (g *Geometry) enclosureOf(id raft.ID) *enclosure {
+	for i := range g.enclosures {
+		if g.enclosures[i].inside.has(id) {
+			return &g.enclosures[i]
 		}
 	}
-	if len(line) > 2 { // a line that turns back on itself would lack its round end
-		line = append(line, line[0])
+	return nil
+}
+
+// crossing returns the distance after which a path between two servers meets the line of a partition. ok is false
+// if they are on the same side, or if an end is a client.
+func (g *Geometry) crossing(w *path, from, to raft.ID) (distance float32, ok bool) {
+	const bisections = 10
+	a, b := g.server(from), g.server(to)
+	if a == nil || b == nil || a.group == b.group {
+		return 0, false
 	}
-	fill := func(color draw.Color, width float32) {
-		if len(line) == 1 { // only SVG draws a line without a length
-			st.List.Circle(line[0], width/2, color, 0, 0)
+	e := cmp.Or(g.enclosureOf(from), g.enclosureOf(to))
+	before, after := float32(0), w.length
+	for range bisections {
+		middle := (before + after) / 2
+		if plane.Within(w.at(middle), e.line[:]) == e.inside.has(from) {
+			before = middle
 		} else {
-			st.List.RoundLine(color, width, line...)
+			after = middle
 		}
 	}
-
-	radius := g.Radius + st.Pt(shoreWidth)
-	fill(st.Theme.Background.Mix(st.Theme.Danger, 0.7), 2*radius)
-	fill(st.Theme.Background.Mix(st.Theme.Danger, 0.09), 2*radius-st.Pt(3))
-	st.shoreLabel(g, line, radius)
-	st.sideNode(g, &side{set: set}, cutOffLabel, plane.Around(line[0], 2*radius, g.Area))
+	return after, true
 }
 
-const cutOffLabel = "cut off"
+// drawEnclosures draws the ground and the line of each enclosure.
+func (st *stage) drawEnclosures(g *Geometry) {
+	if len(g.enclosures) == 0 {
+		return
+	}
+	st.List.Clip(draw.Rect{}) // the line of the highest server is above the stage
+	for i := range g.enclosures {
+		e := &g.enclosures[i]
+		st.drawEnclosure(e.line[:], st.majorityOf(&side{set: e.side}, false))
+	}
+	st.List.Clip(g.Area)
+}
 
-// shoreWidth is the ground around a server, at scale 1.
-const shoreWidth = 8
+func (st *stage) drawEnclosure(line []draw.Point, m majority) {
+	_, tint := st.islandColors(m.commits)
+	st.List.Polygon(tint.Fade(groundOpacity), line...)
+	st.cutLine(1, append(line, line[0])...)
+}
 
-// shoreLabel writes "cut off" beside the first server of a shore's line, as far as possible from the middle of the
-// ring.
-func (st *stage) shoreLabel(g *Geometry, line []draw.Point, radius float32) {
-	const directions = 16
-	server := line[0]
-	size := draw.Rect{W: st.Width(cutOffLabel, draw.SansBold, canvas.Small) + st.Pt(6), H: st.Pt(16)}
-	var best draw.Rect
-	for i := range directions {
-		way := plane.Polar(draw.Point{}, 1, float64(i)/directions)
-		r := size
-		r.X = server.X + way.X*(radius+size.W/2) - size.W/2
-		r.Y = server.Y + way.Y*(radius+size.H*0.8) - size.H/2
-
-		onCard := slices.ContainsFunc(g.clients, func(c clientPlace) bool { return plane.Overlap(c.rect, r) })
-		free := plane.Inside(r, g.Area) && !g.covers(r.Inset(-st.Pt(shoreWidth-2)), 0) && !onCard && st.Free(r)
-		further := best.Empty() || plane.Distance(r.Center(), g.middle()) > plane.Distance(best.Center(), g.middle())
-		if free && further && !touchesShore(r, line, radius) {
-			best = r
+// headEnclosures gives each enclosure its heading, and each enclosed side its node.
+func (st *stage) headEnclosures(g *Geometry) {
+	for i := range g.enclosures {
+		e := &g.enclosures[i]
+		d := side{set: e.side}
+		m := st.majorityOf(&d, false)
+		if first := g.server(e.side.first()); e.inside.has(first.id) {
+			st.sideNode(g, &d, st.spokenHeading(m), plane.Around(first.home, 2*st.enclosureRadius(g), g.Area))
+		}
+		if st.showsMajorities() {
+			st.headEnclosure(g, e, m)
 		}
 	}
-	if !best.Empty() {
-		st.Text(best.Center(), cutOffLabel, draw.SansBold, canvas.Small, draw.Center, st.Theme.Danger)
-		st.Take(best)
+}
+
+// headEnclosure writes a heading beside an enclosure: in one line, or else in two, or else only its count.
+func (st *stage) headEnclosure(g *Geometry, e *enclosure, m majority) {
+	h := heading{size: st.discText(g.Radius), ground: st.Theme.Background}
+	h.color, _ = st.islandColors(m.commits)
+	for _, lines := range [...][2]string{{m.heading}, {m.verdict, m.count}, {m.count}} {
+		h.lines = lines
+		h.rect = st.placeBeside(g, e, st.headingSize(&h))
+		if !h.rect.Empty() {
+			st.addHeading(g, h)
+			return
+		}
 	}
 }
 
-// touchesShore reports whether the ground between the servers of a shore's line reaches into r.
-func touchesShore(r draw.Rect, line []draw.Point, radius float32) bool {
-	const samples = 8
-	for i := 1; i < len(line); i++ {
-		for k := 1; k < samples; k++ {
-			p := plane.Mix(line[i-1], line[i], float32(k)/samples)
-			nearest := draw.Point{X: plane.Clamp(p.X, r.X, r.X+r.W), Y: plane.Clamp(p.Y, r.Y, r.Y+r.H)}
-			if plane.Distance(p, nearest) < radius {
+// placeBeside returns a free rectangle of a size at the line of an enclosure, or an empty one. It is as far as
+// possible from the other servers, so that it does not seem to belong to them.
+func (st *stage) placeBeside(g *Geometry, e *enclosure, size draw.Rect) (best draw.Rect) {
+	var bestDistance float32
+	for i, corner := range e.line {
+		way := plane.Polar(draw.Point{}, 1, float64(i)/outlineCorners)
+		at := draw.Point{
+			X: corner.X + plane.Clamp(3*way.X, -1, 1)*(size.W/2+2),
+			Y: corner.Y + plane.Clamp(3*way.Y, -1, 1)*(size.H/2+2),
+		}
+		r := plane.Centred(size, at, g.Area)
+
+		distance := g.Area.W + g.Area.H
+		for _, s := range g.servers {
+			if !e.inside.has(s.id) {
+				distance = min(distance, plane.Distance(r.Center(), s.home))
+			}
+		}
+		if distance > bestDistance && st.hasRoomForHeading(g, r) {
+			best, bestDistance = r, distance
+		}
+	}
+	return best
+}
+
+// hasRoomForHeading reports whether r is clear of servers, buttons, texts and enclosures.
+func (st *stage) hasRoomForHeading(g *Geometry, r draw.Rect) bool {
+	onButtons := slices.ContainsFunc(g.servers, func(s serverPlace) bool { return plane.Overlap(s.buttons, r) })
+	return !onButtons && st.Free(r) && !g.covers(r.Inset(-st.subjectGap(g.Radius)), raft.None) && !g.meetsEnclosure(r)
+}
+
+// meetsEnclosure reports whether the line or the ground of an enclosure has a point in r.
+func (g *Geometry) meetsEnclosure(r draw.Rect) bool {
+	for i := range g.enclosures {
+		line := g.enclosures[i].line[:]
+		for k, p := range line {
+			if plane.Meets(p, line[(k+1)%len(line)], r) {
 				return true
 			}
+		}
+		if plane.Within(r.Center(), line) {
+			return true
 		}
 	}
 	return false

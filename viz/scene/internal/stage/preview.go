@@ -64,16 +64,14 @@ func (st *stage) previewGround(g *Geometry, preview []side) {
 	st.List.Clip(draw.Rect{}) // the outline of the highest server is above the stage
 	defer st.List.Clip(g.Area)
 	if preview == nil {
-		ring := g.outline(g.sides[0].set)
+		ring := g.outline(g.sides[0].set, g.outlineRadius())
 		st.List.DashedLine(st.Theme.Dim, 1.5, 6, 5, append(ring[:], ring[0])...)
 		return
 	}
 	for i := range preview {
 		if d := &preview[i]; d.set != setOf(held.id) {
-			_, tint := st.islandColors(st.majorityOf(d, true).commits)
-			shore := g.outline(d.set)
-			st.List.Polygon(tint.Fade(0.12), shore[:]...)
-			st.List.DashedLine(tint, 1.5, 6, 5, append(shore[:], shore[0])...)
+			line := g.outline(d.set, g.outlineRadius())
+			st.drawEnclosure(line[:], st.majorityOf(d, true))
 		}
 	}
 }
@@ -88,7 +86,7 @@ func (st *stage) previewHeld(g *Geometry, preview []side) {
 	defer st.List.Clip(g.Area)
 	if i := slices.IndexFunc(preview, func(d side) bool { return d.set == setOf(held.id) }); i >= 0 {
 		_, tint := st.islandColors(st.majorityOf(&preview[i], true).commits)
-		st.List.DashedCircle(held.at, g.outlineRadius()+st.Pt(3), st.Theme.Background.Mix(tint, 0.2), tint, 2, 6, 5)
+		st.List.DashedCircle(held.at, g.outlineRadius()+st.Pt(3), st.Theme.Background.Mix(tint, 0.2), st.Theme.Danger, st.Pt(2), st.Pt(5), st.Pt(6))
 	}
 	st.server(g, st.View.Server(held.id), held.at)
 }

@@ -74,7 +74,7 @@ func (st *stage) rings(g *Geometry, s *cluster.ServerView, c draw.Point, r float
 
 // subjectRing draws the ring of the subject around a server, unless it has the ring of the user.
 func (st *stage) subjectRing(g *Geometry, id raft.ID, c draw.Point, r float32) {
-	isNamed := st.in.Subject.Server == id && !st.HasMarked() && !g.hasShore(g.server(id)) // the ring would cover the shore
+	isNamed := st.in.Subject.Server == id && !st.HasMarked()
 	isSubject := isNamed || st.IsMarked(thing.OfServer(id))
 	if !isSubject || st.Picked(thing.OfServer(id)) {
 		return

@@ -26,7 +26,8 @@ func drawStage(fr *scene.Frame, area draw.Rect) (*stage.Geometry, *stage.Memory)
 		Theme: &ui.Dark, List: fr.List, Tree: fr.Tree,
 	}
 	mem := new(stage.Memory)
-	return stage.Draw(&cv, fr.View, area, stage.In{Labels: o.Labels, Live: o.Live}, mem), mem
+	in := stage.In{Labels: o.Labels, Live: o.Live, Places: o.Places, InTurns: o.InTurns, ButtonRoom: o.ButtonRoom}
+	return stage.Draw(&cv, fr.View, area, in, mem), mem
 }
 
 func TestStandardScenesAreLegibleAndTheirServersCanBeClicked(t *testing.T) {
@@ -92,7 +93,7 @@ func TestAnOpenQuestionHidesRemarksOnMajorities(t *testing.T) {
 		f := v.Staged(scene.Options{Labels: true, Asking: asking})
 		f.Logs(draw.Rect{W: 1230, H: 520}, scene.LogScroll{Follow: true})
 		all := fmt.Sprint(scenetest.TextsOf(f.List), f.Tree.Nodes)
-		for _, remark := range []string{"no majority", "without a majority", "Majority", "Minority", "majority"} {
+		for _, remark := range []string{"waits for a majority", "without a majority", "Majority", "Minority", "majority"} {
 			if strings.Contains(all, remark) == asking {
 				t.Errorf("asking: %v, but the remark %q disagrees", asking, remark)
 			}

@@ -6,13 +6,12 @@ import (
 )
 
 // struckThrough reports whether a line or an outline that the stage has drawn so far passes through r: the cut, the
-// shore of an island, a trail, a cross or a ring. It reads the draw list, so that no shape has to reserve its room.
+// edge of an island, a trail, a cross or a ring. It reads the draw list, so that no shape has to reserve its room.
 func (st *stage) struckThrough(r draw.Rect) bool {
 	cmds := st.List.Cmds[st.firstCmd:]
 	for i := range cmds {
 		c := &cmds[i]
-		isGround := c.Width > r.H // see shore
-		if c.Width > 0 && !isGround && st.strokeMeets(c, r.Inset(-c.Width/2)) {
+		if c.Width > 0 && st.strokeMeets(c, r.Inset(-c.Width/2)) {
 			return true
 		}
 	}

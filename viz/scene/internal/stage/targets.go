@@ -34,7 +34,7 @@ func (g *Geometry) OutsideRing(p draw.Point) bool {
 	if !g.hasRing() {
 		return false
 	}
-	ring := g.outline(g.sides[0].set)
+	ring := g.outline(g.sides[0].set, g.outlineRadius())
 	return !plane.Within(p, ring[:])
 }
 
@@ -46,8 +46,9 @@ func (g *Geometry) outlineRadius() float32 { return g.Radius + max(g.Radius*0.16
 // outlineCorners is the number of points of an outline.
 const outlineCorners = 60
 
-// outline returns the line of a rubber band around the resting places of a set of servers.
-func (g *Geometry) outline(set serverSet) (line [outlineCorners]draw.Point) {
+// outline returns the line of a rubber band around the resting places of a set of servers, at a distance
+// from their middles.
+func (g *Geometry) outline(set serverSet, radius float32) (line [outlineCorners]draw.Point) {
 	for i := range line {
 		turn := float64(i) / outlineCorners
 		way := plane.Polar(draw.Point{}, 1, turn)
@@ -55,7 +56,7 @@ func (g *Geometry) outline(set serverSet) (line [outlineCorners]draw.Point) {
 		for _, s := range g.servers {
 			if along := s.home.X*way.X + s.home.Y*way.Y; set.has(s.id) && along > farthest {
 				farthest = along
-				line[i] = plane.Polar(s.home, g.outlineRadius(), turn)
+				line[i] = plane.Polar(s.home, radius, turn)
 			}
 		}
 	}
