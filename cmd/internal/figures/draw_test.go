@@ -125,7 +125,7 @@ func TestAFigureShowsOnlyItsParts(t *testing.T) {
 					Commit:   has("commit"),
 					Values:   has("ab"),
 					Sessions: has("C1 #1"),
-					Ticks:    has("committed"),
+					Ticks:    has("a leader has committed it"),
 				}
 				if got != view {
 					t.Errorf("the figure with %d beats shows %+v, want %+v", len(beats), got, view)

@@ -68,7 +68,7 @@ func TestTheRowsOfAQuestionGiveNothingAway(t *testing.T) {
 at 200ms get c2 x via s1`
 	f := rowsFilmOf(t, lesson, article.View{Logs: true, Ticks: true, Accepted: true}, article.RowParts{})
 	poster := f.poster().Wide.Light
-	for text, want := range map[string]bool{"client C1": true, "committed": false, "accepts": false, "client C2": false} {
+	for text, want := range map[string]bool{"client C1": true, "a leader has committed it": false, "accepts": false, "client C2": false} {
 		if got := hasText(poster, text); got != want {
 			t.Errorf("the figure has %q: %v, want %v", text, got, want)
 		}
