@@ -37,6 +37,7 @@ func TestViewsByMouseAndKeys(t *testing.T) {
 	r.js(`URL.createObjectURL = (blob) => { createImageBitmap(blob).then((b) => { window.saved = blob.type + b.width; }); return 'data:,'; }`)
 	r.js(`HTMLAnchorElement.prototype.click = () => {}`)
 	r.click("menu/program")
+	r.click(r.saying("menu/", "Save"))
 	r.click(r.saying("menu/", "as PNG"))
 	r.until("a valid picture", func() bool { return r.js("window.saved") == "image/png2560" })
 

@@ -27,26 +27,17 @@ func TestMainMenuLeadsToThePaper(t *testing.T) {
 		r := open(t, size)
 		host := &browsingHost{Host: r.Shell.host}
 		r.Shell.host = host
-		choose := func(label string) {
-			t.Helper()
-			r.click("menu/program")
-			item := r.find("menu/", label)
-			if item.Rect.Y+item.Rect.H > size.Y {
-				t.Errorf("%v: %q is below the screen", size, label)
-			}
-			r.click(item.ID)
-		}
-		choose("Read the Raft paper")
-		choose("About")
+		r.chooseInMenu("About")
 		if !strings.Contains(r.node("dialog/text").Label, "consensus algorithm") {
 			t.Errorf("%v: About says %q", size, r.message.Text)
 		}
 		r.click("dialog/ok")
-		if len(host.pages) != 2 || host.pages[0] != "https://raft.github.io/raft.pdf" || r.screen.Dialog() != onscreen.NoDialog {
+		if len(host.pages) != 1 || host.pages[0] != "https://raft.github.io/raft.pdf" || r.screen.Dialog() != onscreen.NoDialog {
 			t.Errorf("%v: the browser shows %q, and dialog %d is open", size, host.pages, r.screen.Dialog())
 		}
 		host.err = errors.New("no browser")
-		choose("Read the Raft paper")
+		r.chooseInMenu("About")
+		r.click("dialog/ok")
 		if !strings.Contains(r.node("dialog/text").Label, "https://raft.github.io/raft.pdf") {
 			t.Errorf("%v: without a browser, the dialog says %q", size, r.message.Text)
 		}

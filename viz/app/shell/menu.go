@@ -33,6 +33,7 @@ func (m *model) menuItems(entries []widget.Item) (items []popup.Entry) {
 		}
 		item.Intent = i
 		item.Line = lineOf(i)
+		_, item.OpensMenu = i.(showMenu)
 		items = append(items, item)
 	}
 	return items

@@ -19,11 +19,11 @@ func (i saveView) apply(m *model) {
 	m.screen.CloseMenu()
 }
 
-// saveItems are the menu entries that save the view.
-var saveItems = []widget.Item{
-	{Label: "Save this view as PNG", Intent: saveView(".png")},
-	{Label: "Save this view as SVG", Intent: saveView(".svg")},
-}
+// The menu entries that save the view.
+var (
+	savePNG = widget.Item{Label: "Save this view as PNG", Intent: saveView(".png")}
+	saveSVG = widget.Item{Label: "Save this view as SVG", Intent: saveView(".svg")}
+)
 
 // savePicture gives the user the requested picture.
 func (s *Shell) savePicture() {

@@ -58,7 +58,7 @@ func (d puzzleDots) Width() float32 { return d.library.DotsWidth() }
 
 func (d puzzleDots) Draw(c widget.Surface, r draw.Rect) { d.library.DrawDots(c, r, d.progress, d.open) }
 
-// programItems lists the commands that do not change the run. A phone has no buttons for Lessons and Share.
+// programItems lists the commands that do not change the run. It adds the buttons that have no room on a phone.
 func (s *Shell) programItems() (items []widget.Item) {
 	if dialog.HasManual(s.host) {
 		items = append(items, dialog.BookItem, widget.Item{Label: "Manual", Intent: widget.OpenManual{Page: "index.html"}})
@@ -66,30 +66,34 @@ func (s *Shell) programItems() (items []widget.Item) {
 	if s.inTurns() {
 		items = append(items, s.turnsIn().ItemsWithoutButton(&s.tree)...)
 	}
-	if s.areas.Narrow || s.hidesTools() {
+	if s.areas.Narrow {
 		items = append(items, widget.Item{Command: "library", Label: "Lessons"}, widget.Item{Command: "link", Label: "Share"})
 	}
 	if s.tree.Find(bar.SpeedID) == nil && !s.inTurns() {
-		items = append(items, widget.Item{Label: "Speed: " + s.settings.Speed.String(), Intent: speedMenu()})
+		items = append(items, widget.Item{Label: "Speed", Intent: speedMenu()})
 	}
-	items = append(items,
+	return append(items,
 		widget.Item{Command: "present"},
-		widget.Item{Command: "theme", Label: "Theme: " + string(s.settings.Theme)},
-		widget.Item{Command: "large", Label: "Large type", Chosen: s.settings.Large},
-		widget.Item{Command: "motion", Label: "Motion: " + string(s.settings.Motion)},
-	)
-	items = append(items, widget.Item{Command: "save", Label: "Save this run"})
-	if s.tree.Find(topbar.ViewsID) == nil {
-		items = append(items, saveItems...)
-	}
-	items = append(items, widget.Item{Command: "frame"})
-	if !s.areas.Narrow { // on a phone, a tap explains a word, and the menu has no room
-		items = append(items, widget.Item{Command: "words"})
-	}
-	items = append(items,
+		submenu("Appearance", (*Shell).appearanceItems),
+		submenu("Save", (*Shell).saveItems),
 		widget.Item{Command: "keys", Label: "All actions and keys"},
-		dialog.PaperItem,
 		widget.Item{Label: "About", Intent: dialog.About},
 	)
-	return items
+}
+
+// submenu returns an entry that opens another list in the place of the program's menu.
+func submenu(title string, list menuList) widget.Item {
+	return widget.Item{Label: title, Intent: buttonMenu(topbar.MenuID, title, list)}
+}
+
+func (s *Shell) appearanceItems() []widget.Item {
+	return []widget.Item{
+		{Command: "theme", Label: "Theme: " + string(s.settings.Theme)},
+		{Command: "large", Label: "Large type", Chosen: s.settings.Large},
+		{Command: "motion", Label: "Motion: " + string(s.settings.Motion)},
+	}
+}
+
+func (s *Shell) saveItems() []widget.Item {
+	return []widget.Item{{Command: "save", Label: "Save this run"}, savePNG, saveSVG, {Command: "frame"}}
 }

@@ -85,7 +85,7 @@ func viewsMenu() intent {
 			}
 			items = append(items, item)
 		}
-		return append(items, saveItems...)
+		return append(items, savePNG, saveSVG)
 	})
 }
 

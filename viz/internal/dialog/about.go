@@ -16,14 +16,13 @@ Diego Ongaro and John Ousterhout describe Raft in "In Search of an Understandabl
 
 raftarium is free software under the MIT licence.`
 
-// PaperItem is the button or menu entry that opens the paper.
-var PaperItem = widget.Item{Label: "Read the Raft paper", Intent: widget.OpenPaper{}}
+var paperItem = widget.Item{Label: "Read the Raft paper", Intent: widget.OpenPaper{}}
 
 // BookItem is the link or menu entry that opens the book. Offer it only if [HasManual].
 var BookItem = widget.Item{Label: "Read the book", Intent: widget.OpenManual{Page: "book.html"}}
 
 // About is the dialog About.
-var About = widget.Message{Title: "About raftarium", Text: aboutText, Prose: true, Remedy: PaperItem}
+var About = widget.Message{Title: "About raftarium", Text: aboutText, Prose: true, Remedy: paperItem}
 
 // browser is a host that can show a web page beside the program.
 type browser interface {

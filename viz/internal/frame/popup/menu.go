@@ -31,6 +31,8 @@ type Entry struct {
 	Line   string // its action line, "" if it changes nothing in the cluster
 	Intent widget.Intent
 	Chosen bool
+
+	OpensMenu bool
 }
 
 // Placer finds the place for a box of a given size.
@@ -49,6 +51,9 @@ type MenuIn struct {
 // windowMargin is the least distance between a menu and the edge of the window, in points.
 const windowMargin = 6
 
+// chevronInset is the distance of the sign of a further menu from the end of its row, in points.
+const chevronInset = 18
+
 // Draw draws the menu.
 func (m *Menu) Draw(c widget.Surface, in MenuIn) {
 	box := ui.Menu{ID: "menu", Label: cmp.Or(m.Title, thingName(m.Of))}
@@ -61,10 +66,14 @@ func (m *Menu) Draw(c widget.Surface, in MenuIn) {
 	}
 	r := c.Menu(in.Areas.Whole.Inset(windowMargin), m.corner(c, box, in), box)
 
-	// The action line of the current entry is shown below the menu, so that users learn the action
-	// language.
 	for i, e := range in.Entries {
 		id := box.Items[i].ID
+		if row := c.Tree.Find(id); row != nil && e.OpensMenu {
+			end := draw.Point{X: row.Rect.X + row.Rect.W - chevronInset, Y: row.Rect.Center().Y}
+			draw.IconChevronRight.Draw(c.List, end, c.Size(12), c.Theme.Dim)
+		}
+
+		// The action line of the current entry is shown below the menu, so that users learn the action language.
 		isCurrent := id == c.Hover || id == c.Focus
 		if isCurrent && e.Line != "" {
 			c.Tooltip(in.Areas.Whole, r, e.Line, "")

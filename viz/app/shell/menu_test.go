@@ -1,0 +1,89 @@
+package shell
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"raftarium/viz/draw"
+	"raftarium/viz/ui"
+)
+
+// chooseInMenu opens the program's menu, and clicks on the entries with some labels.
+func (r *rig) chooseInMenu(labels ...string) {
+	r.t.Helper()
+	r.click("menu/program")
+	for _, label := range labels {
+		if menu := r.node("menu").Rect; menu.Y+menu.H > r.size.Y {
+			r.t.Errorf("%v: the menu with %q ends at %v, below the screen", r.size, label, menu.Y+menu.H)
+		}
+		r.click(r.find("menu/", label).ID)
+	}
+}
+
+// menuLabels returns the entries of the open menu, separated by commas.
+func (r *rig) menuLabels() string {
+	var labels []string
+	for _, n := range r.tree.Nodes {
+		if n.Role == ui.RoleMenuItem {
+			labels = append(labels, n.Label)
+		}
+	}
+	return strings.Join(labels, ", ")
+}
+
+func TestTheMenuHasSevenItemsAndThreeMoreOnAPhone(t *testing.T) {
+	const (
+		seven = "Read the book, Manual, Present, Appearance, Save, All actions and keys, About"
+		ten   = "Read the book, Manual, Lessons, Share, Speed, Present, Appearance, Save, All actions and keys, About"
+	)
+	for _, c := range []struct {
+		size    draw.Point
+		address string
+		path    []string
+		want    string
+	}{
+		{laptop, "", nil, seven},
+		{laptop, "lesson-3", nil, seven},
+		{laptop, "puzzle-1&step=99", nil, seven},
+		{handset, "", nil, ten},
+		{laptop, "", []string{"Appearance"}, "Theme: system, Large type, Motion: system"},
+		{handset, "", []string{"Save"}, "Save this run, Save this view as PNG, Save this view as SVG, Copy for a web page"},
+	} {
+		r := open(t, c.size)
+		r.model.host = &manualHost{browsingHost{Host: r.host}}
+		r.OpenAddress(c.address, false)
+		r.settle()
+		r.chooseInMenu(c.path...)
+		if got := r.menuLabels(); got != c.want {
+			t.Errorf("%v, #%s, %v: the menu has %q, want %q", c.size, c.address, c.path, got, c.want)
+		}
+		checkLayout(t, r)
+	}
+}
+
+func TestTheKeyboardReachesASubmenu(t *testing.T) {
+	r := open(t, laptop)
+	r.chooseInMenu()
+	for _, key := range []string{"ArrowDown", "ArrowDown", "Enter", "ArrowDown"} {
+		r.key(key)
+	}
+	if got, want := r.node(r.focus).Label, "Theme: system"; got != want {
+		t.Fatalf("the focus is on %q, want %q", got, want)
+	}
+	r.key("W")
+	if !r.settings.Large || r.screen.Menu() != nil {
+		t.Errorf("after W, large type is %v and the menu is %v, want large type and no menu", r.settings.Large, r.screen.Menu())
+	}
+}
+
+func TestTheListOfActionsExplainsTheWordsOnTheScreen(t *testing.T) {
+	r := open(t, laptop).lead()
+	r.chooseInMenu("All actions and keys")
+	r.pressNodes("do/words")
+	r.tick(2)
+	definesLeader := func(n ui.Node) bool { return strings.HasPrefix(n.ID, "dialog/") && strings.Contains(n.Label, "leader") }
+	if !slices.ContainsFunc(r.tree.Nodes, definesLeader) {
+		t.Errorf("dialog %v is open, want one that defines the leader", r.screen.Dialog())
+	}
+}
