@@ -71,11 +71,8 @@ func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 		line = 0
 		ink = t.Accent
 	}
-	if b.Disabled && fill == 0 {
-		return 0, 0, t.Dim
-	}
 	if b.Disabled {
-		return t.Panel, t.Line, t.Dim
+		return 0, t.Down, t.Dim
 	}
 	over := c.Pressed == b.ID || c.Hover == b.ID
 	switch {
@@ -132,6 +129,10 @@ func (c *Context) Button(r draw.Rect, b Button) {
 	}
 	t := c.Theme
 	switch {
+	case b.Disabled: // its label must stay readable, so a paler colour cannot be the only sign
+		c.List.DashedBox(r, buttonRadius, fill, line, 1, 3, 3)
+		b.Kind = normal // for a label that is not bold
+		b.Strong = false
 	case b.Selected && !b.filled():
 		c.List.Box(r, buttonRadius, fill, t.Accent, 2)
 	case line != 0:
