@@ -1,24 +1,41 @@
 package voice_test
 
 import (
-	"cmp"
+	"regexp"
 	"slices"
+	"strings"
 
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 )
 
-// olderEntry has two submatches: a noun, which may be empty, and a term.
-const olderEntry = `(?:An older entry|NOUN), from term #, committed with it`
+// olderEntries has two submatches, a list of nouns and a term. Both are empty if the sentence names no entry.
+const olderEntries = `(?:All earlier entries are now committed too|(.+), from term (\d+), committed with it)`
 
-// commitsWith reports whether an entry of an earlier term was committed together with the subject.
-func (p *player) commitsWith(noun, olderNoun string, term raft.Term) bool {
+var listSeparator = regexp.MustCompile(`, | and `)
+
+// commitsWith reports whether an entry of an earlier term was committed together with the subject. A list of
+// nouns must name every entry of that commit, in the order of the log.
+func (p *player) commitsWith(noun, list string, term raft.Term) bool {
 	e := p.subjectEntry(noun)
-	return e != nil && noun != olderNoun && slices.ContainsFunc(p.entries, func(older raft.Entry) bool {
-		isNamed := namesEntry(cmp.Or(olderNoun, noun), &older) && older.Term == term
-		return isNamed && term < e.Term && p.committedIn[older.Index] == p.committedIn[e.Index]
-	})
+	if e == nil {
+		return false
+	}
+	var included []raft.Entry
+	for _, older := range p.entries {
+		isCommitted := p.view.Ledger.CommittedTerm(older.Index) == older.Term
+		if isCommitted && older.Index < e.Index && p.committedIn[older.Index] == p.committedIn[e.Index] {
+			included = append(included, older)
+		}
+	}
+	if len(included) == 0 || included[0].Term >= e.Term {
+		return false
+	}
+	isNamed := func(name string, older raft.Entry) bool {
+		return name != noun && namesEntry(name, &older) && older.Term == term
+	}
+	return list == "" || slices.EqualFunc(listSeparator.Split(list, -1), included, isNamed)
 }
 
 // confirms reports whether an event delivers a follower's confirmation of an entry to its leader.
@@ -29,7 +46,7 @@ func confirms(r *netsim.Record, follower, leader raft.ID, e *raft.Entry) bool {
 }
 
 var logClaims = []claim{
-	{name: "commit", pattern: `S# committed NOUN once # of # UNIT(?:, a majority,)? had confirmed it(?:. ` + olderEntry + `)?`, count: 3,
+	{name: "commit", pattern: `S# committed NOUN once # of # UNIT(?:, a majority,)? had confirmed it(?:. ` + olderEntries + `)?`, count: 3,
 		happened: func(p *player, m match) bool {
 			leader, e := p.server(m.server(1)), p.subjectEntry(m[2])
 			if e == nil || leader.Raft.Commit < e.Index || e.Term != leader.Raft.Term {
@@ -42,10 +59,11 @@ var logClaims = []claim{
 				}
 			}
 			ownWrite := m.number(3) - confirmations // the leader counts itself once its disk has the entry
-			return (ownWrite == 0 || ownWrite == 1) && p.isMajority(m.number(3)) && (m[6] == "" || p.commitsWith(m[2], m[5], m.term(6)))
+			tellsOfOlder := !strings.HasSuffix(m[0], "had confirmed it.")
+			return (ownWrite == 0 || ownWrite == 1) && p.isMajority(m.number(3)) && (!tellsOfOlder || p.commitsWith(m[2], m[5], m.term(6)))
 		},
 		holds: func(p *player, m match) bool { return leading(p.server(m.server(1))) && m.number(4) == p.size() }},
-	{name: "commit of an older entry", pattern: `S# committed NOUN. ` + olderEntry,
+	{name: "commit of an older entry", pattern: `S# committed NOUN. ` + olderEntries,
 		happened: func(p *player, m match) bool { return p.commitsWith(m[2], m[3], m.term(4)) },
 		holds:    func(p *player, m match) bool { return leading(p.server(m.server(1))) }},
 	{name: "commit without a reason", pattern: `S# committed NOUN at index #`,

@@ -246,6 +246,33 @@ func TestAnOlderEntryHasTheLongerReason(t *testing.T) {
 	}
 }
 
+// The claim of a commit checks that its sentence names all older entries, or none.
+func TestACommitNamesAllOlderEntriesOrNone(t *testing.T) {
+	lists := 0
+	for seed := range 24 {
+		p := newPlayer(t, fmt.Sprintf("seed %d\nclients 9\nlatency 8ms..16ms\n%s", seed, figure2))
+		p.do(fmt.Sprintf("timeout s1; 1s; fire %d; %dms; crash s1; timeout s2", 2+seed%8, 30+5*(seed/3)))
+		p.play(time.Second, 0)
+		for _, sentence := range p.protocol {
+			if strings.Contains(sentence, " and ") && strings.Contains(sentence, "committed with it") {
+				lists++
+			}
+		}
+	}
+	if lists == 0 {
+		t.Error("no sentence lists several older entries")
+	}
+}
+
+func TestACommitThatIncludesAnOldNoOpNamesNoEntry(t *testing.T) {
+	p := newPlayer(t, "latency 10ms\nwithout gather-small-appends pre-vote leader-stickiness check-quorum\n")
+	p.do("timeout s1; 22ms; append c1 x A; 15ms; crash s1; 20ms; timeout s2")
+	p.play(100*time.Millisecond, 0)
+	if !p.said("S2 committed its no-op once 3 of 5 servers had confirmed it. All earlier entries are now committed too.") {
+		p.fail("no sentence tells the commit of the earlier entries")
+	}
+}
+
 // The step-down of the leader of term 1 is not the reason for term 3.
 func TestCrashAfterPartitionHasNoOlderReason(t *testing.T) {
 	for seed := range slow.Count(1, 12) {
