@@ -5,6 +5,7 @@ import (
 	"raftarium/netsim/cluster/story"
 	"raftarium/netsim/cluster/travel"
 	"raftarium/raft"
+	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/playback"
 	"raftarium/viz/scene"
 )
@@ -33,10 +34,10 @@ func (m *model) closeExplanation() {
 	}
 }
 
-// uncoverCluster closes the details of an entry on a phone, where they have the place of the cluster.
+// uncoverCluster closes the explanation on a phone, where it has the place of the cluster.
 func (m *model) uncoverCluster() {
-	if m.phone && m.selected.Kind == scene.Cell && m.card == nil {
-		Select{}.apply(m)
+	if m.phone && m.screen.Tab() == onscreen.TabCluster && m.explanation.IsOpen() {
+		m.closeExplanation()
 	}
 }
 

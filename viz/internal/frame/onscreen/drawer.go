@@ -1,7 +1,7 @@
 package onscreen
 
 // Drawer is the panel beside the stage. A phone shows it in the place of the logs, or in that of the cluster
-// if it is about an entry.
+// if it has an explanation or the event log.
 type Drawer uint8
 
 // The drawers.

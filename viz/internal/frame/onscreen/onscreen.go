@@ -72,10 +72,10 @@ func (s *State) MakeRoomForAnswer() {
 	s.toast = nil
 }
 
-// MakeRoomForTool shows the cluster, on which a tool of the stage acts. On a phone, More has half of its room.
+// MakeRoomForTool shows the cluster, on which a tool of the stage acts. On a phone, a drawer takes its room.
 func (s *State) MakeRoomForTool(phone bool) {
 	s.tab = TabCluster
 	if phone {
-		s.CloseMore()
+		s.CloseDrawer()
 	}
 }

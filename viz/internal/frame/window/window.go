@@ -36,7 +36,7 @@ type Needs struct {
 	Presenting bool
 	Offer      bool         // of the introduction
 	Inspects   bool         // the inspector has a subject of the user's choice
-	OfEntry    bool         // that subject is an entry of the logs, which must stay in view
+	Explains   bool         // it shows an explanation of that subject
 	LogsFirst  bool         // the logs are the subject
 	Hidden     script.Parts // by a lesson
 	Timeline   float32      // the preferred height of the lanes
@@ -56,6 +56,8 @@ const (
 	leastPart   = 128 // the minimum height of the inspector and of the feed
 	sideMargin  = 8   // left and right of the cluster and its logs
 	footMargin  = 4   // below them
+
+	tabletHeight = 900 // the least height of a narrow window that is no phone
 )
 
 // The largest shares of the remaining room that the parts take.
@@ -63,8 +65,8 @@ const (
 	headlineShare     = 0.5
 	drawerBesideShare = 0.45
 	drawerBelowShare  = 0.55
-	timelineShare     = 0.25 // below the stage
-	timelineInDrawer  = 0.4
+	timelineShare     = 0.25
+	logsBelowShare    = 0.35 // below an explanation on a phone
 	inspectorShare    = 0.48
 )
 
@@ -103,12 +105,12 @@ func begin(n *Needs) division {
 // finish places a card of the given height, and the parts below it.
 func (d *division) finish(cardHeight float32) Areas {
 	d.cutHeadline(cardHeight)
-	if d.upright && !d.keepsLogs() {
+	if d.upright && !d.listReplacesCluster() {
 		d.cutDrawerBelow()
 	}
 	d.fillRest()
-	if d.keepsLogs() {
-		d.putDrawerAboveLogs()
+	if d.listReplacesCluster() {
+		d.replaceClusterWithList()
 	}
 	if d.needs.Offer && d.Narrow {
 		d.cutOfferBelowLogs()
@@ -160,41 +162,49 @@ func (d *division) cutOfferBelowLogs() {
 	}
 }
 
-// keepsLogs reports whether a phone's drawer is about an entry, and so must not take the place of the logs.
-func (d *division) keepsLogs() bool {
+// listReplacesCluster reports whether a phone's Details has an explanation or the event log. Their rows are as
+// high as a finger, so only two or three would fit below the cluster. A tablet has room for the events there.
+func (d *division) listReplacesCluster() bool {
 	n := d.needs
-	return d.upright && n.Details && n.OfEntry && n.Cluster && n.Answer == nil
+	listsEvents := !n.Inspects && n.Size.Y < tabletHeight
+	return d.upright && n.Details && (n.Explains || listsEvents) && n.Cluster && n.Answer == nil
 }
 
-// putDrawerAboveLogs puts the drawer in the place of the cluster. The logs stay where they are, unless
-// they leave it too little room.
-func (d *division) putDrawerAboveLogs() {
+// replaceClusterWithList gives the drawer the place of the cluster. Below an explanation, the logs stay where they
+// are, unless they leave it too little room.
+func (d *division) replaceClusterWithList() {
+	var logs float32
+	if d.needs.Explains {
+		logs = min(d.Logs.H, d.rest.H*logsBelowShare)
+	}
 	d.drawer = d.rest
-	d.Logs = widget.CutBottom(&d.drawer, min(d.Logs.H, d.rest.H*(1-drawerBelowShare)))
+	d.Logs = widget.CutBottom(&d.drawer, logs)
 	d.Stage = draw.Rect{}
 }
 
 // cutDrawerBelow puts the drawer in the place of the logs.
 func (d *division) cutDrawerBelow() {
-	n := d.needs
-	if n.More || n.Details {
+	if d.needs.More || d.needs.Details {
 		d.drawer = widget.CutBottom(&d.rest, d.rest.H*drawerBelowShare)
-	}
-	if n.Details && !n.Inspects {
-		d.Timeline = widget.CutBottom(&d.drawer, min(n.Timeline, d.drawer.H*timelineInDrawer))
 	}
 }
 
-// fillDrawer gives the drawer to its panels. A low Details has only one of them.
+// fillDrawer gives the drawer to its panels. A list that needs the room gets all of it, and so does one panel of a
+// low Details.
 func (d *division) fillDrawer() {
-	r := d.drawer
+	n, r := d.needs, d.drawer
+	if d.upright && n.Details && !n.Inspects && r.H >= 2*leastPart {
+		d.Timeline = widget.CutBottom(&r, min(n.Timeline, r.H*timelineShare))
+	}
+
+	hasTwoPanels := r.H >= 3*leastPart && !n.Explains && !d.listReplacesCluster()
 	switch {
-	case d.needs.More:
+	case n.More:
 		d.Panel = r
-	case r.H >= 3*leastPart:
+	case hasTwoPanels:
 		d.Inspector = widget.CutTop(&r, r.H*inspectorShare)
 		d.Feed = r
-	case d.needs.Inspects:
+	case n.Inspects:
 		d.Inspector = r
 	default:
 		d.Feed = r

@@ -17,7 +17,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	head := widget.CutTop(&r, max(c.ControlHeight(), 36))
 	closer := ui.Button{ID: c.On("story/close", widget.ShowExplanation{}), Label: "Close the explanation", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
 	c.Button(widget.CutRight(&head, head.H), closer)
-	c.Text(draw.Point{X: head.X + 12, Y: head.Y + head.H/2}, title, draw.SansBold, 15, draw.Left, head.W-12, c.Theme.Text)
+	c.Text(draw.Point{X: head.X + 12, Y: head.Y + head.H/2}, title, draw.SansBold, ui.SizeBody, draw.Left, head.W-12, c.Theme.Text)
 	if in.PlayViolation != nil {
 		drawNextViolation(c, &r, in.PlayViolation)
 	}

@@ -1,7 +1,7 @@
 // Package explanation is the panel that tells the story of an entry, an operation, an election or a
 // violation.
 //
-// While it is open, it has the place of the inspector.
+// While it is open, it has the place of the inspector and the event log.
 package explanation
 
 import (

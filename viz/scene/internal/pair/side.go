@@ -70,7 +70,7 @@ const badgeRoom = 24
 
 // stageAndLogs draws the logs of a view into r, below its stage if that has room. Their nodes go to d.in.tree.
 func (d *pairPlot) stageAndLogs(v cluster.View, r draw.Rect) {
-	const narrowSide, minStage, logsShare = 300, 110, 0.42
+	const narrowSide, minStage, logsShare = 300, 110, 0.55
 	v.Clients = nil // the table has their operations
 	d.in.tree.Reset()
 	cv := &d.in.canvas
@@ -85,7 +85,8 @@ func (d *pairPlot) stageAndLogs(v cluster.View, r draw.Rect) {
 	least := d.Pt(17*servers + 20)
 	most := d.Pt(50*servers + 60)
 	logsArea := r
-	logsArea.H = min(max(r.H*logsShare, least), most, r.H)
+	preferred := min(r.H*logsShare, r.H-d.Pt(minStage+1))
+	logsArea.H = min(max(preferred, least), most, r.H)
 	r.H -= logsArea.H
 	if r.H >= d.Pt(minStage) {
 		in := stage.In{Fade: d.fade}
