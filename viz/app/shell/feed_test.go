@@ -23,6 +23,7 @@ func TestTheFeedFoldsFiltersAndTravels(t *testing.T) {
 	if r.settle(); r.client(1).Try != tries-1 || r.explanation.About() != (story.Subject{Client: 1, Seq: 1}) {
 		t.Errorf("at try %d, with the story of %v", r.client(1).Try, r.explanation.About())
 	}
+	r.click("story/close")
 	r.click("feed/filter")
 	checkLayout(t, r)
 	r.click("filter/kind/elections")
@@ -52,5 +53,8 @@ func TestTheFeedWordsAnAppend(t *testing.T) {
 	r.goTo(2e9)
 	for _, want := range []string{"C1 tried 2 times to append A", "C1 is done: append x A, after 2 tries", "S4 commits entry 2"} {
 		r.find("note/", want)
+	}
+	if times := r.find("note/", "C1 tried").Value; !strings.HasPrefix(times, "1.000 to 1.0") {
+		t.Errorf("the folded tries have the time %q, want those of the first and the last", times)
 	}
 }

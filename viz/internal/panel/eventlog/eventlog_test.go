@@ -1,6 +1,7 @@
 package eventlog
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/tests/builtin"
 	"raftarium/viz/internal/widget/widgettest"
+	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -62,5 +64,26 @@ func TestAPressVisitsALineOrOpensAFoldedOne(t *testing.T) {
 	}
 	if opened := len(p.lines(in)); opened < folded+minFolded {
 		t.Errorf("%d lines become %d", folded, opened)
+	}
+}
+
+// A line that counts later events must state their time. So each line stays as it is if the run ends at its time.
+func TestNoLineTellsAnEventAfterItsTime(t *testing.T) {
+	const text = "seed %d\nworkload none\nloss 10%%\nat 0.1s fire 5\nat 0.6s partition s4 s5 c4\nat 0.6s fire 5\nat 1.2s heal\n"
+	for seed := range 6 {
+		run, _ := widgettest.Run(t, builtin.Code(), fmt.Sprintf(text, seed), 2*time.Second)
+		notes, _ := run.Session().Notes(0)
+		for _, filter := range []Filter{{}, {server: 4}, {client: 4}} {
+			for _, line := range (&Panel{filter: filter}).lines(In{Past: notes}) {
+				end := max(line.At, line.Until)
+				known := slices.DeleteFunc(slices.Clone(notes), func(n cluster.Note) bool { return n.At > end })
+				isSame := func(l scene.FeedLine) bool {
+					return l.ID == line.ID && l.Text == line.Text && l.Try == line.Try && l.Folds == line.Folds
+				}
+				if !slices.ContainsFunc((&Panel{filter: filter}).lines(In{Past: known}), isSame) {
+					t.Fatalf("seed %d, %v: %q with %d notes is not known at %v", seed, filter, line.Text, line.Folds, end)
+				}
+			}
+		}
 	}
 }

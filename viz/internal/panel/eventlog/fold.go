@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"raftarium/kv"
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/scene"
@@ -82,9 +83,11 @@ func (f *folding) group(notes []cluster.Note, only *Filter) {
 			g := &f.groups[k]
 			if notes[i].Try > 0 {
 				g.try = i + 1
+				g.until = notes[i].At
 			}
 			if only.passes(&notes[i]) {
 				g.notes++
+				g.until = notes[i].At
 				if g.notes == 1 {
 					g.first = i
 				}
@@ -94,8 +97,8 @@ func (f *folding) group(notes []cluster.Note, only *Filter) {
 }
 
 // fold returns the lines for the notes that pass a filter, oldest first. A folded line has the
-// place of its oldest note, so that repetitions do not bury later events. The newest note always
-// has its own line. The lines are valid until the next call.
+// place of its oldest note, so that repetitions do not bury later events, and it states the time of
+// its newest one. The newest note always has its own line. The lines are valid until the next call.
 func (f *folding) fold(notes []cluster.Note, only *Filter, opened []foldKey) []scene.FeedLine {
 	f.group(notes, only)
 	f.lines = slices.Grow(f.lines[:0], len(notes)+linesAhead+1)
@@ -106,7 +109,7 @@ func (f *folding) fold(notes []cluster.Note, only *Filter, opened []foldKey) []s
 		case !g.folds(notes):
 			f.lines = append(f.lines, scene.FeedLine{Note: *n})
 		case g.first == i:
-			head := scene.FeedLine{Note: *n, Folds: g.notes, Open: slices.Contains(opened, foldKeyOf(n))}
+			head := scene.FeedLine{Note: *n, Folds: g.notes, Until: g.until, Open: slices.Contains(opened, foldKeyOf(n))}
 			head.Try = 0
 			if g.try > 0 {
 				head.Try = notes[g.try-1].Try
@@ -132,6 +135,8 @@ func (f *folding) fold(notes []cluster.Note, only *Filter, opened []foldKey) []s
 type group struct {
 	notes, first int // the number of those that pass the filter, and the index of the oldest
 	try          int // the index of the newest request plus 1, or 0
+
+	until netsim.Time // of the newest note that its line counts
 }
 
 // folds reports whether a group gets one line. The notes of an operation fold only after a retry.

@@ -3,6 +3,7 @@ package eventlog
 import (
 	"strings"
 
+	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene/internal/canvas"
@@ -16,10 +17,11 @@ type Line struct {
 	// Folds is the number of notes that the line stands for, 0 for a single note. Note is then the
 	// oldest of them, with the Try, the Op and the Text of their newest request.
 	Folds int
-	Title string // names folded notes that differ and are no tries
-	Open  bool   // the folded notes follow
-	Inner bool   // it belongs to an open line
-	Ahead bool   // it is after the playhead
+	Until netsim.Time // of the newest folded note
+	Title string      // names folded notes that differ and are no tries
+	Open  bool        // the folded notes follow
+	Inner bool        // it belongs to an open line
+	Ahead bool        // it is after the playhead
 }
 
 // HeadHeight returns the height of the event log's heading.
@@ -78,6 +80,7 @@ func DrawEvents(cv *canvas.Canvas, v *cluster.View, area draw.Rect, lines []Line
 // lineLayout is the layout of a line of the event log. Its rows are in the Lines of the canvas.
 type lineLayout struct {
 	clock, words string
+	until        string  // the end of a folded line, below its clock; or ""
 	left, width  float32 // of the words
 	height       float32
 }
@@ -87,7 +90,12 @@ func (fd *feed) layOut(area draw.Rect, n *Line) lineLayout {
 	l.left = area.X + fd.wordsIndent(l.clock)
 	l.width = area.X + area.W - fd.Pt(sidePadding) - l.left
 	fd.Lines = text.AppendWrap(fd.Lines[:0], draw.Sans, fd.Pt(canvas.Body), l.words, l.width)
-	l.height = max(float32(max(len(fd.Lines), 1))*fd.Pt(rowHeight)+fd.Pt(linePadding), fd.Hit())
+	rows := max(len(fd.Lines), 1)
+	if n.Until > n.At {
+		l.until = fd.Texts.Begin().Str("to ").Clock(n.Until).End()
+		rows = max(rows, 2)
+	}
+	l.height = max(float32(rows)*fd.Pt(rowHeight)+fd.Pt(linePadding), fd.Hit())
 	return l
 }
 
@@ -119,6 +127,7 @@ func (fd *feed) drawLine(n *Line, i int, l *lineLayout, r draw.Rect, atPlayhead 
 	row := fd.Pt(rowHeight)
 	y := r.Y + fd.Pt(topPadding) + row/2
 	fd.Text(draw.Point{X: r.X + fd.Pt(sidePadding), Y: y}, l.clock, draw.Sans, canvas.Small, draw.Left, th.Accent)
+	fd.Text(draw.Point{X: r.X + fd.Pt(sidePadding), Y: y + row}, l.until, draw.Sans, canvas.Small, draw.Left, th.Accent)
 	fd.lineMark(n, draw.Point{X: l.left - fd.Pt(markOffset), Y: y}, r)
 
 	color := th.Text
@@ -134,7 +143,8 @@ func (fd *feed) drawLine(n *Line, i int, l *lineLayout, r draw.Rect, atPlayhead 
 
 	node := ui.Node{ID: fd.Texts.Begin().Str("note/").Num(uint64(i)).End(), Role: ui.RoleButton, Focusable: true, Rect: r}
 	if n.Folds > 0 { // screen readers get only the label of a button that folds
-		node.Label, node.Value = l.words, l.clock
+		node.Label = l.words
+		node.Value = strings.TrimSpace(l.clock + " " + l.until)
 		node.Fold = true
 		node.Selected = n.Open
 	} else {
