@@ -2,6 +2,7 @@ package histories
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/kv"
 	"raftarium/netsim"
@@ -33,7 +34,8 @@ func (h *historyPlot) finding() finding {
 		return f
 	}
 
-	t := h.Texts.Begin().Str("Key ").Str(script.Visible(words.Tail(k.Key, keyBytes)))
+	key := script.Visible(words.Tail(k.Key, keyBytes))
+	t := h.Texts.Begin().Str("Key ").Str(key)
 	switch {
 	case k.Linearizable == check.No:
 		t.Str(" is not linearizable from ").Clock(h.refuted()).Str(" s on")
@@ -47,7 +49,22 @@ func (h *historyPlot) finding() finding {
 		detail := "Too many of " + itsOperations(k) + " overlap. The search found neither an order nor a proof that there is none."
 		return finding{title: t.Str(": the checker gave up").End(), detail: detail, color: th.Warning}
 	}
-	return finding{title: t.Str(" is linearizable up to ").Clock(h.known()).Str(" s").End(), detail: explainOrder(k), color: th.OK}
+
+	f := finding{title: t.Str(" is linearizable up to ").Clock(h.known()).Str(" s").End(), detail: explainOrder(k), color: th.OK}
+	violations := h.View.Verdict.Violations
+	if len(violations) > 0 {
+		f.color = th.Warning
+	}
+	if slices.ContainsFunc(violations, isDamage) && !k.Truncated {
+		f.detail = f.title + ". " + f.detail
+		f.title = "No client has seen the damage in key " + key + " yet"
+	}
+	return f
+}
+
+// isDamage reports whether a violation is more than a delay.
+func isDamage(v check.Violation) bool {
+	return v.Property != check.Progress && v.Property != check.ChangeEnds
 }
 
 func itsOperations(k *check.KeyHistory) string {

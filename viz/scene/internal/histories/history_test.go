@@ -2,6 +2,7 @@ package histories_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,11 +15,13 @@ import (
 )
 
 // historyOf draws the history of the key x.
-func historyOf(j *check.Judge) *scene.Frame {
+func historyOf(j *check.Judge, violations ...check.Violation) *scene.Frame {
 	in := scene.History{Key: j.KeyHistory("x"), End: 1e9, Window: scene.Window{To: 1e9}}
 	for !in.Key.Work(1 << 20) {
 	}
 	f := scene.Frame{View: new(cluster.View), List: new(draw.List), Tree: new(ui.Tree)}
+	f.View.Verdict.Violations = violations
+	f.Options.Theme = &ui.Dark
 	f.Histories(draw.Rect{W: 360, H: 500}, &in, new(scene.Plot))
 	return &f
 }
@@ -57,5 +60,28 @@ func TestAProofJoinsNoOperationsThatOverlap(t *testing.T) {
 	}
 	if n := shapes(false) - shapes(true); n != 1 {
 		t.Errorf("a precedence adds %d shapes, want one line", n)
+	}
+}
+
+func TestALinearizableKeyIsGreenOnlyWithoutAViolation(t *testing.T) {
+	j := check.New(check.Config{Servers: 3, KeepHistory: true})
+	j.Invoked(1, kv.Op{Kind: kv.Append, Key: "x", Value: "a"})
+	j.Returned(1, new(kv.Result))
+	isGreen := func(c draw.Cmd) bool { return c.Op == draw.OpText && c.Fill == ui.Dark.OK }
+	if !slices.ContainsFunc(historyOf(j).List.Cmds, isGreen) {
+		t.Error("without a violation, the heading is not green")
+	}
+
+	for property, want := range map[check.Property]string{
+		check.ExactlyOnce:        "No client has seen the damage in key x yet",
+		check.LeaderCompleteness: "No client has seen the damage in key x yet",
+		check.Linearizability:    "No client has seen the damage in key x yet", // it is that of another key
+		check.Progress:           "Key x is linearizable",
+	} {
+		f := historyOf(j, check.Violation{Property: property})
+		got := f.Tree.Find("history/finding").Label
+		if green := slices.ContainsFunc(f.List.Cmds, isGreen); green || !strings.HasPrefix(got, want) {
+			t.Errorf("%s: got %q, green: %v, want %q in another colour", property, got, green, want)
+		}
 	}
 }
