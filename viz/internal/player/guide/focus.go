@@ -11,6 +11,9 @@ import (
 // Focus returns the differences between the picture at the playhead and that of free play.
 func (g *Guide) Focus() scene.Focus {
 	f := scene.Focus{Heartbeats: g.speaksOfHeartbeats()}
+	if g.Conceals() && !g.Strayed() { // "will be overwritten" could answer a later question
+		f.Unmentioned = scene.DetailConflicts
+	}
 	d, directed := g.direction()
 	if !directed {
 		return f
@@ -25,7 +28,7 @@ func (g *Guide) Focus() scene.Focus {
 	if g.Strayed() { // an experiment may need any detail, but the return of the logs would move the servers
 		f.Unmentioned = unmentioned & scene.DetailLogs
 	} else {
-		f.Unmentioned = unmentioned
+		f.Unmentioned |= unmentioned
 		if before := g.preceding(); before >= 0 && g.leadsTo(before) {
 			f.Since = g.stops[before].Event
 		}
