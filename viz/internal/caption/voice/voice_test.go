@@ -265,8 +265,8 @@ func TestACommitNamesAllOlderEntriesOrNone(t *testing.T) {
 }
 
 func TestACommitThatIncludesAnOldNoOpNamesNoEntry(t *testing.T) {
-	p := newPlayer(t, "latency 10ms\nwithout gather-small-appends pre-vote leader-stickiness check-quorum\n")
-	p.do("timeout s1; 22ms; append c1 x A; 15ms; crash s1; 20ms; timeout s2")
+	p := newPlayer(t, "latency 10ms\n"+figure2)
+	p.do("timeout s1; 25ms; cut s3 -> s1; cut s4 -> s1; cut s5 -> s1; append c1 x A; 50ms; crash s1; heal; timeout s2")
 	p.play(100*time.Millisecond, 0)
 	if !p.said("S2 committed its no-op once 3 of 5 servers had confirmed it. All earlier entries are now committed too.") {
 		p.fail("no sentence tells the commit of the earlier entries")
