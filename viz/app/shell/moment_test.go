@@ -3,6 +3,7 @@ package shell
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -20,6 +21,9 @@ func (r *rig) checkMoment() {
 	m := r.guide.Moment()
 	if !r.guide.AtMoment() || r.view.Now != m.At {
 		r.t.Fatalf("the replay waits at %v, and its moment is %v", r.view.Now, m)
+	}
+	if slices.Contains(m.With.View.Without, "leader-noop") {
+		r.wantTaskTitle("without the no-op of free play")
 	}
 	for i, title := range []string{"shows real Raft", "shows your run"} {
 		r.wantTaskTitle(title)

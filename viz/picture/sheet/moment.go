@@ -59,6 +59,8 @@ func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit fun
 			Hidden:   view.Hidden,
 			Lesson:   view.Hidden != 0,
 		}
+		precedesQuestion := i+1 < len(stops) && stops[i+1].Ask != nil
+		options.Omit.Remarks = precedesQuestion // "will be overwritten" could answer it
 		if stop.Ask == nil {
 			options.Subject = pointing.AtNote(stop.Text, &view, run.Session().Stops())
 		}

@@ -1,0 +1,39 @@
+package shell
+
+import (
+	"strings"
+	"testing"
+
+	"raftarium/docs/scenarios"
+	"raftarium/internal/slow"
+	"raftarium/viz/internal/frame/headline"
+)
+
+// pictureText returns all texts of the cluster and the logs.
+func (r *rig) pictureText() string {
+	r.endGlide()
+	return strings.Join(append(r.textsIn(r.areas.Stage), r.textsIn(r.areas.Logs)...), " ")
+}
+
+func TestNoLessonPredictsAnOverwriteBeforeItsLastQuestion(t *testing.T) {
+	for _, file := range scenarios.All() {
+		isSample := file.Name == "lesson-3" || file.Name == "lesson-4"
+		if !strings.HasPrefix(file.Name, "lesson-") || (!isSample && !slow.On()) {
+			continue
+		}
+		for _, suffix := range []string{"", "# a teacher's copy\n"} {
+			r := open(t, laptop)
+			r.Apply(Open{Name: file.File(), Text: file.Text + suffix})
+			r.Apply(headline.GoToStop(0))
+			r.settle()
+			r.followLesson(func() {}, func() {
+				if text := r.pictureText(); r.guide.Conceals() && strings.Contains(text, "will be overwritten") {
+					t.Fatalf("%s, at %v: the picture says %q before the question %q", file.Name, r.view.Now, text, r.guide.NextQuestion())
+				}
+			})
+		}
+	}
+	if text := lessonStop(t, laptop, "lesson-6", 8).pictureText(); !strings.Contains(text, "will be overwritten") {
+		t.Errorf("after its last question, lesson 6 says %q, want the prediction", text)
+	}
+}
