@@ -239,7 +239,7 @@ func (e *entry) tellStored(t *Teller, r *netsim.Record, s *cluster.ServerView, c
 	leader := v.Leader()
 	hasLaterLeader := leader != nil && leader.Raft.Term > e.term
 	if !e.committed && hasLaterLeader && !slices.Contains(v.Without, rulename.CurrentTermCommit) {
-		l.explain(fmt.Sprintf("A majority has the entry, but it is not committed: it is of term %d, and %s leads term %d.", e.term, words.Upper(leader.ID), leader.Raft.Term))
+		l.explain(fmt.Sprintf("A majority has the entry, but that does not commit it: it is of term %d, and %s leads term %d.", e.term, words.Upper(leader.ID), leader.Raft.Term))
 	}
 }
 

@@ -16,7 +16,7 @@ at 100ms timeout s2`
 	for _, c := range []struct{ scenario, about, untrue, want string }{
 		{stubborn, "term:1", "steps down", "S1 sees term 2 but stays leader"},
 		{stubborn, "term:2", "S1 wins", "S1 sees term 2 but stays leader"},
-		{without("current-term-commit"), "entry:2", "but it is not committed", "The entry was committed."},
+		{without("current-term-commit"), "entry:2", "but that does not commit it", "The entry was committed."},
 		{without("compare-last-terms"), "term:3", "its log ends in term", "its log is longer"},
 	} {
 		if got := strings.Join(tell(t, c.scenario, c.about, 600), "\n"); strings.Contains(got, c.untrue) || !strings.Contains(got, c.want) {

@@ -119,7 +119,7 @@ S1 restarts
 action: cut s1 s4
 S1 wins term 4
 stored on S3 (3 of 5)
-  A majority has the entry, but it is not committed: it is of term 2, and S1 leads term 4.
+  A majority has the entry, but that does not commit it: it is of term 2, and S1 leads term 4.
 action: partition s1 c6 | s2 s3 s4 s5 | c1 c2 c3 c4 c5
 S1 crashes
 action: partition c1 c2 c3 c4 c5 c6 | s1 s2 s3 s4 s5

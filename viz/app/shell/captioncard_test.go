@@ -151,14 +151,14 @@ func TestThePictureFramesTheCopiesAndTheClientOfACard(t *testing.T) {
 	}
 }
 
-// messageParts returns the nodes of all messages: their heads, their further letters and their labels.
-func (r *rig) messageParts() (parts []ui.Node) {
+// messageNodes returns the nodes of all messages.
+func (r *rig) messageNodes() (nodes []ui.Node) {
 	for _, n := range r.tree.Nodes {
 		if r.scratch.Thing(n.ID).Kind == scene.Message {
-			parts = append(parts, n)
+			nodes = append(nodes, n)
 		}
 	}
-	return parts
+	return nodes
 }
 
 func TestAClickOnAMessageOpensItsCardAndMovesNothing(t *testing.T) {
@@ -171,10 +171,7 @@ func TestAClickOnAMessageOpensItsCardAndMovesNothing(t *testing.T) {
 			r.perform("fire 5 x")
 			for range slow.Count(3, 12) {
 				r.perform("7ms")
-				for _, n := range r.messageParts() {
-					if r.tree.Find(n.ID) == nil { // the label of the selection has taken its room
-						continue
-					}
+				for _, n := range r.messageNodes() {
 					places, drawer := r.places(), r.shownDrawer()
 					r.pressNodes(n.ID)
 					r.tick(1)
@@ -204,7 +201,7 @@ func TestEachLetterOfAMessageRespondsToAClick(t *testing.T) {
 			if !isLetter || !geometry.Area.Contains(c.Center) || slices.ContainsFunc(r.tree.Nodes, onClient) {
 				continue
 			}
-			if n := r.tree.At(c.Center); n != nil && strings.HasPrefix(n.ID, "part/") {
+			if r.tree.At(c.Center) == nil { // the node of a message has only its head
 				clicks++
 			}
 			r.clickAt(c.Center)

@@ -43,7 +43,7 @@ func (s *Shell) targetOf(n *ui.Node) clickTarget {
 
 // clickOnce handles a click, unless it is the second of a double click and finds a changed control.
 func (s *Shell) clickOnce(in *ui.Input) {
-	last, target := s.lastClick, s.targetOf(s.tree.At(in.Start))
+	last, target := s.lastClick, s.targetOf(s.nodeAt(in.Start))
 	distance := math.Hypot(float64(in.Start.X-last.at.X), float64(in.Start.Y-last.at.Y))
 	isDouble := s.tick < last.until && distance <= doubleClickPoints
 	if isDouble && target != last.target {

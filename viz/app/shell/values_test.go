@@ -235,7 +235,7 @@ func TestALeaderDoesNotKnowOfAMajorityAtOnce(t *testing.T) {
 	r.Apply(showTab{onscreen.TabCluster})
 	r.perform("append c2 x B", "25ms")
 	for _, id := range []string{"cell/1/3", "cell/2/3", "cell/3/3"} {
-		r.find(id, "not committed")
+		r.find(id, "not known to be committed")
 	}
 	if got := r.node("index/3").Value; got != "" {
 		t.Errorf("index 3 is %s before the leader knows of a majority", got)

@@ -24,6 +24,7 @@ type Canvas struct {
 	taken    []draw.Rect
 	pointed  []facts.OpID // the highlighted operations
 	things   []thingNode
+	parts    []part
 	instants []instantNode
 	symbols  []Symbol
 }

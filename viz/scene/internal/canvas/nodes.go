@@ -4,6 +4,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
+	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/scene/internal/words"
 	"raftarium/viz/ui"
@@ -13,6 +14,12 @@ import (
 type thingNode struct {
 	id    string
 	thing thing.Thing
+}
+
+// part is an area of a thing that its node may not cover.
+type part struct {
+	of   thing.Thing
+	rect draw.Rect
 }
 
 // Instant is the target of a link to a moment of the run.
@@ -30,6 +37,7 @@ type instantNode struct {
 // ForgetNodes forgets the things, instants and symbols of the last frame.
 func (cv *Canvas) ForgetNodes() {
 	cv.things = cv.things[:0]
+	cv.parts = cv.parts[:0]
 	cv.instants = cv.instants[:0]
 	cv.symbols = cv.symbols[:0]
 }
@@ -51,6 +59,24 @@ func (cv *Canvas) ThingOf(nodeID string) thing.Thing {
 		}
 	}
 	return thing.Thing{}
+}
+
+// AddPart records an area that belongs to a thing, such as the label of a message.
+func (cv *Canvas) AddPart(of thing.Thing, r draw.Rect) { cv.parts = append(cv.parts, part{of, r}) }
+
+// PartAt returns the thing whose part is nearest to a point among those that contain it, or the zero Thing.
+func (cv *Canvas) PartAt(p draw.Point) (of thing.Thing) {
+	var nearest float32
+	for _, part := range cv.parts {
+		if !part.rect.Contains(p) {
+			continue
+		}
+		if distance := plane.Distance(part.rect.Center(), p); of.Kind == thing.Nothing || distance <= nearest {
+			of = part.of
+			nearest = distance
+		}
+	}
+	return of
 }
 
 // AddClient adds a client to the tree, with its state in words.

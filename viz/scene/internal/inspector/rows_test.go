@@ -53,8 +53,8 @@ func TestAnEntryThatOthersKnowAsCommittedIsNotCalledUncommitted(t *testing.T) {
 	f := scenetest.PartitionView()
 	for cell, want := range map[scene.Thing]string{
 		scene.ThingCell(5, 12): "committed, unknown here",
-		scene.ThingCell(4, 15): "not committed",
-		scene.ThingCell(1, 19): "not committed",
+		scene.ThingCell(4, 15): "not known to be committed",
+		scene.ThingCell(1, 19): "not known to be committed",
 	} {
 		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: cell}}
 		fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)

@@ -89,11 +89,7 @@ func (d *pairPlot) stageAndLogs(v cluster.View, r draw.Rect) {
 	logsArea.H = min(max(preferred, least), most, r.H)
 	r.H -= logsArea.H
 	if r.H >= d.Pt(minStage) {
-		in := stage.In{Fade: d.fade}
-		if !facts.UnderLoad(&v) {
-			in.Duplicate = facts.RecentDuplicate(&v, 0)
-		}
-		stage.Draw(cv, &v, r, in, &d.in.stage)
+		stage.Draw(cv, &v, r, stage.In{Fade: d.fade}, &d.in.stage)
 		logsArea.Y += r.H
 	} else {
 		logsArea.H += r.H

@@ -195,7 +195,7 @@ func (st *stage) placeLabel(g *Geometry, l *label) bool {
 		if free && !st.struckThrough(r) {
 			st.Text(at, l.text, draw.Sans, size, align, l.color)
 			st.Take(r)
-			st.addMessagePart(l.m, "label", r)
+			st.AddPart(thing.OfMessage(l.m.ID), r)
 			return true
 		}
 	}
