@@ -122,7 +122,7 @@ func (f *film) marksOf(subject scene.Subject) (marks []article.Mark) {
 		return marks
 	}
 	if entry.Kind == article.MarkColumn && subject.Voters > 0 {
-		entry.Words = fmt.Sprintf("on %d of %d servers", subject.Copies, subject.Voters)
+		entry.Words = fmt.Sprintf("on %d of %d", subject.Copies, subject.Voters)
 	}
 	return append(marks, entry)
 }

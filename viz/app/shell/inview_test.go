@@ -293,7 +293,8 @@ func (r *rig) checkIslandHeadings() (headings int) {
 	r.t.Helper()
 	for _, side := range r.tree.Nodes {
 		isHeading := func(text string) bool { return strings.Contains(text, " of ") && strings.HasSuffix(side.Value, text) }
-		if !strings.HasPrefix(side.ID, "stage/side/") || !slices.ContainsFunc(r.textsIn(side.Rect), isHeading) {
+		isIsland := strings.HasPrefix(side.ID, "stage/side/") && r.stage.Geometry().Sides() != nil
+		if !isIsland || !slices.ContainsFunc(r.textsIn(side.Rect), isHeading) {
 			continue
 		}
 		headings++

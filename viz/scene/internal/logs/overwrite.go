@@ -75,7 +75,8 @@ func (lt *table) shownOverwritten(s *cluster.ServerView, i raft.Index) *raft.Ent
 	}
 	hasNoSuccessor := i > s.Raft.Last()
 	isLatest := lt.overwrite > 0 && i >= lt.overwrite
-	if hasNoSuccessor || isLatest || i == lt.in.Subject.Index {
+	isSubject := i == lt.in.Subject.Index && lt.Pitch >= lt.pitchForBoth()
+	if hasNoSuccessor || isLatest || isSubject {
 		return old
 	}
 
@@ -87,6 +88,13 @@ func (lt *table) shownOverwritten(s *cluster.ServerView, i raft.Index) *raft.Ent
 		return old
 	}
 	return nil
+}
+
+// subjectIsOverwritten reports whether a server has lost an entry at the index of the subject.
+func (lt *table) subjectIsOverwritten() bool {
+	return slices.ContainsFunc(lt.View.Servers, func(s cluster.ServerView) bool {
+		return facts.Overwritten(&s, lt.in.Subject.Index) != nil
+	})
 }
 
 // splitsAcross reports whether an overwritten entry takes the upper half of its cell, and not the left half.

@@ -54,6 +54,9 @@ func (lt *table) countColumns(base raft.Index, scroll Scroll) int {
 	lt.label = d.label
 	required := lt.requiredColumns(entries, d.conflict, scroll)
 	required = max(required, lt.columnsSinceOverwrite())
+	if !lt.splitsAcross() && lt.subjectIsOverwritten() { // its cell must have room for both entries
+		required = min(required, int(lt.Cells.W/lt.pitchForBoth()))
+	}
 
 	columns := max(lt.legibleColumns(entries, d), required)
 	if lt.in.Series != nil && entries <= maxWholeLog {
