@@ -324,7 +324,8 @@ func chipWidths(c widget.Surface, texts []float32, room draw.Point) (widths []fl
 	return widths
 }
 
-// draw draws a vote or an entry. An unsaved one is not dashed, because in the logs that means "not known to be committed".
+// draw draws a vote or an entry. An unsaved one is not dashed, because in the logs that means
+// "not known to be committed".
 func (ch chip) draw(c widget.Surface, r draw.Rect) {
 	const largeType, noteType = 16, 11
 	th := c.Theme
@@ -334,9 +335,9 @@ func (ch chip) draw(c widget.Surface, r draw.Rect) {
 	case unsaved:
 		c.List.Box(r, 6, th.Warning.Fade(0.1), th.Warning, 2)
 		note = "not saved"
-	case lost:
-		c.List.Box(r, 6, th.Panel, th.Danger, 2)
-		ink = th.Danger
+	case lost: // like an overwritten entry in the logs
+		c.List.Box(r, 6, th.Panel.Mix(th.Danger, 0.1), th.Danger, 1.5)
+		c.List.Line(th.Danger.Fade(0.75), 1.5, draw.Point{X: r.X + 3, Y: r.Y + r.H - 3}, draw.Point{X: r.X + r.W - 3, Y: r.Y + 3})
 	case repeated:
 		c.List.Rect(r, 6, th.Danger)
 		ink = th.OnAccent
@@ -356,8 +357,4 @@ func (ch chip) draw(c widget.Surface, r draw.Rect) {
 		at.Y -= c.Size(7)
 	}
 	c.Text(at, ch.text, draw.SansBold, size, draw.Center, room, ink)
-	if ch.kind == lost {
-		width := min(c.Width(draw.SansBold, size, ch.text)+4, room)
-		c.List.Rect(draw.Rect{X: at.X - width/2, Y: at.Y, W: width, H: 1.5}, 0, ink)
-	}
 }

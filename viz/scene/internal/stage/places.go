@@ -75,7 +75,7 @@ func (st *stage) enclose(g *Geometry) {
 
 // enclosureRadius returns the distance from the middle of a server to its enclosure, with room for the subject's ring.
 func (st *stage) enclosureRadius(g *Geometry) float32 {
-	return g.Radius + st.subjectGap(g.Radius) + max(g.Radius*0.1, 4)
+	return g.Radius + st.subjectGap(g.Radius) + max(g.Radius*0.13, 4)
 }
 
 // enclosureOf returns the enclosure around a server, or nil.
@@ -185,7 +185,8 @@ func (st *stage) placeBeside(g *Geometry, e *enclosure, size draw.Rect) (best dr
 // hasRoomForHeading reports whether r is clear of servers, buttons, texts and enclosures.
 func (st *stage) hasRoomForHeading(g *Geometry, r draw.Rect) bool {
 	onButtons := slices.ContainsFunc(g.servers, func(s serverPlace) bool { return plane.Overlap(s.buttons, r) })
-	return !onButtons && st.Free(r) && !g.covers(r.Inset(-st.subjectGap(g.Radius)), raft.None) && !g.meetsEnclosure(r)
+	onServer := g.covers(r.Inset(-st.subjectGap(g.Radius)), raft.None)
+	return !onButtons && !onServer && st.Free(r.Inset(-headingPadding)) && !g.meetsEnclosure(r)
 }
 
 // meetsEnclosure reports whether the line or the ground of an enclosure has a point in r.
