@@ -318,15 +318,15 @@ func (c card) wasApplied(index string) bool {
 	if index == "" {
 		return len(copies) > 1 && !c.view.Verdict.ExactlyOnce
 	}
-	writers := map[request]bool{} // of the same text
+	others := -len(copies) // the entries of other requests that write the same text
 	for _, e := range c.committed {
 		if other, err := kv.DecodeCommand(e.Data); err == nil && strings.Contains(other.Op.Value, op.Value) {
-			writers[request{other.Client, other.Seq}] = true
+			others++
 		}
 	}
 	for _, s := range c.view.Servers {
 		for _, k := range s.KV.Keys {
-			if k.Key == op.Key && bytes.Count(k.Value, []byte(op.Value)) > len(writers) {
+			if k.Key == op.Key && bytes.Count(k.Value, []byte(op.Value)) > others+1 {
 				return false
 			}
 		}

@@ -188,7 +188,8 @@ func TestTheTextOfEachMessageNamesItsEndsAndItsFields(t *testing.T) {
 
 	var view cluster.View
 	kinds := map[reflect.Type]bool{}
-	for run.World.Step(netsim.Time(5 * time.Second)) {
+	for at := time.Duration(0); at < 5*time.Second; at += 2 * time.Millisecond {
+		run.AdvanceTo(netsim.Time(at))
 		run.View(&view)
 		for _, m := range view.InFlight {
 			kinds[reflect.TypeOf(m.Payload)] = true

@@ -56,6 +56,7 @@ type witness struct {
 
 	// The facts that the witness collects by itself, from the logs and the states of the clients.
 	committed map[raft.Index]raft.Entry
+	pending   map[raft.ID][]raft.Entry // beyond the commit index, at the last event
 	retried   map[request]bool
 	invoked   map[request]netsim.Time
 	tries     map[request]uint32
@@ -85,7 +86,7 @@ func newWitness(t *testing.T, seed uint64, counts map[string]int) *witness {
 		t: t, rng: rand.New(rand.NewPCG(seed, 1)), counts: counts, exams: 4,
 		safe: map[position]promise{}, doomed: map[position]promise{}, overwrites: map[cell]promise{},
 		committed: map[raft.Index]raft.Entry{}, retried: map[request]bool{}, invoked: map[request]netsim.Time{},
-		tries: map[request]uint32{}, redirects: map[netsim.EventID]bool{},
+		pending: map[raft.ID][]raft.Entry{}, tries: map[request]uint32{}, redirects: map[netsim.EventID]bool{},
 	}
 }
 
@@ -142,9 +143,7 @@ func (w *witness) observe() {
 		if !s.Up {
 			continue
 		}
-		for index := s.Raft.Commit; s.Raft.Entry(index) != nil && w.committed[index].Term == 0; index-- {
-			w.committed[index] = *s.Raft.Entry(index)
-		}
+		w.observeLog(s)
 		for entry, p := range w.doomed {
 			if has(s, entry) && s.Raft.Commit >= entry.index {
 				w.fail("S%d has committed entry %d of term %d, which %s called lost", s.ID, entry.index, entry.term, p.source)
@@ -156,6 +155,24 @@ func (w *witness) observe() {
 			if mustHaveIt && !has(s, entry) && s.Raft.Snapshot.Index < entry.index {
 				w.fail("S%d lacks entry %d of term %d, which %s called safe", s.ID, entry.index, entry.term, p.source)
 			}
+		}
+	}
+}
+
+// observeLog records the entries that a server commits. It may compact them in the same event.
+func (w *witness) observeLog(s *cluster.ServerView) {
+	for _, e := range w.pending[s.ID] {
+		if e.Index <= s.Raft.Commit && e.Term == w.view.Ledger.CommittedTerm(e.Index) {
+			w.committed[e.Index] = e
+		}
+	}
+	w.pending[s.ID] = w.pending[s.ID][:0]
+	for index := s.Raft.Last(); s.Raft.Entry(index) != nil && w.committed[index].Term == 0; index-- {
+		e := *s.Raft.Entry(index)
+		if index <= s.Raft.Commit {
+			w.committed[index] = e
+		} else {
+			w.pending[s.ID] = append(w.pending[s.ID], e)
 		}
 	}
 }
