@@ -37,3 +37,12 @@ func TestNoLessonPredictsAnOverwriteBeforeItsLastQuestion(t *testing.T) {
 		t.Errorf("after its last question, lesson 6 says %q, want the prediction", text)
 	}
 }
+
+func TestLesson10NamesTheMajoritiesOnlyAfterAnAnswer(t *testing.T) {
+	for step, want := range map[int]bool{2: false, 3: false, 4: true, 5: false, 6: false, 7: true} {
+		text := lessonStop(t, laptop, "lesson-10", step).pictureText()
+		if got := strings.Contains(text, "Majority"); got != want {
+			t.Errorf("step %d names a majority: got %v, want %v", step, got, want)
+		}
+	}
+}

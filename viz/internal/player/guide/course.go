@@ -11,6 +11,8 @@ type direction struct {
 	// islands means that a partition is the subject, so the servers glide to its sides as in free play.
 	// In the other lessons, they keep their places.
 	islands bool
+	// asksForMajorities means that the headings of a partition would answer its questions.
+	asksForMajorities bool
 	// details has the details of the picture that the lesson speaks of. It leaves out the others.
 	details scene.Details
 	// cells has the cells to frame at a stop whose words do not name them as "entry 3", by its number from 1.
@@ -131,6 +133,8 @@ var course = map[string]direction{
 		},
 	},
 	"lesson-10": {
+		asksForMajorities: true,
+
 		islands: true,
 		details: scene.DetailLogs | scene.DetailVotes,
 		watch: map[int]string{

@@ -42,6 +42,13 @@ func (g *Guide) Focus() scene.Focus {
 	return f
 }
 
+// PreparesQuestion reports whether the picture must omit its remarks on majorities one stop before a question.
+func (g *Guide) PreparesQuestion() bool {
+	d, _ := g.direction()
+	isNear := max(g.Current(), g.destination) >= g.openQuestion-1
+	return d.asksForMajorities && g.Conceals() && isNear && !g.Strayed()
+}
+
 // mentionsHeartbeats reports whether a text names a heartbeat, which is an AppendEntries without entries.
 func mentionsHeartbeats(text string) bool {
 	return strings.Contains(text, "heartbeat") || strings.Contains(text, "Heartbeat") || strings.Contains(text, "AppendEntries")
