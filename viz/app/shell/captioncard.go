@@ -141,11 +141,12 @@ func (m *model) closeCardForNews() {
 // cardTextIn returns the input for the text of a card about a view. It has the limits that a lesson sets.
 func (m *model) cardTextIn(v *cluster.View) entrytext.In {
 	return entrytext.In{
-		View:         v,
-		AtQuestion:   m.player.AtQuestion(),
-		AskedLater:   pointing.Indexes(m.guide.NextQuestion()),
-		HidesTerms:   m.hiddenParts().Has(script.PartTerms),
-		OtherService: m.code.Server.Name != ours,
+		View:           v,
+		AtQuestion:     m.player.AtQuestion(),
+		AskedLater:     pointing.Indexes(m.guide.NextQuestion()),
+		HidesConflicts: m.guide.Conceals() && !m.guide.Strayed(),
+		HidesTerms:     m.hiddenParts().Has(script.PartTerms),
+		OtherService:   m.code.Server.Name != ours,
 	}
 }
 
@@ -185,7 +186,7 @@ func (s *Shell) captionCardNow() cards.Card {
 	return card
 }
 
-// drawCaptionCard draws the card in the place of the caption. On a phone, it also covers the top bar.
+// drawCaptionCard draws the card in the place of the caption. On a phone, it also takes that of the top bar.
 func (s *Shell) drawCaptionCard() {
 	a := &s.areas
 	area := a.Headline

@@ -288,6 +288,12 @@ func TestALostReplyMovesNothingAndHasOneCard(t *testing.T) {
 				t.Errorf("the box of C4 says %q, want retries", got)
 			}
 		}
+
+		r.Apply((*model).stepBack)
+		r.settle()
+		r.find("tip/text", "C4 retries N.")
+		r.find("tip/text", "An action here starts a second future.")
+		r.checkCardTextFits("tip")
 	}
 }
 

@@ -147,11 +147,15 @@ func TestTheTextOfEachKindOfEntry(t *testing.T) {
 		},
 		{
 			name: "before a question about it", scenario: split, at: 790, subject: entry(1, 4, 1), in: entrytext.In{AskedLater: []raft.Index{4}},
-			want: "S1 has not marked this entry as committed. The next question is about this index, so the verdict comes after your answer.",
+			want: "S1 has not marked this entry as committed. A question may be about this entry, so the verdict comes after your answer.",
 		},
 		{
 			name: "committed before a question about it", scenario: led, at: 400, subject: entry(2, 2, 1), in: entrytext.In{AskedLater: []raft.Index{2}},
 			want: "A is committed at index 2. Every server knows that.",
+		},
+		{
+			name: "in conflict before a question", scenario: split, at: 860, subject: entry(1, 4, 1), in: entrytext.In{HidesConflicts: true},
+			want: "S1 has not marked this entry as committed. A question may be about this entry, so the verdict comes after your answer.",
 		},
 		{
 			name: "hidden terms", scenario: figure8, subject: entry(2, 2, 2), in: entrytext.In{HidesTerms: true},
