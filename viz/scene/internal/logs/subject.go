@@ -93,7 +93,7 @@ func (lt *table) frameColumn(area draw.Rect) {
 	frame := draw.Rect{X: lt.x(i) - lt.gap/2, Y: area.Y + stroke/2, W: lt.x(i+1) - lt.x(i)}
 	frame.H = min(cellsEnd+min(rowGap, lt.Pt(9))+stroke/2, area.Y+area.H-stroke/2) - frame.Y
 
-	count, size := lt.placeBadge(area, frame.Center().X, cellsEnd)
+	count := lt.placeBadge(area, frame.Center().X, cellsEnd)
 	if count != "" { // the frame ends behind the badge
 		frame.H = lt.badge.Y + lt.badge.H*0.8 - frame.Y
 	}
@@ -104,41 +104,30 @@ func (lt *table) frameColumn(area draw.Rect) {
 	}
 
 	lt.List.Rect(lt.badge, lt.badge.H/2, th.Accent)
-	lt.Text(lt.badge.Center(), count, draw.SansBold, size, draw.Center, th.OnAccent)
+	lt.Text(lt.badge.Center(), count, draw.SansBold, lt.headSize(), draw.Center, th.OnAccent)
 	label := lt.Texts.Begin().Str("Copies of entry ").Num(uint64(i)).End()
 	lt.Tree.Add(ui.Node{ID: "logs/copies", Role: ui.RoleText, Label: label, Value: count, Rect: lt.badge})
 }
 
-// placeBadge sets the badge of the column whose middle is at x, and returns its text, or "", and its font
-// size. The badge is below the cells, which end at cellsEnd. It gives way to the name of a violation.
-func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string, size float32) {
-	const minHeight, usualHeight, largeHeight = 15, 18, 24
+// placeBadge sets the badge of the column whose middle is at x, and returns its text, or "". The badge is below the
+// cells, which end at cellsEnd. It gives way to the name of a violation.
+func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string) {
+	const minHeight = 15
 	subject := &lt.in.Subject
-	if subject.Voters == 0 || lt.subjectHasLost() {
-		return "", 0
-	}
-	count = lt.Texts.Begin().Str("on ").Num(uint64(subject.Copies)).Str(" of ").Num(uint64(subject.Voters)).End()
-
 	top := cellsEnd + min(lt.Pt(7), max(lt.row-lt.height-lt.below, lt.Pt(4))/2)
-	room := area.Y + area.H - top
-	if room < lt.Pt(minHeight) || lt.namesViolation() {
-		return "", 0
+	bottom := area.Y + area.H
+	if subject.Voters == 0 || lt.subjectHasLost() || bottom-top < lt.Pt(minHeight) || lt.namesViolation() {
+		return ""
 	}
 
-	size = canvas.Small
-	padding := lt.Pt(8)
-	height := min(room, lt.Pt(usualHeight))
-	if lt.stacked() && room >= lt.Pt(largeHeight) {
-		size = 15
-		padding = lt.Pt(24)
-		height = lt.Pt(largeHeight)
-	}
-	badge := draw.Rect{W: max(lt.Width(count, draw.SansBold, size)+padding, lt.Pitch+padding/2), H: height}
-	lt.badge = plane.Centred(badge, draw.Point{X: x, Y: top + height/2}, area)
-	if lt.hasShortLegend(area.Y + area.H - lt.Cells.Y - lt.Cells.H) {
+	count = lt.Texts.Begin().Str("on ").Num(uint64(subject.Copies)).Str(" of ").Num(uint64(subject.Voters)).End()
+	height := min(bottom-top, lt.Pt(lt.headSize()*1.5))
+	width := max(lt.Width(count, draw.SansBold, lt.headSize()), lt.Pitch) + height*0.7
+	lt.badge = plane.Centred(draw.Rect{W: width, H: height}, draw.Point{X: x, Y: top + height/2}, area)
+	if lt.hasShortLegend(bottom - lt.Cells.Y - lt.Cells.H) {
 		lt.moveBadgeOffLegend()
 	}
-	return count, size
+	return count
 }
 
 // moveBadgeOffLegend moves the badge aside if the first item of the legend, which shares its line, would have room on

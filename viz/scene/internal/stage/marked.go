@@ -14,7 +14,7 @@ const faint = 0.3
 // arrowMargin is the gap between the line of a marked message and a server.
 const arrowMargin = 3
 
-// subjectOperation returns the operation whose letter stands out, or the zero Thing.
+// subjectOperation returns the operation whose letters have a frame, or the zero Thing.
 func (st *stage) subjectOperation() thing.Thing {
 	if !st.HasMarked() {
 		return st.in.Subject.Operation

@@ -118,7 +118,7 @@ func (st *stage) trail(g *Geometry, w *path, s float32, c draw.Color) {
 
 // inFlight draws a message on its way, and asks for its label.
 func (st *stage) inFlight(g *Geometry, m *cluster.MessageView) {
-	w, ok := st.messagePath(g, m)
+	w, ok := g.path(m.From, m.To)
 	if !ok {
 		return
 	}

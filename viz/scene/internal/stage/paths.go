@@ -94,18 +94,6 @@ func (g *Geometry) linesAround(from, to int) draw.Rect {
 	return g.sides[from].rect.Inset(-g.gap / 4)
 }
 
-// pathToLine returns the blocked path from an endpoint on the stage to a point.
-func (g *Geometry) pathToLine(from script.Endpoint, end draw.Point) path {
-	a, _ := g.port(from)
-	w := path{dir: plane.Direction(a.at, end), blocked: true}
-	w.start = plane.Shifted(a.at, w.dir, a.clearance, 0)
-	w.length = max(plane.Distance(a.at, end)-a.clearance, 1)
-	if len(g.servers) <= maxServersForBends {
-		g.bend(&w, from.Server, raft.None, g.sides[a.side].rect)
-	}
-	return w
-}
-
 // groundOf returns the area in which a path between two sides should stay: the sender's island, or else the stage.
 func (g *Geometry) groundOf(from, to int) draw.Rect {
 	if g.partitioned() && from != noSide && to != noSide {
