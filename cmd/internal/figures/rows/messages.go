@@ -103,7 +103,7 @@ func (o *Options) describeMessage(v *cluster.View, sent *cluster.MessageView) *M
 	case *kv.Reply:
 		m.label, m.tone = replyLabel(p, v.Client(p.Client))
 	case *raft.RequestVote:
-		m.label = label{"vote for me?", termWord(p.Term)}
+		m.label = label{"vote for me?", o.candidacyWords(p)}
 		m.candidate = sent.From.Server
 		m.term = p.Term
 	case *raft.RequestVoteReply:
@@ -134,6 +134,18 @@ func (o *Options) describeMessage(v *cluster.View, sent *cluster.MessageView) *M
 		m.routine = true
 	}
 	return m
+}
+
+// candidacyWords returns the detail of a request for a vote. That is the candidate's last entry if the figure shows how the
+// voters compare it with their logs, and otherwise the term of the election.
+func (o *Options) candidacyWords(p *raft.RequestVote) string {
+	switch {
+	case !o.Logs || !o.showsVotes():
+		return termWord(p.Term)
+	case p.LastIndex == 0:
+		return "empty log"
+	}
+	return "last entry " + number(p.LastIndex) + ", " + termWord(p.LastTerm)
 }
 
 // decisionLabel describes the reply to a request for a vote or a pre-vote.

@@ -11,6 +11,7 @@ func (p *painter) cellRect(row int, i raft.Index) draw.Rect { return p.rect(row,
 func (p *painter) logOf(i int) {
 	r := &p.table.rows[i]
 	if r.snapshot.index > 0 {
+		p.freedRoom(i, r.snapshot.index)
 		p.snapshotBox(&r.snapshot, p.snapshotRect(i, r.snapshot.index))
 	}
 	if r.hasOmitted {
@@ -120,12 +121,24 @@ func (p *painter) struckBox(box draw.Rect, fill, strike draw.Color) {
 	p.list.Line(strike.Fade(0.6), 1.25, from, to)
 }
 
-// snapshotRect returns the place of a snapshot in a row. It covers the columns of the entries that it has replaced, so
-// that the next entry stands beside it.
+// snapshotRect returns the place of a snapshot in a row. Its width does not depend on the number of entries that it has
+// replaced. It ends with the column of the last one, so that the next entry stands beside it.
 func (p *painter) snapshotRect(row int, last raft.Index) draw.Rect {
-	covered := p.snapshot
-	covered.w = max(covered.w, p.cellsSpan(last, last).end()-covered.x)
-	return p.rect(row, covered)
+	place := p.snapshot
+	place.x = max(place.x, p.cellsSpan(last, last).end()-place.w)
+	return p.rect(row, place)
+}
+
+// freedRoom names the deleted entries in the empty columns before the snapshot of a row, if the words fit there.
+func (p *painter) freedRoom(row int, last raft.Index) {
+	freed := p.rect(row, span{p.log.x, p.snapshotRect(row, last).X - p.log.x})
+	words := "1 to " + number(last) + " deleted"
+	if longer := "entries " + words; regularWidth(longer)+p.padding < freed.W {
+		words = longer
+	}
+	if regularWidth(words) < freed.W {
+		p.write(freed.Center().X, freed.Center().Y, words, draw.Center, p.theme.Dim)
+	}
 }
 
 func (p *painter) snapshotBox(s *snapshot, box draw.Rect) {
