@@ -34,8 +34,12 @@ type reader struct {
 // read requests an index for a Get from the node.
 func (s *machine) read(req *kv.Request, out *kv.ServerEffects) {
 	s.lastHandle++
-	s.reads.list = append(s.reads.list, reader{handle: s.lastHandle, client: req.Client, seq: req.Seq, key: req.Op.Key})
-	out.Reads = append(out.Reads, raft.Read{Handle: s.lastHandle, Lease: s.reads.mode == kv.ReadsByLease})
+	s.reads.list = append(s.reads.list, reader{
+		handle: s.lastHandle, client: req.Client, seq: req.Seq, key: req.Op.Key,
+	})
+	out.Reads = append(out.Reads, raft.Read{
+		Handle: s.lastHandle, Lease: s.reads.mode == kv.ReadsByLease,
+	})
 }
 
 // setReads changes the read mode. After a change to ReadsByLog, Gets without an answer

@@ -49,6 +49,9 @@ type figure struct {
 	// operations is nil unless the figure shows the operations of the clients along an axis of time.
 	operations *operations
 
+	// takesClicks means that the reader can choose a run with a click on a server.
+	takesClicks bool
+
 	inBook  bool
 	history *rows.History // nil without rows
 	// rowLayouts has the layout of the rows, for a laptop and for a phone. They take the place of the visualizer's logs.
@@ -83,6 +86,9 @@ type frame struct {
 	// The marks of a beat in the ring, or among the operations.
 	marked, wrong []scene.Thing
 	notes         []article.Mark // those with words
+
+	// targets, if not nil, gets the places of the servers while the frame is drawn.
+	targets *targets
 }
 
 func (f *frame) marksMessages() bool {
@@ -182,10 +188,11 @@ func (f *figure) usedWidth() float32 {
 
 	hasOnlyRows := f.rowLayouts != nil && !f.view.Cluster
 	hasOnlyRing := f.rowLayouts == nil && !f.view.Logs
+	isCloseUp := len(f.places) <= 2 // the clients then stand near the servers, and otherwise at the left edge
 	switch {
 	case hasOnlyRows:
 		return f.rowLayouts[0].UsedWidth() + 2*wideMargin
-	case hasOnlyRing && !f.clientRoom: // clients stand at the left edge
+	case hasOnlyRing && (isCloseUp || !f.clientRoom):
 		return loneCluster
 	}
 	return 0
@@ -207,11 +214,11 @@ func (f *figure) isLow(narrow bool) bool {
 func (f *figure) parts(contents *frame, narrow bool, logs func(scene.Frame, draw.Rect)) (parts []part) {
 	low := f.isLow(narrow)
 	if f.view.Cluster {
-		drawCluster := func(frame scene.Frame, area draw.Rect) { f.drawCluster(frame, area, contents.notes) }
+		drawCluster := func(frame scene.Frame, area draw.Rect) { f.drawCluster(frame, area, contents) }
 		parts = append(parts, part{wideFigure, f.clusterHeight(low) + f.roomBelowClients(narrow), drawCluster})
 	}
 	if f.rowLayouts != nil {
-		parts = append(parts, f.rowsPart(contents.table, narrow))
+		parts = append(parts, f.rowsPart(contents, narrow))
 	} else if f.view.Logs {
 		parts = append(parts, part{wideFigure, f.logsHeight(narrow), logs})
 	}
@@ -229,7 +236,7 @@ func (f *figure) parts(contents *frame, narrow bool, logs func(scene.Frame, draw
 	return parts
 }
 
-func (f *figure) drawCluster(frame scene.Frame, area draw.Rect, notes []article.Mark) {
+func (f *figure) drawCluster(frame scene.Frame, area draw.Rect, contents *frame) {
 	const maxLabels = 6 // of messages in a narrow cluster, where more would cover each other
 	if area.W <= halfCluster && len(frame.View.InFlight) > maxLabels {
 		frame.Options.Labels = false
@@ -239,7 +246,11 @@ func (f *figure) drawCluster(frame scene.Frame, area draw.Rect, notes []article.
 		frame.Options.Acted = frame.View.Now + 1 // a beat tells of a duplicate, so the cluster needs no line about it
 		frame.Options.Asking = true              // a tag such as "no majority" would read as something that its server knows
 	}
-	drawRingNotes(frame, frame.Stage(area), area, notes)
+	ring := frame.Stage(area)
+	drawRingNotes(frame, ring, area, contents.notes)
+	if contents.targets != nil {
+		contents.targets.addDiscs(ring, frame.View)
+	}
 }
 
 func drawLogs(frame scene.Frame, area draw.Rect) {

@@ -2,10 +2,12 @@ package figures
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"image"
 	"image/draw"
 	"image/png"
+	"strings"
 
 	"raftarium/cmd/internal/article"
 	"raftarium/viz/picture/sheet"
@@ -36,16 +38,27 @@ func (f *figure) posterOf(contents frame) article.Figure {
 	described.Options.Sessions = f.view.Sessions || f.view.Service
 
 	image := func(narrow bool) article.Image {
-		attributes := ""
-		if used := f.usedWidth(); used > 0 && !narrow {
-			attributes = fmt.Sprintf(`data-used-width="%.0f"`, used)
-		}
-		return article.Image{
-			Light: f.picture(contents, ui.Light, narrow).Inline(attributes),
-			Dark:  f.picture(contents, ui.Dark, narrow).Inline(attributes),
-		}
+		return article.Image{Light: f.svgOf(contents, ui.Light, narrow), Dark: f.svgOf(contents, ui.Dark, narrow)}
 	}
 	return article.Figure{Description: described.Description(), Wide: image(false), Narrow: image(true)}
+}
+
+// svgOf returns a frame as an svg element, with the attributes that the scripts of the manual read.
+func (f *figure) svgOf(contents frame, theme ui.Theme, narrow bool) string {
+	if f.takesClicks {
+		contents.targets = new(targets)
+	}
+	p := f.picture(contents, theme, narrow)
+
+	var attributes []string
+	if f.takesClicks {
+		attributes = append(attributes, contents.targets.attribute())
+	}
+	if !narrow { // a slide shows only this box, without the empty sides and the margins
+		width := cmp.Or(f.usedWidth(), p.Width)
+		attributes = append(attributes, fmt.Sprintf(`data-used="%.0f %d %.0f %.0f"`, (p.Width-width)/2, wideMargin, width, p.Height-2*wideMargin))
+	}
+	return p.Inline(strings.Join(attributes, " "))
 }
 
 func (f *film) preview() ([]byte, error) { return f.previewOf(f.atTheEnd()) }

@@ -74,6 +74,7 @@ func (l *lesson) planStoryboard(ctx context.Context, r article.Request) (*storyb
 
 	b := &storyboard{figure: l.figure(r), direction: d, start: l.run.Session().Clone()}
 	b.inBook = true
+	b.takesClicks = d.TakesClicks
 	b.view = r.View
 	b.violations = false
 	b.options.Asking = false

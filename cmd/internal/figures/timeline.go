@@ -12,6 +12,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/scene"
+	"raftarium/viz/text"
 	"raftarium/viz/ui"
 )
 
@@ -21,7 +22,15 @@ type timeline struct {
 	from, to netsim.Time
 	servers  []raft.ID
 	periods  []period
-	messages []cluster.MessageView // without their payloads
+	messages []sentMessage
+}
+
+// sentMessage is a message between two servers, without its payload.
+type sentMessage struct {
+	cluster.MessageView
+	isPreVote bool
+	// isIgnored means that the receiver of a pre-vote hears from a leader when it arrives, and so does not reply.
+	isIgnored bool
 }
 
 // period is a time in which a server keeps its state.
@@ -75,8 +84,8 @@ func recordTimeline(s *cluster.Session, end travel.Moment, to netsim.Time) *time
 			t.periods = append(t.periods, period{server.ID, v.Now, end.At, state})
 		}
 
-		for _, m := range slices.Concat(v.InFlight, v.Lost) {
-			m.Payload = nil
+		for _, seen := range slices.Concat(v.InFlight, v.Lost) {
+			m := sentMessageOf(&v, seen)
 			k, known := sent[m.ID]
 			switch {
 			case known:
@@ -90,6 +99,16 @@ func recordTimeline(s *cluster.Session, end travel.Moment, to netsim.Time) *time
 			return t
 		}
 	}
+}
+
+func sentMessageOf(v *cluster.View, seen cluster.MessageView) sentMessage {
+	m := sentMessage{MessageView: seen}
+	m.Payload = nil
+	_, m.isPreVote = seen.Payload.(*raft.PreVote)
+	if receiver := v.Server(m.To.Server); receiver != nil {
+		m.isIgnored = m.isPreVote && !m.Lost && receiver.Raft.Sticky
+	}
+	return m
 }
 
 // The sizes of a timeline.
@@ -133,6 +152,7 @@ func (t *timeline) draw(frame scene.Frame, area draw.Rect) {
 	for _, p := range t.periods {
 		c.period(p)
 	}
+	c.preVoteLabels()
 	c.key(draw.Point{X: area.X + 6, Y: area.Y + area.H - keyHeight/2})
 }
 
@@ -165,7 +185,7 @@ func (c *chart) axis() {
 }
 
 // message draws the way of a message so far, and a cross at its loss.
-func (c *chart) message(m *cluster.MessageView) {
+func (c *chart) message(m *sentMessage) {
 	until := min(c.now, m.Due)
 	if m.Lost {
 		until = min(until, m.LostAt)
@@ -179,9 +199,47 @@ func (c *chart) message(m *cluster.MessageView) {
 	at := func(t netsim.Time) draw.Point {
 		return draw.Point{X: c.x(t), Y: from + (to-from)*float32(t-m.Sent)/float32(m.Due-m.Sent)}
 	}
-	c.list.Line(c.theme.Dim.Fade(0.7), 1, at(since), at(until))
+	if m.isPreVote {
+		c.list.Line(c.theme.Warning, 2.5, at(since), at(until))
+	} else {
+		c.list.Line(c.theme.Dim.Fade(0.7), 1, at(since), at(until))
+	}
 	if m.Lost && c.now >= m.LostAt && m.Why != netsim.LostDown.String() {
 		draw.Cross(c.list, at(until), 2.5, 1.25, c.theme.Danger)
+	}
+}
+
+// preVoteLabels names each pre-vote whose way has ended: at the bar of its receiver, or at that of its sender if it is lost.
+// It leaves out a label that would cover an earlier one.
+func (c *chart) preVoteLabels() {
+	const height, gap = 15, 6
+	var taken []draw.Rect
+	for i := range c.messages {
+		m := &c.messages[i]
+		words := "pre-vote"
+		end := m.Due
+		server, other := m.To.Server, m.From.Server
+		if m.isIgnored {
+			words = "pre-vote ignored"
+		} else if m.Lost {
+			end = m.LostAt
+			server, other = other, server
+		}
+		if !m.isPreVote || end < c.from || c.now < end {
+			continue
+		}
+
+		box := draw.Rect{Y: c.y(server) + barHeight/2 + 1, W: text.Width(draw.SansBold, smallText, words) + gap, H: height}
+		if c.y(other) < c.y(server) {
+			box.Y -= barHeight + height + 2
+		}
+		box.X = min(c.x(end)+gap, c.lanes.X+c.lanes.W-box.W)
+		if slices.ContainsFunc(taken, func(r draw.Rect) bool { return !r.Intersect(box).Empty() }) {
+			continue
+		}
+		taken = append(taken, box)
+		c.list.Rect(box, 3, c.theme.Background)
+		c.list.Text(box.Center(), words, draw.SansBold, smallText, draw.Center, c.theme.Warning)
 	}
 }
 

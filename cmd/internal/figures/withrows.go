@@ -55,13 +55,17 @@ func (f *figure) excessOfRows(narrow bool) float32 {
 	return max(f.rowLayouts[0].Width-wideRows, 0)
 }
 
-func (f *figure) rowsPart(t *rows.Table, narrow bool) part {
+func (f *figure) rowsPart(contents *frame, narrow bool) part {
 	layout := f.rowLayouts[0]
 	if narrow {
 		layout = f.rowLayouts[1]
 	}
 	return part{wideFigure + f.excessOfRows(narrow), layout.Height, func(frame scene.Frame, area draw.Rect) {
-		layout.Draw(frame.List, frame.Options.Theme, t, draw.Point{X: area.X, Y: area.Y})
+		corner := draw.Point{X: area.X, Y: area.Y}
+		layout.Draw(frame.List, frame.Options.Theme, contents.table, corner)
+		if contents.targets != nil {
+			contents.targets.addRows(layout.ServerRects(contents.table), corner)
+		}
 	}}
 }
 

@@ -78,6 +78,10 @@ func (c *chapter) findStops(document ast.Node, source []byte) error {
 			count++
 			block.runs[k].name = filmName(c.stem, count)
 		}
+		if e := block.experiment; e != nil && e.loop > 0 {
+			count++
+			e.loopName = filmName(c.stem, count)
+		}
 	}
 	if count > maxChapterFigures {
 		return fmt.Errorf("the figures of the chapter have %d runs, but the limit is %d", count, maxChapterFigures)

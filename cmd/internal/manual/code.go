@@ -52,6 +52,18 @@ func highlight(code, language string) string {
 	return out.String()
 }
 
+// withLineElements puts each line of highlighted code into an element that knows its indent, so that essay.css can wrap
+// the line further to the right. No token of the code may continue on the next line.
+func withLineElements(code string) string {
+	const deepest = 4 // for which essay.css has a rule
+	var out strings.Builder
+	for line := range strings.Lines(code) {
+		tabs := len(line) - len(strings.TrimLeft(line, "\t"))
+		fmt.Fprintf(&out, `<span class="line indent-%d">%s</span>`, min(tabs, deepest), line)
+	}
+	return out.String()
+}
+
 // codeRenderer writes blocks of code. They take the focus, so that the keyboard can scroll them.
 type codeRenderer struct{}
 
@@ -62,7 +74,11 @@ func (codeRenderer) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 			return ast.WalkContinue, nil
 		}
 		block := n.(*ast.FencedCodeBlock)
-		code := highlight(string(block.Lines().Value(source)), string(block.Language(source)))
+		language := string(block.Language(source))
+		code := highlight(string(block.Lines().Value(source)), language)
+		if language == "go" {
+			code = withLineElements(code)
+		}
 		_, err := fmt.Fprintf(w, "<div class=\"code\"><pre tabindex=\"0\"><code>%s</code></pre></div>\n", code)
 		return ast.WalkContinue, err
 	})

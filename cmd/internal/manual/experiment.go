@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -20,13 +21,17 @@ import (
 type experiment struct {
 	prompt       string        // the sentence below the opening picture
 	opensAt      time.Duration // the instant of that picture, or 0 for the last beat that the runs share
+	loop         time.Duration // the part of the run that this picture repeats, or 0
+	loopName     string        // of that film
 	isPrediction bool          // a chosen run waits at its first own beat
 	results      []string      // of each run, in a word or two
+	servers      []string      // for each run, the server on which a click chooses it, or ""
 }
 
 var (
 	experimentStart   = regexp.MustCompile(`^<!-- (experiment|prediction)\b`)
-	experimentComment = regexp.MustCompile(`^<!-- (experiment|prediction): opens (?:at (.+?) )?with "(.+)" -->\s*$`)
+	experimentComment = regexp.MustCompile(`^<!-- (experiment|prediction): opens (?:at (.+?) )?(?:and repeats (.+?) )?with "(.+)" -->\s*$`)
+	serverName        = regexp.MustCompile(`^S\d+$`)
 )
 
 // readExperiment reads the comment and the table of results after the runs of a block, if it has them.
@@ -44,8 +49,13 @@ func (b *stopBlock) readExperiment(source []byte) (err error) {
 		return errors.New("an experiment needs at least two choices")
 	}
 
-	kind, instant := match[1], match[2]
-	e := &experiment{prompt: match[3], isPrediction: kind == "prediction"}
+	kind, instant, loop, prompt := match[1], match[2], match[3], match[4]
+	e := &experiment{prompt: prompt, isPrediction: kind == "prediction"}
+	if loop != "" {
+		if e.loop, err = parseTime(loop); err != nil {
+			return err
+		}
+	}
 	if instant != "" {
 		if e.opensAt, err = parseTime(instant); err != nil {
 			return err
@@ -55,16 +65,41 @@ func (b *stopBlock) readExperiment(source []byte) (err error) {
 	}
 
 	table := comment.NextSibling()
-	rows := tableRows(table)
-	for i, r := range b.runs {
-		if len(rows) != len(b.runs) || len(rows[i]) != 2 || plainText(rows[i][0], source) != r.label {
-			return fmt.Errorf("an experiment needs a table | choice | result | below its comment, with %q in row %d of %d", r.label, i+1, len(b.runs))
-		}
-		e.results = append(e.results, plainText(rows[i][1], source))
+	if err := e.readResults(table, b.runs, source); err != nil {
+		return err
+	}
+	for _, r := range b.runs {
+		article.DirectionOf(r.request).TakesClicks = e.takesClicks()
 	}
 	b.experiment = e
 	b.nodes = append(b.nodes, comment, table)
 	return nil
+}
+
+// readResults reads the table with the result of each run. A third column may name the server that chooses the run.
+func (e *experiment) readResults(table ast.Node, runs []run, source []byte) error {
+	rows := tableRows(table)
+	for i, r := range runs {
+		if len(rows) != len(runs) || len(rows[i]) < 2 || plainText(rows[i][0], source) != r.label {
+			return fmt.Errorf("an experiment needs a table | choice | result | below its comment, with %q in row %d of %d", r.label, i+1, len(runs))
+		}
+		e.results = append(e.results, plainText(rows[i][1], source))
+
+		server := ""
+		if len(rows[i]) > 2 {
+			server = plainText(rows[i][2], source)
+		}
+		isNewServer := serverName.MatchString(server) && !slices.Contains(e.servers, server)
+		if server != "" && !isNewServer {
+			return fmt.Errorf("a click on %q chooses %q, want one server that chooses no other run, such as S2", server, r.label)
+		}
+		e.servers = append(e.servers, server)
+	}
+	return nil
+}
+
+func (e *experiment) takesClicks() bool {
+	return slices.ContainsFunc(e.servers, func(server string) bool { return server != "" })
 }
 
 // openingRequest returns the request for a still picture of the instant at which the runs part. It has their layout.
@@ -77,15 +112,19 @@ func (e *experiment) openingRequest(first run) article.Request {
 
 	d := *article.DirectionOf(first.request)
 	d.Beats = []article.Beat{opening}
+	d.Loop = e.loop
 	return article.Direct(first.request, &d)
 }
 
 // addTo gives a choice its opening picture and its results.
-func (e *experiment) addTo(shown *choice, opening *figure) {
+func (e *experiment) addTo(shown *choice, opening *figure, edition string) {
 	shown.Opening = opening.withSentence(e.prompt)
+	shown.Opening.Loop = e.loopName
+	shown.Opening.Edition = edition
 	shown.IsPrediction = e.isPrediction
 	for i, result := range e.results {
 		shown.Options[i].Result = result
+		shown.Options[i].Server = e.servers[i]
 	}
 }
 

@@ -30,6 +30,7 @@ type figure struct {
 	Wide, Narrow struct{ Light, Dark template.HTML }
 
 	Film     string // the beginning of the names of its files, or "" for a still picture
+	Loop     string // the same for a film that a still picture repeats by itself
 	Edition  string // of these files
 	Line     string // the last caption of the film
 	Autoplay bool
@@ -66,6 +67,7 @@ type option struct {
 	Harmful bool // its run lacks a rule, and paper shows it too
 
 	Result string // in an experiment
+	Server string // a click on this server in the picture chooses the run, unless it is ""
 	Bar    int    // the height of the result's bar, in percent
 }
 

@@ -52,8 +52,9 @@ var theme embed.FS
 var assets = []string{
 	"style.css", "page.js", "search.js",
 	"book/essay.css", "book/figures.css", "book/present.css", "book/puzzle.css",
-	"book/film.js", "book/majorities.js", "book/experiments.js", "book/questions.js", "book/words.js", "book/print.js",
-	"book/slides.js", "book/present.js", "book/save.js", "book/puzzle.js",
+	"book/film.js", "book/loop.js", "book/targets.js", "book/majorities.js", "book/experiments.js", "book/questions.js",
+	"book/words.js", "book/print.js",
+	"book/stage.js", "book/slides.js", "book/deck.js", "book/present.js", "book/save.js", "book/puzzle.js",
 }
 
 // bookAssets returns the names of the files from the folder "book" that have an extension.

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"raftarium/netsim/cluster/lecture"
 	"raftarium/netsim/cluster/script"
@@ -69,7 +70,26 @@ func TestTheBookQuotesTheSource(t *testing.T) {
 	}
 }
 
+// A laptop of 1366 pixels has room for this many characters of a wide font. The page wraps a longer line.
+const widestQuote = 88
+
+func TestQuotedCodeFitsALaptop(t *testing.T) {
+	goBlock := regexp.MustCompile("(?s)```go\n.*?```")
+	for _, chapter := range chapters(t) {
+		data, err := os.ReadFile(chapter)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for line := range strings.SplitSeq(strings.Join(goBlock.FindAllString(string(data), -1), "\n"), "\n") {
+			if width := utf8.RuneCountInString(strings.ReplaceAll(line, "\t", "    ")); width > widestQuote {
+				t.Errorf("%s quotes a line of %d columns, want at most %d; break it in the source: %s", chapter, width, widestQuote, line)
+			}
+		}
+	}
+}
+
 // excerpt returns count lines of a file without their common indent. The first is the only line that contains a text.
+// Unless the last one closes a whole block, a line with "…" follows.
 func excerpt(source, text string, count int) (string, error) {
 	lines := slices.Collect(strings.Lines(source))
 	var found []int
@@ -92,7 +112,13 @@ func excerpt(source, text string, count int) (string, error) {
 			lines[i] = strings.TrimPrefix(lines[i], "\t")
 		}
 	}
-	return strings.Join(lines, ""), nil
+	code := strings.Join(lines, "")
+	isWhole := strings.HasSuffix(code, "\n}\n") && strings.Count(code, "{") == strings.Count(code, "}")
+	if !isWhole {
+		depth := max(strings.Count(code, "{")-strings.Count(code, "}"), 0)
+		code += strings.Repeat("\t", depth) + "…\n"
+	}
+	return code, nil
 }
 
 func TestAnExcerptForTheBook(t *testing.T) {
@@ -103,7 +129,9 @@ func TestAnExcerptForTheBook(t *testing.T) {
 		want  string // the excerpt or the error
 	}{
 		{"if a", 4, "if a {\n\n\tb()\n}\n"},
-		{"b()", 2, "\tb()\n}\n"},
+		{"b()", 2, "\tb()\n}\n…\n"},
+		{"func", 5, "func f() {\n\tif a {\n\n\t\tb()\n\t}\n\t…\n"},
+		{"b()", 1, "b()\n…\n"},
 		{"{", 1, `2 lines contain "{", want 1`},
 		{"g()", 1, `0 lines contain "g()", want 1`},
 		{"b()", 4, `the file has no 4 lines from "b()"`},

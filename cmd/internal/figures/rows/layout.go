@@ -129,6 +129,18 @@ func (l *Layout) UsedWidth() float32 {
 	return l.Width - 2*max(emptySide, 0)
 }
 
+// ServerRects returns the room of each server's row in a table, with its name and its state.
+func (l *Layout) ServerRects(t *Table) map[raft.ID]draw.Rect {
+	const margin = 3
+	rects := map[raft.ID]draw.Rect{}
+	for i := range t.rows {
+		if r := &t.rows[i]; !r.isClient() {
+			rects[r.node.Server] = l.rect(i, span{l.nameX, l.right - l.nameX}).Inset(-margin)
+		}
+	}
+	return rects
+}
+
 // demand has the widths that the frames need.
 type demand struct {
 	arrowLabels, lanes float32

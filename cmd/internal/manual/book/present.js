@@ -1,5 +1,5 @@
 // Fills the screen with the slides of a chapter, and lets the keys of a presenter's remote go through them.
-// slides.js makes the slides.
+// deck.js makes the slides.
 (() => {
   'use strict';
 
@@ -8,10 +8,9 @@
   dialog.className = 'presenting';
   dialog.setAttribute('aria-label', 'Presentation');
   dialog.innerHTML = `<div class="presentation" tabindex="-1" autofocus>
-    <div class="slide"><div class="words" aria-live="polite"></div></div>
+    <div class="slide"><h2 dir="auto"></h2><div class="words" aria-live="polite"></div></div>
     <div class="navigation">
       <button type="button" class="close">Close</button>
-      <span class="section" dir="auto"></span>
       <button type="button" class="back">Back</button>
       <button type="button" class="next">Next</button>
     </div>
@@ -35,7 +34,7 @@
   }
 
   function open(button) {
-    slides = window.raftariumSlides(button.closest('.part, main'));
+    slides = window.raftariumDeck(button.closest('.part, main'));
     const first = slides.find((slide) => slide.figure?.contains(button)) ?? slides[0];
     origin = { source: first.source, top: first.source.getBoundingClientRect().top };
 
@@ -47,20 +46,15 @@
 
   // show puts a slide on the stage, at one of the places that slides.js lists.
   async function show(slide, place) {
-    const wasBeside = stage.matches('.beside');
-    const isAnotherRun = slide.source === shown?.source;
+    const isAnotherRun = slide.radio && shown?.radio && slide.source === shown.source;
     shown?.unmount(false);
     shown = slide;
+    stage.querySelector('h2').textContent = slide.heading;
     slide.mount(stage);
-    if (isAnotherRun) { // the picture must keep its place, so that the audience can compare the runs
-      stage.classList.toggle('beside', wasBeside);
-    } else {
-      slide.arrange();
-    }
+    if (!isAnotherRun) slide.arrange(); // the picture must keep its place, so that the audience can compare the runs
     if (!presentation.contains(document.activeElement)) presentation.focus();
 
     const index = slides.indexOf(slide);
-    navigation.querySelector('.section').textContent = slide.heading;
     progress.max = slides.length;
     progress.value = index + 1;
 

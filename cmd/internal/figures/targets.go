@@ -1,0 +1,55 @@
+package figures
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/scene"
+)
+
+// target is the part of a picture that takes the click on a server: its disc in the ring, or its whole row.
+type target struct {
+	server       raft.ID
+	box          draw.Rect
+	cornerRadius float32
+}
+
+type targets []target
+
+func (t *targets) addDiscs(ring *scene.Geometry, v *cluster.View) {
+	const margin = 12 // it clears the arc of a timer
+	radius := ring.Radius + margin
+	for _, id := range serversOf(v) {
+		if at, isShown := ring.ServerPos(id); isShown {
+			box := draw.Rect{X: at.X - radius, Y: at.Y - radius, W: 2 * radius, H: 2 * radius}
+			*t = append(*t, target{server: id, box: box, cornerRadius: radius})
+		}
+	}
+}
+
+// addRows takes the rectangles of a table whose top left corner is at a point of the picture.
+func (t *targets) addRows(rows map[raft.ID]draw.Rect, corner draw.Point) {
+	const cornerRadius = 10
+	for _, id := range slices.Sorted(maps.Keys(rows)) {
+		box := rows[id]
+		box.X += corner.X
+		box.Y += corner.Y
+		*t = append(*t, target{server: id, box: box, cornerRadius: cornerRadius})
+	}
+}
+
+// attribute returns the targets for the svg element, from which targets.js of the manual reads them. Each one has the name of
+// its server, its x, y, width and height, and the radius of its corners.
+func (t targets) attribute() string {
+	var list []string
+	for _, each := range t {
+		b := each.box
+		list = append(list, fmt.Sprintf("S%d %.0f %.0f %.0f %.0f %.0f", each.server, b.X, b.Y, b.W, b.H, each.cornerRadius))
+	}
+	return `data-targets="` + strings.Join(list, ",") + `"`
+}
