@@ -241,10 +241,8 @@ func (f *figure) drawCluster(frame scene.Frame, area draw.Rect, contents *frame)
 	if area.W <= halfCluster && len(frame.View.InFlight) > maxLabels {
 		frame.Options.Labels = false
 	}
-	frame.Options.Subject.Server = raft.None // its ring would look like the shore of an island
 	if f.inBook {
 		frame.Options.Acted = frame.View.Now + 1 // a beat tells of a duplicate, so the cluster needs no line about it
-		frame.Options.Asking = true              // a tag such as "no majority" would read as something that its server knows
 	}
 	ring := frame.Stage(area)
 	drawRingNotes(frame, ring, area, contents.notes)

@@ -97,7 +97,7 @@ func (p *painter) cellText(c cell, box draw.Rect, ink draw.Color) {
 // struckCell draws an overwritten entry. It is solid if the entry was committed.
 func (p *painter) struckCell(c cell, box draw.Rect) {
 	th := p.theme
-	fill := th.Panel.Mix(p.termColour(c.term), 0.14)
+	fill := th.Panel.Mix(th.Danger, 0.1)
 	ink := th.Text
 	strike := th.Danger
 	if c.committed && p.options.showsCommits() {
