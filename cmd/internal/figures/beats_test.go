@@ -301,6 +301,92 @@ func TestTheStaleReadBeginsAfterTheWriteHasEnded(t *testing.T) {
 	}
 }
 
+// Most readers see only the last beat of a film.
+func TestTheSentenceOfAFigureAtRestStandsAlone(t *testing.T) {
+	refersBack := regexp.MustCompile(`^(It|Its|They|Their|This|That|These|Each has|Both|So|But|And|Then|Now|Again|Only then)\b|done the same`)
+	for _, figure := range bookStoryboards(t) {
+		beats := figure.direction().Beats
+		if sentence := beats[len(beats)-1].Sentence; refersBack.MatchString(sentence) {
+			t.Errorf("%s rests with a sentence that needs an earlier one, want it to name its subjects: %s", figure.name, sentence)
+		}
+	}
+}
+
+func TestTheRequestOfACandidateShowsItsLastEntry(t *testing.T) {
+	if places := textsOfBeat(t, "its request says that the last entry"); places["last entry 11, term 3"].Empty() {
+		t.Errorf("the picture has the texts %v, want the last entry of S7 among them", places)
+	}
+}
+
+func TestASnapshotLeavesTheRoomOfItsEntriesEmpty(t *testing.T) {
+	places := textsOfBeat(t, "in a small snapshot")
+	freed := places["entries 1 to 7 deleted"]
+	snapshot := places["snapshot to entry 7, term 1"]
+	if fourthColumn := places["4"]; freed.Empty() || snapshot.X < fourthColumn.X {
+		t.Errorf("the snapshot is at %v and the deleted entries at %v, want it after the column at %v", snapshot, freed, fourthColumn)
+	}
+}
+
+func TestTheChartSaysWhichPreVotesAreIgnored(t *testing.T) {
+	for phrase, want := range map[string]string{"nobody answers its pre-votes": "pre-vote", "refused by ignoring it": "pre-vote ignored"} {
+		var got []string
+		for words := range textsOfBeat(t, phrase) {
+			if strings.HasPrefix(words, "pre-vote") {
+				got = append(got, words)
+			}
+		}
+		if !slices.Equal(got, []string{want}) {
+			t.Errorf("the beat %q has the labels %q, want %q", phrase, got, want)
+		}
+	}
+}
+
+func TestTheTargetOfAServerHasItsName(t *testing.T) {
+	checked := 0
+	for _, figure := range bookStoryboards(t) {
+		b := figure.storyboard(t)
+		if !b.takesClicks {
+			continue
+		}
+		for _, narrow := range []bool{false, true} {
+			contents := b.lastFrame()
+			contents.targets = new(targets)
+			b.picture(contents, ui.Light, narrow)
+
+			// A film has the targets of its last frame, so its servers must not move.
+			for beat := range b.direction.Beats {
+				texts := beatPicture{Picture: b.picture(b.frameAt(beat), ui.Light, narrow)}.texts()
+				for _, target := range *contents.targets {
+					checked++
+					name := fmt.Sprintf("S%d", target.server)
+					if !slices.ContainsFunc(texts, func(c draw.Cmd) bool { return c.Text == name && target.box.Contains(c.Center) }) {
+						t.Errorf("%s, beat %d: the target %v lacks the name %s", figure.name, beat+1, target.box, name)
+					}
+				}
+			}
+		}
+	}
+	if checked == 0 {
+		t.Error("no figure takes clicks, want the experiments with servers")
+	}
+}
+
+func TestOnlyMessagesAndTimersMayMoveInALoop(t *testing.T) {
+	all := bookStoryboards(t)
+	opening := all[slices.IndexFunc(all, func(f bookFigure) bool { return f.direction().Loop > 0 })]
+	data, _ := recordFilm(t, opening.storyboard(t), false)
+	if !slices.ContainsFunc(data.Elements, func(element string) bool { return strings.Contains(element, "heartbeat") }) {
+		t.Errorf("the loop of %s has no heartbeat", opening.name)
+	}
+
+	untilTheCrash := *opening.direction()
+	untilTheCrash.Loop = 100 * ms
+	_, err := storyboardOf(t, opening.scenario, article.Direct(opening.request, &untilTheCrash)).record(false)
+	if err == nil || !strings.Contains(err.Error(), "the cluster changes") {
+		t.Errorf("a loop over the crash gives the error %v, want one about that change", err)
+	}
+}
+
 func TestAMessageThatIsLostInTheRingEndsInItsCross(t *testing.T) {
 	checked := 0
 	for p := range beatPictures(t) {

@@ -167,7 +167,7 @@ func TestEachChoiceOfTheBookHasTheResultThatItsTextClaims(t *testing.T) {
 	}
 	want := map[string][]string{
 		"candidates": {"s2, term 1", "no leader, term 1", "s4, term 1", "s5, term 1", "no leader, term 1", "no leader, term 1"},
-		"crashes":    {"s2, term 1", "s1, term 1", "no leader, term 1"},
+		"crashes":    {"s2, term 1", "s1, term 1", "s1, term 1", "no leader, term 1"},
 		"old-entry":  {"s5, term 3", "s5, term 3", "no leader, term 2"},
 	}
 
@@ -189,7 +189,7 @@ func TestTheClientOfTheIntroductionReadsItsWordUnlessTwoServersCrash(t *testing.
 			got = append(got, string(endOf(t, figure.scenario, figure.request).Clients[0].Last.Value))
 		}
 	}
-	if want := []string{"hello", "hello", ""}; !slices.Equal(got, want) {
+	if want := []string{"hello", "hello", "hello", ""}; !slices.Equal(got, want) {
 		t.Errorf("C1 reads %q, want %q", got, want)
 	}
 }

@@ -188,11 +188,10 @@ func (f *figure) usedWidth() float32 {
 
 	hasOnlyRows := f.rowLayouts != nil && !f.view.Cluster
 	hasOnlyRing := f.rowLayouts == nil && !f.view.Logs
-	isCloseUp := len(f.places) <= 2 // the clients then stand near the servers, and otherwise at the left edge
 	switch {
 	case hasOnlyRows:
 		return f.rowLayouts[0].UsedWidth() + 2*wideMargin
-	case hasOnlyRing && (isCloseUp || !f.clientRoom):
+	case hasOnlyRing && !f.clientRoom: // clients stand at the left edge
 		return loneCluster
 	}
 	return 0

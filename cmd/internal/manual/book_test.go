@@ -161,6 +161,10 @@ func TestWrongFiguresAreErrors(t *testing.T) {
 		choice + choice + "<!-- prediction: Choose. -->":              "want a line such as",
 		choice + choice + strings.Replace(opening, "at 1 ms ", "", 1): "the runs share no beat",
 		choice + choice + strings.Replace(opening, "1 ms", "once", 1): `found the time "once"`,
+
+		clicksText("at 1 ms and repeats often", "", ""): `found the time "often"`,
+		clicksText("at 1 ms", "S2", "S2"):               `a click on "S2" chooses "B"`,
+		clicksText("at 1 ms", "S1 S2", ""):              `a click on "S1 S2" chooses "A"`,
 	} {
 		files, err := Files(withChapter(text), Options{Article: sampleArticle})
 		if err == nil {

@@ -78,3 +78,27 @@ func TestEachExperimentOfTheBookHasAFoldedAnswer(t *testing.T) {
 		}
 	}
 }
+
+// clicksText returns an experiment with the choices A and B, and the servers that choose them.
+func clicksText(opens, a, b string) string {
+	return figureText("A", "step=1", "4 ms | One end |") + figureText("B", "step=2", "4 ms | Another end |") +
+		"<!-- experiment: opens " + opens + ` with "Who?" -->` + "\n\n" +
+		"| choice | result | click |\n|---|---|---|\n| A | wins | " + a + " |\n| B | loses | " + b + " |\n"
+}
+
+func TestAnExperimentNamesItsServersAndItsLoop(t *testing.T) {
+	files := chapterPage(t, clicksText("at 1 ms and repeats 2 ms", "", "S3"))
+	wantInOrder(t, files, "page", `autocomplete="off">A`, `data-server="S3">B`, `class="opening"`, `data-loop="lesson-6.3" data-edition="`)
+}
+
+func TestEachSwitchOfTheBookNamesItsRule(t *testing.T) {
+	page := string(buildOne(t, Options{Article: sampleArticle}, wholeBookPage)[wholeBookPage])
+	if !strings.Contains(page, `class="without">`) {
+		t.Fatal("the book has no switch")
+	}
+	for _, label := range []string{"With the rule", "Without it"} {
+		if strings.Contains(page, ">"+label+"<") {
+			t.Errorf("a switch has the label %q, want one that says what the servers do", label)
+		}
+	}
+}

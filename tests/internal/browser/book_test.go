@@ -226,7 +226,8 @@ func stepWithButtons(t *testing.T, r *rig) {
 		window.onTheWay = new Set();
 		new MutationObserver(() => {
 			const beat = [...figure.querySelectorAll('[aria-busy=true] .beat')].findIndex((p) => p.ariaHidden === 'false');
-			if (beat >= 0) onTheWay.add('sentence ' + (beat + 1) + ', ' + figure.querySelector('.count').textContent);
+			const isDim = beat >= 0 && getComputedStyle(figure.querySelectorAll('.beat')[beat]).opacity < 0.6;
+			if (beat >= 0) onTheWay.add((isDim ? 'dim ' : '') + 'sentence ' + (beat + 1) + ', ' + figure.querySelector('.count').textContent);
 		}).observe(figure, {attributes: true, subtree: true});
 	})(` + element(firstFilm) + `)`)
 	wantOnTheWay := func(button string, beat int) {
@@ -234,11 +235,12 @@ func stepWithButtons(t *testing.T, r *rig) {
 		r.js(`onTheWay.clear()`)
 		r.tapElement(button)
 		r.untilBeat(firstFilm, beat)
-		if got, want := r.js(`[...onTheWay]`), fmt.Sprintf("sentence %d, %[1]d of %d", beat, last); got != want {
+		if got, want := r.js(`[...onTheWay]`), fmt.Sprintf("dim sentence %d, %[1]d of %d", beat, last); got != want {
 			t.Errorf("on the way to beat %d, the figure shows %q, want %q", beat, got, want)
 		}
 	}
 	wantOnTheWay(next, 2)
+	r.untilIs(`getComputedStyle(`+element(firstFilm+" .beat:nth-child(2)")+`).opacity`, "1")
 	spoken := fmt.Sprintf("2 of %d. %s", last, r.js(element(firstFilm+" .beat:nth-child(2)")+`.textContent`))
 	r.untilIs(element(".announcer")+`.textContent`, spoken)
 

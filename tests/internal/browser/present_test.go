@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"raftarium/docs/scenarios"
 )
 
 // This file has the parts of TestTheManual that present a chapter, or a teacher's lesson, as slides.
@@ -54,7 +56,8 @@ func (r *rig) presentAll(selector string) []string {
 	r.present("main")
 	forwards := r.pressToTheEnd(kb.PageDown)
 	for _, want := range wanted {
-		if want == "" || !strings.Contains(strings.Join(forwards, "\n"), want) {
+		// A marked passage that begins within a sentence gets a capital letter.
+		if want == "" || !strings.Contains(strings.ToLower(strings.Join(forwards, "\n")), strings.ToLower(want)) {
 			r.t.Errorf("no slide shows %q", want)
 		}
 	}
@@ -95,7 +98,7 @@ func (r *rig) untilReturnedTo(selector string) {
 
 func presentAChapter(t *testing.T, r *rig) {
 	r.read("lesson-6.html")
-	steps := r.presentAll("h1, .beat, .question > p:first-child, .choice p, blockquote, .answer p")
+	steps := r.presentAll("h1, .beat, .question > p:first-child, .choice p, blockquote, [data-slide]")
 	question := slices.IndexFunc(steps, func(step string) bool { return strings.Contains(step, "How many disks") })
 	if question < 0 || strings.Contains(steps[question], "Right.") {
 		t.Errorf("step %d has the question, want it without its answer: %q", question, steps)
@@ -106,6 +109,12 @@ func presentAChapter(t *testing.T, r *rig) {
 	r.untilIs(sentence+`.left > innerWidth / 2`, "true")
 	r.untilIs(element(".slide .moving > svg")+`.getScreenCTM().a > 1.3`, "true")
 
+	r.pressUntil(".choices")
+	r.tapElement(".choices .wrong")
+	r.untilIs(visible(".replies b")+`.map((e) => e.textContent)`, "Wrong.")
+	r.ok(r.Key(kb.PageDown))
+	r.untilIs(visible(".replies b")+`.map((e) => e.textContent)`, "Right.")
+
 	r.pressUntil(".opening")
 	r.untilResults(0, "folded") // although the first pass has shown them
 	r.ok(r.Key(kb.Escape))
@@ -113,9 +122,54 @@ func presentAChapter(t *testing.T, r *rig) {
 	r.untilIs(element(firstFilm+" .moving")+` === null`, "true")
 }
 
+// slideFaults lists the reasons why the last row of a hall could not read the present slide.
+const slideFaults = `(() => {
+	const smallestText = 16, mostWords = 40;
+	const slide = document.querySelector('.slide');
+	const shown = (selector) => [...slide.querySelectorAll(selector)].filter((e) => e.checkVisibility({visibilityProperty: true}));
+	const faults = [];
+
+	for (const e of shown('*')) {
+		const hasText = [...e.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.data.trim() !== '');
+		const size = hasText ? parseFloat(getComputedStyle(e).fontSize) * (e.getScreenCTM?.().a ?? 1) : Infinity;
+		if (size < smallestText) faults.push('"' + e.textContent + '" has only ' + size.toFixed(1) + ' pixels');
+	}
+
+	const words = shown('p:not(.bars-title)').flatMap((p) => p.textContent.trim().split(/\s+/)).length;
+	if (words > mostWords) faults.push('it has ' + words + ' words of prose');
+
+	const heading = shown('h2')[0];
+	const hasHeading = heading?.textContent && heading.getBoundingClientRect().top < innerHeight / 20;
+	if (!hasHeading && !slide.matches('.title')) faults.push('it has no heading at its top');
+
+	if (shown('.opening').length > 0 && !shown('p').some((p) => p.textContent.includes('?'))) faults.push('its experiment asks no question');
+	if (slide.matches('.concludes') && (shown('.results td').length < 2 || words === 0)) faults.push('it lacks the results or the answer');
+	return faults.slice(0, 3).join(', and ');
+})()`
+
+func presentEachChapter(t *testing.T, r *rig) {
+	for _, lesson := range scenarios.Library() {
+		if !lesson.Lesson() {
+			continue
+		}
+		r.read(lesson.Name + ".html")
+		r.present("main")
+		for text, before := r.slideText(), ""; text != before; text, before = r.slideText(), text {
+			if faults := r.js(slideFaults); faults != "" {
+				t.Errorf("%s, slide %.100s: %s", lesson.Name, text, faults)
+			}
+			r.ok(r.Key(kb.PageDown))
+		}
+
+		if !r.isTrue(element("progress") + `.position === 1 && ` + element(".slide blockquote") + ` !== null`) {
+			t.Errorf("%s ends with the slide %s, want its rule", lesson.Name, r.slideText())
+		}
+	}
+}
+
 func presentOnAPhone(_ *testing.T, r *rig) {
 	r.read("lesson-1.html")
-	r.presentAll(".beat, .choice p, blockquote, .answer p, span.result")
+	r.presentAll(".beat, .choice p, blockquote, [data-slide], span.result")
 	r.pressUntil("blockquote")
 	r.tapElement(".presentation .close")
 	r.untilReturnedTo("blockquote")
@@ -124,7 +178,7 @@ func presentOnAPhone(_ *testing.T, r *rig) {
 func presentWithoutFilms(_ *testing.T, r *rig) {
 	r.read("lesson-9.html")
 	r.js(`document.querySelectorAll('[data-film]').forEach((figure) => { figure.dataset.film = 'missing'; })`)
-	r.presentAll(".choice p, blockquote")
+	r.presentAll(".choice p, blockquote [data-slide]")
 }
 
 // teachersLesson has each kind of stop: a note, a question with a note that explains it, and a task.
@@ -164,7 +218,7 @@ func presentALesson(_ *testing.T, r *rig) {
 	r.presentAll("h1, .stop > p, .question > p:first-child, .question details > p, .moral")
 
 	// The note that explains the question is folded in the page.
-	r.pressUntil(".choice p")
+	r.pressUntil(".replies p")
 	r.pressUntil("figure")
 	r.ok(r.Key(kb.Escape))
 	r.untilReturnedTo(".question figure")

@@ -146,6 +146,29 @@ func TestAnExcerptForTheBook(t *testing.T) {
 	}
 }
 
+// The slides show only the marked passages of a long rule, so a sentence without a mark would be missing from the rule.
+func TestTheSlidesOfALongRuleHaveAllItsSentences(t *testing.T) {
+	rule := regexp.MustCompile(`(?m)(^>.*\n)+`)
+	passage := regexp.MustCompile(`(?s)<span data-slide>.*?</span>`)
+	link := regexp.MustCompile(`\]\([^)]*\)`)
+	citation := regexp.MustCompile(`\([^)]*\)`)
+	for _, chapter := range chapters(t) {
+		data, err := os.ReadFile(chapter)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, text := range rule.FindAllString(string(data), -1) {
+			rest := text
+			for _, covered := range []*regexp.Regexp{passage, link, citation} {
+				rest = covered.ReplaceAllString(rest, "")
+			}
+			if rest = strings.Trim(rest, "> \n"); passage.MatchString(text) && rest != "" {
+				t.Errorf("%s: no slide has this part of the rule: %s", chapter, rest)
+			}
+		}
+	}
+}
+
 // stopLinkIn finds a link to a stop of a scenario, with its text.
 var stopLinkIn = regexp.MustCompile(`\[([^\]]*)\]\(([^)\s#]+\.txt)#([^)\s]*)(?: "[^"]*")?\)`)
 
