@@ -40,7 +40,7 @@ func TestATeachersFilmHasRowsWithArrowsAndMarks(t *testing.T) {
 	const lesson = smallLesson + "at 100ms crash s3\nat 200ms note S1 has committed entry 2."
 	f := rowsFilmOf(t, lesson, article.View{Logs: true, Values: true}, article.RowParts{Disk: true})
 	poster := f.poster().Wide.Light
-	for _, want := range []string{"on disk", "in memory", "client C1", "has heard “done”", "paid", "on 2 of 3 servers"} {
+	for _, want := range []string{"on disk", "in memory", "client C1", "has heard “done”", "paid", "on 2 of 3"} {
 		if !hasText(poster, want) {
 			t.Errorf("the figure lacks %q", want)
 		}
@@ -68,7 +68,7 @@ func TestTheRowsOfAQuestionGiveNothingAway(t *testing.T) {
 at 200ms get c2 x via s1`
 	f := rowsFilmOf(t, lesson, article.View{Logs: true, Ticks: true, Accepted: true}, article.RowParts{})
 	poster := f.poster().Wide.Light
-	for text, want := range map[string]bool{"client C1": true, "committed": false, "accepts": false, "client C2": false} {
+	for text, want := range map[string]bool{"client C1": true, "a leader has committed it": false, "accepts": false, "client C2": false} {
 		if got := hasText(poster, text); got != want {
 			t.Errorf("the figure has %q: %v, want %v", text, got, want)
 		}

@@ -9,31 +9,15 @@ import (
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
 )
 
-// showsSubject reports whether the subject's index has a column of its own in the view.
+// showsSubject reports whether the subject's index has a column of its own in the view, and gets a frame.
 func (lt *table) showsSubject() bool {
-	return lt.in.Subject.Reason == nil && !lt.in.Subject.Failed && lt.hasColumn(lt.in.Subject.Index)
-}
-
-func (lt *table) hasColumn(i raft.Index) bool {
-	return i >= lt.from && i <= lt.to && i > lt.shared && !lt.dense
-}
-
-// reasonBand draws the band behind a server's row at y, if the reason on the card of an entry names the server.
-func (lt *table) reasonBand(s *cluster.ServerView, y float32) {
-	if !lt.in.Subject.Reason.Names(s.ID) {
-		return
-	}
-	margin := lt.Pt(5)
-	overhang := min(lt.Pt(4), (lt.row-lt.height)/2)
-	band := draw.Rect{X: lt.left - margin, Y: y - overhang, W: lt.right - lt.left + 2*margin, H: lt.height + 2*overhang}
-	if lt.in.Subject.Reason.Lacks {
-		lt.List.DashedBox(band, lt.radius(), 0, lt.Theme.Warning, lt.Pt(1.5), lt.Pt(8), lt.Pt(5))
-	} else {
-		lt.List.Rect(band, lt.radius(), lt.Theme.Accent.Fade(0.16))
-	}
+	i := lt.in.Subject.Index
+	hasColumn := i >= lt.from && i <= lt.to && i > lt.shared && !lt.dense
+	return hasColumn && !lt.HasMarked() && !lt.in.Subject.Failed
 }
 
 // subjectHasRival reports whether a row has another entry than the subject at its index. A frame around the
@@ -47,11 +31,13 @@ func (lt *table) subjectHasRival() bool {
 }
 
 // frameCells draws the frames in a server's row at y: those of a lesson's cells, or that of the subject if its
-// column has none. The frame of a reason replaces both.
+// column has none. The frames of marked things replace both.
 func (lt *table) frameCells(s *cluster.ServerView, y float32) {
-	if reason := lt.in.Subject.Reason; reason != nil {
-		if reason.Names(s.ID) && s.Raft.Entry(reason.Index) != nil && lt.hasColumn(reason.Index) {
-			lt.frameSpan(reason.Index, reason.Index, y)
+	if lt.HasMarked() {
+		for i := max(lt.from, lt.shared+1); i <= lt.to && !lt.dense; i++ {
+			if lt.cellIsMarked(s, i) {
+				lt.frameSpan(i, i, y)
+			}
 		}
 		return
 	}
@@ -64,6 +50,18 @@ func (lt *table) frameCells(s *cluster.ServerView, y float32) {
 	if lt.showsSubject() && lt.subjectHasRival() && lt.hasOrHadSubject(s) {
 		lt.frameSpan(lt.in.Subject.Index, lt.in.Subject.Index, y)
 	}
+}
+
+// cellIsMarked reports whether a server's cell is marked, or the operation of an entry that the cell shows.
+func (lt *table) cellIsMarked(s *cluster.ServerView, i raft.Index) bool {
+	isMarked := func(e *raft.Entry) bool {
+		if e == nil {
+			return false
+		}
+		op := lt.Entries.Decode(e).ID
+		return lt.IsMarked(thing.OfCell(s.ID, i)) || lt.IsMarked(thing.OfOperation(op.Client, op.Seq))
+	}
+	return isMarked(s.Raft.Entry(i)) || isMarked(lt.shownOverwritten(s, i))
 }
 
 // hasOrHadSubject reports whether a server stores the subject's entry, or has overwritten it.
@@ -95,8 +93,8 @@ func (lt *table) frameColumn(area draw.Rect) {
 	frame := draw.Rect{X: lt.x(i) - lt.gap/2, Y: area.Y + stroke/2, W: lt.x(i+1) - lt.x(i)}
 	frame.H = min(cellsEnd+min(rowGap, lt.Pt(9))+stroke/2, area.Y+area.H-stroke/2) - frame.Y
 
-	count, size := lt.placeBadge(area, frame.Center().X, cellsEnd)
-	if lt.badge.Y > cellsEnd { // the frame ends behind the badge
+	count := lt.placeBadge(area, frame.Center().X, cellsEnd)
+	if count != "" { // the frame ends behind the badge
 		frame.H = lt.badge.Y + lt.badge.H*0.8 - frame.Y
 	}
 	lt.frame = frame
@@ -106,42 +104,46 @@ func (lt *table) frameColumn(area draw.Rect) {
 	}
 
 	lt.List.Rect(lt.badge, lt.badge.H/2, th.Accent)
-	lt.Text(lt.badge.Center(), count, draw.SansBold, size, draw.Center, th.OnAccent)
+	lt.Text(lt.badge.Center(), count, draw.SansBold, lt.headSize(), draw.Center, th.OnAccent)
 	label := lt.Texts.Begin().Str("Copies of entry ").Num(uint64(i)).End()
 	lt.Tree.Add(ui.Node{ID: "logs/copies", Role: ui.RoleText, Label: label, Value: count, Rect: lt.badge})
 }
 
-// placeBadge sets the badge of the column whose middle is at x, and returns its text, or "", and its font
-// size. The badge is below the cells, which end at cellsEnd. Without room there, it takes the place of the
-// index in the heading.
-func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string, size float32) {
-	const minHeight, usualHeight, largeHeight = 17, 18, 24
+// placeBadge sets the badge of the column whose middle is at x, and returns its text, or "". The badge is below the
+// cells, which end at cellsEnd. It gives way to the name of a violation.
+func (lt *table) placeBadge(area draw.Rect, x, cellsEnd float32) (count string) {
+	const minHeight = 15
 	subject := &lt.in.Subject
-	if subject.Voters == 0 || lt.subjectHasLost() {
-		return "", 0
-	}
-	count = lt.Texts.Begin().Num(uint64(subject.Copies)).Str(" of ").Num(uint64(subject.Voters)).End()
-
 	top := cellsEnd + min(lt.Pt(7), max(lt.row-lt.height-lt.below, lt.Pt(4))/2)
-	room := area.Y + area.H - top
-	legendHasViolation := len(lt.View.Verdict.Violations) > 0
-	coversLegend := lt.hasShortLegend(room)
-	if room < lt.Pt(minHeight) || legendHasViolation || coversLegend {
-		top = area.Y
-		room = lt.Cells.Y - area.Y - lt.Pt(2)
+	bottom := area.Y + area.H
+	if subject.Voters == 0 || lt.subjectHasLost() || bottom-top < lt.Pt(minHeight) || lt.namesViolation() {
+		return ""
 	}
 
-	size = canvas.Small
-	padding := lt.Pt(8)
-	height := min(room, lt.Pt(usualHeight))
-	if lt.stacked() && room >= lt.Pt(largeHeight) {
-		size = 15
-		padding = lt.Pt(32)
-		height = lt.Pt(largeHeight)
+	count = lt.Texts.Begin().Str("on ").Num(uint64(subject.Copies)).Str(" of ").Num(uint64(subject.Voters)).End()
+	height := min(bottom-top, lt.Pt(lt.headSize()*1.5))
+	width := max(lt.Width(count, draw.SansBold, lt.headSize()), lt.Pitch) + height*0.7
+	lt.badge = plane.Centred(draw.Rect{W: width, H: height}, draw.Point{X: x, Y: top + height/2}, area)
+	if lt.hasShortLegend(bottom - lt.Cells.Y - lt.Cells.H) {
+		lt.moveBadgeOffLegend()
 	}
-	badge := draw.Rect{W: max(lt.Width(count, draw.SansBold, size)+padding, lt.Pitch+padding/2), H: height}
-	lt.badge = plane.Centred(badge, draw.Point{X: x, Y: top + height/2}, area)
-	return count, size
+	return count
+}
+
+// moveBadgeOffLegend moves the badge aside if the first item of the legend, which shares its line, would have room on
+// neither side of it. The badge stays below its column.
+func (lt *table) moveBadgeOffLegend() {
+	item := lt.Width(notKnownCommitted, draw.Sans, canvas.Small) + lt.Pt(legendIndent+legendSpacing) + 1
+	toRight := lt.left + item - lt.badge.X
+	toLeft := lt.badge.X + lt.badge.W + item - lt.right
+	distance := min(toRight, toLeft)
+	if distance <= 0 || distance >= lt.badge.W/2 {
+		return
+	}
+	if toLeft < toRight {
+		distance = -distance
+	}
+	lt.badge.X += distance
 }
 
 // subjectHasLost reports whether the cluster has committed another entry at the index of the subject. A count
@@ -155,10 +157,6 @@ func (lt *table) subjectHasLost() bool {
 	committed := v.Ledger.CommittedTerm(subject.Index)
 	return e != nil && committed != 0 && e.Term != committed
 }
-
-// underBadge reports whether the badge covers a part of r. A text there is left out, so that no other
-// text moves.
-func (lt *table) underBadge(r draw.Rect) bool { return plane.Overlap(lt.badge, r) }
 
 // interruptFrame removes the frame of the column behind a label in r, so that it strikes no word through.
 func (lt *table) interruptFrame(r draw.Rect) {

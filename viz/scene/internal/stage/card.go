@@ -34,7 +34,7 @@ func (st *stage) card(c *cluster.ClientView, p *clientPlace) {
 		stroke = th.Warning
 	case st.Hover == me:
 		stroke = th.Dim
-	case st.weightOf(op) == letterStressed:
+	case st.isSubject(op):
 		stroke, width = th.Accent, 2
 	}
 
@@ -69,7 +69,7 @@ func (st *stage) cardContents(c *cluster.ClientView, p *clientPlace) {
 	}
 
 	state := st.clientState(c, p)
-	isOnlyMark := st.in.InTurns || len(st.in.Places) > 0 // a puzzle and a figure mark no other clients
+	isOnlyMark := st.in.InTurns || st.in.isFigure() // a puzzle and a figure mark no other clients
 	if isOnlyMark && st.IsCause(thing.OfClient(c.ID)) {
 		state.color = st.Theme.Danger
 	}
@@ -88,17 +88,13 @@ func (st *stage) cardContents(c *cluster.ClientView, p *clientPlace) {
 func (st *stage) cardLetter(c *cluster.ClientView, r draw.Rect) (radius float32) {
 	const minRadius, maxRadius = 8, 14
 	th := st.Theme
-	id, op := facts.OperationOf(c)
+	_, op := facts.OperationOf(c)
 	radius = min(r.H*0.4, st.Pt(maxRadius), r.W*0.2)
 	if letterOf(op) == "" || radius < st.Pt(minRadius) {
 		return 0
 	}
 	b := bead{at: draw.Point{X: r.X + radius, Y: r.Center().Y}, letter: letterOf(op), fill: th.Text, ink: th.Background}
-	switch weight := st.weightOf(id); {
-	case weight == letterStressed: // the card has the mark
-	case c.Busy:
-		st.emphasize(&b, weight)
-	default:
+	if !c.Busy {
 		b.fill, b.ink = th.Raised, th.Dim
 	}
 	st.drawBead(&b, radius)

@@ -15,7 +15,7 @@ import (
 // cross is red if a cut link or an action is the reason.
 func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 	const clearOfDisc, minDistance = 8, 14 // in units
-	w, ok := st.messagePath(g, m)
+	w, ok := g.path(m.From, m.To)
 	if !ok {
 		return
 	}
@@ -24,6 +24,8 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 	along := w.length * w.travelled(m, st.View.Now)
 	if !w.blocked {
 		along = max(min(along, w.length-clearOfDisc*unit), min(clearOfDisc*unit, w.length/2))
+	}
+	if !w.blocked || st.underResting(plane.Square(w.at(along), crossSize*unit)) {
 		along = st.freePlaceOn(g, &w, along)
 	}
 	at := spot{m: m, p: w.at(along), d: w.dir}
@@ -41,9 +43,9 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 		size = 4 * unit
 		opacity *= 0.7
 	}
-	if st.IsMarked(me) {
+	if st.tracesMessages() && st.IsMarked(me) {
 		st.markedLine(&w, along) // an arrow that went on past the cross would say that the message arrives
-	} else if st.marksMessage() {
+	} else if st.tracesMessages() {
 		opacity *= faint
 	}
 	color := st.messageColor(m)
@@ -56,9 +58,7 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 	}
 
 	st.CauseRing(me, at.p, 12*unit)
-	if st.Selected == me || st.carriesHighlighted(m) {
-		st.List.DashedCircle(at.p, 11*unit+2, 0, st.Theme.Text, 1.75, 3, 3)
-	}
+	st.messageRing(me, at.p, 11*unit+2, st.Selected == me || st.carriesHighlighted(m))
 	st.Take(plane.Around(at.p, 12*unit, g.Area))
 	if st.labelsMessages() || st.IsMarked(me) {
 		st.addLossLabel(&at, opacity)
@@ -70,7 +70,7 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 func (st *stage) addLossLabel(at *spot, opacity float32) {
 	const maxNamedLosses = 4
 	m := at.m
-	l := label{at: at.p, dir: at.d, from: m.From}
+	l := label{at: at.p, dir: at.d, m: m}
 	switch {
 	case st.IsMarked(thing.OfMessage(m.ID)):
 		l.text = "lost"

@@ -16,7 +16,7 @@ func TestMembershipRolesAreLabelled(t *testing.T) {
 		"server/7": "C-new only, follower, currentTerm 1, commitIndex 3, last index 4",
 		"server/9": "learner, follower, currentTerm 1, commitIndex 3, last index 4",
 		"cell/4/3": "configuration of S1 S2 S4–S6 +S9, term 1, committed",
-		"cell/4/4": "configuration of S1 S2 S4–S6 & S4–S8 +S9, term 1, not committed",
+		"cell/4/4": "configuration of S1 S2 S4–S6 & S4–S8 +S9, term 1, not known to be committed",
 	} {
 		if n := p.Tree.Find(id); n == nil || n.Value != want {
 			t.Errorf("%s says %+v, want %q", id, n, want)
@@ -26,7 +26,7 @@ func TestMembershipRolesAreLabelled(t *testing.T) {
 	for _, x := range scenetest.TextsOf(&p.List) {
 		said[x.Text] = true
 	}
-	for _, want := range []string{"5 voters +1", "old 5, new 5", "learner: no vote yet", "S1 S2 S4–S6 & S4–S8 +S9", "entry 4, not committed"} {
+	for _, want := range []string{"5 voters +1", "old 5, new 5", "learner: no vote yet", "S1 S2 S4–S6 & S4–S8 +S9", "entry 4, commit unknown"} {
 		if !said[want] {
 			t.Errorf("nothing says %q", want)
 		}
