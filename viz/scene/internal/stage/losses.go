@@ -15,7 +15,7 @@ import (
 // cross is red if a cut link or an action is the reason.
 func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 	const clearOfDisc, minDistance = 8, 14 // in units
-	w, ok := st.messagePath(g, m)
+	w, ok := g.path(m.From, m.To)
 	if !ok {
 		return
 	}
@@ -24,6 +24,8 @@ func (st *stage) lost(g *Geometry, m *cluster.MessageView) {
 	along := w.length * w.travelled(m, st.View.Now)
 	if !w.blocked {
 		along = max(min(along, w.length-clearOfDisc*unit), min(clearOfDisc*unit, w.length/2))
+	}
+	if !w.blocked || st.underResting(plane.Square(w.at(along), crossSize*unit)) {
 		along = st.freePlaceOn(g, &w, along)
 	}
 	at := spot{m: m, p: w.at(along), d: w.dir}

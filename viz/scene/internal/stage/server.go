@@ -4,7 +4,6 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/internal/known"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/plane"
@@ -32,11 +31,7 @@ func discRadius(g *Geometry, s *cluster.ServerView) float32 {
 func (st *stage) server(g *Geometry, s *cluster.ServerView, c draw.Point) {
 	r := discRadius(g, s)
 	name, dim := st.disc(s, c, r)
-	if st.in.simplified() {
-		st.inSimpleDisc(s, c, r, name, dim)
-	} else {
-		st.inDisc(s, c, r, name, dim)
-	}
+	st.discTexts(s, c, r, name, dim)
 	st.rings(g, s, c, r)
 
 	me := thing.OfServer(s.ID)
@@ -156,48 +151,6 @@ func (st *stage) showsRole(s *cluster.ServerView, r float32) bool {
 
 // discText returns the font size of the role and the term in a disc of radius r, at scale 1.
 func (st *stage) discText(r float32) float32 { return max(r*0.265/st.Pt(1), canvas.Small) }
-
-// inDisc draws the name of a server, its role, its term and its votes, as far as they have room.
-func (st *stage) inDisc(s *cluster.ServerView, c draw.Point, r float32, ink, dim draw.Color) {
-	const usualName = 15 // small discs give more of their room to the name, up to this font size
-	size := max(r*0.45/st.Pt(1), min(r*0.6/st.Pt(1), usualName), canvas.Small)
-	small := st.discText(r)
-	at := c // of the name
-	switch {
-	case r < st.Pt(roomForTerm):
-	case st.showsRole(s, r):
-		at.Y -= st.Pt(size*0.5 + small*0.3)
-		font := draw.Sans
-		if facts.Leads(s) {
-			font = draw.SansBold
-		}
-		st.Text(draw.Point{X: c.X, Y: c.Y + st.Pt(small*0.5)}, roleWord(s), font, small, draw.Center, ink)
-		st.term(s, draw.Point{X: c.X, Y: c.Y + st.Pt(small*1.72)}, 1.35*r, small, dim)
-	default:
-		at.Y -= st.Pt(size * 0.5)
-		st.term(s, draw.Point{X: c.X, Y: c.Y + st.Pt(small*0.62)}, 1.5*r, small, dim)
-	}
-	if collectsVotes(s) && r >= st.Pt(roomForVotes) {
-		st.voteDots(s, c, r, r*0.66)
-	}
-
-	name := st.Texts.Begin().Server(s.ID).End()
-	name = st.fitting(1.8*r, draw.SansBold, size, name, name[len("S"):])
-	if facts.Leads(s) {
-		at = st.starBefore(at, st.Width(name, draw.SansBold, size), size, plane.Square(c, r), ink)
-	}
-	st.Text(at, name, draw.SansBold, size, draw.Center, ink)
-}
-
-// term writes the term of a server around a point, in a form that is at most w wide.
-func (st *stage) term(s *cluster.ServerView, at draw.Point, w, size float32, color draw.Color) {
-	if !known.Field(st.View, "currentTerm") {
-		return
-	}
-	long := st.Texts.Begin().Str("term ").Num(uint64(s.Raft.Term)).End()
-	short := st.Texts.Begin().Str("t").Num(uint64(s.Raft.Term)).End()
-	st.Text(at, st.fitting(w, draw.Sans, size, long, short), draw.Sans, size, draw.Center, color)
-}
 
 // starBefore draws a leader's star before a name of width w, if both fit into a disc. It returns
 // the new middle of the name.

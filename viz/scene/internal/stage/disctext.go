@@ -3,13 +3,14 @@ package stage
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/known"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/words"
 )
 
-// This file has the texts in a server's disc while a lesson hides parts.
+// This file has the texts in a server's disc.
 
 // storedValue returns a running server's value of the key that the logs would show, or "".
 func (st *stage) storedValue(s *cluster.ServerView) string {
@@ -33,11 +34,12 @@ type discLine struct {
 	starred bool
 }
 
-// simpleLines appends the lines of a simplified disc of radius r, the most important first.
-func (st *stage) simpleLines(lines []discLine, s *cluster.ServerView, r float32, ink, dim draw.Color) []discLine {
+// discLines appends the lines of a disc of radius r, the most important first.
+func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, ink, dim draw.Color) []discLine {
+	const usualName = 15 // small discs give more of their room to the name, up to this font size
 	hides := st.in.Hidden
 	small := st.discText(r)
-	large := max(r*0.45/st.Pt(1), canvas.Small)
+	large := max(r*0.45/st.Pt(1), min(r*0.6/st.Pt(1), usualName), canvas.Small)
 
 	name := discLine{text: st.Texts.Begin().Server(s.ID).End(), font: draw.SansBold, size: large, color: ink}
 	name.starred = facts.Leads(s) && !hides.Roles()
@@ -46,6 +48,7 @@ func (st *stage) simpleLines(lines []discLine, s *cluster.ServerView, r float32,
 		name.size, name.color = small, dim
 		valueSize = large
 	}
+	name.text = st.fitting(1.8*r, name.font, name.size, name.text, name.text[len("S"):])
 	lines = append(lines, name)
 
 	value := ""
@@ -53,11 +56,13 @@ func (st *stage) simpleLines(lines []discLine, s *cluster.ServerView, r float32,
 		value = st.storedValue(s)
 	}
 	switch {
-	case name.starred:
-		lines = append(lines, discLine{text: roleWord(s), font: draw.SansBold, size: small, color: ink})
-	case !hides.HidesRoleOf(s):
-		lines = append(lines, discLine{text: roleWord(s), font: draw.Sans, size: small, color: ink})
-	case hides.Logs() && value == "":
+	case !hides.HidesRoleOf(s) && st.showsRole(s, r):
+		role := discLine{text: roleWord(s), font: draw.Sans, size: small, color: ink}
+		if name.starred {
+			role.font = draw.SansBold
+		}
+		lines = append(lines, role)
+	case hides.HidesRoleOf(s) && hides.Logs() && value == "":
 		lines = append(lines, discLine{text: "empty", font: draw.Sans, size: small, color: dim})
 	}
 	if value != "" {
@@ -65,33 +70,35 @@ func (st *stage) simpleLines(lines []discLine, s *cluster.ServerView, r float32,
 		lines = append(lines, discLine{text: st.Fit(value, draw.SansBold, valueSize, 1.6*r), font: draw.SansBold, size: valueSize, color: ink})
 	}
 
-	if !hides.Terms() {
-		term := st.Texts.Begin().Str("term ").Num(uint64(s.Raft.Term)).End()
-		lines = append(lines, discLine{text: term, font: draw.Sans, size: small, color: dim})
+	if !hides.Terms() && known.Field(st.View, "currentTerm") {
+		long := st.Texts.Begin().Str("term ").Num(uint64(s.Raft.Term)).End()
+		short := st.Texts.Begin().Str("t").Num(uint64(s.Raft.Term)).End()
+		lines = append(lines, discLine{text: st.fitting(1.5*r, draw.Sans, small, long, short), font: draw.Sans, size: small, color: dim})
 	}
 	return lines
 }
 
-// inSimpleDisc draws the texts of a simplified server, as far as they have room.
-func (st *stage) inSimpleDisc(s *cluster.ServerView, c draw.Point, r float32, ink, dim draw.Color) {
+// discTexts draws the lines of a disc and the votes of a candidate, as far as they have room.
+func (st *stage) discTexts(s *cluster.ServerView, c draw.Point, r float32, ink, dim draw.Color) {
 	const (
-		leading                             = 1.25
-		maxHeight, maxWidth, heightForVotes = 1.6, 1.7, 1.1 // in radii
+		leading        = 1.2
+		maxHeight      = 1.6 // in radii
+		heightForVotes = 1.35
 	)
 	var memory [4]discLine
-	all := st.simpleLines(memory[:0], s, r, ink, dim)
+	all := st.discLines(memory[:0], s, r, ink, dim)
 	lines := all[:1]
 	height := st.Pt(all[0].size * leading)
 	for _, line := range all[1:] {
-		fits := height+st.Pt(line.size*leading) <= maxHeight*r && st.Width(line.text, line.font, line.size) <= maxWidth*r
-		if fits {
+		if height+st.Pt(line.size*leading) <= maxHeight*r {
 			lines = append(lines, line)
 			height += st.Pt(line.size * leading)
 		}
 	}
 
-	if collectsVotes(s) && !st.in.Hidden.Roles() && height <= heightForVotes*r {
-		st.voteDots(s, c, r, r*0.62)
+	votesFit := r >= st.Pt(roomForVotes) && height <= heightForVotes*r
+	if collectsVotes(s) && !st.in.Hidden.Roles() && votesFit {
+		st.voteDots(s, c, r, r*0.66)
 	}
 	y := c.Y - height/2
 	for _, line := range lines {
