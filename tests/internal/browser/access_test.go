@@ -73,15 +73,15 @@ func accessibilityRules(t *testing.T, r *rig) {
 	r.click("tab/cluster")
 	r.ok(r.Key(kb.ArrowLeft, "i"))
 	r.ok(r.Frames(settle))
-	r.click("cell/2/2") // Details is open, so the click opens the explanation and not a card
-	r.saying("story/0", "")
-	r.axe("a story and two futures")
 	for _, id := range []string{"button/futures", "button/library", "feed/filter"} {
 		r.click(id)
 		r.labelled("dialog", "")
 		r.axe("the dialog of " + id)
 		r.ok(r.Key(kb.Escape))
 	}
+	r.click("cell/2/2") // Details is open, so the click opens the explanation and not a card
+	r.saying("story/0", "")
+	r.axe("a story and two futures")
 	r.js(`location.hash = 'open=lesson-4&step=3'`)
 	r.node("choice/1")
 	r.axe("a question")

@@ -98,6 +98,9 @@ func TestTimeTravelByMouseAndKeys(t *testing.T) {
 		}
 	})
 	r.part("the feed folds retries", func(_ *testing.T, r *rig) {
+		if r.has("story/close") { // it has the place of the event log
+			r.click("story/close")
+		}
 		r.drawer("button/details", "narration")
 		// The newest line is first, and a fold has the place of its first event.
 		for _, text := range []string{"C1 tried", "C1 tries again"} {
