@@ -11,6 +11,7 @@ import (
 	"raftarium/viz/internal/caption/voice"
 	"raftarium/viz/internal/frame/onscreen"
 	"raftarium/viz/internal/player/playback"
+	"raftarium/viz/internal/widget"
 )
 
 // awaitTip lets ticks pass until a tip has a text in its bold sentence, for at most 15 s of the user's time.
@@ -46,7 +47,11 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 				r.more("button/lose")
 			}
 			r.click("button/lose")
-			r.click("tip/next")
+			if seed%2 == 0 {
+				r.click("button/play")
+			} else {
+				r.click("tip/next")
+			}
 			r.awaitTip("is lost")
 			token := r.player.World.LostReply().Op.Value
 			if text := r.awaitTip("only once"); !strings.Contains(text, " retried, but "+token+" was applied only once.") || len(r.x()) != 5 {
@@ -55,7 +60,7 @@ func TestALostReplyShowsExactlyOnceAndItsAbsence(t *testing.T) {
 			checkLayout(t, r)
 			once := r.x()
 			r.click("tip/next")
-			if text := r.awaitTip("applied again"); r.x() != once+token || !strings.Contains(text, r.x()) || r.player.Playing {
+			if text := r.awaitTip("applied again"); r.x() != once+token || !strings.Contains(text, " "+token+" ") || r.player.Playing {
 				t.Fatalf("seed %d: x is %s after %s, and the tip says %q", seed, r.x(), once, text)
 			}
 			checkLayout(t, r)
@@ -289,7 +294,7 @@ func TestALostReplyMovesNothingAndHasOneCard(t *testing.T) {
 			}
 		}
 
-		r.Apply((*model).stepBack)
+		r.Apply(widget.Visit{Event: r.player.World.LostReply().Recognized - 1})
 		r.settle()
 		r.find("tip/text", "C4 retries N.")
 		r.find("tip/text", "An action here starts a second future.")

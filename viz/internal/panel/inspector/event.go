@@ -1,11 +1,9 @@
 package inspector
 
 import (
-	"raftarium/kv"
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/raft"
 	"raftarium/viz/scene"
 )
 
@@ -20,7 +18,6 @@ type lastEvent struct {
 type query struct {
 	trace Trace
 	thing scene.Thing
-	term  raft.Term // of a log entry, because another entry can replace it at its index
 }
 
 // find returns the newest event of a thing. It returns the zero value if there is none or if the
@@ -29,20 +26,12 @@ func (l *lastEvent) find(trace Trace, v *cluster.View, t scene.Thing) netsim.Rec
 	q := query{trace: trace, thing: t}
 	var concerns func(r *netsim.Record) bool
 	switch t.Kind {
-	case scene.Server:
+	case scene.Server, scene.Cell:
 		concerns = func(r *netsim.Record) bool { return happensAt(r, netsim.NodeID(t.Server)) }
 	case scene.Client:
 		concerns = func(r *netsim.Record) bool { return happensAt(r, script.MaxServers+netsim.NodeID(t.Client)) }
 	case scene.Message:
 		concerns = func(r *netsim.Record) bool { return r.Kind == netsim.Lost && r.Number == t.Message }
-	case scene.Cell:
-		server := v.Server(t.Server)
-		if server == nil || server.Raft.Entry(t.Index) == nil {
-			return netsim.Record{}
-		}
-		e := server.Raft.Entry(t.Index)
-		q.term = e.Term
-		concerns = deliversEntry(t.Server, e)
 	default:
 		return netsim.Record{}
 	}
@@ -66,29 +55,4 @@ func (l *lastEvent) find(trace Trace, v *cluster.View, t scene.Thing) netsim.Rec
 // happensAt reports whether a node handles an event. It never sees a lost message.
 func happensAt(r *netsim.Record, node netsim.NodeID) bool {
 	return r.Node == node && r.Kind != netsim.Lost
-}
-
-// deliversEntry returns a test for the events that bring an entry to a server: an AppendEntries
-// request with the entry, or a client's request with its command.
-func deliversEntry(server raft.ID, e *raft.Entry) func(r *netsim.Record) bool {
-	cmd, err := kv.DecodeCommand(e.Data)
-	isCommand := err == nil && e.Kind == raft.EntryCommand
-	return func(r *netsim.Record) bool {
-		if r.Kind != netsim.Delivery || r.Node != netsim.NodeID(server) {
-			return false
-		}
-		switch m := r.Payload.(type) {
-		case *raft.AppendEntries:
-			return carriesEntry(m, e)
-		case *kv.Request:
-			return isCommand && m.Client == cmd.Client && m.Seq == cmd.Seq
-		}
-		return false
-	}
-}
-
-// carriesEntry reports whether an AppendEntries request contains an entry.
-func carriesEntry(m *raft.AppendEntries, e *raft.Entry) bool {
-	i := int64(e.Index) - int64(m.PrevIndex) - 1
-	return i >= 0 && i < int64(len(m.Entries)) && m.Entries[i].Term == e.Term
 }

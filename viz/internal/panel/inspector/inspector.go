@@ -1,5 +1,5 @@
-// Package inspector is the panel that describes the selected server, client, message, link or log
-// entry. While nothing is selected in a recording, it describes the recording.
+// Package inspector is the panel that describes the selected server, client, message or link.
+// While nothing is selected in a recording, it describes the recording.
 package inspector
 
 import (

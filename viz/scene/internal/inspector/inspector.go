@@ -46,7 +46,7 @@ func Draw(cv *canvas.Canvas, v *cluster.View, area draw.Rect, in In, mem *Memory
 func (ins *inspector) describe() {
 	v, sel := ins.View, ins.Selected
 	switch sel.Kind {
-	case thing.Server:
+	case thing.Server, thing.Cell: // an entry has its card and its explanation
 		if s := v.Server(sel.Server); s != nil {
 			ins.describeServer(s)
 			return
@@ -59,11 +59,6 @@ func (ins *inspector) describe() {
 	case thing.Message:
 		if m := v.Message(sel.Message); m != nil {
 			ins.describeMessage(m)
-			return
-		}
-	case thing.Cell:
-		if s := v.Server(sel.Server); s != nil && s.Raft.Entry(sel.Index) != nil {
-			ins.describeCell(s, sel.Index)
 			return
 		}
 	case thing.Link:

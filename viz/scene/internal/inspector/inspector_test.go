@@ -50,7 +50,7 @@ func TestInspectorDescribesEverything(t *testing.T) {
 
 func TestInspectorReportsAVanishedSelection(t *testing.T) {
 	f := scenetest.PartitionView()
-	for _, th := range []scene.Thing{scene.ThingServer(9), scene.ThingClient(77), scene.ThingMessage(1), scene.ThingCell(2, 99), scene.ThingCell(2, 0)} {
+	for _, th := range []scene.Thing{scene.ThingServer(9), scene.ThingClient(77), scene.ThingMessage(1), scene.ThingCell(9, 1)} {
 		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: th}}
 		fr.Inspector(draw.Rect{W: 316, H: 500}, 0)
 		if n := fr.Tree.Find("inspector"); n.Label != "CLUSTER" {

@@ -2,28 +2,8 @@ package inspector
 
 import (
 	"raftarium/netsim/cluster"
-	"raftarium/raft"
 	"raftarium/viz/scene/internal/facts"
 )
-
-// describeConfig adds the rows about an entry with a configuration.
-func (ins *inspector) describeConfig(data []byte) {
-	c, err := raft.DecodeConfig(data)
-	if err != nil {
-		ins.addIn("configuration", "invalid", ins.Theme.Danger)
-		return
-	}
-	t := &ins.Texts
-	if len(c.Outgoing) > 0 {
-		ins.add("C-old", t.Begin().Members(c.Outgoing, "S").End())
-		ins.add("C-new", t.Begin().Members(c.Voters, "S").End())
-	} else {
-		ins.add("voters", t.Begin().Members(c.Voters, "S").End())
-	}
-	if len(c.Learners) > 0 {
-		ins.add("learners", t.Begin().Members(c.Learners, "S").End())
-	}
-}
 
 // describeMembers adds the rows about the configuration of a server.
 func (ins *inspector) describeMembers(s *cluster.ServerView) {

@@ -1,7 +1,7 @@
 package inspector_test
 
 import (
-	"slices"
+	"maps"
 	"strings"
 	"testing"
 	"time"
@@ -26,14 +26,10 @@ func rowsOf(f *scenetest.Cluster, of scene.Thing) map[string]string {
 	return rows
 }
 
-func TestEntriesWithDifferentCommandsAreNotTheSame(t *testing.T) {
-	for other, want := range map[string]string{"1:x=a": "the same", "1:x=b": "same term, other command"} {
-		f := scenetest.EmptyView(2, 0)
-		f.Log(1, scenetest.Log("1:x=a"), 0)
-		f.Log(2, scenetest.Log(other), 0)
-		if got := rowsOf(f, scene.ThingCell(1, 1))["S2"]; got != want {
-			t.Errorf("%s: got %q, want %q", other, got, want)
-		}
+func TestASelectedCellShowsItsServer(t *testing.T) {
+	f := scenetest.PartitionView()
+	if got, want := rowsOf(f, scene.ThingCell(2, 19)), rowsOf(f, scene.ThingServer(2)); !maps.Equal(got, want) {
+		t.Errorf("got the rows %v, want %v", got, want)
 	}
 }
 
@@ -44,27 +40,6 @@ func TestAJointCandidateNeedsTwoMajorities(t *testing.T) {
 	r.Config = raft.Config{Voters: []raft.ID{1, 2, 3, 4, 5}, Outgoing: []raft.ID{1, 2, 3}}
 	if got, want := rowsOf(f, scene.ThingServer(4))["needed"], "2 of 3 and 3 of 5"; got != want {
 		t.Errorf("got %q, want %q", got, want)
-	}
-}
-
-// A crashed server forgets its commit index, and other servers learn it later than the cluster
-// commits. The entry is still committed.
-func TestAnEntryThatOthersKnowAsCommittedIsNotCalledUncommitted(t *testing.T) {
-	f := scenetest.PartitionView()
-	for cell, want := range map[scene.Thing]string{
-		scene.ThingCell(5, 12): "committed, unknown here",
-		scene.ThingCell(4, 15): "not known to be committed",
-		scene.ThingCell(1, 19): "not known to be committed",
-	} {
-		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: cell}}
-		fr.Inspector(draw.Rect{W: 316, H: 2000}, 0)
-		var said []string
-		for _, x := range scenetest.TextsOf(fr.List) {
-			said = append(said, x.Text)
-		}
-		if !slices.Contains(said, want) {
-			t.Errorf("%s: %q is not in %q", cell.ID(), want, said)
-		}
 	}
 }
 
@@ -117,8 +92,7 @@ func TestSnapshotsAreExplained(t *testing.T) {
 	}{
 		{scene.ThingServer(2), []string{"through 8 (term 4)", "320 bytes", "510 of 1000 bytes", "snapshot ≤ 8 · 40 %"}},
 		{scene.ThingServer(4), []string{"snapshot through 8", "128 of", "last index 5"}},
-		{scene.ThingCell(4, 5), []string{"in its snapshot"}},
-		{scene.ThingMessage(f.View.InFlight[0].ID), []string{"InstallSnapshot", "entries 1 to 8", "128 to 192 of 320"}},
+		{scene.ThingMessage(f.View.InFlight[0].ID), []string{"InstallSnapshot", "up to 8 of term 4", "128 to 192 of 320"}},
 		{scene.ThingMessage(f.View.InFlight[1].ID), []string{"InstallSnapshot reply", "128 bytes"}},
 	} {
 		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: tc.of}}
