@@ -46,7 +46,7 @@ var entries = []Entry{
 		Forms:   []string{"commits", "committed", "committing", "commitment"},
 		Chapter: "lesson-1",
 		Definition: "A command is committed when it is final: no crash and no change of the server in charge can undo it. " +
-			"This needs copies on more than half of the servers.",
+			"This needs copies on more than half of the servers, and the server in charge learns a little later that it is final.",
 	},
 	{
 		Word:    "commit index",

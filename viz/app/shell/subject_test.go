@@ -47,7 +47,7 @@ func TestTheSentencePointsDuringTheFourClicks(t *testing.T) {
 		watch(8)
 		r.Apply(script.Heal{})
 		watch(10)
-		if !shapes[headline.Letter] || !shapes[headline.Leader] || !badges["3 of 5"] {
+		if !shapes[headline.Letter] || !shapes[headline.Leader] || !badges["on 3 of 5"] {
 			t.Errorf("%v: the chips have the shapes %v, and the badges are %v", size, shapes, badges)
 		}
 	}
