@@ -11,6 +11,8 @@ type direction struct {
 	// islands means that a partition is the subject, so the servers glide to its sides as in free play.
 	// In the other lessons, they keep their places.
 	islands bool
+	// asksForMajorities means that the headings of a partition would answer its questions.
+	asksForMajorities bool
 	// details has the details of the picture that the lesson speaks of. It leaves out the others.
 	details scene.Details
 	// cells has the cells to frame at a stop whose words do not name them as "entry 3", by its number from 1.
@@ -105,7 +107,7 @@ var course = map[string]direction{
 		},
 	},
 	"lesson-7": {
-		details: scene.DetailLogs | scene.DetailCommitIndex | scene.DetailValues | scene.DetailVotes,
+		details: scene.DetailLogs | scene.DetailValues | scene.DetailVotes,
 		watch: map[int]string{
 			3: "Watch S2 time out and collect votes.",
 			4: "Watch the no-op reach the followers, and the cells turn solid.",
@@ -131,6 +133,8 @@ var course = map[string]direction{
 		},
 	},
 	"lesson-10": {
+		asksForMajorities: true,
+
 		islands: true,
 		details: scene.DetailLogs | scene.DetailVotes,
 		watch: map[int]string{
@@ -141,7 +145,7 @@ var course = map[string]direction{
 		},
 	},
 	"lesson-11": {
-		details: scene.DetailLogs | scene.DetailCommitIndex | scene.DetailValues,
+		details: scene.DetailLogs | scene.DetailValues,
 		watch: map[int]string{
 			2: "Watch the reply of S3.",
 			4: "Watch the dot below the log of S3.",

@@ -92,13 +92,12 @@ func (st *stage) train(list []bead, m *cluster.MessageView) []bead {
 // beads places the beads of a message behind its tip. A bead that would cover a text has no letter.
 func (st *stage) beads(g *Geometry, w *path, at *spot, beads []bead, r float32) {
 	ops := st.mem.carried[:0]
-	someStandOut := st.Highlights() || st.in.Subject.Operation.Kind == thing.Operation
-	if at.lettered && someStandOut {
+	if at.lettered && (st.Highlights() || st.subjectOperation().Kind == thing.Operation) {
 		ops = st.Entries.AppendCarried(ops, at.m)
 		st.mem.carried = ops
 	}
 	for i := range min(len(beads), len(ops)) {
-		st.emphasize(&beads[i], st.weightOf(ops[i]))
+		beads[i].halo = st.isSubject(ops[i])
 	}
 
 	if at.head >= 0 {
@@ -137,38 +136,7 @@ func (st *stage) takeLetterRoom(g *Geometry, b *bead, r float32) bool {
 	return true
 }
 
-// letterWeight is the weight of a letter, given the subject.
-type letterWeight uint8
-
-const (
-	letterUsual letterWeight = iota
-	letterStressed
-	letterQuiet
-)
-
-// weightOf returns the weight of an operation's letter. While the user points at an operation, the
-// subject stresses none.
-func (st *stage) weightOf(op facts.OpID) letterWeight {
-	subject := &st.in.Subject.Operation
-	switch {
-	case subject.Kind != thing.Operation || st.Highlights():
-		return letterUsual
-	case op == facts.OpID{Client: subject.Client, Seq: subject.Seq}:
-		return letterStressed
-	}
-	return letterQuiet
-}
-
-// emphasize gives a bead a halo, or paler colours in which its letter stays legible.
-func (st *stage) emphasize(b *bead, e letterWeight) {
-	switch th := st.Theme; {
-	case e == letterStressed:
-		b.halo = true
-	case e == letterUsual:
-	case b.fill == th.Text:
-		b.fill = th.Dim
-	case b.ink == th.OnTerm:
-		b.fill = b.fill.Mix(th.Background, 0.62)
-		b.ink = th.Text
-	}
+// isSubject reports whether an operation has the frame of the subject. While the user points at an operation, none has.
+func (st *stage) isSubject(op facts.OpID) bool {
+	return st.subjectOperation() == thing.OfOperation(op.Client, op.Seq) && !st.Highlights()
 }
