@@ -217,48 +217,58 @@ func whole(v float32) (pixels, rest float32) {
 	return pixels, v - pixels
 }
 
-func (b *builder) rectFill(d device, radius float32, c color, hidden bool) {
-	if w, h := d.x1-d.x0, d.y1-d.y0; w <= spriteSide && h <= spriteSide {
-		x, fx := whole(d.x0)
-		y, fy := whole(d.y0)
-		if s := b.atlas.sprite(&spriteKey{kind: rectFill, hidden: hidden, fx: fx, fy: fy, w: w, h: h, r: radius}); s != nil {
-			if !s.known {
-				v0, i0 := len(b.v), len(b.i)
-				b.roundRect(device{fx, fy, fx + w, fy + h}, radius)
-				b.fill(opaque, hidden)
-				b.keep(s, v0, i0)
-			}
-			if s.known {
-				b.stamp(&s.glyph, x, y, c)
-				return
-			}
-		}
+// stampSprite draws a shape from its sprite, and reports whether the atlas has room for that. At the first use of the
+// sprite, build must draw the shape in the colour opaque.
+func (b *builder) stampSprite(key *spriteKey, x, y float32, c color, build func()) bool {
+	s := b.atlas.sprite(key)
+	if s == nil {
+		return false
 	}
-	b.roundRect(d, radius)
-	b.fill(c, hidden)
+	if !s.known {
+		v0, i0 := len(b.v), len(b.i)
+		build()
+		b.keep(s, v0, i0)
+	}
+	if s.known {
+		b.stamp(&s.glyph, x, y, c)
+	}
+	return s.known
+}
+
+func (b *builder) rectFill(d device, radius float32, c color, hidden bool) {
+	w, h := d.x1-d.x0, d.y1-d.y0
+	x, fx := whole(d.x0)
+	y, fy := whole(d.y0)
+	key := spriteKey{kind: rectFill, hidden: hidden, fx: fx, fy: fy, w: w, h: h, r: radius}
+	build := func() {
+		b.roundRect(device{fx, fy, fx + w, fy + h}, radius)
+		b.fill(opaque, hidden)
+	}
+	if max(w, h) > spriteSide || !b.stampSprite(&key, x, y, c, build) {
+		b.roundRect(d, radius)
+		b.fill(c, hidden)
+	}
 }
 
 func (b *builder) rectStroke(d device, radius float32, st strokeStyle) {
-	if w, h := d.x1-d.x0, d.y1-d.y0; w <= spriteSide && h <= spriteSide {
-		x, fx := whole(d.x0)
-		y, fy := whole(d.y0)
-		if s := b.atlas.sprite(&spriteKey{kind: rectStroke, fx: fx, fy: fy, w: w, h: h, r: radius, stroke: st.width, dash: st.dash, gap: st.gap}); s != nil {
-			if !s.known {
-				v0, i0 := len(b.v), len(b.i)
-				b.roundRect(device{fx, fy, fx + w, fy + h}, radius)
-				own := st
-				own.color = opaque
-				b.stroke(own)
-				b.keep(s, v0, i0)
-			}
-			if s.known {
-				b.stamp(&s.glyph, x, y, st.color)
-				return
-			}
-		}
+	w, h := d.x1-d.x0, d.y1-d.y0
+	x, fx := whole(d.x0)
+	y, fy := whole(d.y0)
+	key := spriteKey{kind: rectStroke, fx: fx, fy: fy, w: w, h: h, r: radius, stroke: st.width, dash: st.dash, gap: st.gap}
+	build := func() {
+		b.roundRect(device{fx, fy, fx + w, fy + h}, radius)
+		b.stroke(st.forSprite())
 	}
-	b.roundRect(d, radius)
-	b.stroke(st)
+	if max(w, h) > spriteSide || !b.stampSprite(&key, x, y, st.color, build) {
+		b.roundRect(d, radius)
+		b.stroke(st)
+	}
+}
+
+// forSprite returns the style without its colour, which each stamp of the sprite adds.
+func (st strokeStyle) forSprite() strokeStyle {
+	st.color = opaque
+	return st
 }
 
 func (b *builder) circle(c *draw.Cmd) {
@@ -288,47 +298,31 @@ func shifted(v float32) (pixels, rest float32) {
 }
 
 func (b *builder) disc(x, y, r float32, c color, hidden bool) {
-	if 2*r <= spriteSide {
-		px, fx := shifted(x)
-		py, fy := shifted(y)
-		if s := b.atlas.sprite(&spriteKey{kind: circleFill, hidden: hidden, fx: fx, fy: fy, r: r}); s != nil {
-			if !s.known {
-				v0, i0 := len(b.v), len(b.i)
-				b.circlePath(fx, fy, r)
-				b.fill(opaque, hidden)
-				b.keep(s, v0, i0)
-			}
-			if s.known {
-				b.stamp(&s.glyph, px, py, c)
-				return
-			}
-		}
+	px, fx := shifted(x)
+	py, fy := shifted(y)
+	key := spriteKey{kind: circleFill, hidden: hidden, fx: fx, fy: fy, r: r}
+	build := func() {
+		b.circlePath(fx, fy, r)
+		b.fill(opaque, hidden)
 	}
-	b.circlePath(x, y, r)
-	b.fill(c, hidden)
+	if 2*r > spriteSide || !b.stampSprite(&key, px, py, c, build) {
+		b.circlePath(x, y, r)
+		b.fill(c, hidden)
+	}
 }
 
 func (b *builder) ring(x, y, r float32, st strokeStyle) {
-	if 2*r+st.width <= spriteSide {
-		px, fx := shifted(x)
-		py, fy := shifted(y)
-		if s := b.atlas.sprite(&spriteKey{kind: circleStroke, fx: fx, fy: fy, r: r, stroke: st.width, dash: st.dash, gap: st.gap}); s != nil {
-			if !s.known {
-				v0, i0 := len(b.v), len(b.i)
-				b.circlePath(fx, fy, r)
-				own := st
-				own.color = opaque
-				b.stroke(own)
-				b.keep(s, v0, i0)
-			}
-			if s.known {
-				b.stamp(&s.glyph, px, py, st.color)
-				return
-			}
-		}
+	px, fx := shifted(x)
+	py, fy := shifted(y)
+	key := spriteKey{kind: circleStroke, fx: fx, fy: fy, r: r, stroke: st.width, dash: st.dash, gap: st.gap}
+	build := func() {
+		b.circlePath(fx, fy, r)
+		b.stroke(st.forSprite())
 	}
-	b.circlePath(x, y, r)
-	b.stroke(st)
+	if 2*r+st.width > spriteSide || !b.stampSprite(&key, px, py, st.color, build) {
+		b.circlePath(x, y, r)
+		b.stroke(st)
+	}
 }
 
 func (b *builder) arc(c *draw.Cmd) {

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/scenetest"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"

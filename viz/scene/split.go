@@ -2,7 +2,7 @@ package scene
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 )
 
 // Split divides an area between the cluster and the logs of n servers. The logs are at the right,

@@ -10,6 +10,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/rule"
 )
@@ -138,7 +139,7 @@ func FirstConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 // FirstCommittedConflict returns the first index at which a log has another entry than the committed one, or 0.
 func FirstCommittedConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 	e := firstEntry(s, func(e *raft.Entry) bool { return !IsCommitted(v, PositionOf(e)) })
-	if e == nil || committedTerm(v, e.Index) == 0 {
+	if e == nil || facts.CommittedTerm(v, e.Index) == 0 {
 		return 0
 	}
 	return e.Index
@@ -146,8 +147,8 @@ func FirstCommittedConflict(v *cluster.View, s *cluster.ServerView) raft.Index {
 
 // rivalOf returns a safe entry that no log can have together with an entry, or the zero value.
 func rivalOf(v *cluster.View, entry Position) Position {
-	lastCommitted := raft.Index(sort.Search(int(entry.Index), func(i int) bool { return committedTerm(v, raft.Index(i+1)) == 0 }))
-	if rival := (Position{lastCommitted, committedTerm(v, lastCommitted)}); rival.excludes(entry) {
+	lastCommitted := raft.Index(sort.Search(int(entry.Index), func(i int) bool { return facts.CommittedTerm(v, raft.Index(i+1)) == 0 }))
+	if rival := (Position{lastCommitted, facts.CommittedTerm(v, lastCommitted)}); rival.excludes(entry) {
 		return rival
 	}
 

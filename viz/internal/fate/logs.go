@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 )
 
 // Position identifies an entry while the run has no violation.
@@ -32,20 +33,12 @@ func (p Position) excludes(entry Position) bool {
 
 // IsCommitted reports whether the cluster has committed an entry.
 func IsCommitted(v *cluster.View, entry Position) bool {
-	return committedTerm(v, entry.Index) == entry.Term
-}
-
-func committedTerm(v *cluster.View, index raft.Index) raft.Term {
-	if v.Ledger == nil {
-		return 0
-	}
-	return v.Ledger.CommittedTerm(index)
+	return facts.CommittedTerm(v, entry.Index) == entry.Term
 }
 
 // Has reports whether the row of a server shows an entry.
 func Has(s *cluster.ServerView, entry Position) bool {
-	e := s.Raft.Entry(entry.Index)
-	return e != nil && e.Term == entry.Term
+	return facts.Stores(s, &raft.Entry{Index: entry.Index, Term: entry.Term})
 }
 
 func hasOnDisk(v *cluster.View, id raft.ID, entry Position) bool {
@@ -65,12 +58,7 @@ func isProvedSafe(v *cluster.View, entry Position) bool {
 }
 
 // end returns the last entry of a server's log.
-func end(s *cluster.ServerView) Position {
-	if e := s.Raft.Entry(s.Raft.Last()); e != nil {
-		return PositionOf(e)
-	}
-	return Position{s.Raft.Snapshot.Index, s.Raft.Snapshot.Term}
-}
+func end(s *cluster.ServerView) Position { return Position{s.Raft.Last(), facts.LastTerm(s)} }
 
 // endOnDisk returns the last entry of the log that a crash would leave.
 func endOnDisk(v *cluster.View, s *cluster.ServerView) Position {
@@ -101,7 +89,7 @@ func among(ids []raft.ID, meets func(raft.ID) bool) (found []raft.ID) {
 func membershipIsChanging(v *cluster.View) bool {
 	for i := range v.Servers {
 		st := &v.Servers[i].Raft
-		for index := st.Last(); st.Entry(index) != nil && committedTerm(v, index) == 0; index-- {
+		for index := st.Last(); st.Entry(index) != nil && facts.CommittedTerm(v, index) == 0; index-- {
 			if st.Entry(index).Kind == raft.EntryConfig {
 				return true
 			}

@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 )
 
 // Reason is the short reason for a fate. It counts only the copies on disks. The zero value is none.
@@ -56,7 +57,7 @@ func Why(v *cluster.View, e *raft.Entry, f Fate) Reason {
 	}
 
 	r.OfEarlierTerm = slices.ContainsFunc(v.Servers, func(s cluster.ServerView) bool {
-		leadsLaterTerm := s.Up && s.Raft.Role == raft.Leader && s.Raft.Term > entry.Term
+		leadsLaterTerm := facts.Leads(&s) && s.Raft.Term > entry.Term
 		return leadsLaterTerm || end(&s).Term > entry.Term
 	})
 	return r

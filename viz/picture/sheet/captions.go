@@ -11,6 +11,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/diagnosis"
 	"raftarium/viz/internal/caption/voice"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene"
 )
 
@@ -209,11 +210,7 @@ func (c *captioner) belongsToTheStory(n *cluster.Note) bool {
 }
 
 func (c *captioner) commitsANoOp(n *cluster.Note) bool {
-	leader := c.view.Server(n.Server)
-	if leader == nil { // it has committed its own removal
-		return false
-	}
-	e := leader.Raft.Entry(n.Index)
+	e := facts.EntryAt(&c.view, n.Server, n.Index) // the leader may have committed its own removal
 	return e != nil && e.Kind == raft.EntryNoOp
 }
 

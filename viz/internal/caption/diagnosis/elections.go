@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/rule"
 )
@@ -45,8 +46,8 @@ func (r *Run) hasEqualTimeouts() bool {
 // missingMajority is ElectionObstacle if there is no possible candidate.
 func (r *Run) missingMajority() Obstacle {
 	voters := r.Config.Voters
-	up := Count(voters, func(id raft.ID) bool { return isUp(r.Server(id)) })
-	running := Count(voters, func(id raft.ID) bool { return IsRunning(r.Server(id)) })
+	up := Count(voters, func(id raft.ID) bool { return facts.IsUp(r.Server(id)) })
+	running := Count(voters, func(id raft.ID) bool { return facts.IsRunning(r.Server(id)) })
 	o := Obstacle{Remedy: cmp.Or(r.QuorumRemedy(voters), r.QuorumRemedy(r.Config.Outgoing))}
 	switch {
 	case !slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return s.Up }):
@@ -63,7 +64,7 @@ func (r *Run) missingMajority() Obstacle {
 		o.Cut = IsMajority(running, len(voters)) && len(r.Network.Cuts) > 0
 		o.OneWay = slices.ContainsFunc(voters, func(id raft.ID) bool {
 			s := r.Server(id)
-			return IsRunning(s) && IsMajority(r.Reach(s).Outgoing, len(voters))
+			return facts.IsRunning(s) && IsMajority(r.Reach(s).Outgoing, len(voters))
 		})
 	}
 	return o
@@ -73,7 +74,7 @@ func (r *Run) missingMajority() Obstacle {
 func (r *Run) possibleCandidates() (candidates []*cluster.ServerView) {
 	for i := range r.Servers {
 		s := &r.Servers[i]
-		if mayLead := s.Standing == cluster.Voter || s.Standing == cluster.Leaving; mayLead && s.Quorum {
+		if facts.HasVote(s) && s.Quorum {
 			candidates = append(candidates, s)
 		}
 	}
@@ -83,15 +84,15 @@ func (r *Run) possibleCandidates() (candidates []*cluster.ServerView) {
 // campaignsInVain reports whether a voter starts a new term with each timeout, and no vote of a
 // crashed server can still help a candidate. With pre-vote, the terms would stay.
 func (r *Run) campaignsInVain() bool {
-	isDown := func(id raft.ID) bool { return !isUp(r.Server(id)) }
+	isDown := func(id raft.ID) bool { return !facts.IsUp(r.Server(id)) }
 	campaigns := false
 	for i := range r.Servers {
 		s := &r.Servers[i]
-		keepsItsTerm := IsRunning(s) && s.Standing != cluster.Voter && s.Election.Running
+		keepsItsTerm := facts.IsRunning(s) && s.Standing != cluster.Voter && s.Election.Running
 		if keepsItsTerm || s.Up && slices.ContainsFunc(s.Raft.Votes, isDown) {
 			return false
 		}
-		campaigns = campaigns || IsRunning(s) && s.Standing == cluster.Voter && s.Election.Running && !s.DiskFull
+		campaigns = campaigns || facts.IsRunning(s) && s.Standing == cluster.Voter && s.Election.Running && !s.DiskFull
 	}
 	voteOnItsWay := slices.ContainsFunc(r.InFlight, func(m cluster.MessageView) bool {
 		_, isVote := m.Payload.(*raft.RequestVoteReply)
@@ -105,7 +106,7 @@ func (r *Run) electionsKeepFailing(candidates []*cluster.ServerView) bool {
 	const failedTerms = 5 // without a leader's entry
 	var term, led raft.Term
 	for _, s := range candidates {
-		term, led = max(term, s.Raft.Term), max(led, LastTerm(s))
+		term, led = max(term, s.Raft.Term), max(led, facts.LastTerm(s))
 	}
 	return r.NeedsElection() && (r.IsStalled() || term >= led+failedTerms && r.isQuietFor(r.Timing.ElectionMax))
 }
@@ -123,10 +124,10 @@ func (r *Run) NeedsElection() bool {
 	hadTime := false
 	for i := range r.Servers {
 		switch s := &r.Servers[i]; {
-		case !IsRunning(s):
-		case Leads(s):
+		case !facts.IsRunning(s):
+		case facts.Leads(s):
 			return false
-		case s.Standing == cluster.Voter || s.Standing == cluster.Leaving:
+		case facts.HasVote(s):
 			campaigns := s.Raft.Term > l.Raft.Term || len(s.Raft.PreVotes) > 0
 			hadTime = hadTime || campaigns || r.isQuietFor(r.longestTimeout(s))
 		}
@@ -137,5 +138,5 @@ func (r *Run) NeedsElection() bool {
 // hasLaterVoters reports whether a running server has a later configuration than the leader. The view
 // counts the voters of the leader, so its majorities are then uncertain.
 func (r *Run) hasLaterVoters(l *cluster.ServerView) bool {
-	return slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return IsRunning(&s) && s.Raft.ConfigIndex > l.Raft.ConfigIndex })
+	return slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return facts.IsRunning(&s) && s.Raft.ConfigIndex > l.Raft.ConfigIndex })
 }

@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/rule"
 )
@@ -145,11 +146,8 @@ func (r *Run) heartbeatArrivals(l, follower *cluster.ServerView) (arrivals []tim
 
 // OldLeader returns a leader beside the one of the highest term, or nil.
 func (r *Run) OldLeader() *cluster.ServerView {
-	l := r.Leader()
-	for i := range r.Servers {
-		if s := &r.Servers[i]; s != l && Leads(s) {
-			return s
-		}
+	if old := r.OldLeaders(); len(old) > 0 {
+		return r.Server(old[0])
 	}
 	return nil
 }
@@ -158,7 +156,7 @@ func (r *Run) OldLeader() *cluster.ServerView {
 func (r *Run) OldLeaders() (ids []raft.ID) {
 	l := r.Leader()
 	for i := range r.Servers {
-		if s := &r.Servers[i]; s != l && Leads(s) {
+		if s := &r.Servers[i]; s != l && facts.Leads(s) {
 			ids = append(ids, s.ID)
 		}
 	}
@@ -167,5 +165,5 @@ func (r *Run) OldLeaders() (ids []raft.ID) {
 
 // ChecksQuorum reports whether a server is a leader that steps down if it hears from no majority.
 func ChecksQuorum(v *cluster.View, s *cluster.ServerView) bool {
-	return Leads(s) && s.CheckQuorum.Running && !rule.IsOff(v, rule.CheckQuorum)
+	return facts.Leads(s) && s.CheckQuorum.Running && !rule.IsOff(v, rule.CheckQuorum)
 }

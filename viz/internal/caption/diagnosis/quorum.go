@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 )
 
 // IsMajority reports whether n of some voters are a majority. Exactly half are none.
@@ -22,23 +23,9 @@ func Count(ids []raft.ID, passes func(raft.ID) bool) (n int) {
 	return n
 }
 
-func isUp(s *cluster.ServerView) bool { return s != nil && s.Up }
-
-// IsRunning reports whether a server is up and not paused. s may be nil.
-func IsRunning(s *cluster.ServerView) bool { return isUp(s) && !s.Paused }
-
-// Leads reports whether a server is a leader. s may be nil.
-func Leads(s *cluster.ServerView) bool { return isUp(s) && s.Raft.Role == raft.Leader }
-
-// LeadsTerm is Leads for one term.
-func LeadsTerm(s *cluster.ServerView, term raft.Term) bool { return Leads(s) && s.Raft.Term == term }
-
-// LastTerm returns the term of the last entry of a log, or that of its snapshot.
-func LastTerm(s *cluster.ServerView) raft.Term {
-	if log := s.Raft.Log; len(log) > 0 {
-		return log[len(log)-1].Term
-	}
-	return s.Raft.Snapshot.Term
+// LeadsTerm is [facts.Leads] for one term.
+func LeadsTerm(s *cluster.ServerView, term raft.Term) bool {
+	return facts.Leads(s) && s.Raft.Term == term
 }
 
 // configOf returns the configuration of a server, or that of the cluster if it has none yet.
@@ -102,7 +89,7 @@ func (r *Run) ClientReaches(c kv.ClientID, to raft.ID) bool {
 
 // Connected reports whether a server exchanges messages with another one, or with itself.
 func (r *Run) Connected(s, other *cluster.ServerView) bool {
-	return IsRunning(other) && r.LinkWorks(s.ID, other.ID) && r.LinkWorks(other.ID, s.ID)
+	return facts.IsRunning(other) && r.LinkWorks(s.ID, other.ID) && r.LinkWorks(other.ID, s.ID)
 }
 
 // Group describes the voters of which a majority is needed.
@@ -150,7 +137,7 @@ func (r *Run) Reach(s *cluster.ServerView) Reach {
 		reach.Voters.Kind = NewVoters
 	}
 	for _, id := range voters {
-		if id != s.ID && !IsRunning(r.Server(id)) {
+		if id != s.ID && !facts.IsRunning(r.Server(id)) {
 			continue
 		}
 		sends, receives := r.LinkWorks(s.ID, id), r.LinkWorks(id, s.ID)

@@ -8,6 +8,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/known"
 )
 
@@ -31,9 +32,7 @@ func (r *Run) stallTime() time.Duration {
 func (r *Run) isQuietFor(d time.Duration) bool { return r.Now.Sub(r.LastActionAt) > d }
 
 // HasWorkload reports whether the clients begin operations on their own.
-func (r *Run) HasWorkload() bool {
-	return r.Load.Workload != script.NoWorkload && r.Load.Workload != ""
-}
+func (r *Run) HasWorkload() bool { return facts.UnderLoad(r.View) }
 
 // HasBusyClient reports whether a client waits for a result.
 func (r *Run) HasBusyClient() bool {

@@ -4,6 +4,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 )
 
 // deafLeader follows a leader that blocks the cluster: see [Blocker].
@@ -32,7 +33,7 @@ func (d *deafLeader) follow(v *cluster.View) (p Problem, found bool) {
 // that could work without it. Otherwise it returns nil.
 func Blocker(v *cluster.View) *cluster.ServerView {
 	l := v.Leader()
-	if !runs(l) || l.Quorum || !v.Settled {
+	if !facts.IsRunning(l) || l.Quorum || !v.Settled {
 		return nil
 	}
 	blocked := 0

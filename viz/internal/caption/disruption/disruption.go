@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 )
 
 // Kind is the cause of a problem.
@@ -83,13 +84,11 @@ func isCut(v *cluster.View, from, to raft.ID) bool {
 	return v.IsCut(script.Endpoint{Server: from}, script.Endpoint{Server: to})
 }
 
-func runs(s *cluster.ServerView) bool { return s != nil && s.Up && !s.Paused }
-
 // Solved reports whether a replay with the extensions has shown that the problem is gone.
 func (p *Problem) Solved(v *cluster.View) bool {
 	old, leader := v.Server(p.Leader), v.Leader()
 	switch {
-	case !runs(old) || !runs(leader) || !leader.Quorum:
+	case !facts.IsRunning(old) || !facts.IsRunning(leader) || !leader.Quorum:
 		return false
 	case p.Kind == DeafLeader:
 		return old.Raft.Role != raft.Leader && leader.Raft.Term > p.Term

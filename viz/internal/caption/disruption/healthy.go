@@ -5,6 +5,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 )
 
 // healthyLeader follows a leader that has a majority, and all elections for later terms.
@@ -39,7 +40,7 @@ func (h *healthyLeader) follow(v *cluster.View, notes []cluster.Note) (p Problem
 	return p, found
 }
 
-func hasMajority(s *cluster.ServerView) bool { return runs(s) && s.Quorum && !s.DiskFull }
+func hasMajority(s *cluster.ServerView) bool { return facts.IsRunning(s) && s.Quorum && !s.DiskFull }
 
 // recordElection records the election of a server that gets no heartbeats. After any other election,
 // it stops following the leader.
@@ -89,7 +90,7 @@ func (h *healthyLeader) reachesOthers(v *cluster.View, s *cluster.ServerView) bo
 	for i := range v.Servers {
 		o := &v.Servers[i]
 		tellsLeader := o.ID == h.id || h.stood[o.ID] == 0 && !isCut(v, o.ID, h.id)
-		if runs(s) && runs(o) && tellsLeader && !isCut(v, s.ID, o.ID) {
+		if facts.IsRunning(s) && facts.IsRunning(o) && tellsLeader && !isCut(v, s.ID, o.ID) {
 			return true
 		}
 	}

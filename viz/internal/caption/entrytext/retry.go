@@ -9,6 +9,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/fate"
 	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/names"
@@ -36,7 +37,7 @@ func WasRetried(notes []cluster.Note, client kv.ClientID, seq uint64) bool {
 }
 
 func (d *describer) wasRetried() bool {
-	return isOfClient(&d.command) && WasRetried(d.Notes, d.command.Client, d.command.Seq)
+	return facts.IsOfClient(&d.command) && WasRetried(d.Notes, d.command.Client, d.command.Seq)
 }
 
 // applications is the story of a write in the committed log.
@@ -54,7 +55,7 @@ func (d *describer) applications() (a applications) {
 	hasAllExecutions := known.WholeRun(v) && known.Service(v) && (!d.OtherService || v.Verdict.ExactlyOnce)
 	isOwn := func(x *cluster.Execution) bool { return x.Client == c.Client && x.Seq == c.Seq }
 	own := slices.IndexFunc(v.Service.Executions, isOwn)
-	if !isOfClient(c) || !c.Op.Kind.Writes() || !hasAllExecutions || own < 0 {
+	if !facts.IsOfClient(c) || !c.Op.Kind.Writes() || !hasAllExecutions || own < 0 {
 		return a
 	}
 
@@ -170,6 +171,6 @@ func (d *describer) someLogHasCopy(meets func(*raft.Entry) bool) bool {
 
 // hasRequest reports whether an entry has the request of a command.
 func hasRequest(e *raft.Entry, c *kv.Command) bool {
-	own := commandOf(e)
+	own := facts.CommandOf(e)
 	return own.Client == c.Client && own.Seq == c.Seq
 }

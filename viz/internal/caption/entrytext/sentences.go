@@ -7,6 +7,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/fate"
 	"raftarium/viz/internal/known"
 	"raftarium/viz/internal/names"
@@ -141,7 +142,7 @@ func (d *describer) exclusion(rival fate.Position) string {
 	if !fate.IsCommitted(d.View, rival) {
 		sentence = fmt.Sprintf("%s at index %d can no longer be lost.", d.noun(e), e.Index)
 	}
-	if isOfClient(&d.command) && hasRequest(e, &d.command) {
+	if facts.IsOfClient(&d.command) && hasRequest(e, &d.command) {
 		sentence = "another copy of " + sentence
 	}
 	if rival.Index < d.entry.Index {

@@ -15,6 +15,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene"
 )
 
@@ -114,8 +115,8 @@ func DisputedTerm(v *cluster.View, index raft.Index, servers ...raft.ID) raft.Te
 		return 0
 	}
 	for _, id := range servers {
-		if s := v.Server(id); s != nil && s.Raft.Entry(index) != nil {
-			return s.Raft.Entry(index).Term
+		if e := facts.EntryAt(v, id, index); e != nil {
+			return e.Term
 		}
 	}
 	if l := v.Leader(); l != nil && l.Raft.Entry(index) != nil {

@@ -7,10 +7,10 @@ import (
 	"unicode/utf8"
 
 	"raftarium/kv"
-	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
 )
 
@@ -88,14 +88,13 @@ func isToken(s string) bool {
 // entryNoun names a log entry.
 func entryNoun(e *raft.Entry) noun {
 	n := noun{name: "an entry", link: "Explain", subject: story.Subject{Index: e.Index, Term: e.Term}}
-	c, err := kv.DecodeCommand(e.Data)
-	fromClient := err == nil && c.Client != 0 && c.Client != cluster.GivenClient && c.Seq != 0
+	c := facts.CommandOf(e)
 	switch {
 	case e.Kind == raft.EntryNoOp:
 		n.name = "a no-op"
 	case e.Kind == raft.EntryConfig:
 		n.name = "a configuration"
-	case fromClient:
+	case facts.IsOfClient(&c) && c.Seq != 0:
 		n = operationNoun(c.Client, c.Seq, c.Op)
 	}
 	n.index, n.term = e.Index, e.Term

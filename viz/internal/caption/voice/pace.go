@@ -9,6 +9,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/known"
 )
 
@@ -176,11 +177,11 @@ func (in *Instant) traffic() (hop time.Duration, hops float64) {
 // hopsFor returns the hops per second for a message, or 0 for a heartbeat or a repetition.
 func (in *Instant) hopsFor(m *cluster.MessageView) float64 {
 	from, to := in.Server(m.From.Server), in.Server(m.To.Server)
-	arrives := func() bool { return (to == nil || diagnosis.IsRunning(to)) && !in.IsCut(m.From, m.To) }
+	arrives := func() bool { return (to == nil || facts.IsRunning(to)) && !in.IsCut(m.From, m.To) }
 	follow := false
 	switch p := m.Payload.(type) {
 	case *kv.Request:
-		follow = p.Try <= 1 || diagnosis.Leads(to) && to.Quorum && arrives()
+		follow = p.Try <= 1 || facts.Leads(to) && to.Quorum && arrives()
 	case *kv.Reply:
 		c := in.Client(p.Client)
 		follow = p.Status == kv.OK || c != nil && c.Try == 1
@@ -190,7 +191,7 @@ func (in *Instant) hopsFor(m *cluster.MessageView) float64 {
 		}
 		follow = len(p.Entries) > 0 && arrives()
 	case *raft.AppendEntriesReply:
-		follow = diagnosis.Leads(to) && to.Quorum && firstUncommittedCommand(to) != nil
+		follow = facts.Leads(to) && to.Quorum && firstUncommittedCommand(to) != nil
 	case *raft.InstallSnapshot:
 		follow = arrives()
 	case *raft.PreVote, *raft.RequestVote, *raft.TimeoutNow:
@@ -198,7 +199,7 @@ func (in *Instant) hopsFor(m *cluster.MessageView) float64 {
 			return electionHops
 		}
 	case *raft.PreVoteReply, *raft.RequestVoteReply:
-		if to != nil && to.Quorum && !diagnosis.Leads(to) {
+		if to != nil && to.Quorum && !facts.Leads(to) {
 			return electionHops
 		}
 	}

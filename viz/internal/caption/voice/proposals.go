@@ -6,6 +6,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/known"
 )
 
@@ -84,7 +85,7 @@ func (in *Instant) isAboutToBeReplaced(l *cluster.ServerView) bool {
 // awaitsElection reports whether a server gets no heartbeats, and reaches a majority for an election.
 func (in *Instant) awaitsElection(s *cluster.ServerView) bool {
 	l := in.Leader()
-	getsHeartbeats := diagnosis.IsRunning(l) && in.LinkWorks(l.ID, s.ID)
+	getsHeartbeats := facts.IsRunning(l) && in.LinkWorks(l.ID, s.ID)
 	return s.Quorum && s.Election.Running && !getsHeartbeats
 }
 
@@ -136,7 +137,7 @@ func (in *Instant) survivesCrash(l *cluster.ServerView) bool {
 	voters := in.Voters(l)
 	others := diagnosis.Count(voters, func(id raft.ID) bool {
 		s := in.Server(id)
-		return id != l.ID && diagnosis.IsRunning(s) && !s.DiskFull
+		return id != l.ID && facts.IsRunning(s) && !s.DiskFull
 	})
 	return diagnosis.IsMajority(others, len(voters))
 }

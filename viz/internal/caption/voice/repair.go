@@ -7,7 +7,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/internal/caption/diagnosis"
+	"raftarium/viz/internal/facts"
 )
 
 // This file foresees the news after a partition has healed: the old leader steps down, its entry is
@@ -47,7 +47,7 @@ func (v *Voice) untilRepairNews(in *Instant) (left time.Duration, ok bool) {
 // hopsToStepDown is the hopCounter for an old leader that hears of a later term.
 func (in *Instant) hopsToStepDown(m *cluster.MessageView) (hops int, ok bool) {
 	to := in.Server(m.To.Server)
-	if !diagnosis.IsRunning(to) || !diagnosis.Leads(to) {
+	if !facts.IsRunning(to) || !facts.Leads(to) {
 		return 0, false
 	}
 	switch p := m.Payload.(type) {
@@ -63,7 +63,7 @@ func (in *Instant) hopsToStepDown(m *cluster.MessageView) (hops int, ok bool) {
 func (in *Instant) hopsToOverwrite(m *cluster.MessageView) (hops int, ok bool) {
 	hasConflict := func(id raft.ID, from raft.Index) bool {
 		s := in.Server(id)
-		return diagnosis.IsRunning(s) && slices.ContainsFunc(uncommitted(s), func(e raft.Entry) bool {
+		return facts.IsRunning(s) && slices.ContainsFunc(uncommitted(s), func(e raft.Entry) bool {
 			return e.Index >= from && e.Kind == raft.EntryCommand && in.conflicts(&e)
 		})
 	}

@@ -6,6 +6,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene"
 )
 
@@ -36,11 +37,10 @@ func (l *lastEvent) find(trace Trace, v *cluster.View, t scene.Thing) netsim.Rec
 	case scene.Message:
 		concerns = func(r *netsim.Record) bool { return r.Kind == netsim.Lost && r.Number == t.Message }
 	case scene.Cell:
-		server := v.Server(t.Server)
-		if server == nil || server.Raft.Entry(t.Index) == nil {
+		e := facts.EntryAt(v, t.Server, t.Index)
+		if e == nil {
 			return netsim.Record{}
 		}
-		e := server.Raft.Entry(t.Index)
 		q.term = e.Term
 		concerns = deliversEntry(t.Server, e)
 	default:
@@ -71,8 +71,7 @@ func happensAt(r *netsim.Record, node netsim.NodeID) bool {
 // deliversEntry returns a test for the events that bring an entry to a server: an AppendEntries
 // request with the entry, or a client's request with its command.
 func deliversEntry(server raft.ID, e *raft.Entry) func(r *netsim.Record) bool {
-	cmd, err := kv.DecodeCommand(e.Data)
-	isCommand := err == nil && e.Kind == raft.EntryCommand
+	cmd := facts.CommandOf(e)
 	return func(r *netsim.Record) bool {
 		if r.Kind != netsim.Delivery || r.Node != netsim.NodeID(server) {
 			return false
@@ -81,7 +80,7 @@ func deliversEntry(server raft.ID, e *raft.Entry) func(r *netsim.Record) bool {
 		case *raft.AppendEntries:
 			return carriesEntry(m, e)
 		case *kv.Request:
-			return isCommand && m.Client == cmd.Client && m.Seq == cmd.Seq
+			return m.Client == cmd.Client && m.Seq == cmd.Seq
 		}
 		return false
 	}

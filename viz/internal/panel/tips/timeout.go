@@ -5,6 +5,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
@@ -17,7 +18,7 @@ func (in In) ignoredTip(a script.Timeout) Tip {
 	willing, sticky := 0, 0
 	for _, id := range voters {
 		switch s := in.View.Server(id); {
-		case s == nil || !s.Up || s.Paused:
+		case !facts.IsRunning(s):
 		case !s.Raft.Sticky || slices.Contains(asking, id):
 			willing++
 		case in.View.Leader() == nil && s.Sticky.Left <= in.View.Network.Latency.Max:

@@ -1,12 +1,12 @@
 package turns
 
 import (
-	"math"
 	"slices"
 	"strconv"
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -37,7 +37,7 @@ func ringRadius(g *scene.Geometry) float32 { return g.Radius + max(g.Radius*0.2,
 // addDecider adds the node of the deciding server.
 func (in *In) addDecider(c widget.Surface, g *scene.Geometry) {
 	if at, ok := g.ServerPos(in.Moment.Server); ok {
-		c.Add(ui.Node{ID: "moment/server", Role: ui.RoleText, Label: names.Server(in.Moment.Server) + " decides", Rect: square(at, ringRadius(g))})
+		c.Add(ui.Node{ID: "moment/server", Role: ui.RoleText, Label: names.Server(in.Moment.Server) + " decides", Rect: plane.Square(at, ringRadius(g))})
 	}
 }
 
@@ -47,7 +47,7 @@ func (in *In) freePlace(c widget.Surface, g *scene.Geometry, size, near draw.Poi
 	taken := g.Headings()
 	for i := range in.View.Servers {
 		at, _ := g.ServerPos(in.View.Servers[i].ID)
-		disc := square(at, ringRadius(g))
+		disc := plane.Square(at, ringRadius(g))
 		disc.H += c.Size(8) // its tag
 		taken = append(taken, disc)
 	}
@@ -61,25 +61,12 @@ func (in *In) freePlace(c widget.Surface, g *scene.Geometry, size, near draw.Poi
 	for y := g.Area.Y; y+size.Y <= g.Area.Y+g.Area.H; y += step {
 		for x := g.Area.X + 2; x+size.X <= g.Area.X+g.Area.W; x += step {
 			r := draw.Rect{X: x, Y: y, W: size.X, H: size.Y}
-			nearer := !found || distance(r.Center(), near) < distance(best.Center(), near)
-			if nearer && !slices.ContainsFunc(taken, func(t draw.Rect) bool { return !t.Intersect(r).Empty() }) {
+			nearer := !found || plane.Distance(r.Center(), near) < plane.Distance(best.Center(), near)
+			if nearer && !slices.ContainsFunc(taken, func(t draw.Rect) bool { return plane.Overlap(t, r) }) {
 				best = r
 				found = true
 			}
 		}
 	}
 	return best, found
-}
-
-func square(center draw.Point, radius float32) draw.Rect {
-	return draw.Rect{X: center.X - radius, Y: center.Y - radius, W: 2 * radius, H: 2 * radius}
-}
-
-func distance(a, b draw.Point) float32 {
-	return float32(math.Hypot(float64(b.X-a.X), float64(b.Y-a.Y)))
-}
-
-// between returns the point at a share of the way from a to b.
-func between(a, b draw.Point, share float32) draw.Point {
-	return draw.Point{X: a.X + (b.X-a.X)*share, Y: a.Y + (b.Y-a.Y)*share}
 }

@@ -4,10 +4,10 @@ import (
 	"bytes"
 	"slices"
 
-	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene"
 )
 
@@ -56,17 +56,15 @@ func (in *In) LostIndex() raft.Index {
 
 // sharesLeadership reports whether a server and another one lead the same term.
 func sharesLeadership(v *cluster.View, s *cluster.ServerView) bool {
-	leads := func(s *cluster.ServerView) bool { return s.Up && s.Raft.Role == raft.Leader }
-	return leads(s) && slices.ContainsFunc(v.Servers, func(other cluster.ServerView) bool {
-		return other.ID != s.ID && leads(&other) && other.Raft.Term == s.Raft.Term
+	return facts.Leads(s) && slices.ContainsFunc(v.Servers, func(other cluster.ServerView) bool {
+		return other.ID != s.ID && facts.Leads(&other) && other.Raft.Term == s.Raft.Term
 	})
 }
 
 // repeatsWrite reports whether an entry is a retry that took effect again on a server.
 func repeatsWrite(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
-	return e.Index <= s.KV.Applied && slices.ContainsFunc(v.Service.Repeats, func(x *cluster.Execution) bool {
-		return x.Index == e.Index && x.Term == e.Term && s.Outcome(x).Doubled()
-	})
+	x := facts.RepeatAt(v, s, e.Index)
+	return x != nil && x.Doubled()
 }
 
 // appliedDiffers reports whether a server has applied an entry, and another server a different one there.
@@ -88,9 +86,9 @@ func replacesPromise(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool 
 // index, or nil.
 func promisedClient(v *cluster.View, s *cluster.ServerView, index raft.Index) *cluster.ClientView {
 	for _, old := range s.Overwritten {
-		command, err := kv.DecodeCommand(old.Data)
+		command := facts.CommandOf(&old)
 		c := v.Client(command.Client)
-		if old.Index == index && err == nil && c != nil && c.Completed > 0 && c.Last.Seq == command.Seq {
+		if old.Index == index && c != nil && c.Completed > 0 && c.Last.Seq == command.Seq {
 			return c
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/names"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/internal/widget"
 	"raftarium/viz/scene"
 	"raftarium/viz/ui"
@@ -96,9 +97,9 @@ func (in *In) drawExchange(c widget.Surface, g *scene.Geometry, list draw.Rect) 
 	if !in.Narrow {
 		asker, _ := g.ServerPos(x.asker)
 		decider, _ := g.ServerPos(in.Moment.Server)
-		share := (ringRadius(g) + 4) / distance(decider, asker)
-		draw.Arrow(c.List, between(decider, asker, share), between(asker, decider, share), 2, 10, c.Theme.Accent)
-		r, ok = in.freePlace(c, g, box, between(decider, asker, 0.5))
+		share := (ringRadius(g) + 4) / plane.Distance(decider, asker)
+		draw.Arrow(c.List, plane.Mix(decider, asker, share), plane.Mix(asker, decider, share), 2, 10, c.Theme.Accent)
+		r, ok = in.freePlace(c, g, box, plane.Mix(decider, asker, 0.5))
 	}
 	if !ok {
 		return false

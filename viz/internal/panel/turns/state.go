@@ -11,6 +11,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/names"
 	"raftarium/viz/internal/rule"
 	"raftarium/viz/internal/widget"
@@ -169,8 +170,8 @@ func (in *In) lostWrites(s *cluster.ServerView) (chips []chip) {
 }
 
 func isWrite(e *raft.Entry) bool {
-	command, err := kv.DecodeCommand(e.Data)
-	return e.Kind == raft.EntryCommand && err == nil && command.Op.Kind.Writes()
+	command := facts.CommandOf(e)
+	return command.Client != 0 && command.Op.Kind.Writes()
 }
 
 func (in *In) logOnDisk(s *cluster.ServerView) (chips []chip) {
@@ -307,10 +308,7 @@ const highChip = 40
 // before their texts shorten.
 func chipWidths(c widget.Surface, texts []float32, room draw.Point) (widths []float32) {
 	const usualPadding, highWidth = 14, 78
-	var total float32
-	for _, width := range texts {
-		total += width
-	}
+	total := sum(texts)
 
 	for _, width := range texts {
 		padding := c.Size(usualPadding)

@@ -1,10 +1,10 @@
 package explanationjob
 
 import (
-	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/story"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene"
 )
 
@@ -26,12 +26,8 @@ func SubjectOf(v *cluster.View, t scene.Thing) story.Subject {
 // OperationIn returns the story of the operation in a log entry. It is the zero value if the entry has
 // no operation that a client sent.
 func OperationIn(e *raft.Entry) story.Subject {
-	if e.Kind != raft.EntryCommand {
-		return story.Subject{}
-	}
-	c, err := kv.DecodeCommand(e.Data)
-	sent := c.Client != 0 && c.Client != cluster.GivenClient && c.Seq != 0
-	if err != nil || !sent {
+	c := facts.CommandOf(e)
+	if !facts.IsOfClient(&c) || c.Seq == 0 {
 		return story.Subject{}
 	}
 	return story.Subject{Client: c.Client, Seq: c.Seq}

@@ -3,7 +3,7 @@ package canvas
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/words"
 	"raftarium/viz/ui"
 )

@@ -5,7 +5,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/thing"
 )
 

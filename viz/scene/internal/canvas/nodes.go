@@ -4,7 +4,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/scene/internal/words"
 	"raftarium/viz/ui"

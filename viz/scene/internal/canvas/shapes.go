@@ -2,7 +2,7 @@ package canvas
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 )
 
 // Cross draws the mark of a lost message or a cut link.

@@ -49,14 +49,19 @@ func (cv *Canvas) Shrunk(s string, font draw.Font, size, w float32) float32 {
 	return size
 }
 
-// FirstFit writes the first of the texts that fits into r, in the smallest font size.
-func (cv *Canvas) FirstFit(r draw.Rect, font draw.Font, ink draw.Color, texts ...string) {
+// Fitting returns the first of the texts that is at most w wide, or "".
+func (cv *Canvas) Fitting(w float32, font draw.Font, size float32, texts ...string) string {
 	for _, s := range texts {
-		if cv.Width(s, font, Small) <= r.W-cv.Pt(2) {
-			cv.Text(r.Center(), s, font, Small, draw.Center, ink)
-			return
+		if s != "" && cv.Width(s, font, size) <= w {
+			return s
 		}
 	}
+	return ""
+}
+
+// FirstFit writes the first of the texts that fits into r, in the smallest font size.
+func (cv *Canvas) FirstFit(r draw.Rect, font draw.Font, ink draw.Color, texts ...string) {
+	cv.Text(r.Center(), cv.Fitting(r.W-cv.Pt(2), font, Small, texts...), font, Small, draw.Center, ink)
 }
 
 // Wrapped writes a text in at most so many lines at the top of r, and returns its height. With the

@@ -4,7 +4,7 @@ package hidden
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
-	"raftarium/viz/scene/internal/words"
+	"raftarium/viz/internal/facts"
 )
 
 // Parts is a set of hidden parts. The drawing and the tree omit them.
@@ -33,5 +33,5 @@ func (p Parts) SpokenRole(s *cluster.ServerView) string {
 	if p.HidesRoleOf(s) {
 		return "running"
 	}
-	return words.Role(s)
+	return facts.Role(s)
 }

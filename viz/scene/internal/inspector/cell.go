@@ -6,8 +6,8 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/known"
-	"raftarium/viz/scene/internal/facts"
 )
 
 // describeCell adds the rows about a log entry of a server.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/text"
 	"raftarium/viz/ui"
 )

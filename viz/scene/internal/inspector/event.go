@@ -5,8 +5,8 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/known"
-	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/words"
 )
 

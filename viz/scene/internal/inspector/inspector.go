@@ -6,8 +6,8 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/thing"
 )
 

@@ -5,6 +5,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
 )
 
 // This file has the rows about a leader: its followers, its uncommitted entries and its reads.
@@ -60,7 +61,7 @@ func (ins *inspector) uncommittedRow(s *cluster.ServerView) {
 // leadership (section 8).
 func (ins *inspector) readRows(s *cluster.ServerView) {
 	t, th := &ins.Texts, ins.Theme
-	if !s.Up || s.Raft.Role != raft.Leader {
+	if !facts.Leads(s) {
 		return
 	}
 	switch {

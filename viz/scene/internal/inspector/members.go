@@ -3,7 +3,7 @@ package inspector
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/internal/facts"
 )
 
 // describeConfig adds the rows about an entry with a configuration.

@@ -5,15 +5,14 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/known"
-	"raftarium/viz/scene/internal/facts"
-	"raftarium/viz/scene/internal/words"
 )
 
 func (ins *inspector) describeServer(s *cluster.ServerView) {
 	t, r := &ins.Texts, &s.Raft
 	ins.cuts.Fill(ins.View)
-	ins.section(t.Begin().Str("SERVER ").Server(s.ID).Str(" · ").Str(strings.ToUpper(words.Role(s))).End())
+	ins.section(t.Begin().Str("SERVER ").Server(s.ID).Str(" · ").Str(strings.ToUpper(facts.Role(s))).End())
 	if !known.Internals(ins.View) {
 		ins.describeRecordedServer(s)
 		return
@@ -122,7 +121,7 @@ func (ins *inspector) quorumRow(s *cluster.ServerView) {
 			continue
 		}
 		voters++
-		answers := o.Up && !o.Paused && !ins.cuts.CutEitherWay(s.ID, o.ID)
+		answers := facts.IsRunning(o) && !ins.cuts.CutEitherWay(s.ID, o.ID)
 		if answers || o.ID == s.ID {
 			t.Server(o.ID).Str(" ")
 			reached++

@@ -8,9 +8,9 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
-	"raftarium/viz/scene/internal/plane"
 )
 
 // This file places the label and the term in a cell. label.go chooses and shortens the label.

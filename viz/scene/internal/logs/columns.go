@@ -7,11 +7,11 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/known"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/focus"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/words"
 	"raftarium/viz/text"
 )

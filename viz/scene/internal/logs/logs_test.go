@@ -11,8 +11,8 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/scenetest"
 	"raftarium/viz/ui"
 )

@@ -3,8 +3,8 @@ package logs
 import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/plane"
 )
 
 // noteLines is a note in one or two lines.

@@ -5,9 +5,9 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
-	"raftarium/viz/scene/internal/plane"
 )
 
 // This file chooses the distance of the cells, their pitch. Cells narrow in a few steps as the logs grow, and the

@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 )
 
 // In a lesson, the reasons of refusals take the place of the columns beside the cells. They never take
@@ -66,7 +67,7 @@ func (lt *table) reasonOf(s *cluster.ServerView) reason {
 
 func (lt *table) refusedVote(s *cluster.ServerView) reason {
 	r, t := &s.Refusal, &lt.Texts
-	if lt.in.Subject.Index > 0 && lt.leads(r.From) {
+	if lt.in.Subject.Index > 0 && facts.Leads(lt.View.Server(r.From)) {
 		return reason{} // the election is over, and the cross would seem to be about the framed entry
 	}
 	title := t.Begin().Str("No vote for ").Server(r.From).End()

@@ -6,9 +6,9 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
 )
@@ -149,12 +149,9 @@ func (lt *table) moveBadgeOffLegend() {
 // subjectHasLost reports whether the cluster has committed another entry at the index of the subject. A count
 // of the subject's copies would then seem to describe the committed cells.
 func (lt *table) subjectHasLost() bool {
-	subject, v := &lt.in.Subject, lt.View
-	if v.Ledger == nil || v.Server(subject.Server) == nil {
-		return false
-	}
-	e := v.Server(subject.Server).Raft.Entry(subject.Index)
-	committed := v.Ledger.CommittedTerm(subject.Index)
+	subject := &lt.in.Subject
+	e := facts.EntryAt(lt.View, subject.Server, subject.Index)
+	committed := facts.CommittedTerm(lt.View, subject.Index)
 	return e != nil && committed != 0 && e.Term != committed
 }
 

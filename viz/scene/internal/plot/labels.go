@@ -2,8 +2,8 @@ package plot
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/ui"
 )
 

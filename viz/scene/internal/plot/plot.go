@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 )
 
 // HallType is the value of canvas.Style.Type at which all text in the views of a whole run has at least 20

@@ -6,8 +6,8 @@ import (
 	"raftarium/netsim"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
 )

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/ui"
 )
 

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/text"
 )
 

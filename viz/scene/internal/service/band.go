@@ -4,11 +4,10 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/thing"
-	"raftarium/viz/scene/internal/words"
 	"raftarium/viz/ui"
 )
 
@@ -83,10 +82,10 @@ func (sv *service) server(s, latest *cluster.ServerView, r draw.Rect, band int) 
 	if band > 0 {
 		t.Str("/").Num(uint64(band))
 	}
-	sv.AddNode(me, ui.Node{
+	sv.addNode(me, ui.Node{
 		ID:    t.End(),
 		Label: t.Begin().Str("Server ").Str(name).End(),
-		Value: t.Begin().Str(words.Role(s)).Str(", applied ").Str(applied).End(),
+		Value: t.Begin().Str(facts.Role(s)).Str(", applied ").Str(applied).End(),
 		Rect:  r,
 	})
 }
@@ -96,7 +95,7 @@ func (sv *service) serverState(s *cluster.ServerView) string {
 	switch {
 	case !s.Up:
 	case s.Paused:
-		return words.Role(s)
+		return facts.Role(s)
 	case !s.Quorum && !sv.in.Asking:
 		return "no majority"
 	}

@@ -9,7 +9,7 @@ import (
 	"raftarium/netsim/cluster/chart"
 	"raftarium/netsim/cluster/story"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/outline"
 	"raftarium/viz/scene/internal/plot"
 	"raftarium/viz/ui"

@@ -3,7 +3,7 @@ package spacetime
 import (
 	"raftarium/netsim"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/outline"
 )
 

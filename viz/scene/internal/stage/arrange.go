@@ -3,8 +3,8 @@ package stage
 import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/plane"
 )
 
 // arranger computes a Geometry.

@@ -3,7 +3,7 @@ package stage
 import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 )
 
 // The formations of a side's servers. Both run clockwise from the top.

@@ -2,7 +2,7 @@ package stage
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 )
 
 // division is a way to divide a box among the sides. The first island takes a share of the top or the left, and

@@ -6,7 +6,7 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 )
 
 // A partition moves the servers as little as it can, so that the eye can follow them. This file chooses their

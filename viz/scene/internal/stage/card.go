@@ -6,9 +6,9 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 )
 
@@ -108,7 +108,7 @@ func (st *stage) narrowCard(c *cluster.ClientView, r draw.Rect, color draw.Color
 	if c.Busy && color == st.Theme.Dim {
 		color = st.Theme.Text
 	}
-	name := st.fitting(r.W+st.Pt(6), draw.SansBold, canvas.Small, st.Texts.Begin().Client(c.ID).End())
+	name := st.Fitting(r.W+st.Pt(6), draw.SansBold, canvas.Small, st.Texts.Begin().Client(c.ID).End())
 	at := r.Center()
 
 	if color == st.Theme.OK {
@@ -130,7 +130,7 @@ func (st *stage) narrowCard(c *cluster.ClientView, r draw.Rect, color draw.Color
 // tallCard writes the name and the operation, which may be nil, above the state.
 func (st *stage) tallCard(c *cluster.ClientView, op *kv.Op, r draw.Rect, state clientState) {
 	middle := r.Center().Y
-	shown := st.fitting(r.W, draw.Sans, canvas.Body, state.long, state.short)
+	shown := st.Fitting(r.W, draw.Sans, canvas.Body, state.long, state.short)
 	st.Text(draw.Point{X: r.X, Y: middle + st.Pt(9)}, shown, draw.Sans, canvas.Body, draw.Left, state.color)
 
 	y := middle - st.Pt(8.5)
@@ -145,7 +145,7 @@ func (st *stage) flatCard(c *cluster.ClientView, op *kv.Op, r draw.Rect, state c
 	line := st.cardOperation(op, 0, r.W)
 	color := st.Theme.Text
 	if line == "" || !c.Busy || c.TimedOut {
-		line = st.fitting(r.W, draw.Sans, canvas.Small, state.long, state.short)
+		line = st.Fitting(r.W, draw.Sans, canvas.Small, state.long, state.short)
 		color = state.color
 	}
 	st.Text(draw.Point{X: r.X, Y: y}, line, draw.Sans, canvas.Small, draw.Left, color)
@@ -167,7 +167,7 @@ func (st *stage) cardOperation(op *kv.Op, more int, w float32) string {
 	if more > 0 {
 		t.Str("+").Num(uint64(more))
 	}
-	return st.fitting(w, draw.Sans, canvas.Small, strings.TrimSpace(t.End()))
+	return st.Fitting(w, draw.Sans, canvas.Small, strings.TrimSpace(t.End()))
 }
 
 // besides returns the number of operations that are outstanding or queued in addition to the

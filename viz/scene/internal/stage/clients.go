@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
 )
 
 // clientHeading draws the heading of the column of clients that belong to no island.

@@ -5,7 +5,7 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 )
 
 // Tags, cards and headings stand still, so the cross of a lost message gives way to them. This file finds its place.

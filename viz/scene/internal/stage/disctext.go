@@ -3,10 +3,10 @@ package stage
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/internal/known"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/words"
 )
 
@@ -48,7 +48,7 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 		name.size, name.color = small, dim
 		valueSize = large
 	}
-	name.text = st.fitting(1.8*r, name.font, name.size, name.text, name.text[len("S"):])
+	name.text = st.Fitting(1.8*r, name.font, name.size, name.text, name.text[len("S"):])
 	lines = append(lines, name)
 
 	value := ""
@@ -57,7 +57,7 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 	}
 	switch {
 	case !hides.HidesRoleOf(s) && st.showsRole(s, r):
-		role := discLine{text: roleWord(s), font: draw.Sans, size: small, color: ink}
+		role := discLine{text: facts.RoleOrLearner(s), font: draw.Sans, size: small, color: ink}
 		if name.starred {
 			role.font = draw.SansBold
 		}
@@ -73,7 +73,7 @@ func (st *stage) discLines(lines []discLine, s *cluster.ServerView, r float32, i
 	if !hides.Terms() && known.Field(st.View, "currentTerm") {
 		long := st.Texts.Begin().Str("term ").Num(uint64(s.Raft.Term)).End()
 		short := st.Texts.Begin().Str("t").Num(uint64(s.Raft.Term)).End()
-		lines = append(lines, discLine{text: st.fitting(1.5*r, draw.Sans, small, long, short), font: draw.Sans, size: small, color: dim})
+		lines = append(lines, discLine{text: st.Fitting(1.5*r, draw.Sans, small, long, short), font: draw.Sans, size: small, color: dim})
 	}
 	return lines
 }

@@ -29,7 +29,7 @@ func (st *stage) foot(area draw.Rect) {
 		return
 	}
 
-	shown := st.fitting(row.W, draw.Sans, canvas.Small, line, short, st.Fit(line, draw.Sans, canvas.Small, row.W))
+	shown := st.Fitting(row.W, draw.Sans, canvas.Small, line, short, st.Fit(line, draw.Sans, canvas.Small, row.W))
 	ground := draw.Rect{X: area.X, Y: row.Y, W: st.Width(shown, draw.Sans, canvas.Small) + st.Pt(12), H: row.H}
 	st.List.Rect(ground, st.Pt(4), st.Theme.Background) // it hides the shore of an island
 	st.caption(row, draw.Sans, canvas.Small, color, shown)

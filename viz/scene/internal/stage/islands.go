@@ -3,8 +3,8 @@ package stage
 import (
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
 )
@@ -66,7 +66,7 @@ func (st *stage) headIsland(g *Geometry, d *side, m majority, opacity float32) {
 	color, tint := st.islandColors(m.commits)
 	h := heading{color: color, ground: st.Theme.Background.Mix(tint, groundOpacity*opacity)}
 	h.size = plane.Clamp(d.head.H/st.Pt(1.55), canvas.Small, largest)
-	h.lines[0] = st.fitting(d.head.W, draw.SansBold, h.size, m.heading, m.count)
+	h.lines[0] = st.Fitting(d.head.W, draw.SansBold, h.size, m.heading, m.count)
 	h.rect = st.headingSize(&h)
 	h.rect.X = d.head.X - headingPadding
 	h.rect.Y = d.head.Center().Y - h.rect.H/2

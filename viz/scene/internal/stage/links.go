@@ -4,7 +4,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/ui"
 )

@@ -6,7 +6,7 @@ import (
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 	"raftarium/viz/scene/internal/words"
 )

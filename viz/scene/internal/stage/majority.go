@@ -1,11 +1,11 @@
 package stage
 
 import (
-	"cmp"
 	"slices"
 
+	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/words"
 )
 
@@ -21,7 +21,7 @@ type majority struct {
 // change, the sides may know different ones (section 6). The view knows nothing about the links of a side in a
 // preview, so only its count decides.
 func (st *stage) majorityOf(d *side, preview bool) majority {
-	config := &st.newestLog(d).Config
+	config := &st.newestLog(d).Raft.Config
 	if len(config.Voters) == 0 {
 		config = &st.View.Config
 	}
@@ -62,28 +62,17 @@ func (st *stage) hasQuorum(d *side) bool {
 }
 
 // newestLog returns the server with the most up-to-date log on a side (section 5.4.1).
-func (st *stage) newestLog(d *side) (newest *raft.Status) {
+func (st *stage) newestLog(d *side) (newest *cluster.ServerView) {
 	for i := range st.View.Servers {
 		s := &st.View.Servers[i]
 		if !d.set.has(s.ID) {
 			continue
 		}
-		if newest == nil || compareLogs(&s.Raft, newest) > 0 {
-			newest = &s.Raft
+		if newest == nil || facts.CompareLogs(s, newest) > 0 {
+			newest = s
 		}
 	}
 	return newest
-}
-
-func compareLogs(a, b *raft.Status) int {
-	return cmp.Or(cmp.Compare(lastTerm(a), lastTerm(b)), cmp.Compare(a.Last(), b.Last()))
-}
-
-func lastTerm(r *raft.Status) raft.Term {
-	if e := r.Entry(r.Last()); e != nil {
-		return e.Term
-	}
-	return r.Snapshot.Term
 }
 
 // tally counts the voters of a configuration: all, those on a side, and those of them that run.
@@ -114,7 +103,7 @@ func (st *stage) tally(d *side, voters []raft.ID) (c tally) {
 		c.all++
 		if d.set.has(s.ID) {
 			c.here++
-			if s.Up && !s.Paused {
+			if facts.IsRunning(s) {
 				c.up++
 			}
 		}

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"raftarium/netsim/cluster"
-	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/internal/facts"
 )
 
 // The stage shows the membership (section 6; dissertation, chapter 4). Learners and servers outside

@@ -8,7 +8,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 )
 
 // path is the way of the messages from one endpoint to another. It runs slightly to the right of the

@@ -6,7 +6,7 @@ import (
 
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 )
 
 // In a figure, in a task in turns and in most lessons, each server keeps its place, so that a reader can compare the

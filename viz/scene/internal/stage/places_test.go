@@ -10,8 +10,8 @@ import (
 	"raftarium/kv"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/scenetest"
 	"raftarium/viz/ui"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 )
 

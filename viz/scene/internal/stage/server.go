@@ -4,11 +4,10 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/thing"
-	"raftarium/viz/scene/internal/words"
 	"raftarium/viz/ui"
 )
 
@@ -132,21 +131,13 @@ func (st *stage) timer(s *cluster.ServerView, c draw.Point, r, w float32, color 
 	}
 }
 
-// roleWord returns the word in the disc of a server.
-func roleWord(s *cluster.ServerView) string {
-	if s.Up && !s.Paused && s.Raft.Role == raft.Follower && s.Standing == cluster.Learner && !facts.Promoted(s) {
-		return "learner"
-	}
-	return words.Role(s)
-}
-
 // showsRole reports whether a disc of radius r has room for the role.
 func (st *stage) showsRole(s *cluster.ServerView, r float32) bool {
 	least := float32(roomForRole)
 	if st.in.Hidden.Terms() { // the role takes the line of the term
 		least = roomForTerm
 	}
-	return r >= st.Pt(least) && st.Width(roleWord(s), draw.Sans, st.discText(r)) <= 1.7*r
+	return r >= st.Pt(least) && st.Width(facts.RoleOrLearner(s), draw.Sans, st.discText(r)) <= 1.7*r
 }
 
 // discText returns the font size of the role and the term in a disc of radius r, at scale 1.

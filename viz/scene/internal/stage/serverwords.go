@@ -3,9 +3,8 @@ package stage
 import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
-	"raftarium/viz/scene/internal/words"
 )
 
 // ServerWords describes the state of a server in words.
@@ -22,11 +21,11 @@ func (st *stage) serverWords(s *cluster.ServerView) string {
 	t := st.Texts.Begin()
 	switch label := st.standingLabel(s); {
 	case label != "":
-		t.Str(label).Str(", ").Str(words.Role(s))
+		t.Str(label).Str(", ").Str(facts.Role(s))
 	case s.Up && s.Paused:
-		t.Str(words.Role(s)).Str(" ").Str(s.Raft.Role.String())
+		t.Str(facts.Role(s)).Str(" ").Str(s.Raft.Role.String())
 	default:
-		t.Str(words.Role(s))
+		t.Str(facts.Role(s))
 	}
 	t.Str(", currentTerm ").Num(uint64(s.Raft.Term))
 

@@ -7,7 +7,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/internal/facts"
 )
 
 // side is a set of servers that are connected by links that are open in at least one direction. In a

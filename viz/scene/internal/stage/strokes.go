@@ -2,7 +2,7 @@ package stage
 
 import (
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 )
 
 // struckThrough reports whether a line or an outline that the stage has drawn so far passes through r: the cut, the

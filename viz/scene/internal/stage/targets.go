@@ -6,7 +6,7 @@ import (
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
 	"raftarium/viz/draw"
-	"raftarium/viz/scene/internal/plane"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/thing"
 )
 

@@ -6,16 +6,16 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/focus"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/words"
 )
 
 // collectsVotes reports whether a server collects votes or pre-votes.
 func collectsVotes(s *cluster.ServerView) bool {
-	isCandidate := s.Up && !s.Paused && s.Raft.Role == raft.Candidate
+	isCandidate := facts.IsRunning(s) && s.Raft.Role == raft.Candidate
 	return isCandidate || facts.InPreVote(s)
 }
 

@@ -5,8 +5,8 @@ import (
 
 	"raftarium/netsim"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/plane"
 )
 
 // This file draws the times above the lanes, and the flag with the present time.

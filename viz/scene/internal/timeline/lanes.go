@@ -5,9 +5,9 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
 	"raftarium/viz/scene/internal/outline"
-	"raftarium/viz/scene/internal/plane"
 )
 
 // Lanes are at least narrowLane high and at most wideLane, in points. Lanes of at least namedLane

@@ -9,8 +9,8 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/scenetest"
 	"raftarium/viz/ui"
 )

@@ -111,7 +111,8 @@ func (t *Builder) Percent(done, all int) *Builder {
 // Clock writes a virtual time in seconds with three decimals, "12.471".
 func (t *Builder) Clock(at netsim.Time) *Builder {
 	ms := uint64(max(at, 0)) / 1e6
-	return t.Num(ms/1000).Str(".").digits(ms%1000, 3)
+	t.Num(ms / 1000).Str(".")
+	return t.Num(ms / 100 % 10).Num(ms / 10 % 10).Num(ms % 10)
 }
 
 // Duration writes a duration in a readable unit: "1.9 s", "180 ms", "0.4 ms".
@@ -127,18 +128,6 @@ func (t *Builder) Duration(d time.Duration) *Builder {
 	default:
 		return t.Num(us / 1e3).Str(".").Num(us / 100 % 10).Str(" ms")
 	}
-}
-
-// digits writes n with leading zeros.
-func (t *Builder) digits(n uint64, width int) *Builder {
-	limit := uint64(10)
-	for range width - 1 {
-		if n < limit {
-			t.Str("0")
-		}
-		limit *= 10
-	}
-	return t.Num(n)
 }
 
 // Op writes the long form of an operation: "append x 41".

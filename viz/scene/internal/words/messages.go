@@ -4,7 +4,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
-	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/internal/facts"
 )
 
 // Priority orders the labels of messages, which compete for room.

@@ -1,26 +1,6 @@
 package words
 
-import (
-	"raftarium/netsim/cluster"
-	"raftarium/raft"
-)
-
-// Role returns the role of a server as one word: "leader", "follower", "candidate", "crashed",
-// "paused" or "stopped". A server is stopped if its machine broke its contract.
-func Role(s *cluster.ServerView) string {
-	switch {
-	case s.Failed != "":
-		return "stopped"
-	case !s.Up:
-		if s.Absence != "" {
-			return s.Absence
-		}
-		return "crashed"
-	case s.Paused:
-		return "paused"
-	}
-	return s.Raft.Role.String()
-}
+import "raftarium/raft"
 
 // Members writes a list of servers in short form, with a prefix before each number: "S1–S3 S5".
 func (t *Builder) Members(ids []raft.ID, prefix string) *Builder {

@@ -3,7 +3,7 @@ package words
 import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
-	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/internal/facts"
 )
 
 // Repeat writes the outcome of a repeated entry: "skipped: a duplicate of entry 3".

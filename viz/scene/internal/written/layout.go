@@ -5,8 +5,8 @@ import (
 
 	"raftarium/netsim/cluster/history"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/plane"
 )
 
 // The heights of the axis and of a row, at scale 1.

@@ -16,7 +16,45 @@ func IsCommitted(v *cluster.View, s *cluster.ServerView, i raft.Index) bool {
 		return true
 	}
 	mine := s.Raft.Entry(i)
-	return mine != nil && v.Ledger != nil && v.Ledger.CommittedTerm(i) == mine.Term
+	return mine != nil && CommittedTerm(v, i) == mine.Term
+}
+
+// CommittedTerm returns the term of the entry that the cluster has committed at an index, or 0.
+func CommittedTerm(v *cluster.View, i raft.Index) raft.Term {
+	if v.Ledger == nil {
+		return 0
+	}
+	return v.Ledger.CommittedTerm(i)
+}
+
+// EntryAt returns the entry that a server has at an index. It returns nil if the server or the entry does not exist.
+func EntryAt(v *cluster.View, id raft.ID, i raft.Index) *raft.Entry {
+	if s := v.Server(id); s != nil {
+		return s.Raft.Entry(i)
+	}
+	return nil
+}
+
+// Stores reports whether the log of a server, which may be nil, has an entry.
+func Stores(s *cluster.ServerView, e *raft.Entry) bool {
+	if s == nil {
+		return false
+	}
+	own := s.Raft.Entry(e.Index)
+	return own != nil && own.Term == e.Term
+}
+
+// LastTerm returns the term of the last entry of a log, or that of its snapshot.
+func LastTerm(s *cluster.ServerView) raft.Term {
+	if e := s.Raft.Entry(s.Raft.Last()); e != nil {
+		return e.Term
+	}
+	return s.Raft.Snapshot.Term
+}
+
+// CompareLogs returns a positive number if the log of a is more up-to-date than that of b (section 5.4.1).
+func CompareLogs(a, b *cluster.ServerView) int {
+	return cmp.Or(cmp.Compare(LastTerm(a), LastTerm(b)), cmp.Compare(a.Raft.Last(), b.Raft.Last()))
 }
 
 // Overwritten returns the entry that a server had at an index and no longer has, or nil.
@@ -25,7 +63,7 @@ func Overwritten(s *cluster.ServerView, i raft.Index) *raft.Entry {
 	if !ok || i < s.Raft.FirstIndex() {
 		return nil
 	}
-	if now := s.Raft.Entry(i); now != nil && now.Term == s.Overwritten[k].Term {
+	if Stores(s, &s.Overwritten[k]) {
 		return nil // a later leader restored it
 	}
 	return &s.Overwritten[k]

@@ -1,4 +1,4 @@
-package pieces
+package service
 
 import (
 	"slices"
@@ -8,14 +8,14 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/words"
 	"raftarium/viz/text"
 )
 
-// layout is the division of one value into pieces.
-type layout struct {
+// division has the input and the result of the split of one value into pieces.
+type division struct {
 	value    []byte
 	writes   []*cluster.Execution
 	applied  raft.Index // of the server; later writes are missing from the value
@@ -30,31 +30,31 @@ type layout struct {
 
 // splitBesideText splits a value in lines of width w. It returns the text for the start of the value, whose
 // writes are unknown or have no room. That text takes room from the pieces, which may leave more text.
-func (pp *Painter) splitBesideText(l *layout, w float32) (start string) {
+func (sv *service) splitBesideText(l *division, w float32) (start string) {
 	const rounds = 2
-	pp.split(l, w)
+	sv.split(l, w)
 	if len(l.rest) == 0 {
 		return ""
 	}
 	room := w
-	if len(pp.pieces) > 0 {
+	if len(sv.mem.pieces) > 0 {
 		room /= 3
 	}
 	for range rounds {
 		start = text.Ellipsis
 		if !l.full {
-			start = pp.ValueEnd(l.rest, draw.Sans, room*canvas.Small/canvas.Body)
+			start = sv.ValueEnd(l.rest, draw.Sans, room*canvas.Small/canvas.Body)
 		}
-		pp.split(l, w-pp.Width(start, draw.Sans, canvas.Body)-pp.Pt(gap))
+		sv.split(l, w-sv.Width(start, draw.Sans, canvas.Body)-sv.Pt(pieceGap))
 	}
 	return start
 }
 
-// split fills pp.pieces with the last writes that fit into lines of width w, the latest first. It
+// split fills sv.mem.pieces with the last writes that fit into lines of width w, the latest first. It
 // stops at a write that is not in the value, so that a faulty server shows its true value.
-func (pp *Painter) split(l *layout, w float32) {
+func (sv *service) split(l *division, w float32) {
 	const minShortened = 80 // the room in the last line that a long piece still fills
-	pp.pieces = pp.pieces[:0]
+	sv.mem.pieces = sv.mem.pieces[:0]
 	l.rest = l.value
 	l.lines = 1
 	l.full = false
@@ -67,21 +67,21 @@ func (pp *Painter) split(l *layout, w float32) {
 			return
 		}
 
-		p := pp.measure(x, missing, w, l.stacked)
+		p := sv.measure(x, missing, w, l.stacked)
 		lastLine := l.lines == l.maxLines
-		if p.width > room && lastLine && room >= pp.Pt(minShortened) {
-			p = pp.measure(x, missing, room, l.stacked)
+		if p.width > room && lastLine && room >= sv.Pt(minShortened) {
+			p = sv.measure(x, missing, room, l.stacked)
 		}
 		if p.width > room {
 			if lastLine || p.width > w {
-				l.full = len(pp.pieces) > 0
+				l.full = len(sv.mem.pieces) > 0
 				return
 			}
 			l.lines++
 			room = w
 		}
-		pp.pieces = append(pp.pieces, p)
-		room = room - p.width - pp.Pt(gap)
+		sv.mem.pieces = append(sv.mem.pieces, p)
+		room = room - p.width - sv.Pt(pieceGap)
 
 		if missing {
 			continue
@@ -94,22 +94,22 @@ func (pp *Painter) split(l *layout, w float32) {
 }
 
 // measure returns the piece of a write. It shortens a token that is wider than w.
-func (pp *Painter) measure(x *cluster.Execution, missing bool, w float32, stacked bool) piece {
+func (sv *service) measure(x *cluster.Execution, missing bool, w float32, stacked bool) piece {
 	const longest = 400 // bytes; no line has room for more
-	p := piece{Execution: x, client: pp.clientLabel(x, missing), missing: missing}
-	client := pp.Width(p.client, draw.Sans, canvas.Small)
-	padding := pp.Pt(9)
+	p := piece{Execution: x, client: sv.clientLabel(x, missing), missing: missing}
+	client := sv.Width(p.client, draw.Sans, canvas.Small)
+	padding := sv.Pt(9)
 	beside := padding
 	if !stacked && p.client != "" {
-		beside += client + pp.Pt(4)
+		beside += client + sv.Pt(4)
 	}
-	p.token = pp.FitEnds(token(words.Tail(x.Op.Value, longest)), draw.SansBold, canvas.Body, w-beside-1)
-	p.width = plane.Whole(max(pp.Width(p.token, draw.SansBold, canvas.Body)+beside, client+padding) + 1)
+	p.token = sv.FitEnds(token(words.Tail(x.Op.Value, longest)), draw.SansBold, canvas.Body, w-beside-1)
+	p.width = plane.Whole(max(sv.Width(p.token, draw.SansBold, canvas.Body)+beside, client+padding) + 1)
 	return p
 }
 
-func (pp *Painter) clientLabel(x *cluster.Execution, missing bool) string {
-	t := pp.Texts.Begin().Client(x.Client)
+func (sv *service) clientLabel(x *cluster.Execution, missing bool) string {
+	t := sv.Texts.Begin().Client(x.Client)
 	switch {
 	case x.Doubled():
 		t.Str(" again")

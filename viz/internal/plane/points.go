@@ -1,4 +1,4 @@
-// Package plane has the geometry of points, lines and rectangles that the views share. The y axis points down.
+// Package plane has the geometry of points, lines and rectangles that the views and the panels share. The y axis points down.
 package plane
 
 import (

@@ -4,6 +4,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
 )
 
 // OpID identifies an operation on its client, in messages, in log cells and in values. The zero
@@ -29,3 +30,15 @@ func OperationOf(c *cluster.ClientView) (OpID, *kv.Op) {
 func UnderLoad(v *cluster.View) bool {
 	return v.Load.Workload != script.NoWorkload && v.Load.Workload != ""
 }
+
+// CommandOf returns the command of an entry, or the zero value if it has none of our service.
+func CommandOf(e *raft.Entry) kv.Command {
+	c, err := kv.DecodeCommand(e.Data)
+	if err != nil || e.Kind != raft.EntryCommand {
+		return kv.Command{}
+	}
+	return c
+}
+
+// IsOfClient reports whether a client of the run has sent a command.
+func IsOfClient(c *kv.Command) bool { return c.Client != 0 && c.Client != cluster.GivenClient }

@@ -1,0 +1,145 @@
+package service
+
+import (
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/plane"
+	"raftarium/viz/scene/internal/canvas"
+	"raftarium/viz/scene/internal/thing"
+	"raftarium/viz/ui"
+)
+
+// This file draws a value as the pieces that its Puts and Appends wrote.
+
+// piece is the part of a value that one Put or Append wrote.
+type piece struct {
+	*cluster.Execution
+	token, client string
+	width         float32
+	missing       bool // the server has not applied it yet
+}
+
+// The sizes of a piece, at scale 1.
+const (
+	flatHeight    = 22 // with its client beside the token
+	stackedHeight = 32 // with its client below the token
+	highestPiece  = 38
+	pieceGap      = 3
+)
+
+// setKey selects the key of the next values, and returns its known writes. The list is valid until the next call.
+func (sv *service) setKey(key string) []*cluster.Execution {
+	sv.mem.writes = sv.mem.writes[:0]
+	for _, x := range sv.View.Service.Executions {
+		if x.Wrote() && x.Op.Key == key {
+			sv.mem.writes = append(sv.mem.writes, x)
+		}
+	}
+	return sv.mem.writes
+}
+
+// value draws a server's value as pieces, and after them the pieces up to index latest that the server lacks. If
+// not all have room, it draws the last ones. It returns the number of pieces.
+func (sv *service) value(s *cluster.ServerView, value []byte, latest raft.Index, r draw.Rect) int {
+	space := sv.Pt(pieceGap)
+	l := division{value: value, applied: s.KV.Applied, stacked: r.H >= sv.Pt(stackedHeight)}
+	height := min(r.H, sv.Pt(flatHeight))
+	if l.stacked {
+		height = min(r.H, sv.Pt(highestPiece))
+	}
+	l.maxLines = max(int((r.H+space)/(height+space)), 1)
+	l.writes = facts.UpTo(sv.mem.writes, max(latest, l.applied))
+	sv.countMissing(&l, &r)
+
+	start := sv.splitBesideText(&l, r.W)
+	if start != "" || len(l.rest) > 0 {
+		y := r.Center().Y - float32(l.lines-1)*(height+space)/2
+		sv.Text(draw.Point{X: r.X, Y: y}, start, draw.Sans, canvas.Body, draw.Left, sv.Theme.Text)
+		plane.CutLeft(&r, sv.Width(start, draw.Sans, canvas.Body)+space)
+	}
+
+	at := draw.Rect{X: r.X, Y: r.Center().Y - (float32(l.lines)*(height+space)-space)/2, H: height}
+	for _, p := range slices.Backward(sv.mem.pieces) {
+		at.W = p.width
+		if at.X+at.W > r.X+r.W+0.5 {
+			at.X = r.X
+			at.Y = at.Y + height + space
+		}
+		sv.piece(s, &p, at, l.stacked)
+		at.X += at.W + space
+	}
+	return len(sv.mem.pieces)
+}
+
+// countMissing replaces the missing pieces with their number at the right of r, if they are so many that they
+// would hide the value.
+func (sv *service) countMissing(l *division, r *draw.Rect) {
+	const usualWidth = 56
+	own := facts.UpTo(l.writes, l.applied)
+	missing := len(l.writes) - len(own)
+	if float32(missing)*sv.Pt(usualWidth) <= r.W*float32(l.maxLines) {
+		return
+	}
+	t := sv.Texts.Begin().Str("lacks ").Num(uint64(missing))
+	if len(facts.UpTo(sv.View.Service.Executions, l.applied+1)) == 0 { // older writes may be forgotten
+		t.Str("+")
+	}
+	lacks := t.End()
+	sv.Text(draw.Point{X: r.X + r.W, Y: r.Center().Y}, lacks, draw.Sans, canvas.Small, draw.Right, sv.Theme.Warning)
+	l.writes = own
+	r.W = r.W - sv.Width(lacks, draw.Sans, canvas.Small) - 2*sv.Pt(pieceGap)
+}
+
+func (sv *service) piece(s *cluster.ServerView, p *piece, r draw.Rect, stacked bool) {
+	th := sv.Theme
+	t := &sv.Texts
+	radius := sv.Pt(4)
+	ink, faint := th.Dim, th.Dim
+	t.Begin().ShortOp(&p.Op).Str(" of ").Client(p.Client).Str(" #").Num(p.Seq).Str(", entry ").Num(uint64(p.Index))
+	switch {
+	case p.missing:
+		sv.List.DashedBox(r, radius, 0, th.Warning, 1, 3, 3)
+		t.Str(", not applied yet")
+	case p.Doubled():
+		ink, faint = th.OnAccent, th.OnAccent
+		sv.List.Rect(r, radius, th.Danger)
+		t.Str(", ").Repeat(p.Execution)
+	default: // like its log cell
+		ink, faint = th.OnTerm, th.OnTerm
+		sv.List.Rect(r, radius, th.Term(p.Term))
+	}
+	description := t.End()
+	c := r.Center()
+	if stacked {
+		sv.Text(draw.Point{X: c.X, Y: r.Y + r.H*0.29}, p.token, draw.SansBold, canvas.Body, draw.Center, ink)
+		sv.Text(draw.Point{X: c.X, Y: r.Y + r.H*0.74}, p.client, draw.Sans, canvas.Small, draw.Center, faint)
+	} else {
+		sv.Text(draw.Point{X: r.X + sv.Pt(5), Y: c.Y}, p.token, draw.SansBold, canvas.Body, draw.Left, ink)
+		sv.Text(draw.Point{X: r.X + r.W - sv.Pt(4), Y: c.Y}, p.client, draw.Sans, canvas.Small, draw.Right, faint)
+	}
+	sv.Highlight(facts.OpID{Client: p.Client, Seq: p.Seq}, r, radius)
+	sv.addNode(thing.OfOperation(p.Client, p.Seq), ui.Node{
+		ID:    t.Begin().Str("piece/").Num(uint64(s.ID)).Str("/").Num(uint64(p.Index)).End(),
+		Label: t.Begin().Str("Piece on ").Server(s.ID).End(), Value: description, Rect: r,
+	})
+}
+
+// addNode adds the visible part of a thing, or of a text, to the tree.
+func (sv *service) addNode(t thing.Thing, n ui.Node) {
+	n.Rect = n.Rect.Intersect(sv.clip)
+	switch {
+	case n.Rect.Empty():
+	case t.Kind == thing.Nothing:
+		n.Role = ui.RoleText
+		sv.Tree.Add(n)
+	default:
+		n.Role = ui.RoleImage
+		n.Focusable = true
+		n.Selected = sv.Selected == t
+		sv.AddThing(t, n)
+	}
+}
