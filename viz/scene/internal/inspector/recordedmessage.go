@@ -7,6 +7,7 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/internal/known"
+	"raftarium/viz/scene/internal/words"
 )
 
 // describeRecordedMessage describes the messages of which a recording has only a part. It returns
@@ -31,14 +32,11 @@ func (ins *inspector) describeRecordedMessage(m *cluster.MessageView) bool {
 		if q.Success {
 			return false
 		}
-		ins.raftRows("AppendEntries reply", q.Term)
-		ins.number("refused at", uint64(q.Index))
+		ins.indexRows(q, "refused at", q.Index)
 	case *raft.InstallSnapshot:
-		ins.raftRows("InstallSnapshot", q.Term)
-		ins.number("up to", uint64(q.LastIndex))
+		ins.indexRows(q, "up to", q.LastIndex)
 	case *raft.InstallSnapshotReply:
-		ins.raftRows("InstallSnapshot reply", q.Term)
-		ins.number("up to", uint64(q.LastIndex))
+		ins.indexRows(q, "up to", q.LastIndex)
 	default:
 		return false
 	}
@@ -52,4 +50,11 @@ func (ins *inspector) ownFields(fields string) {
 		name, value, _ := strings.Cut(field, ": ")
 		ins.add(name, value)
 	}
+}
+
+// indexRows adds the rows about a message of which a recording has only the term and one index.
+func (ins *inspector) indexRows(m raft.Message, label string, index raft.Index) {
+	ins.add("type", words.MessageType(m))
+	ins.number("term", uint64(m.MessageTerm()))
+	ins.number(label, uint64(index))
 }

@@ -118,7 +118,7 @@ func TestSnapshotsAreExplained(t *testing.T) {
 		{scene.ThingServer(2), []string{"through 8 (term 4)", "320 bytes", "510 of 1000 bytes", "snapshot ≤ 8 · 40 %"}},
 		{scene.ThingServer(4), []string{"snapshot through 8", "128 of", "last index 5"}},
 		{scene.ThingCell(4, 5), []string{"in its snapshot"}},
-		{scene.ThingMessage(f.View.InFlight[0].ID), []string{"InstallSnapshot", "entries 1 to 8", "128 to 192 of 320"}},
+		{scene.ThingMessage(f.View.InFlight[0].ID), []string{"InstallSnapshot", "up to 8 of term 4", "128 to 192 of 320"}},
 		{scene.ThingMessage(f.View.InFlight[1].ID), []string{"InstallSnapshot reply", "128 bytes"}},
 	} {
 		fr := &scene.Frame{View: &f.View, List: new(draw.List), Tree: new(ui.Tree), Options: scene.Options{Selected: tc.of}}

@@ -43,9 +43,10 @@ func (g *Geometry) fixPlaces(places map[raft.ID]int) {
 
 // enclosure is the line of a partition around some servers.
 type enclosure struct {
-	side   serverSet
-	inside serverSet // all servers of the side, or one of them
-	line   [outlineCorners]draw.Point
+	side    serverSet
+	inside  serverSet // all servers of the side, or one of them
+	line    [outlineCorners]draw.Point
+	preview bool // the partition would result from a drop of the held server
 }
 
 // enclose finds the line around each group that has at most half of the servers. If that line would run through
@@ -117,15 +118,11 @@ func (st *stage) drawEnclosures(g *Geometry) {
 	st.List.Clip(draw.Rect{}) // the line of the highest server is above the stage
 	for i := range g.enclosures {
 		e := &g.enclosures[i]
-		st.drawEnclosure(e.line[:], st.majorityOf(&side{set: e.side}, false))
+		_, tint := st.islandColors(st.majorityOf(&side{set: e.side}, e.preview).commits)
+		st.List.Polygon(tint.Fade(groundOpacity), e.line[:]...)
+		st.cutLine(1, append(e.line[:], e.line[0])...)
 	}
 	st.List.Clip(g.Area)
-}
-
-func (st *stage) drawEnclosure(line []draw.Point, m majority) {
-	_, tint := st.islandColors(m.commits)
-	st.List.Polygon(tint.Fade(groundOpacity), line...)
-	st.cutLine(1, append(line, line[0])...)
 }
 
 // headEnclosures gives each enclosure its heading, and each enclosed side its node.
@@ -133,9 +130,9 @@ func (st *stage) headEnclosures(g *Geometry) {
 	for i := range g.enclosures {
 		e := &g.enclosures[i]
 		d := side{set: e.side}
-		m := st.majorityOf(&d, false)
+		m := st.majorityOf(&d, e.preview)
 		if first := g.server(e.side.first()); e.inside.has(first.id) {
-			st.sideNode(g, &d, st.spokenHeading(m), plane.Around(first.home, 2*st.enclosureRadius(g), g.Area))
+			st.sideNode(g, &d, st.spokenHeading(m), plane.Around(first.at, 2*st.enclosureRadius(g), g.Area))
 		}
 		if st.showsMajorities() {
 			st.headEnclosure(g, e, m)
@@ -172,7 +169,7 @@ func (st *stage) placeBeside(g *Geometry, e *enclosure, size draw.Rect) (best dr
 		distance := g.Area.W + g.Area.H
 		for _, s := range g.servers {
 			if !e.inside.has(s.id) {
-				distance = min(distance, plane.Distance(r.Center(), s.home))
+				distance = min(distance, plane.Distance(r.Center(), s.at))
 			}
 		}
 		if distance > bestDistance && st.hasRoomForHeading(g, r) {

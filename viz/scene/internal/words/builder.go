@@ -16,8 +16,9 @@ import (
 // Builder builds strings with few allocations. It cuts them from one large builder, whose written
 // bytes never change. A full builder is replaced, and its strings keep it alive.
 type Builder struct {
-	sb    strings.Builder
-	start int
+	sb     strings.Builder
+	start  int
+	fields []Field // see [Builder.Fields]
 }
 
 // A new chunk of chunkSize bytes begins when less than minFree bytes are left.

@@ -143,12 +143,3 @@ func LossReason(m *cluster.MessageView) string {
 	}
 	return m.Why
 }
-
-// Read describes how a Get without a log entry was answered.
-func Read(t *Builder, r *kv.Reply) *Builder {
-	t.Str("as of index ").Num(uint64(r.Index))
-	if r.By == kv.ReadsByLease {
-		return t.Str(", under a lease")
-	}
-	return t.Str(", confirmed by a majority")
-}
