@@ -82,3 +82,26 @@ func RoleOrLearner(s *cluster.ServerView) string {
 	}
 	return Role(s)
 }
+
+// Count returns the number of the servers that pass a test.
+func Count(ids []raft.ID, passes func(raft.ID) bool) (n int) {
+	for _, id := range ids {
+		if passes(id) {
+			n++
+		}
+	}
+	return n
+}
+
+// Peer returns a leader's record of a follower, or nil. The leader may be nil too.
+func Peer(leader *cluster.ServerView, follower raft.ID) *raft.PeerStatus {
+	if leader == nil {
+		return nil
+	}
+	for i := range leader.Raft.Peers {
+		if p := &leader.Raft.Peers[i]; p.ID == follower {
+			return p
+		}
+	}
+	return nil
+}

@@ -48,12 +48,7 @@ func hasOnDisk(v *cluster.View, id raft.ID, entry Position) bool {
 // isProvedSafe reports whether the proof behind the exam questions shows that no future loses an uncommitted entry.
 // The proof costs as much as a whole frame, so it is not tried for an entry that a majority lacks.
 func isProvedSafe(v *cluster.View, entry Position) bool {
-	lacking := 0
-	for _, id := range v.Config.Voters {
-		if !hasOnDisk(v, id, entry) {
-			lacking++
-		}
-	}
+	lacking := facts.Count(v.Config.Voters, func(id raft.ID) bool { return !hasOnDisk(v, id, entry) })
 	return lacking < raft.Quorum(len(v.Config.Voters)) && v.IsSafe(entry.Index, entry.Term)
 }
 

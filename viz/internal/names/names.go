@@ -39,3 +39,13 @@ func Link(from, to script.Endpoint) string { return Endpoint(from) + " → " + E
 
 // Event formats the number of an event or a message.
 func Event(id netsim.EventID) string { return strconv.FormatUint(uint64(id), 10) }
+
+var numberWords = [...]string{"Zero", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine", "Ten", "Eleven", "Twelve"}
+
+// OpeningNumber returns a count for the start of a sentence, which spells it up to twelve.
+func OpeningNumber(n int) string {
+	if n < len(numberWords) {
+		return numberWords[n]
+	}
+	return strconv.Itoa(n)
+}

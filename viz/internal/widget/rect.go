@@ -2,6 +2,7 @@ package widget
 
 import (
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/ui"
 )
 
@@ -38,12 +39,7 @@ func CutBottom(r *draw.Rect, h float32) draw.Rect {
 // CutLeft cuts a strip of width w from the left of r and returns it.
 //
 //go:noinline
-func CutLeft(r *draw.Rect, w float32) draw.Rect {
-	w = min(max(w, 0), r.W)
-	out := draw.Rect{X: r.X, Y: r.Y, W: w, H: r.H}
-	r.X, r.W = r.X+w, r.W-w
-	return out
-}
+func CutLeft(r *draw.Rect, w float32) draw.Rect { return plane.CutLeft(r, max(w, 0)) }
 
 // CutRight cuts a strip of width w from the right of r and returns it.
 //

@@ -46,8 +46,8 @@ func (r *Run) hasEqualTimeouts() bool {
 // missingMajority is ElectionObstacle if there is no possible candidate.
 func (r *Run) missingMajority() Obstacle {
 	voters := r.Config.Voters
-	up := Count(voters, func(id raft.ID) bool { return facts.IsUp(r.Server(id)) })
-	running := Count(voters, func(id raft.ID) bool { return facts.IsRunning(r.Server(id)) })
+	up := facts.Count(voters, func(id raft.ID) bool { return facts.IsUp(r.Server(id)) })
+	running := facts.Count(voters, func(id raft.ID) bool { return facts.IsRunning(r.Server(id)) })
 	o := Obstacle{Remedy: cmp.Or(r.QuorumRemedy(voters), r.QuorumRemedy(r.Config.Outgoing))}
 	switch {
 	case !slices.ContainsFunc(r.Servers, func(s cluster.ServerView) bool { return s.Up }):

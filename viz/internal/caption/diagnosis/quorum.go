@@ -13,16 +13,6 @@ import (
 // IsMajority reports whether n of some voters are a majority. Exactly half are none.
 func IsMajority(n, voters int) bool { return n >= raft.Quorum(voters) }
 
-// Count returns the number of the servers that pass a test.
-func Count(ids []raft.ID, passes func(raft.ID) bool) (n int) {
-	for _, id := range ids {
-		if passes(id) {
-			n++
-		}
-	}
-	return n
-}
-
 // LeadsTerm is [facts.Leads] for one term.
 func LeadsTerm(s *cluster.ServerView, term raft.Term) bool {
 	return facts.Leads(s) && s.Raft.Term == term
@@ -40,7 +30,7 @@ func (r *Run) configOf(s *cluster.ServerView) *raft.Config {
 // returns the old voters if the server lacks theirs.
 func (r *Run) Voters(s *cluster.ServerView) []raft.ID {
 	c := r.configOf(s)
-	connected := Count(c.Outgoing, func(id raft.ID) bool { return r.Connected(s, r.Server(id)) })
+	connected := facts.Count(c.Outgoing, func(id raft.ID) bool { return r.Connected(s, r.Server(id)) })
 	if len(c.Outgoing) > 0 && !IsMajority(connected, len(c.Outgoing)) {
 		return c.Outgoing
 	}
@@ -51,7 +41,7 @@ func (r *Run) Voters(s *cluster.ServerView) []raft.ID {
 // majority.
 func (r *Run) connectedMajority(s *cluster.ServerView, passes func(*cluster.ServerView) bool) bool {
 	voters := r.Voters(s)
-	n := Count(voters, func(id raft.ID) bool {
+	n := facts.Count(voters, func(id raft.ID) bool {
 		voter := r.Server(id)
 		return r.Connected(s, voter) && passes(voter)
 	})
@@ -111,7 +101,7 @@ const (
 
 // Group describes the voters of one configuration.
 func (r *Run) Group(voters []raft.ID) Group {
-	inView := Count(voters, func(id raft.ID) bool { return r.Server(id) != nil })
+	inView := facts.Count(voters, func(id raft.ID) bool { return r.Server(id) != nil })
 	if inView == len(voters) && inView == len(r.Servers) {
 		return Group{len(voters), AllServers}
 	}

@@ -85,13 +85,3 @@ func list[T any](items []T) (p phrase) {
 	}
 	return p
 }
-
-var numberWords = [...]string{"Zero", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine", "Ten", "Eleven", "Twelve"}
-
-// openingNumber returns a count for the start of a sentence, which spells it up to twelve.
-func openingNumber(n int) string {
-	if n < len(numberWords) {
-		return numberWords[n]
-	}
-	return strconv.Itoa(n)
-}

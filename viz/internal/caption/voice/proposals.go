@@ -135,7 +135,7 @@ func (in *Instant) nextStep(f *fact) Step {
 // survivesCrash reports whether the other voters of a leader could elect a new one.
 func (in *Instant) survivesCrash(l *cluster.ServerView) bool {
 	voters := in.Voters(l)
-	others := diagnosis.Count(voters, func(id raft.ID) bool {
+	others := facts.Count(voters, func(id raft.ID) bool {
 		s := in.Server(id)
 		return id != l.ID && facts.IsRunning(s) && !s.DiskFull
 	})

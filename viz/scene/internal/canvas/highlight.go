@@ -28,8 +28,8 @@ func (cv *Canvas) appendOperations(list []facts.OpID, v *cluster.View, t thing.T
 		return append(list, op)
 	case t.Kind == thing.Message && v.Message(t.Message) != nil:
 		return cv.Entries.AppendCarried(list, v.Message(t.Message))
-	case t.Kind == thing.Cell && v.Server(t.Server) != nil:
-		if e := v.Server(t.Server).Raft.Entry(t.Index); e != nil {
+	case t.Kind == thing.Cell:
+		if e := facts.EntryAt(v, t.Server, t.Index); e != nil {
 			return append(list, cv.Entries.Decode(e).ID)
 		}
 	}

@@ -3,7 +3,6 @@ package logs
 import (
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"raftarium/netsim/cluster"
 	"raftarium/viz/draw"
@@ -276,15 +275,8 @@ func (lt *table) addValueSymbol(c column, y float32, v columnValue) {
 // valueForTooltip returns a value, or the end of one that is too long even for a tooltip.
 func (lt *table) valueForTooltip(value []byte) string {
 	const maxBytes = 200
-	t := lt.Texts.Begin()
-	if len(value) > maxBytes {
-		t.Str(text.Ellipsis)
-		value = value[len(value)-maxBytes:]
-		for len(value) > 0 && !utf8.RuneStart(value[0]) {
-			value = value[1:]
-		}
-	}
-	return t.Bytes(value).End()
+	end := value[max(len(value)-maxBytes-1, 0):] // a whole value can be too long to copy in each frame
+	return words.Tail(lt.Texts.Begin().Bytes(end).End(), maxBytes)
 }
 
 // anchor returns the point at which a text of the column is aligned.

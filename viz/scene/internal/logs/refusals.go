@@ -32,22 +32,15 @@ func (lt *table) showsRefusals() bool {
 	return lt.in.Lesson && !lt.in.Omit.Refusals && !lt.in.Asking && lt.in.Answer == nil && !lt.in.Hidden.Roles()
 }
 
-// someRefuse reports whether a row has the reason of a refusal.
-func (lt *table) someRefuse() bool {
+// hasReasons reports whether the column of reasons has anything to show: a refusal, or in a film any reason.
+func (lt *table) hasReasons() bool {
 	for i := range lt.View.Servers {
-		if lt.reasonOf(&lt.View.Servers[i]).refuses {
+		r := lt.reasonOf(&lt.View.Servers[i])
+		if r.refuses || (lt.in.Series != nil && r.title != "") {
 			return true
 		}
 	}
 	return false
-}
-
-// hasReasons reports whether the column of reasons has anything to show.
-func (lt *table) hasReasons() bool {
-	if lt.in.Series == nil {
-		return lt.someRefuse()
-	}
-	return slices.ContainsFunc(lt.View.Servers, func(s cluster.ServerView) bool { return lt.reasonOf(&s).title != "" })
 }
 
 // reasonOf returns the text for a server's row, or the zero reason.

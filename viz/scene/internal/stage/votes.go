@@ -41,13 +41,8 @@ func granted(s *cluster.ServerView) []raft.ID {
 }
 
 // grantedBy counts the votes or pre-votes that a server has from a list of voters.
-func grantedBy(s *cluster.ServerView, voters []raft.ID) (n int) {
-	for _, id := range granted(s) {
-		if slices.Contains(voters, id) {
-			n++
-		}
-	}
-	return n
+func grantedBy(s *cluster.ServerView, voters []raft.ID) int {
+	return facts.Count(granted(s), func(id raft.ID) bool { return slices.Contains(voters, id) })
 }
 
 // writeJointVotes writes the votes from each list of voters: "old 1/3, new 3/5".
