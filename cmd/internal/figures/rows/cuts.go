@@ -16,11 +16,12 @@ func (t *Table) addCuts(v *cluster.View) {
 	for i := range len(t.rows) - 1 {
 		t.rows[i].wall = t.isSplitAfter(v, i)
 	}
+	t.addMinorities(v)
 
 	for i := 1; i < len(t.rows)-1; i++ {
 		if t.isBridge(v, i) {
 			t.bridge = i
-			t.cuts = "network cut: only " + nameOf(t.rows[i].node) + " is on both sides"
+			t.cuts = "only " + nameOf(t.rows[i].node) + " is on both sides of the partition"
 			return
 		}
 	}

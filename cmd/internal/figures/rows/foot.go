@@ -55,7 +55,7 @@ func (l *Layout) explain(t *Table, s shape) string {
 		return "other entries"
 	case s == tick && o.Ticks:
 		return "a leader has committed it"
-	case s == struckCell && slices.ContainsFunc(t.rows, func(r row) bool { return len(r.overwritten) > 0 }):
+	case s == struckCell && t.hasOverwrite():
 		return "overwritten"
 	case s == skippedCell && hasCommits && slices.ContainsFunc(t.rows, hasSkippedCell):
 		return "committed, but skipped as a duplicate"

@@ -15,8 +15,8 @@ const (
 	smallText  = 12 // no text is smaller
 	lineHeight = 14
 	noteHeight = 18 // of the words of a mark
-	// The room for an overwritten entry above its successor, for matchIndex and nextIndex, and for a wall.
-	remnantRoom  = 18
+	// The room for the heading of a side of a partition, for matchIndex and nextIndex, and for a wall.
+	sideRoom     = 18
 	progressRoom = 28
 	wallRoom     = 14
 	tallyHeight  = 22
@@ -98,7 +98,7 @@ type slot struct {
 
 // rowPlace has the heights at which the parts of a row begin.
 type rowPlace struct {
-	state, top, cells, note, wall float32
+	top, state, cells, note, wall float32
 }
 
 // Arrange returns the layout for all frames of a figure, in a width. narrow selects the sizes of a phone.
@@ -108,7 +108,7 @@ func Arrange(o Options, tables []*Table, width float32, narrow bool) *Layout {
 		l.sizes = narrowSizes
 	}
 	hasOneLine := o.Plain || o.besideRing()
-	if narrow && hasOneLine {
+	if narrow && hasOneLine && !slices.ContainsFunc(tables, (*Table).hasOverwrite) { // each half of a cell needs a line
 		l.cellHeight = 26
 	}
 
@@ -390,16 +390,18 @@ func (l *Layout) slotsOf(tables []*Table) (slots []slot) {
 }
 
 // rowDemand has the extras that a row needs in some frame.
-type rowDemand struct{ remnant, progress, note, wall bool }
+type rowDemand struct{ sideHeading, progress, note, wall bool }
 
 func rowDemands(tables []*Table) []rowDemand {
 	demands := make([]rowDemand, len(tables[0].rows))
 	for _, t := range tables {
 		for i := range t.rows {
 			r, d := &t.rows[i], &demands[i]
-			d.remnant = d.remnant || len(r.overwritten) > 0
 			d.progress = d.progress || r.progress.leader != raft.None
 			d.wall = d.wall || r.wall
+		}
+		for _, side := range t.minorities {
+			demands[side.first].sideHeading = true
 		}
 		for _, m := range t.marks {
 			demands[m.row].note = demands[m.row].note || m.words != ""
@@ -444,17 +446,16 @@ func (l *Layout) arrangeRows(tables []*Table, demands []rowDemand) {
 			l.headingY = y - margin
 		}
 
-		var place rowPlace
+		place := rowPlace{top: y}
+		if d.sideHeading {
+			y += sideRoom
+		}
 		if l.stacked && !isClient {
 			place.state = y
 			y += lineHeight + 1
 		}
 		if !isClient {
 			y += inset
-		}
-		place.top = y
-		if d.remnant {
-			y += remnantRoom
 		}
 		place.cells = y
 		y += l.heightOf(isClient)

@@ -22,6 +22,7 @@ func (l *Layout) Draw(list *draw.List, theme *ui.Theme, t *Table, at draw.Point)
 	first := len(list.Cmds)
 	p := painter{Layout: l, table: t, list: list, theme: theme}
 
+	p.minorityGrounds()
 	p.headings()
 	p.sides()
 	p.lists()
@@ -36,6 +37,7 @@ func (l *Layout) Draw(list *draw.List, theme *ui.Theme, t *Table, at draw.Point)
 		}
 		p.wall(i)
 	}
+	p.minorityHeadings()
 	p.tallies()
 	p.arrows()
 	p.slides()
@@ -253,7 +255,7 @@ func (p *painter) sides() {
 	}
 	for i, ends := range [][2]int{{0, bridge}, {bridge, len(p.rows) - 1}} {
 		x := p.right - p.sidesWidth + 2*tick + step*float32(i)
-		top := p.rows[ends[0]].top
+		top := p.rows[ends[0]].cells
 		bottom := p.rows[ends[1]].cells + p.cellHeight
 		corners := []draw.Point{{X: x - tick, Y: top}, {X: x, Y: top}, {X: x, Y: bottom}, {X: x - tick, Y: bottom}}
 		p.list.Line(p.theme.Danger, 1.5, corners...)
@@ -265,13 +267,10 @@ func (p *painter) sides() {
 
 // wall draws the line below a row that no message crosses.
 func (p *painter) wall(i int) {
-	const words = "network cut"
 	if !p.table.rows[i].wall {
 		return
 	}
 	y := p.rows[i].wall
-	from := p.nameX - p.gutter + 4
-	to := p.right - regularWidth(words) - 6
-	p.list.DashedLine(p.theme.Danger, 1.5, 6, 4, draw.Point{X: from, Y: y}, draw.Point{X: to, Y: y})
-	p.write(p.right, y, words, draw.Right, p.theme.Danger)
+	from := min(p.nameX-p.gutter+4, p.nameX)
+	p.list.DashedLine(p.theme.Danger, 1.5, 6, 4, draw.Point{X: from, Y: y}, draw.Point{X: p.right, Y: y})
 }

@@ -1,6 +1,8 @@
 package rows
 
 import (
+	"slices"
+
 	"raftarium/raft"
 	"raftarium/viz/draw"
 )
@@ -18,13 +20,16 @@ func (p *painter) logOf(i int) {
 		p.stubBox(p.rect(i, p.stub))
 	}
 	for _, c := range r.cells {
-		p.cell(c, p.cellRect(i, c.index), r.up)
+		box := p.cellRect(i, c.index)
+		if slices.ContainsFunc(r.overwritten, func(old cell) bool { return old.index == c.index }) {
+			_, box = halvesOf(box)
+		}
+		p.cell(c, box, r.up)
 	}
 	for _, c := range r.overwritten {
 		box := p.cellRect(i, c.index)
 		if r.cellAt(c.index) != nil {
-			box.Y -= remnantRoom
-			box.H = remnantRoom - 3
+			box, _ = halvesOf(box)
 		}
 		p.struckCell(c, box)
 	}
@@ -34,6 +39,15 @@ func (p *painter) logOf(i int) {
 		p.write(box.Center().X, box.Center().Y, "no copy", draw.Center, p.theme.Dim)
 	}
 	p.progress(i)
+}
+
+// halvesOf divides a cell between an overwritten entry and its successor.
+func halvesOf(box draw.Rect) (upper, lower draw.Rect) {
+	const gap = 1
+	box.H = (box.H - gap) / 2
+	upper = box
+	box.Y += box.H + gap
+	return upper, box
 }
 
 func (p *painter) stubBox(box draw.Rect) {
@@ -77,6 +91,11 @@ func (p *painter) cell(c cell, box draw.Rect, up bool) {
 // cellText writes the label of a cell in the largest size that fits, and splits a title that is too long for any.
 func (p *painter) cellText(c cell, box draw.Rect, ink draw.Color) {
 	const padding, plainText = 4, 16
+	if box.H < p.cellHeight {
+		p.halfText(c, box, ink)
+		return
+	}
+
 	size := p.text
 	if p.options.Plain {
 		size = max(min(plainText, box.W*0.7), smallText)
@@ -94,6 +113,15 @@ func (p *painter) cellText(c cell, box draw.Rect, ink draw.Color) {
 	p.writeLabel(at, c.label, size, draw.Center, ink, ink)
 }
 
+// halfText writes the one line for which the half of a cell has room: the title, or its end if it is too long.
+func (p *painter) halfText(c cell, box draw.Rect, ink draw.Color) {
+	title := c.label.title
+	if boldWidth(title, smallText) > box.W-2 && c.halves.title != "" {
+		title = c.halves.detail
+	}
+	p.writeBold(box.Center().X, box.Center().Y, title, smallText, draw.Center, ink)
+}
+
 // struckCell draws an overwritten entry. It is solid if the entry was committed.
 func (p *painter) struckCell(c cell, box draw.Rect) {
 	th := p.theme
@@ -106,12 +134,7 @@ func (p *painter) struckCell(c cell, box draw.Rect) {
 		strike = th.OnTerm // red is hard to see on a solid cell
 	}
 	p.struckBox(box, fill, strike)
-
-	if box.H < p.cellHeight {
-		p.write(box.Center().X, box.Center().Y, c.label.title, draw.Center, ink)
-	} else {
-		p.cellText(c, box, ink)
-	}
+	p.cellText(c, box, ink)
 }
 
 func (p *painter) struckBox(box draw.Rect, fill, strike draw.Color) {

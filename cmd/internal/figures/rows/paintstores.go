@@ -48,7 +48,7 @@ func (p *painter) memorySpan() span {
 // storeBox returns the box of a disk or a memory in a row.
 func (p *painter) storeBox(row int, s span) draw.Rect {
 	place := &p.rows[row]
-	box := draw.Rect{X: s.x, Y: place.top, W: s.w, H: place.cells + p.cellHeight - place.top}
+	box := draw.Rect{X: s.x, Y: place.cells, W: s.w, H: p.cellHeight}
 	if p.log.w > 0 {
 		box.Y -= storePadding
 		box.H += 2 * storePadding

@@ -137,7 +137,7 @@ at 320ms timeout s2 s4
 		{
 			name: "a false belief", actions: "at 100ms isolate s1\nat 100ms put c1 y b via s1\nat 120ms corrupt s3 matchIndex 2", at: 121,
 			options: Options{View: logs, RowParts: article.RowParts{Match: true}},
-			want:    map[string]int{"y=b": 1, "no copy": 1, "matchIndex 1": 1, "matchIndex 2": 1, "network cut": 1},
+			want:    map[string]int{"y=b": 1, "no copy": 1, "matchIndex 1": 1, "matchIndex 2": 1, "Minority: 1 of 3": 1},
 		},
 		{
 			name: "joint consensus", actions: splitElection, at: 345, options: Options{RowParts: article.RowParts{Voters: true}},
@@ -170,7 +170,7 @@ at 320ms timeout s2 s4
 		{
 			name: "two leaders", actions: "at 60ms add s4\nat 200ms partition s1 s4 | s2 s3\nat 210ms timeout s2", at: 300,
 			options: Options{View: article.View{Accepted: true}, Automatic: true},
-			want:    map[string]int{"accepts": 2, "from S1": 1, "network cut": 1},
+			want:    map[string]int{"accepts": 2, "from S1": 1, "Minority: 1 of 3": 1},
 		},
 		{
 			name: "a slow disk", actions: "at 100ms disk s2 1s\nat 100ms put c1 x a via s1", at: 200,
@@ -187,11 +187,20 @@ at 320ms timeout s2 s4
 		},
 		{
 			name: "a bridge", actions: "at 100ms cut s1 s3", at: 101, options: Options{View: logs},
-			want: map[string]int{"network cut: only S2 is on both sides": 1, "network cut": 0},
+			want: map[string]int{"only S2 is on both sides of the partition": 1, "Minority: 1 of 3": 0},
+		},
+		{
+			name: "a side with a crashed server", actions: "at 100ms isolate s1\nat 100ms crash s3", at: 101, options: Options{View: logs},
+			want: map[string]int{"Minority: 1 of 3": 1, "No majority: 1 of 3 up": 1},
+		},
+		{
+			name: "a side with a server that the figure omits", actions: "at 100ms isolate s1", at: 101,
+			options: Options{View: logs, Nodes: []script.Endpoint{{Server: 1}, {Server: 2}}},
+			want:    map[string]int{"Minority: 1 of 3": 1},
 		},
 		{
 			name: "one cut link", actions: "at 100ms cut s1 s2", at: 101, options: Options{View: logs},
-			want: map[string]int{"S1 cannot reach S2": 1, "network cut": 0},
+			want: map[string]int{"S1 cannot reach S2": 1, "Minority: 1 of 3": 0},
 		},
 	} {
 		s := open(t, fmt.Sprintf(quietCluster, c.without)+c.actions)

@@ -26,16 +26,17 @@ type Moment struct {
 
 // Table has the contents of one frame. It does not refer to the memory of a view.
 type Table struct {
-	columns   []column
-	rows      []row
-	committed raft.Index // the last index that is committed in the cluster, if the figure has ticks
-	arrows    []arrow
-	slides    []slide
-	marks     []mark
-	tallies   []tally
-	cuts      string // describes the cut links that no wall shows
-	bridge    int    // the row that belongs to both sides of a partition, or 0
-	moving    bool
+	columns    []column
+	rows       []row
+	committed  raft.Index // the last index that is committed in the cluster, if the figure has ticks
+	arrows     []arrow
+	slides     []slide
+	marks      []mark
+	tallies    []tally
+	minorities []minority
+	cuts       string // describes the cut links that no wall shows
+	bridge     int    // the row that belongs to both sides of a partition, or 0
+	moving     bool
 }
 
 // row is a server or a client.
@@ -102,6 +103,10 @@ type slide struct {
 
 // Equal reports whether two tables look the same.
 func (t *Table) Equal(other *Table) bool { return reflect.DeepEqual(t, other) }
+
+func (t *Table) hasOverwrite() bool {
+	return slices.ContainsFunc(t.rows, func(r row) bool { return len(r.overwritten) > 0 })
+}
 
 // HasMessageInFlight reports whether a message is on its way in the picture.
 func (t *Table) HasMessageInFlight() bool {

@@ -1,0 +1,128 @@
+package rows
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/netsim/cluster"
+	"raftarium/netsim/cluster/script"
+	"raftarium/raft"
+	"raftarium/viz/draw"
+)
+
+// A side of a partition without a majority has an amber ground and a heading, as in the visualizer.
+
+// minority is a range of the rows of servers that walls cut off, and whose side has no majority.
+type minority struct {
+	first, last int
+	heading     string // "Minority: 2 of 5"
+}
+
+// addMinorities finds the minorities between the walls of the table.
+func (t *Table) addMinorities(v *cluster.View) {
+	var shown []int // the rows of the servers since the last wall
+	for i := range t.rows {
+		r := &t.rows[i]
+		if !r.isClient() && !r.absent {
+			shown = append(shown, i)
+		}
+		endsSide := r.wall || i == len(t.rows)-1
+		if !endsSide || len(shown) == 0 {
+			continue
+		}
+
+		side := sideOf(v, t.rows[shown[0]].node.Server)
+		isElsewhere := func(k int) bool { return !slices.Contains(side, v.Server(t.rows[k].node.Server)) }
+		isOneSide := len(side) < len(v.Servers) && !slices.ContainsFunc(shown, isElsewhere)
+		if heading := minorityHeading(v, side); isOneSide && heading != "" {
+			t.minorities = append(t.minorities, minority{first: shown[0], last: shown[len(shown)-1], heading: heading})
+		}
+		shown = nil
+	}
+}
+
+// sideOf returns the servers that a chain of links joins to one, including those that the figure omits.
+func sideOf(v *cluster.View, id raft.ID) []*cluster.ServerView {
+	side := []*cluster.ServerView{v.Server(id)}
+	for next := 0; next < len(side); next++ {
+		from := script.Endpoint{Server: side[next].ID}
+		for i := range v.Servers {
+			s := &v.Servers[i]
+			to := script.Endpoint{Server: s.ID}
+			isCut := v.IsCut(from, to) && v.IsCut(to, from)
+			if !isCut && !slices.Contains(side, s) {
+				side = append(side, s)
+			}
+		}
+	}
+	return side
+}
+
+// minorityHeading returns the heading of a side, or "" if it has a majority by the configuration of one of its servers.
+// The heading has a count only if all of them have the same single list of voters (section 6).
+func minorityHeading(v *cluster.View, side []*cluster.ServerView) string {
+	hasMajority := func(voters []raft.ID) bool {
+		_, running := countVoters(side, voters)
+		return len(voters) == 0 || running >= raft.Quorum(len(voters))
+	}
+	voters := configOf(v, side[0]).Voters
+	hasOneList := true
+	for _, s := range side {
+		c := configOf(v, s)
+		if hasMajority(c.Voters) && hasMajority(c.Outgoing) {
+			return ""
+		}
+		hasOneList = hasOneList && len(c.Outgoing) == 0 && slices.Equal(c.Voters, voters)
+	}
+	if !hasOneList {
+		return "No majority"
+	}
+
+	present, running := countVoters(side, voters)
+	count := fmt.Sprintf("%d of %d", running, len(voters))
+	if running < present {
+		count += " up"
+	}
+	if 2*present < len(voters) {
+		return "Minority: " + count
+	}
+	return "No majority: " + count
+}
+
+// configOf returns the configuration of a server, or that of the cluster if it has none.
+func configOf(v *cluster.View, s *cluster.ServerView) *raft.Config {
+	if len(s.Raft.Config.Voters) == 0 {
+		return &v.Config
+	}
+	return &s.Raft.Config
+}
+
+// countVoters counts the voters on a side, and those of them that run.
+func countVoters(side []*cluster.ServerView, voters []raft.ID) (present, running int) {
+	for _, s := range side {
+		if !slices.Contains(voters, s.ID) {
+			continue
+		}
+		present++
+		if s.Up && !s.Paused {
+			running++
+		}
+	}
+	return present, running
+}
+
+func (p *painter) minorityGrounds() {
+	const margin, amber, opacity = 3, 0xf2b84b, 0.16
+	for _, m := range p.table.minorities {
+		top := p.rows[m.first].top - margin
+		bottom := p.rows[m.last].note
+		ground := draw.Rect{X: p.nameX - margin, Y: top, W: min(p.right+margin, p.Width) - p.nameX + margin, H: bottom - top}
+		p.list.Rect(ground, cornerRadius, draw.RGB(amber).Fade(opacity))
+	}
+}
+
+func (p *painter) minorityHeadings() {
+	for _, m := range p.table.minorities {
+		p.writeBold(p.nameX+2, p.rows[m.first].top+lineHeight/2, m.heading, smallText, draw.Left, p.theme.Warning)
+	}
+}
