@@ -8,20 +8,18 @@ import (
 	"raftarium/raft"
 )
 
-// Field is a part of a message of Raft, with its name from Figure 2 if it has one there.
+// Field is a field of a message. It has its name from Figure 2 of the paper, if it is there.
 type Field struct{ Name, Value string }
 
-// Contents lists the contents of a message in one line, for its card and for a screen reader.
-func Contents(t *Builder, m *cluster.MessageView) string {
-	switch q := m.Payload.(type) {
-	case *kv.Request:
-		t.Begin().Op(&q.Op).Str(", number ").Num(q.Seq).Str(", try ").Num(uint64(q.Try))
-	case *kv.Reply:
-		t.Begin().Str("number ").Num(q.Seq).Str(", ").Outcome(q)
-	case raft.Message:
-		t.join(t.Fields(q))
-	default:
-		t.Begin().Str("unknown")
+// Message lists the contents of a message in one line, for its card and for a screen reader.
+func Message(t *Builder, m *cluster.MessageView) string {
+	var room [8]Field
+	fields := AppendFields(room[:0], t, m.Payload)
+	separator := ""
+	t.Begin()
+	for _, f := range fields {
+		t.Str(separator).Str(f.Name).Str(" ").Str(f.Value)
+		separator = ", "
 	}
 	if m.Copy {
 		t.Str(", a copy made by the network")
@@ -32,102 +30,84 @@ func Contents(t *Builder, m *cluster.MessageView) string {
 	return t.End()
 }
 
-// join begins a string with fields: "term 2, success true".
-func (t *Builder) join(fields []Field) {
-	t.Begin()
-	for i, f := range fields {
-		if i > 0 {
-			t.Str(", ")
-		}
-		if f.Name != "" {
-			t.Str(f.Name).Str(" ")
-		}
-		t.Str(f.Value)
-	}
-}
-
-// Fields returns the fields of a message. The list is valid until the next call.
-func (t *Builder) Fields(m raft.Message) []Field {
-	const oldRequest = "a request of an earlier term"
-	t.fields = t.fields[:0]
-	add := func(name, value string) { t.fields = append(t.fields, Field{name, value}) }
+// AppendFields appends the fields of a message to list.
+func AppendFields(list []Field, t *Builder, payload any) []Field {
+	add := func(name, value string) { list = append(list, Field{name, value}) }
 	number := func(name string, n uint64) { add(name, t.Begin().Num(n).End()) }
+	if q, ok := payload.(raft.Message); ok {
+		number("term", uint64(q.MessageTerm()))
+	}
+	if q, ok := payload.(interface{ RefusesTerm() bool }); ok && q.RefusesTerm() {
+		return append(list, Field{"success", "false"}, Field{"refuses", "a request of an earlier term"})
+	}
 
-	number("term", uint64(m.MessageTerm()))
-	switch q := m.(type) {
+	switch q := payload.(type) {
 	case *raft.RequestVote:
 		number("lastLogIndex", uint64(q.LastIndex))
 		number("lastLogTerm", uint64(q.LastTerm))
 	case *raft.RequestVoteReply:
 		add("voteGranted", strconv.FormatBool(q.Granted))
 	case *raft.PreVote:
-		add("asks", t.Begin().Str("whether it could win term ").Num(uint64(q.Term+1)).End())
+		number("asks about term", uint64(q.Term+1))
 		number("lastLogIndex", uint64(q.LastIndex))
 		number("lastLogTerm", uint64(q.LastTerm))
 	case *raft.PreVoteReply:
-		answer := "would not vote"
-		if q.Granted {
-			answer = "would vote"
-		}
-		add(answer, t.Begin().Str("for it in term ").Num(uint64(q.Asked+1)).End())
-	case *raft.TimeoutNow:
-		add("", "start an election and take over")
+		number("answers for term", uint64(q.Asked+1))
+		add("would vote", strconv.FormatBool(q.Granted))
 	case *raft.AppendEntries:
 		number("prevLogIndex", uint64(q.PrevIndex))
 		number("prevLogTerm", uint64(q.PrevTerm))
-		if len(q.Entries) > 0 {
-			add("entries", t.Begin().Span(q.PrevIndex+1, q.PrevIndex+raft.Index(len(q.Entries))).End())
+		if len(q.Entries) == 0 {
+			add("entries", "none")
 		} else {
-			add("", "no entries")
+			add("entries", t.Begin().Span(q.PrevIndex+1, q.PrevIndex+raft.Index(len(q.Entries))).End())
 		}
 		number("leaderCommit", uint64(q.Commit))
 	case *raft.AppendEntriesReply:
 		add("success", strconv.FormatBool(q.Success))
-		switch {
-		case q.Success:
+		if q.Success {
 			add("matches", t.Begin().Str("up to index ").Num(uint64(q.Index)).End())
-		case q.RefusesTerm():
-			add("refuses", oldRequest)
-		default:
+		} else {
 			add("refuses", t.Begin().Str("prevLogIndex ").Num(uint64(q.Index)).End())
-			add("suggests", t.Begin().Str("index ").Num(uint64(q.ConflictIndex)).End())
+			add("conflict", t.Begin().Str("from index ").Num(uint64(q.ConflictIndex)).Str(" of term ").Num(uint64(q.ConflictTerm)).End())
 		}
 	case *raft.InstallSnapshot:
 		add("snapshot", t.Begin().Str("up to ").Num(uint64(q.LastIndex)).Str(" of term ").Num(uint64(q.LastTerm)).End())
 		add("bytes", t.Begin().Num(q.Offset).Str(" to ").Num(q.Offset+uint64(len(q.Data))).Str(" of ").Num(q.Size).End())
 	case *raft.InstallSnapshotReply:
-		if q.RefusesTerm() {
-			add("refuses", oldRequest)
-		} else {
-			add("has", t.Begin().Num(q.Have).Str(" bytes of the snapshot up to ").Num(uint64(q.LastIndex)).End())
-		}
+		add("has", t.Begin().Num(q.Have).Str(" bytes of the snapshot up to ").Num(uint64(q.LastIndex)).End())
+	case *kv.Request:
+		add("operation", t.Begin().Op(&q.Op).End())
+		number("number", q.Seq)
+		number("try", uint64(q.Try))
+	case *kv.Reply:
+		number("number", q.Seq)
+		list = append(list, outcome(t, q))
 	}
-	return t.fields
+	return list
 }
 
-// Outcome writes the meaning of a reply to a client.
-func (t *Builder) Outcome(q *kv.Reply) *Builder {
+// outcome returns the field with the meaning of a reply to a client.
+func outcome(t *Builder, q *kv.Reply) Field {
 	switch {
 	case q.Status == cluster.Uninterpreted:
-		return t.Bytes(q.Value)
+		return Field{"says", string(q.Value)}
 	case q.Swapped:
-		return t.Str(cluster.SwapResult(true))
+		return Field{"comparison", cluster.SwapResult(true)}
 	case q.Duplicate:
-		return t.Str("done before, not repeated")
-	case q.Status == kv.OK && q.By == kv.ReadsByLease:
-		return t.Str("read as of index ").Num(uint64(q.Index)).Str(", under a lease")
+		return Field{"status", "done before, not repeated"}
 	case q.Status == kv.OK && q.By != kv.ReadsByLog:
-		return t.Str("read as of index ").Num(uint64(q.Index)).Str(", confirmed by a majority")
+		return Field{"read", Read(t.Begin(), q).End()}
 	case q.Status == kv.OK:
-		return t.Str("done")
+		return Field{"status", "done"}
 	case q.Status == kv.NotLeader && q.Leader != raft.None:
-		return t.Str("not leader, ask ").Server(q.Leader)
+		return Field{"status", t.Begin().Str("not leader, ask ").Server(q.Leader).End()}
 	case q.Status == kv.NotLeader:
-		return t.Str("not leader, leader unknown")
+		return Field{"status", "not leader, leader unknown"}
 	case q.Status == kv.Expired:
-		return t.Str("its session has expired: it may or may not have happened")
+		return Field{"session", "expired: the operation may or may not have happened"}
 	case q.Status == kv.Busy:
-		return t.Str("the leader is busy")
+		return Field{"leader", "busy"}
 	}
-	return t.Str("outcome unknown: the server no longer leads, or the entry is gone")
+	return Field{"outcome", "unknown: the server no longer leads, or the entry is gone"}
 }
