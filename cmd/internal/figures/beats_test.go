@@ -202,19 +202,17 @@ func TestNoTextOfTheRowsIsCoveredOrCutOff(t *testing.T) {
 func TestTheTextsOfAPictureLieWithinItsUsedWidth(t *testing.T) {
 	narrowed := 0
 	for p := range beatPictures(t) {
-		used := p.board.usedWidth()
-		if p.narrow || used == 0 {
+		if p.narrow {
 			continue
 		}
-		if used < p.Width {
+		used := p.board.usedSpan()
+		if used.right-used.left < p.Width {
 			narrowed++
 		}
 
-		left := (p.Width - used) / 2
-		right := left + used
 		for _, c := range p.texts() {
-			if ink := inkOf(c); ink.X < left || ink.X+ink.W > right {
-				t.Errorf("%v has %q at %v, want it between %v and %v", p, c.Text, ink, left, right)
+			if ink := inkOf(c); ink.X < used.left || ink.X+ink.W > used.right {
+				t.Errorf("%v has %q at %v, want it between %v and %v", p, c.Text, ink, used.left, used.right)
 			}
 		}
 	}

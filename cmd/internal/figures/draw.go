@@ -179,24 +179,6 @@ func (p part) drawInMiddle(frame scene.Frame, area draw.Rect) {
 	p.draw(frame, draw.Rect{X: area.X + (area.W-width)/2, Y: area.Y + (area.H-p.height)/2, W: width, H: p.height})
 }
 
-// usedWidth returns the width of the part in the middle of a wide picture in which its frames draw. A slide enlarges
-// that part. The result is 0 if the frames may use the whole width.
-func (f *figure) usedWidth() float32 {
-	if f.view.Service || f.view.Time || f.operations != nil {
-		return 0
-	}
-
-	hasOnlyRows := f.rowLayouts != nil && !f.view.Cluster
-	hasOnlyRing := f.rowLayouts == nil && !f.view.Logs
-	switch {
-	case hasOnlyRows:
-		return f.rowLayouts[0].UsedWidth() + 2*wideMargin
-	case hasOnlyRing && !f.clientRoom: // clients stand at the left edge
-		return loneCluster
-	}
-	return 0
-}
-
 // isLow reports whether the parts of the picture are lower than usual. Parts below each other must fit on the
 // screen together with the controls.
 func (f *figure) isLow(narrow bool) bool {

@@ -2,7 +2,6 @@ package figures
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"image"
 	"image/draw"
@@ -16,7 +15,7 @@ import (
 
 // poster returns the figure at rest, in all variants.
 func (f *film) poster() article.Figure {
-	drawn := f.posterOf(f.atTheEnd())
+	drawn := f.posterOf(f.atTheEnd(), f.usedSpan())
 	drawn.HasFilm = f.moves
 	if f.moves {
 		drawn.Line = f.shots[len(f.shots)-1].caption
@@ -25,7 +24,7 @@ func (f *film) poster() article.Figure {
 }
 
 func (b *storyboard) poster() article.Figure {
-	drawn := b.posterOf(b.lastFrame())
+	drawn := b.posterOf(b.lastFrame(), b.usedSpan())
 	drawn.HasFilm = len(b.direction.Beats) > 1
 	if b.operations != nil {
 		drawn.Description = b.operations.describe()
@@ -33,18 +32,18 @@ func (b *storyboard) poster() article.Figure {
 	return drawn
 }
 
-func (f *figure) posterOf(contents frame) article.Figure {
+func (f *figure) posterOf(contents frame, used span) article.Figure {
 	described := sheet.Moment{View: &contents.view, Options: f.options}
 	described.Options.Sessions = f.view.Sessions || f.view.Service
 
 	image := func(narrow bool) article.Image {
-		return article.Image{Light: f.svgOf(contents, ui.Light, narrow), Dark: f.svgOf(contents, ui.Dark, narrow)}
+		return article.Image{Light: f.svgOf(contents, used, ui.Light, narrow), Dark: f.svgOf(contents, used, ui.Dark, narrow)}
 	}
 	return article.Figure{Description: described.Description(), Wide: image(false), Narrow: image(true)}
 }
 
 // svgOf returns a frame as an svg element, with the attributes that the scripts of the manual read.
-func (f *figure) svgOf(contents frame, theme ui.Theme, narrow bool) string {
+func (f *figure) svgOf(contents frame, used span, theme ui.Theme, narrow bool) string {
 	if f.takesClicks {
 		contents.targets = new(targets)
 	}
@@ -55,8 +54,8 @@ func (f *figure) svgOf(contents frame, theme ui.Theme, narrow bool) string {
 		attributes = append(attributes, contents.targets.attribute())
 	}
 	if !narrow { // a slide shows only this box, without the empty sides and the margins
-		width := cmp.Or(f.usedWidth(), p.Width)
-		attributes = append(attributes, fmt.Sprintf(`data-used="%.0f %d %.0f %.0f"`, (p.Width-width)/2, wideMargin, width, p.Height-2*wideMargin))
+		box := fmt.Sprintf("%.0f %d %.0f %.0f", used.left, wideMargin, used.right-used.left, p.Height-2*wideMargin)
+		attributes = append(attributes, `data-used="`+box+`"`)
 	}
 	return p.Inline(strings.Join(attributes, " "))
 }
