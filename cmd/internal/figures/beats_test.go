@@ -311,7 +311,7 @@ func TestTheSentenceOfAFigureAtRestStandsAlone(t *testing.T) {
 }
 
 func TestTheRequestOfACandidateShowsItsLastEntry(t *testing.T) {
-	if places := textsOfBeat(t, "its request says that the last entry"); places["last entry 11, term 3"].Empty() {
+	if places := textsOfBeat(t, "its request names a last entry"); places["last entry 11, term 3"].Empty() {
 		t.Errorf("the picture has the texts %v, want the last entry of S7 among them", places)
 	}
 }

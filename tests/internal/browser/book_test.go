@@ -360,7 +360,7 @@ func crashTheLeader(t *testing.T, r *rig) {
 		r.untilBeat(firstTrial, beat)
 		r.tapElement(firstTrial + " .next")
 	}
-	r.untilIs(visible(".options span.result")+`.map((e) => e.textContent)`, "service goes on")
+	r.untilIs(visible(".options span.result")+`.map((e) => e.textContent)`, "service up")
 
 	for _, address := range r.Requests() {
 		if !strings.HasPrefix(address, r.base) && !strings.HasPrefix(address, "data:") {

@@ -40,14 +40,14 @@ func clickTheCluster(t *testing.T, r *rig) {
 	r.emulateMedia("prefers-reduced-motion", "reduce")
 	r.untilIs(element(loop)+` === null`, "true")
 
-	for _, c := range []struct{ server, label string }{{"S1", "the leader"}, {"S3", "S3"}, {"S2", "S2"}} {
-		x, y := r.placeOfServer(c.server)
+	for _, server := range []string{"S1", "S3", "S2"} {
+		x, y := r.placeOfServer(server)
 		_, err := run(r.Page, chromedp.MouseEvent(input.DispatchMouseEventTypeMouseMoved, x, y))
 		r.ok(err)
-		r.untilIs(`[`+labelsOf(".pointed")+`, `+visible(".target")+`.length]`, c.label+",1")
+		r.untilIs(`[`+labelsOf(".pointed")+`, `+visible(".target")+`.length]`, server+",1")
 
 		r.ok(r.Click(x, y))
-		r.untilIs(labelsOf("label:has(:checked)"), c.label)
+		r.untilIs(labelsOf("label:has(:checked)"), server)
 		r.untilIs(visible(experiment+" .figure text")+`.filter((text) => text.textContent === 'crashed').length`, "1")
 	}
 

@@ -310,7 +310,8 @@
     }
 
     partingTime() {
-      const glance = 1200; // the reader has met this beat in the other runs
+      // The reader has met this beat in the other runs. An experiment has shown it until the click, which must act at once.
+      const glance = this.figure.closest('.experiment') ? 0 : 1200;
       const hold = this.film.holds[this.figure.dataset.shared - 1];
       return hold ? Math.max(hold.to - glance, hold.from) : 0;
     }
