@@ -7,38 +7,15 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 )
 
 // IsMajority reports whether n of some voters are a majority. Exactly half are none.
 func IsMajority(n, voters int) bool { return n >= raft.Quorum(voters) }
 
-// Count returns the number of the servers that pass a test.
-func Count(ids []raft.ID, passes func(raft.ID) bool) (n int) {
-	for _, id := range ids {
-		if passes(id) {
-			n++
-		}
-	}
-	return n
-}
-
-func isUp(s *cluster.ServerView) bool { return s != nil && s.Up }
-
-// IsRunning reports whether a server is up and not paused. s may be nil.
-func IsRunning(s *cluster.ServerView) bool { return isUp(s) && !s.Paused }
-
-// Leads reports whether a server is a leader. s may be nil.
-func Leads(s *cluster.ServerView) bool { return isUp(s) && s.Raft.Role == raft.Leader }
-
-// LeadsTerm is Leads for one term.
-func LeadsTerm(s *cluster.ServerView, term raft.Term) bool { return Leads(s) && s.Raft.Term == term }
-
-// LastTerm returns the term of the last entry of a log, or that of its snapshot.
-func LastTerm(s *cluster.ServerView) raft.Term {
-	if log := s.Raft.Log; len(log) > 0 {
-		return log[len(log)-1].Term
-	}
-	return s.Raft.Snapshot.Term
+// LeadsTerm is [facts.Leads] for one term.
+func LeadsTerm(s *cluster.ServerView, term raft.Term) bool {
+	return facts.Leads(s) && s.Raft.Term == term
 }
 
 // configOf returns the configuration of a server, or that of the cluster if it has none yet.
@@ -53,7 +30,7 @@ func (r *Run) configOf(s *cluster.ServerView) *raft.Config {
 // returns the old voters if the server lacks theirs.
 func (r *Run) Voters(s *cluster.ServerView) []raft.ID {
 	c := r.configOf(s)
-	connected := Count(c.Outgoing, func(id raft.ID) bool { return r.Connected(s, r.Server(id)) })
+	connected := facts.Count(c.Outgoing, func(id raft.ID) bool { return r.Connected(s, r.Server(id)) })
 	if len(c.Outgoing) > 0 && !IsMajority(connected, len(c.Outgoing)) {
 		return c.Outgoing
 	}
@@ -64,7 +41,7 @@ func (r *Run) Voters(s *cluster.ServerView) []raft.ID {
 // majority.
 func (r *Run) connectedMajority(s *cluster.ServerView, passes func(*cluster.ServerView) bool) bool {
 	voters := r.Voters(s)
-	n := Count(voters, func(id raft.ID) bool {
+	n := facts.Count(voters, func(id raft.ID) bool {
 		voter := r.Server(id)
 		return r.Connected(s, voter) && passes(voter)
 	})
@@ -102,7 +79,7 @@ func (r *Run) ClientReaches(c kv.ClientID, to raft.ID) bool {
 
 // Connected reports whether a server exchanges messages with another one, or with itself.
 func (r *Run) Connected(s, other *cluster.ServerView) bool {
-	return IsRunning(other) && r.LinkWorks(s.ID, other.ID) && r.LinkWorks(other.ID, s.ID)
+	return facts.IsRunning(other) && r.LinkWorks(s.ID, other.ID) && r.LinkWorks(other.ID, s.ID)
 }
 
 // Group describes the voters of which a majority is needed.
@@ -124,7 +101,7 @@ const (
 
 // Group describes the voters of one configuration.
 func (r *Run) Group(voters []raft.ID) Group {
-	inView := Count(voters, func(id raft.ID) bool { return r.Server(id) != nil })
+	inView := facts.Count(voters, func(id raft.ID) bool { return r.Server(id) != nil })
 	if inView == len(voters) && inView == len(r.Servers) {
 		return Group{len(voters), AllServers}
 	}
@@ -150,7 +127,7 @@ func (r *Run) Reach(s *cluster.ServerView) Reach {
 		reach.Voters.Kind = NewVoters
 	}
 	for _, id := range voters {
-		if id != s.ID && !IsRunning(r.Server(id)) {
+		if id != s.ID && !facts.IsRunning(r.Server(id)) {
 			continue
 		}
 		sends, receives := r.LinkWorks(s.ID, id), r.LinkWorks(id, s.ID)

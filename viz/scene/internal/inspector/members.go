@@ -2,7 +2,7 @@ package inspector
 
 import (
 	"raftarium/netsim/cluster"
-	"raftarium/viz/scene/internal/facts"
+	"raftarium/viz/internal/facts"
 )
 
 // describeMembers adds the rows about the configuration of a server.

@@ -6,6 +6,7 @@ import (
 
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
+	"raftarium/viz/internal/facts"
 )
 
 // In a lesson, the reasons of refusals take the place of the columns beside the cells. They never take
@@ -31,22 +32,15 @@ func (lt *table) showsRefusals() bool {
 	return lt.in.Lesson && !lt.in.Omit.Refusals && !lt.in.Asking && lt.in.Answer == nil && !lt.in.Hidden.Roles()
 }
 
-// someRefuse reports whether a row has the reason of a refusal.
-func (lt *table) someRefuse() bool {
+// hasReasons reports whether the column of reasons has anything to show: a refusal, or in a film any reason.
+func (lt *table) hasReasons() bool {
 	for i := range lt.View.Servers {
-		if lt.reasonOf(&lt.View.Servers[i]).refuses {
+		r := lt.reasonOf(&lt.View.Servers[i])
+		if r.refuses || (lt.in.Series != nil && r.title != "") {
 			return true
 		}
 	}
 	return false
-}
-
-// hasReasons reports whether the column of reasons has anything to show.
-func (lt *table) hasReasons() bool {
-	if lt.in.Series == nil {
-		return lt.someRefuse()
-	}
-	return slices.ContainsFunc(lt.View.Servers, func(s cluster.ServerView) bool { return lt.reasonOf(&s).title != "" })
 }
 
 // reasonOf returns the text for a server's row, or the zero reason.
@@ -66,7 +60,7 @@ func (lt *table) reasonOf(s *cluster.ServerView) reason {
 
 func (lt *table) refusedVote(s *cluster.ServerView) reason {
 	r, t := &s.Refusal, &lt.Texts
-	if lt.in.Subject.Index > 0 && lt.leads(r.From) {
+	if lt.in.Subject.Index > 0 && facts.Leads(lt.View.Server(r.From)) {
 		return reason{} // the election is over, and the cross would seem to be about the framed entry
 	}
 	title := t.Begin().Str("No vote for ").Server(r.From).End()

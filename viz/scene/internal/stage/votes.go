@@ -6,16 +6,16 @@ import (
 	"raftarium/netsim/cluster"
 	"raftarium/raft"
 	"raftarium/viz/draw"
+	"raftarium/viz/internal/facts"
+	"raftarium/viz/internal/plane"
 	"raftarium/viz/scene/internal/canvas"
-	"raftarium/viz/scene/internal/facts"
 	"raftarium/viz/scene/internal/focus"
-	"raftarium/viz/scene/internal/plane"
 	"raftarium/viz/scene/internal/words"
 )
 
 // collectsVotes reports whether a server collects votes or pre-votes.
 func collectsVotes(s *cluster.ServerView) bool {
-	isCandidate := s.Up && !s.Paused && s.Raft.Role == raft.Candidate
+	isCandidate := facts.IsRunning(s) && s.Raft.Role == raft.Candidate
 	return isCandidate || facts.InPreVote(s)
 }
 
@@ -41,13 +41,8 @@ func granted(s *cluster.ServerView) []raft.ID {
 }
 
 // grantedBy counts the votes or pre-votes that a server has from a list of voters.
-func grantedBy(s *cluster.ServerView, voters []raft.ID) (n int) {
-	for _, id := range granted(s) {
-		if slices.Contains(voters, id) {
-			n++
-		}
-	}
-	return n
+func grantedBy(s *cluster.ServerView, voters []raft.ID) int {
+	return facts.Count(granted(s), func(id raft.ID) bool { return slices.Contains(voters, id) })
 }
 
 // writeJointVotes writes the votes from each list of voters: "old 1/3, new 3/5".
