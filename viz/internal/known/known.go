@@ -24,10 +24,6 @@ func Actions(v *cluster.View) bool { return v.Playback == nil }
 // properties of its own.
 func AllProperties(v *cluster.View) bool { return v.Playback == nil }
 
-// Commands reports whether the data of all log entries are commands of a service. A recording may have
-// only a text in their place.
-func Commands(v *cluster.View) bool { return v.Playback == nil }
-
 // Disks reports whether the view has the contents of the disks.
 func Disks(v *cluster.View) bool { return !v.Playback.Lab() }
 
