@@ -16,9 +16,7 @@ type cell struct {
 	// halves has the title of a write on two lines, such as "month" and "=May", for a narrow cell.
 	halves label
 
-	// committed means that the cell's server knows this. For an overwritten entry, it means that the cluster had
-	// committed it.
-	committed bool
+	committed bool // the server knows this
 	skipped   bool // the server has applied it as a duplicate, without any effect
 	unsaved   bool // the figure shows disks, and the entry is only in memory
 }
@@ -115,9 +113,7 @@ func (h *History) describeLog(r *row, v *cluster.View, s *cluster.ServerView) {
 		r.cells = append(r.cells, c)
 	}
 	for i := range s.Overwritten {
-		c := o.cellOf(&s.Overwritten[i])
-		c.committed = v.Ledger.CommittedTerm(c.index) == c.term
-		r.overwritten = append(r.overwritten, c)
+		r.overwritten = append(r.overwritten, o.cellOf(&s.Overwritten[i]))
 	}
 }
 

@@ -159,7 +159,7 @@ func (p *painter) shape(s shape, at draw.Point) {
 	case s == tick:
 		draw.Check(p.list, at, 5, th.OK)
 	case s == struckCell:
-		p.struckBox(box, 0, th.Danger)
+		p.struckBox(box)
 	case p.options.Match && p.options.Next:
 		p.list.Circle(draw.Point{X: at.X - 4, Y: at.Y}, 3, th.Text, 0, 0)
 		draw.ArrowHead(p.list, draw.Point{X: at.X + 4, Y: at.Y}, draw.Point{Y: -1}, 7, th.Text)

@@ -12,13 +12,10 @@ import (
 
 // The sizes that a laptop and a phone share, in CSS pixels.
 const (
-	smallText  = 12 // no text is smaller
-	lineHeight = 14
-	noteHeight = 18 // of the words of a mark
-	// The room for the heading of a side of a partition, for matchIndex and nextIndex, and for a wall.
-	sideRoom     = 18
-	progressRoom = 28
-	wallRoom     = 14
+	smallText    = 12 // no text is smaller
+	lineHeight   = 14
+	noteHeight   = 18 // of the words of a mark
+	progressRoom = 28 // for matchIndex and nextIndex
 	tallyHeight  = 22
 	footLine     = 18
 	snapshotLine = 17
@@ -39,16 +36,18 @@ type sizes struct {
 	// roomyHeight is the height up to which a figure can afford even gaps.
 	roomyHeight float32
 	sidesWidth  float32 // of the brackets for two overlapping sides of a partition
+	sideRoom    float32 // for the heading of a minority
+	wallRoom    float32
 }
 
 var (
 	wideSizes = sizes{
 		text: 14, cellHeight: 36, rowGap: 10, cellGap: 5, padding: 30, columnGap: 12, nameWidth: 48, laneWidth: 11,
-		roomyHeight: 440, sidesWidth: 60,
+		roomyHeight: 440, sidesWidth: 60, sideRoom: 18, wallRoom: 14,
 	}
 	narrowSizes = sizes{
 		text: 12, cellHeight: 31, rowGap: 6, cellGap: 3, padding: 12, columnGap: 5, nameWidth: 36, laneWidth: 7,
-		roomyHeight: 370, sidesWidth: 18,
+		roomyHeight: 370, sidesWidth: 18, sideRoom: 15, wallRoom: 3,
 	}
 )
 
@@ -448,7 +447,7 @@ func (l *Layout) arrangeRows(tables []*Table, demands []rowDemand) {
 
 		place := rowPlace{top: y}
 		if d.sideHeading {
-			y += sideRoom
+			y += l.sideRoom
 		}
 		if l.stacked && !isClient {
 			place.state = y
@@ -472,8 +471,8 @@ func (l *Layout) arrangeRows(tables []*Table, demands []rowDemand) {
 		}
 		y += l.rowGap
 		if d.wall {
-			place.wall = y + (wallRoom-l.rowGap)/2
-			y += wallRoom
+			place.wall = y + (l.wallRoom-l.rowGap)/2
+			y += l.wallRoom
 		}
 		if i == lastServer {
 			l.talliesY = y

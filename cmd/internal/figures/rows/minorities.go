@@ -112,10 +112,10 @@ func countVoters(side []*cluster.ServerView, voters []raft.ID) (present, running
 }
 
 func (p *painter) minorityGrounds() {
-	const margin, amber, opacity = 3, 0xf2b84b, 0.16
+	const margin, amber, opacity = 2, 0xf2b84b, 0.16
 	for _, m := range p.table.minorities {
 		top := p.rows[m.first].top - margin
-		bottom := p.rows[m.last].note
+		bottom := p.rows[m.last].note - margin
 		ground := draw.Rect{X: p.nameX - margin, Y: top, W: min(p.right+margin, p.Width) - p.nameX + margin, H: bottom - top}
 		p.list.Rect(ground, cornerRadius, draw.RGB(amber).Fade(opacity))
 	}

@@ -122,26 +122,17 @@ func (p *painter) halfText(c cell, box draw.Rect, ink draw.Color) {
 	p.writeBold(box.Center().X, box.Center().Y, title, smallText, draw.Center, ink)
 }
 
-// struckCell draws an overwritten entry. It is solid if the entry was committed.
+// struckCell draws an overwritten entry.
 func (p *painter) struckCell(c cell, box draw.Rect) {
-	th := p.theme
-	fill := th.Panel.Mix(th.Danger, 0.1)
-	ink := th.Text
-	strike := th.Danger
-	if c.committed && p.options.showsCommits() {
-		fill = p.termColour(c.term)
-		ink = th.OnTerm
-		strike = th.OnTerm // red is hard to see on a solid cell
-	}
-	p.struckBox(box, fill, strike)
-	p.cellText(c, box, ink)
+	p.struckBox(box)
+	p.cellText(c, box, p.theme.Text)
 }
 
-func (p *painter) struckBox(box draw.Rect, fill, strike draw.Color) {
-	p.list.Box(box.Inset(0.5), 3, fill, p.theme.Danger, 1.25)
+func (p *painter) struckBox(box draw.Rect) {
+	p.list.Box(box.Inset(0.5), 3, p.theme.Panel.Mix(p.theme.Danger, 0.1), p.theme.Danger, 1.25)
 	from := draw.Point{X: box.X + 2, Y: box.Y + box.H - 2}
 	to := draw.Point{X: box.X + box.W - 2, Y: box.Y + 2}
-	p.list.Line(strike.Fade(0.6), 1.25, from, to)
+	p.list.Line(p.theme.Danger.Fade(0.6), 1.25, from, to)
 }
 
 // snapshotRect returns the place of a snapshot in a row. Its width does not depend on the number of entries that it has
