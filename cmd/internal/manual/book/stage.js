@@ -9,8 +9,8 @@
   // Only a still picture has its variant for phones at hand, which is the last resort for a high one with many words.
   const layouts = [
     { name: 'above', weight: 1 },
-    { name: 'beside half', weight: 0.96 },
-    { name: 'beside', weight: 0.92 },
+    { name: 'beside half', weight: 0.98 },
+    { name: 'beside', weight: 0.96 },
     { name: 'beside half compact', weight: 0.7 },
     { name: 'beside compact', weight: 0.68 },
   ];
