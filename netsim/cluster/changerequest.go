@@ -26,6 +26,7 @@ type changeRequest struct {
 	leader   raft.ID      // the server that received it
 	term     raft.Term    // the term of that leader
 	want     raft.Config  // the requested configuration; immutable
+	since    raft.Index   // the highest index that was committed when the leader received it
 	appended bool         // its entry is in the leader's log
 	index    raft.Index   // of that entry
 	refusal  raft.Outcome // of the last refusal

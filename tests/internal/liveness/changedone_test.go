@@ -1,0 +1,53 @@
+package liveness
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"raftarium/internal/slow"
+	"raftarium/raft"
+)
+
+// hastyRaft answers Done to a request for some number of voters as soon as it has appended the change.
+type hastyRaft struct {
+	raft.Machine
+	voters int
+}
+
+func (n hastyRaft) Step(ev raft.Event, out *raft.Effects) {
+	n.Machine.Step(ev, out)
+	change, ok := ev.(*raft.ChangeMembership)
+	if !ok || len(change.Voters) != n.voters {
+		return
+	}
+	for i := range out.Answers {
+		if a := &out.Answers[i]; a.Handle == change.Handle && a.Outcome == raft.Accepted {
+			a.Outcome = raft.Done
+		}
+	}
+}
+
+// A promotion after a demotion asks for a configuration that was committed before. That must not excuse an early Done,
+// whether the old configuration is in the log or in a snapshot.
+func TestDoneForAnEarlierConfigurationNeedsANewCommit(t *testing.T) {
+	for seed := range uint64(slow.Count(12, 60)) {
+		random := rand.New(rand.NewPCG(seed, 2))
+		servers := pick(random, 3, 4, 5)
+		text := fmt.Sprintf("servers %d\nclients 2\nseed %d\nfor 3s\n%sat 0s timeout s1\nat 0.3s demote s3\n%sat 2.001s promote s3 force\n",
+			servers, seed+1, pick(random, "", "snapshot 300\n"), pick(random, "", "at 2s isolate s1\n"))
+
+		correct := reference()
+		correct.Features = []raft.Feature{raft.NeedsSnapshots, raft.NeedsMembership}
+		if v := play(t, correct, parse(t, text)).Final(); !v.OK() {
+			t.Errorf("got %+v, want no violation of the reference in\n%s", v.Violations[0], text)
+		}
+
+		hasty := wrapNode(func(m raft.Machine) raft.Machine { return hastyRaft{m, servers} })(correct)
+		got := play(t, hasty, parse(t, text)).Final().Violations
+		if len(got) == 0 || !strings.Contains(got[0].Text, "says that a change of membership is done") {
+			t.Errorf("got %+v, want a false Done in\n%s", got, text)
+		}
+	}
+}
