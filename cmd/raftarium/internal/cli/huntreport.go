@@ -340,6 +340,7 @@ func (f *huntFailure) report() postmortem.Report {
 
 // print writes the summary of the hunt.
 func (sum *huntSummary) print(b *strings.Builder, length time.Duration) {
+	b.WriteString(sum.unjudgedReason())
 	fmt.Fprintf(b, "%s of %s tried, %s in %s: ", count(sum.Tried, "seed"), length, count(sum.Events, "event"),
 		(time.Duration(sum.WallSeconds * float64(time.Second))).Round(time.Millisecond))
 	switch n := len(sum.Failed); {
@@ -353,5 +354,5 @@ func (sum *huntSummary) print(b *strings.Builder, length time.Duration) {
 	if sum.Undecided > 0 {
 		fmt.Fprintf(b, ", %d with linearizability undecided", sum.Undecided)
 	}
-	b.WriteByte('\n')
+	b.WriteString(sum.unjudgedCount() + "\n")
 }

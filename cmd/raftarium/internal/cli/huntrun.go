@@ -69,6 +69,8 @@ type huntSummary struct {
 	// Leaderless is the number of seeds whose long run passed without any leader. That is possible only
 	// if progress is not checked.
 	Leaderless uint64 `json:"leaderless,omitempty"`
+	// Unjudged is nil unless a seed has passed without a verdict on progress.
+	Unjudged *unjudgedRuns `json:"unjudged,omitempty"`
 	// UntriedBelow is the number of seeds below that of Failure for which a merge has no line.
 	UntriedBelow uint64 `json:"untried_below,omitempty"`
 }
@@ -152,6 +154,7 @@ func (t *tracker) take(r *hunt.Trial) error {
 	t.summary.Tried++
 	t.summary.ShortRuns += uint64(r.ShortRuns)
 	t.summary.Events += r.AllEvents
+	t.summary.addUnjudged(unjudgedRunOf(r))
 	switch {
 	case r.Failed():
 		t.summary.Failed = append(t.summary.Failed, r.Seed)

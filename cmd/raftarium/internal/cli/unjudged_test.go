@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/netsim/cluster/check"
+	"raftarium/netsim/cluster/hunt"
+)
+
+// summaryOf returns the summary of seeds that have passed with some verdicts on progress.
+func summaryOf(t *testing.T, judged []check.Property, from uint64, progress ...check.Answer) *huntSummary {
+	t.Helper()
+	tr := tracker{s: Streams{Out: new(strings.Builder)}}
+	tr.summary.Seeds = 9
+	for i, answer := range progress {
+		var trial hunt.Trial
+		trial.Seed = from + uint64(i)
+		trial.Leaders = 1
+		trial.Verdict = check.Verdict{Safety: true, ExactlyOnce: true, Linearizable: check.Yes, Progress: answer, Judged: judged}
+		trial.Verdict.Stall = strings.Repeat("slow ", int(trial.Seed))
+		if err := tr.take(&trial); err != nil {
+			t.Fatal(err)
+		}
+	}
+	tr.summary.settleStatus()
+	return &tr.summary
+}
+
+func TestHuntCountsRunsWhoseProgressIsNotJudged(t *testing.T) {
+	for name, c := range map[string]struct {
+		summary    *huntSummary
+		begin, end string
+	}{
+		"all are judged":          {summaryOf(t, nil, 1, check.Yes, check.Yes), "2 seeds", "none failed\n"},
+		"progress is not checked": {summaryOf(t, []check.Property{check.ElectionSafety}, 1, check.Unknown), "1 seed", "none failed\n"},
+		"two are not judged": {
+			summaryOf(t, nil, 1, check.Yes, check.Unknown, check.Unknown),
+			"seed 2, progress not judged: slow slow \n", "none failed; progress not judged in 2 long runs, first in seed 2\n",
+		},
+	} {
+		var b strings.Builder
+		c.summary.print(&b, time.Second)
+		if got := b.String(); !strings.HasPrefix(got, c.begin) || !strings.HasSuffix(got, c.end) || c.summary.Status != StatusOK {
+			t.Errorf("%s: got status %d and %q, want 0 and a text from %q to %q", name, c.summary.Status, got, c.begin, c.end)
+		}
+	}
+}
+
+func TestMergeKeepsTheLowestSeedThatIsNotJudged(t *testing.T) {
+	var m mergedHunt
+	for _, shard := range []*huntSummary{
+		summaryOf(t, nil, 3, check.Unknown, check.Unknown),
+		summaryOf(t, nil, 1, check.Unknown),
+		summaryOf(t, nil, 2, check.Yes),
+	} {
+		text, err := json.Marshal(shard)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var read huntSummary
+		if err := json.Unmarshal(text, &read); err != nil {
+			t.Fatal(err)
+		}
+		if err := m.add("shard", &read); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	const begin, end = "seed 1, progress not judged: slow \n", "none failed; progress not judged in 3 long runs, first in seed 1\n"
+	if got := m.words(); !strings.HasPrefix(got, begin) || !strings.HasSuffix(got, end) {
+		t.Errorf("got %q, want a text from %q to %q", got, begin, end)
+	}
+}
