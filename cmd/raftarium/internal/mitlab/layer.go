@@ -144,7 +144,7 @@ func (r *runner) failedLayer(o *outcome) string {
 	}
 	// The lines of a deadlock or of a stack decide, if they are all in one layer.
 	var layers []string
-	for _, line := range f.Lines {
+	for _, line := range decisiveLines(f) {
 		// Raft's own sends wait for any stuck service.
 		blocks := line.Kind == job.HeldLock || line.Sending && !r.onlyInRaft(line)
 		if f.Rule == job.Deadlock && !blocks {

@@ -69,6 +69,11 @@ func (r *runner) header(o *outcome) []tape.Event {
 // untilFailure returns the events up to the failure, or all events of a run that has passed. A test ends by
 // disconnecting and crashing all servers. The result omits that, because the visualizer would show it as faults.
 func untilFailure(o *outcome) []tape.Event {
+	endsBeforeShutdown := o.reported != nil && (!o.course || o.hasStatesOfPanic())
+	if endsBeforeShutdown {
+		return o.events[:o.EventsUntilFailure]
+	}
+
 	// The probe waits for a microsecond between this shutdown and the end of the tape, so the last two
 	// microseconds contain the shutdown.
 	shutdown := o.virtual - 2*time.Microsecond

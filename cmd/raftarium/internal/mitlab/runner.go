@@ -167,6 +167,7 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 			"The run has got too little processor time within %v by the clock. The machine may be overloaded or paused.", cpu.ClockLimit(r.Time))}
 	case end < 0:
 		f = r.death(string(output), cmd.ProcessState.String())
+		f.InUnrecordedStep = !o.hasStatesOfPanic()
 	case o.reported != nil && o.reported.Rule == job.EndlessLoop && o.cpu < r.Time/30:
 		o.reported = &job.Finding{Rule: job.Unsupported, Text: "Virtual time has stood still, but not because of a loop: your code waits for something in real time."}
 	case o.events[end].N != 0:
@@ -195,6 +196,11 @@ func (r *runner) start(ctx context.Context, s spec, memory uint64) (*outcome, er
 		}
 	}
 	return o, err
+}
+
+// hasStatesOfPanic reports whether the probe has recorded the states of the servers at a panic.
+func (o *outcome) hasStatesOfPanic() bool {
+	return slices.ContainsFunc(o.events, func(e tape.Event) bool { return e.Kind == tape.Remark && e.Text == job.PanicRemark })
 }
 
 // maxRecordedLine limits a line of output in a recording, in bytes.

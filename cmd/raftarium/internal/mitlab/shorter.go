@@ -79,7 +79,7 @@ func (r *runner) earliest(ctx context.Context, found *outcome, candidates []spec
 // alike reports whether b has the rule of a, and names its decisive source line. That is the first
 // line of a stack, and the last fact about a rule of the paper.
 func alike(a, b *job.Finding) bool {
-	evidence := a.Lines
+	evidence := decisiveLines(a)
 	if a.Section != "" {
 		evidence = slices.Clone(evidence)
 		slices.Reverse(evidence)
@@ -88,7 +88,16 @@ func alike(a, b *job.Finding) bool {
 	if len(decisive) == 0 {
 		return a.Rule == b.Rule && (a.Section != "" || a.Text == b.Text)
 	}
-	return a.Rule == b.Rule && slices.Contains(positions(b.Lines), decisive[0])
+	return a.Rule == b.Rule && slices.Contains(positions(decisiveLines(b)), decisive[0])
+}
+
+// decisiveLines returns the lines of a finding that locate its fault. For a panic, that is only the stack, because the
+// last events before it need not concern it.
+func decisiveLines(f *job.Finding) []job.Line {
+	if f.Rule != job.Panic {
+		return f.Lines
+	}
+	return slices.DeleteFunc(slices.Clone(f.Lines), func(l job.Line) bool { return l.Kind == job.Fact })
 }
 
 // positions returns the source positions in some lines of evidence, in their order.

@@ -33,6 +33,8 @@ type Finding struct {
 	FromTest bool
 	// AfterPass reports that the probe has found the failure after a test of the course had passed.
 	AfterPass bool
+	// InUnrecordedStep reports that the process has ended in the middle of a step, whose changes are not on the tape.
+	InUnrecordedStep bool
 }
 
 // AddMessage appends a message of Go, the tester or the student to the text, and reads its facts.

@@ -133,12 +133,15 @@ const (
 	MoveRemark     = "move "       // the server has answered a call that moves shard N; its description follows
 	LockRemark     = "lock "       // a step of the Lock number N follows, then a space and the name of the lock, or the site of a LockOperation
 	TermRemark     = "term "       // precedes a Change with a new term; the site of the assignment follows
-	NextRemark     = "next "       // precedes an AppendEntries to server N; the site of the last assignment to its nextIndex follows, or nothing
+	NextRemark     = "next "       // precedes a leader's request to server N; the site of the last assignment to its nextIndex follows, or nothing
 	SenderRemark   = "sender "     // several goroutines may send on applyCh when index N skips others; the go statement of one follows
 	OutdatedRemark = "outdated "   // the server's state has changed behind a held lock; the site of the Lock follows
 	UpToDateRemark = "up to date"  // ends an OutdatedRemark
-	LockedRemark   = "locked "     // precedes a Change that was read behind a held lock, just before a failure; the site of the Lock follows
+	LockedRemark   = "locked "     // precedes a Change that was read behind a held lock or at a panic, just before a failure; the site of the Lock follows
 	ReplacedRemark = "replaced "   // Submit of rsm returns OK, although another command has taken its index N; the site of its Start follows
+	PanicRemark    = "panic"       // a panic ends the run now, and the tape has the present states
+	LeaderRemark   = "leader"      // GetState of this server and of another one has reported a leader of term N
+	HandlerRemark  = "handler "    // precedes the Deliver of a request with a newer term than the server's; the site of its handler follows
 	StepRemark     = "step"        // the next Step of one of our tests begins
 	LatencyRemark  = "latency"     // the probe has delayed a client's request by N ms, and none by more
 	RedirectRemark = "redirect "   // the student's code gives a logger another destination than the terminal; the site follows

@@ -17,13 +17,15 @@ type stall struct {
 	start *tape.Event
 	end   *tape.Event // nil while it lasts
 	state *tape.State // of its server at the start, or nil
+	// delivery is that of the message whose handling it has probably delayed, or nil.
+	delivery *tape.Event
 }
 
 // onStall handles the start of a stall, whose N is 0, or its end, whose N is its length in µs.
 func (j *judge) onStall(e *tape.Event) {
 	s := &j.servers[e.Server]
 	if e.N == 0 {
-		j.openStalls = append(j.openStalls, stall{start: e, state: s.presentState()})
+		j.openStalls = append(j.openStalls, stall{start: e, state: s.presentState(), delivery: s.deliveryHandledAt(e.At)})
 		return
 	}
 
@@ -44,8 +46,20 @@ func (j *judge) dropStalls(server int) {
 	j.openStalls = slices.DeleteFunc(j.openStalls, func(open stall) bool { return open.start.Server == server })
 }
 
-// delayCause describes a delay that has led to the failure at an event, or returns nil.
-func (j *judge) delayCause(failure *tape.Event) *job.Line {
+// deliveryHandledAt returns the Deliver of the message on which the server works at the present time, or nil. That
+// message has just arrived, or a stall of its goroutine has just ended.
+func (s *server) deliveryHandledAt(now time.Duration) *tape.Event {
+	if end := s.lastEndedStall.end; end != nil && end.At == now {
+		return s.lastEndedStall.delivery
+	}
+	if s.lastDelivery != nil && s.lastDelivery.At == now {
+		return s.lastDelivery
+	}
+	return nil
+}
+
+// delayCauses describes the delays that have led to the failure at an event.
+func (j *judge) delayCauses(failure *tape.Event) (causes []job.Line) {
 	if failure.Server == tape.None {
 		return nil
 	}
@@ -55,22 +69,28 @@ func (j *judge) delayCause(failure *tape.Event) *job.Line {
 	if failure.Kind == tape.Apply {
 		for _, open := range j.openStalls {
 			if open.start.Server == failure.Server && open.start.Text == job.ApplySend {
-				return j.stallFact(open)
+				return []job.Line{j.stallFact(open)}
 			}
 		}
 	}
 	// A goroutine has just continued after a stall, perhaps with outdated values.
 	if end := s.lastEndedStall.end; end != nil && end.At == failure.At {
-		return j.stallFact(s.lastEndedStall)
+		causes = append(causes, j.stallFact(s.lastEndedStall))
 	}
-	// A message has just arrived, which may be outdated.
-	if s.lastDelivery != nil && s.lastDelivery.At == failure.At {
-		return j.lateMessageCause(s.lastDelivery)
+	// The server works on a message, which may be outdated.
+	if delivery := s.deliveryHandledAt(failure.At); delivery != nil {
+		cause := j.overtakenCause(delivery)
+		if cause == nil && len(causes) == 0 {
+			cause = j.lateMessageCause(delivery)
+		}
+		if cause != nil {
+			causes = append(causes, *cause)
+		}
 	}
-	return nil
+	return causes
 }
 
-func (j *judge) stallFact(s stall) *job.Line {
+func (j *judge) stallFact(s stall) job.Line {
 	state := ""
 	if hasRole(s.state) {
 		state = fmt.Sprintf("is %s in term %d, and ", roleNames[s.state.Role], s.state.Term)
@@ -79,7 +99,65 @@ func (j *judge) stallFact(s stall) *job.Line {
 	if s.end != nil {
 		until = " until " + job.Time(s.end.At)
 	}
-	return new(j.fact(s.start, s.start.Site, "%shas a goroutine that the test delays%s before a %s", state, until, s.start.Text))
+	return j.fact(s.start, s.start.Site, "%shas a goroutine that the test delays%s before a %s", state, until, s.start.Text)
+}
+
+// overtakenCause describes the delivery of a leader's request, if its receiver has first answered a request of the same
+// leader and term that reaches further. It returns nil for any other delivery.
+//
+// Such a request was overtaken if the leader has sent it earlier, however short its delay. But the leader's own
+// goroutines can also send two requests in another order than they were made. The tape cannot tell that from a leader
+// that goes back on purpose, so this order is named only if the follower has removed acknowledged entries.
+func (j *judge) overtakenCause(delivery *tape.Event) *job.Line {
+	send := j.sent[delivery.N]
+	request := send.Message
+	_, ofLeader := leaderRPCs[request.RPC]
+	if !ofLeader || !isRequest(request) || !hasIndex(request) || send.Site == tape.Copy {
+		return nil
+	}
+	if state := j.servers[delivery.Server].presentState(); state != nil && request.Term < state.Term {
+		return nil // the term says more than the order
+	}
+
+	var order string
+	switch sentLater, sentEarlier := j.furtherRequests(delivery); {
+	case sentLater != nil:
+		order = fmt.Sprintf(". A later request up to index %d has overtaken it", lastIndex(sentLater))
+	case sentEarlier != nil && j.failure.Rule == Acknowledged:
+		order = fmt.Sprintf(". A request up to index %d has left before it", lastIndex(sentEarlier))
+	default:
+		return nil
+	}
+
+	fact := j.lateMessageCause(delivery)
+	if fact == nil {
+		fact = new(j.fact(delivery, "", "gets %s, which %s has sent at %s", describeRequest(request), nameOf(send), job.Time(send.At)))
+	}
+	fact.Text += order
+	return fact
+}
+
+// furtherRequests returns two requests that a server has answered before the one of a delivery, and that have the same
+// sender and term, but a higher last index. Each is the last of its kind, or nil.
+func (j *judge) furtherRequests(delivery *tape.Event) (sentLater, sentEarlier *tape.Message) {
+	send := j.sent[delivery.N]
+	for _, number := range j.servers[delivery.Server].answered {
+		if number == delivery.N {
+			break
+		}
+		other := j.sent[number]
+		_, ofLeader := leaderRPCs[other.Message.RPC]
+		sameLeader := ofLeader && other.Server == send.Server && other.Message.Term == send.Message.Term
+		if !sameLeader || lastIndex(other.Message) <= lastIndex(send.Message) || other.Site == tape.Copy {
+			continue
+		}
+		if number > delivery.N {
+			sentLater = other.Message
+		} else {
+			sentEarlier = other.Message
+		}
+	}
+	return sentLater, sentEarlier
 }
 
 // lateAfter is the delay from which a message or a reply counts as late. It is the usual interval between heartbeats.

@@ -19,8 +19,9 @@
 // observed facts, and skips each check that needs an unreadable field. In doubt, it does not accuse the student.
 //
 // The probe finds other failures by itself, such as a deadlock or a lack of progress. Check adds evidence to
-// these (progress.go), unless it finds an earlier violation. causes.go adds a likely cause to a failure, and
-// lockedstate.go keeps a state that is outdated or half updated from passing for the present one.
+// these (progress.go), unless it finds an earlier violation. causes.go and keptterm.go add a likely cause to a
+// failure. moment.go dates it, and lockedstate.go keeps a state that is outdated or half updated from passing for the
+// present one.
 //
 // # The key-value service
 //

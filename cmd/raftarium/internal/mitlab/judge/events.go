@@ -49,6 +49,7 @@ func (j *judge) onBoot(e *tape.Event) {
 	s.state = nil
 	s.log = tape.Log{}
 	s.termRaises = nil
+	s.newerRequest = nil
 	s.outdated = nil
 	s.nextIndexSites = [tape.MaxServers]string{}
 
@@ -81,6 +82,12 @@ func (j *judge) onRemark(e *tape.Event) {
 		j.servers[e.Server].outdated = nil
 	case strings.HasPrefix(e.Text, job.ReplacedRemark):
 		j.replaced = e
+	case strings.HasPrefix(e.Text, job.HandlerRemark):
+		j.servers[e.Server].handlerSite = strings.TrimPrefix(e.Text, job.HandlerRemark)
+	case e.Text == job.LeaderRemark:
+		j.onReportedLeader(e)
+	case e.Text == job.PanicRemark:
+		j.panicked = e
 	}
 }
 
@@ -114,6 +121,10 @@ func (j *judge) onSend(e *tape.Event) {
 	if m.Fresh {
 		j.servers[e.Server].unobservedRequest = false
 	}
+	if !isRequest(m) {
+		j.servers[e.Server].answered = append(j.servers[e.Server].answered, m.Request)
+		j.noteReplyInOldTerm(e)
+	}
 
 	switch {
 	case m.RPC == tape.Other:
@@ -145,6 +156,10 @@ func (j *judge) onDeliver(e *tape.Event) {
 	m := send.Message
 	receiver := &j.servers[m.To]
 	key := serverTerm{m.To, j.requestOf(send).Term}
+	if isRequest(m) {
+		j.noteNewerTerm(e)
+		j.countSnapshots(send)
+	}
 
 	switch {
 	case m.RPC == tape.RequestVote && m.OK:
@@ -174,13 +189,17 @@ func (j *judge) onChange(e *tape.Event) {
 	}
 	s.state = after
 	s.log.Follow(after)
+	if before == nil || before.Role != after.Role {
+		s.roleChange = e
+	}
 	if s.locked != nil {
 		return // the state may be half updated
 	}
 
-	if before == nil || before.Role != after.Role {
-		s.roleChange = e
+	if s.roleChange == e && after.Role == tape.Leader {
+		j.becameLeader[serverTerm{e.Server, after.Term}] = e
 	}
+	j.noteStoreInOldTerm(e, &logBefore)
 	if hasTerm(before) && after.Term > before.Term {
 		s.termRaises = append(s.termRaises, &termRaise{change: e, before: before, site: s.termSite})
 	}
@@ -231,7 +250,12 @@ func (j *judge) onReportedFailure(e *tape.Event) {
 		if !j.single {
 			j.failure.Lines = j.withClusterState(j.failure.Lines)
 		}
-	case job.CourseTest, job.Panic:
+	case ElectionSafety:
+		j.failure.Lines = j.twoLeadersFacts
+	case job.Panic:
+		j.failure.Lines = append(j.panicFacts(e), j.failure.Lines...)
+		j.explainByReplacedEntry(e)
+	case job.CourseTest:
 		j.explainByReplacedEntry(e)
 	case job.LogSize:
 		if s := &j.servers[e.Server]; s.state != nil && isReadable(&s.log) {

@@ -38,6 +38,20 @@ func newFact(e *tape.Event, site, format string, args ...any) job.Line {
 	return line
 }
 
+// describeRequest returns a text like "an AppendEntries of term 2 up to index 7".
+func describeRequest(m *tape.Message) string {
+	kind, ofLeader := leaderRPCs[m.RPC]
+	switch {
+	case m.RPC == tape.RequestVote:
+		return fmt.Sprintf("a RequestVote of term %d", m.Term)
+	case !ofLeader:
+		return "a request"
+	case !hasIndex(m):
+		return fmt.Sprintf("an %s of term %d", kind, m.Term)
+	}
+	return fmt.Sprintf("an %s of term %d up to index %d", kind, m.Term, lastIndex(m))
+}
+
 // insertFact inserts a fact into some evidence, before the facts of the same or a later time.
 func insertFact(evidence []job.Line, fact job.Line) []job.Line {
 	i := slices.IndexFunc(evidence, func(l job.Line) bool { return l.Kind == job.Fact && l.At >= fact.At })

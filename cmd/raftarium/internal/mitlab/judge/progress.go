@@ -16,12 +16,61 @@ import (
 // voter that does not clear votedFor in a new term.
 const manyRefusals = 4
 
+// manySnapshots is the number of equal snapshots in a row that suggests a leader that does not raise nextIndex.
+const manySnapshots = 4
+
+// countSnapshots handles the Send of a request that arrives. It counts those with the same snapshot and term, until the
+// follower accepts entries or has a new leader. Heartbeats can go on beside them.
+func (j *judge) countSnapshots(send *tape.Event) {
+	m := send.Message
+	s := &j.servers[m.To]
+	last := s.lastSnapshot
+	switch {
+	case m.RPC == tape.InstallSnapshot:
+		if last == nil || last.Message.Term != m.Term || last.Message.Index != m.Index {
+			s.snapshotsInARow = 0
+		}
+		s.lastSnapshot = send
+		s.snapshotsInARow++
+		s.snapshotNextIndexSite = j.servers[send.Server].nextIndexSites[m.To]
+	case last != nil && m.RPC == tape.AppendEntries && m.Term > last.Message.Term:
+		s.forgetSnapshots()
+	}
+}
+
+// forgetSnapshots ends the count of countSnapshots.
+func (s *server) forgetSnapshots() {
+	s.lastSnapshot = nil
+	s.snapshotsInARow = 0
+}
+
+// ignoresNextIndex reports whether a reply answers a heartbeat whose prevLogIndex does not follow from nextIndex. Some
+// leaders send these with the end of their own log, so a follower that is behind rightly refuses them all. If nextIndex
+// is unknown, snapshots that go on beside the heartbeats show this, because the leader chooses them by nextIndex.
+func (j *judge) ignoresNextIndex(reply *tape.Event) bool {
+	request := j.requestOf(reply)
+	if request.Count() > 0 || !hasIndex(request) {
+		return false
+	}
+	leader := j.servers[reply.Message.To].presentState()
+	if inTerm(leader, request.Term) && reply.Server < len(leader.Next) {
+		return leader.Next[reply.Server] != request.Index+1
+	}
+	return j.servers[reply.Server].snapshotsInARow >= manySnapshots
+}
+
 // countRefusals counts a follower's refusals of AppendEntries that follow each other and have the same prevLogIndex.
 func (j *judge) countRefusals(reply *tape.Event) {
 	s := &j.servers[reply.Server]
 	if reply.Message.OK {
 		s.lastRefusal = nil
 		s.refusalsInARow = 0
+		if j.requestOf(reply).Count() > 0 {
+			s.forgetSnapshots()
+		}
+		return
+	}
+	if j.ignoresNextIndex(reply) {
 		return
 	}
 	if s.lastRefusal != nil && j.requestOf(s.lastRefusal).Index != j.requestOf(reply).Index {
@@ -66,7 +115,8 @@ func (j *judge) withClusterState(evidence []job.Line) []job.Line {
 	return append(j.clusterState(), evidence...)
 }
 
-// clusterState describes the last exchange of messages, each server that refuses every vote, and each running server.
+// clusterState describes the last exchange of messages, each server that refuses every vote, and each running server
+// with the requests that do not advance it.
 func (j *judge) clusterState() []job.Line {
 	lines := j.lastExchange()
 	for id := range j.servers {
@@ -80,6 +130,9 @@ func (j *judge) clusterState() []job.Line {
 		if s.down {
 			continue
 		}
+		if s.snapshotsInARow >= manySnapshots {
+			lines = append(lines, j.snapshotLines(s)...)
+		}
 		if s.refusalsInARow >= manyRefusals {
 			lines = append(lines, j.refusalLines(s)...)
 		}
@@ -92,17 +145,36 @@ func (j *judge) clusterState() []job.Line {
 // refusalLines describes a follower that keeps refusing AppendEntries, and names the line that has set its nextIndex.
 func (j *judge) refusalLines(s *server) []job.Line {
 	refusal := s.lastRefusal
-	lines := []job.Line{j.fact(refusal, refusal.Site, "has refused %d AppendEntries in a row with prevLogIndex %d",
-		s.refusalsInARow, j.requestOf(refusal).Index)}
-	if s.refusedNextIndexSite == "" {
-		return lines
+	fact := j.fact(refusal, refusal.Site, "has refused %d AppendEntries in a row with prevLogIndex %d",
+		s.refusalsInARow, j.requestOf(refusal).Index)
+	return append([]job.Line{fact}, nextIndexWrite(refusal.Message.To, refusal.Server, s.refusedNextIndexSite)...)
+}
+
+// snapshotLines describes a follower that keeps getting one snapshot, and names the line that has set its nextIndex.
+func (j *judge) snapshotLines(s *server) []job.Line {
+	send := s.lastSnapshot
+	follower := send.Message.To
+	fact := j.fact(send, send.Site, "sends %s the snapshot up to index %d again; %d such requests have arrived in a row",
+		job.Name(follower), send.Message.Index, s.snapshotsInARow)
+	return append([]job.Line{fact}, nextIndexWrite(send.Server, follower, s.snapshotNextIndexSite)...)
+}
+
+// nextIndexWrite returns the line that names a leader's last write to a nextIndex, or none if its site is "".
+func nextIndexWrite(leader, follower int, site string) []job.Line {
+	if site == "" {
+		return nil
 	}
-	text := fmt.Sprintf("the last write of %s to its nextIndex for %s", job.Name(refusal.Message.To), nameOf(refusal))
-	return append(lines, job.Line{Text: text, Site: job.DecodeSite(s.refusedNextIndexSite), NamesServer: true})
+	text := fmt.Sprintf("the last write of %s to its nextIndex for %s", job.Name(leader), job.Name(follower))
+	return []job.Line{{Text: text, Site: job.DecodeSite(site), NamesServer: true}}
 }
 
 // describeState lists the readable fields of a server's last state, and the last index that it has applied.
 func (s *server) describeState() string {
+	return strings.Join(append(s.readableFields(), fmt.Sprint("applied ", s.appliedUpTo)), ", ")
+}
+
+// readableFields describes each readable field of a server's last state.
+func (s *server) readableFields() []string {
 	var parts []string
 	if hasRole(s.state) {
 		parts = append(parts, fmt.Sprintf("%s in term %d", roleNames[s.state.Role], s.state.Term))
@@ -116,8 +188,7 @@ func (s *server) describeState() string {
 	if s.state != nil && s.state.Next != nil {
 		parts = append(parts, fmt.Sprint("nextIndex ", s.state.Next))
 	}
-	parts = append(parts, fmt.Sprint("applied ", s.appliedUpTo))
-	return strings.Join(parts, ", ")
+	return parts
 }
 
 // lastExchange describes the last request whose reply the network has not dropped. Later requests may come from a

@@ -140,6 +140,7 @@ func (c *call) noteRequest(at site) {
 	case tape.AppendEntries:
 		c.sender.recordNextIndexSite(c.receiverID)
 	case tape.InstallSnapshot:
+		c.sender.recordNextIndexSite(c.receiverID)
 		c.snapshot = c.snapshotTransfer(at)
 	}
 }
@@ -168,6 +169,7 @@ func (c *call) deliver() {
 
 	server.requests++
 	c.try.recordArrival(receiver, c.method)
+	c.recordHandler(receiver)
 	recordDelivery(receiver, c.messageNumber)
 	if receiver != nil {
 		receiver.writeSites[job.OK] = site{} // the reply must not get the line of an earlier handler
@@ -183,6 +185,17 @@ func (c *call) deliver() {
 	go c.handle(server, receiver)
 	// This is afterStep without its wakeScheduler, because the scheduler itself is the caller.
 	scheduler.due = append(scheduler.due, func() { c.watchServer(server) })
+}
+
+// recordHandler records the handler of a request that brings its receiver a newer term, because that handler may fail
+// to adopt it. receiver may be nil. The caller holds mu.
+func (c *call) recordHandler(receiver *incarnation) {
+	if !receiver.isRecorded() || c.messageNumber == tape.None {
+		return
+	}
+	if state := receiver.reader.last; state != nil && state.Term >= 0 && c.request.Term > state.Term {
+		emit(tape.Event{Kind: tape.Remark, Server: receiver.globalID, Text: job.HandlerRemark + servers.handlerSites[c.method].String()})
+	}
 }
 
 // watchServer polls while the handler is blocked, and fails the call if its server becomes unreachable.

@@ -232,7 +232,15 @@ func (d *driver) pollLeaders(among []*node) (leaders []*node) {
 
 // failWithTwoLeaders ends a run in which two servers claim to lead the same term.
 func failWithTwoLeaders(first, second, term int) {
-	time.Sleep(time.Second) // their heartbeats give the judge better evidence
+	mu.Lock()
+	afterStep(func() {
+		emit(tape.Event{Kind: tape.Remark, Server: first, N: term, Text: job.LeaderRemark})
+		emit(tape.Event{Kind: tape.Remark, Server: second, N: term, Text: job.LeaderRemark})
+	})
+	mu.Unlock()
+
+	// Their heartbeats give the judge better evidence. If none come, the judge dates the failure back to the remarks.
+	time.Sleep(time.Second)
 	failAfterStep(job.Finding{
 		Rule:        "election safety",
 		Section:     "§5.2",

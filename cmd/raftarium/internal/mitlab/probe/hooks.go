@@ -4,6 +4,7 @@ import (
 	"reflect"
 
 	"raftarium/cmd/raftarium/internal/mitlab/job"
+	"raftarium/cmd/raftarium/internal/mitlab/turn"
 	"raftarium/netsim/cluster/recording/tape"
 )
 
@@ -39,6 +40,9 @@ func Enter(raft any, method string) (leave func()) {
 		restoreOwner()
 		mu.Lock()
 		defer mu.Unlock()
+		if turn.Panicking() {
+			servers.panicked = inc
+		}
 		inc.serviceCalls--
 		inc.lastProgress = now()
 		inc.endCall(call)

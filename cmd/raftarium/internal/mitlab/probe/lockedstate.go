@@ -25,17 +25,25 @@ func (inc *incarnation) recordOutdated() {
 // recordLockedStates records the present state of each server that has changed it behind a held lock. A failure must
 // follow and end the tape, because the judge only displays such a state. The caller holds mu.
 func recordLockedStates() {
-	if raceDetectorOn || watchdog.endsRun { // beside the watchdog, a goroutine may be running
+	if watchdog.endsRun { // beside the watchdog, a goroutine may be running
 		return
 	}
 	for _, inc := range servers.running {
-		if inc == nil || !inc.reader.raft.IsValid() || !inc.stateIsLocked() {
-			continue
+		if inc != nil && !raceDetectorOn && inc.stateIsLocked() {
+			inc.recordUnfinishedState()
 		}
-		if state, changed := inc.reader.read(); changed {
-			emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, Text: job.LockedRemark + inc.lockSite().String()})
-			inc.recordChange(state)
-		}
+	}
+}
+
+// recordUnfinishedState records a state that may be half updated, if it has changed. inc may be nil. A failure must
+// follow. The caller holds mu.
+func (inc *incarnation) recordUnfinishedState() {
+	if inc == nil || raceDetectorOn || !inc.reader.raft.IsValid() {
+		return
+	}
+	if state, changed := inc.reader.read(); changed {
+		emit(tape.Event{Kind: tape.Remark, Server: inc.globalID, Text: job.LockedRemark + inc.lockSite().String()})
+		inc.recordChange(state)
 	}
 }
 

@@ -165,7 +165,7 @@ func (o *Once) Do(f func()) {
 	o.mu.Lock()
 	if done := o.done; done != nil {
 		o.mu.Unlock()
-		<-done
+		o.wait(done)
 		return
 	}
 	o.done = make(chan struct{})
@@ -174,3 +174,6 @@ func (o *Once) Do(f func()) {
 	defer close(o.done)
 	f()
 }
+
+// wait blocks until the first call of Do has returned. stacks.go has the name of this method.
+func (*Once) wait(done chan struct{}) { <-done }

@@ -7,14 +7,15 @@ import (
 	"raftarium/netsim/cluster/recording/tape"
 )
 
-// If a follower keeps refusing AppendEntries, the mistake is usually in the line that sets its nextIndex. That line may
-// assign the same value again and again, so the states do not show it. This file follows the assignments themselves.
+// If a follower keeps refusing AppendEntries, or keeps getting one snapshot, the mistake is usually in the line that sets
+// its nextIndex. That line may assign the same value again and again, so the states do not show it. This file follows
+// the assignments themselves.
 
 // nextIndexWrite is the last assignment to the nextIndex of one peer.
 type nextIndexWrite struct {
 	at       site // zero if it is unknown
-	isNew    bool // the leader has sent no AppendEntries to the peer since then
-	value    int  // of nextIndex at the last AppendEntries
+	isNew    bool // the leader has sent no request to the peer since then
+	value    int  // of nextIndex at the last request
 	recorded site // the site that the tape has
 }
 
@@ -40,7 +41,7 @@ func (inc *incarnation) noteNextIndexWrite(w write) {
 }
 
 // recordNextIndexSite records the last assignment to a peer's nextIndex, if the tape has another one. An AppendEntries
-// to that peer must follow. The caller holds mu.
+// or an InstallSnapshot to that peer must follow. The caller holds mu.
 func (inc *incarnation) recordNextIndexSite(peer int) {
 	r := &inc.reader
 	if raceDetectorOn || !r.raft.IsValid() {

@@ -22,6 +22,7 @@ type serverTable struct {
 	byRaft       sync.Map        // maps the result of Make to its *incarnation
 	blocked      []blockedServer // those that may have deadlocked
 	handlerSites map[string]site // the declaration of each RPC handler, by the name of the RPC
+	panicked     *incarnation    // the last one whose method has returned a panic to the tester or the service, or nil
 
 	killable         bool // the tester stops a server by calling its method Kill
 	booting          int  // number of calls of Boot that have not yet added their server

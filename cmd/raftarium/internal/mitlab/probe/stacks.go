@@ -12,8 +12,8 @@ import (
 // This file lists the student's goroutines for a report. Go offers their stacks only as a text dump, in which
 // each goroutine begins with a header like `goroutine 7 [chan send labels:{...}]:`.
 
-// Parts of a dump that show what a goroutine does. The last five name functions of the probe, so they must
-// change if such a function is renamed.
+// Parts of a dump that show what a goroutine does. All but the first name functions of the probe or of package turn,
+// so they must change if such a function is renamed.
 const (
 	markRunning = "[runn" // running or runnable
 	markMutex   = "RWMutex).acquire("
@@ -21,22 +21,32 @@ const (
 	markLoop    = "Loop).Turn("
 	markRPC     = "ClientEnd).Call("
 	markOffer   = ".Offer["
+	markTurn    = "ticket.await("
+	markStall   = "incarnation).maybeStall("
+	markDelay   = ".delayUntilApplied("
+	markCond    = "Cond).Wait("
+	markOnce    = "Once).wait("
 )
 
 // sending is the activity of a goroutine that is blocked in a send.
 const sending = "sending on a channel"
 
-// activities has the words of a report for each mark in a goroutine's stack. The first match counts.
+// activities has the words of a report for each mark in a goroutine's stack. The first match counts. The probe
+// and package turn wait on channels of their own, so their functions come before the states of the runtime.
 var activities = []struct{ mark, text string }{
 	{markRunning, "running"},
 	{markStopped, "still looping"},
 	{markLoop, "in a loop that never sleeps"},
 	{markRPC, "in an RPC"},
+	{markStall, "delayed by the test"},
+	{markDelay, "delayed by the test"},
+	{markTurn, "ready to run"},
+	{markCond, "in Cond.Wait"},
+	{markOnce, "waiting in Once.Do"},
 	{"[chan send", sending},
 	{"[chan receive", "receiving from a channel"},
 	{"[select", "in a select"},
 	{"[sleep", "sleeping"},
-	{"[sync.Cond", "in Cond.Wait"},
 	{"[sync.WaitGroup", "in WaitGroup.Wait"},
 }
 

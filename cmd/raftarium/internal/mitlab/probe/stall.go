@@ -25,7 +25,7 @@ var stalls = stallState{random: rng(splitMix(^thisJob.Seed))}
 
 // maybeStall delays the calling goroutine at random. inc is its server, and may be nil. at is the place of the
 // action that it is about to perform, and action its name. No goroutine stalls while its server holds
-// a mutex, and a test of the service stalls only the code of the service.
+// a mutex, and a test of the service stalls only the code of the service. stacks.go has the name of this method.
 func (inc *incarnation) maybeStall(at site, action string) {
 	percent := int(stalls.percent.Load())
 	if percent == 0 || raceDetectorOn || !inc.isRecorded() || inc.locksHeld.Load() > 0 {

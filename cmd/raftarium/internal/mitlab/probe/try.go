@@ -205,7 +205,7 @@ func proposingTry(leader *incarnation, command reflect.Value) (found *try) {
 // delayUntilApplied provokes a common bug: a handler calls Start, and only afterwards prepares to wait for its
 // entry, which may be applied in between. After the step job.Overtake, this function delays such a handler until
 // its entry is applied. It acts as soon as the server holds no mutex, so the probe calls it after Start and after
-// each Unlock. It delays each operation only once, so that a service can recover by a retry.
+// each Unlock. It delays each operation only once, so that a service can recover by a retry. stacks.go has its name.
 func delayUntilApplied() {
 	t := currentOwner().try
 	server := currentServer()

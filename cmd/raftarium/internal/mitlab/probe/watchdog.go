@@ -70,7 +70,7 @@ func failFromWatchdog(rule, text string) {
 		text += " None of your code is running. Virtual time stops while a goroutine waits for a file, a socket, or a channel or timer in a package variable."
 		lines = listGoroutines(blockedGoroutines, tape.None)
 	}
-	failNow(tape.None, job.Finding{Rule: rule, Text: text, Lines: lines})
+	failNow(tape.None, job.Finding{Rule: rule, Text: text, Lines: lines, InUnrecordedStep: true})
 }
 
 // memoryInUse returns the size of the heap's objects and of all stacks, in bytes.

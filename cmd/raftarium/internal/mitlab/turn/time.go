@@ -52,6 +52,7 @@ func resumeTicker(ch any) {
 func (a *alarm) arm(d time.Duration) {
 	t, version := newTicket(), a.version
 	a.pending = time.AfterFunc(d, func() {
+		defer watchForPanic()
 		t.await()
 		if a.expire(version) && a.f != nil {
 			a.f()

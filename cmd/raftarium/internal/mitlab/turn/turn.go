@@ -114,10 +114,15 @@ func Idle(alarm <-chan time.Time, kick <-chan struct{}) {
 func Go[F any](f F) F {
 	t := newTicket()
 	if plain, ok := any(f).(func()); ok {
-		return any(func() { t.await(); plain() }).(F)
+		return any(func() {
+			defer watchForPanic()
+			t.await()
+			plain()
+		}).(F)
 	}
 	v := reflect.ValueOf(f)
 	return reflect.MakeFunc(v.Type(), func(args []reflect.Value) []reflect.Value {
+		defer watchForPanic()
 		t.await()
 		if v.Type().IsVariadic() {
 			return v.CallSlice(args)
@@ -129,19 +134,31 @@ func Go[F any](f F) F {
 // Go1 is Go for one parameter. Reflection makes each later look at the goroutine's stack slow.
 func Go1[A any](f func(A)) func(A) {
 	t := newTicket()
-	return func(a A) { t.await(); f(a) }
+	return func(a A) {
+		defer watchForPanic()
+		t.await()
+		f(a)
+	}
 }
 
 // Go2 is Go1 for two parameters.
 func Go2[A, B any](f func(A, B)) func(A, B) {
 	t := newTicket()
-	return func(a A, b B) { t.await(); f(a, b) }
+	return func(a A, b B) {
+		defer watchForPanic()
+		t.await()
+		f(a, b)
+	}
 }
 
 // Go3 is Go1 for three parameters.
 func Go3[A, B, C any](f func(A, B, C)) func(A, B, C) {
 	t := newTicket()
-	return func(a A, b B, c C) { t.await(); f(a, b, c) }
+	return func(a A, b B, c C) {
+		defer watchForPanic()
+		t.await()
+		f(a, b, c)
+	}
 }
 
 // Gosched replaces runtime.Gosched. All other goroutines run before the shortest sleep ends.
