@@ -41,7 +41,35 @@ func timer(r *lab.T) {
 	r.Do("heal")
 	r.Timeout(1)
 	r.Elected(soon)
+	if !voted { // a server may ignore candidates right after its start
+		restartsAtVote(r)
+	}
 	keepsTimer(r)
+}
+
+// restartsAtVote asks for the vote of a server that has heard nothing for a long time.
+func restartsAtVote(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Silence()
+	out := p.Deliver(2, &raft.RequestVote{Term: p.Status().Term + 1})
+
+	m := spy.Mismatch{
+		Had:      "no leader for a long time",
+		Got:      "a RequestVote of a new term from s2",
+		Expected: "a granted vote, and a restart of TimerElection",
+		Rule:     "A server grants its first vote of a term, and then restarts its election timer.",
+	}
+	switch {
+	case !out.Granted(2):
+		m.Mistake = "a server did not grant its vote"
+		m.Found = "no vote"
+	case !out.SetsTimer(raft.TimerElection):
+		m.Mistake = "a server granted its vote, and did not restart its election timer"
+		m.Found = "no restart"
+	default:
+		return
+	}
+	spy.Fail(m)
 }
 
 // keepsTimer gives a follower messages that must not delay its election. With logs, such a delay lets

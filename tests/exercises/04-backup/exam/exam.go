@@ -8,6 +8,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/subject"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -226,5 +227,32 @@ func churn(r *lab.T) {
 		r.Do("%s", line)
 	}
 	r.Settle(lab.CatchUp)
+	r.Alike(lab.CatchUp)
+	repeatRefusal(r)
+}
+
+// repeatRefusal lets a follower miss an entry and the next election, so that it must refuse the new leader.
+// The network repeats that refusal after the repair.
+func repeatRefusal(r *lab.T) {
+	behind := r.Others(r.Elected(soon))[0]
+	r.Do("crash %v", behind)
+	r.Appends(soon, 0, 2)
+	r.Do("crash %v", r.Elected(soon))
+	r.Appends(soon, 2, 1)
+
+	var leader raft.ID
+	refusal := subject.Message(r, func(from, to raft.ID, m *raft.AppendEntriesReply) bool {
+		refuses := from == behind && !m.Success
+		if refuses {
+			leader = to
+		}
+		return refuses
+	})
+	r.Do("restart all")
+	refusal.Await(r, fmt.Sprintf("%v, which lacks entries, should refuse an AppendEntries of the new leader", behind))
+	r.Alike(lab.CatchUp)
+
+	r.Do("resend %v -> %v", behind, leader)
+	r.Appends(soon, 3, 1)
 	r.Alike(lab.CatchUp)
 }

@@ -206,6 +206,16 @@ func lateRefusal(r *lab.T) {
 		}
 		m = attempt(p, p.Deliver(2, reply))
 	}
+	if len(refusals) == 0 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a new leader began so early in its log that the test has no refusal to repeat",
+			Had:      fmt.Sprintf("a log with the terms %v", leaderLog),
+			Got:      "all votes, and then the replies of a follower with the terms 1 1 2",
+			Expected: "a first attempt that this follower must refuse",
+			Found:    "only attempts that match its log",
+			Rule:     "In a new term, nextIndex begins after the leader's last entry (Figure 2).",
+		})
+	}
 	for _, refusal := range refusals {
 		m := attempt(p, p.Deliver(2, refusal))
 		if m != nil && m.PrevIndex < match && len(m.Entries) > 0 {

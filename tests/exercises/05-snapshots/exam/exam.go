@@ -46,12 +46,12 @@ func Exercise() lab.Exercise {
 			{
 				Name: "old-snapshots", Points: 3, Section: "Figure 13", Config: late, Seeds: 4,
 				What: "late or duplicate snapshots and appends do not return a server to an earlier state",
-				Play: lab.Steps(churn("isolate")),
+				Play: lab.Steps(oldSnapshots),
 			},
 			{
 				Name: "churn", Points: 3, Config: late, Seeds: 4,
 				What: "crashes under load, over a bad network, with snapshots all the time",
-				Play: lab.Steps(churn("crash")),
+				Play: lab.Steps(churn),
 			},
 			{
 				Name: "conflicting-log", Points: 3, Section: "Figure 13", Config: size(3, stranded+1),
@@ -73,7 +73,7 @@ func Exercise() lab.Exercise {
 				What: "a server ignores a snapshot that is older than its applied state, also after a restart",
 				Play: lab.Steps(olderState),
 			},
-			lab.Sound(2, size(3, 3), "load append 2", "isolate leader", "heal", "crash leader", "restart all"),
+			withSnapshot(lab.Sound(2, size(3, 3), "load append 2", "isolate leader", "heal", "crash leader", "restart all")),
 			lab.Hunt(3, size(3, 2), shortLogs),
 		},
 	})
@@ -137,13 +137,15 @@ func install(r *lab.T) {
 	leader := r.Elected(soon)
 	out := r.Others(leader)[r.Draw(2)]
 	r.Do("isolate %v", out)
-	puts(r, 60)
+	puts(r, manyPuts)
 	if first := r.Server(leader).Raft.FirstIndex(); first < 20 {
 		r.AtEntry(leader, first).Fatalf("the log of %v still begins at index %d after 60 operations: it should have been compacted", leader, first)
 	}
+	transfer := watchTransfer(r, out)
 	r.Do("heal")
 	r.Prefix("after the heal, when %v lacks entries that the leader has compacted: ", out).
 		Everywhere(soon, "x", "value-number-59")
+	transfer.await(r)
 	r.Alike(lab.CatchUp)
 }
 
@@ -161,23 +163,49 @@ func installAndCrash(r *lab.T) {
 	}
 	r.Everywhere(soon, "x", "value-number-39")
 	r.Alike(lab.CatchUp)
+
+	// The crashes above may all have missed the write of a snapshot.
+	out := crashAndCompact(r)
+	r.Do("disk %v 10ms", out)
+	restartAndInstall(r, out)
+	r.Do("tear %v", out)
+	r.Do("restart %v", out)
+	r.Alike(lab.CatchUp)
 }
 
-// churn disturbs one server at a time, under load.
-func churn(verb string) func(*lab.T) {
-	return func(r *lab.T) {
-		r.Do("load append 2")
-		for round := range 8 {
-			id := raft.ID(r.Draw(5, uint64(round)) + 1)
-			r.Do("%s %v", verb, id)
-			r.Wait(lab.Millis(200 + r.Draw(300, uint64(round), 1)))
-			undo := "heal"
-			if verb == "crash" {
-				undo = "restart " + id.String()
-			}
-			r.Do("%s", undo)
-		}
-		r.Settle(lab.CatchUp)
+func oldSnapshots(r *lab.T) {
+	disturb(r, "isolate")
+
+	// The first copy of the snapshot arrives during its write, and the second one after later entries.
+	out := crashAndCompact(r)
+	sender := restartAndInstall(r, out)
+	for range 2 {
+		r.Do("resend %v -> %v", sender, out)
+		puts(r, 2)
 		r.Alike(lab.CatchUp)
 	}
+}
+
+func churn(r *lab.T) {
+	disturb(r, "crash")
+	restartAndInstall(r, crashAndCompact(r))
+	r.Alike(lab.CatchUp)
+}
+
+// disturb isolates or crashes one server at a time, under load. Whether a server then needs a snapshot depends
+// on the seed and on the speed of the code.
+func disturb(r *lab.T, verb string) {
+	r.Do("load append 2")
+	for round := range 8 {
+		id := raft.ID(r.Draw(5, uint64(round)) + 1)
+		r.Do("%s %v", verb, id)
+		r.Wait(lab.Millis(200 + r.Draw(300, uint64(round), 1)))
+		undo := "heal"
+		if verb == "crash" {
+			undo = "restart " + id.String()
+		}
+		r.Do("%s", undo)
+	}
+	r.Settle(lab.CatchUp)
+	r.Alike(lab.CatchUp)
 }

@@ -183,16 +183,21 @@ func anotherEntry(r *lab.T) {
 	old := r.Elected(soon)
 	others := r.Others(old)
 	r.Do("partition %v c1 | %s c2", old, lab.Names(others...))
+	last := r.Server(old).Raft.Last()
 	// The client reads, because a repeated read changes nothing.
 	r.Do("get c1 x")
 	r.Another(soon, old)
 	for _, v := range []string{"b", "c"} {
 		r.Ask(2, soon, "put", "x "+v)
 	}
+	hasEntry := r.Server(old).Raft.Last() > last
 	r.Do("heal")
 	r.Prefix("after the heal, when c1's entry has been replaced by another: ").Answered(soon, 1)
 	if got := string(r.See().Clients[0].Last.Value); got != "c" && got != "a" && got != "b" {
 		r.Fatalf("c1 reads %q at x, where there have only been \"a\", \"b\" and \"c\"", got)
+	}
+	if !hasEntry { // for example, because the client has asked other servers first
+		similarEntry(r)
 	}
 }
 

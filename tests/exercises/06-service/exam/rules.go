@@ -139,12 +139,22 @@ func ownResult(r *lab.T) {
 		}
 		return nil
 	}
-	for c := range kv.ClientID(concurrent) {
-		r.Do("get %v x via %v", c+1, leader)
-		r.Wait(lab.Millis(2))
+	askTogether := func(verb, rest string) {
+		clear(replied)
+		for c := range kv.ClientID(concurrent) {
+			r.Do("%s %v %s via %v", verb, c+1, rest, leader)
+			r.Wait(lab.Millis(2))
+		}
+		r.Hint("A server keeps each request until its index is applied, whatever other clients ask").
+			Until(soon, fmt.Sprintf("%v should reply to each of the %d clients", leader, concurrent), func() bool { return len(replied) == concurrent })
 	}
-	r.Hint("A server keeps each request until its index is applied, whatever other clients ask").
-		Until(soon, fmt.Sprintf("%v should reply to each of the %d clients", leader, concurrent), func() bool { return len(replied) == concurrent })
+
+	last := r.Server(leader).Raft.Last()
+	askTogether("get", "x")
+	if r.Server(leader).Raft.Last() == last { // the server answers a Get at once, so no request has waited
+		r.Answered(soon)
+		askTogether("put", "x a")
+	}
 }
 
 // lateReply repeats the reply to a Get: first while its client is idle, and then during its next Get.

@@ -3,6 +3,8 @@ package exam
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"raftarium/kv"
@@ -119,6 +121,21 @@ func lostAnswer(r *lab.T) {
 	}
 	once(r, 6)
 	retryAfterLost(r)
+	forceRetry(r, func() {})
+}
+
+// forceRetry lets an Append of client 1 take effect, and loses its reply. It calls disturb before the client can
+// retry. Faults at fixed times cannot guarantee this, because a slow client may not have found the leader by then.
+func forceRetry(r *lab.T, disturb func()) {
+	const value = "once."
+	r.Do("lose reply c1")
+	r.Do("append c1 z %s", value)
+	hasValue := func(id raft.ID) bool { return r.Value(id, "z") != "" }
+	r.Until(soon, "a server should apply the Append of c1", func() bool { return slices.ContainsFunc(r.Others(), hasValue) })
+
+	disturb()
+	r.Prefix("when c1, whose answer was lost, asks again: ").Answered(soon, 1)
+	r.Everywhere(soon, "z", value)
 }
 
 func twoLeaders(r *lab.T) {
@@ -135,6 +152,13 @@ func twoLeaders(r *lab.T) {
 	r.DoAll("heal", "load none")
 	r.Answered(soon)
 	r.Alike(soon)
+
+	forceRetry(r, func() {
+		leader := r.Elected(soon)
+		r.Do("crash %v", leader)
+		r.Another(soon, leader)
+		r.Do("restart %v", leader)
+	})
 }
 
 func afterACrash(r *lab.T) {
@@ -148,6 +172,7 @@ func afterACrash(r *lab.T) {
 		r.Answered(soon, 1)
 	}
 	once(r, 4)
+	forceRetry(r, func() { r.DoAll("crash all", "restart all") })
 }
 
 // inSnapshots repeats a request whose entry has already been applied and compacted.
@@ -172,6 +197,7 @@ func inSnapshots(r *lab.T) {
 }
 
 func churn(r *lab.T) {
+	offers := servicetest.CountOffers(r)
 	r.Do("load append 2")
 	for round := range 8 {
 		r.Wait(lab.Millis(150 + r.Draw(250, uint64(round))))
@@ -188,5 +214,16 @@ func churn(r *lab.T) {
 		r.Do("%s", line)
 	}
 	r.Settle(2 * soon)
+	r.Alike(soon)
+
+	// Slow clients may not have filled a log. These few values do, whatever the size of an entry.
+	const operations = 4
+	for range operations {
+		r.Ask(1, soon, "put", "x "+strings.Repeat("v", r.Config().Snapshot))
+	}
+	st := r.Stats()
+	offers.ExpectSnapshot(r, int(st.Puts+st.Appends))
+	r.DoAll("crash all", "restart all")
+	r.Ask(1, soon, "put", "x v")
 	r.Alike(soon)
 }

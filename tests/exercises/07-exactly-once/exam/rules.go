@@ -4,6 +4,7 @@ package exam
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/kv"
 	"raftarium/tests/exercises/internal/servicetest"
@@ -70,6 +71,26 @@ func duplicate(r *lab.T) {
 	r.Wait(lab.Millis(300))
 	once(r, 2)
 	repeatedGet(r)
+	reportsRepetition(r)
+}
+
+// reportsRepetition puts a write into the log twice. In a run, a server that lets a retry wait for the entry of the
+// first try keeps the second one out.
+func reportsRepetition(r *lab.T) {
+	write := kv.Op{Kind: kv.Append, Key: "x", Value: "a"}
+	s := spy.FreshService(r.Code.Server, 0)
+	s.Apply(1, 1, write)
+	performed := s.Step(s.NextEntry(1, 1, write)).Performed
+	if !slices.ContainsFunc(performed, func(p kv.Performed) bool { return p.Duplicate }) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a server did not report a repeated operation",
+			Had:      "applied operation 1 of c1, an Append",
+			Got:      "the same operation in the next entry",
+			Expected: "an element of Performed with Duplicate",
+			Found:    "no such element",
+			Rule:     "A server skips a repeated write, and reports it in Performed with Duplicate.",
+		})
+	}
 }
 
 // repeatedGet lets the reply to a Get be lost, so that its client asks again.

@@ -153,6 +153,7 @@ func newLeader(r *lab.T) {
 		}
 		r.Do("restart all")
 	}
+	waitsForCommit(r) // in a run, the first commit is often faster than the client
 }
 
 func lost(r *lab.T) {
@@ -173,6 +174,7 @@ func lost(r *lab.T) {
 	if v := got(r, 1); v != "a" {
 		r.Fatalf("c1 reads %q at x, where \"a\" was put", v)
 	}
+	givesUpRead(r, idle(r)) // the run also passes if the read was never pending
 }
 
 func churn(r *lab.T) {

@@ -134,6 +134,7 @@ func confirmsAgain(r *lab.T) {
 		r.Answered(soon)
 	}
 	earlierMessages(r)
+	r.Rule("A leader that answers no read confirms none wrongly, so this test also needs an answer").Ask(1, soon, "get", "x")
 }
 
 func oldRound(r *lab.T) {
@@ -142,7 +143,18 @@ func oldRound(r *lab.T) {
 	const round = 5
 	p := spy.Fresh(r.Code.Raft)
 	p.Follow(2, &raft.AppendEntries{Term: 3})
-	for _, reply := range spy.Sent[*raft.AppendEntriesReply](p.Deliver(2, &raft.AppendEntries{Term: 1, Round: round}), 2) {
+	replies := spy.Sent[*raft.AppendEntriesReply](p.DeliverAndWait(2, &raft.AppendEntries{Term: 1, Round: round}), 2)
+	if len(replies) == 0 {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a follower did not refuse a message from an older term",
+			Had:      "the term 3",
+			Got:      fmt.Sprintf("a late AppendEntries of term 1, with Round %d", round),
+			Expected: "a refusal without that Round",
+			Found:    "no reply",
+			Rule:     "A request of an older term changes nothing, and its reply refuses it with the newer term.",
+		})
+	}
+	for _, reply := range replies {
 		if reply.Round == round {
 			spy.Fail(spy.Mismatch{
 				Mistake:  "a follower repeated the Round of a message from an older term",
@@ -173,8 +185,13 @@ func answers(r *lab.T) {
 		})
 	}
 
-	p = r.Tap.Copy(leader)
-	if out := p.Step(read); out.Answer(spy.Handle) != nil {
+	givesUpRead(r, leader)
+}
+
+// givesUpRead deposes the copy of an idle leader while a read is pending.
+func givesUpRead(r *lab.T, leader raft.ID) {
+	p := r.Tap.Copy(leader)
+	if out := p.Step(&raft.Read{Handle: spy.Handle}); out.Answer(spy.Handle) != nil {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader answered a read before any follower had replied",
 			Had:      "the role of a leader",
@@ -184,7 +201,7 @@ func answers(r *lab.T) {
 			Rule:     "Another server may lead by now. So a leader first confirms its leadership with a majority.",
 		})
 	}
-	if out := p.Depose(follower); !out.Answered(spy.Handle, raft.Lost, raft.NotLeader) {
+	if out := p.Depose(r.Others(leader)[0]); !out.Answered(spy.Handle, raft.Lost, raft.NotLeader) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader stepped down and did not give up its read",
 			Had:      "the lead, and a read that no follower has confirmed",

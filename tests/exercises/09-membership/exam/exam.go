@@ -8,6 +8,7 @@ import (
 
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/subject"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -241,6 +242,9 @@ func oneAtATime(r *lab.T) {
 			s := &r.Server(l).Raft
 			return len(s.Config.Voters) > 0 && !slices.Contains(s.Config.Voters, out) && s.ConfigIndex <= s.Commit
 		})
+		if r.Leader() == out { // that a removed leader steps down is a later step, with a test of its own
+			r.DoAll(fmt.Sprintf("crash %v", out), fmt.Sprintf("restart %v", out))
+		}
 		r.DoAll(fmt.Sprintf("add %v", out), fmt.Sprintf("promote %v", out))
 		config(r.Prefix("round %d: ", round+1), ids(1, 2, 3, 4), nil)
 	}
@@ -307,6 +311,12 @@ func remembers(r *lab.T) {
 }
 
 func churn(r *lab.T) {
+	joined := appliedConfig(r, func(members []raft.ID) bool { return slices.Contains(members, 4) })
+	left := appliedConfig(r, func(members []raft.ID) bool {
+		isGone := func(id raft.ID) bool { return !slices.Contains(members, id) }
+		return slices.ContainsFunc(ids(1, 2, 3), isGone)
+	})
+
 	r.Do("load append 2")
 	steps := []string{
 		"add s4", "promote s4", "isolate leader", "heal", "add s5", "promote s5", "crash leader", "restart all",
@@ -318,4 +328,20 @@ func churn(r *lab.T) {
 		_, _ = r.Session.Do(line)
 	}
 	r.Settle(3 * soon)
+	joined.Await(r, "a configuration with s4, which the operator has added, should be committed")
+	left.Await(r, "a configuration without s1, which the operator has removed, should be committed")
+}
+
+// appliedConfig returns the event that a node applies a configuration whose members match.
+func appliedConfig(r *lab.T, matches func(members []raft.ID) bool) *subject.Event {
+	isMatch := func(e raft.Entry) bool {
+		if e.Kind != raft.EntryConfig {
+			return false
+		}
+		config, err := raft.DecodeConfig(e.Data)
+		return err == nil && matches(config.Members())
+	}
+	return subject.Step(r, func(_ raft.ID, _ raft.Event, out *raft.Effects) bool {
+		return slices.ContainsFunc(out.Applies, func(a raft.Apply) bool { return slices.ContainsFunc(a.Entries, isMatch) })
+	})
 }

@@ -8,6 +8,7 @@ import (
 
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/internal/subject"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -100,6 +101,7 @@ func learnersElect(r *lab.T) {
 	addLearners(r)
 	leader := r.Elected(soon)
 	voter := leader%3 + 1
+	term := r.Server(voter).Raft.Term
 	r.Do("isolate %v s4 s5", voter)
 	r.Rule("Learners have no vote: a candidate needs a majority of the voters").Always(soon/2, func() error {
 		if r.Server(voter).Raft.Role == raft.Leader {
@@ -107,6 +109,7 @@ func learnersElect(r *lab.T) {
 		}
 		return nil
 	})
+	subject.AwaitElection(r, voter, term)
 	votesAnyway(r)
 }
 

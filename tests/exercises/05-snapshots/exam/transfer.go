@@ -1,0 +1,111 @@
+package exam
+
+// Code without snapshots survives all faults. The functions in this file force a snapshot, so that such code
+// gets no points for them.
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/subject"
+	"raftarium/tests/exercises/lab"
+)
+
+// manyPuts is a number of operations that no log may hold, because they take more than twice the limit.
+const manyPuts = 60
+
+// transfer follows the snapshots that a follower gets.
+type transfer struct {
+	follower raft.ID
+	sender   raft.ID // of the latest InstallSnapshot
+	saved    *subject.Event
+}
+
+func watchTransfer(r *lab.T, follower raft.ID) *transfer {
+	t := &transfer{follower: follower}
+	arrived := subject.Message(r, func(from, to raft.ID, _ *raft.InstallSnapshot) bool {
+		if to == follower {
+			t.sender = from
+		}
+		return to == follower
+	})
+	isSnapshot := func(s raft.Save) bool { return s.Snapshot != nil }
+	t.saved = subject.Step(r, func(id raft.ID, _ raft.Event, out *raft.Effects) bool {
+		return id == follower && arrived.Happened() && slices.ContainsFunc(out.Saves, isSnapshot)
+	})
+	return t
+}
+
+// await waits until the follower has begun to save a snapshot of the leader.
+func (t *transfer) await(r *lab.T) {
+	what := fmt.Sprintf("%v, which has missed %d operations, should get a snapshot from the leader and save it", t.follower, manyPuts)
+	r.Wants(lab.CatchUp, what, func() string {
+		switch {
+		case t.saved.Happened():
+			return ""
+		case t.sender == raft.None:
+			return "it has got no InstallSnapshot"
+		}
+		return "it has got an InstallSnapshot, and saved no snapshot"
+	})
+}
+
+// crashAndCompact crashes a follower, and lets the other servers compact entries that it lacks. It returns the
+// follower. Client 1 must be idle.
+func crashAndCompact(r *lab.T) raft.ID {
+	follower := r.Others(r.Elected(soon))[0]
+	r.Do("crash %v", follower)
+	puts(r, manyPuts)
+	awaitCompaction(r)
+	return follower
+}
+
+// restartAndInstall restarts the follower of crashAndCompact. It returns the sender of the snapshot as soon as the
+// follower begins to save it.
+func restartAndInstall(r *lab.T, follower raft.ID) (sender raft.ID) {
+	t := watchTransfer(r, follower)
+	r.Do("restart %v", follower)
+	t.await(r)
+	return t.sender
+}
+
+// hasSnapshot reports whether some server has a snapshot.
+func hasSnapshot(r *lab.T) bool {
+	return slices.ContainsFunc(r.Others(), func(id raft.ID) bool {
+		st := &r.Server(id).Raft
+		return st.Snapshot.Index > 0 || st.FirstIndex() > 1
+	})
+}
+
+func awaitCompaction(r *lab.T) {
+	what := fmt.Sprintf("after %d operations, a server should have replaced the beginning of its log with a snapshot", manyPuts)
+	r.Wants(soon, what, func() string {
+		if hasSnapshot(r) {
+			return ""
+		}
+		return "no server has a snapshot"
+	})
+}
+
+// withSnapshot returns a test that also needs a snapshot. The first steps of the exercise break a cluster that has
+// faults, so without this, they would cost the points of a test that code without snapshots passes.
+func withSnapshot(test lab.Test) lab.Test {
+	play := test.Play
+	test.Play = func(r *lab.Run) error {
+		if err := play(r); err != nil {
+			return err
+		}
+		return lab.Steps(forceSnapshot)(r)
+	}
+	return test
+}
+
+func forceSnapshot(r *lab.T) {
+	if hasSnapshot(r) {
+		return
+	}
+	r.Settle(lab.CatchUp)
+	puts(r, manyPuts)
+	awaitCompaction(r)
+}
