@@ -1,0 +1,97 @@
+package grade
+
+import (
+	"bytes"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"raftarium/cmd/raftarium/internal/grade/gradebook"
+)
+
+// A second grading keeps the earlier file exactly if a student would otherwise get lost.
+func TestALatecomerDoesNotReplaceTheClass(t *testing.T) {
+	archive := func(w io.Writer, all []Submission) error {
+		var pages []archivedPage
+		for _, s := range all {
+			pages = append(pages, archivedPage{s.Name + ".html", s})
+		}
+		return writeArchive(w, pages)
+	}
+	o := commandOptions{csv: "grades.csv", junit: "grades.xml", html: "grades.html"}
+	files := slices.DeleteFunc(o.files(), func(f outputFile) bool { return f.name == "" })
+	files = append(files, outputFile{"--feedback", "feedback.zip", archive, studentsInArchive})
+	names := rapid.SampledFrom([]string{"ann", "Ann", "bo, jr", `"cy"`, "=dee", "<é>", "submission"})
+	class := rapid.SliceOfNDistinct(names, 1, 5, rapid.ID)
+	root := t.TempDir()
+
+	rapid.Check(t, func(t *rapid.T) {
+		dir, err := os.MkdirTemp(root, "")
+		if err != nil {
+			t.Fatal(err)
+		}
+		file := rapid.SampledFrom(files).Draw(t, "file")
+		kept := filepath.Join(dir, strings.Replace(file.name, ".", "-old-1.", 1))
+		file.name = filepath.Join(dir, file.name)
+		var diag strings.Builder
+		save := func(students []string) []byte {
+			var all []Submission
+			for _, name := range students {
+				all = append(all, Submission{Name: name})
+			}
+			if err := file.save(all, &diag); err != nil {
+				t.Fatal(err)
+			}
+			text, _ := os.ReadFile(file.name) // the comparison below notices an error
+			return text
+		}
+
+		first, second := class.Draw(t, "first"), class.Draw(t, "second")
+		earlier := save(first)
+		present := save(second)
+		if got := len(file.students(present)); got != len(second) {
+			t.Errorf("the new file has %d students, want %d", got, len(second))
+		}
+
+		wantsKept := slices.ContainsFunc(first, func(name string) bool { return !slices.Contains(second, name) })
+		text, err := os.ReadFile(kept)
+		isKept := err == nil && bytes.Equal(text, earlier)
+		saysSo := strings.HasPrefix(diag.String(), "renamed the earlier")
+		if isKept != wantsKept || saysSo != wantsKept {
+			t.Errorf("kept the earlier file: %t, and said so: %t, want %t for both", isKept, saysSo, wantsKept)
+		}
+	})
+}
+
+func TestWhichEarlierTablesAreKept(t *testing.T) {
+	table := func(upload string) string {
+		var text strings.Builder
+		ann := gradebook.Owner{Platform: gradebook.Canvas, Name: "ann", ID: "101"}
+		if err := WriteCSV(&text, []Submission{{Name: upload, student: ann}}); err != nil {
+			t.Fatal(err)
+		}
+		return text.String()
+	}
+	present := studentsInCSV([]byte(table("ann_101_2009_work.zip")))
+	for _, c := range []struct {
+		what, text string
+		want       bool
+	}{
+		{"an earlier upload of the same student", table("ann_101_2002_work.zip"), false},
+		{"no text", "", false},
+		{"the semicolons of a spreadsheet", "submission;total\r\nbo;30\r\n", true},
+	} {
+		name := filepath.Join(t.TempDir(), "grades.csv")
+		if err := os.WriteFile(name, []byte(c.text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		if got := whyKeep(name, present, studentsInCSV) != ""; got != c.want {
+			t.Errorf("keeps a table with %s: %t, want %t", c.what, got, c.want)
+		}
+	}
+}
