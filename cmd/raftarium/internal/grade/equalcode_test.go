@@ -152,3 +152,20 @@ func TestOurSolutionOfALaterExerciseIsListed(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestTheNameOfAnImplementationDoesNotChangeAFingerprint(t *testing.T) {
+	for form, wantsEqual := range map[string]bool{
+		"raft.Implementation{Name: %s, New: newNode}":         true,
+		"kv.ServerImplementation{New: newServer, Name: %s}":   true,
+		"kv.ClientImplementation{%s, newClient}":              true,
+		"raft.Implementation{New: func() { println(%s) }}":    false,
+		"other.Thing{Name: %s, New: raft.Implementation.New}": false,
+	} {
+		code := func(name string) fingerprint {
+			return fingerprintOf([][]byte{fmt.Appendf(nil, "package main\nvar x = "+form, name)})
+		}
+		if got := code(`"mine"`) == code("`Zoë O'Neil`"); got != wantsEqual {
+			t.Errorf("%s has one fingerprint for two names: %t, want %t", form, got, wantsEqual)
+		}
+	}
+}

@@ -15,7 +15,8 @@ import (
 type fingerprint [sha256.Size]byte
 
 // fingerprintOf returns the fingerprint of some Go files. It leaves out the imports, because
-// they follow from the division into files. It also leaves out the choice of the course's Raft for a service.
+// they follow from the division into files. It also leaves out the choice of the course's Raft for a service,
+// and the names of the implementations.
 func fingerprintOf(files [][]byte) fingerprint {
 	var declarations []string
 	for _, text := range files {
@@ -36,6 +37,12 @@ func declarationsIn(text []byte) (declarations []string) {
 	if err != nil { // a build tag has hidden this file from the compiler
 		return nil
 	}
+	text = slices.Clone(text)
+	for _, name := range implementationNames(file) {
+		start := set.Position(name.Pos()).Offset
+		copy(text[start:], strings.Repeat(" ", len(name.Value)))
+	}
+
 	for _, d := range file.Decls {
 		if general, ok := d.(*ast.GenDecl); ok && general.Tok == token.IMPORT {
 			continue
@@ -45,6 +52,29 @@ func declarationsIn(text []byte) (declarations []string) {
 		declarations = append(declarations, tokens(text[start:end]))
 	}
 	return declarations
+}
+
+// implementationNames returns the strings in literals such as raft.Implementation{Name: "mine"}. The course tells
+// students to put their own name there, so a copy has another one.
+func implementationNames(file *ast.File) (names []*ast.BasicLit) {
+	for node := range ast.Preorder(file) {
+		literal, ok := node.(*ast.CompositeLit)
+		if !ok {
+			continue
+		}
+		if kind, ok := literal.Type.(*ast.SelectorExpr); !ok || !strings.HasSuffix(kind.Sel.Name, "Implementation") {
+			continue
+		}
+		for _, element := range literal.Elts {
+			if field, ok := element.(*ast.KeyValueExpr); ok {
+				element = field.Value
+			}
+			if name, ok := element.(*ast.BasicLit); ok && name.Kind == token.STRING {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
 }
 
 // tokens returns Go code without its comments and its layout. The tokens are separated by zero bytes, which Go
