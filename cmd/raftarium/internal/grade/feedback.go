@@ -61,6 +61,8 @@ type firstFailure struct {
 	Step      int // 0 if the exercise has no steps
 	StepTitle string
 	HasOthers bool // further tests have failed
+	// Command shows the failure if the test is not the first one on the page, and is otherwise "".
+	Command string
 }
 
 // feedbackGroup has the tests that have failed for one cause.
@@ -218,7 +220,7 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 		shown.Failures = append(shown.Failures, group)
 	}
 	if !isIndependent {
-		shown.FixFirst = fixFirst(shown.Failures, exam)
+		shown.FixFirst = fixFirst(shown.Failures, exam, e.undone)
 	}
 	if len(shown.Failures) > 0 && hasKind(e.Name, syllabus.Service) {
 		shown.Note = "If your service runs on the course's Raft, a command below can give another run, because the grader has a more complete Raft than your handout."
@@ -226,13 +228,18 @@ func (s *Submission) exerciseFeedback(e *Exercise, clean func(string) string) fe
 	return shown
 }
 
-// fixFirst returns the first of the sorted failures, or nil if the page has nothing to say about it.
-func fixFirst(failures []feedbackGroup, exam *lab.Exercise) *firstFailure {
+// fixFirst returns the first of the sorted failures, or nil if the page has nothing to say about it. If `next`
+// stops at the test undone in another step, it returns that test, so that the student gets one advice.
+func fixFirst(failures []feedbackGroup, exam *lab.Exercise, undone string) *firstFailure {
 	if len(failures) == 0 || failures[0].First.NotGraded {
 		return nil
 	}
 	first := &firstFailure{Name: failures[0].First.Name}
 	first.HasOthers = len(failures) > 1 || len(failures[0].Others) > 0
+	if undone != "" && exam.StepOf(undone) != exam.StepOf(first.Name) {
+		first = &firstFailure{Name: undone, Command: exerciseCommand(exam.Name, "next")}
+	}
+
 	first.Step = exam.StepOf(first.Name)
 	if first.Step > 0 {
 		first.StepTitle = exam.Steps[first.Step-1].Title

@@ -63,7 +63,8 @@ type Options struct {
 	Scenarios string
 	// Pictures adds the pictures of each violation to the results.
 	Pictures bool
-	// Feedback prepares the results for [WriteFeedback]. With Seeds, it runs the failed tests again.
+	// Feedback prepares the results for [WriteFeedback]. It runs the steps of an exercise as `next` does, and
+	// with Seeds, it runs the failed tests again.
 	Feedback bool
 	// Told is called after each exercise. done is the number of finished exercises, and of the
 	// number of all. It may be nil.
@@ -118,6 +119,7 @@ type Exercise struct {
 	exam        *lab.Exercise // nil for a tree of the MIT labs
 	code        fingerprint   // zero unless the student's files were built
 	origin      origin        // of the points
+	undone      string        // see [firstUndone]; it is "" without Options.Feedback, and for full points
 }
 
 // summed returns the sum of an exercise's tests.
@@ -265,6 +267,7 @@ type task struct {
 	isUntouched bool
 	code        fingerprint
 	origin      origin
+	undone      string
 }
 
 // gradeAll grades the tasks, several at once.
@@ -339,6 +342,7 @@ func (s *Submission) add(t *task) {
 	e.exam = t.exercise
 	e.code = t.code
 	e.origin = t.origin
+	e.undone = t.undone
 	for _, res := range t.results {
 		test := Test{Exercise: t.name, Result: res, repeat: t.repeats[res.Name], forStudent: t.forStudent}
 		if t.failure != nil {
@@ -462,7 +466,7 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 
 	draw := &illustrator{builder: *b, folder: filepath.Join(dir, e.Name), exercise: e, work: work, limits: o.Limits}
 	defer draw.close()
-	var noPictures, noRepeats error
+	var noPictures, noRepeats, noStep error
 	if o.Pictures {
 		noPictures = draw.addPictures(ctx, o.Seeds, results)
 	}
@@ -476,8 +480,11 @@ func (b *builder) exercise(ctx context.Context, o Options, t *task) ([]lab.Resul
 			return exerciseRepeats(e, again), err
 		})
 	}
+	if points, of := lab.Sum(results); o.Feedback && points < of && len(e.Steps) > 0 {
+		t.undone, noStep = firstUndone(ctx, e, process, sources)
+	}
 	unsaved := lab.Keep(filepath.Join(o.Scenarios, filepath.FromSlash(name), e.Name), show, results)
-	return results, errors.Join(noPictures, noRepeats, unsaved)
+	return results, errors.Join(noPictures, noRepeats, noStep, unsaved)
 }
 
 // notBuilt returns the results of an exercise whose files have the fault why. requested has the exercises

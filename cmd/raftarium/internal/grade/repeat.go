@@ -83,7 +83,11 @@ func exerciseRepeats(e *lab.Exercise, results []lab.Result) (failures []repeat) 
 }
 
 // checkCommand returns the command that runs the tests of an exercise in a handout.
-func checkCommand(exercise string) string { return "go run ./tests/exercises/" + exercise + " check" }
+func checkCommand(exercise string) string { return exerciseCommand(exercise, "check") }
+
+func exerciseCommand(exercise, subcommand string) string {
+	return "go run ./tests/exercises/" + exercise + " " + subcommand
+}
 
 func seedRange(first, last uint64) (seeds []uint64) {
 	for seed := first; seed <= last; seed++ {
