@@ -123,7 +123,7 @@ func TestPublishedSolutionsKeepTheStudentsWork(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	expectText(t, out, "only reference, course and README.md")
+	expectText(t, out, "only reference, course and README.md", "the version of raftarium that wrote")
 	execute(t, outside, strings.Fields(teacher[1])...)
 
 	student := strings.Split(block(t, "teaching.md", "tar -xf"), "\n")
@@ -201,7 +201,7 @@ func TestATeacherAddsAnExercise(t *testing.T) {
 	if strings.Contains(out, "warning") {
 		t.Errorf("got a warning from the new program:\n%s", out)
 	}
-	expectText(t, out, "has no solution of 11-quorum")
+	expectText(t, out, "has no solution of 11-quorum", "these files of 11-quorum", ": README.md, exam/exam.go, main.go, node.go\n")
 	election, err := reference.Files(1, "reference")
 	if err != nil {
 		t.Fatal(err)
@@ -211,12 +211,14 @@ func TestATeacherAddsAnExercise(t *testing.T) {
 
 	// The student has the early handout, which lacks the exercise, and gets only the update.
 	student := filepath.Join(dir, "early")
-	update := strings.Split(block(t, "own-exercises.md", "update.tar"), "\n")
+	update := strings.Split(block(t, "teaching.md", "tar -cf"), "\n")
+	update[1] += " " + block(t, "own-exercises.md", "01-election/exam 01-election/README.md")
 	execute(t, dir, append([]string{program}, strings.Fields(update[0])[1:]...)...)
 	execute(t, dir, strings.Fields(update[1])...)
 	execute(t, student, "tar", "-xf", "../update.tar", "-C", "tests/exercises")
 	out, _ = goTool(t, student, "run", "./tests/exercises/11-quorum", "next")
 	expectText(t, out, "Exercise 11, check quorum: not begun")
+	expectText(t, string(filesBelow(t, filepath.Join(student, "tests", "exercises"))["README.md"]), "(reference/01-election)")
 
 	for line := range strings.Lines(block(t, "own-exercises.md", "11-quorum check")) {
 		if strings.HasPrefix(line, "go run") {

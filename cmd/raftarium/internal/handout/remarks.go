@@ -3,15 +3,22 @@ package handout
 import (
 	"fmt"
 	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
 	"strings"
 
 	"raftarium/cmd/raftarium/internal/checkout"
+	"raftarium/tests/exercises/lab"
 	"raftarium/tests/exercises/syllabus"
 )
 
 // writeRemarks tells the teacher in which ways a handout may differ from their intention. The most urgent
-// remark is the last one. root and with are as for [Write], and outdated is the error of [checkout.CheckProgram].
-func writeRemarks(w io.Writer, root string, with []int, outdated error) {
+// remark is the last one. root, dir and with are as for [Write], and outdated is the error of [checkout.CheckProgram].
+func writeRemarks(w io.Writer, root, dir string, with []int, outdated error) {
+	fmt.Fprint(w, "note: write all solutions and updates of a course with the version of raftarium that wrote\n"+
+		"its first handout. The files of another version may not compile in your students' copies.\n")
 	if len(with) > 0 {
 		fmt.Fprint(w, "note: if your students already have a handout, this one would replace their work.\n"+
 			"Give them only reference, course and README.md from its folder tests/exercises.\n")
@@ -20,6 +27,12 @@ func writeRemarks(w io.Writer, root string, with []int, outdated error) {
 		if e := syllabus.Numbered(number); e.Continues != "" && e.Part == "" {
 			fmt.Fprintf(w, "note: raftarium has no solution of %s, so reference/%[1]s has only the\n"+
 				"solution of %s. Replace these files with your own solution.\n", e.Name, e.Continues)
+		}
+	}
+	for _, e := range syllabus.All() {
+		if isTeachers(e) {
+			fmt.Fprintf(w, "note: students get these files of %s as they are, so keep your solution elsewhere: %s\n",
+				e.Name, strings.Join(ownFiles(filepath.Join(dir, "tests", "exercises", e.Name)), ", "))
 		}
 	}
 	if edited := checkout.Edited(root, ""); len(edited) > 0 {
@@ -38,4 +51,21 @@ func writeRemarks(w io.Writer, root string, with []int, outdated error) {
 			"List the exercise in the packages syllabus and catalog, build raftarium again,\n"+
 			"and write a new handout. See docs/own-exercises.md.\n", name)
 	}
+}
+
+// isTeachers reports whether a teacher has added an exercise in which students write code. raftarium knows neither
+// the skeleton nor the solution of such an exercise, so it cannot tell which of them is in the folder.
+func isTeachers(e syllabus.Entry) bool { return e.HasReference() && e.Part == "" && e.Skeletons == nil }
+
+// ownFiles returns the files in the folder of an exercise in a handout, except those that the handout has generated.
+func ownFiles(folder string) (names []string) {
+	generated := []string{"exercise_test.go", lab.ChecksumFile}
+	// Write has just made the folder, so it can be read.
+	_ = fs.WalkDir(os.DirFS(folder), ".", func(name string, d fs.DirEntry, err error) error {
+		if err == nil && !d.IsDir() && !slices.Contains(generated, name) {
+			names = append(names, name)
+		}
+		return err
+	})
+	return names
 }

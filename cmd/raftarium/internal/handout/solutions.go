@@ -32,7 +32,9 @@ func (w *writer) courseReadme(with []int) {
 // describeSolutions returns Markdown about the reference solutions of the exercises with these numbers.
 func describeSolutions(with []int) string {
 	if len(with) == 0 {
-		return "This handout has no solutions. If you cannot finish an exercise that a later one needs, ask your teacher."
+		// This stays true if the page reaches a student as an update, after some solutions.
+		return "If your teacher has published solutions, they are in the folder `reference`. " +
+			"If you cannot finish an exercise that a later one needs, and its solution is not there, ask your teacher."
 	}
 	lines := []string{"**This handout has these solutions**, which you can read, or use in place of your own:", ""}
 	for _, e := range syllabus.All() {
