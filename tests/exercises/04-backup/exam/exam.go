@@ -231,14 +231,14 @@ func churn(r *lab.T) {
 	repeatRefusal(r)
 }
 
-// repeatRefusal lets a follower miss an entry and the next election, so that it must refuse the new leader.
-// The network repeats that refusal after the repair.
+// repeatRefusal lets a follower miss some entries, so that it must refuse the first attempt of the next leader. It
+// is back before the election, because a leader that gets no reply may go on with its whole log, which always
+// matches. The network repeats the refusal after the repair.
 func repeatRefusal(r *lab.T) {
 	behind := r.Others(r.Elected(soon))[0]
 	r.Do("crash %v", behind)
 	r.Appends(soon, 0, 2)
 	r.Do("crash %v", r.Elected(soon))
-	r.Appends(soon, 2, 1)
 
 	var leader raft.ID
 	refusal := subject.Message(r, func(from, to raft.ID, m *raft.AppendEntriesReply) bool {
@@ -248,11 +248,12 @@ func repeatRefusal(r *lab.T) {
 		}
 		return refuses
 	})
-	r.Do("restart all")
+	r.Do("restart %v", behind)
 	refusal.Await(r, fmt.Sprintf("%v, which lacks entries, should refuse an AppendEntries of the new leader", behind))
+	r.Do("restart all")
 	r.Alike(lab.CatchUp)
 
 	r.Do("resend %v -> %v", behind, leader)
-	r.Appends(soon, 3, 1)
+	r.Appends(soon, 2, 1)
 	r.Alike(lab.CatchUp)
 }
