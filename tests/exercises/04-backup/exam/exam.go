@@ -239,6 +239,7 @@ func repeatRefusal(r *lab.T) {
 	r.Do("crash %v", behind)
 	r.Appends(soon, 0, 2)
 	r.Do("crash %v", r.Elected(soon))
+	r.Wait(lab.Millis(20)) // the last messages of the leader would bring the follower its entries
 
 	var leader raft.ID
 	refusal := subject.Message(r, func(from, to raft.ID, m *raft.AppendEntriesReply) bool {
