@@ -8,6 +8,7 @@ import (
 	"raftarium/kv"
 	"raftarium/netsim/cluster/script"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/subject"
 	"raftarium/tests/exercises/lab"
 )
 
@@ -226,5 +227,34 @@ func churn(r *lab.T) {
 		r.Do("%s", line)
 	}
 	r.Settle(lab.CatchUp)
+	r.Alike(lab.CatchUp)
+	repeatRefusal(r)
+}
+
+// repeatRefusal lets a follower miss some entries, so that it must refuse the first attempt of the next leader. It
+// is back before the election, because a leader that gets no reply may go on with its whole log, which always
+// matches. The network repeats the refusal after the repair.
+func repeatRefusal(r *lab.T) {
+	behind := r.Others(r.Elected(soon))[0]
+	r.Do("crash %v", behind)
+	r.Appends(soon, 0, 2)
+	r.Do("crash %v", r.Elected(soon))
+	r.Wait(lab.Millis(20)) // the last messages of the leader would bring the follower its entries
+
+	var leader raft.ID
+	refusal := subject.Message(r, func(from, to raft.ID, m *raft.AppendEntriesReply) bool {
+		refuses := from == behind && !m.Success
+		if refuses {
+			leader = to
+		}
+		return refuses
+	})
+	r.Do("restart %v", behind)
+	refusal.Await(r, fmt.Sprintf("%v, which lacks entries, should refuse an AppendEntries of the new leader", behind))
+	r.Do("restart all")
+	r.Alike(lab.CatchUp)
+
+	r.Do("resend %v -> %v", behind, leader)
+	r.Appends(soon, 2, 1)
 	r.Alike(lab.CatchUp)
 }
