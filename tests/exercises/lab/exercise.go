@@ -165,8 +165,8 @@ type Result struct {
 	// reached nor lost.
 	NotGraded int `json:"not_graded,omitempty"`
 
-	report *failure.Report // nil if the failure has no run
-	notRun bool            // the supervisor has abandoned the exercise before this test
+	report *details // nil if Reason says all
+	notRun bool     // the supervisor has abandoned the exercise before this test
 }
 
 // Finding is an error of a test that judges something other than its own run. It may still give

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -15,6 +16,20 @@ import (
 	"raftarium/raft"
 	"raftarium/tests/exercises/internal/spy"
 )
+
+// details is the report of a failure without its commands. A worker sends it to its supervisor.
+type details struct {
+	failure.Report
+	// Passages has the last turns of the machine that the facts are about.
+	Passages []passage
+}
+
+// with returns the report with some of the passages below its facts.
+func (d *details) with(passages []passage) failure.Report {
+	report := d.Report
+	report.Facts = slices.Concat(report.Facts, slices.Concat(passages...))
+	return report
+}
 
 // description is the message of a failure for the run that the student gets to see. Unlike Result.Reason, it
 // describes the reduced run, because the servers of its sentence must be those of the logs.
@@ -107,8 +122,8 @@ func (f *failedTest) describeLate(d *description, whole *late) {
 }
 
 // runReport returns the report of a failure in a run, without its commands.
-func (f *failedTest) runReport(res *Result, d description) *failure.Report {
-	report := res.bareReport()
+func (f *failedTest) runReport(res *Result, d description) *details {
+	report := details{Report: res.bareReport()}
 	if !d.repeats {
 		return &report
 	}
@@ -127,12 +142,12 @@ func (f *failedTest) runReport(res *Result, d description) *failure.Report {
 
 // probeReport returns the report of a failure outside a run: the state of one machine, its event and its reaction.
 // It returns nil if the reason says all.
-func (f *failedTest) probeReport(res *Result) *failure.Report {
+func (f *failedTest) probeReport(res *Result) *details {
 	m := f.probe.Mismatch()
 	if m == nil || f.cause != "" {
 		return nil
 	}
-	return &failure.Report{
+	return &details{Report: failure.Report{
 		Text: fmt.Sprintf("In the test %s, %s.", res.Name, m.Mistake),
 		Facts: []failure.Fact{
 			{Label: "it had", Text: m.Had},
@@ -142,7 +157,7 @@ func (f *failedTest) probeReport(res *Result) *failure.Report {
 		},
 		Conclusion: m.Rule,
 		Hint:       f.advice,
-	}
+	}}
 }
 
 // violationOf returns the violation in an error, or nil.

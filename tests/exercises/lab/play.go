@@ -110,6 +110,9 @@ func (e *Exercise) play(t *Test, code cluster.Code, seed uint64, o *Options, eff
 		res.addFinding(f.finding)
 	case f.probe != nil: // it happened outside the run
 		res.report = f.probeReport(&res)
+		if res.report != nil {
+			res.report.Passages = passagesOf(t.recordTurns(e, code, seed, f.probe))
+		}
 	case r.standIn != "": // the student's program cannot open this run
 		res.report = f.runReport(&res, f.describe())
 	default:

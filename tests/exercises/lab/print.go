@@ -58,7 +58,7 @@ func Print(w io.Writer, res *Result) {
 		report.Title = fmt.Sprintf("seed %d", res.Seed)
 	}
 	if res.report != nil && len(res.report.Facts) > 0 {
-		report = *res.report
+		report = res.report.with(res.report.Passages)
 		report.Indent = len(indent)
 	}
 	if res.Small != "" {
@@ -87,10 +87,18 @@ func PrintReportBelow(w io.Writer, res *Result, rows int) {
 // ReportForms returns the text that [PrintReport] would write to a destination, and then ever shorter forms of
 // it. These lack the command that explains the run, and more and more of the evidence.
 func ReportForms(destination io.Writer, res *Result) []string {
+	const screenRows = 24
 	report := res.wholeReport()
 	forms := []string{res.pictureLines() + report.Format(destination)}
 
-	const screenRows = 24
+	if len(report.Facts) > 0 {
+		for dropped := range res.report.Passages { // the oldest first
+			shorter := res.report.with(res.report.Passages[dropped+1:])
+			forms = append(forms, shorter.Format(destination))
+		}
+		return forms
+	}
+
 	report.Explain = ""
 	for ; report.Closing < screenRows; report.Closing++ {
 		forms = append(forms, res.pictureLines()+report.Format(destination))
@@ -102,7 +110,7 @@ func ReportForms(destination io.Writer, res *Result) []string {
 func (res *Result) wholeReport() failure.Report {
 	report := res.bareReport()
 	if res.report != nil {
-		report = *res.report
+		report = res.report.with(res.report.Passages)
 	}
 	report.Closing = 2
 	res.addCommands(&report)

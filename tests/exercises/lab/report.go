@@ -14,7 +14,6 @@ import (
 	"sync"
 	"time"
 
-	"raftarium/cmd/raftarium/failure"
 	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster"
 	"raftarium/tests/exercises/internal/worker"
@@ -34,7 +33,7 @@ type line struct {
 	// Used is the time that has counted against the limits of the worker so far.
 	Used time.Duration `json:"used,omitempty"`
 	// Report belongs to Done, whose own JSON is the output of check --json.
-	Report *failure.Report `json:"report,omitempty"`
+	Report *details `json:"report,omitempty"`
 }
 
 // Worker describes a process that runs a student's code. See [Supervise].

@@ -15,9 +15,10 @@ type Mismatch struct {
 	// Had is the state before the event, and Got is the event. Both are phrases, such as "the term 7,
 	// and no vote" and "a RequestVote of term 6 from S3". Had may be "".
 	Had, Got string
-	// Expected and Found are phrases too, such as "a refusal" and "a granted vote".
+	// Expected and Found are phrases too, such as "a refusal" and "a granted vote". The report adds all that
+	// the machine did (see [Journal]), so Found only names the wrong part. Result.Reason has Found alone.
 	Expected, Found string
-	// Rule gives the rule and its reason in whole sentences.
+	// Rule gives the rule and its reason in whole sentences. It does not guess which part the code lacks.
 	Rule string
 }
 

@@ -2,10 +2,8 @@ package spy
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 
-	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
 	"raftarium/tests/internal/driver"
 )
@@ -38,7 +36,9 @@ type Failure struct {
 func (f *Failure) Error() string { return f.text }
 
 // Copy returns a probe with a clone of a running node, which must have no write in progress.
-func (t *Tap) Copy(id raft.ID) *Probe { return &Probe{id: id, machine: t.nodes[id].Clone()} }
+func (t *Tap) Copy(id raft.ID) *Probe {
+	return &Probe{id: id, machine: t.Journal.node(t.nodes[id].Clone())}
+}
 
 // Fresh returns a probe with a new node: s1 of three servers, with an empty disk.
 func Fresh(code raft.Implementation) *Probe { return Restarted(code, raft.HardState{}, nil) }
@@ -115,7 +115,7 @@ func (p *Probe) StepWithoutDisk(ev raft.Event) *Effects {
 			if p.Situation != "" {
 				had = "its state " + p.Situation
 			}
-			failAtPanic(Mismatch{Had: had, Got: describe(ev), Rule: p.PanicRule}, cause)
+			failAtPanic(Mismatch{Had: had, Got: DescribeEvent(ev), Rule: p.PanicRule}, cause)
 		}
 	}()
 	out := new(Effects)
@@ -159,20 +159,6 @@ func (p *Probe) recordEffects(out *Effects) {
 
 func (p *Probe) stopTimer(key raft.TimerKey) {
 	p.timers = slices.DeleteFunc(p.timers, func(running raft.TimerKey) bool { return running == key })
-}
-
-// describe returns the type and the fields of an event, or of its message.
-func describe(ev raft.Event) string {
-	var input any = ev
-	if d, ok := ev.(*raft.Deliver); ok {
-		input = d.Msg
-	}
-	if m, ok := input.(*raft.AppendEntries); ok { // the fields of its entries would fill the report
-		return fmt.Sprintf("AppendEntries{Term:%d PrevIndex:%d PrevTerm:%d Commit:%d} with %s",
-			m.Term, m.PrevIndex, m.PrevTerm, m.Commit, plain.Plural(len(m.Entries), "entry", "entries"))
-	}
-	value := reflect.ValueOf(input).Elem()
-	return fmt.Sprintf("%s%+v", value.Type().Name(), value)
 }
 
 // Deliver gives the node a message.

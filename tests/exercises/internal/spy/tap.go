@@ -17,6 +17,8 @@ type Tap struct {
 	Node   func(id raft.ID, ev raft.Event, out *raft.Effects) error
 	Server func(id raft.ID, ev kv.ServerEvent, out *kv.ServerEffects) error
 	Client func(id kv.ClientID, ev kv.ClientEvent, out *kv.ClientEffects) error
+	// Journal records the probes of [Tap.Copy]. It may be nil.
+	Journal *Journal
 
 	nodes map[raft.ID]raft.Machine // the latest node of each server
 	fault func(error)

@@ -1,0 +1,316 @@
+package spy
+
+// The functions in this file put the events and the effects of a node into words. They use the names of Go,
+// so that a student can search for them.
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"raftarium/raft"
+)
+
+// DescribeEvent returns an event of a node in words, such as "Saved with Seq 3".
+func DescribeEvent(ev raft.Event) string { return handleNames{}.describeEvent(ev) }
+
+// DescribeEffects returns one phrase for each effect of a step.
+func DescribeEffects(out *raft.Effects) []string { return handleNames{}.describeEffects(out) }
+
+// handleNames numbers the requests to a node from 1, because the handles of a probe have 13 digits.
+type handleNames map[raft.Handle]int
+
+// add returns the number of a new request.
+func (names handleNames) add(h raft.Handle) int {
+	if names[h] == 0 {
+		names[h] = len(names) + 1
+	}
+	return names[h]
+}
+
+func (names handleNames) name(h raft.Handle) string {
+	if names[h] == 0 {
+		return fmt.Sprintf("Handle %d", h)
+	}
+	return fmt.Sprintf("request %d", names[h])
+}
+
+func (names handleNames) describeEvent(ev raft.Event) string {
+	switch ev := ev.(type) {
+	case *raft.Start:
+		return describeStart(ev)
+	case *raft.Deliver:
+		return fmt.Sprintf("%v from %s: %s", ev.Msg.Kind(), serverName(ev.From), describeFields(ev.Msg))
+	case *raft.TimerFired:
+		return "TimerFired for " + timerName(ev.Key)
+	case *raft.Saved:
+		return fmt.Sprintf("Saved with Seq %d", ev.Seq)
+	case *raft.Propose:
+		return names.describePropose(ev)
+	case *raft.Read:
+		return fmt.Sprintf("Read (request %d)", names.add(ev.Handle))
+	case *raft.Compact:
+		return fmt.Sprintf("Compact with Index %d", ev.Index)
+	case *raft.ChangeMembership:
+		return fmt.Sprintf("ChangeMembership with the Voters %s (request %d)", serverNames(ev.Voters), names.add(ev.Handle))
+	}
+	return typeName(ev)
+}
+
+func (names handleNames) describePropose(ev *raft.Propose) string {
+	var numbers []int
+	for _, p := range ev.Proposals {
+		numbers = append(numbers, names.add(p.Handle))
+	}
+	switch len(numbers) {
+	case 0:
+		return "Propose without commands"
+	case 1:
+		return fmt.Sprintf("Propose with one command (request %d)", numbers[0])
+	}
+	return fmt.Sprintf("Propose with %d commands (requests %d to %d)", len(numbers), numbers[0], numbers[len(numbers)-1])
+}
+
+func describeStart(ev *raft.Start) string {
+	text := fmt.Sprintf("Start as %s, with Term %d, Vote %d", serverName(ev.ID), ev.State.Term, ev.State.Vote)
+	if ev.Snapshot != nil {
+		text += ", " + describeSnapshot(ev.Snapshot)
+	}
+	return text + ", " + describeEntries(ev.Log)
+}
+
+// describeChanges returns one phrase for each change of the state that Inspect reports.
+func describeChanges(before, after *raft.Status) (did []string) {
+	if after.Role != before.Role || after.Term != before.Term {
+		did = append(did, fmt.Sprintf("become a %v in term %d", after.Role, after.Term))
+	}
+	if after.Vote != raft.None && (after.Vote != before.Vote || after.Term != before.Term) {
+		did = append(did, "record a vote for "+serverName(after.Vote))
+	} else if after.Vote != before.Vote {
+		did = append(did, "forget its vote")
+	}
+	if after.Leader != before.Leader {
+		did = append(did, fmt.Sprintf("record %s as the leader", serverName(after.Leader)))
+	}
+	if after.Snapshot != before.Snapshot {
+		did = append(did, fmt.Sprintf("keep a snapshot up to entry %d of term %d", after.Snapshot.Index, after.Snapshot.Term))
+	}
+	if removed := missingFrom(after.Log, before.Log); len(removed) > 0 {
+		did = append(did, fmt.Sprintf("remove %s from its log", describeEntries(removed)))
+	}
+	if added := missingFrom(before.Log, after.Log); len(added) > 0 {
+		did = append(did, fmt.Sprintf("add %s to its log", describeEntries(added)))
+	}
+	if len(before.Config.Voters) > 0 && !slices.Equal(after.Config.Voters, before.Config.Voters) {
+		did = append(did, "use the voters "+serverNames(after.Config.Voters))
+	}
+	if after.Commit != before.Commit {
+		did = append(did, fmt.Sprintf("set its commit index to %d", after.Commit))
+	}
+	return did
+}
+
+// missingFrom returns those of the entries that a log lacks. A wrong log may have an entry twice, so each
+// entry of the log matches only once.
+func missingFrom(log, entries []raft.Entry) (missing []raft.Entry) {
+	type identity struct {
+		index raft.Index
+		term  raft.Term
+	}
+	copies := map[identity]int{}
+	for _, e := range log {
+		copies[identity{e.Index, e.Term}]++
+	}
+	for _, e := range entries {
+		id := identity{e.Index, e.Term}
+		copies[id]--
+		if copies[id] < 0 {
+			missing = append(missing, e)
+		}
+	}
+	return missing
+}
+
+func (names handleNames) describeEffects(out *raft.Effects) (did []string) {
+	for _, s := range out.Saves {
+		did = append(did, describeSave(s))
+	}
+	for _, t := range out.Timers {
+		did = append(did, describeTimer(timerName(t.Key), t.Cancel, t.Min, t.Max))
+	}
+	for _, a := range out.Applies {
+		if a.Snapshot != nil {
+			did = append(did, "Apply "+describeSnapshot(a.Snapshot)+afterSave(a.After))
+		}
+		if a.Snapshot == nil || len(a.Entries) > 0 {
+			did = append(did, "Apply "+describeEntries(a.Entries)+afterSave(a.After))
+		}
+	}
+	for _, a := range out.Answers {
+		did = append(did, "Answer "+describeAnswer(a, names.name(a.Handle))+afterSave(a.After))
+	}
+	return append(did, describeSends(out.Sends)...)
+}
+
+// describeSends has one phrase for equal messages that follow each other, with all their receivers.
+func describeSends(sends []raft.Send) (did []string) {
+	var receivers []raft.ID
+	for i, s := range sends {
+		receivers = append(receivers, s.To)
+		if i+1 < len(sends) && sends[i+1].After == s.After && reflect.DeepEqual(sends[i+1].Msg, s.Msg) {
+			continue
+		}
+		did = append(did, fmt.Sprintf("send %s to %s%s: %s", typeName(s.Msg), serverNames(receivers), afterSave(s.After), describeFields(s.Msg)))
+		receivers = nil
+	}
+	return did
+}
+
+func describeSave(s raft.Save) string {
+	text := fmt.Sprintf("Save %d: Term %d, Vote %d", s.Seq, s.State.Term, s.State.Vote)
+	if s.Snapshot != nil {
+		text += ", " + describeSnapshot(s.Snapshot)
+	}
+	if s.From != 0 || len(s.Entries) > 0 {
+		text += fmt.Sprintf(", From %d, %s", s.From, describeEntries(s.Entries))
+	}
+	if s.Quiet {
+		text += ", Quiet"
+	}
+	return text
+}
+
+func afterSave(seq raft.SaveSeq) string {
+	if seq == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" after Save %d", seq)
+}
+
+func describeTimer(name string, cancel bool, shortest, longest time.Duration) string {
+	switch {
+	case cancel:
+		return "cancel " + name
+	case shortest == longest:
+		return fmt.Sprintf("set %s to %v", name, shortest)
+	}
+	return fmt.Sprintf("set %s to between %v and %v", name, shortest, longest)
+}
+
+// describeAnswer returns "Accepted for request 1, Index 2, Term 1".
+func describeAnswer(a raft.Answer, request string) string {
+	text := goName(a.Outcome) + " for " + request
+	if a.Outcome == raft.Accepted || a.Index != 0 {
+		text += fmt.Sprintf(", Index %d", a.Index)
+	}
+	if a.Outcome == raft.Accepted || a.Term != 0 {
+		text += fmt.Sprintf(", Term %d", a.Term)
+	}
+	if a.Outcome == raft.NotLeader || a.Leader != raft.None {
+		text += fmt.Sprintf(", Leader %d", a.Leader)
+	}
+	return text
+}
+
+func describeSnapshot(s *raft.Snapshot) string {
+	return fmt.Sprintf("a snapshot up to entry %d of term %d", s.Index, s.Term)
+}
+
+// describeEntries returns "entry 1 of term 1, entries 2 to 4 of term 3".
+func describeEntries(entries []raft.Entry) string {
+	const maxRuns = 5
+	var runs []string
+	for len(entries) > 0 && len(runs) < maxRuns {
+		first := entries[0]
+		n := 1
+		for n < len(entries) && entries[n].Term == first.Term && entries[n].Index == first.Index+raft.Index(n) {
+			n++
+		}
+		if n == 1 {
+			runs = append(runs, fmt.Sprintf("entry %d of term %d", first.Index, first.Term))
+		} else {
+			runs = append(runs, fmt.Sprintf("entries %d to %d of term %d", first.Index, entries[n-1].Index, first.Term))
+		}
+		entries = entries[n:]
+	}
+	switch {
+	case len(runs) == 0:
+		return "no entries"
+	case len(entries) > 0:
+		runs = append(runs, fmt.Sprintf("and %d more", len(entries)))
+	}
+	return strings.Join(runs, ", ")
+}
+
+// lateFields are the fields of messages that the course teaches late or never. A description has them only if
+// they are set.
+var lateFields = []string{"Round", "ConflictTerm", "ConflictIndex", "Transfer", "Config", "Offset"}
+
+// describeFields returns "Term 1, Granted true".
+func describeFields(m raft.Message) string {
+	message := reflect.Indirect(reflect.ValueOf(m))
+	if !message.IsValid() {
+		return "nil"
+	}
+	var fields []string
+	for field, value := range message.Fields() {
+		if value.IsZero() && slices.Contains(lateFields, field.Name) {
+			continue
+		}
+		switch value := value.Interface().(type) {
+		case []raft.Entry:
+			fields = append(fields, describeEntries(value))
+		case []byte:
+			fields = append(fields, fmt.Sprintf("%d bytes of %s", len(value), field.Name))
+		case raft.Config:
+			fields = append(fields, "the Voters "+serverNames(value.Voters))
+		default:
+			fields = append(fields, fmt.Sprintf("%s %v", field.Name, value))
+		}
+	}
+	return strings.Join(fields, ", ")
+}
+
+func timerName(key raft.TimerKey) string {
+	if key > raft.TimerLeaseB {
+		return fmt.Sprintf("the timer with the Key %d", key)
+	}
+	return "Timer" + goName(key)
+}
+
+// goName returns the name of a constant: "NotLeader" for raft.NotLeader, whose text is "not leader".
+func goName(constant fmt.Stringer) string {
+	var name strings.Builder
+	for word := range strings.FieldsSeq(constant.String()) {
+		name.WriteString(strings.ToUpper(word[:1]) + word[1:])
+	}
+	return name.String()
+}
+
+// typeName returns the name of the type to which a pointer points.
+func typeName(pointer any) string {
+	if pointer == nil {
+		return "nil"
+	}
+	return reflect.TypeOf(pointer).Elem().Name()
+}
+
+func serverName(id raft.ID) string {
+	if id == raft.None {
+		return "nobody"
+	}
+	return fmt.Sprintf("S%d", id)
+}
+
+func serverNames(ids []raft.ID) string {
+	if len(ids) == 0 {
+		return "none"
+	}
+	var names []string
+	for _, id := range ids {
+		names = append(names, serverName(id))
+	}
+	return strings.Join(names, " ")
+}

@@ -1,0 +1,157 @@
+package spy
+
+// The functions in this file put the events and the effects of a service's machines into words.
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"raftarium/kv"
+	"raftarium/raft"
+)
+
+func describeServerEvent(ev kv.ServerEvent) string {
+	switch ev := ev.(type) {
+	case *kv.ServerStart:
+		return fmt.Sprintf("ServerStart with LogLimit %d", ev.LogLimit)
+	case *kv.ServerDeliver:
+		return "ServerDeliver: " + describeCommand(ev.Req.Command)
+	case *kv.Answered:
+		return "Answered: " + describeAnswer(ev.Answer, fmt.Sprintf("Handle %d", ev.Answer.Handle))
+	case *kv.Restored:
+		return fmt.Sprintf("Restored with Index %d", ev.Index)
+	case *kv.Applied:
+		text := "Applied with " + describeEntries(ev.Entries)
+		if len(ev.Entries) == 1 && ev.Entries[0].Kind == raft.EntryCommand {
+			text += ": " + describeData(ev.Entries[0].Data)
+		}
+		return text
+	}
+	return typeName(ev)
+}
+
+// describeNewValues returns one phrase for each key whose value has changed.
+func describeNewValues(before, after map[string]string) (did []string) {
+	for _, key := range slices.Sorted(maps.Keys(before)) {
+		if _, exists := after[key]; !exists {
+			did = append(did, fmt.Sprintf("remove the key %q", key))
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(after)) {
+		if old, existed := before[key]; !existed || old != after[key] {
+			did = append(did, fmt.Sprintf("store %s at %q", quoted(after[key]), key))
+		}
+	}
+	return did
+}
+
+func describeServerEffects(out *kv.ServerEffects) (did []string) {
+	for _, p := range out.Proposals {
+		did = append(did, fmt.Sprintf("propose with Handle %d: %s", p.Handle, describeData(p.Data)))
+	}
+	for _, r := range out.Reads {
+		did = append(did, fmt.Sprintf("request a Read with Handle %d", r.Handle))
+	}
+	for _, p := range out.Performed {
+		text := fmt.Sprintf("report Performed: Index %d, Client %d, Seq %d, Kind %s", p.Index, p.Client, p.Seq, goName(p.Kind))
+		if p.Duplicate {
+			text += ", Duplicate"
+		}
+		did = append(did, text)
+	}
+	for _, reply := range out.Replies {
+		did = append(did, "reply: "+describeReply(reply))
+	}
+	for _, c := range out.Compacts {
+		did = append(did, fmt.Sprintf("offer a Compact: Index %d, %d bytes of State", c.Index, len(c.State)))
+	}
+	if out.Refused != "" {
+		did = append(did, "set Refused to "+quoted(out.Refused))
+	}
+	return did
+}
+
+func describeClientEvent(ev kv.ClientEvent) string {
+	switch ev := ev.(type) {
+	case *kv.Invoke:
+		return "Invoke: " + describeOp(ev.Op)
+	case *kv.ClientDeliver:
+		return fmt.Sprintf("a reply from %s: %s", serverName(ev.From), describeReply(ev.Reply))
+	}
+	return typeName(ev)
+}
+
+func describeClientEffects(out *kv.ClientEffects) (did []string) {
+	for _, t := range out.Timers {
+		name := "its timer"
+		if t.Key != 0 {
+			name = fmt.Sprintf("the timer with the Key %d", t.Key)
+		}
+		did = append(did, describeTimer(name, t.Cancel, t.Min, t.Max))
+	}
+	for _, s := range out.Sends {
+		request := "nil"
+		if s.Req != nil {
+			request = describeCommand(s.Req.Command)
+		}
+		did = append(did, fmt.Sprintf("send a request to %s: %s", serverName(s.To), request))
+	}
+	for _, result := range out.Done {
+		did = append(did, fmt.Sprintf("report Done: Seq %d, Value %s", result.Seq, quoted(string(result.Value))))
+	}
+	return did
+}
+
+func describeData(data []byte) string {
+	command, err := kv.DecodeCommand(data)
+	if err != nil {
+		return "the Data " + quoted(string(data))
+	}
+	return describeCommand(command)
+}
+
+func describeCommand(c kv.Command) string {
+	return fmt.Sprintf("Client %d, Seq %d, %s", c.Client, c.Seq, describeOp(c.Op))
+}
+
+func describeOp(op kv.Op) string {
+	if op.Kind == kv.Get {
+		return fmt.Sprintf("Get %q", op.Key)
+	}
+	return fmt.Sprintf("%s %s at %q", goName(op.Kind), quoted(op.Value), op.Key)
+}
+
+func describeReply(r *kv.Reply) string {
+	if r == nil {
+		return "nil"
+	}
+	status := goName(r.Status)
+	if r.Status == kv.OK {
+		status = "OK"
+	}
+	fields := []string{fmt.Sprintf("Client %d, Seq %d, Status %s", r.Client, r.Seq, status)}
+	if r.Status == kv.NotLeader || r.Leader != raft.None {
+		fields = append(fields, fmt.Sprintf("Leader %d", r.Leader))
+	}
+	if r.Status == kv.OK || len(r.Value) > 0 {
+		fields = append(fields, "Value "+quoted(string(r.Value)))
+	}
+	if r.Index != 0 {
+		fields = append(fields, fmt.Sprintf("Index %d", r.Index))
+	}
+	if r.Duplicate {
+		fields = append(fields, "Duplicate")
+	}
+	return strings.Join(fields, ", ")
+}
+
+// quoted returns the beginning of a value, in quotes.
+func quoted(value string) string {
+	const maxBytes = 24
+	if len(value) > maxBytes {
+		return fmt.Sprintf("%q...", value[:maxBytes])
+	}
+	return fmt.Sprintf("%q", value)
+}
