@@ -14,14 +14,21 @@ import (
 // Fork gives the node an event, and gives another one to a clone from before that event. It fails if either
 // step changes the other node. had and got are those of the [Mismatch]. Fork returns the effects of the node.
 func (p *Probe) Fork(had, got string, event, other raft.Event) (out *Effects) {
-	clone := *p
-	clone.machine = p.machine.Clone()
-	clone.timers = slices.Clone(p.timers)
+	clone := p.clone()
 	expectIndependent(had, got,
 		branch{p.machine, func() { out = p.Step(event) }},
 		branch{clone.machine, func() { clone.Step(other) }},
 	)
 	return out
+}
+
+// clone returns a probe with a clone of the node. Its total effects begin now.
+func (p *Probe) clone() *Probe {
+	clone := *p
+	clone.machine = p.machine.Clone()
+	clone.timers = slices.Clone(p.timers)
+	clone.total = Effects{}
+	return &clone
 }
 
 // Fork is like [Probe.Fork], for the server of a service.

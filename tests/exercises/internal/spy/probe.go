@@ -24,6 +24,8 @@ type Probe struct {
 	term    raft.Term       // the highest in any message
 	applied raft.Index
 	durable raft.SaveSeq
+	start   raft.Start // with the first contents of the disk
+	total   Effects    // of all steps since the start
 }
 
 // Failure is the error of a probe. No scenario can repeat it, so its text describes the events.
@@ -128,6 +130,9 @@ func (p *Probe) StepWithoutDisk(ev raft.Event) *Effects {
 
 func (p *Probe) recordEvent(ev raft.Event) {
 	switch ev := ev.(type) {
+	case *raft.Start:
+		p.start = *ev
+		p.total = Effects{}
 	case *raft.TimerFired:
 		p.stopTimer(ev.Key)
 	case *raft.Saved:
@@ -138,6 +143,7 @@ func (p *Probe) recordEvent(ev raft.Event) {
 }
 
 func (p *Probe) recordEffects(out *Effects) {
+	p.total.Add(out)
 	for _, t := range out.Timers {
 		p.stopTimer(t.Key)
 		if !t.Cancel {
