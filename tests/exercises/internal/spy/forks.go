@@ -33,16 +33,19 @@ func (p *Probe) clone() *Probe {
 
 // Fork is like [Probe.Fork], for the server of a service.
 func (s *Service) Fork(had, got string, event, other kv.ServerEvent) {
-	clone := &Service{server: s.server.Clone()}
+	clone := s.clone()
 	expectIndependent(had, got,
 		branch{s.server, func() { s.step(event) }},
 		branch{clone.server, func() { clone.step(other) }},
 	)
 }
 
+// encoder is a machine of any kind.
+type encoder interface{ AppendState([]byte) []byte }
+
 // branch is one of the two machines of a fork, with its next step.
 type branch struct {
-	machine interface{ AppendState([]byte) []byte }
+	machine encoder
 	step    func()
 }
 

@@ -1,0 +1,187 @@
+package spy
+
+// The table in this file has the reactions of a follower to AppendEntries. Each step that teaches a part of them
+// checks the table up to that part. Exercise 5 repeats it for each way in which a log gets a snapshot.
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+)
+
+// Lesson is a part of the course that changes how a server treats its log. Each includes the earlier ones.
+type Lesson int
+
+// The lessons, in the order of the course.
+const (
+	Storing   Lesson = iota // step 5 of exercise 2
+	Commits                 // step 6
+	Refusals                // step 7
+	Conflicts               // step 9
+	Confirmed               // step 13
+	Saving                  // step 3 of exercise 3
+	Backup                  // step 2 of exercise 4
+)
+
+// Origin is a way in which a follower gets the log of [SampleLog], the term 4 and the commit index 2.
+type Origin struct {
+	Begin func() *Probe
+	Had   string // such as "compacted the first two of them"; may be ""
+}
+
+// SampleTerm is the term of the follower of an [Origin].
+const SampleTerm raft.Term = 4
+
+// SampleLog returns the log of an [Origin]. A snapshot may cover its first two entries.
+func SampleLog() []raft.Entry { return Log(sampleTerms...) }
+
+var sampleTerms = []raft.Term{1, 2, 3, 3, 4, 4}
+
+// WithoutSnapshot returns the origin of a follower that has got all entries from its leader.
+func WithoutSnapshot(code raft.Implementation) Origin {
+	return Origin{Begin: func() *Probe {
+		p := Fresh(code)
+		p.DeliverAndWait(2, &raft.AppendEntries{Term: SampleTerm, Entries: SampleLog(), Commit: 2})
+		return p
+	}}
+}
+
+func (o Origin) describe() string {
+	const log = "six entries with the terms 1 2 3 3 4 4"
+	if o.Had == "" {
+		return log
+	}
+	return log + ", " + o.Had
+}
+
+// followerCase is a request from the leader of term 6, with the reaction of the follower.
+type followerCase struct {
+	lesson    Lesson
+	prevIndex raft.Index
+	prevTerm  raft.Term
+	entries   []raft.Term
+	commit    raft.Index
+
+	wantLog           []raft.Term // nil if the log stays as it is
+	wantCommit        raft.Index
+	wantConflictTerm  raft.Term
+	wantConflictIndex raft.Index // 0 if the follower accepts the request
+}
+
+var followerCases = []followerCase{
+	{lesson: Storing, prevIndex: 6, prevTerm: 4, entries: []raft.Term{6, 6}, wantLog: []raft.Term{1, 2, 3, 3, 4, 4, 6, 6}, wantCommit: 2},
+	{lesson: Storing, prevIndex: 4, prevTerm: 3, entries: []raft.Term{4, 4, 6}, wantLog: []raft.Term{1, 2, 3, 3, 4, 4, 6}, wantCommit: 2},
+	{lesson: Storing, prevIndex: 2, prevTerm: 2, entries: []raft.Term{3}, commit: 2, wantCommit: 2},
+	{lesson: Storing, prevIndex: 6, prevTerm: 4, commit: 2, wantCommit: 2},
+
+	{lesson: Commits, prevIndex: 6, prevTerm: 4, commit: 3, wantCommit: 3},
+	{lesson: Commits, prevIndex: 6, prevTerm: 4, entries: []raft.Term{6}, commit: 7, wantLog: []raft.Term{1, 2, 3, 3, 4, 4, 6}, wantCommit: 7},
+	{lesson: Commits, prevIndex: 6, prevTerm: 4, commit: 9, wantCommit: 6},
+
+	{lesson: Refusals, prevIndex: 7, prevTerm: 6, entries: []raft.Term{6}, commit: 8, wantCommit: 2, wantConflictIndex: 7},
+	{lesson: Refusals, prevIndex: 9, prevTerm: 6, commit: 8, wantCommit: 2, wantConflictIndex: 7},
+	{lesson: Refusals, prevIndex: 6, prevTerm: 5, entries: []raft.Term{6}, commit: 7, wantCommit: 2, wantConflictTerm: 4, wantConflictIndex: 5},
+	{lesson: Refusals, prevIndex: 4, prevTerm: 5, commit: 4, wantCommit: 2, wantConflictTerm: 3, wantConflictIndex: 3},
+	{lesson: Refusals, prevIndex: 3, prevTerm: 2, commit: 3, wantCommit: 2, wantConflictTerm: 3, wantConflictIndex: 3},
+
+	{lesson: Conflicts, prevIndex: 4, prevTerm: 3, entries: []raft.Term{5}, wantLog: []raft.Term{1, 2, 3, 3, 5}, wantCommit: 2},
+	{lesson: Conflicts, prevIndex: 2, prevTerm: 2, entries: []raft.Term{3, 5, 6}, wantLog: []raft.Term{1, 2, 3, 5, 6}, wantCommit: 2},
+	{lesson: Conflicts, prevIndex: 2, prevTerm: 2, entries: []raft.Term{2, 5}, commit: 4, wantLog: []raft.Term{1, 2, 2, 5}, wantCommit: 4},
+	{lesson: Conflicts, prevIndex: 5, prevTerm: 4, entries: []raft.Term{5, 5}, wantLog: []raft.Term{1, 2, 3, 3, 4, 5, 5}, wantCommit: 2},
+
+	{lesson: Confirmed, prevIndex: 2, prevTerm: 2, entries: []raft.Term{3}, commit: 5, wantCommit: 3},
+	{lesson: Confirmed, prevIndex: 4, prevTerm: 3, commit: 6, wantCommit: 4},
+	{lesson: Confirmed, prevIndex: 4, prevTerm: 3, entries: []raft.Term{4, 4}, commit: 5, wantCommit: 5},
+}
+
+// The rules of a follower, as the reports state them.
+var followerRules = map[Lesson]string{
+	Storing:   "A follower appends the entries that it lacks, and skips those that it has.",
+	Commits:   "A follower stores the entries, and then raises its commit index to Commit, but not beyond its last index. It never lowers its commit index.",
+	Refusals:  "Unless its log has the term PrevTerm at PrevIndex, a follower stores nothing and commits nothing.",
+	Conflicts: "At a conflict, a follower removes its own entry and all entries after it, and appends the leader's. The entries before the conflict stay.",
+	Confirmed: "A follower raises its commit index to Commit, but at most to PrevIndex plus the number of entries.",
+}
+
+// ExpectFollower checks the reactions of a follower to AppendEntries, as far as a lesson has taught them.
+func ExpectFollower(origin Origin, taught Lesson) {
+	for _, c := range followerCases {
+		if c.lesson <= taught {
+			c.check(origin, taught)
+		}
+	}
+}
+
+func (c followerCase) request() *raft.AppendEntries {
+	request := &raft.AppendEntries{Term: 6, PrevIndex: c.prevIndex, PrevTerm: c.prevTerm, Commit: c.commit}
+	for i, term := range c.entries {
+		request.Entries = append(request.Entries, raft.Entry{Index: c.prevIndex + 1 + raft.Index(i), Term: term, Kind: raft.EntryNoOp})
+	}
+	request.Entries = slices.Clip(request.Entries)
+	return request
+}
+
+func (c followerCase) check(origin Origin, taught Lesson) {
+	request := c.request()
+	m := Mismatch{Had: origin.describe(), Got: "AppendEntries with " + describeFields(request), Rule: followerRules[c.lesson]}
+	p := origin.Begin()
+	p.Situation = "with " + m.Had
+	p.PanicRule = m.Rule
+	out := p.DeliverAndWait(3, request)
+
+	c.checkLog(p, m)
+	c.checkReply(out, m, taught)
+	m.Mistake = "a follower did not record the sender of an AppendEntries as its leader"
+	m.Rule = "Each AppendEntries of the present term names the leader, also one that the follower refuses."
+	m.Compare("", Is("st.Leader", p.Status().Leader, 3))
+
+	if taught >= Commits {
+		m.Mistake = "a follower has the wrong commit index after an AppendEntries"
+		m.Rule = followerRules[Commits]
+		if c.lesson == Refusals || c.lesson == Confirmed {
+			m.Rule = followerRules[c.lesson]
+		}
+		m.Compare("", Is("the commit index", p.Status().Commit, c.wantCommit))
+		p.ExpectApplied(m)
+	}
+	if taught >= Saving {
+		p.ExpectSavedLog(m)
+	}
+}
+
+func (c followerCase) checkLog(p *Probe, m Mismatch) {
+	st := p.Status()
+	want := Log(sampleTerms...)
+	if c.wantLog != nil {
+		want = Log(c.wantLog...)
+	}
+	// The entry at PrevIndex conflicts with the leader's, so a follower may remove it at once.
+	if c.wantConflictTerm != 0 && st.Last() == c.prevIndex-1 {
+		want = want[:st.Last()]
+	}
+	want = slices.DeleteFunc(want, func(e raft.Entry) bool { return e.Index < st.FirstIndex() })
+
+	m.Mistake = "a follower has the wrong log after an AppendEntries"
+	m.Require(slices.EqualFunc(st.Log, want, equalEntries), describeEntries(want), describeEntries(st.Log))
+}
+
+func (c followerCase) checkReply(out *Effects, m Mismatch, taught Lesson) {
+	accepts := c.wantConflictIndex == 0
+	index := c.prevIndex
+	if accepts {
+		index += raft.Index(len(c.entries))
+	}
+
+	m.Mistake = "a follower gave the wrong reply to an AppendEntries"
+	m.Rule = "A reply has the follower's term. With Success, its Index is PrevIndex plus the number of entries. A follower that lacks the entry at PrevIndex refuses, with PrevIndex as the Index."
+	replies := Sent[*raft.AppendEntriesReply](out, 3)
+	m.Require(len(replies) == 1, "one reply", fmt.Sprintf("%d replies", len(replies)))
+	reply := replies[0]
+	m.Compare("a reply", Is("Term", reply.Term, 6), Is("Success", reply.Success, accepts), Is("Index", reply.Index, index))
+
+	if taught >= Backup && !accepts {
+		m.Rule = "A refusal has the follower's term at PrevIndex, and the first index of that term in its log. If the log is too short, it has the term 0 and the last index plus 1."
+		m.Compare("a refusal", Is("ConflictTerm", reply.ConflictTerm, c.wantConflictTerm), Is("ConflictIndex", reply.ConflictIndex, c.wantConflictIndex))
+	}
+}

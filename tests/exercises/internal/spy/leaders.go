@@ -1,0 +1,103 @@
+package spy
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+)
+
+// Commands returns a Propose with one command for each handle.
+func Commands(handles ...raft.Handle) *raft.Propose {
+	propose := new(raft.Propose)
+	for _, h := range handles {
+		propose.Proposals = append(propose.Proposals, raft.Proposal{Handle: h, Data: []byte("command")})
+	}
+	return propose
+}
+
+// From returns the arrival of a message.
+func From(sender raft.ID, m raft.Message) *raft.Deliver { return &raft.Deliver{From: sender, Msg: m} }
+
+// NextRequest returns the first AppendEntries to a follower in sent, or else in the next heartbeats, or nil.
+func (p *Probe) NextRequest(follower raft.ID, sent *Effects) *raft.AppendEntries {
+	for range 3 {
+		if requests := Sent[*raft.AppendEntries](sent, follower); len(requests) > 0 {
+			return requests[0]
+		}
+		sent = p.Step(&raft.TimerFired{Key: raft.TimerHeartbeat})
+	}
+	return nil
+}
+
+// ExpectTrueRequests fails in the situation of m, unless each AppendEntries of the leader's latest step agrees
+// with its state. A leader may send fewer entries than it has, and a lower commit index.
+func (p *Probe) ExpectTrueRequests(m Mismatch, sent *Effects) {
+	m.Mistake = "an AppendEntries does not agree with the state of its leader"
+	m.Rule = "An AppendEntries has the leader's term and its commit index. PrevIndex is nextIndex minus 1, PrevTerm is the term of the entry there, and Entries has the log from nextIndex on."
+	st := p.Status()
+	for _, s := range sent.Sends {
+		request, ok := s.Msg.(*raft.AppendEntries)
+		if !ok {
+			continue
+		}
+		m.Require(request.PrevIndex <= st.Last(), fmt.Sprintf("a PrevIndex of at most %d", st.Last()), fmt.Sprintf("PrevIndex %d", request.PrevIndex))
+
+		var want []raft.Entry
+		for i := range raft.Index(len(request.Entries)) {
+			if e := st.Entry(request.PrevIndex + 1 + i); e != nil {
+				want = append(want, *e)
+			}
+		}
+		m.Require(slices.EqualFunc(request.Entries, want, equalEntries),
+			"Entries that begin directly after PrevIndex, and equal those of its log",
+			fmt.Sprintf("PrevIndex %d with %s", request.PrevIndex, describeEntries(request.Entries)))
+
+		prevTerm := st.Snapshot.Term
+		if e := st.Entry(request.PrevIndex); e != nil {
+			prevTerm = e.Term
+		}
+		m.Compare(fmt.Sprintf("an AppendEntries for PrevIndex %d", request.PrevIndex),
+			Is("Term", request.Term, st.Term),
+			Is("PrevTerm", request.PrevTerm, prevTerm),
+			Is("Commit", request.Commit, min(request.Commit, st.Commit)))
+	}
+}
+
+// ExpectLeader elects the follower of an origin, and lets it commit a command with a follower that lacks four
+// entries. It needs the lesson [Refusals].
+func ExpectLeader(origin Origin, taught Lesson) {
+	const noOp, command = 7, 8 // the indices of the new entries
+	m := Mismatch{Had: origin.describe(), Got: "the votes of a majority, and Propose with one command"}
+	p := origin.Begin()
+	p.Situation = "with " + m.Had
+
+	sent := p.Elect()
+	p.ExpectTrueRequests(m, sent)
+	sent.Add(p.Step(Commands(Handle)))
+	m.Mistake = "a leader did not append its new entries to its log"
+	m.Rule = "A new leader appends its no-op after its last entry, and then each command. The answer has the index and the term of the command's entry."
+	st := p.Status()
+	want := []raft.Entry{
+		{Index: noOp, Term: st.Term, Kind: raft.EntryNoOp},
+		{Index: command, Term: st.Term, Kind: raft.EntryCommand, Data: []byte("command")},
+	}
+	end := st.Log[max(len(st.Log)-len(want), 0):]
+	m.Require(slices.EqualFunc(end, want, equalEntries), "a log that ends with "+describeEntries(want), describeEntries(st.Log))
+	answer := p.ExpectAnswers(m, Handle, raft.Accepted)
+	m.Compare("an Answer", Is("Index", answer.Index, command), Is("Term", answer.Term, p.Status().Term))
+
+	m.Got = "the votes of a majority, a command, and the replies of S2, whose log ends at index 2"
+	hasCommitted := p.Replicate(2, 2, sent, func(out *Effects, _ raft.Index) bool {
+		p.ExpectTrueRequests(m, out)
+		return p.Status().Commit == command
+	})
+	m.Mistake = "a leader did not commit its entries with a follower that was behind"
+	m.Rule = "After a refusal, a leader tries an earlier place. It commits an entry when a majority has acknowledged it."
+	m.Require(hasCommitted, fmt.Sprintf("the commit index %d", command), fmt.Sprintf("the commit index %d", p.Status().Commit))
+
+	p.ExpectApplied(m)
+	if taught >= Saving {
+		p.ExpectSavedLog(m)
+	}
+}
