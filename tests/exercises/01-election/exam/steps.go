@@ -7,19 +7,24 @@ import (
 
 func steps() []lab.Step {
 	return []lab.Step{
-		{Title: "Set the election timer", Tests: []string{"sets-timer"}},
-		{Title: "Become a candidate", Tests: []string{"candidate"}},
+		{Title: "Set the election timer", Tests: []string{"sets-timer", "timer-limits"}},
+		{Title: "Become a candidate", Tests: []string{"candidate", "state-term"}},
 		{Title: "Ask for votes", Tests: []string{"asks"}},
-		{Title: "Give one vote in each term", Tests: []string{"grants"}},
-		{Title: "Count the votes", Tests: []string{"wins", "wins-alone", "no-majority", "two-halves", "many-elections"}},
-		{Title: "Wait after you vote", Tests: []string{"timer", "keeps-timer"}},
-		{Title: "Announce the victory", Tests: []string{"announces", "follows", "yields", "votes-once", "one-leader", "split-votes"}},
-		{Title: "Keep sending heartbeats", Tests: []string{"stays", "quiet"}},
-		{Title: "Refuse older terms", Tests: []string{"old-terms", "next-leader", "compares-terms"}},
+		{Title: "Give one vote in each term", Tests: []string{"grants", "adopts-terms", "state-vote"}},
+		{Title: "Count the votes", Tests: []string{
+			"wins", "wins-alone", "exact-majority", "only-candidates", "state-count", "no-majority", "two-halves", "many-elections",
+		}},
+		{Title: "Wait after you vote", Tests: []string{"timer-at-votes", "timer", "keeps-timer"}},
+		{Title: "Announce the victory", Tests: []string{
+			"announces", "follows", "yields", "votes-once", "state-leader", "one-leader", "split-votes",
+		}},
+		{Title: "Keep sending heartbeats", Tests: []string{"repeats-heartbeats", "only-leaders-beat", "stays", "quiet"}},
+		{Title: "Refuse older terms", Tests: []string{"keeps-role", "old-terms", "next-leader", "compares-terms"}},
 		{Title: "Let a former leader try again", Tests: []string{"steps-down"}},
 		{Title: "Forget the leader of an old term", Tests: []string{"knows-leader"}},
 		{Title: "Count each vote once", Tests: []string{
-			"repeated-vote", "counts-own-term", "clones-votes", "counts-once", "late-words", "deterministic", "hunt",
+			"repeated-vote", "counts-own-term", "lists-voters", "clones-votes", "state-voters",
+			"counts-once", "late-words", "deterministic", "hunt",
 		}},
 	}
 }
@@ -36,6 +41,20 @@ func checks() []lab.Test {
 		ladder.Check("follows", "a heartbeat restarts the timer of a follower, and tells it the leader", follows),
 		ladder.Check("repeated-vote", "a candidate counts a repeated reply once", repeatedVote),
 		ladder.Check("clones-votes", "a candidate and its clone do not share their list of votes", clonesVotes),
+		ladder.Check("timer-limits", "the election timer runs for a random time within its limits", timerLimits),
+		ladder.Check("adopts-terms", "each message of a newer term makes a candidate a follower without a vote", adoptsTerms),
+		ladder.Check("exact-majority", "a candidate wins with exactly a majority of the votes of one election", exactMajority),
+		ladder.Check("only-candidates", "a follower counts no votes", onlyCandidatesCount),
+		ladder.Check("timer-at-votes", "a server restarts its timer when it grants a vote, and not when it refuses", timerAtVotes),
+		ladder.Check("repeats-heartbeats", "a leader sends heartbeats whenever its heartbeat timer fires", repeatsHeartbeats),
+		ladder.Check("only-leaders-beat", "a former leader sends no heartbeats", onlyLeadersBeat),
+		ladder.Check("keeps-role", "a request of an older term changes no server, whatever its role", oldRequestsKeepRole),
+		ladder.Check("lists-voters", "the list of voters begins with the candidate, and wins with exactly a majority", exactMajority),
+		ladder.Check("state-term", "Clone and AppendState cover the term", termInState),
+		ladder.Check("state-vote", "Clone and AppendState cover the vote", voteInState),
+		ladder.Check("state-count", "Clone and AppendState cover the number of votes", countInState),
+		ladder.Check("state-leader", "Clone and AppendState cover the leader", leaderInState),
+		ladder.Check("state-voters", "Clone and AppendState cover the voters", votersInState),
 
 		// These are parts of graded tests. They stand here again, so that later exercises repeat them.
 		ladder.Check("keeps-timer", "a refusal or a newer term does not restart a follower's timer", keepsTimer),

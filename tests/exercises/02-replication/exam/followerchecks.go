@@ -11,6 +11,11 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
+// followerUpTo returns the check of a follower's reactions to AppendEntries, as far as a lesson has taught them.
+func followerUpTo(lesson spy.Lesson) func(*lab.T) {
+	return func(r *lab.T) { spy.ExpectFollower(spy.WithoutSnapshot(r.Code.Raft), lesson) }
+}
+
 func storesEntries(r *lab.T) {
 	log := spy.Log(1, 1, 1)
 	p := spy.Fresh(r.Code.Raft)
@@ -171,4 +176,25 @@ func equalLogs(r *lab.T) {
 			Rule:     "A candidate fills in each field that a voter compares: LastIndex, and from step 11 on also LastTerm. An equal log is good enough for a vote.",
 		})
 	}
+}
+
+func describesLog(r *lab.T) {
+	p := spy.WithoutSnapshot(r.Code.Raft).Begin()
+	m := spy.Mismatch{
+		Mistake: "a candidate described the end of its log wrongly",
+		Had:     "six entries",
+		Got:     "TimerFired for TimerElection",
+		Rule:    "A RequestVote has the index of the candidate's last entry in LastIndex.",
+	}
+	for _, request := range spy.Sent[*raft.RequestVote](p.Silence(), 2) {
+		m.Compare("a RequestVote", spy.Is("LastIndex", request.LastIndex, 6))
+	}
+
+	term := p.Status().Term + 1
+	out := p.Deliver(3, &raft.RequestVote{Term: term, LastIndex: 5, LastTerm: spy.SampleTerm})
+	m.Mistake = "a server mishandled a candidate with a shorter log"
+	m.Got = "a RequestVote of a newer term, with LastIndex 5"
+	m.Rule = "A server refuses its vote if the candidate's log is shorter than its own. It still takes over the candidate's term."
+	m.Require(!out.Granted(3), "no vote", "a granted vote")
+	m.Compare("", spy.Is("st.Term", p.Status().Term, term), spy.Is("st.Vote", p.Status().Vote, raft.None))
 }

@@ -11,7 +11,10 @@ import (
 	"raftarium/tests/exercises/lab"
 )
 
-var heartbeatTimeout = &raft.TimerFired{Key: raft.TimerHeartbeat}
+var (
+	electionTimeout  = &raft.TimerFired{Key: raft.TimerElection}
+	heartbeatTimeout = &raft.TimerFired{Key: raft.TimerHeartbeat}
+)
 
 func firstEntry(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
@@ -21,7 +24,7 @@ func firstEntry(r *lab.T) {
 		m.Mistake = "a new leader did not begin its term with one entry"
 		m.Expected = "a log with one entry, of term 1"
 		m.Found = p.LogInWords()
-		m.Rule = "A new leader first appends an empty entry. The tests see it only if Inspect sets st.Log, without a dummy entry at the start."
+		m.Rule = "A new leader first appends an empty entry. Inspect reports the log in st.Log, without a dummy entry at the start."
 		spy.Fail(m)
 	}
 	if e := p.Status().Log[0]; e.Index != 1 || e.Kind != raft.EntryNoOp {
@@ -35,16 +38,13 @@ func firstEntry(r *lab.T) {
 
 func acceptsCommands(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
-	if out := p.Step(proposal(spy.Handle)); !out.Answered(spy.Handle, raft.NotLeader) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower did not refuse a command",
-			Had:      "the role of a follower",
-			Got:      "Propose with one command",
-			Expected: "an Answer with the proposal's Handle and the Outcome NotLeader",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "Only a leader adds entries. Every other server says so at once, so that the client can try another one.",
-		})
-	}
+	p.Step(proposal(spy.Handle))
+	p.ExpectAnswers(spy.Mismatch{
+		Mistake: "a follower did not answer a command with one refusal",
+		Had:     "the role of a follower",
+		Got:     "Propose with one command",
+		Rule:    "Only a leader adds entries. Every other server says so at once, so that the client can try another one.",
+	}, spy.Handle, raft.NotLeader)
 
 	p.Elect()
 	first := raft.Proposal{Handle: spy.Handle + 1, Data: []byte("first")}
@@ -86,7 +86,7 @@ func acceptsCommands(r *lab.T) {
 // appliesAlone gives the server time, because it may apply its entries in later steps.
 func appliesAlone(r *lab.T) {
 	p := spy.Alone(r.Code.Raft)
-	out := p.Step(&raft.TimerFired{Key: raft.TimerElection})
+	out := p.Step(electionTimeout)
 	out.Add(p.Step(proposal(spy.Handle)))
 	for range 3 {
 		out.Add(p.Step(heartbeatTimeout))
@@ -97,7 +97,7 @@ func appliesAlone(r *lab.T) {
 		m.Mistake = "a single server did not commit its entries"
 		m.Expected = "the commit index 2"
 		m.Found = fmt.Sprintf("the commit index %d", commit)
-		m.Rule = "Its own copy is a majority of one, so a leader counts the copies whenever it appends. The tests see the result only if Inspect sets st.Commit."
+		m.Rule = "Its own copy is a majority of one, so a leader counts the copies whenever it appends. Inspect reports the commit index in st.Commit."
 		if len(out.Saves) > 0 { // a later exercise repeats the check
 			m.Got += ", and Saved for each save"
 			m.Rule = "Its own copy is a majority of one. From step 6 of exercise 3 on, a leader counts the copies again after each Saved."
@@ -131,46 +131,14 @@ func leaderWithCommand(r *lab.T) (*spy.Probe, *spy.Effects) {
 func sendsEntries(r *lab.T) {
 	p, sent := leaderWithCommand(r)
 	m := spy.Mismatch{Had: "two entries, as the leader of term 1", Got: "timeouts of its heartbeat timer, and the replies of S2"}
-	hasSentAll := p.Replicate(2, 0, sent, func(out *spy.Effects, acknowledged raft.Index) bool {
-		for _, request := range spy.Sent[*raft.AppendEntries](out, 2) {
-			expectFittingEntries(request, m)
-		}
-		return acknowledged >= 2
-	})
+	hasSentAll := p.Replicate(2, 0, sent, spy.UpTo(2))
 	if !hasSentAll {
 		m.Mistake = "a leader did not send its entries"
 		m.Expected = "AppendEntries with the entries 1 and 2"
 		m.Found = "no messages that bring S2 both entries"
-		m.Rule = "A leader sends each follower the entries from its nextIndex on. It sets nextIndex before it appends its empty entry."
+		m.Rule = "A leader sends each follower the entries from its nextIndex on. At first, nextIndex is the index of the leader's empty entry."
 		spy.Fail(m)
 	}
-
-	// Only a leader with older entries has a PrevTerm other than 0 in its first message.
-	p, sent = leaderWithOldEntries(r)
-	m = spy.Mismatch{Had: "a log with the terms 1 1 1", Got: "the votes of a majority in a later term"}
-	for _, request := range spy.Sent[*raft.AppendEntries](sent, 2) {
-		expectFittingEntries(request, m)
-		if previous := p.Status().Entry(request.PrevIndex); previous != nil && previous.Term != request.PrevTerm {
-			m.Mistake = "a leader sent a wrong PrevTerm"
-			m.Expected = fmt.Sprintf("PrevTerm %d with PrevIndex %d", previous.Term, previous.Index)
-			m.Found = fmt.Sprintf("PrevTerm %d", request.PrevTerm)
-			m.Rule = "PrevTerm is the term of the leader's entry at PrevIndex."
-			spy.Fail(m)
-		}
-	}
-}
-
-// expectFittingEntries fails in the situation of m, unless the entries of a request follow its PrevIndex.
-func expectFittingEntries(request *raft.AppendEntries, m spy.Mismatch) {
-	if len(request.Entries) == 0 || request.Entries[0].Index == request.PrevIndex+1 {
-		return
-	}
-	first := request.Entries[0].Index
-	m.Mistake = "a leader sent entries that do not follow PrevIndex"
-	m.Expected = fmt.Sprintf("PrevIndex %d, because the first entry is entry %d", first-1, first)
-	m.Found = fmt.Sprintf("PrevIndex %d", request.PrevIndex)
-	m.Rule = "PrevIndex is nextIndex minus 1. Entry 1 is the element 0 of a slice."
-	spy.Fail(m)
 }
 
 func countsCopies(r *lab.T) {
@@ -334,7 +302,7 @@ func lateRefusals(r *lab.T) {
 	const copies = 8
 	refusal := spy.Reply(requests[0], 1)
 	p.Situation = fmt.Sprintf("as a new leader with 4 entries, while the network delivers the same refusal %d times", copies)
-	p.PanicRule = "If a leader goes back for each copy of a refusal, nextIndex falls below 1. So it goes back only if the refusal answers its latest attempt."
+	p.PanicRule = "A leader goes back only if a refusal answers its latest attempt, so that nextIndex never falls below 1."
 	retries := new(spy.Effects)
 	for range copies {
 		retries.Add(p.Deliver(2, refusal))

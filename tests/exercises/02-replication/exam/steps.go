@@ -13,24 +13,32 @@ func earlier() lab.Exercise { return election.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{
-		{Title: "Begin a term with an empty entry", Tests: []string{"first-entry"}},
-		{Title: "Accept commands", Tests: []string{"accepts"}},
-		{Title: "Commit and apply", Tests: []string{"applies", "alone"}},
-		{Title: "Send the entries", Tests: []string{"sends"}},
-		{Title: "Store the entries", Tests: []string{"stores"}},
+		{Title: "Begin a term with an empty entry", Tests: []string{"first-entry", "state-log"}},
+		{Title: "Accept commands", Tests: []string{"accepts", "refuses-commands"}},
+		{Title: "Commit and apply", Tests: []string{"applies", "commits-no-op", "clones-match", "alone"}},
+		{Title: "Send the entries", Tests: []string{"fills-requests", "sends", "clones-next"}},
+		{Title: "Store the entries", Tests: []string{"stores", "follower-stores"}},
 		{Title: "Count the copies", Tests: []string{
 			"counts-copies", "counts-longer-logs", "only-leaders-count", "sends-progress", "learns-commit", "clones-progress",
+			"follower-commits", "keeps-progress", "lists-followers", "state-progress",
 			"agreement", "together", "economy", "half",
 		}},
-		{Title: "Find the place where two logs agree", Tests: []string{"refuses-gap", "replies-to-gap", "refusal-restarts-timer", "goes-back", "only-leaders-retry"}},
-		{Title: "Ignore late refusals", Tests: []string{"late-refusals", "stops-at-start"}},
-		{Title: "Remove conflicting entries", Tests: []string{"replaces", "removes-tail", "clips-log"}},
-		{Title: "Do not elect a server that is behind", Tests: []string{
-			"short-log-wins", "equal-logs", "refusal-keeps-timer", "one-cut-off", "only-one", "far-behind",
+		{Title: "Find the place where two logs agree", Tests: []string{
+			"refuses-gap", "replies-to-gap", "refusal-restarts-timer", "follower-refuses",
+			"goes-back", "only-leaders-retry", "repairs-and-commits", "state-next",
 		}},
-		{Title: "Compare the last terms first", Tests: []string{"long-log-wins", "compares-logs", "old-tail", "restriction", "no-majority", "next-leader"}},
-		{Title: "Say when a command may be lost", Tests: []string{"answers", "keeps-open-proposals", "lost", "second-answer"}},
-		{Title: "Commit only what the leader has confirmed", Tests: []string{"last-new-entry", "limits-commit"}},
+		{Title: "Ignore late refusals", Tests: []string{"late-refusals", "repeated-refusal", "stops-at-start"}},
+		{Title: "Remove conflicting entries", Tests: []string{"replaces", "removes-tail", "follower-replaces", "clips-log"}},
+		{Title: "Do not elect a server that is behind", Tests: []string{
+			"short-log-wins", "equal-logs", "describes-log", "refusal-keeps-timer", "one-cut-off", "only-one", "far-behind",
+		}},
+		{Title: "Compare the last terms first", Tests: []string{
+			"long-log-wins", "compares-logs", "old-tail", "restriction", "no-majority", "next-leader",
+		}},
+		{Title: "Say when a command may be lost", Tests: []string{
+			"answers", "keeps-open-proposals", "loses-once", "state-proposals", "lost", "second-answer",
+		}},
+		{Title: "Commit only what the leader has confirmed", Tests: []string{"last-new-entry", "limits-commit", "follower-confirms"}},
 		{Title: "Count copies only in your own term", Tests: []string{"old-entries", "no-old-commit"}},
 		{Title: "Ignore replies of earlier terms", Tests: []string{
 			"late-reply", "ignores-old-replies", "forgets-match", "rejoin", "rough", "deterministic", "hunt",
@@ -65,6 +73,26 @@ func checks() []lab.Test {
 		scripted("short-log-wins", "a server that has missed a confirmed write does not overwrite it", shortLogWins, 3, 1),
 		scripted("long-log-wins", "an old leader with a long log does not overwrite a confirmed write", longLogWins, 3, 4),
 		scripted("late-reply", "a reply of an earlier term commits nothing", lateReplyCounts, 5, 3),
+		ladder.Check("refuses-commands", "a server that does not lead gives each command one refusal", refusesCommands),
+		ladder.Check("commits-no-op", "a leader commits by itself only in a cluster of one, and then also its empty entry", commitsNoOp),
+		ladder.Check("fills-requests", "each field of an AppendEntries agrees with the leader's state", fillsRequests),
+		ladder.Check("keeps-progress", "a late reply lowers neither matchIndex nor nextIndex", keepsProgress),
+		ladder.Check("lists-followers", "a leader that lists its followers reports their numbers", listsFollowers),
+		ladder.Check("repairs-and-commits", "a new leader commits a command with a follower that is behind", repairsAndCommits),
+		ladder.Check("repeated-refusal", "a leader ignores the second copy of a refusal", ignoresRepeatedRefusal),
+		ladder.Check("describes-log", "a candidate sends its last index, and a voter refuses a shorter log", describesLog),
+		ladder.Check("loses-once", "only an open proposal gets the answer Lost, and only once", losesOnce),
+		ladder.Check("follower-stores", "a follower stores and acknowledges the entries of each request", followerUpTo(spy.Storing)),
+		ladder.Check("follower-commits", "a follower commits and applies what each request allows", followerUpTo(spy.Commits)),
+		ladder.Check("follower-refuses", "a refused request changes neither the log nor the commit index", followerUpTo(spy.Refusals)),
+		ladder.Check("follower-replaces", "a follower resolves a conflict at each place of its log", followerUpTo(spy.Conflicts)),
+		ladder.Check("follower-confirms", "a follower commits exactly what each request confirms", followerUpTo(spy.Confirmed)),
+		ladder.Check("clones-match", "a leader and its clone do not share the map of matchIndex", ownMaps),
+		ladder.Check("clones-next", "a leader and its clone do not share the map of nextIndex", ownMaps),
+		ladder.Check("state-log", "Clone and AppendState cover the log", logInState),
+		ladder.Check("state-progress", "Clone and AppendState cover matchIndex and the commit index", progressInState),
+		ladder.Check("state-next", "Clone and AppendState cover nextIndex", nextIndexInState),
+		ladder.Check("state-proposals", "Clone and AppendState cover the open proposals", proposalsInState),
 
 		// These are parts of graded tests. They stand here again, so that a step can have them earlier,
 		// and so that later exercises repeat them.

@@ -10,13 +10,15 @@ func earlier() lab.Exercise { return replication.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{
-		{Title: "Save the term and the vote", Tests: []string{"saves-vote", "saves-each-vote"}},
-		{Title: "Let messages wait for the disk", Tests: []string{"vote-waits"}},
-		{Title: "Save the log", Tests: []string{"saves-log", "before-the-answer", "waits-for-disk"}},
-		{Title: "Start from the disk", Tests: []string{"restores-log", "restores-vote", "all-crash", "one-vote", "one-after-another", "torn"}},
-		{Title: "Save a term that you have only heard of", Tests: []string{"term-heard"}},
+		{Title: "Save the term and the vote", Tests: []string{"rests", "saves-vote", "saves-each-vote", "state-saves"}},
+		{Title: "Let messages wait for the disk", Tests: []string{"vote-waits", "names-last-save"}},
+		{Title: "Save the log", Tests: []string{"saves-log", "saves-each-change", "before-the-answer", "waits-for-disk"}},
+		{Title: "Start from the disk", Tests: []string{
+			"restores-log", "restores-vote", "starts-from-disk", "all-crash", "one-vote", "one-after-another", "torn",
+		}},
+		{Title: "Save a term that you have only heard of", Tests: []string{"saves-each-term", "term-heard"}},
 		{Title: "Count your own copy only when it is durable", Tests: []string{
-			"applies-durable", "leads-durable", "alone", "own-copy", "figure-8", "churn", "deterministic", "hunt",
+			"applies-durable", "leads-durable", "state-writes", "alone", "own-copy", "figure-8", "churn", "deterministic", "hunt",
 		}},
 	}
 }
@@ -29,6 +31,13 @@ func checks() []lab.Test {
 		ladder.Check("restores-log", "a confirmed write survives a crash of all servers", restoresLog, "clients 1"),
 		ladder.Check("applies-durable", "a single server applies an entry only when it is durable", appliesWhenDurable),
 		ladder.Check("leads-durable", "a single server leads only when its vote is durable", leadsWhenDurable),
+		ladder.Check("rests", "a Saved that changes nothing causes no further Save", restsAfterVote),
+		ladder.Check("names-last-save", "each message waits for exactly the last Save", namesLastSave),
+		ladder.Check("saves-each-change", "the disk has the log of a follower and of a leader after each event", savesLogInEachRole),
+		ladder.Check("starts-from-disk", "a restarted server begins with its term, its vote and its log, and can lead", startsFromDisk),
+		ladder.Check("saves-each-term", "a server saves a newer term from each kind of message", savesEachTerm),
+		ladder.Check("state-saves", "Clone and AppendState cover the number of saves", savesInState),
+		ladder.Check("state-writes", "Clone and AppendState cover the saves in progress", writesInState),
 
 		// These are parts of graded tests. They stand here again, so that a step can have them earlier,
 		// and so that later exercises repeat them.

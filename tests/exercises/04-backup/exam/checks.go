@@ -1,6 +1,6 @@
 package exam
 
-// The check in this file has no points. It tests the first step, in which no graded test can pass yet.
+// The checks in this file have no points. They test the steps that no graded test fits.
 
 import (
 	"fmt"
@@ -11,24 +11,51 @@ import (
 )
 
 func namesEnd(r *lab.T) {
+	for _, prevIndex := range []raft.Index{9, 4} {
+		expectEndNamed(r, prevIndex)
+	}
+}
+
+func expectEndNamed(r *lab.T, prevIndex raft.Index) {
 	p := spy.Fresh(r.Code.Raft)
 	p.Deliver(3, &raft.AppendEntries{Term: 2, Entries: spy.Log(1, 1, 2)})
 	m := spy.Mismatch{
 		Mistake:  "a follower did not say where its log ends",
 		Had:      p.LogInWords(),
-		Got:      "AppendEntries with PrevIndex 9",
+		Got:      fmt.Sprintf("AppendEntries with PrevIndex %d", prevIndex),
 		Expected: "a refusal with ConflictTerm 0 and ConflictIndex 4",
-		Rule:     "If the log is too short, the refusal has the term 0 and the last index plus 1. The leader can then continue there.",
+		Rule:     "If the log is too short, a refusal has the term 0 and the last index plus 1, where the leader can continue. Its Index still repeats PrevIndex.",
 	}
 
-	out := p.Deliver(2, &raft.AppendEntries{Term: 3, PrevIndex: 9, PrevTerm: 3})
+	out := p.Deliver(2, &raft.AppendEntries{Term: 3, PrevIndex: prevIndex, PrevTerm: 3})
 	replies := spy.Sent[*raft.AppendEntriesReply](out, 2)
 	if len(replies) == 0 || replies[0].Success {
 		m.Found = out.ReplyInWords(2)
 		spy.Fail(m)
 	}
-	if got := replies[0]; got.ConflictTerm != 0 || got.ConflictIndex != 4 {
-		m.Found = fmt.Sprintf("a refusal with ConflictTerm %d and ConflictIndex %d", got.ConflictTerm, got.ConflictIndex)
-		spy.Fail(m)
+	got := replies[0]
+	m.Compare("a refusal", spy.Is("ConflictTerm", got.ConflictTerm, 0), spy.Is("ConflictIndex", got.ConflictIndex, 4), spy.Is("Index", got.Index, prevIndex))
+}
+
+func followerHints(r *lab.T) { spy.ExpectFollower(spy.WithoutSnapshot(r.Code.Raft), spy.Backup) }
+
+// jumpsBack uses only refusals that step 4 does not treat differently.
+func jumpsBack(r *lab.T) {
+	for _, log := range []terms{{1, 1, 2}, {1, 1, 2, 2, 2, 3, 4, 4, 4, 4, 4, 4}} {
+		p, first := elected(r)
+		refusal := log.reply(first)
+		if refusal.Success {
+			return // step 4 tests the first attempt
+		}
+
+		second := attempt(p, p.Deliver(2, refusal))
+		m := spy.Mismatch{
+			Mistake: "a leader continued at the wrong index after a refusal",
+			Had:     fmt.Sprintf("a log with the terms %v", leaderLog),
+			Got:     fmt.Sprintf("a refusal with ConflictTerm %d and ConflictIndex %d", refusal.ConflictTerm, refusal.ConflictIndex),
+			Rule:    "A leader sets nextIndex to the ConflictIndex of a refusal, and sends again.",
+		}
+		m.Require(second != nil, "another AppendEntries", "no such message")
+		m.Compare("an AppendEntries", spy.Is("PrevIndex", second.PrevIndex, refusal.ConflictIndex-1))
 	}
 }

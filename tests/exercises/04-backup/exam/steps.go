@@ -11,15 +11,19 @@ func earlier() lab.Exercise { return persistence.Exercise() }
 func steps() []lab.Step {
 	return []lab.Step{
 		{Title: "Say where your log ends", Tests: []string{"names-end"}},
-		{Title: "Name the conflicting term", Tests: []string{"hints", "names-term"}},
-		{Title: "Jump back", Tests: []string{"short-log", "one-long-term", "many-terms"}},
-		{Title: "Do not go back too far", Tests: []string{"next-index", "continues", "late-refusal", "keeps-match", "repeated-refusals", "deterministic", "hunt"}},
+		{Title: "Name the conflicting term", Tests: []string{"hints", "names-term", "follower-hints"}},
+		{Title: "Jump back", Tests: []string{"jumps", "keeps-match", "short-log", "one-long-term", "many-terms"}},
+		{Title: "Do not go back too far", Tests: []string{
+			"next-index", "continues", "late-refusal", "repeated-refusals", "deterministic", "hunt",
+		}},
 	}
 }
 
 func checks() []lab.Test {
 	return []lab.Test{
 		ladder.Check("names-end", "the refusal of a short log names the index after its end", namesEnd),
+		ladder.Check("follower-hints", "a follower refuses, stores and commits as before, and describes each conflict", followerHints),
+		ladder.Check("jumps", "a leader without entries of the conflicting term continues at ConflictIndex", jumpsBack),
 
 		// These repeat graded tests, so that later exercises repeat them too.
 		ladder.Check("names-term", "a refusal names the conflicting term and its first index", hints),

@@ -60,20 +60,16 @@ func appliedSnapshot(out *spy.Effects) *raft.Snapshot {
 func compacts(r *lab.T) {
 	p, _ := compactedFollower(r)
 	m := atCompact
-	switch st := p.Status(); {
-	case !p.HasLog(2, 3):
+	if !p.HasLog(2, 3) {
 		m.Mistake = "a server did not remove the entries that its snapshot covers"
 		m.Expected = "a log with the terms 2 3"
 		m.Found = p.LogInWords()
 		m.Rule = "The snapshot replaces all entries up to its index, including the entry at that index."
 		spy.Fail(m)
-	case st.First != 4 || st.Snapshot.Index != 3:
-		m.Mistake = "a server did not report its snapshot"
-		m.Expected = "st.First = 4 and st.Snapshot.Index = 3"
-		m.Found = fmt.Sprintf("st.First = %d and st.Snapshot.Index = %d", st.First, st.Snapshot.Index)
-		m.Rule = "Inspect reports the index of the first entry in st.Log, and the snapshot before it."
-		spy.Fail(m)
 	}
+	m.Mistake = "a server did not report the snapshot of a Compact"
+	m.Rule = "The snapshot has the index of the Compact, the term of the entry there, and the state. Inspect reports it, and the index of the first entry after it."
+	expectCompacted(p, m)
 
 	p.Situation = "after it has compacted the entries 1 to 3 of 5"
 	out := p.DeliverAndWait(2, &raft.AppendEntries{Term: 3, PrevIndex: 3, PrevTerm: 2, Entries: spy.Log(1, 1, 2, 2, 3, 3)[3:], Commit: 6})
@@ -84,9 +80,19 @@ func compacts(r *lab.T) {
 			Got:      "AppendEntries with PrevIndex 3, PrevTerm 2 and the entries 4 to 6",
 			Expected: "a log with the terms 2 3 3, and a reply with Success true and Index 6",
 			Found:    p.LogInWords() + ", and " + out.ReplyInWords(2),
-			Rule:     "Each use of an index must subtract the entries that are gone. The snapshot has the term of its last entry, for the consistency check.",
+			Rule:     "A follower with a snapshot stores and acknowledges entries as before. In the consistency check, the snapshot stands for its last entry.",
 		})
 	}
+}
+
+// expectCompacted fails in the situation of m, unless the server reports the snapshot of compactedFollower.
+func expectCompacted(p *spy.Probe, m spy.Mismatch) {
+	st := p.Status()
+	m.Compare("",
+		spy.Is("st.First", st.First, 4),
+		spy.Is("st.Snapshot.Index", st.Snapshot.Index, 3),
+		spy.Is("st.Snapshot.Term", st.Snapshot.Term, 2),
+		spy.Is("st.Snapshot.Size", st.Snapshot.Size, len(serviceState)))
 }
 
 func compactsOnce(r *lab.T) {
@@ -94,15 +100,13 @@ func compactsOnce(r *lab.T) {
 	p, _ := compactedFollower(r)
 	p.Situation = "with a snapshot up to index 3"
 	p.PanicRule = rule
-	p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
-	if index := p.Status().Snapshot.Index; index != 3 {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a server replaced its snapshot with an older one",
-			Had:      "a snapshot up to index 3",
-			Got:      "a late Compact for index 2",
-			Expected: "st.Snapshot.Index = 3",
-			Found:    fmt.Sprintf("st.Snapshot.Index = %d", index),
-			Rule:     rule,
+	for _, index := range []raft.Index{2, 3} {
+		p.Step(&raft.Compact{Index: index, State: []byte("another state")})
+		expectCompacted(p, spy.Mismatch{
+			Mistake: "a late Compact replaced the snapshot of a server",
+			Had:     "a snapshot up to index 3",
+			Got:     fmt.Sprintf("a Compact for index %d", index),
+			Rule:    rule,
 		})
 	}
 }
@@ -215,9 +219,21 @@ func sendsSnapshot(r *lab.T) {
 		m.Found = fmt.Sprintf("Term %d, LastIndex %d and LastTerm %d", sent[0].Term, sent[0].LastIndex, sent[0].LastTerm)
 		m.Rule = "Term is the leader's own term. LastIndex and LastTerm belong to the last entry that the snapshot covers."
 	default:
+		expectSnapshotData(sent[0], m)
 		return
 	}
 	spy.Fail(m)
+}
+
+// expectSnapshotData accepts a first chunk, and a whole snapshot without a Size.
+func expectSnapshotData(sent *raft.InstallSnapshot, m spy.Mismatch) {
+	m.Mistake = "an InstallSnapshot has a wrong field"
+	m.Rule = "An InstallSnapshot has the state of the snapshot in Data, and its length in Size."
+	want := serviceState
+	if sent.Size > 0 && len(sent.Data) > 0 {
+		want = want[:min(len(sent.Data), len(want))]
+	}
+	m.Compare("an InstallSnapshot", spy.Is("Data", string(sent.Data), want), spy.IsOrUnset("Size", sent.Size, uint64(len(serviceState))))
 }
 
 func sendsEntriesAfterSnapshot(r *lab.T) {
@@ -264,6 +280,11 @@ func installs(r *lab.T) {
 		m.Found = out.ReplyInWords(2)
 		m.Rule = "The reply tells the leader that both logs agree up to LastIndex."
 	default:
+		m.Mistake = "a follower gave the wrong reply to a snapshot"
+		m.Rule = "The reply has the follower's term, Success, and LastIndex as its Index."
+		for _, reply := range spy.Sent[*raft.AppendEntriesReply](out, 2) {
+			m.Compare("a reply", spy.Is("Term", reply.Term, 1), spy.Is("Index", reply.Index, 5))
+		}
 		return
 	}
 	spy.Fail(m)

@@ -4,6 +4,7 @@ package exam
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/kv"
 	"raftarium/raft"
@@ -60,6 +61,14 @@ func clientAsks(r *lab.T) {
 		spy.Fail(m)
 	}
 
+	m := spy.Mismatch{
+		Mistake: "a client reported the wrong number with a result",
+		Had:     fmt.Sprintf("sent a Get of x with Seq %d", first.Req.Seq),
+		Got:     "a reply with the Status OK",
+		Rule:    "The request and the result of an operation both have its sequence number.",
+	}
+	m.Compare("an element in Done", spy.Is("Seq", c.Results[0].Seq, first.Req.Seq))
+
 	if second := invoke(c); second.Req.Seq <= first.Req.Seq {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a client did not give its next operation a higher number",
@@ -69,6 +78,64 @@ func clientAsks(r *lab.T) {
 			Found:    fmt.Sprintf("a request with Seq %d", second.Req.Seq),
 			Rule:     "A client numbers its operations, so that each reply can name its operation.",
 		})
+	}
+}
+
+func waitsForOK(r *lab.T) {
+	c := spy.FreshClient(r.Code.Client)
+	c.Reply(invoke(c), kv.Lost, "")
+	m := spy.Mismatch{
+		Mistake: "a client reported a result that it does not have",
+		Had:     "an outstanding Get of x",
+		Got:     "a reply with the Status Lost",
+		Rule:    "Only a reply with the Status OK ends an operation.",
+	}
+	m.Require(len(c.Results) == 0, "nothing in Done", "an element in Done")
+}
+
+// repeatsRequest lets two operations go around the servers twice, with timeouts and refusals in turn.
+func repeatsRequest(r *lab.T) {
+	const tries = 7
+	c := spy.FreshClient(r.Code.Client)
+	for range 2 {
+		earlier := len(c.Requests)
+		first := invoke(c)
+		latest := first
+		for try := range tries - 1 {
+			expectTry(c, first, c.Requests[earlier:])
+			if try%2 == 1 {
+				c.Reply(latest, kv.NotLeader, "")
+			}
+			c.Wait()
+			latest = c.Requests[len(c.Requests)-1]
+		}
+		expectTry(c, first, c.Requests[earlier:])
+		c.Reply(latest, kv.OK, "a")
+	}
+}
+
+// expectTry checks all requests of the outstanding operation, and all timers so far.
+func expectTry(c *spy.Client, first kv.ClientSend, requests []kv.ClientSend) {
+	m := spy.Mismatch{
+		Mistake: "a request has a wrong field",
+		Had:     "an outstanding Get of x, and three servers",
+		Got:     "timeouts and refusals",
+		Rule:    "Each try of an operation has the same command. If a client counts its tries, Try is 1, 2, 3 and so on, anew for each operation.",
+	}
+	countsTries := slices.ContainsFunc(c.Requests, func(s kv.ClientSend) bool { return s.Req.Try > 0 })
+	for i, request := range requests {
+		owner := fmt.Sprintf("request %d of the operation", i+1)
+		m.Compare(owner, spy.Is("Client", request.Req.Client, 1), spy.Is("Seq", request.Req.Seq, first.Req.Seq), spy.Is("Op", request.Req.Op, getX))
+		if countsTries {
+			m.Compare(owner, spy.Is("Try", request.Req.Try, uint32(i+1)))
+		}
+	}
+
+	m.Mistake = "a client set its timer to a wrong time"
+	m.Rule = "A client sets both Min and Max of its timer: to Timing.Timeout with a request, and to Timing.Backoff after a refusal."
+	for _, t := range c.Timers {
+		isValid := t.Cancel || (0 < t.Min && t.Min <= t.Max)
+		m.Require(isValid, "a Min above 0, and a Max that is not below it", fmt.Sprintf("Min %v and Max %v", t.Min, t.Max))
 	}
 }
 

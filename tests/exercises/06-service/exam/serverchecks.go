@@ -4,10 +4,13 @@ package exam
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
+	"slices"
 
 	"raftarium/kv"
 	"raftarium/raft"
+	"raftarium/tests/exercises/internal/servicetest"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
@@ -19,10 +22,14 @@ var noOp = &kv.Applied{Entries: spy.Log(1)}
 
 // propose gives the server a client's first request, a Put, and returns the server's proposal.
 func propose(s *spy.Service, client kv.ClientID) raft.Proposal {
-	command := kv.Command{Client: client, Seq: 1, Op: putA}
+	return proposeCommand(s, kv.Command{Client: client, Seq: 1, Op: putA})
+}
+
+// proposeCommand gives the server a new request, and returns the server's proposal.
+func proposeCommand(s *spy.Service, command kv.Command) raft.Proposal {
 	proposals := s.Step(&kv.ServerDeliver{Req: &kv.Request{Command: command, Try: 1}}).Proposals
 
-	m := spy.Mismatch{Had: "no request of this client", Got: fmt.Sprintf(`a request of C%d to put "a"`, client)}
+	m := spy.Mismatch{Got: fmt.Sprintf("a new request of C%d with a %v", command.Client, command.Op.Kind)}
 	switch {
 	case len(proposals) == 0:
 		m.Mistake = "a server did not propose the command of a request"
@@ -53,6 +60,7 @@ func proposes(r *lab.T) {
 			Rule:     "The answer of the node names only the handle, so each proposal needs its own.",
 		})
 	}
+	proposeCommand(s, kv.Command{Client: 3, Seq: 1, Op: getX})
 }
 
 func applies(r *lab.T) {
@@ -72,8 +80,34 @@ func applies(r *lab.T) {
 			Got:      `Applied with an empty entry, a Put of "a" at x, and an Append of "b" at x`,
 			Expected: `the value "ab" at x`,
 			Found:    fmt.Sprintf("the value %q", value),
-			Rule:     "A server performs each command in the order of the log. The tests see the values only if Inspect sets st.Keys.",
+			Rule:     "A server performs each command in the order of the log. Inspect reports the values in st.Keys.",
 		})
+	}
+}
+
+func performsEachKind(r *lab.T) {
+	s := spy.FreshService(r.Code.Server, 0)
+	for i, c := range []struct {
+		op   kv.Op
+		want string
+	}{
+		{kv.Op{Kind: kv.Append, Key: "y", Value: "a"}, "a"},
+		{kv.Op{Kind: kv.Put, Key: "x", Value: "b"}, "b"},
+		{kv.Op{Kind: kv.Put, Key: "y", Value: "c"}, "c"},
+		{kv.Op{Kind: kv.Get, Key: "y"}, "c"},
+		{kv.Op{Kind: kv.Append, Key: "x", Value: "d"}, "bd"},
+	} {
+		m := spy.Mismatch{
+			Mistake: "a server performed a command wrongly",
+			Had:     fmt.Sprintf("the value %q at %s", s.Value(c.op.Key), c.op.Key),
+			Got:     fmt.Sprintf("Applied with a %v for that key, at index %d", c.op.Kind, i+1),
+			Rule:    "A Put replaces a value, an Append adds to its end, and a Get changes nothing. Inspect reports the values in the order of their keys, and the applied index.",
+		}
+		s.Apply(1, uint64(i+1), c.op)
+		st := s.Status()
+		m.Compare("", spy.Is("the value", s.Value(c.op.Key), c.want), spy.Is("st.Applied", st.Applied, raft.Index(i+1)))
+		isSorted := slices.IsSortedFunc(st.Keys, func(a, b kv.KeyValue) int { return cmp.Compare(a.Key, b.Key) })
+		m.Require(isSorted, "st.Keys in the order of the keys", "another order")
 	}
 }
 
@@ -121,17 +155,14 @@ func reportsCommands(r *lab.T) {
 		})
 	}
 
-	command := kv.Command{Client: 1, Seq: 1, Op: putA}
-	entry := raft.Entry{Term: 1, Index: 2, Kind: raft.EntryCommand, Data: command.AppendTo(nil)}
-	if len(s.Step(&kv.Applied{Entries: []raft.Entry{entry}}).Performed) == 0 {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a server did not report a command that it has applied",
-			Had:      "applied the entry 1",
-			Got:      `Applied with a Put of "a" at index 2`,
-			Expected: "one element in Performed",
-			Found:    "nothing in Performed",
-			Rule:     "The checkers learn only from Performed which operations have taken effect.",
-		})
+	for i, op := range []kv.Op{putA, {Kind: kv.Append, Key: "x", Value: "b"}} {
+		index := raft.Index(i + 2)
+		command := kv.Command{Client: 3, Seq: uint64(i + 5), Op: op}
+		servicetest.ExpectPerformed(s, spy.Mismatch{
+			Mistake: "a server did not report a command that it has applied",
+			Had:     fmt.Sprintf("applied the entries before index %d", index),
+			Rule:    "The checkers learn only from Performed which operations have taken effect. So a server reports each command, with the index of its entry.",
+		}, index, command, false)
 	}
 }
 
@@ -155,14 +186,11 @@ func refuses(r *lab.T) {
 
 func clonesRequests(r *lab.T) {
 	const had = "requests that wait for their entries"
-	request := func(client kv.ClientID) *kv.ServerDeliver {
-		return &kv.ServerDeliver{Req: &kv.Request{Command: kv.Command{Client: client, Seq: 1, Op: putA}, Try: 1}}
-	}
 	s := spy.FreshService(r.Code.Server, 0)
 	accepted := &kv.Answered{Answer: raft.Answer{Handle: propose(s, 1).Handle, Outcome: raft.Accepted, Index: 1, Term: 1}}
 	s.Fork(had, "the answer Accepted", accepted, accepted)
 	for client := kv.ClientID(2); client <= 4; client++ {
-		s.Fork(had, "a request, while the clone got another one", request(client), request(9))
+		s.Fork(had, "a request, while the clone got another one", requestOf(client), requestOf(9))
 	}
 }
 
@@ -191,6 +219,56 @@ func offersState(r *lab.T) {
 	}
 }
 
+// countsBytes uses a limit that the entries reach exactly, and one that is a byte higher. It also accepts a server
+// that counts only the Data of its entries.
+func countsBytes(r *lab.T) {
+	sample := servicetest.Applied(1, kv.Command{Client: 1, Seq: 1, Op: putA}).Entries[0]
+	size := sample.Size()
+	dataSize := len(sample.Data)
+
+	for excess := range 2 {
+		limit := size*dataSize + excess
+		s := spy.FreshService(r.Code.Server, limit)
+		expectOffer := func(had string) {
+			m := spy.Mismatch{
+				Mistake: "a server offered its state at the wrong entry",
+				Had:     fmt.Sprintf("a LogLimit of %d bytes, and %s", limit, had),
+				Got:     fmt.Sprintf("entries of %d bytes each", size),
+				Rule:    "A server offers its state at its applied index when the sizes of the applied entries have reached the limit. It counts from 0 again after an offer, and after Restored.",
+			}
+			want := dataSize + excess
+			count := applyUntilOffer(s, 2*size)
+			if count != size+excess {
+				m.Compare("an offer", spy.Is("a count of entries of", count, want))
+			}
+			m.Compare("an offer", spy.Is("Index", s.Offers[len(s.Offers)-1].Index, s.Status().Applied))
+		}
+
+		expectOffer("no entries")
+		if excess == 0 { // otherwise a server may carry the bytes above the limit over
+			expectOffer("just offered its state")
+		}
+		offer := s.Offers[len(s.Offers)-1]
+		s = spy.FreshService(r.Code.Server, limit)
+		s.Apply(1, 1, putA)
+		s.Restore(offer)
+		expectOffer("just restored a state")
+	}
+}
+
+// applyUntilOffer gives the server Puts until it offers its state, and returns their number. It returns 0 if there
+// is no offer after the most Puts.
+func applyUntilOffer(s *spy.Service, most int) int {
+	offers := len(s.Offers)
+	for count := 1; count <= most; count++ {
+		s.Apply(1, uint64(s.Status().Applied+1), putA)
+		if len(s.Offers) > offers {
+			return count
+		}
+	}
+	return 0
+}
+
 func noLimit(r *lab.T) {
 	s := spy.FreshService(r.Code.Server, 0)
 	applyPuts(s)
@@ -214,15 +292,14 @@ func restoresState(r *lab.T) {
 	}
 
 	s := spy.FreshService(r.Code.Server, smallLimit)
-	s.Restore(leader.Offers[0])
-	if value := s.Value("x"); value != "a" {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a server did not take over a restored state",
-			Had:      "no keys",
-			Got:      `Restored with a state that your server has offered, in which x is "a"`,
-			Expected: `the value "a" at x`,
-			Found:    fmt.Sprintf("the value %q", value),
-			Rule:     "The entries of a snapshot are gone, so its state must have all values, and Restored must decode them.",
-		})
+	s.Apply(2, 1, kv.Op{Kind: kv.Put, Key: "y", Value: "b"})
+	offer := leader.Offers[0]
+	s.Restore(offer)
+	m := spy.Mismatch{
+		Mistake: "a server did not take over a restored state",
+		Had:     `the value "b" at y`,
+		Got:     `Restored with a state that your server has offered, which has only "a" at x`,
+		Rule:    "An offered state has all values. At Restored, a server replaces all its values with them, and sets its applied index.",
 	}
+	m.Compare("", spy.Is("at x the value", s.Value("x"), "a"), spy.Is("at y the value", s.Value("y"), ""), spy.Is("st.Applied", s.Status().Applied, offer.Index))
 }

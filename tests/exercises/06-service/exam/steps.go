@@ -11,16 +11,24 @@ func earlier() lab.Exercise { return compaction.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{
-		{Title: "Send a request, and report its result", Tests: []string{"client-asks"}},
-		{Title: "Try another server", Tests: []string{"client-retries", "same-number"}},
-		{Title: "Finish each operation once", Tests: []string{"client-stops", "late-reply", "who-leads", "one-server"}},
-		{Title: "Propose the command", Tests: []string{"proposes"}},
-		{Title: "Apply the log", Tests: []string{"applies", "clones-values"}},
-		{Title: "Reply when the entry is applied", Tests: []string{"replies", "clones-requests", "put-append-get", "not-before-commit", "own-result", "many-clients"}},
+		{Title: "Send a request, and report its result", Tests: []string{"client-asks", "waits-for-ok", "state-number"}},
+		{Title: "Try another server", Tests: []string{"client-retries", "same-number", "client-tries", "state-retry"}},
+		{Title: "Finish each operation once", Tests: []string{"client-stops", "state-outstanding", "late-reply", "who-leads", "one-server"}},
+		{Title: "Propose the command", Tests: []string{"proposes", "state-handle"}},
+		{Title: "Apply the log", Tests: []string{"applies", "performs-each-kind", "clones-values", "state-values"}},
+		{Title: "Reply when the entry is applied", Tests: []string{
+			"replies", "replies-in-order", "removes-replied", "clones-requests", "state-requests",
+			"put-append-get", "not-before-commit", "own-result", "many-clients",
+		}},
 		{Title: "Report what you have performed", Tests: []string{"reports-commands", "performed"}},
-		{Title: "Pass refusals on", Tests: []string{"refuses"}},
-		{Title: "Check that the entry is yours", Tests: []string{"lost", "other-entry", "another-entry", "TestBasic", "TestOnePartition"}},
-		{Title: "Take part in snapshots", Tests: []string{"offers", "no-limit", "restores", "equal-bytes", "snapshots", "log-limit", "deterministic", "hunt"}},
+		{Title: "Pass refusals on", Tests: []string{"refuses", "refuses-one", "removes-refused"}},
+		{Title: "Check that the entry is yours", Tests: []string{
+			"loses-replaced", "lost", "other-entry", "another-entry", "TestBasic", "TestOnePartition",
+		}},
+		{Title: "Take part in snapshots", Tests: []string{
+			"offers", "no-limit", "counts-bytes", "restores", "state-size",
+			"equal-bytes", "snapshots", "log-limit", "deterministic", "hunt",
+		}},
 	}
 }
 
@@ -40,6 +48,22 @@ func checks() []lab.Test {
 		ladder.Check("offers", "a server offers its state when the applied entries reach the limit", offersState),
 		ladder.Check("no-limit", "a server never offers its state if the limit is 0", noLimit),
 		ladder.Check("restores", "a server takes its values from a restored state", restoresState),
+		ladder.Check("waits-for-ok", "a client reports no result for a refusal", waitsForOK),
+		ladder.Check("client-tries", "each try has the same command, a timer, and the next number if it is counted", repeatsRequest),
+		ladder.Check("performs-each-kind", "a Put replaces a value, an Append extends it, and a Get changes nothing", performsEachKind),
+		ladder.Check("replies-in-order", "each of several waiting requests gets its own result", repliesInOrder),
+		ladder.Check("removes-replied", "a server forgets a request when it has replied", removesReplied),
+		ladder.Check("refuses-one", "a refusal reaches only its own client, with the leader", refusesOneOfMany),
+		ladder.Check("removes-refused", "a server forgets a request that its node has refused", removesRefused),
+		ladder.Check("loses-replaced", "a request whose entry is replaced gets the reply Lost", losesReplaced),
+		ladder.Check("counts-bytes", "a server offers its state exactly at the limit, and then counts from 0 again", countsBytes),
+		ladder.Check("state-number", "Clone and AppendState cover a client's sequence number", numberInState),
+		ladder.Check("state-retry", "Clone and AppendState cover a client's operation and its server", retryInState),
+		ladder.Check("state-outstanding", "Clone and AppendState cover whether an operation is outstanding", outstandingInState),
+		ladder.Check("state-handle", "Clone and AppendState cover the counter of handles", handleInState),
+		ladder.Check("state-values", "Clone and AppendState cover the values", valuesInState),
+		ladder.Check("state-requests", "Clone and AppendState cover the waiting requests", requestsInState),
+		ladder.Check("state-size", "Clone and AppendState cover the size of the applied entries", sizeInState),
 
 		// These are parts of graded tests. They stand here again, so that the next exercise repeats them.
 		ladder.Check("other-entry", "a server replies with a result only for the entry that it has proposed", similarEntry),

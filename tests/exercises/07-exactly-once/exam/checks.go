@@ -1,18 +1,74 @@
 package exam
 
-// The check in this file has no points. It shows a damage with single events, for which a run needs many.
+// The checks in this file have no points. They show with single events what a run shows only after many.
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/kv"
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/servicetest"
 	"raftarium/tests/exercises/internal/spy"
 	"raftarium/tests/exercises/lab"
 )
 
+var appendA = kv.Op{Kind: kv.Append, Key: "x", Value: "a"}
+
+const repetitionRule = "A write is a repetition only if the table had its sequence number for its client before this entry. A server skips it and sets Duplicate, and performs every other write."
+
+// expectAppends gives a server Appends of "a" from some clients. It expects that only exact repetitions are skipped.
+func expectAppends(r *lab.T, mistake string, commands ...kv.Command) {
+	s := spy.FreshService(r.Code.Server, 0)
+	want := ""
+	for i, command := range commands {
+		isRepeated := slices.Contains(commands[:i], command)
+		m := spy.Mismatch{Mistake: mistake, Had: fmt.Sprintf("the value %q at x", want), Rule: repetitionRule}
+		if !isRepeated {
+			want += "a"
+		}
+		servicetest.ExpectPerformed(s, m, raft.Index(i+1), command, isRepeated)
+		m.Got = fmt.Sprintf(`Applied with an Append of "a" at x, as operation %d of C%d`, command.Seq, command.Client)
+		m.Compare("", spy.Is("the value", s.Value("x"), want))
+	}
+}
+
+func appendOf(client kv.ClientID, seq uint64) kv.Command {
+	return kv.Command{Client: client, Seq: seq, Op: appendA}
+}
+
+func performsNewCommands(r *lab.T) {
+	expectAppends(r, "a server took a new command for a repetition", appendOf(1, 1), appendOf(2, 1), appendOf(1, 2))
+}
+
+func skipsRepetition(r *lab.T) {
+	expectAppends(r, "a server did not skip exactly the repeated commands", appendOf(1, 1), appendOf(2, 3), appendOf(1, 1), appendOf(2, 3), appendOf(1, 2))
+
+	s := spy.FreshService(r.Code.Server, 0)
+	s.Apply(1, 1, appendA)
+	if s.Request(1, 1, appendA) { // a server may also reply at once
+		s.Apply(1, 1, appendA)
+	}
+	m := spy.Mismatch{
+		Mistake: "a server did not reply to a repetition",
+		Had:     "applied operation 1 of C1",
+		Got:     "a retry of that operation, the answer Accepted, and its entry",
+		Rule:    `The client is still waiting for the "done" that got lost, so a server replies to a repetition as to any other command.`,
+	}
+	m.Require(len(s.Replies) == 1, "one reply", fmt.Sprintf("%d replies", len(s.Replies)))
+	m.Compare("a reply", spy.Is("Status", s.Replies[0].Status, kv.OK))
+}
+
+func tableInState(r *lab.T) {
+	twins := servicetest.NewServerTwins(r, 0)
+	twins.One = []kv.ServerEvent{servicetest.Applied(1, appendOf(1, 1))}
+	twins.Other = []kv.ServerEvent{servicetest.Applied(1, appendOf(2, 1))}
+	twins.Then = []kv.ServerEvent{servicetest.Applied(2, appendOf(1, 1))}
+	twins.Check()
+}
+
 func restoresTable(r *lab.T) {
 	const logLimit = 100
-	appendA := kv.Op{Kind: kv.Append, Key: "x", Value: "a"}
 	leader := spy.FreshService(r.Code.Server, logLimit)
 	leader.Apply(1, 1, appendA)
 	for seq := range uint64(40) {
@@ -22,7 +78,7 @@ func restoresTable(r *lab.T) {
 		return // exercise 6 reports this
 	}
 
-	const rule = "The session table is a part of the state, so a snapshot must have it. encoding/json sees only fields whose names begin with a capital letter."
+	const rule = "The session table is a part of the state, so a server encodes it with its values, and replaces both at Restored."
 	s := spy.FreshService(r.Code.Server, logLimit)
 	s.Restore(leader.Offers[len(leader.Offers)-1])
 	s.PanicRule = "The server has just restored its state. " + rule

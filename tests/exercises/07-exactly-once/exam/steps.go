@@ -11,7 +11,9 @@ func earlier() lab.Exercise { return service.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{
-		{Title: "Recognise a retry", Tests: []string{"lost-answer", "repeated-get", "clones-table", "after-a-crash", "one-server"}},
+		{Title: "Recognise a retry", Tests: []string{
+			"new-commands", "lost-answer", "skips-repetition", "repeated-get", "clones-table", "state-table", "after-a-crash", "one-server",
+		}},
 		{Title: "Recognise a late request", Tests: []string{
 			"old-requests", "old-entries", "duplicate", "doubled", "two-leaders", "TestUnreliableOneKey", "TestPersistConcurrentUnreliable",
 		}},
@@ -24,6 +26,9 @@ func checks() []lab.Test {
 	return []lab.Test{
 		ladder.Check("clones-table", "a server and its clone do not share their session table", servicetest.ExpectIndependentState),
 		ladder.Check("restores-table", "a server that starts from a snapshot skips a retry", restoresTable),
+		ladder.Check("new-commands", "a server performs each new command of each client", performsNewCommands),
+		ladder.Check("skips-repetition", "a server skips a repeated write, reports it, and still replies", skipsRepetition),
+		ladder.Check("state-table", "Clone and AppendState cover the session table", tableInState),
 
 		// These are parts of graded tests.
 		ladder.Check("repeated-get", "a repeated Get has its value", repeatedGet),

@@ -11,17 +11,11 @@ import (
 )
 
 func refusesRead(r *lab.T) {
-	out := spy.Fresh(r.Code.Raft).Step(&raft.Read{Handle: spy.Handle})
-	if !out.Answered(spy.Handle, raft.NotLeader, raft.Lost) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower did not refuse a read",
-			Had:      "the role of a follower",
-			Got:      "Read",
-			Expected: "an Answer with the read's Handle and the Outcome NotLeader",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "A follower may lack the latest writes, so only a leader answers reads.",
-		})
-	}
+	spy.ExpectRefusalLikeProposal(r.Code.Raft, &raft.Read{Handle: spy.Handle}, spy.Mismatch{
+		Mistake: "a follower did not refuse a read",
+		Got:     "Read",
+		Rule:    "A follower may lack the latest writes, so only a leader answers reads. Any other server answers NotLeader, as it does for a proposal.",
+	})
 }
 
 // openRead gives a read to the leader of a cluster of a size, whose followers have its log. It returns the

@@ -10,11 +10,17 @@ func earlier() lab.Exercise { return snapshots.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{
-		{Title: "Answer a read", Tests: []string{"no-entry", "refuses-read"}},
-		{Title: "Ask a majority first", Tests: []string{"confirms-once", "old-leader", "clones-reads", "confirmed", "alone"}},
-		{Title: "Give up your reads when you step down", Tests: []string{"answers", "lost", "read-lost"}},
-		{Title: "Count only replies to later messages", Tests: []string{"later-messages", "old-round", "no-old-round", "confirms-again"}},
-		{Title: "Wait for a commit in your own term", Tests: []string{"own-term", "waits-for-commit", "new-leader", "churn", "deterministic", "hunt"}},
+		{Title: "Answer a read", Tests: []string{"answers-read", "no-entry", "refuses-read"}},
+		{Title: "Ask a majority first", Tests: []string{
+			"confirms-once", "old-leader", "confirms-each-read", "clones-reads", "state-reads", "confirmed", "alone",
+		}},
+		{Title: "Give up your reads when you step down", Tests: []string{"answers", "lost", "read-lost", "loses-reads-once"}},
+		{Title: "Count only replies to later messages", Tests: []string{
+			"later-messages", "numbers-rounds", "repeats-round", "state-round", "old-round", "no-old-round", "confirms-again",
+		}},
+		{Title: "Wait for a commit in your own term", Tests: []string{
+			"own-term", "waits-for-commit", "new-leader", "churn", "deterministic", "hunt",
+		}},
 	}
 }
 
@@ -24,6 +30,13 @@ func checks() []lab.Test {
 		ladder.Check("refuses-read", "a follower refuses a read", refusesRead),
 		ladder.Check("confirms-once", "each server confirms a read only once", confirmsOnce),
 		ladder.Check("clones-reads", "a leader and its clone do not share the confirmations of a read", clonesReads),
+		ladder.Check("answers-read", "a leader answers a read once, with its commit index", answersRead),
+		ladder.Check("confirms-each-read", "each open read is answered once, when exactly a majority has confirmed it", confirmsEachRead),
+		ladder.Check("loses-reads-once", "each open read gets the answer Lost only once", losesReadsOnce),
+		ladder.Check("numbers-rounds", "each read begins a new round, and a reply confirms the reads up to its round", numbersRounds),
+		ladder.Check("repeats-round", "a follower repeats the Round of a request, also in a refusal", repeatsRound),
+		ladder.Check("state-reads", "Clone and AppendState cover the open reads", readsInState),
+		ladder.Check("state-round", "Clone and AppendState cover the counter of rounds", roundInState),
 
 		// These are parts of graded tests. They stand here again, so that the next exercise repeats them.
 		ladder.Check("read-lost", "a leader that steps down answers its open reads with Lost", answers, cluster...),

@@ -29,7 +29,7 @@ func expectConfig(p *spy.Probe, want raft.Config, index raft.Index, m spy.Mismat
 	m.Mistake = "a server does not use the latest configuration in its log"
 	m.Expected = describeConfig(want, index)
 	m.Found = describeConfig(st.Config, st.ConfigIndex)
-	m.Rule = "A configuration counts from the moment at which it is in the log, and only while it is there. The tests see it only if Inspect sets st.Config and st.ConfigIndex."
+	m.Rule = "A configuration counts from the moment at which it is in the log, and only while it is there. Inspect reports it in st.Config and st.ConfigIndex."
 	spy.Fail(m)
 }
 
@@ -37,10 +37,7 @@ func readsConfig(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
 	expectConfig(p, founders, 0, spy.Mismatch{Had: "no state yet", Got: "Start with the servers S1, S2 and S3"})
 
-	log := spy.Log(1, 1)
-	log[1].Kind = raft.EntryConfig
-	log[1].Data = withS4.AppendTo(nil)
-	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log})
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: configLog(withS4)})
 	expectConfig(p, withS4, 2, spy.Mismatch{Had: "an empty log", Got: "two entries, of which the second adds the learner S4"})
 
 	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 1, PrevTerm: 1, Entries: spy.Log(1, 2)[1:]})
@@ -64,7 +61,7 @@ func request(p *spy.Probe, to raft.Config) *spy.Effects {
 	if !accepted(out) {
 		spy.Fail(spy.Mismatch{
 			Mistake:  "a leader did not accept a change",
-			Had:      "the voters S1, S2 and S3, as a leader that has committed its whole log",
+			Had:      idleFounders,
 			Got:      fmt.Sprintf("ChangeMembership with the voters %v and the learners %v", to.Voters, to.Learners),
 			Expected: "an Answer with the request's Handle and the Outcome Accepted",
 			Found:    out.Outcome(spy.Handle),
@@ -79,6 +76,10 @@ func appendsChange(r *lab.T) {
 	sent := request(p, withS4)
 	m := spy.Mismatch{Had: "one entry, as the leader of S1, S2 and S3", Got: "ChangeMembership that adds the learner S4"}
 	expectConfig(p, withS4, 2, m)
+	m.Mistake = "a leader named the wrong entry in its answer"
+	m.Rule = "A leader answers a change with Accepted, and with the index and the term of the new entry."
+	answer := p.ExpectAnswers(m, spy.Handle, raft.Accepted)
+	m.Compare("an Answer", spy.Is("Index", answer.Index, 2), spy.Is("Term", answer.Term, 1))
 
 	p.Situation = "as a leader that has just added the learner S4"
 	if !p.Replicate(4, 0, sent, spy.UpTo(2)) {
@@ -91,25 +92,17 @@ func appendsChange(r *lab.T) {
 }
 
 func refusesChange(r *lab.T) {
-	if out := spy.Fresh(r.Code.Raft).Step(change(withS4.Voters, withS4.Learners)); !out.Answered(spy.Handle, raft.NotLeader) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower did not refuse a change",
-			Had:      "the role of a follower",
-			Got:      "ChangeMembership that adds the learner S4",
-			Expected: "an Answer with the request's Handle and the Outcome NotLeader",
-			Found:    out.Outcome(spy.Handle),
-			Rule:     "A change is an entry, and only a leader adds entries.",
-		})
-	}
+	spy.ExpectRefusalLikeProposal(r.Code.Raft, changeTo(spy.Handle, withS4), spy.Mismatch{
+		Mistake: "a follower did not refuse a change",
+		Got:     "ChangeMembership that adds the learner S4",
+		Rule:    "A change is an entry, and only a leader adds entries. Any other server answers NotLeader, as it does for a proposal.",
+	})
 }
 
 // followerIn returns a follower of term 1 that has committed a configuration at index 2.
 func followerIn(r *lab.T, config raft.Config) *spy.Probe {
-	log := spy.Log(1, 1)
-	log[1].Kind = raft.EntryConfig
-	log[1].Data = config.AppendTo(nil)
 	p := spy.Fresh(r.Code.Raft)
-	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: log, Commit: 2})
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: configLog(config), Commit: 2})
 	return p
 }
 
@@ -122,7 +115,7 @@ func countsVoters(r *lab.T) {
 			Got:      got,
 			Expected: expected,
 			Found:    found,
-			Rule:     "Two of four voters are no majority. Each count must use n.config.Voters, and not n.servers.",
+			Rule:     "Votes, commits and reads each need a majority of the present voters, and two of four are no majority.",
 		})
 	}
 	p := followerIn(r, raft.Config{Voters: ids(1, 2, 3, 4)})
@@ -146,7 +139,7 @@ func countsVoters(r *lab.T) {
 }
 
 func leadsAllMembers(r *lab.T) {
-	const rule = "A new leader needs a nextIndex for each member of its configuration, and not only for n.servers."
+	const rule = "A new leader needs a nextIndex for each member of its configuration, and sends its log to each of them."
 	p := followerIn(r, withS4)
 	p.Situation = "with an entry that adds the learner S4"
 	p.PanicRule = rule
@@ -205,15 +198,14 @@ func secondAnswer(r *lab.T) {
 
 func removedLeaderStepsDown(r *lab.T) {
 	p := committedLeader(r)
-	acknowledgeChange(p, request(p, raft.Config{Voters: ids(2, 3)}))
-	if st := p.Status(); st.Role == raft.Leader {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a removed leader did not step down",
-			Had:      "appended its own removal at index 2",
-			Got:      "the acknowledgements of both remaining voters",
-			Expected: "a follower with the commit index 2",
-			Found:    fmt.Sprintf("a leader with the commit index %d", st.Commit),
-			Rule:     "A leader that is no longer a voter steps down when that change is committed, so that the voters can elect one of their own.",
-		})
+	acknowledgeChange(p, request(p, withoutS1))
+	m := spy.Mismatch{
+		Mistake: "a removed leader did not step down as it should",
+		Had:     "appended its own removal at index 2, in term 1",
+		Got:     "the acknowledgements of both remaining voters",
+		Rule:    "A leader that is no longer a voter answers Done when that change is committed. It then becomes a follower in the same term, and knows no leader.",
 	}
+	st := p.Status()
+	m.Compare("", spy.Is("st.Role", st.Role, raft.Follower), spy.Is("st.Term", st.Term, 1), spy.Is("st.Leader", st.Leader, raft.None))
+	p.ExpectAnswers(m, spy.Handle, raft.Accepted, raft.Done)
 }

@@ -10,16 +10,20 @@ func earlier() lab.Exercise { return reads.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{
-		{Title: "Read the configuration from the log", Tests: []string{"reads-config"}},
-		{Title: "Append a change", Tests: []string{"appends-change", "refuses-change", "leads-all-members", "returns"}},
-		{Title: "Say how the change has ended", Tests: []string{"second-answer"}},
-		{Title: "Count only the voters", Tests: []string{"counts-voters", "learner", "learners-elect", "remove"}},
-		{Title: "Change only one voter", Tests: []string{"one-voter"}},
-		{Title: "Make one change at a time", Tests: []string{"answers", "promote"}},
-		{Title: "Promote only a learner that has caught up", Tests: []string{"new-voter"}},
-		{Title: "Step down when you are removed", Tests: []string{"steps-down"}},
-		{Title: "Let a removed server finish its removal", Tests: []string{"remove-leader", "one-at-a-time"}},
-		{Title: "Put the configuration into the snapshots", Tests: []string{"remembers", "in-snapshots", "churn", "deterministic", "hunt"}},
+		{Title: "Read the configuration from the log", Tests: []string{"reads-config", "searches-config"}},
+		{Title: "Append a change", Tests: []string{"appends-change", "refuses-change", "leads-all-members", "adds-again", "returns"}},
+		{Title: "Say how the change has ended", Tests: []string{"second-answer", "ends-once", "state-change"}},
+		{Title: "Count only the voters", Tests: []string{
+			"counts-voters", "ignores-learners", "ignores-own-copy", "only-voters-stand", "learner", "learners-elect", "remove",
+		}},
+		{Title: "Change only one voter", Tests: []string{"changes-one-voter", "one-voter"}},
+		{Title: "Make one change at a time", Tests: []string{"postpones", "answers", "promote"}},
+		{Title: "Promote only a learner that has caught up", Tests: []string{"promotes", "new-voter"}},
+		{Title: "Step down when you are removed", Tests: []string{"steps-down", "learner-keeps-leader"}},
+		{Title: "Let a removed server finish its removal", Tests: []string{"remove-leader", "stands-until-removed", "one-at-a-time"}},
+		{Title: "Put the configuration into the snapshots", Tests: []string{
+			"snapshot-config", "remembers", "in-snapshots", "churn", "deterministic", "hunt",
+		}},
 	}
 }
 
@@ -32,5 +36,18 @@ func checks() []lab.Test {
 		ladder.Check("leads-all-members", "a new leader sends its log to a server that an earlier leader has added", leadsAllMembers),
 		ladder.Check("second-answer", "an accepted change gets the second answer Done or Lost", secondAnswer),
 		ladder.Check("steps-down", "a leader steps down when its own removal is committed", removedLeaderStepsDown),
+		ladder.Check("searches-config", "a server finds the latest of several configurations, also at its start", searchesConfig),
+		ladder.Check("adds-again", "a server that joins again begins with a matchIndex of 0", addsServerAgain),
+		ladder.Check("ends-once", "an accepted change gets only one second answer", endsChangeOnce),
+		ladder.Check("ignores-learners", "exactly a majority of the voters decides, and no learner counts", ignoresLearners),
+		ladder.Check("ignores-own-copy", "a leader that is no voter does not count its own copy", ignoresOwnCopy),
+		ladder.Check("only-voters-stand", "a server that is no voter starts no election, and sets its timer again", onlyVotersStand),
+		ladder.Check("changes-one-voter", "a leader appends a change of one voter, and nothing for a change of two", changesOneVoter),
+		ladder.Check("postpones", "a leader answers Busy exactly as long as a change could be in progress", postponesChanges),
+		ladder.Check("promotes", "a leader promotes a server only if it is a learner with all committed entries", promotesLearners),
+		ladder.Check("learner-keeps-leader", "a follower that is no voter still knows its leader", learnerKeepsLeader),
+		ladder.Check("stands-until-removed", "a removed server starts elections only until its removal is committed", standsUntilRemoved),
+		ladder.Check("snapshot-config", "a server without entries uses the configuration of its snapshot", startsFromSnapshot),
+		ladder.Check("state-change", "Clone and AppendState cover the open change", changeInState),
 	}
 }

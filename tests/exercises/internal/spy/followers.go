@@ -185,3 +185,40 @@ func (c followerCase) checkReply(out *Effects, m Mismatch, taught Lesson) {
 		m.Compare("a refusal", Is("ConflictTerm", reply.ConflictTerm, c.wantConflictTerm), Is("ConflictIndex", reply.ConflictIndex, c.wantConflictIndex))
 	}
 }
+
+// ExpectSavedTerms gives a follower each kind of event that changes its term or its vote, and checks its disk.
+func ExpectSavedTerms(origin Origin) {
+	const newer = SampleTerm + 1
+	for _, ev := range []raft.Event{
+		&raft.TimerFired{Key: raft.TimerElection},
+		From(3, &raft.RequestVote{Term: newer}),
+		From(3, &raft.RequestVote{Term: newer, LastIndex: 6, LastTerm: SampleTerm}),
+		From(3, &raft.RequestVoteReply{Term: newer}),
+		From(3, &raft.AppendEntries{Term: newer, PrevIndex: 6, PrevTerm: SampleTerm}),
+		From(3, &raft.AppendEntriesReply{Term: newer}),
+	} {
+		p := origin.Begin()
+		m := Mismatch{Had: origin.describe(), Got: DescribeEvent(ev)}
+		p.StepAndExpectRest(m, ev)
+		p.ExpectSavedState(m)
+	}
+}
+
+// ExpectRefusalLikeProposal gives a follower a request with the handle [Handle]. It fails in the situation of m,
+// unless the only answer is NotLeader, with the same Leader as for a proposal.
+func ExpectRefusalLikeProposal(code raft.Implementation, request raft.Event, m Mismatch) {
+	p := Fresh(code)
+	p.Deliver(2, &raft.AppendEntries{Term: 1})
+	var leader raft.ID
+	if refusal := p.Step(Commands(Handle - 1)).Answer(Handle - 1); refusal != nil {
+		leader = refusal.Leader
+	}
+
+	p.Step(request)
+	m.Had = "the role of a follower of S2"
+	answer := p.ExpectAnswers(m, Handle, raft.NotLeader)
+	if leader != raft.None {
+		m.Compare("an Answer", Is("Leader", answer.Leader, leader))
+	}
+	m.Require(p.HasLog(), "an empty log", p.LogInWords())
+}

@@ -19,6 +19,12 @@ func Commands(handles ...raft.Handle) *raft.Propose {
 // From returns the arrival of a message.
 func From(sender raft.ID, m raft.Message) *raft.Deliver { return &raft.Deliver{From: sender, Msg: m} }
 
+// LeadBriefly elects the node, and lets the leader of the next term depose it.
+func (p *Probe) LeadBriefly() {
+	p.Elect()
+	p.Depose(3)
+}
+
 // NextRequest returns the first AppendEntries to a follower in sent, or else in the next heartbeats, or nil.
 func (p *Probe) NextRequest(follower raft.ID, sent *Effects) *raft.AppendEntries {
 	for range 3 {

@@ -15,6 +15,8 @@ type Probe struct {
 	Situation string
 	// PanicRule ends the report of a panic. It states the rule without which the next events make a node panic.
 	PanicRule string
+	// SlowDisk keeps [Probe.Step] from completing writes.
+	SlowDisk bool
 
 	id      raft.ID
 	machine raft.Machine
@@ -101,7 +103,7 @@ func (p *Probe) Step(ev raft.Event) *Effects {
 	for range maxWrites {
 		out := p.StepWithoutDisk(ev)
 		all.Add(out)
-		if !slices.ContainsFunc(out.Saves, func(s raft.Save) bool { return !s.Quiet }) {
+		if p.SlowDisk || !slices.ContainsFunc(out.Saves, func(s raft.Save) bool { return !s.Quiet }) {
 			break
 		}
 		ev = &raft.Saved{Seq: out.Saves[len(out.Saves)-1].Seq}

@@ -60,13 +60,6 @@ func describeOutcomes(outcomes []raft.Outcome) string {
 	return fmt.Sprintf("%d Answers to the request: %s", len(names), strings.Join(names, ", then "))
 }
 
-// LoseTwoLeads deposes a leader, elects it again, and deposes it once more.
-func (p *Probe) LoseTwoLeads() {
-	p.Depose(3)
-	p.Elect()
-	p.Depose(3)
-}
-
 // ExpectApplied fails in the situation of m, unless the node has applied each entry up to its commit index once.
 func (p *Probe) ExpectApplied(m Mismatch) {
 	m.Mistake = "a server did not apply each committed entry once"

@@ -1,0 +1,44 @@
+package exam
+
+// The checks in this file have no points. They test Clone and AppendState in each step that adds a field.
+
+import (
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+func newServerTwins(r *lab.T, one, other []raft.Event) spy.NodeTwins {
+	return spy.NodeTwins{Begin: func() *spy.Probe { return spy.Fresh(r.Code.Raft) }, Had: "just started", One: one, Other: other}
+}
+
+func termInState(r *lab.T) {
+	newServerTwins(r, []raft.Event{electionTimeout}, []raft.Event{electionTimeout, electionTimeout}).Check()
+}
+
+func voteInState(r *lab.T) {
+	request := &raft.RequestVote{Term: 1}
+	newServerTwins(r, []raft.Event{spy.From(2, request)}, []raft.Event{spy.From(3, request)}).Check()
+}
+
+func leaderInState(r *lab.T) {
+	heartbeat := &raft.AppendEntries{Term: 1}
+	newServerTwins(r, []raft.Event{spy.From(2, heartbeat)}, []raft.Event{spy.From(3, heartbeat)}).Check()
+}
+
+// candidateTwins returns two candidates of five. The first gets the vote of S2.
+func candidateTwins(r *lab.T, other, then raft.Event) spy.NodeTwins {
+	return spy.NodeTwins{
+		Begin: func() *spy.Probe { return candidateOf(r, 5) },
+		Had:   "the role of a candidate, in a cluster of five",
+		One:   []raft.Event{voteFrom(2)},
+		Other: []raft.Event{other},
+		Then:  []raft.Event{then},
+	}
+}
+
+func countInState(r *lab.T) {
+	candidateTwins(r, spy.From(2, &raft.RequestVoteReply{Term: 1}), voteFrom(3)).Check()
+}
+
+func votersInState(r *lab.T) { candidateTwins(r, voteFrom(3), voteFrom(2)).Check() }

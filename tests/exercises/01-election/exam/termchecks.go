@@ -1,0 +1,113 @@
+package exam
+
+// The checks in this file have no points. They test terms and majorities in each role.
+
+import (
+	"fmt"
+	"slices"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// candidateOf returns a candidate of term 1 in a cluster of a size.
+func candidateOf(r *lab.T, size raft.ID) *spy.Probe {
+	p := spy.FreshOf(r.Code.Raft, size)
+	p.Step(electionTimeout)
+	return p
+}
+
+func adoptsTerms(r *lab.T) {
+	const term = 5
+	for _, message := range []raft.Message{&raft.RequestVoteReply{Term: term}, &raft.AppendEntries{Term: term}, &raft.AppendEntriesReply{Term: term}} {
+		p := candidateOf(r, 3)
+		p.Deliver(2, message)
+		m := spy.Mismatch{
+			Mistake: "a server did not begin a newer term as a follower without a vote",
+			Had:     "the term 1, as a candidate that has voted for itself",
+			Got:     fmt.Sprintf("%v of term %d from S2", message.Kind(), term),
+			Rule:    "At each message with a newer term, also at a reply, a server takes that term, becomes a follower and forgets its vote.",
+		}
+		st := p.Status()
+		m.Compare("", spy.Is("st.Role", st.Role, raft.Follower), spy.Is("st.Term", st.Term, term))
+		m.Require(st.Vote != 1, "no vote", "still the vote for itself")
+	}
+}
+
+func oldRequestsKeepRole(r *lab.T) {
+	for _, request := range []raft.Message{&raft.AppendEntries{Term: 1}, &raft.RequestVote{Term: 1}} {
+		for _, role := range []raft.Role{raft.Follower, raft.Candidate, raft.Leader} {
+			p := candidateOf(r, 3)
+			p.Deliver(2, &raft.RequestVoteReply{Term: 2})
+			switch role {
+			case raft.Candidate:
+				p.Step(electionTimeout)
+			case raft.Leader:
+				p.Elect()
+			}
+
+			before := *p.Status()
+			m := spy.Mismatch{
+				Mistake: "a request of an older term changed a server",
+				Had:     "the role of " + roleAndTerm(p),
+				Got:     fmt.Sprintf("%v of term 1 from S3", request.Kind()),
+				Rule:    "A request of an older term changes nothing: not the vote, the role, the leader or the timer.",
+			}
+			out := p.Deliver(3, request)
+			st := p.Status()
+			m.Compare("", spy.Is("st.Role", st.Role, before.Role), spy.Is("st.Vote", st.Vote, before.Vote), spy.Is("st.Leader", st.Leader, before.Leader))
+			m.Require(!out.SetsTimer(raft.TimerElection), "no change of the timer", "a restart of TimerElection")
+		}
+	}
+}
+
+// exactMajority gives a candidate one vote after the other, in its second election.
+func exactMajority(r *lab.T) {
+	for size := raft.ID(2); size <= 5; size++ {
+		p := candidateOf(r, size)
+		if size > 3 {
+			p.Step(voteFrom(size))
+		}
+		p.Step(electionTimeout)
+
+		majority := raft.Quorum(int(size))
+		m := spy.Mismatch{
+			Mistake: "a candidate did not win with exactly a majority",
+			Had:     fmt.Sprintf("started its second election, in a cluster of %d", size),
+			Rule:    fmt.Sprintf("Each election begins with the candidate's own vote, and no other. It is won with %d of %d votes.", majority, size),
+		}
+		voters := []raft.ID{1}
+		for id := raft.ID(2); len(voters) < majority; id++ {
+			m.Got = fmt.Sprintf("the votes of %v, which include its own", voters)
+			m.Require(p.Status().Role == raft.Candidate, "a candidate in term 2", roleAndTerm(p))
+			expectReportedVotes(p, voters, m)
+			p.Deliver(id, &raft.RequestVoteReply{Term: 2, Granted: true})
+			voters = append(voters, id)
+		}
+		m.Got = fmt.Sprintf("the votes of %v, which include its own", voters)
+		m.Require(p.Status().Role == raft.Leader, "a leader in term 2", roleAndTerm(p))
+	}
+}
+
+// expectReportedVotes accepts an empty list, because only the visualizer needs it.
+func expectReportedVotes(p *spy.Probe, voters []raft.ID, m spy.Mismatch) {
+	if reported := p.Status().Votes; len(reported) > 0 {
+		m.Mistake = "a candidate reported the wrong voters"
+		m.Rule = "The list of voters begins anew in each election, with the candidate's own ID, and has each voter once."
+		m.Compare("", spy.Are("st.Votes", slices.Sorted(slices.Values(reported)), voters))
+	}
+}
+
+func onlyCandidatesCount(r *lab.T) {
+	p := candidateOf(r, 3)
+	p.Deliver(3, &raft.RequestVote{Term: 2})
+	p.Step(voteFrom(2))
+	m := spy.Mismatch{
+		Mistake: "a follower counted a vote",
+		Had:     "been a candidate in term 1, and then become a follower in term 2",
+		Got:     "a late vote of term 1 from S2",
+		Rule:    "A server counts votes only while it is a candidate.",
+	}
+	m.Require(p.Status().Role == raft.Follower, "a follower in term 2", roleAndTerm(p))
+}

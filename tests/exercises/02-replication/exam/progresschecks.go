@@ -1,0 +1,129 @@
+package exam
+
+// The checks in this file have no points. They test what a leader knows of its followers, and what it tells them.
+
+import (
+	"fmt"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+func commitsNoOp(r *lab.T) {
+	for size := raft.ID(1); size <= 3; size++ {
+		p := spy.FreshOf(r.Code.Raft, size)
+		m := spy.Mismatch{
+			Mistake: "a leader did not commit exactly the entries that a majority has",
+			Had:     fmt.Sprintf("an empty log, in a cluster of %d", size),
+			Got:     "an election timeout, all votes, and no other reply",
+			Rule:    "A leader counts the copies whenever it has appended an entry, also its no-op. Its own copy is a majority only in a cluster of one.",
+		}
+		expectCommit := func() {
+			p.Step(heartbeatTimeout) // a leader may count copies only now
+			var want raft.Index
+			if size == 1 {
+				want = p.Status().Last()
+			}
+			m.Compare("", spy.Is("the commit index", p.Status().Commit, want))
+			p.ExpectApplied(m)
+		}
+
+		p.Elect()
+		expectCommit()
+		p.Step(spy.Commands(spy.Handle, spy.Handle+1))
+		m.Got += ", and then two commands"
+		expectCommit()
+	}
+}
+
+// fillsRequests lets the leader write a log with several terms itself, so it needs no code of a follower.
+func fillsRequests(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	for range 3 {
+		m := spy.Mismatch{Had: p.LogInWords(), Got: "the votes of a majority"}
+		p.ExpectTrueRequests(m, p.Elect())
+
+		for _, ev := range []raft.Event{proposal(spy.Handle + raft.Handle(p.Status().Term)), heartbeatTimeout} {
+			m = spy.Mismatch{Had: p.LogInWords() + ", as the leader", Got: spy.DescribeEvent(ev)}
+			p.ExpectTrueRequests(m, p.Step(ev))
+		}
+		p.Depose(3)
+	}
+}
+
+func keepsProgress(r *lab.T) {
+	p := spy.FreshOfFive(r.Code.Raft)
+	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
+	sent := p.Step(spy.Commands(spy.Handle, spy.Handle+1))
+	p.Replicate(2, 1, sent, spy.UpTo(3))
+
+	m := spy.Mismatch{
+		Mistake: "a late reply lowered the numbers of a follower",
+		Had:     "the lead of five servers, and three entries, which S2 has acknowledged",
+		Got:     "a late reply of S2 with Success true and Index 1",
+		Rule:    "After a reply with Success, matchIndex is at least its Index, and nextIndex at least 1 more. Replies can overtake each other, so a leader never lowers these numbers there.",
+	}
+	p.Deliver(2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
+	for _, request := range spy.Sent[*raft.AppendEntries](p.Step(heartbeatTimeout), 2) {
+		m.Compare("a heartbeat to S2", spy.IsOrUnset("PrevIndex", request.PrevIndex, 3), spy.Is("a number of entries of", len(request.Entries), 0))
+	}
+
+	p.Replicate(3, 0, sent, spy.UpTo(3))
+	p.Step(heartbeatTimeout) // a leader may count copies only now
+	m.Got += ", and then the acknowledgement of S3 for all entries"
+	m.Compare("", spy.Is("the commit index", p.Status().Commit, 3))
+	p.ExpectApplied(m)
+}
+
+// listsFollowers accepts an empty list, because only the visualizer and the reports need it.
+func listsFollowers(r *lab.T) {
+	p, sent := leaderWithCommand(r)
+	p.Replicate(2, 0, sent, spy.UpTo(2))
+	peers := p.Status().Peers
+	if len(peers) == 0 {
+		return
+	}
+
+	m := spy.Mismatch{
+		Mistake: "a leader reported the wrong numbers of a follower",
+		Had:     "two entries, as the leader of three servers",
+		Got:     "the acknowledgement of S2 for both entries",
+		Rule:    "An element of st.Peers has the ID of a follower, its nextIndex in Next, and its matchIndex in Match.",
+	}
+	for _, peer := range peers {
+		if peer.ID == 2 {
+			m.Compare("an element for S2", spy.Is("Next", peer.Next, 3), spy.Is("Match", peer.Match, 2))
+			return
+		}
+	}
+	m.Require(false, "an element of st.Peers with the ID 2", "no such element")
+}
+
+// ignoresRepeatedRefusal passes a leader that has gone back to the start, because its repeated attempt is right.
+func ignoresRepeatedRefusal(r *lab.T) {
+	p, sent := leaderWithOldEntries(r)
+	first := p.NextRequest(2, sent)
+	if first == nil {
+		return // other checks report this
+	}
+	refusal := spy.Reply(first, 2)
+	second := p.NextRequest(2, p.Deliver(2, refusal))
+	if refusal.Success || second == nil {
+		return
+	}
+
+	m := spy.Mismatch{
+		Mistake: "a leader did not ignore a late refusal",
+		Had:     fmt.Sprintf("gone back from PrevIndex %d to PrevIndex %d for S2", first.PrevIndex, second.PrevIndex),
+		Got:     fmt.Sprintf("a second copy of the refusal with Index %d", refusal.Index),
+		Rule:    "A leader goes back only if the Index of a refusal is the PrevIndex of its latest attempt, and ignores every other refusal.",
+	}
+	out := p.Deliver(2, refusal)
+	m.Require(len(spy.Sent[*raft.AppendEntries](out, 2)) == 0, "no reaction", "another AppendEntries to S2")
+	if third := p.NextRequest(2, out); third != nil {
+		m.Compare("a next heartbeat", spy.Is("PrevIndex", third.PrevIndex, second.PrevIndex))
+	}
+}
+
+func repairsAndCommits(r *lab.T) { spy.ExpectLeader(spy.WithoutSnapshot(r.Code.Raft), spy.Refusals) }

@@ -1,0 +1,86 @@
+package exam
+
+// The checks in this file have no points. They test Clone and AppendState in each step that adds a field.
+
+import (
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+func heartbeatOf(term raft.Term) raft.Event { return spy.From(3, &raft.AppendEntries{Term: term}) }
+
+func voteOf(term raft.Term) raft.Event {
+	return spy.From(2, &raft.RequestVoteReply{Term: term, Granted: true})
+}
+
+// logInState begins with three entries, because a slice of that length usually has spare room.
+func logInState(r *lab.T) {
+	spy.NodeTwins{
+		Begin: func() *spy.Probe {
+			p := spy.Fresh(r.Code.Raft)
+			for range 3 {
+				p.LeadBriefly()
+			}
+			return p
+		},
+		Had:   "led three terms",
+		One:   []raft.Event{electionTimeout, voteOf(7), heartbeatOf(9), electionTimeout, voteOf(10)},
+		Other: []raft.Event{heartbeatOf(7), electionTimeout, voteOf(8), heartbeatOf(9), electionTimeout, voteOf(10)},
+	}.Check()
+}
+
+func ownMaps(r *lab.T) {
+	fresh := spy.Fresh(r.Code.Raft)
+	p, _ := leaderWithCommand(r)
+	p.ExpectOwnMaps("the lead of three servers", fresh)
+}
+
+// progressInState lets a follower acknowledge old entries, which changes its matchIndex but not its nextIndex.
+func progressInState(r *lab.T) {
+	acknowledgement := &raft.AppendEntriesReply{Term: 3, Success: true, Index: 1}
+	spy.NodeTwins{
+		Begin: func() *spy.Probe {
+			p := spy.FreshOfFive(r.Code.Raft)
+			p.LeadBriefly()
+			p.Elect()
+			return p
+		},
+		Had:  "the lead of five servers in term 3, and an entry of term 1",
+		One:  []raft.Event{spy.From(2, acknowledgement)},
+		Then: []raft.Event{spy.From(3, acknowledgement), heartbeatTimeout},
+	}.Check()
+
+	spy.NodeTwins{
+		Begin: spy.WithoutSnapshot(r.Code.Raft).Begin,
+		Had:   "six entries, as a follower",
+		One:   []raft.Event{spy.From(2, &raft.AppendEntries{Term: spy.SampleTerm, PrevIndex: 6, PrevTerm: spy.SampleTerm, Commit: 4})},
+	}.Check()
+}
+
+func nextIndexInState(r *lab.T) {
+	spy.NodeTwins{
+		Begin: func() *spy.Probe {
+			p, _ := leaderWithOldEntries(r)
+			return p
+		},
+		Had:  "the lead of term 3, and three entries of term 1",
+		One:  []raft.Event{spy.From(2, &raft.AppendEntriesReply{Term: 3, Index: 3, ConflictIndex: 3})},
+		Then: []raft.Event{heartbeatTimeout},
+	}.Check()
+}
+
+func proposalsInState(r *lab.T) {
+	spy.NodeTwins{
+		Begin: func() *spy.Probe {
+			p := spy.Fresh(r.Code.Raft)
+			p.Elect()
+			p.Step(spy.Commands(1, 2, 3))
+			return p
+		},
+		Had:   "the lead, and three open proposals",
+		One:   []raft.Event{spy.Commands(4)},
+		Other: []raft.Event{spy.Commands(5)},
+		Then:  []raft.Event{heartbeatOf(2)},
+	}.Check()
+}

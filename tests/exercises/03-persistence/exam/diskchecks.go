@@ -1,0 +1,116 @@
+package exam
+
+// The checks in this file have no points. They compare the disk of a server with its memory.
+
+import (
+	"fmt"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+func restsAfterVote(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.StepAndExpectRest(spy.Mismatch{Had: "the term 0, as a follower", Got: "TimerFired for TimerElection"}, electionTimeout)
+	p.StepAndExpectRest(spy.Mismatch{Had: "the term 1, as a candidate", Got: "a RequestVote of term 2"}, spy.From(2, &raft.RequestVote{Term: 2}))
+}
+
+// savesInState lets two servers reach the same term with different numbers of saves.
+func savesInState(r *lab.T) {
+	spy.NodeTwins{
+		Begin: func() *spy.Probe { return spy.Fresh(r.Code.Raft) },
+		Had:   "just started",
+		One:   []raft.Event{electionTimeout, electionTimeout, electionTimeout},
+		Other: []raft.Event{spy.From(2, &raft.RequestVoteReply{Term: 2}), electionTimeout},
+		Then:  []raft.Event{electionTimeout},
+	}.Check()
+}
+
+// namesLastSave repeats a request, whose second reply depends on the Save of the first.
+func namesLastSave(r *lab.T) {
+	request := spy.From(2, &raft.RequestVote{Term: 2})
+	p := spy.Fresh(r.Code.Raft)
+	for _, ev := range []raft.Event{electionTimeout, request, request} {
+		m := spy.Mismatch{
+			Mistake: "a message waits for the wrong Save",
+			Had:     "a disk that has not completed any write",
+			Got:     spy.DescribeEvent(ev),
+			Rule:    "The After of each message is the number of the last Save, also in a step that has saved nothing.",
+		}
+		out := p.StepWithoutDisk(ev)
+		last := raft.SaveSeq(len(p.Total().Saves))
+		for _, s := range out.Sends {
+			if reply, ok := s.Msg.(*raft.RequestVoteReply); ok && !reply.Granted {
+				continue // a refusal promises nothing
+			}
+			m.Compare(fmt.Sprintf("a message to S%d", s.To), spy.Is("After", s.After, last))
+		}
+	}
+}
+
+func savesLogInEachRole(r *lab.T) {
+	origin := spy.WithoutSnapshot(r.Code.Raft)
+	spy.ExpectFollower(origin, spy.Saving)
+	spy.ExpectLeader(origin, spy.Saving)
+
+	p := spy.Fresh(r.Code.Raft)
+	p.Elect()
+	m := spy.Mismatch{Had: "the lead, and its no-op", Got: "Propose with two commands"}
+	p.StepAndExpectRest(m, spy.Commands(spy.Handle, spy.Handle+1))
+	p.ExpectSavedLog(m)
+}
+
+func startsFromDisk(r *lab.T) {
+	origin := spy.Origin{
+		Had: "which it has read from its disk",
+		Begin: func() *spy.Probe {
+			start := raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, State: raft.HardState{Term: spy.SampleTerm, Vote: 2}, Log: spy.SampleLog()}
+			p := spy.Started(r.Code.Raft, start)
+			m := spy.Mismatch{
+				Mistake: "a restarted server did not begin with the contents of its disk",
+				Had:     "crashed",
+				Got:     "Start with Term 4, Vote 2 and six entries",
+				Rule:    "A server takes its term, its vote and its log from Start. Everything else begins as in a new server.",
+			}
+			st := p.Status()
+			m.Compare("",
+				spy.Is("st.Term", st.Term, spy.SampleTerm),
+				spy.Is("st.Vote", st.Vote, 2),
+				spy.Is("the last index", st.Last(), 6),
+				spy.Is("st.Role", st.Role, raft.Follower),
+				spy.Is("st.Commit", st.Commit, 0))
+
+			p.Deliver(2, &raft.AppendEntries{Term: spy.SampleTerm, PrevIndex: 6, PrevTerm: spy.SampleTerm, Commit: 2})
+			return p
+		},
+	}
+	spy.ExpectLeader(origin, spy.Saving)
+}
+
+func savesEachTerm(r *lab.T) { spy.ExpectSavedTerms(spy.WithoutSnapshot(r.Code.Raft)) }
+
+// writesInState needs a single server, whose commit index shows which of its writes it counts.
+func writesInState(r *lab.T) {
+	var savesBefore raft.SaveSeq
+	begin := func() *spy.Probe {
+		p := spy.Alone(r.Code.Raft)
+		p.Step(electionTimeout)
+		p.SlowDisk = true
+		for h := range raft.Handle(3) { // a slice of this length usually has spare room
+			p.Step(spy.Commands(h + 1))
+		}
+		savesBefore = raft.SaveSeq(len(p.Total().Saves))
+		return p
+	}
+	twins := spy.NodeTwins{
+		Begin: begin,
+		Had:   "the lead of a cluster of one, and three saves in progress",
+		One:   []raft.Event{spy.Commands(4), spy.Commands(5, 6)},
+		Other: []raft.Event{spy.Commands(4, 5), spy.Commands(6)},
+	}
+	if len(begin().Step(spy.Commands(4)).Saves) > 0 { // a server may also wait for its earlier writes
+		twins.Then = []raft.Event{&raft.Saved{Seq: savesBefore + 1}}
+	}
+	twins.Check()
+}

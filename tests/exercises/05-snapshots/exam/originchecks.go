@@ -1,0 +1,173 @@
+package exam
+
+// The checks in this file have no points. They repeat the earlier rules of a follower and a leader, for each
+// way in which a log gets a snapshot.
+
+import (
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// sampleSnapshot covers the first two entries of [spy.SampleLog].
+func sampleSnapshot() *raft.Snapshot {
+	return &raft.Snapshot{Index: 2, Term: 2, Config: raft.Config{Voters: []raft.ID{1, 2, 3}}, Data: []byte(serviceState)}
+}
+
+func sendSampleSnapshot(p *spy.Probe) {
+	s := sampleSnapshot()
+	p.DeliverAndWait(2, &raft.InstallSnapshot{
+		Term: spy.SampleTerm, LastIndex: s.Index, LastTerm: s.Term, Config: s.Config, Data: s.Data, Size: uint64(len(s.Data)),
+	})
+}
+
+func compactedOrigin(r *lab.T) spy.Origin {
+	return spy.Origin{Had: "of which it has compacted the first two", Begin: func() *spy.Probe {
+		p := spy.WithoutSnapshot(r.Code.Raft).Begin()
+		if p.Applied() == 2 { // otherwise it applies later, so no service could ask for the compaction yet
+			p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
+		}
+		return p
+	}}
+}
+
+func expectEarlierRules(origin spy.Origin) {
+	spy.ExpectFollower(origin, spy.Backup)
+	spy.ExpectLeader(origin, spy.Backup)
+}
+
+func rulesAfterCompact(r *lab.T) { expectEarlierRules(compactedOrigin(r)) }
+
+func rulesAfterRestart(r *lab.T) {
+	expectEarlierRules(spy.Origin{Had: "of which the first two were a snapshot at its restart", Begin: func() *spy.Probe {
+		s := sampleSnapshot()
+		p := spy.Started(r.Code.Raft, raft.Start{
+			ID: 1, Servers: s.Config.Voters, State: raft.HardState{Term: spy.SampleTerm}, Snapshot: s, Log: spy.SampleLog()[2:],
+		})
+		expectSampleSnapshot(p, spy.Mismatch{Had: "crashed", Got: "Start with a snapshot up to index 2 of term 2"})
+		return p
+	}})
+}
+
+// rulesAfterSkipping repeats the follower's rules, because step 4 changes its consistency check.
+func rulesAfterSkipping(r *lab.T) { spy.ExpectFollower(compactedOrigin(r), spy.Backup) }
+
+func rulesAfterInstall(r *lab.T) {
+	expectEarlierRules(spy.Origin{Had: "of which it got the first two in a snapshot", Begin: func() *spy.Probe {
+		p := spy.Fresh(r.Code.Raft)
+		sendSampleSnapshot(p)
+		expectSampleSnapshot(p, spy.Mismatch{Had: "an empty log", Got: "InstallSnapshot with LastIndex 2 and LastTerm 2"})
+		p.DeliverAndWait(2, &raft.AppendEntries{Term: spy.SampleTerm, PrevIndex: 2, PrevTerm: 2, Entries: spy.SampleLog()[2:], Commit: 2})
+		return p
+	}})
+}
+
+func rulesAfterMatch(r *lab.T) {
+	expectEarlierRules(spy.Origin{Had: "and then a snapshot of the first two", Begin: func() *spy.Probe {
+		p := spy.Fresh(r.Code.Raft)
+		p.DeliverAndWait(2, &raft.AppendEntries{Term: spy.SampleTerm, Entries: spy.SampleLog()})
+		sendSampleSnapshot(p)
+		return p
+	}})
+}
+
+func expectSampleSnapshot(p *spy.Probe, m spy.Mismatch) {
+	m.Mistake = "a server did not continue at the end of its new snapshot"
+	m.Rule = "Everything in a snapshot is committed and applied, so a server sets both its commit index and its applied index to the index of the snapshot."
+	st := p.Status()
+	m.Compare("", spy.Is("st.Commit", st.Commit, 2), spy.IsOrUnset("st.Applied", st.Applied, 2))
+}
+
+// jumpsAfterCompact gives a leader the refusal of a follower with the terms 1 2 3 3 3 3 3.
+func jumpsAfterCompact(r *lab.T) {
+	p := compactedOrigin(r).Begin()
+	first := p.NextRequest(2, p.Elect())
+	if first == nil || first.PrevIndex < 6 {
+		return // exercise 4 tests the first attempt
+	}
+
+	second := p.NextRequest(2, p.Deliver(2, &raft.AppendEntriesReply{Term: first.Term, Index: first.PrevIndex, ConflictTerm: 3, ConflictIndex: 3}))
+	m := spy.Mismatch{
+		Mistake: "a leader with a snapshot continued at the wrong index after a refusal",
+		Had:     "a snapshot up to index 2, and then entries with the terms 3 3 4 4",
+		Got:     "the votes of a majority, and a refusal with ConflictTerm 3 and ConflictIndex 3",
+		Rule:    "A leader that has entries of ConflictTerm continues after the last of them.",
+	}
+	m.Require(second != nil, "another AppendEntries", "no such message")
+	m.Compare("an AppendEntries", spy.Is("PrevIndex", second.PrevIndex, 4))
+}
+
+// electsWithEmptyLog lets a server compact all its entries.
+func electsWithEmptyLog(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 3, Entries: spy.Log(1, 1, 2), Commit: 3})
+	if p.Applied() < 3 {
+		return // it applies later, so no service could ask for the compaction yet
+	}
+	p.Step(&raft.Compact{Index: 3, State: []byte(serviceState)})
+	p.Situation = "after it has compacted all its entries"
+	p.ExpectLogEnd(3, 2, "If the log is empty, the last index and term are those of the snapshot.")
+}
+
+// snapshotInState compacts two whole logs that differ in their last term.
+func snapshotInState(r *lab.T) {
+	compacted := func(terms ...raft.Term) []raft.Event {
+		return []raft.Event{
+			spy.From(2, &raft.AppendEntries{Term: 2, Entries: spy.Log(terms...), Commit: 2}),
+			&raft.Compact{Index: 2, State: []byte(serviceState)},
+		}
+	}
+	spy.NodeTwins{Begin: func() *spy.Probe { return spy.Fresh(r.Code.Raft) }, Had: "just started", One: compacted(1, 1), Other: compacted(1, 2)}.Check()
+}
+
+// savesAroundSnapshot repeats the rules of the disk, because step 2 changes the condition for a Save.
+func savesAroundSnapshot(r *lab.T) {
+	p := spy.WithoutSnapshot(r.Code.Raft).Begin()
+	if p.Applied() < 2 {
+		return // it applies later, so no service could ask for the compaction yet
+	}
+	m := spy.Mismatch{Had: "six entries, of which it has applied two", Got: "Compact for index 1"}
+	p.StepAndExpectRest(m, &raft.Compact{Index: 1, State: []byte(serviceState)})
+
+	first := savedSnapshot(p.Total())
+	p.Step(&raft.Compact{Index: 2, State: []byte(serviceState)})
+	if first != nil { // savesSnapshot reports a missing one
+		m.Mistake = "a server changed the snapshot of an earlier Save"
+		m.Got += ", and then for index 2"
+		m.Rule = "The disk may still be writing the earlier snapshot, so a Save points to a copy."
+		m.Compare("the earlier Save's snapshot", spy.Is("Index", first.Index, 1))
+	}
+
+	origin := compactedOrigin(r)
+	spy.ExpectSavedTerms(origin)
+	spy.ExpectLeader(origin, spy.Backup)
+}
+
+func refusesOldSnapshot(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Follow(2, &raft.AppendEntries{Term: 3})
+	out := p.Deliver(3, snapshot(2, 5))
+	m := spy.Mismatch{
+		Mistake: "a follower mishandled the snapshot of an older term",
+		Had:     "the term 3, in which it follows S2",
+		Got:     "InstallSnapshot of term 2 from S3",
+		Rule:    "A request of an older term changes nothing, and its reply refuses it with the newer term.",
+	}
+	st := p.Status()
+	m.Compare("", spy.Is("st.Leader", st.Leader, 2), spy.Is("the last index", st.Last(), 0))
+	m.Require(!out.Acknowledged(3, 0), spy.Reaction(false), spy.Reaction(true))
+	m.Require(!out.SetsTimer(raft.TimerElection), "no change of the timer", "a restart of TimerElection")
+}
+
+func yieldsToSnapshot(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Step(&raft.TimerFired{Key: raft.TimerElection})
+	p.Deliver(2, snapshot(1, 3))
+	m := spy.Mismatch{
+		Mistake: "a candidate did not follow the sender of a snapshot",
+		Had:     "the role of a candidate in term 1",
+		Got:     "InstallSnapshot of term 1 from S2",
+		Rule:    "InstallSnapshot is a message from the leader, like AppendEntries. Its receiver becomes a follower, and records the leader.",
+	}
+	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Follower), spy.Is("st.Leader", p.Status().Leader, 2))
+}

@@ -1,0 +1,164 @@
+package exam
+
+// The checks in this file have no points. They test all answers that a read gets.
+
+import (
+	"fmt"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+var heartbeatTimeout = &raft.TimerFired{Key: raft.TimerHeartbeat}
+
+// idleLeader returns the leader of a cluster of a size, which has committed its no-op and a command on all servers.
+func idleLeader(r *lab.T, size raft.ID) *spy.Probe {
+	p := spy.FreshOf(r.Code.Raft, size)
+	sent := p.Elect()
+	sent.Add(p.Step(spy.Commands(spy.Handle - 1)))
+	for follower := raft.ID(2); follower <= size; follower++ {
+		p.Replicate(follower, 0, sent, spy.UpTo(2))
+	}
+	p.Step(heartbeatTimeout) // a leader may count copies only now
+	return p
+}
+
+// startRead gives a read to an idle leader, and returns the reply of S2 to its next request, or nil without one.
+func startRead(p *spy.Probe, h raft.Handle) *raft.AppendEntriesReply {
+	request := p.NextRequest(2, p.Step(&raft.Read{Handle: h}))
+	if request == nil {
+		return nil
+	}
+	return spy.Reply(request, p.Status().Last())
+}
+
+// answersRead holds from step 1 on, so a later step that stops all reads gets this short report.
+func answersRead(r *lab.T) {
+	m := spy.Mismatch{
+		Mistake: "a leader did not answer a read once, with its commit index",
+		Had:     "the lead of three servers, and the commit index 2",
+		Got:     "a Read, and the reply of S2 to its next AppendEntries",
+		Rule:    "A leader answers a read once, with Done and its commit index. From step 2 on, it waits for the replies of a majority. From step 4 on, a reply counts only if it repeats a Round that is at least the number of the read.",
+	}
+	p := idleLeader(r, 3)
+	if reply := startRead(p, spy.Handle); reply != nil {
+		p.Deliver(2, reply)
+	}
+	m.Compare("an Answer", spy.Is("Index", p.ExpectAnswers(m, spy.Handle, raft.Done).Index, 2))
+}
+
+// confirmsEachRead lets two reads wait together, and goes on after their answers.
+func confirmsEachRead(r *lab.T) {
+	const first, second = spy.Handle, spy.Handle + 1
+	m := spy.Mismatch{
+		Mistake: "a leader did not answer each read once, when a majority had confirmed it",
+		Had:     "the lead of five servers, and the commit index 2",
+		Rule:    "A leader answers each read that a majority has confirmed, with Done and its commit index, and then removes it. It counts itself.",
+	}
+	p := idleLeader(r, 5)
+	startRead(p, first)
+	reply := startRead(p, second)
+	if reply == nil {
+		return // other tests report a leader without heartbeats
+	}
+
+	for id := raft.ID(2); id <= 4; id++ {
+		p.Deliver(id, reply)
+		m.Got = fmt.Sprintf("two reads, and then a reply to its latest request from each of the followers up to S%d", id)
+		for _, h := range []raft.Handle{first, second} {
+			if id == 2 {
+				p.ExpectAnswers(m, h)
+				continue
+			}
+			m.Compare("an Answer", spy.Is("Index", p.ExpectAnswers(m, h, raft.Done).Index, 2))
+		}
+	}
+}
+
+func losesReadsOnce(r *lab.T) {
+	const first, second = spy.Handle, spy.Handle + 1
+	p := idleLeader(r, 3)
+	p.Step(&raft.Read{Handle: first})
+	p.Step(&raft.Read{Handle: second})
+	p.Depose(3)
+	p.LeadBriefly()
+
+	m := spy.Mismatch{
+		Mistake: "a leader that stepped down gave a read the wrong answers",
+		Had:     "the lead of term 1, and two open reads",
+		Got:     "a heartbeat of term 2. Then it won term 3, and stepped down again",
+		Rule:    "A leader that steps down answers each open read with Lost, and empties its list.",
+	}
+	for _, h := range []raft.Handle{first, second} {
+		want := raft.Lost
+		if p.Total().Answered(h, raft.NotLeader) { // this also lets the client try again
+			want = raft.NotLeader
+		}
+		p.ExpectAnswers(m, h, want)
+	}
+}
+
+func numbersRounds(r *lab.T) {
+	p := idleLeader(r, 3)
+	first := startRead(p, spy.Handle)
+	second := startRead(p, spy.Handle+1)
+	if first == nil || second == nil {
+		return // other tests report a leader without heartbeats
+	}
+
+	m := spy.Mismatch{
+		Mistake: "a leader did not keep the rounds of two reads apart",
+		Had:     "the lead of three servers",
+		Got:     "two reads, one after the other",
+		Rule:    "A leader adds 1 to its counter when a read arrives, and puts the counter into the Round of each AppendEntries. A reply confirms only the reads whose number is not greater than its Round.",
+	}
+	m.Require(second.Round > first.Round, "a higher Round in the AppendEntries after the second read", fmt.Sprintf("Round %d, and then Round %d", first.Round, second.Round))
+
+	p.Deliver(2, first)
+	m.Got += ", and the reply of S2 to the AppendEntries between them"
+	p.ExpectAnswers(m, spy.Handle, raft.Done)
+	p.ExpectAnswers(m, spy.Handle+1)
+}
+
+func repeatsRound(r *lab.T) {
+	const round = 7
+	for _, prevIndex := range []raft.Index{0, 3} {
+		p := spy.Fresh(r.Code.Raft)
+		out := p.DeliverAndWait(2, &raft.AppendEntries{Term: 1, PrevIndex: prevIndex, PrevTerm: raft.Term(min(prevIndex, 1)), Round: round})
+		m := spy.Mismatch{
+			Mistake: "a follower did not repeat the Round of a request",
+			Had:     "an empty log",
+			Got:     fmt.Sprintf("AppendEntries with PrevIndex %d and Round %d", prevIndex, round),
+			Rule:    "A follower copies Round into its reply, also if the consistency check fails.",
+		}
+		for _, reply := range spy.Sent[*raft.AppendEntriesReply](out, 2) {
+			m.Compare("a reply", spy.Is("Round", reply.Round, round))
+		}
+	}
+}
+
+func readsInState(r *lab.T) {
+	spy.NodeTwins{
+		Begin: func() *spy.Probe { return idleLeader(r, 3) },
+		Had:   "the lead of three servers",
+		One:   []raft.Event{&raft.Read{Handle: 1}},
+		Other: []raft.Event{&raft.Read{Handle: 2}},
+		Then:  []raft.Event{spy.From(3, &raft.AppendEntries{Term: 2})},
+	}.Check()
+}
+
+// roundInState gives one of two leaders a read that is confirmed at once, so that only its counter remains.
+func roundInState(r *lab.T) {
+	reply := startRead(idleLeader(r, 3), 1)
+	if reply == nil {
+		return // other tests report a leader without heartbeats
+	}
+	spy.NodeTwins{
+		Begin: func() *spy.Probe { return idleLeader(r, 3) },
+		Had:   "the lead of three servers",
+		One:   []raft.Event{&raft.Read{Handle: 1}, heartbeatTimeout, spy.From(2, reply)},
+		Other: []raft.Event{heartbeatTimeout},
+		Then:  []raft.Event{heartbeatTimeout},
+	}.Check()
+}

@@ -1,0 +1,148 @@
+package exam
+
+// The checks in this file have no points. They test all answers that a change gets.
+
+import (
+	"fmt"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+// changeTo returns a request for a configuration.
+func changeTo(h raft.Handle, config raft.Config) *raft.ChangeMembership {
+	return &raft.ChangeMembership{Handle: h, Voters: config.Voters, Learners: config.Learners}
+}
+
+// commitChange lets a leader of committedLeader append a configuration, and lets S2 and S3 acknowledge it.
+func commitChange(p *spy.Probe, h raft.Handle, config raft.Config) *spy.Effects {
+	before := p.Status().Last()
+	sent := p.Step(changeTo(h, config))
+	for _, follower := range ids(2, 3) {
+		p.Replicate(follower, before, sent, spy.UpTo(before+1))
+	}
+	p.Step(heartbeatTimeout) // a leader may count copies only now
+	return sent
+}
+
+// addsServerAgain adds an empty server whose ID the leader has known with a long log.
+func addsServerAgain(r *lab.T) {
+	p := committedLeader(r)
+	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
+	commitChange(p, spy.Handle+1, founders)
+
+	m := spy.Mismatch{
+		Mistake: "a leader did not send its log to a server that has joined again",
+		Had:     "added the learner S4, which acknowledged two entries, and then removed it",
+		Got:     "a request to add S4 again, and the replies of an S4 with an empty log",
+		Rule:    "Each server that a change adds gets a matchIndex of 0, and the index of the new entry as its nextIndex.",
+	}
+	sent := p.Step(changeTo(spy.Handle+2, withS4))
+	if first := p.NextRequest(4, sent); first != nil {
+		m.Require(first.PrevIndex >= 3, "a first AppendEntries with PrevIndex 3", fmt.Sprintf("PrevIndex %d", first.PrevIndex))
+	}
+	m.Require(p.Replicate(4, 0, sent, spy.UpTo(4)), "AppendEntries that bring S4 all four entries", "no such messages")
+}
+
+func endsChangeOnce(r *lab.T) {
+	m := spy.Mismatch{
+		Mistake: "an accepted change got the wrong answers",
+		Had:     "accepted a change that adds the learner S4",
+		Rule:    "An accepted change gets one second answer: Done when the commit index reaches its index, or Lost if the leader steps down first.",
+	}
+
+	p := committedLeader(r)
+	commitChange(p, spy.Handle, withS4)
+	p.Depose(2)
+	m.Got = "the acknowledgements of S2 and S3, and then a heartbeat of the next term"
+	p.ExpectAnswers(m, spy.Handle, raft.Accepted, raft.Done)
+
+	p = committedLeader(r)
+	request(p, withS4)
+	p.Depose(2)
+	p.Deliver(2, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 1, Entries: spy.Log(1, 1, 2)[2:], Commit: 3})
+	p.LeadBriefly()
+	m.Got = "the entries of the next leader, which commits the change. Then it won term 3, and stepped down again"
+	p.ExpectAnswers(m, spy.Handle, raft.Accepted, raft.Lost)
+}
+
+func changeInState(r *lab.T) {
+	spy.NodeTwins{
+		Begin: func() *spy.Probe { return committedLeader(r) },
+		Had:   "the lead of three servers",
+		One:   []raft.Event{changeTo(1, withS4)},
+		Other: []raft.Event{changeTo(2, withS4)},
+		Then:  []raft.Event{spy.From(2, &raft.AppendEntries{Term: 2})},
+	}.Check()
+}
+
+// expectFirstAnswer gives a leader a change, which must get one answer. Only Accepted may add an entry.
+func expectFirstAnswer(p *spy.Probe, m spy.Mismatch, config raft.Config, want raft.Outcome) {
+	last := p.Status().Last()
+	h := spy.Handle + raft.Handle(len(p.Total().Answers)) // no earlier request has it
+	p.Step(changeTo(h, config))
+
+	m.Mistake = "a leader mishandled a change"
+	m.Got = fmt.Sprintf("ChangeMembership with the voters %v and the learners %v", config.Voters, config.Learners)
+	p.ExpectAnswers(m, h, want)
+	if want == raft.Accepted {
+		last++
+	}
+	m.Compare("", spy.Is("the last index", p.Status().Last(), last))
+}
+
+const idleFounders = "the voters S1, S2 and S3, as a leader that has committed its whole log"
+
+func changesOneVoter(r *lab.T) {
+	m := spy.Mismatch{
+		Had:  idleFounders,
+		Rule: "A leader counts the voters that a request adds, and those that it removes. If the sum is more than 1, it answers Invalid, and appends nothing.",
+	}
+	p := committedLeader(r)
+	expectFirstAnswer(p, m, raft.Config{Voters: ids(1)}, raft.Invalid)
+	expectFirstAnswer(p, m, raft.Config{Voters: ids(1, 2)}, raft.Accepted)
+}
+
+func postponesChanges(r *lab.T) {
+	m := spy.Mismatch{
+		Had:  "the lead, but no committed entry of its term",
+		Rule: "A leader answers Busy, and appends nothing, until it has committed an entry of its term, and while its latest configuration is not committed.",
+	}
+	p := spy.Fresh(r.Code.Raft)
+	p.Elect()
+	expectFirstAnswer(p, m, withS4, raft.Busy)
+
+	p = committedLeader(r)
+	m.Had = idleFounders
+	expectFirstAnswer(p, m, withS4, raft.Accepted)
+	m.Had = "the lead, and a change that is not committed"
+	expectFirstAnswer(p, m, founders, raft.Busy)
+
+	p = committedLeader(r)
+	commitChange(p, spy.Handle, withS4)
+	m.Had = "the lead, and a committed change as its last entry"
+	expectFirstAnswer(p, m, founders, raft.Accepted)
+}
+
+func promotesLearners(r *lab.T) {
+	promoted := raft.Config{Voters: ids(1, 2, 3, 4)}
+	m := spy.Mismatch{
+		Had:  idleFounders,
+		Rule: "A new voter must be a learner, or the answer is Invalid. While its matchIndex is below the commit index, the answer is Busy.",
+	}
+	p := committedLeader(r)
+	expectFirstAnswer(p, m, promoted, raft.Invalid)
+
+	p = committedLeader(r)
+	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
+	m.Had = "the lead, and the learner S4, which has acknowledged all entries"
+	expectFirstAnswer(p, m, promoted, raft.Accepted)
+
+	p = committedLeader(r)
+	p.Replicate(4, 0, commitChange(p, spy.Handle, withS4), spy.UpTo(2))
+	p.Replicate(2, 2, p.Step(spy.Commands(spy.Handle-1)), spy.UpTo(3))
+	p.Step(heartbeatTimeout) // a leader may count copies only now
+	m.Had = "the lead, and the learner S4, which lacks the last committed entry"
+	expectFirstAnswer(p, m, promoted, raft.Busy)
+}

@@ -1,0 +1,152 @@
+package exam
+
+// The checks in this file have no points. They test which servers count, and which may start an election.
+
+import (
+	"fmt"
+
+	"raftarium/raft"
+	"raftarium/tests/exercises/internal/spy"
+	"raftarium/tests/exercises/lab"
+)
+
+var (
+	electionTimeout  = &raft.TimerFired{Key: raft.TimerElection}
+	heartbeatTimeout = &raft.TimerFired{Key: raft.TimerHeartbeat}
+	withoutS1        = raft.Config{Voters: ids(2, 3)}
+)
+
+// configLog returns a no-op and the entries of some configurations, all of term 1.
+func configLog(configs ...raft.Config) []raft.Entry {
+	log := spy.Log(1)
+	for _, config := range configs {
+		log = append(log, raft.Entry{Index: raft.Index(len(log) + 1), Term: 1, Kind: raft.EntryConfig, Data: config.AppendTo(nil)})
+	}
+	return log
+}
+
+func searchesConfig(r *lab.T) {
+	withS5 := raft.Config{Voters: ids(1, 2, 3), Learners: ids(4, 5)}
+	log := append(configLog(withS4, withS5), raft.Entry{Index: 4, Term: 1, Kind: raft.EntryNoOp})
+	p := spy.Started(r.Code.Raft, raft.Start{ID: 1, Servers: founders.Voters, State: raft.HardState{Term: 1}, Log: log})
+	expectConfig(p, withS5, 3, spy.Mismatch{Had: "crashed", Got: "Start with four entries, of which the second adds the learner S4, and the third S5"})
+
+	p.Deliver(3, &raft.AppendEntries{Term: 2, PrevIndex: 2, PrevTerm: 1, Entries: spy.Log(1, 1, 2)[2:]})
+	expectConfig(p, withS4, 2, spy.Mismatch{Had: "entries at the indices 2 and 3 that add the learners S4 and S5", Got: "another entry for index 3"})
+
+	expectConfig(spy.Joining(r.Code.Raft), founders, 0, spy.Mismatch{Had: "no state yet", Got: "Start as S4, with the servers S1, S2 and S3"})
+}
+
+// ignoresLearners lets first the learner and then one voter agree to an election, an entry and a read.
+func ignoresLearners(r *lab.T) {
+	m := spy.Mismatch{
+		Mistake: "a server did not count exactly the voters",
+		Had:     "the voters S1, S2 and S3, and the learner S4",
+		Rule:    "Votes, commits and reads each need a majority of the voters, here two of three. A learner does not count.",
+	}
+	p := followerIn(r, withS4)
+	p.Step(electionTimeout)
+	vote := &raft.RequestVoteReply{Term: p.Status().Term, Granted: true}
+	sent := p.Deliver(2, vote)
+	m.Got = "an election timeout, and the vote of S2"
+	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Leader))
+
+	for _, c := range []struct {
+		follower raft.ID
+		commit   raft.Index
+	}{{4, 2}, {2, 3}} {
+		p.Replicate(c.follower, 2, sent, spy.UpTo(3))
+		p.Step(heartbeatTimeout) // a leader may count copies only now
+		m.Got = fmt.Sprintf("the lead, and the acknowledgement of S%d for its no-op at index 3", c.follower)
+		m.Compare("", spy.Is("the commit index", p.Status().Commit, c.commit))
+	}
+
+	request := p.NextRequest(2, p.Step(&raft.Read{Handle: spy.Handle}))
+	if request == nil {
+		return // other tests report a leader without heartbeats
+	}
+	p.Deliver(4, spy.Reply(request, 3))
+	m.Got = "a Read, and the reply of S4"
+	p.ExpectAnswers(m, spy.Handle)
+	p.Deliver(2, spy.Reply(request, 3))
+	m.Got = "a Read, and the replies of S4 and S2"
+	p.ExpectAnswers(m, spy.Handle, raft.Done)
+}
+
+func ignoresOwnCopy(r *lab.T) {
+	p := committedLeader(r)
+	p.Replicate(2, 1, request(p, withoutS1), spy.UpTo(2))
+	p.Step(heartbeatTimeout) // a leader may count copies only now
+	m := spy.Mismatch{
+		Mistake: "a leader that removes itself did not wait for a majority of the voters",
+		Had:     "appended a configuration with the voters S2 and S3 at index 2, as the leader S1",
+		Got:     "the acknowledgement of S2 only",
+		Rule:    "A leader that is no voter goes on leading until that change is committed, but its own copy does not count.",
+	}
+	m.Compare("", spy.Is("the commit index", p.Status().Commit, 1), spy.Is("st.Role", p.Status().Role, raft.Leader))
+}
+
+// expectNoElection fires the election timer of a server that must not start an election.
+func expectNoElection(p *spy.Probe, m spy.Mismatch) {
+	term := p.Status().Term
+	if !p.Runs(raft.TimerElection) {
+		return
+	}
+	p.Step(electionTimeout)
+	m.Mistake = "a server that is no voter mishandled its election timer"
+	m.Got = "TimerFired for TimerElection"
+	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Follower), spy.Is("st.Term", p.Status().Term, term))
+	m.Require(p.Runs(raft.TimerElection), "a running TimerElection", "no such timer")
+}
+
+// newLearner returns S4, which has got the entry that adds it.
+func newLearner(r *lab.T, commit raft.Index) *spy.Probe {
+	p := spy.Joining(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: configLog(withS4), Commit: commit})
+	return p
+}
+
+func onlyVotersStand(r *lab.T) {
+	const rule = "A server that is no voter starts no election. When its timer fires, it only sets the timer again."
+	expectNoElection(spy.Joining(r.Code.Raft), spy.Mismatch{Had: "just started as S4, with the servers S1, S2 and S3", Rule: rule})
+	expectNoElection(newLearner(r, 2), spy.Mismatch{Had: "a configuration in which it is a learner", Rule: rule})
+}
+
+func learnerKeepsLeader(r *lab.T) {
+	m := spy.Mismatch{
+		Mistake: "a learner forgot its leader",
+		Had:     "an empty log, as S4",
+		Got:     "AppendEntries of S2 with a committed configuration in which it is a learner",
+		Rule:    "Only a leader steps down when it is no voter. A follower records the sender of each AppendEntries as its leader.",
+	}
+	m.Compare("", spy.Is("st.Leader", newLearner(r, 2).Status().Leader, 2))
+}
+
+func standsUntilRemoved(r *lab.T) {
+	const rule = "A server that is no voter may start an election only if its latest configuration is not committed, and if it is a voter in the one before. Its own vote does not count."
+	expectNoElection(followerIn(r, withoutS1), spy.Mismatch{Had: "a committed configuration that removes it", Rule: rule})
+	expectNoElection(newLearner(r, 1), spy.Mismatch{Had: "a configuration that adds it as a learner, and is not committed", Rule: rule})
+
+	p := spy.Fresh(r.Code.Raft)
+	p.Deliver(2, &raft.AppendEntries{Term: 1, Entries: configLog(withoutS1), Commit: 1})
+	p.Step(electionTimeout)
+	p.Deliver(2, &raft.RequestVoteReply{Term: p.Status().Term, Granted: true})
+	m := spy.Mismatch{
+		Mistake: "a removed server did not run a correct election",
+		Had:     "a configuration with the voters S2 and S3 that removes it, and is not committed",
+		Got:     "an election timeout, and the vote of S2 only",
+		Rule:    rule,
+	}
+	m.Compare("", spy.Is("st.Role", p.Status().Role, raft.Candidate))
+}
+
+// startsFromSnapshot accepts the index of the snapshot too, because that also marks the configuration as committed.
+func startsFromSnapshot(r *lab.T) {
+	const last = 5
+	p := spy.Restarted(r.Code.Raft, raft.HardState{Term: 1}, &raft.Snapshot{Index: last, Term: 1, Config: withS4, Data: []byte("state")})
+	var index raft.Index
+	if p.Status().ConfigIndex == last {
+		index = last
+	}
+	expectConfig(p, withS4, index, spy.Mismatch{Had: "crashed", Got: "Start with a snapshot whose configuration has the learner S4, and no entries"})
+}
