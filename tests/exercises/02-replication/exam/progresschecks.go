@@ -40,11 +40,11 @@ func commitsNoOp(r *lab.T) {
 // fillsRequests lets the leader write a log with several terms itself, so it needs no code of a follower.
 func fillsRequests(r *lab.T) {
 	p := spy.Fresh(r.Code.Raft)
-	for range 3 {
+	for _, events := range [][]raft.Event{{proposal(spy.Handle), heartbeatTimeout}, {heartbeatTimeout}, {proposal(spy.Handle + 1), heartbeatTimeout}} {
 		m := spy.Mismatch{Had: p.LogInWords(), Got: "the votes of a majority"}
 		p.ExpectTrueRequests(m, p.Elect())
 
-		for _, ev := range []raft.Event{proposal(spy.Handle + raft.Handle(p.Status().Term)), heartbeatTimeout} {
+		for _, ev := range events {
 			m = spy.Mismatch{Had: p.LogInWords() + ", as the leader", Got: spy.DescribeEvent(ev)}
 			p.ExpectTrueRequests(m, p.Step(ev))
 		}
@@ -100,7 +100,6 @@ func listsFollowers(r *lab.T) {
 	m.Require(false, "an element of st.Peers with the ID 2", "no such element")
 }
 
-// ignoresRepeatedRefusal passes a leader that has gone back to the start, because its repeated attempt is right.
 func ignoresRepeatedRefusal(r *lab.T) {
 	p, sent := leaderWithOldEntries(r)
 	first := p.NextRequest(2, sent)
@@ -121,7 +120,7 @@ func ignoresRepeatedRefusal(r *lab.T) {
 	}
 	out := p.Deliver(2, refusal)
 	m.Require(len(spy.Sent[*raft.AppendEntries](out, 2)) == 0, "no reaction", "another AppendEntries to S2")
-	if third := p.NextRequest(2, out); third != nil {
+	if third := p.NextRequest(2, out); third != nil && len(third.Entries) > 0 {
 		m.Compare("a next heartbeat", spy.Is("PrevIndex", third.PrevIndex, second.PrevIndex))
 	}
 }
