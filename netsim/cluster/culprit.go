@@ -91,5 +91,5 @@ func belowZeroHint(recovered any) string {
 	if !ok || !strings.Contains(err.Error(), "out of range") || !strings.Contains(err.Error(), nearMaxUint64) {
 		return ""
 	}
-	return ". That is an index below 0, shown as an unsigned number: does an entry lack its Index, has nextIndex fallen to 0, or is 1 subtracted from an index that is 0?"
+	return ". That is an index below 0, shown as an unsigned number, such as the result of 0 minus 1"
 }

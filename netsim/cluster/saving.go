@@ -116,9 +116,16 @@ func (w *World) makeDurable(s *server, seq raft.SaveSeq) {
 func (w *World) reportSaved(s *server) {
 	s.reportedSave = s.durable
 	w.releaseEffects(s)
-	if s.up {
-		w.evSaved.Seq = s.reportedSave
-		w.driveRaft(s, &w.evSaved)
+	if !s.up {
+		return
+	}
+
+	earlierSave := s.lastSave
+	earlierLog := s.lastLog
+	w.evSaved.Seq = s.reportedSave
+	w.driveRaft(s, &w.evSaved)
+	if s.lastSave > earlierSave && s.lastLog <= earlierLog && s.up {
+		w.limitSaveLoop(s)
 	}
 }
 
