@@ -134,12 +134,11 @@ func Folder(name string) string {
 		return ""
 	}
 	for {
-		if filepath.Base(dir) == name {
-			return dir
-		}
-		for _, below := range []string{name, filepath.Join("tests", "exercises", name)} {
-			if info, err := os.Stat(filepath.Join(dir, below)); err == nil && info.IsDir() {
-				return filepath.Join(dir, below)
+		// The root of a course comes first, because it may have the name of an exercise, or a folder of that name.
+		places := []string{filepath.Join(dir, "tests", "exercises", name), dir, filepath.Join(dir, name)}
+		for _, place := range places {
+			if info, err := os.Stat(place); err == nil && info.IsDir() && filepath.Base(place) == name {
+				return place
 			}
 		}
 		up := filepath.Dir(dir)

@@ -50,3 +50,19 @@ func TestBuiltFilesAreThoseThatTheGoCommandBuilds(t *testing.T) {
 		}
 	}
 }
+
+func TestFolderFindsTheExerciseInACourseOfTheSameName(t *testing.T) {
+	root := filepath.Join(t.TempDir(), "finale")
+	want := filepath.Join(root, "tests", "exercises", "finale")
+	for _, dir := range []string{want, filepath.Join(root, "docs")} {
+		if err := os.MkdirAll(dir, 0o777); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, dir := range []string{root, want, filepath.Join(root, "docs"), filepath.Dir(want)} {
+		t.Chdir(dir)
+		if got := lab.Folder("finale"); got != want {
+			t.Errorf("in %s, got %s, want %s", dir, got, want)
+		}
+	}
+}

@@ -24,6 +24,9 @@ type Disk struct {
 	path   string
 }
 
+// ErrDamaged means that the file has lost a Save. After any other error of [OpenDisk], the file is as it was.
+var ErrDamaged = errors.New("damaged, so this server may have forgotten a vote or an entry")
+
 // OpenDisk reads the file in a server's folder, or creates it. Only one process may use the folder.
 func OpenDisk(folder string) (*Disk, error) {
 	if err := makeFolder(folder); err != nil {
@@ -55,7 +58,7 @@ func (d *Disk) read() error {
 		case i > 0 && i == len(lines)-1:
 			d.CutOff = true
 		default:
-			return fmt.Errorf("line %d of %s is damaged, so this server may have forgotten a vote or an entry", i+1, d.path)
+			return fmt.Errorf("line %d of %s is %w", i+1, d.path, ErrDamaged)
 		}
 	}
 	return nil

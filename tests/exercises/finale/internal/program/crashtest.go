@@ -35,7 +35,7 @@ and restarts first the leader, and then all servers. It also loses the first
 effect exactly once.
 
 It takes about ten seconds. It uses a temporary folder and free ports, so it does
-not disturb a cluster of your own.
+not disturb a cluster of your own. On a slow disk, it makes all timers longer.
 
 The exit status is 0 if the cluster passes, 1 if not, and 2 for invalid arguments.`,
 		Args:              takesArguments(),
@@ -54,6 +54,7 @@ type crashTest struct {
 	out   io.Writer
 
 	cluster driver.Cluster
+	stretch int                  // the factor for all timers
 	servers map[raft.ID]*process // the running ones
 	clients workload
 	fail    context.CancelCauseFunc // ends the test with an error
@@ -88,11 +89,20 @@ func (t *crashTest) run(interrupt context.Context) (err error) {
 }
 
 func (t *crashTest) begin(ctx context.Context) error {
+	sync, err := measureSync(t.cluster.Folder)
+	if err != nil {
+		return fmt.Errorf("cannot write to the disk: %w", err)
+	}
+	t.stretch = stretchFor(sync)
+	if t.stretch > 1 {
+		fmt.Fprintf(t.out, "Your disk is slow: an fsync takes %v. So all timers run %d times as long in this test.\n", sync.Round(time.Millisecond), t.stretch)
+	}
+
 	fmt.Fprintf(t.out, "Starting %d servers, and %d clients that append.\n", len(driver.Servers), testClients)
 	if err := t.start(driver.Servers...); err != nil {
 		return err
 	}
-	t.clients.start(ctx, t.cluster, t.code.Client, t.fail)
+	t.clients.start(ctx, t.cluster, stretched(t.code, t.stretch).Client, t.fail)
 	return t.letClientsWork(ctx)
 }
 
@@ -155,7 +165,7 @@ func (t *crashTest) report(format string, args ...any) {
 
 func (t *crashTest) start(servers ...raft.ID) error {
 	for _, id := range servers {
-		p, err := startProcess(t.cluster, id, t.fail)
+		p, err := startProcess(t.cluster, id, t.stretch, t.fail)
 		if err != nil {
 			return fmt.Errorf("cannot start %v: %w", id, err)
 		}
@@ -212,7 +222,8 @@ func (t *crashTest) await(ctx context.Context, problem string, holds func() bool
 	deadline := time.Now().Add(waitLimit)
 	for !holds() {
 		if time.Now().After(deadline) {
-			return fmt.Errorf("after %v, %s:\n%v", waitLimit, problem, askAll(ctx, t.cluster))
+			sync, _ := measureSync(t.cluster.Folder) // the disk may have become slow; the report is complete without it
+			return fmt.Errorf("after %v, %s:\n%v%s", waitLimit, problem, askAll(ctx, t.cluster), slowDiskAdvice(sync))
 		}
 		if err := sleep(ctx, pollInterval); err != nil {
 			return err

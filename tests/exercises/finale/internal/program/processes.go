@@ -23,12 +23,12 @@ type process struct {
 }
 
 // startProcess runs this program as a server. It calls failed if the server ends without being killed.
-func startProcess(c driver.Cluster, id raft.ID, failed func(error)) (*process, error) {
+func startProcess(c driver.Cluster, id raft.ID, stretch int, failed func(error)) (*process, error) {
 	self, err := os.Executable()
 	if err != nil {
 		return nil, err
 	}
-	args := []string{"server", id.String(), "--data", c.Folder}
+	args := []string{"server", id.String(), "--data", c.Folder, fmt.Sprintf("--%s=%d", testStretchFlag, stretch)}
 	for _, port := range c.Ports {
 		args = append(args, fmt.Sprintf("--%s=%d", testPortsFlag, port))
 	}

@@ -1,0 +1,47 @@
+package program
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"raftarium/kv"
+	"raftarium/raft"
+)
+
+func TestTimersOutlastTheWritesOfASlowDisk(t *testing.T) {
+	for sync := time.Duration(0); sync <= 250*time.Millisecond; sync += 5 * time.Millisecond {
+		code := stretched(codeWith(""), stretchFor(sync))
+		var ofNode raft.Effects
+		code.Raft.New().Step(&raft.Start{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: raft.DefaultTiming}, &ofNode)
+		var ofClient kv.ClientEffects
+		client := code.Client.New()
+		client.Step(&kv.ClientStart{ID: 1, Servers: []raft.ID{1, 2, 3}, Timing: kv.DefaultClientTiming}, &ofClient)
+		client.Step(&kv.Invoke{Op: kv.Op{Kind: kv.Get, Key: "x"}}, &ofClient)
+
+		if timeout := min(ofNode.Timers[0].Min, ofClient.Timers[0].Min); timeout < 6*sync {
+			t.Errorf("with an fsync of %v, got a timeout of %v, want at least six times as long", sync, timeout)
+		}
+		isSlow := sync >= slowSync
+		if advice := slowDiskAdvice(sync); strings.Contains(advice, "fsync") != isSlow || (stretchFor(sync) > 1) != isSlow {
+			t.Errorf("with an fsync of %v, got the factor %d and the advice %q", sync, stretchFor(sync), advice)
+		}
+	}
+}
+
+func TestOnlyDamagedDataIsToBeDeleted(t *testing.T) {
+	c := temporaryCluster(t)
+	file := filepath.Join(c.Folder, "s1", "saves.txt")
+	if err := os.MkdirAll(file+".new", 0o777); err != nil { // like a full disk, it keeps the server from writing
+		t.Fatal(err)
+	}
+	wantError(t, serve(t.Context(), codeWith(""), c, 1, io.Discard), "(?s)s1 cannot start.*delete none of it")
+
+	if err := os.WriteFile(file, []byte("garbage\n"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	wantError(t, serve(t.Context(), codeWith(""), c, 1, io.Discard), "(?s)line 1 of .* is damaged.*stop them and delete")
+}
