@@ -21,8 +21,12 @@ func TestChangedPlacesHaveTheLinesOfThePresentFile(t *testing.T) {
 		{lines("a b c"), lines("_ a x _ y b c z"), "n.go:3-5, n.go:8"},
 		{lines("a b c"), lines("_ a c"), "n.go:2 (lines removed below it)"},
 		{lines("a b c"), lines("a b"), "n.go:2 (lines removed below it)"},
-		{lines("a b c"), lines("c"), "n.go (lines removed at its top)"},
-		{lines("a"), "", "n.go (lines removed at its top)"},
+		{lines("a b c"), lines("c"), "n.go:1 (lines removed above it)"},
+		{lines("a"), "", "n.go (removed)"},
+		{lines("a b c"), lines("a //b b //c c"), ""},
+		{lines("a b c d"), lines("b c d a"), "n.go:4 (only moved)"},
+		{lines("a b c d"), lines("b c d a x"), "n.go:5, n.go:4 (only moved)"},
+		{lines("a b c d"), lines("a b c d a"), "n.go:5"},
 		{lines("a b"), "a\n++ new\n@@ -7,1 +9,1 @@\nb\n", "n.go:2-3"},
 	} {
 		got := strings.Join(changedPlaces(version{"n.go": c.before}, version{"n.go": c.now}), ", ")
@@ -68,6 +72,34 @@ func TestChangesCoverExactlyTheNewLines(t *testing.T) {
 		}
 		if !slices.Equal(got, want) {
 			t.Fatalf("seed %d: got the new lines %v, want %v", seed, got, want)
+		}
+	}
+}
+
+func TestMovedDeclarationsHaveNotChanged(t *testing.T) {
+	const header = "package main\n\nimport (\n\t\"fmt\"\n)\n"
+	for seed := range uint64(200) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		var functions []string
+		before := version{"node.go": header}
+		for i := range 2 + random.IntN(10) {
+			function := fmt.Sprintf("\n// f%d has a comment.\nfunc (n *node) f%[1]d() {\n\tif n.done {\n\t\treturn\n\t}\n\tn.count += %[1]d\n}\n", i)
+			functions = append(functions, function)
+			before["node.go"] += function
+		}
+
+		now := version{"node.go": header, "election.go": header}
+		want := ""
+		for position, i := range random.Perm(len(functions)) {
+			file := []string{"node.go", "election.go"}[random.IntN(2)]
+			now[file] += functions[i]
+			if position == 1 {
+				now[file] = strings.TrimSuffix(now[file], "}\n") + "\tn.mistake()\n}\n"
+				want = fmt.Sprintf("%s:%d", file, strings.Count(now[file], "\n")-1)
+			}
+		}
+		if got := changedPlaces(before, now); !slices.Equal(got, []string{want}) {
+			t.Fatalf("seed %d: got %q, want only %s", seed, got, want)
 		}
 	}
 }

@@ -52,6 +52,9 @@ func (files version) isSkeleton(exercise string) bool {
 type furthest struct {
 	Done  int     `json:"done"` // the number of finished steps
 	Files version `json:"files"`
+	// Began is the version with which the student began the following step: the first one that finished Done
+	// steps, or the one that `start` has written. It may be nil.
+	Began version `json:"began,omitempty"`
 }
 
 // furthestFile returns the name of the file for the exercise in dir, or "" if the user has no cache.
@@ -89,34 +92,82 @@ func (f furthest) save(dir string) {
 
 func forgetFurthest(dir string) { _ = os.Remove(furthestFile(dir)) }
 
-// regression describes the changes that have broken a finished step.
+// rememberStart remembers the files that `start` has just written into a folder.
+func rememberStart(dir string) {
+	forgetFurthest(dir)
+	if files := readVersion(dir); len(files) > 0 {
+		furthest{Files: files, Began: files}.save(dir)
+	}
+}
+
+// regression describes the changes since a version that had finished some steps.
 type regression struct {
 	finished int      // the number of steps that were done before
 	changes  []string // the places of the changes since then; there is at least one
 }
 
-// compareWithFurthest returns the regression that a verdict on the files shows, or nil. If they got as far as
-// any earlier version, it remembers them.
-func (s *stepper) compareWithFurthest(files version, v *verdict) *regression {
+// compareWithFurthest adds the changes that may explain a failure to the verdict on some files. If they got as
+// far as any earlier version, it remembers them.
+func (s *stepper) compareWithFurthest(files version, v *verdict) {
 	hasMemory := len(files) > 0 && len(s.ladder.Steps) > 0 && submission() == ""
 	if !hasMemory {
-		return nil
+		return
 	}
 	if files.isSkeleton(s.exercise.Name) {
-		forgetFurthest(s.dir)
-		return nil
+		furthest{Files: files, Began: files}.save(s.dir)
+		return
 	}
 
 	done := s.stepsDone(v)
 	before := loadFurthest(s.dir, len(s.ladder.Steps))
 	if done < before.Done {
 		// The same lines can finish fewer steps, if they are not deterministic or the tests have changed.
-		if changes := changedPlaces(before.Files, files); len(changes) > 0 {
-			return &regression{finished: before.Done, changes: changes}
+		changes := changesSince(before.Done, before.Files, files)
+		if changes != nil && !files.goesBackFrom(before.Files) {
+			v.regression = changes
+			return
 		}
+		before = furthest{Done: done}
+	}
+
+	// The work on a step can also break a rule of an earlier exercise, which has no step in the count.
+	inFirstCluster := done == 0 && v.failure != nil && v.failure.Scenario != ""
+	if before.Began != nil && (v.cause != nil || inFirstCluster) {
+		v.newWork = changesSince(before.Done, before.Began, files)
+		return
+	}
+
+	now := furthest{Done: done, Files: files, Began: before.Began}
+	if done > before.Done {
+		now.Began = files
 	}
 	if s.only == 0 { // a single step says nothing about those before it
-		furthest{Done: done, Files: files}.save(s.dir)
+		now.save(s.dir)
 	}
-	return nil
+}
+
+// changesSince returns nil if the code has not changed.
+func changesSince(finished int, before, now version) *regression {
+	changes := changedPlaces(before, now)
+	if len(changes) == 0 {
+		return nil
+	}
+	return &regression{finished: finished, changes: changes}
+}
+
+// goesBackFrom reports whether the student has returned to an older version, or has begun the exercise again.
+// The files then lack the work of whole steps, which no slip removes.
+func (files version) goesBackFrom(before version) bool {
+	const minLines, minShare = 5, 0.15
+	had, lost := 0, 0
+	for name := range before {
+		if before[name] != files[name] { // the Raft below a service would outweigh the files of the exercise
+			had += len(codeLines(name, before[name]))
+		}
+		lost += len(codeLines(name, before[name]))
+	}
+	for name, text := range files {
+		lost -= len(codeLines(name, text))
+	}
+	return lost >= minLines && float64(lost) >= minShare*float64(had)
 }

@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"raftarium/tests/exercises/internal/ladder"
@@ -35,7 +36,8 @@ func (l *learner) next(text string, done int, want string) {
 		v.failure = &lab.Result{Name: l.ladder.TestsOf(done + 1)[0]}
 	}
 	got := ""
-	if r := l.compareWithFurthest(version{"node.go": text}, v); r != nil {
+	l.compareWithFurthest(version{"node.go": text}, v)
+	if r := v.regression; r != nil {
 		got = fmt.Sprint(r.finished, r.changes)
 	}
 	if got != want {
@@ -114,4 +116,44 @@ func TestAnExerciseIsTheSkeletonUntilOneOfItsFilesIsWritten(t *testing.T) {
 			t.Errorf("%s is still the skeleton with another %s", exercise, file)
 		}
 	}
+}
+
+func TestABrokenEarlierExerciseNamesTheChangesSinceTheStepBegan(t *testing.T) {
+	l := newLearner(t)
+	if err := start(l.exercise, beginOptions{}, io.Discard); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		added, failed string
+		cause         *lab.Result
+		want          string
+	}{
+		{"a", "direct", nil, "<nil>"},
+		{"a b", "early", &lab.Result{Name: "ex1-votes"}, "&{0 [node.go:4-5]}"},
+		{"a b c", "early", &lab.Result{Name: "ex1-votes"}, "&{0 [node.go:4-6]}"},
+		{"a b c", "late", nil, "<nil>"},
+		{"a b c d", "late", nil, "<nil>"},
+		{"a b c d e", "late", &lab.Result{Name: "ex1-votes"}, "&{1 [node.go:7-8]}"},
+	} {
+		v := &verdict{failure: &lab.Result{Name: c.failed}, cause: c.cause}
+		l.compareWithFurthest(version{"node.go": ownRaft + lines(c.added)}, v)
+		if got := fmt.Sprint(v.newWork); got != c.want || v.regression != nil {
+			t.Errorf("with the lines %s, got the new work %s and the regression %v, want %s and none", c.added, got, v.regression, c.want)
+		}
+	}
+}
+
+func TestBeginningAgainIsNoBreak(t *testing.T) {
+	numbered := func(count int) string {
+		var text strings.Builder
+		for i := range count {
+			fmt.Fprintln(&text, "line", i)
+		}
+		return text.String()
+	}
+	l := newLearner(t)
+	l.next(numbered(400), 2, "")
+	l.next(numbered(385), 1, "2 [node.go:385 (lines removed below it)]")
+	l.next(numbered(300), 1, "")
+	l.next(numbered(300)+lines("a"), 0, "1 [node.go:301]")
 }

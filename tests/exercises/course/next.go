@@ -39,6 +39,9 @@ type verdict struct {
 	prints  string      // the text about the prints of the reported test, or ""
 	// regression is nil unless an earlier version of the code has finished the step of the failure.
 	regression *regression
+	// newWork has the changes since the student began the step of the failure. It is nil unless they may have
+	// broken the code of an earlier exercise.
+	newWork *regression
 	studentCode
 }
 
@@ -141,7 +144,7 @@ func (s *stepper) once(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	v.regression = s.compareWithFurthest(files, v)
+	s.compareWithFurthest(files, v)
 	s.print(v)
 	if v.failure != nil || v.refused != "" {
 		return bare.Status(1)

@@ -124,13 +124,13 @@ func start(e *lab.Exercise, o beginOptions, w io.Writer) error {
 
 // writeFiles writes the files with which an exercise begins into its folder, and reports them.
 func writeFiles(to string, files map[string][]byte, w io.Writer) error {
-	forgetFurthest(to)
 	names := slices.Sorted(maps.Keys(files))
 	for _, name := range names {
 		if err := os.WriteFile(filepath.Join(to, name), files[name], 0o666); err != nil {
 			return err
 		}
 	}
+	rememberStart(to)
 	fmt.Fprintf(w, "%s has %s now\n", to, strings.Join(names, ", "))
 	return nil
 }

@@ -73,7 +73,7 @@ func (w *watcher) round(ctx context.Context) {
 		return
 	}
 
-	v.regression = w.compareWithFurthest(files, v)
+	w.compareWithFurthest(files, v)
 	w.printFinished(v)
 	w.step = ""
 	if v.failure == nil {
@@ -85,9 +85,8 @@ func (w *watcher) round(ctx context.Context) {
 	if rung, hasStep := w.ladder.Rung(v.failure.Name); hasStep {
 		w.step = w.describe(rung.Step) + "\n"
 	}
-	w.printProgress(v) // only this may leave a low screen
 	reports := lab.ReportForms(w.out, v.reported())
-	fmt.Fprint(w.out, terminal.page(w.introduceFailure(v), reports, v.graderWarning(w.out)))
+	fmt.Fprint(w.out, terminal.page(w.progressLine(v)+w.introduceFailure(v), reports, v.graderWarning(w.out)))
 }
 
 func (w *watcher) buildAndRun(ctx context.Context) (*verdict, error) {
