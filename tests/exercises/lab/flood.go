@@ -70,13 +70,11 @@ func (t *traffic) count(rec *netsim.Record) {
 	case t.flood != nil:
 	case t.ofClients > floodMessages:
 		t.flood = fmt.Errorf("at %v, the clients flood the network: more than %d requests and replies arrive within %v. "+
-			"Does a client send a new request for every refusal? The network duplicates messages, so the requests then multiply. "+
-			"Retry only once for each try: after a refusal, set the timer to Timing.Backoff, and send when it fires",
+			"The network duplicates messages, so they multiply unless a client retries at most once for each try",
 			at, floodMessages, floodInterval)
 	case t.amongServers > floodMessages:
 		t.flood = fmt.Errorf("at %v, the servers flood the network: more than %d messages arrive within %v, most often %v to %v. "+
-			"Does a leader send again for every reply? With duplicates or several followers, the messages then multiply. "+
-			"Ignore a reply that does not answer the latest attempt",
+			"The network duplicates messages, so they multiply unless a server ignores a reply that brings no news",
 			at, floodMessages, floodInterval, t.commonest.kind, t.commonest.to)
 	}
 }

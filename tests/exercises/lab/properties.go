@@ -26,5 +26,5 @@ var meanings = map[check.Property]string{
 	check.LogMatching:        "Log matching means that two logs with the same index and term are equal up to there",
 	check.LeaderCompleteness: "Leader completeness means that each new leader has all committed entries",
 	check.StateMachineSafety: "State machine safety means that all servers apply the same entries, in the same order",
-	check.AckDurable:         "A vote or an entry must be on the disk before anyone relies on it",
+	check.AckDurable:         "This guarantee means that a server has all entries that it acknowledges, exactly as the leader has them, and that no crash loses them or its vote",
 }

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -148,7 +149,7 @@ func tooSlow(limit time.Duration, samples []string) line {
 	reason := fmt.Sprintf("it did not come to an end within %v", limit)
 	printing := slices.DeleteFunc(slices.Clone(samples), func(s string) bool { return !printingInStep.MatchString(s) })
 	if 2*len(printing) <= len(samples) {
-		return line{Limit: timeLimit, Dies: reason + ": does a Step loop, or block, for ever?" + lastSeen(samples)}
+		return line{Limit: timeLimit, Dies: reason + "." + cmp.Or(lastSeen(samples), " None of your functions was running when the time ran out")}
 	}
 	reason += ", and was busy with prints or the formatting of text: remove them, or end the loop around them."
 	return line{Limit: timeLimit, Printing: true, Dies: reason + lastSeen(printing[:1])} // one sample gives the line of the print

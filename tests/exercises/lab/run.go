@@ -138,7 +138,7 @@ func (r *Run) noLeader(v *check.Violation) string {
 	if v.Property != check.ElectionSafety || !s.Up || s.Raft.Role == raft.Leader || !r.sentAppendEntries(v.Event) {
 		return ""
 	}
-	return fmt.Sprintf(". It is a %v: does its heartbeat timer run on after it led, and does TimerFired look at the role?", s.Raft.Role)
+	return fmt.Sprintf(". It is a %v, and only a leader sends AppendEntries", s.Raft.Role)
 }
 
 // sentAppendEntries reports whether an AppendEntries that was sent during an event is in flight.

@@ -43,12 +43,11 @@ func unsound(kind Symptom, format string, args ...any) error {
 
 // Explanations of the usual causes, for students.
 const (
-	breaksRuns = "A machine must produce the same effects for the same events. Common mistakes: " +
-		"ranging over a map (its order changes), reading a clock (time.Now), drawing random numbers, " +
-		"starting goroutines, and package variables that machines share"
-	breaksClones = "A clone must behave the same and share nothing that either will write. Common mistakes: " +
-		"a slice or map that is copied by assignment (use slices.Clone and maps.Clone), a slice with spare capacity " +
-		"to which both append (use slices.Clip), pointers, package variables, and fields that Clone forgets"
+	breaksRuns = "A machine must produce the same effects for the same events. So its effects depend on nothing else: " +
+		"not on the order of a map, a clock (time.Now), random numbers, goroutines or package variables"
+	breaksClones = "A clone must behave the same and share nothing that either will write. So Clone copies each field, " +
+		"with slices.Clone or maps.Clone if a step writes to its elements, and with slices.Clip if a step appends to it. " +
+		"All machines share package variables, so these must not change"
 )
 
 // Sound returns the test of the machine contract. Two runs with the same seed must be equal. A

@@ -42,6 +42,19 @@ func (f frame) packagePath() string {
 	return name[:folderEnd] + base
 }
 
+// ofMachine reports whether the function may be the student's. The hunt, the checkers and the tests are not.
+func (f frame) ofMachine() bool {
+	if !cluster.OfMachine(f.function) || f.function == "main.main" {
+		return false
+	}
+	path, inModule := strings.CutPrefix(f.packagePath(), module+"/")
+	isHarness := func(folder string) bool { return strings.HasPrefix(path, folder) }
+	return !inModule || !(slices.ContainsFunc(harnessFolders, isHarness) || strings.HasSuffix(path, "/exam"))
+}
+
+// harnessFolders have the packages that run and judge the machines.
+var harnessFolders = []string{"netsim/", "cmd/", "internal/", "tests/internal/", "tests/suite", "tests/exercises/internal/", "tests/exercises/course"}
+
 // lastSeen returns a sentence with the place in a machine at which a test is stuck, or "" if no step is in
 // progress. Each sample has the stack traces of all goroutines.
 func lastSeen(samples []string) string {
@@ -54,7 +67,7 @@ func lastSeen(samples []string) string {
 	if len(stacks) == 0 {
 		return ""
 	}
-	return " It was last seen at " + stayingFrame(stacks).place()
+	return " Your code was last seen at " + stayingFrame(stacks).place()
 }
 
 // traceOfTest returns the trace of the goroutine that runs the test, or "".
@@ -96,7 +109,7 @@ func machineFrames(trace string) (frames []frame) {
 	lines := strings.Split(trace, "\n")
 	for i, call := range lines[:len(lines)-1] {
 		f, ok := parseFrame(call, lines[i+1])
-		if !ok || !cluster.OfMachine(f.function) || f.function == "main.main" {
+		if !ok || !f.ofMachine() {
 			continue
 		}
 		// A student's machines are one package. Its callers belong to the test.

@@ -38,8 +38,17 @@ func TestATimeLimitNamesTheFunctionThatStaysOnTheStack(t *testing.T) {
 		for _, stack := range c.stacks {
 			samples = append(samples, sampleOf(stack))
 		}
-		if got := tooSlow(1, samples).Dies; !strings.HasSuffix(got, " It was last seen at "+c.want) {
+		if got := tooSlow(1, samples).Dies; !strings.HasSuffix(got, " Your code was last seen at "+c.want) {
 			t.Errorf("for %q, got %q, want the place %s", c.stacks, got, c.want)
+		}
+	}
+}
+
+func TestATimeLimitNamesNoFunctionOfTheHarness(t *testing.T) {
+	for _, folder := range []string{"netsim/cluster/hunt", "netsim/cluster/check", "tests/internal/driver", "tests/exercises/03-persistence/exam"} {
+		sample := sampleOf(module + "/" + folder + ".run:154")
+		if got := tooSlow(1, []string{sample}).Dies; !strings.Contains(got, "None of your functions") {
+			t.Errorf("in %s, got %q, want no place", folder, got)
 		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 //
 //	leader := r.Elected(time.Second)
 //	r.Do("isolate %v", leader)
-//	r.Hint("Does a follower set its timer?").Another(time.Second, leader)
+//	r.Hint("A follower that hears no leader starts an election").Another(time.Second, leader)
 type T struct {
 	*Run
 	explain func(error) error

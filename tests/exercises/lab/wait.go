@@ -70,7 +70,7 @@ func (l *late) brief() string {
 	return fmt.Sprintf("%s; %s, %s%s", l.what, l.waited(), but, l.stall.text)
 }
 
-// hinted is an error with a question or a piece of advice.
+// hinted is an error with a further sentence.
 type hinted struct {
 	err  error
 	hint string
@@ -89,9 +89,11 @@ func (h *hinted) split() (hints string, err error) {
 	return hints + next(hints, h.hint), err
 }
 
-// Hint adds a question or a piece of advice, as a separate sentence, to an error of a condition
-// that did not become true in time. It does not change other errors, such as violations, which have
-// their own reasons, or nil.
+// Hint adds a sentence to an error of a condition that did not become true in time. It does not change other
+// errors, such as violations, which have their own reasons, or nil.
+//
+// A good hint states the rule that the test checks, or a fact of the run. A guess about the cause often sends
+// the student to code that is right.
 func Hint(err error, format string, args ...any) error {
 	if _, ok := errors.AsType[*late](err); !ok {
 		return err
@@ -252,7 +254,7 @@ func (r *Run) Elected(within time.Duration) (leader raft.ID, err error) {
 		return "that is still not so"
 	}))
 	if r.Stats().Elections == 0 {
-		return leader, Hint(err, "No server ever started an election: does Start set TimerElection, and does TimerFired start an election?")
+		return leader, Hint(err, "No server ever started an election. A server sets TimerElection at Start, and becomes a candidate when that timer fires")
 	}
 	if err == nil {
 		return leader, nil
@@ -261,7 +263,7 @@ func (r *Run) Elected(within time.Duration) (leader raft.ID, err error) {
 		return leader, Hint(err, "%s", r.noTimer(waits))
 	}
 	if long := r.alike(); long > 0 {
-		err = Hint(err, "All election timers run equally long, for %v: does the timer have Timing.ElectionMin as Min and Timing.ElectionMax as Max, so that another time is drawn for each?", long)
+		err = Hint(err, "All election timers run equally long, for %v: the simulation draws a time between the Min and the Max of a timer, so these are Timing.ElectionMin and Timing.ElectionMax", long)
 	}
 	return leader, err
 }
@@ -302,9 +304,9 @@ func (r *Run) unarmed() raft.ID {
 func (r *Run) noTimer(id raft.ID) string {
 	s := r.Server(id)
 	if r.Counts(check.AckDurable) && s.Raft.Term > 0 && s.Raft.LastSave == 0 && s.Writing == 0 {
-		return fmt.Sprintf("%v, a %v in term %d, has asked for no Save (its LastSave is 0), and has no election timer that runs: does it wait for a Saved that never comes?", id, s.Raft.Role, s.Raft.Term)
+		return fmt.Sprintf("%v, a %v in term %d, has asked for no Save (its LastSave is 0), and has no election timer that runs. Saved comes only after a Save", id, s.Raft.Role, s.Raft.Term)
 	}
-	return fmt.Sprintf("%v, a %v, has no election timer that runs: TimerElection is to be set whenever a server starts, stands for election, grants its vote, hears from the leader of its term, or steps down", id, s.Raft.Role)
+	return fmt.Sprintf("%v, a %v, has no election timer that runs: a server sets TimerElection when it starts, becomes a candidate, grants its vote, hears from the leader of its term, or steps down", id, s.Raft.Role)
 }
 
 // Another waits for a leader other than before.
