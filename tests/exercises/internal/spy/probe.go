@@ -15,6 +15,8 @@ type Probe struct {
 	Situation string
 	// PanicRule ends the report of a panic. It states the rule without which the next events make a node panic.
 	PanicRule string
+	// SlowDisk keeps [Probe.Step] from completing writes.
+	SlowDisk bool
 
 	id      raft.ID
 	machine raft.Machine
@@ -24,6 +26,8 @@ type Probe struct {
 	term    raft.Term       // the highest in any message
 	applied raft.Index
 	durable raft.SaveSeq
+	start   raft.Start // with the first contents of the disk
+	total   Effects    // of all steps since the start
 }
 
 // Failure is the error of a probe. No scenario can repeat it, so its text describes the events.
@@ -99,7 +103,7 @@ func (p *Probe) Step(ev raft.Event) *Effects {
 	for range maxWrites {
 		out := p.StepWithoutDisk(ev)
 		all.Add(out)
-		if !slices.ContainsFunc(out.Saves, func(s raft.Save) bool { return !s.Quiet }) {
+		if p.SlowDisk || !slices.ContainsFunc(out.Saves, func(s raft.Save) bool { return !s.Quiet }) {
 			break
 		}
 		ev = &raft.Saved{Seq: out.Saves[len(out.Saves)-1].Seq}
@@ -128,6 +132,9 @@ func (p *Probe) StepWithoutDisk(ev raft.Event) *Effects {
 
 func (p *Probe) recordEvent(ev raft.Event) {
 	switch ev := ev.(type) {
+	case *raft.Start:
+		p.start = *ev
+		p.total = Effects{}
 	case *raft.TimerFired:
 		p.stopTimer(ev.Key)
 	case *raft.Saved:
@@ -138,6 +145,7 @@ func (p *Probe) recordEvent(ev raft.Event) {
 }
 
 func (p *Probe) recordEffects(out *Effects) {
+	p.total.Add(out)
 	for _, t := range out.Timers {
 		p.stopTimer(t.Key)
 		if !t.Cancel {
