@@ -36,7 +36,7 @@ func (a altered) Inspect(st *raft.Status) {
 }
 
 func TestHintsNameOnlyTheTrueCause(t *testing.T) {
-	const vote, leader, heartbeats = "is the vote forgotten", "record the sender as its leader", "does a leader send heartbeats"
+	const vote, leader, heartbeats = "forgets its vote", "records the sender as its leader", "A leader sends heartbeats at once"
 	for silent, want := range map[bool]string{false: leader, true: heartbeats} {
 		code := cluster.Code{
 			Raft:   raft.Implementation{Name: "altered", New: func() raft.Machine { return altered{node.Node().New(), silent} }},

@@ -314,7 +314,7 @@ func economy(r *lab.T) {
 	// Each operation needs an append to two followers with its reply, perhaps a second one that
 	// reports the commit index, and heartbeats. The README allows more than twice as many.
 	if most := operations*20 + beats*4; sent > most {
-		r.Fatalf("the servers have sent %d messages for %d operations, one after another; the limit is %d: 20 for each operation, and the heartbeats. Does the leader send again for every reply?", sent, operations, most)
+		r.Fatalf("the servers have sent %d messages for %d operations, one after another; the limit is %d: 20 for each operation, and the heartbeats. A leader sends a message only if it has news for a follower, or its heartbeat is due", sent, operations, most)
 	}
 }
 

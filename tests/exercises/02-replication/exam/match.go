@@ -27,7 +27,7 @@ func matchFromReply(p *spy.Probe, followers []raft.ID) {
 			Got:      fmt.Sprintf("late replies that acknowledge only index %d", acknowledged),
 			Expected: fmt.Sprintf("the commit index %d", acknowledged),
 			Found:    fmt.Sprintf("the commit index %d", commit),
-			Rule:     "The log of the leader may have grown since it sent the request. Does it take matchIndex from the reply (Index), and not from the end of its own log?",
+			Rule:     "The log of the leader may have grown since it sent the request. So matchIndex is the Index of the reply.",
 		})
 	}
 }
@@ -51,7 +51,7 @@ func forgetsMatch(r *lab.T) {
 			Got:      "all votes in term 3, and then the replies of s2",
 			Expected: "all its entries on s2",
 			Found:    "that s2 never gets them",
-			Rule:     "A follower may lose entries that it has acknowledged in an earlier term. Does a new leader reset nextIndex and matchIndex?",
+			Rule:     "A follower may lose entries that it has acknowledged in an earlier term. So a new leader begins again with nextIndex and matchIndex.",
 		})
 	}
 }

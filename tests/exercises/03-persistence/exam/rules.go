@@ -58,7 +58,7 @@ func restoresVote(r *lab.T) {
 				Got:      "Start, and then a RequestVote of term 5 from s3",
 				Expected: "no vote for s3",
 				Found:    "a granted vote",
-				Rule:     "A vote must outlast a crash. Does the server restore both the term and the vote from Start.State?",
+				Rule:     "A server votes only once in a term, also if it crashes in between. Start.State has the term and the vote that it has saved.",
 			})
 		}
 	}

@@ -139,7 +139,7 @@ func evenWithin(r *lab.T, id raft.ID) {
 	})
 	// The time starts with the follower's return, or after an election, and includes the wait for a heartbeat.
 	if took := r.Now().Sub(start); took > caughtUp {
-		r.Fatalf("%v gets the first entry that it lacks only %v after a leader can reach it; the limit is %v, and a round trip takes 10ms. Has the leader tried many indices one after another, or waited for a heartbeat after a refusal?", id, took, caughtUp)
+		r.Fatalf("%v gets the first entry that it lacks only %v after a leader can reach it; the limit is %v, and a round trip takes 10ms. After a refusal, a leader skips a whole term, and tries again at once", id, took, caughtUp)
 	}
 	r.Explain(r.Stands).Until(lab.CatchUp, what, func() bool {
 		last := sharedUpTo(r, id)

@@ -102,7 +102,7 @@ func expectShortLogs(r *lab.T) {
 			bytes += v.Servers[i].Raft.Log[k].Size()
 		}
 		if v.Servers[i].Up && bytes > 2*limit {
-			r.Fatalf("the log of %v takes %d bytes, more than %d, which is twice the limit at which it is compacted. Does Compact forget the log up to its index?", v.Servers[i].ID, bytes, 2*limit)
+			r.Fatalf("the log of %v takes %d bytes, more than %d, which is twice the limit at which it is compacted. After Compact, a server keeps no entries up to that index", v.Servers[i].ID, bytes, 2*limit)
 		}
 	}
 }

@@ -143,7 +143,7 @@ func putAppendGet(r *lab.T) {
 }
 
 func whoLeads(r *lab.T) {
-	const hint = "Does the client turn to another server when it hears nothing, or is refused?"
+	const hint = "A client tries another server after a timeout or a refusal, until one replies with the result"
 	for round := range 3 {
 		r.Do("fire 3 x")
 		r.Prefix("round %d: ", round+1).Hint(hint).Answered(soon)
@@ -212,7 +212,7 @@ func snapshots(r *lab.T) {
 
 	r.DoAll("crash all", "restart all")
 	r.Ask(2, soon, "put", "y z")
-	r.Prefix("after a crash of all: ").Hint("Does Restored take over what Compacts offered?").
+	r.Prefix("after a crash of all: ").Hint("After a restart, a server gets its last snapshot in Restored and the later entries in Applied, and then has all its values again").
 		Everywhere(soon, "x", want)
 	r.Alike(soon)
 	servicetest.ExpectEqualBytes(r)

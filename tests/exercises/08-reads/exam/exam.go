@@ -102,7 +102,7 @@ func noEntry(r *lab.T) {
 		leader := r.Elected(soon)
 		last := r.Server(leader).Raft.Last()
 		for range 3 {
-			r.Hint("Does Read get its Answer, with Done and an Index?").Ask(1, soon, "get", "x")
+			r.Hint("A Get ends when the leader answers its Read with Done and an Index").Ask(1, soon, "get", "x")
 			if v := got(r, 1); v != want {
 				r.Fatalf("c1 reads %q at x, where it has put %q", v, want)
 			}

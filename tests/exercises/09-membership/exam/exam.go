@@ -104,7 +104,7 @@ var churning = lab.Settings("servers 3", "clients 3", "keys 2", "latency 1ms..15
 // config waits until the leader has committed the given configuration.
 func config(r *lab.T, voters, learners []raft.ID) {
 	want := raft.Config{Voters: voters, Learners: learners}
-	r = r.Hint("Does ChangeMembership get its Answers, and does Inspect say Config and ConfigIndex?")
+	r = r.Hint("The test waits for the answers to ChangeMembership, and for the new configuration in st.Config and st.ConfigIndex")
 	r.Explain(r.Stands).Wants(2*soon, fmt.Sprintf("the configuration %q should be committed", want.String()), func() string {
 		l := r.Leader()
 		if l == raft.None {
@@ -214,7 +214,7 @@ func removedButNeeded(r *lab.T) {
 		r.AtEntry(leader, now).Fatalf("%v leads and was asked to leave, but its log ends at index %d as before", leader, now)
 	}
 	r.DoAll(fmt.Sprintf("crash %v", leader), "heal", fmt.Sprintf("restart %v", leader))
-	r.Hint("Whose log is the more up to date here? Until that entry is committed, may the removed server start an election?").
+	r.Hint("Only the removed server has a log that can win. So a server still starts elections until the entry that removes it is committed").
 		Prefix("%v has the entry that removes it, which is not committed, and %s has not: ", leader, lab.Names(left...)).
 		Ask(1, 2*soon, "append", "x end")
 	config(r, left, nil)

@@ -114,7 +114,7 @@ func ExpectEqualBytes(r *lab.T) {
 					Got:      fmt.Sprintf("the same %d entries as that server", offer.Index),
 					Expected: "the same bytes in Compacts",
 					Found:    "other bytes",
-					Rule:     "Equal states must have equal bytes. Does the encoding follow the order of a map? That order is random in a range loop and in encoding/gob, so sort the keys first.",
+					Rule:     "Equal states must have equal bytes. So an encoding must not depend on the order of a map, which is random in a range loop and in encoding/gob.",
 				})
 			}
 		}

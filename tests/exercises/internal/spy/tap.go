@@ -4,6 +4,7 @@ package spy
 
 import (
 	"fmt"
+	"slices"
 
 	"raftarium/kv"
 	"raftarium/netsim/cluster"
@@ -20,14 +21,17 @@ type Tap struct {
 	// Journal records the probes of [Tap.Copy]. It may be nil.
 	Journal *Journal
 
-	nodes map[raft.ID]raft.Machine // the latest node of each server
-	fault func(error)
+	nodes  map[raft.ID]raft.Machine    // the latest node of each server
+	causes map[raft.ID]raft.TimerFired // see ElectionCause
+	fault  func(error)
 }
 
 // Around returns the code with machines that report to the tap. Their clones do not report. fault
 // receives the errors of the listeners.
 func (t *Tap) Around(code cluster.Code, fault func(error)) cluster.Code {
-	t.nodes, t.fault = map[raft.ID]raft.Machine{}, fault
+	t.nodes = map[raft.ID]raft.Machine{}
+	t.causes = map[raft.ID]raft.TimerFired{}
+	t.fault = fault
 	newNode, newServer, newClient := code.Raft.New, code.Server.New, code.Client.New
 	code.Raft.New = func() raft.Machine { return &node{Machine: newNode(), tap: t} }
 	code.Server.New = func() kv.Server { return &server{Server: newServer(), tap: t} }
@@ -49,6 +53,17 @@ func (t *Tap) AddServer(listener func(id raft.ID, ev kv.ServerEvent, out *kv.Ser
 
 // Status returns the present state of a node. A listener may call it.
 func (t *Tap) Status(id raft.ID) *raft.Status { return status(t.nodes[id]) }
+
+// ElectionCause returns the last timer at which a node has asked for votes, and whether there is one.
+func (t *Tap) ElectionCause(id raft.ID) (raft.TimerFired, bool) {
+	timer, ok := t.causes[id]
+	return timer, ok
+}
+
+func asksForVote(s raft.Send) bool {
+	_, ok := s.Msg.(*raft.RequestVote)
+	return ok
+}
 
 func status(m raft.Machine) *raft.Status {
 	var st raft.Status
@@ -89,6 +104,9 @@ func (n *node) Step(ev raft.Event, out *raft.Effects) {
 	}
 	defer announce(n.id, false)()
 	n.Machine.Step(ev, out)
+	if timer, ok := ev.(*raft.TimerFired); ok && slices.ContainsFunc(out.Sends, asksForVote) {
+		n.tap.causes[n.id] = *timer
+	}
 	if n.tap.Node != nil {
 		n.tap.report(n.tap.Node(n.id, ev, out))
 	}
