@@ -27,7 +27,7 @@ func Suspects(files []string, kind Symptom) string {
 	}
 
 	if found := s.places(parsed); found != "" {
-		return "Look at: " + found
+		return "A search of your files finds these places, which may also be harmless: " + found
 	}
 	return ""
 }

@@ -51,6 +51,11 @@ func TestAReportShowsAllThatTheMachineDid(t *testing.T) {
 			r.Wait(soon)
 			r.Tap.Copy(leader).Step(propose)
 		}, []string{"found less it did add entry 2 of term 1 to its log", "Answer Accepted for request 1, Index 2, Term 1"}},
+		{"read", func(r *T) {
+			p := spy.Fresh(r.Code.Raft)
+			p.Step(&raft.Read{Handle: spy.Handle})
+			p.Deliver(2, &raft.AppendEntries{Term: 1})
+		}, []string{"Answer NotLeader for request 1", "Commit 0, Round 0, no entries"}},
 		{"server", func(r *T) {
 			s := spy.FreshService(r.Code.Server, 0)
 			s.Request(1, 1, put)

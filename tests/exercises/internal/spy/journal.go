@@ -38,7 +38,7 @@ func (j *Journal) node(m raft.Machine) raft.Machine {
 	if j == nil {
 		return m
 	}
-	return &recordedNode{Machine: m, history: history{journal: j}, handles: handleNames{}}
+	return &recordedNode{Machine: m, history: history{journal: j}, words: newNarrator()}
 }
 
 // Turns returns the turns of the machine that got the last event, oldest first. It omits a start with an
@@ -76,7 +76,7 @@ func inspect[Status any](machine interface{ Inspect(*Status) }) (st Status) {
 type recordedNode struct {
 	raft.Machine
 	history
-	handles handleNames
+	words *narrator
 }
 
 // Step performs a step and records it, also if it panics.
@@ -84,13 +84,13 @@ func (n *recordedNode) Step(ev raft.Event, out *raft.Effects) {
 	if start, ok := ev.(*raft.Start); ok {
 		n.startedEmpty = start.State == raft.HardState{} && start.Snapshot == nil && len(start.Log) == 0
 	}
-	event := n.handles.describeEvent(ev)
+	event := n.words.describeEvent(ev)
 	before := inspect(n.Machine)
 	before.Log = slices.Clone(before.Log) // the step may write to it
 
 	defer func() {
 		after := inspect(n.Machine)
-		did := slices.Concat(describeChanges(&before, &after), n.handles.describeEffects(out))
+		did := slices.Concat(describeChanges(&before, &after), n.words.describeEffects(out))
 		// A probe completes each write by itself, and most nodes have nothing to do then.
 		if _, isSaved := ev.(*raft.Saved); !isSaved || len(did) > 0 {
 			n.add(event, did)

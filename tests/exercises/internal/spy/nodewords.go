@@ -14,55 +14,63 @@ import (
 )
 
 // DescribeEvent returns an event of a node in words, such as "Saved with Seq 3".
-func DescribeEvent(ev raft.Event) string { return handleNames{}.describeEvent(ev) }
+func DescribeEvent(ev raft.Event) string { return newNarrator().describeEvent(ev) }
 
 // DescribeEffects returns one phrase for each effect of a step.
-func DescribeEffects(out *raft.Effects) []string { return handleNames{}.describeEffects(out) }
+func DescribeEffects(out *raft.Effects) []string { return newNarrator().describeEffects(out) }
 
-// handleNames numbers the requests to a node from 1, because the handles of a probe have 13 digits.
-type handleNames map[raft.Handle]int
-
-// add returns the number of a new request.
-func (names handleNames) add(h raft.Handle) int {
-	if names[h] == 0 {
-		names[h] = len(names) + 1
-	}
-	return names[h]
+// narrator describes the steps of one node, in their order.
+type narrator struct {
+	// requests numbers the requests to the node from 1, because the handles of a probe have 13 digits.
+	requests map[raft.Handle]int
+	// hasRead means that the node has got a Read. From then on, a Round of 0 is worth showing.
+	hasRead bool
 }
 
-func (names handleNames) name(h raft.Handle) string {
-	if names[h] == 0 {
+func newNarrator() *narrator { return &narrator{requests: map[raft.Handle]int{}} }
+
+// number returns the number of a new request.
+func (n *narrator) number(h raft.Handle) int {
+	if n.requests[h] == 0 {
+		n.requests[h] = len(n.requests) + 1
+	}
+	return n.requests[h]
+}
+
+func (n *narrator) requestName(h raft.Handle) string {
+	if n.requests[h] == 0 {
 		return fmt.Sprintf("Handle %d", h)
 	}
-	return fmt.Sprintf("request %d", names[h])
+	return fmt.Sprintf("request %d", n.requests[h])
 }
 
-func (names handleNames) describeEvent(ev raft.Event) string {
+func (n *narrator) describeEvent(ev raft.Event) string {
 	switch ev := ev.(type) {
 	case *raft.Start:
 		return describeStart(ev)
 	case *raft.Deliver:
-		return fmt.Sprintf("%v from %s: %s", ev.Msg.Kind(), serverName(ev.From), describeFields(ev.Msg))
+		return fmt.Sprintf("%v from %s: %s", ev.Msg.Kind(), serverName(ev.From), n.fields(ev.Msg))
 	case *raft.TimerFired:
 		return "TimerFired for " + timerName(ev.Key)
 	case *raft.Saved:
 		return fmt.Sprintf("Saved with Seq %d", ev.Seq)
 	case *raft.Propose:
-		return names.describePropose(ev)
+		return n.describePropose(ev)
 	case *raft.Read:
-		return fmt.Sprintf("Read (request %d)", names.add(ev.Handle))
+		n.hasRead = true
+		return fmt.Sprintf("Read (request %d)", n.number(ev.Handle))
 	case *raft.Compact:
 		return fmt.Sprintf("Compact with Index %d", ev.Index)
 	case *raft.ChangeMembership:
-		return fmt.Sprintf("ChangeMembership with the Voters %s (request %d)", serverNames(ev.Voters), names.add(ev.Handle))
+		return fmt.Sprintf("ChangeMembership with the Voters %s (request %d)", serverNames(ev.Voters), n.number(ev.Handle))
 	}
 	return typeName(ev)
 }
 
-func (names handleNames) describePropose(ev *raft.Propose) string {
+func (n *narrator) describePropose(ev *raft.Propose) string {
 	var numbers []int
 	for _, p := range ev.Proposals {
-		numbers = append(numbers, names.add(p.Handle))
+		numbers = append(numbers, n.number(p.Handle))
 	}
 	switch len(numbers) {
 	case 0:
@@ -133,7 +141,7 @@ func missingFrom(log, entries []raft.Entry) (missing []raft.Entry) {
 	return missing
 }
 
-func (names handleNames) describeEffects(out *raft.Effects) (did []string) {
+func (n *narrator) describeEffects(out *raft.Effects) (did []string) {
 	for _, s := range out.Saves {
 		did = append(did, describeSave(s))
 	}
@@ -149,20 +157,20 @@ func (names handleNames) describeEffects(out *raft.Effects) (did []string) {
 		}
 	}
 	for _, a := range out.Answers {
-		did = append(did, "Answer "+describeAnswer(a, names.name(a.Handle))+afterSave(a.After))
+		did = append(did, "Answer "+describeAnswer(a, n.requestName(a.Handle))+afterSave(a.After))
 	}
-	return append(did, describeSends(out.Sends)...)
+	return append(did, n.describeSends(out.Sends)...)
 }
 
 // describeSends has one phrase for equal messages that follow each other, with all their receivers.
-func describeSends(sends []raft.Send) (did []string) {
+func (n *narrator) describeSends(sends []raft.Send) (did []string) {
 	var receivers []raft.ID
 	for i, s := range sends {
 		receivers = append(receivers, s.To)
 		if i+1 < len(sends) && sends[i+1].After == s.After && reflect.DeepEqual(sends[i+1].Msg, s.Msg) {
 			continue
 		}
-		did = append(did, fmt.Sprintf("send %s to %s%s: %s", typeName(s.Msg), serverNames(receivers), afterSave(s.After), describeFields(s.Msg)))
+		did = append(did, fmt.Sprintf("send %s to %s%s: %s", typeName(s.Msg), serverNames(receivers), afterSave(s.After), n.fields(s.Msg)))
 		receivers = nil
 	}
 	return did
@@ -249,14 +257,17 @@ func describeEntries(entries []raft.Entry) string {
 var lateFields = []string{"Round", "ConflictTerm", "ConflictIndex", "Transfer", "Config", "Offset"}
 
 // describeFields returns "Term 1, Granted true".
-func describeFields(m raft.Message) string {
+func describeFields(m raft.Message) string { return newNarrator().fields(m) }
+
+func (n *narrator) fields(m raft.Message) string {
 	message := reflect.Indirect(reflect.ValueOf(m))
 	if !message.IsValid() {
 		return "nil"
 	}
 	var fields []string
 	for field, value := range message.Fields() {
-		if value.IsZero() && slices.Contains(lateFields, field.Name) {
+		isNeeded := field.Name == "Round" && n.hasRead
+		if value.IsZero() && slices.Contains(lateFields, field.Name) && !isNeeded {
 			continue
 		}
 		switch value := value.Interface().(type) {
