@@ -58,7 +58,7 @@ func restoresVote(r *lab.T) {
 				Got:      "Start, and then a RequestVote of term 5 from s3",
 				Expected: "no vote for s3",
 				Found:    "a granted vote",
-				Rule:     "A vote must outlast a crash. Does the server restore both the term and the vote from Start.State?",
+				Rule:     "A server votes only once in a term, also if it crashes in between. Start.State has the term and the vote that it has saved.",
 			})
 		}
 	}
@@ -114,6 +114,23 @@ func savesVote(r *lab.T) {
 			Expected: "a Save with the vote for s2",
 			Found:    "a granted vote without such a Save",
 			Rule:     "A vote must be durable even if the term stays the same.",
+		})
+	}
+}
+
+// savesTermOfLeader lets a server learn a term from a heartbeat, so that it does not vote in that term.
+func savesTermOfLeader(r *lab.T) {
+	const term = 5
+	out := spy.Fresh(r.Code.Raft).DeliverAndWait(2, &raft.AppendEntries{Term: term})
+	hasTerm := func(s raft.Save) bool { return s.State.Term == term }
+	if !slices.ContainsFunc(out.Saves, hasTerm) {
+		spy.Fail(spy.Mismatch{
+			Mistake:  "a server did not save a new term",
+			Had:      "an empty disk",
+			Got:      fmt.Sprintf("an AppendEntries of term %d", term),
+			Expected: fmt.Sprintf("a Save with the term %d", term),
+			Found:    "no such Save",
+			Rule:     "A server saves each new term, also one in which it does not vote.",
 		})
 	}
 }

@@ -143,7 +143,7 @@ func putAppendGet(r *lab.T) {
 }
 
 func whoLeads(r *lab.T) {
-	const hint = "Does the client turn to another server when it hears nothing, or is refused?"
+	const hint = "A client tries another server after a timeout or a refusal, until one replies with the result"
 	for round := range 3 {
 		r.Do("fire 3 x")
 		r.Prefix("round %d: ", round+1).Hint(hint).Answered(soon)
@@ -183,16 +183,21 @@ func anotherEntry(r *lab.T) {
 	old := r.Elected(soon)
 	others := r.Others(old)
 	r.Do("partition %v c1 | %s c2", old, lab.Names(others...))
+	last := r.Server(old).Raft.Last()
 	// The client reads, because a repeated read changes nothing.
 	r.Do("get c1 x")
 	r.Another(soon, old)
 	for _, v := range []string{"b", "c"} {
 		r.Ask(2, soon, "put", "x "+v)
 	}
+	hasEntry := r.Server(old).Raft.Last() > last
 	r.Do("heal")
 	r.Prefix("after the heal, when c1's entry has been replaced by another: ").Answered(soon, 1)
 	if got := string(r.See().Clients[0].Last.Value); got != "c" && got != "a" && got != "b" {
 		r.Fatalf("c1 reads %q at x, where there have only been \"a\", \"b\" and \"c\"", got)
+	}
+	if !hasEntry { // for example, because the client has asked other servers first
+		similarEntry(r)
 	}
 }
 
@@ -207,7 +212,7 @@ func snapshots(r *lab.T) {
 
 	r.DoAll("crash all", "restart all")
 	r.Ask(2, soon, "put", "y z")
-	r.Prefix("after a crash of all: ").Hint("Does Restored take over what Compacts offered?").
+	r.Prefix("after a crash of all: ").Hint("After a restart, a server gets its last snapshot in Restored and the later entries in Applied, and then has all its values again").
 		Everywhere(soon, "x", want)
 	r.Alike(soon)
 	servicetest.ExpectEqualBytes(r)
