@@ -77,6 +77,9 @@ func acceptsCommands(r *lab.T) {
 			m.Found = fmt.Sprintf("Accepted with Index %d and Term %d", answer.Index, answer.Term)
 			m.Rule = "The answer has the index and the term of the new entry."
 		default:
+			m.Mistake = "a leader gave a command several answers"
+			m.Rule = "A leader answers each proposal once, when it appends its entry."
+			p.ExpectAnswers(m, command.Handle, raft.Accepted)
 			continue
 		}
 		spy.Fail(m)

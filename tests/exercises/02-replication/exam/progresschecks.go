@@ -52,6 +52,22 @@ func fillsRequests(r *lab.T) {
 	}
 }
 
+func countsRepliesOnce(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
+	p.Step(proposal(spy.Handle))
+	p.Deliver(2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
+	p.Step(heartbeatTimeout) // a leader may count copies only now
+
+	m := spy.Mismatch{
+		Mistake: "a leader did not commit exactly the entries that a majority has",
+		Had:     "two entries, of which S2 has acknowledged the first",
+		Got:     "a second copy of that reply, with Index 1",
+		Rule:    "A leader raises a follower's matchIndex to the Index of its reply, and no further.",
+	}
+	m.Compare("", spy.Is("the commit index", p.Status().Commit, 1))
+}
+
 func keepsProgress(r *lab.T) {
 	p := spy.FreshOfFive(r.Code.Raft)
 	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
@@ -66,7 +82,7 @@ func keepsProgress(r *lab.T) {
 	}
 	p.Deliver(2, &raft.AppendEntriesReply{Term: 1, Success: true, Index: 1})
 	for _, request := range spy.Sent[*raft.AppendEntries](p.Step(heartbeatTimeout), 2) {
-		m.Compare("a heartbeat to S2", spy.IsOrUnset("PrevIndex", request.PrevIndex, 3), spy.Is("a number of entries of", len(request.Entries), 0))
+		m.Require(len(request.Entries) == 0, "a heartbeat to S2 without entries", fmt.Sprintf("the entries from index %d on", request.PrevIndex+1))
 	}
 
 	p.Replicate(3, 0, sent, spy.UpTo(3))

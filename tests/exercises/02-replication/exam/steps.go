@@ -20,7 +20,7 @@ func steps() []lab.Step {
 		{Title: "Store the entries", Tests: []string{"stores", "follower-stores"}},
 		{Title: "Count the copies", Tests: []string{
 			"counts-copies", "counts-longer-logs", "only-leaders-count", "sends-progress", "learns-commit", "clones-progress",
-			"follower-commits", "keeps-progress", "lists-followers", "state-progress",
+			"follower-commits", "repeated-reply", "keeps-progress", "lists-followers", "state-progress",
 			"agreement", "together", "economy", "half",
 		}},
 		{Title: "Find the place where two logs agree", Tests: []string{
@@ -76,6 +76,7 @@ func checks() []lab.Test {
 		ladder.Check("refuses-commands", "a server that does not lead gives each command one refusal", refusesCommands),
 		ladder.Check("commits-no-op", "a leader commits by itself only in a cluster of one, and then also its empty entry", commitsNoOp),
 		ladder.Check("fills-requests", "each field of an AppendEntries agrees with the leader's state", fillsRequests),
+		ladder.Check("repeated-reply", "a repeated reply does not raise matchIndex again", countsRepliesOnce),
 		ladder.Check("keeps-progress", "a late reply lowers neither matchIndex nor nextIndex", keepsProgress),
 		ladder.Check("lists-followers", "a leader that lists its followers reports their numbers", listsFollowers),
 		ladder.Check("repairs-and-commits", "a new leader commits a command with a follower that is behind", repairsAndCommits),

@@ -124,15 +124,19 @@ func searchesStop(r *lab.T) {
 	p.Elect()
 	p.Deliver(2, &raft.AppendEntriesReply{Term: p.Status().Term, Index: 4, ConflictTerm: 2, ConflictIndex: 4})
 
-	if p.Deliver(3, &raft.AppendEntries{Term: p.Status().Term + 1, PrevIndex: 3, PrevTerm: 2}).Acknowledged(3, 0) {
-		spy.Fail(spy.Mismatch{
-			Mistake:  "a follower with a snapshot skipped the consistency check",
-			Had:      "a snapshot up to index 2, and an entry of term 1 at index 3",
-			Got:      "AppendEntries with PrevIndex 3 and PrevTerm 2",
-			Expected: spy.Reaction(false),
-			Found:    spy.Reaction(true),
-			Rule:     "The consistency check still applies to each PrevIndex after the snapshot.",
-		})
+	out := p.Deliver(3, &raft.AppendEntries{Term: p.Status().Term + 1, PrevIndex: 3, PrevTerm: 2})
+	m := spy.Mismatch{
+		Mistake: "a follower with a snapshot skipped the consistency check",
+		Had:     "a snapshot up to index 2, and an entry of term 1 at index 3",
+		Got:     "AppendEntries with PrevIndex 3 and PrevTerm 2",
+		Rule:    "The consistency check still applies to each PrevIndex after the snapshot.",
+	}
+	m.Require(!out.Acknowledged(3, 0), spy.Reaction(false), spy.Reaction(true))
+
+	m.Mistake = "a follower with a snapshot described its log wrongly in a refusal"
+	m.Rule = "The search for the first index of a conflicting term looks only at the entries after the snapshot."
+	for _, refusal := range spy.Sent[*raft.AppendEntriesReply](out, 3) {
+		m.Compare("a refusal", spy.Is("ConflictTerm", refusal.ConflictTerm, 1), spy.Is("ConflictIndex", refusal.ConflictIndex, 3))
 	}
 }
 
@@ -282,9 +286,9 @@ func installs(r *lab.T) {
 	default:
 		m.Mistake = "a follower gave the wrong reply to a snapshot"
 		m.Rule = "The reply has the follower's term, Success, and LastIndex as its Index."
-		for _, reply := range spy.Sent[*raft.AppendEntriesReply](out, 2) {
-			m.Compare("a reply", spy.Is("Term", reply.Term, 1), spy.Is("Index", reply.Index, 5))
-		}
+		replies := spy.Sent[*raft.AppendEntriesReply](out, 2)
+		last := replies[len(replies)-1] // a follower may have collected earlier replies
+		m.Compare("a reply", spy.Is("Term", last.Term, 1), spy.Is("Index", last.Index, 5))
 		return
 	}
 	spy.Fail(m)

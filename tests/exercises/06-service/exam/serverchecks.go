@@ -236,11 +236,10 @@ func countsBytes(r *lab.T) {
 				Got:     fmt.Sprintf("entries of %d bytes each", size),
 				Rule:    "A server offers its state at its applied index when the sizes of the applied entries have reached the limit. It counts from 0 again after an offer, and after Restored.",
 			}
-			want := dataSize + excess
+			expected := fmt.Sprintf("an offer after %d entries", dataSize+excess)
 			count := applyUntilOffer(s, 2*size)
-			if count != size+excess {
-				m.Compare("an offer", spy.Is("a count of entries of", count, want))
-			}
+			m.Require(count > 0, expected, "no offer")
+			m.Require(count == dataSize+excess || count == size+excess, expected, fmt.Sprintf("an offer after %d entries", count))
 			m.Compare("an offer", spy.Is("Index", s.Offers[len(s.Offers)-1].Index, s.Status().Applied))
 		}
 
@@ -301,5 +300,7 @@ func restoresState(r *lab.T) {
 		Got:     `Restored with a state that your server has offered, which has only "a" at x`,
 		Rule:    "An offered state has all values. At Restored, a server replaces all its values with them, and sets its applied index.",
 	}
-	m.Compare("", spy.Is("at x the value", s.Value("x"), "a"), spy.Is("at y the value", s.Value("y"), ""), spy.Is("st.Applied", s.Status().Applied, offer.Index))
+	m.Compare("the key x", spy.Is("the value", s.Value("x"), "a"))
+	m.Require(s.Value("y") == "", "no value at y", fmt.Sprintf("the value %q", s.Value("y")))
+	m.Compare("", spy.Is("st.Applied", s.Status().Applied, offer.Index))
 }

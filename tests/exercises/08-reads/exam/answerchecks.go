@@ -53,10 +53,10 @@ func confirmsEachRead(r *lab.T) {
 	const first, second = spy.Handle, spy.Handle + 1
 	m := spy.Mismatch{
 		Mistake: "a leader did not answer each read once, when a majority had confirmed it",
-		Had:     "the lead of five servers, and the commit index 2",
+		Had:     "the lead of four servers, and the commit index 2",
 		Rule:    "A leader answers each read that a majority has confirmed, with Done and its commit index, and then removes it. It counts itself.",
 	}
-	p := idleLeader(r, 5)
+	p := idleLeader(r, 4)
 	startRead(p, first)
 	reply := startRead(p, second)
 	if reply == nil {
@@ -74,6 +74,22 @@ func confirmsEachRead(r *lab.T) {
 			m.Compare("an Answer", spy.Is("Index", p.ExpectAnswers(m, h, raft.Done).Index, 2))
 		}
 	}
+}
+
+// readsAfterNoOp lets the no-op be the only committed entry of the leader's term.
+func readsAfterNoOp(r *lab.T) {
+	p := spy.Fresh(r.Code.Raft)
+	p.Replicate(2, 0, p.Elect(), spy.UpTo(1))
+	p.Step(heartbeatTimeout) // a leader may count copies only now
+	if reply := startRead(p, spy.Handle); reply != nil {
+		p.Deliver(2, reply)
+	}
+	p.ExpectAnswers(spy.Mismatch{
+		Mistake: "a leader did not answer a read after the commit of its no-op",
+		Had:     "the lead of three servers, and its committed no-op",
+		Got:     "a Read, and the reply of S2 to its next AppendEntries",
+		Rule:    "A leader answers a confirmed read as soon as the entry at its commit index has its present term.",
+	}, spy.Handle, raft.Done)
 }
 
 func losesReadsOnce(r *lab.T) {

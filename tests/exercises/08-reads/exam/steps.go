@@ -19,7 +19,7 @@ func steps() []lab.Step {
 			"later-messages", "numbers-rounds", "repeats-round", "state-round", "old-round", "no-old-round", "confirms-again",
 		}},
 		{Title: "Wait for a commit in your own term", Tests: []string{
-			"own-term", "waits-for-commit", "new-leader", "churn", "deterministic", "hunt",
+			"own-term", "waits-for-commit", "after-no-op", "new-leader", "churn", "deterministic", "hunt",
 		}},
 	}
 }
@@ -35,6 +35,7 @@ func checks() []lab.Test {
 		ladder.Check("loses-reads-once", "each open read gets the answer Lost only once", losesReadsOnce),
 		ladder.Check("numbers-rounds", "each read begins a new round, and a reply confirms the reads up to its round", numbersRounds),
 		ladder.Check("repeats-round", "a follower repeats the Round of a request, also in a refusal", repeatsRound),
+		ladder.Check("after-no-op", "the commit of its no-op lets a leader answer reads", readsAfterNoOp),
 		ladder.Check("state-reads", "Clone and AppendState cover the open reads", readsInState),
 		ladder.Check("state-round", "Clone and AppendState cover the counter of rounds", roundInState),
 

@@ -214,11 +214,12 @@ func ExpectRefusalLikeProposal(code raft.Implementation, request raft.Event, m M
 		leader = refusal.Leader
 	}
 
-	p.Step(request)
+	out := p.Step(request)
 	m.Had = "the role of a follower of S2"
 	answer := p.ExpectAnswers(m, Handle, raft.NotLeader)
 	if leader != raft.None {
 		m.Compare("an Answer", Is("Leader", answer.Leader, leader))
 	}
 	m.Require(p.HasLog(), "an empty log", p.LogInWords())
+	m.Require(len(Sent[*raft.AppendEntries](out, 2)) == 0, "no AppendEntries", "an AppendEntries to S2")
 }

@@ -95,6 +95,9 @@ func describeClientEffects(out *kv.ClientEffects) (did []string) {
 		request := "nil"
 		if s.Req != nil {
 			request = describeCommand(s.Req.Command)
+			if s.Req.Try != 0 {
+				request += fmt.Sprintf(", Try %d", s.Req.Try)
+			}
 		}
 		did = append(did, fmt.Sprintf("send a request to %s: %s", serverName(s.To), request))
 	}
