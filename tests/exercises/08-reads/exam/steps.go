@@ -10,7 +10,7 @@ func earlier() lab.Exercise { return snapshots.Exercise() }
 
 func steps() []lab.Step {
 	return []lab.Step{
-		{Title: "Answer a read", Tests: []string{"answers-read", "no-entry", "refuses-read"}},
+		{Title: "Answer a read", Tests: []string{"refuses-read", "answers-read", "no-entry"}},
 		{Title: "Ask a majority first", Tests: []string{
 			"confirms-once", "old-leader", "confirms-each-read", "clones-reads", "state-reads", "confirmed", "alone",
 		}},

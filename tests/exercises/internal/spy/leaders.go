@@ -78,9 +78,8 @@ func ExpectLeader(origin Origin, taught Lesson) {
 	p := origin.Begin()
 	p.Situation = "with " + m.Had
 
-	sent := p.Elect()
-	p.ExpectTrueRequests(m, sent)
-	sent.Add(p.Step(Commands(Handle)))
+	p.ExpectTrueRequests(m, p.Elect())
+	p.ExpectTrueRequests(m, p.Step(Commands(Handle)))
 	m.Mistake = "a leader did not append its new entries to its log"
 	m.Rule = "A new leader appends its no-op after its last entry, and then each command. The answer has the index and the term of the command's entry."
 	st := p.Status()
@@ -93,8 +92,9 @@ func ExpectLeader(origin Origin, taught Lesson) {
 	answer := p.ExpectAnswers(m, Handle, raft.Accepted)
 	m.Compare("an Answer", Is("Index", answer.Index, command), Is("Term", answer.Term, p.Status().Term))
 
+	// The messages so far are lost, because a leader handles several refusals of one attempt only in a later step.
 	m.Got = "the votes of a majority, a command, and the replies of S2, whose log ends at index 2"
-	hasCommitted := p.Replicate(2, 2, sent, func(out *Effects, _ raft.Index) bool {
+	hasCommitted := p.Replicate(2, 2, new(Effects), func(out *Effects, _ raft.Index) bool {
 		p.ExpectTrueRequests(m, out)
 		return p.Status().Commit == command
 	})
