@@ -130,9 +130,9 @@ func (s *stepper) compareWithFurthest(files version, v *verdict) {
 		before = furthest{Done: done}
 	}
 
-	// The work on a step can also break a rule of an earlier exercise, which has no step in the count.
-	inFirstCluster := done == 0 && v.failure != nil && v.failure.Scenario != ""
-	if before.Began != nil && (v.cause != nil || inFirstCluster) {
+	// New work can also break the code of an earlier exercise. The count of steps does not show that, and in
+	// step 1 it cannot fall at all.
+	if before.Began != nil && (v.cause != nil || done == 0) {
 		v.newWork = changesSince(before.Done, before.Began, files)
 		return
 	}

@@ -128,7 +128,7 @@ func TestABrokenEarlierExerciseNamesTheChangesSinceTheStepBegan(t *testing.T) {
 		cause         *lab.Result
 		want          string
 	}{
-		{"a", "direct", nil, "<nil>"},
+		{"a", "direct", nil, "&{0 [node.go:4]}"},
 		{"a b", "early", &lab.Result{Name: "ex1-votes"}, "&{0 [node.go:4-5]}"},
 		{"a b c", "early", &lab.Result{Name: "ex1-votes"}, "&{0 [node.go:4-6]}"},
 		{"a b c", "late", nil, "<nil>"},

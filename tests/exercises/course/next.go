@@ -39,8 +39,8 @@ type verdict struct {
 	prints  string      // the text about the prints of the reported test, or ""
 	// regression is nil unless an earlier version of the code has finished the step of the failure.
 	regression *regression
-	// newWork has the changes since the student began the step of the failure. It is nil unless they may have
-	// broken the code of an earlier exercise.
+	// newWork has the changes since the student began the step of the failure. It is nil unless this is
+	// step 1, or a check of an earlier exercise fails too.
 	newWork *regression
 	studentCode
 }

@@ -1,5 +1,6 @@
 // Package spy lets the tests of the exercises see single steps of a student's machines. A [Tap]
-// reports the steps of a run, and a [Probe] tries events on a node outside a run.
+// reports the steps of a run, and a [Probe] tries events on a node outside a run. A [Journal] puts
+// these events and their effects into words for a report.
 package spy
 
 import (
