@@ -68,7 +68,7 @@ func TestAReportShowsAllThatTheMachineDid(t *testing.T) {
 			c := spy.FreshClient(r.Code.Client)
 			c.Step(&kv.Invoke{Op: put})
 			c.Reply(c.Requests[0], kv.OK, "")
-		}, []string{"set its timer to", `Client 1, Seq 1, Put "a" at "x" event 2 a reply from`, "report Done: Seq 1"}},
+		}, []string{"set its timer to", `Client 1, Seq 1, Put "a" at "x", Try 1 event 2 a reply from`, "report Done: Seq 1"}},
 		{"repetition", func(r *T) {
 			p := spy.Fresh(r.Code.Raft)
 			for range 100 {
