@@ -53,10 +53,11 @@ type codeLine struct {
 	text   string
 }
 
-// codeLines returns the lines of a file that are neither empty nor only a comment.
+// codeLines omits the empty lines of a file, and the comments between its declarations. A comment inside a
+// function counts, because it often takes the place of a statement.
 func codeLines(file, text string) (lines []codeLine) {
 	for i, line := range strings.Split(text, "\n") {
-		if words := strings.Fields(line); len(words) > 0 && !strings.HasPrefix(words[0], "//") {
+		if words := strings.Fields(line); len(words) > 0 && !strings.HasPrefix(line, "//") {
 			lines = append(lines, codeLine{file: file, number: i + 1, text: strings.Join(words, " ")})
 		}
 	}

@@ -24,6 +24,7 @@ func TestChangedPlacesHaveTheLinesOfThePresentFile(t *testing.T) {
 		{lines("a b c"), lines("c"), "n.go:1 (lines removed above it)"},
 		{lines("a"), "", "n.go (removed)"},
 		{lines("a b c"), lines("a //b b //c c"), ""},
+		{lines("a b c"), "a\n\t// b\nc\n", "n.go:2"},
 		{lines("a b c d"), lines("b c d a"), "n.go:4 (only moved)"},
 		{lines("a b c d"), lines("b c d a x"), "n.go:5, n.go:4 (only moved)"},
 		{lines("a b c d"), lines("a b c d a"), "n.go:5"},
