@@ -2,6 +2,7 @@ package lab
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -14,7 +15,6 @@ import (
 	"sync"
 	"time"
 
-	"raftarium/cmd/raftarium/failure"
 	"raftarium/internal/cpu"
 	"raftarium/netsim/cluster"
 	"raftarium/tests/exercises/internal/worker"
@@ -34,7 +34,7 @@ type line struct {
 	// Used is the time that has counted against the limits of the worker so far.
 	Used time.Duration `json:"used,omitempty"`
 	// Report belongs to Done, whose own JSON is the output of check --json.
-	Report *failure.Report `json:"report,omitempty"`
+	Report *details `json:"report,omitempty"`
 }
 
 // Worker describes a process that runs a student's code. See [Supervise].
@@ -149,7 +149,7 @@ func tooSlow(limit time.Duration, samples []string) line {
 	reason := fmt.Sprintf("it did not come to an end within %v", limit)
 	printing := slices.DeleteFunc(slices.Clone(samples), func(s string) bool { return !printingInStep.MatchString(s) })
 	if 2*len(printing) <= len(samples) {
-		return line{Limit: timeLimit, Dies: reason + ": does a Step loop, or block, for ever?" + lastSeen(samples)}
+		return line{Limit: timeLimit, Dies: reason + "." + cmp.Or(lastSeen(samples), " None of your functions was running when the time ran out")}
 	}
 	reason += ", and was busy with prints or the formatting of text: remove them, or end the loop around them."
 	return line{Limit: timeLimit, Printing: true, Dies: reason + lastSeen(printing[:1])} // one sample gives the line of the print

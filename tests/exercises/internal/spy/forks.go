@@ -14,9 +14,7 @@ import (
 // Fork gives the node an event, and gives another one to a clone from before that event. It fails if either
 // step changes the other node. had and got are those of the [Mismatch]. Fork returns the effects of the node.
 func (p *Probe) Fork(had, got string, event, other raft.Event) (out *Effects) {
-	clone := *p
-	clone.machine = p.machine.Clone()
-	clone.timers = slices.Clone(p.timers)
+	clone := p.clone()
 	expectIndependent(had, got,
 		branch{p.machine, func() { out = p.Step(event) }},
 		branch{clone.machine, func() { clone.Step(other) }},
@@ -24,18 +22,30 @@ func (p *Probe) Fork(had, got string, event, other raft.Event) (out *Effects) {
 	return out
 }
 
+// clone returns a probe with a clone of the node. Its total effects begin now.
+func (p *Probe) clone() *Probe {
+	clone := *p
+	clone.machine = p.machine.Clone()
+	clone.timers = slices.Clone(p.timers)
+	clone.total = Effects{}
+	return &clone
+}
+
 // Fork is like [Probe.Fork], for the server of a service.
 func (s *Service) Fork(had, got string, event, other kv.ServerEvent) {
-	clone := &Service{server: s.server.Clone()}
+	clone := s.clone()
 	expectIndependent(had, got,
 		branch{s.server, func() { s.step(event) }},
 		branch{clone.server, func() { clone.step(other) }},
 	)
 }
 
+// encoder is a machine of any kind.
+type encoder interface{ AppendState([]byte) []byte }
+
 // branch is one of the two machines of a fork, with its next step.
 type branch struct {
-	machine interface{ AppendState([]byte) []byte }
+	machine encoder
 	step    func()
 }
 

@@ -2,10 +2,8 @@ package spy
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 
-	"raftarium/netsim/cluster/script/plain"
 	"raftarium/raft"
 	"raftarium/tests/internal/driver"
 )
@@ -17,6 +15,8 @@ type Probe struct {
 	Situation string
 	// PanicRule ends the report of a panic. It states the rule without which the next events make a node panic.
 	PanicRule string
+	// SlowDisk keeps [Probe.Step] from completing writes.
+	SlowDisk bool
 
 	id      raft.ID
 	machine raft.Machine
@@ -26,6 +26,8 @@ type Probe struct {
 	term    raft.Term       // the highest in any message
 	applied raft.Index
 	durable raft.SaveSeq
+	start   raft.Start // with the first contents of the disk
+	total   Effects    // of all steps since the start
 }
 
 // Failure is the error of a probe. No scenario can repeat it, so its text describes the events.
@@ -38,7 +40,9 @@ type Failure struct {
 func (f *Failure) Error() string { return f.text }
 
 // Copy returns a probe with a clone of a running node, which must have no write in progress.
-func (t *Tap) Copy(id raft.ID) *Probe { return &Probe{id: id, machine: t.nodes[id].Clone()} }
+func (t *Tap) Copy(id raft.ID) *Probe {
+	return &Probe{id: id, machine: t.Journal.node(t.nodes[id].Clone())}
+}
 
 // Fresh returns a probe with a new node: s1 of three servers, with an empty disk.
 func Fresh(code raft.Implementation) *Probe { return Restarted(code, raft.HardState{}, nil) }
@@ -99,7 +103,7 @@ func (p *Probe) Step(ev raft.Event) *Effects {
 	for range maxWrites {
 		out := p.StepWithoutDisk(ev)
 		all.Add(out)
-		if !slices.ContainsFunc(out.Saves, func(s raft.Save) bool { return !s.Quiet }) {
+		if p.SlowDisk || !slices.ContainsFunc(out.Saves, func(s raft.Save) bool { return !s.Quiet }) {
 			break
 		}
 		ev = &raft.Saved{Seq: out.Saves[len(out.Saves)-1].Seq}
@@ -115,7 +119,7 @@ func (p *Probe) StepWithoutDisk(ev raft.Event) *Effects {
 			if p.Situation != "" {
 				had = "its state " + p.Situation
 			}
-			failAtPanic(Mismatch{Had: had, Got: describe(ev), Rule: p.PanicRule}, cause)
+			failAtPanic(Mismatch{Had: had, Got: DescribeEvent(ev), Rule: p.PanicRule}, cause)
 		}
 	}()
 	out := new(Effects)
@@ -128,6 +132,9 @@ func (p *Probe) StepWithoutDisk(ev raft.Event) *Effects {
 
 func (p *Probe) recordEvent(ev raft.Event) {
 	switch ev := ev.(type) {
+	case *raft.Start:
+		p.start = *ev
+		p.total = Effects{}
 	case *raft.TimerFired:
 		p.stopTimer(ev.Key)
 	case *raft.Saved:
@@ -138,6 +145,7 @@ func (p *Probe) recordEvent(ev raft.Event) {
 }
 
 func (p *Probe) recordEffects(out *Effects) {
+	p.total.Add(out)
 	for _, t := range out.Timers {
 		p.stopTimer(t.Key)
 		if !t.Cancel {
@@ -159,20 +167,6 @@ func (p *Probe) recordEffects(out *Effects) {
 
 func (p *Probe) stopTimer(key raft.TimerKey) {
 	p.timers = slices.DeleteFunc(p.timers, func(running raft.TimerKey) bool { return running == key })
-}
-
-// describe returns the type and the fields of an event, or of its message.
-func describe(ev raft.Event) string {
-	var input any = ev
-	if d, ok := ev.(*raft.Deliver); ok {
-		input = d.Msg
-	}
-	if m, ok := input.(*raft.AppendEntries); ok { // the fields of its entries would fill the report
-		return fmt.Sprintf("AppendEntries{Term:%d PrevIndex:%d PrevTerm:%d Commit:%d} with %s",
-			m.Term, m.PrevIndex, m.PrevTerm, m.Commit, plain.Plural(len(m.Entries), "entry", "entries"))
-	}
-	value := reflect.ValueOf(input).Elem()
-	return fmt.Sprintf("%s%+v", value.Type().Name(), value)
 }
 
 // Deliver gives the node a message.
