@@ -276,7 +276,7 @@ func chooseARun(t *testing.T, r *rig) {
 
 	r.choose(2)
 	r.untilFigure(experiment, secondTrial+".playing")
-	r.untilBeat(secondTrial, max(int(r.number(element(secondTrial)+`.dataset.shared`)), 1))
+	r.untilBeat(secondTrial, int(r.number(element(secondTrial)+`.dataset.shared`))+1) // its first own beat
 	r.untilResults(0, "folded")
 	r.js(element(secondTrial+" input") + `.focus()`)
 	r.ok(r.Key(kb.End))
