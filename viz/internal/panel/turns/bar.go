@@ -8,7 +8,12 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The IDs of the buttons that a task without moves has too.
+// The bar at the bottom has the controls of the task. Its main buttons are at the left: Undo, Start again
+// and Hint during play, and the next steps after the end. The links at the right (side buttons) are dropped
+// from the last one on if the room runs out. Between them stand the moves that have no place in the
+// cluster.
+
+// The IDs of the buttons that the ordinary stops of a lesson have too.
 const (
 	onwardID = "stops/next"
 	againID  = "stops/back"
@@ -16,6 +21,7 @@ const (
 	exitID   = "stops/leave"
 )
 
+// The IDs of the buttons that only a task in turns has.
 const (
 	undoID     = "task/undo"
 	realID     = "task/real"
@@ -57,6 +63,7 @@ func (in *In) drawBar(c widget.Surface, r draw.Rect, moves []ui.Button) {
 		in.drawInFixedPlaces(c, &r, main)
 		main = nil
 	}
+
 	for len(side) > 0 && lineWidth(c, slices.Concat(main, moves, side)) > r.W {
 		side = side[:len(side)-1]
 	}
@@ -76,8 +83,9 @@ func (in *In) nextWidth(row float32) float32 {
 	return usual
 }
 
-// drawInFixedPlaces cuts the three buttons of an open task from the left of a row. Their widths do not depend on their
-// labels. Undo covers the place that Next had before the task, so one click too many meets a disabled button.
+// drawInFixedPlaces draws Undo, Start again and Hint, and cuts their room from the left of a row. Their
+// widths do not depend on their present labels, so they never move. Undo lies where the button Next was
+// before the task. It is disabled at first, so one click too many on Next does nothing.
 func (in *In) drawInFixedPlaces(c widget.Surface, row *draw.Rect, buttons []ui.Button) {
 	widths := [...]float32{
 		in.nextWidth(row.W) - widget.Gap,
@@ -90,7 +98,8 @@ func (in *In) drawInFixedPlaces(c widget.Surface, row *draw.Rect, buttons []ui.B
 	}
 }
 
-// ItemsWithoutButton returns the ways out of an open task for which the bar in a tree has had no room.
+// ItemsWithoutButton returns the actions Skip and Exit if the bar had no room for their buttons in the
+// layout of tree, so that a menu can offer them.
 func (in *In) ItemsWithoutButton(tree *ui.Tree) (items []widget.Item) {
 	if in.Onward.Intent != nil && !in.Over() && tree.Find(onwardID) == nil {
 		items = append(items, widget.Item{Label: "Skip the task", Intent: in.Onward.Intent})
@@ -114,19 +123,19 @@ func button(c widget.Surface, id, label string, intent widget.Intent) ui.Button 
 	return ui.Button{ID: c.On(id, intent), Label: label, Strong: true, Centered: true}
 }
 
-// mainButtons returns the buttons at the left of the bar.
+// mainButtons returns the buttons at the left of the bar. After the task, the first one is highlighted.
 func (in *In) mainButtons(c widget.Surface) (list []ui.Button) {
 	if !in.Over() {
 		return in.playingButtons(c)
 	}
-	if in.watched() {
+	if in.playsSolution() {
 		list = append(list, button(c, againID, "Try it yourself", StartAgain{}))
 	}
 	if in.offersFollowUp() {
 		list = append(list, button(c, followUpID, in.FollowUp.Label, ShowFollowUp{}))
 	}
 	switch {
-	case in.BrokeRaft() && in.watched():
+	case in.BrokeRaft() && in.playsSolution():
 		list = append(list, button(c, realID, "See it on real Raft", PlayOnRealRaft{}))
 	case in.BrokeRaft():
 		list = append(list, button(c, realID, "Try your moves on real Raft", PlayOnRealRaft{}))
@@ -142,9 +151,10 @@ func (in *In) mainButtons(c widget.Surface) (list []ui.Button) {
 
 func (in *In) offersFollowUp() bool { return in.FollowUp != nil && !in.ShowsFollowUp }
 
-// watched reports whether the moves are those of the author's solution.
-func (in *In) watched() bool { return in.Replay != nil && !in.Real }
+// playsSolution reports whether the moves are a replay of the author's solution.
+func (in *In) playsSolution() bool { return in.Replay != nil && !in.Real }
 
+// playingButtons returns the main buttons while the attempt is not over.
 func (in *In) playingButtons(c widget.Surface) []ui.Button {
 	again := button(c, againID, startAgainLabel, StartAgain{})
 	if in.AtMoment {
@@ -153,6 +163,7 @@ func (in *In) playingButtons(c widget.Surface) []ui.Button {
 	if in.Replay != nil {
 		return []ui.Button{button(c, finishID, "Next move", FinishTurn{}), again}
 	}
+
 	undo := button(c, undoID, "Undo", widget.Command("undo"))
 	if in.DeadEnd != "" {
 		undo.Kind = ui.Primary
@@ -162,6 +173,7 @@ func (in *In) playingButtons(c widget.Surface) []ui.Button {
 		again = button(c, againID, readAgainLabel, Back{})
 		again.Disabled = in.First
 	}
+
 	hint := button(c, hintID, "Hint", Hint{})
 	if !in.HintDue {
 		hint = button(c, hintID, in.solutionLabel(), PlaySolution{})
@@ -169,6 +181,8 @@ func (in *In) playingButtons(c widget.Surface) []ui.Button {
 	return []ui.Button{undo, again, hint}
 }
 
+// momentButtons returns the main buttons while a replay waits at the moment in which the puzzle's rule
+// acts.
 func (in *In) momentButtons(c widget.Surface) []ui.Button {
 	onward := button(c, finishID, "Continue", FinishTurn{})
 	onward.Kind = ui.Primary
@@ -192,7 +206,7 @@ func (in *In) sideButtons(c widget.Surface) (list []ui.Button) {
 		if in.Real {
 			add("task/lesson", in.Lesson)
 		}
-		if !in.watched() {
+		if !in.playsSolution() {
 			add(againID, widget.Item{Label: "Play again", Intent: StartAgain{}})
 		}
 		add("task/chapter", in.Chapter)
@@ -211,7 +225,7 @@ func (in *In) NextFocus() string {
 		return finishID
 	case in.Running():
 		return ""
-	case in.watched():
+	case in.playsSolution():
 		return againID
 	case in.offersFollowUp():
 		return followUpID

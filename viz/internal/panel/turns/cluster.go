@@ -12,19 +12,20 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file adds the panel's marks to the picture of the cluster.
+// A replay of a won puzzle waits at the moment in which the missing rule makes a difference. The picture of
+// the cluster then marks the server that applies the rule, the deciding server, and hides all messages.
 
-// DrawCluster calls drawScene, which draws the cluster of a frame and returns its places, or nil. At the moment of
-// a rule, it marks the deciding server.
+// DrawCluster draws the cluster with drawScene, which returns the places of the servers, or nil. At the
+// moment of a rule, it marks the deciding server.
 func (in *In) DrawCluster(c widget.Surface, f scene.Frame, drawScene func(*scene.Frame) *scene.Geometry) {
 	if !in.AtMoment {
 		drawScene(&f)
 		return
 	}
-	quiet := *f.View // other messages would distract from the decision
-	quiet.InFlight = nil
-	quiet.Lost = nil
-	f.View = &quiet
+	withoutMessages := *f.View // other messages would distract from the decision
+	withoutMessages.InFlight = nil
+	withoutMessages.Lost = nil
+	f.View = &withoutMessages
 	scene.Mark(&f, []scene.Thing{scene.ThingServer(in.Moment.Server)})
 	if g := drawScene(&f); g != nil {
 		in.addDecider(c, g)
@@ -34,7 +35,7 @@ func (in *In) DrawCluster(c widget.Surface, f scene.Frame, drawScene func(*scene
 // ringRadius returns the room of a server with its rings.
 func ringRadius(g *scene.Geometry) float32 { return g.Radius + max(g.Radius*0.2, 5) }
 
-// addDecider adds the node of the deciding server.
+// addDecider tells screen readers which server decides.
 func (in *In) addDecider(c widget.Surface, g *scene.Geometry) {
 	if at, ok := g.ServerPos(in.Moment.Server); ok {
 		c.Add(ui.Node{ID: "moment/server", Role: ui.RoleText, Label: names.Server(in.Moment.Server) + " decides", Rect: plane.Square(at, ringRadius(g))})
@@ -48,7 +49,7 @@ func (in *In) freePlace(c widget.Surface, g *scene.Geometry, size, near draw.Poi
 	for i := range in.View.Servers {
 		at, _ := g.ServerPos(in.View.Servers[i].ID)
 		disc := plane.Square(at, ringRadius(g))
-		disc.H += c.Size(8) // its tag
+		disc.H += c.Size(8) // for the label below the server
 		taken = append(taken, disc)
 	}
 	for i := range in.View.Clients {
@@ -57,6 +58,7 @@ func (in *In) freePlace(c widget.Surface, g *scene.Geometry, size, near draw.Poi
 		}
 	}
 
+	// Try all places on a grid of this pitch, in points.
 	const step = 5
 	for y := g.Area.Y; y+size.Y <= g.Area.Y+g.Area.H; y += step {
 		for x := g.Area.X + 2; x+size.X <= g.Area.X+g.Area.W; x += step {

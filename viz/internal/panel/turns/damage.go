@@ -11,6 +11,10 @@ import (
 	"raftarium/viz/scene"
 )
 
+// When the player has won a puzzle, the screen marks the harm that the missing rule has done: a client with
+// a wrong result, two leaders of one term, or log entries that were applied twice, differ between servers,
+// or replaced an entry that had counted as done.
+
 // Damage returns the servers, clients and cells that show the damage of a won puzzle.
 func (in *In) Damage() (things []scene.Thing) {
 	if !in.BrokeRaft() {
@@ -22,16 +26,19 @@ func (in *In) Damage() (things []scene.Thing) {
 			things = append(things, scene.ThingClient(f.Client))
 		}
 	}
+
 	for i := range v.Servers {
 		s := &v.Servers[i]
 		if sharesLeadership(v, s) {
 			things = append(things, scene.ThingServer(s.ID))
 		}
 		for _, e := range s.Raft.Log {
-			if c := promisedClient(v, s, e.Index); c != nil && v.Service.Find(c.ID, c.Last.Seq) == nil {
-				things = append(things, scene.ThingClient(c.ID)) // its OK was false
+			// A client was told that its operation is done, but the service has no execution of it.
+			c := clientOfOverwritten(v, s, e.Index)
+			if c != nil && v.Service.Find(c.ID, c.Last.Seq) == nil {
+				things = append(things, scene.ThingClient(c.ID))
 			}
-			if repeatsWrite(v, s, e) || appliedDiffers(v, s, e) || replacesPromise(v, s, e) {
+			if repeatsWrite(v, s, e) || appliedDiffers(v, s, e) || replacesConfirmed(v, s, e) {
 				things = append(things, scene.ThingCell(s.ID, e.Index))
 			}
 		}
@@ -39,8 +46,8 @@ func (in *In) Damage() (things []scene.Thing) {
 	return things
 }
 
-// LostIndex returns the index at which a won puzzle has overwritten an entry that counted, or 0. The logs
-// frame that column.
+// LostIndex returns the index at which a won puzzle has overwritten an entry and left damage, or 0. The
+// logs frame that column.
 func (in *In) LostIndex() raft.Index {
 	damage := in.Damage()
 	for i := range in.View.Servers {
@@ -75,16 +82,16 @@ func appliedDiffers(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
 	})
 }
 
-// replacesPromise reports whether an entry has the place of a committed one, or of a write that a client
+// replacesConfirmed reports whether an entry has the place of a committed one, or of a write that a client
 // believes to be done.
-func replacesPromise(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
+func replacesConfirmed(v *cluster.View, s *cluster.ServerView, e raft.Entry) bool {
 	committedOther := func(x *cluster.Execution) bool { return x.Index == e.Index && x.Term != e.Term }
-	return slices.ContainsFunc(v.Service.Executions, committedOther) || promisedClient(v, s, e.Index) != nil
+	return slices.ContainsFunc(v.Service.Executions, committedOther) || clientOfOverwritten(v, s, e.Index) != nil
 }
 
-// promisedClient returns the client that has the result of an entry that a server has overwritten at an
-// index, or nil.
-func promisedClient(v *cluster.View, s *cluster.ServerView, index raft.Index) *cluster.ClientView {
+// clientOfOverwritten returns the client whose last result came from an entry that the server has since
+// overwritten at the given index. It returns nil if there is no such client.
+func clientOfOverwritten(v *cluster.View, s *cluster.ServerView, index raft.Index) *cluster.ClientView {
 	for _, old := range s.Overwritten {
 		command := facts.CommandOf(&old)
 		c := v.Client(command.Client)

@@ -15,12 +15,19 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A replay of a won puzzle waits at the moment in which the missing rule makes a difference. Often the rule
+// makes a server refuse a request there. The screen then shows that request and its reply as a short
+// dialogue, such as "S2: Vote for me in term 3?" and "S1: No, your log is behind". In the run without the
+// rule, the reply is "Yes". If the two runs do not prove the reply, there is no dialogue.
+
 // exchange is a request that the deciding server refuses on real Raft, with its reply in the shown run.
 type exchange struct {
 	asker            raft.ID // None if the moment has no such request
 	question, answer string
 }
 
+// exchange returns the dialogue of the moment, or the zero value. It searches the run with the rule for the
+// latest refusal by the deciding server, at most one message delay before the moment.
 func (in *In) exchange() exchange {
 	if !in.AtMoment {
 		return exchange{}
@@ -28,26 +35,31 @@ func (in *In) exchange() exchange {
 	m := in.Moment
 	for _, n := range slices.Backward(m.With.Notes) {
 		recent := m.At.Sub(n.At) < m.With.View.Network.MaxLatency
-		switch {
-		case !recent:
-			return exchange{}
-		case n.Peer != m.Server:
-		case n.Says == cluster.SaysVoteRefused:
+		if !recent {
+			break
+		}
+		if n.Peer != m.Server { // in the note of a refusal, Server has asked and Peer has refused
+			continue
+		}
+		switch n.Says {
+		case cluster.SaysVoteRefused:
 			return voteExchange(m, &n, in.ShowsFlaw)
-		case n.Says == cluster.SaysAppendRefused:
+		case cluster.SaysAppendRefused:
 			return appendExchange(m, &n, in.ShowsFlaw)
 		}
 	}
 	return exchange{}
 }
 
-func voteExchange(m *lecture.Moment, refusal *cluster.Note, flawed bool) exchange {
+// voteExchange words a RequestVote that real Raft refuses. withoutRule selects the reply of the run without
+// the rule. The result is zero if the views do not show that reply.
+func voteExchange(m *lecture.Moment, refusal *cluster.Note, withoutRule bool) exchange {
 	x := exchange{asker: refusal.Server, question: fmt.Sprintf("Vote for me in term %d?", refusal.Term)}
 	voter := m.With.View.Server(m.Server)
 	switch {
-	case flawed && m.Without.View.Server(m.Server).Raft.Vote == x.asker:
+	case withoutRule && m.Without.View.Server(m.Server).Raft.Vote == x.asker:
 		x.answer = "Yes"
-	case flawed || voter.Raft.Term != refusal.Term: // the views do not show the reply, or it is a pre-vote
+	case withoutRule || voter.Raft.Term != refusal.Term: // the views do not show the reply, or it is a pre-vote
 		return exchange{}
 	case voter.Refusal.From == x.asker:
 		x.answer = "No, your log is behind"
@@ -61,17 +73,19 @@ func voteExchange(m *lecture.Moment, refusal *cluster.Note, flawed bool) exchang
 	return x
 }
 
-func appendExchange(m *lecture.Moment, refusal *cluster.Note, flawed bool) exchange {
+// appendExchange is like voteExchange, for an AppendEntries that fails the consistency check (§5.3).
+func appendExchange(m *lecture.Moment, refusal *cluster.Note, withoutRule bool) exchange {
 	refused := m.With.View.Server(m.Server).Refusal
 	if refused.From != refusal.Server || refused.PrevIndex == 0 {
 		return exchange{}
 	}
 	x := exchange{asker: refusal.Server, question: fmt.Sprintf("Do you have my entry %d?", refused.PrevIndex), answer: "No"}
-	if !flawed {
+	if !withoutRule {
 		return x
 	}
 
 	x.answer = "Yes"
+	// The leader's match index shows whether the follower has really accepted the request.
 	confirmed := func(p raft.PeerStatus) bool { return p.ID == m.Server && p.Match >= refused.PrevIndex }
 	if !slices.ContainsFunc(m.Without.View.Server(x.asker).Raft.Peers, confirmed) {
 		return exchange{}
@@ -79,14 +93,16 @@ func appendExchange(m *lecture.Moment, refusal *cluster.Note, flawed bool) excha
 	return x
 }
 
-// drawExchange draws the exchange of the moment, if it has one. It stands on an arrow between the two servers.
-// A phone has no room there, so it takes the place of the list. drawExchange reports whether it does.
+// drawExchange draws the exchange of the moment, if it has one, near an arrow between the two servers. A
+// phone has no room there, so the exchange takes the area of the list of moves. drawExchange reports
+// whether it has taken that area.
 func (in *In) drawExchange(c widget.Surface, g *scene.Geometry, list draw.Rect) (inList bool) {
 	const size = 12.5
 	x := in.exchange()
 	if x.asker == raft.None || g == nil {
 		return false
 	}
+
 	question := names.Server(x.asker) + ": " + x.question
 	answer := names.Server(in.Moment.Server) + ": " + x.answer
 	line := c.Size(17)
@@ -97,7 +113,7 @@ func (in *In) drawExchange(c widget.Surface, g *scene.Geometry, list draw.Rect) 
 	if !in.Narrow {
 		asker, _ := g.ServerPos(x.asker)
 		decider, _ := g.ServerPos(in.Moment.Server)
-		share := (ringRadius(g) + 4) / plane.Distance(decider, asker)
+		share := (ringRadius(g) + 4) / plane.Distance(decider, asker) // the arrow ends outside the rings
 		draw.Arrow(c.List, plane.Mix(decider, asker, share), plane.Mix(asker, decider, share), 2, 10, c.Theme.Accent)
 		r, ok = in.freePlace(c, g, box, plane.Mix(decider, asker, 0.5))
 	}

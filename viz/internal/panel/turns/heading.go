@@ -12,13 +12,21 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The heading has a title and a line of text. During play, they state the goal and, in a puzzle, the
+// missing rule (the flaw). Afterwards they state the result. While a replay waits at the moment in which
+// the rule acts, the two boxes of moment.go take the place of the text.
+//
+// On a phone, the heading does not grow for a longer text, because that would move the servers. Such a text
+// goes to a separate area below the list of moves, the notice.
+
 // heading is the goal with the flaw, or the result with its explanation.
 type heading struct {
 	title, text string
 	good        bool // the title reports a success
-	warns       bool // the text is the flaw
+	warns       bool // the text names the flaw, and has the colour of a warning
 }
 
+// heading returns the texts for the present state of the attempt. The first case that applies wins.
 func (in *In) heading() heading {
 	switch {
 	case in.ShowsFollowUp && !in.FollowUp.EndsReplay:
@@ -49,6 +57,7 @@ func (in *In) taskHeading() heading {
 	return heading{title: in.Text, text: "After each move, the cluster runs briefly and waits."}
 }
 
+// ruleText states the rule that the puzzle lacks, with its place in the paper.
 func (in *In) ruleText() string {
 	text := script.Caption(in.Task.Flaw.Rule)
 	if in.Source != "" {
@@ -57,7 +66,7 @@ func (in *In) ruleText() string {
 	return text
 }
 
-// praise compares the number of moves with that of the solution.
+// praise returns the title after a win. It compares the number of moves with that of the author's solution.
 func (in *In) praise() string {
 	moves, known := plain.Plural(len(in.Moves), "move", "moves"), len(in.Task.Solution)
 	success := "Solved in "
@@ -80,7 +89,7 @@ func (in *In) headingType(c widget.Surface, h heading, width float32) (title, te
 	switch {
 	case in.Narrow:
 		return 15, ui.SizeBody
-	case in.AtMoment && h.text == "": // the two sentences need the room
+	case in.AtMoment && h.text == "": // the two boxes of the moment need the room
 		return 17, 15
 	case !in.Hall && c.Width(draw.SansBold, 22, h.title) > width:
 		return 17, 15
@@ -88,11 +97,14 @@ func (in *In) headingType(c widget.Surface, h heading, width float32) (title, te
 	return 22, 15
 }
 
+// headingPadding is the room above and below the texts of a heading together, before the scale.
+const headingPadding = 12
+
 // neededHeight returns the height of a heading in a window of a width.
 func (in *In) neededHeight(c widget.Surface, h heading, width float32) float32 {
 	width -= 2 * in.margin()
 	title, text := in.headingType(c, h, width)
-	height := c.ParagraphHeight(width, h.title, draw.SansBold, title) + c.Size(12)
+	height := c.ParagraphHeight(width, h.title, draw.SansBold, title) + c.Size(headingPadding)
 	switch {
 	case h.text != "":
 		height += c.ParagraphHeight(width, h.text, draw.Sans, text)
@@ -105,11 +117,12 @@ func (in *In) neededHeight(c widget.Surface, h heading, width float32) float32 {
 // headingHeight returns the room of the heading in a window of a width. The result should not move the
 // servers, so a wide heading has room for two lines of text, and a narrow one keeps the height of the task.
 func (in *In) headingHeight(c widget.Surface, width float32) float32 {
+	const twoLines = 82 // the height of a title with two lines of text, before the scale
 	ofTask := in.neededHeight(c, in.taskHeading(), width)
 	if in.Narrow {
 		return max(ofTask, in.neededHeight(c, heading{title: in.heading().title}, width))
 	}
-	return max(ofTask, in.neededHeight(c, in.heading(), width), c.Size(82))
+	return max(ofTask, in.neededHeight(c, in.heading(), width), c.Size(twoLines))
 }
 
 // overflows reports whether the text of the heading has no room below its title, and so is in the notice.
@@ -120,7 +133,8 @@ func (in *In) overflows(c widget.Surface, width float32) bool {
 // noticeHeight returns the height of the texts that a narrow heading has no room for.
 func (in *In) noticeHeight(c widget.Surface, width float32) float32 {
 	const spacing = 8
-	switch inner := width - 2*in.margin(); {
+	inner := width - 2*in.margin()
+	switch {
 	case in.AtMoment && in.Narrow:
 		return in.outcomesHeight(c, inner) + spacing
 	case in.overflows(c, width):
@@ -129,7 +143,7 @@ func (in *In) noticeHeight(c widget.Surface, width float32) float32 {
 	return 0
 }
 
-// drawNotice draws those texts, for a window of a width.
+// drawNotice draws in r the texts that the heading of a phone has no room for. width is that of the window.
 func (in *In) drawNotice(c widget.Surface, r draw.Rect, width float32) {
 	widget.CutTop(&r, 4)
 	switch {
@@ -144,7 +158,7 @@ func (in *In) drawNotice(c widget.Surface, r draw.Rect, width float32) {
 
 // DrawHeading draws the goal, the moment or the result.
 func (in *In) DrawHeading(c widget.Surface, r draw.Rect) {
-	defer in.scaled(c)()
+	defer in.scaleText(c)()
 	defer c.Unclip(c.Clip(r))
 	widget.CutBottom(&r, c.Size(4))
 	h := in.heading()
@@ -164,7 +178,8 @@ func (in *In) DrawHeading(c widget.Surface, r draw.Rect) {
 		textColor = c.Theme.Accent
 	}
 
-	spare := r.H - in.neededHeight(c, h, r.W) + c.Size(12)
+	// Centre the texts vertically.
+	spare := r.H - in.neededHeight(c, h, r.W) + c.Size(headingPadding)
 	r = widget.MiddleRow(r, r.H, in.margin())
 	widget.CutTop(&r, spare/2)
 	title, text := in.headingType(c, h, r.W)
@@ -198,6 +213,8 @@ func (in *In) Status() string {
 	case in.InTurn:
 		return ""
 	}
+
+	// A turn has just ended. strings.Fields removes the spaces around empty parts.
 	last := len(in.Moves) - 1
 	parts := []string{fmt.Sprintf("Move %d: %s.", last+1, in.Moves[last].Name), in.Effects[last], in.DeadEnd}
 	if in.Over() {

@@ -6,9 +6,11 @@ import "raftarium/netsim/cluster/lecture"
 type (
 	// Play plays a move.
 	Play struct{ Move *lecture.Move }
-	// FinishTurn plays the rest of the turn at once, or continues from the moment.
+	// FinishTurn plays the rest of the turn at once. If a replay waits at the moment of the rule, it continues
+	// the replay.
 	FinishTurn struct{}
-	// SwitchPicture shows the moment in the other run.
+	// SwitchPicture changes between the run with the rule and the run without it, at the moment in which they
+	// first differ.
 	SwitchPicture struct{}
 	// StartAgain takes back all moves.
 	StartAgain struct{}

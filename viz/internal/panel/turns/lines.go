@@ -6,8 +6,11 @@ import (
 	"raftarium/viz/ui"
 )
 
-// pitch returns the distance of two lines of buttons.
-func pitch(c widget.Surface) float32 { return c.ControlHeight() + 4 }
+// This file measures, wraps and draws lines of buttons, for the bottom bar, the tray and the moves below
+// the servers.
+
+// linePitch returns the distance from the top of one line of buttons to the top of the next.
+func linePitch(c widget.Surface) float32 { return c.ControlHeight() + 4 }
 
 func lineWidth(c widget.Surface, line []ui.Button) float32 {
 	width := widget.Gap * float32(len(line)-1)
@@ -17,6 +20,7 @@ func lineWidth(c widget.Surface, line []ui.Button) float32 {
 	return width
 }
 
+// buttonWidth returns the width of a button, which is at least wide enough for a finger.
 func buttonWidth(c widget.Surface, b ui.Button) float32 {
 	return max(c.ButtonWidth(b)+1, ui.TouchLeast)
 }

@@ -10,18 +10,23 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The list shows each played move with a sentence on its effect. Below the moves, it shows the hints, and a
+// warning if the player is at a dead end. It scrolls to each new entry, and then stays where the user
+// scrolls it. On a phone, which has room for about one entry, the newest entry comes last even if it is not
+// a hint.
+
 // entry is a row of the list: a move with its effect, a hint, or a dead end.
 type entry struct {
 	id, name, text string
 	color          draw.Color // of the text
-	mark           draw.Color // of the move in which the rule acts or of an added one, and otherwise 0
+	mark           draw.Color // tints the move in which the rule acts, and the added moves of a follow-up; else 0
 	isHint         bool
 }
 
 const deadEndID = "task/deadend"
 
-// listed identifies the contents of the list.
-type listed struct {
+// listContents has enough of the list to notice a change: its length, its newest entry and its room.
+type listContents struct {
 	entries int
 	newest  entry
 	height  float32
@@ -30,6 +35,7 @@ type listed struct {
 // listType is the font size of the list, before the scale.
 const listType = 12.5
 
+// lineHeight returns the height of one line of text in the list. Any width that holds the letter would do.
 func lineHeight(c widget.Surface) float32 { return c.ParagraphHeight(100, "A", draw.Sans, listType) }
 
 // moveEntry returns the entry of the move at a position of the list.
@@ -54,12 +60,15 @@ func (in *In) moveEntries(th *ui.Theme) (list []entry) {
 		played++
 	}
 
+	// Only the latest move is not dimmed.
 	if last := len(list) - 1; in.BrokeRaft() {
 		list[last].color = th.Danger
 	} else if last >= 0 {
 		list[last].color = th.Text
 	}
-	if m := in.Moment; m != nil && (m.Move < len(in.Effects) || in.AtMoment) { // no skip precedes the moment
+	// The moment gets its mark once the run has reached it. m.Move is also a position in the list, because a
+	// replay skips no move before the moment.
+	if m := in.Moment; m != nil && (m.Move < len(in.Effects) || in.AtMoment) {
 		in.markMoment(&list[m.Move], th)
 	}
 	return list
@@ -84,6 +93,7 @@ func (in *In) followUpEntries(th *ui.Theme) (list []entry) {
 	return list
 }
 
+// entries returns all rows of the list, from the top.
 func (in *In) entries(th *ui.Theme) []entry {
 	if in.ShowsFollowUp {
 		return in.followUpEntries(th)
@@ -104,20 +114,21 @@ func (in *In) entries(th *ui.Theme) []entry {
 	switch {
 	case !in.Narrow:
 		return slices.Concat(list, hints)
-	case in.FreshHint: // a phone has room for one entry
+	case in.FreshHint: // a phone has room for only one entry, so it shows the hint that the player asked for
 		return hints[len(hints)-1:]
 	}
 	return slices.Concat(hints, list)
 }
 
-// markMoment gives the move in which the rule acts the sentence of the moment.
+// markMoment tints the entry of the move in which the puzzle's rule acts, and replaces its text with a
+// sentence about that rule.
 func (in *In) markMoment(e *entry, th *ui.Theme) {
 	e.color = th.Text
 	switch {
 	case in.ShowsFlaw:
 		e.text = "The rule would act in this move."
 		e.mark = th.Accent
-	case in.AtMoment: // both sentences are on the screen
+	case in.AtMoment: // the boxes "Without it" and "With it" already say what happens
 		e.text = "The rule acts in this move."
 		e.mark = th.Accent
 	case in.Real:
@@ -134,7 +145,7 @@ func (in *In) markMoment(e *entry, th *ui.Theme) {
 func (in *In) wideListHeight(c widget.Surface, width float32) float32 {
 	const widthForOneLine = 700 // most effects need only one line there, at scale 1
 	moves := len(in.Task.Solution)
-	lines := moves + (moves+1)/2
+	lines := moves + (moves+1)/2 // every second effect takes two lines
 	if width >= widthForOneLine*in.Scale {
 		lines = moves + 1
 	}
@@ -192,9 +203,9 @@ func sum(heights []float32) (total float32) {
 	return total
 }
 
-// newest returns the range of the entries that must show whole: a fresh hint, or else the latest move with its
-// dead end. The list must not be empty.
-func (in *In) newest(list []entry) (from, end int) {
+// newestRange returns the entries list[from:end] that must be fully visible: a hint that the player has
+// just asked for, or else the latest move with its dead end. The list must not be empty.
+func (in *In) newestRange(list []entry) (from, end int) {
 	end = len(list)
 	for !in.FreshHint && end > 1 && list[end-1].isHint {
 		end--
@@ -212,7 +223,7 @@ func (in *In) newestHeight(c widget.Surface, width float32) (all, last float32) 
 	if len(list) == 0 || (in.AtMoment && in.Narrow) {
 		return 0, 0
 	}
-	from, end := in.newest(list)
+	from, end := in.newestRange(list)
 	heights := in.heights(c, list, width)
 	all = sum(heights[from:end])
 	if !in.Narrow {
@@ -233,14 +244,17 @@ func (p *Panel) drawList(c widget.Surface, r draw.Rect, in *In) {
 	if len(list) == 0 || r.H < lineHeight(c) {
 		return
 	}
+
+	// Scroll to the newest entry if the list has changed since the last layout.
 	heights := in.heights(c, list, r.W)
-	p.hidden = offsetShowing(heights, r.H)
-	_, end := in.newest(list)
-	if now := (listed{len(list), list[end-1], r.H}); now != p.listed {
+	p.overflow = offsetShowing(heights, r.H)
+	_, end := in.newestRange(list)
+	now := listContents{entries: len(list), newest: list[end-1], height: r.H}
+	if now != p.listed {
 		p.listed = now
 		p.top = offsetShowing(heights[:end], r.H)
 	}
-	p.top = min(max(p.top, 0), p.hidden)
+	p.top = min(max(p.top, 0), p.overflow)
 
 	c.Add(ui.Node{ID: "task/list", Role: ui.RoleGroup, Label: "Played moves", Rect: r})
 	defer c.Unclip(c.Clip(r))
@@ -251,8 +265,9 @@ func (p *Panel) drawList(c widget.Surface, r draw.Rect, in *In) {
 			list[i].draw(c, row, nameWidth)
 		}
 	}
-	if p.hidden > 0 {
-		total := p.hidden + r.H
+
+	if p.overflow > 0 { // draw the scroll bar
+		total := p.overflow + r.H
 		thumb := draw.Rect{X: r.X + r.W - 6, Y: r.Y + r.H*p.top/total, W: 4, H: r.H * r.H / total}
 		c.List.Rect(thumb, 2, c.Theme.Dim.Fade(0.6))
 	}
@@ -288,6 +303,7 @@ func (e *entry) draw(c widget.Surface, r draw.Rect, nameWidth float32) {
 	c.Paragraph(r, e.text, draw.Sans, listType, e.color)
 }
 
+// drawListHeading says whose moves the list shows and, at the right, how many moves the solution takes.
 func (in *In) drawListHeading(c widget.Surface, r draw.Rect) {
 	title := "Your moves"
 	switch {
@@ -295,7 +311,7 @@ func (in *In) drawListHeading(c widget.Surface, r draw.Rect) {
 		title = "Without the rule"
 	case in.Real:
 		title = "On real Raft"
-	case in.watched():
+	case in.playsSolution():
 		title = "A solution"
 	}
 	y := r.Center().Y

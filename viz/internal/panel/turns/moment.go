@@ -6,13 +6,15 @@ import (
 	"raftarium/viz/ui"
 )
 
-// This file draws the two sentences of the moment at which the rule acts.
+// A replay of a won puzzle waits at the moment in which the missing rule would have made a difference. Two
+// boxes then say what the deciding server does: a red one for the run without the rule, and a green one for
+// the run with it. The box of the run on the screen has an outline.
 
 // outcomeBox is the sentence about one of the two runs.
 type outcomeBox struct {
 	id, label, text string
 	color           draw.Color
-	shown           bool // the picture is that of this run
+	shown           bool // the screen shows this run
 }
 
 // The sizes of an outcomeBox, before the scale.
@@ -21,10 +23,11 @@ const (
 	outcomePadding = 6
 )
 
+// outcomeBoxes returns the box of the run without the rule, and then that of the run with it.
 func (in *In) outcomeBoxes(th *ui.Theme) [2]outcomeBox {
 	return [2]outcomeBox{
-		{"moment/without", "Without it", in.Moment.Without.Text, th.Danger, in.ShowsFlaw},
-		{"moment/with", "With it", in.Moment.With.Text, th.OK, !in.ShowsFlaw},
+		{id: "moment/without", label: "Without it", text: in.Moment.Without.Text, color: th.Danger, shown: in.ShowsFlaw},
+		{id: "moment/with", label: "With it", text: in.Moment.With.Text, color: th.OK, shown: !in.ShowsFlaw},
 	}
 }
 

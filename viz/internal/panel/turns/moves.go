@@ -15,17 +15,24 @@ import (
 	"raftarium/viz/ui"
 )
 
+// Where there is room, the buttons of a server's moves stand below that server, with short labels such as
+// "Cut off". Moves without a place in the cluster go to the bottom bar. Whether there is room depends only
+// on the window and on the moves at the start of the task, so the buttons do not change sides during play.
+// Without room, all moves are in the tray (tray.go).
+
 // MoveID returns the ID of the button for the move with a name: "move/cut-off-s1".
 func MoveID(name string) string { return "move/" + strings.ToLower(strings.ReplaceAll(name, " ", "-")) }
 
-// offer is the moves of one position.
+// offer has the moves among which the player can choose in one state of the cluster.
 type offer struct {
-	moves   []*lecture.Move
-	instead bool // a server is cut off, so cutting off another one reconnects it
+	moves []*lecture.Move
+	// serverIsolated means that a server is cut off. Cutting off another one then reconnects the first, so
+	// the label of such a move ends with "instead".
+	serverIsolated bool
 }
 
 func (in *In) offer() offer {
-	return offer{moves: in.Offered, instead: hasIsolatedServer(in.View)}
+	return offer{moves: in.Offered, serverIsolated: hasIsolatedServer(in.View)}
 }
 
 // hasIsolatedServer reports whether a server has lost its links to all others, in both directions.
@@ -45,22 +52,26 @@ func lastAction(move *lecture.Move) script.Action { return move.Actions[len(move
 // suffix returns the words that a button adds to the name of a move, so that it says all that it does.
 func (m offer) suffix(move *lecture.Move) string {
 	cutsOff := script.TraitsOf(lastAction(move)).Divides
-	if isStandard := move.Place.Server != raft.None; m.instead && cutsOff && isStandard {
+	ofServer := move.Place.Server != raft.None
+	if m.serverIsolated && cutsOff && ofServer {
 		return " instead"
 	}
 	return ""
 }
 
-func (m offer) label(move *lecture.Move) string { return move.Label + m.suffix(move) }
+// button returns the button of a move, labelled with its whole name: "Cut off S1".
+func (m offer) button(c widget.Surface, move *lecture.Move) ui.Button {
+	id := c.On(MoveID(move.Name), Play{move})
+	return ui.Button{ID: id, Label: move.Name + m.suffix(move), Kind: ui.Outlined, Strong: true, Centered: true}
+}
 
-// buttons returns the buttons of some moves. With short, their place must show their server.
-func (m offer) buttons(c widget.Surface, moves []*lecture.Move, short bool) (list []ui.Button) {
+// shortButtons returns the buttons of moves that stand at their server or client, so that their labels can
+// omit its name: "Cut off". Screen readers still get the whole name.
+func (m offer) shortButtons(c widget.Surface, moves []*lecture.Move) (list []ui.Button) {
 	for _, move := range moves {
-		b := ui.Button{ID: c.On(MoveID(move.Name), Play{move}), Label: move.Name + m.suffix(move), Kind: ui.Outlined, Strong: true, Centered: true}
-		if short {
-			b.Name = b.Label
-			b.Label = m.label(move)
-		}
+		b := m.button(c, move)
+		b.Name = b.Label
+		b.Label = move.Label + m.suffix(move)
 		list = append(list, b)
 	}
 	return list
@@ -72,7 +83,8 @@ type group struct {
 	moves []*lecture.Move
 }
 
-// groups returns the moves by their place: of the servers, of the clients, and the others.
+// groups returns the moves, grouped by their place. The groups of the servers come first, in the order of
+// their IDs.
 func (m offer) groups() (list []group) {
 	for _, move := range m.moves {
 		i := slices.IndexFunc(list, func(g group) bool { return g.place == move.Place })
@@ -96,21 +108,24 @@ func isSwitch(move *lecture.Move) bool {
 	return script.TraitsOf(lastAction(move)).Divides
 }
 
-// linesBelow arranges the moves of a group in an area. A server always has one move of each pair, so those
-// get the first line, where they keep their places.
+// linesBelow arranges the moves of a group in an area of the given size. A server always offers one move of
+// each pair such as Crash and Restart, so these moves get the first line, where they keep their places. If
+// that takes too many lines, all moves share the lines.
 func (m offer) linesBelow(c widget.Surface, g group, area draw.Point) [][]ui.Button {
 	switches := slices.DeleteFunc(slices.Clone(g.moves), func(move *lecture.Move) bool { return !isSwitch(move) })
 	others := slices.DeleteFunc(slices.Clone(g.moves), isSwitch)
-	lines := slices.Concat(wrap(c, m.buttons(c, switches, true), area.X), wrap(c, m.buttons(c, others, true), area.X))
-	if float32(len(lines))*pitch(c) > area.Y+1 {
-		return wrap(c, m.buttons(c, g.moves, true), area.X)
+	lines := slices.Concat(wrap(c, m.shortButtons(c, switches), area.X), wrap(c, m.shortButtons(c, others), area.X))
+	if float32(len(lines))*linePitch(c) > area.Y+1 {
+		return wrap(c, m.shortButtons(c, g.moves), area.X)
 	}
 	return lines
 }
 
+// linesFit reports whether lines of buttons fit into an area of the given size, with one point for
+// rounding.
 func linesFit(c widget.Surface, lines [][]ui.Button, area draw.Point) bool {
 	tooWide := func(line []ui.Button) bool { return lineWidth(c, line) > area.X }
-	return float32(len(lines))*pitch(c) <= area.Y+1 && !slices.ContainsFunc(lines, tooWide)
+	return float32(len(lines))*linePitch(c) <= area.Y+1 && !slices.ContainsFunc(lines, tooWide)
 }
 
 // clientsWidth is the room of the clients at the left of the servers, at scale 1.
@@ -120,24 +135,25 @@ const clientsWidth = 170
 // would leave the servers too little room.
 func (in *In) roomBelowServers(c widget.Surface, stage draw.Point) float32 {
 	const (
-		leastServer = 108 // the height of a row without its buttons
-		lines       = 2
+		leastServer = 108 // the least height of a row of servers without its buttons, at scale 1
+		lines       = 2   // of buttons below each server
+		barShare    = 0.8 // the moves without a server may be this wide, as a share of the stage
 	)
-	area := draw.Point{X: (stage.X - clientsWidth*in.Scale) / float32(in.Grid.Columns), Y: lines * pitch(c)}
+	area := draw.Point{X: (stage.X - clientsWidth*in.Scale) / float32(in.Grid.Columns), Y: lines * linePitch(c)}
 	if in.Narrow || stage.Y/float32(in.Grid.Rows)-area.Y < leastServer*in.Scale {
 		return 0
 	}
 
-	first := offer{moves: in.FirstMoves, instead: true}
-	var inBar float32
+	first := offer{moves: in.FirstMoves, serverIsolated: true}
+	var inBar float32 // the width of the moves that belong to no server
 	for _, g := range first.groups() {
 		if g.place.Server == raft.None {
-			inBar += lineWidth(c, first.buttons(c, g.moves, true))
+			inBar += lineWidth(c, first.shortButtons(c, g.moves))
 		} else if !linesFit(c, first.linesBelow(c, g, area), area) {
 			return 0
 		}
 	}
-	if inBar > stage.X*0.8 {
+	if inBar > stage.X*barShare {
 		return 0
 	}
 	return area.Y
@@ -152,11 +168,13 @@ func (in *In) drawBelowServers(c widget.Surface, stage draw.Rect, places *scene.
 		size := draw.Point{X: area.W, Y: area.H}
 		lines := m.linesBelow(c, g, size)
 		if !linesFit(c, lines, size) {
-			unplaced = append(unplaced, m.buttons(c, g.moves, false)...)
+			for _, move := range g.moves {
+				unplaced = append(unplaced, m.button(c, move))
+			}
 			continue
 		}
 		for _, line := range lines {
-			row := widget.CutTop(&area, pitch(c))
+			row := widget.CutTop(&area, linePitch(c))
 			row.H = c.ControlHeight()
 			drawCentredLine(c, row, line)
 		}

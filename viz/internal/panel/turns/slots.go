@@ -8,10 +8,15 @@ import (
 	"raftarium/raft"
 )
 
-// slot has the moves that share a place in the tray. No position offers two of them.
+// In the tray, the block of buttons on a small screen, each move has a fixed place. To save room, the moves
+// of a server share a place if they are never offered together. For example, Crash needs a running server
+// and Restart a crashed one. This file finds such moves from the states in which each can be offered.
+
+// slot is one place in the tray, with the moves that share it. At most one of them is offered at a time.
 type slot []*lecture.Move
 
-// serverStates is a set of the states of a server. It has a bit for each role, and one for each state of its links.
+// serverStates is a set of the states of a server. A state combines one role (down, notLeading or leading)
+// with one state of the links (connected or cutOff). The set has a bit for each of these five.
 type serverStates uint8
 
 const (
@@ -27,7 +32,7 @@ const (
 
 // statesFor returns the states in which a server may offer one of its moves.
 func statesFor(move *lecture.Move) serverStates {
-	switch move.Actions[1].(type) { // the first one is its press
+	switch move.Actions[1].(type) { // Actions[0] only records the name of the move
 	case script.Restart:
 		return down | anyLinks
 	case script.Crash:
@@ -36,7 +41,7 @@ func statesFor(move *lecture.Move) serverStates {
 		return notLeading | anyLinks
 	case script.Do:
 		return leading | anyLinks
-	case script.Heal:
+	case script.Heal: // Reconnect heals the network, and Cut off heals it before it isolates its server
 		if script.TraitsOf(lastAction(move)).Divides {
 			return anyRole | connected
 		}
@@ -45,7 +50,8 @@ func statesFor(move *lecture.Move) serverStates {
 	return anyRole | anyLinks
 }
 
-// admits reports whether a server never offers a move together with one of the slot.
+// admits reports whether a move can join the slot, because no state offers it together with a move of the
+// slot.
 func (s slot) admits(move *lecture.Move) bool {
 	return !slices.ContainsFunc(s, func(other *lecture.Move) bool {
 		shared := statesFor(move) & statesFor(other)
@@ -70,7 +76,9 @@ func slotsOf(moves []*lecture.Move) (slots []slot) {
 	return slots
 }
 
-// slotGroups returns the slots of the task. A group has the same slot of all servers, or a move of no server.
+// slotGroups returns the slots of the task, in groups that the tray tries to keep on one line. The first
+// group has the first slot of each server, the second group their second slots, and so on. Each move that
+// belongs to no server then forms a group of its own.
 func (in *In) slotGroups() [][]slot {
 	var ofServers, others [][]slot
 	for _, g := range (offer{moves: in.Task.Moves()}).groups() {

@@ -18,7 +18,9 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The logs do not show votes, or what a crash erases. A puzzle about those has a table in their place.
+// The picture of the logs shows neither votes nor the data that a crash erases. So a puzzle about these has
+// a table in place of the logs, with a row for each server. A cell of the table has small boxes, called
+// chips, each with one vote or one log entry.
 
 // column is a column of that table.
 type column struct {
@@ -38,17 +40,18 @@ type chip struct {
 type chipKind uint8
 
 const (
-	remark   chipKind = iota
-	kept              // a vote or an entry
-	unsaved           // it is only in memory
-	repeated          // one of several votes in a term
-	lost              // a write that the server has had
+	remark   chipKind = iota // plain text without a box, such as "erased"
+	ordinary                 // a vote or an entry without a problem
+	unsaved                  // a vote or an entry that is only in memory
+	repeated                 // one of several votes of a server in the same term
+	lost                     // a write that the server had earlier, and no longer has
 )
 
 // mostChips is the length of the longest log that the table can show.
 const mostChips = 3
 
-// stateColumns returns the heading and the columns of the table. It has none if the logs say more.
+// stateColumns returns the heading and the columns of the table. columns is nil if the task needs the usual
+// logs: it is not about votes or disks, or its logs are compacted or too long for the table.
 func (in *In) stateColumns() (title string, columns []column) {
 	var longest raft.Index
 	for i := range in.View.Servers {
@@ -85,16 +88,19 @@ func (in *In) ShowsLogs() bool {
 	return columns == nil
 }
 
+// erased is the cell for the memory of a crashed server.
 var erased = []chip{{text: "erased"}}
 
-// votesGiven returns all votes that a server has given in its term, also those that it no longer knows.
+// votesGiven returns all votes that a server has given in its current term, including those that it has
+// forgotten or overwritten. The notes reveal these: a candidate votes for itself, and the note of a win
+// names the voters.
 func (in *In) votesGiven(s *cluster.ServerView) (chips []chip) {
 	var candidates []raft.ID
 	for i := range in.Notes {
 		n := &in.Notes[i]
-		own := n.Says == cluster.SaysCandidacy && n.Server == s.ID
-		counted := n.Says == cluster.SaysWin && slices.Contains(n.Named.Servers(), s.ID)
-		if n.Term == s.Raft.Term && (own || counted) && !slices.Contains(candidates, n.Server) {
+		isCandidate := n.Says == cluster.SaysCandidacy && n.Server == s.ID
+		votedForWinner := n.Says == cluster.SaysWin && slices.Contains(n.Named.Servers(), s.ID)
+		if n.Term == s.Raft.Term && (isCandidate || votedForWinner) && !slices.Contains(candidates, n.Server) {
 			candidates = append(candidates, n.Server)
 		}
 	}
@@ -102,12 +108,12 @@ func (in *In) votesGiven(s *cluster.ServerView) (chips []chip) {
 		candidates = append(candidates, s.Raft.Vote)
 	}
 
-	kind := kept
+	kind := ordinary
 	if len(candidates) > 1 {
 		kind = repeated
 	}
 	for _, id := range candidates {
-		chips = append(chips, chip{names.Server(id), kind})
+		chips = append(chips, chip{text: names.Server(id), kind: kind})
 	}
 	return chips
 }
@@ -119,16 +125,16 @@ func (in *In) voteInMemory(s *cluster.ServerView) []chip {
 	case s.Raft.Vote == raft.None:
 		return []chip{{text: "no vote"}}
 	case s.Saved.Vote != s.Raft.Vote || s.Saved.Term != s.Raft.Term:
-		return []chip{{names.Server(s.Raft.Vote), unsaved}}
+		return []chip{{text: names.Server(s.Raft.Vote), kind: unsaved}}
 	}
-	return []chip{{names.Server(s.Raft.Vote), kept}}
+	return []chip{{text: names.Server(s.Raft.Vote), kind: ordinary}}
 }
 
 func (in *In) voteOnDisk(s *cluster.ServerView) []chip {
 	if s.Saved.Vote == raft.None || s.Saved.Term != s.Raft.Term {
 		return []chip{{text: "no vote"}}
 	}
-	return []chip{{names.Server(s.Saved.Vote), kept}}
+	return []chip{{text: names.Server(s.Saved.Vote), kind: ordinary}}
 }
 
 func (in *In) logInMemory(s *cluster.ServerView) (chips []chip) {
@@ -136,18 +142,18 @@ func (in *In) logInMemory(s *cluster.ServerView) (chips []chip) {
 		return erased
 	}
 	for _, e := range s.Raft.Log {
-		kind := kept
+		kind := ordinary
 		if e.Index > s.Durable {
 			kind = unsaved
 		}
-		chips = append(chips, chip{entryText(&e), kind})
+		chips = append(chips, chip{text: entryText(&e), kind: kind})
 	}
 	return chips
 }
 
 // lostWrites returns the writes that a server had after an earlier turn, and now has neither in memory nor
-// on its disk. They are in the order of their indices. Among the entries, they would push their successors
-// into the wrong columns.
+// on its disk, in the order of their indices. They have their own column, because between the other entries
+// they would push later ones out of line with the other rows.
 func (in *In) lostWrites(s *cluster.ServerView) (chips []chip) {
 	var writes []raft.Entry
 	for _, view := range in.TurnViews {
@@ -164,11 +170,12 @@ func (in *In) lostWrites(s *cluster.ServerView) (chips []chip) {
 	}
 	slices.SortStableFunc(writes, func(a, b raft.Entry) int { return cmp.Compare(a.Index, b.Index) })
 	for i := range writes {
-		chips = append(chips, chip{entryText(&writes[i]), lost})
+		chips = append(chips, chip{text: entryText(&writes[i]), kind: lost})
 	}
 	return chips
 }
 
+// isWrite reports whether an entry is a client's operation that changes the store.
 func isWrite(e *raft.Entry) bool {
 	command := facts.CommandOf(e)
 	return command.Client != 0 && command.Op.Kind.Writes()
@@ -176,7 +183,7 @@ func isWrite(e *raft.Entry) bool {
 
 func (in *In) logOnDisk(s *cluster.ServerView) (chips []chip) {
 	for _, e := range s.Raft.Log[:min(s.Durable, s.Raft.Last())] {
-		chips = append(chips, chip{entryText(&e), kept})
+		chips = append(chips, chip{text: entryText(&e), kind: ordinary})
 	}
 	return chips
 }
@@ -196,10 +203,10 @@ func entryText(e *raft.Entry) string {
 // stateType is the font size of the table, before the scale.
 const stateType = 12.5
 
-// DrawState draws the table alone, for the notes before a puzzle. It needs only the task, the view, its
-// notes and the sizes.
+// DrawState draws only the table, for the stops of a lesson before its puzzle. Of the fields of In, it
+// reads Task, View, Notes and those that select the size of the text.
 func (in *In) DrawState(c widget.Surface, r draw.Rect) {
-	defer in.scaled(c)()
+	defer in.scaleText(c)()
 	in.drawState(c, r)
 }
 
@@ -217,6 +224,7 @@ func (in *In) drawState(c widget.Surface, r draw.Rect) {
 		c.Text(draw.Point{X: r.X, Y: r.Center().Y}, text, font, stateType, draw.Left, r.W, color)
 	}
 
+	// Lay out the columns, and draw their titles.
 	heading := widget.CutTop(&r, min(r.H/4, 1.6*lineHeight(c)))
 	height := min(r.H/float32(len(in.View.Servers)), c.Size(62))
 	write(widget.CutLeft(&heading, nameWidth), title, draw.SansBold, c.Theme.Dim)
@@ -229,6 +237,7 @@ func (in *In) drawState(c widget.Surface, r draw.Rect) {
 		filled = append(filled, f)
 	}
 
+	// Draw a row for each server, and frame the server that decides at the moment of the rule.
 	for i := range in.View.Servers {
 		s := &in.View.Servers[i]
 		row := widget.CutTop(&r, height)
@@ -240,7 +249,7 @@ func (in *In) drawState(c widget.Surface, r draw.Rect) {
 		name := widget.CutLeft(&row, nameWidth)
 		write(widget.CutLeft(&name, c.Width(draw.SansBold, stateType, "S00 ")), node.Label, draw.SansBold, c.Theme.Text)
 		write(name, fmt.Sprint("term ", s.Raft.Term), draw.Sans, c.Theme.Dim)
-		var spoken []string
+		var spoken []string // the row in words, for screen readers
 		for _, f := range filled {
 			if texts := f.draw(c, widget.CutLeft(&row, f.width), f.cells[i]); texts != "" {
 				spoken = append(spoken, f.title+": "+texts)
@@ -281,6 +290,7 @@ func (in *In) fill(c widget.Surface, col column, cell draw.Point) filledColumn {
 			texts[k] = max(texts[k], c.Width(draw.SansBold, stateType, ch.text))
 		}
 	}
+
 	f.chipWidths = chipWidths(c, texts, draw.Point{X: cell.X - columnGap - chipGap*float32(len(texts)), Y: f.chipHeight})
 	return f
 }
@@ -304,8 +314,8 @@ func (f *filledColumn) draw(c widget.Surface, cell draw.Rect, chips []chip) stri
 // highChip is the height, before the scale, from which a chip has a larger text and room for a second line.
 const highChip = 40
 
-// chipWidths divides a room among chips with texts of the given widths. If it is small, they lose their padding
-// before their texts shorten.
+// chipWidths divides room.X among chips whose texts have the given widths. room.Y is the height of a chip.
+// If the room is too narrow, the chips first lose their padding, and only then are their texts shortened.
 func chipWidths(c widget.Surface, texts []float32, room draw.Point) (widths []float32) {
 	const usualPadding, highWidth = 14, 78
 	total := sum(texts)

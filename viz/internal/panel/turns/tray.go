@@ -12,14 +12,16 @@ import (
 	"raftarium/viz/ui"
 )
 
-// The tray has the moves if they have no room below the servers. Each move of the task has a fixed slot, which is
-// empty while the move is not offered. Otherwise a finger that is on its way would hit another button.
+// The tray is a block of buttons above the bottom bar. It has the moves if they do not fit below the
+// servers, as on a phone. Each move of the task has a fixed place in the tray, its slot, which is empty
+// while the move is not offered. So the buttons do not shift after a move, and a finger that is on its way
+// does not hit another one.
 
 // splitType is the font size of a label in two lines, before the scale.
 const splitType = 12
 
-// splitLabel returns the label of a move in two lines, with its server in the second. A move of no server has
-// only the first.
+// splitLabel returns the label of a move in two lines, such as "Cut off" and "S1 instead". second is "" for
+// a move that belongs to no server.
 func (m offer) splitLabel(move *lecture.Move) (first, second string) {
 	if move.Place.Server == raft.None {
 		return move.Name, ""
@@ -31,8 +33,9 @@ func (m offer) splitLabel(move *lecture.Move) (first, second string) {
 	return move.Label, second + m.suffix(move)
 }
 
-// longestLabels words each move as in the position that gives it the longest label.
-var longestLabels = offer{instead: true}
+// longestLabels gives each move its longest label, with the suffix " instead". Slots are measured with it,
+// so their widths do not change during the task.
+var longestLabels = offer{serverIsolated: true}
 
 // leastWidth returns the width in which each move of a slot is legible.
 func (s slot) leastWidth(c widget.Surface) float32 {
@@ -60,6 +63,7 @@ func (s slot) fullWidth(c widget.Surface) (width float32) {
 // trayLine is a line of slots.
 type trayLine []slot
 
+// width returns the width of the line with its gaps. ofSlot is slot.leastWidth or slot.fullWidth.
 func (l trayLine) width(c widget.Surface, ofSlot func(slot, widget.Surface) float32) float32 {
 	width := widget.Gap * float32(len(l)-1)
 	for _, s := range l {
@@ -86,7 +90,9 @@ func (in *In) trayLines(c widget.Surface, width float32) (lines []trayLine) {
 		}
 	}
 
-	// The place of Next stays empty, because one tap too many would play a move.
+	// The stops before the task had their button Next at the left of the last line. That place stays empty,
+	// because one tap too many on Next would otherwise play a move. If the last line needs the place, an empty
+	// line follows it.
 	if in.NextWasAboveBar && len(lines) > 0 && lines[len(lines)-1].width(c, slot.fullWidth) > width-in.nextWidth(width) {
 		lines = append(lines, nil)
 	}
@@ -105,25 +111,28 @@ func (in *In) finalLines(c widget.Surface, width float32) [][]ui.Button {
 // playerChooses reports whether the player has further moves to choose.
 func (in *In) playerChooses() bool { return in.Replay == nil && !in.Over() }
 
+// trayHeight returns the height that the tray needs now, for the moves or for the buttons of a finished
+// task.
 func (in *In) trayHeight(c widget.Surface, width float32) float32 {
 	if in.playerChooses() {
 		return in.usualTrayHeight(c, width)
 	}
-	return float32(len(in.finalLines(c, width))) * pitch(c)
+	return float32(len(in.finalLines(c, width))) * linePitch(c)
 }
 
 // usualTrayHeight returns the room of the tray while the player chooses moves.
 func (in *In) usualTrayHeight(c widget.Surface, width float32) float32 {
-	return float32(len(in.trayLines(c, width))) * pitch(c)
+	return float32(len(in.trayLines(c, width))) * linePitch(c)
 }
 
+// drawTray draws the offered moves in r. After the task, it draws the buttons that do not fit into the bar.
 func (in *In) drawTray(c widget.Surface, r draw.Rect) {
 	if r.Empty() {
 		return
 	}
 	c.Add(ui.Node{ID: "moves", Role: ui.RoleGroup, Label: "Moves", Rect: r})
 	nextRow := func() draw.Rect {
-		row := widget.CutTop(&r, pitch(c))
+		row := widget.CutTop(&r, linePitch(c))
 		row.H = min(row.H, c.ControlHeight())
 		return row
 	}
@@ -135,6 +144,7 @@ func (in *In) drawTray(c widget.Surface, r draw.Rect) {
 	if !in.playerChooses() {
 		return
 	}
+
 	lines := in.trayLines(c, r.W)
 	for i, line := range lines {
 		row := nextRow()
@@ -168,13 +178,15 @@ func (m offer) drawSlots(c widget.Surface, row draw.Rect, line trayLine) {
 
 // drawMove draws the button of a move. With splits, the label of a server's move has two lines.
 func (m offer) drawMove(c widget.Surface, r draw.Rect, move *lecture.Move, splits bool) {
-	b := m.buttons(c, []*lecture.Move{move}, false)[0]
+	b := m.button(c, move)
 	first, second := m.splitLabel(move)
 	if !splits || second == "" {
 		c.Button(r, b)
 		return
 	}
 
+	// A button cannot wrap its label, so it gets none, and the two lines are drawn over it. Screen readers read
+	// Name.
 	b.Name = b.Label
 	b.Label = ""
 	c.Button(r, b)
