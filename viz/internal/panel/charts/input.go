@@ -10,6 +10,11 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The plot is the area of a chart that has a time axis. It may show thousands of messages or operations
+// (its elements), so it is a single node for the pointer, and the place of the pointer picks the element.
+// The wheel and a pinch zoom the visible range of time (the window), and a drag moves it. A drag on the
+// axis moves the playhead instead.
+
 // PlotID is the node of a plot. The place of the pointer selects the element.
 const PlotID = "plot"
 
@@ -34,23 +39,25 @@ func (p *Panel) Point(at draw.Point, finger bool) {
 // Hover highlights the element at the pointer if that is over the plot. It reports whether the
 // picture has changed.
 func (p *Panel) Hover(overPlot bool) bool {
-	before := p.pointed
-	p.pointed = story.Subject{}
+	before := p.hovered
+	p.hovered = story.Subject{}
 	if overPlot && !p.finger {
-		p.pointed = p.pick()
+		p.hovered = p.pick()
 	}
-	return p.pointed != before
+	return p.hovered != before
 }
 
-// pick returns the element at the pointer.
+// pick returns the element that is nearest to the pointer, or the zero value if none is within reach.
 func (p *Panel) pick() story.Subject {
+	const mouseReach = 9 // in points
 	if p.finger {
 		return p.plot.Pick(p.pointer, ui.TouchLeast/2)
 	}
-	return p.plot.Pick(p.pointer, 9)
+	return p.plot.Pick(p.pointer, mouseReach)
 }
 
-// Picked returns the story for a press at the pointer. It is the zero value beside all elements.
+// Picked returns the subject of the explanation that a press at the pointer opens, or the zero value if no
+// element is there. For an event that stores a log entry, the subject is that entry.
 func (p *Panel) Picked() story.Subject {
 	about := p.pick()
 	if entry := p.space.in.Events.Stored(about.Event); entry != nil {
@@ -61,8 +68,8 @@ func (p *Panel) Picked() story.Subject {
 
 // highlighted returns the element under the pointer, or else the one with the keyboard's focus.
 func (p *Panel) highlighted(focus string) story.Subject {
-	if focus == "" || p.pointed != (story.Subject{}) {
-		return p.pointed
+	if focus == "" || p.hovered != (story.Subject{}) {
+		return p.hovered
 	}
 	for i := range p.plot.Targets {
 		if t := &p.plot.Targets[i]; t.ID == focus {
@@ -90,24 +97,27 @@ func (p *Panel) bindPlot(c widget.Surface) {
 // view with a time axis. It may return nil.
 func (p *Panel) Pinch(fingers []ui.Finger) widget.Intent {
 	var none [2]draw.Point
-	old := p.pinched
-	p.pinched = none
+	old := p.lastFingers
+	p.lastFingers = none
 	if len(fingers) != 2 {
 		return nil
 	}
 	now := [2]draw.Point{fingers[0].At, fingers[1].At}
-	p.pinched = now
+	p.lastFingers = now
 	if old == none || old == now {
 		return nil
 	}
+
+	// The time between the two fingers stays between them: scale around their old middle, and move to the new
+	// one.
 	const minDistance = 20 // the distance of closer fingers is mostly noise
 	from, to := (old[0].X+old[1].X)/2, (now[0].X+now[1].X)/2
 	factor := max(widget.Distance(old[0], old[1]), minDistance) / max(widget.Distance(now[0], now[1]), minDistance)
-	return SetWindow(p.window.Scaled(float64(factor), p.plot.TimeAt(from)).Moved(p.share(from - to)))
+	return SetWindow(p.window.Scaled(float64(factor), p.plot.TimeAt(from)).Moved(p.windowShare(from - to)))
 }
 
-// share converts a distance in points to a share of the window.
-func (p *Panel) share(by float32) float64 { return float64(by / max(p.plot.Area.W, 1)) }
+// windowShare converts a distance in points to a share of the window.
+func (p *Panel) windowShare(by float32) float64 { return float64(by / max(p.plot.Area.W, 1)) }
 
 // laneScroller scrolls the lanes of a view without a time axis.
 type laneScroller struct{ panel *Panel }
@@ -118,12 +128,12 @@ func (s laneScroller) Scroll(by draw.Point) { s.panel.top += by.Y }
 type timeAxis struct{ panel *Panel }
 
 const (
-	wheelOctave = 160 // the distance of the wheel that doubles the window, in points
-	axisHeight  = 26  // of the labels above the plot, in points
+	wheelDoubling = 160 // the distance of the wheel that doubles the window, in points
+	axisHeight    = 26  // of the labels above the plot, in points
 )
 
-// Wheel zooms at the pointer. It moves the window with Shift or sideways, and the lanes over their
-// names.
+// Wheel zooms at the pointer. With Shift, or turned sideways, it moves the window instead. Over the names
+// at the left of the plot, it scrolls the lanes.
 func (t timeAxis) Wheel(in widget.Input) widget.Intent {
 	p := t.panel
 	switch {
@@ -133,9 +143,9 @@ func (t timeAxis) Wheel(in widget.Input) widget.Intent {
 		p.top += in.Wheel.Y
 		return nil
 	case in.Wheel.Y == 0 || in.Shift:
-		return SetWindow(p.window.Moved(p.share(in.Wheel.X + in.Wheel.Y)))
+		return SetWindow(p.window.Moved(p.windowShare(in.Wheel.X + in.Wheel.Y)))
 	}
-	return SetWindow(p.window.Scaled(math.Exp2(float64(in.Wheel.Y)/wheelOctave), p.plot.TimeAt(in.Pointer.X)))
+	return SetWindow(p.window.Scaled(math.Exp2(float64(in.Wheel.Y)/wheelDoubling), p.plot.TimeAt(in.Pointer.X)))
 }
 
 // Grab moves the window and the lanes with the pointer. On the axis, it moves the playhead.
@@ -149,7 +159,7 @@ func (t timeAxis) Grab(in widget.Input, n *ui.Node) widget.Gesture {
 		return t.scrubbing()
 	}
 	return widget.Gesture{Move: func(in widget.Input) widget.Intent {
-		window := p.window.Moved(p.share(last.X - in.Pointer.X))
+		window := p.window.Moved(p.windowShare(last.X - in.Pointer.X))
 		p.top = p.top + last.Y - in.Pointer.Y
 		last = in.Pointer
 		return SetWindow(window)

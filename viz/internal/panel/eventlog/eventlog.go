@@ -1,6 +1,7 @@
-// Package eventlog is the panel that narrates the run around the playhead, one line for each note.
+// Package eventlog is the panel that narrates the run around the playhead, one line for each note. A note
+// is the sentence that the simulation has written about an event. The newest line is at the top.
 //
-// It folds repeated notes into one line. Its [Filter] also selects the messages of the charts.
+// The panel folds repeated notes into one line. Its [Filter] also selects the messages of the charts.
 package eventlog
 
 import (
@@ -13,16 +14,16 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Panel has the filter and the scroll position of the feed.
+// Panel has the filter and the scroll position of the event log.
 type Panel struct {
 	filter Filter
-	opened []foldKey // the folded lines that the user opened
-	skip   int       // the number of newest lines above the edge
-	rows   widget.RowCounter
+	opened []foldKey         // the folded lines that the user opened
+	skip   int               // the scroll position: the number of newest lines that are above the top edge
+	rows   widget.RowCounter // converts scrolled distances to whole lines
 
-	// The layout reuses their memory.
+	// Each layout reuses the memory of these fields.
 	folding folding
-	visits  []Visit // of the visible lines
+	visits  []Visit // the intents of the visible lines, which the bindings point to
 }
 
 // In has all that the panel may read beside the frame.
@@ -30,10 +31,10 @@ type In struct {
 	Past, Ahead []cluster.Note // up to the playhead and after it, oldest first
 }
 
-// linesAhead is the number of lines after the playhead.
+// linesAhead is the number of notes after the playhead that the panel shows, as a preview.
 const linesAhead = 1
 
-// Draw draws the feed in r, the newest line first.
+// Draw draws the event log in r, the newest line first.
 func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	c.List.Rect(r, 0, c.Theme.Panel)
 	if r.H <= 5*c.ControlHeight() {
@@ -44,6 +45,9 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 		p.skip = min(p.skip, f.NarrationEnd(r, lines))
 	}
 	shown := f.Narration(r, lines, p.skip)
+
+	// Narration has just added one node for each visible line, from the newest on. A click on a folded line
+	// opens or closes it, and a click on another line goes to its event.
 	p.visits = slices.Grow(p.visits[:0], shown)[:shown]
 	for i, n := range c.Tree.Nodes[len(c.Tree.Nodes)-shown:] {
 		line := &lines[len(lines)-1-p.skip-i]
@@ -58,9 +62,11 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 			c.List.Rect(n.Rect, 0, c.Theme.Text.Fade(0.06))
 		}
 	}
+
+	const titleWidth, leastButtonWidth = 150, 56 // the filter's button shares its row with the title
 	b := ui.Button{ID: c.On("feed/filter", widget.OpenFilter{}), Label: p.filter.String(), Value: "filters the events", Kind: ui.Link}
 	head := widget.CutTop(&r, f.NarrationHead())
-	c.Button(widget.CutRight(&head, min(c.ButtonWidth(b), max(head.W-150, 56))), b)
+	c.Button(widget.CutRight(&head, min(c.ButtonWidth(b), max(head.W-titleWidth, leastButtonWidth))), b)
 }
 
 // lines returns the lines that pass the filter, oldest first. They are valid until the next call.

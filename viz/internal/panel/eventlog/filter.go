@@ -14,11 +14,12 @@ import (
 	"raftarium/viz/internal/names"
 )
 
-// Filter selects lines of the feed. The zero value passes all.
+// Filter selects the notes of the event log, and the events of the space-time view, by their kind, their
+// server and their client. An event must match all three. The zero value passes all events.
 type Filter struct {
-	kind   int // index in noteKinds
-	server raft.ID
-	client kv.ClientID
+	kind   int         // an index in noteKinds; 0 for all kinds
+	server raft.ID     // raft.None for all servers
+	client kv.ClientID // 0 for all clients
 }
 
 // Client returns the client that the filter selects, or 0 for all.
@@ -55,8 +56,13 @@ var noteKinds = [...]struct {
 	{"Violations", []cluster.NoteKind{cluster.NoteViolation}},
 }
 
-// topicNotes has a kind of note for each topic that a filter can select.
-var topicNotes = [...]cluster.NoteKind{chart.Replication: cluster.NoteCommit, chart.Service: cluster.NoteClient, chart.Election: cluster.NoteElection}
+// topicNotes lets a filter apply to the space-time view, whose events have a topic instead of a kind of
+// note. It has one typical kind of note for each topic.
+var topicNotes = [...]cluster.NoteKind{
+	chart.Replication: cluster.NoteCommit,
+	chart.Service:     cluster.NoteClient,
+	chart.Election:    cluster.NoteElection,
+}
 
 // String returns the label of the filter's button.
 func (f Filter) String() string {

@@ -10,19 +10,28 @@ import (
 	"raftarium/viz/scene"
 )
 
-// foldKey identifies notes that fold into one line: the tries of an operation with their refusals,
-// the votes of a term, or equal sentences. The zero key never folds.
+// A client that retries for a second, or an election with many votes, would fill the event log with nearly
+// equal lines. So related notes fold into one line, which shows their number and opens at a click. Three
+// kinds of notes fold:
+//
+//   - the tries of one operation, with their refusals;
+//   - the votes and pre-votes of one term;
+//   - notes with the same text, such as a repeated step-down.
+//
+// The panel folds all notes again in each frame, so this code avoids allocations.
+
+// foldKey is equal for notes that fold into one line. A note with the zero key never folds.
 type foldKey struct {
-	client kv.ClientID
-	seq    uint64 // of the operation, or the term of the votes
-	votes  bool
-	text   string
+	client kv.ClientID // for the tries of an operation
+	seq    uint64      // the number of that operation, or the term of the votes
+	votes  bool        // for the votes of a term
+	text   string      // for notes with the same text
 }
 
 func foldKeyOf(n *cluster.Note) foldKey {
 	switch n.Kind {
 	case cluster.NoteClient:
-		if n.Client != 0 && n.Server != raft.None { // the completion has no server
+		if n.Client != 0 && n.Server != raft.None { // the note of the result has no server, and keeps its own line
 			return foldKey{client: n.Client, seq: n.Seq}
 		}
 	case cluster.NoteOther:
@@ -53,16 +62,20 @@ const minFolded = 3
 
 // folding folds repeated notes. It reuses its memory from frame to frame.
 type folding struct {
-	// These map keys to indexes in groups. Hashing whole foldKeys would take a tenth of a busy frame.
-	operations map[uint64]int // the votes of a term count as an operation of no client
-	sentences  map[string]int
-	groups     []group // the first is that of the notes that never fold
-	of         []int   // the group of each note
-	lines      []scene.FeedLine
+	// operations and sentences give the index in groups for a key. A single map with foldKey as its key
+	// would be simpler, but hashing those would take a tenth of a busy frame.
+	operations  map[uint64]int // by client and seq; the votes of a term count as an operation of client 0
+	sentences   map[string]int // by text
+	groups      []group        // groups[neverFolded] stays empty
+	groupOfNote []int          // for each note, the index of its group
+	lines       []scene.FeedLine
 }
 
-// group sorts the notes into groups.
-func (f *folding) group(notes []cluster.Note, only *Filter) {
+// neverFolded is the index of the group of the notes with the zero foldKey.
+const neverFolded = 0
+
+// groupNotes assigns each note to a group, and counts those that pass the filter.
+func (f *folding) groupNotes(notes []cluster.Note, only *Filter) {
 	if f.operations == nil {
 		f.operations = map[uint64]int{}
 		f.sentences = map[string]int{}
@@ -70,27 +83,31 @@ func (f *folding) group(notes []cluster.Note, only *Filter) {
 	clear(f.operations)
 	clear(f.sentences)
 	f.groups = append(f.groups[:0], group{})
-	f.of = f.of[:0]
+	f.groupOfNote = f.groupOfNote[:0]
+
 	for i := range notes {
-		k := 0
-		if key := foldKeyOf(&notes[i]); key.client != 0 || key.votes {
-			k = groupOf(f, f.operations, uint64(key.client)<<48^key.seq)
+		n := &notes[i]
+		k := neverFolded
+		if key := foldKeyOf(n); key.client != 0 || key.votes {
+			k = groupOf(f, f.operations, uint64(key.client)<<48^key.seq) // no seq reaches the upper 16 bits
 		} else if key.text != "" {
 			k = groupOf(f, f.sentences, key.text)
 		}
-		f.of = append(f.of, k)
-		if k != 0 {
-			g := &f.groups[k]
-			if notes[i].Try > 0 {
-				g.try = i + 1
-				g.until = notes[i].At
-			}
-			if only.passes(&notes[i]) {
-				g.notes++
-				g.until = notes[i].At
-				if g.notes == 1 {
-					g.first = i
-				}
+		f.groupOfNote = append(f.groupOfNote, k)
+		if k == neverFolded {
+			continue
+		}
+
+		g := &f.groups[k]
+		if n.Try > 0 { // the line tells of the newest try, even if the filter hides that note
+			g.newestTry = n
+			g.until = n.At
+		}
+		if only.passes(n) {
+			g.notes++
+			g.until = n.At
+			if g.notes == 1 {
+				g.first = i
 			}
 		}
 	}
@@ -100,30 +117,23 @@ func (f *folding) group(notes []cluster.Note, only *Filter) {
 // place of its oldest note, so that repetitions do not bury later events, and it states the time of
 // its newest one. The newest note always has its own line. The lines are valid until the next call.
 func (f *folding) fold(notes []cluster.Note, only *Filter, opened []foldKey) []scene.FeedLine {
-	f.group(notes, only)
+	f.groupNotes(notes, only)
 	f.lines = slices.Grow(f.lines[:0], len(notes)+linesAhead+1)
 	for i := range notes {
 		n := &notes[i]
-		switch g := &f.groups[f.of[i]]; {
-		case !only.passes(n):
+		if !only.passes(n) {
+			continue
+		}
+		g := &f.groups[f.groupOfNote[i]]
+		switch {
 		case !g.folds(notes):
 			f.lines = append(f.lines, scene.FeedLine{Note: *n})
 		case g.first == i:
-			head := scene.FeedLine{Note: *n, Folds: g.notes, Until: g.until, Open: slices.Contains(opened, foldKeyOf(n))}
-			head.Try = 0
-			if g.try > 0 {
-				head.Try = notes[g.try-1].Try
-				head.Text = notes[g.try-1].Text
-				head.Op = notes[g.try-1].Op
-			} else if isVote(n) {
-				head.Title = votesLine
+			open := slices.Contains(opened, foldKeyOf(n))
+			if open { // the panel shows the lines in reverse, so these appear below the folded line
+				f.addInnerLines(notes, i, only)
 			}
-			for k := i; head.Open && k < len(notes); k++ {
-				if f.of[k] == f.of[i] && only.passes(&notes[k]) {
-					f.lines = append(f.lines, scene.FeedLine{Note: notes[k], Inner: true})
-				}
-			}
-			f.lines = append(f.lines, head)
+			f.lines = append(f.lines, g.foldedLine(n, open))
 		case i == len(notes)-1:
 			f.lines = append(f.lines, scene.FeedLine{Note: *n})
 		}
@@ -131,12 +141,36 @@ func (f *folding) fold(notes []cluster.Note, only *Filter, opened []foldKey) []s
 	return f.lines
 }
 
+// addInnerLines adds a line for each note that passes the filter, of the group that begins with notes[first].
+func (f *folding) addInnerLines(notes []cluster.Note, first int, only *Filter) {
+	for i := first; i < len(notes); i++ {
+		if f.groupOfNote[i] == f.groupOfNote[first] && only.passes(&notes[i]) {
+			f.lines = append(f.lines, scene.FeedLine{Note: notes[i], Inner: true})
+		}
+	}
+}
+
 // group describes the notes with one foldKey.
 type group struct {
-	notes, first int // the number of those that pass the filter, and the index of the oldest
-	try          int // the index of the newest request plus 1, or 0
+	notes     int           // the number of its notes that pass the filter
+	first     int           // the index of the oldest of those
+	newestTry *cluster.Note // the newest request of the operation, or nil
+	until     netsim.Time   // of the newest note that its line counts
+}
 
-	until netsim.Time // of the newest note that its line counts
+// foldedLine returns the line that stands for the whole group. For an operation, it has the text of the
+// newest try.
+func (g *group) foldedLine(oldest *cluster.Note, open bool) scene.FeedLine {
+	line := scene.FeedLine{Note: *oldest, Folds: g.notes, Until: g.until, Open: open}
+	line.Try = 0
+	if g.newestTry != nil {
+		line.Try = g.newestTry.Try
+		line.Text = g.newestTry.Text
+		line.Op = g.newestTry.Op
+	} else if isVote(oldest) {
+		line.Title = votesLine
+	}
+	return line
 }
 
 // folds reports whether a group gets one line. The notes of an operation fold only after a retry.
@@ -144,14 +178,14 @@ func (g *group) folds(notes []cluster.Note) bool {
 	if g.notes < minFolded {
 		return false
 	}
-	retried := g.try > 0 && notes[g.try-1].Try >= 2
+	retried := g.newestTry != nil && g.newestTry.Try >= 2
 	return retried || notes[g.first].Kind != cluster.NoteClient
 }
 
 // groupOf returns the index of the group of a key. It adds a missing group.
 func groupOf[K comparable](f *folding, index map[K]int, key K) int {
-	k := index[key]
-	if k == 0 {
+	k, ok := index[key]
+	if !ok {
 		k = len(f.groups)
 		f.groups = append(f.groups, group{})
 		index[key] = k

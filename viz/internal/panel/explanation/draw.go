@@ -10,10 +10,15 @@ import (
 	"raftarium/viz/ui"
 )
 
+// From top to bottom, the panel has a title, the lines of the story (its steps), and links to related
+// explanations. A mark between the lines shows the playhead, and a click on a line moves the playhead
+// there.
+
 // Draw draws the story in r.
 func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	title := p.job.About.Title()
 	c.Panel(r, "story", title)
+
 	head := widget.CutTop(&r, max(c.ControlHeight(), 36))
 	closer := ui.Button{ID: c.On("story/close", widget.ShowExplanation{}), Label: "Close the explanation", Icon: draw.IconCross, IconOnly: true, Kind: ui.Quiet}
 	c.Button(widget.CutRight(&head, head.H), closer)
@@ -21,6 +26,7 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	if in.PlayViolation != nil {
 		drawNextViolation(c, &r, in.PlayViolation)
 	}
+
 	r = p.drawLinks(c, f, r, in)
 	if len(p.job.Lines) > 0 {
 		p.drawSteps(c, f, r)
@@ -29,6 +35,8 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	if in.PlayViolation != nil {
 		return
 	}
+
+	// The story has no lines.
 	text := "It has not happened in this future."
 	if p.job.Searching() {
 		text = "Searching the run…"
@@ -55,7 +63,7 @@ func drawNextViolation(c widget.Surface, r *draw.Rect, play widget.Intent) {
 func (p *Panel) drawLinks(c widget.Surface, f *scene.Frame, r draw.Rect, in In) draw.Rect {
 	about, row := p.job.About, c.ControlHeight()
 	aboutSelection := about.Index != 0 && about.Index == f.Options.Selected.Index
-	var rest draw.Rect // of the line of the question
+	var rest draw.Rect // the free room beside the question
 	if in.Question.Intent != nil && aboutSelection && r.H > 2*row {
 		question := c.Link("steps/outlook", in.Question)
 		rest = widget.CutBottom(&r, row)
@@ -84,9 +92,10 @@ type steps struct {
 	total    float32 // with the mark of the playhead
 	past     int     // the number of lines up to the playhead
 	playhead float32 // the position of its mark
-	subject  float32 // the position of the event that the story is about, or -1
+	subject  float32 // the position of the event that the story is about; -1 if no line has it
 }
 
+// measure lays out the lines at a width.
 func (p *Panel) measure(f *scene.Frame, width float32) steps {
 	lines := p.job.Lines
 	s := steps{heights: make([]float32, len(lines)), total: scene.PlayheadHeight, subject: -1}
@@ -104,24 +113,30 @@ func (p *Panel) measure(f *scene.Frame, width float32) steps {
 	return s
 }
 
-// follow scrolls the story of an event to that event, and any story later to the playhead when that leaves the view.
-func (p *Panel) follow(s *steps, height float32) {
-	moved := p.shown != s.past+1 && !p.grown
-	p.grown = false
-	hidden := s.playhead < p.top+20 || s.playhead > p.top+height-60
-	if p.shown == 0 && s.subject >= 0 {
+// followPlayhead sets the scroll position for a list of a height. At first, it centres the event that the
+// story is about. Later, it centres the playhead if that has moved to another line and is out of view.
+// Otherwise the list stays where the user has scrolled it.
+func (p *Panel) followPlayhead(s *steps, height float32) {
+	const topMargin, bottomMargin = 20, 60 // a playhead so near an edge counts as out of view
+	atOtherLine := !p.positioned || p.pastLines != s.past
+	playheadMoved := atOtherLine && !p.linesAdded
+	outOfView := s.playhead < p.top+topMargin || s.playhead > p.top+height-bottomMargin
+	if !p.positioned && s.subject >= 0 {
 		p.top = s.subject - height/2
-	} else if moved && hidden {
+	} else if playheadMoved && outOfView {
 		p.top = s.playhead - height/2
 	}
-	p.shown = s.past + 1
+
+	p.positioned = true
+	p.pastLines = s.past
+	p.linesAdded = false
 	p.top = min(max(p.top, 0), max(s.total-height, 0))
 }
 
 // drawSteps draws the lines of the story, and the playhead between them.
 func (p *Panel) drawSteps(c widget.Surface, f *scene.Frame, r draw.Rect) {
 	s := p.measure(f, r.W)
-	p.follow(&s, r.H)
+	p.followPlayhead(&s, r.H)
 	c.Add(ui.Node{ID: "steps", Role: ui.RoleGroup, Label: "Steps", Rect: r})
 	c.ScrollContent(r, s.total, p.top, func(y float32) {
 		f.Playhead(draw.Rect{X: r.X, Y: y + s.playhead, W: r.W, H: scene.PlayheadHeight})
@@ -134,6 +149,7 @@ func (p *Panel) drawSteps(c widget.Surface, f *scene.Frame, r draw.Rect) {
 			if at.Intersect(r).Empty() {
 				continue
 			}
+
 			line := &p.job.Lines[i]
 			id := c.On("story/"+strconv.Itoa(i), widget.Visit{Event: line.Event})
 			if c.Hover == id {
@@ -143,8 +159,11 @@ func (p *Panel) drawSteps(c widget.Surface, f *scene.Frame, r draw.Rect) {
 			c.Add(ui.Node{ID: id, Role: ui.RoleButton, Label: clock, Value: words, Rect: at, Focusable: true})
 		}
 	})
-	// The arrows at the edges scroll, and do not press the line behind them.
-	arrow, page := draw.Rect{X: r.Center().X - 20, Y: r.Y, W: 40, H: 16}, r.H/2
+
+	// ScrollContent draws an arrow at each edge that has more lines beyond it. These nodes make a click on an
+	// arrow scroll, instead of pressing the line behind it.
+	arrow := draw.Rect{X: r.Center().X - 20, Y: r.Y, W: 40, H: 16}
+	page := r.H / 2
 	if p.top > 1 {
 		c.Add(ui.Node{ID: c.On("steps/up", func() { p.top -= page }), Role: ui.RoleImage, Label: "Earlier steps", Rect: arrow})
 	}

@@ -1,7 +1,9 @@
-// Package explanation is the panel that tells the story of an entry, an operation, an election or a
-// violation.
+// Package explanation is the panel that explains an entry, an operation, an election or a violation. It
+// lists the events that belong to this subject, one line for each. The code calls such a list a story,
+// after the package that computes it.
 //
-// While it is open, it has the place of the inspector and the event log.
+// A story is computed over several frames, so its lines arrive bit by bit. While the panel is open, it has
+// the place of the inspector and the event log.
 package explanation
 
 import (
@@ -24,11 +26,11 @@ type Panel struct {
 	// operation is the operation in the entry of the story, if that is known.
 	operation story.Subject
 	top       float32 // the scroll position
-	// shown is the number of lines before the playhead in the last layout, plus 1. The panel
-	// scrolls to the playhead when it changes.
-	shown int
-	// grown means that lines were added since the last layout, which must not scroll the text.
-	grown bool
+
+	// These fields decide when followPlayhead scrolls. It sets the first two, and clears the third.
+	positioned bool // a layout has chosen the scroll position; Work clears it to ask for a new choice
+	pastLines  int  // the number of lines up to the playhead in the last layout
+	linesAdded bool // Work has added lines since then, so a change of pastLines is no move of the playhead
 }
 
 // In has all that the panel may read beside the frame.
@@ -63,18 +65,19 @@ func (p *Panel) About() story.Subject { return p.job.About }
 // Job returns the computation of the story.
 func (p *Panel) Job() *explanationjob.Job { return &p.job }
 
-// Work continues the story by a number of events, and reports whether it has changed.
+// Work continues the computation of the story by at most a number of events, and reports whether the story
+// has changed.
 func (p *Panel) Work(run *travel.Run, events int) bool {
 	r := p.job.Work(run, events)
 	if r.Restarted {
 		p.top = 0
-		p.shown = 0
+		p.positioned = false
 	}
 	if r.NewLines && !r.Done && p.job.About.Event != 0 {
-		p.shown = 0 // the new lines may have moved the event of the story
+		p.positioned = false // the new lines may have pushed the event of the story out of view
 	}
 	if r.NewLines && p.opensAtStart() {
-		p.grown = true
+		p.linesAdded = true
 	}
 	return r.Restarted || r.NewLines
 }
@@ -86,11 +89,12 @@ func (p *Panel) opensAtStart() bool { return p.job.About.Violation == 0 && p.job
 // Scroll implements [widget.Scroller].
 func (p *Panel) Scroll(by draw.Point) { p.top += by.Y }
 
-// lastCauses is the number of last lines whose servers are marked. The whole chain passes nearly all
-// servers.
+// lastCauses is the number of lines at the end of a violation's story whose servers are marked. Marking all
+// lines would say nothing, because the whole chain of causes passes through nearly all servers.
 const lastCauses = 3
 
-// Causes returns the things on the stage that led to the violation of the story.
+// Causes returns the servers and messages to mark on the stage as causes of the story's violation. They are
+// those of the last lines, and of each line in which a server departed from the rules of Raft.
 func (p *Panel) Causes(v *cluster.View) (things []scene.Thing) {
 	if p.job.About.Violation == 0 {
 		return nil
@@ -104,6 +108,7 @@ func (p *Panel) Causes(v *cluster.View) (things []scene.Thing) {
 			things = append(things, t)
 		}
 		for k := range v.InFlight {
+			// The line may be the arrival of a message that is still in flight at the playhead.
 			if m := &v.InFlight[k]; m.Due == l.At && m.To.Server == l.Server {
 				things = append(things, scene.ThingMessage(m.ID))
 			}
