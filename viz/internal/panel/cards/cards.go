@@ -16,6 +16,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// This file lays out the card of a server or a client: a head with the title and some links, the rows from
+// server.go or client.go, and the link "Other actions". On a phone, that link moves into the head if it
+// fits there, to keep the card low.
+
 // ID is the node of the open card. The IDs of its parts begin with "card/".
 const ID = "card"
 
@@ -31,7 +35,7 @@ type Panel struct {
 	key, value widget.Field
 	sent       script.Do // the last operation from any card
 
-	firstControl string // of the last layout
+	firstControl string // the node that FirstControl returns
 }
 
 // In has all that a card may read beside the view.
@@ -41,18 +45,18 @@ type In struct {
 	Actions []widget.Item
 	// Question is a further button of a server, unless its Intent is nil.
 	Question widget.Item
-	// OtherActions and Details show the links of these names.
+	// OtherActions and Details add the links "Other actions" and "Details".
 	OtherActions, Details bool
 	// Compact selects the low layout of a phone.
 	Compact bool
-	Room    Room
+	Room    Room // the places that the card may take
 }
 
 // The sizes of a card, in points before scaling.
 const (
 	wideWidth    = 300
-	compactWidth = 400
-	leastWidth   = 240
+	compactWidth = 400 // on a phone, a wider card is lower
+	leastWidth   = 240 // of a card that is narrowed to fit beside its subject
 	padding      = 14
 	lineHeight   = 22
 )
@@ -72,14 +76,16 @@ func (p *Panel) Draw(c widget.Surface, v *cluster.View, in In) draw.Rect {
 		width = compactWidth
 	}
 	card := p.arrange(c, v, in, width)
-	// A low card of full width may have no room above or below its subject, but a narrow one beside it.
+
+	// On a phone, the wide card may fit neither above nor below its subject. Try a narrower one beside it.
 	beside := in.Room.widthBeside()
-	if in.Compact && !in.Room.suits(card.rect) && beside >= leastWidth {
+	if in.Compact && !in.Room.accepts(card.rect) && beside >= leastWidth {
 		narrower := p.arrange(c, v, in, min(beside, width))
-		if in.Room.suits(narrower.rect) {
+		if in.Room.accepts(narrower.rect) {
 			card = narrower
 		}
 	}
+
 	c.Popover(card.rect, in.Room.Subject, ID, card.title)
 	first := len(c.Tree.Nodes)
 	for _, row := range card.rows {
@@ -103,13 +109,15 @@ func (p *Panel) arrange(c widget.Surface, v *cluster.View, in In, width float32)
 		margin = 4
 	}
 	l := &layout{In: in, c: c, view: v, width: min(width, in.Room.Widest.W) - 2*c.Size(padding)}
+
 	var title string
 	var rows []widget.Row
 	if in.Of.Kind == scene.Server {
-		title, rows = l.server(v.Server(in.Of.Server))
+		title, rows = l.serverRows(v.Server(in.Of.Server))
 	} else {
-		title, rows = l.client(p, v.Client(in.Of.Client))
+		title, rows = l.clientRows(p, v.Client(in.Of.Client))
 	}
+
 	links := l.headLinks()
 	inHead := in.OtherActions && in.Compact && l.fitsInHead(title, append(links, l.otherActions()))
 	if inHead {
@@ -119,10 +127,11 @@ func (p *Panel) arrange(c widget.Surface, v *cluster.View, in In, width float32)
 	if in.OtherActions && !inHead {
 		rows = append(rows, l.footRow())
 	}
+
 	_, height := widget.Heights(rows)
 	r := in.Room.Place(width, height+2*margin)
 	inner := draw.Rect{X: r.X + c.Size(padding), Y: r.Y + margin, W: r.W - 2*c.Size(padding), H: height}
-	return arranged{title, rows, r, inner}
+	return arranged{title: title, rows: rows, rect: r, inner: inner}
 }
 
 // FirstControl returns the node of the last layout that gets the focus when a key opens the card.
@@ -150,13 +159,15 @@ func (l *layout) headLinks() (links []ui.Button) {
 	return append(links, closeButton(c, ID, Close{}))
 }
 
+// closeButton returns the cross of the card with the given node ID.
 func closeButton(c widget.Surface, card string, i widget.Intent) ui.Button {
 	b := widget.CloseButton(c.On(card+"/close", i))
 	b.Key = "Escape"
 	return b
 }
 
-// linksWidth returns the width that links take from the title. The cross has its own margin.
+// linksWidth returns the width that links take from the title. The last link is the cross, which has a
+// margin of its own and so reaches into the card's padding.
 func (l *layout) linksWidth(links []ui.Button) float32 {
 	width := -l.c.Size(padding - widget.Gap)
 	for _, b := range links {
@@ -189,7 +200,7 @@ func (l *layout) otherActions() ui.Button {
 
 // footRow returns the row with the link to the other actions.
 func (l *layout) footRow() widget.Row {
-	const labelInset = 11 // a button's label begins here
+	const labelInset = 11 // of a label in its button; the row shifts by it, to align the label with the texts above
 	c, b := l.c, l.otherActions()
 	b.Icon = draw.IconChevronRight
 	b.IconAfter = true

@@ -2,6 +2,10 @@ package cards
 
 import "raftarium/viz/draw"
 
+// The card of a server or a client floats beside its subject, and points at it. It should hide neither the
+// subject nor the logs below the stage. So it tries the four sides of the subject within the stage first,
+// and only then within the larger area.
+
 // Room describes the places that a card may take.
 type Room struct {
 	Subject draw.Rect // the server or the client
@@ -15,13 +19,12 @@ type Room struct {
 // subjectGap is the distance between a card and its subject, in points.
 const subjectGap = 12
 
-// Place returns the rectangle of a card, or of a menu that replaces it.
-// It is beside the subject, within the stage if possible. If no
-// side has room, it covers as little of the subject as it can.
+// Place returns the rectangle of a card, or of a menu that replaces it. It is beside the subject, and
+// within the stage if possible. If no side has room, it covers as little of the subject as it can.
 func (room Room) Place(width, height float32) draw.Rect {
 	width = min(width, room.Widest.W)
 	var best draw.Rect
-	leastCovered := float32(-1)
+	leastCovered := float32(-1) // the area of the subject that best covers; negative while there is no best
 	for _, area := range [...]draw.Rect{room.Stage, room.Widest} {
 		fits := width <= area.W && height <= area.H
 		if !fits && area != room.Widest {
@@ -36,15 +39,16 @@ func (room Room) Place(width, height float32) draw.Rect {
 				leastCovered = covered
 			}
 		}
-		if room.suits(best) {
+		if room.accepts(best) {
 			break
 		}
 	}
 	return best
 }
 
-// sides returns the rectangles to the right of the subject, to its left, below it and above it. If the subject
-// lies below the room, as a row of the logs may, only the last one points at it.
+// sides returns the possible places of a card, in the order of preference: right of the subject, left of
+// it, below it and above it. If the subject lies below the whole room, as a row of the logs may, only the
+// place above it can point at it.
 func (room Room) sides(width, height float32) []draw.Rect {
 	s := room.Subject
 	x, y := s.Center().X-width/2, s.Center().Y-height/2
@@ -67,8 +71,9 @@ func moveInto(r, area draw.Rect) draw.Rect {
 	return r
 }
 
-// suits reports whether a card lies on the stage, and leaves its subject visible.
-func (room Room) suits(card draw.Rect) bool {
+// accepts reports whether a place is good enough: the card stays between the top and the bottom of the
+// stage, and covers at most the rim of its subject.
+func (room Room) accepts(card draw.Rect) bool {
 	const rounding = 0.5
 	onStage := !card.Empty() && card.Y >= room.Stage.Y-rounding && card.Y+card.H <= room.Stage.Y+room.Stage.H+rounding
 	return onStage && card.Intersect(room.Subject.Inset(room.Rim)).Empty()

@@ -16,7 +16,12 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Invitation tells the user of given logs which questions there are.
+// The user can ask about the present logs: "Can this server win an election?", "Can this entry be lost?" or
+// "Can it be committed?". A panel shows the answer with its reason. If some continuation of the run
+// demonstrates the answer, the button "Show me" plays it. The IDs of the panel's nodes begin with
+// "outlook/".
+
+// Invitation tells the user which questions there are, in a run that starts from typed or pasted logs.
 const Invitation = "Select a server to ask whether it can win an election, or an entry to ask whether it can be lost."
 
 const commitQuestion = "Can it be committed?"
@@ -24,8 +29,11 @@ const commitQuestion = "Can it be committed?"
 // Questions returns the questions about a server or a log entry, the most common first. It returns
 // nil for other things.
 func Questions(v *cluster.View, t scene.Thing) []widget.Item {
-	switch s := v.Server(t.Server); {
-	case s == nil:
+	s := v.Server(t.Server)
+	if s == nil {
+		return nil
+	}
+	switch {
 	case t.Kind == scene.Server:
 		electable := script.Fact{Kind: script.FactElectable, Server: t.Server}
 		return []widget.Item{{Label: "Can it win an election?", Intent: Ask{About: electable}}}
@@ -44,7 +52,7 @@ func Questions(v *cluster.View, t scene.Thing) []widget.Item {
 type Outlook struct {
 	Asked   Ask
 	Answer  cluster.Answer
-	Remarks []string // the warnings and the note on the given logs
+	Remarks []string // warnings below the answer; empty ones are skipped
 
 	top float32 // the scroll position
 }
@@ -58,12 +66,12 @@ type In struct {
 }
 
 // Scroll implements [widget.Scroller].
-func (o *Outlook) Scroll(by draw.Point) { o.top += by.Y }
+func (p *Outlook) Scroll(by draw.Point) { p.top += by.Y }
 
 // spacing returns the room around the panel, and between its edge and its contents.
 func (in In) spacing() (margin, padding float32) {
 	switch {
-	case in.Window.X < 360: // three buttons still share a row
+	case in.Window.X < 360: // on the smallest phones, three buttons must still share a row
 		return 4, 8
 	case in.Narrow:
 		return 8, 12
@@ -71,19 +79,22 @@ func (in In) spacing() (margin, padding float32) {
 	return 24, 20
 }
 
-// Split divides an area between the panel and the logs. The panel is at the left of the logs, or below
-// them if the area is upright.
-func (o *Outlook) Split(c widget.Surface, r draw.Rect, in In) (panel, logs draw.Rect) {
+// Split divides an area between the panel and the logs. The panel is at the left of the logs in a wide
+// area, and below them otherwise.
+func (p *Outlook) Split(c widget.Surface, r draw.Rect, in In) (panel, logs draw.Rect) {
 	margin, padding := in.spacing()
-	needed := func(width float32) float32 { return o.card(c, in).height(width-2*padding) + 2*padding }
+	needed := func(width float32) float32 { return p.card(c, in).height(width-2*padding) + 2*padding }
 	widget.CutBottom(&r, 8)
-	if beside(r) {
+
+	if fitsSideBySide(r) {
 		widget.CutLeft(&r, margin)
-		panel = widget.CutLeft(&r, float32(int(max(r.W*0.35, min(r.W*0.48, 340)))))
+		const usualWidth, leastShare, mostShare = 340, 0.35, 0.48 // of the panel: points, and shares of the area
+		panel = widget.CutLeft(&r, float32(int(max(r.W*leastShare, min(r.W*mostShare, usualWidth)))))
 		panel.H = min(panel.H, needed(panel.W))
 		widget.CutLeft(&r, margin/2)
 		return panel, r
 	}
+
 	width := r.W - 2*margin
 	least := 2*padding + c.ControlHeight() + 2*c.Size(ui.SizeTitle) // the buttons and the verdict
 	logs = widget.CutTop(&r, min(logsHeight(len(in.View.Servers), r.H, needed(width)), r.H-least))
@@ -91,77 +102,84 @@ func (o *Outlook) Split(c widget.Surface, r draw.Rect, in In) (panel, logs draw.
 }
 
 // Draw draws the panel in r.
-func (o *Outlook) Draw(c widget.Surface, r draw.Rect, in In) {
+func (p *Outlook) Draw(c widget.Surface, r draw.Rect, in In) {
 	_, padding := in.spacing()
 	c.List.Box(r, 10, c.Theme.Panel, c.Theme.Line, 1)
-	c.Add(ui.Node{ID: "outlook/question", Role: ui.RoleGroup, Label: o.Answer.Question, Rect: r})
-	o.card(c, in).draw(r.Inset(padding), &o.top)
+	c.Add(ui.Node{ID: "outlook/question", Role: ui.RoleGroup, Label: p.Answer.Question, Rect: r})
+	p.card(c, in).draw(r.Inset(padding), &p.top)
 }
 
-func (o *Outlook) card(c widget.Surface, in In) *card {
-	k := newCard(c, in.Narrow, in.textScale())
-	k.addLead("outlook/answer", o.verdict(in.View), c.Theme.Text)
-	k.addText("outlook/reason", o.Answer.Reason, c.Theme.Text)
-	k.addLaterVotes(&o.Answer)
-	for i, text := range o.Remarks {
+// card returns the texts and the buttons of the panel.
+func (p *Outlook) card(c widget.Surface, in In) *card {
+	card := newCard(c, in.Narrow, in.textScale())
+	card.addLead("outlook/answer", p.verdict(in.View), c.Theme.Text)
+	card.addText("outlook/reason", p.Answer.Reason, c.Theme.Text)
+	card.addLaterVotes(&p.Answer)
+	for i, text := range p.Remarks {
 		if text != "" {
-			k.addText("outlook/remark/"+strconv.Itoa(i+1), text, c.Theme.Warning)
+			card.addText("outlook/remark/"+strconv.Itoa(i+1), text, c.Theme.Warning)
 		}
 	}
-	if o.Answer.Demo != nil {
-		k.addButton(ui.Button{ID: c.On("outlook/show", ShowDemo{}), Label: "Show me", Kind: ui.Primary})
+
+	if p.Answer.Demo != nil {
+		card.addButton(ui.Button{ID: c.On("outlook/show", ShowDemo{}), Label: "Show me", Kind: ui.Primary})
 	}
-	if o.asksAboutLoss() {
-		k.addButton(ui.Button{ID: c.On("outlook/commit", Ask{About: o.Asked.About, Commit: true}), Label: commitQuestion})
+	if p.asksAboutLoss() {
+		card.addButton(ui.Button{ID: c.On("outlook/commit", Ask{About: p.Asked.About, Commit: true}), Label: commitQuestion})
 	}
-	k.addButton(ui.Button{ID: c.On("outlook/close", Close{}), Label: "Close"})
-	return k
+	card.addButton(ui.Button{ID: c.On("outlook/close", Close{}), Label: "Close"})
+	return card
 }
 
 // textScale returns the scale of the panel's texts. They grow less than the logs, because a presentation
 // has no room for a whole proof in the size of its captions.
 func (in In) textScale() float32 { return max(in.Scale*0.75, 1) }
 
-func (o *Outlook) asksAboutLoss() bool {
-	return o.Asked.About.Kind == script.FactSafe && !o.Asked.Commit
+// asksAboutLoss reports whether the question is "Can this entry be lost?". The question about committing
+// has the same kind of fact.
+func (p *Outlook) asksAboutLoss() bool {
+	return p.Asked.About.Kind == script.FactSafe && !p.Asked.Commit
 }
 
-// verdict returns the decision. It names the surprise of Figure 8: a majority does not make an entry safe.
-func (o *Outlook) verdict(v *cluster.View) string {
-	if !o.asksAboutLoss() || o.Answer.Decision != cluster.Yes || len(o.Answer.Down) > 0 {
-		return o.Answer.Verdict()
+// verdict returns the first sentence of the answer. If an entry can be lost although a majority stores it,
+// the sentence says so, because that is the surprise of Figure 8 in the paper.
+func (p *Outlook) verdict(v *cluster.View) string {
+	if !p.asksAboutLoss() || p.Answer.Decision != cluster.Yes || len(p.Answer.Down) > 0 {
+		return p.Answer.Verdict()
 	}
-	copies, index := 0, raft.Index(o.Asked.About.N)
+
+	index := raft.Index(p.Asked.About.N)
+	copies := 0 // on disk
 	for i := range v.Servers {
 		s := &v.Servers[i]
-		if e := s.Raft.Entry(index); e != nil && e.Term == o.Asked.About.Term && index <= s.Durable {
+		if e := s.Raft.Entry(index); e != nil && e.Term == p.Asked.About.Term && index <= s.Durable {
 			copies++
 		}
 	}
 	if copies < raft.Quorum(len(v.Servers)) {
-		return o.Answer.Verdict()
+		return p.Answer.Verdict()
 	}
 	return fmt.Sprintf("Yes, although %d of %d servers store it.", copies, len(v.Servers))
 }
 
 // Mark makes the logs show the votes of the answer, and the column of its entry.
-func (o *Outlook) Mark(options *scene.Options) {
-	options.Answer = &o.Answer
+func (p *Outlook) Mark(options *scene.Options) {
+	options.Answer = &p.Answer
 	options.Whole = true
 	options.Subject = scene.Subject{}
-	if o.Asked.About.Kind == script.FactSafe {
-		options.Subject.Index = raft.Index(o.Asked.About.N)
+	if p.Asked.About.Kind == script.FactSafe {
+		options.Subject.Index = raft.Index(p.Asked.About.N)
 	}
 }
 
 // AskAbout returns the question about another cell or server, or nil if it has none. A cell gets the
 // same question as the present entry.
-func (o *Outlook) AskAbout(v *cluster.View, t scene.Thing) widget.Intent {
+func (p *Outlook) AskAbout(v *cluster.View, t scene.Thing) widget.Intent {
 	questions := Questions(v, t)
 	switch {
 	case len(questions) == 0:
 		return nil
-	case o.Asked.Commit:
+	case p.Asked.Commit: // for a cell, the last question is that about committing
 		return questions[len(questions)-1].Intent
 	}
 	return questions[0].Intent
@@ -169,7 +187,7 @@ func (o *Outlook) AskAbout(v *cluster.View, t scene.Thing) widget.Intent {
 
 // OfferServers lets a click on a server's name in the logs ask about it, because the cluster is hidden.
 // Call it after drawing the logs.
-func (o *Outlook) OfferServers(c widget.Surface, v *cluster.View) {
+func (p *Outlook) OfferServers(c widget.Surface, v *cluster.View) {
 	for i := range v.Servers {
 		id := v.Servers[i].ID
 		heading := c.Tree.Find("log/" + strconv.Itoa(int(id)))
@@ -177,7 +195,7 @@ func (o *Outlook) OfferServers(c widget.Surface, v *cluster.View) {
 			continue
 		}
 		c.Add(ui.Node{
-			ID:   c.On("outlook/server/"+strconv.Itoa(int(id)), o.AskAbout(v, scene.ThingServer(id))),
+			ID:   c.On("outlook/server/"+strconv.Itoa(int(id)), p.AskAbout(v, scene.ThingServer(id))),
 			Role: ui.RoleImage, Label: "Can " + names.Server(id) + " win an election?", Rect: heading.Rect, Focusable: true,
 		})
 	}

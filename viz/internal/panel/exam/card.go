@@ -13,10 +13,10 @@ import (
 // card has the texts and the buttons that stand beside the logs of a question. Its texts scroll if they
 // have no room, and its buttons stay.
 type card struct {
-	c          widget.Surface
-	body, lead float32 // font sizes
-	paragraphs []paragraph
-	buttons    []ui.Button // from the left
+	c                  widget.Surface
+	bodySize, leadSize float32 // the font sizes of ordinary text and of the bold sentences
+	paragraphs         []paragraph
+	buttons            []ui.Button // from the left
 }
 
 type paragraph struct {
@@ -28,17 +28,18 @@ type paragraph struct {
 
 func newCard(c widget.Surface, narrow bool, scale float32) *card {
 	if narrow {
-		return &card{c: c, body: 14 * scale, lead: 16 * scale}
+		return &card{c: c, bodySize: 14 * scale, leadSize: 16 * scale}
 	}
-	return &card{c: c, body: 16 * scale, lead: 21 * scale}
+	return &card{c: c, bodySize: 16 * scale, leadSize: 21 * scale}
 }
 
+// addLead adds a bold sentence, such as a question or a verdict.
 func (k *card) addLead(id, text string, color draw.Color) {
-	k.paragraphs = append(k.paragraphs, paragraph{id, text, draw.SansBold, k.lead, color})
+	k.paragraphs = append(k.paragraphs, paragraph{id: id, text: text, font: draw.SansBold, size: k.leadSize, color: color})
 }
 
 func (k *card) addText(id, text string, color draw.Color) {
-	k.paragraphs = append(k.paragraphs, paragraph{id, text, draw.Sans, k.body, color})
+	k.paragraphs = append(k.paragraphs, paragraph{id: id, text: text, font: draw.Sans, size: k.bodySize, color: color})
 }
 
 func (k *card) addButton(b ui.Button) {
@@ -46,8 +47,9 @@ func (k *card) addButton(b ui.Button) {
 	k.buttons = append(k.buttons, b)
 }
 
-// addLaterVotes lists the votes of an answer if they do not belong to the present logs. All other votes
-// stand in the rows of the logs.
+// addLaterVotes lists the votes of an election that takes place only after the logs have changed. If the
+// answer has a Candidate, its votes refer to the present logs, and the scene writes them into their rows
+// instead.
 func (k *card) addLaterVotes(a *cluster.Answer) {
 	if a.Candidate != raft.None || len(a.Votes) == 0 {
 		return
@@ -66,7 +68,7 @@ func (k *card) addLaterVotes(a *cluster.Answer) {
 const scrollBar = 10
 
 // gap returns the space below a paragraph.
-func (k *card) gap() float32 { return k.body * 0.6 }
+func (k *card) gap() float32 { return k.bodySize * 0.6 }
 
 func (k *card) textHeight(width float32) (height float32) {
 	for _, p := range k.paragraphs {
@@ -79,8 +81,8 @@ func (k *card) textHeight(width float32) (height float32) {
 // places are relative to the first one.
 func (k *card) placeButtons(width float32) (places []draw.Rect, height float32) {
 	next := draw.Rect{H: k.c.ControlHeight()}
-	least := float32(88)
-	if len(k.buttons) > 2 && width < 400 { // three buttons share one row of a phone
+	least := float32(88)                   // the width of a button with a short label
+	if len(k.buttons) > 2 && width < 400 { // on a phone, three buttons must share one row
 		least = 0
 	}
 	for _, b := range k.buttons {
@@ -107,7 +109,8 @@ func (k *card) draw(r draw.Rect, top *float32) {
 	places, buttonsHeight := k.placeButtons(r.W)
 	foot := widget.CutBottom(&r, buttonsHeight)
 	widget.CutBottom(&r, widget.Gap)
-	most := c.ScrollContent(r, k.textHeight(r.W)-k.gap(), *top, func(y float32) {
+
+	maxTop := c.ScrollContent(r, k.textHeight(r.W)-k.gap(), *top, func(y float32) {
 		for _, p := range k.paragraphs {
 			at := draw.Rect{X: r.X, Y: y, W: r.W - scrollBar}
 			at.H = c.Paragraph(at, p.text, p.font, p.size, p.color)
@@ -115,7 +118,8 @@ func (k *card) draw(r draw.Rect, top *float32) {
 			y += at.H + k.gap()
 		}
 	})
-	*top = min(max(*top, 0), most)
+	*top = min(max(*top, 0), maxTop)
+
 	for i, at := range places {
 		at.X += foot.X
 		at.Y += foot.Y
@@ -123,8 +127,8 @@ func (k *card) draw(r draw.Rect, top *float32) {
 	}
 }
 
-// beside reports whether an area has room for a card at the left of the logs.
-func beside(r draw.Rect) bool { return r.W >= r.H*1.2 && r.W >= 520 }
+// fitsSideBySide reports whether an area has room for a card at the left of the logs.
+func fitsSideBySide(r draw.Rect) bool { return r.W >= r.H*1.2 && r.W >= 520 }
 
 // The heights of the logs above a card, in points: of their heading, and the range for a row.
 const (
@@ -133,8 +137,8 @@ const (
 	highestRow  = 46
 )
 
-// logsHeight returns the height of the logs of n servers, if they share a height with a card that needs
-// a part of it. The card scrolls before the rows become illegible.
+// logsHeight returns the height of the logs of n servers above a card. Both share the height shared, of
+// which the card would like to have needed. The card scrolls before the rows of the logs become illegible.
 func logsHeight(n int, shared, needed float32) float32 {
 	least := min(logsHeading+lowestRow*float32(n), shared*0.6)
 	return float32(int(min(max(shared-needed, least), logsHeading+highestRow*float32(n))))

@@ -9,12 +9,12 @@ type (
 		About  script.Fact
 		Commit bool // ask whether the entry of the fact can be committed
 	}
-	// ShowDemo starts the future that shows the answer of the [Outlook].
+	// ShowDemo starts a future that demonstrates the answer to an [Ask].
 	ShowDemo struct{}
-	// Close closes the [Outlook].
+	// Close closes the panel with that answer.
 	Close struct{}
 	// NextQuestion opens the next question of the [Practice].
 	NextQuestion struct{}
-	// StageQuestion opens the run of the present question of the [Practice].
+	// StageQuestion opens a run that starts from the logs of the present question of the [Practice].
 	StageQuestion struct{}
 )

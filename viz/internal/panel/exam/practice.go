@@ -12,6 +12,11 @@ import (
 	"raftarium/viz/scene"
 )
 
+// The practice is an endless series of numbered questions with the answer Yes or No. A number always
+// generates the same question. The store keeps the number of the last answered one, so a returning user
+// continues there. Most questions are about logs. After every third one comes a question about a history of
+// client operations, and those have their own numbers.
+
 // The keys in the store for the numbers of the last questions that the user has answered, about logs
 // and about histories.
 const (
@@ -31,10 +36,10 @@ type Practice struct {
 
 	store           widget.Store
 	historyNumber   uint64           // of the last question about a history
-	chosen          cluster.Decision // "" while the question is open
-	answered, right int
+	chosen          cluster.Decision // the user's answer; "" while the question is open
+	answered, right int              // the score since the program started
 
-	view    cluster.View  // has the logs of Logs
+	view    cluster.View  // has the logs of Logs, in the form that the scene draws
 	scratch scene.Scratch // of the diagram
 }
 
@@ -49,12 +54,12 @@ func (q *Practice) Next(code cluster.Code) error {
 		last = q.Logs.Number
 	}
 	switch {
-	case q.Logs != nil && q.chosen == "":
+	case q.Logs != nil && q.chosen == "": // the present question is still open
 		return nil
-	case q.Logs != nil && q.History == nil && last%logsPerHistory == 0:
+	case q.Logs != nil && q.History == nil && last%logsPerHistory == 0: // a history is due
 		q.historyNumber = max(q.historyNumber, q.storedNumber(historyKey)) + 1
 		q.History = history.Generate(q.historyNumber)
-		q.History.Diagram = false // the picture has an axis of times, not the columns of a text
+		q.History.Diagram = false // the dialog draws a time axis, so the texts must not refer to columns of a text diagram
 	default:
 		next, err := practice.New(code, last+1)
 		if err != nil {

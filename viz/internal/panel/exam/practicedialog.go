@@ -16,17 +16,29 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The dialog of the practice has a card with the question, and a diagram: the logs of some servers, or a
+// history of client operations. The diagram is at the right of the card in a wide window, and above it
+// otherwise. Until the user has chosen Yes or No, the diagram omits everything that would give the answer
+// away.
+
 // Draw draws the dialog with the present question and, once the user has chosen, with its answer. The
 // diagram has its own place, so that it stays in view while the answer scrolls.
 func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, narrow bool) {
+	const (
+		diagramWidthShare  = 0.58 // beside the card
+		diagramHeightShare = 0.6  // above the card, for a history at most
+		cardHeightShare    = 0.6  // the card asks for this much below logs
+		logsMargin         = 10   // the logs add this margin at each side, although the dialog already has one
+	)
 	size := draw.Point{X: 1120, Y: 500}
-	if !beside(d.Window) {
+	if !fitsSideBySide(d.Window) {
 		size = draw.Point{X: 640, Y: 720}
 	}
 	r := c.Dialog(d.Window, "dialog", q.Title(), size.X, size.Y)
-	k := q.card(c, narrow)
+	card := q.card(c, narrow)
 
-	// The cells belong to no run, so their nodes must not reach the shell.
+	// The shell would take a click on a cell of these logs for a cell of the open run. So the logs add their
+	// nodes to a tree of their own, and drawLogs copies only those that screen readers need.
 	theme := *c.Theme
 	theme.Background = theme.Panel
 	q.scratch.Begin()
@@ -35,81 +47,87 @@ func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, narrow bool) {
 
 	var diagram draw.Rect
 	switch {
-	case beside(r):
-		diagram = widget.CutRight(&r, r.W*0.58)
+	case fitsSideBySide(r):
+		diagram = widget.CutRight(&r, r.W*diagramWidthShare)
 		widget.CutRight(&r, 12)
 	case q.History != nil:
-		diagram = widget.CutTop(&r, min(f.WrittenHeight(r.W, q.diagram())+8, r.H*0.6))
+		diagram = widget.CutTop(&r, min(f.WrittenHeight(r.W, q.historyDiagram())+8, r.H*diagramHeightShare))
 	default:
-		diagram = widget.CutTop(&r, logsHeight(len(q.Logs.Logs), r.H, r.H*0.6))
-		diagram.X -= 10 // the logs have their own margin
-		diagram.W += 20
+		diagram = widget.CutTop(&r, logsHeight(len(q.Logs.Logs), r.H, r.H*cardHeightShare))
+		diagram.X -= logsMargin
+		diagram.W += 2 * logsMargin
 	}
+
 	if q.History != nil {
 		f.Tree = c.Tree
-		f.Written(diagram, q.diagram())
+		f.Written(diagram, q.historyDiagram())
 	} else {
 		q.drawLogs(c, f, diagram)
 	}
-	k.draw(r, &d.Top)
+	card.draw(r, &d.Top)
 }
 
-func (q *Practice) diagram() scene.WrittenHistory {
+// historyDiagram returns the diagram of a question about a history.
+func (q *Practice) historyDiagram() scene.WrittenHistory {
 	return scene.WrittenHistory{Answer: q.History, Asking: q.chosen == ""}
 }
 
 // card returns the question with its setting or its answer, and the buttons.
 func (q *Practice) card(c widget.Surface, narrow bool) *card {
-	k := newCard(c, narrow, 1)
-	question, setting := history.Question, "The key x starts empty. A bar reaches from the call to the reply, and a dashed one has no reply."
+	card := newCard(c, narrow, 1)
+	question := history.Question
+	setting := "The key x starts empty. A bar reaches from the call to the reply, and a dashed one has no reply."
 	if q.History == nil {
-		question, setting = q.Logs.Answer.Question, "A cell shows the term of its entry. "+q.Logs.Setting
+		question = q.Logs.Answer.Question
+		setting = "A cell shows the term of its entry. " + q.Logs.Setting
 	}
-	k.addLead("practice/question", question, c.Theme.Text)
+	card.addLead("practice/question", question, c.Theme.Text)
 	if q.chosen == "" {
-		k.addText("practice/setting", setting, c.Theme.Dim)
-		k.addButton(ui.Button{ID: c.On("practice/yes", func() { q.choose(cluster.Yes) }), Label: "Yes"})
-		k.addButton(ui.Button{ID: c.On("practice/no", func() { q.choose(cluster.No) }), Label: "No"})
-		return k
+		card.addText("practice/setting", setting, c.Theme.Dim)
+		card.addButton(ui.Button{ID: c.On("practice/yes", func() { q.choose(cluster.Yes) }), Label: "Yes"})
+		card.addButton(ui.Button{ID: c.On("practice/no", func() { q.choose(cluster.No) }), Label: "No"})
+		return card
 	}
-	q.addAnswer(k)
-	k.addButton(ui.Button{ID: c.On("practice/next", NextQuestion{}), Label: "Next question", Kind: ui.Primary})
+
+	q.addAnswer(card)
+	card.addButton(ui.Button{ID: c.On("practice/next", NextQuestion{}), Label: "Next question", Kind: ui.Primary})
 	if q.History == nil && q.Logs.Scenario != "" {
 		show := ui.Button{ID: c.On("practice/show", StageQuestion{}), Label: "Show me"}
-		if q.Solution() == cluster.No {
+		if q.Solution() == cluster.No { // there is no run that shows a yes, but the user can try to find one
 			show.Label = "Try it"
 		}
-		k.addButton(show)
+		card.addButton(show)
 	}
-	return k
+	return card
 }
 
 // addAnswer adds the verdict on the user's choice, and the reasons.
-func (q *Practice) addAnswer(k *card) {
-	th := k.c.Theme
+func (q *Practice) addAnswer(card *card) {
+	th := card.c.Theme
 	verdict, color := "Not correct", th.Warning
 	if q.chosen == q.Solution() {
 		verdict, color = "Correct", th.OK
 	}
-	k.addLead("practice/verdict", fmt.Sprintf("%s. Your score: %d of %d.", verdict, q.right, q.answered), color)
+	card.addLead("practice/verdict", fmt.Sprintf("%s. Your score: %d of %d.", verdict, q.right, q.answered), color)
 	if q.History == nil {
-		k.addText("outlook/answer", q.Logs.Answer.String(), th.Text)
-		k.addLaterVotes(&q.Logs.Answer)
+		card.addText("outlook/answer", q.Logs.Answer.String(), th.Text)
+		card.addLaterVotes(&q.Logs.Answer)
 		return
 	}
 	for i, line := range append([]string{q.History.Verdict()}, q.History.Explanation(names.MaxValues)...) {
-		k.addText("practice/reason/"+strconv.Itoa(i), strings.TrimSpace(line), th.Text)
+		card.addText("practice/reason/"+strconv.Itoa(i), strings.TrimSpace(line), th.Text)
 	}
 }
 
-// drawLogs draws the logs of the question. With the answer, they show its votes and its cells.
+// drawLogs draws the logs of the question. Once the user has chosen, they also show the votes of the
+// answer, or the cells that make the logs impossible.
 func (q *Practice) drawLogs(c widget.Surface, f *scene.Frame, r draw.Rect) {
 	question := q.Logs
 	f.Options.Answer = new(cluster.Answer)
 	if q.chosen != "" {
 		f.Options.Answer = &question.Answer
 	}
-	impossible := question.Scenario == ""
+	impossible := question.Scenario == "" // no run can start from these logs
 	switch {
 	case !impossible && len(question.Marked) > 0:
 		f.Options.Subject.Index = question.Marked[0].Index
@@ -118,6 +136,7 @@ func (q *Practice) drawLogs(c widget.Surface, f *scene.Frame, r draw.Rect) {
 			f.Options.Causes = append(f.Options.Causes, scene.ThingCell(cell.Server, cell.Index))
 		}
 	}
+
 	f.Logs(r, scene.LogScroll{})
 	for i, log := range question.Logs {
 		number := strconv.Itoa(i + 1)
@@ -131,8 +150,8 @@ func (q *Practice) drawLogs(c widget.Surface, f *scene.Frame, r draw.Rect) {
 	}
 }
 
-// viewOf returns a view of followers with the given terms in their logs. Impossible logs have no run
-// that could supply it.
+// viewOf returns a view of followers with the given terms in their logs. It builds the view by hand,
+// because some questions have logs that no run can produce.
 func viewOf(logs [][]raft.Term) cluster.View {
 	given := kv.Command{Client: cluster.GivenClient, Seq: 1, Op: kv.Op{Kind: kv.Append, Key: "x"}}
 	data := given.AppendTo(nil)

@@ -7,6 +7,9 @@ import (
 	"raftarium/viz/scene"
 )
 
+// The inspector names the last event of the selected thing: the last one that a server or a client has
+// handled, or the loss of a message. A user who hunts a seeded bug answers with such a number.
+
 // lastEvent caches the newest event of the selected thing, so that a frame searches only new events.
 type lastEvent struct {
 	query query
@@ -29,12 +32,14 @@ func (l *lastEvent) find(trace Trace, v *cluster.View, t scene.Thing) netsim.Rec
 	case scene.Server, scene.Cell:
 		concerns = func(r *netsim.Record) bool { return happensAt(r, netsim.NodeID(t.Server)) }
 	case scene.Client:
-		concerns = func(r *netsim.Record) bool { return happensAt(r, script.MaxServers+netsim.NodeID(t.Client)) }
+		concerns = func(r *netsim.Record) bool { return happensAt(r, script.MaxServers+netsim.NodeID(t.Client)) } // clients follow the servers
 	case scene.Message:
 		concerns = func(r *netsim.Record) bool { return r.Kind == netsim.Lost && r.Number == t.Message }
 	default:
 		return netsim.Record{}
 	}
+
+	// The cache is void if the selection or the run has changed, or if the playhead has moved back.
 	if l.query != q || l.upTo > v.Events {
 		*l = lastEvent{query: q}
 	}
@@ -52,7 +57,8 @@ func (l *lastEvent) find(trace Trace, v *cluster.View, t scene.Thing) netsim.Rec
 	return l.found
 }
 
-// happensAt reports whether a node handles an event. It never sees a lost message.
+// happensAt reports whether a node handles an event. The loss of a message does not count, because the node
+// never sees that message.
 func happensAt(r *netsim.Record, node netsim.NodeID) bool {
 	return r.Node == node && r.Kind != netsim.Lost
 }

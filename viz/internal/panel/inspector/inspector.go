@@ -25,7 +25,8 @@ type In struct {
 	Question widget.Item
 }
 
-// Trace has the recent events of a run. Another value of it stands for another run or future.
+// Trace has the recent events of a run. The panel compares values of it to notice that the run or the
+// future has changed, so they must be comparable.
 type Trace interface {
 	// Trace returns an event. ok is false if the trace no longer contains it.
 	Trace(id netsim.EventID) (r *netsim.Record, ok bool)
@@ -34,17 +35,22 @@ type Trace interface {
 // Draw draws the inspector in r.
 func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	c.List.Rect(r, 0, c.Theme.Panel)
-	// The links take their room first, but come after the panel in the tree.
+
+	// The links at the bottom must take their room before the description is drawn, but follow it in the order
+	// of the keyboard's focus. So they are deferred: addLink runs at the defer statement, and c.Button runs
+	// when Draw returns.
 	addLink := func(id string, to widget.Item) (draw.Rect, ui.Button) {
 		return widget.CutBottom(&r, c.ControlHeight()), c.Link(id, to)
 	}
-	minHeight := 2.5 * c.ControlHeight()
-	if about := explanationjob.SubjectOf(f.View, f.Options.Selected); about != (story.Subject{}) && r.H > minHeight {
+	minHeight := 2.5 * c.ControlHeight() // a lower panel keeps its room for the description
+	about := explanationjob.SubjectOf(f.View, f.Options.Selected)
+	if about != (story.Subject{}) && r.H > minHeight {
 		defer c.Button(addLink("inspector/story", widget.Item{Label: about.Title(), Intent: widget.ShowExplanation{About: about}}))
 	}
 	if in.Question.Intent != nil && r.H > minHeight {
 		defer c.Button(addLink("inspector/outlook", in.Question))
 	}
+
 	f.Options.Event = p.last.find(in.Trace, f.View, f.Options.Selected)
 	height := f.Inspector(r, p.top)
 	p.top = min(max(p.top, 0), max(height-r.H, 0))

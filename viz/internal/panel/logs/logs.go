@@ -12,15 +12,20 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The logs scroll sideways through the entries, and up and down through the servers. They are in one of
+// three modes: they follow the newest entries, they keep the selected entry in view, or they stay where the
+// user has scrolled them. Scrolling to the end makes them follow again. So does a new entry after an action
+// of the user, because the user will want to see that entry.
+
 // Panel has the scroll position of the logs.
 type Panel struct {
-	at   scene.LogScroll
-	rows widget.RowCounter
-	// awaiting means that the user has acted, and that the next new entry brings the ends of the logs into view.
-	awaiting bool
-	entries  raft.Index // the sum of the lengths of the logs in the last layout
+	at   scene.LogScroll   // the scroll position and the mode
+	rows widget.RowCounter // converts scrolled distances to whole rows or indices
+	// awaitsEntry means that the user has acted, and that the next new entry brings the ends of the logs into view.
+	awaitsEntry bool
+	entries     raft.Index // the sum of the lengths of the logs in the last layout
 
-	// Input refers to the last layout.
+	// Draw sets these fields, and the gestures read them, because input refers to the picture on the screen.
 	grid    scene.LogGrid
 	servers int
 }
@@ -28,33 +33,35 @@ type Panel struct {
 // In has all that the panel may read beside the frame.
 type In struct {
 	Whole    bool // narrow the cells, so that short logs show from index 1
-	Lesson   bool // the run pauses at stops
+	Lesson   bool // a lesson is running, so the logs show more detail: see scene.Options.Lesson
 	Progress bool // show the leader's matchIndex and nextIndex
 	Sessions bool // show the session tables
 }
 
 // Draw draws the logs in r.
 func (p *Panel) Draw(f *scene.Frame, r draw.Rect, in In) {
-	p.noticeEntries(f.View)
-	own := *f
-	own.Options.Whole = own.Options.Whole || own.Options.LogsFirst || in.Whole
-	own.Options.Progress = own.Options.Progress || in.Progress
-	own.Options.Sessions = in.Sessions
-	own.Options.Lesson = in.Lesson
-	p.grid = own.Logs(r, p.at)
+	p.followNewEntries(f.View)
+	frame := *f // a copy, because the other panels share the options of f
+	frame.Options.Whole = frame.Options.Whole || frame.Options.LogsFirst || in.Whole
+	frame.Options.Progress = frame.Options.Progress || in.Progress
+	frame.Options.Sessions = in.Sessions
+	frame.Options.Lesson = in.Lesson
+	p.grid = frame.Logs(r, p.at)
 	p.servers = len(f.View.Servers)
+
+	// The layout has limited the scroll position to the logs.
 	p.at.First = p.grid.First
 	p.at.FirstRow = min(max(p.at.FirstRow, 0), p.servers-p.grid.Rows)
 	p.at.Follow = p.at.Follow || p.at.First >= p.grid.MaxFirst()
 }
 
-// noticeEntries follows the logs again if they have grown after an action.
-func (p *Panel) noticeEntries(v *cluster.View) {
+// followNewEntries follows the logs again if they have grown after an action.
+func (p *Panel) followNewEntries(v *cluster.View) {
 	var entries raft.Index
 	for i := range v.Servers {
 		entries += v.Servers[i].Raft.Last()
 	}
-	if p.awaiting && entries > p.entries {
+	if p.awaitsEntry && entries > p.entries {
 		p.Follow()
 	}
 	p.entries = entries
@@ -68,37 +75,38 @@ func (p *Panel) Position() scene.LogScroll { return p.at }
 
 // Follow keeps the newest entries in view, until the user scrolls.
 func (p *Panel) Follow() {
-	p.release()
+	p.stopAutoScroll()
 	p.at.Follow = true
 }
 
-// AwaitEntries calls Follow as soon as a log grows, unless the user scrolls or selects an entry before. An
-// action that adds no entry so leaves the logs where they are.
-func (p *Panel) AwaitEntries() { p.awaiting = true }
+// AwaitEntries calls Follow as soon as a log grows, unless the user scrolls or selects an entry first. The
+// shell calls it after an action. If the action adds no entry, the logs stay where they are.
+func (p *Panel) AwaitEntries() { p.awaitsEntry = true }
 
 // KeepSelected keeps the selected entry in view, until the user scrolls or adds entries.
 func (p *Panel) KeepSelected() {
-	p.awaiting = false
+	p.awaitsEntry = false
 	p.at.KeepSelected = true
 }
 
-// release ends all movements that the panel makes by itself.
-func (p *Panel) release() {
-	p.awaiting = false
+// stopAutoScroll ends all movements that the panel makes by itself.
+func (p *Panel) stopAutoScroll() {
+	p.awaitsEntry = false
 	p.at.Follow = false
 	p.at.KeepSelected = false
 }
 
 // Move scrolls the logs by a number of indices.
 func (p *Panel) Move(by int) {
-	p.release()
+	p.stopAutoScroll()
 	p.at.First += float32(by) // the layout limits it to the logs
 }
 
 // scrollColumn is the distance that scrolls the logs by one index, in points.
 const scrollColumn = 20
 
-// Scroll moves through the servers if not all have room, and otherwise through the entries.
+// Scroll implements [widget.Scroller]. A vertical movement scrolls through the servers if not all of them
+// fit. Any other movement scrolls through the entries.
 func (p *Panel) Scroll(by draw.Point) {
 	if by.X == 0 && p.grid.Rows < p.servers {
 		p.at.KeepSelected = false
@@ -118,7 +126,7 @@ func (p *Panel) Grab(_ widget.Input, n *ui.Node) widget.Gesture {
 	}
 	first, firstRow := p.grid.First, p.at.FirstRow
 	return widget.Gesture{Move: func(in widget.Input) widget.Intent {
-		p.release()
+		p.stopAutoScroll()
 		p.at.First = first - (in.Pointer.X-in.Start.X)/max(p.grid.Pitch, 1)
 		p.at.FirstRow = firstRow + int((in.Start.Y-in.Pointer.Y)/widget.ScrollRow)
 		return nil

@@ -6,6 +6,8 @@ import (
 	"raftarium/viz/ui"
 )
 
+// This file draws the rows and the sections that rows.go has chosen, from top to bottom.
+
 // The measures of a row, in points.
 const (
 	labelWidth   = 68
@@ -31,10 +33,11 @@ type row struct {
 // column places controls below each other.
 type column struct {
 	c       widget.Surface
-	x, y, w float32
+	x, y, w float32 // the left edge, the top of the next control, and the width
 }
 
-func (col *column) section(s *section, folded bool) {
+// drawSection draws a line, the heading of a section and, unless the section is folded, its rows.
+func (col *column) drawSection(s *section, folded bool) {
 	c := col.c
 	col.y += widget.Gap
 	c.List.Rect(draw.Rect{X: col.x, Y: col.y, W: col.w, H: 1}, 0, c.Theme.Line)
@@ -51,11 +54,12 @@ func (col *column) section(s *section, folded bool) {
 	col.y = r.Y + r.H
 
 	if !folded {
-		col.rows(s.rows)
+		col.drawRows(s.rows)
 	}
 }
 
-func (col *column) rows(rows []row) {
+// drawRows draws rows below each other. An empty row takes no room.
+func (col *column) drawRows(rows []row) {
 	c := col.c
 	for _, row := range rows {
 		switch {
@@ -67,16 +71,16 @@ func (col *column) rows(rows []row) {
 		case row.label != "":
 			at := draw.Point{X: col.x, Y: col.y + (widget.Gap+c.ControlHeight())/2}
 			c.Text(at, row.label, draw.Sans, ui.SizeBody, draw.Left, 0, c.Theme.Dim)
-			col.buttons(c.Size(labelWidth), row.buttons)
+			col.drawButtons(c.Size(labelWidth), row.buttons)
 		case len(row.buttons) > 0:
-			col.buttons(0, row.buttons)
+			col.drawButtons(0, row.buttons)
 		}
 	}
 }
 
-// buttons places buttons side by side. Each is as wide as its label needs, and they share the
-// remaining width. Buttons without room go to the next row.
-func (col *column) buttons(indent float32, list []ui.Button) {
+// drawButtons draws buttons side by side. Each is as wide as its label needs, and they share the remaining
+// width. If they do not fit, each half of them gets a row.
+func (col *column) drawButtons(indent float32, list []ui.Button) {
 	c := col.c
 	spare := col.w - indent - widget.Gap*float32(len(list)-1)
 	for i := range list {
@@ -85,8 +89,8 @@ func (col *column) buttons(indent float32, list []ui.Button) {
 		spare -= c.ButtonWidth(list[i])
 	}
 	if spare < 0 && len(list) > 1 {
-		col.buttons(indent, list[:len(list)/2])
-		col.buttons(indent, list[len(list)/2:])
+		col.drawButtons(indent, list[:len(list)/2])
+		col.drawButtons(indent, list[len(list)/2:])
 		return
 	}
 

@@ -5,9 +5,9 @@ import (
 	"raftarium/viz/ui"
 )
 
-// A drag of a slider is one action with the value at the release. While time passes, a slider that
-// is held in one place takes effect earlier. That is a separate action, because the run continues
-// with the new value.
+// A drag of a slider becomes one action, with the value at the release, so that the run does not get an
+// action for each stop on the way. But a user who holds a slider still while time passes wants to see the
+// effect. So after RestTicks, the held value takes effect as an action of its own.
 
 // heldSlider is a held slider whose value has not taken effect.
 type heldSlider struct {
@@ -43,7 +43,9 @@ func (p *Panel) hold(s *Slider, value int64, released bool) widget.Intent {
 	switch {
 	case !released:
 		return nil
-	case s.effect == atRelease: // the change itself compares the value with the scenario
+	case s.effect == atRelease:
+		// MoveTo would ignore the value that the run has now. Such a change compares the value with the
+		// scenario instead, and so decides itself whether to start a new run.
 		return Move(func(r Run) widget.Intent { return s.change(r, value) })
 	}
 	return s.MoveTo(value)

@@ -12,17 +12,17 @@ import (
 
 // Panel has the scroll position, and the slider that the user holds.
 type Panel struct {
-	Top      float32 // the scroll position, in points
-	height   float32 // of the contents
-	revealed string  // the section to scroll to
-	held     *heldSlider
+	Top      float32     // the scroll position, in points
+	height   float32     // of the contents
+	revealed string      // the name of the section that the next layout scrolls into view, or ""
+	held     *heldSlider // nil unless the user holds a slider
 }
 
 // Run is the state that the sliders show and change.
 type Run struct {
 	setup.Run
 	World   *cluster.World
-	Appends int // per click
+	Appends int // the number of Appends that one click sends
 }
 
 // Folds knows the sections that are folded.
@@ -38,7 +38,7 @@ type In struct {
 
 	Recorded      bool   // the run is a recording, which has no actions
 	ModifiedRules bool   // the code has a seeded bug, or other rules than a preset
-	LoseReply     bool   // the bar lacks the button that loses a reply
+	LoseReply     bool   // the panel offers the button that loses a reply, because the bar has no room for it
 	Proposed      string // the node of the button that the caption proposes, or ""
 	Highlighted   string // the node of the primary button, or ""
 	Armed         string // the command of the armed tool, or ""
@@ -60,29 +60,33 @@ func (p *Panel) Scroll(by draw.Point) { p.Top += by.Y }
 // Reveal lets the next layout scroll as much as possible of a section into view.
 func (p *Panel) Reveal(section string) { p.revealed = section }
 
-// Draw draws the panel in r, and reports whether it needs another layout.
+// Draw draws the panel in r. It reports whether it needs another layout, because the height of its contents
+// or its scroll position has changed while it was drawn.
 func (p *Panel) Draw(c widget.Surface, r draw.Rect, in *In) (again bool) {
 	all := controls{In: in, c: c, held: p.held}
 	first, sections := all.rows()
 
 	c.Panel(r, "panel", "More")
 	before := *p
-	most := c.ScrollContent(r, p.height, p.Top, func(top float32) {
+	maxTop := c.ScrollContent(r, p.height, p.Top, func(top float32) {
 		col := column{c: c, x: r.X + sideMargin, y: top + topMargin, w: r.W - 2*sideMargin}
-		col.rows(first)
+		col.drawRows(first)
 		for i := range sections {
-			s, from := &sections[i], col.y
-			col.section(s, in.Folds.Folded(s.name))
+			s := &sections[i]
+			from := col.y
+			col.drawSection(s, in.Folds.Folded(s.name))
 			if p.revealed == s.name {
+				// Scroll down to the end of the section, but keep its heading in view.
 				p.Top = max(p.Top, min(col.y-top-r.H+revealMargin, from-top))
 				p.revealed = ""
 			}
 		}
 		p.height = col.y - top + bottomMargin
 	})
+
 	if *p != before {
 		return true
 	}
-	p.Top = min(max(p.Top, 0), most)
+	p.Top = min(max(p.Top, 0), maxTop)
 	return false
 }

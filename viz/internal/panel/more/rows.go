@@ -13,6 +13,11 @@ import (
 	"raftarium/viz/ui"
 )
 
+// This file decides which controls the panel More has, and in which section. Most buttons stand for a
+// command of the shell, which they name by its ID, such as "undo". Sliders are named by their ID in
+// sliders.go. If the caption proposes one of the buttons, that button moves from its section to the top of
+// the panel.
+
 // controls makes the rows of one layout.
 type controls struct {
 	*In
@@ -23,15 +28,15 @@ type controls struct {
 // rows returns the rows above the sections, and the sections. Those that most visitors want come first.
 func (k *controls) rows() (first []row, sections []section) {
 	if k.Recorded {
-		return nil, []section{{"file", "This recording", "", k.fileRows()}}
+		return nil, []section{{name: "file", title: "This recording", rows: k.fileRows()}}
 	}
 	first = slices.Concat(k.proposedRows(), k.sliderRows("servers", "clients"), k.algorithmRows())
 	return first, []section{
-		{"network", "Network and disks", "", k.sliderRows("latency", "jitter", "loss", "duplicate", "reorder", "disk")},
-		{"faults", "Faults", "cut links, undo", k.faultRows()},
-		{"clients", "Clients", "load, key, reads", k.clientRows()},
-		{"run", "This run", "reset, seed, save", k.runRows()},
-		{"settings", "Settings of a new run", "", k.sliderRows("election", "spread", "snapshot", "sessions", "window", "uncommitted")},
+		{name: "network", title: "Network and disks", rows: k.sliderRows("latency", "jitter", "loss", "duplicate", "reorder", "disk")},
+		{name: "faults", title: "Faults", note: "cut links, undo", rows: k.faultRows()},
+		{name: "clients", title: "Clients", note: "load, key, reads", rows: k.clientRows()},
+		{name: "run", title: "This run", note: "reset, seed, save", rows: k.runRows()},
+		{name: "settings", title: "Settings of a new run", rows: k.sliderRows("election", "spread", "snapshot", "sessions", "window", "uncommitted")},
 	}
 }
 
@@ -44,6 +49,8 @@ func (k *controls) button(command, label string) ui.Button {
 
 func buttonRow(label string, buttons ...ui.Button) row { return row{label: label, buttons: buttons} }
 
+// sliderRows returns a row for each slider. A held slider shows the value under the pointer, even before
+// that value takes effect.
 func (k *controls) sliderRows(ids ...string) []row {
 	rows := make([]row, len(ids))
 	for i, id := range ids {
@@ -76,11 +83,13 @@ func (k *controls) proposedRows() []row {
 	return nil
 }
 
-// unproposedRow returns a row without the button that proposedRows has.
+// unproposedRow returns a row of the given buttons, except the proposed one, which is at the top of the
+// panel.
 func (k *controls) unproposedRow(buttons ...ui.Button) row {
 	return row{buttons: slices.DeleteFunc(buttons, func(b ui.Button) bool { return b.ID == k.Proposed })}
 }
 
+// algorithmRows returns the button Rules and, if the program has seeded bugs, the button for their list.
 func (k *controls) algorithmRows() []row {
 	rules := k.button("rules", "Rules")
 	rules.Selected = k.ModifiedRules
@@ -104,7 +113,7 @@ func (k *controls) faultRows() []row {
 	}
 }
 
-// loads are the buttons of the continuous load.
+// loads are the buttons that let the clients send operations continuously.
 var loads = [...]struct {
 	workload    script.Workload
 	node, label string

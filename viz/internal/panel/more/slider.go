@@ -8,29 +8,29 @@ import (
 	"raftarium/viz/ui"
 )
 
-// Slider is a control over a list of stops. Its position is the number of the stop, so that steps
-// are even on any scale. A typed action can set a value between two stops; the slider then shows
-// that value between them.
+// Slider is a control over a list of values, its stops. The stops are evenly spaced on the screen, whatever
+// their values are. A typed action can set a value between two stops; the slider then shows that value
+// between them.
 type Slider struct {
 	ID    string // the ID of its node is "slider/" + ID
 	Label string
 	Help  string
 
-	stops  []int64
-	value  func(r Run) int64
-	text   func(v int64) string
-	change func(r Run, v int64) widget.Intent
+	stops  []int64                            // in ascending order
+	value  func(r Run) int64                  // reads the present value
+	text   func(v int64) string               // formats a value for the screen
+	change func(r Run, v int64) widget.Intent // returns the intent that sets a value
 	effect effect
-	node   string
+	node   string // "slider/" + ID
 }
 
 // effect is the time at which the value of a held slider takes effect.
 type effect uint8
 
 const (
-	atRest    effect = iota // when it rests or is released, because each change is an action
-	atRelease               // because a change starts a new run
-	atOnce                  // because the run does not change
+	atRest    effect = iota // when the slider rests or is released, because each change adds an action to the run
+	atRelease               // only when it is released, because a change starts a new run
+	atOnce                  // at each move, because the value is a setting of the interface and not of the run
 )
 
 // The node names are made once, so that a frame allocates none.
@@ -100,7 +100,8 @@ func (s *Slider) stop(i int) int64 { return s.stops[min(max(i, 0), len(s.stops)-
 // nearest returns the stop that is nearest to a position.
 func (s *Slider) nearest(position float64) int64 { return s.stop(int(position + 0.5)) }
 
-// step returns the stop that is by stops after v. From between two stops, the first step reaches one of them.
+// step returns the stop that lies the given number of stops above v, or below it for a negative number.
+// From a value between two stops, the first step reaches one of these two.
 func (s *Slider) step(v int64, by int) int64 {
 	from := math.Floor(s.position(v))
 	if by < 0 {

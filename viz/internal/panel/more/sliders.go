@@ -9,11 +9,16 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
+// This file has one entry for each slider of the panel More. To add a slider, add an entry here, and name
+// its ID in a section of rows.go. All values are int64: nanoseconds for a duration, a [netsim.Ratio] for a
+// share, and otherwise a count or a number of bytes.
+
 const (
 	us = int64(time.Microsecond)
 	ms = int64(time.Millisecond)
 )
 
+// percents has the stops of the sliders for a share of the messages.
 var percents = times(int64(netsim.Percent(1)), 0, 1, 2, 3, 5, 7, 10, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90, 100)
 
 // Sliders is the table of all sliders.
@@ -38,28 +43,28 @@ var Sliders = []*Slider{
 		stops:  percents,
 		value:  func(r Run) int64 { return int64(r.View.Network.Loss) },
 		text:   percentText,
-		change: func(_ Run, v int64) widget.Intent { return Set{script.Loss{Ratio: netsim.Ratio(v)}, "loss"} },
+		change: func(_ Run, v int64) widget.Intent { return set("loss", script.Loss{Ratio: netsim.Ratio(v)}) },
 	},
 	{
 		ID: "duplicate", Label: "Duplicate", Help: "the share of messages that arrives twice",
 		stops:  percents,
 		value:  func(r Run) int64 { return int64(r.View.Network.Duplicate) },
 		text:   percentText,
-		change: func(_ Run, v int64) widget.Intent { return Set{script.Duplicate{Ratio: netsim.Ratio(v)}, "duplicate"} },
+		change: func(_ Run, v int64) widget.Intent { return set("duplicate", script.Duplicate{Ratio: netsim.Ratio(v)}) },
 	},
 	{
 		ID: "reorder", Label: "Reorder", Help: "the share of messages that others overtake",
 		stops:  percents,
 		value:  func(r Run) int64 { return int64(r.View.Network.Reorder) },
 		text:   percentText,
-		change: func(_ Run, v int64) widget.Intent { return Set{script.Reorder{Ratio: netsim.Ratio(v)}, "reorder"} },
+		change: func(_ Run, v int64) widget.Intent { return set("reorder", script.Reorder{Ratio: netsim.Ratio(v)}) },
 	},
 	{
 		ID: "disk", Label: "Disk", Help: "the time of a durable write",
 		stops:  times(us, 0, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000),
 		value:  func(r Run) int64 { return int64(r.View.Network.Disk) },
 		text:   milliseconds,
-		change: func(_ Run, v int64) widget.Intent { return Set{script.Disk{Write: time.Duration(v)}, "disk"} },
+		change: func(_ Run, v int64) widget.Intent { return set("disk", script.Disk{Write: time.Duration(v)}) },
 	},
 	{
 		ID: "servers", Label: "Servers", Help: "their number; starts a new run",
@@ -110,7 +115,7 @@ var Sliders = []*Slider{
 		stops:  upTo(0, 9),
 		value:  func(r Run) int64 { return int64(r.View.Active) },
 		text:   number,
-		change: func(_ Run, v int64) widget.Intent { return Set{script.Clients{N: int(v)}, "clients"} },
+		change: func(_ Run, v int64) widget.Intent { return set("clients", script.Clients{N: int(v)}) },
 	},
 	{
 		ID: "fire", Label: "Per click", Help: "Appends per click",
@@ -122,7 +127,8 @@ var Sliders = []*Slider{
 	},
 }
 
-// forHeader completes the slider of a header line.
+// forHeader completes a slider for a setting in the header of a scenario file. Such a setting holds for a
+// whole run, so a change starts a new one.
 func forHeader(h setup.Header, s Slider) *Slider {
 	s.ID = h.Word
 	s.value = func(r Run) int64 { return max(int64(h.In(r.World.Config())), s.stops[0]) }
@@ -131,6 +137,10 @@ func forHeader(h setup.Header, s Slider) *Slider {
 	return &s
 }
 
+// set returns the intent of an action. Successive actions of one undo group are undone together.
+func set(undoGroup string, a script.Action) Set { return Set{Action: a, Group: undoGroup} }
+
+// times multiplies each number by a unit.
 func times(unit int64, list ...int64) []int64 {
 	for i := range list {
 		list[i] *= unit
@@ -138,6 +148,7 @@ func times(unit int64, list ...int64) []int64 {
 	return list
 }
 
+// upTo returns the integers in a range, with both ends.
 func upTo(from, to int64) (list []int64) {
 	for v := from; v <= to; v++ {
 		list = append(list, v)
@@ -157,9 +168,11 @@ func jitter(r Run) int64 {
 	return int64(l.Max-l.Min) / 2
 }
 
+// setLatency returns the intent for latencies from middle-jitter to middle+jitter. jitter must not exceed
+// middle, because a latency cannot be negative.
 func setLatency(middle, jitter int64) Set {
 	span := netsim.Range{Min: time.Duration(middle - jitter), Max: time.Duration(middle + jitter)}
-	return Set{script.Latency{Range: span}, "latency"}
+	return set("latency", script.Latency{Range: span})
 }
 
 func shortestTimeout(r Run) int64 {

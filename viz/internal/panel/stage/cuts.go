@@ -10,9 +10,13 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
-// isolating returns the action that cuts a group off from the other servers. It returns nil if one
-// side is empty.
-func isolating(ids []raft.ID, servers int) script.Action {
+// This file turns the result of a gesture into an action on the network. It prefers the action that a
+// person would have typed: one partition instead of many cuts, and a heal instead of a partition with a
+// single side.
+
+// isolateAction returns the action that cuts the given servers off from the others, in a cluster of the
+// given size. It returns nil if they are none or all of the servers.
+func isolateAction(ids []raft.ID, servers int) script.Action {
 	if len(ids) == 0 || len(ids) >= servers {
 		return nil
 	}
@@ -21,14 +25,16 @@ func isolating(ids []raft.ID, servers int) script.Action {
 	return script.Isolate{Servers: script.Target{IDs: ids}}
 }
 
-// slicing returns the intent of a line across links. If the line divides a whole network in two, that
-// is a partition; otherwise it cuts single links.
-func slicing(v *cluster.View, crossed [][2]raft.ID) widget.Intent {
+// sliceIntent returns the intent of a line that crosses the given links. If the network has no cuts yet and
+// the line divides the servers in two, that is a partition. Otherwise it cuts each crossed link.
+func sliceIntent(v *cluster.View, crossed [][2]raft.ID) widget.Intent {
 	if len(crossed) == 0 {
 		return widget.Say{Text: "The line crosses no link between servers."}
 	}
+
 	// The first server is on one side, and the servers across the line from it are on the other.
-	groups, far := make([][]script.Endpoint, 2), map[raft.ID]bool{}
+	groups := make([][]script.Endpoint, 2)
+	far := map[raft.ID]bool{}
 	for i := range v.Servers {
 		id, side := v.Servers[i].ID, 0
 		far[id] = slices.Contains(crossed, [2]raft.ID{v.Servers[0].ID, id})
@@ -37,6 +43,8 @@ func slicing(v *cluster.View, crossed [][2]raft.ID) widget.Intent {
 		}
 		groups[side] = append(groups[side], script.Endpoint{Server: id})
 	}
+
+	// The line is a partition if it crosses all links between the two sides, and no other link.
 	var cuts widget.Actions
 	isPartition := len(v.Network.Cuts) == 0 && len(crossed) == len(groups[0])*len(groups[1])
 	for _, link := range crossed {
@@ -49,21 +57,31 @@ func slicing(v *cluster.View, crossed [][2]raft.ID) widget.Intent {
 	return cuts
 }
 
-// moving returns the action that puts e on one of the sides, or nil if it is there or to is no side.
-// If the last server leaves a side, its clients follow it.
-func moving(sides [][]script.Endpoint, e script.Endpoint, to int) script.Action {
+// moveAction returns the action that moves a server or a client e to sides[to] of a partition. It returns
+// nil if e is already there, or if to is out of range. If the last server leaves a side, the clients of
+// that side follow it.
+//
+// Each side must list its servers before its clients. moveAction modifies sides.
+func moveAction(sides [][]script.Endpoint, e script.Endpoint, to int) script.Action {
 	if to < 0 || to >= len(sides) || slices.Contains(sides[to], e) {
 		return nil
 	}
+
 	sides[to] = append(sides[to], e)
 	for i := range sides {
-		if k := slices.Index(sides[i], e); k >= 0 && i != to {
-			sides[i] = slices.Delete(sides[i], k, k+1)
-			if len(sides[i]) == 0 || sides[i][0].Server == raft.None {
-				sides[to], sides[i] = append(sides[to], sides[i]...), nil
-			}
+		k := slices.Index(sides[i], e)
+		if k < 0 || i == to {
+			continue
+		}
+		sides[i] = slices.Delete(sides[i], k, k+1)
+		hasServer := len(sides[i]) > 0 && sides[i][0].Server != raft.None
+		if !hasServer {
+			sides[to] = append(sides[to], sides[i]...)
+			sides[i] = nil
 		}
 	}
+
+	// Servers have Client 0, so they come first.
 	slices.SortFunc(sides[to], func(a, b script.Endpoint) int {
 		return cmp.Or(cmp.Compare(a.Client, b.Client), cmp.Compare(a.Server, b.Server))
 	})

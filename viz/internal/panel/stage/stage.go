@@ -25,13 +25,13 @@ type Panel struct {
 	chosen []raft.ID    // the servers that the user has chosen for the tool
 	stroke []draw.Point // the points of the drag in progress
 	lasso  bool         // the drag in progress is a lasso
-	glide  scene.Glide
+	glide  scene.Glide  // animates the servers on their way to new places
 
 	pressed  scene.Thing // the server or client on which the press in progress began
-	carrying bool        // that press has become a drag
+	carrying bool        // that press has become a drag, which carries the server or client along
 	heldAt   draw.Point  // the middle of the dragged thing
 
-	// Input refers to the last layout.
+	// Draw sets these fields, and the gestures read them, because input refers to the picture on the screen.
 	geometry *scene.Geometry
 	view     *cluster.View
 	scratch  *scene.Scratch
@@ -53,22 +53,27 @@ func (p *Panel) Draw(c widget.Surface, f *scene.Frame, r draw.Rect, in In) {
 	p.tree = f.Tree
 	p.glide.Instant = c.ReducedMotion
 	p.glide.KeepClientRoom = in.Clients
+
 	f.Options.Glide = &p.glide
 	f.Options.Hint = p.hint(in)
-	f.Options.Live = known.Actions(f.View) && !f.Options.Asking && !f.Options.InTurns && !f.Options.Hidden.Has(script.PartTools|script.PartRoles)
+	// Live lets the scene offer actions, such as the button Restart on a crashed server.
+	lessonForbidsActions := f.Options.Asking || f.Options.InTurns || f.Options.Hidden.Has(script.PartTools|script.PartRoles)
+	f.Options.Live = known.Actions(f.View) && !lessonForbidsActions
 	f.Options.Labels = in.Labels
 	f.Options.Fade = in.Fade
+
 	for i := range f.View.Servers {
 		if s := &f.View.Servers[i]; !s.Up {
 			c.On(scene.RestartID(s.ID), script.Restart{Servers: script.Target{IDs: []raft.ID{s.ID}}})
 		}
 	}
+
 	p.geometry = f.Stage(r)
 	if p.lasso {
 		f.Lasso(p.geometry, p.stroke, p.chosen)
 		return
 	}
-	f.Lasso(p.geometry, nil, p.chosen)
+	f.Lasso(p.geometry, nil, p.chosen) // without a line, it only marks the chosen servers
 	if len(p.stroke) > 1 {
 		f.Slice(p.geometry, p.stroke)
 	}
@@ -82,7 +87,8 @@ func (p *Panel) Geometry() *scene.Geometry { return p.geometry }
 
 // hint describes a drag, the use of the armed tool, or the source of a recording. It is "" otherwise.
 func (p *Panel) hint(in In) string {
-	switch chosen := names.Servers(p.chosen); {
+	chosen := names.Servers(p.chosen)
+	switch {
 	case p.carrying:
 		return p.carryHint()
 	case p.tool == OneWay && len(p.chosen) > 0:

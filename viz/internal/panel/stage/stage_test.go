@@ -21,7 +21,7 @@ func TestOnlyALineAcrossAllLinksOfAGroupIsAPartition(t *testing.T) {
 		"[cut s1 s4 cut s1 s7 cut s2 s4]":           {{1, 4}, {1, 7}, {2, 4}},
 		"[cut s1 s4 cut s1 s7 cut s2 s4 cut s4 s7]": {{1, 4}, {1, 7}, {2, 4}, {4, 7}},
 	} {
-		if got := fmt.Sprint(slicing(v, crossed)); got != want {
+		if got := fmt.Sprint(sliceIntent(v, crossed)); got != want {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}

@@ -10,15 +10,19 @@ import (
 	"raftarium/viz/scene"
 )
 
+// The tools let a user cut the network without a drag, for example with the keyboard. The user turns a tool
+// on (arms it), chooses servers, and confirms with Enter. A one-way cut needs no Enter, because it is
+// complete with its second server. A tool disarms itself after one use.
+
 // Tool selects the effect of a drag on the stage, and of a click on a server.
 type Tool uint8
 
 // The tools. Without a tool, a drag from empty ground cuts links, and a drag with Shift draws a lasso.
 const (
 	NoTool Tool = iota
-	Slice
-	Lasso
-	OneWay // the next two servers are the ends of a one-way cut
+	Slice       // a drag cuts the links that it crosses, and Enter isolates the chosen servers
+	Lasso       // a drag isolates the servers that it encloses, and Enter isolates the chosen ones
+	OneWay      // the next two servers are the ends of a one-way cut
 )
 
 // Tool returns the armed tool.
@@ -32,7 +36,7 @@ func (p *Panel) Chosen() []raft.ID { return p.chosen }
 func (p *Panel) Toggle(t Tool, selected scene.Thing) {
 	p.chosen = nil
 	p.stroke = nil
-	p.putDown()
+	p.endCarry()
 	if p.tool == t {
 		p.tool = NoTool
 		return
@@ -54,7 +58,7 @@ func (p *Panel) Cancel() bool {
 	case len(p.stroke) > 0:
 		p.stroke = nil
 	case p.pressed.Kind != scene.Nothing:
-		p.putDown()
+		p.endCarry()
 	case p.tool != NoTool:
 		p.disarm()
 	default:
@@ -83,13 +87,14 @@ func (p *Panel) Choose(v *cluster.View, id raft.ID) widget.Intent {
 // Finish returns the action of the armed tool on the chosen servers, or nil. A one-way cut stays
 // armed until it has both ends.
 func (p *Panel) Finish(v *cluster.View) widget.Intent {
-	switch chosen := p.chosen; {
+	chosen := p.chosen // disarm clears the field
+	switch {
 	case p.tool == OneWay && len(chosen) == 2:
 		p.disarm()
 		return script.Cut{From: script.Endpoint{Server: chosen[0]}, To: script.Endpoint{Server: chosen[1]}, OneWay: true}
 	case p.tool == Slice || p.tool == Lasso:
 		p.disarm()
-		return isolating(chosen, len(v.Servers))
+		return isolateAction(chosen, len(v.Servers))
 	}
 	return nil
 }

@@ -4,6 +4,6 @@ package timeline
 type (
 	// BeginDrag starts a drag of the playhead.
 	BeginDrag struct{}
-	// EndDrag ends it.
+	// EndDrag ends the drag of the playhead.
 	EndDrag struct{}
 )
