@@ -5,6 +5,11 @@ import (
 	"raftarium/web/link"
 )
 
+// This file has the dialog About, and opens the web pages that the program links to. The host is the
+// platform that runs the interface: a browser or a desktop window. Not every host can open a page or knows
+// where the manual is, so the functions here test for those methods, and otherwise show the address as
+// text.
+
 // paperAddress is the extended version of the Raft paper, to which all section numbers refer.
 const paperAddress = "https://raft.github.io/raft.pdf"
 

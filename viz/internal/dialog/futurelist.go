@@ -17,7 +17,7 @@ const futuresHelp = "An action in the past starts a new future and keeps the old
 const (
 	futuresWidth  = 560
 	futuresRowGap = 10
-	originIndent  = 11 // that of a button's label
+	originIndent  = 11 // aligns the second line with the label of the button above it
 )
 
 // DrawFutures draws the list of the futures of a run, with buttons to enter, rename and delete them.
@@ -32,7 +32,8 @@ func DrawFutures(c widget.Surface, d *widget.Dialog, run *travel.Run) {
 	d.List(c, r, "futures", "Futures", heights, func(i int, r draw.Rect) { drawFuture(c, r, run, i) })
 }
 
-// drawFuture draws the name of the future with index i, and below it its origin and its buttons.
+// drawFuture draws the future with index i: a button with its name and, below that, the time at which it
+// parts from the current future, and the buttons Rename and Delete.
 func drawFuture(c widget.Surface, r draw.Rect, run *travel.Run, i int) {
 	f, number := run.Futures()[i], strconv.Itoa(i+1)
 	name, current := run.Name(f), f == run.Current()
@@ -40,7 +41,8 @@ func drawFuture(c widget.Surface, r draw.Rect, run *travel.Run, i int) {
 	if !current {
 		origin = "from " + names.Clock(run.Parting(f, run.Current()).At.Duration())
 	}
-	enter := ui.Button{ID: c.On("switch/"+number, widget.Closing{Intent: widget.SwitchFuture{Future: f}}), Label: number + "  " + name, Value: origin, Selected: current}
+	switchTo := widget.Closing{Intent: widget.SwitchFuture{Future: f}}
+	enter := ui.Button{ID: c.On("switch/"+number, switchTo), Label: number + "  " + name, Value: origin, Selected: current}
 	c.Button(widget.CutTop(&r, c.ControlHeight()), enter)
 
 	r.H = c.ControlHeight()

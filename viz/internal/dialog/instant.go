@@ -11,6 +11,9 @@ import (
 	"raftarium/web/link"
 )
 
+// This file reads the text of the dialog "Go to a time". It accepts the usual ways to write a time,
+// including a decimal comma, and refuses a text that has two readings.
+
 // Instant is an event of a run, or a time if Event is 0.
 type Instant struct {
 	Event netsim.EventID
@@ -19,7 +22,7 @@ type Instant struct {
 
 const digits = "0123456789"
 
-// eventBits is the size of the largest event number that the page can hold exactly.
+// eventBits limits an event number to the integers that a float64, and so JavaScript, holds exactly.
 const eventBits = 53
 
 // ParseInstant reads a duration ("2.1s"), seconds ("2.1"), the format of the clock ("1:30.5"), or the
@@ -33,7 +36,7 @@ func ParseInstant(text string) (Instant, error) {
 		if err != nil {
 			return Instant{}, invalid
 		}
-		return Instant{Event: netsim.EventID(max(n, 1))}, nil
+		return Instant{Event: netsim.EventID(max(n, 1))}, nil // events count from 1, and Event 0 would mean a time
 	}
 
 	d, err := time.ParseDuration(asDuration(compact))
@@ -52,13 +55,14 @@ func hasAmbiguousComma(text string) bool {
 	return len(after)-len(strings.TrimLeft(after, digits)) == 3
 }
 
-// asDuration rewrites a time in the syntax of [time.ParseDuration].
+// asDuration rewrites a time in the syntax of [time.ParseDuration]: "1:30,5" becomes "1m30.5s", and
+// "1:02:03" becomes "1h02m03s".
 func asDuration(text string) string {
 	if strings.Count(text, ":") == 2 {
 		text = strings.Replace(text, ":", "h", 1)
 	}
 	text = strings.NewReplacer(",", ".", ":", "m", "min", "m").Replace(text)
-	if strings.TrimRight(text, digits) != text {
+	if strings.TrimRight(text, digits) != text { // a last number without a unit is in seconds
 		text += "s"
 	}
 	return text

@@ -6,6 +6,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The list of keys shows every command with its key, in groups with headings. It has two columns, and one
+// on a phone. The commands fill the first column and then the second. countRows predicts the height of that
+// layout, so a change of keyList.draw may need a change there too.
+
 // The measures of the list of keys, in points.
 const (
 	keysWidth     = 760
@@ -56,7 +60,7 @@ func DrawKeys(c widget.Surface, d *widget.Dialog, commands []widget.CommandInfo,
 // countRows returns the number of rows in a column. A heading takes one row, and is repeated if its
 // group continues in the second column.
 func (l *keyList) countRows() int {
-	total := len(l.commands) + footnoteRows + l.columns - 1
+	total := len(l.commands) + footnoteRows + l.columns - 1 // l.columns-1 is for the repeated heading
 	group := ""
 	for _, command := range l.commands {
 		if command.Group != group {
@@ -81,7 +85,8 @@ func (l *keyList) draw(r draw.Rect, top float32) {
 	c := l.c
 	width := (r.W - scrollbarRoom - float32(l.columns-1)*columnGap) / float32(l.columns)
 	row := draw.Rect{X: r.X, Y: top, W: width, H: l.rowHeight}
-	used, group := 0, ""
+	used := 0   // rows in this column
+	group := "" // of the last heading in this column
 	for i := range l.commands {
 		command := &l.commands[i]
 		hasNextColumn := l.columns > 1 && row.X == r.X
@@ -115,6 +120,7 @@ func (l *keyList) isFull(used int, startsGroup bool) bool {
 	return used >= l.perColumn
 }
 
+// drawCommand draws the row of a command. A press closes the dialog and performs the command.
 func drawCommand(c widget.Surface, r draw.Rect, command *widget.CommandInfo) {
 	const radius = 4
 	id := c.On("do/"+command.ID, widget.Closing{Intent: widget.Command(command.ID)})

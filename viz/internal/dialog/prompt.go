@@ -31,16 +31,17 @@ const (
 	aboveKeyboard = 0.1 // a phone's keyboard covers the lower part
 )
 
-// Draw draws the dialog. unfocused reports that no node has the focus, so that the field gets the keys.
+// Draw draws the dialog. If unfocused is set, because no node has the focus, Draw gives the focus to the
+// field.
 func (p *Prompt) Draw(c widget.Surface, d *widget.Dialog, field *widget.Field, unfocused bool) {
 	width := d.Width(promptWidth)
 	helpHeight := c.ParagraphHeight(width-widget.DialogPadding, p.Help, draw.Sans, ui.SizeBody)
-	replyHeight := p.replyHeight(c, width-widget.DialogPadding, field)
+	feedbackHeight := p.feedbackHeight(c, width-widget.DialogPadding, field)
 	position := float32(centered)
 	if c.Touch {
 		position = aboveKeyboard
 	}
-	height := helpHeight + replyHeight + 2*c.ControlHeight() + widget.DialogChromeWithFoot
+	height := helpHeight + feedbackHeight + 2*c.ControlHeight() + widget.DialogChromeWithFoot
 	r := c.DialogAt(d.Window, position, "dialog", p.Title, width, height)
 	c.Paragraph(r, p.Help, draw.Sans, ui.SizeBody, c.Theme.Dim)
 
@@ -62,8 +63,8 @@ func (p *Prompt) Draw(c widget.Surface, d *widget.Dialog, field *widget.Field, u
 	c.SubmitButton(widget.CutBottom(&r, c.ControlHeight()), p.OK)
 }
 
-// replyHeight returns the room below the field, for its error or its hints.
-func (p *Prompt) replyHeight(c widget.Surface, width float32, field *widget.Field) (height float32) {
+// feedbackHeight returns the room below the field, for its error or its hints.
+func (p *Prompt) feedbackHeight(c widget.Surface, width float32, field *widget.Field) (height float32) {
 	if field.Error != "" {
 		height = c.ParagraphHeight(width, field.Error, draw.Sans, ui.SizeBody) + widget.ParagraphGap
 	}
@@ -90,8 +91,9 @@ func drawHints(c widget.Surface, r draw.Rect, lines []string) {
 	}
 }
 
-// IsButton reports whether a node is a button of the open dialog, and not its field. The focus may also
-// still be on the control that has opened the dialog.
+// IsButton reports whether a node is a button of the open dialog, and not its field. It is false for a node
+// behind the dialog, such as the control that has opened it. The nodes of a dialog are those after its own
+// in the tree.
 func IsButton(tree *ui.Tree, id string) bool {
 	dialog := slices.IndexFunc(tree.Nodes, func(n ui.Node) bool { return n.Role == ui.RoleDialog })
 	node := slices.IndexFunc(tree.Nodes, func(n ui.Node) bool { return n.ID == id })

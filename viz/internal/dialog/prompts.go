@@ -31,7 +31,8 @@ var (
 	}
 )
 
-// usages returns the syntax of the verbs that begin like a typed line, and the help of a single one.
+// usages returns the hints below a typed action: the syntax of each verb that fits its first word. While
+// that word is unfinished, all verbs that begin with it fit. If only one verb fits, its help follows.
 func usages(line string) (lines []string) {
 	word, _, isWhole := strings.Cut(strings.ToLower(strings.TrimLeft(line, " ")), " ")
 	if word == "" {

@@ -14,6 +14,6 @@ type (
 	Practice struct{}
 	// ShowOther changes between a teacher's library and the built-in one.
 	ShowOther struct{}
-	// FreePlay starts the run of a first start.
+	// FreePlay starts free play, the run without a scenario.
 	FreePlay struct{}
 )

@@ -15,19 +15,23 @@ import (
 	"raftarium/viz/internal/names"
 )
 
+// A library is either the built-in one, or a custom one from a teacher's folder. The built-in one has an
+// introduction, puzzles, a course of numbered lessons, and further scenarios. In a custom one, all lessons
+// form the course, and there is no introduction and no list of puzzles.
+
 // Library has the scenarios that the user can open by name.
 type Library struct {
 	All     []scenarios.Scenario
 	Lessons []scenarios.Scenario // those of All that form the course, in order, without the introduction
 	Puzzles []scenarios.Scenario // the built-in ones, in order
-	Custom  bool                 // they come from a lecturer's folder
+	Custom  bool                 // the scenarios come from a teacher's folder
 
 	intro    *scenarios.Scenario // the introduction; nil in a custom library
 	course   string              // identifies a custom library in the saved progress
 	pictures thumbnails
 	index    *scenarios.Index // nil before the first search
-	query    string
-	topics   []Topic // the scenarios that match query; nil if not computed
+	query    string           // of the last call of Search
+	topics   []Topic          // the result of that call; nil before the first
 }
 
 // Topic is a group of scenarios in the library.
@@ -45,7 +49,8 @@ func New(all []scenarios.Scenario, course string) Library {
 		l.All = scenarios.Library()
 	}
 	for i := range l.All {
-		switch sc := &l.All[i]; {
+		sc := &l.All[i]
+		switch {
 		case !l.Custom && sc.Name == scenarios.Intro:
 			l.intro = sc
 		case !l.Custom && sc.Topic() == scenarios.Puzzles:
@@ -60,7 +65,7 @@ func New(all []scenarios.Scenario, course string) Library {
 // Has reports whether a file is one of the library's.
 func (l *Library) Has(file *scenarios.Scenario) bool { return slices.Contains(l.All, *file) }
 
-// IsIntro reports whether a scenario is the introduction of the built-in course. A lecturer's file with
+// IsIntro reports whether a scenario is the introduction of the built-in course. A teacher's file with
 // that name is an ordinary lesson.
 func (l *Library) IsIntro(sc *scenarios.Scenario) bool {
 	return l.intro != nil && sc.Name == l.intro.Name
@@ -86,25 +91,28 @@ func (l *Library) ComputePictures(code cluster.Code) bool { return l.pictures.wo
 // ComputesPictures reports whether [Library.ComputePictures] has work left.
 func (l *Library) ComputesPictures() bool { return l.pictures.pending() }
 
-// Search returns the scenarios that match a query. Without one, neighbours with the same topic form
-// a group, and the scenarios of the path are left out: the introduction, the puzzles and the lessons.
+// Search returns the scenarios that match a query, as one topic. For an empty query, it returns all
+// scenarios except the lessons and the puzzles, which the page lists separately. Neighbours with the same
+// topic then form a group.
 func (l *Library) Search(query string) []Topic {
 	query = strings.TrimSpace(query)
 	if l.topics != nil && query == l.query {
 		return l.topics
 	}
 	l.query = query
-	l.topics = nil
 	if query != "" {
 		l.topics = []Topic{l.results(query)}
 		return l.topics
 	}
-	l.topics = []Topic{}
+
+	l.topics = []Topic{} // not nil, so that an empty result is cached too
 	for _, sc := range l.All {
 		if sc.Lesson() || l.PuzzleNumber(sc.Name) > 0 {
 			continue
 		}
-		if title := cmp.Or(sc.Topic(), "Scenarios"); len(l.topics) == 0 || !strings.EqualFold(l.topics[len(l.topics)-1].Title, title) {
+		title := cmp.Or(sc.Topic(), "Scenarios")
+		continuesTopic := len(l.topics) > 0 && strings.EqualFold(l.topics[len(l.topics)-1].Title, title)
+		if !continuesTopic {
 			l.topics = append(l.topics, Topic{Title: title})
 		}
 		last := &l.topics[len(l.topics)-1]
@@ -113,15 +121,16 @@ func (l *Library) Search(query string) []Topic {
 	return l.topics
 }
 
-// Find returns the scenario with a name. A lecturer's file has precedence over a built-in one.
+// Find returns the scenario with a name. A teacher's file has precedence over a built-in one.
 func (l *Library) Find(name string) (*scenarios.Scenario, error) {
-	name = norm.NFC.String(name)
+	name = norm.NFC.String(name) // a letter with an accent has two encodings
 	if i := slices.IndexFunc(l.All, func(s scenarios.Scenario) bool { return strings.EqualFold(s.Name, name) }); i >= 0 {
 		return &l.All[i], nil
 	}
 	if own, ok := scenarios.Find(name); ok {
 		return &own, nil
 	}
+
 	text := "There is no scenario " + names.Quoted(name) + "."
 	if near := scenarios.Nearest(name, l.All); len(near) > 0 {
 		text += " Did you mean " + strings.Join(near, " or ") + "?"

@@ -10,6 +10,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The library fills the window. Below a bar with the search field, one list scrolls. It has the path (the
+// introduction, the puzzles and the course), and then the tiles of all other scenarios. While the search
+// field has a text, the list has only the results.
+
 // In has all that the page may read beside the library.
 type In struct {
 	Progress *Progress
@@ -40,11 +44,15 @@ type page struct {
 
 // Draw fills the window with the path through the lessons, and the tiles of the other scenarios.
 func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
-	p, r := &page{In: in, c: c, library: l, window: d.Window}, d.Window
+	const barHeight, leftMargin, rightMargin = 56, 16, 20
+	p := &page{In: in, c: c, library: l, window: d.Window}
+	r := d.Window
 	c.Add(ui.Node{ID: "dialog", Role: ui.RoleDialog, Label: "Library", Rect: r})
-	p.drawTop(widget.CutTop(&r, 56))
-	widget.CutLeft(&r, 16)
-	topics, width := l.Search(in.Field.Text), r.W-20
+	p.drawTop(widget.CutTop(&r, barHeight))
+	widget.CutLeft(&r, leftMargin)
+	width := r.W - rightMargin
+
+	topics := l.Search(in.Field.Text)
 	var rows []widget.Row
 	if strings.TrimSpace(in.Field.Text) == "" {
 		rows = p.pathRows(width)
@@ -52,13 +60,16 @@ func (l *Library) Draw(c widget.Surface, d *widget.Dialog, in In) {
 	for i := range topics {
 		rows = append(rows, p.topicRows(i, &topics[i], width)...)
 	}
+
 	heights, _ := widget.Heights(rows)
 	l.pictures.wanted = nil
 	d.List(c, r, "scenarios", "Scenarios", heights, func(i int, r draw.Rect) {
 		r.W = width
 		rows[i].Draw(r)
 	})
-	// The visible tiles have requested their pictures. The others follow.
+
+	// The visible tiles have just requested their pictures. Request the others after them, so that they are
+	// ready when the user scrolls.
 	for _, t := range topics {
 		for i := range t.Scenarios {
 			l.pictures.view(&t.Scenarios[i])
@@ -92,7 +103,8 @@ func (p *page) otherButtons() []ui.Button {
 func (p *page) buttonRows(list []ui.Button, width float32) (rows []widget.Row) {
 	c := p.c
 	for len(list) > 0 {
-		n, used := 1, c.ButtonWidth(list[0])
+		n := 1 // the number of buttons in this row
+		used := c.ButtonWidth(list[0])
 		for ; n < len(list) && used+widget.Gap+c.ButtonWidth(list[n]) <= width; n++ {
 			used += widget.Gap + c.ButtonWidth(list[n])
 		}
@@ -115,23 +127,28 @@ func (p *page) drawTop(r draw.Rect) {
 	c.List.Rect(r, 0, c.Theme.Panel)
 	c.List.Rect(widget.CutBottom(&r, 1), 0, c.Theme.Line)
 	r = draw.Rect{X: r.X + 16, Y: r.Center().Y - c.ControlHeight()/2, W: r.W - 28, H: c.ControlHeight()}
+
+	// The buttons at the right take their room first, but are drawn last, so that they follow the search field
+	// in the order of the keyboard's focus.
 	back := ui.Button{ID: "dialog/close", Label: "Back to " + p.RunName, Icon: draw.IconCross, IconOnly: p.Narrow}
-	closeAt, title := widget.CutRight(&r, min(c.ButtonWidth(back), r.W/3)), float32(96)
+	closeAt := widget.CutRight(&r, min(c.ButtonWidth(back), r.W/3))
+	titleWidth := float32(96)
 	if p.Narrow {
-		title = 72
+		titleWidth = 72
 	}
-	c.Text(draw.Point{X: widget.CutLeft(&r, title).X, Y: r.Center().Y}, "Library", draw.SansBold, ui.SizeTitle+1, draw.Left, 0, c.Theme.Text)
+	c.Text(draw.Point{X: widget.CutLeft(&r, titleWidth).X, Y: r.Center().Y}, "Library", draw.SansBold, ui.SizeTitle+1, draw.Left, 0, c.Theme.Text)
 	manual := ui.Button{ID: c.On("library/manual", widget.OpenManual{Page: "index.html"}), Label: "Manual", Kind: ui.Link}
 	widget.CutRight(&r, widget.Gap)
 	manualAt := widget.CutRight(&r, c.ButtonWidth(manual))
 	r.W = min(r.W-8, 420)
+
 	const label = "Search scenarios"
 	if p.Field.ID != "" {
 		c.Focus = cmp.Or(c.Focus, p.Field.ID)
 		p.Field.Label = label
 		p.Field.Placeholder = label
 		c.TextField(r, p.Field)
-	} else { // a field would open the keyboard of a phone at once
+	} else { // the search begins as a button, because a field would open the keyboard of a phone at once
 		b := ui.Button{ID: c.On("library/search", Search{}), Label: label}
 		if !c.Touch {
 			b.Key = "/"

@@ -11,13 +11,18 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The path is the top of the library's page. It suggests an order to a newcomer: the introduction, then the
+// puzzles, then the course of lessons. Each of these parts has a button that opens its next unfinished
+// scenario, and exactly one of these buttons is highlighted. This file decides the texts and the buttons,
+// and pathrows.go draws them.
+
 // part is one part of the path through the library: the introduction, the puzzles or the course.
 type part struct {
 	title   string
-	about   string // with the progress
+	about   string // the line below the title, with the user's progress
 	entries []entry
-	next    ui.Button // opens the entry that is due
-	link    ui.Button // optional
+	next    ui.Button // opens the next unfinished entry
+	link    ui.Button // a further link; it has no ID if there is none
 
 	intro *scenarios.Scenario // if the part is the introduction
 }
@@ -25,30 +30,31 @@ type part struct {
 // entry is the button of a scenario, with the user's progress in it.
 type entry struct {
 	ui.Button
-	number  int // in its list, or 0
-	heading string
-	summary string // the question of a lesson, or the harm of a puzzle
-	state   string // the progress in words, or ""
-	mark    Bookmark
+	number       int // in its list, or 0
+	heading      string
+	summary      string // the question of a lesson, or the harm of a puzzle
+	progressText string // such as "step 3 of 12" or "solved in 4"; "" if there is no progress
+	bookmark     Bookmark
 }
 
 // entryOf returns the button that opens a scenario. That of a lesson continues at its bookmark.
 func (p *page) entryOf(sc *scenarios.Scenario) entry {
 	l := p.library
-	e := entry{heading: sc.Heading(), summary: sc.Summary(), mark: p.Progress.Lessons[sc.Name]}
+	e := entry{heading: sc.Heading(), summary: sc.Summary(), bookmark: p.Progress.Lessons[sc.Name]}
 	e.number = cmp.Or(l.LessonNumber(sc.Name), l.PuzzleNumber(sc.Name))
 
 	inCourse := l.LessonNumber(sc.Name) > 0 || l.IsIntro(sc)
 	switch {
-	case inCourse && e.mark.Done:
-		e.state = "done"
-	case inCourse && e.mark.Step > 0:
-		e.state = fmt.Sprintf("step %d of %d", e.mark.Step, e.mark.Steps)
-	case !sc.Lesson() && e.mark.Moves > 0:
-		e.state = "solved in " + strconv.Itoa(e.mark.Moves)
+	case inCourse && e.bookmark.Done:
+		e.progressText = "done"
+	case inCourse && e.bookmark.Step > 0:
+		e.progressText = fmt.Sprintf("step %d of %d", e.bookmark.Step, e.bookmark.Steps)
+	case !sc.Lesson() && e.bookmark.Moves > 0:
+		e.progressText = "solved in " + strconv.Itoa(e.bookmark.Moves)
 	}
 
-	e.Button = ui.Button{Label: e.heading, Value: cmp.Or(e.state, e.summary), IconOnly: true, Selected: sc.Name == p.Open}
+	// IconOnly keeps the button from drawing its label, because the page draws the texts over it.
+	e.Button = ui.Button{Label: e.heading, Value: cmp.Or(e.progressText, e.summary), IconOnly: true, Selected: sc.Name == p.Open}
 	if e.number > 0 {
 		e.Label = strconv.Itoa(e.number) + ". " + e.heading
 	}
@@ -84,8 +90,9 @@ func (p *page) path() []part {
 	intro := p.introPart()
 	puzzles := p.puzzlesPart()
 	solved := p.Progress.done(l.Puzzles)
+	inMiddleOfCourse := p.Progress.begun(l.Lessons) && p.Progress.done(l.Lessons) < len(l.Lessons)
 	switch {
-	case p.Progress.begun(l.Lessons) && p.Progress.done(l.Lessons) < len(l.Lessons):
+	case inMiddleOfCourse:
 		course.next.Kind = ui.Primary
 	case solved == 0 && l.DueLesson(p.Progress) == l.intro:
 		intro.next.Kind = ui.Primary
@@ -102,21 +109,23 @@ func (p *page) path() []part {
 	return parts
 }
 
-// continueID is the ID of the button that opens the due lesson.
+// continueID is the ID of the button that opens the lesson that the user should take next.
 const continueID = "library/continue"
 
-// continueButton returns the button that opens a lesson at its bookmark. id applies unless the lesson is due.
+// continueButton returns the button that opens a lesson at its bookmark. It has the given ID, except that
+// the button of the lesson to take next always has continueID.
 func (p *page) continueButton(id string, lesson *scenarios.Scenario) ui.Button {
 	if lesson == p.library.DueLesson(p.Progress) {
 		id = continueID
 	}
 	name := p.library.LessonName(lesson)
 	b := ui.Button{ID: p.c.On(id, Continue{lesson}), Label: "Start " + name}
-	switch mark := p.Progress.Lessons[lesson.Name]; {
-	case mark.Done:
+	bookmark := p.Progress.Lessons[lesson.Name]
+	switch {
+	case bookmark.Done:
 		b.Label = "Repeat " + name
-	case mark.Step > 1:
-		b.Label = fmt.Sprintf("Continue %s at step %d", name, mark.Step)
+	case bookmark.Step > 1:
+		b.Label = fmt.Sprintf("Continue %s at step %d", name, bookmark.Step)
 	}
 	return b
 }
@@ -127,10 +136,10 @@ func (p *page) introPart() part {
 	about := "Two minutes, no prior knowledge"
 	next := p.continueButton("library/intro", intro)
 	switch {
-	case e.mark.Done:
+	case e.bookmark.Done:
 		about = "Done"
-	case e.mark.Step > 1:
-		about = "At " + e.state
+	case e.bookmark.Step > 1:
+		about = "At " + e.progressText
 		next.Label = "Continue the introduction" // its card is too narrow for the step
 	}
 	return part{title: "Introduction", about: about, entries: []entry{e}, next: next, intro: intro}

@@ -10,6 +10,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// This file draws the path: the introduction, the puzzles and the course, which path.go describes as parts.
+// A wide window has a card for each part, side by side, with a button (an entry) for each of its scenarios.
+// A narrow window has a short summary card for each part, and the lists of entries further down.
+
 // The sizes of the path, in points.
 const (
 	cardPad       = 16
@@ -56,13 +60,17 @@ func columnsIn(width float32) int {
 	return max(int(width/comfortable), 2)
 }
 
+// linesFor returns the number of lines that entries need in some columns.
 func linesFor(entries, columns int) int { return (entries + columns - 1) / columns }
 
-// cardsRow returns one row with a card for each part, if the width suffices.
+// cardsRow returns one row with a card for each part. fits is false if the width leaves a card only one
+// column of entries, or columns that are too long.
 func (p *page) cardsRow(parts []part, width float32) (row widget.Row, fits bool) {
 	if len(parts) == 0 {
 		return row, false
 	}
+
+	// The card of the introduction has a fixed width, and the cards with lists share the rest.
 	lists := len(parts)
 	if parts[0].intro != nil {
 		lists--
@@ -145,16 +153,17 @@ func (p *page) drawIntro(r draw.Rect, part *part) {
 // drawEntry draws a line of a list: its number or a tick, its title, and its progress. Its summary is a second
 // line if it has the room, and else its tooltip.
 func (p *page) drawEntry(r draw.Rect, e *entry) {
-	const numberWidth, pad, titleSize = 32, 8, ui.SizeBody + 1
+	const numberWidth, pad = 32, 8
+	const titleSize = ui.SizeBody + 1
 	c := p.c
 	c.Button(r, e.Button)
-	if !e.mark.Done && e.state != "" {
-		share := min(float32(e.mark.Step)/float32(max(e.mark.Steps, 1)), 1)
+	if !e.bookmark.Done && e.progressText != "" { // a begun lesson has a progress bar
+		share := min(float32(e.bookmark.Step)/float32(max(e.bookmark.Steps, 1)), 1)
 		c.List.Rect(draw.Rect{X: r.X + pad, Y: r.Y + r.H - 6, W: (r.W - 2*pad) * share, H: 3}, 1.5, c.Theme.OK)
 	}
 
 	number := widget.CutLeft(&r, numberWidth).Center()
-	if e.mark.Done {
+	if e.bookmark.Done {
 		draw.IconCheck.Draw(c.List, number, 14, c.Theme.OK)
 	} else {
 		c.Text(number, strconv.Itoa(e.number), draw.SansBold, ui.SizeBody, draw.Center, 0, c.Theme.Dim)
@@ -169,20 +178,21 @@ func (p *page) drawEntry(r draw.Rect, e *entry) {
 		c.Explain(e.ID, e.summary)
 	}
 	c.Text(draw.Point{X: r.X, Y: y}, e.heading, draw.Sans, titleSize, draw.Left, r.W, c.Theme.Text)
-	needed := c.Width(draw.Sans, titleSize, e.heading) + pad + c.Width(draw.Sans, ui.SizeSmall, e.state)
-	if e.state != "" && needed <= r.W {
-		c.Text(draw.Point{X: r.X + r.W, Y: y}, e.state, draw.Sans, ui.SizeSmall, draw.Right, 0, c.Theme.OK)
+	needed := c.Width(draw.Sans, titleSize, e.heading) + pad + c.Width(draw.Sans, ui.SizeSmall, e.progressText)
+	if e.progressText != "" && needed <= r.W {
+		c.Text(draw.Point{X: r.X + r.W, Y: y}, e.progressText, draw.Sans, ui.SizeSmall, draw.Right, 0, c.Theme.OK)
 	}
 }
 
 // summaryRow returns a card with the progress in a part and its button, but without its entries.
 func (p *page) summaryRow(part *part, width float32) widget.Row {
-	const pad, titleHeight, widestTitle = 12, 44, 320
+	const pad, titleHeight = 12, 44
+	const widestTitle = 320 // the button stands beside the title if it leaves this width
 	c := p.c
 	next := part.next
-	beside := width-2*pad-c.ButtonWidth(next) >= widestTitle
+	buttonBeside := width-2*pad-c.ButtonWidth(next) >= widestTitle
 	height := float32(2*pad + titleHeight)
-	if !beside {
+	if !buttonBeside {
 		height += c.ControlHeight() + widget.Gap
 	}
 
@@ -191,7 +201,7 @@ func (p *page) summaryRow(part *part, width float32) widget.Row {
 		c.List.Box(r, 10, c.Theme.Panel, c.Theme.Line, 1)
 		r = r.Inset(pad)
 		var button draw.Rect
-		if beside {
+		if buttonBeside {
 			button = widget.CutRight(&r, c.ButtonWidth(next))
 			button.Y = button.Center().Y - c.ControlHeight()/2
 			button.H = c.ControlHeight()
@@ -200,7 +210,7 @@ func (p *page) summaryRow(part *part, width float32) widget.Row {
 			next.Centered = true
 		}
 		p.drawPartTitle(r, part)
-		if part.intro != nil { // it has no list, so its title is its entry
+		if part.intro != nil { // the introduction has no list of entries, so a click on its title opens it
 			entry := &part.entries[0]
 			c.Add(ui.Node{ID: entry.ID, Role: ui.RoleButton, Label: entry.Label, Value: entry.Value, Rect: r})
 		}
@@ -210,7 +220,7 @@ func (p *page) summaryRow(part *part, width float32) widget.Row {
 
 // listRows returns the heading of a part and a row for each line of its entries.
 func (p *page) listRows(part *part, width float32) []widget.Row {
-	const leastWidth = 360 // for a summary
+	const leastWidth = 360 // of an entry, so that its summary fits
 	columns := max(int(width/leastWidth), 1)
 	w := (width + entryGap) / float32(columns)
 	rows := []widget.Row{p.headingRow(part.next.ID, part.title)}

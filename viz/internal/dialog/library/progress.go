@@ -11,6 +11,12 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
+// The store keeps a bookmark for each lesson and puzzle, under one key for each course. Several browser
+// tabs may share the store, so a save first merges what the others have stored. The place in a lesson may
+// move back, but achievements never do: a lesson stays done, and a puzzle keeps its fewest moves.
+//
+// A lesson is a list of stops, at which it pauses and shows a text. The user sees them as "step 3 of 12".
+
 // Progress is the user's way through the lessons. The store has it as JSON.
 type Progress struct {
 	Last    string              `json:"last"` // the name of the last numbered lesson that was open
@@ -20,7 +26,7 @@ type Progress struct {
 // merge adds the bookmarks that another window or tab may have stored. A lesson stays done.
 func (p *Progress) merge(stored Progress) {
 	for name, b := range stored.Lessons {
-		p.Lessons[name] = b.keeping(p.Lessons[name])
+		p.Lessons[name] = b.withAchievementsOf(p.Lessons[name])
 	}
 }
 
@@ -50,8 +56,8 @@ type Bookmark struct {
 	Moves int `json:"moves,omitempty"`
 }
 
-// keeping returns b with the achievements of an earlier bookmark.
-func (b Bookmark) keeping(earlier Bookmark) Bookmark {
+// withAchievementsOf returns b with the achievements of an earlier bookmark.
+func (b Bookmark) withAchievementsOf(earlier Bookmark) Bookmark {
 	b.Done = b.Done || earlier.Done
 	if earlier.Moves > 0 && (b.Moves == 0 || earlier.Moves < b.Moves) {
 		b.Moves = earlier.Moves
@@ -59,8 +65,10 @@ func (b Bookmark) keeping(earlier Bookmark) Bookmark {
 	return b
 }
 
-// Resume returns the stop at which a lesson continues. A reworded stop keeps its place. A lesson
-// that is done, or that no longer has the step, starts again.
+// Resume returns the index of the stop at which a lesson continues. The author may have edited the lesson
+// since the bookmark was saved, so Resume looks for the stop by its text. If no stop has that text but
+// their number is the same, the stop was only reworded, and keeps its position. A lesson that is done, or
+// that no longer has the stop, starts again at 0.
 func (b Bookmark) Resume(stops []lecture.Stop) int {
 	same := func(s lecture.Stop) bool { return checksum(s.Text) == b.Text }
 	reworded := b.Steps == len(stops) && !slices.ContainsFunc(stops, same)
@@ -103,7 +111,9 @@ func (l *Library) LoadProgress(store widget.Store) Progress {
 	if stored != "" || !l.Custom {
 		return p
 	}
-	// Older settings have all courses under one key.
+
+	// Earlier releases stored all courses under the key of the built-in one. Take this course's bookmarks from
+	// there.
 	shared := parseProgress(store.Load(progressKey))
 	for name, b := range shared.Lessons {
 		if _, builtIn := scenarios.Find(name); builtIn {
@@ -119,16 +129,17 @@ func (l *Library) LoadProgress(store widget.Store) Progress {
 	return p
 }
 
-// SaveProgress records in p and in the store that the user is at a stop of a lesson. The lesson is
-// done at its last stop, unless that is an open task. It then stays done. moves is the length of the
-// attempt at a task in turns, or 0.
+// SaveProgress records in p and in the store that the user is at stops[stop] of a lesson. The lesson is
+// done at its last stop, unless taskOpen says that the user has yet to solve a task there. moves is the
+// number of moves that the user has played in a task in turns, or 0.
 func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, stops []lecture.Stop, stop int, taskOpen bool, moves int) {
 	finished := stop+1 == len(stops) && !taskOpen
 	b := Bookmark{Step: stop + 1, Steps: len(stops), Text: checksum(stops[stop].Text), Done: finished}
 	if finished {
 		b.Moves = moves
 	}
-	b = b.keeping(p.Lessons[lesson])
+	b = b.withAchievementsOf(p.Lessons[lesson])
+
 	last := lesson
 	if l.LessonNumber(lesson) == 0 { // the introduction or a puzzle keeps the user's place in the course
 		last = p.Last
@@ -136,16 +147,19 @@ func (l *Library) SaveProgress(store widget.Store, p *Progress, lesson string, s
 	if p.Last == last && p.Lessons[lesson] == b {
 		return
 	}
+
+	// Another tab may have stored further progress.
 	p.merge(l.LoadProgress(store))
-	b = b.keeping(p.Lessons[lesson])
+	b = b.withAchievementsOf(p.Lessons[lesson])
 	p.Last = last
 	p.Lessons[lesson] = b
 	text, _ := json.Marshal(p) // it has only strings, numbers and booleans
 	store.Store(l.progressKey(), string(text))
 }
 
-// DueLesson returns the first unfinished lesson from the last open one on, or nil. The introduction
-// is due until it is done or a numbered lesson has begun.
+// DueLesson returns the lesson that the user should take next, or nil if all are done. That is the first
+// unfinished one, counting from the last open lesson and wrapping around. The introduction comes first,
+// until it is done or a numbered lesson has begun.
 func (l *Library) DueLesson(p *Progress) *scenarios.Scenario {
 	if l.intro != nil && !p.Lessons[l.intro.Name].Done && !p.begun(l.Lessons) {
 		return l.intro

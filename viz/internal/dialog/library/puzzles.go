@@ -11,6 +11,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A puzzle is a task in which one rule of Raft is off, and the user must make Raft fail. This file shows
+// the progress through the built-in puzzles: as a row of dots while the user plays, and as a dialog that
+// lists all their rules at the end.
+
 // PuzzleNumber returns the position of a built-in puzzle, from 1. It is 0 for another name.
 func (l *Library) PuzzleNumber(name string) int {
 	return 1 + slices.IndexFunc(l.Puzzles, func(s scenarios.Scenario) bool { return s.Name == name })
@@ -35,8 +39,12 @@ func (l *Library) DrawDots(c widget.Surface, r draw.Rect, p *Progress, open stri
 		puzzle := &l.Puzzles[i]
 		solved := p.Lessons[puzzle.Name].Done
 		dot := ui.Node{
-			ID: c.On("puzzles/open/"+strconv.Itoa(i+1), Open{puzzle}), Role: ui.RoleButton, Label: fmt.Sprintf("Puzzle %d: %s", i+1, puzzle.Heading()),
-			Rect: widget.CutLeft(&r, dotPitch), Focusable: true, Selected: puzzle.Name == open,
+			ID:        c.On("puzzles/open/"+strconv.Itoa(i+1), Open{puzzle}),
+			Role:      ui.RoleButton,
+			Label:     fmt.Sprintf("Puzzle %d: %s", i+1, puzzle.Heading()),
+			Rect:      widget.CutLeft(&r, dotPitch),
+			Focusable: true,
+			Selected:  puzzle.Name == open,
 		}
 		if solved {
 			dot.Value = "solved"
@@ -65,15 +73,19 @@ func drawDot(c widget.Surface, at draw.Point, solved bool) {
 
 // DrawPuzzleRules draws the dialog after the last puzzle: each rule, with the damage that it prevents.
 func (l *Library) DrawPuzzleRules(c widget.Surface, d *widget.Dialog, p *Progress) {
-	const padding, widest = 46, 1060
-	width := min(widest, d.Window.W-16)
+	const (
+		widest  = 1060
+		padding = 46  // the part of the width that the rows do not get
+		chrome  = 110 // the height of the title and the margins
+	)
+	width := d.Width(widest)
 	var rows []widget.Row
 	for i := range l.Puzzles {
 		rows = append(rows, ruleRow(c, i+1, &l.Puzzles[i], p, width-padding))
 	}
 	heights, total := widget.Heights(rows)
 	title := "The rules of Raft: " + l.solvedText(p)
-	r := c.Dialog(d.Window, "dialog", title, width, min(total+c.ControlHeight()+110, d.Window.H-16))
+	r := c.Dialog(d.Window, "dialog", title, width, min(total+c.ControlHeight()+chrome, d.Window.H-16))
 
 	foot := widget.CutBottom(&r, c.ControlHeight())
 	widget.CutBottom(&r, 10)
@@ -87,16 +99,23 @@ func (l *Library) DrawPuzzleRules(c widget.Surface, d *widget.Dialog, p *Progres
 	}
 }
 
-// ruleRow returns the rule of a puzzle beside its damage, or above it in a narrow row.
+// ruleRow returns a row with the rule of a puzzle, and the damage that happens without it. The two texts
+// stand side by side, or one above the other in a narrow row.
 func ruleRow(c widget.Surface, number int, puzzle *scenarios.Scenario, p *Progress, width float32) widget.Row {
-	const size, spacing, leastColumn = 14, 14, 400
-	rule, damage := strconv.Itoa(number)+". "+puzzle.Teaches(), "Without it: "+puzzle.Summary()
+	const (
+		size        = 14  // of the font
+		spacing     = 14  // below the row
+		leastColumn = 400 // the width that each text needs to stand beside the other
+	)
+	rule := strconv.Itoa(number) + ". " + puzzle.Teaches()
+	damage := "Without it: " + puzzle.Summary()
 	width -= dotPitch
 	beside := width >= 2*leastColumn
 	if beside {
 		width /= 2
 	}
-	ruleHeight, damageHeight := c.ParagraphHeight(width, rule, draw.SansBold, size), c.ParagraphHeight(width, damage, draw.Sans, size)
+	ruleHeight := c.ParagraphHeight(width, rule, draw.SansBold, size)
+	damageHeight := c.ParagraphHeight(width, damage, draw.Sans, size)
 	height := ruleHeight + damageHeight
 	if beside {
 		height = max(ruleHeight, damageHeight)

@@ -9,7 +9,7 @@ import (
 // readingRows returns the row with the cards of the book and of the exercises, which open in the manual. A teacher's
 // library has no such row.
 func (p *page) readingRows(width float32) []widget.Row {
-	const longTextWidth = 560 // of a card
+	const longTextWidth = 560 // a narrower card gets the short description
 	if p.library.Custom {
 		return nil
 	}

@@ -10,14 +10,19 @@ import (
 	"raftarium/netsim/cluster/script"
 )
 
+// The picture on a tile shows the real state of its scenario at some instant, so the library must simulate
+// each scenario up to that instant. Doing so at once would freeze the page. Instead, a layout requests the
+// missing pictures, and each tick simulates a limited number of events, one scenario after another.
+
 // thumbnails computes the pictures of the library from the runs of its scenarios.
 type thumbnails struct {
 	views  map[string]*cluster.View // by name; nil for a scenario that does not open
 	wanted []*scenarios.Scenario    // missing in the last layout, the visible ones first
 
-	name    string // of the scenario in progress
-	session *cluster.Session
-	until   netsim.Time
+	// The scenario in progress.
+	name    string
+	session *cluster.Session // nil if none is in progress
+	until   netsim.Time      // the instant of its picture
 }
 
 // view returns the state for the picture of a scenario. It returns nil and requests the state if
@@ -33,7 +38,7 @@ func (t *thumbnails) view(sc *scenarios.Scenario) *cluster.View {
 // pending reports whether a requested picture is missing.
 func (t *thumbnails) pending() bool { return t.session != nil || len(t.wanted) > 0 }
 
-// work does the work of one tick, and reports whether a picture is new.
+// work simulates about eventsPerTick events, and reports whether a picture is new.
 func (t *thumbnails) work(code cluster.Code) (changed bool) {
 	for left := eventsPerTick; left > 0 && t.pending(); {
 		if t.session == nil {
@@ -44,8 +49,11 @@ func (t *thumbnails) work(code cluster.Code) (changed bool) {
 			t.wanted = t.wanted[1:]
 			continue
 		}
-		s, before := t.session, t.session.Events()
-		if s.AdvanceWithin(t.until, netsim.EventID(left)) || s.Events() >= eventsPerPicture || s.Full() != nil {
+
+		s := t.session
+		before := s.Events()
+		arrived := s.AdvanceWithin(t.until, netsim.EventID(left))
+		if arrived || s.Events() >= eventsPerPicture || s.Full() != nil {
 			t.views[t.name] = new(cluster.View)
 			t.session = nil
 			changed = true
@@ -56,6 +64,8 @@ func (t *thumbnails) work(code cluster.Code) (changed bool) {
 	return changed
 }
 
+// open starts the simulation of a scenario. If that fails, the scenario keeps a nil view, and is not
+// requested again.
 func (t *thumbnails) open(code cluster.Code, file *scenarios.Scenario) {
 	if t.views == nil {
 		t.views = map[string]*cluster.View{}
@@ -70,7 +80,7 @@ func (t *thumbnails) open(code cluster.Code, file *scenarios.Scenario) {
 	if at, ok := file.Picture(); ok {
 		t.until = netsim.Time(at)
 	}
-	t.session, _ = cluster.Open(code, sc, cluster.Options{Trace: 16})
+	t.session, _ = cluster.Open(code, sc, cluster.Options{Trace: 16}) // a picture needs no trace, so keep it small
 }
 
 // The limits of the work for pictures, in events. Parsing and opening a scenario counts as

@@ -11,6 +11,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// Scenarios that are neither lessons nor puzzles appear as tiles, grouped by topic, and so do the results
+// of a search. A tile has a picture of the scenario's cluster, its title and a short summary. The tiles
+// share the width in as many columns as fit.
+
 // The sizes of a tile, in points.
 const (
 	minTileWidth  = 250
@@ -19,24 +23,27 @@ const (
 	pictureHeight = 104
 )
 
-// topicRows returns the heading of a topic and the rows of its tiles.
+// topicRows returns the heading of a topic and the rows of its tiles. number makes the ID of the heading
+// unique.
 func (p *page) topicRows(number int, t *Topic, width float32) []widget.Row {
 	const maxSummaryHeight = 72
+	const titleRoom = 42 // for the title, and the margin below the summary
 	columns := max(int((width+tileGap)/(minTileWidth+tileGap)), 1)
-	w := (width+tileGap)/float32(columns) - tileGap
+	tileWidth := (width+tileGap)/float32(columns) - tileGap
 	rows := []widget.Row{p.headingRow(strconv.Itoa(number), t.Title)}
 	if len(t.Scenarios) == 0 && len(t.Answers) == 0 {
 		return append(rows, p.noMatchRow(width))
 	}
+
 	rows = append(rows, p.answerRows(t.Answers, width)...)
 	for list := range slices.Chunk(t.Scenarios, columns) {
-		summary := float32(0)
+		summary := float32(0) // the height of the longest summary in this row
 		for i := range list {
-			summary = max(summary, p.c.ParagraphHeight(w-2*tilePad, list[i].Summary(), draw.Sans, ui.SizeBody))
+			summary = max(summary, p.c.ParagraphHeight(tileWidth-2*tilePad, list[i].Summary(), draw.Sans, ui.SizeBody))
 		}
-		rows = append(rows, widget.Row{Height: pictureHeight + 42 + min(summary, maxSummaryHeight) + tileGap, Draw: func(r draw.Rect) {
+		rows = append(rows, widget.Row{Height: pictureHeight + titleRoom + min(summary, maxSummaryHeight) + tileGap, Draw: func(r draw.Rect) {
 			for i := range list {
-				p.drawTile(draw.Rect{X: r.X + float32(i)*(w+tileGap), Y: r.Y, W: w, H: r.H - tileGap}, &list[i])
+				p.drawTile(draw.Rect{X: r.X + float32(i)*(tileWidth+tileGap), Y: r.Y, W: tileWidth, H: r.H - tileGap}, &list[i])
 			}
 		}})
 	}
@@ -56,16 +63,19 @@ func (p *page) drawTile(r draw.Rect, sc *scenarios.Scenario) {
 	c := p.c
 	e := p.entryOf(sc)
 	c.Button(r, e.Button)
+
 	picture := widget.CutTop(&r, pictureHeight).Inset(2)
 	c.List.Rect(picture, 5, c.Theme.Background)
 	if v := p.library.pictures.view(sc); v != nil {
 		scene.Thumbnail(c.List, c.Theme, v, picture)
 	}
-	r.X, r.W = r.X+tilePad, r.W-2*tilePad
+
+	r.X += tilePad
+	r.W -= 2 * tilePad
 	head := widget.CutTop(&r, 31)
-	if e.state != "" {
-		at := widget.CutRight(&head, c.Width(draw.Sans, ui.SizeSmall, e.state)+widget.Gap)
-		c.Text(draw.Point{X: at.X + at.W, Y: at.Y + 17}, e.state, draw.Sans, ui.SizeSmall, draw.Right, 0, c.Theme.OK)
+	if e.progressText != "" {
+		at := widget.CutRight(&head, c.Width(draw.Sans, ui.SizeSmall, e.progressText)+widget.Gap)
+		c.Text(draw.Point{X: at.X + at.W, Y: at.Y + 17}, e.progressText, draw.Sans, ui.SizeSmall, draw.Right, 0, c.Theme.OK)
 	}
 	c.Text(draw.Point{X: head.X, Y: head.Y + 17}, e.Label, draw.SansBold, ui.SizeBody+1, draw.Left, head.W, c.Theme.Text)
 	if sc.Summary() != "" && r.Y < p.window.H {

@@ -11,19 +11,34 @@ import (
 	"raftarium/viz/ui"
 )
 
+// From top to bottom, the dialog has the grid of the logs (grid.go), a text that says whether Raft can
+// produce them, a keypad on touch screens, and the buttons.
+
 // CursorID is the node of the cursor.
 const CursorID = "editor/cursor"
 
 // buttonWidth is the width of Start and Show me, in points before scaling.
 const buttonWidth = 96
 
+// buttonGap is the distance between two buttons or keys, in points.
+const buttonGap = 4
+
 // Draw draws the dialog over the logs. Its height leaves room for seven servers and an explanation,
 // so that cells do not move during typing.
 func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
-	width, button := min(c.Size(860), d.Window.W-16), c.ControlHeight()
-	narrow := width < 600
+	const (
+		dialogWidth  = 860
+		narrowBelow  = 600
+		leastServers = 7
+		atBottom     = 0.98 // the vertical position, from 0 at the top of the window to 1 at its bottom
+	)
+	width := d.Width(c.Size(dialogWidth))
+	narrow := width < narrowBelow
+	button := c.ControlHeight()
 	text, ink := e.status(c)
-	textRoom, keyRows := c.Size(56), 0
+
+	textRoom := c.Size(56)
+	keyRows := 0
 	if c.Touch {
 		keyRows = 1
 	}
@@ -31,20 +46,27 @@ func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
 		textRoom = 116
 		keyRows *= 2
 	}
-	keypad := float32(keyRows) * (button + 4)
-	height := c.Size(rowHeight)*float32(max(len(e.Logs), 7)+2) + textRoom + keypad + 2*button + c.Size(58)
-	in := c.DialogAt(d.Window, 0.98, "dialog", "Edit the logs", width, height)
+	keypad := float32(keyRows) * (button + buttonGap)
+	gridRows := max(len(e.Logs), leastServers) + 2 // with the indexes and the row for a new server
+	height := c.Size(rowHeight)*float32(gridRows) + textRoom + keypad + 2*button + c.Size(58)
+
+	in := c.DialogAt(d.Window, atBottom, "dialog", "Edit the logs", width, height)
 	c.On("dialog/backdrop", nil) // a stray click must not discard the draft
 	foot := widget.CutBottom(&in, button)
-	keys := widget.CutBottom(&in, keypad+4)
+	keys := widget.CutBottom(&in, keypad+buttonGap)
 	status := widget.CutBottom(&in, c.ParagraphHeight(in.W, text, draw.Sans, ui.SizeBody)+4)
+
+	// "Show me" plays a run that leads to these logs. It stands left of Start, or above the foot if that is
+	// full.
 	if e.origin.Possible && len(e.origin.Run) > 0 {
-		at := draw.Rect{X: foot.X + foot.W - 2*c.Size(buttonWidth) - 4, Y: foot.Y}
+		at := draw.Rect{X: foot.X + foot.W - 2*c.Size(buttonWidth) - buttonGap, Y: foot.Y}
 		if narrow { // the foot is full
-			at = widget.CutBottom(&in, button+4)
+			at = widget.CutBottom(&in, button+buttonGap)
 		}
-		c.Button(draw.Rect{X: at.X, Y: at.Y, W: c.Size(buttonWidth), H: button}, ui.Button{ID: c.On("editor/show", ShowOrigin{}), Label: "Show me", Centered: true})
+		show := ui.Button{ID: c.On("editor/show", ShowOrigin{}), Label: "Show me", Centered: true}
+		c.Button(draw.Rect{X: at.X, Y: at.Y, W: c.Size(buttonWidth), H: button}, show)
 	}
+
 	e.drawGrid(c, d, in)
 	c.Paragraph(status, text, draw.Sans, ui.SizeBody, ink)
 	c.Add(ui.Node{ID: "editor/status", Role: ui.RoleStatus, Label: text, Rect: status})
@@ -61,7 +83,7 @@ func (e *Editor) drawButtons(c widget.Surface, foot draw.Rect) {
 		{ID: c.On("editor/more", Key("+")), Label: "+ Server", Disabled: len(e.Logs) == script.MaxServers},
 	} {
 		c.Button(widget.CutLeft(&foot, c.ButtonWidth(b)), b)
-		widget.CutLeft(&foot, 4)
+		widget.CutLeft(&foot, buttonGap)
 	}
 	widget.CutLeft(&foot, max(foot.W-c.Size(buttonWidth), 0))
 	c.Button(foot, ui.Button{ID: c.On("dialog/ok", Start{}), Label: "Start", Kind: ui.Primary, Centered: true, Disabled: !e.Valid()})
@@ -74,9 +96,11 @@ func (e *Editor) status(c widget.Surface) (text string, ink draw.Color) {
 	if c.Touch {
 		help = "Enter the term of each entry. Tap an index to mark the entries up to it as committed."
 	}
-	switch o := &e.origin; {
-	case e.problem != "":
-		return e.problem, th.Danger
+
+	o := &e.origin
+	switch {
+	case e.errorText != "":
+		return e.errorText, th.Danger
 	case o.Impossible:
 		text, ink = "Impossible. "+o.Reason, th.Danger
 	case e.contradiction != nil:
@@ -94,8 +118,8 @@ func (e *Editor) status(c widget.Surface) (text string, ink draw.Color) {
 // drawKeypad draws the keys for a touch screen, whose own keyboard would cover the logs.
 func drawKeypad(c widget.Surface, r draw.Rect, rows int) {
 	keys := [...]string{"1", "2", "3", "4", "5", "Backspace", "6", "7", "8", "9", "0", "Enter"}
-	columns, high := len(keys)/rows, c.ControlHeight()
-	pitch := (r.W + 4) / float32(columns)
+	columns, keyHeight := len(keys)/rows, c.ControlHeight()
+	pitch := (r.W + buttonGap) / float32(columns)
 	for i, key := range keys {
 		b := ui.Button{ID: c.On("editor/key/"+key, Key(key)), Label: key, Centered: true}
 		switch key {
@@ -106,6 +130,6 @@ func drawKeypad(c widget.Surface, r draw.Rect, rows int) {
 			b.Icon = draw.IconChevronDown
 			b.IconOnly = true
 		}
-		c.Button(draw.Rect{X: r.X + pitch*float32(i%columns), Y: r.Y + (high+4)*float32(i/columns), W: pitch - 4, H: high}, b)
+		c.Button(draw.Rect{X: r.X + pitch*float32(i%columns), Y: r.Y + (keyHeight+buttonGap)*float32(i/columns), W: pitch - buttonGap, H: keyHeight}, b)
 	}
 }

@@ -9,6 +9,15 @@ import (
 	"raftarium/viz/internal/widget"
 )
 
+// The keys of the editor are these:
+//
+//   - A digit types a term at the cursor: see typeDigit. A space or a comma ends a number.
+//   - Enter goes to the next server. Below the last log, it starts the run.
+//   - "+" and "-" add a server and remove the last one.
+//   - "c" marks the entries up to the cursor as committed, or removes that mark.
+//
+// The cases of Press may move the cursor out of the grid, because Editor.changed moves it back.
+
 // Edits reports whether a key that types no character has a meaning for [Editor.Press].
 func Edits(name string) bool { return slices.Contains(editingKeys, name) }
 
@@ -23,7 +32,7 @@ func (e *Editor) Press(k Key) widget.Intent {
 	}
 	switch k {
 	case " ", ",":
-		e.spaced = true
+		e.typedSeparator = true
 	case "+":
 		if len(e.Logs) < script.MaxServers {
 			e.Logs = append(e.Logs, nil)
@@ -37,9 +46,9 @@ func (e *Editor) Press(k Key) widget.Intent {
 			return Start{}
 		}
 		e.row++
-		e.column = min(e.column, 0)
+		e.column = min(e.column, 0) // to the first entry, unless the cursor is among the current terms
 	case "Backspace", "Delete":
-		e.erase(k == "Backspace")
+		e.erase(k)
 	case "ArrowUp":
 		e.row--
 	case "ArrowDown":
@@ -53,6 +62,7 @@ func (e *Editor) Press(k Key) widget.Intent {
 	case "End":
 		e.column = length
 	}
+
 	e.inNumber = isDigit && e.inNumber
 	e.changed()
 	return nil
@@ -73,7 +83,7 @@ func (e *Editor) toggleCommitted(index raft.Index) {
 	}
 	e.Committed = index
 	e.changed()
-	e.moved = false // the view stays at the index
+	e.revealCursor = false // the user has clicked on an index, so do not scroll away from it
 }
 
 // PasteLog replaces one log with the first one of g. If server is None, it replaces the log at the
@@ -105,22 +115,27 @@ func (e *Editor) Empty() {
 	e.changed()
 }
 
-// typeDigit continues the last number, or replaces the cell under the cursor.
+// typeDigit extends the number that was just typed, or else replaces the cell under the cursor. In a log,
+// the cursor then moves on. A digit extends an entry's term only if the user separates numbers, or if it is
+// 0, which is no term by itself.
 func (e *Editor) typeDigit(d raft.Term) {
+	// extended appends the digit to a term, unless the result would be too large.
 	extended := func(t raft.Term) raft.Term {
 		if 10*t+d > script.MaxGivenTerm {
 			return t
 		}
 		return 10*t + d
 	}
-	switch log := e.Log(e.server()); {
+
+	log := e.Log(e.server())
+	switch {
 	case e.column == termColumn && e.inNumber:
 		e.Terms[e.server()] = extended(e.Terms[e.server()])
 	case e.column == termColumn:
 		e.Terms[e.server()] = d
-	case e.inNumber && (e.spaced || d == 0):
+	case e.inNumber && (e.typedSeparator || d == 0):
 		log[e.column-1] = extended(log[e.column-1])
-	case d == 0 || e.column == script.MaxGivenEntries:
+	case d == 0 || e.column == script.MaxGivenEntries: // no entry has term 0, and a full log takes no more
 		return
 	default:
 		if e.row == len(e.Logs) {
@@ -132,15 +147,16 @@ func (e *Editor) typeDigit(d raft.Term) {
 	e.inNumber = true
 }
 
-// erase removes the entry under the cursor. With back, it removes the entry that was just typed, or
-// the last one if the cursor is after it. A current term is inferred again.
-func (e *Editor) erase(back bool) {
+// erase handles the key Delete or Backspace. Delete removes the entry under the cursor. Backspace does the
+// same, except that it removes the entry before the cursor if that was just typed or is the last one. Both keys
+// remove a current term that the user gave, so that it is inferred again.
+func (e *Editor) erase(k Key) {
 	if e.column == termColumn {
 		delete(e.Terms, e.server())
 		return
 	}
 	log := e.Log(e.server())
-	if back && e.column > 0 && (e.inNumber || e.column == len(log)) {
+	if k == "Backspace" && e.column > 0 && (e.inNumber || e.column == len(log)) {
 		e.column--
 	}
 	if e.column < len(log) {

@@ -12,23 +12,29 @@ import (
 	"raftarium/raft"
 )
 
+// The editor holds a draft: the terms of the entries in each server's log, some current terms, and the
+// commit index. Scenario files call such initial logs "given" logs. Every input ends with a call of
+// Editor.changed, which repairs the cursor, records the draft for Undo and checks it.
+
 // Editor is a draft of given logs, with one log for each server.
 type Editor struct {
 	script.Given // its Terms has only the current terms that the user gave
 	// row and column are the cursor, from 0. It can be one place after the last server or entry:
 	// typing there adds one.
 	row, column int
-	first       int  // the first visible column
-	moved       bool // the next layout scrolls to the cursor
-	// spaced is set once the user has typed a separator. Until then, each digit is an entry.
-	spaced   bool
-	inNumber bool   // the last input was a digit
-	problem  string // of the last paste or request
-	remark   string // on the last paste
+	first       int // the first visible column
+	// revealCursor asks the next layout to scroll to the cursor. changed sets it, and drawGrid clears it.
+	revealCursor bool
+	// typedSeparator is set once the user has typed a space or a comma. Until then, each digit from 1 to 9 is
+	// an entry of its own: "112" is three entries. Afterwards, "1 12" is two.
+	typedSeparator bool
+	inNumber       bool   // the last input was a digit, so another digit may extend its number
+	errorText      string // the error that ShowProblem has set; the next input clears it
+	remark         string // a note on the last paste; the next input clears it
 
 	versions []version // for Undo; the last one is the present draft
 
-	checked string // the header lines of the draft that verdict describes
+	checkedText string // the draft that verdict describes, as the lines of a scenario file
 	verdict
 }
 
@@ -45,7 +51,7 @@ func New(g script.Given, servers int) Editor {
 
 // replace begins a new draft with a copy of g. Undo can still return to the earlier ones.
 func (e *Editor) replace(g script.Given, servers int) {
-	*e = Editor{versions: e.versions, checked: e.checked, verdict: e.verdict}
+	*e = Editor{versions: e.versions, checkedText: e.checkedText, verdict: e.verdict}
 	e.Given = script.Given{Terms: map[raft.ID]raft.Term{}, Committed: g.Committed}
 	maps.Copy(e.Terms, g.Terms)
 	for _, id := range script.FirstServers(servers) {
@@ -75,16 +81,18 @@ func (e *Editor) changed() {
 	e.row = min(max(e.row, 0), len(e.Logs), script.MaxServers-1)
 	e.column = min(max(e.column, termColumn), len(e.Log(e.server())))
 	if e.row == len(e.Logs) {
-		e.column = 0
+		e.column = 0 // a new server has no current term yet
 	}
-	e.moved = true
-	e.problem = ""
+
+	e.revealCursor = true
+	e.errorText = ""
 	e.remark = ""
+
 	lines := e.String()
-	e.record(lines != e.checked)
-	if lines != e.checked {
-		e.checked = lines
-		e.verdict = judge(e.Given, len(e.Logs))
+	e.record(lines != e.checkedText)
+	if lines != e.checkedText {
+		e.checkedText = lines
+		e.verdict = checkLogs(e.Given, len(e.Logs))
 	}
 }
 
@@ -98,10 +106,10 @@ func (e *Editor) Complete() script.Given { return withTerm(e.Given, len(e.Logs),
 func (e *Editor) Scenario() *script.Scenario { return scenarioOf(e.Complete(), len(e.Logs)) }
 
 // ShowProblem shows an error below the logs, until the next change.
-func (e *Editor) ShowProblem(text string) { e.problem = text }
+func (e *Editor) ShowProblem(text string) { e.errorText = text }
 
-// marked returns the cells that make the logs impossible.
-func (e *Editor) marked() []script.Cell {
+// contradictingCells returns the cells that make the logs impossible.
+func (e *Editor) contradictingCells() []script.Cell {
 	if e.contradiction != nil && !e.origin.Impossible {
 		return e.contradiction.Cells
 	}

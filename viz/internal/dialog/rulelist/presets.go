@@ -8,6 +8,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A preset is a set of rules that are off, while all others are on. There are up to three: no rule is off;
+// the extensions are off (pre-vote, leader stickiness and check-quorum); or all rules are off that Figure 2
+// of the paper lacks. The preset that matches the run is shown as selected.
+
 // drawPresets draws the buttons that switch several rules at once, and takes their room from r.
 func (l *list) drawPresets(r *draw.Rect) {
 	c := l.c
@@ -33,21 +37,23 @@ func (l *list) drawPresets(r *draw.Rect) {
 	widget.CutTop(r, height+widget.ParagraphGap)
 }
 
-// presetButtons returns the presets that differ for this code.
+// presetButtons returns the buttons of the presets. A Raft need not have switches for all rules, so it
+// omits a preset that would equal another one. It returns nil if all would be equal.
 func (l *list) presetButtons() []ui.Button {
-	extensions, all := rule.Extensions(l.in.Rules), rule.BeyondFigure2(l.in.Rules)
-	if all == nil {
+	extensions, beyondFigure2 := rule.Extensions(l.in.Rules), rule.BeyondFigure2(l.in.Rules)
+	if beyondFigure2 == nil {
 		return nil
 	}
 	buttons := []ui.Button{l.presetButton("preset/all", "All rules", "All rules are on", nil)}
-	if extensions != nil && len(extensions) < len(all) {
+	if extensions != nil && len(extensions) < len(beyondFigure2) {
 		name := l.in.PaperName()
 		buttons = append(buttons, l.presetButton("preset/paper", name, name+": no pre-vote, stickiness or check-quorum", extensions))
 	}
-	return append(buttons, l.presetButton("preset/figure2", "Figure 2 only", rule.Figure2Only, all))
+	return append(buttons, l.presetButton("preset/figure2", "Figure 2 only", rule.Figure2Only, beyondFigure2))
 }
 
-// presetButton returns a button that leaves exactly the given rules off.
+// presetButton returns a button that leaves exactly the rules in off switched off. text describes the
+// result.
 func (l *list) presetButton(id, label, text string, off []string) ui.Button {
 	var actions []script.Action
 	if on := rule.Except(l.in.View.Without, off); len(on) > 0 {
@@ -56,5 +62,5 @@ func (l *list) presetButton(id, label, text string, off []string) ui.Button {
 	if further := rule.Except(off, l.in.View.Without); len(further) > 0 {
 		actions = append(actions, script.Without{Rules: further})
 	}
-	return ui.Button{ID: l.c.On(id, Preset{actions, text}), Label: label, Value: text, Selected: actions == nil}
+	return ui.Button{ID: l.c.On(id, Preset{Actions: actions, Text: text}), Label: label, Value: text, Selected: actions == nil}
 }
