@@ -48,11 +48,10 @@ type ListIn struct {
 // DrawList draws the dialog that lists the seeded bugs with their reports.
 func DrawList(c widget.Surface, d *widget.Dialog, in ListIn) {
 	const spacing = 22 // the gaps in and below the row of a bug
-	width := textWidth(d)
 	list := in.ordered()
 	heights := make([]float32, len(list))
 	for i, b := range list {
-		heights[i] = c.RowHeight() + c.ParagraphHeight(width, paragraph(b.Noticed), draw.Sans, ui.SizeBody) + c.ControlHeight() + spacing
+		heights[i] = c.RowHeight() + c.ParagraphHeight(textWidth(d), paragraph(b.Noticed), draw.Sans, ui.SizeBody) + c.ControlHeight() + spacing
 	}
 
 	help := listHelp
@@ -63,9 +62,7 @@ func DrawList(c widget.Surface, d *widget.Dialog, in ListIn) {
 	h := c.Paragraph(r, help, draw.Sans, ui.SizeBody, c.Theme.Dim)
 	c.Add(ui.Node{ID: "bugs/help", Role: ui.RoleStatus, Label: help, Rect: draw.Rect{X: r.X, Y: r.Y, W: r.W, H: h}})
 	widget.CutTop(&r, h+8)
-	d.List(c, r, "bugs", "Seeded bugs", heights, func(i int, r draw.Rect) {
-		drawBug(c, r, list[i], list[i].Name == in.Current)
-	})
+	d.List(c, r, "bugs", "Seeded bugs", heights, func(i int, r draw.Rect) { drawBug(c, r, list[i], list[i].Name == in.Current) })
 }
 
 // ordered returns all bugs. The bug of the open run comes first.

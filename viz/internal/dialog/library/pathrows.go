@@ -6,7 +6,6 @@ import (
 
 	"raftarium/viz/draw"
 	"raftarium/viz/internal/widget"
-	"raftarium/viz/scene"
 	"raftarium/viz/ui"
 )
 
@@ -142,11 +141,7 @@ func (p *page) drawIntro(r draw.Rect, part *part) {
 	c := p.c
 	c.Button(r, part.entries[0].Button)
 	question := widget.CutBottom(&r, 44)
-	picture := r.Inset(2)
-	c.List.Rect(picture, 5, c.Theme.Background)
-	if v := p.library.pictures.view(part.intro); v != nil {
-		scene.Thumbnail(c.List, c.Theme, v, picture)
-	}
+	p.drawThumbnail(r, part.intro)
 	c.Text(question.Center(), part.intro.Summary(), draw.SansBold, ui.SizeBody+1, draw.Center, question.W, c.Theme.Text)
 }
 

@@ -39,12 +39,8 @@ func (l *Library) DrawDots(c widget.Surface, r draw.Rect, p *Progress, open stri
 		puzzle := &l.Puzzles[i]
 		solved := p.Lessons[puzzle.Name].Done
 		dot := ui.Node{
-			ID:        c.On("puzzles/open/"+strconv.Itoa(i+1), Open{puzzle}),
-			Role:      ui.RoleButton,
-			Label:     fmt.Sprintf("Puzzle %d: %s", i+1, puzzle.Heading()),
-			Rect:      widget.CutLeft(&r, dotPitch),
-			Focusable: true,
-			Selected:  puzzle.Name == open,
+			ID: c.On("puzzles/open/"+strconv.Itoa(i+1), Open{puzzle}), Label: fmt.Sprintf("Puzzle %d: %s", i+1, puzzle.Heading()),
+			Role: ui.RoleButton, Rect: widget.CutLeft(&r, dotPitch), Focusable: true, Selected: puzzle.Name == open,
 		}
 		if solved {
 			dot.Value = "solved"
@@ -73,11 +69,8 @@ func drawDot(c widget.Surface, at draw.Point, solved bool) {
 
 // DrawPuzzleRules draws the dialog after the last puzzle: each rule, with the damage that it prevents.
 func (l *Library) DrawPuzzleRules(c widget.Surface, d *widget.Dialog, p *Progress) {
-	const (
-		widest  = 1060
-		padding = 46  // the part of the width that the rows do not get
-		chrome  = 110 // the height of the title and the margins
-	)
+	const widest = 1060
+	const padding, chrome = 46, 110 // the width and the height that the title and the margins take
 	width := d.Width(widest)
 	var rows []widget.Row
 	for i := range l.Puzzles {
@@ -102,11 +95,8 @@ func (l *Library) DrawPuzzleRules(c widget.Surface, d *widget.Dialog, p *Progres
 // ruleRow returns a row with the rule of a puzzle, and the damage that happens without it. The two texts
 // stand side by side, or one above the other in a narrow row.
 func ruleRow(c widget.Surface, number int, puzzle *scenarios.Scenario, p *Progress, width float32) widget.Row {
-	const (
-		size        = 14  // of the font
-		spacing     = 14  // below the row
-		leastColumn = 400 // the width that each text needs to stand beside the other
-	)
+	const size, spacing = 14, 14 // of the font, and below the row
+	const leastColumn = 400      // the width that each text needs to stand beside the other
 	rule := strconv.Itoa(number) + ". " + puzzle.Teaches()
 	damage := "Without it: " + puzzle.Summary()
 	width -= dotPitch

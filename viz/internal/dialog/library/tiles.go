@@ -58,17 +58,21 @@ func (p *page) headingRow(id, title string) widget.Row {
 	}}
 }
 
+// drawThumbnail draws the picture of a scenario in r. The place stays empty until the picture is computed.
+func (p *page) drawThumbnail(r draw.Rect, sc *scenarios.Scenario) {
+	p.c.List.Rect(r.Inset(2), 5, p.c.Theme.Background)
+	if v := p.library.pictures.view(sc); v != nil {
+		scene.Thumbnail(p.c.List, p.c.Theme, v, r.Inset(2))
+	}
+}
+
 // drawTile draws the picture, the title and the description of a scenario.
 func (p *page) drawTile(r draw.Rect, sc *scenarios.Scenario) {
 	c := p.c
 	e := p.entryOf(sc)
 	c.Button(r, e.Button)
 
-	picture := widget.CutTop(&r, pictureHeight).Inset(2)
-	c.List.Rect(picture, 5, c.Theme.Background)
-	if v := p.library.pictures.view(sc); v != nil {
-		scene.Thumbnail(c.List, c.Theme, v, picture)
-	}
+	p.drawThumbnail(widget.CutTop(&r, pictureHeight), sc)
 
 	r.X += tilePad
 	r.W -= 2 * tilePad

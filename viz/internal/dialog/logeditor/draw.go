@@ -26,12 +26,9 @@ const buttonGap = 4
 // Draw draws the dialog over the logs. Its height leaves room for seven servers and an explanation,
 // so that cells do not move during typing.
 func (e *Editor) Draw(c widget.Surface, d *widget.Dialog) {
-	const (
-		dialogWidth  = 860
-		narrowBelow  = 600
-		leastServers = 7
-		atBottom     = 0.98 // the vertical position, from 0 at the top of the window to 1 at its bottom
-	)
+	const dialogWidth, narrowBelow = 860, 600
+	const leastServers = 7
+	const atBottom = 0.98 // the vertical position, from 0 at the top of the window to 1 at its bottom
 	width := d.Width(c.Size(dialogWidth))
 	narrow := width < narrowBelow
 	button := c.ControlHeight()

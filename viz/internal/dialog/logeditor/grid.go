@@ -24,12 +24,9 @@ const (
 	namesWidth = 30 // the width of the servers' names
 	termsWidth = 40 // the width of their current terms
 
-	leastCellWidth   = 20
-	largestCellWidth = 44
+	leastCellWidth, largestCellWidth = 20, 44
+	termsGap                         = 6 // after the column of the current terms; it is not scaled
 )
-
-// termsGap is the space after the column of the current terms, in points.
-const termsGap = 6
 
 // grid is the layout of the editor's columns.
 type grid struct {

@@ -58,11 +58,7 @@ var noteKinds = [...]struct {
 
 // topicNotes lets a filter apply to the space-time view, whose events have a topic instead of a kind of
 // note. It has one typical kind of note for each topic.
-var topicNotes = [...]cluster.NoteKind{
-	chart.Replication: cluster.NoteCommit,
-	chart.Service:     cluster.NoteClient,
-	chart.Election:    cluster.NoteElection,
-}
+var topicNotes = [...]cluster.NoteKind{chart.Replication: cluster.NoteCommit, chart.Service: cluster.NoteClient, chart.Election: cluster.NoteElection}
 
 // String returns the label of the filter's button.
 func (f Filter) String() string {

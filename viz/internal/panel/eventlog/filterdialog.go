@@ -55,22 +55,19 @@ func (p *Panel) filterChoices(c widget.Surface, v *cluster.View) (choices []choi
 	now := p.filter
 	add := func(group, label string, f Filter) {
 		id := c.On(strings.ToLower("filter/"+group+"/"+label), func() { p.SetFilter(f) })
-		b := ui.Button{ID: id, Label: label, Value: group, Selected: f == now, Centered: true}
-		choices = append(choices, choice{Button: b})
+		choices = append(choices, choice{Button: ui.Button{ID: id, Label: label, Value: group, Selected: f == now, Centered: true}})
 	}
 
 	for i := range noteKinds {
 		add("Kind", noteKinds[i].name, Filter{kind: i, server: now.server, client: now.client})
 	}
 	add("Server", "All", Filter{kind: now.kind, server: raft.None, client: now.client})
-	for i := range v.Servers {
-		id := v.Servers[i].ID
-		add("Server", names.Server(id), Filter{kind: now.kind, server: id, client: now.client})
+	for _, s := range v.Servers {
+		add("Server", names.Server(s.ID), Filter{kind: now.kind, server: s.ID, client: now.client})
 	}
 	add("Client", "All", Filter{kind: now.kind, server: now.server})
-	for i := range v.Clients {
-		id := v.Clients[i].ID
-		add("Client", names.Client(id), Filter{kind: now.kind, server: now.server, client: id})
+	for _, client := range v.Clients {
+		add("Client", names.Client(client.ID), Filter{kind: now.kind, server: now.server, client: client.ID})
 	}
 	return choices
 }

@@ -24,12 +24,9 @@ import (
 // Draw draws the dialog with the present question and, once the user has chosen, with its answer. The
 // diagram has its own place, so that it stays in view while the answer scrolls.
 func (q *Practice) Draw(c widget.Surface, d *widget.Dialog, narrow bool) {
-	const (
-		diagramWidthShare  = 0.58 // beside the card
-		diagramHeightShare = 0.6  // above the card, for a history at most
-		cardHeightShare    = 0.6  // the card asks for this much below logs
-		logsMargin         = 10   // the logs add this margin at each side, although the dialog already has one
-	)
+	const diagramWidthShare = 0.58                       // beside the card
+	const diagramHeightShare, cardHeightShare = 0.6, 0.6 // the limit for a history, and the card's request below logs
+	const logsMargin = 10                                // the logs add this margin at each side, although the dialog already has one
 	size := draw.Point{X: 1120, Y: 500}
 	if !fitsSideBySide(d.Window) {
 		size = draw.Point{X: 640, Y: 720}
@@ -75,11 +72,9 @@ func (q *Practice) historyDiagram() scene.WrittenHistory {
 // card returns the question with its setting or its answer, and the buttons.
 func (q *Practice) card(c widget.Surface, narrow bool) *card {
 	card := newCard(c, narrow, 1)
-	question := history.Question
-	setting := "The key x starts empty. A bar reaches from the call to the reply, and a dashed one has no reply."
+	question, setting := history.Question, "The key x starts empty. A bar reaches from the call to the reply, and a dashed one has no reply."
 	if q.History == nil {
-		question = q.Logs.Answer.Question
-		setting = "A cell shows the term of its entry. " + q.Logs.Setting
+		question, setting = q.Logs.Answer.Question, "A cell shows the term of its entry. "+q.Logs.Setting
 	}
 	card.addLead("practice/question", question, c.Theme.Text)
 	if q.chosen == "" {

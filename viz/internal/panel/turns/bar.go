@@ -29,10 +29,8 @@ const (
 	followUpID = "task/followup"
 )
 
-const (
-	startAgainLabel = "Start again"
-	readAgainLabel  = "Read again"
-)
+// The second button has one of these labels, and is wide enough for both.
+const startAgainLabel, readAgainLabel = "Start again", "Read again"
 
 func (in *In) solutionLabel() string {
 	if in.Narrow {

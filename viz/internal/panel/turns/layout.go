@@ -28,9 +28,9 @@ func (in *In) Divide(c widget.Surface, r draw.Rect) (a Areas) {
 	defer in.scaleText(c)()
 	a.Bar = widget.CutBottom(&r, in.barHeight(c))
 	a.Heading = widget.CutTop(&r, min(in.headingHeight(c, r.W), r.H/2))
-	portrait := r.W < r.H
+
 	tooNarrowForColumns := in.Narrow && r.W < 1.5*r.H
-	if portrait || tooNarrowForColumns {
+	if r.W < r.H || tooNarrowForColumns {
 		in.dividePortrait(c, r, &a)
 	} else {
 		in.divideLandscape(c, r, &a)
@@ -56,10 +56,8 @@ type logsSize struct{ heading, row float32 }
 
 // dividePortrait stacks the cluster, the logs, the list and the tray.
 func (in *In) dividePortrait(c widget.Surface, r draw.Rect, a *Areas) {
-	const (
-		listShare = 0.17 // the list usually gets at least this share of the height above the tray
-		logsShare = 0.48 // the logs get at most this share of the rest, and the cluster has the remainder
-	)
+	const listShare = 0.17 // the list usually gets at least this share of the height above the tray
+	const logsShare = 0.48 // the logs get at most this share of the rest, and the cluster has the remainder
 
 	// The usual heights are those while the player chooses moves. They do not depend on the played moves.
 	width := r.W - 2*in.margin()

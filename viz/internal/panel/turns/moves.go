@@ -61,8 +61,7 @@ func (m offer) suffix(move *lecture.Move) string {
 
 // button returns the button of a move, labelled with its whole name: "Cut off S1".
 func (m offer) button(c widget.Surface, move *lecture.Move) ui.Button {
-	id := c.On(MoveID(move.Name), Play{move})
-	return ui.Button{ID: id, Label: move.Name + m.suffix(move), Kind: ui.Outlined, Strong: true, Centered: true}
+	return ui.Button{ID: c.On(MoveID(move.Name), Play{move}), Label: move.Name + m.suffix(move), Kind: ui.Outlined, Strong: true, Centered: true}
 }
 
 // shortButtons returns the buttons of moves that stand at their server or client, so that their labels can
@@ -134,11 +133,9 @@ const clientsWidth = 170
 // roomBelowServers returns the height of the buttons below each server in a stage of a size, or 0 if they
 // would leave the servers too little room.
 func (in *In) roomBelowServers(c widget.Surface, stage draw.Point) float32 {
-	const (
-		leastServer = 108 // the least height of a row of servers without its buttons, at scale 1
-		lines       = 2   // of buttons below each server
-		barShare    = 0.8 // the moves without a server may be this wide, as a share of the stage
-	)
+	const leastServer = 108 // the least height of a row of servers without its buttons, at scale 1
+	const lines = 2         // of buttons below each server
+	const barShare = 0.8    // the moves without a server may be this wide, as a share of the stage
 	area := draw.Point{X: (stage.X - clientsWidth*in.Scale) / float32(in.Grid.Columns), Y: lines * linePitch(c)}
 	if in.Narrow || stage.Y/float32(in.Grid.Rows)-area.Y < leastServer*in.Scale {
 		return 0
