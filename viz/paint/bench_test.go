@@ -84,15 +84,15 @@ func BenchmarkBuild(b *testing.B) {
 	var tree ui.Tree
 	var bl builder
 	c := &ui.Context{Theme: &ui.Dark}
-	a := newAtlas(atlasStart, &noTexture{})
+	a := newAtlas(initialAtlasSize, &noTexture{})
 	frame := func() {
 		l.Reset()
 		tree.Reset()
 		c.Begin(&l, &tree)
 		benchScene(c)
-		bl.build(&l, 1, device{0, 0, 1280, 800}, a)
+		bl.build(&l, 1, pixelRect{0, 0, 1280, 800}, a)
 	}
-	for range spriteAfter + 2 {
+	for range usesBeforeCaching + 2 {
 		frame()
 	}
 	b.Run("scene", func(b *testing.B) {
@@ -107,9 +107,9 @@ func BenchmarkBuild(b *testing.B) {
 	b.Run("triangles", func(b *testing.B) {
 		b.ReportAllocs()
 		for b.Loop() {
-			bl.build(&l, 1, device{0, 0, 1280, 800}, a)
+			bl.build(&l, 1, pixelRect{0, 0, 1280, 800}, a)
 		}
-		b.ReportMetric(float64(len(bl.v)), "vertices")
-		b.ReportMetric(float64(len(bl.i)/3), "triangles")
+		b.ReportMetric(float64(len(bl.vertices)), "vertices")
+		b.ReportMetric(float64(len(bl.indices)/3), "triangles")
 	})
 }

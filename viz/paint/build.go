@@ -10,12 +10,24 @@ import (
 	"raftarium/viz/internal/face"
 )
 
-// device is a rectangle in device pixels, given by two corners.
-type device struct{ x0, y0, x1, y1 float32 }
+// This file converts each command of a draw.List to triangles. A list is in points, and everything here is
+// in device pixels.
+//
+// Rectangles and horizontal or vertical lines are moved onto the pixel grid, so that their edges are sharp.
+// Other shapes are drawn in two steps: a method such as circlePath (path.go) puts the outline into
+// builder.path, and drawFill or drawStroke (stroke.go) makes its triangles. These have a fringe, which is a
+// band of one pixel that fades to transparent and so smooths the edge. A small shape that recurs is drawn
+// from a sprite, a mask of it in the atlas (sprite.go).
+//
+// A draw.Color is 0xRRGGBBAA, so c&0xff is its alpha.
+
+// pixelRect is a rectangle in device pixels, given by two corners.
+type pixelRect struct{ x0, y0, x1, y1 float32 }
 
 // color is a premultiplied colour with channels from 0 to 1.
 type color struct{ r, g, b, a float32 }
 
+// opaque is white, the colour in which sprites are stored.
 var opaque = color{1, 1, 1, 1}
 
 func premultiply(c draw.Color) color {
@@ -24,105 +36,131 @@ func premultiply(c draw.Color) color {
 	return color{float32(c>>24&0xff) * f, float32(c>>16&0xff) * f, float32(c>>8&0xff) * f, a}
 }
 
+// fade multiplies the opacity by f.
 func (c color) fade(f float32) color { return color{c.r * f, c.g * f, c.b * f, c.a * f} }
 
 // builder converts a list to triangles. It needs no screen, and reuses its memory.
 type builder struct {
-	v []ebiten.Vertex
-	i []uint32
+	vertices []ebiten.Vertex
+	indices  []uint32 // three positions in vertices for each triangle
 
-	scale   float32
-	view    device // the visible rectangle
-	clip    device
+	scale   float32   // device pixels per point
+	view    pixelRect // the visible rectangle
+	clip    pixelRect // valid only while clipped is true
 	clipped bool
-	reach   device // the bounds of the current command, without its fringe
-	atlas   *atlas
+	// commandBounds encloses the current command, without its fringe. cull sets it, and build reads it
+	// to skip the clipping of a command that is well inside the clip rectangle.
+	commandBounds pixelRect
+	atlas         *atlas
 
-	path  []pathPoint
-	dash  []pathPoint
-	spare []uint32
+	path           []pathPoint // the outline that drawFill and drawStroke draw
+	scratchPath    []pathPoint // working memory of linePath and drawDashes
+	scratchIndices []uint32    // working memory of clipFrom
 }
 
 // A builder starts with room for a crowded frame. Growing to that size would take a dozen steps in
 // one frame, and in WebAssembly each step may enlarge the memory or start the garbage collector.
 const (
-	firstVertices = 48 << 10
-	firstIndices  = 128 << 10
+	initialVertices = 48 << 10
+	initialIndices  = 128 << 10
 )
 
 func newBuilder() builder {
-	return builder{v: make([]ebiten.Vertex, 0, firstVertices), i: make([]uint32, 0, firstIndices)}
+	return builder{vertices: make([]ebiten.Vertex, 0, initialVertices), indices: make([]uint32, 0, initialIndices)}
 }
 
 // build replaces the triangles with those of l. The list's origin is the view's top left corner.
-func (b *builder) build(l *draw.List, scale float32, view device, a *atlas) {
-	b.v, b.i = b.v[:0], b.i[:0]
-	b.scale, b.view, b.clip, b.clipped, b.atlas = scale, view, view, false, a
+func (b *builder) build(l *draw.List, scale float32, view pixelRect, a *atlas) {
+	b.vertices, b.indices = b.vertices[:0], b.indices[:0]
+	b.scale = scale
+	b.view = view
+	b.clip = view
+	b.clipped = false
+	b.atlas = a
+
 	for k := range l.Cmds {
 		c := &l.Cmds[k]
-		v0, i0 := len(b.v), len(b.i)
-		b.reach = everywhere
+		firstVertex, firstIndex := len(b.vertices), len(b.indices)
+		b.commandBounds = everywhere
 		switch c.Op {
 		case draw.OpRect:
-			b.rect(c)
+			b.drawRect(c)
 		case draw.OpCircle:
-			b.circle(c)
+			b.drawCircle(c)
 		case draw.OpArc:
-			b.arc(c)
+			b.drawArc(c)
 		case draw.OpLine:
-			b.line(c, l.Points(c))
+			b.drawLine(c, l.Points(c))
 		case draw.OpPolygon:
-			b.polygon(c, l.Points(c))
+			b.drawPolygon(c, l.Points(c))
 		case draw.OpText:
-			b.text(c)
+			b.drawText(c)
 		case draw.OpClip:
 			b.setClip(c.Rect)
 		}
-		if b.clipped && len(b.i) > i0 && !b.inside() {
-			b.clipFrom(v0, i0)
+		if b.clipped && len(b.indices) > firstIndex && !b.isInsideClip() {
+			b.clipFrom(firstVertex, firstIndex)
 		}
 	}
 }
 
-// px converts a position to device pixels.
-func (b *builder) px(p draw.Point) (x, y float32) {
+// toPixels converts a position to device pixels.
+func (b *builder) toPixels(p draw.Point) (x, y float32) {
 	return b.view.x0 + p.X*b.scale, b.view.y0 + p.Y*b.scale
 }
 
 func round(v float32) float32 { return float32(math.Floor(float64(v) + 0.5)) }
 
-// pixels converts the width of a stroke along the pixel grid to whole pixels, at least one.
-func (b *builder) pixels(width float32) float32 { return max(round(width*b.scale), 1) }
+// wholeWidth converts the width of a stroke along the pixel grid to whole pixels, at least one.
+func (b *builder) wholeWidth(width float32) float32 { return max(round(width*b.scale), 1) }
 
 // snap moves a coordinate so that a stroke of w pixels around it ends between pixels. For an edge,
 // w is 0.
 func snap(v, w float32) float32 { return round(v-w/2) + w/2 }
 
+// setClip limits the following commands to r. An empty r ends the clipping.
 func (b *builder) setClip(r draw.Rect) {
 	b.clipped = !r.Empty()
 	if !b.clipped {
 		return
 	}
-	x0, y0 := b.px(draw.Point{X: r.X, Y: r.Y})
-	x1, y1 := b.px(draw.Point{X: r.X + r.W, Y: r.Y + r.H})
-	b.clip = device{max(round(x0), b.view.x0), max(round(y0), b.view.y0), min(round(x1), b.view.x1), min(round(y1), b.view.y1)}
+	x0, y0 := b.toPixels(draw.Point{X: r.X, Y: r.Y})
+	x1, y1 := b.toPixels(draw.Point{X: r.X + r.W, Y: r.Y + r.H})
+	b.clip = pixelRect{max(round(x0), b.view.x0), max(round(y0), b.view.y0), min(round(x1), b.view.x1), min(round(y1), b.view.y1)}
 }
 
 // everywhere is the bounds of a command that was not measured.
-var everywhere = device{-1e9, -1e9, 1e9, 1e9}
+var everywhere = pixelRect{-1e9, -1e9, 1e9, 1e9}
 
-// inside reports whether the bounds of the current command are inside the clip rectangle. It does
+// noBounds is the value from which include starts: the first point replaces all four sides.
+var noBounds = pixelRect{1e9, 1e9, -1e9, -1e9}
+
+// include returns the smallest rectangle that contains d and a point.
+func (d pixelRect) include(x, y float32) pixelRect {
+	return pixelRect{min(d.x0, x), min(d.y0, y), max(d.x1, x), max(d.y1, y)}
+}
+
+// boundsFrom returns the bounds of the vertices from firstVertex to the last one.
+func (b *builder) boundsFrom(firstVertex int) pixelRect {
+	box := noBounds
+	for k := firstVertex; k < len(b.vertices); k++ {
+		box = box.include(b.vertices[k].DstX, b.vertices[k].DstY)
+	}
+	return box
+}
+
+// isInsideClip reports whether the bounds of the current command are inside the clip rectangle. It does
 // not examine vertices.
-func (b *builder) inside() bool {
+func (b *builder) isInsideClip() bool {
 	const fringe = 2
-	r, c := &b.reach, &b.clip
+	r, c := &b.commandBounds, &b.clip
 	return r.x0-fringe >= c.x0 && r.y0-fringe >= c.y0 && r.x1+fringe <= c.x1 && r.y1+fringe <= c.y1
 }
 
-// hidden reports whether a rectangle is invisible. It also sets the bounds of the current command
-// to the rectangle.
-func (b *builder) hidden(d device) bool {
-	b.reach = d
+// cull records d as the bounds of the current command. It reports whether they are outside the view or the
+// clip rectangle, so that the caller need not draw the command.
+func (b *builder) cull(d pixelRect) bool {
+	b.commandBounds = d
 	c := &b.view
 	if b.clipped {
 		c = &b.clip
@@ -130,247 +168,276 @@ func (b *builder) hidden(d device) bool {
 	return d.x1 < c.x0 || d.x0 > c.x1 || d.y1 < c.y0 || d.y0 > c.y1
 }
 
-// room appends n vertices and returns the index of the first. The caller must write them in place,
+// addVertices appends n vertices and returns the index of the first. The caller must write them in place,
 // because a frame spends most of its time here. They contain the values of an earlier frame, except
 // for the custom fields, which are never set.
-func (b *builder) room(n int) int {
-	at := len(b.v)
-	if at+n > cap(b.v) {
-		b.v = slices.Grow(b.v, max(n, at)) // small steps would allocate five times the final size
+func (b *builder) addVertices(n int) int {
+	at := len(b.vertices)
+	if at+n > cap(b.vertices) {
+		b.vertices = slices.Grow(b.vertices, max(n, at)) // small steps would allocate five times the final size
 	}
-	b.v = b.v[:at+n]
+	b.vertices = b.vertices[:at+n]
 	return at
 }
 
-// place sets a vertex that has the texture of the white square.
-func place(v *ebiten.Vertex, x, y, r, g, b, a float32) {
-	v.DstX, v.DstY, v.SrcX, v.SrcY = x, y, whiteUV, whiteUV
-	v.ColorR, v.ColorG, v.ColorB, v.ColorA = r, g, b, a
+// setVertex gives a vertex a position and a plain colour. The triangles multiply their colour with the
+// atlas, so the vertex points at the white square there.
+func setVertex(v *ebiten.Vertex, x, y, r, g, b, a float32) {
+	v.DstX, v.DstY = x, y
+	v.SrcX, v.SrcY = whiteUV, whiteUV
+	setColor(v, r, g, b, a)
 }
 
-// vert appends a vertex with the texture of the white square and returns its index.
-func (b *builder) vert(x, y float32, c color) uint32 {
-	n := b.room(1)
-	place(&b.v[n], x, y, c.r, c.g, c.b, c.a)
+func setColor(v *ebiten.Vertex, r, g, b, a float32) {
+	v.ColorR, v.ColorG = r, g
+	v.ColorB, v.ColorA = b, a
+}
+
+// addVertex appends a vertex with the texture of the white square and returns its index.
+func (b *builder) addVertex(x, y float32, c color) uint32 {
+	n := b.addVertices(1)
+	setVertex(&b.vertices[n], x, y, c.r, c.g, c.b, c.a)
 	return uint32(n)
 }
 
-// quad appends a rectangle without a fringe.
-func (b *builder) quad(d device, c color) {
-	at := b.room(4)
-	v := b.v[at : at+4 : at+4]
-	place(&v[0], d.x0, d.y0, c.r, c.g, c.b, c.a)
-	place(&v[1], d.x1, d.y0, c.r, c.g, c.b, c.a)
-	place(&v[2], d.x1, d.y1, c.r, c.g, c.b, c.a)
-	place(&v[3], d.x0, d.y1, c.r, c.g, c.b, c.a)
+// drawQuad appends a rectangle without a fringe.
+func (b *builder) drawQuad(d pixelRect, c color) {
+	at := b.addVertices(4)
+	v := b.vertices[at : at+4 : at+4]
+	setVertex(&v[0], d.x0, d.y0, c.r, c.g, c.b, c.a)
+	setVertex(&v[1], d.x1, d.y0, c.r, c.g, c.b, c.a)
+	setVertex(&v[2], d.x1, d.y1, c.r, c.g, c.b, c.a)
+	setVertex(&v[3], d.x0, d.y1, c.r, c.g, c.b, c.a)
 	n := uint32(at)
-	b.i = append(b.i, n, n+1, n+2, n, n+2, n+3)
+	b.indices = append(b.indices, n, n+1, n+2, n, n+2, n+3)
 }
 
-// hides reports whether the outline of c hides the edge of its filling.
-func hides(c *draw.Cmd) bool { return c.Stroke&0xff == 0xff && c.Width > 0 && c.Dash <= 0 }
+// strokeCoversEdge reports whether c has an opaque outline without dashes. Such an outline covers the edge
+// of the filling, which then needs no fringe.
+func strokeCoversEdge(c *draw.Cmd) bool { return c.Stroke&0xff == 0xff && c.Width > 0 && c.Dash <= 0 }
 
-func (b *builder) rect(c *draw.Cmd) {
+// drawRect fills and outlines a rectangle, with its edges on the pixel grid.
+func (b *builder) drawRect(c *draw.Cmd) {
 	stroked := c.Stroke&0xff != 0 && c.Width > 0
 	w := float32(0)
 	if stroked {
-		w = b.pixels(c.Width)
+		w = b.wholeWidth(c.Width)
 	}
-	x0, y0 := b.px(draw.Point{X: c.Rect.X, Y: c.Rect.Y})
-	x1, y1 := b.px(draw.Point{X: c.Rect.X + c.Rect.W, Y: c.Rect.Y + c.Rect.H})
-	if c.Rect.Empty() || b.hidden(device{x0 - w, y0 - w, x1 + w, y1 + w}) {
+	x0, y0 := b.toPixels(draw.Point{X: c.Rect.X, Y: c.Rect.Y})
+	x1, y1 := b.toPixels(draw.Point{X: c.Rect.X + c.Rect.W, Y: c.Rect.Y + c.Rect.H})
+	if c.Rect.Empty() || b.cull(pixelRect{x0 - w, y0 - w, x1 + w, y1 + w}) {
 		return
 	}
-	d := device{snap(x0, w), snap(y0, w), snap(x1, w), snap(y1, w)}
+
+	d := pixelRect{snap(x0, w), snap(y0, w), snap(x1, w), snap(y1, w)}
 	// Every shape is at least one pixel large.
 	d.x1, d.y1 = max(d.x1, d.x0+1), max(d.y1, d.y0+1)
 	radius := min(c.Radius*b.scale, (d.x1-d.x0)/2, (d.y1-d.y0)/2)
 	if radius < 0.5 {
 		radius = 0
 	}
+
 	if c.Fill&0xff != 0 {
 		fill := premultiply(c.Fill)
 		if radius == 0 {
-			b.quad(d, fill)
+			b.drawQuad(d, fill)
 		} else {
-			b.rectFill(d, radius, fill, hides(c))
+			b.drawRectFill(d, radius, fill, strokeCoversEdge(c))
 		}
 	}
 	if !stroked {
 		return
 	}
+
 	stroke := premultiply(c.Stroke)
 	if radius == 0 && c.Dash <= 0 {
+		// The top, bottom, left and right sides. They do not overlap, because the colour may be translucent.
 		h := w / 2
-		b.quad(device{d.x0 - h, d.y0 - h, d.x1 + h, d.y0 + h}, stroke)
-		b.quad(device{d.x0 - h, d.y1 - h, d.x1 + h, d.y1 + h}, stroke)
-		b.quad(device{d.x0 - h, d.y0 + h, d.x0 + h, d.y1 - h}, stroke)
-		b.quad(device{d.x1 - h, d.y0 + h, d.x1 + h, d.y1 - h}, stroke)
+		b.drawQuad(pixelRect{d.x0 - h, d.y0 - h, d.x1 + h, d.y0 + h}, stroke)
+		b.drawQuad(pixelRect{d.x0 - h, d.y1 - h, d.x1 + h, d.y1 + h}, stroke)
+		b.drawQuad(pixelRect{d.x0 - h, d.y0 + h, d.x0 + h, d.y1 - h}, stroke)
+		b.drawQuad(pixelRect{d.x1 - h, d.y0 + h, d.x1 + h, d.y1 - h}, stroke)
 		return
 	}
-	b.rectStroke(d, radius, strokeStyle{color: stroke, width: w, dash: c.Dash * b.scale, gap: c.Gap * b.scale, closed: true, snapped: true})
+	b.drawRectStroke(d, radius, strokeStyle{color: stroke, width: w, dash: c.Dash * b.scale, gap: c.Gap * b.scale, closed: true, snapped: true})
 }
 
-// whole splits a coordinate into whole pixels and a fraction.
-func whole(v float32) (pixels, rest float32) {
+// splitPixel splits a coordinate into whole pixels and a fraction.
+func splitPixel(v float32) (pixels, rest float32) {
 	pixels = float32(math.Floor(float64(v)))
 	return pixels, v - pixels
 }
 
-// stampSprite draws a shape from its sprite, and reports whether the atlas has room for that. At the first use of the
-// sprite, build must draw the shape in the colour opaque.
-func (b *builder) stampSprite(key *spriteKey, x, y float32, c color, build func()) bool {
+// drawSprite draws a shape from its sprite, with its origin at the whole pixel (x, y). It returns false if
+// the shape has no sprite, and the caller must then draw its triangles.
+//
+// To make the sprite, it calls build, which must draw the shape near (0, 0) in the colour opaque.
+func (b *builder) drawSprite(key *spriteKey, x, y float32, c color, build func()) bool {
 	s := b.atlas.sprite(key)
 	if s == nil {
 		return false
 	}
-	if !s.known {
-		v0, i0 := len(b.v), len(b.i)
+	if !s.stored {
+		firstVertex, firstIndex := len(b.vertices), len(b.indices)
 		build()
-		b.keep(s, v0, i0)
+		b.storeSprite(s, firstVertex, firstIndex)
 	}
-	if s.known {
-		b.stamp(&s.glyph, x, y, c)
+	if s.stored {
+		b.drawMask(&s.glyph, x, y, c)
 	}
-	return s.known
+	return s.stored
 }
 
-func (b *builder) rectFill(d device, radius float32, c color, hidden bool) {
+// drawRectFill fills a rectangle with round corners. For noFringe, see drawFill.
+func (b *builder) drawRectFill(d pixelRect, radius float32, c color, noFringe bool) {
 	w, h := d.x1-d.x0, d.y1-d.y0
-	x, fx := whole(d.x0)
-	y, fy := whole(d.y0)
-	key := spriteKey{kind: rectFill, hidden: hidden, fx: fx, fy: fy, w: w, h: h, r: radius}
+	x, fx := splitPixel(d.x0)
+	y, fy := splitPixel(d.y0)
+	key := spriteKey{kind: rectFill, noFringe: noFringe, fx: fx, fy: fy, w: w, h: h, r: radius}
 	build := func() {
-		b.roundRect(device{fx, fy, fx + w, fy + h}, radius)
-		b.fill(opaque, hidden)
+		b.rectPath(pixelRect{fx, fy, fx + w, fy + h}, radius)
+		b.drawFill(opaque, noFringe)
 	}
-	if max(w, h) > spriteSide || !b.stampSprite(&key, x, y, c, build) {
-		b.roundRect(d, radius)
-		b.fill(c, hidden)
+	if max(w, h) > maxSpriteSide || !b.drawSprite(&key, x, y, c, build) {
+		b.rectPath(d, radius)
+		b.drawFill(c, noFringe)
 	}
 }
 
-func (b *builder) rectStroke(d device, radius float32, st strokeStyle) {
+// drawRectStroke outlines a rectangle that has round corners or dashes.
+func (b *builder) drawRectStroke(d pixelRect, radius float32, st strokeStyle) {
 	w, h := d.x1-d.x0, d.y1-d.y0
-	x, fx := whole(d.x0)
-	y, fy := whole(d.y0)
+	x, fx := splitPixel(d.x0)
+	y, fy := splitPixel(d.y0)
 	key := spriteKey{kind: rectStroke, fx: fx, fy: fy, w: w, h: h, r: radius, stroke: st.width, dash: st.dash, gap: st.gap}
 	build := func() {
-		b.roundRect(device{fx, fy, fx + w, fy + h}, radius)
-		b.stroke(st.forSprite())
+		b.rectPath(pixelRect{fx, fy, fx + w, fy + h}, radius)
+		b.drawStroke(st.forSprite())
 	}
-	if max(w, h) > spriteSide || !b.stampSprite(&key, x, y, st.color, build) {
-		b.roundRect(d, radius)
-		b.stroke(st)
+	if max(w, h) > maxSpriteSide || !b.drawSprite(&key, x, y, st.color, build) {
+		b.rectPath(d, radius)
+		b.drawStroke(st)
 	}
 }
 
-// forSprite returns the style without its colour, which each stamp of the sprite adds.
+// forSprite returns the style without its colour, which drawMask adds at each use of the sprite.
 func (st strokeStyle) forSprite() strokeStyle {
 	st.color = opaque
 	return st
 }
 
-func (b *builder) circle(c *draw.Cmd) {
-	x, y := b.px(c.Center)
+func (b *builder) drawCircle(c *draw.Cmd) {
+	x, y := b.toPixels(c.Center)
 	r, w := c.Radius*b.scale, c.Width*b.scale
 	reach := r + w/2 + 1
-	if r <= 0 || b.hidden(device{x - reach, y - reach, x + reach, y + reach}) {
+	if r <= 0 || b.cull(pixelRect{x - reach, y - reach, x + reach, y + reach}) {
 		return
 	}
-	stroked := c.Stroke&0xff != 0 && w > 0
+
 	if c.Fill&0xff != 0 {
-		b.disc(x, y, r, premultiply(c.Fill), hides(c) && w >= 1)
+		b.drawDisc(x, y, r, premultiply(c.Fill), strokeCoversEdge(c) && w >= 1)
 	}
-	switch {
-	case !stroked:
-	case w/2 >= r:
-		b.disc(x, y, r+w/2, premultiply(c.Stroke), false)
-	default:
-		b.ring(x, y, r, strokeStyle{color: premultiply(c.Stroke), width: w, dash: c.Dash * b.scale, gap: c.Gap * b.scale, closed: true})
+
+	stroked := c.Stroke&0xff != 0 && w > 0
+	if !stroked {
+		return
+	}
+	if w/2 >= r { // the outline is so wide that it leaves no hole
+		b.drawDisc(x, y, r+w/2, premultiply(c.Stroke), withFringe)
+	} else {
+		b.drawRing(x, y, r, strokeStyle{color: premultiply(c.Stroke), width: w, dash: c.Dash * b.scale, gap: c.Gap * b.scale, closed: true})
 	}
 }
 
-// shifted rounds the centre of a small circle to one of shifts positions within a pixel. The
-// difference is invisible.
-func shifted(v float32) (pixels, rest float32) {
-	return whole(float32(math.Floor(float64(v)*shifts+0.5)) / shifts)
+// splitSubpixel is splitPixel after rounding v to one of subpixelSteps positions within a pixel. The
+// difference is invisible, and a moving circle then needs only a few sprites.
+func splitSubpixel(v float32) (pixels, rest float32) {
+	return splitPixel(float32(math.Floor(float64(v)*subpixelSteps+0.5)) / subpixelSteps)
 }
 
-func (b *builder) disc(x, y, r float32, c color, hidden bool) {
-	px, fx := shifted(x)
-	py, fy := shifted(y)
-	key := spriteKey{kind: circleFill, hidden: hidden, fx: fx, fy: fy, r: r}
+// drawDisc fills a circle. For noFringe, see drawFill.
+func (b *builder) drawDisc(x, y, r float32, c color, noFringe bool) {
+	px, fx := splitSubpixel(x)
+	py, fy := splitSubpixel(y)
+	key := spriteKey{kind: circleFill, noFringe: noFringe, fx: fx, fy: fy, r: r}
 	build := func() {
 		b.circlePath(fx, fy, r)
-		b.fill(opaque, hidden)
+		b.drawFill(opaque, noFringe)
 	}
-	if 2*r > spriteSide || !b.stampSprite(&key, px, py, c, build) {
+	if 2*r > maxSpriteSide || !b.drawSprite(&key, px, py, c, build) {
 		b.circlePath(x, y, r)
-		b.fill(c, hidden)
+		b.drawFill(c, noFringe)
 	}
 }
 
-func (b *builder) ring(x, y, r float32, st strokeStyle) {
-	px, fx := shifted(x)
-	py, fy := shifted(y)
+// drawRing outlines a circle.
+func (b *builder) drawRing(x, y, r float32, st strokeStyle) {
+	px, fx := splitSubpixel(x)
+	py, fy := splitSubpixel(y)
 	key := spriteKey{kind: circleStroke, fx: fx, fy: fy, r: r, stroke: st.width, dash: st.dash, gap: st.gap}
 	build := func() {
 		b.circlePath(fx, fy, r)
-		b.stroke(st.forSprite())
+		b.drawStroke(st.forSprite())
 	}
-	if 2*r+st.width > spriteSide || !b.stampSprite(&key, px, py, st.color, build) {
+	if 2*r+st.width > maxSpriteSide || !b.drawSprite(&key, px, py, st.color, build) {
 		b.circlePath(x, y, r)
-		b.stroke(st)
+		b.drawStroke(st)
 	}
 }
 
-func (b *builder) arc(c *draw.Cmd) {
-	x, y := b.px(c.Center)
+func (b *builder) drawArc(c *draw.Cmd) {
+	x, y := b.toPixels(c.Center)
 	r, w := c.Radius*b.scale, c.Width*b.scale
 	reach := r + w/2 + 1
-	if r <= 0 || w <= 0 || c.To <= c.From || c.Stroke&0xff == 0 || b.hidden(device{x - reach, y - reach, x + reach, y + reach}) {
+	isEmpty := r <= 0 || w <= 0 || c.To <= c.From || c.Stroke&0xff == 0
+	if isEmpty || b.cull(pixelRect{x - reach, y - reach, x + reach, y + reach}) {
 		return
 	}
+
 	s := strokeStyle{color: premultiply(c.Stroke), width: min(w, 2*r), dash: c.Dash * b.scale, gap: c.Gap * b.scale, round: c.Round}
-	if c.To-c.From >= 1 {
+	if c.To-c.From >= 1 { // a full turn
 		s.closed = true
 		b.circlePath(x, y, r)
 	} else {
 		b.arcPath(x, y, r, c.From, c.To)
 	}
-	b.stroke(s)
+	b.drawStroke(s)
 }
 
-func (b *builder) line(c *draw.Cmd, points []draw.Point) {
+func (b *builder) drawLine(c *draw.Cmd, points []draw.Point) {
 	if len(points) < 2 || c.Width <= 0 || c.Stroke&0xff == 0 {
 		return
 	}
 	s := strokeStyle{color: premultiply(c.Stroke), width: c.Width * b.scale, dash: c.Dash * b.scale, gap: c.Gap * b.scale, round: c.Round}
+
+	// Most lines have two points and flat ends, and there are faster ways to draw those.
 	if len(points) == 2 && !c.Round {
 		p, q := points[0], points[1]
 		if p.X == q.X || p.Y == q.Y {
-			b.gridLine(p, q, s)
+			b.drawGridLine(p, q, s)
 			return
 		}
-		if s.dash <= 0 && b.segment(p, q, s) {
+		if s.dash <= 0 && b.drawSegment(p, q, s) {
 			return
 		}
 	}
+
 	s.closed = len(points) > 3 && points[0] == points[len(points)-1]
 	if s.closed {
 		points = points[:len(points)-1]
 	}
 	if b.linePath(points, s) {
-		b.stroke(s)
+		b.drawStroke(s)
 	}
 }
 
-// gridLine strokes a horizontal or vertical line with sharp sides.
-func (b *builder) gridLine(p, q draw.Point, s strokeStyle) {
+// drawGridLine strokes a horizontal or vertical line with sharp sides.
+func (b *builder) drawGridLine(p, q draw.Point, s strokeStyle) {
 	w := max(round(s.width), 1)
-	x0, y0 := b.px(p)
-	x1, y1 := b.px(q)
+	x0, y0 := b.toPixels(p)
+	x1, y1 := b.toPixels(q)
+
+	// Put the sides of the line between two pixels, and also its ends if it has no dashes.
 	if p.X == q.X {
 		x0 = snap(x0, w)
 		x1 = x0
@@ -384,9 +451,10 @@ func (b *builder) gridLine(p, q draw.Point, s strokeStyle) {
 			x0, x1 = round(min(x0, x1)), round(max(x0, x1))
 		}
 	}
-	if b.hidden(device{min(x0, x1) - w, min(y0, y1) - w, max(x0, x1) + w, max(y0, y1) + w}) {
+	if b.cull(pixelRect{min(x0, x1) - w, min(y0, y1) - w, max(x0, x1) + w, max(y0, y1) + w}) {
 		return
 	}
+
 	h := w / 2
 	switch {
 	case s.dash > 0:
@@ -398,30 +466,33 @@ func (b *builder) gridLine(p, q draw.Point, s strokeStyle) {
 		}
 		nx, ny := (y1-y0)/d, -(x1-x0)/d
 		b.path = append(b.path, pathPoint{x: x0, y: y0, nx: nx, ny: ny}, pathPoint{x: x1, y: y1, nx: nx, ny: ny})
-		b.stroke(s)
+		b.drawStroke(s)
 	case x0 == x1:
-		b.quad(device{x0 - h, y0, x0 + h, max(y1, y0+1)}, s.color)
+		b.drawQuad(pixelRect{x0 - h, y0, x0 + h, max(y1, y0+1)}, s.color)
 	default:
-		b.quad(device{x0, y0 - h, max(x1, x0+1), y0 + h}, s.color)
+		b.drawQuad(pixelRect{x0, y0 - h, max(x1, x0+1), y0 + h}, s.color)
 	}
 }
 
-func (b *builder) polygon(c *draw.Cmd, points []draw.Point) {
+func (b *builder) drawPolygon(c *draw.Cmd, points []draw.Point) {
 	if len(points) < 3 || c.Fill&0xff == 0 || !b.polygonPath(points) {
 		return
 	}
-	b.fill(premultiply(c.Fill), false)
+	b.drawFill(premultiply(c.Fill), withFringe)
 }
 
-func (b *builder) text(c *draw.Cmd) {
-	px := c.Size * b.scale
+// drawText draws a line of text, glyph by glyph. A line with letters that the embedded fonts lack is
+// "foreign": the fonts of the system draw it as a whole, if they can.
+func (b *builder) drawText(c *draw.Cmd) {
+	px := c.Size * b.scale // the font size in pixels
 	if c.Text == "" || px < 1 || c.Fill&0xff == 0 {
 		return
 	}
-	x, y := b.px(c.Center)
-	if b.hidden(device{everywhere.x0, y - px, everywhere.x1, y + px}) {
+	x, y := b.toPixels(c.Center)
+	if b.cull(pixelRect{everywhere.x0, y - px, everywhere.x1, y + px}) {
 		return
 	}
+
 	switch c.Align {
 	case draw.Center:
 		x -= face.Of(uint8(c.Font)).Width(c.Text) * px / 2
@@ -432,26 +503,28 @@ func (b *builder) text(c *draw.Cmd) {
 	a := b.atlas
 	g := a.face(c.Font, px)
 	// The baseline is on the pixel grid, half the height of a capital below the middle.
-	base := round(y + g.cap/2)
+	base := round(y + g.capHeight/2)
+
 	if g.face.Foreign(c.Text) {
-		if tiles := a.line(g, c.Text); tiles != nil {
-			b.reach = everywhere
+		if tiles := a.foreignTiles(g, c.Text); tiles != nil {
+			b.commandBounds = everywhere
 			for i := range tiles {
-				b.stamp(&tiles[i], round(x), base, col)
+				b.drawMask(&tiles[i], round(x), base, col)
 			}
 			return
 		}
 	}
-	b.reach.x0 = x - px // no letter extends further to the left than its size
+
+	b.commandBounds.x0 = x - px // no letter extends further to the left than its size
 	for _, r := range c.Text {
-		at := math.Floor(float64(x)*shifts+0.5) / shifts
+		at := math.Floor(float64(x)*subpixelSteps+0.5) / subpixelSteps
 		pixels := math.Floor(at)
-		e := a.glyph(g, r, int((at-pixels)*shifts))
+		e := a.glyph(g, r, int((at-pixels)*subpixelSteps))
 		x += g.face.Advance(r) * px
 		if e.w == 0 {
 			continue
 		}
-		b.stamp(e, float32(pixels), base, col)
+		b.drawMask(e, float32(pixels), base, col)
 	}
-	b.reach.x1 = x + px
+	b.commandBounds.x1 = x + px
 }

@@ -2,103 +2,126 @@ package paint
 
 import "github.com/hajimehoshi/ebiten/v2"
 
-// clipFrom clips the triangles from index i0 on to the clip rectangle. Their vertices begin at v0.
-// It interpolates the texture positions and the colours.
-func (b *builder) clipFrom(v0, i0 int) {
+// A frame is one batch of triangles, so the graphics card cannot clip a single command. This file cuts the
+// triangles themselves, at one side of the clip rectangle after the other (the algorithm of Sutherland and
+// Hodgman).
+
+// clipFrom clips the latest command to the clip rectangle. Its triangles begin at firstIndex, and their
+// vertices at firstVertex.
+func (b *builder) clipFrom(firstVertex, firstIndex int) {
 	d := &b.clip
-	box := device{1e9, 1e9, -1e9, -1e9}
-	for k := v0; k < len(b.v); k++ {
-		x, y := b.v[k].DstX, b.v[k].DstY
-		box = device{min(box.x0, x), min(box.y0, y), max(box.x1, x), max(box.y1, y)}
-	}
-	if box.x0 >= d.x0 && box.y0 >= d.y0 && box.x1 <= d.x1 && box.y1 <= d.y1 {
+	box := b.boundsFrom(firstVertex)
+	allInside := box.x0 >= d.x0 && box.y0 >= d.y0 && box.x1 <= d.x1 && box.y1 <= d.y1
+	if allInside {
 		return
 	}
-	if box.x1 <= d.x0 || box.y1 <= d.y0 || box.x0 >= d.x1 || box.y0 >= d.y1 {
-		b.v, b.i = b.v[:v0], b.i[:i0]
+	allOutside := box.x1 <= d.x0 || box.y1 <= d.y0 || box.x0 >= d.x1 || box.y0 >= d.y1
+	if allOutside {
+		b.vertices, b.indices = b.vertices[:firstVertex], b.indices[:firstIndex]
 		return
 	}
-	b.spare = append(b.spare[:0], b.i[i0:]...)
-	b.i = b.i[:i0]
-	for k := 0; k < len(b.spare); k += 3 {
-		b.clipTriangle(b.spare[k], b.spare[k+1], b.spare[k+2])
+
+	b.scratchIndices = append(b.scratchIndices[:0], b.indices[firstIndex:]...)
+	b.indices = b.indices[:firstIndex]
+	for k := 0; k < len(b.scratchIndices); k += 3 {
+		b.clipTriangle(b.scratchIndices[k], b.scratchIndices[k+1], b.scratchIndices[k+2])
 	}
 }
 
-// outside returns a bit for each side of the clip rectangle that the vertex is beyond.
-func (d *device) outside(v *ebiten.Vertex) (bits int) {
+// The sides of a rectangle.
+const (
+	leftSide = iota
+	rightSide
+	topSide
+	bottomSide
+	sideCount
+)
+
+// outside returns the set of the sides that the vertex is beyond, with the bit 1<<side for each.
+func (d *pixelRect) outside(v *ebiten.Vertex) (bits int) {
 	if v.DstX < d.x0 {
-		bits |= 1
+		bits |= 1 << leftSide
 	}
 	if v.DstX > d.x1 {
-		bits |= 2
+		bits |= 1 << rightSide
 	}
 	if v.DstY < d.y0 {
-		bits |= 4
+		bits |= 1 << topSide
 	}
 	if v.DstY > d.y1 {
-		bits |= 8
+		bits |= 1 << bottomSide
 	}
 	return bits
 }
 
+// clipTriangle appends the part of a triangle that is inside the clip rectangle. p, q and r are the
+// positions of its corners in b.vertices.
 func (b *builder) clipTriangle(p, q, r uint32) {
 	d := &b.clip
-	o, u, w := d.outside(&b.v[p]), d.outside(&b.v[q]), d.outside(&b.v[r])
-	switch {
-	case o|u|w == 0:
-		b.i = append(b.i, p, q, r)
-		return
-	case o&u&w != 0:
+	outsideP := d.outside(&b.vertices[p])
+	outsideQ := d.outside(&b.vertices[q])
+	outsideR := d.outside(&b.vertices[r])
+	crossedSides := outsideP | outsideQ | outsideR
+	if crossedSides == 0 {
+		b.indices = append(b.indices, p, q, r)
 		return
 	}
-	// A triangle cut by four lines has at most seven corners.
+	if outsideP&outsideQ&outsideR != 0 { // all corners are beyond the same side
+		return
+	}
+
+	// Each side turns the n corners of poly into the m corners of next. A triangle cut by four lines has
+	// at most seven corners.
 	var buf [2][8]ebiten.Vertex
-	poly, n := &buf[0], 3
-	poly[0], poly[1], poly[2] = b.v[p], b.v[q], b.v[r]
-	next := &buf[1]
-	for side := range 4 {
-		if (o|u|w)>>side&1 == 0 {
+	buf[0] = [8]ebiten.Vertex{b.vertices[p], b.vertices[q], b.vertices[r]}
+	poly, next := &buf[0], &buf[1]
+	n := 3
+	for side := range sideCount {
+		if crossedSides&(1<<side) == 0 {
 			continue
 		}
 		m := 0
 		for k := range n {
-			a, z := &poly[k], &poly[(k+1)%n]
-			da, dz := d.depth(side, a), d.depth(side, z)
-			if da >= 0 {
-				next[m] = *a
+			from, to := &poly[k], &poly[(k+1)%n]
+			fromDepth, toDepth := d.depth(side, from), d.depth(side, to)
+			if fromDepth >= 0 {
+				next[m] = *from
 				m++
 			}
-			if da >= 0 != (dz >= 0) {
-				next[m] = lerp(a, z, da/(da-dz))
+			if (fromDepth >= 0) != (toDepth >= 0) { // this edge crosses the side
+				next[m] = lerp(from, to, fromDepth/(fromDepth-toDepth))
 				m++
 			}
 		}
-		poly, next, n = next, poly, m
+		poly, next = next, poly
+		n = m
 		if n < 3 {
 			return
 		}
 	}
-	first := uint32(len(b.v))
-	b.v = append(b.v, poly[:n]...)
+
+	// The remaining polygon is convex, so a fan of triangles fills it.
+	first := uint32(len(b.vertices))
+	b.vertices = append(b.vertices, poly[:n]...)
 	for k := uint32(2); k < uint32(n); k++ {
-		b.i = append(b.i, first, first+k-1, first+k)
+		b.indices = append(b.indices, first, first+k-1, first+k)
 	}
 }
 
 // depth returns the distance of a vertex from a side of the rectangle, positive inside.
-func (d *device) depth(side int, v *ebiten.Vertex) float32 {
+func (d *pixelRect) depth(side int, v *ebiten.Vertex) float32 {
 	switch side {
-	case 0:
+	case leftSide:
 		return v.DstX - d.x0
-	case 1:
+	case rightSide:
 		return d.x1 - v.DstX
-	case 2:
+	case topSide:
 		return v.DstY - d.y0
 	}
 	return d.y1 - v.DstY
 }
 
+// lerp returns the vertex at the fraction f of the way from a to z, with its texture position and colour.
 func lerp(a, z *ebiten.Vertex, f float32) ebiten.Vertex {
 	mix := func(x, y float32) float32 { return x + (y-x)*f }
 	return ebiten.Vertex{

@@ -8,9 +8,10 @@ import (
 // tileWidth is the width of the parts of a line, in pixels. A whole line can be wider than the atlas.
 const tileWidth = 254
 
-// line returns the tiles of a line that the embedded fonts cannot draw. It returns nil if the
-// system cannot draw it either, or if the atlas is full.
-func (a *atlas) line(g *glyphs, text string) []glyph {
+// foreignTiles returns the masks of a line that the embedded fonts cannot draw, such as one in Arabic. The
+// fonts of the system draw the line as a whole, and foreignTiles cuts it into tiles and caches them. It
+// returns nil if the system cannot draw the line either, or if the atlas is full.
+func (a *atlas) foreignTiles(g *glyphs, text string) []glyph {
 	if tiles, ok := g.lines[text]; ok {
 		return tiles
 	}
@@ -18,11 +19,12 @@ func (a *atlas) line(g *glyphs, text string) []glyph {
 	if mask == nil {
 		return nil
 	}
+
 	var tiles []glyph
 	for x := mask.Rect.Min.X; x < mask.Rect.Max.X; x += tileWidth {
 		part := mask.SubImage(image.Rect(x, mask.Rect.Min.Y, x+tileWidth, mask.Rect.Max.Y)).(*image.Alpha)
 		tile := a.store(part, x, mask.Rect.Min.Y)
-		if !tile.known {
+		if !tile.stored {
 			return nil
 		}
 		tiles = append(tiles, tile)

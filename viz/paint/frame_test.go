@@ -70,12 +70,12 @@ func crowd(tb testing.TB) *shell.Shell {
 func frames(tb testing.TB) func() {
 	s := crowd(tb)
 	var b builder
-	a := newAtlas(atlasStart, &noTexture{})
+	a := newAtlas(initialAtlasSize, &noTexture{})
 	frame := func() {
 		s.Layout()
-		b.build(s.List(), 1, device{0, 0, screenSize.X, screenSize.Y}, a)
+		b.build(s.List(), 1, pixelRect{0, 0, screenSize.X, screenSize.Y}, a)
 	}
-	for range spriteAfter + 2 { // until all small shapes are cached
+	for range usesBeforeCaching + 2 { // until all small shapes are cached
 		frame()
 	}
 	return frame

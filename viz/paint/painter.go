@@ -1,5 +1,8 @@
-// Package paint paints a draw.List with Ebitengine. It uses one atlas and one batch of triangles,
-// and smooths edges with a fringe of one device pixel.
+// Package paint paints a draw.List with Ebitengine. It converts the whole list to one batch of triangles,
+// which all take their pixels from one texture, the atlas.
+//
+// The graphics card does not smooth edges. So each shape gets a fringe: a band of one device pixel across
+// its edge, in which the colour fades from opaque to transparent.
 package paint
 
 import (
@@ -13,40 +16,41 @@ import (
 // Painter paints lists. It reuses its atlas and its slices from frame to frame. Use it only in
 // Ebitengine's Draw.
 type Painter struct {
-	b     builder
-	atlas *atlas
-	img   *ebiten.Image
-	scale float32
-	opts  ebiten.DrawTrianglesOptions
+	builder builder
+	atlas   *atlas
+	img     *ebiten.Image // the texture of the atlas
+	scale   float32       // the scale for which the atlas was filled
+	opts    ebiten.DrawTrianglesOptions
 }
 
 // NewPainter returns a Painter. Its images are created at the first call of Paint.
 func NewPainter() *Painter {
-	return &Painter{b: newBuilder(), opts: ebiten.DrawTrianglesOptions{ColorScaleMode: ebiten.ColorScaleModePremultipliedAlpha}}
+	return &Painter{builder: newBuilder(), opts: ebiten.DrawTrianglesOptions{ColorScaleMode: ebiten.ColorScaleModePremultipliedAlpha}}
 }
 
 // Paint paints the list onto dst without clearing dst. The list's origin is the top left corner of
 // dst. scale is the number of device pixels per point; a scale that is not positive counts as 1.
 func (p *Painter) Paint(dst *ebiten.Image, l *draw.List, scale float64) {
 	s := float32(scale)
-	if !(s > 0) {
+	if !(s > 0) { // unlike s <= 0, this is true for NaN
 		s = 1
 	}
 	if p.atlas == nil || p.scale != s {
 		p.scale = s
-		p.reset(atlasStart)
+		p.reset(initialAtlasSize)
 	}
+
 	at := dst.Bounds().Min
-	view := device{float32(at.X), float32(at.Y), float32(dst.Bounds().Max.X), float32(dst.Bounds().Max.Y)}
-	p.b.build(l, s, view, p.atlas)
+	view := pixelRect{float32(at.X), float32(at.Y), float32(dst.Bounds().Max.X), float32(dst.Bounds().Max.Y)}
+	p.builder.build(l, s, view, p.atlas)
 	if p.atlas.full {
-		// The atlas is full, because of former sizes or because it is too small. Start again with a
-		// larger one.
-		p.reset(min(2*p.atlas.size, atlasMost, ebiten.MaxImageSize()))
-		p.b.build(l, s, view, p.atlas)
+		// The atlas had no room for some glyphs. It never frees any, so start again with an empty and
+		// larger one. If that is full too, this frame lacks those glyphs.
+		p.reset(min(2*p.atlas.size, maxAtlasSize, ebiten.MaxImageSize()))
+		p.builder.build(l, s, view, p.atlas)
 		p.atlas.full = false
 	}
-	dst.DrawTriangles32(p.b.v, p.b.i, p.img, &p.opts)
+	dst.DrawTriangles32(p.builder.vertices, p.builder.indices, p.img, &p.opts)
 }
 
 // reset creates an empty atlas of the given size.
@@ -58,6 +62,7 @@ func (p *Painter) reset(size int) {
 	p.atlas = newAtlas(size, imageTexture{p.img})
 }
 
+// imageTexture is a texture on the graphics card.
 type imageTexture struct{ img *ebiten.Image }
 
 func (t imageTexture) upload(r image.Rectangle, rgba []byte) {

@@ -127,7 +127,7 @@ func TestScaleMayChangeAndTheAtlasMayOverflow(t *testing.T) {
 	p := NewPainter()
 	paintImage(p, &l, 200, 100, 1)
 	paintImage(p, &l, 200, 100, 2)
-	if p.atlas.size <= atlasStart || p.atlas.full {
+	if p.atlas.size <= initialAtlasSize || p.atlas.full {
 		t.Errorf("the atlas has %d pixels a side (full: %v)", p.atlas.size, p.atlas.full)
 	}
 	img := paintImage(p, &l, 200, 100, math.NaN())
