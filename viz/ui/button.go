@@ -7,6 +7,10 @@ import (
 	"raftarium/viz/text"
 )
 
+// A button shows, from left to right, an optional icon, its label, and an optional key cap (the picture of
+// its keyboard shortcut). If the button is too narrow, the label is shortened, and a very narrow button
+// omits the key cap. In this package, "ink" is the colour of text and icons.
+
 // kind is the emphasis of a button.
 type kind uint8
 
@@ -34,19 +38,21 @@ type Button struct {
 	Kind                         kind
 	Centered                     bool
 	Selected, Disabled           bool
-	// Armed fills the button: its tool is active. That is stronger than Selected.
+	// Armed fills the button with the accent colour, to show that its tool is active, such as the tool that
+	// cuts links. Selected only gives it an outline in that colour.
 	Armed bool
 	// Strong writes the label in bold, on the colour of a panel.
 	Strong bool
 }
 
 const (
-	buttonRadius = 6
-	buttonPad    = 11
-	iconGap      = 6
+	buttonRadius = 6  // of the corners, in points
+	buttonPad    = 11 // between an edge and the label
+	iconSide     = 12 // of an icon beside a text, before scaling
+	iconGap      = 6  // between the label and an icon or a key cap
 )
 
-// colors returns the colours of a button's surface, outline and text.
+// colors returns the colours of a button's surface, outline and text. A colour of 0 is not drawn.
 func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 	t := c.Theme
 	fill = t.Raised
@@ -74,7 +80,9 @@ func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 	if b.Disabled {
 		return 0, t.Down, t.Dim
 	}
-	over := c.Pressed == b.ID || c.Hover == b.ID
+
+	// The button reacts to the pointer, and its text must stay readable on the changed surface.
+	underPointer := c.Pressed == b.ID || c.Hover == b.ID
 	switch {
 	case b.filled():
 		fill = c.primarySurface(b.ID)
@@ -82,13 +90,13 @@ func (b *Button) colors(c *Context) (fill, line, ink draw.Color) {
 		ink = t.OnAccent
 	case fill != 0:
 		fill = c.Surface(b.ID, fill, false)
-	case over:
+	case underPointer:
 		fill = t.Raised
 	}
-	if over && b.Kind == normal && !b.Armed {
+	if underPointer && b.Kind == normal && !b.Armed {
 		line = line.Mix(t.Dim, 0.5)
 	}
-	if over && !b.filled() {
+	if underPointer && !b.filled() {
 		ink = t.Readable(ink, fill)
 	}
 	return fill, line, ink
@@ -104,7 +112,7 @@ func (b *Button) font() draw.Font {
 	return draw.Sans
 }
 
-func (b *Button) iconSize(c *Context) float32 { return c.Size(12) }
+func (b *Button) iconSize(c *Context) float32 { return c.Size(iconSide) }
 
 // ButtonWidth returns the width of a button with room for all of b.
 func (c *Context) ButtonWidth(b Button) float32 {
@@ -140,32 +148,37 @@ func (c *Context) Button(r draw.Rect, b Button) {
 	default:
 		c.List.Rect(r, buttonRadius, fill)
 	}
-	c.buttonLabel(r, b, ink)
-	c.ring(b.ID, r, buttonRadius)
+
+	c.drawButtonLabel(r, b, ink)
+	c.drawFocusRing(b.ID, r, buttonRadius)
 	c.Add(Node{ID: b.ID, Role: RoleButton, Label: cmp.Or(b.Name, b.Label), Value: b.Value, Rect: r,
 		Focusable: !b.Disabled, Disabled: b.Disabled, Selected: b.Selected || b.Armed, Key: b.Key})
 }
 
-// buttonLabel lays out icon, label and key cap.
-func (c *Context) buttonLabel(r draw.Rect, b Button, ink draw.Color) {
+// drawButtonLabel draws the icon, the label and the key cap of a button.
+func (c *Context) drawButtonLabel(r draw.Rect, b Button, ink draw.Color) {
 	y := r.Y + r.H/2
 	size := b.iconSize(c)
 	if b.IconOnly {
 		b.Icon.Draw(c.List, r.Center(), c.Size(14), ink)
 		return
 	}
+
+	// The label gets the room from x to end that the key cap and the icon leave.
 	x, end := r.X+buttonPad, r.X+r.W-buttonPad
-	if b.Key != "" && r.W > 3*buttonPad+c.KeyCapWidth(b.Key)+c.Size(20) {
+	showsKeyCap := b.Key != "" && r.W > 3*buttonPad+c.KeyCapWidth(b.Key)+c.Size(20)
+	if showsKeyCap {
 		end = r.X + r.W - 8
-		edge, dim := c.capColors()
+		edge, dim := c.keyCapColors()
 		if b.filled() && !b.Disabled {
 			edge, dim = ink.Fade(0.45), ink
 		}
-		end -= c.keyCap(draw.Point{X: end, Y: y}, b.Key, edge, dim) + iconGap
+		end -= c.drawKeyCap(draw.Point{X: end, Y: y}, b.Key, edge, dim) + iconGap
 	}
 	if b.Icon != draw.NoIcon {
 		end -= size + iconGap
 	}
+
 	label := text.Truncate(b.font(), c.Size(SizeBody), b.Label, end-x)
 	w := text.Width(b.font(), c.Size(SizeBody), label)
 	if b.Centered {
@@ -176,8 +189,9 @@ func (c *Context) buttonLabel(r draw.Rect, b Button, ink draw.Color) {
 		x += size + iconGap
 	}
 	c.List.Text(draw.Point{X: x, Y: y}, label, b.font(), c.Size(SizeBody), draw.Left, ink)
+
+	// NoIcon draws nothing.
 	switch {
-	case b.Icon == draw.NoIcon:
 	case b.IconEnd:
 		b.Icon.Draw(c.List, draw.Point{X: end + iconGap + size/2, Y: y}, size, ink)
 	case b.IconAfter:
@@ -192,17 +206,17 @@ func (c *Context) KeyCapWidth(key string) float32 {
 
 // KeyCap draws a key cap and returns its width. right is the middle of its right edge.
 func (c *Context) KeyCap(right draw.Point, key string) float32 {
-	edge, ink := c.capColors()
-	return c.keyCap(right, key, edge, ink)
+	edge, ink := c.keyCapColors()
+	return c.drawKeyCap(right, key, edge, ink)
 }
 
-// capColors returns the colours of the outline and the letter of a key cap. The letter is readable
+// keyCapColors returns the colours of the outline and the letter of a key cap. The letter is readable
 // on every surface of a button.
-func (c *Context) capColors() (edge, ink draw.Color) {
+func (c *Context) keyCapColors() (edge, ink draw.Color) {
 	return c.Theme.Dim.Fade(0.4), c.Theme.Dim.Mix(c.Theme.Text, 0.35)
 }
 
-func (c *Context) keyCap(right draw.Point, key string, edge, ink draw.Color) float32 {
+func (c *Context) drawKeyCap(right draw.Point, key string, edge, ink draw.Color) float32 {
 	w, h := c.KeyCapWidth(key), c.Size(18)
 	r := draw.Rect{X: right.X - w, Y: right.Y - h/2, W: w, H: h}
 	c.List.Box(r, 3, 0, edge, 1)

@@ -5,6 +5,10 @@ import (
 	"raftarium/viz/text"
 )
 
+// This file has the widgets that show a value: sliders, switches, tabs and text fields. Each is described
+// by a struct, and drawn by the method of Context with the same name. The caller owns the value and handles
+// the input. Lengths are in points, and those that pass through c.Size grow with the text.
+
 // Slider describes a slider: the label at the left, the track, and the value at the right.
 type Slider struct {
 	ID    string // "slider/loss"
@@ -41,14 +45,20 @@ func (c *Context) Slider(r draw.Rect, s Slider) {
 		valueW = c.Size(56)
 	}
 	y := r.Y + r.H/2
-	ink, filled, knob := t.Text, t.Accent, t.Text
+	ink := t.Text
+	filled := t.Accent
+	knob := t.Text
 	if s.Disabled {
 		ink = t.Dim
 		filled = t.Down
 		knob = t.Down
 	}
+
 	c.Text(draw.Point{X: r.X, Y: y}, s.Label, draw.Sans, SizeBody, draw.Left, labelW-4, t.Dim)
 	c.Text(draw.Point{X: r.X + r.W, Y: y}, s.Value, draw.Sans, SizeBody, draw.Right, valueW, ink)
+
+	// The knob moves from x0 to x1, so that it stays inside the node's rectangle. SliderValue relies on
+	// that.
 	hit := draw.Rect{X: r.X + labelW, Y: r.Y, W: max(r.W-labelW-valueW, 4*knobRadius), H: r.H}
 	x0, x1 := hit.X+knobRadius, hit.X+hit.W-knobRadius
 	x := x0 + (x1-x0)*s.fraction()
@@ -56,6 +66,8 @@ func (c *Context) Slider(r draw.Rect, s Slider) {
 	if x > x0 {
 		c.List.Rect(draw.Rect{X: x0, Y: y - 2, W: x - x0, H: 4}, 2, filled)
 	}
+
+	// The knob, with a halo under the pointer, and with the focus ring.
 	if !s.Disabled && (c.Hover == s.ID || c.Pressed == s.ID) {
 		c.List.Circle(draw.Point{X: x, Y: y}, knobRadius+4, t.Accent.Fade(0.25), 0, 0)
 	}
@@ -63,6 +75,7 @@ func (c *Context) Slider(r draw.Rect, s Slider) {
 	if c.FocusVisible && c.Focus == s.ID {
 		c.List.Circle(draw.Point{X: x, Y: y}, knobRadius+3, 0, t.Accent, 2)
 	}
+
 	c.Add(Node{ID: s.ID, Role: RoleSlider, Label: s.Label, Value: s.Value, Rect: hit,
 		Focusable: !s.Disabled, Disabled: s.Disabled, Min: s.Min, Max: s.Max, Now: s.Now})
 }
@@ -80,7 +93,7 @@ func SliderValue(n *Node, x float32) float64 {
 // Switch describes an on/off switch.
 type Switch struct {
 	ID, Label    string
-	Key          string
+	Key          string // the keyboard shortcut, drawn as a key cap, or ""
 	On, Disabled bool
 }
 
@@ -92,20 +105,24 @@ func (c *Context) Switch(r draw.Rect, s Switch) {
 	w := h * 1.75
 	y := r.Y + r.H/2
 	track := draw.Rect{X: r.X + r.W - w, Y: y - h/2, W: w, H: h}
-	fill, knob, x := t.Raised, t.Dim, track.X+h/2
+
+	fill := t.Raised
+	knob := t.Dim
+	knobX := track.X + h/2
 	edge := t.Dim
 	if s.On {
 		fill = t.Accent
 		edge = t.Accent
 		knob = t.OnAccent
-		x = track.X + w - h/2
+		knobX = track.X + w - h/2
 	}
 	if s.Disabled {
 		fill = t.Panel
 		edge = t.Line
 		knob = t.Down
 	}
-	end := track.X - iconGap
+
+	end := track.X - iconGap // the right end of the room for the label
 	if s.Key != "" {
 		end -= c.KeyCap(draw.Point{X: end, Y: y}, s.Key) + iconGap
 	}
@@ -115,8 +132,9 @@ func (c *Context) Switch(r draw.Rect, s Switch) {
 	}
 	c.Text(draw.Point{X: r.X, Y: y}, s.Label, draw.Sans, SizeBody, draw.Left, max(end-r.X, 1), ink)
 	c.List.Box(track, h/2, c.Surface(s.ID, fill, s.Disabled || s.On), edge, 1)
-	c.List.Circle(draw.Point{X: x, Y: y}, h/2-3.5, knob, 0, 0)
-	c.ring(s.ID, track, h/2)
+	c.List.Circle(draw.Point{X: knobX, Y: y}, h/2-3.5, knob, 0, 0)
+	c.drawFocusRing(s.ID, track, h/2)
+
 	value := "off"
 	if s.On {
 		value = "on"
@@ -128,33 +146,35 @@ func (c *Context) Switch(r draw.Rect, s Switch) {
 // Tab describes one of several views.
 type Tab struct{ ID, Label, Key string }
 
-// Tabs draws tabs from the left of r, adds their nodes and returns their total width. selected is
-// the ID of the active tab. Their hit areas extend above and below the drawn tabs.
+// Tabs draws tabs from the left of r, adds their nodes and returns their total width. selected is the ID of
+// the active tab. For touch, their hit areas extend above and below the drawn tabs.
 func (c *Context) Tabs(r draw.Rect, selected string, tabs ...Tab) float32 {
+	const padding, gap, radius = 12, 4, 5
 	t := c.Theme
 	x := r.X
-	list := len(c.Tree.Nodes)
+	list := len(c.Tree.Nodes) // the index of the next node, whose width is known only at the end
 	c.Add(Node{ID: "tabs", Role: RoleTabList, Label: "Views", Rect: r})
 	for _, tab := range tabs {
-		w := c.Width(draw.Sans, SizeBody, tab.Label) + 2*12
+		w := c.Width(draw.Sans, SizeBody, tab.Label) + 2*padding
 		box := draw.Rect{X: x, Y: r.Y, W: w, H: r.H}
 		ink := t.Dim
 		switch {
 		case tab.ID == selected:
-			c.List.Rect(box, 5, t.Raised)
+			c.List.Rect(box, radius, t.Raised)
 			ink = t.Text
 		case c.Hover == tab.ID:
-			c.List.Rect(box, 5, t.Raised.Fade(0.5))
+			c.List.Rect(box, radius, t.Raised.Fade(0.5))
 			ink = t.Text
 		}
 		c.Text(box.Center(), tab.Label, draw.Sans, SizeBody, draw.Center, 0, ink)
-		c.ring(tab.ID, box, 5)
+		c.drawFocusRing(tab.ID, box, radius)
+
 		if c.Touch && box.H < TouchLeast {
 			box.Y, box.H = box.Y-(TouchLeast-box.H)/2, TouchLeast
 		}
 		c.Add(Node{ID: tab.ID, Role: RoleTab, Label: tab.Label, Rect: box, Focusable: true,
 			Selected: tab.ID == selected, Key: tab.Key})
-		x += w + 4
+		x += w + gap
 	}
 	c.Tree.Nodes[list].Rect.W = x - r.X
 	return x - r.X
@@ -174,6 +194,9 @@ type TextField struct {
 	Extent int
 }
 
+// blinkTicks is the time for which the caret is shown, and then hidden: half a second.
+const blinkTicks = 30
+
 // TextField draws a text field and adds its node. A long text is shifted so that the caret is
 // visible. The caret is drawn only while the field has the focus.
 func (c *Context) TextField(r draw.Rect, f TextField) {
@@ -191,16 +214,20 @@ func (c *Context) TextField(r draw.Rect, f TextField) {
 		edge, width = t.Accent, 2
 	}
 	c.List.Box(r, buttonRadius, t.Background, edge, width)
+
+	// The text begins at x. That is left of the field if the caret would otherwise be beyond its right end.
 	inner := draw.Rect{X: r.X + 9, Y: r.Y + 2, W: max(r.W-18, 1), H: max(r.H-4, 1)}
 	old := c.Clip(draw.Rect{X: inner.X - 1, Y: inner.Y, W: inner.W + 2, H: inner.H})
 	y := r.Y + r.H/2
 	caret := min(max(f.Caret, 0), len(f.Text))
-	before := text.Width(font, size, f.Text[:caret])
-	x := inner.X - max(before-inner.W+2, 0)
+	caretOffset := text.Width(font, size, f.Text[:caret])
+	x := inner.X - max(caretOffset-inner.W+2, 0)
 	ink := t.Text
 	if f.Disabled {
 		ink = t.Dim
 	}
+
+	// The selection is drawn behind the text. anchor is its end without the caret.
 	anchor := min(max(caret+f.Extent, 0), len(f.Text))
 	from, to := min(caret, anchor), max(caret, anchor)
 	if f.Selected {
@@ -210,15 +237,19 @@ func (c *Context) TextField(r draw.Rect, f TextField) {
 		left, right := text.Width(font, size, f.Text[:from]), text.Width(font, size, f.Text[:to])
 		c.List.Rect(draw.Rect{X: x + left - 1, Y: y - size*0.7, W: right - left + 2, H: size * 1.4}, 2, t.Accent.Fade(0.3))
 	}
+
 	if f.Text == "" {
 		c.List.Text(draw.Point{X: inner.X, Y: y}, f.Placeholder, font, size, draw.Left, t.Dim)
 	} else {
 		c.List.Text(draw.Point{X: x, Y: y}, f.Text, font, size, draw.Left, ink)
 	}
-	if focused && !f.Disabled && (c.ReducedMotion || c.Tick/30%2 == 0) {
-		c.List.Rect(draw.Rect{X: x + before, Y: y - size*0.6, W: 1.5, H: size * 1.2}, 0, t.Text)
+
+	blinkIsOn := c.ReducedMotion || c.Tick/blinkTicks%2 == 0
+	if focused && !f.Disabled && blinkIsOn {
+		c.List.Rect(draw.Rect{X: x + caretOffset, Y: y - size*0.6, W: 1.5, H: size * 1.2}, 0, t.Text)
 	}
 	c.Unclip(old)
+
 	value := f.Text
 	if f.Error != "" {
 		value += " (" + f.Error + ")"

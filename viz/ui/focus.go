@@ -6,6 +6,10 @@ import (
 	"raftarium/viz/draw"
 )
 
+// The window has too many nodes to visit each with Tab. So Tab moves from panel to panel in reading order,
+// and the arrow keys move within a panel, to the nearest node in their direction. An open dialog or menu is
+// modal: the focus stays inside it, and there Tab visits every node.
+
 // Dir is the direction in which the keyboard focus moves.
 type Dir uint8
 
@@ -29,24 +33,28 @@ func NextFocus(t *Tree, current string, dir Dir) string {
 	return id
 }
 
-// NextStop returns the next node for Tab, or for Shift+Tab if back is set. Outside dialogs and
-// menus, "" is a separate stop between the last panel and the first.
+// NextStop returns the next node for Tab, or for Shift+Tab if back is set. Unlike [NextFocus], it returns
+// "" (no focus) after the last panel, instead of wrapping around to the first. In a dialog or menu it wraps
+// around.
 func NextStop(t *Tree, current string, back bool) string {
 	dir := FocusNext
 	if back {
 		dir = FocusPrev
 	}
 	id, wraps := nextFocus(t, current, dir)
-	if wraps && modalOf(t) < 0 {
+	if wraps && modalIndex(t) < 0 {
 		return ""
 	}
 	return id
 }
 
-// nextFocus also reports whether Tab passed the end of the tree.
+// nextFocus is NextFocus, and also reports whether Tab wrapped around an end of the reading order.
 func nextFocus(t *Tree, current string, dir Dir) (id string, wraps bool) {
-	s := stops{t: t, modal: modalOf(t), outline: t.outline()}
-	cur, first, last := -1, -1, -1
+	s := focusSearch{t: t, modal: modalIndex(t), outline: t.outline()}
+
+	// Find the positions in s.order of the focused node, and of the first and the last focusable one.
+	cur := -1
+	first, last := -1, -1
 	for at, i := range s.order {
 		if !s.focusable(i) {
 			continue
@@ -59,6 +67,7 @@ func nextFocus(t *Tree, current string, dir Dir) (id string, wraps bool) {
 			cur = at
 		}
 	}
+
 	switch {
 	case first < 0:
 		return "", false
@@ -73,39 +82,47 @@ func nextFocus(t *Tree, current string, dir Dir) (id string, wraps bool) {
 	return t.Nodes[s.arrowFrom(s.order[cur], dir)].ID, false
 }
 
-// modalOf returns the index of the last dialog or menu, or -1.
-func modalOf(t *Tree) int {
+// modalIndex returns the index of the last dialog or menu, or -1.
+func modalIndex(t *Tree) int {
 	for i := len(t.Nodes) - 1; i >= 0; i-- {
-		if r := t.Nodes[i].Role; r == RoleDialog || r == RoleMenu {
+		if t.Nodes[i].Role.isModal() {
 			return i
 		}
 	}
 	return -1
 }
 
-// stops finds the nodes that the keyboard can reach.
-type stops struct {
+// focusSearch finds the nodes that the keyboard can reach. In its methods, an "index" is one in t.Nodes,
+// and a "position" is one in order, the reading order.
+type focusSearch struct {
 	outline
 	t     *Tree
-	modal int
+	modal int // the index of the open dialog or menu, or -1
 }
 
-func (s *stops) focusable(i int) bool {
+// focusable reports whether the node with index i can get the focus now.
+func (s *focusSearch) focusable(i int) bool {
 	n := &s.t.Nodes[i]
-	// The lists of a dialog are separate panels, but belong to the dialog.
-	return n.Focusable && !n.Disabled && !n.Rect.Empty() && (s.modal < 0 || i > s.modal && s.t.Nodes[s.modal].Rect.Contains(n.Rect.Center()))
+	if !n.Focusable || n.Disabled || n.Rect.Empty() {
+		return false
+	}
+	if s.modal < 0 {
+		return true
+	}
+	// Every node that is drawn on the dialog belongs to it, also one in a list that is a panel of its own.
+	return i > s.modal && s.t.Nodes[s.modal].Rect.Contains(n.Rect.Center())
 }
 
 // enter returns the node that gets the focus if it moves to the panel of the node at position at.
 // That is the node that last had the focus there, or else the first. In a dialog it is the node at
 // that position itself.
-func (s *stops) enter(at int) string {
+func (s *focusSearch) enter(at int) string {
 	i := s.order[at]
 	if s.modal >= 0 {
 		return s.t.Nodes[i].ID
 	}
 	panel := s.panel(s.t, i)
-	best, rank := "", -1
+	best, rank := "", -1 // rank is its position in t.recent: a higher one had the focus later
 	for _, j := range s.order {
 		if !s.focusable(j) || s.panel(s.t, j) != panel {
 			continue
@@ -118,37 +135,43 @@ func (s *stops) enter(at int) string {
 	return best
 }
 
-// tabFrom returns the first node after cur that is in another panel. In a dialog or menu, it
-// returns the next node.
-func (s *stops) tabFrom(cur int, dir Dir) (id string, wraps bool) {
+// tabFrom returns the node to which Tab or Shift+Tab moves from the position cur. That is a node of the
+// next panel that has a focusable one, or the next focusable node of a dialog or menu.
+func (s *focusSearch) tabFrom(cur int, dir Dir) (id string, wraps bool) {
 	n := len(s.order)
 	step := 1
 	if dir == FocusPrev {
-		step = n - 1
+		step = n - 1 // one back, modulo n
 	}
 	here := s.panel(s.t, s.order[cur])
 	for at := (cur + step) % n; at != cur; at = (at + step) % n {
-		if i := s.order[at]; s.focusable(i) && (s.modal >= 0 || s.panel(s.t, i) != here) {
-			return s.enter(at), (at < cur) == (dir == FocusNext)
+		i := s.order[at]
+		if s.focusable(i) && (s.modal >= 0 || s.panel(s.t, i) != here) {
+			wraps = (at < cur) == (dir == FocusNext)
+			return s.enter(at), wraps
 		}
 	}
 	return s.t.Nodes[s.order[cur]].ID, true
 }
 
-// arrowFrom returns the nearest node in a direction in the same panel or dialog, or cur if there is
-// none.
-func (s *stops) arrowFrom(cur int, dir Dir) int {
+// arrowFrom returns the index of the node to which an arrow key moves from the index cur. That is the
+// nearest node in its direction in the same panel or dialog, or cur if there is none.
+func (s *focusSearch) arrowFrom(cur int, dir Dir) int {
 	here := s.panel(s.t, cur)
 	from := s.t.Nodes[cur].Rect
 	best, bestCost := cur, float32(0)
 	for i := range s.t.Nodes {
-		if i == cur || !s.focusable(i) || s.modal < 0 && s.panel(s.t, i) != here {
+		if i == cur || !s.focusable(i) {
+			continue
+		}
+		if s.modal < 0 && s.panel(s.t, i) != here {
 			continue
 		}
 		along, across := distance(from, s.t.Nodes[i].Rect, dir)
 		if along <= 0 {
 			continue
 		}
+		// A sideways gap counts three times, so that the focus tends to stay in its row or column.
 		if cost := along + 3*across; best == cur || cost < bestCost {
 			best, bestCost = i, cost
 		}
@@ -174,17 +197,18 @@ func distance(a, b draw.Rect, dir Dir) (along, across float32) {
 	return dx, gapY
 }
 
-// mostRecent is the maximum number of remembered focused nodes.
-const mostRecent = 32
+// maxRecent is the maximum number of remembered focused nodes.
+const maxRecent = 32
 
-// visit records that a node has the focus.
-func (t *Tree) visit(id string) {
-	if id == "" || len(t.recent) > 0 && t.recent[len(t.recent)-1] == id {
+// rememberFocus records that a node has the focus.
+func (t *Tree) rememberFocus(id string) {
+	isLatest := len(t.recent) > 0 && t.recent[len(t.recent)-1] == id
+	if id == "" || isLatest {
 		return
 	}
 	if i := slices.Index(t.recent, id); i >= 0 {
 		t.recent = slices.Delete(t.recent, i, i+1)
-	} else if len(t.recent) == mostRecent {
+	} else if len(t.recent) == maxRecent {
 		t.recent = slices.Delete(t.recent, 0, 1)
 	}
 	t.recent = append(t.recent, id)

@@ -6,6 +6,14 @@ import (
 	"raftarium/viz/draw"
 )
 
+// This file turns the raw state of the mouse and the fingers (Devices) into gestures (Input). A press of
+// the left button or of one finger ends in one of these ways:
+//
+//   - It is a click if it ends without having moved further than clickTolerance.
+//   - It is a drag as soon as it moves further.
+//   - It is a long press if a finger rests for half a second. That opens a menu, as a right click does.
+//   - It is cancelled if a second finger comes down, or if the system interrupts it.
+
 // Input is the input of one tick, independent of the device.
 type Input struct {
 	// Pointer is the position of the mouse or finger. Over is false if there is neither.
@@ -68,8 +76,9 @@ type Finger struct {
 // Devices contains the state of the input devices in one tick and its changes, because a click may
 // begin and end within a tick.
 type Devices struct {
-	Mouse                          draw.Point
-	MouseOver                      bool
+	Mouse     draw.Point
+	MouseOver bool
+	// Left reports whether the left button is held. The others report that a button went down or up in this tick.
 	Left, LeftPressed, LeftRelease bool
 	RightPressed                   bool
 	Fingers                        []Finger
@@ -82,47 +91,57 @@ type Devices struct {
 }
 
 const (
-	slop           = 6  // tolerance for the movement of a click, in points
-	longPressTicks = 30 // half a second
-	doubleTicks    = 24
+	clickTolerance   = 6  // tolerance for the movement of a click, in points
+	longPressTicks   = 30 // half a second
+	doubleClickTicks = 24 // the longest time between the two clicks of a double-click
 )
+
+// noFinger is the value of Tracker.finger if there is no press, or if the mouse makes it.
+const noFinger = 0
 
 // Tracker converts Devices to Input, tick by tick. Its zero value is ready for use.
 type Tracker struct {
-	tick       int
-	down       bool
-	finger     int // its ID + 1, 0 for the mouse
-	start, at  draw.Point
-	began      int
-	moved      bool // moved further than slop
-	spent      bool // a long press or a cancellation has ended the press
-	waitLift   bool // ignore fingers until all are up
-	lastClick  int
-	lastAt     draw.Point
-	hasClicked bool
+	tick int // the number of calls of Step
+
+	// The present or the last press.
+	down        bool       // it has not ended yet
+	finger      int        // the ID of its finger plus 1, or noFinger
+	start, at   draw.Point // its first and its latest position
+	startTick   int
+	moved       bool // it has moved further than clickTolerance, or Hold was called
+	longPressed bool // it has opened a menu, and so can become neither a click nor a drag
+
+	// ignoreFingers is true from a cancelled touch until all fingers are lifted.
+	ignoreFingers bool
+
+	// The click that the next one can make a double-click. The others are valid only if hasClicked is true.
+	hasClicked    bool
+	lastClickTick int
+	lastClickAt   draw.Point
 }
 
 // Step converts the input of one tick. Call it once per tick. The Input shares the slices of d.
 func (t *Tracker) Step(d Devices) Input {
 	t.tick++
-	in := Input{Wheel: straight(d.Wheel), Keys: d.Keys, Runes: d.Runes, Pointer: d.Mouse, Over: d.MouseOver}
+	in := Input{Wheel: alongOneAxis(d.Wheel), Keys: d.Keys, Runes: d.Runes, Pointer: d.Mouse, Over: d.MouseOver}
 	if d.Interrupted {
 		t.interrupt(d.Fingers, &in)
 		in.Menu = d.RightPressed
 		return in
 	}
-	if len(d.Fingers) > 0 || t.finger != 0 || t.waitLift {
-		t.touch(d.Fingers, &in)
+
+	if len(d.Fingers) > 0 || t.finger != noFinger || t.ignoreFingers {
+		t.stepFingers(d.Fingers, &in)
 	} else {
-		t.mouse(d, &in)
+		t.stepMouse(d, &in)
 	}
 	return in
 }
 
-func (t *Tracker) mouse(d Devices, in *Input) {
+func (t *Tracker) stepMouse(d Devices, in *Input) {
 	in.Menu = d.RightPressed
 	if d.LeftPressed && !t.down {
-		t.press(d.Mouse, 0, in)
+		t.press(d.Mouse, noFinger, in)
 	}
 	if !t.down {
 		return
@@ -133,45 +152,49 @@ func (t *Tracker) mouse(d Devices, in *Input) {
 	}
 }
 
-func (t *Tracker) touch(fs []Finger, in *Input) {
+func (t *Tracker) stepFingers(fs []Finger, in *Input) {
 	in.Touch = true
 	in.Pointer, in.Over = t.at, t.down
 	if len(fs) == 0 {
-		t.waitLift = false
+		t.ignoreFingers = false
 		if t.down {
 			t.release(in)
 		}
-		t.finger = 0
+		t.finger = noFinger
 		return
 	}
-	if len(fs) > 1 && !t.waitLift {
-		t.waitLift = true
+
+	if len(fs) > 1 && !t.ignoreFingers {
+		t.ignoreFingers = true
 		t.cancel(in)
 	}
-	if t.waitLift {
+	if t.ignoreFingers {
 		return
 	}
+
 	f := fs[0]
 	if !t.down {
 		t.press(f.At, f.ID+1, in)
 	}
 	t.move(f.At, in)
 	in.Over = true
-	if !t.moved && !t.spent && t.tick-t.began >= longPressTicks {
-		t.spent, in.Menu = true, true
+	resting := !t.moved && !t.longPressed
+	if resting && t.tick-t.startTick >= longPressTicks {
+		t.longPressed = true
+		in.Menu = true
 	}
 	if f.End {
 		t.release(in)
-		t.finger = 0
+		t.finger = noFinger
 	}
 }
 
 // interrupt ends a press, and ignores the fingers that are still down.
 func (t *Tracker) interrupt(fs []Finger, in *Input) {
-	in.Touch = t.finger != 0 || len(fs) > 0
+	in.Touch = t.finger != noFinger || len(fs) > 0
 	t.cancel(in)
-	t.finger = 0
-	t.waitLift = slices.ContainsFunc(fs, func(f Finger) bool { return !f.End })
+	t.finger = noFinger
+	t.ignoreFingers = slices.ContainsFunc(fs, func(f Finger) bool { return !f.End })
 }
 
 // cancel ends a press without an effect.
@@ -181,20 +204,23 @@ func (t *Tracker) cancel(in *Input) {
 		in.Pointer = t.at
 		in.Start = t.start
 		in.Dragging = t.moved
-		t.down, t.finger = false, 0
+		t.down = false
+		t.finger = noFinger
 	}
 }
 
+// press begins a press at p. finger is the new value of t.finger.
 func (t *Tracker) press(p draw.Point, finger int, in *Input) {
 	t.down = true
 	t.finger = finger
 	t.start = p
 	t.at = p
-	t.began = t.tick
-	t.moved, t.spent = false, false
+	t.startTick = t.tick
+	t.moved, t.longPressed = false, false
 	in.Pressed = true
 }
 
+// move continues the press at p.
 func (t *Tracker) move(p draw.Point, in *Input) {
 	t.at = p
 	if !near(p, t.start) {
@@ -203,39 +229,43 @@ func (t *Tracker) move(p draw.Point, in *Input) {
 	in.Pointer = p
 	in.Start = t.start
 	in.Down = true
-	in.Dragging = t.moved && !t.spent
+	in.Dragging = t.moved && !t.longPressed
 }
 
+// release ends the press, and decides whether it is a click or a double-click.
 func (t *Tracker) release(in *Input) {
 	t.down = false
 	in.Pointer, in.Start = t.at, t.start
 	in.Down, in.Released = false, true
-	in.Dragging = t.moved && !t.spent
-	if t.moved || t.spent {
+	in.Dragging = t.moved && !t.longPressed
+	if t.moved || t.longPressed {
 		return
 	}
+
 	in.Click = true
-	if t.hasClicked && t.tick-t.lastClick <= doubleTicks && near(t.at, t.lastAt) {
-		in.Double, t.hasClicked = true, false
+	if t.hasClicked && t.tick-t.lastClickTick <= doubleClickTicks && near(t.at, t.lastClickAt) {
+		in.Double = true
+		t.hasClicked = false // a third click begins anew
 		return
 	}
 	t.hasClicked = true
-	t.lastClick = t.tick
-	t.lastAt = t.at
+	t.lastClickTick = t.tick
+	t.lastClickAt = t.at
 }
 
-// straight keeps only the larger component of a turn of the wheel, because fingers on a touchpad
+// alongOneAxis keeps only the larger component of a turn of the wheel, because fingers on a touchpad
 // never move exactly along one axis.
-func straight(w draw.Point) draw.Point {
+func alongOneAxis(w draw.Point) draw.Point {
 	if w.X*w.X > w.Y*w.Y {
 		return draw.Point{X: w.X}
 	}
 	return draw.Point{Y: w.Y}
 }
 
+// near reports whether two positions are close enough to count as one.
 func near(a, b draw.Point) bool {
 	dx, dy := a.X-b.X, a.Y-b.Y
-	return dx*dx+dy*dy <= slop*slop
+	return dx*dx+dy*dy <= clickTolerance*clickTolerance
 }
 
 // Hold makes the press in progress a drag, even before it moves. A finger that rests on a slider

@@ -4,6 +4,10 @@ import (
 	"strconv"
 )
 
+// A screen reader cannot read a canvas. So the page keeps the mirror: invisible HTML elements, one for each
+// node, over the places where the nodes are drawn (web/page/mirror.js). This file prepares the nodes for
+// it.
+
 // MirrorNode is a node in the format of the page and the state file, for screen readers and tests.
 type MirrorNode struct {
 	ID        string     `json:"id"`
@@ -36,20 +40,22 @@ func (t *Tree) Mirror(scale float32, key func(*Node) string) []MirrorNode {
 		n := &t.Nodes[i]
 		m := MirrorNode{
 			ID: n.ID, Role: n.Role, Label: n.Label, Value: n.Value,
-			Rect:      [4]float32{pixel(n.Rect.X, scale), pixel(n.Rect.Y, scale), pixel(n.Rect.W, scale), pixel(n.Rect.H, scale)},
+			Rect:      [4]float32{wholePixels(n.Rect.X, scale), wholePixels(n.Rect.Y, scale), wholePixels(n.Rect.W, scale), wholePixels(n.Rect.H, scale)},
 			Focusable: n.Focusable, Disabled: n.Disabled, Selected: n.Selected, Min: n.Min, Max: n.Max, Now: n.Now, Key: key(n),
 		}
 		parent := o.parent[i]
 		if parent >= 0 {
 			m.In = t.Nodes[parent].ID
 		}
+
+		// Adapt the node to the rules of ARIA.
 		switch {
 		case n.Fold:
 			m.Expanded = strconv.FormatBool(n.Selected)
 		case n.Role == RoleHeading && parent >= 0 && t.Nodes[parent].Role == RoleMenu:
 			m.Role = RoleText // a menu may contain only items
 		case n.Role == RoleHeading:
-			m.Level = 3
+			m.Level = 3 // a section, below the heading of its panel
 			if i+1 < len(t.Nodes) && t.Nodes[i+1].Fold {
 				m.Label = "" // the button in it has the label
 			}
@@ -57,11 +63,15 @@ func (t *Tree) Mirror(scale float32, key func(*Node) string) []MirrorNode {
 			m.Role = roleCell
 		}
 		out = append(out, m)
-		if (n.Role == RoleGroup || n.Role == RoleDialog) && parent < 0 && n.Label != "" {
+
+		// Users of screen readers jump from heading to heading, so each panel gets one.
+		isPanel := parent < 0 && (n.Role == RoleGroup || n.Role == RoleDialog)
+		if isPanel && n.Label != "" {
 			out = append(out, MirrorNode{ID: n.ID + "/heading", Role: RoleHeading, Label: n.Label, Rect: m.Rect, In: n.ID, Level: 2})
 		}
 	}
 	return out
 }
 
-func pixel(x, scale float32) float32 { return float32(int(x*scale + 0.5)) }
+// wholePixels converts points to device pixels, and rounds them.
+func wholePixels(x, scale float32) float32 { return float32(int(x*scale + 0.5)) }

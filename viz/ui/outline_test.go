@@ -73,7 +73,7 @@ func TestTabReturnsToTheControlThatItLeft(t *testing.T) {
 	step := func(back bool, want string) {
 		t.Helper()
 		at = NextStop(tree, at, back)
-		tree.visit(at)
+		tree.rememberFocus(at)
 		if at != want {
 			t.Fatalf("the focus is on %q, want %q", at, want)
 		}
@@ -83,7 +83,7 @@ func TestTabReturnsToTheControlThatItLeft(t *testing.T) {
 	}
 	at = NextFocus(tree, at, FocusDown)
 	at = NextFocus(tree, at, FocusDown)
-	tree.visit(at)
+	tree.rememberFocus(at)
 	step(false, "button/rewind")
 	step(true, "button/heal")
 	step(false, "button/rewind")
@@ -92,7 +92,7 @@ func TestTabReturnsToTheControlThatItLeft(t *testing.T) {
 	for _, want := range []string{"button/help", "button/heal", "cell/1/1", "server/1", "tab/a", ""} {
 		step(true, want)
 	}
-	tree.visit("tab/b")
+	tree.rememberFocus("tab/b")
 	step(false, "tab/a")
 }
 

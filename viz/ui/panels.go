@@ -7,12 +7,17 @@ import (
 	"raftarium/viz/text"
 )
 
+// This file has the parts of a panel that mostly show something: its background, headings, badges and
+// labels.
+
 // capitals contains the letters of Heading as substrings, so that Heading does not allocate.
 const capitals = "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 
 // Heading draws the heading of a panel or section in spaced capitals and adds its node. p.Y is the
 // middle of the text. Heading returns its width.
 func (c *Context) Heading(p draw.Point, label string) float32 {
+	// A draw.List has no letter spacing, so each letter is a text of its own.
+	const spacing = 0.09 // as a share of the font size
 	size := c.Size(SizeSmall)
 	x := p.X
 	for rest := label; rest != ""; {
@@ -23,8 +28,9 @@ func (c *Context) Heading(p draw.Point, label string) float32 {
 			s = capitals[r-'a' : r-'a'+1]
 		}
 		c.List.Text(draw.Point{X: x, Y: p.Y}, s, draw.SansBold, size, draw.Left, c.Theme.Dim)
-		x += text.Width(draw.SansBold, size, s) + size*0.09
+		x += text.Width(draw.SansBold, size, s) + size*spacing
 	}
+
 	c.Add(Node{Role: RoleHeading, ID: "heading/" + label, Label: label,
 		Rect: draw.Rect{X: p.X, Y: p.Y - size*0.7, W: x - p.X, H: size * 1.4}})
 	return x - p.X
@@ -38,7 +44,7 @@ func (c *Context) FoldHeading(r draw.Rect, p draw.Point, b Button) {
 	}
 	w := c.Heading(p, b.Label)
 	b.Icon.Draw(c.List, draw.Point{X: p.X + w + c.Size(9), Y: p.Y}, c.Size(10), c.Theme.Dim)
-	c.ring(b.ID, r, buttonRadius)
+	c.drawFocusRing(b.ID, r, buttonRadius)
 	c.Add(Node{ID: b.ID, Role: RoleButton, Label: b.Label, Value: b.Value, Rect: r, Focusable: true, Selected: b.Selected, Fold: true})
 }
 
@@ -60,11 +66,14 @@ type Badge struct {
 	Key    string
 }
 
+// badgePad is the distance between the left or right edge of a badge and its contents, in points.
+const badgePad = 11
+
 // BadgeWidth returns the width of a badge.
 func (c *Context) BadgeWidth(b Badge) float32 {
-	w := c.Width(draw.Sans, SizeBody, b.Label) + 2*11
+	w := c.Width(draw.Sans, SizeBody, b.Label) + 2*badgePad
 	if b.Icon != draw.NoIcon {
-		w += c.Size(12) + iconGap
+		w += c.Size(iconSide) + iconGap
 	}
 	return w
 }
@@ -80,25 +89,27 @@ func (c *Context) Badge(r draw.Rect, b Badge) {
 		fill = c.Surface(b.ID, fill, false)
 	}
 	c.List.Box(r, buttonRadius, fill, col, 1)
+
 	col = c.Theme.Readable(col, fill)
 	y := r.Y + r.H/2
-	x, end := r.X+11, r.X+r.W-11
+	x, end := r.X+badgePad, r.X+r.W-badgePad
 	if b.Icon != draw.NoIcon {
-		s := c.Size(12)
+		s := c.Size(iconSide)
 		b.Icon.Draw(c.List, draw.Point{X: x + s/2, Y: y}, s, col)
 		x += s + iconGap
 	}
 	c.Text(draw.Point{X: x, Y: y}, b.Label, draw.Sans, SizeBody, draw.Left, max(end-x, 1), col)
+
 	role := RoleStatus
 	if b.Button {
 		role = RoleButton
-		c.ring(b.ID, r, buttonRadius)
+		c.drawFocusRing(b.ID, r, buttonRadius)
 	}
 	c.Add(Node{ID: b.ID, Role: role, Label: b.Label, Value: b.Value, Rect: r, Focusable: b.Button, Key: b.Key})
 }
 
-// Label draws a text and adds its node. The role is RoleStatus if live is set. Label returns the
-// text's rectangle.
+// Label draws a text, adds its node, and returns its rectangle. If live is set, the node has RoleStatus, so
+// that a screen reader announces each change of the text.
 func (c *Context) Label(p draw.Point, id, s string, f draw.Font, size float32, a draw.Align, col draw.Color, live bool) draw.Rect {
 	w, h := c.Width(f, size, s), c.Size(size)*1.4
 	r := draw.Rect{X: p.X, Y: p.Y - h/2, W: w, H: h}

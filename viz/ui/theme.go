@@ -8,8 +8,11 @@ import (
 // Theme is a palette. Hues mark terms. Red is only for violations and cut links, and grey is for
 // crashed servers.
 type Theme struct {
-	Name                                   string // "dark" or "light"
-	Background, Panel, Raised, Line        draw.Color
+	Name string // "dark" or "light"
+	// Background is the colour of the window, Panel that of a panel on it, and Raised that of a button on a
+	// panel. Line is for borders.
+	Background, Panel, Raised, Line draw.Color
+	// Dim is for secondary text, and Accent for the selection, the focus and the recommended action.
 	Text, Dim, Accent, OK, Danger, Warning draw.Color
 	// OnAccent is the colour of text on Accent. OnTerm is the colour of text on the colour of a
 	// term.
@@ -55,7 +58,7 @@ func (t *Theme) Term(term raft.Term) draw.Color {
 	if t.OneTermColor {
 		return termColors[0]
 	}
-	const yellow = 4
+	const yellow = 4 // its index in termColors
 	i := (term - 1) % 8
 	if i == yellow && t.Background == Light.Background {
 		return darkYellow

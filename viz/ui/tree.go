@@ -17,7 +17,7 @@ const (
 	RoleMenu     Role = "menu"
 	RoleMenuItem Role = "menuitem"
 	RoleTextBox  Role = "textbox"
-	RoleImage    Role = "img"    // a thing on the stage: a server, a client, a message, a log cell
+	RoleImage    Role = "img"    // a drawn object: a server, a client, a message, a log cell
 	RoleGroup    Role = "group"  // a panel
 	RoleText     Role = "text"   // a text
 	RoleStatus   Role = "status" // a text that a screen reader announces when it changes
@@ -35,8 +35,8 @@ const (
 	roleCell         Role = "cell" // an image in a row, only in the mirror
 )
 
-// solid reports whether the pointer can hit nodes with this role.
-func (r Role) solid() bool {
+// takesPointer reports whether the pointer can hit nodes with this role.
+func (r Role) takesPointer() bool {
 	switch r {
 	case RoleGroup, RoleText, RoleHeading, RoleTabList, RoleTable, RoleRow, RoleRowHeader, RoleColumnHeader:
 		return false
@@ -44,15 +44,18 @@ func (r Role) solid() bool {
 	return true
 }
 
-// holds reports whether nodes with this role contain the later nodes that are inside their
-// rectangle.
-func (r Role) holds() bool {
+// isContainer reports whether a node with this role is the parent of the later nodes whose middle is inside
+// its rectangle: see Tree.parentOf.
+func (r Role) isContainer() bool {
 	switch r {
 	case RoleGroup, RoleDialog, RoleMenu, RoleTabList, RoleTable, RoleRow:
 		return true
 	}
 	return false
 }
+
+// isModal reports whether a node with this role keeps the keyboard focus inside itself.
+func (r Role) isModal() bool { return r == RoleDialog || r == RoleMenu }
 
 // Node is an element of the interface.
 type Node struct {
@@ -76,8 +79,8 @@ type Node struct {
 	Key string
 }
 
-// Tree contains the nodes on the screen in drawing order: later nodes are on top. The reading order
-// depends on the positions of the panels.
+// Tree contains the nodes on the screen in drawing order: later nodes are on top. It is a flat list. The
+// nesting and the reading order follow from the roles and the rectangles: see outline.go.
 type Tree struct {
 	Nodes []Node
 	// recent contains the IDs of the nodes that had the keyboard focus, the latest last. Tab
@@ -100,7 +103,7 @@ func (t *Tree) Add(n Node) *Node {
 func (t *Tree) At(p draw.Point) *Node {
 	for i := len(t.Nodes) - 1; i >= 0; i-- {
 		n := &t.Nodes[i]
-		if n.Role.solid() && n.Rect.Contains(p) {
+		if n.Role.takesPointer() && n.Rect.Contains(p) {
 			return n
 		}
 	}
