@@ -8,6 +8,9 @@ import (
 	"golang.org/x/image/math/fixed"
 )
 
+// This file wraps the parser of TrueType fonts. A font measures in its own whole units, of which unitsPerEm
+// make the font size. The embedded fonts are valid, so after parsing, an error only gives an empty result.
+
 // A Glyph is the number of an outline in a font. 0 is the box for missing glyphs.
 type Glyph = sfnt.GlyphIndex
 
@@ -17,7 +20,7 @@ type outlines struct {
 	em                 fixed.Int26_6 // the size at which results are in the font's own units
 	unitsPerEm         int32
 	ascent, descent    int32 // both positive
-	capHeight, xHeight int32
+	capHeight, xHeight int32 // the heights of a capital letter and of the letter x
 }
 
 func parse(file []byte) (*outlines, error) {
@@ -63,8 +66,8 @@ func (o *outlines) segments(buf *sfnt.Buffer, g Glyph) sfnt.Segments {
 	return s
 }
 
-// args returns the number of points in a segment.
-func args(op sfnt.SegmentOp) int {
+// pointCount returns the number of points in a segment.
+func pointCount(op sfnt.SegmentOp) int {
 	switch op {
 	case sfnt.SegmentOpQuadTo:
 		return 2

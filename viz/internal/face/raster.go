@@ -10,6 +10,11 @@ import (
 	"golang.org/x/image/vector"
 )
 
+// This file turns the outline of a glyph into a mask, which says how much of each pixel the glyph covers.
+// Small text is blurred if the flat tops and bottoms of its letters lie inside pixels. So the outline is
+// first stretched vertically, until the baseline, the top of the small letters and the top of the capitals
+// lie between pixels. That is a simple form of hinting.
+
 // Rasterizer converts glyphs to coverage masks. It reuses its memory and is not safe for concurrent
 // use. Its zero value is ready for use.
 type Rasterizer struct {
@@ -37,13 +42,16 @@ func (z *Rasterizer) Mask(m *Face, px float32, g Glyph, shift float32) (mask *im
 	if len(segments) == 0 {
 		return &z.mask, 0, 0
 	}
+
+	// The mask is just large enough for all points of the outline.
 	fit := newFitter(m, px)
 	minX, minY := float32(math.Inf(1)), float32(math.Inf(1))
 	maxX, maxY := float32(math.Inf(-1)), float32(math.Inf(-1))
 	for i := range segments {
-		for _, p := range segments[i].Args[:args(segments[i].Op)] {
+		for _, p := range segments[i].Args[:pointCount(segments[i].Op)] {
 			x, y := fit.x(p)+shift, fit.y(p)
-			minX, maxX, minY, maxY = min(minX, x), max(maxX, x), min(minY, y), max(maxY, y)
+			minX, maxX = min(minX, x), max(maxX, x)
+			minY, maxY = min(minY, y), max(maxY, y)
 		}
 	}
 	left, top = int(math.Floor(float64(minX))), int(math.Floor(float64(minY)))
@@ -51,6 +59,7 @@ func (z *Rasterizer) Mask(m *Face, px float32, g Glyph, shift float32) (mask *im
 	if w <= 0 || h <= 0 {
 		return &z.mask, 0, 0
 	}
+
 	z.r.Reset(w, h)
 	z.r.DrawOp = draw.Src
 	z.trace(segments, &fit, shift-float32(left), -float32(top))
@@ -68,7 +77,7 @@ func (z *Rasterizer) Mask(m *Face, px float32, g Glyph, shift float32) (mask *im
 func (z *Rasterizer) trace(segments sfnt.Segments, fit *fitter, dx, dy float32) {
 	for i := range segments {
 		var x, y [3]float32
-		for k, p := range segments[i].Args[:args(segments[i].Op)] {
+		for k, p := range segments[i].Args[:pointCount(segments[i].Op)] {
 			x[k], y[k] = fit.x(p)+dx, fit.y(p)+dy
 		}
 		switch segments[i].Op {
@@ -88,33 +97,41 @@ func (z *Rasterizer) trace(segments sfnt.Segments, fit *fitter, dx, dy float32) 
 	z.r.ClosePath()
 }
 
-// fitter converts the font's units to pixels, with y downwards. It scales heights piecewise between
-// the lines that must be at whole pixels.
+// fitter converts the font's units to pixels, with y downwards. It interpolates a height between the
+// two knots around it.
 type fitter struct {
-	scale float32
-	knots [8]struct{ from, to float32 }
+	scale float32 // pixels per unit of the font
+	knots [8]knot // from the lowest to the highest
 }
+
+// knot maps a height above the baseline, in the font's units, to one in pixels.
+type knot struct{ from, to float32 }
+
+// maxFittedSize is the font size, in pixels, above which text keeps its original shape.
+const maxFittedSize = 48
 
 func newFitter(m *Face, px float32) fitter {
 	em := float32(m.font.unitsPerEm)
-	s := px / em
+	scale := px / em
 	over := em * overshoot / 1000
-	xh, cp := float32(m.font.xHeight), float32(m.font.capHeight)
+	xHeight, capHeight := float32(m.font.xHeight), float32(m.font.capHeight)
 	round := func(v float32) float32 { return float32(math.Round(float64(v))) }
-	fx, fc := max(round(xh*s), 1), max(round(cp*s), 1)
-	f := fitter{scale: s}
-	f.knots[0].from, f.knots[0].to = -em, -em*s
-	f.knots[1].from, f.knots[1].to = -3*over, -3*over*s
-	f.knots[2].from, f.knots[2].to = -over, 0
-	f.knots[3].from, f.knots[3].to = 0, 0
-	f.knots[4].from, f.knots[4].to = xh, fx
-	f.knots[5].from, f.knots[5].to = xh+over, fx
-	f.knots[6].from, f.knots[6].to = cp, fc
-	f.knots[7].from, f.knots[7].to = cp+over, fc
-	if px > 48 {
-		// Large text keeps its original shape.
+	xPixels, capPixels := max(round(xHeight*scale), 1), max(round(capHeight*scale), 1)
+
+	// A line and its overshoot get the same height, so that round letters end where flat ones do.
+	f := fitter{scale: scale, knots: [...]knot{
+		{from: -em, to: -em * scale}, // descenders keep their shape
+		{from: -3 * over, to: -3 * over * scale},
+		{from: -over, to: 0},
+		{from: 0, to: 0}, // the baseline
+		{from: xHeight, to: xPixels},
+		{from: xHeight + over, to: xPixels},
+		{from: capHeight, to: capPixels},
+		{from: capHeight + over, to: capPixels},
+	}}
+	if px > maxFittedSize {
 		for i := range f.knots {
-			f.knots[i].to = f.knots[i].from * s
+			f.knots[i].to = f.knots[i].from * scale
 		}
 	}
 	return f
@@ -123,7 +140,7 @@ func newFitter(m *Face, px float32) fitter {
 func (f *fitter) x(p fixed.Point26_6) float32 { return float32(p.X) * f.scale }
 
 func (f *fitter) y(p fixed.Point26_6) float32 {
-	y := -float32(p.Y)
+	y := -float32(p.Y) // the knots count upwards
 	last := f.knots[len(f.knots)-1]
 	if y >= last.from {
 		return -(last.to + (y-last.from)*f.scale)

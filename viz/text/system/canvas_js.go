@@ -8,8 +8,11 @@ import (
 	"raftarium/viz/internal/face"
 )
 
+// In a browser, the 2D context of a hidden canvas measures and draws the lines, with all the fonts of the
+// browser. The methods Width and Draw implement face.System.
+
 // fonts sets lines on a canvas that is not part of the page.
-type fonts struct{ canvas, pen js.Value }
+type fonts struct{ canvas, pen js.Value } // pen is the 2D context of the canvas
 
 // measureSize is the font size for measuring, in pixels. It is large, because some browsers round
 // the advances to pixels.
@@ -48,11 +51,12 @@ func (f *fonts) Draw(dst *image.Alpha, line string, bold bool, px float32) {
 	w, h := dst.Rect.Dx(), dst.Rect.Dy()
 	f.canvas.Set("width", w) // also clears the canvas and the pen
 	f.canvas.Set("height", h)
+	// Draw at measureSize and scale the result, so that the line has exactly the width that Width reported.
 	f.pen.Call("setTransform", px/measureSize, 0, 0, px/measureSize, -dst.Rect.Min.X, -dst.Rect.Min.Y)
 	f.pen.Call("fillText", f.choose(line, bold), 0, 0)
 	rgba := make([]byte, 4*w*h)
 	js.CopyBytesToGo(rgba, f.pen.Call("getImageData", 0, 0, w, h).Get("data"))
 	for i := range dst.Pix {
-		dst.Pix[i] = rgba[4*i+3]
+		dst.Pix[i] = rgba[4*i+3] // the alpha
 	}
 }

@@ -25,19 +25,24 @@ import (
 	"raftarium/viz/internal/face"
 )
 
+// Outside a browser, the library go-text/typesetting sets the lines. It splits a line into runs, finds an
+// installed font for each, and "shapes" it: it chooses the glyphs and their positions, which depend on the
+// neighbouring letters. The methods Width and Draw implement face.System.
+
 // fonts sets lines with the embedded fonts and the installed ones.
 type fonts struct {
-	all       *fontscan.FontMap
+	all       *fontscan.FontMap // nil until the first line
 	segmenter shaping.Segmenter
 	shaper    shaping.HarfbuzzShaper
 }
 
-// em is the size at which lines are shaped.
+// em is the font size at which lines are shaped: 256 pixels. The results are scaled from there.
 const em fixed.Int26_6 = 256 << 6
 
 // family is the name of the embedded fonts in a FontMap.
 const family = "embedded"
 
+// embedded returns a font map with only the embedded fonts.
 func embedded() *fontscan.FontMap {
 	all := fontscan.NewFontMap(log.New(io.Discard, "", 0))
 	for name, file := range map[string][]byte{"regular": goregular.TTF, "bold": gobold.TTF} {
@@ -51,6 +56,7 @@ func embedded() *fontscan.FontMap {
 // open finds the installed fonts. If that fails, Width reports the missing letters.
 func (f *fonts) open() {
 	f.all = embedded()
+	// The library keeps an index of the fonts in a folder. Without a cache, a temporary folder serves.
 	cache, err := os.UserCacheDir()
 	if cache = filepath.Join(cache, "raftarium"); err != nil || os.MkdirAll(cache, 0o755) != nil {
 		if cache, err = os.MkdirTemp("", "raftarium-fonts"); err != nil {
@@ -64,7 +70,7 @@ func (f *fonts) open() {
 // run is a part of a line with one font, one script and one level of the bidirectional algorithm.
 type run struct {
 	shaping.Output
-	level int
+	level int // even from left to right, odd from right to left; a higher level is nested in a lower one
 }
 
 // shape returns the runs of a line from left to right.
@@ -77,21 +83,26 @@ func (f *fonts) shape(line string, bold bool) []run {
 		query.Aspect.Weight = font.WeightBold
 	}
 	f.all.SetQuery(query)
+
 	text := []rune(line)
 	in, base := shaping.Input{Text: text, RunEnd: len(text), Size: em}, bidi.LeftToRight
 	if face.RightToLeft(line) {
 		in.Direction, base = di.DirectionRTL, bidi.RightToLeft
 	}
-	levels, spans := make([]int, len(text)+1), new(bidi.Paragraph).Segment(text, base)
+	levels := make([]int, len(text)+1) // of each rune
+	spans := new(bidi.Paragraph).Segment(text, base)
 	for i := range spans.NumRuns() {
-		for span, k := spans.Run(i), 0; span.Start+k < span.End; k++ {
-			levels[span.Start+k] = int(span.Level)
+		span := spans.Run(i)
+		for k := span.Start; k < span.End; k++ {
+			levels[k] = int(span.Level)
 		}
 	}
+
 	var runs []run
 	for _, part := range f.segmenter.Split(in, f.all) {
 		runs = append(runs, run{f.shaper.Shape(part), levels[part.RunStart]})
 	}
+
 	// Rule L2 of Unicode's annex 9: from the highest level down, reverse each sequence at or above it.
 	for level := slices.Max(levels); level > 0; level-- {
 		for i := 0; i < len(runs); i++ {
@@ -105,8 +116,8 @@ func (f *fonts) shape(line string, bold bool) []run {
 	return runs
 }
 
-// Width is ok if the fonts have at least half of the foreign letters, so that a rare symbol does not
-// turn a whole sentence into boxes.
+// Width returns the width of a line at size 1. ok is true if the installed fonts have at least half of the
+// letters that the embedded fonts lack, so that one rare symbol does not turn a whole sentence into boxes.
 func (f *fonts) Width(line string, bold bool) (w float32, ok bool) {
 	missing, installed := 0, 0
 	for _, r := range f.shape(line, bold) {
@@ -123,15 +134,17 @@ func (f *fonts) Width(line string, bold bool) (w float32, ok bool) {
 	return w, missing <= installed
 }
 
+// Draw draws a line at px pixels per em, with the left end of its baseline at (0, 0).
 func (f *fonts) Draw(dst *image.Alpha, line string, bold bool, px float32) {
 	z := vector.NewRasterizer(dst.Rect.Dx(), dst.Rect.Dy())
-	x, y, k := float32(-dst.Rect.Min.X), float32(-dst.Rect.Min.Y), px/float32(em)
+	x, y := float32(-dst.Rect.Min.X), float32(-dst.Rect.Min.Y) // the pen
+	scale := px / float32(em)
 	for _, r := range f.shape(line, bold) {
 		for _, g := range r.Glyphs {
 			if outline, ok := r.Face.GlyphData(g.GlyphID).(font.GlyphOutline); ok && x < float32(dst.Rect.Dx()) {
-				trace(z, outline, x+k*float32(g.XOffset), y-k*float32(g.YOffset), px/float32(r.Face.Upem()))
+				trace(z, outline, x+scale*float32(g.XOffset), y-scale*float32(g.YOffset), px/float32(r.Face.Upem()))
 			}
-			x += k * float32(g.Advance)
+			x += scale * float32(g.Advance)
 		}
 	}
 	z.Draw(dst, dst.Rect, image.Opaque, image.Point{})
