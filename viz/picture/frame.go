@@ -11,14 +11,21 @@ import (
 	"raftarium/viz/text"
 )
 
-// The size of a frame, in CSS pixels, and the height of its poster.
+// A teacher can embed a run in a web page as an iframe. The program is a large download, so the frame first
+// shows a poster: a small document with the caption, a picture of the cluster and a Play button. The whole
+// poster is a link, and only a click on it loads the program into the frame.
+
+// The size of a frame, and the height and the smallest font size of the picture in its poster, in CSS pixels.
 const (
-	frameWidth   = 720
-	frameHeight  = 450
-	posterHeight = 320
+	frameWidth     = 720
+	frameHeight    = 450
+	posterHeight   = 320
+	posterFontSize = 12
 )
 
-// poster is the document in a frame before the click. It has no script and makes no request.
+// poster is the document in a frame before the click. It has no script and makes no request. Its arguments
+// are four colours (the background, the text, the button and its label), the address, the direction and the
+// text of the caption, and the picture.
 const poster = `<!doctype html><style>body{margin:0;background:#%06x;font:17px/1.3 sans-serif}` +
 	`a{display:flex;flex-direction:column;height:100vh;color:#%06x;text-decoration:none;outline-offset:-3px}` +
 	`p{font-weight:700;margin:14px 16px 0;max-height:5.2em;overflow:auto}svg{flex:1;min-height:0;width:100%%}` +
@@ -30,10 +37,14 @@ const poster = `<!doctype html><style>body{margin:0;background:#%06x;font:17px/1
 // Of the options, it reads Theme, Asking and Hidden.
 func Frame(v *cluster.View, o scene.Options, title, sentence, address string) string {
 	theme := o.Theme
-	svg := Slide(v, scene.Options{Theme: theme, Asking: o.Asking, Hidden: o.Hidden}, "", frameWidth, posterHeight, 12).Inline(`aria-hidden="true"`)
+	options := scene.Options{Theme: theme, Asking: o.Asking, Hidden: o.Hidden}
+	svg := Slide(v, options, "", frameWidth, posterHeight, posterFontSize).Inline(`aria-hidden="true"`)
+
+	// A colour is 0xRRGGBBAA, and the shift drops its alpha.
 	page := fmt.Sprintf(poster, theme.Background>>8, theme.Text>>8, theme.Accent>>8, theme.OnAccent>>8,
 		escape(address), Direction(sentence), escape(sentence), svg)
-	// Single quotes keep the many double quotes of the picture short.
+
+	// srcdoc is in single quotes, so that the many double quotes of the picture need no escapes.
 	return fmt.Sprintf(`<iframe title="%s" width="%d" height="%d" style="border:0;max-width:100%%" srcdoc='%s'></iframe>`,
 		escape(title), frameWidth, frameHeight, escapeOnly(page, "&'"))
 }
@@ -56,6 +67,7 @@ func Direction(s string) string {
 	return "ltr"
 }
 
+// escape makes a text safe for HTML, also inside an attribute.
 func escape(s string) string { return escapeOnly(s, `&<>"'`) }
 
 // escapeOnly replaces the special characters with references, and also all that are not printable

@@ -12,20 +12,25 @@ import (
 	"raftarium/viz/ui"
 )
 
+// The view "logs" is a figure for an exam sheet, like Figure 7 of the paper: one row for the log of each
+// server, and beside it the current term of the server if the question states it.
+
 // The column of the current terms, in points.
 const (
-	termsGap  = 24 // after the cells
-	termsSize = 22 // of the font
+	termsGap      = 24 // after the cells
+	termsFontSize = 22 // of the font
 )
 
 // drawLogs draws the logs as the figure of an exam, without remarks that could answer its question.
 func drawLogs(_ context.Context, s *Subject) (*Picture, error) {
 	var v cluster.View
 	s.Run.Session().View(&v)
+	// An empty Answer selects the layout of an exam, which has only the logs.
 	o := scene.Options{Theme: s.Theme, Asking: true, Lesson: true, Answer: &cluster.Answer{}}
 	terms, termsWidth := currentTerms(&v, s.Scenario.Config.Given.Terms)
+
 	drawWithin := func(width float32) (*Picture, scene.LogGrid) {
-		p, f, r := page(&v, o, s.Caption, width, Height, slideText)
+		p, f, r := captionedPage(&v, o, s.Caption, width, Height, slideFontSize)
 		r.W -= termsWidth
 		grid := f.Logs(r, scene.LogScroll{Follow: true})
 		drawTerms(&p.List, grid, terms, s.Theme)
@@ -34,7 +39,7 @@ func drawLogs(_ context.Context, s *Subject) (*Picture, error) {
 
 	// Short logs get a narrower picture, which would otherwise be mostly empty.
 	p, grid := drawWithin(Width)
-	needed := grid.Cells.X + grid.Pitch*float32(grid.Last+2) + termsWidth
+	needed := grid.Cells.X + grid.Pitch*float32(grid.Last+2) + termsWidth // with two cells to spare
 	if s.Caption == "" && needed < Width {
 		p, _ = drawWithin(max(float32(int(needed)), Width/2))
 	}
@@ -49,7 +54,7 @@ func currentTerms(v *cluster.View, stated map[raft.ID]raft.Term) (terms []string
 		s := &v.Servers[i]
 		if _, ok := stated[s.ID]; ok {
 			terms[i] = fmt.Sprintf("current term %d", s.Raft.Term)
-			width = max(width, termsGap+text.Width(draw.Sans, termsSize, terms[i]))
+			width = max(width, termsGap+text.Width(draw.Sans, termsFontSize, terms[i]))
 		}
 	}
 	return terms, width
@@ -57,7 +62,7 @@ func currentTerms(v *cluster.View, stated map[raft.ID]raft.Term) (terms []string
 
 // drawTerms writes the current terms to the right of the logs.
 func drawTerms(list *draw.List, grid scene.LogGrid, terms []string, theme *ui.Theme) {
-	size := min(termsSize, grid.CellHeight)
+	size := min(termsFontSize, grid.CellHeight)
 	for i, term := range terms[:grid.Rows] {
 		if term == "" {
 			continue

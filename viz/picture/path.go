@@ -7,22 +7,27 @@ import (
 	"raftarium/viz/draw"
 )
 
+// The rasteriser can only fill polygons. This file turns the shapes of a draw.List into polygons: outline
+// gives the edge of a shape, with curves as short straight pieces, and stroke gives the area that a pen
+// covers along that edge. All lengths are in points.
+
 // path is a line through points. It is closed if the last point is the first.
 type path []draw.Point
 
-// outline returns the path of a shape.
+// outline returns the path of a shape, or nil for an empty shape.
 func outline(l *draw.List, c *draw.Cmd) (p path) {
-	switch r := c.Rect; {
+	switch {
 	case c.Op == draw.OpLine || c.Op == draw.OpPolygon:
 		return l.Points(c)
 	case c.Op == draw.OpArc && c.To > c.From:
 		return p.arc(c.Center, c.Radius, c.From, min(c.To, c.From+1))
 	case c.Op == draw.OpCircle && c.Radius > 0:
 		p = p.arc(c.Center, c.Radius, 0, 1)
-		p[len(p)-1] = p[0]
-	case c.Op == draw.OpRect && !r.Empty():
-		radius := min(c.Radius, r.W/2, r.H/2)
-		r = r.Inset(radius)
+		p[len(p)-1] = p[0] // close it exactly, despite rounding
+	case c.Op == draw.OpRect && !c.Rect.Empty():
+		// A quarter of a circle around each corner of an inner rectangle, clockwise from the top right.
+		radius := min(c.Radius, c.Rect.W/2, c.Rect.H/2)
+		r := c.Rect.Inset(radius)
 		for i, corner := range (path{{X: r.X + r.W, Y: r.Y}, {X: r.X + r.W, Y: r.Y + r.H}, {X: r.X, Y: r.Y + r.H}, {X: r.X, Y: r.Y}}) {
 			p = p.arc(corner, radius, float32(i)/4, float32(i+1)/4)
 		}
@@ -33,6 +38,7 @@ func outline(l *draw.List, c *draw.Cmd) (p path) {
 
 // arc appends a part of a circle. from and to are in turns, clockwise from 12 o'clock.
 func (p path) arc(c draw.Point, radius, from, to float32) path {
+	// A full circle has from 24 to 200 pieces, more for a larger radius.
 	steps := int((to-from)*min(24+2*max(radius, 0), 200)) + 1
 	for i := range steps + 1 {
 		sin, cos := math.Sincos(2 * math.Pi * float64(from+(to-from)*float32(i)/float32(steps)))
@@ -41,7 +47,9 @@ func (p path) arc(c draw.Point, radius, from, to float32) path {
 	return p
 }
 
-func length(a, b draw.Point) float32 { return float32(math.Hypot(float64(b.X-a.X), float64(b.Y-a.Y))) }
+func distance(a, b draw.Point) float32 {
+	return float32(math.Hypot(float64(b.X-a.X), float64(b.Y-a.Y)))
+}
 
 // stroke returns the polygons that cover the stroke of c along a path.
 func stroke(p path, c *draw.Cmd) []path {
@@ -49,41 +57,48 @@ func stroke(p path, c *draw.Cmd) []path {
 	if c.Dash > 0 && c.Gap > 0 && len(p) > 1 {
 		parts = p.dashes(max(c.Dash, 0.1), max(c.Gap, 0.1))
 	}
+
+	// The polygon of a part runs forwards along its left edge, and back along the other one.
 	for i, part := range parts {
-		part = slices.CompactFunc(part, func(a, b draw.Point) bool { return length(a, b) < 0.001 })
-		parts[i] = part.side(nil, c.Width/2, c.Round)
+		part = slices.CompactFunc(part, func(a, b draw.Point) bool { return distance(a, b) < 0.001 })
+		parts[i] = part.appendEdge(nil, c.Width/2, c.Round)
 		slices.Reverse(part)
-		parts[i] = part.side(parts[i], c.Width/2, c.Round)
+		parts[i] = part.appendEdge(parts[i], c.Width/2, c.Round)
 	}
 	return parts
 }
 
 // dashes cuts a path into dashes.
 func (p path) dashes(dash, gap float32) (all []path) {
-	part, on, next := path{p[0]}, true, float64(dash) // next is the distance to the next end of a dash
+	part := path{p[0]} // the present dash or gap
+	inDash := true
+	next := float64(dash) // the distance from the start of the present segment to the end of part
 	for i := 1; i < len(p); i++ {
 		a, b := p[i-1], p[i]
-		long := float64(length(a, b))
-		for ; next < long; on = !on {
-			t := float32(next / long)
+		length := float64(distance(a, b))
+		for next < length {
+			t := float32(next / length)
 			at := draw.Point{X: a.X + (b.X-a.X)*t, Y: a.Y + (b.Y-a.Y)*t}
-			if on {
-				all, next = append(all, append(part, at)), next+float64(gap)
+			if inDash {
+				all = append(all, append(part, at))
+				next += float64(gap)
 			} else {
 				next += float64(dash)
 			}
 			part = path{at}
+			inDash = !inDash
 		}
-		part, next = append(part, b), next-long
+		part = append(part, b)
+		next -= length
 	}
-	if on {
+	if inDash {
 		all = append(all, part)
 	}
 	return all
 }
 
-// side appends the left edge of a stroke, at the distance d from the path, and the cap at its end.
-func (p path) side(dst path, d float32, round bool) path {
+// appendEdge appends the left edge of a stroke, at the distance d from the path, and the cap at its end.
+func (p path) appendEdge(dst path, d float32, round bool) path {
 	last := len(p) - 1
 	if last < 1 {
 		return dst
@@ -94,17 +109,22 @@ func (p path) side(dst path, d float32, round bool) path {
 			i = (i + last) % last
 		}
 		i = min(max(i, 0), last-1)
-		long := length(p[i], p[i+1])
-		return draw.Point{X: (p[i+1].Y - p[i].Y) / long, Y: (p[i].X - p[i+1].X) / long}
+		length := distance(p[i], p[i+1])
+		return draw.Point{X: (p[i+1].Y - p[i].Y) / length, Y: (p[i].X - p[i+1].X) / length}
 	}
+
 	for i, at := range p {
 		a, b := normal(i-1), normal(i)
-		if k := 1 + a.X*b.X + a.Y*b.Y; k > 0.4 { // a mitre, unless the corner is sharp
+		// k is 2 for a straight path and 0 for one that turns back. The edges of a blunt corner meet in one
+		// point, a mitre. A sharp corner is cut off, because its mitre would be a long spike.
+		if k := 1 + a.X*b.X + a.Y*b.Y; k > 0.4 {
 			dst = append(dst, draw.Point{X: at.X + (a.X+b.X)*d/k, Y: at.Y + (a.Y+b.Y)*d/k})
 		} else {
 			dst = append(dst, draw.Point{X: at.X + a.X*d, Y: at.Y + a.Y*d}, draw.Point{X: at.X + b.X*d, Y: at.Y + b.Y*d})
 		}
 	}
+
+	// A round cap is half a circle, which begins in the direction of the last normal.
 	if n := normal(last); round && !closed {
 		from := float32(math.Atan2(float64(n.X), float64(-n.Y)) / (2 * math.Pi))
 		dst = dst.arc(p[last], d, from, from+0.5)

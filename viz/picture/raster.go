@@ -12,11 +12,15 @@ import (
 	"raftarium/viz/internal/face"
 )
 
+// This file paints a picture into an image for PNG files. Package paint does the same for the window, but
+// needs a display. Here, each shape becomes polygons (path.go), which a software rasteriser fills with
+// smooth edges.
+
 // raster paints draw commands into an image, without a graphics card.
 type raster struct {
 	dst    *image.RGBA
-	scale  float32
-	clip   image.Rectangle
+	scale  float32         // pixels per point
+	clip   image.Rectangle // the part of dst that commands may change
 	shapes vector.Rasterizer
 	glyphs face.Rasterizer
 }
@@ -27,39 +31,44 @@ func (p *Picture) Image(scale float32) *image.RGBA {
 	r.clip = r.pixels(draw.Rect{W: p.Width, H: p.Height})
 	r.dst = image.NewRGBA(r.clip)
 	imagedraw.Draw(r.dst, r.clip, uniform(p.Background), image.Point{}, imagedraw.Src)
+
 	for i := range p.List.Cmds {
-		switch c := &p.List.Cmds[i]; c.Op {
+		c := &p.List.Cmds[i]
+		switch c.Op {
 		case draw.OpClip:
 			r.clip = r.dst.Rect
 			if !c.Rect.Empty() {
 				r.clip = r.clip.Intersect(r.pixels(c.Rect))
 			}
 		case draw.OpText:
-			r.text(c)
+			r.drawText(c)
 		default:
 			line := outline(&p.List, c)
-			r.fill(c.Fill, line)
+			r.drawPolygons(c.Fill, line)
 			if c.Width > 0 {
-				r.fill(c.Stroke, stroke(line, c)...)
+				r.drawPolygons(c.Stroke, stroke(line, c)...)
 			}
 		}
 	}
 	return r.dst
 }
 
+// uniform returns an endless image of one colour.
 func uniform(c draw.Color) *image.Uniform {
 	return image.NewUniform(color.NRGBA{R: uint8(c >> 24), G: uint8(c >> 16), B: uint8(c >> 8), A: uint8(c)})
 }
 
 func floor(v float32) int { return int(math.Floor(float64(v))) }
 
+// pixels converts a rectangle from points to the nearest whole pixels.
 func (r *raster) pixels(a draw.Rect) image.Rectangle {
 	k := r.scale
 	return image.Rect(floor(a.X*k+0.5), floor(a.Y*k+0.5), floor((a.X+a.W)*k+0.5), floor((a.Y+a.H)*k+0.5))
 }
 
-// fill paints the union of polygons.
-func (r *raster) fill(c draw.Color, polygons ...path) {
+// drawPolygons paints the union of polygons.
+func (r *raster) drawPolygons(c draw.Color, polygons ...path) {
+	// The rasteriser works only on the bounds of the polygons, which saves time.
 	var box image.Rectangle
 	for _, polygon := range polygons {
 		for _, p := range polygon {
@@ -71,10 +80,12 @@ func (r *raster) fill(c draw.Color, polygons ...path) {
 	if box.Empty() || c&0xff == 0 {
 		return
 	}
+
 	r.shapes.Reset(box.Dx(), box.Dy())
 	for _, polygon := range polygons {
 		for i, p := range polygon {
-			if x, y := p.X*r.scale-float32(box.Min.X), p.Y*r.scale-float32(box.Min.Y); i == 0 {
+			x, y := p.X*r.scale-float32(box.Min.X), p.Y*r.scale-float32(box.Min.Y)
+			if i == 0 {
 				r.shapes.MoveTo(x, y)
 			} else {
 				r.shapes.LineTo(x, y)
@@ -85,31 +96,40 @@ func (r *raster) fill(c draw.Color, polygons ...path) {
 	r.shapes.Draw(r.dst, box, uniform(c), image.Point{})
 }
 
-func (r *raster) text(c *draw.Cmd) {
-	f, px, ink := face.Of(uint8(c.Font)), c.Size*r.scale, uniform(c.Fill)
+// drawText paints one line of text.
+func (r *raster) drawText(c *draw.Cmd) {
+	f := face.Of(uint8(c.Font))
+	px := c.Size * r.scale // the font size in pixels
 	if px < 1 {
 		return
 	}
-	x, base := c.Center.X*r.scale, floor(c.Center.Y*r.scale+float32(f.CapPixels(px))/2+0.5)
+
+	// The baseline is on the pixel grid, half the height of a capital below the middle.
+	x := c.Center.X * r.scale
+	base := floor(c.Center.Y*r.scale + float32(f.CapPixels(px))/2 + 0.5)
 	switch c.Align {
 	case draw.Center:
 		x -= f.Width(c.Text) * px / 2
 	case draw.Right:
 		x -= f.Width(c.Text) * px
 	}
-	stamp := func(mask *image.Alpha, at image.Point) {
+
+	ink := uniform(c.Fill)
+	drawMask := func(mask *image.Alpha, at image.Point) {
 		box := mask.Rect.Add(at).Intersect(r.clip)
 		imagedraw.DrawMask(r.dst, box, ink, image.Point{}, mask, box.Min.Sub(at), imagedraw.Over)
 	}
+
+	// The fonts of the system draw a line with letters that the embedded fonts lack.
 	if f.Foreign(c.Text) {
 		if mask := f.ForeignMask(c.Text, px); mask != nil {
-			stamp(mask, image.Pt(floor(x), base))
+			drawMask(mask, image.Pt(floor(x), base))
 			return
 		}
 	}
 	for _, letter := range c.Text {
 		mask, left, top := r.glyphs.Mask(f, px, f.Glyph(letter), x-float32(floor(x)))
-		stamp(mask, image.Pt(floor(x)+left, base+top))
+		drawMask(mask, image.Pt(floor(x)+left, base+top))
 		x += f.Advance(letter) * px
 	}
 }

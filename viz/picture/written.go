@@ -9,16 +9,26 @@ import (
 	"raftarium/viz/ui"
 )
 
-// History draws a written history with its answer. The height follows the contents.
+// History draws a history that a person wrote down, with the answer whether it is linearizable. From top to
+// bottom, it has the verdict, the diagram of the operations, and the explanation. The height of the
+// picture follows the contents.
 func History(a *history.Answer, theme *ui.Theme) *Picture {
-	const margin, size, mostValues = 28, slideText + 2, 12
-	p, in := &Picture{Width: Width, Background: theme.Background}, scene.WrittenHistory{Answer: a}
-	f := scene.Frame{View: new(cluster.View), List: &p.List, Tree: new(ui.Tree), Options: scene.Options{Theme: theme, Type: size / 13.0}}
+	const (
+		margin    = 28
+		size      = slideFontSize + 2 // of the font
+		maxValues = 12                // the number of values that the explanation lists
+	)
+	p := &Picture{Width: Width, Background: theme.Background}
+	diagram := scene.WrittenHistory{Answer: a}
+	options := scene.Options{Theme: theme, Type: size / 13.0} // a text of 13 points, the usual size, gets this size
+	f := scene.Frame{View: new(cluster.View), List: &p.List, Tree: new(ui.Tree), Options: options}
+
+	// r.Y moves down past each part.
 	r := draw.Rect{X: margin, Y: margin, W: Width - 2*margin}
-	r.Y += text.Paragraph(&p.List, r, a.Verdict(), draw.SansBold, size*1.5, in.VerdictColor(theme)) + size
-	f.Written(r, in)
-	r.Y += f.WrittenHeight(r.W, in) + size
-	for _, line := range a.Explanation(mostValues) {
+	r.Y += text.Paragraph(&p.List, r, a.Verdict(), draw.SansBold, size*1.5, diagram.VerdictColor(theme)) + size
+	f.Written(r, diagram)
+	r.Y += f.WrittenHeight(r.W, diagram) + size
+	for _, line := range a.Explanation(maxValues) {
 		r.Y += text.Paragraph(&p.List, r, line, draw.Sans, size, theme.Text) + size/4
 	}
 	p.Height = float32(int(r.Y) + margin)

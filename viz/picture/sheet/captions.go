@@ -15,6 +15,17 @@ import (
 	"raftarium/viz/scene"
 )
 
+// This file writes the captions of the films in the book, which play a run from one stop to the next. Two
+// words recur. A note (cluster.Note) is the record of one event, such as a vote. The voice (package voice)
+// chooses the caption of the visualizer from the notes and the state.
+//
+// A film uses the voice, with these differences:
+//
+//   - Before a question, or while the lesson hides the terms, it only quotes the latest note.
+//   - It says each sentence only once, because the reader cannot skip a repetition.
+//   - It gives the reason for a refused vote or AppendEntries, which the visualizer shows in its logs.
+//   - It says when an entry from an earlier term reaches a majority, which has no note.
+
 // Captions returns a function that says what happens at the present instant of a run, in one sentence. It is the
 // visualizer's caption, without its invitations to press a button and without the verdicts of the checkers.
 //
@@ -22,30 +33,36 @@ import (
 // The options are those of the [Moment] to which the run leads. Before a question, or while a lesson hides the
 // terms, the caption only names the latest event, so that it gives nothing away.
 func Captions(o scene.Options) func(*cluster.Session) string {
-	c := captioner{options: o, told: map[string]bool{}}
+	c := captioner{options: o, said: map[string]bool{}}
 	return c.caption
 }
 
 // captioner has the state of the function that Captions returns.
 type captioner struct {
 	options scene.Options
-	started bool
-	text    string
+	started bool   // false during the first call of caption
+	text    string // the present caption
 
-	voice voice.Voice
-	told  map[string]bool // the sentences of the voice so far
-	view  cluster.View
-	notes []cluster.Note // the latest ones that belong to the story
-	next  int            // the number of the first unread note
+	voice    voice.Voice
+	said     map[string]bool // the sentences that the voice has had, or that are to be skipped
+	view     cluster.View
+	notes    []cluster.Note // the latest ones that concern the reader
+	nextNote int            // the number of the first unread note of the session
 
-	quoted      *cluster.Note // the refusal that text tells, or nil
-	fewCopies   raft.Index    // the entry of oldEntryOnAMajority while it is on too few servers, or 0
-	overwriting raft.ID       // the server whose overwrite has not been told yet, or None
+	// shownRefusal is the refusal that text quotes, or nil.
+	shownRefusal *cluster.Note
+	// minorityEntry is the index of the leader's last entry if that is from an earlier term and was on too few
+	// servers at the last call. Otherwise it is 0. Only oldEntryOnAMajority uses it.
+	minorityEntry raft.Index
+	// overwriting is the server that has removed entries and is still writing their replacement, or None.
+	// Only updateVoice uses it.
+	overwriting raft.ID
 }
 
 // maxNotes is the number of notes that a captioner keeps at least.
 const maxNotes = 1024
 
+// caption returns the caption for the present instant of s. It stays the same until there is a new one.
 func (c *captioner) caption(s *cluster.Session) string {
 	s.View(&c.view)
 	c.view.Verdict.Violations = nil // the first one would be the caption for the rest of the run
@@ -62,27 +79,33 @@ func (c *captioner) caption(s *cluster.Session) string {
 	}
 
 	before := c.voice.Sentence().Text
-	c.speak(s, news)
+	c.updateVoice(s, news)
 	refusal := slices.IndexFunc(news, c.isRefusal)
-	copies := c.oldEntryOnAMajority()
-	switch sentence := c.voice.Sentence(); {
+	majorityText := c.oldEntryOnAMajority()
+	sentence := c.voice.Sentence()
+	refusalIsOutdated := c.shownRefusal != nil && !c.isRefusal(*c.shownRefusal)
+
+	switch {
 	case refusal >= 0 && sentence.Tone != voice.Warning: // a warning, such as that of a split vote, says more
-		if n := &news[refusal]; c.quoted == nil || n.At != c.quoted.At { // one refusal stands for those of the same instant
+		// One refusal stands for all those of the same instant.
+		n := &news[refusal]
+		if c.shownRefusal == nil || n.At != c.shownRefusal.At {
 			c.text = c.quote(n)
-			c.quoted = new(*n)
+			c.shownRefusal = new(*n)
 		}
-	case sentence.Text != before, c.quoted != nil && !c.isRefusal(*c.quoted):
+	case sentence.Text != before || refusalIsOutdated:
 		c.text = sentence.Text
-		c.quoted = nil
-	case copies != "":
-		c.text = copies
-		c.quoted = nil
+		c.shownRefusal = nil
+	case majorityText != "":
+		c.text = majorityText
+		c.shownRefusal = nil
 	}
 	return c.text
 }
 
-// speak brings the voice to the present. Its sentence stays for as long as it is true, unless an event brings a new one.
-func (c *captioner) speak(s *cluster.Session, news []cluster.Note) {
+// updateVoice brings the voice to the present. news has the notes since the last call. The sentence stays
+// for as long as it is true, unless an event or a warning brings one that has not been said yet.
+func (c *captioner) updateVoice(s *cluster.Session, news []cluster.Note) {
 	in := &voice.Instant{Notes: c.notes, History: voice.Summarise(s.Performed()), Elementary: c.options.Omit.Remarks}
 	in.Run = diagnosis.Run{View: &c.view, LastActionAt: diagnosis.LastActionAt(s.Performed())}
 
@@ -99,20 +122,24 @@ func (c *captioner) speak(s *cluster.Session, news []cluster.Note) {
 	}
 	c.started = true
 
+	// Try a new sentence on a second voice, so that the first keeps its own if the new one was said before.
 	var next voice.Voice
 	if isEvent {
 		c.overwriting = raft.None
 		next.Arrive(in) // as after a step to this event in the visualizer
 	}
-	if c.repeatsAPut(news) { // its result has the value, and two sentences for each Put would double a film
-		c.told[next.Sentence().Text] = true
+	if c.repeatsAPut(news) {
+		// Skip the beginning of this Put. The sentence about its result names the value, and two sentences
+		// for each Put would double the length of a film.
+		c.said[next.Sentence().Text] = true
 	}
-	isNew := isEvent && !c.told[next.Sentence().Text]
-	if !isNew { // a warning about the state has no event, as when a leader cannot commit
+	isNew := isEvent && !c.said[next.Sentence().Text]
+	if !isNew {
+		// Look for a warning about the state alone, which has no event: a leader cannot commit, for example.
 		state := *in
 		state.Notes = nil
 		next.Arrive(&state)
-		isNew = next.Sentence().Tone == voice.Warning && !c.told[next.Sentence().Text]
+		isNew = next.Sentence().Tone == voice.Warning && !c.said[next.Sentence().Text]
 	}
 
 	if isNew {
@@ -120,7 +147,7 @@ func (c *captioner) speak(s *cluster.Session, news []cluster.Note) {
 	} else {
 		c.voice.Play(in, 0)
 	}
-	c.told[c.voice.Sentence().Text] = true
+	c.said[c.voice.Sentence().Text] = true
 }
 
 // repeatsAPut reports whether the news begins a Put, and its client has begun one on the same key before.
@@ -139,8 +166,8 @@ func (c *captioner) repeatsAPut(news []cluster.Note) bool {
 // oldEntryOnAMajority returns a sentence if the leader's last entry is from an earlier term, and has just reached a
 // majority. Otherwise it returns "". No note tells of that, because nothing commits (§5.4.2).
 func (c *captioner) oldEntryOnAMajority() string {
-	before := c.fewCopies
-	c.fewCopies = 0
+	before := c.minorityEntry
+	c.minorityEntry = 0
 	leader := c.view.Leader()
 	if leader == nil {
 		return ""
@@ -157,7 +184,7 @@ func (c *captioner) oldEntryOnAMajority() string {
 		}
 	}
 	if copies < raft.Quorum(len(c.view.Servers)) {
-		c.fewCopies = last.Index
+		c.minorityEntry = last.Index
 		return ""
 	}
 	if before != last.Index {
@@ -166,17 +193,18 @@ func (c *captioner) oldEntryOnAMajority() string {
 	return fmt.Sprintf("Entry %d, from term %d, is now on %d of %d servers.", last.Index, last.Term, copies, len(c.view.Servers))
 }
 
-// readNotes remembers the notes since the last call, and returns them. Those from before the first call are no news.
+// readNotes stores the notes since the last call that concern the reader, and returns them. At the first
+// call it returns none, because those events precede the film.
 func (c *captioner) readNotes(s *cluster.Session) (news []cluster.Note) {
 	var fresh []cluster.Note
-	fresh, c.next = s.Notes(c.next)
+	fresh, c.nextNote = s.Notes(c.nextNote)
 	if len(c.notes) > 2*maxNotes {
 		c.notes = slices.Delete(c.notes, 0, maxNotes)
 	}
 
 	known := len(c.notes)
 	for _, n := range fresh {
-		if c.belongsToTheStory(&n) {
+		if c.concernsTheReader(&n) {
 			c.notes = append(c.notes, n)
 		}
 	}
@@ -186,9 +214,9 @@ func (c *captioner) readNotes(s *cluster.Session) (news []cluster.Note) {
 	return c.notes[known:]
 }
 
-// belongsToTheStory reports whether a reader should learn of a note. An author arranges a run by switching rules,
+// concernsTheReader reports whether a reader should learn of a note. An author arranges a run by switching rules,
 // by forcing timeouts, and with clients that try only one server. The reader sees the effects of that.
-func (c *captioner) belongsToTheStory(n *cluster.Note) bool {
+func (c *captioner) concernsTheReader(n *cluster.Note) bool {
 	if !c.started { // the voice recognizes a retry by the earlier tries and their refusals
 		return n.Says == cluster.SaysRequest || n.Says == cluster.SaysRedirect || n.Says == cluster.SaysRequestRefused
 	}
@@ -214,8 +242,8 @@ func (c *captioner) commitsANoOp(n *cluster.Note) bool {
 	return e != nil && e.Kind == raft.EntryNoOp
 }
 
-// isRefusal reports whether a note is about a refusal that still matters. It has the reason, which the visualizer shows in the logs
-// and so leaves out of its caption.
+// isRefusal reports whether a note is about a refused AppendEntries, or about a refused vote that still
+// matters. A vote no longer matters once the candidate has won or has moved to another term.
 func (c *captioner) isRefusal(n cluster.Note) bool {
 	if n.Says == cluster.SaysVoteRefused {
 		candidate := c.view.Server(n.Server)

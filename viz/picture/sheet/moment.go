@@ -18,6 +18,10 @@ import (
 	"raftarium/viz/ui"
 )
 
+// A stop is an instant at which a lesson pauses, with a note, a question or a task. Walk visits each stop,
+// and chooses the options of its picture so that the picture does not answer a question that is still to
+// come.
+
 // Moment is the state of a run at a stop.
 type Moment struct {
 	lecture.Stop
@@ -25,7 +29,7 @@ type Moment struct {
 	// Options has the settings of its picture, except for the theme.
 	Options scene.Options
 
-	service bool // the scenario opens in the view of the service
+	service bool // the picture shows the key-value service in place of the cluster, as the scenario asks
 }
 
 // Walk plays a scenario, and calls visit at each stop. The moment is valid only during that call.
@@ -52,6 +56,8 @@ func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit fun
 		}
 		run.Session().View(&view)
 
+		// Asking omits the remarks on quorums and logs. A lesson that still hides some parts of the picture
+		// also gets the wider cells of Lesson.
 		options := scene.Options{
 			Asking:   stop.Ask != nil || stop.Task || i < firstQuestion,
 			Progress: scene.AboutProgress(sc),
@@ -61,7 +67,7 @@ func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit fun
 		}
 		precedesQuestion := i+1 < len(stops) && stops[i+1].Ask != nil
 		options.Omit.Remarks = precedesQuestion // "will be overwritten" could answer it
-		if stop.Ask == nil {
+		if stop.Ask == nil {                    // highlight the servers and entries that the note names
 			options.Subject = pointing.AtNote(stop.Text, &view, run.Session().Stops())
 		}
 		visit(&Moment{Stop: stop, View: &view, Options: options, service: file.View() == "service"})
@@ -69,15 +75,19 @@ func Walk(ctx context.Context, code cluster.Code, sc *script.Scenario, visit fun
 	return nil
 }
 
+// stopsOf plays all futures of a scenario to find its stops.
 func stopsOf(ctx context.Context, code cluster.Code, sc *script.Scenario) ([]lecture.Stop, error) {
+	const eventsPerStep = 10_000 // between two checks of the context
 	o := lecture.NewOutline(code, sc)
 	o.Memory = travel.Memory()
-	for !o.Work(10_000) {
+	for !o.Work(eventsPerStep) {
 		if err := context.Cause(ctx); err != nil {
 			return nil, err
 		}
 	}
-	switch n := len(o.Stops); {
+
+	n := len(o.Stops)
+	switch {
 	case o.Err != nil:
 		return nil, o.Err
 	case n == 0:
@@ -97,9 +107,10 @@ func (m *Moment) Draw(theme ui.Theme, width, height, size float32) *picture.Pict
 		return picture.Slide(m.View, options, "", width, height, size)
 	}
 
+	// These are the options that picture.Slide sets.
 	options.Labels = true
 	options.Whole = true
-	options.Type = size / 12
+	options.Type = size / ui.SizeSmall
 	p := &picture.Picture{Width: width, Height: height, Background: theme.Background}
 	f := scene.Frame{View: m.View, Options: options, List: &p.List, Tree: new(ui.Tree)}
 	f.Service(draw.Rect{W: width, H: height}, 0)
